@@ -8,7 +8,6 @@ import (
 
 	"github.com/lockstepdb/lockstep/kv"
 	"github.com/lockstepdb/lockstep/kv/kvpb"
-	"google.golang.org/grpc"
 	"google.golang.org/grpc/codes"
 )
 
@@ -20,10 +19,11 @@ type fakeLeases struct {
 
 // keepAlives is what became of them.
 type keepAlives struct {
-	mu      sync.Mutex
-	renewed map[uint64]int
-	streams int
-	silent  func(node int) bool // they have no effect and no answer
+	mu         sync.Mutex
+	renewed    map[uint64]int
+	messages   int
+	overloaded int                 // so many of the next ones are refused
+	silent     func(node int) bool // they have no effect and no answer
 }
 
 func (k *keepAlives) with(f func(*keepAlives)) {
@@ -68,35 +68,32 @@ func (s *fakeLeases) Grant(_ context.Context, q *kvpb.GrantLeaseRequest) (*kvpb.
 	return &kvpb.GrantLeaseResponse{Lease: r.Lease, TtlMillis: r.TTLMillis}, err
 }
 
-func (s *fakeLeases) KeepAlive(stream grpc.BidiStreamingServer[kvpb.KeepAliveRequest, kvpb.KeepAliveResponse]) error {
+// keepAlive answers a message of keep-alives.
+func (s *fakeLeases) keepAlive(operations []*kvpb.Operation) (results []*kvpb.OperationResult) {
 	k := &s.node.cluster.keepAlives
-	k.with(func(k *keepAlives) { k.streams++ })
-	for {
-		q, err := stream.Recv()
-		if err != nil {
-			return nil
-		}
-		silent := false
-		k.with(func(k *keepAlives) { silent = k.silent != nil && k.silent(s.node.number) })
-		if silent {
-			continue
-		}
-		r := &kvpb.KeepAliveResponse{Id: q.Id, Lease: q.Lease}
-		if done, err := s.apply(&kv.Command{Kind: kv.KeepAlive, Lease: q.Lease}); err != nil {
+	k.mu.Lock()
+	defer k.mu.Unlock()
+	k.messages++
+	if k.silent != nil && k.silent(s.node.number) {
+		return nil
+	}
+	if k.renewed == nil {
+		k.renewed = map[uint64]int{}
+	}
+	for _, o := range operations {
+		r := &kvpb.OperationResult{Id: o.Id, Lease: o.Lease}
+		if k.overloaded > 0 {
+			k.overloaded--
+			r.Code, r.Reason = uint32(codes.ResourceExhausted), kvpb.Reason_REASON_OVERLOADED
+		} else if done, err := s.apply(&kv.Command{Kind: kv.KeepAlive, Lease: o.Lease}); err != nil {
 			r.Code, r.Reason = uint32(codes.NotFound), kvpb.Reason_REASON_LEASE_NOT_FOUND
 		} else {
 			r.TtlMillis = done.TTLMillis
-			k.with(func(k *keepAlives) {
-				if k.renewed == nil {
-					k.renewed = map[uint64]int{}
-				}
-				k.renewed[q.Lease]++
-			})
+			k.renewed[o.Lease]++
 		}
-		if stream.Send(r) != nil {
-			return nil
-		}
+		results = append(results, r)
 	}
+	return results
 }
 
 func (s *fakeLeases) Revoke(_ context.Context, q *kvpb.RevokeLeaseRequest) (*kvpb.RevokeLeaseResponse, error) {

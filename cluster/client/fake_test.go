@@ -257,6 +257,9 @@ func (n *fakeNode) Pipeline(stream grpc.BidiStreamingServer[kvpb.PipelineRequest
 			return nil
 		}
 		response := &kvpb.PipelineResponse{}
+		if all := request.Operations; len(all) > 0 && all[0].Kind == kvpb.OperationKind_OPERATION_KIND_KEEP_ALIVE {
+			response.Results, request.Operations = (&fakeLeases{node: n}).keepAlive(all), nil
+		}
 		for _, o := range request.Operations {
 			r, broken := n.handle(o)
 			if broken {

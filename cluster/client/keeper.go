@@ -4,25 +4,21 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"maps"
-	"slices"
 	"sync"
 	"time"
 
-	"github.com/lockstepdb/lockstep/cluster/client/policy"
 	"github.com/lockstepdb/lockstep/internal/boottime"
-	"github.com/lockstepdb/lockstep/kv/kvpb"
-	"google.golang.org/grpc"
-	"google.golang.org/grpc/peer"
 )
 
 const (
-	// keepInterval is the least time between two rounds of keep-alives: what falls due within it goes together.
+	// keepInterval is the time between two rounds of keep-alives, unless a TTL is very short: what falls due within it goes together.
 	keepInterval = 20 * time.Millisecond
 	// suspendInterval is how long a timer may take to notice that the machine was suspended.
 	suspendInterval = 250 * time.Millisecond
 	// keepRest is the part of a TTL that passes before leases are renewed again whose last keep-alive failed for good.
 	keepRest = 10
+	// keepSpread is the part of a TTL by which a keep-alive may be early, so that a large round becomes several.
+	keepSpread = 6
 )
 
 // keeper renews a client's leases, and says which are lost. It runs while there are leases that are not.
@@ -31,14 +27,15 @@ type keeper struct {
 	clock  func() int64 // counts suspend
 
 	mu      sync.Mutex
-	leases  map[uint64]*Lease
+	agenda  agenda // all leases that are not lost
+	alarm   int64  // when run looks next
 	running bool
 	changed chan struct{} // has room for one
 }
 
 func (k *keeper) begin(c *Client) {
 	k.client, k.clock = c, c.config.clock
-	k.leases, k.changed = map[uint64]*Lease{}, make(chan struct{}, 1)
+	k.changed = make(chan struct{}, 1)
 }
 
 // now is in nanoseconds from any origin.
@@ -59,7 +56,7 @@ func clockWithSuspend() func() int64 {
 func (k *keeper) add(l *Lease) {
 	k.mu.Lock()
 	defer k.mu.Unlock()
-	k.leases[l.id] = l
+	k.schedule(l)
 	k.wake()
 }
 
@@ -67,20 +64,36 @@ func (k *keeper) keep(l *Lease) {
 	k.mu.Lock()
 	defer k.mu.Unlock()
 	l.keep = true
+	k.schedule(l)
 	k.wake()
 }
 
-// wake has run look again, and starts it if need be. Under mu.
-func (k *keeper) wake() {
-	select {
-	case k.changed <- struct{}{}:
-	default:
-	}
-	if k.running || len(k.leases) == 0 {
+// schedule notes when a lease is to be renewed, or else lost. Under mu.
+func (k *keeper) schedule(l *Lease) {
+	if l.ended {
 		return
 	}
-	if k.running = k.client.spawn(k.run); !k.running {
-		k.loseAll()
+	at := l.rule.LostAt()
+	if l.keep && !l.asked {
+		due, step := max(l.rule.RenewAt()-int64(l.early), l.rest), int64(min(keepInterval, l.ttl/keepRest+1))
+		at = min(at, due-due%step+step)
+	}
+	k.agenda.set(l, at)
+}
+
+// wake has run look again if it would be too late, and starts it if need be. Under mu.
+func (k *keeper) wake() {
+	switch l, at := k.agenda.first(); {
+	case l == nil:
+	case !k.running:
+		if k.running = k.client.spawn(k.run); !k.running {
+			k.loseAll()
+		}
+	case at < k.alarm:
+		select {
+		case k.changed <- struct{}{}:
+		default:
+		}
 	}
 }
 
@@ -97,7 +110,7 @@ func (k *keeper) lose(l *Lease, reason error) {
 		return
 	}
 	l.ended, l.reason = true, reason
-	delete(k.leases, l.id)
+	k.agenda.remove(l)
 	close(l.lost)
 }
 
@@ -150,26 +163,20 @@ func (k *keeper) run() {
 func (k *keeper) look(now int64) (due []*Lease, wait time.Duration, more bool) {
 	k.mu.Lock()
 	defer k.mu.Unlock()
-	next := now + int64(suspendInterval)
-	for _, l := range k.leases {
+	l, at := k.agenda.first()
+	for ; l != nil && at <= now; l, at = k.agenda.first() {
 		if now >= l.rule.LostAt() {
 			k.lose(l, l.whyLost())
 			continue
 		}
-		next = min(next, l.rule.LostAt())
-		if !l.keep || l.asked {
-			continue
-		}
-		at := max(l.rule.RenewAt(), l.rest)
-		if at > now {
-			next = min(next, max(at, now+int64(keepInterval)))
-			continue
-		}
+		// All that fell due during an outage would stay one round permanently, and delay other requests each time.
+		l.early = min(time.Duration(len(due)/messageOperationsMax)*keepInterval, l.ttl/keepSpread)
 		l.asked = true
+		k.schedule(l)
 		due = append(due, l)
 	}
-	k.running = len(k.leases) > 0
-	return due, time.Duration(next - now), k.running
+	k.running, k.alarm = l != nil, min(at, now+int64(suspendInterval))
+	return due, time.Duration(k.alarm - now), k.running
 }
 
 func (l *Lease) whyLost() error {
@@ -184,98 +191,47 @@ func (l *Lease) whyLost() error {
 
 // loseAll ends the leases of a client that is closed, which renews nothing. In the store they last until their time has passed. Under mu.
 func (k *keeper) loseAll() {
-	for _, l := range k.leases {
+	for l, _ := k.agenda.first(); l != nil; l, _ = k.agenda.first() {
 		k.lose(l, errors.New("the client was closed"))
 	}
 }
 
 // round renews leases together, for as long as one of them can be saved.
 func (k *keeper) round(due []*Lease) {
-	byID, last := map[uint64]*Lease{}, int64(0)
+	ids, last := make([]uint64, len(due)), int64(0)
 	k.mu.Lock()
-	for _, l := range due {
-		byID[l.id], last = l, max(last, l.rule.LostAt())
+	for i, l := range due {
+		ids[i], last = l.id, max(last, l.rule.LostAt())
 	}
 	k.mu.Unlock()
 	ctx, cancel := context.WithTimeout(k.client.context, time.Duration(last-k.now()))
 	defer cancel()
-	err := k.client.renew(ctx, slices.Collect(maps.Keys(byID)), func(id uint64, sent int64, ttl time.Duration, err error) {
+	err := k.client.renew(ctx, ids, func(sent int64, node string, results []result) {
 		k.mu.Lock()
 		defer k.mu.Unlock()
-		l := byID[id]
-		delete(byID, id)
-		if l.asked = false; err != nil {
-			k.lose(l, err)
-			return
+		now := k.now()
+		for i := range results {
+			r := &results[i]
+			l := due[r.id]
+			due[r.id] = nil
+			if err := r.keepAliveError(node); err != nil {
+				k.lose(l, err)
+			} else if !l.ended {
+				l.asked, l.reason = false, nil
+				l.rule.Renewed(now, sent, int64(r.ttlMillis)*int64(time.Millisecond))
+				k.schedule(l)
+			}
 		}
-		l.reason = nil
-		l.rule.Renewed(k.now(), sent, int64(ttl))
+		k.wake()
 	})
 	k.mu.Lock()
 	defer k.mu.Unlock()
-	for _, l := range byID {
-		l.asked, l.rest = false, k.now()+int64(l.ttl/keepRest)
-		if !l.ended {
-			l.reason = err
+	now := k.now()
+	for _, l := range due {
+		if l != nil && !l.ended {
+			l.asked, l.rest, l.reason = false, now+int64(l.ttl/keepRest), err
+			k.schedule(l)
 		}
 	}
 	k.wake()
-}
-
-// renew sends keep-alives for leases and calls done once for each that was decided on: it lasts for ttl since sent, or there is no such lease. The error
-// says why others were not.
-func (c *Client) renew(ctx context.Context, leases []uint64, done func(id uint64, sent int64, ttl time.Duration, err error)) error {
-	one := newCall(policy.Read) // it may be repeated
-	defer one.release()
-	one.op.Urgent = true
-	one.invoke = func(ctx context.Context, n *node, one *call, _ *policy.Decision) {
-		var p peer.Peer
-		var sender sync.WaitGroup
-		defer sender.Wait()
-		ctx, cancel := context.WithCancel(ctx) // ends the stream
-		defer cancel()
-		stream, err := kvpb.NewLeaseClient(n.conn).KeepAlive(ctx, grpc.Peer(&p))
-		if err != nil {
-			one.conclude(err, &p)
-			return
-		}
-		sent := c.keeper.now()
-		asked := leases
-		sender.Go(func() { // next to the responses: neither side has to hold all of them
-			for _, id := range asked {
-				if stream.Send(&kvpb.KeepAliveRequest{Id: id, Lease: id}) != nil {
-					return // Recv says why
-				}
-			}
-		})
-		var failed result
-		left := make(map[uint64]bool, len(asked))
-		for _, id := range asked {
-			left[id] = true
-		}
-		for range asked {
-			r, err := stream.Recv()
-			if err != nil {
-				leases = slices.Collect(maps.Keys(left))
-				one.conclude(err, &p)
-				return
-			}
-			if !left[r.Id] {
-				continue
-			}
-			switch {
-			case r.Code == 0:
-				done(r.Id, sent, time.Duration(r.TtlMillis)*time.Millisecond, nil)
-			case r.Reason == kvpb.Reason_REASON_LEASE_NOT_FOUND:
-				done(r.Id, 0, 0, &RefusedError{Operation: "keep-alive", Reason: policy.ReasonLeaseNotFound, Node: n.address, Message: r.Message})
-			default:
-				failed = result{code: r.Code, reason: r.Reason, message: r.Message, leader: leaderHint{r.Leader.GetTerm(), r.Leader.GetGrpcAddress()}}
-				continue
-			}
-			delete(left, r.Id)
-		}
-		leases = slices.Collect(maps.Keys(left))
-		one.settle(answerOfResult(&failed), failed)
-	}
-	return c.run(ctx, "keep-alive", one)
 }

@@ -26,6 +26,9 @@ type Lease struct {
 
 	// Under the keeper's lock.
 	rule   policy.Lease
+	visit  *visit        // in the agenda
+	place  int           // in the visit
+	early  time.Duration // by how much the next keep-alive is sent before it is due
 	keep   bool
 	asked  bool  // a keep-alive is under way
 	rest   int64 // no keep-alive before this instant, since the last one failed
@@ -117,7 +120,11 @@ func (c *Client) revoke(ctx context.Context, lease uint64, existed bool, options
 func (c *Client) Renew(ctx context.Context, lease uint64) (time.Duration, error) {
 	var ttl time.Duration
 	var failed error
-	err := c.renew(ctx, []uint64{lease}, func(_ uint64, _ int64, granted time.Duration, err error) { ttl, failed = granted, err })
+	err := c.renew(ctx, []uint64{lease}, func(_ int64, node string, results []result) {
+		for _, r := range results {
+			ttl, failed = time.Duration(r.ttlMillis)*time.Millisecond, r.keepAliveError(node)
+		}
+	})
 	if err == nil {
 		err = failed
 	}

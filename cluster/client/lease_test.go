@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/lockstepdb/lockstep/cluster/client/policy"
+	"github.com/lockstepdb/lockstep/kv"
 	"github.com/stretchr/testify/require"
 )
 
@@ -51,7 +52,7 @@ func TestLeasesAreKeptAliveTogether(t *testing.T) {
 		require.False(t, isLost(l))
 		require.NoError(t, l.Err())
 	}
-	f.keepAlives.with(func(l *keepAlives) { require.Less(t, l.streams, 100, "those that fall due together go together") })
+	f.keepAlives.with(func(l *keepAlives) { require.Less(t, l.messages, 100, "those that fall due together go together") })
 
 	require.NoError(t, all[0].Revoke(ctx))
 	require.True(t, isLost(all[0]))
@@ -126,4 +127,59 @@ func TestALeaseThatTheStoreHasEndedIsLost(t *testing.T) {
 	require.ErrorIs(t, err, ErrRefused)
 	_, err = c.Delete(ctx, []byte("k"), WithLease(1))
 	require.ErrorContains(t, err, "only a put has a lease")
+}
+
+// heldLeases gives a keeper that does not run so many leases of a minute, all granted at instant 0.
+func heldLeases(t *testing.T, f *fakeCluster, count int) (k *keeper, all []*Lease, now *atomic.Int64) {
+	now = new(atomic.Int64)
+	c := connect(t, f, func(c *Config) { c.clock = now.Load })
+	for range count {
+		r, err := (&fakeLeases{node: f.nodes[0]}).apply(&kv.Command{Kind: kv.GrantLease, TTLMillis: 60_000})
+		require.NoError(t, err)
+		l := &Lease{client: c, id: r.Lease, ttl: time.Minute, lost: make(chan struct{}), keep: true}
+		l.rule.Renewed(0, 0, int64(l.ttl))
+		c.keeper.schedule(l)
+		all = append(all, l)
+	}
+	return &c.keeper, all, now
+}
+
+func TestALargeRoundTakesFewMessagesAndIsSpread(t *testing.T) {
+	f := newFakeCluster(t, 1)
+	k, all, now := heldLeases(t, f, 3*messageOperationsMax)
+	due, _, _ := k.look(now.Add(int64(19 * time.Second)))
+	require.Empty(t, due)
+	due, _, _ = k.look(now.Add(int64(2 * time.Second)))
+	require.Len(t, due, len(all))
+	f.keepAlives.with(func(l *keepAlives) { l.overloaded = 10 })
+	k.round(due)
+	renewals := f.keepAlives.renewals()
+	for _, l := range all {
+		require.Equal(t, 1, renewals[l.id], "only those that were refused are sent again")
+	}
+	f.keepAlives.with(func(l *keepAlives) { require.Equal(t, 4, l.messages) })
+
+	var rounds []int
+	for now.Load() < int64(42*time.Second) {
+		if due, _, _ = k.look(now.Add(int64(keepInterval))); len(due) > 0 {
+			rounds = append(rounds, len(due))
+		}
+	}
+	require.Equal(t, []int{messageOperationsMax, messageOperationsMax, messageOperationsMax}, rounds)
+	lostAt := all[0].rule.LostAt()
+	_, wait, _ := k.look(lostAt - 1)
+	require.EqualValues(t, 1, wait, "the loss is not rounded")
+	_, _, more := k.look(lostAt)
+	require.False(t, more)
+	require.Empty(t, k.agenda.byInstant)
+	require.True(t, isLost(all[0]))
+}
+
+func TestALateKeepAliveDoesNotChangeWhyALeaseIsLost(t *testing.T) {
+	k, all, now := heldLeases(t, newFakeCluster(t, 1), 1)
+	due, _, _ := k.look(now.Add(int64(21 * time.Second)))
+	k.end(all[0], ErrRefused)
+	k.round(due)
+	require.ErrorIs(t, all[0].Err(), ErrRefused)
+	require.Empty(t, k.agenda.visits)
 }

@@ -98,7 +98,7 @@ type result struct {
 	value                                []byte
 	createRevision, modRevision, version uint64
 	session, window                      uint64
-	lease                                uint64
+	lease, ttlMillis                     uint64
 	oldestRevision                       uint64 // of errors of unary calls
 }
 
@@ -186,6 +186,8 @@ func (r *result) decode(b []byte) error {
 			r.window = f.number
 		case 15:
 			r.lease = f.number
+		case 16:
+			r.ttlMillis = f.number
 		}
 		return nil
 	})
