@@ -52,6 +52,7 @@ set the nodes' settings, see ` + "`lockstep config example`" + `.`,
 	f.IntVar(&o.Ports.GRPC, "grpc-port", up.DefaultPorts.GRPC, "gRPC port of node 1")
 	f.IntVar(&o.Ports.Peer, "peer-port", up.DefaultPorts.Peer, "peer port of node 1")
 	f.IntVar(&o.Ports.Admin, "admin-port", up.DefaultPorts.Admin, "admin port of node 1")
+	f.IntVar(&o.Ports.Etcd, "etcd-port", up.DefaultEtcdPort, "port of node 1 for etcd's clients; if the default is taken: 2389, 2399, ...")
 	f.Bool("tls", false, "use TLS, with certificates that are created in DIR/tls")
 	f.BoolVar(&o.NoRestart, "no-restart", false, "do not restart nodes that exit")
 	return c
@@ -85,6 +86,7 @@ func forgetDefaults(c *cobra.Command, w *up.Wish) error {
 		value *int
 	}{
 		{"nodes", &w.Nodes}, {"http-port", &w.Ports.HTTP}, {"grpc-port", &w.Ports.GRPC}, {"peer-port", &w.Ports.Peer}, {"admin-port", &w.Ports.Admin},
+		{"etcd-port", &w.Ports.Etcd},
 	} {
 		switch {
 		case !c.Flags().Changed(wish.flag):

@@ -125,6 +125,7 @@ func (m memory) with(w Wish, dir string) (memory, error) {
 	overlay(&m.Ports.GRPC, w.Ports.GRPC)
 	overlay(&m.Ports.Peer, w.Ports.Peer)
 	overlay(&m.Ports.Admin, w.Ports.Admin)
+	overlay(&m.Ports.Etcd, w.Ports.Etcd)
 	if w.TLS != nil {
 		m.TLS = *w.TLS
 	}

@@ -25,6 +25,7 @@ type Ports struct {
 	GRPC  int `json:"grpc"`
 	Peer  int `json:"peer"`
 	Admin int `json:"admin"`
+	Etcd  int `json:"etcd,omitempty"` // 0: see DefaultEtcdPort
 }
 
 // DefaultPorts are used unless the user or cluster.json says otherwise.
@@ -52,6 +53,7 @@ type Node struct {
 	GRPC  string `json:"grpc"`
 	Peer  string `json:"peer"`
 	Admin string `json:"admin"`
+	Etcd  string `json:"etcd,omitempty"`
 	Dir   string `json:"dir"`
 }
 
@@ -70,6 +72,9 @@ func newPlan(m memory, dir string) (Plan, error) {
 			Dir:   filepath.Join(dir, fmt.Sprintf("node-%d", i+1)),
 		})
 	}
+	if m.Ports.Etcd != 0 {
+		p = p.withEtcd(m.Ports.Etcd)
+	}
 	return p, p.distinct()
 }
 
@@ -79,12 +84,16 @@ type listener struct {
 }
 
 func (n Node) listeners() []listener {
-	return []listener{
+	all := []listener{
 		{n.HTTP, fmt.Sprintf("HTTP of node %d", n.ID), "--http-port"},
 		{n.GRPC, fmt.Sprintf("gRPC of node %d", n.ID), "--grpc-port"},
 		{n.Peer, fmt.Sprintf("peers of node %d", n.ID), "--peer-port"},
 		{n.Admin, fmt.Sprintf("admin of node %d", n.ID), "--admin-port"},
 	}
+	if n.Etcd != "" {
+		all = append(all, listener{n.Etcd, fmt.Sprintf("etcd's API of node %d", n.ID), "--etcd-port"})
+	}
+	return all
 }
 
 // distinct refuses ports that overlap or do not exist.
@@ -136,8 +145,11 @@ func (p Plan) serveArgs(n Node) []string {
 	args := []string{"serve",
 		"--cluster", p.Cluster, "--node", strconv.FormatUint(n.ID, 10), "--data-dir", n.Dir, "--join=false",
 		"--http-address", n.HTTP, "--grpc-address", n.GRPC, "--peer-address", n.Peer, "--admin-address", n.Admin}
+	if n.Etcd != "" {
+		args = append(args, "--etcd-address", n.Etcd)
+	}
 	for _, other := range p.Nodes {
-		args = append(args, "--peer", config.FormatPeer(host.Peer{Node: other.ID, Peer: other.Peer, HTTP: other.HTTP, GRPC: other.GRPC, Admin: other.Admin}))
+		args = append(args, "--peer", config.FormatPeer(host.Peer{Node: other.ID, Peer: other.Peer, HTTP: other.HTTP, GRPC: other.GRPC, Admin: other.Admin, Etcd: other.Etcd}))
 	}
 	args = append(args, p.tlsArgs(n)...)
 	if p.DataBytesMax > 0 {

@@ -7,6 +7,7 @@ import (
 
 	"github.com/lockstepdb/lockstep/cluster/host"
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/exit"
+	"github.com/lockstepdb/lockstep/internal/process"
 	"github.com/stretchr/testify/require"
 )
 
@@ -68,4 +69,28 @@ func TestServeArgsNameEveryPeer(t *testing.T) {
 	require.Contains(t, args, "--join=false", "an inherited LOCKSTEP_JOIN would leave nobody to found the cluster")
 	require.Contains(t, args, "1=127.0.0.1:16801,http=127.0.0.1:8081,grpc=127.0.0.1:9081,admin=127.0.0.1:16901")
 	require.Contains(t, args, "2=127.0.0.1:16802,http=127.0.0.1:8082,grpc=127.0.0.1:9082,admin=127.0.0.1:16902")
+}
+
+func TestEtcdPortsGiveWayUnlessTheyWereChosen(t *testing.T) {
+	first, err := process.FreePorts(5 * etcdPortsStep)
+	require.NoError(t, err)
+	ports := Ports{HTTP: first, GRPC: first + 2, Peer: first + 4, Admin: first + 6}
+	p, err := newPlan(newMemory(Wish{Nodes: 2, Ports: ports}), "/data")
+	require.NoError(t, err)
+	taken, err := net.Listen("tcp", process.Loopback(first+etcdPortsStep+1))
+	require.NoError(t, err)
+	defer taken.Close()
+
+	// The first range is the cluster's own, the second is in use. The third is then reserved, though no node listens yet.
+	for _, want := range []int{2, 3} {
+		found, release, err := p.findEtcdPorts(first)
+		require.NoError(t, err)
+		defer release()
+		require.Contains(t, found.serveArgs(found.Nodes[1]), process.Loopback(first+want*etcdPortsStep+1))
+	}
+
+	ports.Etcd = first + etcdPortsStep
+	p, err = newPlan(newMemory(Wish{Nodes: 2, Ports: ports}), "/data")
+	require.NoError(t, err)
+	require.ErrorContains(t, p.checkPorts(), "--etcd-port")
 }

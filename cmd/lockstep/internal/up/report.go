@@ -123,13 +123,13 @@ func (r *textReport) ready(p Plan, _ uint64) {
 	var b strings.Builder // one Write, so that it is never torn
 	fmt.Fprintf(&b, "\nLockstep cluster %s: %s, data in %s\n\n", p.Cluster, count(len(p.Nodes), "node"), p.Dir)
 	t := tabwriter.NewWriter(&b, 0, 0, 2, ' ', 0)
-	fmt.Fprintln(t, "NODE\tROLE\tPID\tHTTP\tGRPC\tPEER\tADMIN\tLOG")
+	fmt.Fprintln(t, "NODE\tROLE\tPID\tHTTP\tGRPC\tPEER\tADMIN\tLOG\tETCD")
 	for _, n := range p.Nodes {
 		pid := "-"
 		if n.PID != 0 {
 			pid = strconv.Itoa(n.PID)
 		}
-		fmt.Fprintf(t, "%d\t%s\t%s\t%s://%s\t%s\t%s\thttp://%s\t%s\n", n.ID, n.Role, pid, p.scheme(), n.HTTP, n.GRPC, n.Peer, n.Admin, logName(n.Dir))
+		fmt.Fprintf(t, "%d\t%s\t%s\t%s://%s\t%s\t%s\thttp://%s\t%s\t%s\n", n.ID, n.Role, pid, p.scheme(), n.HTTP, n.GRPC, n.Peer, n.Admin, logName(n.Dir), n.Etcd)
 	}
 	t.Flush()
 	b.WriteString(r.examples(p.running()))

@@ -43,6 +43,13 @@ func Run(ctx context.Context, o Options) error {
 	if err != nil {
 		return err
 	}
+	if d.memory.Ports.Etcd == 0 {
+		var release func()
+		if p, release, err = p.findEtcdPorts(DefaultEtcdPort); err != nil {
+			return err
+		}
+		defer release()
+	}
 	unlock, err := d.claim()
 	if err != nil {
 		return err
