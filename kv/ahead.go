@@ -1,6 +1,10 @@
 package kv
 
-import "github.com/cespare/xxhash/v2"
+import (
+	"slices"
+
+	"github.com/cespare/xxhash/v2"
+)
 
 // aheadCommands is how many commands are looked up ahead together; what they touch fits the first-level cache.
 const aheadCommands = 64
@@ -18,6 +22,9 @@ type ahead struct {
 func (a *ahead) look(s *store, commands []Command) {
 	for i := range commands {
 		a.hashes[i] = xxhash.Sum64(commands[i].Key)
+	}
+	a.touchTables(s, a.hashes[:len(commands)])
+	for i := range commands {
 		a.cells[i] = nil
 		shard, tag := s.place(a.hashes[i])
 		if number := s.shards[shard].table.candidate(tag); number != 0 {
@@ -34,5 +41,27 @@ func (a *ahead) look(s *store, commands []Command) {
 			a.sum ^= v.modRevision
 		}
 		a.cells[i], a.versions[i] = nil, nil
+	}
+}
+
+// lookUp touches versions that the index has found, and their places in the tables.
+func (a *ahead) lookUp(s *store, versions []*version) {
+	for some := range slices.Chunk(versions, aheadCommands) {
+		touch(some)
+		var hashes [aheadCommands]uint64 // those of a are still needed for the commands
+		for i, v := range some {
+			hashes[i] = xxhash.Sum64(v.key())
+		}
+		a.touchTables(s, hashes[:len(some)])
+	}
+}
+
+// touchTables reads where each probe begins. No branch depends on what it reads: one that is mispredicted would make the misses follow each other.
+func (a *ahead) touchTables(s *store, hashes []uint64) {
+	for _, hash := range hashes {
+		shard, tag := s.place(hash)
+		if index := s.shards[shard].table.index; len(index) > 0 {
+			a.sum ^= index[tag&uint32(len(index)-1)]
+		}
 	}
 }

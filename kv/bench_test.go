@@ -286,14 +286,18 @@ func BenchmarkDeleteMost(b *testing.B) {
 }
 
 func (w *benchWriter) deleteMost() {
-	i := benchKeys/10 - 1
-	next := func() (uint64, bool) { i++; return uint64(i), i < benchKeys }
+	i := 0
+	next := func() (uint64, bool) {
+		if i++; i%10 == 0 { // those that stay are spread over all of the heap
+			i++
+		}
+		return uint64(i), i < benchKeys
+	}
 	for w.encode(Delete, next) > 0 {
 		w.apply()
 		w.maintain(256)
 	}
-	for w.maintain(256) {
-	}
+	rest(w.maintain)
 }
 
 func (w *benchWriter) maintain(steps int) bool {

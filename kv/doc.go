@@ -33,6 +33,7 @@
 //	store.go, reading.go  put them together
 //	txn.go, txn_apply.go  transactions
 //	leases.go             leases and their keys
+//	maintain.go, pack.go  giving memory back
 //	settings.go           limits, log time and the version of the state
 //
 // The floor is the oldest revision that can be read, and part of the state (floor.go). In version 1 it is the newest revision.

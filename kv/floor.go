@@ -21,6 +21,9 @@ const stretchesMin = 128
 // Compacted is the oldest revision that can be read. Safe for concurrent use.
 func (m *Machine) Compacted() uint64 { return m.compacted() }
 
+// HistoryBytes is the size of the history as Limits.HistoryBytes counts it. Safe for concurrent use.
+func (m *Machine) HistoryBytes() int64 { return m.published.historyBytes.Load() }
+
 func (s *store) compacted() uint64 {
 	if floor := s.floor.Load(); floor != noHistory {
 		return floor

@@ -126,3 +126,10 @@ func (h *history) letGo() {
 	}
 	h.blocks.Store(next)
 }
+
+// shrink drops the blocks of forgotten writes without waiting for further writes, if they are most of all. Not while a snapshot is read.
+func (h *history) shrink() {
+	if b := h.blocks.Load(); b != nil && len(b.list) > 2 && h.begin-b.first > h.end-h.begin {
+		h.letGo()
+	}
+}

@@ -7,7 +7,7 @@ import (
 )
 
 // Item is a key's value and metadata. Value must not be changed; it stays valid and constant for as long as it is held.
-// It shares its memory with the key, whose bytes it keeps alive.
+// It shares its memory with the key, and in a store that has shrunk with up to 32 KiB of others, which it keeps alive.
 type Item struct {
 	Value                                []byte
 	CreateRevision, ModRevision, Version uint64
@@ -25,7 +25,6 @@ type Machine struct {
 	ahead    ahead         // scratch of Apply
 	digest   xxhash.Digest // scratch of commandHash
 	replayed uint64        // commands answered from a session's results
-	rebuild  rebuild
 
 	settings
 	requests requestKeys
@@ -45,6 +44,7 @@ type published struct {
 	keys, dataBytes, sessions, keptVersions atomic.Int64
 	rebuilds, sessionsEvicted, replayed     atomic.Int64
 	leases, leasesExpired, leasesDue        atomic.Int64
+	historyBytes                            atomic.Int64
 	frozen                                  atomic.Bool
 }
 
@@ -53,7 +53,7 @@ func New(o Options) (*Machine, error) {
 	if err := o.Validate(); err != nil {
 		return nil, err
 	}
-	m := &Machine{sessions: newSessions(), rebuild: rebuild{shard: -1}, settings: settings{version: 1}}
+	m := &Machine{sessions: newSessions(), settings: settings{version: 1}}
 	m.store.init(o.WithDefaults())
 	m.bounds = m.options
 	return m, nil
@@ -119,6 +119,7 @@ func (m *Machine) publish() {
 	p := &m.published
 	storeChanged(&p.keys, m.keys)
 	storeChanged(&p.dataBytes, m.dataBytes)
+	storeChanged(&p.historyBytes, int64(m.historyBytes))
 	storeChanged(&p.sessions, int64(m.sessions.count))
 	storeChanged(&p.sessionsEvicted, int64(m.sessions.evicted))
 	storeChanged(&p.replayed, int64(m.replayed))

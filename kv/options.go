@@ -29,7 +29,7 @@ type Options struct {
 	SessionsMax int
 	// SessionWindow is 1..SessionWindowLimit; default 1,024: the outstanding sequence numbers of one session.
 	SessionWindow int
-	// A shard is rebuilt in background steps when, since its last rebuild, it saw at least RebuildOperationsMin writes
+	// A shard's table is rebuilt in the background when, since its last rebuild, it saw at least RebuildOperationsMin writes
 	// (default 512), of which at least RebuildDeletesMin deletes (default 256), and holds fewer keys than
 	// RebuildSparseRatio (above 0, at most 0.9, default 0.5) of the most that it held. Higher values give memory back
 	// sooner and copy more. May differ between nodes.

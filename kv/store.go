@@ -37,6 +37,7 @@ type store struct {
 	retained        uint64    // bytes of everything in the history, with what is below the floor and not forgotten yet
 	snapshot        *Snapshot
 	sparse          []int32 // shards that wait for a rebuild
+	packing         packing
 	options         Options
 }
 
@@ -203,7 +204,7 @@ func (s *store) release() {
 	s.leases.release()
 	s.cells.pages.Store(nil)
 	s.history.blocks.Store(nil)
-	s.snapshot = nil
+	s.snapshot, s.packing = nil, packing{}
 }
 
 // remove deletes a key under a revision that is committed later. It returns the version that it had, nil if there was none.
@@ -239,6 +240,7 @@ const forgetMax = 16
 // commit makes everything visible that was written since the last one.
 func (s *store) commit(revision uint64) {
 	s.revision.Store(revision)
+	s.packing.peak = max(s.packing.peak, s.size())
 	s.forget(forgetMax)
 }
 
@@ -268,6 +270,9 @@ func (s *store) forget(writes int) (more bool) {
 		}
 		h.begin++
 		s.retained -= was.historyBytes()
+		if was.packed() {
+			s.packing.lost += was.dataBytes()
+		}
 		if now.deleted() {
 			s.bury(now)
 		}

@@ -277,6 +277,7 @@ func (m *Machine) removeSome(op *txnOp, keys int) (removed int, more bool) {
 			r.from = nil
 			return removed, false
 		}
+		m.ahead.lookUp(&m.store, some[:n])
 		for _, v := range some[:n] {
 			r.deleted(op, v)
 			at := m.touch(v.key())

@@ -25,6 +25,7 @@ const (
 	valueLengthBits = 27 // ValueBytesLimit fits
 	deletedFlag     = 1 << valueLengthBits
 	leasedFlag      = 2 << valueLengthBits
+	packedFlag      = 4 << valueLengthBits // it shares its allocation, see packing
 )
 
 // absent is what a key without any version has: it was deleted before everything.
@@ -67,6 +68,7 @@ func (v *version) keyBytes() int   { return int(uint16(v.versionAndKey)) }
 func (v *version) valueBytes() int { return int(v.numberAndValue & (1<<valueLengthBits - 1)) }
 func (v *version) version() uint64 { return v.versionAndKey >> 16 }
 func (v *version) deleted() bool   { return v.numberAndValue&deletedFlag != 0 }
+func (v *version) packed() bool    { return v.numberAndValue&packedFlag != 0 }
 func (v *version) number() uint32  { return uint32(v.numberAndValue >> 32) }
 
 func (v *version) lease() uint64 {
@@ -104,8 +106,15 @@ func (v *version) historyBytes() uint64 {
 	return uint64(v.dataBytes())
 }
 
-// copied is the same version in new memory.
-func (v *version) copied() *version {
-	h := head{v.createRevision, v.modRevision, v.version(), v.deleted(), v.number(), v.lease()}
-	return newVersion(h, v.key(), v.value())
+// words is all of its memory.
+func (v *version) words() []uint64 {
+	return unsafe.Slice((*uint64)(unsafe.Pointer(v)), (versionHeadBytes+v.keyBytes()+v.valueBytes()+7)/8+int(bit(v.numberAndValue&leasedFlag != 0)))
+}
+
+// packInto copies the version into a part of a block, as long as its words.
+func (v *version) packInto(room []uint64) *version {
+	copy(room, v.words())
+	copied := (*version)(unsafe.Pointer(unsafe.SliceData(room)))
+	copied.numberAndValue |= packedFlag
+	return copied
 }
