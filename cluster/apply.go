@@ -80,12 +80,16 @@ func (n *Node) applyCommands(e *raftpb.Entry) (done bool) {
 			return false
 		}
 	}
+	expired := n.machine.Expired()
 	done, id, results := n.machine.Continue(max(1, int((n.config.ApplyBytesMax-q.bytes)/applyKeyBytes)))
 	if q.begun = !done; done {
 		q.id, q.results = id, results
 		for i := range results {
 			q.bytes += results[i].Changed * applyKeyBytes
 		}
+		q.bytes += (n.machine.Expired() - expired) * applyKeyBytes
+	} else {
+		q.bytes = n.config.ApplyBytesMax // or the Step would continue with it after proposing
 	}
 	return done
 }

@@ -49,3 +49,18 @@ func TestALargeDeleteTakesSeveralSteps(t *testing.T) {
 	require.False(t, found)
 	require.Equal(t, applied+1, node.machine.Applied())
 }
+
+// A Step that proposes applies twice, and both times count for one bound.
+func TestAStepThatProposesWritesNoMoreKeys(t *testing.T) {
+	node := soloNode(t)
+	node.config.VersionMax, node.config.ApplyBytesMax = 2, 100*applyKeyBytes
+	var puts []kv.Op
+	for i := range 300 {
+		puts = append(puts, kv.Op{Kind: kv.OpPut, Key: fmt.Appendf(nil, "k/%03d", i)})
+	}
+	e := node.Step(Event{Kind: EventPropose, ID: 1, Command: &kv.Command{Kind: kv.Transaction, Txn: &kv.Txn{Then: puts}}})
+	node.Step(Event{Kind: EventPersisted, ID: e.Appends[0].ID})
+	e = node.Step(Event{Kind: EventPropose, ID: 2, Command: &kv.Command{Kind: kv.Put, Key: []byte("other")}})
+	require.Empty(t, e.Replies)
+	require.Len(t, node.Step().Replies, 1)
+}
