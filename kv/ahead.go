@@ -20,6 +20,9 @@ type ahead struct {
 }
 
 func (a *ahead) look(s *store, commands []Command) {
+	if a.lookUpLeases(&s.leases, commands) == len(commands) {
+		return
+	}
 	for i := range commands {
 		a.hashes[i] = xxhash.Sum64(commands[i].Key)
 	}
@@ -64,4 +67,22 @@ func (a *ahead) touchTables(s *store, hashes []uint64) {
 			a.sum ^= index[tag&uint32(len(index)-1)]
 		}
 	}
+}
+
+// lookUpLeases touches the leases of the keep-alives among the commands, and counts these.
+func (a *ahead) lookUpLeases(l *leases, commands []Command) (count int) {
+	if len(l.terms) == 0 {
+		return 0
+	}
+	var slots [aheadCommands]uint32
+	for i := range commands {
+		if c := &commands[i]; c.Kind == KeepAlive {
+			slots[count] = l.slots[c.Lease]
+			count++
+		}
+	}
+	for _, slot := range slots[:count] {
+		a.sum ^= l.terms[slot].ttlMillis
+	}
+	return count
 }

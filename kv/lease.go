@@ -41,7 +41,8 @@ func (m *Machine) LeaseKeys(id uint64, after []byte, limit int) (keys [][]byte) 
 	if !found {
 		return nil
 	}
-	k, pages := &l.keys[slot], l.cells.load()
+	k, pages := l.keys[slot], l.cells.load()
+	k.expand() // a copy
 	part, at := 0, 0
 	if after != nil {
 		part, at = k.search(pages, append(after[:len(after):len(after)], 0))

@@ -37,6 +37,7 @@ type leaseTerm struct {
 // leaseEnd is an entry of the queue: the lease ends at that log time or later.
 type leaseEnd struct {
 	millis uint64
+	id     uint64 // many end together, and looking it up would miss the cache
 	slot   uint32
 }
 
@@ -60,7 +61,7 @@ func (l *leases) add(t leaseTerm) {
 		l.terms, l.keys, l.places = append(l.terms, t), append(l.keys, leaseKeys{}), append(l.places, 0)
 	}
 	l.slots[t.id] = slot
-	l.queue = append(l.queue, leaseEnd{t.endMillis, slot})
+	l.queue = append(l.queue, leaseEnd{t.endMillis, t.id, slot})
 	l.up(len(l.queue) - 1)
 }
 
@@ -117,7 +118,7 @@ func (l *leases) due(millis uint64) (slot uint32, due bool) {
 }
 
 func (l *leases) before(a, b leaseEnd) bool {
-	return a.millis < b.millis || a.millis == b.millis && l.terms[a.slot].id < l.terms[b.slot].id
+	return a.millis < b.millis || a.millis == b.millis && a.id < b.id
 }
 
 func (l *leases) put(at int, e leaseEnd) { l.queue[at], l.places[e.slot] = e, uint32(at) }
@@ -180,9 +181,18 @@ func (l *leases) move(key []byte, number uint32, from, to uint64) {
 type leaseKeys struct {
 	parts [][]uint32 // none is empty
 	count int
+	// only is the key of a lease that has had no other, instead of parts: most are like that, and give the collector nothing to follow.
+	only uint32
 }
 
 const leasePartMax = 512
+
+// expand moves the only key into the parts.
+func (k *leaseKeys) expand() {
+	if k.only != 0 {
+		k.parts, k.only = [][]uint32{{k.only}}, 0
+	}
+}
 
 // search returns the place of the first key at or above a key. It may be behind the last one of a part.
 func (k *leaseKeys) search(p pages, key []byte) (part, at int) {
@@ -196,11 +206,11 @@ func (k *leaseKeys) search(p pages, key []byte) (part, at int) {
 }
 
 func (k *leaseKeys) insert(p pages, key []byte, number uint32) {
-	k.count++
-	if len(k.parts) == 0 {
-		k.parts = [][]uint32{{number}}
+	if k.count++; k.count == 1 {
+		k.only = number
 		return
 	}
+	k.expand()
 	part, at := k.search(p, key)
 	numbers := slices.Insert(k.parts[part], at, number)
 	k.parts[part] = numbers
@@ -215,7 +225,10 @@ func (k *leaseKeys) insert(p pages, key []byte, number uint32) {
 }
 
 func (k *leaseKeys) remove(p pages, key []byte) {
-	k.count--
+	if k.count--; k.count == 0 {
+		*k = leaseKeys{}
+		return
+	}
 	part, at := k.search(p, key)
 	if k.parts[part] = slices.Delete(k.parts[part], at, at+1); len(k.parts[part]) == 0 {
 		k.parts = slices.Delete(k.parts, part, part+1)
@@ -224,8 +237,8 @@ func (k *leaseKeys) remove(p pages, key []byte) {
 
 // first returns the cell of the first key, 0 if there is none.
 func (k *leaseKeys) first() uint32 {
-	if k.count == 0 {
-		return 0
+	if len(k.parts) == 0 {
+		return k.only
 	}
 	return k.parts[0][0]
 }

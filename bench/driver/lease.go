@@ -126,7 +126,7 @@ func (k *etcdKeeper) add(id int64) {
 }
 
 // keepPause is the least time between two rounds of keep-alives: that of Lockstep's client.
-const keepPause = 20 * time.Millisecond
+const keepPause = 40 * time.Millisecond
 
 func (k *etcdKeeper) send(ctx context.Context, stream etcdpb.Lease_LeaseKeepAliveClient) {
 	for wait.For(ctx, keepPause) {

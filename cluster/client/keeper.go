@@ -12,7 +12,9 @@ import (
 
 const (
 	// keepInterval is the time between two rounds of keep-alives, unless a TTL is very short: what falls due within it goes together.
-	keepInterval = 20 * time.Millisecond
+	keepInterval = 40 * time.Millisecond
+	// keepRoundLeases is how many leases stay together in a round.
+	keepRoundLeases = 2048
 	// suspendInterval is how long a timer may take to notice that the machine was suspended.
 	suspendInterval = 250 * time.Millisecond
 	// keepRest is the part of a TTL that passes before leases are renewed again whose last keep-alive failed for good.
@@ -170,7 +172,7 @@ func (k *keeper) look(now int64) (due []*Lease, wait time.Duration, more bool) {
 			continue
 		}
 		// All that fell due during an outage would stay one round permanently, and delay other requests each time.
-		l.early = min(time.Duration(len(due)/messageOperationsMax)*keepInterval, l.ttl/keepSpread)
+		l.early = min(time.Duration(len(due)/keepRoundLeases)*keepInterval, l.ttl/keepSpread)
 		l.asked = true
 		k.schedule(l)
 		due = append(due, l)

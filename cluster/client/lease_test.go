@@ -146,7 +146,7 @@ func heldLeases(t *testing.T, f *fakeCluster, count int) (k *keeper, all []*Leas
 
 func TestALargeRoundTakesFewMessagesAndIsSpread(t *testing.T) {
 	f := newFakeCluster(t, 1)
-	k, all, now := heldLeases(t, f, 3*messageOperationsMax)
+	k, all, now := heldLeases(t, f, keepRoundLeases+messageOperationsMax)
 	due, _, _ := k.look(now.Add(int64(19 * time.Second)))
 	require.Empty(t, due)
 	due, _, _ = k.look(now.Add(int64(2 * time.Second)))
@@ -165,7 +165,7 @@ func TestALargeRoundTakesFewMessagesAndIsSpread(t *testing.T) {
 			rounds = append(rounds, len(due))
 		}
 	}
-	require.Equal(t, []int{messageOperationsMax, messageOperationsMax, messageOperationsMax}, rounds)
+	require.Equal(t, []int{messageOperationsMax, keepRoundLeases}, rounds)
 	lostAt := all[0].rule.LostAt()
 	_, wait, _ := k.look(lostAt - 1)
 	require.EqualValues(t, 1, wait, "the loss is not rounded")

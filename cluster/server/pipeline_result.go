@@ -112,7 +112,10 @@ func (b *responseBatch) failure(o *operation) *failure {
 func (b *responseBatch) next(id uint64) *kvpb.OperationResult {
 	p := b.p
 	if b.count == len(p.results) {
-		p.results = append(p.results, new(kvpb.OperationResult))
+		more := make([]kvpb.OperationResult, min(b.count+1, resultsAllocatedMax))
+		for i := range more {
+			p.results = append(p.results, &more[i])
+		}
 	}
 	r := p.results[b.count]
 	b.count++
@@ -200,3 +203,6 @@ func (b *responseBatch) dropValues() {
 
 // resultsKept bounds the results that a stream keeps for reuse.
 const resultsKept = 1024
+
+// resultsAllocatedMax is how many results share an allocation: a stream of keep-alives needs thousands, and uses them once.
+const resultsAllocatedMax = 128
