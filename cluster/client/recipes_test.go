@@ -200,3 +200,18 @@ func TestACopyFollows(t *testing.T) {
 	require.ErrorIs(t, copied.Wait(ctx, ^uint64(0)), context.Canceled)
 	require.Error(t, copied.Err())
 }
+
+func TestOtherKeysUnderItsNameDoNotHoldALock(t *testing.T) {
+	c, ctx := client.NewFake(t, 1).Connect(t), client.Within(t, patience)
+	for _, key := range []string{"jobs/config", "jobs/0", "jobs/17"} {
+		_, err := c.Put(ctx, []byte(key), nil)
+		require.NoError(t, err)
+	}
+	_, err := recipes.TryLock(ctx, c, "jobs/nightly", recipes.Options{TTL: patience})
+	require.NoError(t, err)
+	held, err := recipes.TryLock(ctx, c, "jobs", recipes.Options{TTL: patience})
+	require.NoError(t, err)
+	leader, err := recipes.Leader(ctx, c, "jobs")
+	require.NoError(t, err)
+	require.Equal(t, held.Key(), leader.Key)
+}

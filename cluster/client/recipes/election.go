@@ -33,7 +33,7 @@ func Leader(ctx context.Context, c *client.Client, name string) (client.KeyValue
 		if err != nil {
 			return client.KeyValue{}, err
 		}
-		if !first.Found || one.CreateRevision < first.CreateRevision {
+		if isPlace(queueOf(name), &one) && (!first.Found || one.CreateRevision < first.CreateRevision) {
 			first = one
 		}
 	}
@@ -56,7 +56,7 @@ func Observe(ctx context.Context, c *client.Client, name string) iter.Seq2[clien
 			changed := candidates.Changed()
 			var first client.KeyValue
 			for one := range candidates.All() {
-				if !first.Found || one.CreateRevision < first.CreateRevision {
+				if isPlace(queueOf(name), &one) && (!first.Found || one.CreateRevision < first.CreateRevision) {
 					first = one
 				}
 			}

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"strconv"
 	"time"
 
 	"github.com/lockstepdb/lockstep/cluster/client"
@@ -39,6 +40,14 @@ type line struct {
 }
 
 func queueOf(name string) []byte { return append([]byte(name), '/') }
+
+// isPlace says whether a key under a queue's prefix is a place in it: a lease in hexadecimal, which etcd's clients write without leading zeros. Ordinary
+// keys and the places of a lock with a longer name are none: a client could wait for them permanently.
+func isPlace(queue []byte, one *client.KeyValue) bool {
+	name := string(one.Key[len(queue):])
+	lease, err := strconv.ParseUint(name, 16, 64)
+	return err == nil && (len(name) == 16 || lease != 0 && lease == one.Lease)
+}
 
 // join enters a queue at its end.
 func join(ctx context.Context, c *client.Client, name string, o Options) (*place, line, error) {
@@ -98,6 +107,7 @@ func (p *place) before(l line) (*client.KeyValue, error) {
 	present := false
 	for i := range l.places {
 		switch one := &l.places[i]; {
+		case !isPlace(p.queue, one):
 		case one.CreateRevision == p.revision && string(one.Key) == string(p.key):
 			present = true
 		case one.CreateRevision < p.revision && (last == nil || last.CreateRevision < one.CreateRevision):
