@@ -1,6 +1,8 @@
 package server
 
 import (
+	"slices"
+
 	"github.com/lockstepdb/lockstep/cluster/server/access"
 	"github.com/lockstepdb/lockstep/kv"
 )
@@ -46,10 +48,15 @@ func (s *Server) readLease(g *access.Grant, lease uint64, after []byte, limit in
 	one, found := m.Lease(lease)
 	state := &leaseState{Lease: one, revision: m.Revision()}
 	if limit > 0 {
-		if !s.mayUseKeys(g, access.Read, lease) {
+		state.keys = m.LeaseKeys(lease, after, min(limit, leaseKeysMax))
+	}
+	// The keys that are returned are checked themselves: the lease may have others by now.
+	hidden := func(key []byte) bool { return s.o.Access != nil && !g.AllowsKey(access.Read, key) }
+	if !s.mayUseKeys(g, access.Read, lease) || slices.ContainsFunc(state.keys, hidden) {
+		if limit > 0 {
 			return nil, failPermissionDenied.with("the lease has keys that the caller may not read", facts{})
 		}
-		state.keys = m.LeaseKeys(lease, after, min(limit, leaseKeysMax))
+		state.Keys = 0
 	}
 	switch {
 	case m.Released():
