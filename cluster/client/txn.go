@@ -130,8 +130,11 @@ func OpDelete(key []byte) Op {
 }
 
 // OpDeletePrefix deletes all keys that begin with prefix; an empty one stands for all keys.
-func OpDeletePrefix(prefix []byte) Op {
-	key, end := kvpb.Bounds(prefix, nil, nil)
+func OpDeletePrefix(prefix []byte) Op { return OpDeleteRange(prefix, nil, nil) }
+
+// OpDeleteRange deletes the keys that begin with prefix, are not before from, and are before to. Those of the three that are empty don't limit it.
+func OpDeleteRange(prefix, from, to []byte) Op {
+	key, end := kvpb.Bounds(prefix, from, to)
 	return Op{&kvpb.TxnOperation{Operation: &kvpb.TxnOperation_Delete{Delete: &kvpb.TxnDelete{Key: key, RangeEnd: end}}}}
 }
 
@@ -166,7 +169,7 @@ type TxnResult struct {
 type OpResult struct {
 	Page               // of OpGet and OpList
 	Previous *KeyValue // of OpPut: nil if the key did not exist
-	Deleted  uint64    // of OpDelete and OpDeletePrefix
+	Deleted  uint64    // of OpDelete, OpDeletePrefix and OpDeleteRange
 }
 
 // Commit applies the transaction. That the compares don't hold is no error. As any write it takes effect once, however often the client has to send it.

@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"io"
 	"os"
+	"slices"
 	"time"
 
 	"github.com/lockstepdb/lockstep/cluster/client"
@@ -237,29 +238,16 @@ func newKVDel() *cobra.Command {
 	c := &cobra.Command{
 		Use:     "del KEY",
 		Aliases: []string{"delete"},
-		Short:   "Delete a key, or all with a prefix",
+		Short:   "Delete a key, or all of a range",
 		Args:    args(0, 1),
-		Long:    "Delete a key, or together all keys that begin with a prefix. Deleting an absent key is no error.",
-		Example: "  lockstep kv del greeting\n  lockstep kv del lock --if-revision 17\n  lockstep kv delete --prefix tmp/",
+		Long:    "Delete a key, or together all keys that --prefix, --from and --to select. Deleting an absent key is no error.",
+		Example: "  lockstep kv del greeting\n  lockstep kv del lock --if-revision 17\n  lockstep kv delete --prefix tmp/\n  lockstep kv delete --prefix log/ --to log/2026",
 		RunE: func(c *cobra.Command, given []string) error {
-			prefix, err := c.Flags().GetString("prefix")
-			switch {
-			case err != nil:
+			if slices.ContainsFunc(rangeFlags, c.Flags().Changed) {
+				return deleteRange(c, given)
+			}
+			if err := args(1, 1)(c, given); err != nil {
 				return err
-			case !c.Flags().Changed("prefix"):
-				if err := args(1, 1)(c, given); err != nil {
-					return err
-				}
-			case len(given) > 0 || c.Flags().Changed("if-revision"):
-				return usage(c, errors.New("--prefix stands alone, without KEY and --if-revision"))
-			case prefix == "":
-				return usage(c, errors.New("--prefix is empty, which would delete all keys: if you mean that, run `lockstep kv txn 'then delete prefix \"\"'`"))
-			default:
-				b, err := bytesOf(c, prefix)
-				if err != nil {
-					return err
-				}
-				return deletePrefix(c, b)
 			}
 			key, err := bytesOf(c, given[0])
 			if err != nil {
@@ -280,6 +268,7 @@ func newKVDel() *cobra.Command {
 	}
 	addRevision(c)
 	c.Flags().String("prefix", "", "delete all keys that begin with this")
+	addBounds(c)
 	addClientFlags(c, kvTimeout)
 	return c
 }

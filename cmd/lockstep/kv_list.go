@@ -44,13 +44,27 @@ The table shortens long values, and quotes keys and values that are not plain te
 	f.Bool("count", false, "print only how many keys there are")
 	f.Int("limit", 0, "print this many keys at most")
 	f.Bool("reverse", false, "begin with the last key")
-	f.String("from", "", "leave out the keys before this one")
-	f.String("to", "", "leave out this key and those after it")
+	addBounds(c)
 	f.Uint64("revision", 0, "print the keys as they were at this revision of the store")
 	f.Bool("stale", false, "read what the node has, however old")
 	addClientFlags(c, kvTimeout)
 	f.Lookup("timeout").Usage = "how long the command may wait for the next keys"
 	return c
+}
+
+// addBounds gives a command about a range its --from and --to.
+func addBounds(c *cobra.Command) {
+	f := c.Flags()
+	f.String("from", "", "leave out the keys before this one")
+	f.String("to", "", "leave out this key and those after it")
+}
+
+// bounds reads them.
+func bounds(c *cobra.Command) (from, to []byte, err error) {
+	if from, err = bytesOf(c, c.Flag("from").Value.String()); err == nil {
+		to, err = bytesOf(c, c.Flag("to").Value.String())
+	}
+	return from, to, err
 }
 
 // rangeOptions reads the flags of list.
@@ -65,17 +79,11 @@ func rangeOptions(c *cobra.Command) (options []client.RangeOption, err error) {
 			options = append(options, option)
 		}
 	}
-	for name, option := range map[string]func([]byte) client.BoundOption{"from": client.From, "to": client.To} {
-		text, err := f.GetString(name)
-		if err != nil {
-			return nil, err
-		}
-		key, err := bytesOf(c, text)
-		if err != nil {
-			return nil, err
-		}
-		options = append(options, option(key))
+	from, to, err := bounds(c)
+	if err != nil {
+		return nil, err
 	}
+	options = append(options, client.From(from), client.To(to))
 	limit, err := f.GetInt("limit")
 	if err == nil && f.Changed("limit") && limit < 1 {
 		err = usage(c, fmt.Errorf("--limit %d is not above 0", limit))

@@ -146,10 +146,33 @@ func keys(n uint64) string {
 	return fmt.Sprintf("%d keys", n)
 }
 
-// deletePrefix deletes all keys with a prefix by one transaction.
-func deletePrefix(c *cobra.Command, prefix []byte) error {
+// rangeFlags make del delete a range.
+var rangeFlags = []string{"prefix", "from", "to"}
+
+// deleteRange deletes all keys of a range by one transaction.
+func deleteRange(c *cobra.Command, given []string) error {
+	if len(given) > 0 || c.Flags().Changed("if-revision") {
+		return usage(c, errors.New("--prefix, --from and --to go without KEY and --if-revision"))
+	}
+	for _, name := range rangeFlags { // a script's variable may be empty by mistake
+		switch f := c.Flag(name); {
+		case !f.Changed || f.Value.String() != "":
+		case name == "prefix":
+			return usage(c, errors.New("--prefix is empty, which would delete all keys: if you mean that, run `lockstep kv txn 'then delete prefix \"\"'`"))
+		default:
+			return usage(c, fmt.Errorf("--%s is empty: leave it out if the range has no such bound", name))
+		}
+	}
+	prefix, err := bytesOf(c, c.Flag("prefix").Value.String())
+	if err != nil {
+		return err
+	}
+	from, to, err := bounds(c)
+	if err != nil {
+		return err
+	}
 	return withClient(c, func(ctx context.Context, cl *client.Client) error {
-		r, err := cl.Txn().Then(client.OpDeletePrefix(prefix)).Commit(ctx)
+		r, err := cl.Txn().Then(client.OpDeleteRange(prefix, from, to)).Commit(ctx)
 		if err != nil {
 			return err
 		}

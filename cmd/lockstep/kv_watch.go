@@ -32,9 +32,12 @@ watch from the revision after that of the list.`,
 	}
 	f := c.Flags()
 	f.String("key", "", "watch this key alone")
+	addBounds(c)
+	f.String("only", "", "print only \"puts\" or only \"deletes\"")
+	f.Bool("progress", false, "also print up to which revision everything was printed, when other keys have changed")
 	f.Uint64("revision", 0, "begin with the changes of this revision of the store")
 	f.Int("limit", 0, "exit after this many changes")
-	f.Bool("previous", false, "with --json: also print what each key had before")
+	f.Bool("previous", false, "also print what each key had before")
 	addClientFlags(c, kvTimeout)
 	f.Lookup("timeout").Usage = "how long a node may take to begin the watch"
 	return c
@@ -50,6 +53,8 @@ func watch(c *cobra.Command, given []string) error {
 	switch {
 	case single && len(given) > 0:
 		return usage(c, errors.New("PREFIX and --key exclude each other"))
+	case single && (f.Changed("from") || f.Changed("to")):
+		return usage(c, errors.New("--key goes without --from and --to"))
 	case single && name == "":
 		return usage(c, errors.New("--key is empty"))
 	case len(given) > 0:
@@ -73,9 +78,21 @@ func watch(c *cobra.Command, given []string) error {
 	if err != nil {
 		return err
 	}
-	options := []client.WatchOption{client.Since(revision)}
+	from, to, err := bounds(c)
+	if err != nil {
+		return err
+	}
 	if single {
-		options = append(options, client.To(append(key[:len(key):len(key)], 0))) // no other key is between the two
+		to = append(key[:len(key):len(key)], 0) // no other key is between the two
+	}
+	options := []client.WatchOption{client.Since(revision), client.From(from), client.To(to)}
+	switch only := c.Flag("only").Value.String(); {
+	case only == "puts":
+		options = append(options, client.PutsOnly())
+	case only == "deletes":
+		options = append(options, client.DeletesOnly())
+	case f.Changed("only"):
+		return usage(c, fmt.Errorf("--only %q is neither puts nor deletes", only))
 	}
 	if previous, err := f.GetBool("previous"); err != nil {
 		return err
@@ -96,7 +113,11 @@ func printChanges(c *cobra.Command, cl *client.Client, ctx context.Context, key 
 	if wantsJSON(c) {
 		p.json = json.NewEncoder(out)
 	}
-	began := false
+	progress, err := c.Flags().GetBool("progress")
+	if err != nil {
+		return err
+	}
+	began, reached := false, uint64(0)
 	for batch, err := range cl.WatchBatches(ctx, key, options...) {
 		if err != nil {
 			return err
@@ -105,6 +126,12 @@ func printChanges(c *cobra.Command, cl *client.Client, ctx context.Context, key 
 			began = true
 			fmt.Fprintf(c.ErrOrStderr(), "watching from revision %d on\n", batch.Revision+1)
 		}
+		if progress && len(batch.Changes) == 0 && batch.Revision > reached {
+			if err := p.progress(batch.Revision); err != nil {
+				return err
+			}
+		}
+		reached = batch.Revision
 		for i := range batch.Changes {
 			if err := p.print(&batch.Changes[i]); err != nil {
 				return err
@@ -163,10 +190,22 @@ func (p *changePrinter) print(change *client.Change) error {
 		}
 		return p.json.Encode(line)
 	}
+	was := ""
+	if change.Previous != nil {
+		was = "  (was " + shortened(change.Previous.Value, p.text) + ")"
+	}
 	if change.Deleted {
-		_, err := fmt.Fprintf(p.out, "%d  delete  %s\n", change.ModRevision, p.text(change.Key))
+		_, err := fmt.Fprintf(p.out, "%d  delete  %s%s\n", change.ModRevision, p.text(change.Key), was)
 		return err
 	}
-	_, err := fmt.Fprintf(p.out, "%d  put     %s  %s\n", change.ModRevision, p.text(change.Key), shortened(change.Value, p.text))
+	_, err := fmt.Fprintf(p.out, "%d  put     %s  %s%s\n", change.ModRevision, p.text(change.Key), shortened(change.Value, p.text), was)
+	return err
+}
+
+func (p *changePrinter) progress(revision uint64) error {
+	if p.json != nil {
+		return p.json.Encode(map[string]uint64{"progress": revision})
+	}
+	_, err := fmt.Fprintf(p.out, "%d  progress\n", revision)
 	return err
 }
