@@ -225,3 +225,10 @@ func TestMemoryLimit(t *testing.T) {
 	require.NoError(t, err)
 	require.Positive(t, bytes)
 }
+
+func TestTheDefaultHistoryFitsASmallMemory(t *testing.T) {
+	usual := Default().KV.HistoryBytes
+	require.Equal(t, usual, historyWithin(usual, 8<<30))
+	require.EqualValues(t, 16<<20, historyWithin(usual, 256<<20))
+	require.EqualValues(t, 100<<20, historyWithin(100<<20, 256<<20), "an operator's choice stays")
+}

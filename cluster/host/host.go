@@ -115,6 +115,7 @@ func Open(c Config, d Dependencies) (*Host, error) {
 		}
 		c.KV.DataBytesMax = Size(limit)
 	}
+	c.KV.HistoryBytes = HistoryLimit(c.KV.HistoryBytes)
 	secured, err := openSecurity(&c)
 	if err != nil {
 		return nil, err

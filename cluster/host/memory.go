@@ -22,6 +22,23 @@ func DataLimit() (bytes int64, err error) {
 	return bytes / 2, err
 }
 
+// HistoryLimit is what kv.history-bytes amounts to on this machine. A store that is full must still fit when its history begins, so the default is
+// lowered where memory is small.
+func HistoryLimit(configured Size) Size {
+	memory, err := MemoryLimit()
+	if err != nil {
+		return configured
+	}
+	return historyWithin(configured, memory)
+}
+
+func historyWithin(configured Size, memory int64) Size {
+	if configured != Default().KV.HistoryBytes {
+		return configured
+	}
+	return min(configured, Size(memory/16))
+}
+
 // memoryLimit is what this process may use, in bytes, and where that is said: the smaller of the machine's memory and the
 // limits of the process's control groups.
 func memoryLimit() (bytes int64, source string, err error) {

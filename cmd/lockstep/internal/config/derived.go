@@ -15,6 +15,9 @@ func derive(c host.Config) (host.Config, map[string]string) {
 			c.KV.DataBytesMax, why["kv.data-bytes-max"] = host.Size(limit), "half of the memory limit"
 		}
 	}
+	if limit := host.HistoryLimit(c.KV.HistoryBytes); limit != c.KV.HistoryBytes {
+		c.KV.HistoryBytes, why["kv.history-bytes"] = limit, "a sixteenth of the memory limit"
+	}
 	if c.Raft.LeaseDrift == 0 {
 		node := cluster.Config{TickNanos: int64(c.Raft.Tick), ElectionTicks: c.Raft.ElectionTicks}.WithDefaults()
 		c.Raft.LeaseDrift, why["raft.lease-drift"] = host.Duration(node.LeaseDriftNanos), "an eighth of the election timeout"
