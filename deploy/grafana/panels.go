@@ -97,6 +97,15 @@ var rows = []row{
 			{"min(lockstep_kv_data_limit_bytes{@})", "limit"},
 		}},
 		{"Readable revisions", "short", "Lists and reads at older ones are refused as compacted. See kv.history-bytes and kv.history-time.", each("lockstep_kv_revision{@} - lockstep_kv_oldest_revision{@}")},
+		{"History", "bytes", "At the limit the oldest revisions are compacted before their time. lockstep kv limits changes it.", []query{
+			{"max(lockstep_kv_history_bytes{@})", "history"},
+			{"max(lockstep_kv_history_limit_bytes{@})", "limit"},
+		}},
+		{"Request keys", "short", "At the limit writes with a new request key are refused.", []query{
+			{"max(lockstep_kv_request_keys{@})", "remembered"},
+			{"max(lockstep_kv_request_keys_limit{@})", "limit"},
+		}},
+		{"Version of the data", "none", "After it has risen, an upgrade can't be reverted to a release that does not know it.", each("lockstep_kv_data_version{@}")},
 		{"Keys read by lists", "ops", "", each("rate(lockstep_range_keys_total{@}[@])")},
 		{"Watches", "short", "", each("lockstep_watchers{@}")},
 		{"Changes sent to watchers", "ops", "", each("rate(lockstep_watch_changes_total{@}[@])")},

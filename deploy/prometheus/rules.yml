@@ -123,6 +123,15 @@ groups:
           description: At the limit new ones are refused, and with them locks and registrations. Those that exist are kept.
           runbook_url: https://github.com/lockstepdb/lockstep/blob/main/docs/operations.md#lockstepleasesnearlimit
 
+      - alert: LockstepRequestKeysNearLimit
+        expr: max by (namespace, job) (lockstep_kv_request_keys / clamp_min(lockstep_kv_request_keys_limit, 1)) > 0.85
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.job }} remembers {{ $value | humanizePercentage }} of the request keys that it may"
+          description: At the limit writes with a new request key are refused until old ones are forgotten.
+          runbook_url: https://github.com/lockstepdb/lockstep/blob/main/docs/operations.md#locksteprequestkeysnearlimit
+
       - alert: LockstepRestarts
         expr: changes(process_start_time_seconds{job=~"lockstep.*"}[15m]) > 2
         labels: {severity: warning}

@@ -30,6 +30,8 @@ tests:
       - {series: 'lockstep_kv_oldest_revision{job="lockstep", instance="b"}', values: "0x120"}
       - {series: 'lockstep_kv_leases{job="lockstep", instance="a"}', values: "0x120"}
       - {series: 'lockstep_kv_leases_limit{job="lockstep", instance="a"}', values: "0x120"} # before the first one
+      - {series: 'lockstep_kv_request_keys{job="lockstep", instance="a"}', values: "10x120"}
+      - {series: 'lockstep_kv_request_keys_limit{job="lockstep", instance="a"}', values: "100x120"}
       - {series: 'process_start_time_seconds{job="lockstep", instance="a"}', values: "1000x60 2000x60"}
       - {series: 'lockstep_raft_lease_reads{job="lockstep", instance="a"}', values: "1x120"}
       - {series: 'lockstep_peer_clock_drift_ratio{job="lockstep", instance="a", peer="2"}', values: "0.0002x120"}
@@ -53,6 +55,7 @@ tests:
       - {eval_time: 30m, alertname: LockstepHistoryTooShort}
       - {eval_time: 30m, alertname: LockstepWatcherLags}
       - {eval_time: 30m, alertname: LockstepLeasesNearLimit}
+      - {eval_time: 30m, alertname: LockstepRequestKeysNearLimit}
       - {eval_time: 30m, alertname: LockstepRestarts}
       - {eval_time: 30m, alertname: LockstepClockDrift} # without lease reads it does not matter
       - {eval_time: 30m, alertname: LockstepCertificateExpires}
@@ -82,6 +85,8 @@ tests:
       - {series: 'lockstep_kv_oldest_revision{job="lockstep", instance="a"}', values: "5000x120"}
       - {series: 'lockstep_kv_leases{job="lockstep", instance="a"}', values: "90x120"}
       - {series: 'lockstep_kv_leases_limit{job="lockstep", instance="a"}', values: "100x120"}
+      - {series: 'lockstep_kv_request_keys{job="lockstep", instance="a"}', values: "90x120"}
+      - {series: 'lockstep_kv_request_keys_limit{job="lockstep", instance="a"}', values: "100x120"}
       - {series: 'process_start_time_seconds{job="lockstep", instance="a"}', values: "0x80 1x10 2x10 3x10 4x10"}
       - {series: 'lockstep_raft_lease_reads{job="lockstep", instance="a"}', values: "1x120"}
       - {series: 'lockstep_peer_clock_drift_ratio{job="lockstep", instance="a", peer="2"}', values: "-0.02x120"}
@@ -192,6 +197,14 @@ tests:
               summary: lockstep has 90% of the leases that it may have
               description: At the limit new ones are refused, and with them locks and registrations. Those that exist are kept.
               runbook_url: https://github.com/lockstepdb/lockstep/blob/main/docs/operations.md#lockstepleasesnearlimit
+      - eval_time: 30m
+        alertname: LockstepRequestKeysNearLimit
+        exp_alerts:
+          - exp_labels: {severity: warning, job: lockstep}
+            exp_annotations:
+              summary: lockstep remembers 90% of the request keys that it may
+              description: At the limit writes with a new request key are refused until old ones are forgotten.
+              runbook_url: https://github.com/lockstepdb/lockstep/blob/main/docs/operations.md#locksteprequestkeysnearlimit
       - eval_time: 30m
         alertname: LockstepRestarts
         exp_alerts:
