@@ -58,6 +58,10 @@
 //
 //	clock.go              for how long the machine was suspended                             TestTheClockCountsSuspend
 //	backend.go            who stops waiting hears that the outcome is unknown                TestWhoStopsWaitingLearnsNoOutcome
+//	watch.go              where a watch begins, and that it ends with the node               TestWatchersThroughFailures
+//	server, watches.go    a watch ends with its caller's access                              TestWatchesEndWithAccess
+//	server, lease.go      who may see and revoke a lease                                     TestLeasesOfOthers
+//	server, http_lease.go a PUT with a ttl is a grant and a put                              TestPutWithTTL
 //	server, authorize.go  who may do what                                                    TestWhoMayDoWhatOnAPipeline
 //	server, rates.go      how many operations a client may send                              TestRateOfOneCaller
 //	server, turns.go      which large requests arrive at the same time                       TestUploadsThatKeepSendingComplete

@@ -7,8 +7,8 @@
 // An Inbox collects what happens between two turns, within its limits. Each turn takes what it holds:
 //
 //	r.Turn(now, wall, inbox.Take(spare, answered))
-//	for events := r.Next(); events != nil; events = r.Next() {
-//		r.Step(events).CarryOut(driver)
+//	for r.Next() != nil {
+//		r.Step().CarryOut(driver)
 //	}
 //
 // and there is another turn as soon as the Inbox has something new, time passes, or More says so. There is no clock, goroutine, socket or file here.
