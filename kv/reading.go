@@ -116,7 +116,11 @@ func (s *store) items(v *view, r *Range, keys *span, result *RangeResult) {
 	if r.Limit > 0 {
 		room = min(room, r.Limit)
 	}
-	result.Items = make([]KeyValue, 0, min(room, 1024))
+	capacity := room
+	if r.BytesMax > 0 { // it may end the result far earlier
+		capacity = min(room, 1024)
+	}
+	result.Items = make([]KeyValue, 0, capacity)
 	taken := 0
 	w := walk{view: v}
 	next := w.next

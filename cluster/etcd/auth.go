@@ -15,7 +15,10 @@ type authService struct {
 }
 
 // Authenticate takes a token of the access list for a password.
-func (s authService) Authenticate(_ context.Context, q *pb.AuthenticateRequest) (*pb.AuthenticateResponse, error) {
+func (s authService) Authenticate(ctx context.Context, q *pb.AuthenticateRequest) (*pb.AuthenticateResponse, error) {
+	if err := s.node.Admit(ctx, q); err != nil { // so that guesses count
+		return nil, err
+	}
 	token, err := s.node.Authenticate(q.Name, q.Password)
 	if err != nil {
 		return nil, err
@@ -26,5 +29,5 @@ func (s authService) Authenticate(_ context.Context, q *pb.AuthenticateRequest) 
 // AuthStatus says whether there is an access list.
 func (s authService) AuthStatus(context.Context, *pb.AuthStatusRequest) (*pb.AuthStatusResponse, error) {
 	_, err := s.node.Authenticate("", "")
-	return &pb.AuthStatusResponse{Header: s.now(), Enabled: err != nil && !errors.Is(err, rpctypes.ErrGRPCAuthNotEnabled)}, nil
+	return &pb.AuthStatusResponse{Header: s.bare(), Enabled: err != nil && !errors.Is(err, rpctypes.ErrGRPCAuthNotEnabled)}, nil
 }

@@ -3,6 +3,7 @@ package etcd
 import (
 	"context"
 	"net/url"
+	"slices"
 
 	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
 	"go.etcd.io/etcd/api/v3/v3rpc/rpctypes"
@@ -22,11 +23,15 @@ func (s *service) members() []*pb.Member {
 	known := s.node.Status().Membership.Members
 	out := make([]*pb.Member, len(known))
 	for i := range known {
-		m := &known[i]
-		out[i] = &pb.Member{ID: m.ID, Name: nameOf(m.ID), PeerURLs: []string{"http://" + m.Peer}, IsLearner: m.Learner}
-		if address := s.node.Address(m.ID); address != "" {
-			out[i].ClientURLs = []string{address}
-		}
+		out[i] = s.member(&known[i])
+	}
+	return out
+}
+
+func (s *service) member(m *cluster.Member) *pb.Member {
+	out := &pb.Member{ID: m.ID, Name: nameOf(m.ID), PeerURLs: []string{s.node.URL(m.Peer)}, IsLearner: m.Learner}
+	if address := s.node.Address(m.ID); address != "" {
+		out.ClientURLs = []string{address}
 	}
 	return out
 }
@@ -48,14 +53,39 @@ func (s *service) bare() *pb.ResponseHeader {
 	return h
 }
 
-// MemberAdd can't work: a node joins with an identity of its own, which only it knows.
-func (s clusterService) MemberAdd(_ context.Context, q *pb.MemberAddRequest) (*pb.MemberAddResponse, error) {
-	for _, u := range q.PeerURLs {
-		if parsed, err := url.Parse(u); err != nil || parsed.Host == "" {
-			return nil, rpctypes.ErrGRPCMemberBadURLs
-		}
+// MemberAdd adds a node that already runs and waits for it. etcd's order, first add and then start, can't work: a member has the identity of its directory.
+func (s clusterService) MemberAdd(ctx context.Context, q *pb.MemberAddRequest) (*pb.MemberAddResponse, error) {
+	if len(q.PeerURLs) != 1 {
+		return nil, rpctypes.ErrGRPCMemberBadURLs
 	}
-	return nil, status.Error(codes.Unimplemented, "etcdserver: a Lockstep node joins by itself: start it with --join, then run lockstep member promote")
+	peer, err := url.Parse(q.PeerURLs[0])
+	if err != nil || peer.Port() == "" {
+		return nil, rpctypes.ErrGRPCMemberBadURLs
+	}
+	if slices.ContainsFunc(s.node.Status().Membership.Members, func(m cluster.Member) bool { return m.Peer == peer.Host }) {
+		return nil, rpctypes.ErrGRPCPeerURLExist
+	}
+	if !q.IsLearner {
+		return nil, status.Error(codes.FailedPrecondition, "etcdserver: a Lockstep node joins as a learner: add it with --learner, then promote it")
+	}
+	member, waits := s.node.Applicant(peer.Host)
+	if !waits {
+		return nil, status.Errorf(codes.FailedPrecondition, "etcdserver: no node at %s waits to be added: first start it with --join, and with a --peer for each member and for itself", peer.Host)
+	}
+	member.Learner = true
+	change := cluster.MemberChange{Kind: cluster.AddLearner, Member: member}
+	if err := change.Validate(); err != nil {
+		return nil, Invalid(err)
+	}
+	if err := s.node.ChangeMember(ctx, change); err != nil {
+		return nil, err
+	}
+	return &pb.MemberAddResponse{Header: s.bare(), Member: s.member(&member), Members: s.members()}, nil
+}
+
+// MemberUpdate is not needed.
+func (s clusterService) MemberUpdate(context.Context, *pb.MemberUpdateRequest) (*pb.MemberUpdateResponse, error) {
+	return nil, status.Error(codes.Unimplemented, "etcdserver: a Lockstep node reports a new address itself: change its own entry in its peers, and restart it")
 }
 
 // MemberRemove removes a member.
@@ -75,6 +105,9 @@ func (s clusterService) MemberPromote(ctx context.Context, q *pb.MemberPromoteRe
 }
 
 func (s clusterService) change(ctx context.Context, kind cluster.ChangeKind, id uint64) error {
+	if err := s.node.Linearize(ctx); err != nil { // the member may have been added through another node a moment ago
+		return err
+	}
 	for _, m := range s.node.Status().Membership.Members {
 		switch {
 		case m.ID != id:

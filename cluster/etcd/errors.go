@@ -18,7 +18,7 @@ var errUnanswered = status.Error(codes.DeadlineExceeded, rpctypes.ErrorDesc(rpct
 
 // texts are etcd's errors for the reasons of the node's own API. Clients compare their texts.
 var texts = map[string]error{
-	"NOT_LEADER":        rpctypes.ErrGRPCNotLeader,
+	"NOT_LEADER":        rpctypes.ErrGRPCLeaderChanged,
 	"NO_LEADER":         rpctypes.ErrGRPCNoLeader,
 	"OVERLOADED":        rpctypes.ErrGRPCRequestTooManyRequests,
 	"DATA_FULL":         rpctypes.ErrGRPCNoSpace,
@@ -27,9 +27,8 @@ var texts = map[string]error{
 	"SUPERSEDED":        rpctypes.ErrGRPCLeaderChanged,
 	"OUTCOME_UNKNOWN":   errUnanswered,
 	"DEADLINE":          rpctypes.ErrGRPCTimeout,
-	"MEMBERSHIP":        rpctypes.ErrGRPCMemberNotFound,
 	"LEARNER_BEHIND":    rpctypes.ErrGRPCLearnerNotReady,
-	"QUORUM_AT_RISK":    rpctypes.ErrGRPCMemberNotEnoughStarted,
+	"QUORUM_AT_RISK":    rpctypes.ErrGRPCUnhealthy,
 	"UNAUTHENTICATED":   rpctypes.ErrGRPCInvalidAuthToken,
 	"PERMISSION_DENIED": rpctypes.ErrGRPCPermissionDenied,
 	"COMPACTED":         rpctypes.ErrGRPCCompacted,
@@ -52,6 +51,9 @@ func Error(err error) error {
 
 // reasonOf returns the reason of the node's own API; empty: the error is none of its.
 func reasonOf(err error) string {
+	if err == nil {
+		return ""
+	}
 	var has interface{ GRPCStatus() *status.Status }
 	if !errors.As(err, &has) {
 		return ""
@@ -77,4 +79,18 @@ func Invalid(err error) error {
 		return rpctypes.ErrGRPCRequestTooLarge
 	}
 	return status.Error(codes.InvalidArgument, "etcdserver: "+err.Error())
+}
+
+// Unimplemented is the error for a method that is not served, with what to do instead.
+func Unimplemented(fullMethod string) error {
+	advice := "Lockstep does not have this method"
+	switch {
+	case strings.HasPrefix(fullMethod, "/etcdserverpb.Auth/"):
+		advice = "Lockstep has an access list instead of users and roles: see server.access-file and `lockstep token`"
+	case fullMethod == "/etcdserverpb.Maintenance/Downgrade":
+		advice = "Lockstep has no downgrade to a version of etcd"
+	case strings.HasPrefix(fullMethod, "/lockstep."):
+		advice = "this address serves etcd's API: use the node's gRPC address"
+	}
+	return status.Error(codes.Unimplemented, "etcdserver: "+advice)
 }

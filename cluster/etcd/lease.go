@@ -9,6 +9,8 @@ import (
 	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
 	"go.etcd.io/etcd/api/v3/v3rpc/rpctypes"
 	"google.golang.org/grpc"
+	"google.golang.org/grpc/codes"
+	"google.golang.org/grpc/status"
 
 	"github.com/lockstepdb/lockstep/kv"
 )
@@ -26,6 +28,9 @@ func (s leaseService) LeaseGrant(ctx context.Context, q *pb.LeaseGrantRequest) (
 	if q.TTL > 9_000_000_000 { // etcd's bound; a lease of more than kv.LeaseMillisMax gets that
 		return nil, rpctypes.ErrGRPCLeaseTTLTooLarge
 	}
+	if q.ID < 0 {
+		return nil, status.Error(codes.InvalidArgument, "etcdserver: Lockstep has no negative lease IDs: use a positive one, or 0 for any")
+	}
 	millis := min(uint64(max(q.TTL, leaseSecondsMin))*1000, kv.LeaseMillisMax)
 	reply, err := s.propose(ctx, &kv.Command{Kind: kv.GrantLease, Lease: uint64(q.ID), TTLMillis: millis}, 0)
 	if err != nil {
@@ -39,7 +44,7 @@ func seconds(millis uint64) int64 { return int64((millis + 999) / 1000) }
 
 // LeaseRevoke ends a lease and deletes its keys.
 func (s leaseService) LeaseRevoke(ctx context.Context, q *pb.LeaseRevokeRequest) (*pb.LeaseRevokeResponse, error) {
-	if q.ID == 0 {
+	if q.ID <= 0 {
 		return nil, rpctypes.ErrGRPCLeaseNotFound
 	}
 	if err := s.node.MayUse(ctx, uint64(q.ID), true); err != nil {
@@ -52,50 +57,83 @@ func (s leaseService) LeaseRevoke(ctx context.Context, q *pb.LeaseRevokeRequest)
 	return &pb.LeaseRevokeResponse{Header: s.header(reply.Result.Revision)}, nil
 }
 
-// LeaseKeepAlive answers one request after the other. A lease that has ended is told by a TTL of 0.
+// renewalsMax is how many keep-alives of a stream are in flight. One at a time, a client could renew only as many leases as the disk makes syncs.
+const renewalsMax = 256
+
+// renewal is a keep-alive in flight.
+type renewal struct {
+	done     chan struct{}
+	response *pb.LeaseKeepAliveResponse
+	err      error
+}
+
+// LeaseKeepAlive responds in the order of the requests. A lease that has ended has a TTL of 0.
 func (s leaseService) LeaseKeepAlive(stream grpc.BidiStreamingServer[pb.LeaseKeepAliveRequest, pb.LeaseKeepAliveResponse]) error {
 	ctx, cancel := context.WithCancel(stream.Context())
 	defer cancel()
-	asked, failed := make(chan int64), make(chan error, 1)
+	renewals := make(chan *renewal, renewalsMax)
+	var ended error // valid once renewals is closed
 	go func() {
-		for {
-			q, err := stream.Recv()
-			if err != nil {
-				failed <- err
-				return
-			}
-			select {
-			case asked <- q.ID:
-			case <-ctx.Done():
-				return
-			}
-		}
+		ended = s.receiveKeepAlives(ctx, stream, renewals)
+		close(renewals)
 	}()
 	for {
 		select {
-		case id := <-asked:
-			out := &pb.LeaseKeepAliveResponse{Header: s.now(), ID: id} // from before: a later revision might be one at which the lease had ended
-			if id != 0 {
-				reply, err := s.propose(ctx, &kv.Command{Kind: kv.KeepAlive, Lease: uint64(id)}, 0)
-				if err != nil && reasonOf(err) != "LEASE_NOT_FOUND" {
-					return err
-				}
-				if err == nil {
-					out.TTL = seconds(reply.Result.TTLMillis)
-				}
+		case r, open := <-renewals:
+			if !open {
+				return ended
 			}
-			if err := stream.Send(out); err != nil {
+			if <-r.done; r.err != nil {
+				return r.err
+			}
+			if err := stream.Send(r.response); err != nil {
 				return err
 			}
-		case err := <-failed:
-			if errors.Is(err, io.EOF) {
-				return nil
-			}
-			return err
 		case <-s.node.Draining():
 			return rpctypes.ErrGRPCStopped
 		}
 	}
+}
+
+func (s leaseService) receiveKeepAlives(ctx context.Context, stream pb.Lease_LeaseKeepAliveServer, renewals chan<- *renewal) error {
+	for {
+		q, err := stream.Recv()
+		if errors.Is(err, io.EOF) {
+			return nil
+		}
+		if err == nil {
+			err = s.node.Admit(ctx, q)
+		}
+		if err != nil {
+			return err
+		}
+		r := &renewal{done: make(chan struct{})}
+		select {
+		case renewals <- r:
+		case <-ctx.Done():
+			return ctx.Err()
+		}
+		go func() {
+			r.response, r.err = s.renew(ctx, q.ID)
+			close(r.done)
+		}()
+	}
+}
+
+func (s leaseService) renew(ctx context.Context, id int64) (*pb.LeaseKeepAliveResponse, error) {
+	if id > 0 {
+		reply, err := s.propose(ctx, &kv.Command{Kind: kv.KeepAlive, Lease: uint64(id)}, 0)
+		switch reason := reasonOf(err); {
+		case err == nil: // with the revision of the renewal: at a later one the lease might have ended
+			return &pb.LeaseKeepAliveResponse{Header: s.header(reply.Result.Revision), ID: id, TTL: seconds(reply.Result.TTLMillis)}, nil
+		case reason == "OUTCOME_UNKNOWN":
+			return nil, rpctypes.ErrGRPCTimeout // UNAVAILABLE, since it may be repeated
+		case reason != "LEASE_NOT_FOUND":
+			return nil, err
+		}
+	}
+	s.catchUp(ctx)
+	return &pb.LeaseKeepAliveResponse{Header: s.now(), ID: id}, nil
 }
 
 // LeaseTimeToLive says how long a lease has left, and which keys it has.
@@ -107,7 +145,7 @@ func (s leaseService) LeaseTimeToLive(ctx context.Context, q *pb.LeaseTimeToLive
 	lease, found := m.Lease(uint64(q.ID))
 	out := &pb.LeaseTimeToLiveResponse{Header: s.now(), ID: q.ID, TTL: -1}
 	if !found {
-		return out, nil
+		return out, stillServing(m)
 	}
 	out.TTL, out.GrantedTTL = int64(lease.RemainingMillis/1000), seconds(lease.TTLMillis)
 	if q.Keys {
@@ -116,7 +154,7 @@ func (s leaseService) LeaseTimeToLive(ctx context.Context, q *pb.LeaseTimeToLive
 		}
 		out.Keys = m.LeaseKeys(uint64(q.ID), nil, math.MaxInt)
 	}
-	return out, nil
+	return out, stillServing(m)
 }
 
 // LeaseLeases lists all leases.
@@ -125,8 +163,17 @@ func (s leaseService) LeaseLeases(ctx context.Context, _ *pb.LeaseLeasesRequest)
 		return nil, err
 	}
 	out := &pb.LeaseLeasesResponse{Header: s.now()}
-	for _, id := range s.node.Machine().LeaseIDs(0, 0) {
+	m := s.node.Machine()
+	for _, id := range m.LeaseIDs(0, 0) {
 		out.Leases = append(out.Leases, &pb.LeaseStatus{ID: int64(id)})
 	}
-	return out, nil
+	return out, stillServing(m)
+}
+
+// stillServing refuses what was read from a machine that has made way for a snapshot: it would report that leases have ended.
+func stillServing(m *kv.Machine) error {
+	if m.Released() {
+		return rpctypes.ErrGRPCNoLeader
+	}
+	return nil
 }

@@ -8,7 +8,6 @@ import (
 
 	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
 	"go.etcd.io/etcd/api/v3/v3rpc/rpctypes"
-	"google.golang.org/grpc"
 	"google.golang.org/grpc/codes"
 	"google.golang.org/grpc/status"
 
@@ -23,13 +22,16 @@ type maintenanceService struct {
 // Version is that of etcd whose API this is. Clients look at it before they use what only later versions have.
 const Version = "3.7.4"
 
+const storageVersion = "3.7.0"
+
 func nameOf(id uint64) string { return "node-" + strconv.FormatUint(id, 10) }
 
 // Status describes this node.
-func (s maintenanceService) Status(context.Context, *pb.StatusRequest) (*pb.StatusResponse, error) {
-	own, m := s.node.Status(), s.node.Machine()
-	out := &pb.StatusResponse{Header: s.now(), Version: Version, StorageVersion: "3.7.0", Leader: own.Role.Leader, RaftIndex: own.Commit, RaftTerm: own.Role.Term,
-		RaftAppliedIndex: own.Applied, DbSize: m.DataBytes(), DbSizeInUse: m.DataBytes(), DbSizeQuota: own.DataBytesMax, DowngradeInfo: &pb.DowngradeInfo{}}
+func (s maintenanceService) Status(ctx context.Context, _ *pb.StatusRequest) (*pb.StatusResponse, error) {
+	s.catchUp(ctx)
+	own, size := s.node.Status(), max(1, s.node.Machine().DataBytes()) // clients divide by it
+	out := &pb.StatusResponse{Header: s.now(), Version: Version, StorageVersion: storageVersion, Leader: own.Role.Leader, RaftIndex: own.Commit, RaftTerm: own.Role.Term,
+		RaftAppliedIndex: own.Applied, DbSize: size, DbSizeInUse: size, DbSizeQuota: own.DataBytesMax, DowngradeInfo: &pb.DowngradeInfo{}}
 	for i := range own.Membership.Members {
 		out.IsLearner = out.IsLearner || own.Membership.Members[i].ID == own.ID && own.Membership.Members[i].Learner
 	}
@@ -45,15 +47,24 @@ func (s maintenanceService) Status(context.Context, *pb.StatusRequest) (*pb.Stat
 // alarms are raised while puts are refused for want of room, and go by themselves.
 func (s *service) alarms() []*pb.AlarmMember {
 	own := s.node.Status()
-	if own.DiskLow || own.DataBytesMax > 0 && s.node.Machine().DataBytes() >= own.DataBytesMax {
+	m := s.node.Machine()
+	margin := min(int64(m.ValueBytesMax()), own.DataBytesMax/16) // the limit itself is never reached: the put that would exceed it is refused
+	if own.DiskLow || own.DataBytesMax > 0 && m.DataBytes()+margin >= own.DataBytesMax {
 		return []*pb.AlarmMember{{MemberID: own.ID, Alarm: pb.AlarmType_NOSPACE}}
 	}
 	return nil
 }
 
-// Alarm lists alarms. There is nothing to disarm.
-func (s maintenanceService) Alarm(context.Context, *pb.AlarmRequest) (*pb.AlarmResponse, error) {
-	return &pb.AlarmResponse{Header: s.now(), Alarms: s.alarms()}, nil
+// Alarm lists this node's alarms. There is nothing to disarm.
+func (s maintenanceService) Alarm(_ context.Context, q *pb.AlarmRequest) (*pb.AlarmResponse, error) {
+	out := &pb.AlarmResponse{Header: s.now()}
+	switch {
+	case q.Action == pb.AlarmRequest_ACTIVATE:
+		return nil, status.Error(codes.Unimplemented, "etcdserver: Lockstep raises and clears its alarms by itself")
+	case q.Action == pb.AlarmRequest_GET && q.Alarm != pb.AlarmType_CORRUPT:
+		out.Alarms = s.alarms()
+	}
+	return out, nil
 }
 
 // Defragment has nothing to do: there is no file with holes.
@@ -63,6 +74,10 @@ func (s maintenanceService) Defragment(context.Context, *pb.DefragmentRequest) (
 
 // HashKV is equal on nodes that hold the same keys at a revision.
 func (s maintenanceService) HashKV(ctx context.Context, q *pb.HashKVRequest) (*pb.HashKVResponse, error) {
+	s.catchUp(ctx)
+	if err := s.checkRevision(q.Revision); err != nil {
+		return nil, err
+	}
 	m := s.node.Machine()
 	at := m.Revision()
 	switch {
@@ -77,7 +92,11 @@ func (s maintenanceService) HashKV(ctx context.Context, q *pb.HashKVRequest) (*p
 	if err != nil {
 		return nil, err
 	}
-	return &pb.HashKVResponse{Header: s.now(), Hash: sum, HashRevision: revisionOut(at), CompactRevision: revisionOut(m.Compacted())}, nil
+	out := &pb.HashKVResponse{Header: s.now(), Hash: sum, HashRevision: revisionOut(at), CompactRevision: -1}
+	if floor := m.Compacted(); floor > 0 {
+		out.CompactRevision = revisionOut(floor)
+	}
+	return out, stillServing(m)
 }
 
 // Hash is that of the newest revision.
@@ -90,35 +109,20 @@ func (s maintenanceService) Hash(ctx context.Context, _ *pb.HashRequest) (*pb.Ha
 	return &pb.HashResponse{Header: s.header(at), Hash: sum}, nil
 }
 
-// hash reads all keys, some at a time.
+// hash covers all keys at a revision, and not the history, of which nodes may hold more or less at a moment.
 func (s *service) hash(ctx context.Context, revision uint64) (uint32, error) {
-	h, r := crc32.New(crc32.MakeTable(crc32.Castagnoli)), kv.Range{Key: []byte{0}, End: []byte{0}, Revision: revision, Limit: streamKeys}
-	for revision > 0 {
-		page, err := s.node.Range(&r)
-		if err != nil {
-			return 0, err
+	h := crc32.New(crc32.MakeTable(crc32.Castagnoli))
+	var numbers [48]byte
+	err := s.scan(ctx, kv.Range{Key: []byte{0}, End: []byte{0}, Revision: revision}, func(one *kv.KeyValue) bool {
+		for at, n := range [...]uint64{uint64(len(one.Key)), uint64(len(one.Value)), one.CreateRevision, one.ModRevision, one.Version, one.Lease} {
+			binary.LittleEndian.PutUint64(numbers[8*at:], n)
 		}
-		for i := range page.Items {
-			one := &page.Items[i]
-			var numbers [48]byte
-			for at, n := range [...]uint64{uint64(len(one.Key)), uint64(len(one.Value)), one.CreateRevision, one.ModRevision, one.Version, one.Lease} {
-				binary.LittleEndian.PutUint64(numbers[8*at:], n)
-			}
-			h.Write(numbers[:])
-			h.Write(one.Key)
-			h.Write(one.Value)
-		}
-		if !page.More || ctx.Err() != nil {
-			break
-		}
-		r.Key = after(page.Items)
-	}
-	return h.Sum32(), ctx.Err()
-}
-
-// Snapshot can't give what etcdutl reads.
-func (s maintenanceService) Snapshot(*pb.SnapshotRequest, grpc.ServerStreamingServer[pb.SnapshotResponse]) error {
-	return status.Error(codes.Unimplemented, "etcdserver: run `lockstep backup` instead: a snapshot of etcd's can't be made here")
+		h.Write(numbers[:])
+		h.Write(one.Key)
+		h.Write(one.Value)
+		return true
+	})
+	return h.Sum32(), err
 }
 
 // MoveLeader hands leadership to another member.
@@ -126,6 +130,9 @@ func (s maintenanceService) MoveLeader(ctx context.Context, q *pb.MoveLeaderRequ
 	own := s.node.Status()
 	if own.Role.Leader != own.ID {
 		return nil, rpctypes.ErrGRPCNotLeader
+	}
+	if q.TargetID == own.ID {
+		return &pb.MoveLeaderResponse{Header: s.now()}, nil
 	}
 	for _, m := range own.Membership.Members {
 		if m.ID == q.TargetID && !m.Learner {

@@ -3,9 +3,13 @@ package etcd
 import (
 	"context"
 	"hash/fnv"
+	"slices"
+	"sync/atomic"
 
 	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
+	"go.etcd.io/etcd/api/v3/v3rpc/rpctypes"
 	"google.golang.org/grpc"
+	"google.golang.org/grpc/metadata"
 
 	"github.com/lockstepdb/lockstep/cluster"
 	"github.com/lockstepdb/lockstep/cluster/watch"
@@ -20,18 +24,29 @@ type Node interface {
 	Propose(ctx context.Context, c *kv.Command, bytes int) (cluster.Reply, error)
 	// Range reads what is applied here.
 	Range(*kv.Range) (kv.RangeResult, error)
+	// ReserveKeys waits until there is memory to look up so many keys, and holds it until the context ends.
+	ReserveKeys(ctx context.Context, keys int) error
 	Machine() *kv.Machine
 	Status() cluster.Status
 	// Watch begins a watch, or says why not. Its first batch comes at once.
 	Watch(context.Context, watch.Request) (Watcher, error)
+	// Permit checks a message of a stream against the access list; those of unary calls are checked before they get here. Admit also counts it against the client's rate.
+	Permit(ctx context.Context, message any) error
+	Admit(ctx context.Context, message any) error
 	// MayUse says whether the caller may delete, or read, all keys of a lease.
 	MayUse(ctx context.Context, lease uint64, write bool) error
 	Transfer(ctx context.Context, to uint64) error
 	ChangeMember(context.Context, cluster.MemberChange) error
+	// Applicant is the node with a peer address that waits to be added.
+	Applicant(peerAddress string) (cluster.Member, bool)
+	// Backup sends a backup in parts. total is its size with the first one, and then 0.
+	Backup(ctx context.Context, send func(part []byte, total uint64) error) error
 	// Authenticate returns the token for a name and password.
 	Authenticate(name, password string) (token string, err error)
 	// Address is where etcd's clients reach a node, as a URL; empty: nobody knows.
 	Address(node uint64) string
+	// URL adds the scheme to a host:port.
+	URL(address string) string
 	// Draining is closed when the server stops.
 	Draining() <-chan struct{}
 }
@@ -47,14 +62,16 @@ type Watcher interface {
 type service struct {
 	node    Node
 	cluster uint64 // identifies the cluster
+
+	acknowledged atomic.Uint64 // the highest revision in the response to a write; see catchUp
 }
 
-// Register adds the services to a server. name is the cluster's. each may wrap a service.
+// Register adds the services to a server, whose codec must encode a Page. name is the cluster's. each may wrap a service.
 func Register(to grpc.ServiceRegistrar, n Node, name string, each func(*grpc.ServiceDesc) *grpc.ServiceDesc) {
 	h := fnv.New64a()
 	h.Write([]byte(name))
 	s := &service{node: n, cluster: h.Sum64()}
-	to.RegisterService(each(&pb.KV_ServiceDesc), kvService{service: s})
+	to.RegisterService(each(kvServiceDesc()), kvService{service: s})
 	to.RegisterService(each(&pb.Watch_ServiceDesc), watchService{service: s})
 	to.RegisterService(each(&pb.Lease_ServiceDesc), leaseService{service: s})
 	to.RegisterService(each(&pb.Cluster_ServiceDesc), clusterService{service: s})
@@ -76,7 +93,18 @@ func (s *service) propose(ctx context.Context, c *kv.Command, bytes int) (cluste
 	if err := s.upgrade(ctx); err != nil && reasonOf(err) != "MEMBERS_BEHIND" {
 		return cluster.Reply{}, err
 	}
-	return s.node.Propose(ctx, c, bytes)
+	reply, err := s.node.Propose(ctx, c, bytes)
+	for {
+		known := s.acknowledged.Load()
+		if reply.Result.Revision <= known || s.acknowledged.CompareAndSwap(known, reply.Result.Revision) {
+			return reply, err
+		}
+	}
+}
+
+// requiresLeader says that the client prefers an error to waiting at a node without a leader.
+func requiresLeader(ctx context.Context) bool {
+	return slices.Contains(metadata.ValueFromIncomingContext(ctx, rpctypes.MetadataRequireLeaderKey), rpctypes.MetadataHasLeader)
 }
 
 // versionWanted is that of a state with everything that etcd has: older revisions, leases, and values as large as etcd takes.

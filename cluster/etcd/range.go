@@ -12,7 +12,7 @@ import (
 	"github.com/lockstepdb/lockstep/kv"
 )
 
-// rangeOf is what the store reads for a request; rangeResponse does the rest.
+// rangeOf is what the store reads for a request; pageOf does the rest.
 func rangeOf(q *pb.RangeRequest) kv.Range {
 	r := kv.Range{Key: q.Key, End: q.RangeEnd, CountOnly: q.CountOnly, KeysOnly: q.KeysOnly && q.SortTarget != pb.RangeRequest_VALUE}
 	switch {
@@ -37,11 +37,11 @@ func filters(q *pb.RangeRequest) bool {
 	return q.MinModRevision != 0 || q.MaxModRevision != 0 || q.MinCreateRevision != 0 || q.MaxCreateRevision != 0
 }
 
-// rangeResponse filters and sorts what was read, and says at which revision the store was.
-func (s *service) rangeResponse(q *pb.RangeRequest, r *kv.RangeResult) *pb.RangeResponse {
+// pageOf filters and sorts what was read, in place.
+func pageOf(q *pb.RangeRequest, r *kv.RangeResult) *Page {
 	items, more := r.Items, r.More
 	if filters(q) {
-		items = slices.DeleteFunc(slices.Clone(items), func(i kv.KeyValue) bool {
+		items = slices.DeleteFunc(items, func(i kv.KeyValue) bool {
 			created, changed := revisionOut(i.CreateRevision), revisionOut(i.ModRevision)
 			return changed < q.MinModRevision || q.MaxModRevision != 0 && changed > q.MaxModRevision ||
 				created < q.MinCreateRevision || q.MaxCreateRevision != 0 && created > q.MaxCreateRevision
@@ -53,13 +53,15 @@ func (s *service) rangeResponse(q *pb.RangeRequest, r *kv.RangeResult) *pb.Range
 	if q.Limit > 0 && int64(len(items)) > q.Limit {
 		items, more = items[:q.Limit], true
 	}
-	out := &pb.RangeResponse{Kvs: keyValues(items), Count: int64(r.Count), More: more && !q.CountOnly}
 	if q.KeysOnly {
-		for _, one := range out.Kvs {
-			one.Value = nil
+		for i := range items {
+			items[i].Value = nil
+			if q.SortTarget != pb.RangeRequest_VALUE { // etcd answers from its index then, which has no leases
+				items[i].Lease = 0
+			}
 		}
 	}
-	return out
+	return &Page{items: items, count: r.Count, more: more && !q.CountOnly}
 }
 
 // order compares two keys by what a request sorts by.
@@ -71,9 +73,9 @@ var order = map[pb.RangeRequest_SortTarget]func(a, b *kv.KeyValue) int{
 	pb.RangeRequest_VALUE:   func(a, b *kv.KeyValue) int { return bytes.Compare(a.Value, b.Value) },
 }
 
-// sorted orders a copy of the items. Keys that compare equal come in the order in which etcd returns them, since sort.Sort is what it uses.
+// sorted orders the items. Keys that compare equal come in the order in which etcd returns them, since sort.Sort is what it uses.
 func sorted(q *pb.RangeRequest, items []kv.KeyValue) []kv.KeyValue {
-	by := byTarget{slices.Clone(items), order[q.SortTarget]}
+	by := byTarget{items, order[q.SortTarget]}
 	if q.SortOrder == pb.RangeRequest_DESCEND {
 		sort.Sort(sort.Reverse(by))
 	} else {

@@ -8,28 +8,31 @@ import (
 	"github.com/lockstepdb/lockstep/kv"
 )
 
-// txnOf is a transaction in the store's form. It refers to the same bytes.
-func txnOf(q *pb.TxnRequest) *kv.Txn {
-	t := &kv.Txn{Compares: make([]kv.Compare, len(q.GetCompare())), Then: opsOf(q.GetSuccess()), Else: opsOf(q.GetFailure())}
+// txnOf is a transaction in the store's form. It refers to the same bytes. floor is the oldest readable revision.
+func txnOf(q *pb.TxnRequest, floor uint64) *kv.Txn {
+	t := &kv.Txn{Compares: make([]kv.Compare, len(q.GetCompare())), Then: opsOf(q.GetSuccess(), floor), Else: opsOf(q.GetFailure(), floor)}
 	for i, c := range q.GetCompare() {
 		t.Compares[i] = compareOf(c)
 	}
 	return t
 }
 
-func opsOf(branch []*pb.RequestOp) []kv.Op {
+func opsOf(branch []*pb.RequestOp, floor uint64) []kv.Op {
 	ops := make([]kv.Op, len(branch))
 	for i, op := range branch {
 		switch o := op.Request.(type) {
 		case *pb.RequestOp_RequestRange:
 			r := rangeOf(o.RequestRange)
+			if asked := o.RequestRange.Revision; (asked == 1 || asked < 0) && floor > 1 {
+				r.Revision = 1 // the store has no number for them, and this one is compacted as well
+			}
 			ops[i] = kv.Op{Kind: kv.OpRange, Range: &r}
 		case *pb.RequestOp_RequestPut:
 			ops[i] = putOf(o.RequestPut)
 		case *pb.RequestOp_RequestDeleteRange:
 			ops[i] = deleteOf(o.RequestDeleteRange)
 		case *pb.RequestOp_RequestTxn:
-			ops[i] = kv.Op{Kind: kv.OpTxn, Txn: txnOf(o.RequestTxn)}
+			ops[i] = kv.Op{Kind: kv.OpTxn, Txn: txnOf(o.RequestTxn, floor)}
 		}
 	}
 	return ops
@@ -45,7 +48,7 @@ func deleteOf(q *pb.DeleteRangeRequest) kv.Op {
 
 // compareOf holds exactly when etcd's compare does.
 func compareOf(q *pb.Compare) kv.Compare {
-	c := kv.Compare{Key: q.Key, End: q.RangeEnd, Relation: kv.Relation(q.Result)}
+	c := kv.Compare{Key: q.Key, End: q.RangeEnd, Relation: kv.Relation(min(uint32(q.Result), math.MaxUint8))}
 	switch q.Target {
 	case pb.Compare_VERSION:
 		c.Target = kv.CompareVersion
@@ -100,7 +103,6 @@ func compareNumber(c *kv.Compare, number int64) {
 
 // outcome turns responses of the store into etcd's. etcd numbers each response with the revision that its operation saw.
 type outcome struct {
-	s       *service
 	after   uint64 // the store's revision after the transaction
 	changes bool   // it changed something
 	changed bool   // an operation up to here did
@@ -130,7 +132,7 @@ func (o *outcome) txn(q *pb.TxnRequest, t *kv.TxnResponse) *pb.TxnResponse {
 func (o *outcome) op(q *pb.RequestOp, r *kv.OpResponse) *pb.ResponseOp {
 	switch q := q.Request.(type) {
 	case *pb.RequestOp_RequestRange:
-		response := o.s.rangeResponse(q.RequestRange, r.Range)
+		response := pageOf(q.RequestRange, r.Range).message()
 		response.Header = o.header()
 		return &pb.ResponseOp{Response: &pb.ResponseOp_ResponseRange{ResponseRange: response}}
 	case *pb.RequestOp_RequestPut:

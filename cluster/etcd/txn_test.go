@@ -1,6 +1,7 @@
 package etcd
 
 import (
+	"slices"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -34,7 +35,7 @@ func TestRangesThatTheStoreDoesNotHave(t *testing.T) {
 	keys := func(q *pb.RangeRequest) (out string) {
 		r := rangeOf(q)
 		require.Zero(t, r.Limit, "the store would cut before they are sorted")
-		for _, one := range (&service{}).rangeResponse(q, &kv.RangeResult{Items: items, Count: 3}).Kvs {
+		for _, one := range pageOf(q, &kv.RangeResult{Items: slices.Clone(items), Count: 3}).items {
 			out += string(one.Key)
 		}
 		return out

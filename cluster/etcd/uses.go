@@ -8,6 +8,8 @@ func Uses(message any, visit func(write bool, key, end []byte)) bool {
 	switch q := message.(type) {
 	case *pb.RangeRequest:
 		visit(false, q.GetKey(), q.GetRangeEnd())
+	case *pb.WatchCreateRequest:
+		visit(false, q.GetKey(), q.GetRangeEnd())
 	case *pb.PutRequest:
 		visit(true, q.GetKey(), nil)
 	case *pb.DeleteRangeRequest:

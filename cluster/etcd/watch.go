@@ -5,13 +5,13 @@ import (
 	"context"
 	"errors"
 	"io"
+	"slices"
+	"sort"
 	"sync"
 
 	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
-	"go.etcd.io/etcd/api/v3/mvccpb"
 	"go.etcd.io/etcd/api/v3/v3rpc/rpctypes"
 	"google.golang.org/grpc"
-	"google.golang.org/grpc/metadata"
 
 	"github.com/lockstepdb/lockstep/cluster/watch"
 	"github.com/lockstepdb/lockstep/kv"
@@ -22,323 +22,360 @@ type watchService struct {
 	*service
 }
 
-// watchers are those of one stream.
-type watchers struct {
+// watchStream has the watchers of one stream. One goroutine handles the client's requests, one after the other, and each watcher has one that sends its events.
+//
+// After a broken connection a client resumes from the header of the last response without events. So such a header is exact: a later revision would lose
+// events, and an earlier one repeat them.
+type watchStream struct {
 	*service
 	ctx    context.Context
+	fail   context.CancelCauseFunc // ends the stream
 	stream grpc.BidiStreamingServer[pb.WatchRequest, pb.WatchResponse]
-	failed chan error // ends the stream
+	nextID int64 // of the goroutine that handles requests
 
-	working sync.WaitGroup // the watchers' goroutines
-
-	mu   sync.Mutex // guards sends, and what follows
-	over bool       // no watcher begins any more
-	open map[int64]*watcher
-	next int64
-	// A question about progress has one answer for all watchers: asked counts those that have yet to say how far they are, and least is the least of the others.
-	asked int
-	least uint64
+	mu      sync.Mutex // guards sends, and what follows
+	open    map[int64]*watcher
+	barrier *barrier // nil unless a progress request waits
 }
 
 // watcher sends the changes of one range.
 type watcher struct {
 	id      int64
-	asks    *pb.WatchCreateRequest
+	request *pb.WatchCreateRequest
 	changes Watcher
-	asked   bool // see watchers.asked
-	end     context.CancelFunc
+	cancel  context.CancelFunc
+	silent  bool // its filters leave no event
+	awaited bool // by the barrier; guarded by watchStream.mu
 }
 
-// noWatcher is the id in responses that are about all watchers, or about one that there is not.
+// barrier answers a progress request. The one response counts for all watchers, so each sends its events up to the revision, and none after it until all have.
+type barrier struct {
+	revision uint64
+	awaited  int           // watchers that have not reached it
+	passed   chan struct{} // closed when the response is sent
+}
+
+// noWatcher is the id in responses that are about all watchers, or about one that was refused.
 const noWatcher = -1
 
-// Watch serves all watches of a stream.
+// Watch serves all watches of a stream. It does not wait for its goroutines: only its return ends a send to a client that does not read.
 func (s watchService) Watch(stream grpc.BidiStreamingServer[pb.WatchRequest, pb.WatchResponse]) error {
-	ctx, cancel := context.WithCancel(stream.Context())
-	w := &watchers{service: s.service, ctx: ctx, stream: stream, failed: make(chan error, 1), open: map[int64]*watcher{}}
-	defer w.end(cancel)
-	go func() { w.fail(w.receive()) }() // it may wait for the client until the stream has ended
+	ctx, fail := context.WithCancelCause(stream.Context())
+	defer fail(nil)
+	w := &watchStream{service: s.service, ctx: ctx, fail: fail, stream: stream, open: map[int64]*watcher{}}
+	go w.receive()
 	select {
-	case err := <-w.failed:
-		return err
+	case <-ctx.Done():
+		if stream.Context().Err() != nil {
+			return rpctypes.ErrGRPCWatchCanceled
+		}
+		return context.Cause(ctx)
 	case <-s.node.Draining():
 		return rpctypes.ErrGRPCStopped
 	}
 }
 
-// end waits for the watchers.
-func (w *watchers) end(cancel func()) {
-	cancel()
-	w.mu.Lock()
-	w.over = true
-	w.mu.Unlock()
-	w.working.Wait()
-}
-
-// fail ends the stream, unless something else has.
-func (w *watchers) fail(err error) {
-	select {
-	case w.failed <- err:
-	default:
-	}
-}
-
-func (w *watchers) receive() error {
-	for {
+func (w *watchStream) receive() {
+	for w.ctx.Err() == nil {
 		q, err := w.stream.Recv()
+		if errors.Is(err, io.EOF) {
+			return // the client has no more requests, and its watches continue
+		}
 		if err != nil {
-			if errors.Is(err, io.EOF) {
-				return nil
-			}
-			return err
+			w.fail(err)
+			return
 		}
 		switch q := q.RequestUnion.(type) {
 		case *pb.WatchRequest_CreateRequest:
-			err = w.create(q.CreateRequest)
+			w.create(q.CreateRequest)
 		case *pb.WatchRequest_CancelRequest:
-			err = w.cancel(q.CancelRequest.GetWatchId())
+			w.cancel(q.CancelRequest.GetWatchId())
 		case *pb.WatchRequest_ProgressRequest:
-			w.askProgress()
-		}
-		if err != nil {
-			return err
+			w.reportProgress()
 		}
 	}
 }
 
-// create begins a watch, or tells the client why not. An error ends the stream.
-func (w *watchers) create(q *pb.WatchCreateRequest) error {
-	refuse := func(why string) error {
-		return w.send(&pb.WatchResponse{Header: w.now(), WatchId: noWatcher, Created: true, Canceled: true, CancelReason: why})
+// send ends the stream if it fails. The caller holds mu.
+func (w *watchStream) send(r *pb.WatchResponse) {
+	if w.ctx.Err() != nil {
+		return
 	}
+	if err := w.stream.Send(r); err != nil {
+		w.fail(err)
+	}
+}
+
+// create begins a watch, or reports why not.
+func (w *watchStream) create(q *pb.WatchCreateRequest) {
 	if len(q.Key) == 0 {
 		q.Key = []byte{0}
 	}
 	if q.StartRevision < 0 {
-		return refuse(rpctypes.ErrCompacted.Error())
+		w.refuse(rpctypes.ErrCompacted.Error())
+		return
+	}
+	if err := w.node.Admit(w.ctx, q); err != nil {
+		w.refuse(Error(err).Error()) // with gRPC's prefix: clients look for it
+		return
 	}
 	if len(q.RangeEnd) > 0 && !bytes.Equal(q.RangeEnd, []byte{0}) && bytes.Compare(q.Key, q.RangeEnd) >= 0 {
-		return refuse("mvcc: watcher range is empty")
+		w.refuse("mvcc: watcher range is empty")
+		return
 	}
-	if err := w.upgrade(w.ctx); err != nil {
-		return w.broken(err)
-	}
-	id := q.WatchId
-	w.mu.Lock()
-	if id == 0 {
-		for w.open[w.next] != nil {
-			w.next++
-		}
-		id = w.next
-		w.next++
-	}
-	taken := w.open[id] != nil
-	w.mu.Unlock()
-	if taken {
-		return refuse("mvcc: duplicate watch ID provided on the WatchStream")
+	id, free := w.chooseID(q.WatchId)
+	if !free {
+		w.refuse("mvcc: duplicate watch ID provided on the WatchStream")
+		return
 	}
 	ctx, cancel := context.WithCancel(w.ctx)
-	one := &watcher{id: id, asks: q, end: cancel}
-	r := watch.Request{Key: q.Key, End: q.RangeEnd, Previous: q.PrevKv, Progress: q.ProgressNotify}
-	if q.StartRevision > 0 {
-		r.From = uint64(max(q.StartRevision-1, 1))
-	}
-	for _, f := range q.Filters {
-		r.NoPuts, r.NoDeletes = r.NoPuts || f == pb.WatchCreateRequest_NOPUT, r.NoDeletes || f == pb.WatchCreateRequest_NODELETE
-	}
-	var err error
-	if one.changes, err = w.node.Watch(ctx, r); err != nil && reasonOf(err) != "COMPACTED" {
+	one := &watcher{id: id, request: q, cancel: cancel}
+	revision, err := w.subscribe(ctx, one)
+	if err != nil {
 		cancel()
-		if resumable(err) {
-			return w.broken(err)
-		}
-		return refuse(rpctypes.ErrorDesc(Error(err)))
 	}
-	if sent := w.send(&pb.WatchResponse{Header: w.now(), WatchId: id, Created: true}); sent != nil || err != nil {
-		cancel()
-		if err == nil {
-			one.changes.Close()
-		}
-		if sent == nil {
-			sent = w.send(w.compacted(id))
-		}
-		return sent
+	switch {
+	case resumable(err):
+		w.fail(w.interrupted(err))
+		return
+	case err != nil && reasonOf(err) != "COMPACTED":
+		w.refuse(Error(err).Error())
+		return
 	}
 	w.mu.Lock()
 	defer w.mu.Unlock()
-	if w.over {
-		cancel()
-		one.changes.Close()
-		return nil
+	w.send(&pb.WatchResponse{Header: w.header(revision), WatchId: id, Created: true})
+	if err != nil {
+		w.send(w.compacted(id))
+		return
 	}
 	w.open[id] = one
-	w.working.Go(func() { w.follow(one) })
-	return nil
+	go w.follow(one)
+}
+
+func (w *watchStream) refuse(why string) {
+	w.catchUp(w.ctx)
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	w.send(&pb.WatchResponse{Header: w.now(), WatchId: noWatcher, Created: true, Canceled: true, CancelReason: why})
+}
+
+// chooseID returns the client's id for a watcher, or for 0 the next one.
+func (w *watchStream) chooseID(id int64) (chosen int64, free bool) {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	if id != 0 {
+		return id, w.open[id] == nil
+	}
+	for w.open[w.nextID] != nil {
+		w.nextID++
+	}
+	w.nextID++
+	return w.nextID - 1, true
+}
+
+// subscribe begins a watch at the node, and returns the revision for the header of the first response.
+func (w *watchStream) subscribe(ctx context.Context, one *watcher) (revision uint64, err error) {
+	if err := w.upgrade(ctx); err != nil {
+		return 0, err
+	}
+	q := one.request
+	noPuts, noDeletes := slices.Contains(q.Filters, pb.WatchCreateRequest_NOPUT), slices.Contains(q.Filters, pb.WatchCreateRequest_NODELETE)
+	one.silent = noPuts && noDeletes // the node refuses that, but such a watch still reports progress
+	r := watch.Request{Key: q.Key, End: q.RangeEnd, Previous: q.PrevKv, Progress: q.ProgressNotify, NoPuts: noPuts, NoDeletes: noDeletes && !noPuts}
+	if q.StartRevision > 0 {
+		r.From = uint64(max(q.StartRevision-1, 1))
+	}
+	if one.changes, err = w.node.Watch(ctx, r); err != nil {
+		return w.node.Machine().Revision(), err
+	}
+	first, err := one.changes.Next()
+	if err != nil {
+		one.changes.Close()
+	} else if q.StartRevision == 0 {
+		return first.Revision, nil
+	}
+	return w.node.Machine().Revision(), err
 }
 
 // compacted ends a watch whose changes are gone. Clients watch again from the revision that it names, so it is the first one whose changes are there.
-func (w *watchers) compacted(id int64) *pb.WatchResponse {
-	return &pb.WatchResponse{Header: w.now(), WatchId: id, Canceled: true, CompactRevision: revisionOut(w.node.Machine().Compacted() + 1)}
+func (w *watchStream) compacted(id int64) *pb.WatchResponse {
+	return &pb.WatchResponse{Header: w.bare(), WatchId: id, Canceled: true, CompactRevision: revisionOut(w.node.Machine().Compacted() + 1)}
 }
 
 // resumable says whether another node, or this one later, continues a watch.
 func resumable(err error) bool {
 	switch reasonOf(err) {
-	case "NO_LEADER", "STOPPING", "NOT_LEADER", "DEADLINE", "OVERLOADED":
+	case "NO_LEADER", "STOPPING", "NOT_LEADER", "DEADLINE", "OVERLOADED", "SUPERSEDED", "OUTCOME_UNKNOWN":
 		return true
 	}
 	return false
 }
 
-// broken is how a stream ends whose watches go on elsewhere. A client takes "no leader" for the end of its watches, and gets it only if it asked for that.
-func (w *watchers) broken(err error) error {
-	if !resumable(err) {
-		return err
-	}
-	if wants := metadata.ValueFromIncomingContext(w.ctx, rpctypes.MetadataRequireLeaderKey); len(wants) > 0 && reasonOf(err) == "NO_LEADER" {
+// interrupted is how a stream ends whose watches continue elsewhere. A client takes "no leader" for the end of its watches, and gets it only if it asked for that.
+func (w *watchStream) interrupted(err error) error {
+	if reasonOf(err) == "NO_LEADER" && requiresLeader(w.ctx) {
 		return rpctypes.ErrGRPCNoLeader
 	}
 	return rpctypes.ErrGRPCStopped
 }
 
-func (w *watchers) cancel(id int64) error {
-	w.mu.Lock()
-	one := w.open[id]
-	delete(w.open, id)
-	w.mu.Unlock()
-	if one == nil {
-		return nil
-	}
-	one.end()
-	w.forget(one)
-	return w.send(&pb.WatchResponse{Header: w.now(), WatchId: id, Canceled: true})
-}
-
-func (w *watchers) send(r *pb.WatchResponse) error {
+func (w *watchStream) cancel(id int64) {
+	w.catchUp(w.ctx)
 	w.mu.Lock()
 	defer w.mu.Unlock()
-	return w.stream.Send(r)
+	if one := w.open[id]; one != nil {
+		delete(w.open, id)
+		one.cancel()
+		w.send(&pb.WatchResponse{Header: w.now(), WatchId: id, Canceled: true})
+	}
 }
 
 // follow sends what a watcher gets, until it ends.
-func (w *watchers) follow(one *watcher) {
-	defer one.end()
+func (w *watchStream) follow(one *watcher) {
+	defer one.cancel()
 	defer one.changes.Close()
-	var events []*mvccpb.Event
+	var changes []*kv.Change
 	for {
 		batch, err := one.changes.Next()
 		if err != nil {
 			w.ended(one, err)
 			return
 		}
-		events = append(events, eventsOf(batch.Changes, one.asks.PrevKv)...)
-		if batch.More && !one.asks.Fragment {
-			continue // etcd never divides a revision unless it is asked to
+		if one.silent && len(batch.Changes) > 0 && !w.awaits(one) {
+			continue
 		}
-		if err := w.deliver(one, batch, events); err != nil {
-			w.fail(err)
-			return
+		if !one.silent {
+			changes = append(changes, batch.Changes...)
 		}
-		events = nil
+		if !batch.More { // even fragments wait for the rest of their revision: clientv3 drops any other response that comes between them
+			w.deliver(one, changes, batch.Revision)
+			changes = nil
+		}
 	}
 }
 
-// ended tells the client why a watch is over, if it did not end it.
-func (w *watchers) ended(one *watcher, err error) {
+func (w *watchStream) awaits(one *watcher) bool {
 	w.mu.Lock()
-	theirs := w.open[one.id] != one
-	if !theirs {
-		delete(w.open, one.id)
-	}
-	w.mu.Unlock()
-	w.forget(one)
-	switch {
-	case theirs || w.ctx.Err() != nil:
-	case reasonOf(err) == "COMPACTED":
-		w.failIf(w.send(w.compacted(one.id)))
-	case resumable(err):
-		w.fail(w.broken(err))
-	default:
-		w.failIf(w.send(&pb.WatchResponse{Header: w.now(), WatchId: one.id, Canceled: true, CancelReason: rpctypes.ErrorDesc(Error(err))}))
-	}
+	defer w.mu.Unlock()
+	return one.awaited
 }
 
-// failIf ends the stream if there is an error.
-func (w *watchers) failIf(err error) {
-	if err != nil {
-		w.fail(err)
+// ended reports why a watch is over, unless the client ended it.
+func (w *watchStream) ended(one *watcher, err error) {
+	if resumable(err) {
+		w.fail(w.interrupted(err))
+		return
 	}
-}
-
-// deliver sends a batch, and what it completes.
-func (w *watchers) deliver(one *watcher, b *watch.Batch, events []*mvccpb.Event) error {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	if w.open[one.id] != one {
-		return nil // it was canceled, and the client has been told
+		return
 	}
-	header := w.header(b.Revision)
-	if len(events) > 0 || one.asks.ProgressNotify && !one.asked {
-		if err := w.stream.Send(&pb.WatchResponse{Header: header, WatchId: one.id, Events: events, Fragment: b.More}); err != nil {
-			return err
-		}
+	delete(w.open, one.id)
+	if reasonOf(err) == "COMPACTED" {
+		w.send(w.compacted(one.id))
+	} else {
+		w.send(&pb.WatchResponse{Header: w.now(), WatchId: one.id, Canceled: true, CancelReason: Error(err).Error()})
 	}
-	if !one.asked || b.More {
-		return nil
-	}
-	one.asked = false
-	w.least = min(w.least, b.Revision)
-	return w.progressed()
+	w.arrive(one)
 }
 
-// askProgress asks all watchers how far they are.
-func (w *watchers) askProgress() {
+// deliver sends changes, with which the watcher has everything up to a revision.
+func (w *watchStream) deliver(one *watcher, changes []*kv.Change, revision uint64) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
-	if w.asked == 0 {
-		w.least = w.node.Machine().Revision()
+	for b := w.barrier; b != nil && w.open[one.id] == one; b = w.barrier {
+		before := sort.Search(len(changes), func(i int) bool { return changes[i].ModRevision > b.revision })
+		w.sendEvents(one, changes[:before], min(revision, b.revision))
+		if revision < b.revision {
+			one.changes.Progress()
+			return
+		}
+		w.arrive(one)
+		if changes = changes[before:]; len(changes) == 0 {
+			return
+		}
+		w.mu.Unlock()
+		passed := w.await(b)
+		w.mu.Lock()
+		if !passed {
+			return
+		}
+	}
+	switch {
+	case w.open[one.id] != one:
+	case len(changes) > 0:
+		w.sendEvents(one, changes, revision)
+	case one.request.ProgressNotify && one.hasStarted(revision):
+		w.send(&pb.WatchResponse{Header: w.header(revision), WatchId: one.id})
+	}
+}
+
+// hasStarted says that the watcher does not wait for a later revision. Progress would have its client resume before that.
+func (w *watcher) hasStarted(revision uint64) bool {
+	return w.request.StartRevision <= revisionOut(revision)
+}
+
+// sendEvents sends one response, or its fragments. The caller holds mu.
+func (w *watchStream) sendEvents(one *watcher, changes []*kv.Change, revision uint64) {
+	for len(changes) > 0 {
+		n := len(changes)
+		if one.request.Fragment {
+			n = fragmentLength(changes)
+		}
+		w.send(&pb.WatchResponse{Header: w.header(revision), WatchId: one.id, Events: eventsOf(changes[:n], one.request.PrevKv), Fragment: n < len(changes)})
+		changes = changes[n:]
+	}
+}
+
+// reportProgress returns when the response is sent, so that no watcher begins meanwhile. As in etcd there is none without watchers, or while one has not started.
+func (w *watchStream) reportProgress() {
+	w.catchUp(w.ctx)
+	if b := w.raiseBarrier(); b != nil {
+		w.await(b)
+	}
+}
+
+func (w *watchStream) raiseBarrier() *barrier {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	m := w.node.Machine()
+	revision := m.Revision() // under mu: nothing later has been sent
+	if len(w.open) == 0 || m.Released() {
+		return nil
 	}
 	for _, one := range w.open {
-		if !one.asked {
-			one.asked = true
-			w.asked++
+		if !one.hasStarted(revision) {
+			return nil
 		}
+	}
+	w.barrier = &barrier{revision: revision, awaited: len(w.open), passed: make(chan struct{})}
+	for _, one := range w.open {
+		one.awaited = true
 		one.changes.Progress()
 	}
+	return w.barrier
 }
 
-// progressed counts an answer, and sends the one for all when it was the last. The caller holds mu.
-func (w *watchers) progressed() error {
-	if w.asked--; w.asked > 0 {
-		return nil
+// arrive counts a watcher that has reached the barrier or ended, and responds after the last one. The caller holds mu.
+func (w *watchStream) arrive(one *watcher) {
+	if !one.awaited {
+		return
 	}
-	return w.stream.Send(&pb.WatchResponse{Header: w.header(w.least), WatchId: noWatcher})
-}
-
-// forget lets the others answer for a watcher that has ended.
-func (w *watchers) forget(one *watcher) {
-	w.mu.Lock()
-	defer w.mu.Unlock()
-	if one.asked {
-		one.asked = false
-		w.failIf(w.progressed())
+	one.awaited = false
+	if w.barrier.awaited--; w.barrier.awaited == 0 {
+		w.send(&pb.WatchResponse{Header: w.header(w.barrier.revision), WatchId: noWatcher})
+		close(w.barrier.passed)
+		w.barrier = nil
 	}
 }
 
-// eventsOf refer to the same bytes.
-func eventsOf(changes []*kv.Change, previous bool) []*mvccpb.Event {
-	out := make([]*mvccpb.Event, len(changes))
-	for i, c := range changes {
-		e := &mvccpb.Event{Kv: &mvccpb.KeyValue{}}
-		if c.Deleted {
-			e.Type, e.Kv.Key, e.Kv.ModRevision = mvccpb.Event_DELETE, c.Key, revisionOut(c.ModRevision)
-		} else {
-			keyValue(e.Kv, &c.KeyValue)
-		}
-		if previous && c.Previous != nil {
-			e.PrevKv = keyValues([]kv.KeyValue{*c.Previous})[0]
-		}
-		out[i] = e
+func (w *watchStream) await(b *barrier) (passed bool) {
+	select {
+	case <-b.passed:
+		return true
+	case <-w.ctx.Done():
+		return false
 	}
-	return out
 }

@@ -73,7 +73,10 @@ type Host struct {
 	status  atomic.Pointer[cluster.Status]
 	running atomic.Bool // the loop turns
 
-	refusals   *refusalLog
+	refusals *refusalLog
+
+	acquaintances acquaintances
+
 	connecting sync.Mutex // orders connect's calls
 	save       *save      // the last one; the loop's
 	installs   sync.Mutex // held while a received snapshot is installed
@@ -223,7 +226,7 @@ func (h *Host) serverOptions(d Dependencies, registry *prometheus.Registry) serv
 		RateMax: c.Server.RateMax, RateBurst: c.Server.RateBurst, ReadHeaderTimeout: time.Duration(c.Server.HeaderTimeout),
 		BodyTimeout: time.Duration(c.Server.BodyTimeout), IdleTimeout: time.Duration(c.Server.IdleTimeout),
 		KeyBytesMax: c.KV.KeyBytesMax, ValueBytesMax: int(c.KV.ValueBytesMax), SessionWindow: c.KV.SessionWindow, Limits: c.limits(),
-		AdminAddresses: c.adminAddresses(), EtcdAddresses: c.etcdAddresses(), AdminNames: c.adminNames(), Settings: d.Settings,
+		AdminAddresses: c.adminAddresses(), EtcdAddresses: h.etcdAddresses(), Acquaintances: &h.acquaintances, AdminNames: c.adminNames(), Settings: d.Settings,
 	}
 }
 
@@ -239,10 +242,12 @@ func (c *Config) adminAddresses() map[uint64]string {
 }
 
 // etcdAddresses are those that the configuration tells.
-func (c *Config) etcdAddresses() map[uint64]string {
-	known := map[uint64]string{}
-	if c.EtcdAddress != "" {
-		known[c.Node] = c.EtcdAddress
+func (h *Host) etcdAddresses() map[uint64]string {
+	c, known := &h.config, map[uint64]string{}
+	if l := h.listeners.Etcd; l != nil {
+		name, _, _ := net.SplitHostPort(c.EtcdAddress) // a name stays one: certificates have it
+		_, port, _ := net.SplitHostPort(l.Addr().String())
+		known[c.Node] = net.JoinHostPort(name, port)
 	}
 	for _, p := range c.Peers {
 		if p.Etcd != "" {

@@ -22,6 +22,7 @@ var _ transport.Handler = peers{}
 // Hello is what this node says of itself.
 func (p peers) Hello(target uint64) transport.Hello {
 	h := p.identity.hello(target)
+	h.Etcd = p.etcdAddresses()[p.config.Node]
 	if m := p.Machine(); m != nil {
 		h.Commands.Oldest = m.Version() // a release that does not know what is in the log by now is refused by name
 	}
@@ -33,8 +34,12 @@ func (p peers) Verify(h transport.Hello) error {
 	err := p.identity.verify(h)
 	if r := (*transport.Refusal)(nil); errors.As(err, &r) {
 		p.refusals.log(r)
+		if r.Code == transport.RefusedUnknown {
+			p.acquaintances.note(&h, false)
+		}
 	}
 	if err == nil {
+		p.acquaintances.note(&h, true)
 		p.formation.retryNow(h)
 		p.queue.push(cluster.Event{Kind: cluster.EventMemberVersion, Peer: h.Node, Index: h.Commands.Newest})
 		if p.identity.newGuest() {

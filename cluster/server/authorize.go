@@ -242,7 +242,7 @@ func (s *Server) deny(ctx context.Context, c *incoming, why cluster.Reason) erro
 		return nil
 	}
 	if why != reasonRate {
-		s.logDenied("", overGRPC, c.method, c.grant)
+		s.logDenied("", c.transport, c.method, c.grant)
 	}
 	return s.fail(ctx, c.method, refusedBy(why), 0, "")
 }

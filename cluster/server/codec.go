@@ -3,7 +3,10 @@ package server
 import (
 	"errors"
 
+	"github.com/lockstepdb/lockstep/cluster/etcd"
+	"github.com/lockstepdb/lockstep/kv"
 	"github.com/lockstepdb/lockstep/kv/kvpb"
+	etcdpb "go.etcd.io/etcd/api/v3/etcdserverpb"
 	"google.golang.org/grpc/encoding"
 	"google.golang.org/grpc/encoding/proto"
 	"google.golang.org/grpc/mem"
@@ -33,6 +36,10 @@ func (c codec) Marshal(v any) (mem.BufferSlice, error) {
 	switch a := v.(type) {
 	case *largeAnswer:
 		return a.marshal()
+	case *etcdAnswer:
+		return a.marshal()
+	case *etcd.Page:
+		return mem.BufferSlice{mem.SliceBuffer(a.Append(make([]byte, 0, a.Size())))}, nil
 	case *unhurriedAnswer:
 		return a.marshal()
 	}
@@ -43,6 +50,9 @@ func (c codec) Marshal(v any) (mem.BufferSlice, error) {
 func (c codec) Unmarshal(data mem.BufferSlice, v any) error {
 	if s, ok := v.(*sized); ok {
 		s.bytes, v = data.Len(), s.message
+	}
+	if txn, ok := v.(*etcdpb.TxnRequest); ok {
+		return unmarshalEtcdTxn(data, txn)
 	}
 	txn, transacts := v.(*kvpb.TxnRequest)
 	message, ok := v.(*kvpb.PipelineRequest)
@@ -78,4 +88,16 @@ func fieldsAbove(b []byte, n int) bool {
 		b = b[size:]
 	}
 	return false
+}
+
+// unmarshalEtcdTxn counts the operations first, by the field numbers that both APIs share. Too many become a transaction that is refused for that.
+func unmarshalEtcdTxn(data mem.BufferSlice, txn *etcdpb.TxnRequest) error {
+	buffer := data.MaterializeToBuffer(mem.DefaultBufferPool())
+	defer buffer.Free()
+	left := kv.TxnOperationsLimit
+	if countTxn(buffer.ReadOnlyData(), 1, &left); left < 0 {
+		txn.Compare = make([]*etcdpb.Compare, kv.TxnOperationsLimit+1)
+		return nil
+	}
+	return protobuf.Unmarshal(buffer.ReadOnlyData(), txn)
 }

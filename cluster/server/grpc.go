@@ -143,7 +143,7 @@ func (s *Server) propose(ctx context.Context, k method, command *kv.Command, byt
 	c := s.newCall(Write)
 	c.bytes = bytes
 	c.Command = *command
-	c.NoForward = s.o.Writes == WritesRedirect
+	c.NoForward = s.o.Writes == WritesRedirect && !throughEtcd(ctx) // its clients follow no redirect
 	reply, released := c.submit(ctx, s.timeout(ctx))
 	if !released {
 		c.release()
@@ -371,7 +371,7 @@ func (s *Server) rejected(ctx context.Context, k method, err error, misfit strin
 
 // methodOf folds a full gRPC method name.
 func methodOf(full string) method {
-	if of, ok := strings.CutPrefix(full, "/etcdserverpb."); ok {
+	if of, ok := strings.CutPrefix(full, etcdPrefix); ok {
 		if k, ok := etcdMethods[of]; ok {
 			return k
 		}

@@ -32,6 +32,8 @@ type incoming struct {
 	upload  upload
 	counted bool // the upload has begun
 
+	transport transport // overGRPC or overEtcd
+
 	mu        sync.Mutex
 	finished  bool
 	handler   grpc.ServerTransportStream // gRPC's side of the stream; nil until there is a handler
@@ -100,7 +102,7 @@ func (s *Server) opened(ctx context.Context, info *tap.Info) (context.Context, e
 	}
 	encoding, now := info.Header["grpc-encoding"], time.Now()
 	c := &incoming{Context: ctx, s: s, frames: p.AuthInfo.(accountedInfo).frames, method: k, began: now, headers: info.Header, account: s.uploads,
-		waits: true, since: now, inexact: len(encoding) > 0 && encoding[0] != "identity"}
+		transport: transportOf(info.FullMethodName), waits: true, since: now, inexact: len(encoding) > 0 && encoding[0] != "identity"}
 	if needs[k] == 0 {
 		c.account = s.openCalls
 	}
@@ -234,7 +236,7 @@ func (c *incoming) refuse(f *failure, detail string) {
 	}
 	// Only gRPC's own stream can end a call from outside of its handler. That also ends the wait for the message.
 	if stream, ok := c.handler.(interface{ WriteStatus(*status.Status) error }); ok {
-		stream.WriteStatus(status.Convert(f.err(detail, nil)))
+		stream.WriteStatus(status.Convert(c.translated(f.err(detail, nil))))
 	}
 }
 
@@ -319,6 +321,7 @@ func (s *Server) receive(ctx context.Context, message any, next func(any) error)
 		err = refusal
 	}
 	if err != nil {
+		err = c.translated(err)
 		s.finish(ctx, c.method, c.began, err)
 	} else {
 		c.frames.client.begin() // unary ends it

@@ -14,18 +14,23 @@ import (
 // unary is the one interceptor of unary calls, after receive: it counts, logs at debug, refuses keys that are not the caller's, and turns a panic into INTERNAL.
 func (s *Server) unary(ctx context.Context, q any, info *grpc.UnaryServerInfo, handle grpc.UnaryHandler) (r any, err error) {
 	start := time.Now()
-	k := methodOf(info.FullMethod)
-	s.metrics.inflight[overGRPC].Inc()
+	c := incomingOf(ctx)
+	k := c.method
+	s.metrics.inflight[c.transport].Inc()
 	defer func() {
 		if v := recover(); v != nil {
 			r, err = nil, s.recovered(ctx, k, v)
 		}
-		s.metrics.inflight[overGRPC].Dec()
+		s.metrics.inflight[c.transport].Dec()
+		err = c.translated(err)
 		s.finish(ctx, k, start, err)
-		incomingOf(ctx).frames.client.end()
+		c.frames.client.end()
 	}()
 	if err := s.permitKey(ctx, q); err != nil {
 		return nil, err
+	}
+	if c.transport == overEtcd {
+		return s.etcdUnary(ctx, q, handle)
 	}
 	r, err = handle(ctx, q)
 	return s.watched(ctx, r), err
@@ -39,13 +44,13 @@ func (s *Server) recovered(ctx context.Context, k method, v any) error {
 
 // finish counts and logs one call or stream.
 func (s *Server) finish(ctx context.Context, k method, start time.Time, err error) {
-	took := time.Since(start)
-	s.metrics.count(overGRPC, k, codeIndex(err), 1)
+	t, took := incomingOf(ctx).transport, time.Since(start)
+	s.metrics.count(t, k, codeIndex(err), 1)
 	if !lasting[k] { // how long a stream was open is no latency
-		s.metrics.observe(overGRPC, k, took)
+		s.metrics.observe(t, k, took)
 	}
 	if s.log.debugs() {
-		s.log.logger.Debug("request", "request", s.log.id(requestID(ctx)), "transport", "grpc", "method", methodNames[k],
+		s.log.logger.Debug("request", "request", s.log.id(requestID(ctx)), "transport", transportNames[t], "method", methodNames[k],
 			"code", status.Code(err).String(), "took", took)
 	}
 }
@@ -72,6 +77,7 @@ func (s *Server) streaming(service any, stream grpc.ServerStream, info *grpc.Str
 	if refusal := c.finish(); refusal != nil {
 		err = refusal
 	}
+	err = c.translated(err)
 	s.finish(ctx, c.method, start, err)
 	return err
 }

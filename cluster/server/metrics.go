@@ -19,10 +19,11 @@ const (
 	overHTTP transport = iota
 	overGRPC
 	overPipeline
+	overEtcd
 	transports
 )
 
-var transportNames = [transports]string{"http", "grpc", "pipeline"}
+var transportNames = [transports]string{"http", "grpc", "pipeline", "etcd"}
 
 // method is what was asked for. Everything that is not the store's own is folded, so that clients cannot make labels.
 type method uint8

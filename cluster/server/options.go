@@ -49,6 +49,8 @@ type Options struct {
 	AdminAddresses map[uint64]string
 	// EtcdAddresses are those of nodes, as host:port, that etcd's clients are told. Default none.
 	EtcdAddresses map[uint64]string
+	// Acquaintances knows those of the other nodes. Default none.
+	Acquaintances Acquaintances
 	// AdminNames are host names under which the admin address answers while it is on loopback, besides localhost. Default none.
 	AdminNames []string
 	// Settings are shown on the status page. Whoever fills them in leaves secrets out. Default none.

@@ -38,6 +38,8 @@ type Server struct {
 	began     time.Time
 	entrance  *replica.Entrance
 	listed    *replica.Budget // keys, see listedKeysMax
+	etcdKeys  *room           // the same for the ranges of etcd's API
+	etcdBytes *room           // see etcdResponseBytesMax
 	watches   watches
 	id        uint64 // this node
 
@@ -151,12 +153,11 @@ func (s *Server) newGRPC() *grpc.Server {
 }
 
 // newGRPCServer returns a server without services.
-func (s *Server) newGRPCServer(streams grpc.ServerOption) *grpc.Server {
-	return grpc.NewServer(
+func (s *Server) newGRPCServer(own ...grpc.ServerOption) *grpc.Server {
+	return grpc.NewServer(append(own,
 		grpc.Creds(accounted{s.grpcCredentials(), s}),
 		grpc.InTapHandle(s.opened),
 		grpc.UnaryInterceptor(s.tracedUnary()),
-		streams,
 		grpc.ForceServerCodecV2(newCodec(s.o.MessageOperationsMax)),
 		grpc.MaxRecvMsgSize(s.o.MessageBytesMax),
 		grpc.MaxConcurrentStreams(uint32(s.o.StreamsMax)),
@@ -169,7 +170,7 @@ func (s *Server) newGRPCServer(streams grpc.ServerOption) *grpc.Server {
 		grpc.StaticStreamWindowSize(grpcStreamWindowBytes),
 		grpc.StaticConnWindowSize(grpcConnectionWindowBytes),
 		grpc.WaitForHandlers(true),
-	)
+	)...)
 }
 
 // HTTPHandler answers what the public HTTP address does. It reads http.Request.RequestURI, so that it must not stand

@@ -70,7 +70,7 @@ func (s *Server) tracedUnary() grpc.UnaryServerInterceptor {
 			return s.unary(ctx, q, info, handle)
 		}
 		ctx = s.o.Tracer.Begin(ctx, strings.Join(metadata.ValueFromIncomingContext(ctx, "traceparent"), ","),
-			strings.Join(metadata.ValueFromIncomingContext(ctx, "tracestate"), ","), methodNames[k], spanOptions[overGRPC]...)
+			strings.Join(metadata.ValueFromIncomingContext(ctx, "tracestate"), ","), methodNames[k], spanOptions[transportOf(info.FullMethod)]...)
 		span := trace.SpanFromContext(ctx)
 		defer span.End()
 		r, err := s.unary(ctx, q, info, handle)

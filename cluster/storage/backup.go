@@ -1,6 +1,7 @@
 package storage
 
 import (
+	"crypto/sha256"
 	"errors"
 
 	"github.com/lockstepdb/lockstep/cluster"
@@ -13,7 +14,24 @@ const SizeUnknown = -1
 // OpenBackup opens a snapshot file that lies anywhere, of whatever cluster. A backup is such a file.
 func OpenBackup(fsys vfs.FS, name string) (*SnapshotReader, error) {
 	r, _, err := openAnySnapshot(fsys, name)
+	if err == nil && (r.size == SizeUnknown || r.size%sectorBytes == sha256.Size) {
+		r.hash = sha256.New()
+		r.hash.Write(r.Raw())
+	}
 	return r, err
+}
+
+// sectorBytes: a backup that was saved through etcd's API continues with zeros up to a multiple of this, and the SHA-256 of all that. etcdctl keeps no other file.
+const sectorBytes = 512
+
+// etcdSuffix is what may follow the trailer; nil: nothing.
+func (r *SnapshotReader) etcdSuffix() []byte {
+	if r.hash == nil {
+		return nil
+	}
+	padding := make([]byte, (sectorBytes-r.off%sectorBytes)%sectorBytes)
+	r.hash.Write(padding)
+	return r.hash.Sum(padding)
 }
 
 // Restore makes a directory as Create does, but with a snapshot, which write fills in, and a log that begins behind it. The identity comes last here,

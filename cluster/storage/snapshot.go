@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
+	"hash"
 	"hash/crc32"
 	"io"
 	"io/fs"
@@ -478,6 +479,7 @@ type SnapshotReader struct {
 	data   uint64
 	buf    []byte
 	end    bool
+	hash   hash.Hash // of all that was read, if the file may have an etcdSuffix
 }
 
 // openSnapshot opens a file of a directory: it must be of its cluster and of the mark in its name.
@@ -553,6 +555,9 @@ func (r *SnapshotReader) read(n int) ([]byte, error) {
 		return nil, &FailedError{Op: "read", File: r.name, Err: err}
 	}
 	r.off += int64(n)
+	if r.hash != nil {
+		r.hash.Write(r.buf[start:])
+	}
 	return r.buf[start:], nil
 }
 
@@ -610,8 +615,11 @@ func (r *SnapshotReader) trailer(at int64) error {
 	if total := le.Uint64(r.buf[chunkHeaderBytes:]); total != r.data {
 		return r.corrupt(at, fmt.Sprintf("%d bytes of data, but the trailer counts %d", r.data, total))
 	}
-	if r.size == SizeUnknown {
-		if n, err := r.file.ReadAt(make([]byte, 1), r.off); n == 0 && errors.Is(err, io.EOF) {
+	if r.size == SizeUnknown || r.hash != nil {
+		suffix := r.etcdSuffix()
+		rest := make([]byte, len(suffix)+1)
+		if n, err := r.file.ReadAt(rest, r.off); errors.Is(err, io.EOF) && (n == 0 || string(rest[:n]) == string(suffix)) {
+			r.off += int64(n)
 			r.size = r.off
 		}
 	}

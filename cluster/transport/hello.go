@@ -54,6 +54,7 @@ type Hello struct {
 	Met      []Met  // the founding nodes that the speaker has recorded durably, itself included, by ascending id
 
 	HTTP, GRPC string // where the speaker takes clients' connections, host:port; empty from earlier releases
+	Etcd       string // the same for etcd's clients; its host may be unspecified
 }
 
 // Met is a founding node with the instance that was recorded for it.
@@ -85,7 +86,8 @@ func appendHello(dst []byte, h *Hello) []byte {
 		dst = binary.AppendUvarint(dst, m.Node)
 		dst = append(dst, m.Instance[:]...)
 	}
-	return wire.AppendBytes(wire.AppendBytes(dst, h.HTTP), h.GRPC)
+	dst = wire.AppendBytes(wire.AppendBytes(dst, h.HTTP), h.GRPC)
+	return wire.AppendBytes(dst, h.Etcd)
 }
 
 // decodeHello reads the version first and nothing else of another version.
@@ -110,6 +112,9 @@ func decodeHello(b []byte) (Hello, error) {
 	}
 	if len(c.Rest()) > 0 {
 		h.HTTP, h.GRPC = string(c.Bytes()), string(c.Bytes())
+	}
+	if len(c.Rest()) > 0 {
+		h.Etcd = string(c.Bytes())
 	}
 	if c.Failed() { // what a later release adds behind is not for this one
 		return Hello{}, &ProtocolError{Text: "the handshake's first frame can't be understood"}

@@ -1,0 +1,91 @@
+package etcd
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/require"
+	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
+	"pgregory.net/rapid"
+
+	"github.com/lockstepdb/lockstep/cluster"
+	"github.com/lockstepdb/lockstep/kv"
+)
+
+// storeNode is a node that has only a store.
+type storeNode struct {
+	Node
+	t       require.TestingT
+	machine *kv.Machine
+}
+
+func newStoreNode(t require.TestingT) storeNode {
+	m, err := kv.New(kv.Options{})
+	require.NoError(t, err)
+	m.AnswerTxns(1, 1)
+	n, limits := storeNode{t: t, machine: m}, kv.DefaultLimits()
+	n.apply(kv.Command{Kind: kv.Upgrade, Version: versionWanted, Limits: &limits})
+	return n
+}
+
+func (n storeNode) Machine() *kv.Machine                      { return n.machine }
+func (n storeNode) Range(r *kv.Range) (kv.RangeResult, error) { return n.machine.Range(r) }
+func (n storeNode) Status() cluster.Status                    { return cluster.Status{} }
+
+func (n storeNode) apply(c kv.Command) kv.Result {
+	_, results, err := n.machine.Apply(n.machine.Applied()+1, kv.AppendBatch(nil, kv.BatchID{Node: 1, Epoch: 1}, []*kv.Command{&c}), nil)
+	require.NoError(n.t, err)
+	return results[0]
+}
+
+func drawTxn(t *rapid.T, depth int) *pb.TxnRequest {
+	below := func(n int32) int32 { return rapid.Int32Range(0, n-1).Draw(t, "number") }
+	key := func() []byte { return []byte{'a' + byte(below(6))} }
+	end := func() []byte { return [][]byte{nil, {0}, key()}[below(3)] }
+	q := &pb.TxnRequest{}
+	for range below(3) {
+		c := []*pb.Compare{
+			{Target: pb.Compare_VERSION, TargetUnion: &pb.Compare_Version{Version: 1}}, {Target: pb.Compare_CREATE, TargetUnion: &pb.Compare_CreateRevision{CreateRevision: 3}},
+			{Target: pb.Compare_MOD, TargetUnion: &pb.Compare_ModRevision{ModRevision: 4}}, {Target: pb.Compare_VALUE, TargetUnion: &pb.Compare_Value{Value: key()}}, {Target: pb.Compare_LEASE},
+		}[below(5)]
+		c.Key, c.RangeEnd, c.Result = key(), end(), pb.Compare_CompareResult(below(4))
+		q.Compare = append(q.Compare, c)
+	}
+	for _, branch := range []*[]*pb.RequestOp{&q.Success, &q.Failure} {
+		for range below(5) {
+			op := &pb.RequestOp{}
+			switch kind := below(6); {
+			case kind < 2:
+				op.Request = &pb.RequestOp_RequestPut{RequestPut: &pb.PutRequest{Key: key(), Value: key(), PrevKv: kind == 0}}
+			case kind == 2:
+				op.Request = &pb.RequestOp_RequestDeleteRange{RequestDeleteRange: &pb.DeleteRangeRequest{Key: key(), RangeEnd: end(), PrevKv: below(2) == 0}}
+			case kind == 3 && depth > 0:
+				op.Request = &pb.RequestOp_RequestTxn{RequestTxn: drawTxn(t, depth-1)}
+			default:
+				op.Request = &pb.RequestOp_RequestRange{RequestRange: &pb.RangeRequest{Key: key(), RangeEnd: end(), Limit: int64(below(3)), Revision: int64(below(4) / 3 * 2),
+					SortOrder: pb.RangeRequest_SortOrder(below(3)), KeysOnly: below(5) == 4, CountOnly: below(5) == 4}}
+			}
+			*branch = append(*branch, op)
+		}
+	}
+	return q
+}
+
+func TestAnEvaluationFindsTheResponseOfTheStore(t *testing.T) {
+	rapid.Check(t, func(t *rapid.T) {
+		n := newStoreNode(t)
+		for range 30 {
+			q, before := drawTxn(t, 1), n.machine.Revision()
+			c := kv.Command{Kind: kv.Transaction, Txn: txnOf(q, 0)}
+			if c.Validate(&kv.Options{}) != nil {
+				continue
+			}
+			result := n.apply(c)
+			e := evaluation{service: &service{node: n}, ctx: t.Context(), before: before, after: result.Revision}
+			got, err := e.txn(c.Txn)
+			require.Equal(t, result.Status == kv.OK, err == nil, err)
+			if err == nil {
+				require.Equal(t, new(outcome).txn(q, n.machine.TxnResponses()[0]).String(), new(outcome).txn(q, got).String())
+			}
+		}
+	})
+}

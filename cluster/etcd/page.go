@@ -1,0 +1,142 @@
+package etcd
+
+import (
+	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
+	"google.golang.org/protobuf/encoding/protowire"
+
+	"github.com/lockstepdb/lockstep/kv"
+)
+
+// Page is the response of Range, or one of RangeStream. The server's codec encodes it straight from the store's keys: a protobuf message for each key costs
+// several times as much as reading it.
+type Page struct {
+	header   *pb.ResponseHeader // nil: none
+	items    []kv.KeyValue
+	count    uint64
+	more     bool
+	streamed bool // it is wrapped in a RangeStreamResponse
+	size     int  // of the RangeResponse; 0: not known yet
+}
+
+// message is the page for a transaction's response.
+func (p *Page) message() *pb.RangeResponse {
+	return &pb.RangeResponse{Header: p.header, Kvs: keyValues(p.items), Count: int64(p.count), More: p.more}
+}
+
+// Size is the length of the encoding.
+func (p *Page) Size() int {
+	if p.size == 0 {
+		if p.header != nil {
+			p.size = sizeMessage(sizeHeader(p.header))
+		}
+		for i := range p.items {
+			p.size += sizeMessage(sizeItem(&p.items[i]))
+		}
+		p.size += sizeNumber(protowire.EncodeBool(p.more)) + sizeNumber(p.count)
+	}
+	if p.streamed {
+		return sizeMessage(p.size)
+	}
+	return p.size
+}
+
+// Append appends what protobuf would, byte for byte.
+func (p *Page) Append(b []byte) []byte {
+	if p.streamed {
+		p.Size()
+		b = appendLength(b, 1, p.size)
+	}
+	if h := p.header; h != nil {
+		b = appendLength(b, 1, sizeHeader(h))
+		b = appendNumber(b, 1, h.ClusterId)
+		b = appendNumber(b, 2, h.MemberId)
+		b = appendNumber(b, 3, uint64(h.Revision))
+		b = appendNumber(b, 4, h.RaftTerm)
+	}
+	for i := range p.items {
+		item := &p.items[i]
+		b = appendLength(b, 2, sizeItem(item))
+		b = appendBytes(b, 1, item.Key)
+		b = appendNumber(b, 2, uint64(revisionOut(item.CreateRevision)))
+		b = appendNumber(b, 3, uint64(revisionOut(item.ModRevision)))
+		b = appendNumber(b, 4, item.Version)
+		b = appendBytes(b, 5, item.Value)
+		b = appendNumber(b, 6, item.Lease)
+	}
+	b = appendNumber(b, 3, protowire.EncodeBool(p.more))
+	return appendNumber(b, 4, p.count)
+}
+
+func sizeHeader(h *pb.ResponseHeader) int {
+	return sizeNumber(h.ClusterId) + sizeNumber(h.MemberId) + sizeNumber(uint64(h.Revision)) + sizeNumber(h.RaftTerm)
+}
+
+func sizeItem(item *kv.KeyValue) int {
+	return sizeBytes(item.Key) + sizeNumber(uint64(revisionOut(item.CreateRevision))) + sizeNumber(uint64(revisionOut(item.ModRevision))) +
+		sizeNumber(item.Version) + sizeBytes(item.Value) + sizeNumber(item.Lease)
+}
+
+// All fields have numbers below 16, and so a tag of one byte. Zeros and empty strings are left out.
+
+func sizeMessage(length int) int { return 1 + protowire.SizeBytes(length) }
+
+func sizeBytes(value []byte) int {
+	if len(value) == 0 {
+		return 0
+	}
+	return sizeMessage(len(value))
+}
+
+func sizeNumber(n uint64) int {
+	if n == 0 {
+		return 0
+	}
+	return 1 + protowire.SizeVarint(n)
+}
+
+func appendLength(b []byte, field byte, length int) []byte {
+	return protowire.AppendVarint(append(b, field<<3|byte(protowire.BytesType)), uint64(length))
+}
+
+func appendBytes(b []byte, field byte, value []byte) []byte {
+	if len(value) == 0 {
+		return b
+	}
+	return append(appendLength(b, field, len(value)), value...)
+}
+
+func appendNumber(b []byte, field byte, n uint64) []byte {
+	if n == 0 {
+		return b
+	}
+	return protowire.AppendVarint(append(b, field<<3|byte(protowire.VarintType)), n)
+}
+
+// ValueBytes is how many bytes of values a response carries.
+func ValueBytes(response any) (n int) {
+	switch r := response.(type) {
+	case *Page:
+		for i := range r.items {
+			n += len(r.items[i].Value)
+		}
+	case *pb.RangeResponse:
+		for _, one := range r.GetKvs() {
+			n += len(one.Value)
+		}
+	case *pb.PutResponse:
+		n = len(r.GetPrevKv().GetValue())
+	case *pb.DeleteRangeResponse:
+		for _, one := range r.GetPrevKvs() {
+			n += len(one.Value)
+		}
+	case *pb.TxnResponse:
+		for _, op := range r.GetResponses() {
+			n += ValueBytes(op.GetResponseRange()) + ValueBytes(op.GetResponsePut()) + ValueBytes(op.GetResponseDeleteRange()) + ValueBytes(op.GetResponseTxn())
+		}
+	case *pb.WatchResponse:
+		for _, e := range r.GetEvents() {
+			n += len(e.Kv.Value) + len(e.PrevKv.GetValue())
+		}
+	}
+	return n
+}

@@ -1,0 +1,169 @@
+package etcd
+
+import (
+	"context"
+	"fmt"
+	"io"
+	"testing"
+	"testing/synctest"
+
+	"github.com/stretchr/testify/require"
+	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
+	"google.golang.org/grpc"
+
+	"github.com/lockstepdb/lockstep/cluster/watch"
+	"github.com/lockstepdb/lockstep/kv"
+)
+
+// scriptedWatches is both ends of a stream. The test decides which watcher gets which batch when. Its store is at etcd's revision 10.
+type scriptedWatches struct {
+	storeNode
+	grpc.ServerStream
+	t         *testing.T
+	requests  chan *pb.WatchRequest
+	responses chan string
+	batches   map[string]chan *watch.Batch // by key
+}
+
+func newScriptedWatches(t *testing.T) *scriptedWatches {
+	s := &scriptedWatches{storeNode: newStoreNode(t), t: t, requests: make(chan *pb.WatchRequest), responses: make(chan string, 16),
+		batches: map[string]chan *watch.Batch{"a": make(chan *watch.Batch), "b": make(chan *watch.Batch)}}
+	for range 9 {
+		s.apply(kv.Command{Kind: kv.Put, Key: []byte("k")})
+	}
+	go watchService{service: &service{node: s}}.Watch(s)
+	return s
+}
+
+func (s *scriptedWatches) Context() context.Context         { return s.t.Context() }
+func (s *scriptedWatches) Admit(context.Context, any) error { return nil }
+func (s *scriptedWatches) Draining() <-chan struct{}        { return nil }
+
+func (s *scriptedWatches) Watch(ctx context.Context, r watch.Request) (Watcher, error) {
+	return scriptedWatcher{ctx, s.batches[string(r.Key)]}, nil
+}
+
+func (s *scriptedWatches) Recv() (*pb.WatchRequest, error) {
+	select {
+	case q := <-s.requests:
+		if q != nil {
+			return q, nil
+		}
+	case <-s.Context().Done():
+	}
+	return nil, io.EOF
+}
+
+func (s *scriptedWatches) Send(r *pb.WatchResponse) error {
+	text := fmt.Sprintf("%d at %d:", r.WatchId, r.Header.Revision)
+	for _, e := range r.Events {
+		text += fmt.Sprint(" ", e.Kv.ModRevision)
+	}
+	if r.Created {
+		text += " created"
+	}
+	if r.Fragment {
+		text += " ..."
+	}
+	s.responses <- text
+	return nil
+}
+
+type scriptedWatcher struct {
+	ctx     context.Context
+	batches chan *watch.Batch
+}
+
+func (scriptedWatcher) Progress() {}
+func (scriptedWatcher) Close()    {}
+
+func (w scriptedWatcher) Next() (*watch.Batch, error) {
+	select {
+	case b := <-w.batches:
+		return b, nil
+	case <-w.ctx.Done():
+		return nil, w.ctx.Err()
+	}
+}
+
+// create begins a watch after a revision. Revisions are etcd's, here and in give.
+func (s *scriptedWatches) create(key string, after uint64, q *pb.WatchCreateRequest) {
+	q.Key = []byte(key)
+	s.requests <- &pb.WatchRequest{RequestUnion: &pb.WatchRequest_CreateRequest{CreateRequest: q}}
+	s.give(key, after)
+}
+
+// give hands a watcher changes, each of which fills a fragment.
+func (s *scriptedWatches) give(key string, complete uint64, changes ...uint64) {
+	b := &watch.Batch{Revision: complete - 1}
+	for _, revision := range changes {
+		b.Changes = append(b.Changes, &kv.Change{KeyValue: kv.KeyValue{Item: kv.Item{ModRevision: revision - 1, Value: make([]byte, fragmentBytesMax)}}})
+		b.More = revision > complete
+	}
+	s.batches[key] <- b
+	synctest.Wait()
+}
+
+func (s *scriptedWatches) requestProgress() {
+	s.requests <- &pb.WatchRequest{RequestUnion: &pb.WatchRequest_ProgressRequest{}}
+	synctest.Wait()
+}
+
+func (s *scriptedWatches) expect(want ...string) {
+	s.t.Helper()
+	var got []string
+	for len(s.responses) > 0 {
+		got = append(got, <-s.responses)
+	}
+	require.Equal(s.t, want, got)
+}
+
+func TestWatchStream(t *testing.T) {
+	for name, story := range map[string]func(*scriptedWatches){
+		"the first header is where the watch began, though the store has moved on": func(s *scriptedWatches) {
+			s.create("a", 7, &pb.WatchCreateRequest{ProgressNotify: true})
+			s.expect("0 at 7: created")
+		},
+		"progress comes after all events up to it and before all others": func(s *scriptedWatches) {
+			s.create("a", 8, &pb.WatchCreateRequest{})
+			s.create("b", 2, &pb.WatchCreateRequest{StartRevision: 3})
+			s.requestProgress()
+			s.give("a", 11, 9, 11)
+			s.give("b", 5, 4)
+			s.give("b", 11)
+			s.expect("0 at 8: created", "1 at 10: created", "0 at 10: 9", "1 at 5: 4", "-1 at 10:", "0 at 11: 11")
+		},
+		"a watch of a future revision gets no progress": func(s *scriptedWatches) {
+			s.create("a", 19, &pb.WatchCreateRequest{StartRevision: 20, ProgressNotify: true})
+			s.requestProgress()
+			s.give("a", 19)
+			s.give("a", 20)
+			s.expect("0 at 10: created", "0 at 20:")
+		},
+		"nothing comes between fragments": func(s *scriptedWatches) {
+			s.create("a", 10, &pb.WatchCreateRequest{Fragment: true})
+			s.create("b", 10, &pb.WatchCreateRequest{})
+			s.give("a", 10, 11)
+			s.give("b", 10, 11)
+			s.give("b", 11, 11)
+			s.give("a", 11, 11)
+			s.expect("0 at 10: created", "1 at 10: created", "1 at 11: 11 11", "0 at 11: 11 ...", "0 at 11: 11")
+		},
+		"watches continue when the client has closed its side": func(s *scriptedWatches) {
+			s.create("a", 10, &pb.WatchCreateRequest{})
+			close(s.requests)
+			synctest.Wait()
+			s.give("a", 11, 11)
+			s.expect("0 at 10: created", "0 at 11: 11")
+		},
+		"both filters leave progress": func(s *scriptedWatches) {
+			s.create("a", 8, &pb.WatchCreateRequest{Filters: []pb.WatchCreateRequest_FilterType{pb.WatchCreateRequest_NOPUT, pb.WatchCreateRequest_NODELETE}})
+			s.give("a", 9, 9)
+			s.requestProgress()
+			s.give("a", 10, 10)
+			s.expect("0 at 8: created", "-1 at 10:")
+		},
+	} {
+		t.Run(name, func(t *testing.T) { synctest.Test(t, func(t *testing.T) { story(newScriptedWatches(t)) }) })
+	}
+}

@@ -1,0 +1,216 @@
+package server
+
+import (
+	"context"
+	"net"
+	"time"
+
+	"github.com/lockstepdb/lockstep/cluster"
+	"github.com/lockstepdb/lockstep/cluster/etcd"
+	"github.com/lockstepdb/lockstep/cluster/server/access"
+	"github.com/lockstepdb/lockstep/cluster/watch"
+	"github.com/lockstepdb/lockstep/kv"
+	"github.com/lockstepdb/lockstep/kv/kvpb"
+	"go.etcd.io/etcd/api/v3/v3rpc/rpctypes"
+)
+
+// Acquaintances is what a node has learned of others from their handshakes, and no membership records.
+type Acquaintances interface {
+	// EtcdAddress is where a node serves etcd's API, as host:port; empty: it does not, or has not said.
+	EtcdAddress(node uint64) string
+	// Applicant is the node with a peer address that waits to be added.
+	Applicant(peerAddress string) (cluster.Member, bool)
+}
+
+// etcdNode is a server as package etcd needs it.
+type etcdNode struct{ s *Server }
+
+// Linearize works on followers, whatever the configuration says: etcd's clients follow no redirect.
+func (n etcdNode) Linearize(ctx context.Context) error {
+	_, err := n.s.readIndex(ctx, incomingOf(ctx).method)
+	return err
+}
+
+func (n etcdNode) Propose(ctx context.Context, c *kv.Command, bytes int) (cluster.Reply, error) {
+	s, k := n.s, incomingOf(ctx).method
+	s.metrics.received[overEtcd].Add(float64(bytes))
+	bounds := *s.entrance.Bounds()
+	bounds.ValueBytesMax = max(bounds.ValueBytesMax, s.o.Backend.Machine().ValueBytesMax())
+	if err := c.Validate(&bounds); err != nil {
+		s.metrics.failed(failInvalid)
+		return cluster.Reply{}, etcd.Invalid(err)
+	}
+	return s.propose(ctx, k, c, int64(bytes))
+}
+
+func (n etcdNode) Range(r *kv.Range) (kv.RangeResult, error) {
+	if len(r.End) == 0 && r.Revision == 0 && !r.CountOnly && !r.KeysOnly { // etcd has no get, and this one needs no view of the index
+		switch item, revision, found, ok := n.s.read(r.Key); {
+		case ok && found:
+			return kv.RangeResult{Revision: revision, Items: []kv.KeyValue{{Key: r.Key, Item: item}}, Count: 1}, nil
+		case ok:
+			return kv.RangeResult{Revision: revision}, nil
+		}
+	}
+	result, f := n.s.readRange(r)
+	if f != nil {
+		n.s.metrics.failed(f)
+		return result, f.err("", nil)
+	}
+	return result, nil
+}
+
+func (n etcdNode) ReserveKeys(ctx context.Context, keys int) error {
+	waiting, cancel := context.WithTimeout(ctx, n.s.o.RequestTimeout)
+	defer cancel()
+	release := n.s.etcdKeys.reserve(waiting, keys)
+	if release == nil {
+		return n.s.failOrContext(ctx, incomingOf(ctx).method, failOverloaded, 0)
+	}
+	context.AfterFunc(ctx, release)
+	return nil
+}
+
+func (n etcdNode) Admit(ctx context.Context, message any) error {
+	if s := n.s; s.rates != nil && !s.rates.admit(clientOf(incomingOf(ctx).grant, grpcAddress(ctx)), time.Now()) {
+		return s.deny(ctx, incomingOf(ctx), reasonRate)
+	}
+	return n.Permit(ctx, message)
+}
+
+func (n etcdNode) Permit(ctx context.Context, message any) error { return n.s.permitKey(ctx, message) }
+
+func (n etcdNode) Backup(ctx context.Context, send func(part []byte, total uint64) error) error {
+	index, err := n.s.readIndex(ctx, methodBackup)
+	if err != nil {
+		return err
+	}
+	file, err := n.s.o.Backend.Backup(ctx, index)
+	if err != nil {
+		return n.rejected(ctx, err)
+	}
+	defer file.Close()
+	return sendFile(file, func(r *kvpb.BackupResponse) error { return send(r.Data, r.TotalBytes) })
+}
+
+func (n etcdNode) Machine() *kv.Machine   { return n.s.o.Backend.Machine() }
+func (n etcdNode) Status() cluster.Status { return n.s.o.Backend.Status() }
+
+// etcdWatcher is a watch whose errors are those of the API.
+type etcdWatcher struct {
+	*watching
+	first *watch.Batch
+}
+
+func (n etcdNode) Watch(ctx context.Context, r watch.Request) (etcd.Watcher, error) {
+	w, first, f := n.s.beginWatch(ctx, n.s.caller(ctx), r)
+	if f == failLeft {
+		return nil, context.Canceled
+	}
+	if f != nil {
+		return nil, n.s.fail(ctx, methodWatches, f, 0, "")
+	}
+	return &etcdWatcher{w, first}, nil
+}
+
+func (w *etcdWatcher) Next() (*watch.Batch, error) {
+	batch, f := w.first, (*failure)(nil)
+	if w.first = nil; batch == nil {
+		batch, f = w.next()
+	}
+	if f == failLeft {
+		return nil, context.Canceled
+	}
+	if f != nil {
+		return nil, f.err("", nil)
+	}
+	w.sending(batch)
+	return batch, nil
+}
+
+func (w *etcdWatcher) Progress() { w.watcher.Progress() }
+func (w *etcdWatcher) Close()    { w.close() }
+
+func (n etcdNode) MayUse(ctx context.Context, lease uint64, write bool) error {
+	need := access.Read
+	if write {
+		need = access.Write
+	}
+	if n.s.o.Access == nil {
+		return nil
+	}
+	if err := n.Linearize(ctx); err != nil { // a follower may not know the keys yet
+		return err
+	}
+	if !n.s.mayUseKeys(incomingOf(ctx).grant, need, lease) {
+		return n.s.deny(ctx, incomingOf(ctx), reasonPermissionDenied)
+	}
+	return nil
+}
+
+func (n etcdNode) Transfer(ctx context.Context, to uint64) error {
+	bounded, cancel := context.WithTimeout(ctx, n.s.o.RequestTimeout)
+	defer cancel()
+	return n.rejected(ctx, n.s.o.Backend.Transfer(bounded, to))
+}
+
+func (n etcdNode) ChangeMember(ctx context.Context, c cluster.MemberChange) error {
+	bounded, cancel := context.WithTimeout(ctx, n.s.o.RequestTimeout)
+	defer cancel()
+	return n.rejected(ctx, n.s.o.Backend.ChangeMember(bounded, c))
+}
+
+func (n etcdNode) rejected(ctx context.Context, err error) error {
+	if err == nil {
+		return nil
+	}
+	return n.s.rejected(ctx, incomingOf(ctx).method, err, "")
+}
+
+// Authenticate takes a token of the access list for a password; the name does not matter.
+func (n etcdNode) Authenticate(_, password string) (string, error) {
+	switch {
+	case n.s.o.Access == nil:
+		return "", rpctypes.ErrGRPCAuthNotEnabled
+	case n.s.o.Access.Bearer(password) == nil:
+		return "", rpctypes.ErrGRPCAuthFailed
+	}
+	return password, nil
+}
+
+func (n etcdNode) Address(node uint64) string {
+	o := &n.s.o
+	address := o.EtcdAddresses[node]
+	if address == "" && o.Acquaintances != nil {
+		address = o.Acquaintances.EtcdAddress(node)
+	}
+	host, port, err := net.SplitHostPort(address)
+	if err != nil {
+		return ""
+	}
+	// A node that listens on all interfaces is reached by the name that its other clients use.
+	members := o.Backend.Status().Membership
+	member, _ := members.Find(node)
+	for _, other := range [...]string{member.GRPC, member.Peer, "localhost:0"} {
+		if host == "" || net.ParseIP(host).IsUnspecified() {
+			host, _, _ = net.SplitHostPort(other)
+		}
+	}
+	return n.URL(net.JoinHostPort(host, port))
+}
+
+func (n etcdNode) URL(address string) string {
+	if n.s.o.TLS != nil {
+		return "https://" + address
+	}
+	return "http://" + address
+}
+
+func (n etcdNode) Applicant(peerAddress string) (cluster.Member, bool) {
+	if n.s.o.Acquaintances == nil {
+		return cluster.Member{}, false
+	}
+	return n.s.o.Acquaintances.Applicant(peerAddress)
+}
+
+func (n etcdNode) Draining() <-chan struct{} { return n.s.draining }

@@ -1,0 +1,121 @@
+package server
+
+import (
+	"context"
+	"math"
+	"time"
+
+	"github.com/lockstepdb/lockstep/cluster/etcd"
+	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
+	"google.golang.org/grpc"
+	"google.golang.org/grpc/codes"
+	"google.golang.org/grpc/mem"
+	"google.golang.org/grpc/status"
+	protobuf "google.golang.org/protobuf/proto"
+)
+
+// etcdResponseBytesMax is how much the responses above Options.ResponseBytes hold together until their clients have taken them. The node's own API has none
+// that large; etcd's clients expect any range in one message.
+const etcdResponseBytesMax = 256 << 20
+
+// etcdAnswer is a largeAnswer of etcd's API.
+type etcdAnswer struct {
+	mem.BufferPool
+	message any // *etcd.Page or protobuf.Message
+	size    int
+	late    *time.Timer
+	release func() // its part of etcdResponseBytesMax
+}
+
+// etcdResponse returns what gRPC is to send for a response, once there is memory for it.
+func (s *Server) etcdResponse(ctx context.Context, response any) (any, error) {
+	if n := etcd.ValueBytes(response); n > 0 {
+		s.metrics.sent[overEtcd].Add(float64(n))
+	}
+	size, refusal := 0, failUnknown // a write has taken effect by now
+	switch r := response.(type) {
+	case *etcd.Page:
+		size, refusal = r.Size(), failOverloaded
+	case *pb.PutResponse:
+		size = len(r.PrevKv.GetValue())
+		if size >= untakenBytesMin {
+			size = protobuf.Size(r)
+		}
+	case protobuf.Message:
+		size = protobuf.Size(r)
+	}
+	if size < untakenBytesMin {
+		return response, nil
+	}
+	if size > math.MaxInt32 && refusal == failOverloaded {
+		return nil, status.Error(codes.ResourceExhausted, "etcdserver: the response exceeds gRPC's 2 GiB: set a limit, or use RangeStream")
+	}
+	a := &etcdAnswer{BufferPool: mem.DefaultBufferPool(), message: response, size: size, release: func() {}}
+	if size > s.o.ResponseBytes {
+		waiting, cancel := context.WithTimeout(ctx, s.o.RequestTimeout)
+		defer cancel()
+		if a.release = nil; size <= math.MaxInt32 {
+			a.release = s.etcdBytes.reserve(waiting, size)
+		}
+		if a.release == nil {
+			return nil, s.failOrContext(ctx, incomingOf(ctx).method, refusal, 0)
+		}
+	}
+	cut, release := s.cutting(ctx), a.release
+	a.late = time.AfterFunc(s.o.BodyTimeout, func() {
+		cut()
+		release() // gRPC may drop the buffers of a closed connection without returning them
+	})
+	return a, nil
+}
+
+func (a *etcdAnswer) marshal() (_ mem.BufferSlice, err error) {
+	buffer := a.Get(a.size)
+	switch m := a.message.(type) {
+	case *etcd.Page:
+		*buffer = m.Append((*buffer)[:0])
+	case protobuf.Message:
+		_, err = protobuf.MarshalOptions{UseCachedSize: true}.MarshalAppend((*buffer)[:0], m)
+	}
+	if a.message = nil; err != nil {
+		a.Put(buffer)
+		return nil, err
+	}
+	return mem.BufferSlice{mem.NewBuffer(buffer, a)}, nil
+}
+
+// Put is called once, as that of untaken.
+func (a *etcdAnswer) Put(b *[]byte) {
+	a.late.Stop()
+	a.release()
+	a.BufferPool.Put(b)
+}
+
+// etcdStream bounds what a client that does not read makes a stream hold.
+type etcdStream struct {
+	grpc.ServerStream
+	s *Server
+}
+
+// SendMsg waits until the client has taken a large batch of events, as a watch of the node's own API does.
+func (e *etcdStream) SendMsg(message any) error {
+	s, ctx := e.s, e.Context()
+	events, ok := message.(*pb.WatchResponse)
+	if !ok {
+		response, err := s.etcdResponse(ctx, message)
+		if err != nil {
+			return err
+		}
+		return e.ServerStream.SendMsg(response)
+	}
+	s.metrics.sent[overEtcd].Add(float64(etcd.ValueBytes(events)))
+	answer := &unhurriedAnswer{largeAnswer: largeAnswer{events, s.o.BodyTimeout, s.cutting(ctx)}, watches: &s.watches}
+	if err := e.ServerStream.SendMsg(answer); err != nil || answer.taken == nil {
+		return err
+	}
+	select {
+	case <-answer.taken:
+	case <-ctx.Done():
+	}
+	return nil
+}

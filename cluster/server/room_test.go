@@ -1,0 +1,33 @@
+package server
+
+import (
+	"context"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"github.com/stretchr/testify/require"
+)
+
+func TestRoomIsGivenInTurn(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		r := newRoom(10)
+		briefly := func(n int) func() {
+			ctx, cancel := context.WithTimeout(t.Context(), time.Second)
+			defer cancel()
+			return r.reserve(ctx, n)
+		}
+		first := briefly(6)
+		require.Nil(t, briefly(5))
+		large := make(chan func())
+		go func() { large <- r.reserve(t.Context(), 1000) }()
+		synctest.Wait()
+		require.Nil(t, briefly(1), "small requests would starve the large one")
+		first()
+		release := <-large
+		first()
+		require.Nil(t, briefly(1), "a second release frees nothing")
+		release()
+		require.NotNil(t, briefly(10))
+	})
+}
