@@ -19,7 +19,7 @@ type leases struct {
 	terms  []leaseTerm // by slot
 	keys   []leaseKeys // by slot
 	places []uint32    // in the queue, by slot
-	queue  []leaseEnd  // a binary heap
+	queue  []leaseEnd  // a heap, with queueChildren below each entry
 	free   []uint32    // slots
 
 	// The rest is the writer's alone.
@@ -27,6 +27,9 @@ type leases struct {
 	strays  int    // keys of leases that are not there, which only a store that is being restored has
 	expired uint64 // how many ended by time
 }
+
+// queueChildren halves the levels of a binary heap: a renewed lease sinks through all of them, each a cache miss.
+const queueChildren = 4
 
 // leaseTerm is what a snapshot has of a lease. An id of 0 is a free slot.
 type leaseTerm struct {
@@ -126,7 +129,7 @@ func (l *leases) put(at int, e leaseEnd) { l.queue[at], l.places[e.slot] = e, ui
 func (l *leases) up(at int) {
 	moved := l.queue[at]
 	for at > 0 {
-		parent := (at - 1) / 2
+		parent := (at - 1) / queueChildren
 		if !l.before(moved, l.queue[parent]) {
 			break
 		}
@@ -139,12 +142,14 @@ func (l *leases) up(at int) {
 func (l *leases) down(at int) int {
 	moved := l.queue[at]
 	for {
-		child := 2*at + 1
+		child := queueChildren*at + 1
 		if child >= len(l.queue) {
 			break
 		}
-		if child+1 < len(l.queue) && l.before(l.queue[child+1], l.queue[child]) {
-			child++
+		for other, end := child+1, min(child+queueChildren, len(l.queue)); other < end; other++ {
+			if l.before(l.queue[other], l.queue[child]) {
+				child = other
+			}
 		}
 		if !l.before(l.queue[child], moved) {
 			break

@@ -50,7 +50,13 @@ func TestAStoreThatHasShrunkIsPacked(t *testing.T) {
 	for _, item := range before.Items {
 		state[string(item.Key)] = item.ModRevision
 	}
+	during := make(chan RangeResult, 1)
+	go func() {
+		r, _ := m.Range(all) // an error leaves it empty
+		during <- r
+	}()
 	rest(m.Maintain)
+	require.Equal(t, before, <-during)
 	require.Equal(t, keys/4, packed())
 	after, err := m.Range(all)
 	require.NoError(t, err)

@@ -108,13 +108,7 @@ func (s *store) latest(key []byte) *version {
 	return at.live()
 }
 
-// put writes a key under a revision that is committed later. It returns the version that it replaced, nil if there was none, and the new one.
-func (s *store) put(key, value []byte, revision uint64) (before, now *version) {
-	at := s.find(key, xxhash.Sum64(key))
-	return at.live(), s.putAt(&at, key, value, 0, revision)
-}
-
-// putAt also attaches the key to a lease, 0 for none.
+// putAt writes a key under a revision that is committed later, and attaches it to a lease, 0 for none.
 func (s *store) putAt(at *spot, key, value []byte, lease, revision uint64) *version {
 	h := head{createRevision: revision, modRevision: revision, version: 1, number: uint32(s.history.end), lease: lease}
 	old, before := at.live(), uint64(0)

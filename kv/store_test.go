@@ -11,6 +11,7 @@ import (
 	"sync/atomic"
 	"testing"
 
+	"github.com/cespare/xxhash/v2"
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 )
@@ -92,6 +93,12 @@ func checkNode(t require.TestingT, s *store, c *child, f fences) (cells, living 
 	}
 	require.Equal(t, living, c.keys)
 	return cells, living
+}
+
+// put writes a key under a revision that is committed later. It returns the version that it replaced, nil if there was none, and the new one.
+func (s *store) put(key, value []byte, revision uint64) (before, now *version) {
+	at := s.find(key, xxhash.Sum64(key))
+	return at.live(), s.putAt(&at, key, value, 0, revision)
 }
 
 func newStore(o Options) *store {
