@@ -149,7 +149,7 @@ func (s *Server) propose(ctx context.Context, k method, command *kv.Command, byt
 		c.release()
 	}
 	if f := failureOf(&reply, accepted...); f != nil {
-		return cluster.Reply{}, s.failOrContext(ctx, k, f, reply.Leader)
+		return cluster.Reply{}, s.failOrContext(ctx, k, s.withRevisions(f, &reply), reply.Leader)
 	}
 	return reply, nil
 }

@@ -32,7 +32,7 @@ type leaseQuery struct {
 
 var (
 	errLease = errors.New("a lease is a decimal number from 1 to 9223372036854775807")
-	errTTL   = errors.New("ttl is how long the lease lasts, such as 10s or 5m")
+	errTTL   = errors.New("ttl is how long the lease lasts, such as 10s or 5m, and at most 10 years")
 )
 
 // parseLeaseQuery reads a query that may have some parameters, each once.
@@ -81,7 +81,7 @@ func parseLease(text string) (uint64, error) {
 
 func parseTTL(text string) (time.Duration, error) {
 	ttl, err := time.ParseDuration(text)
-	if err != nil || ttl < time.Millisecond {
+	if err != nil || ttl < time.Millisecond || ttl.Milliseconds() > kv.LeaseMillisMax {
 		return 0, errTTL
 	}
 	return ttl, nil

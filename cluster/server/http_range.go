@@ -175,7 +175,7 @@ func (x *exchange) pages(l *list, q *rangeQuery, values url.Values, page kv.Rang
 		b = fmt.Appendf(b, "\n],\"more\":%v", page.More)
 	}
 	if page.More {
-		b = form.AppendText(append(b, `,"next":`...), nextPage(values, q, page))
+		b = fmt.Appendf(b, `,"next":"%s"`, nextPage(values, q, page)) // it is percent-encoded, and can be copied with its ampersands
 	}
 	x.send(append(b, "}\n"...))
 }

@@ -102,7 +102,7 @@ func (x *exchange) propose(c *call, accepted ...kv.Status) (*cluster.Reply, bool
 		c.release()
 	}
 	if f := failureOf(&reply, accepted...); f != nil {
-		x.fail(f, reply.Leader, "")
+		x.fail(x.s.withRevisions(f, &reply), reply.Leader, "")
 		return nil, false
 	}
 	return &reply, true

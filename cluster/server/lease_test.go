@@ -109,7 +109,7 @@ func TestPutWithTTL(t *testing.T) {
 
 	r, _ = g.send("PUT /v1/a", "", "v")
 	require.Empty(t, r.Header.Get("Lockstep-Lease"), "without a lease the key is attached to none")
-	for query, status := range map[string]int{"ttl=10": 400, "ttl=-1s": 400, "ttl=10s&lease=5": 400, "lease=0": 400, "lease=x": 400, "lease=77": 404, "tll=10s": 400} {
+	for query, status := range map[string]int{"ttl=10": 400, "ttl=-1s": 400, "ttl=100000h": 400, "ttl=10s&lease=5": 400, "lease=0": 400, "lease=x": 400, "lease=77": 404, "tll=10s": 400} {
 		r, body := g.send("PUT /v1/c?"+query, "", "v")
 		require.Equal(t, status, r.StatusCode, "%s: %s", query, body)
 	}

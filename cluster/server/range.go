@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 
+	"github.com/lockstepdb/lockstep/cluster"
 	"github.com/lockstepdb/lockstep/cluster/outcome"
 	"github.com/lockstepdb/lockstep/kv"
 )
@@ -29,7 +30,11 @@ func (s *Server) readRange(r *kv.Range) (kv.RangeResult, *failure) {
 	case m.Released():
 		return kv.RangeResult{}, failNoLeader.with(installingDetail, facts{})
 	case err != nil:
-		return kv.RangeResult{}, unreadable(err)
+		f := unreadable(err)
+		if f.facts.OldestRevision != nil && m.Version() == 1 {
+			f = f.with(f.detail+"; this cluster keeps no history yet: `lockstep kv compact` begins it", f.facts)
+		}
+		return kv.RangeResult{}, f
 	}
 	s.metrics.listed.Add(float64(len(result.Items)))
 	return result, nil
@@ -48,6 +53,20 @@ func unreadable(err error) *failure {
 			facts{NewestRevision: &future.Newest})
 	}
 	return failInvalid.with(err.Error(), facts{})
+}
+
+// withRevisions names what is readable in the refusal of a transaction or compaction for its revision. A result has no floor, so it is this node's, which
+// may be a little behind the leader's.
+func (s *Server) withRevisions(f *failure, r *cluster.Reply) *failure {
+	switch r.Result.Status {
+	case kv.Compacted:
+		oldest := s.o.Backend.Machine().Compacted()
+		return f.with(fmt.Sprintf("the oldest readable one is %d", oldest), facts{OldestRevision: &oldest})
+	case kv.FutureRevision:
+		newest := r.Result.Revision
+		return f.with(fmt.Sprintf("the newest one is %d", newest), facts{NewestRevision: &newest})
+	}
+	return f
 }
 
 // pageBytes is how much a page may take, when a client asks for some size (0: for none).

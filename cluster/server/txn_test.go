@@ -239,3 +239,20 @@ func TestCompactionThatOthersOvertake(t *testing.T) {
 	a, _ = g.send("POST /compact?revision=1", "", "-")
 	require.Equal(t, 410, a.StatusCode)
 }
+
+func TestRefusedRevisionsNameWhatIsReadable(t *testing.T) {
+	g := start(t, nil)
+	g.send("PUT /v1/a", "", "v")
+	g.send("PUT /v1/b", "", "v")
+	_, body := g.send("GET /keys?revision=1", "", "-")
+	require.Contains(t, body, "keeps no history yet")
+	g.send("POST /compact", "", "-")
+	_, body = g.send("GET /keys?revision=1", "", "-")
+	require.NotContains(t, body, "keeps no history yet")
+	_, body = g.send("POST /txn", "", `{"success":[{"range":{"key":"a","revision":1}}]}`)
+	require.Contains(t, body, `"oldest_revision":2`)
+	_, body = g.send("POST /compact?revision=9", "", "-")
+	require.Contains(t, body, `"newest_revision":2`)
+	_, err := g.kv().Compact(background(t), &kvpb.CompactRequest{Revision: 1})
+	require.ErrorContains(t, err, "the oldest readable one is 2")
+}
