@@ -109,9 +109,9 @@ peers: ## build etcd and its driver into bin/peers, for `make bench` and `lockst
 	@mkdir -p bin/peers
 	cd bench/peers && $(GO) build -trimpath -o ../../bin/peers/etcd go.etcd.io/etcd/server/v3 && $(GO) build -trimpath -o ../../bin/peers/ ./driver-etcd
 
-etcd-compat: build ## send the same random requests to etcd and to Lockstep for a minute, and compare the answers, after `make peers` (ARGS="--seed 7 --for 1h")
-	@if [ ! -x bin/peers/etcd ]; then echo "the comparison with etcd is skipped: etcd is not built; make peers builds it"; \
-	else (cd bench/peers && $(GO) build -trimpath -o ../../bin/peers/ ./etcd-compare) && bin/peers/etcd-compare $(ARGS); fi
+etcd-compat: build peers ## compare with etcd in two minutes: etcdctl, clientv3's recipes, and random requests to one node and to three (ARGS="--only three --seed 7 --for 1h")
+	cd bench/peers && $(GO) build -trimpath -o ../../bin/peers/ ./etcd-compare go.etcd.io/etcd/etcdctl/v3
+	@bin/peers/etcd-compare --docs docs/etcd.md $(ARGS)
 
 bench: build ## compare all ways to use this store, the machine's ceilings, and etcd after `make peers`, in 3 minutes (ARGS="--workload b --workers 16"); reports in reports/bench
 	@if [ ! -x bin/peers/etcd ]; then echo "etcd is not built and left out; make peers builds it"; fi

@@ -4,93 +4,122 @@ import (
 	"bytes"
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
+	"io"
 	"slices"
 	"strings"
 	"time"
 
 	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
+	"google.golang.org/grpc"
 	"google.golang.org/grpc/codes"
 	"google.golang.org/grpc/status"
+	"google.golang.org/protobuf/proto"
 )
 
-const answerTimeout = 20 * time.Second
+const answerTimeout = 30 * time.Second
 
 // answer is what a server said, without what can't be equal.
 type answer struct {
-	text     string
-	revision int64 // of the store; 0: it did not say
-	watch    int64 // the id of a watch that was created
+	response response
+	failure  string // code and text
 	refused  bool
 	lost     bool // there was no answer
 }
 
-func nameOf(message any) string {
-	name := strings.TrimSuffix(strings.TrimPrefix(fmt.Sprintf("%T", message), "*etcdserverpb."), "Request")
-	return strings.Replace(name, "Compaction", "Compact", 1)
+type response interface {
+	proto.Message
+	GetHeader() *pb.ResponseHeader
 }
 
-func textOf(message any) string { return fmt.Sprint(message) }
+func (a answer) String() string { return cmp.Or(a.failure, fmt.Sprint(a.response)) }
 
-// ask sends a request and waits for the answer.
-func (s *server) ask(ctx context.Context, message any) answer {
-	ctx, cancel := context.WithTimeout(ctx, answerTimeout)
-	defer cancel()
-	var err error
-	var r interface{ GetHeader() *pb.ResponseHeader }
-	switch q := message.(type) {
-	case *pb.RangeRequest:
-		r, err = s.kv.Range(ctx, q)
-	case *pb.PutRequest:
-		r, err = s.kv.Put(ctx, q)
-	case *pb.DeleteRangeRequest:
-		r, err = s.kv.DeleteRange(ctx, q)
-	case *pb.TxnRequest:
-		r, err = s.kv.Txn(ctx, q)
-	case *pb.CompactionRequest:
-		r, err = s.kv.Compact(ctx, q)
-	case *pb.LeaseGrantRequest:
-		r, err = s.lease.LeaseGrant(ctx, q)
-	case *pb.LeaseRevokeRequest:
-		r, err = s.lease.LeaseRevoke(ctx, q)
-	case *pb.LeaseTimeToLiveRequest:
-		r, err = s.lease.LeaseTimeToLive(ctx, q)
-	case *pb.LeaseLeasesRequest:
-		r, err = s.lease.LeaseLeases(ctx, q)
-	case *pb.LeaseKeepAliveRequest:
-		r, err = s.keepAlive(ctx, q)
-	case *pb.WatchRequest:
-		return s.watches.ask(ctx, q)
-	default:
-		panic(fmt.Sprintf("no way to send a %T", message))
+// streamed is a request for RangeStream.
+type streamed struct{ *pb.RangeRequest }
+
+func nameOf(message proto.Message) string {
+	if _, ok := message.(streamed); ok {
+		return "RangeStream"
 	}
+	return strings.Replace(strings.TrimSuffix(string(proto.MessageName(message).Name()), "Request"), "Compaction", "Compact", 1)
+}
+
+// ask sends a request once and waits for the answer.
+func ask(ctx context.Context, n *node, w *watches, message proto.Message) answer {
+	r, err := call(ctx, n.plain, w, message)
 	if err != nil {
 		code := status.Code(err)
-		return answer{text: fmt.Sprintf("%s: %s", code, status.Convert(err).Message()), refused: true, lost: code == codes.Unavailable || ctx.Err() != nil}
+		return answer{failure: fmt.Sprintf("%s: %s", code, status.Convert(err).Message()), refused: true, lost: code == codes.Unavailable || ctx.Err() != nil}
 	}
-	a := answer{}
 	if h := r.GetHeader(); h != nil {
-		a.revision = h.Revision
-		*h = pb.ResponseHeader{Revision: h.Revision}
+		h.ClusterId, h.MemberId, h.RaftTerm = min(h.ClusterId, 1), min(h.MemberId, 1), min(h.RaftTerm, 1)
 	}
+	a := answer{response: r}
 	switch r := r.(type) {
 	case *pb.LeaseTimeToLiveResponse:
 		r.TTL = min(r.TTL, 1)
 		slices.SortFunc(r.Keys, bytes.Compare)
 	case *pb.LeaseLeasesResponse:
 		slices.SortFunc(r.Leases, func(a, b *pb.LeaseStatus) int { return cmp.Compare(a.ID, b.ID) })
+	case *pb.HashKVResponse:
+		r.Hash = 0
+	case *pb.WatchResponse:
+		a.refused = r.Created && r.Canceled
 	}
-	a.text = textOf(r)
 	return a
 }
 
-func (s *server) keepAlive(ctx context.Context, q *pb.LeaseKeepAliveRequest) (*pb.LeaseKeepAliveResponse, error) {
-	stream, err := s.lease.LeaseKeepAlive(ctx)
-	if err != nil {
-		return nil, err
+func call(ctx context.Context, c *grpc.ClientConn, w *watches, message proto.Message) (response, error) {
+	kv, lease := pb.NewKVClient(c), pb.NewLeaseClient(c)
+	switch q := message.(type) {
+	case *pb.WatchRequest:
+		return w.ask(ctx, q)
+	case streamed:
+		return rangeStream(ctx, kv, q.RangeRequest)
+	case *pb.RangeRequest:
+		return kv.Range(ctx, q)
+	case *pb.PutRequest:
+		return kv.Put(ctx, q)
+	case *pb.DeleteRangeRequest:
+		return kv.DeleteRange(ctx, q)
+	case *pb.TxnRequest:
+		return kv.Txn(ctx, q)
+	case *pb.CompactionRequest:
+		return kv.Compact(ctx, q)
+	case *pb.LeaseGrantRequest:
+		return lease.LeaseGrant(ctx, q)
+	case *pb.LeaseRevokeRequest:
+		return lease.LeaseRevoke(ctx, q)
+	case *pb.LeaseTimeToLiveRequest:
+		return lease.LeaseTimeToLive(ctx, q)
+	case *pb.LeaseLeasesRequest:
+		return lease.LeaseLeases(ctx, q)
+	case *pb.HashKVRequest:
+		return pb.NewMaintenanceClient(c).HashKV(ctx, q)
+	case *pb.LeaseKeepAliveRequest:
+		stream, err := lease.LeaseKeepAlive(ctx)
+		if err != nil {
+			return nil, err
+		}
+		_ = stream.Send(q) // Recv returns the error
+		return stream.Recv()
 	}
-	if err := stream.Send(q); err != nil {
-		return nil, err
+	panic(fmt.Sprintf("no way to send a %T", message))
+}
+
+// rangeStream adds the messages up to one response.
+func rangeStream(ctx context.Context, kv pb.KVClient, q *pb.RangeRequest) (*pb.RangeResponse, error) {
+	all := &pb.RangeResponse{}
+	stream, err := kv.RangeStream(ctx, q)
+	for err == nil {
+		var part *pb.RangeStreamResponse
+		if part, err = stream.Recv(); err == nil {
+			proto.Merge(all, part.RangeResponse)
+		}
 	}
-	return stream.Recv()
+	if errors.Is(err, io.EOF) {
+		return all, nil
+	}
+	return nil, err
 }

@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
+	"google.golang.org/protobuf/proto"
 )
 
 const (
@@ -23,41 +24,69 @@ type requests struct {
 	random              *rand.Rand
 	revision, compacted int64 // etcd's
 	watches             []int64
-	watching            *pb.WatchCreateRequest // the last request, if it was this
-	compacting          int64
-	named               int64 // the last id that was chosen here for a watch
-	queue               []any // what follows at once
+	starts              map[int64]int64 // the revisions of those
+	named               int64           // the last id that was chosen here for a watch
+	queue               []request       // what follows at once
+	readsOnly           bool            // of the transaction that is being made
 }
 
 // request is a message, before which the events of watches may have to be compared.
 type request struct {
-	message any
+	message proto.Message
 	settles bool
 }
 
-func newRequests(seed uint64) *requests {
-	return &requests{random: rand.New(rand.NewPCG(seed, seed)), revision: 1, named: 1 << 20}
+func newRequests(seed, stream uint64) *requests {
+	return &requests{random: rand.New(rand.NewPCG(seed, stream)), revision: 1, named: 1 << 40, starts: map[int64]int64{}, queue: regressions()}
 }
 
-// learn takes the revision from an answer of etcd.
-func (r *requests) learn(a answer) {
-	r.revision = max(r.revision, a.revision)
-	if r.compacting > 0 && !a.refused {
-		r.compacted = r.compacting
+// learn takes in an answer of etcd.
+func (r *requests) learn(message proto.Message, a answer) {
+	if a.refused {
+		return
 	}
-	if q := r.watching; q != nil && !a.refused && (q.StartRevision == 0 || q.StartRevision >= r.compacted) {
-		r.watches = append(r.watches, a.watch)
+	r.revision = max(r.revision, a.response.GetHeader().GetRevision())
+	switch q := message.(type) {
+	case *pb.CompactionRequest:
+		r.compacted = q.Revision
+	case *pb.WatchRequest:
+		id, create := a.response.(*pb.WatchResponse).WatchId, q.GetCreateRequest()
+		switch start := create.GetStartRevision(); {
+		case create == nil:
+			r.watches = slices.DeleteFunc(r.watches, func(open int64) bool { return open == id })
+			delete(r.starts, id)
+		case start == 0 || start >= r.compacted:
+			r.watches, r.starts[id] = append(r.watches, id), start
+			if start == math.MaxInt64 { // there is no progress while it is open
+				r.queue = append(r.queue, request{cancelRequest(id), true})
+			}
+		}
 	}
-	r.watching, r.compacting = nil, 0
+}
+
+// allStarted says that there are watches, and none waits for a future revision.
+func (r *requests) allStarted() bool {
+	return len(r.watches) > 0 && !slices.ContainsFunc(r.watches, func(id int64) bool { return r.starts[id] > r.revision })
 }
 
 func (r *requests) request() request {
+	if len(r.queue) == 0 && r.one(3000) {
+		r.queue = largeRevision(300_000 + r.random.IntN(1_200_000))
+	}
 	if len(r.queue) > 0 {
 		q := r.queue[0]
 		r.queue = r.queue[1:]
-		return request{message: q}
+		return q
 	}
 	switch n := r.random.IntN(1000); {
+	case n < 5: // etcd remembers hashes of revisions that were compacted to
+		return request{message: &pb.HashKVRequest{Revision: pick(r, 0, max(r.someRevision(), r.compacted+1))}}
+	case n < 60:
+		q := r.rangeRequest()
+		if q.Limit = max(q.Limit, 0); q.SortOrder == pb.RangeRequest_NONE {
+			q.SortTarget = pb.RangeRequest_KEY // etcd would sort each message by itself, and continue after the wrong key
+		}
+		return request{message: streamed{q}}
 	case n < 280:
 		return request{message: r.rangeRequest()}
 	case n < 530:
@@ -69,6 +98,7 @@ func (r *requests) request() request {
 	case n < 620:
 		return request{message: r.deleteRange()}
 	case n < 880:
+		r.readsOnly = r.one(4)
 		return request{message: r.txn(1)}
 	case n < 885:
 		return r.compaction()
@@ -125,9 +155,7 @@ func (r *requests) someRevision() int64 {
 func (r *requests) rangeRequest() *pb.RangeRequest {
 	q := &pb.RangeRequest{Key: r.key(), RangeEnd: r.end(), Serializable: r.one(4), KeysOnly: r.one(8), CountOnly: r.one(10)}
 	if r.one(3) {
-		if q.Revision = r.someRevision(); q.Revision < 2 {
-			q.Revision = 0 // Lockstep has no number for the empty store, which is etcd's revision 1
-		}
+		q.Revision = r.someRevision()
 	}
 	if r.one(3) {
 		q.Limit = r.random.Int64N(6) - 1
@@ -164,7 +192,11 @@ func (r *requests) put() *pb.PutRequest {
 }
 
 func (r *requests) deleteRange() *pb.DeleteRangeRequest {
-	return &pb.DeleteRangeRequest{Key: r.key(), RangeEnd: r.end(), PrevKv: r.one(2)}
+	q := &pb.DeleteRangeRequest{Key: r.key(), PrevKv: r.one(2)}
+	if r.one(3) { // more often, and few keys would exist
+		q.RangeEnd = r.end()
+	}
+	return q
 }
 
 func (r *requests) txn(depth int) *pb.TxnRequest {
@@ -186,10 +218,14 @@ func (r *requests) branch(depth int) []*pb.RequestOp {
 	for range r.random.IntN(4) {
 		op := &pb.RequestOp{}
 		switch n := r.random.IntN(100); {
-		case n < 35:
+		case n < 35 || r.readsOnly && n < 85:
 			op.Request = &pb.RequestOp_RequestRange{RequestRange: r.rangeRequest()}
 		case n < 70:
-			op.Request = &pb.RequestOp_RequestPut{RequestPut: r.put()}
+			q := r.put()
+			if q.IgnoreValue {
+				q.Lease = 0 // if neither the key nor the lease exists, etcd reports the lease, and Lockstep the key
+			}
+			op.Request = &pb.RequestOp_RequestPut{RequestPut: q}
 		case n < 85:
 			// Lockstep refuses each transaction that deletes a key and puts it. etcd overlooks some: in ranges without an end, and in two transactions
 			// within one. So these are not sent.
@@ -234,20 +270,15 @@ func (r *requests) compare() *pb.Compare {
 // compaction comes when all watches have their events: how far they are would decide otherwise which of them it ends.
 func (r *requests) compaction() request {
 	q := &pb.CompactionRequest{Revision: max(r.someRevision(), 2), Physical: r.one(2)}
-	r.compacting = q.Revision
 	return request{message: q, settles: true}
 }
 
 // watch creates a watch or cancels one, once it has its events.
 func (r *requests) watch() request {
 	if len(r.watches) >= watchesMax || len(r.watches) > 0 && r.one(4) {
-		i := r.random.IntN(len(r.watches))
-		id := r.watches[i]
-		r.watches = slices.Delete(r.watches, i, i+1)
-		q := &pb.WatchCancelRequest{WatchId: id}
-		return request{&pb.WatchRequest{RequestUnion: &pb.WatchRequest_CancelRequest{CancelRequest: q}}, true} // what has not come by then never does
+		return request{cancelRequest(pick(r, r.watches...)), true} // what has not come by then never does
 	}
-	q := &pb.WatchCreateRequest{Key: r.key(), RangeEnd: r.end(), PrevKv: r.one(2), Fragment: r.one(8), ProgressNotify: r.one(8)}
+	q := &pb.WatchCreateRequest{Key: r.key(), RangeEnd: r.end(), PrevKv: r.one(2), Fragment: r.one(3), ProgressNotify: r.one(8)}
 	if r.one(2) {
 		if q.StartRevision = r.someRevision(); q.StartRevision == r.compacted {
 			q.StartRevision++ // Lockstep has the changes after the compacted revision, etcd some of those at it
@@ -257,14 +288,21 @@ func (r *requests) watch() request {
 		r.named++
 		q.WatchId = pick(r, append(slices.Clone(r.watches), r.named)...)
 	}
-	if r.one(4) {
-		q.Filters = append(q.Filters, pb.WatchCreateRequest_FilterType(r.random.IntN(2)))
+	for r.one(4) {
+		q.Filters = append(q.Filters, pb.WatchCreateRequest_FilterType(r.random.IntN(3)))
 	}
-	r.watching = q
-	return request{message: &pb.WatchRequest{RequestUnion: &pb.WatchRequest_CreateRequest{CreateRequest: q}}}
+	return request{message: createRequest(q)}
 }
 
-func (r *requests) leaseRequest() any {
+func createRequest(q *pb.WatchCreateRequest) *pb.WatchRequest {
+	return &pb.WatchRequest{RequestUnion: &pb.WatchRequest_CreateRequest{CreateRequest: q}}
+}
+
+func cancelRequest(id int64) *pb.WatchRequest {
+	return &pb.WatchRequest{RequestUnion: &pb.WatchRequest_CancelRequest{CancelRequest: &pb.WatchCancelRequest{WatchId: id}}}
+}
+
+func (r *requests) leaseRequest() proto.Message {
 	id := r.leaseID()
 	switch r.random.IntN(6) {
 	case 0, 1:
@@ -272,7 +310,7 @@ func (r *requests) leaseRequest() any {
 			id = 1 // for 0 the server chooses
 		}
 		if r.one(6) { // a short one is ended before it ends by itself
-			r.queue = append(r.queue, &pb.LeaseRevokeRequest{ID: id})
+			r.queue = append(r.queue, request{message: &pb.LeaseRevokeRequest{ID: id}})
 			return &pb.LeaseGrantRequest{ID: id, TTL: pick(r, int64(-1), 0, 1, 2, 10, 9_000_000_001, math.MaxInt64)}
 		}
 		return &pb.LeaseGrantRequest{ID: id, TTL: leaseSeconds + r.random.Int64N(10)}

@@ -1,145 +1,214 @@
 package main
 
 import (
+	"cmp"
 	"context"
+	"errors"
 	"fmt"
+	"math"
+	"math/rand/v2"
 	"net"
 	"os"
 	"os/exec"
 	"path/filepath"
-	"strings"
-	"syscall"
+	"strconv"
 	"time"
 
-	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
+	clientv3 "go.etcd.io/etcd/client/v3"
+	"go.uber.org/zap"
 	"google.golang.org/grpc"
 	"google.golang.org/grpc/credentials/insecure"
 )
 
 const (
 	startTimeout = 60 * time.Second
-	stopTimeout  = 15 * time.Second
-	endTimeout   = 100 * time.Millisecond // until a crash is known, after the connection broke
-	logBytes     = 4000
+	logBytes     = 2000
+	// Ports are below those of outgoing connections, which could take one before its node listens, and below those of Lockstep's tests.
+	portsLowest, portsHighest = 10000, 12000
 )
 
-// server is one node with a directory of its own, and a connection to it.
-type server struct {
-	command *exec.Cmd
-	ended   chan error
-	log     string
-	conn    *grpc.ClientConn
-	kv      pb.KVClient
-	lease   pb.LeaseClient
-	watches *watches
-	// beyond is by how much the compact revision in a watch's last response is above the compacted one: where etcd can continue at that itself, Lockstep
-	// names the next.
-	beyond int64
+// pair is what is compared. etcd has one node: it only says what the right answer is.
+type pair struct{ etcd, lockstep *cluster }
+
+// cluster is nodes that run here.
+type cluster struct {
+	name, dir string
+	nodes     []*node
+	peers     []string // Lockstep's flags
 }
 
-// start runs a node and waits until it answers.
-func start(ctx context.Context, binary, dir string) (*server, error) {
-	ports, err := freePorts(5)
-	if err != nil {
-		return nil, err
-	}
-	if err := os.Mkdir(dir, 0o700); err != nil {
-		return nil, err
-	}
-	log, err := os.Create(filepath.Join(dir, "log"))
-	if err != nil {
-		return nil, err
-	}
-	defer log.Close()
-	data := filepath.Join(dir, "node")
-	args := []string{"serve", "--node", "1", "--data-dir", data, "--admin-address", ports[1], "--http-address", ports[2], "--grpc-address", ports[3],
-		"--peer-address", ports[4], "--etcd-address", ports[0]}
-	beyond := int64(1)
-	if strings.HasPrefix(filepath.Base(binary), "etcd") {
-		beyond = 0
-		client, peer := "http://"+ports[0], "http://"+ports[1]
-		args = []string{"--name", "one", "--data-dir", data, "--log-level", "warn", "--listen-client-urls", client, "--advertise-client-urls", client,
-			"--listen-peer-urls", peer, "--initial-advertise-peer-urls", peer, "--initial-cluster", "one=" + peer}
-	}
-	s := &server{command: exec.Command(binary, args...), ended: make(chan error, 1), log: log.Name(), beyond: beyond}
-	s.command.Stdout, s.command.Stderr = log, log
-	if err := s.command.Start(); err != nil {
-		return nil, err
-	}
-	go func() { s.ended <- s.command.Wait() }()
-	if err := s.connect(ctx, ports[0]); err != nil {
-		s.stop()
-		return nil, fmt.Errorf("%s does not answer: %w\n%s", binary, err, s.lastWords())
-	}
-	return s, nil
+// node is a process, and a client that knows no other.
+type node struct {
+	address, peer string
+	args          []string
+	command       *exec.Cmd
+	log           string
+	client        *clientv3.Client
+	plain         *grpc.ClientConn // repeats nothing
 }
 
-func (s *server) connect(ctx context.Context, address string) error {
-	var err error
-	if s.conn, err = grpc.NewClient(address, grpc.WithTransportCredentials(insecure.NewCredentials()), grpc.WithNoProxy()); err != nil {
+// withPair runs servers while use does.
+func withPair(ctx context.Context, o *options, nodes int, use func(pair) error) error {
+	dir, err := os.MkdirTemp("", "etcd-compare-")
+	if err != nil {
 		return err
 	}
-	s.kv, s.lease = pb.NewKVClient(s.conn), pb.NewLeaseClient(s.conn)
+	defer os.RemoveAll(dir)
+	p := pair{&cluster{name: "etcd", dir: filepath.Join(dir, "etcd")}, &cluster{name: "Lockstep", dir: filepath.Join(dir, "lockstep")}}
+	defer p.etcd.stop()
+	defer p.lockstep.stop()
+	err = p.etcd.planEtcd()
+	for range nodes {
+		err = cmp.Or(err, p.lockstep.planLockstep())
+	}
+	if err == nil {
+		err = errors.Join(p.etcd.start(o.etcd), p.lockstep.start(o.lockstep))
+	}
+	if err == nil {
+		err = errors.Join(p.etcd.await(ctx), p.lockstep.await(ctx))
+	}
+	if err != nil {
+		return err
+	}
+	return cmp.Or(use(p), ctx.Err())
+}
+
+func (c *cluster) planEtcd() error {
+	at, err := freeAddresses(2)
+	if err != nil {
+		return err
+	}
+	client, peer := "http://"+at[0], "http://"+at[1]
+	c.nodes = append(c.nodes, &node{address: at[0], args: []string{"--name", "one", "--log-level", "error", "--unsafe-no-fsync", "--watch-progress-notify-interval", "1s",
+		"--listen-client-urls", client, "--advertise-client-urls", client, "--listen-peer-urls", peer, "--initial-advertise-peer-urls", peer, "--initial-cluster", "one=" + peer}})
+	return nil
+}
+
+// planLockstep adds a node. No other is given its address for etcd's clients. Elections wait long: one that a busy machine causes would look like a difference.
+func (c *cluster) planLockstep(flags ...string) error {
+	at, err := freeAddresses(5)
+	if err != nil {
+		return err
+	}
+	id := strconv.Itoa(len(c.nodes) + 1)
+	c.peers = append(c.peers, "--peer", fmt.Sprintf("%s=%s,http=%s,grpc=%s", id, at[1], at[2], at[3]))
+	c.nodes = append(c.nodes, &node{address: at[0], peer: at[1], args: append([]string{"serve", "--node", id, "--raft-election-ticks", "60",
+		"--etcd-address", at[0], "--peer-address", at[1], "--http-address", at[2], "--grpc-address", at[3], "--admin-address", at[4]}, flags...)})
+	return nil
+}
+
+// start runs the nodes that are planned and don't run yet.
+func (c *cluster) start(binary string) error {
+	if err := os.MkdirAll(c.dir, 0o700); err != nil {
+		return err
+	}
+	for i, n := range c.nodes {
+		if n.command != nil {
+			continue
+		}
+		data := filepath.Join(c.dir, strconv.Itoa(i+1))
+		log, err := os.Create(data + ".log")
+		if err != nil {
+			return err
+		}
+		defer log.Close()
+		command := exec.Command(binary, append(append(n.args, "--data-dir", data), c.peers...)...)
+		command.Stdout, command.Stderr = log, log
+		if err := command.Start(); err != nil {
+			return fmt.Errorf("%w: run `make build peers`", err)
+		}
+		n.command, n.log = command, log.Name()
+	}
+	return nil
+}
+
+func (c *cluster) await(ctx context.Context) (err error) {
 	ctx, cancel := context.WithTimeout(ctx, startTimeout)
 	defer cancel()
-	for {
-		_, err := s.kv.Range(ctx, &pb.RangeRequest{Key: []byte("a")})
-		if err == nil {
-			break
-		}
-		select {
-		case ended := <-s.ended:
-			s.ended <- ended
-			return fmt.Errorf("it ended: %v", ended)
-		case <-ctx.Done():
+	for _, n := range c.nodes {
+		if n.client, err = connect(n.address); err != nil {
 			return err
-		case <-time.After(100 * time.Millisecond):
+		}
+		n.plain, err = grpc.NewClient(n.address, grpc.WithTransportCredentials(insecure.NewCredentials()), grpc.WithDefaultCallOptions(grpc.MaxCallRecvMsgSize(math.MaxInt32)))
+		if err != nil {
+			return err
+		}
+		for n.sync(ctx) != nil {
+			select {
+			case <-ctx.Done():
+				return fmt.Errorf("%s does not answer\n%s", c.name, c.logs())
+			case <-time.After(100 * time.Millisecond):
+			}
 		}
 	}
-	s.watches, err = newWatches(s.conn, s.beyond)
+	return nil
+}
+
+func connect(addresses ...string) (*clientv3.Client, error) {
+	return clientv3.New(clientv3.Config{Endpoints: addresses, Logger: zap.NewNop()})
+}
+
+// sync waits until the node has applied what any has acknowledged.
+func (n *node) sync(ctx context.Context) error {
+	_, err := n.client.Get(ctx, "sync")
 	return err
 }
 
-// lastWords are the end of the node's log.
-func (s *server) lastWords() []byte {
-	text, _ := os.ReadFile(s.log)
-	return text[max(0, len(text)-logBytes):]
-}
-
-// hasEnded says whether the node ended by itself.
-func (s *server) hasEnded() bool {
-	select {
-	case err := <-s.ended:
-		s.ended <- err
-		return true
-	case <-time.After(endTimeout):
-		return false
-	}
-}
-
-func (s *server) stop() {
-	if s.conn != nil {
-		s.conn.Close()
-	}
-	_ = s.command.Process.Signal(syscall.SIGTERM) // it has ended by itself
-	select {
-	case <-s.ended:
-	case <-time.After(stopTimeout):
-		_ = s.command.Process.Kill()
-		<-s.ended
-	}
-}
-
-// freePorts returns addresses on which nobody listens.
-func freePorts(n int) ([]string, error) {
-	var out []string
-	for range n {
-		l, err := net.Listen("tcp", "127.0.0.1:0")
-		if err != nil {
-			return nil, err
+// follower is a node that does not lead, or the only one.
+func (c *cluster) follower(ctx context.Context) *node {
+	for _, n := range c.nodes {
+		if s, err := n.client.Status(ctx, n.address); err == nil && s.Leader != s.Header.MemberId {
+			return n
 		}
-		defer l.Close()
-		out = append(out, l.Addr().String())
 	}
-	return out, nil
+	return c.nodes[0]
+}
+
+func (c *cluster) addresses() (all []string) {
+	for _, n := range c.nodes {
+		all = append(all, n.address)
+	}
+	return all
+}
+
+// logs are the ends of the nodes' logs.
+func (c *cluster) logs() (all []byte) {
+	for _, n := range c.nodes {
+		text, _ := os.ReadFile(n.log)
+		all = fmt.Appendf(all, "the end of %s:\n%s\n", n.log, text[max(0, len(text)-logBytes):])
+	}
+	return all
+}
+
+func (c *cluster) stop() {
+	for _, n := range c.nodes {
+		if n.plain != nil {
+			n.plain.Close()
+		}
+		if n.client != nil {
+			n.client.Close()
+		}
+		if n.command != nil {
+			_ = n.command.Process.Kill() // it may have exited by itself
+			_ = n.command.Wait()
+		}
+	}
+}
+
+var nextPort = rand.IntN(portsHighest - portsLowest)
+
+// freeAddresses returns addresses that are not in use, each once.
+func freeAddresses(n int) (free []string, err error) {
+	for range portsHighest - portsLowest {
+		nextPort = (nextPort + 1) % (portsHighest - portsLowest)
+		l, err := net.Listen("tcp", "127.0.0.1:"+strconv.Itoa(portsLowest+nextPort))
+		if err != nil {
+			continue
+		}
+		l.Close()
+		if free = append(free, l.Addr().String()); len(free) == n {
+			return free, nil
+		}
+	}
+	return nil, errors.New("no free ports")
 }

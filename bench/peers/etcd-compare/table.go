@@ -1,0 +1,44 @@
+package main
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+)
+
+// table has one row for all checks of a client that had the same result.
+type table struct {
+	rows     []row
+	failures int
+}
+
+type row struct {
+	client, result string
+	names          []string
+}
+
+// add records a check, which had the result unless there is an error.
+func (t *table) add(client, name, result string, err error) {
+	if err != nil {
+		fmt.Printf("%s, %s: %v\n", client, name, err)
+		t.failures++
+		result = "FAILED"
+	}
+	at := slices.IndexFunc(t.rows, func(r row) bool { return r.client == client && r.result == result })
+	if at < 0 {
+		at, t.rows = len(t.rows), append(t.rows, row{client: client, result: result})
+	}
+	if r := &t.rows[at]; !slices.Contains(r.names, name) {
+		r.names = append(r.names, name)
+	}
+}
+
+// String is Markdown.
+func (t *table) String() string {
+	var b strings.Builder
+	b.WriteString("| client | what | result |\n|---|---|---|\n")
+	for _, r := range t.rows {
+		fmt.Fprintf(&b, "| %s | %s | %s |\n", r.client, strings.Join(r.names, ", "), r.result)
+	}
+	return b.String()
+}
