@@ -177,7 +177,7 @@ server:
   # Bound of a graceful stop (1ms..10m). Default: 10s.
   stop-timeout: 10s
 
-  # Connections of clients, on HTTP and gRPC each; fewer if the process may open few files. More replace unused ones, or are closed at once (1..1,048,576). Default: 8192.
+  # Connections of clients, on HTTP, gRPC and etcd's API each; fewer if the process may open few files. More replace unused ones, or are closed at once (1..1,048,576). Default: 8192.
   connections-max: 8192
 
   # Concurrent calls and streams of one gRPC connection (1..1,048,576). Default: 1024.

@@ -11,7 +11,7 @@ import (
 // needs for its next segment, which would end the node.
 type descriptors struct {
 	limit   int // of the process
-	clients int // connections on HTTP and on gRPC, each
+	clients int // connections on each listener for clients
 	admin   int // connections
 	peers   int // connections that other nodes open, and as many that this one opens
 }
@@ -45,6 +45,12 @@ func divideDescriptors(limit, nodes, clientsMax int) (descriptors, error) {
 	}
 	d.clients = min((limit-filesMax-d.admin-2*d.peers)/2, clientsMax)
 	return d, nil
+}
+
+// withEtcd divides what the two listeners for clients would have among three. One more file is the listener itself.
+func (d descriptors) withEtcd() descriptors {
+	d.clients = min(d.clients, (d.limit-filesMax-1-d.admin-2*d.peers)/3)
+	return d
 }
 
 // raiseDescriptorLimit raises the soft limit to the hard one, and returns what holds then.

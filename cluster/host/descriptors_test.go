@@ -26,6 +26,9 @@ func TestConnectionsLeaveTheLogItsFiles(t *testing.T) {
 				_, err := divideDescriptors(limit-1, nodes, 8192)
 				require.ErrorContains(t, err, fmt.Sprintf("needs at least %d", least))
 			}
+			if e := d.withEtcd(); e.clients < 1 || filesMax+1+3*e.clients+e.admin+2*e.peers > limit {
+				t.Fatalf("with etcd's API: %+v", e)
+			}
 			if used := filesMax + 2*d.clients + d.admin + 2*d.peers; used > limit || d.clients < clientConnectionsMin || d.admin < adminConnectionsMin ||
 				d.peers < peerConnectionsEach*min(nodes, cluster.MembersMax) {
 				t.Fatalf("%d nodes, limit %d: %+v uses %d", nodes, limit, d, used)

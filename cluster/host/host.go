@@ -111,6 +111,9 @@ func Open(c Config, d Dependencies) (*Host, error) {
 	if err != nil {
 		return nil, err
 	}
+	if c.EtcdAddress != "" || d.Listeners.Etcd != nil {
+		files = files.withEtcd()
+	}
 	if c.KV.DataBytesMax == 0 {
 		limit, err := DataLimit()
 		if err != nil {

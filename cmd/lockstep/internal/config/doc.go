@@ -69,7 +69,7 @@ var docs = map[string]Doc{
 	"server.cors-origins":    {"web origins that browsers may call from; none by default", "like https://example.org, or *"},
 	"server.access-file":     {"access list: who may read, write and administrate; without it every client may do everything", "YAML file"},
 	"server.stop-timeout":    {"bound of a graceful stop", ""},
-	"server.connections-max": {"connections of clients, on HTTP and gRPC each; fewer if the process may open few files. More replace unused ones, or are closed at once", ""},
+	"server.connections-max": {"connections of clients, on HTTP, gRPC and etcd's API each; fewer if the process may open few files. More replace unused ones, or are closed at once", ""},
 	"server.streams-max":     {"concurrent calls and streams of one gRPC connection", ""},
 	"server.watchers-max":    {"watches that this node serves at a time; more are refused", ""},
 	"server.rate-max":        {"operations a second of one client, by its name on the access list or by address; 0 is no bound", ""},

@@ -43,7 +43,7 @@ func (e Effective) checkSchemes() error {
 				return wrong("this address speaks plain text, not TLS: write host:port")
 			case secured && e.Config.TLS.Certificate == "":
 				return wrong("its scheme asks for TLS, which only tls.certificate turns on: set that, or write host:port")
-			case !secured && e.Config.TLS.Certificate != "" && (s.Key == "http-address" || s.Key == "grpc-address"):
+			case !secured && e.Config.TLS.Certificate != "" && (s.Key == "http-address" || s.Key == "grpc-address" || s.Key == "etcd-address"):
 				return wrong("its scheme asks for plain text, and tls.certificate has turned TLS on: write host:port")
 			}
 		}
