@@ -12,6 +12,8 @@ import (
 	"time"
 
 	"github.com/prometheus/client_golang/prometheus"
+
+"github.com/lockstepdb/lockstep/internal/socket"
 )
 
 // listener bounds the connections that are open at a time. One that comes beyond the bound takes the place of one that is not in use, or is closed at
@@ -50,7 +52,7 @@ func (l *listener) Accept() (net.Conn, error) {
 			}
 		}
 		l.open.Inc()
-		kept := &connection{Conn: c, listener: l, address: c.RemoteAddr().String(), client: clientOf(nil, remoteAddress(c.RemoteAddr()))}
+		kept := &connection{Conn: socket.Wrap(c), listener: l, address: c.RemoteAddr().String(), client: clientOf(nil, remoteAddress(c.RemoteAddr()))}
 		kept.since.Store(time.Now().UnixNano())
 		l.connections.Store(kept.address, kept)
 		return kept, nil
@@ -155,6 +157,9 @@ func (c *connection) Write(b []byte) (int, error) {
 	}
 	return c.Conn.Write(b)
 }
+
+// TryWrite passes socket.TryWrite on.
+func (c *connection) TryWrite(b []byte) (int, error) { return socket.TryWrite(c.Conn, b) }
 
 // Close may be called more than once.
 func (c *connection) Close() error {

@@ -30,20 +30,25 @@ var serviceDesc = grpc.ServiceDesc{
 func streamDesc(k LinkKind) *grpc.StreamDesc {
 	return &grpc.StreamDesc{
 		StreamName: k.String(), ClientStreams: true, ServerStreams: true,
-		Handler: func(srv any, s grpc.ServerStream) error { return srv.(*Transport).accept(k, s) },
+		Handler: func(srv any, s grpc.ServerStream) error { return srv.(*Transport).acceptGRPC(k, s) },
 	}
 }
 
 func methodName(k LinkKind) string { return "/" + serviceName + "/" + k.String() }
 
-// accept is the life of a stream that a peer dialled.
-func (t *Transport) accept(k LinkKind, s grpc.ServerStream) error {
+// acceptGRPC serves a stream of gRPC.
+func (t *Transport) acceptGRPC(k LinkKind, s grpc.ServerStream) error {
 	conn := inboundOf(s.Context()).conn
 	s = takingStream{s, conn}
 	defer conn.drop(false) // what the stream had not taken is gone with it
 	if err := s.SetHeader(metadata.Pairs(takesTraces, "1")); err != nil {
 		return err
 	}
+	return t.accept(k, s)
+}
+
+// accept serves a stream that a peer dialled.
+func (t *Transport) accept(k LinkKind, s stream) error {
 	theirs, err := t.welcome(s)
 	if err != nil {
 		return err
@@ -65,7 +70,7 @@ func (t *Transport) accept(k LinkKind, s grpc.ServerStream) error {
 
 // welcome is the acceptor's half of the handshake. The peer is verified, and durably recorded if the handler does so,
 // before the answer leaves.
-func (t *Transport) welcome(s grpc.ServerStream) (Hello, error) {
+func (t *Transport) welcome(s stream) (Hello, error) {
 	p, err := receiveWithin(s, handshakeTimeout, nil)
 	if err != nil {
 		return Hello{}, err
@@ -97,7 +102,7 @@ func (t *Transport) welcome(s grpc.ServerStream) (Hello, error) {
 }
 
 // receiveWithin is RecvMsg with a bound. When it is late the caller must return from the stream's handler, which ends RecvMsg.
-func receiveWithin(s grpc.ServerStream, d time.Duration, cancelled <-chan struct{}) (packet, error) {
+func receiveWithin(s stream, d time.Duration, cancelled <-chan struct{}) (packet, error) {
 	type received struct {
 		p   packet
 		err error
@@ -129,7 +134,7 @@ func remote(ctx context.Context) string {
 
 // acceptMessages receives raft messages until the stream ends, or until a ping of a peer that was removed in the meantime: that one dials
 // again and is told.
-func (t *Transport) acceptMessages(theirs Hello, k LinkKind, s grpc.ServerStream) error {
+func (t *Transport) acceptMessages(theirs Hello, k LinkKind, s stream) error {
 	for from := theirs.Node; ; {
 		var p packet
 		if err := s.RecvMsg(&p); err != nil {
@@ -155,7 +160,7 @@ func (t *Transport) acceptMessages(theirs Hello, k LinkKind, s grpc.ServerStream
 	}
 }
 
-// messages decodes the raft messages of one gRPC message and counts the pings.
+// messages decodes the raft messages of one packet and counts the pings.
 func (t *Transport) messages(from uint64, b []byte) (out []*raftpb.Message, pings int, err error) {
 	f := frames{b: b, peer: from}
 	for f.more() {

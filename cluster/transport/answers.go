@@ -3,8 +3,6 @@ package transport
 import (
 	"sync"
 
-	"google.golang.org/grpc"
-
 	"github.com/lockstepdb/lockstep/cluster"
 )
 
@@ -48,7 +46,7 @@ func (a *Answers) take(spare []cluster.Reply) []cluster.Reply {
 }
 
 // acceptForwards is the life of a forward stream on the answering side.
-func (t *Transport) acceptForwards(from uint64, s grpc.ServerStream) error {
+func (t *Transport) acceptForwards(from uint64, s stream) error {
 	a := &Answers{signal: make(chan struct{}, 1)}
 	ended := make(chan struct{})
 	var sending sync.WaitGroup
@@ -82,7 +80,7 @@ func (a *Answers) overloaded(id uint64) {
 	a.Answer(cluster.Reply{ID: id, Outcome: cluster.Refused, Reason: cluster.ReasonOverloaded})
 }
 
-func (a *Answers) send(s grpc.ServerStream, ended <-chan struct{}) {
+func (a *Answers) send(s stream, ended <-chan struct{}) {
 	var buffer []byte
 	var replies []cluster.Reply
 	for {

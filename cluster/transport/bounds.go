@@ -16,8 +16,8 @@ const (
 	forwardBytesMax    = 64 << 20
 	answersMax         = 65536 // calls of one peer's stream that are being answered
 
-	flushBytes    = 1 << 20  // frames that go out in one gRPC message, unless a single one is larger
-	FrameBytesMax = 64 << 20 // largest gRPC message that is accepted; a single raft entry or snapshot chunk must fit
+	flushBytes    = 1 << 20  // frames that go out in one packet, unless a single one is larger
+	FrameBytesMax = 64 << 20 // largest packet that is accepted; a single raft entry or snapshot chunk must fit
 	helloBytesMax = 64 << 10
 
 	// What is held of messages that are not complete, at the side that was dialled.
@@ -34,6 +34,12 @@ const (
 	backoffMin        = 20 * time.Millisecond
 	backoffMax        = time.Second
 	desertedTimeout   = 500 * time.Millisecond // an answer takes a round trip, 200 ms between continents
+
+	directBufferBytes = 64 << 10
+	directKeepalive   = 2 * time.Second  // a direct stream sends something in at least every second of these intervals
+	directSilentMax   = 5                // intervals in which nothing arrives, until it is closed
+	inlineBytesMax    = 32 << 10         // queued bytes that the caller of Send writes itself; more would hold the node up
+	noticeDelayMax    = time.Millisecond // see noticeDelay
 
 	snapshotSilenceMax   = time.Duration(replica.TransferSilenceNanos) // without progress of a transfer
 	snapshotFinishMax    = time.Minute                                 // how long a receiver may be busy after the last chunk

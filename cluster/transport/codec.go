@@ -6,7 +6,7 @@ import (
 	"google.golang.org/grpc/mem"
 )
 
-// packet is a gRPC message: frames, one after the other.
+// packet is what a stream carries at a time: frames, one after the other.
 type packet struct{ frames []byte }
 
 // rawCodec passes bytes through. What is sent is copied into a pooled buffer, so that the caller may use its own again at

@@ -25,7 +25,33 @@ func (t *Transport) Meet(ctx context.Context, node uint64, address string) (Hell
 	return hello, conn.Close()
 }
 
-// dial connects, opens the kind's stream and shakes hands. The caller closes the connection.
+// connection is a link's stream after the handshake.
+type connection struct {
+	stream
+	io.Closer
+	traces bool // the peer knows frameTrace
+}
+
+// connect dials a link: directly, or by gRPC if the peer knows nothing else. Nothing is remembered, since a peer may return as another release.
+func (t *Transport) connect(ctx context.Context, node uint64, address string, k LinkKind) (connection, error) {
+	if !t.onlyGRPC.Load() {
+		if s, err := t.dialDirect(ctx, node, address, k); !errors.Is(err, errOnlyGRPC) {
+			return connection{s, s, true}, err
+		}
+	}
+	conn, s, _, err := t.dial(ctx, node, address, k)
+	if err != nil {
+		return connection{}, err
+	}
+	announced, err := s.Header()
+	if err != nil {
+		conn.Close()
+		return connection{}, err
+	}
+	return connection{s, conn, len(announced.Get(takesTraces)) > 0}, nil
+}
+
+// dial connects by gRPC, opens the kind's stream and shakes hands. The caller closes the connection.
 func (t *Transport) dial(ctx context.Context, node uint64, address string, k LinkKind) (*grpc.ClientConn, grpc.ClientStream, Hello, error) {
 	conn, err := grpc.NewClient("passthrough:///"+address, t.dialOptions(node, k)...)
 	if err != nil {
@@ -59,7 +85,11 @@ func (t *Transport) dialOptions(node uint64, k LinkKind) []grpc.DialOption {
 func (t *Transport) open(ctx context.Context, conn *grpc.ClientConn, node uint64, k LinkKind) (grpc.ClientStream, Hello, error) {
 	ctx, cancel := context.WithCancelCause(ctx)
 	late := time.AfterFunc(handshakeTimeout, func() { cancel(errHandshakeLate) })
-	stream, hello, err := t.greet(ctx, conn, node, k)
+	var hello Hello
+	stream, err := conn.NewStream(ctx, streamDesc(k), methodName(k))
+	if err == nil {
+		hello, err = t.greet(stream, node)
+	}
 	if !late.Stop() && err == nil {
 		err = errHandshakeLate
 	}
@@ -77,31 +107,27 @@ func (t *Transport) open(ctx context.Context, conn *grpc.ClientConn, node uint64
 var errHandshakeLate = fmt.Errorf("transport: no answer to the handshake within %v", handshakeTimeout)
 
 // greet sends this node's Hello and checks the answer.
-func (t *Transport) greet(ctx context.Context, conn *grpc.ClientConn, node uint64, k LinkKind) (grpc.ClientStream, Hello, error) {
-	stream, err := conn.NewStream(ctx, streamDesc(k), methodName(k))
-	if err != nil {
-		return nil, Hello{}, err
-	}
+func (t *Transport) greet(s stream, node uint64) (Hello, error) {
 	own := t.hello(node)
-	if err := stream.SendMsg(&packet{appendFrame(nil, frameHello, appendHello(nil, &own))}); err != nil && !errors.Is(err, io.EOF) {
-		return nil, Hello{}, err
+	if err := s.SendMsg(&packet{appendFrame(nil, frameHello, appendHello(nil, &own))}); err != nil && !errors.Is(err, io.EOF) {
+		return Hello{}, err
 	}
 	var p packet
-	if err := stream.RecvMsg(&p); err != nil {
-		return nil, Hello{}, err
+	if err := s.RecvMsg(&p); err != nil {
+		return Hello{}, err
 	}
 	theirs, err := readGreeting(p.frames)
 	if err != nil {
-		return nil, Hello{}, err
+		return Hello{}, err
 	}
 	if theirs.Version == ProtocolVersion && theirs.Node != node {
-		return nil, Hello{}, &Refusal{Code: RefusedTarget, Node: theirs.Node, By: t.node,
+		return Hello{}, &Refusal{Code: RefusedTarget, Node: theirs.Node, By: t.node,
 			Text: fmt.Sprintf("it answers at the address of node %d: check the peers' addresses", node)}
 	}
 	if r := judge(&own, &theirs); r != nil {
-		return nil, Hello{}, r
+		return Hello{}, r
 	}
-	return stream, theirs, t.verify(theirs)
+	return theirs, t.verify(theirs)
 }
 
 // readGreeting reads the first frame of the other side: its Hello, or its Refusal as the error.

@@ -1,4 +1,4 @@
-// Package transport carries what nodes say to each other over gRPC.
+// Package transport carries what nodes say to each other.
 //
 // Use New with a Handler, Serve to accept peers, SetPeers to say whom to dial, and then Send for raft messages, Forward
 // for requests that the leader must answer, SendSnapshot for a snapshot file, and Meet for a handshake alone.
@@ -16,8 +16,9 @@
 // streams, because streams of one connection share its window and its TCP queue: an append of many megabytes would hold
 // up the heartbeat behind it.
 //
-// A gRPC message is a sequence of frames, each a kind, a length and a payload (see frame.go); all that is queued for a
-// peer goes out in one gRPC message, up to flushBytes. No protobuf reflection is involved: the codec passes bytes on.
+// A stream carries packets. A packet is a sequence of frames, each a kind, a length and a payload (frame.go); all that is queued for a
+// peer goes out in one, up to flushBytes. The lasting links write packets straight to their connection (direct.go). Snapshots, Meet and
+// links with earlier releases send the same packets as gRPC messages, on the same port: the first bytes decide (preface.go).
 //
 // # Handshake
 //

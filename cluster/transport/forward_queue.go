@@ -4,8 +4,6 @@ import (
 	"slices"
 	"sync"
 
-	"google.golang.org/grpc/metadata"
-
 	"github.com/lockstepdb/lockstep/cluster"
 )
 
@@ -137,9 +135,9 @@ func (c *forwardQueue) flush() {
 
 func (c *forwardQueue) sent() {}
 
-func (c *forwardQueue) opened(peer metadata.MD) {
+func (c *forwardQueue) opened(traces bool) {
 	c.mu.Lock()
-	c.open, c.traces = true, len(peer.Get(takesTraces)) > 0
+	c.open, c.traces = true, traces
 	c.mu.Unlock()
 }
 

@@ -5,7 +5,6 @@ import (
 	"time"
 
 	"github.com/stretchr/testify/require"
-	"google.golang.org/grpc/metadata"
 
 	"github.com/lockstepdb/lockstep/cluster"
 	"github.com/lockstepdb/lockstep/kv"
@@ -84,7 +83,7 @@ func TestForwardToAStrangerIsRefused(t *testing.T) {
 func TestACallThatLeftCanNotBeWithdrawn(t *testing.T) {
 	var answered []cluster.Reply
 	c := newForwardQueue(func(r []cluster.Reply) { answered = append(answered, r...) })
-	c.opened(nil)
+	c.opened(false)
 	for id := uint64(1); id <= 3; id++ {
 		require.Equal(t, cluster.ReasonNone, c.push(&Call{ID: id, Kind: CallTransfer}))
 	}
@@ -108,12 +107,12 @@ func TestATraceGoesOnlyToWhoTakesIt(t *testing.T) {
 	plain := &Call{ID: 1, Kind: CallWrite, Command: put("k", "v")}
 	traced := *plain
 	traced.Trace = Trace{Parent: "00-parent"}
-	for _, announced := range []metadata.MD{nil, metadata.Pairs(takesTraces, "1")} {
+	for _, announced := range []bool{false, true} {
 		c := newForwardQueue(func([]cluster.Reply) {})
 		c.opened(announced)
 		require.Equal(t, cluster.ReasonNone, c.push(&traced))
 		sent, _ := c.take(nil)
-		if announced == nil {
+		if !announced {
 			require.Equal(t, appendCall(nil, plain), sent)
 			continue
 		}
@@ -125,7 +124,7 @@ func TestATraceGoesOnlyToWhoTakesIt(t *testing.T) {
 
 func TestForwardedRequestsAreBounded(t *testing.T) {
 	c := newForwardQueue(func([]cluster.Reply) {})
-	c.opened(nil)
+	c.opened(false)
 	for id := range uint64(forwardCallsMax) {
 		require.Equal(t, cluster.ReasonNone, c.push(&Call{ID: id, Kind: CallTransfer}))
 	}

@@ -8,7 +8,7 @@ import (
 	"github.com/lockstepdb/lockstep/internal/wire"
 )
 
-// A frame within a gRPC message:
+// A frame within a packet:
 //
 //	+--------+----------------+---------+
 //	| kind 1 | length 4, LE   | payload |
@@ -37,7 +37,7 @@ const (
 // ProtocolError says that a peer sent bytes that are not the protocol's.
 type ProtocolError struct {
 	Peer   uint64 // 0 before the handshake
-	Offset int    // within the gRPC message
+	Offset int    // within the packet
 	Text   string
 }
 
@@ -60,7 +60,7 @@ func appendFrame(dst []byte, k frameKind, payload []byte) []byte {
 	return endFrame(append(dst, payload...), at)
 }
 
-// frames walks through the frames of one gRPC message.
+// frames walks through the frames of one packet.
 type frames struct {
 	b    []byte
 	at   int
@@ -69,7 +69,7 @@ type frames struct {
 
 func (f *frames) more() bool { return f.at < len(f.b) }
 
-// next returns the next frame; its payload aliases the gRPC message.
+// next returns the next frame; its payload aliases the packet.
 func (f *frames) next() (frameKind, []byte, error) {
 	rest := f.b[f.at:]
 	if len(rest) < frameHeaderBytes {

@@ -26,28 +26,41 @@ type inbound struct {
 	held   int64 // bytes of messages that were not taken yet; they are counted in t.receiving, too
 	closed bool  // nothing is held or counted any more
 
-	// Of Read alone.
-	strange int // bytes read before it was checked
+	// Of the goroutine that reads.
+	unread  []byte // the preface, which gRPC has not seen
+	strange int    // bytes read before it was checked
 	data    dataCounter
 }
 
-// Read counts, and fails at the bounds: gRPC then closes the connection.
-func (c *inbound) Read(b []byte) (int, error) {
-	n, err := c.Conn.Read(b)
-	if !c.judged.Load() {
-		if c.strange += n; c.strange > strangerBytesMax {
-			return 0, c.refuse("it sent more than %d bytes before it was known", strangerBytesMax)
-		}
+// Read is gRPC's. It counts, and fails at the bounds: gRPC then closes the connection.
+func (c *inbound) Read(b []byte) (n int, err error) {
+	if len(c.unread) > 0 {
+		n = copy(b, c.unread)
+		c.unread = c.unread[n:]
+	} else {
+		n, err = c.Conn.Read(b)
 	}
-	if data := c.data.count(b[:n]); data > 0 {
-		if c.hold(int64(data)) > receivingBytesMax {
-			return 0, c.refuse("it holds more than %d bytes of unfinished messages", receivingBytesMax)
-		}
-		if !c.room() {
-			return 0, c.refuse("all peers hold more than %d bytes of unfinished messages", receivingTotalMax)
-		}
+	if err := c.admit(n, c.data.count(b[:n])); err != nil {
+		return 0, err
 	}
 	return n, err
+}
+
+// admit counts bytes of the connection, of which data belong to messages, or refuses them.
+func (c *inbound) admit(bytes, data int) error {
+	if !c.judged.Load() {
+		if c.strange += bytes; c.strange > strangerBytesMax {
+			return c.refuse("it sent more than %d bytes before it was known", strangerBytesMax)
+		}
+	}
+	switch {
+	case data == 0:
+	case c.hold(int64(data)) > receivingBytesMax:
+		return c.refuse("it holds more than %d bytes of unfinished messages", receivingBytesMax)
+	case !c.room():
+		return c.refuse("all peers hold more than %d bytes of unfinished messages", receivingTotalMax)
+	}
+	return nil
 }
 
 // room waits for a while when all connections together hold too much. One that holds little is never the one to wait: heartbeats continue.

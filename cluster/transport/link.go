@@ -13,8 +13,6 @@ import (
 	"time"
 
 	"github.com/lockstepdb/lockstep/cluster/loglimit"
-	"google.golang.org/grpc"
-	"google.golang.org/grpc/metadata"
 )
 
 var errUnexpected = errors.New("transport: this frame does not come down this link")
@@ -29,6 +27,10 @@ type link struct {
 
 	mu      sync.Mutex
 	current context.CancelFunc // of the session that is running
+
+	sending sync.Mutex    // held from taking frames until they are sent, which keeps their order
+	direct  *directStream // of the session that is running, if it has one
+	buffer  []byte
 
 	at   string           // where the peer was reached last
 	down time.Time        // since when there is no session; zero while there is one
@@ -97,16 +99,12 @@ func (l *link) session(parent context.Context) (connected bool, err error) {
 	l.mu.Lock()
 	l.current = cancel
 	l.mu.Unlock()
-	conn, stream, err := l.find(ctx)
+	conn, err := l.find(ctx)
 	if err != nil {
 		return false, err
 	}
 	defer conn.Close()
-	announced, err := stream.Header()
-	if err != nil {
-		return false, err
-	}
-	l.opened(announced)
+	l.opened(conn.traces)
 	defer l.peer.counters[l.kind].connected.Add(-1)
 	var reading sync.WaitGroup
 	defer reading.Wait() // after cancel, which runs first
@@ -114,10 +112,10 @@ func (l *link) session(parent context.Context) (connected bool, err error) {
 	read := make(chan error, 1)
 	silence := l.watch()
 	reading.Go(func() {
-		read <- l.read(stream, silence)
+		read <- l.read(conn.stream, silence)
 		cancel()
 	})
-	err = l.write(ctx, stream)
+	err = l.write(ctx, conn.stream)
 	cancel()
 	cause := <-read
 	if silence != nil {
@@ -130,21 +128,21 @@ func (l *link) session(parent context.Context) (connected bool, err error) {
 }
 
 // find dials the peer where it may be, one address after the other.
-func (l *link) find(ctx context.Context) (*grpc.ClientConn, grpc.ClientStream, error) {
+func (l *link) find(ctx context.Context) (connection, error) {
 	var all error
 	for _, address := range l.peer.route.addresses() {
-		conn, stream, _, err := l.peer.t.dial(ctx, l.peer.id, address, l.kind)
+		conn, err := l.peer.t.connect(ctx, l.peer.id, address, l.kind)
 		if err == nil {
 			l.at = address
 			l.peer.route.reached(address)
-			return conn, stream, nil
+			return conn, nil
 		}
 		if all != nil {
 			err = fmt.Errorf("%w; at %s: %w", all, address, err)
 		}
 		all = err
 	}
-	return nil, nil, all
+	return connection{}, all
 }
 
 // connectionRefused says that no process listens at the peer's address. A machine answers so for a process that is gone; one that is cut off or has lost
@@ -165,11 +163,11 @@ func (l *link) watch() *time.Timer {
 	return time.AfterFunc(peerSilenceMax, l.peer.reset)
 }
 
-func (l *link) opened(peer metadata.MD) {
+func (l *link) opened(traces bool) {
 	c := &l.peer.counters[l.kind]
 	c.connects.Add(1)
 	c.connected.Add(1)
-	l.box.opened(peer)
+	l.box.opened(traces)
 	l.down = time.Time{}
 	l.ends.Reset()
 	l.peer.t.log.Debug("peer connected", "peer", l.peer.id, "link", l.kind.String(), "address", l.at)
@@ -224,63 +222,11 @@ func (l *link) logEnd(connected bool, err error) {
 	l.peer.t.log.Log(context.Background(), level, kind, "peer", l.peer.id, "link", l.kind.String(), "address", strings.Join(l.peer.route.addresses(), ", "), "error", text)
 }
 
-// write pumps the box into the stream, and pings on the control link.
-func (l *link) write(ctx context.Context, stream grpc.ClientStream) error {
-	var pings <-chan time.Time
-	if l.kind == Control {
-		ticker := time.NewTicker(pingInterval)
-		defer ticker.Stop()
-		pings = ticker.C
-	}
-	var buffer []byte
-	for {
-		select {
-		case <-ctx.Done():
-			return ctx.Err()
-		case <-pings:
-			if err := stream.SendMsg(&packet{appendFrame(buffer[:0], framePing, nil)}); err != nil {
-				return err
-			}
-		case <-l.box.wake():
-			var err error
-			if buffer, err = l.drain(stream, buffer); err != nil {
-				return err
-			}
-		}
-	}
-}
-
-// drain sends until the box is empty.
-func (l *link) drain(stream grpc.ClientStream, buffer []byte) ([]byte, error) {
-	for {
-		b, n := l.box.take(buffer[:0])
-		if n == 0 {
-			return retain(buffer), nil
-		}
-		if err := stream.SendMsg(&packet{b}); err != nil {
-			return b, err
-		}
-		l.box.sent()
-		c := &l.peer.counters[l.kind]
-		c.sentFrames.Add(uint64(n))
-		c.sentBytes.Add(uint64(len(b)))
-		buffer = b
-	}
-}
-
-// retain drops a buffer that one large message made larger than is worth keeping.
-func retain(b []byte) []byte {
-	if cap(b) > 2*flushBytes {
-		return nil
-	}
-	return b
-}
-
 // read takes what comes down the stream.
-func (l *link) read(stream grpc.ClientStream, silence *time.Timer) error {
+func (l *link) read(s stream, silence *time.Timer) error {
 	for {
 		var p packet
-		if err := stream.RecvMsg(&p); err != nil {
+		if err := s.RecvMsg(&p); err != nil {
 			return err
 		}
 		f := frames{b: p.frames, peer: l.peer.id}

@@ -3,8 +3,6 @@ package transport
 import (
 	"sync"
 
-	"google.golang.org/grpc/metadata"
-
 	"go.etcd.io/raft/v3/raftpb"
 
 	"github.com/lockstepdb/lockstep/cluster"
@@ -12,18 +10,18 @@ import (
 
 // box is a link's bounded queue.
 type box interface {
-	// wake has room for one; it is signalled when something was queued.
+	// wake has room for one; it is signalled when the link's goroutine is to send what is queued.
 	wake() <-chan struct{}
 	// take appends frames of what is queued to dst, up to about flushBytes, and returns how many.
 	take(dst []byte) ([]byte, int)
 	// receive takes a frame that came down the link's stream.
 	receive(k frameKind, payload []byte) error
-	// flush hands on what receive gathered from one gRPC message.
+	// flush hands on what receive gathered from one packet.
 	flush()
 	// sent says that everything taken so far was handed to the connection.
 	sent()
-	// opened says that a session began, and what its acceptor announced.
-	opened(peer metadata.MD)
+	// opened says that a session began, and whether its acceptor takes traces.
+	opened(traces bool)
 	// broke says that a session ended, or could not begin (connected false). It returns the number of what was dropped, and
 	// whether the peer is to be reported as unreachable.
 	broke(connected bool) (dropped int, report bool)
@@ -60,11 +58,13 @@ func (o *outbox) push(m *raftpb.Message) (queued, first bool) {
 	}
 	o.queued = append(o.queued, m)
 	o.bytes += size
-	select {
-	case o.signal <- struct{}{}:
-	default:
-	}
 	return true, false
+}
+
+func (o *outbox) queuedBytes() int {
+	o.mu.Lock()
+	defer o.mu.Unlock()
+	return o.bytes
 }
 
 func (o *outbox) wake() <-chan struct{} { return o.signal }
@@ -103,7 +103,7 @@ func (o *outbox) sent() {
 	o.mu.Unlock()
 }
 
-func (o *outbox) opened(metadata.MD) {
+func (o *outbox) opened(bool) {
 	o.mu.Lock()
 	o.shut = false
 	o.mu.Unlock()

@@ -2,6 +2,7 @@ package transport
 
 import (
 	"context"
+	"slices"
 
 	"go.etcd.io/raft/v3/raftpb"
 )
@@ -12,6 +13,7 @@ type peer struct {
 	route    route
 	counters *counters
 	drift    clockDrift
+	notices  noticeDelay
 	t        *Transport
 	control  *link
 	bulk     *link
@@ -32,6 +34,7 @@ func (t *Transport) startPeer(id uint64, address string) *peer {
 	bulk := newOutbox(bulkMessagesMax, bulkBytesMax)
 	p.control = newLink(p, Control, control)
 	p.bulk = newLink(p, Bulk, bulk)
+	p.notices.max, p.notices.late = noticeDelayMax, p.bulk.flush
 	p.forward = newLink(p, Forward, newForwardQueue(t.handler.Answered))
 	for _, l := range []*link{p.control, p.bulk, p.forward} {
 		t.work.Go(func() { l.run(ctx) })
@@ -41,8 +44,8 @@ func (t *Transport) startPeer(id uint64, address string) *peer {
 
 func (p *peer) stop() { p.cancel() }
 
-// send queues the message on its link and reports the first drop of an episode.
-func (p *peer) send(m *raftpb.Message) {
+// queue queues the message on its link and reports the first drop of an episode. It adds the links that are to be flushed to due.
+func (p *peer) queue(m *raftpb.Message, due []*link) []*link {
 	l := p.bulk
 	if onControl(m.GetType()) {
 		l = p.control
@@ -54,6 +57,18 @@ func (p *peer) send(m *raftpb.Message) {
 	if first {
 		p.t.handler.Unreachable(p.id)
 	}
+	switch k := m.GetType(); {
+	case k == raftpb.MsgApp && len(m.GetEntries()) > 0:
+		p.notices.entries(p.t.now())
+	case k == raftpb.MsgApp && p.notices.hold(p.t.now()):
+		return due
+	case k == raftpb.MsgReadIndexResp, k == raftpb.MsgTimeoutNow: // the peer needs the commit index to act on them
+		due = append(due, p.bulk)
+	}
+	if slices.Contains(due, l) {
+		return due
+	}
+	return append(due, l)
 }
 
 // retryNow ends the backoff of all links: the peer is there, since it dialled this node.

@@ -7,6 +7,8 @@ import (
 
 	"google.golang.org/grpc/credentials"
 	"google.golang.org/grpc/credentials/insecure"
+
+	"github.com/lockstepdb/lockstep/internal/socket"
 )
 
 // accepting are the credentials of the listening side.
@@ -53,13 +55,14 @@ type acceptingCredentials struct {
 
 // ServerHandshake is called for each connection that arrives.
 func (c *acceptingCredentials) ServerHandshake(raw net.Conn) (net.Conn, credentials.AuthInfo, error) {
-	conn, info, err := c.TransportCredentials.ServerHandshake(raw)
+	under := &backlogConn{Conn: socket.Wrap(raw)}
+	conn, info, err := c.TransportCredentials.ServerHandshake(under)
 	if err != nil {
 		if _, ok := c.t.strangers.Admit(time.Now(), ""); ok {
 			c.t.log.Warn("no TLS with a process that connected as a peer", "address", raw.RemoteAddr().String(), "error", err.Error())
 		}
 		return conn, info, err
 	}
-	in := &inbound{Conn: conn, t: c.t}
-	return in, inboundInfo{info, in}, nil
+	in := inboundInfo{info, &inbound{Conn: conn, t: c.t}}
+	return in.conn, in, c.t.dispatch(under, in)
 }

@@ -162,7 +162,7 @@ type SnapshotReceiver struct {
 	SnapshotHeader
 
 	t      *Transport
-	stream grpc.ServerStream
+	stream stream
 	chunks uint64
 	ended  bool
 
@@ -208,7 +208,7 @@ func (r *SnapshotReceiver) Next() ([]byte, error) {
 }
 
 // acceptSnapshot is the life of a snapshot stream on the receiving side. Only this goroutine and busy send on it, one at a time.
-func (t *Transport) acceptSnapshot(from uint64, s grpc.ServerStream) error {
+func (t *Transport) acceptSnapshot(from uint64, s stream) error {
 	r, err := t.snapshotReceiver(from, s)
 	if err != nil {
 		return err
@@ -226,7 +226,7 @@ func (t *Transport) acceptSnapshot(from uint64, s grpc.ServerStream) error {
 	return nil
 }
 
-func (t *Transport) snapshotReceiver(from uint64, s grpc.ServerStream) (*SnapshotReceiver, error) {
+func (t *Transport) snapshotReceiver(from uint64, s stream) (*SnapshotReceiver, error) {
 	p, err := receiveWithin(s, handshakeTimeout, nil)
 	if err != nil {
 		return nil, err
@@ -251,7 +251,7 @@ func (t *Transport) snapshotReceiver(from uint64, s grpc.ServerStream) (*Snapsho
 }
 
 // busy tells the sender now and then that the receiver is alive, until the returned function is called.
-func (t *Transport) busy(s grpc.ServerStream) (stop func()) {
+func (t *Transport) busy(s stream) (stop func()) {
 	done := make(chan struct{})
 	var sending sync.WaitGroup
 	sending.Go(func() {

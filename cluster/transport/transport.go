@@ -63,6 +63,7 @@ type Transport struct {
 	receiving             atomic.Int64 // bytes of unfinished messages, on all connections that others dialled
 
 	snapshotSilenceMax, snapshotFinishMax time.Duration
+	onlyGRPC                              atomic.Bool // it behaves as releases without direct streams do
 
 	began  time.Time
 	ctx    context.Context // ends with Close
@@ -139,10 +140,14 @@ func (t *Transport) SetPeers(addresses map[uint64]string) {
 
 // Send queues each message for the peer it is addressed to and takes it over. It never blocks.
 func (t *Transport) Send(messages []*raftpb.Message) {
+	due := make([]*link, 0, 8)
 	for _, m := range messages {
 		if p := t.peer(m.GetTo()); p != nil {
-			p.send(m)
+			due = p.queue(m, due)
 		}
+	}
+	for _, l := range due {
+		l.flush()
 	}
 }
 

@@ -1,0 +1,125 @@
+package transport
+
+import (
+	"bufio"
+	"bytes"
+	"encoding/binary"
+	"fmt"
+	"io"
+	"net"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"github.com/stretchr/testify/require"
+	"go.etcd.io/raft/v3/raftpb"
+
+	"github.com/lockstepdb/lockstep/cluster/certificate/certificatetest"
+)
+
+func (e *endpoint) isDirect(peer uint64) bool {
+	l := e.peer(peer).bulk
+	l.sending.Lock()
+	defer l.sending.Unlock()
+	return l.direct != nil
+}
+
+// Send returns while the peer reads nothing, and what the caller, the link's goroutine and the backlog write arrives in order.
+func TestAppendsKeepTheirOrderOnEveryKindOfLink(t *testing.T) {
+	for _, c := range []struct{ tls, oldSender, oldReceiver bool }{{}, {tls: true}, {oldSender: true}, {oldReceiver: true}, {true, true, false}, {true, false, true}} {
+		t.Run(fmt.Sprintf("%+v", c), func(t *testing.T) {
+			noLeaks(t)
+			a, b := newEndpoint(t, 1), newEndpoint(t, 2)
+			if c.tls {
+				f := certificatetest.New(t)
+				a, _ = newSecured(t, 1, f.Keyring("c", 1))
+				b, _ = newSecured(t, 2, f.Keyring("c", 2))
+			}
+			a.onlyGRPC.Store(c.oldSender)
+			b.onlyGRPC.Store(c.oldReceiver)
+			connect(a, b)
+			awaitLinks(t, a, b)
+			b.stall()
+			const appends = 1000
+			for i := range appends {
+				m := message(raftpb.MsgApp, 1, 2, i%4*7000)
+				m.Index = new(uint64(i))
+				a.Send([]*raftpb.Message{m})
+			}
+			b.release()
+			eventually(t, "all arrive", func() bool { return b.count(raftpb.MsgApp) == appends })
+			for i, m := range b.received {
+				require.EqualValues(t, i, m.GetIndex())
+			}
+			require.Equal(t, !c.oldSender && !c.oldReceiver, a.isDirect(2))
+		})
+	}
+}
+
+func TestADirectStreamEndsOnlyWhenItIsSilent(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		receive := func(c net.Conn) chan error {
+			under, ended := &backlogConn{Conn: c}, make(chan error, 1)
+			s := newDirectStream(t.Context(), under, under, nil)
+			go func() { ended <- s.RecvMsg(&packet{}) }()
+			return ended
+		}
+		near, far := net.Pipe()
+		halfOpen, _ := net.Pipe()
+		a, b, began := receive(near), receive(far), time.Now()
+		require.ErrorIs(t, <-receive(halfOpen), errSilent)
+		require.Equal(t, 10*time.Second, time.Since(began))
+		select {
+		case err := <-a:
+			t.Fatal(err)
+		case err := <-b:
+			t.Fatal(err)
+		case <-time.After(time.Hour):
+		}
+	})
+}
+
+func TestStrangersAnnounceNoLargePackets(t *testing.T) {
+	e, log := newSecured(t, 1, nil)
+	conn, err := net.Dial("tcp", e.address)
+	require.NoError(t, err)
+	defer conn.Close()
+	require.NoError(t, offerDirect(conn, Bulk))
+	_, err = conn.Write(binary.LittleEndian.AppendUint32(nil, 8<<20))
+	require.NoError(t, err)
+	_, _ = io.Copy(io.Discard, conn) // until it is closed
+	require.Contains(t, log.String(), "it sent more than 131072 bytes before it was known")
+	require.Zero(t, e.receiving.Load())
+}
+
+func TestANoticeWaitsOnlyWhileEntriesFollowSoon(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		const ms = time.Millisecond
+		late := make(chan time.Time, 2)
+		d := noticeDelay{max: ms, late: func() { late <- time.Now() }}
+		require.False(t, d.hold(10*ms), "a single write")
+		d.entries(10*ms + ms/2)
+		require.True(t, d.hold(11*ms))
+		d.entries(11*ms + ms/2)
+		<-time.After(time.Second)
+		require.Empty(t, late, "it left with the entries")
+		began := time.Now()
+		require.True(t, d.hold(12*ms))
+		require.Equal(t, ms, (<-late).Sub(began))
+		require.False(t, d.hold(14*ms), "a probe")
+		d.entries(20 * ms)
+		require.False(t, d.hold(21*ms), "the last one waited in vain")
+	})
+}
+
+func FuzzPacket(f *testing.F) {
+	f.Add([]byte{2, 0, 0, 0, 7, 8})
+	f.Add([]byte{255, 255, 255, 255})
+	f.Fuzz(func(t *testing.T, b []byte) {
+		frames, err := readPacket(bufio.NewReader(bytes.NewReader(b)), 1024, nil)
+		require.LessOrEqual(t, cap(frames), 1024)
+		if err == nil {
+			require.True(t, bytes.HasPrefix(b, append(binary.LittleEndian.AppendUint32(nil, uint32(len(frames))), frames...)))
+		}
+	})
+}

@@ -1,0 +1,128 @@
+// Package socket makes small reads and writes of TCP connections cheap, and offers a write that never waits.
+//
+// Go's sockets do not block, but package net announces each system call to the scheduler as one that might. That wakes the runtime's monitor thread,
+// which then polls every 20 µs and hands the caller's goroutines to another thread. A node that exchanges small messages spends a tenth of its CPU time
+// so. Waiting for a socket, deadlines and closing remain package net's.
+package socket
+
+import (
+	"errors"
+	"io"
+	"net"
+	"os"
+	"sync"
+	"syscall"
+)
+
+// smallBytesMax bounds a call that is not announced: the garbage collector can't stop the program before it returns.
+const smallBytesMax = 64 << 10
+
+// Wrap returns a connection that behaves as c does, and owns it. One that is not TCP is returned as it is.
+func Wrap(c net.Conn) net.Conn {
+	tcp, ok := c.(*net.TCPConn)
+	if !ok {
+		return c
+	}
+	raw, err := tcp.SyscallConn()
+	if err != nil {
+		return c
+	}
+	s := &conn{Conn: c, raw: raw}
+	s.in.attempt = func(fd uintptr) bool { return s.in.call(read, fd) }
+	s.out.attempt = func(fd uintptr) bool { s.out.call(write, fd); return true }
+	return s
+}
+
+// TryWrite writes as much of b as c takes without waiting, which is nothing unless c comes from Wrap. No Write of c may be in progress.
+func TryWrite(c net.Conn, b []byte) (int, error) {
+	if t, ok := c.(interface{ TryWrite([]byte) (int, error) }); ok {
+		return t.TryWrite(b)
+	}
+	return 0, nil
+}
+
+type conn struct {
+	net.Conn
+	raw     syscall.RawConn
+	in, out direction
+}
+
+// direction holds the arguments and results of a system call, so that none needs an allocation.
+type direction struct {
+	sync.Mutex
+	attempt func(fd uintptr) (done bool)
+	b       []byte
+	n       int
+	err     error
+}
+
+// call returns false if the socket is not ready.
+func (d *direction) call(transfer func(fd int, b []byte) (int, error), fd uintptr) bool {
+	for {
+		switch n, err := transfer(int(fd), d.b); err {
+		case syscall.EINTR:
+		case syscall.EAGAIN:
+			return false
+		default:
+			d.n, d.err = max(n, 0), err
+			return true
+		}
+	}
+}
+
+func (c *conn) Read(b []byte) (int, error) {
+	if len(b) == 0 || len(b) > smallBytesMax {
+		return c.Conn.Read(b)
+	}
+	c.in.Lock()
+	defer c.in.Unlock()
+	c.in.b = b
+	n, err := c.result("read", &c.in, c.raw.Read(c.in.attempt))
+	if n == 0 && err == nil {
+		return 0, io.EOF
+	}
+	return n, err
+}
+
+func (c *conn) Write(b []byte) (n int, err error) {
+	c.out.Lock()
+	defer c.out.Unlock()
+	if len(b) <= smallBytesMax {
+		if n, err = c.tryWrite(b); err != nil || n == len(b) {
+			return n, err
+		}
+	}
+	rest, err := c.Conn.Write(b[n:])
+	return n + rest, err
+}
+
+// TryWrite is what the function of this name calls.
+func (c *conn) TryWrite(b []byte) (n int, err error) {
+	c.out.Lock()
+	defer c.out.Unlock()
+	for taken := smallBytesMax; taken == smallBytesMax && n < len(b); n += taken {
+		taken, err = c.tryWrite(b[n:min(len(b), n+smallBytesMax)])
+	}
+	return n, err
+}
+
+func (c *conn) tryWrite(b []byte) (int, error) {
+	c.out.b = b
+	return c.result("write", &c.out, c.raw.Write(c.out.attempt))
+}
+
+// result ends a call with the error that package net would return: net/http and gRPC look into it.
+func (c *conn) result(op string, d *direction, waitErr error) (int, error) {
+	n, err := d.n, os.NewSyscallError(op, d.err)
+	d.b, d.n, d.err = nil, 0, nil
+	if waitErr != nil {
+		err = waitErr
+		if e, ok := errors.AsType[*net.OpError](waitErr); ok {
+			err = e.Err
+		}
+	}
+	if err != nil {
+		return 0, &net.OpError{Op: op, Net: "tcp", Source: c.LocalAddr(), Addr: c.RemoteAddr(), Err: err}
+	}
+	return n, nil
+}
