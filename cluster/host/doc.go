@@ -5,9 +5,10 @@
 //
 // # Model
 //
-// One goroutine, the loop, owns the replica, which decides what becomes of each request. Whatever happens elsewhere is put into its inbox, behind a
+// The loop owns the replica, which decides what becomes of each request. Whatever happens elsewhere is put into its inbox, behind a
 // mutex, and the loop is woken through a channel of capacity one; it takes all that is there, so that any number of requests costs one
-// wake-up and no channel operation each. What the replica asks for is carried out by others:
+// wake-up and no channel operation each. A goroutine that brings peers' messages, a finished write or a tick makes the loop's turn itself if no
+// other one is in progress. What the replica asks for is carried out by others:
 //
 //	writer     one goroutine: everything that queued while the last write was made is the next one, with one sync; it also
 //	           compacts the log

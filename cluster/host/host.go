@@ -407,7 +407,7 @@ func (h *Host) bringUp() error {
 	l.patience.ElectionNanos = election
 	l.publish(h.Now(), true)
 	h.watches.serve(h.Machine())
-	h.queue.open()
+	h.queue.open(l.tryTurn)
 	h.running.Store(true)
 	h.work.Go(func() { h.writer.run(h.life) })
 	h.work.Go(func() { l.run(h.life) })

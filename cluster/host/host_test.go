@@ -442,7 +442,7 @@ func TestAPortInUseTouchesNothing(t *testing.T) {
 
 func TestRequestsBeyondTheBoundAreRefused(t *testing.T) {
 	q := newQueue(2)
-	q.open()
+	q.open(nil)
 	var refused []*server.Request
 	requests := make([]*server.Request, 3)
 	for i := range requests {

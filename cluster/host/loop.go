@@ -2,6 +2,7 @@ package host
 
 import (
 	"context"
+	"sync"
 	"time"
 
 	"go.etcd.io/raft/v3/raftpb"
@@ -19,12 +20,13 @@ type Recorder interface {
 	Record(events []cluster.Event)
 }
 
-// loop drives the replica. Everything here runs on its goroutine, and nothing here decides what becomes of a request.
+// loop drives the replica. Everything here runs with turning held, and nothing here decides what becomes of a request.
 type loop struct {
 	host     *Host
 	replica  *replica.Replica
 	recorder Recorder
 
+	turning  sync.Mutex
 	answered int // requests that were answered since the last turn began
 	batch    replica.Batch
 	statusAt int64 // when the published status was made
@@ -37,24 +39,36 @@ var _ replica.Driver = (*loop)(nil)
 
 // run turns until ctx ends, and then answers whoever waits.
 func (l *loop) run(ctx context.Context) {
-	defer l.abandon()
-	for {
-		if !l.replica.More() {
-			select {
-			case <-ctx.Done():
-			case <-l.host.queue.wake:
-			}
+	for ctx.Err() == nil {
+		select {
+		case <-ctx.Done():
+		case <-l.host.queue.wake:
+			l.host.queue.gather()
+			l.turning.Lock()
+			l.turn()
+			l.turning.Unlock()
 		}
-		if ctx.Err() != nil {
-			return
-		}
-		l.host.queue.gather()
-		l.turn()
 	}
+	l.turning.Lock()
+	defer l.turning.Unlock()
+	l.abandon()
+}
+
+// tryTurn makes a turn on the caller's goroutine, unless one is in progress.
+func (l *loop) tryTurn() bool {
+	if !l.turning.TryLock() {
+		return false
+	}
+	defer l.turning.Unlock()
+	l.turn()
+	return true
 }
 
 // turn takes what is waiting through the replica.
 func (l *loop) turn() {
+	if l.host.life.Err() != nil {
+		return
+	}
 	l.batch = l.host.queue.take(l.batch, l.answered)
 	l.answered = 0
 	now, wall := l.readClocks(l.batch.Tick) // after take: later than the arrival of every request in the batch
@@ -73,6 +87,9 @@ func (l *loop) turn() {
 	}
 	l.host.watches.applied(l.replica.Node().Machine())
 	l.publish(now, l.batch.Tick)
+	if l.replica.More() {
+		l.host.queue.signal()
+	}
 }
 
 // readClocks takes the time of a turn. Whether the machine was suspended must be known in each turn for a lease; otherwise once a tick is enough.

@@ -15,8 +15,9 @@ import (
 type queue struct {
 	wake chan struct{} // has room for one
 
-	mu    sync.Mutex
-	inbox replica.Inbox
+	mu      sync.Mutex
+	inbox   replica.Inbox
+	tryTurn func() bool // of the loop; nil until it runs
 }
 
 func newQueue(pendingMax int) *queue {
@@ -31,8 +32,9 @@ func (q *queue) signal() {
 }
 
 // open lets requests and events in.
-func (q *queue) open() {
+func (q *queue) open(tryTurn func() bool) {
 	q.mu.Lock()
+	q.tryTurn = tryTurn
 	q.inbox.Open()
 	q.mu.Unlock()
 }
@@ -102,12 +104,24 @@ func (q *queue) put(put func(*replica.Inbox)) {
 	q.signal()
 }
 
+// deliver is put for a goroutine that holds no lock and would sleep next. It makes the turn itself if it can: waking the loop wakes a thread, which
+// costs more than a small turn. Requests that wait are left to the loop, which is gathering them.
+func (q *queue) deliver(put func(*replica.Inbox)) {
+	q.mu.Lock()
+	put(&q.inbox)
+	tryTurn, requests := q.tryTurn, q.inbox.Requests()
+	q.mu.Unlock()
+	if tryTurn == nil || requests > 0 || !tryTurn() {
+		q.signal()
+	}
+}
+
 // push takes an event in; it is lost when the loop does not run.
 func (q *queue) push(e cluster.Event) { q.put(func(i *replica.Inbox) { i.Event(e) }) }
 
 // receive takes raft messages in.
 func (q *queue) receive(messages []*raftpb.Message) {
-	q.put(func(i *replica.Inbox) {
+	q.deliver(func(i *replica.Inbox) {
 		for _, m := range messages {
 			i.Receive(m)
 		}
@@ -124,7 +138,7 @@ func (q *queue) answer(replies []cluster.Reply) {
 }
 
 // tick marks time as due.
-func (q *queue) tick() { q.put((*replica.Inbox).Tick) }
+func (q *queue) tick() { q.deliver((*replica.Inbox).Tick) }
 
 // gather lets callers who are ready to run put their requests in, too, as long as more come: answers wake many callers at once, and the first
 // of their next requests would otherwise take an entry, two messages and three syncs for itself. With nobody else to run it costs next to nothing.

@@ -96,7 +96,12 @@ func (w *writer) write(appends []cluster.Append) error {
 		s.persisted(appends)
 	}
 	w.host.metrics.observeAppend(appends, w.host.Now()-began)
-	w.host.queue.push(cluster.Event{Kind: cluster.EventPersisted, ID: appends[len(appends)-1].ID})
 	w.host.disk.appended()
+	persisted := cluster.Event{Kind: cluster.EventPersisted, ID: appends[len(appends)-1].ID}
+	if len(w.wake) > 0 { // the next write must not wait for a turn
+		w.host.queue.push(persisted)
+	} else {
+		w.host.queue.deliver(func(i *replica.Inbox) { i.Event(persisted) })
+	}
 	return nil
 }
