@@ -153,7 +153,8 @@ func writePID(f *os.File) error {
 // osFile keeps the descriptor beside the file, so that a sync allocates nothing.
 type osFile struct {
 	*os.File
-	fd int
+	fd        int
+	unwritten unwritten
 }
 
 func openOS(name string, flags int) (File, error) {
@@ -209,6 +210,9 @@ func (f *osFile) Preallocate(size int64) error {
 	runtime.KeepAlive(f.File)
 	if errors.Is(err, unix.EOPNOTSUPP) || errors.Is(err, unix.ENOTSUP) || errors.Is(err, unix.ENOSYS) || errors.Is(err, unix.EINVAL) {
 		return writeZeros(f, old, size)
+	}
+	if err == nil {
+		f.unwritten = unwritten{old, size}
 	}
 	return f.wrap("preallocate", err)
 }
