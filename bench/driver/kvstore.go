@@ -3,12 +3,14 @@ package driver
 import (
 	"context"
 	"errors"
+	"net"
 	"sync/atomic"
 	"time"
 
 	"github.com/lockstepdb/lockstep/bench/driver/kvstorepb"
 	"github.com/lockstepdb/lockstep/bench/load"
 	"github.com/lockstepdb/lockstep/bench/workload"
+	"github.com/lockstepdb/lockstep/internal/socket"
 	"github.com/lockstepdb/lockstep/linearizability/history"
 	"google.golang.org/grpc"
 	"google.golang.org/grpc/codes"
@@ -25,16 +27,22 @@ type kvstore struct {
 }
 
 func openKVStore(nodes []Address, timeout time.Duration) (Client, error) {
-	connections, err := dial(nodes)
+	// As the Go client does it, or the server that does nothing would be no ceiling for it.
+	connections, err := dial(nodes, grpc.WithStaticStreamWindowSize(4<<20), grpc.WithStaticConnWindowSize(16<<20),
+		grpc.WithContextDialer(func(ctx context.Context, address string) (net.Conn, error) {
+			c, err := new(net.Dialer).DialContext(ctx, "tcp", address)
+			return socket.Wrap(c), err
+		}))
 	return &kvstore{timeout: timeout, connections: connections}, err
 }
 
 func (k *kvstore) Close() error { return hangUp(k.connections) }
 
 // dial makes a connection for each node, which is opened by the first call.
-func dial(nodes []Address) (all []*grpc.ClientConn, err error) {
+func dial(nodes []Address, options ...grpc.DialOption) (all []*grpc.ClientConn, err error) {
+	options = append(options, grpc.WithTransportCredentials(insecure.NewCredentials()), grpc.WithDisableRetry(), grpc.WithDisableServiceConfig())
 	for _, n := range nodes {
-		c, err := grpc.NewClient(n.GRPC, grpc.WithTransportCredentials(insecure.NewCredentials()), grpc.WithDisableRetry(), grpc.WithDisableServiceConfig())
+		c, err := grpc.NewClient(n.GRPC, options...)
 		if err != nil {
 			return nil, errors.Join(err, hangUp(all))
 		}

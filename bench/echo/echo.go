@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/lockstepdb/lockstep/bench/driver/kvstorepb"
+	"github.com/lockstepdb/lockstep/internal/socket"
 	"google.golang.org/grpc"
 )
 
@@ -29,6 +30,7 @@ const (
 	grpcBufferBytes           = 64 << 10
 	grpcStreamWindowBytes     = 1 << 20
 	grpcConnectionWindowBytes = 4 << 20
+	grpcWorkers               = 256
 )
 
 // Serve answers until ctx ends. Reads get a value of valueBytes; over tcp everybody gets back what he sent.
@@ -41,6 +43,7 @@ func Serve(ctx context.Context, protocol string, l net.Listener, valueBytes int,
 	}
 	value := strings.Repeat("x", valueBytes)
 	p := &pacer{pace, time.Now()}
+	l = listener{l}
 	switch protocol {
 	case "grpc":
 		return serveGRPC(ctx, l, value, p)
@@ -52,9 +55,17 @@ func Serve(ctx context.Context, protocol string, l net.Listener, valueBytes int,
 	return fmt.Errorf("unknown protocol %q: use %s", protocol, strings.Join(Protocols, " or "))
 }
 
+// listener gives out connections as a node's does.
+type listener struct{ net.Listener }
+
+func (l listener) Accept() (net.Conn, error) {
+	c, err := l.Listener.Accept()
+	return socket.Wrap(c), err
+}
+
 func serveGRPC(ctx context.Context, l net.Listener, value string, p *pacer) error {
 	s := grpc.NewServer(grpc.WriteBufferSize(grpcBufferBytes), grpc.ReadBufferSize(grpcBufferBytes), grpc.StaticStreamWindowSize(grpcStreamWindowBytes),
-		grpc.StaticConnWindowSize(grpcConnectionWindowBytes))
+		grpc.StaticConnWindowSize(grpcConnectionWindowBytes), grpc.NumStreamWorkers(grpcWorkers))
 	kvstorepb.RegisterKVStoreServer(s, &noop{value: value, pacer: p})
 	defer context.AfterFunc(ctx, s.Stop)()
 	if err := s.Serve(l); err != nil && ctx.Err() == nil {

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/lockstepdb/lockstep/cluster/client/policy"
+	"github.com/lockstepdb/lockstep/internal/socket"
 	"google.golang.org/grpc"
 	"google.golang.org/grpc/backoff"
 	"google.golang.org/grpc/codes"
@@ -33,6 +34,9 @@ const (
 	keepaliveTimeout = 3 * time.Second
 	// receiveBytesMax bounds a message from a node. A single value may be the larger part of it.
 	receiveBytesMax = 64 << 20
+	// With windows of a fixed size gRPC does not measure the link, which takes a ping and its answer after nearly every response.
+	streamWindowBytes     = 4 << 20
+	connectionWindowBytes = 16 << 20
 )
 
 // node is one node's address, connection and stream.
@@ -55,6 +59,7 @@ func newNode(c *Client, address string) (*node, error) {
 		}),
 		grpc.WithKeepaliveParams(keepalive.ClientParameters{Time: keepaliveTime, Timeout: keepaliveTimeout}),
 		grpc.WithDefaultCallOptions(grpc.MaxCallRecvMsgSize(receiveBytesMax), grpc.MaxCallSendMsgSize(math.MaxInt32)),
+		grpc.WithStaticStreamWindowSize(streamWindowBytes), grpc.WithStaticConnWindowSize(connectionWindowBytes),
 		// Whether to send again is decided in one place, and not by what a name server says.
 		grpc.WithDisableRetry(),
 		grpc.WithDisableServiceConfig(),
@@ -74,7 +79,8 @@ func (c *Config) route(address string) (target string, options []grpc.DialOption
 	dialer := net.Dialer{Timeout: max(acceptMin, c.ConnectTimeout)}
 	return lookupScheme + ":///" + address, append(options, grpc.WithResolvers(lookups{c.lookup}),
 		grpc.WithContextDialer(func(ctx context.Context, address string) (net.Conn, error) {
-			return dialer.DialContext(ctx, "tcp", address)
+			conn, err := dialer.DialContext(ctx, "tcp", address)
+			return socket.Wrap(conn), err
 		}))
 }
 

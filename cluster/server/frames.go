@@ -113,6 +113,7 @@ func (f *frames) begin() {
 	if c := f.fresh; c != nil {
 		f.fresh = nil
 		if kind == http2.FrameData && stream == c.stream && flags.Has(http2.FlagDataEndStream) {
+			c.complete.Store(f.in.Buffered() >= f.left)
 			return // the whole call has come at once, as most do, and needs no account
 		}
 		if f.follow(c) {

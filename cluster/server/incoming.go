@@ -21,21 +21,23 @@ import (
 // context of the call.
 type incoming struct {
 	context.Context
-	s       *Server
-	frames  *frames
-	stream  uint32
-	method  method
-	began   time.Time
-	headers metadata.MD
-	grant   *access.Grant // set by permit
-	account *uploads      // where its messages count
-	upload  upload
-	counted bool // the upload has begun
+	s        *Server
+	frames   *frames
+	stream   uint32
+	method   method
+	began    time.Time
+	headers  metadata.MD
+	grant    *access.Grant // set by permit
+	account  *uploads      // where its messages count
+	upload   upload
+	counted  bool        // the upload has begun
+	complete atomic.Bool // all of the call has arrived, so that it needs no timer
 
 	transport transport // overGRPC or overEtcd
 
 	mu        sync.Mutex
 	finished  bool
+	receives  bool                       // it counts in frames.unfinished
 	handler   grpc.ServerTransportStream // gRPC's side of the stream; nil until there is a handler
 	timer     *time.Timer                // of the handler
 	forgotten func() bool                // ends the wait for the end of the call; nil for calls that came at once
@@ -256,7 +258,10 @@ func (c *incoming) handle(ctx context.Context, lasts bool) error {
 	}
 	if !c.finished {
 		c.frames.unfinished.Add(1)
-		c.timer = time.AfterFunc(c.s.o.BodyTimeout, c.late)
+		c.receives = true
+		if lasts || !c.complete.Load() {
+			c.timer = time.AfterFunc(c.s.o.BodyTimeout, c.late)
+		}
 	}
 	c.mu.Unlock()
 	if refused {
@@ -284,6 +289,8 @@ func (c *incoming) release() (why *failure, detail string) {
 		c.finished = true
 		if c.timer != nil {
 			c.timer.Stop()
+		}
+		if c.receives {
 			c.frames.unfinished.Add(-1)
 		}
 	}

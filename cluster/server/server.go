@@ -45,8 +45,8 @@ type Server struct {
 
 	http  *http.Server
 	admin *http.Server
-	grpc  *grpc.Server
-	etcd  *grpc.Server // for etcd's clients
+	grpc  *grpc.Server // made by Start, since it has goroutines from the beginning
+	etcd  *grpc.Server // the same for etcd's clients; nil: there is none
 
 	grpcListener *listener // set by Start
 	etcdListener *listener // the same; nil: there is none
@@ -105,7 +105,6 @@ func New(o Options) (*Server, error) {
 	s.http = s.newHTTP()
 	s.admin = &http.Server{Handler: s.AdminHandler(), ConnContext: withConnection, ReadHeaderTimeout: o.ReadHeaderTimeout, IdleTimeout: o.IdleTimeout,
 		MaxHeaderBytes: o.HeaderBytesMax, ErrorLog: slog.NewLogLogger(o.Logger.Handler(), slog.LevelDebug)}
-	s.grpc, s.etcd = s.newGRPC(), s.newEtcd()
 	return s, nil
 }
 
@@ -130,6 +129,9 @@ const (
 	grpcStreamWindowBytes     = beginningBytesMax // gRPC widens it for a longer message, and frames keeps that back until there is room
 	grpcConnectionWindowBytes = 4 << 20
 )
+
+// grpcWorkers goroutines handle calls and keep their stacks; a call that finds none free gets a new one, whose stack has to grow twice.
+const grpcWorkers = 256
 
 // keepalivePingMin is how often a client may ping; one that pings more often is disconnected.
 const keepalivePingMin = 5 * time.Second
@@ -170,6 +172,7 @@ func (s *Server) newGRPCServer(own ...grpc.ServerOption) *grpc.Server {
 		grpc.StaticStreamWindowSize(grpcStreamWindowBytes),
 		grpc.StaticConnWindowSize(grpcConnectionWindowBytes),
 		grpc.WaitForHandlers(true),
+		grpc.NumStreamWorkers(grpcWorkers),
 	)...)
 }
 
@@ -185,12 +188,12 @@ func (s *Server) Start(l Listeners) error {
 	if s.isDraining() {
 		return errors.New("server: stopped")
 	}
-	s.grpcListener = s.limited("grpc", l.GRPC, s.o.ConnectionsMax)
+	s.grpc, s.grpcListener = s.newGRPC(), s.limited("grpc", l.GRPC, s.o.ConnectionsMax)
 	s.grpcListener.writeTimeout = s.o.BodyTimeout
 	s.serve("http", func() error { return s.http.Serve(s.secured(s.limited("http", l.HTTP, s.o.ConnectionsMax))) })
 	s.serve("grpc", func() error { return s.grpc.Serve(s.grpcListener) })
 	if l.Etcd != nil {
-		s.etcdListener = s.limited("etcd", l.Etcd, s.o.ConnectionsMax)
+		s.etcd, s.etcdListener = s.newEtcd(), s.limited("etcd", l.Etcd, s.o.ConnectionsMax)
 		s.etcdListener.writeTimeout = s.o.BodyTimeout
 		s.serve("etcd", func() error { return s.etcd.Serve(s.etcdListener) })
 	}
@@ -263,6 +266,9 @@ func stopHTTP(ctx context.Context, h *http.Server) error {
 }
 
 func stopGRPC(ctx context.Context, g *grpc.Server) {
+	if g == nil {
+		return
+	}
 	drained := make(chan struct{})
 	go func() {
 		g.GracefulStop()

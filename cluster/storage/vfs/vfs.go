@@ -46,7 +46,7 @@ type FS interface {
 	FreeBytes(dir string) (int64, error)
 }
 
-// File is an open file. Writes are volatile until a sync that was begun after them has returned nil.
+// File is an open file. Writes are volatile until a sync that was begun after them has returned nil. One goroutine at a time may change it.
 type File interface {
 	io.ReaderAt
 	io.WriterAt
