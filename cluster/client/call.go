@@ -17,7 +17,7 @@ import (
 type call struct {
 	op        policy.Operation
 	operation operation
-	// wake has one element: an attempt was answered (answered is set), or Ready returned the operation.
+	// wake has one element: an attempt was answered (answered is set) or is overdue, or Ready returned the operation.
 	wake  chan struct{}
 	timer *time.Timer
 
@@ -26,6 +26,7 @@ type call struct {
 	id      uint64
 	carrier message // that holds it; its bytes may be looked at until they are handed to gRPC
 	offset  int     // where in it
+	until   int64   // when the stream wakes it without an answer
 
 	// answered is set behind answer and result; an earlier signal may still wake the goroutine before.
 	answered atomic.Bool
@@ -198,26 +199,20 @@ func (c *Client) exchange(ctx context.Context, n *node, one *call, d *policy.Dec
 	} else {
 		o.session, o.sequence, o.acknowledged = d.Session, d.Sequence, d.Acknowledged
 	}
+	one.until = d.At
 	if answer, ok := n.submit(one, o); !ok {
 		one.settle(answer, result{})
 		return false
 	}
 	for !one.answered.Load() {
-		if !c.wait(ctx, one, d.At) {
+		select {
+		case <-one.wake:
+			if !one.answered.Load() && c.now() >= d.At {
+				return one.stream.withdraw(one)
+			}
+		case <-ctx.Done():
 			return one.stream.withdraw(one)
 		}
-	}
-	return false
-}
-
-// wait waits for a signal; false when the instant came or the context ended first.
-func (c *Client) wait(ctx context.Context, one *call, at int64) bool {
-	one.timer.Reset(time.Duration(at - c.now()))
-	select {
-	case <-one.wake:
-		return true
-	case <-ctx.Done():
-	case <-one.timer.C:
 	}
 	return false
 }

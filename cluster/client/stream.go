@@ -34,6 +34,8 @@ type stream struct {
 	handed  uint64    // messages handed to gRPC: those up to this number may have been sent
 	heard   bool      // something was received
 	failed  bool
+	alarm   *time.Timer // one for all pending calls, which is much cheaper than one for each
+	alarmAt int64       // 0: it is not set
 }
 
 func newStream(n *node) *stream {
@@ -71,8 +73,40 @@ func (s *stream) submit(one *call, o *operation) submission {
 	s.queued += len(*m.bytes) - before
 	one.stream, one.id, one.carrier, one.offset = s, s.lastID, *m, before
 	s.pending[s.lastID] = one
+	s.setAlarm(one.until)
 	s.signal()
 	return submitted
+}
+
+// setAlarm has wakeOverdue called at an instant, at the latest. Under s.mu.
+func (s *stream) setAlarm(at int64) {
+	if s.alarmAt != 0 && s.alarmAt <= at {
+		return
+	}
+	s.alarmAt = at
+	if after := time.Duration(at - s.node.client.now()); s.alarm == nil {
+		s.alarm = time.AfterFunc(after, s.wakeOverdue)
+	} else {
+		s.alarm.Reset(after)
+	}
+}
+
+// alarmIntervalMin bounds how often wakeOverdue goes through all calls while a node answers none.
+const alarmIntervalMin = 2 * time.Millisecond
+
+// wakeOverdue wakes the calls whose attempts have ended without an answer.
+func (s *stream) wakeOverdue() {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.alarmAt = 0
+	now := s.node.client.now()
+	for _, one := range s.pending {
+		if one.until <= now {
+			one.signal()
+		} else {
+			s.setAlarm(max(one.until, now+int64(alarmIntervalMin)))
+		}
+	}
 }
 
 // gathering is the message that an operation of at most size bytes goes into.
@@ -204,6 +238,9 @@ func (s *stream) fail(err error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.failed = true
+	if s.alarm != nil {
+		s.alarm.Stop()
+	}
 	denied, message := deniedBy(err)
 	for id, one := range s.pending {
 		delete(s.pending, id)
