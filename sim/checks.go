@@ -361,6 +361,7 @@ func (c *checks) first(p *process, index uint64, e *heldEntry, changed *cluster.
 			c.w.fail("codec", "entry %d, which n%d commits, does not decode: %v", index, p.number, err)
 		}
 		c.bounds.batch(index, &b, e.entry)
+		c.w.conduct.addsTime(p, e.mark.term, b.ElapsedMillis)
 	}
 	before, changes := c.replay.evicted, len(c.replay.changes)
 	if wrong := c.replay.apply(&b); wrong != "" {

@@ -29,6 +29,9 @@ type bearing struct {
 	tenure      tenure
 	applied     uint64 // and since when, while there is more to apply
 	appliedAt   int64
+	compared    uint64 // the highest index up to which a leader has sent this process its log
+	// In nanoseconds of its own clock: the latest time that it has seen, and that of its election plus what its batches have added to the log's time.
+	now, logTime int64
 }
 
 func (c *conduct) init(w *World) { c.w, c.nodes = w, make([]bearing, w.plan.Nodes+w.plan.Spares) }
@@ -64,6 +67,10 @@ func (c *conduct) stepped(p *process, events []cluster.Event, e *cluster.Effects
 	if !p.busy() || slices.ContainsFunc(events, func(e cluster.Event) bool { return e.Kind == cluster.EventPersisted }) {
 		b.disk = b.ticks
 	}
+	b.now = max(b.now, events[0].Now)
+	if e.Role != nil && e.Role.State == cluster.Leader {
+		b.logTime = b.now
+	}
 	c.requests(p, b, events)
 	for _, m := range e.Messages {
 		switch m.GetType() {
@@ -91,7 +98,39 @@ func (c *conduct) stepped(p *process, events []cluster.Event, e *cluster.Effects
 	c.lease(p, b, events, e)
 	c.listen(p, b, events)
 	c.leads(p, b, e, 4*elections)
-	b.commit = p.node.Marks().Commit
+	commit := p.node.Marks().Commit
+	c.follows(p, b, events, commit)
+	b.commit = commit
+}
+
+// follows checks that a follower commits only entries that it has compared with a leader's since it started. What it acknowledged before is no proof:
+// a disk that loses its last writes brings back the entries that they replaced.
+func (c *conduct) follows(p *process, b *bearing, events []cluster.Event, commit uint64) {
+	for i := range events {
+		switch m := events[i].Message; {
+		case events[i].Kind != cluster.EventReceive:
+		case m.GetType() == raftpb.MsgApp:
+			b.compared = max(b.compared, m.GetIndex()+uint64(len(m.GetEntries())))
+		case m.GetType() == raftpb.MsgSnap:
+			b.compared = max(b.compared, m.GetSnapshot().GetMetadata().GetIndex())
+		}
+	}
+	if p.role.State != cluster.Leader && commit > max(b.commit, b.compared) {
+		c.w.fail("commit", "n%d commits entry %d, and has compared its log with a leader's only up to %d since it started", p.number, commit, b.compared)
+	}
+}
+
+// addsTime checks that the batches of a leader add no more to the log's time than has passed since its election: earlier leaders may have counted the
+// rest. A lease would end early only if its holder's keep-alives were late at that moment.
+func (c *conduct) addsTime(p *process, term, millis uint64) {
+	if p.role.State != cluster.Leader || p.role.Term != term {
+		return
+	}
+	b := &c.nodes[p.number-1]
+	b.logTime += int64(millis) * 1_000_000
+	if ahead := b.logTime - max(b.now, p.clock.now(c.w.now)); ahead > 0 {
+		c.w.fail("lease", "n%d has added %.3f s more to the log's time than has passed since its election", p.number, float64(ahead)/1e9)
+	}
 }
 
 // requests notes for whom the node may vote: who hears its leader ignores a campaign, unless the leader wanted it.
@@ -233,10 +272,32 @@ func (c *conduct) removes(p *process, e *raftpb.Entry, member uint64) bool {
 }
 
 // addsBehind checks that a leader adds nothing to the log behind its own removal: its log would be the longer one, and it gives nobody its vote any more.
+// The same holds for any one of an even number of voters, whose vote the others need until they know that it is removed.
 func (c *conduct) addsBehind(p *process, index uint64) {
-	if i := c.change(p, index-1); i != 0 && c.removes(p, c.w.checks.view(p).at(i).entry, p.number) {
+	i := c.change(p, index-1)
+	if i == 0 {
+		return
+	}
+	change := c.w.checks.view(p).at(i).entry
+	if c.removes(p, change, p.number) {
 		c.w.fail("members", "n%d adds entry %d to the log behind its own removal at %d", p.number, index, i)
 	}
+	count := voters(&p.members)
+	for _, m := range p.members.Members {
+		if count%2 == 0 && !m.Learner && c.removes(p, change, m.ID) {
+			c.w.fail("members", "n%d adds entry %d to the log before it has applied the removal of n%d, one of %d voters, at %d", p.number, index, m.ID, count, i)
+		}
+	}
+}
+
+// voters counts the members that are no learners.
+func voters(m *cluster.Membership) (count int) {
+	for i := range m.Members {
+		if !m.Members[i].Learner {
+			count++
+		}
+	}
+	return count
 }
 
 // applies checks that a node gets on with what is committed once its disk has it.

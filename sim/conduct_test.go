@@ -77,6 +77,25 @@ func TestEveryRuleCanBeBroken(t *testing.T) {
 			w.conduct.nodes[l.number-1].tenure.until = -1 // as if it had begun now, without any answer
 			w.does(l, nil)
 		}},
+		{"lease", "after its lease ended", func(w *World, l, f *process, last cluster.Marks) {
+			w.conduct.withinLease(l, &tenure{until: 2}, 1)
+			require.Nil(t, w.failure)
+			l.clock.stood = 1e9
+			w.conduct.withinLease(l, &tenure{until: 2}, 1)
+		}},
+		{"lease", "since its election", func(w *World, l, f *process, last cluster.Marks) {
+			w.conduct.addsTime(l, last.Term, uint64(w.now/1e6))
+		}},
+		{"commit", "has compared", func(w *World, l, f *process, last cluster.Marks) {
+			w.conduct.follows(f, &w.conduct.nodes[f.number-1], nil, last.Last+1)
+		}},
+		{"members", "one of 2 voters", func(w *World, l, f *process, last cluster.Marks) {
+			w.checks.appended(l, w.checks.view(l), appendOf(removal(t, last.Last+1, last.Term, f.number)))
+			w.conduct.addsBehind(l, last.Last+2)
+			require.Nil(t, w.failure, "of five voters")
+			l.members.Members = []cluster.Member{l.member(), f.member()}
+			w.conduct.addsBehind(l, last.Last+2)
+		}},
 		{"term", "stays", func(w *World, l, f *process, last cluster.Marks) {
 			w.does(l, nil, received(message(raftpb.MsgHeartbeatResp, f.number, l.number, last.Term+1, 0)))
 		}},

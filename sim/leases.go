@@ -19,6 +19,7 @@ type tenure struct {
 	questions []question
 	answered  []int64 // by process number
 	until     int64   // of the lease, in the last step
+	stood     int64   // for how long the clock had stood still when the lease was last extended
 }
 
 // lease checks that a lease lasts no longer than a quorum has promised to wait. Whether another leader is elected within the rest is another matter.
@@ -49,11 +50,38 @@ func (c *conduct) lease(p *process, b *bearing, events []cluster.Event, e *clust
 			c.w.fail("lease", "n%d has a lease that lasts %.3f s longer than a quorum has promised", p.number, float64(until-most)/1e9)
 		}
 	}
+	if p.node.LeaseUntil() > t.until {
+		t.stood = p.clock.stood
+	}
 	t.until = p.node.LeaseUntil()
+	if t.until > 0 && e.Members == nil && voters(&p.members) > 1 && readsAtOnce(events, e) {
+		c.withinLease(p, t, now)
+	}
 	for _, m := range e.Messages {
 		if m.GetType() == raftpb.MsgHeartbeat && len(m.GetContext()) == 8 {
 			t.asks(m.GetTerm(), binary.LittleEndian.Uint64(m.GetContext()), now)
 		}
+	}
+}
+
+// readsAtOnce says whether a read is released in the step that received it, so that no other node can have confirmed it.
+func readsAtOnce(events []cluster.Event, e *cluster.Effects) bool {
+	for i := range e.Replies {
+		for j := range events {
+			if events[j].Kind == cluster.EventRead && events[j].ID == e.Replies[i].ID && e.Replies[i].Outcome == cluster.Done {
+				return true
+			}
+		}
+	}
+	return false
+}
+
+// withinLease checks that a lease that is used has not ended, whether or not another node leads yet. Time in which the clock stood still counts, except
+// for the drift that leases allow.
+func (c *conduct) withinLease(p *process, t *tenure, now int64) {
+	unnoticed := max(0, p.clock.stood-t.stood-c.w.checks.bounds.config.LeaseDriftNanos)
+	if late := now + unnoticed - t.until; late >= 0 {
+		c.w.fail("lease", "n%d answers a read without asking a quorum, %.3f s after its lease ended", p.number, float64(late)/1e9)
 	}
 }
 

@@ -143,6 +143,7 @@ type transfer struct {
 	writer   *storage.SnapshotWriter
 	silent   int64 // since when a disk hangs; 0: none does
 	replaced bool  // by that of a later leader
+	copied   bool  // it is a duplicate, of which the sender's node knows nothing
 }
 
 // SendSnapshot streams a snapshot to a peer.
@@ -194,8 +195,16 @@ func carry(w *World, t *task) {
 		// The answer may be lost though all has arrived.
 		lost := w.network.links[job.to][job.from].Below(8) == 0
 		job.report(w, lost || w.network.cut[job.to][job.from] > 0)
+		job.duplicate(w)
 	default:
 		w.later(w.network.latency(job.from, job.to), carry, 0, 0, job)
+	}
+}
+
+// duplicate may deliver a snapshot once more. A leader does that by itself only if it misses the answer and then gets a late one to a heartbeat.
+func (j *transfer) duplicate(w *World) {
+	if n := &w.network; !j.copied && n.double > 0 && n.links[j.from][j.to].Hit(n.double) {
+		w.later(n.latency(j.from, j.to), carry, 0, 0, &transfer{message: j.message, mark: j.mark, from: j.from, to: j.to, life: j.life, copied: true})
 	}
 }
 
@@ -229,7 +238,7 @@ func aborted(w *World, t *task) { t.it.(*transfer).abort(w) }
 
 func (j *transfer) report(w *World, failed bool) {
 	from := w.process(j.from)
-	if !from.up || from.life != j.life {
+	if !from.up || from.life != j.life || j.copied {
 		return
 	}
 	from.give(cluster.Event{Kind: cluster.EventSnapshotSent, Peer: j.to, Failed: failed})

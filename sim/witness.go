@@ -169,6 +169,9 @@ func (s *witness) committed(p *process, e *heldEntry, evicted bool) {
 	if p.role.State == cluster.Leader && e.mark.term < p.role.Term {
 		s.w.probe(probeOlderTerm)
 	}
+	if e.entry.GetType() == raftpb.EntryConfChangeV2 {
+		s.w.faults.happens(p, plan.CommitsChange, 0)
+	}
 	if evicted {
 		s.w.probe(probeEvicted)
 	}

@@ -20,9 +20,8 @@ func realBugs() []Bug {
 `}},
 		},
 		{
-			Name:   "hold-leaked",
-			Seldom: true, // the same snapshot has to arrive twice before the node looks at the first one
-			Title:  "the file of a snapshot that arrived twice and was taken once is held permanently, and no other is received any more",
+			Name:  "hold-leaked",
+			Title: "the file of a snapshot that arrived twice and was taken once is held permanently, and no other is received any more",
 			Edits: []Edit{{"cluster/storage/snapshot.go", `	s.held = slices.DeleteFunc(s.held, func(m cluster.SnapshotMark) bool { return m == mark })
 `, `	if i := slices.Index(s.held, mark); i >= 0 {
 		s.held = slices.Delete(s.held, i, i+1)
@@ -41,8 +40,7 @@ func realBugs() []Bug {
 			Name: "heartbeat-for-another",
 			// The leader has to apply the node's removal and to send it a heartbeat in one step: only then does its handshake name no instance. The node must run
 			// again by then, with an empty directory and no members, or it takes nothing from a stranger. It does harm: the node panics.
-			Seldom: true,
-			Title:  "a node that lost its directory believes a heartbeat that was meant for what it had been",
+			Title: "a node that lost its directory believes a heartbeat that was meant for what it had been",
 			Edits: []Edit{{"cluster/node.go", `		if take = m.GetCommit() <= n.log.last(); take {
 `, `		if take = len(n.members.Members) == 0 || m.GetCommit() <= n.log.last(); take {
 `}},

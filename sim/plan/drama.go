@@ -56,6 +56,11 @@ func (d *draw) company() ([]func(at, election Duration), Duration) {
 			i := d.Below(len(in))
 			d.leaves(at, election, in[i])
 			in = slices.Delete(in, i, i+1)
+		case next <= d.p.Nodes+d.p.Spares && d.Below(4) == 0: // a learner that is never promoted
+			d.ask(at, AddMember, next, 2, election)
+			d.ask(at+3*election, Remove, next, 2, election)
+			d.cleared(at+3*election, next)
+			next++
 		case next <= d.p.Nodes+d.p.Spares:
 			d.ask(at, AddMember, next, 1+d.Below(2), election)
 			d.ask(at+election, Promote, next, 4, election)
@@ -73,7 +78,7 @@ func (d *draw) crowd() {
 // changing draws what happens around a change of members.
 func (d *draw) changing(at, election Duration) {
 	for range d.Below(4) {
-		d.ambush(at-d.time(0, election), election, LogsChange, AppliesChange, AppliesChange, Leads, HandsOver, Votes)
+		d.ambush(at-d.time(0, election), election, LogsChange, CommitsChange, AppliesChange, AppliesChange, Leads, HandsOver, Votes)
 	}
 	if d.Below(3) > 0 { // writes come with the change
 		d.play(at-20*milli, one(d, 100*milli, 300*milli, 3*election), 0)
@@ -92,13 +97,23 @@ func (d *draw) leaves(at, election Duration, node int) {
 	if d.Below(3) == 0 {
 		d.trouble(Fault{At: at - 10*milli, When: AppliesChange, After: d.time(0, one(d, 0, milli, 20*milli)), For: d.time(0, election), Do: Crash, Node: one(d, Leader, Itself)})
 	}
-	switch d.Below(4) {
+	switch d.Below(5) {
 	case 0, 1:
 		d.trouble(Fault{At: at, When: AppliesChange, After: d.time(0, election), Do: Crash, Node: Number(node), Stays: true})
 	case 2: // it has just lost its disk, and comes back with an empty one
 		away := d.time(0, one(d, 100*milli, election))
 		d.trouble(Fault{At: at - away + d.time(0, 20*milli), For: away, Do: Wipe, Node: Number(node)})
+	case 3:
+		d.cleared(at, node)
 	}
+}
+
+// cleared has a node that is being removed start with an empty disk while its peers still talk to it. The leader is busy, and applies the removal in one
+// step with all that comes meanwhile.
+func (d *draw) cleared(at Duration, node int) {
+	tick := d.p.Node.Tick
+	d.trouble(Fault{At: at, When: one(d, LogsChange, CommitsChange), For: d.time(0, tick), Do: Wipe, Node: Number(node)})
+	d.trouble(Fault{At: at, When: CommitsChange, For: d.time(tick, 3*tick), Do: Busy, Node: Itself})
 }
 
 // supplies has followers fall behind until they need a snapshot, and things go wrong while they get it.
@@ -131,7 +146,7 @@ func (d *draw) spoil(at, election Duration) {
 	if f.When == SavesSnapshot {
 		f.Node = Itself
 	}
-	switch d.Below(6) {
+	switch d.Below(7) {
 	case 0:
 		d.ambush(at, election, SendsSnapshot, SendsSnapshot, TakesSnapshot, SavesSnapshot, Compacts)
 		return
@@ -150,6 +165,9 @@ func (d *draw) spoil(at, election Duration) {
 		slow.Do, slow.For, slow.Latency = Slow, 6*election, d.time(milli, election/4)
 		d.trouble(slow)
 		f.Do, f.For, f.After = Busy, d.time(election, 6*election), d.time(0, election)
+	case 6: // so does the network
+		d.trouble(Fault{At: at, When: f.When, For: election, Do: Duplicate, PPM: 800_000})
+		f.Do = Busy
 	case 2:
 		f.Do, f.Nth = DiskFull, 1+d.Below(one(d, 4, 8))
 	default:
@@ -179,7 +197,7 @@ func (d *draw) leases() ([]func(at, election Duration), Duration) {
 	if d.Below(4) == 0 {
 		return []func(at, election Duration){d.echo}, 16 * d.election()
 	}
-	return []func(at, election Duration){one(d, d.lapse, d.coup, d.coup, d.ahead)}, 6 * d.election()
+	return []func(at, election Duration){one(d, d.lapse, d.coup, d.coup, d.ahead, d.absence)}, 6 * d.election()
 }
 
 // coup has a node campaign that hears nothing of the leader, while the others restart and the leader is cut off.

@@ -19,7 +19,7 @@ const (
 	Ring      Kind = "ring"       // each node hears only its nearest neighbours, so that majorities overlap and nobody hears all
 	Flap      Kind = "flap"       // [Node, Period] cut off and back, again and again
 	Lose      Kind = "lose"       // [PPM, Message, Node, Peer] messages, or those of one type, are lost; with Node: only what Node sends; with Peer: to Peer
-	Duplicate Kind = "duplicate"  // [PPM]
+	Duplicate Kind = "duplicate"  // [PPM] messages and snapshots arrive twice
 	Replay    Kind = "replay"     // [PPM] messages are delivered once more, up to 10 s later
 	Slow      Kind = "slow"       // [Node, Latency] everything to and from Node takes this much longer
 	Clog      Kind = "clog"       // [Node, Peer] messages are held back and arrive together at the end
@@ -108,6 +108,7 @@ const (
 	Leads         Moment = "leads"          // it was elected
 	HandsOver     Moment = "hands-over"     // it tells another one to campaign
 	LogsChange    Moment = "logs-change"    // it appends a change of members
+	CommitsChange Moment = "commits-change" // it is the first to commit one, and applies it once that is durable
 	AppliesChange Moment = "applies-change" // the members have changed for it
 	SavesSnapshot Moment = "saves-snapshot" // it begins to
 	SendsSnapshot Moment = "sends-snapshot" // it is about to
@@ -117,7 +118,7 @@ const (
 
 // Moments lists all of them.
 func Moments() []Moment {
-	return []Moment{Starts, Campaigns, Stands, Votes, Leads, HandsOver, LogsChange, AppliesChange, SavesSnapshot, SendsSnapshot, TakesSnapshot, Compacts}
+	return []Moment{Starts, Campaigns, Stands, Votes, Leads, HandsOver, LogsChange, CommitsChange, AppliesChange, SavesSnapshot, SendsSnapshot, TakesSnapshot, Compacts}
 }
 
 // Fault is something that happens to the cluster, at At, for For. If When is given, it waits from At on until that happens to any node, and begins After that.
