@@ -128,7 +128,7 @@ var arrows = []arrow{
 	{"internal", true, []string{"internal/..."}}, // small parts of all tools, which know none of them
 	{"internal/store", true, []string{"cluster/client", "linearizability/history"}},
 	{"sim/plan", true, []string{"sim/plan/..."}},
-	{"sim", true, []string{"cluster", "cluster/replica", "cluster/storage/...", "cluster/watch", "kv", "kv/kvpb", "cluster/client/policy", "sim/...", "linearizability/...", "internal/..."}},
+	{"sim", true, []string{"cluster", "cluster/etcd", "cluster/replica", "cluster/storage/...", "cluster/watch", "kv", "kv/kvpb", "cluster/client/policy", "sim/...", "linearizability/...", "internal/..."}},
 	{"chaos", true, []string{"cluster/client/...", "sim/plan/...", "linearizability/...", "chaos/...", "internal/...", "kv/kvpb"}},
 	{"chaos/canary", true, []string{"chaos/...", "sim/bugs"}},
 	{"bench", true, []string{"cluster/client/...", "linearizability/...", "bench/...", "internal/...", "kv/kvpb"}},

@@ -107,6 +107,10 @@ func (w *World) stuck() string {
 // result judges the history and sums up.
 func (w *World) result() Result {
 	w.history.h.Sort()
+	for _, c := range w.controllers {
+		c.hangUp()
+		c.checkRefusals()
+	}
 	if w.failure == nil && w.ended && w.settled() {
 		w.checks.ending()
 	}

@@ -89,6 +89,10 @@ const (
 	probeLeaseLost
 	probeLockTaken
 	probeFenced
+	// Of etcd's clients.
+	probeEtcdConflict
+	probeEtcdUnknown
+	probeEtcdResumed
 	// Of members.
 	probeMemberAdded
 	probeMemberPromoted
@@ -209,6 +213,9 @@ var probes = [probeCount]Probe{
 	probeLeaseLost:              {Name: "lease lost", Title: "a holder could not renew its lease in time"},
 	probeLockTaken:              {Name: "lock taken", Title: "a holder got a lock"},
 	probeFenced:                 {Name: "late write stopped by its fence", Title: "a former holder's write came when another one had written"},
+	probeEtcdConflict:           {Name: "etcd: conflict", Title: "a transaction found another mod revision than its client knew"},
+	probeEtcdUnknown:            {Name: "etcd: outcome unknown", Title: "a write got an error that leaves its outcome open, and was not repeated"},
+	probeEtcdResumed:            {Name: "etcd: watch resumed", Title: "a stream broke, and its client continued as clientv3 does"},
 	probeMemberAdded:            {Name: "member added", Title: "a learner joined"},
 	probeMemberPromoted:         {Name: "member promoted", Title: "a learner became a voter"},
 	probeMemberRemoved:          {Name: "member removed", Title: "a member left"},

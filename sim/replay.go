@@ -98,14 +98,15 @@ func (r *replay) state() stateMark { return r.states[len(r.states)-1] }
 
 // fate finds what became of a command. The key stands where it is looked up: the compiler makes no strings for it there.
 func (r *replay) fate(node, epoch uint64, c *kv.Command) *commandFate {
+	rest := newer(c)
 	f := r.commands[commandName{
 		node: node, epoch: epoch, kind: c.Kind, condition: c.Condition, conditionRevision: c.ConditionRevision,
-		session: c.Session, sequence: c.Sequence, nonce: c.Nonce, key: string(c.Key), value: string(c.Value), newer: newer(c),
+		session: c.Session, sequence: c.Sequence, nonce: c.Nonce, key: string(c.Key), value: string(c.Value), newer: rest,
 	}]
 	if f == nil {
 		f = &commandFate{name: commandName{
 			node: node, epoch: epoch, kind: c.Kind, condition: c.Condition, conditionRevision: c.ConditionRevision,
-			session: c.Session, sequence: c.Sequence, nonce: c.Nonce, key: string(c.Key), value: string(c.Value), newer: newer(c),
+			session: c.Session, sequence: c.Sequence, nonce: c.Nonce, key: string(c.Key), value: string(c.Value), newer: rest,
 		}}
 		r.commands[f.name] = f
 	}

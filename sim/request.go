@@ -14,6 +14,7 @@ type request struct {
 	hop     *hop    // of a forwarded one
 	backup  *backup // that an operator makes
 	holder  *attempted
+	etcd    *etcdCall
 	stream  *feed // of a watch from now on
 	attempt uint32
 	node    int // as the client numbers it
@@ -216,6 +217,9 @@ func (p *process) Respond(q *replica.Response) {
 		return
 	case r.holder != nil:
 		r.holder.answered(p, q)
+		return
+	case r.etcd != nil:
+		r.etcd.answered(q)
 		return
 	case r.stream != nil:
 		r.stream.prepared(p, q)

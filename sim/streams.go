@@ -103,10 +103,8 @@ func (p *process) subscribe(s *feed) {
 		p.w.later(watch.ProgressNanos, remindWatchers, p.number, p.life, nil)
 	}
 	h.count++
-	r := s.watcher.request
-	r.From = s.from
-	if err := h.hub.Subscribe(h.count, r); err != nil {
-		p.w.fail("watch", "n%d refuses a watch of %s from revision %d: %v", p.number, s.watcher.subject(), s.from, err)
+	if err := h.hub.Subscribe(h.count, s.request); err != nil {
+		p.w.fail("watch", "n%d refuses a watch of %s from revision %d: %v", p.number, s.watcher.subject(), s.request.From, err)
 		return
 	}
 	s.number = h.count

@@ -8,6 +8,7 @@ import (
 	"github.com/lockstepdb/lockstep/kv"
 	"github.com/lockstepdb/lockstep/sim/plan"
 	"github.com/lockstepdb/lockstep/sim/trace"
+	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
 )
 
 // watcher is a client that watches: one range after the other, from revisions that are old, future, or gone. Each stream may break, or end with its node, and the
@@ -25,7 +26,8 @@ type watcher struct {
 	watches  bool
 	request  watch.Request
 	rule     policy.Watch
-	op       policy.Operation // that opens a stream
+	etcd     *pb.WatchCreateRequest // what it asks for next if it follows etcd's rules; nil: it does not
+	op       policy.Operation       // that opens a stream
 	opening  bool
 	openings uint64 // how often one was asked for: what comes late of an earlier time is no answer
 	stream   *feed  // that is open; nil: none
@@ -44,7 +46,8 @@ type feed struct {
 	node     *process
 	nodeLife uint64
 	number   uint64 // at the node's hub; 0: it is not there
-	from     uint64
+	request  watch.Request
+	held     []*kv.Change // for etcd's clients, until their revision is complete
 	attempt  uint32
 	opening  uint64 // the watcher's openings then
 	asked    uint64 // the newest committed revision when the node was asked
@@ -80,6 +83,10 @@ func beginWatch(w *World, t *task) {
 	c.life++
 	c.watches, c.request = true, c.draw()
 	c.rule, c.next, c.had, c.clear = policy.NewWatch(c.request.From), c.request.From, 0, 0
+	if c.number > w.plan.Clients.Watchers {
+		c.request.NoDeletes = c.request.NoDeletes && !c.request.NoPuts // both filters together are applied by the stream
+		c.etcd = etcdRequest(&c.request)
+	}
 	c.emit("begin", 0, c.request.From, 0)
 	c.open()
 	w.later(c.random.Between(0, 30_000_000_000), endWatch, t.a, c.life, nil)
@@ -171,7 +178,12 @@ func wakeWatcher(w *World, t *task) {
 // ask sends a node the question for a stream.
 func (c *watcher) ask(d *policy.Decision) {
 	p := c.w.process(uint64(d.Node + 1))
-	s := &feed{watcher: c, life: c.life, node: p, from: c.rule.Begin(), attempt: d.Attempt, opening: c.openings}
+	s := &feed{watcher: c, life: c.life, node: p, request: c.request, attempt: d.Attempt, opening: c.openings}
+	if c.etcd != nil {
+		s.request = c.resumeAsEtcd()
+	} else {
+		s.request.From = c.rule.Begin()
+	}
 	if c.w.network.cut[0][p.number] == 0 {
 		c.w.later(c.latency(p), watchArrives, p.number, 0, s)
 	}
@@ -222,6 +234,9 @@ func (s *feed) breaks() {
 	}
 	c.emit("break", s.node.number, c.next, c.had)
 	c.w.probe(probeWatchResumed)
+	if c.etcd != nil {
+		c.w.probe(probeEtcdResumed)
+	}
 	c.stream = nil
 	c.policy.Left(c.w.now, int(s.node.number)-1)
 	c.again()
@@ -247,7 +262,11 @@ func batchArrives(w *World, t *task) {
 		c.compacted(s, b)
 		return
 	}
-	if wrong := c.take(s, b, t.a == 0); wrong != "" {
+	take := c.take
+	if c.etcd != nil {
+		take = c.takeAsEtcd
+	}
+	if wrong := take(s, b, t.a == 0); wrong != "" {
 		w.fail("watch", "watcher %d of %s, from revision %d, by n%d: %s", c.number, c.subject(), c.request.From, s.node.number, wrong)
 		return
 	}

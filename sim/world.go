@@ -62,6 +62,7 @@ type World struct {
 	clients     []*client
 	watchers    []*watcher
 	holders     []*holder
+	controllers []*controller
 	protected   map[string]held // by lock
 	restsSince  int64           // the cluster, but for leases that have not ended; 0: it does not
 	faults      faults
@@ -151,6 +152,9 @@ func Run(p *plan.Plan, o Options) Result {
 	w.leaveRoom()
 	r := w.result()
 	lost = false
+	for _, p := range w.processes {
+		p.disk.mem.Discard()
+	}
 	return r
 }
 
@@ -170,12 +174,15 @@ func newWorld(p *plan.Plan, o Options) *World {
 	for i := 1; i <= p.Clients.Count; i++ {
 		w.clients = append(w.clients, newClient(w, i))
 	}
-	for i := 1; i <= p.Clients.Watchers; i++ {
+	for i := 1; i <= p.Clients.Watchers+p.Clients.EtcdWatchers; i++ {
 		w.watchers = append(w.watchers, newWatcher(w, i))
 	}
 	w.protected = map[string]held{}
 	for i := 1; i <= p.Clients.Holders; i++ {
 		w.holders = append(w.holders, newHolder(w, i))
+	}
+	for i := 1; i <= p.Clients.Controllers; i++ {
+		w.controllers = append(w.controllers, newController(w, i))
 	}
 	return w
 }
@@ -191,6 +198,9 @@ func (w *World) begin() {
 	}
 	for _, h := range w.holders {
 		w.later(h.random.Between(0, 3_000_000_000), takeLease, uint64(h.number), h.life, nil)
+	}
+	for _, c := range w.controllers {
+		c.next()
 	}
 	w.faults.schedule()
 	for i := range w.plan.Operations {
@@ -261,6 +271,9 @@ func reseed(w *World, t *task) {
 	}
 	for _, h := range w.holders {
 		h.random = plan.NewStream(t.a, "holder", uint64(h.number))
+	}
+	for _, c := range w.controllers {
+		c.random = plan.NewStream(t.a, "controller", uint64(c.number))
 	}
 }
 

@@ -24,8 +24,8 @@ func fragmentLength(changes []*kv.Change) int {
 	return len(changes)
 }
 
-// eventsOf refer to the same bytes.
-func eventsOf(changes []*kv.Change, previous bool) []*mvccpb.Event {
+// Events are changes as etcd's clients know them. They refer to the same bytes.
+func Events(changes []*kv.Change, previous bool) []*mvccpb.Event {
 	all := make([]struct {
 		event mvccpb.Event
 		key   mvccpb.KeyValue

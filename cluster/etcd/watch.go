@@ -174,17 +174,25 @@ func (w *watchStream) chooseID(id int64) (chosen int64, free bool) {
 	return w.nextID - 1, true
 }
 
+// WatchRequest is a watch in the node's form.
+func WatchRequest(q *pb.WatchCreateRequest) watch.Request {
+	r := watch.Request{Key: q.Key, End: q.RangeEnd, Previous: q.PrevKv, Progress: q.ProgressNotify}
+	r.NoPuts, r.NoDeletes = slices.Contains(q.Filters, pb.WatchCreateRequest_NOPUT), slices.Contains(q.Filters, pb.WatchCreateRequest_NODELETE)
+	if q.StartRevision > 0 {
+		r.From = uint64(max(q.StartRevision-1, 1))
+	}
+	return r
+}
+
 // subscribe begins a watch at the node, and returns the revision for the header of the first response.
 func (w *watchStream) subscribe(ctx context.Context, one *watcher) (revision uint64, err error) {
 	if err := w.upgrade(ctx); err != nil {
 		return 0, err
 	}
 	q := one.request
-	noPuts, noDeletes := slices.Contains(q.Filters, pb.WatchCreateRequest_NOPUT), slices.Contains(q.Filters, pb.WatchCreateRequest_NODELETE)
-	one.silent = noPuts && noDeletes // the node refuses that, but such a watch still reports progress
-	r := watch.Request{Key: q.Key, End: q.RangeEnd, Previous: q.PrevKv, Progress: q.ProgressNotify, NoPuts: noPuts, NoDeletes: noDeletes && !noPuts}
-	if q.StartRevision > 0 {
-		r.From = uint64(max(q.StartRevision-1, 1))
+	r := WatchRequest(q)
+	if r.NoPuts && r.NoDeletes { // the node refuses that, but such a watch still reports progress
+		one.silent, r.NoDeletes = true, false
 	}
 	if one.changes, err = w.node.Watch(ctx, r); err != nil {
 		return w.node.Machine().Revision(), err
@@ -324,7 +332,7 @@ func (w *watchStream) sendEvents(one *watcher, changes []*kv.Change, revision ui
 		if one.request.Fragment {
 			n = fragmentLength(changes)
 		}
-		w.send(&pb.WatchResponse{Header: w.header(revision), WatchId: one.id, Events: eventsOf(changes[:n], one.request.PrevKv), Fragment: n < len(changes)})
+		w.send(&pb.WatchResponse{Header: w.header(revision), WatchId: one.id, Events: Events(changes[:n], one.request.PrevKv), Fragment: n < len(changes)})
 		changes = changes[n:]
 	}
 }

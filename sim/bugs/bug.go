@@ -45,7 +45,7 @@ type RaftEdit struct {
 
 // Bank returns all bugs, in the order in which they are told.
 func Bank() []Bug {
-	return slices.Concat(persistenceBugs(), logBugs(), snapshotBugs(), readBugs(), proposalBugs(), sessionBugs(), raftBugs(), engineBugs(), driverBugs(), machineBugs(), versionBugs(), txnBugs(), watchBugs(), leaseBugs(), realBugs())
+	return slices.Concat(persistenceBugs(), logBugs(), snapshotBugs(), readBugs(), proposalBugs(), sessionBugs(), raftBugs(), engineBugs(), driverBugs(), machineBugs(), versionBugs(), txnBugs(), watchBugs(), leaseBugs(), etcdBugs(), realBugs())
 }
 
 // Find returns the bugs of the given names, in the order of the bank; all of them if there is no name.

@@ -6,7 +6,7 @@ import (
 )
 
 // Profiles lists the names that Draw takes.
-var Profiles = []string{"standard", "production", "quiet"}
+var Profiles = []string{"standard", "production", "quiet", "etcd"}
 
 // Draw makes the plan of a seed. The same seed and profile give the same plan.
 //
@@ -16,10 +16,11 @@ var Profiles = []string{"standard", "production", "quiet"}
 //   - standard: five nodes as a rule, one to seven at all; a minute; ticks of 100 ms
 //   - production: the same faults at the timings that a node has by default
 //   - quiet: no faults
+//   - etcd: as standard, with clients of etcd's API in every plan instead of one in six
 func Draw(seed uint64, profile string) (*Plan, error) {
 	d := &draw{Stream: NewStream(seed, "plan", 0), p: &Plan{Version: Version, Seed: seed, Profile: profile}}
 	switch profile {
-	case "standard":
+	case "standard", "etcd":
 		d.shape(100e6)
 		d.faults()
 	case "production":
@@ -37,6 +38,7 @@ func Draw(seed uint64, profile string) (*Plan, error) {
 	d.backups()
 	d.watchers()
 	d.holders()
+	d.controllers()
 	d.p.Clients.Forward = NewStream(seed, "forward", 0).Below(2) == 0
 	d.p.Liveness += d.p.catchUp()
 	return d.p, d.p.Validate()

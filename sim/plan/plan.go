@@ -126,6 +126,9 @@ type Clients struct {
 	Watchers int `yaml:"watchers,omitempty"`
 	// Holders is how many others take locks, which end with their leases.
 	Holders int `yaml:"holders,omitempty"`
+	// Controllers is how many others read and write through etcd's API, as Kubernetes does; EtcdWatchers how many watch as etcd's clients do.
+	Controllers  int `yaml:"controllers,omitempty"`
+	EtcdWatchers int `yaml:"etcd_watchers,omitempty"`
 }
 
 // Action is what an operation does.
@@ -244,6 +247,10 @@ func (p *Plan) Validate() error {
 		return fmt.Errorf("plan: %d watchers; up to %d", p.Clients.Watchers, WatchersMax)
 	case p.Clients.Holders < 0 || p.Clients.Holders > HoldersMax:
 		return fmt.Errorf("plan: %d holders; up to %d", p.Clients.Holders, HoldersMax)
+	case p.Clients.Controllers < 0 || p.Clients.Controllers > ClientsMax:
+		return fmt.Errorf("plan: %d controllers; up to %d", p.Clients.Controllers, ClientsMax)
+	case p.Clients.EtcdWatchers < 0 || p.Clients.EtcdWatchers > WatchersMax:
+		return fmt.Errorf("plan: %d etcd_watchers; up to %d", p.Clients.EtcdWatchers, WatchersMax)
 	case p.Clients.PaddingEvery < 0:
 		return fmt.Errorf("plan: padding for every %dth value; at least 0", p.Clients.PaddingEvery)
 	case p.Clients.Padding < 0 || p.Clients.Padding > PaddingMax:

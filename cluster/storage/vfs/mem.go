@@ -78,6 +78,18 @@ func NewMem() *Mem {
 	return m
 }
 
+// Discard empties all files, and leaves their memory to other file systems. This one must not be used afterwards.
+func (m *Mem) Discard() {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	for _, d := range m.dirs {
+		for _, node := range d.names {
+			node.durable = contents{}
+			node.content.leave()
+		}
+	}
+}
+
 func newMemDir() *memDir {
 	return &memDir{names: map[string]*inode{}, durable: map[string]*inode{}}
 }

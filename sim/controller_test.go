@@ -1,0 +1,43 @@
+package sim
+
+import (
+	"runtime"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
+	"go.etcd.io/etcd/api/v3/mvccpb"
+
+	"github.com/lockstepdb/lockstep/kv"
+)
+
+// Handlers run as coroutines: they must neither change a run nor outlive it.
+func TestEtcdClientsAreDeterministic(t *testing.T) {
+	goroutines, conflicts := runtime.NumGoroutine(), 0
+	for seed := uint64(1); seed <= 3; seed++ {
+		p := draw(t, seed, "etcd")
+		p.Clients.Controllers = 8
+		a, b := Run(p, Options{Until: 10e9}), Run(p, Options{Until: 10e9})
+		require.Nil(t, a.Failure, "seed %d", seed)
+		require.Equal(t, a.TraceHash, b.TraceHash, "seed %d", seed)
+		conflicts += a.Probes["etcd: conflict"]
+	}
+	require.Positive(t, conflicts)
+	require.LessOrEqual(t, runtime.NumGoroutine(), goroutines)
+}
+
+func TestControllersCheckWhatTheyRead(t *testing.T) {
+	c := &controller{w: &World{}, known: map[string]int64{}}
+	c.w.checks.replay.keys = map[string]*keyHistory{objects[0]: {states: []keyState{
+		{revision: 1, exists: true, item: kv.Item{Value: []byte("v"), CreateRevision: 1, ModRevision: 1, Version: 1}},
+		{revision: 2},
+	}}}
+	q := &pb.RangeRequest{Key: []byte(objects[0])}
+	r := &pb.RangeResponse{Count: 1, Kvs: []*mvccpb.KeyValue{{Key: q.Key, Value: []byte("v"), CreateRevision: 2, ModRevision: 2, Version: 1}}}
+	require.Empty(t, c.differs(q, r, 2))
+	require.NotEmpty(t, c.differs(q, r, 1), "not written yet")
+	require.NotEmpty(t, c.differs(q, r, 3), "deleted")
+	require.NotEmpty(t, c.differs(q, &pb.RangeResponse{}, 2), "missing")
+	r.Kvs[0].ModRevision = 1
+	require.NotEmpty(t, c.differs(q, r, 2), "the store's own number")
+}
