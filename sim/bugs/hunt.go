@@ -42,6 +42,10 @@ type Catch struct {
 func (h *Hunt) Run(ctx context.Context) (Catch, error) {
 	pool := fleet.NewPool(h.Workers, h.worker, lifeTimeMax)
 	defer pool.Close()
+	return h.run(ctx, pool)
+}
+
+func (h *Hunt) run(ctx context.Context, pool *fleet.Pool) (Catch, error) {
 	c := Catch{}
 	var first *fleet.Report
 	for r, err := range pool.Stream(ctx, h.lives()) {

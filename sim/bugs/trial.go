@@ -6,6 +6,8 @@ import (
 	"maps"
 	"os"
 	"slices"
+
+	"github.com/lockstepdb/lockstep/sim/fleet"
 )
 
 // Trial says how hard each bug is looked for.
@@ -116,21 +118,11 @@ func (t *Trial) run(ctx context.Context, b Bug, row *Row) error {
 		return err
 	}
 	h := Hunt{Binary: v.Binary, Env: v.Env, Workers: t.Workers, Profile: t.Profile, SeedsMax: t.SeedsMax, Twice: b.Twice}
-	for i := range t.Starts {
-		h.From = 1 + uint64(i)*startsApart
-		if t.Median {
-			h.SeedsMax = bound(row.Catches, t.Starts/2, t.SeedsMax)
-		}
-		c, err := h.Run(ctx)
-		if err != nil {
-			return err
-		}
-		row.Catches = append(row.Catches, c)
-		if t.Median && missed(row.Catches, t.SeedsMax) > t.Starts/2 {
-			break
-		}
+	if row.Catches, err = t.hunts(ctx, h); err != nil {
+		return err
 	}
-	if err := t.keep(ctx, &b, v, &row.Catches[0]); err != nil {
+	first := max(0, slices.IndexFunc(row.Catches, func(c Catch) bool { return c.Found }))
+	if err := t.keep(ctx, &b, v, &row.Catches[first]); err != nil {
 		row.NoPlan = err.Error()
 	}
 	if _, median, _ := row.Seeds(); !t.Classes || !row.Found() || median > hiddenMedianMax {
@@ -140,28 +132,44 @@ func (t *Trial) run(ctx context.Context, b Bug, row *Row) error {
 	return t.without(ctx, h, row)
 }
 
-// bound returns how many seeds the next hunt can take before it no longer matters for the median, which has so many hunts below it.
-func bound(catches []Catch, below int, most uint64) uint64 {
-	if len(catches) <= below {
-		return most
+// hunts runs a hunt from each start.
+func (t *Trial) hunts(ctx context.Context, h Hunt) (catches []Catch, err error) {
+	pool := fleet.NewPool(h.Workers, h.worker, lifeTimeMax)
+	defer pool.Close()
+	hunt := func(from, seeds uint64) (Catch, error) {
+		h.From, h.SeedsMax = from, seeds
+		return h.run(ctx, pool)
 	}
-	seeds := make([]uint64, 0, len(catches))
-	for _, c := range catches {
-		seeds = append(seeds, c.Seeds)
+	if t.Median {
+		return t.inTurns(hunt)
 	}
-	slices.Sort(seeds)
-	return seeds[below]
+	for i := range uint64(t.Starts) {
+		c, err := hunt(1+i*startsApart, t.SeedsMax)
+		if err != nil {
+			return nil, err
+		}
+		catches = append(catches, c)
+	}
+	return catches, nil
 }
 
-// missed counts the hunts that found nothing within all their seeds.
-func missed(catches []Catch, most uint64) int {
-	n := 0
-	for _, c := range catches {
-		if !c.Found && c.Seeds == most {
-			n++
+// inTurns gives each hunt one seed per worker in turn, until more than half have found the bug. So none takes many more seeds than the median.
+func (t *Trial) inTurns(hunt func(from, seeds uint64) (Catch, error)) ([]Catch, error) {
+	row := Row{Median: true, Catches: make([]Catch, t.Starts)}
+	for done := uint64(0); done < t.SeedsMax && !row.Found(); done += uint64(t.Workers) {
+		for i := range row.Catches {
+			if row.Catches[i].Found {
+				continue
+			}
+			c, err := hunt(1+uint64(i)*startsApart+done, min(uint64(t.Workers), t.SeedsMax-done))
+			if err != nil {
+				return nil, err
+			}
+			c.Seeds += done
+			row.Catches[i] = c
 		}
 	}
-	return n
+	return row.Catches, nil
 }
 
 // How many seeds must pass before a bug counts as hidden: that many times the median, within bounds.

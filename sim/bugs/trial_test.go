@@ -17,20 +17,19 @@ func TestTheMedianNeedsOnlyAPartOfTheSeeds(t *testing.T) {
 		lived  uint64
 	}{
 		{[]uint64{10, 50, 30, 1000, 1500}, 50, true, 10 + 50 + 30 + 50 + 50},
-		{[]uint64{1000, 1500, 30, 20, 10}, 30, true, 1000 + 1500 + 30 + 20 + 10},
+		{[]uint64{1000, 1500, 30, 20, 10}, 30, true, 30 + 30 + 30 + 20 + 10},
 		{[]uint64{5, 9999, 9999, 7, 9999}, most, false, 5 + most + most + 7 + most},
-		{[]uint64{9999, 9999, 9999, 1, 1}, most, false, 3 * most},
+		{[]uint64{9999, 9999, 9999, 1, 1}, most, false, 3*most + 2},
 		{[]uint64{1, 1, 1, 1, 1}, 1, true, 5},
 	} {
-		row, lived := Row{Median: true}, uint64(0)
-		for _, needs := range c.needs {
-			limit := bound(row.Catches, len(c.needs)/2, most)
-			row.Catches = append(row.Catches, Catch{Found: needs <= limit, Seeds: min(needs, limit)})
-			lived += min(needs, limit)
-			if missed(row.Catches, most) > len(c.needs)/2 {
-				break
-			}
-		}
+		trial, lived := Trial{Workers: 2, Starts: len(c.needs), SeedsMax: most}, uint64(0)
+		catches, err := trial.inTurns(func(from, seeds uint64) (Catch, error) {
+			left := c.needs[from/startsApart] - (from-1)%startsApart
+			lived += min(left, seeds)
+			return Catch{Found: left <= seeds, Seeds: min(left, seeds)}, nil
+		})
+		require.NoError(t, err)
+		row := Row{Median: true, Catches: catches}
 		_, median, _ := row.Seeds()
 		require.Equal(t, c.median, median, c.needs)
 		require.Equal(t, c.found, row.Found(), c.needs)
