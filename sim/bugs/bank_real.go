@@ -39,11 +39,13 @@ func realBugs() []Bug {
 		{
 			Name: "heartbeat-for-another",
 			// The leader has to apply the node's removal and to send it a heartbeat in one step: only then does its handshake name no instance. The node must run
-			// again by then, with an empty directory and no members, or it takes nothing from a stranger. It does harm: the node panics.
+			// again by then, with an empty directory and no members, or it takes nothing from a stranger. The node then panics.
+			// The first edit alone does no harm, since a heartbeat's commit index counts only up to what the process has acknowledged. The second takes that away
+			// from a node without members.
 			Title: "a node that lost its directory believes a heartbeat that was meant for what it had been",
 			Edits: []Edit{{"cluster/node.go", `		if take = m.GetCommit() <= n.log.last(); take {
 `, `		if take = len(n.members.Members) == 0 || m.GetCommit() <= n.log.last(); take {
-`}},
+`}, {"cluster/lost.go", `if m.GetTerm() < a.term || m.GetCommit()`, `if len(n.members.Members) == 0 || m.GetTerm() < a.term || m.GetCommit()`}},
 		},
 		{
 			Name:  "failed-disk-outlived",
