@@ -12,9 +12,9 @@ import (
 	"github.com/lockstepdb/lockstep/kv"
 )
 
-// errUnanswered is returned for a write that may have taken effect. etcd says the same under UNAVAILABLE, by which some clients know that they may send a
-// write again; clientv3 goes by the text.
-var errUnanswered = status.Error(codes.DeadlineExceeded, rpctypes.ErrorDesc(rpctypes.ErrGRPCTimeout))
+// errUnanswered is returned for a write that may have taken effect. clientv3 knows it by etcd's text. The code is one that no client retries: some
+// send a write again after UNAVAILABLE, which etcd uses, and clientv3 does so after DEADLINE_EXCEEDED and CANCELLED while its own context lasts.
+var errUnanswered = status.Error(codes.Unknown, rpctypes.ErrorDesc(rpctypes.ErrGRPCTimeout))
 
 // texts are etcd's errors for the reasons of the node's own API. Clients compare their texts.
 var texts = map[string]error{
