@@ -9,6 +9,7 @@ import (
 	"os"
 	"path/filepath"
 	"strings"
+	"sync/atomic"
 	"time"
 )
 
@@ -34,8 +35,23 @@ func Owner(local, remote net.Addr, pids []int) int {
 	return 0
 }
 
-// inodeOf finds a connection in the kernel's table.
+// diagWorks says that diagInode has found a connection before.
+var diagWorks atomic.Bool
+
+// inodeOf finds a connection's socket. It reads the table only where it must: that takes some 10 ms of CPU. On a busy machine nodes then give up and
+// connect again faster than they are identified, and never find each other.
 func inodeOf(local, remote net.Addr) (string, bool) {
+	from, _ := netip.ParseAddrPort(local.String()) // otherwise nothing is found
+	to, _ := netip.ParseAddrPort(remote.String())
+	if inode := diagInode(from, to); inode != 0 || diagWorks.Load() {
+		diagWorks.Store(true)
+		return fmt.Sprint(inode), inode != 0
+	}
+	return tableInode(local, remote)
+}
+
+// tableInode finds a connection in the kernel's table.
+func tableInode(local, remote net.Addr) (string, bool) {
 	f, err := os.Open("/proc/net/tcp")
 	if err != nil {
 		return "", false
