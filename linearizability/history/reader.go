@@ -392,7 +392,9 @@ func ParseReturn(line []byte, call func(id uint64) (Operation, bool)) (id uint64
 	}
 	called, ok := Operation{}, false
 	if id = s.values[fieldID].number; s.there.has(fieldID) {
-		called, ok = call(id)
+		if called, ok = call(id); !ok { // before its form, which depends on the call
+			return id, result, misfit("operation %d returns and is not under way", id)
+		}
 	}
 	form := returnForm
 	if called.Kind == Transact {
@@ -401,9 +403,6 @@ func ParseReturn(line []byte, call func(id uint64) (Operation, bool)) (id uint64
 	form = lineForm{form.required &^ setOf(fieldEvent, fieldAt), form.optional | setOf(fieldEvent, fieldAt)}
 	if err := s.fits("a return", form); err != nil {
 		return 0, result, err
-	}
-	if !ok {
-		return id, result, misfit("operation %d returns and is not under way", id)
 	}
 	if result, err = s.result(); err != nil {
 		return id, result, err

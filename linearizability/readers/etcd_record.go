@@ -12,6 +12,7 @@ import (
 
 // The shapes of an operations.json of etcd's robustness tests. The tests' code has changed over the years, and so have its
 // files; the fields of all years that were found stand here side by side. Any other field is refused.
+// Those that only some years or some requests have are not written when they are empty.
 
 // etcdRecord is one operation as porcupine holds it.
 type etcdRecord struct {
@@ -21,17 +22,17 @@ type etcdRecord struct {
 	Output   *etcdResponse
 	Return   *int64
 	// Metadata is for porcupine's pictures; no checker reads it.
-	Metadata json.RawMessage
+	Metadata json.RawMessage `json:",omitzero"`
 }
 
 type etcdRequest struct {
 	Type        string
-	LeaseGrant  *etcdLease
-	LeaseRevoke *etcdLease
-	Range       *etcdRange
-	Txn         *etcdTxn
-	Defragment  *struct{}
-	Compact     *etcdCompact
+	LeaseGrant  *etcdLease   `json:",omitzero"`
+	LeaseRevoke *etcdLease   `json:",omitzero"`
+	Range       *etcdRange   `json:",omitzero"`
+	Txn         *etcdTxn     `json:",omitzero"`
+	Defragment  *struct{}    `json:",omitzero"`
+	Compact     *etcdCompact `json:",omitzero"`
 }
 
 type etcdLease struct{ LeaseID int64 }
@@ -43,8 +44,8 @@ type etcdRange struct {
 	Start, End string
 	Limit      int64
 	Revision   int64
-	Key        string
-	WithPrefix bool
+	Key        string `json:",omitzero"`
+	WithPrefix bool   `json:",omitzero"`
 }
 
 type etcdTxn struct {
@@ -58,22 +59,22 @@ type etcdTxn struct {
 type etcdCondition struct {
 	Key              string
 	ExpectedRevision int64
-	ExpectedVersion  int64
-	ExpectedValue    *etcdValue
+	ExpectedVersion  int64      `json:",omitzero"`
+	ExpectedValue    *etcdValue `json:",omitzero"`
 }
 
 // etcdOperation is a step; the fields after Delete stand in older files for those in Range, Put and Delete.
 type etcdOperation struct {
 	Type   string
-	Range  etcdRange
-	Put    etcdPut
-	Delete struct{ Key string }
+	Range  etcdRange            `json:",omitzero"`
+	Put    etcdPut              `json:",omitzero"`
+	Delete struct{ Key string } `json:",omitzero"`
 
-	Key        string
-	WithPrefix bool
-	Limit      int64
-	Value      etcdValue
-	LeaseID    int64
+	Key        string    `json:",omitzero"`
+	WithPrefix bool      `json:",omitzero"`
+	Limit      int64     `json:",omitzero"`
+	Value      etcdValue `json:",omitzero"`
+	LeaseID    int64     `json:",omitzero"`
 }
 
 type etcdPut struct {
@@ -92,12 +93,19 @@ type etcdValue struct {
 // not in every place: requests within a transaction hold them in full.
 const etcdValueBytesMax = 20
 
+func etcdValueOf(value string) etcdValue {
+	if len(value) < etcdValueBytesMax {
+		return etcdValue{Value: value}
+	}
+	h := fnv.New32a()
+	h.Write([]byte(value)) // never fails
+	return etcdValue{Hash: h.Sum32()}
+}
+
 // text returns the value, a long one as a text that no short value equals.
 func (v etcdValue) text() string {
-	if v.Hash == 0 && len(v.Value) >= etcdValueBytesMax {
-		h := fnv.New32a()
-		h.Write([]byte(v.Value)) // never fails
-		v.Hash = h.Sum32()
+	if v.Hash == 0 {
+		v = etcdValueOf(v.Value)
 	}
 	if v.Hash == 0 {
 		return v.Value
@@ -109,21 +117,21 @@ func (v etcdValue) text() string {
 // knows nothing, as Err does in the oldest files. Persisted, and in older files PartialResponse and ResultUnknown, say that
 // the request is known to have been carried out, but not what it returned.
 type etcdResponse struct {
-	Txn         *etcdTxnResponse
-	Range       *etcdRangeResponse
-	LeaseGrant  *etcdLease
-	LeaseRevoke *struct{}
-	Defragment  *struct{}
-	Compact     *struct{}
-	ClientError string
+	Txn         *etcdTxnResponse   `json:",omitzero"`
+	Range       *etcdRangeResponse `json:",omitzero"`
+	LeaseGrant  *etcdLease         `json:",omitzero"`
+	LeaseRevoke *struct{}          `json:",omitzero"`
+	Defragment  *struct{}          `json:",omitzero"`
+	Compact     *struct{}          `json:",omitzero"`
+	ClientError string             `json:",omitzero"`
 	Revision    int64
 
-	Persisted         bool
-	PersistedRevision int64
-	PartialResponse   bool
-	ResultUnknown     bool
-	Error             string
-	Err               json.RawMessage
+	Persisted         bool            `json:",omitzero"`
+	PersistedRevision int64           `json:",omitzero"`
+	PartialResponse   bool            `json:",omitzero"`
+	ResultUnknown     bool            `json:",omitzero"`
+	Error             string          `json:",omitzero"`
+	Err               json.RawMessage `json:",omitzero"`
 }
 
 type etcdTxnResponse struct {
@@ -147,7 +155,7 @@ type etcdPair struct {
 	Key         string
 	Value       etcdValue
 	ModRevision int64
-	Version     int64
+	Version     int64 `json:",omitzero"`
 }
 
 // operation returns the record as a Transact operation.

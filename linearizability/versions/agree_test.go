@@ -337,4 +337,6 @@ func TestGuesses(t *testing.T) {
 		}
 		require.Equal(t, verdict.Violation, CheckGuess(bad, search.Budget{}, guess).Verdict, name)
 	}
+	twice := &history.History{Origin: good.Origin, Operations: []history.Operation{put("a"), put("b"), list(1, history.Pair{Key: "k", Value: "b", Revision: 1, Creation: 1, Version: 2})}}
+	require.Equal(t, verdict.Violation, CheckGuess(twice, search.Budget{}, map[int]uint64{0: 1, 1: 1}).Verdict, "two writes at one revision")
 }

@@ -12,6 +12,7 @@ package versions
 import (
 	"cmp"
 	"fmt"
+	"math"
 	"slices"
 
 	"github.com/lockstepdb/lockstep/linearizability/history"
@@ -84,11 +85,16 @@ func CheckGuess(h *history.History, budget search.Budget, guess map[int]uint64) 
 // fits says whether every result fits when the open writes take effect where a guess has them, and nowhere else.
 func (c *checker) fits(guess map[int]uint64) bool {
 	for i := range c.open {
-		if at := guess[int(c.open[i].op)]; at > c.open[i].floor {
+		if at := guess[int(c.open[i].op)]; at > c.open[i].floor && at < math.MaxInt64 {
 			c.guesses = append(c.guesses, placement{int32(i), at})
 		}
 	}
 	slices.SortFunc(c.guesses, func(a, b placement) int { return cmp.Compare(a.slot, b.slot) })
+	for i := 1; i < len(c.guesses); i++ {
+		if c.guesses[i].slot == c.guesses[i-1].slot {
+			return false // a revision has one write
+		}
+	}
 	c.blind = true
 	return c.breach() == nil && c.run() == nil && !c.over
 }

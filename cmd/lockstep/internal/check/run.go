@@ -58,6 +58,10 @@ func (s *Settings) one(ctx context.Context, name string, p *meter) checked {
 	} else if c.History, c.err = s.read(ctx, name, p); ctx.Err() != nil && c.err != nil {
 		c.err = errInterrupted
 	}
+	var guess map[int]uint64
+	if c.err == nil {
+		guess, c.err = guessFor(name, c.History)
+	}
 	if c.err != nil {
 		c.History = &history.History{Origin: history.Origin{File: name}}
 		c.Unread = unreadable(c.err)
@@ -65,7 +69,7 @@ func (s *Settings) one(ctx context.Context, name string, p *meter) checked {
 		return c
 	}
 	c.Result = linearizability.Check(ctx, c.History, linearizability.Options{
-		Steps: s.Budget.Steps, Time: s.Budget.Time, Workers: s.Workers, Tiers: s.Tiers, Progress: p.keys, Certificates: s.HTML != "",
+		Steps: s.Budget.Steps, Time: s.Budget.Time, Workers: s.Workers, Tiers: s.Tiers, Progress: p.keys, Certificates: s.HTML != "", Guess: guess,
 	})
 	c.Command = s.command(name)
 	c.Nanoseconds = time.Since(started).Nanoseconds()

@@ -9,6 +9,7 @@ import (
 	"path/filepath"
 
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/exit"
+	"github.com/lockstepdb/lockstep/linearizability"
 	"github.com/lockstepdb/lockstep/linearizability/history"
 	"github.com/lockstepdb/lockstep/linearizability/readers"
 )
@@ -27,6 +28,18 @@ func (s *Settings) read(ctx context.Context, name string, p *meter) (*history.Hi
 		h.Origin.Initial = history.Of(s.Initial)
 	}
 	return h, nil
+}
+
+// guessFor returns the guess that is stored next to the history that an argument names, if the check can use one.
+func guessFor(name string, h *history.History) (map[int]uint64, error) {
+	if name == "-" || !h.Origin.Transactions {
+		return nil, nil
+	}
+	if at, err := os.Stat(name); err == nil && at.IsDir() {
+		name = filepath.Join(name, inFolder[0])
+	}
+	guess, err := linearizability.ReadGuess(name, h)
+	return guess, exit.Wrap(exit.BadData, "remove the file to check without it", err)
 }
 
 func (s *Settings) open(from source, name string) (*history.History, error) {

@@ -1,0 +1,48 @@
+package linearizability
+
+import (
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io/fs"
+	"os"
+
+	"github.com/lockstepdb/lockstep/linearizability/history"
+)
+
+// guessSuffix makes the name of a history's file into that of its Options.Guess: a JSON object of revisions, by the line of the write's invocation.
+const guessSuffix = ".guess"
+
+// WriteGuess stores an Options.Guess next to the file that h was read from.
+func WriteGuess(file string, h *history.History, guess map[int]uint64) error {
+	byLine := map[int32]uint64{}
+	for i, revision := range guess {
+		byLine[h.Operations[i].Line] = revision
+	}
+	text, err := json.Marshal(byLine)
+	if err != nil {
+		return err
+	}
+	return os.WriteFile(file+guessSuffix, append(text, '\n'), 0o644)
+}
+
+// ReadGuess returns what WriteGuess stored; nil if there is nothing.
+func ReadGuess(file string, h *history.History) (map[int]uint64, error) {
+	text, err := os.ReadFile(file + guessSuffix)
+	if errors.Is(err, fs.ErrNotExist) {
+		return nil, nil
+	} else if err != nil {
+		return nil, err
+	}
+	var byLine map[int32]uint64
+	if err := json.Unmarshal(text, &byLine); err != nil {
+		return nil, fmt.Errorf("%s: %w", file+guessSuffix, err)
+	}
+	guess := map[int]uint64{}
+	for i := range h.Operations {
+		if revision, ok := byLine[h.Operations[i].Line]; ok {
+			guess[i] = revision
+		}
+	}
+	return guess, nil
+}
