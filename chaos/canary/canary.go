@@ -31,6 +31,8 @@ func canaries() []canary {
 		{"snapshot-not-restored", history, chaos("kill,stop", 20*time.Second)},
 		{"retry-applied-twice", history, chaos("crash,reset", 20*time.Second)},
 		{"acknowledged-before-written", history, chaos("crash-all", 10*time.Second)},
+		{"future-watch-gets-old-changes", "watches: ", chaos("crash,reset", 10*time.Second)},
+		{"time-counted-twice", "ended early", chaos("stop,pause", 20*time.Second)},
 		{"sync-does-nothing", "fdatasync", trace},
 	}
 }

@@ -14,6 +14,7 @@ import (
 	"github.com/lockstepdb/lockstep/chaos/driver"
 	"github.com/lockstepdb/lockstep/chaos/network"
 	"github.com/lockstepdb/lockstep/chaos/proxy"
+	"github.com/lockstepdb/lockstep/chaos/timens"
 	"github.com/lockstepdb/lockstep/internal/process"
 	"github.com/lockstepdb/lockstep/internal/wait"
 )
@@ -363,6 +364,21 @@ func (c *Cluster) Stop(slot int) (Ending, error) {
 
 // Reboot has a node that was killed come back as from the start of a machine.
 func (c *Cluster) Reboot(slot int) error { return c.links.Reboot(slot) }
+
+// ShiftClocks moves the monotonic and boot clocks of a node from its next start on, and returns by how much: see timens.Shift.
+func (c *Cluster) ShiftClocks(slot int, by time.Duration) (moved time.Duration, err error) {
+	if _, oneThread := c.links.(direct); oneThread || c.Foreign() {
+		return 0, driver.ErrUnsupported
+	}
+	if err := timens.Available(); err != nil {
+		return 0, err
+	}
+	err = c.links.Run(slot, func() (err error) {
+		moved, err = timens.Shift(by)
+		return err
+	})
+	return moved, err
+}
 
 // Pause has a node stand still until Resume.
 func (c *Cluster) Pause(slot int) (err error) {

@@ -23,7 +23,7 @@ func (direct) Place(p *driver.Place) error {
 
 // bind finds the ports that a node listens on.
 func bind(p *driver.Place) error {
-	for _, a := range []*string{&p.Listen.HTTP, &p.Listen.GRPC, &p.Listen.Peer, &p.Admin} {
+	for _, a := range []*string{&p.Listen.HTTP, &p.Listen.GRPC, &p.Listen.Etcd, &p.Listen.Peer, &p.Admin} {
 		var err error
 		if *a, err = FreeAddress(); err != nil {
 			return err

@@ -20,12 +20,19 @@ type Links interface {
 }
 
 // proxied are the links that need no privileges: all nodes on loopback, and proxies in front of them.
-type proxied struct{ *proxy.Network }
+type proxied struct {
+	*proxy.Network
+	// threads start the nodes, by slot: a process has the clocks of the thread that started it. Only Place writes it, before any node runs.
+	threads map[int]*process.Thread
+}
 
-func newProxied(who proxy.Identify) *proxied { return &proxied{proxy.New(who)} }
+func newProxied(who proxy.Identify) *proxied {
+	return &proxied{proxy.New(who), map[int]*process.Thread{}}
+}
 
 // Place finds ports, and puts proxies in front of those that others use.
 func (l *proxied) Place(p *driver.Place) error {
+	l.threads[p.Slot] = process.NewThread()
 	if err := bind(p); err != nil {
 		return err
 	}
@@ -33,7 +40,8 @@ func (l *proxied) Place(p *driver.Place) error {
 		public *string
 		listen string
 		peers  bool
-	}{{&p.Public.HTTP, p.Listen.HTTP, false}, {&p.Public.GRPC, p.Listen.GRPC, false}, {&p.Public.Peer, p.Listen.Peer, true}} {
+	}{{&p.Public.HTTP, p.Listen.HTTP, false}, {&p.Public.GRPC, p.Listen.GRPC, false}, {&p.Public.Etcd, p.Listen.Etcd, false},
+		{&p.Public.Peer, p.Listen.Peer, true}} {
 		var err error
 		if *a.public, err = l.Add(p.Slot, a.listen, a.peers); err != nil {
 			return err
@@ -42,7 +50,15 @@ func (l *proxied) Place(p *driver.Place) error {
 	return nil
 }
 
-func (l *proxied) Run(_ int, f func() error) error { return process.OnThread(f) }
+func (l *proxied) Run(slot int, f func() error) error { return l.threads[slot].Run(f) }
+
+// Close ends the proxies and the threads.
+func (l *proxied) Close() error {
+	for _, t := range l.threads {
+		t.Close()
+	}
+	return l.Network.Close()
+}
 
 // Reboot has nothing to do: the proxies reset what the node's peers still hold on to.
 func (l *proxied) Reboot(int) error { return nil }

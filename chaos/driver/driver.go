@@ -24,6 +24,8 @@ type Addresses struct {
 	HTTP, GRPC, Peer string
 	// Own is what the node itself calls HTTP, where the harness could not tell it otherwise. Empty: the same.
 	Own string
+	// Etcd is for a store that serves etcd's API next to its own.
+	Etcd string
 }
 
 // Place is where a node runs. Slots are numbered from 1 and stay; the id changes when a node is replaced.
@@ -58,6 +60,11 @@ type Claims struct {
 	ExactlyOnce bool
 	// Orderly: a node that is asked to stop ends with 0, and one whose disk fails says so and does not panic.
 	Orderly bool
+	// EtcdAPI: clients use Lockstep through etcd's API, and the history is written in etcd's format, too. So transactions have only what that has:
+	// comparisons of mod revisions for equality, no nesting, no deletes of ranges.
+	EtcdAPI bool
+	// Coordination: Lockstep's Go client can use watches, leases and locks at the gRPC addresses.
+	Coordination bool
 }
 
 // String lists them.

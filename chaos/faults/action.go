@@ -9,6 +9,7 @@ import (
 
 	"github.com/lockstepdb/lockstep/chaos/driver"
 	"github.com/lockstepdb/lockstep/chaos/network"
+	"github.com/lockstepdb/lockstep/chaos/timens"
 	"github.com/lockstepdb/lockstep/internal/wait"
 	"github.com/lockstepdb/lockstep/sim/plan"
 )
@@ -19,7 +20,7 @@ type action func(context.Context) error
 // ofProcess says that a kind has the processes of its nodes to itself.
 func ofProcess(k plan.Kind) bool {
 	return slices.Contains([]plan.Kind{plan.Crash, Minority, plan.CrashAll, plan.Storm, Reboot, plan.Pause, Stop, Rolling, Wipe, Rot,
-		plan.DiskError, plan.DiskFull, plan.DiskLow}, k)
+		plan.DiskError, plan.DiskFull, plan.DiskLow, ClockAhead, ClockBack, LongPause, PauseAll}, k)
 }
 
 // action looks up the target and returns what is to be done, nil with Injected.NotRun if nothing can be.
@@ -85,13 +86,15 @@ func (j *Injector) lacks(k plan.Kind) string {
 	_, replaces := j.o.Driver.(driver.Replacer)
 	_, rots := j.o.Driver.(driver.Rotter)
 	switch store := j.o.Driver.Claims().Store; {
-	case j.o.Cluster.Contained() && slices.Contains([]plan.Kind{plan.Crash, Minority, plan.CrashAll, plan.Storm, plan.Pause, Stop, Rolling}, k):
+	case j.o.Cluster.Contained() && slices.Contains([]plan.Kind{plan.Crash, Minority, plan.CrashAll, plan.Storm, plan.Pause, LongPause, PauseAll, Stop, Rolling}, k):
 	case j.o.Cluster.Contained() && ofProcess(k):
 		return "it can't be done to a container"
 	case j.o.Cluster.Foreign() && ofProcess(k):
 		return "the harness did not start the nodes"
 	case j.o.Cluster.Foreign() && betweenPeers(k):
 		return "no proxies lie between nodes that the harness did not start"
+	case shiftsClocks(k) && timens.Available() != nil:
+		return timens.Available().Error()
 	case k == Wipe && !replaces:
 		return "the driver of " + store + " can't replace a lost node"
 	case k == Rot && !rots:
@@ -110,7 +113,7 @@ func (j *Injector) slots(ctx context.Context, f *Fault) []int {
 		if f.Node == "" {
 			return nil
 		}
-	case plan.CrashAll, Rolling:
+	case plan.CrashAll, Rolling, PauseAll:
 		return j.pickNodes(n)
 	case Minority:
 		return j.pickNodes((n - 1) / 2)
@@ -141,8 +144,10 @@ func (j *Injector) kind(i *Injected) action {
 		return func(ctx context.Context) error { return j.storm(ctx, i, slot) }
 	case Reboot:
 		return func(ctx context.Context) error { return j.reboot(ctx, i, slot) }
-	case plan.Pause:
-		return func(ctx context.Context) error { return j.pause(ctx, i, slot) }
+	case ClockAhead, ClockBack:
+		return func(ctx context.Context) error { return j.shiftClocks(ctx, i, slot) }
+	case plan.Pause, LongPause, PauseAll:
+		return func(ctx context.Context) error { return j.pause(ctx, i) }
 	case Stop:
 		return func(ctx context.Context) error { return j.stop(ctx, i, slot) }
 	case Rolling:

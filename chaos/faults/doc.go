@@ -9,6 +9,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/lockstepdb/lockstep/sim/plan"
 )
@@ -26,6 +27,11 @@ const (
 	SlowClose plan.Kind = "slow-close"     // [Node, Latency] the end of a connection is told this much later
 	Wipe      plan.Kind = "wipe"           // [Node] loses its directory: it must be refused, and is replaced
 	Rot       plan.Kind = "rot"            // [Node, Op] a byte of its log or snapshot changes while it is down
+
+	ClockAhead plan.Kind = "clock-ahead" // [Node, By] killed, and started again with its monotonic and boot clocks ahead
+	ClockBack  plan.Kind = "clock-back"  // [Node, By] the same backwards, as far as the clocks stay above 0
+	LongPause  plan.Kind = "long-pause"  // [Node] a pause that is drawn longer than every lease lasts
+	PauseAll   plan.Kind = "pause-all"   // all nodes stand still: to each of them all clocks jump ahead, and no other has taken over
 )
 
 // Fault is one of the simulator's, with fields for real processes.
@@ -35,6 +41,8 @@ type Fault struct {
 	// lost when the cut ends. Refuse: they are reset, and new ones are refused.
 	How            string `yaml:"how,omitempty"`
 	BytesPerSecond int    `yaml:"bytes_per_second,omitempty"`
+	// By is how far clocks are shifted; it may be longer than a plan.
+	By time.Duration `yaml:"by,omitempty"`
 }
 
 // Ways to cut.
@@ -61,6 +69,7 @@ var Groups = []Group{
 	{"disk", []plan.Kind{plan.DiskError, plan.DiskFull, plan.DiskLow}},
 	{"wipe", []plan.Kind{Wipe}},
 	{"rot", []plan.Kind{Rot}},
+	{"clock", []plan.Kind{ClockAhead, ClockBack, LongPause, PauseAll}},
 }
 
 // Kinds lists every kind that can be carried out.

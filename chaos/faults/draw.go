@@ -3,6 +3,7 @@ package faults
 import (
 	"slices"
 	"sort"
+	"time"
 
 	"github.com/lockstepdb/lockstep/sim/plan"
 )
@@ -69,7 +70,7 @@ func (d *draw) lull() plan.Duration {
 
 // alone says that a kind is not paired: the remedy that follows it needs a cluster that works.
 func alone(k plan.Kind) bool {
-	return slices.Contains([]plan.Kind{Wipe, Rot, Rolling, plan.DiskError, plan.DiskFull, plan.DiskLow, plan.CrashAll}, k)
+	return slices.Contains([]plan.Kind{Wipe, Rot, Rolling, plan.DiskError, plan.DiskFull, plan.DiskLow, plan.CrashAll, PauseAll}, k)
 }
 
 // damages says that a kind takes a node's data.
@@ -118,7 +119,7 @@ func (d *draw) parameters(f *Fault) {
 	switch f.Do {
 	case plan.Partition:
 		f.Groups = d.groups()
-	case plan.Ring, plan.CrashAll, Minority, Rolling:
+	case plan.Ring, plan.CrashAll, Minority, Rolling, PauseAll:
 	case plan.ClientDies:
 		f.Client, f.For = 1+d.Below(d.s.Clients), 0
 	default:
@@ -152,6 +153,11 @@ func (d *draw) parameters(f *Fault) {
 		f.Op = one(d, "log", "log", "snapshot")
 	case plan.DiskError:
 		f.Nth = 1
+	case ClockAhead, ClockBack:
+		f.For = d.time(0, second)                                             // leases from before the shift are still there after it
+		f.By = one(d, 5*time.Second, time.Minute, time.Hour, 50*24*time.Hour) // the last one is above 2^32 ms
+	case LongPause:
+		f.For = d.time(5*second, 7*second)
 	}
 }
 

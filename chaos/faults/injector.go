@@ -66,6 +66,7 @@ func (i *Injected) Text() string {
 		{i.Fault.PPM > 0, fmt.Sprintf("%g %% of packets", float64(i.Fault.PPM)/1e4)},
 		{len(i.Fault.Groups) > 0, fmt.Sprint(i.Fault.Groups)},
 		{i.Fault.Latency > 0, i.Fault.Latency.String()},
+		{i.Fault.By > 0, "by " + i.Fault.By.String()},
 		{i.Fault.Period > 0, "every " + i.Fault.Period.String()},
 		{i.Fault.BytesPerSecond > 0, fmt.Sprintf("%d B/s", i.Fault.BytesPerSecond)},
 		{i.Fault.Do == Rot, i.Fault.Op},

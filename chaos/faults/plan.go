@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"time"
 
 	"github.com/lockstepdb/lockstep/sim/plan"
 	"go.yaml.in/yaml/v3"
@@ -111,6 +112,10 @@ func (f *Fault) validate(p *Plan) error {
 	case plan.Slow, Jitter, SlowClose:
 		if f.Latency <= 0 {
 			return errors.New("needs a latency")
+		}
+	case ClockAhead, ClockBack:
+		if f.By < time.Second {
+			return errors.New("needs by, 1s or more")
 		}
 	case Bandwidth:
 		if f.BytesPerSecond <= 0 {

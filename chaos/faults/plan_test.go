@@ -93,6 +93,7 @@ func TestPlansThatAreWrongSaySo(t *testing.T) {
 		"version: 1\nnodes: 3\n":                                    "safety",
 		head + "faults:\n- {at: 1s, do: gremlin}\n":                 "unknown fault",
 		head + "faults:\n- {at: 1s, do: storm}\n":                   "a period",
+		head + "faults:\n- {at: 1s, do: clock-back}\n":              "needs by",
 		head + "faults:\n- {at: 1s, do: slow}\n":                    "a latency",
 		head + "faults:\n- {at: 1s, do: bandwidth}\n":               "bytes_per_second",
 		head + "faults:\n- {at: 1s, do: lose}\n":                    "ppm",

@@ -70,12 +70,15 @@ func (j *Injector) reboot(ctx context.Context, i *Injected, slot int) error {
 	return errors.Join(err, j.set(i, nil), j.o.Cluster.StartNode(slot))
 }
 
-func (j *Injector) pause(ctx context.Context, i *Injected, slot int) error {
-	if err := j.o.Cluster.Pause(slot); err != nil {
-		return err
+func (j *Injector) pause(ctx context.Context, i *Injected) (err error) {
+	for _, slot := range i.Slots {
+		if err := j.o.Cluster.Pause(slot); err != nil {
+			return err
+		}
+		defer func() { err = errors.Join(err, j.o.Cluster.Resume(slot)) }()
 	}
 	wait.For(ctx, time.Duration(i.Fault.For))
-	return j.o.Cluster.Resume(slot)
+	return nil
 }
 
 // stopNode stops a node gracefully: it must end in time, and with 0 if the store claims to; others may leave it to the signal. One that was

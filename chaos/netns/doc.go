@@ -19,6 +19,7 @@ package netns
 
 const (
 	// All nodes listen on the same ports.
+	etcdPort  = 7000
 	httpPort  = 7001
 	grpcPort  = 7002
 	peerPort  = 7003

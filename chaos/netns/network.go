@@ -104,7 +104,7 @@ func (n *Network) Place(p *driver.Place) error {
 		return err
 	}
 	at := func(port int) string { return net.JoinHostPort(address(p.Slot), strconv.Itoa(port)) }
-	p.Listen = driver.Addresses{HTTP: at(httpPort), GRPC: at(grpcPort), Peer: at(peerPort)}
+	p.Listen = driver.Addresses{HTTP: at(httpPort), GRPC: at(grpcPort), Etcd: at(etcdPort), Peer: at(peerPort)}
 	p.Public, p.Admin = p.Listen, at(adminPort)
 	return n.connect(p.Slot, t.Run)
 }

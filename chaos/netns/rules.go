@@ -41,7 +41,7 @@ func verdicts(l network.Link, c network.Condition) []string {
 	case c.Cut, c.Hold: // TCP itself holds back what it can't send
 		return []string{"drop"}
 	case c.HalfOpen: // who answers is reset; who asks hears nothing
-		return []string{fmt.Sprintf("tcp dport %d-%d drop", httpPort, peerPort), reset}
+		return []string{fmt.Sprintf("tcp dport %d-%d drop", etcdPort, peerPort), reset}
 	}
 	var all []string
 	if c.LosePPM > 0 {

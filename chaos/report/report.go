@@ -14,6 +14,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/lockstepdb/lockstep/chaos/coordination"
 	"github.com/lockstepdb/lockstep/chaos/faults"
 	"github.com/lockstepdb/lockstep/chaos/run"
 	"github.com/lockstepdb/lockstep/chaos/workload"
@@ -41,6 +42,7 @@ type view struct {
 	Seed                                 uint64
 	Failures, Unchecked                  []string
 	Facts                                []fact
+	Checks                               []coordination.Row
 	Legend                               []legend
 	Faults                               []faultRow
 	FaultsLeft                           int
@@ -78,7 +80,7 @@ var standings = map[run.Verdict]page.Standing{run.Passed: page.Good, run.Failed:
 func viewOf(r *run.Result) view {
 	p := view{
 		Standing: standings[r.Verdict()], Verdict: r.Verdict().String(), Began: r.Began.Format("2006-01-02 15:04:05"), Command: r.Options.Command, Seed: r.Options.Plan.Seed, Failures: r.Failures, Unchecked: r.Unchecked,
-		Facts: factsOf(r), Chart: timeline(r), Operations: operationsOf(r), Nodes: nodesOf(r),
+		Facts: factsOf(r), Checks: r.Checks(), Chart: timeline(r), Operations: operationsOf(r), Nodes: nodesOf(r),
 		Legend: []legend{{"done", "acknowledged/s"}, {"open", "refused or unknown/s"}, {"p50", "median"}, {"p99", "p99"}, {"fault", "a fault"}, {"none", "no acknowledged write"}},
 	}
 	p.Title = strings.ToUpper(p.Verdict[:1]) + p.Verdict[1:]

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/lockstepdb/lockstep/chaos/cluster"
+	"github.com/lockstepdb/lockstep/chaos/coordination"
 	"github.com/lockstepdb/lockstep/chaos/driver"
 	"github.com/lockstepdb/lockstep/chaos/faults"
 	"github.com/lockstepdb/lockstep/chaos/workload"
@@ -47,6 +48,8 @@ type Options struct {
 	Command string
 	// Load.
 	Clients, Rate, Hot, Spread int
+	// Coordination adds watchers, leases and locks, if the driver claims them.
+	Coordination bool
 	// Links connect the nodes, as in cluster.Options.
 	Links cluster.Links
 	// Memory, FullAt and Reserve are as in cluster.Options and faults.Options.
@@ -125,6 +128,9 @@ type Result struct {
 	CheckTook time.Duration
 	Contended int // operations that overlapped another one on their key
 	KeysRead  int // at the end, in all ways
+
+	Coordination coordination.Report
+	EtcdCheck    *verdict.Result // of the history in etcd's format; nil: there is none
 
 	// Failures say what did not hold, Unchecked why nothing was shown.
 	Failures  []string

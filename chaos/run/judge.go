@@ -12,7 +12,9 @@ import (
 	"strings"
 	"time"
 
+	"github.com/lockstepdb/lockstep/chaos/coordination"
 	"github.com/lockstepdb/lockstep/chaos/driver"
+	"github.com/lockstepdb/lockstep/internal/human"
 	"github.com/lockstepdb/lockstep/linearizability"
 	"github.com/lockstepdb/lockstep/linearizability/history"
 	"github.com/lockstepdb/lockstep/linearizability/verdict"
@@ -41,10 +43,21 @@ func (r *run) check() error {
 	}
 	res := r.result
 	res.History = h
-	res.Check = linearizability.Check(context.Background(), h, linearizability.Options{Certificates: false})
+	var guess map[int]uint64
+	if r.coordination != nil {
+		res.Coordination, guess = r.coordination.Check(h)
+		if err := linearizability.WriteGuess(filepath.Join(r.o.Dir, HistoryName), h, guess); err != nil {
+			return err
+		}
+	}
+	res.Check = linearizability.Check(context.Background(), h, linearizability.Options{Guess: guess})
 	res.CheckTook = time.Since(began)
 	res.Contended = contended(h)
 	r.conclude()
+	r.concludeCoordination()
+	if r.o.Driver.Claims().EtcdAPI {
+		return r.checkAsEtcd(guess)
+	}
 	return nil
 }
 
@@ -201,6 +214,16 @@ func contended(h *history.History) int {
 // ever, which is no sign of load.
 func overlaps(before, o *history.Operation) bool {
 	return before != nil && before.Client != o.Client && before.Return > o.Invoke && before.Return != history.Forever
+}
+
+// Checks lists what was verified in addition to the history.
+func (r *Result) Checks() []coordination.Row {
+	rows := r.Coordination.Rows()
+	if c := r.EtcdCheck; c != nil {
+		rows = append(rows, coordination.Row{Name: "etcd's format", Findings: coordination.Findings{Verdict: c.Verdict.String()},
+			Detail: human.Thousands(c.Checked) + " operations in " + EtcdName + "/"})
+	}
+	return rows
 }
 
 // KeysChecked counts the keys that operations were on. Ranges have the check verify all of them together.

@@ -10,10 +10,13 @@ import (
 	"time"
 
 	"github.com/lockstepdb/lockstep/chaos/cluster"
+	"github.com/lockstepdb/lockstep/chaos/coordination"
 	"github.com/lockstepdb/lockstep/chaos/driver/kvhttp"
+	"github.com/lockstepdb/lockstep/chaos/driver/native"
 	"github.com/lockstepdb/lockstep/chaos/driver/program"
 	"github.com/lockstepdb/lockstep/chaos/driver/shell"
 	"github.com/lockstepdb/lockstep/chaos/faults"
+	"github.com/lockstepdb/lockstep/linearizability/verdict"
 	"github.com/lockstepdb/lockstep/sim/plan"
 	"github.com/stretchr/testify/require"
 )
@@ -120,9 +123,7 @@ func TestAClusterThatRunsAlready(t *testing.T) {
 	require.Empty(t, left.keys)
 }
 
-// etcd itself, through its own client, in the way that `lockstep chaos --driver etcd` runs it.
-func TestEtcd(t *testing.T) {
-	o := other(t)
+func etcdDriver(t *testing.T) *program.Store {
 	path, err := filepath.Abs("../../bin/peers/driver-etcd")
 	require.NoError(t, err)
 	if _, err := os.Stat(path); err != nil {
@@ -130,8 +131,30 @@ func TestEtcd(t *testing.T) {
 	}
 	d, err := program.New(path, "")
 	require.NoError(t, err)
-	defer d.Close()
-	o.Driver = d
+	t.Cleanup(func() { _ = d.Close() })
+	return d
+}
+
+// The leader dies while its responses are delayed, so that forwarded writes have an unknown outcome and still take effect. clientv3 must not repeat them.
+func TestLockstepThroughEtcdsAPI(t *testing.T) {
+	clients := etcdDriver(t)
+	o := real(t)
+	o.Driver = native.Etcd{Native: o.Driver.(*native.Native), Clients: clients}
+	slow := fault(plan.Slow, plan.Leader)
+	slow.Latency, slow.For = plan.Duration(50*time.Millisecond), plan.Duration(listGap)
+	o.Plan = list(listGap, slow, fault(plan.Crash, plan.Leader))
+	o.Plan.Faults[0].At, o.Plan.Faults[1].At = 0, plan.Duration(2*time.Second)
+	r, err := Run(t.Context(), o)
+	require.NoError(t, err)
+	require.Equal(t, Passed, r.Verdict(), "%v %v", r.Failures, r.Unchecked)
+	require.Equal(t, verdict.Linearizable, r.EtcdCheck.Verdict)
+	require.Equal(t, coordination.Passed, r.Coordination.Watches.Verdict)
+}
+
+// etcd itself, through its own client, in the way that `lockstep chaos --driver etcd` runs it.
+func TestEtcd(t *testing.T) {
+	o := other(t)
+	o.Driver = etcdDriver(t)
 	o.Plan = list(10*time.Second, fault(plan.Crash, plan.Leader), fault(plan.Isolate, plan.Leader), fault(plan.Pause, plan.Leader))
 	r, err := Run(t.Context(), o)
 	require.NoError(t, err)

@@ -11,8 +11,10 @@ import (
 	"testing"
 	"time"
 
+	"github.com/lockstepdb/lockstep/chaos/coordination"
 	"github.com/lockstepdb/lockstep/chaos/driver/native"
 	"github.com/lockstepdb/lockstep/chaos/faults"
+	"github.com/lockstepdb/lockstep/chaos/timens"
 	"github.com/lockstepdb/lockstep/linearizability/verdict"
 	"github.com/lockstepdb/lockstep/sim/plan"
 	"github.com/stretchr/testify/require"
@@ -42,7 +44,7 @@ func real(t *testing.T) Options {
 	require.NoError(t, err)
 	flags := []string{"--storage-segment-bytes", "1048576", "--raft-snapshot-entries", "500", "--raft-tail-entries", "50", "--storage-disk-reserve", "1048576"}
 	return Options{Driver: native.New(b, "test", flags), Dir: filepath.Join(t.TempDir(), "run"), Command: "test",
-		Clients: 24, Rate: 400, Hot: 10, Spread: 200, FullAt: 1<<20 - 1, Reserve: 1 << 20}
+		Coordination: true, Clients: 24, Rate: 400, Hot: 10, Spread: 200, FullAt: 1<<20 - 1, Reserve: 1 << 20}
 }
 
 // listGap lies between the beginnings of two faults.
@@ -72,6 +74,13 @@ func TestARealRun(t *testing.T) {
 	slow.Latency, reset.Period, rot.Op, lose.PPM = plan.Duration(50*time.Millisecond), plan.Duration(200*time.Millisecond), "log", 100_000
 	all := []faults.Fault{fault(plan.Crash, plan.Leader), fault(plan.Isolate, plan.Leader), fault(plan.Pause, plan.Leader), fault(faults.Stop, plan.Leader),
 		slow, reset, lose, rot, fault(faults.Wipe, plan.Follower)}
+	if err := timens.Available(); err != nil {
+		t.Log("no clock is shifted:", err)
+	} else {
+		back := fault(faults.ClockBack, plan.Leader)
+		back.By = time.Minute
+		all = append([]faults.Fault{back}, all...)
+	}
 	if runtime.GOOS == "linux" { // elsewhere a running process's files can't be limited
 		all = append(all, fault(plan.DiskError, plan.Follower))
 	}
@@ -99,6 +108,9 @@ func TestARealRun(t *testing.T) {
 	require.Equal(t, 1, byKind["lose"].NotRun, "proxies carry no packets")
 	for _, way := range o.Driver.Ways() {
 		require.Positive(t, r.Load.ByWay[way].Done, way)
+	}
+	for _, c := range r.Checks() {
+		require.Equal(t, coordination.Passed, c.Verdict, c.Name)
 	}
 	require.Positive(t, r.Contended)
 	require.Positive(t, r.KeysRead)

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/lockstepdb/lockstep/chaos/cluster"
+	"github.com/lockstepdb/lockstep/chaos/coordination"
 	"github.com/lockstepdb/lockstep/chaos/faults"
 	"github.com/lockstepdb/lockstep/chaos/workload"
 	"github.com/lockstepdb/lockstep/internal/wait"
@@ -24,6 +25,7 @@ const HistoryName = "history.jsonl"
 // one of the harness: nothing can be said of the store then.
 func Run(ctx context.Context, o Options) (*Result, error) {
 	r := &run{o: o, result: &Result{Options: o, Began: time.Now()}, timeline: workload.NewTimeline(), lives: newLives()}
+	r.result.Coordination = coordination.Skipped("the cluster did not serve")
 	if err := os.MkdirAll(o.Dir, 0o755); err != nil {
 		return nil, err
 	}
@@ -72,6 +74,8 @@ type run struct {
 	watching sync.WaitGroup
 	lives    *lives     // of watching
 	telling  sync.Mutex // held while Options.Progress is told
+
+	coordination *coordination.Load // nil: none
 
 	mu     sync.Mutex
 	phase  string
@@ -145,10 +149,14 @@ func (r *run) work(ctx context.Context) (err error) {
 	watch, stop := context.WithCancel(context.Background())
 	defer r.watching.Wait()
 	defer stop()
+	if err := r.startCoordination(ctx); err != nil {
+		return err
+	}
 	r.timeline = workload.NewTimeline() // what the cluster took to form is no window without a write
 	r.load, err = workload.Start(workload.Options{Driver: r.o.Driver, Addresses: r.cluster.Addresses(), Recorder: r.recorder, Timeline: r.timeline,
 		Seed: r.o.Plan.Seed, Clients: r.o.Clients, Rate: r.o.Rate, Hot: r.o.Hot, Spread: r.o.Spread, Prefix: r.prefix()})
 	if err != nil {
+		r.finishCoordination()
 		return err
 	}
 	r.watching.Go(func() { r.watchLeader(watch) })
@@ -159,6 +167,7 @@ func (r *run) work(ctx context.Context) (err error) {
 	r.load.Stop()
 	r.result.Length = r.timeline.Now()
 	r.result.Load = r.timeline.Summary()
+	r.finishCoordination()
 	if ctx.Err() == nil {
 		r.verify(ctx)
 		stop()

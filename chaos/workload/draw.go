@@ -169,11 +169,11 @@ func (d *drawer) transaction() operation {
 	switch n := d.Below(10); {
 	case n < 4:
 		c := history.Compare{Key: hot, Target: history.ModRevision, Relation: history.Equal, Number: int64(d.seen[hot])}
-		if c.Number == 0 {
+		if c.Number == 0 && !d.claims.EtcdAPI {
 			c.Target, c.Relation = history.Version, history.Greater
 		}
 		t.Compares, t.Then, t.Else = []history.Compare{c}, []history.Step{put(hot), put(pair)}, []history.Step{get(hot), get(pair)}
-	case n < 6:
+	case n < 6 || d.claims.EtcdAPI:
 		all := history.Step{Kind: history.Get, Key: d.prefix + "pair-", End: history.PrefixEnd(d.prefix + "pair-")}
 		t.Then = []history.Step{put(key), put(pair), all}
 	case n < 8: // the comparison inside must not see the write before it

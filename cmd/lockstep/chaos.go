@@ -38,7 +38,8 @@ func newChaos() *cobra.Command {
 		GroupID: groupStudy,
 		Args:    group,
 		Long: `Start a cluster of real processes on loopback, use all of its APIs while faults happen, heal it, read everything back, and check the
-history of all operations. The results are in DIR/TIME; DIR/last points to the newest.
+history of all operations. Watchers, leases and locks run next to the other clients and are verified, too.
+The results are in DIR/TIME; DIR/last points to the newest.
 
 The faults are drawn from the seed and written to plan.yaml, which --plan repeats. --plan also accepts plans of the simulator.
 
@@ -50,6 +51,7 @@ concurrent); 3 a recovery took longer than --recovery-max.`,
   lockstep chaos --faults all,-disk --recovery-max 3s
   sudo lockstep chaos --network namespaces
   lockstep chaos --plan reports/chaos/last/plan.yaml
+  lockstep chaos --driver lockstep-etcd
   lockstep chaos --driver etcd
   lockstep chaos --driver kv-http --start-command './store --id $NODE --listen $LISTEN --peers $PEERS --data $DIR'
   lockstep chaos --target 10.0.0.1:8081,10.0.0.2:8081,10.0.0.3:8081`,
@@ -67,6 +69,7 @@ concurrent); 3 a recovery took longer than --recovery-max.`,
 	f := c.Flags()
 	typed.PathVar(f, &s.File, "plan", "", "inject the faults in this file (-: from stdin)")
 	f.IntVar(&s.Rate, "rate", chaos.RateDefault, "operations per second of all clients together")
+	f.BoolVar(&s.Coordination, "coordination", true, "also run and verify watchers, leases and locks")
 	f.DurationVar(&s.RecoveryMax, "recovery-max", 0, "exit with code 3 if a recovery takes longer; 0: no limit")
 	f.TextVar(&s.DiskSize, "disk-size", host.Size(0), "give each node a file system of its own in memory, of this `size`, to be filled; needs root and Linux (default: none)")
 	typed.PathVar(f, &s.Dir, "out", filepath.Join("reports", "chaos"), "directory for the results")
@@ -78,7 +81,7 @@ concurrent); 3 a recovery took longer than --recovery-max.`,
 // addChaosStore adds the flags that say whose store it is about.
 func addChaosStore(c *cobra.Command, s *chaos.Settings) {
 	f := c.Flags()
-	f.StringVar(&s.Driver, "driver", chaos.DriverNative, "the store: lockstep, kv-http, etcd, or the path of a driver program")
+	f.StringVar(&s.Driver, "driver", chaos.DriverNative, "the store: lockstep, lockstep-etcd (through etcd's API), kv-http, etcd, or the path of a driver program")
 	f.StringVar(&s.Start, "start-command", "", "the shell command that runs a node of another store, which finds $NODE, $DIR, $LISTEN and others in its environment")
 	f.StringVar(&s.Claims, "claims", "", "what a kv-http store promises beyond the statuses: "+strings.Join(kvhttp.ClaimNames(), ", "))
 	f.StringSliceVar(&s.Targets, "target", nil, "use the cluster that runs at these client addresses, and start none")
@@ -100,6 +103,8 @@ func chaosStore(c *cobra.Command, s *chaos.Settings) error {
 		return usage(c, errors.New("--target names running nodes, which are outside the namespaces: omit --network"))
 	case len(s.Targets) > plan.NodesMax:
 		return usage(c, fmt.Errorf("--target has %d addresses, and %d is the most", len(s.Targets), plan.NodesMax))
+	case (starts || targets) && s.Driver == chaos.DriverEtcdAPI:
+		return usage(c, errors.New("--driver lockstep-etcd starts its own nodes: use --driver etcd with --target or --start-command"))
 	case starts && s.Driver == chaos.DriverNative:
 		return usage(c, errors.New("--start-command is for other stores: add --driver kv-http, or the path of a program"))
 	case s.Driver == chaos.DriverHTTP && !starts && !targets:

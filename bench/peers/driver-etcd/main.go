@@ -1,5 +1,5 @@
 // Command driver-etcd speaks for etcd, through its Go client, in the protocol of docs/chaos-other-stores.md. `lockstep chaos
-// --driver etcd` starts it.
+// --driver etcd` starts it, and so does `--driver lockstep-etcd`, for Lockstep's nodes.
 //
 // It shares no code with Lockstep: with the main module in its build, etcd would be built with Lockstep's versions of raft and gRPC,
 // and would not be the etcd that others run.

@@ -17,6 +17,10 @@ type question struct {
 
 	IfExists   *bool   `json:"if_exists"`
 	IfRevision *uint64 `json:"if_revision"`
+
+	// Of a txn.
+	If         []compare
+	Then, Else []step
 }
 
 func (q *question) key() string   { return q.Key + string(q.Key64) }

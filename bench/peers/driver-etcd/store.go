@@ -66,6 +66,8 @@ func (s *store) answer(ctx context.Context, q *question) map[string]any {
 		a, err = s.get(ctx, q)
 	case q.Kind == "put" || q.Kind == "delete":
 		a, err = s.write(ctx, q)
+	case q.Kind == "txn":
+		a, err = s.transact(ctx, q)
 	default:
 		a["outcome"] = "refused"
 	}

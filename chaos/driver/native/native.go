@@ -57,7 +57,8 @@ func New(binary, cluster string, flags []string) *Native {
 
 // Claims says what docs/api.md says.
 func (n *Native) Claims() driver.Claims {
-	return driver.Claims{Store: "lockstep", Revisions: history.Contract, Conditions: true, Stale: true, ExactlyOnce: true, Orderly: true, Transactions: true}
+	return driver.Claims{Store: "lockstep", Revisions: history.Contract, Conditions: true, Stale: true, ExactlyOnce: true, Orderly: true, Transactions: true,
+		Coordination: true}
 }
 
 // Command returns the command line of `lockstep serve`. LOCKSTEP_ variables of the harness do not reach the nodes.

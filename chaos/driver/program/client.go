@@ -181,6 +181,11 @@ func (c *client) Do(ctx context.Context, o history.Operation, at int) (history.O
 	return a.result, err
 }
 
+// Transact sends a transaction like any other operation. Only the driver for etcd gets some, from native.Etcd.
+func (c *client) Transact(ctx context.Context, o history.Operation, at int) (history.Operation, error) {
+	return c.Do(ctx, o, at)
+}
+
 // status asks how the only node is.
 func (c *client) status(ctx context.Context) (driver.State, error) {
 	id, asked := c.begin(history.Operation{})

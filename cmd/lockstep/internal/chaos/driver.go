@@ -23,19 +23,24 @@ import (
 const (
 	DriverNative = "lockstep"
 	DriverHTTP   = "kv-http"
+	// DriverEtcdAPI is Lockstep's nodes with the clients of the program driverEtcd.
+	DriverEtcdAPI = "lockstep-etcd"
 )
+
+const driverEtcd = "etcd"
 
 // peersDir holds the programs that `make peers` builds, next to the binary.
 const peersDir = "peers"
 
 // driver makes the one that the settings name, for a plan.
 func (s *Settings) driver(p *faults.Plan) (driver.Driver, error) {
+	nodes := native.New(s.Binary, fmt.Sprintf("chaos-%d", p.Seed), nodeFlags(p))
 	switch s.Driver {
 	case DriverNative:
 		if len(s.Targets) > 0 {
 			return kvhttp.New("lockstep", kvhttp.Lockstep, ""), nil // its gRPC addresses are not known
 		}
-		return native.New(s.Binary, fmt.Sprintf("chaos-%d", p.Seed), nodeFlags(p)), nil
+		return nodes, nil
 	case DriverHTTP:
 		d, err := kvhttp.Parse(s.Claims)
 		if err != nil {
@@ -51,6 +56,9 @@ func (s *Settings) driver(p *faults.Plan) (driver.Driver, error) {
 	if err != nil {
 		return nil, exit.Wrap(exit.Usage, "see docs/chaos-other-stores.md", err)
 	}
+	if s.Driver == DriverEtcdAPI {
+		return native.Etcd{Native: nodes, Clients: d}, nil
+	}
 	if !d.Starts() && len(s.Targets) == 0 {
 		return nil, exit.New(exit.Usage, "add --start-command or --target", "driver %s does not know how to start a node", s.Driver)
 	}
@@ -62,12 +70,16 @@ func (s *Settings) program() (string, error) {
 	if strings.ContainsRune(s.Driver, filepath.Separator) {
 		return s.Driver, nil
 	}
-	path := filepath.Join(filepath.Dir(s.Binary), peersDir, "driver-"+s.Driver)
+	name := s.Driver
+	if name == DriverEtcdAPI {
+		name = driverEtcd
+	}
+	path := filepath.Join(filepath.Dir(s.Binary), peersDir, "driver-"+name)
 	if _, err := os.Stat(path); errors.Is(err, fs.ErrNotExist) {
-		if s.Driver == "etcd" {
+		if name == driverEtcd {
 			return "", exit.New(exit.Usage, "run `make peers`", "etcd is not built")
 		}
-		return "", exit.New(exit.Usage, "use lockstep, kv-http, etcd, or the path of a program, as in ./"+s.Driver, "there is no driver %q", s.Driver)
+		return "", exit.New(exit.Usage, "use lockstep, lockstep-etcd, kv-http, etcd, or the path of a program, as in ./"+s.Driver, "there is no driver %q", s.Driver)
 	}
 	return path, nil
 }

@@ -8,6 +8,7 @@ import (
 	"text/tabwriter"
 	"time"
 
+	"github.com/lockstepdb/lockstep/chaos/coordination"
 	"github.com/lockstepdb/lockstep/chaos/run"
 	"github.com/lockstepdb/lockstep/chaos/workload"
 	"github.com/lockstepdb/lockstep/internal/human"
@@ -19,7 +20,7 @@ func (s *Settings) print(r *run.Result, dir string) {
 	row := func(name, format string, args ...any) { fmt.Fprintf(t, "%s\t%s\n", name, fmt.Sprintf(format, args...)) }
 	total := r.Load.Total
 	leases := ""
-	if s.Driver == DriverNative && len(s.Targets) == 0 {
+	if (s.Driver == DriverNative || s.Driver == DriverEtcdAPI) && len(s.Targets) == 0 {
 		leases = fmt.Sprintf(", lease reads %v", r.Options.Plan.Node.LeaseReads)
 	}
 	row("seed", "%d, %d nodes%s", r.Options.Plan.Seed, r.Options.Plan.Nodes, leases)
@@ -34,6 +35,9 @@ func (s *Settings) print(r *run.Result, dir string) {
 		row("nodes held", "%s", most)
 	}
 	row("check", "%s: %s operations on %s keys in %v", r.Check.Verdict, human.Thousands(r.Check.Checked), human.Thousands(r.KeysChecked()), short(r.CheckTook))
+	for _, c := range r.Checks() {
+		row(c.Name, "%s: %s", c.Verdict, c.Detail)
+	}
 	t.Flush()
 	s.printOperations(r)
 	s.printFaults(r)
@@ -141,16 +145,22 @@ type summary struct {
 	CheckedVerdict string                     `json:"history_verdict"`
 	Faults         []run.Kind                 `json:"faults"`
 	Usage          []run.Usage                `json:"usage"`
+	EtcdVerdict    string                     `json:"etcd_format_verdict,omitempty"`
+	coordination.Report
 }
 
 func summaryOf(r *run.Result, dir string) summary {
 	c := r.Load.Total.Counts
+	etcd := ""
+	if r.EtcdCheck != nil {
+		etcd = r.EtcdCheck.Verdict.String()
+	}
 	return summary{Verdict: r.Verdict().String(), Failures: append([]string{}, r.Failures...), Unchecked: append([]string{}, r.Unchecked...), Dir: dir,
 		Replay: r.Options.Command, Seed: r.Options.Plan.Seed, Nodes: r.Options.Plan.Nodes, Seconds: r.Length.Seconds(), Operations: c.All(),
 		Outcomes: map[string]int{"done": c.Done, "condition-failed": c.ConditionFailed, "refused": c.Refused, "unknown": c.Unknown},
 		ByKind:   r.Load.ByKind, ByWay: r.Load.ByWay, CalmPerSecond: r.Calm(), MedianNS: r.Load.Total.Latencies.Quantile(.5), P99NS: r.Load.Total.Latencies.Quantile(.99),
 		LongestNS: r.Load.Longest.Length(), WorstRecovery: r.WorstRecovery(), Contended: r.Contended, KeysRead: r.KeysRead,
-		CheckedVerdict: r.Check.Verdict.String(), Faults: r.Kinds(), Usage: r.Usage}
+		CheckedVerdict: r.Check.Verdict.String(), Faults: r.Kinds(), Usage: r.Usage, EtcdVerdict: etcd, Report: r.Coordination}
 }
 
 func (s *Settings) printJSON(r *run.Result, dir string) error {

@@ -130,7 +130,8 @@ func (s *Settings) writePlans(p *faults.Plan, dir string) error {
 func (s *Settings) options(d driver.Driver, p *faults.Plan, dir string, show *progress.Line) run.Options {
 	return run.Options{Driver: d, Plan: p, Dir: dir, Targets: s.Targets, Containers: s.Containers,
 		Command: s.replay(dir), Clients: s.Clients, Rate: s.Rate, Hot: hotKeys, Spread: spreadKeys,
-		Memory: int64(s.DiskSize), FullAt: segmentBytes - 1, Reserve: diskReserve,
+		Coordination: s.Coordination,
+		Memory:       int64(s.DiskSize), FullAt: segmentBytes - 1, Reserve: diskReserve,
 		Progress: func(p run.Progress) { show.Show(p.Phase, line(p)) }}
 }
 
@@ -145,6 +146,9 @@ func (s *Settings) replay(dir string) string {
 	}
 	if s.Rate != RateDefault {
 		text += fmt.Sprintf(" --rate %d", s.Rate)
+	}
+	if !s.Coordination {
+		text += " --coordination=false"
 	}
 	if s.DiskSize > 0 {
 		text += fmt.Sprintf(" --disk-size %v", s.DiskSize)

@@ -31,6 +31,7 @@ type Settings struct {
 	Containers []string
 	// Load.
 	Clients, Rate int
+	Coordination  bool // watchers, leases and locks, too
 	Network       Network
 	// DiskSize gives each node a file system of its own in memory; 0: none.
 	DiskSize host.Size

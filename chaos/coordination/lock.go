@@ -1,0 +1,172 @@
+package coordination
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"hash/maphash"
+	"path"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/lockstepdb/lockstep/cluster/client"
+	"github.com/lockstepdb/lockstep/cluster/client/recipes"
+	"github.com/lockstepdb/lockstep/internal/wait"
+	"github.com/lockstepdb/lockstep/linearizability"
+	"github.com/lockstepdb/lockstep/linearizability/history"
+	"github.com/lockstepdb/lockstep/linearizability/verdict"
+)
+
+const (
+	lockPrefix = ownPrefix + "lock/"
+	// guardedSuffix makes a lock's name into the key that its holders write.
+	guardedSuffix = "-guarded"
+	lockTTL       = 2 * time.Second
+	// staleWritesMax bounds the writes of a holder whose keep-alives have stopped: enough for several TTLs.
+	staleWritesMax = 100
+)
+
+// hold is one time that a client got a lock.
+type hold struct {
+	worker          int
+	lock, key       string
+	fence           uint64
+	asked, acquired time.Duration
+	writes          []fencedWrite
+}
+
+// fencedWrite is a put on condition that the lock is still held.
+type fencedWrite struct {
+	value    string // unique
+	sent     time.Duration
+	outcome  history.Outcome
+	revision uint64
+}
+
+// runHold takes a lock, writes under its fence and releases it. Some holders stop their keep-alives instead and continue to write, as a process does that
+// was paused, until the fence rejects them.
+func (l *Load) runHold(r *round, c *client.Client) {
+	ctx, holder, writes := l.working, c, 1+r.Below(4)
+	stalls := r.Below(8) == 0
+	if stalls {
+		var err error
+		if holder, err = client.New(client.Config{Addresses: l.o.Addresses, Timeout: callTimeout}); err != nil {
+			return
+		}
+	}
+	h := hold{worker: r.worker, lock: fmt.Sprint(lockPrefix, r.worker%locks), asked: l.now()}
+	held, err := recipes.Lock(ctx, holder, h.lock, recipes.Options{TTL: lockTTL})
+	h.acquired = l.now()
+	if stalls {
+		_ = holder.Close() // revokes nothing
+		writes = staleWritesMax
+	}
+	if err != nil {
+		return
+	}
+	h.key, h.fence = string(held.Key()), held.Revision()
+	for i := range writes {
+		w := fencedWrite{value: fmt.Sprintf("%d-%d-%d", r.worker, r.number, i), sent: l.now()}
+		result, err := c.Txn().If(held.Holds()).Then(client.OpPut([]byte(h.lock+guardedSuffix), []byte(w.value))).Commit(ctx)
+		switch {
+		case errors.Is(err, client.ErrRefused):
+			w.outcome = history.Refused
+		case err != nil:
+			w.outcome = history.Unknown
+		case result.Succeeded:
+			w.outcome, w.revision = history.Done, result.Revision
+			l.locked(func() { l.report.Locks.Accepted++ })
+		default:
+			w.outcome = history.ConditionFailed
+			l.locked(func() { l.report.Locks.Rejected++ })
+		}
+		h.writes = append(h.writes, w)
+		if w.outcome == history.ConditionFailed || !wait.For(ctx, r.duration(0, 2*pollPause)) {
+			break
+		}
+	}
+	if !stalls && l.running.Err() == nil {
+		_ = held.Release() // otherwise its lease ends it
+	}
+	l.locked(func() { l.holds = append(l.holds, h) })
+}
+
+func (r *Locks) check(holds []hold, log *changeLog) {
+	r.Acquired = len(holds)
+	r.add(verifyFence(holds, log))
+	for _, k := range linearizability.Check(context.Background(), lockHistory(holds, log.deleted), linearizability.Options{}).Keys {
+		if k.Contradiction != nil {
+			r.add(errors.New(k.Contradiction.Sentence))
+		}
+		r.require(k.Verdict == verdict.Linearizable, "the check of the lock model is undecided: "+k.Reason)
+	}
+}
+
+// verifyFence follows each lock's queue through the log. A write may pass the fence only while its client's key is the oldest one, and the log must
+// agree with the outcome that the client got.
+func verifyFence(holds []hold, log *changeLog) error {
+	type attempt struct {
+		*hold
+		fencedWrite
+	}
+	pending := map[uint64]attempt{} // by the hash of the value
+	for i := range holds {
+		for _, w := range holds[i].writes {
+			pending[maphash.String(hashSeed, w.value)] = attempt{&holds[i], w}
+		}
+	}
+	queues := map[string][]event{}
+	for _, e := range log.events {
+		if !strings.HasPrefix(e.key, lockPrefix) {
+			continue
+		}
+		lock, guarded := strings.CutSuffix(e.key, guardedSuffix)
+		if !guarded {
+			if lock = path.Dir(e.key); e.deletes() {
+				queues[lock] = slices.DeleteFunc(queues[lock], func(q event) bool { return q.key == e.key })
+			} else {
+				queues[lock] = append(queues[lock], e)
+			}
+			continue
+		}
+		a, sent := pending[e.item.value]
+		delete(pending, e.item.value)
+		switch queue := queues[lock]; {
+		case !sent || a.outcome != history.Unknown && a.revision != e.revision:
+			return fmt.Errorf("%v passed the fence, but no client got that result", e)
+		case len(queue) == 0:
+			return fmt.Errorf("%v passed with fence %d while the lock was free", e, a.fence)
+		case queue[0].key != a.key || queue[0].revision != a.fence:
+			return fmt.Errorf("%v passed with fence %d while the holder had fence %d", e, a.fence, queue[0].revision)
+		}
+	}
+	for _, a := range pending {
+		if a.outcome == history.Done && a.revision <= log.complete {
+			return fmt.Errorf("a write with fence %d was acknowledged at revision %d, and no watcher saw it", a.fence, a.revision)
+		}
+	}
+	return nil
+}
+
+// lockHistory is for the checker's lock model. A lock that ends with its lease has no call that releases it. So each release is the interval in which
+// the lock provably ended: after the holder's last accepted write was sent, and before the delete of its key was seen.
+func lockHistory(holds []hold, deleted map[string]deletion) *history.History {
+	all := &history.History{}
+	for _, h := range holds {
+		release := history.Operation{Client: int32(h.worker), Kind: history.Release, Key: h.lock, Value: history.Of(h.key), Invoke: int64(h.asked), Return: history.Forever}
+		acquire := release
+		acquire.Kind, acquire.Outcome, acquire.Revision, acquire.Return = history.Acquire, history.Done, h.fence, int64(h.acquired)
+		for _, w := range h.writes {
+			if w.outcome == history.Done {
+				release.Invoke = int64(w.sent)
+			}
+		}
+		if d, seen := deleted[h.key]; seen {
+			release.Outcome, release.Return = history.Done, max(release.Invoke, int64(d.seen))
+		}
+		all.Operations = append(all.Operations, acquire, release)
+	}
+	all.Sort()
+	return all
+}

@@ -1,0 +1,59 @@
+package coordination
+
+import (
+	"testing"
+
+	"github.com/lockstepdb/lockstep/linearizability/history"
+	"github.com/stretchr/testify/require"
+)
+
+func TestTheLogMustBeWhatWasWritten(t *testing.T) {
+	h := &history.History{Operations: []history.Operation{
+		{Kind: history.Put, Key: "a", Value: history.Of("acknowledged"), Outcome: history.Done, Revision: 1, Invoke: 1, Return: 2},
+		{Kind: history.Put, Key: "b", Value: history.Of("unknown"), Invoke: 3, Return: history.Forever},
+		{Kind: history.Put, Key: "b", Value: history.Of("refused"), Outcome: history.Refused, Invoke: 3, Return: 4},
+		{Kind: history.Put, Key: "b", Value: history.Of("conditional"), Condition: history.Condition{Kind: history.MustExist}, Invoke: 3, Return: history.Forever},
+		{Kind: history.Transact, Outcome: history.Done, Revision: 4, Invoke: 5, Return: 6, Transaction: &history.Transaction{Kind: history.Steps,
+			Then: []history.Step{{Kind: history.Delete, Key: "a", End: "c"}}, Answered: true, Succeeded: true, Results: []history.StepResult{{Deleted: 2}}}},
+		{Kind: history.Put, Key: "b", Value: history.Of("later"), Invoke: 7, Return: history.Forever},
+	}}
+	a, b, own := created("a", "acknowledged", 1), created("b", "unknown", 2), created(ownPrefix+"x", "", 3)
+	p := newReplay(h, []event{a, b, own, deleteOf(a, 4), deleteOf(b, 4)}, 0)
+	require.NoError(t, p.run(true))
+	require.Equal(t, map[int]uint64{1: 2}, p.guess)
+	require.Equal(t, 3, p.compared)
+	require.NoError(t, newReplay(h, []event{a}, 0).run(false), "a run that was cut short")
+
+	const unexplained = "no recorded write explains"
+	for name, c := range map[string]struct {
+		events []event
+		want   string
+	}{
+		"wrong value":        {[]event{created("a", "x", 1)}, "wrong value"},
+		"refused":            {[]event{a, created("b", "refused", 2)}, unexplained},
+		"failed condition":   {[]event{a, created("b", "conditional", 2)}, unexplained},
+		"before it was sent": {[]event{a, created("b", "later", 2)}, unexplained},
+		"phantom delete":     {[]event{a, deleteOf(a, 2)}, unexplained},
+		"applied twice":      {[]event{a, b, own, deleteOf(a, 4), deleteOf(b, 4), created("b", "unknown", 5)}, unexplained},
+		"half a revision":    {[]event{a, b, own, deleteOf(a, 4)}, "missed the delete of b"},
+		"the last write":     {[]event{a, b, own}, "acknowledged at revision 4"},
+	} {
+		finds(t, c.want, newReplay(h, c.events, 0).run(true), name)
+	}
+}
+
+func TestEachDeleteOfUnknownOutcomeExplainsOneRevision(t *testing.T) {
+	const offset = 1
+	h := &history.History{Operations: []history.Operation{
+		{Kind: history.Delete, Key: "a", Condition: history.Condition{Kind: history.RevisionEquals, Revision: 1 + offset}, Return: history.Forever},
+		{Kind: history.Delete, Key: "a", Return: history.Forever},
+	}}
+	var events []event
+	for at := uint64(1); at < 6; at += 2 {
+		h.Operations = append(h.Operations, history.Operation{Kind: history.Put, Key: "a", Value: history.Of("v"), Outcome: history.Done, Revision: at + offset})
+		events = append(events, created("a", "v", at), deleteOf(created("a", "v", at), at+1))
+	}
+	p := newReplay(h, events, offset)
+	require.ErrorContains(t, p.run(true), "the delete of a at revision 6, which no recorded write explains")
+	require.Equal(t, map[int]uint64{0: 2 + offset, 1: 4 + offset}, p.guess)
+}

@@ -1,0 +1,218 @@
+package coordination
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"iter"
+	"slices"
+	"strings"
+	"sync"
+	"sync/atomic"
+	"time"
+
+	"github.com/lockstepdb/lockstep/cluster/client"
+)
+
+const (
+	// watchTimeMax bounds how long a watcher runs before it is verified and forgotten. Most meet a few faults in that time.
+	watchTimeMax = 20 * time.Second
+	// A watcher begins up to so many revisions before the newest one, or after it.
+	pastRevisionsMax   = 10_000
+	futureRevisionsMax = 200
+)
+
+// recordLog is the watcher of all keys. Without it nothing can be verified, so its end stops the load.
+func (l *Load) recordLog(batches iter.Seq2[client.WatchBatch, error]) {
+	defer l.stopRunning()
+	counts := &l.report.Watches
+	l.locked(func() { counts.Watchers++ })
+	for from, err := range batches {
+		b := batchOf(from)
+		switch {
+		case err == nil:
+			err = l.log.add(b, l.now())
+		case l.running.Err() != nil:
+			return
+		case compacted(err, l.log.revision()+1):
+			l.locked(func() { counts.Reason = "the watcher of all keys fell behind the store's history: lower --rate" })
+			return
+		default:
+			err = fmt.Errorf("ended after revision %d: %w", l.log.revision(), err)
+		}
+		if err != nil {
+			l.locked(func() { counts.add(fmt.Errorf("the watcher of all keys %w", err)) })
+			return
+		}
+		l.locked(func() { counts.count(b) })
+	}
+}
+
+func (w *Watches) count(b batch) {
+	if w.Events += len(b.events); len(b.events) == 0 {
+		w.Progress++
+	}
+}
+
+// watch is what a watcher asked for, and what it got.
+type watch struct {
+	prefix            string
+	since             uint64 // 0: from now on
+	previous          bool
+	noPuts, noDeletes bool
+	node              string // empty: any, and another one after a failure
+	known             uint64 // a revision that existed before the watch began
+
+	batches []batch
+	reached atomic.Uint64 // the highest revision of the batches
+}
+
+func (w *watch) String() string {
+	if w.since == 0 {
+		return fmt.Sprintf("a watcher of %q that began after revision %d", w.prefix, w.known)
+	}
+	return fmt.Sprintf("a watcher of %q from revision %d", w.prefix, w.since)
+}
+
+func (l *Load) drawWatch(r *round) *watch {
+	w := &watch{prefix: pick(r, "", "hot-", "hot-00", "key-", "key-001", "pair-", ownPrefix), previous: r.Below(2) == 0, known: l.log.revision()}
+	w.since = pick(r, 0, w.known+1-min(w.known, uint64(r.Below(pastRevisionsMax))), w.known+1+uint64(r.Below(futureRevisionsMax)))
+	filter := r.Below(8)
+	w.noPuts, w.noDeletes = filter == 0, filter == 1
+	if r.Below(3) == 0 { // left to itself, a client keeps all its watches on one node
+		w.node = pick(r, l.o.Addresses...)
+	}
+	return w
+}
+
+func (w *watch) options() []client.WatchOption {
+	var options []client.WatchOption
+	for _, one := range []struct {
+		asked  bool
+		option client.WatchOption
+	}{{w.since > 0, client.Since(w.since)}, {w.previous, client.WithPrevious()}, {w.noPuts, client.DeletesOnly()}, {w.noDeletes, client.PutsOnly()},
+		{w.node != "", client.Node(w.node)}} {
+		if one.asked {
+			options = append(options, one.option)
+		}
+	}
+	return options
+}
+
+func (w *watch) wants(e event) bool {
+	return strings.HasPrefix(e.key, w.prefix) && (e.deletes() && !w.noDeletes || !e.deletes() && !w.noPuts)
+}
+
+// runWatch watches for a while and verifies what came.
+func (l *Load) runWatch(r *round, c *client.Client) {
+	w, length := l.drawWatch(r), r.duration(time.Second, watchTimeMax)
+	l.locked(func() { l.open[w] = struct{}{} })
+	defer l.locked(func() { delete(l.open, w) })
+
+	ctx, cancel := context.WithCancel(l.running)
+	var timer sync.WaitGroup
+	timer.Go(func() { // a watcher that has fallen silent must not pass: it ends only when it has what the log has by then
+		defer cancel()
+		select {
+		case <-time.After(length):
+		case <-l.working.Done():
+		case <-ctx.Done():
+		}
+		for _, e := range slices.Backward(l.log.since(w.since)) {
+			if w.wants(e) {
+				until(ctx, func() bool { return w.reached.Load() >= e.revision })
+				return
+			}
+		}
+	})
+	var ended error
+	for b, err := range c.WatchBatches(ctx, []byte(w.prefix), w.options()...) {
+		if err != nil {
+			if ctx.Err() == nil {
+				ended = err
+			}
+			break
+		}
+		w.batches = append(w.batches, batchOf(b))
+		w.reached.Store(max(w.reached.Load(), b.Revision))
+	}
+	cancel()
+	timer.Wait()
+	if len(w.batches) == 0 && !errors.Is(ended, client.ErrCompacted) { // no node served it
+		return
+	}
+
+	reached := w.reached.Load()
+	if reached >= w.since && !until(l.running, func() bool { return l.log.revision() >= reached }) {
+		return
+	}
+	err := w.verify(&l.log, ended)
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	counts := &l.report.Watches
+	counts.Watchers++
+	for _, b := range w.batches {
+		counts.count(b)
+	}
+	if err != nil {
+		counts.add(fmt.Errorf("%v %w", w, err))
+	} else if errors.Is(ended, client.ErrCompacted) {
+		counts.Compacted++
+	}
+}
+
+// verify compares the batches with a log that has all their revisions. ended is the error that the watch ended with by itself, if any.
+func (w *watch) verify(log *changeLog, ended error) error {
+	complete := max(w.since, 1) - 1
+	if w.since == 0 && len(w.batches) > 0 {
+		first := w.batches[0]
+		if complete = first.revision; len(first.events) > 0 {
+			complete = first.events[0].revision - 1
+		}
+		if complete < w.known {
+			return fmt.Errorf("began in the past, at revision %d", complete)
+		}
+	}
+	rest := log.since(complete + 1)
+	for _, b := range w.batches {
+		if err := b.follows(complete); err != nil {
+			return err
+		}
+		var want []event
+		for complete = max(complete, b.revision); len(rest) > 0 && rest[0].revision <= complete; rest = rest[1:] {
+			if e := rest[0]; w.wants(e) {
+				if !w.previous {
+					e.previous = 0
+				}
+				want = append(want, e)
+			}
+		}
+		if err := difference(b.events, want); err != nil {
+			return fmt.Errorf("%w, in the batch up to revision %d", err, b.revision)
+		}
+	}
+	// A watcher that is tied to a node may end with it.
+	if ended != nil && !compacted(ended, complete+1) && (w.node == "" || errors.Is(ended, client.ErrCompacted)) {
+		return fmt.Errorf("ended after revision %d: %w", complete, ended)
+	}
+	return nil
+}
+
+// difference describes the first one.
+func difference(got, want []event) error {
+	for i, e := range want {
+		switch {
+		case i == len(got):
+			return fmt.Errorf("missed %v", e)
+		case got[i] == e:
+		case got[i].String() == e.String():
+			return fmt.Errorf("got %v with a wrong value, version or previous value", e)
+		default:
+			return fmt.Errorf("got %v instead of %v", got[i], e)
+		}
+	}
+	if len(got) > len(want) {
+		return fmt.Errorf("got %v as one event too many", got[len(want)])
+	}
+	return nil
+}

@@ -1,0 +1,42 @@
+package run
+
+import (
+	"context"
+
+	"github.com/lockstepdb/lockstep/chaos/coordination"
+)
+
+// startCoordination starts watchers, leases and locks, or notes why there are none.
+func (r *run) startCoordination(ctx context.Context) (err error) {
+	switch {
+	case !r.o.Coordination:
+		r.result.Coordination = coordination.Skipped("switched off")
+	case !r.o.Driver.Claims().Coordination || r.cluster.Foreign():
+		r.result.Coordination = coordination.Skipped("they need Lockstep nodes that this run starts")
+	default:
+		o := coordination.Options{Seed: r.o.Plan.Seed, EtcdAPI: r.o.Driver.Claims().EtcdAPI}
+		for _, a := range r.cluster.Addresses() {
+			o.Addresses = append(o.Addresses, a.GRPC)
+		}
+		r.coordination, err = coordination.Start(ctx, o)
+	}
+	return err
+}
+
+func (r *run) finishCoordination() {
+	if r.coordination != nil {
+		r.coordination.Finish(verifyTimeout)
+	}
+}
+
+// concludeCoordination makes their findings those of the run.
+func (r *run) concludeCoordination() {
+	for _, row := range r.result.Coordination.Rows() {
+		for _, v := range row.Violations {
+			r.fail("%s: %s", row.Name, v)
+		}
+		if row.Verdict == coordination.NotChecked {
+			r.result.Unchecked = append(r.result.Unchecked, row.Name+": "+row.Reason)
+		}
+	}
+}
