@@ -165,6 +165,7 @@ cross: tools # the code fits every platform, tests included, and the static bina
 		echo "type-check for $$p"; \
 		GOOS=$${p%/*} GOARCH=$${p#*/} CGO_ENABLED=0 $(TOOLS)/typecheck ./... || exit 1; \
 	done
+	GOOS=windows GOARCH=amd64 CGO_ENABLED=0 $(TOOLS)/typecheck ./cluster/client/recipes # and the client, without its tests, which start nodes
 	CGO_ENABLED=0 $(GO) build -trimpath -o /dev/null ./cmd/lockstep
 
 no-replace: # what is built is what the module proxy serves

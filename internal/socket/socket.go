@@ -20,7 +20,7 @@ const smallBytesMax = 64 << 10
 // Wrap returns a connection that behaves as c does, and owns it. One that is not TCP is returned as it is.
 func Wrap(c net.Conn) net.Conn {
 	tcp, ok := c.(*net.TCPConn)
-	if !ok {
+	if !ok || !hasSystemCalls {
 		return c
 	}
 	raw, err := tcp.SyscallConn()

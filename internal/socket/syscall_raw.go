@@ -7,6 +7,8 @@ import (
 	"unsafe"
 )
 
+const hasSystemCalls = true
+
 func read(fd int, b []byte) (int, error)  { return transfer(syscall.SYS_READ, fd, b) }
 func write(fd int, b []byte) (int, error) { return transfer(syscall.SYS_WRITE, fd, b) }
 
