@@ -79,8 +79,7 @@ func (c *Config) route(address string) (target string, options []grpc.DialOption
 	dialer := net.Dialer{Timeout: max(acceptMin, c.ConnectTimeout)}
 	return lookupScheme + ":///" + address, append(options, grpc.WithResolvers(lookups{c.lookup}),
 		grpc.WithContextDialer(func(ctx context.Context, address string) (net.Conn, error) {
-			conn, err := dialer.DialContext(ctx, "tcp", address)
-			return socket.Wrap(conn), err
+			return socket.Dial(ctx, &dialer, address, keepaliveTimeout)
 		}))
 }
 
