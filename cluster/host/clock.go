@@ -47,7 +47,7 @@ func (c *clock) time(nanos int64) time.Time {
 	return c.origin.Add(time.Duration(nanos - c.suspended.Load()))
 }
 
-// refresh returns for how long the machine was suspended since the last call. One goroutine calls it.
+// refresh returns for how long the machine was suspended since the last call. Only turns call it, one at a time.
 func (c *clock) refresh() time.Duration {
 	// This order: a pause between the two readings makes a suspend look shorter, never longer.
 	system, err := c.system()

@@ -36,7 +36,7 @@ func (d *disk) appended() {
 	}
 }
 
-// drop has the log up to an index dropped. It is called from one goroutine, with indexes that never fall.
+// drop has the log up to an index dropped. Only turns call it, one at a time, with indexes that never fall.
 func (d *disk) drop(index uint64) {
 	d.compact.Store(index)
 	d.attend()

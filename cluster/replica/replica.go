@@ -18,7 +18,7 @@ type Config struct {
 	ElectionNanos int64
 }
 
-// Replica is one member of a cluster with its clients' requests. It is for one goroutine.
+// Replica is one member of a cluster with its clients' requests. It is for one goroutine at a time.
 type Replica struct {
 	config Config
 	node   *cluster.Node

@@ -28,7 +28,7 @@ type Handler interface {
 	Verify(peer Hello) error
 	// Refused reports a handshake that this node began and that one of the two refused; peer is the node that it wanted to reach.
 	Refused(peer uint64, r *Refusal)
-	// Receive takes messages from a peer; it owns them.
+	// Receive takes messages from a peer; it owns them. It may call Send, Forward and SetPeers. Until it returns, the link reads nothing and answers no ping.
 	Receive(from uint64, messages []*raftpb.Message)
 	// Unreachable says that messages to the peer were or may have been dropped; once per episode.
 	Unreachable(peer uint64)
