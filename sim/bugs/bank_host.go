@@ -30,9 +30,14 @@ func HostBugs() []Bug {
 	w.host.queue.push(cluster.Event{Kind: cluster.EventPersisted, ID: appends[len(appends)-1].ID})
 	time.Sleep(50 * time.Millisecond)
 `},
-				{"cluster/host/writer.go", `	w.host.metrics.observeAppend(appends, w.host.Now()-began)
-	w.host.queue.push(cluster.Event{Kind: cluster.EventPersisted, ID: appends[len(appends)-1].ID})
-`, `	w.host.metrics.observeAppend(appends, w.host.Now()-began)
+				{"cluster/host/writer.go", `	w.host.disk.appended()
+	persisted := cluster.Event{Kind: cluster.EventPersisted, ID: appends[len(appends)-1].ID}
+	if len(w.wake) > 0 { // the next write must not wait for a turn
+		w.host.queue.push(persisted)
+	} else {
+		w.host.queue.deliver(func(i *replica.Inbox) { i.Event(persisted) })
+	}
+`, `	w.host.disk.appended()
 `},
 			},
 		},
