@@ -38,6 +38,7 @@ const (
 	directBufferBytes = 64 << 10
 	directKeepalive   = 2 * time.Second  // a direct stream sends something in at least every second of these intervals
 	directSilentMax   = 5                // intervals in which nothing arrives, until it is closed
+	unacknowledgedMax = 5 * time.Second  // until the kernel gives up sent bytes; above peerSilenceMax, since a peer that does not read counts too
 	inlineBytesMax    = 32 << 10         // queued bytes that the caller of Send writes itself; more would hold the node up
 	noticeDelayMax    = time.Millisecond // see noticeDelay
 

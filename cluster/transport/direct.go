@@ -123,6 +123,9 @@ func readPacket(in *bufio.Reader, bytesMax int, account *inbound) ([]byte, error
 	}
 	n := int64(binary.LittleEndian.Uint32(header))
 	if n > int64(bytesMax) {
+		if account != nil {
+			return nil, account.refuse("it announced a packet of more than %d bytes", bytesMax)
+		}
 		return nil, &ProtocolError{Text: fmt.Sprintf("a packet of %d bytes; at most %d are accepted", n, bytesMax)}
 	}
 	if account != nil {

@@ -40,5 +40,6 @@
 //   - A received message is decoded into memory of its own.
 //   - A peer that has moved is found at the address that it reports, and where it was told to be in SetPeers otherwise.
 //   - A peer that does not answer pings for peerSilenceMax loses its connections and is dialled again. A single connection that
-//     goes silent while pings are answered is replaced after directSilentMax intervals of directKeepalive.
+//     goes silent while pings are answered is replaced after unacknowledgedMax, or if a proxy acknowledges its bytes, after
+//     directSilentMax intervals of directKeepalive.
 package transport

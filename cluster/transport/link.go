@@ -105,6 +105,9 @@ func (l *link) session(parent context.Context) (connected bool, err error) {
 	}
 	defer conn.Close()
 	l.opened(conn.traces)
+	if _, direct := conn.stream.(*directStream); !direct && l.kind == Bulk {
+		l.peer.t.log.Info("the link to a peer uses gRPC, which takes more CPU time: the peer is an earlier release, or a proxy is in between", "peer", l.peer.id)
+	}
 	defer l.peer.counters[l.kind].connected.Add(-1)
 	var reading sync.WaitGroup
 	defer reading.Wait() // after cancel, which runs first

@@ -28,12 +28,12 @@ var errOnlyGRPC = errors.New("transport: the peer accepts no direct stream")
 func (t *Transport) dialDirect(ctx context.Context, node uint64, address string, k LinkKind) (s *directStream, err error) {
 	handshake, cancel := context.WithTimeoutCause(ctx, handshakeTimeout, errHandshakeLate)
 	defer cancel()
-	raw, err := new(net.Dialer).DialContext(handshake, "tcp", address)
+	raw, err := socket.Dial(handshake, new(net.Dialer), address, unacknowledgedMax)
 	if err != nil {
 		return nil, err
 	}
 	inTime := context.AfterFunc(handshake, func() { raw.Close() })
-	under := &backlogConn{Conn: socket.Wrap(raw)}
+	under := &backlogConn{Conn: raw}
 	conn, _, err := t.dialling(node).ClientHandshake(handshake, address, under)
 	if err == nil {
 		err = offerDirect(conn, k)
