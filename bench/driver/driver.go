@@ -20,6 +20,8 @@ type Server string
 const (
 	// Lockstep is a cluster of Lockstep.
 	Lockstep Server = "lockstep"
+	// LockstepEtcd is one that is reached at its addresses for etcd's API.
+	LockstepEtcd Server = "lockstep-etcd"
 	// GRPCEcho, HTTPEcho and TCPEcho are the servers of package echo.
 	GRPCEcho Server = "grpc-echo"
 	HTTPEcho Server = "http-echo"
@@ -58,6 +60,8 @@ var Drivers = []Driver{
 	{"lockstep-grpc", "Lockstep's Go client, one gRPC call an operation", Lockstep, true, true, openUnary},
 	{"lockstep-stream", "Lockstep's Go client by the pipelined stream", Lockstep, true, true, openStream},
 	{"lockstep-http", "Lockstep's HTTP API", Lockstep, true, false, openLockstepHTTP},
+	{"lockstep-etcd", "Lockstep through etcd's API, by the same client as etcd", LockstepEtcd, true, true, openEtcd},
+	{"lockstep-etcd-leader", "the same, always at the node that leads", LockstepEtcd, true, true, openEtcdLeader},
 	{"etcd", "etcd's gRPC API; `make peers` builds the server", Etcd, true, true, openEtcd},
 	{"etcd-leader", "the same, always at the node that leads", Etcd, true, true, openEtcdLeader},
 	{"kv-http", "any store with PUT, GET and DELETE of /v1/KEY", Foreign, false, false, openHTTP},

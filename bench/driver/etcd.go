@@ -3,6 +3,7 @@ package driver
 import (
 	"context"
 	"errors"
+	"math"
 	"sync/atomic"
 	"time"
 
@@ -69,7 +70,8 @@ func (e *etcd) call(ctx context.Context, c etcdpb.KVClient, o *workload.Operatio
 		}
 		return a, err
 	case workload.List, workload.NextPage:
-		r, err := c.Range(ctx, &etcdpb.RangeRequest{Key: o.Key, RangeEnd: o.End, Limit: int64(o.Count), Revision: int64(o.Revision)}, option)
+		r, err := c.Range(ctx, &etcdpb.RangeRequest{Key: o.Key, RangeEnd: o.End, Limit: int64(o.Count), Revision: int64(o.Revision)}, option,
+			grpc.MaxCallRecvMsgSize(math.MaxInt32))
 		a.Revision, a.Found = uint64(r.GetHeader().GetRevision()), len(r.GetKvs()) == o.Count
 		return a, err
 	case workload.Txn:

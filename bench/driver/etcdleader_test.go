@@ -2,11 +2,7 @@ package driver_test
 
 import (
 	"context"
-	"fmt"
 	"net"
-	"net/http"
-	"net/http/httptest"
-	"strings"
 	"sync/atomic"
 	"testing"
 
@@ -22,6 +18,7 @@ import (
 // member is a node of etcd that counts what it is asked.
 type member struct {
 	etcdpb.UnimplementedKVServer
+	etcdpb.UnimplementedMaintenanceServer
 	leads, broken atomic.Bool
 	asked         atomic.Int32
 }
@@ -34,12 +31,12 @@ func (m *member) Put(context.Context, *etcdpb.PutRequest) (*etcdpb.PutResponse, 
 	return &etcdpb.PutResponse{}, nil
 }
 
-func (m *member) ServeHTTP(w http.ResponseWriter, _ *http.Request) {
-	leads := 0
+func (m *member) Status(context.Context, *etcdpb.StatusRequest) (*etcdpb.StatusResponse, error) {
+	s := &etcdpb.StatusResponse{Header: &etcdpb.ResponseHeader{MemberId: 1}}
 	if m.leads.Load() {
-		leads = 1
+		s.Leader = 1
 	}
-	fmt.Fprintf(w, "# TYPE etcd_server_is_leader gauge\netcd_server_is_leader %d\netcd_server_leader_changes_seen_total 1\n", leads)
+	return s, nil
 }
 
 func startMember(t *testing.T, m *member) driver.Address {
@@ -47,11 +44,10 @@ func startMember(t *testing.T, m *member) driver.Address {
 	require.NoError(t, err)
 	s := grpc.NewServer()
 	etcdpb.RegisterKVServer(s, m)
+	etcdpb.RegisterMaintenanceServer(s, m)
 	go s.Serve(l)
 	t.Cleanup(s.Stop)
-	h := httptest.NewServer(m)
-	t.Cleanup(h.Close)
-	return driver.Address{HTTP: strings.TrimPrefix(h.URL, "http://"), GRPC: l.Addr().String()}
+	return driver.Address{GRPC: l.Addr().String()}
 }
 
 func TestEtcdAtItsLeader(t *testing.T) {

@@ -45,7 +45,11 @@ func (l lockstep) Do(ctx context.Context, o *workload.Operation) (a load.Answer)
 	switch o.Kind {
 	case workload.List, workload.NextPage:
 		page, err := l.Range(ctx, nil, client.From(o.Key), client.To(o.End), client.Limit(o.Count), client.AtRevision(o.Revision))
-		a.Found, a.Revision = len(page.Items) == o.Count, page.Revision
+		left := o.Count - len(page.Items)
+		for ; err == nil && left > 0 && page.More; left -= len(page.Items) { // a page has at most 1 MiB
+			page, err = l.Range(ctx, nil, client.From(o.Key), client.To(o.End), client.Limit(left), page.Next())
+		}
+		a.Found, a.Revision = left == 0, page.Revision
 		return store.Answered(a, err)
 	case workload.Txn:
 		t := l.Txn()

@@ -108,6 +108,7 @@ var Mixes = []Mix{
 	{Name: "e", Text: "YCSB E: 95% ranges of up to 100 keys, 5% inserts", List: .95, Insert: .05, Span: 100, Varied: true, Keys: Zipfian},
 	{Name: "f", Text: "YCSB F: half reads, half read-modify-writes", Read: .5, Modify: .5, Keys: Zipfian},
 	{Name: "list", Text: "ranges of 1,000 keys", List: 1, Span: 1000, Keys: Uniform},
+	{Name: "list-10k", Text: "ranges of 10,000 keys", List: 1, Span: 10_000, Keys: Uniform},
 	{Name: "pages", Text: "three pages of 100 keys at one revision", Pages: 1, Span: 100, Keys: Uniform},
 	{Name: "txn", Text: "transactions that compare a key and put three", Txn: 1, Span: 3, Keys: Uniform},
 	{Name: "clear", Text: "100 new keys in a transaction, then their range deleted", Clear: 1, Span: 100, Keys: Uniform},

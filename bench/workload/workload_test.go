@@ -164,7 +164,7 @@ func TestHotspot(t *testing.T) {
 func TestMixes(t *testing.T) {
 	for _, m := range Mixes {
 		require.InDelta(t, 1, m.Read+m.Update+m.Insert+m.Modify+m.Cycle+m.List+m.Pages+m.Txn+m.Clear, 1e-9, m.Name)
-		s := made(t, Options{Mix: m.Name, Keys: 1000}).Source(1, 0)
+		s := made(t, Options{Mix: m.Name, Keys: 10_000}).Source(1, 0)
 		steps := 0
 		for range 20_000 {
 			steps += s.Next().Count

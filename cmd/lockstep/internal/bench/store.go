@@ -28,8 +28,9 @@ const (
 
 // syncsSeries count the syncs of a node's log, by what the node runs.
 var syncsSeries = map[benchdriver.Server]string{
-	benchdriver.Lockstep: "lockstep_log_sync_duration_seconds_count",
-	benchdriver.Etcd:     "etcd_disk_wal_fsync_duration_seconds_count",
+	benchdriver.Lockstep:     "lockstep_log_sync_duration_seconds_count",
+	benchdriver.LockstepEtcd: "lockstep_log_sync_duration_seconds_count",
+	benchdriver.Etcd:         "etcd_disk_wal_fsync_duration_seconds_count",
 }
 
 // store is one that was started, or one that runs elsewhere.
@@ -73,7 +74,9 @@ func (s *Settings) startStore(ctx context.Context, one *Subject, dir string, cut
 	}
 	for _, a := range c.Addresses() {
 		own := benchdriver.Address{HTTP: a.HTTP, GRPC: a.GRPC}
-		if !isNative { // its command was told of one address for clients
+		if st.server == benchdriver.LockstepEtcd {
+			own.GRPC = a.Etcd
+		} else if !isNative { // its command was told of one address for clients
 			own.GRPC = a.HTTP
 		}
 		st.addresses = append(st.addresses, own)
@@ -84,12 +87,16 @@ func (s *Settings) startStore(ctx context.Context, one *Subject, dir string, cut
 // nodeDriver says how the nodes of a subject's store are started, and how many.
 func (s *Settings) nodeDriver(one *Subject) (driver.Driver, int, error) {
 	switch one.Driver.Server {
-	case benchdriver.Lockstep:
+	case benchdriver.Lockstep, benchdriver.LockstepEtcd:
 		binary := s.Binary
 		if one.Where != "" {
 			binary = one.Where
 		}
-		return native.New(binary, "bench", nil), s.Nodes, nil
+		d := native.New(binary, "bench", nil)
+		if one.Driver.Server == benchdriver.LockstepEtcd {
+			return native.Etcd{Native: d, Clients: d}, s.Nodes, nil // the clients are the benchmark's own
+		}
+		return d, s.Nodes, nil
 	case benchdriver.GRPCEcho:
 		return &process{name: one.Name, command: s.echo("grpc")}, 1, nil
 	case benchdriver.HTTPEcho:

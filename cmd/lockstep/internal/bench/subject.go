@@ -74,5 +74,5 @@ func (s *Subject) addresses() []driver.Address {
 
 // Leads says that the store is started here and can say which of its nodes leads.
 func (s *Subject) Leads() bool {
-	return (s.Driver.Server == driver.Lockstep || s.Driver.Server == driver.Etcd) && len(s.addresses()) == 0
+	return (s.Driver.Server == driver.Lockstep || s.Driver.Server == driver.LockstepEtcd || s.Driver.Server == driver.Etcd) && len(s.addresses()) == 0
 }
