@@ -72,7 +72,8 @@ func TestEtcdClientsOfAFollower(t *testing.T) {
 	for _, m := range g.members[:3] {
 		m.config.Peers = m.config.Peers[:3:3]
 	}
-	c, ctx := g.start().follower().etcd(), t.Context()
+	follower := g.start().follower()
+	c, ctx := follower.etcd(), t.Context()
 
 	t.Run("serializable reads see what the node has acknowledged", func(t *testing.T) {
 		for range 20 {
@@ -123,6 +124,22 @@ func TestEtcdClientsOfAFollower(t *testing.T) {
 				return slices.Equal(want, got)
 			})
 		}
+	})
+	t.Run("without a quorum serializable reads work, unless they require a leader", func(t *testing.T) {
+		for _, m := range g.members {
+			if m != follower {
+				m.kill()
+			}
+		}
+		eventually(t, "it knows no leader", func() bool { return follower.host.Status().Role.Leader == 0 })
+		q := &pb.RangeRequest{Key: []byte("k"), Serializable: true}
+		_, err := c.Range(ctx, q)
+		require.NoError(t, err)
+		strict := metadata.AppendToOutgoingContext(ctx, rpctypes.MetadataRequireLeaderKey, rpctypes.MetadataHasLeader)
+		_, err = c.Range(strict, q)
+		require.ErrorIs(t, err, rpctypes.ErrGRPCNoLeader)
+		_, err = received[pb.WatchResponse](c.Watch(strict))
+		require.ErrorIs(t, err, rpctypes.ErrGRPCNoLeader)
 	})
 }
 
