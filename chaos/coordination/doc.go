@@ -9,5 +9,6 @@
 //   - The log shows when the keys of a lease were deleted (lease.go), and who held a lock at each fenced write (lock.go).
 //
 // A starved machine can hide a violation, but can't make one up. What must not happen early is measured from before a request was sent until after its
-// effect was seen. What must not happen late is measured in the time during which a leader provably committed writes (uptime.go).
+// effect was seen. What must not happen late is measured in the time during which a leader provably committed writes (uptime.go). The one
+// exception is the timeout of Load.Finish, within which watchers must catch up with a healed cluster.
 package coordination
