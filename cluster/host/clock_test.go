@@ -2,9 +2,11 @@ package host
 
 import (
 	"errors"
+	"log/slog"
 	"testing"
 	"time"
 
+	"github.com/lockstepdb/lockstep/cluster"
 	"github.com/lockstepdb/lockstep/internal/boottime"
 	"github.com/stretchr/testify/require"
 )
@@ -24,6 +26,20 @@ func TestTheClockCountsSuspend(t *testing.T) {
 	require.GreaterOrEqual(t, c.now()-before, int64(time.Hour-time.Minute))
 	require.Less(t, c.refresh(), time.Minute, "a suspend counts once")
 	require.Zero(t, c.time(c.nanos(deadline)).Sub(deadline)) // by the monotonic clock: the wall clock may be corrected meanwhile
+}
+
+// A keep-alive may come before the next tick.
+func TestALeaderNoticesASuspendInItsNextTurn(t *testing.T) {
+	slept := int64(0)
+	c, err := newClock(func() (int64, error) {
+		now, err := boottime.Nanos()
+		return now + slept, err
+	})
+	require.NoError(t, err)
+	l := loop{host: &Host{clock: c, log: slog.New(slog.DiscardHandler)}, role: cluster.Role{State: cluster.Leader}}
+	slept = int64(time.Hour)
+	now, _ := l.readClocks(false)
+	require.InDelta(t, slept, now, float64(time.Minute))
 }
 
 // A suspend shorter than suspendMin is noise, but many of them add up.

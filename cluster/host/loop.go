@@ -92,10 +92,11 @@ func (l *loop) turn() {
 	}
 }
 
-// readClocks takes the time of a turn. Whether the machine was suspended must be known in each turn for a lease; otherwise once a tick is enough.
+// readClocks takes the time of a turn. A leader must know in each one whether the machine was suspended: for lease reads, and so that
+// the suspend is not charged to a lease that was renewed after it. For others once a tick is enough.
 func (l *loop) readClocks(tick bool) (now, wall int64) {
 	h := l.host
-	if tick || h.config.Raft.LeaseReads && l.role.State == cluster.Leader {
+	if tick || l.role.State == cluster.Leader {
 		if slept := h.clock.refresh(); slept > 0 {
 			h.log.Warn("the machine was suspended", "for", slept.Round(time.Millisecond))
 		}
