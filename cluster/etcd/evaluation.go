@@ -29,6 +29,7 @@ type evaluation struct {
 	before, after uint64   // revisions; 0 is the empty store's
 	writes        []*kv.Op // so far
 	keys          int      // read so far
+	reserved      bool     // there is memory for txnKeysMax
 }
 
 // readsOnly says that neither branch writes, and whether there are ranges and all of them are serializable.
@@ -133,11 +134,24 @@ func (e *evaluation) readAt(r kv.Range, revision uint64) (kv.RangeResult, error)
 	if r.Revision = revision; revision == 0 {
 		return kv.RangeResult{}, nil
 	}
-	result, err := e.read(e.ctx, &r)
-	if e.keys += len(result.Items); e.keys > txnKeysMax {
-		return kv.RangeResult{}, errTxnReadsTooMuch
+	if err := e.reserve(&r); err != nil {
+		return kv.RangeResult{}, err
 	}
+	result, err := e.node.Range(&r)
+	e.keys += len(result.Items)
 	return result, err
+}
+
+// reserve waits for memory once, for all that may follow. Transactions that held some and waited for more would wait for each other.
+func (e *evaluation) reserve(r *kv.Range) error {
+	switch keys, err := e.keysAbove(r, unreservedKeysMax-e.keys); {
+	case e.keys+keys > txnKeysMax:
+		return errTxnReadsTooMuch
+	case keys == 0 || e.reserved:
+		return err
+	}
+	e.reserved = true
+	return e.node.ReserveKeys(e.ctx, txnKeysMax)
 }
 
 // contains says whether a key is in a range, given as in kv.Range.

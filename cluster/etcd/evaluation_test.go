@@ -1,6 +1,9 @@
 package etcd
 
 import (
+	"context"
+	"fmt"
+	"slices"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -88,4 +91,30 @@ func TestAnEvaluationFindsTheResponseOfTheStore(t *testing.T) {
 			}
 		}
 	})
+}
+
+// reservingNode counts reservations.
+type reservingNode struct {
+	storeNode
+	reservations int
+}
+
+func (n *reservingNode) ReserveKeys(context.Context, int) error {
+	n.reservations++
+	return nil
+}
+
+func TestAnEvaluationReservesMemoryOnce(t *testing.T) {
+	const keys = unreservedKeysMax + 1
+	n := &reservingNode{storeNode: newStoreNode(t)}
+	for i := range keys {
+		n.apply(kv.Command{Kind: kv.Put, Key: fmt.Append(nil, "k", i)})
+	}
+	for limit, want := range map[int]int{10: 0, keys / 2: 1, keys: 1} {
+		n.reservations = 0
+		e := evaluation{service: &service{node: n}, ctx: t.Context(), before: keys, after: keys}
+		_, err := e.txn(&kv.Txn{Then: slices.Repeat([]kv.Op{{Kind: kv.OpRange, Range: &kv.Range{Key: []byte("k"), End: []byte("l"), Limit: limit}}}, 3)})
+		require.NoError(t, err)
+		require.Equal(t, want, n.reservations, "three ranges of %d keys", limit)
+	}
 }

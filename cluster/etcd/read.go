@@ -69,20 +69,30 @@ func (s *service) catchUp(ctx context.Context) {
 
 // read reads a range, once there is memory for its keys.
 func (s *service) read(ctx context.Context, r *kv.Range) (kv.RangeResult, error) {
-	if len(r.End) > 0 && !r.CountOnly && (r.Limit == 0 || r.Limit > unreservedKeysMax) {
-		counted, err := s.node.Range(&kv.Range{Key: r.Key, End: r.End, Revision: r.Revision, CountOnly: true})
-		keys := int(counted.Count)
-		if r.Limit > 0 {
-			keys = min(keys, r.Limit)
-		}
-		if keys > unreservedKeysMax {
-			err = s.node.ReserveKeys(ctx, keys)
-		}
-		if err != nil {
-			return kv.RangeResult{}, err
-		}
+	keys, err := s.keysAbove(r, unreservedKeysMax)
+	if keys > 0 {
+		err = s.node.ReserveKeys(ctx, keys)
+	}
+	if err != nil {
+		return kv.RangeResult{}, err
 	}
 	return s.node.Range(r)
+}
+
+// keysAbove returns how many keys a range would return if that is above a bound, otherwise 0. A single key never is.
+func (s *service) keysAbove(r *kv.Range, bound int) (int, error) {
+	if len(r.End) == 0 || r.CountOnly || r.Limit > 0 && r.Limit <= bound {
+		return 0, nil
+	}
+	counted, err := s.node.Range(&kv.Range{Key: r.Key, End: r.End, Revision: r.Revision, CountOnly: true})
+	keys := int(counted.Count)
+	if r.Limit > 0 {
+		keys = min(keys, r.Limit)
+	}
+	if err != nil || keys <= bound {
+		return 0, err
+	}
+	return keys, nil
 }
 
 // page answers Range.
