@@ -153,6 +153,11 @@ func (s leaseService) LeaseTimeToLive(ctx context.Context, q *pb.LeaseTimeToLive
 			return nil, err
 		}
 		out.Keys = m.LeaseKeys(uint64(q.ID), nil, math.MaxInt)
+		for _, key := range out.Keys { // one may have been attached since
+			if err := s.node.Permit(ctx, &pb.RangeRequest{Key: key}); err != nil {
+				return nil, err
+			}
+		}
 	}
 	return out, stillServing(m)
 }
