@@ -20,7 +20,7 @@ import (
 
 type options struct {
 	etcd, etcdctl, lockstep, docs string
-	only                          string
+	module, only                  string
 	seed                          uint64
 	lasts                         time.Duration
 	requests, differences, shown  int
@@ -41,7 +41,8 @@ func main() {
 	flag.StringVar(&o.etcdctl, "etcdctl", "bin/peers/etcdctl", "the binary of etcdctl")
 	flag.StringVar(&o.lockstep, "lockstep", "bin/lockstep", "the binary of Lockstep")
 	flag.StringVar(&o.docs, "docs", "", "a page that must hold the table")
-	flag.StringVar(&o.only, "only", "", "run one part: etcdctl, recipes, or random requests to one or three nodes")
+	flag.StringVar(&o.module, "module", "bench/peers", "the Go module in which clientv3's examples are built")
+	flag.StringVar(&o.only, "only", "", "run one part: etcdctl, recipes, random requests to one or three nodes, or examples, which runs in no other way")
 	flag.Uint64Var(&o.seed, "seed", 1, "what the random requests are made from")
 	flag.DurationVar(&o.lasts, "for", 30*time.Second, "how long to send them to one node, and to three")
 	flag.IntVar(&o.requests, "requests", 0, "stop after this many; 0 is no bound")
@@ -59,8 +60,11 @@ func main() {
 
 func run(ctx context.Context, o *options) error {
 	chosen := slices.DeleteFunc(slices.Clone(parts), func(p part) bool { return o.only != "" && o.only != p.name })
+	if o.only == "examples" { // not among the others, since it downloads and compiles
+		chosen = []part{{o.only, 3, runExamples}}
+	}
 	if len(chosen) == 0 {
-		return fmt.Errorf("--only %s: use etcdctl, recipes, one or three", o.only)
+		return fmt.Errorf("--only %s: use etcdctl, recipes, examples, one or three", o.only)
 	}
 	var t table
 	for _, part := range chosen {
