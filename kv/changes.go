@@ -32,13 +32,27 @@ type ChangeReader struct {
 
 // Changes reads what changed after a revision, which may be one that does not exist yet. It returns a *CompactedError if the store can't be read at that
 // revision any more, or ErrReleased. Safe for concurrent use.
-func (m *Machine) Changes(after uint64) (ChangeReader, error) {
+func (m *Machine) Changes(after uint64) (ChangeReader, error) { return m.changes(after, false) }
+
+// RetainedChanges is like Changes, but reaches back to OldestChange. Nodes with the same state may differ in that.
+func (m *Machine) RetainedChanges(after uint64) (ChangeReader, error) { return m.changes(after, true) }
+
+// OldestChange is the revision from which this node has all changes. That is Compacted, or the next one if that revision was very large or came by a
+// snapshot. Safe for concurrent use.
+func (m *Machine) OldestChange() uint64 {
+	if floor := m.floor.Load(); floor != noHistory && m.bareFloor.Load() < floor {
+		return floor
+	}
+	return m.compacted() + 1
+}
+
+func (m *Machine) changes(after uint64, retained bool) (ChangeReader, error) {
 	r := ChangeReader{machine: m, after: after, end: m.history.complete.Load().end}
 	r.next = m.history.search(after, r.end)
 	// Only now: what was forgotten during the search was taken for older than it is.
 	if m.Released() {
 		r.err = ErrReleased
-	} else if floor := m.compacted(); after < floor {
+	} else if floor := m.compacted(); after < floor && (!retained || after+1 < m.OldestChange()) {
 		r.err = &CompactedError{Requested: after, Oldest: floor}
 	}
 	return r, r.err

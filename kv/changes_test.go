@@ -136,6 +136,11 @@ func TestChangesAgainstThePlainList(t *testing.T) {
 				read = l.m.Revision()
 			},
 			"": func(t *rapid.T) {
+				oldest := l.m.OldestChange()
+				retained, err := l.m.RetainedChanges(oldest - 1)
+				require.NoError(t, err)
+				requireChanges(t, l.after(oldest-1), &retained)
+
 				after := rapid.Uint64Range(0, l.m.Revision()+2).Draw(t, "after")
 				r, err := l.m.Changes(after)
 				if after < l.m.Compacted() {
@@ -147,6 +152,47 @@ func TestChangesAgainstThePlainList(t *testing.T) {
 			},
 		})
 	})
+}
+
+func TestChangesAtTheFloor(t *testing.T) {
+	const keys = 10
+	deleted := func(valueBytes int) *Machine {
+		m, _ := upgraded(t, Options{}, DefaultLimits())
+		for i := range byte(keys) {
+			apply(t, m, &Command{Kind: Put, Key: []byte{'k', i}, Value: make([]byte, valueBytes)})
+		}
+		apply(t, m, transaction(opDelete("k", "l")))
+		apply(t, m, &Command{Kind: Compact, Revision: keys + 1})
+		rest(m.Maintain)
+		return m
+	}
+	m := deleted(1)
+	_, err := m.RetainedChanges(keys - 1)
+	require.Equal(t, &CompactedError{keys - 1, keys + 1}, err)
+	r, err := m.RetainedChanges(keys)
+	require.NoError(t, err)
+	for range keys {
+		require.True(t, r.Next() && r.Deleted())
+	}
+
+	apply(t, m, &Command{Kind: Put, Key: []byte("k")})
+	m.raiseFloor(1<<20, 1, m.logMillis+2) // the store is idle until its history has ended
+	rest(m.Maintain)
+	require.Equal(t, []uint64{keys + 2, keys + 2}, []uint64{m.Compacted(), m.OldestChange()})
+
+	late, err := New(Options{})
+	require.NoError(t, err)
+	for range keys + 1 {
+		apply(t, late, &Command{Kind: Put, Key: []byte("k")})
+	}
+	limits := DefaultLimits()
+	apply(t, late, &Command{Kind: Upgrade, Limits: &limits})
+
+	for name, m := range map[string]*Machine{"from a snapshot": throughSnapshot(t, deleted(1)), "too large": deleted(floorBytesMax / keys), "before the history began": late} {
+		_, err := m.RetainedChanges(keys)
+		require.Equal(t, &CompactedError{keys, keys + 1}, err, name)
+		require.Zero(t, m.retained, name)
+	}
 }
 
 // A reader beside the writer gets each revision completely and once, or is told that the floor has overtaken it.

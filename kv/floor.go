@@ -31,10 +31,24 @@ func (s *store) compacted() uint64 {
 	return s.revision.Load()
 }
 
+// floorBytesMax bounds what is kept of the floor's own revision: to delete many keys and then compact must free their memory.
+const floorBytesMax = 8 << 20
+
+// keepsFloor decides whether the writes of the floor's own revision stay, once all before them are forgotten. No read needs them, but etcd's clients
+// watch from that revision. They are not part of the state, and snapshots don't have them.
+func (s *store) keepsFloor() bool {
+	floor := s.floor.Load()
+	if s.retained > s.historyBytes+s.written+floorBytesMax {
+		s.bareFloor.Store(floor)
+	}
+	return s.bareFloor.Load() < floor
+}
+
 // compact raises the floor to a revision that is committed. The first time it is the beginning of the history.
 func (s *store) compact(revision uint64) {
 	if s.floor.Load() == noHistory {
 		s.written = 0
+		s.bareFloor.Store(revision)
 	} else if revision <= s.floor.Load() {
 		return
 	}

@@ -103,6 +103,7 @@ func (s *store) restoreHistory(c *cursor, revision uint64) (why string) {
 	}
 	s.revision.Store(floor)
 	s.floor.Store(floor)
+	s.bareFloor.Store(floor)
 	return ""
 }
 

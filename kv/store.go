@@ -27,6 +27,8 @@ type store struct {
 	lost     atomic.Uint64 // ranges that are being read at a revision below this one were too slow
 
 	floor atomic.Uint64 // the oldest revision that can be read, or noHistory
+	// bareFloor is the last floor whose own writes this node lacks, all or some; see keepsFloor. It is set before the first of them is forgotten.
+	bareFloor atomic.Uint64
 
 	// The rest is the writer's alone.
 	keys, dataBytes int64     // with the writes that are not committed
@@ -238,14 +240,14 @@ func (s *store) commit(revision uint64) {
 	s.forget(forgetMax)
 }
 
-// forget drops writes from the history that are not above the floor and that no range needs, at most so many, and with a delete what was left of the
+// forget drops writes from the history that are not above the floor and that no range or watch needs, at most so many, and with a delete what was left of the
 // key. It returns whether there are more.
 func (s *store) forget(writes int) (more bool) {
 	h := &s.history
 	for ; h.begin < h.end; writes-- {
 		w := h.at(h.begin)
 		now, was := w.now.Load(), w.was.Load()
-		if now.modRevision > s.compacted() {
+		if now.modRevision > s.compacted() || now.modRevision == s.floor.Load() && s.keepsFloor() {
 			return false
 		}
 		needed := now.modRevision > s.needed.Load()

@@ -30,6 +30,7 @@ func checkStore(t require.TestingT, s *store) {
 
 // checkForgotten has a store without a history or readers forget all that it can: nothing is left.
 func checkForgotten(t require.TestingT, s *store) {
+	s.bareFloor.Store(s.compacted()) // the floor's own writes, too
 	for s.forget(10) || s.clean(10) {
 		checkStore(t, s)
 	}

@@ -10,6 +10,7 @@ import (
 	"sync"
 
 	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
+	"go.etcd.io/etcd/api/v3/mvccpb"
 	"go.etcd.io/etcd/api/v3/v3rpc/rpctypes"
 	"google.golang.org/grpc"
 
@@ -45,6 +46,7 @@ type watcher struct {
 	changes Watcher
 	cancel  context.CancelFunc
 	silent  bool // its filters leave no event
+	atFloor bool // it began at the compacted revision
 	awaited bool // by the barrier; guarded by watchStream.mu
 }
 
@@ -180,6 +182,7 @@ func WatchRequest(q *pb.WatchCreateRequest) watch.Request {
 	r.NoPuts, r.NoDeletes = slices.Contains(q.Filters, pb.WatchCreateRequest_NOPUT), slices.Contains(q.Filters, pb.WatchCreateRequest_NODELETE)
 	if q.StartRevision > 0 {
 		r.From = uint64(max(q.StartRevision-1, 1))
+		r.AtFloor = q.StartRevision > 1 // 1 is before the store's first revision
 	}
 	return r
 }
@@ -197,6 +200,7 @@ func (w *watchStream) subscribe(ctx context.Context, one *watcher) (revision uin
 	if one.changes, err = w.node.Watch(ctx, r); err != nil {
 		return w.node.Machine().Revision(), err
 	}
+	one.atFloor = r.AtFloor && r.From <= w.node.Machine().Compacted()
 	first, err := one.changes.Next()
 	if err != nil {
 		one.changes.Close()
@@ -208,7 +212,7 @@ func (w *watchStream) subscribe(ctx context.Context, one *watcher) (revision uin
 
 // compacted ends a watch whose changes are gone. Clients watch again from the revision that it names, so it is the first one whose changes are there.
 func (w *watchStream) compacted(id int64) *pb.WatchResponse {
-	return &pb.WatchResponse{Header: w.bare(), WatchId: id, Canceled: true, CompactRevision: revisionOut(w.node.Machine().Compacted() + 1)}
+	return &pb.WatchResponse{Header: w.bare(), WatchId: id, Canceled: true, CompactRevision: revisionOut(w.node.Machine().OldestChange())}
 }
 
 // resumable says whether another node, or this one later, continues a watch.
@@ -325,6 +329,15 @@ func (w *watcher) hasStarted(revision uint64) bool {
 	return w.request.StartRevision <= revisionOut(revision)
 }
 
+// events at the compacted revision have no previous values, as in etcd: those were compacted.
+func (w *watcher) events(changes []*kv.Change) []*mvccpb.Event {
+	events := Events(changes, w.request.PrevKv)
+	for i := 0; w.atFloor && i < len(events) && events[i].Kv.ModRevision == w.request.StartRevision; i++ {
+		events[i].PrevKv = nil
+	}
+	return events
+}
+
 // sendEvents sends one response, or its fragments. The caller holds mu.
 func (w *watchStream) sendEvents(one *watcher, changes []*kv.Change, revision uint64) {
 	for len(changes) > 0 {
@@ -332,7 +345,7 @@ func (w *watchStream) sendEvents(one *watcher, changes []*kv.Change, revision ui
 		if one.request.Fragment {
 			n = fragmentLength(changes)
 		}
-		w.send(&pb.WatchResponse{Header: w.header(revision), WatchId: one.id, Events: Events(changes[:n], one.request.PrevKv), Fragment: n < len(changes)})
+		w.send(&pb.WatchResponse{Header: w.header(revision), WatchId: one.id, Events: one.events(changes[:n]), Fragment: n < len(changes)})
 		changes = changes[n:]
 	}
 }

@@ -11,14 +11,20 @@ import (
 	"path/filepath"
 	"slices"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/require"
 	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
+	"go.etcd.io/etcd/api/v3/mvccpb"
 	"go.etcd.io/etcd/api/v3/v3rpc/rpctypes"
 	"google.golang.org/grpc"
+	"google.golang.org/grpc/codes"
+	"google.golang.org/grpc/credentials"
 	"google.golang.org/grpc/credentials/insecure"
 	"google.golang.org/grpc/metadata"
+	"google.golang.org/grpc/status"
 
+	"github.com/lockstepdb/lockstep/cluster/certificate/certificatetest"
 	"github.com/lockstepdb/lockstep/cluster/server"
 	"github.com/lockstepdb/lockstep/cluster/server/access"
 	"github.com/lockstepdb/lockstep/cluster/storage/vfs"
@@ -43,8 +49,10 @@ type etcdClient struct {
 	pb.AuthClient
 }
 
-func (m *member) etcd() etcdClient {
-	c, err := grpc.NewClient(m.host.listeners.Etcd.Addr().String(), grpc.WithTransportCredentials(insecure.NewCredentials()),
+func (m *member) etcd() etcdClient { return m.etcdWith(insecure.NewCredentials()) }
+
+func (m *member) etcdWith(security credentials.TransportCredentials) etcdClient {
+	c, err := grpc.NewClient(m.host.listeners.Etcd.Addr().String(), grpc.WithTransportCredentials(security),
 		grpc.WithDefaultCallOptions(grpc.MaxCallRecvMsgSize(64<<20)))
 	require.NoError(m.t, err)
 	m.t.Cleanup(func() { c.Close() })
@@ -102,6 +110,29 @@ func TestEtcdClientsOfAFollower(t *testing.T) {
 		deleted, err := c.DeleteRange(ctx, &pb.DeleteRangeRequest{Key: []byte("l"), RangeEnd: []byte("m"), PrevKv: true})
 		require.NoError(t, err)
 		require.Len(t, deleted.PrevKvs, 3)
+	})
+	t.Run("a watch from the compacted revision gets its delete", func(t *testing.T) {
+		deleted, err := c.DeleteRange(ctx, &pb.DeleteRangeRequest{Key: []byte("k")})
+		require.NoError(t, err)
+		floor := deleted.Header.Revision
+		_, err = c.Compact(ctx, &pb.CompactionRequest{Revision: floor})
+		require.NoError(t, err)
+		from := func(revision int64) (r *pb.WatchResponse) {
+			watch, err := c.Watch(t.Context())
+			require.NoError(t, err)
+			q := &pb.WatchCreateRequest{Key: []byte("k"), StartRevision: revision, PrevKv: true}
+			require.NoError(t, watch.Send(&pb.WatchRequest{RequestUnion: &pb.WatchRequest_CreateRequest{CreateRequest: q}}))
+			for r == nil || r.Created && !r.Canceled {
+				r, err = watch.Recv()
+				require.NoError(t, err)
+			}
+			return r
+		}
+		require.Equal(t, floor, from(floor-1).CompactRevision)
+		events := from(floor).Events
+		require.Len(t, events, 1)
+		require.Equal(t, mvccpb.Event_DELETE, events[0].Type)
+		require.Nil(t, events[0].PrevKv)
 	})
 	t.Run("all nodes know the client URL of one that joined", func(t *testing.T) {
 		eventually(t, "it is added", func() bool {
@@ -282,4 +313,35 @@ func TestEtcdClientsAndTheAccessList(t *testing.T) {
 		require.Equal(t, want, created.CancelReason)
 	}
 	require.ErrorContains(t, errorOf(c.UserList(as("root"), &pb.AuthUserListRequest{})), "access list")
+}
+
+func TestEtcdClientsSpeakTLS(t *testing.T) {
+	f, other, ctx := certificatetest.New(t), certificatetest.New(t), t.Context()
+	file := filepath.Join(t.TempDir(), "access.yaml")
+	require.NoError(t, os.WriteFile(file, []byte(`[{name: alice, role: write, prefix: a/, certificate: alice}]`), 0o600))
+	m := newGroup(t, 1, func(c *Config) {
+		withTLS(f)(c)
+		c.TLS.ClientCertificates, c.Server.AccessFile = "required", file
+	}).withEtcd().start().leader()
+	as := func(issuer *certificatetest.Folder, name string, lasts time.Duration) etcdClient {
+		return m.etcdWith(credentials.NewTLS(f.ToServers(issuer.Pair(issuer.Client(name, lasts)))))
+	}
+	put := func(c etcdClient, key string) error {
+		_, err := c.Put(ctx, &pb.PutRequest{Key: []byte(key)})
+		return err
+	}
+	alice := as(f, "alice", time.Hour)
+	require.NoError(t, put(alice, "a/1"))
+	require.ErrorIs(t, put(alice, "b"), rpctypes.ErrGRPCPermissionDenied)
+	require.ErrorIs(t, put(as(f, "bob", time.Hour), "a/2"), rpctypes.ErrGRPCUserEmpty)
+	for name, c := range map[string]etcdClient{"plain text": m.etcd(), "no certificate": m.etcdWith(credentials.NewTLS(f.ToServers())),
+		"expired": as(f, "alice", -time.Minute), "another authority": as(other, "alice", time.Hour)} {
+		require.Equal(t, codes.Unavailable, status.Code(put(c, "a/2")), name)
+	}
+	parts, err := received[pb.RangeStreamResponse](alice.RangeStream(ctx, &pb.RangeRequest{Key: []byte("a/"), RangeEnd: []byte("a0")}))
+	require.NoError(t, err)
+	require.EqualValues(t, 1, parts[0].RangeResponse.Count)
+	list, err := alice.MemberList(ctx, &pb.MemberListRequest{})
+	require.NoError(t, err)
+	require.Equal(t, []string{"https://" + m.host.listeners.Etcd.Addr().String()}, list.Members[0].ClientURLs)
 }

@@ -88,6 +88,9 @@ func (w *world) step() (more bool) {
 		if s.Batch.Compacted != 0 {
 			require.Equal(w.t, w.m.Compacted(), s.Batch.Compacted)
 			require.Less(w.t, c.revision, s.Batch.Compacted)
+			if c.r.AtFloor {
+				require.Less(w.t, c.revision+1, w.m.OldestChange())
+			}
 			require.Empty(w.t, s.Batch.Changes)
 			w.clients = slices.Delete(w.clients, at, at+1)
 			continue
@@ -224,11 +227,11 @@ func TestWatchersAgainstThePlainList(t *testing.T) {
 			"subscribe": func(t *rapid.T) {
 				r := Request{
 					Key: []byte(rapid.SampledFrom(keys).Draw(t, "key")), End: []byte(rapid.SampledFrom([]string{"", "\x00", "b", "bb", "c", "e"}).Draw(t, "end")),
-					Previous: rapid.Bool().Draw(t, "previous"), Progress: rapid.Bool().Draw(t, "progress"),
+					Previous: rapid.Bool().Draw(t, "previous"), Progress: rapid.Bool().Draw(t, "progress"), AtFloor: rapid.Bool().Draw(t, "at the floor"),
 				}
 				r.NoPuts, r.NoDeletes = rapid.IntRange(0, 4).Draw(t, "no puts") == 0, rapid.IntRange(0, 4).Draw(t, "no deletes") == 0
 				if rapid.Bool().Draw(t, "from a revision") {
-					r.From = rapid.Uint64Range(1, w.m.Revision()+5).Draw(t, "revision")
+					r.From = rapid.OneOf(rapid.Just(w.m.Compacted()), rapid.Uint64Range(1, w.m.Revision()+5)).Draw(t, "revision")
 				}
 				w.subscribe(r)
 			},

@@ -12,6 +12,8 @@ type Request struct {
 	Key, End []byte // as in kv.Range
 	// From is the first revision whose changes are wanted; 0: the next one. One that does not exist yet is waited for.
 	From uint64
+	// AtFloor lets From be the compacted revision itself, as etcd does, if this node has its changes: see kv.Machine.OldestChange.
+	AtFloor bool
 	// Previous has changes say what the key was before.
 	Previous bool
 	// NoPuts and NoDeletes leave changes out.

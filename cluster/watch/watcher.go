@@ -48,7 +48,11 @@ type batch struct {
 func (w *watcher) open(m *kv.Machine) {
 	var err error
 	w.batch, w.skip = batch{}, w.sent
-	w.reader, err = m.Changes(w.from - 1)
+	if w.request.AtFloor {
+		w.reader, err = m.RetainedChanges(w.from - 1)
+	} else {
+		w.reader, err = m.Changes(w.from - 1)
+	}
 	w.lost = isCompacted(err)
 }
 

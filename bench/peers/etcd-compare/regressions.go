@@ -27,11 +27,14 @@ func regressions() (all []request) {
 		// Revisions that the store has no number for are compacted in transactions, too. The end of a compacted watch has no revision.
 		&pb.CompactionRequest{Revision: 3}, readAt(1), readAt(-1), createRequest(&pb.WatchCreateRequest{Key: a, StartRevision: 2}),
 		&pb.PutRequest{Key: a, Value: make([]byte, 3<<19+1)},
+		// A watch from the compacted revision gets its delete, without the previous value.
+		&pb.DeleteRangeRequest{Key: a}, &pb.CompactionRequest{Revision: 4, Physical: true}, createRequest(&pb.WatchCreateRequest{Key: a, StartRevision: 4, PrevKv: true}),
 		// Nothing comes between fragments.
 		createRequest(&pb.WatchCreateRequest{Key: a, RangeEnd: everything, PrevKv: true, Fragment: true}),
 		createRequest(&pb.WatchCreateRequest{Key: a, RangeEnd: everything, PrevKv: true}),
 	} {
-		all = append(all, request{message: message})
+		_, compacts := message.(*pb.CompactionRequest)
+		all = append(all, request{message, compacts})
 	}
 	return append(all, largeRevision(3<<19-100)...)
 }

@@ -280,9 +280,7 @@ func (r *requests) watch() request {
 	}
 	q := &pb.WatchCreateRequest{Key: r.key(), RangeEnd: r.end(), PrevKv: r.one(2), Fragment: r.one(3), ProgressNotify: r.one(8)}
 	if r.one(2) {
-		if q.StartRevision = r.someRevision(); q.StartRevision == r.compacted {
-			q.StartRevision++ // Lockstep has the changes after the compacted revision, etcd some of those at it
-		}
+		q.StartRevision = pick(r, r.someRevision(), r.someRevision(), r.compacted)
 	}
 	if r.one(6) { // a new one, or one that is taken; etcd keeps those of watches that a compaction has ended
 		r.named++

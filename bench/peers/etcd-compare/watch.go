@@ -76,9 +76,7 @@ func (w *watches) receive() error {
 		}
 		w.answers <- r
 	case r.CompactRevision != 0:
-		if w.lockstep { // it names the first revision from which a watch works, which in etcd is the compacted one itself
-			r.CompactRevision--
-		} else {
+		if !w.lockstep {
 			w.compacted = append(w.compacted, id)
 		}
 		w.note(id, "compacted at %d, canceled %t %q, header %d", r.CompactRevision, r.Canceled, r.CancelReason, revision)
