@@ -89,8 +89,9 @@ func (c *controller) send(method string, q proto.Message, r etcdResponse, check 
 			text = rpctypes.ErrorDesc(err)
 		}
 		w.emit(trace.Event{Kind: trace.Watch, Node: p.number, What: "etcd " + method, Text: text, Numbers: numbers{uint64(c.number), uint64(revision)}})
+		unanswered := text == rpctypes.ErrTimeout.Error() // a write of unknown outcome; any other UNKNOWN is an error that was not translated
 		switch code := status.Code(err); {
-		case code == codes.Unknown, code == codes.InvalidArgument, errors.Is(err, rpctypes.ErrGRPCFutureRev):
+		case code == codes.Unknown && !unanswered, code == codes.InvalidArgument, errors.Is(err, rpctypes.ErrGRPCFutureRev):
 			wrong = "a valid request fails: " + text
 		case err == nil && (revision < before || revision > c.newest()):
 			wrong = fmt.Sprintf("the header has revision %d; the store was at %d before the call, and is at %d", revision, before, c.newest())
