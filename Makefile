@@ -21,7 +21,7 @@ PROTOS    := kv/kvpb bench/driver/kvstorepb
 PLATFORMS := linux/amd64 linux/arm64 darwin/arm64
 
 .DEFAULT_GOAL := help
-.PHONY: help up down build image binary run lint fmt test test-quick cover fuzz generate verify clean tools check search sim sim-bugs chaos soak chaos-canary peers k6 bench bench-etcd bench-compare bench-validate deploy-check failover etcd-compat vuln generated cross no-replace
+.PHONY: help up down build image binary run lint fmt test test-quick cover fuzz generate verify clean tools check search sim sim-bugs chaos soak chaos-canary peers k6 bench bench-etcd bench-compare bench-validate deploy-check failover etcd-compat kube kube-bench kube-storage kube-runner kube-apiserver vuln generated cross no-replace
 
 help: ## list the targets
 	@sed -n 's/^\([a-z][a-z-]*\):[^#]*## \(.*\)/\1	\2/p' $(MAKEFILE_LIST) | while IFS='	' read -r name text; do printf '  %-12s %s\n' "$$name" "$$text"; done
@@ -55,6 +55,7 @@ lint: tools vuln ## gofmt, go vet, staticcheck, govulncheck
 	$(GO) vet ./...
 	cd tools && $(GO) vet ./...
 	cd bench/peers && $(GO) vet ./...
+	cd bench/kube/etcdshim && $(GO) vet ./...
 	$(TOOLS)/staticcheck ./...
 
 vuln: tools # known vulnerabilities; without the network this cannot be told
@@ -112,6 +113,23 @@ peers: ## build etcd and its driver into bin/peers, for `make bench` and `lockst
 etcd-compat: build peers ## compare with etcd in two minutes: etcdctl, clientv3's recipes, and random requests to one node and to three (ARGS="--only three --seed 7 --for 1h")
 	cd bench/peers && $(GO) build -trimpath -o ../../bin/peers/ ./etcd-compare go.etcd.io/etcd/etcdctl/v3
 	@bin/peers/etcd-compare --docs docs/etcd.md $(ARGS)
+
+kube: kube-runner kube-apiserver ## run a kube-apiserver on three nodes that are killed, and verify every object and watch event, in 2 minutes (ARGS="--for 10m"); the first build takes 20 minutes of CPU
+	@bin/kube/kube faults $(ARGS)
+
+kube-bench: kube-runner kube-apiserver peers ## measure objects created per second through a kube-apiserver, next to etcd, in 2 minutes (ARGS="--workers 128")
+	@bin/kube/kube rate $(ARGS)
+
+kube-storage: kube-runner peers ## run Kubernetes' storage tests against three nodes and against etcd, in some minutes (ARGS="--run TestWatch")
+	cd bench/kube/kubernetes && $(GO) test -c -trimpath -vet=off -o ../../../bin/kube/storage.test k8s.io/apiserver/pkg/storage/etcd3
+	@bin/kube/kube storage $(ARGS)
+
+kube-runner: build
+	$(GO) build -trimpath -o bin/kube/kube ./bench/kube
+
+kube-apiserver:
+	@if [ ! -x bin/kube/kube-apiserver ]; then echo "building kube-apiserver: about 20 minutes of CPU the first time"; fi
+	cd bench/kube/kubernetes && $(GO) build -trimpath -o ../../../bin/kube/kube-apiserver k8s.io/kubernetes/cmd/kube-apiserver
 
 bench: build ## compare all ways to use this store, the machine's ceilings, and etcd after `make peers`, in 3 minutes (ARGS="--workload b --workers 16"); reports in reports/bench
 	@if [ ! -x bin/peers/etcd ]; then echo "etcd is not built and left out; make peers builds it"; fi

@@ -1,0 +1,86 @@
+package main
+
+import (
+	"context"
+	"crypto/rand"
+	"crypto/rsa"
+	"crypto/tls"
+	"crypto/x509"
+	"encoding/pem"
+	"errors"
+	"net/http"
+	"os"
+	"path/filepath"
+	"strconv"
+	"strings"
+
+	"github.com/lockstepdb/lockstep/internal/process"
+)
+
+// apiServer is a kube-apiserver without kubelets and controllers, and a client that may do everything.
+type apiServer struct {
+	program
+	client
+}
+
+func startAPIServer(ctx context.Context, o options, c *cluster, flags ...string) (*apiServer, error) {
+	port, err := process.FreePorts(1)
+	if err != nil {
+		return nil, err
+	}
+	key, err := rsa.GenerateKey(rand.Reader, 2048)
+	if err != nil {
+		return nil, err
+	}
+	s := &apiServer{client: client{url: "https://" + process.Loopback(port), token: rand.Text()}}
+	dir := filepath.Join(o.dir, "apiserver-on-"+o.store)
+	keyFile, tokenFile := filepath.Join(dir, "service-accounts.key"), filepath.Join(dir, "tokens.csv")
+	if err := errors.Join(
+		os.Mkdir(dir, 0o700),
+		os.WriteFile(keyFile, pem.EncodeToMemory(&pem.Block{Type: "RSA PRIVATE KEY", Bytes: x509.MarshalPKCS1PrivateKey(key)}), 0o600),
+		os.WriteFile(tokenFile, []byte(s.token+",admin,admin,system:masters\n"), 0o600),
+	); err != nil {
+		return nil, err
+	}
+	s.program = program{path: filepath.Join(o.bin, "kube", "kube-apiserver"), log: dir + ".log", args: append([]string{
+		"--etcd-servers", strings.Join(c.urls(), ","),
+		"--bind-address", "127.0.0.1", "--secure-port", strconv.Itoa(port), "--cert-dir", dir,
+		"--advertise-address", "127.0.0.1", "--endpoint-reconciler-type", "none", // the reconciler refuses loopback
+		"--token-auth-file", tokenFile, "--authorization-mode", "RBAC", "--service-cluster-ip-range", "10.0.0.0/24",
+		"--service-account-issuer", s.url, "--service-account-key-file", keyFile, "--service-account-signing-key-file", keyFile,
+	}, flags...)}
+	progress("starting kube-apiserver on %d nodes of %s", len(c.nodes), o.store)
+	if err := s.start(); err != nil {
+		return nil, err
+	}
+	err = s.await(ctx, func(ctx context.Context) error {
+		certificate, err := os.ReadFile(filepath.Join(dir, "apiserver.crt")) // which the server writes as it starts
+		if err != nil {
+			return err
+		}
+		roots := x509.NewCertPool()
+		roots.AppendCertsFromPEM(certificate)
+		s.http.CloseIdleConnections()
+		s.http.Transport = &http.Transport{TLSClientConfig: &tls.Config{RootCAs: roots}, MaxIdleConnsPerHost: 2 * o.workers, DisableCompression: true}
+		return s.ready(ctx)
+	})
+	if err != nil {
+		return nil, errors.Join(err, s.kill())
+	}
+	return s, nil
+}
+
+func (s *apiServer) ready(ctx context.Context) error {
+	if err := s.call(ctx, http.MethodGet, "/readyz", nil, nil); err != nil {
+		return err
+	}
+	return s.call(ctx, http.MethodGet, namespacePath, nil, nil)
+}
+
+// restart has the server lose its caches.
+func (s *apiServer) restart(ctx context.Context) error {
+	if err := errors.Join(s.kill(), s.start()); err != nil {
+		return err
+	}
+	return s.await(ctx, s.ready)
+}

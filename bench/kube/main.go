@@ -1,0 +1,129 @@
+// Command kube runs Kubernetes on Lockstep and on etcd; docs/kubernetes.md describes the runs.
+//
+// It imports nothing of Kubernetes, which takes a quarter of an hour to compile. The module in ./kubernetes pins the programs that it starts.
+package main
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"flag"
+	"fmt"
+	"os"
+	"os/signal"
+	"syscall"
+	"time"
+)
+
+const help = `Usage: kube COMMAND [flags]
+
+  faults   write, list and watch through a kube-apiserver while nodes are killed, and verify every version (make kube)
+  rate     measure objects created per second on Lockstep and on etcd, in turns (make kube-bench)
+  storage  run Kubernetes' storage tests against Lockstep and against etcd (make kube-storage)
+  serve    run a cluster until stdin is closed; each storage test does this
+
+Pass --help to a command for its flags. Exit codes: 0 passed, 1 a check failed, 2 the run could not be completed.
+`
+
+type options struct {
+	bin, dir, store, run       string
+	json                       bool
+	objects, workers, turns    int
+	nodes                      int
+	duration, progressInterval time.Duration
+}
+
+// result is what a command prints, as text or as JSON.
+type result interface {
+	fmt.Stringer
+	passed() bool
+}
+
+type command func(context.Context, options) (result, error)
+
+func main() {
+	if len(os.Args) < 2 {
+		fmt.Fprint(os.Stderr, help)
+		os.Exit(2)
+	}
+	passed, err := run(os.Args[1], os.Args[2:])
+	if err != nil {
+		fmt.Fprintln(os.Stderr, "kube:", err)
+		os.Exit(2)
+	}
+	if !passed {
+		os.Exit(1)
+	}
+}
+
+func parse(name string, args []string) (c command, o options, err error) {
+	o = options{store: lockstep, nodes: 3, objects: 2000, workers: 32, turns: 5, duration: time.Minute}
+	flags := flag.NewFlagSet("kube "+name, flag.ExitOnError)
+	flags.StringVar(&o.bin, "bin", "bin", "directory with lockstep, peers/etcd and kube/")
+	flags.StringVar(&o.dir, "dir", os.TempDir(), "where a directory for data and logs is made; it is kept if the run fails")
+	flags.BoolVar(&o.json, "json", false, "print JSON")
+	switch name {
+	case "faults":
+		c = runFaults
+		flags.StringVar(&o.store, "store", o.store, "lockstep or etcd")
+		flags.IntVar(&o.objects, "objects", o.objects, "objects that each round creates")
+		flags.IntVar(&o.workers, "workers", o.workers, "concurrent writers")
+		flags.DurationVar(&o.duration, "for", o.duration, "time after which no round begins, once each kind of kill has happened")
+	case "rate":
+		c = runRate
+		flags.IntVar(&o.workers, "workers", o.workers, "concurrent writers")
+		flags.IntVar(&o.turns, "turns", o.turns, "turns of each store, after one to warm up")
+		flags.DurationVar(&o.duration, "for", 5*time.Second, "length of a turn")
+	case "storage":
+		c = runStorage
+		flags.StringVar(&o.run, "run", "", "only these tests, as in go test -run")
+		flags.IntVar(&o.nodes, "nodes", o.nodes, "nodes of Lockstep; etcd has one, as the tests expect")
+	case "serve":
+		c = runServe
+		flags.StringVar(&o.store, "store", o.store, "lockstep or etcd")
+		flags.IntVar(&o.nodes, "nodes", o.nodes, "nodes of the cluster")
+		flags.DurationVar(&o.progressInterval, "progress-interval", 0, "time between etcd's progress notifications; 0 is its default")
+	default:
+		return nil, o, fmt.Errorf("there is no command %q\n\n%s", name, help)
+	}
+	switch err = flags.Parse(args); {
+	case flags.NArg() > 0:
+		err = fmt.Errorf("unexpected argument %q; --help lists the flags", flags.Arg(0))
+	case o.store != lockstep && o.store != etcd:
+		err = errors.New("--store must be lockstep or etcd")
+	case min(o.objects, o.workers, o.turns, o.nodes) < 1 || o.duration <= 0:
+		err = errors.New("counts and --for must be above 0")
+	}
+	return c, o, err
+}
+
+func run(name string, args []string) (passed bool, err error) {
+	c, o, err := parse(name, args)
+	if err != nil {
+		return false, err
+	}
+	if o.dir, err = os.MkdirTemp(o.dir, "lockstep-kube-"); err != nil {
+		return false, err
+	}
+	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
+	defer stop()
+	r, err := c(ctx, o)
+	switch {
+	case r == nil:
+	case o.json:
+		err = errors.Join(err, json.NewEncoder(os.Stdout).Encode(r))
+	default:
+		fmt.Print(r)
+	}
+	if err != nil || r != nil && !r.passed() {
+		progress("logs and data are in %s", o.dir)
+		return false, err
+	}
+	return true, os.RemoveAll(o.dir)
+}
+
+var began = time.Now()
+
+func progress(format string, args ...any) {
+	fmt.Fprintf(os.Stderr, "%4.0f s  %s\n", time.Since(began).Seconds(), fmt.Sprintf(format, args...))
+}

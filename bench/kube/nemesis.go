@@ -1,0 +1,53 @@
+package main
+
+import (
+	"context"
+	"sync/atomic"
+	"time"
+
+	"github.com/lockstepdb/lockstep/internal/wait"
+)
+
+const (
+	upTime   = 3 * time.Second
+	downTime = 2 * time.Second
+)
+
+// nemesis kills and restarts nodes: the leader, a follower, the leader, all of them, and so on.
+type nemesis struct {
+	leaders, followers, clusters atomic.Int64
+}
+
+// run returns when the context ends, with all nodes started.
+func (n *nemesis) run(ctx context.Context, c *cluster) error {
+	for turn := 0; wait.For(ctx, upTime); turn++ {
+		leader, err := c.awaitLeader(context.WithoutCancel(ctx))
+		if err != nil {
+			return err
+		}
+		victims, count, what := []*program{c.nodes[leader]}, &n.leaders, "the leader"
+		switch turn % 4 {
+		case 1:
+			victims, count, what = []*program{c.nodes[(leader+1)%len(c.nodes)]}, &n.followers, "a follower"
+		case 3:
+			victims, count, what = c.nodes, &n.clusters, "all nodes"
+		}
+		progress("killing %s", what)
+		for _, p := range victims {
+			if err := p.kill(); err != nil {
+				return err
+			}
+		}
+		count.Add(1)
+		wait.For(ctx, downTime)
+		for _, p := range victims {
+			if err := p.start(); err != nil {
+				return err
+			}
+		}
+		if _, err := c.awaitLeader(context.WithoutCancel(ctx)); err != nil {
+			return err
+		}
+	}
+	return nil
+}

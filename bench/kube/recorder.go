@@ -1,0 +1,138 @@
+package main
+
+import (
+	"context"
+	"crypto/rand"
+	"errors"
+	"fmt"
+	"net/http"
+	"strings"
+	"sync"
+	"sync/atomic"
+
+	"github.com/lockstepdb/lockstep/internal/wait"
+)
+
+// errContradiction is a response that no correct store results in, since each object has one writer.
+var errContradiction = errors.New("the response contradicts earlier ones")
+
+// recorder sends requests about one resource and records their history. It is safe for concurrent use, with one write to an object at a time.
+type recorder struct {
+	api      *client
+	position atomic.Int64 // of the watch
+	retried  atomic.Int64 // writes that took more than one attempt
+
+	mu sync.Mutex
+	history
+	acknowledged int64
+}
+
+// randomValue is new each time, so that the content of an object identifies the write.
+func randomValue(bytes int) string {
+	text := rand.Text()
+	return strings.Repeat(text, bytes/len(text)+1)[:bytes]
+}
+
+// write creates, updates or deletes an object, and leaves no outcome unknown. The request is conditional on the object's version, so of
+// its attempts only one can take effect; if a later one conflicts, a read returns the version that the earlier one got.
+func (r *recorder) write(ctx context.Context, kind eventKind, name string, valueBytes int) error {
+	var before state
+	r.mu.Lock()
+	if writes := r.writes[name]; len(writes) > 0 {
+		before = writes[len(writes)-1].state
+	}
+	r.mu.Unlock()
+
+	sent, own := r.object(name, before.version, randomValue(valueBytes)), r.path()+"/"+name
+	method, path, body := http.MethodPut, own, any(sent)
+	switch kind {
+	case added:
+		method, path = http.MethodPost, r.path()
+	case deleted:
+		method, body = http.MethodDelete, map[string]metadata{"preconditions": {Version: before.version}}
+	}
+	var stored object
+	repeated, err := retry(ctx, func() error { return r.api.call(ctx, method, path, body, &stored) })
+	if repeated {
+		r.retried.Add(1)
+		if kind == deleted && statusOf(err) == http.StatusNotFound {
+			err = nil
+		} else if kind != deleted && statusOf(err) == http.StatusConflict {
+			_, err = retry(ctx, func() error { return r.api.call(ctx, http.MethodGet, own, nil, &stored) })
+		}
+	}
+	after := stored.state()
+	switch {
+	case statusOf(err) == http.StatusNotFound || statusOf(err) == http.StatusConflict:
+		return fmt.Errorf("%s %s, which was %v: %w: %w", method, own, before, errContradiction, err)
+	case err != nil:
+		return fmt.Errorf("%s %s: %w", method, own, err)
+	case kind == deleted:
+		after = state{digest: before.digest}
+	case after.digest != sent.state().digest:
+		return fmt.Errorf("%s %s with %s: %w: it is %v", method, own, sent.state().digest, errContradiction, after)
+	}
+
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	r.writes[name] = append(r.writes[name], event{kind: kind, name: name, state: after})
+	r.acknowledged = max(r.acknowledged, after.version)
+	return nil
+}
+
+func (r *recorder) lastAcknowledged() int64 {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	return r.acknowledged
+}
+
+func (r *recorder) list(ctx context.Context) error {
+	acknowledged := r.lastAcknowledged()
+	l, err := r.api.list(ctx, r.resource)
+	if err != nil {
+		return err
+	}
+	l.acknowledged = acknowledged
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	r.lists = append(r.lists, l)
+	return nil
+}
+
+// watch does what an informer does, until the context ends: it resumes after its last event, and lists if that is refused.
+func (r *recorder) watch(ctx context.Context) error {
+	record := func(e event) {
+		r.mu.Lock()
+		defer r.mu.Unlock()
+		r.events = append(r.events, e)
+		r.position.Store(e.version)
+	}
+	for {
+		if err := r.api.watch(ctx, r.resource, r.position.Load(), record); statusOf(err) == http.StatusGone {
+			progress("the watch of %s continues from a list: %v", r.name, err)
+			l, err := r.api.list(ctx, r.resource)
+			if err != nil {
+				return err
+			}
+			record(event{kind: relisted, state: state{version: l.version}, list: &l})
+		}
+		if !wait.For(ctx, retryPause) {
+			return nil
+		}
+	}
+}
+
+// drain waits until the watch has passed all writes. If it never does, verify reports what is missing.
+func (r *recorder) drain(ctx context.Context) error {
+	if err := r.write(ctx, added, "last", valueBytes); err != nil { // deletes don't state their versions
+		return err
+	}
+	ctx, cancel := context.WithTimeout(ctx, retryTimeout)
+	defer cancel()
+	for r.position.Load() < r.lastAcknowledged() {
+		if !wait.For(ctx, retryPause) {
+			break
+		}
+	}
+	return nil
+}
