@@ -30,6 +30,20 @@ func (s *Server) newEtcd() *grpc.Server {
 	return g
 }
 
+// serveEtcd accepts connections once the node has been ready, as etcd does. clientv3 spreads its requests over all nodes that complete a handshake,
+// and tries no other one for a write that is refused: during a recovery, a third of the writes would fail.
+func (s *Server) serveEtcd() error {
+	s.readiness.join()
+	for ready, changed := s.readiness.look(); !ready && !s.isDraining(); ready, changed = s.readiness.look() {
+		select {
+		case <-changed:
+		case <-s.draining:
+		}
+	}
+	s.readiness.leave()
+	return s.etcd.Serve(s.etcdListener) // after Stop it only closes the listener
+}
+
 // transportOf is the way in which a gRPC call came.
 func transportOf(fullMethod string) transport {
 	if strings.HasPrefix(fullMethod, etcdPrefix) {

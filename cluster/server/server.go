@@ -195,7 +195,7 @@ func (s *Server) Start(l Listeners) error {
 	if l.Etcd != nil {
 		s.etcd, s.etcdListener = s.newEtcd(), s.limited("etcd", l.Etcd, s.o.ConnectionsMax)
 		s.etcdListener.writeTimeout = s.o.BodyTimeout
-		s.serve("etcd", func() error { return s.etcd.Serve(s.etcdListener) })
+		s.serve("etcd", s.serveEtcd)
 	}
 	if l.Admin != nil {
 		admin := s.limited("admin", l.Admin, s.o.AdminConnectionsMax)
