@@ -114,7 +114,7 @@ etcd-compat: build peers ## compare with etcd in two minutes: etcdctl, clientv3'
 	cd bench/peers && $(GO) build -trimpath -o ../../bin/peers/ ./etcd-compare go.etcd.io/etcd/etcdctl/v3
 	@bin/peers/etcd-compare --docs docs/etcd.md $(ARGS)
 
-kube: kube-runner kube-apiserver ## run a kube-apiserver on three nodes that are killed, and verify every object and watch event, in 2 minutes (ARGS="--for 10m"); the first build takes 20 minutes of CPU
+kube: kube-runner kube-apiserver ## run a kube-apiserver on three nodes that are killed, and verify every object and watch event, in 2 minutes (ARGS="--for 10m"); the first build takes 15 minutes of CPU
 	@bin/kube/kube faults $(ARGS)
 
 kube-bench: kube-runner kube-apiserver peers ## measure objects created per second through a kube-apiserver, next to etcd, in 2 minutes (ARGS="--workers 128")
@@ -128,7 +128,7 @@ kube-runner: build
 	$(GO) build -trimpath -o bin/kube/kube ./bench/kube
 
 kube-apiserver:
-	@if [ ! -x bin/kube/kube-apiserver ]; then echo "building kube-apiserver: about 20 minutes of CPU the first time"; fi
+	@if [ ! -x bin/kube/kube-apiserver ]; then echo "building kube-apiserver: about 15 minutes of CPU the first time"; fi
 	cd bench/kube/kubernetes && $(GO) build -trimpath -o ../../../bin/kube/kube-apiserver k8s.io/kubernetes/cmd/kube-apiserver
 
 bench: build ## compare all ways to use this store, the machine's ceilings, and etcd after `make peers`, in 3 minutes (ARGS="--workload b --workers 16"); reports in reports/bench
