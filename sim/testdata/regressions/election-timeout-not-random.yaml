@@ -1,7 +1,7 @@
 # With the bug election-timeout-not-random of sim/bugs (all followers wait equally long before they campaign)
 # this run fails the check "liveness".
 version: 1
-seed: 183
+seed: 223
 profile: standard
 nodes: 2
 spares: 1

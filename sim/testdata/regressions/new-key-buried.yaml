@@ -4,7 +4,7 @@ version: 1
 seed: 1
 profile: standard
 nodes: 1
-safety: 6.431174s
+safety: 7.963s
 liveness: 60s
 node:
   tick: 100ms
@@ -14,10 +14,9 @@ node:
   snapshot_entries: 1000
   tail_entries: 1000
   segment_bytes: 65536
-  history_time: 5s
 network:
-  latency_min: 1ms
-  latency_max: 1ms
+  latency_min: 50us
+  latency_max: 20ms
 disk:
   sync_min: 1ms
   sync_max: 1ms
@@ -27,7 +26,7 @@ clients:
   sessions: true
   attempt: 2s
   deadline: 2s
+  controllers: 2
 faults: []
 operations:
-  - {at: 150ms, client: 1, do: put, key: k1, number: 1, keyed: true}
-  - {at: 150ms, client: 1, do: clear, key: k1, number: 2, keyed: true}
+  - {at: 6s, client: 1, do: put, key: k1, number: 1}

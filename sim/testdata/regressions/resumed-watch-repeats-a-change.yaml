@@ -1,7 +1,7 @@
 # With the bug resumed-watch-repeats-a-change of sim/bugs (a client whose stream broke within a revision gets what it had of it once more)
 # this run fails the check "watch".
 version: 1
-seed: 1
+seed: 3
 profile: standard
 nodes: 6
 safety: 60s

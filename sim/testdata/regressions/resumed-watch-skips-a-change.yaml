@@ -1,7 +1,7 @@
 # With the bug resumed-watch-skips-a-change of sim/bugs (a client whose stream broke within a revision continues with the next one)
 # this run fails the check "watch".
 version: 1
-seed: 1
+seed: 14
 profile: standard
 nodes: 6
 safety: 60s
