@@ -40,20 +40,22 @@ func (n *Node) applyNext() bool {
 	}
 	m := q.messages[0]
 	entries := m.GetEntries()
+	changed := false // the members: raft may have stepped down, or committed more
 	for q.next < len(entries) {
 		if q.bytes >= n.config.ApplyBytesMax || n.failed != nil {
-			return false
+			return changed
 		}
 		e := entries[q.next]
 		if q.blocked = e.GetType() == raftpb.EntryConfChangeV2 && !n.commitDurable(e.GetIndex()); q.blocked {
-			return false
+			return changed
 		}
 		if e.GetType() == raftpb.EntryNormal && !n.applyCommands(e) {
-			return false
+			return changed
 		}
 		q.bytes += uint64(len(e.GetData())) + entryOverheadBytes
 		q.next++
 		n.apply(e)
+		changed = changed || e.GetType() == raftpb.EntryConfChangeV2
 	}
 	n.popApply()
 	return n.failed == nil
