@@ -119,8 +119,11 @@ const filesMax = 2 + 2*storage.HeldMax + 2
 
 // disk checks that what is not needed any more has gone from a process's disk.
 func (c *checks) disk(p *process) {
-	if n := len(p.disk.mem.DurableNames(nil, path.Join(dataDir, "snapshots"))); n > filesMax {
-		c.w.fail("bounds", "n%d has %d snapshot files at the end; up to %d", p.number, n, filesMax)
+	// Not the durable names: a removal becomes durable only with the name of the next snapshot.
+	if names, err := p.disk.mem.List(path.Join(dataDir, "snapshots")); err != nil {
+		c.w.fail("disk", "the snapshots of n%d can't be listed: %v", p.number, err)
+	} else if len(names) > filesMax {
+		c.w.fail("bounds", "n%d has %d snapshot files at the end; up to %d", p.number, len(names), filesMax)
 	}
 	if n := p.store.Held(); n > 0 {
 		c.w.fail("bounds", "n%d still holds %d received snapshots at the end; only %d can be held, and then it takes no other", p.number, n, storage.HeldMax)

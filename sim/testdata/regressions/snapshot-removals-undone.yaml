@@ -1,0 +1,490 @@
+# Once showed: the check of snapshot files counted those that were removed, after crashes had undone earlier removals.
+version: 1
+seed: 4000024
+profile: standard
+nodes: 3
+spares: 1
+safety: 60s
+liveness: 30s
+node:
+  tick: 100ms
+  election_ticks: 10
+  heartbeat_ticks: 2
+  request_ticks: 50
+  entry_commands: 1
+  message_bytes: 1
+  pending: 5
+  maintain_steps: 4
+  data_bytes: 500
+  snapshot_entries: 20
+  tail_entries: 1
+  segment_bytes: 1024
+  sessions_max: 3
+network:
+  latency_min: 500us
+  latency_max: 1ms
+  loss_ppm: 1000
+  ordered: true
+disk:
+  sync_min: 100us
+  sync_max: 10ms
+clients:
+  count: 3
+  pipeline: 4
+  sessions: true
+  attempt: 2s
+  deadline: 10s
+  padding_every: 2
+  forward: true
+  holders: 5
+  controllers: 2
+  etcd_watchers: 3
+faults:
+  - {at: 4.302552s, when: compacts, after: 60.946ms, for: 1.751812s, do: isolate, node: other}
+  - {at: 5.145467s, when: compacts, after: 8.84ms, for: 239.23ms, do: crash, node: other}
+  - {at: 5.566381s, when: saves-snapshot, after: 95.065ms, for: 622.495ms, do: pause, node: leader}
+  - {at: 6.148632s, when: saves-snapshot, after: 2.536ms, for: 17.942ms, do: isolate, node: leader}
+  - {at: 6.337504s, when: starts, after: 14.36ms, for: 155.522ms, do: disk-slow, node: other, latency: 188.487ms}
+  - {at: 10.058855s, when: compacts, after: 6.524ms, for: 36.558ms, do: isolate, node: itself}
+  - {at: 10.951257s, when: votes, after: 529.736ms, for: 56.056ms, do: crash, node: leader}
+  - {at: 11.059689s, when: starts, after: 200us, for: 825.228ms, do: crash-at, node: other, op: persisted, nth: 2}
+  - {at: 11.934585s, when: saves-snapshot, after: 342us, for: 170.754ms, do: deaf, node: itself}
+  - {at: 17.177592s, for: 3s, do: crash-at, node: "3", op: recovery, nth: 2}
+  - {at: 19.825355s, for: 3s, do: crash-at, node: "3", op: remove, nth: 2}
+  - {at: 22.442837s, for: 3s, do: crash-at, node: "3", op: rename, nth: 1}
+  - {at: 23.418908s, for: 3s, do: crash-at, node: "3", op: create, nth: 1}
+  - {at: 25.269968s, for: 3s, do: crash-at, node: "3", op: rename, nth: 3}
+  - {at: 26.059116s, for: 3s, do: crash-at, node: "2", op: remove, nth: 1}
+  - {at: 26.288671s, for: 3s, do: crash-at, node: "3", op: syncdir, nth: 3}
+  - {at: 27.591683s, for: 3s, do: crash-at, node: "2", op: recovery, nth: 1}
+  - {at: 28.170802s, for: 3s, do: crash-at, node: "3", op: syncdir, nth: 1}
+  - {at: 29.104742s, for: 3s, do: crash-at, node: "2", op: remove, nth: 3}
+  - {at: 30.749504s, for: 3s, do: crash-at, node: "2", op: remove, nth: 2}
+  - {at: 31.062722s, for: 3s, do: crash-at, node: "3", op: create, nth: 2}
+  - {at: 31.721462s, for: 3s, do: crash-at, node: "2", op: recovery, nth: 1}
+  - {at: 33.19825s, for: 3s, do: crash-at, node: "2", op: create, nth: 2}
+  - {at: 34.039413s, for: 3s, do: crash-at, node: "3", op: recovery, nth: 2}
+  - {at: 34.075213s, for: 3s, do: crash-at, node: "2", op: recovery, nth: 1}
+  - {at: 36.193195s, for: 3s, do: crash-at, node: "3", op: remove, nth: 2}
+  - {at: 36.861745s, for: 3s, do: crash-at, node: "3", op: recovery, nth: 2}
+  - {at: 37.447247s, for: 3s, do: crash-at, node: "3", op: syncdir, nth: 2}
+  - {at: 39.414119s, for: 3s, do: crash-at, node: "3", op: create, nth: 3}
+  - {at: 40.219841s, for: 3s, do: crash-at, node: "3", op: syncdir, nth: 1}
+  - {at: 41.531357s, for: 3s, do: crash-at, node: "3", op: rename, nth: 1}
+  - {at: 41.660393s, for: 3s, do: crash-at, node: "3", op: syncdir, nth: 3}
+  - {at: 43.546329s, when: starts, for: 1.837625s, do: deaf, node: leader}
+  - {at: 43.650138s, for: 3s, do: crash-at, node: "3", op: recovery, nth: 1}
+  - {at: 44.064031s, when: takes-snapshot, after: 435us, for: 1.596374s, do: crash, node: other}
+  - {at: 44.406771s, when: saves-snapshot, after: 97.05ms, for: 919.377ms, do: disk-slow, node: other, latency: 965.927ms}
+  - {at: 44.481633s, for: 3s, do: crash-at, node: "3", op: syncdir, nth: 1}
+  - {at: 44.523992s, when: saves-snapshot, after: 5.307ms, for: 6.208ms, do: disk-slow, node: other, latency: 15.312ms}
+  - {at: 45.79841s, for: 3s, do: crash-at, node: "3", op: recovery, nth: 2}
+  - {at: 46.201908s, for: 3s, do: crash-at, node: "3", op: rename, nth: 3}
+  - {at: 48.77668s, for: 3s, do: crash-at, node: "3", op: rename, nth: 1}
+  - {at: 48.898965s, for: 3s, do: crash-at, node: "3", op: remove, nth: 3}
+  - {at: 49.671564s, for: 3s, do: crash-at, node: "3", op: recovery, nth: 2}
+  - {at: 50.619194s, for: 3s, do: crash-at, node: "3", op: rename, nth: 1}
+  - {at: 52.555059s, for: 3s, do: crash-at, node: "3", op: syncdir, nth: 3}
+  - {at: 54.141133s, for: 3s, do: crash-at, node: "3", op: remove, nth: 3}
+  - {at: 54.880516s, for: 3s, do: crash-at, node: "3", op: rename, nth: 2}
+operations:
+  - {at: 29.36ms, client: 2, do: txn, key: k7, number: 205}
+  - {at: 499.316ms, client: 3, do: get-at, key: k5, node: 2, number: 103}
+  - {at: 741.395ms, client: 3, do: put, key: k2, number: 95}
+  - {at: 1.027618s, client: 2, do: delete-swap, key: k5, number: 50}
+  - {at: 1.044382s, client: 2, do: get-at, key: k7, node: 2, number: 203}
+  - {at: 1.178903s, client: 3, do: delete, key: k2, number: 384}
+  - {at: 1.202607s, client: 2, do: put, key: k5, number: 324}
+  - {at: 1.278744s, client: 2, do: get, key: k5, number: 117}
+  - {at: 1.338178s, client: 3, do: put, key: k3, number: 18}
+  - {at: 1.383203s, client: 2, do: put, key: k8, number: 274}
+  - {at: 1.399694s, client: 2, do: put-if-absent, key: k8, number: 303}
+  - {at: 1.428982s, client: 3, do: put, key: k1, number: 25}
+  - {at: 1.692663s, client: 3, do: put, key: k8, number: 272}
+  - {at: 1.698634s, client: 3, do: delete, key: k7, number: 170}
+  - {at: 1.713124s, client: 3, do: delete, key: k4, number: 140}
+  - {at: 1.87129s, client: 1, do: get-at, key: k7, node: 4, number: 254}
+  - {at: 2.009607s, client: 1, do: delete, key: k8, number: 54}
+  - {at: 2.02266s, client: 3, do: delete-swap, key: k7, number: 213}
+  - {at: 2.214481s, client: 3, do: put, key: k2, number: 380}
+  - {at: 2.237115s, client: 1, do: get, key: k6, number: 253}
+  - {at: 2.431305s, client: 1, do: put, key: k7, number: 75}
+  - {at: 2.448079s, client: 1, do: put, key: k4, number: 358}
+  - {at: 2.608865s, client: 3, do: get-at, key: k7, node: 2, number: 72}
+  - {at: 2.715519s, client: 3, do: put, key: k6, number: 64}
+  - {at: 2.836992s, client: 2, do: txn, key: k7, number: 356}
+  - {at: 2.841143s, client: 2, do: put-if-absent, key: k3, number: 259}
+  - {at: 2.999407s, client: 2, do: put-if-present, key: k6, number: 322}
+  - {at: 3.087965s, client: 2, do: put-if-absent, key: k3, number: 162}
+  - {at: 3.334355s, client: 2, do: put, key: k4, number: 325}
+  - {at: 3.345544s, client: 1, do: get, key: k1, number: 269}
+  - {at: 3.354603s, client: 3, do: txn, key: k8, number: 364}
+  - {at: 3.365108s, client: 1, do: delete, key: k1, number: 359}
+  - {at: 3.702725s, client: 2, do: put-if-present, key: k1, number: 38}
+  - {at: 4.006914s, client: 2, do: delete, key: k6, number: 266}
+  - {at: 4.052537s, client: 3, do: delete, key: k4, number: 76}
+  - {at: 4.076476s, client: 3, do: get-at, key: k4, node: 2, number: 169}
+  - {at: 4.224114s, client: 3, do: delete, key: k2, number: 45}
+  - {at: 4.253468s, client: 3, do: put, key: k2, number: 87}
+  - {at: 4.447923s, client: 2, do: get-at, key: k6, node: 4, number: 130}
+  - {at: 4.518944s, client: 2, do: put, key: k6, number: 34}
+  - {at: 5.022831s, client: 3, do: put-if-absent, key: k5, number: 100}
+  - {at: 5.028373s, client: 2, do: get-at, key: k3, node: 1, number: 127}
+  - {at: 5.287662s, client: 2, do: put, key: k3, number: 53}
+  - {at: 5.306748s, client: 2, do: put, key: k7, number: 122}
+  - {at: 5.744836s, client: 3, do: put, key: k6, number: 335}
+  - {at: 5.98491s, client: 1, do: txn, key: k2, number: 239}
+  - {at: 6.058891s, client: 2, do: put, key: k2, number: 218}
+  - {at: 6.16897s, client: 2, do: put, key: k6, number: 231}
+  - {at: 6.422281s, client: 2, do: put, key: k8, number: 345}
+  - {at: 7.300601s, client: 3, do: put, key: k5, number: 265}
+  - {at: 7.515999s, client: 2, do: put-if-present, key: k7, number: 86}
+  - {at: 7.647303s, client: 2, do: get, key: k5, number: 63}
+  - {at: 7.981986s, client: 2, do: delete, key: k8, number: 398}
+  - {at: 8.048751s, client: 3, do: get, key: k4, number: 288}
+  - {at: 8.057154s, client: 3, do: delete, key: k8, number: 217}
+  - {at: 8.06575s, client: 2, do: get-at, key: k3, node: 1, number: 381}
+  - {at: 8.254413s, client: 3, do: put, key: k4, number: 284}
+  - {at: 8.35087s, client: 2, do: put, key: k2, number: 376}
+  - {at: 8.579846s, client: 1, do: get-at, key: k1, node: 1, number: 251}
+  - {at: 8.986286s, client: 1, do: delete-swap, key: k8, number: 186}
+  - {at: 9.099917s, client: 1, do: get, key: k2, number: 255}
+  - {at: 9.207625s, client: 2, do: put-if-absent, key: k2, number: 256}
+  - {at: 9.332097s, client: 3, do: txn, key: k1, number: 112}
+  - {at: 9.424306s, client: 3, do: put, key: k6, number: 113}
+  - {at: 9.459872s, client: 3, do: get, key: k2, number: 248}
+  - {at: 9.55059s, client: 1, do: put, key: k3, number: 9}
+  - {at: 9.572038s, client: 1, do: put, key: k5, number: 97}
+  - {at: 9.618387s, client: 3, do: delete, key: k1, number: 354}
+  - {at: 9.628449s, client: 2, do: put, key: k7, number: 126}
+  - {at: 9.653598s, client: 2, do: put, key: k2, number: 357}
+  - {at: 9.77307s, client: 1, do: put, key: k1, number: 210}
+  - {at: 10.293981s, client: 2, do: put, key: k5, number: 150}
+  - {at: 10.412062s, client: 3, do: put, key: k8, number: 200}
+  - {at: 10.498161s, client: 2, do: get-at, key: k5, node: 1, number: 257}
+  - {at: 10.600617s, client: 2, do: put, key: k5, number: 125}
+  - {at: 10.730955s, client: 1, do: put, key: k5, number: 62}
+  - {at: 10.940935s, client: 1, do: put, key: k3, number: 56}
+  - {at: 11.435949s, client: 1, do: txn, key: k6, number: 319}
+  - {at: 11.558294s, client: 3, do: txn, key: k3, number: 148}
+  - {at: 11.560901s, client: 2, do: put, key: k7, number: 10}
+  - {at: 11.99377s, client: 3, do: get-at, key: k7, node: 3, number: 278}
+  - {at: 12.051016s, client: 2, do: delete, key: k6, number: 13}
+  - {at: 12.155612s, client: 1, do: put, key: k2, number: 24}
+  - {at: 12.27172s, client: 1, do: get, key: k3, number: 33}
+  - {at: 12.278248s, client: 2, do: txn, key: k3, number: 261}
+  - {at: 12.698361s, client: 1, do: put, key: k3, number: 138}
+  - {at: 13.002014s, client: 2, do: put, key: k1, number: 250}
+  - {at: 13.009891s, client: 1, do: txn, key: k1, number: 320}
+  - {at: 13.157155s, client: 2, do: get-at, key: k3, node: 4, number: 252}
+  - {at: 13.260457s, client: 2, do: put, key: k3, number: 108}
+  - {at: 13.617981s, client: 3, do: put, key: k6, number: 164}
+  - {at: 13.946294s, client: 3, do: txn, key: k8, number: 111}
+  - {at: 14.115143s, client: 2, do: delete-swap, key: k5, number: 48}
+  - {at: 14.116726s, client: 1, do: put, key: k2, number: 70}
+  - {at: 14.410593s, client: 3, do: get-at, key: k6, node: 2, number: 128}
+  - {at: 14.418062s, client: 1, do: put, key: k7, number: 159}
+  - {at: 14.454735s, client: 2, do: delete, key: k1, number: 172}
+  - {at: 14.466109s, client: 2, do: put-if-absent, key: k8, number: 85}
+  - {at: 14.492492s, client: 1, do: txn, key: k8, number: 30}
+  - {at: 14.887173s, client: 1, do: delete, key: k2, number: 371}
+  - {at: 14.936188s, client: 3, do: txn, key: k6, number: 339}
+  - {at: 15.388947s, client: 1, do: get, key: k2, number: 393}
+  - {at: 15.414593s, client: 1, do: put, key: k6, number: 143}
+  - {at: 15.493757s, client: 1, do: delete, key: k6, number: 107}
+  - {at: 15.762654s, client: 3, do: txn, key: k7, number: 157}
+  - {at: 15.844884s, client: 1, do: get, key: k7, number: 20}
+  - {at: 15.918387s, client: 2, do: txn, key: k7, number: 184}
+  - {at: 16.023552s, client: 2, do: get, key: k1, number: 260}
+  - {at: 16.0524s, client: 2, do: put, key: k6, number: 109}
+  - {at: 16.160955s, client: 1, do: get-at, key: k4, node: 1, number: 202}
+  - {at: 16.204795s, client: 3, do: txn, key: k1, number: 317}
+  - {at: 16.374956s, client: 3, do: delete-swap, key: k2, number: 378}
+  - {at: 16.537259s, client: 2, do: put, key: k2, number: 35}
+  - {at: 16.666195s, client: 1, do: delete, key: k6, number: 281}
+  - {at: 17.044913s, client: 2, do: put, key: k8, number: 292}
+  - {at: 17.133091s, client: 3, do: put, key: k6, number: 94}
+  - {at: 17.396268s, client: 2, do: get-at, key: k8, node: 4, number: 105}
+  - {at: 17.464033s, client: 1, do: txn, key: k3, number: 304}
+  - {at: 17.503188s, client: 1, do: get, key: k2, number: 67}
+  - {at: 17.682621s, client: 1, do: delete, key: k5, number: 306}
+  - {at: 17.692268s, client: 3, do: put, key: k3, number: 373}
+  - {at: 17.841074s, client: 3, do: put-if-absent, key: k4, number: 193}
+  - {at: 17.89993s, client: 3, do: delete, key: k6, number: 377}
+  - {at: 17.948637s, client: 3, do: get, key: k8, number: 337}
+  - {at: 18.087945s, client: 2, do: get-at, key: k4, node: 4, number: 12}
+  - {at: 18.207252s, client: 2, do: get-at, key: k3, node: 2, number: 389}
+  - {at: 18.395723s, client: 3, do: delete, key: k3, number: 388}
+  - {at: 18.462163s, client: 3, do: put, key: k2, number: 26}
+  - {at: 18.490802s, client: 2, do: put, key: k6, number: 321}
+  - {at: 18.81424s, client: 3, do: get, key: k7, number: 73}
+  - {at: 19.185761s, client: 2, do: put, key: k7, number: 189}
+  - {at: 19.199327s, client: 2, do: delete, key: k2, number: 336}
+  - {at: 19.231637s, client: 2, do: put, key: k2, number: 43}
+  - {at: 19.377065s, client: 3, do: put, key: k6, number: 379}
+  - {at: 19.380599s, client: 3, do: txn, key: k3, number: 276}
+  - {at: 19.588837s, client: 2, do: put, key: k5, number: 382}
+  - {at: 19.920291s, client: 1, do: get, key: k3, number: 363}
+  - {at: 20.020746s, client: 3, do: put, key: k6, number: 176}
+  - {at: 20.246937s, client: 2, do: get, key: k8, number: 171}
+  - {at: 20.386558s, client: 1, do: get-at, key: k8, node: 2, number: 372}
+  - {at: 20.443832s, client: 3, do: put, key: k5, number: 238}
+  - {at: 20.540688s, client: 1, do: txn, key: k6, number: 44}
+  - {at: 20.95315s, client: 1, do: get-at, key: k6, node: 4, number: 355}
+  - {at: 21.009647s, client: 2, do: put-if-present, key: k1, number: 287}
+  - {at: 21.230152s, client: 3, do: put, key: k3, number: 79}
+  - {at: 21.367095s, client: 3, do: put-if-present, key: k7, number: 118}
+  - {at: 21.427911s, client: 3, do: delete-swap, key: k7, number: 147}
+  - {at: 21.469844s, client: 2, do: put, key: k1, number: 174}
+  - {at: 21.542456s, client: 3, do: put, key: k6, number: 55}
+  - {at: 21.559624s, client: 3, do: put, key: k7, number: 49}
+  - {at: 21.939557s, client: 3, do: delete-swap, key: k4, number: 226}
+  - {at: 22.355792s, client: 2, do: txn, key: k6, number: 36}
+  - {at: 22.402337s, client: 3, do: txn, key: k2, number: 66}
+  - {at: 22.622901s, client: 1, do: put-if-absent, key: k7, number: 290}
+  - {at: 22.702551s, client: 1, do: put, key: k6, number: 151}
+  - {at: 22.870204s, client: 3, do: delete-swap, key: k5, number: 190}
+  - {at: 22.881621s, client: 1, do: put-if-present, key: k5, number: 314}
+  - {at: 22.964122s, client: 1, do: get-at, key: k8, node: 2, number: 59}
+  - {at: 23.007222s, client: 2, do: put-if-present, key: k7, number: 177}
+  - {at: 23.278774s, client: 2, do: txn, key: k6, number: 187}
+  - {at: 23.374469s, client: 3, do: get-at, key: k7, node: 1, number: 327}
+  - {at: 23.418919s, client: 3, do: delete-swap, key: k4, number: 386}
+  - {at: 23.88544s, client: 1, do: delete-swap, key: k3, number: 166}
+  - {at: 24.006431s, client: 3, do: get-at, key: k6, node: 2, number: 326}
+  - {at: 24.102614s, client: 2, do: get, key: k2, number: 32}
+  - {at: 24.41642s, client: 3, do: put, key: k3, number: 374}
+  - {at: 24.551992s, client: 1, do: delete, key: k8, number: 289}
+  - {at: 24.689203s, client: 3, do: put, key: k4, number: 228}
+  - {at: 24.796646s, client: 3, do: delete, key: k3, number: 341}
+  - {at: 24.886588s, client: 1, do: put, key: k7, number: 206}
+  - {at: 24.973718s, client: 2, do: put, key: k7, number: 181}
+  - {at: 24.976759s, client: 2, do: put-if-present, key: k3, number: 299}
+  - {at: 25.316149s, client: 2, do: put-if-absent, key: k7, number: 121}
+  - {at: 25.443901s, client: 2, do: put-if-present, key: k5, number: 247}
+  - {at: 25.555574s, client: 3, do: put, key: k7, number: 196}
+  - {at: 25.586538s, client: 1, do: put, key: k4, number: 375}
+  - {at: 25.637786s, client: 1, do: put, key: k1, number: 222}
+  - {at: 25.735039s, client: 2, do: delete, key: k7, number: 224}
+  - {at: 25.913035s, client: 1, do: delete, key: k5, number: 146}
+  - {at: 25.997916s, client: 3, do: get-at, key: k5, node: 1, number: 110}
+  - {at: 26.058215s, client: 1, do: put-if-present, key: k5, number: 8}
+  - {at: 26.101681s, client: 3, do: put, key: k1, number: 142}
+  - {at: 26.18043s, client: 1, do: put-if-absent, key: k5, number: 93}
+  - {at: 26.268439s, client: 3, do: txn, key: k5, number: 329}
+  - {at: 26.3737s, client: 1, do: get, key: k7, number: 362}
+  - {at: 26.603137s, client: 3, do: get-at, key: k8, node: 1, number: 152}
+  - {at: 26.627317s, client: 3, do: delete, key: k3, number: 353}
+  - {at: 26.735724s, client: 3, do: put, key: k6, number: 101}
+  - {at: 27.011868s, client: 1, do: delete, key: k2, number: 331}
+  - {at: 27.221857s, client: 3, do: put, key: k4, number: 263}
+  - {at: 27.225986s, client: 2, do: put, key: k5, number: 137}
+  - {at: 27.604079s, client: 2, do: put, key: k1, number: 383}
+  - {at: 27.682364s, client: 2, do: put, key: k1, number: 31}
+  - {at: 27.973782s, client: 3, do: delete-swap, key: k2, number: 71}
+  - {at: 28.210196s, client: 3, do: put, key: k6, number: 58}
+  - {at: 28.439198s, client: 2, do: get, key: k2, number: 307}
+  - {at: 28.529336s, client: 2, do: put, key: k2, number: 328}
+  - {at: 28.662403s, client: 1, do: put-if-absent, key: k7, number: 273}
+  - {at: 29.097456s, client: 3, do: put, key: k4, number: 338}
+  - {at: 29.132238s, client: 3, do: put, key: k5, number: 69}
+  - {at: 29.411778s, client: 3, do: delete, key: k8, number: 237}
+  - {at: 29.677536s, client: 1, do: put-if-absent, key: k6, number: 332}
+  - {at: 29.719247s, client: 3, do: txn, key: k5, number: 318}
+  - {at: 30.082838s, client: 2, do: put, key: k1, number: 135}
+  - {at: 30.429118s, client: 1, do: put, key: k8, number: 98}
+  - {at: 30.485033s, client: 1, do: delete, key: k3, number: 282}
+  - {at: 30.572133s, client: 3, do: put-if-absent, key: k7, number: 195}
+  - {at: 30.611757s, client: 2, do: put, key: k5, number: 285}
+  - {at: 31.015859s, client: 3, do: put, key: k1, number: 115}
+  - {at: 31.174296s, client: 2, do: put, key: k7, number: 77}
+  - {at: 31.314643s, client: 1, do: put, key: k5, number: 391}
+  - {at: 31.409141s, client: 3, do: put, key: k2, number: 316}
+  - {at: 31.434719s, client: 3, do: get, key: k7, number: 65}
+  - {at: 31.472506s, client: 2, do: txn, key: k4, number: 343}
+  - {at: 31.561476s, client: 2, do: delete-swap, key: k7, number: 301}
+  - {at: 32.001788s, client: 1, do: put-if-present, key: k3, number: 279}
+  - {at: 32.044147s, client: 1, do: get, key: k1, number: 244}
+  - {at: 32.123102s, client: 3, do: get, key: k7, number: 220}
+  - {at: 32.273342s, client: 3, do: get-at, key: k7, node: 4, number: 168}
+  - {at: 32.599876s, client: 3, do: delete, key: k5, number: 37}
+  - {at: 32.900274s, client: 1, do: put, key: k2, number: 225}
+  - {at: 32.942104s, client: 2, do: put, key: k3, number: 211}
+  - {at: 32.951231s, client: 3, do: put, key: k6, number: 241}
+  - {at: 33.242585s, client: 3, do: get-at, key: k8, node: 4, number: 179}
+  - {at: 33.269919s, client: 3, do: delete, key: k6, number: 145}
+  - {at: 33.37821s, client: 1, do: put, key: k7, number: 267}
+  - {at: 33.613251s, client: 3, do: get, key: k1, number: 270}
+  - {at: 33.632365s, client: 3, do: put, key: k6, number: 116}
+  - {at: 33.725463s, client: 2, do: get-at, key: k5, node: 4, number: 365}
+  - {at: 33.832238s, client: 2, do: get, key: k1, number: 313}
+  - {at: 34.029113s, client: 1, do: put, key: k4, number: 300}
+  - {at: 34.03447s, client: 1, do: put-if-absent, key: k7, number: 232}
+  - {at: 34.0879s, client: 3, do: txn, key: k6, number: 47}
+  - {at: 34.202728s, client: 2, do: put, key: k7, number: 51}
+  - {at: 34.21534s, client: 3, do: delete, key: k4, number: 23}
+  - {at: 34.298137s, client: 3, do: put, key: k1, number: 6}
+  - {at: 34.357722s, client: 1, do: get-at, key: k8, node: 3, number: 158}
+  - {at: 34.673929s, client: 3, do: put, key: k7, number: 280}
+  - {at: 34.729974s, client: 1, do: delete-swap, key: k8, number: 361}
+  - {at: 34.814365s, client: 1, do: txn, key: k2, number: 385}
+  - {at: 35.057622s, client: 2, do: put, key: k6, number: 155}
+  - {at: 35.192742s, client: 3, do: put, key: k5, number: 160}
+  - {at: 35.238255s, client: 3, do: txn, key: k1, number: 342}
+  - {at: 35.382366s, client: 3, do: get-at, key: k6, node: 4, number: 167}
+  - {at: 35.488924s, client: 3, do: delete-swap, key: k6, number: 333}
+  - {at: 35.933124s, client: 1, do: put, key: k6, number: 39}
+  - {at: 35.991009s, client: 2, do: put, key: k7, number: 312}
+  - {at: 36.132236s, client: 3, do: get-at, key: k6, node: 1, number: 233}
+  - {at: 36.134626s, client: 2, do: put-if-absent, key: k3, number: 340}
+  - {at: 36.237984s, client: 2, do: put, key: k2, number: 84}
+  - {at: 36.245252s, client: 2, do: put, key: k2, number: 262}
+  - {at: 36.441008s, client: 3, do: delete-swap, key: k1, number: 227}
+  - {at: 36.723651s, client: 1, do: txn, key: k5, number: 42}
+  - {at: 37.188898s, client: 3, do: txn, key: k2, number: 156}
+  - {at: 37.422653s, client: 1, do: get-at, key: k6, node: 4, number: 394}
+  - {at: 37.898271s, client: 1, do: txn, key: k2, number: 133}
+  - {at: 37.903892s, client: 1, do: put, key: k7, number: 46}
+  - {at: 38.137144s, client: 3, do: put, key: k5, number: 209}
+  - {at: 38.258375s, client: 2, do: delete-swap, key: k4, number: 188}
+  - {at: 38.634248s, client: 1, do: put, key: k3, number: 291}
+  - {at: 38.883495s, client: 2, do: put, key: k8, number: 309}
+  - {at: 38.961774s, client: 3, do: get, key: k8, number: 296}
+  - {at: 38.996378s, client: 3, do: get, key: k1, number: 308}
+  - {at: 39.383826s, client: 3, do: get, key: k1, number: 330}
+  - {at: 39.390309s, client: 1, do: get-at, key: k7, node: 2, number: 89}
+  - {at: 39.477707s, client: 2, do: put, key: k8, number: 120}
+  - {at: 39.612265s, client: 3, do: get-at, key: k4, node: 3, number: 246}
+  - {at: 39.690528s, client: 3, do: put, key: k8, number: 201}
+  - {at: 39.764112s, client: 1, do: delete, key: k1, number: 124}
+  - {at: 39.955913s, client: 2, do: get-at, key: k2, node: 3, number: 214}
+  - {at: 39.989297s, client: 1, do: delete, key: k7, number: 92}
+  - {at: 40.076258s, client: 2, do: get, key: k5, number: 52}
+  - {at: 40.216843s, client: 3, do: put, key: k7, number: 215}
+  - {at: 40.464617s, client: 2, do: get, key: k5, number: 283}
+  - {at: 40.514143s, client: 2, do: put, key: k4, number: 268}
+  - {at: 41.690482s, client: 3, do: get-at, key: k1, node: 1, number: 351}
+  - {at: 41.767706s, client: 3, do: put, key: k5, number: 161}
+  - {at: 41.795642s, client: 1, do: put, key: k6, number: 17}
+  - {at: 41.83306s, client: 3, do: put, key: k1, number: 390}
+  - {at: 41.837339s, client: 1, do: delete-swap, key: k6, number: 104}
+  - {at: 41.845218s, client: 2, do: put, key: k7, number: 368}
+  - {at: 41.977529s, client: 1, do: put, key: k7, number: 96}
+  - {at: 42.03408s, client: 1, do: put, key: k8, number: 286}
+  - {at: 42.070874s, client: 3, do: txn, key: k8, number: 236}
+  - {at: 42.142818s, client: 2, do: put, key: k1, number: 165}
+  - {at: 42.157379s, client: 3, do: put, key: k3, number: 81}
+  - {at: 42.158128s, client: 3, do: get, key: k5, number: 240}
+  - {at: 42.315597s, client: 3, do: put, key: k8, number: 352}
+  - {at: 42.515672s, client: 3, do: get-at, key: k8, node: 3, number: 19}
+  - {at: 42.55713s, client: 1, do: delete-swap, key: k4, number: 175}
+  - {at: 42.578946s, client: 3, do: txn, key: k6, number: 293}
+  - {at: 43.114796s, client: 2, do: put, key: k2, number: 230}
+  - {at: 43.153019s, client: 2, do: put-if-absent, key: k8, number: 106}
+  - {at: 43.688104s, client: 2, do: get-at, key: k2, node: 2, number: 153}
+  - {at: 44.110825s, client: 3, do: get-at, key: k7, node: 1, number: 163}
+  - {at: 44.602927s, client: 2, do: get-at, key: k2, node: 4, number: 91}
+  - {at: 44.612291s, client: 2, do: put, key: k3, number: 315}
+  - {at: 44.613784s, client: 1, do: put, key: k3, number: 234}
+  - {at: 44.758554s, client: 1, do: delete, key: k6, number: 348}
+  - {at: 44.883379s, client: 2, do: delete-swap, key: k6, number: 294}
+  - {at: 44.928452s, client: 1, do: put, key: k7, number: 198}
+  - {at: 44.977835s, client: 3, do: put, key: k5, number: 387}
+  - {at: 45.199954s, client: 1, do: get-at, key: k7, node: 1, number: 395}
+  - {at: 45.416299s, client: 3, do: delete-swap, key: k2, number: 277}
+  - {at: 45.661102s, client: 1, do: put, key: k7, number: 27}
+  - {at: 45.662708s, client: 1, do: get, key: k5, number: 40}
+  - {at: 45.683466s, client: 1, do: get-at, key: k1, node: 1, number: 83}
+  - {at: 45.684691s, client: 2, do: put, key: k5, number: 139}
+  - {at: 45.70426s, client: 1, do: get, key: k7, number: 2}
+  - {at: 45.873653s, client: 1, do: put, key: k7, number: 370}
+  - {at: 45.881001s, client: 2, do: put, key: k3, number: 14}
+  - {at: 46.374726s, client: 2, do: delete, key: k3, number: 129}
+  - {at: 46.502319s, client: 2, do: put-if-present, key: k6, number: 344}
+  - {at: 46.620505s, client: 3, do: put, key: k1, number: 183}
+  - {at: 46.920883s, client: 1, do: get-at, key: k2, node: 4, number: 249}
+  - {at: 47.430878s, client: 1, do: get-at, key: k2, node: 2, number: 88}
+  - {at: 48.255465s, client: 1, do: put, key: k2, number: 21}
+  - {at: 48.354643s, client: 1, do: txn, key: k4, number: 74}
+  - {at: 48.369802s, client: 3, do: delete, key: k1, number: 16}
+  - {at: 48.447806s, client: 2, do: put, key: k4, number: 199}
+  - {at: 48.532086s, client: 3, do: put, key: k1, number: 57}
+  - {at: 48.64865s, client: 1, do: put, key: k4, number: 149}
+  - {at: 48.700333s, client: 1, do: get-at, key: k8, node: 4, number: 11}
+  - {at: 48.906906s, client: 2, do: put, key: k1, number: 323}
+  - {at: 49.024215s, client: 1, do: put, key: k4, number: 295}
+  - {at: 49.068813s, client: 1, do: delete, key: k6, number: 41}
+  - {at: 49.368217s, client: 3, do: get, key: k5, number: 3}
+  - {at: 49.805114s, client: 3, do: put-if-present, key: k3, number: 136}
+  - {at: 49.817771s, client: 2, do: get-at, key: k6, node: 4, number: 311}
+  - {at: 49.867928s, client: 2, do: put, key: k2, number: 207}
+  - {at: 49.974508s, client: 1, do: put-if-absent, key: k3, number: 119}
+  - {at: 50.058046s, client: 2, do: put, key: k2, number: 346}
+  - {at: 50.176529s, client: 2, do: put, key: k3, number: 399}
+  - {at: 50.397677s, client: 3, do: get, key: k8, number: 1}
+  - {at: 50.49535s, client: 1, do: get-at, key: k6, node: 2, number: 400}
+  - {at: 50.538505s, client: 2, do: put, key: k6, number: 298}
+  - {at: 50.666463s, client: 1, do: txn, key: k6, number: 360}
+  - {at: 50.732348s, client: 2, do: delete-swap, key: k4, number: 114}
+  - {at: 50.758544s, client: 3, do: delete-swap, key: k4, number: 154}
+  - {at: 51.379582s, client: 2, do: put, key: k7, number: 223}
+  - {at: 51.424678s, client: 1, do: get-at, key: k4, node: 1, number: 182}
+  - {at: 51.731769s, client: 3, do: delete, key: k1, number: 271}
+  - {at: 51.855539s, client: 3, do: put, key: k8, number: 7}
+  - {at: 51.991145s, client: 1, do: put, key: k8, number: 22}
+  - {at: 52.144952s, client: 3, do: txn, key: k5, number: 5}
+  - {at: 52.292588s, client: 3, do: put, key: k8, number: 141}
+  - {at: 52.462667s, client: 2, do: put, key: k1, number: 397}
+  - {at: 52.485616s, client: 1, do: put, key: k4, number: 90}
+  - {at: 52.693007s, client: 2, do: put-if-absent, key: k7, number: 258}
+  - {at: 52.76347s, client: 1, do: delete, key: k6, number: 221}
+  - {at: 52.824449s, client: 2, do: delete, key: k5, number: 297}
+  - {at: 52.915324s, client: 2, do: get-at, key: k4, node: 3, number: 28}
+  - {at: 52.957533s, client: 2, do: put, key: k4, number: 367}
+  - {at: 53.032549s, client: 2, do: get, key: k7, number: 235}
+  - {at: 53.167048s, client: 1, do: delete, key: k4, number: 123}
+  - {at: 53.189801s, client: 1, do: delete, key: k5, number: 245}
+  - {at: 53.329775s, client: 3, do: delete, key: k8, number: 208}
+  - {at: 53.501638s, client: 2, do: put, key: k1, number: 173}
+  - {at: 53.832384s, client: 3, do: delete-swap, key: k5, number: 61}
+  - {at: 53.839764s, client: 2, do: txn, key: k5, number: 99}
+  - {at: 54.003521s, client: 2, do: get, key: k7, number: 366}
+  - {at: 54.048057s, client: 2, do: put, key: k4, number: 80}
+  - {at: 54.113931s, client: 3, do: delete-swap, key: k7, number: 243}
+  - {at: 54.18167s, client: 1, do: get-at, key: k4, node: 4, number: 347}
+  - {at: 54.283038s, client: 1, do: put, key: k5, number: 264}
+  - {at: 54.478385s, client: 3, do: get-at, key: k8, node: 4, number: 396}
+  - {at: 54.488396s, client: 1, do: put-if-present, key: k7, number: 194}
+  - {at: 54.521534s, client: 1, do: delete, key: k4, number: 369}
+  - {at: 54.761288s, client: 3, do: put, key: k7, number: 191}
+  - {at: 54.8081s, client: 3, do: get-at, key: k5, node: 4, number: 60}
+  - {at: 55.087054s, client: 2, do: put, key: k8, number: 212}
+  - {at: 55.299511s, client: 1, do: get-at, key: k2, node: 2, number: 185}
+  - {at: 55.704259s, client: 1, do: get, key: k1, number: 144}
+  - {at: 56.067089s, client: 2, do: put, key: k8, number: 132}
+  - {at: 56.187122s, client: 1, do: put, key: k2, number: 334}
+  - {at: 56.290374s, client: 1, do: delete-swap, key: k3, number: 197}
+  - {at: 56.31427s, client: 2, do: get, key: k5, number: 310}
+  - {at: 56.670998s, client: 3, do: delete-swap, key: k5, number: 216}
+  - {at: 56.759147s, client: 1, do: put, key: k4, number: 302}
+  - {at: 56.964426s, client: 3, do: put, key: k7, number: 15}
+  - {at: 57.016356s, client: 2, do: put-if-present, key: k5, number: 392}
+  - {at: 57.062124s, client: 1, do: put, key: k4, number: 134}
+  - {at: 57.187343s, client: 2, do: put, key: k6, number: 229}
+  - {at: 57.380695s, client: 1, do: get, key: k4, number: 219}
+  - {at: 57.47899s, client: 1, do: put-if-absent, key: k1, number: 68}
+  - {at: 57.659345s, client: 1, do: put-if-absent, key: k7, number: 242}
+  - {at: 58.082434s, client: 1, do: get, key: k4, number: 178}
+  - {at: 58.095368s, client: 1, do: get, key: k8, number: 4}
+  - {at: 58.366137s, client: 2, do: get-at, key: k8, node: 4, number: 305}
+  - {at: 58.425248s, client: 3, do: put, key: k8, number: 102}
+  - {at: 58.593714s, client: 2, do: delete, key: k4, number: 29}
+  - {at: 58.834759s, client: 2, do: get-at, key: k2, node: 2, number: 349}
+  - {at: 58.912335s, client: 2, do: txn, key: k1, number: 131}
+  - {at: 58.954554s, client: 3, do: txn, key: k2, number: 275}
+  - {at: 59.210051s, client: 1, do: get-at, key: k2, node: 2, number: 82}
+  - {at: 59.269018s, client: 2, do: put, key: k4, number: 192}
+  - {at: 59.280765s, client: 2, do: put-if-absent, key: k1, number: 204}
+  - {at: 59.461141s, client: 2, do: put, key: k7, number: 180}
+  - {at: 59.598899s, client: 1, do: get-at, key: k5, node: 1, number: 350}
+  - {at: 59.939362s, client: 3, do: get-at, key: k8, node: 2, number: 78}
