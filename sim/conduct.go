@@ -108,7 +108,7 @@ func (c *conduct) stepped(p *process, events []cluster.Event, e *cluster.Effects
 func (c *conduct) follows(p *process, b *bearing, events []cluster.Event, commit uint64) {
 	for i := range events {
 		switch m := events[i].Message; {
-		case events[i].Kind != cluster.EventReceive:
+		case events[i].Kind != cluster.EventReceive, m.GetTerm() < p.role.Term:
 		case m.GetType() == raftpb.MsgApp:
 			b.compared = max(b.compared, m.GetIndex()+uint64(len(m.GetEntries())))
 		case m.GetType() == raftpb.MsgSnap:

@@ -36,8 +36,10 @@ var objects = []string{"object/a", "object/b", "object/c"}
 
 const objectsEnd = "object0"
 
-// refusals are the errors after which a client of etcd may assume that its write has no effect.
-var refusals = []error{rpctypes.ErrGRPCNoLeader, rpctypes.ErrGRPCNotLeader, rpctypes.ErrGRPCLeaderChanged, rpctypes.ErrGRPCRequestTooManyRequests, rpctypes.ErrGRPCNoSpace}
+// isRefusal reports whether a client of etcd may assume that its write has no effect. Some send it again after any UNAVAILABLE.
+func isRefusal(err error) bool {
+	return status.Code(err) == codes.Unavailable || slices.Contains([]error{rpctypes.ErrGRPCNotLeader, rpctypes.ErrGRPCRequestTooManyRequests, rpctypes.ErrGRPCNoSpace}, err)
+}
 
 func newController(w *World, number int) *controller {
 	return &controller{w: w, number: number, random: plan.NewStream(w.plan.Seed, "controller", uint64(number)), known: map[string]int64{}}
@@ -147,7 +149,7 @@ func (c *controller) write(key string, deletes bool) {
 		Failure: reading(get),
 	}, r, func(err error) string {
 		switch {
-		case slices.Contains(refusals, err):
+		case isRefusal(err):
 			c.refused = append(c.refused, value)
 			return ""
 		case err != nil:
