@@ -148,7 +148,9 @@ func (r *faultsResult) String() string {
 	if len(r.Resources) > 0 {
 		fmt.Fprintf(&b, row, "resource", "objects", "writes", "events", "relisted", "lists")
 	}
+	relisted := 0
 	for _, v := range r.Resources {
+		relisted += v.Relisted
 		fmt.Fprintf(&b, row, v.Resource, v.Objects, v.Writes, v.Events, v.Relisted, v.Lists)
 		for _, text := range v.Violations {
 			fmt.Fprintln(&b, " ", text)
@@ -156,7 +158,8 @@ func (r *faultsResult) String() string {
 	}
 	fmt.Fprintf(&b, "kills: %d of the leader, %d of a follower, %d of all nodes; %d writes were retried\n", r.LeaderKills, r.FollowerKills, r.ClusterKills, r.Retried)
 	if r.passed() {
-		fmt.Fprintf(&b, "%s passed in %.0f s: no watch event was lost, and no object changed without a version\n", r.Store, r.Seconds)
+		fmt.Fprintf(&b, "%s passed in %.0f s: no watch event was lost apart from %d writes that only a relist covered, and no object changed without a version\n",
+			r.Store, r.Seconds, relisted)
 	} else {
 		fmt.Fprintf(&b, "%s FAILED after %.0f s. %s\n", r.Store, r.Seconds, r.Contradiction)
 	}

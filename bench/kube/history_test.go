@@ -75,3 +75,8 @@ func TestPlantedFaultsAreFound(t *testing.T) {
 		})
 	}
 }
+
+func TestTheSummaryCountsRelistedWrites(t *testing.T) {
+	r := faultsResult{Resources: []verdict{{Relisted: 2}, {Relisted: 3}}}
+	require.Contains(t, r.String(), "apart from 5 writes")
+}
