@@ -58,6 +58,9 @@ type Load struct {
 	holds  []hold
 	open   map[*watch]struct{} // watchers that are not verified yet
 	final  bool                // the log has every acknowledged write
+
+	healed time.Duration        // when Finish began
+	served [locks]time.Duration // by lock: when the latest request that got it was made
 }
 
 // Start returns once the change log is being recorded. The load ends with Finish.
@@ -138,16 +141,17 @@ func until(ctx context.Context, holds func() bool) bool {
 	return true
 }
 
-// Finish ends the load, once the cluster is healed and the other clients have stopped. It gives a short run the time to see a lease expire and a lock
-// used, and watchers the time to catch up, each up to timeout.
+// Finish ends the load, once the cluster is healed and the other clients have stopped. It gives a short run the time to see a lease expire and each lock
+// taken anew, and watchers the time to catch up, each up to timeout.
 func (l *Load) Finish(timeout time.Duration) {
 	defer l.stop()
+	l.locked(func() { l.healed = l.now() })
 	ctx, cancel := context.WithTimeout(l.running, timeout)
 	defer cancel()
 	until(ctx, func() bool {
 		l.mu.Lock()
 		defer l.mu.Unlock()
-		return l.o.EtcdAPI || l.report.Locks.Accepted > 0 && slices.ContainsFunc(l.leases, func(s lease) bool { return s.expired() })
+		return l.o.EtcdAPI || l.report.Locks.Accepted > 0 && l.locksLive() && slices.ContainsFunc(l.leases, func(s lease) bool { return s.expired() })
 	})
 	l.stopWorking()
 
@@ -213,6 +217,7 @@ func (l *Load) Check(h *history.History) (Report, map[int]uint64) {
 	r.Watches.require(r.Watches.Writes > 0, "no recorded write was watched")
 	r.Leases.require(r.Leases.Expired > 0, "no lease expired")
 	r.Locks.require(r.Locks.Accepted > 0, "no holder of a lock wrote")
+	r.Locks.require(l.locksLive(), "a lock could not be taken after healing: it is stuck, or the machine is too busy")
 	for _, f := range all {
 		f.conclude()
 	}

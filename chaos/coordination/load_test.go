@@ -13,3 +13,19 @@ func TestARunThatSawNothingDoesNotPass(t *testing.T) {
 		require.Equal(t, NotChecked, row.Verdict, row.Name)
 	}
 }
+
+func TestEachLockMustBeTakenAfterHealing(t *testing.T) {
+	l := &Load{final: true, healed: 2, report: Report{Locks: Locks{Accepted: 1}}}
+	l.served[0], l.served[1] = 3, 1
+	r, _ := l.Check(&history.History{})
+	require.Equal(t, NotChecked, r.Locks.Verdict)
+	require.Contains(t, r.Locks.Reason, "after healing")
+	l.served[1] = 3
+	r, _ = l.Check(&history.History{})
+	require.Equal(t, Passed, r.Locks.Verdict)
+}
+
+func TestAMismatchIsReported(t *testing.T) {
+	r := Report{Watches: Watches{Mismatch: true}}
+	require.Contains(t, r.Rows()[0].Detail, "don't fit")
+}

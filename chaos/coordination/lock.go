@@ -65,6 +65,7 @@ func (l *Load) runHold(r *round, c *client.Client) {
 	if err != nil {
 		return
 	}
+	l.locked(func() { l.served[r.worker%locks] = max(l.served[r.worker%locks], h.asked) })
 	h.key, h.fence = string(held.Key()), held.Revision()
 	for i := range writes {
 		w := fencedWrite{value: fmt.Sprintf("%d-%d-%d", r.worker, r.number, i), sent: l.now()}
@@ -91,6 +92,9 @@ func (l *Load) runHold(r *round, c *client.Client) {
 	}
 	l.locked(func() { l.holds = append(l.holds, h) })
 }
+
+// locksLive says that each lock went to a client that asked for it after healing.
+func (l *Load) locksLive() bool { return slices.Min(l.served[:]) > l.healed }
 
 func (r *Locks) check(holds []hold, log *changeLog) {
 	r.Acquired = len(holds)

@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"github.com/lockstepdb/lockstep/cluster/client"
+	"github.com/lockstepdb/lockstep/cluster/client/policy"
 )
 
 const (
@@ -138,7 +139,7 @@ func (l *Load) runWatch(r *round, c *client.Client) {
 	}
 	cancel()
 	timer.Wait()
-	if len(w.batches) == 0 && !errors.Is(ended, client.ErrCompacted) { // no node served it
+	if len(w.batches) == 0 && !permanent(ended) { // no node served it
 		return
 	}
 
@@ -192,10 +193,16 @@ func (w *watch) verify(log *changeLog, ended error) error {
 		}
 	}
 	// A watcher that is tied to a node may end with it.
-	if ended != nil && !compacted(ended, complete+1) && (w.node == "" || errors.Is(ended, client.ErrCompacted)) {
+	if ended != nil && !compacted(ended, complete+1) && (w.node == "" || permanent(ended)) {
 		return fmt.Errorf("ended after revision %d: %w", complete, ended)
 	}
 	return nil
+}
+
+// permanent says that a watch was refused for a reason that no other attempt or node changes.
+func permanent(err error) bool {
+	var refused *client.RefusedError
+	return errors.As(err, &refused) && refused.Cause == nil && refused.Reason.Next() == policy.Stop
 }
 
 // difference describes the first one.

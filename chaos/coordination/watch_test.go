@@ -83,3 +83,12 @@ func TestTheLogHasEveryRevisionOnce(t *testing.T) {
 	require.ErrorContains(t, log.add(upTo(1, created("b", "", 1)), 1), "reported complete")
 	require.NoError(t, log.add(upTo(2, created("b", "", 2)), 1))
 }
+
+func TestAWatchMustNotBeRefusedPermanently(t *testing.T) {
+	for reason, want := range map[client.Reason]bool{policy.ReasonInvalid: true, policy.ReasonFutureRevision: true, policy.ReasonUnreachable: false,
+		policy.ReasonNoAnswer: false, policy.ReasonNoLeader: false, policy.ReasonNotLeader: false, policy.ReasonDeadline: false, policy.ReasonStopping: false} {
+		ended := &client.RefusedError{Reason: reason}
+		require.Equal(t, want, permanent(ended), reason)
+		require.Equal(t, want, (&watch{node: "a"}).verify(&changeLog{}, ended) != nil, reason)
+	}
+}

@@ -337,6 +337,10 @@ func TestGuesses(t *testing.T) {
 		}
 		require.Equal(t, verdict.Violation, CheckGuess(bad, search.Budget{}, guess).Verdict, name)
 	}
+	seen := &history.History{Origin: good.Origin, Operations: []history.Operation{put("b"), lost, bad.Operations[2]}}
+	require.True(t, Fits(seen, map[int]uint64{0: 1}))
+	require.False(t, Fits(seen, nil), "a read saw a write that the guess lacks")
+	require.False(t, Fits(good, map[int]uint64{0: 1}), "a read missed a write that the guess has")
 	twice := &history.History{Origin: good.Origin, Operations: []history.Operation{put("a"), put("b"), list(1, history.Pair{Key: "k", Value: "b", Revision: 1, Creation: 1, Version: 2})}}
 	require.Equal(t, verdict.Violation, CheckGuess(twice, search.Budget{}, map[int]uint64{0: 1, 1: 1}).Verdict, "two writes at one revision")
 }

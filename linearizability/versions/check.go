@@ -82,6 +82,11 @@ func CheckGuess(h *history.History, budget search.Budget, guess map[int]uint64) 
 	return r
 }
 
+// Fits says whether every result fits a guess as CheckGuess takes it. An empty one says that no write of unknown outcome took effect.
+func Fits(h *history.History, guess map[int]uint64) bool {
+	return prepared(h, search.Budget{}).fits(guess)
+}
+
 // fits says whether every result fits when the open writes take effect where a guess has them, and nowhere else.
 func (c *checker) fits(guess map[int]uint64) bool {
 	for i := range c.open {
