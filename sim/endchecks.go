@@ -125,7 +125,7 @@ func (c *checks) disk(p *process) {
 	} else if len(names) > filesMax {
 		c.w.fail("bounds", "n%d has %d snapshot files at the end; up to %d", p.number, len(names), filesMax)
 	}
-	if n := p.store.Held(); n > 0 {
+	if n := p.store.Held(); n > 0 && p.disk.hangs == 0 { // otherwise its mark still waits for the log
 		c.w.fail("bounds", "n%d still holds %d received snapshots at the end; only %d can be held, and then it takes no other", p.number, n, storage.HeldMax)
 	}
 	c.bounds.log(p)

@@ -270,7 +270,7 @@ func batchArrives(w *World, t *task) {
 		w.fail("watch", "watcher %d of %s, from revision %d, by n%d: %s", c.number, c.subject(), c.request.From, s.node.number, wrong)
 		return
 	}
-	if c.random.Below(40) == 0 {
+	if c.random.Below(40) == 0 && !w.ended { // a fault, which ends with the others
 		s.breaks()
 	}
 }

@@ -1,0 +1,497 @@
+# Once showed: a check took a snapshot for leaked whose mark waits for a disk that hangs permanently.
+# Shrunk from /tmp/p/s2/2647585942/plan.yaml (etcd): fails with bounds: n3 still holds 1 received snapshots at the end; only 2 can be held, and then it takes no other
+# A simulated run. Start it with `lockstep sim --plan FILE`; edit it at will.
+version: 1
+seed: 2647585942
+profile: etcd
+nodes: 6
+spares: 2
+safety: 60s
+liveness: 150.5273s
+node:
+  tick: 100ms
+  election_ticks: 10
+  heartbeat_ticks: 1
+  request_ticks: 20
+  message_bytes: 300
+  inflight: 2
+  apply_bytes: 1
+  pending: 5
+  read_retry_ticks: 1
+  maintain_steps: 4
+  snapshot_entries: 5
+  snapshot_bytes: 500
+  tail_entries: 1
+  segment_bytes: 1024
+network:
+  latency_min: 500us
+  latency_max: 20ms
+  duplicate_ppm: 20000
+  ordered: true
+disk:
+  sync_min: 100us
+  sync_max: 10ms
+clients:
+  count: 16
+  pipeline: 4
+  sessions: true
+  attempt: 500ms
+  deadline: 2s
+  padding_every: 2
+  forward: true
+  controllers: 4
+  etcd_watchers: 3
+faults:
+  - {at: 688.28ms, for: 1.900905s, do: disk-hang, node: leader}
+  - {at: 1.044339s, for: 96.438ms, do: crash, node: "6"}
+  - {at: 1.643638s, when: takes-snapshot, after: 3.736ms, for: 1.799131s, do: deaf, node: itself}
+  - {at: 3.445545s, for: 7.269111s, do: clog, node: leader, peer: "3"}
+  - {at: 3.91507s, when: takes-snapshot, after: 31.696ms, for: 5.023893s, do: rot, node: other, part: tail}
+  - {at: 3.964801s, for: 90.202ms, do: suspend, node: leader}
+  - {at: 4.481569s, for: 7.710372s, do: disk-slow, node: "1", latency: 757.779ms}
+  - {at: 4.481569s, for: 7.710372s, do: disk-slow, node: "2", latency: 381.621ms}
+  - {at: 4.481569s, for: 7.710372s, do: disk-slow, node: "3", latency: 338.405ms}
+  - {at: 4.481569s, for: 7.710372s, do: disk-slow, node: "4", latency: 25.758ms}
+  - {at: 13.081114s, for: 7.137ms, do: clog, node: leader, peer: "2"}
+  - {at: 13.493791s, for: 52.143ms, do: pause, node: "5"}
+  - {at: 13.569945s, for: 53.605ms, do: client-dies, client: 2}
+  - {at: 14.263753s, for: 2.130483s, do: wipe, node: "2"}
+  - {at: 15.022275s, for: 1.508586s, do: flap, node: any, period: 1.875519s}
+  - {at: 17.675301s, for: 1.965618s, do: clock-jump, node: leader, latency: 94.694ms}
+  - {at: 19.722263s, for: 145.307ms, do: disk-slow, node: leader, latency: 1.38258s}
+  - {at: 21.69864s, when: sends-snapshot, do: snapshot-rots, node: itself}
+  - {at: 22.771236s, for: 1.898539s, do: no-descriptors, node: follower}
+  - {at: 23.265747s, for: 2.16866s, do: busy, node: follower}
+  - {at: 24.967291s, for: 2.865019s, do: crash, node: leader}
+  - {at: 26.559571s, for: 1.701053s, do: pause, node: any}
+  - {at: 27.086783s, when: applies-change, after: 4.982ms, for: 1.766709s, do: busy, node: itself}
+  - {at: 27.374523s, for: 40.306ms, do: pause, node: "2"}
+  - {at: 28.915765s, when: applies-change, for: 81.824ms, do: client-dies, client: 5}
+  - {at: 30.145526s, for: 574.336ms, do: clog, node: rising, peer: "2"}
+  - {at: 46.589775s, for: 2.089365s, do: crash, node: rising}
+  - {at: 47.088731s, for: 3.716624s, do: busy, node: leader}
+  - {at: 47.628254s, for: 942.142ms, do: crash, node: leader}
+  - {at: 48.262689s, for: 1.717647s, do: crash, node: leader}
+  - {at: 48.55463s, for: 508.471ms, do: busy, node: leader}
+  - {at: 48.777089s, for: 7.701116s, do: disk-slow, node: "1", latency: 54.931ms}
+  - {at: 48.777089s, for: 7.701116s, do: disk-slow, node: "2", latency: 179.701ms}
+  - {at: 48.777089s, for: 7.701116s, do: disk-slow, node: "3", latency: 461.156ms}
+  - {at: 48.777089s, for: 7.701116s, do: disk-slow, node: "4", latency: 3.539ms}
+  - {at: 48.777089s, for: 7.701116s, do: disk-slow, node: "5", latency: 23.217ms}
+  - {at: 48.777089s, for: 7.701116s, do: disk-slow, node: "6", latency: 87.416ms}
+  - {at: 49.777089s, for: 1.242861s, do: isolate, node: leader}
+  - {at: 51.511304s, for: 1.526845s, do: drift, node: leader, ppm: 400000}
+  - {at: 51.710932s, do: disk-hang, node: any, stays: true}
+operations:
+  - {at: 300.99ms, client: 16, do: list, key: k1, number: 398}
+  - {at: 2.177997s, client: 1, do: txn, key: k2, number: 122}
+  - {at: 2.531945s, client: 4, do: add, node: 8, number: 405}
+  - {at: 2.563484s, client: 11, do: get, key: k4, number: 251}
+  - {at: 3.84659s, client: 2, do: delete, key: k4, number: 308}
+  - {at: 5.320276s, client: 14, do: get-at, key: k2, target: deposed, number: 239}
+  - {at: 5.338016s, client: 15, do: get-at, key: k3, target: deposed, number: 65}
+  - {at: 5.358688s, client: 8, do: get-at, key: k3, target: deposed, number: 248}
+  - {at: 5.384991s, client: 9, do: get, key: k4, number: 196}
+  - {at: 5.521896s, client: 7, do: delete, key: k4, target: leader, number: 96}
+  - {at: 5.581267s, client: 8, do: delete, key: k1, target: leader, number: 291}
+  - {at: 5.5985s, client: 7, do: delete-swap, key: k1, number: 115}
+  - {at: 5.637746s, client: 1, do: delete-swap, key: k3, number: 390}
+  - {at: 5.781964s, client: 2, do: get-at, key: k4, target: deposed, number: 303}
+  - {at: 5.797216s, client: 2, do: put, key: k4, target: leader, number: 10}
+  - {at: 5.799438s, client: 1, do: get-stale, key: k4, node: 2, number: 159}
+  - {at: 5.960842s, client: 4, do: get, key: k4, number: 157}
+  - {at: 6.001253s, client: 1, do: txn, key: k4, number: 13}
+  - {at: 6.15703s, client: 12, do: delete, key: k1, target: leader, number: 181}
+  - {at: 6.176644s, client: 5, do: swap, key: k2, number: 67}
+  - {at: 6.279591s, client: 7, do: get-stale, key: k2, node: 6, number: 193}
+  - {at: 6.300325s, client: 13, do: get-at, key: k2, target: leader, number: 349}
+  - {at: 6.36961s, client: 13, do: put, key: k1, number: 397}
+  - {at: 6.380856s, client: 4, do: put, key: k1, number: 345}
+  - {at: 6.487169s, client: 7, do: swap, key: k1, number: 286}
+  - {at: 6.498031s, client: 6, do: txn, key: k1, number: 141}
+  - {at: 6.546122s, client: 2, do: txn, key: k3, target: leader, number: 163}
+  - {at: 6.584337s, client: 11, do: put, key: k3, number: 40}
+  - {at: 6.631205s, client: 14, do: get-at, key: k3, target: deposed, number: 63}
+  - {at: 6.878971s, client: 11, do: get-at, key: k3, target: deposed, number: 318}
+  - {at: 6.955724s, client: 10, do: get-at, key: k3, target: leader, number: 271}
+  - {at: 6.9707s, client: 2, do: delete-swap, key: k3, number: 299}
+  - {at: 7.107914s, client: 14, do: put, key: k4, number: 39}
+  - {at: 7.118985s, client: 12, do: txn, key: k4, target: leader, number: 368}
+  - {at: 7.139632s, client: 13, do: get, key: k3, number: 153}
+  - {at: 7.179819s, client: 14, do: get-at, key: k2, target: leader, number: 320}
+  - {at: 7.292299s, client: 2, do: delete-swap, key: k1, number: 391}
+  - {at: 7.334717s, client: 8, do: put, key: k3, number: 208}
+  - {at: 7.347584s, client: 4, do: delete-swap, key: k3, target: leader, number: 306}
+  - {at: 7.380519s, client: 1, do: get-at, key: k3, target: leader, number: 232}
+  - {at: 7.389176s, client: 10, do: get-at, key: k3, target: deposed, number: 256}
+  - {at: 7.425712s, client: 3, do: get-at, key: k4, target: leader, number: 385}
+  - {at: 7.482382s, client: 11, do: put, key: k2, target: leader, number: 212}
+  - {at: 7.528336s, client: 8, do: put, key: k3, number: 246}
+  - {at: 7.535771s, client: 3, do: swap, key: k4, target: leader, number: 377}
+  - {at: 7.600018s, client: 1, do: delete-swap, key: k3, number: 328}
+  - {at: 7.694487s, client: 1, do: list, key: k1, number: 252}
+  - {at: 7.840915s, client: 5, do: get, key: k1, number: 203}
+  - {at: 7.891075s, client: 16, do: get-stale, key: k3, node: 8, number: 12}
+  - {at: 8.145986s, client: 11, do: get-at, key: k3, target: deposed, number: 331}
+  - {at: 8.192462s, client: 4, do: delete, key: k4, number: 80}
+  - {at: 8.251457s, client: 15, do: delete, key: k2, number: 296}
+  - {at: 8.312388s, client: 11, do: put, key: k3, number: 352}
+  - {at: 8.429114s, client: 10, do: delete-swap, key: k2, target: leader, number: 236}
+  - {at: 8.518492s, client: 13, do: put, key: k3, target: leader, number: 249}
+  - {at: 8.538373s, client: 4, do: get-at, key: k3, target: deposed, number: 400}
+  - {at: 8.69778s, client: 9, do: get-at, key: k4, target: deposed, number: 101}
+  - {at: 8.72216s, client: 9, do: put, key: k3, number: 190}
+  - {at: 8.733769s, client: 8, do: get-at, key: k2, target: leader, number: 37}
+  - {at: 8.79083s, client: 12, do: put, key: k2, number: 11}
+  - {at: 8.941351s, client: 14, do: put, key: k3, number: 223}
+  - {at: 8.980897s, client: 12, do: delete-swap, key: k1, target: leader, number: 198}
+  - {at: 9.025725s, client: 7, do: swap, key: k3, number: 17}
+  - {at: 9.220575s, client: 14, do: txn, key: k4, number: 205}
+  - {at: 9.343334s, client: 10, do: swap, key: k1, number: 127}
+  - {at: 9.355499s, client: 8, do: delete, key: k3, number: 278}
+  - {at: 9.421629s, client: 12, do: get-at, key: k4, target: deposed, number: 300}
+  - {at: 9.430843s, client: 7, do: get, key: k1, number: 301}
+  - {at: 9.474814s, client: 10, do: txn, key: k3, number: 274}
+  - {at: 9.520806s, client: 5, do: swap, key: k1, number: 143}
+  - {at: 9.584874s, client: 5, do: swap, key: k1, target: leader, number: 280}
+  - {at: 9.596513s, client: 15, do: put, key: k1, number: 195}
+  - {at: 9.6288s, client: 3, do: txn, key: k3, number: 5}
+  - {at: 9.753897s, client: 11, do: txn, key: k4, target: leader, number: 168}
+  - {at: 9.77402s, client: 8, do: txn, key: k2, number: 28}
+  - {at: 9.774788s, client: 15, do: txn, key: k4, number: 231}
+  - {at: 9.843952s, client: 2, do: delete-swap, key: k2, number: 218}
+  - {at: 9.885289s, client: 11, do: put, key: k2, target: leader, number: 358}
+  - {at: 9.975871s, client: 14, do: put, key: k1, target: leader, number: 395}
+  - {at: 10.138862s, client: 3, do: get, key: k3, number: 281}
+  - {at: 10.202451s, client: 15, do: get, key: k1, number: 337}
+  - {at: 10.206309s, client: 13, do: get-at, key: k3, target: deposed, number: 91}
+  - {at: 10.506192s, client: 7, do: swap, key: k3, target: leader, number: 302}
+  - {at: 10.664607s, client: 6, do: get-at, key: k4, target: leader, number: 222}
+  - {at: 10.728824s, client: 2, do: put, key: k4, target: leader, number: 52}
+  - {at: 10.767605s, client: 1, do: put, key: k4, target: leader, number: 210}
+  - {at: 10.889824s, client: 6, do: put, key: k3, number: 145}
+  - {at: 11.008265s, client: 12, do: list, key: k2, number: 36}
+  - {at: 11.026112s, client: 11, do: get, key: k2, number: 341}
+  - {at: 11.039808s, client: 12, do: txn, key: k3, number: 108}
+  - {at: 11.120941s, client: 10, do: get-stale, key: k2, node: 1, number: 242}
+  - {at: 11.143306s, client: 16, do: get, key: k3, number: 314}
+  - {at: 11.312298s, client: 14, do: put, key: k1, number: 298}
+  - {at: 11.54704s, client: 7, do: delete-swap, key: k3, target: leader, number: 133}
+  - {at: 11.549498s, client: 12, do: put, key: k1, number: 27}
+  - {at: 11.573836s, client: 5, do: delete, key: k4, target: leader, number: 107}
+  - {at: 11.600886s, client: 10, do: get-at, key: k4, target: deposed, number: 367}
+  - {at: 11.694059s, client: 2, do: put, key: k3, target: leader, number: 338}
+  - {at: 11.70658s, client: 2, do: put, key: k2, target: leader, number: 6}
+  - {at: 11.728778s, client: 15, do: delete-swap, key: k1, target: leader, number: 18}
+  - {at: 11.849423s, client: 5, do: swap, key: k4, number: 16}
+  - {at: 11.858171s, client: 3, do: put, key: k1, number: 71}
+  - {at: 11.897841s, client: 1, do: get, key: k1, number: 64}
+  - {at: 11.908911s, client: 2, do: get-at, key: k3, target: leader, number: 134}
+  - {at: 12.145865s, client: 3, do: delete-swap, key: k2, number: 49}
+  - {at: 12.189822s, client: 15, do: get, key: k4, number: 155}
+  - {at: 12.201812s, client: 16, do: swap, key: k3, number: 130}
+  - {at: 12.342822s, client: 8, do: delete, key: k2, number: 42}
+  - {at: 12.643033s, client: 2, do: txn, key: k4, number: 55}
+  - {at: 12.69419s, client: 11, do: get-stale, key: k4, node: 6, number: 348}
+  - {at: 12.797886s, client: 12, do: put, key: k4, number: 182}
+  - {at: 13.008253s, client: 4, do: put, key: k1, number: 86}
+  - {at: 13.073857s, client: 8, do: delete-swap, key: k2, number: 355}
+  - {at: 13.245827s, client: 6, do: swap, key: k1, number: 229}
+  - {at: 13.27419s, client: 16, do: get-stale, key: k4, node: 3, number: 175}
+  - {at: 14.27802s, client: 9, do: put, key: k2, number: 57}
+  - {at: 14.819315s, client: 16, do: get, key: k4, number: 362}
+  - {at: 15.926194s, client: 8, do: get, key: k3, number: 276}
+  - {at: 16.322408s, client: 16, do: get, key: k2, number: 326}
+  - {at: 16.383162s, client: 7, do: put, key: k4, number: 54}
+  - {at: 17.209581s, client: 10, do: remove, node: 8, number: 406}
+  - {at: 18.068466s, client: 11, do: remove, node: 2, number: 408}
+  - {at: 19.324044s, client: 11, do: put, key: k1, number: 376}
+  - {at: 20.526686s, client: 3, do: put, key: k2, number: 333}
+  - {at: 20.873659s, client: 5, do: delete, key: k3, number: 217}
+  - {at: 21.629384s, client: 6, do: get, key: k4, number: 396}
+  - {at: 22.041516s, client: 14, do: get, key: k2, number: 162}
+  - {at: 22.154417s, client: 15, do: add, node: 8, number: 409}
+  - {at: 23.627273s, client: 11, do: get, key: k1, number: 197}
+  - {at: 24.033926s, client: 16, do: delete-swap, key: k4, number: 269}
+  - {at: 24.252605s, client: 9, do: txn, key: k2, number: 15}
+  - {at: 24.32145s, client: 4, do: get-stale, key: k2, node: 7, number: 66}
+  - {at: 24.846153s, client: 15, do: get-stale, key: k4, node: 1, number: 378}
+  - {at: 26.240163s, client: 7, do: swap, key: k1, number: 58}
+  - {at: 26.491594s, client: 12, do: get, key: k3, number: 364}
+  - {at: 26.63581s, client: 7, do: promote, node: 8, number: 411}
+  - {at: 27.109192s, client: 1, do: put, key: k2, number: 98}
+  - {at: 27.249282s, client: 10, do: promote, node: 8, number: 412}
+  - {at: 27.694024s, client: 2, do: delete-swap, key: k1, number: 164}
+  - {at: 28.094826s, client: 12, do: promote, node: 8, number: 410}
+  - {at: 28.632198s, client: 11, do: delete-swap, key: k3, number: 351}
+  - {at: 28.677322s, client: 10, do: put, key: k3, number: 1}
+  - {at: 28.79433s, client: 14, do: get-stale, key: k3, node: 6, number: 74}
+  - {at: 29.271944s, client: 14, do: delete-swap, key: k4, number: 170}
+  - {at: 29.898494s, client: 2, do: swap, key: k4, number: 279}
+  - {at: 31.278689s, client: 11, do: delete-swap, key: k2, number: 305}
+  - {at: 31.289979s, client: 11, do: swap, key: k3, number: 270}
+  - {at: 33.22932s, client: 3, do: delete-swap, key: k1, number: 307}
+  - {at: 33.569631s, client: 6, do: swap, key: k4, number: 83}
+  - {at: 34.238359s, client: 7, do: add, node: 7, number: 401}
+  - {at: 34.443078s, client: 9, do: get, key: k4, number: 211}
+  - {at: 35.494324s, client: 7, do: get, key: k1, number: 282}
+  - {at: 35.723365s, client: 3, do: swap, key: k1, number: 263}
+  - {at: 35.977859s, client: 6, do: get-stale, key: k3, node: 2, number: 139}
+  - {at: 36.647358s, client: 12, do: list, key: k3, number: 105}
+  - {at: 37.454122s, client: 11, do: get, key: k2, number: 233}
+  - {at: 37.507618s, client: 2, do: promote, node: 7, number: 402}
+  - {at: 37.533418s, client: 14, do: swap, key: k4, number: 374}
+  - {at: 37.668253s, client: 10, do: list, key: k4, number: 135}
+  - {at: 37.709911s, client: 11, do: delete-swap, key: k3, number: 371}
+  - {at: 37.845593s, client: 9, do: delete-swap, key: k3, number: 216}
+  - {at: 38.554725s, client: 12, do: list, key: k3, number: 224}
+  - {at: 38.97313s, client: 14, do: get, key: k2, number: 48}
+  - {at: 39.606666s, client: 2, do: get-stale, key: k2, node: 7, number: 121}
+  - {at: 39.874041s, client: 11, do: txn, key: k2, number: 14}
+  - {at: 40.107603s, client: 8, do: get-stale, key: k1, node: 3, number: 113}
+  - {at: 40.153565s, client: 4, do: promote, node: 7, number: 404}
+  - {at: 40.158494s, client: 5, do: get, key: k4, number: 370}
+  - {at: 40.937534s, client: 2, do: delete, key: k2, number: 287}
+  - {at: 41.570163s, client: 13, do: get, key: k2, number: 131}
+  - {at: 42.18557s, client: 4, do: put, key: k3, number: 165}
+  - {at: 42.363681s, client: 9, do: get-stale, key: k3, node: 1, number: 124}
+  - {at: 42.831788s, client: 15, do: put, key: k3, number: 156}
+  - {at: 42.883269s, client: 15, do: get, key: k3, number: 347}
+  - {at: 43.260393s, client: 1, do: get, key: k2, number: 21}
+  - {at: 43.386231s, client: 6, do: txn, key: k4, number: 93}
+  - {at: 43.611946s, client: 10, do: promote, node: 7, number: 403}
+  - {at: 44.493672s, client: 10, do: get-at, key: k1, target: deposed, number: 284}
+  - {at: 44.498768s, client: 6, do: get, key: k3, number: 334}
+  - {at: 44.513766s, client: 11, do: txn, key: k1, number: 277}
+  - {at: 44.529744s, client: 5, do: put, key: k3, target: leader, number: 361}
+  - {at: 44.555438s, client: 3, do: txn, key: k4, target: leader, number: 344}
+  - {at: 44.564611s, client: 3, do: get-at, key: k1, target: leader, number: 339}
+  - {at: 44.567798s, client: 14, do: get-at, key: k4, target: leader, number: 8}
+  - {at: 44.614735s, client: 10, do: get-at, key: k4, target: leader, number: 384}
+  - {at: 44.616982s, client: 10, do: get-at, key: k1, target: deposed, number: 103}
+  - {at: 44.653504s, client: 14, do: delete-swap, key: k1, target: leader, number: 161}
+  - {at: 44.675595s, client: 4, do: get-at, key: k4, target: deposed, number: 81}
+  - {at: 44.699374s, client: 14, do: delete-swap, key: k2, number: 116}
+  - {at: 44.726527s, client: 10, do: get-at, key: k4, target: deposed, number: 172}
+  - {at: 44.728896s, client: 13, do: txn, key: k2, target: leader, number: 392}
+  - {at: 44.750979s, client: 16, do: get-at, key: k4, target: leader, number: 120}
+  - {at: 44.763837s, client: 1, do: get-at, key: k1, target: deposed, number: 350}
+  - {at: 44.771639s, client: 11, do: get, key: k3, number: 46}
+  - {at: 44.781328s, client: 12, do: delete-swap, key: k1, target: leader, number: 151}
+  - {at: 44.78607s, client: 4, do: delete-swap, key: k2, target: leader, number: 257}
+  - {at: 44.793492s, client: 6, do: delete, key: k3, target: leader, number: 259}
+  - {at: 44.798751s, client: 15, do: get, key: k2, number: 35}
+  - {at: 44.819078s, client: 15, do: list, key: k3, number: 191}
+  - {at: 44.819795s, client: 15, do: txn, key: k4, target: leader, number: 373}
+  - {at: 44.821338s, client: 13, do: put, key: k1, target: leader, number: 244}
+  - {at: 44.844821s, client: 16, do: put, key: k1, number: 85}
+  - {at: 44.856835s, client: 3, do: delete, key: k2, number: 150}
+  - {at: 44.860546s, client: 3, do: put, key: k4, number: 354}
+  - {at: 44.872447s, client: 15, do: put, key: k4, target: leader, number: 144}
+  - {at: 44.897122s, client: 9, do: get, key: k1, number: 288}
+  - {at: 44.903976s, client: 14, do: put, key: k3, number: 185}
+  - {at: 44.940298s, client: 10, do: delete-swap, key: k4, target: leader, number: 294}
+  - {at: 44.952994s, client: 1, do: get-at, key: k2, target: deposed, number: 104}
+  - {at: 44.963254s, client: 11, do: delete-swap, key: k1, number: 177}
+  - {at: 44.976732s, client: 10, do: transfer, target: leader, number: 407}
+  - {at: 44.981437s, client: 10, do: get-at, key: k1, target: deposed, number: 44}
+  - {at: 44.986334s, client: 15, do: get-at, key: k4, target: deposed, number: 202}
+  - {at: 44.991676s, client: 13, do: get-at, key: k2, target: leader, number: 366}
+  - {at: 44.992427s, client: 14, do: get-at, key: k3, target: deposed, number: 295}
+  - {at: 44.995823s, client: 4, do: get-at, key: k2, target: deposed, number: 214}
+  - {at: 45.048358s, client: 16, do: put, key: k2, target: leader, number: 140}
+  - {at: 45.091362s, client: 13, do: txn, key: k2, target: leader, number: 147}
+  - {at: 45.103601s, client: 5, do: put, key: k3, target: leader, number: 247}
+  - {at: 45.11127s, client: 3, do: put, key: k3, target: leader, number: 215}
+  - {at: 45.117218s, client: 4, do: get-at, key: k1, target: deposed, number: 146}
+  - {at: 45.134994s, client: 11, do: get-at, key: k4, target: leader, number: 38}
+  - {at: 45.152868s, client: 5, do: get-at, key: k1, target: deposed, number: 389}
+  - {at: 45.162214s, client: 16, do: get, key: k1, number: 213}
+  - {at: 45.162898s, client: 9, do: get-at, key: k2, target: leader, number: 219}
+  - {at: 45.170007s, client: 6, do: delete-swap, key: k4, number: 225}
+  - {at: 45.175437s, client: 6, do: get-at, key: k3, target: leader, number: 230}
+  - {at: 45.191659s, client: 3, do: put, key: k3, target: leader, number: 84}
+  - {at: 45.273442s, client: 11, do: delete-swap, key: k3, number: 207}
+  - {at: 45.394599s, client: 11, do: put, key: k2, target: leader, number: 323}
+  - {at: 45.415373s, client: 2, do: txn, key: k1, number: 3}
+  - {at: 45.453325s, client: 1, do: delete, key: k2, target: leader, number: 24}
+  - {at: 45.474476s, client: 5, do: put, key: k2, target: leader, number: 60}
+  - {at: 45.490933s, client: 3, do: swap, key: k2, number: 129}
+  - {at: 45.509992s, client: 9, do: get-at, key: k2, target: deposed, number: 154}
+  - {at: 45.519949s, client: 1, do: get, key: k4, number: 372}
+  - {at: 45.521217s, client: 12, do: delete-swap, key: k2, target: leader, number: 137}
+  - {at: 45.550209s, client: 2, do: get-at, key: k1, target: deposed, number: 293}
+  - {at: 45.551781s, client: 3, do: get-at, key: k1, target: deposed, number: 68}
+  - {at: 45.618147s, client: 12, do: swap, key: k2, number: 393}
+  - {at: 45.637376s, client: 9, do: get-at, key: k2, target: deposed, number: 188}
+  - {at: 45.646273s, client: 13, do: put, key: k3, target: leader, number: 394}
+  - {at: 45.648081s, client: 13, do: get-at, key: k2, target: leader, number: 199}
+  - {at: 45.650552s, client: 10, do: get, key: k1, number: 235}
+  - {at: 45.65623s, client: 7, do: get-at, key: k4, target: leader, number: 265}
+  - {at: 45.69071s, client: 4, do: put, key: k1, target: leader, number: 313}
+  - {at: 45.714197s, client: 1, do: get-at, key: k4, target: deposed, number: 125}
+  - {at: 45.758292s, client: 12, do: put, key: k3, number: 380}
+  - {at: 45.815165s, client: 11, do: delete-swap, key: k1, target: leader, number: 114}
+  - {at: 45.829253s, client: 8, do: get-at, key: k4, target: deposed, number: 22}
+  - {at: 45.832097s, client: 5, do: get-at, key: k2, target: deposed, number: 289}
+  - {at: 45.837699s, client: 10, do: put, key: k2, target: leader, number: 258}
+  - {at: 45.850581s, client: 5, do: txn, key: k4, number: 261}
+  - {at: 45.880786s, client: 6, do: get-at, key: k2, target: deposed, number: 319}
+  - {at: 45.890276s, client: 11, do: get-at, key: k1, target: deposed, number: 283}
+  - {at: 45.898645s, client: 14, do: txn, key: k3, number: 23}
+  - {at: 45.904665s, client: 9, do: get-at, key: k1, target: leader, number: 9}
+  - {at: 45.953628s, client: 12, do: get-at, key: k1, target: deposed, number: 237}
+  - {at: 45.955882s, client: 11, do: get-at, key: k4, target: deposed, number: 43}
+  - {at: 45.97085s, client: 10, do: get-at, key: k1, target: deposed, number: 72}
+  - {at: 45.97835s, client: 12, do: list, key: k2, number: 310}
+  - {at: 45.98364s, client: 14, do: txn, key: k2, number: 324}
+  - {at: 45.985871s, client: 8, do: get-at, key: k4, target: leader, number: 100}
+  - {at: 45.987124s, client: 6, do: swap, key: k3, target: leader, number: 264}
+  - {at: 45.993171s, client: 13, do: get-at, key: k4, target: deposed, number: 2}
+  - {at: 46.027891s, client: 4, do: swap, key: k4, target: leader, number: 322}
+  - {at: 46.040968s, client: 9, do: put, key: k3, target: leader, number: 111}
+  - {at: 46.051234s, client: 1, do: put, key: k4, target: leader, number: 228}
+  - {at: 46.069596s, client: 5, do: get-at, key: k1, target: deposed, number: 171}
+  - {at: 46.098736s, client: 10, do: put, key: k4, number: 220}
+  - {at: 46.099759s, client: 6, do: delete, key: k1, number: 297}
+  - {at: 46.100576s, client: 5, do: get-at, key: k3, target: deposed, number: 34}
+  - {at: 46.113261s, client: 6, do: delete-swap, key: k3, number: 356}
+  - {at: 46.139696s, client: 8, do: put, key: k2, number: 149}
+  - {at: 46.182849s, client: 6, do: get-at, key: k2, target: leader, number: 254}
+  - {at: 46.206654s, client: 15, do: put, key: k2, number: 99}
+  - {at: 46.225672s, client: 10, do: get-at, key: k2, target: leader, number: 51}
+  - {at: 46.232848s, client: 8, do: get-at, key: k2, target: leader, number: 189}
+  - {at: 46.236683s, client: 5, do: put, key: k2, number: 4}
+  - {at: 46.243046s, client: 16, do: delete-swap, key: k1, target: leader, number: 343}
+  - {at: 46.264352s, client: 14, do: delete-swap, key: k2, target: leader, number: 312}
+  - {at: 46.295006s, client: 10, do: get-at, key: k2, target: leader, number: 173}
+  - {at: 46.300911s, client: 10, do: list, key: k1, number: 329}
+  - {at: 46.344347s, client: 13, do: put, key: k4, target: leader, number: 50}
+  - {at: 46.363453s, client: 3, do: txn, key: k1, target: leader, number: 240}
+  - {at: 46.37261s, client: 15, do: get-at, key: k1, target: deposed, number: 386}
+  - {at: 46.373992s, client: 10, do: get-at, key: k4, target: deposed, number: 29}
+  - {at: 46.384094s, client: 1, do: get-at, key: k3, target: leader, number: 375}
+  - {at: 46.401508s, client: 13, do: txn, key: k1, number: 117}
+  - {at: 46.436937s, client: 16, do: get-at, key: k1, target: deposed, number: 336}
+  - {at: 46.442083s, client: 11, do: swap, key: k2, target: leader, number: 94}
+  - {at: 46.466621s, client: 8, do: swap, key: k2, target: leader, number: 53}
+  - {at: 46.475843s, client: 5, do: get-at, key: k4, target: leader, number: 61}
+  - {at: 46.950758s, client: 2, do: delete-swap, key: k4, number: 309}
+  - {at: 48.293762s, client: 14, do: put, key: k2, number: 92}
+  - {at: 48.655609s, client: 1, do: put, key: k3, number: 77}
+  - {at: 48.783139s, client: 8, do: get, key: k3, number: 379}
+  - {at: 48.843304s, client: 9, do: put, key: k4, number: 82}
+  - {at: 49.214675s, client: 10, do: get, key: k1, number: 388}
+  - {at: 49.686405s, client: 2, do: get-at, key: k3, target: leader, number: 89}
+  - {at: 49.708877s, client: 6, do: get-at, key: k1, target: deposed, number: 119}
+  - {at: 49.774546s, client: 4, do: delete-swap, key: k2, target: leader, number: 260}
+  - {at: 49.788815s, client: 14, do: put, key: k1, target: leader, number: 90}
+  - {at: 49.858906s, client: 8, do: put, key: k3, number: 109}
+  - {at: 49.990846s, client: 6, do: get-at, key: k2, target: deposed, number: 250}
+  - {at: 50.092541s, client: 4, do: list, key: k4, number: 169}
+  - {at: 50.128647s, client: 8, do: get-at, key: k4, target: deposed, number: 41}
+  - {at: 50.183821s, client: 7, do: get, key: k2, number: 56}
+  - {at: 50.191112s, client: 6, do: put, key: k1, number: 148}
+  - {at: 50.228723s, client: 16, do: get-at, key: k4, target: deposed, number: 268}
+  - {at: 50.243607s, client: 5, do: txn, key: k4, number: 136}
+  - {at: 50.277837s, client: 12, do: get, key: k1, number: 192}
+  - {at: 50.279336s, client: 7, do: get-at, key: k2, target: deposed, number: 272}
+  - {at: 50.436355s, client: 8, do: get, key: k2, number: 387}
+  - {at: 50.439709s, client: 11, do: put, key: k2, number: 365}
+  - {at: 50.465535s, client: 6, do: delete-swap, key: k4, number: 138}
+  - {at: 50.572655s, client: 14, do: get-at, key: k2, target: leader, number: 32}
+  - {at: 50.655329s, client: 14, do: put, key: k3, number: 340}
+  - {at: 50.678039s, client: 9, do: swap, key: k4, number: 160}
+  - {at: 50.713468s, client: 13, do: get-at, key: k1, target: leader, number: 123}
+  - {at: 50.754878s, client: 15, do: get-at, key: k2, target: leader, number: 184}
+  - {at: 50.882233s, client: 14, do: get-at, key: k3, target: deposed, number: 266}
+  - {at: 50.947706s, client: 14, do: get-at, key: k2, target: deposed, number: 30}
+  - {at: 51.111151s, client: 15, do: put, key: k1, target: leader, number: 95}
+  - {at: 51.142139s, client: 5, do: delete, key: k3, target: leader, number: 88}
+  - {at: 51.188534s, client: 3, do: get-at, key: k4, target: deposed, number: 342}
+  - {at: 51.540318s, client: 11, do: put, key: k1, number: 357}
+  - {at: 51.611217s, client: 13, do: get, key: k3, number: 102}
+  - {at: 51.611458s, client: 15, do: put, key: k2, number: 78}
+  - {at: 51.779265s, client: 10, do: delete-swap, key: k1, number: 383}
+  - {at: 51.798753s, client: 10, do: get, key: k1, number: 76}
+  - {at: 51.904184s, client: 8, do: get-at, key: k2, target: leader, number: 353}
+  - {at: 51.925127s, client: 2, do: put, key: k3, number: 132}
+  - {at: 51.944411s, client: 8, do: txn, key: k3, target: leader, number: 69}
+  - {at: 52.053698s, client: 8, do: swap, key: k4, number: 363}
+  - {at: 52.130956s, client: 1, do: txn, key: k4, target: leader, number: 238}
+  - {at: 52.170723s, client: 13, do: get-stale, key: k3, node: 2, number: 335}
+  - {at: 52.259791s, client: 5, do: get-stale, key: k4, node: 3, number: 325}
+  - {at: 52.262513s, client: 5, do: delete, key: k4, number: 359}
+  - {at: 52.369255s, client: 16, do: txn, key: k2, target: leader, number: 255}
+  - {at: 52.452839s, client: 10, do: put, key: k2, target: leader, number: 346}
+  - {at: 52.485114s, client: 2, do: get-stale, key: k3, node: 1, number: 47}
+  - {at: 52.492407s, client: 8, do: put, key: k1, target: leader, number: 87}
+  - {at: 52.506732s, client: 15, do: put, key: k3, number: 226}
+  - {at: 52.612959s, client: 1, do: get-at, key: k2, target: deposed, number: 332}
+  - {at: 52.857268s, client: 13, do: txn, key: k2, number: 273}
+  - {at: 52.865509s, client: 11, do: put, key: k4, target: leader, number: 180}
+  - {at: 53.068765s, client: 16, do: swap, key: k2, number: 262}
+  - {at: 53.125513s, client: 5, do: get-at, key: k4, target: deposed, number: 316}
+  - {at: 53.267208s, client: 4, do: swap, key: k4, number: 227}
+  - {at: 53.282247s, client: 11, do: put, key: k2, number: 381}
+  - {at: 53.551041s, client: 5, do: put, key: k1, number: 204}
+  - {at: 53.55781s, client: 9, do: get, key: k3, number: 275}
+  - {at: 53.616321s, client: 5, do: get-at, key: k1, target: deposed, number: 186}
+  - {at: 53.766409s, client: 16, do: get-at, key: k2, target: deposed, number: 267}
+  - {at: 53.861932s, client: 15, do: put, key: k4, target: leader, number: 7}
+  - {at: 53.891114s, client: 11, do: put, key: k3, number: 369}
+  - {at: 53.896064s, client: 13, do: swap, key: k2, number: 25}
+  - {at: 53.9082s, client: 15, do: get-at, key: k4, target: deposed, number: 70}
+  - {at: 53.965349s, client: 3, do: put, key: k3, number: 106}
+  - {at: 53.995146s, client: 7, do: get, key: k4, number: 26}
+  - {at: 53.998961s, client: 10, do: swap, key: k1, target: leader, number: 360}
+  - {at: 54.037591s, client: 1, do: get-at, key: k1, target: deposed, number: 311}
+  - {at: 54.048271s, client: 12, do: txn, key: k2, number: 234}
+  - {at: 54.050464s, client: 16, do: put, key: k1, target: leader, number: 200}
+  - {at: 54.108479s, client: 2, do: get, key: k3, number: 45}
+  - {at: 54.241633s, client: 9, do: list, key: k2, number: 112}
+  - {at: 54.250727s, client: 8, do: get-at, key: k3, target: leader, number: 167}
+  - {at: 54.251233s, client: 13, do: get-at, key: k4, target: deposed, number: 241}
+  - {at: 54.457095s, client: 15, do: get, key: k3, number: 399}
+  - {at: 54.57804s, client: 8, do: put, key: k4, number: 382}
+  - {at: 54.591617s, client: 15, do: swap, key: k3, number: 19}
+  - {at: 54.646206s, client: 13, do: put, key: k1, target: leader, number: 62}
+  - {at: 54.773995s, client: 7, do: get-at, key: k2, target: leader, number: 221}
+  - {at: 54.840953s, client: 10, do: get, key: k2, number: 206}
+  - {at: 54.938185s, client: 1, do: txn, key: k2, number: 110}
+  - {at: 54.970332s, client: 10, do: put, key: k1, target: leader, number: 176}
+  - {at: 54.997731s, client: 1, do: delete, key: k1, target: leader, number: 158}
+  - {at: 55.001495s, client: 13, do: get, key: k3, number: 285}
+  - {at: 55.015449s, client: 2, do: get, key: k3, number: 75}
+  - {at: 55.170174s, client: 10, do: delete-swap, key: k4, number: 20}
+  - {at: 55.219231s, client: 13, do: put, key: k4, number: 152}
+  - {at: 55.230578s, client: 6, do: put, key: k3, number: 33}
+  - {at: 55.279208s, client: 11, do: put, key: k1, target: leader, number: 245}
+  - {at: 55.300622s, client: 4, do: get-stale, key: k4, node: 7, number: 330}
+  - {at: 55.41414s, client: 10, do: delete, key: k1, target: leader, number: 79}
+  - {at: 55.444823s, client: 6, do: swap, key: k2, number: 179}
+  - {at: 55.46719s, client: 3, do: get-at, key: k2, target: deposed, number: 178}
+  - {at: 55.468519s, client: 5, do: swap, key: k4, number: 128}
+  - {at: 55.491789s, client: 16, do: put, key: k3, target: leader, number: 253}
+  - {at: 55.505075s, client: 10, do: put, key: k2, number: 59}
+  - {at: 55.53741s, client: 16, do: swap, key: k2, target: leader, number: 201}
+  - {at: 55.539085s, client: 4, do: get-at, key: k3, target: leader, number: 290}
+  - {at: 55.583101s, client: 6, do: list, key: k4, number: 73}
+  - {at: 55.637846s, client: 13, do: get-at, key: k1, target: deposed, number: 183}
+  - {at: 55.641036s, client: 16, do: get-at, key: k4, target: deposed, number: 31}
+  - {at: 55.666568s, client: 3, do: swap, key: k2, number: 166}
+  - {at: 55.906521s, client: 12, do: put, key: k1, number: 194}
+  - {at: 55.907837s, client: 11, do: put, key: k3, number: 317}
+  - {at: 55.933253s, client: 13, do: get-at, key: k3, target: leader, number: 243}
+  - {at: 55.944352s, client: 5, do: put, key: k1, target: leader, number: 187}
+  - {at: 55.988372s, client: 15, do: get-at, key: k1, target: deposed, number: 118}
+  - {at: 55.995428s, client: 3, do: put, key: k3, number: 126}
+  - {at: 55.99736s, client: 8, do: get-at, key: k3, target: deposed, number: 97}
+  - {at: 56.0875s, client: 3, do: txn, key: k1, target: leader, number: 174}
+  - {at: 56.158567s, client: 8, do: txn, key: k3, number: 292}
+  - {at: 56.278852s, client: 9, do: put, key: k4, number: 209}
+  - {at: 56.643201s, client: 5, do: put, key: k3, number: 315}
+  - {at: 57.600889s, client: 15, do: get, key: k1, number: 327}
+  - {at: 58.881652s, client: 10, do: delete-swap, key: k3, number: 321}
+  - {at: 59.256898s, client: 11, do: put, key: k1, number: 142}
+  - {at: 59.416356s, client: 1, do: swap, key: k3, number: 304}
