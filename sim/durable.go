@@ -169,7 +169,7 @@ func (d *durableLog) append(parts byte, b []byte) {
 	}
 	index, count := le.Uint64(b), le.Uint32(b[8:])
 	b = b[16:]
-	if len(d.entries) == 0 {
+	if len(d.entries) == 0 || index < d.first { // what they replace may begin in a segment that is gone
 		d.first = index
 	}
 	d.entries = d.entries[:min(index-d.first, uint64(len(d.entries)))]
