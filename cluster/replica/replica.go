@@ -80,6 +80,10 @@ func (r *Replica) Turn(now, wall int64, b *Batch) {
 			if !r.sends.ended(now, e) {
 				continue
 			}
+		case cluster.EventSnapshotUnreadable:
+			if !r.sends.unreadable(e.Index) {
+				continue
+			}
 		case cluster.EventSnapshotSaved:
 			r.backups.saved(e.Failed)
 		}
