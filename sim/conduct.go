@@ -302,7 +302,8 @@ func voters(m *cluster.Membership) (count int) {
 
 // applies checks that a node gets on with what is committed once its disk has it.
 func (c *conduct) applies(p *process, b *bearing, m *cluster.Marks, most int64) {
-	if m.Applied != b.applied || m.Applied == m.Commit || p.node.Queues().Appends > 0 || p.machine.Released() {
+	inParts := p.machine.Applying() && p.replica.More() // a key in each step, and steps may be a tick apart
+	if inParts || m.Applied != b.applied || m.Applied == m.Commit || p.node.Queues().Appends > 0 || p.machine.Released() {
 		b.applied, b.appliedAt = m.Applied, b.ticks
 	}
 	if b.ticks-b.appliedAt > most {
