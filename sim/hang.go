@@ -89,6 +89,9 @@ func (w *World) serves() bool {
 
 // wellBut says whether nothing is wrong except the disk of one process, and the others can do without that.
 func (w *World) wellBut(p *process) bool {
+	if w.now < w.network.echoes {
+		return false
+	}
 	for i := range w.faults.undo {
 		switch w.plan.Faults[i].Do {
 		case plan.Drift:

@@ -23,6 +23,7 @@ type network struct {
 	lose    []loss
 	double  int // parts of a million, on top of the plan's
 	replay  int
+	echoes  int64  // until when replayed messages arrive: those of a former leader keep its followers from campaigning
 	sent    uint64 // messages so far
 	free    []*packet
 }
@@ -124,6 +125,7 @@ func (n *network) send(from *process, m *raftpb.Message) {
 	late, hit := random.Between(0, replayMax), random.Hit(n.replay)
 	if hit {
 		k.copies++
+		n.echoes = max(n.echoes, n.w.now+late)
 		n.w.later(late, deliver, k.to, 0, k)
 	}
 }

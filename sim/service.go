@@ -71,6 +71,9 @@ func (s *service) applies(w *World, well []*process) bool {
 
 // undisturbed lists the members that nothing is wrong with, if they are a quorum by everybody's word and no fault touches more than single nodes.
 func (w *World) undisturbed() []*process {
+	if w.now < w.network.echoes {
+		return nil
+	}
 	var away [plan.NodesMax + plan.SparesMax + 1]bool
 	for i := range w.faults.undo {
 		switch w.plan.Faults[i].Do {

@@ -1,0 +1,491 @@
+# Once showed: a check took nodes for undisturbed while replayed messages of a former leader still arrived.
+# Shrunk from /tmp/p/s3/2089869175/plan.yaml (etcd): fails with service: no node has taken a write for 5.1 s, though 2 nodes are a quorum and nothing disturbs them
+# A simulated run. Start it with `lockstep sim --plan FILE`; edit it at will.
+version: 1
+seed: 2089869175
+profile: etcd
+nodes: 2
+safety: 60s
+liveness: 30s
+node:
+  tick: 100ms
+  election_ticks: 5
+  heartbeat_ticks: 1
+  request_ticks: 20
+  entry_commands: 3
+  inflight: 8
+  maintain_steps: 1
+  snapshot_entries: 20
+  tail_entries: 1
+  segment_bytes: 65536
+  history_time: 1s
+  request_keys: 3
+network:
+  latency_min: 50us
+  latency_max: 1ms
+  loss_ppm: 20000
+  ordered: true
+disk:
+  sync_min: 100us
+  sync_max: 2ms
+clients:
+  count: 16
+  pipeline: 2
+  sessions: false
+  attempt: 2s
+  deadline: 10s
+  padding_every: 3
+  controllers: 2
+  etcd_watchers: 1
+faults:
+  - {at: 3.141538s, for: 2.012411s, do: freeze, node: leader}
+  - {at: 3.756085s, when: leads, for: 2.471537s, do: replay, ppm: 200000}
+  - {at: 6.822086s, for: 1.058044s, do: isolate, node: leader}
+  - {at: 7.839563s, for: 1.536284s, do: isolate, node: leader}
+  - {at: 7.893629s, when: leads, for: 53.604ms, do: partition, groups: [[2], [1]]}
+  - {at: 12.343968s, for: 5.211315s, do: short-write, node: leader, nth: 1}
+  - {at: 13.109123s, for: 2.695459s, do: drift, node: leader, ppm: -10000}
+operations:
+  - {at: 937.248ms, client: 8, do: swap, key: k1, number: 180}
+  - {at: 3.116147s, client: 11, do: put-if-present, key: k2, number: 324}
+  - {at: 3.11644s, client: 11, do: swap, key: k1, number: 213, keyed: true}
+  - {at: 3.116724s, client: 1, do: put-if-present, key: k5, number: 208}
+  - {at: 3.116762s, client: 2, do: put, key: k6, number: 367}
+  - {at: 3.31775s, client: 5, do: again, number: 403}
+  - {at: 3.568658s, client: 15, do: get-stale, key: k4, node: 1, number: 266}
+  - {at: 3.568834s, client: 6, do: delete-swap, key: k1, number: 262}
+  - {at: 3.56912s, client: 12, do: get-stale, key: k4, node: 2, number: 65}
+  - {at: 3.569361s, client: 2, do: swap, key: k7, number: 387}
+  - {at: 5.147611s, client: 4, do: swap, key: k1, number: 304}
+  - {at: 5.990034s, client: 13, do: put, key: k2, number: 36}
+  - {at: 5.990155s, client: 10, do: swap, key: k5, number: 397}
+  - {at: 5.990421s, client: 4, do: swap, key: k5, number: 388}
+  - {at: 6.700916s, client: 4, do: swap, key: k7, number: 280}
+  - {at: 6.706833s, client: 1, do: put-if-present, key: k2, target: leader, number: 147}
+  - {at: 6.730697s, client: 10, do: txn, key: k3, number: 45}
+  - {at: 6.738869s, client: 11, do: swap, key: k7, number: 281}
+  - {at: 6.747721s, client: 6, do: swap, key: k1, number: 296, keyed: true}
+  - {at: 6.755781s, client: 10, do: get-stale, key: k2, node: 1, number: 363}
+  - {at: 6.75725s, client: 8, do: swap, key: k3, number: 288}
+  - {at: 6.76979s, client: 14, do: swap, key: k1, target: leader, number: 345}
+  - {at: 6.770628s, client: 5, do: txn, key: k7, number: 309}
+  - {at: 6.775839s, client: 7, do: swap, key: k1, target: leader, number: 106}
+  - {at: 6.796756s, client: 10, do: put-if-present, key: k4, target: leader, number: 298}
+  - {at: 6.798876s, client: 9, do: swap, key: k8, target: leader, number: 358}
+  - {at: 6.809446s, client: 6, do: clear, key: k8, number: 110}
+  - {at: 6.821749s, client: 15, do: again, number: 404}
+  - {at: 6.829048s, client: 6, do: txn, key: k5, target: leader, number: 38}
+  - {at: 6.829646s, client: 14, do: past, number: 5}
+  - {at: 6.899916s, client: 9, do: swap, key: k7, number: 179}
+  - {at: 6.906291s, client: 5, do: swap, key: k2, number: 119}
+  - {at: 6.91931s, client: 8, do: swap, key: k6, target: leader, number: 59}
+  - {at: 6.956888s, client: 8, do: swap, key: k8, number: 233}
+  - {at: 7.003076s, client: 8, do: put, key: k3, target: leader, number: 326}
+  - {at: 7.004674s, client: 7, do: swap, key: k3, target: leader, number: 390}
+  - {at: 7.019441s, client: 5, do: clear, key: k7, number: 145, keyed: true}
+  - {at: 7.026725s, client: 6, do: again, number: 405}
+  - {at: 7.030958s, client: 12, do: swap, key: k7, number: 211}
+  - {at: 7.042384s, client: 3, do: get-at, key: k1, target: deposed, number: 243}
+  - {at: 7.059013s, client: 13, do: put, key: k1, number: 57}
+  - {at: 7.100127s, client: 8, do: put, key: k8, number: 130}
+  - {at: 7.108562s, client: 9, do: swap, key: k3, number: 37, keyed: true}
+  - {at: 7.111583s, client: 12, do: again, number: 406}
+  - {at: 7.118947s, client: 16, do: get-at, key: k2, target: deposed, number: 193}
+  - {at: 7.120351s, client: 2, do: txn, key: k4, number: 352}
+  - {at: 7.136303s, client: 5, do: swap, key: k6, number: 181}
+  - {at: 7.147881s, client: 10, do: put, key: k1, number: 66}
+  - {at: 7.149769s, client: 11, do: get, key: k5, number: 123}
+  - {at: 7.165792s, client: 6, do: swap, key: k3, number: 95}
+  - {at: 7.171239s, client: 14, do: swap, key: k8, number: 55}
+  - {at: 7.209234s, client: 9, do: get-at, key: k5, target: leader, number: 204}
+  - {at: 7.235267s, client: 8, do: put-if-present, key: k2, target: leader, number: 377}
+  - {at: 7.239216s, client: 3, do: swap, key: k5, number: 164, keyed: true}
+  - {at: 7.245328s, client: 10, do: again, number: 407}
+  - {at: 7.246858s, client: 14, do: txn, key: k3, target: leader, number: 133}
+  - {at: 7.252524s, client: 11, do: swap, key: k8, target: leader, number: 369}
+  - {at: 7.257956s, client: 14, do: swap, key: k4, target: leader, number: 392}
+  - {at: 7.299855s, client: 7, do: get-at, key: k3, target: leader, number: 217}
+  - {at: 7.299876s, client: 10, do: swap, key: k3, target: leader, number: 74}
+  - {at: 7.315888s, client: 8, do: txn, key: k2, target: leader, number: 365}
+  - {at: 7.348844s, client: 4, do: swap, key: k1, target: leader, number: 70}
+  - {at: 7.371233s, client: 7, do: put, key: k1, target: leader, number: 24}
+  - {at: 7.411417s, client: 4, do: clear, key: k8, number: 207}
+  - {at: 7.428808s, client: 15, do: swap, key: k5, number: 250}
+  - {at: 7.437583s, client: 9, do: swap, key: k8, number: 141}
+  - {at: 7.440777s, client: 10, do: swap, key: k2, target: leader, number: 355}
+  - {at: 7.452942s, client: 1, do: delete-swap, key: k4, target: leader, number: 126}
+  - {at: 7.453957s, client: 9, do: swap, key: k7, target: leader, number: 230}
+  - {at: 7.487112s, client: 3, do: swap, key: k8, target: leader, number: 334}
+  - {at: 7.514671s, client: 3, do: swap, key: k5, target: leader, number: 319}
+  - {at: 7.538128s, client: 15, do: put, key: k5, target: leader, number: 104}
+  - {at: 7.551373s, client: 11, do: get-at, key: k6, target: deposed, number: 370}
+  - {at: 7.553917s, client: 9, do: swap, key: k1, number: 350, keyed: true}
+  - {at: 7.55914s, client: 15, do: swap, key: k8, target: leader, number: 2}
+  - {at: 7.563569s, client: 11, do: again, number: 408}
+  - {at: 7.574402s, client: 2, do: txn, key: k7, number: 69}
+  - {at: 7.630303s, client: 2, do: put-if-present, key: k5, target: leader, number: 25}
+  - {at: 7.632088s, client: 2, do: get-stale, key: k5, node: 1, number: 177}
+  - {at: 7.637678s, client: 13, do: delete-swap, key: k2, number: 129}
+  - {at: 7.640167s, client: 4, do: clear, key: k5, target: leader, number: 118}
+  - {at: 7.702857s, client: 2, do: swap, key: k7, number: 285}
+  - {at: 7.704367s, client: 12, do: put-if-present, key: k3, target: leader, number: 160}
+  - {at: 7.754994s, client: 5, do: get-at, key: k6, target: leader, number: 199}
+  - {at: 7.765235s, client: 2, do: swap, key: k3, number: 382, keyed: true}
+  - {at: 7.799484s, client: 12, do: swap, key: k8, number: 72}
+  - {at: 7.846655s, client: 11, do: delete-swap, key: k3, number: 53}
+  - {at: 7.860492s, client: 16, do: swap, key: k2, number: 203, keyed: true}
+  - {at: 7.872159s, client: 13, do: get-stale, key: k1, node: 1, number: 339}
+  - {at: 7.873943s, client: 12, do: swap, key: k8, number: 245}
+  - {at: 7.89126s, client: 11, do: swap, key: k7, number: 49}
+  - {at: 7.91969s, client: 2, do: compact, number: 282}
+  - {at: 7.986894s, client: 6, do: get-at, key: k4, target: deposed, number: 331}
+  - {at: 8.016121s, client: 16, do: again, number: 409}
+  - {at: 8.01962s, client: 11, do: put, key: k6, target: leader, number: 121}
+  - {at: 8.038667s, client: 8, do: get-stale, key: k3, node: 1, number: 124}
+  - {at: 8.039911s, client: 7, do: swap, key: k4, target: leader, number: 15}
+  - {at: 8.044505s, client: 13, do: put, key: k3, number: 274}
+  - {at: 8.079903s, client: 16, do: put-if-present, key: k3, target: leader, number: 340}
+  - {at: 8.103109s, client: 13, do: delete-swap, key: k7, number: 206}
+  - {at: 8.104184s, client: 9, do: swap, key: k3, number: 303}
+  - {at: 8.117535s, client: 12, do: put-if-present, key: k7, target: leader, number: 218}
+  - {at: 8.122784s, client: 2, do: get-at, key: k5, target: deposed, number: 112}
+  - {at: 8.123161s, client: 1, do: swap, key: k5, target: leader, number: 325}
+  - {at: 8.141454s, client: 4, do: swap, key: k3, target: leader, number: 364}
+  - {at: 8.147394s, client: 14, do: put-if-present, key: k1, number: 271}
+  - {at: 8.180811s, client: 8, do: swap, key: k6, number: 159, keyed: true}
+  - {at: 8.182199s, client: 6, do: put, key: k1, target: leader, number: 92}
+  - {at: 8.197722s, client: 8, do: clear, key: k1, target: leader, number: 166}
+  - {at: 8.201818s, client: 3, do: swap, key: k8, number: 287, keyed: true}
+  - {at: 8.206127s, client: 8, do: again, number: 412}
+  - {at: 8.222208s, client: 12, do: get-at, key: k4, target: deposed, number: 73}
+  - {at: 8.241102s, client: 15, do: swap, key: k3, number: 100}
+  - {at: 8.245928s, client: 7, do: swap, key: k6, target: leader, number: 155}
+  - {at: 8.288426s, client: 9, do: swap, key: k8, number: 68}
+  - {at: 8.295738s, client: 11, do: get-stale, key: k5, node: 1, number: 399}
+  - {at: 8.295836s, client: 9, do: swap, key: k8, number: 317}
+  - {at: 8.305188s, client: 12, do: txn, key: k4, number: 178, keyed: true}
+  - {at: 8.31818s, client: 10, do: put, key: k2, target: leader, number: 291}
+  - {at: 8.327572s, client: 7, do: swap, key: k6, number: 395, keyed: true}
+  - {at: 8.329785s, client: 7, do: clear, key: k4, number: 222}
+  - {at: 8.333597s, client: 13, do: again, number: 414}
+  - {at: 8.363599s, client: 11, do: clear, key: k1, number: 265}
+  - {at: 8.384189s, client: 3, do: swap, key: k1, number: 226}
+  - {at: 8.394244s, client: 12, do: put-if-present, key: k5, target: leader, number: 84}
+  - {at: 8.397641s, client: 7, do: get-at, key: k7, target: deposed, number: 294}
+  - {at: 8.440174s, client: 9, do: put-if-present, key: k5, target: leader, number: 167}
+  - {at: 8.459361s, client: 7, do: swap, key: k6, target: leader, number: 255}
+  - {at: 8.487245s, client: 12, do: get-at, key: k1, target: leader, number: 47}
+  - {at: 8.495958s, client: 12, do: txn, key: k2, target: leader, number: 152}
+  - {at: 8.507461s, client: 4, do: get-at, key: k5, target: deposed, number: 146}
+  - {at: 8.544424s, client: 1, do: txn, key: k3, target: leader, number: 148}
+  - {at: 8.545819s, client: 15, do: again, number: 410}
+  - {at: 8.554217s, client: 15, do: swap, key: k1, number: 56}
+  - {at: 8.554595s, client: 12, do: get-at, key: k5, target: deposed, number: 189}
+  - {at: 8.558093s, client: 1, do: put-if-present, key: k6, target: leader, number: 259}
+  - {at: 8.565275s, client: 4, do: again, number: 411}
+  - {at: 8.566986s, client: 15, do: swap, key: k7, number: 396}
+  - {at: 8.567869s, client: 1, do: put, key: k5, target: leader, number: 252}
+  - {at: 8.573777s, client: 7, do: swap, key: k8, target: leader, number: 34}
+  - {at: 8.575346s, client: 2, do: put-if-present, key: k1, number: 114}
+  - {at: 8.58879s, client: 15, do: swap, key: k2, target: leader, number: 163}
+  - {at: 8.608688s, client: 12, do: get-stale, key: k1, node: 2, number: 244}
+  - {at: 8.636357s, client: 7, do: txn, key: k8, target: leader, number: 33}
+  - {at: 8.63996s, client: 10, do: get-at, key: k8, target: deposed, number: 42}
+  - {at: 8.64291s, client: 8, do: txn, key: k4, target: leader, number: 293}
+  - {at: 8.693105s, client: 3, do: swap, key: k7, target: leader, number: 335}
+  - {at: 8.712251s, client: 12, do: swap, key: k3, number: 75}
+  - {at: 8.717185s, client: 16, do: swap, key: k3, target: leader, number: 90}
+  - {at: 8.761329s, client: 11, do: put, key: k6, target: leader, number: 378}
+  - {at: 8.771368s, client: 2, do: get, key: k8, number: 200}
+  - {at: 8.793127s, client: 5, do: swap, key: k1, number: 209}
+  - {at: 8.842801s, client: 7, do: get-stale, key: k8, node: 2, number: 150}
+  - {at: 8.846926s, client: 8, do: get-at, key: k6, target: deposed, number: 389}
+  - {at: 8.849631s, client: 2, do: get-at, key: k4, target: leader, number: 52}
+  - {at: 8.879158s, client: 3, do: swap, key: k1, target: leader, number: 212}
+  - {at: 8.88988s, client: 14, do: get-at, key: k1, target: leader, number: 80}
+  - {at: 8.93021s, client: 16, do: put-if-present, key: k1, number: 171}
+  - {at: 8.946174s, client: 8, do: swap, key: k7, target: leader, number: 247}
+  - {at: 8.948005s, client: 6, do: get-at, key: k2, target: deposed, number: 197}
+  - {at: 8.967166s, client: 5, do: swap, key: k3, number: 31}
+  - {at: 8.994713s, client: 10, do: put-if-present, key: k5, target: leader, number: 240}
+  - {at: 9.012717s, client: 4, do: put-if-present, key: k5, target: leader, number: 253}
+  - {at: 9.014765s, client: 16, do: swap, key: k8, target: leader, number: 372}
+  - {at: 9.025786s, client: 2, do: delete-swap, key: k6, number: 283}
+  - {at: 9.028674s, client: 6, do: swap, key: k6, target: leader, number: 289}
+  - {at: 9.032966s, client: 11, do: swap, key: k1, target: leader, number: 76}
+  - {at: 9.035496s, client: 15, do: delete-swap, key: k5, target: leader, number: 322}
+  - {at: 9.058481s, client: 13, do: get-at, key: k5, target: deposed, number: 194}
+  - {at: 9.059422s, client: 9, do: delete-swap, key: k8, target: leader, number: 313}
+  - {at: 9.061164s, client: 16, do: again, number: 413}
+  - {at: 9.075677s, client: 3, do: swap, key: k8, number: 96}
+  - {at: 9.152847s, client: 13, do: put, key: k1, target: leader, number: 356}
+  - {at: 9.180764s, client: 12, do: get-at, key: k7, target: deposed, number: 22}
+  - {at: 9.185671s, client: 6, do: get-at, key: k7, target: deposed, number: 376}
+  - {at: 9.201726s, client: 6, do: swap, key: k5, number: 64}
+  - {at: 9.202294s, client: 12, do: put-if-present, key: k8, target: leader, number: 97}
+  - {at: 9.207274s, client: 6, do: put-if-present, key: k1, target: leader, number: 375}
+  - {at: 9.23986s, client: 4, do: put, key: k2, number: 67}
+  - {at: 9.242527s, client: 13, do: swap, key: k4, target: leader, number: 276}
+  - {at: 10.848884s, client: 3, do: transfer, node: 2, number: 401}
+  - {at: 11.553889s, client: 9, do: txn, key: k2, number: 4, keyed: true}
+  - {at: 11.897102s, client: 4, do: again, number: 415}
+  - {at: 12.686421s, client: 3, do: swap, key: k6, number: 26}
+  - {at: 12.9432s, client: 13, do: swap, key: k6, number: 284}
+  - {at: 13.294314s, client: 15, do: get, key: k8, number: 143}
+  - {at: 17.066744s, client: 13, do: get, key: k3, number: 128}
+  - {at: 17.325874s, client: 1, do: put-if-present, key: k8, number: 251}
+  - {at: 17.326219s, client: 8, do: put-if-present, key: k2, number: 94}
+  - {at: 18.307383s, client: 16, do: get, key: k7, number: 40}
+  - {at: 20.046842s, client: 13, do: swap, key: k7, number: 353}
+  - {at: 20.046898s, client: 11, do: swap, key: k2, number: 161}
+  - {at: 20.240212s, client: 1, do: get, key: k3, number: 221}
+  - {at: 20.332372s, client: 10, do: swap, key: k8, number: 330, keyed: true}
+  - {at: 20.562466s, client: 9, do: again, number: 416}
+  - {at: 20.788288s, client: 10, do: txn, key: k3, number: 341}
+  - {at: 20.788462s, client: 9, do: swap, key: k6, number: 132}
+  - {at: 20.788727s, client: 1, do: put, key: k3, number: 205}
+  - {at: 23.218501s, client: 6, do: swap, key: k3, number: 134, keyed: true}
+  - {at: 23.218993s, client: 1, do: swap, key: k1, number: 235, keyed: true}
+  - {at: 23.22808s, client: 15, do: again, number: 417}
+  - {at: 23.228256s, client: 14, do: again, number: 418}
+  - {at: 23.359798s, client: 16, do: swap, key: k1, number: 79}
+  - {at: 24.081769s, client: 16, do: swap, key: k6, number: 270}
+  - {at: 25.385896s, client: 13, do: txn, key: k7, number: 267}
+  - {at: 26.525412s, client: 6, do: txn, key: k6, number: 1}
+  - {at: 26.525726s, client: 4, do: get-stale, key: k2, node: 1, number: 20}
+  - {at: 26.525952s, client: 2, do: get-stale, key: k5, node: 2, number: 27}
+  - {at: 27.158736s, client: 12, do: get-at, key: k6, target: leader, number: 99}
+  - {at: 27.159864s, client: 3, do: txn, key: k4, target: leader, number: 172}
+  - {at: 27.163139s, client: 5, do: swap, key: k8, target: leader, number: 175}
+  - {at: 27.170133s, client: 7, do: put-if-present, key: k7, number: 400, keyed: true}
+  - {at: 27.175922s, client: 12, do: again, number: 419}
+  - {at: 27.192749s, client: 12, do: swap, key: k4, target: leader, number: 140}
+  - {at: 27.20574s, client: 8, do: txn, key: k5, number: 215}
+  - {at: 27.206513s, client: 2, do: swap, key: k6, target: leader, number: 256}
+  - {at: 27.208024s, client: 16, do: get-at, key: k1, target: deposed, number: 71}
+  - {at: 27.210103s, client: 15, do: swap, key: k1, number: 19, keyed: true}
+  - {at: 27.221308s, client: 5, do: swap, key: k6, target: leader, number: 107}
+  - {at: 27.221448s, client: 4, do: swap, key: k4, target: leader, number: 30}
+  - {at: 27.226076s, client: 9, do: put-if-present, key: k5, number: 360}
+  - {at: 27.228558s, client: 2, do: put-if-present, key: k8, target: leader, number: 286}
+  - {at: 27.23809s, client: 4, do: put-if-present, key: k5, target: leader, number: 91}
+  - {at: 27.244926s, client: 16, do: get-stale, key: k3, node: 2, number: 337}
+  - {at: 27.247609s, client: 1, do: delete-swap, key: k7, target: leader, number: 77}
+  - {at: 27.247947s, client: 16, do: swap, key: k6, target: leader, number: 347}
+  - {at: 27.25168s, client: 16, do: put-if-present, key: k2, number: 191}
+  - {at: 27.256508s, client: 3, do: put-if-present, key: k8, number: 314}
+  - {at: 27.259522s, client: 15, do: swap, key: k7, number: 231}
+  - {at: 27.261113s, client: 13, do: get-at, key: k2, target: deposed, number: 14}
+  - {at: 27.281642s, client: 14, do: swap, key: k4, number: 186}
+  - {at: 27.285035s, client: 8, do: get-at, key: k1, target: deposed, number: 261}
+  - {at: 27.299088s, client: 8, do: get-at, key: k8, target: leader, number: 297}
+  - {at: 27.306944s, client: 9, do: swap, key: k8, number: 329, keyed: true}
+  - {at: 27.308447s, client: 10, do: swap, key: k4, target: leader, number: 139}
+  - {at: 27.309974s, client: 8, do: again, number: 421}
+  - {at: 27.316716s, client: 9, do: swap, key: k1, target: leader, number: 187}
+  - {at: 27.318856s, client: 2, do: get-at, key: k8, target: deposed, number: 381}
+  - {at: 27.334104s, client: 1, do: put-if-present, key: k8, target: leader, number: 102}
+  - {at: 27.335373s, client: 5, do: put-if-present, key: k5, target: leader, number: 198}
+  - {at: 27.349081s, client: 10, do: txn, key: k4, number: 135, keyed: true}
+  - {at: 27.349175s, client: 15, do: again, number: 422}
+  - {at: 27.374438s, client: 11, do: get-at, key: k3, target: deposed, number: 149}
+  - {at: 27.376152s, client: 2, do: txn, key: k5, target: leader, number: 157}
+  - {at: 27.395091s, client: 16, do: get-stale, key: k8, node: 2, number: 185}
+  - {at: 27.402081s, client: 14, do: get-stale, key: k6, node: 2, number: 7}
+  - {at: 27.423012s, client: 15, do: swap, key: k5, target: leader, number: 6}
+  - {at: 27.427868s, client: 4, do: put-if-present, key: k2, target: leader, number: 323}
+  - {at: 27.433065s, client: 12, do: swap, key: k7, number: 12}
+  - {at: 27.434573s, client: 2, do: delete-swap, key: k2, target: leader, number: 343}
+  - {at: 27.451713s, client: 7, do: swap, key: k6, target: leader, number: 361}
+  - {at: 27.459161s, client: 12, do: clear, key: k1, number: 41, keyed: true}
+  - {at: 27.462567s, client: 3, do: clear, key: k1, target: leader, number: 98}
+  - {at: 27.463032s, client: 12, do: get-stale, key: k7, node: 2, number: 46}
+  - {at: 27.487639s, client: 11, do: txn, key: k3, target: leader, number: 165}
+  - {at: 27.489151s, client: 11, do: swap, key: k6, number: 51, keyed: true}
+  - {at: 27.489721s, client: 13, do: again, number: 424}
+  - {at: 27.501259s, client: 3, do: txn, key: k1, number: 32}
+  - {at: 27.51809s, client: 11, do: delete-swap, key: k7, number: 254}
+  - {at: 27.529082s, client: 10, do: swap, key: k7, target: leader, number: 105}
+  - {at: 27.539798s, client: 6, do: swap, key: k1, target: leader, number: 195}
+  - {at: 27.552485s, client: 7, do: delete-swap, key: k7, target: leader, number: 109}
+  - {at: 27.553099s, client: 7, do: put-if-present, key: k5, target: leader, number: 338}
+  - {at: 27.557156s, client: 5, do: put-if-present, key: k8, target: leader, number: 258}
+  - {at: 27.557381s, client: 15, do: get-at, key: k3, target: deposed, number: 366}
+  - {at: 27.557483s, client: 2, do: delete-swap, key: k8, target: leader, number: 48}
+  - {at: 27.558446s, client: 6, do: delete-swap, key: k3, target: leader, number: 62}
+  - {at: 27.559257s, client: 16, do: swap, key: k6, target: leader, number: 174}
+  - {at: 27.564221s, client: 10, do: swap, key: k3, number: 86, keyed: true}
+  - {at: 27.564322s, client: 3, do: swap, key: k5, number: 380, keyed: true}
+  - {at: 27.565129s, client: 4, do: swap, key: k7, target: leader, number: 227}
+  - {at: 27.573005s, client: 12, do: again, number: 425}
+  - {at: 27.573694s, client: 6, do: txn, key: k1, number: 214}
+  - {at: 27.593701s, client: 4, do: put-if-present, key: k7, number: 237}
+  - {at: 27.598111s, client: 14, do: swap, key: k8, number: 154, keyed: true}
+  - {at: 27.602001s, client: 12, do: swap, key: k8, number: 81}
+  - {at: 27.602623s, client: 12, do: again, number: 427}
+  - {at: 27.615794s, client: 16, do: get-at, key: k6, target: leader, number: 373}
+  - {at: 27.616139s, client: 7, do: get, key: k5, number: 8}
+  - {at: 27.616538s, client: 2, do: swap, key: k6, number: 307}
+  - {at: 27.61739s, client: 3, do: get-at, key: k2, target: deposed, number: 60}
+  - {at: 27.619922s, client: 7, do: get-at, key: k4, target: leader, number: 359}
+  - {at: 27.621174s, client: 11, do: swap, key: k4, target: leader, number: 242}
+  - {at: 27.626004s, client: 10, do: swap, key: k7, number: 398}
+  - {at: 27.640216s, client: 11, do: swap, key: k8, target: leader, number: 9}
+  - {at: 27.650471s, client: 5, do: put-if-present, key: k4, target: leader, number: 315}
+  - {at: 27.653065s, client: 16, do: put-if-present, key: k2, number: 306}
+  - {at: 27.662319s, client: 6, do: put-if-present, key: k2, target: leader, number: 379}
+  - {at: 27.67313s, client: 15, do: get-at, key: k5, target: leader, number: 300}
+  - {at: 27.687818s, client: 16, do: swap, key: k8, target: leader, number: 272}
+  - {at: 27.691854s, client: 14, do: clear, key: k7, target: leader, number: 182}
+  - {at: 27.692372s, client: 9, do: swap, key: k1, target: leader, number: 220}
+  - {at: 27.697127s, client: 4, do: put-if-present, key: k4, number: 263}
+  - {at: 27.697943s, client: 4, do: swap, key: k8, target: leader, number: 61}
+  - {at: 27.706881s, client: 5, do: txn, key: k6, number: 333}
+  - {at: 27.715021s, client: 13, do: swap, key: k1, number: 277}
+  - {at: 27.727219s, client: 16, do: put-if-present, key: k5, target: leader, number: 151}
+  - {at: 27.737691s, client: 4, do: put-if-present, key: k3, number: 321}
+  - {at: 27.739571s, client: 14, do: put, key: k5, target: leader, number: 50}
+  - {at: 27.743089s, client: 11, do: swap, key: k3, number: 225}
+  - {at: 27.745625s, client: 3, do: swap, key: k3, target: leader, number: 188}
+  - {at: 27.749233s, client: 10, do: compact, number: 169}
+  - {at: 27.754324s, client: 14, do: swap, key: k6, target: leader, number: 184}
+  - {at: 27.760495s, client: 8, do: clear, key: k2, target: leader, number: 176}
+  - {at: 27.761311s, client: 8, do: swap, key: k6, number: 83}
+  - {at: 27.791534s, client: 14, do: swap, key: k8, number: 371}
+  - {at: 27.796483s, client: 9, do: txn, key: k2, target: leader, number: 103}
+  - {at: 27.803386s, client: 5, do: put, key: k3, target: leader, number: 17}
+  - {at: 27.809353s, client: 15, do: swap, key: k3, number: 357, keyed: true}
+  - {at: 27.809937s, client: 2, do: again, number: 420}
+  - {at: 27.813033s, client: 7, do: swap, key: k1, target: leader, number: 29}
+  - {at: 27.8147s, client: 13, do: swap, key: k3, target: leader, number: 87}
+  - {at: 27.816364s, client: 10, do: put-if-present, key: k7, target: leader, number: 82}
+  - {at: 27.821054s, client: 9, do: put, key: k7, target: leader, number: 290}
+  - {at: 27.841846s, client: 10, do: swap, key: k7, number: 131}
+  - {at: 27.845257s, client: 1, do: swap, key: k4, number: 39}
+  - {at: 27.860891s, client: 4, do: delete-swap, key: k2, target: leader, number: 120}
+  - {at: 27.874443s, client: 13, do: swap, key: k8, number: 23}
+  - {at: 27.878216s, client: 8, do: get-at, key: k6, target: leader, number: 301}
+  - {at: 27.8806s, client: 10, do: put, key: k2, target: leader, number: 170}
+  - {at: 27.887278s, client: 7, do: again, number: 423}
+  - {at: 27.889514s, client: 6, do: get-at, key: k6, target: deposed, number: 236}
+  - {at: 27.89464s, client: 11, do: get-at, key: k1, target: leader, number: 153}
+  - {at: 27.896051s, client: 15, do: get-stale, key: k6, node: 1, number: 228}
+  - {at: 27.943586s, client: 11, do: swap, key: k1, number: 241}
+  - {at: 27.944265s, client: 13, do: get-at, key: k2, target: deposed, number: 137}
+  - {at: 27.944508s, client: 9, do: get, key: k3, number: 260}
+  - {at: 27.945998s, client: 10, do: clear, key: k5, number: 10}
+  - {at: 27.956646s, client: 1, do: swap, key: k3, number: 332}
+  - {at: 27.966118s, client: 9, do: swap, key: k7, number: 354}
+  - {at: 27.972493s, client: 15, do: get-stale, key: k3, node: 1, number: 89}
+  - {at: 27.973514s, client: 6, do: txn, key: k7, number: 349, keyed: true}
+  - {at: 27.97717s, client: 9, do: swap, key: k3, number: 224}
+  - {at: 28.007361s, client: 8, do: put-if-present, key: k4, target: leader, number: 88}
+  - {at: 28.011875s, client: 6, do: swap, key: k7, number: 269}
+  - {at: 28.020508s, client: 3, do: delete-swap, key: k8, target: leader, number: 18}
+  - {at: 28.037581s, client: 12, do: get-at, key: k8, target: deposed, number: 292}
+  - {at: 28.042491s, client: 10, do: swap, key: k2, target: leader, number: 239}
+  - {at: 28.044949s, client: 3, do: txn, key: k3, target: leader, number: 305}
+  - {at: 28.046599s, client: 10, do: put-if-present, key: k7, number: 111}
+  - {at: 28.052863s, client: 5, do: swap, key: k7, number: 54}
+  - {at: 28.076458s, client: 7, do: delete-swap, key: k7, number: 11}
+  - {at: 28.078053s, client: 12, do: pages, number: 278}
+  - {at: 28.086722s, client: 8, do: swap, key: k5, number: 183, keyed: true}
+  - {at: 28.095621s, client: 5, do: put-if-present, key: k8, number: 125}
+  - {at: 28.098935s, client: 7, do: swap, key: k6, number: 311}
+  - {at: 28.099332s, client: 16, do: swap, key: k4, number: 201, keyed: true}
+  - {at: 28.106426s, client: 10, do: delete-swap, key: k6, target: leader, number: 386}
+  - {at: 28.106497s, client: 4, do: swap, key: k3, target: leader, number: 117}
+  - {at: 28.138438s, client: 13, do: put, key: k6, number: 273}
+  - {at: 28.138551s, client: 13, do: get-at, key: k8, target: deposed, number: 268}
+  - {at: 28.14496s, client: 1, do: swap, key: k7, number: 21, keyed: true}
+  - {at: 28.148676s, client: 3, do: txn, key: k2, target: leader, number: 327}
+  - {at: 28.152636s, client: 2, do: put-if-present, key: k7, number: 158, keyed: true}
+  - {at: 28.158042s, client: 6, do: again, number: 433}
+  - {at: 28.494947s, client: 14, do: again, number: 426}
+  - {at: 28.529117s, client: 4, do: again, number: 430}
+  - {at: 28.565305s, client: 15, do: again, number: 429}
+  - {at: 28.566812s, client: 7, do: again, number: 428}
+  - {at: 28.980662s, client: 10, do: again, number: 431}
+  - {at: 29.085615s, client: 15, do: again, number: 432}
+  - {at: 30.007177s, client: 16, do: swap, key: k8, number: 196}
+  - {at: 30.007657s, client: 7, do: swap, key: k6, number: 113}
+  - {at: 30.327564s, client: 4, do: swap, key: k1, number: 383}
+  - {at: 30.327794s, client: 16, do: get, key: k7, number: 78}
+  - {at: 30.328161s, client: 3, do: get-stale, key: k5, node: 1, number: 138}
+  - {at: 31.193875s, client: 14, do: swap, key: k1, number: 299}
+  - {at: 32.042214s, client: 3, do: swap, key: k1, number: 127}
+  - {at: 32.042469s, client: 11, do: swap, key: k5, number: 93}
+  - {at: 32.042896s, client: 11, do: put-if-present, key: k5, number: 316}
+  - {at: 32.218103s, client: 16, do: put-if-present, key: k1, number: 351}
+  - {at: 32.643569s, client: 15, do: put-if-present, key: k7, number: 3}
+  - {at: 32.757604s, client: 15, do: get, key: k4, number: 238}
+  - {at: 32.757905s, client: 7, do: put-if-present, key: k2, number: 279}
+  - {at: 33.298331s, client: 5, do: get-stale, key: k5, node: 1, number: 116}
+  - {at: 33.298359s, client: 9, do: swap, key: k8, number: 168}
+  - {at: 33.298452s, client: 1, do: clear, key: k2, number: 210}
+  - {at: 35.046966s, client: 16, do: swap, key: k6, number: 136}
+  - {at: 37.131185s, client: 15, do: swap, key: k1, number: 391}
+  - {at: 37.715423s, client: 4, do: put-if-present, key: k7, number: 28}
+  - {at: 37.715696s, client: 13, do: txn, key: k3, number: 320}
+  - {at: 37.715848s, client: 5, do: put, key: k8, number: 219, keyed: true}
+  - {at: 37.799096s, client: 4, do: swap, key: k2, number: 275}
+  - {at: 37.799388s, client: 6, do: get, key: k6, number: 318}
+  - {at: 38.022968s, client: 13, do: put, key: k5, number: 302, keyed: true}
+  - {at: 38.028793s, client: 16, do: again, number: 435}
+  - {at: 38.053645s, client: 10, do: swap, key: k2, number: 85}
+  - {at: 38.053669s, client: 11, do: swap, key: k3, number: 374}
+  - {at: 38.053743s, client: 12, do: put, key: k3, number: 362, keyed: true}
+  - {at: 38.073928s, client: 4, do: put-if-present, key: k7, number: 16}
+  - {at: 38.074309s, client: 11, do: get-stale, key: k8, node: 2, number: 295}
+  - {at: 38.140697s, client: 7, do: swap, key: k5, number: 368}
+  - {at: 38.14075s, client: 12, do: swap, key: k4, number: 342}
+  - {at: 38.140856s, client: 9, do: swap, key: k7, number: 344}
+  - {at: 38.141s, client: 5, do: swap, key: k1, number: 310}
+  - {at: 38.600744s, client: 8, do: again, number: 434}
+  - {at: 38.951903s, client: 15, do: again, number: 436}
+  - {at: 40.06628s, client: 15, do: swap, key: k4, number: 248}
+  - {at: 40.066897s, client: 5, do: txn, key: k8, number: 346}
+  - {at: 40.066979s, client: 10, do: txn, key: k2, number: 122}
+  - {at: 40.916418s, client: 12, do: swap, key: k4, number: 156}
+  - {at: 41.371522s, client: 16, do: swap, key: k5, number: 142}
+  - {at: 41.371736s, client: 12, do: put-if-present, key: k7, number: 223}
+  - {at: 41.980154s, client: 3, do: swap, key: k2, number: 246, keyed: true}
+  - {at: 41.987129s, client: 5, do: again, number: 437}
+  - {at: 42.00895s, client: 5, do: get-stale, key: k1, node: 2, number: 162}
+  - {at: 42.009002s, client: 6, do: put-if-present, key: k7, number: 393, keyed: true}
+  - {at: 42.00903s, client: 4, do: swap, key: k4, number: 35}
+  - {at: 42.010381s, client: 11, do: again, number: 438}
+  - {at: 42.2731s, client: 8, do: delete-swap, key: k1, number: 173, keyed: true}
+  - {at: 42.864956s, client: 13, do: again, number: 439}
+  - {at: 43.605637s, client: 6, do: past, number: 264}
+  - {at: 45.01587s, client: 5, do: get, key: k2, number: 312}
+  - {at: 45.685336s, client: 12, do: swap, key: k1, number: 192}
+  - {at: 47.208602s, client: 1, do: get-stale, key: k1, node: 2, number: 13}
+  - {at: 47.208625s, client: 13, do: get-stale, key: k3, node: 1, number: 336}
+  - {at: 48.44834s, client: 8, do: get-stale, key: k7, node: 1, number: 394}
+  - {at: 48.920323s, client: 14, do: transfer, number: 402}
+  - {at: 49.518312s, client: 9, do: clear, key: k7, number: 216}
+  - {at: 49.518774s, client: 11, do: clear, key: k4, number: 58, keyed: true}
+  - {at: 49.518863s, client: 6, do: put-if-present, key: k6, number: 190}
+  - {at: 49.519103s, client: 14, do: put-if-present, key: k2, number: 348}
+  - {at: 49.519173s, client: 4, do: txn, key: k2, number: 202}
+  - {at: 49.984019s, client: 10, do: again, number: 440}
+  - {at: 51.05162s, client: 6, do: put-if-present, key: k4, number: 43}
+  - {at: 51.796248s, client: 12, do: get-stale, key: k8, node: 1, number: 44}
+  - {at: 51.796377s, client: 14, do: swap, key: k5, number: 108, keyed: true}
+  - {at: 51.796688s, client: 4, do: get-stale, key: k8, node: 1, number: 308}
+  - {at: 51.803691s, client: 7, do: again, number: 441}
+  - {at: 52.045823s, client: 16, do: put-if-present, key: k6, number: 229}
+  - {at: 52.210411s, client: 16, do: clear, key: k8, number: 144}
+  - {at: 52.760091s, client: 10, do: swap, key: k4, number: 101}
+  - {at: 52.760292s, client: 11, do: swap, key: k2, number: 328}
+  - {at: 52.760467s, client: 7, do: get, key: k2, number: 232}
+  - {at: 52.760949s, client: 10, do: swap, key: k6, number: 249, keyed: true}
+  - {at: 52.7648s, client: 5, do: again, number: 442}
+  - {at: 53.47961s, client: 4, do: swap, key: k6, number: 234}
+  - {at: 54.232273s, client: 2, do: put-if-present, key: k5, number: 63}
+  - {at: 54.232451s, client: 2, do: swap, key: k3, number: 115}
+  - {at: 54.232959s, client: 2, do: swap, key: k7, number: 385}
+  - {at: 54.233018s, client: 12, do: swap, key: k1, number: 257, keyed: true}
+  - {at: 54.242517s, client: 15, do: again, number: 443}
+  - {at: 55.658248s, client: 12, do: get-stale, key: k1, node: 2, number: 384}
