@@ -14,6 +14,7 @@ import (
 	"github.com/lockstepdb/lockstep/bench/echo"
 	"github.com/lockstepdb/lockstep/bench/load"
 	"github.com/lockstepdb/lockstep/bench/workload"
+	"github.com/lockstepdb/lockstep/internal/process"
 	"github.com/lockstepdb/lockstep/linearizability"
 	"github.com/lockstepdb/lockstep/linearizability/history"
 	"github.com/stretchr/testify/require"
@@ -139,10 +140,9 @@ func (r *reborn) Start(int) error {
 
 // A client that came while nobody listened waits for a second before it tries again. That is not the store's time.
 func TestRestarts(t *testing.T) {
-	l, err := net.Listen("tcp", "127.0.0.1:0")
+	port, err := process.FreePorts(1)
 	require.NoError(t, err)
-	r := &reborn{within: within{l.Addr().String()}}
-	require.NoError(t, l.Close())
+	r := &reborn{within: within{process.Loopback(port)}}
 	require.NoError(t, r.Start(1))
 	d, err := driver.Named("noop-grpc")
 	require.NoError(t, err)

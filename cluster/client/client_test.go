@@ -16,6 +16,7 @@ import (
 
 	"github.com/lockstepdb/lockstep/cluster/client/policy"
 	"github.com/lockstepdb/lockstep/kv/kvpb"
+	"github.com/lockstepdb/lockstep/scripts/closed"
 	"github.com/stretchr/testify/require"
 	"google.golang.org/grpc"
 )
@@ -399,10 +400,7 @@ func TestPinnedToANode(t *testing.T) {
 
 func TestNobodyThere(t *testing.T) {
 	bothModes(t, func(t *testing.T, mode func(*Config)) {
-		listener, err := net.Listen("tcp", "127.0.0.1:0")
-		require.NoError(t, err)
-		require.NoError(t, listener.Close())
-		c, err := New(Config{Addresses: []string{listener.Addr().String()}, Unary: configured(mode).Unary, DisableSessions: true})
+		c, err := New(Config{Addresses: []string{closed.Address(t)}, Unary: configured(mode).Unary, DisableSessions: true})
 		require.NoError(t, err)
 		defer func() { require.NoError(t, c.Close()) }()
 		e := refusal(t, func(limit time.Duration) error { // nothing was sent, so nothing is unknown

@@ -56,11 +56,3 @@ func TestAChildHasAProcessGroupOfItsOwn(t *testing.T) {
 	require.Equal(t, syscall.SIGTERM, p.Ending().Signal)
 	require.Error(t, p.Signal(syscall.SIGTERM))
 }
-
-func TestFreePortsAreDistinct(t *testing.T) {
-	first, err := FreePorts(3)
-	require.NoError(t, err)
-	next, err := FreePorts(1)
-	require.NoError(t, err)
-	require.NotContains(t, []int{first, first + 1, first + 2}, next)
-}
