@@ -314,6 +314,9 @@ func (c *conduct) applies(p *process, b *bearing, m *cluster.Marks, most int64) 
 // successor checks that leadership is offered to who has all entries: another one can't be elected, and nobody leads meanwhile.
 func (c *conduct) successor(p *process, to uint64) {
 	q := c.w.process(to)
+	if member, _ := p.members.Find(to); member.Instance != q.instance {
+		return // it has lost the directory whose log the leader knows, and is turned away
+	}
 	own, other := c.w.checks.view(p), c.w.checks.view(q)
 	last := own.last()
 	if chain, ok := c.w.checks.chainAt(other, last); q.up && q.forgot == nil && (!ok || chain != own.entries[len(own.entries)-1].chain) {
