@@ -80,7 +80,7 @@ func drawMember(t *rapid.T) Member {
 
 func drawEvent(t *rapid.T) Event {
 	e := Event{
-		Kind: EventKind(rapid.IntRange(1, int(EventSnapshotInstalled)).Draw(t, "kind")), Failed: rapid.Bool().Draw(t, "failed"),
+		Kind: EventKind(rapid.IntRange(1, int(EventGet)).Draw(t, "kind")), Failed: rapid.Bool().Draw(t, "failed"),
 		ID: rapid.Uint64().Draw(t, "id"), Now: rapid.Int64().Draw(t, "now"), Peer: rapid.Uint64().Draw(t, "peer"), Index: rapid.Uint64().Draw(t, "index"),
 	}
 	if rapid.Bool().Draw(t, "with command") {

@@ -25,6 +25,7 @@ const (
 	EventSnapshotUnreadable                      // Index: the snapshot file of that index can't be read any more: it is damaged, gone, or the disk fails
 	EventSnapshotInstalled                       // Staged: the machine that Effects.Install asked for
 	EventMemberVersion                           // Peer has said that it applies commands up to version Index (kv.BatchVersion)
+	EventGet                                     // ID: a linearizable read that calls nothing but kv.Machine.Get, and so need not wait for a large delete
 )
 
 // Event is something that happened outside of the node. It is a plain value: which fields count is said beside its kind.

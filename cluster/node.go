@@ -116,8 +116,8 @@ func (n *Node) handle(e *Event) {
 		n.onPersisted(e.ID)
 	case EventPropose:
 		n.onPropose(e.ID, e.Command)
-	case EventRead:
-		n.onRead(e.ID)
+	case EventRead, EventGet:
+		n.onRead(e.ID, e.Kind == EventGet)
 	case EventChangeMember:
 		n.onChangeMember(e.ID, e.Change)
 	case EventTransfer:

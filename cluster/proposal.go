@@ -15,6 +15,7 @@ type queuedProposal struct {
 	command  *kv.Command
 	bytes    int
 	deadline uint64 // in ticks
+	large    bool   // see deletesMany
 }
 
 // pendingProposal is in an entry of this start, and not answered yet.
@@ -46,6 +47,7 @@ type proposals struct {
 	growth      int64    // what the data may grow by: the sum over what is queued or pending
 	changeTerm  uint64   // a conf change was proposed in this term and none was applied since
 	changeLast  bool     // nothing is proposed behind that change: see leavesEvenly
+	largeDelete uint64   // sequence number of the last command that deletesMany
 	canceled    []uint64
 	commands    []*kv.Command // reused
 	encoded     []byte        // the entries of one proposal; reused, since raft copies them
@@ -62,10 +64,19 @@ func (n *Node) onPropose(id uint64, c *kv.Command) {
 	}
 	p := &n.proposals
 	size := c.Size()
-	p.queue = append(p.queue, queuedProposal{id: id, command: c, bytes: size, deadline: n.deadline()})
+	p.queue = append(p.queue, queuedProposal{id: id, command: c, bytes: size, deadline: n.deadline(), large: n.deletesMany(c)})
 	p.queuedBytes += size
 	p.growth += growthOf(c, size)
 }
+
+// deletesMany says whether a command may delete more keys than a Step does. Nothing follows it in the log until it is answered. Later writes would wait
+// for it anyway, but once they are committed, gets must wait for them: see kv.Machine.AppliedForGets.
+func (n *Node) deletesMany(c *kv.Command) bool {
+	return c.Kind == kv.Transaction && n.machine.KeysToDelete(c.Txn) > max(1, n.config.ApplyBytesMax/applyKeyBytes)
+}
+
+// deleting says whether a command that deletesMany is pending.
+func (p *proposals) deleting() bool { return p.largeDelete >= p.next-uint64(len(p.pending)) }
 
 // admit checks a command before it has any effect.
 func (n *Node) admit(c *kv.Command) Reason {
@@ -157,7 +168,7 @@ func (n *Node) propose() bool {
 	}
 	prop := &raftpb.Message{Type: raftpb.MsgProp.Enum(), From: new(n.config.ID)}
 	taken, total, first, since := 0, 0, p.next, n.logTime
-	for taken < len(p.queue) && total < int(n.config.MessageBytesMax) {
+	for taken < len(p.queue) && total < int(n.config.MessageBytesMax) && !p.deleting() {
 		count, bytes := n.nextEntry(p.queue[taken:])
 		prop.Entries = append(prop.Entries, n.encodeEntry(p.queue[taken:taken+count], bytes))
 		taken += count
@@ -175,6 +186,9 @@ func (n *Node) propose() bool {
 // canPropose says whether there is room for another batch in flight.
 func (n *Node) canPropose() bool {
 	p := &n.proposals
+	if p.deleting() {
+		return false
+	}
 	settled := 0
 	for settled < len(p.inflight) && p.inflight[settled] < p.next-uint64(len(p.pending)) {
 		settled++
@@ -190,7 +204,9 @@ func (n *Node) nextEntry(queue []queuedProposal) (count, bytes int) {
 			break
 		}
 		bytes += queue[count].bytes
-		count++
+		if count++; queue[count-1].large {
+			break
+		}
 	}
 	return count, bytes
 }
@@ -213,6 +229,9 @@ func (n *Node) encodeEntry(queue []queuedProposal, bytes int) *raftpb.Entry {
 	}
 	p.next += uint64(len(queue))
 	p.open += len(queue)
+	if queue[len(queue)-1].large {
+		p.largeDelete = p.next - 1
+	}
 	p.batches = append(p.batches, batch{term: n.term, first: first, last: p.next - 1})
 	id := kv.BatchID{Node: n.config.ID, Epoch: n.config.Epoch, Sequence: first}
 	before := len(p.encoded)

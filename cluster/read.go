@@ -11,6 +11,7 @@ type waitingRead struct {
 	id       uint64
 	deadline uint64 // in ticks
 	asked    uint64 // number of the first round that was started for it; 0: none yet
+	get      bool   // see EventGet
 }
 
 // readRound is one ReadIndex question to raft. It serves the reads that arrived before it was asked, and no others; none if the node
@@ -26,9 +27,8 @@ type readRound struct {
 
 // readyRead waits for its index to be applied.
 type readyRead struct {
-	id       uint64
-	index    uint64
-	deadline uint64
+	waitingRead
+	index uint64
 }
 
 // reads holds linearizable reads from their arrival to their release. At most Config.PendingMax in all.
@@ -42,14 +42,14 @@ type reads struct {
 func (r *reads) count() int { return len(r.waiting) + len(r.round.reads) + len(r.ready) }
 
 // onRead queues a linearizable read. Any member serves it: a follower asks its leader for the index.
-func (n *Node) onRead(id uint64) {
+func (n *Node) onRead(id uint64, get bool) {
 	switch {
 	case n.role.Leader == 0:
 		n.refuse(id, ReasonNoLeader)
 	case n.reads.count() >= n.config.PendingMax:
 		n.refuse(id, ReasonOverloaded)
 	default:
-		n.reads.waiting = append(n.reads.waiting, waitingRead{id: id, deadline: n.deadline()})
+		n.reads.waiting = append(n.reads.waiting, waitingRead{id: id, deadline: n.deadline(), get: get})
 	}
 }
 
@@ -140,7 +140,7 @@ func (n *Node) onLateAnswer(rs raft.ReadState) {
 		kept := reads[:0]
 		for _, w := range reads {
 			if w.asked != 0 && w.asked <= number {
-				r.ready = append(r.ready, readyRead{id: w.id, index: rs.Index, deadline: w.deadline})
+				r.ready = append(r.ready, readyRead{w, rs.Index})
 			} else {
 				kept = append(kept, w)
 			}
@@ -156,7 +156,7 @@ func (n *Node) onLateAnswer(rs raft.ReadState) {
 // readyAt lets reads go once index is applied.
 func (n *Node) readyAt(reads []waitingRead, index uint64) {
 	for _, w := range reads {
-		n.reads.ready = append(n.reads.ready, readyRead{id: w.id, index: index, deadline: w.deadline})
+		n.reads.ready = append(n.reads.ready, readyRead{w, index})
 	}
 }
 
@@ -166,9 +166,12 @@ func (n *Node) releaseReads() {
 		return
 	}
 	r := &n.reads
-	applied := n.machine.Applied()
 	kept := r.ready[:0]
 	for _, read := range r.ready {
+		applied := n.machine.Applied()
+		if read.get {
+			applied = n.machine.AppliedForGets()
+		}
 		if read.index <= applied && n.failed == nil {
 			n.reply(Reply{ID: read.id, Outcome: Done, Index: applied})
 		} else {

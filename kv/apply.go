@@ -56,7 +56,7 @@ func (m *Machine) Begin(index uint64, data []byte, results []Result) error {
 }
 
 // Continue applies what Begin was given until transactions and ends of leases have written about so many keys, at 1 to 2 µs each. With the last step it returns
-// what Apply does. Writes of a transaction that goes on are not visible yet.
+// what Apply does. Writes of a transaction that goes on are not visible yet, except as AppliedForGets says.
 func (m *Machine) Continue(keys int) (done bool, id BatchID, results []Result) {
 	a := &m.running
 	a.keys = keys
@@ -73,6 +73,7 @@ func (m *Machine) Continue(keys int) (done bool, id BatchID, results []Result) {
 			r = m.apply(c, m.ahead.hashes[at])
 		}
 		if a.part = r.Status == unfinished; a.part {
+			m.beginPreview()
 			return false, BatchID{}, nil
 		}
 		a.results = append(a.results, r)
@@ -86,6 +87,7 @@ func (m *Machine) Continue(keys int) (done bool, id BatchID, results []Result) {
 	}
 	m.history.publish(m.revision.Load())
 	m.applied.Store(a.index)
+	m.endPreview()
 	id, results = a.id, a.results
 	storeChanged(&m.published.leasesDue, int64(bit(a.leasesDue)))
 	*a = running{commands: keepScratch(a.commands)}

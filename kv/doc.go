@@ -32,6 +32,7 @@
 //	history.go            the latest writes
 //	store.go, reading.go  put them together
 //	txn.go, txn_apply.go  transactions
+//	preview.go            what gets see of a large delete
 //	leases.go             leases and their keys
 //	maintain.go, pack.go  giving memory back
 //	settings.go           limits, log time and the version of the state

@@ -18,6 +18,7 @@ type Item struct {
 // marked writer only); any number read at the same time (Get, Revision, DataBytes, Stats).
 type Machine struct {
 	store
+	preview atomic.Pointer[preview]
 
 	// The rest is the writer's alone.
 	applied  atomic.Uint64
@@ -63,9 +64,9 @@ func New(o Options) (*Machine, error) {
 func (m *Machine) Options() Options { return m.options }
 
 // Get reads a key. The revision is one at which it was as returned, also when it is not found, and never falls from one call to the next.
-// Safe for concurrent use.
+// While a large range is deleted it may be one above Revision: see AppliedForGets. Safe for concurrent use.
 func (m *Machine) Get(key []byte) (item Item, revision uint64, found bool) {
-	v, revision := m.get(key)
+	v, revision := m.getPreviewed(key)
 	if v == nil {
 		return Item{}, revision, false
 	}

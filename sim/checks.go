@@ -340,6 +340,9 @@ func (c *checks) counted(p *process, v *view, s *cluster.Marks) {
 // reads checks that a read which is released sees all that was committed before the node was asked, by whomever. That is more than clients can tell:
 // two leaders can't both have a quorum's word.
 func (c *checks) reads(p *process, r *request, index uint64) {
+	if !r.get {
+		index = min(index, p.node.Machine().Applied())
+	}
 	if index < r.committed {
 		c.w.fail("read", "n%d releases a read at index %d, and %d was committed before it was asked", p.number, index, r.committed)
 	}

@@ -116,6 +116,11 @@ func (k *etcdCall) Linearize(context.Context) error {
 	return err
 }
 
+func (k *etcdCall) LinearizeGet(context.Context) error {
+	_, err := k.ask(&request{do: askRead, get: true, etcd: k})
+	return err
+}
+
 func (k *etcdCall) Propose(_ context.Context, c *kv.Command, _ int) (cluster.Reply, error) {
 	return k.ask(&request{do: askWrite, command: *c, etcd: k})
 }

@@ -64,11 +64,13 @@ func (c *conduct) lease(p *process, b *bearing, events []cluster.Event, e *clust
 	}
 }
 
+func isRead(e *cluster.Event) bool { return e.Kind == cluster.EventRead || e.Kind == cluster.EventGet }
+
 // readsAtOnce says whether a read is released in the step that received it, so that no other node can have confirmed it.
 func readsAtOnce(events []cluster.Event, e *cluster.Effects) bool {
 	for i := range e.Replies {
 		for j := range events {
-			if events[j].Kind == cluster.EventRead && events[j].ID == e.Replies[i].ID && e.Replies[i].Outcome == cluster.Done {
+			if isRead(&events[j]) && events[j].ID == e.Replies[i].ID && e.Replies[i].Outcome == cluster.Done {
 				return true
 			}
 		}

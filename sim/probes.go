@@ -79,6 +79,7 @@ const (
 	probeLeaseRead
 	probeLeaseOver
 	probeStaleOld
+	probeGetDuringDelete
 	probePastRead
 	probeCompacted
 	// Of watches.
@@ -204,6 +205,7 @@ var probes = [probeCount]Probe{
 	probeReadExpired:            {Name: "read expired", Title: "a read got no answer in time"},
 	probeLeaseRead:              {Name: "lease read served", Title: "a leader answered a read from its lease"},
 	probeLeaseOver:              {Name: "read without a lease", Title: "a leader with leases on had none and had to ask"},
+	probeGetDuringDelete:        {Name: "get during a large delete", Title: "a linearizable get was answered between two steps of a delete"},
 	probeStaleOld:               {Name: "stale read observed old state", Title: "a read that may be stale was"},
 	probePastRead:               {Name: "older revision read", Title: "keys were read as they had been before later writes"},
 	probeCompacted:              {Name: "compacted revision refused", Title: "a client asked for a revision that was given up"},

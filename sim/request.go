@@ -10,6 +10,7 @@ import (
 
 // request is an attempt of a client's call, at the process that it reached; or what another process has forwarded.
 type request struct {
+	get     bool    // a read of one key
 	call    *call   // nil: it was forwarded, or the process itself asks
 	hop     *hop    // of a forwarded one
 	backup  *backup // that an operator makes
@@ -118,6 +119,7 @@ func (p *process) take(r *request) {
 		p.w.respond(p, r, p.look(r))
 		return
 	}
+	r.get = r.do == askRead && r.list == nil
 	q := r.replicas()
 	q.Stays, q.Deadline = !p.w.plan.Clients.Forward && r.do != askRead, p.deadline(r)
 	p.admit(r, q)
@@ -125,7 +127,7 @@ func (p *process) take(r *request) {
 
 // replicas is the request as a replica takes it.
 func (r *request) replicas() replica.Request {
-	return replica.Request{Kind: askKinds[r.do], Command: &r.command, Change: r.change, Peer: r.peer, Owner: r}
+	return replica.Request{Kind: askKinds[r.do], Get: r.get, Command: &r.command, Change: r.change, Peer: r.peer, Owner: r}
 }
 
 // admit gives a request to the inbox, which may refuse it.
@@ -148,7 +150,7 @@ func (p *process) asks(events []cluster.Event) {
 	for i := range events {
 		e := &events[i]
 		switch e.Kind {
-		case cluster.EventRead, cluster.EventPropose, cluster.EventChangeMember, cluster.EventTransfer:
+		case cluster.EventRead, cluster.EventGet, cluster.EventPropose, cluster.EventChangeMember, cluster.EventTransfer:
 		case cluster.EventDiskReserve:
 			p.refusesPuts = e.Failed
 			continue
@@ -230,6 +232,9 @@ func (p *process) Respond(q *replica.Response) {
 	p.w.emit(trace.Event{Kind: trace.Reply, Node: p.number, Client: r.call.client.number, What: e.Outcome.String(), Numbers: numbers{uint64(r.call.plan.Number), uint64(r.attempt), e.Result.Revision}})
 	if e.Outcome == cluster.Done && r.do == askRead {
 		p.w.checks.reads(p, r, e.Index)
+		if e.Index > p.node.Machine().Applied() {
+			p.w.probe(probeGetDuringDelete)
+		}
 		p.w.later(p.local.Between(0, 100_000), read, p.number, p.life, r)
 		return
 	}

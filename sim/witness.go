@@ -36,7 +36,7 @@ func (s *witness) started(p *process, r *cluster.Recovered) {
 // stepped looks at what a node does, before it is carried out.
 func (s *witness) stepped(p *process, events []cluster.Event, e *cluster.Effects) {
 	for i := range events {
-		if events[i].Kind != cluster.EventRead {
+		if !isRead(&events[i]) {
 			continue
 		}
 		if r := p.requests[events[i].ID]; r != nil {

@@ -20,6 +20,8 @@ import (
 type Node interface {
 	// Linearize waits until everything that was acknowledged before is applied here.
 	Linearize(context.Context) error
+	// LinearizeGet is Linearize for kv.Machine.Get alone, which need not wait for a large delete.
+	LinearizeGet(context.Context) error
 	// Propose has a command applied. bytes is what its request holds in memory.
 	Propose(ctx context.Context, c *kv.Command, bytes int) (cluster.Reply, error)
 	// Range reads what is applied here.
@@ -63,7 +65,7 @@ type service struct {
 	node    Node
 	cluster uint64 // identifies the cluster
 
-	acknowledged atomic.Uint64 // the highest revision in the response to a write; see catchUp
+	acknowledged atomic.Uint64 // the highest revision in the response to a write or a get; see catchUp
 }
 
 // Register adds the services to a server, whose codec must encode a Page. name is the cluster's. each may wrap a service.
@@ -94,10 +96,16 @@ func (s *service) propose(ctx context.Context, c *kv.Command, bytes int) (cluste
 		return cluster.Reply{}, err
 	}
 	reply, err := s.node.Propose(ctx, c, bytes)
+	s.acknowledge(reply.Result.Revision)
+	return reply, err
+}
+
+// acknowledge notes a revision that a client learns of, perhaps before this node has applied it.
+func (s *service) acknowledge(revision uint64) {
 	for {
 		known := s.acknowledged.Load()
-		if reply.Result.Revision <= known || s.acknowledged.CompareAndSwap(known, reply.Result.Revision) {
-			return reply, err
+		if revision <= known || s.acknowledged.CompareAndSwap(known, revision) {
+			return
 		}
 	}
 }

@@ -100,20 +100,49 @@ func (s kvService) page(ctx context.Context, q *pb.RangeRequest) (*Page, error) 
 	if err := checkRange(q); err != nil {
 		return nil, err
 	}
-	if err := s.beginRead(ctx, q.Serializable); err != nil {
-		return nil, err
-	}
-	if err := s.checkRevision(q.Revision); err != nil {
-		return nil, err
-	}
-	r := rangeOf(q)
-	result, err := s.read(ctx, &r)
+	result, err := s.lookUp(ctx, q)
 	if err != nil {
 		return nil, err
 	}
 	p := pageOf(q, &result)
 	p.header = s.readHeader(q, &result)
 	return p, nil
+}
+
+// lookUp reads what a Range selects.
+func (s *service) lookUp(ctx context.Context, q *pb.RangeRequest) (kv.RangeResult, error) {
+	r := rangeOf(q)
+	if len(r.End) == 0 && q.Revision <= 0 && !r.CountOnly && !r.KeysOnly {
+		if result, ok, err := s.get(ctx, r.Key, q.Serializable); ok || err != nil {
+			return result, err
+		}
+	}
+	if err := s.beginRead(ctx, q.Serializable); err != nil {
+		return kv.RangeResult{}, err
+	}
+	if err := s.checkRevision(q.Revision); err != nil {
+		return kv.RangeResult{}, err
+	}
+	return s.read(ctx, &r)
+}
+
+// get reads the range of one key, which needs no view of the index. ok is false while the node has no state, or has to catchUp.
+func (s *service) get(ctx context.Context, key []byte, serializable bool) (result kv.RangeResult, ok bool, err error) {
+	if !serializable {
+		if err := s.node.LinearizeGet(ctx); err != nil {
+			return result, false, err
+		}
+	}
+	acknowledged, m := s.acknowledged.Load(), s.node.Machine()
+	item, revision, found := m.Get(key)
+	if m.Released() || serializable && revision < acknowledged {
+		return result, false, nil
+	}
+	s.acknowledge(revision)
+	if result.Revision = revision; found {
+		result.Items, result.Count = []kv.KeyValue{{Key: key, Item: item}}, 1
+	}
+	return result, true, nil
 }
 
 // readHeader has the store's revision, whichever was read.

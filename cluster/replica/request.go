@@ -22,6 +22,7 @@ type Request struct {
 	Kind Kind
 	// Stays says that this node answers the request itself, and refuses it if it does not lead.
 	Stays    bool
+	Get      bool // a Read after which the driver only gets single keys: see cluster.EventGet
 	Command  *kv.Command
 	Change   *cluster.MemberChange
 	Peer     uint64
@@ -59,6 +60,9 @@ func (r Request) Received(now, timeout int64) Request {
 func (r *Request) event(id uint64) cluster.Event {
 	switch r.Kind {
 	case Read:
+		if r.Get {
+			return cluster.Event{Kind: cluster.EventGet, ID: id}
+		}
 		return cluster.Event{Kind: cluster.EventRead, ID: id}
 	case ChangeMember:
 		return cluster.Event{Kind: cluster.EventChangeMember, ID: id, Change: r.Change}

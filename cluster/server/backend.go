@@ -26,6 +26,8 @@ type Request struct {
 	DeadlineNanos int64
 	// NoForward: this node answers itself or refuses with ReasonNotLeader (Write only).
 	NoForward bool
+	// Get: the caller will only get single keys, so it need not wait for a large delete (Read only).
+	Get bool
 
 	// Trace is told how the request fares; nil: it is not traced.
 	Trace *tracing.Request

@@ -31,6 +31,11 @@ func (n etcdNode) Linearize(ctx context.Context) error {
 	return err
 }
 
+func (n etcdNode) LinearizeGet(ctx context.Context) error {
+	_, err := n.s.readIndex(ctx, methodGet)
+	return err
+}
+
 func (n etcdNode) Propose(ctx context.Context, c *kv.Command, bytes int) (cluster.Reply, error) {
 	s, k := n.s, incomingOf(ctx).method
 	s.metrics.received[overEtcd].Add(float64(bytes))
@@ -44,14 +49,6 @@ func (n etcdNode) Propose(ctx context.Context, c *kv.Command, bytes int) (cluste
 }
 
 func (n etcdNode) Range(r *kv.Range) (kv.RangeResult, error) {
-	if len(r.End) == 0 && r.Revision == 0 && !r.CountOnly && !r.KeysOnly { // etcd has no get, and this one needs no view of the index
-		switch item, revision, found, ok := n.s.read(r.Key); {
-		case ok && found:
-			return kv.RangeResult{Revision: revision, Items: []kv.KeyValue{{Key: r.Key, Item: item}}, Count: 1}, nil
-		case ok:
-			return kv.RangeResult{Revision: revision}, nil
-		}
-	}
 	result, f := n.s.readRange(r)
 	if f != nil {
 		n.s.metrics.failed(f)

@@ -60,6 +60,7 @@ func (s *Server) linearize(ctx context.Context, k method) error {
 // readIndex waits until everything that was acknowledged before is applied here, up to the index that it returns.
 func (s *Server) readIndex(ctx context.Context, k method) (uint64, error) {
 	c := s.newCall(Read)
+	c.Get = k == methodGet
 	reply, released := c.submit(ctx, s.timeout(ctx))
 	if !released {
 		c.release()

@@ -77,6 +77,7 @@ func (x *exchange) get() {
 		return
 	}
 	c := x.s.newCall(Read)
+	c.Get = true
 	key, ok := x.key(c)
 	if !ok {
 		c.release()

@@ -250,7 +250,7 @@ func (p *pipeline) prepare(o *operation, refusesReads bool) {
 		case refusesReads:
 			o.refuse(cluster.ReasonNotLeader, "")
 		default:
-			o.Kind = Read
+			o.Kind, o.Get = Read, true
 		}
 		return
 	}

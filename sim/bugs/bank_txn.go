@@ -57,6 +57,18 @@ func txnBugs() []Bug {
 `}},
 		},
 		{
+			Name:  "preview-keeps-keys",
+			Title: "during a large delete, gets return its revision and the keys that it deletes",
+			Edits: []Edit{{"kv/preview.go", `			return nil, p.revision
+`, `			return v, p.revision
+`}},
+		},
+		{
+			Name:  "range-during-large-delete",
+			Title: "a range is released during a large delete, as a get is",
+			Edits: []Edit{{"cluster/node.go", `n.onRead(e.ID, e.Kind == EventGet)`, `n.onRead(e.ID, true)`}},
+		},
+		{
 			Name:  "request-keys-evicted",
 			Title: "a full table of request keys forgets the oldest one instead of refusing new ones",
 			Edits: []Edit{{"kv/requestkey.go", `	if m.requests.count() >= m.limits.RequestKeys {
