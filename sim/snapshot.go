@@ -61,7 +61,9 @@ func save(w *World, t *task) {
 			w.fail("snapshot", "n%d can't save a snapshot: %v", p.number, err)
 			return
 		}
-		p.gaveUp(job.mark, err)
+		if !errors.Is(err, storage.ErrNoRoom) { // it never began: what the store waits for is a snapshot that is being received
+			p.gaveUp(job.mark, err)
+		}
 		// One of the same place may be on its way in: the node asks again later.
 		w.probe(probeSnapshotNotSaved)
 		p.give(cluster.Event{Kind: cluster.EventSnapshotSaved, Failed: true})

@@ -168,7 +168,7 @@ func (s *feed) send(b *watch.Batch) {
 	}
 	w.at(s.arrives, batchArrives, number, 0, &delivery{s, b})
 	room := p.streams.random.Between(0, 100_000)
-	if p.streams.random.Below(20) == 0 {
+	if p.streams.random.Below(20) == 0 && !w.ended { // a fault, which ends with the others
 		room = p.streams.random.Between(0, 3_000_000_000)
 	}
 	w.later(room, readyWatcher, p.number, p.life, s)
