@@ -27,6 +27,8 @@ type Leased struct {
 	// Rate is at how many operations a second Expiry was measured: how long those took that ended while the leases did.
 	Rate   float64
 	Expiry load.Latencies
+	// BeforeExpiry is how long they took at that rate before the first lease ended.
+	BeforeExpiry load.Latencies
 }
 
 // Leases measures a closed model so many rounds long before there are leases, while they are renewed, and after they expired together, which it measures
@@ -50,6 +52,13 @@ func (s *Subject) Leases(ctx context.Context, m Model, leases int, ttl time.Dura
 			*to = append(*to, r.Rate())
 		}
 		return nil
+	}
+	// Lockstep keeps a history from its first lease on. The rounds without leases must pay for that, too.
+	first, drop := context.WithCancel(ctx)
+	_, err = h.Hold(first, ttl, keys[:min(1, leases)], func(int) {})
+	drop()
+	if err != nil {
+		return l, fmt.Errorf("%s: %w", s.Name, err)
 	}
 	if err := measure("without leases", &l.Alone); err != nil {
 		return l, err
@@ -75,8 +84,14 @@ func (s *Subject) Leases(ctx context.Context, m Model, leases int, ttl time.Dura
 	if err != nil {
 		return l, err
 	}
-	for i := int(ttl.Seconds() / 2); i < len(r.Seconds); i++ { // the first ones end after two thirds of their TTL
-		l.Expiry.Merge(r.Seconds[i].Latencies)
+	for i := range r.Seconds {
+		switch {
+		case i < int(ttl.Seconds()*2/3): // each was renewed within the last third of its TTL
+			l.BeforeExpiry.Merge(r.Seconds[i].Latencies)
+		case i <= int(ttl.Seconds()) || r.Seconds[i].Latencies.Quantile(.99) > l.Expiry.Quantile(.99):
+			// Later seconds count against a store that is still busy. Calm ones would dilute the tail.
+			l.Expiry.Merge(r.Seconds[i].Latencies)
+		}
 	}
 	return l, measure("without leases again", &l.Alone)
 }

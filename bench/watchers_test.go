@@ -117,6 +117,7 @@ func TestWhatWatchersAndLeasesCost(t *testing.T) {
 		require.InDeltaSlice(t, []float64{25, 25}, l.Beside, 1)
 		require.InDelta(t, 50, l.Rate, 1)
 		require.InEpsilon(t, 10*time.Millisecond, l.Expiry.Quantile(.5), .01)
-		require.Greater(t, l.Expiry.Count(), 400)
+		require.InDelta(t, 5*50, l.Expiry.Count(), 80, "the seconds in which leases end")
+		require.InDelta(t, 6*50, l.BeforeExpiry.Count(), 80)
 	})
 }

@@ -25,6 +25,7 @@ type leased struct {
 	Rate      float64       `json:"rate"`
 	ExpiryP50 time.Duration `json:"expiry_p50_ns"`
 	ExpiryP99 time.Duration `json:"expiry_p99_ns"`
+	BeforeP99 time.Duration `json:"before_expiry_p99_ns"`
 }
 
 // Leases measures what live leases cost others, and their end.
@@ -34,7 +35,7 @@ func Leases(ctx context.Context, s Settings) error {
 		for _, one := range n.subjects {
 			l, err := n.leases(ctx, one)
 			if len(l.Beside) > 0 {
-				all = append(all, leased{one.Name, l.Alone, l.Beside, l.Lost, l.Rate, l.Expiry.Quantile(.5), l.Expiry.Quantile(.99)})
+				all = append(all, leased{one.Name, l.Alone, l.Beside, l.Lost, l.Rate, l.Expiry.Quantile(.5), l.Expiry.Quantile(.99), l.BeforeExpiry.Quantile(.99)})
 			}
 			if cut := n.ended(ctx, err); cut != nil {
 				return errors.Join(cut, n.found(findings{Leases: all}, cut, func() { n.printLeased(all) }))
@@ -56,11 +57,11 @@ func (n *session) printLeased(all []leased) {
 	fmt.Fprintf(n.Out, "%s leases of %v, each with a key and renewed every %v; puts per second by %d workers\n\n", human.Thousands(n.Leases), n.TTL,
 		(n.TTL / 3).Round(time.Millisecond), n.Model.Workers)
 	t := n.table(tabwriter.AlignRight)
-	fmt.Fprintln(t, "\tputs/s alone\twith leases\t\tleases lost\ta put while all expire\tp99\tat puts/s\t")
+	fmt.Fprintln(t, "\tputs/s alone\twith leases\t\tleases lost\ta put while all expire\tp99\tp99 before\tat puts/s\t")
 	for _, l := range all {
 		alone, beside := statistics.Median(l.Alone), statistics.Median(l.Beside)
-		fmt.Fprintf(t, "%s\t%s\t%s\t%.2f×\t%s\t%s\t%s\t%s\t\n", l.Store, human.Thousands(int(alone)), human.Thousands(int(beside)), beside/alone,
-			human.Thousands(l.Lost), human.Span(l.ExpiryP50), human.Span(l.ExpiryP99), human.Thousands(int(l.Rate)))
+		fmt.Fprintf(t, "%s\t%s\t%s\t%.2f×\t%s\t%s\t%s\t%s\t%s\t\n", l.Store, human.Thousands(int(alone)), human.Thousands(int(beside)), beside/alone,
+			human.Thousands(l.Lost), human.Span(l.ExpiryP50), human.Span(l.ExpiryP99), human.Span(l.BeforeP99), human.Thousands(int(l.Rate)))
 	}
 	t.Flush()
 }
