@@ -86,3 +86,28 @@ func (a *ahead) lookUpLeases(l *leases, commands []Command) (count int) {
 	}
 	return count
 }
+
+// aheadLeases is how many leases that end are looked up ahead together.
+const aheadLeases = 32
+
+// lookUpDue touches the leases that end next, and the first key of each. It returns their number.
+func (a *ahead) lookUpDue(s *store, millis uint64) int {
+	l := &s.leases
+	var room [aheadLeases]leaseEnd
+	due := l.peek(room[:0], millis)
+	for _, e := range due {
+		a.sum ^= l.terms[e.slot].endMillis ^ uint64(l.keys[e.slot].only^l.places[e.slot])
+	}
+	for _, e := range due {
+		a.sum ^= uint64(l.slots[e.id])
+	}
+	versions := a.versions[:0]
+	for _, e := range due {
+		if number := l.keys[e.slot].first(); number != 0 {
+			versions = append(versions, s.cells.at(number).Load())
+		}
+	}
+	a.lookUp(s, versions)
+	clear(versions)
+	return len(due)
+}

@@ -110,7 +110,7 @@ func (m *Machine) stepEnd() (done bool) {
 // endLeases ends those whose time has come, as many as an entry may, or as this step may.
 func (m *Machine) endLeases() (done bool) {
 	l, a := &m.leases, &m.running
-	for {
+	for touched := 0; ; {
 		if !m.ending.active {
 			slot, due := l.due(m.logMillis)
 			if !due {
@@ -124,6 +124,10 @@ func (m *Machine) endLeases() (done bool) {
 			if a.keys <= 0 {
 				return false
 			}
+			if touched == 0 {
+				touched = m.ahead.lookUpDue(&m.store, m.logMillis)
+			}
+			touched--
 			a.ended += weight
 			m.beginEnd(slot)
 		}

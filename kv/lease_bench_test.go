@@ -14,8 +14,9 @@ func benchLeased(b *testing.B) *Machine {
 	m := withLeases(b, DefaultLimits())
 	for from := uint64(1); from <= benchLeases; from += 1000 {
 		var commands []*Command
-		for id := from; id < from+1000; id++ {
-			commands = append(commands, grant(id, 10_000), leased("registration/"+strconv.FormatUint(id, 10), id))
+		for i := from; i < from+1000; i++ {
+			id := 1 + i*7919%benchLeases // as with ids that the store chooses, they end in another order than that of their keys and slots
+			commands = append(commands, grant(id, 10_000), leased("registration/"+strconv.FormatUint(i, 10), id))
 		}
 		applyTimed(b, m, 0, commands...)
 	}

@@ -120,6 +120,26 @@ func (l *leases) due(millis uint64) (slot uint32, due bool) {
 	return 0, false
 }
 
+// peek fills due with the first entries of the queue, up to a log time that the first one has reached. Their leases may have been renewed.
+func (l *leases) peek(due []leaseEnd, millis uint64) []leaseEnd {
+	places := make([]int, 1, aheadLeases*queueChildren+1) // of the entries whose parents are taken, in their order
+	for len(places) > 0 && len(due) < cap(due) {
+		first := queueChildren*places[0] + 1
+		due, places = append(due, l.queue[places[0]]), places[1:]
+		for child := first; child < min(first+queueChildren, len(l.queue)); child++ {
+			if e := l.queue[child]; e.millis <= millis {
+				at := len(places)
+				for places = append(places, 0); at > 0 && l.before(e, l.queue[places[at-1]]); at-- {
+					places[at] = places[at-1]
+				}
+				places[at] = child
+				places = places[:min(len(places), cap(due)-len(due))]
+			}
+		}
+	}
+	return due
+}
+
 func (l *leases) before(a, b leaseEnd) bool {
 	return a.millis < b.millis || a.millis == b.millis && a.id < b.id
 }
