@@ -10,6 +10,7 @@ import (
 	"testing"
 
 	"github.com/lockstepdb/lockstep/cluster/tracing"
+	"github.com/lockstepdb/lockstep/kv"
 	"github.com/lockstepdb/lockstep/kv/kvpb"
 	"github.com/stretchr/testify/require"
 )
@@ -39,7 +40,7 @@ func BenchmarkHTTP(b *testing.B) {
 
 // BenchmarkPipeline is one stream with four messages outstanding; the time is that of one operation.
 func BenchmarkPipeline(b *testing.B) {
-	for _, kind := range []kvpb.OperationKind{opPut, opGet} {
+	for _, kind := range []kvpb.OperationKind{opPut, opGet, kvpb.OperationKind_OPERATION_KIND_KEEP_ALIVE} {
 		for _, each := range []int{1, 64, 1024} {
 			b.Run(fmt.Sprintf("kind=%v/operations=%d", operationMethodName(kind), each), func(b *testing.B) { benchmarkPipeline(b, kind, each, nil) })
 		}
@@ -60,6 +61,12 @@ func benchmarkPipeline(b *testing.B, kind kvpb.OperationKind, each int, change f
 	message := &kvpb.PipelineRequest{}
 	for i := range each {
 		message.Operations = append(message.Operations, &kvpb.Operation{Id: uint64(i), Kind: kind, Key: make([]byte, 32), Value: make([]byte, 256)})
+	}
+	if kind == kvpb.OperationKind_OPERATION_KIND_KEEP_ALIVE {
+		g.node.answer(&Request{Kind: Write, Command: kv.Command{Kind: kv.GrantLease, Lease: 1, TTLMillis: 10_000}})
+		for _, op := range message.Operations {
+			op.Key, op.Value, op.Lease = nil, nil, 1
+		}
 	}
 	if kind == opGet {
 		for _, op := range message.Operations {

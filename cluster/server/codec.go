@@ -72,7 +72,26 @@ func (c codec) Unmarshal(data mem.BufferSlice, v any) error {
 	if fieldsAbove(b, c.operationsMax) {
 		return errOperationsCount
 	}
-	return protobuf.Unmarshal(b, message)
+	return unmarshalPipeline(b, message)
+}
+
+// unmarshalPipeline decodes into operations that were released. From the first field on that is no operation, it leaves the message to protobuf.
+func unmarshalPipeline(b []byte, message *kvpb.PipelineRequest) error {
+	const operationTag = 1<<3 | byte(protowire.BytesType)
+	merge := protobuf.UnmarshalOptions{Merge: true}
+	message.Reset()
+	for len(b) > 0 && b[0] == operationTag {
+		encoded, size := protowire.ConsumeBytes(b[1:])
+		if size < 0 {
+			break
+		}
+		op := operationRequestPool.Get().(*kvpb.Operation)
+		if err := merge.Unmarshal(encoded, op); err != nil {
+			return err
+		}
+		message.Operations, b = append(message.Operations, op), b[1+size:]
+	}
+	return merge.Unmarshal(b, message)
 }
 
 // fieldsAbove says whether an encoded message has more than n fields at its top. What is malformed is left to the decoder.

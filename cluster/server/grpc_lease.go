@@ -123,7 +123,9 @@ func (k keepAlives) Recv() (*kvpb.PipelineRequest, error) {
 	if err != nil {
 		return nil, err
 	}
-	return &kvpb.PipelineRequest{Operations: []*kvpb.Operation{{Id: q.Id, Kind: kvpb.OperationKind_OPERATION_KIND_KEEP_ALIVE, Lease: q.Lease}}}, nil
+	op := operationRequestPool.Get().(*kvpb.Operation)
+	op.Id, op.Kind, op.Lease = q.Id, kvpb.OperationKind_OPERATION_KIND_KEEP_ALIVE, q.Lease
+	return &kvpb.PipelineRequest{Operations: []*kvpb.Operation{op}}, nil
 }
 
 func (k keepAlives) Send(r *kvpb.PipelineResponse) error {

@@ -16,8 +16,7 @@ import (
 	"google.golang.org/grpc/status"
 )
 
-// operation is one pipelined operation from its message to its result. The operations of a message are one allocation
-// and are never reused, so that a node that is late with a Done finds what it was given.
+// operation is one pipelined operation from its message to its result.
 type operation struct {
 	Request
 	p      *pipeline
@@ -29,6 +28,21 @@ type operation struct {
 	detail string // what is wrong with it, when Reply says ReasonInvalid
 	// accepted: it came before the server began to stop, so that the stream does not end without its result.
 	accepted bool
+}
+
+// Operations and their decoded requests are reused, by all streams. They take far more memory than a keep-alive or a small write itself, and each
+// collection that they cause marks the whole store.
+var (
+	operationPool        = sync.Pool{New: func() any { return new(operation) }}
+	operationRequestPool = sync.Pool{New: func() any { return new(kvpb.Operation) }}
+)
+
+// release is for an operation whose result is made, so that the node is done with it. The bytes of its key and value are not reused.
+func (o *operation) release() {
+	o.op.Reset()
+	operationRequestPool.Put(o.op)
+	*o = operation{}
+	operationPool.Put(o)
 }
 
 // pipeline is one stream. Its handler's goroutine writes, a second one reads; the node's goroutine only appends to
@@ -57,7 +71,6 @@ type pipeline struct {
 
 	taken    []*operation // the writer's, swapped with answered
 	response kvpb.PipelineResponse
-	results  []*kvpb.OperationResult // reused: nothing looks at a message after Send
 }
 
 // Pipeline serves one stream until the client is done and everything is answered, the client is gone, or everything that was submitted is answered after
@@ -133,10 +146,11 @@ func (p *pipeline) takePart(ops []*kvpb.Operation, excess bool) error {
 	m := p.s.metrics
 	m.inflight[overPipeline].Add(float64(len(ops)))
 	m.received[overPipeline].Add(float64(bytes))
-	part := make([]operation, len(ops))
+	part := make([]*operation, len(ops))
 	start := time.Now()
 	for i, op := range ops {
-		o := &part[i]
+		o := operationPool.Get().(*operation)
+		part[i] = o
 		o.p, o.op, o.start, o.bytes, o.method = p, op, start, len(op.Key)+len(op.Value), operationMethod(op.Kind)
 		o.Caller, o.Done = o, operationDone
 		o.accepted = refusal != cluster.ReasonStopping
@@ -188,10 +202,10 @@ func (p *pipeline) enter(n, bytes int) (refusal cluster.Reason, err error) {
 }
 
 // refuse answers operations that are not submitted.
-func (p *pipeline) refuse(part []operation, why cluster.Reason) {
-	for i := range part {
-		part[i].refuse(why, errOperationsMany)
-		p.push(&part[i])
+func (p *pipeline) refuse(part []*operation, why cluster.Reason) {
+	for _, o := range part {
+		o.refuse(why, errOperationsMany)
+		p.push(o)
 	}
 }
 
@@ -203,14 +217,13 @@ func (o *operation) refuse(why cluster.Reason, detail string) {
 }
 
 // submit gives the node all that needs it by one call, and answers the rest.
-func (p *pipeline) submit(part []operation) {
+func (p *pipeline) submit(part []*operation) {
 	s := p.s
 	requests := make([]*Request, 0, len(part))
 	deadline := s.o.Backend.Now() + int64(s.timeout(p.ctx))
 	refusesReads := s.refusesReads()
 	var reads *operation // the first linearizable read; the others hang on it
-	for i := range part {
-		o := &part[i]
+	for _, o := range part {
 		p.prepare(o, refusesReads)
 		if o.Kind == 0 {
 			p.push(o)
@@ -292,7 +305,7 @@ func operationDone(r *Request) {
 	o.p.push(o)
 }
 
-// push hands an answered operation, and the reads that hang on it, to the writer.
+// push hands an answered operation, and the reads that hang on it, to the writer, which may release them at once.
 func (p *pipeline) push(o *operation) {
 	p.mu.Lock()
 	if p.gone {

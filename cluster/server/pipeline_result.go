@@ -1,6 +1,7 @@
 package server
 
 import (
+	"sync"
 	"time"
 
 	"github.com/lockstepdb/lockstep/kv"
@@ -10,23 +11,32 @@ import (
 // resultBytes bounds what a result takes besides its value and message: sixteen fields of at most twelve bytes.
 const resultBytes = 192
 
+// resultsPool has the results of messages that were sent: nothing looks at a message after Send. All streams share it, since one for keep-alives needs
+// thousands and uses them once.
+var resultsPool = sync.Pool{New: func() any { return new([]*kvpb.OperationResult) }}
+
 // sendAnswered sends everything that is answered by now, in as few messages as Options.ResponseBytes allows.
 func (p *pipeline) sendAnswered() error {
 	p.mu.Lock()
 	p.taken, p.answered = p.answered, p.taken[:0]
 	p.mu.Unlock()
-	b := responseBatch{p: p, now: time.Now()}
+	if len(p.taken) == 0 {
+		return nil
+	}
+	b := responseBatch{p: p, now: time.Now(), results: resultsPool.Get().(*[]*kvpb.OperationResult)}
+	defer resultsPool.Put(b.results)
 	for i, head := range p.taken {
 		p.taken[i] = nil
 		for o := head; o != nil; {
 			next := o.next
-			if o != head {
-				o.Reply = head.Reply
+			if next != nil {
+				next.Reply = o.Reply
 			}
 			if err := b.add(o); err != nil {
 				p.abandon(o, next, p.taken[i+1:])
 				return err
 			}
+			o.release()
 			o = next
 		}
 	}
@@ -46,6 +56,7 @@ func (p *pipeline) abandon(o, next *operation, rest []*operation) {
 // responseBatch fills one response message after the other.
 type responseBatch struct {
 	p        *pipeline
+	results  *[]*kvpb.OperationResult // empty from count on
 	now      time.Time
 	size     int // of the message so far, at most
 	count    int // results in it
@@ -110,16 +121,11 @@ func (b *responseBatch) failure(o *operation) *failure {
 
 // next is the next result of the message, empty except its id.
 func (b *responseBatch) next(id uint64) *kvpb.OperationResult {
-	p := b.p
-	if b.count == len(p.results) {
-		more := make([]kvpb.OperationResult, min(b.count+1, resultsAllocatedMax))
-		for i := range more {
-			p.results = append(p.results, &more[i])
-		}
+	if b.count == len(*b.results) {
+		*b.results = append(*b.results, new(kvpb.OperationResult))
 	}
-	r := p.results[b.count]
+	r := (*b.results)[b.count]
 	b.count++
-	r.Reset()
 	r.Id = id
 	return r
 }
@@ -164,7 +170,7 @@ func (b *responseBatch) send() error {
 		return nil
 	}
 	p := b.p
-	p.response.Results = p.results[:b.count]
+	p.response.Results = (*b.results)[:b.count]
 	err := b.p.send(b.size)
 	p.s.metrics.sent[overPipeline].Add(float64(b.sent))
 	p.s.entrance.Bytes().Release(int64(b.bytes))
@@ -175,7 +181,10 @@ func (b *responseBatch) send() error {
 	p.accepted -= b.accepted
 	p.mu.Unlock()
 	signal(p.room)
-	b.dropValues()
+	for _, r := range p.response.Results {
+		r.Reset() // or the pool would keep values alive
+	}
+	p.response.Results = nil
 	b.size, b.count, b.accepted, b.bytes, b.sent = 0, 0, 0, 0, 0
 	return err
 }
@@ -187,22 +196,3 @@ func (p *pipeline) send(size int) error {
 	}
 	return p.stream.SendMsg(&largeAnswer{&p.response, p.s.o.BodyTimeout, p.s.cutting(p.ctx)})
 }
-
-// dropValues lets go of values that the reused results would otherwise keep alive, and of results beyond what one
-// message normally has.
-func (b *responseBatch) dropValues() {
-	p := b.p
-	for _, r := range p.results[:b.count] {
-		r.Value, r.Leader = nil, nil
-	}
-	if len(p.results) > resultsKept {
-		clear(p.results[resultsKept:])
-		p.results = p.results[:resultsKept]
-	}
-}
-
-// resultsKept bounds the results that a stream keeps for reuse.
-const resultsKept = 1024
-
-// resultsAllocatedMax is how many results share an allocation: a stream of keep-alives needs thousands, and uses them once.
-const resultsAllocatedMax = 128
