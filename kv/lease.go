@@ -57,6 +57,19 @@ func (m *Machine) LeaseKeys(id uint64, after []byte, limit int) (keys [][]byte) 
 	return keys
 }
 
+// LeaseBounds returns the first and the last key of a lease; nil: it has none. Safe for concurrent use.
+func (m *Machine) LeaseBounds(id uint64) (first, last []byte, found bool) {
+	l := &m.leases
+	l.mu.RLock()
+	defer l.mu.RUnlock()
+	slot, found := l.slots[id]
+	if !found || l.keys[slot].count == 0 {
+		return nil, nil, found
+	}
+	k, pages := &l.keys[slot], l.cells.load()
+	return pages.key(k.first()), pages.key(k.last()), true
+}
+
 // LeaseIDs returns the ids of leases in their order, from above one on, at most limit; 0: all of them. A lease that comes or ends meanwhile may be missing. It
 // looks at all leases, whatever the limit. Safe for concurrent use.
 func (m *Machine) LeaseIDs(after uint64, limit int) (ids []uint64) {

@@ -267,3 +267,12 @@ func (k *leaseKeys) first() uint32 {
 	}
 	return k.parts[0][0]
 }
+
+// last is like first.
+func (k *leaseKeys) last() uint32 {
+	if len(k.parts) == 0 {
+		return k.only
+	}
+	part := k.parts[len(k.parts)-1]
+	return part[len(part)-1]
+}

@@ -284,6 +284,14 @@ func TestEtcdClientsAndTheAccessList(t *testing.T) {
 	require.NoError(t, errorOf(received[pb.RangeStreamResponse](c.RangeStream(as(login.Token), own))))
 	require.NoError(t, errorOf(c.LeaseGrant(as("root"), &pb.LeaseGrantRequest{ID: 1, TTL: 600})))
 	require.NoError(t, errorOf(c.Put(as("root"), &pb.PutRequest{Key: []byte("b"), Lease: 1})))
+	attach := &pb.PutRequest{Key: []byte("a/k"), Lease: 1}
+	renew := func(ctx context.Context) error {
+		stream, err := c.LeaseKeepAlive(ctx)
+		require.NoError(t, err)
+		_ = stream.Send(&pb.LeaseKeepAliveRequest{ID: 1}) // Recv has the error
+		return errorOf(stream.Recv())
+	}
+	require.NoError(t, renew(as("root")))
 
 	for ctx, want := range map[context.Context]error{t.Context(): rpctypes.ErrGRPCUserEmpty, as("wrong"): rpctypes.ErrGRPCInvalidAuthToken, as(login.Token): rpctypes.ErrGRPCPermissionDenied} {
 		for name, err := range map[string]error{
@@ -293,6 +301,9 @@ func TestEtcdClientsAndTheAccessList(t *testing.T) {
 			"DeleteRange":     errorOf(c.DeleteRange(ctx, &pb.DeleteRangeRequest{Key: other.Key, RangeEnd: other.RangeEnd})),
 			"Txn":             errorOf(c.Txn(ctx, &pb.TxnRequest{Compare: []*pb.Compare{{Key: []byte("b")}}})),
 			"Compact":         errorOf(c.Compact(ctx, &pb.CompactionRequest{Revision: 2})),
+			"Put, lease":      errorOf(c.Put(ctx, attach)),
+			"Txn, lease":      errorOf(c.Txn(ctx, &pb.TxnRequest{Success: []*pb.RequestOp{{Request: &pb.RequestOp_RequestPut{RequestPut: attach}}}})),
+			"LeaseKeepAlive":  renew(ctx),
 			"LeaseRevoke":     errorOf(c.LeaseRevoke(ctx, &pb.LeaseRevokeRequest{ID: 1})),
 			"LeaseTimeToLive": errorOf(c.LeaseTimeToLive(ctx, &pb.LeaseTimeToLiveRequest{ID: 1, Keys: true})),
 			"LeaseLeases":     errorOf(c.LeaseLeases(ctx, &pb.LeaseLeasesRequest{})),

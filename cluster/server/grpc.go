@@ -143,6 +143,10 @@ func (s *Server) propose(ctx context.Context, k method, command *kv.Command, byt
 	}
 	c := s.newCall(Write)
 	c.bytes = bytes
+	if err := s.permitLeases(ctx, k, command); err != nil {
+		c.release()
+		return cluster.Reply{}, err
+	}
 	c.Command = *command
 	c.NoForward = s.o.Writes == WritesRedirect && !throughEtcd(ctx) // its clients follow no redirect
 	reply, released := c.submit(ctx, s.timeout(ctx))

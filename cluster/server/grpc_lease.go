@@ -4,7 +4,6 @@ import (
 	"context"
 	"math"
 
-	"github.com/lockstepdb/lockstep/cluster/server/access"
 	"github.com/lockstepdb/lockstep/kv"
 	"github.com/lockstepdb/lockstep/kv/kvpb"
 	"google.golang.org/grpc"
@@ -41,23 +40,12 @@ func (l leaseService) Grant(ctx context.Context, q *kvpb.GrantLeaseRequest) (*kv
 }
 
 func (l leaseService) Revoke(ctx context.Context, q *kvpb.RevokeLeaseRequest) (*kvpb.RevokeLeaseResponse, error) {
-	s := l.s
-	if s.o.Access != nil {
-		if err := s.linearize(ctx, methodRevokeLease); err != nil {
-			return nil, err
-		}
-		if !s.mayUseKeys(incomingOf(ctx).grant, access.Write, q.Lease) {
-			return nil, s.fail(ctx, methodRevokeLease, failPermissionDenied, 0, revokeDetail)
-		}
-	}
-	r, err := s.write(ctx, methodRevokeLease, &kv.Command{Kind: kv.RevokeLease, Lease: q.Lease}, 0)
+	r, err := l.s.write(ctx, methodRevokeLease, &kv.Command{Kind: kv.RevokeLease, Lease: q.Lease}, 0)
 	if err != nil {
 		return nil, err
 	}
 	return &kvpb.RevokeLeaseResponse{Revision: r.Revision, Deleted: r.Changed}, nil
 }
-
-const revokeDetail = "the lease has keys that the caller may not delete"
 
 // beginLeaseRead waits until leases may be read.
 func (s *Server) beginLeaseRead(ctx context.Context, k method, c kvpb.Consistency) error {

@@ -222,6 +222,7 @@ func parseConsistency(query string) (stale bool, err error) {
 func (x *exchange) write(kind kv.CommandKind) {
 	c := x.s.newCall(Write)
 	ttl, ok := x.command(c, kind)
+	ok = ok && x.permitLeases(&c.Command)
 	if ok && ttl > 0 {
 		ok = x.grantFor(&c.Command, ttl)
 	}

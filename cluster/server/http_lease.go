@@ -13,7 +13,6 @@ import (
 
 	"github.com/lockstepdb/lockstep/cluster"
 	"github.com/lockstepdb/lockstep/cluster/outcome"
-	"github.com/lockstepdb/lockstep/cluster/server/access"
 	"github.com/lockstepdb/lockstep/kv"
 	"github.com/lockstepdb/lockstep/kv/form"
 )
@@ -200,15 +199,6 @@ func (x *exchange) serveLease(path string) {
 }
 
 func (x *exchange) revokeLease(id uint64) {
-	if x.s.o.Access != nil {
-		if !x.linearizeNow() {
-			return
-		}
-		if !x.s.mayUseKeys(x.grant, access.Write, id) {
-			x.fail(failPermissionDenied, 0, revokeDetail)
-			return
-		}
-	}
 	if r, ok := x.lease(kv.Command{Kind: kv.RevokeLease, Lease: id}); ok {
 		x.answerJSON(r.Revision, fmt.Appendf(nil, "{\"revision\":%d,\"deleted\":%d}\n", r.Revision, r.Changed))
 	}
@@ -276,6 +266,7 @@ func (x *exchange) grantFor(c *kv.Command, ttl time.Duration) bool {
 		c.Lease = reply.Result.Lease
 	case grant.Lease != 0 && f.reason == failures[outcome.ReasonLeaseExists].reason:
 		c.Lease = grant.Lease
+		return x.permitLeases(c) // another caller may have used the same request key
 	default:
 		if f.effect == effectUnknown { // the lease may exist, and ends by itself; the key was not written
 			f = failNoLeader

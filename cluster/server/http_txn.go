@@ -96,6 +96,10 @@ func (x *exchange) transact(c *call, t *kvpb.Transaction) (*cluster.Reply, bool)
 
 // propose submits a command that is no put or delete of a key, and answers itself when it was not done.
 func (x *exchange) propose(c *call, accepted ...kv.Status) (*cluster.Reply, bool) {
+	if !x.permitLeases(&c.Command) {
+		c.release()
+		return nil, false
+	}
 	c.NoForward = x.s.redirects()
 	reply, released := c.submit(x.r.Context(), x.s.o.RequestTimeout)
 	if !released {

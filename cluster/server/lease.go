@@ -13,28 +13,6 @@ const (
 	leasesMax    = 1000 // leases in a list
 )
 
-// mayUseKeys says whether a caller may do something with all keys of a lease, as far as this node has applied. Who holds the lease has them end anyway,
-// so that a key which is attached meanwhile makes no difference.
-func (s *Server) mayUseKeys(g *access.Grant, need access.Role, lease uint64) bool {
-	if s.o.Access == nil || g != nil && g.AllowsKey(need, nil) {
-		return true
-	}
-	var after []byte
-	for g != nil {
-		keys := s.o.Backend.Machine().LeaseKeys(lease, after, leaseKeysMax)
-		for _, key := range keys {
-			if !g.AllowsKey(need, key) {
-				return false
-			}
-		}
-		if len(keys) < leaseKeysMax {
-			return true
-		}
-		after = keys[len(keys)-1]
-	}
-	return false
-}
-
 // leaseState is what is returned about a lease.
 type leaseState struct {
 	kv.Lease

@@ -25,7 +25,7 @@ type operation struct {
 	method method
 	bytes  int // of key and value
 	start  time.Time
-	detail string // what is wrong with it, when Reply says ReasonInvalid
+	detail string // what is wrong with it, if it is refused here
 	// accepted: it came before the server began to stop, so that the stream does not end without its result.
 	accepted bool
 }
@@ -222,9 +222,10 @@ func (p *pipeline) submit(part []*operation) {
 	requests := make([]*Request, 0, len(part))
 	deadline := s.o.Backend.Now() + int64(s.timeout(p.ctx))
 	refusesReads := s.refusesReads()
+	leases := leaseCheck{s: s}
 	var reads *operation // the first linearizable read; the others hang on it
 	for _, o := range part {
-		p.prepare(o, refusesReads)
+		p.prepare(o, refusesReads, &leases)
 		if o.Kind == 0 {
 			p.push(o)
 			continue
@@ -248,7 +249,7 @@ func (p *pipeline) submit(part []*operation) {
 }
 
 // prepare fills the operation's Request, or its Reply when the node is not needed: then the Request has no kind.
-func (p *pipeline) prepare(o *operation, refusesReads bool) {
+func (p *pipeline) prepare(o *operation, refusesReads bool, leases *leaseCheck) {
 	op, s := o.op, p.s
 	if !p.permitted(o) {
 		return
@@ -269,6 +270,9 @@ func (p *pipeline) prepare(o *operation, refusesReads bool) {
 	}
 	if detail := s.operationCommand(op, &o.Command); detail != "" {
 		o.refuse(cluster.ReasonInvalid, detail)
+		return
+	}
+	if !p.permitLease(o, leases) {
 		return
 	}
 	o.Kind = Write
