@@ -40,20 +40,6 @@ func leaseNotFound(err error) bool {
 	return errors.As(err, &refused) && refused.Reason == policy.ReasonLeaseNotFound
 }
 
-// mayRenew says that a keep-alive whose only attempt failed may take effect all the same. ErrRefused does not tell: the client treats keep-alives as
-// reads, so it also reports a lost response that way.
-func mayRenew(err error) bool {
-	var refused *client.RefusedError
-	if !errors.As(err, &refused) {
-		return true
-	}
-	switch refused.Reason {
-	case policy.ReasonUnreachable, policy.ReasonNotLeader, policy.ReasonNoLeader, policy.ReasonOverloaded:
-		return false
-	}
-	return true
-}
-
 // runLease takes a lease with two keys, keeps it alive for a while, revokes or abandons it, and waits for its end. Keep-alives go through a client that
 // makes one attempt only, so that each one that is sent is known.
 func (l *Load) runLease(r *round, c, once *client.Client) {
@@ -86,7 +72,7 @@ func (l *Load) runLease(r *round, c, once *client.Client) {
 			s.sent, s.acked, s.keepAlives = sent, l.now(), s.keepAlives+1
 		case leaseNotFound(err):
 			s.gone = l.now()
-		case mayRenew(err):
+		case !errors.Is(err, client.ErrRefused):
 			s.unanswered++
 		}
 	}

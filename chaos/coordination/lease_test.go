@@ -3,10 +3,6 @@ package coordination
 import (
 	"testing"
 	"time"
-
-	"github.com/lockstepdb/lockstep/cluster/client"
-	"github.com/lockstepdb/lockstep/cluster/client/policy"
-	"github.com/stretchr/testify/require"
 )
 
 func TestALeaseEndsNeitherEarlyNorLate(t *testing.T) {
@@ -42,12 +38,4 @@ func TestALeaseEndsNeitherEarlyNorLate(t *testing.T) {
 		c.ttl, c.sent, c.acked, c.prefix = 1600*ms, 10000*ms, 10100*ms, "p/"
 		finds(t, c.want, c.verify(map[string]deletion{"p/a": c.a, "p/b": c.b}, c.up), name)
 	}
-}
-
-func TestOnlyAKeepAliveThatMayArriveAllowsMoreTime(t *testing.T) {
-	for reason, want := range map[client.Reason]bool{policy.ReasonUnreachable: false, policy.ReasonNotLeader: false,
-		policy.ReasonNoAnswer: true, policy.ReasonOutcomeUnknown: true, policy.ReasonDeadline: true} {
-		require.Equal(t, want, mayRenew(&client.RefusedError{Reason: reason}), reason)
-	}
-	require.True(t, mayRenew(&client.UnknownError{}))
 }

@@ -79,8 +79,12 @@ type UnknownError struct {
 }
 
 func (e *UnknownError) Error() string {
-	return describe(e.Operation+" has an unknown outcome", e.Reason, e.Node, e.Message, e.Attempts, e.Cause) +
-		": it may have taken effect; read the key before you write it again"
+	advice := "read the key before you write it again"
+	switch e.Operation {
+	case "grant", "keep-alive", "revoke":
+		advice = "it is safe to try again"
+	}
+	return describe(e.Operation+" has an unknown outcome", e.Reason, e.Node, e.Message, e.Attempts, e.Cause) + ": it may have taken effect; " + advice
 }
 
 // Is says that it is ErrUnknown.

@@ -117,7 +117,7 @@ func (c *Client) revoke(ctx context.Context, lease uint64, existed bool, options
 }
 
 // Renew sends one keep-alive for a lease by its number, and returns for how long it lasts from before the call. Lease.KeepAlive renews without end.
-// It is repeated as a read is, so a RefusedError only says that no renewal was confirmed: one whose response was lost may have taken effect.
+// If a response is lost, it is sent again. The error is an UnknownError unless a later attempt renews the lease, or finds that it has ended.
 func (c *Client) Renew(ctx context.Context, lease uint64) (time.Duration, error) {
 	var ttl time.Duration
 	var failed error

@@ -1,6 +1,7 @@
 package client
 
 import (
+	"context"
 	"sync/atomic"
 	"testing"
 	"time"
@@ -81,6 +82,25 @@ func TestALeaseOutlivesANodeThatHangs(t *testing.T) {
 	require.NoError(t, err)
 	require.Equal(t, time.Minute, ttl)
 	require.EqualValues(t, 1, f.keepAlives.renewals()[l.ID()])
+}
+
+func TestARenewalWithoutAResponseIsUnknown(t *testing.T) {
+	f := newFakeCluster(t, 1)
+	c := connect(t, f, func(c *Config) { c.AttemptTimeout = patience })
+	ctx, cancel := context.WithCancel(within(t, patience))
+	defer cancel()
+	l, err := c.Grant(ctx, time.Minute)
+	require.NoError(t, err)
+	_, err = c.Renew(ctx, l.ID()^1)
+	require.ErrorIs(t, err, ErrRefused)
+
+	f.keepAlives.with(func(l *keepAlives) { l.silent = func(int) bool { cancel(); return true } })
+	_, err = c.Renew(ctx, l.ID())
+	require.ErrorIs(t, err, ErrUnknown)
+	require.NotErrorIs(t, err, ErrRefused)
+	require.ErrorContains(t, err, "safe to try again")
+	_, err = c.Renew(ctx, l.ID())
+	require.ErrorIs(t, err, ErrRefused, "nothing was sent")
 }
 
 // Nobody answers, and the holder knows in time all the same.

@@ -24,9 +24,10 @@ type renewal struct {
 // renew sends keep-alives until each lease is renewed or known not to exist. The error says why some are neither.
 func (c *Client) renew(ctx context.Context, leases []uint64, done func(sent int64, node string, results []result)) error {
 	r := &renewal{client: c, leases: leases, decided: make([]bool, len(leases)), done: done}
-	one := newCall(policy.Read) // it may be repeated
+	one := newCall(policy.Write)
 	defer one.release()
-	one.op.Urgent, one.invoke = true, r.attempt
+	one.op.Sessionless, one.op.Repeatable, one.op.Urgent = true, true, true
+	one.invoke = r.attempt
 	return c.run(ctx, "keep-alive", one)
 }
 
