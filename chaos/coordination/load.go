@@ -205,7 +205,12 @@ func (l *Load) Check(h *history.History) (Report, map[int]uint64) {
 		offset = 1
 	}
 	p := newReplay(h, l.log.events, offset)
-	r.Watches.add(p.run(l.final))
+	err := p.run(l.final)
+	if err == nil && h.Origin.Revisions == history.Contract {
+		err = p.checkResults()
+		r.Watches.Mismatch = err != nil
+	}
+	r.Watches.add(err)
 	r.Watches.Writes = p.compared
 	r.Leases.check(l.leases, l.log.deleted, uptimeOf(l.probes))
 	r.Locks.check(l.holds, &l.log)

@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"github.com/lockstepdb/lockstep/linearizability/history"
+	"github.com/lockstepdb/lockstep/linearizability/versions"
 )
 
 // replay compares the change log with the recorded writes. Each revision must have exactly the events that one write results in, given the state that
@@ -39,7 +40,7 @@ func newReplay(h *history.History, events []event, offset uint64) *replay {
 	p.existed = slices.Repeat([]int64{history.Forever}, int(last)+1)
 	for i := range h.Operations {
 		o := &h.Operations[i]
-		at := min(p.native(o.Revision), last)
+		at := min(p.native(newestShown(o)), last)
 		p.existed[at] = min(p.existed[at], o.Return)
 		switch {
 		case !o.Writes():
@@ -57,6 +58,14 @@ func newReplay(h *history.History, events []event, offset uint64) *replay {
 
 // native returns a revision of the history as events have it; 0 stays 0.
 func (p *replay) native(revision uint64) uint64 { return revision - min(revision, p.offset) }
+
+// newestShown is the newest revision that a result shows to exist. That of a read at an old revision may show no other.
+func newestShown(o *history.Operation) uint64 {
+	if t := o.Transaction; t != nil && o.Outcome == history.Done && t.Failure == history.NoFailure && len(t.Compares) == 0 && len(t.Then) == 1 {
+		return max(o.Revision, uint64(t.Then[0].Revision))
+	}
+	return o.Revision
+}
 
 // wrote says that the result of a write shows that it changed a key.
 func wrote(o *history.Operation) bool {
@@ -103,6 +112,31 @@ func (p *replay) run(final bool) error {
 	if final && len(p.acknowledged) > 0 {
 		at := slices.Min(slices.Collect(maps.Keys(p.acknowledged)))
 		return fmt.Errorf("the watcher of all keys missed %s, acknowledged at revision %d", p.h.Operations[p.acknowledged[at]].Call(), at)
+	}
+	return nil
+}
+
+// checkResults returns the first result that contradicts the state which the log has at its revision, after run has found no difference.
+//
+// The guess is one of several assignments, but all candidates of a revision have the same events, so each assignment results in the same states. Only a
+// candidate's own result depends on whether it was chosen: it saw the state before the revision or after it. So those results are left out, as are the
+// ones after the log's end. What does not fit then fits no assignment.
+func (p *replay) checkResults() error {
+	h := *p.h
+	h.Operations = slices.Clone(h.Operations)
+	forget := func(o *history.Operation) { o.Outcome, o.Revision, o.Return = history.Unknown, 0, history.Forever }
+	for _, candidates := range p.candidates {
+		for _, i := range candidates {
+			forget(&h.Operations[i])
+		}
+	}
+	for i := range h.Operations {
+		if o := &h.Operations[i]; p.native(newestShown(o)) >= uint64(len(p.existed)) {
+			forget(o)
+		}
+	}
+	if why := versions.Misfit(&h, p.guess); why != nil {
+		return fmt.Errorf("a result contradicts what the watcher of all keys got: %s", why.Sentence)
 	}
 	return nil
 }

@@ -57,3 +57,33 @@ func TestEachDeleteOfUnknownOutcomeExplainsOneRevision(t *testing.T) {
 	require.ErrorContains(t, p.run(true), "the delete of a at revision 6, which no recorded write explains")
 	require.Equal(t, map[int]uint64{0: 2 + offset, 1: 4 + offset}, p.guess)
 }
+
+// Each of these histories is linearizable, and each event has its write.
+func TestResultsMustFitTheLog(t *testing.T) {
+	a := created("a", "v", 1)
+	put := history.Operation{Kind: history.Put, Key: "a", Value: history.Of("v"), Outcome: history.Done, Revision: 1, Invoke: 1, Return: 2}
+	lost := history.Operation{Kind: history.Delete, Key: "a", Invoke: 4, Return: history.Forever}
+	absent := history.Operation{Kind: history.Get, Key: "a", Outcome: history.Done, Revision: 2, Invoke: 7, Return: 8}
+	present := absent
+	present.Observed = put.Value
+	retried := history.Operation{Kind: history.Transact, Outcome: history.Done, Revision: 2, Invoke: 3, Return: 6, Transaction: &history.Transaction{Kind: history.Steps,
+		Compares: []history.Compare{{Key: "a", Target: history.Version, Relation: history.Greater}}, Then: []history.Step{{Kind: history.Delete, Key: "a"}},
+		Answered: true, Succeeded: true, ReadsUnavailable: true}}
+	deleted, kept := []event{a, deleteOf(a, 2)}, []event{a, created(ownPrefix+"x", "", 2)}
+	for name, c := range map[string]struct {
+		operations []history.Operation
+		events     []event
+		want       string
+	}{
+		"both saw the delete":         {[]history.Operation{put, lost, absent}, deleted, ""},
+		"neither did":                 {[]history.Operation{put, lost, present}, kept, ""},
+		"only the watcher did":        {[]history.Operation{put, lost, present}, deleted, "contradicts"},
+		"only the reader did":         {[]history.Operation{put, lost, absent}, kept, "contradicts"},
+		"after the log's end":         {[]history.Operation{put, lost, absent}, []event{a}, ""},
+		"the wrong delete is guessed": {[]history.Operation{put, retried, lost, absent}, deleted, ""},
+	} {
+		p := newReplay(&history.History{Operations: c.operations}, c.events, 0)
+		require.NoError(t, p.run(true), name)
+		finds(t, c.want, p.checkResults(), name)
+	}
+}

@@ -40,8 +40,7 @@ type Watches struct {
 	Progress  int `json:"progress_reports"`
 	Compacted int `json:"compacted"`
 	Writes    int `json:"writes_compared"` // revisions of the log that a recorded write explains
-	// Mismatch says that the clients' results don't fit the revisions that Load.Check returned. It proves no violation: deletes look alike, so another
-	// assignment may fit.
+	// Mismatch says that a client's result contradicts the changes that were watched, which is one of the violations.
 	Mismatch bool `json:"mismatch,omitempty"`
 }
 
@@ -84,9 +83,6 @@ func (r *Report) Rows() []Row {
 			n(r.Leases.Granted), n(r.Leases.KeepAlives), n(r.Leases.Expired), n(r.Leases.Revoked))},
 		{r.Locks.Findings, "locks", fmt.Sprintf("%s acquired; the fence accepted %s writes and rejected %s",
 			n(r.Locks.Acquired), n(r.Locks.Accepted), n(r.Locks.Rejected))},
-	}
-	if r.Watches.Mismatch {
-		rows[0].Detail += "; warning: the clients' results don't fit the revisions at which writes of unknown outcome were watched"
 	}
 	for i := range rows {
 		if rows[i].Reason != "" {

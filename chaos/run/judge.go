@@ -18,7 +18,6 @@ import (
 	"github.com/lockstepdb/lockstep/linearizability"
 	"github.com/lockstepdb/lockstep/linearizability/history"
 	"github.com/lockstepdb/lockstep/linearizability/verdict"
-	"github.com/lockstepdb/lockstep/linearizability/versions"
 )
 
 // judge says what the run showed. Also one that was cut short is checked: a violation counts.
@@ -52,9 +51,6 @@ func (r *run) check() error {
 		}
 	}
 	res.Check = linearizability.Check(context.Background(), h, linearizability.Options{Guess: guess})
-	if w := &res.Coordination.Watches; w.Verdict == coordination.Passed && h.Origin.Revisions == history.Contract {
-		w.Mismatch = !versions.Fits(h, guess)
-	}
 	res.CheckTook = time.Since(began)
 	res.Contended = contended(h)
 	r.conclude()

@@ -87,8 +87,30 @@ func Fits(h *history.History, guess map[int]uint64) bool {
 	return prepared(h, search.Budget{}).fits(guess)
 }
 
-// fits says whether every result fits when the open writes take effect where a guess has them, and nowhere else.
+// Misfit returns the first result that does not fit a guess; nil: it Fits.
+func Misfit(h *history.History, guess map[int]uint64) *verdict.Contradiction {
+	c := prepared(h, search.Budget{})
+	if !c.assume(guess) {
+		return c.contradiction(verdict.RevisionReused, "two writes of unknown outcome are given the same revision")
+	}
+	if why := c.breach(); why != nil {
+		return why
+	}
+	bad := c.run()
+	if bad == nil {
+		return nil
+	}
+	kind, sentence, others := c.sentence(bad)
+	return c.contradiction(kind, sentence, append(others, bad.op)...)
+}
+
+// fits says whether every result fits a guess.
 func (c *checker) fits(guess map[int]uint64) bool {
+	return c.assume(guess) && c.breach() == nil && c.run() == nil && !c.over
+}
+
+// assume lets the open writes take effect where a guess has them, and nowhere else. It says whether they can.
+func (c *checker) assume(guess map[int]uint64) bool {
 	for i := range c.open {
 		if at := guess[int(c.open[i].op)]; at > c.open[i].floor && at < math.MaxInt64 {
 			c.guesses = append(c.guesses, placement{int32(i), at})
@@ -101,7 +123,7 @@ func (c *checker) fits(guess map[int]uint64) bool {
 		}
 	}
 	c.blind = true
-	return c.breach() == nil && c.run() == nil && !c.over
+	return true
 }
 
 // prove replays the history once more from the start, with the open writes where they were put. The search went back and forth;
