@@ -137,6 +137,7 @@ func TestChangesAgainstThePlainList(t *testing.T) {
 			},
 			"": func(t *rapid.T) {
 				oldest := l.m.OldestChange()
+				require.Equal(t, max(1, l.m.Compacted()), oldest)
 				retained, err := l.m.RetainedChanges(oldest - 1)
 				require.NoError(t, err)
 				requireChanges(t, l.after(oldest-1), &retained)
@@ -166,7 +167,9 @@ func TestChangesAtTheFloor(t *testing.T) {
 		rest(m.Maintain)
 		return m
 	}
-	m := deleted(1)
+	m := throughSnapshot(t, throughSnapshot(t, deleted(1)))
+	rest(m.Maintain)
+	require.Equal(t, deleted(1).StateHash(), m.StateHash())
 	_, err := m.RetainedChanges(keys - 1)
 	require.Equal(t, &CompactedError{keys - 1, keys + 1}, err)
 	r, err := m.RetainedChanges(keys)
@@ -188,7 +191,7 @@ func TestChangesAtTheFloor(t *testing.T) {
 	limits := DefaultLimits()
 	apply(t, late, &Command{Kind: Upgrade, Limits: &limits})
 
-	for name, m := range map[string]*Machine{"from a snapshot": throughSnapshot(t, deleted(1)), "too large": deleted(floorBytesMax / keys), "before the history began": late} {
+	for name, m := range map[string]*Machine{"too large, from a snapshot": throughSnapshot(t, deleted(floorBytesMax/keys)), "too large": deleted(floorBytesMax / keys), "before the history began": late} {
 		_, err := m.RetainedChanges(keys)
 		require.Equal(t, &CompactedError{keys, keys + 1}, err, name)
 		require.Zero(t, m.retained, name)
