@@ -21,7 +21,7 @@ PROTOS    := kv/kvpb bench/driver/kvstorepb
 PLATFORMS := linux/amd64 linux/arm64 darwin/arm64
 
 .DEFAULT_GOAL := help
-.PHONY: help up down build image binary run lint fmt test test-quick cover fuzz generate verify clean tools check search sim sim-bugs chaos soak chaos-canary peers k6 bench bench-etcd bench-compare bench-validate deploy-check failover etcd-compat kube kube-bench kube-storage kube-runner kube-apiserver vuln generated cross no-replace
+.PHONY: help up down build image binary run lint fmt test test-quick cover fuzz generate verify clean tools check search sim sim-bugs chaos soak chaos-canary peers k6 bench bench-etcd bench-clientv3 bench-compare bench-validate deploy-check failover etcd-compat kube kube-bench kube-storage kube-runner kube-apiserver vuln generated cross no-replace
 
 help: ## list the targets
 	@sed -n 's/^\([a-z][a-z-]*\):[^#]*## \(.*\)/\1	\2/p' $(MAKEFILE_LIST) | while IFS='	' read -r name text; do printf '  %-12s %s\n' "$$name" "$$text"; done
@@ -139,6 +139,10 @@ bench-etcd: build ## measure ranges, transactions, watches and leases next to et
 	@for w in list pages txn clear; do bin/lockstep bench compare lockstep-grpc etcd etcd-leader --workload $$w --keys 20000 --for 3s --warmup 1s $(ARGS) || exit 1; done
 	@bin/lockstep bench watch lockstep-grpc etcd $(ARGS)
 	@bin/lockstep bench leases lockstep-grpc etcd $(ARGS)
+
+bench-clientv3: build peers ## measure gets, puts and transactions through etcd's Go client, next to etcd, in under 4 minutes (ARGS="--turn 3s")
+	cd bench/peers && $(GO) build -trimpath -o ../../bin/peers/ ./etcd-compare
+	@bin/peers/etcd-compare --only speed $(ARGS)
 
 bench-compare: tools ## compare the Go benchmarks with those of another version, in turns (REF=main BENCH=. ARGS="./kv ./cluster")
 	@scripts/bench-compare.sh $(TOOLS)/benchstat "$(REF)" "$(BENCH)" $(ARGS)

@@ -71,6 +71,11 @@ var Drivers = []Driver{
 	{"tcp-echo", "a TCP server that sends back what it gets: the ceiling for everything", TCPEcho, false, false, openTCP},
 }
 
+// Custom is a driver whose client is in another module.
+func Custom(name string, open func(nodes []Address, timeout time.Duration) (Client, error)) *Driver {
+	return &Driver{Name: name, Server: Foreign, open: open}
+}
+
 // Names are those of all drivers.
 func Names() []string {
 	var names []string

@@ -3,7 +3,7 @@
 // It runs each command of etcdctl and the recipes of clientv3, and then sends the same random requests to etcd and to one node of Lockstep, and to three.
 // It prints the table that docs/etcd.md holds, and exits with code 1 after a difference.
 //
-// It shares no code with Lockstep, as its neighbour driver-etcd.
+// These checks share no code with Lockstep, as their neighbour driver-etcd. With --only speed it measures instead, by package bench.
 package main
 
 import (
@@ -22,7 +22,7 @@ type options struct {
 	etcd, etcdctl, lockstep, docs string
 	module, only                  string
 	seed                          uint64
-	lasts                         time.Duration
+	lasts, turn                   time.Duration
 	requests, differences, shown  int
 }
 
@@ -42,9 +42,10 @@ func main() {
 	flag.StringVar(&o.lockstep, "lockstep", "bin/lockstep", "the binary of Lockstep")
 	flag.StringVar(&o.docs, "docs", "", "a page that must hold the table")
 	flag.StringVar(&o.module, "module", "bench/peers", "the Go module in which clientv3's examples are built")
-	flag.StringVar(&o.only, "only", "", "run one part: etcdctl, recipes, random requests to one or three nodes, or examples, which runs in no other way")
+	flag.StringVar(&o.only, "only", "", "run one part: etcdctl, recipes, random requests to one or three nodes, or examples or speed, which run in no other way")
 	flag.Uint64Var(&o.seed, "seed", 1, "what the random requests are made from")
 	flag.DurationVar(&o.lasts, "for", 30*time.Second, "how long to send them to one node, and to three")
+	flag.DurationVar(&o.turn, "turn", 1500*time.Millisecond, "with --only speed: how long a store is measured at a time")
 	flag.IntVar(&o.requests, "requests", 0, "stop after this many; 0 is no bound")
 	flag.IntVar(&o.differences, "differences", 1, "stop after this many differences; those after the first may follow from it")
 	flag.IntVar(&o.shown, "show", 25, "how many requests before a difference are printed")
@@ -59,12 +60,15 @@ func main() {
 }
 
 func run(ctx context.Context, o *options) error {
+	if o.only == "speed" {
+		return withPair(ctx, o, 3, func(p pair) error { return runSpeed(ctx, o, p) })
+	}
 	chosen := slices.DeleteFunc(slices.Clone(parts), func(p part) bool { return o.only != "" && o.only != p.name })
 	if o.only == "examples" { // not among the others, since it downloads and compiles
 		chosen = []part{{o.only, 3, runExamples}}
 	}
 	if len(chosen) == 0 {
-		return fmt.Errorf("--only %s: use etcdctl, recipes, examples, one or three", o.only)
+		return fmt.Errorf("--only %s: use etcdctl, recipes, examples, speed, one or three", o.only)
 	}
 	var t table
 	for _, part := range chosen {

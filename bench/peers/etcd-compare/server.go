@@ -12,6 +12,7 @@ import (
 	"os/exec"
 	"path/filepath"
 	"strconv"
+	"strings"
 	"time"
 
 	clientv3 "go.etcd.io/etcd/client/v3"
@@ -27,14 +28,14 @@ const (
 	portsLowest, portsHighest = 10000, 12000
 )
 
-// pair is what is compared. etcd has one node: it only says what the right answer is.
+// pair is what is compared. Unless speed is measured, etcd has one node: it only says what the right answer is.
 type pair struct{ etcd, lockstep *cluster }
 
 // cluster is nodes that run here.
 type cluster struct {
 	name, dir string
 	nodes     []*node
-	peers     []string // Lockstep's flags
+	peers     []string // flags that name all nodes
 }
 
 // node is a process, and a client that knows no other.
@@ -57,7 +58,11 @@ func withPair(ctx context.Context, o *options, nodes int, use func(pair) error) 
 	p := pair{&cluster{name: "etcd", dir: filepath.Join(dir, "etcd")}, &cluster{name: "Lockstep", dir: filepath.Join(dir, "lockstep")}}
 	defer p.etcd.stop()
 	defer p.lockstep.stop()
-	err = p.etcd.planEtcd()
+	if o.only == "speed" {
+		err = p.etcd.planEtcd(nodes)
+	} else {
+		err = p.etcd.planEtcd(1, "--unsafe-no-fsync", "--watch-progress-notify-interval", "1s")
+	}
 	for range nodes {
 		err = cmp.Or(err, p.lockstep.planLockstep())
 	}
@@ -73,14 +78,19 @@ func withPair(ctx context.Context, o *options, nodes int, use func(pair) error) 
 	return cmp.Or(use(p), ctx.Err())
 }
 
-func (c *cluster) planEtcd() error {
-	at, err := freeAddresses(2)
-	if err != nil {
-		return err
+func (c *cluster) planEtcd(nodes int, flags ...string) error {
+	var members []string
+	for i := range nodes {
+		at, err := freeAddresses(2)
+		if err != nil {
+			return err
+		}
+		name, client, peer := strconv.Itoa(i+1), "http://"+at[0], "http://"+at[1]
+		members = append(members, name+"="+peer)
+		c.nodes = append(c.nodes, &node{address: at[0], args: append([]string{"--name", name, "--log-level", "error",
+			"--listen-client-urls", client, "--advertise-client-urls", client, "--listen-peer-urls", peer, "--initial-advertise-peer-urls", peer}, flags...)})
 	}
-	client, peer := "http://"+at[0], "http://"+at[1]
-	c.nodes = append(c.nodes, &node{address: at[0], args: []string{"--name", "one", "--log-level", "error", "--unsafe-no-fsync", "--watch-progress-notify-interval", "1s",
-		"--listen-client-urls", client, "--advertise-client-urls", client, "--listen-peer-urls", peer, "--initial-advertise-peer-urls", peer, "--initial-cluster", "one=" + peer}})
+	c.peers = []string{"--initial-cluster", strings.Join(members, ",")}
 	return nil
 }
 

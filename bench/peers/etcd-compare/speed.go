@@ -1,0 +1,142 @@
+package main
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"time"
+
+	clientv3 "go.etcd.io/etcd/client/v3"
+
+	"github.com/lockstepdb/lockstep/bench"
+	"github.com/lockstepdb/lockstep/bench/driver"
+	"github.com/lockstepdb/lockstep/bench/load"
+	"github.com/lockstepdb/lockstep/bench/workload"
+	"github.com/lockstepdb/lockstep/linearizability/history"
+)
+
+// runSpeed measures both stores in turns, as `lockstep bench compare` does, but through clientv3. It prints each row once it has it.
+func runSpeed(ctx context.Context, o *options, p pair) error {
+	fmt.Printf("medians of %d turns of %s; Lockstep, then etcd; ~ marks a ratio that may be chance\n\n", bench.RoundsMin, o.turn)
+	fmt.Println("| workload | clients | operations per second | ratio | p99, ms | servers' CPU, µs | clients' CPU, µs |\n|---|---|---|---|---|---|---|")
+	for i, mix := range []string{"get", "put", "txn"} {
+		if err := measure(ctx, o, p, mix, i == 0); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func measure(ctx context.Context, o *options, p pair, mix string, preload bool) error {
+	var subjects []*bench.Subject
+	for _, c := range []*cluster{p.etcd, p.lockstep} {
+		s, err := bench.Connect(ctx, bench.Options{Name: c.name, Driver: driver.Custom("clientv3", openClient), Store: measured{c}, Connections: 1,
+			Timeout: 5 * time.Second, Beside: subjects, Workload: workload.Options{Mix: mix, Keys: 20_000, KeyBytes: 32, ValueBytes: 256}})
+		if err != nil {
+			return err
+		}
+		defer s.Close()
+		if subjects = append(subjects, s); preload {
+			if err := s.Preload(ctx, func(int, int) {}); err != nil {
+				return err
+			}
+		}
+	}
+	for _, clients := range []int{16, 128, 512} {
+		all, err := bench.Compare(ctx, subjects, bench.Model{Workers: clients, For: o.turn, Warmup: o.turn / 5, Seed: o.seed}, bench.RoundsMin, nil)
+		if err != nil {
+			return err
+		}
+		for _, s := range all {
+			for _, r := range s.Runs {
+				if failed := r.Ended() - r.Count(history.Done); failed > 0 {
+					return fmt.Errorf("%s with %d clients: %d operations failed on %s; run it again on a quiet machine", mix, clients, failed, s.Name)
+				}
+			}
+		}
+		fmt.Printf("| %s | %d | %s |\n", mix, clients, figures(all))
+	}
+	return nil
+}
+
+func figures(all []bench.Standing) string {
+	cells := map[string][]bench.Cell{}
+	for _, f := range bench.Figures {
+		cells[f.Unit] = bench.RowOf(f, all).Cells
+	}
+	both := func(unit string, scale float64) string {
+		return fmt.Sprintf("%.0f and %.0f", cells[unit][1].Median/scale, cells[unit][0].Median/scale)
+	}
+	rate, chance := cells["ops/s"][1], " ~"
+	if rate.Differs() {
+		chance = ""
+	}
+	return fmt.Sprintf("%s | %.2f%s | %s | %s | %s", both("ops/s", 1), rate.Ratio, chance, both("p99-ns/op", 1e6), both("server-cpu-ns/op", 1e3), both("generator-cpu-ns/op", 1e3))
+}
+
+// measured is a cluster as a bench.Store.
+type measured struct{ *cluster }
+
+func (measured) Leader(context.Context) int            { return 0 }
+func (measured) Syncs(context.Context) (float64, bool) { return 0, false }
+
+func (m measured) Addresses() (all []driver.Address) {
+	for _, n := range m.nodes {
+		all = append(all, driver.Address{GRPC: n.address})
+	}
+	return all
+}
+
+func (m measured) Processes() (all []int) {
+	for _, n := range m.nodes {
+		all = append(all, n.command.Process.Pid)
+	}
+	return all
+}
+
+// loadClient is a clientv3 with its defaults, which knows all nodes.
+type loadClient struct {
+	*clientv3.Client
+	timeout time.Duration
+}
+
+func openClient(nodes []driver.Address, timeout time.Duration) (driver.Client, error) {
+	var addresses []string
+	for _, n := range nodes {
+		addresses = append(addresses, n.GRPC)
+	}
+	c, err := connect(addresses...)
+	return loadClient{c, timeout}, err
+}
+
+func (c loadClient) Do(ctx context.Context, o *workload.Operation) load.Answer {
+	ctx, cancel := context.WithTimeout(ctx, c.timeout)
+	defer cancel()
+	found, err := c.call(ctx, o)
+	if err != nil {
+		return load.Answer{Outcome: history.Unknown, Err: err}
+	}
+	return load.Answer{Outcome: history.Done, Found: found}
+}
+
+func (c loadClient) call(ctx context.Context, o *workload.Operation) (found bool, err error) {
+	switch key := string(o.Key); o.Kind {
+	case history.Get:
+		r, err := c.Get(ctx, key)
+		return err == nil && len(r.Kvs) > 0, err
+	case history.Put:
+		_, err := c.Put(ctx, key, string(o.Value))
+		return false, err
+	case workload.Txn:
+		puts := make([]clientv3.Op, len(o.Puts))
+		for i, put := range o.Puts {
+			puts[i] = clientv3.OpPut(string(put.Key), string(put.Value))
+		}
+		r, err := c.Txn(ctx).If(clientv3.Compare(clientv3.Version(key), ">", 0)).Then(puts...).Commit()
+		if err == nil && !r.Succeeded {
+			err = errors.New("a transaction did not find its key")
+		}
+		return false, err
+	}
+	return false, errors.New("no such operation")
+}
