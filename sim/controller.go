@@ -15,7 +15,7 @@ import (
 )
 
 // controller is a client of etcd's API that uses it as Kubernetes does: it creates, updates and deletes objects by transactions that compare the mod
-// revision, lists them in pages, and compacts. It has no session, asks any node, and never repeats a write.
+// revision, lists them in pages, compacts, and holds a lease. It has no session, asks any node, and never repeats a write.
 //
 // Each response is compared with what the committed log results in. Revisions are etcd's here: one above the store's.
 type controller struct {
@@ -28,6 +28,7 @@ type controller struct {
 	known    map[string]int64
 	revision int64            // of the latest response
 	page     *pb.RangeRequest // continues a list; nil: none was begun
+	lease    int64            // that it was granted; 0: none
 	refused  []string         // values that must never be written
 }
 
@@ -52,9 +53,11 @@ func control(w *World, t *task) {
 	}
 	c := t.it.(*controller)
 	key := objects[c.random.Below(len(objects))]
-	switch n := c.random.Below(20); {
+	switch n := c.random.Below(25); {
 	case c.page != nil:
 		c.list(c.page)
+	case n >= 20:
+		c.useLease()
 	case n < 3:
 		c.list(&pb.RangeRequest{Key: []byte(objects[0]), RangeEnd: []byte(objectsEnd), Limit: int64(n)})
 	case n < 5:
@@ -95,7 +98,7 @@ func (c *controller) send(method string, q proto.Message, r etcdResponse, check 
 		switch code := status.Code(err); {
 		case code == codes.Unknown && !unanswered, code == codes.InvalidArgument, errors.Is(err, rpctypes.ErrGRPCFutureRev):
 			wrong = "a valid request fails: " + text
-		case err == nil && (revision < before || revision > c.newest()):
+		case err == nil && (revision < before && !reportsEnd(r) || revision > c.newest()):
 			wrong = fmt.Sprintf("the header has revision %d; the store was at %d before the call, and is at %d", revision, before, c.newest())
 		default:
 			c.revision = max(c.revision, revision)

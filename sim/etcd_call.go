@@ -19,13 +19,14 @@ import (
 	"google.golang.org/protobuf/proto"
 )
 
-// etcdCall is a call of etcd's KV service at a process. Package etcd's own handler serves it, and the call is that handler's node. A handler blocks
+// etcdCall is a call of etcd's KV or lease service at a process. Package etcd's own handler serves it, and the call is that handler's node. A handler blocks
 // while the replica works, so it runs as a coroutine: it and the simulation take turns, and no scheduler decides anything.
 type etcdCall struct {
-	etcd.Node // nil: the KV service needs only the methods of this file
+	etcd.Node // nil: these services need only the methods of this file
 
 	p       *process
 	life    uint64
+	method  string
 	service any
 	methods []grpc.MethodDesc
 	resume  func() (struct{}, bool)
@@ -39,11 +40,11 @@ type etcdCall struct {
 
 // serveEtcd begins a call. Its stop must be called once the client no longer waits.
 func (p *process) serveEtcd(method string, request, response proto.Message, done func(error)) *etcdCall {
-	k := &etcdCall{p: p, life: p.life, node: p.node}
+	k := &etcdCall{p: p, life: p.life, node: p.node, method: method}
 	etcd.Register(k, k, "sim", func(d *grpc.ServiceDesc) *grpc.ServiceDesc { return d })
 	k.resume, k.stop = iter.Pull(func(yield func(struct{}) bool) {
 		k.yield = yield
-		done(k.handle(method, request, response))
+		done(k.handle(request, response))
 	})
 	p.w.later(0, resumeEtcd, 0, 0, k)
 	return k
@@ -51,18 +52,34 @@ func (p *process) serveEtcd(method string, request, response proto.Message, done
 
 // RegisterService takes the handlers, instead of a gRPC server.
 func (k *etcdCall) RegisterService(d *grpc.ServiceDesc, service any) {
-	if d.ServiceName == pb.KV_ServiceDesc.ServiceName {
+	wanted := &pb.KV_ServiceDesc
+	if strings.HasPrefix(k.method, "Lease") {
+		wanted = &pb.Lease_ServiceDesc
+	}
+	if d.ServiceName == wanted.ServiceName {
 		k.service, k.methods = service, d.Methods
 	}
 }
 
-// handle runs a method, and fills in the response as the client decodes it.
-func (k *etcdCall) handle(method string, request, response proto.Message) error {
-	m := k.methods[slices.IndexFunc(k.methods, func(m grpc.MethodDesc) bool { return m.MethodName == method })]
-	out, err := m.Handler(k.service, context.Background(), func(to any) error {
+// renewer is the lease service without its stream.
+type renewer interface {
+	Renew(ctx context.Context, id int64) (*pb.LeaseKeepAliveResponse, error)
+}
+
+func (k *etcdCall) invoke(request proto.Message) (any, error) {
+	if q, ok := request.(*pb.LeaseKeepAliveRequest); ok {
+		return k.service.(renewer).Renew(context.Background(), q.ID)
+	}
+	m := k.methods[slices.IndexFunc(k.methods, func(m grpc.MethodDesc) bool { return m.MethodName == k.method })]
+	return m.Handler(k.service, context.Background(), func(to any) error {
 		proto.Merge(to.(proto.Message), request)
 		return nil
 	}, nil)
+}
+
+// handle runs the method, and fills in the response as the client decodes it.
+func (k *etcdCall) handle(request, response proto.Message) error {
+	out, err := k.invoke(request)
 	if err != nil {
 		return etcd.Error(err)
 	}
@@ -136,6 +153,9 @@ func (k *etcdCall) Range(r *kv.Range) (kv.RangeResult, error) {
 	}
 	return result, err
 }
+
+// MayUse allows everything: there is no access list.
+func (k *etcdCall) MayUse(context.Context, uint64, bool) error { return nil }
 
 func (k *etcdCall) Machine() *kv.Machine   { return k.node.Machine() }
 func (k *etcdCall) Status() cluster.Status { return k.node.Status() }

@@ -6,10 +6,10 @@ import (
 	"github.com/lockstepdb/lockstep/kv"
 	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
 	"go.etcd.io/etcd/api/v3/mvccpb"
+	"google.golang.org/protobuf/proto"
 )
 
-// Watchers that follow the rules of etcd's clientv3. Package etcd translates their requests and events. Its stream, which joins many watchers, needs
-// goroutines and is not run: here each watcher has a stream of its own, and a batch without changes is the response to a progress request.
+// Watchers that follow the rules of etcd's clientv3. etcdStream serves them.
 
 // etcdRequest is a watch as etcd's clients ask for it.
 func etcdRequest(r *watch.Request) *pb.WatchCreateRequest {
@@ -26,34 +26,44 @@ func etcdRequest(r *watch.Request) *pb.WatchCreateRequest {
 	return q
 }
 
-// resumeAsEtcd returns the request for the next stream, and expects changes from its start revision on.
-func (c *watcher) resumeAsEtcd() watch.Request {
+// resumeAsEtcd sets the request for the next stream, and expects changes from its start revision on.
+func (c *watcher) resumeAsEtcd(s *feed) {
 	if start := c.etcd.StartRevision; start > 0 {
 		c.next, c.had, c.clear = uint64(max(start-1, 1)), 0, 0
 	}
-	return etcd.WatchRequest(c.etcd)
+	s.request, s.etcd = etcd.WatchRequest(c.etcd), &etcdWatch{request: proto.CloneOf(c.etcd)}
 }
 
-// takeAsEtcd checks a batch as the events that it results in, and notes where clientv3 would resume.
+// takeAsEtcd checks a response, and notes where clientv3 would resume.
 func (c *watcher) takeAsEtcd(s *feed, b *watch.Batch, first bool) (wrong string) {
-	q, header := c.etcd, int64(b.Revision)+1
-	if first { // only its revision is sent on
-		if q.StartRevision == 0 {
-			q.StartRevision = header // not the next one: clientv3 gets this revision's events if its stream breaks now
-		}
-		return c.take(s, &watch.Batch{Revision: b.Revision}, true)
+	switch q, header := c.etcd, int64(b.Revision)+1; {
+	case first && q.StartRevision != 0:
+		return "" // its header means nothing to the client
+	case first:
+		q.StartRevision = header // not the next one: clientv3 gets this revision's events if its stream breaks now
+	case len(b.Changes) > 0:
+		q.StartRevision = int64(b.Changes[len(b.Changes)-1].ModRevision) + 2
+	default:
+		q.StartRevision = header + 1
 	}
-	if s.held = append(s.held, b.Changes...); b.More { // a revision is never divided
-		return ""
+	return c.take(s, b, first)
+}
+
+// lacksPrevious says that a change may come without the value before it, and does: etcd has none at the compacted revision.
+func (s *feed) lacksPrevious(c *kv.Change) bool {
+	return s.etcd != nil && c.Previous == nil && c.ModRevision == s.request.From && c.ModRevision <= s.node.w.checks.replay.settings.floor
+}
+
+// batchOf is a response in the form that watchers check.
+func batchOf(r *pb.WatchResponse) *watch.Batch {
+	if r.CompactRevision != 0 { // the last revision whose changes are gone; the store has no number for etcd's first
+		return &watch.Batch{Compacted: uint64(max(r.CompactRevision-2, 1))}
 	}
-	got := &watch.Batch{Revision: b.Revision}
-	q.StartRevision = header + 1
-	for _, e := range etcd.Events(s.held, q.PrevKv) {
-		got.Changes = append(got.Changes, &kv.Change{KeyValue: *storeForm(e.Kv), Previous: storeForm(e.PrevKv), Deleted: e.Type == mvccpb.Event_DELETE})
-		q.StartRevision = e.Kv.ModRevision + 1
+	b := &watch.Batch{Revision: uint64(r.Header.Revision - 1)}
+	for _, e := range r.Events {
+		b.Changes = append(b.Changes, &kv.Change{KeyValue: *storeForm(e.Kv), Previous: storeForm(e.PrevKv), Deleted: e.Type == mvccpb.Event_DELETE})
 	}
-	s.held = nil
-	return c.take(s, got, false)
+	return b
 }
 
 // storeForm has those fields of a key that watchers check.

@@ -15,6 +15,7 @@ type replaySettings struct {
 	millis   uint64 // log time
 	requests []replayRequest
 
+	began    uint64          // the first floor
 	floor    uint64          // the oldest revision that can be read
 	history  []replayStretch // above the floor
 	replaced uint64          // bytes of what the batch replaced so far
@@ -68,7 +69,7 @@ func (r *replay) set(c *kv.Command) kv.Result {
 	case max(2, int(c.Version)) > s.version:
 		if s.version < 2 {
 			s.setLimits(*c.Limits, false)
-			s.replaced = 0
+			s.replaced, s.began = 0, r.state().revision
 			s.compact(r.state().revision)
 		}
 		s.version = max(2, int(c.Version))

@@ -12,6 +12,7 @@ import (
 type streams struct {
 	hub     *watch.Hub // nil: nobody has watched since the node started
 	open    map[uint64]*feed
+	etcd    *etcdStream
 	count   uint64
 	random  *plan.Stream
 	serving bool // the next look at the hub is on the agenda
@@ -151,13 +152,22 @@ func serveWatchers(w *World, t *task) {
 
 // send puts a batch on its way. The next one follows when there is room for it: soon, unless the client is slow.
 func (s *feed) send(b *watch.Batch) {
+	if s.etcd != nil {
+		s.sendAsEtcd(b)
+		return
+	}
+	if b.Compacted != 0 {
+		s.leaveHub()
+	}
+	if s.transmit(b); !s.broken {
+		s.awaitRoom()
+	}
+}
+
+func (s *feed) transmit(b *watch.Batch) {
 	p, w := s.node, s.node.w
 	first := s.arrives == 0
 	s.arrives = max(s.arrives+1, w.now+s.watcher.latency(p))
-	if b.Compacted != 0 {
-		delete(p.streams.open, s.number)
-		s.number = 0
-	}
 	if w.network.cut[p.number][0] > 0 {
 		s.lose()
 		return
@@ -167,6 +177,10 @@ func (s *feed) send(b *watch.Batch) {
 		number = 0
 	}
 	w.at(s.arrives, batchArrives, number, 0, &delivery{s, b})
+}
+
+func (s *feed) awaitRoom() {
+	p, w := s.node, s.node.w
 	room := p.streams.random.Between(0, 100_000)
 	if p.streams.random.Below(20) == 0 && !w.ended { // a fault, which ends with the others
 		room = p.streams.random.Between(0, 3_000_000_000)
@@ -181,7 +195,7 @@ func readyWatcher(w *World, t *task) {
 		return
 	}
 	p.streams.hub.Ready(s.number)
-	if p.streams.random.Below(30) == 0 {
+	if s.etcd == nil && p.streams.random.Below(30) == 0 {
 		p.streams.hub.Ask(s.number)
 	}
 	p.serveWatchers()
@@ -234,6 +248,14 @@ func (s *feed) close() {
 
 // unsubscribe takes a stream from the hub.
 func (s *feed) unsubscribe() {
+	if s.etcd != nil && s.etcd.stream != nil {
+		s.etcd.cancel()
+		return
+	}
+	s.leaveHub()
+}
+
+func (s *feed) leaveHub() {
 	if p := s.node; s.number > 0 && p.up && p.life == s.nodeLife {
 		p.streams.hub.Cancel(s.number)
 		delete(p.streams.open, s.number)

@@ -47,7 +47,7 @@ type feed struct {
 	nodeLife uint64
 	number   uint64 // at the node's hub; 0: it is not there
 	request  watch.Request
-	held     []*kv.Change // for etcd's clients, until their revision is complete
+	etcd     *etcdWatch // nil: it is of the node's own API
 	attempt  uint32
 	opening  uint64 // the watcher's openings then
 	asked    uint64 // the newest committed revision when the node was asked
@@ -84,7 +84,6 @@ func beginWatch(w *World, t *task) {
 	c.watches, c.request = true, c.draw()
 	c.rule, c.next, c.had, c.clear = policy.NewWatch(c.request.From), c.request.From, 0, 0
 	if c.number > w.plan.Clients.Watchers {
-		c.request.NoDeletes = c.request.NoDeletes && !c.request.NoPuts // both filters together are applied by the stream
 		c.etcd = etcdRequest(&c.request)
 	}
 	c.emit("begin", 0, c.request.From, 0)
@@ -180,7 +179,7 @@ func (c *watcher) ask(d *policy.Decision) {
 	p := c.w.process(uint64(d.Node + 1))
 	s := &feed{watcher: c, life: c.life, node: p, request: c.request, attempt: d.Attempt, opening: c.openings}
 	if c.etcd != nil {
-		s.request = c.resumeAsEtcd()
+		c.resumeAsEtcd(s)
 	} else {
 		s.request.From = c.rule.Begin()
 	}
@@ -316,7 +315,7 @@ func (c *watcher) take(s *feed, b *watch.Batch, first bool) (wrong string) {
 		if want == nil {
 			return fmt.Sprintf("%s comes, and no change was due", changeText(change))
 		}
-		if wrong := want.differs(c.next, change, c.request.Previous); wrong != "" {
+		if wrong := want.differs(c.next, change, c.request.Previous && !s.lacksPrevious(change)); wrong != "" {
 			return wrong
 		}
 		c.had++

@@ -3,21 +3,49 @@ package etcd
 import (
 	"go.etcd.io/etcd/api/v3/mvccpb"
 
+	"github.com/lockstepdb/lockstep/cluster/watch"
 	"github.com/lockstepdb/lockstep/kv"
 )
 
 // fragmentBytesMax bounds a fragment, unless it has a single event. Clients that ask for fragments take at least etcd's largest request, 1.5 MiB.
 const fragmentBytesMax = 1 << 20
 
+// eventOverheadBytes is about what a change and its event take in memory, besides their encoding.
+const eventOverheadBytes = 512
+
+// changeBytes is at least the size of a change's encoded event.
+func changeBytes(c *kv.Change) int {
+	bytes := kv.ItemOverheadBytes + len(c.Key) + len(c.Value)
+	if c.Previous != nil {
+		bytes += kv.ItemOverheadBytes + len(c.Key) + len(c.Previous.Value)
+	}
+	return bytes
+}
+
+// changesAt reads what a watch wants of one revision.
+func changesAt(m *kv.Machine, wanted watch.Request, revision uint64) (changes []*kv.Change, _ error) {
+	r, err := m.RetainedChanges(revision - 1)
+	if err != nil {
+		return nil, err
+	}
+	for r.Next() && r.Revision() == revision {
+		if !contains(wanted.Key, wanted.End, r.Key()) || r.Deleted() && wanted.NoDeletes || !r.Deleted() && wanted.NoPuts {
+			continue
+		}
+		c := r.Change()
+		if !wanted.Previous {
+			c.Previous = nil
+		}
+		changes = append(changes, c)
+	}
+	return changes, r.Err()
+}
+
 // fragmentLength is how many of the changes go into the next fragment.
 func fragmentLength(changes []*kv.Change) int {
 	bytes := 0
 	for i, c := range changes {
-		bytes += kv.ItemOverheadBytes + len(c.Key) + len(c.Value)
-		if c.Previous != nil {
-			bytes += kv.ItemOverheadBytes + len(c.Key) + len(c.Previous.Value)
-		}
-		if bytes > fragmentBytesMax && i > 0 {
+		if bytes += changeBytes(c); bytes > fragmentBytesMax && i > 0 {
 			return i
 		}
 	}

@@ -114,13 +114,14 @@ func (s leaseService) receiveKeepAlives(ctx context.Context, stream pb.Lease_Lea
 			return ctx.Err()
 		}
 		go func() {
-			r.response, r.err = s.renew(ctx, q.ID)
+			r.response, r.err = s.Renew(ctx, q.ID)
 			close(r.done)
 		}()
 	}
 }
 
-func (s leaseService) renew(ctx context.Context, id int64) (*pb.LeaseKeepAliveResponse, error) {
+// Renew answers one keep-alive. The simulator calls it without a stream.
+func (s leaseService) Renew(ctx context.Context, id int64) (*pb.LeaseKeepAliveResponse, error) {
 	if id > 0 {
 		reply, err := s.propose(ctx, &kv.Command{Kind: kv.KeepAlive, Lease: uint64(id)}, 0)
 		switch reason := reasonOf(err); {

@@ -28,11 +28,13 @@ type Node interface {
 	Range(*kv.Range) (kv.RangeResult, error)
 	// ReserveKeys waits until there is memory to look up so many keys, and holds it until the context ends.
 	ReserveKeys(ctx context.Context, keys int) error
+	// ReserveEvents waits until there is memory to send a large revision to a watcher. It returns nil if the context ends first.
+	ReserveEvents(ctx context.Context, bytes int) (release func())
 	Machine() *kv.Machine
 	Status() cluster.Status
 	// Watch begins a watch, or says why not. Its first batch comes at once.
 	Watch(context.Context, watch.Request) (Watcher, error)
-	// Permit checks a message of a stream against the access list; those of unary calls are checked before they get here. Admit also counts it against the client's rate.
+	// Permit checks a message of a stream against the access list; those of unary calls are checked before they get here. Admit first waits until the client's rate allows it.
 	Permit(ctx context.Context, message any) error
 	Admit(ctx context.Context, message any) error
 	// MayUse says whether the caller may delete, or read, all keys of a lease.

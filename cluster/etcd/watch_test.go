@@ -43,6 +43,18 @@ func (s *scriptedWatches) Watch(ctx context.Context, r watch.Request) (Watcher, 
 	return scriptedWatcher{ctx, s.batches[string(r.Key)]}, nil
 }
 
+func (s *scriptedWatches) ReserveEvents(_ context.Context, bytes int) func() {
+	s.responses <- fmt.Sprintf("reserve %d MiB", bytes>>20)
+	return func() { s.responses <- "release" }
+}
+
+// writeLarge puts x and y, each of which fills a fragment, and z under one revision.
+func (s *scriptedWatches) writeLarge() {
+	value := make([]byte, fragmentBytesMax)
+	s.apply(kv.Command{Kind: kv.Transaction, Txn: &kv.Txn{Then: []kv.Op{
+		{Kind: kv.OpPut, Key: []byte("x"), Value: value}, {Kind: kv.OpPut, Key: []byte("y"), Value: value}, {Kind: kv.OpPut, Key: []byte("z")}}}})
+}
+
 func (s *scriptedWatches) Recv() (*pb.WatchRequest, error) {
 	select {
 	case q := <-s.requests:
@@ -61,6 +73,9 @@ func (s *scriptedWatches) Send(r *pb.WatchResponse) error {
 	}
 	if r.Created {
 		text += " created"
+	}
+	if r.CompactRevision != 0 {
+		text += fmt.Sprint(" compacted ", r.CompactRevision)
 	}
 	if r.Fragment {
 		text += " ..."
@@ -140,14 +155,28 @@ func TestWatchStream(t *testing.T) {
 			s.give("a", 20)
 			s.expect("0 at 10: created", "0 at 20:")
 		},
-		"nothing comes between fragments": func(s *scriptedWatches) {
-			s.create("a", 10, &pb.WatchCreateRequest{Fragment: true})
-			s.create("b", 10, &pb.WatchCreateRequest{})
+		"a large revision waits for memory, and nothing comes between its fragments": func(s *scriptedWatches) {
+			s.create("a", 10, &pb.WatchCreateRequest{RangeEnd: []byte("z"), Fragment: true})
+			s.create("b", 10, &pb.WatchCreateRequest{RangeEnd: []byte("z")})
+			s.writeLarge()
 			s.give("a", 10, 11)
 			s.give("b", 10, 11)
 			s.give("b", 11, 11)
+			s.give("a", 12, 11, 12)
+			s.expect("0 at 10: created", "1 at 10: created", "reserve 2 MiB", "1 at 11: 11 11", "release",
+				"reserve 2 MiB", "0 at 11: 11 ...", "0 at 11: 11", "release", "0 at 12: 12")
+		},
+		"a large revision holds no memory at a barrier, and may be compacted there": func(s *scriptedWatches) {
+			s.create("a", 10, &pb.WatchCreateRequest{RangeEnd: []byte("z")})
+			s.create("b", 10, &pb.WatchCreateRequest{})
+			s.requestProgress()
+			s.writeLarge()
+			s.give("a", 10, 11)
 			s.give("a", 11, 11)
-			s.expect("0 at 10: created", "1 at 10: created", "1 at 11: 11 11", "0 at 11: 11 ...", "0 at 11: 11")
+			s.expect("0 at 10: created", "1 at 10: created")
+			s.apply(kv.Command{Kind: kv.Compact, Revision: s.apply(kv.Command{Kind: kv.Put, Key: []byte("k")}).Revision})
+			s.give("b", 12)
+			s.expect("-1 at 10:", "reserve 2 MiB", "release", "0 at 0: compacted 12")
 		},
 		"watches continue when the client has closed its side": func(s *scriptedWatches) {
 			s.create("a", 10, &pb.WatchCreateRequest{})

@@ -326,6 +326,31 @@ func TestEtcdClientsAndTheAccessList(t *testing.T) {
 	require.ErrorContains(t, errorOf(c.UserList(as("root"), &pb.AuthUserListRequest{})), "access list")
 }
 
+// clientv3 opens a stream again after UNAVAILABLE, and gives up its watches after any other refusal.
+func TestEtcdWatchesAboveTheRateAreNotLost(t *testing.T) {
+	c := newGroup(t, 1, func(c *Config) { c.Server.RateMax, c.Server.RateBurst = 50, 1 }).withEtcd().start().leader().etcd()
+	create := func(stream pb.Watch_WatchClient) error {
+		_ = stream.Send(&pb.WatchRequest{RequestUnion: &pb.WatchRequest_CreateRequest{CreateRequest: &pb.WatchCreateRequest{Key: []byte("k")}}}) // Recv has the error
+		r, err := stream.Recv()
+		require.Empty(t, r.GetCancelReason())
+		return err
+	}
+	for range 3 {
+		var stream pb.Watch_WatchClient
+		eventually(t, "a stream is admitted", func() bool {
+			var err error
+			stream, err = c.Watch(t.Context())
+			require.NoError(t, err)
+			err = create(stream)
+			require.Contains(t, []codes.Code{codes.OK, codes.Unavailable}, status.Code(err))
+			return err == nil
+		})
+		for range 3 {
+			require.NoError(t, create(stream))
+		}
+	}
+}
+
 func TestEtcdClientsSpeakTLS(t *testing.T) {
 	f, other, ctx := certificatetest.New(t), certificatetest.New(t), t.Context()
 	file := filepath.Join(t.TempDir(), "access.yaml")

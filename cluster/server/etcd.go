@@ -8,7 +8,9 @@ import (
 	"github.com/lockstepdb/lockstep/cluster/etcd"
 	"go.etcd.io/etcd/api/v3/v3rpc/rpctypes"
 	"google.golang.org/grpc"
+	"google.golang.org/grpc/codes"
 	healthpb "google.golang.org/grpc/health/grpc_health_v1"
+	"google.golang.org/grpc/status"
 )
 
 // etcdPrefix begins the full name of each method of etcd's API.
@@ -16,7 +18,7 @@ const etcdPrefix = "/etcdserverpb."
 
 // newEtcd serves etcd's API, with the limits and the access list of the node's own.
 func (s *Server) newEtcd() *grpc.Server {
-	s.etcdKeys, s.etcdBytes = newRoom(listedKeysMax), newRoom(etcdResponseBytesMax)
+	s.etcdKeys, s.etcdBytes, s.etcdEvents = newRoom(listedKeysMax), newRoom(etcdResponseBytesMax), newRoom(etcdEventBytesMax)
 	g := s.newGRPCServer(grpc.StreamInterceptor(s.etcdStreaming), grpc.UnknownServiceHandler(func(_ any, stream grpc.ServerStream) error {
 		name, _ := grpc.MethodFromServerStream(stream)
 		return etcd.Unimplemented(name)
@@ -97,6 +99,9 @@ func (c *incoming) translated(err error) error {
 	}
 	if err = etcd.Error(err); err == rpctypes.ErrGRPCInvalidAuthToken && grpcCaller(c).Token == "" {
 		return rpctypes.ErrGRPCUserEmpty // by which clients know that they have to log in
+	}
+	if err == rpctypes.ErrGRPCRequestTooManyRequests && c.method == methodWatches {
+		return status.Error(codes.Unavailable, rpctypes.ErrorDesc(err)) // after etcd's own code clientv3 would give up all watches of the stream
 	}
 	return err
 }

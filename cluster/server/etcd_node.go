@@ -3,7 +3,6 @@ package server
 import (
 	"context"
 	"net"
-	"time"
 
 	"github.com/lockstepdb/lockstep/cluster"
 	"github.com/lockstepdb/lockstep/cluster/etcd"
@@ -12,6 +11,7 @@ import (
 	"github.com/lockstepdb/lockstep/kv"
 	"github.com/lockstepdb/lockstep/kv/kvpb"
 	"go.etcd.io/etcd/api/v3/v3rpc/rpctypes"
+	"google.golang.org/grpc/status"
 )
 
 // Acquaintances is what a node has learned of others from their handshakes, and no membership records.
@@ -68,9 +68,15 @@ func (n etcdNode) ReserveKeys(ctx context.Context, keys int) error {
 	return nil
 }
 
+// ReserveEvents has no timeout, since the watcher would only come again. Instead a client that is slow while others wait loses its connection.
+func (n etcdNode) ReserveEvents(ctx context.Context, bytes int) (release func()) {
+	return n.s.etcdEvents.borrow(ctx, bytes, n.s.o.BodyTimeout, n.s.cutting(ctx))
+}
+
+// Admit waits instead of refusing. After a failure clientv3 sends all its watches and keep-alives at once, and a watch that is refused ends permanently.
 func (n etcdNode) Admit(ctx context.Context, message any) error {
-	if s := n.s; s.rates != nil && !s.rates.admit(clientOf(incomingOf(ctx).grant, grpcAddress(ctx)), time.Now()) {
-		return s.deny(ctx, incomingOf(ctx), reasonRate)
+	if r := n.s.rates; r != nil && !r.await(ctx, clientOf(incomingOf(ctx).grant, grpcAddress(ctx))) {
+		return status.FromContextError(ctx.Err()).Err()
 	}
 	return n.Permit(ctx, message)
 }

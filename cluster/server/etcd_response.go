@@ -18,6 +18,9 @@ import (
 // that large; etcd's clients expect any range in one message.
 const etcdResponseBytesMax = 256 << 20
 
+// etcdEventBytesMax is how much the revisions that exceed a watcher's batch hold together while they are sent. etcd's clients expect each in one piece.
+const etcdEventBytesMax = 256 << 20
+
 // etcdAnswer is a largeAnswer of etcd's API.
 type etcdAnswer struct {
 	mem.BufferPool

@@ -1,6 +1,7 @@
 package server
 
 import (
+	"context"
 	"net"
 	"net/netip"
 	"sync"
@@ -75,6 +76,18 @@ func (r *rates) bucket() *rate.Limiter { return rate.NewLimiter(r.limit, r.burst
 // admit takes a token of the client's, or says that there is none.
 func (r *rates) admit(c client, now time.Time) bool {
 	return r == nil || r.of(c, now).AllowN(now, 1)
+}
+
+// await takes a token of the client's as soon as there is one. It returns false if ctx ends first.
+func (r *rates) await(ctx context.Context, c client) bool {
+	token := r.of(c, time.Now()).Reserve()
+	select {
+	case <-time.After(token.Delay()):
+		return true
+	case <-ctx.Done():
+		token.Cancel()
+		return false
+	}
 }
 
 func (r *rates) of(c client, now time.Time) *rate.Limiter {

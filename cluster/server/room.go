@@ -3,6 +3,7 @@ package server
 import (
 	"context"
 	"sync"
+	"time"
 )
 
 // room is a budget for which requests wait, in the order in which they came. One that needs more than there is gets all of it.
@@ -42,6 +43,29 @@ func (r *room) reserve(ctx context.Context, n int) (release func()) {
 		default:
 		}
 	})
+}
+
+// borrow is reserve for a holder that may take as long as it likes, unless others wait. That is checked at each interval, and then evict is called.
+func (r *room) borrow(ctx context.Context, n int, interval time.Duration, evict func()) (release func()) {
+	free := r.reserve(ctx, n)
+	if free == nil {
+		return nil
+	}
+	held, release := context.WithCancel(context.Background())
+	go func() {
+		defer free()
+		for {
+			select {
+			case <-held.Done():
+				return
+			case <-time.After(interval):
+				if len(r.head) > 0 {
+					evict()
+				}
+			}
+		}
+	}()
+	return release
 }
 
 func (r *room) add(n int) (fits bool) {

@@ -31,3 +31,17 @@ func TestRoomIsGivenInTurn(t *testing.T) {
 		require.NotNil(t, briefly(10))
 	})
 }
+
+func TestABorrowerIsEvictedOnlyForOthers(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		r, evicted := newRoom(10), make(chan struct{}, 1)
+		release := r.borrow(t.Context(), 6, time.Second, func() { evicted <- struct{}{} })
+		time.Sleep(time.Minute + time.Millisecond)
+		require.Empty(t, evicted)
+		go func() {
+			<-evicted
+			release()
+		}()
+		require.NotNil(t, r.reserve(t.Context(), 6))
+	})
+}
