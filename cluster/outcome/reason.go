@@ -138,7 +138,7 @@ var definitions = [...]Definition{
 		"The request key was used for another request", codes.FailedPrecondition, 409, 0},
 	ReasonRequestKeysFull: {"request keys full", BackOff, "write in a session, or try again later",
 		"The store remembers as many request keys as it may", codes.ResourceExhausted, 507, Later},
-	ReasonLeaseNotFound: {"lease not found", Stop, "grant a new lease, and put its keys again",
+	ReasonLeaseNotFound: {"lease not found", Stop, "if it is still needed, grant a new lease and put its keys again",
 		"There is no such lease", codes.NotFound, 404, 0},
 	ReasonLeaseExists: {"lease exists", Stop, "let the store choose the number",
 		"A lease with this number exists", codes.AlreadyExists, 409, 0},

@@ -42,18 +42,22 @@ type leaseCheck struct {
 	failed cluster.Reason // why the read was not made
 }
 
+// inDoubt says whether a command must wait for a leaseCheck, since this node may not have applied its lease's keys yet. A holder's usual requests don't:
+// reads are refused under overload, when keep-alives are not.
+func (s *Server) inDoubt(g *access.Grant, c *kv.Command) bool {
+	if s.o.Access == nil || g != nil && g.AllowsKey(access.Write, nil) {
+		return false
+	}
+	return usesLease(c, func(lease uint64) bool {
+		first, last, found := s.o.Backend.Machine().LeaseBounds(lease)
+		return !found || c.Kind == kv.RevokeLease || first == nil && c.Kind != kv.KeepAlive || !allowsBetween(g, access.Write, first, last)
+	})
+}
+
 // refusal says why a command must not be proposed for a caller; ReasonNone: it may be.
 func (l *leaseCheck) refusal(ctx context.Context, g *access.Grant, c *kv.Command) cluster.Reason {
 	s := l.s
-	if s.o.Access == nil || g != nil && g.AllowsKey(access.Write, nil) {
-		return cluster.ReasonNone
-	}
-	// This node may not have applied the lease's keys yet. A holder's usual requests don't wait for that: reads are refused under overload, when
-	// keep-alives are not.
-	if !usesLease(c, func(lease uint64) bool {
-		first, last, found := s.o.Backend.Machine().LeaseBounds(lease)
-		return !found || c.Kind == kv.RevokeLease || first == nil && c.Kind != kv.KeepAlive || !allowsBetween(g, access.Write, first, last)
-	}) {
+	if !s.inDoubt(g, c) {
 		return cluster.ReasonNone
 	}
 	if l.linearize(ctx); l.failed != cluster.ReasonNone {
@@ -117,19 +121,20 @@ func (x *exchange) permitLeases(c *kv.Command) bool {
 	return false
 }
 
-// permitLease checks the lease of an operation, and refuses it if need be.
-func (p *pipeline) permitLease(o *operation, check *leaseCheck) bool {
-	if p.caller == nil || o.Command.Lease == 0 {
-		return true
+// submitInDoubt submits or refuses operations that are inDoubt. It runs next to the stream's reader, so that other operations don't wait for its read.
+// They count for Options.PipelineOperationsMax meanwhile.
+func (p *pipeline) submitInDoubt(g *access.Grant, operations []*operation) {
+	check := leaseCheck{s: p.s}
+	for _, o := range operations {
+		why := check.refusal(p.ctx, g, &o.Command)
+		if why == cluster.ReasonNone {
+			p.s.o.Backend.Submit(&o.Request)
+			continue
+		}
+		if o.refuse(why, ""); why == reasonPermissionDenied {
+			p.s.logDenied("", overPipeline, o.method, g)
+			o.detail = foreignLeaseDetail
+		}
+		p.push(o)
 	}
-	g := p.caller.Grant()
-	why := check.refusal(p.ctx, g, &o.Command)
-	if why == cluster.ReasonNone {
-		return true
-	}
-	if o.refuse(why, ""); why == reasonPermissionDenied {
-		p.s.logDenied("", overPipeline, o.method, g)
-		o.detail = foreignLeaseDetail
-	}
-	return false
 }

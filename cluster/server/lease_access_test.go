@@ -95,3 +95,18 @@ func TestUsingALeaseNeedsAccessToItsKeys(t *testing.T) {
 		}
 	}
 }
+
+func TestAnUnknownLeaseDoesNotHoldUpItsPipeline(t *testing.T) {
+	g := start(t, func(o *Options) { o.Access = listOf(t) })
+	g.node.hold(true)
+	defer g.node.hold(false)
+	stream, err := g.kv().Pipeline(metadata.AppendToOutgoingContext(background(t), "authorization", "Bearer "+writerToken))
+	require.NoError(t, err)
+	require.NoError(t, stream.Send(&kvpb.PipelineRequest{Operations: []*kvpb.Operation{
+		{Id: 1, Kind: kvpb.OperationKind_OPERATION_KIND_KEEP_ALIVE, Lease: 9},
+		{Id: 2, Kind: opGet, Key: []byte("a/1"), Consistency: kvpb.Consistency_CONSISTENCY_STALE},
+	}}))
+	r, err := stream.Recv()
+	require.NoError(t, err)
+	require.EqualValues(t, 2, r.Results[0].Id)
+}

@@ -222,10 +222,10 @@ func (p *pipeline) submit(part []*operation) {
 	requests := make([]*Request, 0, len(part))
 	deadline := s.o.Backend.Now() + int64(s.timeout(p.ctx))
 	refusesReads := s.refusesReads()
-	leases := leaseCheck{s: s}
+	var inDoubt []*operation
 	var reads *operation // the first linearizable read; the others hang on it
 	for _, o := range part {
-		p.prepare(o, refusesReads, &leases)
+		p.prepare(o, refusesReads)
 		if o.Kind == 0 {
 			p.push(o)
 			continue
@@ -241,7 +241,14 @@ func (p *pipeline) submit(part []*operation) {
 		if s.o.Tracer != nil {
 			o.Trace = s.rootTrace(o.method)
 		}
+		if p.caller != nil && o.Command.Lease != 0 && s.inDoubt(p.caller.Grant(), &o.Command) {
+			inDoubt = append(inDoubt, o)
+			continue
+		}
 		requests = append(requests, &o.Request)
+	}
+	if len(inDoubt) > 0 {
+		go p.submitInDoubt(p.caller.Grant(), inDoubt)
 	}
 	if len(requests) > 0 {
 		s.o.Backend.Submit(requests...)
@@ -249,7 +256,7 @@ func (p *pipeline) submit(part []*operation) {
 }
 
 // prepare fills the operation's Request, or its Reply when the node is not needed: then the Request has no kind.
-func (p *pipeline) prepare(o *operation, refusesReads bool, leases *leaseCheck) {
+func (p *pipeline) prepare(o *operation, refusesReads bool) {
 	op, s := o.op, p.s
 	if !p.permitted(o) {
 		return
@@ -270,9 +277,6 @@ func (p *pipeline) prepare(o *operation, refusesReads bool, leases *leaseCheck) 
 	}
 	if detail := s.operationCommand(op, &o.Command); detail != "" {
 		o.refuse(cluster.ReasonInvalid, detail)
-		return
-	}
-	if !p.permitLease(o, leases) {
 		return
 	}
 	o.Kind = Write
