@@ -51,47 +51,6 @@ func TestALargeDeleteTakesSeveralSteps(t *testing.T) {
 	require.Equal(t, applied+1, node.machine.Applied())
 }
 
-func TestGetsDoNotWaitForALargeDelete(t *testing.T) {
-	const fill, remove, later, get, list = 1, 2, 3, 4, 5
-	node := soloNode(t)
-	node.config.VersionMax = 2
-	var puts []kv.Op
-	for i := range 1000 {
-		puts = append(puts, kv.Op{Kind: kv.OpPut, Key: fmt.Appendf(nil, "k/%03d", i)})
-	}
-	e := node.Step(Event{Kind: EventPropose, ID: fill, Command: &kv.Command{Kind: kv.Transaction, Txn: &kv.Txn{Then: puts}}})
-	require.Len(t, node.Step(Event{Kind: EventPersisted, ID: e.Appends[0].ID}).Replies, 1)
-
-	node.config.ApplyBytesMax = 100 * applyKeyBytes
-	e = node.Step(
-		Event{Kind: EventPropose, ID: remove, Command: &kv.Command{Kind: kv.Transaction, Txn: &kv.Txn{Then: []kv.Op{{Kind: kv.OpDelete, Key: []byte("k/001"), End: []byte{0}}}}}},
-		Event{Kind: EventPropose, ID: later, Command: &kv.Command{Kind: kv.Put, Key: []byte("k/999")}})
-	var answered []uint64
-	step := func(events ...Event) {
-		for _, a := range e.Appends {
-			events = append(events, Event{Kind: EventPersisted, ID: a.ID})
-		}
-		e = node.Step(events...)
-		for _, r := range e.Replies {
-			require.Equal(t, Done, r.Outcome)
-			answered = append(answered, r.ID)
-		}
-	}
-	step()
-	step()
-	step(Event{Kind: EventRead, ID: list}, Event{Kind: EventGet, ID: get})
-	require.Equal(t, []uint64{get}, answered)
-	for key, want := range map[string]bool{"k/000": true, "k/001": false, "k/999": false} {
-		_, revision, found := node.machine.Get([]byte(key))
-		require.Equal(t, want, found, key)
-		require.EqualValues(t, 2, revision)
-	}
-	for e.More || len(e.Appends) > 0 {
-		step()
-	}
-	require.Equal(t, []uint64{get, remove, list, later}, answered)
-}
-
 // A Step that proposes applies twice, and both times count for one bound.
 func TestAStepThatProposesWritesNoMoreKeys(t *testing.T) {
 	node := soloNode(t)

@@ -36,6 +36,15 @@ func (t *logTime) next(now int64) (millis uint64) {
 	return uint64(passed)
 }
 
+// timeUntil is how far an entry brings log time if commands stay queued behind it: not beyond their arrival, or a lease could end while its keep-alive
+// waits. That is still after the arrival of the entry's own keep-alives, so none of them is dated too early.
+func (n *Node) timeUntil(behind []queuedProposal) int64 {
+	if len(behind) > 0 {
+		return behind[0].arrived
+	}
+	return n.clock.now
+}
+
 // logTimeNanos is how long a leader waits for a batch of clients to bring log time to what needs it: less than a batch may hold, so that none is lost.
 const logTimeNanos = 1_000_000_000
 
@@ -57,10 +66,10 @@ func (n *Node) endLeases() bool {
 	return false
 }
 
-// proposeTime proposes a batch without commands.
+// proposeTime proposes a batch without commands, unless some are queued: they bring the time then.
 func (n *Node) proposeTime() bool {
 	if n.role.State != Leader || n.logTime.term != n.term || n.applies.term != n.term || n.failed != nil ||
-		n.transfer.active || n.proposals.changeTerm == n.term && n.proposals.changeLast || !n.canPropose() {
+		n.transfer.active || n.proposals.changeTerm == n.term && n.proposals.changeLast || len(n.proposals.queue) > 0 || !n.canPropose() {
 		return false
 	}
 	since := n.logTime

@@ -15,7 +15,7 @@ type queuedProposal struct {
 	command  *kv.Command
 	bytes    int
 	deadline uint64 // in ticks
-	large    bool   // see deletesMany
+	arrived  int64  // clock.now
 }
 
 // pendingProposal is in an entry of this start, and not answered yet.
@@ -47,7 +47,7 @@ type proposals struct {
 	growth      int64    // what the data may grow by: the sum over what is queued or pending
 	changeTerm  uint64   // a conf change was proposed in this term and none was applied since
 	changeLast  bool     // nothing is proposed behind that change: see leavesEvenly
-	largeDelete uint64   // sequence number of the last command that deletesMany
+	largeDelete batch    // not applied yet, and its last command deletesMany; zero: none
 	canceled    []uint64
 	commands    []*kv.Command // reused
 	encoded     []byte        // the entries of one proposal; reused, since raft copies them
@@ -64,19 +64,10 @@ func (n *Node) onPropose(id uint64, c *kv.Command) {
 	}
 	p := &n.proposals
 	size := c.Size()
-	p.queue = append(p.queue, queuedProposal{id: id, command: c, bytes: size, deadline: n.deadline(), large: n.deletesMany(c)})
+	p.queue = append(p.queue, queuedProposal{id: id, command: c, bytes: size, deadline: n.deadline(), arrived: n.clock.now})
 	p.queuedBytes += size
 	p.growth += growthOf(c, size)
 }
-
-// deletesMany says whether a command may delete more keys than a Step does. Nothing follows it in the log until it is answered. Later writes would wait
-// for it anyway, but once they are committed, gets must wait for them: see kv.Machine.AppliedForGets.
-func (n *Node) deletesMany(c *kv.Command) bool {
-	return c.Kind == kv.Transaction && n.machine.KeysToDelete(c.Txn) > max(1, n.config.ApplyBytesMax/applyKeyBytes)
-}
-
-// deleting says whether a command that deletesMany is pending.
-func (p *proposals) deleting() bool { return p.largeDelete >= p.next-uint64(len(p.pending)) }
 
 // admit checks a command before it has any effect.
 func (n *Node) admit(c *kv.Command) Reason {
@@ -168,15 +159,18 @@ func (n *Node) propose() bool {
 	}
 	prop := &raftpb.Message{Type: raftpb.MsgProp.Enum(), From: new(n.config.ID)}
 	taken, total, first, since := 0, 0, p.next, n.logTime
-	for taken < len(p.queue) && total < int(n.config.MessageBytesMax) && !p.deleting() {
-		count, bytes := n.nextEntry(p.queue[taken:])
-		prop.Entries = append(prop.Entries, n.encodeEntry(p.queue[taken:taken+count], bytes))
+	for taken < len(p.queue) && total < int(n.config.MessageBytesMax) && !n.deleting() {
+		count, bytes, large := n.nextEntry(p.queue[taken:])
+		prop.Entries = append(prop.Entries, n.encodeEntry(p.queue[taken:taken+count], bytes, n.timeUntil(p.queue[taken+count:])))
+		if large {
+			p.largeDelete = p.batches[len(p.batches)-1]
+		}
 		taken += count
 		total += bytes
 	}
 	p.inflight = append(p.inflight, p.next-1)
 	if !n.submit(prop, taken, first) {
-		n.logTime = since
+		n.logTime, p.largeDelete = since, batch{}
 	}
 	p.keepEncoded()
 	n.effects.More = n.effects.More || len(p.queue) > 0 && len(p.inflight) < n.config.AppendsInflightMax && n.appends.withEntries+1 < n.config.AppendsInflightMax
@@ -186,7 +180,7 @@ func (n *Node) propose() bool {
 // canPropose says whether there is room for another batch in flight.
 func (n *Node) canPropose() bool {
 	p := &n.proposals
-	if p.deleting() {
+	if n.deleting() {
 		return false
 	}
 	settled := 0
@@ -197,22 +191,21 @@ func (n *Node) canPropose() bool {
 	return len(p.inflight) < n.config.AppendsInflightMax && n.appends.withEntries < n.config.AppendsInflightMax
 }
 
-// nextEntry says how many of the queued commands go into the next entry.
-func (n *Node) nextEntry(queue []queuedProposal) (count, bytes int) {
-	for count < len(queue) && count < n.config.EntryCommandsMax {
+// nextEntry says how many of the queued commands go into the next entry, and whether the last one deletesMany.
+func (n *Node) nextEntry(queue []queuedProposal) (count, bytes int, large bool) {
+	for count < len(queue) && count < n.config.EntryCommandsMax && !large {
 		if count > 0 && bytes+queue[count].bytes > n.config.EntryBytesMax {
 			break
 		}
 		bytes += queue[count].bytes
-		if count++; queue[count-1].large {
-			break
-		}
+		large = n.deletesMany(queue[count].command)
+		count++
 	}
-	return count, bytes
+	return count, bytes, large
 }
 
-// encodeEntry numbers the commands and makes them pending.
-func (n *Node) encodeEntry(queue []queuedProposal, bytes int) *raftpb.Entry {
+// encodeEntry numbers the commands and makes them pending. The entry has the log time up to until.
+func (n *Node) encodeEntry(queue []queuedProposal, bytes int, until int64) *raftpb.Entry {
 	p := &n.proposals
 	commands := p.commands[:0]
 	first := p.next
@@ -229,15 +222,12 @@ func (n *Node) encodeEntry(queue []queuedProposal, bytes int) *raftpb.Entry {
 	}
 	p.next += uint64(len(queue))
 	p.open += len(queue)
-	if queue[len(queue)-1].large {
-		p.largeDelete = p.next - 1
-	}
 	p.batches = append(p.batches, batch{term: n.term, first: first, last: p.next - 1})
 	id := kv.BatchID{Node: n.config.ID, Epoch: n.config.Epoch, Sequence: first}
 	before := len(p.encoded)
 	p.encoded = slices.Grow(p.encoded, bytes+kv.BatchHeaderBytesMax)
 	if n.machine.Version() > 1 {
-		p.encoded = kv.AppendTimedBatch(p.encoded, id, n.logTime.next(n.clock.now), commands)
+		p.encoded = kv.AppendTimedBatch(p.encoded, id, n.logTime.next(until), commands)
 	} else { // it may begin with the switch to another version: what passed before it must not be counted after it
 		n.logTime.from = n.clock.now
 		p.encoded = kv.AppendBatch(p.encoded, id, commands)
@@ -296,6 +286,9 @@ func (n *Node) settle(i int, r Reply) {
 // command, or is empty.
 func (n *Node) settleDone(index, sequence uint64, results []kv.Result, txns []*kv.TxnResponse) {
 	p := &n.proposals
+	if sequence == p.largeDelete.first {
+		p.largeDelete = batch{}
+	}
 	base := p.next - uint64(len(p.pending))
 	for i := range results {
 		s := sequence + uint64(i)

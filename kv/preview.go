@@ -1,6 +1,9 @@
 package kv
 
-import "bytes"
+import (
+	"bytes"
+	"slices"
+)
 
 // preview is the outcome of a delete that takes several steps, for gets. It is known from the first step on, and other nodes may have shown it already.
 type preview struct {
@@ -59,16 +62,24 @@ func (m *Machine) AppliedForGets() uint64 {
 	return m.Applied()
 }
 
-// KeysToDelete is how many keys there are now in the ranges that a transaction deletes, in all its branches. Writer only.
+// KeysToDelete is how many keys a transaction would delete in ranges if it were applied now, provided that gets would not wait for it and that this is
+// cheap to find out. So it is 0 for one that would put, has nested transactions, or compares a range. Writer only.
 func (m *Machine) KeysToDelete(t *Txn) (keys uint64) {
-	for _, branch := range [...][]Op{t.Then, t.Else} {
-		for i := range branch {
-			switch op := &branch[i]; {
-			case op.Kind == OpTxn:
-				keys += m.KeysToDelete(op.Txn)
-			case op.Kind == OpDelete && len(op.End) > 0:
-				keys += m.readNewest(&Range{Key: op.Key, End: op.End, CountOnly: true}, m.Revision()).Count
-			}
+	deletesRange := func(op Op) bool { return op.Kind == OpDelete && len(op.End) > 0 }
+	if !slices.ContainsFunc(t.Then, deletesRange) && !slices.ContainsFunc(t.Else, deletesRange) ||
+		slices.ContainsFunc(t.Compares, func(c Compare) bool { return len(c.End) > 0 }) {
+		return 0
+	}
+	branch := t.Else
+	if m.hold(t.Compares) {
+		branch = t.Then
+	}
+	for _, op := range branch {
+		switch {
+		case op.Kind == OpPut, op.Kind == OpTxn:
+			return 0
+		case deletesRange(op):
+			keys += m.readNewest(&Range{Key: op.Key, End: op.End, CountOnly: true}, m.Revision()).Count
 		}
 	}
 	return keys
