@@ -198,6 +198,33 @@ func TestChangesAtTheFloor(t *testing.T) {
 	}
 }
 
+// Each sequence of four steps before a snapshot begins, and two before it is read.
+func TestWritesDuringASnapshotOfTheFloor(t *testing.T) {
+	for sequence := range 4 * 4 * 4 * 4 * 4 * 4 {
+		m, _ := upgraded(t, Options{Shards: 1}, DefaultLimits())
+		left := sequence
+		steps := func(n int) {
+			for ; n > 0; n, left = n-1, left/4 {
+				c := []Command{{Kind: Put, Key: []byte("a")}, {Kind: Delete, Key: []byte("a")}, {Kind: Put, Key: []byte("b")}, {Kind: Compact, Revision: max(1, m.Revision())}}
+				apply(t, m, &c[left%4])
+				rest(m.Maintain)
+			}
+		}
+		steps(4)
+		hash, oldest, s := m.StateHash(), m.OldestChange(), m.Freeze(Meta{Index: m.Applied()})
+		steps(2)
+		r, err := NewRestorer(Options{Shards: 1})
+		require.NoError(t, err)
+		for chunk, done := []byte(nil), false; !done; {
+			chunk, done = s.Next(chunk[:0])
+			require.NoError(t, r.Add(chunk), "sequence %d", sequence)
+		}
+		restored, _, err := r.Finish()
+		require.NoError(t, err)
+		require.Equal(t, []uint64{hash, oldest}, []uint64{restored.StateHash(), restored.OldestChange()}, "sequence %d", sequence)
+	}
+}
+
 // A reader beside the writer gets each revision completely and once, or is told that the floor has overtaken it.
 func TestChangesBesideTheWriter(t *testing.T) {
 	limits := DefaultLimits()
