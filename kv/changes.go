@@ -34,11 +34,11 @@ type ChangeReader struct {
 // revision any more, or ErrReleased. Safe for concurrent use.
 func (m *Machine) Changes(after uint64) (ChangeReader, error) { return m.changes(after, false) }
 
-// RetainedChanges is like Changes, but reaches back to OldestChange.
+// RetainedChanges is like Changes, but reaches back to OldestChange. Nodes with the same state may differ in that.
 func (m *Machine) RetainedChanges(after uint64) (ChangeReader, error) { return m.changes(after, true) }
 
-// OldestChange is the revision from which this node has all changes. That is Compacted, or the next one if that revision was very large, precedes the
-// history, or came by a snapshot of an earlier release. Safe for concurrent use.
+// OldestChange is the revision from which this node has all changes. That is Compacted, or the next one if that revision was very large or came by a
+// snapshot. Safe for concurrent use.
 func (m *Machine) OldestChange() uint64 {
 	if floor := m.floor.Load(); floor != noHistory && m.bareFloor.Load() < floor {
 		return floor

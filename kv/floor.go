@@ -34,21 +34,14 @@ func (s *store) compacted() uint64 {
 // floorBytesMax bounds what is kept of the floor's own revision: to delete many keys and then compact must free their memory.
 const floorBytesMax = 8 << 20
 
-// keepsFloor says whether the writes of the floor's own revision stay. No read needs them, but etcd's clients watch from that revision. No command's
-// result depends on them, so they are not in the digest of the state.
-func (s *store) keepsFloor() bool { return s.bareFloor.Load() < s.floor.Load() }
-
-// replacedAbove says whether the writes of a revision above the floor replaced more than so many bytes.
-func (h *history) replacedAbove(revision, bytesMax uint64) bool {
-	bytes := uint64(0)
-	for number := h.search(revision-1, h.end); number < h.end && bytes <= bytesMax; number++ {
-		now, was := h.load(number)
-		if now.modRevision != revision {
-			break
-		}
-		bytes += was.historyBytes()
+// keepsFloor decides whether the writes of the floor's own revision stay, once all before them are forgotten. No read needs them, but etcd's clients
+// watch from that revision. They are not part of the state, and snapshots don't have them.
+func (s *store) keepsFloor() bool {
+	floor := s.floor.Load()
+	if s.retained > s.historyBytes+s.written+floorBytesMax {
+		s.bareFloor.Store(floor)
 	}
-	return bytes > bytesMax
+	return s.bareFloor.Load() < floor
 }
 
 // compact raises the floor to a revision that is committed. The first time it is the beginning of the history.
@@ -58,8 +51,6 @@ func (s *store) compact(revision uint64) {
 		s.bareFloor.Store(revision)
 	} else if revision <= s.floor.Load() {
 		return
-	} else if s.history.replacedAbove(revision, floorBytesMax) {
-		s.bareFloor.Store(revision)
 	}
 	s.floor.Store(revision)
 	done := 0

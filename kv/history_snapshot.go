@@ -31,30 +31,11 @@ type pastCapture struct {
 	stretches []stretch
 }
 
-// floorStretch is the first stretch of a snapshot that has the writes of the floor's own revision: its history begins one revision early, and the
-// reader compacts that one again. No other stretch has this time, by which it is also older than any limit: a reader that does not know this rule
-// drops it at the end of its first batch.
-func floorStretch(floor uint64) stretch {
-	return stretch{revision: floor, first: 1 << 63, last: 1 << 63}
-}
-
 // capturePast costs a copy of the stretches.
 func (s *store) capturePast() pastCapture {
 	c := s.readPast()
 	c.stretches = slices.Clone(c.stretches)
-	if s.floor.Load() != noHistory && s.keepsFloor() && len(c.stretches)+1 < stretchesMax {
-		c.stretches = slices.Insert(c.stretches, 0, floorStretch(c.floor))
-		c.floor--
-		c.begin = s.history.search(c.floor, c.begin)
-	}
 	return c
-}
-
-// restoreFloor undoes what capturePast did to the floor, once all writes are restored.
-func (s *store) restoreFloor() {
-	if floor := s.floor.Load() + 1; len(s.stretches) > 0 && s.stretches[0] == floorStretch(floor) {
-		s.compact(floor)
-	}
 }
 
 // readPast is valid until the next write.

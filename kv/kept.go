@@ -9,14 +9,14 @@ import (
 // the key. So a key that is written a thousand times meanwhile costs one old version.
 type kept struct {
 	revision uint64
-	floor    uint64                               // of the snapshot's history: what was deleted above it had a version there
+	floor    uint64                               // of the history: what was deleted above it had a version there
 	pages    []atomic.Pointer[[cellsPerPage]cell] // by the number of the cell; a page is made when it is first needed
 	passed   atomic.Pointer[version]              // the key up to which the snapshot has read
 	count    atomic.Int64
 }
 
-func newKept(s *store, floor uint64) *kept {
-	return &kept{revision: s.revision.Load(), floor: floor, pages: make([]atomic.Pointer[[cellsPerPage]cell], len(s.cells.load()))}
+func newKept(s *store) *kept {
+	return &kept{revision: s.revision.Load(), floor: s.compacted(), pages: make([]atomic.Pointer[[cellsPerPage]cell], len(s.cells.load()))}
 }
 
 // keep is called by the writer before a cell gets another version.

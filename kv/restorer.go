@@ -362,7 +362,6 @@ func (r *Restorer) Finish() (*Machine, Meta, error) {
 	}
 	m.applied.Store(r.meta.Index)
 	m.revision.Store(r.header.revision)
-	m.restoreFloor()
 	m.history.publish(r.header.revision)
 	m.sessions.last = r.header.lastSession
 	m.publish()

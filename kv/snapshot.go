@@ -35,11 +35,10 @@ func (m *Machine) Freeze(meta Meta) *Snapshot {
 	}
 	meta.Cluster = slices.Clone(meta.Cluster)
 	sessions := m.sessions.capture()
-	past := m.capturePast()
 	s := &Snapshot{
 		meta: meta, sessions: sessions, nextSession: sessions.oldest,
 		revision: m.revision.Load(), keys: uint64(m.keys), dataBytes: uint64(m.dataBytes),
-		view: m.open(notRead), kept: newKept(&m.store, past.floor), history: past,
+		view: m.open(notRead), kept: newKept(&m.store), history: m.capturePast(),
 		order: chunkOrder[m.version], version: uint32(m.version),
 	}
 	if m.version > 1 {
