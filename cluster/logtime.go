@@ -9,8 +9,9 @@ import (
 // when it has applied an entry of its own term, and by then no entry of an earlier leader can follow. So log time never runs ahead of real time, but
 // for the drift of clocks.
 type logTime struct {
-	term uint64
-	from int64 // clock.now up to which time is in a batch that raft took
+	term  uint64
+	began int64 // clock.now when this leader's first interval did
+	from  int64 // clock.now up to which time is in a batch that raft took
 	// ended is the applied index at which endLeases last asked for a batch.
 	ended uint64
 }
@@ -20,7 +21,7 @@ const nanosPerMilli = 1_000_000
 // begin starts a leader's time, at the first entry of its term that it applies.
 func (t *logTime) begin(term uint64, now int64) {
 	if t.term != term {
-		*t = logTime{term: term, from: now}
+		*t = logTime{term: term, began: now, from: now}
 	}
 }
 
@@ -48,11 +49,20 @@ func (n *Node) timeUntil(behind []queuedProposal) int64 {
 // logTimeNanos is how long a leader waits for a batch of clients to bring log time to what needs it: less than a batch may hold, so that none is lost.
 const logTimeNanos = 1_000_000_000
 
+// logTimeNanosMin is the same for a leader that is new.
+const logTimeNanosMin = 100_000_000
+
+// due says whether time is to be put into the log now. What a leader has not put there when it is deposed is lost, so a new one waits no longer than it
+// has led. Otherwise no lease would end while leaders change every second.
+func (t *logTime) due(now int64) bool {
+	return now-t.from >= min(max(t.from-t.began, logTimeNanosMin), logTimeNanos)
+}
+
 // letTimePass proposes a batch without commands if leases or request keys wait for their end and nothing else brings time. Otherwise an idle cluster
 // would keep them for good.
 func (n *Node) letTimePass() {
 	waits := n.machine.RequestKeys() > 0 || n.machine.LeaseCount() > 0
-	if waits && n.clock.now-n.logTime.from >= logTimeNanos || n.machine.LeasesDue() {
+	if waits && n.logTime.due(n.clock.now) || n.machine.LeasesDue() {
 		n.proposeTime()
 	}
 }

@@ -53,10 +53,22 @@ func TestTimePassesForRequestKeys(t *testing.T) {
 	require.GreaterOrEqual(t, now-start, age, "never early")
 	require.Less(t, now-start, age+3e9)
 	before := node.machine.Applied()
-	require.InDelta(t, float64(age)/1e9, before-first, 5)
+	require.InDelta(t, float64(age)/1e9, before-first, 8)
 	for range 50 {
 		now += 1e8
 		step(Event{Kind: EventTick, Now: now})
 	}
 	require.Equal(t, before, node.machine.Applied())
+}
+
+func TestAShortTermAddsHalfOfItsTime(t *testing.T) {
+	var clock logTime
+	clock.begin(1, 0)
+	logged := uint64(0)
+	for millis := int64(100); millis <= 5000; millis += 50 {
+		if now := millis * nanosPerMilli; clock.due(now) {
+			logged += clock.next(now)
+		}
+		require.GreaterOrEqual(t, 2*logged, uint64(millis))
+	}
 }

@@ -249,8 +249,9 @@ func (w *World) leasesEnd() bool {
 	if len(left) == 0 {
 		return true
 	}
-	if w.restsSince == 0 {
-		w.restsSince = w.now
+	// Time without a leader does not count for leases, and a bad network deposes leaders even now.
+	if term := w.checks.committed[len(w.checks.committed)-1].mark.term; w.restsTerm != term {
+		w.restsSince, w.restsTerm = w.now, term
 	}
 	const longest, slack = 6_000_000_000 * 11 / 10, 4_000_000_000
 	if w.now-w.restsSince > longest+slack {

@@ -64,6 +64,7 @@ type World struct {
 	holders     []*holder
 	controllers []*controller
 	protected   map[string]held // by lock
+	restsTerm   uint64          // of the last committed entry at restsSince
 	restsSince  int64           // the cluster, but for leases that have not ended; 0: it does not
 	faults      faults
 	checks      checks

@@ -58,11 +58,11 @@ func leaseBugs() []Bug {
 		{
 			Name:  "time-counted-twice",
 			Title: "a node that leads again counts the time since it led last, which others have counted",
-			Edits: []Edit{{"cluster/logtime.go", `		*t = logTime{term: term, from: now}
+			Edits: []Edit{{"cluster/logtime.go", `		*t = logTime{term: term, began: now, from: now}
 `, `		if t.term > 0 {
 			now = t.from
 		}
-		*t = logTime{term: term, from: now}
+		*t = logTime{term: term, began: now, from: now}
 `}},
 		},
 		{
