@@ -346,8 +346,8 @@ func (r *replay) differs(m *kv.Machine, index uint64) string {
 		return fmt.Sprintf("revision %d, readable from %d, %d keys, %d sessions, leases with mark %x; by the log it is %d, %d, %d, %d, %x",
 			got.revision, got.floor, got.keys, got.sessions, got.leases, want.revision, want.floor, want.keys, want.sessions, want.leases)
 	}
-	// No simulated revision is too large to be kept at the floor.
-	if oldest := max(want.floor, r.settings.began+1); m.Version() > 1 && m.OldestChange() != oldest {
+	// A snapshot lacks the changes of the floor's own revision.
+	if oldest := max(want.floor, r.settings.began+1); m.Version() > 1 && m.OldestChange() != oldest && m.OldestChange() != want.floor+1 {
 		return fmt.Sprintf("changes from revision %d on; by the log from %d", m.OldestChange(), oldest)
 	}
 	for _, name := range r.names {
