@@ -1,7 +1,7 @@
 # With the bug etcd-txn-reads-locally of sim/bugs (a transaction that only reads is evaluated without asking a quorum)
 # this run fails the check "etcd".
 version: 1
-seed: 4
+seed: 41
 profile: standard
 nodes: 3
 safety: 2.949s
