@@ -15,12 +15,14 @@ const (
 	// when it starts again.
 	portsLowest  = 12000
 	portsHighest = 32000
+	// claimOffset is from a port to the UDP port that claims it. The one of the same number stays free: `lockstep up` uses it as a lock.
+	claimOffset = portsHighest - portsLowest
 	// claimsMax bounds the descriptors of claims. The oldest claim ends first.
 	claimsMax = 512
 )
 
-// ports hands out TCP ports for servers that listen later, and again after a restart. In between a port looks free, so it is claimed by a UDP socket with
-// the same number: other processes see that, it is in no server's way, and it ends with this process.
+// ports hands out TCP ports for servers that listen later, and again after a restart. In between a port looks free, so it is claimed by a UDP socket:
+// other processes see that, it is in no server's way, and it ends with this process.
 type ports struct {
 	mu     sync.Mutex
 	next   int // from portsLowest
@@ -52,7 +54,7 @@ func (p *ports) take(count int) (first int, err error) {
 }
 
 func (p *ports) claim(port int) error {
-	claim, err := net.ListenPacket("udp4", Loopback(port))
+	claim, err := net.ListenPacket("udp4", Loopback(port+claimOffset))
 	if err != nil {
 		return err
 	}
