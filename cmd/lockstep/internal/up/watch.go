@@ -3,6 +3,10 @@ package up
 import (
 	"fmt"
 	"time"
+
+	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/config"
+	"google.golang.org/grpc/codes"
+	"google.golang.org/grpc/status"
 )
 
 // EventKind says what happened, as the JSON lines name it.
@@ -51,6 +55,8 @@ type observation struct {
 
 func (o observation) trouble() string {
 	switch {
+	case status.Code(o.err) == codes.Unauthenticated:
+		return "it has an access list: set " + config.TokenVariable
 	case o.err != nil:
 		return "it does not answer"
 	case o.leader == 0:
