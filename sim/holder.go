@@ -77,6 +77,8 @@ func (h *holder) emit(what string, revision uint64) {
 // holds says that the holder takes itself for that of its lock.
 func (h *holder) holds() bool { return h.fence > 0 && h.w.now < h.rule.LostAt() }
 
+const holderTTLMillisMax = 6000
+
 // takeLease is the task that begins with another lease.
 func takeLease(w *World, t *task) {
 	h := w.holder(t.a)
@@ -87,7 +89,7 @@ func takeLease(w *World, t *task) {
 	h.life++
 	h.lease, h.rule, h.dying, h.given, h.fence = 0, policy.Lease{}, false, false, 0
 	h.lock = fmt.Sprintf("lock%d", 1+h.random.Below(locksCount))
-	ttl := h.random.Between(1000, 6000)
+	ttl := h.random.Between(1000, holderTTLMillisMax)
 	h.ask(kv.Command{Kind: kv.GrantLease, TTLMillis: uint64(ttl)}, true, func(d *policy.Decision, a *answer, sent int64) {
 		if d.Outcome != policy.Done {
 			h.another(2_000_000_000)
@@ -253,8 +255,8 @@ func (w *World) leasesEnd() bool {
 	if term := w.checks.committed[len(w.checks.committed)-1].mark.term; w.restsTerm != term {
 		w.restsSince, w.restsTerm = w.now, term
 	}
-	const longest, slack = 6_000_000_000 * 11 / 10, 4_000_000_000
-	if w.now-w.restsSince > longest+slack {
+	const slack = 4_000_000_000
+	if ttl := int64(max(left[0].ttl, holderTTLMillisMax)) * 1_000_000; w.now-w.restsSince > ttl*11/10+slack {
 		w.fail("lease", "lease %d is still there %.1f s after its cluster came to rest, and no client renews it", left[0].id, float64(w.now-w.restsSince)/1e9)
 	}
 	return false
