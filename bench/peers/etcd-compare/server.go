@@ -50,7 +50,11 @@ type node struct {
 
 // withPair runs servers while use does.
 func withPair(ctx context.Context, o *options, nodes int, use func(pair) error) error {
-	dir, err := os.MkdirTemp("", "etcd-compare-")
+	parent := ""
+	if o.only == "speed" {
+		parent = "." // the temporary directory may be in memory
+	}
+	dir, err := os.MkdirTemp(parent, "etcd-compare-")
 	if err != nil {
 		return err
 	}
