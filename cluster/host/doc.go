@@ -57,14 +57,15 @@
 // Package sim runs the same replica, node and log, and asks the same replica.Entrance, Room and Incoming. No branch here decides what becomes of a request.
 // What a client hears still depends on the following, which the simulator does not run:
 //
-//	clock.go              for how long the machine was suspended                             TestTheClockCountsSuspend
-//	backend.go            who stops waiting hears that the outcome is unknown                TestWhoStopsWaitingLearnsNoOutcome
-//	watch.go              where a watch begins, and that it ends with the node               TestWatchersThroughFailures
-//	server, watches.go    a watch ends with its caller's access                              TestWatchesEndWithAccess
-//	server, lease.go      who may see and revoke a lease                                     TestLeasesOfOthers
-//	server, http_lease.go a PUT with a ttl is a grant and a put                              TestPutWithTTL
-//	server, authorize.go  who may do what                                                    TestWhoMayDoWhatOnAPipeline
-//	server, rates.go      how many operations a client may send                              TestRateOfOneCaller
-//	server, turns.go      which large requests arrive at the same time                       TestUploadsThatKeepSendingComplete
-//	server, pipeline.go   how many operations of a stream are under way                      TestPipelineBackpressure
+//	clock.go                 for how long the machine was suspended                              TestTheClockCountsSuspend
+//	backend.go               who stops waiting hears that the outcome is unknown                 TestWhoStopsWaitingLearnsNoOutcome
+//	watch.go                 where a watch begins, and that it ends with the node                TestWatchersThroughFailures
+//	server, watches.go       a watch ends with its caller's access                               TestWatchesEndWithAccess
+//	server, lease_access.go  who may see, renew, attach to and revoke a lease                    TestUsingALeaseNeedsAccessToItsKeys
+//	server, room.go          which large responses and events wait, and which client is cut off  TestABorrowerIsEvictedOnlyForOthers
+//	server, http_lease.go    a PUT with a ttl is a grant and a put                               TestPutWithTTL
+//	server, authorize.go     who may do what                                                     TestWhoMayDoWhatOnAPipeline
+//	server, rates.go         how many operations a client may send                               TestRateOfOneCaller
+//	server, turns.go         which large requests arrive at the same time                        TestUploadsThatKeepSendingComplete
+//	server, pipeline.go      how many operations of a stream are under way                       TestPipelineBackpressure
 package host

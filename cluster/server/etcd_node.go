@@ -70,6 +70,9 @@ func (n etcdNode) ReserveKeys(ctx context.Context, keys int) error {
 
 // ReserveEvents has no timeout, since the watcher would only come again. Instead a client that is slow while others wait loses its connection.
 func (n etcdNode) ReserveEvents(ctx context.Context, bytes int) (release func()) {
+	if bytes <= etcdUnreservedEventBytesMax {
+		return func() {}
+	}
 	return n.s.etcdEvents.borrow(ctx, bytes, n.s.o.BodyTimeout, n.s.cutting(ctx))
 }
 

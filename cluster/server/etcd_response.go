@@ -21,6 +21,10 @@ const etcdResponseBytesMax = 256 << 20
 // etcdEventBytesMax is how much the revisions that exceed a watcher's batch hold together while they are sent. etcd's clients expect each in one piece.
 const etcdEventBytesMax = 256 << 20
 
+// etcdUnreservedEventBytesMax is how large a revision is sent without that room, so that it waits for no other client. The largest value fits, with
+// the one that it replaces. A stream sends one revision at a time.
+const etcdUnreservedEventBytesMax = 4 << 20
+
 // etcdAnswer is a largeAnswer of etcd's API.
 type etcdAnswer struct {
 	mem.BufferPool

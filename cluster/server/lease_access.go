@@ -125,8 +125,16 @@ func (x *exchange) permitLeases(c *kv.Command) bool {
 // They count for Options.PipelineOperationsMax meanwhile.
 func (p *pipeline) submitInDoubt(g *access.Grant, operations []*operation) {
 	check := leaseCheck{s: p.s}
+	refusal := func(c *kv.Command) (why cluster.Reason) {
+		defer func() { // as in any handler, a defect does not end the node
+			if v := recover(); v != nil {
+				_, why = p.s.recovered(p.ctx, methodPipeline, v), reasonPermissionDenied
+			}
+		}()
+		return check.refusal(p.ctx, g, c)
+	}
 	for _, o := range operations {
-		why := check.refusal(p.ctx, g, &o.Command)
+		why := refusal(&o.Command)
 		if why == cluster.ReasonNone {
 			p.s.o.Backend.Submit(&o.Request)
 			continue

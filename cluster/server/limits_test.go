@@ -390,3 +390,10 @@ func TestHeaderBytesOverGRPC(t *testing.T) {
 	})
 	require.True(t, refused)
 }
+
+func TestWaitingMessagesLeaveTokensForCalls(t *testing.T) {
+	r, c, now := newRates(1, 1), client{name: "a"}, time.Now()
+	require.True(t, r.await(t.Context(), c))
+	require.True(t, r.admit(c, now))
+	require.False(t, r.admit(c, now))
+}

@@ -15,6 +15,7 @@ import (
 type client struct {
 	name    string
 	address netip.Addr
+	waits   bool // what waits for a token has a bucket of its own, which it keeps empty
 }
 
 // prefixBits is what of an IPv6 address tells clients apart: whoever has one address has all others of its network, too.
@@ -80,6 +81,7 @@ func (r *rates) admit(c client, now time.Time) bool {
 
 // await takes a token of the client's as soon as there is one. It returns false if ctx ends first.
 func (r *rates) await(ctx context.Context, c client) bool {
+	c.waits = true
 	token := r.of(c, time.Now()).Reserve()
 	select {
 	case <-time.After(token.Delay()):

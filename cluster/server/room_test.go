@@ -45,3 +45,11 @@ func TestABorrowerIsEvictedOnlyForOthers(t *testing.T) {
 		require.NotNil(t, r.reserve(t.Context(), 6))
 	})
 }
+
+func TestTheLargestValueNeedsNoRoomToBeWatched(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		s := &Server{etcdEvents: newRoom(1)}
+		defer s.etcdEvents.reserve(t.Context(), 1)()
+		require.NotNil(t, etcdNode{s}.ReserveEvents(t.Context(), 3<<20))
+	})
+}
