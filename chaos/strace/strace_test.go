@@ -54,6 +54,11 @@ func TestSynced(t *testing.T) {
 	}
 }
 
+func TestOneWriteHoldsSeveralEntries(t *testing.T) {
+	tr := parsed(t, `100.000100 pwrite64(9, "..traced-key-0001..traced-key-0002..", 128, 4096) = 128 <0.000050>`, "100.000200 fdatasync(9) = 0 <0.000050>")
+	require.Equal(t, []int64{100_000250, 100_000250, 0}, []int64{tr.synced(key(1)), tr.synced(key(2)), tr.synced(key(3))})
+}
+
 // lines are a node's for all keys; each is answered at 500 µs of a second of its own, if the node leads.
 func lines(leads bool, sync string) []string {
 	var all []string

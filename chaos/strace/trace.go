@@ -19,8 +19,8 @@ type call struct {
 	fd         int
 	begin, end int64
 	result     string
-	key        string // the traced key in its data, if any
-	answer     bool   // it sends the HTTP answer 201
+	keys       []string // the traced keys in its data: a node that is behind writes several entries at once
+	answer     bool     // it sends the HTTP answer 201
 }
 
 // trace is what counts of a node's calls.
@@ -73,8 +73,10 @@ func (t *trace) add(c call) {
 		t.syncs = append(t.syncs, c)
 	case c.answer:
 		t.answers = append(t.answers, c)
-	case c.key != "" && strings.HasPrefix(c.name, "pwrite"):
-		t.writes[c.key] = append(t.writes[c.key], c)
+	case strings.HasPrefix(c.name, "pwrite"):
+		for _, key := range c.keys {
+			t.writes[key] = append(t.writes[key], c)
+		}
 	}
 }
 
@@ -92,7 +94,7 @@ func parseCall(line string) (call, bool) {
 	begin := micros(head[1], head[2])
 	return call{
 		name: head[3], fd: fd, begin: begin, end: begin + micros(tail[2], tail[3]), result: tail[1],
-		key: keyForm.FindString(head[5]), answer: strings.Contains(head[5], `"HTTP/1.1 201 `),
+		keys: keyForm.FindAllString(head[5], -1), answer: strings.Contains(head[5], `"HTTP/1.1 201 `),
 	}, true
 }
 
