@@ -113,6 +113,7 @@ func (w *watchStream) create(q *pb.WatchCreateRequest) {
 	}
 	ctx, cancel := context.WithCancel(w.ctx)
 	changes, after, err := w.subscribe(ctx, q)
+	one := &subscription{changes: changes, cancel: cancel, ready: make(chan struct{}, 1)}
 	if err != nil {
 		cancel()
 	}
@@ -124,7 +125,6 @@ func (w *watchStream) create(q *pb.WatchCreateRequest) {
 		w.refuse(Error(err).Error())
 		return
 	}
-	one := &subscription{changes: changes, cancel: cancel, ready: make(chan struct{}, 1)}
 	w.step(func() {
 		w.open[id] = one
 		w.watches.Begin(id, q, after)
