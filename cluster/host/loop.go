@@ -2,6 +2,7 @@ package host
 
 import (
 	"context"
+	"runtime"
 	"sync"
 	"time"
 
@@ -46,7 +47,11 @@ func (l *loop) run(ctx context.Context) {
 			l.host.queue.gather()
 			l.turning.Lock()
 			l.turn()
+			more := l.replica.More()
 			l.turning.Unlock()
+			if more {
+				runtime.Gosched() // or those whom the turn has woken wait until the loop is preempted
+			}
 		}
 	}
 	l.turning.Lock()
