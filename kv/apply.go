@@ -56,7 +56,7 @@ func (m *Machine) Begin(index uint64, data []byte, results []Result) error {
 }
 
 // Continue applies what Begin was given until transactions and ends of leases have written about so many keys, at 1 to 2 µs each. With the last step it returns
-// what Apply does. Writes of a transaction that goes on are not visible yet, except as AppliedForGets says.
+// what Apply does. Writes of an unfinished transaction are not visible yet, except as AppliedForGets says.
 func (m *Machine) Continue(keys int) (done bool, id BatchID, results []Result) {
 	a := &m.running
 	a.keys = keys
