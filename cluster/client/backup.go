@@ -7,9 +7,7 @@ import (
 
 	"github.com/lockstepdb/lockstep/cluster/client/policy"
 	"github.com/lockstepdb/lockstep/kv/kvpb"
-	"google.golang.org/grpc"
 	"google.golang.org/grpc/codes"
-	"google.golang.org/grpc/peer"
 	"google.golang.org/grpc/status"
 )
 
@@ -60,8 +58,7 @@ func (d *download) run(ctx context.Context, address string, q *kvpb.BackupReques
 	}
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel() // ends the stream when the writer fails
-	var p peer.Peer
-	stream, err := kvpb.NewClusterClient(c.nodeOf(number).conn).Backup(ctx, q, grpc.Peer(&p))
+	stream, err := kvpb.NewClusterClient(c.nodeOf(number).conn).Backup(ctx, q)
 	for err == nil {
 		var r *kvpb.BackupResponse
 		if r, err = stream.Recv(); err == nil {
@@ -74,7 +71,7 @@ func (d *download) run(ctx context.Context, address string, q *kvpb.BackupReques
 		return nil
 	}
 	var told result
-	a := answerOfError(err, d.done > 0 || p.Addr != nil, &told)
+	a := answerOfError(err, stream != nil, &told)
 	if status.Code(err) == codes.DataLoss {
 		a.Reason = policy.ReasonDamaged
 	}

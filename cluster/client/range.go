@@ -152,15 +152,14 @@ func (l *listing) open(ctx, attempt context.Context, n *node, one *call) *kvpb.R
 	ctx, l.cancel = context.WithCancel(ctx)
 	stop := context.AfterFunc(attempt, l.cancel)
 	var r *kvpb.RangeResponse
-	var p peer.Peer
-	stream, err := kvpb.NewKVClient(n.conn).List(ctx, l.request, readsPages, grpc.Peer(&p))
+	stream, err := kvpb.NewKVClient(n.conn).List(ctx, l.request, readsPages)
 	if err == nil {
 		r, err = stream.Recv()
 	}
 	if !stop() && err == nil {
 		err = context.DeadlineExceeded // the stream has ended with the attempt
 	}
-	one.conclude(err, &p)
+	one.concludeSent(err, stream != nil)
 	if err != nil {
 		l.cancel()
 		if l.begun && one.answer.Reason == policy.ReasonFutureRevision { // it is behind the node that was read before; another one may not be

@@ -8,7 +8,6 @@ import (
 	"github.com/lockstepdb/lockstep/cluster/client/policy"
 	"github.com/lockstepdb/lockstep/kv/kvpb"
 	"google.golang.org/grpc"
-	"google.golang.org/grpc/peer"
 )
 
 // renewal is the keep-alives of some leases, over all attempts. They travel on a Pipeline stream of their own: many share a message, and none waits
@@ -42,14 +41,13 @@ func (r *result) keepAliveError(node string) error {
 var renewalResponses = sync.Pool{New: func() any { return new(response) }}
 
 func (r *renewal) attempt(ctx context.Context, n *node, one *call, _ *policy.Decision) {
-	var p peer.Peer
 	var sender sync.WaitGroup
 	defer sender.Wait()
 	ctx, cancel := context.WithCancel(ctx) // ends the stream
 	defer cancel()
-	stream, err := n.conn.NewStream(ctx, &kvpb.KV_ServiceDesc.Streams[0], kvpb.KV_Pipeline_FullMethodName, grpc.ForceCodecV2(codec{}), grpc.Peer(&p))
+	stream, err := n.conn.NewStream(ctx, &kvpb.KV_ServiceDesc.Streams[0], kvpb.KV_Pipeline_FullMethodName, grpc.ForceCodecV2(codec{}))
 	if err != nil {
-		one.conclude(err, &p)
+		one.concludeSent(err, false)
 		return
 	}
 	messages, open := r.encode()
@@ -66,7 +64,7 @@ func (r *renewal) attempt(ctx context.Context, n *node, one *call, _ *policy.Dec
 	var failed result
 	for answered := slices.Clone(r.decided); open > 0; {
 		if err := stream.RecvMsg(received); err != nil {
-			one.conclude(err, &p)
+			one.concludeSent(err, true)
 			return
 		}
 		decisive := received.results[:0]

@@ -18,10 +18,14 @@ const (
 
 // conclude sets the answer of a unary attempt. gRPC tells the peer of a call only when it had a connection for it, so
 // that without one nothing was sent.
-func (c *call) conclude(err error, p *peer.Peer) {
+func (c *call) conclude(err error, p *peer.Peer) { c.concludeSent(err, p.Addr != nil) }
+
+// concludeSent is conclude for a stream, which may have sent something once it is open. Streams must not use grpc.Peer: when their context ends,
+// gRPC writes the peer from another goroutine.
+func (c *call) concludeSent(err error, sent bool) {
 	if err != nil {
 		var r result
-		a := answerOfError(err, p.Addr != nil, &r)
+		a := answerOfError(err, sent, &r)
 		c.settle(a, r)
 		return
 	}

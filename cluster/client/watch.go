@@ -10,7 +10,6 @@ import (
 	"github.com/lockstepdb/lockstep/cluster/client/policy"
 	"github.com/lockstepdb/lockstep/kv/kvpb"
 	"google.golang.org/grpc"
-	"google.golang.org/grpc/peer"
 )
 
 // watchHoldMax is how long a watch keeps its stream while the caller works on a change. After that it continues from the same place with a new stream:
@@ -233,15 +232,14 @@ func (w *watching) begin(ctx, attempt context.Context, n *node, one *call) *kvpb
 	context.AfterFunc(w.context, func() { w.client.watches.Add(-1) })
 	w.request.Revision = w.rule.Begin()
 	var r *kvpb.WatchResponse
-	var p peer.Peer
-	stream, err := kvpb.NewKVClient(n.conn).Watch(w.context, w.request, grpc.Peer(&p))
+	stream, err := kvpb.NewKVClient(n.conn).Watch(w.context, w.request)
 	if err == nil {
 		r, err = stream.Recv()
 	}
 	if !stop() && err == nil {
 		err = context.DeadlineExceeded // the stream has ended with the attempt
 	}
-	one.conclude(err, &p)
+	one.concludeSent(err, stream != nil)
 	if err != nil {
 		w.cancel()
 		return nil
