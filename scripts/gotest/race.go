@@ -5,6 +5,8 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"regexp"
+	"strings"
 )
 
 // useRace says whether to pass -race. It finds out by building something: a compiler may be there and not work.
@@ -52,4 +54,26 @@ func buildWithRace() string {
 		return firstLine(string(out) + err.Error())
 	}
 	return ""
+}
+
+// racingFramesMax bounds the frames of one access in the summary.
+const racingFramesMax = 4
+
+var racingAccess = regexp.MustCompile(`^((?:Previous )?(?i:(?:atomic )?(?:read|write))) at 0x`)
+
+// racingAccesses shortens the first report of a data race to one line for each access. A race may never show again, and often only the end of a log is kept.
+func racingAccesses(output []string) (lines []string) {
+	for i := 0; i < len(output) && len(lines) < 2; i++ {
+		access := racingAccess.FindStringSubmatch(output[i])
+		if access == nil {
+			continue
+		}
+		var places []string // a frame is a line with the function and one with its place
+		for ; i+2 < len(output) && strings.HasPrefix(output[i+1], "  ") && len(places) < racingFramesMax; i += 2 {
+			place, _, _ := strings.Cut(strings.TrimSpace(output[i+2]), " +0x")
+			places = append(places, strings.TrimPrefix(place, module+"/"))
+		}
+		lines = append(lines, fmt.Sprintf("data race: %s at %s", strings.ToLower(access[1]), strings.Join(places, " < ")))
+	}
+	return lines
 }

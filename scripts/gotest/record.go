@@ -44,7 +44,7 @@ type record struct {
 	broken                  bool // something failed that is not a test
 }
 
-// failure is a test that failed, and the lines of its output that say how to run it again.
+// failure is a test that failed, and the lines of its output that say how to run it again or where it raced.
 type failure struct {
 	key
 	again []string
@@ -192,7 +192,7 @@ func (r *record) endTest(k key, e event) {
 		r.skips = append(r.skips, skip{k, reasonOf(r.output[k])})
 	case "fail":
 		r.failed++
-		r.failures = append(r.failures, failure{k, again(r.output[k])})
+		r.failures = append(r.failures, failure{k, append(again(r.output[k]), racingAccesses(r.output[k])...)})
 		fmt.Fprint(r.out, strings.Join(r.output[k], ""))
 	}
 }
