@@ -148,10 +148,11 @@ func (n *Node) deliver(messages []*raftpb.Message) {
 	}
 }
 
-// lastAppended is the index of the last entry that was given to the disk.
+// lastAppended is the index of the last entry that was given to the disk, by itself or in a snapshot.
 func (n *Node) lastAppended() uint64 {
 	last := n.log.last()
 	for _, p := range n.appends.pending {
+		last = max(last, p.snapshot.GetMetadata().GetIndex())
 		if len(p.entries) > 0 {
 			last = max(last, p.entries[len(p.entries)-1].GetIndex())
 		}

@@ -28,13 +28,14 @@ func (e *LostEntriesError) Error() string {
 // follower acknowledged in this term, so entries are gone from this log. Other messages prove nothing: an append carries the leader's
 // commit index to a follower that is merely behind.
 //
-// There is one exception. A node without a membership joins with an empty directory. The heartbeat is meant for the instance that had its
-// id before and is being removed: peers that know the instance refuse the new one, those that have just removed it do not.
+// There are two exceptions. A node without a membership joins with an empty directory. The heartbeat is meant for the instance that had its
+// id before and is being removed: peers that know the instance refuse the new one, those that have just removed it do not. And a later leader may
+// have sent the entries again: while they are being written the heartbeat is dropped, and afterwards believable handles it.
 //
 // The commit index is written to the log first. Recovery refuses a log that ends before it, in every version of this format, so that a
 // supervisor that restarts the node cannot make it vote again.
 func (n *Node) onCommitBeyondLog(commit uint64) {
-	if len(n.members.Members) == 0 || n.lost != nil {
+	if len(n.members.Members) == 0 || n.lost != nil || commit <= n.lastAppended() {
 		return
 	}
 	n.stopForLost(&LostEntriesError{Node: n.config.ID, Last: n.log.last(), Acknowledged: commit}, commit)
