@@ -223,14 +223,15 @@ func (x *exchange) write(kind kv.CommandKind) {
 	c := x.s.newCall(Write)
 	ttl, ok := x.command(c, kind)
 	ok = ok && x.permitLeases(&c.Command)
+	var own ownLease
 	if ok && ttl > 0 {
-		ok = x.grantFor(&c.Command, ttl)
+		own, ok = x.grantFor(&c.Command, ttl)
 	}
 	if !ok {
 		c.release()
 		return
 	}
-	lease, command := c.Command.Lease, kv.Command{Session: c.Command.Session, Sequence: c.Command.Sequence, RequestKey: c.Command.RequestKey}
+	lease := c.Command.Lease
 	key, value, inSession := len(c.Command.Key), len(c.Command.Value), c.Command.Session != 0
 	c.NoForward = x.s.redirects()
 	reply, released := c.submit(x.r.Context(), x.s.o.RequestTimeout)
@@ -238,9 +239,7 @@ func (x *exchange) write(kind kv.CommandKind) {
 		c.release()
 	}
 	x.in = key + value
-	if ttl > 0 && unused(&reply) && leaseOf(&command) == 0 {
-		x.s.giveUpLease(lease)
-	}
+	x.revokeIfUnused(own, &reply)
 	if f := failureOf(&reply); f != nil {
 		x.fail(f, reply.Leader, "")
 		return

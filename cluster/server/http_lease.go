@@ -1,8 +1,6 @@
 package server
 
 import (
-	"crypto/sha256"
-	"encoding/binary"
 	"errors"
 	"fmt"
 	"net/http"
@@ -11,8 +9,6 @@ import (
 	"strings"
 	"time"
 
-	"github.com/lockstepdb/lockstep/cluster"
-	"github.com/lockstepdb/lockstep/cluster/outcome"
 	"github.com/lockstepdb/lockstep/kv"
 	"github.com/lockstepdb/lockstep/kv/form"
 )
@@ -247,57 +243,4 @@ func (x *exchange) attach(c *kv.Command) (ttl time.Duration, err error) {
 	}
 	c.Lease = q.lease
 	return q.ttl, err
-}
-
-// grantFor grants a lease to the key of a PUT that is about to be submitted. If a client or proxy sends the PUT again, it must become the same command,
-// or session and request key would not recognize it: so the lease's number follows from these.
-func (x *exchange) grantFor(c *kv.Command, ttl time.Duration) bool {
-	grant := kv.Command{Kind: kv.GrantLease, TTLMillis: uint64(ttl.Milliseconds()), Lease: leaseOf(c)}
-	call := x.s.newCall(Write)
-	call.Command = grant
-	call.NoForward = x.s.redirects()
-	reply, released := call.submit(x.r.Context(), x.s.o.RequestTimeout)
-	if !released {
-		call.release()
-	}
-	f := failureOf(&reply)
-	switch {
-	case f == nil:
-		c.Lease = reply.Result.Lease
-	case grant.Lease != 0 && f.reason == failures[outcome.ReasonLeaseExists].reason:
-		c.Lease = grant.Lease
-		return x.permitLeases(c) // another caller may have used the same request key
-	default:
-		if f.effect == effectUnknown { // the lease may exist, and ends by itself; the key was not written
-			f = failNoLeader
-		}
-		x.fail(f, reply.Leader, "The key was not written, since its lease could not be granted.")
-		return false
-	}
-	return true
-}
-
-// leaseOf is the number of the lease for a command that may be sent again; 0: the store chooses one.
-func leaseOf(c *kv.Command) uint64 {
-	if c.Session == 0 && len(c.RequestKey) == 0 {
-		return 0
-	}
-	b := binary.BigEndian.AppendUint64(nil, c.Session)
-	b = binary.BigEndian.AppendUint64(b, c.Sequence)
-	sum := sha256.Sum256(append(b, c.RequestKey...))
-	return max(1, binary.BigEndian.Uint64(sum[:])&kv.LeaseIDMax)
-}
-
-// unused says that a lease which was granted for a PUT has no key.
-func unused(r *cluster.Reply) bool {
-	return r.Outcome == cluster.Refused || r.Outcome == cluster.Done && r.Result.Status != kv.OK
-}
-
-// giveUpLease revokes a lease for which there is no use. It ends by itself if that fails, so that there is no need to wait.
-func (s *Server) giveUpLease(lease uint64) {
-	c := s.newCall(Write)
-	c.Command = kv.Command{Kind: kv.RevokeLease, Lease: lease}
-	c.DeadlineNanos = s.o.Backend.Now() + int64(s.o.RequestTimeout)
-	c.state.Store(abandoned) // callDone releases it
-	s.o.Backend.Submit(&c.Request)
 }
