@@ -55,8 +55,9 @@ type Config struct {
 	// cluster's bounds. A message larger than the servers accept would break the stream for all operations on it.
 	RequestBytesMax int
 
-	lookup lookupHost   // nil: the machine's; tests have names of their own
-	clock  func() int64 // of leases; nil: the machine's
+	lookup    lookupHost    // nil: the machine's; tests have names of their own
+	clock     func() int64  // of leases; nil: the machine's
+	watchHold time.Duration // 0: watchHoldMax
 }
 
 func (c *Config) applyDefaults() {
@@ -70,6 +71,9 @@ func (c *Config) applyDefaults() {
 	c.RequestBytesMax = cmp.Or(c.RequestBytesMax, 1<<20+64<<10)
 	if c.lookup == nil {
 		c.lookup = net.DefaultResolver.LookupHost
+	}
+	if c.watchHold == 0 {
+		c.watchHold = watchHoldMax
 	}
 	if c.clock == nil {
 		c.clock = clockWithSuspend()

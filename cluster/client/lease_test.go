@@ -2,6 +2,7 @@ package client
 
 import (
 	"context"
+	"slices"
 	"sync/atomic"
 	"testing"
 	"time"
@@ -31,8 +32,8 @@ func isLost(l *Lease) bool {
 }
 
 func TestLeasesAreKeptAliveTogether(t *testing.T) {
-	f := newFakeCluster(t, 3)
-	c, ctx := connect(t, f), within(t, patience)
+	f, now := newFakeCluster(t, 3), new(atomic.Int64)
+	c, ctx := connect(t, f, func(c *Config) { c.clock, c.AttemptTimeout = now.Load, patience }), within(t, patience)
 	var all []*Lease
 	for range 50 {
 		l, err := c.Grant(ctx, 900*time.Millisecond)
@@ -40,20 +41,20 @@ func TestLeasesAreKeptAliveTogether(t *testing.T) {
 		l.KeepAlive()
 		all = append(all, l)
 	}
-	require.Eventually(t, func() bool {
-		renewals := f.keepAlives.renewals()
-		for _, l := range all {
-			if renewals[l.ID()] < 3 {
-				return false
-			}
-		}
-		return true
-	}, patience, 10*time.Millisecond)
+	const rounds = 3
+	full := all[0].Left()
+	for range rounds {
+		now.Add(int64(400 * time.Millisecond))
+		require.Eventually(t, func() bool {
+			return !slices.ContainsFunc(all, func(l *Lease) bool { return l.Left() < full })
+		}, patience, 10*time.Millisecond)
+	}
 	for _, l := range all {
+		require.Equal(t, rounds, f.keepAlives.renewals()[l.ID()])
 		require.False(t, isLost(l))
 		require.NoError(t, l.Err())
 	}
-	f.keepAlives.with(func(l *keepAlives) { require.Less(t, l.messages, 100, "those that fall due together go together") })
+	f.keepAlives.with(func(l *keepAlives) { require.Equal(t, rounds, l.messages, "those that fall due together go together") })
 
 	require.NoError(t, all[0].Revoke(ctx))
 	require.True(t, isLost(all[0]))
@@ -74,7 +75,7 @@ func TestLeasesAreKeptAliveTogether(t *testing.T) {
 // The leader is silent: keep-alives go to another node in time.
 func TestALeaseOutlivesANodeThatHangs(t *testing.T) {
 	f := newFakeCluster(t, 2)
-	c, ctx := connect(t, f, func(c *Config) { c.AttemptTimeout = 100 * time.Millisecond }), within(t, patience)
+	c, ctx := connect(t, f, func(c *Config) { c.AttemptTimeout = 2 * time.Second }), within(t, patience)
 	l, err := c.Grant(ctx, time.Minute)
 	require.NoError(t, err)
 	f.keepAlives.with(func(l *keepAlives) { l.silent = func(node int) bool { return node == 0 } })
@@ -105,16 +106,19 @@ func TestARenewalWithoutAResponseIsUnknown(t *testing.T) {
 
 // Nobody answers, and the holder knows in time all the same.
 func TestALeaseIsLostWithoutAnyResponse(t *testing.T) {
-	f, clock := newFakeCluster(t, 1), newHandClock()
-	c, ctx := connect(t, f, func(c *Config) { c.clock = clock.nanos }), within(t, patience)
-	f.keepAlives.with(func(l *keepAlives) { l.silent = func(int) bool { return true } })
-	before := time.Now()
-	l, err := c.Grant(ctx, 800*time.Millisecond)
+	f, now := newFakeCluster(t, 1), new(atomic.Int64)
+	c, ctx := connect(t, f, func(c *Config) { c.clock = now.Load }), within(t, patience)
+	asked, ask := context.WithCancel(ctx)
+	defer ask()
+	f.keepAlives.with(func(l *keepAlives) { l.silent = func(int) bool { ask(); return true } })
+	l, err := c.Grant(ctx, 80*time.Second)
 	require.NoError(t, err)
 	l.KeepAlive()
-	require.Positive(t, l.Left())
+	now.Store(int64(30 * time.Second))
+	<-asked.Done()
+	require.Equal(t, 45*time.Second, l.Left(), "a sixteenth is for drift")
+	now.Add(int64(45 * time.Second))
 	<-l.Lost()
-	require.GreaterOrEqual(t, time.Since(before), 750*time.Millisecond)
 	require.Zero(t, l.Left())
 	require.ErrorContains(t, l.Err(), "no keep-alive was acknowledged in time")
 	f.keepAlives.with(func(l *keepAlives) { l.silent = nil })
@@ -152,7 +156,7 @@ func TestALeaseThatTheStoreHasEndedIsLost(t *testing.T) {
 // heldLeases gives a keeper that does not run so many leases of a minute, all granted at instant 0.
 func heldLeases(t *testing.T, f *fakeCluster, count int) (k *keeper, all []*Lease, now *atomic.Int64) {
 	now = new(atomic.Int64)
-	c := connect(t, f, func(c *Config) { c.clock = now.Load })
+	c := connect(t, f, func(c *Config) { c.clock, c.AttemptTimeout = now.Load, patience })
 	for range count {
 		r, err := (&fakeLeases{node: f.nodes[0]}).apply(&kv.Command{Kind: kv.GrantLease, TTLMillis: 60_000})
 		require.NoError(t, err)

@@ -102,7 +102,7 @@ func (c *Client) WatchBatches(ctx context.Context, prefix []byte, options ...Wat
 	if c.watches.Load() < watchesMax {
 		first, err = w.open(ctx)
 	}
-	w.hold = time.AfterFunc(watchHoldMax, w.cancel)
+	w.hold = time.AfterFunc(c.config.watchHold, w.cancel)
 	return func(yield func(WatchBatch, error) bool) {
 		defer func() { w.cancel() }()
 		for {
@@ -116,7 +116,7 @@ func (c *Client) WatchBatches(ctx context.Context, prefix []byte, options ...Wat
 				return
 			}
 			batch := w.take(r)
-			w.hold = time.AfterFunc(watchHoldMax, w.cancel)
+			w.hold = time.AfterFunc(c.config.watchHold, w.cancel)
 			if !yield(batch, nil) {
 				w.hold.Stop()
 				return

@@ -147,7 +147,7 @@ func TestAWatchThatCannotBegin(t *testing.T) {
 
 // One more stream than a connection may have would hold up every call of the client.
 func TestTooManyWatchesAreRefused(t *testing.T) {
-	_, c := watched(t, 1)
+	_, c := watched(t, 1, func(c *Config) { c.watchHold = patience })
 	ctx, cancel := context.WithCancel(within(t, patience))
 	for range watchesMax {
 		c.Watch(ctx, []byte("k"))

@@ -137,7 +137,7 @@ func TestEtcdClientsOfAFollower(t *testing.T) {
 	t.Run("all nodes know the client URL of one that joined", func(t *testing.T) {
 		eventually(t, "it is added", func() bool {
 			_, err := c.MemberAdd(ctx, &pb.MemberAddRequest{PeerURLs: []string{"http://" + joiner.config.PeerAddress}, IsLearner: true})
-			return err == nil
+			return err == nil || errors.Is(err, rpctypes.ErrGRPCPeerURLExist) // by an attempt with an unknown outcome
 		})
 		var want []string
 		for _, m := range g.members {

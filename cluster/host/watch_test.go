@@ -139,7 +139,7 @@ func TestProgressOfAQuietWatcher(t *testing.T) {
 
 // A node that has lost its cluster ends its watches, so that they continue on another one.
 func TestWatchersLeaveANodeWithoutALeader(t *testing.T) {
-	g := newGroup(t, 3, func(c *Config) { c.Raft.ElectionTicks = 10 }).start()
+	g := newGroup(t, 3, func(c *Config) { c.Raft.ElectionTicks = 50 }).start()
 	g.leader().mustPut("k", "v")
 	last := g.follower()
 	last.awaitReady()

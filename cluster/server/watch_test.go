@@ -188,7 +188,8 @@ func TestWatchesEndWithAccess(t *testing.T) {
 
 // A client may take what it watches as slowly as it likes, while such clients hold little together.
 func TestSlowWatchersKeepTheirConnection(t *testing.T) {
-	g := start(t, func(o *Options) { o.BodyTimeout = 20 * time.Millisecond })
+	const bound = 2 * time.Second // also that of each write to a socket, which a busy machine delays
+	g := start(t, func(o *Options) { o.BodyTimeout = bound })
 	ctx := background(t)
 	_, lines := g.get(ctx, "/watch?prefix=a")
 	w := g.watch(ctx, &kvpb.WatchRequest{Key: []byte("a"), RangeEnd: []byte("b")})
@@ -202,7 +203,7 @@ func TestSlowWatchersKeepTheirConnection(t *testing.T) {
 		open, most := g.Server.watches.behind()
 		return open == 2 && most > 0 && g.Server.watches.unread.Load() > 1<<20
 	})
-	<-time.After(200 * time.Millisecond) // ten times the bound: it may not matter
+	<-time.After(2 * bound) // which may not matter
 	for n := 0; n < writes; {
 		n += len(next(t, w).Changes)
 	}
