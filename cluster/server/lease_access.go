@@ -128,7 +128,8 @@ func (p *pipeline) submitInDoubt(g *access.Grant, operations []*operation) {
 	refusal := func(c *kv.Command) (why cluster.Reason) {
 		defer func() { // as in any handler, a defect does not end the node
 			if v := recover(); v != nil {
-				_, why = p.s.recovered(p.ctx, methodPipeline, v), reasonPermissionDenied
+				_, why = p.s.recovered(p.ctx, methodPipeline, v), cluster.ReasonOverloaded // no effect, and worth another attempt
+				check = leaseCheck{s: p.s}                                                 // its read may not have been made
 			}
 		}()
 		return check.refusal(p.ctx, g, c)
