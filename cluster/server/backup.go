@@ -31,7 +31,7 @@ func (c clusterService) Backup(q *kvpb.BackupRequest, stream grpc.ServerStreamin
 	}
 	defer file.Close()
 	late := s.cutting(ctx) // who does not read keeps one of few files open
-	return sendFile(file, func(r *kvpb.BackupResponse) error { return stream.SendMsg(&largeAnswer{r, s.o.BodyTimeout, late}) })
+	return sendFile(file, func(r *kvpb.BackupResponse) error { return stream.SendMsg(&largeAnswer{r, s.o.BodyTimeout, late, ctx}) })
 }
 
 // sendFile sends what lies in the file, each chunk checked. The first message also tells the size.

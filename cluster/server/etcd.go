@@ -19,6 +19,7 @@ const etcdPrefix = "/etcdserverpb."
 // newEtcd serves etcd's API, with the limits and the access list of the node's own.
 func (s *Server) newEtcd() *grpc.Server {
 	s.etcdKeys, s.etcdBytes, s.etcdEvents = newRoom(listedKeysMax), newRoom(etcdResponseBytesMax), newRoom(etcdEventBytesMax)
+	s.etcdSmallEvents = newRoom(etcdEventBytesMax)
 	g := s.newGRPCServer(grpc.StreamInterceptor(s.etcdStreaming), grpc.UnknownServiceHandler(func(_ any, stream grpc.ServerStream) error {
 		name, _ := grpc.MethodFromServerStream(stream)
 		return etcd.Unimplemented(name)

@@ -70,10 +70,11 @@ func (n etcdNode) ReserveKeys(ctx context.Context, keys int) error {
 
 // ReserveEvents has no timeout, since the watcher would only come again. Instead a client that is slow while others wait loses its connection.
 func (n etcdNode) ReserveEvents(ctx context.Context, bytes int) (release func()) {
-	if bytes <= etcdUnreservedEventBytesMax {
-		return func() {}
+	room := n.s.etcdEvents
+	if bytes <= etcdSmallEventBytesMax {
+		room = n.s.etcdSmallEvents
 	}
-	return n.s.etcdEvents.borrow(ctx, bytes, n.s.o.BodyTimeout, n.s.cutting(ctx))
+	return room.borrow(ctx, bytes, n.s.o.BodyTimeout, n.s.cutting(ctx))
 }
 
 // Admit waits instead of refusing. After a failure clientv3 sends all its watches and keep-alives at once, and a watch that is refused ends permanently.

@@ -21,17 +21,15 @@ const etcdResponseBytesMax = 256 << 20
 // etcdEventBytesMax is how much the revisions that exceed a watcher's batch hold together while they are sent. etcd's clients expect each in one piece.
 const etcdEventBytesMax = 256 << 20
 
-// etcdUnreservedEventBytesMax is how large a revision is sent without that room, so that it waits for no other client. The largest value fits, with
-// the one that it replaces. A stream sends one revision at a time.
-const etcdUnreservedEventBytesMax = 4 << 20
+// Revisions up to etcdSmallEventBytesMax have a room of that size to themselves, so that they never wait behind a huge one. The largest value fits, with
+// the one that it replaces.
+const etcdSmallEventBytesMax = 4 << 20
 
 // etcdAnswer is a largeAnswer of etcd's API.
 type etcdAnswer struct {
-	mem.BufferPool
+	untaken
 	message any // *etcd.Page or protobuf.Message
 	size    int
-	late    *time.Timer
-	release func() // its part of etcdResponseBytesMax
 }
 
 // etcdResponse returns what gRPC is to send for a response, once there is memory for it.
@@ -57,23 +55,22 @@ func (s *Server) etcdResponse(ctx context.Context, response any) (any, error) {
 	if size > math.MaxInt32 && refusal == failOverloaded {
 		return nil, status.Error(codes.ResourceExhausted, "etcdserver: the response exceeds gRPC's 2 GiB: set a limit, or use RangeStream")
 	}
-	a := &etcdAnswer{BufferPool: mem.DefaultBufferPool(), message: response, size: size, release: func() {}}
+	release := func() {}
 	if size > s.o.ResponseBytes {
 		waiting, cancel := context.WithTimeout(ctx, s.o.RequestTimeout)
 		defer cancel()
-		if a.release = nil; size <= math.MaxInt32 {
-			a.release = s.etcdBytes.reserve(waiting, size)
+		if release = nil; size <= math.MaxInt32 {
+			release = s.etcdBytes.reserve(waiting, size)
 		}
-		if a.release == nil {
+		if release == nil {
 			return nil, s.failOrContext(ctx, incomingOf(ctx).method, refusal, 0)
 		}
 	}
-	cut, release := s.cutting(ctx), a.release
-	a.late = time.AfterFunc(s.o.BodyTimeout, func() {
-		cut()
-		release() // gRPC may drop the buffers of a closed connection without returning them
-	})
-	return a, nil
+	late := time.AfterFunc(s.o.BodyTimeout, s.cutting(ctx))
+	return &etcdAnswer{untaken{mem.DefaultBufferPool(), untilSent(ctx, func() {
+		late.Stop()
+		release()
+	})}, response, size}, nil
 }
 
 func (a *etcdAnswer) marshal() (_ mem.BufferSlice, err error) {
@@ -89,13 +86,6 @@ func (a *etcdAnswer) marshal() (_ mem.BufferSlice, err error) {
 		return nil, err
 	}
 	return mem.BufferSlice{mem.NewBuffer(buffer, a)}, nil
-}
-
-// Put is called once, as that of untaken.
-func (a *etcdAnswer) Put(b *[]byte) {
-	a.late.Stop()
-	a.release()
-	a.BufferPool.Put(b)
 }
 
 // etcdStream bounds what a client that does not read makes a stream hold.
@@ -116,7 +106,7 @@ func (e *etcdStream) SendMsg(message any) error {
 		return e.ServerStream.SendMsg(response)
 	}
 	s.metrics.sent[overEtcd].Add(float64(etcd.ValueBytes(events)))
-	answer := &unhurriedAnswer{largeAnswer: largeAnswer{events, s.o.BodyTimeout, s.cutting(ctx)}, watches: &s.watches}
+	answer := &unhurriedAnswer{largeAnswer: largeAnswer{events, s.o.BodyTimeout, s.cutting(ctx), ctx}, watches: &s.watches}
 	if err := e.ServerStream.SendMsg(answer); err != nil || answer.taken == nil {
 		return err
 	}

@@ -35,8 +35,9 @@ type frames struct {
 	opened uint32    // the stream of the last HEADERS
 	fresh  *incoming // the last call, while nothing has come after its HEADERS
 
-	line line // of its calls' uploads
-	out  outgoing
+	line   line // of its calls' uploads
+	out    outgoing
+	unsent unsent
 
 	begun      atomic.Int64 // calls
 	unfinished atomic.Int64 // those whose handlers receive
@@ -94,7 +95,9 @@ func (f *frames) Read(p []byte) (int, error) {
 	n, err := f.in.Read(p)
 	f.busy = f.busy || f.in.Size() < grpcBufferBytes && n+f.in.Buffered() == f.in.Size()
 	if !inHeader {
-		f.left -= n
+		if f.left -= n; f.left == 0 && f.kind() == http2.FrameRSTStream && f.stream() <= f.opened {
+			f.unsent.reset(f.stream())
+		}
 		return n, err
 	}
 	f.filled += copy(f.header[f.filled:], p[:n])
@@ -105,11 +108,13 @@ func (f *frames) Read(p []byte) (int, error) {
 	return n, err
 }
 
+func (f *frames) kind() http2.FrameType { return http2.FrameType(f.header[3]) }
+func (f *frames) stream() uint32        { return binary.BigEndian.Uint32(f.header[5:]) &^ (1 << 31) }
+
 // begin takes a frame's header.
 func (f *frames) begin() {
 	f.left = int(f.header[0])<<16 | int(binary.BigEndian.Uint16(f.header[1:]))
-	kind, flags := http2.FrameType(f.header[3]), http2.Flags(f.header[4])
-	stream := binary.BigEndian.Uint32(f.header[5:]) &^ (1 << 31)
+	kind, flags, stream := f.kind(), http2.Flags(f.header[4]), f.stream()
 	if c := f.fresh; c != nil {
 		f.fresh = nil
 		if kind == http2.FrameData && stream == c.stream && flags.Has(http2.FlagDataEndStream) {
@@ -170,6 +175,7 @@ func (f *frames) Close() error {
 		f.unused.Stop() // it would keep the buffers
 	}
 	f.mu.Unlock()
+	f.unsent.close()
 	return f.Conn.Close()
 }
 

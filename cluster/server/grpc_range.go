@@ -71,7 +71,7 @@ func (k kvService) List(q *kvpb.RangeRequest, stream grpc.ServerStreamingServer[
 		if f != nil {
 			return s.fail(ctx, methodList, f, 0, "")
 		}
-		if err := stream.SendMsg(&largeAnswer{s.rangeResponse(&page), s.o.BodyTimeout, late}); err != nil || last {
+		if err := stream.SendMsg(&largeAnswer{s.rangeResponse(&page), s.o.BodyTimeout, late, ctx}); err != nil || last {
 			return err
 		}
 		if caller != nil { // the access list may have changed

@@ -23,7 +23,7 @@ func (k kvService) Watch(q *kvpb.WatchRequest, stream grpc.ServerStreamingServer
 	cut := s.cutting(ctx)
 	for f == nil {
 		w.sending(batch)
-		answer := &unhurriedAnswer{largeAnswer: largeAnswer{s.watchResponse(batch, q.Previous), s.o.BodyTimeout, cut}, watches: &s.watches}
+		answer := &unhurriedAnswer{largeAnswer: largeAnswer{s.watchResponse(batch, q.Previous), s.o.BodyTimeout, cut, ctx}, watches: &s.watches}
 		if err := stream.SendMsg(answer); err != nil {
 			return err
 		}

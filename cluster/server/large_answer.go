@@ -21,6 +21,7 @@ type largeAnswer struct {
 	message protobuf.Message
 	bound   time.Duration
 	late    func()
+	call    context.Context
 }
 
 // watched makes a largeAnswer of a large response, and leaves others as they are.
@@ -28,15 +29,15 @@ func (s *Server) watched(ctx context.Context, response any) any {
 	switch r := response.(type) {
 	case *kvpb.GetResponse:
 		if len(r.GetValue()) >= untakenBytesMin {
-			return &largeAnswer{r, s.o.BodyTimeout, s.cutting(ctx)}
+			return &largeAnswer{r, s.o.BodyTimeout, s.cutting(ctx), ctx}
 		}
 	case *kvpb.TxnResponse:
 		if len(r.GetResults()) > 0 {
-			return &largeAnswer{r, s.o.BodyTimeout, s.cutting(ctx)}
+			return &largeAnswer{r, s.o.BodyTimeout, s.cutting(ctx), ctx}
 		}
 	case *kvpb.RangeResponse:
 		if len(r.GetItems()) > 0 {
-			return &largeAnswer{r, s.o.BodyTimeout, s.cutting(ctx)}
+			return &largeAnswer{r, s.o.BodyTimeout, s.cutting(ctx), ctx}
 		}
 	}
 	return response
@@ -55,7 +56,8 @@ func (s *Server) cutting(ctx context.Context) func() {
 // marshal encodes an answer into a buffer that tells when gRPC has written it.
 func (a *largeAnswer) marshal() (mem.BufferSlice, error) {
 	return a.encode(func(pool mem.BufferPool, _ int) mem.BufferPool {
-		return &untaken{pool, time.AfterFunc(a.bound, a.late)}
+		late := time.AfterFunc(a.bound, a.late)
+		return &untaken{pool, untilSent(a.call, func() { late.Stop() })}
 	})
 }
 
@@ -77,12 +79,12 @@ func (a *largeAnswer) encode(follows func(mem.BufferPool, int) mem.BufferPool) (
 // untaken is the pool that a watched buffer goes back to.
 type untaken struct {
 	mem.BufferPool
-	late *time.Timer
+	sent func()
 }
 
-// Put is called once, when the last byte has left or the call has ended.
+// Put is called once at most, when the last byte has left or the call has ended.
 func (u *untaken) Put(b *[]byte) {
-	u.late.Stop()
+	u.sent()
 	u.BufferPool.Put(b)
 }
 
@@ -95,22 +97,11 @@ type unhurriedAnswer struct {
 
 func (a *unhurriedAnswer) marshal() (mem.BufferSlice, error) {
 	return a.encode(func(pool mem.BufferPool, bytes int) mem.BufferPool {
-		a.taken = make(chan struct{})
-		u := &unread{BufferPool: pool, taken: a.taken, delivery: a.watches.deliver(bytes, a.bound, a.late)}
-		return u
+		taken, d := make(chan struct{}), a.watches.deliver(bytes, a.bound, a.late)
+		a.taken = taken
+		return &untaken{pool, untilSent(a.call, func() {
+			d.done()
+			close(taken)
+		})}
 	})
-}
-
-// unread is the pool that the buffer of an unhurriedAnswer goes back to.
-type unread struct {
-	mem.BufferPool
-	taken    chan struct{}
-	delivery *delivery
-}
-
-// Put is called once, as that of untaken.
-func (u *unread) Put(b *[]byte) {
-	u.delivery.done()
-	close(u.taken)
-	u.BufferPool.Put(b)
 }

@@ -17,7 +17,7 @@ func TestOnlyAnswersThatComeBackAreWatched(t *testing.T) {
 	}{{bytes: 100}, {bytes: 100, taken: true}, {bytes: 10_000, expired: true}, {bytes: 10_000, taken: true}} {
 		synctest.Test(t, func(t *testing.T) {
 			expired := false
-			a := &largeAnswer{message: &kvpb.GetResponse{Value: make([]byte, c.bytes)}, bound: time.Second, late: func() { expired = true }}
+			a := &largeAnswer{message: &kvpb.GetResponse{Value: make([]byte, c.bytes)}, call: t.Context(), bound: time.Second, late: func() { expired = true }}
 			encoded, err := a.marshal()
 			require.NoError(t, err)
 			if c.taken {

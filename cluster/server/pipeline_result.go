@@ -194,5 +194,5 @@ func (p *pipeline) send(size int) error {
 	if size < untakenBytesMin {
 		return p.stream.Send(&p.response)
 	}
-	return p.stream.SendMsg(&largeAnswer{&p.response, p.s.o.BodyTimeout, p.s.cutting(p.ctx)})
+	return p.stream.SendMsg(&largeAnswer{&p.response, p.s.o.BodyTimeout, p.s.cutting(p.ctx), p.ctx})
 }

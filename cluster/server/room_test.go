@@ -46,10 +46,15 @@ func TestABorrowerIsEvictedOnlyForOthers(t *testing.T) {
 	})
 }
 
-func TestTheLargestValueNeedsNoRoomToBeWatched(t *testing.T) {
+func TestSmallRevisionsHaveARoomOfTheirOwn(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		s := &Server{etcdEvents: newRoom(1)}
+		s := &Server{o: Options{BodyTimeout: time.Hour}, etcdEvents: newRoom(1), etcdSmallEvents: newRoom(4 << 20)}
 		defer s.etcdEvents.reserve(t.Context(), 1)()
-		require.NotNil(t, etcdNode{s}.ReserveEvents(t.Context(), 3<<20))
+		ctx, cancel := context.WithTimeout(t.Context(), time.Second)
+		defer cancel()
+		release := etcdNode{s}.ReserveEvents(ctx, 3<<20)
+		require.NotNil(t, release)
+		defer release()
+		require.Nil(t, etcdNode{s}.ReserveEvents(ctx, 3<<20), "it is bounded, too")
 	})
 }

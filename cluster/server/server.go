@@ -26,23 +26,24 @@ import (
 
 // Server serves clients of one node. Start it once; after Stop it is of no more use.
 type Server struct {
-	o          Options
-	metrics    *metrics
-	log        *requestLog
-	uploads    *uploads
-	openCalls  *uploads // the same for gRPC's health checks and reflection, which anybody may call, so that they and the store's own calls have room of their own
-	readiness  readiness
-	rates      *rates // nil: no bound
-	document   *openapi
-	history    *statuspage.History
-	began      time.Time
-	entrance   *replica.Entrance
-	listed     *replica.Budget // keys, see listedKeysMax
-	etcdKeys   *room           // the same for the ranges of etcd's API
-	etcdBytes  *room           // see etcdResponseBytesMax
-	etcdEvents *room           // see etcdEventBytesMax
-	watches    watches
-	id         uint64 // this node
+	o               Options
+	metrics         *metrics
+	log             *requestLog
+	uploads         *uploads
+	openCalls       *uploads // the same for gRPC's health checks and reflection, which anybody may call, so that they and the store's own calls have room of their own
+	readiness       readiness
+	rates           *rates // nil: no bound
+	document        *openapi
+	history         *statuspage.History
+	began           time.Time
+	entrance        *replica.Entrance
+	listed          *replica.Budget // keys, see listedKeysMax
+	etcdKeys        *room           // the same for the ranges of etcd's API
+	etcdBytes       *room           // see etcdResponseBytesMax
+	etcdEvents      *room           // see etcdEventBytesMax
+	etcdSmallEvents *room           // see etcdSmallEventBytesMax
+	watches         watches
+	id              uint64 // this node
 
 	http  *http.Server
 	admin *http.Server

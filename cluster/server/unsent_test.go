@@ -1,0 +1,51 @@
+package server
+
+import (
+	"bufio"
+	"bytes"
+	"context"
+	"io"
+	"strings"
+	"testing"
+
+	"github.com/lockstepdb/lockstep/kv/kvpb"
+	"github.com/stretchr/testify/require"
+	"golang.org/x/net/http2"
+	"google.golang.org/grpc"
+)
+
+func TestAClosedConnectionHoldsNoBatches(t *testing.T) {
+	g := start(t, nil)
+	conn := g.dial(grpc.WithStaticStreamWindowSize(64 << 10))
+	w, err := kvpb.NewKVClient(conn).Watch(background(t), &kvpb.WatchRequest{Key: []byte("a")})
+	require.NoError(t, err)
+	next(t, w)
+	g.node.write("a", strings.Repeat("v", 1<<20))
+	eventually(t, "the batch waits for its client", func() bool { return g.Server.watches.unread.Load() > 0 })
+	require.NoError(t, conn.Close())
+	eventually(t, "nothing is held", func() bool { return g.Server.watches.unread.Load() == 0 })
+}
+
+// gRPC loses the buffer of an answer that meets the reset of its stream. The connection was then cut, as if its client did not read.
+func TestAResetReleasesTheAnswersOfItsStream(t *testing.T) {
+	var wire bytes.Buffer
+	f := &frames{in: bufio.NewReader(&wire), opened: 3}
+	var released []uint32
+	answer := func(stream uint32) (sent func()) {
+		return untilSent(&incoming{Context: context.Background(), frames: f, stream: stream}, func() { released = append(released, stream) })
+	}
+	first, other := answer(1), answer(3)
+	require.NoError(t, http2.NewFramer(&wire, nil).WriteRSTStream(1, http2.ErrCodeCancel))
+	_, err := io.ReadFull(f, make([]byte, frameHeaderBytes))
+	require.NoError(t, err)
+	require.Empty(t, released, "gRPC keeps the answer until the frame is complete")
+	_, err = io.ReadAll(f)
+	require.NoError(t, err)
+	require.Equal(t, []uint32{1}, released)
+	answer(1)
+	require.Equal(t, []uint32{1, 1}, released, "also one that comes before gRPC has handled the reset")
+	first()
+	other()
+	require.Equal(t, []uint32{1, 1, 3}, released, "each once")
+	require.Empty(t, f.unsent.byStream)
+}
