@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -22,9 +23,9 @@ func newLock() *cobra.Command {
 		Short:   "Run a command under a lock",
 		GroupID: groupKeys,
 		Long: `Wait for a lock, run a command while this client holds it, and exit with the command's code. Those who wait get the lock in the order in
-which they came. When its holder crashes, the next one has it after the TTL at the latest.
+which they came. When its holder crashes, the next one has it after the TTL; a change of the leader delays that.
 
-If the lock is lost, since no node responded for that long, the command gets SIGTERM, and SIGKILL after the grace time. Another client
+If no node responds for that long, or the lock's key is deleted, the command gets SIGTERM, and SIGKILL after the grace time. Another client
 may have the lock by then. A command that must not overlap with the next one sends ` + config.FenceVariable + ` with each request, and
 what it protects refuses lower revisions than it has seen: see docs/locks.md.
 
@@ -99,7 +100,7 @@ func lockSettings(c *cobra.Command) (s lock.Settings, err error) {
 		case wantsJSON(c):
 			_ = json.NewEncoder(c.ErrOrStderr()).Encode(e)
 		case e.Event == "waiting":
-			fmt.Fprintf(c.ErrOrStderr(), "lockstep: waiting for the lock %q, which %s has\n", e.Name, e.Holder)
+			fmt.Fprintf(c.ErrOrStderr(), "lockstep: waiting for the lock %q, which %s has\n", e.Name, cmp.Or(e.Holder, "another client"))
 		case e.Event == "lost":
 			fmt.Fprintf(c.ErrOrStderr(), "lockstep: the lock %q is lost, so that the command is ended: %s\n", e.Name, strings.TrimPrefix(e.Reason, "lockstep: "))
 		}

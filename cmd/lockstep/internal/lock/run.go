@@ -2,6 +2,7 @@
 package lock
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -17,6 +18,7 @@ import (
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/config"
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/exit"
 	"github.com/lockstepdb/lockstep/internal/process"
+	"github.com/lockstepdb/lockstep/internal/wait"
 )
 
 // NoLimit as Settings.Wait waits for as long as it takes.
@@ -61,7 +63,9 @@ func Run(ctx context.Context, c *client.Client, s Settings) error {
 	if err != nil {
 		return errors.Join(exit.Wrap(exit.Usage, "name a program that can be run", err), held.Release())
 	}
-	lost := s.follow(p, held, signals)
+	holding, stop := whileHeld(context.WithoutCancel(ctx), c, held)
+	lost := s.follow(holding, p, signals)
+	stop()
 	if err := held.Release(); err == nil && !lost {
 		s.Report(Event{Event: "released", Name: s.Name})
 	}
@@ -105,9 +109,34 @@ func (s *Settings) acquire(ctx context.Context, c *client.Client, signals <-chan
 	return held, err
 }
 
+// whileHeld returns a context that ends with the lock's lease, or when its key is deleted. A command makes no fenced write that would notice that.
+func whileHeld(ctx context.Context, c *client.Client, held recipes.Held) (holding context.Context, stop context.CancelFunc) {
+	ctx, stop = held.Context(ctx)
+	holding, lose := context.WithCancelCause(ctx)
+	go func() {
+		for again := true; again; again = wait.For(holding, time.Second) {
+			if awaitDelete(holding, c, held.Key()) == nil {
+				lose(cmp.Or(held.Err(), errors.New("its key was deleted")))
+			}
+		}
+	}()
+	return holding, stop
+}
+
+// awaitDelete returns nil when a key is absent.
+func awaitDelete(ctx context.Context, c *client.Client, key []byte) error {
+	item, err := c.Get(ctx, key)
+	if err == nil && item.Found {
+		for _, err = range c.WatchKey(ctx, key, client.Since(item.Revision+1), client.DeletesOnly()) {
+			break
+		}
+	}
+	return err
+}
+
 // follow returns when the command has ended, and says whether the lock was lost before.
-func (s *Settings) follow(p *process.Process, held recipes.Held, signals <-chan os.Signal) (lost bool) {
-	gone, kill := held.Lost(), (<-chan time.Time)(nil)
+func (s *Settings) follow(holding context.Context, p *process.Process, signals <-chan os.Signal) (lost bool) {
+	gone, kill := holding.Done(), (<-chan time.Time)(nil)
 	for {
 		select {
 		case <-p.Ended():
@@ -116,7 +145,7 @@ func (s *Settings) follow(p *process.Process, held recipes.Held, signals <-chan 
 			_ = p.Signal(got.(syscall.Signal)) // it fails if the command has just ended
 		case <-gone:
 			gone, lost = nil, true
-			s.Report(Event{Event: "lost", Name: s.Name, Reason: held.Err().Error()})
+			s.Report(Event{Event: "lost", Name: s.Name, Reason: context.Cause(holding).Error()})
 			_ = p.Signal(syscall.SIGTERM)
 			_ = p.Signal(syscall.SIGCONT) // a process that is stopped takes no other signal
 			kill = time.After(s.Grace)
