@@ -35,6 +35,7 @@ func (e *LostEntriesError) Error() string {
 // The commit index is written to the log first. Recovery refuses a log that ends before it, in every version of this format, so that a
 // supervisor that restarts the node cannot make it vote again.
 func (n *Node) onCommitBeyondLog(commit uint64) {
+	n.drainReady() // raft may have taken entries earlier in this Step
 	if len(n.members.Members) == 0 || n.lost != nil || commit <= n.lastAppended() {
 		return
 	}

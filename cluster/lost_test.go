@@ -167,3 +167,25 @@ func TestReplacedEntriesThatComeBackAreNotCommitted(t *testing.T) {
 		})
 	}
 }
+
+func TestANodeContinuesWhileItsLostEntriesAreRestored(t *testing.T) {
+	s := newScene(t, 3, nil)
+	s.campaign(1)
+	for id := range uint64(2) {
+		s.put(1, id+1, "acknowledged")
+		s.everyone()
+	}
+	entries := s.nodes[3].disk.entries
+	last := entries[len(entries)-1]
+	s.network = nil
+	s.forget(3)
+	s.tickOnce(1)
+	former := s.pick(1, 3, raftpb.MsgHeartbeat)[0]
+	require.Equal(t, last.GetIndex(), former.GetCommit())
+	restoring := &raftpb.Message{Type: raftpb.MsgApp.Enum(), From: new(uint64(2)), To: new(uint64(3)), Term: new(last.GetTerm() + 1),
+		Index: new(last.GetIndex() - 1), LogTerm: last.Term, Entries: []*raftpb.Entry{last}, Commit: last.Index}
+	effects := s.nodes[3].node.Step(Event{Kind: EventReceive, Message: restoring}, Event{Kind: EventReceive, Message: former})
+	require.Len(t, effects.Appends, 1)
+	require.False(t, effects.Appends[0].Lost)
+	require.Len(t, effects.Appends[0].Entries, 1)
+}
