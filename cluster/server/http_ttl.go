@@ -76,6 +76,7 @@ func (x *exchange) revokeIfUnused(l ownLease, put *cluster.Reply) {
 		if r.Revision <= l.revision {
 			x.submitForKey(kv.Command{Kind: kv.RevokeLease, Lease: l.id})
 		}
+	case r.Replayed: // the store may be about to forget the request key, after which a copy can succeed
 	case done && r.Status == kv.ConditionFailed, !l.shared && (done || put.Outcome == cluster.Refused):
 		x.s.giveUpLease(l.id)
 	}

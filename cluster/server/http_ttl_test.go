@@ -60,6 +60,9 @@ func TestRepeatedPutWithTTL(t *testing.T) {
 		g.node.write("a", "taken")
 		put(g, "1h", http.StatusPreconditionFailed)
 		eventually(t, "it is revoked", func() bool { return g.node.Machine().LeaseCount() == 0 })
+		put(g, "1h", http.StatusPreconditionFailed)
+		require.Equal(t, http.StatusOK, status(g, "GET /leases"))
+		require.Equal(t, 1, g.node.Machine().LeaseCount(), "that of a copy stays: a later copy may use it")
 	})
 	t.Run("another ttl is another request", func(t *testing.T) {
 		g := start(t, nil)
