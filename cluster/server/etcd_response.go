@@ -28,6 +28,7 @@ const etcdSmallEventBytesMax = 4 << 20
 // etcdAnswer is a largeAnswer of etcd's API.
 type etcdAnswer struct {
 	untaken
+	call    context.Context
 	message any // *etcd.Page or protobuf.Message
 	size    int
 }
@@ -66,11 +67,16 @@ func (s *Server) etcdResponse(ctx context.Context, response any) (any, error) {
 			return nil, s.failOrContext(ctx, incomingOf(ctx).method, refusal, 0)
 		}
 	}
-	late := time.AfterFunc(s.o.BodyTimeout, s.cutting(ctx))
-	return &etcdAnswer{untaken{mem.DefaultBufferPool(), untilSent(ctx, func() {
+	cut := s.cutting(ctx)
+	late := time.AfterFunc(s.o.BodyTimeout, func() {
+		cut()
+		release() // also if gRPC never encoded it
+	})
+	sent := func() {
 		late.Stop()
 		release()
-	})}, response, size}, nil
+	}
+	return &etcdAnswer{untaken{mem.DefaultBufferPool(), sent}, ctx, response, size}, nil
 }
 
 func (a *etcdAnswer) marshal() (_ mem.BufferSlice, err error) {
@@ -85,6 +91,7 @@ func (a *etcdAnswer) marshal() (_ mem.BufferSlice, err error) {
 		a.Put(buffer)
 		return nil, err
 	}
+	a.sent = untilSent(a.call, a.sent) // not before: encoding takes the memory, even for a call that was canceled
 	return mem.BufferSlice{mem.NewBuffer(buffer, a)}, nil
 }
 

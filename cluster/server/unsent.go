@@ -5,7 +5,7 @@ import (
 	"sync"
 )
 
-// unsent are the large answers that gRPC holds for a connection. It returns their buffers once they are written, but not reliably if the client resets the
+// unsent are the large answers that gRPC holds for a connection. It returns their buffers once they are written, but not reliably if either side resets the
 // stream or the connection closes. Such an answer would count against its client and the node's memory permanently, so these two events release it as well.
 type unsent struct {
 	mu       sync.Mutex
@@ -48,10 +48,18 @@ func (u *unsent) add(stream uint32, release func()) (sent func()) {
 	}
 }
 
+// reset is for a stream that the client has reset.
 func (u *unsent) reset(stream uint32) {
 	u.mu.Lock()
 	defer u.mu.Unlock()
 	u.lastReset = stream
+	u.drop(stream)
+}
+
+// aborted is for a stream that gRPC itself has reset, such as at its deadline.
+func (u *unsent) aborted(stream uint32) {
+	u.mu.Lock()
+	defer u.mu.Unlock()
 	u.drop(stream)
 }
 

@@ -5,6 +5,7 @@ import (
 	"bytes"
 	"context"
 	"io"
+	"net"
 	"strings"
 	"testing"
 
@@ -29,7 +30,10 @@ func TestAClosedConnectionHoldsNoBatches(t *testing.T) {
 // gRPC loses the buffer of an answer that meets the reset of its stream. The connection was then cut, as if its client did not read.
 func TestAResetReleasesTheAnswersOfItsStream(t *testing.T) {
 	var wire bytes.Buffer
-	f := &frames{in: bufio.NewReader(&wire), opened: 3}
+	conn, client := net.Pipe()
+	defer conn.Close()
+	go io.Copy(io.Discard, client)
+	f := &frames{Conn: conn, in: bufio.NewReader(&wire), opened: 3}
 	var released []uint32
 	answer := func(stream uint32) (sent func()) {
 		return untilSent(&incoming{Context: context.Background(), frames: f, stream: stream}, func() { released = append(released, stream) })
@@ -44,6 +48,8 @@ func TestAResetReleasesTheAnswersOfItsStream(t *testing.T) {
 	require.Equal(t, []uint32{1}, released)
 	answer(1)
 	require.Equal(t, []uint32{1, 1}, released, "also one that comes before gRPC has handled the reset")
+	require.NoError(t, http2.NewFramer(f, nil).WriteRSTStream(3, http2.ErrCodeCancel))
+	require.Equal(t, []uint32{1, 1, 3}, released, "the server resets a stream at its deadline")
 	first()
 	other()
 	require.Equal(t, []uint32{1, 1, 3}, released, "each once")

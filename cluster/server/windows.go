@@ -52,6 +52,9 @@ func (f *frames) Write(p []byte) (int, error) {
 			written = i
 			continue
 		}
+		if http2.FrameType(frame[3]) == http2.FrameRSTStream {
+			f.unsent.aborted(binary.BigEndian.Uint32(frame[5:]))
+		}
 		size := frameHeaderBytes + (int(frame[0])<<16 | int(binary.BigEndian.Uint16(frame[1:])))
 		here := min(size, len(frame))
 		o.rest = size - here
