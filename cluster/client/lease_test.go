@@ -36,7 +36,7 @@ func TestLeasesAreKeptAliveTogether(t *testing.T) {
 	c, ctx := connect(t, f, func(c *Config) { c.clock, c.AttemptTimeout = now.Load, patience }), within(t, patience)
 	var all []*Lease
 	for range 50 {
-		l, err := c.Grant(ctx, 900*time.Millisecond)
+		l, err := c.Grant(ctx, 900*time.Second)
 		require.NoError(t, err)
 		l.KeepAlive()
 		all = append(all, l)
@@ -44,7 +44,7 @@ func TestLeasesAreKeptAliveTogether(t *testing.T) {
 	const rounds = 3
 	full := all[0].Left()
 	for range rounds {
-		now.Add(int64(400 * time.Millisecond))
+		now.Add(int64(400 * time.Second))
 		require.Eventually(t, func() bool {
 			return !slices.ContainsFunc(all, func(l *Lease) bool { return l.Left() < full })
 		}, patience, 10*time.Millisecond)
