@@ -65,6 +65,8 @@ func (n *Node) leaveToHealthyDisks() {
 	}
 	to, quorate := n.healthyVoter()
 	switch {
+	case !quorate && n.withholdsEntries(n.term):
+		n.stepDown() // no voter can show a working disk, and reads wait for those entries, too
 	case !quorate:
 	case to != 0 && len(n.offered) < hangOffersMax:
 		n.offered = append(n.offered, to)

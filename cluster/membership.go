@@ -301,7 +301,11 @@ func (n *Node) leavesEvenly(c *MemberChange) bool {
 // voters. It may be one whose removal this node forgot when it lost power, and which must not get entries after that: see leavesEvenly.
 func (n *Node) mustBeDurableFirst(m *raftpb.Message) bool {
 	entries := len(m.GetEntries())
-	return m.GetType() == raftpb.MsgApp && entries > 0 && n.applies.term != m.GetTerm() && m.GetIndex()+uint64(entries) > n.log.last() && n.members.voters()%2 == 0
+	return m.GetType() == raftpb.MsgApp && entries > 0 && m.GetIndex()+uint64(entries) > n.log.last() && n.withholdsEntries(m.GetTerm())
+}
+
+func (n *Node) withholdsEntries(term uint64) bool {
+	return n.applies.term != term && n.members.voters()%2 == 0
 }
 
 // applyConfChange applies a committed change of the membership. One that does not fit any more changes nothing, on any node.

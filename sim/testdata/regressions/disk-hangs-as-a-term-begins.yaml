@@ -1,0 +1,486 @@
+# Once showed: with an even number of voters, a leader whose disk hung before its first entry was durable sent it to no one, and led permanently.
+version: 1
+seed: 4285983439
+profile: etcd
+nodes: 6
+spares: 2
+safety: 60s
+liveness: 74.6265s
+node:
+  tick: 100ms
+  election_ticks: 10
+  heartbeat_ticks: 2
+  request_ticks: 50
+  entry_bytes: 200
+  entry_commands: 1
+  message_bytes: 1
+  inflight: 1
+  pending: 5
+  maintain_steps: 1
+  data_bytes: 500
+  snapshot_entries: 1000
+  tail_entries: 50
+  segment_bytes: 1024
+  sessions_max: 3
+network:
+  latency_min: 500us
+  latency_max: 5ms
+  duplicate_ppm: 1000
+  ordered: true
+disk:
+  sync_min: 100us
+  sync_max: 10ms
+clients:
+  count: 8
+  pipeline: 4
+  sessions: true
+  attempt: 500ms
+  deadline: 10s
+  padding: 1000
+  padding_every: 2
+  holders: 1
+  controllers: 1
+  etcd_watchers: 3
+faults:
+  - {at: 3.179426s, for: 5.962107s, do: crash-at, node: leader, op: syncdir, nth: 1}
+  - {at: 3.969147s, for: 935.011ms, do: pause, node: leader}
+  - {at: 5.763171s, for: 1.848732s, do: disk-slow, node: "3", latency: 175.239ms}
+  - {at: 10.993676s, for: 5.047461s, do: crash-at, node: "5", op: persisted, nth: 1}
+  - {at: 14.803859s, when: logs-change, for: 2.105048s, do: pause, node: itself}
+  - {at: 18.621434s, for: 452.143ms, do: crash-all}
+  - {at: 20.493684s, for: 3.391987s, do: crash, node: leader}
+  - {at: 21.184727s, for: 6.777765s, do: rot, node: leader, part: tail}
+  - {at: 26.270142s, for: 1.372559s, do: deaf, node: leader}
+  - {at: 27.321255s, for: 118.421ms, do: disk-full, node: rising}
+  - {at: 27.419064s, for: 58.3ms, do: crash-all}
+  - {at: 30.779293s, for: 1.710295s, do: pause, node: leader}
+  - {at: 40.199613s, when: applies-change, for: 397.068ms, do: isolate, node: itself}
+  - {at: 42.933485s, for: 152.692ms, do: suspend, node: leader}
+  - {at: 45.520816s, for: 3.068593s, do: crash-all}
+  - {at: 48.778766s, for: 2.127141s, do: crash, node: leader}
+  - {at: 49.08245s, for: 1.352515s, do: busy, node: follower}
+  - {at: 51.044411s, do: disk-hang, node: follower, stays: true}
+operations:
+  - {at: 1.075873s, client: 6, do: list, key: k1, number: 174}
+  - {at: 1.438072s, client: 1, do: put, key: k1, number: 7}
+  - {at: 1.797551s, client: 8, do: add, node: 8, number: 405}
+  - {at: 1.81276s, client: 2, do: put-if-absent, key: k1, number: 150}
+  - {at: 2.008324s, client: 2, do: swap, key: k1, number: 297}
+  - {at: 4.344092s, client: 2, do: get-stale, key: k1, node: 2, number: 97}
+  - {at: 4.378064s, client: 8, do: txn, key: k1, number: 208}
+  - {at: 4.721192s, client: 8, do: get-stale, key: k1, node: 1, number: 201}
+  - {at: 5.441706s, client: 4, do: get-at, key: k1, node: 2, number: 248}
+  - {at: 5.972502s, client: 8, do: txn, key: k1, number: 20}
+  - {at: 5.974949s, client: 4, do: get, key: k1, number: 251}
+  - {at: 6.307242s, client: 5, do: get, key: k1, number: 317}
+  - {at: 6.318093s, client: 7, do: get, key: k1, number: 335}
+  - {at: 6.935261s, client: 1, do: put, key: k1, number: 190}
+  - {at: 7.031607s, client: 4, do: transfer, node: 4, number: 409}
+  - {at: 7.164333s, client: 5, do: put, key: k1, number: 210}
+  - {at: 7.249753s, client: 7, do: put, key: k1, number: 334}
+  - {at: 7.716101s, client: 8, do: swap, key: k1, number: 35}
+  - {at: 8.733987s, client: 7, do: get, key: k1, number: 57}
+  - {at: 9.093014s, client: 8, do: swap, key: k1, number: 68}
+  - {at: 9.459827s, client: 6, do: get-at, key: k1, node: 3, number: 81}
+  - {at: 10.464897s, client: 7, do: put, key: k1, number: 357}
+  - {at: 11.090748s, client: 8, do: promote, node: 8, number: 407}
+  - {at: 11.172481s, client: 1, do: put, key: k1, number: 148}
+  - {at: 11.305213s, client: 6, do: add, node: 7, number: 419}
+  - {at: 11.305213s, client: 3, do: add, node: 8, number: 420}
+  - {at: 11.699775s, client: 5, do: promote, node: 8, number: 406}
+  - {at: 11.877092s, client: 2, do: transfer, node: 3, number: 411}
+  - {at: 12.407919s, client: 2, do: put-if-absent, key: k1, number: 278}
+  - {at: 12.928533s, client: 8, do: get, key: k1, number: 254}
+  - {at: 13.574783s, client: 8, do: put, key: k1, number: 199}
+  - {at: 13.884244s, client: 8, do: put, key: k1, number: 51}
+  - {at: 13.928489s, client: 5, do: remove, node: 8, number: 423}
+  - {at: 13.936902s, client: 8, do: promote, node: 7, number: 421}
+  - {at: 14.339461s, client: 2, do: get-at, key: k1, target: deposed, number: 188}
+  - {at: 14.363146s, client: 3, do: get-at, key: k1, target: leader, number: 378}
+  - {at: 14.411814s, client: 1, do: get, key: k1, number: 354}
+  - {at: 14.462293s, client: 3, do: put, key: k1, number: 79}
+  - {at: 14.477584s, client: 1, do: put-if-absent, key: k1, number: 67}
+  - {at: 14.599179s, client: 6, do: put, key: k1, number: 186}
+  - {at: 15.137112s, client: 2, do: get, key: k1, number: 395}
+  - {at: 15.156985s, client: 3, do: get-at, key: k1, node: 5, number: 329}
+  - {at: 15.244309s, client: 1, do: put, key: k1, number: 4}
+  - {at: 15.24733s, client: 3, do: put, key: k1, target: leader, number: 260}
+  - {at: 15.311796s, client: 1, do: swap, key: k1, target: leader, number: 173}
+  - {at: 15.366005s, client: 2, do: get-at, key: k1, target: deposed, number: 24}
+  - {at: 15.50112s, client: 7, do: put, key: k1, target: leader, number: 161}
+  - {at: 15.732322s, client: 2, do: get-at, key: k1, target: leader, number: 207}
+  - {at: 15.887624s, client: 3, do: put, key: k1, target: leader, number: 346}
+  - {at: 15.9092s, client: 4, do: txn, key: k1, target: leader, number: 342}
+  - {at: 15.972172s, client: 8, do: swap, key: k1, target: leader, number: 163}
+  - {at: 16.003416s, client: 4, do: put, key: k1, target: leader, number: 285}
+  - {at: 16.128432s, client: 7, do: txn, key: k1, number: 52}
+  - {at: 16.138568s, client: 7, do: swap, key: k1, number: 202}
+  - {at: 16.186093s, client: 4, do: get-at, key: k1, target: deposed, number: 394}
+  - {at: 16.205037s, client: 8, do: swap, key: k1, number: 390}
+  - {at: 16.234064s, client: 6, do: get-at, key: k1, target: deposed, number: 197}
+  - {at: 16.295352s, client: 8, do: txn, key: k1, target: leader, number: 15}
+  - {at: 16.310861s, client: 7, do: put-if-absent, key: k1, number: 141}
+  - {at: 16.345056s, client: 3, do: get-at, key: k1, target: deposed, number: 396}
+  - {at: 16.442133s, client: 5, do: promote, node: 8, number: 422}
+  - {at: 16.449166s, client: 5, do: list, key: k1, number: 171}
+  - {at: 16.452889s, client: 3, do: put, key: k1, number: 159}
+  - {at: 16.477655s, client: 7, do: get-at, key: k1, target: deposed, number: 5}
+  - {at: 16.47917s, client: 2, do: get-at, key: k1, target: deposed, number: 64}
+  - {at: 16.57908s, client: 1, do: delete-swap, key: k1, number: 359}
+  - {at: 16.698969s, client: 8, do: get-at, key: k1, target: deposed, number: 215}
+  - {at: 16.876499s, client: 3, do: get-at, key: k1, target: leader, number: 219}
+  - {at: 16.906855s, client: 7, do: txn, key: k1, number: 193}
+  - {at: 16.906953s, client: 3, do: put, key: k1, number: 222}
+  - {at: 16.948817s, client: 3, do: get, key: k1, number: 125}
+  - {at: 17.047052s, client: 1, do: get-at, key: k1, target: deposed, number: 380}
+  - {at: 17.140791s, client: 4, do: put, key: k1, target: leader, number: 370}
+  - {at: 17.186871s, client: 1, do: swap, key: k1, target: leader, number: 311}
+  - {at: 17.222634s, client: 5, do: get-at, key: k1, target: leader, number: 309}
+  - {at: 17.247804s, client: 8, do: put, key: k1, number: 203}
+  - {at: 17.302562s, client: 1, do: put, key: k1, target: leader, number: 375}
+  - {at: 17.341595s, client: 4, do: swap, key: k1, number: 105}
+  - {at: 17.365944s, client: 6, do: put-if-absent, key: k1, number: 198}
+  - {at: 17.396668s, client: 8, do: put, key: k1, target: leader, number: 46}
+  - {at: 17.473482s, client: 1, do: get, key: k1, number: 13}
+  - {at: 17.473622s, client: 8, do: txn, key: k1, number: 350}
+  - {at: 17.522731s, client: 4, do: put, key: k1, target: leader, number: 102}
+  - {at: 17.524562s, client: 2, do: put, key: k1, number: 55}
+  - {at: 17.569456s, client: 2, do: get-at, key: k1, target: leader, number: 376}
+  - {at: 17.58367s, client: 7, do: get-at, key: k1, target: deposed, number: 340}
+  - {at: 17.590592s, client: 3, do: put, key: k1, target: leader, number: 107}
+  - {at: 17.61837s, client: 2, do: put, key: k1, target: leader, number: 110}
+  - {at: 17.657655s, client: 8, do: put-if-absent, key: k1, target: leader, number: 53}
+  - {at: 17.676171s, client: 1, do: get-at, key: k1, node: 3, number: 292}
+  - {at: 17.703332s, client: 8, do: put, key: k1, number: 271}
+  - {at: 17.789771s, client: 3, do: get-at, key: k1, node: 2, number: 324}
+  - {at: 17.797722s, client: 7, do: swap, key: k1, target: leader, number: 33}
+  - {at: 17.862844s, client: 8, do: put, key: k1, target: leader, number: 137}
+  - {at: 17.872494s, client: 6, do: txn, key: k1, number: 181}
+  - {at: 17.924901s, client: 4, do: get-at, key: k1, target: leader, number: 397}
+  - {at: 18.004429s, client: 3, do: get, key: k1, number: 123}
+  - {at: 18.018737s, client: 8, do: put, key: k1, number: 58}
+  - {at: 18.022912s, client: 7, do: put, key: k1, target: leader, number: 299}
+  - {at: 18.025618s, client: 8, do: put-if-absent, key: k1, target: leader, number: 80}
+  - {at: 18.091109s, client: 6, do: txn, key: k1, target: leader, number: 73}
+  - {at: 18.256038s, client: 4, do: get-at, key: k1, target: deposed, number: 134}
+  - {at: 18.297784s, client: 2, do: get, key: k1, number: 209}
+  - {at: 18.542511s, client: 7, do: put, key: k1, number: 114}
+  - {at: 18.594629s, client: 2, do: put, key: k1, number: 272}
+  - {at: 18.662973s, client: 6, do: put, key: k1, number: 130}
+  - {at: 18.812373s, client: 5, do: put, key: k1, number: 284}
+  - {at: 18.836362s, client: 2, do: put, key: k1, number: 274}
+  - {at: 18.931178s, client: 7, do: swap, key: k1, target: leader, number: 337}
+  - {at: 19.039466s, client: 3, do: get-at, key: k1, target: deposed, number: 276}
+  - {at: 19.042361s, client: 2, do: get-at, key: k1, target: deposed, number: 17}
+  - {at: 19.340429s, client: 2, do: get, key: k1, number: 382}
+  - {at: 19.357553s, client: 8, do: get-at, key: k1, target: deposed, number: 122}
+  - {at: 19.493391s, client: 6, do: get-stale, key: k1, node: 1, number: 277}
+  - {at: 19.534435s, client: 2, do: get-at, key: k1, target: deposed, number: 392}
+  - {at: 19.587927s, client: 7, do: get-at, key: k1, target: leader, number: 121}
+  - {at: 19.670244s, client: 1, do: get-at, key: k1, target: deposed, number: 9}
+  - {at: 19.688338s, client: 6, do: get-at, key: k1, target: leader, number: 60}
+  - {at: 19.761197s, client: 7, do: get, key: k1, number: 243}
+  - {at: 19.802482s, client: 8, do: get, key: k1, number: 241}
+  - {at: 20.039846s, client: 1, do: get, key: k1, number: 300}
+  - {at: 20.064024s, client: 5, do: get, key: k1, number: 269}
+  - {at: 20.100003s, client: 4, do: get-at, key: k1, target: deposed, number: 228}
+  - {at: 20.188708s, client: 5, do: get-at, key: k1, target: deposed, number: 162}
+  - {at: 20.223807s, client: 3, do: put, key: k1, target: leader, number: 37}
+  - {at: 20.226776s, client: 8, do: get-at, key: k1, target: deposed, number: 341}
+  - {at: 20.278996s, client: 1, do: put, key: k1, number: 187}
+  - {at: 20.284051s, client: 5, do: get-at, key: k1, target: leader, number: 147}
+  - {at: 20.414141s, client: 5, do: get-at, key: k1, target: deposed, number: 338}
+  - {at: 20.462032s, client: 2, do: put, key: k1, target: leader, number: 76}
+  - {at: 20.624687s, client: 8, do: get-stale, key: k1, node: 2, number: 258}
+  - {at: 20.68738s, client: 4, do: txn, key: k1, number: 191}
+  - {at: 20.723777s, client: 4, do: get, key: k1, number: 255}
+  - {at: 20.756942s, client: 4, do: get-at, key: k1, target: deposed, number: 113}
+  - {at: 20.771042s, client: 2, do: get-at, key: k1, node: 4, number: 40}
+  - {at: 20.797976s, client: 5, do: put, key: k1, target: leader, number: 104}
+  - {at: 20.854146s, client: 1, do: put, key: k1, number: 225}
+  - {at: 20.952435s, client: 5, do: put, key: k1, number: 196}
+  - {at: 20.994247s, client: 7, do: put, key: k1, target: leader, number: 302}
+  - {at: 21.052747s, client: 8, do: get-stale, key: k1, node: 8, number: 62}
+  - {at: 21.081603s, client: 8, do: get-at, key: k1, target: leader, number: 192}
+  - {at: 21.117015s, client: 8, do: get-at, key: k1, target: deposed, number: 344}
+  - {at: 21.129852s, client: 5, do: txn, key: k1, target: leader, number: 3}
+  - {at: 21.351565s, client: 2, do: swap, key: k1, target: leader, number: 240}
+  - {at: 21.515443s, client: 7, do: transfer, node: 4, number: 410}
+  - {at: 21.529379s, client: 5, do: get-at, key: k1, node: 6, number: 66}
+  - {at: 21.607832s, client: 6, do: get-at, key: k1, target: deposed, number: 294}
+  - {at: 21.64244s, client: 7, do: put, key: k1, number: 270}
+  - {at: 21.712383s, client: 6, do: get, key: k1, number: 39}
+  - {at: 21.914317s, client: 3, do: get, key: k1, number: 327}
+  - {at: 21.935279s, client: 3, do: get, key: k1, number: 138}
+  - {at: 22.072276s, client: 1, do: swap, key: k1, target: leader, number: 262}
+  - {at: 22.089286s, client: 2, do: get-at, key: k1, target: deposed, number: 204}
+  - {at: 22.09622s, client: 6, do: put, key: k1, number: 273}
+  - {at: 22.115368s, client: 8, do: put, key: k1, number: 213}
+  - {at: 22.183403s, client: 6, do: put, key: k1, number: 23}
+  - {at: 22.21396s, client: 6, do: get-at, key: k1, target: deposed, number: 268}
+  - {at: 22.31417s, client: 3, do: put, key: k1, target: leader, number: 316}
+  - {at: 22.330705s, client: 8, do: list, key: k1, number: 44}
+  - {at: 22.49195s, client: 3, do: swap, key: k1, number: 116}
+  - {at: 22.502671s, client: 3, do: put, key: k1, target: leader, number: 320}
+  - {at: 22.729706s, client: 1, do: put, key: k1, target: leader, number: 26}
+  - {at: 22.853824s, client: 5, do: get-at, key: k1, target: deposed, number: 154}
+  - {at: 22.928632s, client: 4, do: swap, key: k1, target: leader, number: 238}
+  - {at: 23.072093s, client: 1, do: txn, key: k1, target: leader, number: 368}
+  - {at: 23.15953s, client: 3, do: get, key: k1, number: 242}
+  - {at: 23.239953s, client: 5, do: put, key: k1, number: 69}
+  - {at: 24.014711s, client: 5, do: get, key: k1, number: 372}
+  - {at: 24.791508s, client: 4, do: get, key: k1, number: 120}
+  - {at: 24.958984s, client: 6, do: list, key: k1, number: 119}
+  - {at: 25.292921s, client: 1, do: get, key: k1, number: 229}
+  - {at: 26.099582s, client: 1, do: put-if-absent, key: k1, number: 280}
+  - {at: 26.100577s, client: 8, do: get-at, key: k1, target: leader, number: 249}
+  - {at: 26.127318s, client: 2, do: get, key: k1, number: 74}
+  - {at: 26.16473s, client: 3, do: get-at, key: k1, target: deposed, number: 195}
+  - {at: 26.258115s, client: 2, do: put, key: k1, number: 332}
+  - {at: 26.288391s, client: 7, do: swap, key: k1, target: leader, number: 220}
+  - {at: 26.446604s, client: 5, do: get-at, key: k1, target: deposed, number: 369}
+  - {at: 26.612135s, client: 7, do: put, key: k1, number: 237}
+  - {at: 26.618404s, client: 1, do: put, key: k1, number: 112}
+  - {at: 26.713369s, client: 5, do: put, key: k1, number: 330}
+  - {at: 26.723804s, client: 3, do: get-at, key: k1, target: deposed, number: 362}
+  - {at: 26.740845s, client: 8, do: put, key: k1, target: leader, number: 236}
+  - {at: 26.813509s, client: 3, do: get-at, key: k1, target: deposed, number: 356}
+  - {at: 26.853676s, client: 4, do: put, key: k1, number: 227}
+  - {at: 26.884186s, client: 2, do: put, key: k1, target: leader, number: 72}
+  - {at: 26.900879s, client: 5, do: get-at, key: k1, target: leader, number: 217}
+  - {at: 26.930084s, client: 6, do: put, key: k1, number: 78}
+  - {at: 27.031894s, client: 6, do: put, key: k1, target: leader, number: 172}
+  - {at: 27.090667s, client: 5, do: get-at, key: k1, node: 6, number: 166}
+  - {at: 27.098783s, client: 5, do: put, key: k1, target: leader, number: 98}
+  - {at: 27.104363s, client: 1, do: get-at, key: k1, node: 2, number: 287}
+  - {at: 27.343138s, client: 6, do: put, key: k1, target: leader, number: 266}
+  - {at: 27.441018s, client: 1, do: get, key: k1, number: 355}
+  - {at: 27.465814s, client: 2, do: get-at, key: k1, target: deposed, number: 143}
+  - {at: 27.470372s, client: 6, do: list, key: k1, number: 14}
+  - {at: 27.695061s, client: 8, do: put, key: k1, number: 307}
+  - {at: 27.71158s, client: 8, do: put, key: k1, target: leader, number: 155}
+  - {at: 27.857599s, client: 8, do: get-at, key: k1, target: deposed, number: 205}
+  - {at: 28.097206s, client: 1, do: put, key: k1, number: 364}
+  - {at: 28.115996s, client: 8, do: list, key: k1, number: 59}
+  - {at: 28.128367s, client: 3, do: get-at, key: k1, target: leader, number: 296}
+  - {at: 28.130978s, client: 2, do: txn, key: k1, number: 373}
+  - {at: 28.206666s, client: 6, do: delete-swap, key: k1, number: 124}
+  - {at: 28.223166s, client: 2, do: put, key: k1, number: 383}
+  - {at: 28.291162s, client: 1, do: get-stale, key: k1, node: 8, number: 293}
+  - {at: 28.434772s, client: 4, do: get-stale, key: k1, node: 1, number: 146}
+  - {at: 28.507559s, client: 2, do: swap, key: k1, target: leader, number: 239}
+  - {at: 28.587888s, client: 4, do: get, key: k1, number: 131}
+  - {at: 28.623137s, client: 3, do: get-at, key: k1, node: 7, number: 156}
+  - {at: 28.730938s, client: 1, do: get-at, key: k1, target: leader, number: 358}
+  - {at: 28.826409s, client: 7, do: get-at, key: k1, target: deposed, number: 175}
+  - {at: 28.852668s, client: 8, do: swap, key: k1, target: leader, number: 10}
+  - {at: 28.854173s, client: 3, do: put, key: k1, number: 100}
+  - {at: 28.87024s, client: 4, do: get-at, key: k1, target: deposed, number: 106}
+  - {at: 28.924019s, client: 5, do: get-at, key: k1, node: 5, number: 54}
+  - {at: 28.934145s, client: 7, do: get, key: k1, number: 245}
+  - {at: 29.02155s, client: 6, do: get-at, key: k1, node: 4, number: 328}
+  - {at: 29.230016s, client: 3, do: put, key: k1, target: leader, number: 379}
+  - {at: 29.276925s, client: 1, do: txn, key: k1, number: 234}
+  - {at: 29.33327s, client: 2, do: get-at, key: k1, target: deposed, number: 151}
+  - {at: 29.381747s, client: 1, do: put, key: k1, target: leader, number: 275}
+  - {at: 29.386359s, client: 8, do: put, key: k1, number: 182}
+  - {at: 29.40169s, client: 4, do: get, key: k1, number: 323}
+  - {at: 29.451234s, client: 7, do: put-if-absent, key: k1, target: leader, number: 29}
+  - {at: 29.459825s, client: 8, do: put, key: k1, target: leader, number: 142}
+  - {at: 29.52805s, client: 4, do: put, key: k1, target: leader, number: 223}
+  - {at: 29.538432s, client: 5, do: get, key: k1, number: 118}
+  - {at: 29.548494s, client: 2, do: put, key: k1, number: 12}
+  - {at: 29.56956s, client: 5, do: get-at, key: k1, node: 4, number: 289}
+  - {at: 29.574277s, client: 1, do: put, key: k1, target: leader, number: 315}
+  - {at: 29.684923s, client: 5, do: put-if-absent, key: k1, target: leader, number: 265}
+  - {at: 29.748471s, client: 8, do: list, key: k1, number: 314}
+  - {at: 29.769485s, client: 7, do: get-at, key: k1, target: deposed, number: 145}
+  - {at: 29.801325s, client: 4, do: delete-swap, key: k1, number: 49}
+  - {at: 29.817472s, client: 2, do: put-if-absent, key: k1, number: 381}
+  - {at: 29.842265s, client: 7, do: get-at, key: k1, target: leader, number: 127}
+  - {at: 29.877504s, client: 3, do: put, key: k1, number: 126}
+  - {at: 30.0232s, client: 7, do: swap, key: k1, target: leader, number: 8}
+  - {at: 30.075247s, client: 8, do: add, node: 7, number: 401}
+  - {at: 30.07919s, client: 5, do: swap, key: k1, target: leader, number: 246}
+  - {at: 30.081627s, client: 5, do: put, key: k1, number: 28}
+  - {at: 30.223226s, client: 1, do: put-if-absent, key: k1, target: leader, number: 263}
+  - {at: 30.229575s, client: 1, do: swap, key: k1, target: leader, number: 6}
+  - {at: 30.273389s, client: 7, do: get-at, key: k1, target: leader, number: 179}
+  - {at: 30.339837s, client: 4, do: get-at, key: k1, target: deposed, number: 319}
+  - {at: 30.372882s, client: 3, do: get-at, key: k1, target: deposed, number: 95}
+  - {at: 30.389157s, client: 3, do: delete-swap, key: k1, target: leader, number: 21}
+  - {at: 30.481874s, client: 4, do: put, key: k1, number: 86}
+  - {at: 31.933615s, client: 2, do: swap, key: k1, number: 322}
+  - {at: 32.160097s, client: 5, do: get, key: k1, number: 178}
+  - {at: 32.83002s, client: 3, do: delete-swap, key: k1, number: 117}
+  - {at: 33.077178s, client: 8, do: get, key: k1, number: 348}
+  - {at: 33.265681s, client: 8, do: get-at, key: k1, node: 1, number: 41}
+  - {at: 34.77914s, client: 1, do: put, key: k1, number: 318}
+  - {at: 34.953602s, client: 2, do: swap, key: k1, number: 27}
+  - {at: 34.976443s, client: 3, do: list, key: k1, number: 1}
+  - {at: 36.17251s, client: 1, do: get, key: k1, number: 393}
+  - {at: 36.589308s, client: 8, do: add, node: 7, number: 412}
+  - {at: 36.589308s, client: 4, do: add, node: 8, number: 413}
+  - {at: 36.916122s, client: 5, do: txn, key: k1, number: 312}
+  - {at: 37.477861s, client: 4, do: put-if-absent, key: k1, number: 398}
+  - {at: 38.208599s, client: 8, do: promote, node: 7, number: 403}
+  - {at: 38.274225s, client: 1, do: promote, node: 7, number: 402}
+  - {at: 38.335931s, client: 3, do: delete-swap, key: k1, number: 326}
+  - {at: 39.651882s, client: 5, do: get-at, key: k1, target: deposed, number: 34}
+  - {at: 39.66063s, client: 6, do: get, key: k1, number: 89}
+  - {at: 39.670751s, client: 5, do: txn, key: k1, number: 128}
+  - {at: 39.674165s, client: 4, do: get-at, key: k1, target: deposed, number: 386}
+  - {at: 39.707479s, client: 5, do: get-at, key: k1, node: 5, number: 165}
+  - {at: 39.729503s, client: 7, do: put, key: k1, target: leader, number: 282}
+  - {at: 39.789293s, client: 2, do: put, key: k1, target: leader, number: 216}
+  - {at: 39.857755s, client: 3, do: get-at, key: k1, target: deposed, number: 331}
+  - {at: 39.925372s, client: 5, do: get-at, key: k1, target: leader, number: 108}
+  - {at: 39.952915s, client: 1, do: get, key: k1, number: 19}
+  - {at: 40.00434s, client: 5, do: put-if-absent, key: k1, target: leader, number: 345}
+  - {at: 40.023148s, client: 8, do: get, key: k1, number: 231}
+  - {at: 40.045224s, client: 1, do: put, key: k1, number: 304}
+  - {at: 40.061162s, client: 3, do: get-stale, key: k1, node: 7, number: 226}
+  - {at: 40.090366s, client: 7, do: put, key: k1, number: 399}
+  - {at: 40.180865s, client: 3, do: get-at, key: k1, target: deposed, number: 363}
+  - {at: 40.294608s, client: 3, do: get, key: k1, number: 18}
+  - {at: 40.365959s, client: 4, do: swap, key: k1, number: 257}
+  - {at: 40.433852s, client: 2, do: get-at, key: k1, target: leader, number: 218}
+  - {at: 40.436023s, client: 2, do: get-at, key: k1, node: 4, number: 38}
+  - {at: 40.613443s, client: 3, do: get-at, key: k1, target: leader, number: 157}
+  - {at: 40.666723s, client: 1, do: put, key: k1, number: 184}
+  - {at: 40.67813s, client: 1, do: promote, node: 7, number: 417}
+  - {at: 40.678506s, client: 8, do: get-at, key: k1, node: 1, number: 91}
+  - {at: 40.731767s, client: 1, do: delete-swap, key: k1, target: leader, number: 367}
+  - {at: 40.771763s, client: 2, do: put, key: k1, number: 152}
+  - {at: 40.846768s, client: 6, do: remove, node: 7, number: 404}
+  - {at: 40.849918s, client: 2, do: put-if-absent, key: k1, number: 132}
+  - {at: 40.943999s, client: 1, do: get-at, key: k1, target: deposed, number: 365}
+  - {at: 40.971289s, client: 6, do: get-at, key: k1, target: deposed, number: 36}
+  - {at: 41.013545s, client: 5, do: get-at, key: k1, target: leader, number: 22}
+  - {at: 41.024039s, client: 1, do: swap, key: k1, number: 347}
+  - {at: 41.044329s, client: 5, do: get, key: k1, number: 47}
+  - {at: 41.045966s, client: 4, do: put, key: k1, number: 387}
+  - {at: 41.085646s, client: 1, do: remove, node: 7, number: 415}
+  - {at: 41.23287s, client: 3, do: list, key: k1, number: 87}
+  - {at: 41.327495s, client: 4, do: swap, key: k1, number: 99}
+  - {at: 41.492897s, client: 7, do: put, key: k1, target: leader, number: 212}
+  - {at: 41.508736s, client: 6, do: get-stale, key: k1, node: 4, number: 94}
+  - {at: 41.623709s, client: 3, do: promote, node: 8, number: 414}
+  - {at: 41.817992s, client: 4, do: txn, key: k1, target: leader, number: 339}
+  - {at: 41.830261s, client: 4, do: put, key: k1, target: leader, number: 11}
+  - {at: 41.832058s, client: 5, do: list, key: k1, number: 214}
+  - {at: 41.834754s, client: 6, do: put, key: k1, number: 230}
+  - {at: 41.938053s, client: 3, do: list, key: k1, number: 371}
+  - {at: 41.940127s, client: 1, do: get-at, key: k1, node: 7, number: 336}
+  - {at: 42.130161s, client: 4, do: get-at, key: k1, target: leader, number: 96}
+  - {at: 42.136555s, client: 1, do: get-at, key: k1, target: deposed, number: 50}
+  - {at: 42.150607s, client: 3, do: get-at, key: k1, target: deposed, number: 351}
+  - {at: 42.25848s, client: 4, do: list, key: k1, number: 63}
+  - {at: 42.266989s, client: 5, do: get-at, key: k1, target: deposed, number: 85}
+  - {at: 42.275439s, client: 5, do: get, key: k1, number: 129}
+  - {at: 42.323995s, client: 4, do: get-at, key: k1, node: 5, number: 261}
+  - {at: 42.338973s, client: 3, do: txn, key: k1, number: 349}
+  - {at: 42.418301s, client: 8, do: delete-swap, key: k1, target: leader, number: 244}
+  - {at: 42.456166s, client: 1, do: get-at, key: k1, target: deposed, number: 325}
+  - {at: 42.476425s, client: 4, do: get, key: k1, number: 233}
+  - {at: 42.52903s, client: 1, do: promote, node: 7, number: 418}
+  - {at: 42.530291s, client: 2, do: put, key: k1, number: 42}
+  - {at: 42.549768s, client: 4, do: put, key: k1, target: leader, number: 61}
+  - {at: 42.640322s, client: 4, do: swap, key: k1, number: 185}
+  - {at: 42.695459s, client: 2, do: promote, node: 7, number: 416}
+  - {at: 42.720998s, client: 1, do: delete-swap, key: k1, number: 385}
+  - {at: 42.899129s, client: 1, do: get-at, key: k1, node: 5, number: 264}
+  - {at: 42.990329s, client: 1, do: get-at, key: k1, target: deposed, number: 288}
+  - {at: 43.012701s, client: 1, do: put, key: k1, target: leader, number: 183}
+  - {at: 43.130523s, client: 7, do: get-at, key: k1, target: leader, number: 303}
+  - {at: 43.203156s, client: 4, do: get-at, key: k1, target: deposed, number: 90}
+  - {at: 43.264575s, client: 8, do: swap, key: k1, target: leader, number: 32}
+  - {at: 43.352797s, client: 2, do: get-at, key: k1, target: deposed, number: 235}
+  - {at: 43.359068s, client: 6, do: txn, key: k1, number: 374}
+  - {at: 43.542263s, client: 6, do: get-at, key: k1, target: deposed, number: 149}
+  - {at: 43.542962s, client: 6, do: get-at, key: k1, target: deposed, number: 384}
+  - {at: 43.549096s, client: 4, do: get-at, key: k1, target: deposed, number: 313}
+  - {at: 43.563052s, client: 7, do: put, key: k1, number: 389}
+  - {at: 43.565317s, client: 4, do: delete-swap, key: k1, number: 281}
+  - {at: 43.734206s, client: 7, do: put, key: k1, number: 153}
+  - {at: 44.52547s, client: 4, do: put, key: k1, number: 177}
+  - {at: 44.609855s, client: 5, do: get, key: k1, number: 160}
+  - {at: 46.318795s, client: 8, do: get, key: k1, number: 70}
+  - {at: 46.321044s, client: 3, do: get, key: k1, number: 83}
+  - {at: 46.429031s, client: 4, do: get-at, key: k1, node: 5, number: 301}
+  - {at: 46.659631s, client: 7, do: put, key: k1, number: 224}
+  - {at: 46.691214s, client: 3, do: put, key: k1, number: 306}
+  - {at: 46.696813s, client: 7, do: txn, key: k1, number: 30}
+  - {at: 46.833912s, client: 3, do: get-at, key: k1, target: leader, number: 25}
+  - {at: 46.843422s, client: 4, do: get, key: k1, number: 84}
+  - {at: 46.935723s, client: 1, do: get-at, key: k1, node: 1, number: 377}
+  - {at: 46.960724s, client: 1, do: put-if-absent, key: k1, number: 279}
+  - {at: 46.971066s, client: 7, do: put, key: k1, number: 333}
+  - {at: 46.992704s, client: 7, do: txn, key: k1, number: 352}
+  - {at: 47.085072s, client: 4, do: put, key: k1, number: 48}
+  - {at: 47.090735s, client: 2, do: txn, key: k1, number: 139}
+  - {at: 47.353939s, client: 2, do: get-at, key: k1, target: deposed, number: 135}
+  - {at: 47.499469s, client: 3, do: get-at, key: k1, target: deposed, number: 360}
+  - {at: 47.51562s, client: 3, do: put, key: k1, number: 250}
+  - {at: 47.537883s, client: 1, do: put-if-absent, key: k1, number: 305}
+  - {at: 47.608518s, client: 5, do: swap, key: k1, target: leader, number: 343}
+  - {at: 47.612702s, client: 4, do: get, key: k1, number: 388}
+  - {at: 47.617294s, client: 1, do: transfer, node: 4, number: 408}
+  - {at: 47.819083s, client: 2, do: put, key: k1, number: 111}
+  - {at: 47.823131s, client: 3, do: get, key: k1, number: 101}
+  - {at: 47.826479s, client: 5, do: get, key: k1, number: 291}
+  - {at: 47.89668s, client: 8, do: swap, key: k1, target: leader, number: 361}
+  - {at: 47.905398s, client: 8, do: txn, key: k1, number: 206}
+  - {at: 48.056605s, client: 6, do: txn, key: k1, target: leader, number: 82}
+  - {at: 48.099037s, client: 1, do: swap, key: k1, number: 133}
+  - {at: 48.439562s, client: 7, do: get-at, key: k1, target: leader, number: 283}
+  - {at: 48.484922s, client: 3, do: txn, key: k1, number: 170}
+  - {at: 48.550049s, client: 2, do: swap, key: k1, number: 92}
+  - {at: 48.632574s, client: 5, do: get-at, key: k1, node: 2, number: 308}
+  - {at: 48.694274s, client: 8, do: put, key: k1, target: leader, number: 65}
+  - {at: 48.708978s, client: 3, do: put, key: k1, number: 256}
+  - {at: 48.721898s, client: 3, do: get-at, key: k1, node: 2, number: 93}
+  - {at: 48.88754s, client: 4, do: put, key: k1, target: leader, number: 16}
+  - {at: 48.915149s, client: 5, do: put, key: k1, number: 353}
+  - {at: 48.918913s, client: 4, do: put, key: k1, number: 71}
+  - {at: 48.951507s, client: 4, do: get-at, key: k1, target: deposed, number: 194}
+  - {at: 49.035775s, client: 7, do: swap, key: k1, number: 75}
+  - {at: 49.379272s, client: 4, do: txn, key: k1, number: 77}
+  - {at: 49.44977s, client: 7, do: get-at, key: k1, target: leader, number: 45}
+  - {at: 49.476586s, client: 1, do: put, key: k1, number: 140}
+  - {at: 49.482616s, client: 1, do: put, key: k1, target: leader, number: 295}
+  - {at: 49.533199s, client: 6, do: swap, key: k1, target: leader, number: 2}
+  - {at: 49.560851s, client: 8, do: put, key: k1, number: 168}
+  - {at: 49.605143s, client: 4, do: put, key: k1, target: leader, number: 180}
+  - {at: 49.631727s, client: 8, do: get-at, key: k1, target: deposed, number: 290}
+  - {at: 49.719414s, client: 6, do: swap, key: k1, number: 103}
+  - {at: 49.724515s, client: 7, do: put, key: k1, number: 247}
+  - {at: 49.762111s, client: 4, do: get, key: k1, number: 286}
+  - {at: 49.798714s, client: 1, do: delete-swap, key: k1, number: 144}
+  - {at: 50.032567s, client: 4, do: put, key: k1, target: leader, number: 158}
+  - {at: 50.148712s, client: 5, do: get-at, key: k1, target: leader, number: 259}
+  - {at: 50.251162s, client: 5, do: get-at, key: k1, target: deposed, number: 43}
+  - {at: 50.362937s, client: 2, do: put, key: k1, target: leader, number: 253}
+  - {at: 50.457645s, client: 5, do: put, key: k1, target: leader, number: 136}
+  - {at: 50.799775s, client: 8, do: get-at, key: k1, target: deposed, number: 267}
+  - {at: 50.845687s, client: 3, do: get-at, key: k1, target: deposed, number: 221}
+  - {at: 51.051369s, client: 4, do: put, key: k1, target: leader, number: 88}
+  - {at: 51.051525s, client: 5, do: put-if-absent, key: k1, number: 169}
+  - {at: 51.14412s, client: 3, do: get-at, key: k1, target: deposed, number: 391}
+  - {at: 51.252385s, client: 1, do: swap, key: k1, target: leader, number: 31}
+  - {at: 51.275434s, client: 7, do: put, key: k1, number: 400}
+  - {at: 51.594057s, client: 1, do: txn, key: k1, number: 298}
+  - {at: 51.795697s, client: 2, do: get, key: k1, number: 189}
+  - {at: 52.467151s, client: 1, do: put, key: k1, number: 115}
+  - {at: 52.648998s, client: 3, do: get-at, key: k1, node: 5, number: 164}
+  - {at: 55.25542s, client: 8, do: list, key: k1, number: 109}
+  - {at: 55.850987s, client: 5, do: txn, key: k1, number: 200}
+  - {at: 56.706871s, client: 4, do: swap, key: k1, number: 56}
+  - {at: 56.865282s, client: 5, do: swap, key: k1, number: 167}
+  - {at: 57.011643s, client: 2, do: list, key: k1, number: 321}
+  - {at: 57.266765s, client: 3, do: get, key: k1, number: 252}
+  - {at: 57.322777s, client: 2, do: get, key: k1, number: 366}
+  - {at: 57.801689s, client: 2, do: put-if-absent, key: k1, number: 310}
+  - {at: 57.91706s, client: 8, do: list, key: k1, number: 211}
+  - {at: 57.990975s, client: 1, do: put, key: k1, number: 232}
+  - {at: 59.868457s, client: 5, do: get-at, key: k1, node: 4, number: 176}
