@@ -39,15 +39,16 @@ type process struct {
 	// exhausted counts the faults that leave it no file descriptor.
 	exhausted int
 	// What has happened to the directory, or will not end.
-	unborn  bool       // it is gone, and made at the next start
-	lost    bool       // what it held can't be counted on any more
-	swapped bool       // it is another node's
-	rot     *rot       // nil: none
-	sealed  bool       // its log was sealed, and nothing was written since
-	quiet   int64      // when the log is to be sealed if nothing is written until then; 0: it is sealed
-	forgot  *forgotten // nil: nothing
-	gone    []gone     // what was there before
-	away    plan.Kind  // the fault that stays for good
+	unborn       bool       // it is gone, and made at the next start
+	lost         bool       // what it held can't be counted on any more
+	swapped      bool       // it is another node's
+	rot          *rot       // nil: none
+	snapshotRots int        // how often a snapshot was damaged while it ran
+	sealed       bool       // its log was sealed, and nothing was written since
+	quiet        int64      // when the log is to be sealed if nothing is written until then; 0: it is sealed
+	forgot       *forgotten // nil: nothing
+	gone         []gone     // what was there before
+	away         plan.Kind  // the fault that stays for good
 
 	store   *storage.Store
 	replica *replica.Replica

@@ -134,6 +134,7 @@ func (f *faults) rotSnapshot(p *process) bool {
 	}
 	p.flip(r, 1+f.random().Below(255))
 	p.rot = r
+	p.snapshotRots++
 	p.w.probe(probeRotSnapshot)
 	return true
 }

@@ -74,6 +74,9 @@ func (w *World) undisturbed() []*process {
 	if w.now < w.network.echoes {
 		return nil
 	}
+	if l := w.leader(); l != nil && l.snapshotRots > 1 && l.rot != nil && l.rot.part == plan.PartSnapshot {
+		return nil // a node pauses before it replaces another damaged snapshot
+	}
 	var away [plan.NodesMax + plan.SparesMax + 1]bool
 	for i := range w.faults.undo {
 		switch w.plan.Faults[i].Do {
