@@ -1,6 +1,8 @@
 package sim
 
 import (
+	"bytes"
+	"iter"
 	"runtime"
 	"testing"
 
@@ -13,7 +15,7 @@ import (
 
 // Handlers run as coroutines: they must neither change a run nor outlive it.
 func TestEtcdClientsAreDeterministic(t *testing.T) {
-	goroutines, conflicts := runtime.NumGoroutine(), 0
+	before, conflicts := coroutines(), 0
 	for seed := uint64(1); seed <= 3; seed++ {
 		p := draw(t, seed, "etcd")
 		p.Clients.Controllers = 8
@@ -23,7 +25,17 @@ func TestEtcdClientsAreDeterministic(t *testing.T) {
 		conflicts += a.Probes["etcd: conflict"]
 	}
 	require.Positive(t, conflicts)
-	require.LessOrEqual(t, runtime.NumGoroutine(), goroutines)
+	require.Equal(t, before, coroutines())
+
+	_, stop := iter.Pull(func(func(int) bool) {})
+	defer stop()
+	require.Equal(t, before+1, coroutines(), "one that is left would be seen")
+}
+
+// coroutines leaves out other goroutines: the checker's workers may still be exiting when a run has returned.
+func coroutines() int {
+	stacks := make([]byte, 4<<20)
+	return bytes.Count(stacks[:runtime.Stack(stacks, true)], []byte("created by iter.Pull"))
 }
 
 func TestControllersCheckWhatTheyRead(t *testing.T) {
