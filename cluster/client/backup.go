@@ -70,12 +70,12 @@ func (d *download) run(ctx context.Context, address string, q *kvpb.BackupReques
 	if errors.Is(err, io.EOF) {
 		return nil
 	}
-	var told result
-	a := answerOfError(err, stream != nil, &told)
+	var refusal result
+	a := answerOfError(err, stream != nil, &refusal)
 	if status.Code(err) == codes.DataLoss {
 		a.Reason = policy.ReasonDamaged
 	}
-	return &RefusedError{Operation: "backup", Reason: a.Reason, Node: address, Message: told.message, Cause: ctx.Err()}
+	return &RefusedError{Operation: "backup", Reason: a.Reason, Node: address, Message: refusal.message, Cause: ctx.Err()}
 }
 
 func (d *download) take(r *kvpb.BackupResponse) error {

@@ -63,6 +63,7 @@
 //	server, watches.go       a watch ends with its caller's access                               TestWatchesEndWithAccess
 //	server, lease_access.go  who may see, renew, attach to and revoke a lease                    TestUsingALeaseNeedsAccessToItsKeys
 //	server, room.go          which large responses and events wait, and which client is cut off  TestABorrowerIsEvictedOnlyForOthers
+//	server, unsent.go        when a dropped response stops counting against its client           TestAResetReleasesTheAnswersOfItsStream
 //	server, http_ttl.go      a PUT with a ttl is a grant and a put                               TestPutWithTTL
 //	server, authorize.go     who may do what                                                     TestWhoMayDoWhatOnAPipeline
 //	server, rates.go         how many operations a client may send                               TestRateOfOneCaller

@@ -21,7 +21,7 @@ const etcdResponseBytesMax = 256 << 20
 // etcdEventBytesMax is how much the revisions that exceed a watcher's batch hold together while they are sent. etcd's clients expect each in one piece.
 const etcdEventBytesMax = 256 << 20
 
-// Revisions up to etcdSmallEventBytesMax have a room of that size to themselves, so that they never wait behind a huge one. The largest value fits, with
+// Revisions up to etcdSmallEventBytesMax share a second etcdEventBytesMax, so that they never wait behind a huge one. The largest value fits, with
 // the one that it replaces.
 const etcdSmallEventBytesMax = 4 << 20
 
