@@ -55,7 +55,7 @@ tls:
   # Authorities that may sign the certificates of nodes and clients (PEM file). Default: none.
   ca: ""
 
-  # Whether clients must present certificates; peers always must (none, optional or required). Default: optional.
+  # Whether clients must present certificates, as peers always must; on a network use required, or an access list (none, optional or required). Default: optional.
   client-certificates: optional
 
   # Oldest version of TLS that is accepted (1.3 or 1.2). Default: 1.3.

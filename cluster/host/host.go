@@ -230,6 +230,7 @@ func (h *Host) serverOptions(d Dependencies, registry *prometheus.Registry) serv
 		BodyTimeout: time.Duration(c.Server.BodyTimeout), IdleTimeout: time.Duration(c.Server.IdleTimeout),
 		KeyBytesMax: c.KV.KeyBytesMax, ValueBytesMax: int(c.KV.ValueBytesMax), SessionWindow: c.KV.SessionWindow, Limits: c.limits(),
 		AdminAddresses: c.adminAddresses(), EtcdAddresses: h.etcdAddresses(), Acquaintances: &h.acquaintances, AdminNames: c.adminNames(), Settings: d.Settings,
+		Warnings: c.securityWarnings(),
 	}
 }
 
@@ -344,6 +345,9 @@ func (h *Host) serve() error {
 		return err
 	}
 	h.log.Info("listening", "http", h.listeners.HTTP.Addr().String(), "grpc", h.listeners.GRPC.Addr().String(), "peer", h.listeners.Peer.Addr().String())
+	for _, warning := range h.config.securityWarnings() {
+		h.log.Warn(warning)
+	}
 	h.log.Info("open files are limited", "limit", h.descriptors.limit, "http-connections-max", h.descriptors.clients,
 		"grpc-connections-max", h.descriptors.clients, "peer-connections-max", h.descriptors.peers, "admin-connections-max", h.descriptors.admin)
 	if err := h.bringUp(); err != nil {

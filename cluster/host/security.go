@@ -38,6 +38,18 @@ func openSecurity(c *Config) (s security, err error) {
 	return s, nil
 }
 
+// securityWarnings reports a node that looks protected and is not. etcd requires clients'
+// certificates as soon as it has an authority for them, so its operators expect the same here.
+func (c *Config) securityWarnings() []string {
+	checksClients := c.TLS.ClientCertificates == "required" || c.Server.AccessFile != ""
+	exposed := c.EtcdAddress != "" || !loopback(c.HTTPAddress) || !loopback(c.GRPCAddress)
+	if !c.TLS.on() || checksClients || !exposed {
+		return nil
+	}
+	return []string{"TLS is on, but a client without a certificate may read and write all keys. " +
+		"Set tls.client-certificates to required, or set server.access-file."}
+}
+
 // forClients is what the addresses for clients speak; nil for plain text.
 func (s *security) forClients() *tls.Config {
 	if s.keyring == nil {

@@ -159,3 +159,29 @@ func TestWatchedFiles(t *testing.T) {
 	require.NoError(t, look(2))
 	require.False(t, w.failed.Load())
 }
+
+func TestANodeWarnsIfTLSAdmitsEveryClient(t *testing.T) {
+	for name, test := range map[string]struct {
+		change func(*Config)
+		warns  bool
+	}{
+		"loopback":      {func(c *Config) {}, false},
+		"only peers":    {func(c *Config) { c.PeerAddress = ":16801" }, false},
+		"HTTP":          {func(c *Config) { c.HTTPAddress = ":8081" }, true},
+		"gRPC":          {func(c *Config) { c.GRPCAddress = "10.0.0.1:9081" }, true},
+		"etcd":          {func(c *Config) { c.EtcdAddress = "127.0.0.1:2379" }, true},
+		"none is asked": {func(c *Config) { c.HTTPAddress, c.TLS.ClientCertificates = ":8081", "none" }, true},
+		"required":      {func(c *Config) { c.HTTPAddress, c.TLS.ClientCertificates = ":8081", "required" }, false},
+		"access list":   {func(c *Config) { c.HTTPAddress, c.Server.AccessFile = ":8081", "access.yaml" }, false},
+		"plain text":    {func(c *Config) { c.HTTPAddress, c.TLS.Certificate = ":8081", "" }, false},
+	} {
+		c := Default()
+		c.TLS.Certificate = "node.pem"
+		test.change(&c)
+		require.Equal(t, test.warns, len(c.securityWarnings()) > 0, name)
+	}
+
+	secure := withTLS(certificatetest.New(t))
+	g := newGroup(t, 1, func(c *Config) { secure(c); c.EtcdAddress = "127.0.0.1:0" }).start()
+	require.Contains(t, g.leader().statusPage(), "Set tls.client-certificates to required")
+}

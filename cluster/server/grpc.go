@@ -259,7 +259,7 @@ func (c clusterService) Status(context.Context, *kvpb.StatusRequest) (*kvpb.Stat
 		AppliedIndex: st.Applied, SnapshotIndex: st.Snapshot, Revision: stats.Revision, Keys: uint64(stats.Keys),
 		DataBytes: uint64(stats.DataBytes), DataBytesMax: uint64(st.DataBytesMax), Sessions: uint64(stats.Sessions),
 		Version: s.o.Version, Ready: s.unready() == "", Epoch: st.Epoch,
-		Leases: uint64(s.o.Backend.Machine().LeaseCount()), Watchers: uint64(watchers)}
+		Leases: uint64(s.o.Backend.Machine().LeaseCount()), Watchers: uint64(watchers), Warnings: s.o.Warnings}
 	for _, p := range st.Peers {
 		r.Peers = append(r.Peers, &kvpb.PeerProgress{Node: p.ID, State: p.State, Match: p.Match, Next: p.Next,
 			RecentActive: p.RecentActive, Learner: p.Learner})

@@ -55,6 +55,8 @@ type Options struct {
 	AdminNames []string
 	// Settings are shown on the status page. Whoever fills them in leaves secrets out. Default none.
 	Settings []statuspage.Setting
+	// Warnings about the configuration appear in Status and on the status page. Default none.
+	Warnings []string
 
 	// RequestTimeout bounds how long an operation waits for its outcome; a gRPC client's earlier deadline wins.
 	// Default 10 s. Too short: slow writes are told as unknown though they take effect.

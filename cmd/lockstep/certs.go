@@ -3,6 +3,7 @@ package main
 import (
 	"errors"
 	"fmt"
+	"os"
 	"strings"
 	"time"
 
@@ -98,13 +99,20 @@ func certsText(o certs.Options, made []string) string {
 	ca := quote.Word(certs.CA(o.Dir))
 	if len(o.Nodes) > 0 {
 		id := o.Nodes[0]
-		fmt.Fprintf(&b, "\nStart node %d with\n  --cluster %s --node %d %s --tls-ca %s\n", id, quote.Word(o.Cluster), id, pairFlags(o.Dir, certs.NodeName(id)), ca)
+		fmt.Fprintf(&b, "\nStart node %d with\n  --cluster %s --node %d %s --tls-ca %s --tls-client-certificates required\n",
+			id, quote.Word(o.Cluster), id, pairFlags(o.Dir, certs.NodeName(id)), ca)
 	}
-	fmt.Fprintf(&b, "\nTalk to the nodes with\n  %s status --tls-ca %s", calledAs(), ca)
+	client := "client"
 	if len(o.Clients) > 0 {
-		fmt.Fprintf(&b, " %s", pairFlags(o.Dir, o.Clients[0]))
+		client = o.Clients[0]
 	}
-	return b.String() + "\n"
+	certificate, _ := certs.Files(o.Dir, client)
+	if _, err := os.Stat(certificate); err != nil {
+		fmt.Fprintf(&b, "\nMake a client's certificate with\n  %s certs --dir %s --client %s\n",
+			calledAs(), quote.Word(o.Dir), client)
+	}
+	fmt.Fprintf(&b, "\nTalk to the nodes with\n  %s status --tls-ca %s %s\n", calledAs(), ca, pairFlags(o.Dir, client))
+	return b.String()
 }
 
 // pairFlags name a certificate and its key.

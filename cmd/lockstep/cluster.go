@@ -43,6 +43,9 @@ It exits with code 69 if no node responds, and with code 1 if no leader is known
 			if err := write(c.OutOrStdout()); err != nil {
 				return err
 			}
+			if !wantsJSON(c) {
+				s.WriteWarnings(c.ErrOrStderr())
+			}
 			return verdict
 		},
 	}

@@ -23,7 +23,8 @@ variable LOCKSTEP_RAFT_TICK and the key raft.tick of the file. ` + "`lockstep co
 The log goes to stderr; --json is --log-format json.
 
 With --tls-certificate, --tls-key and --tls-ca clients and peers speak TLS; ` + "`lockstep certs`" + ` makes the files. Plain text needs --insecure on
-other than loopback addresses, and a network that is trusted.`,
+other than loopback addresses, and a network that is trusted. TLS alone admits every client: on a network, also pass
+--tls-client-certificates required, or --server-access-file.`,
 		Example: `  lockstep serve --config lockstep.yaml
   lockstep serve --node 1 --data-dir ./one`,
 		RunE: func(c *cobra.Command, _ []string) error {

@@ -35,6 +35,8 @@ func TestOverlays(t *testing.T) {
 	checkMonitor(t, get[*monitoring.ServiceMonitor](t, production, "ServiceMonitor lockstep"), get[*core.Service](t, production, "Service lockstep-peers"), "lockstep")
 	affinity := get[*apps.StatefulSet](t, production, "StatefulSet lockstep").Spec.Template.Spec.Affinity.PodAntiAffinity
 	require.Len(t, affinity.RequiredDuringSchedulingIgnoredDuringExecution, 1)
+	set := get[*apps.StatefulSet](t, production, "StatefulSet lockstep")
+	require.Equal(t, "required", variable(set, "LOCKSTEP_TLS_CLIENT_CERTIFICATES"))
 }
 
 func TestJoined(t *testing.T) {

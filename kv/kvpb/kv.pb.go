@@ -3935,7 +3935,9 @@ type StatusResponse struct {
 	Epoch  uint64 `protobuf:"varint,19,opt,name=epoch,proto3" json:"epoch,omitempty"`
 	Leases uint64 `protobuf:"varint,20,opt,name=leases,proto3" json:"leases,omitempty"`
 	// On this node.
-	Watchers      uint64 `protobuf:"varint,21,opt,name=watchers,proto3" json:"watchers,omitempty"`
+	Watchers uint64 `protobuf:"varint,21,opt,name=watchers,proto3" json:"watchers,omitempty"`
+	// What an operator should change about this node, as text for people.
+	Warnings      []string `protobuf:"bytes,22,rep,name=warnings,proto3" json:"warnings,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -4115,6 +4117,13 @@ func (x *StatusResponse) GetWatchers() uint64 {
 		return x.Watchers
 	}
 	return 0
+}
+
+func (x *StatusResponse) GetWarnings() []string {
+	if x != nil {
+		return x.Warnings
+	}
+	return nil
 }
 
 type PeerProgress struct {
@@ -4937,7 +4946,7 @@ const file_lockstep_kv_kvpb_kv_proto_rawDesc = "" +
 	"\x04term\x18\x02 \x01(\x04R\x04term\x12!\n" +
 	"\fgrpc_address\x18\x03 \x01(\tR\vgrpcAddress\x12!\n" +
 	"\fhttp_address\x18\x04 \x01(\tR\vhttpAddress\"\x0f\n" +
-	"\rStatusRequest\"\xec\x04\n" +
+	"\rStatusRequest\"\x88\x05\n" +
 	"\x0eStatusResponse\x12\x18\n" +
 	"\acluster\x18\x01 \x01(\tR\acluster\x12\x12\n" +
 	"\x04node\x18\x02 \x01(\x04R\x04node\x12\x12\n" +
@@ -4963,7 +4972,8 @@ const file_lockstep_kv_kvpb_kv_proto_rawDesc = "" +
 	"\x05ready\x18\x12 \x01(\bR\x05ready\x12\x14\n" +
 	"\x05epoch\x18\x13 \x01(\x04R\x05epoch\x12\x16\n" +
 	"\x06leases\x18\x14 \x01(\x04R\x06leases\x12\x1a\n" +
-	"\bwatchers\x18\x15 \x01(\x04R\bwatchers\"\xa1\x01\n" +
+	"\bwatchers\x18\x15 \x01(\x04R\bwatchers\x12\x1a\n" +
+	"\bwarnings\x18\x16 \x03(\tR\bwarnings\"\xa1\x01\n" +
 	"\fPeerProgress\x12\x12\n" +
 	"\x04node\x18\x01 \x01(\x04R\x04node\x12\x14\n" +
 	"\x05state\x18\x02 \x01(\tR\x05state\x12\x14\n" +

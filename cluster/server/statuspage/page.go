@@ -26,6 +26,8 @@ type Reading struct {
 	Pages map[uint64]string
 	// Settings are those in effect. What must stay secret is not among them.
 	Settings []Setting
+	// ConfigWarnings are sentences about settings that an operator should change.
+	ConfigWarnings []string
 	// Still keeps the page as it is. Otherwise the browser asks again every few seconds.
 	Still bool
 }

@@ -81,5 +81,5 @@ func (r *Reading) warnings(nodes []row) (list []string) {
 	if limit := float64(r.Status.DataBytesMax); limit > 0 && float64(r.DataBytes) >= dataNearLimit*limit {
 		list = append(list, fmt.Sprintf("the store holds %.0f%% of the data that it may. Puts above the limit are refused.", 100*float64(r.DataBytes)/limit))
 	}
-	return list
+	return append(list, r.ConfigWarnings...)
 }

@@ -22,6 +22,12 @@ image:
 # cluster, node, join and peers are the chart's own.
 settings:
   insecure: true # plain text: the network is trusted, and limited by networkPolicy
+  # Without the following, every pod may read and write all keys. With them, insecure concerns the
+  # admin address alone, and secrets must have "certificates".
+  # tls.certificate: /secrets/certificates/tls.crt
+  # tls.key: /secrets/certificates/tls.key
+  # tls.ca: /secrets/certificates/ca.crt
+  # tls.client-certificates: required
 
 # Secrets to mount, each at /secrets/NAME, for settings that name files, such as certificates.
 secrets: []

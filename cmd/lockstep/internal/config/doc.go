@@ -25,7 +25,7 @@ var docs = map[string]Doc{
 	"tls.certificate":         {"this node's certificate, with its chain; it turns TLS on, for clients and peers; `lockstep certs` makes one", "PEM file"},
 	"tls.key":                 {"private key of the certificate", "PEM file"},
 	"tls.ca":                  {"authorities that may sign the certificates of nodes and clients", "PEM file"},
-	"tls.client-certificates": {"whether clients must present certificates; peers always must", "none, optional or required"},
+	"tls.client-certificates": {"whether clients must present certificates, as peers always must; on a network use required, or an access list", "none, optional or required"},
 	"tls.version-min":         {"oldest version of TLS that is accepted", "1.3 or 1.2"},
 
 	"log.level":  {"least severe lines to log; lines at debug may have keys", "debug, info, warn or error"},

@@ -9,7 +9,10 @@ import (
 	"encoding/json"
 	"fmt"
 	"io"
+	"maps"
+	"slices"
 	"sort"
+	"strings"
 	"sync"
 	"text/tabwriter"
 
@@ -39,6 +42,8 @@ type NodeStatus struct {
 	// Lag is how many committed entries the node has not applied, by the highest commit index of those that answered.
 	Lag     uint64 `json:"lag_entries"`
 	Version string `json:"version,omitempty"`
+	// Warnings say what an operator should change about the node.
+	Warnings []string `json:"warnings,omitempty"`
 }
 
 // Status is what all nodes that were asked say.
@@ -139,7 +144,7 @@ func (n *NodeStatus) take(s *kvpb.StatusResponse) {
 	n.Term, n.Leader = s.GetTerm(), s.GetLeader()
 	n.Commit, n.Applied, n.Revision = s.GetCommitIndex(), s.GetAppliedIndex(), s.GetRevision()
 	n.Keys, n.Bytes, n.BytesMax, n.Sessions = s.GetKeys(), s.GetDataBytes(), s.GetDataBytesMax(), s.GetSessions()
-	n.Version = s.GetVersion()
+	n.Version, n.Warnings = s.GetVersion(), s.GetWarnings()
 }
 
 func (s *Status) summarize() {
@@ -186,6 +191,19 @@ func (s Status) WriteTable(w io.Writer) error {
 			n.Commit, n.Applied, n.Lag, n.Revision, n.Keys, n.Version)
 	}
 	return t.Flush()
+}
+
+// WriteWarnings prints each warning once, with the nodes that report it.
+func (s Status) WriteWarnings(w io.Writer) {
+	nodes := map[string][]string{}
+	for _, n := range s.Nodes {
+		for _, warning := range n.Warnings {
+			nodes[warning] = append(nodes[warning], fmt.Sprint("node ", n.Node))
+		}
+	}
+	for _, warning := range slices.Sorted(maps.Keys(nodes)) {
+		fmt.Fprintf(w, "warning: %s: %s\n", strings.Join(nodes[warning], ", "), exit.OneLine(warning))
+	}
 }
 
 // WriteJSON prints one line.

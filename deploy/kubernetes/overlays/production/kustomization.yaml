@@ -1,4 +1,5 @@
 # An example to copy: each node on a machine of its own, more room, a registry's image, and metrics for the Prometheus operator.
+# Clients need certificates. The nodes' own is in the secret "certificates": see docs/deployment.md.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 namespace: lockstep
@@ -17,3 +18,9 @@ patches:
                 matchLabels: {app.kubernetes.io/name: lockstep, app.kubernetes.io/instance: lockstep}
       - {op: replace, path: /spec/template/spec/containers/0/resources, value: {requests: {cpu: "2", memory: 8Gi}, limits: {memory: 8Gi}}}
       - {op: replace, path: /spec/volumeClaimTemplates/0/spec/resources/requests/storage, value: 50Gi}
+      - {op: add, path: /spec/template/spec/volumes, value: [{name: certificates, secret: {secretName: certificates}}]}
+      - {op: add, path: /spec/template/spec/containers/0/volumeMounts/-, value: {name: certificates, mountPath: /secrets/certificates, readOnly: true}}
+      - {op: add, path: /spec/template/spec/containers/0/env/-, value: {name: LOCKSTEP_TLS_CERTIFICATE, value: /secrets/certificates/tls.crt}}
+      - {op: add, path: /spec/template/spec/containers/0/env/-, value: {name: LOCKSTEP_TLS_KEY, value: /secrets/certificates/tls.key}}
+      - {op: add, path: /spec/template/spec/containers/0/env/-, value: {name: LOCKSTEP_TLS_CA, value: /secrets/certificates/ca.crt}}
+      - {op: add, path: /spec/template/spec/containers/0/env/-, value: {name: LOCKSTEP_TLS_CLIENT_CERTIFICATES, value: required}}
