@@ -39,6 +39,9 @@ admin-address: 127.0.0.1:16901
 # Where etcdctl and other clients of etcd's v3 API connect (host:port; usually port 2379). Default: none.
 etcd-address: ""
 
+# What carries messages between nodes; a link is direct, which takes less CPU time, only if both of its nodes choose that (grpc or direct). Default: grpc.
+peer-transport: grpc
+
 # One founding node with the addresses that others use, this node too; repeat it for each; none for a cluster of one. Default: none.
 peers:
   - {node: 1, peer: "127.0.0.1:16801", http: "127.0.0.1:8081", grpc: "127.0.0.1:9081", admin: "127.0.0.1:16901"}

@@ -43,7 +43,9 @@ func real(t *testing.T) Options {
 	b, err := binary()
 	require.NoError(t, err)
 	flags := []string{"--storage-segment-bytes", "1048576", "--raft-snapshot-entries", "500", "--raft-tail-entries", "50", "--storage-disk-reserve", "1048576"}
-	return Options{Driver: native.New(b, "test", flags), Dir: filepath.Join(t.TempDir(), "run"), Command: "test",
+	nodes := native.New(b, "test", flags)
+	nodes.PeerTransport = native.MixedTransports
+	return Options{Driver: nodes, Dir: filepath.Join(t.TempDir(), "run"), Command: "test",
 		Coordination: true, Clients: 24, Rate: 400, Hot: 10, Spread: 200, FullAt: 1<<20 - 1, Reserve: 1 << 20}
 }
 

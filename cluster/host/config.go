@@ -7,6 +7,7 @@ import (
 	"github.com/lockstepdb/lockstep/cluster/replica"
 	"github.com/lockstepdb/lockstep/cluster/server"
 	"github.com/lockstepdb/lockstep/cluster/storage"
+	"github.com/lockstepdb/lockstep/cluster/transport"
 	"github.com/lockstepdb/lockstep/cluster/watch"
 	"github.com/lockstepdb/lockstep/kv"
 )
@@ -25,6 +26,10 @@ type Config struct {
 	PeerAddress  string `koanf:"peer-address"`  // 127.0.0.1:16801
 	AdminAddress string `koanf:"admin-address"` // 127.0.0.1:16901; empty: none
 	EtcdAddress  string `koanf:"etcd-address"`  // where etcd's clients connect; default none
+
+	// PeerTransport carries the messages between nodes: grpc (the default), or direct, which takes
+	// less CPU time. A link is direct only if both of its nodes choose that.
+	PeerTransport string `koanf:"peer-transport"`
 
 	// Peers are all founding nodes, this one too, with the addresses that others are to use; the same list on every founding
 	// node. A node that joins lists the nodes that it is to find. Empty: a cluster of one. Later on these addresses take
@@ -148,8 +153,9 @@ func Default() Config {
 	return Config{
 		Cluster:     "lockstep",
 		HTTPAddress: "127.0.0.1:8081", GRPCAddress: "127.0.0.1:9081", PeerAddress: "127.0.0.1:16801", AdminAddress: "127.0.0.1:16901",
-		TLS: TLSConfig{ClientCertificates: "optional", VersionMin: "1.3"},
-		Log: LogConfig{Level: "info", Format: "text"},
+		PeerTransport: string(transport.GRPC),
+		TLS:           TLSConfig{ClientCertificates: "optional", VersionMin: "1.3"},
+		Log:           LogConfig{Level: "info", Format: "text"},
 		Raft: RaftConfig{
 			Tick: Duration(node.TickNanos), ElectionTicks: node.ElectionTicks, HeartbeatTicks: node.HeartbeatTicks,
 			SnapshotEntries: node.SnapshotEntries, SnapshotBytes: Size(node.SnapshotBytes), TailEntries: node.TailEntries, TailBytes: Size(node.TailBytes),

@@ -200,7 +200,8 @@ func (h *Host) assemble(d Dependencies, created bool) error {
 	h.identity = newIdentity(h.store, h.config.Peers)
 	h.identity.leases = h.config.leases()
 	h.formation = newFormation(h)
-	h.transport = transport.New(transport.Options{Node: id.Node, Handler: peers{h}, Logger: h.log, Keyring: h.security.keyring})
+	h.transport = transport.New(transport.Options{Node: id.Node, Handler: peers{h}, Logger: h.log, Keyring: h.security.keyring,
+		Protocol: transport.Protocol(h.config.PeerTransport)})
 	h.writer, h.disk = newWriter(h, h.store), newDisk(h, h.store)
 	if err := h.trace(d.Version); err != nil {
 		return err

@@ -23,6 +23,7 @@ var linkCounters = []linkCounter{
 	{"peer_dropped_messages_total", "Messages dropped because the link was down or its queue full.", prometheus.CounterValue, func(s *transport.PeerStats) float64 { return float64(s.Dropped) }},
 	{"peer_connects_total", "Connections made to the peer.", prometheus.CounterValue, func(s *transport.PeerStats) float64 { return float64(s.Connects) }},
 	{"peer_connected", "1 while the link to the peer is up.", prometheus.GaugeValue, func(s *transport.PeerStats) float64 { return bit(s.Connected) }},
+	{"peer_direct", "1 while the link to the peer is direct; 0 while it uses gRPC or is down.", prometheus.GaugeValue, func(s *transport.PeerStats) float64 { return bit(s.Protocol == transport.Direct) }},
 }
 
 func (l linkCounter) gauge() gauge {

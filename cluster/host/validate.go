@@ -7,6 +7,7 @@ import (
 	"strconv"
 
 	"github.com/lockstepdb/lockstep/cluster/server"
+	"github.com/lockstepdb/lockstep/cluster/transport"
 	"github.com/lockstepdb/lockstep/kv"
 )
 
@@ -99,6 +100,11 @@ func loopback(address string) bool {
 const peersMax = 64
 
 func (c *Config) validatePeers() error {
+	switch transport.Protocol(c.PeerTransport) {
+	case transport.GRPC, transport.Direct, "": // empty: a Config from before this setting
+	default:
+		return &ConfigError{"peer-transport", c.PeerTransport, "one of grpc, direct"}
+	}
 	if len(c.Peers) > peersMax {
 		return &ConfigError{"peers", len(c.Peers), fmt.Sprintf("at most %d nodes", peersMax)}
 	}

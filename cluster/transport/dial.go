@@ -5,10 +5,13 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"net"
 	"time"
 
 	"google.golang.org/grpc"
 	"google.golang.org/grpc/keepalive"
+
+	"github.com/lockstepdb/lockstep/internal/socket"
 )
 
 // Meet goes through the handshake with the node at address and hangs up. Both sides have then verified (and, while a cluster
@@ -29,14 +32,16 @@ func (t *Transport) Meet(ctx context.Context, node uint64, address string) (Hell
 type connection struct {
 	stream
 	io.Closer
-	traces bool // the peer knows frameTrace
+	traces   bool // the peer knows frameTrace
+	protocol Protocol
 }
 
-// connect dials a link: directly, or by gRPC if the peer knows nothing else. Nothing is remembered, since a peer may return as another release.
+// connect dials a link: directly if both nodes choose that, and otherwise by gRPC. Nothing is
+// remembered, since a peer may return with another setting or as another release.
 func (t *Transport) connect(ctx context.Context, node uint64, address string, k LinkKind) (connection, error) {
-	if !t.onlyGRPC.Load() {
+	if t.direct {
 		if s, err := t.dialDirect(ctx, node, address, k); !errors.Is(err, errOnlyGRPC) {
-			return connection{s, s, true}, err
+			return connection{s, s, true, Direct}, err
 		}
 	}
 	conn, s, _, err := t.dial(ctx, node, address, k)
@@ -48,7 +53,7 @@ func (t *Transport) connect(ctx context.Context, node uint64, address string, k 
 		conn.Close()
 		return connection{}, err
 	}
-	return connection{s, conn, len(announced.Get(takesTraces)) > 0}, nil
+	return connection{s, conn, len(announced.Get(takesTraces)) > 0, GRPC}, nil
 }
 
 // dial connects by gRPC, opens the kind's stream and shakes hands. The caller closes the connection.
@@ -70,7 +75,7 @@ func (t *Transport) dialOptions(node uint64, k LinkKind) []grpc.DialOption {
 		grpc.WithTransportCredentials(t.dialling(node)),
 		grpc.WithDefaultCallOptions(grpc.ForceCodecV2(rawCodec{}),
 			grpc.MaxCallRecvMsgSize(repliesBytesMax), grpc.MaxCallSendMsgSize(FrameBytesMax)),
-		grpc.WithNoProxy(),
+		grpc.WithContextDialer(dialSocket),
 		grpc.WithDisableServiceConfig(),
 		grpc.WithIdleTimeout(0),
 		grpc.WithKeepaliveParams(keepalive.ClientParameters{Time: keepaliveInterval, Timeout: peerSilenceMax}),
@@ -79,6 +84,11 @@ func (t *Transport) dialOptions(node uint64, k LinkKind) []grpc.DialOption {
 		o = append(o, grpc.WithInitialWindowSize(windowBytes), grpc.WithInitialConnWindowSize(windowBytes))
 	}
 	return o
+}
+
+// dialSocket connects for links of both protocols. It ignores proxies in the environment.
+func dialSocket(ctx context.Context, address string) (net.Conn, error) {
+	return socket.Dial(ctx, new(net.Dialer), address, unacknowledgedMax)
 }
 
 // open begins the stream and shakes hands within handshakeTimeout. The stream lives as long as ctx.

@@ -17,26 +17,59 @@ import (
 	"github.com/lockstepdb/lockstep/cluster/certificate/certificatetest"
 )
 
-func (e *endpoint) isDirect(peer uint64) bool {
-	l := e.peer(peer).bulk
-	l.sending.Lock()
-	defer l.sending.Unlock()
-	return l.direct != nil
+// chosen is the protocol of the endpoints that a test creates.
+var chosen Protocol
+
+// choose sets the protocol of the endpoints that the test creates from now on.
+func choose(t *testing.T, p Protocol) {
+	chosen = p
+	t.Cleanup(func() { chosen = "" })
+}
+
+// The tests of lasting links run with the default, gRPC. This repeats them with direct links.
+func TestWithDirectLinks(t *testing.T) {
+	choose(t, Direct)
+	for name, test := range map[string]func(*testing.T){
+		"messages":       TestMessagesReachTheNodeTheyAreFor,
+		"flood":          TestAFloodOfAppendsDoesNotDelayHeartbeats,
+		"reconnect":      TestLinksComeBack,
+		"silent peer":    TestASilentPeerIsDialledAgain,
+		"moved peer":     TestAPeerThatMovesOrGoes,
+		"false sender":   TestMessagesInAnothersNameAreRefused,
+		"refusal":        TestARefusedLinkCarriesNothing,
+		"forwarding":     TestForwardedRequestsAreAnswered,
+		"broken forward": TestARequestWhoseStreamBreaksIsUnknown,
+		"TLS":            TestLinksSpeakTLS,
+		"certificates":   TestNodesProveWhoTheyAre,
+		"snapshot":       TestASnapshotDoesNotDelayAppends,
+	} {
+		t.Run(name, test)
+	}
 }
 
 // Send returns while the peer reads nothing, and what the caller, the link's goroutine and the backlog write arrives in order.
 func TestAppendsKeepTheirOrderOnEveryKindOfLink(t *testing.T) {
-	for _, c := range []struct{ tls, oldSender, oldReceiver bool }{{}, {tls: true}, {oldSender: true}, {oldReceiver: true}, {true, true, false}, {true, false, true}} {
+	for _, c := range []struct {
+		tls                    bool
+		sender, receiver, want Protocol
+	}{
+		{false, "", "", GRPC}, {false, Direct, Direct, Direct},
+		{false, GRPC, Direct, GRPC}, {false, Direct, GRPC, GRPC},
+		{true, GRPC, GRPC, GRPC}, {true, Direct, Direct, Direct},
+		{true, GRPC, Direct, GRPC}, {true, Direct, GRPC, GRPC},
+	} {
 		t.Run(fmt.Sprintf("%+v", c), func(t *testing.T) {
 			noLeaks(t)
-			a, b := newEndpoint(t, 1), newEndpoint(t, 2)
-			if c.tls {
-				f := certificatetest.New(t)
-				a, _ = newSecured(t, 1, f.Keyring("c", 1))
-				b, _ = newSecured(t, 2, f.Keyring("c", 2))
+			f := certificatetest.New(t)
+			start := func(id uint64, p Protocol) *endpoint {
+				choose(t, p)
+				if !c.tls {
+					return newEndpoint(t, id)
+				}
+				e, _ := newSecured(t, id, f.Keyring("c", id))
+				return e
 			}
-			a.onlyGRPC.Store(c.oldSender)
-			b.onlyGRPC.Store(c.oldReceiver)
+			a, b := start(1, c.sender), start(2, c.receiver)
 			connect(a, b)
 			awaitLinks(t, a, b)
 			b.stall()
@@ -51,7 +84,7 @@ func TestAppendsKeepTheirOrderOnEveryKindOfLink(t *testing.T) {
 			for i, m := range b.received {
 				require.EqualValues(t, i, m.GetIndex())
 			}
-			require.Equal(t, !c.oldSender && !c.oldReceiver, a.isDirect(2))
+			require.Equal(t, c.want, a.stats(2, Bulk).Protocol)
 		})
 	}
 }
@@ -80,6 +113,7 @@ func TestADirectStreamEndsOnlyWhenItIsSilent(t *testing.T) {
 }
 
 func TestStrangersAnnounceNoLargePackets(t *testing.T) {
+	choose(t, Direct)
 	e, log := newSecured(t, 1, nil)
 	conn, err := net.Dial("tcp", e.address)
 	require.NoError(t, err)

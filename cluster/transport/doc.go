@@ -17,8 +17,9 @@
 // up the heartbeat behind it.
 //
 // A stream carries packets. A packet is a sequence of frames, each a kind, a length and a payload (frame.go); all that is queued for a
-// peer goes out in one, up to flushBytes. The lasting links write packets straight to their connection (direct.go). Snapshots, Meet and
-// links with earlier releases send the same packets as gRPC messages, on the same port: the first bytes decide (preface.go).
+// peer goes out in one, up to flushBytes. Each packet is a gRPC message. If both nodes choose the
+// protocol Direct, their lasting links write the same packets straight to the connection
+// (direct.go), on the same port: the first bytes decide (preface.go).
 //
 // # Handshake
 //
@@ -41,5 +42,5 @@
 //   - A peer that has moved is found at the address that it reports, and where it was told to be in SetPeers otherwise.
 //   - A peer that does not answer pings for peerSilenceMax loses its connections and is dialled again. A single connection that
 //     goes silent while pings are answered is replaced after unacknowledgedMax, or if a proxy acknowledges its bytes, after
-//     directSilentMax intervals of directKeepalive.
+//     keepaliveInterval and peerSilenceMax (gRPC), or directSilentMax intervals of directKeepalive.
 package transport

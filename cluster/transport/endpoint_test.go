@@ -75,7 +75,7 @@ func newEndpointOf(t *testing.T, l net.Listener, o Options) *endpoint {
 	id := o.Node
 	e := &endpoint{t: t, id: id, instance: instanceOf(id), cluster: "c", address: l.Addr().String(),
 		known: map[uint64]cluster.Instance{}, unreachable: map[uint64]int{}}
-	o.Handler = e
+	o.Handler, o.Protocol = e, chosen
 	e.Transport = New(o)
 	served := make(chan error, 1)
 	go func() { served <- e.Serve(l) }()

@@ -104,10 +104,7 @@ func (l *link) session(parent context.Context) (connected bool, err error) {
 		return false, err
 	}
 	defer conn.Close()
-	l.opened(conn.traces)
-	if _, direct := conn.stream.(*directStream); !direct && l.kind == Bulk {
-		l.peer.t.log.Info("the link to a peer uses gRPC, which takes more CPU time: the peer is an earlier release, or a proxy is in between", "peer", l.peer.id)
-	}
+	l.opened(conn)
 	defer l.peer.counters[l.kind].connected.Add(-1)
 	var reading sync.WaitGroup
 	defer reading.Wait() // after cancel, which runs first
@@ -166,14 +163,20 @@ func (l *link) watch() *time.Timer {
 	return time.AfterFunc(peerSilenceMax, l.peer.reset)
 }
 
-func (l *link) opened(traces bool) {
+func (l *link) opened(conn connection) {
 	c := &l.peer.counters[l.kind]
+	c.direct.Store(conn.protocol == Direct)
 	c.connects.Add(1)
 	c.connected.Add(1)
-	l.box.opened(traces)
+	l.box.opened(conn.traces)
 	l.down = time.Time{}
 	l.ends.Reset()
-	l.peer.t.log.Debug("peer connected", "peer", l.peer.id, "link", l.kind.String(), "address", l.at)
+	l.peer.t.log.Debug("peer connected", "peer", l.peer.id, "link", l.kind.String(), "address", l.at,
+		"transport", conn.protocol)
+	if l.peer.t.direct && conn.protocol != Direct && l.kind == Bulk {
+		l.peer.t.log.Info("the links to a peer use gRPC: its peer-transport is grpc, "+
+			"it is an earlier release, or a proxy is in between", "peer", l.peer.id)
+	}
 	if _, moved := l.peer.route.moved(); moved && l.kind == Control {
 		l.peer.t.log.Info("peer has moved", "peer", l.peer.id, "address", l.at, "before", l.peer.route.recorded)
 	}

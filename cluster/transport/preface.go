@@ -9,8 +9,6 @@ import (
 
 	"google.golang.org/grpc/credentials"
 	grpcpeer "google.golang.org/grpc/peer"
-
-	"github.com/lockstepdb/lockstep/internal/socket"
 )
 
 // directPreface and the LinkKind begin a direct stream, and the acceptor repeats both. Together they are as long as the preface of HTTP/2: so an acceptor
@@ -21,14 +19,15 @@ type preface [clientPrefaceBytes]byte
 
 func prefaceOf(k LinkKind) preface { return preface(append([]byte(directPreface), byte(k))) }
 
-// errOnlyGRPC means that what listens at an address did not accept a direct stream: an earlier release, or a proxy for HTTP/2.
+// errOnlyGRPC means that what listens at an address did not accept a direct stream: a node that
+// is set to gRPC, an earlier release, or a proxy for HTTP/2.
 var errOnlyGRPC = errors.New("transport: the peer accepts no direct stream")
 
 // dialDirect connects and shakes hands within handshakeTimeout. The stream ends with ctx at the latest.
 func (t *Transport) dialDirect(ctx context.Context, node uint64, address string, k LinkKind) (s *directStream, err error) {
 	handshake, cancel := context.WithTimeoutCause(ctx, handshakeTimeout, errHandshakeLate)
 	defer cancel()
-	raw, err := socket.Dial(handshake, new(net.Dialer), address, unacknowledgedMax)
+	raw, err := dialSocket(handshake, address)
 	if err != nil {
 		return nil, err
 	}
@@ -78,7 +77,7 @@ func (t *Transport) dispatch(under *backlogConn, info inboundInfo) error {
 		return err
 	}
 	k := LinkKind(theirs[len(directPreface)])
-	if theirs != prefaceOf(k) || k >= Snapshot || t.onlyGRPC.Load() {
+	if theirs != prefaceOf(k) || k >= Snapshot || !t.direct {
 		in.unread = theirs[:]
 		return nil
 	}

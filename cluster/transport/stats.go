@@ -28,6 +28,7 @@ func (k LinkKind) String() string {
 type counters [linkKinds]struct {
 	sentFrames, sentBytes, receivedFrames, receivedBytes, dropped, connects atomic.Uint64
 	connected                                                               atomic.Int64
+	direct                                                                  atomic.Bool // the newest session
 }
 
 // PeerStats is what the transport counted for one peer and kind of link since it began.
@@ -37,9 +38,10 @@ type PeerStats struct {
 	// Frames and bytes as encoded, without HTTP/2 and TCP. Received is what came on streams of that kind that the peer dialled,
 	// and answers to forwarded requests.
 	SentFrames, SentBytes, ReceivedFrames, ReceivedBytes uint64
-	Dropped                                              uint64 // messages or requests that were not sent
-	Connects                                             uint64 // handshakes that this node began and that came through
-	Connected                                            bool   // this node's own link is up
+	Dropped                                              uint64   // messages or requests that were not sent
+	Connects                                             uint64   // handshakes that this node began and that came through
+	Connected                                            bool     // this node's own link is up
+	Protocol                                             Protocol // of that link; empty while it is down
 }
 
 // Stats returns the counters of all peers that were ever dialled, by id and kind.
@@ -67,11 +69,18 @@ func (t *Transport) Stats() []PeerStats {
 
 func (c *counters) read(id uint64, k LinkKind) PeerStats {
 	l := &c[k]
-	return PeerStats{
+	s := PeerStats{
 		Peer: id, Kind: k, Dropped: l.dropped.Load(), Connects: l.connects.Load(), Connected: l.connected.Load() > 0,
 		SentFrames: l.sentFrames.Load(), SentBytes: l.sentBytes.Load(),
 		ReceivedFrames: l.receivedFrames.Load(), ReceivedBytes: l.receivedBytes.Load(),
 	}
+	switch {
+	case s.Connected && l.direct.Load():
+		s.Protocol = Direct
+	case s.Connected:
+		s.Protocol = GRPC
+	}
+	return s
 }
 
 // Drifts returns how much faster each peer's clock runs than this node's, over the last half minute: 0.01 for a hundredth, 0 until it is known.

@@ -49,6 +49,8 @@ type Options struct {
 	Logger  *slog.Logger
 	// Keyring secures all links, and says which node a peer may be; nil: plain text.
 	Keyring *certificate.Keyring
+	// Protocol is this node's choice for its lasting links; empty: GRPC.
+	Protocol Protocol
 }
 
 // Transport connects a node with its peers.
@@ -57,13 +59,13 @@ type Transport struct {
 	handler Handler
 	log     *slog.Logger
 	keyring *certificate.Keyring // nil: plain text
+	direct  bool                 // it offers and accepts direct streams
 	// Lines about those who speak no TLS with this node, and about those whose certificate is for another one.
 	strangers, mismatches loglimit.Limiter
 	server                *grpc.Server
 	receiving             atomic.Int64 // bytes of unfinished messages, on all connections that others dialled
 
 	snapshotSilenceMax, snapshotFinishMax time.Duration
-	onlyGRPC                              atomic.Bool // it behaves as releases without direct streams do
 
 	began  time.Time
 	ctx    context.Context // ends with Close
@@ -83,7 +85,7 @@ func New(o Options) *Transport {
 	t := &Transport{
 		strangers: loglimit.Limiter{Every: refusalLogEvery}, mismatches: loglimit.Limiter{Every: refusalLogEvery},
 		node: o.Node, handler: o.Handler, log: o.Logger, keyring: o.Keyring, began: time.Now(), ctx: ctx, cancel: cancel,
-		snapshotSilenceMax: snapshotSilenceMax, snapshotFinishMax: snapshotFinishMax,
+		direct: o.Protocol == Direct, snapshotSilenceMax: snapshotSilenceMax, snapshotFinishMax: snapshotFinishMax,
 		peers: map[uint64]*peer{}, places: map[uint64]Place{}, idle: map[uint64]*counters{},
 	}
 	t.server = grpc.NewServer(

@@ -172,6 +172,7 @@ func addStoreFlags(c *cobra.Command, s *bench.Settings, keys int) {
 	f.IntVar(&s.Connections, "connections", 1, "clients that share the work, each with connections of its own")
 	f.DurationVar(&s.Timeout, "timeout", 5*time.Second, "how long an operation may take")
 	f.IntVar(&s.Nodes, "nodes", 3, "nodes of a cluster that is started")
+	typed.ChoiceVar(f, &s.PeerTransport, "peer-transport", peerTransports, peerTransportUsage)
 	f.Uint64Var(&s.Model.Seed, "seed", 0, "draw the operations and their times from this seed (default: a random one)")
 	typed.PathVar(f, &s.Dir, "out", filepath.Join("reports", "bench"), "directory for the results")
 }

@@ -84,6 +84,7 @@ func addChaosStore(c *cobra.Command, s *chaos.Settings) {
 	f.StringVar(&s.Driver, "driver", chaos.DriverNative, "the store: lockstep, lockstep-etcd (through etcd's API), kv-http, etcd, or the path of a driver program")
 	f.StringVar(&s.Start, "start-command", "", "the shell command that runs a node of another store, which finds $NODE, $DIR, $LISTEN and others in its environment")
 	f.StringVar(&s.Claims, "claims", "", "what a kv-http store promises beyond the statuses: "+strings.Join(kvhttp.ClaimNames(), ", "))
+	typed.ChoiceVar(f, &s.PeerTransport, "peer-transport", chaos.PeerTransports, "what carries messages between Lockstep's nodes: grpc, direct or mixed (default: the seed decides)")
 	f.StringSliceVar(&s.Targets, "target", nil, "use the cluster that runs at these client addresses, and start none")
 	f.StringSliceVar(&s.Containers, "container", nil, "the containers of the --target nodes, in the same order: docker kills, pauses and stops them")
 }
@@ -109,6 +110,8 @@ func chaosStore(c *cobra.Command, s *chaos.Settings) error {
 		return usage(c, errors.New("--start-command is for other stores: add --driver kv-http, or the path of a program"))
 	case s.Driver == chaos.DriverHTTP && !starts && !targets:
 		return usage(c, errors.New("--driver kv-http needs --start-command, or --target"))
+	case s.PeerTransport != "" && (targets || s.Driver != chaos.DriverNative && s.Driver != chaos.DriverEtcdAPI):
+		return usage(c, errors.New("--peer-transport is for nodes of Lockstep that this command starts: omit it"))
 	case s.Claims != "" && s.Driver != chaos.DriverHTTP:
 		return usage(c, errors.New("--claims is for --driver kv-http: other drivers know what their store promises"))
 	}

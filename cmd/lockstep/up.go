@@ -20,6 +20,11 @@ const defaultDir = "./data"
 // downTimeout is more than what `up` takes to stop its nodes.
 const downTimeout = 30 * time.Second
 
+// peerTransports are the values of the setting peer-transport, for commands that start nodes.
+var peerTransports = []string{"grpc", "direct"}
+
+const peerTransportUsage = "what carries messages between the nodes: grpc or direct (default: grpc)"
+
 func newUp() *cobra.Command {
 	var o up.Options
 	c := &cobra.Command{
@@ -54,6 +59,7 @@ set the nodes' settings, see ` + "`lockstep config example`" + `.`,
 	f.IntVar(&o.Ports.Admin, "admin-port", up.DefaultPorts.Admin, "admin port of node 1")
 	f.IntVar(&o.Ports.Etcd, "etcd-port", up.DefaultEtcdPort, "port of node 1 for etcd's clients; if the default is taken: 2389, 2399, ...")
 	f.Bool("tls", false, "use TLS, with certificates that are created in DIR/tls")
+	typed.ChoiceVar(f, new(string), "peer-transport", peerTransports, peerTransportUsage)
 	f.BoolVar(&o.NoRestart, "no-restart", false, "do not restart nodes that exit")
 	return c
 }
@@ -72,6 +78,11 @@ func runUp(ctx context.Context, c *cobra.Command, o up.Options) error {
 			return err
 		}
 		o.TLS = &secured
+	}
+	if chosen := c.Flag("peer-transport"); chosen.Changed { // the nodes inherit the variable
+		if err := os.Setenv("LOCKSTEP_PEER_TRANSPORT", chosen.Value.String()); err != nil {
+			return err
+		}
 	}
 	o.Binary, o.Command, o.Environ, o.JSON, o.Out = binary, os.Args[0], os.Environ(), wantsJSON(c), c.OutOrStdout()
 	o.Check = checkServe

@@ -34,12 +34,18 @@ const (
 	changeTimeout = 2 * time.Second
 )
 
+// MixedTransports sets nodes with odd ids to direct links, and the others to gRPC. Three nodes then
+// have direct links, links that fall back to gRPC, and links that begin with it.
+const MixedTransports = "mixed"
+
 // Native is Lockstep as a driver.
 type Native struct {
 	Binary  string
 	Cluster string
 	// Flags are added to the command line of every node, such as "--raft-lease-reads".
 	Flags []string
+	// PeerTransport is that setting of all nodes, or MixedTransports. Empty: the binary's default.
+	PeerTransport string
 
 	admin http.Client
 }
@@ -71,6 +77,13 @@ func (n *Native) Command(p driver.Place) (line, environ []string) {
 	}
 	if p.ID%2 == 1 { // the others forward: clients meet both
 		line = append(line, "--server-writes", "auto")
+	}
+	switch n.PeerTransport {
+	case "":
+	case MixedTransports:
+		line = append(line, "--peer-transport", [2]string{"grpc", "direct"}[p.ID%2])
+	default:
+		line = append(line, "--peer-transport", n.PeerTransport)
 	}
 	for _, f := range p.Founders {
 		line = append(line, "--peer", fmt.Sprintf("%d=%s,http=%s,grpc=%s", f.ID, f.Public.Peer, f.Public.HTTP, f.Public.GRPC))

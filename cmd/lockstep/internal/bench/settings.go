@@ -22,6 +22,8 @@ type Settings struct {
 	// Connections and Timeout are those of the clients, Nodes how many a cluster has that is started.
 	Connections, Nodes int
 	Timeout            time.Duration
+	// PeerTransport is that setting of Lockstep's nodes; empty: their default.
+	PeerTransport string
 	// Check records what clients see of each store and checks it.
 	Check bool
 	// Rounds of a comparison.

@@ -93,6 +93,7 @@ func (s *Settings) nodeDriver(one *Subject) (driver.Driver, int, error) {
 			binary = one.Where
 		}
 		d := native.New(binary, "bench", nil)
+		d.PeerTransport = s.PeerTransport
 		if one.Driver.Server == benchdriver.LockstepEtcd {
 			return native.Etcd{Native: d, Clients: d}, s.Nodes, nil // the clients are the benchmark's own
 		}

@@ -1,6 +1,7 @@
 package chaos
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"io/fs"
@@ -35,6 +36,7 @@ const peersDir = "peers"
 // driver makes the one that the settings name, for a plan.
 func (s *Settings) driver(p *faults.Plan) (driver.Driver, error) {
 	nodes := native.New(s.Binary, fmt.Sprintf("chaos-%d", p.Seed), nodeFlags(p))
+	nodes.PeerTransport = s.peerTransport(p)
 	switch s.Driver {
 	case DriverNative:
 		if len(s.Targets) > 0 {
@@ -84,6 +86,14 @@ func (s *Settings) program() (string, error) {
 	return path, nil
 }
 
+// PeerTransports are the values of Settings.PeerTransport.
+var PeerTransports = []string{"grpc", "direct", native.MixedTransports}
+
+// peerTransport follows from the plan's seed unless it was chosen, so that runs cover all of them.
+func (s *Settings) peerTransport(p *faults.Plan) string {
+	return cmp.Or(s.PeerTransport, PeerTransports[p.Seed%uint64(len(PeerTransports))])
+}
+
 // nodeFlags are what Lockstep's nodes are started with.
 func nodeFlags(p *faults.Plan) []string {
 	flags := []string{"--storage-segment-bytes", strconv.Itoa(segmentBytes), "--raft-snapshot-entries", strconv.Itoa(snapshotEntries),
@@ -98,7 +108,7 @@ func nodeFlags(p *faults.Plan) []string {
 func (s *Settings) store() string {
 	text := ""
 	for _, f := range [][2]string{{"--driver", s.Driver}, {"--start-command", s.Start}, {"--claims", s.Claims}, {"--target", strings.Join(s.Targets, ",")},
-		{"--container", strings.Join(s.Containers, ",")}} {
+		{"--container", strings.Join(s.Containers, ",")}, {"--peer-transport", s.PeerTransport}} {
 		if f[1] != "" && f != [2]string{"--driver", DriverNative} {
 			text += " " + f[0] + " " + quote.Word(f[1])
 		}

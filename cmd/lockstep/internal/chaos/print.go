@@ -21,7 +21,7 @@ func (s *Settings) print(r *run.Result, dir string) {
 	total := r.Load.Total
 	leases := ""
 	if (s.Driver == DriverNative || s.Driver == DriverEtcdAPI) && len(s.Targets) == 0 {
-		leases = fmt.Sprintf(", lease reads %v", r.Options.Plan.Node.LeaseReads)
+		leases = fmt.Sprintf(", lease reads %v, peer transport %s", r.Options.Plan.Node.LeaseReads, s.peerTransport(r.Options.Plan))
 	}
 	row("seed", "%d, %d nodes%s", r.Options.Plan.Seed, r.Options.Plan.Nodes, leases)
 	row("store", "%v", r.Options.Driver.Claims())

@@ -33,6 +33,8 @@ type Settings struct {
 	Clients, Rate int
 	Coordination  bool // watchers, leases and locks, too
 	Network       Network
+	// PeerTransport is one of PeerTransports; empty: the plan's seed decides.
+	PeerTransport string
 	// DiskSize gives each node a file system of its own in memory; 0: none.
 	DiskSize host.Size
 	// RecoveryMax is the longest recovery that is in order; 0: no bound.

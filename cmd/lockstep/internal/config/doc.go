@@ -20,6 +20,8 @@ var docs = map[string]Doc{
 	"admin-address": {"where metrics, profiles and raft status are served; keep it private", "host:port, or empty for none"},
 	"etcd-address":  {"where etcdctl and other clients of etcd's v3 API connect", "host:port; usually port 2379"},
 
+	"peer-transport": {"what carries messages between nodes; a link is direct, which takes less CPU time, only if both of its nodes choose that", "grpc or direct"},
+
 	"peers": {"one founding node with the addresses that others use, this node too; repeat it for each; none for a cluster of one", "id=host:port,http=host:port,grpc=host:port,admin=host:port,etcd=host:port"},
 
 	"tls.certificate":         {"this node's certificate, with its chain; it turns TLS on, for clients and peers; `lockstep certs` makes one", "PEM file"},

@@ -98,7 +98,7 @@ func (s Setting) Type() string {
 }
 
 // choices are the settings that take one of a few words.
-var choices = []string{"log.level", "log.format", "tls.client-certificates", "server.writes"}
+var choices = []string{"peer-transport", "log.level", "log.format", "tls.client-certificates", "server.writes"}
 
 // versionPrefix is what others write before a version of TLS.
 var versionPrefix = regexp.MustCompile(`(?i)^tls ?v?`)
