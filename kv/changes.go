@@ -1,6 +1,10 @@
 package kv
 
-import "errors"
+import (
+	"errors"
+
+	"github.com/cespare/xxhash/v2"
+)
 
 // ErrReleased ends a ChangeReader whose machine was released: the machine that takes its place has the changes that follow.
 var ErrReleased = errors.New("kv: the machine was released")
@@ -56,6 +60,66 @@ func (m *Machine) changes(after uint64, retained bool) (ChangeReader, error) {
 		r.err = &CompactedError{Requested: after, Oldest: floor}
 	}
 	return r, r.err
+}
+
+// CompactedByRequest is the revision of the last Compact command that this machine has applied,
+// as opposed to a floor that the limits have raised. It is not part of the state: a machine that
+// was restored from a snapshot begins with 0. Safe for concurrent use.
+func (m *Machine) CompactedByRequest() uint64 { return m.requestedFloor.Load() }
+
+// RetainChanges keeps the changes after a revision in memory for ChangeReaders that are open, even
+// below the floor, until more than bytesMax were put after them. Deletes don't count, since what
+// they keep was in memory before. The writer never waits. Each call replaces the one before;
+// math.MaxUint64 retains nothing. Safe for concurrent use.
+func (m *Machine) RetainChanges(after, bytesMax uint64) {
+	m.unreadBytesMax.Store(bytesMax)
+	m.unread.Store(after)
+}
+
+// putBytes is the memory that a write adds to the store, as RetainChanges counts it.
+func (v *version) putBytes() uint64 {
+	if v.deleted() {
+		return 0
+	}
+	return uint64(v.dataBytes())
+}
+
+// KeyVersionsMax is how many newer versions of a key KeyChanges walks through, to bound its time.
+const KeyVersionsMax = 1024
+
+// KeyChanges finds the changes of one key from a revision on that is not above the floor. That is
+// possible if the key exists at the floor, and has not changed between the two revisions.
+//
+// first is the key's put at exactly that revision, without Previous; nil if there was none. The
+// reader has all later changes of the key, among some of other keys. The error is a
+// *CompactedError if a change may be missing, or ErrReleased. Safe for concurrent use.
+func (m *Machine) KeyChanges(key []byte, from uint64) (first *Change, r ChangeReader, _ error) {
+	r, _ = m.NextChanges() // before the lookup, so that it has every write that the lookup misses
+	r.after = max(r.after, from)
+	number, tag := m.place(xxhash.Sum64(key))
+	shard := &m.shards[number]
+	shard.mu.RLock()
+	_, v := shard.table.find(&m.cells, tag, key)
+	shard.mu.RUnlock()
+
+	floor, next := m.compacted(), uint64(0)
+	for n := 0; v != nil && v.modRevision > floor && n < KeyVersionsMax; n++ {
+		next, v = v.modRevision, m.history.before(v)
+	}
+	if next != 0 {
+		r, _ = m.Changes(next - 1)
+	}
+	// A restore skips revisions, under which a client may have seen changes that the backup lacks.
+	restored := floor-from > RestoreGap/2
+	switch {
+	case m.Released():
+		r.err = ErrReleased
+	case v == nil || v.deleted() || v.modRevision > from || restored:
+		r.err = &CompactedError{Requested: from - 1, Oldest: floor}
+	case v.modRevision == from && r.err == nil:
+		first = &Change{KeyValue: KeyValue{v.key(), v.item()}}
+	}
+	return first, r, r.err
 }
 
 // NextChanges reads the changes after the revision that it returns, which is the newest one. Safe for concurrent use.

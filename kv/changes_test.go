@@ -195,6 +195,24 @@ func TestChangesAtTheFloor(t *testing.T) {
 	}
 }
 
+// Clients read, and then watch from the revision of the response.
+func TestTheNewestRevisionStaysWhateverItsSize(t *testing.T) {
+	const keys = 10
+	limits := DefaultLimits()
+	limits.HistoryBytes = 1 << 20
+	m, _ := upgraded(t, Options{}, limits)
+	for i := range byte(keys) {
+		apply(t, m, &Command{Kind: Put, Key: []byte{'k', i}, Value: make([]byte, floorBytesMax/keys)})
+	}
+	apply(t, m, transaction(opDelete("k", "l")))
+	rest(m.Maintain)
+	require.Equal(t, []uint64{keys + 1, keys + 1}, []uint64{m.Compacted(), m.OldestChange()})
+
+	apply(t, m, &Command{Kind: Put, Key: []byte("k")})
+	rest(m.Maintain)
+	require.EqualValues(t, ItemOverheadBytes, m.retained, "the next write frees it")
+}
+
 // A reader beside the writer gets each revision completely and once, or is told that the floor has overtaken it.
 func TestChangesBesideTheWriter(t *testing.T) {
 	limits := DefaultLimits()

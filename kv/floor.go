@@ -38,7 +38,9 @@ const floorBytesMax = 8 << 20
 // watch from that revision. They are not part of the state, and snapshots don't have them.
 func (s *store) keepsFloor() bool {
 	floor := s.floor.Load()
-	if s.retained > s.historyBytes+s.written+floorBytesMax {
+	// Clients watch from the revision of their last read, so the newest one stays whatever its size.
+	newest := floor == s.revision.Load() && floor > s.requestedFloor.Load()
+	if !newest && s.retained > s.historyBytes+s.written+floorBytesMax {
 		s.bareFloor.Store(floor)
 	}
 	return s.bareFloor.Load() < floor

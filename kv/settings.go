@@ -94,6 +94,7 @@ func (m *Machine) compactTo(revision uint64) Result {
 	case revision < m.Compacted():
 		return m.refusal(Compacted)
 	}
+	m.requestedFloor.Store(revision)
 	m.compact(revision)
 	return m.refusal(OK)
 }

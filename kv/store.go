@@ -29,6 +29,10 @@ type store struct {
 	floor atomic.Uint64 // the oldest revision that can be read, or noHistory
 	// bareFloor is the last floor whose own writes this node lacks, all or some; see keepsFloor. It is set before the first of them is forgotten.
 	bareFloor atomic.Uint64
+	// requestedFloor is the revision of the last Compact command; see CompactedByRequest.
+	requestedFloor atomic.Uint64
+	// Writes after the revision unread stay in memory, up to unreadBytesMax; see RetainChanges.
+	unread, unreadBytesMax atomic.Uint64
 
 	// The rest is the writer's alone.
 	keys, dataBytes int64     // with the writes that are not committed
@@ -37,6 +41,7 @@ type store struct {
 	pending         uint64    // revision of the history that is being restored
 	written         uint64    // bytes of what was replaced since the last stretch was noted
 	retained        uint64    // bytes of everything in the history, with what is below the floor and not forgotten yet
+	putBytes        uint64    // of the versions that puts in the history allocated
 	snapshot        *Snapshot
 	sparse          []int32 // shards that wait for a rebuild
 	packing         packing
@@ -53,6 +58,7 @@ func (s *store) init(o Options) {
 	s.order.cells, s.order.generation = &s.cells, 1
 	s.leases.cells = &s.cells
 	s.needed.Store(math.MaxUint64)
+	s.unread.Store(math.MaxUint64)
 	s.floor.Store(noHistory)
 	s.history.publish(0)
 }
@@ -168,6 +174,7 @@ func (s *store) log(now, was *version) {
 	bytes := was.historyBytes()
 	s.retained += bytes
 	s.written += bytes
+	s.putBytes += now.putBytes()
 }
 
 func (s *store) create(at *spot, now *version) {
@@ -250,6 +257,9 @@ func (s *store) forget(writes int) (more bool) {
 		if now.modRevision > s.compacted() || now.modRevision == s.floor.Load() && s.keepsFloor() {
 			return false
 		}
+		if now.modRevision > s.unread.Load() && s.putBytes <= s.unreadBytesMax.Load() {
+			return false
+		}
 		needed := now.modRevision > s.needed.Load()
 		if needed && s.retained <= s.historyBytes+retainedBytesMax {
 			return false
@@ -266,6 +276,7 @@ func (s *store) forget(writes int) (more bool) {
 		}
 		h.begin++
 		s.retained -= was.historyBytes()
+		s.putBytes -= now.putBytes()
 		if was.packed() {
 			s.packing.lost += was.dataBytes()
 		}

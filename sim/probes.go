@@ -85,6 +85,7 @@ const (
 	// Of watches.
 	probeWatchResumed
 	probeWatchCompacted
+	probeWatchBelowFloor
 	probeWatchDivided
 	// Of leases.
 	probeLeaseLost
@@ -211,6 +212,7 @@ var probes = [probeCount]Probe{
 	probeCompacted:              {Name: "compacted revision refused", Title: "a client asked for a revision that was given up"},
 	probeWatchResumed:           {Name: "watch resumed", Title: "a stream broke, and its client went on with another one"},
 	probeWatchCompacted:         {Name: "watch compacted", Title: "a watcher came too late for what it wanted"},
+	probeWatchBelowFloor:        {Name: "watch below the floor", Title: "a watch of an unchanged key began below the floor of the history"},
 	probeWatchDivided:           {Name: "revision in several batches", Title: "a watcher got the changes of one revision one after another"},
 	probeLeaseLost:              {Name: "lease lost", Title: "a holder could not renew its lease in time"},
 	probeLockTaken:              {Name: "lock taken", Title: "a holder got a lock"},

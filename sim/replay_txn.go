@@ -19,6 +19,8 @@ type replaySettings struct {
 	floor    uint64          // the oldest revision that can be read
 	history  []replayStretch // above the floor
 	replaced uint64          // bytes of what the batch replaced so far
+
+	requested uint64 // the revision of the last Compact
 }
 
 // replayStretch is a part of the history: the floor rises by whole ones.
@@ -64,6 +66,7 @@ func (r *replay) set(c *kv.Command) kv.Result {
 		return r.refusal(kv.Compacted)
 	case c.Kind == kv.Compact:
 		s.compact(c.Revision)
+		s.requested = c.Revision
 	case c.Kind == kv.SetLimits:
 		s.setLimits(*c.Limits, c.Limits.LeaseMillisMin != 0)
 	case max(2, int(c.Version)) > s.version:

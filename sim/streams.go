@@ -15,6 +15,7 @@ type streams struct {
 	etcd    *etcdStream
 	count   uint64
 	random  *plan.Stream
+	retains bool // the hub's bound on retained changes is more than a run writes
 	serving bool // the next look at the hub is on the agenda
 	// patience says when the streams end, since the node lags.
 	patience watch.Patience
@@ -98,7 +99,11 @@ func (p *process) subscribe(s *feed) {
 	}
 	if h.hub == nil {
 		h.random = plan.NewStream(p.w.plan.Seed+p.life, "hub", p.number)
-		h.hub, h.open = watch.New(watch.Options{BatchBytesMax: []int{0, 0, 1, 300}[h.random.Below(4)]}), map[uint64]*feed{}
+		o := watch.Options{BatchBytesMax: []int{0, 0, 1, 300}[h.random.Below(4)]}
+		if h.retains = o.BatchBytesMax == 0; !h.retains {
+			o.RetainedBytesMax = o.BatchBytesMax
+		}
+		h.hub, h.open = watch.New(o), map[uint64]*feed{}
 		h.patience.ElectionNanos = 2 * int64(p.w.plan.Node.Tick) * int64(p.w.plan.Node.ElectionTicks)
 		h.hub.Serve(p.machine)
 		p.w.later(watch.ProgressNanos, remindWatchers, p.number, p.life, nil)
@@ -108,7 +113,8 @@ func (p *process) subscribe(s *feed) {
 		p.w.fail("watch", "n%d refuses a watch of %s from revision %d: %v", p.number, s.watcher.subject(), s.request.From, err)
 		return
 	}
-	s.number = h.count
+	s.number, s.machine = h.count, p.machine
+	s.belowFloor = s.request.From > 0 && s.request.From < p.machine.Compacted()
 	h.open[s.number] = s
 	p.w.later(pulseEvery, pulse, p.number, p.life, s)
 	p.serveWatchers()
@@ -152,16 +158,39 @@ func serveWatchers(w *World, t *task) {
 
 // send puts a batch on its way. The next one follows when there is room for it: soon, unless the client is slow.
 func (s *feed) send(b *watch.Batch) {
+	if b.Compacted != 0 && s.resumable(b) {
+		s.node.w.fail("watch", "n%d ends the watch of %s after revision %d, though the key is unchanged",
+			s.node.number, s.watcher.subject(), b.Revision)
+	} else if b.Compacted == 0 && s.belowFloor {
+		s.node.w.probe(probeWatchBelowFloor)
+	}
+	s.belowFloor = false
 	if s.etcd != nil {
 		s.sendAsEtcd(b)
 		return
 	}
 	if b.Compacted != 0 {
+		if p := s.node; p.streams.retains && s.arrives != 0 && s.machine == p.machine {
+			p.w.fail("watch", "n%d ends the watch of %s, which has begun and takes its batches, at floor %d",
+				p.number, s.watcher.subject(), b.Compacted)
+		}
 		s.leaveHub()
 	}
 	if s.transmit(b); !s.broken {
 		s.awaitRoom()
 	}
+}
+
+// resumable says whether the log proves that a watch which ends as compacted could have continued:
+// it is of one key that exists and was last changed before, and no client has compacted it.
+func (s *feed) resumable(end *watch.Batch) bool {
+	r := s.node.w.checks.replay
+	key := r.keys[string(s.request.Key)]
+	if len(s.request.End) > 0 || key == nil || end.Revision < r.settings.requested {
+		return false
+	}
+	now := key.at(r.applied())
+	return now.exists && now.item.ModRevision <= end.Revision
 }
 
 func (s *feed) transmit(b *watch.Batch) {

@@ -53,6 +53,9 @@ type feed struct {
 	asked    uint64 // the newest committed revision when the node was asked
 	arrives  int64  // when its latest batch does: a stream keeps the order
 	broken   bool
+
+	machine    *kv.Machine // of the node when the watch began
+	belowFloor bool        // it began there, and has not got its first batch
 }
 
 func newWatcher(w *World, number int) *watcher {

@@ -153,17 +153,23 @@ func (s kvService) Txn(ctx context.Context, q *pb.TxnRequest) (*pb.TxnResponse, 
 }
 
 // Compact makes older revisions unreadable. There is nothing physical to wait for.
+//
+// Only a revision that a client has compacted before is refused. That the history's limits have
+// removed it is no error of a client like kube-apiserver, which compacts on a schedule.
 func (s kvService) Compact(ctx context.Context, q *pb.CompactionRequest) (*pb.CompactionResponse, error) {
 	if err := s.node.Linearize(ctx); err != nil {
 		return nil, err
 	}
-	switch floor := s.node.Machine().Compacted(); {
+	switch floor := s.node.Machine().CompactedByRequest(); {
 	case q.Revision < 0, floor > 0 && q.Revision <= revisionOut(floor): // the store would take a repeated compaction
 		return nil, rpctypes.ErrGRPCCompacted
 	case q.Revision <= 1:
 		return &pb.CompactionResponse{Header: s.now()}, nil
 	}
 	reply, err := s.propose(ctx, &kv.Command{Kind: kv.Compact, Revision: uint64(q.Revision) - 1}, 0)
+	if reasonOf(err) == "COMPACTED" {
+		return &pb.CompactionResponse{Header: s.now()}, nil
+	}
 	if err != nil {
 		return nil, err
 	}

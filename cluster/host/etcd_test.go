@@ -73,6 +73,19 @@ func received[T any](stream interface{ Recv() (*T, error) }, err error) (all []*
 	return all, err
 }
 
+// watchFrom returns the first response with events, or the one that ends the watch.
+func (c etcdClient) watchFrom(t *testing.T, q *pb.WatchCreateRequest) (r *pb.WatchResponse) {
+	watch, err := c.Watch(t.Context())
+	require.NoError(t, err)
+	create := &pb.WatchRequest_CreateRequest{CreateRequest: q}
+	require.NoError(t, watch.Send(&pb.WatchRequest{RequestUnion: create}))
+	for r == nil || r.Created && !r.Canceled {
+		r, err = watch.Recv()
+		require.NoError(t, err)
+	}
+	return r
+}
+
 func TestEtcdClientsOfAFollower(t *testing.T) {
 	g := newGroup(t, 4, func(c *Config) { c.Server.Writes, c.Server.FollowerReads = server.WritesRedirect, false }).withEtcd()
 	joiner := g.members[3]
@@ -117,16 +130,9 @@ func TestEtcdClientsOfAFollower(t *testing.T) {
 		floor := deleted.Header.Revision
 		_, err = c.Compact(ctx, &pb.CompactionRequest{Revision: floor})
 		require.NoError(t, err)
-		from := func(revision int64) (r *pb.WatchResponse) {
-			watch, err := c.Watch(t.Context())
-			require.NoError(t, err)
+		from := func(revision int64) *pb.WatchResponse {
 			q := &pb.WatchCreateRequest{Key: []byte("k"), StartRevision: revision, PrevKv: true}
-			require.NoError(t, watch.Send(&pb.WatchRequest{RequestUnion: &pb.WatchRequest_CreateRequest{CreateRequest: q}}))
-			for r == nil || r.Created && !r.Canceled {
-				r, err = watch.Recv()
-				require.NoError(t, err)
-			}
-			return r
+			return c.watchFrom(t, q)
 		}
 		require.Equal(t, floor, from(floor-1).CompactRevision)
 		events := from(floor).Events

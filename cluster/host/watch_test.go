@@ -95,7 +95,7 @@ func TestAWatchOfWhatIsCompacted(t *testing.T) {
 	m := g.leader()
 	m.mustPut("k", "1")
 	m.watch(watch.Request{Key: []byte("k")}).Close() // the history begins
-	w := m.watch(watch.Request{Key: []byte("k"), From: 1})
+	w := m.watch(watch.Request{Key: []byte("k"), End: []byte("l"), From: 1})
 	_, err := w.Next(context.Background())
 	require.Equal(t, &kv.CompactedError{Requested: 0, Oldest: 1}, err)
 	w.Close()

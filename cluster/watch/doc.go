@@ -9,4 +9,8 @@
 //   - The changes of one revision come in one batch, or in several of which all but the last have More.
 //   - Batch.Revision is never ahead of what was sent: whoever goes on at Batch.Revision+1, on any node, misses and repeats nothing.
 //   - A watch ends as compacted only if changes that it had not got are no longer in the history.
+//   - A watcher that takes its batches is not ended by a large delete or a compaction, unless more
+//     than Options.RetainedBytesMax were put after a change that it has not got.
+//   - A watch of one key continues below the floor if the key exists there and has not changed
+//     after the watch's revision, unless a client has compacted that revision.
 package watch

@@ -2,6 +2,7 @@ package watch
 
 import (
 	"errors"
+	"math"
 
 	"github.com/lockstepdb/lockstep/kv"
 )
@@ -11,6 +12,9 @@ type Options struct {
 	WatchersMax int // default 100,000
 	// BatchBytesMax bounds the keys and values of a batch, with a fixed cost for each, unless a single change has more; default 1 MiB.
 	BatchBytesMax int
+	// RetainedBytesMax is how many bytes may be put after a change that the hub still has to read
+	// before the store may forget it, if the floor has passed it; default 32 MiB.
+	RetainedBytesMax int
 }
 
 // WithDefaults returns the options in effect.
@@ -20,6 +24,9 @@ func (o Options) WithDefaults() Options {
 	}
 	if o.BatchBytesMax == 0 {
 		o.BatchBytesMax = 1 << 20
+	}
+	if o.RetainedBytesMax == 0 {
+		o.RetainedBytesMax = 32 << 20
 	}
 	return o
 }
@@ -42,6 +49,9 @@ func (o Options) WithDefaults() Options {
 //
 // One reader, the tip, goes through all changes once and looks up who wants them. A watcher that can't take a batch when one of its changes comes by, or
 // that begins in the past, falls behind and catches up by a reader of its own.
+//
+// One large delete or a compaction can raise the floor above changes that no reader has seen yet.
+// So the hub has the machine retain what its readers still need: see retain.
 type Hub struct {
 	options  Options
 	machine  *kv.Machine
@@ -52,6 +62,9 @@ type Hub struct {
 	tip      kv.ChangeReader
 	complete uint64 // the tip has read everything up to this revision
 	read     uint64 // the revision of the last change that the tip has read, or complete
+
+	retained uint64 // the machine keeps the changes after it; no reader needs an earlier one
+	steps    int    // since retained was last computed
 
 	building []*watcher // at the tip, with a batch that is not complete
 	queue    []*watcher // with something to do of their own
@@ -68,6 +81,10 @@ const (
 	stepChanges = 2048
 	// stepWatchers is how many watchers one Step serves that are behind or asked.
 	stepWatchers = 256
+	// retainWatchers: retain looks at every watcher, so it runs in one Step for each so many.
+	retainWatchers = 64
+	// stalledReminders is after how many reminders a watcher that takes no batch retains nothing.
+	stalledReminders = 2
 )
 
 // Send is a batch for a watcher. If the batch has Compacted, the watcher is gone.
@@ -86,13 +103,11 @@ func (h *Hub) Len() int { return len(h.list) }
 
 // Serve has changes read from another machine. Watchers continue at their revisions.
 func (h *Hub) Serve(m *kv.Machine) {
-	first := h.machine == nil
 	h.machine = m
-	if first {
-		h.tip, h.complete = m.NextChanges()
-		h.read = h.complete
-		return
+	if len(h.list) == 0 {
+		return // the next Subscribe places the tip
 	}
+	h.retainAfter(h.retained)
 	for _, w := range h.building {
 		if !w.gone {
 			h.fallBehind(w, w.batch.changes[0].ModRevision)
@@ -101,8 +116,7 @@ func (h *Hub) Serve(m *kv.Machine) {
 	h.building = h.building[:0]
 	for _, w := range h.list {
 		if w.behind && !w.lost {
-			w.open(m)
-			h.enqueue(w)
+			h.fallBehind(w, w.from)
 		}
 	}
 	var err error
@@ -124,6 +138,7 @@ func (h *Hub) Subscribe(id uint64, r Request) error {
 	if len(h.list) == 0 { // nobody needed the tip to go on
 		h.tip, h.complete = h.machine.NextChanges()
 		h.read = h.complete
+		h.retainAfter(h.complete)
 	}
 	if r.From == 0 {
 		r.From = h.machine.Revision() + 1
@@ -133,8 +148,7 @@ func (h *Hub) Subscribe(id uint64, r Request) error {
 	h.list = append(h.list, w)
 	h.index.add(w)
 	if w.from <= h.read {
-		w.behind = true
-		w.open(h.machine)
+		h.fallBehind(w, w.from)
 	}
 	h.enqueue(w)
 	return nil
@@ -154,6 +168,9 @@ func (h *Hub) Cancel(id uint64) {
 	h.list[last] = nil
 	h.list = h.list[:last]
 	h.index.remove(w)
+	if last == 0 {
+		h.retainAfter(math.MaxUint64)
+	}
 }
 
 // Ready says that a watcher takes another batch. It returns whether there may be one already, so that Step is to be called.
@@ -162,7 +179,9 @@ func (h *Hub) Ready(id uint64) (step bool) {
 	if w == nil {
 		return false
 	}
-	w.ready = true
+	if w.ready, w.reminders = true, 0; w.behind {
+		h.retainAfter(min(h.retained, w.from-1))
+	}
 	return h.enqueue(w)
 }
 
@@ -182,7 +201,31 @@ func (h *Hub) Remind() {
 			h.enqueue(w)
 		}
 		w.quiet = true
+		if !w.ready {
+			w.reminders++
+		}
 	}
+	h.retain()
+}
+
+// retain lets the machine forget what the tip has read, unless a watcher that is behind needs it.
+func (h *Hub) retain() {
+	if len(h.list) == 0 {
+		return
+	}
+	after := h.complete
+	for _, w := range h.list {
+		if w.retains() {
+			after = min(after, max(w.from, w.passed)-1)
+		}
+	}
+	h.steps = 0
+	h.retainAfter(after)
+}
+
+func (h *Hub) retainAfter(revision uint64) {
+	h.retained = revision
+	h.machine.RetainChanges(revision, uint64(h.options.RetainedBytesMax))
 }
 
 // enqueue has a watcher served if it takes a batch and there may be one.
@@ -207,6 +250,9 @@ func (h *Hub) Step() (sends []Send, more bool) {
 	}
 	more, end := h.readTip()
 	h.serveQueue(end)
+	if h.steps++; h.steps*retainWatchers >= len(h.list) {
+		h.retain()
+	}
 	return h.sends, more || len(h.queue) > 0 && !h.machine.Released()
 }
 
@@ -298,9 +344,10 @@ func (h *Hub) overtaken() {
 	h.tip, h.complete, h.read = tip, newest, newest
 }
 
-// fallBehind has a watcher that was at the tip continue by itself.
+// fallBehind has a watcher continue by itself from a revision, with a new reader.
 func (h *Hub) fallBehind(w *watcher, from uint64) {
 	w.behind, w.from = true, from
+	h.retainAfter(min(h.retained, from-1))
 	w.open(h.machine)
 	h.enqueue(w)
 }
@@ -366,8 +413,7 @@ func (h *Hub) catchUp(w *watcher, changes int) (left int) {
 func (h *Hub) caughtUp(w *watcher) {
 	switch err := w.reader.Err(); {
 	case isCompacted(err):
-		w.lost, w.batch = true, batch{}
-		h.enqueue(w)
+		h.fallBehind(w, w.from) // which finds that it is lost, unless its key has not changed
 		return
 	case err != nil:
 		return // Serve will bring a machine

@@ -20,6 +20,8 @@ type world struct {
 	list    []kv.Change
 	clients []*client
 	next    uint64
+
+	requested uint64 // the revision of the last Compact
 }
 
 // client checks what a watcher gets.
@@ -91,6 +93,7 @@ func (w *world) step() (more bool) {
 			if c.r.AtFloor {
 				require.Less(w.t, c.revision+1, w.m.OldestChange())
 			}
+			require.False(w.t, w.resumable(c), "its key has not changed")
 			require.Empty(w.t, s.Batch.Changes)
 			w.clients = slices.Delete(w.clients, at, at+1)
 			continue
@@ -98,6 +101,34 @@ func (w *world) step() (more bool) {
 		w.take(c, s.Batch)
 	}
 	return more
+}
+
+// resumable says whether the list proves that a watcher of one key misses nothing below the floor.
+func (w *world) resumable(c *client) bool {
+	var last *kv.Change
+	for i, change := range w.list {
+		if change.ModRevision <= w.m.Compacted() && bytes.Equal(change.Key, c.r.Key) {
+			last = &w.list[i]
+		}
+	}
+	if len(c.r.End) > 0 || c.revision < w.requested || last == nil || last.Deleted {
+		return false
+	}
+	return last.ModRevision <= c.revision || last.ModRevision == c.revision+1 && !c.r.Previous
+}
+
+// endHistory has the limits raise the floor to the newest revision.
+func (w *world) endHistory() {
+	usual, none := w.m.Limits(), w.m.Limits()
+	none.HistoryBytes = 0
+	w.apply(&kv.Command{Kind: kv.SetLimits, Limits: &none})
+	w.apply(&kv.Command{Kind: kv.SetLimits, Limits: &usual})
+	w.forget()
+}
+
+func (w *world) forget() {
+	for w.m.Maintain(1000) {
+	}
 }
 
 // take checks a batch against the list.
@@ -201,7 +232,10 @@ func throughSnapshot(t require.TestingT, m *kv.Machine) *kv.Machine {
 func TestWatchersAgainstThePlainList(t *testing.T) {
 	keys := []string{"a", "b", "ba", "bb", "c", "d"}
 	rapid.Check(t, func(t *rapid.T) {
-		w := newWorld(t, Options{BatchBytesMax: rapid.SampledFrom([]int{1, 350, 1000, 1 << 20}).Draw(t, "batch bytes")})
+		w := newWorld(t, Options{
+			BatchBytesMax:    rapid.SampledFrom([]int{1, 350, 1000, 1 << 20}).Draw(t, "batch bytes"),
+			RetainedBytesMax: rapid.SampledFrom([]int{1, 1, 1000, 0}).Draw(t, "retained bytes"),
+		})
 		w.hub.stepChanges = rapid.SampledFrom([]int{1, 3, 1000}).Draw(t, "changes of a step")
 		write := func(t *rapid.T) {
 			for range rapid.IntRange(1, 10).Draw(t, "transactions") {
@@ -226,7 +260,7 @@ func TestWatchersAgainstThePlainList(t *testing.T) {
 			"write": write,
 			"subscribe": func(t *rapid.T) {
 				r := Request{
-					Key: []byte(rapid.SampledFrom(keys).Draw(t, "key")), End: []byte(rapid.SampledFrom([]string{"", "\x00", "b", "bb", "c", "e"}).Draw(t, "end")),
+					Key: []byte(rapid.SampledFrom(keys).Draw(t, "key")), End: []byte(rapid.SampledFrom([]string{"", "", "", "\x00", "b", "bb", "c", "e"}).Draw(t, "end")),
 					Previous: rapid.Bool().Draw(t, "previous"), Progress: rapid.Bool().Draw(t, "progress"), AtFloor: rapid.Bool().Draw(t, "at the floor"),
 				}
 				r.NoPuts, r.NoDeletes = rapid.IntRange(0, 4).Draw(t, "no puts") == 0, rapid.IntRange(0, 4).Draw(t, "no deletes") == 0
@@ -272,8 +306,10 @@ func TestWatchersAgainstThePlainList(t *testing.T) {
 			"compact": func(t *rapid.T) {
 				if revision := rapid.Uint64Range(w.m.Compacted(), w.m.Revision()).Draw(t, "revision"); revision > 0 {
 					w.apply(&kv.Command{Kind: kv.Compact, Revision: revision})
+					w.requested = revision
 				}
 			},
+			"end the history": func(*rapid.T) { w.endHistory() },
 			"another machine": func(t *rapid.T) {
 				for range rapid.IntRange(0, 2).Draw(t, "steps before") {
 					w.step()

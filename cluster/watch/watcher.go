@@ -32,6 +32,8 @@ type watcher struct {
 	queued bool
 	gone   bool
 
+	reminders int // since it last took a batch, while it takes none
+
 	batch batch
 }
 
@@ -47,14 +49,35 @@ type batch struct {
 // open has a watcher that is behind continue in the history of a machine.
 func (w *watcher) open(m *kv.Machine) {
 	var err error
-	w.batch, w.skip = batch{}, w.sent
+	w.batch, w.skip, w.passed = batch{}, w.sent, 0
+	requested := m.CompactedByRequest()
+	ended := w.from <= requested
 	if w.request.AtFloor {
 		w.reader, err = m.RetainedChanges(w.from - 1)
+		ended = w.from < requested
 	} else {
 		w.reader, err = m.Changes(w.from - 1)
 	}
-	w.lost = isCompacted(err)
+	// A client that compacts expects older watches to end, as they do in etcd.
+	w.lost = isCompacted(err) && (ended || len(w.request.End) > 0 || !w.openBelowFloor(m))
 }
+
+// openBelowFloor has the watcher of one key continue, if the key proves that it misses no change.
+func (w *watcher) openBelowFloor(m *kv.Machine) (ok bool) {
+	first, reader, err := m.KeyChanges(w.request.Key, w.from)
+	w.reader = reader
+	if first == nil || w.request.NoPuts {
+		return !isCompacted(err)
+	}
+	if w.request.Previous && first.Version > 1 {
+		return false // the value that it replaced is gone
+	}
+	w.batch, w.passed = batch{changes: []*kv.Change{first}, bytes: changeBytes(first)}, w.from
+	return true
+}
+
+// retains says whether the watcher is behind, and is expected to read on soon.
+func (w *watcher) retains() bool { return w.behind && !w.lost && w.reminders < stalledReminders }
 
 func isCompacted(err error) bool {
 	var compacted *kv.CompactedError

@@ -27,6 +27,16 @@ func watchBugs() []Bug {
 			Edits: []Edit{{"cluster/watch/hub.go", `h.tip.Revision() < w.from || `, ``}},
 		},
 		{
+			Name:  "watch-below-the-floor-misses-a-change",
+			Title: "a watch of one key resumes below the floor, though the key has changed since",
+			Edits: []Edit{{"kv/changes.go", `v.modRevision > from || `, ``}},
+		},
+		{
+			Name:  "floor-ends-connected-watches",
+			Title: "the store forgets changes below the floor that the hub has not read yet",
+			Edits: []Edit{{"kv/changes.go", `m.unread.Store(after)`, `m.unread.Store(^uint64(0))`}},
+		},
+		{
 			Name:  "resumed-watch-skips-a-change",
 			Title: "a client whose stream broke within a revision continues with the next one",
 			Edits: []Edit{{"cluster/client/policy/watch.go", `	w.seen = 0

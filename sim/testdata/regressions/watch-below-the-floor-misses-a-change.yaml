@@ -1,0 +1,577 @@
+# With the bug watch-below-the-floor-misses-a-change of sim/bugs (a watch of one key resumes below the floor, though the key has changed since)
+# this run fails the check "watch".
+version: 1
+seed: 1
+profile: standard
+nodes: 6
+safety: 60s
+liveness: 60s
+node:
+  tick: 100ms
+  election_ticks: 10
+  heartbeat_ticks: 2
+  request_ticks: 50
+  message_bytes: 300
+  inflight: 8
+  inflight_bytes: 300
+  pending: 2
+  uncommitted_bytes: 500
+  read_retry_ticks: 1
+  maintain_steps: 1
+  snapshot_entries: 100
+  snapshot_bytes: 500
+  tail_entries: 1
+  segment_bytes: 65536
+  sessions_max: 3
+network:
+  latency_min: 50us
+  latency_max: 20ms
+disk:
+  sync_min: 100us
+  sync_max: 2ms
+clients:
+  count: 5
+  pipeline: 2
+  sessions: true
+  attempt: 2s
+  deadline: 2s
+  watchers: 3
+  controllers: 2
+  etcd_watchers: 1
+faults:
+  - {at: 0s, for: 60s, do: drift, node: "1", ppm: 60000}
+  - {at: 0s, for: 60s, do: drift, node: "2", ppm: 60000}
+  - {at: 0s, for: 60s, do: drift, node: "3", ppm: 60000}
+  - {at: 0s, for: 60s, do: drift, node: "4", ppm: 60000}
+  - {at: 0s, for: 60s, do: drift, node: "6", ppm: 60000}
+  - {at: 369.387ms, for: 7.705885s, do: crash-at, node: leader, op: persisted, nth: 8}
+  - {at: 10.257508s, for: 202.279ms, do: crash, node: follower}
+  - {at: 12.574272s, for: 786.035ms, do: crash, node: rising}
+  - {at: 12.91345s, for: 7.568506s, do: crash-at, node: "3", op: remove, nth: 4}
+  - {at: 13.248786s, for: 5.077041s, do: crash-at, node: any, op: sync, nth: 1}
+  - {at: 14.073689s, for: 335.482ms, do: busy, node: leader}
+  - {at: 20.835926s, for: 5.086019s, do: crash-at, node: leader, op: create, nth: 2}
+operations:
+  - {at: 12.743ms, client: 5, do: pages, node: 6, number: 122}
+  - {at: 563.563ms, client: 3, do: get, key: k4, number: 163}
+  - {at: 821.541ms, client: 5, do: swap, key: k3, number: 338}
+  - {at: 822.352ms, client: 2, do: clear, key: k3, number: 377}
+  - {at: 822.571ms, client: 3, do: get, key: k1, number: 72}
+  - {at: 822.617ms, client: 1, do: clear, key: k3, number: 382}
+  - {at: 823.815ms, client: 1, do: list, key: k2, number: 195}
+  - {at: 823.974ms, client: 3, do: put-if-present, key: k3, number: 161, keyed: true}
+  - {at: 824.3ms, client: 4, do: clear, key: k4, number: 130}
+  - {at: 824.761ms, client: 4, do: swap, key: k2, number: 203, keyed: true}
+  - {at: 824.911ms, client: 2, do: pages, number: 190}
+  - {at: 825.817ms, client: 2, do: get, key: k2, number: 135}
+  - {at: 825.826ms, client: 4, do: txn, key: k1, number: 249}
+  - {at: 825.899ms, client: 2, do: swap, key: k1, number: 100, keyed: true}
+  - {at: 826.072ms, client: 5, do: get, key: k1, number: 124}
+  - {at: 826.334ms, client: 5, do: swap, key: k2, number: 30, keyed: true}
+  - {at: 826.41ms, client: 4, do: put-if-present, key: k4, number: 156}
+  - {at: 826.489ms, client: 4, do: put-if-present, key: k3, number: 164, keyed: true}
+  - {at: 826.578ms, client: 3, do: delete, key: k3, number: 128, keyed: true}
+  - {at: 826.637ms, client: 1, do: get-at, key: k4, node: 5, number: 313}
+  - {at: 826.77ms, client: 2, do: list, key: k1, number: 186}
+  - {at: 826.774ms, client: 4, do: pages, node: 4, number: 399}
+  - {at: 829.161ms, client: 2, do: clear, key: k1, number: 371, keyed: true}
+  - {at: 829.856ms, client: 1, do: put-if-absent, key: k4, number: 292, keyed: true}
+  - {at: 829.939ms, client: 2, do: swap, key: k4, number: 301}
+  - {at: 830.055ms, client: 3, do: again, number: 401}
+  - {at: 830.061ms, client: 4, do: pages, number: 24}
+  - {at: 830.431ms, client: 1, do: list, key: k4, number: 61}
+  - {at: 830.589ms, client: 2, do: put-if-present, key: k1, number: 356}
+  - {at: 830.959ms, client: 3, do: again, number: 407}
+  - {at: 833.261ms, client: 2, do: again, number: 404}
+  - {at: 834.423ms, client: 5, do: again, number: 403}
+  - {at: 834.628ms, client: 1, do: again, number: 402}
+  - {at: 1.12768s, client: 1, do: again, number: 408}
+  - {at: 1.131414s, client: 2, do: put, key: k3, number: 375}
+  - {at: 1.325323s, client: 1, do: again, number: 406}
+  - {at: 1.64808s, client: 2, do: pages, node: 6, number: 393}
+  - {at: 1.813785s, client: 5, do: again, number: 405}
+  - {at: 2.001694s, client: 1, do: put-if-present, key: k3, number: 206, keyed: true}
+  - {at: 2.648637s, client: 1, do: again, number: 409}
+  - {at: 3.833909s, client: 1, do: list, key: k4, number: 246}
+  - {at: 5.14349s, client: 5, do: put-if-absent, key: k2, number: 86, keyed: true}
+  - {at: 5.146587s, client: 2, do: again, number: 410}
+  - {at: 7.31771s, client: 1, do: list, key: k3, number: 351}
+  - {at: 7.881127s, client: 1, do: put-if-present, key: k3, number: 286, keyed: true}
+  - {at: 7.885563s, client: 5, do: again, number: 411}
+  - {at: 8.070784s, client: 5, do: swap, key: k3, number: 15}
+  - {at: 8.964273s, client: 5, do: clear, key: k2, number: 360}
+  - {at: 10.232896s, client: 5, do: pages, number: 188}
+  - {at: 10.9402s, client: 4, do: clear, key: k2, number: 112, keyed: true}
+  - {at: 11.037277s, client: 3, do: put-if-absent, key: k1, number: 146, keyed: true}
+  - {at: 11.634564s, client: 3, do: pages, number: 215}
+  - {at: 11.751061s, client: 3, do: again, number: 413}
+  - {at: 11.850885s, client: 3, do: again, number: 412}
+  - {at: 12.188658s, client: 2, do: txn, key: k4, number: 3, keyed: true}
+  - {at: 12.385465s, client: 2, do: txn, key: k3, number: 364, keyed: true}
+  - {at: 12.387633s, client: 1, do: again, number: 415}
+  - {at: 13.023307s, client: 5, do: again, number: 414}
+  - {at: 14.944067s, client: 4, do: swap, key: k2, number: 148, keyed: true}
+  - {at: 15.391163s, client: 3, do: put-if-present, key: k4, number: 259}
+  - {at: 15.727423s, client: 3, do: again, number: 416}
+  - {at: 16.796846s, client: 4, do: txn, key: k3, number: 339, keyed: true}
+  - {at: 16.799513s, client: 1, do: again, number: 417}
+  - {at: 17.026776s, client: 2, do: txn, key: k4, number: 310}
+  - {at: 17.769871s, client: 5, do: txn, key: k2, number: 354, keyed: true}
+  - {at: 18.355933s, client: 2, do: again, number: 418}
+  - {at: 18.579563s, client: 1, do: put-if-present, key: k2, number: 330, keyed: true}
+  - {at: 18.580059s, client: 5, do: delete, key: k4, number: 25}
+  - {at: 18.58019s, client: 2, do: delete, key: k1, number: 145}
+  - {at: 18.580579s, client: 2, do: list, key: k3, number: 367}
+  - {at: 18.58108s, client: 2, do: clear, key: k3, number: 73}
+  - {at: 18.581439s, client: 1, do: clear, key: k1, number: 323, keyed: true}
+  - {at: 18.583649s, client: 5, do: swap, key: k3, number: 127}
+  - {at: 18.584673s, client: 4, do: list, key: k4, number: 38}
+  - {at: 18.584707s, client: 1, do: list, key: k2, number: 349}
+  - {at: 18.584755s, client: 4, do: put-if-absent, key: k1, number: 2}
+  - {at: 18.58591s, client: 2, do: clear, key: k4, number: 244}
+  - {at: 18.586092s, client: 1, do: clear, key: k3, number: 400, keyed: true}
+  - {at: 18.586237s, client: 1, do: put, key: k1, number: 187, keyed: true}
+  - {at: 18.586778s, client: 5, do: swap, key: k3, number: 126, keyed: true}
+  - {at: 18.587704s, client: 4, do: delete, key: k4, number: 308}
+  - {at: 18.587846s, client: 4, do: put-if-present, key: k3, number: 223, keyed: true}
+  - {at: 18.593755s, client: 1, do: again, number: 422}
+  - {at: 18.620118s, client: 5, do: again, number: 424}
+  - {at: 18.648302s, client: 2, do: again, number: 420}
+  - {at: 18.835253s, client: 2, do: again, number: 419}
+  - {at: 19.461251s, client: 5, do: again, number: 421}
+  - {at: 19.581295s, client: 5, do: again, number: 423}
+  - {at: 19.882813s, client: 5, do: put-if-absent, key: k2, number: 114}
+  - {at: 20.272746s, client: 1, do: pages, node: 5, number: 370}
+  - {at: 20.781276s, client: 3, do: get-at, key: k4, node: 2, number: 345}
+  - {at: 20.782031s, client: 3, do: put-if-present, key: k4, number: 374}
+  - {at: 20.782343s, client: 2, do: txn, key: k4, number: 1}
+  - {at: 20.783166s, client: 4, do: put, key: k3, number: 321, keyed: true}
+  - {at: 20.783203s, client: 5, do: compact, number: 155}
+  - {at: 20.783215s, client: 4, do: put-if-present, key: k2, number: 396}
+  - {at: 20.784348s, client: 4, do: get, key: k3, number: 275}
+  - {at: 20.784816s, client: 5, do: list, key: k3, number: 355}
+  - {at: 20.784924s, client: 4, do: put-if-absent, key: k3, number: 176, keyed: true}
+  - {at: 20.785029s, client: 4, do: put-if-present, key: k2, number: 180, keyed: true}
+  - {at: 20.785237s, client: 1, do: clear, key: k1, number: 21, keyed: true}
+  - {at: 20.785492s, client: 3, do: delete, key: k4, number: 175, keyed: true}
+  - {at: 20.785568s, client: 1, do: compact, number: 109}
+  - {at: 20.785658s, client: 1, do: list, key: k1, number: 212}
+  - {at: 20.78574s, client: 5, do: list, key: k2, number: 192}
+  - {at: 20.786011s, client: 2, do: list, key: k1, number: 333}
+  - {at: 20.786933s, client: 1, do: get-at, key: k1, node: 2, number: 45}
+  - {at: 20.787351s, client: 2, do: put-if-present, key: k1, number: 91}
+  - {at: 20.787578s, client: 4, do: pages, number: 384}
+  - {at: 20.787645s, client: 5, do: swap, key: k2, number: 160, keyed: true}
+  - {at: 20.787794s, client: 1, do: get-at, key: k2, node: 1, number: 220}
+  - {at: 20.789061s, client: 4, do: compact, number: 151}
+  - {at: 20.789144s, client: 2, do: clear, key: k3, number: 119}
+  - {at: 20.789658s, client: 4, do: clear, key: k4, number: 268}
+  - {at: 20.789885s, client: 2, do: pages, node: 5, number: 89}
+  - {at: 20.790316s, client: 1, do: txn, key: k1, number: 256}
+  - {at: 20.790525s, client: 1, do: put-if-present, key: k2, number: 280}
+  - {at: 20.790648s, client: 1, do: list, key: k1, number: 294}
+  - {at: 20.790761s, client: 1, do: swap, key: k1, number: 271}
+  - {at: 20.792705s, client: 3, do: again, number: 425}
+  - {at: 20.793838s, client: 2, do: again, number: 426}
+  - {at: 20.844482s, client: 2, do: again, number: 428}
+  - {at: 20.930979s, client: 5, do: again, number: 429}
+  - {at: 21.035191s, client: 5, do: again, number: 427}
+  - {at: 21.110195s, client: 3, do: again, number: 430}
+  - {at: 21.817436s, client: 2, do: delete, key: k1, number: 185}
+  - {at: 22.758231s, client: 4, do: put-if-present, key: k3, number: 237, keyed: true}
+  - {at: 22.758522s, client: 3, do: put-if-present, key: k1, number: 394, keyed: true}
+  - {at: 22.759039s, client: 5, do: swap, key: k4, number: 363, keyed: true}
+  - {at: 22.760317s, client: 5, do: txn, key: k1, number: 283, keyed: true}
+  - {at: 22.76083s, client: 2, do: txn, key: k2, number: 22}
+  - {at: 22.764032s, client: 4, do: get, key: k3, number: 177}
+  - {at: 22.764935s, client: 5, do: pages, node: 5, number: 158}
+  - {at: 22.765779s, client: 3, do: put-if-present, key: k4, number: 277, keyed: true}
+  - {at: 22.766131s, client: 3, do: list, key: k4, number: 47}
+  - {at: 22.767062s, client: 2, do: txn, key: k1, number: 239, keyed: true}
+  - {at: 22.767462s, client: 1, do: again, number: 431}
+  - {at: 22.768009s, client: 3, do: again, number: 432}
+  - {at: 22.846567s, client: 5, do: swap, key: k3, number: 92}
+  - {at: 23.015786s, client: 1, do: pages, number: 298}
+  - {at: 23.078664s, client: 1, do: again, number: 433}
+  - {at: 23.181518s, client: 2, do: again, number: 436}
+  - {at: 23.225725s, client: 5, do: again, number: 435}
+  - {at: 23.357406s, client: 2, do: clear, key: k2, number: 53}
+  - {at: 23.449378s, client: 1, do: again, number: 434}
+  - {at: 23.787071s, client: 1, do: put-if-absent, key: k4, number: 289, keyed: true}
+  - {at: 24.222023s, client: 5, do: again, number: 437}
+  - {at: 24.454507s, client: 3, do: clear, key: k3, number: 118}
+  - {at: 26.31941s, client: 4, do: pages, number: 299}
+  - {at: 27.349072s, client: 2, do: swap, key: k4, number: 337, keyed: true}
+  - {at: 27.432144s, client: 4, do: clear, key: k1, number: 139}
+  - {at: 27.432276s, client: 1, do: get-at, key: k3, node: 5, number: 365}
+  - {at: 27.433039s, client: 5, do: put-if-present, key: k2, number: 385}
+  - {at: 27.433678s, client: 2, do: list, key: k4, number: 205}
+  - {at: 27.434522s, client: 1, do: txn, key: k3, number: 217, keyed: true}
+  - {at: 27.434899s, client: 4, do: list, key: k1, number: 373}
+  - {at: 27.434944s, client: 3, do: clear, key: k3, number: 386, keyed: true}
+  - {at: 27.43507s, client: 4, do: get-at, key: k3, node: 5, number: 184}
+  - {at: 27.435228s, client: 2, do: list, key: k1, number: 379}
+  - {at: 27.436041s, client: 2, do: get-at, key: k3, node: 5, number: 253}
+  - {at: 27.436773s, client: 4, do: put-if-absent, key: k2, number: 347, keyed: true}
+  - {at: 27.437272s, client: 4, do: list, key: k4, number: 293}
+  - {at: 27.437372s, client: 4, do: put, key: k1, number: 143, keyed: true}
+  - {at: 27.438111s, client: 4, do: swap, key: k3, number: 319, keyed: true}
+  - {at: 27.438344s, client: 2, do: clear, key: k1, number: 90}
+  - {at: 27.438344s, client: 4, do: pages, number: 397}
+  - {at: 27.439233s, client: 1, do: put, key: k3, number: 71}
+  - {at: 27.439499s, client: 5, do: compact, number: 170}
+  - {at: 27.439701s, client: 3, do: get, key: k4, number: 18}
+  - {at: 27.439848s, client: 4, do: delete, key: k4, number: 152}
+  - {at: 27.439939s, client: 2, do: pages, number: 14}
+  - {at: 27.440155s, client: 1, do: put, key: k3, number: 296}
+  - {at: 27.440404s, client: 2, do: list, key: k1, number: 276}
+  - {at: 27.441338s, client: 4, do: put-if-present, key: k1, number: 129, keyed: true}
+  - {at: 27.441345s, client: 4, do: again, number: 440}
+  - {at: 27.441635s, client: 2, do: list, key: k3, number: 314}
+  - {at: 27.441894s, client: 4, do: clear, key: k3, number: 335, keyed: true}
+  - {at: 27.556112s, client: 3, do: again, number: 443}
+  - {at: 27.569411s, client: 1, do: put-if-present, key: k2, number: 332, keyed: true}
+  - {at: 27.569439s, client: 4, do: txn, key: k2, number: 80, keyed: true}
+  - {at: 27.569517s, client: 2, do: put-if-present, key: k1, number: 140}
+  - {at: 27.56973s, client: 4, do: list, key: k3, number: 284}
+  - {at: 27.569764s, client: 3, do: clear, key: k3, number: 197}
+  - {at: 27.569887s, client: 4, do: list, key: k4, number: 232}
+  - {at: 27.569895s, client: 4, do: put-if-present, key: k3, number: 221}
+  - {at: 27.570523s, client: 2, do: delete, key: k1, number: 48}
+  - {at: 27.570972s, client: 3, do: again, number: 447}
+  - {at: 27.571883s, client: 2, do: clear, key: k3, number: 50}
+  - {at: 27.572691s, client: 4, do: pages, node: 6, number: 260}
+  - {at: 27.573292s, client: 5, do: get-at, key: k4, node: 6, number: 398}
+  - {at: 27.573323s, client: 5, do: swap, key: k1, number: 251, keyed: true}
+  - {at: 27.573809s, client: 5, do: again, number: 446}
+  - {at: 27.574025s, client: 5, do: get-at, key: k3, node: 1, number: 200}
+  - {at: 27.574411s, client: 4, do: put-if-present, key: k1, number: 198}
+  - {at: 27.575906s, client: 4, do: compact, number: 137}
+  - {at: 27.576055s, client: 4, do: pages, node: 6, number: 340}
+  - {at: 27.576349s, client: 1, do: put, key: k2, number: 361}
+  - {at: 27.576815s, client: 3, do: put-if-present, key: k1, number: 84}
+  - {at: 27.577427s, client: 3, do: put-if-absent, key: k4, number: 372}
+  - {at: 27.577653s, client: 2, do: put, key: k4, number: 207}
+  - {at: 27.578301s, client: 4, do: swap, key: k1, number: 83, keyed: true}
+  - {at: 27.578696s, client: 5, do: compact, number: 380}
+  - {at: 27.581497s, client: 4, do: again, number: 448}
+  - {at: 27.613878s, client: 3, do: again, number: 441}
+  - {at: 27.726535s, client: 3, do: again, number: 445}
+  - {at: 27.741457s, client: 4, do: list, key: k3, number: 389}
+  - {at: 27.794131s, client: 4, do: again, number: 439}
+  - {at: 27.938019s, client: 4, do: again, number: 438}
+  - {at: 27.940083s, client: 3, do: again, number: 449}
+  - {at: 28.189081s, client: 4, do: again, number: 444}
+  - {at: 28.216911s, client: 5, do: again, number: 442}
+  - {at: 28.278144s, client: 4, do: put, key: k2, number: 279}
+  - {at: 28.284024s, client: 4, do: txn, key: k4, number: 224, keyed: true}
+  - {at: 28.290859s, client: 4, do: again, number: 450}
+  - {at: 28.331568s, client: 5, do: txn, key: k3, number: 39}
+  - {at: 28.707595s, client: 1, do: pages, node: 1, number: 8}
+  - {at: 28.707724s, client: 5, do: list, key: k2, number: 149}
+  - {at: 28.708035s, client: 5, do: put-if-present, key: k2, number: 108}
+  - {at: 28.708043s, client: 4, do: get, key: k1, number: 226}
+  - {at: 28.709133s, client: 5, do: get, key: k4, number: 225}
+  - {at: 28.7094s, client: 3, do: clear, key: k3, number: 157}
+  - {at: 28.710651s, client: 1, do: delete, key: k3, number: 169, keyed: true}
+  - {at: 28.710741s, client: 2, do: put-if-present, key: k3, number: 376, keyed: true}
+  - {at: 28.711177s, client: 3, do: swap, key: k1, number: 222, keyed: true}
+  - {at: 28.711215s, client: 5, do: txn, key: k2, number: 211}
+  - {at: 28.711651s, client: 5, do: swap, key: k3, number: 269, keyed: true}
+  - {at: 28.712544s, client: 5, do: get-at, key: k4, node: 2, number: 94}
+  - {at: 28.712584s, client: 2, do: clear, key: k1, number: 41, keyed: true}
+  - {at: 28.71277s, client: 5, do: put-if-present, key: k2, number: 37}
+  - {at: 28.714017s, client: 1, do: list, key: k3, number: 43}
+  - {at: 28.714442s, client: 4, do: list, key: k2, number: 55}
+  - {at: 28.715122s, client: 2, do: put-if-present, key: k3, number: 153, keyed: true}
+  - {at: 28.715985s, client: 4, do: clear, key: k4, number: 81, keyed: true}
+  - {at: 28.71617s, client: 4, do: pages, number: 302}
+  - {at: 28.716281s, client: 1, do: clear, key: k4, number: 199, keyed: true}
+  - {at: 28.719161s, client: 3, do: again, number: 457}
+  - {at: 28.848392s, client: 2, do: again, number: 451}
+  - {at: 29.047163s, client: 2, do: get-at, key: k2, node: 2, number: 278}
+  - {at: 29.167167s, client: 3, do: again, number: 453}
+  - {at: 29.182451s, client: 1, do: again, number: 458}
+  - {at: 29.238943s, client: 5, do: again, number: 452}
+  - {at: 29.267305s, client: 3, do: put-if-present, key: k3, number: 117}
+  - {at: 29.416294s, client: 3, do: again, number: 454}
+  - {at: 29.484769s, client: 5, do: again, number: 455}
+  - {at: 29.50986s, client: 5, do: again, number: 456}
+  - {at: 30.931769s, client: 5, do: pages, node: 5, number: 150}
+  - {at: 30.932276s, client: 3, do: swap, key: k1, number: 208, keyed: true}
+  - {at: 30.933114s, client: 1, do: put-if-absent, key: k2, number: 234, keyed: true}
+  - {at: 30.933161s, client: 2, do: put-if-present, key: k3, number: 305}
+  - {at: 30.934125s, client: 2, do: list, key: k3, number: 210}
+  - {at: 30.934746s, client: 4, do: clear, key: k4, number: 336, keyed: true}
+  - {at: 30.935173s, client: 5, do: pages, node: 6, number: 111}
+  - {at: 30.935247s, client: 3, do: again, number: 459}
+  - {at: 30.935623s, client: 3, do: delete, key: k4, number: 288, keyed: true}
+  - {at: 30.936504s, client: 4, do: clear, key: k1, number: 28}
+  - {at: 30.937122s, client: 3, do: put, key: k3, number: 227, keyed: true}
+  - {at: 30.938517s, client: 4, do: clear, key: k2, number: 34, keyed: true}
+  - {at: 30.938892s, client: 4, do: pages, node: 6, number: 23}
+  - {at: 30.939876s, client: 2, do: put-if-present, key: k2, number: 40}
+  - {at: 30.939906s, client: 2, do: get-at, key: k2, node: 2, number: 304}
+  - {at: 30.940389s, client: 2, do: txn, key: k4, number: 240}
+  - {at: 30.940567s, client: 1, do: swap, key: k3, number: 105, keyed: true}
+  - {at: 30.940625s, client: 4, do: again, number: 462}
+  - {at: 30.940816s, client: 2, do: put-if-present, key: k1, number: 63, keyed: true}
+  - {at: 30.941131s, client: 5, do: put-if-present, key: k1, number: 265, keyed: true}
+  - {at: 30.943183s, client: 2, do: again, number: 463}
+  - {at: 30.948636s, client: 4, do: again, number: 466}
+  - {at: 31.605663s, client: 1, do: again, number: 461}
+  - {at: 31.607038s, client: 1, do: again, number: 467}
+  - {at: 31.755517s, client: 1, do: again, number: 464}
+  - {at: 31.856613s, client: 3, do: again, number: 465}
+  - {at: 31.91416s, client: 4, do: again, number: 460}
+  - {at: 32.694603s, client: 1, do: compact, number: 141}
+  - {at: 32.957878s, client: 2, do: delete, key: k1, number: 331}
+  - {at: 34.735522s, client: 3, do: pages, node: 6, number: 65}
+  - {at: 35.520664s, client: 5, do: get-at, key: k3, node: 5, number: 324}
+  - {at: 36.71233s, client: 2, do: delete, key: k3, number: 154}
+  - {at: 36.77083s, client: 4, do: put-if-absent, key: k3, number: 6, keyed: true}
+  - {at: 36.814983s, client: 3, do: again, number: 468}
+  - {at: 37.098879s, client: 4, do: list, key: k2, number: 70}
+  - {at: 37.179914s, client: 1, do: txn, key: k4, number: 307, keyed: true}
+  - {at: 37.185868s, client: 5, do: again, number: 469}
+  - {at: 37.279351s, client: 1, do: get, key: k4, number: 171}
+  - {at: 37.591163s, client: 3, do: delete, key: k2, number: 300}
+  - {at: 38.190197s, client: 3, do: put-if-present, key: k1, number: 341, keyed: true}
+  - {at: 38.193044s, client: 4, do: again, number: 470}
+  - {at: 38.5443s, client: 1, do: pages, node: 4, number: 204}
+  - {at: 38.766311s, client: 5, do: clear, key: k1, number: 106}
+  - {at: 38.766381s, client: 2, do: clear, key: k3, number: 193, keyed: true}
+  - {at: 38.76657s, client: 2, do: put, key: k1, number: 123}
+  - {at: 38.767151s, client: 2, do: swap, key: k2, number: 144}
+  - {at: 38.768912s, client: 1, do: list, key: k1, number: 189}
+  - {at: 38.769076s, client: 3, do: swap, key: k2, number: 228, keyed: true}
+  - {at: 38.770625s, client: 2, do: put-if-present, key: k3, number: 10, keyed: true}
+  - {at: 38.771459s, client: 4, do: put-if-present, key: k1, number: 238, keyed: true}
+  - {at: 38.77207s, client: 3, do: again, number: 474}
+  - {at: 38.773134s, client: 5, do: swap, key: k3, number: 19}
+  - {at: 38.774081s, client: 2, do: pages, number: 291}
+  - {at: 38.774216s, client: 5, do: clear, key: k1, number: 52, keyed: true}
+  - {at: 38.774461s, client: 4, do: put-if-present, key: k1, number: 387}
+  - {at: 38.774604s, client: 1, do: swap, key: k1, number: 342, keyed: true}
+  - {at: 38.774705s, client: 1, do: put, key: k4, number: 229, keyed: true}
+  - {at: 38.774908s, client: 3, do: pages, node: 6, number: 11}
+  - {at: 38.774989s, client: 5, do: get-at, key: k1, node: 5, number: 303}
+  - {at: 38.775626s, client: 3, do: delete, key: k2, number: 87, keyed: true}
+  - {at: 38.776061s, client: 2, do: put-if-present, key: k1, number: 368}
+  - {at: 38.78355s, client: 1, do: again, number: 476}
+  - {at: 38.784675s, client: 3, do: again, number: 477}
+  - {at: 38.851421s, client: 4, do: put-if-present, key: k1, number: 334, keyed: true}
+  - {at: 38.902727s, client: 1, do: again, number: 478}
+  - {at: 39.103908s, client: 1, do: again, number: 475}
+  - {at: 39.150651s, client: 2, do: again, number: 472}
+  - {at: 39.365404s, client: 5, do: put-if-present, key: k1, number: 142}
+  - {at: 39.39354s, client: 5, do: list, key: k1, number: 57}
+  - {at: 39.393664s, client: 1, do: again, number: 473}
+  - {at: 39.564078s, client: 4, do: clear, key: k1, number: 121}
+  - {at: 39.624888s, client: 2, do: again, number: 471}
+  - {at: 39.847973s, client: 1, do: again, number: 479}
+  - {at: 40.824134s, client: 4, do: delete, key: k4, number: 74, keyed: true}
+  - {at: 40.824238s, client: 4, do: txn, key: k4, number: 357, keyed: true}
+  - {at: 40.824527s, client: 4, do: get-at, key: k3, node: 3, number: 231}
+  - {at: 40.825014s, client: 5, do: get-at, key: k4, node: 6, number: 214}
+  - {at: 40.825026s, client: 1, do: clear, key: k2, number: 178, keyed: true}
+  - {at: 40.825621s, client: 1, do: put, key: k4, number: 219, keyed: true}
+  - {at: 40.826429s, client: 2, do: compact, number: 16}
+  - {at: 40.826519s, client: 3, do: put-if-present, key: k1, number: 390, keyed: true}
+  - {at: 40.827015s, client: 4, do: pages, node: 3, number: 172}
+  - {at: 40.827226s, client: 1, do: list, key: k2, number: 59}
+  - {at: 40.827321s, client: 2, do: pages, number: 125}
+  - {at: 40.827452s, client: 5, do: swap, key: k2, number: 263, keyed: true}
+  - {at: 40.828275s, client: 1, do: get-at, key: k3, node: 6, number: 4}
+  - {at: 40.828401s, client: 1, do: again, number: 480}
+  - {at: 40.829857s, client: 1, do: swap, key: k4, number: 67, keyed: true}
+  - {at: 40.830161s, client: 3, do: txn, key: k3, number: 168}
+  - {at: 40.830935s, client: 3, do: pages, node: 6, number: 348}
+  - {at: 40.831136s, client: 1, do: clear, key: k3, number: 378}
+  - {at: 40.832596s, client: 2, do: txn, key: k1, number: 99}
+  - {at: 40.833135s, client: 2, do: pages, node: 5, number: 250}
+  - {at: 40.833427s, client: 1, do: again, number: 483}
+  - {at: 40.833699s, client: 4, do: again, number: 482}
+  - {at: 40.835012s, client: 5, do: again, number: 486}
+  - {at: 41.240672s, client: 4, do: again, number: 481}
+  - {at: 41.483659s, client: 5, do: list, key: k1, number: 115}
+  - {at: 41.604538s, client: 4, do: put-if-present, key: k4, number: 316}
+  - {at: 41.706116s, client: 5, do: again, number: 484}
+  - {at: 41.766784s, client: 2, do: again, number: 485}
+  - {at: 41.948475s, client: 4, do: clear, key: k3, number: 32, keyed: true}
+  - {at: 41.95708s, client: 3, do: again, number: 487}
+  - {at: 42.747924s, client: 2, do: put-if-absent, key: k2, number: 49, keyed: true}
+  - {at: 42.781385s, client: 3, do: again, number: 488}
+  - {at: 43.070359s, client: 2, do: get-at, key: k3, node: 2, number: 5}
+  - {at: 43.862731s, client: 5, do: clear, key: k1, number: 77, keyed: true}
+  - {at: 43.868621s, client: 1, do: again, number: 489}
+  - {at: 44.430177s, client: 5, do: get, key: k2, number: 85}
+  - {at: 44.660902s, client: 3, do: swap, key: k3, number: 98, keyed: true}
+  - {at: 44.669206s, client: 2, do: again, number: 490}
+  - {at: 44.867432s, client: 5, do: get, key: k2, number: 56}
+  - {at: 44.867651s, client: 2, do: swap, key: k3, number: 201}
+  - {at: 44.868166s, client: 3, do: put, key: k2, number: 88}
+  - {at: 44.868515s, client: 4, do: clear, key: k4, number: 113, keyed: true}
+  - {at: 44.86949s, client: 1, do: delete, key: k2, number: 322}
+  - {at: 44.870107s, client: 2, do: delete, key: k4, number: 173, keyed: true}
+  - {at: 44.870311s, client: 2, do: list, key: k4, number: 216}
+  - {at: 44.870707s, client: 1, do: get-at, key: k4, node: 5, number: 120}
+  - {at: 44.871372s, client: 2, do: list, key: k4, number: 76}
+  - {at: 44.871565s, client: 4, do: put-if-present, key: k2, number: 79, keyed: true}
+  - {at: 44.871898s, client: 2, do: again, number: 491}
+  - {at: 44.872463s, client: 3, do: get-at, key: k3, node: 3, number: 44}
+  - {at: 44.872473s, client: 2, do: swap, key: k2, number: 318, keyed: true}
+  - {at: 44.873944s, client: 3, do: pages, number: 391}
+  - {at: 44.874074s, client: 3, do: again, number: 492}
+  - {at: 44.87472s, client: 5, do: put, key: k3, number: 116}
+  - {at: 44.875586s, client: 5, do: pages, node: 1, number: 262}
+  - {at: 44.876028s, client: 5, do: clear, key: k4, number: 29}
+  - {at: 44.876219s, client: 4, do: put-if-present, key: k1, number: 12, keyed: true}
+  - {at: 44.876644s, client: 4, do: swap, key: k2, number: 54, keyed: true}
+  - {at: 44.876709s, client: 4, do: swap, key: k4, number: 233, keyed: true}
+  - {at: 44.880406s, client: 1, do: again, number: 493}
+  - {at: 45.020423s, client: 4, do: again, number: 496}
+  - {at: 45.034915s, client: 3, do: again, number: 495}
+  - {at: 45.125695s, client: 1, do: pages, number: 254}
+  - {at: 45.125867s, client: 3, do: again, number: 497}
+  - {at: 45.259791s, client: 2, do: list, key: k2, number: 147}
+  - {at: 45.259862s, client: 5, do: put-if-present, key: k4, number: 285, keyed: true}
+  - {at: 45.260488s, client: 1, do: get, key: k4, number: 96}
+  - {at: 45.261215s, client: 1, do: txn, key: k1, number: 132, keyed: true}
+  - {at: 45.261274s, client: 5, do: pages, number: 353}
+  - {at: 45.261679s, client: 2, do: clear, key: k4, number: 320}
+  - {at: 45.262594s, client: 5, do: swap, key: k2, number: 68, keyed: true}
+  - {at: 45.262835s, client: 5, do: clear, key: k3, number: 306}
+  - {at: 45.262922s, client: 1, do: list, key: k1, number: 230}
+  - {at: 45.263028s, client: 1, do: put, key: k1, number: 78}
+  - {at: 45.263061s, client: 4, do: compact, number: 247}
+  - {at: 45.263764s, client: 2, do: txn, key: k4, number: 272}
+  - {at: 45.263915s, client: 4, do: get, key: k2, number: 242}
+  - {at: 45.264325s, client: 1, do: put-if-present, key: k4, number: 202}
+  - {at: 45.264428s, client: 3, do: list, key: k1, number: 248}
+  - {at: 45.264545s, client: 1, do: get-at, key: k3, node: 2, number: 213}
+  - {at: 45.266074s, client: 4, do: clear, key: k2, number: 326, keyed: true}
+  - {at: 45.26617s, client: 1, do: swap, key: k1, number: 133}
+  - {at: 45.266751s, client: 3, do: pages, number: 165}
+  - {at: 45.266936s, client: 5, do: list, key: k1, number: 20}
+  - {at: 45.266941s, client: 5, do: pages, node: 2, number: 136}
+  - {at: 45.267072s, client: 5, do: list, key: k1, number: 183}
+  - {at: 45.267287s, client: 2, do: clear, key: k3, number: 62}
+  - {at: 45.267334s, client: 1, do: put-if-present, key: k3, number: 42, keyed: true}
+  - {at: 45.2676s, client: 5, do: again, number: 502}
+  - {at: 45.267881s, client: 1, do: put-if-present, key: k1, number: 166, keyed: true}
+  - {at: 45.268494s, client: 4, do: again, number: 503}
+  - {at: 45.275258s, client: 4, do: again, number: 501}
+  - {at: 45.308176s, client: 5, do: again, number: 499}
+  - {at: 45.581022s, client: 5, do: again, number: 494}
+  - {at: 45.588825s, client: 5, do: again, number: 498}
+  - {at: 45.886381s, client: 3, do: again, number: 500}
+  - {at: 47.940717s, client: 1, do: clear, key: k3, number: 258}
+  - {at: 47.94075s, client: 1, do: get-at, key: k2, node: 3, number: 282}
+  - {at: 47.941682s, client: 4, do: list, key: k1, number: 82}
+  - {at: 47.941844s, client: 4, do: get-at, key: k4, node: 2, number: 366}
+  - {at: 47.942476s, client: 2, do: put-if-absent, key: k3, number: 309, keyed: true}
+  - {at: 47.942758s, client: 3, do: pages, number: 9}
+  - {at: 47.942867s, client: 4, do: swap, key: k3, number: 325}
+  - {at: 47.942987s, client: 3, do: list, key: k2, number: 36}
+  - {at: 47.943067s, client: 4, do: swap, key: k4, number: 346}
+  - {at: 47.943171s, client: 1, do: pages, node: 5, number: 312}
+  - {at: 47.944164s, client: 2, do: list, key: k3, number: 281}
+  - {at: 47.944948s, client: 2, do: put-if-present, key: k4, number: 352, keyed: true}
+  - {at: 47.945139s, client: 5, do: put, key: k4, number: 66, keyed: true}
+  - {at: 47.94534s, client: 2, do: put-if-present, key: k3, number: 395}
+  - {at: 47.945403s, client: 5, do: pages, node: 2, number: 194}
+  - {at: 47.945426s, client: 5, do: pages, node: 5, number: 191}
+  - {at: 47.945463s, client: 1, do: clear, key: k2, number: 60}
+  - {at: 47.94677s, client: 4, do: delete, key: k2, number: 131, keyed: true}
+  - {at: 47.946899s, client: 4, do: delete, key: k3, number: 255, keyed: true}
+  - {at: 47.947158s, client: 5, do: list, key: k4, number: 13}
+  - {at: 47.947349s, client: 1, do: again, number: 507}
+  - {at: 47.947527s, client: 4, do: again, number: 504}
+  - {at: 47.947785s, client: 4, do: delete, key: k3, number: 257, keyed: true}
+  - {at: 47.947821s, client: 5, do: get-at, key: k4, node: 3, number: 315}
+  - {at: 47.947912s, client: 5, do: compact, number: 69}
+  - {at: 47.948263s, client: 4, do: pages, number: 358}
+  - {at: 47.949223s, client: 2, do: again, number: 508}
+  - {at: 47.94946s, client: 2, do: clear, key: k1, number: 241}
+  - {at: 47.949465s, client: 2, do: swap, key: k4, number: 350, keyed: true}
+  - {at: 47.949693s, client: 5, do: put, key: k1, number: 287}
+  - {at: 47.951848s, client: 2, do: again, number: 506}
+  - {at: 48.047296s, client: 4, do: get-at, key: k2, node: 2, number: 134}
+  - {at: 48.190158s, client: 2, do: clear, key: k1, number: 381}
+  - {at: 48.233895s, client: 3, do: again, number: 510}
+  - {at: 48.25669s, client: 3, do: again, number: 509}
+  - {at: 48.814268s, client: 3, do: again, number: 505}
+  - {at: 49.253783s, client: 2, do: get, key: k3, number: 51}
+  - {at: 50.028997s, client: 1, do: put-if-present, key: k3, number: 196, keyed: true}
+  - {at: 50.032231s, client: 1, do: again, number: 511}
+  - {at: 50.403876s, client: 2, do: clear, key: k4, number: 101}
+  - {at: 50.576454s, client: 5, do: pages, number: 383}
+  - {at: 50.719387s, client: 3, do: get-at, key: k1, node: 1, number: 274}
+  - {at: 50.800613s, client: 5, do: put-if-present, key: k2, number: 93, keyed: true}
+  - {at: 50.800745s, client: 4, do: put, key: k4, number: 359, keyed: true}
+  - {at: 50.800793s, client: 1, do: pages, number: 235}
+  - {at: 50.800903s, client: 1, do: clear, key: k2, number: 388}
+  - {at: 50.801398s, client: 1, do: put-if-present, key: k1, number: 31}
+  - {at: 50.801699s, client: 2, do: delete, key: k4, number: 7}
+  - {at: 50.80199s, client: 2, do: get-at, key: k1, node: 4, number: 103}
+  - {at: 50.802565s, client: 5, do: delete, key: k1, number: 181}
+  - {at: 50.802679s, client: 2, do: get-at, key: k4, node: 5, number: 344}
+  - {at: 50.802687s, client: 3, do: pages, number: 58}
+  - {at: 50.802973s, client: 3, do: pages, node: 2, number: 327}
+  - {at: 50.803899s, client: 2, do: txn, key: k4, number: 317}
+  - {at: 50.803949s, client: 5, do: put, key: k3, number: 267}
+  - {at: 50.804161s, client: 2, do: put, key: k1, number: 264, keyed: true}
+  - {at: 50.804264s, client: 5, do: txn, key: k3, number: 162, keyed: true}
+  - {at: 50.805033s, client: 1, do: put, key: k4, number: 26}
+  - {at: 50.805126s, client: 2, do: again, number: 512}
+  - {at: 50.805169s, client: 4, do: put-if-present, key: k4, number: 167}
+  - {at: 50.80663s, client: 4, do: list, key: k1, number: 218}
+  - {at: 50.806694s, client: 2, do: get, key: k2, number: 329}
+  - {at: 50.80708s, client: 2, do: clear, key: k3, number: 104}
+  - {at: 50.80713s, client: 1, do: put-if-present, key: k3, number: 295}
+  - {at: 50.807225s, client: 1, do: put-if-present, key: k4, number: 174}
+  - {at: 50.80729s, client: 1, do: clear, key: k2, number: 75}
+  - {at: 50.807335s, client: 3, do: put-if-present, key: k1, number: 392, keyed: true}
+  - {at: 50.807752s, client: 2, do: delete, key: k1, number: 297, keyed: true}
+  - {at: 50.807978s, client: 3, do: pages, node: 3, number: 102}
+  - {at: 50.809704s, client: 2, do: again, number: 514}
+  - {at: 50.810009s, client: 5, do: again, number: 513}
+  - {at: 50.81694s, client: 3, do: again, number: 517}
+  - {at: 51.371159s, client: 3, do: again, number: 516}
+  - {at: 51.605968s, client: 2, do: again, number: 515}
+  - {at: 51.70668s, client: 3, do: compact, number: 311}
+  - {at: 52.413597s, client: 5, do: put, key: k4, number: 369}
+  - {at: 52.76808s, client: 3, do: get-at, key: k2, node: 5, number: 97}
+  - {at: 53.434998s, client: 1, do: get, key: k4, number: 270}
+  - {at: 54.99854s, client: 5, do: get, key: k4, number: 209}
+  - {at: 55.058345s, client: 5, do: clear, key: k3, number: 343}
+  - {at: 55.825862s, client: 3, do: put-if-present, key: k3, number: 252}
+  - {at: 56.09673s, client: 3, do: clear, key: k2, number: 182}
+  - {at: 57.886146s, client: 4, do: swap, key: k4, number: 138}
+  - {at: 57.886543s, client: 1, do: put-if-present, key: k3, number: 261}
+  - {at: 57.886811s, client: 3, do: pages, node: 1, number: 17}
+  - {at: 57.886945s, client: 5, do: swap, key: k4, number: 35, keyed: true}
+  - {at: 57.887409s, client: 2, do: list, key: k3, number: 179}
+  - {at: 57.888062s, client: 2, do: swap, key: k2, number: 266}
+  - {at: 57.888404s, client: 2, do: get-at, key: k1, node: 5, number: 64}
+  - {at: 57.888757s, client: 1, do: pages, node: 4, number: 273}
+  - {at: 57.889095s, client: 3, do: get-at, key: k2, node: 6, number: 33}
+  - {at: 57.889239s, client: 2, do: pages, number: 328}
+  - {at: 57.889261s, client: 5, do: put, key: k2, number: 110, keyed: true}
+  - {at: 57.890092s, client: 1, do: put, key: k3, number: 243, keyed: true}
+  - {at: 57.890684s, client: 4, do: again, number: 520}
+  - {at: 57.891785s, client: 3, do: clear, key: k3, number: 159, keyed: true}
+  - {at: 57.892035s, client: 3, do: put-if-present, key: k3, number: 46, keyed: true}
+  - {at: 57.892322s, client: 2, do: clear, key: k4, number: 236, keyed: true}
+  - {at: 57.892836s, client: 5, do: swap, key: k2, number: 107}
+  - {at: 57.893467s, client: 1, do: delete, key: k1, number: 245}
+  - {at: 57.893535s, client: 3, do: put-if-present, key: k2, number: 290}
+  - {at: 57.894377s, client: 1, do: pages, node: 4, number: 95}
+  - {at: 57.897297s, client: 2, do: again, number: 521}
+  - {at: 57.897624s, client: 5, do: again, number: 519}
+  - {at: 57.900986s, client: 1, do: again, number: 523}
+  - {at: 58.478457s, client: 4, do: again, number: 522}
+  - {at: 58.717474s, client: 4, do: again, number: 518}
+  - {at: 58.799387s, client: 4, do: put-if-present, key: k2, number: 27}
+  - {at: 58.944812s, client: 1, do: pages, node: 5, number: 362}
