@@ -68,13 +68,16 @@ type renewal struct {
 }
 
 // LeaseKeepAlive responds in the order of the requests. A lease that has ended has a TTL of 0.
+//
+// If any renewal in flight finds this node unavailable, the stream ends without waiting for earlier
+// ones: clientv3 tries another node only then.
 func (s leaseService) LeaseKeepAlive(stream grpc.BidiStreamingServer[pb.LeaseKeepAliveRequest, pb.LeaseKeepAliveResponse]) error {
-	ctx, cancel := context.WithCancel(stream.Context())
-	defer cancel()
+	ctx, cancel := context.WithCancelCause(stream.Context())
+	defer cancel(nil)
 	renewals := make(chan *renewal, renewalsMax)
 	var ended error // valid once renewals is closed
 	go func() {
-		ended = s.receiveKeepAlives(ctx, stream, renewals)
+		ended = s.receiveKeepAlives(ctx, cancel, stream, renewals)
 		close(renewals)
 	}()
 	for {
@@ -84,6 +87,9 @@ func (s leaseService) LeaseKeepAlive(stream grpc.BidiStreamingServer[pb.LeaseKee
 				return ended
 			}
 			if <-r.done; r.err != nil {
+				if cause := context.Cause(ctx); unavailable(cause) {
+					return cause
+				}
 				return r.err
 			}
 			if err := stream.Send(r.response); err != nil {
@@ -95,7 +101,12 @@ func (s leaseService) LeaseKeepAlive(stream grpc.BidiStreamingServer[pb.LeaseKee
 	}
 }
 
-func (s leaseService) receiveKeepAlives(ctx context.Context, stream pb.Lease_LeaseKeepAliveServer, renewals chan<- *renewal) error {
+// unavailable reports whether an error is about this node, so that another one may do better.
+func unavailable(err error) bool { return status.Code(Error(err)) == codes.Unavailable }
+
+// receiveKeepAlives starts a renewal for each request. cancel ends all that are in flight.
+func (s leaseService) receiveKeepAlives(ctx context.Context, cancel context.CancelCauseFunc,
+	stream pb.Lease_LeaseKeepAliveServer, renewals chan<- *renewal) error {
 	for {
 		q, err := stream.Recv()
 		if errors.Is(err, io.EOF) {
@@ -114,7 +125,9 @@ func (s leaseService) receiveKeepAlives(ctx context.Context, stream pb.Lease_Lea
 			return ctx.Err()
 		}
 		go func() {
-			r.response, r.err = s.Renew(ctx, q.ID)
+			if r.response, r.err = s.Renew(ctx, q.ID); unavailable(r.err) {
+				cancel(r.err)
+			}
 			close(r.done)
 		}()
 	}

@@ -3,11 +3,14 @@ package etcd
 import (
 	"context"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/require"
 	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
 	"go.etcd.io/etcd/api/v3/v3rpc/rpctypes"
+	"google.golang.org/grpc"
 
+	"github.com/lockstepdb/lockstep/cluster"
 	"github.com/lockstepdb/lockstep/kv"
 )
 
@@ -27,4 +30,44 @@ func TestTheKeysOfALeaseAreCheckedAsReturned(t *testing.T) {
 	n.apply(kv.Command{Kind: kv.GrantLease, Lease: 1, TTLMillis: 60_000})
 	_, err := leaseService{service: &service{node: n}}.LeaseTimeToLive(t.Context(), &pb.LeaseTimeToLiveRequest{ID: 1, Keys: true})
 	require.ErrorIs(t, err, rpctypes.ErrGRPCPermissionDenied)
+}
+
+// deposedNode never answers the keep-alive of lease 1, and has no leader for others.
+type deposedNode struct {
+	storeNode
+	grpc.ServerStream
+	ctx      context.Context
+	requests chan int64
+}
+
+func (n deposedNode) Context() context.Context            { return n.ctx }
+func (deposedNode) Draining() <-chan struct{}             { return nil }
+func (deposedNode) Admit(context.Context, any) error      { return nil }
+func (deposedNode) Send(*pb.LeaseKeepAliveResponse) error { return nil }
+
+func (n deposedNode) Recv() (*pb.LeaseKeepAliveRequest, error) {
+	select {
+	case id := <-n.requests:
+		return &pb.LeaseKeepAliveRequest{ID: id}, nil
+	case <-n.ctx.Done():
+		return nil, n.ctx.Err()
+	}
+}
+
+func (deposedNode) Propose(ctx context.Context, c *kv.Command, _ int) (cluster.Reply, error) {
+	if c.Lease != 1 {
+		return cluster.Reply{}, rpctypes.ErrGRPCNoLeader
+	}
+	<-ctx.Done()
+	return cluster.Reply{}, ctx.Err()
+}
+
+func TestAStreamOfKeepAlivesEndsAtAnyUnavailableOne(t *testing.T) {
+	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
+	defer cancel()
+	n := deposedNode{storeNode: newStoreNode(t), ctx: ctx, requests: make(chan int64, 2)}
+	n.requests <- 1
+	n.requests <- 2
+	err := leaseService{service: &service{node: n}}.LeaseKeepAlive(n)
+	require.ErrorIs(t, err, rpctypes.ErrGRPCNoLeader)
 }

@@ -46,14 +46,21 @@ func (h hangingFile) SyncData() error {
 
 // hangingGroup gives each node a disk that can hang. When the test ends, what hung continues, so the directory is removed only after that.
 func hangingGroup(t *testing.T, nodes int) (*group, map[uint64]*sync.RWMutex) {
-	g, gates := newGroup(t, nodes, nil), map[uint64]*sync.RWMutex{}
+	g := newGroup(t, nodes, nil)
+	gates := g.withHangingDisks()
+	noLeaks(t)
+	t.Cleanup(g.kill)
+	return g.start(), gates
+}
+
+// withHangingDisks returns a lock for each node. Its disk hangs while that is held.
+func (g *group) withHangingDisks() map[uint64]*sync.RWMutex {
+	gates := map[uint64]*sync.RWMutex{}
 	for _, m := range g.members {
 		gates[m.id] = &sync.RWMutex{}
 		m.deps.FS = hangingFS{vfs.OS(), gates[m.id]}
 	}
-	noLeaks(t)
-	t.Cleanup(g.kill)
-	return g.start(), gates
+	return gates
 }
 
 // submitted gives a put that nobody waits for.

@@ -68,6 +68,7 @@ func (r *Replica) keep(reply *cluster.Reply, e *entry) bool {
 		return true
 	}
 	e.waits = true
+	r.checkKeepAlives = r.checkKeepAlives || e.isKeepAlive()
 	r.waiting = append(r.waiting, reply.ID)
 	return true
 }
@@ -104,6 +105,7 @@ func (r *Replica) give(id uint64, e *entry) {
 		r.forward(id, e)
 		return
 	}
+	e.givenIn = r.role
 	r.event(e.event(id))
 }
 
@@ -121,6 +123,6 @@ func (r *Replica) forward(id uint64, e *entry) {
 			return
 		}
 	}
-	e.forwarded, e.peer = true, f.To
+	e.forwarded, e.peer, e.givenIn = true, f.To, r.role
 	r.effects.Forwards = append(r.effects.Forwards, f)
 }

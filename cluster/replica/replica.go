@@ -38,6 +38,9 @@ type Replica struct {
 	sends      sends
 	backups    backups
 
+	// checkKeepAlives is set while a keep-alive may have lost its leader; see keepalive.go.
+	checkKeepAlives bool
+
 	effects Effects
 }
 
@@ -94,6 +97,9 @@ func (r *Replica) Turn(now, wall int64, b *Batch) {
 	}
 	for i := range b.Answers {
 		r.reply(&b.Answers[i])
+	}
+	if r.checkKeepAlives && b.Tick {
+		r.giveUpKeepAlives()
 	}
 	if len(r.waiting) > 0 && (b.Tick || r.moved) {
 		r.place()
@@ -192,7 +198,7 @@ func (r *Replica) More() bool {
 
 func (r *Replica) onRole(role cluster.Role) {
 	before := r.role
-	r.role, r.moved = role, true
+	r.role, r.moved, r.checkKeepAlives = role, true, true
 	switch {
 	case role.Leader != 0:
 		r.leaderless = 0

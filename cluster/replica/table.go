@@ -1,14 +1,17 @@
 package replica
 
+import "github.com/lockstepdb/lockstep/cluster"
+
 // entry is a request without a response.
 type entry struct {
 	Request
 	generation uint32
 	used       bool
-	canceled   bool   // the node was told to cancel it
-	forwarded  bool   // another node has it: peer
-	waits      bool   // in Replica.waiting: nobody has it
-	peer       uint64 // it was last forwarded to; 0: never
+	canceled   bool         // the node was told to cancel it
+	forwarded  bool         // another node has it: peer
+	waits      bool         // in Replica.waiting: nobody has it
+	peer       uint64       // it was last forwarded to; 0: never
+	givenIn    cluster.Role // the role when it was last given to a node
 	refusal    refusal
 	began      int64
 }

@@ -3,6 +3,7 @@ package server
 import (
 	"context"
 	"slices"
+	"time"
 
 	"github.com/lockstepdb/lockstep/cluster"
 	"github.com/lockstepdb/lockstep/cluster/server/access"
@@ -35,6 +36,10 @@ func txnUsesLease(t *kv.Txn, match func(lease uint64) bool) bool {
 	return t != nil && (slices.ContainsFunc(t.Then, uses) || slices.ContainsFunc(t.Else, uses))
 }
 
+// keepAliveCheckMax bounds how long a keep-alive waits for this node to apply its lease. A node
+// whose disk hangs never does, and the client must try another one while the lease lasts.
+const keepAliveCheckMax = time.Second
+
 // leaseCheck checks commands that arrived together, with at most one linearizable read for all of them.
 type leaseCheck struct {
 	s      *Server
@@ -59,6 +64,11 @@ func (l *leaseCheck) refusal(ctx context.Context, g *access.Grant, c *kv.Command
 	s := l.s
 	if !s.inDoubt(g, c) {
 		return cluster.ReasonNone
+	}
+	if c.Kind == kv.KeepAlive {
+		var cancel context.CancelFunc
+		ctx, cancel = context.WithTimeout(ctx, keepAliveCheckMax)
+		defer cancel()
 	}
 	if l.linearize(ctx); l.failed != cluster.ReasonNone {
 		return l.failed

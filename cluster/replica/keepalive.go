@@ -1,0 +1,41 @@
+package replica
+
+import (
+	"github.com/lockstepdb/lockstep/kv"
+)
+
+// A write whose leader is gone waits until its deadline, since the next leader may still commit it
+// and the client can't safely repeat it. A keep-alive can be repeated, and must not wait: the next
+// leader counts the lease down, and clients such as clientv3 try another node only after an error.
+//
+// A shorter deadline for all keep-alives would be simpler, but then no keep-alive would be
+// acknowledged while a working leader is slow.
+
+// giveUpKeepAlives ends the keep-alives that have lost their leader, as if their deadline had
+// passed. The outcome is unknown if they may be in a log.
+func (r *Replica) giveUpKeepAlives() {
+	r.checkKeepAlives = false
+	for _, id := range r.requests.all() {
+		e := r.requests.get(id)
+		if !e.isKeepAlive() || e.canceled {
+			continue
+		}
+		var patience int64
+		switch {
+		case e.waits:
+			patience = r.config.ElectionNanos
+		case e.givenIn.Term != r.role.Term || e.givenIn.Leader != r.role.Leader:
+			// Not at once: after a transfer of leadership the result is about to arrive.
+			patience = r.config.ElectionNanos / 2
+		default:
+			continue
+		}
+		if r.now-e.began >= patience {
+			r.overdue(id)
+		} else {
+			r.checkKeepAlives = true
+		}
+	}
+}
+
+func (e *entry) isKeepAlive() bool { return e.Kind == Write && e.Command.Kind == kv.KeepAlive }
