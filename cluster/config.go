@@ -48,16 +48,18 @@ type Config struct {
 	AppendsInflightMax int
 
 	// A snapshot starts when this many entries, or bytes of entries, were applied since the last one.
-	// Defaults 1,000,000 and 256 MiB.
+	// Zero is 1,000,000 or 256 MiB (a quarter of DataBytesMax if that is less, but 32 MiB), and
+	// then also waits until the log since the last snapshot is half as large as the next one.
 	SnapshotEntries uint64
 	SnapshotBytes   uint64
 	// SnapshotRetryTicks until a snapshot that could not be written is tried again, at most: the pause begins with ElectionTicks and doubles each
 	// time. Default 200.
 	SnapshotRetryTicks int
 	// TailEntries and TailBytes bound the applied entries that are kept in memory for followers that are behind; what is
-	// older reaches them by snapshot. The tighter one counts. Defaults 10,000 and 64 MiB; beside little data, whose snapshot
-	// is small, an eighth of TailBytes. While a follower needs a snapshot, and until it has caught up, eight times
-	// as much may be kept, or a quarter of what the data takes.
+	// older reaches them by snapshot. The tighter one counts. Beside little data, whose snapshot is
+	// small, as little as an eighth of TailBytes is kept. While a follower needs a snapshot, and
+	// until it has caught up, eight times as much may be kept, or a quarter of data and history.
+	// Zero is 10,000 or 64 MiB, and grows with data and history: see tail.go.
 	TailEntries uint64
 	TailBytes   uint64
 	// MaintainSteps bounds the item moves of the machine's background work in one Step; default 256.
@@ -83,7 +85,8 @@ type Config struct {
 	Limits kv.Limits
 }
 
-// WithDefaults returns c with zero fields replaced by their defaults.
+// WithDefaults returns c with zero fields replaced by their defaults. Those of snapshots and of the
+// tail stay zero, since their defaults follow the size of the store.
 func (c Config) WithDefaults() Config {
 	c.TickNanos = cmp.Or(c.TickNanos, 50e6)
 	c.ElectionTicks = cmp.Or(c.ElectionTicks, 10)
@@ -100,11 +103,7 @@ func (c Config) WithDefaults() Config {
 	c.PendingMax = cmp.Or(c.PendingMax, 65536)
 	c.PendingBytesMax = cmp.Or(c.PendingBytesMax, 64<<20)
 	c.AppendsInflightMax = cmp.Or(c.AppendsInflightMax, 2)
-	c.SnapshotEntries = cmp.Or(c.SnapshotEntries, 1_000_000)
-	c.SnapshotBytes = cmp.Or(c.SnapshotBytes, 256<<20)
 	c.SnapshotRetryTicks = cmp.Or(c.SnapshotRetryTicks, 200)
-	c.TailEntries = cmp.Or(c.TailEntries, 10_000)
-	c.TailBytes = cmp.Or(c.TailBytes, 64<<20)
 	c.MaintainSteps = cmp.Or(c.MaintainSteps, 256)
 	c.LeaseDriftNanos = cmp.Or(c.LeaseDriftNanos, c.TickNanos*int64(c.ElectionTicks)/8)
 	c.VersionMax = cmp.Or(c.VersionMax, kv.BatchVersion)

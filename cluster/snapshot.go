@@ -34,7 +34,10 @@ type saving struct {
 }
 
 // snapshotCount counts what was applied since the last snapshot.
-type snapshotCount struct{ index, entries, bytes uint64 }
+type snapshotCount struct {
+	index, entries, bytes uint64
+	unsaved               bool // the last one failed, so the next one is due
+}
 
 func newSnapshotCount(index uint64) snapshotCount { return snapshotCount{index: index} }
 
@@ -43,13 +46,37 @@ func (c *snapshotCount) add(e *raftpb.Entry) {
 	c.bytes += uint64(len(e.GetData())) + entryOverheadBytes
 }
 
+const (
+	snapshotEntriesDefault = 1_000_000
+	snapshotBytesDefault   = 256 << 20
+	// snapshotLogRatio is how many bytes of snapshots the defaults write for one byte of log. A
+	// smaller ratio would mean a longer log, which a restart reads into memory and applies.
+	snapshotLogRatio = 2
+	// appendOverheadBytes is about what the log writes for an append besides its entries.
+	appendOverheadBytes = 64
+)
+
+// due says whether enough was applied for the next snapshot, which would have stateBytes.
+func (c *snapshotCount) due(config *Config, stateBytes uint64) bool {
+	logBytes := c.bytes + c.entries*appendOverheadBytes
+	worthwhile := logBytes*snapshotLogRatio >= stateBytes
+	byEntries, byBytes := c.entries >= config.SnapshotEntries, c.bytes >= config.SnapshotBytes
+	if config.SnapshotEntries == 0 {
+		byEntries = worthwhile && c.entries >= snapshotEntriesDefault
+	}
+	if config.SnapshotBytes == 0 {
+		byBytes = worthwhile && logBytes >= config.fitMemory(snapshotBytesDefault)
+	}
+	return byEntries || byBytes || c.unsaved
+}
+
 // onTick lets a failed save be tried again in time.
 func (s *snapshots) onTick(ticks uint64, _ int) { s.ticks = ticks }
 
 // startSnapshot freezes the machine when enough was applied since the last snapshot, or a peer needs a newer one.
 func (n *Node) startSnapshot() {
 	s := &n.snapshots
-	due, retry := s.since.entries >= n.config.SnapshotEntries || s.since.bytes >= n.config.SnapshotBytes, s.retry
+	due, retry := s.since.due(&n.config, uint64(n.machine.SnapshotBytes())), s.retry
 	if n.log.wanted {
 		due, retry = true, s.needed
 	}
@@ -85,7 +112,7 @@ func (n *Node) onSnapshotSaved(index uint64, failed bool) {
 	if failed {
 		n.snapshots.pause(n.snapshotPause(), uint64(neededElections*n.config.ElectionTicks))
 		n.snapshots.failed++
-		n.snapshots.since.entries = n.config.SnapshotEntries // due again at once after that
+		n.snapshots.since.unsaved = true
 		return
 	}
 	n.snapshots.failed = 0
@@ -182,52 +209,4 @@ func (n *Node) onSnapshotSent(peer uint64, failed bool) {
 		status = raft.SnapshotFailure
 	}
 	n.raw.ReportSnapshot(peer, status)
-}
-
-// While a snapshot is being saved, and for laggards, the log cache keeps pinnedTailFactor times as much as usual, or one part in tailDataPart of the
-// size of the data if that is more. A follower that needs even more needs another snapshot.
-const pinnedTailFactor = 8
-
-// A small store's snapshot is smaller than TailBytes of entries, and reaches a follower sooner. So the log cache usually holds no more than one part in
-// tailDataPart of the size of the data, but always up to one part in smallTailPart of TailBytes.
-const (
-	tailDataPart  = 4
-	smallTailPart = 8
-	// pinnedEntryBytes is the least that an entry counts for when their number is bounded by the data.
-	pinnedEntryBytes = 512
-)
-
-// trimLogCache bounds the entries in memory. What is trimmed is applied, and on disk until a snapshot covers it. Raft must know that it is
-// applied: before it campaigns it looks through the rest for conf changes.
-func (n *Node) trimLogCache() {
-	if !n.log.exceeds(n.config.TailEntries, n.config.TailBytes/smallTailPart) {
-		return // below the least bound: most Steps end here, and need not count the data
-	}
-	applied := n.applies.ackedIndex
-	bytesMax := max(n.config.TailBytes/smallTailPart, min(n.config.TailBytes, uint64(n.machine.DataBytes())/tailDataPart))
-	if !n.log.exceeds(n.config.TailEntries, bytesMax) {
-		return
-	}
-	pinned := n.neededByLaggards(applied)
-	if n.snapshots.saving != nil {
-		pinned = min(pinned, n.snapshots.saving.mark.Index)
-	}
-	n.log.trim(pinned, n.config.TailEntries, bytesMax)
-	n.log.trim(applied, n.pinnedEntriesMax(), n.pinnedBytesMax())
-}
-
-// pinnedEntriesMax is how many applied entries are kept at most.
-func (n *Node) pinnedEntriesMax() uint64 {
-	return max(pinnedTailFactor*n.config.TailEntries, uint64(n.machine.DataBytes())/tailDataPart/pinnedEntryBytes)
-}
-
-// pinnedBytesMax is how many bytes of applied entries are kept at most.
-func (n *Node) pinnedBytesMax() uint64 {
-	return max(pinnedTailFactor*n.config.TailBytes, uint64(n.machine.DataBytes())/tailDataPart)
-}
-
-// takesEntries says whether there is room for more entries. While a snapshot is installed nothing is applied, so nothing can be trimmed. The leader
-// sends again what was dropped.
-func (n *Node) takesEntries() bool {
-	return !n.installing() || !n.log.exceeds(n.pinnedEntriesMax(), n.pinnedBytesMax())
 }

@@ -107,7 +107,8 @@ func TestLeadershipGoesToANodeWithAState(t *testing.T) {
 func TestEntriesAreKeptForANodeThatInstallsASnapshot(t *testing.T) {
 	s := newInstallScene(t, func(*Config) {})
 	n := s.nodes[3].node
-	for range n.pinnedEntriesMax() + 20 {
+	_, pinned := n.tailBounds()
+	for range pinned.entries + 20 {
 		s.write(1)
 		s.pass(1)
 	}
@@ -133,7 +134,8 @@ func TestTheTailIsBoundedWhileASnapshotIsInstalled(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			s := newInstallScene(t, c.change)
 			n := s.nodes[3].node
-			entriesMax, bytesMax := int(n.pinnedEntriesMax()), n.pinnedBytesMax()
+			_, pinned := n.tailBounds()
+			entriesMax, bytesMax := int(pinned.entries), pinned.bytes
 			held := 0
 			for range 4 * entriesMax {
 				s.request++

@@ -87,17 +87,17 @@ raft:
   # How far two clocks may drift apart within an election timeout; 0 is an eighth of it (up to three quarters of the election timeout). Default: 0s.
   lease-drift: 0s
 
-  # Entries applied since the last snapshot that start the next (from 1). Default: 1000000.
-  snapshot-entries: 1000000
+  # Entries applied since the last snapshot that start the next; 0: a million, or more for a large store (from 0). Default: 0.
+  snapshot-entries: 0
 
-  # Bytes of entries since the last snapshot that start the next (from 1). Default: 256MiB.
-  snapshot-bytes: 256MiB
+  # Bytes of entries since the last snapshot that start the next; 0: half the size of a snapshot, but at least 256MiB (less on small machines) (from 0). Default: 0.
+  snapshot-bytes: 0
 
-  # Entries kept after a snapshot for slow followers; the smaller of both tails counts (from 1). Default: 10000.
-  tail-entries: 10000
+  # Entries kept after a snapshot for slow followers; the smaller of both tails counts; 0: 10000, or more for a large store (from 0). Default: 0.
+  tail-entries: 0
 
-  # Bytes of entries kept after a snapshot for slow followers (from 1). Default: 64MiB.
-  tail-bytes: 64MiB
+  # Bytes of entries kept after a snapshot for slow followers; 0: up to 64MiB, or an eighth of data and history (from 0). Default: 0.
+  tail-bytes: 0
 
 storage:
   # Size of a log segment, preallocated (1MiB..2GiB). Default: 64MiB.

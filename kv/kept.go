@@ -15,8 +15,8 @@ type kept struct {
 	count    atomic.Int64
 }
 
-func newKept(s *store) *kept {
-	return &kept{revision: s.revision.Load(), floor: s.compacted(), pages: make([]atomic.Pointer[[cellsPerPage]cell], len(s.cells.load()))}
+func newKept(s *store, floor uint64) *kept {
+	return &kept{revision: s.revision.Load(), floor: floor, pages: make([]atomic.Pointer[[cellsPerPage]cell], len(s.cells.load()))}
 }
 
 // keep is called by the writer before a cell gets another version.

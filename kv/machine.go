@@ -46,6 +46,7 @@ type published struct {
 	rebuilds, sessionsEvicted, replayed     atomic.Int64
 	leases, leasesExpired, leasesDue        atomic.Int64
 	historyBytes                            atomic.Int64
+	snapshotBytes                           atomic.Int64
 	frozen                                  atomic.Bool
 }
 
@@ -121,6 +122,7 @@ func (m *Machine) publish() {
 	storeChanged(&p.keys, m.keys)
 	storeChanged(&p.dataBytes, m.dataBytes)
 	storeChanged(&p.historyBytes, int64(m.historyBytes))
+	storeChanged(&p.snapshotBytes, m.snapshotBytes(true))
 	storeChanged(&p.sessions, int64(m.sessions.count))
 	storeChanged(&p.sessionsEvicted, int64(m.sessions.evicted))
 	storeChanged(&p.replayed, int64(m.replayed))

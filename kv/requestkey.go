@@ -8,6 +8,7 @@ type requestKeys struct {
 	byKey      map[string]uint64 // number of the entry; looked up only, never ranged over
 	blocks     []*[requestBlock]request
 	begin, end uint64 // numbers of the oldest entry, and of the next one
+	keyBytes   uint64 // of all entries
 }
 
 // request is a request key with its outcome.
@@ -47,6 +48,7 @@ func (t *requestKeys) add(r request) {
 	t.end++
 	*t.at(t.end - 1) = r
 	t.byKey[r.key] = t.end - 1
+	t.keyBytes += uint64(len(r.key))
 }
 
 // expire forgets the entries that are old enough, at most so many.
@@ -57,6 +59,7 @@ func (t *requestKeys) expire(now, age uint64, most int) {
 			return
 		}
 		delete(t.byKey, r.key)
+		t.keyBytes -= uint64(len(r.key))
 		if t.begin++; t.begin%requestBlock == 0 {
 			t.blocks[0] = nil
 			t.blocks = t.blocks[1:]

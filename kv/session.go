@@ -112,6 +112,7 @@ type sessions struct {
 	oldest, newest  int32 // by use; -1 when there is none
 	free            int32 // -1 when there is none
 	count           int
+	slots           int    // in all rings: no fewer than there are outcomes
 	last            uint64 // the last id given
 	freezes         uint64 // how often the table was captured
 	evicted         uint64
@@ -155,6 +156,7 @@ func (t *sessions) add(s session) int32 {
 	t.byID[s.id] = entry
 	t.byNonce[s.nonce] = entry
 	t.count++
+	t.slots += len(s.ring)
 	t.link(entry)
 	return entry
 }
@@ -162,6 +164,7 @@ func (t *sessions) add(s session) int32 {
 func (t *sessions) close(entry int32) {
 	t.unlink(entry)
 	s := &t.entries[entry]
+	t.slots -= len(s.ring)
 	delete(t.byID, s.id)
 	delete(t.byNonce, s.nonce)
 	*s = session{newer: t.free}
@@ -208,7 +211,9 @@ func (t *sessions) record(s *session, o outcome) {
 		s.ring = slices.Clone(s.ring)
 		s.copied = t.freezes
 	}
+	t.slots -= len(s.ring)
 	s.record(o)
+	t.slots += len(s.ring)
 }
 
 // captured is the session table at one moment.

@@ -23,7 +23,13 @@ type Meta struct {
 //
 // Writing goes on. Of each key that is written before the snapshot has read it, the version of now is kept until then. Nothing bounds that here but
 // the data limit.
-func (m *Machine) Freeze(meta Meta) *Snapshot {
+func (m *Machine) Freeze(meta Meta) *Snapshot { return m.freeze(meta, true) }
+
+// FreezeWithoutHistory is Freeze for a backup: the snapshot's floor is the newest revision. That is
+// another state than the machine's, so no node of the same cluster may continue from it.
+func (m *Machine) FreezeWithoutHistory(meta Meta) *Snapshot { return m.freeze(meta, false) }
+
+func (m *Machine) freeze(meta Meta, withHistory bool) *Snapshot {
 	if m.Frozen() {
 		panic("kv: freeze while a snapshot is frozen")
 	}
@@ -35,11 +41,15 @@ func (m *Machine) Freeze(meta Meta) *Snapshot {
 	}
 	meta.Cluster = slices.Clone(meta.Cluster)
 	sessions := m.sessions.capture()
+	history := pastCapture{floor: m.revision.Load()}
+	if withHistory {
+		history = m.capturePast()
+	}
 	s := &Snapshot{
 		meta: meta, sessions: sessions, nextSession: sessions.oldest,
 		revision: m.revision.Load(), keys: uint64(m.keys), dataBytes: uint64(m.dataBytes),
-		view: m.open(notRead), kept: newKept(&m.store), history: m.capturePast(),
-		order: chunkOrder[m.version], version: uint32(m.version),
+		view: m.open(notRead), kept: newKept(&m.store, history.floor), history: history,
+		order: chunkOrder[m.version], version: uint32(m.version), estimate: m.snapshotBytes(withHistory),
 	}
 	if m.version > 1 {
 		s.settings = m.captureSettings()
@@ -78,6 +88,7 @@ type Snapshot struct {
 	settings                  settingsCapture // from version 2 on
 	leases                    leasesCapture   // from version 3 on
 	version                   uint32
+	estimate                  int64
 	thawed                    atomic.Bool
 
 	// How far it is.

@@ -42,6 +42,7 @@ type store struct {
 	written         uint64    // bytes of what was replaced since the last stretch was noted
 	retained        uint64    // bytes of everything in the history, with what is below the floor and not forgotten yet
 	putBytes        uint64    // of the versions that puts in the history allocated
+	encodedBytes    uint64    // what the writes in the history add to a snapshot
 	snapshot        *Snapshot
 	sparse          []int32 // shards that wait for a rebuild
 	packing         packing
@@ -175,6 +176,7 @@ func (s *store) log(now, was *version) {
 	s.retained += bytes
 	s.written += bytes
 	s.putBytes += now.putBytes()
+	s.encodedBytes += encodedBytes(now, was)
 }
 
 func (s *store) create(at *spot, now *version) {
@@ -277,6 +279,7 @@ func (s *store) forget(writes int) (more bool) {
 		h.begin++
 		s.retained -= was.historyBytes()
 		s.putBytes -= now.putBytes()
+		s.encodedBytes -= encodedBytes(now, was)
 		if was.packed() {
 			s.packing.lost += was.dataBytes()
 		}

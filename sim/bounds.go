@@ -55,7 +55,8 @@ func (b *bounds) stepped(p *process, v *view, e *cluster.Effects, s *cluster.Mar
 		b.w.fail("bounds", "n%d has %d appends waiting for its disk; up to %d", p.number, q.Appends, most)
 	}
 	if !e.More && s.Applied == s.Commit { // raft is told of what was applied once its whole portion is; the rest may wait for the disk
-		b.tail(p, q.Tail, int(s.Last)-int(s.Applied), int(p.node.Machine().DataBytes()))
+		m := p.node.Machine()
+		b.tail(p, q.Tail, int(s.Last)-int(s.Applied), int(m.DataBytes()+m.HistoryBytes()))
 	}
 	if e.Compact > 0 {
 		b.compacted(p, s.Last, e.Compact)

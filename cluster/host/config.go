@@ -79,12 +79,13 @@ type RaftConfig struct {
 	HeartbeatTicks int      `koanf:"heartbeat-ticks"`
 	// LeaseReads: a leader answers linearizable reads by its clock while its lease lasts; default false. It trusts that no two clocks
 	// drift apart by more than LeaseDrift within an election timeout.
-	LeaseReads      bool     `koanf:"lease-reads"`
-	LeaseDrift      Duration `koanf:"lease-drift"`      // 0: an eighth of the election timeout
-	SnapshotEntries uint64   `koanf:"snapshot-entries"` // entries applied that start the next snapshot
-	SnapshotBytes   Size     `koanf:"snapshot-bytes"`   // the same by bytes of entries
-	TailEntries     uint64   `koanf:"tail-entries"`     // entries kept for slow followers; those behind it get a snapshot
-	TailBytes       Size     `koanf:"tail-bytes"`       // the same by bytes, in memory
+	LeaseReads bool     `koanf:"lease-reads"`
+	LeaseDrift Duration `koanf:"lease-drift"` // 0: an eighth of the election timeout
+	// The next four follow the size of the store if they are 0: see cluster.Config.
+	SnapshotEntries uint64 `koanf:"snapshot-entries"` // entries applied that start the next snapshot
+	SnapshotBytes   Size   `koanf:"snapshot-bytes"`   // the same by bytes of entries
+	TailEntries     uint64 `koanf:"tail-entries"`     // entries kept for slow followers; those behind it get a snapshot
+	TailBytes       Size   `koanf:"tail-bytes"`       // the same by bytes, in memory
 }
 
 type StorageConfig struct {
@@ -158,7 +159,6 @@ func Default() Config {
 		Log:           LogConfig{Level: "info", Format: "text"},
 		Raft: RaftConfig{
 			Tick: Duration(node.TickNanos), ElectionTicks: node.ElectionTicks, HeartbeatTicks: node.HeartbeatTicks,
-			SnapshotEntries: node.SnapshotEntries, SnapshotBytes: Size(node.SnapshotBytes), TailEntries: node.TailEntries, TailBytes: Size(node.TailBytes),
 		},
 		Storage: StorageConfig{SegmentBytes: Size(disk.SegmentBytes), DiskReserve: Size(disk.DiskReserveBytes), SnapshotsKept: disk.SnapshotsKept},
 		KV: KVConfig{

@@ -81,6 +81,11 @@ func openStore(fsys vfs.FS, c *Config) (s *storage.Store, created bool, err erro
 		SegmentBytes: int64(c.Storage.SegmentBytes), DiskReserveBytes: int64(c.Storage.DiskReserve), SnapshotsKept: c.Storage.SnapshotsKept,
 		TailBytes: int64(c.Raft.TailBytes),
 	}
+	if o.TailBytes == 0 {
+		// A start holds these next to the store and to all entries after the snapshot.
+		const dataPart = 16
+		o.TailBytes = min(storage.Options{}.WithDefaults().TailBytes, int64(c.KV.DataBytesMax)/dataPart)
+	}
 	if c.Storage.DiskReserve == 0 {
 		o.DiskReserveBytes = -1 // none; for the store 0 is the default
 	}

@@ -62,14 +62,8 @@ func (r *Room) fits(size int64) bool {
 	return true
 }
 
-// A snapshot is taken to need snapshotKeyBytes for each key besides the key and its value, and snapshotExtraBytes for the rest.
-const (
-	snapshotKeyBytes   = 32
-	snapshotExtraBytes = 64 << 10
-)
+// snapshotExtraBytes is for what a snapshot has besides the state: members, settings and headers.
+const snapshotExtraBytes = 64 << 10
 
-// SnapshotBytes is about what a snapshot of the data takes.
-func SnapshotBytes(m *kv.Machine) int64 {
-	s := m.Stats()
-	return s.DataBytes - int64(s.Keys)*(kv.ItemOverheadBytes-snapshotKeyBytes) + snapshotExtraBytes
-}
+// SnapshotBytes is about what a snapshot takes, with the history.
+func SnapshotBytes(m *kv.Machine) int64 { return m.SnapshotBytes() + snapshotExtraBytes }

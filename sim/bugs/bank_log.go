@@ -89,9 +89,7 @@ func logBugs() []Bug {
 		{
 			Name:  "tail-trimmed-too-far",
 			Title: "entries leave memory once they are committed, though they are not applied",
-			Edits: []Edit{{"cluster/snapshot.go", `	applied := n.applies.ackedIndex
-	bytesMax :=`, `	applied := n.commit
-	bytesMax :=`}},
+			Edits: []Edit{{"cluster/tail.go", `applied := n.applies.ackedIndex`, `applied := n.commit`}},
 		},
 		{
 			Name:  "applied-index-kept",

@@ -1,0 +1,44 @@
+package kv
+
+// SnapshotBytes estimates the size of a snapshot of the state, without its Meta. It errs on the
+// large side, since disk space is planned by it. Safe for concurrent use.
+func (m *Machine) SnapshotBytes() int64 { return m.published.snapshotBytes.Load() }
+
+// Bytes estimates the snapshot's size, as Machine.SnapshotBytes does.
+func (s *Snapshot) Bytes() int64 { return s.estimate }
+
+func (m *Machine) snapshotBytes(withHistory bool) int64 {
+	keyBytes := int64(itemHeadSize)
+	if len(m.leases.slots) > 0 {
+		keyBytes += leaseIDBytes
+	}
+	bytes := m.dataBytes + m.keys*(keyBytes-ItemOverheadBytes) +
+		int64(m.sessions.count*sessionHeadSize+m.sessions.slots*outcomeSize) +
+		int64(m.requests.count()*requestBytesMore+m.requests.keyBytes) +
+		int64(len(m.leases.slots)*leaseTermBytes)
+	if withHistory {
+		// encodedBytes includes writes below the floor that are not forgotten yet, such as a large
+		// delete. No write takes more than twice what the history's limit counts for it.
+		bytes += int64(min(m.encodedBytes, 2*m.historyBytes))
+	}
+	return bytes + bytes/chunkFramingPart
+}
+
+const (
+	leaseIDBytes = 8
+	// The frames around chunks, also those of a file, take less than one part in chunkFramingPart.
+	chunkFramingPart = 1024
+)
+
+// encodedBytes is what a write in the history adds to a snapshot of the newest keys: its own head,
+// and the version that it replaced.
+func encodedBytes(now, was *version) uint64 {
+	bytes := writeHeadBytes
+	if !was.deleted() {
+		bytes += was.leaseAndKeyBytes() + was.valueBytes()
+	}
+	if now.deleted() {
+		bytes += itemHeadSize + now.keyBytes()
+	}
+	return uint64(bytes)
+}
