@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/lockstepdb/lockstep/kv"
 	"github.com/lockstepdb/lockstep/kv/kvpb"
 	"github.com/stretchr/testify/require"
 	"google.golang.org/protobuf/encoding/prototext"
@@ -103,6 +104,26 @@ func TestErrorsHaveTheirPlace(t *testing.T) {
 			t.Errorf("%q: %v, want %s", input, err, want)
 		}
 	}
+}
+
+// Both forms take as many operations as the store can, each with all that it can have, and no more.
+func TestTheLargestTransaction(t *testing.T) {
+	require.Equal(t, kv.TxnOperationsLimit, operationsMax)
+	const read = `{"range":{"key":"a","range_end":"b","revision":1,"limit":1,"bytes_max":1,"reverse":true,
+		"keys_only":true,"count_only":true}}`
+	for _, of := range []func(n int) string{
+		func(n int) string { return strings.Repeat("if value a = b\n", n-1) + "then delete prefix a" },
+		func(n int) string { return `{"success":[` + strings.Repeat(read+",", n-1) + read + "]}" },
+	} {
+		largest, err := ParseTxn([]byte(of(operationsMax)))
+		require.NoError(t, err)
+		require.Equal(t, operationsMax, len(largest.Compares)+len(largest.Success))
+		_, err = ParseTxn([]byte(of(operationsMax + 1)))
+		require.ErrorIs(t, err, ErrTooLarge)
+	}
+	_, err := ParseTxn([]byte("if value a = b then get a"))
+	require.ErrorContains(t, err, `"then" is too much`)
+	require.NotErrorIs(t, err, ErrTooLarge)
 }
 
 // Results are JSON, and what is no text can't be taken for text.

@@ -30,8 +30,11 @@ type member struct {
 	value  *node
 }
 
-// jsonValuesMax bounds how many values a document has, since each takes more memory than text. A transaction of the largest size needs fewer.
-const jsonValuesMax = 1 << 17
+// Each value of a document takes far more memory than its text, so the parser counts them.
+const (
+	jsonMembersMax = 32                 // of an object; none has as many different ones
+	jsonValuesMax  = 12 * operationsMax // an operation has 11 at most
+)
 
 // jsonParser makes nodes of a document. encoding/json alone would tell neither where an unknown or a wrong member is, nor that a text was changed
 // since it is not valid.
@@ -39,6 +42,7 @@ type jsonParser struct {
 	input  []byte
 	d      *json.Decoder
 	values int
+	items  int // of lists: compares and operations
 }
 
 // ParseTxnJSON reads a transaction from JSON. An error is an *Error.
@@ -91,27 +95,32 @@ func (p *jsonParser) node(depth int) (*node, error) {
 	if err != nil {
 		return nil, err
 	}
+	if p.values++; p.values > jsonValuesMax {
+		return nil, failAt(p.input, n.offset, "more than %d values, which no transaction has", jsonValuesMax)
+	}
 	delim, ok := token.(json.Delim)
 	if !ok {
 		n.value = token
 		return n, nil
 	}
-	if p.values++; p.values > jsonValuesMax {
-		return nil, failAt(p.input, n.offset, "this is longer than any transaction")
-	}
 	if depth == jsonDepthMax {
-		return nil, failAt(p.input, n.offset, "nested too deep")
+		return nil, failAt(p.input, n.offset, "nested deeper than %d objects and lists", jsonDepthMax)
 	}
 	n.value = delim
 	for p.d.More() {
 		var one member
 		if delim == '{' {
 			one.offset = p.start()
+			if len(n.members) == jsonMembersMax {
+				return nil, failAt(p.input, one.offset, "more than %d members, which no object has", jsonMembersMax)
+			}
 			name, err := p.token()
 			if err != nil {
 				return nil, err
 			}
 			one.name = name.(string) // the decoder takes nothing else there
+		} else if p.items++; p.items > operationsMax {
+			return nil, failAt(p.input, p.start(), "%v", ErrTooLarge)
 		}
 		if one.value, err = p.node(depth + 1); err != nil {
 			return nil, err
@@ -168,7 +177,7 @@ func (r *reader) each(n *node, functions map[string]func(*node)) {
 		f := functions[m.name]
 		switch {
 		case f == nil:
-			r.fail(m.offset, "unknown member %q", m.name)
+			r.fail(m.offset, "unknown member %s", quote(m.name))
 		case seen[m.name]:
 			r.fail(m.offset, "the member %q comes twice", m.name)
 		case r.err == nil:
@@ -183,6 +192,9 @@ func (r *reader) all(n *node, f func(*node)) {
 		r.fail(n.offset, "a list is expected here")
 	}
 	for _, one := range n.items {
+		if r.err != nil {
+			return
+		}
 		f(one)
 	}
 }

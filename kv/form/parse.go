@@ -3,6 +3,8 @@ package form
 import (
 	"bytes"
 	"fmt"
+	"strconv"
+	"strings"
 	"unicode/utf8"
 
 	"github.com/lockstepdb/lockstep/kv/kvpb"
@@ -16,6 +18,31 @@ type Error struct {
 
 func (e *Error) Error() string {
 	return fmt.Sprintf("line %d, column %d: %s", e.Line, e.Column, e.Reason)
+}
+
+// Unwrap returns ErrTooLarge if that is the reason, and otherwise nil.
+func (e *Error) Unwrap() error {
+	if e.Reason == ErrTooLarge.Error() {
+		return ErrTooLarge
+	}
+	return nil
+}
+
+// operationsMax is kv.TxnOperationsLimit. Parsers stop there, since an operation takes a hundred
+// times more memory than text.
+const operationsMax = 1 << 12
+
+// ErrTooLarge is in the Error for a transaction that no cluster takes, whatever its limits.
+var ErrTooLarge = fmt.Errorf("more than %d compares and operations, the most that kv.txn-operations-max can allow",
+	operationsMax)
+
+// quote quotes a part of the input for an error, which must not grow with it.
+func quote(text string) string {
+	const bytesMax = 100
+	if len(text) > bytesMax {
+		return strconv.Quote(strings.ToValidUTF8(text[:bytesMax], "")) + "..."
+	}
+	return strconv.Quote(text)
 }
 
 // failAt is the error at a place in the input.

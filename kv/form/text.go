@@ -21,6 +21,7 @@ func (w *word) is(keyword string) bool { return !w.quoted && strings.EqualFold(w
 // textParser reads the text form.
 type textParser struct {
 	input []byte
+	text  string // the same bytes; words are parts of it
 	at    int
 	words []word // of the statement
 	end   int    // of the statement
@@ -28,7 +29,7 @@ type textParser struct {
 
 // parseText reads statements, which end with their line or a semicolon. One without if, then or else belongs to the section of the one before.
 func parseText(input []byte) (*kvpb.Transaction, error) {
-	p, t := &textParser{input: input}, &kvpb.Transaction{}
+	p, t := &textParser{input: input, text: string(input)}, &kvpb.Transaction{}
 	section := ""
 	for {
 		more, err := p.statement()
@@ -37,6 +38,9 @@ func parseText(input []byte) (*kvpb.Transaction, error) {
 		}
 		if !more {
 			break
+		}
+		if len(t.Compares)+len(t.Success)+len(t.Failure) == operationsMax {
+			return nil, failAt(input, p.words[0].offset, "%v", ErrTooLarge)
 		}
 		if first := &p.words[0]; first.is("if") || first.is("then") || first.is("else") {
 			section = strings.ToLower(first.text)
@@ -69,10 +73,13 @@ func parseText(input []byte) (*kvpb.Transaction, error) {
 	return t, nil
 }
 
+// wordsMax is one more than the longest statement has, so that one with as many is refused.
+const wordsMax = 6
+
 // statement reads the words of the next one; false: there is none.
 func (p *textParser) statement() (bool, error) {
 	p.words = p.words[:0]
-	for p.at < len(p.input) {
+	for p.at < len(p.input) && len(p.words) < wordsMax {
 		switch c := p.input[p.at]; c {
 		case '\n', ';':
 			p.end = p.at
@@ -100,17 +107,17 @@ func (p *textParser) statement() (bool, error) {
 
 // word reads one word, which is quoted like a Go string if it has blanks, semicolons or bytes that are no text.
 func (p *textParser) word() error {
-	rest := p.input[p.at:]
+	rest := p.text[p.at:]
 	if rest[0] != '"' {
-		n := bytes.IndexAny(rest, " \t\r\n;")
+		n := strings.IndexAny(rest, " \t\r\n;")
 		if n < 0 {
 			n = len(rest)
 		}
-		p.words = append(p.words, word{offset: p.at, text: string(rest[:n])})
+		p.words = append(p.words, word{offset: p.at, text: rest[:n]})
 		p.at += n
 		return nil
 	}
-	quoted, err := strconv.QuotedPrefix(string(rest))
+	quoted, err := strconv.QuotedPrefix(rest)
 	if err != nil {
 		return failAt(p.input, p.at, `no text in quotes: it ends with ", and has \", \\, \n or \xff for what can't be typed`)
 	}
@@ -140,7 +147,7 @@ func (p *textParser) next(what string) (word, error) {
 func (p *textParser) last() error {
 	if len(p.words) > 0 {
 		w := p.words[0]
-		return failAt(p.input, w.offset, "%s is too much here: quote keys and values with blanks, and begin a new line or write ; before the next statement", strconv.Quote(w.text))
+		return failAt(p.input, w.offset, "%s is too much here: quote keys and values with blanks, and begin a new line or write ; before the next statement", quote(w.text))
 	}
 	return nil
 }
@@ -185,7 +192,7 @@ func (p *textParser) compare() (*kvpb.Compare, error) {
 		}
 		return c, p.last()
 	case !known || kind.quoted:
-		return nil, failAt(p.input, kind.offset, "%q is none of %s", kind.text, kinds)
+		return nil, failAt(p.input, kind.offset, "%s is none of %s", quote(kind.text), kinds)
 	}
 	if c.Key, err = p.bytes("the key"); err != nil {
 		return nil, err
@@ -195,7 +202,7 @@ func (p *textParser) compare() (*kvpb.Compare, error) {
 		return nil, err
 	}
 	if c.Relation, known = relations[relation.text]; !known {
-		return nil, failAt(p.input, relation.offset, "%q is none of =, !=, < and >", relation.text)
+		return nil, failAt(p.input, relation.offset, "%s is none of =, !=, < and >", quote(relation.text))
 	}
 	w, err := p.next("what to compare with")
 	if err != nil {
@@ -204,7 +211,7 @@ func (p *textParser) compare() (*kvpb.Compare, error) {
 	if target == kvpb.CompareTarget_COMPARE_TARGET_VALUE {
 		c.Value = []byte(w.text)
 	} else if c.Number, err = strconv.ParseUint(w.text, 10, 64); err != nil {
-		return nil, failAt(p.input, w.offset, "%q is no number from 0", w.text)
+		return nil, failAt(p.input, w.offset, "%s is no number from 0", quote(w.text))
 	}
 	return c, p.last()
 }
@@ -246,7 +253,7 @@ func (p *textParser) operation() (*kvpb.TxnOperation, error) {
 		r.Key, r.RangeEnd = kvpb.Bounds(prefix, nil, nil)
 		o.Operation = &kvpb.TxnOperation_Range{Range: r}
 	default:
-		return nil, failAt(p.input, kind.offset, "%q is none of %s", kind.text, kinds)
+		return nil, failAt(p.input, kind.offset, "%s is none of %s", quote(kind.text), kinds)
 	}
 	if err != nil {
 		return nil, err
