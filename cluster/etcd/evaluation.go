@@ -5,6 +5,7 @@ import (
 	"cmp"
 	"context"
 	"slices"
+	"sort"
 
 	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
 	"go.etcd.io/etcd/api/v3/v3rpc/rpctypes"
@@ -19,6 +20,13 @@ const txnKeysMax = 1 << 20
 
 var errTxnReadsTooMuch = status.Errorf(codes.ResourceExhausted, "etcdserver: the transaction reads more than %d keys: read them in pages", txnKeysMax)
 
+// comparedKeysMax is how many keys the compares of an evaluation read together. They need no
+// memory, but each of thousands of compares might read the whole store.
+const comparedKeysMax = 1 << 24
+
+var errTxnComparesTooMuch = status.Errorf(codes.ResourceExhausted,
+	"etcdserver: the transaction compares more than %d keys: compare smaller ranges", comparedKeysMax)
+
 // evaluation finds a transaction's response in the history, next to the writer. That answers one that only reads without the log, and one that was applied
 // but read more than the store returns (kv.TxnReadBytesMax), for which etcd has no bound.
 //
@@ -29,6 +37,7 @@ type evaluation struct {
 	before, after uint64   // revisions; 0 is the empty store's
 	writes        []*kv.Op // so far
 	keys          int      // read so far
+	compared      int      // keys so far
 	reserved      bool     // there is memory for txnKeysMax
 }
 
@@ -103,9 +112,7 @@ func (e *evaluation) visible(r kv.Range) (kv.RangeResult, error) {
 	if err != nil {
 		return old, err
 	}
-	items := slices.DeleteFunc(old.Items, func(item kv.KeyValue) bool {
-		return slices.ContainsFunc(e.writes, func(w *kv.Op) bool { return contains(w.Key, w.End, item.Key) })
-	})
+	items := withoutWritten(old.Items, e.writes)
 	for _, w := range e.writes {
 		if w.Kind == kv.OpPut && contains(r.Key, r.End, w.Key) {
 			put, err := e.readAt(kv.Range{Key: w.Key, KeysOnly: r.KeysOnly}, e.after)
@@ -128,6 +135,24 @@ func (e *evaluation) visible(r kv.Range) (kv.RangeResult, error) {
 		result.Items = items
 	}
 	return result, nil
+}
+
+// withoutWritten removes the keys that operations put or delete from items, which are in ascending
+// order. It searches for each operation's keys, since there may be thousands and a million items.
+func withoutWritten(items []kv.KeyValue, writes []*kv.Op) []kv.KeyValue {
+	ends := make([]int, len(items)+1) // of the longest run of written items that begins at each one
+	for _, w := range writes {
+		first := sort.Search(len(items), func(i int) bool { return bytes.Compare(items[i].Key, w.Key) >= 0 })
+		count := sort.Search(len(items)-first, func(i int) bool { return !contains(w.Key, w.End, items[first+i].Key) })
+		ends[first] = max(ends[first], first+count)
+	}
+	kept, end := items[:0], 0
+	for i := range items {
+		if end = max(end, ends[i]); i >= end {
+			kept = append(kept, items[i])
+		}
+	}
+	return kept
 }
 
 func (e *evaluation) readAt(r kv.Range, revision uint64) (kv.RangeResult, error) {
@@ -166,8 +191,12 @@ func (e *evaluation) compare(c *kv.Compare) (bool, error) {
 	all := c.Target != kv.CompareValue && satisfies(&kv.Item{}, c) // if there is no key
 	err := e.scan(e.ctx, kv.Range{Key: c.Key, End: c.End, Revision: e.before}, func(found *kv.KeyValue) bool {
 		all = satisfies(&found.Item, c)
-		return all
+		e.compared++
+		return all && e.compared <= comparedKeysMax
 	})
+	if e.compared > comparedKeysMax {
+		return false, errTxnComparesTooMuch
+	}
 	return all, err
 }
 

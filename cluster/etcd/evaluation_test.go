@@ -118,3 +118,46 @@ func TestAnEvaluationReservesMemoryOnce(t *testing.T) {
 		require.Equal(t, want, n.reservations, "three ranges of %d keys", limit)
 	}
 }
+
+// manyKeys returns the evaluation of a store with keys from k000000 on.
+func manyKeys(t testing.TB, keys int) evaluation {
+	n := &reservingNode{storeNode: newStoreNode(t)}
+	for i := range keys {
+		n.apply(kv.Command{Kind: kv.Put, Key: fmt.Appendf(nil, "k%06d", i)})
+	}
+	return evaluation{service: &service{node: n}, ctx: t.Context(), before: uint64(keys), after: uint64(keys)}
+}
+
+var compareAll = kv.Compare{Key: []byte("k"), End: []byte("l"), Relation: kv.Greater}
+
+func TestComparesShareALimit(t *testing.T) {
+	e := manyKeys(t, 10)
+	e.compared = comparedKeysMax - 20
+	response, err := e.txn(&kv.Txn{Compares: []kv.Compare{compareAll, compareAll}})
+	require.NoError(t, err)
+	require.True(t, response.Succeeded)
+	_, err = e.txn(&kv.Txn{Compares: []kv.Compare{compareAll}})
+	require.Equal(t, errTxnComparesTooMuch, err)
+}
+
+// BenchmarkCostlyEvaluations has about as many operations as nested transactions can.
+func BenchmarkCostlyEvaluations(b *testing.B) {
+	fresh := manyKeys(b, 100_000)
+	all := kv.Op{Kind: kv.OpRange, Range: &kv.Range{Key: []byte("k"), End: []byte("l"), CountOnly: true}}
+	deletes := slices.Repeat([]kv.Op{{Kind: kv.OpDelete, Key: []byte("a"), End: []byte("b")}}, 4000)
+	for _, c := range []struct {
+		name string
+		txn  kv.Txn
+	}{
+		{"compares", kv.Txn{Compares: slices.Repeat([]kv.Compare{compareAll}, 4000)}},
+		{"counts", kv.Txn{Then: slices.Repeat([]kv.Op{all}, 4000)}},
+		{"ranges after writes", kv.Txn{Then: append(deletes, slices.Repeat([]kv.Op{all}, 10)...)}},
+	} {
+		b.Run(c.name, func(b *testing.B) {
+			for b.Loop() {
+				e := fresh
+				e.txn(&c.txn) // a refusal counts, too
+			}
+		})
+	}
+}
