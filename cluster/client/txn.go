@@ -3,6 +3,7 @@ package client
 import (
 	"context"
 	"fmt"
+	"slices"
 
 	"github.com/lockstepdb/lockstep/cluster/client/policy"
 	"github.com/lockstepdb/lockstep/kv/kvpb"
@@ -213,6 +214,9 @@ func (c *Client) Transact(ctx context.Context, t *kvpb.Transaction, options ...W
 			return nil, &RefusedError{Operation: "transaction", Reason: policy.ReasonInvalid, Message: "a lease is an option of OpPut"}
 		}
 	}
+	if readsOnly(t) { // it may take effect twice, and a caller with the role read can't open a session
+		one.op.Sessionless, one.op.Repeatable = true, true
+	}
 	t = proto.CloneOf(t) // an attempt may still be under way when the call has returned
 	var r *kvpb.TxnResponse
 	one.invoke = func(ctx context.Context, n *node, one *call, d *policy.Decision) {
@@ -229,6 +233,14 @@ func (c *Client) Transact(ctx context.Context, t *kvpb.Transaction, options ...W
 		return nil, err
 	}
 	return r, nil
+}
+
+// readsOnly says that no branch of a transaction writes.
+func readsOnly(t *kvpb.Transaction) bool {
+	writes := func(o *kvpb.TxnOperation) bool {
+		return o.GetPut() != nil || o.GetDelete() != nil || o.GetTransaction() != nil && !readsOnly(o.GetTransaction())
+	}
+	return !slices.ContainsFunc(t.GetSuccess(), writes) && !slices.ContainsFunc(t.GetFailure(), writes)
 }
 
 // Compact makes revisions below one unreadable, and gives their memory back; 0 stands for the newest. It returns the oldest readable revision.
