@@ -23,6 +23,10 @@ const adminIndex = `Lockstep, admin
   /livez          200 while the process serves
 `
 
+// symbolsBytesMax bounds a request for the names of addresses, whose response is built in memory.
+// Profiles contain their names, so that go tool pprof sends none.
+const symbolsBytesMax = 256 << 10
+
 // AdminHandler answers what the admin address does.
 func (s *Server) AdminHandler() http.Handler { return s.guardAdmin(s.adminMux()) }
 
@@ -41,7 +45,7 @@ func (s *Server) adminMux() http.Handler {
 	mux.HandleFunc("/debug/pprof/", pprof.Index)
 	mux.HandleFunc("/debug/pprof/cmdline", pprof.Cmdline)
 	mux.HandleFunc("/debug/pprof/profile", pprof.Profile)
-	mux.HandleFunc("/debug/pprof/symbol", pprof.Symbol)
+	mux.Handle("/debug/pprof/symbol", http.MaxBytesHandler(http.HandlerFunc(pprof.Symbol), symbolsBytesMax))
 	mux.HandleFunc("/debug/pprof/trace", pprof.Trace)
 	return mux
 }

@@ -12,6 +12,7 @@ import (
 	"github.com/lockstepdb/lockstep/cluster/etcd"
 	"github.com/lockstepdb/lockstep/cluster/outcome"
 	"github.com/lockstepdb/lockstep/cluster/server/access"
+	"github.com/lockstepdb/lockstep/kv"
 	"github.com/lockstepdb/lockstep/kv/kvpb"
 	"go.etcd.io/etcd/api/v3/v3rpc/rpctypes"
 	"google.golang.org/grpc/credentials"
@@ -90,6 +91,16 @@ func judgeOperation(g *access.Grant, o *kvpb.TxnOperation) cluster.Reason {
 		return judgeTxn(g, o.Transaction)
 	}
 	return cluster.ReasonNone // it is refused for that, later
+}
+
+// ignoreReadersSession takes session and request key from the transaction of a caller that may not
+// write. Both are in tables that all callers share, where it could use up the numbers of a writer's
+// session, or the request keys. Its transactions only read, so they may take effect twice. Refusing
+// them would break clients that send a request key with every transaction.
+func (s *Server) ignoreReadersSession(g *access.Grant, c *kv.Command) {
+	if s.o.Access != nil && !g.Allows(access.Write) {
+		c.Session, c.Sequence, c.Acknowledged, c.RequestKey = 0, 0, 0, nil
+	}
 }
 
 // judgeMessage says whether a caller may do what a gRPC message asks for.

@@ -4,6 +4,7 @@ import (
 	"context"
 	"crypto/tls"
 	"errors"
+	"fmt"
 	"io"
 	"net/http"
 	"os"
@@ -14,6 +15,7 @@ import (
 
 	"github.com/lockstepdb/lockstep/cluster/certificate/certificatetest"
 	"github.com/lockstepdb/lockstep/cluster/server/access"
+	"github.com/lockstepdb/lockstep/kv/form"
 	"github.com/lockstepdb/lockstep/kv/kvpb"
 	"github.com/prometheus/client_golang/prometheus/testutil"
 	"github.com/stretchr/testify/require"
@@ -225,4 +227,54 @@ func TestTheCheckAllocatesNothing(t *testing.T) {
 			panic("denied")
 		}
 	}))
+}
+
+// A reader's transactions work with a session or a request key, and use neither.
+func TestAReaderCannotMakeWritesFail(t *testing.T) {
+	g := start(t, func(o *Options) { o.Access = listOf(t) })
+	kv, reader, writer := g.kv(), as(t, readerToken), as(t, writerToken)
+	opened, err := kv.OpenSession(writer, &kvpb.OpenSessionRequest{Nonce: []byte("sixteen bytes...")})
+	require.NoError(t, err)
+
+	const far = 1_000_000_000
+	read, err := form.ParseTxn([]byte("then get a/k"))
+	require.NoError(t, err)
+	_, err = kv.Txn(reader, &kvpb.TxnRequest{Transaction: read, Session: opened.Session, Sequence: far, Acknowledged: far})
+	require.NoError(t, err)
+	_, err = kv.Txn(metadata.AppendToOutgoingContext(reader, headerRequestKey, "first"), &kvpb.TxnRequest{Transaction: read})
+	require.NoError(t, err)
+	for _, headers := range []string{
+		fmt.Sprintf("Lockstep-Session: %d\nLockstep-Sequence: %d\nLockstep-Acknowledged: %[2]d", opened.Session, far),
+		"Lockstep-Request-Key: second",
+	} {
+		r, text := g.send("POST /txn", headers+"\nAuthorization: Bearer "+readerToken, "then get a/k")
+		require.Equal(t, 200, r.StatusCode, text)
+	}
+
+	put := &kvpb.PutRequest{Key: []byte("a/k"), Session: opened.Session, Sequence: 1}
+	_, err = kv.Put(writer, put)
+	require.NoError(t, err)
+	for _, key := range []string{"first", "second"} {
+		_, err = kv.Put(metadata.AppendToOutgoingContext(writer, headerRequestKey, key), &kvpb.PutRequest{Key: put.Key})
+		require.NoError(t, err, "the reader has taken the request key")
+	}
+
+	// Nothing else that adds to the store's tables is open to a reader.
+	for _, line := range []string{"POST /sessions", "DELETE /sessions/1", "POST /leases?ttl=1h", "DELETE /leases/1",
+		"POST /leases/1/keep-alive", "DELETE /keys?prefix=a", "POST /compact", "PUT /limits"} {
+		r, _ := g.send(line, "Authorization: Bearer "+readerToken, "")
+		require.Equal(t, 403, r.StatusCode, line)
+	}
+	p, err := kv.Pipeline(reader)
+	require.NoError(t, err)
+	for kind := range kvpb.OperationKind_name {
+		op := &kvpb.Operation{Kind: kvpb.OperationKind(kind), Key: put.Key, Session: opened.Session, Sequence: far, Acknowledged: far}
+		require.NoError(t, p.Send(&kvpb.PipelineRequest{Operations: []*kvpb.Operation{op}}))
+		r, err := p.Recv()
+		require.NoError(t, err)
+		require.Equal(t, op.Kind != opGet, r.Results[0].Reason == kvpb.Reason_REASON_PERMISSION_DENIED, op.Kind)
+	}
+	put.Sequence++
+	_, err = kv.Put(writer, put)
+	require.NoError(t, err)
 }

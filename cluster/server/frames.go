@@ -122,7 +122,7 @@ func (f *frames) begin() {
 			return // the whole call has come at once, as most do, and needs no account
 		}
 		if f.follow(c) {
-			c.came(0, false)
+			c.came(0, 0)
 		}
 	}
 	switch kind {
@@ -133,9 +133,24 @@ func (f *frames) begin() {
 		c := f.calls[stream]
 		f.mu.Unlock()
 		if c != nil {
-			c.came(min(f.left, frameBytesMax), flags.Has(http2.FlagDataPadded))
+			size := min(f.left, frameBytesMax)
+			padding := min(f.padding(flags), size)
+			c.came(size-padding, padding)
 		}
 	}
+}
+
+// padding is how many bytes of the DATA frame that begins are no part of a message. The first byte
+// of a padded one says that. If it can't be read, gRPC's own read fails next.
+func (f *frames) padding(flags http2.Flags) int {
+	if !flags.Has(http2.FlagDataPadded) || f.left == 0 {
+		return 0
+	}
+	first, err := f.in.Peek(1)
+	if err != nil {
+		return 0
+	}
+	return 1 + int(first[0])
 }
 
 // open begins the account of a call whose HEADERS were read last.

@@ -139,7 +139,7 @@ func (s *Server) write(ctx context.Context, k method, command *kv.Command, condi
 // propose submits a valid command that holds so many bytes, and waits for its result.
 func (s *Server) propose(ctx context.Context, k method, command *kv.Command, bytes int64, accepted ...kv.Status) (cluster.Reply, error) {
 	if !s.entrance.Bytes().Reserve(bytes) {
-		return cluster.Reply{}, s.fail(ctx, k, failOverloaded, 0, "")
+		return cluster.Reply{}, s.fail(ctx, k, s.inflightFull(), 0, "")
 	}
 	c := s.newCall(Write)
 	c.bytes = bytes
@@ -161,10 +161,9 @@ func (s *Server) propose(ctx context.Context, k method, command *kv.Command, byt
 
 // What is said about operations that do not fit.
 const (
-	errNonceBytes     = "a nonce has 16 bytes"
-	errConsistency    = "unknown consistency"
-	errKind           = "unknown kind of operation"
-	errOperationsMany = "the message holds more operations than the server takes"
+	errNonceBytes  = "a nonce has 16 bytes"
+	errConsistency = "unknown consistency"
+	errKind        = "unknown kind of operation"
 )
 
 // invalidGet says what is wrong with a read; empty: nothing.
@@ -194,7 +193,7 @@ func (s *Server) fail(ctx context.Context, k method, f *failure, leader uint64, 
 	if f.status >= 500 {
 		s.warn(ctx, overGRPC, k, f)
 	}
-	return f.err(detail, hint)
+	return f.err(s.explain(f, detail), hint)
 }
 
 // warn reports a failure that is not the caller's fault, with the request id that the caller sent, or one made now.
@@ -205,7 +204,7 @@ func (s *Server) warn(ctx context.Context, t transport, k method, f *failure) {
 }
 
 // hints says whether it helps the caller to know the leader.
-func (f *failure) hints() bool { return f.status >= 500 || f == failOverloaded }
+func (f *failure) hints() bool { return f.status >= 500 || f.slug == failOverloaded.slug }
 
 // message is the text for people.
 func (f *failure) message(detail string) string {

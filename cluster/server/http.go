@@ -1,6 +1,7 @@
 package server
 
 import (
+	"fmt"
 	"net/http"
 	"runtime/debug"
 	"slices"
@@ -72,7 +73,7 @@ func (s *Server) serveHTTP(w http.ResponseWriter, r *http.Request) {
 
 func (x *exchange) route() {
 	if fields(x.r.Header) > x.s.o.HeadersMax {
-		x.problem(problemHeaders, "", nil)
+		x.problem(problemHeaders, fmt.Sprintf("A request has at most %d headers.", x.s.o.HeadersMax), nil)
 		return
 	}
 	if x.cors() {
@@ -232,14 +233,14 @@ func (x *exchange) fail(f *failure, leader uint64, detail string) {
 		}
 	}
 	var hint *kvpb.LeaderHint
-	if f.status >= 500 || f == failOverloaded {
+	if f.hints() {
 		hint = x.s.hint(leader)
 	}
 	if f == failNotLeader && hint.GetHttpAddress() != "" && hint.GetNode() != x.s.node() && (x.s.redirects() || x.readsFirst()) {
 		x.redirect(hint)
 		return
 	}
-	x.problem(f.problem(), detail, hint)
+	x.problem(f.problem(), x.s.explain(f, detail), hint)
 }
 
 // readsFirst says that the request begins with a linearizable read, which only the leader may serve by some configurations.

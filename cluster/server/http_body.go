@@ -41,7 +41,7 @@ func (x *exchange) body(c *call) bool {
 	var ok bool
 	if c.holdsTurn, ok = x.s.uploads.arrived(&c.upload); !ok {
 		x.w.Header()["Connection"] = []string{"close"}
-		x.fail(failOverloaded, 0, "Others waited to send, and this request sent nothing.")
+		x.fail(failOverloaded, 0, x.s.receivingFull())
 		return false
 	}
 	if err != nil {
@@ -51,7 +51,7 @@ func (x *exchange) body(c *call) bool {
 	x.received()
 	x.setReadDeadline(time.Time{}) // net/http goes on reading to notice a client that goes away, and would take a deadline for one
 	if !x.s.entrance.Bytes().Reserve(int64(len(c.value))) {
-		x.fail(failOverloaded, 0, "The requests in flight hold too many bytes.")
+		x.fail(x.s.inflightFull(), 0, "")
 		return false
 	}
 	c.bytes = int64(len(c.value))
@@ -67,7 +67,7 @@ func (x *exchange) bodyFailed(err error) {
 		return
 	}
 	x.w.Header()["Connection"] = []string{"close"}
-	x.problem(problemKey, "The body ended early or came too slowly.", nil)
+	x.problem(problemKey, "The body ended early, or took more than "+x.s.o.BodyTimeout.String()+" (server.body-timeout).", nil)
 }
 
 // fill reads a body of a length, or to its end if that is negative. Its beginning has a small buffer, since many announce what never comes, and the

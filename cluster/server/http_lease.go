@@ -4,7 +4,6 @@ import (
 	"errors"
 	"fmt"
 	"net/http"
-	"net/url"
 	"strconv"
 	"strings"
 	"time"
@@ -32,9 +31,9 @@ var (
 
 // parseLeaseQuery reads a query that may have some parameters, each once.
 func parseLeaseQuery(query string, allowed ...string) (q leaseQuery, err error) {
-	values, err := url.ParseQuery(query)
+	values, err := parseQuery(query)
 	if err != nil {
-		return q, fmt.Errorf("the query can't be decoded: %w", err)
+		return q, err
 	}
 	for _, name := range allowed {
 		given := values[name]

@@ -6,6 +6,7 @@ import (
 	"net/http"
 	"net/url"
 	"strconv"
+	"strings"
 	"time"
 
 	"github.com/lockstepdb/lockstep/cluster"
@@ -72,11 +73,25 @@ func choose(value, first, second string) (bool, error) {
 	return value == second, nil
 }
 
+// parametersMax is far more than any query has. Each takes 30 times its shortest form in memory.
+const parametersMax = 64
+
+func parseQuery(query string) (url.Values, error) {
+	if strings.Count(query, "&") >= parametersMax {
+		return nil, fmt.Errorf("the query has more than %d parameters", parametersMax)
+	}
+	values, err := url.ParseQuery(query)
+	if err != nil {
+		return nil, fmt.Errorf("the query can't be decoded: %w", err)
+	}
+	return values, nil
+}
+
 // parseRange reads the query of a request for a range. What is not understood is refused, as for single keys.
 func parseRange(query string) (q rangeQuery, values url.Values, err error) {
-	values, err = url.ParseQuery(query)
+	values, err = parseQuery(query)
 	if err != nil {
-		return q, nil, fmt.Errorf("the query can't be decoded: %w", err)
+		return q, nil, err
 	}
 	for name, given := range values {
 		set := rangeParameters[name]

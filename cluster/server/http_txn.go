@@ -49,6 +49,10 @@ func (x *exchange) serveTxn() {
 	t, err := form.ParseTxn(c.value)
 	if err != nil {
 		c.release()
+		if errors.Is(err, form.ErrTooLarge) {
+			x.fail(x.s.txnTooLarge(), 0, "")
+			return
+		}
 		x.problem(problemKey, err.Error(), nil)
 		return
 	}
@@ -86,11 +90,18 @@ func (x *exchange) transact(c *call, t *kvpb.Transaction) (*cluster.Reply, bool)
 			f = refusedBy(why)
 		}
 	}
+	// An operation of a few bytes of text takes far more memory while it waits.
+	bytes := int64(operationCount(c.Command.Txn)) * 2 * submessageBytes
+	if f == nil && !x.s.entrance.Bytes().Reserve(bytes) {
+		f = x.s.inflightFull()
+	}
 	if f != nil {
 		c.release()
 		x.fail(f, 0, "")
 		return nil, false
 	}
+	c.bytes += bytes
+	x.s.ignoreReadersSession(x.grant, &c.Command)
 	return x.propose(c)
 }
 
@@ -209,13 +220,20 @@ func (x *exchange) bodyTooLong() {
 		x.fail(failures[outcome.ReasonTxnTooLarge].with(fmt.Sprintf("a transaction has at most %d bytes", x.bodyMax()), facts{}), 0, "")
 		return
 	}
-	x.problem(problemValueLength, "A value has at most "+strconv.Itoa(x.bodyMax())+" bytes.", nil)
+	if x.method == methodLimits {
+		x.problem(problemValueLength, "The limits have at most "+strconv.Itoa(x.bodyMax())+" bytes.", nil)
+		return
+	}
+	x.problem(problemValueLength, "A value has at most "+strconv.Itoa(x.bodyMax())+" bytes (kv.value-bytes-max).", nil)
 }
 
 // bodyMax bounds the body.
 func (x *exchange) bodyMax() int {
-	if x.method == methodTxn {
+	switch x.method {
+	case methodTxn:
 		return x.s.o.MessageBytesMax
+	case methodLimits:
+		return limitsBytesMax
 	}
 	return x.s.o.ValueBytesMax
 }

@@ -5,7 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"net/http"
-	"net/url"
 	"strconv"
 	"strings"
 	"time"
@@ -55,9 +54,9 @@ var watchParameters = map[string]func(q *watchQuery, value string) error{
 
 // parseWatch reads the query of a request for changes.
 func parseWatch(query string) (q watchQuery, err error) {
-	values, err := url.ParseQuery(query)
+	values, err := parseQuery(query)
 	if err != nil {
-		return q, fmt.Errorf("the query can't be decoded: %w", err)
+		return q, err
 	}
 	for name, given := range values {
 		set := watchParameters[name]

@@ -3,6 +3,7 @@ package server
 import (
 	"context"
 	"errors"
+	"fmt"
 	"slices"
 	"sync"
 	"sync/atomic"
@@ -11,6 +12,7 @@ import (
 	"github.com/lockstepdb/lockstep/cluster/server/access"
 	"google.golang.org/grpc"
 	"google.golang.org/grpc/codes"
+	"google.golang.org/grpc/encoding"
 	"google.golang.org/grpc/metadata"
 	"google.golang.org/grpc/peer"
 	"google.golang.org/grpc/status"
@@ -34,6 +36,7 @@ type incoming struct {
 	complete atomic.Bool // all of the call has arrived, so that it needs no timer
 
 	transport transport // overGRPC or overEtcd
+	next      encoded   // the message that the handler is receiving
 
 	mu        sync.Mutex
 	finished  bool
@@ -48,7 +51,6 @@ type incoming struct {
 	waits     bool      // the handler waits for a message
 	since     time.Time // then: from when on the client has owed it
 	pending   int       // bytes that have come, and that the handler has not taken
-	inexact   bool      // messages are compressed or padded: pending counts from the last one that was taken
 }
 
 // What an unfinished call holds besides its messages and headers: the call itself with its goroutine, and gRPC's record of each frame.
@@ -102,9 +104,9 @@ func (s *Server) opened(ctx context.Context, info *tap.Info) (context.Context, e
 	if k == methodOther || !ok {
 		return ctx, nil // it gets no handler
 	}
-	encoding, now := info.Header["grpc-encoding"], time.Now()
+	now := time.Now()
 	c := &incoming{Context: ctx, s: s, frames: p.AuthInfo.(accountedInfo).frames, method: k, began: now, headers: info.Header, account: s.uploads,
-		transport: transportOf(info.FullMethodName), waits: true, since: now, inexact: len(encoding) > 0 && encoding[0] != "identity"}
+		transport: transportOf(info.FullMethodName), waits: true, since: now}
 	if needs[k] == 0 {
 		c.account = s.openCalls
 	}
@@ -112,10 +114,9 @@ func (s *Server) opened(ctx context.Context, info *tap.Info) (context.Context, e
 	return c, nil
 }
 
-// came counts the bytes of a frame.
-func (c *incoming) came(bytes int, padded bool) {
+// came counts a frame, which has bytes of messages and of padding.
+func (c *incoming) came(bytes, padding int) {
 	c.mu.Lock()
-	c.inexact = c.inexact || padded
 	if c.pending == 0 && c.mayRest() {
 		c.since = time.Now()
 	}
@@ -123,10 +124,10 @@ func (c *incoming) came(bytes int, padded bool) {
 	large := needs[c.method] == 0 && c.pending > openMessageBytesMax
 	c.mu.Unlock()
 	if large {
-		go c.refuse(failOverloaded, "the message is longer than any of this method")
+		go c.refuse(failOverloaded, messageLong(openMessageBytesMax))
 		return
 	}
-	cost := heldBytes(bytes)
+	cost := heldBytes(bytes + padding)
 	if !c.counted { // this goroutine alone sets it
 		c.counted = true
 		var g *access.Grant
@@ -162,9 +163,6 @@ func (c *incoming) took(bytes int) {
 	c.mu.Lock()
 	c.waits = false
 	c.pending = max(0, c.pending-messagePrefixBytes-bytes)
-	if c.inexact {
-		c.pending = 0
-	}
 	held := int64(c.pending)
 	c.mu.Unlock()
 	if needs[c.method] == 0 { // everybody may leave it open, so it stays in the account
@@ -193,7 +191,7 @@ func (c *incoming) late() {
 	if finished || left > 0 {
 		return
 	}
-	c.refuse(failDeadline, "the rest of the message has not come")
+	c.refuse(failDeadline, fmt.Sprintf("the rest of the message has not come within %v (server.body-timeout)", c.s.o.BodyTimeout))
 }
 
 // queue keeps the client from sending the rest of a message until it is its turn.
@@ -220,7 +218,7 @@ func (c *incoming) widen() {
 
 // giveUp ends the call for want of room.
 func (c *incoming) giveUp() {
-	go c.refuse(failOverloaded, "others waited to send, and this message sent nothing, or too many had begun")
+	go c.refuse(failOverloaded, c.s.receivingFull())
 }
 
 // refuse ends the call, whose handler may be waiting for the rest of a message.
@@ -232,13 +230,27 @@ func (c *incoming) refuse(f *failure, detail string) {
 	}
 	c.why, c.detail = f, detail
 	c.frames.closeUnlessUsed(unusedMax)
-	if c.over != nil {
-		close(c.over)
+	if c.over == nil {
+		c.abort()
 		return
 	}
-	// Only gRPC's own stream can end a call from outside of its handler. That also ends the wait for the message.
+	// The handler first sends the results that it owes, unless its client does not read them.
+	close(c.over)
+	c.timer.Stop()
+	c.timer = time.AfterFunc(c.s.o.RequestTimeout+answerGrace, func() {
+		c.mu.Lock()
+		defer c.mu.Unlock()
+		if !c.finished {
+			c.abort()
+		}
+	})
+}
+
+// abort sends the refusal, under mu. Only gRPC's own stream can end a call from outside of its
+// handler. That cancels the handler's context and ends its receives and sends.
+func (c *incoming) abort() {
 	if stream, ok := c.handler.(interface{ WriteStatus(*status.Status) error }); ok {
-		stream.WriteStatus(status.Convert(c.translated(f.err(detail, nil))))
+		stream.WriteStatus(status.Convert(c.translated(c.why.err(c.detail, nil))))
 	}
 }
 
@@ -250,8 +262,13 @@ func (c *incoming) handle(ctx context.Context, lasts bool) error {
 	if fields(c.headers) > c.s.o.HeadersMax {
 		return status.Errorf(codes.ResourceExhausted, "more than %d fields of metadata", c.s.o.HeadersMax)
 	}
+	handler := grpc.ServerTransportStreamFromContext(ctx)
+	// gRPC would compress responses like the request, into a copy that no budget counts.
+	if stream, ok := handler.(interface{ SendCompress() string }); ok && stream.SendCompress() != "" {
+		grpc.SetSendCompressor(ctx, encoding.Identity) // it fails only after the headers were sent
+	}
 	c.mu.Lock()
-	c.handler = grpc.ServerTransportStreamFromContext(ctx)
+	c.handler = handler
 	refused := c.why != nil
 	if lasts {
 		c.over = make(chan struct{})
@@ -322,7 +339,7 @@ func (s *Server) receive(ctx context.Context, message any, next func(any) error)
 	c := incomingOf(ctx)
 	err := c.handle(ctx, false)
 	if err == nil {
-		err = next(message)
+		_, err = c.receiveMessage(next, message)
 	}
 	if refusal := c.finish(); refusal != nil { // also if the last byte came meanwhile, since the client has its answer
 		err = refusal
@@ -340,22 +357,14 @@ func (s *Server) receive(ctx context.Context, message any, next func(any) error)
 type incomingStream struct {
 	grpc.ServerStream
 	call  *incoming
-	next  sized // what is being received
 	works atomic.Bool
-}
-
-// sized is a message with its size on the wire.
-type sized struct {
-	message any
-	bytes   int
 }
 
 // RecvMsg is called by one goroutine at a time.
 func (s *incomingStream) RecvMsg(message any) error {
 	s.call.await()
-	s.next = sized{message: message}
-	err := s.ServerStream.RecvMsg(&s.next)
-	s.call.took(s.next.bytes)
+	bytes, err := s.call.receiveMessage(s.ServerStream.RecvMsg, message)
+	s.call.took(bytes)
 	if err == nil && needs[s.call.method] != 0 && !s.works.Swap(true) { // what is open to everybody keeps no connection from others
 		s.call.frames.client.begin()
 	}

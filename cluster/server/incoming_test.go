@@ -116,7 +116,8 @@ func TestUnfinishedCallsEnd(t *testing.T) {
 	c := g.rude(t, plain)
 	part := message(&kvpb.PutRequest{Key: []byte("k"), Value: make([]byte, 100)})[:50]
 	methods := []string{putMethod, "/lockstep.kv.v1.Cluster/Status", "/lockstep.kv.v1.Cluster/Backup", "/grpc.health.v1.Health/Check", "/grpc.health.v1.Health/Watch",
-		"/grpc.reflection.v1.ServerReflection/ServerReflectionInfo", "/grpc.reflection.v1alpha.ServerReflection/ServerReflectionInfo", pipelineMethod}
+		"/grpc.reflection.v1.ServerReflection/ServerReflectionInfo", "/grpc.reflection.v1alpha.ServerReflection/ServerReflectionInfo", pipelineMethod,
+		"/lockstep.kv.v1.KV/Watch", "/lockstep.kv.v1.KV/List"}
 	for i, method := range methods {
 		c.call(uint32(4*i+1), method)
 		c.data(uint32(4*i+1), part)
@@ -134,6 +135,63 @@ func TestUnfinishedCallsEnd(t *testing.T) {
 	require.True(t, c.until(func(f http2.Frame) bool { return f.Header().StreamID == idle && f.Header().Type == http2.FrameData }), "it is answered")
 	c.data(idle, part)
 	require.Equal(t, ended{codes.Unavailable, "DEADLINE"}, c.endings(1)[idle])
+	g.requireNothingHeld()
+}
+
+// startWithEtcd returns a server, and the same one as a rig whose gRPC address is etcd's.
+func startWithEtcd(t testing.TB, change func(*Options)) (own, etcd *rig) {
+	l := Listeners{HTTP: listen(t), GRPC: listen(t), Admin: listen(t), Etcd: listen(t)}
+	own = startOn(t, change, l)
+	other := *own
+	other.grpcAddr = l.Etcd.Addr().String()
+	return own, &other
+}
+
+// A stream may rest between messages but not within one, however its frames are made.
+func TestUnfinishedMessagesEndEveryStream(t *testing.T) {
+	own, etcd := startWithEtcd(t, func(o *Options) { o.BodyTimeout = 100 * time.Millisecond })
+	part := message(&kvpb.PutRequest{Key: make([]byte, 100_000)})[:1000]
+	whole := message(&kvpb.PipelineRequest{}) // empty, so that it is one of every method
+	for method, g := range map[string]*rig{
+		pipelineMethod: own, "/lockstep.kv.v1.Lease/KeepAlive": own,
+		"/etcdserverpb.Watch/Watch": etcd, "/etcdserverpb.Lease/LeaseKeepAlive": etcd,
+	} {
+		c := g.rude(t, plain)
+		c.call(1, method) // rests
+		require.NoError(t, c.WriteDataPadded(1, false, whole, make([]byte, 9)))
+		c.call(3, method)
+		c.data(3, part)
+		c.call(5, method)
+		require.NoError(t, c.WriteDataPadded(5, false, append(whole, part...), make([]byte, 9)))
+		c.call(7, method, "grpc-encoding", "gzip")
+		c.data(7, append(gzipped(nil), part...))
+		endings := c.endings(3)
+		for _, stream := range []uint32{3, 5, 7} {
+			require.Equal(t, codes.Unavailable, endings[stream].code, "%s: %v", method, endings)
+		}
+		c.Close()
+	}
+	own.requireNothingHeld()
+}
+
+// A pipeline first sends the results that it owes, but does not wait for a client that reads none.
+func TestAnUnfinishedMessageEndsAPipelineThatIsNotRead(t *testing.T) {
+	g := start(t, func(o *Options) { o.BodyTimeout, o.RequestTimeout = 100*time.Millisecond, time.Millisecond })
+	c := g.rude(t, plain, http2.Setting{ID: http2.SettingInitialWindowSize, Val: 0})
+	c.call(1, pipelineMethod)
+	// Each result leaves in a message of its own, too small to have a time limit, until gRPC's
+	// buffer is full.
+	g.node.write("k", strings.Repeat("v", 900))
+	get := message(&kvpb.PipelineRequest{Operations: []*kvpb.Operation{{Kind: opGet, Key: []byte("k"),
+		Consistency: kvpb.Consistency_CONSISTENCY_STALE}}})
+	for range 100 {
+		c.data(1, get)
+		time.Sleep(time.Millisecond)
+	}
+	c.data(1, get[:6])
+	eventually(t, "it ends", func() bool {
+		return strings.Contains(g.metricsText(), `method="pipeline",transport="grpc"} 1`)
+	})
 	g.requireNothingHeld()
 }
 

@@ -65,10 +65,12 @@ const rightsInterval = time.Second
 func (s *Server) streaming(service any, stream grpc.ServerStream, info *grpc.StreamServerInfo, handle grpc.StreamHandler) (err error) {
 	start, ctx := time.Now(), stream.Context()
 	c := incomingOf(ctx)
-	if err = c.handle(ctx, c.method != methodWatch); err == nil {
+	// Watches and etcd's streams end with their context. Pipelines and supervised watch c.over.
+	withContext := c.method == methodWatch || c.mayRest() && c.transport == overEtcd
+	if err = c.handle(ctx, !withContext); err == nil {
 		counted := &incomingStream{ServerStream: stream, call: c}
 		defer counted.end()
-		if c.mayRest() || c.method == methodWatch { // they end by themselves when they are to
+		if withContext || c.mayRest() { // they end by themselves when they are to
 			err = s.guarded(service, counted, c.method, handle)
 		} else {
 			err = s.supervised(service, counted, handle)

@@ -15,6 +15,9 @@ import (
 // limitsPath is where HTTP clients read and change the limits in the store's state.
 const limitsPath = "/limits"
 
+// limitsBytesMax bounds the body that changes limits, which needs some 200 bytes.
+const limitsBytesMax = 16 << 10
+
 // limits are those in the state, or those that it would begin with.
 func (s *Server) limits() kv.Limits {
 	l := s.o.Backend.Machine().Limits()

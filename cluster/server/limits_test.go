@@ -397,3 +397,19 @@ func TestWaitingMessagesLeaveTokensForCalls(t *testing.T) {
 	require.True(t, r.admit(c, now))
 	require.False(t, r.admit(c, now))
 }
+
+func TestRefusalsAtLimitsNameThem(t *testing.T) {
+	g := start(t, func(o *Options) { o.RateMax, o.RateBurst = 7000, 7000 })
+	for want, reply := range map[string]cluster.Reply{
+		`7000 a second \(server.rate-max`: {Outcome: cluster.Refused, Reason: reasonRate},
+		`\d+ bytes .*\(kv.data-bytes-max`: {Outcome: cluster.Refused, Reason: cluster.ReasonDataFull},
+		`131072 \(kv.request-keys-max`:    {Outcome: cluster.Done, Result: kv.Result{Status: kv.RequestKeysFull}},
+		`262144 \(kv.leases-max`:          {Outcome: cluster.Done, Result: kv.Result{Status: kv.LeasesFull}},
+	} {
+		g.node.force(reply)
+		_, text := g.send("PUT /v1/k", "", "v")
+		require.Regexp(t, want, text)
+		_, err := g.kv().Put(background(t), &kvpb.PutRequest{Key: []byte("k")})
+		require.Regexp(t, want, err)
+	}
+}

@@ -102,6 +102,7 @@ type Options struct {
 	InflightBytesMax int64
 	// ReceivingBytesMax bounds what clients have sent of requests that have not arrived completely. Default 64 MiB, at least ten requests of the
 	// largest size. Large ones take turns within it. One that has its turn and sends nothing while others wait ends: overloaded.
+	// Compressed gRPC messages and large transactions wait for another half as much, to be decoded.
 	ReceivingBytesMax int64
 	// MessageBytesMax bounds a gRPC message that a client sends. Default 4 MiB, at least a request of the largest size.
 	MessageBytesMax int

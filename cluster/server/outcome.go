@@ -1,6 +1,7 @@
 package server
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strconv"
@@ -104,6 +105,39 @@ var (
 	failRate = &failure{reason: kvpb.Reason_REASON_OVERLOADED, code: codes.ResourceExhausted, status: 429, slug: "rate-limited",
 		title: "This client sends more operations than it may", effect: effectNone, retry: time.Second}
 )
+
+// explain returns the detail of a failure. Where it has none and is a limit's, that is the limit's
+// value and setting.
+func (s *Server) explain(f *failure, detail string) string {
+	if detail = cmp.Or(detail, f.detail); detail != "" {
+		return detail
+	}
+	switch f {
+	case failRate:
+		return fmt.Sprintf("the limit is %d a second (server.rate-max)", s.o.RateMax)
+	case failures[outcome.ReasonDataFull]:
+		return fmt.Sprintf("it is %d bytes on this node (kv.data-bytes-max)", s.o.Backend.Status().DataBytesMax)
+	case failures[outcome.ReasonRequestKeysFull]:
+		return fmt.Sprintf("the limit is %d (kv.request-keys-max, or `lockstep kv limits`)", s.limits().RequestKeys)
+	case failures[outcome.ReasonLeasesFull]:
+		return fmt.Sprintf("the limit is %d (kv.leases-max, or `lockstep kv limits`)", s.limits().Leases)
+	case failures[outcome.ReasonTxnTooLarge]:
+		return s.txnTooLarge().detail
+	}
+	return ""
+}
+
+// inflightFull refuses a request at Options.InflightBytesMax, which has no setting.
+func (s *Server) inflightFull() *failure {
+	detail := fmt.Sprintf("the requests in progress hold their limit of %d bytes", s.o.InflightBytesMax)
+	return failOverloaded.with(detail, facts{})
+}
+
+// receivingFull explains why a request ended at Options.ReceivingBytesMax, which has no setting.
+func (s *Server) receivingFull() string {
+	return fmt.Sprintf("unfinished requests share %d bytes: this one sent nothing while others waited, "+
+		"or too many had begun", s.o.ReceivingBytesMax)
+}
 
 // refusedBy returns the failure of a refusal. Reasons that only come with unknown outcomes of writes mean for a read that
 // this node cannot find out now.

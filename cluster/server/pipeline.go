@@ -3,6 +3,7 @@ package server
 import (
 	"context"
 	"errors"
+	"fmt"
 	"io"
 	"net/netip"
 	"sync"
@@ -203,8 +204,9 @@ func (p *pipeline) enter(n, bytes int) (refusal cluster.Reason, err error) {
 
 // refuse answers operations that are not submitted.
 func (p *pipeline) refuse(part []*operation, why cluster.Reason) {
+	detail := fmt.Sprintf("a message holds at most %d operations", p.s.o.MessageOperationsMax)
 	for _, o := range part {
-		o.refuse(why, errOperationsMany)
+		o.refuse(why, detail)
 		p.push(o)
 	}
 }

@@ -134,7 +134,7 @@ func (b *responseBatch) next(id uint64) *kvpb.OperationResult {
 func (b *responseBatch) fail(r *kvpb.OperationResult, f *failure, o *operation) {
 	s := b.p.s
 	s.metrics.failed(f)
-	r.Code, r.Reason, r.Message = uint32(f.code), f.reason, f.message(o.detail)
+	r.Code, r.Reason, r.Message = uint32(f.code), f.reason, f.message(s.explain(f, o.detail))
 	if !f.hints() {
 		return
 	}

@@ -19,6 +19,8 @@ import (
 	"google.golang.org/grpc"
 	"google.golang.org/grpc/credentials"
 	"google.golang.org/grpc/credentials/insecure"
+	"google.golang.org/grpc/encoding"
+	"google.golang.org/grpc/encoding/proto"
 	healthpb "google.golang.org/grpc/health/grpc_health_v1"
 	"google.golang.org/grpc/keepalive"
 	"google.golang.org/grpc/reflection"
@@ -31,6 +33,7 @@ type Server struct {
 	log             *requestLog
 	uploads         *uploads
 	openCalls       *uploads // the same for gRPC's health checks and reflection, which anybody may call, so that they and the store's own calls have room of their own
+	decoded         *room    // what messages grow by when they are decompressed or decoded
 	readiness       readiness
 	rates           *rates // nil: no bound
 	document        *openapi
@@ -93,6 +96,7 @@ func New(o Options) (*Server, error) {
 	s.readiness.ready = func() bool { return s.unready() == "" }
 	largest := messageCost(int64(o.requestBytesMax()) + messageBytesSlack)
 	s.uploads, s.openCalls = newUploads(o.ReceivingBytesMax, largest), newUploads(o.ReceivingBytesMax, largest)
+	s.decoded = newRoom(int(o.ReceivingBytesMax / 2))
 	s.rates = newRates(o.RateMax, o.RateBurst)
 	s.entrance = replica.NewEntrance(kv.Options{KeyBytesMax: o.KeyBytesMax, ValueBytesMax: o.ValueBytesMax}, o.InflightBytesMax, o.FollowerReads)
 	s.listed = replica.NewBudget(listedKeysMax)
@@ -162,7 +166,9 @@ func (s *Server) newGRPCServer(own ...grpc.ServerOption) *grpc.Server {
 		grpc.Creds(accounted{s.grpcCredentials(), s}),
 		grpc.InTapHandle(s.opened),
 		grpc.UnaryInterceptor(s.tracedUnary()),
-		grpc.ForceServerCodecV2(newCodec(s.o.MessageOperationsMax)),
+		grpc.ForceServerCodecV2(codec{encoding.GetCodecV2(proto.Name)}),
+		//lint:ignore SA1019 its replacement would change gzip for the whole process
+		grpc.RPCDecompressor(keepCompressed{}),
 		grpc.MaxRecvMsgSize(s.o.MessageBytesMax),
 		grpc.MaxConcurrentStreams(uint32(s.o.StreamsMax)),
 		grpc.MaxHeaderListSize(uint32(s.o.HeaderBytesMax)),

@@ -1,18 +1,17 @@
 package server
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"math"
-	"slices"
 
 	"github.com/lockstepdb/lockstep/cluster"
 	"github.com/lockstepdb/lockstep/cluster/outcome"
 	"github.com/lockstepdb/lockstep/kv"
 	"github.com/lockstepdb/lockstep/kv/kvpb"
 	"google.golang.org/grpc/metadata"
-	"google.golang.org/protobuf/encoding/protowire"
 	protobuf "google.golang.org/protobuf/proto"
 )
 
@@ -60,6 +59,7 @@ func (k kvService) Txn(ctx context.Context, q *kvpb.TxnRequest) (*kvpb.TxnRespon
 	if f := s.invalidTxn(&command); f != nil {
 		return nil, s.fail(ctx, methodTxn, f, 0, "")
 	}
+	s.ignoreReadersSession(incomingOf(ctx).grant, &command)
 	bytes := int64(protobuf.Size(q))
 	s.metrics.received[overGRPC].Add(float64(bytes))
 	reply, err := s.propose(ctx, methodTxn, &command, bytes)
@@ -69,12 +69,21 @@ func (k kvService) Txn(ctx context.Context, q *kvpb.TxnRequest) (*kvpb.TxnRespon
 	return s.txnResponse(&reply), nil
 }
 
+func (s *Server) txnOperationsMax() uint64 {
+	return cmp.Or(s.o.Backend.Machine().Limits().TxnOperations, kv.TxnOperationsLimit) // 0: the state has no limits yet
+}
+
+// txnTooLarge refuses a transaction that was not decoded to its end, since no limit could admit it.
+func (s *Server) txnTooLarge() *failure {
+	most := s.txnOperationsMax()
+	detail := fmt.Sprintf("more than %d compares and operations (kv.txn-operations-max), or nested deeper than %d",
+		most, kv.TxnDepthMax)
+	return failures[outcome.ReasonTxnTooLarge].with(detail, facts{TxnOperationsMax: &most})
+}
+
 // invalidTxn is why a transaction cannot be proposed; nil: it can.
 func (s *Server) invalidTxn(command *kv.Command) *failure {
-	most := s.o.Backend.Machine().Limits().TxnOperations
-	if most == 0 { // the state has no limits yet
-		most = kv.TxnOperationsLimit
-	}
+	most := s.txnOperationsMax()
 	var why *kv.TxnError
 	err := command.Txn.Validate(s.entrance.Bounds(), int(most))
 	switch {
@@ -91,6 +100,19 @@ func (s *Server) invalidTxn(command *kv.Command) *failure {
 		return failInvalid.with(why.Reason, facts{})
 	}
 	return failInvalid.with(why.At+": "+why.Reason, facts{})
+}
+
+// operationCount counts compares and operations, also those of nested transactions.
+func operationCount(t *kv.Txn) int {
+	n := len(t.Compares) + len(t.Then) + len(t.Else)
+	for _, branch := range [...][]kv.Op{t.Then, t.Else} {
+		for i := range branch {
+			if nested := branch[i].Txn; nested != nil {
+				n += operationCount(nested)
+			}
+		}
+	}
+	return n
 }
 
 // txnOf turns a transaction into the store's form, which refers to the same bytes. What has none becomes what the store refuses.
@@ -201,47 +223,4 @@ func (s *Server) oldestAfter(reply *cluster.Reply, revision uint64) uint64 {
 		return max(revision, s.o.Backend.Machine().Compacted())
 	}
 	return revision
-}
-
-// tooManyOperations stands for a transaction that is not decoded, since it would be refused for its size.
-var tooManyOperations = &kvpb.Transaction{Compares: slices.Repeat([]*kvpb.Compare{{}}, kv.TxnOperationsLimit+1)}
-
-// txnAbove says whether an encoded TxnRequest has more compares and operations than any may have. Two bytes on the wire take some two hundred in
-// memory, so that a bound on a message's bytes alone would be none on what it makes the server hold.
-func txnAbove(b []byte) bool {
-	left := kv.TxnOperationsLimit
-	eachField(b, 1, func(transaction []byte) { countTxn(transaction, 1, &left) })
-	return left < 0
-}
-
-func countTxn(b []byte, depth int, left *int) {
-	if depth > kv.TxnDepthMax {
-		*left = -1
-	}
-	for field := protowire.Number(1); field <= 3 && *left >= 0; field++ { // compares, success, failure
-		eachField(b, field, func(part []byte) {
-			if *left--; field > 1 && *left >= 0 {
-				eachField(part, 4, func(transaction []byte) { countTxn(transaction, depth+1, left) })
-			}
-		})
-	}
-}
-
-// eachField calls visit for each occurrence of a field of an encoded message. What is malformed is left to the decoder.
-func eachField(b []byte, number protowire.Number, visit func([]byte)) {
-	for len(b) > 0 {
-		field, kind, size := protowire.ConsumeTag(b)
-		if size < 0 {
-			return
-		}
-		b = b[size:]
-		if size = protowire.ConsumeFieldValue(field, kind, b); size < 0 {
-			return
-		}
-		if field == number && kind == protowire.BytesType {
-			value, _ := protowire.ConsumeBytes(b)
-			visit(value)
-		}
-		b = b[size:]
-	}
 }

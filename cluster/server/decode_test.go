@@ -1,0 +1,179 @@
+package server
+
+import (
+	"bytes"
+	"compress/gzip"
+	"encoding/binary"
+	"strings"
+	"testing"
+
+	"github.com/lockstepdb/lockstep/kv/kvpb"
+	"github.com/stretchr/testify/require"
+	etcdpb "go.etcd.io/etcd/api/v3/etcdserverpb"
+	"golang.org/x/net/http2"
+	"google.golang.org/grpc"
+	"google.golang.org/grpc/codes"
+	grpcgzip "google.golang.org/grpc/encoding/gzip"
+	healthpb "google.golang.org/grpc/health/grpc_health_v1"
+	"google.golang.org/grpc/status"
+	"google.golang.org/protobuf/proto"
+)
+
+func TestMessageOfManyTinyOperations(t *testing.T) {
+	g := start(t, nil)
+	p := g.pipeline()
+	ops := make([]*kvpb.Operation, 4*4096+1)
+	for i := range ops {
+		ops[i] = &kvpb.Operation{}
+	}
+	require.NoError(t, p.Send(&kvpb.PipelineRequest{Operations: ops}))
+	_, err := p.Recv()
+	require.Equal(t, codes.Internal, status.Code(err))
+	require.ErrorContains(t, err, "far more than the 4096 operations")
+	require.Zero(t, g.entrance.Bytes().Used())
+}
+
+// The codec decodes what protobuf decodes, and nothing else, but for the bound.
+func FuzzPipelineRequest(f *testing.F) {
+	seed, err := proto.Marshal(&kvpb.PipelineRequest{Operations: []*kvpb.Operation{{Id: 1, Kind: opPut, Key: []byte("k"), Value: []byte("v")}, {}}})
+	require.NoError(f, err)
+	f.Add(seed)
+	f.Add([]byte{0x0a, 0x80})
+	f.Add([]byte{0x0a, 0, 0x0a, 0, 0x0a, 0, 0x0a, 0, 0x0a, 0})
+	f.Fuzz(func(t *testing.T, b []byte) {
+		var got, want kvpb.PipelineRequest
+		gotErr := unmarshalPipeline(b, &got, excessFactor)
+		wantErr := proto.UnmarshalOptions{DiscardUnknown: true}.Unmarshal(b, &want)
+		if fieldsAbove(b, excessFactor) {
+			require.Greater(t, len(b), 2*excessFactor)
+			require.Error(t, gotErr)
+			return
+		}
+		require.Equal(t, wantErr == nil, gotErr == nil)
+		require.LessOrEqual(t, len(got.Operations), excessFactor)
+		if wantErr == nil {
+			require.True(t, proto.Equal(&want, &got))
+		}
+	})
+}
+
+// gzipped is a compressed gRPC message with its prefix.
+func gzipped(b []byte) []byte {
+	var out bytes.Buffer
+	w := gzip.NewWriter(&out)
+	w.Write(b)
+	w.Close()
+	return append(binary.BigEndian.AppendUint32([]byte{1}, uint32(out.Len())), out.Bytes()...)
+}
+
+var withGzip = grpc.WithDefaultCallOptions(grpc.UseCompressor(grpcgzip.Name))
+
+func TestClientsMayCompress(t *testing.T) {
+	own, etcd := startWithEtcd(t, nil)
+	conn, ctx := own.dial(withGzip), background(t)
+	kv := kvpb.NewKVClient(conn)
+	for _, value := range [][]byte{nil, []byte("v"), bytes.Repeat([]byte("v"), 1<<20)} {
+		_, err := kv.Put(ctx, &kvpb.PutRequest{Key: []byte("k"), Value: value})
+		require.NoError(t, err)
+		got, err := etcdpb.NewKVClient(etcd.dial(withGzip)).Range(ctx, &etcdpb.RangeRequest{Key: []byte("k")})
+		require.NoError(t, err)
+		require.Equal(t, value, got.Kvs[0].Value)
+
+		p, err := kv.Pipeline(ctx)
+		require.NoError(t, err)
+		put := &kvpb.Operation{Id: 1, Kind: opPut, Key: []byte("k"), Value: value}
+		require.NoError(t, p.Send(&kvpb.PipelineRequest{Operations: []*kvpb.Operation{put}}))
+		r, err := p.Recv()
+		require.NoError(t, err)
+		require.Zero(t, r.Results[0].Reason)
+	}
+	_, err := healthpb.NewHealthClient(conn).Check(ctx, &healthpb.HealthCheckRequest{Service: kvpb.KV_ServiceDesc.ServiceName})
+	require.NoError(t, err)
+	eventually(t, "all memory is released", func() bool { return own.decodedUsed() == 0 })
+}
+
+func (g *rig) decodedUsed() int {
+	g.decoded.mu.Lock()
+	defer g.decoded.mu.Unlock()
+	return g.decoded.used
+}
+
+func TestCompressedMessagesKeepTheBounds(t *testing.T) {
+	g := start(t, func(o *Options) { o.Access = listOf(t) })
+	conn := g.dial(withGzip)
+	health, q := healthpb.NewHealthClient(conn), &healthpb.HealthCheckRequest{Service: strings.Repeat("a", 3<<20)}
+	_, err := health.Check(as(t, ""), q)
+	require.ErrorContains(t, err, "at most 4096 bytes")
+	watch, err := health.Watch(as(t, ""), q)
+	require.NoError(t, err)
+	_, err = watch.Recv()
+	require.ErrorContains(t, err, "at most 4096 bytes")
+
+	_, err = kvpb.NewKVClient(conn).Put(as(t, adminToken), &kvpb.PutRequest{Key: []byte("k"), Value: make([]byte, 5<<20)})
+	require.Equal(t, codes.ResourceExhausted, status.Code(err))
+	changes, err := kvpb.NewKVClient(conn).Watch(as(t, readerToken), &kvpb.WatchRequest{Key: make([]byte, 3<<20)})
+	require.NoError(t, err)
+	_, err = changes.Recv()
+	require.ErrorContains(t, err, "a message of this method has at most")
+
+	c := g.rude(t, plain)
+	understated := gzipped(make([]byte, 3<<20))
+	binary.LittleEndian.PutUint32(understated[len(understated)-4:], 10)
+	c.call(1, "/grpc.health.v1.Health/Check", "grpc-encoding", "gzip")
+	require.NoError(t, c.WriteData(1, true, understated))
+	require.Equal(t, codes.Internal, c.endings(1)[1].code)
+}
+
+// Only so many of the calls that grow when they are decoded are in progress. The others wait.
+func TestDecodedMessagesShareABudget(t *testing.T) {
+	g := start(t, func(o *Options) { o.ReceivingBytesMax, o.RequestTimeout = 8<<20, patience })
+	g.node.hold(true)
+	c := g.rude(t, plain)
+	put := gzipped(message(&kvpb.PutRequest{Key: []byte("k"), Value: make([]byte, 1<<20)})[messagePrefixBytes:])
+	const calls = 20
+	for i := range uint32(calls) {
+		c.call(2*i+1, putMethod, "grpc-encoding", "gzip")
+		require.NoError(t, c.WriteData(2*i+1, true, put))
+	}
+	eventually(t, "calls wait", func() bool { return g.node.queued() == 3 && len(g.decoded.head) == 1 })
+	g.node.hold(false)
+	for _, e := range c.endings(calls) {
+		require.Equal(t, codes.OK, e.code)
+	}
+	eventually(t, "all memory is released", func() bool { return g.decodedUsed() == 0 })
+}
+
+// The bounds on responses count the bytes that were encoded, so those must be what is sent.
+func TestResponsesAreNotCompressed(t *testing.T) {
+	g := start(t, nil)
+	g.node.write("k", strings.Repeat("v", 10_000))
+	c := g.rude(t, plain)
+	c.call(1, "/lockstep.kv.v1.KV/Get", "grpc-encoding", "gzip", "grpc-accept-encoding", "gzip")
+	require.NoError(t, c.WriteData(1, true, gzipped(message(&kvpb.GetRequest{Key: []byte("k")})[messagePrefixBytes:])))
+	require.True(t, c.until(func(f http2.Frame) bool {
+		data, ok := f.(*http2.DataFrame)
+		if ok {
+			require.Zero(t, data.Data()[0], "the flag of a compressed message")
+		}
+		return ok
+	}))
+}
+
+// Neither the estimate nor the decompressor fails on any input, and what inflates has its size.
+func FuzzDecodeMessage(f *testing.F) {
+	f.Add([]byte{0x12, 2, 0x22, 0})
+	f.Add(gzipped([]byte("text"))[messagePrefixBytes:])
+	f.Fuzz(func(t *testing.T, b []byte) {
+		var q etcdpb.TxnRequest
+		cost := decodedBytes(b, q.ProtoReflect().Descriptor(), 1, txnDecodedBytesMax)
+		if cost <= txnDecodedBytesMax && unmarshaling.Unmarshal(b, &q) == nil {
+			require.GreaterOrEqual(t, cost, (len(q.Compare)+len(q.Success)+len(q.Failure))*submessageBytes)
+		}
+		if isGzip(b) {
+			size := int(binary.LittleEndian.Uint16(b[len(b)-4:]))
+			if out, err := inflate(b, size); err == nil {
+				require.Len(t, out, size)
+			}
+		}
+	})
+}
