@@ -206,7 +206,7 @@ func (r *run) invariants(t *rapid.T) {
 		other, known := r.hashes[applied]
 		require.True(t, !known || other == hash, "node %d differs at applied index %d", id, applied)
 		r.hashes[applied] = hash
-		require.LessOrEqual(t, n.log.bytes, pinnedTailFactor*tailBytesDefault+1<<20)
+		require.LessOrEqual(t, n.log.bytes, uint64(pinnedTailFactor*tailBytesDefault+1<<20))
 	}
 }
 
