@@ -17,6 +17,10 @@ type Effects struct {
 	Replies []Reply
 	// Snapshot, when not nil, asks for the frozen state to be written to a file; EventSnapshotSaved answers it.
 	Snapshot *kv.Snapshot
+	// Backup, when not nil, is the frozen state without its history, for the EventBackup with
+	// BackupID. It must not become a snapshot of the node. EventBackupWritten answers it.
+	Backup   *kv.Snapshot
+	BackupID uint64
 	// Compact, when above 0, allows the log to drop all entries up to and including this index.
 	Compact uint64
 	// Install, when its Index is not zero, asks for the machine of this snapshot, whose mark is durable. The old machine is the driver's now: it ends

@@ -68,7 +68,7 @@ func eventFlags(e *Event) (flags uint64) {
 // DecodeEvent is its inverse; a staged part has no machine. Parts alias b. The error is a *DecodeError.
 func DecodeEvent(b []byte) (Event, error) {
 	d := decode(b)
-	e := Event{Kind: EventKind(d.Bounded("event kind", uint64(EventGet)))}
+	e := Event{Kind: EventKind(d.Bounded("event kind", uint64(EventBackupWritten)))}
 	flags := d.Bounded("flags", eventFlagsAll)
 	e.Failed = flags&eventFailed != 0
 	e.ID, e.Now, e.Peer, e.Index = d.Number(), int64(d.Number()), d.Number(), d.Number()

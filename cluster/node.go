@@ -31,6 +31,7 @@ type Node struct {
 	readiness readiness
 	lease     lease
 	snapshots snapshots
+	backups   backups
 	transfer  transfer
 	offered   []uint64 // voters that were offered leadership since the disk hangs; at most hangOffersMax
 	logTime   logTime
@@ -137,6 +138,10 @@ func (n *Node) handle(e *Event) {
 		n.onCancel(e.ID)
 	case EventSnapshotWanted:
 		n.onSnapshotWanted(e.Index, e.Failed)
+	case EventBackup:
+		n.backups.wanted, n.backups.id = true, e.ID
+	case EventBackupWritten:
+		n.onBackupWritten()
 	case EventSnapshotUnreadable:
 		n.onSnapshotUnreadable(e.Index)
 	case EventSnapshotInstalled:
@@ -160,7 +165,7 @@ func (n *Node) drive() {
 	n.dropStaged()
 	n.releaseReads()
 	n.confirmReady()
-	n.startSnapshot()
+	n.freeze()
 	n.trimLogCache()
 	if !n.installing() && n.machine.Maintain(n.config.MaintainSteps) || n.applies.waiting() {
 		n.effects.More = true

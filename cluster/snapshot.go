@@ -81,7 +81,7 @@ func (n *Node) startSnapshot() {
 		due, retry = true, s.needed
 	}
 	applied := n.machine.Applied()
-	if !due || s.saving != nil || n.installing() || s.ticks < retry || applied <= n.log.snapshot.Index || n.machine.Frozen() || n.applies.begun || n.failed != nil {
+	if !due || !n.freezable() || s.ticks < retry || applied <= n.log.snapshot.Index {
 		return
 	}
 	mark := SnapshotMark{Index: applied, Term: n.applies.term}

@@ -8,15 +8,20 @@ import (
 	"github.com/lockstepdb/lockstep/cluster"
 	"github.com/lockstepdb/lockstep/cluster/replica"
 	"github.com/lockstepdb/lockstep/cluster/storage"
+	"github.com/lockstepdb/lockstep/kv"
 	"github.com/lockstepdb/lockstep/sim/plan"
 )
 
-// backup is one that an operator makes of a node, as package server and package host do it: a linearizable read tells the index, and a snapshot of that
-// index or a later one is read to its end. Then it is restored: it must hold the state of its index.
+// backup is one that an operator makes of a node, as package server and package host do it: a linearizable read tells the index, and the state at that
+// index or a later one is written to a file, which is read to its end. Then it is restored: it must
+// hold the state of its index, without the history.
 type backup struct {
 	of, life uint64 // of the node
 	index    uint64 // that it has to reach
 	mark     cluster.SnapshotMark
+	frozen   *kv.Snapshot // until the file is written
+	machine  *kv.Machine  // that is frozen
+	writer   *storage.BackupWriter
 	reader   *storage.SnapshotReader
 	chunks   [][]byte
 }
@@ -52,8 +57,8 @@ func (b *backup) answered(p *process, r *replica.Response) {
 		p.w.later(0, wantBackup, 0, 0, b) // not in the middle of a step
 		return
 	default:
-		b.mark = r.Snapshot
-		p.w.later(p.chunkTime(), readBackup, 0, 0, b)
+		b.mark, b.frozen, b.machine = r.Snapshot, r.Backup, p.machine
+		p.w.later(p.chunkTime(), continueBackup, 0, 0, b)
 		return
 	}
 	if r.Kind == replica.Backup && r.Began != 0 {
@@ -69,8 +74,8 @@ func wantBackup(w *World, t *task) {
 	}
 }
 
-// readBackup is the task that reads the next chunk.
-func readBackup(w *World, t *task) {
+// continueBackup is the task that writes or reads the next chunk.
+func continueBackup(w *World, t *task) {
 	b := t.it.(*backup)
 	p := w.process(b.of)
 	switch {
@@ -78,14 +83,25 @@ func readBackup(w *World, t *task) {
 		w.probe(probeBackupBroken)
 		return
 	case p.paused > 0:
-		w.later(stillEvery, readBackup, 0, 0, b)
+		w.later(stillEvery, continueBackup, 0, 0, b)
 		return
 	case p.hangs(t):
 		return
 	}
-	err := b.read(p)
+	step := b.read
+	if b.frozen != nil {
+		step = b.write
+	}
+	err := step(p)
+	if !p.storeLives() {
+		return
+	}
+	if b.frozen != nil && (err != nil || b.reader != nil) {
+		b.frozen = nil
+		p.give(cluster.Event{Kind: cluster.EventBackupWritten})
+	}
 	if err == nil {
-		w.later(p.chunkTime(), readBackup, 0, 0, b)
+		w.later(p.chunkTime(), continueBackup, 0, 0, b)
 		return
 	}
 	p.inbox.BackupEnded()
@@ -93,21 +109,37 @@ func readBackup(w *World, t *task) {
 	case errors.Is(err, io.EOF):
 		b.restore(w)
 	case !w.explains(err):
-		w.fail("backup", "a backup of n%d can't be read: %v", b.of, err)
+		w.fail("backup", "a backup of n%d can't be written or read: %v", b.of, err)
 	default:
 		w.probe(probeBackupBroken)
-		if storage.Unreadable(err) {
-			p.give(cluster.Event{Kind: cluster.EventSnapshotUnreadable, Index: b.mark.Index})
-		}
 	}
 }
 
-// read opens the file, or reads a chunk of it; io.EOF at its end.
-func (b *backup) read(p *process) (err error) {
-	if b.reader == nil {
-		b.reader, err = p.store.OpenBackedUp(b.mark)
+// write creates the file, or writes a chunk of it. After the last one it opens the file.
+func (b *backup) write(p *process) (err error) {
+	if b.writer == nil {
+		if err := p.store.MakeRoom(b.frozen.Bytes()); err != nil {
+			return err
+		}
+		w, err := p.store.CreateBackup(b.mark)
+		b.writer = &w
 		return err
 	}
+	last := false
+	if err = errGivenUp; !b.machine.Released() {
+		p.chunk, last = b.frozen.Next(p.chunk[:0])
+		err = b.writer.Write(p.chunk)
+	}
+	if err != nil {
+		b.writer.Abort()
+	} else if last {
+		b.reader, err = b.writer.Finish()
+	}
+	return err
+}
+
+// read reads a chunk; io.EOF at the file's end.
+func (b *backup) read(*process) error {
 	chunk, err := b.reader.Next()
 	if err == nil {
 		b.chunks = append(b.chunks, bytes.Clone(chunk))
@@ -131,7 +163,7 @@ func (b *backup) restore(w *World) {
 	case meta.Index < b.index:
 		w.fail("backup", "a backup of n%d is of index %d, and all up to %d was acknowledged before it was asked for", b.of, meta.Index, b.index)
 	default:
-		if wrong := w.checks.replay.differs(machine, meta.Index); wrong != "" {
+		if wrong := w.checks.replay.differsAs(machine, meta.Index, true); wrong != "" {
 			w.fail("backup", "a backup of n%d at index %d: %s", b.of, meta.Index, wrong)
 		}
 		w.probe(probeBackupRestored)

@@ -337,11 +337,17 @@ func (h *keyHistory) at(index uint64) (s keyState) {
 }
 
 // differs says in which way a machine at an index holds another state; "" if it holds this one.
-func (r *replay) differs(m *kv.Machine, index uint64) string {
+func (r *replay) differs(m *kv.Machine, index uint64) string { return r.differsAs(m, index, false) }
+
+// differsAs is differs, but expects no history of a backup.
+func (r *replay) differsAs(m *kv.Machine, index uint64, backup bool) string {
 	if index > r.applied() {
 		return fmt.Sprintf("index %d is applied, and no node has committed it", index)
 	}
 	want, stats := r.states[index], m.Stats()
+	if backup {
+		want.floor = want.revision
+	}
 	if got := (stateMark{stats.Revision, m.Compacted(), stats.Keys, stats.Sessions, leaseMarkOf(m)}); got != want {
 		return fmt.Sprintf("revision %d, readable from %d, %d keys, %d sessions, leases with mark %x; by the log it is %d, %d, %d, %d, %x",
 			got.revision, got.floor, got.keys, got.sessions, got.leases, want.revision, want.floor, want.keys, want.sessions, want.leases)

@@ -1,6 +1,8 @@
 package host
 
 import (
+	"os"
+	"path/filepath"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -49,4 +51,31 @@ func TestEtcdClientsAfterTheHistoryHasTurnedOver(t *testing.T) {
 	require.ErrorIs(t, compact(released.Header.Revision-1), rpctypes.ErrGRPCCompacted)
 	require.ErrorIs(t, compact(waited), rpctypes.ErrGRPCCompacted)
 	require.Equal(t, released.Header.Revision-1, c.watchFrom(t, waiter).CompactRevision)
+}
+
+func TestABackupOmitsTheHistoryAndTheNodeKeepsIt(t *testing.T) {
+	g := newGroup(t, 1, nil)
+	m := g.withEtcd().start().leader()
+	c := m.etcd()
+	first := c.put(t, "k", 10_000)
+	for range 20 {
+		c.put(t, "k", 10_000)
+	}
+	file := m.save()
+	saved, err := os.Stat(file)
+	require.NoError(t, err)
+	require.Less(t, saved.Size(), int64(11_000))
+	content, err := newGroup(t, 1, nil).members[0].restore(file)
+	require.NoError(t, err)
+	require.Equal(t, m.host.Machine().DataBytes(), content.DataBytes)
+	left, err := os.ReadDir(filepath.Join(m.dir, "snapshots"))
+	require.NoError(t, err)
+	require.Empty(t, left)
+
+	m.snapshot() // the machine is no longer frozen
+	m.kill()
+	c = g.withEtcd().start().leader().etcd()
+	old, err := c.Range(t.Context(), &pb.RangeRequest{Key: []byte("k"), Revision: first})
+	require.NoError(t, err)
+	require.EqualValues(t, 1, old.Kvs[0].Version)
 }

@@ -203,6 +203,9 @@ func (l *loop) Respond(r *replica.Response) {
 	case *func(cluster.Reply):
 		(*owner)(r.Reply)
 	case *backupOwner:
+		if r.Backup != nil {
+			l.host.save = &owner.save
+		}
 		owner.answer <- *r
 	}
 }

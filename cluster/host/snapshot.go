@@ -16,7 +16,7 @@ import (
 	"github.com/lockstepdb/lockstep/kv"
 )
 
-// save is a snapshot that is being written, or the last one that was.
+// save is a snapshot or a backup that is being written, or the last one that was.
 type save struct {
 	given atomic.Bool // up
 	done  chan struct{}
@@ -68,24 +68,30 @@ func (h *Host) writeSnapshot(mark cluster.SnapshotMark, s *kv.Snapshot, size int
 	if err != nil {
 		return 0, err
 	}
+	if bytes, err = h.writeChunks(w.Write, s, givenUp); err != nil {
+		w.Abort()
+		return bytes, err
+	}
+	return bytes, w.Commit()
+}
+
+// writeChunks writes all of a frozen state, unless it is given up or the host ends.
+func (h *Host) writeChunks(
+	write func([]byte) error, s *kv.Snapshot, givenUp *atomic.Bool,
+) (bytes int64, err error) {
 	var buffer []byte
-	for done := false; !done; {
+	for done := false; !done && err == nil; {
 		if err := h.life.Err(); err != nil {
-			w.Abort()
 			return bytes, err
 		}
 		if givenUp.Load() {
-			w.Abort()
 			return bytes, errGivenUp
 		}
 		buffer, done = s.Next(buffer[:0])
 		bytes += int64(len(buffer))
-		if err := w.Write(buffer); err != nil {
-			w.Abort()
-			return bytes, err
-		}
+		err = write(buffer)
 	}
-	return bytes, w.Commit()
+	return bytes, err
 }
 
 // checkStore ends the process if the store has failed. A node that waits for a snapshot appends nothing, and would live on

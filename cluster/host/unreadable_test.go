@@ -10,6 +10,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/lockstepdb/lockstep/cluster"
 	"github.com/lockstepdb/lockstep/cluster/storage/vfs"
 )
 
@@ -24,6 +25,15 @@ func (u unreadableFS) Open(name string) (vfs.File, error) {
 		return nil, errDisk
 	}
 	return u.FS.Open(name)
+}
+
+// snapshot has the node write a snapshot of all that it has applied.
+func (m *member) snapshot() {
+	index := m.host.Machine().Applied()
+	eventually(m.t, "a snapshot is written", func() bool {
+		m.host.queue.push(cluster.Event{Kind: cluster.EventSnapshotWanted, Index: index})
+		return m.host.store.Stats().SnapshotIndex >= index
+	})
 }
 
 // A snapshot that can't be read where it is sent from is replaced. The follower that needs it gets the new one, though nothing is written
@@ -59,9 +69,7 @@ func TestASnapshotThatCannotBeSentIsReplaced(t *testing.T) {
 					continue
 				}
 				m.get("k000000")
-				b, err := m.host.Backup(t.Context(), m.host.Machine().Applied())
-				require.NoError(t, err)
-				require.NoError(t, b.Close())
+				m.snapshot()
 				found, err := filepath.Glob(filepath.Join(m.dir, "snapshots", "*.snap"))
 				require.NoError(t, err)
 				files = append(files, found...)
@@ -85,12 +93,15 @@ func TestASnapshotThatCannotBeSentIsReplaced(t *testing.T) {
 	}
 }
 
-// A backup that meets a damaged snapshot fails, and a later one succeeds.
+// On a full disk a backup is the newest snapshot. If that is damaged it fails, and is replaced.
 func TestABackupOfADamagedSnapshotHasItReplaced(t *testing.T) {
 	noLeaks(t)
-	g := newGroup(t, 1, nil).start()
-	m := g.leader()
+	g, disk := newGroup(t, 1, nil), &crowdedFS{FS: vfs.OS()}
+	g.members[0].deps.FS = disk
+	m := g.start().leader()
 	m.mustPut("k", "v")
+	m.snapshot()
+	disk.full.Store(true)
 	read := func() error {
 		b, err := m.host.Backup(t.Context(), m.host.Machine().Applied())
 		if err != nil {
@@ -108,5 +119,9 @@ func TestABackupOfADamagedSnapshotHasItReplaced(t *testing.T) {
 	require.Len(t, files, 1)
 	require.NoError(t, os.Truncate(files[0], 60))
 	require.NotEqual(t, io.EOF, read())
-	eventually(t, "the snapshot is replaced", func() bool { return read() == io.EOF })
+	disk.full.Store(false)
+	eventually(t, "the snapshot is replaced", func() bool {
+		file, err := os.Stat(files[0])
+		return err == nil && file.Size() > 60
+	})
 }

@@ -22,7 +22,7 @@
 //  4. A refusal that speaks of the node and not of the request proves that it had no effect, and the next leader may take it (forward.go).
 //     An unknown outcome ends the request.
 //  5. At its deadline it is given up: nobody may have taken it yet (refused), or somebody may have (unknown).
-//  6. A backup waits for a snapshot, and ends before its deadline if there is no disk for one (backups.go).
+//  6. A backup waits until its index is applied and the machine can be frozen for it (backups.go).
 //  7. It gets one Response, whatever happens; Abandon answers what is open when the replica ends.
 //
 // # Effects

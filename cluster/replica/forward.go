@@ -98,7 +98,7 @@ func (r *Replica) place() {
 // give hands a request to whoever answers it.
 func (r *Replica) give(id uint64, e *entry) {
 	if e.Kind == Backup {
-		r.backups.waiting = append(r.backups.waiting, id)
+		r.backups = append(r.backups, id)
 		return
 	}
 	if e.Kind != Read && !e.Stays && r.leadsElsewhere() {

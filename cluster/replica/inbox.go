@@ -31,7 +31,7 @@ func (b *Batch) reset() {
 // Inbox is what waits for the next turn, within limits. It refuses requests until Open.
 type Inbox struct {
 	batch   Batch
-	backups int // that wait for a snapshot, or are being read; at most BackupsMax
+	backups int // that wait, or are being written or read; at most BackupsMax
 	open    int // requests that were taken in and not answered; at most openMax, and a HandOver
 	openMax int
 	reason  cluster.Reason // not ReasonNone: requests are refused with it, and everything else is dropped

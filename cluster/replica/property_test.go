@@ -41,6 +41,7 @@ type member struct {
 	appends  []cluster.Append
 	machine  *kv.Machine
 	saving   *kv.Snapshot
+	backup   bool // one is being written
 	stopped  bool
 }
 
@@ -135,6 +136,8 @@ func (m *member) Respond(r *replica.Response) {
 	if r.Kind == replica.Backup {
 		m.inbox.BackupEnded()
 		require.Equal(m.group.t, reply.Index, r.Snapshot.Index)
+		require.Equal(m.group.t, reply.Outcome == cluster.Done, r.Backup != nil)
+		m.backup = m.backup || r.Backup != nil
 	}
 	if a.release != nil {
 		a.release(reply)
@@ -207,6 +210,10 @@ func (g *group) Save(t *rapid.T) {
 }
 
 func (m *member) save(failed bool) {
+	if m.backup {
+		m.backup = false
+		m.inbox.Event(cluster.Event{Kind: cluster.EventBackupWritten})
+	}
 	if m.saving == nil {
 		return
 	}

@@ -36,7 +36,7 @@ type Replica struct {
 	moved      bool     // the role changed since place was last called
 	stopping   bool
 	sends      sends
-	backups    backups
+	backups    []uint64 // requests that wait for the machine to be frozen
 
 	// checkKeepAlives is set while a keep-alive may have lost its leader; see keepalive.go.
 	checkKeepAlives bool
@@ -72,7 +72,6 @@ func (r *Replica) Turn(now, wall int64, b *Batch) {
 	clear(r.events)
 	r.events, r.given = r.events[:0], 0
 	r.stopping = r.stopping || b.stops
-	r.backups.ended, r.backups.unsaved = false, false
 	for _, e := range r.sends.due(now) {
 		r.event(e)
 	}
@@ -87,8 +86,6 @@ func (r *Replica) Turn(now, wall int64, b *Batch) {
 			if !r.sends.unreadable(e.Index) {
 				continue
 			}
-		case cluster.EventSnapshotSaved:
-			r.backups.saved(e.Failed)
 		}
 		r.event(*e)
 	}
@@ -105,12 +102,10 @@ func (r *Replica) Turn(now, wall int64, b *Batch) {
 		r.place()
 	}
 	r.moved = false
-	if len(r.backups.waiting) > 0 {
-		r.backUp(b.givenUp)
-	}
 	for _, id := range r.requests.overdue(now) {
 		r.overdue(id)
 	}
+	r.askForBackup(b.givenUp)
 	if len(r.events) == 0 {
 		r.event(cluster.Event{Kind: cluster.EventTick, Now: now, Wall: wall})
 	}
@@ -181,7 +176,9 @@ func (r *Replica) Step() *Effects {
 	e.Node.Messages = slices.DeleteFunc(e.Node.Messages, func(m *raftpb.Message) bool {
 		return m.GetType() == raftpb.MsgSnap && !r.sends.begin(r.now, m)
 	})
-	r.backups.asked(&e.Node)
+	if e.Node.Backup != nil {
+		r.respondToBackup(&e.Node)
+	}
 	if e.Node.Role != nil {
 		r.onRole(*e.Node.Role)
 	}
@@ -193,7 +190,7 @@ func (r *Replica) Step() *Effects {
 
 // More asks for another turn soon, though nothing may have happened.
 func (r *Replica) More() bool {
-	return r.more || r.moved && len(r.waiting) > 0 || r.backups.ended && len(r.backups.waiting) > 0
+	return r.more || r.moved && len(r.waiting) > 0
 }
 
 func (r *Replica) onRole(role cluster.Role) {

@@ -14,7 +14,7 @@ const (
 	ChangeMember                 // Change
 	Transfer                     // of leadership, to Peer; 0: to the best voter
 	HandOver                     // as Transfer, of a node that stops: see Inbox.Stop
-	Backup                       // of this node's state at Index or later: when it is Done, the driver reads the file of Response.Snapshot
+	Backup                       // of this node's state at Index or later: see Response.Backup
 )
 
 // Request is a client's, or that of another node's client. What it points to must not change before its Response.
@@ -38,6 +38,9 @@ type Response struct {
 	Began     int64                // when the replica took the request in; 0: it never did
 	Forwarded bool                 // another node had it last
 	Snapshot  cluster.SnapshotMark // of a Backup
+	// Backup is the frozen state of a Backup that is Done. The driver writes it to a file, gives it
+	// up on Install as it does a snapshot, and in any case ends it with cluster.EventBackupWritten.
+	Backup *kv.Snapshot
 }
 
 // Forward is a request that goes to the node that leads. The driver gives the reply to Inbox.Answer, under the same ID.

@@ -21,6 +21,32 @@ func OpenBackup(fsys vfs.FS, name string) (*SnapshotReader, error) {
 	return r, err
 }
 
+// BackupWriter writes a file in the format of a snapshot that never becomes one of the store's.
+type BackupWriter struct{ w *SnapshotWriter }
+
+// CreateBackup begins a backup next to the snapshots, one at a time.
+func (s *Store) CreateBackup(mark cluster.SnapshotMark) (BackupWriter, error) {
+	// No snapshot has term 0, and every release removes a temporary file of this name when it starts.
+	w, err := s.createSnapshot(cluster.SnapshotMark{Index: mark.Index}, mark)
+	return BackupWriter{w}, err
+}
+
+// Write appends one chunk, as SnapshotWriter.Write does.
+func (b BackupWriter) Write(chunk []byte) error { return b.w.Write(chunk) }
+
+// Abort removes the file.
+func (b BackupWriter) Abort() { b.w.Abort() }
+
+// Finish opens the complete file and removes its name: it is gone when the reader is closed.
+func (b BackupWriter) Finish() (*SnapshotReader, error) {
+	defer b.w.Abort()
+	if err := b.w.writeTrailer(); err != nil {
+		return nil, err
+	}
+	r, _, err := openAnySnapshot(b.w.s.fs, b.w.temp)
+	return r, err
+}
+
 // sectorBytes: a backup that was saved through etcd's API continues with zeros up to a multiple of this, and the SHA-256 of all that. etcdctl keeps no other file.
 const sectorBytes = 512
 

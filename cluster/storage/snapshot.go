@@ -166,6 +166,11 @@ func (w *SnapshotWriter) end() {
 
 // CreateSnapshot begins a snapshot file beside the others. The mark's index is above 0; one writer a mark at a time.
 func (s *Store) CreateSnapshot(mark cluster.SnapshotMark) (*SnapshotWriter, error) {
+	return s.createSnapshot(mark, mark)
+}
+
+// createSnapshot begins a file that is named after mark, and has content in its header.
+func (s *Store) createSnapshot(mark, content cluster.SnapshotMark) (*SnapshotWriter, error) {
 	if err := s.usable(); err != nil {
 		return nil, err
 	}
@@ -189,7 +194,7 @@ func (s *Store) CreateSnapshot(mark cluster.SnapshotMark) (*SnapshotWriter, erro
 	} else {
 		w.room = new([]byte)
 	}
-	w.buf, w.seed = appendSnapshotHeader((*w.room)[:0], s.owner.cluster, mark)
+	w.buf, w.seed = appendSnapshotHeader((*w.room)[:0], s.owner.cluster, content)
 	if err := w.flush(); err != nil {
 		w.Abort()
 		return nil, err
@@ -265,7 +270,11 @@ func (w *SnapshotWriter) Commit() error {
 	if w.done {
 		return errors.New("storage: snapshot was committed or aborted before")
 	}
-	if err := w.seal(); err != nil {
+	err := w.writeTrailer()
+	if err == nil {
+		err = w.sync(w.file.Sync)
+	}
+	if err != nil {
 		w.Abort()
 		return err
 	}
@@ -276,18 +285,14 @@ func (w *SnapshotWriter) Commit() error {
 	return w.s.adopt(w)
 }
 
-// seal writes the trailer and syncs the file.
-func (w *SnapshotWriter) seal() error {
+func (w *SnapshotWriter) writeTrailer() error {
 	if err := errors.Join(w.err, w.s.usable()); err != nil {
 		return err
 	}
 	w.buf = appendChunkHeader(w.buf, trailerLength, w.chunks)
 	w.buf = le.AppendUint64(w.buf, w.data)
 	sealChunk(w.buf, w.seed)
-	if err := w.flush(); err != nil {
-		return err
-	}
-	return w.sync(w.file.Sync)
+	return w.flush()
 }
 
 // Abort removes the file. It does nothing after Commit.
