@@ -217,6 +217,7 @@ func (n *Node) onOutgoing(m *raftpb.Message) {
 	if m.GetType() == raftpb.MsgSnap {
 		n.noteLaggard(m.GetTo())
 	}
+	n.shortenProbe(m)
 	if m.GetType() == raftpb.MsgPreVote && !n.couldLead() || n.defersCommitNotice(m) {
 		return
 	}

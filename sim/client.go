@@ -47,6 +47,7 @@ type call struct {
 	examined   bool // it is one of the final checks
 	done       bool
 	attempt    uint32     // the last one
+	probed     uint64     // the node that was probed with it; 0: none
 	opening    bool       // it opened a session
 	unknown    bool       // an attempt may have had its effect
 	told       *kv.Result // of a write with a request key that was done
@@ -177,6 +178,9 @@ func (c *client) send(k *call, d *policy.Decision) {
 		k.fill(r, d)
 	}
 	node := uint64(d.Node + 1)
+	if k.probed = 0; d.Probe {
+		k.probed = node
+	}
 	if c.w.network.cut[0][node] == 0 {
 		c.w.later(c.w.network.latency(0, node), arrives, node, 0, r)
 	}
@@ -308,8 +312,23 @@ func attemptOver(w *World, t *task) {
 		return
 	}
 	c := k.client
+	if w.plan.Clients.Doubling && uint32(t.a) == k.attempt && k.probed != 0 && w.answersProbe(k.probed) {
+		if end := c.policy.AttemptEnd(&k.op, policy.Traffic{ProbedAt: w.now}); end > w.now {
+			w.probe(probeAttemptDoubled)
+			if end < k.op.Deadline {
+				w.at(end, attemptOver, t.a, 0, k)
+			}
+			return
+		}
+	}
 	k.unknown = k.unknown || uint32(t.a) == k.attempt && !k.opening
 	c.follow(k, c.policy.Answered(w.now, c.random.Next(), &k.op, uint32(t.a), policy.LostAnswer()), nil)
+}
+
+// answersProbe reports whether a client hears from a node that it asks who leads, and learns that.
+func (w *World) answersProbe(node uint64) bool {
+	p, cut := w.process(node), w.network.cut
+	return p.up && p.paused == 0 && p.role.Leader != 0 && cut[0][node] == 0 && cut[node][0] == 0
 }
 
 // awake is the task at the end of a wait.

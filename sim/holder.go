@@ -342,6 +342,10 @@ func (one *attempted) answered(p *process, q *replica.Response) {
 	a := answerTo(q.Owner.(*request), &q.Reply)
 	if q.Reply.Outcome == cluster.Unknown {
 		a.Outcome = policy.Unknown
+		early := q.Reply.Reason == cluster.ReasonExpired && p.clock.now(p.w.now) < q.Deadline
+		if early && one.command.Kind == kv.KeepAlive {
+			p.w.probe(probeKeepAliveGivenUp)
+		}
 	}
 	one.respond(p, &a)
 }

@@ -66,6 +66,7 @@ const (
 	probeDataFull
 	probeConditionFailed
 	probeRetryAfterUnknown
+	probeAttemptDoubled
 	probeDeduplicated
 	probeEvicted
 	probeSessionExpired
@@ -89,6 +90,7 @@ const (
 	probeWatchDivided
 	// Of leases.
 	probeLeaseLost
+	probeKeepAliveGivenUp
 	probeLockTaken
 	probeFenced
 	// Of etcd's clients.
@@ -194,6 +196,7 @@ var probes = [probeCount]Probe{
 	probeDiskLow:                {Name: "put refused for lack of disk", Title: "the reserve of free disk was reached"},
 	probeDataFull:               {Name: "put refused for lack of room", Title: "the limit on all data was reached"},
 	probeConditionFailed:        {Name: "condition failed", Title: "a conditional write had no effect"},
+	probeAttemptDoubled:         {Name: "attempt doubled", Title: "a client waited longer for a node that is alive, after an attempt without an answer"},
 	probeRetryAfterUnknown:      {Name: "retry after an unknown outcome", Title: "a client sent a write again that may have had its effect"},
 	probeDeduplicated:           {Name: "session retry deduplicated", Title: "a write came twice and took effect once"},
 	probeEvicted:                {Name: "session evicted", Title: "a session had to make room for another one"},
@@ -214,6 +217,7 @@ var probes = [probeCount]Probe{
 	probeWatchCompacted:         {Name: "watch compacted", Title: "a watcher came too late for what it wanted"},
 	probeWatchBelowFloor:        {Name: "watch below the floor", Title: "a watch of an unchanged key began below the floor of the history"},
 	probeWatchDivided:           {Name: "revision in several batches", Title: "a watcher got the changes of one revision one after another"},
+	probeKeepAliveGivenUp:       {Name: "keep-alive given up", Title: "a node reported a keep-alive as unknown before its deadline, since its leader was lost"},
 	probeLeaseLost:              {Name: "lease lost", Title: "a holder could not renew its lease in time"},
 	probeLockTaken:              {Name: "lock taken", Title: "a holder got a lock"},
 	probeFenced:                 {Name: "late write stopped by its fence", Title: "a former holder's write came when another one had written"},

@@ -151,6 +151,10 @@ func (c *Client) attempt(ctx context.Context, one *call, d *policy.Decision) pol
 	n := c.nodeOf(d.Node)
 	one.node = n.address
 	one.answered.Store(false)
+	if d.Probe {
+		n.startProbes()
+		defer n.stopProbes()
+	}
 	if invoke := c.invocation(one, d.Action); invoke != nil {
 		c.invokeOnce(ctx, invoke, n, one, d)
 	} else if unsent := c.exchange(ctx, n, one, d); !one.answered.Load() && ctx.Err() != nil {
@@ -179,14 +183,24 @@ func (c *Client) invocation(one *call, action policy.Action) invocation {
 
 // invokeOnce bounds an invocation by the attempt's end.
 func (c *Client) invokeOnce(ctx context.Context, invoke invocation, n *node, one *call, d *policy.Decision) {
-	ctx, cancel := context.WithDeadline(ctx, c.origin.Add(time.Duration(d.At)))
+	ctx, cancel := context.WithDeadline(ctx, c.origin.Add(time.Duration(one.op.Deadline)))
 	defer cancel()
+	if d.At < one.op.Deadline {
+		defer c.startWatchdog(d.At, func() int64 { return c.attemptEnd(one, n) }, cancel).stop()
+	}
 	if err := n.connected(ctx); err != nil {
 		one.settle(policy.UnsentAnswer(), result{message: status.Convert(err).Message()})
 		return
 	}
 	decision := *d // so that the caller's, on the way by streams, can stay on its stack
 	invoke(ctx, n, one, &decision)
+}
+
+// attemptEnd is when the call's attempt at a node is given up, as far as is known now.
+func (c *Client) attemptEnd(one *call, n *node) int64 {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	return c.policy.AttemptEnd(&one.op, n.traffic.observed())
 }
 
 // exchange makes an attempt by the node's stream. The call is settled, or else was waited for in vain: unsent then says
@@ -207,9 +221,14 @@ func (c *Client) exchange(ctx context.Context, n *node, one *call, d *policy.Dec
 	for !one.answered.Load() {
 		select {
 		case <-one.wake:
-			if !one.answered.Load() && c.now() >= d.At {
+			if one.answered.Load() || c.now() < one.until {
+				continue
+			}
+			end := c.attemptEnd(one, n)
+			if c.now() >= end {
 				return one.stream.withdraw(one)
 			}
+			one.stream.extend(one, end)
 		case <-ctx.Done():
 			return one.stream.withdraw(one)
 		}

@@ -232,10 +232,12 @@ func (c *Client) pinTo(one *call, address string) {
 
 // run brings a call to its end and tells what is not done as an error.
 func (c *Client) run(ctx context.Context, name string, one *call) error {
-	if size := len(one.operation.key) + len(one.operation.value); size > c.config.RequestBytesMax {
+	size := len(one.operation.key) + len(one.operation.value)
+	if size > c.config.RequestBytesMax {
 		return &RefusedError{Operation: name, Reason: policy.ReasonInvalid,
 			Message: fmt.Sprintf("key and value have %d bytes, Config.RequestBytesMax is %d", size, c.config.RequestBytesMax)}
 	}
+	one.op.Bytes += size
 	d := c.do(ctx, one)
 	if d.Outcome == policy.Done {
 		return nil

@@ -33,7 +33,8 @@ type Config struct {
 	Timeout time.Duration
 	// AttemptTimeout is how long a node may take to answer before another one is tried. Default 2 s. Too short: slow nodes
 	// get the same operations again. Too long: a node that hangs is left late. A write without a session waits until
-	// its deadline instead, since it cannot be sent again.
+	// its deadline instead, since it cannot be sent again. The time counts from when a large
+	// transfer last made progress, and doubles after each silent attempt if the node is alive.
 	AttemptTimeout time.Duration
 	// ConnectTimeout is how long a call waits for a connection to a node before it tries another one. Default 500 ms. The connection is
 	// made all the same, for the next attempt, so that nodes far away are reached as well.

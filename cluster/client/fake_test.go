@@ -66,6 +66,7 @@ type fakeCluster struct {
 	keepAlives keepAlives
 
 	opened, applied, asked atomic.Int64 // sessions opened, commands applied, Members calls
+	delay                  atomic.Int64 // nanoseconds that each operation takes
 }
 
 type fakeNode struct {
@@ -156,6 +157,7 @@ func (n *fakeNode) restart(t testing.TB) { n.start(t, insecure.NewCredentials())
 func (n *fakeNode) handle(o *kvpb.Operation) (r *kvpb.OperationResult, broken bool) {
 	f := n.cluster
 	n.serves.Add(1)
+	time.Sleep(time.Duration(f.delay.Load()))
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	what := none

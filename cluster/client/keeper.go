@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"math"
 	"sync"
 	"time"
 
@@ -200,15 +201,15 @@ func (k *keeper) loseAll() {
 
 // round renews leases together, for as long as one of them can be saved.
 func (k *keeper) round(due []*Lease) {
-	ids, last := make([]uint64, len(due)), int64(0)
+	ids, first, last := make([]uint64, len(due)), int64(math.MaxInt64), int64(0)
 	k.mu.Lock()
 	for i, l := range due {
-		ids[i], last = l.id, max(last, l.rule.LostAt())
+		ids[i], first, last = l.id, min(first, l.rule.LostAt()), max(last, l.rule.LostAt())
 	}
 	k.mu.Unlock()
 	ctx, cancel := context.WithTimeout(k.client.context, time.Duration(last-k.now()))
 	defer cancel()
-	err := k.client.renew(ctx, ids, func(sent int64, node string, results []result) {
+	err := k.client.renew(ctx, ids, time.Duration(first-k.now()), func(sent int64, node string, results []result) {
 		k.mu.Lock()
 		defer k.mu.Unlock()
 		now := k.now()

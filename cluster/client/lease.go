@@ -118,10 +118,15 @@ func (c *Client) revoke(ctx context.Context, lease uint64, existed bool, options
 
 // Renew sends one keep-alive for a lease by its number, and returns for how long it lasts from before the call. Lease.KeepAlive renews without end.
 // If a response is lost, it is sent again. The error is an UnknownError unless a later attempt renews the lease, or finds that it has ended.
+// Set the context's deadline to when the lease would expire: a silent node is then left in time.
 func (c *Client) Renew(ctx context.Context, lease uint64) (time.Duration, error) {
 	var ttl time.Duration
 	var failed error
-	err := c.renew(ctx, []uint64{lease}, func(_ int64, node string, results []result) {
+	left := c.config.Timeout
+	if deadline, ok := ctx.Deadline(); ok {
+		left = time.Until(deadline)
+	}
+	err := c.renew(ctx, []uint64{lease}, left, func(_ int64, node string, results []result) {
 		for _, r := range results {
 			ttl, failed = time.Duration(r.ttlMillis)*time.Millisecond, r.keepAliveError(node)
 		}

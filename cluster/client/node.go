@@ -44,6 +44,7 @@ type node struct {
 	client  *Client
 	address string
 	conn    *grpc.ClientConn
+	traffic traffic
 
 	mu     sync.Mutex
 	stream *stream // nil before the first operation and after a failure
@@ -51,7 +52,8 @@ type node struct {
 }
 
 func newNode(c *Client, address string) (*node, error) {
-	target, options := c.config.route(address)
+	n := &node{client: c, address: address}
+	target, options := n.route()
 	conn, err := grpc.NewClient(target, append(options,
 		grpc.WithConnectParams(grpc.ConnectParams{
 			Backoff:           backoff.Config{BaseDelay: reconnectMin, Multiplier: 1.6, Jitter: 0.2, MaxDelay: reconnectMax},
@@ -67,11 +69,13 @@ func newNode(c *Client, address string) (*node, error) {
 	if err != nil {
 		return nil, err
 	}
-	return &node{client: c, address: address, conn: conn}, nil
+	n.conn = conn
+	return n, nil
 }
 
 // route is how gRPC gets to an address: by a name that is looked up here, unless it is a target of gRPC's own.
-func (c *Config) route(address string) (target string, options []grpc.DialOption) {
+func (n *node) route() (target string, options []grpc.DialOption) {
+	c, address := &n.client.config, n.address
 	options = SecurityOptions(c.TLS, c.Token)
 	if strings.Contains(address, ":/") {
 		return address, options
@@ -79,7 +83,11 @@ func (c *Config) route(address string) (target string, options []grpc.DialOption
 	dialer := net.Dialer{Timeout: max(acceptMin, c.ConnectTimeout)}
 	return lookupScheme + ":///" + address, append(options, grpc.WithResolvers(lookups{c.lookup}),
 		grpc.WithContextDialer(func(ctx context.Context, address string) (net.Conn, error) {
-			return socket.Dial(ctx, &dialer, address, keepaliveTimeout)
+			conn, err := socket.Dial(ctx, &dialer, address, keepaliveTimeout)
+			if err != nil {
+				return nil, err
+			}
+			return &observedConn{Conn: conn, node: n}, nil
 		}))
 }
 

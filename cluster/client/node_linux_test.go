@@ -18,8 +18,8 @@ func TestAConnectionHasAUserTimeout(t *testing.T) {
 	l, err := net.Listen("tcp", "127.0.0.1:0")
 	require.NoError(t, err)
 	defer l.Close()
-	config := Config{lookup: net.DefaultResolver.LookupHost}
-	target, options := config.route(l.Addr().String())
+	client := &Client{config: Config{lookup: net.DefaultResolver.LookupHost}}
+	target, options := (&node{client: client, address: l.Addr().String()}).route()
 	conn, err := grpc.NewClient(target, append(options, grpc.WithKeepaliveParams(keepalive.ClientParameters{Time: keepaliveTime, Timeout: keepaliveTimeout}))...)
 	require.NoError(t, err)
 	defer conn.Close()

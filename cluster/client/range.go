@@ -117,6 +117,7 @@ type listing struct {
 	request *kvpb.RangeRequest
 	address string // of the one node to ask, if any
 	stream  grpc.ServerStreamingClient[kvpb.RangeResponse]
+	node    *node              // that the stream comes from
 	cancel  context.CancelFunc // ends the stream
 	begun   bool               // there was a page
 	ended   bool
@@ -125,9 +126,7 @@ type listing struct {
 // next returns the next page. Whatever ends a stream early, the next one tells whether it is final.
 func (l *listing) next(ctx context.Context) (Page, error) {
 	if l.stream != nil && ctx.Err() == nil {
-		late := time.AfterFunc(l.client.config.AttemptTimeout, l.cancel)
-		r, err := l.stream.Recv()
-		late.Stop()
+		r, err := l.receive(ctx)
 		if err == nil || errors.Is(err, io.EOF) {
 			return l.take(r), nil
 		}
@@ -145,6 +144,21 @@ func (l *listing) next(ctx context.Context) (Page, error) {
 		return Page{}, err
 	}
 	return l.take(r), nil
+}
+
+// receive waits for the stream's next page until its connection has been silent for AttemptTimeout.
+func (l *listing) receive(ctx context.Context) (*kvpb.RangeResponse, error) {
+	c := l.client
+	began, wait := c.now(), int64(c.config.AttemptTimeout)
+	_, bounded := ctx.Deadline()
+	defer c.startWatchdog(began+wait, func() int64 {
+		end := l.node.traffic.observed().SilentAt(began, wait)
+		if !bounded {
+			end = min(end, began+int64(c.config.Timeout))
+		}
+		return end
+	}, l.cancel).stop()
+	return l.stream.Recv()
 }
 
 // open opens a stream and waits for its first page for as long as the attempt lasts.
@@ -167,7 +181,7 @@ func (l *listing) open(ctx, attempt context.Context, n *node, one *call) *kvpb.R
 		}
 		return nil
 	}
-	l.stream = stream
+	l.stream, l.node = stream, n
 	return r
 }
 

@@ -4,6 +4,7 @@ import (
 	"context"
 	"slices"
 	"sync"
+	"time"
 
 	"github.com/lockstepdb/lockstep/cluster/client/policy"
 	"github.com/lockstepdb/lockstep/kv/kvpb"
@@ -21,11 +22,14 @@ type renewal struct {
 }
 
 // renew sends keep-alives until each lease is renewed or known not to exist. The error says why some are neither.
-func (c *Client) renew(ctx context.Context, leases []uint64, done func(sent int64, node string, results []result)) error {
+// left is how long the first of them lasts.
+func (c *Client) renew(ctx context.Context, leases []uint64, left time.Duration,
+	done func(sent int64, node string, results []result)) error {
 	r := &renewal{client: c, leases: leases, decided: make([]bool, len(leases)), done: done}
 	one := newCall(policy.Write)
 	defer one.release()
 	one.op.Sessionless, one.op.Repeatable, one.op.Urgent = true, true, true
+	one.op.AttemptTime = policy.KeepAliveAttemptTime(int64(left), int64(c.config.AttemptTimeout))
 	one.invoke = r.attempt
 	return c.run(ctx, "keep-alive", one)
 }

@@ -91,6 +91,16 @@ func (s *stream) setAlarm(at int64) {
 	}
 }
 
+// extend has a pending call woken at a later instant.
+func (s *stream) extend(one *call, until int64) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	one.until = until
+	if !s.failed {
+		s.setAlarm(until)
+	}
+}
+
 // alarmIntervalMin bounds how often wakeOverdue goes through all calls while a node answers none.
 const alarmIntervalMin = 2 * time.Millisecond
 

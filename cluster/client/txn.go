@@ -218,6 +218,7 @@ func (c *Client) Transact(ctx context.Context, t *kvpb.Transaction, options ...W
 		one.op.Sessionless, one.op.Repeatable = true, true
 	}
 	t = proto.CloneOf(t) // an attempt may still be under way when the call has returned
+	one.op.Bytes = proto.Size(t)
 	var r *kvpb.TxnResponse
 	one.invoke = func(ctx context.Context, n *node, one *call, d *policy.Decision) {
 		var p peer.Peer

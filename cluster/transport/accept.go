@@ -39,7 +39,11 @@ func methodName(k LinkKind) string { return "/" + serviceName + "/" + k.String()
 // acceptGRPC serves a stream of gRPC.
 func (t *Transport) acceptGRPC(k LinkKind, s grpc.ServerStream) error {
 	conn := inboundOf(s.Context()).conn
-	s = takingStream{s, conn}
+	taking := &takingStream{ServerStream: s, conn: conn}
+	s = taking
+	if k == Bulk || k == Forward {
+		go taking.reportProgress()
+	}
 	defer conn.drop(false) // what the stream had not taken is gone with it
 	if err := s.SetHeader(metadata.Pairs(takesTraces, "1")); err != nil {
 		return err

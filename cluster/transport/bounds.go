@@ -31,6 +31,7 @@ const (
 	pingInterval      = 500 * time.Millisecond
 	peerSilenceMax    = 3 * time.Second  // without a pong on the control link
 	keepaliveInterval = 10 * time.Second // between gRPC's own pings; the least that it allows
+	progressInterval  = time.Second      // see reportProgress
 	backoffMin        = 20 * time.Millisecond
 	backoffMax        = time.Second
 	desertedTimeout   = 500 * time.Millisecond // an answer takes a round trip, 200 ms between continents

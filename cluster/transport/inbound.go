@@ -153,15 +153,45 @@ func inboundOf(ctx context.Context) inboundInfo {
 type takingStream struct {
 	grpc.ServerStream
 	conn *inbound
+
+	sending sync.Mutex
+	greeted bool // the first packet was sent, which must be that of the handshake
 }
 
 // messageHeaderBytes precede each gRPC message.
 const messageHeaderBytes = 5
 
-func (s takingStream) RecvMsg(m any) error {
+func (s *takingStream) RecvMsg(m any) error {
 	err := s.ServerStream.RecvMsg(m)
 	if err == nil {
 		s.conn.hold(-int64(messageHeaderBytes + len(m.(*packet).frames)))
 	}
 	return err
+}
+
+func (s *takingStream) SendMsg(m any) error {
+	s.sending.Lock()
+	defer s.sending.Unlock()
+	s.greeted = true
+	return s.ServerStream.SendMsg(m)
+}
+
+// reportProgress sends empty packets while a message is arriving, until the stream ends. Otherwise
+// the dialler hears nothing on a slow link and sends a ping, which queues behind that message. It
+// would then give the connection up, and begin the message again.
+func (s *takingStream) reportProgress() {
+	ticker := time.NewTicker(progressInterval)
+	defer ticker.Stop()
+	for {
+		select {
+		case <-s.Context().Done():
+			return
+		case <-ticker.C:
+		}
+		s.sending.Lock()
+		if s.greeted && s.conn.hold(0) > 0 {
+			_ = s.ServerStream.SendMsg(&packet{}) // a failure ends the stream
+		}
+		s.sending.Unlock()
+	}
 }

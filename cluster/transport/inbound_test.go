@@ -101,3 +101,27 @@ func TestDataIsFoundWhereverReadsEnd(t *testing.T) {
 	}
 	require.Equal(t, sent, found)
 }
+
+// Without that, gRPC's ping would end the connection on a link where a message takes over 13 s.
+func TestTheDiallerHearsOfAMessageThatIsStillArriving(t *testing.T) {
+	a, b := newEndpoint(t, 1), newEndpoint(t, 2)
+	l, err := net.Listen("tcp", "127.0.0.1:0")
+	require.NoError(t, err)
+	defer l.Close()
+	far, err := net.Dial("tcp", b.address)
+	require.NoError(t, err)
+	defer far.Close()
+	go func() { // passes only the beginning of the message
+		if near, err := l.Accept(); err == nil {
+			go pipe(near, far)
+			_, _ = io.CopyN(far, near, 32<<10)
+		}
+	}()
+	conn, stream, _, err := a.dial(background(t), 2, l.Addr().String(), Bulk)
+	require.NoError(t, err)
+	defer conn.Close()
+	require.NoError(t, stream.SendMsg(&packet{make([]byte, 48<<10)}))
+	var p packet
+	require.NoError(t, stream.RecvMsg(&p))
+	require.Empty(t, p.frames)
+}

@@ -99,15 +99,15 @@ func newLeaseKeepAlive() *cobra.Command {
 	}
 	c.Flags().Bool("once", false, "renew it a single time")
 	addClientFlags(c, kvTimeout)
-	c.Flags().Lookup("timeout").Usage = "how long each renewal may take"
+	c.Flags().Lookup("timeout").Usage = "how long a renewal may take; longer while the lease can still be alive"
 	return c
 }
 
 func keepAlive(c *cobra.Command, ctx context.Context, cl *client.Client, id uint64, once bool, bound time.Duration) error {
+	var expires time.Time // unless it is renewed; zero before the first renewal
 	for {
-		limited, cancel := context.WithTimeout(ctx, bound)
-		ttl, err := cl.Renew(limited, id)
-		cancel()
+		ttl, err := renew(ctx, cl, id, bound, expires)
+		expires = time.Now().Add(ttl)
 		if err != nil {
 			return err
 		}
@@ -125,6 +125,22 @@ func keepAlive(c *cobra.Command, ctx context.Context, cl *client.Client, id uint
 			return ctx.Err()
 		}
 	}
+}
+
+// renew tries for bound, or until the lease may have expired if that is later.
+func renew(ctx context.Context, cl *client.Client, id uint64, bound time.Duration, expires time.Time) (time.Duration, error) {
+	if left := time.Until(expires); left > 0 {
+		// With the lease's own deadline the client leaves a silent node in time.
+		limited, cancel := context.WithTimeout(ctx, left)
+		defer cancel()
+		ttl, err := cl.Renew(limited, id)
+		if bound -= left; bound <= 0 || !errors.Is(err, context.DeadlineExceeded) {
+			return ttl, err
+		}
+	}
+	limited, cancel := context.WithTimeout(ctx, bound)
+	defer cancel()
+	return cl.Renew(limited, id)
 }
 
 func newLeaseRevoke() *cobra.Command {

@@ -40,6 +40,7 @@ func Draw(seed uint64, profile string) (*Plan, error) {
 	d.holders()
 	d.controllers()
 	d.p.Clients.Forward = NewStream(seed, "forward", 0).Below(2) == 0
+	d.p.Clients.Doubling = NewStream(seed, "doubling", 0).Below(2) == 0
 	d.p.Liveness += d.p.catchUp()
 	return d.p, d.p.Validate()
 }

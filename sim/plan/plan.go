@@ -118,6 +118,9 @@ type Clients struct {
 	PaddingEvery int `yaml:"padding_every,omitempty"`
 	// Forward has nodes send requests on to the leader. Otherwise they refuse them, and the client goes there itself.
 	Forward bool `yaml:"forward,omitempty"`
+	// Doubling has clients double an attempt's time after a silent one, as the Go client does.
+	// Plans from before that rule lack it.
+	Doubling bool `yaml:"doubling,omitempty"`
 	// Empty is the number of the operation that writes an empty value: one may, since values tell writes apart.
 	Empty int `yaml:"empty,omitempty"`
 	// LeaderReads has only leaders make linearizable reads.

@@ -36,6 +36,7 @@ func (c *Client) Answered(now int64, random uint64, op *Operation, attempt uint3
 	if op.done() || !op.expects(attempt, &a) {
 		return Decision{}
 	}
+	c.noteDuration(now, op, &a)
 	hinted := a.Hinted && !op.pinned() && c.target.hint(now, a.Leader, a.Term, a.Outcome == Done)
 	if a.Outcome == Done {
 		c.target.confirm(op.at)

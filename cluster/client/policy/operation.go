@@ -26,6 +26,10 @@ type Operation struct {
 	Node   int
 	// Deadline is when the operation is given up, in the nanoseconds of now; 0 for never.
 	Deadline int64
+	// Bytes is about the size of the request.
+	Bytes int
+	// AttemptTime replaces that of the Config, unless it is 0.
+	AttemptTime int64
 	// Owner is the caller's: a way back from an Operation that Ready returned.
 	Owner any
 
@@ -44,6 +48,7 @@ type Operation struct {
 	sentAt            int64
 	tried             uint64 // nodes tried since the last delay, one bit each
 	round             uint8  // delays so far
+	silences          uint8  // attempts that had their time and got no answer; <= doublingsMax
 
 	list           *queue
 	previous, next *Operation
@@ -64,7 +69,7 @@ const (
 func (op *Operation) begin() {
 	*op = Operation{
 		Kind: op.Kind, Sessionless: op.Sessionless, Repeatable: op.Repeatable, Urgent: op.Urgent, Pinned: op.Pinned, Node: op.Node,
-		Deadline: op.Deadline, Owner: op.Owner,
+		Deadline: op.Deadline, Bytes: op.Bytes, AttemptTime: op.AttemptTime, Owner: op.Owner,
 	}
 }
 

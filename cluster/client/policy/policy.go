@@ -70,7 +70,7 @@ type Config struct {
 	// evenly from 0 to BackoffMin, doubled each round, up to BackoffMax. 0 < BackoffMin <= BackoffMax.
 	BackoffMin, BackoffMax int64
 	// AttemptTime is how long one attempt waits for its answer before another node is tried. Above 0. A write without
-	// a session waits until its deadline instead, since it cannot be sent again.
+	// a session waits until its deadline instead, since it cannot be sent again. See AttemptEnd.
 	AttemptTime int64
 	// AttemptsMax bounds the attempts of one operation, those that open its session included. 0: only the deadline does.
 	AttemptsMax int
@@ -111,6 +111,8 @@ type Client struct {
 	waiting queue // for one of InFlightMax places
 	numbers queue // for a session, or for a number within its window; these are running
 	closed  bool
+	// promptSentAt is when the last attempt was sent that each node answered promptly.
+	promptSentAt [NodesMax]int64
 }
 
 // New returns a client that has sent nothing yet, or an error that names the setting that does not fit.
@@ -291,7 +293,8 @@ func (c *Client) send(now int64, op *Operation) Decision {
 		op.at = op.Node
 	}
 	op.tried |= 1 << op.at
-	d := Decision{Action: Send, Node: op.at, Attempt: op.attempt, At: c.attemptEnd(now, op)}
+	d := Decision{Action: Send, Node: op.at, Attempt: op.attempt, At: c.AttemptEnd(op, Traffic{}),
+		Probe: op.doublings() > 0}
 	switch {
 	case op.opening:
 		d.Action, d.Nonce = Open, c.nonce.bytes
@@ -300,18 +303,6 @@ func (c *Client) send(now int64, op *Operation) Decision {
 		d.Acknowledged = c.session.floor
 	}
 	return d
-}
-
-// attemptEnd is when the attempt is to be given up, at the latest at the deadline; 0 for never.
-func (c *Client) attemptEnd(now int64, op *Operation) int64 {
-	end := now + c.config.AttemptTime
-	if op.unsafeToLose() && op.sequence == 0 && !op.Repeatable {
-		return op.Deadline
-	}
-	if op.Deadline != 0 && op.Deadline < end {
-		return op.Deadline
-	}
-	return end
 }
 
 // late ends an operation whose time is over, or leaves no room for another attempt.

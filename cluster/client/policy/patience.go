@@ -1,0 +1,84 @@
+package policy
+
+import "math"
+
+// doublingsMax bounds how often the time of an operation's attempts is doubled.
+const doublingsMax = 5
+
+// largeBytesMin is the size from which a request is large: it takes 2 s at 1 Mbit/s.
+const largeBytesMin = 256 << 10
+
+// An answer is prompt if it takes this fraction of Config.AttemptTime at most: 62 ms by default,
+// which is less than it waits on a link that a large transfer fills for seconds.
+const promptFraction = 32
+
+// Traffic is what a client has observed on its connection to one node. It distinguishes a slow
+// link or a slow cluster from a node that is dead or frozen. Instants are 0 for never.
+type Traffic struct {
+	// ProbedAt is when the node last answered a probe, and knew a leader.
+	ProbedAt int64
+	// MovedAt is when a large transfer last made progress, in either direction. Small requests
+	// don't count, since the kernel of a frozen node accepts them.
+	MovedAt int64
+}
+
+// SilentAt is when a wait that began at since has seen no progress for the given time.
+func (t Traffic) SilentAt(since, wait int64) int64 { return max(since, t.MovedAt) + wait }
+
+// AttemptEnd returns when the operation's attempt is given up, given the traffic of its node.
+// Call it when the At of a Send or Open has passed, and again at each later instant that it
+// returns. A repeated attempt only adds to the load of a slow link or cluster, so:
+//
+//   - The attempt's time counts from when the connection last moved bytes, unless the node has
+//     answered a much later request promptly: then the link is not what holds this one up.
+//   - It doubles with each earlier attempt that met silence, and twice for a large request, which
+//     may have to cross two links between nodes. That lasts only while the node answers probes,
+//     so a frozen node is left as soon on a late attempt as on the first.
+func (c *Client) AttemptEnd(op *Operation, t Traffic) int64 {
+	if op.unsafeToLose() && op.sequence == 0 && !op.Repeatable {
+		return op.Deadline
+	}
+	wait := c.attemptTime(op)
+	if c.promptSentAt[op.at] >= op.sentAt+wait/2 {
+		t.MovedAt = 0
+	}
+	end := t.SilentAt(op.sentAt, wait)
+	if wait <= math.MaxInt64>>(doublingsMax+2) {
+		end = max(end, min(t.SilentAt(op.sentAt, wait<<op.doublings()), t.ProbedAt+wait))
+	}
+	if op.Deadline != 0 && op.Deadline < end {
+		return op.Deadline
+	}
+	return end
+}
+
+// doublings is how often the time of the present attempt may double.
+func (op *Operation) doublings() uint8 {
+	if op.Bytes >= largeBytesMin && !op.opening {
+		return min(op.silences+2, doublingsMax)
+	}
+	return op.silences
+}
+
+func (c *Client) attemptTime(op *Operation) int64 {
+	if op.AttemptTime > 0 {
+		return op.AttemptTime
+	}
+	return c.config.AttemptTime
+}
+
+// noteDuration notes an attempt that had its time and got no answer, or got a prompt one.
+func (c *Client) noteDuration(now int64, op *Operation, a *Answer) {
+	switch took := now - op.sentAt; {
+	case a.Reason == ReasonNoAnswer && took >= c.attemptTime(op):
+		op.silences = min(op.silences+1, doublingsMax)
+	case a.Outcome == Done && took <= c.config.AttemptTime/promptFraction:
+		c.promptSentAt[op.at] = op.sentAt
+	}
+}
+
+// KeepAliveAttemptTime is the Operation.AttemptTime for the keep-alive of a lease that has the
+// given time left. It leaves time for two more nodes, or one frozen node would cost a short lease.
+func KeepAliveAttemptTime(left, usual int64) int64 {
+	return min(max(left/3, usual/4), usual)
+}

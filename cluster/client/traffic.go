@@ -1,0 +1,162 @@
+package client
+
+import (
+	"context"
+	"net"
+	"sync"
+	"sync/atomic"
+	"time"
+
+	"github.com/lockstepdb/lockstep/cluster/client/policy"
+	"github.com/lockstepdb/lockstep/internal/socket"
+	"github.com/lockstepdb/lockstep/kv/kvpb"
+)
+
+// A connection moves bytes if transferBytesMin pass within transferWindow, which is 130 kbit/s.
+// Pings and progress reports stay far below that.
+const (
+	transferBytesMin = 16 << 10
+	transferWindow   = time.Second
+)
+
+// traffic records what happens on the connections to one node; see policy.Traffic.
+type traffic struct {
+	heardAt, movedAt, probedAt atomic.Int64
+	probers                    atomic.Int64 // attempts in progress that want probes
+	probing                    atomic.Bool  // a goroutine sends them
+}
+
+func (t *traffic) observed() policy.Traffic {
+	return policy.Traffic{ProbedAt: t.probedAt.Load(), MovedAt: t.movedAt.Load()}
+}
+
+// observedConn reports to its node's traffic. One goroutine at a time reads, and one writes.
+type observedConn struct {
+	net.Conn
+	node    *node
+	in, out transfer
+}
+
+// transfer counts the recent bytes of one direction.
+type transfer struct {
+	since int64
+	bytes int
+}
+
+// add reports whether the bytes complete another transferBytesMin in time.
+func (t *transfer) add(now int64, bytes int) (moved bool) {
+	if now-t.since > int64(transferWindow) {
+		*t = transfer{since: now}
+	}
+	if t.bytes += bytes; t.bytes < transferBytesMin {
+		return false
+	}
+	*t = transfer{since: now}
+	return true
+}
+
+func (c *observedConn) Read(b []byte) (int, error) {
+	n, err := c.Conn.Read(b)
+	if n > 0 {
+		t, now := &c.node.traffic, c.node.client.now()
+		t.heardAt.Store(now)
+		if c.in.add(now, n) {
+			t.movedAt.Store(now)
+		}
+	}
+	return n, err
+}
+
+// Write does not take free room in the socket for progress. Either the bytes had to wait for the
+// link to carry earlier ones, or they waited for the node's window, which it then opened.
+func (c *observedConn) Write(b []byte) (int, error) {
+	n, err := socket.TryWrite(c.Conn, b)
+	waits := err == nil && n < len(b)
+	if waits {
+		var rest int
+		rest, err = c.Conn.Write(b[n:])
+		n += rest
+	}
+	t, now := &c.node.traffic, c.node.client.now()
+	switch moved := err == nil && c.out.add(now, n); {
+	case moved && waits:
+		t.movedAt.Store(now)
+	case moved:
+		t.movedAt.Store(max(t.movedAt.Load(), t.heardAt.Load()))
+	}
+	return n, err
+}
+
+// probesPerAttempt is how often a node is probed within Config.AttemptTimeout: twice within the
+// shortest attempt, that of a keep-alive.
+const probesPerAttempt = 8
+
+// startProbes has the node asked who leads, again and again until stopProbes. The first probe
+// follows after a pause, so that attempts that are answered soon cost none.
+func (n *node) startProbes() {
+	t, c := &n.traffic, n.client
+	t.probers.Add(1)
+	if t.probing.Swap(true) {
+		return
+	}
+	c.spawn(func() {
+		for {
+			select {
+			case <-time.After(c.config.AttemptTimeout / probesPerAttempt):
+			case <-c.closing:
+				return
+			}
+			t.probing.Store(false) // first, so that no call of startProbes is missed
+			if t.probers.Load() == 0 || t.probing.Swap(true) {
+				return
+			}
+			n.probe()
+		}
+	})
+}
+
+func (n *node) stopProbes() { n.traffic.probers.Add(-1) }
+
+func (n *node) probe() {
+	c := n.client
+	ctx, cancel := context.WithTimeout(c.context, c.config.AttemptTimeout)
+	defer cancel()
+	members, err := kvpb.NewClusterClient(n.conn).Members(ctx, &kvpb.MembersRequest{})
+	if err == nil && members.Leader != 0 {
+		n.traffic.probedAt.Store(c.now())
+	}
+}
+
+// watchdog calls a function at an instant that may move further away meanwhile.
+type watchdog struct {
+	mu    sync.Mutex
+	timer *time.Timer // nil once it is stopped
+}
+
+// startWatchdog asks end at the instant at, and again at each later one that end returns. Then it
+// calls expire. Neither is called after stop has returned.
+func (c *Client) startWatchdog(at int64, end func() int64, expire func()) *watchdog {
+	w := &watchdog{}
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	w.timer = time.AfterFunc(time.Duration(at-c.now()), func() {
+		w.mu.Lock()
+		defer w.mu.Unlock()
+		if w.timer == nil {
+			return
+		}
+		if left := end() - c.now(); left > 0 {
+			w.timer.Reset(time.Duration(left))
+		} else {
+			expire()
+		}
+	})
+	return w
+}
+
+func (w *watchdog) stop() {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	w.timer.Stop()
+	w.timer = nil
+}

@@ -1,0 +1,7 @@
+//go:build !linux && !darwin
+
+package socket
+
+import "syscall"
+
+func limitUnsent(syscall.RawConn) {}
