@@ -198,9 +198,10 @@ func (c *Client) invokeOnce(ctx context.Context, invoke invocation, n *node, one
 
 // attemptEnd is when the call's attempt at a node is given up, as far as is known now.
 func (c *Client) attemptEnd(one *call, n *node) int64 {
+	traffic := n.observed()
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	return c.policy.AttemptEnd(&one.op, n.traffic.observed())
+	return c.policy.AttemptEnd(&one.op, traffic)
 }
 
 // exchange makes an attempt by the node's stream. The call is settled, or else was waited for in vain: unsent then says

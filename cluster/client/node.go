@@ -32,6 +32,8 @@ const (
 	// it then has to answer. 10 s is the least that gRPC allows.
 	keepaliveTime    = 10 * time.Second
 	keepaliveTimeout = 3 * time.Second
+	// unsentBytesMax is how much of an upload a keep-alive or a ping may find ahead of it in the socket.
+	unsentBytesMax = 64 << 10
 	// receiveBytesMax bounds a message from a node. A single value may be the larger part of it.
 	receiveBytesMax = 64 << 20
 	// With windows of a fixed size gRPC does not measure the link, which takes a ping and its answer after nearly every response.
@@ -87,6 +89,7 @@ func (n *node) route() (target string, options []grpc.DialOption) {
 			if err != nil {
 				return nil, err
 			}
+			socket.LimitUnsent(conn, unsentBytesMax)
 			return &observedConn{Conn: conn, node: n}, nil
 		}))
 }

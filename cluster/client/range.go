@@ -152,7 +152,7 @@ func (l *listing) receive(ctx context.Context) (*kvpb.RangeResponse, error) {
 	began, wait := c.now(), int64(c.config.AttemptTimeout)
 	_, bounded := ctx.Deadline()
 	defer c.startWatchdog(began+wait, func() int64 {
-		end := l.node.traffic.observed().SilentAt(began, wait)
+		end := l.node.observed().SilentAt(began, wait)
 		if !bounded {
 			end = min(end, began+int64(c.config.Timeout))
 		}

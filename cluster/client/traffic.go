@@ -22,12 +22,22 @@ const (
 // traffic records what happens on the connections to one node; see policy.Traffic.
 type traffic struct {
 	heardAt, movedAt, probedAt atomic.Int64
-	probers                    atomic.Int64 // attempts in progress that want probes
-	probing                    atomic.Bool  // a goroutine sends them
+	upload                     atomic.Pointer[observedConn] // on which a write last had to wait
+	probers                    atomic.Int64                 // attempts in progress that want probes
+	probing                    atomic.Bool                  // a goroutine sends them
 }
 
-func (t *traffic) observed() policy.Traffic {
-	return policy.Traffic{ProbedAt: t.probedAt.Load(), MovedAt: t.movedAt.Load()}
+// observed returns the node's traffic up to now. On a very slow link writes come seconds apart,
+// so it also asks the kernel.
+func (n *node) observed() policy.Traffic {
+	t := &n.traffic
+	seen := policy.Traffic{ProbedAt: t.probedAt.Load(), MovedAt: t.movedAt.Load()}
+	if c := t.upload.Load(); c != nil {
+		if ago, ok := socket.Draining(c.Conn); ok {
+			seen.MovedAt = max(seen.MovedAt, n.client.now()-int64(ago))
+		}
+	}
+	return seen
 }
 
 // observedConn reports to its node's traffic. One goroutine at a time reads, and one writes.
@@ -73,6 +83,7 @@ func (c *observedConn) Write(b []byte) (int, error) {
 	n, err := socket.TryWrite(c.Conn, b)
 	waits := err == nil && n < len(b)
 	if waits {
+		c.node.traffic.upload.Store(c)
 		var rest int
 		rest, err = c.Conn.Write(b[n:])
 		n += rest

@@ -17,11 +17,6 @@ import (
 // smallBytesMax bounds a call that is not announced: the garbage collector can't stop the program before it returns.
 const smallBytesMax = 64 << 10
 
-// unsentBytesMax bounds what waits in the kernel for its turn on the link; bytes in flight don't
-// count. By default that can be megabytes, which on a slow link hide the progress of a transfer,
-// and delay each ping and keep-alive by seconds.
-const unsentBytesMax = 64 << 10
-
 // Wrap returns a connection that behaves as c does, and owns it. One that is not TCP is returned as it is.
 func Wrap(c net.Conn) net.Conn {
 	tcp, ok := c.(*net.TCPConn)
@@ -32,7 +27,6 @@ func Wrap(c net.Conn) net.Conn {
 	if err != nil {
 		return c
 	}
-	limitUnsent(raw)
 	s := &conn{Conn: c, raw: raw}
 	s.in.attempt = func(fd uintptr) bool { return s.in.call(read, fd) }
 	s.out.attempt = func(fd uintptr) bool { s.out.call(write, fd); return true }

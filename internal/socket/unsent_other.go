@@ -1,7 +1,9 @@
-//go:build !linux && !darwin
+//go:build !linux
 
 package socket
 
-import "syscall"
+import "time"
 
-func limitUnsent(syscall.RawConn) {}
+func limitUnsent(int, int) {}
+
+func draining(int) (time.Duration, bool) { return 0, false }
