@@ -124,6 +124,9 @@ func (n *Node) apply(e *raftpb.Entry) {
 // answerBatch answers the commands of the last entry that this start of this node proposed.
 func (n *Node) answerBatch(index uint64) {
 	id, results := n.applies.id, n.applies.results
+	if id == (kv.BatchID{}) && len(results) > 0 {
+		n.proposals.ownTerm = 0
+	}
 	if id.Node == n.config.ID && id.Epoch == n.config.Epoch {
 		n.settleDone(index, id.Sequence, results, n.machine.TxnResponses())
 	}

@@ -83,6 +83,12 @@ type Config struct {
 	VersionMax uint64
 	// Limits are those that the state begins with when the cluster switches to version 2 of the log's commands; from then on they are the state's.
 	Limits kv.Limits
+	// FoundingVersion is the version that the cluster switches to by itself, once all members apply
+	// it; 0: none. It is set on the nodes that founded the cluster empty, at each of their starts.
+	FoundingVersion uint64
+	// MemoryBytes is this node's budget for data plus history; 0: not known. The leader puts the
+	// smallest one of all members into the state (kv.Limits.MemoryBytes).
+	MemoryBytes uint64
 }
 
 // WithDefaults returns c with zero fields replaced by their defaults. Those of snapshots and of the

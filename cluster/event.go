@@ -30,6 +30,8 @@ const (
 	EventBackup
 	// EventBackupWritten says that the driver no longer reads Effects.Backup, complete or not.
 	EventBackupWritten
+	// EventMemberMemory says that Peer has reported Index as its Config.MemoryBytes.
+	EventMemberMemory
 )
 
 // Event is something that happened outside of the node. It is a plain value: which fields count is said beside its kind.

@@ -68,7 +68,7 @@ func eventFlags(e *Event) (flags uint64) {
 // DecodeEvent is its inverse; a staged part has no machine. Parts alias b. The error is a *DecodeError.
 func DecodeEvent(b []byte) (Event, error) {
 	d := decode(b)
-	e := Event{Kind: EventKind(d.Bounded("event kind", uint64(EventBackupWritten)))}
+	e := Event{Kind: EventKind(d.Bounded("event kind", uint64(EventMemberMemory)))}
 	flags := d.Bounded("flags", eventFlagsAll)
 	e.Failed = flags&eventFailed != 0
 	e.ID, e.Now, e.Peer, e.Index = d.Number(), int64(d.Number()), d.Number(), d.Number()
@@ -113,7 +113,7 @@ func appendCommand(dst []byte, c *kv.Command) []byte {
 
 // batched says whether a command is encoded as a batch. One that no batch can hold is not: events hold what clients ask for, valid or not.
 func batched(c *kv.Command) bool {
-	return c.BatchVersion() > 1 && c.Kind <= kv.RevokeLease && c.Condition <= kv.RevisionEquals
+	return c.BatchVersion() > 1 && c.Kind <= kv.SetMemory && c.Condition <= kv.RevisionEquals
 }
 
 func (d *decoder) batch() *kv.Command {

@@ -36,6 +36,7 @@ type Node struct {
 	offered   []uint64 // voters that were offered leadership since the disk hangs; at most hangOffersMax
 	logTime   logTime
 	versions  map[uint64]uint64 // of commands, which other nodes have said to apply; looked up, never walked
+	memory    map[uint64]uint64 // Config.MemoryBytes of other nodes; looked up, never walked
 
 	timeoutNow *raftpb.Message // a MsgTimeoutNow that came while a change of members waited for the disk
 	campaignAt uint64          // in ticks: when to campaign after the leader's process ended; 0: never
@@ -75,6 +76,7 @@ func New(c Config, r Recovered) (*Node, error) {
 	n.appends.written = log.hardState
 	n.applies.term, n.applies.ackedIndex = r.Snapshot.Term, r.Snapshot.Index
 	n.proposals.next = 1
+	n.memory = map[uint64]uint64{c.ID: c.MemoryBytes}
 	n.lease.holdVotes = c.LeaseReads && r.Restarted
 	n.lease.driftMax = c.LeaseDriftNanos
 	n.snapshots.since = newSnapshotCount(r.Snapshot.Index)
@@ -148,6 +150,8 @@ func (n *Node) handle(e *Event) {
 		n.onSnapshotInstalled(e.Staged)
 	case EventMemberVersion:
 		n.onMemberVersion(e.Peer, e.Index)
+	case EventMemberMemory:
+		n.memory[e.Peer] = e.Index
 	default:
 		panic(fmt.Sprintf("cluster: unknown event kind %d", e.Kind))
 	}
@@ -158,6 +162,9 @@ func (n *Node) drive() {
 	n.cancelRequests()
 	n.drainReady()
 	n.handleTimeoutNow()
+	if n.proposeOwn() {
+		n.drainReady() // so that it counts among the appends in flight
+	}
 	proposed := n.propose() || n.endLeases()
 	if n.startReads() || proposed {
 		n.drainReady()

@@ -46,6 +46,7 @@ type proposals struct {
 	open        int      // pending without an answer
 	growth      int64    // what the data may grow by: the sum over what is queued or pending
 	changeTerm  uint64   // a conf change was proposed in this term and none was applied since
+	ownTerm     uint64   // proposeOwn added an entry in this term that is not applied yet
 	changeLast  bool     // nothing is proposed behind that change: see leavesEvenly
 	largeDelete batch    // not applied yet, and its last command deletesMany; zero: none
 	canceled    []uint64
@@ -58,7 +59,7 @@ func (n *Node) onPropose(id uint64, c *kv.Command) {
 	if reason := n.admit(c); reason != ReasonNone {
 		n.refuse(id, reason)
 		if reason == ReasonMembersBehind {
-			n.effects.Replies[len(n.effects.Replies)-1].Behind = n.behind(c)
+			n.effects.Replies[len(n.effects.Replies)-1].Behind = n.behind(c.BatchVersion())
 		}
 		return
 	}
@@ -71,8 +72,7 @@ func (n *Node) onPropose(id uint64, c *kv.Command) {
 
 // admit checks a command before it has any effect.
 func (n *Node) admit(c *kv.Command) Reason {
-	p, bounds := &n.proposals, n.config.Machine
-	bounds.ValueBytesMax = max(bounds.ValueBytesMax, n.machine.ValueBytesMax())
+	p, bounds := &n.proposals, n.machine.Bounds()
 	switch {
 	case n.role.State != Leader:
 		return n.notLeaderReason()
@@ -82,7 +82,7 @@ func (n *Node) admit(c *kv.Command) Reason {
 		return ReasonInvalid
 	case c.Txn != nil && n.machine.Version() == 1 && c.Txn.Validate(&bounds, int(n.config.Limits.TxnOperations)) != nil:
 		return Reason(outcome.ReasonTxnTooLarge) // or it would switch the version, and be refused
-	case len(n.behind(c)) > 0:
+	case len(n.behind(c.BatchVersion())) > 0:
 		return ReasonMembersBehind
 	case len(p.queue)+p.open >= Room(c, n.config.PendingMax) || p.queuedBytes >= Room(c, n.config.PendingBytesMax):
 		return ReasonOverloaded

@@ -30,6 +30,8 @@ type Status struct {
 	DiskHangs   bool
 	// LeaseUntil: until then, on the clock that Tick events carry, the leader answers reads without asking anybody; 0: it asks.
 	LeaseUntil int64
+	// Founding: the cluster is new, and is about to switch to Config.FoundingVersion.
+	Founding bool
 }
 
 // PeerStatus is a leader's view of a peer.
@@ -63,6 +65,7 @@ func (n *Node) Status() Status {
 		Membership: n.members.clone(), Pending: queues.Proposals, Reads: queues.Reads,
 		Ready: n.ready(), DataBytesMax: n.config.DataBytesMax, DiskLow: n.diskLow,
 		AppendNanos: int64(n.appendTicks()) * n.config.TickNanos, DiskHangs: n.diskHangs(),
+		Founding: n.founding(),
 	}
 	if n.role.State == Leader {
 		s.Peers, s.LeaseUntil = n.peers(), n.lease.until

@@ -23,9 +23,8 @@ func (n *Node) Applies(member uint64) uint64 {
 	return n.versions[member]
 }
 
-// behind are the members for which a command is too new, or may be.
-func (n *Node) behind(c *kv.Command) (members []uint64) {
-	version := c.BatchVersion()
+// behind are the members for which a version is too new, or may be.
+func (n *Node) behind(version uint64) (members []uint64) {
 	if version <= n.machine.Version() {
 		return nil
 	}
@@ -49,7 +48,7 @@ func (n *Node) refuseUpgrades() (waits bool) {
 	var behind [][]uint64 // for each command that is refused
 	answered := len(n.effects.Replies)
 	n.dropQueued(ReasonMembersBehind, func(q *queuedProposal) bool {
-		members := n.behind(q.command)
+		members := n.behind(q.command.BatchVersion())
 		if len(members) > 0 {
 			behind = append(behind, members)
 		}
@@ -70,9 +69,26 @@ func (n *Node) upgradeFor(queue []queuedProposal) *kv.Command {
 	if wanted <= n.machine.Version() {
 		return nil
 	}
-	upgrade := &kv.Command{Kind: kv.Upgrade, Limits: &n.config.Limits}
-	if wanted > 2 {
-		upgrade.Version = wanted
+	return n.upgradeTo(wanted)
+}
+
+// upgradeTo returns the switch to a version. Only the founding of a cluster gives the history spare
+// memory by itself: nothing records whether an operator chose the limits that a state has.
+func (n *Node) upgradeTo(version uint64) *kv.Command {
+	limits := n.config.Limits
+	limits.MemoryBytes = n.smallestMemory()
+	if n.machine.Version() > 1 || version > n.config.FoundingVersion {
+		limits.HistorySpareBytes = 0
+	}
+	upgrade := &kv.Command{Kind: kv.Upgrade, Limits: &limits}
+	if version > 2 {
+		upgrade.Version = version
 	}
 	return upgrade
+}
+
+// founding says whether the switch to Config.FoundingVersion is still to come, and possible.
+func (n *Node) founding() bool {
+	version := n.config.FoundingVersion
+	return n.machine.Version() < version && len(n.behind(version)) == 0
 }

@@ -52,7 +52,7 @@ func TestATransactionNamesTheMembersThatAreTooOld(t *testing.T) {
 	e := node.Step(Event{Kind: EventPropose, ID: 1, Command: aTxn()})
 	require.Equal(t, []Reply{{ID: 1, Outcome: Refused, Reason: ReasonMembersBehind, Leader: 1, Behind: []uint64{7, 8}}}, e.Replies)
 	node.Step(Event{Kind: EventMemberVersion, Peer: 7, Index: kv.BatchVersion}, Event{Kind: EventMemberVersion, Peer: 8, Index: kv.BatchVersion})
-	require.Empty(t, node.behind(aTxn()))
+	require.Empty(t, node.behind(aTxn().BatchVersion()))
 }
 
 // A learner that is added while a transaction waits in the queue counts as well: its release may not know transactions.
@@ -74,4 +74,60 @@ func TestAnUpgradeLooksAgainAtTheMembers(t *testing.T) {
 	node.onMemberVersion(7, kv.BatchVersion)
 	queue(2)
 	require.True(t, node.propose())
+}
+
+// settleOwn steps a single voter until its appends are durable and applied.
+func settleOwn(node *Node, events ...Event) {
+	for e := node.Step(events...); len(e.Appends) > 0; {
+		e = node.Step(Event{Kind: EventPersisted, ID: e.Appends[len(e.Appends)-1].ID})
+	}
+}
+
+func TestANewClusterSwitchesOnceAllFoundersCan(t *testing.T) {
+	node := soloNode(t)
+	node.config.FoundingVersion, node.config.Limits = 4, kv.FoundingLimits()
+	node.members.Members = append(node.members.Members, Member{ID: 7})
+	settleOwn(node)
+	settleOwn(node, Event{Kind: EventMemberVersion, Peer: 7, Index: 3})
+	require.EqualValues(t, 1, node.machine.Version())
+
+	last := node.Marks().Last
+	settleOwn(node, Event{Kind: EventMemberVersion, Peer: 7, Index: 4})
+	require.EqualValues(t, 4, node.machine.Version())
+	require.Equal(t, kv.FoundingLimits(), node.machine.Limits())
+	require.Equal(t, last+1, node.Marks().Last, "one entry")
+}
+
+func TestAnUpgradedClusterSwitchesOnlyAsFarAsNeeded(t *testing.T) {
+	node := soloNode(t)
+	node.config.Limits = kv.FoundingLimits()
+	long := &kv.Command{Kind: kv.Put, Key: make([]byte, 2000)}
+	settleOwn(node, Event{Kind: EventPropose, ID: 1, Command: &kv.Command{Kind: kv.KeepAlive, Lease: 1}})
+	e := node.Step(Event{Kind: EventPropose, ID: 2, Command: long})
+	require.Equal(t, ReasonInvalid, e.Replies[0].Reason)
+	require.EqualValues(t, 3, node.machine.Version())
+	require.Zero(t, node.machine.Limits().HistorySpareBytes)
+
+	set := &kv.Command{Kind: kv.SetLimits, Limits: new(kv.FoundingLimits())}
+	settleOwn(node, Event{Kind: EventPropose, ID: 3, Command: set})
+	require.EqualValues(t, 4, node.machine.Version())
+	require.Equal(t, kv.FoundingLimits(), node.machine.Limits())
+}
+
+func TestTheBudgetFollowsTheSmallestMember(t *testing.T) {
+	node := soloNode(t)
+	node.config.FoundingVersion, node.memory[1] = 4, 900
+	budget := func(events ...Event) uint64 {
+		settleOwn(node, events...)
+		return node.machine.Limits().MemoryBytes
+	}
+	reports := func(peer, bytes uint64) Event { return Event{Kind: EventMemberMemory, Peer: peer, Index: bytes} }
+	require.EqualValues(t, 900, budget())
+	require.EqualValues(t, 900, budget(reports(7, 500)), "it is no member yet")
+	node.members.Members = append(node.members.Members, Member{ID: 7, Learner: true}, Member{ID: 8})
+	require.EqualValues(t, 500, budget())
+	require.EqualValues(t, 500, budget(reports(7, 800)), "node 8 may be the smallest")
+	require.EqualValues(t, 800, budget(reports(8, 1000)))
+	node.members.Members = node.members.Members[:1]
+	require.EqualValues(t, 900, budget())
 }

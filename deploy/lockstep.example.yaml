@@ -24,6 +24,9 @@ join: false
 # Allow plain text on other than loopback addresses; with TLS only the admin address uses it. Default: false.
 insecure: false
 
+# Memory that this node may use, from which the limits on data, history and the log's tail follow; 0 is that of the machine or cgroup (from 0). Default: 0.
+memory-limit: 0
+
 # Where HTTP clients connect (host:port). Default: 127.0.0.1:8081.
 http-address: 127.0.0.1:8081
 
@@ -113,13 +116,13 @@ kv:
   # Shards of the map, each with its lock (power of two, 1..65,536). Default: 128.
   shards: 128
 
-  # Longest key, in bytes; the same on every node (1..65,535). Default: 1024.
+  # Longest key that a put may write, in bytes; with the default, etcd's API may write 65,535 in a new cluster; the same on every node (1..65,535). Default: 1024.
   key-bytes-max: 1024
 
   # Longest value; the same on every node (1..16MiB). Default: 1MiB.
   value-bytes-max: 1MiB
 
-  # Total data above which puts are refused; 0 is half of the memory or cgroup limit (from 0). Default: 0.
+  # Total data above which puts are refused; 0 is half of the memory limit (from 0). Default: 0.
   data-bytes-max: 0
 
   # Client sessions; the least recently used is evicted; the same on every node (1..65,536). Default: 4096.
@@ -128,11 +131,14 @@ kv:
   # Outstanding sequence numbers of a session; the same on every node (1..4,096). Default: 1024.
   session-window: 1024
 
-  # How much of the latest writes stays readable at older revisions; this and the next six count until the cluster first needs them, then `lockstep kv limits` changes them (from 0). Default: 64MiB.
+  # How much of the latest writes stays readable at older revisions, whatever their age; this and the next seven count until the cluster first needs them, then `lockstep kv limits` changes them (from 0). Default: 64MiB.
   history-bytes: 64MiB
 
-  # For how long overwritten and deleted values stay readable at older revisions (from 0s). Default: 10m0s.
-  history-time: 10m0s
+  # For how long further writes stay readable, in memory that the data leaves unused, up to 2 GiB (from 0s). Default: 15m0s.
+  history-time: 15m0s
+
+  # The history ends at history-bytes or at history-time, whichever comes first; setting either of them implies it. Default: false.
+  history-fixed: false
 
   # Compares and operations in one transaction (1..4,096). Default: 1024.
   txn-operations-max: 1024

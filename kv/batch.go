@@ -43,17 +43,18 @@ const (
 
 // What a version of the format knows, by version. A batch is read as its version was when it was new.
 var (
-	batchFields    = [...]uint64{0: 1, 1: 5, 2: 6, 3: 6}
-	commandFields  = [...]uint64{1: 9, 2: 13, 3: 15}
-	commandKinds   = [...]uint64{1: uint64(CloseSession), 2: uint64(SetLimits), 3: uint64(RevokeLease)}
-	limitsFields   = [...]uint64{2: 5, 3: 8}
-	opFields       = [...]uint64{2: 12, 3: 13}
-	compareTargets = [...]uint64{2: uint64(CompareValue), 3: uint64(CompareLease)}
+	batchFields    = [...]uint64{0: 1, 1: 5, 2: 6, 3: 6, 4: 6}
+	commandFields  = [...]uint64{1: 9, 2: 13, 3: 15, 4: 15}
+	commandKinds   = [...]uint64{1: uint64(CloseSession), 2: uint64(SetLimits), 3: uint64(RevokeLease), 4: uint64(SetMemory)}
+	limitsFields   = [...]uint64{2: 5, 3: 8, 4: 10}
+	opFields       = [...]uint64{2: 12, 3: 13, 4: 13}
+	compareTargets = [...]uint64{2: uint64(CompareValue), 3: uint64(CompareLease), 4: uint64(CompareLease)}
 )
 
 // BatchVersion is the newest version of the batch format that this code reads. AppendBatch writes the lowest one that
 // its commands need, so that nodes of the version before still understand what does not concern them. Version 2 came with
-// transactions, compaction, request keys and log time, version 3 with leases.
+// transactions, compaction, request keys and log time, version 3 with leases, version 4 with a
+// history that uses spare memory, and with longer keys.
 //
 // How a version N+1 is switched on, so that an upgrade can be reverted until its users need it:
 //
@@ -66,7 +67,7 @@ var (
 //
 // A member of the old release that starts between reporting and switching stops at the entry that it does not know. It has
 // lost nothing and continues after its upgrade.
-const BatchVersion = 3
+const BatchVersion = 4
 
 // BatchVersionOldest is the oldest version that this code still applies as its writers did. Peers compare both in their handshake.
 const BatchVersionOldest = 1
@@ -125,6 +126,9 @@ func appendBatch(dst []byte, version uint64, id BatchID, elapsedMillis uint64, c
 
 // BatchVersion is the lowest version of a batch that can hold the command.
 func (c *Command) BatchVersion() uint64 {
+	if c.Kind > RevokeLease || c.Version > 3 || c.Kind == SetLimits && c.Limits != nil && c.Limits.version() > 3 {
+		return 4
+	}
 	if c.needsLeases() {
 		return 3
 	}
@@ -135,7 +139,7 @@ func (c *Command) BatchVersion() uint64 {
 }
 
 func (c *Command) append(dst []byte) []byte {
-	if c.Kind > RevokeLease || c.Condition > RevisionEquals {
+	if c.Kind > SetMemory || c.Condition > RevisionEquals {
 		panic(fmt.Sprintf("kv: encoding a command of unknown kind %d or condition %d", c.Kind, c.Condition))
 	}
 	if c.Kind == Transaction && c.Txn == nil {
@@ -165,13 +169,12 @@ func (c *Command) append(dst []byte) []byte {
 	return appendVarint(dst, tagStateVersion, c.wireStateVersion())
 }
 
-// wireLimits leaves out of an upgrade what version 2 does not have.
+// wireLimits leaves out of an upgrade the limits that its version does not have.
 func (c *Command) wireLimits() Limits {
-	l := *c.Limits
-	if c.Kind == Upgrade && c.Version < 3 {
-		l = l.with(Limits{})
+	if c.Kind == Upgrade {
+		return c.Limits.upTo(max(2, c.Version))
 	}
-	return l
+	return *c.Limits
 }
 
 // wireStateVersion: an upgrade to version 2 names none.
@@ -317,7 +320,7 @@ func (w *wire) command(length uint64, c *Command) {
 		inner.fail("Transaction without one")
 	}
 	if inner.err == nil && c.Limits != nil && c.wireLimits() != *c.Limits {
-		inner.fail("limits of version 3 in an upgrade to version 2")
+		inner.fail("limits of a later version in an upgrade")
 	}
 	w.at, w.err = len(inner.data), inner.err
 }

@@ -25,7 +25,8 @@ func TestNumbersAreThoseOfTheProtocol(t *testing.T) {
 	require.EqualValues(t, kvpb.CommandKind_COMMAND_KIND_GRANT_LEASE, GrantLease)
 	require.EqualValues(t, kvpb.CommandKind_COMMAND_KIND_KEEP_ALIVE, KeepAlive)
 	require.EqualValues(t, kvpb.CommandKind_COMMAND_KIND_REVOKE_LEASE, RevokeLease)
-	require.Len(t, kvpb.CommandKind_name, int(RevokeLease)+1)
+	require.EqualValues(t, kvpb.CommandKind_COMMAND_KIND_SET_MEMORY, SetMemory)
+	require.Len(t, kvpb.CommandKind_name, int(SetMemory)+1)
 	require.EqualValues(t, kvpb.Condition_CONDITION_NONE, Always)
 	require.EqualValues(t, kvpb.Condition_CONDITION_MUST_NOT_EXIST, MustNotExist)
 	require.EqualValues(t, kvpb.Condition_CONDITION_MUST_EXIST, MustExist)
@@ -68,7 +69,7 @@ func message(b Batch) *kvpb.Batch {
 			pc.Limits = &kvpb.CommandLimits{
 				HistoryBytes: l.HistoryBytes, HistoryMillis: l.HistoryMillis, TxnOperations: l.TxnOperations,
 				RequestKeys: l.RequestKeys, RequestKeyMillis: l.RequestKeyMillis, Leases: l.Leases, LeaseMillisMin: l.LeaseMillisMin,
-				ValueBytes: l.ValueBytes,
+				ValueBytes: l.ValueBytes, HistorySpareBytes: l.HistorySpareBytes, MemoryBytes: l.MemoryBytes,
 			}
 		}
 		if c.hasNonce() {
@@ -165,17 +166,21 @@ func drawNewer(t *rapid.T, b *Batch) {
 	}
 }
 
-// drawLeases adds what version 3 added.
+// drawLeases adds what versions 3 and 4 added.
 func drawLeases(t *rapid.T, b *Batch) {
 	drawNewer(t, b)
-	b.Version = 3
+	b.Version = rapid.Uint32Range(3, 4).Draw(t, "version")
 	for i := range b.Commands {
 		c := &b.Commands[i]
 		if kind := rapid.IntRange(0, int(RevokeLease)).Draw(t, "kind"); kind != int(Transaction) {
 			c.Kind = CommandKind(kind)
 		}
-		c.Lease, c.TTLMillis, c.Version = number("lease").Draw(t, "lease"), number("ttl").Draw(t, "ttl"), rapid.SampledFrom([]uint64{0, 1, 3, 300}).Draw(t, "state version")
+		c.Lease, c.TTLMillis, c.Version = number("lease").Draw(t, "lease"), number("ttl").Draw(t, "ttl"), rapid.SampledFrom([]uint64{0, 1, 3}).Draw(t, "state version")
 		c.KeepValue, c.KeepLease = rapid.Bool().Draw(t, "keep value"), rapid.Bool().Draw(t, "keep lease")
+		if b.Version == 4 && c.Limits != nil {
+			c.Version = rapid.SampledFrom([]uint64{4, 300}).Draw(t, "state version")
+			c.Limits.HistorySpareBytes, c.Limits.MemoryBytes = number("spare").Draw(t, "spare"), number("memory").Draw(t, "memory")
+		}
 		if c.Limits != nil && (c.Kind != Upgrade || c.Version > 2) {
 			c.Limits.Leases, c.Limits.LeaseMillisMin, c.Limits.ValueBytes = number("leases").Draw(t, "leases"), number("shortest").Draw(t, "shortest"), number("value").Draw(t, "value")
 		}
@@ -314,7 +319,9 @@ func TestNewerBatchIsAVersionError(t *testing.T) {
 		got   uint64
 		batch *kvpb.Batch
 	}{
-		{"batch version", 4, &kvpb.Batch{Version: 4}},
+		{"batch version", 5, &kvpb.Batch{Version: 5}},
+		{"command kind", 13, &kvpb.Batch{Version: 4, Commands: []*kvpb.Command{{Kind: 13}}}},
+		{"limits field", 9, &kvpb.Batch{Version: 3, Commands: []*kvpb.Command{{Limits: &kvpb.CommandLimits{HistorySpareBytes: 1}}}}},
 		{"batch field", 7, newBatchField},
 		{"batch field", 6, &kvpb.Batch{Version: 1, ElapsedMillis: 1}},
 		{"command kind", 5, withCommand(&kvpb.Command{Kind: 5})},

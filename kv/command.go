@@ -1,6 +1,9 @@
 package kv
 
-import "math"
+import (
+	"fmt"
+	"math"
+)
 
 // CommandKind says what a command does. The numbers are those of kvpb.CommandKind and never change.
 type CommandKind uint8
@@ -19,6 +22,8 @@ const (
 	GrantLease
 	KeepAlive
 	RevokeLease
+	// From version 4 of the state on. SetMemory takes Limits, of which only MemoryBytes is set.
+	SetMemory
 )
 
 // Condition says what must hold of the key for a write to take effect. The numbers are those of kvpb.Condition.
@@ -58,7 +63,7 @@ type Command struct {
 	Txn        *Txn
 	Revision   uint64 // of Compact: the oldest revision that stays readable
 	Limits     *Limits
-	Version    uint64 // of Upgrade: that of the state from now on, 2 or 3; 0: 2
+	Version    uint64 // of Upgrade: that of the state from now on, 2..BatchVersion; 0: 2
 	// Lease is what KeepAlive renews and RevokeLease ends, with all its keys. A Put attaches its key to it; with 0 the key belongs to no lease afterwards.
 	// GrantLease creates it; with 0 the store chooses an id. 1..LeaseIDMax.
 	Lease     uint64
@@ -132,37 +137,48 @@ func (c *Command) Validate(o *Options) error {
 	case faultTxn:
 		return c.Txn.Validate(o, TxnOperationsLimit) // says more
 	default:
-		return &InvalidError{why.field, why.reason}
+		return &InvalidError{why.field, why.explain(&effective)}
 	}
 }
 
 // fault is a constant reason, so that Apply can judge without allocating.
 type fault struct{ field, reason string }
 
+// explain returns the reason, with the value and the setting of a limit that the options decide.
+func (f *fault) explain(o *Options) string {
+	switch f {
+	case faultKeyLong, faultEndLong:
+		return KeyTooLong(o.KeyBytesMax)
+	case faultValueLong:
+		return ValueTooLong(o.ValueBytesMax)
+	}
+	return f.reason
+}
+
 var (
 	faultKind          = &fault{"Kind", "unknown kind of command"}
 	faultKeyEmpty      = &fault{"Key", "empty"}
-	faultKeyLong       = &fault{"Key", "longer than KeyBytesMax"}
+	faultKeyLong       = &fault{"Key", "too long"}
 	faultKeyUnused     = &fault{"Key", "set on a command that takes none"}
-	faultValueLong     = &fault{"Value", "longer than ValueBytesMax"}
+	faultValueLong     = &fault{"Value", "too long"}
 	faultValueUnused   = &fault{"Value", "set on a command that takes none"}
 	faultCondition     = &fault{"Condition", "unknown condition"}
 	faultConditionUse  = &fault{"Condition", "set on a command that takes none"}
 	faultRevision      = &fault{"ConditionRevision", "zero, which no key has"}
-	faultRevisionUse   = &fault{"ConditionRevision", "set without RevisionEquals"}
-	faultNonce         = &fault{"Nonce", "set on a command other than OpenSession"}
-	faultSession       = &fault{"Session", "zero in a CloseSession"}
+	faultRevisionUse   = &fault{"ConditionRevision", "set without the condition that the revision equals it"}
+	faultNonce         = &fault{"Nonce", "set on a command that opens no session"}
+	faultSession       = &fault{"Session", "zero in the closing of a session"}
 	faultSessionUse    = &fault{"Session", "set on a command that takes none"}
 	faultSessionAlone  = &fault{"Sequence", "zero within a session"}
 	faultSequenceAlone = &fault{"Session", "zero with a sequence number or an acknowledgement"}
-	faultSequence      = &fault{"Sequence", "above SequenceMax"}
-	faultAcknowledged  = &fault{"Acknowledged", "above Sequence, so that it would refuse its own command"}
-	faultRequestKey    = &fault{"RequestKey", "longer than RequestKeyBytesMax"}
+	faultSequence      = &fault{"Sequence", fmt.Sprintf("above %d", uint64(SequenceMax))}
+	faultAcknowledged  = &fault{"Acknowledged", "above the sequence number, so that it would refuse its own command"}
+	faultRequestKey    = &fault{"RequestKey", fmt.Sprintf("longer than %d bytes", RequestKeyBytesMax)}
 	faultRequestKeyUse = &fault{"RequestKey", "set within a session, or on a command that takes none"}
 	faultTxn           = &fault{"Txn", "see Txn.Validate"}
-	faultTxnUse        = &fault{"Txn", "set on a command other than Transaction"}
-	faultCompact       = &fault{"Revision", "zero in a Compact"}
-	faultCompactUse    = &fault{"Revision", "set on a command other than Compact"}
+	faultTxnUse        = &fault{"Txn", "set on a command other than a transaction"}
+	faultCompact       = &fault{"Revision", "zero in a compaction"}
+	faultCompactUse    = &fault{"Revision", "set on a command other than a compaction"}
 	faultLimits        = &fault{"Limits", "missing"}
 	faultLimitsUse     = &fault{"Limits", "set on a command that takes none"}
 )
@@ -190,6 +206,11 @@ func (c *Command) fault(o *Options, operationsMax int) *fault {
 			return why
 		}
 		return c.Limits.fault(c.Version)
+	case SetMemory:
+		if *c.Limits != (Limits{MemoryBytes: c.Limits.MemoryBytes}) {
+			return faultLimitsUse
+		}
+		return c.sessionFault()
 	default:
 		return faultKind
 	}
@@ -209,7 +230,7 @@ func (c *Command) newerFault() *fault {
 			return faultCompact
 		}
 		return faultCompactUse
-	case (c.Limits != nil) != (c.Kind == Upgrade || c.Kind == SetLimits):
+	case (c.Limits != nil) != (c.Kind == Upgrade || c.Kind == SetLimits || c.Kind == SetMemory):
 		if c.Limits == nil {
 			return faultLimits
 		}

@@ -1,6 +1,10 @@
 package kv
 
-import "fmt"
+import (
+	"fmt"
+	"strings"
+	"unicode"
+)
 
 // VersionError says that something was written by a newer version, or by one so old that it is not known any more. Going on would make this
 // node differ from the others, so the caller stops until another release runs it.
@@ -32,7 +36,37 @@ type InvalidError struct {
 	Reason string
 }
 
-func (e *InvalidError) Error() string { return fmt.Sprintf("kv: invalid %s: %s", e.Field, e.Reason) }
+// Error names the field as the APIs do, since clients read it.
+func (e *InvalidError) Error() string { return "invalid " + apiName(e.Field) + ": " + e.Reason }
+
+// apiNames replaces the fields that the APIs name otherwise.
+var apiNames = strings.NewReplacer("Limits.", "", "TxnOperations", "txn_operations",
+	"Txn", "transaction", "Then", "success", "Else", "failure", "End", "range_end", "TTL", "ttl")
+
+// apiName turns a path of fields into the APIs' spelling: Then[0].KeepValue is success[0].keep_value.
+func apiName(field string) string {
+	var name []rune
+	for _, r := range apiNames.Replace(field) {
+		if unicode.IsUpper(r) && len(name) > 0 && name[len(name)-1] != '.' {
+			name = append(name, '_')
+		}
+		name = append(name, unicode.ToLower(r))
+	}
+	return string(name)
+}
+
+// KeyTooLong describes a key beyond a limit, with the limit's value and its setting.
+func KeyTooLong(limit int) string {
+	if limit >= KeyBytesLimit {
+		return fmt.Sprintf("longer than %d bytes (no setting raises this limit)", limit)
+	}
+	return fmt.Sprintf("longer than %d bytes (kv.key-bytes-max)", limit)
+}
+
+// ValueTooLong describes a value beyond a limit, with the limit's value and its setting.
+func ValueTooLong(limit int) string {
+	return fmt.Sprintf("longer than %d bytes (kv.value-bytes-max)", limit)
+}
 
 // OptionError names an option that is out of bounds.
 type OptionError struct {

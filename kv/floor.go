@@ -1,6 +1,9 @@
 package kv
 
-import "math"
+import (
+	"math"
+	"slices"
+)
 
 // The floor is the oldest revision that can be read. It is part of the state: it rises by commands, and after each batch by limits that are state,
 // too, so that all nodes answer alike. When memory is freed is each node's own matter.
@@ -23,6 +26,35 @@ func (m *Machine) Compacted() uint64 { return m.compacted() }
 
 // HistoryBytes is the size of the history as Limits.HistoryBytes counts it. Safe for concurrent use.
 func (m *Machine) HistoryBytes() int64 { return m.published.historyBytes.Load() }
+
+// HistoryMillis is the age, in log time, of the oldest write in the history. Safe for concurrent
+// use.
+func (m *Machine) HistoryMillis() uint64 { return uint64(m.published.historyMillis.Load()) }
+
+func (m *Machine) historyMillis() uint64 {
+	if len(m.stretches) == 0 {
+		return 0
+	}
+	return m.logMillis - m.stretches[0].first
+}
+
+// HistoryBytesMax is the size at which the history ends now. Safe for concurrent use.
+func (m *Machine) HistoryBytesMax() uint64 {
+	l := m.Limits()
+	return l.historyBytesMax(uint64(m.DataBytes()))
+}
+
+// historyBytesMax is the size at which the history ends next to so much data.
+func (l *Limits) historyBytesMax(dataBytes uint64) uint64 {
+	if l.HistorySpareBytes == 0 || l.HistoryBytes == 0 || l.MemoryBytes == 0 {
+		return l.HistoryBytes
+	}
+	// A snapshot keeps the history that it began with until it is written, and by then all of it
+	// may have been replaced. So the history gets half of what is unused.
+	spare := min(l.HistorySpareBytes, (l.MemoryBytes-min(l.MemoryBytes, dataBytes))/2)
+	// A full store keeps a history, too. The limit may have been chosen on a larger machine.
+	return max(spare, min(l.HistoryBytes, l.MemoryBytes/8))
+}
 
 func (s *store) compacted() uint64 {
 	if floor := s.floor.Load(); floor != noHistory {
@@ -63,27 +95,59 @@ func (s *store) compact(revision uint64) {
 	s.stretches = s.stretches[done:]
 }
 
-// raiseFloor notes what a batch wrote at a log time, and raises the floor until the history is within the limits. A history with a limit of zero is
-// none.
-func (s *store) raiseFloor(bytesMax, millisMax, now uint64) {
-	revision := s.revision.Load()
+// highestFloor is how far the floor rises without a Compact. From version 4 on that is below the
+// newest revision, because etcd's clients read and then watch from the revision of the response.
+func (m *Machine) highestFloor() uint64 {
+	revision := m.revision.Load()
+	if m.version >= 4 && revision > 0 {
+		return revision - 1
+	}
+	return revision
+}
+
+// raiseFloor notes what a batch wrote at a log time, and raises the floor until the history is
+// within the limits. A history with a limit of zero is none.
+func (m *Machine) raiseFloor(bytesMax, millisMax, now uint64) {
+	revision := m.revision.Load()
 	if bytesMax == 0 || millisMax == 0 {
-		s.note(revision, now, 0, 0)
-		s.compact(revision)
+		m.note(revision, now, 0, 0)
+		m.compact(revision)
 		return
 	}
-	s.note(revision, now, bytesMax/stretchesMin+1, millisMax/stretchesMin+1) // so that there are few even if time stands still
-	floor := uint64(0)
-	left := s.historyBytes
-	for i := range s.stretches {
-		oldest := &s.stretches[i]
-		if left <= bytesMax && now-oldest.last <= millisMax {
+	m.note(revision, now, bytesMax/stretchesMin+1, millisMax/stretchesMin+1) // so that there are few even if time stands still
+	ageless := uint64(0)                                                     // bytes that don't end by age
+	if m.limits.HistorySpareBytes > 0 {
+		ageless = m.limits.HistoryBytes
+		m.mergeStretches()
+	}
+	floor, left := uint64(0), m.historyBytes
+	for i := range m.stretches {
+		oldest := &m.stretches[i]
+		expired := now-oldest.last > millisMax && left-oldest.bytes >= ageless
+		if left <= bytesMax && !expired {
 			break
 		}
 		floor = oldest.revision
 		left -= oldest.bytes
 	}
-	s.compact(floor)
+	m.compact(min(floor, m.highestFloor()))
+}
+
+// mergeStretches bounds the stretches of a history that does not end by age, where a write every
+// few seconds adds one each time. It joins the two neighbors with the fewest bytes.
+func (s *store) mergeStretches() {
+	if len(s.stretches) <= 2*stretchesMin {
+		return
+	}
+	pair := func(i int) uint64 { return s.stretches[i].bytes + s.stretches[i+1].bytes }
+	at := 0
+	for i := range len(s.stretches) - 2 { // not the last one, which is still growing
+		if pair(i) < pair(at) {
+			at = i
+		}
+	}
+	s.stretches[at+1].bytes, s.stretches[at+1].first = pair(at), s.stretches[at].first
+	s.stretches = slices.Delete(s.stretches, at, at+1)
 }
 
 // note adds what was written since the last call to the last stretch, unless that is long enough.

@@ -31,11 +31,13 @@ import (
 // writes (history_snapshot.go). The header's keys and data bytes are still those of its revision, the trailer's are those of the items.
 //
 // Version 3, for states of version 3, has after the request keys chunks of kind 9, leases (lease_snapshot.go).
+//
+// Version 4 has the same chunks, and more limits in the settings (settings_snapshot.go).
 const (
 	snapshotMagic = "LOCKSNAP"
 
 	// SnapshotVersion is the newest version that Restorer reads. Snapshot writes the version of the state.
-	SnapshotVersion = 3
+	SnapshotVersion = 4
 
 	preambleBytes   = 16
 	frameBytes      = 20
@@ -75,6 +77,7 @@ var chunkOrder = [SnapshotVersion + 1][]chunkKind{
 	1: {headerChunk, sessionsChunk, itemsChunk, trailerChunk},
 	2: {headerChunk, sessionsChunk, settingsChunk, requestsChunk, historyChunk, itemsChunk, writesChunk, trailerChunk},
 	3: {headerChunk, sessionsChunk, settingsChunk, requestsChunk, leasesChunk, historyChunk, itemsChunk, writesChunk, trailerChunk},
+	4: {headerChunk, sessionsChunk, settingsChunk, requestsChunk, leasesChunk, historyChunk, itemsChunk, writesChunk, trailerChunk},
 }
 
 // once says whether there is exactly one chunk of a kind.

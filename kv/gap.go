@@ -22,7 +22,7 @@ func (m *Machine) GapsMax() uint64 {
 func (m *Machine) SkipAhead(gaps uint64) {
 	m.revision.Add(gaps * RestoreGap)
 	if m.version > 1 {
-		m.compact(m.revision.Load()) // nothing happened at the revisions between
+		m.compact(m.highestFloor()) // nothing happened at the revisions between
 	}
 	m.history.publish(m.revision.Load())
 	m.sessions.last += gaps * RestoreGap

@@ -1,6 +1,7 @@
 package kv
 
 import (
+	"fmt"
 	"math"
 	"slices"
 )
@@ -104,21 +105,21 @@ func (m *Machine) LeasesDue() bool { return m.published.leasesDue.Load() != 0 }
 func (m *Machine) Expired() uint64 { return uint64(m.published.leasesExpired.Load()) }
 
 var (
-	faultVersion    = &fault{"Version", "neither 0, 2 nor 3, or set on a command other than Upgrade"}
-	faultLease      = &fault{"Lease", "above LeaseIDMax"}
-	faultLeaseNone  = &fault{"Lease", "zero in a KeepAlive or RevokeLease"}
-	faultLeaseUse   = &fault{"Lease", "set on what takes none, as are KeepValue and KeepLease"}
-	faultLeaseTwice = &fault{"Lease", "set with KeepLease"}
-	faultValueTwice = &fault{"Value", "set with KeepValue"}
-	faultTTL        = &fault{"TTLMillis", "not within 1..LeaseMillisMax, which is 10 years"}
-	faultTTLUse     = &fault{"TTLMillis", "set on a command other than GrantLease"}
-	faultKeep       = &fault{"KeepValue", "set on a command other than Put, as is KeepLease"}
+	faultVersion    = &fault{"Version", "neither 0 nor a version from 2 on, or set on a command other than an upgrade"}
+	faultLease      = &fault{"Lease", fmt.Sprintf("above %d", uint64(LeaseIDMax))}
+	faultLeaseNone  = &fault{"Lease", "zero in a keep-alive or a revocation"}
+	faultLeaseUse   = &fault{"Lease", "set on what takes none, as are keep_value and keep_lease"}
+	faultLeaseTwice = &fault{"Lease", "set with keep_lease"}
+	faultValueTwice = &fault{"Value", "set with keep_value"}
+	faultTTL        = &fault{"TTLMillis", "not from 1 ms to 10 years"}
+	faultTTLUse     = &fault{"TTLMillis", "set on a command that grants no lease"}
+	faultKeep       = &fault{"KeepValue", "set on a command other than a put, as is keep_lease"}
 )
 
 // needsLeases says whether a command takes version 3 of the state.
 func (c *Command) needsLeases() bool {
 	return c.Kind > SetLimits || c.Lease != 0 || c.TTLMillis != 0 || c.KeepValue || c.KeepLease || c.Version > 2 ||
-		c.Kind == SetLimits && c.Limits != nil && c.Limits.newer() != (Limits{}) || c.Txn != nil && c.Txn.needsLeases()
+		c.Kind == SetLimits && c.Limits != nil && c.Limits.version() > 2 || c.Txn != nil && c.Txn.needsLeases()
 }
 
 func (t *Txn) needsLeases() bool {
@@ -140,7 +141,7 @@ func (t *Txn) needsLeases() bool {
 // leaseFault checks the fields that version 3 added.
 func (c *Command) leaseFault() *fault {
 	switch {
-	case c.Version != 0 && (c.Kind != Upgrade || c.Version < 2 || c.Version > 3):
+	case c.Version != 0 && (c.Kind != Upgrade || c.Version < 2 || c.Version > BatchVersion):
 		return faultVersion
 	case c.TTLMillis != 0 && c.Kind != GrantLease:
 		return faultTTLUse

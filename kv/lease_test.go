@@ -225,7 +225,7 @@ func TestLeaseCommandsAreChecked(t *testing.T) {
 		"Lease":     keepAlive(0),
 		"TTLMillis": grant(1, 0),
 		"KeepValue": {Kind: Delete, Key: []byte("k"), KeepValue: true},
-		"Version":   {Kind: Upgrade, Version: 4, Limits: &Limits{TxnOperations: 1, LeaseMillisMin: 1}},
+		"Version":   {Kind: Upgrade, Version: BatchVersion + 1, Limits: &Limits{TxnOperations: 1, LeaseMillisMin: 1}},
 		"Value":     {Kind: Put, Key: []byte("k"), Value: []byte("v"), KeepValue: true},
 		"Session":   grant(1, 1).in(1, 1, 0),
 		"Key":       {Kind: RevokeLease, Lease: 1, Key: []byte("k")},

@@ -19,6 +19,14 @@ type Limits struct {
 	// ValueBytes is the most that a value has, if that is above Options.ValueBytesMax; at most ValueBytesLimit. Like the two before, it is part of the state
 	// from version 3 on, and SetLimits leaves all three as they are if LeaseMillisMin is 0.
 	ValueBytes uint64
+
+	// HistorySpareBytes lets the history grow beyond HistoryBytes, up to this size, in memory that
+	// the data leaves unused. Unless it is 0, the newest HistoryBytes never end by age. It exists
+	// from version 4 on, like MemoryBytes.
+	HistorySpareBytes uint64
+	// MemoryBytes is the budget for data plus history on the member with the least memory; 0: not
+	// known. The leader keeps it current with SetMemory, and SetLimits leaves it as it is.
+	MemoryBytes uint64
 }
 
 const (
@@ -34,7 +42,7 @@ const (
 
 // DefaultLimits are those of a cluster that was given no others: 64 MiB and 10 minutes of history, 1,024 operations, 131,072
 // request keys, each for 2 minutes, 262,144 leases of at least 1 second,
-// and values of up to 1.5 MiB.
+// and values of up to 1.5 MiB. They need version 3 at most.
 func DefaultLimits() Limits {
 	return Limits{
 		HistoryBytes: 64 << 20, HistoryMillis: 10 * 60 * 1000,
@@ -43,6 +51,14 @@ func DefaultLimits() Limits {
 		Leases: 1 << 18, LeaseMillisMin: 1000,
 		ValueBytes: 3 << 19,
 	}
+}
+
+// FoundingLimits are those of a new cluster, which has version 4: DefaultLimits with a history that
+// may take 2 GiB of spare memory for 15 minutes. A kube-apiserver needs 10.
+func FoundingLimits() Limits {
+	l := DefaultLimits()
+	l.HistorySpareBytes, l.HistoryMillis = 2<<30, 15*60*1000
+	return l
 }
 
 // Validate names the first limit that is out of bounds (*InvalidError). Zero is no default here: it means none.
@@ -54,13 +70,13 @@ func (l *Limits) Validate() error {
 }
 
 var (
-	faultHistoryMillis    = &fault{"Limits.HistoryMillis", "above LimitMillisMax, which is 10 years"}
+	faultHistoryMillis    = &fault{"Limits.HistoryMillis", "above 10 years"}
 	faultTxnOperations    = &fault{"Limits.TxnOperations", fmt.Sprintf("not within 1..%d", TxnOperationsLimit)}
 	faultRequestKeys      = &fault{"Limits.RequestKeys", fmt.Sprintf("above %d", RequestKeysLimit)}
-	faultLeases           = &fault{"Limits.Leases", fmt.Sprintf("above %d, or set without LeaseMillisMin", LeasesLimit)}
-	faultLeaseMillisMin   = &fault{"Limits.LeaseMillisMin", "above LeaseMillisMax, which is 10 years, or missing in an upgrade to version 3"}
-	faultValueBytes       = &fault{"Limits.ValueBytes", "above ValueBytesLimit, or set without LeaseMillisMin"}
-	faultRequestKeyMillis = &fault{"Limits.RequestKeyMillis", "above LimitMillisMax, which is 10 years"}
+	faultLeases           = &fault{"Limits.Leases", fmt.Sprintf("above %d, or set without lease_millis_min", LeasesLimit)}
+	faultLeaseMillisMin   = &fault{"Limits.LeaseMillisMin", "above 10 years, or missing in an upgrade to version 3 or later"}
+	faultValueBytes       = &fault{"Limits.ValueBytes", fmt.Sprintf("above %d, or set without lease_millis_min", ValueBytesLimit)}
+	faultRequestKeyMillis = &fault{"Limits.RequestKeyMillis", "above 10 years"}
 )
 
 // fault judges limits of a state of a version, or of any if it is 0.
@@ -76,7 +92,7 @@ func (l *Limits) fault(version uint64) *fault {
 		return faultRequestKeyMillis
 	case l.Leases > LeasesLimit || l.Leases > 0 && l.LeaseMillisMin == 0:
 		return faultLeases
-	case l.LeaseMillisMin > LeaseMillisMax || l.LeaseMillisMin == 0 && version == 3:
+	case l.LeaseMillisMin > LeaseMillisMax || l.LeaseMillisMin == 0 && version >= 3:
 		return faultLeaseMillisMin
 	case l.ValueBytes > ValueBytesLimit || l.ValueBytes > 0 && l.LeaseMillisMin == 0:
 		return faultValueBytes
@@ -84,13 +100,43 @@ func (l *Limits) fault(version uint64) *fault {
 	return nil
 }
 
-// newer are the limits that version 3 added, the others are zero.
-func (l *Limits) newer() Limits {
-	return Limits{Leases: l.Leases, LeaseMillisMin: l.LeaseMillisMin, ValueBytes: l.ValueBytes}
+// of lists the limits that a version added. A limit that is added to version 4 later goes at the
+// end: its place is its number in commands and snapshots, and zero must mean the earlier behavior.
+func (l *Limits) of(version uint64) []*uint64 {
+	switch version {
+	case 2:
+		return []*uint64{
+			&l.HistoryBytes, &l.HistoryMillis, &l.TxnOperations, &l.RequestKeys, &l.RequestKeyMillis,
+		}
+	case 3:
+		return []*uint64{&l.Leases, &l.LeaseMillisMin, &l.ValueBytes}
+	case 4:
+		return []*uint64{&l.HistorySpareBytes, &l.MemoryBytes}
+	}
+	return nil
 }
 
-// with returns the limits with those of version 3 from others.
-func (l Limits) with(newer Limits) Limits {
-	l.Leases, l.LeaseMillisMin, l.ValueBytes = newer.Leases, newer.LeaseMillisMin, newer.ValueBytes
-	return l
+// take copies the limits that a version added.
+func (l *Limits) take(from *Limits, version uint64) {
+	values := from.of(version)
+	for i, limit := range l.of(version) {
+		*limit = *values[i]
+	}
+}
+
+// upTo returns the limits that a state of a version has; the others are zero.
+func (l *Limits) upTo(version uint64) (known Limits) {
+	for v := uint64(2); v <= min(version, BatchVersion); v++ {
+		known.take(l, v)
+	}
+	return known
+}
+
+// version is the lowest version that has all limits that are set.
+func (l *Limits) version() uint64 {
+	version := uint64(2)
+	for l.upTo(version) != *l {
+		version++
+	}
+	return version
 }

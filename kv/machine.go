@@ -34,7 +34,7 @@ type Machine struct {
 	answers  answers
 	running  running
 	ending   ending
-	bounds   Options // by which commands are checked: the options, with a longer value if the limits allow it
+	bounds   Options // by which commands are checked: the options, as the state extends them
 
 	published published
 	released  atomic.Bool
@@ -45,8 +45,8 @@ type published struct {
 	keys, dataBytes, sessions, keptVersions atomic.Int64
 	rebuilds, sessionsEvicted, replayed     atomic.Int64
 	leases, leasesExpired, leasesDue        atomic.Int64
-	historyBytes                            atomic.Int64
 	snapshotBytes                           atomic.Int64
+	historyBytes, historyMillis             atomic.Int64
 	frozen                                  atomic.Bool
 }
 
@@ -123,6 +123,7 @@ func (m *Machine) publish() {
 	storeChanged(&p.dataBytes, m.dataBytes)
 	storeChanged(&p.historyBytes, int64(m.historyBytes))
 	storeChanged(&p.snapshotBytes, m.snapshotBytes(true))
+	storeChanged(&p.historyMillis, int64(m.historyMillis()))
 	storeChanged(&p.sessions, int64(m.sessions.count))
 	storeChanged(&p.sessionsEvicted, int64(m.sessions.evicted))
 	storeChanged(&p.replayed, int64(m.replayed))

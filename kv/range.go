@@ -61,13 +61,13 @@ func PrefixEnd(prefix []byte) []byte {
 func (r *Range) Validate(o *Options) error {
 	effective := o.WithDefaults()
 	if why := r.fault(&effective); why != nil {
-		return &InvalidError{why.field, why.reason}
+		return &InvalidError{why.field, why.explain(&effective)}
 	}
 	return nil
 }
 
 var (
-	faultEndLong       = &fault{"End", "longer than KeyBytesMax"}
+	faultEndLong       = &fault{"End", "too long"}
 	faultLimitNegative = &fault{"Limit", "negative"}
 	faultBytesNegative = &fault{"BytesMax", "negative"}
 )

@@ -31,7 +31,8 @@ const rangeTriesMax = 5
 // Range reads a range of keys, all at one revision. The writer does not wait for it, nor it for the writer. Besides what Range.Validate refuses, it
 // returns a *CompactedError if the revision cannot be read any more, and a *FutureRevisionError if it does not exist yet. Safe for concurrent use.
 func (m *Machine) Range(r *Range) (RangeResult, error) {
-	if err := r.Validate(&m.options); err != nil {
+	bounds := m.Bounds()
+	if err := r.Validate(&bounds); err != nil {
 		return RangeResult{}, err
 	}
 	for try := 1; ; try++ {

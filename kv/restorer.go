@@ -118,6 +118,8 @@ func (r *Restorer) add(c *cursor) error {
 		var why string
 		if r.requests, r.leases, why = r.machine.restoreSettings(c, r.version); why != "" {
 			err = r.refuse(c.at, "%s", why)
+		} else {
+			err = r.restoreNumberedLimits(c)
 		}
 	case requestsChunk:
 		err = r.addRequests(c)

@@ -4,7 +4,7 @@ import "sync/atomic"
 
 // settings is replicated state besides keys and sessions. In version 1 there is none of it, and every field but version is zero.
 type settings struct {
-	version   uint64 // of the state: 1, or 2 or 3 from an Upgrade on
+	version   uint64 // of the state: 1, or up to BatchVersion from an Upgrade on
 	limits    Limits
 	logMillis uint64 // log time
 
@@ -14,7 +14,7 @@ type settings struct {
 	}
 }
 
-// Version is the version of the replicated state: 1 until an Upgrade was applied, then 2 or 3. Safe for concurrent use.
+// Version is the version of the replicated state: 1 until an Upgrade was applied, then 2 to 4. Safe for concurrent use.
 func (m *Machine) Version() uint64 { return max(1, m.settings.published.version.Load()) }
 
 // Limits are those in the state. They are zero in version 1. Safe for concurrent use.
@@ -28,6 +28,23 @@ func (m *Machine) Limits() Limits {
 // ValueBytesMax is the most that a value has: Options.ValueBytesMax, or more if the limits say so. Safe for concurrent use.
 func (m *Machine) ValueBytesMax() int {
 	return max(m.options.ValueBytesMax, int(m.Limits().ValueBytes))
+}
+
+// LongKeysVersion is the version from which the state accepts keys of up to KeyBytesLimit,
+// whatever Options.KeyBytesMax is.
+const LongKeysVersion = 4
+
+// Bounds are the options by which commands and ranges are checked: the state may allow longer keys
+// and values than Options do. Safe for concurrent use.
+func (m *Machine) Bounds() Options { return m.options.within(m.Version(), m.Limits().ValueBytes) }
+
+// within returns the options as a state of a version, with Limits.ValueBytes, extends them.
+func (o Options) within(version, valueBytes uint64) Options {
+	o.ValueBytesMax = max(o.ValueBytesMax, int(valueBytes))
+	if version >= LongKeysVersion {
+		o.KeyBytesMax = KeyBytesLimit
+	}
+	return o
 }
 
 // LogTime is the time in ms that the log has counted since the state has version 2. It stands still in version 1, and while no batch is
@@ -56,35 +73,31 @@ func (s *settings) publish(requests uint64) {
 	}
 }
 
-// upgrade switches to version 2 or 3. Two leaders may both have asked for it: the first one's limits count.
+// upgrade switches to a later version, and takes the limits that the state does not have yet. Two
+// leaders may both have asked for it: the first one's limits count.
 func (m *Machine) upgrade(version uint64, l *Limits) Result {
-	if version = max(2, version); version <= m.version {
-		return m.refusal(OK)
-	}
 	if m.version < 2 {
-		m.limits = l.with(Limits{})
 		m.compact(m.revision.Load())
 	}
-	if version > 2 {
-		m.limits = m.limits.with(*l)
+	for m.version < max(2, version) {
+		m.version++
+		m.limits.take(l, m.version)
 	}
-	m.version = version
 	m.limitsChanged()
 	return m.refusal(OK)
 }
 
 func (m *Machine) setLimits(l *Limits) {
-	newer := m.limits
-	if l.LeaseMillisMin != 0 {
-		newer = *l
+	before := m.limits
+	m.limits = *l
+	if l.LeaseMillisMin == 0 {
+		m.limits.take(&before, 3)
 	}
-	m.limits = l.with(newer)
+	m.limits.MemoryBytes = before.MemoryBytes
 	m.limitsChanged()
 }
 
-func (m *Machine) limitsChanged() {
-	m.bounds.ValueBytesMax = max(m.options.ValueBytesMax, int(m.limits.ValueBytes))
-}
+func (m *Machine) limitsChanged() { m.bounds = m.options.within(m.version, m.limits.ValueBytes) }
 
 // compactTo is the command Compact.
 func (m *Machine) compactTo(revision uint64) Result {
@@ -120,4 +133,5 @@ func (m *Machine) settingsDigest(d *digest) {
 		d.numbers(l.Leases, l.LeaseMillisMin, l.ValueBytes)
 		m.leases.digest(d)
 	}
+	d.hash.Write(l.appendNumbered(nil))
 }

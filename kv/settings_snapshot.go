@@ -14,6 +14,11 @@ import (
 //
 // The last fields are those of a session's result without its number (see format.go). Flag 1: the key existed; 2: of a transaction, whose create
 // is its branch and whose mod is the number of changed keys.
+//
+// In version 4 the settings end with the limits of that version that are not zero, by rising
+// number, so that further limits can be added without a new version:
+//
+//	limit        number of its field in kvpb.CommandLimits u64 | value u64
 const (
 	settingsBytes    = 7 * 8
 	requestBytesMore = 1 + 8 + 5*8 + 2 // beside the key
@@ -40,6 +45,34 @@ func (s *settingsCapture) appendSettings(dst []byte) []byte {
 		dst = binary.LittleEndian.AppendUint64(dst, number)
 	}
 	return dst
+}
+
+// appendNumbered appends the limits of version 4.
+func (l *Limits) appendNumbered(dst []byte) []byte {
+	for i, limit := range l.of(4) {
+		if *limit != 0 {
+			dst = binary.LittleEndian.AppendUint64(dst, limitsFields[3]+1+uint64(i))
+			dst = binary.LittleEndian.AppendUint64(dst, *limit)
+		}
+	}
+	return dst
+}
+
+// restoreNumberedLimits reads the limits of version 4, which end the settings.
+func (r *Restorer) restoreNumberedLimits(c *cursor) error {
+	limits := r.machine.limits.of(4)
+	for last := limitsFields[3]; len(c.rest()) >= 2*8; {
+		number, value := c.u64(), c.u64()
+		switch {
+		case number <= last || value == 0:
+			return r.refuse(c.at, "limit %d is out of order or zero", number)
+		case number > limitsFields[4]:
+			newer := &VersionError{"limits field", number, limitsFields[4]}
+			return &SnapshotError{r.chunks, int64(r.bytes) + int64(c.at), newer.Error(), newer}
+		}
+		*limits[number-limitsFields[3]-1], last = value, number
+	}
+	return nil
 }
 
 // appendRequests appends the next request keys, so that dst gets no longer than end. None is left when s.requests.count() is 0.
@@ -69,7 +102,8 @@ func appendOutcome(dst []byte, o *outcome) []byte {
 
 // restoreSettings reads the section of that name, and says how many request keys and leases follow. It returns why it is refused, "" if it is not.
 func (m *Machine) restoreSettings(c *cursor, version uint32) (requests, leases uint64, why string) {
-	if len(c.rest()) != settingsBytes+int(version-2)*leaseSettingsBytes {
+	fixed := settingsBytes + int(bit(version > 2))*leaseSettingsBytes
+	if len(c.rest()) < fixed || len(c.rest()) > fixed && version < 4 {
 		return 0, 0, "settings of another length"
 	}
 	m.version, m.logMillis = uint64(version), c.u64()

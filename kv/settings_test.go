@@ -14,7 +14,7 @@ func keyed(c *Command, key string) *Command {
 
 // limitsOf2 are the default limits without those that version 3 added.
 func limitsOf2() Limits {
-	return DefaultLimits().with(Limits{})
+	return new(DefaultLimits()).upTo(2)
 }
 
 func TestVersion1RefusesWhatItDoesNotHave(t *testing.T) {

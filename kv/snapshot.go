@@ -192,7 +192,7 @@ func (s *Snapshot) appendPayload(kind chunkKind, dst []byte, end int) []byte {
 		if dst = s.settings.appendSettings(dst); s.version > 2 {
 			dst = s.leases.appendSettings(dst, &s.settings.limits)
 		}
-		return dst
+		return s.settings.limits.appendNumbered(dst)
 	case requestsChunk:
 		return s.settings.appendRequests(dst, end)
 	case leasesChunk:

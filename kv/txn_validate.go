@@ -41,6 +41,9 @@ type TxnError struct {
 
 func (e *TxnError) Error() string { return e.invalid().Error() }
 
+// Place is At as the APIs spell it, such as "success[2].transaction.compares[0].key".
+func (e *TxnError) Place() string { return apiName(e.At) }
+
 func (e *TxnError) Unwrap() error { return e.invalid() }
 
 func (e *TxnError) invalid() *InvalidError {
@@ -99,18 +102,18 @@ func (c *txnCheck) txn(t *Txn, depth int) *TxnError {
 		return &TxnError{TxnFields, "", "missing"}
 	}
 	if depth > TxnDepthMax {
-		return &TxnError{TxnDepth, "", fmt.Sprintf("nested deeper than %d", TxnDepthMax)}
+		return &TxnError{TxnDepth, "", fmt.Sprintf("nested deeper than %d (no setting raises this limit)", TxnDepthMax)}
 	}
 	if c.txns++; c.txns > TxnCountMax {
-		return &TxnError{TxnCount, "", fmt.Sprintf("more than %d transactions in one", TxnCountMax)}
+		return &TxnError{TxnCount, "", fmt.Sprintf("more than %d transactions in one (no setting raises this limit)", TxnCountMax)}
 	}
 	// Before they are looked at, so that the work is bounded.
 	if c.operations += len(t.Compares) + len(t.Then) + len(t.Else); c.operations > c.operationsMax {
-		return &TxnError{TxnOperations, "", fmt.Sprintf("more than %d compares and operations, those of both branches and of nested transactions included", c.operationsMax)}
+		return &TxnError{TxnOperations, "", fmt.Sprintf("more than %d compares and operations (kv.txn-operations-max), those of both branches and of nested transactions included", c.operationsMax)}
 	}
 	for i := range t.Compares {
 		if why := t.Compares[i].fault(c.options); why != nil {
-			return (&TxnError{TxnFields, why.field, why.reason}).within(fmt.Sprintf("Compares[%d]", i))
+			return (&TxnError{TxnFields, why.field, why.explain(c.options)}).within(fmt.Sprintf("Compares[%d]", i))
 		}
 	}
 	if err := c.branch(t.Then, "Then", depth); err != nil {
@@ -132,7 +135,7 @@ func (c *txnCheck) op(op *Op, depth int) *TxnError {
 	why := op.fault(c.options)
 	switch {
 	case why != nil:
-		return &TxnError{TxnFields, why.field, why.reason}
+		return &TxnError{TxnFields, why.field, why.explain(c.options)}
 	case op.Kind == OpTxn:
 		if err := c.txn(op.Txn, depth+1); err != nil {
 			return err.within("Txn")

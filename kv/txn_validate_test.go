@@ -31,7 +31,7 @@ func TestTxnIsRefusedWithRuleAndPlace(t *testing.T) {
 	for i := range long.Compares {
 		long.Compares[i].Key = []byte("k")
 	}
-	require.EqualError(t, long.Validate(&o, 10), "kv: invalid Txn.Else[0].Txn: more than 10 compares and operations, those of both branches and of nested transactions included")
+	require.EqualError(t, long.Validate(&o, 10), "invalid transaction.failure[0].transaction: more than 10 compares and operations (kv.txn-operations-max), those of both branches and of nested transactions included")
 	require.NoError(t, long.Validate(&o, 11))
 	for _, c := range []struct {
 		txn  *Txn
@@ -39,8 +39,8 @@ func TestTxnIsRefusedWithRuleAndPlace(t *testing.T) {
 		text string
 	}{
 		{nil, TxnFields, "Txn: missing"},
-		{deep, TxnDepth, "Txn" + strings.Repeat(".Then[0].Txn", TxnDepthMax) + ": nested deeper than 16"},
-		{wide, TxnCount, "Txn.Else[63].Txn: more than 64 transactions in one"},
+		{deep, TxnDepth, "Txn" + strings.Repeat(".Then[0].Txn", TxnDepthMax) + ": nested deeper than 16 (no setting raises this limit)"},
+		{wide, TxnCount, "Txn.Else[63].Txn: more than 64 transactions in one (no setting raises this limit)"},
 		{&Txn{Compares: []Compare{{}}}, TxnFields, "Txn.Compares[0].Key: empty"},
 		{&Txn{Compares: []Compare{{Key: []byte("k"), Target: 5}}}, TxnFields, "Txn.Compares[0].Target: unknown target"},
 		{&Txn{Compares: []Compare{{Key: []byte("k"), Relation: 4}}}, TxnFields, "Txn.Compares[0].Relation: unknown relation"},
@@ -48,7 +48,7 @@ func TestTxnIsRefusedWithRuleAndPlace(t *testing.T) {
 		{&Txn{Compares: []Compare{{Key: []byte("k"), Target: CompareValue, Number: 1}}}, TxnFields, "Txn.Compares[0].Number: set on a compare of values"},
 		{&Txn{Then: []Op{{}}}, TxnFields, "Txn.Then[0].Kind: unknown kind of operation"},
 		{&Txn{Then: []Op{opRange("a", ""), opPut("")}}, TxnFields, "Txn.Then[1].Key: empty"},
-		{&Txn{Then: []Op{opPut("abcde")}}, TxnFields, "Txn.Then[0].Key: longer than KeyBytesMax"},
+		{&Txn{Then: []Op{opPut("abcde")}}, TxnFields, "Txn.Then[0].Key: longer than 4 bytes (kv.key-bytes-max)"},
 		{&Txn{Then: []Op{{Kind: OpRange}}}, TxnFields, "Txn.Then[0].Range: missing"},
 		{&Txn{Then: []Op{{Kind: OpTxn}}}, TxnFields, "Txn.Then[0].Txn: missing"},
 		{&Txn{Then: []Op{{Kind: OpPut, Key: []byte("k"), End: []byte("l")}}}, TxnFields, "Txn.Then[0].End: set on an operation other than a delete"},
@@ -59,9 +59,9 @@ func TestTxnIsRefusedWithRuleAndPlace(t *testing.T) {
 		var refused *TxnError
 		require.ErrorAs(t, err, &refused)
 		require.Equal(t, c.rule, refused.Rule)
-		require.EqualError(t, err, "kv: invalid "+c.text)
 		var invalid *InvalidError
 		require.ErrorAs(t, err, &invalid)
+		require.Equal(t, c.text, invalid.Field+": "+invalid.Reason)
 	}
 	page := &Txn{Then: []Op{opRange("abcd\x00", "abce\x00"), opDelete("abcd\x00", "\x00")}}
 	require.NoError(t, page.Validate(&o, 1<<10), "a page starts right after the longest key")
@@ -210,6 +210,8 @@ func TestLimitsValidate(t *testing.T) {
 	} {
 		l := DefaultLimits()
 		set(&l)
-		require.ErrorContains(t, l.Validate(), fmt.Sprint("Limits.", field))
+		var invalid *InvalidError
+		require.ErrorAs(t, l.Validate(), &invalid)
+		require.Equal(t, fmt.Sprint("Limits.", field), invalid.Field)
 	}
 }

@@ -34,14 +34,16 @@ const (
 	tagOpTxn           = 12<<3 | wireBytes
 	tagOpLease         = 13<<3 | wireBytes
 
-	tagHistoryBytes     = 1<<3 | wireVarint
-	tagHistoryMillis    = 2<<3 | wireVarint
-	tagTxnOperations    = 3<<3 | wireVarint
-	tagRequestKeys      = 4<<3 | wireVarint
-	tagRequestKeyMillis = 5<<3 | wireVarint
-	tagLeases           = 6<<3 | wireVarint
-	tagLeaseMillisMin   = 7<<3 | wireVarint
-	tagValueBytes       = 8<<3 | wireVarint
+	tagHistoryBytes      = 1<<3 | wireVarint
+	tagHistoryMillis     = 2<<3 | wireVarint
+	tagTxnOperations     = 3<<3 | wireVarint
+	tagRequestKeys       = 4<<3 | wireVarint
+	tagRequestKeyMillis  = 5<<3 | wireVarint
+	tagLeases            = 6<<3 | wireVarint
+	tagLeaseMillisMin    = 7<<3 | wireVarint
+	tagValueBytes        = 8<<3 | wireVarint
+	tagHistorySpareBytes = 9<<3 | wireVarint
+	tagMemoryBytes       = 10<<3 | wireVarint
 
 	txnFields     = 3
 	compareFields = 6
@@ -158,13 +160,15 @@ func (l *Limits) append(dst []byte) []byte {
 	dst = appendVarint(dst, tagRequestKeyMillis, l.RequestKeyMillis)
 	dst = appendVarint(dst, tagLeases, l.Leases)
 	dst = appendVarint(dst, tagLeaseMillisMin, l.LeaseMillisMin)
-	return appendVarint(dst, tagValueBytes, l.ValueBytes)
+	dst = appendVarint(dst, tagValueBytes, l.ValueBytes)
+	dst = appendVarint(dst, tagHistorySpareBytes, l.HistorySpareBytes)
+	return appendVarint(dst, tagMemoryBytes, l.MemoryBytes)
 }
 
 func (l *Limits) bodyBytes() int {
 	return varintField(l.HistoryBytes) + varintField(l.HistoryMillis) + varintField(l.TxnOperations) + varintField(l.RequestKeys) +
 		varintField(l.RequestKeyMillis) + varintField(l.Leases) + varintField(l.LeaseMillisMin) +
-		varintField(l.ValueBytes)
+		varintField(l.ValueBytes) + varintField(l.HistorySpareBytes) + varintField(l.MemoryBytes)
 }
 
 // message reads a field with a message: field reads each field of it. repeated is the highest tag that may come again.
@@ -337,6 +341,10 @@ func (w *wire) limits() *Limits {
 			l.LeaseMillisMin = w.nonzero()
 		case tagValueBytes:
 			l.ValueBytes = w.nonzero()
+		case tagHistorySpareBytes:
+			l.HistorySpareBytes = w.nonzero()
+		case tagMemoryBytes:
+			l.MemoryBytes = w.nonzero()
 		default:
 			w.unknown("limits field", tag, limitsFields[w.version])
 		}

@@ -19,6 +19,13 @@ func TestARestoredMachineGoesOnAlike(t *testing.T) {
 		for _, m := range []*Machine{steady, other} {
 			apply(t, m, &Command{Kind: OpenSession, Nonce: [16]byte{1}})
 		}
+		if rapid.Bool().Draw(t, "version 4") {
+			limits.LeaseMillisMin, limits.HistorySpareBytes = 1, rapid.SampledFrom([]uint64{0, 2000}).Draw(t, "spare")
+			limits.MemoryBytes = rapid.SampledFrom([]uint64{0, 3000}).Draw(t, "memory")
+			for _, m := range []*Machine{steady, other} {
+				apply(t, m, &Command{Kind: Upgrade, Version: 4, Limits: &limits})
+			}
+		}
 		key := rapid.SampledFrom(fewKeys)
 		for range rapid.IntRange(1, 20).Draw(t, "batches") {
 			var commands []*Command

@@ -5,7 +5,7 @@ import "encoding/binary"
 // apply does one command, whose key has this hash. It never fails: whatever is wrong with the command becomes its status.
 func (m *Machine) apply(c *Command, hash uint64) Result {
 	switch {
-	case m.version < 3 && c.BatchVersion() > m.version && c.Kind != Upgrade:
+	case m.version < BatchVersion && c.BatchVersion() > m.version && c.Kind != Upgrade:
 		return m.refusal(NeedsUpgrade)
 	case c.fault(&m.bounds, int(m.limits.TxnOperations)) != nil:
 		return m.refusal(Invalid)
@@ -19,6 +19,9 @@ func (m *Machine) apply(c *Command, hash uint64) Result {
 		return m.compactTo(c.Revision)
 	case c.Kind == SetLimits:
 		m.setLimits(c.Limits)
+		return m.refusal(OK)
+	case c.Kind == SetMemory:
+		m.limits.MemoryBytes = c.Limits.MemoryBytes
 		return m.refusal(OK)
 	case c.Kind == GrantLease:
 		return m.grantLease(c)

@@ -114,11 +114,10 @@ func (s kvService) evaluate(ctx context.Context, t *kv.Txn, serializable bool, b
 		return nil, nil, err
 	}
 	m := s.node.Machine()
-	revision, bounds := m.Revision(), m.Options()
+	revision, bounds := m.Revision(), m.Bounds()
 	if m.Released() {
 		return nil, nil, rpctypes.ErrGRPCNoLeader
 	}
-	bounds.ValueBytesMax = m.ValueBytesMax()
 	if err := t.Validate(&bounds, kv.TxnOperationsLimit); err != nil {
 		return nil, nil, Invalid(err)
 	}

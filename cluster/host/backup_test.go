@@ -184,7 +184,7 @@ func TestClustersOfOneBackupShareNoRevisionsOrSessions(t *testing.T) {
 
 // A key that the new cluster's requests could not name would be lost, and its memory with it.
 func TestAKeyThatIsTooLongForTheNewCluster(t *testing.T) {
-	old := newGroup(t, 1, func(c *Config) { c.KV.KeyBytesMax = 2000 }).start()
+	old := newGroup(t, 1, func(c *Config) { c.KV.KeyBytesMax = 2000 }).upgraded().start()
 	old.leader().mustPut(strings.Repeat("k", 1500), "v")
 	file := old.leader().save()
 	g := newGroup(t, 1, nil)

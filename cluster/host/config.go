@@ -20,6 +20,9 @@ type Config struct {
 	DataDir  string `koanf:"data-dir"` // required
 	Join     bool   `koanf:"join"`     // join a running cluster instead of founding one
 	Insecure bool   `koanf:"insecure"` // allow plain text on other than loopback addresses; with TLS that is the admin address alone
+	// MemoryLimit is what this node may use; 0: the machine's memory or the control group's limit,
+	// whichever is smaller. Several defaults follow from it: see WithinMemory.
+	MemoryLimit Size `koanf:"memory-limit"`
 
 	HTTPAddress  string `koanf:"http-address"`  // listen addresses, host:port; default 127.0.0.1:8081
 	GRPCAddress  string `koanf:"grpc-address"`  // 127.0.0.1:9081
@@ -101,15 +104,19 @@ type KVConfig struct {
 	KeyBytesMax   int  `koanf:"key-bytes-max"`
 	ValueBytesMax Size `koanf:"value-bytes-max"`
 	// DataBytesMax bounds keys and values, with a fixed cost for each key: puts above it are refused as full. 0: half of
-	// the machine's memory or of the control group's limit, whichever is smaller. The other half is for what a store needs beside its
+	// the memory limit. The other half is for what a store needs beside its
 	// data: the maps' spare room, the log's tail, a snapshot in the making, and garbage that is not collected yet.
 	DataBytesMax  Size `koanf:"data-bytes-max"`
 	SessionsMax   int  `koanf:"sessions-max"`
 	SessionWindow int  `koanf:"session-window"`
 	// The limits of a cluster's history, transactions, request keys and leases. The node that leads when they are first needed puts its own into the log; from
 	// then on they are the cluster's.
-	HistoryBytes         Size     `koanf:"history-bytes"`
-	HistoryTime          Duration `koanf:"history-time"`
+	HistoryBytes Size     `koanf:"history-bytes"`
+	HistoryTime  Duration `koanf:"history-time"`
+	// HistoryFixed makes the two limits above the only ones, as before version 4. Otherwise the
+	// newest HistoryBytes never end by age, and the history grows into spare memory. Another value
+	// than the default in either of them implies it.
+	HistoryFixed         bool     `koanf:"history-fixed"`
 	TxnOperationsMax     int      `koanf:"txn-operations-max"`
 	RequestKeysMax       int      `koanf:"request-keys-max"`
 	RequestKeyTime       Duration `koanf:"request-key-time"`
@@ -150,7 +157,7 @@ type TracingConfig struct {
 // Default is a Config with every default; Node and DataDir are left to the caller. What a setting passes on to a package has that package's default.
 func Default() Config {
 	node, disk, store, api := cluster.Config{}.WithDefaults(), storage.Options{}.WithDefaults(), kv.Options{}.WithDefaults(), server.Options{}.WithDefaults()
-	limits := kv.DefaultLimits()
+	limits := kv.FoundingLimits()
 	return Config{
 		Cluster:     "lockstep",
 		HTTPAddress: "127.0.0.1:8081", GRPCAddress: "127.0.0.1:9081", PeerAddress: "127.0.0.1:16801", AdminAddress: "127.0.0.1:16901",

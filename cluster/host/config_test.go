@@ -227,8 +227,30 @@ func TestMemoryLimit(t *testing.T) {
 }
 
 func TestTheDefaultHistoryFitsASmallMemory(t *testing.T) {
-	usual := Default().KV.HistoryBytes
-	require.Equal(t, usual, historyWithin(usual, 8<<30))
-	require.EqualValues(t, 16<<20, historyWithin(usual, 256<<20))
-	require.EqualValues(t, 100<<20, historyWithin(100<<20, 256<<20), "an operator's choice stays")
+	within := func(memory Size, change func(*KVConfig)) Config {
+		c := Default()
+		c.MemoryLimit = memory
+		change(&c.KV)
+		c, _, err := c.WithinMemory()
+		require.NoError(t, err)
+		return c
+	}
+	large := within(8<<30, func(*KVConfig) {})
+	require.EqualValues(t, 256<<20, large.memoryBytes(1<<30), "on a small disk")
+	require.EqualValues(t, 64<<20, large.KV.HistoryBytes)
+	require.EqualValues(t, 4<<30+64<<20, large.memoryBytes(1<<40))
+
+	small := within(256<<20, func(*KVConfig) {})
+	require.EqualValues(t, 16<<20, small.KV.HistoryBytes)
+	require.EqualValues(t, 144<<20, small.memoryBytes(1<<40))
+	require.EqualValues(t, 2<<30, small.limits().HistorySpareBytes)
+
+	chosen := within(256<<20, func(k *KVConfig) { k.HistoryBytes = 100 << 20 })
+	require.EqualValues(t, 100<<20, chosen.KV.HistoryBytes, "an operator's choice stays")
+	require.Zero(t, chosen.limits().HistorySpareBytes)
+	chosen = within(256<<20, func(k *KVConfig) { k.HistoryTime = millis(5000) })
+	require.Zero(t, chosen.limits().HistorySpareBytes, "so the history ends after that time")
+
+	greedy := within(256<<20, func(k *KVConfig) { k.DataBytesMax = 240 << 20 })
+	require.Equal(t, small.memoryBytes(1<<40), greedy.memoryBytes(1<<40), "the history does not grow with it")
 }

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/lockstepdb/lockstep/cluster/transport"
+	"github.com/lockstepdb/lockstep/kv"
 )
 
 // formation makes a founding node sure that every founding node has recorded every other one. The package comment says why.
@@ -45,6 +46,11 @@ func (f *formation) run(ctx context.Context) error {
 	}
 	if err := f.id.meetSelf(); err != nil {
 		return err
+	}
+	if f.id.own.Restored == "" { // restoring a backup is the way back to an earlier release
+		if err := f.host.store.SetFoundingVersion(kv.BatchVersion); err != nil {
+			return err
+		}
 	}
 	ctx, cancel := context.WithCancel(ctx)
 	var meeting sync.WaitGroup

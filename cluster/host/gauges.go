@@ -188,7 +188,7 @@ func kvGauges() []gauge {
 		one("kv_oldest_revision", "The oldest revision that can still be read.", func(r *reading) float64 { return float64(r.host.Machine().Compacted()) }),
 		one("kv_history_bytes", "Overwritten and deleted values that are still readable, as the limit counts them.", func(r *reading) float64 { return float64(r.host.Machine().HistoryBytes()) }),
 		one("kv_history_limit_bytes", "Limit on lockstep_kv_history_bytes, at which the oldest revisions are compacted; 0 while there is no history.",
-			func(r *reading) float64 { return float64(r.host.Machine().Limits().HistoryBytes) }),
+			func(r *reading) float64 { return float64(r.host.Machine().HistoryBytesMax()) }),
 		one("kv_request_keys", "Request keys that the store remembers.", func(r *reading) float64 { return float64(r.host.Machine().RequestKeys()) }),
 		one("kv_request_keys_limit", "Limit on lockstep_kv_request_keys, at which new ones are refused; 0 in version 1 of the data.",
 			func(r *reading) float64 { return float64(r.host.Machine().Limits().RequestKeys) }),

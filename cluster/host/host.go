@@ -55,6 +55,7 @@ type Host struct {
 	recorder    Recorder
 	security    security
 	descriptors descriptors
+	memoryBytes uint64 // the budget for data plus history
 
 	store     *storage.Store
 	identity  *identity
@@ -114,14 +115,9 @@ func Open(c Config, d Dependencies) (*Host, error) {
 	if c.EtcdAddress != "" || d.Listeners.Etcd != nil {
 		files = files.withEtcd()
 	}
-	if c.KV.DataBytesMax == 0 {
-		limit, err := DataLimit()
-		if err != nil {
-			return nil, fmt.Errorf("can't determine the memory size; set kv.data-bytes-max: %w", err)
-		}
-		c.KV.DataBytesMax = Size(limit)
+	if c, _, err = c.WithinMemory(); err != nil {
+		return nil, err
 	}
-	c.KV.HistoryBytes = HistoryLimit(c.KV.HistoryBytes)
 	secured, err := openSecurity(&c)
 	if err != nil {
 		return nil, err
@@ -157,7 +153,7 @@ func open(c Config, d Dependencies, secured security, files descriptors, listene
 	if err != nil {
 		return nil, err
 	}
-	h.store = store
+	h.store, h.memoryBytes = store, h.config.memoryBytes(store.Capacity())
 	if err := h.assemble(d, created); err != nil {
 		h.flushTraces()
 		return nil, errors.Join(err, store.Close())

@@ -16,7 +16,7 @@ import (
 
 // The limits in the state are those of all nodes, whichever was asked to change them, and outlast a restart.
 func TestLimitsAreShared(t *testing.T) {
-	g := newGroup(t, 3, func(c *Config) { c.KV.RequestKeysMax = 5 }).start()
+	g := newGroup(t, 3, func(c *Config) { c.KV.RequestKeysMax = 5 }).upgraded().start()
 	g.leader()
 	for _, m := range g.members {
 		m.awaitReady()
@@ -45,12 +45,12 @@ func TestLimitsAreShared(t *testing.T) {
 		require.NoError(t, err)
 		return string(text)
 	}
-	require.Equal(t, `{"history_bytes":0,"history_millis":600000,"txn_operations":1024,"request_keys":5,"request_key_millis":120000,"leases":262144,"lease_millis_min":1000}`+"\n", ask("GET", ""))
+	require.Equal(t, `{"history_bytes":0,"history_millis":900000,"txn_operations":1024,"request_keys":5,"request_key_millis":120000,"leases":262144,"lease_millis_min":1000,"history_spare_bytes":0}`+"\n", ask("GET", ""))
 	require.Contains(t, ask("PUT", `{"txn_operations":3}`), `"txn_operations":3`)
-	require.Contains(t, ask("PUT", `{"txn_operations":99999}`), "TxnOperations")
+	require.Contains(t, ask("PUT", `{"txn_operations":99999}`), "txn_operations: not within 1..4096")
 	require.Contains(t, ask("PUT", `{"operations":3}`), "unknown field")
 
-	want := kv.Limits{HistoryMillis: 600_000, TxnOperations: 3, RequestKeys: 5, RequestKeyMillis: 120_000}
+	want := kv.Limits{HistoryMillis: 900_000, TxnOperations: 3, RequestKeys: 5, RequestKeyMillis: 120_000}
 	g.members[0].kill()
 	g.members[0].start()
 	for _, m := range g.members {

@@ -22,21 +22,56 @@ func DataLimit() (bytes int64, err error) {
 	return bytes / 2, err
 }
 
-// HistoryLimit is what kv.history-bytes amounts to on this machine. A store that is full must still fit when its history begins, so the default is
-// lowered where memory is small.
+// HistoryLimit is what kv.history-bytes amounts to on this machine.
+//
+// Deprecated: use Config.WithinMemory, which also considers memory-limit.
 func HistoryLimit(configured Size) Size {
-	memory, err := MemoryLimit()
-	if err != nil {
-		return configured
-	}
-	return historyWithin(configured, memory)
+	c := Default()
+	c.KV.HistoryBytes = configured
+	c, _, _ = c.WithinMemory() // if the memory is unknown, the setting stays as it is
+	return c.KV.HistoryBytes
 }
 
-func historyWithin(configured Size, memory int64) Size {
-	if configured != Default().KV.HistoryBytes {
-		return configured
+// WithinMemory returns the configuration with the defaults that depend on the node's memory, and
+// says by key how it derived each one that it changed.
+//
+// Data takes up to half of the memory, and the history of a full store a sixteenth. The rest is for
+// the log's tail, requests, and garbage that is not collected yet.
+func (c Config) WithinMemory() (Config, map[string]string, error) {
+	defaults, why := Default(), map[string]string{}
+	if !c.KV.HistoryFixed &&
+		(c.KV.HistoryBytes != defaults.KV.HistoryBytes || c.KV.HistoryTime != defaults.KV.HistoryTime) {
+		c.KV.HistoryFixed, why["kv.history-fixed"] = true, "kv.history-bytes or kv.history-time is set"
 	}
-	return min(configured, Size(memory/16))
+	if c.MemoryLimit == 0 {
+		memory, err := MemoryLimit()
+		switch {
+		case err == nil:
+			c.MemoryLimit, why["memory-limit"] = Size(memory), "of the machine or the cgroup"
+		case c.KV.DataBytesMax == 0:
+			return c, why, fmt.Errorf("can't determine the memory size; set memory-limit: %w", err)
+		default:
+			return c, why, nil
+		}
+	}
+	if c.KV.DataBytesMax == 0 {
+		c.KV.DataBytesMax, why["kv.data-bytes-max"] = c.MemoryLimit/2, "half of the memory limit"
+	}
+	if usual := defaults.KV.HistoryBytes; c.KV.HistoryBytes == usual && c.MemoryLimit/16 < usual {
+		c.KV.HistoryBytes, why["kv.history-bytes"] = c.MemoryLimit/16, "a sixteenth of the memory limit"
+	}
+	return c, why, nil
+}
+
+// memoryBytes is the node's budget for data plus history, if it has so many bytes of disk.
+func (c *Config) memoryBytes(disk int64) uint64 {
+	data := c.KV.DataBytesMax
+	if c.MemoryLimit > 0 {
+		// An operator may allow more data, but the history does not grow into that.
+		data = min(data, c.MemoryLimit/2)
+	}
+	// The disk holds the history in two snapshots, in one that is being written, and in the log.
+	return uint64(min(data+c.KV.HistoryBytes, Size(disk/4)))
 }
 
 // memoryLimit is what this process may use, in bytes, and where that is said: the smaller of the machine's memory and the

@@ -22,7 +22,7 @@ var _ transport.Handler = peers{}
 // Hello is what this node says of itself.
 func (p peers) Hello(target uint64) transport.Hello {
 	h := p.identity.hello(target)
-	h.Etcd = p.etcdAddresses()[p.config.Node]
+	h.Etcd, h.MemoryBytes = p.etcdAddresses()[p.config.Node], p.memoryBytes
 	if m := p.Machine(); m != nil {
 		h.Commands.Oldest = m.Version() // a release that does not know what is in the log by now is refused by name
 	}
@@ -41,6 +41,7 @@ func (p peers) Verify(h transport.Hello) error {
 	if err == nil {
 		p.acquaintances.note(&h, true)
 		p.formation.retryNow(h)
+		p.queue.push(cluster.Event{Kind: cluster.EventMemberMemory, Peer: h.Node, Index: h.MemoryBytes})
 		p.queue.push(cluster.Event{Kind: cluster.EventMemberVersion, Peer: h.Node, Index: h.Commands.Newest})
 		if p.identity.newGuest() {
 			p.work.Go(p.connect) // not here: a link that connect ends may be waiting for this very answer

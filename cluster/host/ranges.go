@@ -33,6 +33,8 @@ func within[T ~int | ~int64 | ~uint64](field string, v, lowest, highest T) span 
 func (c *Config) ranges() []span {
 	r, k, s := &c.Raft, &c.KV, &c.Server
 	return []span{
+		within("memory-limit", c.MemoryLimit, 0, openEnded),
+
 		within("raft.tick", r.Tick, Duration(time.Millisecond), Duration(10*time.Second)),
 		within("raft.election-ticks", r.ElectionTicks, 3, 1000),
 		within("raft.heartbeat-ticks", r.HeartbeatTicks, 1, r.ElectionTicks-1),

@@ -130,7 +130,11 @@ func (h *Host) recover() (*cluster.Node, error) {
 		"keys", r.Machine.Stats().Keys, "took", time.Since(began).Round(time.Millisecond))
 	h.machine.Store(r.Machine)
 	h.identity.setMembership(r.Membership)
-	return cluster.New(h.nodeConfig(read.Epoch), r)
+	c := h.nodeConfig(read.Epoch)
+	if c.FoundingVersion, err = h.store.FoundingVersion(); err != nil {
+		return nil, err
+	}
+	return cluster.New(c, r)
 }
 
 // adviseRecovery adds what an operator does about a log that no longer holds what it held.
@@ -194,7 +198,7 @@ func (h *Host) nodeConfig(epoch uint64) cluster.Config {
 		DataBytesMax: int64(c.KV.DataBytesMax),
 		LeaseReads:   c.Raft.LeaseReads, LeaseDriftNanos: int64(c.Raft.LeaseDrift),
 		Logger:  raftLog{h.log},
-		Machine: c.machineOptions(), Limits: c.limits(),
+		Machine: c.machineOptions(), Limits: c.limits(), MemoryBytes: h.memoryBytes,
 	}
 }
 
@@ -227,10 +231,14 @@ func (l raftLog) debugf(f string, v []any) {
 
 // limits are those with which the cluster's state begins to have any.
 func (c *Config) limits() kv.Limits {
-	return kv.Limits{
+	l := kv.Limits{
 		HistoryBytes: uint64(c.KV.HistoryBytes), HistoryMillis: uint64(time.Duration(c.KV.HistoryTime).Milliseconds()), TxnOperations: uint64(c.KV.TxnOperationsMax),
 		RequestKeys: uint64(c.KV.RequestKeysMax), RequestKeyMillis: uint64(time.Duration(c.KV.RequestKeyTime).Milliseconds()),
 		Leases: uint64(c.KV.LeasesMax), LeaseMillisMin: uint64(time.Duration(c.KV.LeaseTimeMin).Milliseconds()),
 		ValueBytes: max(kv.DefaultLimits().ValueBytes, uint64(c.KV.ValueBytesMax)),
 	}
+	if !c.KV.HistoryFixed {
+		l.HistorySpareBytes = kv.FoundingLimits().HistorySpareBytes
+	}
+	return l
 }

@@ -21,19 +21,17 @@ type Content struct {
 	Index, Revision uint64
 	Keys, Sessions  int
 	DataBytes       int64
-	LongestKey      int // bytes
+	LongestKey      int    // bytes
+	Version         uint64 // of the state
 }
 
 // Warning says that nodes with these settings will refuse puts, since the backup's data reach their limit; empty if not.
 func (c Content) Warning(config Config) string {
-	most := config.KV.DataBytesMax
-	if most == 0 {
-		limit, err := DataLimit()
-		if err != nil {
-			return "" // a node says so when it starts
-		}
-		most = Size(limit)
+	config, _, err := config.WithinMemory()
+	if err != nil {
+		return "" // a node says so when it starts
 	}
+	most := config.KV.DataBytesMax
 	if c.DataBytes < int64(most) {
 		return ""
 	}
@@ -61,12 +59,13 @@ func ReadBackup(c Config, fsys vfs.FS, file string, progress Progress) (Content,
 
 func contentOf(m *kv.Machine) Content {
 	s := m.Stats()
-	return Content{Index: m.Applied(), Revision: s.Revision, Keys: s.Keys, Sessions: s.Sessions, DataBytes: s.DataBytes, LongestKey: m.LongestKey()}
+	return Content{Index: m.Applied(), Revision: s.Revision, Keys: s.Keys, Sessions: s.Sessions, DataBytes: s.DataBytes, LongestKey: m.LongestKey(),
+		Version: m.Version()}
 }
 
 // checkKeys refuses a backup with a key that requests could not name.
-func (c *Config) checkKeys(longest int) error {
-	if most := c.machineOptions().WithDefaults().KeyBytesMax; longest > most {
+func checkKeys(m *kv.Machine) error {
+	if longest, most := m.LongestKey(), m.Bounds().KeyBytesMax; longest > most {
 		return &ConfigError{"kv.key-bytes-max", most, fmt.Sprintf("the backup has a key of %d bytes, which could be neither read nor deleted: set it to %d or more, the same on every node", longest, longest)}
 	}
 	return nil
@@ -89,7 +88,7 @@ func Restore(c Config, fsys vfs.FS, file string, again uint64, progress Progress
 	if err != nil {
 		return Content{}, err
 	}
-	if err := c.checkKeys(m.LongestKey()); err != nil {
+	if err := checkKeys(m); err != nil {
 		return Content{}, err
 	}
 	if most := m.GapsMax() - 1; again > most {

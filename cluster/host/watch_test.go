@@ -91,7 +91,7 @@ func TestWatchersOfAllNodes(t *testing.T) {
 }
 
 func TestAWatchOfWhatIsCompacted(t *testing.T) {
-	g := newGroup(t, 1, nil).start()
+	g := newGroup(t, 1, nil).upgraded().start()
 	m := g.leader()
 	m.mustPut("k", "1")
 	m.watch(watch.Request{Key: []byte("k")}).Close() // the history begins

@@ -1,7 +1,6 @@
 package replica
 
 import (
-	"strconv"
 	"sync/atomic"
 
 	"github.com/lockstepdb/lockstep/cluster"
@@ -14,6 +13,7 @@ type Entrance struct {
 	bounds        kv.Options
 	followerReads bool
 	bytes         Budget
+	longKeys      func() bool // nil: never
 }
 
 // NewEntrance judges by the bounds on keys and values. Requests without a response hold up to bytesMax. With followerReads any node makes linearizable
@@ -28,13 +28,28 @@ const (
 	errKeyEmpty  = "the key is empty"
 )
 
-// InvalidKey says what is wrong with a key; empty: nothing.
+// AllowLongKeys lets reads, compares and deletes name keys of up to kv.KeyBytesLimit whenever allowed
+// says that the store may hold such keys. Puts keep their bound. Call it before any other method.
+func (e *Entrance) AllowLongKeys(allowed func() bool) { e.longKeys = allowed }
+
+// wide returns the bounds with the longest key that the store may hold.
+func (e *Entrance) wide() kv.Options {
+	o := e.bounds
+	if e.longKeys != nil && e.longKeys() {
+		o.KeyBytesMax = kv.KeyBytesLimit
+	}
+	return o
+}
+
+// InvalidKey says what is wrong with a key that is read or deleted; empty: nothing.
 func (e *Entrance) InvalidKey(key []byte) string {
-	switch {
-	case len(key) == 0:
+	if len(key) == 0 {
 		return errKeyEmpty
-	case len(key) > e.bounds.KeyBytesMax:
-		return "the key is longer than " + strconv.Itoa(e.bounds.KeyBytesMax) + " bytes"
+	}
+	if len(key) > e.bounds.KeyBytesMax {
+		if most := e.wide().KeyBytesMax; len(key) > most {
+			return "the key is " + kv.KeyTooLong(most)
+		}
 	}
 	return ""
 }
@@ -42,6 +57,9 @@ func (e *Entrance) InvalidKey(key []byte) string {
 // InvalidCommand says what is wrong with a write; empty: nothing. condition is the number as it came. The state machine judges by the same rules; what a
 // client can get wrong most easily is said here in the API's words.
 func (e *Entrance) InvalidCommand(c *kv.Command, condition uint32) string {
+	if detail := e.InvalidPuts(c); detail != "" {
+		return detail
+	}
 	if c.Kind == kv.Put || c.Kind == kv.Delete {
 		if detail := e.InvalidKey(c.Key); detail != "" {
 			return detail
@@ -49,14 +67,37 @@ func (e *Entrance) InvalidCommand(c *kv.Command, condition uint32) string {
 	}
 	switch {
 	case len(c.Value) > e.bounds.ValueBytesMax:
-		return "the value is longer than " + strconv.Itoa(e.bounds.ValueBytesMax) + " bytes"
+		return "the value is " + kv.ValueTooLong(e.bounds.ValueBytesMax)
 	case condition > uint32(kv.RevisionEquals):
 		return errCondition
 	}
-	if err := c.Validate(&e.bounds); err != nil {
+	if err := e.Validate(c.Validate); err != nil {
 		return err.Error()
 	}
 	return ""
+}
+
+// InvalidPuts says that a command puts a key that is longer than the configured bound; empty: it
+// does not.
+func (e *Entrance) InvalidPuts(c *kv.Command) string {
+	if most := e.bounds.KeyBytesMax; c.Kind == kv.Put && len(c.Key) > most || putsLonger(c.Txn, most) {
+		return "the key is " + kv.KeyTooLong(most)
+	}
+	return ""
+}
+
+func putsLonger(t *kv.Txn, keyBytes int) bool {
+	if t == nil {
+		return false
+	}
+	for _, branch := range [...][]kv.Op{t.Then, t.Else} {
+		for i := range branch {
+			if op := &branch[i]; op.Kind == kv.OpPut && len(op.Key) > keyBytes || putsLonger(op.Txn, keyBytes) {
+				return true
+			}
+		}
+	}
+	return false
 }
 
 // InvalidRange says what is wrong with a range; empty: nothing.
@@ -64,10 +105,23 @@ func (e *Entrance) InvalidRange(r *kv.Range) string {
 	if len(r.Key) == 0 {
 		return errKeyEmpty
 	}
-	if err := r.Validate(&e.bounds); err != nil {
+	if err := e.Validate(r.Validate); err != nil {
 		return err.Error()
 	}
 	return ""
+}
+
+// Validate runs a check with the bounds for keys that are read, compared or deleted. It tries the
+// configured ones first, so that usual requests don't ask what the store allows.
+func (e *Entrance) Validate(check func(*kv.Options) error) error {
+	err := check(&e.bounds)
+	if err == nil {
+		return nil
+	}
+	if wide := e.wide(); wide != e.bounds {
+		return check(&wide)
+	}
+	return err
 }
 
 // ServesReads says whether a node in that role makes linearizable reads.

@@ -21,14 +21,14 @@ func TestEntrance(t *testing.T) {
 		{"key", "value", uint32(kv.MustExist), ""},
 		{"k", "", 0, ""},
 		{"", "v", 0, "the key is empty"},
-		{"key1", "v", 0, "the key is longer than 3 bytes"},
-		{"key", "value1", 0, "the value is longer than 5 bytes"},
+		{"key1", "v", 0, "the key is longer than 3 bytes (kv.key-bytes-max)"},
+		{"key", "value1", 0, "the value is longer than 5 bytes (kv.value-bytes-max)"},
 		{"key", "v", uint32(kv.RevisionEquals) + 1, "unknown condition"},
 	} {
 		require.Equal(t, c.want, e.InvalidCommand(&kv.Command{Kind: kv.Put, Key: []byte(c.key), Value: []byte(c.value)}, c.condition), "%q", c.key)
 	}
 	require.Contains(t, e.InvalidCommand(&kv.Command{Kind: kv.Delete, Key: []byte("k"), Value: []byte("v")}, 0), "Value")
-	require.Equal(t, "the key is longer than 3 bytes", e.InvalidKey([]byte(strings.Repeat("k", 4))))
+	require.Equal(t, "the key is longer than 3 bytes (kv.key-bytes-max)", e.InvalidKey([]byte(strings.Repeat("k", 4))))
 
 	require.True(t, e.ServesReads(cluster.Role{State: cluster.Leader}))
 	require.False(t, e.ServesReads(cluster.Role{State: cluster.Follower}))

@@ -94,7 +94,7 @@ func (i *Inbox) BackupEnded() { i.backups-- }
 func (i *Inbox) Event(e cluster.Event) {
 	if i.reason == cluster.ReasonNone {
 		i.batch.Events = append(i.batch.Events, e)
-	} else if e.Kind == cluster.EventMemberVersion {
+	} else if e.Kind == cluster.EventMemberVersion || e.Kind == cluster.EventMemberMemory {
 		i.early(e)
 	}
 }
@@ -102,7 +102,7 @@ func (i *Inbox) Event(e cluster.Event) {
 // early keeps what a peer said in its handshake before there is a node: the latest of each, since it is not said again on a connection that lasts.
 func (i *Inbox) early(e cluster.Event) {
 	for at := range i.batch.Events {
-		if i.batch.Events[at].Peer == e.Peer {
+		if known := &i.batch.Events[at]; known.Peer == e.Peer && known.Kind == e.Kind {
 			i.batch.Events[at] = e
 			return
 		}

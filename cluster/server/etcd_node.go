@@ -2,6 +2,7 @@ package server
 
 import (
 	"context"
+	"errors"
 	"net"
 
 	"github.com/lockstepdb/lockstep/cluster"
@@ -39,13 +40,26 @@ func (n etcdNode) LinearizeGet(ctx context.Context) error {
 func (n etcdNode) Propose(ctx context.Context, c *kv.Command, bytes int) (cluster.Reply, error) {
 	s, k := n.s, incomingOf(ctx).method
 	s.metrics.received[overEtcd].Add(float64(bytes))
-	bounds := *s.entrance.Bounds()
-	bounds.ValueBytesMax = max(bounds.ValueBytesMax, s.o.Backend.Machine().ValueBytesMax())
-	if err := c.Validate(&bounds); err != nil {
+	if err := s.validateEtcd(c); err != nil {
 		s.metrics.failed(failInvalid)
 		return cluster.Reply{}, etcd.Invalid(err)
 	}
 	return s.propose(ctx, k, c, int64(bytes))
+}
+
+// validateEtcd checks a command of etcd's API, which may write longer values than the other APIs, and
+// longer keys unless an operator has chosen a limit for them.
+func (s *Server) validateEtcd(c *kv.Command) error {
+	if s.o.KeyBytesMax != (kv.Options{}).WithDefaults().KeyBytesMax {
+		if detail := s.entrance.InvalidPuts(c); detail != "" {
+			return errors.New(detail)
+		}
+	}
+	return s.entrance.Validate(func(o *kv.Options) error {
+		bounds := *o
+		bounds.ValueBytesMax = max(bounds.ValueBytesMax, s.o.Backend.Machine().ValueBytesMax())
+		return c.Validate(&bounds)
+	})
 }
 
 func (n etcdNode) Range(r *kv.Range) (kv.RangeResult, error) {

@@ -259,6 +259,9 @@ func (c clusterService) Status(context.Context, *kvpb.StatusRequest) (*kvpb.Stat
 		DataBytes: uint64(stats.DataBytes), DataBytesMax: uint64(st.DataBytesMax), Sessions: uint64(stats.Sessions),
 		Version: s.o.Version, Ready: s.unready() == "", Epoch: st.Epoch,
 		Leases: uint64(s.o.Backend.Machine().LeaseCount()), Watchers: uint64(watchers), Warnings: s.o.Warnings}
+	m := s.o.Backend.Machine()
+	r.DataVersion, r.HistoryAdvice = m.Version(), s.historyAdvice()
+	r.HistoryBytes, r.HistoryBytesMax, r.HistoryMillis = uint64(m.HistoryBytes()), m.HistoryBytesMax(), m.HistoryMillis()
 	for _, p := range st.Peers {
 		r.Peers = append(r.Peers, &kvpb.PeerProgress{Node: p.ID, State: p.State, Match: p.Match, Next: p.Next,
 			RecentActive: p.RecentActive, Learner: p.Learner})

@@ -35,10 +35,6 @@ func (x *exchange) serveKey() {
 // key decodes the path into the call's buffer, and answers itself when it is no key, or none for this caller.
 func (x *exchange) key(c *call) ([]byte, bool) {
 	escaped := x.path[len(keyPrefix):]
-	if len(escaped) > 3*x.s.o.KeyBytesMax {
-		x.keyTooLong()
-		return nil, false
-	}
 	key, err := appendKey(c.key[:0], escaped)
 	c.key = key
 	switch {
@@ -46,17 +42,15 @@ func (x *exchange) key(c *call) ([]byte, bool) {
 		x.problem(problemKey, err.Error(), nil)
 	case len(key) == 0:
 		x.problem(problemKey, "The key is empty: it is everything behind "+keyPrefix+" in the path.", nil)
-	case len(key) > x.s.o.KeyBytesMax:
-		x.keyTooLong()
+	case len(key) > x.s.o.KeyBytesMax && (x.method == methodPut || !x.s.holdsLongKeys()):
+		x.problem(problemKeyLength, "The key is "+kv.KeyTooLong(x.s.o.KeyBytesMax)+".", nil)
+	case len(key) > kv.KeyBytesLimit:
+		x.problem(problemKeyLength, "The key is "+kv.KeyTooLong(kv.KeyBytesLimit)+".", nil)
 	default:
 		x.in += len(key)
 		return key, x.permitted(key)
 	}
 	return nil, false
-}
-
-func (x *exchange) keyTooLong() {
-	x.problem(problemKeyLength, "A key has at most "+strconv.Itoa(x.s.o.KeyBytesMax)+" bytes.", nil)
 }
 
 // get answers GET and HEAD.

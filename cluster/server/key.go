@@ -3,6 +3,8 @@ package server
 import (
 	"errors"
 	"strings"
+
+	"github.com/lockstepdb/lockstep/kv"
 )
 
 // keyPrefix is what stands before a key in a request target.
@@ -127,4 +129,10 @@ func redirectSafe(path string) bool {
 		}
 	}
 	return true
+}
+
+// holdsLongKeys says whether the store may hold keys of up to kv.KeyBytesLimit. A node that is not
+// ready may not have applied the switch to that version yet, and leaves the decision to the store.
+func (s *Server) holdsLongKeys() bool {
+	return s.o.Backend.Machine().Version() >= kv.LongKeysVersion || s.unready() != ""
 }

@@ -5,8 +5,10 @@ import (
 	"context"
 	"encoding/json"
 	"errors"
+	"fmt"
 	"io"
 	"net/http"
+	"time"
 
 	"github.com/lockstepdb/lockstep/kv"
 	"github.com/lockstepdb/lockstep/kv/kvpb"
@@ -20,14 +22,34 @@ const limitsBytesMax = 16 << 10
 
 // limits are those in the state, or those that it would begin with.
 func (s *Server) limits() kv.Limits {
+	founding := s.o.Backend.Status().Founding // first: it ends after the state has its limits
 	l := s.o.Backend.Machine().Limits()
 	if l == (kv.Limits{}) {
-		return s.o.Limits
+		if l = s.o.Limits; !founding {
+			l.HistorySpareBytes = 0
+		}
 	}
 	if l.LeaseMillisMin == 0 { // there can be no leases yet
 		l.Leases, l.LeaseMillisMin, l.ValueBytes = s.o.Limits.Leases, s.o.Limits.LeaseMillisMin, s.o.Limits.ValueBytes
 	}
+	l.MemoryBytes = 0 // the leader's to set
 	return l
+}
+
+// historyAdvice says how a cluster whose history has two fixed limits gets the default of new
+// clusters; empty for other clusters.
+func (s *Server) historyAdvice() string {
+	l := s.limits()
+	if l.HistorySpareBytes > 0 || l.HistoryBytes == 0 || l.HistoryMillis == 0 || s.unready() != "" {
+		return ""
+	}
+	advice := fmt.Sprintf("The history ends after %v, also on a quiet cluster. For the default of "+
+		"new clusters, run `lockstep kv limits --history-time 15m --history-spare-bytes 2GiB`.",
+		time.Duration(l.HistoryMillis)*time.Millisecond)
+	if s.o.Backend.Machine().Version() < 4 {
+		advice += " Afterwards earlier releases can't open the data."
+	}
+	return advice
 }
 
 // limitFields pairs the limits of the API with those of the store.
@@ -35,6 +57,7 @@ func limitFields(l *kvpb.Limits, state *kv.Limits) map[**uint64]*uint64 {
 	return map[**uint64]*uint64{
 		&l.HistoryBytes: &state.HistoryBytes, &l.HistoryMillis: &state.HistoryMillis, &l.TxnOperations: &state.TxnOperations,
 		&l.RequestKeys: &state.RequestKeys, &l.RequestKeyMillis: &state.RequestKeyMillis, &l.Leases: &state.Leases, &l.LeaseMillisMin: &state.LeaseMillisMin,
+		&l.HistorySpareBytes: &state.HistorySpareBytes,
 	}
 }
 
@@ -59,6 +82,9 @@ func (s *Server) changeLimits(change *kvpb.Limits) (command *kv.Command, limits 
 	}
 	if !changes {
 		return nil, limits, nil
+	}
+	if change.HistorySpareBytes == nil && (change.HistoryBytes != nil || change.HistoryMillis != nil) {
+		limits.HistorySpareBytes = 0 // programs that know only these two get exactly what they set
 	}
 	if limits.LeaseMillisMin == 0 {
 		return nil, limits, errors.New("a lease lasts for at least 1 ms")
@@ -92,13 +118,14 @@ func (k kvService) Limits(ctx context.Context, q *kvpb.LimitsRequest) (*kvpb.Lim
 
 // limitsBody is the JSON form of the limits.
 type limitsBody struct {
-	HistoryBytes     *uint64 `json:"history_bytes"`
-	HistoryMillis    *uint64 `json:"history_millis"`
-	TxnOperations    *uint64 `json:"txn_operations"`
-	RequestKeys      *uint64 `json:"request_keys"`
-	RequestKeyMillis *uint64 `json:"request_key_millis"`
-	Leases           *uint64 `json:"leases"`
-	LeaseMillisMin   *uint64 `json:"lease_millis_min"`
+	HistoryBytes      *uint64 `json:"history_bytes"`
+	HistoryMillis     *uint64 `json:"history_millis"`
+	TxnOperations     *uint64 `json:"txn_operations"`
+	RequestKeys       *uint64 `json:"request_keys"`
+	RequestKeyMillis  *uint64 `json:"request_key_millis"`
+	Leases            *uint64 `json:"leases"`
+	LeaseMillisMin    *uint64 `json:"lease_millis_min"`
+	HistorySpareBytes *uint64 `json:"history_spare_bytes"`
 }
 
 func parseLimits(text []byte) (*kvpb.Limits, error) {
@@ -112,7 +139,8 @@ func parseLimits(text []byte) (*kvpb.Limits, error) {
 		return nil, errors.New("the body continues after the limits")
 	}
 	return &kvpb.Limits{HistoryBytes: body.HistoryBytes, HistoryMillis: body.HistoryMillis, TxnOperations: body.TxnOperations,
-		RequestKeys: body.RequestKeys, RequestKeyMillis: body.RequestKeyMillis, Leases: body.Leases, LeaseMillisMin: body.LeaseMillisMin}, nil
+		RequestKeys: body.RequestKeys, RequestKeyMillis: body.RequestKeyMillis, Leases: body.Leases, LeaseMillisMin: body.LeaseMillisMin,
+		HistorySpareBytes: body.HistorySpareBytes}, nil
 }
 
 // serveLimits answers requests for /limits.
@@ -175,7 +203,8 @@ func (x *exchange) limitsChange() (change *kvpb.Limits, ok bool) {
 
 func (x *exchange) answerLimits(revision uint64, state kv.Limits) {
 	l := limitsOf(state)
-	body, err := json.Marshal(limitsBody{l.HistoryBytes, l.HistoryMillis, l.TxnOperations, l.RequestKeys, l.RequestKeyMillis, l.Leases, l.LeaseMillisMin})
+	body, err := json.Marshal(limitsBody{l.HistoryBytes, l.HistoryMillis, l.TxnOperations, l.RequestKeys, l.RequestKeyMillis, l.Leases, l.LeaseMillisMin,
+		l.HistorySpareBytes})
 	if err != nil {
 		panic(err) // numbers can be written
 	}

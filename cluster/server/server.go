@@ -99,6 +99,7 @@ func New(o Options) (*Server, error) {
 	s.decoded = newRoom(int(o.ReceivingBytesMax / 2))
 	s.rates = newRates(o.RateMax, o.RateBurst)
 	s.entrance = replica.NewEntrance(kv.Options{KeyBytesMax: o.KeyBytesMax, ValueBytesMax: o.ValueBytesMax}, o.InflightBytesMax, o.FollowerReads)
+	s.entrance.AllowLongKeys(s.holdsLongKeys)
 	s.listed = replica.NewBudget(listedKeysMax)
 	s.log = newRequestLog(o.Logger, s.id, time.Now())
 	s.watches.begin(s)
@@ -117,6 +118,12 @@ func New(o Options) (*Server, error) {
 func (s *Server) newHTTP() *http.Server {
 	protocols := new(http.Protocols)
 	protocols.SetHTTP1(true)
+	// A path may name the longest key that etcd's API writes. With every byte escaped it would take
+	// three times as much on each connection, so such a key goes into the body of a transaction.
+	headerBytes := s.o.HeaderBytesMax
+	if len(s.o.EtcdAddresses) > 0 {
+		headerBytes = max(headerBytes, kv.KeyBytesLimit+headerBytesSlack)
+	}
 	return &http.Server{
 		Handler:           s.HTTPHandler(),
 		Protocols:         protocols,
@@ -124,7 +131,7 @@ func (s *Server) newHTTP() *http.Server {
 		ReadHeaderTimeout: s.o.ReadHeaderTimeout,                                // bodies have a deadline of their own, see exchange.body
 		WriteTimeout:      s.o.RequestTimeout + answerGrace + 2*s.o.BodyTimeout, // so have answers, see exchange.header
 		IdleTimeout:       s.o.IdleTimeout,
-		MaxHeaderBytes:    s.o.HeaderBytesMax,
+		MaxHeaderBytes:    headerBytes,
 		ErrorLog:          slog.NewLogLogger(s.o.Logger.Handler(), slog.LevelDebug),
 	}
 }

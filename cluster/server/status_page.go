@@ -40,6 +40,8 @@ func (s *Server) reading(still bool) statuspage.Reading {
 	return statuspage.Reading{
 		Now: time.Now(), Began: s.began, Cluster: s.o.Cluster, Version: s.o.Version, Status: s.o.Backend.Status(), Unready: s.unready(),
 		Keys: m.Stats().Keys, DataBytes: m.DataBytes(), Leases: m.LeaseCount(), Watches: watches, Pages: s.o.AdminAddresses, Settings: s.o.Settings, Still: still,
+		HistoryBytes: m.HistoryBytes(), HistoryAge: time.Duration(m.HistoryMillis()) * time.Millisecond,
+		HistoryAdvice:  s.historyAdvice(),
 		ConfigWarnings: s.o.Warnings,
 	}
 }

@@ -85,7 +85,7 @@ func (s *Server) txnTooLarge() *failure {
 func (s *Server) invalidTxn(command *kv.Command) *failure {
 	most := s.txnOperationsMax()
 	var why *kv.TxnError
-	err := command.Txn.Validate(s.entrance.Bounds(), int(most))
+	err := s.entrance.Validate(func(o *kv.Options) error { return command.Txn.Validate(o, int(most)) })
 	switch {
 	case err == nil:
 		if detail := s.entrance.InvalidCommand(command, 0); detail != "" {
@@ -99,7 +99,7 @@ func (s *Server) invalidTxn(command *kv.Command) *failure {
 	case why.At == "":
 		return failInvalid.with(why.Reason, facts{})
 	}
-	return failInvalid.with(why.At+": "+why.Reason, facts{})
+	return failInvalid.with(why.Place()+": "+why.Reason, facts{})
 }
 
 // operationCount counts compares and operations, also those of nested transactions.

@@ -66,7 +66,7 @@ func TestTransactionsThatAreRefused(t *testing.T) {
 		{&kvpb.TxnRequest{Transaction: many}, "TXN_TOO_LARGE", "more than 4096"},
 		{&kvpb.TxnRequest{Transaction: deep}, "TXN_TOO_LARGE", "more than 4096"},
 		{&kvpb.TxnRequest{Transaction: transaction(t, "then put a 1; put a 2")}, "INVALID", `key "a" is written by two operations`},
-		{&kvpb.TxnRequest{Transaction: &kvpb.Transaction{Success: []*kvpb.TxnOperation{{}}}}, "INVALID", "Then[0].Kind: unknown kind of operation"},
+		{&kvpb.TxnRequest{Transaction: &kvpb.Transaction{Success: []*kvpb.TxnOperation{{}}}}, "INVALID", "success[0].kind: unknown kind of operation"},
 		{&kvpb.TxnRequest{Transaction: &kvpb.Transaction{Compares: []*kvpb.Compare{{Key: []byte("a"), Target: 256}}}}, "INVALID", "unknown target"},
 		{&kvpb.TxnRequest{Transaction: transaction(t, "then put a 1"), Session: 1}, "INVALID", ""},
 		{&kvpb.TxnRequest{Transaction: transaction(t, "then put a 1"), Session: 9, Sequence: 1}, "SESSION_EXPIRED", ""},

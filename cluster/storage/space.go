@@ -4,6 +4,8 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"math"
+	"path"
 	"syscall"
 )
 
@@ -45,6 +47,26 @@ func (s *Store) CheckSpace() (low bool, err error) {
 		s.space.look(free)
 	}
 	return s.space.low, err
+}
+
+// Capacity is how much disk the store can use: what is free, and what its log and snapshots take.
+// It is math.MaxInt64 if the free disk can't be read.
+func (s *Store) Capacity() int64 {
+	bytes, err := s.fs.FreeBytes(s.dir)
+	if err != nil {
+		return math.MaxInt64
+	}
+	for _, dir := range []string{path.Join(s.dir, logDir), path.Join(s.dir, snapshotDir)} {
+		names, _ := s.fs.List(dir) // Recover reports what can't be read
+		for _, name := range names {
+			if f, err := s.fs.Open(path.Join(dir, name)); err == nil {
+				size, _ := f.Size()
+				bytes += size
+				f.Close()
+			}
+		}
+	}
+	return bytes
 }
 
 // snapshotGainPart: while space is low, a snapshot has to free more than one part in snapshotGainPart of what it takes, so that a disk

@@ -55,6 +55,8 @@ type Hello struct {
 
 	HTTP, GRPC string // where the speaker takes clients' connections, host:port; empty from earlier releases
 	Etcd       string // the same for etcd's clients; its host may be unspecified
+
+	MemoryBytes uint64 // the speaker's budget for data plus history; 0 from earlier releases
 }
 
 // Met is a founding node with the instance that was recorded for it.
@@ -87,7 +89,7 @@ func appendHello(dst []byte, h *Hello) []byte {
 		dst = append(dst, m.Instance[:]...)
 	}
 	dst = wire.AppendBytes(wire.AppendBytes(dst, h.HTTP), h.GRPC)
-	return wire.AppendBytes(dst, h.Etcd)
+	return binary.AppendUvarint(wire.AppendBytes(dst, h.Etcd), h.MemoryBytes)
 }
 
 // decodeHello reads the version first and nothing else of another version.
@@ -115,6 +117,9 @@ func decodeHello(b []byte) (Hello, error) {
 	}
 	if len(c.Rest()) > 0 {
 		h.Etcd = string(c.Bytes())
+	}
+	if len(c.Rest()) > 0 {
+		h.MemoryBytes = c.Number()
 	}
 	if c.Failed() { // what a later release adds behind is not for this one
 		return Hello{}, &ProtocolError{Text: "the handshake's first frame can't be understood"}

@@ -131,7 +131,7 @@ func (h *Hub) Subscribe(id uint64, r Request) error {
 	if len(h.list) >= h.options.WatchersMax {
 		return ErrFull
 	}
-	o := h.machine.Options()
+	o := h.machine.Bounds()
 	if err := (&kv.Range{Key: r.Key, End: r.End}).Validate(&o); err != nil {
 		return err
 	}

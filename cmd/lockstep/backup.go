@@ -17,6 +17,7 @@ import (
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/config"
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/exit"
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/serve"
+	"github.com/lockstepdb/lockstep/kv"
 	"github.com/spf13/cobra"
 )
 
@@ -199,7 +200,8 @@ type restored struct {
 	DataBytes int64  `json:"data_bytes"`
 	Revision  uint64 `json:"revision"`
 	Index     uint64 `json:"index"`
-	// LongestKey is in bytes: kv.key-bytes-max of the new cluster must not be lower.
+	// LongestKey is in bytes: kv.key-bytes-max of the new cluster must not be lower, unless the
+	// backup has version 4.
 	LongestKey int `json:"longest_key"`
 }
 
@@ -212,7 +214,7 @@ func printContent(c *cobra.Command, file string, e config.Effective, content hos
 		return printJSON(c, r)
 	}
 	text := fmt.Sprintf("%s is complete: keys %d, sessions %d, revision %d\n", file, r.Keys, r.Sessions, r.Revision)
-	if most := e.Config.KV.KeyBytesMax; check && r.LongestKey > most {
+	if most := e.Config.KV.KeyBytesMax; check && r.LongestKey > most && content.Version < kv.LongKeysVersion {
 		text += fmt.Sprintf("Its longest key has %d bytes, and kv.key-bytes-max is %d: raise it before you restore.\n", r.LongestKey, most)
 	}
 	if !check {

@@ -19,6 +19,7 @@ import (
 	"github.com/lockstepdb/lockstep/bench/echo"
 	"github.com/lockstepdb/lockstep/bench/load"
 	"github.com/lockstepdb/lockstep/bench/workload"
+	"github.com/lockstepdb/lockstep/cluster/host"
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/bench"
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/exit"
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/quote"
@@ -334,7 +335,7 @@ or with a known delay to test a load generator. SIGTERM stops it.`,
 			}
 			ctx, stop := signal.NotifyContext(c.Context(), os.Interrupt, syscall.SIGTERM)
 			defer stop()
-			go serve.PaceCollector(ctx) // a ceiling has to have what a node has
+			go serve.PaceCollector(ctx, host.Default()) // a ceiling has to have what a node has
 			return exit.Wrap(exit.Usage, "", echo.Serve(ctx, words[0], l, valueBytes, pace))
 		},
 	}

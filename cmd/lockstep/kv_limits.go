@@ -15,7 +15,7 @@ import (
 
 func newKVLimits() *cobra.Command {
 	var (
-		historyBytes                       host.Size
+		historyBytes, spareBytes           host.Size
 		historyTime, requestAge, leaseTime time.Duration
 		operations, requestKeys, leases    uint64
 	)
@@ -24,18 +24,25 @@ func newKVLimits() *cobra.Command {
 		Short: "Show the limits that all nodes share, or change them",
 		Args:  args(0, 0),
 		Long: `Show the limits on history, transactions, request keys and leases, which are part of the store's state. Each flag changes one of
-them, on all nodes at once. The settings of the same names in the configuration count only until the cluster's first transaction.`,
-		Example: "  lockstep kv limits\n  lockstep kv limits --history-time 1h --history-bytes 256MiB",
+them, on all nodes at once. The settings of the same names in the configuration count only until the cluster has limits.
+
+The history keeps the newest --history-bytes whatever their age. Beyond that, writes stay for --history-time, in memory
+that the data leaves unused, up to --history-spare-bytes. If that is 0, the history ends at --history-bytes or at
+--history-time, whichever comes first. Changing one of these two without passing --history-spare-bytes sets it to 0.`,
+		Example: `  lockstep kv limits
+  lockstep kv limits --history-time 1h --history-spare-bytes 2GiB
+  lockstep kv limits --history-time 1h --history-bytes 256MiB`,
 		RunE: func(c *cobra.Command, _ []string) error {
 			change, changes := &kvpb.Limits{}, false
 			for name, set := range map[string]func(){
-				"history-bytes":      func() { change.HistoryBytes = new(uint64(historyBytes)) },
-				"history-time":       func() { change.HistoryMillis = new(uint64(historyTime.Milliseconds())) },
-				"txn-operations-max": func() { change.TxnOperations = &operations },
-				"request-keys-max":   func() { change.RequestKeys = &requestKeys },
-				"request-key-time":   func() { change.RequestKeyMillis = new(uint64(requestAge.Milliseconds())) },
-				"leases-max":         func() { change.Leases = &leases },
-				"lease-time-min":     func() { change.LeaseMillisMin = new(uint64(leaseTime.Milliseconds())) },
+				"history-bytes":       func() { change.HistoryBytes = new(uint64(historyBytes)) },
+				"history-time":        func() { change.HistoryMillis = new(uint64(historyTime.Milliseconds())) },
+				"history-spare-bytes": func() { change.HistorySpareBytes = new(uint64(spareBytes)) },
+				"txn-operations-max":  func() { change.TxnOperations = &operations },
+				"request-keys-max":    func() { change.RequestKeys = &requestKeys },
+				"request-key-time":    func() { change.RequestKeyMillis = new(uint64(requestAge.Milliseconds())) },
+				"leases-max":          func() { change.Leases = &leases },
+				"lease-time-min":      func() { change.LeaseMillisMin = new(uint64(leaseTime.Milliseconds())) },
 			} {
 				if c.Flags().Changed(name) {
 					set()
@@ -61,8 +68,9 @@ them, on all nodes at once. The settings of the same names in the configuration 
 		},
 	}
 	f := c.Flags()
-	f.TextVar(&historyBytes, "history-bytes", host.Size(0), "keep at most this `size` of the latest writes readable at older revisions")
+	f.TextVar(&historyBytes, "history-bytes", host.Size(0), "keep this `size` of the latest writes readable at older revisions")
 	f.DurationVar(&historyTime, "history-time", 0, "keep them readable for this long")
+	f.TextVar(&spareBytes, "history-spare-bytes", host.Size(0), "let the history grow to this `size` in unused memory; needs version 4 of the data")
 	f.Uint64Var(&operations, "txn-operations-max", 0, "allow this many compares and operations in one transaction")
 	f.Uint64Var(&requestKeys, "request-keys-max", 0, "remember at most this many request keys at a time")
 	f.DurationVar(&requestAge, "request-key-time", 0, "remember each for this long")
@@ -73,10 +81,11 @@ them, on all nodes at once. The settings of the same names in the configuration 
 }
 
 func printLimits(w io.Writer, l *kvpb.Limits) error {
-	t := tabwriter.NewWriter(w, 0, 0, 2, ' ', 0)
+	t := tabwriter.NewWriter(w, 0, 0, 1, ' ', 0)
 	millis := func(n uint64) time.Duration { return time.Duration(n) * time.Millisecond }
 	fmt.Fprintf(t, "history-bytes\t%v\nhistory-time\t%v\n", host.Size(l.GetHistoryBytes()), millis(l.GetHistoryMillis()))
 	fmt.Fprintf(t, "txn-operations-max\t%d\nrequest-keys-max\t%d\nrequest-key-time\t%v\n", l.GetTxnOperations(), l.GetRequestKeys(), millis(l.GetRequestKeyMillis()))
 	fmt.Fprintf(t, "leases-max\t%d\nlease-time-min\t%v\n", l.GetLeases(), millis(l.GetLeaseMillisMin()))
+	fmt.Fprintf(t, "history-spare-bytes\t%v\n", host.Size(l.GetHistorySpareBytes()))
 	return t.Flush()
 }

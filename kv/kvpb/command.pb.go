@@ -40,6 +40,8 @@ const (
 	CommandKind_COMMAND_KIND_GRANT_LEASE  CommandKind = 9
 	CommandKind_COMMAND_KIND_KEEP_ALIVE   CommandKind = 10
 	CommandKind_COMMAND_KIND_REVOKE_LEASE CommandKind = 11
+	// From version 4:
+	CommandKind_COMMAND_KIND_SET_MEMORY CommandKind = 12
 )
 
 // Enum value maps for CommandKind.
@@ -57,6 +59,7 @@ var (
 		9:  "COMMAND_KIND_GRANT_LEASE",
 		10: "COMMAND_KIND_KEEP_ALIVE",
 		11: "COMMAND_KIND_REVOKE_LEASE",
+		12: "COMMAND_KIND_SET_MEMORY",
 	}
 	CommandKind_value = map[string]int32{
 		"COMMAND_KIND_UNSPECIFIED":   0,
@@ -71,6 +74,7 @@ var (
 		"COMMAND_KIND_GRANT_LEASE":   9,
 		"COMMAND_KIND_KEEP_ALIVE":    10,
 		"COMMAND_KIND_REVOKE_LEASE":  11,
+		"COMMAND_KIND_SET_MEMORY":    12,
 	}
 )
 
@@ -371,7 +375,7 @@ type Command struct {
 	Txn        *CommandTxn `protobuf:"bytes,11,opt,name=txn,proto3" json:"txn,omitempty"`
 	// Of COMPACT: the oldest revision that stays readable.
 	Revision uint64 `protobuf:"varint,12,opt,name=revision,proto3" json:"revision,omitempty"`
-	// Of UPGRADE and SET_LIMITS.
+	// Of UPGRADE, SET_LIMITS and SET_MEMORY.
 	Limits *CommandLimits `protobuf:"bytes,13,opt,name=limits,proto3" json:"limits,omitempty"`
 	// From version 3:
 	Lease *CommandLease `protobuf:"bytes,14,opt,name=lease,proto3" json:"lease,omitempty"`
@@ -887,8 +891,11 @@ type CommandLimits struct {
 	Leases         uint64 `protobuf:"varint,6,opt,name=leases,proto3" json:"leases,omitempty"`
 	LeaseMillisMin uint64 `protobuf:"varint,7,opt,name=lease_millis_min,json=leaseMillisMin,proto3" json:"lease_millis_min,omitempty"`
 	ValueBytes     uint64 `protobuf:"varint,8,opt,name=value_bytes,json=valueBytes,proto3" json:"value_bytes,omitempty"`
-	unknownFields  protoimpl.UnknownFields
-	sizeCache      protoimpl.SizeCache
+	// From version 4:
+	HistorySpareBytes uint64 `protobuf:"varint,9,opt,name=history_spare_bytes,json=historySpareBytes,proto3" json:"history_spare_bytes,omitempty"`
+	MemoryBytes       uint64 `protobuf:"varint,10,opt,name=memory_bytes,json=memoryBytes,proto3" json:"memory_bytes,omitempty"`
+	unknownFields     protoimpl.UnknownFields
+	sizeCache         protoimpl.SizeCache
 }
 
 func (x *CommandLimits) Reset() {
@@ -977,6 +984,20 @@ func (x *CommandLimits) GetValueBytes() uint64 {
 	return 0
 }
 
+func (x *CommandLimits) GetHistorySpareBytes() uint64 {
+	if x != nil {
+		return x.HistorySpareBytes
+	}
+	return 0
+}
+
+func (x *CommandLimits) GetMemoryBytes() uint64 {
+	if x != nil {
+		return x.MemoryBytes
+	}
+	return 0
+}
+
 var File_lockstep_kv_kvpb_command_proto protoreflect.FileDescriptor
 
 const file_lockstep_kv_kvpb_command_proto_rawDesc = "" +
@@ -1042,7 +1063,7 @@ const file_lockstep_kv_kvpb_command_proto_rawDesc = "" +
 	"\n" +
 	"count_only\x18\v \x01(\bR\tcountOnly\x12,\n" +
 	"\x03txn\x18\f \x01(\v2\x1a.lockstep.kv.v1.CommandTxnR\x03txn\x122\n" +
-	"\x05lease\x18\r \x01(\v2\x1c.lockstep.kv.v1.CommandLeaseR\x05lease\"\xb6\x02\n" +
+	"\x05lease\x18\r \x01(\v2\x1c.lockstep.kv.v1.CommandLeaseR\x05lease\"\x89\x03\n" +
 	"\rCommandLimits\x12#\n" +
 	"\rhistory_bytes\x18\x01 \x01(\x04R\fhistoryBytes\x12%\n" +
 	"\x0ehistory_millis\x18\x02 \x01(\x04R\rhistoryMillis\x12%\n" +
@@ -1052,7 +1073,10 @@ const file_lockstep_kv_kvpb_command_proto_rawDesc = "" +
 	"\x06leases\x18\x06 \x01(\x04R\x06leases\x12(\n" +
 	"\x10lease_millis_min\x18\a \x01(\x04R\x0eleaseMillisMin\x12\x1f\n" +
 	"\vvalue_bytes\x18\b \x01(\x04R\n" +
-	"valueBytes*\xe2\x02\n" +
+	"valueBytes\x12.\n" +
+	"\x13history_spare_bytes\x18\t \x01(\x04R\x11historySpareBytes\x12!\n" +
+	"\fmemory_bytes\x18\n" +
+	" \x01(\x04R\vmemoryBytes*\xff\x02\n" +
 	"\vCommandKind\x12\x1c\n" +
 	"\x18COMMAND_KIND_UNSPECIFIED\x10\x00\x12\x14\n" +
 	"\x10COMMAND_KIND_PUT\x10\x01\x12\x17\n" +
@@ -1066,7 +1090,8 @@ const file_lockstep_kv_kvpb_command_proto_rawDesc = "" +
 	"\x18COMMAND_KIND_GRANT_LEASE\x10\t\x12\x1b\n" +
 	"\x17COMMAND_KIND_KEEP_ALIVE\x10\n" +
 	"\x12\x1d\n" +
-	"\x19COMMAND_KIND_REVOKE_LEASE\x10\v*\xd3\x01\n" +
+	"\x19COMMAND_KIND_REVOKE_LEASE\x10\v\x12\x1b\n" +
+	"\x17COMMAND_KIND_SET_MEMORY\x10\f*\xd3\x01\n" +
 	"\x14CommandCompareTarget\x12\"\n" +
 	"\x1eCOMMAND_COMPARE_TARGET_VERSION\x10\x00\x12*\n" +
 	"&COMMAND_COMPARE_TARGET_CREATE_REVISION\x10\x01\x12'\n" +

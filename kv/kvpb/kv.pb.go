@@ -1825,8 +1825,12 @@ type Limits struct {
 	// How many leases there may be, and the shortest TTL of one.
 	Leases         *uint64 `protobuf:"varint,6,opt,name=leases,proto3,oneof" json:"leases,omitempty"`
 	LeaseMillisMin *uint64 `protobuf:"varint,7,opt,name=lease_millis_min,json=leaseMillisMin,proto3,oneof" json:"lease_millis_min,omitempty"`
-	unknownFields  protoimpl.UnknownFields
-	sizeCache      protoimpl.SizeCache
+	// Unless it is 0, the newest history_bytes never end by age, and the history grows up to this
+	// size in memory that the data leaves unused. A change of history_bytes or history_millis that
+	// does not name it sets it to 0. Any other value switches the cluster to version 4.
+	HistorySpareBytes *uint64 `protobuf:"varint,8,opt,name=history_spare_bytes,json=historySpareBytes,proto3,oneof" json:"history_spare_bytes,omitempty"`
+	unknownFields     protoimpl.UnknownFields
+	sizeCache         protoimpl.SizeCache
 }
 
 func (x *Limits) Reset() {
@@ -1904,6 +1908,13 @@ func (x *Limits) GetLeases() uint64 {
 func (x *Limits) GetLeaseMillisMin() uint64 {
 	if x != nil && x.LeaseMillisMin != nil {
 		return *x.LeaseMillisMin
+	}
+	return 0
+}
+
+func (x *Limits) GetHistorySpareBytes() uint64 {
+	if x != nil && x.HistorySpareBytes != nil {
+		return *x.HistorySpareBytes
 	}
 	return 0
 }
@@ -3937,7 +3948,16 @@ type StatusResponse struct {
 	// On this node.
 	Watchers uint64 `protobuf:"varint,21,opt,name=watchers,proto3" json:"watchers,omitempty"`
 	// What an operator should change about this node, as text for people.
-	Warnings      []string `protobuf:"bytes,22,rep,name=warnings,proto3" json:"warnings,omitempty"`
+	Warnings []string `protobuf:"bytes,22,rep,name=warnings,proto3" json:"warnings,omitempty"`
+	// Of the replicated data.
+	DataVersion uint64 `protobuf:"varint,23,opt,name=data_version,json=dataVersion,proto3" json:"data_version,omitempty"`
+	// The size of the history, the size at which it ends now, and the age of its oldest write. Age
+	// is log time, which stands still in a cluster without writes, leases and request keys.
+	HistoryBytes    uint64 `protobuf:"varint,24,opt,name=history_bytes,json=historyBytes,proto3" json:"history_bytes,omitempty"`
+	HistoryBytesMax uint64 `protobuf:"varint,25,opt,name=history_bytes_max,json=historyBytesMax,proto3" json:"history_bytes_max,omitempty"`
+	HistoryMillis   uint64 `protobuf:"varint,26,opt,name=history_millis,json=historyMillis,proto3" json:"history_millis,omitempty"`
+	// How the cluster gets the history's default limits, if it has others.
+	HistoryAdvice string `protobuf:"bytes,27,opt,name=history_advice,json=historyAdvice,proto3" json:"history_advice,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -4124,6 +4144,41 @@ func (x *StatusResponse) GetWarnings() []string {
 		return x.Warnings
 	}
 	return nil
+}
+
+func (x *StatusResponse) GetDataVersion() uint64 {
+	if x != nil {
+		return x.DataVersion
+	}
+	return 0
+}
+
+func (x *StatusResponse) GetHistoryBytes() uint64 {
+	if x != nil {
+		return x.HistoryBytes
+	}
+	return 0
+}
+
+func (x *StatusResponse) GetHistoryBytesMax() uint64 {
+	if x != nil {
+		return x.HistoryBytesMax
+	}
+	return 0
+}
+
+func (x *StatusResponse) GetHistoryMillis() uint64 {
+	if x != nil {
+		return x.HistoryMillis
+	}
+	return 0
+}
+
+func (x *StatusResponse) GetHistoryAdvice() string {
+	if x != nil {
+		return x.HistoryAdvice
+	}
+	return ""
 }
 
 type PeerProgress struct {
@@ -4774,7 +4829,7 @@ const file_lockstep_kv_kvpb_kv_proto_rawDesc = "" +
 	"\brevision\x18\x01 \x01(\x04R\brevision\"V\n" +
 	"\x0fCompactResponse\x12\x1a\n" +
 	"\brevision\x18\x01 \x01(\x04R\brevision\x12'\n" +
-	"\x0foldest_revision\x18\x02 \x01(\x04R\x0eoldestRevision\"\xb1\x03\n" +
+	"\x0foldest_revision\x18\x02 \x01(\x04R\x0eoldestRevision\"\xfe\x03\n" +
 	"\x06Limits\x12(\n" +
 	"\rhistory_bytes\x18\x01 \x01(\x04H\x00R\fhistoryBytes\x88\x01\x01\x12*\n" +
 	"\x0ehistory_millis\x18\x02 \x01(\x04H\x01R\rhistoryMillis\x88\x01\x01\x12*\n" +
@@ -4782,14 +4837,16 @@ const file_lockstep_kv_kvpb_kv_proto_rawDesc = "" +
 	"\frequest_keys\x18\x04 \x01(\x04H\x03R\vrequestKeys\x88\x01\x01\x121\n" +
 	"\x12request_key_millis\x18\x05 \x01(\x04H\x04R\x10requestKeyMillis\x88\x01\x01\x12\x1b\n" +
 	"\x06leases\x18\x06 \x01(\x04H\x05R\x06leases\x88\x01\x01\x12-\n" +
-	"\x10lease_millis_min\x18\a \x01(\x04H\x06R\x0eleaseMillisMin\x88\x01\x01B\x10\n" +
+	"\x10lease_millis_min\x18\a \x01(\x04H\x06R\x0eleaseMillisMin\x88\x01\x01\x123\n" +
+	"\x13history_spare_bytes\x18\b \x01(\x04H\aR\x11historySpareBytes\x88\x01\x01B\x10\n" +
 	"\x0e_history_bytesB\x11\n" +
 	"\x0f_history_millisB\x11\n" +
 	"\x0f_txn_operationsB\x0f\n" +
 	"\r_request_keysB\x15\n" +
 	"\x13_request_key_millisB\t\n" +
 	"\a_leasesB\x13\n" +
-	"\x11_lease_millis_min\"?\n" +
+	"\x11_lease_millis_minB\x16\n" +
+	"\x14_history_spare_bytes\"?\n" +
 	"\rLimitsRequest\x12.\n" +
 	"\x06change\x18\x01 \x01(\v2\x16.lockstep.kv.v1.LimitsR\x06change\"\\\n" +
 	"\x0eLimitsResponse\x12\x1a\n" +
@@ -4946,7 +5003,7 @@ const file_lockstep_kv_kvpb_kv_proto_rawDesc = "" +
 	"\x04term\x18\x02 \x01(\x04R\x04term\x12!\n" +
 	"\fgrpc_address\x18\x03 \x01(\tR\vgrpcAddress\x12!\n" +
 	"\fhttp_address\x18\x04 \x01(\tR\vhttpAddress\"\x0f\n" +
-	"\rStatusRequest\"\x88\x05\n" +
+	"\rStatusRequest\"\xca\x06\n" +
 	"\x0eStatusResponse\x12\x18\n" +
 	"\acluster\x18\x01 \x01(\tR\acluster\x12\x12\n" +
 	"\x04node\x18\x02 \x01(\x04R\x04node\x12\x12\n" +
@@ -4973,7 +5030,12 @@ const file_lockstep_kv_kvpb_kv_proto_rawDesc = "" +
 	"\x05epoch\x18\x13 \x01(\x04R\x05epoch\x12\x16\n" +
 	"\x06leases\x18\x14 \x01(\x04R\x06leases\x12\x1a\n" +
 	"\bwatchers\x18\x15 \x01(\x04R\bwatchers\x12\x1a\n" +
-	"\bwarnings\x18\x16 \x03(\tR\bwarnings\"\xa1\x01\n" +
+	"\bwarnings\x18\x16 \x03(\tR\bwarnings\x12!\n" +
+	"\fdata_version\x18\x17 \x01(\x04R\vdataVersion\x12#\n" +
+	"\rhistory_bytes\x18\x18 \x01(\x04R\fhistoryBytes\x12*\n" +
+	"\x11history_bytes_max\x18\x19 \x01(\x04R\x0fhistoryBytesMax\x12%\n" +
+	"\x0ehistory_millis\x18\x1a \x01(\x04R\rhistoryMillis\x12%\n" +
+	"\x0ehistory_advice\x18\x1b \x01(\tR\rhistoryAdvice\"\xa1\x01\n" +
 	"\fPeerProgress\x12\x12\n" +
 	"\x04node\x18\x01 \x01(\x04R\x04node\x12\x14\n" +
 	"\x05state\x18\x02 \x01(\tR\x05state\x12\x14\n" +

@@ -23,10 +23,10 @@ var nextRelease = sync.OnceValues(func() (string, error) {
 	if err != nil {
 		return "", err
 	}
-	const oldest = `map[bool]uint64{false: 1, true: 4}[os.Getenv("` + farRelease + `") != ""]`
+	const oldest = `map[bool]uint64{false: 1, true: 5}[os.Getenv("` + farRelease + `") != ""]`
 	return bugs.Build(context.Background(), bugs.Bug{Name: "the next release", Edits: []bugs.Edit{
 		{File: "kv/batch.go", Old: "\t\"math/bits\"\n", New: "\t\"math/bits\"\n\t\"os\"\n"},
-		{File: "kv/batch.go", Old: "const BatchVersion = 3\n", New: "const BatchVersion = 4\n"},
+		{File: "kv/batch.go", Old: "const BatchVersion = 4\n", New: "const BatchVersion = 5\n"},
 		{File: "kv/batch.go", Old: "const BatchVersionOldest = 1\n", New: "var BatchVersionOldest = " + oldest + "\n"},
 		{File: "kv/batch.go", Old: "if b.Version < BatchVersionOldest {", New: "if uint64(b.Version) < BatchVersionOldest {"},
 	}}, dir)
@@ -139,7 +139,7 @@ func TestReleasesTooFarApartRefuseEachOther(t *testing.T) {
 	m.run(1, binary)
 	m.run(2, binary)
 	m.run(3, next, far)
-	for id, says := range map[int]string{1: "it applies versions 1 to 3 of the log's commands and node 3 applies version 4", 3: "it applies version 4 of the log's commands and node 1 applies versions 1 to 3"} {
+	for id, says := range map[int]string{1: "it applies versions 1 to 4 of the log's commands and node 3 applies version 5", 3: "it applies version 5 of the log's commands and node 1 applies versions 1 to 4"} {
 		eventually(t, "the refusal is logged", func() bool { return strings.Contains(m.log(id), says) })
 	}
 	m.stop(3)
@@ -151,7 +151,7 @@ func TestReleasesTooFarApartRefuseEachOther(t *testing.T) {
 	m.run(3, next, far)
 	m.nodes[2].Wait()
 	require.Equal(t, 65, m.nodes[2].ProcessState.ExitCode(), m.log(3))
-	require.Contains(t, m.log(3), "batch version 1 is older than this version knows, which is from 4 on: run an earlier release")
+	require.Contains(t, m.log(3), "batch version 1 is older than this version knows, which is from 5 on: run an earlier release")
 	m.put(1, "a", "2")
 	m.has("a", "2", 1, 2)
 }

@@ -22,6 +22,11 @@ type Reading struct {
 	DataBytes int64
 	Leases    int // in the store
 	Watches   int // of this node's clients
+	// HistoryBytes and HistoryAge say what the history holds, and HistoryAdvice how it gets the
+	// default limits, if it has others.
+	HistoryBytes  int64
+	HistoryAge    time.Duration
+	HistoryAdvice string
 	// Pages are the admin addresses of nodes, as host:port, as far as they are known.
 	Pages map[uint64]string
 	// Settings are those in effect. What must stay secret is not among them.
@@ -105,6 +110,7 @@ func (r *Reading) facts() []fact {
 		{"waiting writes, reads", human.Thousands(s.Pending) + ", " + human.Thousands(s.Reads)},
 		{"keys", human.Thousands(r.Keys)},
 		{"data", fmt.Sprintf("%s of %s", size(r.DataBytes), size(s.DataBytesMax))},
+		{"history", fmt.Sprintf("%d min, %s", r.HistoryAge/time.Minute, size(r.HistoryBytes))},
 		{"leases", human.Thousands(r.Leases)},
 		{"watches here", human.Thousands(r.Watches)},
 		{"up for", ago(r.Now.Sub(r.Began))},

@@ -9,15 +9,7 @@ import (
 // derive replaces the zeros that stand for something else, as a node does when it starts, and says by key what they stand for.
 // A limit that the machine does not tell stays zero: the node says so when it starts.
 func derive(c host.Config) (host.Config, map[string]string) {
-	why := map[string]string{}
-	if c.KV.DataBytesMax == 0 {
-		if limit, err := host.DataLimit(); err == nil {
-			c.KV.DataBytesMax, why["kv.data-bytes-max"] = host.Size(limit), "half of the memory limit"
-		}
-	}
-	if limit := host.HistoryLimit(c.KV.HistoryBytes); limit != c.KV.HistoryBytes {
-		c.KV.HistoryBytes, why["kv.history-bytes"] = limit, "a sixteenth of the memory limit"
-	}
+	c, why, _ := c.WithinMemory()
 	if c.Raft.LeaseDrift == 0 {
 		node := cluster.Config{TickNanos: int64(c.Raft.Tick), ElectionTicks: c.Raft.ElectionTicks}.WithDefaults()
 		c.Raft.LeaseDrift, why["raft.lease-drift"] = host.Duration(node.LeaseDriftNanos), "an eighth of the election timeout"

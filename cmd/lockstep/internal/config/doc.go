@@ -14,6 +14,8 @@ var docs = map[string]Doc{
 	"join":     {"join a running cluster as a learner instead of founding one", ""},
 	"insecure": {"allow plain text on other than loopback addresses; with TLS only the admin address uses it", ""},
 
+	"memory-limit": {"memory that this node may use, from which the limits on data, history and the log's tail follow; 0 is that of the machine or cgroup", ""},
+
 	"http-address":  {"where HTTP clients connect", "host:port"},
 	"grpc-address":  {"where gRPC clients connect", "host:port"},
 	"peer-address":  {"where the other nodes connect", "host:port"},
@@ -48,13 +50,14 @@ var docs = map[string]Doc{
 	"storage.snapshots-kept": {"snapshot files kept", ""},
 
 	"kv.shards":                 {"shards of the map, each with its lock", "power of two, %s"},
-	"kv.key-bytes-max":          {"longest key, in bytes; the same on every node", ""},
+	"kv.key-bytes-max":          {"longest key that a put may write, in bytes; with the default, etcd's API may write 65,535 in a new cluster; the same on every node", ""},
 	"kv.value-bytes-max":        {"longest value; the same on every node", ""},
-	"kv.data-bytes-max":         {"total data above which puts are refused; 0 is half of the memory or cgroup limit", ""},
+	"kv.data-bytes-max":         {"total data above which puts are refused; 0 is half of the memory limit", ""},
 	"kv.sessions-max":           {"client sessions; the least recently used is evicted; the same on every node", ""},
 	"kv.session-window":         {"outstanding sequence numbers of a session; the same on every node", ""},
-	"kv.history-bytes":          {"how much of the latest writes stays readable at older revisions; this and the next six count until the cluster first needs them, then `lockstep kv limits` changes them", ""},
-	"kv.history-time":           {"for how long overwritten and deleted values stay readable at older revisions", ""},
+	"kv.history-bytes":          {"how much of the latest writes stays readable at older revisions, whatever their age; this and the next seven count until the cluster first needs them, then `lockstep kv limits` changes them", ""},
+	"kv.history-time":           {"for how long further writes stay readable, in memory that the data leaves unused, up to 2 GiB", ""},
+	"kv.history-fixed":          {"the history ends at history-bytes or at history-time, whichever comes first; setting either of them implies it", ""},
 	"kv.txn-operations-max":     {"compares and operations in one transaction", ""},
 	"kv.request-keys-max":       {"request keys that are remembered at a time; more are refused", ""},
 	"kv.request-key-time":       {"for how long a request key is remembered", ""},

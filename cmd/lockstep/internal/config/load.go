@@ -150,6 +150,7 @@ func merge(layers []layer) (Effective, error) {
 	if err := k.Unmarshal("", &e.Config); err != nil {
 		return Effective{}, fmt.Errorf("merge settings: %w", err)
 	}
+	e.fixHistory()
 	e.nameAsMade()
 	return e, nil
 }

@@ -25,9 +25,9 @@ const (
 
 // PaceCollector keeps the garbage within its bounds until ctx ends, and has Go collect more eagerly near the memory limit. What the environment
 // says (GOGC, GOMEMLIMIT) is left alone.
-func PaceCollector(ctx context.Context) {
-	if limit, err := host.MemoryLimit(); err == nil && os.Getenv("GOMEMLIMIT") == "" {
-		debug.SetMemoryLimit(limit / 10 * 9)
+func PaceCollector(ctx context.Context, c host.Config) {
+	if c, _, _ := c.WithinMemory(); c.MemoryLimit > 0 && os.Getenv("GOMEMLIMIT") == "" {
+		debug.SetMemoryLimit(int64(c.MemoryLimit) / 10 * 9)
 	}
 	if os.Getenv("GOGC") != "" {
 		return

@@ -5,6 +5,7 @@ import (
 	"runtime/debug"
 	"testing"
 
+	"github.com/lockstepdb/lockstep/cluster/host"
 	"github.com/stretchr/testify/require"
 )
 
@@ -22,11 +23,11 @@ func TestTheCollectorIsPaced(t *testing.T) {
 	defer func() { debug.SetGCPercent(percent); debug.SetMemoryLimit(limit) }()
 	once, cancel := context.WithCancel(context.Background())
 	cancel()
-	PaceCollector(once)
+	PaceCollector(once, host.Default())
 	require.Greater(t, debug.SetGCPercent(100), 100, "a small process may leave more garbage than it uses")
 	require.Less(t, debug.SetMemoryLimit(limit), limit)
 
 	t.Setenv("GOGC", "100")
-	PaceCollector(context.Background())
+	PaceCollector(context.Background(), host.Default())
 	require.Equal(t, 100, debug.SetGCPercent(100), "who sets GOGC decides")
 }

@@ -59,7 +59,7 @@ func Run(ctx context.Context, o Options) error {
 	if err != nil {
 		return Classify(err)
 	}
-	go PaceCollector(ctx)
+	go PaceCollector(ctx, o.Config)
 	notify(stateReady, log) // the sockets are bound; whether it can serve is for healthcheck and /readyz
 	defer context.AfterFunc(ctx, func() {
 		stop() // from now on a signal has its default effect

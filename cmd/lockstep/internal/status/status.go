@@ -42,6 +42,13 @@ type NodeStatus struct {
 	// Lag is how many committed entries the node has not applied, by the highest commit index of those that answered.
 	Lag     uint64 `json:"lag_entries"`
 	Version string `json:"version,omitempty"`
+	// DataVersion is that of the replicated data; 0 from a release that does not report it, nor
+	// what its history holds.
+	DataVersion     uint64 `json:"data_version,omitempty"`
+	HistoryBytes    uint64 `json:"history_bytes"`
+	HistoryBytesMax uint64 `json:"history_bytes_max"`
+	HistoryMinutes  uint64 `json:"history_minutes"`
+	HistoryAdvice   string `json:"history_advice,omitempty"`
 	// Warnings say what an operator should change about the node.
 	Warnings []string `json:"warnings,omitempty"`
 }
@@ -145,6 +152,9 @@ func (n *NodeStatus) take(s *kvpb.StatusResponse) {
 	n.Commit, n.Applied, n.Revision = s.GetCommitIndex(), s.GetAppliedIndex(), s.GetRevision()
 	n.Keys, n.Bytes, n.BytesMax, n.Sessions = s.GetKeys(), s.GetDataBytes(), s.GetDataBytesMax(), s.GetSessions()
 	n.Version, n.Warnings = s.GetVersion(), s.GetWarnings()
+	n.DataVersion, n.HistoryAdvice = s.GetDataVersion(), s.GetHistoryAdvice()
+	n.HistoryBytes, n.HistoryBytesMax = s.GetHistoryBytes(), s.GetHistoryBytesMax()
+	n.HistoryMinutes = s.GetHistoryMillis() / 60_000
 }
 
 func (s *Status) summarize() {
@@ -181,19 +191,23 @@ func (s *Status) verdict() error {
 // WriteTable prints the nodes for people.
 func (s Status) WriteTable(w io.Writer) error {
 	t := tabwriter.NewWriter(w, 0, 0, 2, ' ', 0)
-	fmt.Fprintln(t, "NODE\tENDPOINT\tROLE\tREADY\tTERM\tLEADER\tCOMMIT\tAPPLIED\tLAG\tREVISION\tKEYS\tVERSION")
+	fmt.Fprintln(t, "NODE\tENDPOINT\tROLE\tREADY\tTERM\tLEADER\tCOMMIT\tAPPLIED\tLAG\tREVISION\tKEYS\tVERSION\tHISTORY")
 	for _, n := range s.Nodes {
 		if n.Error != "" {
 			fmt.Fprintf(t, "?\t%s\t%s\n", n.Endpoint, n.Error)
 			continue
 		}
-		fmt.Fprintf(t, "%d\t%s\t%s\t%v\t%d\t%d\t%d\t%d\t%d\t%d\t%d\t%s\n", n.Node, n.Endpoint, n.Role, n.Ready, n.Term, n.Leader,
-			n.Commit, n.Applied, n.Lag, n.Revision, n.Keys, n.Version)
+		history := "?"
+		if n.DataVersion > 0 {
+			history = fmt.Sprintf("%dm", n.HistoryMinutes)
+		}
+		fmt.Fprintf(t, "%d\t%s\t%s\t%v\t%d\t%d\t%d\t%d\t%d\t%d\t%d\t%s\t%s\n", n.Node, n.Endpoint, n.Role, n.Ready, n.Term, n.Leader,
+			n.Commit, n.Applied, n.Lag, n.Revision, n.Keys, n.Version, history)
 	}
 	return t.Flush()
 }
 
-// WriteWarnings prints each warning once, with the nodes that report it.
+// WriteWarnings prints each warning once, with the nodes that report it, and advice on the history.
 func (s Status) WriteWarnings(w io.Writer) {
 	nodes := map[string][]string{}
 	for _, n := range s.Nodes {
@@ -203,6 +217,12 @@ func (s Status) WriteWarnings(w io.Writer) {
 	}
 	for _, warning := range slices.Sorted(maps.Keys(nodes)) {
 		fmt.Fprintf(w, "warning: %s: %s\n", strings.Join(nodes[warning], ", "), exit.OneLine(warning))
+	}
+	for _, n := range s.Nodes {
+		if n.HistoryAdvice != "" { // the limits are the cluster's, so one node's advice is enough
+			fmt.Fprintf(w, "note: %s\n", exit.OneLine(n.HistoryAdvice))
+			break
+		}
 	}
 }
 

@@ -39,9 +39,9 @@ type Plan struct {
 	Cluster string
 	Dir     string
 	Nodes   []Node
-	// DataBytesMax of each node; 0 leaves it to the node.
-	DataBytesMax int64
-	TLS          bool
+	// MemoryLimit of each node; 0 leaves it to the node.
+	MemoryLimit int64
+	TLS         bool
 }
 
 // Node is one planned process. Addresses are host:port.
@@ -152,14 +152,17 @@ func (p Plan) serveArgs(n Node) []string {
 		args = append(args, "--peer", config.FormatPeer(host.Peer{Node: other.ID, Peer: other.Peer, HTTP: other.HTTP, GRPC: other.GRPC, Admin: other.Admin, Etcd: other.Etcd}))
 	}
 	args = append(args, p.tlsArgs(n)...)
-	if p.DataBytesMax > 0 {
-		args = append(args, "--kv-data-bytes-max", strconv.FormatInt(p.DataBytesMax, 10))
+	if p.MemoryLimit > 0 {
+		args = append(args, "--memory-limit", strconv.FormatInt(p.MemoryLimit, 10))
 	}
 	return args
 }
 
-// dataLimitName is the setting that a user may give to all nodes.
-const dataLimitName = "LOCKSTEP_KV_DATA_BYTES_MAX"
+// Settings by which a user may say how much memory each node takes.
+const (
+	memoryLimitName = "LOCKSTEP_MEMORY_LIMIT"
+	dataLimitName   = "LOCKSTEP_KV_DATA_BYTES_MAX"
+)
 
 // running is the plan without the nodes that do not run.
 func (p Plan) running() Plan {
@@ -169,11 +172,11 @@ func (p Plan) running() Plan {
 
 // share divides what one node would take for itself among the nodes of this machine, unless the user has said how much each may take.
 func (p Plan) share() Plan {
-	if _, chosen := os.LookupEnv(dataLimitName); chosen {
+	if os.Getenv(memoryLimitName) != "" || os.Getenv(dataLimitName) != "" {
 		return p
 	}
-	if limit, err := host.DataLimit(); err == nil {
-		p.DataBytesMax = limit / int64(len(p.Nodes))
+	if limit, err := host.MemoryLimit(); err == nil {
+		p.MemoryLimit = limit / int64(len(p.Nodes))
 	}
 	return p
 }

@@ -15,15 +15,15 @@ import (
 func TestTheNodesShareTheMemory(t *testing.T) {
 	p, err := newPlan(newMemory(Wish{}), "/data")
 	require.NoError(t, err)
-	require.NotContains(t, p.serveArgs(p.Nodes[0]), "--kv-data-bytes-max")
+	require.NotContains(t, p.serveArgs(p.Nodes[0]), "--memory-limit")
 	limit, err := host.MemoryLimit()
 	require.NoError(t, err)
 	shared := p.share()
-	require.Equal(t, limit/2/3, shared.DataBytesMax)
-	require.Contains(t, shared.serveArgs(p.Nodes[0]), "--kv-data-bytes-max")
+	require.Equal(t, limit/3, shared.MemoryLimit)
+	require.Contains(t, shared.serveArgs(p.Nodes[0]), "--memory-limit")
 
 	t.Setenv(dataLimitName, "1GiB")
-	require.Zero(t, p.share().DataBytesMax, "the user has chosen")
+	require.Zero(t, p.share().MemoryLimit, "the user has chosen")
 }
 
 func TestPlanGivesEachNodeItsPorts(t *testing.T) {

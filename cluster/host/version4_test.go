@@ -1,0 +1,207 @@
+package host
+
+import (
+	"bytes"
+	"io"
+	"net/http"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
+	"google.golang.org/grpc"
+	"google.golang.org/grpc/credentials/insecure"
+
+	"github.com/lockstepdb/lockstep/cluster/client"
+	"github.com/lockstepdb/lockstep/cluster/storage/vfs"
+	"github.com/lockstepdb/lockstep/kv"
+	"github.com/lockstepdb/lockstep/kv/kvpb"
+)
+
+// unfoundedFS hides the record that this release founded the cluster.
+type unfoundedFS struct{ vfs.FS }
+
+func (f unfoundedFS) List(dir string) ([]string, error) {
+	names, err := f.FS.List(dir)
+	return slices.DeleteFunc(names, func(n string) bool { return strings.HasPrefix(n, "FOUNDED") }), err
+}
+
+// upgraded makes the group one that an earlier release founded: it begins with version 1.
+func (g *group) upgraded() *group {
+	for _, m := range g.members {
+		m.deps.FS = unfoundedFS{vfs.OS()}
+	}
+	return g
+}
+
+func (m *member) awaitVersion(version uint64) {
+	m.t.Helper()
+	eventually(m.t, "the state has the version", func() bool { return m.host.Machine().Version() == version })
+}
+
+func (m *member) nativeClient() *client.Client {
+	cl, err := client.New(client.Config{Addresses: []string{m.config.GRPCAddress}})
+	require.NoError(m.t, err)
+	m.t.Cleanup(func() { cl.Close() })
+	return cl
+}
+
+func (m *member) statusResponse(t *testing.T) *kvpb.StatusResponse {
+	c, err := grpc.NewClient(m.config.GRPCAddress, grpc.WithTransportCredentials(insecure.NewCredentials()))
+	require.NoError(t, err)
+	defer c.Close()
+	r, err := kvpb.NewClusterClient(c).Status(t.Context(), &kvpb.StatusRequest{})
+	require.NoError(t, err)
+	return r
+}
+
+func (m *member) request(t *testing.T, method, path, body string) (status int, response string) {
+	q, err := http.NewRequestWithContext(t.Context(), method, "http://"+m.config.HTTPAddress+path, strings.NewReader(body))
+	require.NoError(t, err)
+	r, err := http.DefaultClient.Do(q)
+	require.NoError(t, err)
+	defer r.Body.Close()
+	text, err := io.ReadAll(r.Body)
+	require.NoError(t, err)
+	return r.StatusCode, string(text)
+}
+
+func TestANewClusterHasVersion4AndTheBudgetOfItsSmallestMember(t *testing.T) {
+	g := newGroup(t, 3, func(c *Config) { c.MemoryLimit = Size(1+c.Node) * 128 << 20 }).start()
+	want := kv.FoundingLimits()
+	for _, m := range g.members {
+		m.awaitVersion(4)
+		got := m.host.Machine().Limits()
+		want.HistoryBytes, want.MemoryBytes = got.HistoryBytes, 144<<20 // the first is the leader's
+		require.Equal(t, want, got)
+		require.Empty(t, m.statusResponse(t).HistoryAdvice)
+	}
+	small := g.members[0]
+	small.stop()
+	small.config.MemoryLimit = 1 << 30
+	small.start()
+	eventually(t, "node 2 is the smallest", func() bool { return small.host.Machine().Limits().MemoryBytes == 216<<20 })
+}
+
+func TestTheSwitchOfANewClusterSurvivesACrash(t *testing.T) {
+	g := newGroup(t, 1, nil).upgraded().start() // as if it had crashed before the switch
+	m := g.leader()
+	m.mustPut("k", "v")
+	m.kill()
+	m.deps.FS = nil
+	m.start()
+	m.awaitVersion(4)
+}
+
+func TestAnUpgradedClusterSwitchesByTheCommandInItsStatus(t *testing.T) {
+	g := newGroup(t, 1, nil).upgraded().withEtcd().start()
+	m := g.leader()
+	long := &pb.PutRequest{Key: bytes.Repeat([]byte("k"), 1025)}
+	_, err := m.etcd().Put(t.Context(), long)
+	require.ErrorContains(t, err, "longer than 1024 bytes (kv.key-bytes-max)")
+	status, _ := m.request(t, "PUT", "/limits", `{"history_millis":60000,"history_spare_bytes":0}`)
+	require.Equal(t, 200, status)
+	r := m.statusResponse(t)
+	require.EqualValues(t, 3, r.DataVersion)
+	require.Contains(t, r.HistoryAdvice, "lockstep kv limits --history-time 15m --history-spare-bytes 2GiB")
+
+	restored := newGroup(t, 1, nil)
+	_, err = restored.members[0].restore(m.save())
+	require.NoError(t, err)
+	restored.start().leader().mustPut("k", "v")
+	require.EqualValues(t, 3, restored.leader().host.Machine().Version(), "restoring is the way back")
+
+	status, _ = m.request(t, "PUT", "/limits", `{"history_millis":900000,"history_spare_bytes":2147483648}`)
+	require.Equal(t, 200, status)
+	r = m.statusResponse(t)
+	require.EqualValues(t, 4, r.DataVersion)
+	require.Empty(t, r.HistoryAdvice)
+	require.Greater(t, r.HistoryBytesMax, m.host.Machine().Limits().HistoryBytes)
+	_, err = m.etcd().Put(t.Context(), long)
+	require.NoError(t, err)
+
+	_, limits := m.request(t, "PUT", "/limits", `{"history_millis":1000}`)
+	require.Contains(t, limits, `"history_spare_bytes":0`, "an older program gets the time that it sets")
+}
+
+// A kube-apiserver compacts every 5 minutes, to the revision of its turn before.
+func TestTheDefaultHistoryLastsUntilTheAPIServerCompacts(t *testing.T) {
+	g := newGroup(t, 1, func(c *Config) { c.MemoryLimit = 512 << 20 }).withEtcd().start()
+	c, ctx := g.leader().etcd(), t.Context()
+	idle, err := c.Put(ctx, &pb.PutRequest{Key: []byte("idle")})
+	require.NoError(t, err)
+	for range 40 { // a fixed history would hold 32 MiB
+		_, err = c.Put(ctx, &pb.PutRequest{Key: []byte("busy"), Value: make([]byte, 1<<20)})
+		require.NoError(t, err)
+	}
+	_, err = c.Range(ctx, &pb.RangeRequest{Key: []byte("idle"), Revision: idle.Header.Revision})
+	require.NoError(t, err)
+	_, err = c.Compact(ctx, &pb.CompactionRequest{Revision: idle.Header.Revision})
+	require.NoError(t, err)
+}
+
+func TestTheLongestKeyOfEtcdWorksEverywhere(t *testing.T) {
+	g := newGroup(t, 3, nil).withEtcd().start()
+	m, ctx := g.follower(), t.Context()
+	c, cl := m.etcd(), m.nativeClient()
+	keys := [3][]byte{}
+	lease, err := c.LeaseGrant(ctx, &pb.LeaseGrantRequest{TTL: 3600})
+	require.NoError(t, err)
+	for i := range keys {
+		keys[i] = bytes.Repeat([]byte{'a' + byte(i)}, kv.KeyBytesLimit)
+		put := &pb.RequestOp_RequestPut{RequestPut: &pb.PutRequest{Key: keys[i], Value: []byte("v"), Lease: lease.ID}}
+		r, err := c.Txn(ctx, &pb.TxnRequest{Success: []*pb.RequestOp{{Request: put}},
+			Compare: []*pb.Compare{{Key: keys[i], Target: pb.Compare_CREATE}}})
+		require.NoError(t, err)
+		require.True(t, r.Succeeded)
+	}
+	_, err = c.Put(ctx, &pb.PutRequest{Key: append(keys[0], 'a')})
+	require.ErrorContains(t, err, "longer than 65535 bytes")
+
+	page, err := c.Range(ctx, &pb.RangeRequest{Key: append(keys[0], 0), RangeEnd: append(keys[1], 0)})
+	require.NoError(t, err)
+	require.Equal(t, keys[1], page.Kvs[0].Key)
+	read, err := c.Txn(ctx, &pb.TxnRequest{Compare: []*pb.Compare{{Key: keys[0], Result: pb.Compare_GREATER}}})
+	require.NoError(t, err)
+	require.True(t, read.Succeeded)
+	require.Equal(t, keys[0], c.watchFrom(t, &pb.WatchCreateRequest{Key: keys[0], StartRevision: 1}).Events[0].Kv.Key)
+	attached, err := c.LeaseTimeToLive(ctx, &pb.LeaseTimeToLiveRequest{ID: lease.ID, Keys: true})
+	require.NoError(t, err)
+	require.Equal(t, keys[:], attached.Keys)
+
+	restored := newGroup(t, 1, nil)
+	_, err = restored.members[0].restore(m.save())
+	require.NoError(t, err)
+	item, err := restored.start().leader().nativeClient().Get(ctx, keys[2])
+	require.NoError(t, err)
+	require.Equal(t, "v", string(item.Value))
+
+	// The other APIs read and delete such keys, and put none.
+	_, err = cl.Put(ctx, keys[0], nil)
+	require.ErrorContains(t, err, "longer than 1024 bytes (kv.key-bytes-max)")
+	_, err = cl.Delete(ctx, keys[0])
+	require.NoError(t, err)
+	for _, step := range []struct {
+		method, path, body string
+		status             int
+	}{
+		{"GET", "/v1/" + string(keys[1]), "", 200},
+		{"PUT", "/v1/" + string(keys[1]), "w", 414},
+		{"DELETE", "/v1/" + string(keys[1]), "", 204},
+		{"POST", "/txn", "then put " + string(keys[2]) + " w", 400},
+		{"POST", "/txn", "then get " + string(keys[2]) + "; delete " + string(keys[2]), 200},
+	} {
+		status, response := m.request(t, step.method, step.path, step.body)
+		require.Equal(t, step.status, status, "%s %.10s: %.300s", step.method, step.path, response)
+	}
+	page, err = c.Range(ctx, &pb.RangeRequest{Key: []byte{0}, RangeEnd: []byte{0}})
+	require.NoError(t, err)
+	require.Zero(t, page.Count)
+}
+
+func TestEtcdKeepsAChosenLimitOnKeys(t *testing.T) {
+	m := newGroup(t, 1, func(c *Config) { c.KV.KeyBytesMax = 100 }).withEtcd().start().leader()
+	_, err := m.etcd().Put(t.Context(), &pb.PutRequest{Key: make([]byte, 101)})
+	require.ErrorContains(t, err, "longer than 100 bytes (kv.key-bytes-max)")
+}
