@@ -70,6 +70,9 @@ func (p *process) turnsAway(q *process) bool {
 func (p *process) greet(peer uint64) {
 	if life := p.w.process(peer).life; p.greeted[peer-1] != life {
 		p.greeted[peer-1] = life
+		if bytes := p.w.process(peer).memoryBytes(); bytes > 0 {
+			p.give(cluster.Event{Kind: cluster.EventMemberMemory, Peer: peer, Index: bytes})
+		}
 		p.give(cluster.Event{Kind: cluster.EventMemberVersion, Peer: peer, Index: kv.BatchVersion})
 	}
 }

@@ -83,6 +83,10 @@ const (
 	probeGetDuringDelete
 	probePastRead
 	probeCompacted
+	probeHistoryOutlived
+	probeHistoryYielded
+	probeNewestKept
+	probeBudgetChanged
 	// Of watches.
 	probeWatchResumed
 	probeWatchCompacted
@@ -213,6 +217,10 @@ var probes = [probeCount]Probe{
 	probeStaleOld:               {Name: "stale read observed old state", Title: "a read that may be stale was"},
 	probePastRead:               {Name: "older revision read", Title: "keys were read as they had been before later writes"},
 	probeCompacted:              {Name: "compacted revision refused", Title: "a client asked for a revision that was given up"},
+	probeHistoryOutlived:        {Name: "history kept beyond its age", Title: "old writes stayed, since the history was small"},
+	probeHistoryYielded:         {Name: "history ended for memory", Title: "writes left the history for the budget of the smallest member"},
+	probeNewestKept:             {Name: "newest revision kept", Title: "the floor stopped below the newest revision"},
+	probeBudgetChanged:          {Name: "budget of memory changed", Title: "another member became the smallest, or one restarted with other memory"},
 	probeWatchResumed:           {Name: "watch resumed", Title: "a stream broke, and its client went on with another one"},
 	probeWatchCompacted:         {Name: "watch compacted", Title: "a watcher came too late for what it wanted"},
 	probeWatchBelowFloor:        {Name: "watch below the floor", Title: "a watch of an unchanged key began below the floor of the history"},

@@ -281,7 +281,13 @@ func (p *process) cannotStart(err error) {
 func (p *process) config(epoch uint64) cluster.Config {
 	c := configOf(&p.w.plan.Node)
 	c.ID, c.Epoch, c.Machine, c.Logger = p.number, epoch, p.w.machineOptions(), raftLog{p}
+	c.MemoryBytes = p.memoryBytes()
 	return c
+}
+
+// memoryBytes is the process's budget for data plus history, which differs by node and by start.
+func (p *process) memoryBytes() uint64 {
+	return uint64(p.w.plan.Node.MemoryBytes) * (1 + (p.number+p.life)%3)
 }
 
 // configOf is what all nodes have in common.
@@ -290,8 +296,9 @@ func configOf(o *plan.Node) cluster.Config {
 	limits.HistoryBytes = cmp.Or(uint64(o.HistoryBytes), limits.HistoryBytes)
 	limits.HistoryMillis = cmp.Or(uint64(o.HistoryTime/1e6), limits.HistoryMillis)
 	limits.RequestKeys = cmp.Or(uint64(o.RequestKeys), limits.RequestKeys)
+	limits.HistorySpareBytes = uint64(o.HistorySpareBytes)
 	return cluster.Config{
-		Limits:    limits,
+		Limits: limits, FoundingVersion: uint64(o.FoundingVersion),
 		TickNanos: int64(o.Tick), ElectionTicks: o.ElectionTicks, HeartbeatTicks: o.HeartbeatTicks,
 		RequestTicks: o.RequestTicks, EntryBytesMax: o.EntryBytes, EntryCommandsMax: o.EntryCommands, MessageBytesMax: uint64(o.MessageBytes),
 		InflightMax: o.Inflight, InflightBytesMax: uint64(o.InflightBytes), ApplyBytesMax: uint64(o.ApplyBytes), AppendsInflightMax: o.AppendsInflight,

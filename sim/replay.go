@@ -125,7 +125,7 @@ func (r *replay) apply(b *kv.Batch) (wrong string) {
 		switch {
 		case broken != "":
 			wrong = broken
-		case len(f.results)+f.refused > f.given && c.Kind != kv.Upgrade: // which a node proposes itself
+		case len(f.results)+f.refused > f.given && c.Kind != kv.Upgrade && b.ID.Node != 0: // which a node proposes itself
 			wrong = fmt.Sprintf("n%d was given %s %s %d times, refused it %d times, and it is in the log %d times", f.name.node, verb(c.Kind), c.Key, f.given, f.refused, len(f.results))
 		}
 	}
@@ -138,7 +138,8 @@ func (r *replay) apply(b *kv.Batch) (wrong string) {
 func verb(k kv.CommandKind) string {
 	return [...]string{kv.Put: "a put of", kv.Delete: "a delete of", kv.OpenSession: "the opening of a session", kv.CloseSession: "the closing of a session",
 		kv.Transaction: "a transaction", kv.Compact: "a compaction", kv.Upgrade: "an upgrade", kv.SetLimits: "a change of the limits",
-		kv.GrantLease: "a grant of a lease", kv.KeepAlive: "a keep-alive of a lease", kv.RevokeLease: "a revocation of a lease"}[k]
+		kv.GrantLease: "a grant of a lease", kv.KeepAlive: "a keep-alive of a lease", kv.RevokeLease: "a revocation of a lease",
+		kv.SetMemory: "a change of the budget of memory"}[k]
 }
 
 func (r *replay) refusal(s kv.Status) kv.Result {
@@ -151,7 +152,7 @@ func (r *replay) command(f *commandFate, c *kv.Command) (kv.Result, string) {
 		return r.refusal(kv.NeedsUpgrade), ""
 	case c.Validate(r.bounds()) != nil, c.Kind == kv.Transaction && c.Txn.Validate(r.bounds(), int(r.settings.limits.TxnOperations)) != nil:
 		return r.refusal(kv.Invalid), ""
-	case c.Kind == kv.Compact, c.Kind == kv.Upgrade, c.Kind == kv.SetLimits:
+	case c.Kind == kv.Compact, c.Kind == kv.Upgrade, c.Kind == kv.SetLimits, c.Kind == kv.SetMemory:
 		return r.set(c), ""
 	case c.Kind >= kv.GrantLease:
 		return r.onLease(c), ""

@@ -137,9 +137,12 @@ func (r *replay) attach(h *keyHistory, value []byte, lease uint64, keepValue, ke
 	return next, kv.OK
 }
 
-// bounds are the options by which a command is checked: limits may allow longer values.
+// bounds are the options by which a command is checked: the state may allow longer keys and values.
 func (r *replay) bounds() *kv.Options {
 	o := r.options
 	o.ValueBytesMax = max(o.ValueBytesMax, int(r.settings.limits.ValueBytes))
+	if r.settings.version >= 4 {
+		o.KeyBytesMax = 65535
+	}
 	return &o
 }

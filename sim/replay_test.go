@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"github.com/lockstepdb/lockstep/kv"
+	"github.com/lockstepdb/lockstep/sim/plan"
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 )
@@ -53,6 +54,30 @@ func TestTheReplayAgreesWithTheStore(t *testing.T) {
 	require.NotZero(t, changed)
 }
 
+// A history that does not end by age gets more stretches than a short run has batches.
+func TestReplayMergesStretchesLikeTheMachine(t *testing.T) {
+	require.EqualValues(t, kv.BatchVersion, plan.FoundingVersionMax)
+	m, err := kv.New(kv.Options{})
+	require.NoError(t, err)
+	var r replay
+	r.init(m.Options(), 0)
+	limits := kv.FoundingLimits()
+	limits.HistoryBytes, limits.HistoryMillis = 60_000, 1000
+	c := &kv.Command{Kind: kv.Upgrade, Version: 4, Limits: &limits}
+	for index := uint64(2); index < 1000; index++ {
+		data := kv.AppendTimedBatch(nil, kv.BatchID{}, 100, []*kv.Command{c})
+		b, err := kv.DecodeBatch(data)
+		require.NoError(t, err)
+		_, _, err = m.Apply(index, data, nil)
+		require.NoError(t, err)
+		r.apply(&b)
+		require.Empty(t, r.differs(m, index))
+		c = &kv.Command{Kind: kv.Put, Key: []byte("k"), Value: fmt.Append(nil, index*index*index)}
+	}
+	require.InDelta(t, 256, len(r.settings.history), 2)
+	require.Positive(t, m.Compacted())
+}
+
 func drawCommand(t *rapid.T, wrote *int) *kv.Command {
 	key := func() []byte {
 		return []byte(rapid.SampledFrom([]string{"a", "b", "bb", "c", "a", "b", "bb", "c", "a", "b", "bb", "c", "too long"}).Draw(t, "key"))
@@ -65,7 +90,7 @@ func drawCommand(t *rapid.T, wrote *int) *kv.Command {
 	small := func(label string) uint64 { return rapid.Uint64Range(0, 5).Draw(t, label) }
 	c := &kv.Command{Kind: rapid.SampledFrom([]kv.CommandKind{
 		kv.Put, kv.Delete, kv.OpenSession, kv.CloseSession, kv.Transaction, kv.Transaction, kv.Transaction, kv.Compact, kv.Upgrade, kv.Upgrade, kv.SetLimits,
-		kv.GrantLease, kv.GrantLease, kv.KeepAlive, kv.RevokeLease,
+		kv.GrantLease, kv.GrantLease, kv.KeepAlive, kv.RevokeLease, kv.SetMemory,
 	}).Draw(t, "kind")}
 	if c.Kind <= kv.Delete || c.Kind == kv.Transaction {
 		switch small("once") {
@@ -95,13 +120,18 @@ func drawCommand(t *rapid.T, wrote *int) *kv.Command {
 		c.Session = 1 + small("session")
 	case kv.Compact:
 		c.Revision = 1 + small("revision")
+	case kv.SetMemory:
+		c.Limits = &kv.Limits{MemoryBytes: 500 * small("memory")}
 	case kv.Upgrade, kv.SetLimits:
 		c.Limits = &kv.Limits{TxnOperations: 1 + 3*small("operations"), RequestKeys: small("request keys"), RequestKeyMillis: 1000 * small("age"),
 			HistoryBytes: 200 * small("bytes"), HistoryMillis: 1000 * small("age")}
 		if small("leases") > 1 {
 			c.Limits.Leases, c.Limits.LeaseMillisMin = 1+small("leases"), 700
 			if c.Kind == kv.Upgrade {
-				c.Version = 3
+				c.Version = 3 + small("version")%2
+			}
+			if c.Version == 4 || c.Kind == kv.SetLimits && small("spare") > 2 {
+				c.Limits.HistorySpareBytes, c.Limits.MemoryBytes = 300*small("spare"), 500*small("memory")
 			}
 		}
 	case kv.Transaction:

@@ -20,6 +20,9 @@ type replaySettings struct {
 	history  []replayStretch // above the floor
 	replaced uint64          // bytes of what the batch replaced so far
 
+	// Which rules of version 4 have decided about the floor since the witness last looked.
+	outlived, yielded, keptNewest bool
+
 	requested uint64 // the revision of the last Compact
 }
 
@@ -67,6 +70,8 @@ func (r *replay) set(c *kv.Command) kv.Result {
 	case c.Kind == kv.Compact:
 		s.compact(c.Revision)
 		s.requested = c.Revision
+	case c.Kind == kv.SetMemory:
+		s.limits.MemoryBytes = c.Limits.MemoryBytes
 	case c.Kind == kv.SetLimits:
 		s.setLimits(*c.Limits, c.Limits.LeaseMillisMin != 0)
 	case max(2, int(c.Version)) > s.version:
@@ -75,20 +80,52 @@ func (r *replay) set(c *kv.Command) kv.Result {
 			s.replaced, s.began = 0, r.state().revision
 			s.compact(r.state().revision)
 		}
-		s.version = max(2, int(c.Version))
-		if s.version > 2 {
+		if s.version < 3 && c.Version >= 3 {
 			s.limits.Leases, s.limits.LeaseMillisMin, s.limits.ValueBytes = c.Limits.Leases, c.Limits.LeaseMillisMin, c.Limits.ValueBytes
 		}
+		// An upgrade to an earlier version has neither.
+		s.limits.HistorySpareBytes, s.limits.MemoryBytes = c.Limits.HistorySpareBytes, c.Limits.MemoryBytes
+		s.version = max(2, int(c.Version))
 	}
 	return r.refusal(kv.OK)
 }
 
-// setLimits leaves out those of version 3 unless it is said to take them.
+// setLimits leaves out those of version 3 unless it is said to take them, and the budget of memory.
 func (s *replaySettings) setLimits(l kv.Limits, newer bool) {
 	if !newer {
 		l.Leases, l.LeaseMillisMin, l.ValueBytes = s.limits.Leases, s.limits.LeaseMillisMin, s.limits.ValueBytes
 	}
+	l.MemoryBytes = s.limits.MemoryBytes
 	s.limits = l
+}
+
+// historyBytesMax is the size at which the history ends now.
+func (r *replay) historyBytesMax() uint64 {
+	l := &r.settings.limits
+	if l.HistorySpareBytes == 0 || l.MemoryBytes == 0 || l.HistoryBytes == 0 {
+		return l.HistoryBytes
+	}
+	unused := int64(l.MemoryBytes)
+	for _, name := range r.names {
+		if key := r.keys[name].last(); key.exists {
+			unused -= int64(len(name) + len(key.item.Value) + 96)
+		}
+	}
+	return max(min(l.HistorySpareBytes, uint64(max(0, unused))/2), min(l.HistoryBytes, l.MemoryBytes/8))
+}
+
+// merge joins the two neighbors with the fewest bytes, if the history has too many stretches.
+func (s *replaySettings) merge() {
+	if s.limits.HistorySpareBytes == 0 || len(s.history) <= 256 {
+		return
+	}
+	var pairs []uint64
+	for i := 1; i < len(s.history)-1; i++ {
+		pairs = append(pairs, s.history[i-1].bytes+s.history[i].bytes)
+	}
+	at := slices.Index(pairs, slices.Min(pairs))
+	older, newer := s.history[at], s.history[at+1]
+	s.history = slices.Replace(s.history, at, at+2, replayStretch{newer.revision, pairs[at], older.first, newer.last})
 }
 
 func (s *replaySettings) compact(revision uint64) {
@@ -99,7 +136,7 @@ func (s *replaySettings) compact(revision uint64) {
 // raiseFloor ends a batch: it adds what was written to the history, and takes from this what is beyond the limits.
 func (r *replay) raiseFloor() {
 	s, state := &r.settings, &r.states[len(r.states)-1]
-	bytesMax, age := s.limits.HistoryBytes, s.limits.HistoryMillis
+	bytesMax, age := r.historyBytesMax(), s.limits.HistoryMillis
 	newest := s.floor
 	if n := len(s.history); n > 0 {
 		newest = s.history[n-1].revision
@@ -118,15 +155,26 @@ func (r *replay) raiseFloor() {
 		last.bytes += s.replaced
 	}
 	s.replaced = 0
+	s.merge()
 	for len(s.history) > 0 {
-		bytes := uint64(0)
+		oldest, bytes := s.history[0], uint64(0)
 		for _, part := range s.history {
 			bytes += part.bytes
 		}
-		if bytes <= bytesMax && s.history[0].last+age >= s.millis {
+		expired := oldest.last+age < s.millis
+		if expired && s.limits.HistorySpareBytes > 0 && bytes-oldest.bytes < s.limits.HistoryBytes {
+			expired, s.outlived = false, true
+		}
+		if bytes <= bytesMax && !expired {
 			break
 		}
-		s.compact(s.history[0].revision)
+		s.yielded = s.yielded || bytes > bytesMax && bytes <= s.limits.HistorySpareBytes
+		if s.version >= 4 && oldest.revision == state.revision {
+			s.compact(state.revision - 1)
+			s.keptNewest = true
+			break
+		}
+		s.compact(oldest.revision)
 	}
 	state.floor = s.floor
 }

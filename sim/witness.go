@@ -9,6 +9,8 @@ import (
 
 // witness sees from outside which probes are reached.
 type witness struct {
+	memoryBytes uint64 // the budget in the state
+
 	w     *World
 	sites []site // by process number-1
 }
@@ -175,6 +177,20 @@ func (s *witness) committed(p *process, e *heldEntry, evicted bool) {
 	if evicted {
 		s.w.probe(probeEvicted)
 	}
+	rules := &s.w.checks.replay.settings
+	if rules.outlived {
+		s.w.probe(probeHistoryOutlived)
+	}
+	if rules.yielded {
+		s.w.probe(probeHistoryYielded)
+	}
+	if rules.keptNewest {
+		s.w.probe(probeNewestKept)
+	}
+	if s.memoryBytes != 0 && s.memoryBytes != rules.limits.MemoryBytes {
+		s.w.probe(probeBudgetChanged)
+	}
+	s.memoryBytes, rules.outlived, rules.yielded, rules.keptNewest = rules.limits.MemoryBytes, false, false, false
 }
 
 // replied sees an answer of a node.

@@ -31,11 +31,14 @@ func (n *Node) validate() error {
 		return fmt.Errorf("election_ticks %d; at least %d, and more than heartbeat_ticks", n.ElectionTicks, electionTicks)
 	case n.SnapshotEntries < 1 || n.TailEntries < 1:
 		return fmt.Errorf("snapshot_entries %d and tail_entries %d; at least 1", n.SnapshotEntries, n.TailEntries)
+	case n.FoundingVersion < 0 || n.FoundingVersion > FoundingVersionMax:
+		return fmt.Errorf("founding_version %d; 0 to %d", n.FoundingVersion, FoundingVersionMax)
 	case n.SegmentBytes < segmentBytesMin:
 		return fmt.Errorf("segment_bytes %d; at least %d", n.SegmentBytes, segmentBytesMin)
 	}
 	for _, v := range []int{n.RequestTicks, n.EntryBytes, n.EntryCommands, n.MessageBytes, n.Inflight, n.InflightBytes, n.ApplyBytes, n.AppendsInflight, n.Pending, n.Uncommitted,
-		n.ReadRetryTicks, n.MaintainSteps, n.DataBytes, n.SnapshotBytes, n.SessionsMax, n.SessionWindow, n.RequestBytes, n.HistoryBytes, int(n.HistoryTime), n.RequestKeys} {
+		n.ReadRetryTicks, n.MaintainSteps, n.DataBytes, n.SnapshotBytes, n.SessionsMax, n.SessionWindow, n.RequestBytes, n.HistoryBytes, int(n.HistoryTime), n.RequestKeys,
+		n.HistorySpareBytes, n.MemoryBytes} {
 		if v < 0 {
 			return fmt.Errorf("an option of %d; none is below 0", v)
 		}

@@ -39,6 +39,7 @@ func Draw(seed uint64, profile string) (*Plan, error) {
 	d.watchers()
 	d.holders()
 	d.controllers()
+	d.founding()
 	d.p.Clients.Forward = NewStream(seed, "forward", 0).Below(2) == 0
 	d.p.Clients.Doubling = NewStream(seed, "doubling", 0).Below(2) == 0
 	d.p.Liveness += d.p.catchUp()

@@ -82,6 +82,14 @@ type Node struct {
 	HistoryBytes    int      `yaml:"history_bytes,omitempty"` // of what old revisions hold; 0: the default
 	HistoryTime     Duration `yaml:"history_time,omitempty"`  // for which they can be read; 0: the default
 	RequestKeys     int      `yaml:"request_keys,omitempty"`  // that are remembered at a time; 0: the default
+	// FoundingVersion is the version of the state that the cluster switches to by itself; 0: none,
+	// as in a cluster that an earlier release founded.
+	FoundingVersion int `yaml:"founding_version,omitempty"`
+	// HistorySpareBytes is kv.Limits.HistorySpareBytes of a cluster that is founded with version 4.
+	HistorySpareBytes int `yaml:"history_spare_bytes,omitempty"`
+	// MemoryBytes is the smallest budget for data plus history. Each start of a node has one to
+	// three times as much; 0: nodes report none.
+	MemoryBytes int `yaml:"memory_bytes,omitempty"`
 }
 
 // Network is what every link is like while no fault says otherwise. Shares are in parts of a million.
