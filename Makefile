@@ -21,7 +21,7 @@ PROTOS    := kv/kvpb bench/driver/kvstorepb
 PLATFORMS := linux/amd64 linux/arm64 darwin/arm64
 
 .DEFAULT_GOAL := help
-.PHONY: help up down build image binary run lint fmt test test-quick cover fuzz generate verify clean tools check search sim sim-bugs chaos soak chaos-canary peers k6 bench bench-etcd bench-clientv3 bench-compare bench-validate deploy-check failover etcd-compat kube kube-bench kube-storage kube-runner kube-apiserver vuln generated cross no-replace
+.PHONY: help up down build image binary run lint fmt test test-quick cover fuzz generate verify clean tools check search sim sim-bugs chaos soak chaos-canary peers k6 bench bench-etcd bench-clientv3 bench-steps bench-compare bench-validate deploy-check failover etcd-compat kube kube-bench kube-storage kube-runner kube-apiserver vuln generated cross no-replace
 
 help: ## list the targets
 	@sed -n 's/^\([a-z][a-z-]*\):[^#]*## \(.*\)/\1	\2/p' $(MAKEFILE_LIST) | while IFS='	' read -r name text; do printf '  %-12s %s\n' "$$name" "$$text"; done
@@ -143,6 +143,9 @@ bench-etcd: build ## measure ranges, transactions, watches and leases next to et
 bench-clientv3: build peers ## measure gets, puts and transactions through etcd's Go client, next to etcd, in under 4 minutes (ARGS="--turn 3s")
 	cd bench/peers && $(GO) build -trimpath -o ../../bin/peers/ ./etcd-compare
 	@bin/peers/etcd-compare --only speed $(ARGS)
+
+bench-steps: ## send the most expensive legal commands to a node with a million keys; prints the longest step and the peak of memory, in 2 minutes
+	$(GO) test ./cluster/replica -run '^$$' -bench ExpensiveCommands -benchtime 1x $(ARGS)
 
 bench-compare: tools ## compare the Go benchmarks with those of another version, in turns (REF=main BENCH=. ARGS="./kv ./cluster")
 	@scripts/bench-compare.sh $(TOOLS)/benchstat "$(REF)" "$(BENCH)" $(ARGS)

@@ -11,18 +11,14 @@ import (
 type applyQueue struct {
 	messages   []*raftpb.Message // MsgStorageApply, oldest first
 	next       int               // entries of messages[0] that are applied
-	bytes      uint64            // applied in this Step
+	work       uint64            // done in this Step, as Config.ApplyBytesMax counts it
 	term       uint64            // of the last entry applied
 	ackedIndex uint64            // index up to which raft knows that entries are applied; at most machine.Applied
 	blocked    bool              // the next entry waits for the disk: see commitDurable, applyNext
-	begun      bool              // a part of the next entry is applied: it writes more keys than one Step may
+	begun      bool              // a part of the next entry is applied: it is more work than one Step may do
 	id         kv.BatchID        // of the last entry, with its results
 	results    []kv.Result       // reused
 }
-
-// applyKeyBytes is what a key that a transaction writes counts for Config.ApplyBytesMax: in the time that it takes, about so many bytes of puts are
-// applied. So a Step deletes 1,024 keys of a large range, which takes 1 to 2 ms.
-const applyKeyBytes = 4 << 10
 
 func (q *applyQueue) push(m *raftpb.Message) { q.messages = append(q.messages, m) }
 
@@ -42,7 +38,7 @@ func (n *Node) applyNext() bool {
 	entries := m.GetEntries()
 	changed := false // the members: raft may have stepped down, or committed more
 	for q.next < len(entries) {
-		if q.bytes >= n.config.ApplyBytesMax || n.failed != nil {
+		if q.work >= n.config.ApplyBytesMax || n.failed != nil {
 			return changed
 		}
 		e := entries[q.next]
@@ -52,7 +48,7 @@ func (n *Node) applyNext() bool {
 		if e.GetType() == raftpb.EntryNormal && !n.applyCommands(e) {
 			return changed
 		}
-		q.bytes += uint64(len(e.GetData())) + entryOverheadBytes
+		q.work += uint64(len(e.GetData())) + entryOverheadBytes
 		q.next++
 		n.apply(e)
 		changed = changed || e.GetType() == raftpb.EntryConfChangeV2
@@ -76,22 +72,19 @@ func (n *Node) popApply() {
 func (n *Node) applyCommands(e *raftpb.Entry) (done bool) {
 	q := &n.applies
 	n.mustFollow(e)
+	before := n.machine.Work()
 	if !q.begun {
 		if err := n.machine.Begin(e.GetIndex(), e.GetData(), q.results[:0]); err != nil {
 			n.fail(fmt.Errorf("cluster: entry %d cannot be applied: %w", e.GetIndex(), err))
 			return false
 		}
 	}
-	expired := n.machine.Expired()
-	done, id, results := n.machine.Continue(max(1, int((n.config.ApplyBytesMax-q.bytes)/applyKeyBytes)))
+	done, id, results := n.machine.Continue(int((n.config.ApplyBytesMax - q.work) / kv.KeyWork))
 	if q.begun = !done; done {
 		q.id, q.results = id, results
-		for i := range results {
-			q.bytes += results[i].Changed * applyKeyBytes
-		}
-		q.bytes += (n.machine.Expired() - expired) * applyKeyBytes
+		q.work += n.machine.Work() - before
 	} else {
-		q.bytes = n.config.ApplyBytesMax // or the Step would continue with it after proposing
+		q.work = n.config.ApplyBytesMax // or the Step would continue with it after proposing
 	}
 	return done
 }

@@ -11,7 +11,7 @@ import (
 // A range of many keys is deleted over several Steps. Until the last one ranges have its keys, and no snapshot begins.
 func TestALargeDeleteTakesSeveralSteps(t *testing.T) {
 	node := soloNode(t)
-	node.config.VersionMax, node.config.ApplyBytesMax, node.config.SnapshotEntries = 2, 100*applyKeyBytes, 1
+	node.config.VersionMax, node.config.ApplyBytesMax, node.config.SnapshotEntries = 2, 100*kv.KeyWork, 1
 	propose := func(id uint64, c *kv.Command) Effects {
 		e := node.Step(Event{Kind: EventPropose, ID: id, Command: c})
 		require.Len(t, e.Appends, 1)
@@ -54,9 +54,9 @@ func TestALargeDeleteTakesSeveralSteps(t *testing.T) {
 // A Step that proposes applies twice, and both times count for one bound.
 func TestAStepThatProposesWritesNoMoreKeys(t *testing.T) {
 	node := soloNode(t)
-	node.config.VersionMax, node.config.ApplyBytesMax = 2, 100*applyKeyBytes
+	node.config.VersionMax, node.config.ApplyBytesMax = 2, 100*kv.KeyWork
 	var puts []kv.Op
-	for i := range 300 {
+	for i := range 250 {
 		puts = append(puts, kv.Op{Kind: kv.OpPut, Key: fmt.Appendf(nil, "k/%03d", i)})
 	}
 	e := node.Step(Event{Kind: EventPropose, ID: 1, Command: &kv.Command{Kind: kv.Transaction, Txn: &kv.Txn{Then: puts}}})

@@ -37,11 +37,12 @@ type Config struct {
 	InflightBytesMax uint64
 	// UncommittedBytesMax bounds a leader's uncommitted entries; proposals above it are refused. Default 64 MiB.
 	UncommittedBytesMax uint64
-	// ApplyBytesMax bounds the entries applied in one Step; default 4 MiB. A key that a transaction writes or deletes counts as 4 KiB.
+	// ApplyBytesMax bounds what one Step applies; default 4 MiB. It counts the bytes of entries and
+	// the machine's work (kv.Machine.Work), in which a key that is written is about 4 KiB.
 	ApplyBytesMax uint64
 	// PendingMax bounds proposals without an answer, and apart from them reads; default 65,536 each.
 	PendingMax int
-	// PendingBytesMax bounds the commands that wait for their entry; default 64 MiB.
+	// PendingBytesMax bounds the memory of the commands that wait for their entry; default 64 MiB.
 	PendingBytesMax int
 	// AppendsInflightMax: proposals wait for the next batch while this many batches are not applied, or not durable here; default 2.
 	// Few make large batches, which cost less; many answer sooner where the network is slow.

@@ -7,7 +7,7 @@ import "github.com/lockstepdb/lockstep/kv"
 
 // deletesMany says whether a command is likely to delete more keys than a Step does.
 func (n *Node) deletesMany(c *kv.Command) bool {
-	return c.Kind == kv.Transaction && n.machine.KeysToDelete(c.Txn) > max(1, n.config.ApplyBytesMax/applyKeyBytes)
+	return c.Kind == kv.Transaction && n.machine.KeysToDelete(c.Txn) > max(1, n.config.ApplyBytesMax/kv.KeyWork)
 }
 
 // deleting says whether this leader has proposed such a command, and not applied it yet.

@@ -26,7 +26,7 @@ func newFilled(t *testing.T) *filled {
 		}
 		f.finish(f.proposal(&kv.Command{Kind: kv.Transaction, Txn: &kv.Txn{Then: puts}}))
 	}
-	f.config.ApplyBytesMax = 8 * applyKeyBytes
+	f.config.ApplyBytesMax = 8 * kv.KeyWork
 	return f
 }
 

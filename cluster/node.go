@@ -95,7 +95,7 @@ func (n *Node) Step(events ...Event) Effects {
 		return Effects{Fatal: n.failed}
 	}
 	n.effects.reset()
-	n.applies.bytes = 0
+	n.applies.work = 0
 	n.lease.fresh, n.gotHeartbeatResp = false, false
 	for i := range events {
 		n.handle(&events[i])

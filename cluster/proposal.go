@@ -2,6 +2,7 @@ package cluster
 
 import (
 	"fmt"
+	"math"
 	"slices"
 
 	"github.com/lockstepdb/lockstep/cluster/outcome"
@@ -13,7 +14,9 @@ import (
 type queuedProposal struct {
 	id       uint64
 	command  *kv.Command
-	bytes    int
+	bytes    int // in an entry
+	cost     kv.Cost
+	growth   int64  // see growthOf
 	deadline uint64 // in ticks
 	arrived  int64  // clock.now
 }
@@ -38,7 +41,7 @@ type batch struct {
 // and of their terms; deadlines never fall from one request to the next.
 type proposals struct {
 	queue       []queuedProposal
-	queuedBytes int
+	queuedBytes int // of memory
 	pending     []pendingProposal
 	next        uint64 // sequence number of the next command, from 1
 	batches     []batch
@@ -56,7 +59,9 @@ type proposals struct {
 
 // onPropose queues a command, or says why not.
 func (n *Node) onPropose(id uint64, c *kv.Command) {
-	if reason := n.admit(c); reason != ReasonNone {
+	q := queuedProposal{id: id, command: c, bytes: c.Size(), cost: c.Cost()}
+	q.growth, q.deadline, q.arrived = growthOf(&q), n.deadline(), n.clock.now
+	if reason := n.admit(c, q.growth); reason != ReasonNone {
 		n.refuse(id, reason)
 		if reason == ReasonMembersBehind {
 			n.effects.Replies[len(n.effects.Replies)-1].Behind = n.behind(c.BatchVersion())
@@ -64,14 +69,16 @@ func (n *Node) onPropose(id uint64, c *kv.Command) {
 		return
 	}
 	p := &n.proposals
-	size := c.Size()
-	p.queue = append(p.queue, queuedProposal{id: id, command: c, bytes: size, deadline: n.deadline(), arrived: n.clock.now})
-	p.queuedBytes += size
-	p.growth += growthOf(c, size)
+	p.queue = append(p.queue, q)
+	p.queuedBytes += q.memory()
+	p.growth += q.growth
 }
 
+// memory is about what the command keeps allocated while it waits.
+func (q *queuedProposal) memory() int { return max(q.bytes, q.cost.Bytes) }
+
 // admit checks a command before it has any effect.
-func (n *Node) admit(c *kv.Command) Reason {
+func (n *Node) admit(c *kv.Command, growth int64) Reason {
 	p, bounds := &n.proposals, n.machine.Bounds()
 	switch {
 	case n.role.State != Leader:
@@ -86,9 +93,8 @@ func (n *Node) admit(c *kv.Command) Reason {
 		return ReasonMembersBehind
 	case len(p.queue)+p.open >= Room(c, n.config.PendingMax) || p.queuedBytes >= Room(c, n.config.PendingBytesMax):
 		return ReasonOverloaded
-	}
-	growth := growthOf(c, c.Size())
-	switch {
+	case !n.machine.ReserveResult(c, n.sessionBytesMax()):
+		return ReasonOverloaded
 	case growth == 0:
 		return ReasonNone
 	case n.diskLow:
@@ -97,6 +103,16 @@ func (n *Node) admit(c *kv.Command) Reason {
 		return ReasonDataFull
 	}
 	return ReasonNone
+}
+
+// sessionBytesMax bounds the results that sessions keep for retries: an eighth of what the data
+// may take. Without a bound, 8,192 small commands would allocate 235 MB.
+func (n *Node) sessionBytesMax() int64 {
+	const least = 16 << 20
+	if n.config.DataBytesMax == 0 {
+		return math.MaxInt64
+	}
+	return max(n.config.DataBytesMax/8, least)
 }
 
 // Room is how much of a limit on requests counts for a command. A lease must not end because others write too much, so what keeps it alive, or ends it to
@@ -109,35 +125,14 @@ func Room(c *kv.Command, limit int) int {
 }
 
 // growthOf is what a command may add to kv.Machine.DataBytes at most: its size is above that of the keys and values that it puts.
-func growthOf(c *kv.Command, size int) int64 {
-	puts := 0
-	switch c.Kind {
-	case kv.Put:
-		puts = 1
-	case kv.Transaction:
-		puts = putsOf(c.Txn)
-	case kv.GrantLease:
+func growthOf(q *queuedProposal) int64 {
+	switch {
+	case q.command.Kind == kv.GrantLease:
 		return kv.ItemOverheadBytes
-	}
-	if puts == 0 {
+	case q.cost.Puts == 0:
 		return 0
 	}
-	return int64(size) + int64(puts)*kv.ItemOverheadBytes
-}
-
-// putsOf counts the puts of both branches: who adds room for the larger one only would have to follow nested transactions.
-func putsOf(t *kv.Txn) (puts int) {
-	for _, branch := range [...][]kv.Op{t.Then, t.Else} {
-		for i := range branch {
-			switch branch[i].Kind {
-			case kv.OpPut:
-				puts++
-			case kv.OpTxn:
-				puts += putsOf(branch[i].Txn)
-			}
-		}
-	}
-	return puts
+	return int64(q.bytes) + int64(q.cost.Puts)*kv.ItemOverheadBytes
 }
 
 func (n *Node) deadline() uint64 { return n.clock.ticks + uint64(n.config.RequestTicks) }
@@ -158,15 +153,16 @@ func (n *Node) propose() bool {
 		return false
 	}
 	prop := &raftpb.Message{Type: raftpb.MsgProp.Enum(), From: new(n.config.ID)}
-	taken, total, first, since := 0, 0, p.next, n.logTime
-	for taken < len(p.queue) && total < int(n.config.MessageBytesMax) && !n.deleting() {
-		count, bytes, large := n.nextEntry(p.queue[taken:])
-		prop.Entries = append(prop.Entries, n.encodeEntry(p.queue[taken:taken+count], bytes, n.timeUntil(p.queue[taken+count:])))
-		if large {
+	taken, bytes, operations, first, since := 0, 0, 0, p.next, n.logTime
+	for taken < len(p.queue) && bytes < int(n.config.MessageBytesMax) &&
+		operations < entryOperationsMax && !n.deleting() {
+		e := n.nextEntry(p.queue[taken:])
+		commands, rest := p.queue[taken:taken+e.commands], p.queue[taken+e.commands:]
+		prop.Entries = append(prop.Entries, n.encodeEntry(commands, e.bytes, n.timeUntil(rest)))
+		if e.deletesMany {
 			p.largeDelete = p.batches[len(p.batches)-1]
 		}
-		taken += count
-		total += bytes
+		taken, bytes, operations = taken+e.commands, bytes+e.bytes, operations+e.operations
 	}
 	p.inflight = append(p.inflight, p.next-1)
 	if !n.submit(prop, taken, first) {
@@ -191,17 +187,38 @@ func (n *Node) canPropose() bool {
 	return len(p.inflight) < n.config.AppendsInflightMax && n.appends.withEntries < n.config.AppendsInflightMax
 }
 
-// nextEntry says how many of the queued commands go into the next entry, and whether the last one deletesMany.
-func (n *Node) nextEntry(queue []queuedProposal) (count, bytes int, large bool) {
-	for count < len(queue) && count < n.config.EntryCommandsMax && !large {
-		if count > 0 && bytes+queue[count].bytes > n.config.EntryBytesMax {
+// Bounds of an entry besides those of Config. A single command always fits.
+const (
+	// entryOperationsMax bounds commands and the operations of transactions together: an entry is
+	// encoded in one Step, and decoded in one.
+	entryOperationsMax = 4096
+	// entryRangesMax bounds the ranges that transactions list, each of up to kv.TxnReadBytesMax:
+	// their responses are held until the entry is complete.
+	entryRangesMax = 8
+)
+
+// entrySize is the part of the queue that goes into one entry.
+type entrySize struct {
+	commands, bytes, operations, ranges int
+	deletesMany                         bool // of the last command
+}
+
+// nextEntry takes as many of the queued commands as fit into an entry.
+func (n *Node) nextEntry(queue []queuedProposal) (e entrySize) {
+	for e.commands < min(len(queue), n.config.EntryCommandsMax) && !e.deletesMany {
+		q := &queue[e.commands]
+		with := entrySize{
+			commands: e.commands + 1, bytes: e.bytes + q.bytes,
+			operations: e.operations + q.cost.Operations, ranges: e.ranges + q.cost.Ranges,
+		}
+		if e.commands > 0 && (with.bytes > n.config.EntryBytesMax ||
+			with.operations > entryOperationsMax || with.ranges > entryRangesMax) {
 			break
 		}
-		bytes += queue[count].bytes
-		large = n.deletesMany(queue[count].command)
-		count++
+		e = with
+		e.deletesMany = n.deletesMany(q.command)
 	}
-	return count, bytes, large
+	return e
 }
 
 // encodeEntry numbers the commands and makes them pending. The entry has the log time up to until.
@@ -218,7 +235,7 @@ func (n *Node) encodeEntry(queue []queuedProposal, bytes int, until int64) *raft
 	for i := range queue {
 		q := &queue[i]
 		commands = append(commands, q.command)
-		p.pending = append(p.pending, pendingProposal{id: q.id, growth: growthOf(q.command, q.bytes), deadline: q.deadline})
+		p.pending = append(p.pending, pendingProposal{id: q.id, growth: q.growth, deadline: q.deadline})
 	}
 	p.next += uint64(len(queue))
 	p.open += len(queue)
@@ -245,15 +262,16 @@ func (p *proposals) keepEncoded() {
 	}
 }
 
-// encodedKeptMax is more than a batch of usual values takes.
-const encodedKeptMax = 1 << 20
+// encodedKeptMax is more than a proposal takes with the default limits. To allocate such a buffer
+// anew would double the time of the Step.
+const encodedKeptMax = 6 << 20
 
 // submit gives raft the entries of the first taken queued commands, whose numbers begin with first: all or none, and it says which.
 func (n *Node) submit(prop *raftpb.Message, taken int, first uint64) bool {
 	p := &n.proposals
 	err := n.raw.Step(prop)
 	for i := range p.queue[:taken] {
-		p.queuedBytes -= p.queue[i].bytes
+		p.queuedBytes -= p.queue[i].memory()
 	}
 	rest := copy(p.queue, p.queue[taken:])
 	clear(p.queue[rest:])
@@ -372,8 +390,8 @@ func (n *Node) dropQueued(reason Reason, gone func(*queuedProposal) bool) {
 			kept = append(kept, q)
 			continue
 		}
-		p.queuedBytes -= q.bytes
-		p.growth -= growthOf(q.command, q.bytes)
+		p.queuedBytes -= q.memory()
+		p.growth -= q.growth
 		n.refuse(q.id, reason)
 	}
 	clear(p.queue[len(kept):])

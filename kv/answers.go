@@ -30,11 +30,7 @@ func (m *Machine) answer(c *Command, result *Result) {
 		return
 	}
 	var response *TxnResponse
-	switch {
-	case c.Kind != Transaction || !result.evaluated():
-	case result.Replayed:
-		response = m.repeatTxn(c.Txn, result)
-	default:
+	if c.Kind == Transaction && result.evaluated() {
 		response = m.txn.response
 	}
 	m.txn.response = nil

@@ -13,11 +13,13 @@ type running struct {
 	next      int       // in commands
 	results   []Result
 	part      bool   // the next command is one of which a part is applied
-	keys      int    // that it may still write in this step
 	once      uint64 // hash of the command, if its outcome is to be kept
 	ended     int    // keys of leases that ended by time
 	leasesDue bool   // more of them are left for the next entry
 }
+
+// unfinished is the status of a command that continues in the next step. Only Continue sees it.
+const unfinished Status = math.MaxUint8
 
 // Apply applies the batch encoded in data as the entry at index, which must be above Applied (it panics otherwise).
 // Results are appended to results, one for each command. An empty data is an entry without commands.
@@ -55,12 +57,18 @@ func (m *Machine) Begin(index uint64, data []byte, results []Result) error {
 	return nil
 }
 
-// Continue applies what Begin was given until transactions and ends of leases have written about so many keys, at 1 to 2 µs each. With the last step it returns
-// what Apply does. Writes of an unfinished transaction are not visible yet, except as AppliedForGets says.
+// Continue applies what Begin was given until it has done as much work as writing so many keys
+// takes, at 1 to 2 µs each (see Work). It pauses between two commands, or within a long one, and
+// always makes progress. With the last step it returns what Apply does. Writes of an unfinished
+// transaction are not visible yet, except as AppliedForGets says.
 func (m *Machine) Continue(keys int) (done bool, id BatchID, results []Result) {
 	a := &m.running
-	a.keys = keys
+	m.meter.allow(keys)
+	defer m.meter.endStep()
 	for ; a.next < len(a.commands); a.next++ {
+		if m.meter.exhausted() {
+			return false, BatchID{}, nil
+		}
 		c := &a.commands[a.next]
 		var r Result
 		if a.part {
@@ -70,6 +78,7 @@ func (m *Machine) Continue(keys int) (done bool, id BatchID, results []Result) {
 			if at == 0 {
 				m.ahead.look(&m.store, a.commands[a.next:min(a.next+aheadCommands, len(a.commands))])
 			}
+			m.meter.charge(c.Cost().Work())
 			r = m.apply(c, m.ahead.hashes[at])
 		}
 		if a.part = r.Status == unfinished; a.part {
@@ -93,6 +102,16 @@ func (m *Machine) Continue(keys int) (done bool, id BatchID, results []Result) {
 	*a = running{commands: keepScratch(a.commands)}
 	m.publish()
 	return true, id, results
+}
+
+// continueCommand is the next step of a transaction, or of the end of a lease.
+func (m *Machine) continueCommand(c *Command) Result {
+	if c.Kind == RevokeLease {
+		return m.continueRevoke()
+	}
+	r := m.stepTxn(c.Txn)
+	m.remember(c, &r)
+	return r
 }
 
 // Applying says that a part of the entry after Applied is applied: the state is that of no index. Writer only.

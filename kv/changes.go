@@ -81,6 +81,9 @@ func (v *version) putBytes() uint64 {
 	if v.deleted() {
 		return 0
 	}
+	if v.shared() {
+		return ItemOverheadBytes
+	}
 	return uint64(v.dataBytes())
 }
 

@@ -31,7 +31,9 @@
 //	order.go, view.go     the ordered index, and what a reader sees of it
 //	history.go            the latest writes
 //	store.go, reading.go  put them together
-//	txn.go, txn_apply.go  transactions
+//	scan.go               a range that is being read
+//	meter.go, cost.go     the work of a step, and of a command
+//	txn*.go               transactions
 //	preview.go            what gets see of a large delete
 //	leases.go             leases and their keys
 //	maintain.go, pack.go  giving memory back

@@ -36,6 +36,8 @@ const blockWrites = 512
 type historyBlocks struct {
 	first uint64 // number of the first write in them
 	list  []*[blockWrites]write
+	// dropped counts the blocks before list that its array still refers to.
+	dropped int
 }
 
 func (h *history) append(now, was *version) {
@@ -56,9 +58,12 @@ func (h *history) extend(old *historyBlocks) *historyBlocks {
 	if old != nil && h.begin < next.first {
 		skip := (h.begin - old.first) / blockWrites
 		next.first = old.first + skip*blockWrites
-		next.list = append(make([]*[blockWrites]write, 0, len(old.list)+1-int(skip)), old.list[skip:]...)
+		next.list, next.dropped = old.list[skip:], old.dropped+int(skip)
+		if next.dropped >= len(next.list) { // not each time: a long history has 40,000 blocks
+			next.list, next.dropped = slices.Clone(next.list), 0
+		}
 	}
-	next.list = append(next.list, new([blockWrites]write))
+	next.list = append(next.list, new([blockWrites]write)) // readers of old see only their part
 	h.blocks.Store(next)
 	return next
 }
@@ -114,7 +119,7 @@ func (p *pastWrites) before(v *version) *version {
 // letGo clears what was forgotten while a snapshot needed it: the blocks that hold nothing else are dropped.
 func (h *history) letGo() {
 	old := h.blocks.Load()
-	if old == nil || h.begin == old.first {
+	if old == nil {
 		return
 	}
 	skip := min((h.begin-old.first)/blockWrites, uint64(len(old.list)-1))

@@ -1,6 +1,7 @@
 package kv
 
 import (
+	"bytes"
 	"encoding/binary"
 	"math"
 	"slices"
@@ -123,6 +124,9 @@ func (s *store) writeAgain(key, value []byte, write *head) (why string) {
 	if write.deleted {
 		s.remove(key, revision)
 	} else {
+		if before != nil && bytes.Equal(value, before.value()) {
+			value = before.value() // shared again, or the restored store would be larger
+		}
 		at := s.find(key, xxhash.Sum64(key))
 		s.putAt(&at, key, value, write.lease, revision)
 	}

@@ -204,7 +204,7 @@ func TestSlowRangesAreCompacted(t *testing.T) {
 	}
 	require.Less(t, m.retained, uint64(retainedBytesMax+2<<20))
 	require.Greater(t, m.lost.Load(), v.revision)
-	require.Nil(t, m.back(v.pages.at(1).Load(), v.revision))
+	require.Empty(t, scanView(&m.store, v, &Range{Key: []byte("k")}).Items)
 	m.close(v)
 	r, err := m.Range(&Range{Key: []byte("k")})
 	require.NoError(t, err)

@@ -27,6 +27,7 @@ func (m *Machine) grantLease(c *Command) Result {
 	if r.Lease == 0 {
 		r.Lease = m.chooseLease()
 	}
+	m.meter.charge(searchWork)
 	l.add(leaseTerm{r.Lease, r.TTLMillis, m.logMillis + r.TTLMillis})
 	return r
 }
@@ -82,23 +83,17 @@ func (m *Machine) beginEnd(slot uint32) {
 	m.ending = ending{active: true, slot: slot, revision: m.revision.Load() + 1}
 }
 
-// stepEnd deletes keys of the lease that ends until none is left, or as many are deleted as this step may.
+// stepEnd deletes keys of the lease that ends until none is left or the meter is exhausted.
 func (m *Machine) stepEnd() (done bool) {
 	e := &m.ending
-	for {
-		number := m.leases.keys[e.slot].first()
-		if number == 0 {
-			break
-		}
-		if m.running.keys <= 0 {
+	for keys := &m.leases.keys[e.slot]; keys.count > 0; {
+		at := m.touch(m.cells.load().key(keys.first()))
+		m.removeAt(&at, e.revision)
+		if e.deleted++; keys.count > 0 && m.meter.exhausted() {
 			return false
 		}
-		m.running.keys--
-		at := m.touch(m.cells.load().key(number))
-		m.removeAt(&at, e.revision)
-		e.deleted++
 	}
-	m.running.keys-- // so that a step ends, also if the leases have no keys
+	m.meter.charge(searchWork)
 	m.leases.remove(e.slot)
 	if e.deleted > 0 {
 		m.commit(e.revision)
@@ -112,6 +107,9 @@ func (m *Machine) endLeases() (done bool) {
 	l, a := &m.leases, &m.running
 	for touched := 0; ; {
 		if !m.ending.active {
+			if !l.reorder(m.logMillis, &m.meter) {
+				return false
+			}
 			slot, due := l.due(m.logMillis)
 			if !due {
 				return true
@@ -121,7 +119,7 @@ func (m *Machine) endLeases() (done bool) {
 				a.leasesDue = true
 				return true
 			}
-			if a.keys <= 0 {
+			if m.meter.exhausted() {
 				return false
 			}
 			if touched == 0 {

@@ -106,18 +106,30 @@ func (l *leases) renew(slot uint32, endMillis uint64) {
 	l.mu.Unlock()
 }
 
-// due returns the lease that ends first, if its time has come.
-func (l *leases) due(millis uint64) (slot uint32, due bool) {
+// reorder moves renewed leases to their place in the queue, until its first entry is right or is
+// after a log time. It can pause, since all leases may have been granted and renewed together.
+func (l *leases) reorder(millis uint64, m *meter) (done bool) {
 	for len(l.queue) > 0 && l.queue[0].millis <= millis {
-		first := l.queue[0]
-		end := l.terms[first.slot].endMillis
-		if end == first.millis {
-			return first.slot, true
+		end := l.terms[l.queue[0].slot].endMillis
+		if end == l.queue[0].millis {
+			break
 		}
+		if m.exhausted() {
+			return false
+		}
+		m.charge(searchWork)
 		l.queue[0].millis = end
 		l.down(0)
 	}
-	return 0, false
+	return true
+}
+
+// due returns the lease that ends first, if its time has come. reorder must be done before.
+func (l *leases) due(millis uint64) (slot uint32, due bool) {
+	if len(l.queue) == 0 || l.queue[0].millis > millis {
+		return 0, false
+	}
+	return l.queue[0].slot, true
 }
 
 // peek fills due with the first entries of the queue, up to a log time that the first one has reached. Their leases may have been renewed.

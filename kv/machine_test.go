@@ -260,7 +260,7 @@ func TestSizes(t *testing.T) {
 	require.EqualValues(t, 768, unsafe.Sizeof(leaf{}))
 	require.EqualValues(t, outcomeBytes, unsafe.Sizeof(outcome{}))
 	require.EqualValues(t, sessionBytes-2*mapEntryBytes, unsafe.Sizeof(session{}))
-	require.Equal(t, 4096*(184+1024*56), Options{}.SessionBytesMax())
+	require.Equal(t, 4096*(192+1024*56), Options{}.SessionBytesMax())
 }
 
 func TestStats(t *testing.T) {

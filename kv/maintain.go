@@ -3,13 +3,22 @@ package kv
 // Frozen says that a snapshot is being read. Writer only; others see Stats.
 func (m *Machine) Frozen() bool { return m.snapshot != nil }
 
+// catchUpKeysMax bounds what one Maintain does beyond its steps: more than one Continue of a node.
+const catchUpKeysMax = 2048
+
 // Maintain does background work (forgetting old versions, rebuilding sparse shards, packing) of at most about so many steps and
 // says whether there is more to do at once. Call it now and then also if there is not. Writer only.
 //
-// A step costs about 0.2 to 2 µs. A rebuild costs an index for the shard's keys.
+// A step costs about 0.2 to 2 µs. A rebuild costs an index for the shard's keys. Forgetting may
+// also take as much work as was done since the last call: otherwise a writer that is never idle
+// would replace versions faster than they are freed.
 func (m *Machine) Maintain(steps int) (more bool) {
 	steps = max(steps, 1)
-	more = m.forget(steps) || m.clean(steps)
+	since := &m.maintained
+	m.meter.allow(steps + int(min((m.meter.used-since.work)/KeyWork, catchUpKeysMax)))
+	more = m.forget(steps+int(m.history.end-since.writes)) || m.clean(steps)
+	m.meter.endStep()
+	since.work, since.writes = m.meter.used, m.history.end
 	if !more && !m.Frozen() {
 		m.history.shrink()
 		more = m.rebuild() || m.pack(steps)

@@ -98,6 +98,9 @@ func (s *store) packLeaf() *leaf {
 }
 
 func (p *packing) copy(v *version) *version {
+	if v.shared() {
+		v = newVersion(v.head(), v.key(), v.value())
+	}
 	length := len(v.words())
 	if len(p.words) < length {
 		p.words = make([]uint64, packBlockBytes/8)

@@ -11,21 +11,28 @@ type preview struct {
 	deleted  []span
 }
 
+// previewLeasesMax bounds the work that beginPreview adds to a step, in keys.
+const previewLeasesMax = 256
+
 // beginPreview lets gets see the end of the running entry, if all that is left of it is a transaction that deletes and puts nothing.
 func (m *Machine) beginPreview() {
 	a, t := &m.running, &m.txn
 	if m.preview.Load() != nil || a.next != len(a.commands)-1 || a.commands[a.next].Kind != Transaction || t.changed == 0 {
 		return
 	}
+	if slices.ContainsFunc(t.ops, func(op txnOp) bool { return op.Kind == OpPut }) {
+		return
+	}
+	m.meter.allow(previewLeasesMax)
+	if !m.leases.reorder(m.logMillis, &m.meter) {
+		return // the next step tries again
+	}
 	if _, due := m.leases.due(m.logMillis); due {
 		return
 	}
 	p := &preview{revision: t.revision}
 	for _, op := range t.ops {
-		switch op.Kind {
-		case OpPut:
-			return
-		case OpDelete:
+		if op.Kind == OpDelete {
 			p.deleted = append(p.deleted, spanOf(bytes.Clone(op.Key), bytes.Clone(op.End)))
 		}
 	}
@@ -70,16 +77,19 @@ func (m *Machine) KeysToDelete(t *Txn) (keys uint64) {
 		slices.ContainsFunc(t.Compares, func(c Compare) bool { return len(c.End) > 0 }) {
 		return 0
 	}
-	branch := t.Else
-	if m.hold(t.Compares) {
-		branch = t.Then
+	branch := t.Then
+	if slices.ContainsFunc(t.Compares, func(c Compare) bool { return !m.holds(&c, m.latest(c.Key)) }) {
+		branch = t.Else
 	}
+	index := view{pages: m.cells.load(), root: m.order.root}
 	for _, op := range branch {
 		switch {
 		case op.Kind == OpPut, op.Kind == OpTxn:
 			return 0
 		case deletesRange(op):
-			keys += m.readNewest(&Range{Key: op.Key, End: op.End, CountOnly: true}, m.Revision()).Count
+			if s := spanOf(op.Key, op.End); !s.empty() {
+				keys += index.count(&s, &m.meter)
+			}
 		}
 	}
 	return keys

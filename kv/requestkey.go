@@ -87,8 +87,7 @@ func (m *Machine) writeUnderKey(c *Command, hash uint64) Result {
 		if known.command != command {
 			return m.refusal(RequestKeyReused)
 		}
-		m.replayed++
-		return known.result()
+		return m.replay(c, &known.outcome)
 	}
 	if m.requests.count() >= m.limits.RequestKeys {
 		return m.refusal(RequestKeysFull)

@@ -49,12 +49,14 @@ type session struct {
 	copied uint64
 	// older and newer are entries in the order of use, -1 at the ends. A free entry's newer is the next free one.
 	older, newer int32
+	// reserved is the length of ring, or what it may grow to by admitted commands; not state.
+	reserved int
 }
 
 // Sizes in memory, for Options.SessionBytesMax; a test holds them against the types.
 const (
 	outcomeBytes  = 56
-	sessionBytes  = 72 + 2*mapEntryBytes
+	sessionBytes  = 80 + 2*mapEntryBytes
 	mapEntryBytes = 56 // an entry of byID or byNonce, spare room included
 
 	ringLengthMin = 4
@@ -113,6 +115,7 @@ type sessions struct {
 	free            int32 // -1 when there is none
 	count           int
 	slots           int    // in all rings: no fewer than there are outcomes
+	reserved        int    // the sum over all sessions
 	last            uint64 // the last id given
 	freezes         uint64 // how often the table was captured
 	evicted         uint64
@@ -157,6 +160,7 @@ func (t *sessions) add(s session) int32 {
 	t.byNonce[s.nonce] = entry
 	t.count++
 	t.slots += len(s.ring)
+	t.reserve(&t.entries[entry], len(s.ring))
 	t.link(entry)
 	return entry
 }
@@ -165,6 +169,7 @@ func (t *sessions) close(entry int32) {
 	t.unlink(entry)
 	s := &t.entries[entry]
 	t.slots -= len(s.ring)
+	t.reserved -= s.reserved
 	delete(t.byID, s.id)
 	delete(t.byNonce, s.nonce)
 	*s = session{newer: t.free}
@@ -205,15 +210,22 @@ func (t *sessions) unlink(entry int32) {
 	}
 }
 
-// record keeps an outcome. A ring that a capture may be reading is copied first.
-func (t *sessions) record(s *session, o outcome) {
+// record keeps an outcome, and returns the bytes that it allocated for that. A ring that a capture
+// may be reading is copied first.
+func (t *sessions) record(s *session, o outcome) (allocated int) {
+	length := len(s.ring)
 	if t.sharedWithReads && s.copied != t.freezes {
 		s.ring = slices.Clone(s.ring)
 		s.copied = t.freezes
+		allocated = length * outcomeBytes
 	}
-	t.slots -= len(s.ring)
 	s.record(o)
-	t.slots += len(s.ring)
+	if len(s.ring) > length {
+		t.slots += len(s.ring) - length
+		allocated += len(s.ring) * outcomeBytes
+		t.reserve(s, len(s.ring))
+	}
+	return allocated
 }
 
 // captured is the session table at one moment.
@@ -224,7 +236,7 @@ type captured struct {
 	last    uint64
 }
 
-// capture costs one copy of the entries: 72 bytes each, not of their results.
+// capture costs one copy of the entries: 80 bytes each, not of their results.
 func (t *sessions) capture() captured {
 	t.freezes++
 	t.sharedWithReads = true

@@ -118,7 +118,9 @@ func (m *Machine) elapse(millis uint64, commands int) {
 		return
 	}
 	m.logMillis += millis
+	before := m.requests.count()
 	m.requests.expire(m.logMillis, m.limits.RequestKeyMillis, requestsExpireMin+2*commands)
+	m.meter.charge(int(before-m.requests.count()) * findWork)
 }
 
 // digest adds the settings to a state's hash. Nothing is added in version 1.

@@ -136,7 +136,7 @@ func (s *Snapshot) Next(dst []byte) (chunk []byte, done bool) {
 		}
 		if kind = s.order[0]; kind == itemsChunk {
 			s.walk = walk{view: s.view}
-			s.walk.seek(nil)
+			s.walk.down(&s.view.root, false)
 			s.step()
 		} else if kind == writesChunk {
 			s.nextWrite = s.history.begin

@@ -46,6 +46,7 @@ type store struct {
 	snapshot        *Snapshot
 	sparse          []int32 // shards that wait for a rebuild
 	packing         packing
+	meter           meter
 	options         Options
 }
 
@@ -53,7 +54,7 @@ type store struct {
 const retainedBytesMax = 64 << 20
 
 func (s *store) init(o Options) {
-	s.options = o
+	s.options, s.meter = o, unlimited()
 	s.shards = make([]shard, o.Shards)
 	s.mask = uint64(o.Shards - 1)
 	s.order.cells, s.order.generation = &s.cells, 1
@@ -87,6 +88,7 @@ func (at *spot) live() *version {
 
 // find looks a key up, with what the running transaction wrote. Writer only: without the lock, since nobody else changes a table.
 func (s *store) find(key []byte, hash uint64) spot {
+	s.meter.charge(findWork + len(key))
 	at := spot{}
 	at.shard, at.tag = s.place(hash)
 	at.number, at.newest = s.shards[at.shard].table.find(&s.cells, at.tag, key)
@@ -102,9 +104,10 @@ func (s *store) each(visit func(*version)) {
 // until it returns false. It must not write. Writer only.
 func (s *store) ascend(from, end []byte, visit func(*version) bool) {
 	w := walk{view: &view{pages: s.cells.load(), root: s.order.root}, living: true}
-	w.seek(from)
+	w.seek(from, &s.meter)
 	for number := w.next(); number != 0; number = w.next() {
 		v := w.view.pages.at(number).Load()
+		s.meter.charge(visitWork + v.keyBytes())
 		if end != nil && bytes.Compare(v.key(), end) >= 0 || !visit(v) {
 			return
 		}
@@ -127,7 +130,7 @@ func (s *store) putAt(at *spot, key, value []byte, lease, revision uint64) *vers
 	} else {
 		s.keys++
 	}
-	now := newVersion(h, key, value)
+	now := s.successor(h, old, key, value)
 	s.dataBytes += now.dataBytes()
 	switch {
 	case old != nil:
@@ -136,15 +139,34 @@ func (s *store) putAt(at *spot, key, value []byte, lease, revision uint64) *vers
 		s.order.mu.Lock()
 		s.replace(at, now)
 		s.order.revive(key, at.number)
+		s.meter.chargeSearch(key)
 		s.order.changes = s.history.end
 		s.order.mu.Unlock()
 	default:
 		s.create(at, now)
 	}
-	if before != lease {
-		s.leases.move(key, at.number, before, lease)
-	}
+	s.moveToLease(at, key, before, lease)
 	return now
+}
+
+// successor makes the version that follows old, which is nil for a new key. It shares the memory
+// of old if the write keeps its value or deletes it: such a command is small, and must not
+// allocate by the size of what it names.
+func (s *store) successor(h head, old *version, key, value []byte) *version {
+	s.meter.charge(versionWork)
+	if old != nil && len(key)+len(value) > sharedBytesMin && (h.deleted || old.hasValue(value)) {
+		return old.share(h)
+	}
+	s.meter.charge(len(key) + len(value))
+	return newVersion(h, key, value)
+}
+
+// moveToLease detaches a key from a lease and attaches it to another one; 0 is none.
+func (s *store) moveToLease(at *spot, key []byte, from, to uint64) {
+	if from != to {
+		s.leases.move(key, at.number, from, to)
+		s.meter.chargeSearch(key)
+	}
 }
 
 // load adds a key that is not there with all its numbers, for a store that is being restored.
@@ -165,7 +187,7 @@ func (s *store) replace(at *spot, now *version) {
 	if s.snapshot != nil {
 		s.snapshot.kept.keep(at.number, at.newest)
 	}
-	s.log(now, at.newest)
+	s.log(now, at.newest.replaced())
 	s.cells.at(at.number).Store(now)
 }
 
@@ -185,6 +207,10 @@ func (s *store) create(at *spot, now *version) {
 	s.order.changes = s.history.end
 	s.insert(at, now)
 	s.order.mu.Unlock()
+	s.meter.chargeSearch(now.key())
+	if table := &s.shards[at.shard].table; table.full() {
+		s.meter.charge(table.count * rehashWork)
+	}
 	s.shards[at.shard].insert(at.tag, at.number)
 }
 
@@ -224,7 +250,8 @@ func (s *store) remove(key []byte, revision uint64) (before *version) {
 // removeAt deletes a key that is there. Its cell stays, with a version that says so, until the history forgets it.
 func (s *store) removeAt(at *spot, revision uint64) {
 	key, lease := at.newest.key(), at.newest.lease()
-	now := newVersion(head{modRevision: revision, deleted: true, number: uint32(s.history.end)}, key, nil)
+	h := head{modRevision: revision, deleted: true, number: uint32(s.history.end)}
+	now := s.successor(h, at.newest, key, nil)
 	s.keys--
 	s.dataBytes -= at.newest.dataBytes()
 	s.order.mu.Lock()
@@ -233,9 +260,8 @@ func (s *store) removeAt(at *spot, revision uint64) {
 	s.order.changes = s.history.end
 	s.order.mu.Unlock()
 	s.shards[at.shard].deletes++
-	if lease != 0 {
-		s.leases.move(key, at.number, lease, 0)
-	}
+	s.meter.chargeSearch(key)
+	s.moveToLease(at, key, lease, 0)
 }
 
 // forgetMax is how many writes a commit forgets at most. It is more than most commits write, so that the rest, after a large one, gets less and less;
@@ -266,9 +292,10 @@ func (s *store) forget(writes int) (more bool) {
 		if needed && s.retained <= s.historyBytes+retainedBytesMax {
 			return false
 		}
-		if writes == 0 {
+		if writes == 0 || s.meter.exhausted() {
 			return true
 		}
+		s.meter.charge(visitWork)
 		if needed {
 			s.lost.Store(now.modRevision)
 		}
@@ -298,6 +325,7 @@ func (s *store) bury(deleted *version) {
 		return
 	}
 	s.shards[at.shard].remove(at.tag, at.number)
+	s.meter.chargeSearch(key)
 	s.order.mu.Lock()
 	s.order.remove(key, at.number)
 	s.cells.free.put(at.number, s.order.generation)
@@ -334,12 +362,4 @@ func (s *store) get(key []byte) (*version, uint64) {
 		return nil, revision
 	}
 	return v, revision
-}
-
-// back returns what counted at a revision of a key whose newest version this is, nil if it is forgotten. It may be a deletion.
-func (s *store) back(v *version, revision uint64) *version {
-	for v != nil && v.modRevision > revision {
-		v = s.history.before(v)
-	}
-	return v
 }

@@ -278,12 +278,18 @@ func TestOrderAtSize(t *testing.T) {
 	}
 }
 
+// scanView reads a range at a view's revision, with a pause at every opportunity.
+func scanView(s *store, v *view, r *Range) RangeResult {
+	var c scan
+	var exhausted meter
+	for c.begin(v, r, v.revision, &exhausted); !c.run(s, &exhausted); {
+	}
+	return c.result
+}
+
 func checkView(t *testing.T, s *store, v *view, state map[string]uint64) {
-	all := &span{from: nil}
-	require.EqualValues(t, len(state), s.count(v, all, v.revision))
-	var result RangeResult
-	result.Revision, result.Count = v.revision, uint64(len(state))
-	s.items(v, &Range{}, all, &result)
+	result := scanView(s, v, &Range{End: []byte{0}})
+	require.EqualValues(t, len(state), result.Count)
 	require.Len(t, result.Items, len(state))
 	before := ""
 	for _, i := range result.Items {

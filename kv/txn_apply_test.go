@@ -200,7 +200,7 @@ func drawValidTxn(t *rapid.T, depth int) *Txn {
 					Reverse: rapid.Bool().Draw(t, "reverse"), KeysOnly: rapid.Bool().Draw(t, "keys only"), CountOnly: rapid.IntRange(0, 5).Draw(t, "count only") == 0}
 			}
 			ops = append(ops, op)
-			if _, err := writtenOnce(ops); err != nil {
+			if err := writtenOnce(&Txn{Then: ops}); err != nil {
 				ops = ops[:len(ops)-1]
 			}
 		}
@@ -360,6 +360,7 @@ func TestABatchIsAppliedInSteps(t *testing.T) {
 				c := &Command{Kind: Transaction, Txn: drawValidTxn(t, 1)}
 				if rapid.Bool().Draw(t, "with a key") {
 					c.RequestKey = []byte{byte(i), byte(j)}
+					commands = append(commands, c) // what follows is a retry, which reads again
 				}
 				commands = append(commands, c, put(rapid.SampledFrom(fewKeys).Draw(t, "key"), "v"))
 			}

@@ -1,9 +1,7 @@
 package kv
 
 import (
-	"bytes"
 	"fmt"
-	"slices"
 )
 
 // Bounds of a transaction that no limit in the state can raise.
@@ -81,12 +79,7 @@ func (t *Txn) check(o *Options, operationsMax int) *TxnError {
 	if c.writes < 2 {
 		return nil
 	}
-	for _, branch := range [...][]Op{t.Then, t.Else} {
-		if _, err := writtenOnce(branch); err != nil {
-			return err
-		}
-	}
-	return nil
+	return writtenOnce(t)
 }
 
 // txnCheck checks a transaction's fields and counts what it consists of.
@@ -209,114 +202,3 @@ func (op *Op) fault(o *Options) *fault {
 	}
 	return nil
 }
-
-// intent is what a branch may do to a key or a range.
-type intent struct {
-	key, end []byte // end: as in Range
-	put      bool
-	op       int // place of the operation in the branch that is looked at
-}
-
-// writtenOnce checks that no key is put twice, or put and deleted, by operations of a branch that can take effect together, and
-// returns what they may write. etcd's rule, but that etcd overlooks some deletes: those from a key on, and those in a nested
-// transaction after the one that puts.
-func writtenOnce(ops []Op) ([]intent, *TxnError) {
-	writes := make([]intent, 0, min(len(ops), 16))
-	for i := range ops {
-		switch op := &ops[i]; op.Kind {
-		case OpPut:
-			writes = append(writes, intent{op.Key, nil, true, i})
-		case OpDelete:
-			if w := (intent{op.Key, op.End, false, i}); w.reaches(w.key) { // an empty range deletes nothing
-				writes = append(writes, w)
-			}
-		case OpTxn:
-			for _, branch := range [...][]Op{op.Txn.Then, op.Txn.Else} { // only one of them takes effect
-				nested, err := writtenOnce(branch)
-				if err != nil {
-					return nil, err
-				}
-				for _, w := range nested {
-					writes = append(writes, intent{w.key, w.end, w.put, i})
-				}
-			}
-		}
-	}
-	if len(writes) < 2 {
-		return writes, nil
-	}
-	// In order of the keys, deletes first, it is enough to remember the two deletes that reach furthest, of different operations,
-	// and the last put.
-	slices.SortStableFunc(writes, func(a, b intent) int {
-		if order := bytes.Compare(a.key, b.key); order != 0 || a.put == b.put {
-			return order
-		}
-		if a.put {
-			return 1
-		}
-		return -1
-	})
-	var furthest, second, put *intent
-	for i := range writes {
-		w := &writes[i]
-		if !w.put {
-			switch {
-			case furthest == nil || furthest.op == w.op:
-				furthest = further(furthest, w)
-			case further(furthest, w) == w:
-				furthest, second = w, furthest
-			default:
-				second = further(second, w)
-			}
-			continue
-		}
-		for _, other := range [...]*intent{furthest, second, put} {
-			if other != nil && other.op != w.op && other.reaches(w.key) {
-				return nil, &TxnError{TxnKeyWrittenTwice, "", fmt.Sprintf("key %q is written by two operations that take effect together", w.key)}
-			}
-		}
-		put = w
-	}
-	return writes, nil
-}
-
-// reaches says whether a write may concern a key that is not below its own.
-func (w *intent) reaches(key []byte) bool {
-	switch {
-	case len(w.end) == 0:
-		return bytes.Equal(key, w.key)
-	case toTheEnd(w.end):
-		return true
-	default:
-		return bytes.Compare(key, w.end) < 0
-	}
-}
-
-// further returns the delete that reaches the higher keys. a may be nil.
-func further(a, b *intent) *intent {
-	if a == nil {
-		return b
-	}
-	switch {
-	case toTheEnd(a.end):
-		return a
-	case toTheEnd(b.end):
-		return b
-	}
-	// A range ends before its End, a single key with itself.
-	order := bytes.Compare(a.last(), b.last())
-	if order > 0 || order == 0 && len(a.end) == 0 {
-		return a
-	}
-	return b
-}
-
-func (w *intent) last() []byte {
-	if len(w.end) == 0 {
-		return w.key
-	}
-	return w.end
-}
-
-// toTheEnd says whether a range with this End has every key from its first on.
-func toTheEnd(end []byte) bool { return len(end) == 1 && end[0] == 0 }

@@ -11,6 +11,8 @@ import "unsafe"
 //
 // If a flag says so, the key's lease follows, at the next place that is a multiple of 8.
 //
+// The exception is a sharedVersion, which has the same head and points to another one's bytes.
+//
 // A Go struct with two slices would take three allocations and 88 bytes more. The package's unsafe code is in this file.
 type version struct {
 	createRevision, modRevision uint64
@@ -26,7 +28,19 @@ const (
 	deletedFlag     = 1 << valueLengthBits
 	leasedFlag      = 2 << valueLengthBits
 	packedFlag      = 4 << valueLengthBits // it shares its allocation, see packing
+	sharedFlag      = 8 << valueLengthBits // it is the head of a sharedVersion
 )
+
+// sharedVersion is a version whose key and value are those of an earlier version of the same key.
+// A deletion uses only the key.
+type sharedVersion struct {
+	version
+	owner   *version // never shared itself
+	leaseID uint64
+}
+
+// sharedBytesMin is the length of key and value up to which a copy is cheaper than a pointer.
+const sharedBytesMin = 64
 
 // absent is what a key without any version has: it was deleted before everything.
 var absent = &version{numberAndValue: deletedFlag}
@@ -51,6 +65,39 @@ func allocateVersion(h head, keyBytes, valueBytes int) *version {
 	length := (versionHeadBytes + keyBytes + valueBytes + 7) / 8
 	words := make([]uint64, length+int(bit(h.lease != 0))) // words and not bytes, so that the numbers are aligned
 	v := (*version)(unsafe.Pointer(unsafe.SliceData(words)))
+	v.setHead(h, keyBytes, valueBytes)
+	if h.lease != 0 {
+		words[length] = h.lease
+	}
+	return v
+}
+
+// share returns a version with another head that refers to the key and the value of v.
+func (v *version) share(h head) *version {
+	s := &sharedVersion{owner: v.owner(), leaseID: h.lease}
+	valueBytes := v.valueBytes()
+	if h.deleted {
+		valueBytes = 0
+	}
+	s.setHead(h, v.keyBytes(), valueBytes)
+	s.numberAndValue |= sharedFlag | v.numberAndValue&packedFlag
+	return &s.version
+}
+
+// replaced returns what the history keeps of v when a write replaces it. A deletion gives up the
+// memory that it shares, since historyBytes does not count it and no reader needs its key.
+func (v *version) replaced() *version {
+	if !v.deleted() || !v.shared() {
+		return v
+	}
+	return newVersion(v.head(), nil, nil)
+}
+
+func (v *version) head() head {
+	return head{v.createRevision, v.modRevision, v.version(), v.deleted(), v.number(), v.lease()}
+}
+
+func (v *version) setHead(h head, keyBytes, valueBytes int) {
 	v.createRevision, v.modRevision = h.createRevision, h.modRevision
 	v.versionAndKey = h.version<<16 | uint64(keyBytes)
 	v.numberAndValue = uint64(h.number)<<32 | uint64(valueBytes)
@@ -59,9 +106,20 @@ func allocateVersion(h head, keyBytes, valueBytes int) *version {
 	}
 	if h.lease != 0 {
 		v.numberAndValue |= leasedFlag
-		words[length] = h.lease
+	}
+}
+
+// owner returns the version whose block holds the key and the value.
+func (v *version) owner() *version {
+	if v.shared() {
+		return (*sharedVersion)(unsafe.Pointer(v)).owner
 	}
 	return v
+}
+
+// hasValue reports whether a slice is the version's own value, and not just equal to it.
+func (v *version) hasValue(value []byte) bool {
+	return len(value) == v.valueBytes() && (len(value) == 0 || &value[0] == &v.value()[0])
 }
 
 func (v *version) keyBytes() int   { return int(uint16(v.versionAndKey)) }
@@ -69,23 +127,28 @@ func (v *version) valueBytes() int { return int(v.numberAndValue & (1<<valueLeng
 func (v *version) version() uint64 { return v.versionAndKey >> 16 }
 func (v *version) deleted() bool   { return v.numberAndValue&deletedFlag != 0 }
 func (v *version) packed() bool    { return v.numberAndValue&packedFlag != 0 }
+func (v *version) shared() bool    { return v.numberAndValue&sharedFlag != 0 }
 func (v *version) number() uint32  { return uint32(v.numberAndValue >> 32) }
 
 func (v *version) lease() uint64 {
 	if v.numberAndValue&leasedFlag == 0 {
 		return 0
 	}
+	if v.shared() {
+		return (*sharedVersion)(unsafe.Pointer(v)).leaseID
+	}
 	return *(*uint64)(unsafe.Add(unsafe.Pointer(v), (versionHeadBytes+v.keyBytes()+v.valueBytes()+7)&^7))
 }
 
 // data is the key, then the value.
 func (v *version) data() []byte {
-	return unsafe.Slice((*byte)(unsafe.Pointer(v)), versionHeadBytes+v.keyBytes()+v.valueBytes())[versionHeadBytes:]
+	n := versionHeadBytes + v.keyBytes() + v.valueBytes()
+	return unsafe.Slice((*byte)(unsafe.Pointer(v.owner())), n)[versionHeadBytes:]
 }
 
 func (v *version) key() []byte {
 	n := versionHeadBytes + v.keyBytes()
-	return unsafe.Slice((*byte)(unsafe.Pointer(v)), n)[versionHeadBytes:n:n]
+	return unsafe.Slice((*byte)(unsafe.Pointer(v.owner())), n)[versionHeadBytes:n:n]
 }
 
 func (v *version) value() []byte { return v.data()[v.keyBytes():] }
@@ -106,7 +169,7 @@ func (v *version) historyBytes() uint64 {
 	return uint64(v.dataBytes())
 }
 
-// words is all of its memory.
+// words is all the memory of a version that is not shared.
 func (v *version) words() []uint64 {
 	return unsafe.Slice((*uint64)(unsafe.Pointer(v)), (versionHeadBytes+v.keyBytes()+v.valueBytes()+7)/8+int(bit(v.numberAndValue&leasedFlag != 0)))
 }

@@ -59,8 +59,18 @@ func (o *order) oldestView() uint64 {
 	return o.views[0].generation
 }
 
+// count is how many living keys a range has, which must not be empty.
+func (v *view) count(keys *span, m *meter) uint64 {
+	count := v.root.keys
+	if keys.end != nil {
+		count = v.rank(keys.end, m)
+	}
+	return uint64(count - v.rank(keys.from, m))
+}
+
 // rank is how many living keys are below a key.
-func (v *view) rank(key []byte) int {
+func (v *view) rank(key []byte, m *meter) int {
+	m.chargeSearch(key)
 	below := 0
 	c := &v.root
 	for c.branch != nil {
@@ -80,7 +90,7 @@ func (v *view) rank(key []byte) int {
 // walk goes through a view's keys in their order, or backwards. It starts with seek.
 type walk struct {
 	view   *view
-	living bool // leaves out what is deleted in the newest state, without a look at each: a million keys may have been deleted. Upwards only
+	living bool // skips the keys that are deleted in the view, without a look at each
 	leaf   *leaf
 	at     int // in leaf, of the next key upwards; the next one downwards is before it
 	height int
@@ -91,7 +101,8 @@ type walk struct {
 }
 
 // seek goes before the first key at or above a key.
-func (w *walk) seek(key []byte) {
+func (w *walk) seek(key []byte, m *meter) {
+	m.chargeSearch(key)
 	w.height = 0
 	c := &w.view.root
 	for c.branch != nil {
@@ -164,19 +175,28 @@ func (w *walk) next() uint32 {
 // previous returns the cell of the key before, 0 before the first one.
 func (w *walk) previous() uint32 {
 	for w.leaf != nil {
+		if w.living {
+			w.at = bits.Len64(^w.leaf.dead & (1<<w.at - 1))
+		}
 		if w.at > 0 {
 			w.at--
 			return w.leaf.numbers[w.at]
 		}
 		up := w.height - 1
-		for up >= 0 && w.path[up].at == 0 {
-			up--
+		for ; up >= 0; up-- {
+			p := &w.path[up]
+			p.at--
+			for w.living && p.at >= 0 && p.branch.children[p.at].keys == 0 {
+				p.at--
+			}
+			if p.at >= 0 {
+				break
+			}
 		}
-		if up < 0 {
+		if w.height = up + 1; up < 0 {
+			w.leaf = nil
 			return 0
 		}
-		w.path[up].at--
-		w.height = up + 1
 		w.down(&w.path[up].branch.children[w.path[up].at], true)
 	}
 	return 0

@@ -86,8 +86,7 @@ func (m *Machine) writeOnce(s *session, c *Command, hash uint64) Result {
 		if known.command != command {
 			return m.refusal(SequenceReused)
 		}
-		m.replayed++
-		return known.result()
+		return m.replay(c, known)
 	}
 	m.running.once = command
 	r := m.write(c, hash)
@@ -95,16 +94,26 @@ func (m *Machine) writeOnce(s *session, c *Command, hash uint64) Result {
 	return r
 }
 
+// replay answers a retry with the outcome of the earlier attempt.
+func (m *Machine) replay(c *Command, known *outcome) Result {
+	m.replayed++
+	if c.Kind == Transaction && m.answers.wanted {
+		return m.repeatTxn(c.Txn, known.result())
+	}
+	return known.result()
+}
+
 // remember keeps the outcome of a command for a retry.
 func (m *Machine) remember(c *Command, r *Result) {
-	if !r.evaluated() {
+	if !r.evaluated() || r.Replayed {
 		return
 	}
 	switch o := outcomeOf(r, c.Sequence, m.running.once, c.Kind == Transaction); {
 	case c.Session != 0:
-		m.sessions.record(&m.sessions.entries[m.sessions.byID[c.Session]], o)
+		m.meter.charge(m.sessions.record(&m.sessions.entries[m.sessions.byID[c.Session]], o))
 	case len(c.RequestKey) > 0:
 		m.requests.add(request{string(c.RequestKey), m.logMillis, o})
+		m.meter.charge(searchWork)
 	}
 }
 

@@ -4,7 +4,8 @@ import "time"
 
 // Bounds and intervals of the driver that no configuration changes.
 const (
-	gatheredMax = 1024 // requests that are worth no more waiting for others
+	gatheredMax   = 1024                   // requests that are worth no more waiting for others
+	gatherTimeMax = 500 * time.Microsecond // the same in time
 
 	meetIntervalMin  = 50 * time.Millisecond // between handshakes with a founding node that is not ready
 	meetIntervalMax  = 500 * time.Millisecond

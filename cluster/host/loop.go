@@ -44,7 +44,7 @@ func (l *loop) run(ctx context.Context) {
 		select {
 		case <-ctx.Done():
 		case <-l.host.queue.wake:
-			l.host.queue.gather()
+			l.host.queue.gather(runtime.Gosched)
 			l.turning.Lock()
 			l.turn()
 			more := l.replica.More()

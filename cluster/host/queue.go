@@ -1,8 +1,8 @@
 package host
 
 import (
-	"runtime"
 	"sync"
+	"time"
 
 	"go.etcd.io/raft/v3/raftpb"
 
@@ -137,19 +137,31 @@ func (q *queue) answer(replies []cluster.Reply) {
 	})
 }
 
-// tick marks time as due.
-func (q *queue) tick() { q.deliver((*replica.Inbox).Tick) }
+// tick marks time as due. Unlike deliver it makes the turn even if requests wait, since the loop
+// may not be scheduled for a while on a busy node, and heartbeats must leave.
+func (q *queue) tick() {
+	q.mu.Lock()
+	q.inbox.Tick()
+	tryTurn := q.tryTurn
+	q.mu.Unlock()
+	if tryTurn == nil || !tryTurn() {
+		q.signal()
+	}
+}
 
 // gather lets callers who are ready to run put their requests in, too, as long as more come: answers wake many callers at once, and the first
 // of their next requests would otherwise take an entry, two messages and three syncs for itself. With nobody else to run it costs next to nothing.
-func (q *queue) gather() {
-	for n := 0; ; {
+//
+// It yields for at most gatherTimeMax and one more time slice. When all CPUs have work, each yield
+// lasts a time slice, in which another request always comes.
+func (q *queue) gather(yield func()) {
+	for n, began := 0, time.Now(); ; {
 		now := look(q, (*replica.Inbox).Requests)
-		if now == n || now >= gatheredMax {
+		if now <= n || now >= gatheredMax || n > 0 && time.Since(began) >= gatherTimeMax {
 			return
 		}
 		n = now
-		runtime.Gosched()
+		yield()
 	}
 }
 

@@ -73,11 +73,16 @@ func (r *Replica) keep(reply *cluster.Reply, e *entry) bool {
 	return true
 }
 
-// place gives requests that wait to the leader, once there is one.
-func (r *Replica) place() {
-	all := r.waiting
+// place gives requests that wait to the leader, once there is one. It returns false if it left
+// some for the next turn.
+func (r *Replica) place() (done bool) {
+	all, work := r.waiting, 0
 	r.waiting = r.waiting[:0]
-	for _, id := range all {
+	for i, id := range all {
+		if work >= turnWorkMax {
+			r.waiting = append(r.waiting, all[i:]...)
+			return false
+		}
 		e := r.requests.get(id)
 		if e == nil {
 			continue // its deadline has passed
@@ -91,8 +96,10 @@ func (r *Replica) place() {
 			continue
 		}
 		e.waits = false
+		work += e.work()
 		r.give(id, e)
 	}
+	return true
 }
 
 // give hands a request to whoever answers it.

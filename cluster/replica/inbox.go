@@ -4,10 +4,16 @@ import (
 	"go.etcd.io/raft/v3/raftpb"
 
 	"github.com/lockstepdb/lockstep/cluster"
+	"github.com/lockstepdb/lockstep/kv"
 )
 
 // ReceivedBytesMax bounds the raft messages that wait for a turn. Above it they are dropped, as a network would.
 const ReceivedBytesMax = 128 << 20
+
+// turnWorkMax bounds the requests of one turn, in the unit of kv.Machine.Work: 2,048 small ones, or
+// two large transactions. The node checks each command, and a turn with all the requests that
+// the limits admit would delay ticks and heartbeats.
+const turnWorkMax = 256 * kv.KeyWork
 
 // Batch is what a turn takes in at once.
 type Batch struct {
@@ -16,6 +22,7 @@ type Batch struct {
 	Answers  []cluster.Reply // to Forwards
 	Tick     bool            // time has passed, though nothing else may have happened
 	stops    bool
+	more     bool  // requests were left for the next turn
 	givenUp  []any // owners of backups
 	bytes    int   // of the messages among Events
 }
@@ -144,11 +151,19 @@ func (i *Inbox) Withdrawn(w Withdrawal, unsent bool) {
 func (i *Inbox) Tick() { i.batch.Tick = true }
 
 // Take returns what waits for a turn, in exchange for the batch of an earlier one. answered is the number of responses since the last call.
+// Requests beyond turnWorkMax stay, and Replica.More then asks for another turn.
 func (i *Inbox) Take(spare Batch, answered int) Batch {
 	spare.reset()
 	out := i.batch
 	i.batch = spare
 	i.open -= answered
+	n := 0
+	for work := 0; n < len(out.Requests) && work < turnWorkMax; n++ {
+		work += out.Requests[n].work()
+	}
+	if out.more = n < len(out.Requests); out.more {
+		out.Requests, i.batch.Requests = out.Requests[:n:n], out.Requests[n:]
+	}
 	return out
 }
 

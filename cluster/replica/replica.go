@@ -28,12 +28,13 @@ type Replica struct {
 	events    []cluster.Event // that the node gets; those before given it had
 	given     int
 	more      bool // the node wants another Step
+	backlog   bool // requests were left for the next turn
 
 	requests   table
 	role       cluster.Role
 	waiting    []uint64 // requests that wait for a leader; see forward.go
 	leaderless int64    // since when no leader is known; 0: one is, or none ever was
-	moved      bool     // the role changed since place was last called
+	moved      bool     // place is due: the role has changed, or the last call left requests
 	stopping   bool
 	sends      sends
 	backups    []uint64 // requests that wait for the machine to be frozen
@@ -71,7 +72,7 @@ func (r *Replica) Turn(now, wall int64, b *Batch) {
 	r.effects.reset()
 	clear(r.events)
 	r.events, r.given = r.events[:0], 0
-	r.stopping = r.stopping || b.stops
+	r.stopping, r.backlog = r.stopping || b.stops, b.more
 	for _, e := range r.sends.due(now) {
 		r.event(e)
 	}
@@ -99,9 +100,10 @@ func (r *Replica) Turn(now, wall int64, b *Batch) {
 		r.giveUpKeepAlives()
 	}
 	if len(r.waiting) > 0 && (b.Tick || r.moved) {
-		r.place()
+		r.moved = !r.place()
+	} else {
+		r.moved = false
 	}
-	r.moved = false
 	for _, id := range r.requests.overdue(now) {
 		r.overdue(id)
 	}
@@ -190,7 +192,8 @@ func (r *Replica) Step() *Effects {
 
 // More asks for another turn soon, though nothing may have happened.
 func (r *Replica) More() bool {
-	return r.more || r.moved && len(r.waiting) > 0
+	return r.more || r.backlog ||
+		r.moved && len(r.waiting) > 0
 }
 
 func (r *Replica) onRole(role cluster.Role) {

@@ -75,6 +75,14 @@ func (r *Request) event(id uint64) cluster.Event {
 	return cluster.Event{Kind: cluster.EventPropose, ID: id, Command: r.Command}
 }
 
+// work is what it takes the node to accept the request.
+func (r *Request) work() int {
+	if r.Command == nil {
+		return kv.Cost{Operations: 1}.Work()
+	}
+	return r.Command.Cost().Work()
+}
+
 // invalid says that no node could make anything of the request.
 func (r *Request) invalid() (reason cluster.Reason) {
 	// A member that is added must name its instance: without it the node could lose its directory and vote again.

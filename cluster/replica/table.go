@@ -19,24 +19,31 @@ type entry struct {
 // table holds entries under ids that are not used twice: the entry's place in the lower half, its generation in the upper one. It grows to the
 // largest number of requests that were open at once, which the Inbox limits.
 type table struct {
-	entries []entry
-	free    []uint32
-	used    int
+	blocks []*[tableBlock]entry // not one slice, whose growth would copy megabytes in one turn
+	length uint32
+	free   []uint32
+	used   int
 	// earliest is at or before every deadline; 0: there is none.
 	earliest int64
 	late     []uint64 // room for overdue's result
 }
+
+const tableBlock = 256
+
+func (t *table) at(i uint32) *entry { return &t.blocks[i/tableBlock][i%tableBlock] }
 
 func (t *table) add(e entry) (id uint64) {
 	var i uint32
 	if n := len(t.free); n > 0 {
 		i, t.free = t.free[n-1], t.free[:n-1]
 	} else {
-		i = uint32(len(t.entries))
-		t.entries = append(t.entries, entry{})
+		if i = t.length; i%tableBlock == 0 {
+			t.blocks = append(t.blocks, new([tableBlock]entry))
+		}
+		t.length++
 	}
-	e.generation, e.used = t.entries[i].generation+1, true
-	t.entries[i] = e
+	e.generation, e.used = t.at(i).generation+1, true
+	*t.at(i) = e
 	t.used++
 	if e.Deadline != 0 && (t.earliest == 0 || e.Deadline < t.earliest) {
 		t.earliest = e.Deadline
@@ -44,18 +51,18 @@ func (t *table) add(e entry) (id uint64) {
 	return uint64(e.generation)<<32 | uint64(i)
 }
 
-// get returns the entry, until the next add; nil when it was released already.
+// get returns the entry; nil when it was released already.
 func (t *table) get(id uint64) *entry {
 	i := uint32(id)
-	if uint64(i) >= uint64(len(t.entries)) || !t.entries[i].used || t.entries[i].generation != uint32(id>>32) {
+	if i >= t.length || !t.at(i).used || t.at(i).generation != uint32(id>>32) {
 		return nil
 	}
-	return &t.entries[i]
+	return t.at(i)
 }
 
 func (t *table) release(id uint64) {
 	i := uint32(id)
-	t.entries[i] = entry{generation: t.entries[i].generation}
+	*t.at(i) = entry{generation: t.at(i).generation}
 	t.free = append(t.free, i)
 	t.used--
 }
@@ -67,8 +74,8 @@ func (t *table) overdue(now int64) []uint64 {
 		return nil
 	}
 	t.earliest = 0
-	for i := range t.entries {
-		e := &t.entries[i]
+	for i := range t.length {
+		e := t.at(i)
 		if !e.used || e.canceled || e.Deadline == 0 {
 			continue
 		}
@@ -83,8 +90,8 @@ func (t *table) overdue(now int64) []uint64 {
 
 // all returns every id in use, in a fixed order.
 func (t *table) all() (ids []uint64) {
-	for i := range t.entries {
-		if e := &t.entries[i]; e.used {
+	for i := range t.length {
+		if e := t.at(i); e.used {
 			ids = append(ids, uint64(e.generation)<<32|uint64(i))
 		}
 	}

@@ -109,9 +109,9 @@ func proposalBugs() []Bug {
 		{
 			Name:  "full-table-drops-reply",
 			Title: "a request that finds the table of pending ones full gets no answer",
-			Edits: []Edit{{"cluster/proposal.go", `	if reason := n.admit(c); reason != ReasonNone {
+			Edits: []Edit{{"cluster/proposal.go", `	if reason := n.admit(c, q.growth); reason != ReasonNone {
 		n.refuse(id, reason)
-`, `	if reason := n.admit(c); reason != ReasonNone {
+`, `	if reason := n.admit(c, q.growth); reason != ReasonNone {
 		if reason != ReasonOverloaded {
 			n.refuse(id, reason)
 		}

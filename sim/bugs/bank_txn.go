@@ -6,54 +6,61 @@ func txnBugs() []Bug {
 		{
 			Name:  "txn-visible-in-parts",
 			Title: "of a transaction that takes several steps of a node, each shows as soon as it is done",
-			Edits: []Edit{{"kv/txn_apply.go", `		if keys <= 0 {
-			return Result{Status: unfinished}
-		}
-		switch`, `		if keys <= 0 {
+			Edits: []Edit{{"kv/txn_apply.go", `		if r.next++; r.next < len(r.ops) && m.meter.exhausted() {
+`, `		if r.next++; r.next < len(r.ops) && m.meter.exhausted() {
 			if r.changed > 0 {
 				m.store.revision.Store(r.revision)
 			}
-			return Result{Status: unfinished}
-		}
-		switch`}},
+`}},
 		},
 		{
 			Name:  "compare-sees-own-write",
 			Title: "a compare of a nested transaction sees what the outer one wrote before it",
-			Edits: []Edit{{"kv/txn_apply.go", `func(_ uint, compares []Compare) bool { return m.hold(compares) })
-`, `func(_ uint, compares []Compare) bool {
-		return m.hold(compares) && (len(compares) == 0 || !r.writes(r.ops, compares[0].Key, compares[0].End))
-	})
+			Edits: []Edit{{"kv/txn_compare.go", `		if ops[i].Kind == OpTxn && !m.decide(ops[i].Txn, bit) {
+`, `		for j := range i {
+			if t := ops[i].Txn; t != nil && len(t.Compares) > 0 && *bit == r.comparing.decided &&
+				m.mayWrite([]txnOp{{Op: &ops[j]}}, t.Compares[0].Key, t.Compares[0].End) {
+				r.comparing = comparing{decided: *bit + 1}
+			}
+		}
+		if ops[i].Kind == OpTxn && !m.decide(ops[i].Txn, bit) {
 `}},
 		},
 		{
 			Name:  "retry-takes-other-branch",
 			Title: "a repeated transaction is applied once more if its compares lead to the other branch by now",
 			Edits: []Edit{{"kv/write.go", `	if known := s.outcome(c.Sequence); known != nil {
-`, `	if known := s.outcome(c.Sequence); known != nil && (c.Kind != Transaction || m.hold(c.Txn.Compares) == (known.result().Branch&1 == 1)) {
+`, `	if known := s.outcome(c.Sequence); known != nil && (c.Kind != Transaction || func() bool {
+		m.meter.endStep()
+		holds, _ := m.compare(c.Txn.Compares, &comparing{})
+		return holds
+	}() == (known.result().Branch&1 == 1)) {
 `}},
 		},
 		{
 			Name:  "retry-reads-other-branch",
 			Title: "the response to a repeated transaction is that of the branch to which its compares lead by now",
-			Edits: []Edit{{"kv/txn_apply.go", `func(bit uint, _ []Compare) bool { return result.Branch>>bit&1 == 1 })
-`, `func(_ uint, compares []Compare) bool { return m.hold(compares) })
+			Edits: []Edit{{"kv/txn_read.go", `	r.branch, r.earlier = earlier.Branch, earlier
+`, `	r.earlier = earlier
+	m.meter.endStep()
+	m.decide(t, new(uint))
 `}},
 		},
 		{
 			Name:  "retry-reads-newest",
 			Title: "the response to a repeated transaction shows keys as they are now",
-			Edits: []Edit{{"kv/txn_apply.go", `	bounded.Revision = revision
-`, `	bounded.Revision = m.revision.Load()
+			Edits: []Edit{{"kv/txn_read.go", `		bounded := r.bound(asked)
+`, `		bounded := r.bound(asked)
+		if r.earlier.Replayed {
+			revision = m.revision.Load()
+		}
 `}},
 		},
 		{
 			Name:  "large-delete-skips-keys",
 			Title: "a delete of a range that takes several steps skips keys that begin with the last one of a step",
-			Edits: []Edit{{"kv/txn_apply.go", `	r.from = s.from
-	return removed, true
-`, `	r.from = PrefixEnd(s.from[:len(s.from)-1])
-	return removed, true
+			Edits: []Edit{{"kv/txn_apply.go", `				r.from = keyAfter(v.key())
+`, `				r.from = PrefixEnd(v.key())
 `}},
 		},
 		{

@@ -6,25 +6,22 @@ func versionBugs() []Bug {
 		{
 			Name:  "range-torn",
 			Title: "a range takes what a transaction has written so far, which is not visible yet",
-			Edits: []Edit{{"kv/reading.go", `			now := s.back(newest, result.Revision)
-`, `			now := newest
-			if r.Revision != 0 {
-				now = s.back(newest, result.Revision)
-			}
+			Edits: []Edit{{"kv/scan.go", `		case v.modRevision > c.result.Revision:
+`, `		case v.modRevision > c.result.Revision && c.asked.Revision != 0:
 `}},
 		},
 		{
 			Name:  "page-at-moved-revision",
 			Title: "the next page of a range shows keys as they are now, not as of the first page",
-			Edits: []Edit{{"kv/reading.go", `			now := s.back(newest, result.Revision)
-`, `			now := s.back(newest, s.revision.Load())
+			Edits: []Edit{{"kv/scan.go", `		case v.modRevision > c.result.Revision:
+`, `		case v.modRevision > max(c.result.Revision, s.revision.Load()):
 `}},
 		},
 		{
 			Name:  "count-of-now",
 			Title: "the next page of a range says that there is more by the number of keys of now",
-			Edits: []Edit{{"kv/reading.go", `		if now == nil || was == nil || now.modRevision <= revision {
-`, `		if now == nil || was == nil || now.modRevision <= v.revision {
+			Edits: []Edit{{"kv/scan.go", `		if now == nil || now.modRevision <= c.result.Revision {
+`, `		if now == nil || now.modRevision <= max(c.result.Revision, c.view.revision) {
 `}},
 		},
 		{
@@ -47,11 +44,9 @@ func versionBugs() []Bug {
 		{
 			Name:  "deleted-key-reappears",
 			Title: "a key that was deleted is in ranges again from when its deletion is compacted until its memory is freed",
-			Edits: []Edit{{"kv/reading.go", `			if now.deleted() {
-				continue
-`, `			if now.deleted() && now.modRevision > s.compacted() {
-				continue
-`}},
+			Edits: []Edit{{"kv/scan.go", `		case v.deleted():
+`, `		case v.deleted() && v.modRevision > s.compacted():
+`}, {"kv/scan.go", `living: !c.deletes}`, `living: false}`}},
 		},
 		{
 			Name:  "new-key-buried",

@@ -18,6 +18,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 )
 
@@ -120,7 +121,9 @@ func TestEveryEditFits(t *testing.T) {
 	c := newChecker(t, dir)
 	for _, b := range slices.Concat(Bank(), HostBugs()) {
 		texts, err := b.edited(dir)
-		require.NoError(t, err, b.Name)
+		if !assert.NoError(t, err, b.Name) {
+			continue
+		}
 		edited := map[string]map[string]string{}
 		for file, text := range texts {
 			put(edited, ownModule, file, text)
@@ -130,7 +133,7 @@ func TestEveryEditFits(t *testing.T) {
 		for file, text := range engine {
 			put(edited, raftModule, file, text)
 		}
-		require.NoError(t, c.check(edited), b.Name)
+		assert.NoError(t, c.check(edited), b.Name)
 	}
 }
 

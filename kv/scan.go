@@ -1,0 +1,170 @@
+package kv
+
+import "runtime"
+
+// scan reads a range of keys at one revision from a view. It can pause at any key or write, since
+// a transaction reads within the writer's step, and the cost of a range has no useful bound: an
+// older revision takes every write since then to be undone.
+//
+// First it counts the keys, then it collects the items that the range's limits allow.
+type scan struct {
+	asked  Range
+	keys   span
+	view   *view
+	result RangeResult
+
+	undo     uint64 // the writes below this number are still to be undone for the count
+	deletes  bool   // a key of the range was deleted after the revision
+	counted  bool
+	itemsMax int
+	bytes    int // of the items
+	walk     walk
+	// ahead[next:fetched] are the next keys, each by a version that may be newer than the revision.
+	ahead         [rangeAhead]*version
+	next, fetched int
+}
+
+// rangeAhead is how many versions a range fetches from memory side by side, as Apply does.
+const rangeAhead = 32
+
+// begin starts the scan of a range. The view must stay open until run has returned true.
+func (c *scan) begin(v *view, r *Range, revision uint64, m *meter) {
+	*c = scan{asked: *r, keys: r.span(), view: v, result: RangeResult{Revision: revision}}
+	if !c.keys.empty() {
+		c.result.Count, c.undo = v.count(&c.keys, m), v.changes
+	}
+}
+
+// run continues until the result is complete or the meter is exhausted. Each call makes progress.
+func (c *scan) run(s *store, m *meter) (done bool) {
+	if !c.counted {
+		if c.counted = c.undoChanges(&s.history, m); !c.counted {
+			return false
+		}
+		if c.asked.CountOnly || c.keys.empty() {
+			return true
+		}
+		c.seek(m)
+	}
+	return c.collect(s, m)
+}
+
+// undoChanges corrects the index's count by what was created and deleted since the revision.
+func (c *scan) undoChanges(h *history, m *meter) (done bool) {
+	for c.undo > 0 {
+		now, was := h.load(c.undo - 1)
+		if now == nil || now.modRevision <= c.result.Revision {
+			break
+		}
+		c.undo--
+		if now.deleted() != was.deleted() && c.keys.contains(now.key()) {
+			if now.deleted() {
+				c.result.Count++
+				c.deletes = true
+			} else {
+				c.result.Count--
+			}
+		}
+		if m.charge(visitWork + now.keyBytes()); m.exhausted() {
+			return false
+		}
+	}
+	return true
+}
+
+// seek goes to the first key, and allocates the items.
+func (c *scan) seek(m *meter) {
+	r := &c.asked
+	c.itemsMax = int(c.result.Count)
+	if r.Limit > 0 {
+		c.itemsMax = min(c.itemsMax, r.Limit)
+	}
+	capacity := c.itemsMax
+	if r.BytesMax > 0 { // it may end the result far earlier
+		capacity = min(capacity, 1024)
+	}
+	c.result.Items = make([]KeyValue, 0, capacity)
+	m.charge(capacity * itemWork)
+
+	// The head of a queue may follow a million deleted keys. They can be skipped without a look at
+	// each, unless one of them still existed at the revision.
+	c.walk = walk{view: c.view, living: !c.deletes}
+	switch {
+	case !r.Reverse:
+		c.walk.seek(c.keys.from, m)
+	case c.keys.end == nil:
+		c.walk.seekEnd()
+	default:
+		c.walk.seek(c.keys.end, m)
+	}
+}
+
+// collect adds keys to the result. It relies on the count to stop at the end of the range.
+func (c *scan) collect(s *store, m *meter) (done bool) {
+	for len(c.result.Items) < c.itemsMax && (c.next < c.fetched || c.fetch()) {
+		v := c.ahead[c.next]
+		m.charge(visitWork)
+		switch {
+		case v == nil:
+			return true // the history has lost it, which the caller notices
+		case v.modRevision > c.result.Revision:
+			c.ahead[c.next] = s.history.before(v)
+		case v.deleted():
+			c.next++
+		default:
+			c.next++
+			if m.charge(itemWork); !c.add(v) {
+				c.itemsMax = len(c.result.Items)
+			}
+		}
+		if m.exhausted() && len(c.result.Items) < c.itemsMax {
+			return false
+		}
+	}
+	c.result.More = uint64(len(c.result.Items)) < c.result.Count
+	return true
+}
+
+// fetch loads the newest versions of the next keys. It returns false after the last key.
+func (c *scan) fetch() bool {
+	c.next, c.fetched = 0, 0
+	for most := min(rangeAhead, c.itemsMax-len(c.result.Items)); c.fetched < most; c.fetched++ {
+		var number uint32
+		if c.asked.Reverse {
+			number = c.walk.previous()
+		} else {
+			number = c.walk.next()
+		}
+		if number == 0 {
+			break
+		}
+		c.ahead[c.fetched] = c.view.pages.at(number).Load()
+	}
+	touch(c.ahead[:c.fetched])
+	return c.fetched > 0
+}
+
+// add appends a key to the result, unless that would exceed Range.BytesMax.
+func (c *scan) add(v *version) bool {
+	item := KeyValue{v.key(), v.item()}
+	if c.asked.KeysOnly {
+		item.Value = nil
+	}
+	c.bytes += len(item.Key) + len(item.Value)
+	if c.asked.BytesMax > 0 && c.bytes > c.asked.BytesMax && len(c.result.Items) > 0 {
+		return false
+	}
+	c.result.Items = append(c.result.Items, item)
+	return true
+}
+
+// touch has the CPU wait for all of the versions together instead of one after the other.
+func touch(versions []*version) {
+	sum := uint64(0)
+	for _, v := range versions {
+		sum |= v.modRevision
+	}
+	if sum == 0 {
+		runtime.KeepAlive(versions) // never: without this the compiler could leave the reads out
+	}
+}

@@ -1,0 +1,136 @@
+package kv
+
+import "bytes"
+
+// TxnCompareKeysMax is how many keys the compares of a transaction may look at in ranges. A
+// transaction that needs more is Invalid: no other write is applied until it is done.
+const TxnCompareKeysMax = 50_000
+
+// comparing is how far the compares of a transaction are evaluated. They can pause at any key,
+// since comparing the values of a range may read hundreds of MiB.
+type comparing struct {
+	decided uint   // transactions, nested ones included, whose bit in txnRun.branch is known
+	next    int    // among the compares of the transaction that is not decided yet
+	from    []byte // where that compare's range continues; nil: at its start
+	keys    int    // in ranges, that were looked at so far
+}
+
+// decide evaluates the compares of a transaction and of the nested ones that take effect. All of
+// them see the state before the transaction. It returns false if it had to pause; the next call
+// follows the known branches to that place. bit counts the transactions that were passed.
+func (m *Machine) decide(t *Txn, bit *uint) (done bool) {
+	r := &m.txn
+	if *bit == r.comparing.decided {
+		holds, done := m.compare(t.Compares, &r.comparing)
+		if !done {
+			return false
+		}
+		if holds {
+			r.branch |= 1 << *bit
+		}
+		r.comparing = comparing{decided: *bit + 1, keys: r.comparing.keys}
+	}
+	ops, _ := t.branch(r.branch, bit)
+	m.meter.charge(len(ops))
+	for i := range ops {
+		if ops[i].Kind == OpTxn && !m.decide(ops[i].Txn, bit) {
+			return false
+		}
+	}
+	return true
+}
+
+// branch returns the operations that take effect by the next bit of a Result.Branch.
+func (t *Txn) branch(bits uint64, next *uint) (ops []Op, succeeded bool) {
+	succeeded = bits>>*next&1 == 1
+	if *next++; succeeded {
+		return t.Then, true
+	}
+	return t.Else, false
+}
+
+// compare continues to evaluate compares, until one fails or the meter is exhausted.
+func (m *Machine) compare(compares []Compare, at *comparing) (holds, done bool) {
+	for first := at.next; at.next < len(compares); at.next++ {
+		if at.next > first && m.meter.exhausted() {
+			return false, false
+		}
+		c := &compares[at.next]
+		if len(c.End) == 0 {
+			holds, done = m.holds(c, m.latest(c.Key)), true
+		} else {
+			holds, done = m.compareRange(c, at)
+		}
+		if !holds || !done {
+			return false, done
+		}
+	}
+	return true, true
+}
+
+// compareRange reports whether a compare is true of every key in its range.
+func (m *Machine) compareRange(c *Compare, at *comparing) (holds, done bool) {
+	s, found := spanOf(c.Key, c.End), at.from != nil
+	if found {
+		s.from, at.from = at.from, nil
+	}
+	holds = true
+	if !s.empty() {
+		m.ascend(s.from, s.end, func(v *version) bool {
+			at.keys++
+			found, holds = true, m.holds(c, v) && at.keys <= TxnCompareKeysMax
+			if holds && m.meter.exhausted() {
+				at.from = keyAfter(v.key())
+			}
+			return holds && at.from == nil
+		})
+	}
+	return holds && (found || m.holds(c, nil)), at.from == nil
+}
+
+// holds reports whether a compare is true of a key's version, nil if the key is not there.
+func (m *Machine) holds(c *Compare, v *version) bool {
+	if c.Target == CompareValue && v != nil {
+		m.meter.charge(min(v.valueBytes(), len(c.Value)))
+	}
+	return c.holds(v)
+}
+
+func (c *Compare) holds(v *version) bool {
+	if c.Target == CompareValue {
+		return v != nil && c.Relation.holds(bytes.Compare(v.value(), c.Value))
+	}
+	number := uint64(0)
+	switch {
+	case v == nil:
+	case c.Target == CompareVersion:
+		number = v.version()
+	case c.Target == CompareLease:
+		number = v.lease()
+	case c.Target == CompareCreateRevision:
+		number = v.createRevision
+	default:
+		number = v.modRevision
+	}
+	switch {
+	case number < c.Number:
+		return c.Relation.holds(-1)
+	case number > c.Number:
+		return c.Relation.holds(1)
+	}
+	return c.Relation.holds(0)
+}
+
+// holds takes the order of two values, as bytes.Compare gives it.
+func (r Relation) holds(order int) bool {
+	switch r {
+	case Equal:
+		return order == 0
+	case Greater:
+		return order > 0
+	case Less:
+		return order < 0
+	default:
+		return order != 0
+	}
+}

@@ -1,0 +1,114 @@
+package kv
+
+import (
+	"bytes"
+	"fmt"
+	"math/bits"
+	"slices"
+)
+
+// writtenOnce checks that no key is put twice, or put and deleted, by operations that can take
+// effect together. That is etcd's rule, except that etcd overlooks some deletes: those from a key
+// on, and those in a nested transaction after the one that puts.
+//
+// Only keys that are put can conflict. They are sorted once, and what a branch may write is then
+// a set of their numbers. So long keys are compared as rarely in a deeply nested transaction as in
+// a flat one.
+func writtenOnce(t *Txn) *TxnError {
+	keys := appendPutKeys(make([][]byte, 0, 8), t)
+	if len(keys) == 0 {
+		return nil
+	}
+	slices.SortFunc(keys, bytes.Compare)
+	keys = slices.CompactFunc(keys, bytes.Equal)
+	if _, twice := writesOfTxn(t, keys); twice >= 0 {
+		why := fmt.Sprintf("key %q is written by two operations that take effect together", keys[twice])
+		return &TxnError{Rule: TxnKeyWrittenTwice, Reason: why}
+	}
+	return nil
+}
+
+func appendPutKeys(keys [][]byte, t *Txn) [][]byte {
+	for _, branch := range [...][]Op{t.Then, t.Else} {
+		for i := range branch {
+			switch op := &branch[i]; op.Kind {
+			case OpPut:
+				keys = append(keys, op.Key)
+			case OpTxn:
+				keys = appendPutKeys(keys, op.Txn)
+			}
+		}
+	}
+	return keys
+}
+
+// writeSet has a bit for each of the sorted keys: that it may be put, and that it may be deleted.
+type writeSet []writeWord
+
+type writeWord struct{ puts, deletes uint64 }
+
+// add adds the writes of another operation to a word. It returns the number of a key that both
+// write, or -1.
+func (s writeSet) add(word int, w writeWord) (twice int) {
+	have := &s[word]
+	if both := w.puts&(have.puts|have.deletes) | w.deletes&have.puts; both != 0 {
+		return word*64 + bits.TrailingZeros64(both)
+	}
+	have.puts, have.deletes = have.puts|w.puts, have.deletes|w.deletes
+	return -1
+}
+
+// writesOfTxn returns what either branch may write, or the number of a key that one writes twice.
+func writesOfTxn(t *Txn, keys [][]byte) (either writeSet, twice int) {
+	words := (len(keys) + 63) / 64
+	both := make(writeSet, 2*words)
+	either, other := both[:words], both[words:]
+	if twice = max(either.addOps(t.Then, keys), other.addOps(t.Else, keys)); twice >= 0 {
+		return nil, twice
+	}
+	for i, w := range other { // only one of them takes effect
+		either[i].puts, either[i].deletes = either[i].puts|w.puts, either[i].deletes|w.deletes
+	}
+	return either, -1
+}
+
+// addOps adds the operations of a branch. It returns the number of a key that is written twice,
+// or -1.
+func (s writeSet) addOps(ops []Op, keys [][]byte) (twice int) {
+	twice = -1
+	for i := 0; i < len(ops) && twice < 0; i++ {
+		switch op := &ops[i]; op.Kind {
+		case OpPut:
+			at, _ := slices.BinarySearchFunc(keys, op.Key, bytes.Compare)
+			twice = s.add(at/64, writeWord{puts: 1 << (at % 64)})
+		case OpDelete:
+			for from, end := deletedAmong(keys, op); from < end && twice < 0; from += 64 - from%64 {
+				count := min(end-from, 64-from%64)
+				twice = s.add(from/64, writeWord{deletes: (1<<count - 1) << (from % 64)})
+			}
+		case OpTxn:
+			var nested writeSet
+			nested, twice = writesOfTxn(op.Txn, keys)
+			for word := 0; word < len(nested) && twice < 0; word++ {
+				twice = s.add(word, nested[word])
+			}
+		}
+	}
+	return twice
+}
+
+// deletedAmong returns the numbers of the sorted keys that a delete covers; end is exclusive.
+func deletedAmong(keys [][]byte, op *Op) (from, end int) {
+	from, found := slices.BinarySearchFunc(keys, op.Key, bytes.Compare)
+	switch {
+	case len(op.End) == 0:
+		return from, from + int(bit(found))
+	case toTheEnd(op.End):
+		return from, len(keys)
+	}
+	end, _ = slices.BinarySearchFunc(keys, op.End, bytes.Compare)
+	return from, end
+}
+
+// toTheEnd reports whether a range with this End has every key from its first on.
+func toTheEnd(end []byte) bool { return len(end) == 1 && end[0] == 0 }

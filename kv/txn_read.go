@@ -1,0 +1,131 @@
+package kv
+
+// TxnReadBytesMax bounds what one transaction reads, ranges and previous values together, counted
+// as DataBytes counts keys. Beyond it the reads are marked as unavailable; what the transaction
+// changes is not affected.
+const TxnReadBytesMax = 4 << 20
+
+// read reads a range for the response, at a revision that may be the transaction's own and not
+// committed yet. If it had to pause, the next call with the same arguments continues. The result
+// is nil, and the response says so, if there is no room for it or the revision is compacted.
+func (m *Machine) read(asked *Range, revision uint64) (result *RangeResult, done bool) {
+	r := &m.txn
+	c := &r.scan
+	if c.view == nil {
+		if r.room < 0 || revision < m.Compacted() {
+			r.response.ReadsUnavailable = true
+			return nil, true
+		}
+		// The view keeps nothing of the history, since the floor does not rise within a command.
+		bounded := r.bound(asked)
+		c.begin(m.open(notRead), &bounded, revision, &m.meter)
+	}
+	if !c.run(&m.store, &m.meter) {
+		return nil, false
+	}
+	m.close(c.view)
+	result = r.take(asked, &c.asked, c.result)
+	*c = scan{}
+	return result, true
+}
+
+// bound returns a range that reads about as much as there is room for.
+func (r *txnRun) bound(asked *Range) Range {
+	bounded := *asked
+	most := max(r.room/ItemOverheadBytes, 1)
+	if bounded.Limit == 0 || bounded.Limit > most {
+		bounded.Limit = most
+	}
+	if bounded.BytesMax == 0 || bounded.BytesMax > r.room {
+		bounded.BytesMax = max(r.room, 1)
+	}
+	return bounded
+}
+
+// take accounts for a result, and returns nil if it was the room that ended it.
+func (r *txnRun) take(asked, bounded *Range, result RangeResult) *RangeResult {
+	for i := range result.Items {
+		r.room -= len(result.Items[i].Key) + len(result.Items[i].Value) + ItemOverheadBytes
+	}
+	if r.room < -TxnReadBytesMax/2 { // the first item is read whatever its size, and may be too much to be sent
+		r.response.ReadsUnavailable = true
+		return nil
+	}
+	items := len(result.Items)
+	if result.More && !asked.CountOnly && items != asked.Limit && (items == bounded.Limit || bounded.BytesMax != asked.BytesMax) {
+		r.response.ReadsUnavailable = true
+		return nil
+	}
+	return &result
+}
+
+// previous gives the response what a write replaces, if it was asked for and there is room.
+func (r *txnRun) previous(op *txnOp, before *version) {
+	if r.response == nil || !op.PreviousValue || before == nil {
+		return
+	}
+	if r.room -= int(before.dataBytes()); r.room < 0 {
+		r.response.ReadsUnavailable = true
+		op.response.Previous = nil
+		return
+	}
+	op.response.Previous = append(op.response.Previous, KeyValue{before.key(), before.item()})
+}
+
+// repeatTxn begins the response to a transaction that took effect at an earlier attempt.
+func (m *Machine) repeatTxn(t *Txn, earlier Result) Result {
+	r := &m.txn
+	r.start(earlier.Revision, true)
+	r.branch, r.earlier = earlier.Branch, earlier
+	r.list(t, r.response, new(uint))
+	return m.stepTxn(t)
+}
+
+// repeatOp reads again what an operation read at the earlier attempt, where that gives the same:
+// at the transaction's revision if no later operation wrote there, at the revision before if no
+// earlier one did.
+func (m *Machine) repeatOp(op *txnOp) (done bool) {
+	r := &m.txn
+	changed, before, after := r.earlier.Changed > 0, r.ops[:r.next], r.ops[r.next+1:]
+	key, end, _ := op.keys()
+	done = true
+	switch {
+	case op.Kind == OpRange && op.Range.Revision != 0:
+		op.response.Range, done = m.read(op.Range, op.Range.Revision)
+	case op.Kind == OpRange && (!changed || !m.mayWrite(after, key, end)):
+		op.response.Range, done = m.read(op.Range, r.revision)
+	case !changed || op.Kind == OpPut && !op.PreviousValue:
+		// It deleted nothing, or nothing was asked.
+	case m.mayWrite(before, key, end):
+		r.response.ReadsUnavailable = true
+	case op.Kind == OpRange:
+		if op.response.Range, done = m.read(op.Range, r.revision-1); op.response.Range != nil {
+			op.response.Range.Revision = r.revision
+		}
+	default:
+		var was *RangeResult
+		was, done = m.read(&Range{Key: key, End: end, CountOnly: !op.PreviousValue}, r.revision-1)
+		if was != nil && op.Kind == OpDelete {
+			op.response.Deleted = was.Count
+		}
+		if was != nil && len(was.Items) > 0 {
+			op.response.Previous = was.Items
+		}
+	}
+	return done
+}
+
+// mayWrite reports whether one of the operations may write in a range.
+func (m *Machine) mayWrite(ops []txnOp, key, end []byte) bool {
+	s := spanOf(key, end)
+	for i := range ops {
+		op := &ops[i]
+		m.meter.charge(commandWork/8 + len(op.Key))
+		switch {
+		case op.Kind == OpRange:
+		case len(op.End) == 0 && s.contains(op.Key), len(op.End) > 0 && s.meets(spanOf(op.Key, op.End)):
+			return true
+		}
+	}
+	return false
+}
