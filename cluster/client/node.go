@@ -32,7 +32,7 @@ const (
 	// it then has to answer. 10 s is the least that gRPC allows.
 	keepaliveTime    = 10 * time.Second
 	keepaliveTimeout = 3 * time.Second
-	// unsentBytesMax is how much of an upload a keep-alive or a ping may find ahead of it in the socket.
+	// unsentBytesMax is how much of an upload may be in the socket ahead of a keep-alive or ping.
 	unsentBytesMax = 64 << 10
 	// receiveBytesMax bounds a message from a node. A single value may be the larger part of it.
 	receiveBytesMax = 64 << 20

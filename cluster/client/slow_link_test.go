@@ -16,7 +16,7 @@ import (
 	"github.com/lockstepdb/lockstep/kv/kvpb"
 )
 
-// slowLink is a proxy that passes 1 MiB per second in each direction, or nothing while it is frozen.
+// slowLink is a proxy that passes 1 MiB/s in each direction, or nothing while it is frozen.
 type slowLink struct {
 	address string
 	frozen  atomic.Bool

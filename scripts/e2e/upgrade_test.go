@@ -23,21 +23,27 @@ import (
 // firstRelease is the last commit before the store kept versions and had transactions. Clusters of it must be upgraded without a pause.
 const firstRelease = "dab7e6b07db07c40861f6fe3dcdf8b9c0bbb087e"
 
-// buildFirstRelease builds that commit from the repository's own history.
-func buildFirstRelease(t *testing.T) string {
+// releases are the binaries of earlier commits that were built so far. Tests take turns.
+var releases = map[string]string{}
+
+// buildRelease builds a commit from the repository's own history, once for all tests.
+func buildRelease(t *testing.T, commit string) string {
+	if releases[commit] != "" {
+		return releases[commit]
+	}
 	dir := t.TempDir()
 	git := func(args ...string) ([]byte, error) {
 		c := exec.CommandContext(within(t), "git", args...)
 		c.Dir = filepath.Join("..", "..")
 		return c.CombinedOutput()
 	}
-	if out, err := git("cat-file", "-e", firstRelease+"^{commit}"); err != nil {
-		t.Skipf("this copy of the repository lacks commit %.7s, whose binary is upgraded here (%v: %s); a full clone has it: git fetch --unshallow", firstRelease, err, out)
+	if out, err := git("cat-file", "-e", commit+"^{commit}"); err != nil {
+		t.Skipf("this copy of the repository lacks commit %.7s, whose binary is upgraded here (%v: %s); a full clone has it: git fetch --unshallow", commit, err, out)
 	}
 	archive := filepath.Join(dir, "source.tar")
-	out, err := git("archive", "--output", archive, firstRelease)
+	out, err := git("archive", "--output", archive, commit)
 	require.NoError(t, err, string(out))
-	source, old := filepath.Join(dir, "source"), filepath.Join(dir, "lockstep-old")
+	source, old := filepath.Join(dir, "source"), binary+"-"+commit[:7]
 	require.NoError(t, os.Mkdir(source, 0o755))
 	out, err = exec.CommandContext(within(t), "tar", "-xf", archive, "-C", source).CombinedOutput()
 	require.NoError(t, err, string(out))
@@ -45,6 +51,7 @@ func buildFirstRelease(t *testing.T) string {
 	build.Dir = source
 	out, err = build.CombinedOutput()
 	require.NoError(t, err, string(out))
+	releases[commit] = old
 	return old
 }
 
@@ -52,6 +59,7 @@ func buildFirstRelease(t *testing.T) string {
 type load struct {
 	recorder *linearizability.Recorder
 	client   *client.Client
+	ctx      context.Context // ends with the load
 	stop     context.CancelFunc
 	work     sync.WaitGroup
 	mu       sync.Mutex
@@ -59,12 +67,12 @@ type load struct {
 }
 
 func startLoad(t *testing.T, addresses ...string) *load {
-	r, err := linearizability.NewRecorder(nil, linearizability.RecorderOptions{Origin: history.Origin{Revisions: history.Contract}})
+	r, err := linearizability.NewRecorder(nil, linearizability.RecorderOptions{Origin: history.Origin{Revisions: history.Contract, Transactions: true}})
 	require.NoError(t, err)
 	c, err := client.New(client.Config{Addresses: addresses})
 	require.NoError(t, err)
 	ctx, stop := context.WithCancel(t.Context())
-	l := &load{recorder: r, client: c, stop: stop}
+	l := &load{recorder: r, client: c, ctx: ctx, stop: stop}
 	t.Cleanup(l.end)
 	for i := range 6 {
 		l.work.Go(func() {
@@ -133,10 +141,10 @@ func (l *load) end() {
 }
 
 // replace restarts a node with another binary, and waits until it has caught up.
-func (m *mixed) replace(id int, binary string) {
+func (m *mixed) replace(id int, binary string, env ...string) {
 	m.t.Helper()
 	m.stop(id)
-	m.run(id, binary)
+	m.run(id, binary, env...)
 	eventually(m.t, fmt.Sprintf("node %d is ready", id), func() bool {
 		r, err := http.Get(fmt.Sprintf("http://127.0.0.1:%d/readyz", m.ports.HTTP+id-1))
 		if err != nil {
@@ -150,8 +158,7 @@ func (m *mixed) replace(id int, binary string) {
 // A cluster of the first release is upgraded node by node while clients write and read. Until the first transaction each node can go back.
 func TestUpgradeFromTheFirstReleaseUnderLoad(t *testing.T) {
 	long(t)
-	old := buildFirstRelease(t)
-	began := time.Now()
+	old := buildRelease(t, firstRelease)
 	m := newMixed(t)
 	for id := 1; id <= 3; id++ {
 		m.run(id, old)
@@ -191,10 +198,16 @@ func TestUpgradeFromTheFirstReleaseUnderLoad(t *testing.T) {
 	m.replace(2, binary)
 	l.goesOn(t)
 
+	l.check(t)
+}
+
+// check ends the load and requires that its history is linearizable.
+func (l *load) check(t *testing.T) *history.History {
 	l.end()
 	h, err := l.recorder.History()
 	require.NoError(t, err)
 	v := linearizability.Check(within(t), h, linearizability.Options{})
 	require.Equal(t, verdict.Linearizable, v.Verdict, "%+v", v.Contradictions)
-	t.Logf("%d operations in %v, all in order", len(h.Operations), time.Since(began).Round(time.Second))
+	t.Logf("%d operations are linearizable", len(h.Operations))
+	return h
 }

@@ -6,6 +6,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"strings"
 	"sync"
 	"syscall"
@@ -39,6 +40,7 @@ type mixed struct {
 	t     *testing.T
 	ports real.Ports
 	dir   string
+	env   []string // of all nodes
 	nodes [3]*exec.Cmd
 }
 
@@ -75,7 +77,7 @@ func (m *mixed) run(id int, binary string, env ...string) {
 	require.NoError(m.t, err)
 	defer log.Close()
 	c := exec.Command(binary, args...)
-	c.Env = append(os.Environ(), env...)
+	c.Env = slices.Concat(os.Environ(), m.env, env)
 	c.Stderr = log
 	require.NoError(m.t, c.Start())
 	m.nodes[id-1] = c
