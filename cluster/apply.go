@@ -80,12 +80,14 @@ func (n *Node) applyCommands(e *raftpb.Entry) (done bool) {
 		}
 	}
 	done, id, results := n.machine.Continue(int((n.config.ApplyBytesMax - q.work) / kv.KeyWork))
-	if q.begun = !done; done {
-		q.id, q.results = id, results
-		q.work += n.machine.Work() - before
-	} else {
-		q.work = n.config.ApplyBytesMax // or the Step would continue with it after proposing
+	q.id, q.results = id, results
+	q.work += n.machine.Work() - before
+	// An entry that has paused ends the Step, also when it is complete. A snapshot can begin only
+	// between two entries, and the Steps of a busy node would otherwise all end within one.
+	if q.begun || !done {
+		q.work = max(q.work, n.config.ApplyBytesMax)
 	}
+	q.begun = !done
 	return done
 }
 

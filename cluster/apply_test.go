@@ -65,3 +65,21 @@ func TestAStepThatProposesWritesNoMoreKeys(t *testing.T) {
 	require.Empty(t, e.Replies)
 	require.Len(t, node.Step().Replies, 1)
 }
+
+// A node that always has more to apply must still reach the end of an entry for its snapshots.
+func TestASnapshotBeginsOnANodeThatIsNeverIdle(t *testing.T) {
+	node := soloNode(t)
+	node.config.ApplyBytesMax, node.config.EntryCommandsMax = 20*kv.KeyWork, 50
+	node.config.SnapshotEntries = 3
+	var events []Event
+	for id := range uint64(1000) {
+		put := &kv.Command{Kind: kv.Put, Key: fmt.Appendf(nil, "k/%03d", id)}
+		events = append(events, Event{Kind: EventPropose, ID: id + 1, Command: put})
+	}
+	e := node.Step(Event{Kind: EventPersisted, ID: node.Step(events...).Appends[0].ID})
+	for e.Snapshot == nil && e.More {
+		e = node.Step()
+	}
+	require.NotNil(t, e.Snapshot)
+	require.LessOrEqual(t, node.machine.Stats().Keys, 150)
+}

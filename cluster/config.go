@@ -37,7 +37,7 @@ type Config struct {
 	InflightBytesMax uint64
 	// UncommittedBytesMax bounds a leader's uncommitted entries; proposals above it are refused. Default 64 MiB.
 	UncommittedBytesMax uint64
-	// ApplyBytesMax bounds what one Step applies; default 4 MiB. It counts the bytes of entries and
+	// ApplyBytesMax bounds what one Step applies; default 2 MiB. It counts the bytes of entries and
 	// the machine's work (kv.Machine.Work), in which a key that is written is about 4 KiB.
 	ApplyBytesMax uint64
 	// PendingMax bounds proposals without an answer, and apart from them reads; default 65,536 each.
@@ -106,7 +106,7 @@ func (c Config) WithDefaults() Config {
 	c.InflightMax = cmp.Or(c.InflightMax, 64)
 	c.InflightBytesMax = cmp.Or(c.InflightBytesMax, 16<<20)
 	c.UncommittedBytesMax = cmp.Or(c.UncommittedBytesMax, 64<<20)
-	c.ApplyBytesMax = cmp.Or(c.ApplyBytesMax, 4<<20)
+	c.ApplyBytesMax = cmp.Or(c.ApplyBytesMax, 2<<20)
 	c.PendingMax = cmp.Or(c.PendingMax, 65536)
 	c.PendingBytesMax = cmp.Or(c.PendingBytesMax, 64<<20)
 	c.AppendsInflightMax = cmp.Or(c.AppendsInflightMax, 2)

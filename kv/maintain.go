@@ -4,7 +4,7 @@ package kv
 func (m *Machine) Frozen() bool { return m.snapshot != nil }
 
 // catchUpKeysMax bounds what one Maintain does beyond its steps: more than one Continue of a node.
-const catchUpKeysMax = 2048
+const catchUpKeysMax = 1024
 
 // Maintain does background work (forgetting old versions, rebuilding sparse shards, packing) of at most about so many steps and
 // says whether there is more to do at once. Call it now and then also if there is not. Writer only.

@@ -25,7 +25,7 @@ const (
 	versionWork = 1024 // to allocate a version and append it to the history
 	searchWork  = 2048 // to descend the ordered index or a lease's keys, or to reorder the leases
 	visitWork   = 512  // to look at the next key of a range, or at one write of the history
-	itemWork    = 256  // to add a key to a result
+	itemWork    = 256  // to allocate an item of a result
 	rehashWork  = 64   // to move an entry of a hash table that is resized
 
 	// searchKeyWork is for each byte of a key that is searched: it is compared some twenty times,

@@ -1,6 +1,9 @@
 package kv
 
-import "runtime"
+import (
+	"runtime"
+	"slices"
+)
 
 // scan reads a range of keys at one revision from a view. It can pause at any key or write, since
 // a transaction reads within the writer's step, and the cost of a range has no useful bound: an
@@ -113,7 +116,7 @@ func (c *scan) collect(s *store, m *meter) (done bool) {
 			c.next++
 		default:
 			c.next++
-			if m.charge(itemWork); !c.add(v) {
+			if !c.add(v, m) {
 				c.itemsMax = len(c.result.Items)
 			}
 		}
@@ -145,7 +148,7 @@ func (c *scan) fetch() bool {
 }
 
 // add appends a key to the result, unless that would exceed Range.BytesMax.
-func (c *scan) add(v *version) bool {
+func (c *scan) add(v *version, m *meter) bool {
 	item := KeyValue{v.key(), v.item()}
 	if c.asked.KeysOnly {
 		item.Value = nil
@@ -153,6 +156,13 @@ func (c *scan) add(v *version) bool {
 	c.bytes += len(item.Key) + len(item.Value)
 	if c.asked.BytesMax > 0 && c.bytes > c.asked.BytesMax && len(c.result.Items) > 0 {
 		return false
+	}
+	if n := len(c.result.Items); n == cap(c.result.Items) {
+		// Once, by the size of the items so far: append would copy them again and again.
+		fit := float64(c.asked.BytesMax) / float64(c.bytes) * float64(n) * 1.125
+		more := int(min(max(fit, 2*float64(n)), float64(c.itemsMax))) - n
+		c.result.Items = slices.Grow(c.result.Items, more)
+		m.charge(more * itemWork)
 	}
 	c.result.Items = append(c.result.Items, item)
 	return true

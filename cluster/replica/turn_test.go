@@ -11,8 +11,9 @@ import (
 
 // The commands of BenchmarkExpensiveCommands on a small store, by the meter instead of a clock.
 func TestNoTurnDoesMuchWork(t *testing.T) {
-	// A step applies 1,024 keys, then frees as much; the largest command can't be divided.
-	const workMax = 2*1024*kv.KeyWork + 2*messageMax
+	// A step applies 512 keys, then frees as much. Checking a command or allocating a response
+	// can't be divided.
+	const workMax = 2*512*kv.KeyWork + 2*messageMax
 	for _, kind := range expensive {
 		t.Run(kind.name, func(t *testing.T) {
 			l := newLoaded(t, 20_000)
