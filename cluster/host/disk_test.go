@@ -10,7 +10,9 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/lockstepdb/lockstep/cluster"
+	"github.com/lockstepdb/lockstep/cluster/replica"
 	"github.com/lockstepdb/lockstep/cluster/server"
+	"github.com/lockstepdb/lockstep/cluster/storage"
 	"github.com/lockstepdb/lockstep/cluster/storage/vfs"
 	"github.com/lockstepdb/lockstep/kv"
 )
@@ -156,4 +158,32 @@ func TestReplacingWritesAreNotRefusedForWantOfDisk(t *testing.T) {
 		}
 	}
 	require.NotContains(t, m.logs.String(), "below the reserve")
+}
+
+// A snapshot with a large history frees nothing, however little data there is. A node that expected
+// it to would write one after each entry.
+func TestAnIdleNodeNearItsReserveKeepsItsSnapshot(t *testing.T) {
+	g := newGroup(t, 1, func(c *Config) {
+		c.Storage.SegmentBytes, c.Storage.DiskReserve = 1<<20, 56<<20
+	})
+	fs := vfs.NewMem()
+	g.members[0].deps.FS = fs
+	m := g.start().leader()
+	m.write(kv.Command{Kind: kv.Transaction, Txn: &kv.Txn{}}) // the history begins
+	for range 40 {
+		m.mustPut("k", strings.Repeat("v", 100_000))
+	}
+	m.snapshot()
+	store := m.host.store
+	eventually(t, "the log goes", func() bool { return store.Stats().Segments <= 2 })
+	fs.SetCapacity(64 << 20)
+	m.mustPut("other", "")
+	machine := m.host.Machine()
+	space, err := store.Measure(machine.Applied(), replica.SnapshotBytes(machine))
+	require.NoError(t, err)
+	require.True(t, space.Tight)
+	require.False(t, space.Frees)
+
+	fs.SetCapacity(store.Stats().LogBytes + store.Stats().SnapshotBytes + 2<<20)
+	require.ErrorIs(t, store.MakeRoom(replica.SnapshotBytes(machine)), storage.ErrNoRoom)
 }
