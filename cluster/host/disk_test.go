@@ -88,7 +88,7 @@ func TestPutsNearTheReserve(t *testing.T) {
 	require.Equal(t, 1, strings.Count(m.logs.String(), "free disk is above the reserve again"))
 }
 
-// Who has filled the disk deletes keys, as the refusal says, and can write again.
+// Who has filled the disk deletes keys and compacts, as the refusal says, and can write again.
 func TestDeletesFreeDisk(t *testing.T) {
 	for _, reserve := range []Size{0, 6 << 20} {
 		t.Run(fmt.Sprintf("reserve of %v", reserve), func(t *testing.T) {
@@ -97,6 +97,7 @@ func TestDeletesFreeDisk(t *testing.T) {
 			fs.SetCapacity(24 << 20)
 			g.members[0].deps.FS = fs
 			m := g.start().leader()
+			m.write(kv.Command{Kind: kv.Transaction, Txn: &kv.Txn{}}) // the history begins
 			value, keys := strings.Repeat("v", 100_000), 0
 			eventually(t, "the disk is full", func() bool {
 				r := m.put(fmt.Sprint("k", keys), value)
@@ -110,6 +111,8 @@ func TestDeletesFreeDisk(t *testing.T) {
 				r := m.submit(&server.Request{Kind: server.Write, Command: kv.Command{Kind: kv.Delete, Key: fmt.Append(nil, "k", i)}})
 				require.Equal(t, cluster.Done, r.Outcome, "delete %d of %d: reason %d", i, keys, r.Reason)
 			}
+			compact := kv.Command{Kind: kv.Compact, Revision: m.host.Machine().Revision()}
+			require.Equal(t, kv.OK, m.write(compact).Status)
 			m.mustPut("k", "there is room")
 		})
 	}
