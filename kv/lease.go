@@ -32,10 +32,26 @@ func (m *Machine) Lease(id uint64) (Lease, bool) {
 	return Lease{ID: id, TTLMillis: t.ttlMillis, RemainingMillis: min(left, t.ttlMillis), Keys: l.keys[slot].count}, true
 }
 
-// LeaseKeys returns the keys of a lease in their order, from above one on (nil: from the first), at most limit; 0: all of them. The writer waits for it when
-// leases change, so ask for some 1,000 at a time. Safe for concurrent use.
+// LeaseKeys returns the keys of a lease in their order, from above one on (nil: from the first),
+// at most limit; 0: all of them. It reads them in pages, since the writer waits for each. So of
+// many keys, one that is attached or detached meanwhile may be missing. Safe for concurrent use.
 func (m *Machine) LeaseKeys(id uint64, after []byte, limit int) (keys [][]byte) {
-	l := &m.leases
+	if limit <= 0 {
+		limit = math.MaxInt
+	}
+	for {
+		page := m.leases.keysAfter(id, after, min(leaseKeysPage, limit-len(keys)))
+		if keys = append(keys, page...); len(page) < leaseKeysPage || len(keys) == limit {
+			return keys
+		}
+		after = page[len(page)-1]
+	}
+}
+
+// leaseKeysPage is how many keys of a lease are read under its lock.
+const leaseKeysPage = 1024
+
+func (l *leases) keysAfter(id uint64, after []byte, limit int) (keys [][]byte) {
 	l.mu.RLock()
 	defer l.mu.RUnlock()
 	slot, found := l.slots[id]
@@ -46,7 +62,7 @@ func (m *Machine) LeaseKeys(id uint64, after []byte, limit int) (keys [][]byte) 
 	k.expand() // a copy
 	part, at := 0, 0
 	if after != nil {
-		part, at = k.search(pages, append(after[:len(after):len(after)], 0))
+		part, at = k.search(pages, keyAfter(after))
 	}
 	for ; part < len(k.parts); part, at = part+1, 0 {
 		for _, number := range k.parts[part][at:] {

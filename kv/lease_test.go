@@ -343,3 +343,17 @@ func TestAReleasedMachineHasNoLeases(t *testing.T) {
 	require.Empty(t, m.LeaseKeys(5, nil, 0))
 	require.Empty(t, m.LeaseIDs(0, 0))
 }
+
+func TestTheKeysOfALeaseAreReadInPages(t *testing.T) {
+	m := newMetered(t, Options{})
+	commands, keys := []*Command{{Kind: GrantLease, Lease: 1, TTLMillis: 1000}}, [][]byte{}
+	for i := range 2 * leaseKeysPage {
+		keys = append(keys, fmt.Appendf(nil, "k%05d", i))
+		commands = append(commands, &Command{Kind: Put, Key: keys[i], Lease: 1})
+	}
+	m.steps(commands...)
+	require.Equal(t, keys, m.LeaseKeys(1, nil, 0))
+	for _, limit := range []int{1, leaseKeysPage, leaseKeysPage + 1} {
+		require.Equal(t, keys[1:1+limit], m.LeaseKeys(1, keys[0], limit))
+	}
+}
