@@ -175,7 +175,7 @@ var (
 	faultAcknowledged  = &fault{"Acknowledged", "above the sequence number, so that it would refuse its own command"}
 	faultRequestKey    = &fault{"RequestKey", fmt.Sprintf("longer than %d bytes", RequestKeyBytesMax)}
 	faultRequestKeyUse = &fault{"RequestKey", "set within a session, or on a command that takes none"}
-	faultTxn           = &fault{"Txn", "see Txn.Validate"}
+	faultTxn           = &fault{"Txn", "not valid"}
 	faultTxnUse        = &fault{"Txn", "set on a command other than a transaction"}
 	faultCompact       = &fault{"Revision", "zero in a compaction"}
 	faultCompactUse    = &fault{"Revision", "set on a command other than a compaction"}

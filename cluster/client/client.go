@@ -235,7 +235,8 @@ func (c *Client) run(ctx context.Context, name string, one *call) error {
 	size := len(one.operation.key) + len(one.operation.value)
 	if size > c.config.RequestBytesMax {
 		return &RefusedError{Operation: name, Reason: policy.ReasonInvalid,
-			Message: fmt.Sprintf("key and value have %d bytes, Config.RequestBytesMax is %d", size, c.config.RequestBytesMax)}
+			Message: fmt.Sprintf("key and value have %d bytes, and this client is configured to send at most %d; "+
+				"the cluster's limits are kv.key-bytes-max and kv.value-bytes-max", size, c.config.RequestBytesMax)}
 	}
 	one.op.Bytes += size
 	d := c.do(ctx, one)

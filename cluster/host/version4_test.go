@@ -47,11 +47,15 @@ func (m *member) nativeClient() *client.Client {
 	return cl
 }
 
-func (m *member) statusResponse(t *testing.T) *kvpb.StatusResponse {
+func (m *member) grpcConn(t *testing.T) *grpc.ClientConn {
 	c, err := grpc.NewClient(m.config.GRPCAddress, grpc.WithTransportCredentials(insecure.NewCredentials()))
 	require.NoError(t, err)
-	defer c.Close()
-	r, err := kvpb.NewClusterClient(c).Status(t.Context(), &kvpb.StatusRequest{})
+	t.Cleanup(func() { c.Close() })
+	return c
+}
+
+func (m *member) statusResponse(t *testing.T) *kvpb.StatusResponse {
+	r, err := kvpb.NewClusterClient(m.grpcConn(t)).Status(t.Context(), &kvpb.StatusRequest{})
 	require.NoError(t, err)
 	return r
 }

@@ -217,7 +217,7 @@ func (x *exchange) serveCompact() {
 // bodyTooLong refuses a body that is longer than the request may have.
 func (x *exchange) bodyTooLong() {
 	if x.method == methodTxn {
-		x.fail(failures[outcome.ReasonTxnTooLarge].with(fmt.Sprintf("a transaction has at most %d bytes", x.bodyMax()), facts{}), 0, "")
+		x.fail(failures[outcome.ReasonTxnTooLarge].with(fmt.Sprintf("a transaction has at most %d bytes (it grows with kv.value-bytes-max)", x.bodyMax()), facts{}), 0, "")
 		return
 	}
 	if x.method == methodLimits {

@@ -73,6 +73,9 @@ type Options struct {
 	SessionWindow int // default 1,024; must be the machine's; told to who opens a session
 	// Limits are those with which the state begins to have any. Default kv.DefaultLimits.
 	Limits kv.Limits
+	// PendingMax and DiskReserveBytes are the backend's limits, which refusals name.
+	PendingMax       int
+	DiskReserveBytes int64
 
 	// HeaderBytesMax bounds a request's line and headers, on HTTP and gRPC. Default 32 KiB and at least what a key
 	// of KeyBytesMax takes with every byte escaped. Above it: 431.

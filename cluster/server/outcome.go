@@ -106,6 +106,9 @@ var (
 		title: "This client sends more operations than it may", effect: effectNone, retry: time.Second}
 )
 
+var failComparedKeys = failInvalid.with(fmt.Sprintf("its compares cover more than %d keys (no setting "+
+	"raises this limit), or another limit was lowered meanwhile", kv.TxnCompareKeysMax), facts{})
+
 // explain returns the detail of a failure. Where it has none and is a limit's, that is the limit's
 // value and setting.
 func (s *Server) explain(f *failure, detail string) string {
@@ -117,6 +120,12 @@ func (s *Server) explain(f *failure, detail string) string {
 		return fmt.Sprintf("the limit is %d a second (server.rate-max)", s.o.RateMax)
 	case failures[outcome.ReasonDataFull]:
 		return fmt.Sprintf("it is %d bytes on this node (kv.data-bytes-max)", s.o.Backend.Status().DataBytesMax)
+	case failures[outcome.ReasonDiskFull]:
+		return fmt.Sprintf("it is %d bytes on this node (storage.disk-reserve)", s.o.DiskReserveBytes)
+	case failOverloaded:
+		return fmt.Sprintf("the limit is %d requests in progress (server.pending-max), fewer if they are large", s.o.PendingMax)
+	case failures[outcome.ReasonSequenceOutOfWindow]:
+		return fmt.Sprintf("the limit is %d after the acknowledged one (kv.session-window)", s.o.SessionWindow)
 	case failures[outcome.ReasonRequestKeysFull]:
 		return fmt.Sprintf("the limit is %d (kv.request-keys-max, or `lockstep kv limits`)", s.limits().RequestKeys)
 	case failures[outcome.ReasonLeasesFull]:
@@ -159,6 +168,9 @@ func failureOf(r *cluster.Reply, accepted ...kv.Status) *failure {
 			f = f.with("nodes that run an older release: "+commas(r.Behind), facts{MembersBehind: r.Behind})
 		}
 		return f
+	}
+	if r.Outcome == cluster.Done && r.Result.Status == kv.Invalid {
+		return failComparedKeys // all else was checked before it was proposed
 	}
 	return failures[r.Why()]
 }

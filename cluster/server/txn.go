@@ -75,7 +75,7 @@ func (s *Server) txnOperationsMax() uint64 {
 
 // txnTooLarge refuses a transaction that was not decoded to its end, since no limit could admit it.
 func (s *Server) txnTooLarge() *failure {
-	most := s.txnOperationsMax()
+	most := s.limits().TxnOperations
 	detail := fmt.Sprintf("more than %d compares and operations (kv.txn-operations-max), or nested deeper than %d",
 		most, kv.TxnDepthMax)
 	return failures[outcome.ReasonTxnTooLarge].with(detail, facts{TxnOperationsMax: &most})

@@ -63,8 +63,8 @@ func TestTransactionsThatAreRefused(t *testing.T) {
 		reason string
 		says   string
 	}{
-		{&kvpb.TxnRequest{Transaction: many}, "TXN_TOO_LARGE", "more than 4096"},
-		{&kvpb.TxnRequest{Transaction: deep}, "TXN_TOO_LARGE", "more than 4096"},
+		{&kvpb.TxnRequest{Transaction: many}, "TXN_TOO_LARGE", "(kv.txn-operations-max)"},
+		{&kvpb.TxnRequest{Transaction: deep}, "TXN_TOO_LARGE", "(kv.txn-operations-max)"},
 		{&kvpb.TxnRequest{Transaction: transaction(t, "then put a 1; put a 2")}, "INVALID", `key "a" is written by two operations`},
 		{&kvpb.TxnRequest{Transaction: &kvpb.Transaction{Success: []*kvpb.TxnOperation{{}}}}, "INVALID", "success[0].kind: unknown kind of operation"},
 		{&kvpb.TxnRequest{Transaction: &kvpb.Transaction{Compares: []*kvpb.Compare{{Key: []byte("a"), Target: 256}}}}, "INVALID", "unknown target"},

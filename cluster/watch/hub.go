@@ -2,6 +2,7 @@ package watch
 
 import (
 	"errors"
+	"fmt"
 	"math"
 
 	"github.com/lockstepdb/lockstep/kv"
@@ -129,7 +130,7 @@ func (h *Hub) Serve(m *kv.Machine) {
 // Subscribe adds a watcher, or says why not: ErrFull, or a *kv.InvalidError. Its first batch is empty and says where it begins.
 func (h *Hub) Subscribe(id uint64, r Request) error {
 	if len(h.list) >= h.options.WatchersMax {
-		return ErrFull
+		return fmt.Errorf("%w, which is %d", ErrFull, h.options.WatchersMax)
 	}
 	o := h.machine.Bounds()
 	if err := (&kv.Range{Key: r.Key, End: r.End}).Validate(&o); err != nil {

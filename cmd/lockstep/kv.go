@@ -337,7 +337,7 @@ func valueOf(c *cobra.Command, given []string) ([]byte, error) {
 func readValue(r io.Reader) ([]byte, error) {
 	value, err := io.ReadAll(io.LimitReader(r, requestBytesMax+1))
 	if err == nil && len(value) > requestBytesMax {
-		err = exit.New(exit.Usage, "split it", "the value is longer than %d bytes", requestBytesMax)
+		err = exit.New(exit.Usage, "split it", "the value is longer than %d bytes, which is more than kv.value-bytes-max can allow", requestBytesMax)
 	}
 	return value, err
 }
