@@ -36,6 +36,14 @@ func TestWatchersOutliveAFloorThatPassesThem(t *testing.T) {
 		"the end of a lease": func(*kv.Machine) *kv.Command {
 			return &kv.Command{Kind: kv.RevokeLease, Lease: lease}
 		},
+		"puts that keep their values": func(*kv.Machine) *kv.Command {
+			txn := &kv.Txn{}
+			for i := range keys {
+				op := kv.Op{Kind: kv.OpPut, Key: fmt.Append(nil, "big/", i), KeepValue: true}
+				txn.Then = append(txn.Then, op)
+			}
+			return &kv.Command{Kind: kv.Transaction, Txn: txn}
+		},
 		"a compaction": func(m *kv.Machine) *kv.Command {
 			return &kv.Command{Kind: kv.Compact, Revision: m.Revision()}
 		},
