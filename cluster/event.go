@@ -26,7 +26,7 @@ const (
 	EventSnapshotInstalled                       // Staged: the machine that Effects.Install asked for
 	EventMemberVersion                           // Peer has said that it applies commands up to version Index (kv.BatchVersion)
 	EventGet                                     // ID: a linearizable read that calls nothing but kv.Machine.Get, and so need not wait for a large delete
-	// EventBackup (ID) asks for Effects.Backup in this Step. The driver asks again until it gets one.
+	// EventBackup (ID) asks for Effects.Backup in this Step. The driver asks until it gets one.
 	EventBackup
 	// EventBackupWritten says that the driver no longer reads Effects.Backup, complete or not.
 	EventBackupWritten

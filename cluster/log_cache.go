@@ -23,7 +23,7 @@ type logCache struct {
 	snapshot          SnapshotMark
 	snapshotConfState *raftpb.ConfState
 	confIndex         uint64 // of the last applied conf change
-	// wanted is set when raft asked for a snapshot and there was none to send, or the driver asked for a newer one.
+	// wanted is set when raft found no snapshot to send, or the driver asked for a newer one.
 	wanted bool
 }
 

@@ -70,7 +70,7 @@ const floorBytesMax = 8 << 20
 // watch from that revision. They are not part of the state, and snapshots don't have them.
 func (s *store) keepsFloor() bool {
 	floor := s.floor.Load()
-	// Clients watch from the revision of their last read, so the newest one stays whatever its size.
+	// Clients watch from the revision of their last read, so the newest stays whatever its size.
 	newest := floor == s.revision.Load() && floor > s.requestedFloor.Load()
 	if !newest && s.retained > s.historyBytes+s.written+floorBytesMax {
 		s.bareFloor.Store(floor)

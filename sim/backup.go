@@ -12,9 +12,9 @@ import (
 	"github.com/lockstepdb/lockstep/sim/plan"
 )
 
-// backup is one that an operator makes of a node, as package server and package host do it: a linearizable read tells the index, and the state at that
-// index or a later one is written to a file, which is read to its end. Then it is restored: it must
-// hold the state of its index, without the history.
+// backup is one that an operator makes of a node, as package server and package host do it: a
+// linearizable read returns the index, and the state at that index or a later one is written to a
+// file and read. Then it is restored: it must hold the state of its index, without the history.
 type backup struct {
 	of, life uint64 // of the node
 	index    uint64 // that it has to reach

@@ -40,7 +40,7 @@ type backupOwner struct {
 }
 
 // Backup writes the state at index or later to a file, without the history, and opens that. The
-// caller closes it. Sending from memory would keep the machine frozen for as long as a client takes.
+// caller closes it. Sending from memory would keep the machine frozen while a slow client reads.
 func (h *Host) Backup(ctx context.Context, index uint64) (server.Backup, error) {
 	owner := &backupOwner{make(chan replica.Response, 1), save{done: make(chan struct{})}}
 	if reason := h.queue.admit(replica.Request{Kind: replica.Backup, Index: index, Owner: owner}); reason != cluster.ReasonNone {

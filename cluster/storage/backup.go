@@ -26,7 +26,7 @@ type BackupWriter struct{ w *SnapshotWriter }
 
 // CreateBackup begins a backup next to the snapshots, one at a time.
 func (s *Store) CreateBackup(mark cluster.SnapshotMark) (BackupWriter, error) {
-	// No snapshot has term 0, and every release removes a temporary file of this name when it starts.
+	// No snapshot has term 0, and every release removes such a temporary file when it starts.
 	w, err := s.createSnapshot(cluster.SnapshotMark{Index: mark.Index}, mark)
 	return BackupWriter{w}, err
 }
