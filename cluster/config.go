@@ -90,6 +90,9 @@ type Config struct {
 	// MemoryBytes is this node's budget for data plus history; 0: not known. The leader puts the
 	// smallest one of all members into the state (kv.Limits.MemoryBytes).
 	MemoryBytes uint64
+	// MemoryLimit is what the node's process may use; 0: not known. Near it, snapshots begin sooner,
+	// and writes wait for them.
+	MemoryLimit uint64
 }
 
 // WithDefaults returns c with zero fields replaced by their defaults. Those of snapshots and of the

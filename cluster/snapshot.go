@@ -28,9 +28,10 @@ type snapshots struct {
 
 // saving is a snapshot whose file is being written.
 type saving struct {
-	mark    SnapshotMark
-	conf    *raftpb.ConfState
-	machine *kv.Machine // that is frozen: a received snapshot may have taken its place since
+	mark     SnapshotMark
+	conf     *raftpb.ConfState
+	machine  *kv.Machine // that is frozen: a received snapshot may have taken its place since
+	logBytes uint64      // of the entries since the snapshot before
 }
 
 // snapshotCount counts what was applied since the last snapshot.
@@ -59,7 +60,9 @@ const (
 // due says whether enough was applied for the next snapshot, which would have stateBytes.
 func (c *snapshotCount) due(config *Config, stateBytes uint64) bool {
 	logBytes := c.bytes + c.entries*appendOverheadBytes
-	worthwhile := logBytes*snapshotLogRatio >= stateBytes
+	// A restart holds the state and the log in memory, so an almost full store has a shorter log.
+	crowded := config.MemoryLimit > 0 && stateBytes+logBytes >= config.MemoryLimit/3*2
+	worthwhile := logBytes*snapshotLogRatio >= stateBytes || crowded
 	byEntries, byBytes := c.entries >= config.SnapshotEntries, c.bytes >= config.SnapshotBytes
 	if config.SnapshotEntries == 0 {
 		byEntries = worthwhile && c.entries >= snapshotEntriesDefault
@@ -68,6 +71,19 @@ func (c *snapshotCount) due(config *Config, stateBytes uint64) bool {
 		byBytes = worthwhile && logBytes >= config.fitMemory(snapshotBytesDefault)
 	}
 	return byEntries || byBytes || c.unsaved
+}
+
+// outrunsSnapshot says whether writes must pause until the snapshot in progress is saved. They may
+// come faster than it is written. It keeps what they replace, and a restart would hold the store
+// and all entries since the snapshot before, so both would exceed the memory.
+func (n *Node) outrunsSnapshot() bool {
+	s, limit := &n.snapshots, n.config.MemoryLimit
+	if s.saving == nil || limit == 0 || s.since.bytes < limit/32 {
+		return false
+	}
+	store := uint64(n.machine.DataBytes() + n.machine.HistoryBytes())
+	buffers := min(32<<20, limit/8) // of connections, and entries on their way
+	return store+s.saving.logBytes+s.since.bytes+buffers >= limit/5*4
 }
 
 // onTick lets a failed save be tried again in time.
@@ -92,7 +108,7 @@ func (n *Node) startSnapshot() {
 		return
 	}
 	n.log.wanted = false
-	s.saving = &saving{mark: mark, conf: n.conf, machine: n.machine}
+	s.saving = &saving{mark: mark, conf: n.conf, machine: n.machine, logBytes: s.since.bytes}
 	n.effects.Snapshot = frozen
 	s.since = newSnapshotCount(applied)
 }

@@ -62,6 +62,7 @@ func TestWhenASnapshotIsDue(t *testing.T) {
 		"a small store":           {Config{}, 1 << 20, 1<<20 - 64, 256},
 		"a small store, by count": {Config{}, 1 << 20, 64, 1_000_000},
 		"a small node":            {Config{DataBytesMax: 128 << 20}, 1 << 20, 1<<20 - 64, 32},
+		"a full store":            {Config{DataBytesMax: 480 << 20, MemoryLimit: 960 << 20}, 500 << 20, 1<<20 - 64, 140},
 		"a large store":           {Config{}, 10 << 30, 1<<20 - 64, 5 << 10},
 		"a large store, by count": {Config{}, 1 << 30, 64, 4 << 20},
 		"set bytes":               {Config{SnapshotBytes: 256 << 20}, 10 << 30, 1 << 20, 256},
@@ -73,4 +74,28 @@ func TestWhenASnapshotIsDue(t *testing.T) {
 		}
 		require.Equal(t, []bool{false, true}, []bool{due(c.entries - 1), due(c.entries)}, name)
 	}
+}
+
+func TestWritesDoNotOutrunASnapshot(t *testing.T) {
+	node := soloNode(t)
+	node.config.MemoryLimit, node.config.SnapshotBytes = 1000_000, 100_000
+	id := uint64(0)
+	write := func(c kv.Command) (reason Reason) {
+		id++
+		e := node.Step(Event{Kind: EventPropose, ID: id, Command: &c})
+		if len(e.Appends) > 0 {
+			e = node.Step(Event{Kind: EventPersisted, ID: e.Appends[0].ID})
+		}
+		return e.Replies[0].Reason
+	}
+	put := kv.Command{Kind: kv.Put, Key: []byte("k"), Value: make([]byte, 50_000)}
+	for range 13 { // with the store and the buffers, that is four fifths of the memory
+		require.Equal(t, ReasonNone, write(put))
+	}
+	require.Equal(t, ReasonOverloaded, write(put))
+	require.False(t, node.takesEntries(), "nor does a follower take more")
+	require.Equal(t, ReasonNone, write(kv.Command{Kind: kv.Delete, Key: []byte("other")}))
+
+	node.Step(Event{Kind: EventSnapshotSaved, Index: node.snapshots.saving.mark.Index})
+	require.Equal(t, ReasonNone, write(put))
 }

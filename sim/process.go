@@ -281,7 +281,7 @@ func (p *process) cannotStart(err error) {
 func (p *process) config(epoch uint64) cluster.Config {
 	c := configOf(&p.w.plan.Node)
 	c.ID, c.Epoch, c.Machine, c.Logger = p.number, epoch, p.w.machineOptions(), raftLog{p}
-	c.MemoryBytes = p.memoryBytes()
+	c.MemoryBytes, c.MemoryLimit = p.memoryBytes(), 2*p.memoryBytes()
 	return c
 }
 

@@ -198,7 +198,8 @@ func (h *Host) nodeConfig(epoch uint64) cluster.Config {
 		DataBytesMax: int64(c.KV.DataBytesMax),
 		LeaseReads:   c.Raft.LeaseReads, LeaseDriftNanos: int64(c.Raft.LeaseDrift),
 		Logger:  raftLog{h.log},
-		Machine: c.machineOptions(), Limits: c.limits(), MemoryBytes: h.memoryBytes,
+		Machine: c.machineOptions(), Limits: c.limits(),
+		MemoryBytes: h.memoryBytes, MemoryLimit: uint64(c.MemoryLimit),
 	}
 }
 

@@ -129,6 +129,35 @@ func TestAnUpgradedClusterSwitchesByTheCommandInItsStatus(t *testing.T) {
 	require.Contains(t, limits, `"history_spare_bytes":0`, "an older program gets the time that it sets")
 }
 
+// Watches of ranges resume on a node that has restarted from a snapshot after the history's time
+// has passed: on a quiet cluster from any revision, and with fixed limits from the newest one.
+func TestWatchesResumeAfterAQuietTime(t *testing.T) {
+	for limits, from := range map[string]int64{
+		`{"history_millis":1,"history_spare_bytes":2147483648}`: 2,
+		`{"history_millis":1}`: 4,
+	} {
+		g := newGroup(t, 1, func(c *Config) { c.Raft.SnapshotEntries = 1 }).withEtcd().start()
+		m, ctx := g.leader(), t.Context()
+		m.config.EtcdAddress = "127.0.0.1:0" // for the restart
+		status, _ := m.request(t, "PUT", "/limits", limits)
+		require.Equal(t, 200, status)
+		_, err := m.etcd().LeaseGrant(ctx, &pb.LeaseGrantRequest{TTL: 3600}) // so that log time passes
+		require.NoError(t, err)
+		for range 3 { // etcd's revisions 2 to 4
+			m.mustPut("other", "v")
+		}
+		written := m.host.Machine().LogTime()
+		eventually(t, "the time has passed", func() bool { return m.host.Machine().LogTime() > written+1 })
+		applied := m.host.Machine().Applied()
+		eventually(t, "a snapshot has that", func() bool { return m.host.Status().Snapshot >= applied })
+		m.stop()
+		m.start()
+		g.leader().mustPut("quiet/1", "changed")
+		quiet := &pb.WatchCreateRequest{Key: []byte("quiet/"), RangeEnd: []byte("quiet0"), StartRevision: from}
+		require.Len(t, m.etcd().watchFrom(t, quiet).Events, 1, limits)
+	}
+}
+
 // A kube-apiserver compacts every 5 minutes, to the revision of its turn before.
 func TestTheDefaultHistoryLastsUntilTheAPIServerCompacts(t *testing.T) {
 	g := newGroup(t, 1, func(c *Config) { c.MemoryLimit = 512 << 20 }).withEtcd().start()

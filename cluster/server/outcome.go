@@ -123,7 +123,8 @@ func (s *Server) explain(f *failure, detail string) string {
 	case failures[outcome.ReasonDiskFull]:
 		return fmt.Sprintf("it is %d bytes on this node (storage.disk-reserve)", s.o.DiskReserveBytes)
 	case failOverloaded:
-		return fmt.Sprintf("the limit is %d requests in progress (server.pending-max), fewer if they are large", s.o.PendingMax)
+		return fmt.Sprintf("the limit is %d requests in progress (server.pending-max), fewer if they are "+
+			"large, or while a snapshot needs the memory (memory-limit)", s.o.PendingMax)
 	case failures[outcome.ReasonSequenceOutOfWindow]:
 		return fmt.Sprintf("the limit is %d after the acknowledged one (kv.session-window)", s.o.SessionWindow)
 	case failures[outcome.ReasonRequestKeysFull]:

@@ -40,6 +40,10 @@ const MixedTransports = "mixed"
 
 // Native is Lockstep as a driver.
 type Native struct {
+	// DataBytesShared is divided among the nodes as their kv.data-bytes-max, since each one's history
+	// grows into what its data leaves of that; 0: each node sizes itself by the whole machine.
+	DataBytesShared int64
+
 	Binary  string
 	Cluster string
 	// Flags are added to the command line of every node, such as "--raft-lease-reads".
@@ -92,6 +96,10 @@ func (n *Native) Command(p driver.Place) (line, environ []string) {
 		if !strings.HasPrefix(v, "LOCKSTEP_") {
 			environ = append(environ, v)
 		}
+	}
+	if n.DataBytesShared > 0 { // earlier releases know this setting, and not memory-limit
+		share := n.DataBytesShared / int64(max(1, len(p.Founders)))
+		environ = append(environ, fmt.Sprint("LOCKSTEP_KV_DATA_BYTES_MAX=", share))
 	}
 	return append(line, n.Flags...), environ
 }

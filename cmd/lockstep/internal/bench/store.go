@@ -17,6 +17,7 @@ import (
 	"github.com/lockstepdb/lockstep/chaos/driver/native"
 	speaker "github.com/lockstepdb/lockstep/chaos/driver/program"
 	"github.com/lockstepdb/lockstep/chaos/driver/shell"
+	"github.com/lockstepdb/lockstep/cluster/host"
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/exit"
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/quote"
 )
@@ -94,6 +95,7 @@ func (s *Settings) nodeDriver(one *Subject) (driver.Driver, int, error) {
 		}
 		d := native.New(binary, "bench", nil)
 		d.PeerTransport = s.PeerTransport
+		d.DataBytesShared, _ = host.DataLimit() // 0 if the memory is not known
 		if one.Driver.Server == benchdriver.LockstepEtcd {
 			return native.Etcd{Native: d, Clients: d}, s.Nodes, nil // the clients are the benchmark's own
 		}

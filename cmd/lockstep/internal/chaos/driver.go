@@ -16,6 +16,7 @@ import (
 	"github.com/lockstepdb/lockstep/chaos/driver/program"
 	"github.com/lockstepdb/lockstep/chaos/driver/shell"
 	"github.com/lockstepdb/lockstep/chaos/faults"
+	"github.com/lockstepdb/lockstep/cluster/host"
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/exit"
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/quote"
 )
@@ -37,6 +38,7 @@ const peersDir = "peers"
 func (s *Settings) driver(p *faults.Plan) (driver.Driver, error) {
 	nodes := native.New(s.Binary, fmt.Sprintf("chaos-%d", p.Seed), nodeFlags(p))
 	nodes.PeerTransport = s.peerTransport(p)
+	nodes.DataBytesShared, _ = host.DataLimit() // 0 if the memory is not known
 	switch s.Driver {
 	case DriverNative:
 		if len(s.Targets) > 0 {

@@ -30,6 +30,22 @@ func writeFile(t *testing.T, text string) string {
 	return name
 }
 
+func TestAChosenLimitOfTheHistoryKeepsItsMeaning(t *testing.T) {
+	for variable, want := range map[string]struct {
+		fixed bool
+		time  string
+	}{
+		"LOCKSTEP_NODE=1":                 {false, "15m0s"},
+		"LOCKSTEP_KV_HISTORY_BYTES=64MiB": {true, "10m0s"},
+		"LOCKSTEP_KV_HISTORY_TIME=15m":    {true, "15m0s"},
+	} {
+		e, err := Load(nil, []string{variable})
+		require.NoError(t, err)
+		require.Equal(t, want.fixed, e.Config.KV.HistoryFixed, variable)
+		require.Equal(t, want.time, e.Config.KV.HistoryTime.String(), variable)
+	}
+}
+
 func TestEverySettingIsDocumented(t *testing.T) {
 	var keys, documented []string
 	for _, s := range Settings() {
