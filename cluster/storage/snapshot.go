@@ -270,11 +270,7 @@ func (w *SnapshotWriter) Commit() error {
 	if w.done {
 		return errors.New("storage: snapshot was committed or aborted before")
 	}
-	err := w.writeTrailer()
-	if err == nil {
-		err = w.sync(w.file.Sync)
-	}
-	if err != nil {
+	if err := w.seal(); err != nil {
 		w.Abort()
 		return err
 	}
@@ -283,6 +279,14 @@ func (w *SnapshotWriter) Commit() error {
 		return w.s.fail(&FailedError{Op: "close", File: w.temp, Err: err})
 	}
 	return w.s.adopt(w)
+}
+
+// seal writes the trailer and syncs the file.
+func (w *SnapshotWriter) seal() error {
+	if err := w.writeTrailer(); err != nil {
+		return err
+	}
+	return w.sync(w.file.Sync)
 }
 
 func (w *SnapshotWriter) writeTrailer() error {
