@@ -202,6 +202,9 @@ func (r *run) invariants(t *rapid.T) {
 			require.True(t, n.installing(), "node %d has no state", id)
 			continue
 		}
+		if n.machine.Applying() {
+			continue // its state is that of no index
+		}
 		applied, hash := n.machine.Applied(), n.machine.StateHash()
 		other, known := r.hashes[applied]
 		require.True(t, !known || other == hash, "node %d differs at applied index %d", id, applied)
