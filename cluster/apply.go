@@ -22,6 +22,9 @@ type applyQueue struct {
 
 func (q *applyQueue) push(m *raftpb.Message) { q.messages = append(q.messages, m) }
 
+// endStep has the current Step apply nothing more.
+func (q *applyQueue) endStep(c *Config) { q.work = max(q.work, c.ApplyBytesMax) }
+
 // waiting says whether there is more to apply now.
 func (q *applyQueue) waiting() bool { return len(q.messages) > 0 && !q.blocked }
 
@@ -85,7 +88,7 @@ func (n *Node) applyCommands(e *raftpb.Entry) (done bool) {
 	// An entry that has paused ends the Step, also when it is complete. A snapshot can begin only
 	// between two entries, and the Steps of a busy node would otherwise all end within one.
 	if q.begun || !done {
-		q.work = max(q.work, n.config.ApplyBytesMax)
+		q.endStep(&n.config)
 	}
 	q.begun = !done
 	return done

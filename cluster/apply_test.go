@@ -83,3 +83,16 @@ func TestASnapshotBeginsOnANodeThatIsNeverIdle(t *testing.T) {
 	require.NotNil(t, e.Snapshot)
 	require.LessOrEqual(t, node.machine.Stats().Keys, 150)
 }
+
+func TestALargeCommandIsCheckedInOneStepAndProposedInTheNext(t *testing.T) {
+	node, value := soloNode(t), make([]byte, 1<<20)
+	var puts []kv.Op
+	for key := range byte(3) {
+		puts = append(puts, kv.Op{Kind: kv.OpPut, Key: []byte{key}, Value: value})
+	}
+	large := &kv.Command{Kind: kv.Transaction, Txn: &kv.Txn{Then: puts}}
+	e := node.Step(Event{Kind: EventPropose, ID: 1, Command: large})
+	require.Empty(t, e.Appends)
+	require.True(t, e.More)
+	require.Len(t, node.Step().Appends, 1)
+}

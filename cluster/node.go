@@ -95,7 +95,9 @@ func (n *Node) Step(events ...Event) Effects {
 		return Effects{Fatal: n.failed}
 	}
 	n.effects.reset()
-	n.applies.work = 0
+	if n.applies.work = 0; n.proposals.nextStep {
+		n.applies.endStep(&n.config)
+	}
 	n.lease.fresh, n.gotHeartbeatResp = false, false
 	for i := range events {
 		n.handle(&events[i])

@@ -50,6 +50,7 @@ type proposals struct {
 	growth      int64    // what the data may grow by: the sum over what is queued or pending
 	changeTerm  uint64   // a conf change was proposed in this term and none was applied since
 	ownTerm     uint64   // proposeOwn added an entry in this term that is not applied yet
+	nextStep    bool     // the next Step applies nothing, and proposes a large command
 	changeLast  bool     // nothing is proposed behind that change: see leavesEvenly
 	largeDelete batch    // not applied yet, and its last command deletesMany; zero: none
 	canceled    []uint64
@@ -72,7 +73,13 @@ func (n *Node) onPropose(id uint64, c *kv.Command) {
 	p.queue = append(p.queue, q)
 	p.queuedBytes += q.memory()
 	p.growth += q.growth
+	if q.large() {
+		n.applies.endStep(&n.config)
+	}
 }
+
+// large reports whether the command takes a Step to check, and another one to encode.
+func (q *queuedProposal) large() bool { return q.cost.Work() > entryWorkMax }
 
 // memory is about what the command keeps allocated while it waits.
 func (q *queuedProposal) memory() int { return max(q.bytes, q.cost.Bytes) }
@@ -143,6 +150,8 @@ func (n *Node) deadline() uint64 { return n.clock.ticks + uint64(n.config.Reques
 // meanwhile is the next batch, which needs no timer. It says whether it proposed anything.
 func (n *Node) propose() bool {
 	p := &n.proposals
+	waited := p.nextStep
+	p.nextStep = false
 	if len(p.queue) == 0 || n.role.State != Leader || n.transfer.active || n.failed != nil {
 		return false
 	}
@@ -154,17 +163,21 @@ func (n *Node) propose() bool {
 	if p.changeTerm == n.term && p.changeLast || !n.canPropose() || n.refuseUpgrades() || len(p.queue) == 0 {
 		return false
 	}
+	if p.queue[0].large() && n.applies.work > 0 && !waited {
+		p.nextStep, n.effects.More = true, true
+		return false
+	}
 	prop := &raftpb.Message{Type: raftpb.MsgProp.Enum(), From: new(n.config.ID)}
-	taken, bytes, operations, first, since := 0, 0, 0, p.next, n.logTime
+	taken, bytes, work, first, since := 0, 0, 0, p.next, n.logTime
 	for taken < len(p.queue) && bytes < int(n.config.MessageBytesMax) &&
-		operations < entryOperationsMax && !n.deleting() {
+		work < entryWorkMax && !n.deleting() {
 		e := n.nextEntry(p.queue[taken:])
 		commands, rest := p.queue[taken:taken+e.commands], p.queue[taken+e.commands:]
 		prop.Entries = append(prop.Entries, n.encodeEntry(commands, e.bytes, n.timeUntil(rest)))
 		if e.deletesMany {
 			p.largeDelete = p.batches[len(p.batches)-1]
 		}
-		taken, bytes, operations = taken+e.commands, bytes+e.bytes, operations+e.operations
+		taken, bytes, work = taken+e.commands, bytes+e.bytes, work+e.work
 	}
 	p.inflight = append(p.inflight, p.next-1)
 	if !n.submit(prop, taken, first) {
@@ -191,9 +204,9 @@ func (n *Node) canPropose() bool {
 
 // Bounds of an entry besides those of Config. A single command always fits.
 const (
-	// entryOperationsMax bounds commands and the operations of transactions together: an entry is
+	// entryWorkMax is the work of about 4,000 commands or operations of transactions. An entry is
 	// encoded in one Step, and decoded in one.
-	entryOperationsMax = 4096
+	entryWorkMax = 512 * kv.KeyWork
 	// entryRangesMax bounds the ranges that transactions list, each of up to kv.TxnReadBytesMax:
 	// their responses are held until the entry is complete.
 	entryRangesMax = 8
@@ -201,8 +214,8 @@ const (
 
 // entrySize is the part of the queue that goes into one entry.
 type entrySize struct {
-	commands, bytes, operations, ranges int
-	deletesMany                         bool // of the last command
+	commands, bytes, work, ranges int
+	deletesMany                   bool // of the last command
 }
 
 // nextEntry takes as many of the queued commands as fit into an entry.
@@ -211,14 +224,16 @@ func (n *Node) nextEntry(queue []queuedProposal) (e entrySize) {
 		q := &queue[e.commands]
 		with := entrySize{
 			commands: e.commands + 1, bytes: e.bytes + q.bytes,
-			operations: e.operations + q.cost.Operations, ranges: e.ranges + q.cost.Ranges,
+			work: e.work + q.cost.Work(), ranges: e.ranges + q.cost.Ranges,
 		}
 		if e.commands > 0 && (with.bytes > n.config.EntryBytesMax ||
-			with.operations > entryOperationsMax || with.ranges > entryRangesMax) {
+			with.work > entryWorkMax || with.ranges > entryRangesMax) {
 			break
 		}
+		before := n.machine.Work()
 		e = with
 		e.deletesMany = n.deletesMany(q.command)
+		e.work += int(n.machine.Work() - before)
 	}
 	return e
 }
@@ -275,9 +290,11 @@ func (n *Node) submit(prop *raftpb.Message, taken int, first uint64) bool {
 	for i := range p.queue[:taken] {
 		p.queuedBytes -= p.queue[i].memory()
 	}
-	rest := copy(p.queue, p.queue[taken:])
-	clear(p.queue[rest:])
-	p.queue = p.queue[:rest]
+	if clear(p.queue[:taken]); taken == len(p.queue) {
+		p.queue = p.queue[:0]
+	} else {
+		p.queue = p.queue[taken:] // not moved to the front: there may be megabytes of them
+	}
 	if err == nil {
 		return true
 	}

@@ -27,7 +27,7 @@ func TestEntrance(t *testing.T) {
 	} {
 		require.Equal(t, c.want, e.InvalidCommand(&kv.Command{Kind: kv.Put, Key: []byte(c.key), Value: []byte(c.value)}, c.condition), "%q", c.key)
 	}
-	require.Contains(t, e.InvalidCommand(&kv.Command{Kind: kv.Delete, Key: []byte("k"), Value: []byte("v")}, 0), "Value")
+	require.Contains(t, e.InvalidCommand(&kv.Command{Kind: kv.Delete, Key: []byte("k"), Value: []byte("v")}, 0), "value")
 	require.Equal(t, "the key is longer than 3 bytes (kv.key-bytes-max)", e.InvalidKey([]byte(strings.Repeat("k", 4))))
 
 	require.True(t, e.ServesReads(cluster.Role{State: cluster.Leader}))
