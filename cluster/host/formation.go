@@ -47,11 +47,6 @@ func (f *formation) run(ctx context.Context) error {
 	if err := f.id.meetSelf(); err != nil {
 		return err
 	}
-	if f.id.own.Restored == "" { // restoring a backup is the way back to an earlier release
-		if err := f.host.store.SetFoundingVersion(kv.BatchVersion); err != nil {
-			return err
-		}
-	}
 	ctx, cancel := context.WithCancel(ctx)
 	var meeting sync.WaitGroup
 	defer meeting.Wait()
@@ -63,6 +58,11 @@ func (f *formation) run(ctx context.Context) error {
 	}
 	if err := f.wait(ctx); err != nil {
 		return err
+	}
+	if f.id.own.Restored == "" { // restoring a backup is the way back to an earlier release
+		if err := f.host.store.SetFoundingVersion(kv.BatchVersion); err != nil {
+			return err
+		}
 	}
 	return f.id.form()
 }

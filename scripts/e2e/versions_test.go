@@ -116,6 +116,9 @@ func TestReleasesNextToEachOtherShareACluster(t *testing.T) {
 	m := newMixed(t)
 	m.run(1, binary)
 	m.run(2, binary)
+	m.run(3, binary) // a founder of the next release would have the cluster switch to its version
+	m.put(3, "a", "0")
+	m.stop(3)
 	m.run(3, next)
 	m.put(3, "a", "1")
 	m.has("a", "1", 1, 2, 3)
@@ -153,7 +156,7 @@ func TestReleasesTooFarApartRefuseEachOther(t *testing.T) {
 	m.run(3, next, far)
 	m.nodes[2].Wait()
 	require.Equal(t, 65, m.nodes[2].ProcessState.ExitCode(), m.log(3))
-	require.Contains(t, m.log(3), "batch version 1 is older than this version knows, which is from 5 on: run an earlier release")
+	require.Contains(t, m.log(3), "batch version 4 is older than this version knows, which is from 5 on: run an earlier release")
 	m.put(1, "a", "2")
 	m.has("a", "2", 1, 2)
 }
