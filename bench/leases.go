@@ -53,7 +53,8 @@ func (s *Subject) Leases(ctx context.Context, m Model, leases int, ttl time.Dura
 		}
 		return nil
 	}
-	// An earlier release keeps a history from its first lease on. The rounds without leases must pay for that, too.
+	// An earlier release keeps a history from its first lease on. The rounds without leases must
+	// pay for that, too.
 	first, drop := context.WithCancel(ctx)
 	_, err = h.Hold(first, ttl, keys[:min(1, leases)], func(int) {})
 	drop()

@@ -43,7 +43,7 @@ func (e *InvalidError) Error() string { return "invalid " + apiName(e.Field) + "
 var apiNames = strings.NewReplacer("Limits.", "", "TxnOperations", "txn_operations",
 	"Txn", "transaction", "Then", "success", "Else", "failure", "End", "range_end", "TTL", "ttl")
 
-// apiName turns a path of fields into the APIs' spelling: Then[0].KeepValue is success[0].keep_value.
+// apiName spells a path of fields as the APIs do: Then[0].KeepValue is success[0].keep_value.
 func apiName(field string) string {
 	var name []rune
 	for _, r := range apiNames.Replace(field) {

@@ -14,7 +14,8 @@ type settings struct {
 	}
 }
 
-// Version is the version of the replicated state: 1 until an Upgrade was applied, then 2 to 4. Safe for concurrent use.
+// Version is the version of the replicated state: 1 until an Upgrade was applied, then 2 to 4.
+// Safe for concurrent use.
 func (m *Machine) Version() uint64 { return max(1, m.settings.published.version.Load()) }
 
 // Limits are those in the state. They are zero in version 1. Safe for concurrent use.

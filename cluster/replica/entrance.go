@@ -28,8 +28,8 @@ const (
 	errKeyEmpty  = "the key is empty"
 )
 
-// AllowLongKeys lets reads, compares and deletes name keys of up to kv.KeyBytesLimit whenever allowed
-// says that the store may hold such keys. Puts keep their bound. Call it before any other method.
+// AllowLongKeys lets reads, compares and deletes name keys of up to kv.KeyBytesLimit whenever
+// allowed says that the store may hold such keys. Puts keep their bound. Call it before any use.
 func (e *Entrance) AllowLongKeys(allowed func() bool) { e.longKeys = allowed }
 
 // wide returns the bounds with the longest key that the store may hold.

@@ -47,8 +47,8 @@ func (n etcdNode) Propose(ctx context.Context, c *kv.Command, bytes int) (cluste
 	return s.propose(ctx, k, c, int64(bytes))
 }
 
-// validateEtcd checks a command of etcd's API, which may write longer values than the other APIs, and
-// longer keys unless an operator has chosen a limit for them.
+// validateEtcd checks a command of etcd's API, which may write longer values than the other APIs,
+// and longer keys unless an operator has chosen a limit for them.
 func (s *Server) validateEtcd(c *kv.Command) error {
 	if s.o.KeyBytesMax != (kv.Options{}).WithDefaults().KeyBytesMax {
 		if detail := s.entrance.InvalidPuts(c); detail != "" {

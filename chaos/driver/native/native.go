@@ -40,8 +40,8 @@ const MixedTransports = "mixed"
 
 // Native is Lockstep as a driver.
 type Native struct {
-	// DataBytesShared is divided among the nodes as their kv.data-bytes-max, since each one's history
-	// grows into what its data leaves of that; 0: each node sizes itself by the whole machine.
+	// DataBytesShared is divided among the nodes as their kv.data-bytes-max, since each one's
+	// history grows into what its data leaves of that; 0: each sizes itself by the whole machine.
 	DataBytesShared int64
 
 	Binary  string
