@@ -73,19 +73,6 @@ func (c *snapshotCount) due(config *Config, stateBytes uint64) bool {
 	return byEntries || byBytes || c.unsaved
 }
 
-// outrunsSnapshot says whether writes must pause until the snapshot in progress is saved. They may
-// come faster than it is written. It keeps what they replace, and a restart would hold the store
-// and all entries since the snapshot before, so both would exceed the memory.
-func (n *Node) outrunsSnapshot() bool {
-	s, limit := &n.snapshots, n.config.MemoryLimit
-	if s.saving == nil || limit == 0 || s.since.bytes < limit/32 {
-		return false
-	}
-	store := uint64(n.machine.DataBytes() + n.machine.HistoryBytes())
-	buffers := min(32<<20, limit/8) // of connections, and entries on their way
-	return store+s.saving.logBytes+s.since.bytes+buffers >= limit/5*4
-}
-
 // onTick lets a failed save be tried again in time.
 func (s *snapshots) onTick(ticks uint64, _ int) { s.ticks = ticks }
 

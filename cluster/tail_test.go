@@ -75,27 +75,3 @@ func TestWhenASnapshotIsDue(t *testing.T) {
 		require.Equal(t, []bool{false, true}, []bool{due(c.entries - 1), due(c.entries)}, name)
 	}
 }
-
-func TestWritesDoNotOutrunASnapshot(t *testing.T) {
-	node := soloNode(t)
-	node.config.MemoryLimit, node.config.SnapshotBytes = 1000_000, 100_000
-	id := uint64(0)
-	write := func(c kv.Command) (reason Reason) {
-		id++
-		e := node.Step(Event{Kind: EventPropose, ID: id, Command: &c})
-		if len(e.Appends) > 0 {
-			e = node.Step(Event{Kind: EventPersisted, ID: e.Appends[0].ID})
-		}
-		return e.Replies[0].Reason
-	}
-	put := kv.Command{Kind: kv.Put, Key: []byte("k"), Value: make([]byte, 50_000)}
-	for range 13 { // with the store and the buffers, that is four fifths of the memory
-		require.Equal(t, ReasonNone, write(put))
-	}
-	require.Equal(t, ReasonOverloaded, write(put))
-	require.False(t, node.takesEntries(), "nor does a follower take more")
-	require.Equal(t, ReasonNone, write(kv.Command{Kind: kv.Delete, Key: []byte("other")}))
-
-	node.Step(Event{Kind: EventSnapshotSaved, Index: node.snapshots.saving.mark.Index})
-	require.Equal(t, ReasonNone, write(put))
-}

@@ -81,10 +81,7 @@ func (v *version) putBytes() uint64 {
 	if v.deleted() {
 		return 0
 	}
-	if v.shared() {
-		return ItemOverheadBytes
-	}
-	return uint64(v.dataBytes())
+	return uint64(v.dataBytes()) - v.reusedBytes()
 }
 
 // KeyVersionsMax is how many newer versions of a key KeyChanges walks through, to bound its time.

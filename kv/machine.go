@@ -36,7 +36,7 @@ type Machine struct {
 	ending   ending
 	bounds   Options // by which commands are checked: the options, as the state extends them
 
-	maintained struct{ work, writes uint64 } // the meter and the history at the last Maintain
+	maintained maintained
 
 	published published
 	released  atomic.Bool

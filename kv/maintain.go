@@ -3,6 +3,27 @@ package kv
 // Frozen says that a snapshot is being read. Writer only; others see Stats.
 func (m *Machine) Frozen() bool { return m.snapshot != nil }
 
+// maintained is how things were after the last Maintain.
+type maintained struct {
+	work, writes uint64 // of the meter, and of the history
+	behind       bool   // it left writes to be forgotten
+}
+
+// writeOverheadBytes is about what a write in the history takes besides the version that it
+// replaced: its entry, and the version of a delete.
+const writeOverheadBytes = 64
+
+// HeldBytes estimates the memory of all keys and old versions. transient is the part that will be
+// freed without further commands: by Maintain, or when the snapshot ends. Writer only.
+func (m *Machine) HeldBytes() (all, transient uint64) {
+	old := m.retained - m.reused
+	all = uint64(m.dataBytes) + old + (m.history.end-m.history.begin)*writeOverheadBytes
+	if m.maintained.behind {
+		transient = min(old, m.retained-min(m.retained, m.historyBytes+m.written))
+	}
+	return all + m.pinned, transient + m.pinned
+}
+
 // catchUpKeysMax bounds what one Maintain does beyond its steps: more than one Continue of a node.
 const catchUpKeysMax = 1024
 
@@ -16,7 +37,8 @@ func (m *Machine) Maintain(steps int) (more bool) {
 	steps = max(steps, 1)
 	since := &m.maintained
 	m.meter.allow(steps + int(min((m.meter.used-since.work)/KeyWork, catchUpKeysMax)))
-	more = m.forget(steps+int(m.history.end-since.writes)) || m.clean(steps)
+	since.behind = m.forget(steps + int(m.history.end-since.writes))
+	more = since.behind || m.clean(steps)
 	m.meter.endStep()
 	since.work, since.writes = m.meter.used, m.history.end
 	if !more && !m.Frozen() {

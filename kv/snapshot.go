@@ -70,7 +70,7 @@ func (m *Machine) Thaw() {
 	}
 	m.snapshot.thawed.Store(true)
 	m.close(m.snapshot.view)
-	m.snapshot = nil
+	m.snapshot, m.pinned = nil, 0
 	m.history.letGo()
 	m.sessions.release()
 	m.published.frozen.Store(false)

@@ -41,6 +41,8 @@ type store struct {
 	pending         uint64    // revision of the history that is being restored
 	written         uint64    // bytes of what was replaced since the last stretch was noted
 	retained        uint64    // bytes of everything in the history, with what is below the floor and not forgotten yet
+	reused          uint64    // the part of retained that takes no memory, since newer versions share it
+	pinned          uint64    // bytes that the history has forgotten and the snapshot may still need
 	putBytes        uint64    // of the versions that puts in the history allocated
 	encodedBytes    uint64    // what the writes in the history add to a snapshot
 	snapshot        *Snapshot
@@ -198,6 +200,7 @@ func (s *store) log(now, was *version) {
 	s.retained += bytes
 	s.written += bytes
 	s.putBytes += now.putBytes()
+	s.reused += now.reusedBytes()
 	s.encodedBytes += encodedBytes(now, was)
 }
 
@@ -305,6 +308,10 @@ func (s *store) forget(writes int) (more bool) {
 		}
 		h.begin++
 		s.retained -= was.historyBytes()
+		s.reused -= now.reusedBytes()
+		if s.snapshot != nil && was.modRevision <= s.snapshot.revision {
+			s.pinned += was.historyBytes() - now.reusedBytes()
+		}
 		s.putBytes -= now.putBytes()
 		s.encodedBytes -= encodedBytes(now, was)
 		if was.packed() {

@@ -160,6 +160,14 @@ func (v *version) item() Item {
 // dataBytes is what the limit on total data counts.
 func (v *version) dataBytes() int64 { return int64(v.keyBytes()+v.valueBytes()) + ItemOverheadBytes }
 
+// reusedBytes is how much of the version before a put has not copied.
+func (v *version) reusedBytes() uint64 {
+	if !v.shared() || v.deleted() {
+		return 0
+	}
+	return uint64(v.keyBytes() + v.valueBytes())
+}
+
 // historyBytes is what the limit on the history counts for a write that replaced this version. A deletion counts as nothing, since it may be
 // forgotten by one node and not by another.
 func (v *version) historyBytes() uint64 {

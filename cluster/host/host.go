@@ -227,6 +227,7 @@ func (h *Host) serverOptions(d Dependencies, registry *prometheus.Registry) serv
 		BodyTimeout: time.Duration(c.Server.BodyTimeout), IdleTimeout: time.Duration(c.Server.IdleTimeout),
 		KeyBytesMax: c.KV.KeyBytesMax, ValueBytesMax: int(c.KV.ValueBytesMax), SessionWindow: c.KV.SessionWindow, Limits: c.limits(),
 		PendingMax: c.Server.PendingMax, DiskReserveBytes: int64(c.Storage.DiskReserve),
+		MemoryLimit:    int64(c.MemoryLimit),
 		AdminAddresses: c.adminAddresses(), EtcdAddresses: h.etcdAddresses(), Acquaintances: &h.acquaintances, AdminNames: c.adminNames(), Settings: d.Settings,
 		Warnings: c.securityWarnings(),
 	}

@@ -5,6 +5,7 @@ import (
 	"crypto/tls"
 	"fmt"
 	"log/slog"
+	"math"
 	"time"
 
 	"github.com/lockstepdb/lockstep/cluster/server/access"
@@ -100,6 +101,9 @@ type Options struct {
 	IdleTimeout time.Duration
 	// SilenceMax closes a gRPC connection from which no whole frame comes for as long, though it is asked for one. Default 40 s, at least 1,400 ms.
 	SilenceMax time.Duration
+	// MemoryLimit is what the node's process may use; 0: not known. The defaults of the next two
+	// are at most a twelfth and a sixteenth of it, but not below 16 MiB.
+	MemoryLimit int64
 	// InflightBytesMax bounds the keys and values of requests that have arrived and have no outcome yet, over all
 	// clients. Default 256 MiB, at least ten requests of the largest size. Above it: overloaded.
 	InflightBytesMax int64
@@ -152,8 +156,9 @@ func (o Options) WithDefaults() Options {
 	o.BodyTimeout = cmp.Or(o.BodyTimeout, 30*time.Second)
 	o.IdleTimeout = cmp.Or(o.IdleTimeout, 2*time.Minute)
 	o.SilenceMax = cmp.Or(o.SilenceMax, 40*time.Second)
-	o.InflightBytesMax = cmp.Or(o.InflightBytesMax, max(256<<20, 10*int64(o.requestBytesMax())))
-	o.ReceivingBytesMax = cmp.Or(o.ReceivingBytesMax, max(64<<20, 10*int64(o.requestBytesMax())))
+	memory, least := cmp.Or(o.MemoryLimit, math.MaxInt64), max(16<<20, 10*int64(o.requestBytesMax()))
+	o.InflightBytesMax = cmp.Or(o.InflightBytesMax, max(min(256<<20, memory/12), least))
+	o.ReceivingBytesMax = cmp.Or(o.ReceivingBytesMax, max(min(64<<20, memory/16), least))
 	o.MessageBytesMax = cmp.Or(o.MessageBytesMax, max(4<<20, o.requestBytesMax()+messageBytesSlack))
 	o.MessageOperationsMax = cmp.Or(o.MessageOperationsMax, 4096)
 	o.PipelineOperationsMax = cmp.Or(o.PipelineOperationsMax, max(8192, o.MessageOperationsMax))

@@ -124,7 +124,7 @@ func (s *Server) explain(f *failure, detail string) string {
 		return fmt.Sprintf("it is %d bytes on this node (storage.disk-reserve)", s.o.DiskReserveBytes)
 	case failOverloaded:
 		return fmt.Sprintf("the limit is %d requests in progress (server.pending-max), fewer if they are "+
-			"large, or while a snapshot needs the memory (memory-limit)", s.o.PendingMax)
+			"large, or while the node is near its memory limit (memory-limit)", s.o.PendingMax)
 	case failures[outcome.ReasonSequenceOutOfWindow]:
 		return fmt.Sprintf("the limit is %d after the acknowledged one (kv.session-window)", s.o.SessionWindow)
 	case failures[outcome.ReasonRequestKeysFull]:
@@ -137,9 +137,10 @@ func (s *Server) explain(f *failure, detail string) string {
 	return ""
 }
 
-// inflightFull refuses a request at Options.InflightBytesMax, which has no setting.
+// inflightFull refuses a request at Options.InflightBytesMax.
 func (s *Server) inflightFull() *failure {
-	detail := fmt.Sprintf("the requests in progress hold their limit of %d bytes", s.o.InflightBytesMax)
+	detail := fmt.Sprintf("the requests in progress hold their limit of %d bytes (a part of memory-limit)",
+		s.o.InflightBytesMax)
 	return failOverloaded.with(detail, facts{})
 }
 
