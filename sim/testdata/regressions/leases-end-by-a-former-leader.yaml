@@ -1,7 +1,7 @@
 # With the bug leases-end-by-a-former-leader of sim/bugs (a new leader counts time from its election on, though batches of the former leader may still add theirs)
 # this run fails the check "lease".
 version: 1
-seed: 68
+seed: 69
 profile: standard
 nodes: 6
 spares: 1

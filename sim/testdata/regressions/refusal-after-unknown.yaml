@@ -1,7 +1,7 @@
 # With the bug refusal-after-unknown of sim/bugs (a client tells a write as refused when its last attempt was, though an earlier one may have had an effect)
 # this life fails the check "linearizability".
 version: 1
-seed: 10
+seed: 11
 profile: standard
 nodes: 2
 safety: 18.193s

@@ -1,7 +1,7 @@
 # With the bug retry-reads-newest of sim/bugs (the response to a repeated transaction shows keys as they are now)
 # this run fails the check "linearizability".
 version: 1
-seed: 1
+seed: 15
 profile: standard
 nodes: 1
 safety: 2.234s
