@@ -130,20 +130,8 @@ func (c *scan) collect(s *store, m *meter) (done bool) {
 
 // fetch loads the newest versions of the next keys. It returns false after the last key.
 func (c *scan) fetch() bool {
-	c.next, c.fetched = 0, 0
-	for most := min(rangeAhead, c.itemsMax-len(c.result.Items)); c.fetched < most; c.fetched++ {
-		var number uint32
-		if c.asked.Reverse {
-			number = c.walk.previous()
-		} else {
-			number = c.walk.next()
-		}
-		if number == 0 {
-			break
-		}
-		c.ahead[c.fetched] = c.view.pages.at(number).Load()
-	}
-	touch(c.ahead[:c.fetched])
+	most := min(rangeAhead, c.itemsMax-len(c.result.Items))
+	c.next, c.fetched = 0, len(c.walk.fetch(c.ahead[:0:most], c.asked.Reverse))
 	return c.fetched > 0
 }
 

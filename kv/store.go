@@ -107,10 +107,16 @@ func (s *store) each(visit func(*version)) {
 func (s *store) ascend(from, end []byte, visit func(*version) bool) {
 	w := walk{view: &view{pages: s.cells.load(), root: s.order.root}, living: true}
 	w.seek(from, &s.meter)
-	for number := w.next(); number != 0; number = w.next() {
-		v := w.view.pages.at(number).Load()
-		s.meter.charge(visitWork + v.keyBytes())
-		if end != nil && bytes.Compare(v.key(), end) >= 0 || !visit(v) {
+	var room [rangeAhead]*version
+	for most := 2; ; most = min(2*most, rangeAhead) { // few at first: most ranges are short
+		some := w.fetch(room[:0:most], false)
+		for _, v := range some {
+			s.meter.charge(visitWork + v.keyBytes())
+			if end != nil && bytes.Compare(v.key(), end) >= 0 || !visit(v) {
+				return
+			}
+		}
+		if len(some) < most {
 			return
 		}
 	}

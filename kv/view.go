@@ -142,6 +142,25 @@ func (w *walk) down(c *child, last bool) {
 	}
 }
 
+// fetch appends the newest versions of the next keys, up to the capacity of the slice, and has the
+// CPU load them from memory side by side.
+func (w *walk) fetch(versions []*version, reverse bool) []*version {
+	for len(versions) < cap(versions) {
+		var number uint32
+		if reverse {
+			number = w.previous()
+		} else {
+			number = w.next()
+		}
+		if number == 0 {
+			break
+		}
+		versions = append(versions, w.view.pages.at(number).Load())
+	}
+	touch(versions)
+	return versions
+}
+
 // next returns the cell of the next key, 0 behind the last one.
 func (w *walk) next() uint32 {
 	for w.leaf != nil {
