@@ -85,12 +85,18 @@ func (s *Server) etcdStreaming(service any, stream grpc.ServerStream, info *grpc
 	})
 }
 
-// checkLeader refuses a client at once that would rather try another node than wait for an election.
+// checkLeader refuses a client that requires a leader if this node knows none.
+//
+// clientv3 ends its watches at that refusal, and a stopping leader sends its clients to the other
+// nodes just as it hands over. So an election gets its time: a read waits for one that has just
+// begun, and is refused at once on a node that has been without a leader for longer.
 func (s *Server) checkLeader(c *incoming) error {
-	if slices.Contains(c.headers[rpctypes.MetadataRequireLeaderKey], rpctypes.MetadataHasLeader) && s.o.Backend.Status().Role.Leader == 0 {
-		return s.fail(c, c.method, failNoLeader, 0, "")
+	required := slices.Contains(c.headers[rpctypes.MetadataRequireLeaderKey], rpctypes.MetadataHasLeader)
+	if !required || s.o.Backend.Status().Role.Leader != 0 {
+		return nil
 	}
-	return nil
+	_, err := s.readIndex(c, c.method)
+	return err
 }
 
 // translated is an error as the call's client knows it.
