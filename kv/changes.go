@@ -62,7 +62,7 @@ func (m *Machine) changes(after uint64, retained bool) (ChangeReader, error) {
 	return r, r.err
 }
 
-// CompactedByRequest is the revision of the last Compact command that this machine has applied,
+// CompactedByRequest is the revision of the last client's Compact that this machine has applied,
 // as opposed to a floor that the limits have raised. It is not part of the state: a machine that
 // was restored from a snapshot begins with 0. Safe for concurrent use.
 func (m *Machine) CompactedByRequest() uint64 { return m.requestedFloor.Load() }

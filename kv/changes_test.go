@@ -270,3 +270,13 @@ func TestChangesBesideTheWriter(t *testing.T) {
 	readers.Wait()
 	require.NotZero(t, slices.Max(complete))
 }
+
+func TestOnlyAClientCompactsByRequest(t *testing.T) {
+	m := newMetered(t, Options{})
+	m.steps(put("a", "1"), put("b", "2"), &Command{Kind: Compact, Revision: 1})
+	own := AppendBatch(nil, BatchID{}, []*Command{{Kind: Compact, Revision: 2}})
+	_, _, err := m.Apply(m.Applied()+1, own, nil)
+	require.NoError(t, err)
+	require.EqualValues(t, 2, m.Compacted())
+	require.EqualValues(t, 1, m.CompactedByRequest())
+}

@@ -108,7 +108,9 @@ func (m *Machine) compactTo(revision uint64) Result {
 	case revision < m.Compacted():
 		return m.refusal(Compacted)
 	}
-	m.requestedFloor.Store(revision)
+	if m.running.id.Node != 0 { // the leader's own batches, which free its disk, have no id
+		m.requestedFloor.Store(revision)
+	}
 	m.compact(revision)
 	return m.refusal(OK)
 }

@@ -48,9 +48,9 @@ func newWorld(t require.TestingT, o Options) *world {
 func (w *world) apply(commands ...*kv.Command) {
 	encode := func() []byte {
 		if w.m.Version() == 1 {
-			return kv.AppendBatch(nil, kv.BatchID{}, commands)
+			return kv.AppendBatch(nil, kv.BatchID{Node: 1}, commands)
 		}
-		return kv.AppendTimedBatch(nil, kv.BatchID{}, 0, commands)
+		return kv.AppendTimedBatch(nil, kv.BatchID{Node: 1}, 0, commands)
 	}
 	before := w.m.Revision()
 	_, results, err := w.m.Apply(w.m.Applied()+1, encode(), nil)
