@@ -13,7 +13,7 @@ type Entrance struct {
 	bounds        kv.Options
 	followerReads bool
 	bytes         Budget
-	longKeys      func() bool // nil: never
+	longKeys      *func() bool // nil: never; a pointer keeps the exported type comparable
 }
 
 // NewEntrance judges by the bounds on keys and values. Requests without a response hold up to bytesMax. With followerReads any node makes linearizable
@@ -30,12 +30,12 @@ const (
 
 // AllowLongKeys lets reads, compares and deletes name keys of up to kv.KeyBytesLimit whenever
 // allowed says that the store may hold such keys. Puts keep their bound. Call it before any use.
-func (e *Entrance) AllowLongKeys(allowed func() bool) { e.longKeys = allowed }
+func (e *Entrance) AllowLongKeys(allowed func() bool) { e.longKeys = &allowed }
 
 // wide returns the bounds with the longest key that the store may hold.
 func (e *Entrance) wide() kv.Options {
 	o := e.bounds
-	if e.longKeys != nil && e.longKeys() {
+	if e.longKeys != nil && (*e.longKeys)() {
 		o.KeyBytesMax = kv.KeyBytesLimit
 	}
 	return o
