@@ -1,19 +1,39 @@
 package cluster
 
+import "go.etcd.io/raft/v3/raftpb"
+
 // The limits on data and history bound what a node holds at rest. For a while it may hold much
 // more, if writes come faster than they are applied, than a snapshot is written, or than deleted
-// keys are freed. Near its memory limit a leader then refuses puts as overloaded, and a follower
-// takes no entries. Each of these causes ends by itself, so the pause does, too.
+// keys are freed. Each of these causes ends by itself, so puts pause until then:
+//
+//   - A follower that is near its memory limit reports that in its responses to heartbeats.
+//   - A leader refuses puts as overloaded if it is near its own limit, or if the voters that have
+//     room are no quorum. Deletes and keep-alives are still committed.
+//   - A follower that the quorum does not need keeps getting puts. A little further on it drops
+//     all entries, and catches up later.
 
-// memoryFull reports whether writes must pause.
-func (n *Node) memoryFull() bool {
+// memoryReports is what a leader has heard from its followers. Each number is the tick until which
+// a report counts.
+type memoryReports struct {
+	room map[uint64]uint64 // by follower; looked up, never walked
+	full uint64            // of any follower
+}
+
+// nearMemoryLimit reports whether puts should pause for this node.
+func (n *Node) nearMemoryLimit() bool { return n.memoryFull(0) }
+
+// overMemoryLimit reports whether this node must take no more entries. The margin is for the puts
+// that the leader has admitted before it heard that the node is near its limit.
+func (n *Node) overMemoryLimit() bool { return n.memoryFull(n.config.MemoryLimit / 20) }
+
+func (n *Node) memoryFull(margin uint64) bool {
 	limit := n.config.MemoryLimit
 	if limit == 0 {
 		return false
 	}
 	// A fifth is for the program and garbage. The buffers are those of requests and entries on
 	// their way, and were measured.
-	most, buffers, noticeable := limit/5*4, min(64<<20, limit/4), limit/32
+	most, buffers, noticeable := limit/5*4+margin, min(64<<20, limit/4), limit/32+margin
 	held, transient := n.machine.HeldBytes()
 	queued := uint64(n.proposals.queuedBytes)
 	if transient+queued >= noticeable && held+queued+n.log.bytes+buffers >= most {
@@ -24,4 +44,45 @@ func (n *Node) memoryFull() bool {
 	store := uint64(n.machine.DataBytes() + n.machine.HistoryBytes())
 	return s.saving != nil && s.since.bytes >= noticeable &&
 		store+s.saving.logBytes+s.since.bytes+buffers/2 >= most
+}
+
+// reportMemory marks a response to a heartbeat if this node is near its memory limit. Raft reads
+// that field only in responses to appends.
+func (n *Node) reportMemory(m *raftpb.Message) {
+	if !n.installing() && n.nearMemoryLimit() {
+		m.RejectHint = new(uint64(1))
+	}
+}
+
+// noteMemory takes in a follower's response to a heartbeat.
+func (n *Node) noteMemory(m *raftpb.Message) {
+	r, until := &n.memoryReports, n.clock.ticks+uint64(n.config.ElectionTicks)
+	switch {
+	case m.GetTerm() != n.term:
+	case m.GetRejectHint() != 0:
+		r.full = until
+		delete(r.room, m.GetFrom())
+	case r.room == nil:
+		r.room = map[uint64]uint64{m.GetFrom(): until}
+	default:
+		r.room[m.GetFrom()] = until
+	}
+}
+
+// putsPause reports whether this leader refuses puts for lack of memory.
+func (n *Node) putsPause() bool {
+	if n.nearMemoryLimit() {
+		return true
+	}
+	r := &n.memoryReports
+	if r.full <= n.clock.ticks {
+		return false
+	}
+	voters, withRoom := n.conf.GetVoters(), 0
+	for _, id := range voters {
+		if id == n.config.ID || r.room[id] > n.clock.ticks {
+			withRoom++
+		}
+	}
+	return withRoom <= len(voters)/2
 }

@@ -27,7 +27,6 @@ func TestWritesDoNotOutrunASnapshot(t *testing.T) {
 		require.Equal(t, ReasonNone, write(put))
 	}
 	require.Equal(t, ReasonOverloaded, write(put))
-	require.False(t, node.takesEntries(), "nor does a follower take more")
 	require.Equal(t, ReasonNone, write(kv.Command{Kind: kv.Delete, Key: []byte("other")}))
 
 	node.Step(Event{Kind: EventSnapshotSaved, Index: node.snapshots.saving.mark.Index})
@@ -55,7 +54,6 @@ func TestWritesWaitUntilDeletedKeysAreFreed(t *testing.T) {
 		f.steps(1)
 	}
 	require.Equal(t, ReasonOverloaded, put())
-	require.False(t, f.takesEntries())
 	f.finish()
 	require.Equal(t, ReasonNone, put())
 }
@@ -79,4 +77,59 @@ func TestAFullNodeQueuesLittle(t *testing.T) {
 	f.finish(puts...)
 	require.Equal(t, Done, f.replies[puts[10].ID].Outcome, "a 32nd of the memory")
 	require.Equal(t, ReasonOverloaded, f.replies[puts[11].ID].Reason)
+}
+
+// newMemoryScene has three nodes of 1 MB, or of unknown size, whose snapshots are never saved.
+func newMemoryScene(t *testing.T, limited ...uint64) (s *scene, do func(kv.Command) Reply) {
+	s = newScene(t, 3, func(c *Config) {
+		c.SnapshotBytes, c.TailBytes, c.Limits = 100_000, 1, kv.DefaultLimits()
+		c.Limits.HistoryBytes = 1
+	})
+	for _, id := range limited {
+		s.nodes[id].node.config.MemoryLimit = 1000_000
+	}
+	s.campaign(1)
+	s.step(1, Event{Kind: EventMemberVersion, Peer: 2, Index: 3},
+		Event{Kind: EventMemberVersion, Peer: 3, Index: 3})
+	id := uint64(0)
+	do = func(c kv.Command) Reply {
+		id++
+		s.step(1, Event{Kind: EventPropose, ID: id, Command: &c})
+		s.everyone()
+		s.everyTick()
+		s.everyone()
+		require.Contains(t, s.replies, id)
+		return s.replies[id]
+	}
+	require.Equal(t, Done, do(kv.Command{Kind: kv.GrantLease, Lease: 7, TTLMillis: 10_000}).Outcome)
+	return s, do
+}
+
+var putOf20KB = kv.Command{Kind: kv.Put, Key: []byte("k"), Value: make([]byte, 20_000)}
+
+func TestKeepAlivesAndDeletesContinueWhilePutsPause(t *testing.T) {
+	for _, limited := range [][]uint64{{1, 2, 3}, {2, 3}} {
+		s, do := newMemoryScene(t, limited...)
+		for puts := 0; do(putOf20KB).Reason != ReasonOverloaded; puts++ {
+			require.Less(t, puts, 50)
+		}
+		require.Equal(t, Done, do(kv.Command{Kind: kv.KeepAlive, Lease: 7}).Outcome)
+		require.Equal(t, Done, do(kv.Command{Kind: kv.Delete, Key: []byte("other")}).Outcome)
+		require.Equal(t, ReasonOverloaded, do(putOf20KB).Reason)
+
+		for _, id := range []uint64{1, 2} {
+			index := s.nodes[id].node.snapshots.saving.mark.Index
+			s.step(id, Event{Kind: EventSnapshotSaved, Index: index})
+		}
+		do(kv.Command{Kind: kv.KeepAlive, Lease: 7})
+		require.Equal(t, Done, do(putOf20KB).Outcome)
+	}
+}
+
+func TestAFullFollowerThatNoQuorumNeedsFallsBehind(t *testing.T) {
+	s, do := newMemoryScene(t, 3)
+	for range 60 {
+		require.Equal(t, Done, do(putOf20KB).Outcome)
+	}
+	require.Less(t, s.nodes[3].node.machine.Revision(), uint64(50))
 }

@@ -41,6 +41,7 @@ type Node struct {
 	timeoutNow *raftpb.Message // a MsgTimeoutNow that came while a change of members waited for the disk
 	campaignAt uint64          // in ticks: when to campaign after the leader's process ended; 0: never
 
+	memoryReports    memoryReports
 	diskLow          bool
 	gotHeartbeatResp bool              // an answer to a heartbeat, in this Step
 	lost             *LostEntriesError // found, and fatal once that is durable
@@ -235,6 +236,7 @@ func (n *Node) onOutgoing(m *raftpb.Message) {
 			m.Reject = new(true)
 		}
 		n.acknowledged.ask(m)
+		n.reportMemory(m)
 	}
 	n.effects.Messages = append(n.effects.Messages, m)
 }
@@ -334,6 +336,7 @@ func (n *Node) onReceive(m *raftpb.Message, staged *Staged) {
 	case raftpb.MsgHeartbeatResp:
 		n.gotHeartbeatResp = true
 		n.noteInstaller(m)
+		n.noteMemory(m)
 		n.compareLogs(m)
 	case raftpb.MsgReadIndex:
 		take = n.answersReadIndex()

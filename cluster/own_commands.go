@@ -18,9 +18,10 @@ func (n *Node) ownCommand() *kv.Command {
 		return nil
 	case n.smallestMemory() != m.Limits().MemoryBytes:
 		return &kv.Command{Kind: kv.SetMemory, Limits: &kv.Limits{MemoryBytes: n.smallestMemory()}}
-	case n.diskLow && m.Limits().HistorySpareBytes > 0 && m.HistoryBytes() > diskLowHistoryBytes:
-		// Puts are refused until a smaller snapshot frees the disk. Deleted values would stay in a
-		// history that does not end by age, and so in every snapshot.
+	case n.diskLow && m.HistoryBytes() > diskLowHistoryBytes &&
+		(m.Limits().HistorySpareBytes > 0 || m.Compacted() == m.Revision()-1):
+		// Puts are refused until a smaller snapshot frees the disk. Deleted values would stay in
+		// every snapshot if the history does not end by age, or if it is the newest revision.
 		return &kv.Command{Kind: kv.Compact, Revision: m.Revision()}
 	}
 	return nil

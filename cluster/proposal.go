@@ -108,7 +108,7 @@ func (n *Node) admit(c *kv.Command, growth int64) Reason {
 		return ReasonDiskFull
 	case n.config.DataBytesMax > 0 && n.machine.DataBytes()+p.growth+growth > n.config.DataBytesMax:
 		return ReasonDataFull
-	case n.memoryFull():
+	case n.putsPause():
 		return ReasonOverloaded
 	}
 	return ReasonNone

@@ -75,7 +75,7 @@ func (n *Node) trimLogCache() {
 // is applied, so nothing can be trimmed. The leader sends again what was dropped.
 func (n *Node) takesEntries() bool {
 	if !n.installing() {
-		return !n.memoryFull()
+		return !n.overMemoryLimit()
 	}
 	_, pinned := n.tailBounds()
 	return !n.log.exceeds(pinned.entries, pinned.bytes)

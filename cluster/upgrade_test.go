@@ -131,3 +131,19 @@ func TestTheBudgetFollowsTheSmallestMember(t *testing.T) {
 	node.members.Members = node.members.Members[:1]
 	require.EqualValues(t, 900, budget())
 }
+
+// The floor stays below the newest revision, and while puts are refused no other one follows.
+func TestADeleteFreesALowDisk(t *testing.T) {
+	for _, spareBytes := range []uint64{0, 2 << 30} {
+		node := soloNode(t)
+		node.config.FoundingVersion, node.config.Limits = 4, kv.FoundingLimits()
+		node.config.Limits.HistoryBytes, node.config.Limits.HistorySpareBytes = 100_000, spareBytes
+		settleOwn(node)
+		put := &kv.Command{Kind: kv.Put, Key: []byte("k"), Value: make([]byte, 500_000)}
+		settleOwn(node, Event{Kind: EventPropose, ID: 1, Command: put})
+		require.EqualValues(t, 4, node.machine.Version())
+		settleOwn(node, Event{Kind: EventDiskReserve, Failed: true},
+			Event{Kind: EventPropose, ID: 2, Command: &kv.Command{Kind: kv.Delete, Key: put.Key}})
+		require.Less(t, node.machine.SnapshotBytes(), int64(1000), spareBytes)
+	}
+}

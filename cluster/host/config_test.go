@@ -232,6 +232,8 @@ func TestTheDefaultHistoryFitsASmallMemory(t *testing.T) {
 		c.MemoryLimit = memory
 		change(&c.KV)
 		c, _, err := c.WithinMemory()
+		again, _, _ := c.WithinMemory()
+		require.Equal(t, c, again)
 		require.NoError(t, err)
 		return c
 	}

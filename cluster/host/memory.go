@@ -39,8 +39,9 @@ func HistoryLimit(configured Size) Size {
 // the log's tail, requests, and garbage that is not collected yet.
 func (c Config) WithinMemory() (Config, map[string]string, error) {
 	defaults, why := Default(), map[string]string{}
-	if !c.KV.HistoryFixed &&
-		(c.KV.HistoryBytes != defaults.KV.HistoryBytes || c.KV.HistoryTime != defaults.KV.HistoryTime) {
+	derived := c.MemoryLimit > 0 && c.KV.HistoryBytes == min(defaults.KV.HistoryBytes, c.MemoryLimit/16)
+	chosen := c.KV.HistoryBytes != defaults.KV.HistoryBytes && !derived // not by an earlier call
+	if !c.KV.HistoryFixed && (chosen || c.KV.HistoryTime != defaults.KV.HistoryTime) {
 		c.KV.HistoryFixed, why["kv.history-fixed"] = true, "kv.history-bytes or kv.history-time is set"
 	}
 	if c.MemoryLimit == 0 {

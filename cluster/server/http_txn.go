@@ -91,7 +91,7 @@ func (x *exchange) transact(c *call, t *kvpb.Transaction) (*cluster.Reply, bool)
 		}
 	}
 	// An operation of a few bytes of text takes far more memory while it waits.
-	bytes := int64(operationCount(c.Command.Txn)) * 2 * submessageBytes
+	bytes := int64(c.Command.Cost().Operations-1) * 2 * submessageBytes
 	if f == nil && !x.s.entrance.Bytes().Reserve(bytes) {
 		f = x.s.inflightFull()
 	}

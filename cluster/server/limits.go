@@ -83,8 +83,11 @@ func (s *Server) changeLimits(change *kvpb.Limits) (command *kv.Command, limits 
 	if !changes {
 		return nil, limits, nil
 	}
-	if change.HistorySpareBytes == nil && (change.HistoryBytes != nil || change.HistoryMillis != nil) {
-		limits.HistorySpareBytes = 0 // programs that know only these two get exactly what they set
+	// Programs that know only these two limits get a history that ends where they say. But to ask
+	// for a longer time must not make it smaller.
+	sooner := limits.HistoryMillis < s.limits().HistoryMillis
+	if change.HistorySpareBytes == nil && (change.HistoryBytes != nil || sooner) {
+		limits.HistorySpareBytes = 0
 	}
 	if limits.LeaseMillisMin == 0 {
 		return nil, limits, errors.New("a lease lasts for at least 1 ms")

@@ -1105,7 +1105,7 @@ components:
         request_key_millis: { type: integer, format: int64, minimum: 0, description: for how long each is }
         leases: { type: integer, format: int64, minimum: 0, maximum: 4194304, description: how many leases there may be }
         lease_millis_min: { type: integer, format: int64, minimum: 1, description: the shortest time to live of one }
-        history_spare_bytes: { type: integer, format: int64, minimum: 0, description: "unless it is 0, history_bytes never end by age, and the history grows up to this size in unused memory; a change of history_bytes or history_millis that does not name it sets it to 0" }
+        history_spare_bytes: { type: integer, format: int64, minimum: 0, description: "unless it is 0, history_bytes never end by age, and the history grows up to this size in unused memory; a change that sets history_bytes or lowers history_millis without naming it sets it to 0" }
     List:
       type: object
       required: [revision, count]

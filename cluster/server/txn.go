@@ -102,19 +102,6 @@ func (s *Server) invalidTxn(command *kv.Command) *failure {
 	return failInvalid.with(why.Place()+": "+why.Reason, facts{})
 }
 
-// operationCount counts compares and operations, also those of nested transactions.
-func operationCount(t *kv.Txn) int {
-	n := len(t.Compares) + len(t.Then) + len(t.Else)
-	for _, branch := range [...][]kv.Op{t.Then, t.Else} {
-		for i := range branch {
-			if nested := branch[i].Txn; nested != nil {
-				n += operationCount(nested)
-			}
-		}
-	}
-	return n
-}
-
 // txnOf turns a transaction into the store's form, which refers to the same bytes. What has none becomes what the store refuses.
 func txnOf(t *kvpb.Transaction) *kv.Txn {
 	out := &kv.Txn{Then: opsOf(t.GetSuccess()), Else: opsOf(t.GetFailure())}

@@ -28,9 +28,9 @@ them, on all nodes at once. The settings of the same names in the configuration 
 
 The history keeps the newest --history-bytes whatever their age. Beyond that, writes stay for --history-time, in memory
 that the data leaves unused, up to --history-spare-bytes. If that is 0, the history ends at --history-bytes or at
---history-time, whichever comes first. Changing one of these two without passing --history-spare-bytes sets it to 0.`,
+--history-time, whichever comes first. --history-bytes or a shorter --history-time sets it to 0, unless you pass it too.`,
 		Example: `  lockstep kv limits
-  lockstep kv limits --history-time 1h --history-spare-bytes 2GiB
+  lockstep kv limits --history-time 1h
   lockstep kv limits --history-time 1h --history-bytes 256MiB`,
 		RunE: func(c *cobra.Command, _ []string) error {
 			change, changes := &kvpb.Limits{}, false

@@ -1826,8 +1826,8 @@ type Limits struct {
 	Leases         *uint64 `protobuf:"varint,6,opt,name=leases,proto3,oneof" json:"leases,omitempty"`
 	LeaseMillisMin *uint64 `protobuf:"varint,7,opt,name=lease_millis_min,json=leaseMillisMin,proto3,oneof" json:"lease_millis_min,omitempty"`
 	// Unless it is 0, the newest history_bytes never end by age, and the history grows up to this
-	// size in memory that the data leaves unused. A change of history_bytes or history_millis that
-	// does not name it sets it to 0. Any other value switches the cluster to version 4.
+	// size in memory that the data leaves unused. A change that sets history_bytes or lowers
+	// history_millis without naming it sets it to 0. Any other value switches to version 4.
 	HistorySpareBytes *uint64 `protobuf:"varint,8,opt,name=history_spare_bytes,json=historySpareBytes,proto3,oneof" json:"history_spare_bytes,omitempty"`
 	unknownFields     protoimpl.UnknownFields
 	sizeCache         protoimpl.SizeCache
