@@ -131,13 +131,13 @@ kv:
   # Outstanding sequence numbers of a session; the same on every node (1..4,096). Default: 1024.
   session-window: 1024
 
-  # How much of the latest writes stays readable at older revisions: by default whatever their age, but another value implies history-fixed; this and the next seven count until the cluster first needs them, then `lockstep kv limits` changes them (from 0). Default: 64MiB.
+  # How much of the latest writes stays readable at older revisions; setting it implies history-fixed, and a history-time of 10m unless that is set; this and the next seven are initial values, which `lockstep kv limits` changes later (from 0). Default: 64MiB.
   history-bytes: 64MiB
 
-  # For how long writes stay readable: by default beyond history-bytes, in up to 2 GiB that the data leaves unused, but another value implies history-fixed (from 0s). Default: 15m0s.
+  # For how long writes stay readable; setting it implies history-fixed, except for a longer time together with history-fixed: false (from 0s). Default: 15m0s.
   history-time: 15m0s
 
-  # The history ends at history-bytes or at history-time, whichever comes first; setting either of them implies it. Default: false.
+  # True: the history ends at history-bytes or at history-time, whichever comes first; false: history-bytes stay whatever their age, and up to 2 GiB of unused memory hold history-time. Default: false.
   history-fixed: false
 
   # Compares and operations in one transaction (1..4,096). Default: 1024.

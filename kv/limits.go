@@ -73,9 +73,9 @@ var (
 	faultHistoryMillis    = &fault{"Limits.HistoryMillis", "above 10 years"}
 	faultTxnOperations    = &fault{"Limits.TxnOperations", fmt.Sprintf("not within 1..%d", TxnOperationsLimit)}
 	faultRequestKeys      = &fault{"Limits.RequestKeys", fmt.Sprintf("above %d", RequestKeysLimit)}
-	faultLeases           = &fault{"Limits.Leases", fmt.Sprintf("above %d, or set without lease_millis_min", LeasesLimit)}
+	faultLeases           = &fault{"Limits.Leases", fmt.Sprintf("above %d", LeasesLimit)}
 	faultLeaseMillisMin   = &fault{"Limits.LeaseMillisMin", "above 10 years, or missing in an upgrade to version 3 or later"}
-	faultValueBytes       = &fault{"Limits.ValueBytes", fmt.Sprintf("above %d, or set without lease_millis_min", ValueBytesLimit)}
+	faultValueBytes       = &fault{"Limits.ValueBytes", fmt.Sprintf("above %d", ValueBytesLimit)}
 	faultRequestKeyMillis = &fault{"Limits.RequestKeyMillis", "above 10 years"}
 )
 
@@ -90,11 +90,13 @@ func (l *Limits) fault(version uint64) *fault {
 		return faultRequestKeys
 	case l.RequestKeyMillis > LimitMillisMax:
 		return faultRequestKeyMillis
-	case l.Leases > LeasesLimit || l.Leases > 0 && l.LeaseMillisMin == 0:
+	case l.Leases > LeasesLimit:
 		return faultLeases
+	case (l.Leases > 0 || l.ValueBytes > 0) && l.LeaseMillisMin == 0:
+		return faultLeaseMillisMin
 	case l.LeaseMillisMin > LeaseMillisMax || l.LeaseMillisMin == 0 && version >= 3:
 		return faultLeaseMillisMin
-	case l.ValueBytes > ValueBytesLimit || l.ValueBytes > 0 && l.LeaseMillisMin == 0:
+	case l.ValueBytes > ValueBytesLimit:
 		return faultValueBytes
 	}
 	return nil

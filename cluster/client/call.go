@@ -168,6 +168,10 @@ func (c *Client) attempt(ctx context.Context, one *call, d *policy.Decision) pol
 	return c.answeredAt(ctx, one, d.Attempt)
 }
 
+// streamedBytesMax is the largest operation that every node takes on a stream. A message that is
+// too large for the node would end the stream, and leave the outcome of all its writes unknown.
+const streamedBytesMax = 3 << 20
+
 // invocation is how the attempt is made without a stream; nil by a stream.
 func (c *Client) invocation(one *call, action policy.Action) invocation {
 	switch {
@@ -175,7 +179,7 @@ func (c *Client) invocation(one *call, action policy.Action) invocation {
 		return one.invoke
 	case c.config.Unary && action == policy.Open:
 		return invokeOpen
-	case c.config.Unary:
+	case c.config.Unary, action != policy.Open && one.op.Bytes > streamedBytesMax:
 		return invokeOperation
 	}
 	return nil

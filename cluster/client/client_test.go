@@ -566,6 +566,15 @@ func TestTooLargeIsRefusedHere(t *testing.T) {
 	require.NoError(t, err)
 }
 
+func TestAValueAboveTheNodesMessagesIsRefusedAtOnce(t *testing.T) {
+	c := connect(t, newFakeCluster(t, 1), func(c *Config) { c.RequestBytesMax = 16 << 20 })
+	_, err := c.Put(within(t, patience), []byte("k"), make([]byte, 5<<20))
+	var e *RefusedError
+	require.ErrorAs(t, err, &e)
+	require.Equal(t, policy.ReasonInvalid, e.Reason)
+	require.ErrorContains(t, err, "kv.value-bytes-max")
+}
+
 // Large values fill messages of their own, and a queue in front of a slow connection.
 func TestLargeValues(t *testing.T) {
 	f := newFakeCluster(t, 1)

@@ -8,9 +8,7 @@ import (
 	"github.com/lockstepdb/lockstep/cluster/client/policy"
 	"github.com/lockstepdb/lockstep/kv/kvpb"
 	"google.golang.org/grpc"
-	"google.golang.org/grpc/codes"
 	"google.golang.org/grpc/peer"
-	"google.golang.org/grpc/status"
 	"google.golang.org/protobuf/proto"
 )
 
@@ -226,9 +224,7 @@ func (c *Client) Transact(ctx context.Context, t *kvpb.Transaction, options ...W
 		r, err = kvpb.NewKVClient(n.conn).Txn(one.keyed(ctx), &kvpb.TxnRequest{Transaction: t, Session: d.Session, Sequence: d.Sequence,
 			Acknowledged: d.Acknowledged}, grpc.Peer(&p))
 		one.conclude(err, &p)
-		if status.Code(err) == codes.ResourceExhausted && one.answer.Outcome == policy.Unknown { // gRPC's own: the node takes no message of this size
-			one.answer = policy.Answer{Outcome: policy.Refused, Reason: policy.ReasonTxnTooLarge}
-		}
+		one.refuseOversized(err, policy.ReasonTxnTooLarge)
 	}
 	if err := c.run(ctx, "transaction", one); err != nil {
 		return nil, err

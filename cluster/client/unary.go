@@ -6,7 +6,9 @@ import (
 	"github.com/lockstepdb/lockstep/cluster/client/policy"
 	"github.com/lockstepdb/lockstep/kv/kvpb"
 	"google.golang.org/grpc"
+	"google.golang.org/grpc/codes"
 	"google.golang.org/grpc/peer"
+	"google.golang.org/grpc/status"
 )
 
 const (
@@ -52,7 +54,17 @@ func invokeOperation(ctx context.Context, n *node, one *call, d *policy.Decision
 	default:
 		one.result, err = invokeGet(ctx, n, &one.operation, &p)
 	}
-	one.conclude(err, &p)
+	if one.conclude(err, &p); one.op.Bytes > streamedBytesMax {
+		one.refuseOversized(err, policy.ReasonInvalid)
+	}
+}
+
+// refuseOversized recognizes gRPC's own refusal of a message that is larger than the node takes.
+func (c *call) refuseOversized(err error, reason policy.Reason) {
+	if status.Code(err) == codes.ResourceExhausted && c.answer.Outcome == policy.Unknown {
+		c.answer = policy.Answer{Outcome: policy.Refused, Reason: reason}
+		c.result.message += ": a request has at most 4 MiB, or one value of kv.value-bytes-max"
+	}
 }
 
 func invokeGet(ctx context.Context, n *node, o *operation, p *peer.Peer) (result, error) {

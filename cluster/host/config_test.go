@@ -253,6 +253,12 @@ func TestTheDefaultHistoryFitsASmallMemory(t *testing.T) {
 	chosen = within(256<<20, func(k *KVConfig) { k.HistoryTime = millis(5000) })
 	require.Zero(t, chosen.limits().HistorySpareBytes, "so the history ends after that time")
 
+	chosen = within(256<<20, func(k *KVConfig) { k.HistoryTime = millis(3600_000) })
+	require.NotZero(t, chosen.limits().HistorySpareBytes, "a longer time makes it no smaller")
+	tiny := small
+	tiny.Node, tiny.DataDir, tiny.MemoryLimit = 1, "d", 512
+	require.ErrorContains(t, tiny.Validate(), "memory-limit")
+
 	greedy := within(256<<20, func(k *KVConfig) { k.DataBytesMax = 240 << 20 })
 	require.Equal(t, small.memoryBytes(1<<40), greedy.memoryBytes(1<<40), "the history does not grow with it")
 }

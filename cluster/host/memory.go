@@ -10,6 +10,9 @@ import (
 	"strings"
 )
 
+// memoryLimitMin is what an empty node takes.
+const memoryLimitMin = 32 << 20
+
 // MemoryLimit is what this process may use, in bytes: the smaller of the machine's memory and the limits of its control groups.
 func MemoryLimit() (bytes int64, err error) {
 	bytes, _, err = memoryLimit()
@@ -41,7 +44,7 @@ func (c Config) WithinMemory() (Config, map[string]string, error) {
 	defaults, why := Default(), map[string]string{}
 	derived := c.MemoryLimit > 0 && c.KV.HistoryBytes == min(defaults.KV.HistoryBytes, c.MemoryLimit/16)
 	chosen := c.KV.HistoryBytes != defaults.KV.HistoryBytes && !derived // not by an earlier call
-	if !c.KV.HistoryFixed && (chosen || c.KV.HistoryTime != defaults.KV.HistoryTime) {
+	if !c.KV.HistoryFixed && (chosen || c.KV.HistoryTime < defaults.KV.HistoryTime) {
 		c.KV.HistoryFixed, why["kv.history-fixed"] = true, "kv.history-bytes or kv.history-time is set"
 	}
 	if c.MemoryLimit == 0 {

@@ -159,6 +159,8 @@ func (c *Config) validateNumbers() error {
 	switch ratio := c.KV.RebuildSparseRatio; {
 	case c.Raft.LeaseReads && lease <= c.Raft.LeaseDrift:
 		return &ConfigError{"raft.lease-drift", c.Raft.LeaseDrift, "nothing is left of the lease: lower it, or raise election-ticks"}
+	case c.MemoryLimit != 0 && c.MemoryLimit < memoryLimitMin:
+		return &ConfigError{"memory-limit", c.MemoryLimit, "a node needs at least 32MiB; is the unit missing?"}
 	case c.KV.Shards&(c.KV.Shards-1) != 0:
 		return &ConfigError{"kv.shards", c.KV.Shards, "it must be a power of two"}
 	case !(ratio >= 0 && ratio <= kv.RebuildSparseRatioLimit): // NaN, too

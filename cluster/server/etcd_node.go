@@ -3,6 +3,7 @@ package server
 import (
 	"context"
 	"errors"
+	"fmt"
 	"net"
 
 	"github.com/lockstepdb/lockstep/cluster"
@@ -42,9 +43,20 @@ func (n etcdNode) Propose(ctx context.Context, c *kv.Command, bytes int) (cluste
 	s.metrics.received[overEtcd].Add(float64(bytes))
 	if err := s.validateEtcd(c); err != nil {
 		s.metrics.failed(failInvalid)
-		return cluster.Reply{}, etcd.Invalid(err)
+		return cluster.Reply{}, etcd.Invalid(s.withLongKeysAdvice(c, err))
 	}
 	return s.propose(ctx, k, c, int64(bytes))
+}
+
+// withLongKeysAdvice names the remedy for a long key in an upgraded cluster, where
+// kv.key-bytes-max can't be raised.
+func (s *Server) withLongKeysAdvice(c *kv.Command, err error) error {
+	usual := s.o.KeyBytesMax == kv.Options{}.WithDefaults().KeyBytesMax
+	if !usual || s.holdsLongKeys() || s.entrance.InvalidPuts(c) == "" {
+		return err
+	}
+	return fmt.Errorf("%w; version 4 of the data allows %d bytes: `lockstep kv limits --history-time 15m "+
+		"--history-spare-bytes 2GiB` switches to it", err, kv.KeyBytesLimit)
 }
 
 // validateEtcd checks a command of etcd's API, which may write longer values than the other APIs,

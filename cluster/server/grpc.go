@@ -260,7 +260,7 @@ func (c clusterService) Status(context.Context, *kvpb.StatusRequest) (*kvpb.Stat
 		Version: s.o.Version, Ready: s.unready() == "", Epoch: st.Epoch,
 		Leases: uint64(s.o.Backend.Machine().LeaseCount()), Watchers: uint64(watchers), Warnings: s.o.Warnings}
 	m := s.o.Backend.Machine()
-	r.DataVersion, r.HistoryAdvice = m.Version(), s.historyAdvice()
+	r.DataVersion, r.HistoryAdvice, r.HistoryComplete = m.Version(), s.historyAdvice(), historyComplete(m)
 	r.HistoryBytes, r.HistoryBytesMax, r.HistoryMillis = uint64(m.HistoryBytes()), m.HistoryBytesMax(), m.HistoryMillis()
 	for _, p := range st.Peers {
 		r.Peers = append(r.Peers, &kvpb.PeerProgress{Node: p.ID, State: p.State, Match: p.Match, Next: p.Next,

@@ -36,6 +36,9 @@ func (s *Server) limits() kv.Limits {
 	return l
 }
 
+// historyComplete reports whether every revision is still readable.
+func historyComplete(m *kv.Machine) bool { return m.Version() > 1 && m.Compacted() == 0 }
+
 // historyAdvice says how a cluster whose history has two fixed limits gets the default of new
 // clusters; empty for other clusters.
 func (s *Server) historyAdvice() string {
@@ -47,7 +50,7 @@ func (s *Server) historyAdvice() string {
 		"new clusters, run `lockstep kv limits --history-time 15m --history-spare-bytes 2GiB`.",
 		time.Duration(l.HistoryMillis)*time.Millisecond)
 	if s.o.Backend.Machine().Version() < 4 {
-		advice += " Afterwards earlier releases can't open the data."
+		advice += " That also allows long keys in etcd's API. Afterwards earlier releases can't open the data."
 	}
 	return advice
 }
@@ -136,6 +139,12 @@ func parseLimits(text []byte) (*kvpb.Limits, error) {
 	d := json.NewDecoder(bytes.NewReader(text))
 	d.DisallowUnknownFields()
 	if err := d.Decode(&body); err != nil {
+		if wrong := new(json.UnmarshalTypeError); errors.As(err, &wrong) { // its text names Go's types
+			err = errors.New("it is a JSON " + wrong.Value)
+			if wrong.Field != "" {
+				err = errors.New(wrong.Field + " must be a whole number from 0 on")
+			}
+		}
 		return nil, errors.New("the body is no JSON object with limits as GET " + limitsPath + " returns them: " + err.Error())
 	}
 	if _, err := d.Token(); err != io.EOF {

@@ -41,7 +41,7 @@ func (s *Server) reading(still bool) statuspage.Reading {
 		Now: time.Now(), Began: s.began, Cluster: s.o.Cluster, Version: s.o.Version, Status: s.o.Backend.Status(), Unready: s.unready(),
 		Keys: m.Stats().Keys, DataBytes: m.DataBytes(), Leases: m.LeaseCount(), Watches: watches, Pages: s.o.AdminAddresses, Settings: s.o.Settings, Still: still,
 		HistoryBytes: m.HistoryBytes(), HistoryAge: time.Duration(m.HistoryMillis()) * time.Millisecond,
-		HistoryAdvice:  s.historyAdvice(),
+		HistoryAdvice: s.historyAdvice(), HistoryComplete: historyComplete(m),
 		ConfigWarnings: s.o.Warnings,
 	}
 }

@@ -51,4 +51,4 @@ func (e *StoppedError) Error() string {
 }
 
 // ErrFull refuses a watch because the node has as many as it may.
-var ErrFull = errors.New("this node has as many watchers as it may: use another node, or raise server.watchers-max")
+var ErrFull = errors.New("use another node, or raise server.watchers-max")

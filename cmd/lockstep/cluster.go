@@ -26,6 +26,8 @@ func newStatus() *cobra.Command {
 		Args:    args(0, 0),
 		Long: `Ask every node in --endpoint, and every member that they know.
 
+HISTORY is for how many minutes back older revisions are readable: "all" if none has ended, "?" for a node of an earlier release.
+
 It exits with code 69 if no node responds, and with code 1 if no leader is known.`,
 		Example: "  lockstep status\n  lockstep status --json --endpoint 10.0.0.1:9081",
 		RunE: func(c *cobra.Command, _ []string) error {

@@ -2,6 +2,7 @@ package main
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"io"
 	"text/tabwriter"
@@ -23,8 +24,8 @@ func newKVLimits() *cobra.Command {
 		Use:   "limits",
 		Short: "Show the limits that all nodes share, or change them",
 		Args:  args(0, 0),
-		Long: `Show the limits on history, transactions, request keys and leases, which are part of the store's state. Each flag changes one of
-them, on all nodes at once. The settings of the same names in the configuration count only until the cluster has limits.
+		Long: `Show the limits on history, transactions, request keys and leases, which are part of the store's state. The flags change them,
+on all nodes at once. The settings of the same names in the configuration count only until the cluster has limits.
 
 The history keeps the newest --history-bytes whatever their age. Beyond that, writes stay for --history-time, in memory
 that the data leaves unused, up to --history-spare-bytes. If that is 0, the history ends at --history-bytes or at
@@ -50,12 +51,12 @@ that the data leaves unused, up to --history-spare-bytes. If that is 0, the hist
 				}
 			}
 			if min(historyTime, requestAge, leaseTime) < 0 {
-				return usage(c, fmt.Errorf("a time is not below 0"))
+				return usage(c, errors.New("a time must not be negative"))
 			}
 			return withClient(c, func(ctx context.Context, cl *client.Client) error {
 				l, err := cl.Limits(ctx)
-				if changes {
-					l, err = cl.SetLimits(ctx, change)
+				if err == nil && changes {
+					l, err = changeLimits(ctx, cl, l, change, c.ErrOrStderr())
 				}
 				if err != nil {
 					return err
@@ -69,15 +70,40 @@ that the data leaves unused, up to --history-spare-bytes. If that is 0, the hist
 	}
 	f := c.Flags()
 	f.TextVar(&historyBytes, "history-bytes", host.Size(0), "keep this `size` of the latest writes readable at older revisions")
-	f.DurationVar(&historyTime, "history-time", 0, "keep them readable for this long")
+	f.DurationVar(&historyTime, "history-time", 0, "keep older revisions readable for this long")
 	f.TextVar(&spareBytes, "history-spare-bytes", host.Size(0), "let the history grow to this `size` in unused memory; needs version 4 of the data")
 	f.Uint64Var(&operations, "txn-operations-max", 0, "allow this many compares and operations in one transaction")
 	f.Uint64Var(&requestKeys, "request-keys-max", 0, "remember at most this many request keys at a time")
-	f.DurationVar(&requestAge, "request-key-time", 0, "remember each for this long")
+	f.DurationVar(&requestAge, "request-key-time", 0, "remember a request key for this long")
 	f.Uint64Var(&leases, "leases-max", 0, "allow this many leases at a time")
 	f.DurationVar(&leaseTime, "lease-time-min", 0, "raise a shorter time to live of a lease to this")
 	addClientFlags(c, kvTimeout)
 	return c
+}
+
+// changeLimits changes the limits that were read before, and warns if the history gets smaller.
+func changeLimits(
+	ctx context.Context, cl *client.Client, before, change *kvpb.Limits, warnings io.Writer,
+) (*kvpb.Limits, error) {
+	// A node of an earlier release would ignore the spare bytes, and change the other limits.
+	errEarlier := errors.New("--history-spare-bytes needs version 4 of the data, and the node that " +
+		"responded runs an earlier release: upgrade all nodes first")
+	spare := change.GetHistorySpareBytes() > 0
+	if spare && before.HistorySpareBytes == nil {
+		return nil, errEarlier
+	}
+	after, err := cl.SetLimits(ctx, change)
+	switch {
+	case err != nil:
+		return nil, err
+	case spare && after.HistorySpareBytes == nil:
+		return nil, errEarlier
+	case change.HistorySpareBytes == nil && after.GetHistorySpareBytes() < before.GetHistorySpareBytes():
+		fmt.Fprintf(warnings, "note: The history now ends at its size or its age, also on a quiet cluster. "+
+			"To let it use spare memory as before, pass --history-spare-bytes %v.\n",
+			host.Size(before.GetHistorySpareBytes()))
+	}
+	return after, nil
 }
 
 func printLimits(w io.Writer, l *kvpb.Limits) error {

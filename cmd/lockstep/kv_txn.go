@@ -193,7 +193,7 @@ func newKVCompact() *cobra.Command {
 		Short: "Give the memory of old revisions back",
 		Args:  args(0, 1),
 		Long: `Make revisions below REVISION unreadable, or all but the newest one. The store does so by itself within its limits on history:
-kv.history-bytes and kv.history-time.`,
+see ` + "`lockstep kv limits`.",
 		Example: "  lockstep kv compact\n  lockstep kv compact 1700",
 		RunE: func(c *cobra.Command, given []string) error {
 			var revision uint64

@@ -106,7 +106,7 @@ var rows = []row{
 		{"Waiting for an answer", "short", "At server.pending-max requests are refused as overload.", each("lockstep_pending_requests{@}")},
 	}},
 	{title: "History, watches and leases", panels: []panel{
-		{"Readable revisions", "short", "Lists and reads at older ones are refused as compacted. See kv.history-bytes and kv.history-time.", each("lockstep_kv_revision{@} - lockstep_kv_oldest_revision{@}")},
+		{"Readable revisions", "short", "Lists and reads at older ones are refused as compacted. See lockstep kv limits.", each("lockstep_kv_revision{@} - lockstep_kv_oldest_revision{@}")},
 		{"History", "bytes", "At the limit the oldest revisions are compacted before their time. lockstep kv limits changes it.", []query{
 			{"max(lockstep_kv_history_bytes{@})", "history"},
 			{"max(lockstep_kv_history_limit_bytes{@})", "limit"},

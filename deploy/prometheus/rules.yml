@@ -102,7 +102,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $value | humanize }} reads per second at {{ $labels.job }} want revisions that are gone"
-          description: Slow lists and clients that come back late begin again. The history (kv.history-bytes, kv.history-time) is too short for them.
+          description: Slow lists and clients that come back late begin again. The history (lockstep kv limits) is too short for them.
           runbook_url: https://github.com/lockstepdb/lockstep/blob/main/docs/operations.md#lockstephistorytooshort
 
       - alert: LockstepWatcherLags

@@ -179,7 +179,7 @@ tests:
           - exp_labels: {severity: warning, job: lockstep}
             exp_annotations:
               summary: 2 reads per second at lockstep want revisions that are gone
-              description: Slow lists and clients that come back late begin again. The history (kv.history-bytes, kv.history-time) is too short for them.
+              description: Slow lists and clients that come back late begin again. The history (lockstep kv limits) is too short for them.
               runbook_url: https://github.com/lockstepdb/lockstep/blob/main/docs/operations.md#lockstephistorytooshort
       - eval_time: 30m
         alertname: LockstepWatcherLags

@@ -3958,8 +3958,10 @@ type StatusResponse struct {
 	HistoryMillis   uint64 `protobuf:"varint,26,opt,name=history_millis,json=historyMillis,proto3" json:"history_millis,omitempty"`
 	// How the cluster gets the history's default limits, if it has others.
 	HistoryAdvice string `protobuf:"bytes,27,opt,name=history_advice,json=historyAdvice,proto3" json:"history_advice,omitempty"`
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
+	// No revision has left the history yet.
+	HistoryComplete bool `protobuf:"varint,28,opt,name=history_complete,json=historyComplete,proto3" json:"history_complete,omitempty"`
+	unknownFields   protoimpl.UnknownFields
+	sizeCache       protoimpl.SizeCache
 }
 
 func (x *StatusResponse) Reset() {
@@ -4179,6 +4181,13 @@ func (x *StatusResponse) GetHistoryAdvice() string {
 		return x.HistoryAdvice
 	}
 	return ""
+}
+
+func (x *StatusResponse) GetHistoryComplete() bool {
+	if x != nil {
+		return x.HistoryComplete
+	}
+	return false
 }
 
 type PeerProgress struct {
@@ -5003,7 +5012,7 @@ const file_lockstep_kv_kvpb_kv_proto_rawDesc = "" +
 	"\x04term\x18\x02 \x01(\x04R\x04term\x12!\n" +
 	"\fgrpc_address\x18\x03 \x01(\tR\vgrpcAddress\x12!\n" +
 	"\fhttp_address\x18\x04 \x01(\tR\vhttpAddress\"\x0f\n" +
-	"\rStatusRequest\"\xca\x06\n" +
+	"\rStatusRequest\"\xf5\x06\n" +
 	"\x0eStatusResponse\x12\x18\n" +
 	"\acluster\x18\x01 \x01(\tR\acluster\x12\x12\n" +
 	"\x04node\x18\x02 \x01(\x04R\x04node\x12\x12\n" +
@@ -5035,7 +5044,8 @@ const file_lockstep_kv_kvpb_kv_proto_rawDesc = "" +
 	"\rhistory_bytes\x18\x18 \x01(\x04R\fhistoryBytes\x12*\n" +
 	"\x11history_bytes_max\x18\x19 \x01(\x04R\x0fhistoryBytesMax\x12%\n" +
 	"\x0ehistory_millis\x18\x1a \x01(\x04R\rhistoryMillis\x12%\n" +
-	"\x0ehistory_advice\x18\x1b \x01(\tR\rhistoryAdvice\"\xa1\x01\n" +
+	"\x0ehistory_advice\x18\x1b \x01(\tR\rhistoryAdvice\x12)\n" +
+	"\x10history_complete\x18\x1c \x01(\bR\x0fhistoryComplete\"\xa1\x01\n" +
 	"\fPeerProgress\x12\x12\n" +
 	"\x04node\x18\x01 \x01(\x04R\x04node\x12\x14\n" +
 	"\x05state\x18\x02 \x01(\tR\x05state\x12\x14\n" +

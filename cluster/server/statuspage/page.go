@@ -24,9 +24,10 @@ type Reading struct {
 	Watches   int // of this node's clients
 	// HistoryBytes and HistoryAge say what the history holds, and HistoryAdvice how it gets the
 	// default limits, if it has others.
-	HistoryBytes  int64
-	HistoryAge    time.Duration
-	HistoryAdvice string
+	HistoryBytes    int64
+	HistoryAge      time.Duration
+	HistoryAdvice   string
+	HistoryComplete bool // no revision has left it yet
 	// Pages are the admin addresses of nodes, as host:port, as far as they are known.
 	Pages map[uint64]string
 	// Settings are those in effect. What must stay secret is not among them.
@@ -110,7 +111,7 @@ func (r *Reading) facts() []fact {
 		{"waiting writes, reads", human.Thousands(s.Pending) + ", " + human.Thousands(s.Reads)},
 		{"keys", human.Thousands(r.Keys)},
 		{"data", fmt.Sprintf("%s of %s", size(r.DataBytes), size(s.DataBytesMax))},
-		{"history", fmt.Sprintf("%d min, %s", r.HistoryAge/time.Minute, size(r.HistoryBytes))},
+		{"history", r.history()},
 		{"leases", human.Thousands(r.Leases)},
 		{"watches here", human.Thousands(r.Watches)},
 		{"up for", ago(r.Now.Sub(r.Began))},
@@ -146,4 +147,12 @@ func size(n int64) string {
 		unit, names = unit/1024, names[1:]
 	}
 	return fmt.Sprintf("%.3g %s", unit, names[0])
+}
+
+// history says how far back the store can be read.
+func (r *Reading) history() string {
+	if r.HistoryComplete {
+		return "all, " + size(r.HistoryBytes)
+	}
+	return fmt.Sprintf("%d min, %s", r.HistoryAge/time.Minute, size(r.HistoryBytes))
 }

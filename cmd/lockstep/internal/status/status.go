@@ -47,6 +47,7 @@ type NodeStatus struct {
 	DataVersion     uint64 `json:"data_version,omitempty"`
 	HistoryBytes    uint64 `json:"history_bytes"`
 	HistoryBytesMax uint64 `json:"history_bytes_max"`
+	HistoryComplete bool   `json:"history_complete"`
 	HistoryMinutes  uint64 `json:"history_minutes"`
 	HistoryAdvice   string `json:"history_advice,omitempty"`
 	// Warnings say what an operator should change about the node.
@@ -154,7 +155,7 @@ func (n *NodeStatus) take(s *kvpb.StatusResponse) {
 	n.Version, n.Warnings = s.GetVersion(), s.GetWarnings()
 	n.DataVersion, n.HistoryAdvice = s.GetDataVersion(), s.GetHistoryAdvice()
 	n.HistoryBytes, n.HistoryBytesMax = s.GetHistoryBytes(), s.GetHistoryBytesMax()
-	n.HistoryMinutes = s.GetHistoryMillis() / 60_000
+	n.HistoryMinutes, n.HistoryComplete = s.GetHistoryMillis()/60_000, s.GetHistoryComplete()
 }
 
 func (s *Status) summarize() {
@@ -198,7 +199,9 @@ func (s Status) WriteTable(w io.Writer) error {
 			continue
 		}
 		history := "?"
-		if n.DataVersion > 0 {
+		if n.HistoryComplete {
+			history = "all"
+		} else if n.DataVersion > 0 {
 			history = fmt.Sprintf("%dm", n.HistoryMinutes)
 		}
 		fmt.Fprintf(t, "%d\t%s\t%s\t%v\t%d\t%d\t%d\t%d\t%d\t%d\t%d\t%s\t%s\n", n.Node, n.Endpoint, n.Role, n.Ready, n.Term, n.Leader,
