@@ -90,8 +90,8 @@ type Config struct {
 	// MemoryBytes is this node's budget for data plus history; 0: not known. The leader puts the
 	// smallest one of all members into the state (kv.Limits.MemoryBytes).
 	MemoryBytes uint64
-	// MemoryLimit is what the node's process may use; 0: not known. Near it, snapshots begin sooner,
-	// and writes wait for them.
+	// MemoryLimit is what the node's process may use; 0: not known. Near it, snapshots begin
+	// sooner, and puts pause (see memory.go).
 	MemoryLimit uint64
 }
 

@@ -33,7 +33,7 @@ func TestMessageOfManyTinyOperations(t *testing.T) {
 	require.Zero(t, g.entrance.Bytes().Used())
 }
 
-// The codec decodes what protobuf decodes, and nothing else, but for the bound.
+// The codec decodes what protobuf decodes, and nothing else, except for the bound.
 func FuzzPipelineRequest(f *testing.F) {
 	seed, err := proto.Marshal(&kvpb.PipelineRequest{Operations: []*kvpb.Operation{{Id: 1, Kind: opPut, Key: []byte("k"), Value: []byte("v")}, {}}})
 	require.NoError(f, err)

@@ -9,7 +9,7 @@ import (
 
 // fixHistory gives an operator who sets a limit of the history what releases before version 4 of
 // the data did: these two limits only, and the earlier default for the time. Package host can't
-// tell whether a setting with the default's value was chosen.
+// see whether a setting with the default's value was chosen.
 func (e *Effective) fixHistory() {
 	const bytes, age, fixed = "kv.history-bytes", "kv.history-time", "kv.history-fixed"
 	if o := e.Origins[bytes]; o.Layer > e.Origins[fixed].Layer && e.Origins[age].Layer == Default {
