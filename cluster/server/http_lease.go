@@ -233,13 +233,3 @@ func (x *exchange) lease(command kv.Command) (r kv.Result, ok bool) {
 	}
 	return reply.Result, true
 }
-
-// attach reads the query of a PUT, which may give the key a lease that there is, or one of its own.
-func (x *exchange) attach(c *kv.Command) (ttl time.Duration, err error) {
-	q, err := parseLeaseQuery(x.query, "lease", "ttl")
-	if err == nil && q.lease != 0 && q.ttl != 0 {
-		err = errors.New("a key has either a lease that there is, or one of its own with a ttl")
-	}
-	c.Lease = q.lease
-	return q.ttl, err
-}

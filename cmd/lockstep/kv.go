@@ -6,14 +6,12 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
-	"io"
 	"os"
 	"slices"
 	"time"
 
 	"github.com/lockstepdb/lockstep/cluster/client"
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/exit"
-	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/typed"
 	"github.com/spf13/cobra"
 	"golang.org/x/term"
 )
@@ -54,103 +52,6 @@ func revision(c *cobra.Command) ([]client.WriteOption, error) {
 		return nil, usage(c, errors.New("0 is no revision: they begin at 1"))
 	}
 	return []client.WriteOption{client.IfRevision(r)}, nil
-}
-
-// expectation reads the flags of cas, of which one is needed.
-func expectation(c *cobra.Command) ([]client.WriteOption, error) {
-	absent, err := c.Flags().GetBool("if-absent")
-	if err != nil {
-		return nil, err
-	}
-	if absent == c.Flags().Changed("if-revision") {
-		return nil, usage(c, errors.New("say what to expect with either --if-revision or --if-absent"))
-	}
-	if absent {
-		return []client.WriteOption{client.IfAbsent()}, nil
-	}
-	return revision(c)
-}
-
-func newKVPut() *cobra.Command {
-	c := &cobra.Command{
-		Use:   "put KEY [VALUE]",
-		Short: "Write a key",
-		Args:  args(1, 2),
-		Long:  "Write a key. VALUE is taken from the argument, from stdin if it is -, or from --file.",
-		Example: `  lockstep kv put greeting hello
-  lockstep kv put photo --file photo.jpg
-  date | lockstep kv put now -
-  lockstep kv put workers/1 ready --ttl 30s`,
-		RunE: func(c *cobra.Command, given []string) error { return put(c, given, nil) },
-	}
-	addValueFlags(c)
-	return c
-}
-
-func newKVCAS() *cobra.Command {
-	c := &cobra.Command{
-		Use:   "cas KEY [VALUE]",
-		Short: "Write a key if it is as expected",
-		Args:  args(1, 2),
-		Long:  "Write a key only if its last write has the given revision, or if the key does not exist. Otherwise it changes nothing and exits with code 1.",
-		Example: `  lockstep kv cas lock alice --if-absent
-  lockstep kv cas lock bob --if-revision 17`,
-		RunE: func(c *cobra.Command, given []string) error {
-			options, err := expectation(c)
-			if err != nil {
-				return err
-			}
-			return put(c, given, options)
-		},
-	}
-	addRevision(c)
-	c.Flags().Bool("if-absent", false, "only if the key does not exist")
-	addValueFlags(c)
-	return c
-}
-
-func addValueFlags(c *cobra.Command) {
-	typed.PathVar(c.Flags(), new(string), "file", "", "take the value from this file (-: from stdin)")
-	addLeaseFlags(c)
-	addClientFlags(c, kvTimeout)
-}
-
-// putResult is what put and cas print with --json.
-type putResult struct {
-	Revision       uint64 `json:"revision"`
-	Existed        bool   `json:"existed"`
-	CreateRevision uint64 `json:"create_revision"`
-	ModRevision    uint64 `json:"mod_revision"`
-	Version        uint64 `json:"version"`
-	Lease          string `json:"lease,omitempty"`
-}
-
-func put(c *cobra.Command, given []string, options []client.WriteOption) error {
-	key, err := bytesOf(c, given[0])
-	if err != nil {
-		return err
-	}
-	value, err := valueOf(c, given[1:])
-	if err != nil {
-		return err
-	}
-	return withClient(c, func(ctx context.Context, cl *client.Client) error {
-		return withLease(c, ctx, cl, func(lease uint64, attach ...client.WriteOption) error {
-			r, err := cl.Put(ctx, key, value, append(attach, options...)...)
-			if err != nil {
-				return err
-			}
-			if wantsJSON(c) {
-				return printJSON(c, putResult{r.Revision, r.Existed, r.CreateRevision, r.ModRevision, r.Version, leaseText(lease)})
-			}
-			text := fmt.Sprintf("revision %d", r.ModRevision)
-			if lease != 0 {
-				text += fmt.Sprintf(", lease %d", lease)
-			}
-			_, err = fmt.Fprintln(c.OutOrStdout(), text)
-			return err
-		})
-	})
 }
 
 func newKVGet() *cobra.Command {
@@ -306,38 +207,4 @@ func bytesOf(c *cobra.Command, argument string) ([]byte, error) {
 		return nil, usage(c, fmt.Errorf("%q is not hexadecimal", argument))
 	}
 	return b, nil
-}
-
-// valueOf takes the value from the argument, from stdin or from --file. Those two give raw bytes.
-func valueOf(c *cobra.Command, given []string) ([]byte, error) {
-	file, err := c.Flags().GetString("file")
-	switch {
-	case err != nil:
-		return nil, err
-	case file != "" && len(given) > 0:
-		return nil, usage(c, errors.New("VALUE and --file exclude each other"))
-	case file == "" && len(given) == 0:
-		return nil, usage(c, errors.New("VALUE is missing: give it as an argument, as - for stdin, or with --file"))
-	case file == "-":
-		return readValue(c.InOrStdin())
-	case file != "":
-		f, err := os.Open(file)
-		if err != nil {
-			return nil, exit.Wrap(exit.Usage, "name a file that can be read", err)
-		}
-		defer f.Close()
-		return readValue(f)
-	case given[0] == "-":
-		return readValue(c.InOrStdin())
-	}
-	return bytesOf(c, given[0])
-}
-
-// readValue stops at what no cluster takes.
-func readValue(r io.Reader) ([]byte, error) {
-	value, err := io.ReadAll(io.LimitReader(r, requestBytesMax+1))
-	if err == nil && len(value) > requestBytesMax {
-		err = exit.New(exit.Usage, "split it", "the value is longer than %d bytes, which is more than kv.value-bytes-max can allow", requestBytesMax)
-	}
-	return value, err
 }
