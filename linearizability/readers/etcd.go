@@ -12,6 +12,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/lockstepdb/lockstep/internal/textfile"
 	"github.com/lockstepdb/lockstep/linearizability/history"
 )
 
@@ -63,11 +64,11 @@ func readFile(fsys fs.FS, name string) ([]byte, error) {
 		return nil, err
 	}
 	defer f.Close()
-	r, err := decoded(f)
-	if err != nil {
-		return nil, err
+	text, err := io.ReadAll(textfile.NewReader(f))
+	if encoding, ok := errors.AsType[*textfile.Error](err); ok {
+		return nil, &Error{File: name, Line: encoding.Line, Reason: encoding.Reason}
 	}
-	return io.ReadAll(r)
+	return text, err
 }
 
 // clientLabel returns the name of the directory that a file lies in, if it has one.

@@ -15,6 +15,7 @@ import (
 	"io"
 	"strings"
 
+	"github.com/lockstepdb/lockstep/internal/textfile"
 	"github.com/lockstepdb/lockstep/linearizability/history"
 )
 
@@ -68,6 +69,9 @@ func Read(r io.Reader, o Options) (*history.History, error) {
 	if err == nil && o.Model != "" {
 		err = hold(h, o.Model)
 	}
+	if encoding, ok := errors.AsType[*textfile.Error](err); ok {
+		err = failAt(encoding.Line, "%s", encoding.Reason)
+	}
 	var bad *Error
 	if errors.As(err, &bad) && bad.File == "" {
 		bad.File = o.File
@@ -82,10 +86,7 @@ func read(in io.Reader, o Options) (*history.History, error) {
 	if o.Model != "" && models[o.Model] == nil {
 		return nil, hold(nil, o.Model)
 	}
-	r, err := decoded(in)
-	if err != nil {
-		return nil, err
-	}
+	r := bufio.NewReaderSize(textfile.NewReader(in), readBufferBytes)
 	reader, known := formats[o.Format]
 	if !known && o.Format != "auto" {
 		return nil, failAt(0, "no format is called %s: name one of auto, %s", short(o.Format), strings.Join(Formats, ", "))

@@ -260,6 +260,7 @@ func TestOutcomes(t *testing.T) {
 
 // Histories are read as editors, PowerShell and people save them.
 func TestEncodings(t *testing.T) {
+	const byteOrderMark = "\ufeff"
 	encode := func(text []byte, order binary.AppendByteOrder, mark string) []byte {
 		var out []byte
 		for _, unit := range utf16.Encode([]rune(mark + string(text))) {
@@ -282,6 +283,10 @@ func TestEncodings(t *testing.T) {
 			require.NoError(t, err, "%s: %s", name, change)
 			require.Equal(t, outline(want), outline(got), "%s: %s", name, change)
 		}
+		broken := append(encode(data, binary.LittleEndian, ""), "\x3d\xd8\n\x00"...)
+		_, err = Read(bytes.NewReader(broken), Options{Format: "auto"})
+		require.ErrorContains(t, err, "half of a surrogate pair", name)
+		require.IsType(t, &Error{}, err, name)
 		blank := append([]byte("\n \r\n"), bytes.ReplaceAll(data, []byte("\n"), []byte("\n\t\n\n"))...)
 		got, err := Read(bytes.NewReader(append(blank, "  "...)), Options{Format: "auto"})
 		require.NoError(t, err, name)

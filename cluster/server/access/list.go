@@ -10,6 +10,7 @@ import (
 	"sync"
 	"sync/atomic"
 
+	"github.com/lockstepdb/lockstep/internal/textfile"
 	"go.yaml.in/yaml/v3"
 )
 
@@ -116,6 +117,10 @@ func Check(text []byte) error {
 
 // parse refuses what it does not know: a misspelt prefix would otherwise open all keys.
 func parse(text []byte) (*table, error) {
+	text, err := textfile.Decode(text)
+	if err != nil {
+		return nil, err
+	}
 	var entries []entry
 	d := yaml.NewDecoder(bytes.NewReader(text))
 	d.KnownFields(true)

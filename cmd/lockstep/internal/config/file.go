@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"github.com/lockstepdb/lockstep/cluster/host"
+	"github.com/lockstepdb/lockstep/internal/textfile"
 	"go.yaml.in/yaml/v3"
 )
 
@@ -46,10 +47,13 @@ func readBounded(path string) ([]byte, error) {
 		defer r.Close()
 	}
 	text, err := io.ReadAll(io.LimitReader(r, fileBytesMax+1))
-	if err == nil && len(text) > fileBytesMax {
-		err = fmt.Errorf("it is larger than %d bytes", fileBytesMax)
+	if err != nil {
+		return nil, err
 	}
-	return text, err
+	if len(text) > fileBytesMax {
+		return nil, fmt.Errorf("it is larger than %d bytes", fileBytesMax)
+	}
+	return textfile.Decode(text)
 }
 
 // reason strips the path that the operating system's errors repeat.

@@ -5,8 +5,7 @@ import (
 	"fmt"
 	"strings"
 
-	"golang.org/x/text/encoding/unicode"
-	"golang.org/x/text/transform"
+	"github.com/lockstepdb/lockstep/internal/textfile"
 )
 
 // TokenBytesMax is how long the text of a token may be. A node takes no longer ones, so this finds a wrong file.
@@ -21,11 +20,11 @@ func Token(text string) (string, error) {
 	if len(text) > TokenBytesMax {
 		return "", fmt.Errorf("it is longer than %d bytes, so it is no token", TokenBytesMax)
 	}
-	text, _, err := transform.String(unicode.BOMOverride(transform.Nop), text)
+	decoded, err := textfile.Decode([]byte(text))
 	if err != nil {
 		return "", errors.New("it is no text: save the token as UTF-8")
 	}
-	token := Text(text)
+	token := Text(string(decoded))
 	if len(token) > len(scheme) && strings.EqualFold(token[:len(scheme)], scheme) {
 		token = Text(token[len(scheme):])
 	}
