@@ -108,12 +108,13 @@ func (c *call) signal() {
 }
 
 // do brings a call to its end. The last decision tells the outcome.
-func (c *Client) do(ctx context.Context, one *call) policy.Decision {
+func (c *Client) do(ctx context.Context, name string, one *call) policy.Decision {
 	d := c.start(ctx, one)
 	for d.Action != policy.Finish {
 		switch d.Action {
 		case policy.Send, policy.Open:
 			d = c.attempt(ctx, one, &d)
+			c.reportAttempt(name, one, &d)
 		default: // Wait, Park
 			d = c.pause(ctx, one, &d)
 		}

@@ -27,8 +27,9 @@ type Client struct {
 	closing chan struct{} // closed by Close
 	running sync.WaitGroup
 
-	keeper  keeper
-	watches atomic.Int64 // streams of watches
+	keeper   keeper
+	watches  atomic.Int64 // streams of watches
+	retrying atomic.Bool  // an attempt has failed since the last call was done
 
 	mu      sync.Mutex
 	policy  *policy.Client
@@ -239,7 +240,7 @@ func (c *Client) run(ctx context.Context, name string, one *call) error {
 				"the cluster's limits are kv.key-bytes-max and kv.value-bytes-max", size, c.config.RequestBytesMax)}
 	}
 	one.op.Bytes += size
-	d := c.do(ctx, one)
+	d := c.do(ctx, name, one)
 	if d.Outcome == policy.Done {
 		return nil
 	}

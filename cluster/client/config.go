@@ -44,6 +44,12 @@ type Config struct {
 	BackoffMin, BackoffMax time.Duration
 	// AttemptsMax bounds the attempts of one call; those that open the session count. 0, the default: only the deadline does.
 	AttemptsMax int
+	// OnRetry, when set, is called for each failed attempt that is followed by another one, also
+	// of watches and keep-alives, which otherwise wait silently. In an outage that is many times a
+	// second. OnResume is called when a call succeeds after that. Both run on the goroutine of
+	// the call: they must be quick and safe for concurrent use.
+	OnRetry  func(Retry)
+	OnResume func()
 
 	// DisableSessions makes writes go without a session: a write whose answer is lost is unknown, never sent again.
 	DisableSessions bool

@@ -3,6 +3,7 @@ package client
 import (
 	"context"
 	"fmt"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -157,4 +158,35 @@ func TestTooManyWatchesAreRefused(t *testing.T) {
 	}
 	cancel()
 	require.Eventually(t, func() bool { return c.watches.Load() == 0 }, patience, time.Millisecond)
+}
+
+func TestAWatchReportsItsRetries(t *testing.T) {
+	var last atomic.Pointer[Retry]
+	var resumed atomic.Int64
+	f, c := watched(t, 2, func(c *Config) {
+		c.OnRetry = func(r Retry) { last.Store(&r) }
+		c.OnResume = func() { resumed.Add(1) }
+	})
+	ctx := within(t, patience)
+	changes := c.Watch(ctx, nil)
+	f.nodes[f.leader].kill()
+	f.lead(1)
+	_, err := c.Put(ctx, []byte("k"), nil)
+	require.NoError(t, err)
+	require.NotNil(t, last.Load())
+	require.Positive(t, resumed.Load())
+	for _, err := range changes {
+		require.NoError(t, err)
+		break
+	}
+
+	f.nodes[1].kill()
+	go func() {
+		for range changes {
+		}
+	}()
+	require.Eventually(t, func() bool {
+		r := last.Load()
+		return r.Operation == "watch" && r.Reason == policy.ReasonUnreachable && r.Node != ""
+	}, patience, time.Millisecond)
 }

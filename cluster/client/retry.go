@@ -1,0 +1,47 @@
+package client
+
+import "github.com/lockstepdb/lockstep/cluster/client/policy"
+
+// Retry describes a failed attempt that the client follows with another one. See Config.OnRetry.
+type Retry struct {
+	Operation string // as in RefusedError
+	Reason    Reason
+	Node      string // the address that was tried
+	Message   string // from the node or the connection; may be empty
+}
+
+// String returns the reason, the node and the message in one line.
+func (r Retry) String() string {
+	text := r.Reason.String() + " at " + r.Node
+	if r.Message != "" {
+		text += " (" + r.Message + ")"
+	}
+	return text
+}
+
+// reportAttempt reports the attempt that has just ended to the callbacks of Config.
+func (c *Client) reportAttempt(name string, one *call, next *policy.Decision) {
+	switch a := &one.answer; {
+	case next.Action == policy.Finish:
+		if next.Outcome == policy.Done {
+			c.reportResumed()
+		}
+	case a.Outcome != policy.Done && !(a.Reason == policy.ReasonNotLeader && a.Hinted):
+		c.reportRetry(Retry{name, a.Reason, one.node, one.result.message})
+	}
+}
+
+func (c *Client) reportRetry(r Retry) {
+	if c.config.OnResume != nil {
+		c.retrying.Store(true)
+	}
+	if c.config.OnRetry != nil {
+		c.config.OnRetry(r)
+	}
+}
+
+func (c *Client) reportResumed() {
+	if c.retrying.Load() && c.retrying.Swap(false) {
+		c.config.OnResume()
+	}
+}
