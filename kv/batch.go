@@ -46,6 +46,7 @@ var (
 	batchFields    = [...]uint64{0: 1, 1: 5, 2: 6, 3: 6, 4: 6}
 	commandFields  = [...]uint64{1: 9, 2: 13, 3: 15, 4: 15}
 	commandKinds   = [...]uint64{1: uint64(CloseSession), 2: uint64(SetLimits), 3: uint64(RevokeLease), 4: uint64(SetMemory)}
+	leaseFields    = [...]uint64{3: 4, 4: 5}
 	limitsFields   = [...]uint64{2: 5, 3: 8, 4: 10}
 	opFields       = [...]uint64{2: 12, 3: 13, 4: 13}
 	compareTargets = [...]uint64{2: uint64(CompareValue), 3: uint64(CompareLease), 4: uint64(CompareLease)}
@@ -54,7 +55,7 @@ var (
 // BatchVersion is the newest version of the batch format that this code reads. AppendBatch writes the lowest one that
 // its commands need, so that nodes of the version before still understand what does not concern them. Version 2 came with
 // transactions, compaction, request keys and log time, version 3 with leases, version 4 with a
-// history that uses spare memory, and with longer keys.
+// history that uses spare memory, longer keys, and puts with a time to live.
 //
 // How a version N+1 is switched on, so that an upgrade can be reverted until its users need it:
 //
@@ -126,7 +127,8 @@ func appendBatch(dst []byte, version uint64, id BatchID, elapsedMillis uint64, c
 
 // BatchVersion is the lowest version of a batch that can hold the command.
 func (c *Command) BatchVersion() uint64 {
-	if c.Kind > RevokeLease || c.Version > 3 || c.Kind == SetLimits && c.Limits != nil && c.Limits.version() > 3 {
+	if c.Kind > RevokeLease || c.Version > 3 || c.KeyTTLMillis != 0 ||
+		c.Kind == SetLimits && c.Limits != nil && c.Limits.version() > 3 {
 		return 4
 	}
 	if c.needsLeases() {
@@ -356,6 +358,7 @@ func (w *wire) commandField(tag uint64, c *Command) {
 	case tagLease:
 		l := w.lease()
 		c.Lease, c.TTLMillis, c.KeepValue, c.KeepLease = l.id, l.ttlMillis, l.keepValue, l.keepLease
+		c.KeyTTLMillis = l.keyTTLMillis
 	case tagStateVersion:
 		if c.Version = w.nonzero(); c.Version == 2 {
 			w.fail("default value written out")

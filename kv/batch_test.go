@@ -50,7 +50,7 @@ func TestNumbersAreThoseOfTheProtocol(t *testing.T) {
 	require.Len(t, kvpb.CommandOpKind_name, int(OpTxn)+1)
 	for m, fields := range map[proto.Message]uint64{
 		&kvpb.Batch{}: batchFields[BatchVersion], &kvpb.Command{}: commandFields[BatchVersion], &kvpb.CommandTxn{}: txnFields, &kvpb.CommandCompare{}: compareFields,
-		&kvpb.CommandOp{}: opFields[BatchVersion], &kvpb.CommandLimits{}: limitsFields[BatchVersion], &kvpb.CommandLease{}: leaseFields,
+		&kvpb.CommandOp{}: opFields[BatchVersion], &kvpb.CommandLimits{}: limitsFields[BatchVersion], &kvpb.CommandLease{}: leaseFields[BatchVersion],
 	} {
 		require.EqualValues(t, fields, m.ProtoReflect().Descriptor().Fields().Len())
 	}
@@ -84,7 +84,8 @@ func leaseMessage(l commandLease) *kvpb.CommandLease {
 	if l == (commandLease{}) {
 		return nil
 	}
-	return &kvpb.CommandLease{Id: l.id, TtlMillis: l.ttlMillis, KeepValue: l.keepValue, KeepLease: l.keepLease}
+	return &kvpb.CommandLease{Id: l.id, TtlMillis: l.ttlMillis, KeepValue: l.keepValue, KeepLease: l.keepLease,
+		KeyTtlMillis: l.keyTTLMillis}
 }
 
 func txnMessage(t *Txn) *kvpb.CommandTxn {
@@ -177,6 +178,9 @@ func drawLeases(t *rapid.T, b *Batch) {
 		}
 		c.Lease, c.TTLMillis, c.Version = number("lease").Draw(t, "lease"), number("ttl").Draw(t, "ttl"), rapid.SampledFrom([]uint64{0, 1, 3}).Draw(t, "state version")
 		c.KeepValue, c.KeepLease = rapid.Bool().Draw(t, "keep value"), rapid.Bool().Draw(t, "keep lease")
+		if b.Version == 4 {
+			c.KeyTTLMillis = number("key's ttl").Draw(t, "key's ttl")
+		}
 		if b.Version == 4 && c.Limits != nil {
 			c.Version = rapid.SampledFrom([]uint64{4, 300}).Draw(t, "state version")
 			c.Limits.HistorySpareBytes, c.Limits.MemoryBytes = number("spare").Draw(t, "spare"), number("memory").Draw(t, "memory")
@@ -436,6 +440,9 @@ func FuzzDecodeBatch(f *testing.F) {
 		{Kind: Transaction, Txn: &Txn{
 			Compares: []Compare{{Key: []byte("k"), Target: CompareLease, Number: 7}}, Then: []Op{{Kind: OpPut, Key: []byte("a"), Lease: 7}, {Kind: OpPut, Key: []byte("k"), KeepValue: true}},
 		}},
+	}))
+	f.Add(AppendTimedBatch(nil, BatchID{1, 2, 3}, 0, []*Command{
+		{Kind: Upgrade, Version: 4, Limits: &limits}, expiring("k", 1500), expiring("k", 1),
 	}))
 	f.Fuzz(func(t *testing.T, data []byte) {
 		b, err := DecodeBatch(data)

@@ -70,6 +70,9 @@ type Command struct {
 	TTLMillis uint64 // of GrantLease, 1..LeaseMillisMax. A shorter one than Limits.LeaseMillisMin is raised to that
 	// KeepValue makes a Put change the key's lease alone, KeepLease its value alone. The key must exist.
 	KeepValue, KeepLease bool
+	// KeyTTLMillis makes a Put grant a private lease with this time to live, and attach its key.
+	// The lease is removed when the key is written again or deleted. From version 4 on.
+	KeyTTLMillis uint64
 }
 
 // SequenceMax leaves room for a window above the highest number.
@@ -124,6 +127,7 @@ type Result struct {
 	// number of keys that were written or deleted.
 	Branch, Changed uint64
 	// Lease and TTLMillis are those of the lease that a GrantLease or KeepAlive is about. A RevokeLease sets Changed.
+	// A Put with KeyTTLMillis sets Lease alone.
 	Lease, TTLMillis uint64
 }
 

@@ -28,8 +28,8 @@ func (c *cursor) outcome() outcome {
 		createRevision: c.u64(), modRevision: c.u64(), version: c.u64(),
 	}
 	flags := c.take(2)
-	o.status, o.existed, o.txn = Status(flags[0]), flags[1]&1 != 0, flags[1]&2 != 0
-	if flags[1] > 3 {
+	o.status = Status(flags[0])
+	if !o.setFlags(flags[1]) {
 		o.status = Invalid // no outcome has it: it will be refused
 	}
 	return o

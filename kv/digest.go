@@ -71,7 +71,7 @@ func (d *digest) session(s *session) {
 }
 
 func (d *digest) outcome(o *outcome) {
-	d.numbers(o.sequence, o.command, o.revision, o.createRevision, o.modRevision, o.version, uint64(o.status), bit(o.existed)|bit(o.txn)<<1)
+	d.numbers(o.sequence, o.command, o.revision, o.createRevision, o.modRevision, o.version, uint64(o.status), uint64(o.flags()))
 }
 
 func bit(b bool) uint64 {

@@ -129,6 +129,8 @@ var (
 	faultValueTwice = &fault{"Value", "set with keep_value"}
 	faultTTL        = &fault{"TTLMillis", "not from 1 ms to 10 years"}
 	faultTTLUse     = &fault{"TTLMillis", "set on a command that grants no lease"}
+	faultKeyTTL     = &fault{"KeyTTLMillis", "above 10 years"}
+	faultKeyTTLUse  = &fault{"KeyTTLMillis", "set on a command other than a put, or with a lease"}
 	faultKeep       = &fault{"KeepValue", "set on a command other than a put, as is keep_lease"}
 )
 
@@ -154,7 +156,7 @@ func (t *Txn) needsLeases() bool {
 	return false
 }
 
-// leaseFault checks the fields that version 3 added.
+// leaseFault checks the fields about leases.
 func (c *Command) leaseFault() *fault {
 	switch {
 	case c.Version != 0 && (c.Kind != Upgrade || c.Version < 2 || c.Version > BatchVersion):
@@ -163,6 +165,10 @@ func (c *Command) leaseFault() *fault {
 		return faultTTLUse
 	case (c.KeepValue || c.KeepLease) && c.Kind != Put:
 		return faultKeep
+	case c.KeyTTLMillis != 0 && (c.Kind != Put || c.Lease != 0 || c.KeepLease):
+		return faultKeyTTLUse
+	case c.KeyTTLMillis > LeaseMillisMax:
+		return faultKeyTTL
 	}
 	switch c.Kind {
 	case Put:

@@ -23,13 +23,21 @@ func (m *Machine) grantLease(c *Command) Result {
 	if uint64(len(l.slots)) >= m.limits.Leases {
 		return m.refusal(LeasesFull)
 	}
-	r.Lease, r.TTLMillis = c.Lease, max(c.TTLMillis, m.limits.LeaseMillisMin)
-	if r.Lease == 0 {
-		r.Lease = m.chooseLease()
-	}
-	m.meter.charge(searchWork)
-	l.add(leaseTerm{r.Lease, r.TTLMillis, m.logMillis + r.TTLMillis})
+	t := m.addLease(leaseTerm{id: c.Lease, ttlMillis: c.TTLMillis})
+	r.Lease, r.TTLMillis = t.id, t.ttlMillis
 	return r
+}
+
+// addLease starts a lease's time and returns it as it was granted. It chooses the id if that is 0.
+func (m *Machine) addLease(t leaseTerm) leaseTerm {
+	if t.id == 0 {
+		t.id = m.chooseLease()
+	}
+	t.ttlMillis = max(t.ttlMillis, m.limits.LeaseMillisMin)
+	t.endMillis = m.logMillis + t.ttlMillis
+	m.meter.charge(searchWork)
+	m.leases.add(t)
+	return t
 }
 
 // chooseLease returns an unused id, which follows from the state and yet not from how many leases there were. The rule is part of the format.
@@ -157,5 +165,15 @@ func (m *Machine) putKept(at *spot, key, value []byte, lease uint64, keepValue, 
 	if keepLease {
 		lease = at.newest.lease()
 	}
-	return m.putAt(at, key, value, lease, revision)
+	old := at.live()
+	now := m.putAt(at, key, value, lease, revision)
+	m.removePrivateLease(old)
+	return now
+}
+
+// deleteAt deletes a key that exists, for a client's command.
+func (m *Machine) deleteAt(at *spot, revision uint64) {
+	old := at.live()
+	m.removeAt(at, revision)
+	m.removePrivateLease(old)
 }

@@ -12,12 +12,17 @@ import (
 //	leases    by rising id: id u64 | time to live in ms u64 | log time at which it ends u64
 //
 // Which keys a lease has follows from the items and writes. Of one that has a lease, the key length has its highest bit set, and the lease's id is before the key.
+// From version 4 on, the time to live of a private lease has its highest bit set.
 const (
 	leaseSettingsBytes = 5 * 8
 	leaseTermBytes     = 3 * 8
 
-	leasedKey = 1 << 31
+	leasedKey  = 1 << 31
+	privateTTL = 1 << 63
 )
+
+// flaggedTTL is the time to live as snapshots and digests have it.
+func (t *leaseTerm) flaggedTTL() uint64 { return t.ttlMillis | bit(t.private)*privateTTL }
 
 // leasesCapture is what a snapshot needs of the leases.
 type leasesCapture struct {
@@ -26,7 +31,7 @@ type leasesCapture struct {
 	terms []leaseTerm // those that are not written yet; before sort also free slots
 }
 
-// capture costs a copy of 24 bytes for each lease.
+// capture costs a copy of 32 bytes for each lease.
 func (l *leases) capture() leasesCapture {
 	return leasesCapture{l.seed, len(l.slots), slices.Clone(l.terms)}
 }
@@ -48,7 +53,7 @@ func (c *leasesCapture) appendSettings(dst []byte, l *Limits) []byte {
 func (c *leasesCapture) appendLeases(dst []byte, end int) []byte {
 	n := min(len(c.terms), (end-len(dst))/leaseTermBytes)
 	for _, t := range c.terms[:n] {
-		for _, number := range [...]uint64{t.id, t.ttlMillis, t.endMillis} {
+		for _, number := range [...]uint64{t.id, t.flaggedTTL(), t.endMillis} {
 			dst = binary.LittleEndian.AppendUint64(dst, number)
 		}
 	}
@@ -70,7 +75,10 @@ func (m *Machine) restoreLease(c *cursor, before uint64) (id uint64, why string)
 	if len(c.rest()) < leaseTermBytes {
 		return 0, "lease is cut off"
 	}
-	t := leaseTerm{c.u64(), c.u64(), c.u64()}
+	t := leaseTerm{id: c.u64(), ttlMillis: c.u64(), endMillis: c.u64()}
+	if m.version >= KeyTTLVersion && t.ttlMillis&privateTTL != 0 {
+		t.ttlMillis, t.private = t.ttlMillis&^privateTTL, true
+	}
 	switch {
 	case t.id <= before || t.id > LeaseIDMax:
 		return 0, "lease is impossible or out of order"
@@ -87,7 +95,7 @@ func (l *leases) digest(d *digest) {
 	for _, t := range l.terms {
 		if t.id != 0 {
 			one.start()
-			one.numbers(t.id, t.ttlMillis, t.endMillis)
+			one.numbers(t.id, t.flaggedTTL(), t.endMillis)
 			sum += one.hash.Sum64()
 		}
 	}

@@ -6,30 +6,34 @@ const (
 	tagLeaseTTLMillis = 2<<3 | wireVarint
 	tagLeaseKeepValue = 3<<3 | wireVarint
 	tagLeaseKeepLease = 4<<3 | wireVarint
-
-	leaseFields = 4
+	tagLeaseKeyTTL    = 5<<3 | wireVarint
 )
 
 type commandLease struct {
 	id, ttlMillis        uint64
 	keepValue, keepLease bool
+	keyTTLMillis         uint64
 }
 
 func (c *Command) lease() commandLease {
-	return commandLease{c.Lease, c.TTLMillis, c.KeepValue, c.KeepLease}
+	return commandLease{c.Lease, c.TTLMillis, c.KeepValue, c.KeepLease, c.KeyTTLMillis}
 }
 
-func (op *Op) lease() commandLease { return commandLease{op.Lease, 0, op.KeepValue, op.KeepLease} }
+func (op *Op) lease() commandLease {
+	return commandLease{id: op.Lease, keepValue: op.KeepValue, keepLease: op.KeepLease}
+}
 
 func (l commandLease) append(dst []byte) []byte {
 	dst = appendVarint(dst, tagLeaseID, l.id)
 	dst = appendVarint(dst, tagLeaseTTLMillis, l.ttlMillis)
 	dst = appendVarint(dst, tagLeaseKeepValue, bit(l.keepValue))
-	return appendVarint(dst, tagLeaseKeepLease, bit(l.keepLease))
+	dst = appendVarint(dst, tagLeaseKeepLease, bit(l.keepLease))
+	return appendVarint(dst, tagLeaseKeyTTL, l.keyTTLMillis)
 }
 
 func (l commandLease) bodyBytes() int {
-	return varintField(l.id) + varintField(l.ttlMillis) + varintField(bit(l.keepValue)) + varintField(bit(l.keepLease))
+	return varintField(l.id) + varintField(l.ttlMillis) + varintField(bit(l.keepValue)) +
+		varintField(bit(l.keepLease)) + varintField(l.keyTTLMillis)
 }
 
 func (l commandLease) appendField(dst []byte, tag byte) []byte {
@@ -47,7 +51,7 @@ func (l commandLease) fieldBytes() int {
 }
 
 func (w *wire) lease() (l commandLease) {
-	w.message("lease field", leaseFields, 0, func(tag uint64) {
+	w.message("lease field", leaseFields[w.version], 0, func(tag uint64) {
 		switch tag {
 		case tagLeaseID:
 			l.id = w.nonzero()
@@ -57,8 +61,10 @@ func (w *wire) lease() (l commandLease) {
 			l.keepValue = w.flag()
 		case tagLeaseKeepLease:
 			l.keepLease = w.flag()
+		case tagLeaseKeyTTL:
+			l.keyTTLMillis = w.nonzero()
 		default:
-			w.unknown("lease field", tag, leaseFields)
+			w.unknown("lease field", tag, leaseFields[w.version])
 		}
 	})
 	if w.err == nil && l == (commandLease{}) {

@@ -35,6 +35,7 @@ const queueChildren = 4
 type leaseTerm struct {
 	id, ttlMillis uint64
 	endMillis     uint64 // in log time
+	private       bool   // see lease_private.go
 }
 
 // leaseEnd is an entry of the queue: the lease ends at that log time or later.

@@ -281,10 +281,8 @@ func (r *Restorer) outcomeFault(s *session, o *outcome, previous uint64) string 
 		return "out of order"
 	case o.sequence-s.floor >= SessionWindowLimit:
 		return "out of the window"
-	case o.txn && r.version == 1:
-		return "impossible status or flag"
 	}
-	return o.fault(r.header.revision)
+	return o.fault(r.header.revision, uint64(r.version))
 }
 
 func (r *Restorer) addRequests(c *cursor) error {

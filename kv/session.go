@@ -1,6 +1,7 @@
 package kv
 
 import (
+	"cmp"
 	"math/bits"
 	"slices"
 )
@@ -14,6 +15,18 @@ type outcome struct {
 	existed                                        bool
 	// txn: it is a transaction's, whose Branch is in createRevision and Changed in modRevision.
 	txn bool
+	// leased: it is that of a put with a time to live, whose lease is in modRevision. The key's mod
+	// revision equals revision then.
+	leased bool
+}
+
+// flags is the byte that snapshots and digests have for an outcome's booleans.
+func (o *outcome) flags() byte { return byte(bit(o.existed) | bit(o.txn)<<1 | bit(o.leased)<<2) }
+
+// setFlags is the inverse of flags. It returns false if no outcome has these flags.
+func (o *outcome) setFlags(flags byte) bool {
+	o.existed, o.txn, o.leased = flags&1 != 0, flags&2 != 0, flags&4 != 0
+	return flags <= 5
 }
 
 func outcomeOf(r *Result, sequence, command uint64, txn bool) outcome {
@@ -21,8 +34,9 @@ func outcomeOf(r *Result, sequence, command uint64, txn bool) outcome {
 		return outcome{sequence: sequence, command: command, revision: r.Revision, createRevision: r.Branch, modRevision: r.Changed, status: r.Status, txn: true}
 	}
 	return outcome{
-		sequence: sequence, command: command, revision: r.Revision, createRevision: r.CreateRevision, modRevision: r.ModRevision, version: r.Version,
-		status: r.Status, existed: r.Existed,
+		sequence: sequence, command: command, revision: r.Revision, createRevision: r.CreateRevision,
+		modRevision: cmp.Or(r.Lease, r.ModRevision), version: r.Version,
+		status: r.Status, existed: r.Existed, leased: r.Lease != 0,
 	}
 }
 
@@ -30,10 +44,14 @@ func (o *outcome) result() Result {
 	if o.txn {
 		return Result{Status: o.status, Replayed: true, Revision: o.revision, Branch: o.createRevision, Changed: o.modRevision}
 	}
-	return Result{
+	r := Result{
 		Status: o.status, Existed: o.existed, Replayed: true, Revision: o.revision,
 		CreateRevision: o.createRevision, ModRevision: o.modRevision, Version: o.version,
 	}
+	if o.leased {
+		r.Lease, r.ModRevision = o.modRevision, o.revision
+	}
+	return r
 }
 
 // session is a client's: what it sent and may send again.

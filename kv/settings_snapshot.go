@@ -97,7 +97,7 @@ func appendOutcome(dst []byte, o *outcome) []byte {
 	for _, number := range [...]uint64{o.command, o.revision, o.createRevision, o.modRevision, o.version} {
 		dst = binary.LittleEndian.AppendUint64(dst, number)
 	}
-	return append(dst, byte(o.status), byte(bit(o.existed)|bit(o.txn)<<1))
+	return append(dst, byte(o.status), o.flags())
 }
 
 // restoreSettings reads the section of that name, and says how many request keys and leases follow. It returns why it is refused, "" if it is not.
@@ -133,17 +133,17 @@ func (m *Machine) restoreRequest(c *cursor, revision uint64) (why string) {
 	r := request{key: key, millis: c.u64()}
 	r.outcome = outcome{command: c.u64(), revision: c.u64(), createRevision: c.u64(), modRevision: c.u64(), version: c.u64()}
 	flags := c.take(2)
-	r.status, r.existed, r.txn = Status(flags[0]), flags[1]&1 != 0, flags[1]&2 != 0
+	r.status = Status(flags[0])
 	t := &m.requests
 	switch _, twice := t.byKey[key]; {
 	case key == "" || len(key) > RequestKeyBytesMax || twice:
 		return "request key is impossible or there twice"
 	case r.millis > m.logMillis || t.count() > 0 && r.millis < t.at(t.end-1).millis:
 		return "request key of an impossible time"
-	case flags[1] > 3:
+	case !r.setFlags(flags[1]):
 		return "request key with unknown flags"
 	}
-	if why := r.outcome.fault(revision); why != "" {
+	if why := r.outcome.fault(revision, m.version); why != "" {
 		return why
 	}
 	t.add(r)
@@ -151,11 +151,13 @@ func (m *Machine) restoreRequest(c *cursor, revision uint64) (why string) {
 }
 
 // fault says why an outcome cannot be one of a store at a revision, "" if it can.
-func (o *outcome) fault(revision uint64) string {
-	switch {
-	case o.status > ConditionFailed:
+func (o *outcome) fault(revision, version uint64) string {
+	switch r := o.result(); {
+	case o.status > ConditionFailed, o.txn && version == 1, o.leased && version < KeyTTLVersion:
 		return "impossible status or flag"
-	case o.revision > revision, !o.txn && (o.modRevision > o.revision || o.createRevision > o.modRevision):
+	case o.leased && (r.Lease == 0 || r.Lease > LeaseIDMax):
+		return "impossible lease"
+	case r.Revision > revision, r.ModRevision > r.Revision, r.CreateRevision > r.ModRevision:
 		return "impossible revisions"
 	}
 	return ""

@@ -58,6 +58,9 @@ func (m *Machine) stepTxn(t *Txn) Result {
 			r.forget()
 			return m.refusal(status)
 		}
+		for i := range r.ops { // before the first write, which might remove a private lease
+			m.shareLease(r.ops[i].Lease)
+		}
 	}
 	for r.next < len(r.ops) {
 		if !m.stepOp(&r.ops[r.next]) {
@@ -163,7 +166,7 @@ func (m *Machine) removeKey(op *txnOp, key []byte) {
 		op.response.Deleted++
 		r.previous(op, at.live())
 	}
-	m.removeAt(&at, r.revision)
+	m.deleteAt(&at, r.revision)
 }
 
 // removeAhead is how many keys of a range are looked up together before they are deleted.

@@ -311,7 +311,7 @@ func (r *txnReader) op(op *Op) {
 			op.Txn = r.txn()
 		case tagOpLease:
 			l := r.lease()
-			if l.ttlMillis != 0 {
+			if l.ttlMillis != 0 || l.keyTTLMillis != 0 {
 				r.fail("a time to live in an operation")
 			}
 			op.Lease, op.KeepValue, op.KeepLease = l.id, l.keepValue, l.keepLease

@@ -100,7 +100,11 @@ func (m *Machine) replay(c *Command, known *outcome) Result {
 	if c.Kind == Transaction && m.answers.wanted {
 		return m.repeatTxn(c.Txn, known.result())
 	}
-	return known.result()
+	r := known.result()
+	if _, private := m.leases.findPrivate(r.Lease); private {
+		m.keepAlive(r.Lease) // the client counts the time to live from its last attempt
+	}
+	return r
 }
 
 // remember keeps the outcome of a command for a retry.
@@ -161,15 +165,22 @@ func (m *Machine) write(c *Command, hash uint64) Result {
 	if status := m.attachable(c.Lease, c.KeepValue || c.KeepLease, old); status != OK {
 		return m.refusal(status)
 	}
-	r := m.describe(OK, old)
+	r, lease := m.describe(OK, old), c.Lease
+	m.shareLease(lease)
+	if c.KeyTTLMillis != 0 {
+		if lease = m.grantPrivateLease(c.KeyTTLMillis, old); lease == 0 {
+			return m.refusal(LeasesFull)
+		}
+		r.Lease = lease
+	}
 	switch {
 	case c.Kind == Put:
 		r.Revision++
-		now := m.putKept(&at, c.Key, c.Value, c.Lease, c.KeepValue, c.KeepLease, r.Revision)
+		now := m.putKept(&at, c.Key, c.Value, lease, c.KeepValue, c.KeepLease, r.Revision)
 		r.CreateRevision, r.ModRevision, r.Version = now.createRevision, now.modRevision, now.version()
 	case old != nil:
 		r.Revision++
-		m.removeAt(&at, r.Revision)
+		m.deleteAt(&at, r.Revision)
 	default:
 		return r // to delete what is not there is no change, and no error
 	}

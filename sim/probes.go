@@ -97,6 +97,8 @@ const (
 	probeKeepAliveGivenUp
 	probeLockTaken
 	probeFenced
+	probeTTLRefreshed
+	probeTTLRepeated
 	// Of etcd's clients.
 	probeEtcdConflict
 	probeEtcdUnknown
@@ -228,6 +230,8 @@ var probes = [probeCount]Probe{
 	probeKeepAliveGivenUp:       {Name: "keep-alive given up", Title: "a node reported a keep-alive as unknown before its deadline, since its leader was lost"},
 	probeLeaseLost:              {Name: "lease lost", Title: "a holder could not renew its lease in time"},
 	probeLockTaken:              {Name: "lock taken", Title: "a holder got a lock"},
+	probeTTLRefreshed:           {Name: "time to live refreshed", Title: "a put with a time to live replaced a key that had not expired"},
+	probeTTLRepeated:            {Name: "put with a time to live repeated", Title: "a retry got the lease of the first attempt"},
 	probeFenced:                 {Name: "late write stopped by its fence", Title: "a former holder's write came when another one had written"},
 	probeEtcdConflict:           {Name: "etcd: conflict", Title: "a transaction found another mod revision than its client knew"},
 	probeEtcdUnknown:            {Name: "etcd: outcome unknown", Title: "a write got an error that leaves its outcome open, and was not repeated"},

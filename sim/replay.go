@@ -223,9 +223,7 @@ func (r *replay) inSession(name commandName, c *kv.Command) (kv.Result, string) 
 		if known.command != name {
 			return r.refusal(kv.SequenceReused), ""
 		}
-		r.replayed++
-		known.result.Replayed = true
-		return known.result, ""
+		return r.repeat(known.result), ""
 	}
 	result, wrong := r.write(c)
 	if result.Status <= kv.ConditionFailed {
@@ -252,14 +250,22 @@ func (r *replay) write(c *kv.Command) (result kv.Result, wrong string) {
 		return result, ""
 	case c.Kind == kv.Delete:
 		result.Revision = r.turn(r.remove(h, string(c.Key)))
+		r.afterWrite()
 		return result, ""
 	}
 	next, status := r.attach(h, c.Value, c.Lease, c.KeepValue, c.KeepLease)
 	if status != kv.OK {
 		return r.refusal(status), ""
 	}
+	if c.KeyTTLMillis != 0 {
+		if next.Lease = r.grantPrivate(h, c.KeyTTLMillis); next.Lease == 0 {
+			return r.refusal(kv.LeasesFull), ""
+		}
+		result.Lease = next.Lease
+	}
 	item, did, wrong := r.put(h, c.Key, next, c.KeepValue)
 	result.Revision = r.turn(did)
+	r.afterWrite(c.Lease)
 	result.CreateRevision, result.ModRevision, result.Version = item.CreateRevision, item.ModRevision, item.Version
 	return result, wrong
 }

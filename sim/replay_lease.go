@@ -15,7 +15,10 @@ type replayLeases struct {
 	seed uint64
 }
 
-type replayLease struct{ id, ttl, end uint64 }
+type replayLease struct {
+	id, ttl, end uint64
+	private      bool // granted by a put, and named by none since
+}
 
 func (r *replay) lease(id uint64) *replayLease {
 	for _, l := range r.leases.list {
@@ -35,13 +38,7 @@ func (r *replay) onLease(c *kv.Command) kv.Result {
 	case c.Kind == kv.GrantLease && len(r.leases.list) >= int(r.settings.limits.Leases):
 		return r.refusal(kv.LeasesFull)
 	case c.Kind == kv.GrantLease:
-		l = &replayLease{id: c.Lease, ttl: max(c.TTLMillis, r.settings.limits.LeaseMillisMin)}
-		for l.id == 0 || r.lease(l.id) != nil {
-			r.leases.seed = hashOf(r.leases.seed, result.Revision, now)
-			l.id = r.leases.seed >> 1
-		}
-		l.end = now + l.ttl
-		r.leases.list = append(r.leases.list, l)
+		l = r.grant(c.Lease, c.TTLMillis)
 	case l == nil:
 		return r.refusal(kv.LeaseNotFound)
 	case c.Kind == kv.KeepAlive:
@@ -53,6 +50,47 @@ func (r *replay) onLease(c *kv.Command) kv.Result {
 	}
 	result.Lease, result.TTLMillis = l.id, l.ttl
 	return result
+}
+
+func (r *replay) grant(id, ttl uint64) *replayLease {
+	l := &replayLease{id: id, ttl: max(ttl, r.settings.limits.LeaseMillisMin)}
+	for l.id == 0 || r.lease(l.id) != nil {
+		r.leases.seed = hashOf(r.leases.seed, r.state().revision, r.settings.millis)
+		l.id = r.leases.seed >> 1
+	}
+	l.end = r.settings.millis + l.ttl
+	r.leases.list = append(r.leases.list, l)
+	return l
+}
+
+// grantPrivate returns the lease for a put with a time to live, or 0 if there are too many.
+func (r *replay) grantPrivate(h *keyHistory, ttl uint64) uint64 {
+	old := r.lease(h.last().item.Lease)
+	if (old == nil || !old.private) && len(r.leases.list) >= int(r.settings.limits.Leases) {
+		return 0
+	}
+	l := r.grant(0, ttl)
+	l.private = true
+	return l.id
+}
+
+// afterWrite applies the rules of private leases to a command that took effect. named are the
+// leases of its puts.
+func (r *replay) afterWrite(named ...uint64) {
+	r.leases.list = slices.DeleteFunc(r.leases.list, func(l *replayLease) bool {
+		l.private = l.private && !slices.Contains(named, l.id)
+		return l.private && len(r.held(l)) == 0
+	})
+}
+
+// repeat returns the first result to a retry, and renews the private lease that it names.
+func (r *replay) repeat(first kv.Result) kv.Result {
+	if l := r.lease(first.Lease); l != nil && l.private {
+		l.end = r.settings.millis + l.ttl
+	}
+	r.replayed++
+	first.Replayed = true
+	return first
 }
 
 func hashOf(numbers ...uint64) uint64 {

@@ -78,6 +78,56 @@ func TestReplayMergesStretchesLikeTheMachine(t *testing.T) {
 	require.Positive(t, m.Compacted())
 }
 
+// The draws above seldom name a private lease, since the store chooses its id. These do.
+func TestReplayEndsPrivateLeasesLikeTheMachine(t *testing.T) {
+	rapid.Check(t, func(t *rapid.T) {
+		m, err := kv.New(kv.Options{})
+		require.NoError(t, err)
+		var r replay
+		r.init(m.Options(), 0)
+		limits := kv.FoundingLimits()
+		limits.Leases = 3
+		key := func() []byte { return []byte(rapid.SampledFrom([]string{"a", "b", "c", "d"}).Draw(t, "key")) }
+		lease := func() uint64 { return rapid.SampledFrom(append(m.LeaseIDs(0, 0), 1)).Draw(t, "lease") }
+		c := &kv.Command{Kind: kv.Upgrade, Version: 4, Limits: &limits}
+		var repeatable []*kv.Command
+		for index := uint64(2); index < 40; index++ {
+			elapsed := rapid.Uint64Range(0, 700).Draw(t, "elapsed")
+			data := kv.AppendTimedBatch(nil, kv.BatchID{Node: 1, Epoch: 1}, elapsed, []*kv.Command{c})
+			b, err := kv.DecodeBatch(data)
+			require.NoError(t, err)
+			_, results, err := m.Apply(index, data, nil)
+			require.NoError(t, err)
+			r.apply(&b)
+			require.Empty(t, r.fate(1, 1, c).answer(results[0]))
+			require.Empty(t, r.differs(m, index))
+
+			value := fmt.Append(nil, index)
+			c = &kv.Command{Kind: kv.Put, Key: key(), Value: value}
+			switch rapid.IntRange(0, 9).Draw(t, "command") {
+			case 0:
+				c = &kv.Command{Kind: kv.Delete, Key: c.Key}
+			case 1:
+				c.Lease = lease()
+			case 2:
+				c.KeepLease = rapid.Bool().Draw(t, "keep lease")
+			case 3:
+				c = &kv.Command{Kind: kv.RevokeLease, Lease: lease()}
+			case 4:
+				c = &kv.Command{Kind: kv.Transaction, Txn: &kv.Txn{Then: []kv.Op{
+					{Kind: kv.OpDelete, Key: key(), End: []byte("d")},
+					{Kind: kv.OpPut, Key: []byte("d"), Value: value, Lease: lease()},
+				}}}
+			case 5:
+				c = rapid.SampledFrom(append(repeatable, c)).Draw(t, "retry")
+			default:
+				c.RequestKey, c.KeyTTLMillis = value, rapid.Uint64Range(1, 5000).Draw(t, "time to live")
+				repeatable = append(repeatable, c)
+			}
+		}
+	})
+}
+
 func drawCommand(t *rapid.T, wrote *int) *kv.Command {
 	key := func() []byte {
 		return []byte(rapid.SampledFrom([]string{"a", "b", "bb", "c", "a", "b", "bb", "c", "a", "b", "bb", "c", "too long"}).Draw(t, "key"))
@@ -109,6 +159,7 @@ func drawCommand(t *rapid.T, wrote *int) *kv.Command {
 		}
 		if c.Kind == kv.Put {
 			c.Value, c.Lease, c.KeepValue, c.KeepLease = drawKept(t, value)
+			c.KeyTTLMillis = 500 * small("time to live") * (small("with a time to live") % 2)
 		}
 	case kv.GrantLease:
 		c.Lease, c.TTLMillis = small("lease"), 1+500*small("time to live")

@@ -44,7 +44,8 @@ func newer(c *kv.Command) string {
 		return ""
 	}
 	only := kv.Command{Kind: c.Kind, RequestKey: c.RequestKey, Txn: c.Txn, Revision: c.Revision, Limits: c.Limits,
-		Lease: c.Lease, TTLMillis: c.TTLMillis, KeepValue: c.KeepValue, KeepLease: c.KeepLease, Version: c.Version}
+		Lease: c.Lease, TTLMillis: c.TTLMillis, KeepValue: c.KeepValue, KeepLease: c.KeepLease, Version: c.Version,
+		KeyTTLMillis: c.KeyTTLMillis}
 	return string(kv.AppendBatch(nil, kv.BatchID{}, []*kv.Command{&only}))
 }
 
@@ -189,9 +190,7 @@ func (r *replay) underKey(name commandName, c *kv.Command) (kv.Result, string) {
 		case known.command != name:
 			return r.refusal(kv.RequestKeyReused), ""
 		default:
-			r.replayed++
-			known.result.Replayed = true
-			return known.result, ""
+			return r.repeat(known.result), ""
 		}
 	}
 	if uint64(len(s.requests)) >= s.limits.RequestKeys {
@@ -223,9 +222,11 @@ func (r *replay) transact(t *kv.Txn) (result kv.Result, wrong string) {
 		}
 	}
 	var did []change
+	var named []uint64
 	for _, op := range ops {
 		switch op.Kind {
 		case kv.OpPut:
+			named = append(named, op.Lease)
 			next, _ := r.attach(r.key(string(op.Key)), op.Value, op.Lease, op.KeepValue, op.KeepLease)
 			_, one, again := r.put(r.key(string(op.Key)), op.Key, next, op.KeepValue)
 			did = append(did, one)
@@ -238,6 +239,7 @@ func (r *replay) transact(t *kv.Txn) (result kv.Result, wrong string) {
 			}
 		}
 	}
+	r.afterWrite(named...)
 	if result.Changed = uint64(len(did)); len(did) > 0 {
 		did[0].more = slices.Clone(did[1:])
 		result.Revision = r.turn(did[0])

@@ -199,6 +199,9 @@ func (w *World) begin() {
 	}
 	for _, h := range w.holders {
 		w.later(h.random.Between(0, 3_000_000_000), takeLease, uint64(h.number), h.life, nil)
+		if w.plan.Clients.TTLKeys {
+			w.later(h.random.Between(0, 3_000_000_000), writeTTLKey, uint64(h.number), 0, nil)
+		}
 	}
 	for _, c := range w.controllers {
 		c.next()

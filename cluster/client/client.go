@@ -167,7 +167,7 @@ func (c *Client) Put(ctx context.Context, key, value []byte, options ...WriteOpt
 	}
 	r := &one.result
 	return PutResult{Existed: r.found, Revision: r.revision, CreateRevision: r.createRevision, ModRevision: r.modRevision,
-		Version: r.version}, nil
+		Version: r.version, Lease: r.lease}, nil
 }
 
 // Delete removes a key. Deleting an absent key is no error: DeleteResult.Existed is false.
@@ -193,16 +193,24 @@ func (c *Client) write(ctx context.Context, name string, one *call, options []Wr
 				return &RefusedError{Operation: name, Reason: policy.ReasonInvalid, Message: "only a put has a lease"}
 			}
 			one.operation.lease = uint64(o)
+		case ttlOption:
+			if one.operation.kind != operationPut || time.Duration(o) < time.Millisecond {
+				return &RefusedError{Operation: name, Reason: policy.ReasonInvalid,
+					Message: "only a put has a time to live, and that is at least a millisecond"}
+			}
+			one.operation.ttlMillis, one.invoke = uint64(time.Duration(o).Milliseconds()), invokeOperation
 		case requestKeyOption:
 			if err := one.setRequestKey(string(o)); err != nil {
 				return err
 			}
-			one.invoke = func(ctx context.Context, n *node, one *call, d *policy.Decision) {
-				invokeOperation(one.keyed(ctx), n, one, d)
-			}
+			one.invoke = invokeOperation
 		case nodeOption:
 			c.pin(one, string(o))
 		}
+	}
+	if one.operation.lease != 0 && one.operation.ttlMillis != 0 {
+		return &RefusedError{Operation: name, Reason: policy.ReasonInvalid,
+			Message: "WithLease and WithTTL exclude each other"}
 	}
 	if err := c.run(ctx, name, one); err != nil {
 		return err

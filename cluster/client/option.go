@@ -1,6 +1,10 @@
 package client
 
-import "github.com/lockstepdb/lockstep/kv/kvpb"
+import (
+	"time"
+
+	"github.com/lockstepdb/lockstep/kv/kvpb"
+)
 
 // Option goes with any call.
 type Option interface {
@@ -76,6 +80,16 @@ type PutOption interface {
 
 // WithLease deletes the key when the lease ends, unless another Put comes first. Without it a Put takes the key out of any lease.
 func WithLease(id uint64) PutOption { return leaseOption(id) }
+
+type ttlOption time.Duration
+
+func (ttlOption) writeOption() {}
+
+// WithTTL makes a Put attach its key to a new lease with this time to live: PutResult.Lease. The
+// store removes that lease when the key is written again or deleted, so a key can be refreshed as
+// often as needed. An upgraded cluster that has not switched to version 4 of the data refuses the
+// put with policy.ReasonUnsupported; use Grant and WithLease there.
+func WithTTL(ttl time.Duration) WriteOption { return ttlOption(ttl) }
 
 // IfAbsent lets the write take effect only if the key does not exist.
 func IfAbsent() WriteOption {

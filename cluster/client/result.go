@@ -22,6 +22,7 @@ type PutResult struct {
 	// Of the key as it is now: CreateRevision and ModRevision are equal when the write created it.
 	CreateRevision, ModRevision uint64
 	Version                     uint64
+	Lease                       uint64 // that WithTTL has granted
 }
 
 // DeleteResult is what a Delete came to. Deleting an absent key is no error.

@@ -46,6 +46,7 @@ func invokeOpen(ctx context.Context, n *node, one *call, d *policy.Decision) {
 func invokeOperation(ctx context.Context, n *node, one *call, d *policy.Decision) {
 	var p peer.Peer
 	var err error
+	ctx = one.keyed(ctx)
 	switch one.operation.kind {
 	case operationPut:
 		one.result, err = invokePut(ctx, n, &one.operation, d, &p)
@@ -74,9 +75,22 @@ func invokeGet(ctx context.Context, n *node, o *operation, p *peer.Peer) (result
 }
 
 func invokePut(ctx context.Context, n *node, o *operation, d *policy.Decision, p *peer.Peer) (result, error) {
-	r, err := kvpb.NewKVClient(n.conn).Put(ctx, &kvpb.PutRequest{Key: o.key, Value: o.value, Condition: o.condition,
-		ConditionRevision: o.conditionRevision, Session: d.Session, Sequence: d.Sequence, Acknowledged: d.Acknowledged, Lease: o.lease}, grpc.Peer(p))
-	return result{revision: r.GetRevision(), conditionFailed: r.GetConditionFailed(), found: r.GetExisted(),
+	var r *kvpb.PutResponse
+	var err error
+	if o.ttlMillis == 0 {
+		r, err = kvpb.NewKVClient(n.conn).Put(ctx, &kvpb.PutRequest{
+			Key: o.key, Value: o.value, Lease: o.lease,
+			Condition: o.condition, ConditionRevision: o.conditionRevision,
+			Session: d.Session, Sequence: d.Sequence, Acknowledged: d.Acknowledged,
+		}, grpc.Peer(p))
+	} else {
+		r, err = kvpb.NewTTLClient(n.conn).Put(ctx, &kvpb.PutWithTTLRequest{
+			Key: o.key, Value: o.value, TtlMillis: o.ttlMillis,
+			Condition: o.condition, ConditionRevision: o.conditionRevision,
+			Session: d.Session, Sequence: d.Sequence, Acknowledged: d.Acknowledged,
+		}, grpc.Peer(p))
+	}
+	return result{lease: r.GetLease(), revision: r.GetRevision(), conditionFailed: r.GetConditionFailed(), found: r.GetExisted(),
 		createRevision: r.GetCreateRevision(), modRevision: r.GetModRevision(), version: r.GetVersion()}, err
 }
 

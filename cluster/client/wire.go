@@ -22,6 +22,7 @@ type operation struct {
 	session, sequence, acknowledged uint64
 	nonce                           []byte
 	lease                           uint64
+	ttlMillis                       uint64 // of a put that goes by TTL.Put, never by a stream
 }
 
 // operationSlack bounds what an encoded operation takes besides its key and value, in bytes.

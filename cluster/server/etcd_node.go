@@ -55,8 +55,8 @@ func (s *Server) withLongKeysAdvice(c *kv.Command, err error) error {
 	if !usual || s.holdsLongKeys() || s.entrance.InvalidPuts(c) == "" {
 		return err
 	}
-	return fmt.Errorf("%w; version 4 of the data allows %d bytes: `lockstep kv limits --history-time 15m "+
-		"--history-spare-bytes 2GiB` switches to it", err, kv.KeyBytesLimit)
+	return fmt.Errorf("%w; version 4 of the data allows %d bytes: %s switches to it",
+		err, kv.KeyBytesLimit, switchToVersion4)
 }
 
 // validateEtcd checks a command of etcd's API, which may write longer values than the other APIs,

@@ -82,12 +82,16 @@ func (s *Server) timeout(ctx context.Context) time.Duration {
 func (k kvService) Put(ctx context.Context, q *kvpb.PutRequest) (*kvpb.PutResponse, error) {
 	command := kv.Command{Kind: kv.Put, Key: q.Key, Value: q.Value, Condition: kv.Condition(q.Condition),
 		ConditionRevision: q.ConditionRevision, Session: q.Session, Sequence: q.Sequence, Acknowledged: q.Acknowledged, Lease: q.Lease}
-	r, err := k.s.write(ctx, methodPut, &command, uint32(q.Condition))
+	return k.s.put(ctx, &command, q.Condition)
+}
+
+func (s *Server) put(ctx context.Context, c *kv.Command, condition kvpb.Condition) (*kvpb.PutResponse, error) {
+	r, err := s.write(ctx, methodPut, c, uint32(condition))
 	if err != nil {
 		return nil, err
 	}
 	return &kvpb.PutResponse{Revision: r.Revision, ConditionFailed: r.Status == kv.ConditionFailed, Existed: r.Existed,
-		CreateRevision: r.CreateRevision, ModRevision: r.ModRevision, Version: r.Version}, nil
+		CreateRevision: r.CreateRevision, ModRevision: r.ModRevision, Version: r.Version, Lease: r.Lease}, nil
 }
 
 func (k kvService) Delete(ctx context.Context, q *kvpb.DeleteRequest) (*kvpb.DeleteResponse, error) {
@@ -388,7 +392,7 @@ func methodOf(full string) method {
 	switch service {
 	case kvpb.Lease_ServiceDesc.ServiceName:
 		return leaseMethodOf(name)
-	case kvpb.KV_ServiceDesc.ServiceName, kvpb.Cluster_ServiceDesc.ServiceName:
+	case kvpb.KV_ServiceDesc.ServiceName, kvpb.TTL_ServiceDesc.ServiceName, kvpb.Cluster_ServiceDesc.ServiceName:
 	case "grpc.health.v1.Health":
 		return methodHealth
 	case "grpc.reflection.v1.ServerReflection", "grpc.reflection.v1alpha.ServerReflection":

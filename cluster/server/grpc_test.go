@@ -394,7 +394,7 @@ func TestReflection(t *testing.T) {
 		names = append(names, s.Name)
 	}
 	require.ElementsMatch(t, []string{"grpc.health.v1.Health", "grpc.reflection.v1.ServerReflection", "grpc.reflection.v1alpha.ServerReflection",
-		"lockstep.kv.v1.Cluster", "lockstep.kv.v1.KV", "lockstep.kv.v1.Lease"}, names)
+		"lockstep.kv.v1.Cluster", "lockstep.kv.v1.KV", "lockstep.kv.v1.Lease", "lockstep.kv.v1.TTL"}, names)
 	require.NoError(t, g.Stop(ctx), "open reflection streams do not hold up a stop")
 }
 

@@ -79,7 +79,8 @@ type healthService struct {
 }
 
 // healthServices are the services whose health can be asked for; the empty one is the whole server.
-var healthServices = []string{"", kvpb.KV_ServiceDesc.ServiceName, kvpb.Lease_ServiceDesc.ServiceName, kvpb.Cluster_ServiceDesc.ServiceName}
+var healthServices = []string{"", kvpb.KV_ServiceDesc.ServiceName, kvpb.Lease_ServiceDesc.ServiceName,
+	kvpb.TTL_ServiceDesc.ServiceName, kvpb.Cluster_ServiceDesc.ServiceName}
 
 func statusOf(service string, ready bool) healthpb.HealthCheckResponse_ServingStatus {
 	switch {

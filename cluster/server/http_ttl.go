@@ -9,7 +9,21 @@ import (
 	"github.com/lockstepdb/lockstep/kv"
 )
 
-// ownLease is the lease of a PUT with a ttl, which is a grant followed by a put.
+// setTTL makes a put give its key a time to live, or answers. From kv.KeyTTLVersion on that is a
+// field of the command. The rest of this file serves upgraded clusters that have not switched yet.
+func (x *exchange) setTTL(c *kv.Command, ttl time.Duration) (l ownLease, ok bool) {
+	switch has, f := x.s.hasKeyTTL(x.r.Context()); {
+	case f != nil:
+		x.fail(f, 0, "")
+		return l, false
+	case !has:
+		return x.grantFor(c, ttl)
+	}
+	c.KeyTTLMillis = uint64(ttl.Milliseconds())
+	return l, true
+}
+
+// ownLease is the lease of a PUT with a ttl that is a grant followed by a put.
 type ownLease struct {
 	id       uint64
 	shared   bool   // copies of the request have the same one

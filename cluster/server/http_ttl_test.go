@@ -2,14 +2,67 @@ package server
 
 import (
 	"net/http"
+	"sync"
 	"sync/atomic"
 	"testing"
 
 	"github.com/lockstepdb/lockstep/cluster"
 	"github.com/lockstepdb/lockstep/kv"
+	"github.com/lockstepdb/lockstep/kv/kvpb"
+	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+	"google.golang.org/grpc/codes"
+	"google.golang.org/grpc/status"
 )
 
+func TestConcurrentRefreshesKeepTheKeyAndOneLease(t *testing.T) {
+	g := start(t, nil)
+	g.node.mu.Lock()
+	g.node.upgrade(kv.KeyTTLVersion)
+	before := g.node.Machine().Applied()
+	g.node.mu.Unlock()
+	const requests = 24
+	var all sync.WaitGroup
+	for i := range requests {
+		all.Go(func() {
+			header := [...]string{"", "Lockstep-Request-Key: a", "Lockstep-Request-Key: b"}[i%3]
+			r, body := g.send("PUT /v1/k?ttl=24h", header, "v")
+			assert.Less(t, r.StatusCode, 300, body)
+			assert.NotEmpty(t, r.Header.Get(headerLease))
+		})
+	}
+	all.Wait()
+	m := g.node.Machine()
+	item, _, found := m.Get([]byte("k"))
+	require.True(t, found)
+	require.Equal(t, []uint64{item.Lease}, m.LeaseIDs(0, 0))
+	require.EqualValues(t, requests/3+2, item.Version, "copies take effect once")
+	require.Equal(t, before+requests, m.Applied(), "each request is one command")
+}
+
+func TestPutWithTTLOnGRPC(t *testing.T) {
+	g := start(t, nil)
+	ctx, c := background(t), kvpb.NewTTLClient(g.dial())
+	q := &kvpb.PutWithTTLRequest{Key: []byte("k"), TtlMillis: 10_000}
+	_, err := c.Put(ctx, q)
+	require.Equal(t, codes.Unimplemented, status.Code(err))
+	require.ErrorContains(t, err, switchToVersion4)
+	require.EqualValues(t, 1, g.node.Machine().Version(), "the way back stays open")
+
+	g.node.mu.Lock()
+	g.node.upgrade(kv.KeyTTLVersion)
+	g.node.mu.Unlock()
+	r, err := c.Put(ctx, q)
+	require.NoError(t, err)
+	require.Equal(t, []uint64{r.Lease}, g.node.Machine().LeaseIDs(0, 0))
+	for _, ttl := range []uint64{0, kv.LeaseMillisMax + 1} {
+		_, err = c.Put(ctx, &kvpb.PutWithTTLRequest{Key: []byte("k"), TtlMillis: ttl})
+		require.Equal(t, codes.InvalidArgument, status.Code(err))
+		require.ErrorContains(t, err, "ttl_millis")
+	}
+}
+
+// These run below kv.KeyTTLVersion, where the request is a grant followed by a put.
 func TestRepeatedPutWithTTL(t *testing.T) {
 	put := func(g *rig, ttl string, status int) (lease string) {
 		r, body := g.send("PUT /v1/a?ttl="+ttl, "Lockstep-Request-Key: k\nIf-None-Match: *", "v")

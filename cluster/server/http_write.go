@@ -1,6 +1,7 @@
 package server
 
 import (
+	"cmp"
 	"errors"
 	"net/http"
 	"time"
@@ -15,7 +16,7 @@ func (x *exchange) write(kind kv.CommandKind) {
 	ok = ok && x.permitLeases(&c.Command)
 	var own ownLease
 	if ok && ttl > 0 {
-		own, ok = x.grantFor(&c.Command, ttl)
+		own, ok = x.setTTL(&c.Command, ttl)
 	}
 	if !ok {
 		c.release()
@@ -35,7 +36,7 @@ func (x *exchange) write(kind kv.CommandKind) {
 		return
 	}
 	if reply.Result.Status == kv.OK {
-		x.setLease(lease)
+		x.setLease(cmp.Or(reply.Result.Lease, lease))
 	}
 	x.written(kind, &reply.Result, inSession)
 }

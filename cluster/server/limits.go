@@ -39,6 +39,10 @@ func (s *Server) limits() kv.Limits {
 // historyComplete reports whether every revision is still readable.
 func historyComplete(m *kv.Machine) bool { return m.Version() > 1 && m.Compacted() == 0 }
 
+// switchToVersion4 is the command by which an operator gives an upgraded cluster the defaults of a
+// new one, and with them version 4 of the data.
+const switchToVersion4 = "`lockstep kv limits --history-time 15m --history-spare-bytes 2GiB`"
+
 // historyAdvice says how a cluster whose history has two fixed limits gets the default of new
 // clusters; empty for other clusters.
 func (s *Server) historyAdvice() string {
@@ -47,8 +51,7 @@ func (s *Server) historyAdvice() string {
 		return ""
 	}
 	advice := fmt.Sprintf("The history ends after %v, also on a quiet cluster. For the default of "+
-		"new clusters, run `lockstep kv limits --history-time 15m --history-spare-bytes 2GiB`.",
-		time.Duration(l.HistoryMillis)*time.Millisecond)
+		"new clusters, run %s.", time.Duration(l.HistoryMillis)*time.Millisecond, switchToVersion4)
 	if s.o.Backend.Machine().Version() < 4 {
 		advice += " That also allows long keys in etcd's API. Afterwards earlier releases can't open the data."
 	}

@@ -120,7 +120,7 @@ paths:
           schema: { type: string, pattern: "^[1-9][0-9]*$" }
         - name: ttl
           in: query
-          description: Attach the key to a new lease with this time to live, such as `10s`. Lockstep-Lease has its number.
+          description: Attach the key to a new lease with this time to live, such as `10s`. Lockstep-Lease has its number. The lease is removed when the key is written again or deleted.
           schema: { type: string }
         - $ref: "#/components/parameters/session"
         - $ref: "#/components/parameters/sequence"

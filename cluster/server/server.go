@@ -161,6 +161,7 @@ func (s *Server) newGRPC() *grpc.Server {
 	g := s.newGRPCServer(grpc.StreamInterceptor(s.streaming))
 	g.RegisterService(s.judged(&kvpb.KV_ServiceDesc), kvService{s: s})
 	g.RegisterService(s.judged(&kvpb.Lease_ServiceDesc), leaseService{s: s})
+	g.RegisterService(s.judged(&kvpb.TTL_ServiceDesc), ttlService{s: s})
 	g.RegisterService(s.judged(&kvpb.Cluster_ServiceDesc), clusterService{s: s})
 	g.RegisterService(s.judged(&healthpb.Health_ServiceDesc), healthService{s: s})
 	reflection.Register(g)

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/lockstepdb/lockstep/cluster/client"
+	"github.com/lockstepdb/lockstep/cluster/client/policy"
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/exit"
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/typed"
 	"github.com/spf13/cobra"
@@ -88,67 +89,78 @@ func put(c *cobra.Command, given []string, options []client.WriteOption) error {
 	if err != nil {
 		return err
 	}
+	lease, ttl, err := leaseFlags(c)
+	if err != nil {
+		return err
+	}
 	value, err := valueOf(c, given[1:])
 	if err != nil {
 		return err
 	}
 	return withClient(c, func(ctx context.Context, cl *client.Client) error {
-		return withLease(c, ctx, cl, func(lease uint64, attach ...client.WriteOption) error {
-			r, err := cl.Put(ctx, key, value, append(attach, options...)...)
-			if err != nil {
-				return err
-			}
-			if wantsJSON(c) {
-				return printJSON(c, putResult{r.Revision, r.Existed, r.CreateRevision, r.ModRevision, r.Version, leaseText(lease)})
-			}
-			text := fmt.Sprintf("revision %d", r.ModRevision)
-			if lease != 0 {
-				text += fmt.Sprintf(", lease %d", lease)
-			}
-			_, err = fmt.Fprintln(c.OutOrStdout(), text)
+		var r client.PutResult
+		if ttl > 0 {
+			r, err = putWithTTL(ctx, cl, key, value, ttl, options)
+		} else {
+			r, err = cl.Put(ctx, key, value, append(options, client.WithLease(lease))...)
+			r.Lease = lease
+		}
+		if err != nil {
 			return err
-		})
+		}
+		if wantsJSON(c) {
+			return printJSON(c, putResult{r.Revision, r.Existed, r.CreateRevision, r.ModRevision, r.Version, leaseText(r.Lease)})
+		}
+		text := fmt.Sprintf("revision %d", r.ModRevision)
+		if r.Lease != 0 {
+			text += fmt.Sprintf(", lease %d", r.Lease)
+		}
+		_, err = fmt.Fprintln(c.OutOrStdout(), text)
+		return err
 	})
 }
 
 // addLeaseFlags gives a write its --lease and --ttl.
 func addLeaseFlags(c *cobra.Command) {
-	c.Flags().String("lease", "", "delete the key when this lease ends")
-	c.Flags().Duration("ttl", 0, "delete the key after this time, unless its lease, which is printed, is kept alive")
+	c.Flags().String("lease", "", "delete the key when this lease expires")
+	c.Flags().Duration("ttl", 0, "delete the key after this time, unless it is written again or its lease is kept alive")
 }
 
-// withLease calls put with what the flags say about the key's lease. One that was granted for a key which was not written is revoked.
-func withLease(c *cobra.Command, ctx context.Context, cl *client.Client, put func(lease uint64, options ...client.WriteOption) error) error {
-	text, err := c.Flags().GetString("lease")
-	if err != nil {
-		return err
-	}
-	ttl, err := c.Flags().GetDuration("ttl")
+// leaseFlags reads --lease and --ttl, of which at most one is set.
+func leaseFlags(c *cobra.Command) (lease uint64, ttl time.Duration, err error) {
+	f := c.Flags()
 	switch {
-	case err != nil:
-		return err
-	case c.Flags().Changed("ttl") && text != "":
-		return usage(c, errors.New("--lease and --ttl exclude each other"))
-	case c.Flags().Changed("ttl") && ttl < time.Millisecond:
-		return usage(c, fmt.Errorf("--ttl %v is no time to live: write 10s or 5m", ttl))
-	case text != "":
-		id, err := leaseOf(c, text)
-		if err != nil {
-			return err
+	case f.Changed("lease") && f.Changed("ttl"):
+		err = usage(c, errors.New("--lease and --ttl exclude each other"))
+	case f.Changed("lease"):
+		lease, err = leaseOf(c, f.Lookup("lease").Value.String())
+	case f.Changed("ttl"):
+		if ttl, err = f.GetDuration("ttl"); err == nil && ttl < time.Millisecond {
+			err = usage(c, fmt.Errorf("--ttl %v is no time to live: write 10s or 5m", ttl))
 		}
-		return put(id, client.WithLease(id))
-	case ttl == 0:
-		return put(0)
+	}
+	return lease, ttl, err
+}
+
+// putWithTTL writes a key that expires. A cluster below version 4 of the data has no command for
+// that, and gets a grant followed by a put.
+func putWithTTL(ctx context.Context, cl *client.Client, key, value []byte, ttl time.Duration,
+	options []client.WriteOption) (client.PutResult, error) {
+	r, err := cl.Put(ctx, key, value, append(options, client.WithTTL(ttl))...)
+	var refused *client.RefusedError
+	if !errors.As(err, &refused) || refused.Reason != policy.ReasonUnsupported {
+		return r, err
 	}
 	lease, err := cl.Grant(ctx, ttl)
 	if err != nil {
-		return err
+		return r, err
 	}
-	err = put(lease.ID(), client.WithLease(lease.ID()))
+	r, err = cl.Put(ctx, key, value, append(options, client.WithLease(lease.ID()))...)
 	if err != nil && !errors.Is(err, client.ErrUnknown) {
-		_ = lease.Revoke(ctx) // else it ends by itself
+		_ = lease.Revoke(ctx) // otherwise it expires
 	}
-	return err
+	r.Lease = lease.ID()
+	return r, err
 }
 
 // valueOf takes the value from the argument, from stdin or from --file. Those two give raw bytes.

@@ -528,8 +528,10 @@ type CommandLease struct {
 	// Of GRANT_LEASE.
 	TtlMillis uint64 `protobuf:"varint,2,opt,name=ttl_millis,json=ttlMillis,proto3" json:"ttl_millis,omitempty"`
 	// Of PUT.
-	KeepValue     bool `protobuf:"varint,3,opt,name=keep_value,json=keepValue,proto3" json:"keep_value,omitempty"`
-	KeepLease     bool `protobuf:"varint,4,opt,name=keep_lease,json=keepLease,proto3" json:"keep_lease,omitempty"`
+	KeepValue bool `protobuf:"varint,3,opt,name=keep_value,json=keepValue,proto3" json:"keep_value,omitempty"`
+	KeepLease bool `protobuf:"varint,4,opt,name=keep_lease,json=keepLease,proto3" json:"keep_lease,omitempty"`
+	// Of PUT, from version 4: the time to live of a private lease that the put grants for its key.
+	KeyTtlMillis  uint64 `protobuf:"varint,5,opt,name=key_ttl_millis,json=keyTtlMillis,proto3" json:"key_ttl_millis,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -590,6 +592,13 @@ func (x *CommandLease) GetKeepLease() bool {
 		return x.KeepLease
 	}
 	return false
+}
+
+func (x *CommandLease) GetKeyTtlMillis() uint64 {
+	if x != nil {
+		return x.KeyTtlMillis
+	}
+	return 0
 }
 
 type CommandTxn struct {
@@ -1027,7 +1036,7 @@ const file_lockstep_kv_kvpb_command_proto_rawDesc = "" +
 	"\brevision\x18\f \x01(\x04R\brevision\x125\n" +
 	"\x06limits\x18\r \x01(\v2\x1d.lockstep.kv.v1.CommandLimitsR\x06limits\x122\n" +
 	"\x05lease\x18\x0e \x01(\v2\x1c.lockstep.kv.v1.CommandLeaseR\x05lease\x12#\n" +
-	"\rstate_version\x18\x0f \x01(\x04R\fstateVersion\"{\n" +
+	"\rstate_version\x18\x0f \x01(\x04R\fstateVersion\"\xa1\x01\n" +
 	"\fCommandLease\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\x04R\x02id\x12\x1d\n" +
 	"\n" +
@@ -1035,7 +1044,8 @@ const file_lockstep_kv_kvpb_command_proto_rawDesc = "" +
 	"\n" +
 	"keep_value\x18\x03 \x01(\bR\tkeepValue\x12\x1d\n" +
 	"\n" +
-	"keep_lease\x18\x04 \x01(\bR\tkeepLease\"\xa6\x01\n" +
+	"keep_lease\x18\x04 \x01(\bR\tkeepLease\x12$\n" +
+	"\x0ekey_ttl_millis\x18\x05 \x01(\x04R\fkeyTtlMillis\"\xa6\x01\n" +
 	"\n" +
 	"CommandTxn\x12:\n" +
 	"\bcompares\x18\x01 \x03(\v2\x1e.lockstep.kv.v1.CommandCompareR\bcompares\x12-\n" +

@@ -2990,6 +2990,108 @@ func (x *PutRequest) GetLease() uint64 {
 	return 0
 }
 
+// PutWithTTLRequest is a PutRequest with a time to live instead of a lease.
+type PutWithTTLRequest struct {
+	state             protoimpl.MessageState `protogen:"open.v1"`
+	Key               []byte                 `protobuf:"bytes,1,opt,name=key,proto3" json:"key,omitempty"`
+	Value             []byte                 `protobuf:"bytes,2,opt,name=value,proto3" json:"value,omitempty"`
+	Condition         Condition              `protobuf:"varint,3,opt,name=condition,proto3,enum=lockstep.kv.v1.Condition" json:"condition,omitempty"`
+	ConditionRevision uint64                 `protobuf:"varint,4,opt,name=condition_revision,json=conditionRevision,proto3" json:"condition_revision,omitempty"`
+	Session           uint64                 `protobuf:"varint,5,opt,name=session,proto3" json:"session,omitempty"`
+	Sequence          uint64                 `protobuf:"varint,6,opt,name=sequence,proto3" json:"sequence,omitempty"`
+	Acknowledged      uint64                 `protobuf:"varint,7,opt,name=acknowledged,proto3" json:"acknowledged,omitempty"`
+	// Required. A shorter one than the cluster's minimum is raised to that.
+	TtlMillis     uint64 `protobuf:"varint,8,opt,name=ttl_millis,json=ttlMillis,proto3" json:"ttl_millis,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *PutWithTTLRequest) Reset() {
+	*x = PutWithTTLRequest{}
+	mi := &file_lockstep_kv_kvpb_kv_proto_msgTypes[34]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *PutWithTTLRequest) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*PutWithTTLRequest) ProtoMessage() {}
+
+func (x *PutWithTTLRequest) ProtoReflect() protoreflect.Message {
+	mi := &file_lockstep_kv_kvpb_kv_proto_msgTypes[34]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use PutWithTTLRequest.ProtoReflect.Descriptor instead.
+func (*PutWithTTLRequest) Descriptor() ([]byte, []int) {
+	return file_lockstep_kv_kvpb_kv_proto_rawDescGZIP(), []int{34}
+}
+
+func (x *PutWithTTLRequest) GetKey() []byte {
+	if x != nil {
+		return x.Key
+	}
+	return nil
+}
+
+func (x *PutWithTTLRequest) GetValue() []byte {
+	if x != nil {
+		return x.Value
+	}
+	return nil
+}
+
+func (x *PutWithTTLRequest) GetCondition() Condition {
+	if x != nil {
+		return x.Condition
+	}
+	return Condition_CONDITION_NONE
+}
+
+func (x *PutWithTTLRequest) GetConditionRevision() uint64 {
+	if x != nil {
+		return x.ConditionRevision
+	}
+	return 0
+}
+
+func (x *PutWithTTLRequest) GetSession() uint64 {
+	if x != nil {
+		return x.Session
+	}
+	return 0
+}
+
+func (x *PutWithTTLRequest) GetSequence() uint64 {
+	if x != nil {
+		return x.Sequence
+	}
+	return 0
+}
+
+func (x *PutWithTTLRequest) GetAcknowledged() uint64 {
+	if x != nil {
+		return x.Acknowledged
+	}
+	return 0
+}
+
+func (x *PutWithTTLRequest) GetTtlMillis() uint64 {
+	if x != nil {
+		return x.TtlMillis
+	}
+	return 0
+}
+
 type PutResponse struct {
 	state    protoimpl.MessageState `protogen:"open.v1"`
 	Revision uint64                 `protobuf:"varint,1,opt,name=revision,proto3" json:"revision,omitempty"`
@@ -3000,13 +3102,15 @@ type PutResponse struct {
 	CreateRevision uint64 `protobuf:"varint,4,opt,name=create_revision,json=createRevision,proto3" json:"create_revision,omitempty"`
 	ModRevision    uint64 `protobuf:"varint,5,opt,name=mod_revision,json=modRevision,proto3" json:"mod_revision,omitempty"`
 	Version        uint64 `protobuf:"varint,6,opt,name=version,proto3" json:"version,omitempty"`
-	unknownFields  protoimpl.UnknownFields
-	sizeCache      protoimpl.SizeCache
+	// The lease that TTL.Put has granted.
+	Lease         uint64 `protobuf:"varint,7,opt,name=lease,proto3" json:"lease,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
 }
 
 func (x *PutResponse) Reset() {
 	*x = PutResponse{}
-	mi := &file_lockstep_kv_kvpb_kv_proto_msgTypes[34]
+	mi := &file_lockstep_kv_kvpb_kv_proto_msgTypes[35]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3018,7 +3122,7 @@ func (x *PutResponse) String() string {
 func (*PutResponse) ProtoMessage() {}
 
 func (x *PutResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_lockstep_kv_kvpb_kv_proto_msgTypes[34]
+	mi := &file_lockstep_kv_kvpb_kv_proto_msgTypes[35]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3031,7 +3135,7 @@ func (x *PutResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PutResponse.ProtoReflect.Descriptor instead.
 func (*PutResponse) Descriptor() ([]byte, []int) {
-	return file_lockstep_kv_kvpb_kv_proto_rawDescGZIP(), []int{34}
+	return file_lockstep_kv_kvpb_kv_proto_rawDescGZIP(), []int{35}
 }
 
 func (x *PutResponse) GetRevision() uint64 {
@@ -3076,6 +3180,13 @@ func (x *PutResponse) GetVersion() uint64 {
 	return 0
 }
 
+func (x *PutResponse) GetLease() uint64 {
+	if x != nil {
+		return x.Lease
+	}
+	return 0
+}
+
 type DeleteRequest struct {
 	state             protoimpl.MessageState `protogen:"open.v1"`
 	Key               []byte                 `protobuf:"bytes,1,opt,name=key,proto3" json:"key,omitempty"`
@@ -3090,7 +3201,7 @@ type DeleteRequest struct {
 
 func (x *DeleteRequest) Reset() {
 	*x = DeleteRequest{}
-	mi := &file_lockstep_kv_kvpb_kv_proto_msgTypes[35]
+	mi := &file_lockstep_kv_kvpb_kv_proto_msgTypes[36]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3102,7 +3213,7 @@ func (x *DeleteRequest) String() string {
 func (*DeleteRequest) ProtoMessage() {}
 
 func (x *DeleteRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_lockstep_kv_kvpb_kv_proto_msgTypes[35]
+	mi := &file_lockstep_kv_kvpb_kv_proto_msgTypes[36]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3115,7 +3226,7 @@ func (x *DeleteRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DeleteRequest.ProtoReflect.Descriptor instead.
 func (*DeleteRequest) Descriptor() ([]byte, []int) {
-	return file_lockstep_kv_kvpb_kv_proto_rawDescGZIP(), []int{35}
+	return file_lockstep_kv_kvpb_kv_proto_rawDescGZIP(), []int{36}
 }
 
 func (x *DeleteRequest) GetKey() []byte {
@@ -3174,7 +3285,7 @@ type DeleteResponse struct {
 
 func (x *DeleteResponse) Reset() {
 	*x = DeleteResponse{}
-	mi := &file_lockstep_kv_kvpb_kv_proto_msgTypes[36]
+	mi := &file_lockstep_kv_kvpb_kv_proto_msgTypes[37]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3186,7 +3297,7 @@ func (x *DeleteResponse) String() string {
 func (*DeleteResponse) ProtoMessage() {}
 
 func (x *DeleteResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_lockstep_kv_kvpb_kv_proto_msgTypes[36]
+	mi := &file_lockstep_kv_kvpb_kv_proto_msgTypes[37]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3199,7 +3310,7 @@ func (x *DeleteResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DeleteResponse.ProtoReflect.Descriptor instead.
 func (*DeleteResponse) Descriptor() ([]byte, []int) {
-	return file_lockstep_kv_kvpb_kv_proto_rawDescGZIP(), []int{36}
+	return file_lockstep_kv_kvpb_kv_proto_rawDescGZIP(), []int{37}
 }
 
 func (x *DeleteResponse) GetRevision() uint64 {
@@ -3240,7 +3351,7 @@ type OpenSessionRequest struct {
 
 func (x *OpenSessionRequest) Reset() {
 	*x = OpenSessionRequest{}
-	mi := &file_lockstep_kv_kvpb_kv_proto_msgTypes[37]
+	mi := &file_lockstep_kv_kvpb_kv_proto_msgTypes[38]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3252,7 +3363,7 @@ func (x *OpenSessionRequest) String() string {
 func (*OpenSessionRequest) ProtoMessage() {}
 
 func (x *OpenSessionRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_lockstep_kv_kvpb_kv_proto_msgTypes[37]
+	mi := &file_lockstep_kv_kvpb_kv_proto_msgTypes[38]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3265,7 +3376,7 @@ func (x *OpenSessionRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OpenSessionRequest.ProtoReflect.Descriptor instead.
 func (*OpenSessionRequest) Descriptor() ([]byte, []int) {
-	return file_lockstep_kv_kvpb_kv_proto_rawDescGZIP(), []int{37}
+	return file_lockstep_kv_kvpb_kv_proto_rawDescGZIP(), []int{38}
 }
 
 func (x *OpenSessionRequest) GetNonce() []byte {
@@ -3287,7 +3398,7 @@ type OpenSessionResponse struct {
 
 func (x *OpenSessionResponse) Reset() {
 	*x = OpenSessionResponse{}
-	mi := &file_lockstep_kv_kvpb_kv_proto_msgTypes[38]
+	mi := &file_lockstep_kv_kvpb_kv_proto_msgTypes[39]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3299,7 +3410,7 @@ func (x *OpenSessionResponse) String() string {
 func (*OpenSessionResponse) ProtoMessage() {}
 
 func (x *OpenSessionResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_lockstep_kv_kvpb_kv_proto_msgTypes[38]
+	mi := &file_lockstep_kv_kvpb_kv_proto_msgTypes[39]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3312,7 +3423,7 @@ func (x *OpenSessionResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OpenSessionResponse.ProtoReflect.Descriptor instead.
 func (*OpenSessionResponse) Descriptor() ([]byte, []int) {
-	return file_lockstep_kv_kvpb_kv_proto_rawDescGZIP(), []int{38}
+	return file_lockstep_kv_kvpb_kv_proto_rawDescGZIP(), []int{39}
 }
 
 func (x *OpenSessionResponse) GetRevision() uint64 {
@@ -3345,7 +3456,7 @@ type CloseSessionRequest struct {
 
 func (x *CloseSessionRequest) Reset() {
 	*x = CloseSessionRequest{}
-	mi := &file_lockstep_kv_kvpb_kv_proto_msgTypes[39]
+	mi := &file_lockstep_kv_kvpb_kv_proto_msgTypes[40]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3357,7 +3468,7 @@ func (x *CloseSessionRequest) String() string {
 func (*CloseSessionRequest) ProtoMessage() {}
 
 func (x *CloseSessionRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_lockstep_kv_kvpb_kv_proto_msgTypes[39]
+	mi := &file_lockstep_kv_kvpb_kv_proto_msgTypes[40]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3370,7 +3481,7 @@ func (x *CloseSessionRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CloseSessionRequest.ProtoReflect.Descriptor instead.
 func (*CloseSessionRequest) Descriptor() ([]byte, []int) {
-	return file_lockstep_kv_kvpb_kv_proto_rawDescGZIP(), []int{39}
+	return file_lockstep_kv_kvpb_kv_proto_rawDescGZIP(), []int{40}
 }
 
 func (x *CloseSessionRequest) GetSession() uint64 {
@@ -3389,7 +3500,7 @@ type CloseSessionResponse struct {
 
 func (x *CloseSessionResponse) Reset() {
 	*x = CloseSessionResponse{}
-	mi := &file_lockstep_kv_kvpb_kv_proto_msgTypes[40]
+	mi := &file_lockstep_kv_kvpb_kv_proto_msgTypes[41]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3401,7 +3512,7 @@ func (x *CloseSessionResponse) String() string {
 func (*CloseSessionResponse) ProtoMessage() {}
 
 func (x *CloseSessionResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_lockstep_kv_kvpb_kv_proto_msgTypes[40]
+	mi := &file_lockstep_kv_kvpb_kv_proto_msgTypes[41]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3414,7 +3525,7 @@ func (x *CloseSessionResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CloseSessionResponse.ProtoReflect.Descriptor instead.
 func (*CloseSessionResponse) Descriptor() ([]byte, []int) {
-	return file_lockstep_kv_kvpb_kv_proto_rawDescGZIP(), []int{40}
+	return file_lockstep_kv_kvpb_kv_proto_rawDescGZIP(), []int{41}
 }
 
 func (x *CloseSessionResponse) GetRevision() uint64 {
@@ -3433,7 +3544,7 @@ type PipelineRequest struct {
 
 func (x *PipelineRequest) Reset() {
 	*x = PipelineRequest{}
-	mi := &file_lockstep_kv_kvpb_kv_proto_msgTypes[41]
+	mi := &file_lockstep_kv_kvpb_kv_proto_msgTypes[42]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3445,7 +3556,7 @@ func (x *PipelineRequest) String() string {
 func (*PipelineRequest) ProtoMessage() {}
 
 func (x *PipelineRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_lockstep_kv_kvpb_kv_proto_msgTypes[41]
+	mi := &file_lockstep_kv_kvpb_kv_proto_msgTypes[42]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3458,7 +3569,7 @@ func (x *PipelineRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PipelineRequest.ProtoReflect.Descriptor instead.
 func (*PipelineRequest) Descriptor() ([]byte, []int) {
-	return file_lockstep_kv_kvpb_kv_proto_rawDescGZIP(), []int{41}
+	return file_lockstep_kv_kvpb_kv_proto_rawDescGZIP(), []int{42}
 }
 
 func (x *PipelineRequest) GetOperations() []*Operation {
@@ -3477,7 +3588,7 @@ type PipelineResponse struct {
 
 func (x *PipelineResponse) Reset() {
 	*x = PipelineResponse{}
-	mi := &file_lockstep_kv_kvpb_kv_proto_msgTypes[42]
+	mi := &file_lockstep_kv_kvpb_kv_proto_msgTypes[43]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3489,7 +3600,7 @@ func (x *PipelineResponse) String() string {
 func (*PipelineResponse) ProtoMessage() {}
 
 func (x *PipelineResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_lockstep_kv_kvpb_kv_proto_msgTypes[42]
+	mi := &file_lockstep_kv_kvpb_kv_proto_msgTypes[43]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3502,7 +3613,7 @@ func (x *PipelineResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PipelineResponse.ProtoReflect.Descriptor instead.
 func (*PipelineResponse) Descriptor() ([]byte, []int) {
-	return file_lockstep_kv_kvpb_kv_proto_rawDescGZIP(), []int{42}
+	return file_lockstep_kv_kvpb_kv_proto_rawDescGZIP(), []int{43}
 }
 
 func (x *PipelineResponse) GetResults() []*OperationResult {
@@ -3535,7 +3646,7 @@ type Operation struct {
 
 func (x *Operation) Reset() {
 	*x = Operation{}
-	mi := &file_lockstep_kv_kvpb_kv_proto_msgTypes[43]
+	mi := &file_lockstep_kv_kvpb_kv_proto_msgTypes[44]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3547,7 +3658,7 @@ func (x *Operation) String() string {
 func (*Operation) ProtoMessage() {}
 
 func (x *Operation) ProtoReflect() protoreflect.Message {
-	mi := &file_lockstep_kv_kvpb_kv_proto_msgTypes[43]
+	mi := &file_lockstep_kv_kvpb_kv_proto_msgTypes[44]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3560,7 +3671,7 @@ func (x *Operation) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Operation.ProtoReflect.Descriptor instead.
 func (*Operation) Descriptor() ([]byte, []int) {
-	return file_lockstep_kv_kvpb_kv_proto_rawDescGZIP(), []int{43}
+	return file_lockstep_kv_kvpb_kv_proto_rawDescGZIP(), []int{44}
 }
 
 func (x *Operation) GetId() uint64 {
@@ -3675,7 +3786,7 @@ type OperationResult struct {
 
 func (x *OperationResult) Reset() {
 	*x = OperationResult{}
-	mi := &file_lockstep_kv_kvpb_kv_proto_msgTypes[44]
+	mi := &file_lockstep_kv_kvpb_kv_proto_msgTypes[45]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3687,7 +3798,7 @@ func (x *OperationResult) String() string {
 func (*OperationResult) ProtoMessage() {}
 
 func (x *OperationResult) ProtoReflect() protoreflect.Message {
-	mi := &file_lockstep_kv_kvpb_kv_proto_msgTypes[44]
+	mi := &file_lockstep_kv_kvpb_kv_proto_msgTypes[45]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3700,7 +3811,7 @@ func (x *OperationResult) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OperationResult.ProtoReflect.Descriptor instead.
 func (*OperationResult) Descriptor() ([]byte, []int) {
-	return file_lockstep_kv_kvpb_kv_proto_rawDescGZIP(), []int{44}
+	return file_lockstep_kv_kvpb_kv_proto_rawDescGZIP(), []int{45}
 }
 
 func (x *OperationResult) GetId() uint64 {
@@ -3828,7 +3939,7 @@ type LeaderHint struct {
 
 func (x *LeaderHint) Reset() {
 	*x = LeaderHint{}
-	mi := &file_lockstep_kv_kvpb_kv_proto_msgTypes[45]
+	mi := &file_lockstep_kv_kvpb_kv_proto_msgTypes[46]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3840,7 +3951,7 @@ func (x *LeaderHint) String() string {
 func (*LeaderHint) ProtoMessage() {}
 
 func (x *LeaderHint) ProtoReflect() protoreflect.Message {
-	mi := &file_lockstep_kv_kvpb_kv_proto_msgTypes[45]
+	mi := &file_lockstep_kv_kvpb_kv_proto_msgTypes[46]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3853,7 +3964,7 @@ func (x *LeaderHint) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LeaderHint.ProtoReflect.Descriptor instead.
 func (*LeaderHint) Descriptor() ([]byte, []int) {
-	return file_lockstep_kv_kvpb_kv_proto_rawDescGZIP(), []int{45}
+	return file_lockstep_kv_kvpb_kv_proto_rawDescGZIP(), []int{46}
 }
 
 func (x *LeaderHint) GetNode() uint64 {
@@ -3892,7 +4003,7 @@ type StatusRequest struct {
 
 func (x *StatusRequest) Reset() {
 	*x = StatusRequest{}
-	mi := &file_lockstep_kv_kvpb_kv_proto_msgTypes[46]
+	mi := &file_lockstep_kv_kvpb_kv_proto_msgTypes[47]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3904,7 +4015,7 @@ func (x *StatusRequest) String() string {
 func (*StatusRequest) ProtoMessage() {}
 
 func (x *StatusRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_lockstep_kv_kvpb_kv_proto_msgTypes[46]
+	mi := &file_lockstep_kv_kvpb_kv_proto_msgTypes[47]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3917,7 +4028,7 @@ func (x *StatusRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use StatusRequest.ProtoReflect.Descriptor instead.
 func (*StatusRequest) Descriptor() ([]byte, []int) {
-	return file_lockstep_kv_kvpb_kv_proto_rawDescGZIP(), []int{46}
+	return file_lockstep_kv_kvpb_kv_proto_rawDescGZIP(), []int{47}
 }
 
 type StatusResponse struct {
@@ -3966,7 +4077,7 @@ type StatusResponse struct {
 
 func (x *StatusResponse) Reset() {
 	*x = StatusResponse{}
-	mi := &file_lockstep_kv_kvpb_kv_proto_msgTypes[47]
+	mi := &file_lockstep_kv_kvpb_kv_proto_msgTypes[48]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3978,7 +4089,7 @@ func (x *StatusResponse) String() string {
 func (*StatusResponse) ProtoMessage() {}
 
 func (x *StatusResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_lockstep_kv_kvpb_kv_proto_msgTypes[47]
+	mi := &file_lockstep_kv_kvpb_kv_proto_msgTypes[48]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3991,7 +4102,7 @@ func (x *StatusResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use StatusResponse.ProtoReflect.Descriptor instead.
 func (*StatusResponse) Descriptor() ([]byte, []int) {
-	return file_lockstep_kv_kvpb_kv_proto_rawDescGZIP(), []int{47}
+	return file_lockstep_kv_kvpb_kv_proto_rawDescGZIP(), []int{48}
 }
 
 func (x *StatusResponse) GetCluster() string {
@@ -4204,7 +4315,7 @@ type PeerProgress struct {
 
 func (x *PeerProgress) Reset() {
 	*x = PeerProgress{}
-	mi := &file_lockstep_kv_kvpb_kv_proto_msgTypes[48]
+	mi := &file_lockstep_kv_kvpb_kv_proto_msgTypes[49]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4216,7 +4327,7 @@ func (x *PeerProgress) String() string {
 func (*PeerProgress) ProtoMessage() {}
 
 func (x *PeerProgress) ProtoReflect() protoreflect.Message {
-	mi := &file_lockstep_kv_kvpb_kv_proto_msgTypes[48]
+	mi := &file_lockstep_kv_kvpb_kv_proto_msgTypes[49]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4229,7 +4340,7 @@ func (x *PeerProgress) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PeerProgress.ProtoReflect.Descriptor instead.
 func (*PeerProgress) Descriptor() ([]byte, []int) {
-	return file_lockstep_kv_kvpb_kv_proto_rawDescGZIP(), []int{48}
+	return file_lockstep_kv_kvpb_kv_proto_rawDescGZIP(), []int{49}
 }
 
 func (x *PeerProgress) GetNode() uint64 {
@@ -4282,7 +4393,7 @@ type MembersRequest struct {
 
 func (x *MembersRequest) Reset() {
 	*x = MembersRequest{}
-	mi := &file_lockstep_kv_kvpb_kv_proto_msgTypes[49]
+	mi := &file_lockstep_kv_kvpb_kv_proto_msgTypes[50]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4294,7 +4405,7 @@ func (x *MembersRequest) String() string {
 func (*MembersRequest) ProtoMessage() {}
 
 func (x *MembersRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_lockstep_kv_kvpb_kv_proto_msgTypes[49]
+	mi := &file_lockstep_kv_kvpb_kv_proto_msgTypes[50]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4307,7 +4418,7 @@ func (x *MembersRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MembersRequest.ProtoReflect.Descriptor instead.
 func (*MembersRequest) Descriptor() ([]byte, []int) {
-	return file_lockstep_kv_kvpb_kv_proto_rawDescGZIP(), []int{49}
+	return file_lockstep_kv_kvpb_kv_proto_rawDescGZIP(), []int{50}
 }
 
 type MembersResponse struct {
@@ -4320,7 +4431,7 @@ type MembersResponse struct {
 
 func (x *MembersResponse) Reset() {
 	*x = MembersResponse{}
-	mi := &file_lockstep_kv_kvpb_kv_proto_msgTypes[50]
+	mi := &file_lockstep_kv_kvpb_kv_proto_msgTypes[51]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4332,7 +4443,7 @@ func (x *MembersResponse) String() string {
 func (*MembersResponse) ProtoMessage() {}
 
 func (x *MembersResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_lockstep_kv_kvpb_kv_proto_msgTypes[50]
+	mi := &file_lockstep_kv_kvpb_kv_proto_msgTypes[51]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4345,7 +4456,7 @@ func (x *MembersResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MembersResponse.ProtoReflect.Descriptor instead.
 func (*MembersResponse) Descriptor() ([]byte, []int) {
-	return file_lockstep_kv_kvpb_kv_proto_rawDescGZIP(), []int{50}
+	return file_lockstep_kv_kvpb_kv_proto_rawDescGZIP(), []int{51}
 }
 
 func (x *MembersResponse) GetMembers() []*Member {
@@ -4377,7 +4488,7 @@ type Member struct {
 
 func (x *Member) Reset() {
 	*x = Member{}
-	mi := &file_lockstep_kv_kvpb_kv_proto_msgTypes[51]
+	mi := &file_lockstep_kv_kvpb_kv_proto_msgTypes[52]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4389,7 +4500,7 @@ func (x *Member) String() string {
 func (*Member) ProtoMessage() {}
 
 func (x *Member) ProtoReflect() protoreflect.Message {
-	mi := &file_lockstep_kv_kvpb_kv_proto_msgTypes[51]
+	mi := &file_lockstep_kv_kvpb_kv_proto_msgTypes[52]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4402,7 +4513,7 @@ func (x *Member) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Member.ProtoReflect.Descriptor instead.
 func (*Member) Descriptor() ([]byte, []int) {
-	return file_lockstep_kv_kvpb_kv_proto_rawDescGZIP(), []int{51}
+	return file_lockstep_kv_kvpb_kv_proto_rawDescGZIP(), []int{52}
 }
 
 func (x *Member) GetNode() uint64 {
@@ -4457,7 +4568,7 @@ type TransferLeaderRequest struct {
 
 func (x *TransferLeaderRequest) Reset() {
 	*x = TransferLeaderRequest{}
-	mi := &file_lockstep_kv_kvpb_kv_proto_msgTypes[52]
+	mi := &file_lockstep_kv_kvpb_kv_proto_msgTypes[53]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4469,7 +4580,7 @@ func (x *TransferLeaderRequest) String() string {
 func (*TransferLeaderRequest) ProtoMessage() {}
 
 func (x *TransferLeaderRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_lockstep_kv_kvpb_kv_proto_msgTypes[52]
+	mi := &file_lockstep_kv_kvpb_kv_proto_msgTypes[53]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4482,7 +4593,7 @@ func (x *TransferLeaderRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TransferLeaderRequest.ProtoReflect.Descriptor instead.
 func (*TransferLeaderRequest) Descriptor() ([]byte, []int) {
-	return file_lockstep_kv_kvpb_kv_proto_rawDescGZIP(), []int{52}
+	return file_lockstep_kv_kvpb_kv_proto_rawDescGZIP(), []int{53}
 }
 
 func (x *TransferLeaderRequest) GetNode() uint64 {
@@ -4502,7 +4613,7 @@ type TransferLeaderResponse struct {
 
 func (x *TransferLeaderResponse) Reset() {
 	*x = TransferLeaderResponse{}
-	mi := &file_lockstep_kv_kvpb_kv_proto_msgTypes[53]
+	mi := &file_lockstep_kv_kvpb_kv_proto_msgTypes[54]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4514,7 +4625,7 @@ func (x *TransferLeaderResponse) String() string {
 func (*TransferLeaderResponse) ProtoMessage() {}
 
 func (x *TransferLeaderResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_lockstep_kv_kvpb_kv_proto_msgTypes[53]
+	mi := &file_lockstep_kv_kvpb_kv_proto_msgTypes[54]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4527,7 +4638,7 @@ func (x *TransferLeaderResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TransferLeaderResponse.ProtoReflect.Descriptor instead.
 func (*TransferLeaderResponse) Descriptor() ([]byte, []int) {
-	return file_lockstep_kv_kvpb_kv_proto_rawDescGZIP(), []int{53}
+	return file_lockstep_kv_kvpb_kv_proto_rawDescGZIP(), []int{54}
 }
 
 func (x *TransferLeaderResponse) GetLeader() uint64 {
@@ -4555,7 +4666,7 @@ type ChangeMemberRequest struct {
 
 func (x *ChangeMemberRequest) Reset() {
 	*x = ChangeMemberRequest{}
-	mi := &file_lockstep_kv_kvpb_kv_proto_msgTypes[54]
+	mi := &file_lockstep_kv_kvpb_kv_proto_msgTypes[55]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4567,7 +4678,7 @@ func (x *ChangeMemberRequest) String() string {
 func (*ChangeMemberRequest) ProtoMessage() {}
 
 func (x *ChangeMemberRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_lockstep_kv_kvpb_kv_proto_msgTypes[54]
+	mi := &file_lockstep_kv_kvpb_kv_proto_msgTypes[55]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4580,7 +4691,7 @@ func (x *ChangeMemberRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ChangeMemberRequest.ProtoReflect.Descriptor instead.
 func (*ChangeMemberRequest) Descriptor() ([]byte, []int) {
-	return file_lockstep_kv_kvpb_kv_proto_rawDescGZIP(), []int{54}
+	return file_lockstep_kv_kvpb_kv_proto_rawDescGZIP(), []int{55}
 }
 
 func (x *ChangeMemberRequest) GetChange() MemberChange {
@@ -4606,7 +4717,7 @@ type ChangeMemberResponse struct {
 
 func (x *ChangeMemberResponse) Reset() {
 	*x = ChangeMemberResponse{}
-	mi := &file_lockstep_kv_kvpb_kv_proto_msgTypes[55]
+	mi := &file_lockstep_kv_kvpb_kv_proto_msgTypes[56]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4618,7 +4729,7 @@ func (x *ChangeMemberResponse) String() string {
 func (*ChangeMemberResponse) ProtoMessage() {}
 
 func (x *ChangeMemberResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_lockstep_kv_kvpb_kv_proto_msgTypes[55]
+	mi := &file_lockstep_kv_kvpb_kv_proto_msgTypes[56]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4631,7 +4742,7 @@ func (x *ChangeMemberResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ChangeMemberResponse.ProtoReflect.Descriptor instead.
 func (*ChangeMemberResponse) Descriptor() ([]byte, []int) {
-	return file_lockstep_kv_kvpb_kv_proto_rawDescGZIP(), []int{55}
+	return file_lockstep_kv_kvpb_kv_proto_rawDescGZIP(), []int{56}
 }
 
 func (x *ChangeMemberResponse) GetMembers() []*Member {
@@ -4652,7 +4763,7 @@ type BackupRequest struct {
 
 func (x *BackupRequest) Reset() {
 	*x = BackupRequest{}
-	mi := &file_lockstep_kv_kvpb_kv_proto_msgTypes[56]
+	mi := &file_lockstep_kv_kvpb_kv_proto_msgTypes[57]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4664,7 +4775,7 @@ func (x *BackupRequest) String() string {
 func (*BackupRequest) ProtoMessage() {}
 
 func (x *BackupRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_lockstep_kv_kvpb_kv_proto_msgTypes[56]
+	mi := &file_lockstep_kv_kvpb_kv_proto_msgTypes[57]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4677,7 +4788,7 @@ func (x *BackupRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BackupRequest.ProtoReflect.Descriptor instead.
 func (*BackupRequest) Descriptor() ([]byte, []int) {
-	return file_lockstep_kv_kvpb_kv_proto_rawDescGZIP(), []int{56}
+	return file_lockstep_kv_kvpb_kv_proto_rawDescGZIP(), []int{57}
 }
 
 func (x *BackupRequest) GetConsistency() Consistency {
@@ -4699,7 +4810,7 @@ type BackupResponse struct {
 
 func (x *BackupResponse) Reset() {
 	*x = BackupResponse{}
-	mi := &file_lockstep_kv_kvpb_kv_proto_msgTypes[57]
+	mi := &file_lockstep_kv_kvpb_kv_proto_msgTypes[58]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4711,7 +4822,7 @@ func (x *BackupResponse) String() string {
 func (*BackupResponse) ProtoMessage() {}
 
 func (x *BackupResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_lockstep_kv_kvpb_kv_proto_msgTypes[57]
+	mi := &file_lockstep_kv_kvpb_kv_proto_msgTypes[58]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4724,7 +4835,7 @@ func (x *BackupResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BackupResponse.ProtoReflect.Descriptor instead.
 func (*BackupResponse) Descriptor() ([]byte, []int) {
-	return file_lockstep_kv_kvpb_kv_proto_rawDescGZIP(), []int{57}
+	return file_lockstep_kv_kvpb_kv_proto_rawDescGZIP(), []int{58}
 }
 
 func (x *BackupResponse) GetData() []byte {
@@ -4937,14 +5048,25 @@ const file_lockstep_kv_kvpb_kv_proto_rawDesc = "" +
 	"\asession\x18\x05 \x01(\x04R\asession\x12\x1a\n" +
 	"\bsequence\x18\x06 \x01(\x04R\bsequence\x12\"\n" +
 	"\facknowledged\x18\a \x01(\x04R\facknowledged\x12\x14\n" +
-	"\x05lease\x18\b \x01(\x04R\x05lease\"\xd4\x01\n" +
+	"\x05lease\x18\b \x01(\x04R\x05lease\"\x9c\x02\n" +
+	"\x11PutWithTTLRequest\x12\x10\n" +
+	"\x03key\x18\x01 \x01(\fR\x03key\x12\x14\n" +
+	"\x05value\x18\x02 \x01(\fR\x05value\x127\n" +
+	"\tcondition\x18\x03 \x01(\x0e2\x19.lockstep.kv.v1.ConditionR\tcondition\x12-\n" +
+	"\x12condition_revision\x18\x04 \x01(\x04R\x11conditionRevision\x12\x18\n" +
+	"\asession\x18\x05 \x01(\x04R\asession\x12\x1a\n" +
+	"\bsequence\x18\x06 \x01(\x04R\bsequence\x12\"\n" +
+	"\facknowledged\x18\a \x01(\x04R\facknowledged\x12\x1d\n" +
+	"\n" +
+	"ttl_millis\x18\b \x01(\x04R\tttlMillis\"\xea\x01\n" +
 	"\vPutResponse\x12\x1a\n" +
 	"\brevision\x18\x01 \x01(\x04R\brevision\x12)\n" +
 	"\x10condition_failed\x18\x02 \x01(\bR\x0fconditionFailed\x12\x18\n" +
 	"\aexisted\x18\x03 \x01(\bR\aexisted\x12'\n" +
 	"\x0fcreate_revision\x18\x04 \x01(\x04R\x0ecreateRevision\x12!\n" +
 	"\fmod_revision\x18\x05 \x01(\x04R\vmodRevision\x12\x18\n" +
-	"\aversion\x18\x06 \x01(\x04R\aversion\"\xe3\x01\n" +
+	"\aversion\x18\x06 \x01(\x04R\aversion\x12\x14\n" +
+	"\x05lease\x18\a \x01(\x04R\x05lease\"\xe3\x01\n" +
 	"\rDeleteRequest\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\fR\x03key\x127\n" +
 	"\tcondition\x18\x02 \x01(\x0e2\x19.lockstep.kv.v1.ConditionR\tcondition\x12-\n" +
@@ -5164,7 +5286,9 @@ const file_lockstep_kv_kvpb_kv_proto_rawDesc = "" +
 	"\tKeepAlive\x12 .lockstep.kv.v1.KeepAliveRequest\x1a!.lockstep.kv.v1.KeepAliveResponse(\x010\x01\x12Q\n" +
 	"\x06Revoke\x12\".lockstep.kv.v1.RevokeLeaseRequest\x1a#.lockstep.kv.v1.RevokeLeaseResponse\x12H\n" +
 	"\x03Get\x12\x1f.lockstep.kv.v1.GetLeaseRequest\x1a .lockstep.kv.v1.GetLeaseResponse\x12M\n" +
-	"\x04List\x12!.lockstep.kv.v1.ListLeasesRequest\x1a\".lockstep.kv.v1.ListLeasesResponse2\xa5\x03\n" +
+	"\x04List\x12!.lockstep.kv.v1.ListLeasesRequest\x1a\".lockstep.kv.v1.ListLeasesResponse2L\n" +
+	"\x03TTL\x12E\n" +
+	"\x03Put\x12!.lockstep.kv.v1.PutWithTTLRequest\x1a\x1b.lockstep.kv.v1.PutResponse2\xa5\x03\n" +
 	"\aCluster\x12G\n" +
 	"\x06Status\x12\x1d.lockstep.kv.v1.StatusRequest\x1a\x1e.lockstep.kv.v1.StatusResponse\x12J\n" +
 	"\aMembers\x12\x1e.lockstep.kv.v1.MembersRequest\x1a\x1f.lockstep.kv.v1.MembersResponse\x12_\n" +
@@ -5185,7 +5309,7 @@ func file_lockstep_kv_kvpb_kv_proto_rawDescGZIP() []byte {
 }
 
 var file_lockstep_kv_kvpb_kv_proto_enumTypes = make([]protoimpl.EnumInfo, 7)
-var file_lockstep_kv_kvpb_kv_proto_msgTypes = make([]protoimpl.MessageInfo, 58)
+var file_lockstep_kv_kvpb_kv_proto_msgTypes = make([]protoimpl.MessageInfo, 59)
 var file_lockstep_kv_kvpb_kv_proto_goTypes = []any{
 	(Consistency)(0),               // 0: lockstep.kv.v1.Consistency
 	(Condition)(0),                 // 1: lockstep.kv.v1.Condition
@@ -5228,30 +5352,31 @@ var file_lockstep_kv_kvpb_kv_proto_goTypes = []any{
 	(*ListLeasesRequest)(nil),      // 38: lockstep.kv.v1.ListLeasesRequest
 	(*ListLeasesResponse)(nil),     // 39: lockstep.kv.v1.ListLeasesResponse
 	(*PutRequest)(nil),             // 40: lockstep.kv.v1.PutRequest
-	(*PutResponse)(nil),            // 41: lockstep.kv.v1.PutResponse
-	(*DeleteRequest)(nil),          // 42: lockstep.kv.v1.DeleteRequest
-	(*DeleteResponse)(nil),         // 43: lockstep.kv.v1.DeleteResponse
-	(*OpenSessionRequest)(nil),     // 44: lockstep.kv.v1.OpenSessionRequest
-	(*OpenSessionResponse)(nil),    // 45: lockstep.kv.v1.OpenSessionResponse
-	(*CloseSessionRequest)(nil),    // 46: lockstep.kv.v1.CloseSessionRequest
-	(*CloseSessionResponse)(nil),   // 47: lockstep.kv.v1.CloseSessionResponse
-	(*PipelineRequest)(nil),        // 48: lockstep.kv.v1.PipelineRequest
-	(*PipelineResponse)(nil),       // 49: lockstep.kv.v1.PipelineResponse
-	(*Operation)(nil),              // 50: lockstep.kv.v1.Operation
-	(*OperationResult)(nil),        // 51: lockstep.kv.v1.OperationResult
-	(*LeaderHint)(nil),             // 52: lockstep.kv.v1.LeaderHint
-	(*StatusRequest)(nil),          // 53: lockstep.kv.v1.StatusRequest
-	(*StatusResponse)(nil),         // 54: lockstep.kv.v1.StatusResponse
-	(*PeerProgress)(nil),           // 55: lockstep.kv.v1.PeerProgress
-	(*MembersRequest)(nil),         // 56: lockstep.kv.v1.MembersRequest
-	(*MembersResponse)(nil),        // 57: lockstep.kv.v1.MembersResponse
-	(*Member)(nil),                 // 58: lockstep.kv.v1.Member
-	(*TransferLeaderRequest)(nil),  // 59: lockstep.kv.v1.TransferLeaderRequest
-	(*TransferLeaderResponse)(nil), // 60: lockstep.kv.v1.TransferLeaderResponse
-	(*ChangeMemberRequest)(nil),    // 61: lockstep.kv.v1.ChangeMemberRequest
-	(*ChangeMemberResponse)(nil),   // 62: lockstep.kv.v1.ChangeMemberResponse
-	(*BackupRequest)(nil),          // 63: lockstep.kv.v1.BackupRequest
-	(*BackupResponse)(nil),         // 64: lockstep.kv.v1.BackupResponse
+	(*PutWithTTLRequest)(nil),      // 41: lockstep.kv.v1.PutWithTTLRequest
+	(*PutResponse)(nil),            // 42: lockstep.kv.v1.PutResponse
+	(*DeleteRequest)(nil),          // 43: lockstep.kv.v1.DeleteRequest
+	(*DeleteResponse)(nil),         // 44: lockstep.kv.v1.DeleteResponse
+	(*OpenSessionRequest)(nil),     // 45: lockstep.kv.v1.OpenSessionRequest
+	(*OpenSessionResponse)(nil),    // 46: lockstep.kv.v1.OpenSessionResponse
+	(*CloseSessionRequest)(nil),    // 47: lockstep.kv.v1.CloseSessionRequest
+	(*CloseSessionResponse)(nil),   // 48: lockstep.kv.v1.CloseSessionResponse
+	(*PipelineRequest)(nil),        // 49: lockstep.kv.v1.PipelineRequest
+	(*PipelineResponse)(nil),       // 50: lockstep.kv.v1.PipelineResponse
+	(*Operation)(nil),              // 51: lockstep.kv.v1.Operation
+	(*OperationResult)(nil),        // 52: lockstep.kv.v1.OperationResult
+	(*LeaderHint)(nil),             // 53: lockstep.kv.v1.LeaderHint
+	(*StatusRequest)(nil),          // 54: lockstep.kv.v1.StatusRequest
+	(*StatusResponse)(nil),         // 55: lockstep.kv.v1.StatusResponse
+	(*PeerProgress)(nil),           // 56: lockstep.kv.v1.PeerProgress
+	(*MembersRequest)(nil),         // 57: lockstep.kv.v1.MembersRequest
+	(*MembersResponse)(nil),        // 58: lockstep.kv.v1.MembersResponse
+	(*Member)(nil),                 // 59: lockstep.kv.v1.Member
+	(*TransferLeaderRequest)(nil),  // 60: lockstep.kv.v1.TransferLeaderRequest
+	(*TransferLeaderResponse)(nil), // 61: lockstep.kv.v1.TransferLeaderResponse
+	(*ChangeMemberRequest)(nil),    // 62: lockstep.kv.v1.ChangeMemberRequest
+	(*ChangeMemberResponse)(nil),   // 63: lockstep.kv.v1.ChangeMemberResponse
+	(*BackupRequest)(nil),          // 64: lockstep.kv.v1.BackupRequest
+	(*BackupResponse)(nil),         // 65: lockstep.kv.v1.BackupResponse
 }
 var file_lockstep_kv_kvpb_kv_proto_depIdxs = []int32{
 	0,  // 0: lockstep.kv.v1.GetRequest.consistency:type_name -> lockstep.kv.v1.Consistency
@@ -5280,73 +5405,76 @@ var file_lockstep_kv_kvpb_kv_proto_depIdxs = []int32{
 	9,  // 23: lockstep.kv.v1.Change.item:type_name -> lockstep.kv.v1.KeyValue
 	9,  // 24: lockstep.kv.v1.Change.previous:type_name -> lockstep.kv.v1.KeyValue
 	2,  // 25: lockstep.kv.v1.KeepAliveResponse.reason:type_name -> lockstep.kv.v1.Reason
-	52, // 26: lockstep.kv.v1.KeepAliveResponse.leader:type_name -> lockstep.kv.v1.LeaderHint
+	53, // 26: lockstep.kv.v1.KeepAliveResponse.leader:type_name -> lockstep.kv.v1.LeaderHint
 	0,  // 27: lockstep.kv.v1.GetLeaseRequest.consistency:type_name -> lockstep.kv.v1.Consistency
 	0,  // 28: lockstep.kv.v1.ListLeasesRequest.consistency:type_name -> lockstep.kv.v1.Consistency
 	1,  // 29: lockstep.kv.v1.PutRequest.condition:type_name -> lockstep.kv.v1.Condition
-	1,  // 30: lockstep.kv.v1.DeleteRequest.condition:type_name -> lockstep.kv.v1.Condition
-	50, // 31: lockstep.kv.v1.PipelineRequest.operations:type_name -> lockstep.kv.v1.Operation
-	51, // 32: lockstep.kv.v1.PipelineResponse.results:type_name -> lockstep.kv.v1.OperationResult
-	5,  // 33: lockstep.kv.v1.Operation.kind:type_name -> lockstep.kv.v1.OperationKind
-	1,  // 34: lockstep.kv.v1.Operation.condition:type_name -> lockstep.kv.v1.Condition
-	0,  // 35: lockstep.kv.v1.Operation.consistency:type_name -> lockstep.kv.v1.Consistency
-	2,  // 36: lockstep.kv.v1.OperationResult.reason:type_name -> lockstep.kv.v1.Reason
-	52, // 37: lockstep.kv.v1.OperationResult.leader:type_name -> lockstep.kv.v1.LeaderHint
-	55, // 38: lockstep.kv.v1.StatusResponse.peers:type_name -> lockstep.kv.v1.PeerProgress
-	58, // 39: lockstep.kv.v1.MembersResponse.members:type_name -> lockstep.kv.v1.Member
-	6,  // 40: lockstep.kv.v1.ChangeMemberRequest.change:type_name -> lockstep.kv.v1.MemberChange
-	58, // 41: lockstep.kv.v1.ChangeMemberRequest.member:type_name -> lockstep.kv.v1.Member
-	58, // 42: lockstep.kv.v1.ChangeMemberResponse.members:type_name -> lockstep.kv.v1.Member
-	0,  // 43: lockstep.kv.v1.BackupRequest.consistency:type_name -> lockstep.kv.v1.Consistency
-	7,  // 44: lockstep.kv.v1.KV.Get:input_type -> lockstep.kv.v1.GetRequest
-	40, // 45: lockstep.kv.v1.KV.Put:input_type -> lockstep.kv.v1.PutRequest
-	42, // 46: lockstep.kv.v1.KV.Delete:input_type -> lockstep.kv.v1.DeleteRequest
-	44, // 47: lockstep.kv.v1.KV.OpenSession:input_type -> lockstep.kv.v1.OpenSessionRequest
-	46, // 48: lockstep.kv.v1.KV.CloseSession:input_type -> lockstep.kv.v1.CloseSessionRequest
-	48, // 49: lockstep.kv.v1.KV.Pipeline:input_type -> lockstep.kv.v1.PipelineRequest
-	10, // 50: lockstep.kv.v1.KV.Range:input_type -> lockstep.kv.v1.RangeRequest
-	10, // 51: lockstep.kv.v1.KV.List:input_type -> lockstep.kv.v1.RangeRequest
-	17, // 52: lockstep.kv.v1.KV.Txn:input_type -> lockstep.kv.v1.TxnRequest
-	22, // 53: lockstep.kv.v1.KV.Compact:input_type -> lockstep.kv.v1.CompactRequest
-	25, // 54: lockstep.kv.v1.KV.Limits:input_type -> lockstep.kv.v1.LimitsRequest
-	27, // 55: lockstep.kv.v1.KV.Watch:input_type -> lockstep.kv.v1.WatchRequest
-	30, // 56: lockstep.kv.v1.Lease.Grant:input_type -> lockstep.kv.v1.GrantLeaseRequest
-	32, // 57: lockstep.kv.v1.Lease.KeepAlive:input_type -> lockstep.kv.v1.KeepAliveRequest
-	34, // 58: lockstep.kv.v1.Lease.Revoke:input_type -> lockstep.kv.v1.RevokeLeaseRequest
-	36, // 59: lockstep.kv.v1.Lease.Get:input_type -> lockstep.kv.v1.GetLeaseRequest
-	38, // 60: lockstep.kv.v1.Lease.List:input_type -> lockstep.kv.v1.ListLeasesRequest
-	53, // 61: lockstep.kv.v1.Cluster.Status:input_type -> lockstep.kv.v1.StatusRequest
-	56, // 62: lockstep.kv.v1.Cluster.Members:input_type -> lockstep.kv.v1.MembersRequest
-	59, // 63: lockstep.kv.v1.Cluster.TransferLeader:input_type -> lockstep.kv.v1.TransferLeaderRequest
-	61, // 64: lockstep.kv.v1.Cluster.ChangeMember:input_type -> lockstep.kv.v1.ChangeMemberRequest
-	63, // 65: lockstep.kv.v1.Cluster.Backup:input_type -> lockstep.kv.v1.BackupRequest
-	8,  // 66: lockstep.kv.v1.KV.Get:output_type -> lockstep.kv.v1.GetResponse
-	41, // 67: lockstep.kv.v1.KV.Put:output_type -> lockstep.kv.v1.PutResponse
-	43, // 68: lockstep.kv.v1.KV.Delete:output_type -> lockstep.kv.v1.DeleteResponse
-	45, // 69: lockstep.kv.v1.KV.OpenSession:output_type -> lockstep.kv.v1.OpenSessionResponse
-	47, // 70: lockstep.kv.v1.KV.CloseSession:output_type -> lockstep.kv.v1.CloseSessionResponse
-	49, // 71: lockstep.kv.v1.KV.Pipeline:output_type -> lockstep.kv.v1.PipelineResponse
-	11, // 72: lockstep.kv.v1.KV.Range:output_type -> lockstep.kv.v1.RangeResponse
-	11, // 73: lockstep.kv.v1.KV.List:output_type -> lockstep.kv.v1.RangeResponse
-	18, // 74: lockstep.kv.v1.KV.Txn:output_type -> lockstep.kv.v1.TxnResponse
-	23, // 75: lockstep.kv.v1.KV.Compact:output_type -> lockstep.kv.v1.CompactResponse
-	26, // 76: lockstep.kv.v1.KV.Limits:output_type -> lockstep.kv.v1.LimitsResponse
-	28, // 77: lockstep.kv.v1.KV.Watch:output_type -> lockstep.kv.v1.WatchResponse
-	31, // 78: lockstep.kv.v1.Lease.Grant:output_type -> lockstep.kv.v1.GrantLeaseResponse
-	33, // 79: lockstep.kv.v1.Lease.KeepAlive:output_type -> lockstep.kv.v1.KeepAliveResponse
-	35, // 80: lockstep.kv.v1.Lease.Revoke:output_type -> lockstep.kv.v1.RevokeLeaseResponse
-	37, // 81: lockstep.kv.v1.Lease.Get:output_type -> lockstep.kv.v1.GetLeaseResponse
-	39, // 82: lockstep.kv.v1.Lease.List:output_type -> lockstep.kv.v1.ListLeasesResponse
-	54, // 83: lockstep.kv.v1.Cluster.Status:output_type -> lockstep.kv.v1.StatusResponse
-	57, // 84: lockstep.kv.v1.Cluster.Members:output_type -> lockstep.kv.v1.MembersResponse
-	60, // 85: lockstep.kv.v1.Cluster.TransferLeader:output_type -> lockstep.kv.v1.TransferLeaderResponse
-	62, // 86: lockstep.kv.v1.Cluster.ChangeMember:output_type -> lockstep.kv.v1.ChangeMemberResponse
-	64, // 87: lockstep.kv.v1.Cluster.Backup:output_type -> lockstep.kv.v1.BackupResponse
-	66, // [66:88] is the sub-list for method output_type
-	44, // [44:66] is the sub-list for method input_type
-	44, // [44:44] is the sub-list for extension type_name
-	44, // [44:44] is the sub-list for extension extendee
-	0,  // [0:44] is the sub-list for field type_name
+	1,  // 30: lockstep.kv.v1.PutWithTTLRequest.condition:type_name -> lockstep.kv.v1.Condition
+	1,  // 31: lockstep.kv.v1.DeleteRequest.condition:type_name -> lockstep.kv.v1.Condition
+	51, // 32: lockstep.kv.v1.PipelineRequest.operations:type_name -> lockstep.kv.v1.Operation
+	52, // 33: lockstep.kv.v1.PipelineResponse.results:type_name -> lockstep.kv.v1.OperationResult
+	5,  // 34: lockstep.kv.v1.Operation.kind:type_name -> lockstep.kv.v1.OperationKind
+	1,  // 35: lockstep.kv.v1.Operation.condition:type_name -> lockstep.kv.v1.Condition
+	0,  // 36: lockstep.kv.v1.Operation.consistency:type_name -> lockstep.kv.v1.Consistency
+	2,  // 37: lockstep.kv.v1.OperationResult.reason:type_name -> lockstep.kv.v1.Reason
+	53, // 38: lockstep.kv.v1.OperationResult.leader:type_name -> lockstep.kv.v1.LeaderHint
+	56, // 39: lockstep.kv.v1.StatusResponse.peers:type_name -> lockstep.kv.v1.PeerProgress
+	59, // 40: lockstep.kv.v1.MembersResponse.members:type_name -> lockstep.kv.v1.Member
+	6,  // 41: lockstep.kv.v1.ChangeMemberRequest.change:type_name -> lockstep.kv.v1.MemberChange
+	59, // 42: lockstep.kv.v1.ChangeMemberRequest.member:type_name -> lockstep.kv.v1.Member
+	59, // 43: lockstep.kv.v1.ChangeMemberResponse.members:type_name -> lockstep.kv.v1.Member
+	0,  // 44: lockstep.kv.v1.BackupRequest.consistency:type_name -> lockstep.kv.v1.Consistency
+	7,  // 45: lockstep.kv.v1.KV.Get:input_type -> lockstep.kv.v1.GetRequest
+	40, // 46: lockstep.kv.v1.KV.Put:input_type -> lockstep.kv.v1.PutRequest
+	43, // 47: lockstep.kv.v1.KV.Delete:input_type -> lockstep.kv.v1.DeleteRequest
+	45, // 48: lockstep.kv.v1.KV.OpenSession:input_type -> lockstep.kv.v1.OpenSessionRequest
+	47, // 49: lockstep.kv.v1.KV.CloseSession:input_type -> lockstep.kv.v1.CloseSessionRequest
+	49, // 50: lockstep.kv.v1.KV.Pipeline:input_type -> lockstep.kv.v1.PipelineRequest
+	10, // 51: lockstep.kv.v1.KV.Range:input_type -> lockstep.kv.v1.RangeRequest
+	10, // 52: lockstep.kv.v1.KV.List:input_type -> lockstep.kv.v1.RangeRequest
+	17, // 53: lockstep.kv.v1.KV.Txn:input_type -> lockstep.kv.v1.TxnRequest
+	22, // 54: lockstep.kv.v1.KV.Compact:input_type -> lockstep.kv.v1.CompactRequest
+	25, // 55: lockstep.kv.v1.KV.Limits:input_type -> lockstep.kv.v1.LimitsRequest
+	27, // 56: lockstep.kv.v1.KV.Watch:input_type -> lockstep.kv.v1.WatchRequest
+	30, // 57: lockstep.kv.v1.Lease.Grant:input_type -> lockstep.kv.v1.GrantLeaseRequest
+	32, // 58: lockstep.kv.v1.Lease.KeepAlive:input_type -> lockstep.kv.v1.KeepAliveRequest
+	34, // 59: lockstep.kv.v1.Lease.Revoke:input_type -> lockstep.kv.v1.RevokeLeaseRequest
+	36, // 60: lockstep.kv.v1.Lease.Get:input_type -> lockstep.kv.v1.GetLeaseRequest
+	38, // 61: lockstep.kv.v1.Lease.List:input_type -> lockstep.kv.v1.ListLeasesRequest
+	41, // 62: lockstep.kv.v1.TTL.Put:input_type -> lockstep.kv.v1.PutWithTTLRequest
+	54, // 63: lockstep.kv.v1.Cluster.Status:input_type -> lockstep.kv.v1.StatusRequest
+	57, // 64: lockstep.kv.v1.Cluster.Members:input_type -> lockstep.kv.v1.MembersRequest
+	60, // 65: lockstep.kv.v1.Cluster.TransferLeader:input_type -> lockstep.kv.v1.TransferLeaderRequest
+	62, // 66: lockstep.kv.v1.Cluster.ChangeMember:input_type -> lockstep.kv.v1.ChangeMemberRequest
+	64, // 67: lockstep.kv.v1.Cluster.Backup:input_type -> lockstep.kv.v1.BackupRequest
+	8,  // 68: lockstep.kv.v1.KV.Get:output_type -> lockstep.kv.v1.GetResponse
+	42, // 69: lockstep.kv.v1.KV.Put:output_type -> lockstep.kv.v1.PutResponse
+	44, // 70: lockstep.kv.v1.KV.Delete:output_type -> lockstep.kv.v1.DeleteResponse
+	46, // 71: lockstep.kv.v1.KV.OpenSession:output_type -> lockstep.kv.v1.OpenSessionResponse
+	48, // 72: lockstep.kv.v1.KV.CloseSession:output_type -> lockstep.kv.v1.CloseSessionResponse
+	50, // 73: lockstep.kv.v1.KV.Pipeline:output_type -> lockstep.kv.v1.PipelineResponse
+	11, // 74: lockstep.kv.v1.KV.Range:output_type -> lockstep.kv.v1.RangeResponse
+	11, // 75: lockstep.kv.v1.KV.List:output_type -> lockstep.kv.v1.RangeResponse
+	18, // 76: lockstep.kv.v1.KV.Txn:output_type -> lockstep.kv.v1.TxnResponse
+	23, // 77: lockstep.kv.v1.KV.Compact:output_type -> lockstep.kv.v1.CompactResponse
+	26, // 78: lockstep.kv.v1.KV.Limits:output_type -> lockstep.kv.v1.LimitsResponse
+	28, // 79: lockstep.kv.v1.KV.Watch:output_type -> lockstep.kv.v1.WatchResponse
+	31, // 80: lockstep.kv.v1.Lease.Grant:output_type -> lockstep.kv.v1.GrantLeaseResponse
+	33, // 81: lockstep.kv.v1.Lease.KeepAlive:output_type -> lockstep.kv.v1.KeepAliveResponse
+	35, // 82: lockstep.kv.v1.Lease.Revoke:output_type -> lockstep.kv.v1.RevokeLeaseResponse
+	37, // 83: lockstep.kv.v1.Lease.Get:output_type -> lockstep.kv.v1.GetLeaseResponse
+	39, // 84: lockstep.kv.v1.Lease.List:output_type -> lockstep.kv.v1.ListLeasesResponse
+	42, // 85: lockstep.kv.v1.TTL.Put:output_type -> lockstep.kv.v1.PutResponse
+	55, // 86: lockstep.kv.v1.Cluster.Status:output_type -> lockstep.kv.v1.StatusResponse
+	58, // 87: lockstep.kv.v1.Cluster.Members:output_type -> lockstep.kv.v1.MembersResponse
+	61, // 88: lockstep.kv.v1.Cluster.TransferLeader:output_type -> lockstep.kv.v1.TransferLeaderResponse
+	63, // 89: lockstep.kv.v1.Cluster.ChangeMember:output_type -> lockstep.kv.v1.ChangeMemberResponse
+	65, // 90: lockstep.kv.v1.Cluster.Backup:output_type -> lockstep.kv.v1.BackupResponse
+	68, // [68:91] is the sub-list for method output_type
+	45, // [45:68] is the sub-list for method input_type
+	45, // [45:45] is the sub-list for extension type_name
+	45, // [45:45] is the sub-list for extension extendee
+	0,  // [0:45] is the sub-list for field type_name
 }
 
 func init() { file_lockstep_kv_kvpb_kv_proto_init() }
@@ -5373,9 +5501,9 @@ func file_lockstep_kv_kvpb_kv_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_lockstep_kv_kvpb_kv_proto_rawDesc), len(file_lockstep_kv_kvpb_kv_proto_rawDesc)),
 			NumEnums:      7,
-			NumMessages:   58,
+			NumMessages:   59,
 			NumExtensions: 0,
-			NumServices:   3,
+			NumServices:   4,
 		},
 		GoTypes:           file_lockstep_kv_kvpb_kv_proto_goTypes,
 		DependencyIndexes: file_lockstep_kv_kvpb_kv_proto_depIdxs,

@@ -863,6 +863,122 @@ var Lease_ServiceDesc = grpc.ServiceDesc{
 }
 
 const (
+	TTL_Put_FullMethodName = "/lockstep.kv.v1.TTL/Put"
+)
+
+// TTLClient is the client API for TTL service.
+//
+// For semantics around ctx use and closing/ending streaming RPCs, please refer to https://pkg.go.dev/google.golang.org/grpc/?tab=doc#ClientConn.NewStream.
+//
+// TTL writes keys that expire. It is a service of its own so that a node of an earlier release
+// refuses the call with UNIMPLEMENTED. That node would ignore a new field of KV.Put, and keep the
+// key permanently.
+type TTLClient interface {
+	// Put writes one key and attaches it to a new lease, in one command. The lease is removed when
+	// the key is written again or deleted. A cluster that has not switched to format version 4
+	// refuses the call with UNIMPLEMENTED, too.
+	Put(ctx context.Context, in *PutWithTTLRequest, opts ...grpc.CallOption) (*PutResponse, error)
+}
+
+type tTLClient struct {
+	cc grpc.ClientConnInterface
+}
+
+func NewTTLClient(cc grpc.ClientConnInterface) TTLClient {
+	return &tTLClient{cc}
+}
+
+func (c *tTLClient) Put(ctx context.Context, in *PutWithTTLRequest, opts ...grpc.CallOption) (*PutResponse, error) {
+	cOpts := append([]grpc.CallOption{grpc.StaticMethod()}, opts...)
+	out := new(PutResponse)
+	err := c.cc.Invoke(ctx, TTL_Put_FullMethodName, in, out, cOpts...)
+	if err != nil {
+		return nil, err
+	}
+	return out, nil
+}
+
+// TTLServer is the server API for TTL service.
+// All implementations must embed UnimplementedTTLServer
+// for forward compatibility.
+//
+// TTL writes keys that expire. It is a service of its own so that a node of an earlier release
+// refuses the call with UNIMPLEMENTED. That node would ignore a new field of KV.Put, and keep the
+// key permanently.
+type TTLServer interface {
+	// Put writes one key and attaches it to a new lease, in one command. The lease is removed when
+	// the key is written again or deleted. A cluster that has not switched to format version 4
+	// refuses the call with UNIMPLEMENTED, too.
+	Put(context.Context, *PutWithTTLRequest) (*PutResponse, error)
+	mustEmbedUnimplementedTTLServer()
+}
+
+// UnimplementedTTLServer must be embedded to have
+// forward compatible implementations.
+//
+// NOTE: this should be embedded by value instead of pointer to avoid a nil
+// pointer dereference when methods are called.
+type UnimplementedTTLServer struct{}
+
+func (UnimplementedTTLServer) Put(context.Context, *PutWithTTLRequest) (*PutResponse, error) {
+	return nil, status.Error(codes.Unimplemented, "method Put not implemented")
+}
+func (UnimplementedTTLServer) mustEmbedUnimplementedTTLServer() {}
+func (UnimplementedTTLServer) testEmbeddedByValue()             {}
+
+// UnsafeTTLServer may be embedded to opt out of forward compatibility for this service.
+// Use of this interface is not recommended, as added methods to TTLServer will
+// result in compilation errors.
+type UnsafeTTLServer interface {
+	mustEmbedUnimplementedTTLServer()
+}
+
+func RegisterTTLServer(s grpc.ServiceRegistrar, srv TTLServer) {
+	// If the following call panics, it indicates UnimplementedTTLServer was
+	// embedded by pointer and is nil.  This will cause panics if an
+	// unimplemented method is ever invoked, so we test this at initialization
+	// time to prevent it from happening at runtime later due to I/O.
+	if t, ok := srv.(interface{ testEmbeddedByValue() }); ok {
+		t.testEmbeddedByValue()
+	}
+	s.RegisterService(&TTL_ServiceDesc, srv)
+}
+
+func _TTL_Put_Handler(srv interface{}, ctx context.Context, dec func(interface{}) error, interceptor grpc.UnaryServerInterceptor) (interface{}, error) {
+	in := new(PutWithTTLRequest)
+	if err := dec(in); err != nil {
+		return nil, err
+	}
+	if interceptor == nil {
+		return srv.(TTLServer).Put(ctx, in)
+	}
+	info := &grpc.UnaryServerInfo{
+		Server:     srv,
+		FullMethod: TTL_Put_FullMethodName,
+	}
+	handler := func(ctx context.Context, req interface{}) (interface{}, error) {
+		return srv.(TTLServer).Put(ctx, req.(*PutWithTTLRequest))
+	}
+	return interceptor(ctx, in, info, handler)
+}
+
+// TTL_ServiceDesc is the grpc.ServiceDesc for TTL service.
+// It's only intended for direct use with grpc.RegisterService,
+// and not to be introspected or modified (even as a copy)
+var TTL_ServiceDesc = grpc.ServiceDesc{
+	ServiceName: "lockstep.kv.v1.TTL",
+	HandlerType: (*TTLServer)(nil),
+	Methods: []grpc.MethodDesc{
+		{
+			MethodName: "Put",
+			Handler:    _TTL_Put_Handler,
+		},
+	},
+	Streams:  []grpc.StreamDesc{},
+	Metadata: "lockstep/kv/kvpb/kv.proto",
+}
+
+const (
 	Cluster_Status_FullMethodName         = "/lockstep.kv.v1.Cluster/Status"
 	Cluster_Members_FullMethodName        = "/lockstep.kv.v1.Cluster/Members"
 	Cluster_TransferLeader_FullMethodName = "/lockstep.kv.v1.Cluster/TransferLeader"

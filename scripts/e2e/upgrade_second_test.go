@@ -37,6 +37,16 @@ func TestUpgradeFromTheSecondReleaseUnderLoad(t *testing.T) {
 	l := startLoad(t, m.grpc(1), m.grpc(2), m.grpc(3))
 	l.transact(t, m)
 
+	// refresh writes a key with a time to live through a node, and returns the key's lease.
+	refresh := func(id int) string {
+		t.Helper()
+		out, errs, code := lockstep(t, "kv", "put", "expiring", "v", "--ttl", "1h",
+			"--endpoint", m.grpc(id), "--timeout", "30s")
+		require.Zero(t, code, errs)
+		_, lease, found := strings.Cut(strings.TrimSpace(out), ", lease ")
+		require.True(t, found, out)
+		return lease
+	}
 	// replace returns when the node has installed a snapshot of a peer and then written its own.
 	replace := func(id int, binary string, env ...string) {
 		t.Helper()
@@ -54,6 +64,7 @@ func TestUpgradeFromTheSecondReleaseUnderLoad(t *testing.T) {
 		require.Regexp(t, `recovered.* snapshot=[1-9]`, log, "it has read the one in its directory")
 		require.NotContains(t, log, "snapshot passed over")
 		leases.check(t)
+		refresh(id) // must work in both releases, and must not switch the version
 		m.has("before", "1", id)
 	}
 	switchVersion := func() (errs string, code int) {
@@ -87,6 +98,10 @@ func TestUpgradeFromTheSecondReleaseUnderLoad(t *testing.T) {
 	})
 	l.goesOn(t)
 	leases.check(t)
+	former := refresh(1)
+	refresh(3)
+	_, errs, _ := lockstep(t, "lease", "get", former, "--endpoint", m.grpc(1))
+	require.Contains(t, errs, "lease not found")
 
 	m.has("before", "1", 2) // so it has applied the switch
 	m.stop(2)

@@ -12,6 +12,7 @@ func (d *draw) founding() {
 	if n.FoundingVersion = one(s, 0, 0, 0, 0, 2, 3, 4, 4, 4, 4); n.FoundingVersion < 4 {
 		return
 	}
+	d.p.Clients.TTLKeys = d.p.Clients.Holders > 0
 	n.HistorySpareBytes, n.MemoryBytes = one(s, 0, 10_000, 1<<30, 1<<30), one(s, 4000, 40_000, 1<<30)
 	if n.HistoryTime == 0 && s.Below(2) == 0 {
 		n.HistoryBytes, n.HistoryTime = 2000, 5*second

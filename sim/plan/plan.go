@@ -137,6 +137,8 @@ type Clients struct {
 	Watchers int `yaml:"watchers,omitempty"`
 	// Holders is how many others take locks, which end with their leases.
 	Holders int `yaml:"holders,omitempty"`
+	// TTLKeys makes the holders also refresh and delete keys that have a time to live.
+	TTLKeys bool `yaml:"ttl_keys,omitempty"`
 	// Controllers is how many others read and write through etcd's API, as Kubernetes does; EtcdWatchers how many watch as etcd's clients do.
 	Controllers  int `yaml:"controllers,omitempty"`
 	EtcdWatchers int `yaml:"etcd_watchers,omitempty"`

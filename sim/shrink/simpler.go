@@ -30,6 +30,7 @@ var plain = append([]func(*plan.Plan){
 	func(p *plan.Plan) { p.Clients.Pipeline = 1 },
 	func(p *plan.Plan) { p.Clients.Watchers = min(p.Clients.Watchers, 1) },
 	func(p *plan.Plan) { p.Clients.Holders = min(p.Clients.Holders, 1) },
+	func(p *plan.Plan) { p.Clients.TTLKeys = false },
 	func(p *plan.Plan) { p.Clients.Controllers = min(p.Clients.Controllers, 1) },
 	func(p *plan.Plan) { p.Clients.EtcdWatchers = min(p.Clients.EtcdWatchers, 1) },
 	func(p *plan.Plan) { p.Node.HeartbeatTicks = 1 },

@@ -1,0 +1,56 @@
+package kv
+
+// A private lease is one that a Put with KeyTTLMillis has granted for its key. It is removed when
+// the key leaves it, so that a key which is refreshed or deleted leaves no lease behind.
+//
+// Each such put grants a new lease instead of renewing the old one. Otherwise the writer of the
+// former value could keep the new value alive, or delete it by revoking the lease.
+
+// KeyTTLVersion is the first version of the state that has Command.KeyTTLMillis.
+const KeyTTLVersion = 4
+
+// findPrivate returns the slot of a lease, if that exists and is private. Writer only.
+func (l *leases) findPrivate(id uint64) (slot uint32, private bool) {
+	if id == 0 {
+		return 0, false
+	}
+	slot, found := l.find(id)
+	return slot, found && l.terms[slot].private
+}
+
+// grantPrivateLease returns the lease for a put that replaces old, or 0 at the limit of leases. A
+// refresh also succeeds at the limit, since it removes a lease.
+func (m *Machine) grantPrivateLease(ttlMillis uint64, old *version) uint64 {
+	refresh := false
+	if old != nil {
+		_, refresh = m.leases.findPrivate(old.lease())
+	}
+	if !refresh && uint64(len(m.leases.slots)) >= m.limits.Leases {
+		return 0
+	}
+	return m.addLease(leaseTerm{ttlMillis: ttlMillis, private: true}).id
+}
+
+// removePrivateLease removes the lease of a version that was replaced or deleted, if the lease is
+// private and the key has left it. old may be nil.
+func (m *Machine) removePrivateLease(old *version) {
+	if old == nil {
+		return
+	}
+	l := &m.leases
+	if slot, private := l.findPrivate(old.lease()); private && l.keys[slot].count == 0 {
+		m.meter.charge(searchWork)
+		l.remove(slot)
+	}
+}
+
+// shareLease turns a private lease into an ordinary one, because a put names it. A client that
+// attaches keys to a lease expects it to last until it expires or is revoked.
+func (m *Machine) shareLease(id uint64) {
+	l := &m.leases
+	if slot, private := l.findPrivate(id); private {
+		l.mu.Lock()
+		l.terms[slot].private = false
+		l.mu.Unlock()
+	}
+}
