@@ -107,7 +107,7 @@ type arrow struct {
 var arrows = []arrow{
 	{"kv", false, []string{"kv/kvpb"}},
 	{"kv/kvpb", true, nil},
-	{"kv/form", true, []string{"internal/textfile", "kv/kvpb"}},
+	{"kv/form", true, []string{"internal/ids", "internal/textfile", "kv/kvpb"}},
 	{"cluster", false, []string{"cluster/outcome", "internal/wire", "kv", "kv/kvpb"}},
 	{"cluster/outcome", true, nil},
 	{"cluster/replica", false, []string{"cluster", "cluster/storage", "kv"}},
@@ -119,7 +119,7 @@ var arrows = []arrow{
 	{"cluster/tracing", true, nil},
 	{"cluster/transport", true, []string{"cluster", "cluster/certificate", "cluster/loglimit", "cluster/replica", "cluster/transport/...", "internal/socket", "internal/wire", "kv", "kv/kvpb"}},
 	{"cluster/etcd", true, []string{"cluster", "cluster/watch", "kv"}},
-	{"cluster/server", true, []string{"cluster", "cluster/etcd", "cluster/loglimit", "cluster/outcome", "cluster/replica", "cluster/server/...", "cluster/tracing", "cluster/watch", "internal/socket", "internal/textfile", "kv", "kv/form", "kv/kvpb"}},
+	{"cluster/server", true, []string{"cluster", "cluster/etcd", "cluster/loglimit", "cluster/outcome", "cluster/replica", "cluster/server/...", "cluster/tracing", "cluster/watch", "internal/ids", "internal/socket", "internal/textfile", "kv", "kv/form", "kv/kvpb"}},
 	{"cluster/client/policy", true, []string{"cluster/outcome"}},
 	{"cluster/client", true, []string{"kv/kvpb", "cluster/client/...", "internal/boottime", "internal/socket"}},
 	{"cluster/server/statuspage", true, []string{"cluster", "internal/..."}},

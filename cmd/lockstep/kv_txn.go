@@ -21,9 +21,11 @@ func newKVTxn() *cobra.Command {
 		Use:   "txn [TEXT]",
 		Short: "Read and change several keys together",
 		Args:  args(0, 1),
-		Long: `Apply a transaction: if all compares hold, the operations after "then" take effect together, otherwise those after "else".
+		Long: `Apply a transaction. If all compares hold, the operations after "then" take effect
+together. Otherwise those after "else" do, and the command exits with code 1.
 
-TEXT is taken from the argument, from --file, or else from stdin. Statements end with their line or with a semicolon:
+TEXT is taken from the argument, from --file, or else from stdin. A statement ends with its line
+or with a semicolon:
 
   if absent KEY                    then put KEY VALUE
   if exists KEY                    then delete KEY
@@ -31,22 +33,22 @@ TEXT is taken from the argument, from --file, or else from stdin. Statements end
   if revision KEY = N              then get KEY
   if version KEY > N               else list PREFIX
 
-The relation is =, !=, < or >. "revision" is that of the key's last write, "created" that of its first; "lease" is 0 for none.
-Quote a key or value with blanks, and write bytes that are no text like "\xff". What begins with a brace is read as JSON, as POST /txn
-takes it.
+The relation is =, !=, < or >. "revision" is that of the key's last write, "created" that of its
+first; "lease" is the key's lease, or 0. A word that begins with # begins a comment.
 
-If the compares do not hold, it exits with code 1.`,
+Quote a key or value that is empty, has a blank or a semicolon, or begins with # or a quote.
+'Single quotes' keep every character. "Double quotes" have the escapes \", \\, \n and \xff.
+With --hex, keys and values are hexadecimal in the argument and the output, but not in a file or
+on stdin.
+
+What begins with a brace is read as JSON, as POST /txn takes it.`,
 		Example: `  lockstep kv txn 'if absent lock; then put lock alice; else get lock'
   lockstep kv txn 'then put a 1; put b 2; delete prefix tmp/'
   lockstep kv txn --file move.txn --json`,
 		RunE: func(c *cobra.Command, given []string) error {
-			text, place, err := txnText(c, given)
+			t, err := readTxn(c, given)
 			if err != nil {
 				return err
-			}
-			t, err := form.ParseTxn(text)
-			if err != nil {
-				return usage(c, fmt.Errorf("%s: %w", place, err))
 			}
 			return withClient(c, func(ctx context.Context, cl *client.Client) error {
 				r, err := cl.Transact(ctx, t)
@@ -60,6 +62,34 @@ If the compares do not hold, it exits with code 1.`,
 	typed.PathVar(c.Flags(), new(string), "file", "", "take the transaction from this file (-: from stdin)")
 	addClientFlags(c, kvTimeout)
 	return c
+}
+
+// readTxn reads and parses the transaction. --hex applies to an argument only, as in other commands.
+func readTxn(c *cobra.Command, given []string) (*kvpb.Transaction, error) {
+	text, place, err := txnText(c, given)
+	if err != nil {
+		return nil, err
+	}
+	isArgument := len(given) > 0 && given[0] != "-"
+	parse := form.ParseTxn
+	if inHex(c) && isArgument {
+		parse = form.ParseTxnHex
+	} else if inHex(c) {
+		if _, err := form.ParseTxnHex(text); err == nil {
+			return nil, usage(c, fmt.Errorf("%s: its keys and values look hexadecimal, but --hex "+
+				"decodes only an argument: pass it as one, or leave out --hex", place))
+		}
+	}
+	t, err := parse(text)
+	if err == nil {
+		return t, nil
+	}
+	if isArgument {
+		if _, err := os.Stat(given[0]); err == nil {
+			return nil, usage(c, fmt.Errorf("%q is a file: pass it with --file", given[0]))
+		}
+	}
+	return nil, usage(c, fmt.Errorf("%s: %w", place, err))
 }
 
 // txnText is the transaction as it was given, and where.
@@ -78,13 +108,22 @@ func txnText(c *cobra.Command, given []string) (text []byte, place string, err e
 			return nil, "", exit.Wrap(exit.Usage, "name a file that can be read", err)
 		}
 		defer f.Close()
-		text, err = readValue(f)
+		text, err = readTxnText(f)
 		return text, file, err
 	case file == "" && len(given) == 0 && isTerminal(c.InOrStdin()):
 		return nil, "", usage(c, errors.New("TEXT is missing: give it as an argument, on stdin, or with --file"))
 	}
-	text, err = readValue(c.InOrStdin())
+	text, err = readTxnText(c.InOrStdin())
 	return text, "stdin", err
+}
+
+func readTxnText(r io.Reader) ([]byte, error) {
+	text, err := io.ReadAll(io.LimitReader(r, requestBytesMax+1))
+	if len(text) > requestBytesMax {
+		return nil, exit.New(exit.Usage, "split it",
+			"the transaction is longer than %d bytes, which no cluster accepts", requestBytesMax)
+	}
+	return text, exit.Wrap(exit.Usage, "name a file that can be read", err)
 }
 
 var errCompares = errors.New(`the compares do not hold, so that the operations after "else" took effect, if there are any`)

@@ -21,7 +21,7 @@ if revision orders/1 = 17; if absent "paid 1"
 if value state != "a;b\n\xff" # a value may hold anything
    exists orders/1
 then put orders/1 paid
-then delete prefix tmp/ ; delete prefix
+then delete prefix tmp/ ; delete "prefix"
 else get orders/1
 list orders/`
 	document := `{
@@ -74,7 +74,7 @@ func TestErrorsHaveTheirPlace(t *testing.T) {
 		"if version a == 1; then get a": `line 1, column 14: "==" is none of =`,
 		"if version a = x; then get a":  `line 1, column 16: "x" is no number`,
 		"if value a =; then get a":      "line 1, column 13: what to compare with is missing",
-		`then put "a b`:                 "line 1, column 10: no text in quotes",
+		`then put "a b`:                 "line 1, column 10: the quote \" is not closed",
 		`then put "a"b c`:               "line 1, column 13: a blank is missing",
 		"then move a":                   `line 1, column 6: "move" is none of put, delete, get or list`,
 		"then":                          "line 1, column 5: put, delete, get or list is missing",

@@ -6,8 +6,11 @@ import (
 	"encoding/json"
 	"errors"
 	"io"
+	"maps"
+	"slices"
 	"strconv"
 	"strings"
+	"unicode/utf16"
 	"unicode/utf8"
 
 	"github.com/lockstepdb/lockstep/kv/kvpb"
@@ -45,8 +48,7 @@ type jsonParser struct {
 	items  int // of lists: compares and operations
 }
 
-// ParseTxnJSON reads a transaction from JSON. An error is an *Error.
-func ParseTxnJSON(input []byte) (*kvpb.Transaction, error) {
+func parseJSON(input []byte, hex bool) (*kvpb.Transaction, error) {
 	if at := noText(input); at >= 0 {
 		return nil, failAt(input, at, "this is no UTF-8: use a member such as key_base64 for bytes that are no text")
 	}
@@ -60,7 +62,7 @@ func ParseTxnJSON(input []byte) (*kvpb.Transaction, error) {
 	if _, err := p.d.Token(); !errors.Is(err, io.EOF) {
 		return nil, failAt(input, rest, "there is more after the transaction")
 	}
-	r := &reader{input: input}
+	r := &reader{input: input, hex: hex}
 	t := r.transaction(root)
 	if r.err != nil {
 		return nil, r.err
@@ -146,17 +148,43 @@ func (p *jsonParser) token() (json.Token, error) {
 		return nil, failAt(p.input, len(p.input), "the document ends too early")
 	}
 	if text, ok := token.(string); ok && strings.ContainsRune(text, utf8.RuneError) {
-		raw := p.input[start:p.d.InputOffset()]
-		if !bytes.ContainsRune(raw, utf8.RuneError) && !bytes.Contains(bytes.ToLower(raw), []byte(`\ufffd`)) {
-			return nil, failAt(p.input, start, "half of a surrogate pair is no text: use a member such as key_base64")
+		if i := loneSurrogate(p.input[start:p.d.InputOffset()]); i >= 0 {
+			return nil, failAt(p.input, start+i,
+				"half of a surrogate pair is no text: use a member such as key_base64")
 		}
 	}
 	return token, nil
 }
 
+// loneSurrogate returns the offset of an escape in a valid JSON string that encoding/json replaces
+// by U+FFFD; -1: there is none.
+func loneSurrogate(raw []byte) int {
+	const escapeBytes = len(`\u0000`)
+	unit := func(at int) rune {
+		if !bytes.HasPrefix(raw[at:], []byte(`\u`)) {
+			return 0
+		}
+		n, _ := strconv.ParseUint(string(raw[at+2:at+escapeBytes]), 16, 16)
+		return rune(n)
+	}
+	for at := 0; at < len(raw); at++ {
+		switch {
+		case raw[at] != '\\':
+		case !utf16.IsSurrogate(unit(at)):
+			at++ // the escaped character may be a backslash
+		case utf16.DecodeRune(unit(at), unit(at+escapeBytes)) == utf8.RuneError:
+			return at
+		default:
+			at += 2*escapeBytes - 1
+		}
+	}
+	return -1
+}
+
 // reader turns nodes into a transaction. The first error stays.
 type reader struct {
 	input []byte
+	hex   bool // keys and values are hexadecimal
 	err   *Error
 }
 
@@ -177,7 +205,8 @@ func (r *reader) each(n *node, functions map[string]func(*node)) {
 		f := functions[m.name]
 		switch {
 		case f == nil:
-			r.fail(m.offset, "unknown member %s", quote(m.name))
+			r.fail(m.offset, "unknown member %s: there are %s", quote(m.name),
+				strings.Join(slices.Sorted(maps.Keys(functions)), ", "))
 		case seen[m.name]:
 			r.fail(m.offset, "the member %q comes twice", m.name)
 		case r.err == nil:
@@ -219,6 +248,7 @@ var jsonTargets = map[string]kvpb.CompareTarget{
 
 func (r *reader) compare(n *node) *kvpb.Compare {
 	c, targeted := &kvpb.Compare{}, false
+	var number *node // how it is read depends on the target, which may follow it
 	members := map[string]func(*node){
 		"target": func(n *node) {
 			c.Target, targeted = choose(r, n, jsonTargets, "version, create_revision, mod_revision, value and lease"), true
@@ -226,7 +256,7 @@ func (r *reader) compare(n *node) *kvpb.Compare {
 		"relation": func(n *node) {
 			c.Relation = choose(r, n, relations, "=, !=, < and >")
 		},
-		"number": r.number(&c.Number),
+		"number": func(n *node) { number = n },
 	}
 	r.bytes(members, "value", &c.Value)
 	done := r.keys(members, n, &c.Key, &c.RangeEnd)
@@ -234,6 +264,13 @@ func (r *reader) compare(n *node) *kvpb.Compare {
 	done()
 	if c.Value != nil && !targeted {
 		c.Target = kvpb.CompareTarget_COMPARE_TARGET_VALUE
+	}
+	switch {
+	case number == nil:
+	case c.Target == kvpb.CompareTarget_COMPARE_TARGET_LEASE:
+		r.lease(&c.Number)(number)
+	default:
+		r.number(&c.Number)(number)
 	}
 	return c
 }
@@ -243,7 +280,7 @@ func (r *reader) operation(n *node) *kvpb.TxnOperation {
 	r.each(n, map[string]func(*node){
 		"put": func(n *node) {
 			put := &kvpb.TxnPut{}
-			members := map[string]func(*node){"previous": r.boolean(&put.Previous), "lease": r.number(&put.Lease), "keep_value": r.boolean(&put.KeepValue),
+			members := map[string]func(*node){"previous": r.boolean(&put.Previous), "lease": r.lease(&put.Lease), "keep_value": r.boolean(&put.KeepValue),
 				"keep_lease": r.boolean(&put.KeepLease)}
 			r.bytes(members, "key", &put.Key)
 			r.bytes(members, "value", &put.Value)
@@ -297,18 +334,21 @@ func (r *reader) bytes(members map[string]func(*node), name string, to *[]byte) 
 	members[name] = func(n *node) {
 		text, ok := n.value.(string)
 		if !ok {
-			r.fail(n.offset, "%s is text", name)
+			r.fail(n.offset, "%s is text: write it as a string, in double quotes", name)
 		}
 		if *to != nil {
 			r.fail(n.offset, "there are both %s and %s_base64", name, name)
 		}
-		*to = []byte(text)
+		var err error
+		if *to, err = decodeBytes(text, r.hex); err != nil {
+			r.fail(n.offset, "%v", err)
+		}
 	}
 	members[name+"_base64"] = func(n *node) {
 		text, _ := n.value.(string)
 		b, err := base64.StdEncoding.Strict().DecodeString(text)
 		if err != nil || n.value != text {
-			r.fail(n.offset, "%s_base64 is no base64", name)
+			r.fail(n.offset, "%s_base64 is no base64 with the characters + and / and padding by =", name)
 		}
 		if *to != nil {
 			r.fail(n.offset, "there are both %s and %s_base64", name, name)
@@ -327,7 +367,22 @@ func (r *reader) number(to *uint64) func(*node) {
 		}
 		var err error
 		if *to, err = strconv.ParseUint(text, 10, 64); err != nil {
-			r.fail(n.offset, "a whole number from 0 is expected here")
+			r.fail(n.offset, "a whole number from 0 is expected here, in digits only")
+		}
+	}
+}
+
+// lease reads a lease: a number, or a string in any form in which one is printed.
+func (r *reader) lease(to *uint64) func(*node) {
+	return func(n *node) {
+		text, ok := n.value.(string)
+		if !ok {
+			r.number(to)(n)
+			return
+		}
+		var err error
+		if *to, err = parseLease(text); err != nil {
+			r.fail(n.offset, "%v", err)
 		}
 	}
 }

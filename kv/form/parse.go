@@ -2,11 +2,15 @@ package form
 
 import (
 	"bytes"
+	"encoding/hex"
+	"errors"
 	"fmt"
 	"strconv"
 	"strings"
 	"unicode/utf8"
 
+	"github.com/lockstepdb/lockstep/internal/ids"
+	"github.com/lockstepdb/lockstep/internal/textfile"
 	"github.com/lockstepdb/lockstep/kv/kvpb"
 )
 
@@ -52,10 +56,61 @@ func failAt(input []byte, offset int, reason string, args ...any) *Error {
 	return &Error{bytes.Count(before, []byte{'\n'}) + 1, utf8.RuneCount(line) + 1, fmt.Sprintf(reason, args...)}
 }
 
-// ParseTxn reads a transaction in either form: JSON if it begins with a brace. An error is an *Error.
-func ParseTxn(input []byte) (*kvpb.Transaction, error) {
-	if bytes.HasPrefix(bytes.TrimLeft(input, " \t\r\n"), []byte{'{'}) {
-		return ParseTxnJSON(input)
+// ParseTxn reads a transaction in either form: JSON if it begins with a brace. The input may have
+// a byte order mark or be in UTF-16. An error is an *Error.
+func ParseTxn(input []byte) (*kvpb.Transaction, error) { return parse(input, false) }
+
+// ParseTxnHex is ParseTxn for a transaction whose keys and values are hexadecimal.
+func ParseTxnHex(input []byte) (*kvpb.Transaction, error) { return parse(input, true) }
+
+// ParseTxnJSON is ParseTxn for JSON only.
+func ParseTxnJSON(input []byte) (*kvpb.Transaction, error) {
+	input, err := toUTF8(input)
+	if err != nil {
+		return nil, err
 	}
-	return parseText(input)
+	return parseJSON(input, false)
+}
+
+func parse(input []byte, inHex bool) (*kvpb.Transaction, error) {
+	input, err := toUTF8(input)
+	if err != nil {
+		return nil, err
+	}
+	if bytes.HasPrefix(bytes.TrimLeft(input, " \t\r\n"), []byte{'{'}) {
+		return parseJSON(input, inHex)
+	}
+	return parseText(input, inHex)
+}
+
+func toUTF8(input []byte) ([]byte, error) {
+	text, err := textfile.Decode(input)
+	if broken, ok := errors.AsType[*textfile.Error](err); ok {
+		return nil, &Error{broken.Line, 1, broken.Reason}
+	}
+	return text, err
+}
+
+// decodeBytes returns the bytes of a key or a value. They are not nil.
+func decodeBytes(text string, inHex bool) ([]byte, error) {
+	if !inHex {
+		return []byte(text), nil
+	}
+	b, err := hex.DecodeString(text)
+	if err != nil {
+		return nil, fmt.Errorf("%s is not hexadecimal", quote(text))
+	}
+	return b, nil
+}
+
+// parseLease reads a lease as Lockstep or etcdctl prints it, or any other number, such as 0 for no
+// lease.
+func parseLease(text string) (uint64, error) {
+	id, err := ids.ParseLease(text)
+	if err != nil {
+		if n, err := strconv.ParseUint(text, 10, 64); err == nil {
+			return n, nil
+		}
+	}
+	return id, err
 }

@@ -1,164 +1,153 @@
 package form
 
 import (
-	"bytes"
+	"regexp"
 	"strconv"
 	"strings"
 
 	"github.com/lockstepdb/lockstep/kv/kvpb"
 )
 
-// word is a part of a statement.
-type word struct {
-	offset int
-	text   string
-	quoted bool // it is a key or a value, whatever it looks like
-}
-
-// is says that the word is a keyword.
-func (w *word) is(keyword string) bool { return !w.quoted && strings.EqualFold(w.text, keyword) }
-
 // textParser reads the text form.
 type textParser struct {
-	input []byte
-	text  string // the same bytes; words are parts of it
-	at    int
-	words []word // of the statement
-	end   int    // of the statement
+	scanner
+	hex bool // keys and values are hexadecimal
 }
 
-// parseText reads statements, which end with their line or a semicolon. One without if, then or else belongs to the section of the one before.
-func parseText(input []byte) (*kvpb.Transaction, error) {
-	p, t := &textParser{input: input, text: string(input)}, &kvpb.Transaction{}
-	section := ""
-	for {
-		more, err := p.statement()
+// etcdctlCompare matches the beginning of a compare as `etcdctl txn` reads it.
+var etcdctlCompare = regexp.MustCompile(`^(c|create|m|mod|ver|version|val|value|lease)\(`)
+
+// parseText reads statements, which end with their line or a semicolon. The keywords if, then and
+// else begin a section, to which the statements up to the next keyword belong.
+func parseText(input []byte, hex bool) (*kvpb.Transaction, error) {
+	p, t := &textParser{scanner{text: string(input)}, hex}, &kvpb.Transaction{}
+	var section word
+	empty := false // the section has no statement yet
+	for p.nextStatement() {
+		start := p.at
+		if etcdctlCompare.MatchString(before(p.text[start:], wordEnds)) {
+			return nil, p.fail(start, `this is etcdctl's syntax. Write "if revision KEY = N" for `+
+				`mod("KEY"), or created, version, value or lease; and "then" and "else" before `+
+				`the operations instead of empty lines`)
+		}
+		first, err := p.word("a statement")
 		if err != nil {
 			return nil, err
 		}
-		if !more {
-			break
+		if k := first.keyword(); k == "if" || k == "then" || k == "else" {
+			if empty {
+				return nil, p.failEmpty(section)
+			}
+			section, empty = first, true
+			continue
 		}
 		if len(t.Compares)+len(t.Success)+len(t.Failure) == operationsMax {
-			return nil, failAt(input, p.words[0].offset, "%v", ErrTooLarge)
+			return nil, failAt(input, start, "%v", ErrTooLarge)
 		}
-		if first := &p.words[0]; first.is("if") || first.is("then") || first.is("else") {
-			section = strings.ToLower(first.text)
-			p.words = p.words[1:]
+		if err := p.statement(t, section.keyword(), first); err != nil {
+			return nil, err
 		}
-		switch section {
-		case "if":
-			c, err := p.compare()
-			if err != nil {
-				return nil, err
-			}
-			t.Compares = append(t.Compares, c)
-		case "then", "else":
-			o, err := p.operation()
-			if err != nil {
-				return nil, err
-			}
-			if section == "then" {
-				t.Success = append(t.Success, o)
-			} else {
-				t.Failure = append(t.Failure, o)
-			}
-		default:
-			return nil, failAt(input, p.words[0].offset, "a transaction begins with if or then, as in: if absent KEY; then put KEY VALUE")
+		if err := p.endStatement(); err != nil {
+			return nil, err
 		}
+		empty = false
+	}
+	if empty {
+		return nil, p.failEmpty(section)
 	}
 	if len(t.Success)+len(t.Failure) == 0 {
-		return nil, failAt(input, len(input), "there is no operation: add a line such as: then put KEY VALUE")
+		return nil, p.fail(p.at, "there is no operation: add a line such as: then put KEY VALUE")
 	}
 	return t, nil
 }
 
-// wordsMax is one more than the longest statement has, so that one with as many is refused.
-const wordsMax = 6
+const (
+	compareKinds   = "absent, exists, value, revision, created, version or lease"
+	operationKinds = "put, delete, get or list"
+)
 
-// statement reads the words of the next one; false: there is none.
-func (p *textParser) statement() (bool, error) {
-	p.words = p.words[:0]
-	for p.at < len(p.input) && len(p.words) < wordsMax {
-		switch c := p.input[p.at]; c {
-		case '\n', ';':
-			p.end = p.at
-			p.at++
-			if len(p.words) > 0 {
-				return true, nil
-			}
-		case ' ', '\t', '\r':
-			p.at++
-		case '#': // up to the end of the line
-			if i := bytes.IndexByte(p.input[p.at:], '\n'); i >= 0 {
-				p.at += i
-			} else {
-				p.at = len(p.input)
-			}
-		default:
-			if err := p.word(); err != nil {
-				return false, err
+// failEmpty refuses a section without a statement. After an if, that would drop the condition.
+func (p *textParser) failEmpty(section word) error {
+	kinds := operationKinds
+	if section.keyword() == "if" {
+		kinds = compareKinds
+	}
+	return p.fail(section.offset+len(section.text), "%s is missing after %s", kinds, section.text)
+}
+
+// statement adds the statement that begins with kind to a section of t.
+func (p *textParser) statement(t *kvpb.Transaction, section string, kind word) error {
+	switch section {
+	case "if":
+		c, err := p.compare(kind)
+		t.Compares = append(t.Compares, c)
+		return err
+	case "then":
+		o, err := p.operation(kind)
+		t.Success = append(t.Success, o)
+		return err
+	case "else":
+		o, err := p.operation(kind)
+		t.Failure = append(t.Failure, o)
+		return err
+	}
+	if kind.quote != 0 {
+		return p.fail(kind.offset, "the transaction is in quotes: remove them")
+	}
+	return p.fail(kind.offset,
+		"a transaction begins with if or then, as in: if absent KEY; then put KEY VALUE")
+}
+
+// value reads a value.
+func (p *textParser) value(what string) ([]byte, error) {
+	w, err := p.word(what)
+	if err != nil {
+		return nil, err
+	}
+	return p.bytes(w)
+}
+
+// key reads a key.
+func (p *textParser) key() ([]byte, error) {
+	w, err := p.word("the key")
+	if err != nil {
+		return nil, err
+	}
+	return p.keyOf(w)
+}
+
+func (p *textParser) keyOf(w word) ([]byte, error) {
+	if w.text == "" {
+		return nil, p.fail(w.offset, "the key is empty")
+	}
+	return p.prefixOf(w)
+}
+
+// prefixOf returns a key or its beginning. It refuses locks/'a', which a shell reads as locks/a. A
+// value of that form, such as name='a', is more likely meant as it is.
+func (p *textParser) prefixOf(w word) ([]byte, error) {
+	if w.quote == 0 {
+		last := len(w.text) - 1
+		if q := w.text[last]; q == '"' || q == '\'' {
+			if i := strings.IndexByte(w.text[:last], q); i >= 0 {
+				return nil, p.failInnerQuote(w.offset + i)
 			}
 		}
 	}
-	p.end = p.at
-	return len(p.words) > 0, nil
+	return p.bytes(w)
 }
 
-// word reads one word, which is quoted like a Go string if it has blanks, semicolons or bytes that are no text.
-func (p *textParser) word() error {
-	rest := p.text[p.at:]
-	if rest[0] != '"' {
-		n := strings.IndexAny(rest, " \t\r\n;")
-		if n < 0 {
-			n = len(rest)
-		}
-		p.words = append(p.words, word{offset: p.at, text: rest[:n]})
-		p.at += n
-		return nil
-	}
-	quoted, err := strconv.QuotedPrefix(rest)
+func (p *textParser) bytes(w word) ([]byte, error) {
+	b, err := decodeBytes(w.text, p.hex)
 	if err != nil {
-		return failAt(p.input, p.at, `no text in quotes: it ends with ", and has \", \\, \n or \xff for what can't be typed`)
+		return nil, p.fail(w.offset, "%v", err)
 	}
-	text, err := strconv.Unquote(quoted)
-	if err != nil {
-		return failAt(p.input, p.at, "no text in quotes: %v", err)
-	}
-	p.words = append(p.words, word{p.at, text, true})
-	p.at += len(quoted)
-	if p.at < len(p.input) && !strings.ContainsRune(" \t\r\n;", rune(p.input[p.at])) {
-		return failAt(p.input, p.at, "a blank is missing after the quote")
-	}
-	return nil
-}
-
-// next takes a word, which is described by what.
-func (p *textParser) next(what string) (word, error) {
-	if len(p.words) == 0 {
-		return word{}, failAt(p.input, p.end, "%s is missing", what)
-	}
-	w := p.words[0]
-	p.words = p.words[1:]
-	return w, nil
-}
-
-// last says that the statement is complete.
-func (p *textParser) last() error {
-	if len(p.words) > 0 {
-		w := p.words[0]
-		return failAt(p.input, w.offset, "%s is too much here: quote keys and values with blanks, and begin a new line or write ; before the next statement", quote(w.text))
-	}
-	return nil
-}
-
-// bytes takes a key or a value.
-func (p *textParser) bytes(what string) ([]byte, error) {
-	w, err := p.next(what)
-	return []byte(w.text), err
+	return b, nil
 }
 
 var textTargets = map[string]kvpb.CompareTarget{
+	"absent":   kvpb.CompareTarget_COMPARE_TARGET_VERSION,
+	"exists":   kvpb.CompareTarget_COMPARE_TARGET_VERSION,
 	"version":  kvpb.CompareTarget_COMPARE_TARGET_VERSION,
 	"created":  kvpb.CompareTarget_COMPARE_TARGET_CREATE_REVISION,
 	"revision": kvpb.CompareTarget_COMPARE_TARGET_MOD_REVISION,
@@ -173,90 +162,105 @@ var relations = map[string]kvpb.CompareRelation{
 	">":  kvpb.CompareRelation_COMPARE_RELATION_GREATER,
 }
 
-// compare reads what follows an if.
-func (p *textParser) compare() (*kvpb.Compare, error) {
-	const kinds = "absent, exists, value, revision, created, version or lease"
-	kind, err := p.next(kinds)
+// compare reads the rest of a statement after if.
+func (p *textParser) compare(kind word) (*kvpb.Compare, error) {
+	target, known := textTargets[kind.keyword()]
+	if !known {
+		return nil, p.fail(kind.offset, "%s is none of %s", quote(kind.text), compareKinds)
+	}
+	key, err := p.key()
 	if err != nil {
 		return nil, err
 	}
-	target, known := textTargets[strings.ToLower(kind.text)]
-	c := &kvpb.Compare{Target: target}
-	switch {
-	case kind.is("absent"), kind.is("exists"):
-		if kind.is("exists") {
-			c.Relation = kvpb.CompareRelation_COMPARE_RELATION_GREATER // than version 0
-		}
-		if c.Key, err = p.bytes("the key"); err != nil {
-			return nil, err
-		}
-		return c, p.last()
-	case !known || kind.quoted:
-		return nil, failAt(p.input, kind.offset, "%s is none of %s", quote(kind.text), kinds)
+	c := &kvpb.Compare{Key: key, Target: target}
+	switch kind.keyword() {
+	case "absent": // version = 0
+		return c, nil
+	case "exists":
+		c.Relation = kvpb.CompareRelation_COMPARE_RELATION_GREATER
+		return c, nil
 	}
-	if c.Key, err = p.bytes("the key"); err != nil {
-		return nil, err
-	}
-	relation, err := p.next("=, !=, < or >")
+	relation, err := p.word("=, !=, < or > between blanks")
 	if err != nil {
 		return nil, err
 	}
 	if c.Relation, known = relations[relation.text]; !known {
-		return nil, failAt(p.input, relation.offset, "%s is none of =, !=, < and >", quote(relation.text))
+		return nil, p.fail(relation.offset, "%s is none of =, !=, < and >", quote(relation.text))
 	}
-	w, err := p.next("what to compare with")
+	const operand = "what to compare with"
+	if target == kvpb.CompareTarget_COMPARE_TARGET_VALUE {
+		c.Value, err = p.value(operand)
+		return c, err
+	}
+	w, err := p.word(operand)
 	if err != nil {
 		return nil, err
 	}
-	if target == kvpb.CompareTarget_COMPARE_TARGET_VALUE {
-		c.Value = []byte(w.text)
+	if target == kvpb.CompareTarget_COMPARE_TARGET_LEASE {
+		if c.Number, err = parseLease(w.text); err != nil {
+			return nil, p.fail(w.offset, "%v", err)
+		}
 	} else if c.Number, err = strconv.ParseUint(w.text, 10, 64); err != nil {
-		return nil, failAt(p.input, w.offset, "%s is no number from 0", quote(w.text))
+		return nil, p.fail(w.offset, "%s is no number from 0", quote(w.text))
 	}
-	return c, p.last()
+	return c, nil
 }
 
-// operation reads what follows a then or else.
-func (p *textParser) operation() (*kvpb.TxnOperation, error) {
-	const kinds = "put, delete, get or list"
-	kind, err := p.next(kinds)
-	if err != nil {
-		return nil, err
-	}
-	o := &kvpb.TxnOperation{}
-	switch {
-	case kind.is("put"):
-		put := &kvpb.TxnPut{}
-		if put.Key, err = p.bytes("the key"); err == nil {
-			put.Value, err = p.bytes("the value")
+// operation reads the rest of a statement after then or else.
+func (p *textParser) operation(kind word) (*kvpb.TxnOperation, error) {
+	switch kind.keyword() {
+	case "put":
+		key, err := p.key()
+		if err != nil {
+			return nil, err
 		}
-		o.Operation = &kvpb.TxnOperation_Put{Put: put}
-	case kind.is("delete"):
-		d := &kvpb.TxnDelete{}
-		if len(p.words) > 1 && p.words[0].is("prefix") {
-			p.words = p.words[1:]
-			var prefix []byte
-			prefix, err = p.bytes("the prefix")
-			d.Key, d.RangeEnd = kvpb.Bounds(prefix, nil, nil)
-		} else {
-			d.Key, err = p.bytes("the key")
+		value, err := p.value("the value")
+		put := &kvpb.TxnPut{Key: key, Value: value}
+		return &kvpb.TxnOperation{Operation: &kvpb.TxnOperation_Put{Put: put}}, err
+	case "delete":
+		key, rangeEnd, err := p.deleted()
+		d := &kvpb.TxnDelete{Key: key, RangeEnd: rangeEnd}
+		return &kvpb.TxnOperation{Operation: &kvpb.TxnOperation_Delete{Delete: d}}, err
+	case "get":
+		key, err := p.key()
+		r := &kvpb.RangeRequest{Key: key}
+		return &kvpb.TxnOperation{Operation: &kvpb.TxnOperation_Range{Range: r}}, err
+	case "list":
+		w, err := p.word("the prefix")
+		if err != nil {
+			return nil, err
 		}
-		o.Operation = &kvpb.TxnOperation_Delete{Delete: d}
-	case kind.is("get"):
-		r := &kvpb.RangeRequest{}
-		r.Key, err = p.bytes("the key")
-		o.Operation = &kvpb.TxnOperation_Range{Range: r}
-	case kind.is("list"):
-		var prefix []byte
-		prefix, err = p.bytes("the prefix")
+		prefix, err := p.prefixOf(w)
 		r := &kvpb.RangeRequest{}
 		r.Key, r.RangeEnd = kvpb.Bounds(prefix, nil, nil)
-		o.Operation = &kvpb.TxnOperation_Range{Range: r}
-	default:
-		return nil, failAt(p.input, kind.offset, "%s is none of %s", quote(kind.text), kinds)
+		return &kvpb.TxnOperation{Operation: &kvpb.TxnOperation_Range{Range: r}}, err
 	}
+	return nil, p.fail(kind.offset, "%s is none of %s", quote(kind.text), operationKinds)
+}
+
+// deleted reads what follows delete: KEY, or prefix PREFIX.
+func (p *textParser) deleted() (key, rangeEnd []byte, err error) {
+	w, err := p.word("the key")
 	if err != nil {
-		return nil, err
+		return nil, nil, err
 	}
-	return o, p.last()
+	if p.invisibleAt != 0 && strings.EqualFold(p.text[w.offset:p.invisibleAt], "prefix") {
+		return nil, nil, p.failInvisible(p.invisibleAt)
+	}
+	if w.keyword() != "prefix" {
+		key, err = p.keyOf(w)
+		return key, nil, err
+	}
+	if w, err = p.word(`the prefix (or quotes around the key "prefix")`); err != nil {
+		return nil, nil, err
+	}
+	// '' is what a script's '$PREFIX' leaves of an unset variable. "" is the documented way to
+	// delete all keys.
+	if w.text == "" && w.quote == '\'' {
+		return nil, nil, p.fail(w.offset,
+			`the prefix is empty, which would delete all keys: if you mean that, write ""`)
+	}
+	prefix, err := p.prefixOf(w)
+	key, rangeEnd = kvpb.Bounds(prefix, nil, nil)
+	return key, rangeEnd, err
 }
