@@ -295,8 +295,6 @@ func benchBounds(s *bench.Settings) error {
 		return errors.New("--p99 and --failures: a time and a share from 0 to 1")
 	case s.P99Max < 0 || s.StopMax < 0 || s.KillMax < 0 || s.RestartMax < 0 || s.ThroughputMin < 0 || s.SlowerMax < 0 || s.SlowerMax >= 1:
 		return errors.New("a threshold must not be negative, and --slower-max is a share below 1")
-	case s.Dir == "":
-		return errors.New("--out is empty: name a directory")
 	}
 	return nil
 }

@@ -84,6 +84,7 @@ func addChaosStore(c *cobra.Command, s *chaos.Settings) {
 	f.StringVar(&s.Driver, "driver", chaos.DriverNative, "the store: lockstep, lockstep-etcd (through etcd's API), kv-http, etcd, or the path of a driver program")
 	f.StringVar(&s.Start, "start-command", "", "the shell command that runs a node of another store, which finds $NODE, $DIR, $LISTEN and others in its environment")
 	f.StringVar(&s.Claims, "claims", "", "what a kv-http store promises beyond the statuses: "+strings.Join(kvhttp.ClaimNames(), ", "))
+	typed.AllowEmpty(f, "claims") // none
 	typed.ChoiceVar(f, &s.PeerTransport, "peer-transport", chaos.PeerTransports, "what carries messages between Lockstep's nodes: grpc, direct or mixed (default: the seed decides)")
 	f.StringSliceVar(&s.Targets, "target", nil, "use the cluster that runs at these client addresses, and start none")
 	f.StringSliceVar(&s.Containers, "container", nil, "the containers of the --target nodes, in the same order: docker kills, pauses and stops them")
@@ -159,10 +160,6 @@ func chaosSettings(c *cobra.Command, s *chaos.Settings) error {
 		}
 	}
 	switch {
-	case given("plan") && s.File == "":
-		return usage(c, errors.New("--plan names no file"))
-	case s.Dir == "":
-		return usage(c, errors.New("--out is empty: name a directory"))
 	case s.Rate < 1 || s.Rate > 1_000_000:
 		return usage(c, fmt.Errorf("--rate %d is not from 1 to 1000000", s.Rate))
 	case s.RecoveryMax < 0:

@@ -50,6 +50,7 @@ be read.`,
 	typed.WordVar(f, &s.Format, "format", "auto", "auto, "+strings.Join(readers.Formats, ", "))
 	typed.WordVar(f, &s.Model, "model", "", "register, cas-register, kv, lock or mutex: operations that it lacks are an error (default: what the format implies)")
 	f.StringVar(&s.Initial, "initial", "", "what every key holds at the start, as the history writes it (default: what the format implies)")
+	typed.AllowEmpty(f, "initial") // the empty string
 	f.Var(&s.Budget, "budget", "the search's bounds: steps of the model for each key (5000000 if not given), a time for each history (none), or both with a comma")
 	f.Var(&s.Tiers, "tiers", "the methods that may decide: witness, zones, search")
 	f.IntVar(&s.Workers, "workers", 0, "keys that are searched at once; 0: one per CPU")
@@ -71,11 +72,6 @@ func studySettings(c *cobra.Command, s *check.Settings, given []string) error {
 	}
 	if s.Model != "" && !slices.Contains(readers.Models, s.Model) {
 		return usage(c, fmt.Errorf("unknown model %q: use %s", s.Model, strings.Join(readers.Models, ", ")))
-	}
-	for name, value := range map[string]string{"html": s.HTML, "junit": s.JUnit} {
-		if value == "" && c.Flags().Changed(name) {
-			return usage(c, fmt.Errorf("--%s names no file", name))
-		}
 	}
 	if err := studyReports(c, s); err != nil {
 		return err

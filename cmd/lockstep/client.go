@@ -29,6 +29,7 @@ func addClientFlags(c *cobra.Command, timeout time.Duration) {
 	typed.PathVar(c.Flags(), new(string), "token-file", "", "file with the access token (environment: the token itself in "+config.TokenVariable+")")
 	for _, f := range tlsFlags {
 		c.Flags().String(f.name, "", f.usage)
+		typed.AllowEmpty(c.Flags(), f.name) // none, whatever the variable says
 	}
 }
 
@@ -82,6 +83,9 @@ func tokenOf(c *cobra.Command) (string, error) {
 		}
 	}
 	token, err := typed.Token(string(text))
+	if err == nil && token == "" && file != "" {
+		err = errors.New("it holds no token")
+	}
 	if err != nil {
 		return "", usage(c, fmt.Errorf("%s: %w", place, err))
 	}
@@ -123,6 +127,9 @@ func nodes(c *cobra.Command) ([]string, *tls.Config, error) {
 	name := "--endpoint"
 	if value := os.Getenv(config.EndpointsVariable); !c.Flags().Changed("endpoint") && value != "" {
 		name, typed = config.EndpointsVariable, []string{value}
+	} else if !c.Flags().Changed("endpoint") && os.Getenv("LOCKSTEP_ENDPOINT") != "" {
+		// The flag's name suggests this variable. Ignoring it would send writes to another cluster.
+		return nil, nil, usage(c, errors.New("LOCKSTEP_ENDPOINT is not read: set "+config.EndpointsVariable))
 	}
 	secured, err := clientTLS(c)
 	if err != nil {

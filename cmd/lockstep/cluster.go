@@ -7,13 +7,14 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"strconv"
 	"text/tabwriter"
 	"time"
 
 	"github.com/lockstepdb/lockstep/cluster/client"
 	"github.com/lockstepdb/lockstep/cluster/client/endpoint"
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/status"
+	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/typed"
+	"github.com/lockstepdb/lockstep/internal/ids"
 	"github.com/lockstepdb/lockstep/kv/kvpb"
 	"github.com/spf13/cobra"
 )
@@ -72,6 +73,9 @@ delays the end of the hook, and so the stop, until load balancers have noticed.`
 		Example: `  lockstep transfer-leader 2
   lockstep transfer-leader --if-leader --linger 5s --endpoint 127.0.0.1:9081`,
 		RunE: func(c *cobra.Command, given []string) error {
+			if linger < 0 {
+				return usage(c, fmt.Errorf("--linger %v is negative", linger))
+			}
 			to := uint64(0)
 			if len(given) == 1 {
 				id, err := nodeID(c, given[0])
@@ -131,11 +135,8 @@ func printTransfer(c *cobra.Command, answer *kvpb.TransferLeaderResponse) error 
 }
 
 func nodeID(c *cobra.Command, text string) (uint64, error) {
-	id, err := strconv.ParseUint(text, 10, 64)
-	if err != nil || id == 0 {
-		return 0, usage(c, fmt.Errorf("%q is not a node's id, a number from 1", text))
-	}
-	return id, nil
+	id, err := ids.ParseNode(text)
+	return id, usage(c, err)
 }
 
 func newMember() *cobra.Command {
@@ -182,7 +183,7 @@ func newMemberAdd() *cobra.Command {
 Start the node first, with --join: its log has the instance id of its directory.`,
 		Example: "  lockstep member add 4 --instance 6f1e… --peer 10.0.0.4:16801 --http 10.0.0.4:8081 --grpc 10.0.0.4:9081",
 		RunE: func(c *cobra.Command, given []string) error {
-			bytes, err := hex.DecodeString(instance)
+			bytes, err := hex.DecodeString(typed.Text(instance))
 			if err != nil || len(bytes) != 16 {
 				return usage(c, fmt.Errorf("--instance %q is not 32 hexadecimal digits", instance))
 			}

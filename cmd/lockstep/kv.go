@@ -12,6 +12,7 @@ import (
 
 	"github.com/lockstepdb/lockstep/cluster/client"
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/exit"
+	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/typed"
 	"github.com/spf13/cobra"
 	"golang.org/x/term"
 )
@@ -30,7 +31,7 @@ Exit codes: 1 a key is absent or a condition does not hold; 2 the outcome of a w
 nothing was changed.`,
 		RunE: showHelp,
 	}
-	c.PersistentFlags().Bool("hex", false, "keys and values are in hexadecimal")
+	c.PersistentFlags().Bool("hex", false, "keys and values are hexadecimal in arguments and output, but not in files, stdin and JSON")
 	c.AddCommand(newKVPut(), newKVGet(), newKVList(), newKVWatch(), newKVDel(), newKVCAS(), newKVTxn(), newKVCompact(), newKVLimits())
 	return c
 }
@@ -38,6 +39,7 @@ nothing was changed.`,
 // addRevision gives a write its --if-revision.
 func addRevision(c *cobra.Command) {
 	c.Flags().Uint64("if-revision", 0, "only if the key's mod revision is this one")
+	typed.Once(c.Flags(), "if-revision")
 }
 
 // revision reads it; nil without the flag.
@@ -141,7 +143,9 @@ func newKVDel() *cobra.Command {
 		Aliases: []string{"delete"},
 		Short:   "Delete a key, or all of a range",
 		Args:    args(0, 1),
-		Long:    "Delete a key, or together all keys that --prefix, --from and --to select. Deleting an absent key is no error.",
+		Long: `Delete a key, or together all keys that --prefix, --from and --to select. Deleting an absent key is no error.
+
+These flags refuse an empty value. To delete all keys, run: lockstep kv txn 'then delete prefix ""'`,
 		Example: "  lockstep kv del greeting\n  lockstep kv del lock --if-revision 17\n  lockstep kv delete --prefix tmp/\n  lockstep kv delete --prefix log/ --to log/2026",
 		RunE: func(c *cobra.Command, given []string) error {
 			if slices.ContainsFunc(rangeFlags, c.Flags().Changed) {
@@ -169,6 +173,7 @@ func newKVDel() *cobra.Command {
 	}
 	addRevision(c)
 	c.Flags().String("prefix", "", "delete all keys that begin with this")
+	typed.Once(c.Flags(), "prefix")
 	addBounds(c)
 	addClientFlags(c, kvTimeout)
 	return c
@@ -204,7 +209,7 @@ func bytesOf(c *cobra.Command, argument string) ([]byte, error) {
 	}
 	b, err := hex.DecodeString(argument)
 	if err != nil {
-		return nil, usage(c, fmt.Errorf("%q is not hexadecimal", argument))
+		return nil, usage(c, fmt.Errorf("%q is not hexadecimal: write two digits for each byte, such as 00ff", argument))
 	}
 	return b, nil
 }

@@ -14,6 +14,7 @@ import (
 
 	"github.com/lockstepdb/lockstep/cluster/client"
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/quote"
+	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/typed"
 	"github.com/spf13/cobra"
 )
 
@@ -45,6 +46,7 @@ The table shortens long values, and quotes keys and values that are not plain te
 	f.Int("limit", 0, "print this many keys at most")
 	f.Bool("reverse", false, "begin with the last key")
 	addBounds(c)
+	typed.AllowEmpty(f, "from", "to") // no bound, as for the first page of a loop
 	f.Uint64("revision", 0, "print the keys as they were at this revision of the store")
 	f.Bool("stale", false, "read what the node has, however old")
 	addClientFlags(c, kvTimeout)
@@ -57,6 +59,7 @@ func addBounds(c *cobra.Command) {
 	f := c.Flags()
 	f.String("from", "", "leave out the keys before this one")
 	f.String("to", "", "leave out this key and those after it")
+	typed.Once(f, "from", "to")
 }
 
 // bounds reads them.

@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"io"
 	"os"
-	"strconv"
 
 	"github.com/lockstepdb/lockstep/cluster/client"
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/exit"
@@ -60,6 +59,7 @@ What begins with a brace is read as JSON, as POST /txn takes it.`,
 		},
 	}
 	typed.PathVar(c.Flags(), new(string), "file", "", "take the transaction from this file (-: from stdin)")
+	typed.Once(c.Flags(), "file")
 	addClientFlags(c, kvTimeout)
 	return c
 }
@@ -193,15 +193,6 @@ func deleteRange(c *cobra.Command, given []string) error {
 	if len(given) > 0 || c.Flags().Changed("if-revision") {
 		return usage(c, errors.New("--prefix, --from and --to go without KEY and --if-revision"))
 	}
-	for _, name := range rangeFlags { // a script's variable may be empty by mistake
-		switch f := c.Flag(name); {
-		case !f.Changed || f.Value.String() != "":
-		case name == "prefix":
-			return usage(c, errors.New("--prefix is empty, which would delete all keys: if you mean that, run `lockstep kv txn 'then delete prefix \"\"'`"))
-		default:
-			return usage(c, fmt.Errorf("--%s is empty: leave it out if the range has no such bound", name))
-		}
-	}
 	prefix, err := bytesOf(c, c.Flag("prefix").Value.String())
 	if err != nil {
 		return err
@@ -238,7 +229,7 @@ see ` + "`lockstep kv limits`.",
 			var revision uint64
 			if len(given) > 0 {
 				var err error
-				if revision, err = strconv.ParseUint(given[0], 10, 64); err != nil || revision == 0 {
+				if revision, err = typed.Uint(given[0]); err != nil || revision == 0 {
 					return usage(c, fmt.Errorf("%q is no revision: they are numbers from 1", given[0]))
 				}
 			}

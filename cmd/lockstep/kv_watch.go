@@ -12,6 +12,7 @@ import (
 
 	"github.com/lockstepdb/lockstep/cluster/client"
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/quote"
+	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/typed"
 	"github.com/spf13/cobra"
 )
 
@@ -33,7 +34,9 @@ watch from the revision after that of the list.`,
 	f := c.Flags()
 	f.String("key", "", "watch this key alone")
 	addBounds(c)
+	typed.AllowEmpty(f, "from", "to") // no bound
 	f.String("only", "", "print only \"puts\" or only \"deletes\"")
+	typed.Once(f, "key", "only")
 	f.Bool("progress", false, "also print up to which revision everything was printed, when other keys have changed")
 	f.Uint64("revision", 0, "begin with the changes of this revision of the store")
 	f.Int("limit", 0, "exit after this many changes")
@@ -55,8 +58,6 @@ func watch(c *cobra.Command, given []string) error {
 		return usage(c, errors.New("PREFIX and --key exclude each other"))
 	case single && (f.Changed("from") || f.Changed("to")):
 		return usage(c, errors.New("--key goes without --from and --to"))
-	case single && name == "":
-		return usage(c, errors.New("--key is empty"))
 	case len(given) > 0:
 		name = given[0]
 	}

@@ -5,11 +5,13 @@ import (
 	"encoding/hex"
 	"errors"
 	"fmt"
-	"strconv"
 	"time"
 
 	"github.com/lockstepdb/lockstep/cluster/client"
+	"github.com/lockstepdb/lockstep/cluster/client/policy"
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/quote"
+	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/typed"
+	"github.com/lockstepdb/lockstep/internal/ids"
 	"github.com/spf13/cobra"
 )
 
@@ -22,6 +24,8 @@ func newLease() *cobra.Command {
 		Long: `A lease ends when its time to live has passed since the grant or the last keep-alive. Then the keys that were put with it are deleted, all
 together.
 
+LEASE is a number as these commands print it, or in hexadecimal as etcdctl and the key of a lock show it.
+
 Exit codes: 1 there is no such lease, or it has ended; 2 the outcome is unknown; 69 the cluster could not do it, and nothing was changed.`,
 		RunE: showHelp,
 	}
@@ -29,13 +33,44 @@ Exit codes: 1 there is no such lease, or it has ended; 2 the outcome is unknown;
 	return c
 }
 
-// leaseOf reads the number of a lease.
+// leaseOf reads the id of a lease. If the text can be decimal or etcdctl's hexadecimal, it asks the
+// cluster which of the two leases exists.
 func leaseOf(c *cobra.Command, text string) (uint64, error) {
-	id, err := strconv.ParseUint(text, 10, 63)
-	if err != nil || id == 0 {
-		return 0, usage(c, fmt.Errorf("%q is no lease: they are numbers from 1, as `lockstep lease grant` prints them", text))
+	readings, err := ids.LeaseReadings(text)
+	if err != nil {
+		return 0, usage(c, err)
 	}
-	return id, nil
+	if len(readings) == 1 {
+		return readings[0], nil
+	}
+	var existing []uint64
+	err = withClient(c, func(ctx context.Context, cl *client.Client) error {
+		for _, id := range readings {
+			switch _, err := cl.LeaseState(ctx, id); {
+			case isRefusal(err, policy.ReasonLeaseNotFound):
+			case err == nil, isRefusal(err, policy.ReasonPermissionDenied): // for its keys
+				existing = append(existing, id)
+			default:
+				return err
+			}
+		}
+		return nil
+	})
+	switch {
+	case err != nil:
+		return 0, err
+	case len(existing) > 1:
+		return 0, usage(c, fmt.Errorf("%q can be decimal or hexadecimal, and both leases exist: "+
+			"write %#x for lease %[2]d, or %#[3]x for lease %[3]d", text, existing[0], existing[1]))
+	case len(existing) == 1:
+		return existing[0], nil
+	}
+	return readings[0], nil // the command reports that there is no such lease
+}
+
+func isRefusal(err error, reason client.Reason) bool {
+	var refused *client.RefusedError
+	return errors.As(err, &refused) && refused.Reason == reason
 }
 
 // leaseResult is what grant and keep-alive print with --json. The number is text, since JSON's are not safe above 2^53.
@@ -52,7 +87,7 @@ func newLeaseGrant() *cobra.Command {
 		Long:    "Grant a lease that ends after TTL, such as 10s or 5m, unless it is kept alive. Print its number.",
 		Example: "  lease=$(lockstep lease grant 30s)\n  lockstep kv put workers/1 ready --lease $lease",
 		RunE: func(c *cobra.Command, given []string) error {
-			ttl, err := time.ParseDuration(given[0])
+			ttl, err := typed.Duration(given[0])
 			if err != nil || ttl < time.Millisecond {
 				return usage(c, fmt.Errorf("%q is no time to live: write 10s or 5m", given[0]))
 			}
@@ -122,6 +157,7 @@ func newLeaseGet() *cobra.Command {
 			})
 		},
 	}
+	c.Flags().Bool("hex", false, "print the keys in hexadecimal")
 	addClientFlags(c, kvTimeout)
 	return c
 }

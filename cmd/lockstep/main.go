@@ -29,7 +29,7 @@ func run(args []string, in io.Reader, out, errs io.Writer) (code int) {
 		}
 		flush(root.OutOrStdout(), root.ErrOrStderr())
 	}()
-	root.SetArgs(args)
+	setArgs(root, args)
 	root.SetIn(in)
 	root.SetOut(out)
 	root.SetErr(errs)

@@ -32,7 +32,7 @@ Start three nodes on this machine with ` + "`lockstep up`" + ` and follow the ex
 		Args:          group,
 		RunE:          showHelp,
 		PersistentPreRunE: func(c *cobra.Command, _ []string) error {
-			return typed.Finish(c.Flags(), c.ErrOrStderr())
+			return usage(c, typed.Finish(c.Flags(), c.ErrOrStderr()))
 		},
 	}
 	root.CompletionOptions.HiddenDefaultCmd = false
@@ -49,16 +49,16 @@ Start three nodes on this machine with ` + "`lockstep up`" + ` and follow the ex
 	root.SetHelpCommandGroupID(groupAbout)
 	root.SetCompletionCommandGroupID(groupAbout)
 	strict(root)
-	lenient(root)
+	applyFlagRules(root)
 	return root
 }
 
-// lenient has the flags of all commands read what people type.
-func lenient(c *cobra.Command) {
-	typed.Lenient(c.PersistentFlags())
-	typed.Lenient(c.Flags())
+// applyFlagRules makes the flags of all commands follow the rules of package typed.
+func applyFlagRules(c *cobra.Command) {
+	typed.Apply(c.PersistentFlags())
+	typed.Apply(c.Flags())
 	for _, sub := range c.Commands() {
-		lenient(sub)
+		applyFlagRules(sub)
 	}
 }
 
@@ -72,6 +72,9 @@ func strict(root *cobra.Command) {
 			c.Run, c.RunE = nil, helpFor
 		case "completion":
 			c.Args, c.Run, c.RunE = group, nil, showHelp
+			for _, shell := range c.Commands() {
+				shell.Args = args(0, 0)
+			}
 		}
 	}
 }
@@ -92,33 +95,17 @@ func helpFor(help *cobra.Command, words []string) error {
 // internals are the parts of a flag's error that only tell how it was parsed.
 var internals = regexp.MustCompile(`strconv\.\w+: parsing "[^"]*": |time: `)
 
-func plainError(err error) error { return errors.New(internals.ReplaceAllString(err.Error(), "")) }
+func plainError(err error) error {
+	text := internals.ReplaceAllString(err.Error(), "")
+	if strings.HasPrefix(text, "unknown shorthand flag") { // such as the value -1
+		text += ": write -- before arguments that begin with a dash"
+	}
+	return errors.New(text)
+}
 
 // usage marks an error of the command line itself.
 func usage(c *cobra.Command, err error) error {
 	return exit.Wrap(exit.Usage, fmt.Sprintf("see `%s --help`", c.CommandPath()), err)
-}
-
-// args checks the number of arguments: between least and most, or any number when most is negative.
-func args(least, most int) cobra.PositionalArgs {
-	return func(c *cobra.Command, given []string) error {
-		switch {
-		case len(given) < least:
-			return usage(c, fmt.Errorf("%s is missing", argumentName(c, len(given))))
-		case most >= 0 && len(given) > most:
-			return usage(c, fmt.Errorf("%q is one argument too many", given[most]))
-		}
-		return nil
-	}
-}
-
-// argumentName finds the i-th argument in the usage line: KEY in `get KEY`.
-func argumentName(c *cobra.Command, i int) string {
-	words := strings.Fields(c.Use)[1:]
-	if i < len(words) {
-		return strings.Trim(words[i], "[]")
-	}
-	return "an argument"
 }
 
 // group is for commands that only hold others.

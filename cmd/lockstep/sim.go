@@ -100,10 +100,6 @@ func simSettings(c *cobra.Command, s *sim.Settings) error {
 	switch {
 	case given("plan") && given("profile"):
 		return usage(c, errors.New("a plan has its own profile: omit --profile"))
-	case given("plan") && s.File == "":
-		return usage(c, errors.New("--plan names no file"))
-	case s.Dir == "":
-		return usage(c, errors.New("--out is empty: name a directory"))
 	case s.Trace && s.JSON == sim.Standard:
 		return usage(c, errors.New("--trace and --json - both want standard output"))
 	}

@@ -6,7 +6,6 @@ import (
 	"os"
 	"os/signal"
 	"runtime"
-	"strconv"
 	"strings"
 	"syscall"
 	"time"
@@ -53,10 +52,6 @@ func simStudySettings(c *cobra.Command, s *sim.Settings, given []string) error {
 		return usage(c, errors.New("SEED and --plan exclude each other"))
 	case changed("plan") && changed("profile"):
 		return usage(c, errors.New("a plan has its own profile: omit --profile"))
-	case changed("plan") && s.File == "":
-		return usage(c, errors.New("--plan names no file"))
-	case s.Dir == "":
-		return usage(c, errors.New("--out is empty: name a directory"))
 	case s.Workers < 0:
 		return usage(c, errors.New("--workers must not be negative"))
 	}
@@ -74,7 +69,7 @@ func simStudySettings(c *cobra.Command, s *sim.Settings, given []string) error {
 }
 
 func seedOf(c *cobra.Command, text string) (uint64, error) {
-	seed, err := strconv.ParseUint(text, 10, 64)
+	seed, err := typed.Uint(text)
 	if err != nil {
 		return 0, usage(c, fmt.Errorf("%q is not a seed: a number from 0 on", text))
 	}

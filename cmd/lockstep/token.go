@@ -49,6 +49,7 @@ Nodes read the list that server.access-file names, and again within 4 seconds of
 	typed.PathVar(c.Flags(), &file, "file", "", "the access list; it is created if it does not exist")
 	c.Flags().TextVar(&role, "role", access.Read, "read, write, or admin, which may also change members and the leader")
 	c.Flags().StringVar(&prefix, "prefix", "", "allow only keys with this prefix")
+	typed.Once(c.Flags(), "file", "prefix")
 	return c
 }
 

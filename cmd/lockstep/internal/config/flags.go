@@ -22,6 +22,9 @@ func AddFlags(flags *pflag.FlagSet) {
 			f.NoOptDefVal = "true"
 		}
 	}
+	// Empty switches these off, whatever a variable or the file says.
+	typed.AllowEmpty(flags, "admin-address", "etcd-address", "tls-certificate", "tls-key", "tls-ca",
+		"server-access-file", "server-cors-origin", "tracing-endpoint")
 }
 
 // flagValue keeps what the user wrote. It is parsed with the other layers, so that all errors read alike.
@@ -59,7 +62,7 @@ func loadFlags(flags *pflag.FlagSet) (layer, error) {
 	l := newLayer()
 	var failed error
 	flags.Visit(func(f *pflag.Flag) {
-		v, ok := f.Value.(*flagValue)
+		v, ok := typed.Unwrap(f).(*flagValue)
 		if !ok || failed != nil {
 			return
 		}

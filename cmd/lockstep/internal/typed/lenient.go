@@ -2,9 +2,12 @@ package typed
 
 import (
 	"encoding/csv"
+	"errors"
 	"reflect"
+	"regexp"
 	"strconv"
 	"strings"
+	"time"
 
 	"github.com/lockstepdb/lockstep/cluster/host"
 	"github.com/spf13/pflag"
@@ -21,16 +24,58 @@ func Bool(text string) (bool, error) {
 	return strconv.ParseBool(text)
 }
 
-// lenient is a flag's value that is read again in the usual spelling when pflag can't read it as typed.
-type lenient struct{ pflag.Value }
+// Duration reads a time with its unit, such as 30s, 1h30m or "30 s".
+func Duration(text string) (time.Duration, error) {
+	var d host.Duration
+	err := d.UnmarshalText([]byte(Text(text)))
+	return time.Duration(d), err
+}
 
-func (l lenient) Set(text string) error {
-	err := l.Value.Set(text)
+// Uint reads a number as a flag does, see spellInteger.
+func Uint(text string) (uint64, error) { return strconv.ParseUint(spellInteger(text), 0, 64) }
+
+// leadingZeros would make Go read a number as octal.
+var leadingZeros = regexp.MustCompile(`^([+-]?)0[0_]*([0-9])`)
+
+// spellInteger writes an integer for strconv's base 0. It is decimal unless it has a prefix such as
+// 0x. It may be quoted like an ETag, which proxies mark as weak.
+func spellInteger(text string) string {
+	text = Text(strings.TrimPrefix(Text(text), "W/"))
+	return leadingZeros.ReplaceAllString(text, "$1$2")
+}
+
+// isBuiltin reports whether pflag parses a value. Paths and a node's settings have their own parser.
+func isBuiltin(v pflag.Value) bool {
+	t := reflect.TypeOf(v)
+	return t.Kind() == reflect.Pointer && t.Elem().PkgPath() == reflect.TypeFor[pflag.Flag]().PkgPath()
+}
+
+// setLeniently sets a builtin value. What pflag can't read as typed is read in the usual spelling.
+func setLeniently(v pflag.Value, text string) error {
+	switch v.Type() {
+	case "int", "int32", "int64", "uint", "uint32", "uint64":
+		err := v.Set(spellInteger(text))
+		switch {
+		case errors.Is(err, strconv.ErrSyntax) && v.Type()[0] == 'u':
+			return errors.New("write an integer from 0, such as 17")
+		case errors.Is(err, strconv.ErrSyntax):
+			return errors.New("write an integer, such as 17")
+		}
+		return err
+	case "float64":
+		if strings.EqualFold(Text(text), "nan") { // it would pass every threshold
+			return errors.New("it is not a number")
+		}
+	}
+	err := v.Set(text)
 	if err == nil {
 		return nil
 	}
-	if usual := spell(l.Type(), text); usual != text && l.Value.Set(usual) == nil {
+	if usual := spell(v.Type(), text); usual != text && v.Set(usual) == nil {
 		return nil
+	}
+	if v.Type() == "duration" {
+		return errors.New("write a time with its unit, such as 500ms, 30s or 24h, below 292 years")
 	}
 	return err // which quotes what was typed
 }
@@ -54,8 +99,7 @@ func spell(kind, text string) string {
 			return strconv.FormatBool(on)
 		}
 	case "duration":
-		var d host.Duration
-		if d.UnmarshalText([]byte(Text(text))) == nil {
+		if d, err := Duration(text); err == nil {
 			return d.String()
 		}
 	case "uintSlice":
@@ -82,20 +126,4 @@ func elements(text string) (all []string) {
 		}
 	}
 	return all
-}
-
-// Lenient has flags take numbers, durations, booleans and lists as people type them.
-func Lenient(flags *pflag.FlagSet) {
-	flags.VisitAll(func(f *pflag.Flag) {
-		if t := reflect.TypeOf(f.Value); t.Kind() != reflect.Pointer || t.Elem().PkgPath() != reflect.TypeFor[pflag.Flag]().PkgPath() {
-			return // a path or a node's setting, which has its own parser
-		}
-		if f.Value.Type() == "string" || f.Value.Type() == "text" {
-			return // blanks may be part of it
-		}
-		if f.DefValue == "0s" || f.DefValue == "[]" {
-			f.DefValue = "" // help shows no such default, which pflag knows only of its own types
-		}
-		f.Value = lenient{f.Value}
-	})
 }

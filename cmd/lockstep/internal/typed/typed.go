@@ -11,11 +11,17 @@ import (
 	"strings"
 )
 
+// quotes are the pairs that Text removes: those of shells, and those that word processors and web
+// pages put in their place.
+var quotes = [][2]string{{`"`, `"`}, {"'", "'"}, {"“", "”"}, {"‘", "’"}, {"„", "“"}, {"”", "”"}}
+
 // Text removes the blanks around a text, and one pair of quotes. A second pair is part of the text.
 func Text(text string) string {
 	text = strings.TrimSpace(text)
-	if n := len(text); n >= 2 && text[0] == text[n-1] && strings.ContainsRune(`"'`, rune(text[0])) {
-		return text[1 : n-1]
+	for _, pair := range quotes {
+		if rest, ok := strings.CutPrefix(text, pair[0]); ok && strings.HasSuffix(rest, pair[1]) {
+			return strings.TrimSuffix(rest, pair[1])
+		}
 	}
 	return text
 }

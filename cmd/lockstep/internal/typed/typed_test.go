@@ -85,7 +85,7 @@ func TestLenient(t *testing.T) {
 		flags.Int("keys", 0, "")
 		flags.String("value", "", "")
 		WordVar(flags, new(string), "format", "auto", "")
-		Lenient(flags)
+		Apply(flags)
 		require.NotContains(t, flags.FlagUsages(), "default 0")
 		require.NotContains(t, flags.FlagUsages(), "default []")
 		if err := flags.Parse(args); err != nil {

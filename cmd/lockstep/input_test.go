@@ -1,0 +1,137 @@
+package main
+
+import (
+	"io"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/exit"
+	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/typed"
+	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
+	"github.com/stretchr/testify/require"
+)
+
+// eachCommand calls f for a command and all below it, with the words that name each.
+func eachCommand(c *cobra.Command, f func(c *cobra.Command, words []string)) {
+	f(c, slices.Clip(strings.Fields(c.CommandPath())[1:]))
+	for _, sub := range c.Commands() {
+		eachCommand(sub, f)
+	}
+}
+
+// parseOnly reads a command line as run does, and returns the command without running it.
+func parseOnly(line ...string) (*cobra.Command, error) {
+	root := newRoot()
+	eachCommand(root, func(c *cobra.Command, _ []string) {
+		c.RunE = func(*cobra.Command, []string) error { return nil }
+	})
+	root.SetOut(io.Discard)
+	root.SetErr(io.Discard)
+	setArgs(root, line)
+	return root.ExecuteC()
+}
+
+// emptyHasMeaning lists the flags that take an empty value, alone or with their command.
+// docs/cli.md has the same list.
+var emptyHasMeaning = []string{
+	"tls-ca", "tls-certificate", "tls-key", "tls-server-name",
+	"admin-address", "etcd-address", "server-access-file", "server-cors-origin", "tracing-endpoint",
+	"list from", "list to", "watch from", "watch to", "certs client", "check initial", "chaos claims",
+}
+
+func TestEveryFlagRefusesAnEmptyValue(t *testing.T) {
+	eachCommand(newRoot(), func(c *cobra.Command, _ []string) {
+		c.LocalFlags().VisitAll(func(f *pflag.Flag) {
+			flags := pflag.NewFlagSet("", pflag.ContinueOnError)
+			flags.AddFlag(f)
+			err := flags.Set(f.Name, "")
+			if err == nil {
+				err = typed.Finish(flags, io.Discard)
+			}
+			if slices.Contains(emptyHasMeaning, f.Name) || slices.Contains(emptyHasMeaning, c.Name()+" "+f.Name) {
+				require.NoError(t, err, "%s --%s", c.CommandPath(), f.Name)
+			} else {
+				require.ErrorContains(t, err, "it is empty", "%s --%s", c.CommandPath(), f.Name)
+			}
+		})
+	})
+}
+
+func TestEveryIntegerFlagIsDecimal(t *testing.T) {
+	eachCommand(newRoot(), func(c *cobra.Command, _ []string) {
+		c.LocalFlags().VisitAll(func(f *pflag.Flag) {
+			if !strings.Contains(f.Value.Type(), "int") || c.Flag("config") != nil { // see package config
+				return
+			}
+			require.NoError(t, f.Value.Set("010"))
+			require.Equal(t, "10", strings.Trim(f.Value.String(), "[]"), "%s --%s", c.CommandPath(), f.Name)
+		})
+	})
+}
+
+func TestEveryCommandRefusesAnEmptyFirstArgument(t *testing.T) {
+	eachCommand(newRoot(), func(c *cobra.Command, words []string) {
+		if c.Args == nil || argumentName(c, 0) == "PREFIX" {
+			return
+		}
+		_, err := parseOnly(append(words, "")...)
+		require.Equal(t, exit.Usage, exit.CodeOf(err), c.CommandPath())
+	})
+}
+
+func TestMisreadCommandLinesAreRefused(t *testing.T) {
+	for line, cause := range map[string]string{
+		"up --dir --tls":                     "--dir has no value before --tls",
+		"serve -c --node=1":                  "-c has no value before --node=1",
+		"kv del --prefix --json":             "--prefix has no value before --json",
+		"sim --json --trace":                 "--json has no value before --trace",
+		"kv list --reverse false":            "write --reverse=false",
+		"kv watch --previous True":           "write --previous=True",
+		"kv get --stale true k":              "write --stale=true",
+		"serve --insecure false":             "write --insecure=false",
+		"kv list —count":                     "typographic dash: write --count",
+		"kv put counter -1":                  "write -- before arguments that begin with a dash",
+		"kv del --prefix a/ --prefix b/":     `it is already "a/", and takes only one value`,
+		"token n --prefix a/ --prefix b/":    "takes only one value",
+		"kv watch --key a --key b":           "takes only one value",
+		"kv list --revision -1":              "write an integer from 0",
+		"kv list --limit 1e3":                "write an integer",
+		"kv get k --timeout 5":               "write a time with its unit",
+		"bench run --throughput-min NaN":     "it is not a number",
+		`up --dir ""`:                        "it is empty",
+		"chaos --target ,":                   "--target: it is empty",
+		"up --nodes 99999999999999999999999": "out of range",
+	} {
+		_, err := parseOnly(strings.Fields(line)...)
+		require.ErrorContains(t, err, cause, line)
+		require.Equal(t, exit.Usage, exit.CodeOf(err), line)
+	}
+}
+
+func TestSimilarCommandLinesAreAccepted(t *testing.T) {
+	for line, want := range map[string]string{
+		"kv del --prefix=--json":              "prefix=--json",
+		"kv del --prefix --old":               "prefix=--old",
+		"kv del --prefix a/ --prefix a/":      "prefix=a/",
+		"kv cas enabled --if-absent true":     "if-absent=true",
+		"kv list true --reverse":              "reverse=true",
+		"kv list --reverse -- false":          "reverse=true",
+		"kv list --reverse=no":                "reverse=false",
+		"kv get k --timeout 1s --timeout 2s":  "timeout=2s",
+		"kv list --endpoint= --endpoint a:1":  "endpoint=[a:1]",
+		`kv del k --if-revision "17"`:         "if-revision=17",
+		`kv del k --if-revision W/"17"`:       "if-revision=17",
+		"kv del k --if-revision 0x10":         "if-revision=16",
+		"kv del k --if-revision 0019":         "if-revision=19",
+		"sim --seed 1_000":                    "seed=1000",
+		"up --dir “/var/data”":                "dir=/var/data",
+		"lock l --ttl 3s -- job --ttl --wait": "ttl=3s",
+	} {
+		c, err := parseOnly(strings.Fields(line)...)
+		require.NoError(t, err, line)
+		name, _, _ := strings.Cut(want, "=")
+		require.Equal(t, want, name+"="+c.Flag(name).Value.String(), line)
+	}
+}
