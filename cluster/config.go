@@ -87,6 +87,9 @@ type Config struct {
 	// FoundingVersion is the version that the cluster switches to by itself, once all members apply
 	// it; 0: none. It is set on the nodes that founded the cluster empty, at each of their starts.
 	FoundingVersion uint64
+	// FoundersVersion is the newest version that all founders applied when the cluster formed;
+	// 0: not known.
+	FoundersVersion uint64
 	// MemoryBytes is this node's budget for data plus history; 0: not known. The leader puts the
 	// smallest one of all members into the state (kv.Limits.MemoryBytes).
 	MemoryBytes uint64

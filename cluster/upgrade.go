@@ -1,6 +1,10 @@
 package cluster
 
-import "github.com/lockstepdb/lockstep/kv"
+import (
+	"slices"
+
+	"github.com/lockstepdb/lockstep/kv"
+)
 
 // How a cluster begins to use a newer version of the log's commands (kv.BatchVersion), so that an upgrade can be reverted until a client needs
 // what is new: the first entry that needs a version begins with the command that switches the state to it. The leader proposes such an entry only
@@ -90,5 +94,13 @@ func (n *Node) upgradeTo(version uint64) *kv.Command {
 // founding says whether the switch to Config.FoundingVersion is still to come, and possible.
 func (n *Node) founding() bool {
 	version := n.config.FoundingVersion
-	return n.machine.Version() < version && len(n.behind(version)) == 0
+	if n.machine.Version() >= version {
+		return false
+	}
+	// A leader that has restarted since the cluster formed may not have heard from a founder that
+	// is down. It relies on what the founders said then, so that the switch precedes every write.
+	known := n.config.FoundersVersion >= version && n.machine.Revision() == 0
+	return !slices.ContainsFunc(n.behind(version), func(id uint64) bool {
+		return !known || n.Applies(id) != 0
+	})
 }

@@ -98,6 +98,17 @@ func TestANewClusterSwitchesOnceAllFoundersCan(t *testing.T) {
 	require.Equal(t, last+1, node.Marks().Last, "one entry")
 }
 
+func TestAFounderThatIsDownDoesNotDelayTheSwitch(t *testing.T) {
+	for reported, want := range map[uint64]uint64{0: 4, 3: 1} { // 3: it was downgraded since
+		node := soloNode(t)
+		node.config.FoundingVersion, node.config.FoundersVersion = 4, 4
+		node.config.Limits = kv.FoundingLimits()
+		node.members.Members = append(node.members.Members, Member{ID: 7})
+		settleOwn(node, Event{Kind: EventMemberVersion, Peer: 7, Index: reported})
+		require.Equal(t, want, node.machine.Version())
+	}
+}
+
 func TestAnUpgradedClusterSwitchesOnlyAsFarAsNeeded(t *testing.T) {
 	node := soloNode(t)
 	node.config.Limits = kv.FoundingLimits()

@@ -23,13 +23,14 @@ type formation struct {
 	errors    map[uint64]string        // why not yet
 	metCounts map[uint64]int           // how many instances each node said to hold
 	retries   map[uint64]chan struct{} // the keys never change
+	version   uint64                   // the newest that all sure nodes apply; constant once all are sure
 
 	fatal chan error // has room for one
 }
 
 // newFormation prepares kicks for every other founding node.
 func newFormation(h *Host) *formation {
-	f := &formation{host: h, id: h.identity, sure: map[uint64]bool{},
+	f := &formation{host: h, id: h.identity, version: kv.BatchVersion, sure: map[uint64]bool{},
 		errors: map[uint64]string{}, metCounts: map[uint64]int{}, retries: map[uint64]chan struct{}{}, fatal: make(chan error, 1)}
 	for _, p := range h.identity.founders {
 		if p.Node != h.identity.own.Node {
@@ -61,6 +62,9 @@ func (f *formation) run(ctx context.Context) error {
 	}
 	if f.id.own.Restored == "" { // restoring a backup is the way back to an earlier release
 		if err := f.host.store.SetFoundingVersion(kv.BatchVersion); err != nil {
+			return err
+		}
+		if err := f.host.store.SetFoundersVersion(f.version); err != nil {
 			return err
 		}
 	}
@@ -138,6 +142,7 @@ func (f *formation) judge(node uint64, hello transport.Hello, err error) bool {
 	switch {
 	case agreed:
 		f.sure[node] = true
+		f.version = min(f.version, hello.Commands.Newest)
 	case err != nil:
 		f.errors[node] = err.Error()
 	default:

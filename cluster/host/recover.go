@@ -131,6 +131,9 @@ func (h *Host) recover() (*cluster.Node, error) {
 	h.machine.Store(r.Machine)
 	h.identity.setMembership(r.Membership)
 	c := h.nodeConfig(read.Epoch)
+	if c.FoundersVersion, err = h.store.FoundersVersion(); err != nil {
+		return nil, err
+	}
 	if c.FoundingVersion, err = h.store.FoundingVersion(); err != nil {
 		return nil, err
 	}

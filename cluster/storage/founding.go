@@ -14,10 +14,21 @@ import (
 // cluster has switched to that version.
 const foundedPrefix = "FOUNDED-"
 
+// foundersPrefix begins the name of another empty file, such as FOUNDERS-4, with the newest version
+// that all founders applied at that time.
+const foundersPrefix = "FOUNDERS-"
+
 // SetFoundingVersion records durably which version the cluster that this node is about to found
 // switches to. It may be called again after a crash.
-func (s *Store) SetFoundingVersion(version uint64) error {
-	name := path.Join(s.dir, foundedPrefix+strconv.FormatUint(version, 10))
+func (s *Store) SetFoundingVersion(version uint64) error { return s.setVersion(foundedPrefix, version) }
+
+// SetFoundersVersion records durably the newest version that all founders apply.
+func (s *Store) SetFoundersVersion(version uint64) error {
+	return s.setVersion(foundersPrefix, version)
+}
+
+func (s *Store) setVersion(prefix string, version uint64) error {
+	name := path.Join(s.dir, prefix+strconv.FormatUint(version, 10))
 	f, err := s.fs.Create(name)
 	if err == nil {
 		err = errors.Join(f.Sync(), f.Close())
@@ -29,13 +40,18 @@ func (s *Store) SetFoundingVersion(version uint64) error {
 }
 
 // FoundingVersion is what SetFoundingVersion recorded; 0 if it was never called.
-func (s *Store) FoundingVersion() (version uint64, err error) {
+func (s *Store) FoundingVersion() (version uint64, err error) { return s.version(foundedPrefix) }
+
+// FoundersVersion is what SetFoundersVersion recorded; 0 if it was never called.
+func (s *Store) FoundersVersion() (version uint64, err error) { return s.version(foundersPrefix) }
+
+func (s *Store) version(prefix string) (version uint64, err error) {
 	names, err := s.fs.List(s.dir)
 	if err != nil {
 		return 0, &FailedError{Op: "list", File: s.dir, Err: err}
 	}
 	for _, name := range names {
-		if number, found := strings.CutPrefix(name, foundedPrefix); found {
+		if number, found := strings.CutPrefix(name, prefix); found {
 			v, _ := strconv.ParseUint(number, 10, 64) // 0 for a file that is not ours
 			version = max(version, v)
 		}
