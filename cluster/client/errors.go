@@ -19,6 +19,9 @@ var (
 	ErrUnknown   = errors.New("lockstep: outcome unknown")
 	// ErrCompacted is found in a RefusedError for a revision that is no longer readable; it has the oldest one that is.
 	ErrCompacted = errors.New("lockstep: the revision is no longer readable")
+	// ErrOtherCluster is found in the RefusedError of a watch whose cluster was set up anew. The
+	// revisions that the watch has reported mean nothing in the new cluster.
+	ErrOtherCluster = errors.New("lockstep: the watch began on another cluster")
 )
 
 // ConditionError says that a conditional write found the key in another state. Nothing was written, for sure. It is
@@ -59,9 +62,10 @@ func (e *RefusedError) Error() string {
 	return describe(e.Operation+" refused, nothing was changed", e.Reason, e.Node, e.Message, e.Attempts, e.Cause) + refusedAdvice(e.Reason)
 }
 
-// Is says that it is ErrRefused, and ErrCompacted if that is the reason.
+// Is says that it is ErrRefused, and ErrCompacted or ErrOtherCluster if that is the reason.
 func (e *RefusedError) Is(target error) bool {
-	return target == ErrRefused || target == ErrCompacted && e.Reason == policy.ReasonCompacted
+	return target == ErrRefused || target == ErrCompacted && e.Reason == policy.ReasonCompacted ||
+		target == ErrOtherCluster && e.Reason == policy.ReasonOtherCluster
 }
 
 // Unwrap returns Cause.

@@ -32,6 +32,7 @@ type Change struct {
 // WatchBatch is a part of what changed. Its changes are in the order in which they took effect.
 type WatchBatch struct {
 	// Revision up to which everything was delivered, with this batch. With More it is the revision before that of the last changes.
+	// While a watch waits for a future revision, it is the store's revision.
 	Revision uint64
 	Changes  []Change
 	More     bool // the last change's revision continues in the next batch
@@ -53,6 +54,9 @@ type WatchBatch struct {
 //
 //	page, err := c.Range(ctx, prefix)
 //	changes := c.Watch(ctx, prefix, client.Since(page.Revision+1))
+//
+// If the cluster was set up anew meanwhile, the error is ErrOtherCluster. The watch must begin
+// within Config.Timeout; after that it outlasts any outage, which Config.OnRetry reports.
 //
 // A slow caller holds up nothing and takes no more memory than a fast one. Use the sequence in one goroutine; a second loop continues after the first.
 func (c *Client) Watch(ctx context.Context, prefix []byte, options ...WatchOption) iter.Seq2[Change, error] {
@@ -244,12 +248,16 @@ func (w *watching) begin(ctx, attempt context.Context, n *node, one *call) *kvpb
 		w.cancel()
 		return nil
 	}
-	w.stream = stream
+	w.stream, w.request.Instance = stream, r.Instance
 	return r
 }
 
 // take notes what was received, and returns what is new in it.
 func (w *watching) take(r *kvpb.WatchResponse) WatchBatch {
+	// Earlier releases send no instance, and report a future revision if they were asked for one.
+	if q := w.request; q.Instance != "" || r.Revision >= q.Revision {
+		q.SeenRevision = max(q.SeenRevision, r.Revision)
+	}
 	w.numbers = w.numbers[:0]
 	for _, one := range r.Changes {
 		w.numbers = append(w.numbers, one.GetItem().GetModRevision())

@@ -131,6 +131,9 @@ func (h *Host) Watch(ctx context.Context, r watch.Request) (server.Watcher, erro
 	if err := h.beforeWatch(ctx, replica.Request{Kind: replica.Read}); err != nil {
 		return nil, err
 	}
+	if err := h.checkResume(ctx, r.Resume); err != nil {
+		return nil, err
+	}
 	w := h.watches
 	w.mu.Lock()
 	defer w.mu.Unlock()
@@ -149,6 +152,19 @@ func (h *Host) Watch(ctx context.Context, r watch.Request) (server.Watcher, erro
 	w.some.Store(true)
 	w.signal()
 	return begun, nil
+}
+
+// checkResume refuses a watch that began on another cluster. It follows a linearizable read.
+func (h *Host) checkResume(ctx context.Context, r watch.Resume) error {
+	check := func() error { return r.Check(&h.status.Load().Membership, h.Machine().Revision()) }
+	if check() == nil {
+		return nil
+	}
+	// The loop publishes the membership after it has answered the reads of the same turn.
+	if err := h.beforeWatch(ctx, replica.Request{Kind: replica.Read}); err != nil {
+		return err
+	}
+	return check()
 }
 
 // beforeWatch does what a watch needs first. If that fails there is no watch, whatever became of it.

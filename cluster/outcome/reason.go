@@ -43,6 +43,7 @@ const (
 	ReasonLeasesFull                  // the store has as many leases as it may
 	ReasonWatchersFull                // the node has as many watchers as it may
 	ReasonKeyNotFound                 // a put is to keep the value or the lease of a key that does not exist
+	ReasonOtherCluster                // a watch resumes on a cluster other than the one it began on
 
 	ReasonsEnd // one above those of the API
 )
@@ -149,6 +150,8 @@ var definitions = [...]Definition{
 		"This node has as many watchers as it may", codes.ResourceExhausted, 429, Soon},
 	ReasonKeyNotFound: {"key not found", Stop, "put the key with a value and a lease first",
 		"The key whose value or lease is to be kept does not exist", codes.FailedPrecondition, 404, 0},
+	ReasonOtherCluster: {"other cluster", Stop, "read the keys again, and begin a new watch",
+		"The watch began on another cluster", codes.FailedPrecondition, 409, 0},
 
 	ReasonUnreachable: {Name: "unreachable", Next: Elsewhere, Advice: "check that the nodes run and that the addresses are their gRPC addresses"},
 	ReasonNoAnswer:    {Name: "no answer", Next: Elsewhere, Advice: "check that a majority of the nodes runs, then try again"},

@@ -79,7 +79,8 @@ type Backend interface {
 	// Backup opens a snapshot of the state at index or later. *cluster.Rejection tells why not.
 	Backup(ctx context.Context, index uint64) (Backup, error)
 	// Watch begins a watch. Without a first revision it begins after every write that was acknowledged before the call. It returns a
-	// *kv.InvalidError for a request that is none, watch.ErrFull, or a *cluster.Rejection if no leader answered before the end of ctx, which
+	// *kv.InvalidError for a request that is none, watch.ErrFull, watch.ErrOtherCluster,
+	// or a *cluster.Rejection if no leader answered before the end of ctx, which
 	// does not end the watch later.
 	Watch(ctx context.Context, r watch.Request) (Watcher, error)
 	// Stopping is closed when the node begins a graceful stop.

@@ -8,6 +8,7 @@ import (
 	"runtime"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -198,6 +199,7 @@ type oneWatcher struct {
 	err      error
 	revision uint64
 	first    bool
+	asked    atomic.Bool
 }
 
 func (w *oneWatcher) Next(ctx context.Context) (*watch.Batch, error) {
@@ -212,7 +214,7 @@ func (w *oneWatcher) Next(ctx context.Context) (*watch.Batch, error) {
 			}
 		}
 		w.err = w.changes.Err()
-		if w.err == nil && (w.first || len(b.Changes) > 0) {
+		if w.err == nil && (w.first || len(b.Changes) > 0 || w.asked.Swap(false)) {
 			w.first, b.Revision = false, w.revision
 			return b, nil
 		}
@@ -234,7 +236,7 @@ func within(key, from, end []byte) bool {
 	return bytes.Compare(key, from) >= 0 && (string(end) == "\x00" || bytes.Compare(key, end) < 0)
 }
 
-func (w *oneWatcher) Progress() {}
+func (w *oneWatcher) Progress() { w.asked.Store(true) }
 func (w *oneWatcher) Close()    {}
 
 // hold keeps requests from being answered, or lets them go.

@@ -15,15 +15,21 @@ func (k kvService) Watch(q *kvpb.WatchRequest, stream grpc.ServerStreamingServer
 		return err
 	}
 	s.metrics.received[overGRPC].Add(float64(len(q.Key) + len(q.RangeEnd)))
+	source, ok := watch.ParseSource(q.Instance)
+	if !ok && q.Instance != "" {
+		return s.fail(ctx, methodWatch, failInvalid, 0, "instance is not that of a WatchResponse")
+	}
 	w, batch, f := s.beginWatch(ctx, s.caller(ctx), watch.Request{Key: q.Key, End: q.RangeEnd, From: q.Revision, Previous: q.Previous, NoPuts: q.NoPuts,
-		NoDeletes: q.NoDeletes, Progress: q.Progress})
+		NoDeletes: q.NoDeletes, Progress: q.Progress, Resume: watch.Resume{Source: source, Seen: q.SeenRevision}})
 	if f == nil {
 		defer w.close()
 	}
 	cut := s.cutting(ctx)
-	for f == nil {
+	for instance := s.source(); f == nil; instance = "" {
 		w.sending(batch)
-		answer := &unhurriedAnswer{largeAnswer: largeAnswer{s.watchResponse(batch, q.Previous), s.o.BodyTimeout, cut, ctx}, watches: &s.watches}
+		r := s.watchResponse(batch, q.Previous)
+		r.Instance = instance
+		answer := &unhurriedAnswer{largeAnswer: largeAnswer{r, s.o.BodyTimeout, cut, ctx}, watches: &s.watches}
 		if err := stream.SendMsg(answer); err != nil {
 			return err
 		}

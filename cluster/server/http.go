@@ -25,6 +25,7 @@ const (
 	headerSequence       = "Lockstep-Sequence"
 	headerAcknowledged   = "Lockstep-Acknowledged"
 	headerNonce          = "Lockstep-Nonce"
+	headerInstance       = "Lockstep-Instance"
 	headerRequestID      = "X-Request-Id"
 )
 
@@ -48,9 +49,10 @@ type exchange struct {
 	grant  *access.Grant // the caller's; nil: it is not known, or has not been asked for
 	// connection is set while the whole request is here and is not answered; nil until then.
 	connection *connection
-	status     int // 0 until the response's header is written
-	in         int // bytes of key and value
-	out        int // bytes of value
+	events     bool // the request is for a watch as server-sent events
+	status     int  // 0 until the response's header is written
+	in         int  // bytes of key and value
+	out        int  // bytes of value
 }
 
 // ServeHTTP answers one request of the public address. There is no mux: it would clean paths, and keys are not paths.
@@ -180,7 +182,7 @@ func (x *exchange) allow(list string) {
 const (
 	corsMethods = "GET, HEAD, PUT, DELETE, POST"
 	corsHeaders = "Authorization, Content-Type, If-Match, If-None-Match, Lockstep-Session, Lockstep-Sequence, Lockstep-Acknowledged, Lockstep-Nonce, Lockstep-Request-Key, Last-Event-ID, X-Request-Id, Traceparent, Tracestate"
-	corsExposes = "ETag, Location, Retry-After, Lockstep-Revision, Lockstep-Create-Revision, Lockstep-Version, Lockstep-Lease, Lockstep-Session, X-Request-Id"
+	corsExposes = "ETag, Location, Retry-After, Lockstep-Revision, Lockstep-Create-Revision, Lockstep-Version, Lockstep-Lease, Lockstep-Session, Lockstep-Instance, X-Request-Id"
 )
 
 // cors adds the headers for an allowed origin, and says whether it answered a preflight.
@@ -240,7 +242,9 @@ func (x *exchange) fail(f *failure, leader uint64, detail string) {
 		x.redirect(hint)
 		return
 	}
-	x.problem(f.problem(), x.s.explain(f, detail), hint)
+	if detail = x.s.explain(f, detail); !x.refusesByEvent(f, detail) {
+		x.problem(f.problem(), detail, hint)
+	}
 }
 
 // readsFirst says that the request begins with a linearizable read, which only the leader may serve by some configurations.

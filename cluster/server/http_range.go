@@ -151,6 +151,7 @@ func (x *exchange) serveKeys() {
 		return
 	}
 	x.setRevision(page.Revision)
+	x.setInstance()
 	h := x.w.Header()
 	h["Content-Type"] = []string{"application/json"}
 	h["Cache-Control"] = noCache

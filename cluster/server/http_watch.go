@@ -19,16 +19,15 @@ import (
 // watchPath is where changes are watched.
 const watchPath = "/watch"
 
-// headerLastEvent is what a browser sends when it resumes a stream of events: the id of the last one.
-const headerLastEvent = "Last-Event-Id"
-
-// eventStream is the media type of server-sent events.
-const eventStream = "text/event-stream"
+// watchSilenceMax is the longest that a watch sends nothing. nginx and most load balancers close
+// a response after 60 s of silence.
+const watchSilenceMax = 30 * time.Second
 
 // watchQuery is the query of a request for changes.
 type watchQuery struct {
 	r      watch.Request
 	base64 bool // as in rangeQuery
+	silent bool // progress=false: not even a line against idle timeouts
 }
 
 // watchParameters are those that a query for changes may have, each once.
@@ -42,13 +41,24 @@ var watchParameters = map[string]func(q *watchQuery, value string) error{
 		q.r.From = n
 		return numbered(n, ok)
 	},
+	"instance": func(q *watchQuery, v string) error {
+		var ok bool
+		if q.r.Resume.Source, ok = watch.ParseSource(v); !ok {
+			return errors.New("is the Lockstep-Instance header of an earlier watch or list")
+		}
+		return nil
+	},
+	"progress": func(q *watchQuery, v string) (err error) {
+		q.r.Progress, err = choose(v, "false", "true")
+		q.silent = !q.r.Progress
+		return err
+	},
 	"only": func(q *watchQuery, v string) (err error) {
 		q.r.NoPuts, err = choose(v, "puts", "deletes")
 		q.r.NoDeletes = !q.r.NoPuts
 		return err
 	},
 	"previous": func(q *watchQuery, v string) (err error) { q.r.Previous, err = choose(v, "false", "true"); return err },
-	"progress": func(q *watchQuery, v string) (err error) { q.r.Progress, err = choose(v, "false", "true"); return err },
 	"encoding": func(q *watchQuery, v string) (err error) { q.base64, err = choose(v, "text", "base64"); return err },
 }
 
@@ -62,7 +72,7 @@ func parseWatch(query string) (q watchQuery, err error) {
 		set := watchParameters[name]
 		switch {
 		case set == nil:
-			return q, fmt.Errorf("unknown query parameter %q: there are key, prefix, from, to, revision, only, previous, progress and encoding", name)
+			return q, fmt.Errorf("unknown query parameter %q: there are key, prefix, from, to, revision, instance, only, previous, progress and encoding", name)
 		case len(given) > 1:
 			return q, fmt.Errorf("the query parameter %s comes more than once", name)
 		}
@@ -81,19 +91,6 @@ func parseWatch(query string) (q watchQuery, err error) {
 	return q, nil
 }
 
-// resume reads the header of a client that resumes a stream. It counts more than the query, which a browser repeats as it was.
-func (q *watchQuery) resume(last []string) error {
-	if len(last) == 0 || last[0] == "" {
-		return nil
-	}
-	n, ok := parseUint(last[0])
-	if !ok || len(last) > 1 {
-		return errors.New("Last-Event-ID is the id of an event: a revision")
-	}
-	q.r.From = n + 1
-	return nil
-}
-
 // serveWatch answers requests for /watch.
 func (x *exchange) serveWatch() {
 	if x.r.Method != http.MethodGet {
@@ -101,6 +98,11 @@ func (x *exchange) serveWatch() {
 		return
 	}
 	x.method = methodWatch
+	if f := finalEvent(x.r.Header.Get(headerLastEvent)); f != nil {
+		x.problem(f.problem(), "", nil)
+		return
+	}
+	x.events = strings.Contains(x.r.Header.Get("Accept"), eventStream)
 	q, err := parseWatch(x.query)
 	if err == nil {
 		err = q.resume(x.r.Header[headerLastEvent])
@@ -113,7 +115,7 @@ func (x *exchange) serveWatch() {
 	if !x.permittedRange(q.r.Key, q.r.End) {
 		return
 	}
-	lines := watchLines{x: x, q: &q, events: strings.Contains(x.r.Header.Get("Accept"), eventStream)}
+	lines := watchLines{x: x, q: &q, events: x.events}
 	q.r.Progress = q.r.Progress || lines.events // it costs nobody's attention there
 	var caller *access.Caller
 	if x.s.o.Access != nil {
@@ -128,26 +130,46 @@ func (x *exchange) serveWatch() {
 		return
 	}
 	defer w.close()
-	h := x.w.Header()
-	h["Content-Type"] = []string{"application/x-ndjson"}
-	if lines.events {
-		h["Content-Type"] = []string{eventStream}
-	}
-	h["Cache-Control"] = noCache
-	h["X-Content-Type-Options"] = nosniff
-	h["X-Accel-Buffering"] = []string{"no"} // nginx would keep changes back until it has many
+	x.streamHeaders()
+	x.setInstance()
 	x.setRevision(batch.Revision)
 	x.header(http.StatusOK)
+	idle := time.AfterFunc(x.s.watches.silenceMax, func() {
+		if !q.silent {
+			w.watcher.Progress()
+		}
+	})
+	defer idle.Stop()
 	for f == nil {
 		w.sending(batch)
 		if !x.sendUnhurried(lines.of(batch)) {
 			return
 		}
+		idle.Reset(x.s.watches.silenceMax)
 		batch, f = w.next()
 	}
 	if f != failLeft {
 		x.s.metrics.failed(f)
 		x.sendUnhurried(lines.last(f))
+	}
+}
+
+// streamHeaders sets the headers of a watch's response.
+func (x *exchange) streamHeaders() {
+	h := x.w.Header()
+	h["Content-Type"] = []string{"application/x-ndjson"}
+	if x.events {
+		h["Content-Type"] = []string{eventStream}
+	}
+	h["Cache-Control"] = noCache
+	h["X-Content-Type-Options"] = nosniff
+	h["X-Accel-Buffering"] = []string{"no"} // nginx would keep changes back until it has many
+}
+
+// setInstance sets the header with which a later watch verifies that it is on the same cluster.
+func (x *exchange) setInstance() {
+	if source := x.s.source(); source != "" {
+		x.w.Header()[headerInstance] = []string{source}
 	}
 }
 
@@ -229,18 +251,23 @@ func (l *watchLines) revision(revision uint64, changes []*kv.Change, more bool) 
 	}
 }
 
-// last returns the line that says why the watch ends. A browser resumes by itself, and gets the reason as a status if it can't.
+// last returns the line or event that says why the watch ends.
 func (l *watchLines) last(f *failure) []byte {
+	if l.events {
+		return l.x.appendEndEvent(nil, f)
+	}
+	return append(l.x.errorLine(f), '\n')
+}
+
+// errorLine returns a failure as a line of a watch, without the line break.
+func (x *exchange) errorLine(f *failure) []byte {
 	var d document
-	l.x.describe(f.problem(), &d)
+	x.describe(f.problem(), &d)
 	text, err := json.Marshal(&d)
 	if err != nil {
 		panic(err) // as in problemDocument
 	}
-	if l.events {
-		return fmt.Appendf(nil, "event: end\ndata: {\"error\":%s}\n\n", text)
-	}
-	return fmt.Appendf(nil, "{\"error\":%s}\n", text)
+	return fmt.Appendf(nil, `{"error":%s}`, text)
 }
 
 func formOf(k *kv.KeyValue) *form.Key {

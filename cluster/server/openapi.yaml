@@ -242,6 +242,7 @@ paths:
         "200":
           description: The keys, if there are any.
           headers:
+            Lockstep-Instance: { $ref: "#/components/headers/instance" }
             Lockstep-Revision: { $ref: "#/components/headers/revision" }
             X-Request-Id: { $ref: "#/components/headers/requestId" }
           content:
@@ -438,6 +439,10 @@ paths:
           in: query
           description: The first revision whose changes are wanted. Default, the next one.
           schema: { type: integer, format: int64, minimum: 1 }
+        - name: instance
+          in: query
+          description: The `Lockstep-Instance` of the watch or list that this one continues. Another cluster refuses it with 409.
+          schema: { type: string, pattern: "^[1-9][0-9]*-[0-9a-f]{32}$" }
         - name: only
           in: query
           schema: { type: string, enum: [puts, deletes] }
@@ -449,21 +454,24 @@ paths:
           in: query
           description: |
             `true`: also lines without changes, from time to time, so that a watch of keys that rarely change can be resumed from a recent revision. Events
-            always have them.
-          schema: { type: boolean, default: false }
+            always have them. Without the parameter such a line comes after 30 s of silence, so that proxies keep the connection. `false`: never.
+          schema: { type: boolean }
         - name: encoding
           in: query
           description: As in lists.
           schema: { type: string, enum: [text, base64], default: text }
         - name: Last-Event-ID
           in: header
-          description: The last revision that came, instead of `revision`. Browsers send it by themselves.
-          schema: { type: string, pattern: "^(0|[1-9][0-9]*)$" }
+          description: The last revision that came, instead of an earlier `revision`, or the id of a final `end` event. Browsers send it by themselves.
+          schema: { type: string, pattern: "^(0|[1-9][0-9]*|compacted|other-cluster)$" }
         - $ref: "#/components/parameters/requestId"
       responses:
         "200":
-          description: The changes. With `Accept` text/event-stream they are server-sent events, whose ids are revisions.
+          description: |
+            The changes. With `Accept` text/event-stream they are server-sent events, whose ids are revisions. Then 409, 410, 429 and 503 come as
+            an `end` event with status 200, since a browser neither retries nor shows another status.
           headers:
+            Lockstep-Instance: { $ref: "#/components/headers/instance" }
             Lockstep-Revision: { $ref: "#/components/headers/revision" }
             X-Request-Id: { $ref: "#/components/headers/requestId" }
           content:
@@ -473,6 +481,7 @@ paths:
         "400": { $ref: "#/components/responses/invalid" }
         "401": { $ref: "#/components/responses/unauthenticated" }
         "403": { $ref: "#/components/responses/permissionDenied" }
+        "409": { $ref: "#/components/responses/otherCluster" }
         "410": { $ref: "#/components/responses/compacted" }
         "429": { $ref: "#/components/responses/overloaded" }
         "503": { $ref: "#/components/responses/unavailable" }
@@ -842,6 +851,9 @@ components:
       description: The store's revision at which the operation was evaluated.
       required: true
       schema: { type: string, pattern: "^(0|[1-9][0-9]*)$" }
+    instance:
+      description: Identifies the node's directory, and so its cluster. Pass it to a watch as `instance`.
+      schema: { type: string, pattern: "^[1-9][0-9]*-[0-9a-f]{32}$" }
     createRevision:
       description: The revision at which the key was created.
       required: true
@@ -923,6 +935,10 @@ components:
       content: *problem
     compacted:
       description: Refused. The revision is no longer readable; `oldest_revision` is.
+      headers: *errorHeaders
+      content: *problem
+    otherCluster:
+      description: Refused. The watch began on another cluster.
       headers: *errorHeaders
       content: *problem
     futureRevision:

@@ -156,6 +156,7 @@ func scenarios(access *access.List) map[string]scenario {
 		"GET /watch 200":                 {target: "/watch?prefix=t&revision=2&previous=true", body: "-", node: (*oneNode).changeAndStop},
 		"GET /watch 400":                 {target: "/watch?prefxi=t", body: "-"},
 		"GET /watch 410":                 {target: "/watch?revision=1", body: "-", node: func(n *oneNode) { n.write("there", "w") }},
+		"GET /watch 409":                 {body: "-", node: func(n *oneNode) { n.watch = watch.ErrOtherCluster }},
 		"GET /watch 429":                 {body: "-", node: func(n *oneNode) { n.watch = watch.ErrFull }},
 		"GET /watch 503": {body: "-", node: func(n *oneNode) {
 			n.watch = &cluster.Rejection{Outcome: cluster.Refused, Reason: cluster.ReasonNoLeader}

@@ -25,6 +25,8 @@ const unreadBytesMax = 64 << 20
 type watches struct {
 	s      *Server
 	unread atomic.Int64 // bytes that were sent and have not been taken
+	// silenceMax is watchSilenceMax, except in tests.
+	silenceMax time.Duration
 
 	mu   sync.Mutex
 	open map[*watching]struct{}
@@ -40,6 +42,7 @@ type watching struct {
 
 	caller   *access.Caller // nil: everybody may do everything; used under watches.mu
 	key, to  []byte
+	from     uint64        // as requested
 	sent     atomic.Uint64 // all changes up to this revision were taken or are being sent
 	isBehind atomic.Bool   // the client has not taken the last batch
 }
@@ -50,7 +53,7 @@ type watchEnd struct{ why *failure }
 func (e *watchEnd) Error() string { return e.why.title }
 
 func (w *watches) begin(s *Server) {
-	w.s, w.open = s, map[*watching]struct{}{}
+	w.s, w.open, w.silenceMax = s, map[*watching]struct{}{}, watchSilenceMax
 	if s.o.Access != nil {
 		s.o.Access.OnLoad(w.review)
 	}
@@ -123,7 +126,7 @@ func (s *Server) beginWatch(ctx context.Context, caller *access.Caller, r watch.
 	if r.NoPuts && r.NoDeletes {
 		return nil, nil, failInvalid.with("a watch without puts and deletes reports nothing", facts{})
 	}
-	w := &watching{s: s, caller: caller, key: r.Key, to: r.End}
+	w := &watching{s: s, caller: caller, key: r.Key, to: r.End, from: r.From}
 	w.ctx, w.end = context.WithCancelCause(ctx)
 	if r.From > 0 {
 		w.sent.Store(r.From - 1)
@@ -141,7 +144,23 @@ func (s *Server) beginWatch(ctx context.Context, caller *access.Caller, r watch.
 		w.close()
 		return nil, nil, f
 	}
-	return w, first, nil
+	return w, w.reached(first), nil
+}
+
+// reached lowers the progress of a watch that begins in the future to the store's revision. The
+// hub reports the revision before the watch's first one, which is what etcd's API needs.
+func (w *watching) reached(b *watch.Batch) *watch.Batch {
+	if len(b.Changes) == 0 && b.Revision < w.from {
+		b.Revision = min(b.Revision, w.s.o.Backend.Machine().Revision())
+	}
+	return b
+}
+
+// source identifies this node to the clients of watches; see watch.Source.
+func (s *Server) source() string {
+	members := s.o.Backend.Status().Membership
+	m, _ := members.Find(s.node())
+	return watch.Source{Node: m.ID, Instance: m.Instance}.String()
 }
 
 // add takes a watch into the list, and ends it at once if it came too late.
@@ -172,20 +191,20 @@ func (w *watching) next() (*watch.Batch, *failure) {
 	if err != nil {
 		return nil, w.failure(err)
 	}
-	return batch, nil
+	return w.reached(batch), nil
 }
 
 // sending says that a batch is on its way to the client.
 func (w *watching) sending(b *watch.Batch) {
 	w.isBehind.Store(true)
 	w.s.metrics.changes.Add(float64(len(b.Changes)))
-	w.sent.Store(b.Revision)
+	w.sent.Store(max(w.sent.Load(), b.Revision))
 }
 
 // failLeft stands for the end of a watch whose client is gone.
 var failLeft = &failure{}
 
-// failure is why a watch ended or was refused. All but compacted, and what the caller may not do, can be resumed elsewhere.
+// failure is why a watch ended or was refused. After a temporary one it can be resumed elsewhere.
 func (w *watching) failure(err error) *failure {
 	next := w.sent.Load() + 1
 	var known facts
@@ -214,6 +233,8 @@ func (w *watching) failure(err error) *failure {
 		return refusedBy(rejected.Reason).with("", known)
 	case errors.Is(err, watch.ErrFull):
 		return failures[outcome.ReasonWatchersFull].with(err.Error(), known)
+	case errors.Is(err, watch.ErrOtherCluster):
+		return failures[outcome.ReasonOtherCluster].with(err.Error(), facts{})
 	case errors.As(err, &invalid):
 		return failInvalid.with(err.Error(), facts{})
 	}

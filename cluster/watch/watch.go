@@ -20,6 +20,8 @@ type Request struct {
 	NoPuts, NoDeletes bool
 	// Progress sends a Batch without changes now and then, so that a client of a quiet range can go on from a recent revision.
 	Progress bool
+	// Resume is checked by the node before it subscribes the watcher.
+	Resume Resume
 }
 
 // Enabling returns a command that must have been applied before watches work: it changes no key, but begins the history. nil: it has begun.

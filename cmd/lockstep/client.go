@@ -239,7 +239,7 @@ func refusedCode(r client.Reason) exit.Code {
 		return exit.Usage
 	case policy.ReasonMembership, policy.ReasonDataFull, policy.ReasonDiskFull, policy.ReasonUnauthenticated, policy.ReasonPermissionDenied,
 		policy.ReasonCompacted, policy.ReasonFutureRevision, policy.ReasonMembersBehind, policy.ReasonLeaseNotFound, policy.ReasonLeaseExists,
-		policy.ReasonLeasesFull, policy.ReasonKeyNotFound:
+		policy.ReasonLeasesFull, policy.ReasonKeyNotFound, policy.ReasonOtherCluster:
 		return exit.Failure
 	case policy.ReasonDamaged:
 		return exit.BadData

@@ -193,6 +193,8 @@ const (
 	Reason_REASON_WATCHERS_FULL Reason = 30
 	// Refused: a put is to keep the value or the lease of a key that does not exist.
 	Reason_REASON_KEY_NOT_FOUND Reason = 31
+	// Refused: the watch began on another cluster, for example before this one was set up anew.
+	Reason_REASON_OTHER_CLUSTER Reason = 32
 )
 
 // Enum value maps for Reason.
@@ -230,6 +232,7 @@ var (
 		29: "REASON_LEASES_FULL",
 		30: "REASON_WATCHERS_FULL",
 		31: "REASON_KEY_NOT_FOUND",
+		32: "REASON_OTHER_CLUSTER",
 	}
 	Reason_value = map[string]int32{
 		"REASON_UNSPECIFIED":            0,
@@ -264,6 +267,7 @@ var (
 		"REASON_LEASES_FULL":            29,
 		"REASON_WATCHERS_FULL":          30,
 		"REASON_KEY_NOT_FOUND":          31,
+		"REASON_OTHER_CLUSTER":          32,
 	}
 )
 
@@ -2032,7 +2036,11 @@ type WatchRequest struct {
 	NoPuts    bool `protobuf:"varint,5,opt,name=no_puts,json=noPuts,proto3" json:"no_puts,omitempty"`
 	NoDeletes bool `protobuf:"varint,6,opt,name=no_deletes,json=noDeletes,proto3" json:"no_deletes,omitempty"`
 	// Also send responses without changes from time to time, so that a watch of keys that rarely change can be resumed from a recent revision.
-	Progress      bool `protobuf:"varint,7,opt,name=progress,proto3" json:"progress,omitempty"`
+	Progress bool `protobuf:"varint,7,opt,name=progress,proto3" json:"progress,omitempty"`
+	// When resuming: the instance of the previous stream, and the highest revision that the store
+	// is known to have reached. If either is not of this cluster, OTHER_CLUSTER refuses the watch.
+	Instance      string `protobuf:"bytes,8,opt,name=instance,proto3" json:"instance,omitempty"`
+	SeenRevision  uint64 `protobuf:"varint,9,opt,name=seen_revision,json=seenRevision,proto3" json:"seen_revision,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -2116,14 +2124,31 @@ func (x *WatchRequest) GetProgress() bool {
 	return false
 }
 
+func (x *WatchRequest) GetInstance() string {
+	if x != nil {
+		return x.Instance
+	}
+	return ""
+}
+
+func (x *WatchRequest) GetSeenRevision() uint64 {
+	if x != nil {
+		return x.SeenRevision
+	}
+	return 0
+}
+
 // The first response comes at once, and may have no changes: its revision says where the watch begins.
+// If the watch begins in the future, it is the store's revision.
 type WatchResponse struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// Every change up to this revision was sent, in this response or before, except with more.
 	Revision uint64    `protobuf:"varint,1,opt,name=revision,proto3" json:"revision,omitempty"`
 	Changes  []*Change `protobuf:"bytes,2,rep,name=changes,proto3" json:"changes,omitempty"`
 	// The changes of this revision continue in the next response.
-	More          bool `protobuf:"varint,3,opt,name=more,proto3" json:"more,omitempty"`
+	More bool `protobuf:"varint,3,opt,name=more,proto3" json:"more,omitempty"`
+	// Only in the first response: identifies the node's directory, and so its cluster.
+	Instance      string `protobuf:"bytes,4,opt,name=instance,proto3" json:"instance,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -2177,6 +2202,13 @@ func (x *WatchResponse) GetMore() bool {
 		return x.More
 	}
 	return false
+}
+
+func (x *WatchResponse) GetInstance() string {
+	if x != nil {
+		return x.Instance
+	}
+	return ""
 }
 
 type Change struct {
@@ -4971,7 +5003,7 @@ const file_lockstep_kv_kvpb_kv_proto_rawDesc = "" +
 	"\x06change\x18\x01 \x01(\v2\x16.lockstep.kv.v1.LimitsR\x06change\"\\\n" +
 	"\x0eLimitsResponse\x12\x1a\n" +
 	"\brevision\x18\x01 \x01(\x04R\brevision\x12.\n" +
-	"\x06limits\x18\x02 \x01(\v2\x16.lockstep.kv.v1.LimitsR\x06limits\"\xc9\x01\n" +
+	"\x06limits\x18\x02 \x01(\v2\x16.lockstep.kv.v1.LimitsR\x06limits\"\x8a\x02\n" +
 	"\fWatchRequest\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\fR\x03key\x12\x1b\n" +
 	"\trange_end\x18\x02 \x01(\fR\brangeEnd\x12\x1a\n" +
@@ -4980,11 +5012,14 @@ const file_lockstep_kv_kvpb_kv_proto_rawDesc = "" +
 	"\ano_puts\x18\x05 \x01(\bR\x06noPuts\x12\x1d\n" +
 	"\n" +
 	"no_deletes\x18\x06 \x01(\bR\tnoDeletes\x12\x1a\n" +
-	"\bprogress\x18\a \x01(\bR\bprogress\"q\n" +
+	"\bprogress\x18\a \x01(\bR\bprogress\x12\x1a\n" +
+	"\binstance\x18\b \x01(\tR\binstance\x12#\n" +
+	"\rseen_revision\x18\t \x01(\x04R\fseenRevision\"\x8d\x01\n" +
 	"\rWatchResponse\x12\x1a\n" +
 	"\brevision\x18\x01 \x01(\x04R\brevision\x120\n" +
 	"\achanges\x18\x02 \x03(\v2\x16.lockstep.kv.v1.ChangeR\achanges\x12\x12\n" +
-	"\x04more\x18\x03 \x01(\bR\x04more\"\x86\x01\n" +
+	"\x04more\x18\x03 \x01(\bR\x04more\x12\x1a\n" +
+	"\binstance\x18\x04 \x01(\tR\binstance\"\x86\x01\n" +
 	"\x06Change\x12,\n" +
 	"\x04item\x18\x01 \x01(\v2\x18.lockstep.kv.v1.KeyValueR\x04item\x12\x18\n" +
 	"\adeleted\x18\x02 \x01(\bR\adeleted\x124\n" +
@@ -5209,7 +5244,7 @@ const file_lockstep_kv_kvpb_kv_proto_rawDesc = "" +
 	"\x0eCONDITION_NONE\x10\x00\x12\x1c\n" +
 	"\x18CONDITION_MUST_NOT_EXIST\x10\x01\x12\x18\n" +
 	"\x14CONDITION_MUST_EXIST\x10\x02\x12\x1d\n" +
-	"\x19CONDITION_REVISION_EQUALS\x10\x03*\xc9\x06\n" +
+	"\x19CONDITION_REVISION_EQUALS\x10\x03*\xe3\x06\n" +
 	"\x06Reason\x12\x16\n" +
 	"\x12REASON_UNSPECIFIED\x10\x00\x12\x15\n" +
 	"\x11REASON_NOT_LEADER\x10\x01\x12\x14\n" +
@@ -5243,7 +5278,8 @@ const file_lockstep_kv_kvpb_kv_proto_rawDesc = "" +
 	"\x13REASON_LEASE_EXISTS\x10\x1c\x12\x16\n" +
 	"\x12REASON_LEASES_FULL\x10\x1d\x12\x18\n" +
 	"\x14REASON_WATCHERS_FULL\x10\x1e\x12\x18\n" +
-	"\x14REASON_KEY_NOT_FOUND\x10\x1f*\xa4\x01\n" +
+	"\x14REASON_KEY_NOT_FOUND\x10\x1f\x12\x18\n" +
+	"\x14REASON_OTHER_CLUSTER\x10 *\xa4\x01\n" +
 	"\rCompareTarget\x12\x1a\n" +
 	"\x16COMPARE_TARGET_VERSION\x10\x00\x12\"\n" +
 	"\x1eCOMPARE_TARGET_CREATE_REVISION\x10\x01\x12\x1f\n" +

@@ -47,6 +47,7 @@ const (
 	ReasonLeasesFull           = outcome.ReasonLeasesFull
 	ReasonWatchersFull         = outcome.ReasonWatchersFull
 	ReasonKeyNotFound          = outcome.ReasonKeyNotFound
+	ReasonOtherCluster         = outcome.ReasonOtherCluster
 
 	// Those that arise at the client.
 	ReasonUnreachable = outcome.ReasonUnreachable

@@ -1,0 +1,70 @@
+package watch
+
+import (
+	"encoding/hex"
+	"errors"
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/lockstepdb/lockstep/cluster"
+	"github.com/lockstepdb/lockstep/kv"
+)
+
+// ErrOtherCluster refuses to resume a watch that began on another cluster, usually one that had
+// the same addresses and was deleted. Its revisions mean nothing here.
+var ErrOtherCluster = errors.New("the cluster was set up anew")
+
+// Source identifies the node that served a watch, and so its cluster. A cluster has no random id
+// of its own, but it never reuses a node id, and each node's instance is random.
+type Source struct {
+	Node     uint64 // 0: unknown
+	Instance cluster.Instance
+}
+
+// String is the form that clients see, NODE-INSTANCE. It is empty if the source is unknown.
+func (s Source) String() string {
+	if s.Node == 0 {
+		return ""
+	}
+	return fmt.Sprintf("%d-%x", s.Node, s.Instance[:])
+}
+
+// ParseSource reads what Source.String returns for a known source.
+func ParseSource(text string) (s Source, ok bool) {
+	node, instance, _ := strings.Cut(text, "-")
+	s.Node, _ = strconv.ParseUint(node, 10, 64) // the comparison below finds all errors
+	bytes, _ := hex.DecodeString(instance)
+	copy(s.Instance[:], bytes)
+	return s, s.Node != 0 && s.String() == text
+}
+
+// Resume is what a client remembers of its previous stream. The zero value fits every cluster.
+type Resume struct {
+	Source Source
+	// Seen is a revision that the cluster had reached. Request.From is not: a client may ask for
+	// a future revision.
+	Seen uint64
+}
+
+// Check returns ErrOtherCluster if the watch cannot have begun on this cluster. The membership
+// and the newest revision must follow a linearizable read, or a lagging node would look like a
+// new cluster.
+func (r Resume) Check(members *cluster.Membership, newest uint64) error {
+	if r.Seen > newest {
+		return fmt.Errorf("%w: the watch had reached revision %d, and the store is at revision %d",
+			ErrOtherCluster, r.Seen, newest)
+	}
+	// A restored cluster has new instances, but continues the old one's revisions after a gap.
+	// Its history decides whether the watch can continue.
+	restored := newest-r.Seen > kv.RestoreGap/2
+	if r.Source.Node == 0 || restored || slices.Contains(members.Removed, r.Source.Node) {
+		return nil
+	}
+	if m, ok := members.Find(r.Source.Node); ok && m.Instance == r.Source.Instance {
+		return nil
+	}
+	return fmt.Errorf("%w: the watch got its revisions from instance %v, which is no member",
+		ErrOtherCluster, r.Source)
+}
