@@ -32,7 +32,7 @@ nothing was changed.`,
 		RunE: showHelp,
 	}
 	c.PersistentFlags().Bool("hex", false, "keys and values are hexadecimal in arguments and output, but not in files, stdin and JSON")
-	c.AddCommand(newKVPut(), newKVGet(), newKVList(), newKVWatch(), newKVDel(), newKVCAS(), newKVTxn(), newKVCompact(), newKVLimits())
+	c.AddCommand(newKVPut(), newKVGet(), newKVList(), newKVWatch(), newKVDel(), newKVCAS(), newKVTxn(), newKVImport(), newKVCompact(), newKVLimits())
 	return c
 }
 

@@ -233,6 +233,15 @@ func TestTheCommandForMovingWorks(t *testing.T) {
 	value, errs, code := lockstep(t, "kv", "get", "to", "--endpoint", endpoints(c))
 	require.Zero(t, code, errs)
 	require.Equal(t, "there", value)
+
+	// A read that fails writes nothing, although the file of the first read is still there.
+	command := strings.NewReplacer("OLD/v1/KEY", c.Nodes()[0].HTTP+"/v1/absent",
+		"127.0.0.1:8081/v1/KEY", c.Nodes()[0].HTTP+"/v1/not-copied").Replace(all[0].command)
+	shell := exec.Command("sh", "-c", command)
+	shell.Dir = r.path
+	require.Error(t, shell.Run())
+	_, _, code = lockstep(t, "kv", "get", "not-copied", "--endpoint", endpoints(c))
+	require.Equal(t, 1, code)
 }
 
 // blockForm is a code block with its language.
