@@ -10,6 +10,7 @@ import (
 	"strings"
 
 	"github.com/lockstepdb/lockstep/cluster"
+	"github.com/lockstepdb/lockstep/internal/textfile"
 	"github.com/prometheus/client_golang/prometheus/promhttp"
 )
 
@@ -131,12 +132,15 @@ const logLevelBytesMax = 64
 
 func (s *Server) putLogLevel(w http.ResponseWriter, r *http.Request) {
 	body, err := io.ReadAll(http.MaxBytesReader(w, r.Body, logLevelBytesMax))
+	if err == nil {
+		body, err = textfile.Decode(body)
+	}
 	var level slog.Level
 	if err == nil {
 		err = level.UnmarshalText([]byte(strings.TrimSpace(string(body))))
 	}
 	if err != nil {
-		http.Error(w, "expected debug, info, warn or error", http.StatusBadRequest)
+		http.Error(w, "expected debug, info, warn or error as the body", http.StatusBadRequest)
 		return
 	}
 	s.o.LogLevel.Set(level)

@@ -81,6 +81,10 @@ func (x *exchange) route() {
 	if x.cors() {
 		return
 	}
+	if detail := x.ignoredHeader(); detail != "" {
+		x.problem(problemKey, detail, nil)
+		return
+	}
 	switch {
 	case strings.HasPrefix(x.path, keyPrefix):
 		x.serveKey()

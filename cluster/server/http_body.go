@@ -5,6 +5,7 @@ import (
 	"io"
 	"net/http"
 	"net/netip"
+	"slices"
 	"strings"
 	"time"
 )
@@ -16,7 +17,7 @@ func (x *exchange) framed() bool {
 	switch {
 	case h.Get("Content-Range") != "":
 		x.problem(problemKey, "A part of a value cannot be written: Content-Range is not supported.", nil)
-	case h.Get("Content-Encoding") != "" && !strings.EqualFold(h.Get("Content-Encoding"), "identity"):
+	case slices.ContainsFunc(h["Content-Encoding"], isCoding):
 		x.problem(problemCoding, "", nil)
 	case x.r.ContentLength == 0 && h.Get("Content-Length") == "" && len(x.r.TransferEncoding) == 0:
 		x.problem(problemLength, "Send Content-Length: 0 to write an empty value.", nil)
@@ -27,6 +28,8 @@ func (x *exchange) framed() bool {
 	}
 	return false
 }
+
+func isCoding(name string) bool { return name != "" && !strings.EqualFold(name, "identity") }
 
 // body reads the value into the call's buffer.
 func (x *exchange) body(c *call) bool {

@@ -1,7 +1,6 @@
 package server
 
 import (
-	"errors"
 	"net/http"
 	"strconv"
 
@@ -197,16 +196,19 @@ func (x *exchange) conditionFailed(revision uint64, item *kv.Item, found bool, d
 	x.problemDocument(problemCondition, d)
 }
 
-var errQuery = errors.New("the only query parameters are consistency, of reads, with the value linearizable or stale, and lease or ttl, of a PUT")
+var getParameters = map[string]func(stale *bool, value string) error{
+	"consistency": func(stale *bool, v string) (err error) {
+		*stale, err = choose(v, "linearizable", "stale")
+		return err
+	},
+}
 
-// parseConsistency reads the query of a read. Anything that is not understood is refused: a misspelt parameter would
-// otherwise be ignored without a word.
-func parseConsistency(query string) (stale bool, err error) {
-	switch query {
-	case "", "consistency=linearizable":
-		return false, nil
-	case "consistency=stale":
-		return true, nil
+// parseConsistency reads the query of a read. The usual ones take no allocation.
+func parseConsistency(query string) (bool, error) {
+	if query == "" || query == "consistency=stale" {
+		return query != "", nil
 	}
-	return false, errQuery
+	var stale bool
+	_, err := readQuery(query, &stale, getParameters)
+	return stale, err
 }

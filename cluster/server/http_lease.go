@@ -4,10 +4,12 @@ import (
 	"errors"
 	"fmt"
 	"net/http"
+	"net/url"
 	"strconv"
 	"strings"
 	"time"
 
+	"github.com/lockstepdb/lockstep/internal/ids"
 	"github.com/lockstepdb/lockstep/kv"
 	"github.com/lockstepdb/lockstep/kv/form"
 )
@@ -18,67 +20,52 @@ const leasesPath = "/leases"
 // headerLease has the lease of a key.
 const headerLease = "Lockstep-Lease"
 
-// leaseQuery is the query of a request about leases, or of a PUT.
+// leaseQuery is the query of a grant, or of a PUT.
 type leaseQuery struct {
-	lease, after uint64
-	ttl          time.Duration
+	lease uint64
+	ttl   time.Duration
 }
 
-var (
-	errLease = errors.New("a lease is a decimal number from 1 to 9223372036854775807")
-	errTTL   = errors.New("ttl is how long the lease lasts, such as 10s or 5m, and at most 10 years")
-)
+var errTTL = errors.New("must be a duration with a unit, such as 10s, 5m or 24h, of at most 10 years")
 
-// parseLeaseQuery reads a query that may have some parameters, each once.
-func parseLeaseQuery(query string, allowed ...string) (q leaseQuery, err error) {
-	values, err := parseQuery(query)
+var leaseParameters = map[string]func(q *leaseQuery, value string) error{
+	"lease": func(*leaseQuery, string) error { return nil }, // see parseLeaseQuery
+	"ttl": func(q *leaseQuery, v string) (err error) {
+		q.ttl, err = time.ParseDuration(v)
+		if err != nil || q.ttl < time.Millisecond || q.ttl.Milliseconds() > kv.LeaseMillisMax {
+			return errTTL
+		}
+		return nil
+	},
+}
+
+// parseLeaseQuery reads a query with a lease, which parseLease reads, and a ttl. Both are optional.
+func parseLeaseQuery(query string, parseLease func(string) (uint64, error)) (q leaseQuery, err error) {
+	values, err := readQuery(query, &q, leaseParameters)
+	if err == nil && values.Has("lease") {
+		q.lease, err = parseLease(values.Get("lease"))
+	}
+	return q, err
+}
+
+// existingLease reads the id of a lease that should exist. One in a thousand of etcdctl's
+// hexadecimal ids has no letter, and only the store can show that it is not decimal.
+func (s *Server) existingLease(text string) (uint64, error) {
+	readings, err := ids.LeaseReadings(text)
 	if err != nil {
-		return q, err
+		return 0, err
 	}
-	for _, name := range allowed {
-		given := values[name]
-		delete(values, name)
-		switch {
-		case len(given) == 0:
-			continue
-		case len(given) > 1:
-			return q, fmt.Errorf("the query parameter %s comes more than once", name)
-		}
-		switch name {
-		case "lease":
-			q.lease, err = parseLease(given[0])
-		case "after":
-			q.after, err = parseLease(given[0])
-		case "ttl":
-			q.ttl, err = parseTTL(given[0])
-		}
-		if err != nil {
-			return q, err
+	// Both readings of a small, padded id can be leases that clients chose. When the intended one
+	// has expired, the other must not be revoked instead.
+	if len(readings) > 1 && readings[0] < readings[1] {
+		m := s.o.Backend.Machine()
+		if _, found := m.Lease(readings[0]); !found {
+			if _, found = m.Lease(readings[1]); found {
+				return readings[1], nil
+			}
 		}
 	}
-	for name := range values {
-		if len(allowed) == 0 {
-			return q, fmt.Errorf("unknown query parameter %q: there are none here", name)
-		}
-		return q, fmt.Errorf("unknown query parameter %q: there are %s", name, strings.Join(allowed, " and "))
-	}
-	return q, nil
-}
-
-func parseLease(text string) (uint64, error) {
-	n, ok := parseUint(text)
-	if !ok || n == 0 || n > kv.LeaseIDMax {
-		return 0, errLease
-	}
-	return n, nil
-}
-
-func parseTTL(text string) (time.Duration, error) {
-	ttl, err := time.ParseDuration(text)
-	if err != nil || ttl < time.Millisecond || ttl.Milliseconds() > kv.LeaseMillisMax {
-		return 0, errTTL
-	}
-	return ttl, nil
+	return readings[0], nil
 }
 
 // serveLeases answers requests for /leases.
@@ -92,16 +79,16 @@ func (x *exchange) serveLeases() {
 		x.allow("GET, POST, OPTIONS")
 		return
 	}
-	if !x.permitted(nil) || !x.fromAllowedPage() {
+	if !x.permitted(nil) || !x.fromAllowedPage() || !x.noParametersInBody() {
 		return
 	}
 	if x.method == methodListLeases {
 		x.listLeases()
 		return
 	}
-	q, err := parseLeaseQuery(x.query, "ttl", "lease")
+	q, err := parseLeaseQuery(x.query, ids.ParseLease)
 	if err == nil && q.ttl == 0 {
-		err = errTTL
+		err = fmt.Errorf("the query parameter ttl is missing: it %w", errTTL)
 	}
 	if err != nil {
 		x.problem(problemKey, err.Error(), nil)
@@ -115,16 +102,25 @@ func (x *exchange) serveLeases() {
 	x.answerJSONAs(http.StatusCreated, r.Revision, fmt.Appendf(nil, "{\"revision\":%d,\"lease\":\"%d\",\"ttl_millis\":%d}\n", r.Revision, r.Lease, r.TTLMillis))
 }
 
+var listLeasesParameters = map[string]func(after *uint64, value string) error{
+	"after": func(after *uint64, v string) (err error) {
+		if *after, err = ids.ParseLease(v); err != nil {
+			return errors.New("must be a lease")
+		}
+		return nil
+	},
+}
+
 func (x *exchange) listLeases() {
-	q, err := parseLeaseQuery(x.query, "after")
-	if err != nil {
+	var after uint64
+	if _, err := readQuery(x.query, &after, listLeasesParameters); err != nil {
 		x.problem(problemKey, err.Error(), nil)
 		return
 	}
 	if !x.linearizeNow() {
 		return
 	}
-	page := x.s.listLeases(q.after, 0)
+	page := x.s.listLeases(after, 0)
 	if x.s.o.Backend.Machine().Released() {
 		x.fail(failNoLeader, 0, installingDetail)
 		return
@@ -155,6 +151,9 @@ func (x *exchange) linearizeNow() bool {
 
 // serveLease answers requests for /leases/{lease} and /leases/{lease}/keep-alive.
 func (x *exchange) serveLease(path string) {
+	if decoded, err := url.PathUnescape(path); err == nil { // the id may be in quotes, as in JSON
+		path = decoded
+	}
 	text, keepsAlive := strings.CutSuffix(path, "/keep-alive")
 	switch {
 	case keepsAlive && x.r.Method == http.MethodPost:
@@ -173,9 +172,9 @@ func (x *exchange) serveLease(path string) {
 	if !x.permitted(nil) || !x.fromAllowedPage() {
 		return
 	}
-	id, err := parseLease(text)
+	id, err := x.s.existingLease(text)
 	if err == nil {
-		_, err = parseLeaseQuery(x.query)
+		err = noQuery(x.query)
 	}
 	if err != nil {
 		x.problem(problemKey, err.Error(), nil)

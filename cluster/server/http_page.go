@@ -130,11 +130,16 @@ func roleName(s cluster.State) string {
 
 const indexText = `Lockstep
 
-  /v1/{key}      GET, HEAD, PUT, DELETE: everything behind /v1/ is the key
+  /v1/{key}      GET, HEAD, PUT, DELETE: everything after /v1/ is the key
   /keys          GET lists keys: /keys?prefix=a
                  DELETE /keys?prefix=a deletes them
+  /watch         GET reports changes as they happen: /watch?prefix=a
   /txn           POST applies a transaction
+  /leases        GET lists leases, POST /leases?ttl=10s grants one
+                 GET /leases/{lease} shows it, DELETE revokes it
+                 POST /leases/{lease}/keep-alive renews it
   /compact       POST gives the memory of old revisions back
+  /limits        GET returns the limits that all nodes share, PUT changes them
   /sessions      POST opens a session, DELETE /sessions/{session} closes it
   /docs/         the API's description; /openapi.yaml and /openapi.json for programs
   /livez         200 while the process serves

@@ -1,18 +1,16 @@
 package server
 
 import (
-	"errors"
 	"fmt"
+	"maps"
 	"net/http"
 	"net/url"
 	"strconv"
-	"strings"
 	"time"
 
 	"github.com/lockstepdb/lockstep/cluster"
 	"github.com/lockstepdb/lockstep/kv"
 	"github.com/lockstepdb/lockstep/kv/form"
-	"github.com/lockstepdb/lockstep/kv/kvpb"
 )
 
 // keysPath is where ranges are read. It is outside of /v1/, where every path is a key.
@@ -21,6 +19,7 @@ const keysPath = "/keys"
 // rangeQuery is the query of a request for a range.
 type rangeQuery struct {
 	r      kv.Range
+	skip   int // the first keys of r, which are left out; r.Limit includes them
 	stale  bool
 	base64 bool // for all keys and values, and not only for those that are no text
 }
@@ -31,8 +30,12 @@ var rangeParameters = map[string]func(q *rangeQuery, value string) error{
 	"from":   func(*rangeQuery, string) error { return nil },
 	"to":     func(*rangeQuery, string) error { return nil },
 	"limit": func(q *rangeQuery, v string) (err error) {
-		q.r.Limit, err = strconv.Atoi(v)
-		return positive(q.r.Limit, err)
+		q.r.Limit, err = parseCount(v)
+		return err
+	},
+	"skip": func(q *rangeQuery, v string) (err error) {
+		q.skip, err = parseCount(v)
+		return err
 	},
 	"revision": func(q *rangeQuery, v string) error { n, ok := parseUint(v); q.r.Revision = n; return numbered(n, ok) },
 	"order": func(q *rangeQuery, v string) (err error) {
@@ -51,61 +54,15 @@ var rangeParameters = map[string]func(q *rangeQuery, value string) error{
 	},
 }
 
-func positive(n int, err error) error {
-	if err != nil || n < 1 {
-		return errors.New("is no number from 1")
-	}
-	return nil
-}
-
-func numbered(n uint64, ok bool) error {
-	if !ok || n == 0 {
-		return errors.New("is no number from 1")
-	}
-	return nil
-}
-
-// choose says whether a value is the second of the two that there are.
-func choose(value, first, second string) (bool, error) {
-	if value != first && value != second {
-		return false, fmt.Errorf("is neither %s nor %s", first, second)
-	}
-	return value == second, nil
-}
-
-// parametersMax is far more than any query has. Each takes 30 times its shortest form in memory.
-const parametersMax = 64
-
-func parseQuery(query string) (url.Values, error) {
-	if strings.Count(query, "&") >= parametersMax {
-		return nil, fmt.Errorf("the query has more than %d parameters", parametersMax)
-	}
-	values, err := url.ParseQuery(query)
-	if err != nil {
-		return nil, fmt.Errorf("the query can't be decoded: %w", err)
-	}
-	return values, nil
-}
-
-// parseRange reads the query of a request for a range. What is not understood is refused, as for single keys.
+// parseRange reads the query of a request for a range.
 func parseRange(query string) (q rangeQuery, values url.Values, err error) {
-	values, err = parseQuery(query)
-	if err != nil {
+	if values, err = readQuery(query, &q, rangeParameters); err != nil {
 		return q, nil, err
 	}
-	for name, given := range values {
-		set := rangeParameters[name]
-		switch {
-		case set == nil:
-			return q, nil, fmt.Errorf("unknown query parameter %q: there are prefix, from, to, limit, revision, order, only, encoding and consistency", name)
-		case len(given) > 1:
-			return q, nil, fmt.Errorf("the query parameter %s comes more than once", name)
-		}
-		if err := set(&q, given[0]); err != nil {
-			return q, nil, fmt.Errorf("the query parameter %s %w", name, err)
-		}
+	if q.r.Limit > 0 {
+		q.r.Limit += q.skip
 	}
-	q.r.Key, q.r.End = kvpb.Bounds([]byte(values.Get("prefix")), []byte(values.Get("from")), []byte(values.Get("to")))
+	q.r.Key, q.r.End = boundsOf(values)
 	return q, values, nil
 }
 
@@ -133,7 +90,7 @@ func (x *exchange) serveKeys() {
 		return
 	}
 	x.in = len(q.r.Key) + len(q.r.End)
-	if !x.permittedRange(q.r.Key, q.r.End) {
+	if !x.permittedRange(q.r.Key, q.r.End) || !x.noParametersInBody() {
 		return
 	}
 	if !q.stale {
@@ -162,13 +119,17 @@ func (x *exchange) serveKeys() {
 
 // pages writes the pages of a list as one JSON document, with a line for each key, so that neither side needs to hold it.
 func (x *exchange) pages(l *list, q *rangeQuery, values url.Values, page kv.RangeResult, last bool) {
-	b := fmt.Appendf(nil, `{"revision":%d,"count":%d`, page.Revision, page.Count)
+	b := fmt.Appendf(nil, `{"revision":%d,"count":%d`, page.Revision, page.Count-min(page.Count, uint64(q.skip)))
 	if !q.r.CountOnly {
 		b = append(b, `,"keys":[`...)
 	}
 	separator := "\n"
+	var at listPosition
 	for {
 		for i := range page.Items {
+			if at.pass(page.Items[i].Key); at.keys <= q.skip {
+				continue
+			}
 			b = append(b, separator...)
 			b = form.AppendKey(b, formOf(&page.Items[i]), q.r.KeysOnly, q.base64)
 			separator = ",\n"
@@ -191,7 +152,7 @@ func (x *exchange) pages(l *list, q *rangeQuery, values url.Values, page kv.Rang
 		b = fmt.Appendf(b, "\n],\"more\":%v", page.More)
 	}
 	if page.More {
-		b = fmt.Appendf(b, `,"next":"%s"`, nextPage(values, q, page)) // it is percent-encoded, and can be copied with its ampersands
+		b = fmt.Appendf(b, `,"next":"%s"`, x.nextPage(values, q, page.Revision, &at)) // it is percent-encoded, and can be copied with its ampersands
 	}
 	x.send(append(b, "}\n"...))
 }
@@ -223,15 +184,47 @@ func (x *exchange) stillPermitted(q *rangeQuery) bool {
 	return x.s.o.Access == nil || judgeRange(x.s.o.Access.Of(httpCaller(x.r)), x.method, q.r.Key, q.r.End) == cluster.ReasonNone
 }
 
-// nextPage is the path and query that continue a list.
-func nextPage(values url.Values, q *rangeQuery, page kv.RangeResult) string {
-	r := q.r
-	continueAfter(&r, page.Items[len(page.Items)-1].Key)
-	if r.Reverse {
-		values.Set("to", string(r.End))
-	} else {
-		values.Set("from", string(r.Key))
+// shortKeyBytesMax is the length up to which a key fits into a link however it is escaped.
+const shortKeyBytesMax = 1 << 10
+
+// listPosition is how far a list has come.
+type listPosition struct {
+	keys      int
+	last      []byte
+	lastShort []byte // the last key of at most shortKeyBytesMax; nil: none
+	long      int    // keys after lastShort
+}
+
+func (p *listPosition) pass(key []byte) {
+	p.keys++
+	p.last = key
+	p.long++
+	if len(key) <= shortKeyBytesMax {
+		p.lastShort, p.long = key, 0
 	}
-	values.Set("revision", strconv.FormatUint(page.Revision, 10))
-	return keysPath + "?" + values.Encode()
+}
+
+// nextPage returns the path and query that continue a list after its last key. If a request has no
+// room for that key, they continue after the last short one and skip the rest, which is exact
+// because the revision is fixed.
+func (x *exchange) nextPage(values url.Values, q *rangeQuery, revision uint64, at *listPosition) string {
+	link := func(after []byte, skip int) string {
+		next := maps.Clone(values)
+		next.Set("revision", strconv.FormatUint(revision, 10))
+		if next.Del("skip"); skip > 0 {
+			next.Set("skip", strconv.Itoa(skip))
+		}
+		if r := q.r; after != nil {
+			if continueAfter(&r, after); r.Reverse {
+				next.Set("to", string(r.End))
+			} else {
+				next.Set("from", string(r.Key))
+			}
+		}
+		return keysPath + "?" + next.Encode()
+	}
+	if next := link(at.last, 0); len(next) <= x.s.o.HeaderBytesMax-headerBytesSlack {
+		return next
+	}
+	return link(at.lastShort, at.long)
 }

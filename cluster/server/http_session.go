@@ -118,9 +118,9 @@ func (x *exchange) serveSession(id string) {
 
 // session submits a command on the session table, and answers itself when it was not done.
 func (x *exchange) session(c *call) (r kv.Result, ok bool) {
-	if x.query != "" {
+	if err := noQuery(x.query); err != nil {
 		c.release()
-		x.problem(problemKey, errQuery.Error(), nil)
+		x.problem(problemKey, err.Error(), nil)
 		return kv.Result{}, false
 	}
 	c.NoForward = x.s.redirects()

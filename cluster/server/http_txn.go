@@ -1,10 +1,10 @@
 package server
 
 import (
+	"bytes"
 	"errors"
 	"fmt"
 	"net/http"
-	"slices"
 	"strconv"
 
 	"github.com/lockstepdb/lockstep/cluster"
@@ -48,18 +48,29 @@ func (x *exchange) serveTxn() {
 	x.in = len(c.value)
 	t, err := form.ParseTxn(c.value)
 	if err != nil {
+		detail := err.Error()
+		if x.mayHaveLostLineEnds(c.value) {
+			detail += ". If the body had several lines: curl -d @FILE joins them, --data-binary does not"
+		}
 		c.release()
 		if errors.Is(err, form.ErrTooLarge) {
 			x.fail(x.s.txnTooLarge(), 0, "")
 			return
 		}
-		x.problem(problemKey, err.Error(), nil)
+		x.problem(problemKey, detail, nil)
 		return
 	}
 	c.Command.Value = nil
 	if reply, ok := x.transact(c, t); ok {
 		x.answerJSON(reply.Result.Revision, append(form.AppendTxn(nil, x.s.txnResponse(reply)), '\n'))
 	}
+}
+
+// mayHaveLostLineEnds reports whether a body looks like a text transaction that `curl -d` has read
+// from a file.
+func (x *exchange) mayHaveLostLineEnds(body []byte) bool {
+	return x.r.Header.Get("Content-Type") == "application/x-www-form-urlencoded" &&
+		!bytes.ContainsAny(body, "\n;{")
 }
 
 // writeHeaders takes session and request key into a command, and refuses a query, which writes have none of.
@@ -140,25 +151,33 @@ func (x *exchange) answerJSONAs(status int, revision uint64, body []byte) {
 	x.w.Write(body)
 }
 
+// deleteParameters refuse an empty bound. It may come from an unset variable, and would widen the
+// range.
+var deleteParameters = map[string]func(_ *struct{}, value string) error{
+	"prefix": notEmpty, "from": notEmpty, "to": notEmpty,
+}
+
+func notEmpty(_ *struct{}, value string) error {
+	if value == "" {
+		return errors.New("must be a key or be left out (from=%00 deletes all keys)")
+	}
+	return nil
+}
+
 // deleteRange answers DELETE /keys: it deletes all keys of a range together.
 func (x *exchange) deleteRange() {
 	x.method = methodDelete
-	q, values, err := parseRange(x.query)
-	bounds := []string{"prefix", "from", "to"}
-	for name := range values {
-		if !slices.Contains(bounds, name) {
-			err = fmt.Errorf("the query parameter %s does not go with DELETE", name)
-		}
-	}
-	if err == nil && values.Get("prefix")+values.Get("from")+values.Get("to") == "" { // a program's variable may be empty by mistake
-		err = errors.New("say which keys, with prefix, from or to. To delete all of them, send from=%00")
+	values, err := readQuery(x.query, nil, deleteParameters)
+	if err == nil && len(values) == 0 {
+		err = errors.New("the query needs prefix, from or to. To delete all keys, send from=%00")
 	}
 	if err != nil {
 		x.problem(problemKey, err.Error(), nil)
 		return
 	}
-	x.in = len(q.r.Key) + len(q.r.End)
-	if !x.permittedRange(q.r.Key, q.r.End) {
+	key, end := boundsOf(values)
+	x.in = len(key) + len(end)
+	if !x.permittedRange(key, end) || !x.noParametersInBody() {
 		return
 	}
 	c := x.s.newCall(Write)
@@ -167,10 +186,18 @@ func (x *exchange) deleteRange() {
 		c.release()
 		return
 	}
-	operation := &kvpb.TxnOperation{Operation: &kvpb.TxnOperation_Delete{Delete: &kvpb.TxnDelete{Key: q.r.Key, RangeEnd: q.r.End}}}
+	operation := &kvpb.TxnOperation{Operation: &kvpb.TxnOperation_Delete{Delete: &kvpb.TxnDelete{Key: key, RangeEnd: end}}}
 	if reply, ok := x.transact(c, &kvpb.Transaction{Success: []*kvpb.TxnOperation{operation}}); ok {
 		x.answerJSON(reply.Result.Revision, fmt.Appendf(nil, "{\"revision\":%d,\"deleted\":%d}\n", reply.Result.Revision, reply.Result.Changed))
 	}
+}
+
+var compactParameters = map[string]func(revision *uint64, value string) error{
+	"revision": func(revision *uint64, v string) error {
+		n, ok := parseUint(v)
+		*revision = n
+		return numbered(n, ok)
+	},
 }
 
 // serveCompact answers requests for /compact.
@@ -180,21 +207,16 @@ func (x *exchange) serveCompact() {
 		return
 	}
 	x.method = methodCompact
-	if !x.permitted(nil) || !x.fromAllowedPage() {
+	if !x.permitted(nil) || !x.fromAllowedPage() || !x.noParametersInBody() {
 		return
 	}
-	const parameter = "revision="
-	text, given := x.query, x.query != ""
-	if given {
-		text = x.query[min(len(parameter), len(x.query)):]
-	}
-	revision, ok := parseUint(text)
-	if given && (!ok || revision == 0 || x.query != parameter+text) {
-		x.problem(problemKey, "The only query parameter is revision: the oldest one that stays readable.", nil)
+	var revision uint64
+	if _, err := readQuery(x.query, &revision, compactParameters); err != nil {
+		x.problem(problemKey, err.Error(), nil)
 		return
 	}
 	var accepted []kv.Status
-	if !given {
+	if revision == 0 {
 		accepted = newestCompacted
 		c := x.s.newCall(Read)
 		if !x.linearize(c) {

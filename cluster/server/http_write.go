@@ -75,7 +75,7 @@ func (x *exchange) command(c *call, kind kv.CommandKind) (ttl time.Duration, ok 
 	case kind == kv.Put:
 		ttl, err = x.attach(&c.Command)
 	default:
-		err = errQuery
+		err = noQuery(x.query)
 	}
 	if err != nil {
 		x.problem(problemKey, err.Error(), nil)
@@ -125,7 +125,7 @@ func (x *exchange) preconditions(c *kv.Command) error {
 
 // attach reads the query of a PUT, which may give the key a lease that there is, or one of its own.
 func (x *exchange) attach(c *kv.Command) (ttl time.Duration, err error) {
-	q, err := parseLeaseQuery(x.query, "lease", "ttl")
+	q, err := parseLeaseQuery(x.query, x.s.existingLease)
 	if err == nil && q.lease != 0 && q.ttl != 0 {
 		err = errors.New("a key has either a lease that there is, or one of its own with a ttl")
 	}

@@ -104,7 +104,7 @@ func redirectPath(path string) string {
 		return path
 	}
 	prefix := ""
-	for _, p := range []string{keyPrefix, sessionsPath + "/"} {
+	for _, p := range []string{keyPrefix, sessionsPath + "/", leasesPath + "/"} {
 		if strings.HasPrefix(path, p) {
 			prefix = p
 		}

@@ -8,8 +8,10 @@ import (
 	"fmt"
 	"io"
 	"net/http"
+	"strings"
 	"time"
 
+	"github.com/lockstepdb/lockstep/internal/textfile"
 	"github.com/lockstepdb/lockstep/kv"
 	"github.com/lockstepdb/lockstep/kv/kvpb"
 )
@@ -138,6 +140,10 @@ type limitsBody struct {
 }
 
 func parseLimits(text []byte) (*kvpb.Limits, error) {
+	text, err := textfile.Decode(text)
+	if err != nil {
+		return nil, err
+	}
 	var body limitsBody
 	d := json.NewDecoder(bytes.NewReader(text))
 	d.DisallowUnknownFields()
@@ -153,9 +159,37 @@ func parseLimits(text []byte) (*kvpb.Limits, error) {
 	if _, err := d.Token(); err != io.EOF {
 		return nil, errors.New("the body continues after the limits")
 	}
+	if err := requireDistinctMembers(text); err != nil {
+		return nil, err
+	}
 	return &kvpb.Limits{HistoryBytes: body.HistoryBytes, HistoryMillis: body.HistoryMillis, TxnOperations: body.TxnOperations,
 		RequestKeys: body.RequestKeys, RequestKeyMillis: body.RequestKeyMillis, Leases: body.Leases, LeaseMillisMin: body.LeaseMillisMin,
 		HistorySpareBytes: body.HistorySpareBytes}, nil
+}
+
+// requireDistinctMembers refuses what encoding/json silently accepts as limits: null, and a member
+// that appears twice, in any case.
+func requireDistinctMembers(text []byte) error {
+	d := json.NewDecoder(bytes.NewReader(text))
+	if open, _ := d.Token(); open != json.Delim('{') {
+		return errors.New("the body is null instead of a JSON object with limits")
+	}
+	seen := map[string]bool{}
+	for d.More() {
+		token, err := d.Token()
+		if err == nil {
+			_, err = d.Token() // a number or null
+		}
+		if err != nil {
+			return err
+		}
+		name := strings.ToLower(token.(string))
+		if seen[name] {
+			return fmt.Errorf("the member %s comes twice", name)
+		}
+		seen[name] = true
+	}
+	return nil
 }
 
 // serveLimits answers requests for /limits.

@@ -21,8 +21,8 @@ info:
 
     Send writes to any node. One that does not lead forwards them to the leader, or, if it is configured so, answers 307 with the leader's address.
 
-    HTTP clients and proxies may send a PUT or DELETE again on their own when a connection breaks. Only a write in a session takes effect once
-    however often it arrives.
+    HTTP clients and proxies may send a PUT or DELETE again on their own when a connection breaks. A write with a `Lockstep-Request-Key`, or in
+    a session, takes effect once however often it arrives.
 servers:
   - url: /
     description: this node
@@ -220,6 +220,10 @@ paths:
           in: query
           description: How many keys to return at most. If there are more, `next` has the path and query of the following ones.
           schema: { type: integer, minimum: 1 }
+        - name: skip
+          in: query
+          description: Leave out the first keys. `next` uses it after a key that is too long for a query.
+          schema: { type: integer, minimum: 1 }
         - name: revision
           in: query
           description: Read at this revision instead of the newest.
@@ -260,7 +264,7 @@ paths:
       operationId: deleteRange
       tags: [keys]
       summary: Delete keys
-      description: Deletes all keys of a range together. If all three parameters are empty it is refused; `from=%00` stands for all keys.
+      description: Deletes all keys of a range together. It needs at least one parameter, and refuses empty ones; `from=%00` stands for all keys.
       parameters:
         - name: prefix
           in: query
@@ -500,7 +504,7 @@ paths:
         - name: lease
           in: query
           description: The number that it is to have. By default the store chooses one.
-          schema: { type: string, pattern: "^[1-9][0-9]*$" }
+          schema: { type: string }
         - $ref: "#/components/parameters/requestId"
       responses:
         "201":
@@ -527,11 +531,12 @@ paths:
       operationId: listLeases
       tags: [leases]
       summary: List leases
+      description: At most 1,000, in ascending order. If there are more, `next` is the path and query of the following ones.
       parameters:
         - name: after
           in: query
           description: Only leases with a higher number.
-          schema: { type: string, pattern: "^[1-9][0-9]*$" }
+          schema: { type: string }
         - $ref: "#/components/parameters/requestId"
       responses:
         "200":
@@ -553,8 +558,8 @@ paths:
       - name: lease
         in: path
         required: true
-        description: The lease, a decimal number.
-        schema: { type: string, pattern: "^[1-9][0-9]*$" }
+        description: The lease, a decimal number, or a hexadecimal one as etcdctl prints it.
+        schema: { type: string }
     get:
       operationId: getLease
       tags: [leases]

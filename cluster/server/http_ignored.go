@@ -1,0 +1,57 @@
+package server
+
+import (
+	"bytes"
+	"fmt"
+	"net/http"
+	"slices"
+	"strings"
+)
+
+// requestHeaders are the headers with Lockstep's prefix that a write may have.
+var requestHeaders = []string{headerRequestKey, headerSession, headerSequence, headerAcknowledged, headerNonce}
+
+// ignoredHeader explains why a write must not take effect without one of its headers, which
+// nothing would read. It returns "" if there is no such header.
+func (x *exchange) ignoredHeader() string {
+	switch x.r.Method {
+	case http.MethodGet, http.MethodHead, http.MethodOptions:
+		return ""
+	}
+	h, unknown := x.r.Header, ""
+	for name := range h {
+		if strings.HasPrefix(name, "Lockstep-") && !slices.Contains(requestHeaders, name) {
+			unknown = max(unknown, name) // the same one in any order
+		}
+	}
+	if unknown != "" {
+		return fmt.Sprintf("A write has no header %.40s, only %s. A lease or ttl goes into the query.",
+			unknown, strings.Join(requestHeaders, ", "))
+	}
+	// "If-Match: *" holds for whatever exists.
+	conditional := h["If-None-Match"] != nil || h["If-Match"] != nil && !slices.Equal(h["If-Match"], []string{"*"})
+	if conditional && !strings.HasPrefix(x.path, keyPrefix) {
+		return "If-Match and If-None-Match apply only to one key, under " + keyPrefix +
+			". For other conditions use the compares of a transaction."
+	}
+	return ""
+}
+
+// noParametersInBody refuses a body that looks like parameters, as `curl -d revision=5` sends it:
+// without them, the request would compact or delete more than was meant. Placeholders such as {}
+// are ignored. It returns false if it has responded.
+func (x *exchange) noParametersInBody() bool {
+	if x.r.ContentLength == 0 {
+		return true
+	}
+	c := x.s.newCall(Write)
+	defer c.release()
+	if !x.body(c) {
+		return false
+	}
+	if bytes.ContainsAny(c.value, "=:0123456789") {
+		x.problem(problemKey, "This request has no body: its parameters go into the query.", nil)
+		return false
+	}
+	return true
+}
