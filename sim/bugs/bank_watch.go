@@ -89,6 +89,18 @@ func leaseBugs() []Bug {
 `}},
 		},
 		{
+			Name:  "refresh-leaks-a-lease",
+			Title: "a put with a time to live leaves the key's former lease behind",
+			Edits: []Edit{{"kv/lease_apply.go", `	m.removePrivateLease(old)
+	return now`, `	_ = old
+	return now`}},
+		},
+		{
+			Name:  "private-lease-restored-as-ordinary",
+			Title: "a node that starts from a snapshot keeps leases that the others remove",
+			Edits: []Edit{{"kv/lease_snapshot.go", `t.ttlMillis&^privateTTL, true`, `t.ttlMillis&^privateTTL, false`}},
+		},
+		{
 			Name:  "lease-missing-in-a-snapshot",
 			Title: "a restored state lacks its first lease",
 			Edits: []Edit{{"kv/lease_snapshot.go", `	m.leases.add(t)
