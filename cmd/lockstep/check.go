@@ -25,8 +25,8 @@ func newCheck() *cobra.Command {
 		Args:    args(0, -1),
 		Long: `Check whether the results that clients got from a store could have come from one copy that does one operation at a time.
 
-A FILE is a history of Lockstep, Jepsen, Maelstrom, porcupine's tests or etcd's robustness tests; its format is detected. For a directory,
-the history in it is read. Without FILE, or for "-", standard input is read.
+A FILE is a history of Lockstep, Jepsen (history.edn, history.txt or jepsen.log), Maelstrom, porcupine's tests or etcd's robustness tests;
+its format is detected. For a directory, the history in it is read. Without FILE, or for "-", standard input is read.
 
 For a violation, it prints the smallest set of operations that contradict each other, and the reason.
 

@@ -25,7 +25,8 @@ var maelstromErrors = [...]string{
 
 // detect tells the format by what the file begins with, "" if it can't:
 //
-//   - the words INFO and jepsen.util: jepsen-log
+//   - a process and the type of an operation: jepsen-txt
+//   - the words INFO and jepsen.util, or any text with a time-stamped line of Jepsen: jepsen-log
 //   - a JSON object with a member that names the native format, or an event of the native format: lockstep
 //   - a JSON object with one of the members of an operation of etcd's robustness tests: etcd-robustness
 //   - a map of EDN with :key, :process and :type: porcupine-kv
@@ -40,18 +41,23 @@ func detect(r *bufio.Reader) (string, error) {
 	switch {
 	case len(head) == 0:
 		return "", nil
+	case operationStart.Match(head):
+		return "jepsen-txt", nil
 	case bytes.HasPrefix(head, []byte("INFO")):
 		line, _, _ := bytes.Cut(head, []byte("\n"))
 		if bytes.Contains(line, []byte("jepsen.util")) {
 			return "jepsen-log", nil
 		}
-		return "", nil
 	case head[0] == '{':
 		if format := detectJSON(head); format != "" {
 			return format, nil
 		}
 	}
-	return detectEDN(head), nil
+	format := detectEDN(head)
+	if format == "" && stampedLine.Match(head) {
+		return "jepsen-log", nil
+	}
+	return format, nil
 }
 
 // detectJSON looks at the names of the first object's members.
@@ -139,7 +145,8 @@ func readDetected(r *bufio.Reader, o Options) (*history.History, error) {
 		if line := foreignByte(r); line > 0 {
 			return nil, failAt(line, "a byte that is not UTF-8")
 		}
-		return nil, failAt(0, "no known format begins like this: name one of %s", strings.Join(Formats, ", "))
+		return nil, failAt(0, "no known format begins like this: name one of %s; of a Jepsen run, pass history.edn",
+			strings.Join(Formats, ", "))
 	}
 	return formats[format](r, o)
 }

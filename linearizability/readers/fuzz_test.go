@@ -21,6 +21,10 @@ func fuzzRead(f *testing.F, format string) {
 	}
 	f.Add([]byte("[{:process 0, :type :invoke, :f :write, :value #_a [1 #{\\a \"\\u0041\"}]}"))
 	f.Add([]byte("INFO jepsen.util - 0 :invoke :cas [1 2]"))
+	f.Add([]byte(historyText))
+	for _, prefix := range logPrefixes {
+		f.Add([]byte(stampedLog(prefix)))
+	}
 	f.Fuzz(func(t *testing.T, data []byte) {
 		h, err := Read(bytes.NewReader(data), Options{Format: format, File: "h"})
 		if err == nil {
@@ -68,6 +72,7 @@ func fuzzCheck(t *testing.T, h *history.History, lines int) {
 func FuzzAuto(f *testing.F)      { fuzzRead(f, "auto") }
 func FuzzJepsen(f *testing.F)    { fuzzRead(f, "jepsen-edn") }
 func FuzzLog(f *testing.F)       { fuzzRead(f, "jepsen-log") }
+func FuzzText(f *testing.F)      { fuzzRead(f, "jepsen-txt") }
 func FuzzPorcupine(f *testing.F) { fuzzRead(f, "porcupine-kv") }
 func FuzzMaelstrom(f *testing.F) { fuzzRead(f, "maelstrom") }
 func FuzzNative(f *testing.F)    { fuzzRead(f, "lockstep") }

@@ -21,8 +21,32 @@ const lineBytesMax = 1 << 20
 // Fields are apart by tabs or spaces; there are no times. What :fail means differs from history.edn. Of a compare-and-set it
 // is a result, since that client says :info where it knows nothing: the value was not the expected one. Of a read, with
 // :timed-out, it is an unknown outcome that lets the process go on. Of a write it means that nothing happened.
+//
+// A log with time stamps has Jepsen's usual rules instead: see readStampedLog.
 func readLog(r *bufio.Reader, o Options) (*history.History, error) {
-	j, l := newJepsen("jepsen-log", logRules), logLines{r: r}
+	stamped, err := isStampedLog(r)
+	if err != nil {
+		return nil, err
+	}
+	if stamped {
+		return readStampedLog(r, o)
+	}
+	l := logLines{r: r}
+	return l.readAll(newJepsen("jepsen-log", logRules), o, func(line []byte) ([]byte, error) {
+		rest := string(line)
+		for _, word := range [...]string{"INFO", "jepsen.util", "-"} {
+			var field string
+			if field, rest = cut(rest); field != word {
+				return nil, failAt(l.line, `%s where "INFO  jepsen.util - " was expected to begin the line`, short(field))
+			}
+		}
+		return line[len(line)-len(rest):], nil
+	})
+}
+
+// readAll reads one event from each line. operation returns the part of a line that has the event,
+// or nil for a line that has none.
+func (l *logLines) readAll(j *jepsen, o Options, operation func(line []byte) ([]byte, error)) (*history.History, error) {
 	for {
 		line, err := l.next()
 		if errors.Is(err, io.EOF) {
@@ -33,6 +57,12 @@ func readLog(r *bufio.Reader, o Options) (*history.History, error) {
 			return nil, err
 		}
 		if len(line) == 0 {
+			continue
+		}
+		if line, err = operation(line); err != nil {
+			return nil, err
+		}
+		if line == nil {
 			continue
 		}
 		e, err := l.read(line)
@@ -50,6 +80,7 @@ type logLines struct {
 	r       *bufio.Reader
 	long    []byte // a line that the reader's buffer does not hold
 	line    int
+	inError bool // the last event may have an error, whose message may continue
 	clock   clock
 	values  *scanner
 	literal strings.Reader
@@ -74,9 +105,6 @@ func (l *logLines) next() ([]byte, error) {
 		if err != nil {
 			return nil, err
 		}
-		if !utf8.Valid(l.long) {
-			return nil, failAt(l.line, "a byte that is not UTF-8")
-		}
 		return bytes.TrimRight(l.long, " \t\r\n"), nil
 	}
 }
@@ -93,14 +121,10 @@ func cut(line string) (field, rest string) {
 
 // read turns a line into an event.
 func (l *logLines) read(line []byte) (event, error) {
-	rest := string(line)
-	for _, word := range [...]string{"INFO", "jepsen.util", "-"} {
-		var field string
-		if field, rest = cut(rest); field != word {
-			return event{}, failAt(l.line, `%s where "INFO  jepsen.util - " was expected to begin the line`, short(field))
-		}
+	if !utf8.Valid(line) {
+		return event{}, failAt(l.line, "a byte that is not UTF-8")
 	}
-	process, rest := cut(rest)
+	process, rest := cut(string(line))
 	p, rest := cut(rest)
 	f, rest := cut(rest)
 	at, err := l.clock.tick(l.line, nil, nil)
@@ -111,6 +135,7 @@ func (l *logLines) read(line []byte) (event, error) {
 	if err := l.words(&e, process, p, f); err != nil {
 		return event{}, err
 	}
+	l.inError = e.phase == phaseFail || e.phase == phaseInfo
 	return e, l.value(&e, rest)
 }
 
@@ -119,7 +144,7 @@ func (l *logLines) words(e *event, process, p, f string) error {
 	var forms [3]form
 	for i, field := range [...]string{process, p, f} {
 		var err error
-		if forms[i], err = l.form(field); err != nil {
+		if forms[i], err = l.form(field, false); err != nil {
 			return err
 		}
 	}
@@ -139,14 +164,15 @@ func (l *logLines) value(e *event, s string) error {
 	}
 	var err error
 	s, reason, _ := strings.Cut(s, "\t")
-	if e.value, err = l.form(s); err == nil && reason != "" {
+	if e.value, err = l.form(s, l.inError); err == nil && reason != "" {
 		e.err = form{kind: kindText, line: l.line, text: reason}
 	}
 	return err
 }
 
-// form reads the one form that a field is.
-func (l *logLines) form(s string) (form, error) {
+// form reads the one form that a field is. With errorFollows, text after the form is ignored: an
+// error, where blanks have replaced the tabs.
+func (l *logLines) form(s string, errorFollows bool) (form, error) {
 	l.literal.Reset(s)
 	if l.values == nil {
 		l.buffer = bufio.NewReader(&l.literal)
@@ -162,7 +188,7 @@ func (l *logLines) form(s string) (form, error) {
 	case !found:
 		return f, failAt(l.line, "the line ends where a field was expected")
 	}
-	if l.values.skip(); l.values.ch != eof {
+	if l.values.skip(); l.values.ch != eof && !errorFollows {
 		return f, failAt(l.line, "%s after %s", printed(l.values.ch), short(f.canonical()))
 	}
 	return f, nil

@@ -30,7 +30,7 @@ type Options struct {
 }
 
 // Formats lists the names of the formats.
-var Formats = []string{"lockstep", "jepsen-edn", "jepsen-log", "porcupine-kv", "etcd-robustness", "maelstrom"}
+var Formats = []string{"lockstep", "jepsen-edn", "jepsen-log", "porcupine-kv", "etcd-robustness", "maelstrom", "jepsen-txt"}
 
 // formats are the readers, by name. They read all of the input, and their errors lack the file.
 var formats = map[string]func(*bufio.Reader, Options) (*history.History, error){
@@ -40,6 +40,7 @@ var formats = map[string]func(*bufio.Reader, Options) (*history.History, error){
 	"porcupine-kv":    readPorcupine,
 	"etcd-robustness": func(r *bufio.Reader, o Options) (*history.History, error) { return readEtcd(r, o) },
 	"maelstrom":       readMaelstrom,
+	"jepsen-txt":      readHistoryText,
 }
 
 // Error is input that can't be read. Nothing is skipped silently: what a reader does not know is an Error.

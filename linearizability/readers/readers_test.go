@@ -131,7 +131,7 @@ func TestExamples(t *testing.T) {
 			require.Len(t, h2.Operations, len(h.Operations))
 		})
 	}
-	for _, f := range []string{"lockstep", "jepsen-edn", "jepsen-log", "porcupine-kv", "maelstrom"} {
+	for _, f := range []string{"lockstep", "jepsen-edn", "jepsen-log", "jepsen-txt", "porcupine-kv", "maelstrom"} {
 		require.Positive(t, seen["ok"][f], f)
 		require.Positive(t, seen["bad"][f], f)
 	}
@@ -332,7 +332,7 @@ func TestModels(t *testing.T) {
 	_, err := Read(strings.NewReader(""), Options{Format: "jepsen-edn", Model: "queue", File: "h"})
 	require.EqualError(t, err, "h: no model is called queue: name one of register, cas-register, kv, lock, mutex")
 	_, err = Read(strings.NewReader(""), Options{Format: "csv", File: "h"})
-	require.EqualError(t, err, "h: no format is called csv: name one of auto, lockstep, jepsen-edn, jepsen-log, porcupine-kv, etcd-robustness, maelstrom")
+	require.EqualError(t, err, "h: no format is called csv: name one of auto, lockstep, jepsen-edn, jepsen-log, porcupine-kv, etcd-robustness, maelstrom, jepsen-txt")
 	require.ElementsMatch(t, Formats, slices.Collect(maps.Keys(formats)))
 	require.ElementsMatch(t, Models, slices.Collect(maps.Keys(models)))
 }

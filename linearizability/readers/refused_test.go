@@ -136,10 +136,10 @@ func TestRefused(t *testing.T) {
 		{"auto", "; caf\xe9\n" + call, 1, "a byte that is not UTF-8"},
 		{"auto", "", 0, "the file is empty"},
 		{"auto", " \n", 0, "the file is empty"},
-		{"auto", "INFO the server is up\n", 0, "no known format begins like this: name one of lockstep, jepsen-edn, jepsen-log, porcupine-kv, etcd-robustness, maelstrom"},
-		{"auto", `{"name": "x", "list": [1]}`, 0, "no known format begins like this: name one of lockstep, jepsen-edn, jepsen-log, porcupine-kv, etcd-robustness, maelstrom"},
-		{"auto", "{:a 1}", 0, "no known format begins like this: name one of lockstep, jepsen-edn, jepsen-log, porcupine-kv, etcd-robustness, maelstrom"},
-		{"auto", "client,key,value\n", 0, "no known format begins like this: name one of lockstep, jepsen-edn, jepsen-log, porcupine-kv, etcd-robustness, maelstrom"},
+		{"auto", "INFO the server is up\n", 0, "no known format begins like this: name one of lockstep, jepsen-edn, jepsen-log, porcupine-kv, etcd-robustness, maelstrom, jepsen-txt; of a Jepsen run, pass history.edn"},
+		{"auto", `{"name": "x", "list": [1]}`, 0, "no known format begins like this: name one of lockstep, jepsen-edn, jepsen-log, porcupine-kv, etcd-robustness, maelstrom, jepsen-txt; of a Jepsen run, pass history.edn"},
+		{"auto", "{:a 1}", 0, "no known format begins like this: name one of lockstep, jepsen-edn, jepsen-log, porcupine-kv, etcd-robustness, maelstrom, jepsen-txt; of a Jepsen run, pass history.edn"},
+		{"auto", "client,key,value\n", 0, "no known format begins like this: name one of lockstep, jepsen-edn, jepsen-log, porcupine-kv, etcd-robustness, maelstrom, jepsen-txt; of a Jepsen run, pass history.edn"},
 		{"auto", call + "{:process 7, :type :ok}", 2, "no :f"},
 	} {
 		h, err := read1(c.format, c.input)

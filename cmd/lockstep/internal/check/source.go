@@ -15,7 +15,7 @@ import (
 )
 
 // inFolder are the names that a history has in the folder of its run.
-var inFolder = []string{"history.jsonl", "history.edn"}
+var inFolder = []string{"history.jsonl", "history.edn", "history.txt"}
 
 // read returns the history that an argument names.
 func (s *Settings) read(ctx context.Context, name string, p *meter) (*history.History, error) {
