@@ -130,6 +130,25 @@ type silence struct {
 	mu      sync.Mutex
 	last    time.Time // of the newest acknowledgement
 	longest time.Duration
+	end     time.Time // when the clients stop sending; zero: not known
+}
+
+// endAt sets the end of the load, or moves it earlier. The time after it does not count: no new
+// write is sent then, so one slow write would look like an outage.
+func (s *silence) endAt(end time.Time) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if s.end.IsZero() || end.Before(s.end) {
+		s.end = end
+	}
+}
+
+// now returns the current time, but at most the end of the load. mu is held.
+func (s *silence) now() time.Time {
+	if now := time.Now(); s.end.IsZero() || now.Before(s.end) {
+		return now
+	}
+	return s.end
 }
 
 // begin forgets what was before.
@@ -142,21 +161,22 @@ func (s *silence) begin() {
 func (s *silence) acknowledged() {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	now := time.Now()
+	now := s.now()
 	if !s.last.IsZero() {
 		s.longest = max(s.longest, now.Sub(s.last))
 	}
 	s.last = now
 }
 
-// until returns the longest; one that continues counts until the clients stop to write. 0: nothing was ever acknowledged.
-func (s *silence) until(end time.Time) time.Duration {
+// result returns the longest silence, including one that lasts to the end of the load. It returns
+// 0 if nothing was ever acknowledged.
+func (s *silence) result() time.Duration {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if s.last.IsZero() {
 		return 0
 	}
-	return max(s.longest, end.Sub(s.last))
+	return max(s.longest, s.now().Sub(s.last))
 }
 
 // listener is a client that listens for silence, and does not ask again at once.

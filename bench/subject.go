@@ -187,10 +187,14 @@ func (s *Subject) Run(ctx context.Context, m Model, progress func(load.Progress)
 		o.Clients = d.listen(o.Clients)
 	}
 	w := watch(s.Store, s.Recorder, o.Warmup, d)
+	if d != nil {
+		d.silence.endAt(time.Now().Add(o.Length()))
+		defer context.AfterFunc(ctx, func() { d.silence.endAt(time.Now()) })()
+	}
 	measured, err := load.Run(ctx, o)
 	r, failed := w.end()
 	if len(r.Faults) > 0 {
-		r.Outage = d.silence.until(w.began.Add(o.Length()))
+		r.Outage = d.silence.result()
 	}
 	r.Result = measured
 	return r, errors.Join(err, failed)

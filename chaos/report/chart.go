@@ -67,6 +67,12 @@ func (d *drawing) line(y float64, label string) {
 	d.Text("", chartLeft-6, y+4, "end", label)
 }
 
+// buckets returns those that the load filled. Later ones would look like a drop of the throughput.
+func (d *drawing) buckets() []workload.Bucket {
+	all := d.r.Load.Buckets
+	return all[:min(len(all), int(d.length/workload.Step))]
+}
+
 // merged are the buckets, several in one where there are many; each then stands for step.
 func merged(all []workload.Bucket) (few []workload.Bucket, step time.Duration) {
 	per := max(1, (len(all)+pointsMax-1)/pointsMax)
@@ -90,7 +96,7 @@ func (d *drawing) curve(class string, buckets []workload.Bucket, step time.Durat
 }
 
 func (d *drawing) throughput() {
-	buckets, step := merged(d.r.Load.Buckets)
+	buckets, step := merged(d.buckets())
 	highest := 1.0
 	for _, b := range buckets {
 		highest = max(highest, float64(b.Acknowledged())/step.Seconds())
@@ -107,7 +113,7 @@ func (d *drawing) throughput() {
 }
 
 func (d *drawing) latency() {
-	buckets, step := merged(d.r.Load.Buckets)
+	buckets, step := merged(d.buckets())
 	d.Text("title", chartLeft, d.y-6, "start", "latency of acknowledged operations")
 	place := func(t time.Duration) float64 {
 		if t == 0 {

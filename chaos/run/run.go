@@ -164,8 +164,8 @@ func (r *run) work(ctx context.Context) (err error) {
 	r.inject(ctx)
 	r.setPhase("healing")
 	r.heal(ctx)
+	r.result.Length = r.timeline.Now() // without the wait for the last operations
 	r.load.Stop()
-	r.result.Length = r.timeline.Now()
 	r.result.Load = r.timeline.Summary()
 	r.finishCoordination()
 	if ctx.Err() == nil {

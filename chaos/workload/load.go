@@ -93,6 +93,7 @@ func (l *Load) open(c *connection) error {
 // Stop ends the load: no operation begins, those under way are waited for.
 func (l *Load) Stop() {
 	l.cancel()
+	l.o.Timeline.stopSending()
 	l.working.Wait()
 	for _, c := range l.connections {
 		_ = c.client.Close() // what it was good for is over
@@ -189,6 +190,9 @@ func (w *worker) do(o operation) {
 			cancel()
 		}
 	})()
+	if o.Writes() {
+		w.load.o.Timeline.sendingWrite()
+	}
 	began := time.Now()
 	call := w.load.o.Recorder.Invoke(o.Operation)
 	do := client.Do

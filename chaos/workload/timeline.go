@@ -79,7 +79,8 @@ type Bucket struct {
 	Latencies Latencies
 }
 
-// Gap is a window without an acknowledged write, in time since the start.
+// Gap is a window without an acknowledged write, in time since the start. It lies between the
+// first write that a client sent and the moment when clients stopped sending.
 type Gap struct{ From, To time.Duration }
 
 // Length of the window.
@@ -97,6 +98,10 @@ type Timeline struct {
 	gaps      []Gap
 	longest   Gap
 	sealed    bool
+
+	// Gaps are measured from started until stopped. The open one began at gapFrom.
+	started, stopped bool
+	gapFrom          time.Duration
 }
 
 // NewTimeline begins one now.
@@ -137,10 +142,37 @@ func tally(counts map[string]Counts, name string, o history.Outcome) {
 	counts[name] = c
 }
 
-// wrote ends a window without an acknowledged write. mu is held.
+// sendingWrite notes that a client is about to send a write. The first one opens the first gap.
+func (t *Timeline) sendingWrite() {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	if !t.started {
+		t.started, t.gapFrom = true, t.Now()
+	}
+}
+
+// stopSending closes the last gap. The time that the remaining operations take says nothing about
+// the store's availability, since no new write is sent in it.
+func (t *Timeline) stopSending() {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	t.closeGap(t.Now())
+	t.stopped = true
+}
+
+// wrote notes an acknowledged write. mu is held.
 func (t *Timeline) wrote(now time.Duration) {
-	g := Gap{t.lastWrite, now}
 	t.lastWrite = max(now, t.lastWrite)
+	t.closeGap(now)
+}
+
+// closeGap ends the open gap and opens the next. mu is held.
+func (t *Timeline) closeGap(now time.Duration) {
+	if !t.started || t.stopped {
+		return
+	}
+	g := Gap{t.gapFrom, now}
+	t.gapFrom = max(now, t.gapFrom)
 	if g.Length() > t.longest.Length() {
 		t.longest = g
 	}
@@ -153,10 +185,7 @@ func (t *Timeline) wrote(now time.Duration) {
 func (t *Timeline) seal() {
 	t.mu.Lock()
 	defer t.mu.Unlock()
-	if !t.sealed {
-		t.wrote(t.Now())
-		t.sealed = true
-	}
+	t.sealed = true
 }
 
 // LastWrite is when a write was acknowledged last; 0: never.

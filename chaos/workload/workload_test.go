@@ -3,6 +3,7 @@ package workload
 import (
 	"strings"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"github.com/lockstepdb/lockstep/chaos/driver"
@@ -77,6 +78,7 @@ func TestQuantiles(t *testing.T) {
 // A window without an acknowledged write ends with the next one, whatever was read meanwhile.
 func TestGaps(t *testing.T) {
 	line := NewTimeline()
+	line.started = true
 	line.mu.Lock()
 	line.wrote(100 * time.Millisecond)
 	line.wrote(time.Second)
@@ -93,6 +95,53 @@ func TestGaps(t *testing.T) {
 	line.seal()
 	line.observe("get", "grpc", false, history.Done, time.Millisecond)
 	require.Equal(t, 2, line.Summary().Total.All())
+}
+
+// Only the time in which clients send writes can be an outage.
+func TestGapsAtTheStartAndEndOfTheLoad(t *testing.T) {
+	const second = time.Second
+	put := func(line *Timeline, took time.Duration, outcome history.Outcome) {
+		line.sendingWrite()
+		time.Sleep(took)
+		line.observe("put", "grpc", true, outcome, took)
+	}
+	for name, c := range map[string]struct {
+		load func(*Timeline)
+		want []Gap
+	}{
+		"clients are slow to connect": {func(line *Timeline) {
+			time.Sleep(2 * second)
+			put(line, time.Millisecond, history.Done)
+			line.stopSending()
+		}, nil},
+		"a read and a write return long after the end": {func(line *Timeline) {
+			put(line, time.Millisecond, history.Done)
+			line.stopSending()
+			put(line, 2*second, history.Done)
+			time.Sleep(2 * second)
+			line.observe("get", "grpc", false, history.Done, 4*second)
+		}, nil},
+		"an outage at the start": {func(line *Timeline) {
+			time.Sleep(second)
+			put(line, 2*second, history.Done)
+			line.stopSending()
+		}, []Gap{{second, 3 * second}}},
+		"an outage until the end": {func(line *Timeline) {
+			put(line, 100*time.Millisecond, history.Done)
+			put(line, 2900*time.Millisecond, history.Unknown)
+			line.stopSending()
+			time.Sleep(2 * second)
+		}, []Gap{{100 * time.Millisecond, 3 * second}}},
+	} {
+		synctest.Test(t, func(t *testing.T) {
+			line := NewTimeline()
+			c.load(line)
+			line.seal()
+			s := line.Summary()
+			require.Equal(t, c.want, s.Gaps, name)
+			require.Equal(t, c.want != nil, s.Longest.Length() >= gapLeast, name)
+		})
+	}
 }
 
 // A page that is not the last one is mostly followed by the next, at the same revision.
