@@ -27,15 +27,6 @@ import (
 // stepsDefault bounds the search of one key: some seconds, and some hundred megabytes at worst.
 const stepsDefault int64 = 5_000_000
 
-// The reasons in verdict.Result.Unchecked.
-const (
-	uncheckedRefused = "refused"
-	uncheckedUnknown = "read of unknown outcome"
-	uncheckedUntold  = "stale read without a revision: checked only against what was attempted before it returned"
-	uncheckedBare    = "result without a revision, in a history with operations on several keys"
-	uncheckedStale   = "stale read without a contract on revisions: checked only against what was attempted before it returned"
-)
-
 // nothingToCheck is verdict.Result.Reason for a history that holds no result at all.
 const nothingToCheck = "no operation of this history has a result that could be checked"
 
@@ -62,11 +53,13 @@ type Options struct {
 // cancelled it returns soon, with the remaining keys undecided.
 func Check(ctx context.Context, h *history.History, o Options) verdict.Result {
 	c := newChecker(ctx, h, o)
-	result := verdict.Result{Verdict: verdict.Linearizable, Operations: len(h.Operations), Unchecked: c.unchecked()}
+	result := verdict.Result{Verdict: verdict.Linearizable, Operations: len(h.Operations)}
 	if c.contract && c.may(verdict.Witness) && !c.several {
 		result.Contradictions = c.attribute(witness.Contract(h))
 	}
-	result.Keys = c.keys(partitions(h))
+	parts := partitions(h)
+	result.Keys = c.keys(parts)
+	result.Unchecked = c.countUnchecked(parts, result.Keys)
 	for i := range result.Keys {
 		result.Verdict = result.Verdict.Worse(result.Keys[i].Verdict)
 		result.Checked += result.Keys[i].Operations
@@ -173,28 +166,4 @@ func (c *checker) keys(parts []history.Partition) []verdict.KeyResult {
 	}
 	workers.Wait()
 	return results
-}
-
-// unchecked counts the operations that constrain nothing. A contract says what stale reads may return; without one they are
-// held against little.
-func (c *checker) unchecked() map[string]int {
-	judged := c.contract && c.may(verdict.Witness)
-	counts := map[string]int{}
-	for i := range c.h.Operations {
-		o := &c.h.Operations[i]
-		switch {
-		case c.revisionless(o):
-			counts[uncheckedBare]++
-		case o.Constrains():
-		case o.Outcome == history.Refused:
-			counts[uncheckedRefused]++
-		case o.Outcome != history.Done:
-			counts[uncheckedUnknown]++
-		case !judged:
-			counts[uncheckedStale]++
-		case o.Revision == 0:
-			counts[uncheckedUntold]++
-		}
-	}
-	return counts
 }

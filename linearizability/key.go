@@ -38,6 +38,7 @@ func (c *checker) key(part history.Partition) verdict.KeyResult {
 		return k.result
 	}
 	if c.several {
+		k.result.Operations = c.countChecked(part)
 		k.byRevision()
 		return k.result
 	}
@@ -51,7 +52,9 @@ func (c *checker) key(part history.Partition) verdict.KeyResult {
 	}
 	var err error
 	k.p, err = prepare(c.h, part.Operations)
-	k.result.Operations = len(k.p.Ops)
+	if err == nil {
+		k.result.Operations = c.countChecked(part)
+	}
 	switch breach := c.breaches[part.Key]; {
 	case breach != nil:
 		k.result.Verdict, k.result.Tier, k.result.Contradiction = verdict.Violation, verdict.Witness, breach

@@ -22,7 +22,7 @@ func (k *keyCheck) lock(part history.Partition) {
 			k.p.Ops, k.p.Index = append(k.p.Ops, model.Op{Operation: o}), append(k.p.Index, i)
 		}
 	}
-	k.result.Operations = len(k.p.Ops)
+	k.result.Operations = k.countChecked(part)
 	if !k.may(verdict.Search) {
 		k.tried = append(k.tried, "locks need the tier search")
 		k.noTier()

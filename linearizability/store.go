@@ -32,11 +32,6 @@ func severalKeys(h *history.History) bool {
 
 // byRevision decides a history over many keys.
 func (k *keyCheck) byRevision() {
-	for i := range k.h.Operations {
-		if o := &k.h.Operations[i]; o.Constrains() && !k.revisionless(o) {
-			k.result.Operations++
-		}
-	}
 	switch {
 	case !k.contract:
 		k.result.Reason = "operations on several keys are checked by the revisions in the results: the header must say \"revisions\":\"contract\""

@@ -110,7 +110,8 @@ func factsOf(r *run.Result) []fact {
 		{"longest recovery", span(r.WorstRecovery())},
 		{"contended", human.Thousands(r.Contended) + " operations"},
 		{"read back", human.Thousands(r.KeysRead) + " reads"},
-		{"checked", fmt.Sprintf("%s operations on %s keys in %s", human.Thousands(r.Check.Checked), human.Thousands(r.KeysChecked()), span(r.CheckTook))},
+		{"checked", fmt.Sprintf("%s of %s operations on %s keys in %s", human.Thousands(r.Check.Checked),
+			human.Thousands(r.Check.Operations), human.Thousands(r.KeysChecked()), span(r.CheckTook))},
 		{"store", r.Options.Driver.Claims().String()},
 	}
 	if r.Options.Plan.Node.LeaseReads && r.Options.Driver.Claims().Store == "lockstep" && len(r.Options.Targets) == 0 {

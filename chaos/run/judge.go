@@ -226,16 +226,10 @@ func (r *Result) Checks() []coordination.Row {
 	return rows
 }
 
-// KeysChecked counts the keys that operations were on. Ranges have the check verify all of them together.
+// KeysChecked counts the keys of the history, as the checker's report does.
 func (r *Result) KeysChecked() int {
 	if r.History == nil {
 		return len(r.Check.Keys)
 	}
-	keys := map[string]struct{}{}
-	for i := range r.History.Operations {
-		if o := &r.History.Operations[i]; o.Kind != history.Transact {
-			keys[o.Key] = struct{}{}
-		}
-	}
-	return len(keys)
+	return r.History.KeyCount()
 }

@@ -311,7 +311,7 @@ func TestFieldsInAnyOrderAndWithSpaces(t *testing.T) {
 	require.Equal(t, []Operation{{
 		Client: -3, Line: 2, Kind: Put, Outcome: Done, Existed: No, Key: "a/😀", Value: Of("x"), Invoke: -7, Return: -7,
 	}}, h.Operations)
-	require.True(t, h.Origin.Torn, "the newline is missing")
+	require.False(t, h.Origin.Torn, "only the newline is missing")
 }
 
 func TestOperationsComeByTime(t *testing.T) {
@@ -352,7 +352,7 @@ func TestATornFileIsReadUpToTheTear(t *testing.T) {
 			continue
 		}
 		require.NoError(t, err, "cut at %d: %q", cut, file[:cut])
-		require.Equal(t, file[cut-1] != '\n', h.Origin.Torn, "cut at %d", cut)
+		require.Equal(t, file[cut-1] != '\n' && file[cut] != '\n', h.Origin.Torn, "cut at %d", cut)
 		whole := file[:strings.LastIndex(file[:cut], "\n")+1]
 		if file[cut] == '\n' {
 			whole = file[:cut+1] // only the newline is missing

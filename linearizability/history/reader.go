@@ -48,7 +48,8 @@ type decoder struct {
 	in           *bufio.Reader
 	long         []byte // a line that the buffer does not hold
 	lines        int
-	torn         bool // the last line had no newline, and something in it
+	unterminated bool // the current line is the last, and has no newline
+	torn         bool // the last line ends in the middle of a record
 	scanner      scanner
 	keys, values interner
 	builder      *Builder
@@ -73,7 +74,6 @@ func (d *decoder) next() error {
 		return err
 	}
 	if len(bytes.TrimLeft(line, " \t\r\n")) == 0 {
-		d.torn = false
 		return nil
 	}
 	err = d.scanner.scan(line)
@@ -82,7 +82,8 @@ func (d *decoder) next() error {
 	} else if err == nil {
 		err = d.event()
 	}
-	if err == errCut && d.torn {
+	if err == errCut && d.unterminated {
+		d.torn = true
 		return nil // and io.EOF follows
 	}
 	return err
@@ -108,7 +109,7 @@ func (d *decoder) line() ([]byte, error) {
 	case len(part) > LineBytesMax || err == bufio.ErrBufferFull:
 		return nil, misfit("the line has more than %d bytes", LineBytesMax)
 	case err == io.EOF:
-		d.torn = true
+		d.unterminated = true
 	case err != nil:
 		return nil, err
 	}

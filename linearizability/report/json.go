@@ -54,6 +54,7 @@ type historyReport struct {
 	Operations     int                   `json:"operations"`
 	Checked        int                   `json:"checked"`
 	Unchecked      []unchecked           `json:"unchecked"`
+	KeyCount       int                   `json:"key_count"`
 	KeysByVerdict  keysByVerdict         `json:"keys_by_verdict"`
 	KeysByTier     keysByTier            `json:"keys_by_tier"`
 	Contradictions []contradictionReport `json:"contradictions"`
@@ -126,7 +127,7 @@ func reportOf(c Checked) historyReport {
 		File: c.History.Origin.File, Format: o.Format, Store: o.Store, Run: o.Command, Started: o.Started,
 		Revisions: revisionsName(o.Revisions), Torn: o.Torn, Untimed: o.Untimed, Command: c.Command, DurationNS: c.Nanoseconds,
 		Verdict: c.verdict(), Reason: c.reason(), Operations: c.Result.Operations, Checked: c.Result.Checked,
-		Unchecked: uncheckedOf(c), Contradictions: []contradictionReport{}, Keys: []keyReport{},
+		Unchecked: uncheckedOf(c), KeyCount: n.keys, Contradictions: []contradictionReport{}, Keys: []keyReport{},
 		KeysByVerdict: keysByVerdict{n.verdicts[verdict.Linearizable], n.verdicts[verdict.Violation], n.verdicts[verdict.Undecided]},
 		KeysByTier:    keysByTier{n.tiers[verdict.Witness], n.tiers[verdict.Zones], n.tiers[verdict.Search], n.tiers[verdict.NoTier]},
 	}

@@ -197,6 +197,7 @@ func junitProperties(c Checked) []junitProperty {
 	for _, u := range uncheckedOf(c) {
 		ps = append(ps, junitProperty{"unchecked: " + human.Clean(u.Reason), strconv.Itoa(u.Operations)})
 	}
+	ps = append(ps, junitProperty{"keys", strconv.Itoa(c.counts().keys)})
 	if o.HasSeed {
 		ps = append(ps, junitProperty{"seed", strconv.FormatUint(o.Seed, 10)})
 	}

@@ -147,7 +147,7 @@ func undecidedOf(c Checked) []undecidedKeys {
 		if i == reasonsMax {
 			return append(list, undecidedKeys{plural(len(reasons)-i, "more reason"), "see the table of keys.", ""})
 		}
-		u := undecidedKeys{plural(len(names[reason]), "key"), reason, "(" + strings.Join(names[reason][:min(len(names[reason]), namesMax)], ", ")}
+		u := undecidedKeys{plural(len(names[reason])*c.keysPerResult(), "key"), reason, "(" + strings.Join(names[reason][:min(len(names[reason]), namesMax)], ", ")}
 		if len(names[reason]) > namesMax {
 			u.Keys += ", …"
 		}
@@ -160,28 +160,27 @@ func undecidedOf(c Checked) []undecidedKeys {
 // headline returns the verdict as a standing, a word and a sentence.
 func headline(c Checked) (standing page.Standing, word, lead string) {
 	n := c.counts()
-	keys := len(c.Result.Keys)
 	switch v := c.verdict(); {
 	case v == verdict.Violation:
-		return page.Bad, "Violation", violationLead(c, n, keys)
+		return page.Bad, "Violation", violationLead(c, n)
 	case c.Result.Checked == 0:
 		return page.Nothing, "Nothing checked", sentence(c.reason()) + " This is not a pass."
 	case v == verdict.Undecided:
-		return page.Open, "Undecided", undecidedLead(c, n, keys)
+		return page.Open, "Undecided", undecidedLead(c, n)
 	}
-	lead = fmt.Sprintf("Each of %s has an order of its operations that explains every result.", plural(keys, "key"))
-	if keys == 1 {
+	lead = fmt.Sprintf("Each of %s has an order of its operations that explains every result.", plural(n.keys, "key"))
+	if len(c.Result.Keys) == 1 {
 		lead = "There is an order of the operations that explains every result."
 	}
 	return page.Good, "Linearizable", lead
 }
 
-func violationLead(c Checked, n counts, keys int) string {
+func violationLead(c Checked, n counts) string {
 	var parts []string
-	if bad := n.verdicts[verdict.Violation]; bad > 0 && keys == 1 {
+	if bad := n.verdicts[verdict.Violation]; len(c.Result.Keys) == 1 && c.Result.Keys[0].Verdict == verdict.Violation {
 		parts = append(parts, "No order of the operations explains what clients saw.")
 	} else if bad > 0 {
-		parts = append(parts, fmt.Sprintf("No order of the operations explains what clients saw of %s of %s.", human.Thousands(bad), plural(keys, "key")))
+		parts = append(parts, fmt.Sprintf("No order of the operations explains what clients saw of %s of %s.", human.Thousands(bad), plural(n.keys, "key")))
 	}
 	if whole := len(c.Result.Contradictions); whole > 0 {
 		parts = append(parts, fmt.Sprintf("The results break a promise over all keys in %s.", plural(whole, "place")))
@@ -195,10 +194,10 @@ func violationLead(c Checked, n counts, keys int) string {
 	return strings.Join(parts, " ")
 }
 
-func undecidedLead(c Checked, n counts, keys int) string {
+func undecidedLead(c Checked, n counts) string {
 	var parts []string
 	if open := n.verdicts[verdict.Undecided]; open > 0 {
-		parts = append(parts, fmt.Sprintf("%s of %s %s not decided. This is not a pass.", human.Thousands(open), plural(keys, "key"),
+		parts = append(parts, fmt.Sprintf("%s of %s %s not decided. This is not a pass.", human.Thousands(open), plural(n.keys, "key"),
 			map[bool]string{true: "was", false: "were"}[open == 1]))
 	}
 	if c.reason() != "" {
@@ -236,7 +235,7 @@ func sentence(s string) string {
 func facts(c Checked) []fact {
 	o := c.History.Origin
 	list := []fact{{Name: "Operations", Value: human.Thousands(c.Result.Operations)}, checkedFact(c)}
-	list = append(list, fact{Name: "Keys", Value: human.Thousands(len(c.Result.Keys))})
+	list = append(list, fact{Name: "Keys", Value: human.Thousands(c.counts().keys)})
 	list = append(list, fact{Name: "Decided by", Counts: tiers(c)})
 	list = append(list, fact{Name: "Took", Value: took(c.Nanoseconds)})
 	if steps := c.counts().steps; steps > 0 {

@@ -121,8 +121,9 @@ func (c Checked) reason() string {
 	return ""
 }
 
-// counts are the keys of a result by what was decided and by whom.
+// counts are the keys of a history by verdict and by the tier that decided. Each adds up to keys.
 type counts struct {
+	keys     int
 	verdicts [verdict.Violation + 1]int
 	tiers    [verdict.Search + 1]int
 	steps    int64
@@ -130,13 +131,24 @@ type counts struct {
 
 func (c Checked) counts() counts {
 	var n counts
+	each := c.keysPerResult()
 	for i := range c.Result.Keys {
 		k := &c.Result.Keys[i]
-		n.verdicts[k.Verdict]++
-		n.tiers[k.Tier]++
+		n.keys += each
+		n.verdicts[k.Verdict] += each
+		n.tiers[k.Tier] += each
 		n.steps += k.Steps
 	}
 	return n
+}
+
+// keysPerResult returns how many keys an entry of Result.Keys covers. Keys that transactions tie
+// together have one entry, and share its verdict.
+func (c Checked) keysPerResult() int {
+	if len(c.Result.Keys) == 1 && groupsOf(c.History)[c.Result.Keys[0].Key] {
+		return c.History.KeyCount()
+	}
+	return 1
 }
 
 // idle says that a key has no operation that an order must explain, so that its verdict means nothing.

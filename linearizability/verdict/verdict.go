@@ -121,7 +121,7 @@ type Contradiction struct {
 // KeyResult is the verdict on one key.
 type KeyResult struct {
 	Key        string
-	Operations int // that constrain
+	Operations int // its share of Result.Checked
 	Verdict    Verdict
 	Tier       Tier
 	// Reason says why a key is undecided, and what to do next.
@@ -139,12 +139,15 @@ type KeyResult struct {
 // Result is the verdict on a history.
 type Result struct {
 	Verdict Verdict
-	Keys    []KeyResult // by key
+	// Keys is sorted by key. Transactions tie all keys together, and then there is one entry for
+	// all of them; History.KeyCount counts the keys.
+	Keys []KeyResult
 	// Contradictions are violations that concern no single key, such as a revision given twice over all keys.
 	Contradictions []Contradiction
-	// Operations counts all, Checked those that constrain.
+	// Operations counts all. Checked counts those that an order must explain, and the stale reads
+	// that are verified by their revisions.
 	Operations, Checked int
-	// Unchecked counts, by reason, the operations that constrain nothing.
+	// Unchecked counts, by reason, all other operations.
 	Unchecked map[string]int
 	// Reason says why nothing could be checked, if so.
 	Reason string

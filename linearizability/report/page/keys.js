@@ -27,7 +27,8 @@ function setUpKeys(host) {
     heads.forEach((head, i) => { head.firstChild.textContent = columns[i][0] + (i === sorted ? (columns[i][2] === "num") === down ? " ↓" : " ↑" : ""); });
     body.replaceChildren(...found.slice(0, limit).map(rowOf));
     const left = Math.max(0, found.length - limit);
-    more.replaceChildren(el("output", {id: "keys-status"}, `${amount(found.length - left)} of ${amount(found.length)} key${found.length === 1 ? "" : "s"}${record.keysLeft ? `; ${amount(record.keysLeft)} keys with the least problems are in the JSON report only` : ""}`),
+    more.replaceChildren(el("output", {id: "keys-status"}, keys.length === 1 && keys[0].group ? "Transactions and ranges tie the keys together, so they are checked as one." :
+      `${amount(found.length - left)} of ${amount(found.length)} key${found.length === 1 ? "" : "s"}${record.keysLeft ? `; ${amount(record.keysLeft)} keys with the least problems are in the JSON report only` : ""}`),
       left ? button(`Show ${amount(Math.min(left, PAGE_ROWS))} more`, () => { limit += PAGE_ROWS; draw(); }) : "");
   }
 

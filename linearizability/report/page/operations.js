@@ -33,7 +33,9 @@ const shortOf = p => isRead(p)
   ? callOf(p) + (cols.outcome[p] === 1 ? " → " + resultOf(p) : " " + OUTCOMES[cols.outcome[p]])
   : callOf(p) + (cols.outcome[p] === UNKNOWN ? " ?" : cols.outcome[p] === FAILED ? " ≠" : cols.outcome[p] === REFUSED ? " ✕" : "");
 
+// hueOf names an operation's colour in the style sheet.
+const hueOf = p => isRead(p) ? "read" : ["delete", "transaction"].find(kind => kind === KINDS[cols.kind[p]]) || "write";
+
 function classOf(p) {
-  const kind = isRead(p) ? "read" : cols.kind[p] === 3 ? "delete" : "write";
-  return kind + (["  unknown", "", " failed", " refused"][cols.outcome[p]] || "");
+  return hueOf(p) + (["  unknown", "", " failed", " refused"][cols.outcome[p]] || "");
 }

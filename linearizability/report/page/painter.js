@@ -14,7 +14,7 @@ class Painter {
 
   // mix takes the colours from the style sheet, which knows the scheme.
   mix() {
-    this.paint = paintOf(["surface", "ink", "soft", "rule", "line", "bad", "focus", "read", "read-ground", "write", "write-ink", "delete", "dead", "fault", "leader", "accent", "mono", "sans"]);
+    this.paint = paintOf(["surface", "ink", "soft", "rule", "line", "bad", "focus", "read", "read-ground", "write", "write-ink", "delete", "transaction", "dead", "fault", "leader", "accent", "mono", "sans"]);
   }
 
   draw(seen) {
@@ -189,7 +189,7 @@ class Painter {
 
   drawBar(g, bar) {
     const {p, top, high, a, b, from} = bar, outcome = cols.outcome[p], reads = isRead(p), wide = b - from;
-    const hue = outcome === REFUSED ? this.paint.dead : this.paint[reads ? "read" : cols.kind[p] === 3 ? "delete" : "write"];
+    const hue = outcome === REFUSED ? this.paint.dead : this.paint[hueOf(p)];
     const isFull = !reads && outcome === 1;
     if (outcome === UNKNOWN && wide > 3) {
       g.fillStyle = g.createLinearGradient(a, 0, b, 0);

@@ -25,7 +25,7 @@ func (s *Settings) print(r *run.Result, dir string) {
 	}
 	row("seed", "%d, %d nodes%s", r.Options.Plan.Seed, r.Options.Plan.Nodes, leases)
 	row("store", "%v", r.Options.Driver.Claims())
-	row("load", "%.0f s, %s operations, %s keys read back", r.Length.Seconds(), human.Thousands(total.All()), human.Thousands(r.KeysRead))
+	row("load", "%.0f s, %s operations, then %s reads to verify the keys", r.Length.Seconds(), human.Thousands(total.All()), human.Thousands(r.KeysRead))
 	row("throughput", "%s acknowledged/s outside of faults, %s/s over all", human.Thousands(int(r.Calm())), human.Thousands(perSecond(total.Acknowledged(), r.Length)))
 	row("latency", "median %v, p99 %v, p99.9 %v", short(total.Latencies.Quantile(.5)), short(total.Latencies.Quantile(.99)), short(total.Latencies.Quantile(.999)))
 	row("unavailable", "longest window without an acknowledged write: %v, at %.1f s", short(r.Load.Longest.Length()), r.Load.Longest.From.Seconds())
@@ -34,7 +34,8 @@ func (s *Settings) print(r *run.Result, dir string) {
 	if most := mostHeld(r); most != "" {
 		row("nodes held", "%s", most)
 	}
-	row("check", "%s: %s operations on %s keys in %v", r.Check.Verdict, human.Thousands(r.Check.Checked), human.Thousands(r.KeysChecked()), short(r.CheckTook))
+	row("check", "%s: %s of %s operations checked, on %s keys, in %v", r.Check.Verdict,
+		human.Thousands(r.Check.Checked), human.Thousands(r.Check.Operations), human.Thousands(r.KeysChecked()), short(r.CheckTook))
 	for _, c := range r.Checks() {
 		row(c.Name, "%s: %s", c.Verdict, c.Detail)
 	}

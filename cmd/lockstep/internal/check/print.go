@@ -34,7 +34,7 @@ func (s *Settings) print(c checked) {
 }
 
 func counts(c checked) string {
-	return fmt.Sprintf("%s, %d checked, %s", amount(c.Result.Operations, "operation"), c.Result.Checked, amount(len(c.Result.Keys), "key"))
+	return fmt.Sprintf("%s, %d checked, %s", amount(c.Result.Operations, "operation"), c.Result.Checked, amount(c.History.KeyCount(), "key"))
 }
 
 // amount returns "1 key", "2 keys".
