@@ -9,6 +9,8 @@ import (
 	"os"
 	"sync/atomic"
 	"time"
+
+	"github.com/lockstepdb/lockstep/internal/textfile"
 )
 
 // Settings of a Keyring.
@@ -120,7 +122,7 @@ func readPair(file, keyFile string) (tls.Certificate, error) {
 
 // readFile drops the path that the operating system's errors repeat.
 func readFile(file string) ([]byte, error) {
-	text, err := os.ReadFile(file)
+	text, err := textfile.ReadFile(file)
 	if e := (*os.PathError)(nil); errors.As(err, &e) {
 		err = e.Err
 	}

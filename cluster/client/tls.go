@@ -6,8 +6,8 @@ import (
 	"crypto/x509"
 	"errors"
 	"fmt"
-	"os"
 
+	"github.com/lockstepdb/lockstep/internal/textfile"
 	"google.golang.org/grpc"
 	"google.golang.org/grpc/credentials"
 	"google.golang.org/grpc/credentials/insecure"
@@ -27,7 +27,7 @@ type TLSFiles struct {
 func (f TLSFiles) Config() (*tls.Config, error) {
 	c := &tls.Config{MinVersion: tls.VersionTLS12, ServerName: f.ServerName}
 	if f.CA != "" {
-		text, err := os.ReadFile(f.CA)
+		text, err := textfile.ReadFile(f.CA)
 		if err != nil {
 			return nil, fmt.Errorf("client: %w", err)
 		}
@@ -74,7 +74,15 @@ func (b bearer) GetRequestMetadata(context.Context, ...string) (map[string]strin
 func (bearer) RequireTransportSecurity() bool { return false }
 
 func (f TLSFiles) pair() (*tls.Certificate, error) {
-	pair, err := tls.LoadX509KeyPair(f.Certificate, f.Key)
+	certificate, err := textfile.ReadFile(f.Certificate)
+	var key []byte
+	if err == nil {
+		key, err = textfile.ReadFile(f.Key)
+	}
+	var pair tls.Certificate
+	if err == nil {
+		pair, err = tls.X509KeyPair(certificate, key)
+	}
 	if err != nil {
 		return nil, fmt.Errorf("client: certificate %s with key %s: %w", f.Certificate, f.Key, err)
 	}

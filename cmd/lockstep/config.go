@@ -96,5 +96,9 @@ func validConfig(c *cobra.Command) (config.Effective, error) {
 	if warning := e.Warning(); warning != "" {
 		fmt.Fprintln(c.ErrOrStderr(), "warning:", warning)
 	}
+	// An empty flag switches the list off, but is also what a variable leaves that is not set.
+	if c.Flags().Changed("server-access-file") && e.Config.Server.AccessFile == "" {
+		fmt.Fprintln(c.ErrOrStderr(), "warning: --server-access-file is empty: every client may do everything")
+	}
 	return e, nil
 }

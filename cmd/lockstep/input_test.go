@@ -2,10 +2,13 @@ package main
 
 import (
 	"io"
+	"os"
 	"slices"
 	"strings"
 	"testing"
 
+	"github.com/lockstepdb/lockstep/cluster/certificate"
+	"github.com/lockstepdb/lockstep/cluster/client"
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/exit"
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/typed"
 	"github.com/spf13/cobra"
@@ -134,4 +137,21 @@ func TestSimilarCommandLinesAreAccepted(t *testing.T) {
 		name, _, _ := strings.Cut(want, "=")
 		require.Equal(t, want, name+"="+c.Flag(name).Value.String(), line)
 	}
+}
+
+func TestPEMFilesMayBeSavedAsUTF16(t *testing.T) {
+	t.Chdir(t.TempDir())
+	require.Zero(t, run([]string{"certs", "--dir", ".", "--node", "1"}, nil, io.Discard, io.Discard))
+	for _, name := range []string{"ca.pem", "ca-key.pem", "node-1.pem", "node-1-key.pem"} {
+		text, err := os.ReadFile(name)
+		require.NoError(t, err)
+		require.NoError(t, os.WriteFile(name, []byte(utf16LE(strings.ReplaceAll(string(text), "\n", "\r\n"))), 0o600))
+	}
+	require.Zero(t, run([]string{"certs", "--dir", ".", "--node", "2"}, nil, io.Discard, io.Discard))
+	_, err := client.TLSFiles{CA: "ca.pem", Certificate: "node-1.pem", Key: "node-1-key.pem"}.Config()
+	require.NoError(t, err)
+	_, err = certificate.Open(certificate.Settings{
+		Authorities: "ca.pem", Certificate: "node-1.pem", Key: "node-1-key.pem", Cluster: "lockstep", Node: 1,
+	})
+	require.NoError(t, err)
 }

@@ -2,6 +2,7 @@ package main
 
 import (
 	"bufio"
+	"bytes"
 	"context"
 	"encoding/hex"
 	"encoding/json"
@@ -62,12 +63,21 @@ func addBounds(c *cobra.Command) {
 	typed.Once(f, "from", "to")
 }
 
-// bounds reads them.
+// bounds reads them. A script may compute bounds that select nothing, but no one means to watch
+// such a range, and with --reverse they are most likely swapped.
 func bounds(c *cobra.Command) (from, to []byte, err error) {
 	if from, err = bytesOf(c, c.Flag("from").Value.String()); err == nil {
 		to, err = bytesOf(c, c.Flag("to").Value.String())
 	}
-	return from, to, err
+	if err != nil || len(to) == 0 || bytes.Compare(from, to) <= 0 {
+		return from, to, err
+	}
+	swapped := errors.New("--from is after --to, so the range has no keys: --from is always the lower bound")
+	if reverse, _ := c.Flags().GetBool("reverse"); reverse || c.Name() == "watch" {
+		return nil, nil, usage(c, swapped)
+	}
+	fmt.Fprintln(c.ErrOrStderr(), "warning:", swapped)
+	return from, to, nil
 }
 
 // rangeOptions reads the flags of list.
@@ -116,6 +126,9 @@ func list(c *cobra.Command, given []string) error {
 	counts, err := c.Flags().GetBool("count")
 	if err != nil {
 		return err
+	}
+	if counts && c.Flags().Changed("limit") {
+		fmt.Fprintln(c.ErrOrStderr(), "warning: --count counts all keys, whatever --limit is")
 	}
 	keysOnly, err := c.Flags().GetBool("keys-only")
 	if err != nil {

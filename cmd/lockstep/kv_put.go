@@ -70,6 +70,7 @@ func expectation(c *cobra.Command) ([]client.WriteOption, error) {
 
 func addValueFlags(c *cobra.Command) {
 	typed.PathVar(c.Flags(), new(string), "file", "", "take the value from this file (-: from stdin)")
+	typed.Once(c.Flags(), "file")
 	addLeaseFlags(c)
 	addClientFlags(c, kvTimeout)
 }
@@ -123,6 +124,7 @@ func put(c *cobra.Command, given []string, options []client.WriteOption) error {
 // addLeaseFlags gives a write its --lease and --ttl.
 func addLeaseFlags(c *cobra.Command) {
 	c.Flags().String("lease", "", "delete the key when this lease expires")
+	typed.Once(c.Flags(), "lease")
 	c.Flags().Duration("ttl", 0, "delete the key after this time, unless it is written again or its lease is kept alive")
 }
 

@@ -180,37 +180,8 @@ func printLease(c *cobra.Command, lease *client.LeaseState) error {
 		_, failed := fmt.Fprintln(out, text(key))
 		err = errors.Join(err, failed)
 	}
-	return err
-}
-
-func newLeaseList() *cobra.Command {
-	c := &cobra.Command{
-		Use:     "list",
-		Aliases: []string{"ls"},
-		Short:   "List the numbers of all leases",
-		Args:    args(0, 0),
-		Example: "  lockstep lease list",
-		RunE: func(c *cobra.Command, _ []string) error {
-			return withClient(c, func(ctx context.Context, cl *client.Client) error {
-				for id, err := range cl.Leases(ctx) {
-					if err != nil {
-						return err
-					}
-					if wantsJSON(c) {
-						err = printJSON(c, struct {
-							Lease string `json:"lease"`
-						}{leaseText(id)})
-					} else {
-						_, err = fmt.Fprintln(c.OutOrStdout(), id)
-					}
-					if err != nil {
-						return err
-					}
-				}
-				return nil
-			})
-		},
+	if uint64(len(lease.Keys)) < lease.KeyCount {
+		fmt.Fprintf(c.ErrOrStderr(), "only the first %d keys are shown\n", len(lease.Keys))
 	}
-	addClientFlags(c, kvTimeout)
-	return c
+	return err
 }

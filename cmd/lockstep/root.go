@@ -26,7 +26,10 @@ func newRoot() *cobra.Command {
 		Short: "A linearizable key-value store replicated by Raft",
 		Long: `Lockstep is a linearizable, in-memory key-value store replicated by Raft.
 
-Start three nodes on this machine with ` + "`lockstep up`" + ` and follow the examples that it prints.`,
+Start three nodes on this machine with ` + "`lockstep up`" + ` and follow the examples that it prints.
+
+An empty argument or flag is refused, unless it has a meaning: docs/cli.md lists those. Write --
+before arguments that begin with a dash, and --flag=false to switch a flag off.`,
 		SilenceUsage:  true,
 		SilenceErrors: true,
 		Args:          group,

@@ -6,12 +6,15 @@ import (
 	"fmt"
 	"io/fs"
 	"os"
+	"regexp"
 	"strconv"
+	"strings"
 	"unicode/utf8"
 
 	"github.com/lockstepdb/lockstep/cluster/server/access"
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/exit"
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/typed"
+	"github.com/lockstepdb/lockstep/internal/textfile"
 	"github.com/spf13/cobra"
 )
 
@@ -33,6 +36,9 @@ Nodes read the list that server.access-file names, and again within 4 seconds of
 		RunE: func(c *cobra.Command, given []string) error {
 			if file == "" {
 				return usage(c, errors.New("--file is missing: name the nodes' access list"))
+			}
+			if file == "-" {
+				return usage(c, errors.New("--file - is no file: the list is read and then extended, so name one"))
 			}
 			token := access.NewToken()
 			entry := fmt.Sprintf("- name: %s\n  token: %s\n  role: %s\n  prefix: %s\n", yamlText(given[0]), access.Hash(token), role, yamlText(prefix))
@@ -68,16 +74,44 @@ func addEntry(file, entry string) error {
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return exit.Wrap(exit.Failure, remedy, err)
 	}
-	if len(text) > 0 && text[len(text)-1] != '\n' {
-		entry = "\n" + entry
-	}
-	if err := access.Check(append(text, entry...)); err != nil {
+	if err := access.Check(text); err != nil {
 		return exit.Wrap(exit.BadData, remedy, fmt.Errorf("%s: %w", file, err))
+	}
+	list, err := textfile.Decode(text)
+	if err != nil {
+		return err // Check has decoded it
+	}
+	added := textfile.EncodeLike(text, layOutLike(string(list), entry))
+	if err := access.Check(append(text, added...)); err != nil {
+		return exit.Wrap(exit.BadData, "begin each entry with a dash, and remove [ ] around the list",
+			fmt.Errorf("%s is valid, but would not be with another entry at its end: %w", file, err))
 	}
 	f, err := os.OpenFile(file, os.O_APPEND|os.O_CREATE|os.O_WRONLY, 0o600)
 	if err != nil {
 		return exit.Wrap(exit.Failure, remedy, err)
 	}
-	_, err = f.WriteString(entry)
+	_, err = f.Write(added)
 	return exit.Wrap(exit.Failure, remedy, errors.Join(err, f.Close()))
+}
+
+// entryStart matches the beginning of an entry, with its indentation.
+var entryStart = regexp.MustCompile(`(?m)^( *)-\s`)
+
+// layOutLike gives an entry the indentation and the line ends of the list that it continues.
+func layOutLike(list, entry string) string {
+	indent, lineEnd := "", "\n"
+	if first := entryStart.FindStringSubmatch(list); first != nil {
+		indent = first[1]
+	}
+	if strings.Contains(list, "\r\n") {
+		lineEnd = "\r\n"
+	}
+	var b strings.Builder
+	if list != "" && !strings.HasSuffix(list, "\n") {
+		b.WriteString(lineEnd)
+	}
+	for line := range strings.Lines(entry) {
+		b.WriteString(indent + strings.TrimSuffix(line, "\n") + lineEnd)
+	}
+	return b.String()
 }

@@ -1,8 +1,14 @@
 package main
 
 import (
+	"bytes"
+	"os"
+	"path/filepath"
+	"strings"
 	"testing"
 
+	"github.com/lockstepdb/lockstep/cluster/server/access"
+	"github.com/lockstepdb/lockstep/internal/textfile"
 	"github.com/stretchr/testify/require"
 	"go.yaml.in/yaml/v3"
 )
@@ -13,5 +19,32 @@ func TestYAMLText(t *testing.T) {
 		var read struct{ Prefix string }
 		require.NoError(t, yaml.Unmarshal([]byte("prefix: "+yamlText(text)), &read), "%q", text)
 		require.Equal(t, text, read.Prefix)
+	}
+}
+
+// utf16LE encodes a text as PowerShell's > does.
+func utf16LE(text string) string {
+	return string(textfile.EncodeLike([]byte("\xff\xfe"), "\ufeff"+text))
+}
+
+func TestATokenIsAddedToAListAsItWasSaved(t *testing.T) {
+	const list = "- name: ops\n  certificate: ops\n  role: admin\n"
+	crlf := strings.ReplaceAll(list, "\n", "\r\n")
+	for name, text := range map[string]string{
+		"byte order mark": "\ufeff" + list,
+		"CRLF":            crlf,
+		"UTF-16":          utf16LE(crlf),
+		"no last newline": utf16LE(strings.TrimSpace(list)),
+		"indented":        "# clients\n  - {name: ops, certificate: ops, role: admin}\n",
+	} {
+		file := filepath.Join(t.TempDir(), "access.yaml")
+		require.NoError(t, os.WriteFile(file, []byte(text), 0o600))
+		var out, errs bytes.Buffer
+		code := run([]string{"token", "job", "--prefix", "café/", "--file", file}, nil, &out, &errs)
+		require.Zero(t, code, "%s: %s", name, &errs)
+		l, err := access.Open(file)
+		require.NoError(t, err, name)
+		require.NotNil(t, l.Certified("ops"), name)
+		require.True(t, l.Bearer(strings.TrimSpace(out.String())).AllowsKey(access.Read, []byte("café/1")), name)
 	}
 }

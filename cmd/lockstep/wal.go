@@ -37,6 +37,9 @@ Nothing is changed, and a node may run on the directory meanwhile. It prints tex
 			if wantsJSON(c) {
 				return usage(c, errors.New("wal dump prints text only"))
 			}
+			if o.DataBytes < 0 {
+				return usage(c, fmt.Errorf("--data-bytes %d is negative", o.DataBytes))
+			}
 			err := storage.Dump(vfs.OS(), given[0], c.OutOrStdout(), o)
 			if errors.Is(err, fs.ErrNotExist) {
 				err = fmt.Errorf("%s is not a node's data directory: %w", given[0], err)

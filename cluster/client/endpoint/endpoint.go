@@ -11,6 +11,8 @@ import (
 	"net/netip"
 	"strconv"
 	"strings"
+	"unicode"
+	"unicode/utf8"
 )
 
 // Security is what an address says about TLS.
@@ -83,10 +85,15 @@ func Split(list string) []string {
 }
 
 // surrounds says that a character is no part of an address but may be around it: blanks, and the quotes that `docker --env-file` keeps.
-func surrounds(r rune) bool { return strings.ContainsRune(" \t\r\n\"'", r) }
+func surrounds(r rune) bool {
+	return unicode.IsSpace(r) || strings.ContainsRune(`"'“”„‘’`, r)
+}
 
 // isHost leaves it to name servers which names exist. An empty host is this machine.
 func isHost(host string) bool {
+	if !utf8.ValidString(host) {
+		return false
+	}
 	if strings.Contains(host, ":") {
 		_, err := netip.ParseAddr(host)
 		return err == nil

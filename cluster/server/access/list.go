@@ -125,7 +125,7 @@ func parse(text []byte) (*table, error) {
 	d := yaml.NewDecoder(bytes.NewReader(text))
 	d.KnownFields(true)
 	if err := d.Decode(&entries); err != nil && !errors.Is(err, io.EOF) {
-		return nil, err
+		return nil, textfile.ExplainYAML(text, err)
 	}
 	if err := d.Decode(new(any)); !errors.Is(err, io.EOF) {
 		return nil, errors.New("it holds more than one YAML document")

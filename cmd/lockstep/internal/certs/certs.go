@@ -13,6 +13,7 @@ import (
 	"slices"
 	"strings"
 	"time"
+	"unicode/utf8"
 
 	"github.com/lockstepdb/lockstep/cluster/certificate"
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/exit"
@@ -69,6 +70,9 @@ func Make(o Options) ([]string, error) {
 }
 
 func (o *Options) validate() error {
+	if !utf8.ValidString(o.Cluster) {
+		return exit.New(exit.Usage, "use letters and digits", "the cluster's name %q is not UTF-8", o.Cluster)
+	}
 	names := []string{authority}
 	for _, id := range o.Nodes {
 		names = append(names, NodeName(id))
@@ -78,6 +82,8 @@ func (o *Options) validate() error {
 		switch {
 		case name == "" || strings.ContainsAny(name, `/\`) || strings.HasPrefix(name, "."):
 			return exit.New(exit.Usage, "use letters and digits", "%q can't be the name of a file", name)
+		case !utf8.ValidString(name):
+			return exit.New(exit.Usage, "use letters and digits", "the name %q is not UTF-8", name)
 		case slices.Contains(names[:i], name):
 			return exit.New(exit.Usage, "give each its own name", "%s is named twice", name)
 		case i > 0 && o.exists(name):

@@ -15,6 +15,7 @@ import (
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/exit"
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/folder"
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/progress"
+	"github.com/lockstepdb/lockstep/internal/textfile"
 	"github.com/lockstepdb/lockstep/sim/plan"
 )
 
@@ -86,16 +87,16 @@ func (s *Settings) plan() (*faults.Plan, error) {
 	var text []byte
 	var err error
 	if s.File == "-" {
-		text, err = io.ReadAll(s.In)
+		text, err = io.ReadAll(textfile.NewReader(s.In))
 	} else {
-		text, err = os.ReadFile(s.File)
+		text, err = textfile.ReadFile(s.File)
 	}
 	if err != nil {
 		return nil, exit.Wrap(exit.BadData, "", err)
 	}
 	p, err := faults.Decode(text)
 	if err != nil {
-		return nil, exit.Wrap(exit.BadData, "", fmt.Errorf("%s: %w", s.File, err))
+		return nil, exit.Wrap(exit.BadData, "", fmt.Errorf("%s: %w", s.File, textfile.ExplainYAML(text, err)))
 	}
 	if len(s.Targets) > 0 {
 		p.Nodes = len(s.Targets) // faults of others are told as not run

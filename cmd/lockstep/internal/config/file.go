@@ -28,7 +28,7 @@ func loadFile(settings []Setting, path string) (layer, error) {
 		if errors.Is(err, io.EOF) { // empty, or comments only
 			return newLayer(), nil
 		}
-		return layer{}, &Error{Place: path, Reason: strings.TrimPrefix(err.Error(), "yaml: ")}
+		return layer{}, &Error{Place: path, Reason: strings.TrimPrefix(textfile.ExplainYAML(text, err).Error(), "yaml: ")}
 	}
 	if err := decoder.Decode(&yaml.Node{}); !errors.Is(err, io.EOF) {
 		return layer{}, &Error{Place: path, Reason: "it holds more than one YAML document"}
@@ -85,7 +85,7 @@ func (f *file) walk(prefix string, n *yaml.Node) error {
 	for i := 0; i+1 < len(n.Content); i += 2 {
 		name, value := n.Content[i], resolve(n.Content[i+1])
 		key := prefix + name.Value
-		if seen[key] {
+		if _, set := f.layer.origins[key]; set || seen[key] { // also as raft.tick and in the section raft
 			return &Error{Place: f.place(name), Key: key, Reason: "it is set twice"}
 		}
 		seen[key] = true

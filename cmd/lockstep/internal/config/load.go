@@ -151,8 +151,8 @@ func merge(layers []layer) (Effective, error) {
 		return Effective{}, fmt.Errorf("merge settings: %w", err)
 	}
 	e.fixHistory()
-	e.nameAsMade()
-	return e, nil
+	err := e.nameAsMade()
+	return e, err
 }
 
 // value returns the field that a key names.

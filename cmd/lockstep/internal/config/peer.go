@@ -28,8 +28,12 @@ func parsePeer(text string) (host.Peer, error) {
 		if field == nil {
 			return bad(fmt.Sprintf("it has no field %q", name))
 		}
+		earlier := *field
 		if *field, err = readAddress(typed.Text(address), name+"-address"); err != nil {
 			return bad(fmt.Sprintf("%s address %q: %v", name, address, err))
+		}
+		if earlier != "" && earlier != *field {
+			return bad(fmt.Sprintf("it has two %s addresses", name))
 		}
 	}
 	if p.Peer == "" {

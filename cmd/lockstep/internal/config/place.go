@@ -2,9 +2,11 @@ package config
 
 import (
 	"errors"
+	"fmt"
 	"io/fs"
 	"path/filepath"
 	"regexp"
+	"unicode/utf8"
 
 	"github.com/lockstepdb/lockstep/cluster/client/endpoint"
 	"github.com/lockstepdb/lockstep/cluster/storage"
@@ -58,14 +60,20 @@ func isNodes(dir string) bool {
 }
 
 // nameAsMade reads the cluster's name. Earlier releases took quotes around it for a part of it: a directory that was made so keeps its name.
-func (e *Effective) nameAsMade() {
+// So does one whose name is not UTF-8, which gRPC can't send and a new cluster must not have.
+func (e *Effective) nameAsMade() error {
 	name := typed.Text(e.Config.Cluster)
-	if name == e.Config.Cluster {
-		return
+	if name == e.Config.Cluster && utf8.ValidString(name) {
+		return nil
 	}
-	if made, err := storage.Inspect(vfs.OS(), e.Config.DataDir); err != nil || made.Cluster != e.Config.Cluster {
-		e.Config.Cluster = name
+	if made, err := storage.Inspect(vfs.OS(), e.Config.DataDir); err == nil && made.Cluster == e.Config.Cluster {
+		return nil
 	}
+	if !utf8.ValidString(name) {
+		return &Error{Place: e.Origins["cluster"].Place, Key: "cluster", Reason: fmt.Sprintf("%q is not UTF-8", name)}
+	}
+	e.Config.Cluster = name
+	return nil
 }
 
 // Warning says that the data directory is one that an earlier release made by taking its name literally; empty otherwise.

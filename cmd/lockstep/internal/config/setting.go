@@ -147,9 +147,9 @@ func parseNumber(t reflect.Type, text string) (any, error) {
 	case reflect.Bool:
 		return typed.Bool(text)
 	case reflect.Int:
-		return strconv.ParseInt(digits, 10, t.Bits())
+		return typed.Int(digits)
 	case reflect.Uint64:
-		return strconv.ParseUint(digits, 10, t.Bits())
+		return typed.Uint(digits)
 	case reflect.Float64:
 		return strconv.ParseFloat(text, 64)
 	}

@@ -4,7 +4,6 @@ import (
 	"context"
 	"fmt"
 	"io"
-	"os"
 	"os/exec"
 	"path/filepath"
 	"slices"
@@ -14,6 +13,7 @@ import (
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/build"
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/exit"
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/quote"
+	"github.com/lockstepdb/lockstep/internal/textfile"
 	"github.com/lockstepdb/lockstep/sim"
 	"github.com/lockstepdb/lockstep/sim/fleet"
 	"github.com/lockstepdb/lockstep/sim/plan"
@@ -190,7 +190,7 @@ func (s *Settings) recording() (*fleet.Recording, error) {
 	case Standard:
 		r.Replay = s.Command + " --plan " + quote.Word(filepath.Join(s.Dir, s.name(), fleet.PlanName)) // where it is kept
 		var file []byte
-		if file, err = io.ReadAll(s.In); err != nil {
+		if file, err = io.ReadAll(textfile.NewReader(s.In)); err != nil {
 			return nil, exit.Wrap(exit.BadData, "", err)
 		}
 		r.Plan, r.File, err = decodePlan(s.what(), file)
@@ -224,7 +224,7 @@ func (s *Settings) name() string {
 }
 
 func readPlan(name string) (*plan.Plan, []byte, error) {
-	file, err := os.ReadFile(name)
+	file, err := textfile.ReadFile(name)
 	if err != nil {
 		return nil, nil, exit.Wrap(exit.BadData, "", err)
 	}
@@ -234,7 +234,7 @@ func readPlan(name string) (*plan.Plan, []byte, error) {
 func decodePlan(name string, file []byte) (*plan.Plan, []byte, error) {
 	p, err := plan.Decode(file)
 	if err != nil {
-		return nil, nil, exit.Wrap(exit.BadData, "", fmt.Errorf("%s: %w", name, err))
+		return nil, nil, exit.Wrap(exit.BadData, "", fmt.Errorf("%s: %w", name, textfile.ExplainYAML(file, err)))
 	}
 	return p, file, nil
 }

@@ -34,6 +34,9 @@ func Duration(text string) (time.Duration, error) {
 // Uint reads a number as a flag does, see spellInteger.
 func Uint(text string) (uint64, error) { return strconv.ParseUint(spellInteger(text), 0, 64) }
 
+// Int is Uint for a signed number.
+func Int(text string) (int64, error) { return strconv.ParseInt(spellInteger(text), 0, strconv.IntSize) }
+
 // leadingZeros would make Go read a number as octal.
 var leadingZeros = regexp.MustCompile(`^([+-]?)0[0_]*([0-9])`)
 
@@ -47,7 +50,10 @@ func spellInteger(text string) string {
 // isBuiltin reports whether pflag parses a value. Paths and a node's settings have their own parser.
 func isBuiltin(v pflag.Value) bool {
 	t := reflect.TypeOf(v)
-	return t.Kind() == reflect.Pointer && t.Elem().PkgPath() == reflect.TypeFor[pflag.Flag]().PkgPath()
+	if t.Kind() == reflect.Pointer {
+		t = t.Elem()
+	}
+	return t.PkgPath() == reflect.TypeFor[pflag.Flag]().PkgPath()
 }
 
 // setLeniently sets a builtin value. What pflag can't read as typed is read in the usual spelling.

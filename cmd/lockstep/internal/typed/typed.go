@@ -2,6 +2,8 @@
 // ends its lines with a carriage return, and no shell replaces the ~ in a YAML file or in --dir=~/data.
 //
 // What has one meaning is taken; the rest is an error that says how to write it.
+//
+// Apply makes the flags of a command follow these rules, and refuse empty values.
 package typed
 
 import (

@@ -12,6 +12,7 @@ import (
 	"strings"
 
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/exit"
+	"github.com/lockstepdb/lockstep/internal/textfile"
 	"golang.org/x/sys/unix"
 )
 
@@ -39,7 +40,7 @@ type memory struct {
 // recall reads cluster.json; fs.ErrNotExist when there is none.
 func recall(dir string) (memory, error) {
 	name := filepath.Join(dir, memoryFile)
-	text, err := os.ReadFile(name)
+	text, err := textfile.ReadFile(name)
 	if err != nil {
 		return memory{}, err
 	}
