@@ -3,6 +3,7 @@ package server
 import (
 	"errors"
 	"fmt"
+	"math"
 	"net/http"
 	"slices"
 	"time"
@@ -45,7 +46,7 @@ func (q *watchQuery) resume(last []string) error {
 		return nil
 	}
 	n, ok := parseUint(last[0])
-	if !ok || len(last) > 1 {
+	if !ok || len(last) > 1 || n == math.MaxUint64 {
 		return errors.New("Last-Event-ID is the id of an event: a revision")
 	}
 	q.r.From, q.r.Resume.Seen = max(q.r.From, n+1), n

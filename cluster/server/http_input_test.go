@@ -33,6 +33,7 @@ func TestDoubtfulRequestsAreRefusedWithTheCause(t *testing.T) {
 		{"GET /watch?key=", "", "-", "empty"},
 		{"GET /watch?previous=1", "", "-", "must be false or true"},
 		{"GET /watch?revision=", "", "-", "must be a decimal number from 1"},
+		{"GET /watch", "Last-Event-ID: 18446744073709551615", "-", "Last-Event-ID"},
 		{"GET /keys?prefix=a;limit=1", "", "-", "write %3B"},
 		{"GET /keys?prefix=100%", "", "-", "write %25 for a percent sign"},
 		{"GET /keys?limit=", "", "-", `limit must be a decimal number from 1, but it is ""`},
@@ -51,6 +52,7 @@ func TestDoubtfulRequestsAreRefusedWithTheCause(t *testing.T) {
 		{"POST /compact", "", `{"revision":1}`, "its parameters go into the query"},
 		{"DELETE /keys?from=a", form, "to=b", "its parameters go into the query"},
 		{"GET /keys", form, "prefix=b", "its parameters go into the query"},
+		{"GET /watch", form, "prefix=b", "its parameters go into the query"},
 		{"POST /leases?ttl=9s", form, "lease=7", "its parameters go into the query"},
 		{"POST /txn", form, "if absent athen put a 1", "curl -d @FILE joins them"},
 

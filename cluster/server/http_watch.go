@@ -13,7 +13,6 @@ import (
 	"github.com/lockstepdb/lockstep/cluster/watch"
 	"github.com/lockstepdb/lockstep/kv"
 	"github.com/lockstepdb/lockstep/kv/form"
-	"github.com/lockstepdb/lockstep/kv/kvpb"
 )
 
 // watchPath is where changes are watched.
@@ -44,7 +43,7 @@ var watchParameters = map[string]func(q *watchQuery, value string) error{
 	"instance": func(q *watchQuery, v string) error {
 		var ok bool
 		if q.r.Resume.Source, ok = watch.ParseSource(v); !ok {
-			return errors.New("is the Lockstep-Instance header of an earlier watch or list")
+			return errors.New("must be the Lockstep-Instance header of an earlier watch or list")
 		}
 		return nil
 	},
@@ -64,24 +63,12 @@ var watchParameters = map[string]func(q *watchQuery, value string) error{
 
 // parseWatch reads the query of a request for changes.
 func parseWatch(query string) (q watchQuery, err error) {
-	values, err := parseQuery(query)
+	values, err := readQuery(query, &q, watchParameters)
 	if err != nil {
 		return q, err
 	}
-	for name, given := range values {
-		set := watchParameters[name]
-		switch {
-		case set == nil:
-			return q, fmt.Errorf("unknown query parameter %q: there are key, prefix, from, to, revision, instance, only, previous, progress and encoding", name)
-		case len(given) > 1:
-			return q, fmt.Errorf("the query parameter %s comes more than once", name)
-		}
-		if err := set(&q, given[0]); err != nil {
-			return q, fmt.Errorf("the query parameter %s %w", name, err)
-		}
-	}
 	if !values.Has("key") {
-		q.r.Key, q.r.End = kvpb.Bounds([]byte(values.Get("prefix")), []byte(values.Get("from")), []byte(values.Get("to")))
+		q.r.Key, q.r.End = boundsOf(values)
 		return q, nil
 	}
 	if values.Has("prefix") || values.Has("from") || values.Has("to") {
@@ -112,7 +99,7 @@ func (x *exchange) serveWatch() {
 		return
 	}
 	x.in = len(q.r.Key) + len(q.r.End)
-	if !x.permittedRange(q.r.Key, q.r.End) {
+	if !x.permittedRange(q.r.Key, q.r.End) || !x.noParametersInBody() {
 		return
 	}
 	lines := watchLines{x: x, q: &q, events: x.events}

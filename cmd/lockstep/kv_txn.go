@@ -64,7 +64,7 @@ What begins with a brace is read as JSON, as POST /txn takes it.`,
 	return c
 }
 
-// readTxn reads and parses the transaction. --hex applies to an argument only, as in other commands.
+// readTxn reads and parses the transaction. As elsewhere, --hex decodes only an argument.
 func readTxn(c *cobra.Command, given []string) (*kvpb.Transaction, error) {
 	text, place, err := txnText(c, given)
 	if err != nil {

@@ -8,6 +8,9 @@
 //	then put log/1 "orders/1 was paid"
 //	else get orders/1
 //
+// Words are quoted by '...', which keeps every byte, or by "...", which has Go's escapes. A word
+// that begins with # begins a comment. Input that has two likely meanings is refused.
+//
 // JSON has all that a kvpb.Transaction can say, under the same names. Members with keys and values are text. Bytes that are no text are in base64,
 // under a name that ends in _base64, in requests as in results: so the one is never taken for the other.
 package form

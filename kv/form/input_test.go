@@ -117,6 +117,7 @@ func TestDoubtfulInputIsRefusedWithTheCause(t *testing.T) {
 		{"if value a=b; then get a", "=, !=, < or > between blanks is missing"},
 		{"mod(\"a\") > \"0\"\n\nput a b\n\n", "this is etcdctl's syntax"},
 		{`if value("a b") = "c"; then get a`, "this is etcdctl's syntax"},
+		{"// a comment\n{}", `or with { for JSON, but this one with "//"`},
 		{"then get a --prefix", "statements have no flags"},
 		{"t\x00\x00\x00h\x00\x00\x00", "the text is in UTF-32"},
 		{"\xff\xfe{\x00\n\x00\x00\xd8}\x00", "line 2, column 1: the text is in UTF-16 but"},

@@ -94,8 +94,8 @@ func (p *textParser) statement(t *kvpb.Transaction, section string, kind word) e
 	if kind.quote != 0 {
 		return p.fail(kind.offset, "the transaction is in quotes: remove them")
 	}
-	return p.fail(kind.offset,
-		"a transaction begins with if or then, as in: if absent KEY; then put KEY VALUE")
+	return p.fail(kind.offset, "a transaction begins with if or then, or with { for JSON, but "+
+		"this one with %s. An example: if absent KEY; then put KEY VALUE", quote(kind.text))
 }
 
 // value reads a value.
