@@ -19,6 +19,17 @@ func NewFake(t testing.TB, nodes int) Fake {
 
 func (f Fake) Connect(t testing.TB) *Client { return connect(t, f.fakeCluster) }
 
+// ConnectWithTimeout is Connect with a Config.Timeout.
+func (f Fake) ConnectWithTimeout(t testing.TB, d time.Duration) *Client {
+	return connect(t, f.fakeCluster, func(c *Config) { c.Timeout = d })
+}
+
+// StopFirst ends the first node, and returns the function that starts it again.
+func (f Fake) StopFirst(t testing.TB) (restart func()) {
+	f.nodes[0].kill()
+	return func() { f.nodes[0].restart(t) }
+}
+
 // Pass lets time pass in the store alone.
 func (f Fake) Pass(d time.Duration) { f.pass(d) }
 

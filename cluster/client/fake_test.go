@@ -443,7 +443,7 @@ func (n *fakeNode) page(q *kvpb.RangeRequest, limit uint64) (*kvpb.RangeResponse
 	}
 	r := &kvpb.RangeResponse{Revision: found.Revision, Count: found.Count, More: found.More}
 	for _, one := range found.Items {
-		r.Items = append(r.Items, &kvpb.KeyValue{Key: one.Key, Value: one.Value, CreateRevision: one.CreateRevision, ModRevision: one.ModRevision, Version: one.Version})
+		r.Items = append(r.Items, &kvpb.KeyValue{Key: one.Key, Value: one.Value, CreateRevision: one.CreateRevision, ModRevision: one.ModRevision, Version: one.Version, Lease: one.Lease})
 	}
 	return r, nil
 }

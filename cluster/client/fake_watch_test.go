@@ -118,7 +118,7 @@ func (n *fakeNode) Watch(q *kvpb.WatchRequest, stream grpc.ServerStreamingServer
 
 func changeOf(c *kv.Change, previous bool) *kvpb.Change {
 	of := func(one *kv.KeyValue) *kvpb.KeyValue {
-		return &kvpb.KeyValue{Key: one.Key, Value: one.Value, CreateRevision: one.CreateRevision, ModRevision: one.ModRevision, Version: one.Version}
+		return &kvpb.KeyValue{Key: one.Key, Value: one.Value, CreateRevision: one.CreateRevision, ModRevision: one.ModRevision, Version: one.Version, Lease: one.Lease}
 	}
 	out := &kvpb.Change{Item: of(&c.KeyValue), Deleted: c.Deleted}
 	if previous && c.Previous != nil {

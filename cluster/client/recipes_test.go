@@ -203,15 +203,134 @@ func TestACopyFollows(t *testing.T) {
 
 func TestOtherKeysUnderItsNameDoNotHoldALock(t *testing.T) {
 	c, ctx := client.NewFake(t, 1).Connect(t), client.Within(t, patience)
-	for _, key := range []string{"jobs/config", "jobs/0", "jobs/17"} {
-		_, err := c.Put(ctx, []byte(key), nil)
+	other, err := c.Grant(ctx, patience)
+	require.NoError(t, err)
+	for key, lease := range map[string]uint64{
+		"jobs/config": 0, "jobs/0": 0, "jobs/17": 0,
+		"jobs/0000000000000000":               0,
+		"jobs/2026010112000000":               0,
+		"jobs/00000000deadbeef":               other.ID(),
+		fmt.Sprintf("jobs/%016x", other.ID()): 0,
+		fmt.Sprintf("jobs/%020x", other.ID()): other.ID(),
+	} {
+		var options []client.WriteOption
+		if lease != 0 {
+			options = append(options, client.WithLease(lease))
+		}
+		_, err := c.Put(ctx, []byte(key), nil, options...)
 		require.NoError(t, err)
 	}
-	_, err := recipes.TryLock(ctx, c, "jobs/nightly", recipes.Options{TTL: patience})
+	for leader, err := range recipes.Observe(ctx, c, "jobs") {
+		require.NoError(t, err)
+		require.False(t, leader.Found, "%s", leader.Key)
+		break
+	}
+	_, err = recipes.TryLock(ctx, c, "jobs/nightly", recipes.Options{TTL: patience})
 	require.NoError(t, err)
 	held, err := recipes.TryLock(ctx, c, "jobs", recipes.Options{TTL: patience})
 	require.NoError(t, err)
 	leader, err := recipes.Leader(ctx, c, "jobs")
 	require.NoError(t, err)
 	require.Equal(t, held.Key(), leader.Key)
+}
+
+// The first form is that of this package, the second that of etcd's clients.
+func TestAKeyNamedAfterItsLeaseHoldsALock(t *testing.T) {
+	c, ctx := client.NewFake(t, 1).Connect(t), client.Within(t, patience)
+	for _, form := range []string{"jobs/%016x", "jobs/%x"} {
+		lease, err := c.Grant(ctx, patience)
+		for err == nil && lease.ID()>>60 != 0 { // the forms differ only in leading zeros
+			lease, err = c.Grant(ctx, patience)
+		}
+		require.NoError(t, err)
+		_, err = c.Put(ctx, fmt.Appendf(nil, form, lease.ID()), nil, client.WithLease(lease.ID()))
+		require.NoError(t, err)
+		_, err = recipes.TryLock(ctx, c, "jobs", recipes.Options{})
+		require.ErrorIs(t, err, recipes.ErrHeld)
+		require.NoError(t, lease.Revoke(ctx))
+	}
+}
+
+// A put without the lease makes an ordinary key of the holder's: the next client gets the lock.
+func TestAHolderWhoseKeyIsReplacedIsFenced(t *testing.T) {
+	c, ctx := client.NewFake(t, 1).Connect(t), client.Within(t, patience)
+	old, err := recipes.Lock(ctx, c, "jobs", recipes.Options{})
+	require.NoError(t, err)
+	_, err = recipes.Lock(ctx, c, "jobs", recipes.Options{Waiting: func(holder client.KeyValue) {
+		_, err := c.Put(ctx, holder.Key, nil)
+		assertNoError(t, err)
+	}})
+	require.NoError(t, err)
+	r, err := c.Txn().If(old.Holds()).Then(client.OpPut([]byte("result"), nil)).Commit(ctx)
+	require.NoError(t, err)
+	require.False(t, r.Succeeded)
+}
+
+func TestAWaitingClientOutlastsItsLease(t *testing.T) {
+	f := client.NewFake(t, 1)
+	c, ctx := f.Connect(t), client.Within(t, patience)
+	first, err := recipes.Lock(ctx, c, "jobs", recipes.Options{TTL: time.Hour})
+	require.NoError(t, err)
+	var restart func()
+	var stopped time.Time
+	_, err = recipes.Campaign(ctx, f.ConnectWithTimeout(t, 200*time.Millisecond), "jobs", recipes.Options{
+		TTL:     time.Second,
+		Waiting: func(client.KeyValue) { restart, stopped = f.StopFirst(t), time.Now() },
+		Retrying: func(err error) {
+			switch {
+			case restart != nil && time.Since(stopped) > time.Second:
+				restart()
+				restart = nil
+			case err == nil && restart == nil:
+				assertNoError(t, first.Release())
+			}
+		},
+	})
+	require.NoError(t, err)
+	require.Error(t, first.Err(), "the holder has released the lock")
+	queued(t, c, "jobs", 1) // the first place of the waiting client is gone
+}
+
+func TestRecipesStartDuringAnOutage(t *testing.T) {
+	f := client.NewFake(t, 1)
+	c, ctx := f.ConnectWithTimeout(t, 200*time.Millisecond), client.Within(t, patience)
+	restart := f.StopFirst(t)
+	observed := make(chan error, 1)
+	go func() {
+		for _, err := range recipes.Observe(t.Context(), c, "jobs") {
+			observed <- err
+			return
+		}
+	}()
+	failures := 0
+	_, err := recipes.Lock(ctx, c, "jobs", recipes.Options{Retrying: func(error) {
+		if failures++; failures == 2 {
+			restart()
+		}
+	}})
+	require.NoError(t, err)
+	require.NoError(t, <-observed)
+}
+
+func TestLockReportsWhyItWaitedInVain(t *testing.T) {
+	f := client.NewFake(t, 1)
+	c, ctx := f.Connect(t), client.Within(t, patience)
+	_, err := recipes.Lock(ctx, c, "jobs", recipes.Options{TTL: time.Hour})
+	require.NoError(t, err)
+	giveUpAfter := func(event func()) error {
+		ctx, cancel := context.WithCancel(ctx)
+		defer cancel()
+		_, err := recipes.Lock(ctx, c, "jobs", recipes.Options{Waiting: func(client.KeyValue) {
+			event()
+			cancel()
+		}})
+		require.ErrorIs(t, err, context.Canceled)
+		return err
+	}
+	require.ErrorIs(t, giveUpAfter(func() {}), recipes.ErrHeld)
+	require.NotErrorIs(t, giveUpAfter(func() { f.StopFirst(t) }), recipes.ErrHeld)
+
+	_, err = recipes.Lock(ctx, c, "jobs", recipes.Options{TTL: -1})
+	require.ErrorIs(t, err, client.ErrRefused)
+	require.NoError(t, ctx.Err(), "a permanent refusal ends the wait at once")
 }

@@ -3,19 +3,13 @@ package recipes
 import (
 	"bytes"
 	"context"
-	"errors"
 	"iter"
 	"maps"
 	"slices"
 	"sync"
-	"time"
 
 	"github.com/lockstepdb/lockstep/cluster/client"
-	"github.com/lockstepdb/lockstep/cluster/client/policy"
 )
-
-// readAgainDelay passes before keys are read again that could not be read.
-const readAgainDelay = 250 * time.Millisecond
 
 // Copy has the keys of a prefix in memory, and follows their changes. Reads take no request, and may be a little old: Revision says how old, and Wait
 // waits for a revision. Each revision of the store becomes visible as one. It is safe for concurrent use; nothing that it returns may be changed.
@@ -30,10 +24,11 @@ type Copy struct {
 	err      error
 }
 
-// Follow reads the keys that begin with prefix, and follows them until the context ends.
+// Follow reads the keys that begin with prefix, and follows them until the context ends. It waits
+// for the end of an outage, also for the first read.
 func Follow(ctx context.Context, c *client.Client, prefix []byte) (*Copy, error) {
 	f := &Copy{client: c, prefix: slices.Clone(prefix), changed: make(chan struct{})}
-	if err := f.read(ctx); err != nil {
+	if err := f.load(ctx); err != nil {
 		return nil, err
 	}
 	go f.run(ctx)
@@ -95,25 +90,25 @@ func (f *Copy) Wait(ctx context.Context, revision uint64) error {
 	}
 }
 
-// run follows until an error is final.
+// run follows until an error is permanent. After any other one it reads the keys again, since
+// the changes in between may be gone.
 func (f *Copy) run(ctx context.Context) {
+	var err error
+	for err == nil {
+		if err = f.follow(ctx); ctx.Err() == nil && isTemporary(err) {
+			err = f.load(ctx)
+		}
+	}
+	f.update(func() { f.err = err })
+}
+
+// load repeats read until it succeeds, the error is permanent or the context ends.
+func (f *Copy) load(ctx context.Context) error {
 	for {
-		err := f.follow(ctx)
-		if errors.Is(err, client.ErrCompacted) { // it was too slow, or cut off for long: the changes in between are gone
-			err = f.read(ctx)
+		if err := f.read(ctx); err == nil || ctx.Err() != nil || !isTemporary(err) {
+			return err
 		}
-		for err != nil {
-			refused := (*client.RefusedError)(nil)
-			if ctx.Err() != nil || !errors.As(err, &refused) || refused.Reason.Next() == policy.Stop && !errors.Is(err, client.ErrCompacted) {
-				f.update(func() { f.err = err })
-				return
-			}
-			select {
-			case <-time.After(readAgainDelay):
-			case <-ctx.Done():
-			}
-			err = f.read(ctx)
-		}
+		pause(ctx)
 	}
 }
 

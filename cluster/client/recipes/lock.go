@@ -28,41 +28,54 @@ func (e *HeldError) Error() string {
 // Is says that it is ErrHeld.
 func (e *HeldError) Is(target error) bool { return target == ErrHeld }
 
-// Lock waits for the lock with a name, as long as the context lasts, and returns when this client holds it. Clients get it in the order in which they
-// came. The lock's keys begin with the name and a slash.
+// Lock waits for the lock with a name, as long as the context lasts, and returns when this client
+// holds it. Clients get it in the order in which they came. The lock's keys begin with the name and
+// a slash.
+//
+// Lock continues through an outage of any length. A client whose lease expires meanwhile enters the
+// queue again, at its end. Only a permanent refusal, such as a denied permission, ends Lock early.
+//
+// When the context ends, the error wraps the context's error. It also wraps a *HeldError if another
+// client has the lock, and otherwise the error of the request that failed.
 func Lock(ctx context.Context, c *client.Client, name string, o Options) (Held, error) {
-	p, l, err := join(ctx, c, name, o)
-	if err != nil {
-		return Held{}, err
-	}
-	if before, err := p.before(l); o.Waiting != nil && err == nil && before != nil {
-		if holder, err := Leader(ctx, c, name); err == nil {
-			o.Waiting(holder)
+	w := waiter{client: c, name: name, options: o}
+	requests, cancel := withoutDeadline(ctx)
+	defer cancel()
+	for {
+		err := w.wait(requests)
+		switch {
+		case err == nil:
+			return Held{w.place}, nil
+		case ctx.Err() != nil:
+			return Held{}, fmt.Errorf("%w (%w)", w.giveUp(err), contextError(ctx))
+		case !isTemporary(err):
+			_ = w.giveUp(err)
+			return Held{}, err
 		}
+		w.setFailure(err)
+		pause(ctx)
 	}
-	if err := p.wait(ctx, l); err != nil {
-		return Held{}, err
-	}
-	return Held{p}, nil
 }
 
-// TryLock takes the lock if it is free, and returns a *HeldError if it is not.
+// TryLock takes the lock if it is free, and returns a *HeldError if it is not. It does not wait for
+// the end of an outage.
 func TryLock(ctx context.Context, c *client.Client, name string, o Options) (Held, error) {
-	p, l, err := join(ctx, c, name, o)
+	p, err := newPlace(ctx, c, name, o)
 	if err != nil {
 		return Held{}, err
 	}
-	before, err := p.before(l)
+	var before *client.KeyValue
+	l, err := p.join(ctx, o.Value)
+	if err == nil {
+		before, err = p.before(l)
+	}
 	if err == nil && before == nil {
 		return Held{p}, nil
 	}
-	p.abandon()
+	_ = p.abandon()
 	if err != nil {
 		return Held{}, err
 	}
-	holder, err := Leader(ctx, c, name)
-	if err != nil {
-		return Held{}, err
-	}
+	holder, _ := Leader(ctx, c, name) // the lock was held, whether or not its holder can be read
 	return Held{}, &HeldError{name, holder}
 }

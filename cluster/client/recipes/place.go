@@ -1,6 +1,7 @@
 package recipes
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -22,6 +23,10 @@ type Options struct {
 	Value []byte
 	// Waiting, when set, is called once if the client has to wait. It gets the holder's key.
 	Waiting func(holder client.KeyValue)
+	// Retrying, when set, is called with each error after which the client continues to wait: the
+	// cluster is unavailable, or the client has lost its place in the queue. It is called with nil
+	// when the client is in the queue again and has to wait there.
+	Retrying func(err error)
 }
 
 // place is that of a client in a queue.
@@ -41,53 +46,53 @@ type line struct {
 
 func queueOf(name string) []byte { return append([]byte(name), '/') }
 
-// isPlace says whether a key under a queue's prefix is a place in it: a lease in hexadecimal, which etcd's clients write without leading zeros. Ordinary
-// keys and the places of a lock with a longer name are none: a client could wait for them permanently.
+// isPlace reports whether a key under a queue's prefix is a place in it: it is named after its own
+// lease, in hexadecimal, which etcd's clients write without leading zeros. Other keys do not count,
+// because a client could wait for them permanently.
 func isPlace(queue []byte, one *client.KeyValue) bool {
 	name := string(one.Key[len(queue):])
-	lease, err := strconv.ParseUint(name, 16, 64)
-	return err == nil && (len(name) == 16 || lease != 0 && lease == one.Lease)
+	return one.Lease != 0 &&
+		(name == fmt.Sprintf("%016x", one.Lease) || name == strconv.FormatUint(one.Lease, 16))
 }
 
-// join enters a queue at its end.
-func join(ctx context.Context, c *client.Client, name string, o Options) (*place, line, error) {
+// newPlace grants the lease for a place that is not in the queue yet.
+func newPlace(ctx context.Context, c *client.Client, name string, o Options) (*place, error) {
 	if name == "" {
-		return nil, line{}, errors.New("recipes: the name is empty: give one that all clients share")
+		return nil, errors.New("recipes: the name is empty: give one that all clients share")
 	}
-	if o.TTL == 0 {
-		o.TTL = defaultTTL
-	}
-	lease, err := c.Grant(ctx, o.TTL)
+	lease, err := c.Grant(ctx, cmp.Or(o.TTL, defaultTTL))
 	if err != nil {
-		return nil, line{}, err
+		return nil, err
 	}
 	lease.KeepAlive()
-	p := &place{client: c, lease: lease, queue: queueOf(name)}
-	p.key = fmt.Appendf(p.queue[:len(p.queue):len(p.queue)], "%016x", lease.ID())
-	r, err := c.Txn().Then(client.OpPut(p.key, o.Value, client.WithLease(lease.ID())), client.OpList(p.queue, client.KeysOnly())).Commit(ctx)
+	key := fmt.Appendf(queueOf(name), "%016x", lease.ID())
+	return &place{client: c, lease: lease, queue: queueOf(name), key: key}, nil
+}
+
+// join enters the queue at its end. After an error the key may exist.
+func (p *place) join(ctx context.Context, value []byte) (line, error) {
+	r, err := p.client.Txn().Then(
+		client.OpPut(p.key, value, client.WithLease(p.lease.ID())),
+		client.OpList(p.queue, client.KeysOnly()),
+	).Commit(ctx)
 	if err != nil {
-		p.abandon() // it may have taken effect
-		return nil, line{}, err
+		return line{}, err
 	}
 	p.revision = r.Revision
-	if !r.ReadsUnavailable && !r.Results[1].More {
-		return p, line{r.Results[1].Items, r.Revision}, nil
+	if r.ReadsUnavailable || r.Results[1].More {
+		return p.look(ctx)
 	}
-	l, err := p.look(ctx)
-	if err != nil {
-		p.abandon()
-	}
-	return p, l, err
+	return line{r.Results[1].Items, r.Revision}, nil
 }
 
 // abandonTimeout bounds the wait of a caller who does not want the place any more. If it is too short, the lease ends the place.
 const abandonTimeout = time.Second
 
 // abandon gives the place up, also if the caller's context has ended.
-func (p *place) abandon() {
+func (p *place) abandon() error {
 	ctx, cancel := context.WithTimeout(context.Background(), abandonTimeout)
 	defer cancel()
-	_ = p.lease.Revoke(ctx)
+	return p.lease.Revoke(ctx)
 }
 
 // look reads the queue.
@@ -115,40 +120,15 @@ func (p *place) before(l line) (*client.KeyValue, error) {
 		}
 	}
 	if !present {
-		return nil, fmt.Errorf("%w: the key %q was deleted", client.ErrLeaseLost, p.key)
+		return nil, fmt.Errorf("%w: the key %q was deleted or replaced", client.ErrLeaseLost, p.key)
 	}
 	return last, nil
 }
 
-// wait returns when the place is the first one. On an error it is given up.
-func (p *place) wait(ctx context.Context, l line) (err error) {
-	ctx, cancel := p.lease.Context(ctx)
-	defer cancel()
-	defer func() {
-		if err != nil {
-			p.abandon()
-		}
-	}()
-	for {
-		before, err := p.before(l)
-		if err != nil {
-			return err
-		}
-		if before == nil {
-			return p.lease.Err()
-		}
-		if err := p.waitFor(ctx, before.Key, l.revision); err != nil {
-			return err
-		}
-		if l, err = p.look(ctx); err != nil {
-			return err
-		}
-	}
-}
-
-// waitFor returns when a key has been deleted since a revision, or may have been.
+// waitFor returns when a key has changed since a revision. A put counts, too: it may have removed
+// the key's lease.
 func (p *place) waitFor(ctx context.Context, key []byte, revision uint64) error {
-	for _, err := range p.client.WatchKey(ctx, key, client.Since(revision+1), client.DeletesOnly()) {
+	for _, err := range p.client.WatchKey(ctx, key, client.Since(revision+1)) {
 		if errors.Is(err, client.ErrCompacted) {
 			return nil
 		}
@@ -167,7 +147,7 @@ func (h Held) Revision() uint64 { return h.revision }
 // Holds is a compare for transactions on the same cluster: they take effect only while the lock is held.
 //
 //	c.Txn().If(lock.Holds()).Then(client.OpPut(key, value)).Commit(ctx)
-func (h Held) Holds() client.Compare { return client.CompareCreateRevision(h.key, "=", h.revision) }
+func (h Held) Holds() client.Compare { return client.CompareLease(h.key, "=", h.lease.ID()) }
 
 // Key is that of the holder.
 func (h Held) Key() []byte { return h.key }

@@ -1,0 +1,51 @@
+package recipes
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"time"
+
+	"github.com/lockstepdb/lockstep/cluster/client"
+	"github.com/lockstepdb/lockstep/cluster/client/policy"
+)
+
+// retryDelay passes between a temporary error and the next attempt.
+const retryDelay = 250 * time.Millisecond
+
+// isTemporary reports whether a recipe that begins again, with a new lease or at the newest
+// revision, may succeed.
+func isTemporary(err error) bool {
+	if errors.Is(err, client.ErrLeaseLost) || errors.Is(err, client.ErrUnknown) {
+		return true
+	}
+	refused, ok := errors.AsType[*client.RefusedError](err)
+	return ok && (refused.Reason.Next() != policy.Stop ||
+		refused.Reason == policy.ReasonLeaseNotFound || refused.Reason == policy.ReasonCompacted)
+}
+
+func pause(ctx context.Context) {
+	select {
+	case <-time.After(retryDelay):
+	case <-ctx.Done():
+	}
+}
+
+// withoutDeadline returns a context that ends with ctx but has no deadline. Config.Timeout then
+// bounds each request, so that an outage is reported before the caller's time is over.
+func withoutDeadline(ctx context.Context) (context.Context, context.CancelFunc) {
+	if _, has := ctx.Deadline(); !has || ctx.Err() != nil {
+		return ctx, func() {}
+	}
+	inner, cancel := context.WithCancel(context.WithoutCancel(ctx))
+	stop := context.AfterFunc(ctx, cancel)
+	return inner, func() { stop(); cancel() }
+}
+
+// contextError wraps both the error and the cause of a context that has ended.
+func contextError(ctx context.Context) error {
+	if cause := context.Cause(ctx); cause != ctx.Err() {
+		return fmt.Errorf("%w: %w", ctx.Err(), cause)
+	}
+	return ctx.Err()
+}

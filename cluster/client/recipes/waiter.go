@@ -1,0 +1,125 @@
+package recipes
+
+import (
+	"cmp"
+	"context"
+	"errors"
+
+	"github.com/lockstepdb/lockstep/cluster/client"
+)
+
+// waiter is the state of one call of Lock, over all its attempts.
+type waiter struct {
+	client  *client.Client
+	name    string
+	options Options
+
+	place   *place // nil before the first grant
+	queued  bool   // the place is in the queue, as far as is known
+	waited  bool   // Options.Waiting was called
+	failure error  // why the last attempt failed; nil while the client waits in the queue
+}
+
+// wait returns nil when the client's place is the first one. After an error it can be called again,
+// and keeps the place if that still exists.
+func (w *waiter) wait(parent context.Context) error {
+	l, err := w.enter(parent)
+	if err != nil {
+		return err
+	}
+	p := w.place
+	ctx, cancel := p.lease.Context(parent)
+	defer cancel()
+	for {
+		before, err := p.before(l)
+		if err != nil {
+			w.queued = false
+			return err
+		}
+		if before == nil {
+			return p.lease.Err()
+		}
+		err = w.reportWaiting(ctx)
+		if err == nil {
+			err = p.waitFor(ctx, before.Key, l.revision)
+		}
+		if err == nil {
+			l, err = p.look(ctx)
+		}
+		if err != nil {
+			return cmp.Or(p.lease.Err(), err)
+		}
+	}
+}
+
+// enter reads the queue, and takes a place in it if the client has none.
+func (w *waiter) enter(ctx context.Context) (l line, err error) {
+	if w.queued && w.place.lease.Err() == nil {
+		return w.place.look(ctx)
+	}
+	w.queued = false
+	if w.place != nil {
+		// Leases do not expire while there is no leader, so the old place may still be in the queue.
+		if err := w.place.lease.Revoke(ctx); err != nil {
+			return l, err
+		}
+	}
+	if w.place, err = newPlace(ctx, w.client, w.name, w.options); err != nil {
+		return l, err
+	}
+	l, err = w.place.join(ctx, w.options.Value)
+	w.queued = err == nil
+	return l, err
+}
+
+// reportWaiting calls the callbacks for a client that waits in the queue.
+func (w *waiter) reportWaiting(ctx context.Context) error {
+	if w.waited {
+		w.setFailure(nil)
+		return nil
+	}
+	holder, err := Leader(ctx, w.client, w.name)
+	if err != nil {
+		return err
+	}
+	w.waited = true
+	w.setFailure(nil)
+	if w.options.Waiting != nil {
+		w.options.Waiting(holder)
+	}
+	return nil
+}
+
+func (w *waiter) setFailure(err error) {
+	if w.options.Retrying != nil && (err != nil || w.failure != nil) {
+		w.options.Retrying(err)
+	}
+	w.failure = err
+}
+
+// giveUp leaves the queue, and returns why the client did not get the lock. last is the error of
+// the attempt that was interrupted.
+func (w *waiter) giveUp(last error) error {
+	var unavailable error
+	if w.place != nil {
+		// A watch does not report an outage, so this request may be the first to meet it.
+		unavailable = w.place.abandon()
+	}
+	switch {
+	case w.failure != nil && !errors.Is(w.failure, client.ErrLeaseLost):
+		return w.failure
+	case unavailable != nil:
+		return unavailable
+	case w.waited:
+		return w.currentHolder()
+	}
+	return last
+}
+
+// currentHolder names the holder, who may have changed since the client began to wait.
+func (w *waiter) currentHolder() error {
+	ctx, cancel := context.WithTimeout(context.Background(), abandonTimeout)
+	defer cancel()
+	holder, _ := Leader(ctx, w.client, w.name) // without it the error says "another client"
+	return &HeldError{w.name, holder}
+}
