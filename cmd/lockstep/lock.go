@@ -6,13 +6,17 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"io"
 	"os"
-	"os/exec"
+	"os/signal"
 	"strings"
+	"syscall"
 	"time"
 
 	"github.com/lockstepdb/lockstep/cluster/client"
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/config"
+	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/exit"
+	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/linequeue"
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/lock"
 	"github.com/spf13/cobra"
 )
@@ -22,18 +26,27 @@ func newLock() *cobra.Command {
 		Use:     "lock NAME [flags] -- COMMAND [ARGUMENTS]",
 		Short:   "Run a command under a lock",
 		GroupID: groupKeys,
-		Long: `Wait for a lock, run a command while this client holds it, and exit with the command's code. Those who wait get the lock in the order in
-which they came. When its holder crashes, the next one has it after the TTL; a change of the leader delays that.
+		Long: `Wait for a lock, run a command while this client holds it, and exit with the command's code.
+Clients get the lock in the order in which they came, and continue to wait through an outage.
+When the holder crashes, the next one has the lock after the TTL.
 
-If no node responds for that long, or the lock's key is deleted, the command gets SIGTERM, and SIGKILL after the grace time. Another client
-may have the lock by then. A command that must not overlap with the next one sends ` + config.FenceVariable + ` with each request, and
-what it protects refuses lower revisions than it has seen: see docs/locks.md.
+The command runs as it would under flock: with this terminal, these descriptors and this process
+group. It receives the signals that lockstep receives. Its background processes end with it.
 
-The command reads no terminal. With --json, events go to stderr: stdout is the command's.
+The lock is lost if no node responds for the TTL, or if its key is deleted. Then the command and
+all its descendants get SIGTERM, and SIGKILL after the grace time. Another client may have the
+lock by then. A command that must not overlap with the next one sends ` + config.FenceVariable + `
+with each request, and what it protects refuses lower revisions than it has seen: docs/locks.md.
 
-Exit codes, besides those of the command: 1 the lock was not free in time; 2 the lock was lost before the command ended with 0.`,
+With --json, events go to stderr: stdout is the command's.
+
+Exit codes, besides those of the command:
+   1  another client has the lock (change this code with -E)
+   2  the lock was lost, and the command then exited with 0
+  64  the command can't be started
+  69  the cluster is unavailable; the command has not run`,
 		Example: `  lockstep lock jobs/nightly -- ./backup.sh
-  lockstep lock jobs/nightly --wait 0s -- ./backup.sh     # only if it is free`,
+  lockstep lock jobs/nightly --wait 0s -E 0 -- ./backup.sh   # skip it if the lock is held`,
 		Args: func(c *cobra.Command, given []string) error {
 			switch before := c.ArgsLenAtDash(); {
 			case len(given) == 0 || before == 0:
@@ -44,6 +57,8 @@ Exit codes, besides those of the command: 1 the lock was not free in time; 2 the
 				return usage(c, errors.New("COMMAND is missing"))
 			case before != 1:
 				return usage(c, errors.New("write -- between NAME and COMMAND"))
+			case given[1] == "":
+				return usage(c, errors.New("COMMAND is empty"))
 			}
 			return nil
 		},
@@ -52,12 +67,16 @@ Exit codes, besides those of the command: 1 the lock was not free in time; 2 the
 			if err != nil {
 				return err
 			}
-			s.Name = given[0]
-			s.Command = exec.Command(given[1], given[2:]...)
-			s.Command.Stdout, s.Command.Stderr = c.OutOrStdout(), c.ErrOrStderr()
-			if in := c.InOrStdin(); !isTerminal(in) { // only the foreground may read a terminal
-				s.Command.Stdin = in
+			if !lock.IsKeeper() {
+				return lock.StartKeeper()
 			}
+			// Neither a closed nor a blocked stderr may keep the keeper from its work. SIGPIPE is
+			// caught and not ignored, because the command would inherit that.
+			signal.Notify(make(chan os.Signal, 1), syscall.SIGPIPE)
+			errs := linequeue.New(c.ErrOrStderr())
+			c.Root().SetErr(errs)
+			s.Name, s.Command, s.Flush = given[0], given[1:], errs.Flush
+			s.Report = func(e lock.Event) { reportLockEvent(errs, e, wantsJSON(c)) }
 			return withPatientClient(c, func(ctx context.Context, cl *client.Client) error { return lock.Run(ctx, cl, s) })
 		},
 	}
@@ -65,7 +84,8 @@ Exit codes, besides those of the command: 1 the lock was not free in time; 2 the
 	f.Duration("ttl", 10*time.Second, "how long the others wait at most if this machine crashes")
 	f.Duration("wait", lock.NoLimit, "how long to wait for the lock; 0s: not at all")
 	f.Lookup("wait").DefValue = "no limit"
-	f.Duration("grace", 5*time.Second, "how long the command has to end when the lock is lost")
+	f.Duration("grace", 5*time.Second, "time between SIGTERM and SIGKILL when the command's processes are ended")
+	f.IntP("conflict-exit-code", "E", int(exit.Failure), "exit code if another client has the lock, 0 to 255")
 	addClientFlags(c, kvTimeout)
 	f.Lookup("timeout").Usage = "how long each request to the cluster may take"
 	return c
@@ -82,7 +102,14 @@ func lockSettings(c *cobra.Command) (s lock.Settings, err error) {
 	if s.Grace, err = f.GetDuration("grace"); err != nil {
 		return s, err
 	}
+	conflictCode, err := f.GetInt("conflict-exit-code")
+	if err != nil {
+		return s, err
+	}
+	s.ConflictCode = exit.Code(conflictCode)
 	switch {
+	case conflictCode < 0 || conflictCode > 255:
+		return s, usage(c, fmt.Errorf("--conflict-exit-code %d is not between 0 and 255", conflictCode))
 	case s.TTL < time.Second:
 		return s, usage(c, fmt.Errorf("--ttl %v is below a second", s.TTL))
 	case s.Wait < 0 && f.Changed("wait"):
@@ -94,16 +121,23 @@ func lockSettings(c *cobra.Command) (s lock.Settings, err error) {
 	if err != nil {
 		host = "unknown host"
 	}
-	s.Holder = fmt.Sprintf("%s, process %d", host, os.Getpid())
-	s.Report = func(e lock.Event) {
-		switch {
-		case wantsJSON(c):
-			_ = json.NewEncoder(c.ErrOrStderr()).Encode(e)
-		case e.Event == "waiting":
-			fmt.Fprintf(c.ErrOrStderr(), "lockstep: waiting for the lock %q, which %s has\n", e.Name, cmp.Or(e.Holder, "another client"))
-		case e.Event == "lost":
-			fmt.Fprintf(c.ErrOrStderr(), "lockstep: the lock %q is lost, so that the command is ended: %s\n", e.Name, strings.TrimPrefix(e.Reason, "lockstep: "))
-		}
-	}
+	s.Holder = fmt.Sprintf("%s, process %d", host, os.Getppid()) // the keeper's parent is the wrapper
 	return s, nil
+}
+
+func reportLockEvent(w io.Writer, e lock.Event, asJSON bool) {
+	switch {
+	case asJSON:
+		_ = json.NewEncoder(w).Encode(e)
+	case e.Event == "waiting" && e.Reason != "":
+		fmt.Fprintf(w, "lockstep: waiting for the lock %q: %s\n", e.Name, e.Reason)
+	case e.Event == "waiting":
+		fmt.Fprintf(w, "lockstep: waiting for the lock %q, which %s has\n", e.Name, cmp.Or(e.Holder, "another client"))
+	case e.Event == "requeued":
+		fmt.Fprintf(w, "lockstep: in the queue of the lock %q again\n", e.Name)
+	case e.Event == "lost":
+		fmt.Fprintf(w, "lockstep: the lock %q is lost, so that the command is ended: %s\n", e.Name, strings.TrimPrefix(e.Reason, "lockstep: "))
+	case e.Event == "lingering":
+		fmt.Fprintf(w, "lockstep: waiting for the processes %v, which SIGKILL has not ended\n", e.Processes)
+	}
 }

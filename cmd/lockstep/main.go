@@ -12,11 +12,12 @@ import (
 
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/exit"
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/linequeue"
+	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/lock"
 	"github.com/spf13/cobra"
 )
 
 func main() {
-	os.Exit(run(os.Args[1:], os.Stdin, os.Stdout, os.Stderr))
+	os.Exit(run(lock.Args(), os.Stdin, os.Stdout, os.Stderr))
 }
 
 // run is main with its surroundings as arguments.

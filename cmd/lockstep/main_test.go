@@ -11,6 +11,7 @@ import (
 
 	"github.com/lockstepdb/lockstep/chaos/cluster"
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/config"
+	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/lock"
 	"github.com/lockstepdb/lockstep/scripts/closed"
 	"github.com/rogpeppe/go-internal/testscript"
 	"github.com/spf13/cobra"
@@ -22,7 +23,7 @@ import (
 var progressLines = regexp.MustCompile(`(?m)^\[[#.]+\] .*\n`)
 
 func TestMain(m *testing.M) {
-	testscript.Main(m, map[string]func(){"lockstep": main})
+	testscript.Main(m, map[string]func(){"lockstep": main, lock.KeeperName: main})
 }
 
 // Stories of the command line; those of a running cluster are in scripts/e2e.

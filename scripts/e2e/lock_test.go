@@ -1,11 +1,12 @@
 package e2e
 
 import (
-	"bytes"
+	"fmt"
 	"os"
 	"os/exec"
 	"path/filepath"
 	"strings"
+	"sync"
 	"syscall"
 	"testing"
 	"time"
@@ -19,7 +20,30 @@ import (
 // locker is a `lockstep lock` that runs next to the test.
 type locker struct {
 	*exec.Cmd
-	errs bytes.Buffer
+	errs lockedBuffer
+}
+
+// lockedBuffer can be read while a process writes to it.
+type lockedBuffer struct {
+	mu   sync.Mutex
+	text []byte
+}
+
+func (b *lockedBuffer) Write(p []byte) (int, error) {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	b.text = append(b.text, p...)
+	return len(p), nil
+}
+
+func (b *lockedBuffer) String() string {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	return string(b.text)
+}
+
+func (l *locker) says(text string) func() bool {
+	return func() bool { return strings.Contains(l.errs.String(), text) }
 }
 
 func startLocker(t *testing.T, env []string, args ...string) *locker {
@@ -53,9 +77,15 @@ func TestACommandRunsUnderALock(t *testing.T) {
 	_, errs, code = lockstepIn(t, env, "", "lock", "jobs", "--wait", "0s", "--", "true")
 	require.Equal(t, 1, code)
 	require.Regexp(t, `^lockstep: the lock "jobs" is held by `, errs)
-	_, errs, code = lockstepIn(t, env, "", "lock", "jobs", "--wait", "100ms", "--", "true")
-	require.Equal(t, 1, code, errs)
+	_, errs, code = lockstepIn(t, env, "", "lock", "jobs", "--wait", "0s", "-E", "0", "--", "false")
+	require.Zero(t, code, errs)
+	eventually(t, "a node responds in time", func() bool {
+		_, errs, code = lockstepIn(t, env, "", "lock", "jobs", "--wait", "100ms", "--conflict-exit-code", "75", "--", "true")
+		return code != 69
+	})
+	require.Equal(t, 75, code, errs)
 	require.Contains(t, errs, "was not free within 100ms")
+	require.Contains(t, errs, fmt.Sprintf("process %d has it", holder.Process.Pid))
 	require.NoError(t, holder.Process.Signal(syscall.SIGTERM))
 	_ = holder.Wait()
 	require.Equal(t, 9, holder.ProcessState.ExitCode(), "the signal reaches the command, whose code is given on")
@@ -75,13 +105,14 @@ func TestACommandRunsUnderALock(t *testing.T) {
 	require.Equal(t, 2, holder.ProcessState.ExitCode())
 	require.Contains(t, holder.errs.String(), "its key was deleted")
 
-	for _, wrong := range [][]string{{}, {"jobs"}, {"jobs", "true"}, {"--", "true"}, {"jobs", "--"}, {"jobs", "--ttl", "1ms", "--", "true"}, {"jobs", "--", filepath.Join(dir, "absent")}} {
+	for _, wrong := range [][]string{{}, {"jobs"}, {"jobs", "true"}, {"--", "true"}, {"jobs", "--"}, {"jobs", "--ttl", "1ms", "--", "true"}, {"jobs", "--", filepath.Join(dir, "absent")},
+		{"jobs", "--", dir}, {"jobs", "--", ""}, {"jobs", "-E", "256", "--", "true"}, {strings.Repeat("n", 70000), "--", "true"}} {
 		_, errs, code = lockstepIn(t, env, "", append([]string{"lock"}, wrong...)...)
 		require.Equal(t, 64, code, "%v: %s", wrong, errs)
 	}
 }
 
-// A holder that is killed takes its command along, and the next one gets the lock within the TTL. The killed leader of the cluster ends no lock.
+// A holder that is killed takes its command along, and the next one gets the lock. The killed leader of the cluster ends no lock.
 func TestALockOutlivesTheLeaderAndNotItsHolder(t *testing.T) {
 	c := start(t, real.Options{Nodes: 3})
 	env, dir := []string{"LOCKSTEP_ENDPOINTS=" + endpoints(c)}, t.TempDir()
@@ -119,6 +150,33 @@ func TestACommandEndsWithItsLock(t *testing.T) {
 	eventually(t, "the command runs", exists(begun))
 	require.NoError(t, c.Signal(1, syscall.SIGSTOP))
 	_ = l.Wait()
+	require.NoError(t, c.Signal(1, syscall.SIGCONT))
 	require.Equal(t, 128+int(syscall.SIGKILL), l.ProcessState.ExitCode(), "it did not end by SIGTERM")
 	require.Contains(t, l.errs.String(), `the lock "jobs" is lost, so that the command is ended: the lease is lost: `)
+}
+
+// One client waits before the outage, and one starts during it. The outage is longer than their
+// TTL and their --timeout. Those with a limit report it as an outage, and not as a busy lock.
+func TestWaitingForALockOutlastsAnOutage(t *testing.T) {
+	c := start(t, real.Options{Nodes: 1, Args: []string{"--no-restart"}})
+	env, begun := []string{"LOCKSTEP_ENDPOINTS=" + endpoints(c)}, filepath.Join(t.TempDir(), "begun")
+	holder := startLocker(t, env, "jobs", "--ttl", "10m", "--", "sh", "-c", `touch "$0"; exec sleep 600`, begun)
+	eventually(t, "the command runs", exists(begun))
+	early := startLocker(t, env, "jobs", "--ttl", "3s", "--timeout", "1s", "--", "true")
+	eventually(t, "the first client waits", early.says("which "))
+
+	require.NoError(t, c.Signal(1, syscall.SIGSTOP))
+	late := startLocker(t, env, "jobs", "--timeout", "1s", "--json", "--", "true")
+	for _, wait := range []string{"0s", "500ms"} {
+		_, errs, code := lockstepIn(t, env, "", "lock", "jobs", "--wait", wait, "--timeout", "1s", "--", "true")
+		require.Equal(t, 69, code, errs)
+	}
+	eventually(t, "the first client reports the outage", early.says("the cluster is unavailable: "))
+	eventually(t, "the second client reports it", late.says(`{"event":"waiting","name":"jobs","reason":"the cluster `))
+	require.NoError(t, c.Signal(1, syscall.SIGCONT))
+
+	eventually(t, "the first client is in the queue again", early.says("in the queue"))
+	require.NoError(t, holder.Process.Signal(syscall.SIGTERM))
+	require.NoError(t, early.Wait(), "%s", &early.errs)
+	require.NoError(t, late.Wait(), "%s", &late.errs)
 }

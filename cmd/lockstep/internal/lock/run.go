@@ -1,14 +1,24 @@
 // Package lock runs a command under a lock, and ends it when the lock is lost.
+//
+// Three processes take part. All are in the process group in which `lockstep lock` was started, so
+// the command meets the terminal and job control as it would under flock(1):
+//
+//	lockstep lock    the wrapper, which its caller waits for and sends signals to: StartKeeper
+//	  lock-keeper    holds the lock, and ends the command's processes: Run
+//	    COMMAND
+//
+// The keeper is a process of its own for three reasons. It continues while Ctrl-Z has stopped the
+// other two, so it renews the lock and notices its loss. It outlives a SIGKILL to the wrapper. And
+// it shows whether a signal was sent to the wrapper alone or to the whole group: see signalMatcher.
 package lock
 
 import (
+	"bytes"
 	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"os"
-	"os/exec"
-	"os/signal"
 	"strconv"
 	"syscall"
 	"time"
@@ -17,7 +27,6 @@ import (
 	"github.com/lockstepdb/lockstep/cluster/client/recipes"
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/config"
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/exit"
-	"github.com/lockstepdb/lockstep/internal/process"
 	"github.com/lockstepdb/lockstep/internal/wait"
 )
 
@@ -26,151 +35,150 @@ const NoLimit = time.Duration(-1)
 
 // Settings of Run.
 type Settings struct {
-	Name    string
-	TTL     time.Duration
-	Wait    time.Duration // for the lock; 0: take it only if it is free
-	Grace   time.Duration // between SIGTERM and SIGKILL once the lock is lost
-	Holder  string        // what others read of this client
-	Command *exec.Cmd     // with everything but its environment
-	Report  func(Event)
+	Name         string
+	TTL          time.Duration
+	Wait         time.Duration // for the lock; 0: take it only if it is free
+	Grace        time.Duration // between SIGTERM and SIGKILL
+	ConflictCode exit.Code     // if another client has the lock
+	Holder       string        // what others read of this client
+	Command      []string
+	Report       func(Event) // must not block, and may be called concurrently
+	Flush        func()      // waits, for a bounded time, until the reported events are written
 }
 
 // Event is reported while the command waits and runs.
 type Event struct {
-	Event    string `json:"event"` // waiting, acquired, lost, released
-	Name     string `json:"name"`
-	Holder   string `json:"holder,omitempty"`   // of waiting
-	Revision uint64 `json:"revision,omitempty"` // of acquired: fences
-	Reason   string `json:"reason,omitempty"`   // of lost
+	Event     string `json:"event"` // waiting, requeued, acquired, lost, lingering, released
+	Name      string `json:"name"`
+	Holder    string `json:"holder,omitempty"`    // of waiting for another client
+	Revision  uint64 `json:"revision,omitempty"`  // of acquired: fences
+	Reason    string `json:"reason,omitempty"`    // of lost, and of waiting for the cluster
+	Processes []int  `json:"processes,omitempty"` // of lingering: SIGKILL has not ended them
 }
 
-// forwarded are the signals that reach the command. It has a process group of its own, so that a Ctrl-C reaches it once.
-var forwarded = []os.Signal{syscall.SIGINT, syscall.SIGTERM, syscall.SIGHUP, syscall.SIGQUIT, syscall.SIGUSR1, syscall.SIGUSR2}
-
-// Run waits for the lock, runs the command, and returns an error with the command's exit code, which says nothing itself. A signal ends the wait.
+// Run is the keeper. It waits for the lock, runs the command, and releases the lock when the
+// command's processes have ended. The command's exit code is returned as an error without a text.
 func Run(ctx context.Context, c *client.Client, s Settings) error {
-	signals := make(chan os.Signal, 16)
-	signal.Notify(signals, forwarded...)
-	defer signal.Stop(signals)
-	signal.Ignore(syscall.SIGTSTP) // stopped by a Ctrl-Z, this process would lose the lock while the command runs
+	ctx = context.WithoutCancel(ctx) // only signals and the loss of the lock end the command
+	signals := receiveSignals()
 	held, err := s.acquire(ctx, c, signals)
 	if err != nil {
 		return err
 	}
 	s.Report(Event{Event: "acquired", Name: s.Name, Revision: held.Revision()})
-	s.Command.Env = append(os.Environ(), config.LockVariable+"="+s.Name, config.FenceVariable+"="+strconv.FormatUint(held.Revision(), 10))
-	p, err := process.Start(s.Command, nil, process.OnThread)
-	if err != nil {
-		return errors.Join(exit.Wrap(exit.Usage, "name a program that can be run", err), held.Release())
-	}
-	holding, stop := whileHeld(context.WithoutCancel(ctx), c, held)
-	lost := s.follow(holding, p, signals)
+	s.Flush() // before the command's own output
+
+	holding, stop := whileHeld(ctx, c, held)
+	code, lost, err := s.runCommand(holding, held.Revision(), signals)
 	stop()
-	if err := held.Release(); err == nil && !lost {
+	if lost {
+		releaseLost(held)
+	} else if held.Release() == nil {
 		s.Report(Event{Event: "released", Name: s.Name})
 	}
-	return ending(p.Ending(), lost)
+	switch {
+	case err != nil:
+		return err
+	case code == 0 && lost:
+		return exit.New(exit.Undecided, "check what the command has done",
+			"the lock was lost before the command ended")
+	}
+	return silent(code)
 }
 
-// acquire waits for the lock.
-func (s *Settings) acquire(ctx context.Context, c *client.Client, signals <-chan os.Signal) (recipes.Held, error) {
-	o := recipes.Options{TTL: s.TTL, Value: []byte(s.Holder)}
-	if s.Wait == 0 {
-		held, err := recipes.TryLock(ctx, c, s.Name, o)
-		if errors.Is(err, recipes.ErrHeld) {
-			err = exit.New(exit.Failure, "wait for it with --wait", "%s", err)
-		}
-		return held, err
+// releaseLost does not wait for a cluster that is probably unavailable. If the lease still exists,
+// it then expires.
+func releaseLost(held recipes.Held) {
+	done := make(chan error, 1)
+	go func() { done <- held.Release() }()
+	select {
+	case <-done:
+	case <-time.After(firstResponseTime):
 	}
-	ctx, cancel := context.WithCancelCause(ctx)
-	defer cancel(nil)
-	if s.Wait > 0 {
-		limit := time.AfterFunc(s.Wait, func() {
-			cancel(exit.New(exit.Failure, "look with `lockstep kv list "+s.Name+"/` who has it", "the lock %q was not free within %v", s.Name, s.Wait))
-		})
-		defer limit.Stop()
-	}
-	done := make(chan struct{})
-	defer close(done)
-	go func() {
-		select {
-		case got := <-signals:
-			cancel(silent(128 + int(got.(syscall.Signal))))
-		case <-done:
-		}
-	}()
-	o.Waiting = func(holder client.KeyValue) {
-		s.Report(Event{Event: "waiting", Name: s.Name, Holder: string(holder.Value)})
-	}
-	held, err := recipes.Lock(ctx, c, s.Name, o)
-	if reason := context.Cause(ctx); err != nil && reason != nil {
-		err = reason
-	}
-	return held, err
 }
 
-// whileHeld returns a context that ends with the lock's lease, or when its key is deleted. A command makes no fenced write that would notice that.
+func (s *Settings) runCommand(holding context.Context, revision uint64, signals *signals) (code int, lost bool, err error) {
+	for len(signals.arrivals) > 0 { // the command did not exist yet, so it has not received these
+		if got := <-signals.arrivals; !signals.ignored[got.signal] {
+			return signalCode(got.signal), false, nil
+		}
+	}
+	if holding.Err() != nil {
+		return 0, true, s.unavailable(context.Cause(holding))
+	}
+	err = errors.Join(os.Setenv(config.LockVariable, s.Name),
+		os.Setenv(config.FenceVariable, strconv.FormatUint(revision, 10)))
+	if err != nil {
+		return 0, false, err
+	}
+	command, err := startCommand(s.Command, signals)
+	if err != nil {
+		return 0, false, exit.Wrap(exit.Usage, "name a program that can be run", err)
+	}
+	v := supervisor{Settings: s, command: command, signals: signals}
+	v.run(holding)
+	return v.code, v.lost, nil
+}
+
+// whileHeld returns a context that ends with the lock's lease, or when its key is deleted or loses
+// that lease. A command makes no fenced write that would notice that.
 func whileHeld(ctx context.Context, c *client.Client, held recipes.Held) (holding context.Context, stop context.CancelFunc) {
 	ctx, stop = held.Context(ctx)
 	holding, lose := context.WithCancelCause(ctx)
 	go func() {
 		for again := true; again; again = wait.For(holding, time.Second) {
-			if awaitDelete(holding, c, held.Key()) == nil {
-				lose(cmp.Or(held.Err(), errors.New("its key was deleted")))
+			if reason := watchKey(holding, c, held.Key()); reason != nil {
+				lose(cmp.Or(held.Err(), reason))
 			}
 		}
 	}()
 	return holding, stop
 }
 
-// awaitDelete returns nil when a key is absent.
-func awaitDelete(ctx context.Context, c *client.Client, key []byte) error {
+// watchKey returns why the holder's key no longer holds the lock, or nil if a request has failed.
+func watchKey(ctx context.Context, c *client.Client, key []byte) error {
 	item, err := c.Get(ctx, key)
-	if err == nil && item.Found {
-		for _, err = range c.WatchKey(ctx, key, client.Since(item.Revision+1), client.DeletesOnly()) {
-			break
-		}
-	}
-	return err
-}
-
-// follow returns when the command has ended, and says whether the lock was lost before.
-func (s *Settings) follow(holding context.Context, p *process.Process, signals <-chan os.Signal) (lost bool) {
-	gone, kill := holding.Done(), (<-chan time.Time)(nil)
-	for {
-		select {
-		case <-p.Ended():
-			return lost
-		case got := <-signals:
-			_ = p.Signal(got.(syscall.Signal)) // it fails if the command has just ended
-		case <-gone:
-			gone, lost = nil, true
-			s.Report(Event{Event: "lost", Name: s.Name, Reason: context.Cause(holding).Error()})
-			_ = p.Signal(syscall.SIGTERM)
-			_ = p.Signal(syscall.SIGCONT) // a process that is stopped takes no other signal
-			kill = time.After(s.Grace)
-		case <-kill:
-			_ = p.Signal(syscall.SIGKILL)
-		}
-	}
-}
-
-// ending gives the command's code on, as a shell does.
-func ending(e process.Ending, lost bool) error {
-	code := e.Code
-	if e.Signal != 0 {
-		code = 128 + int(e.Signal)
-	}
-	switch {
-	case e.Err != nil:
-		return fmt.Errorf("the command's end is not known: %w", e.Err)
-	case code == 0 && lost:
-		return exit.New(exit.Undecided, "check what the command has done", "the lock was lost before the command ended")
-	case code == 0:
+	if err != nil {
 		return nil
 	}
-	return silent(code)
+	if reason := whyNotHeld(key, item); reason != nil {
+		return reason
+	}
+	for change, err := range c.WatchKey(ctx, key, client.Since(item.Revision+1)) {
+		if err != nil {
+			break
+		}
+		if reason := whyNotHeld(key, change.Item); reason != nil {
+			return reason
+		}
+	}
+	return nil
 }
 
+func whyNotHeld(key []byte, item client.Item) error {
+	switch {
+	case !item.Found:
+		return errors.New("its key was deleted")
+	case !bytes.HasSuffix(key, fmt.Appendf(nil, "/%016x", item.Lease)):
+		return errors.New("its key was overwritten without its lease")
+	}
+	return nil
+}
+
+// exitCode is what a shell reports for a process that has ended.
+func exitCode(status syscall.WaitStatus) int {
+	if status.Signaled() {
+		return signalCode(status.Signal())
+	}
+	return status.ExitStatus()
+}
+
+func signalCode(s syscall.Signal) int { return 128 + int(s) }
+
 // silent is an exit code without a message: the command has said why.
-func silent(code int) error { return exit.New(exit.Code(code), "", "") }
+func silent(code int) error {
+	if code == 0 {
+		return nil
+	}
+	return exit.New(exit.Code(code), "", "")
+}

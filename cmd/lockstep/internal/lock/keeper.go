@@ -1,0 +1,119 @@
+package lock
+
+import (
+	"encoding/gob"
+	"fmt"
+	"os"
+	"os/exec"
+	"os/signal"
+	"strconv"
+	"syscall"
+	"time"
+
+	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/exit"
+	"golang.org/x/sys/unix"
+)
+
+// KeeperName is the keeper's name in the list of processes. Its only argument is the descriptor of
+// a pipe, on which the wrapper sends its command line and then each signal that it receives.
+//
+// The name and the arguments differ from the wrapper's on purpose. Otherwise `pkill lockstep` would
+// signal both, which looks like a signal to the group, and the command would receive nothing.
+const KeeperName = "lock-keeper"
+
+// fromWrapper reads the pipe. It is nil in every process except the keeper.
+var fromWrapper *gob.Decoder
+
+// IsKeeper reports whether this process is the keeper. Args must have been called.
+func IsKeeper() bool { return fromWrapper != nil }
+
+// Args returns the arguments of this process or, in the keeper, those of its wrapper.
+func Args() []string {
+	if len(os.Args) != 2 || os.Args[0] != KeeperName {
+		return os.Args[1:]
+	}
+	fd, err := strconv.Atoi(os.Args[1])
+	if err != nil {
+		return os.Args[1:]
+	}
+	_ = os.WriteFile("/proc/self/comm", []byte(KeeperName), 0) // only Linux has it
+	syscall.CloseOnExec(fd)
+	fromWrapper = gob.NewDecoder(os.NewFile(uintptr(fd), "wrapper"))
+	var args []string
+	if fromWrapper.Decode(&args) != nil {
+		os.Exit(int(exit.Failure)) // the wrapper was killed, and nothing has begun
+	}
+	return args
+}
+
+// StartKeeper is the wrapper. It runs its own command line again in the keeper, passes signals to
+// it, and returns its exit code as Run does.
+func StartKeeper() error {
+	received := make(chan os.Signal, signalsMax)
+	interruptible := !signal.Ignored(syscall.SIGINT)
+	// A child inherits a signal as ignored only if it is not caught, so those are caught later.
+	for _, s := range forwarded {
+		if !signal.Ignored(s) {
+			signal.Notify(received, s)
+		}
+	}
+	keeper, pipe, err := forkKeeper()
+	if err != nil {
+		return exit.New(exit.Failure, "", "start the process that holds the lock: %v", err)
+	}
+	defer pipe.Close()
+	signal.Notify(received, forwarded...)
+
+	interrupted := make(chan bool)
+	go func() {
+		toKeeper, sawInterrupt := gob.NewEncoder(pipe), false
+		_ = toKeeper.Encode(os.Args[1:]) // writes fail only when the keeper has exited
+		for s := range received {
+			sawInterrupt = sawInterrupt || s == syscall.SIGINT
+			_ = toKeeper.Encode(s.(syscall.Signal))
+		}
+		interrupted <- sawInterrupt
+	}()
+	_, status, err := waitFor(keeper)
+	if err != nil {
+		return fmt.Errorf("wait for the process that holds the lock: %w", err)
+	}
+	signal.Stop(received)
+	close(received)
+
+	code := exitCode(status)
+	if <-interrupted && interruptible && code == signalCode(syscall.SIGINT) {
+		// After Ctrl-C a shell leaves its loop or script only if its child has died by the signal.
+		_ = syscall.Kill(os.Getpid(), syscall.SIGINT)
+		time.Sleep(time.Second) // another thread handles it
+	}
+	if status.Signaled() && status.Signal() == syscall.SIGKILL {
+		return exit.New(exit.Code(code), "look for processes that the command has left",
+			"the process that held the lock was killed")
+	}
+	return silent(code)
+}
+
+func forkKeeper() (pid int, pipe *os.File, err error) {
+	program, err := os.Executable()
+	if err != nil { // without /proc
+		if program, err = exec.LookPath(os.Args[0]); err != nil {
+			return 0, nil, err
+		}
+	}
+	theirs, ours, err := os.Pipe()
+	if err != nil {
+		return 0, nil, err
+	}
+	defer theirs.Close()
+	// The pipe keeps its number. As descriptor 3 it would replace one that the command inherits.
+	fd := theirs.Fd()
+	if _, err = unix.FcntlInt(fd, unix.F_SETFD, 0); err == nil {
+		pid, err = forkExec(program, []string{KeeperName, strconv.Itoa(int(fd))}, nil)
+	}
+	if err != nil {
+		ours.Close()
+		return 0, nil, err
+	}
+	return pid, ours, nil
+}

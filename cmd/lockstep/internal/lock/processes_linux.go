@@ -1,0 +1,56 @@
+package lock
+
+import (
+	"bytes"
+	"fmt"
+	"os"
+	"strconv"
+	"strings"
+	"syscall"
+
+	"golang.org/x/sys/unix"
+)
+
+// adoptsOrphans says that the keeper becomes the parent of a descendant whose parent has ended. So
+// it has descendants exactly as long as it has children.
+const adoptsOrphans = true
+
+func adoptOrphans() {
+	_ = unix.Prctl(unix.PR_SET_CHILD_SUBREAPER, 1, 0, 0, 0) // every kernel that Go supports has it
+}
+
+// dieWithKeeper has the kernel kill the command when the thread ends that started it.
+func dieWithKeeper() *syscall.SysProcAttr { return &syscall.SysProcAttr{Pdeathsig: syscall.SIGKILL} }
+
+// listProcesses omits the processes that end while it reads.
+func listProcesses() (all []processInfo) {
+	entries, _ := os.ReadDir("/proc")
+	for _, entry := range entries {
+		if pid, err := strconv.Atoi(entry.Name()); err == nil {
+			if p, err := readProcess(pid); err == nil {
+				all = append(all, p)
+			}
+		}
+	}
+	return all
+}
+
+func readProcess(pid int) (processInfo, error) {
+	stat, err := os.ReadFile(fmt.Sprintf("/proc/%d/stat", pid))
+	if err != nil {
+		return processInfo{}, err
+	}
+	// The second field is the name, in parentheses, and may contain any character.
+	fields := strings.Fields(string(stat[bytes.LastIndexByte(stat, ')')+1:]))
+	if len(fields) < 31 {
+		return processInfo{}, fmt.Errorf("/proc/%d/stat has too few fields", pid)
+	}
+	field := func(number int) uint64 { // as proc_pid_stat(5) counts
+		value, _ := strconv.ParseUint(fields[number-3], 10, 64)
+		return value
+	}
+	return processInfo{
+		pid: pid, parent: int(field(4)), group: int(field(5)), session: int(field(6)),
+		started: field(22), stopped: fields[0] == "T", ignored: field(33),
+	}, nil
+}
