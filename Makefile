@@ -24,7 +24,7 @@ PLATFORMS := linux/amd64 linux/arm64 darwin/arm64
 .PHONY: help up down build image binary run lint fmt test test-quick cover fuzz generate verify clean tools check search sim sim-bugs chaos soak chaos-canary peers k6 bench bench-etcd bench-clientv3 bench-steps bench-compare bench-validate deploy-check failover etcd-compat kube kube-bench kube-storage kube-runner kube-apiserver vuln generated cross no-replace
 
 help: ## list the targets
-	@sed -n 's/^\([a-z][a-z-]*\):[^#]*## \(.*\)/\1	\2/p' $(MAKEFILE_LIST) | while IFS='	' read -r name text; do printf '  %-12s %s\n' "$$name" "$$text"; done
+	@awk -F ':[^#]*## ' '/^[a-z][a-z0-9-]*:[^#]*## / { printf "  %-15s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
 
 up: build ## start a cluster on this machine and follow it (NODES=3 DIR=./data ARGS=...)
 	@bin/lockstep up --dir $(DIR) $(if $(filter-out file,$(origin NODES)),--nodes $(NODES)) $(ARGS)
@@ -39,7 +39,7 @@ build: ## build bin/lockstep
 image: binary ## build the container image `lockstep`, with this machine's Go and without pulling anything (IMAGE=name:tag)
 	docker build --target prebuilt --tag $(IMAGE) .
 
-binary: # what the image holds, in bin/image: a static binary for linux and an empty directory for data
+binary: ## build the image's contents into bin/image: a static binary for Linux and an empty data directory
 	@mkdir -p bin/image/data
 	CGO_ENABLED=0 GOOS=linux $(GO) build -trimpath -buildvcs=false -ldflags '-s -w $(LDFLAGS)' -o bin/image/lockstep ./cmd/lockstep
 
@@ -49,7 +49,7 @@ run: build ## run the binary (ARGS="serve --config FILE")
 fmt: ## format the code
 	gofmt -w $$(find . -name '*.go' -not -path './.git/*' -not -path './bin/*')
 
-lint: tools vuln ## gofmt, go vet, staticcheck, govulncheck
+lint: tools vuln ## run gofmt, go vet, staticcheck, govulncheck
 	@unformatted=$$(gofmt -l $$(find . -name '*.go' -not -path './.git/*' -not -path './bin/*')); \
 	if [ -n "$$unformatted" ]; then echo "not formatted, run make fmt:"; echo "$$unformatted"; exit 1; fi
 	$(GO) vet ./...
@@ -58,13 +58,13 @@ lint: tools vuln ## gofmt, go vet, staticcheck, govulncheck
 	cd bench/kube/etcdshim && $(GO) vet ./...
 	$(TOOLS)/staticcheck ./...
 
-vuln: tools # known vulnerabilities; without the network this cannot be told
+vuln: tools ## look for known vulnerabilities in the dependencies; needs the network
 	@scripts/vuln.sh $(TOOLS)/govulncheck
 
-test: ## run all tests, with the race detector where it works and has something to find
+test: ## run all tests, with the race detector where it is available and useful
 	@$(GO) run ./scripts/gotest -- -timeout 15m ./...
 
-test-quick: ## the tests that take less than a minute together
+test-quick: ## run the tests that take less than a minute together
 	@$(GO) run ./scripts/gotest -race off -- -short -timeout 2m ./...
 
 cover: ## run all tests and print what they cover
@@ -77,31 +77,25 @@ cover: ## run all tests and print what they cover
 fuzz: ## fuzz every target, together for FUZZ=10m
 	@$(GO) run ./scripts/gotest -fuzz-only -fuzz $(FUZZ)
 
-search: build ## look for bugs by chance for some minutes: fresh seeds, fuzzing, races of whole processes; what it finds is printed last, with its replay (ARGS="sim fuzz")
+search: build ## search for bugs for some minutes, with new seeds, fuzzing and the race detector (ARGS="sim fuzz")
 	@GO="$(GO)" scripts/search.sh $(ARGS)
 
-check: build ## judge the histories in linearizability/testdata and those of the last runs; reports in reports/check
-	@mkdir -p reports/check
-	@bin/lockstep check --quiet --known-answers --html reports/check/known/ --junit reports/check/known.xml linearizability/testdata/ok/* linearizability/testdata/bad/*
-	@for kind in sim chaos; do \
-		if [ -e reports/$$kind/last ]; then bin/lockstep check --html reports/check/$$kind.html --junit reports/check/$$kind.xml reports/$$kind/last || exit $$?; \
-		else echo "no reports/$$kind/last: nothing to check there"; fi; \
-	done
-	@echo "see reports/check/known/index.html"
+check: build ## check the histories of the last `make sim` and `make chaos`, and test the checker with planted examples; reports in reports/check
+	@$(GO) run ./scripts/check
 
-sim: build ## live clusters under faults in simulated time, for a minute on all cores (ARGS="--seeds 100 --from 4000"); reports in reports/sim
+sim: build ## run simulated clusters under faults, for a minute on all cores (ARGS="--seeds 100 --from 4000"); reports in reports/sim
 	@bin/lockstep sim $(ARGS)
 
-sim-bugs: ## plant each known bug, and demand that its regression plan still shows it (ARGS=-renew: find new plans; ARGS=-count: count the seeds until it is found)
+sim-bugs: ## plant each known bug, and verify that its regression plan still shows it (ARGS=-renew: find new plans; ARGS=-count: count the seeds until it is found)
 	@$(GO) run ./sim/bugs/kill $(ARGS)
 
-chaos: build ## real processes under real faults for two minutes, and a checked history (ARGS="--nodes 5 --for 10m --faults kill,pause"); reports in reports/chaos
+chaos: build ## run real nodes under faults for two minutes, and check their history (ARGS="--nodes 5 --for 10m --faults kill,pause"); reports in reports/chaos
 	@bin/lockstep chaos $(if $(filter-out file,$(origin NODES)),--nodes $(NODES)) $(ARGS)
 
-soak: build ## chaos for half an hour with all faults that need no root; a recovery above 3 s ends it with 3 (ARGS="--nodes 5 --seed 7")
+soak: build ## run chaos for half an hour with all faults that need no root; fails if a recovery takes more than 3 s (ARGS="--nodes 5 --seed 7")
 	@bin/lockstep chaos --for 30m --recovery-max 3s $(if $(filter-out file,$(origin NODES)),--nodes $(NODES)) $(ARGS)
 
-chaos-canary: ## plant bugs and demand that chaos catches each within 5 minutes, and accuses no healthy binary (ARGS="retry-applied-twice"); some minutes
+chaos-canary: ## plant bugs and verify that chaos finds each within 5 minutes, and none in a correct binary (ARGS="retry-applied-twice"); some minutes
 	@mkdir -p bin
 	@$(GO) build -o bin/chaos-canary ./chaos/canary
 	@bin/chaos-canary $(ARGS)
@@ -114,24 +108,24 @@ etcd-compat: build peers ## compare with etcd in two minutes: etcdctl, clientv3'
 	cd bench/peers && $(GO) build -trimpath -o ../../bin/peers/ ./etcd-compare go.etcd.io/etcd/etcdctl/v3
 	@bin/peers/etcd-compare --docs docs/etcd.md $(ARGS)
 
-kube: kube-runner kube-apiserver ## run a kube-apiserver on three nodes that are killed, and verify every object and watch event, in 2 minutes (ARGS="--for 10m"); the first build takes 15 minutes of CPU
+kube: kube-runner kube-apiserver ## run a kube-apiserver on three nodes that are killed, and verify every object and watch event, in 2 minutes (ARGS="--for 10m"); builds kube-apiserver first
 	@bin/kube/kube faults $(ARGS)
 
-kube-bench: kube-runner kube-apiserver peers ## measure objects created per second through a kube-apiserver, next to etcd, in 2 minutes (ARGS="--workers 128")
+kube-bench: kube-runner kube-apiserver peers ## measure objects created per second through a kube-apiserver, next to etcd, in about 70 s (ARGS="--workers 128")
 	@bin/kube/kube rate $(ARGS)
 
 kube-storage: kube-runner peers ## run Kubernetes' storage tests against three nodes and against etcd, in some minutes (ARGS="--run TestWatch")
 	cd bench/kube/kubernetes && $(GO) test -c -trimpath -vet=off -o ../../../bin/kube/storage.test k8s.io/apiserver/pkg/storage/etcd3
 	@bin/kube/kube storage $(ARGS)
 
-kube-runner: build
+kube-runner: build ## build the program behind the kube targets into bin/kube
 	$(GO) build -trimpath -o bin/kube/kube ./bench/kube
 
-kube-apiserver:
-	@if [ ! -x bin/kube/kube-apiserver ]; then echo "building kube-apiserver: about 15 minutes of CPU the first time"; fi
+kube-apiserver: ## build kube-apiserver into bin/kube; about 14 minutes of CPU the first time
+	@if [ ! -x bin/kube/kube-apiserver ]; then echo "building kube-apiserver: about 14 minutes of CPU the first time"; fi
 	cd bench/kube/kubernetes && $(GO) build -trimpath -o ../../../bin/kube/kube-apiserver k8s.io/kubernetes/cmd/kube-apiserver
 
-bench: build ## compare all ways to use this store, the machine's ceilings, and etcd after `make peers`, in 3 minutes (ARGS="--workload b --workers 16"); reports in reports/bench
+bench: build ## measure gRPC, the stream and HTTP, next to servers that do nothing and to etcd after `make peers`, in 3 minutes (ARGS="--workload b --workers 16"); reports in reports/bench
 	@if [ ! -x bin/peers/etcd ]; then echo "etcd is not built and left out; make peers builds it"; fi
 	@bin/lockstep bench compare lockstep-grpc lockstep-stream lockstep-http $$(if [ -x bin/peers/etcd ]; then echo etcd; fi) noop-grpc tcp-echo --keys 20000 --for 3s --warmup 1s $(ARGS)
 
@@ -154,7 +148,7 @@ k6: ## build k6 into bin/k6, for bench/k6 and `make bench-validate`; some minute
 	@mkdir -p bin
 	GOBIN=$(CURDIR)/bin $(GO) install go.k6.io/k6@$(K6)
 
-bench-validate: build ## hold the load generator against k6 and against a server that stalls, in less than 4 minutes (ARGS="-rate 1500 -apart-max 0.1")
+bench-validate: build ## compare the load generator with k6, and test it with a server that stalls, in less than 4 minutes (ARGS="-rate 1500 -apart-max 0.1")
 	@$(GO) run ./scripts/bench-validate -binary bin/lockstep -k6 bin/k6 $(ARGS)
 
 deploy-check: ## check the manifests, the chart, the dashboard, the compose file, the alerts and the release's recipe, without a cluster
@@ -165,7 +159,7 @@ deploy-check: ## check the manifests, the chart, the dashboard, the compose file
 	@if command -v goreleaser >/dev/null; then goreleaser check && goreleaser release --snapshot --clean; \
 	else echo "the dry run of a release is skipped: goreleaser is not installed; https://goreleaser.com/install says how"; fi
 
-failover: build ## measure how long clients wait when the leader stops, and when it is killed (ARGS="lockstep-grpc etcd --rounds 5 --kill-max 1s"; above a bound it ends with 3)
+failover: build ## measure how long clients wait when the leader stops, and when it is killed (ARGS="lockstep-grpc etcd --rounds 5 --kill-max 1s"; fails above that bound)
 	@bin/lockstep bench failover $(ARGS)
 
 generate: tools ## write the generated code and files again
@@ -174,10 +168,10 @@ generate: tools ## write the generated code and files again
 	$(GO) run ./cmd/lockstep config example > deploy/lockstep.example.yaml.new
 	mv deploy/lockstep.example.yaml.new deploy/lockstep.example.yaml
 
-verify: lint generated cross no-replace ## everything but the tests: lint, generated code, platforms, import arrows, docs
+verify: lint generated cross no-replace ## run all checks except the tests: lint, generated code, platforms, import arrows, docs
 	$(GO) test -count=1 .
 
-generated: tools # generated code is what its sources give
+generated: tools ## verify that the generated code is up to date
 	@dir=$$(mktemp -d) && trap 'rm -rf "$$dir"' EXIT && \
 	for protos in $(PROTOS); do \
 		rm -f "$$dir"/*.go && $(TOOLS)/protogen -in $$protos -out "$$dir" -plugins $(TOOLS) || exit 1; \
@@ -185,7 +179,8 @@ generated: tools # generated code is what its sources give
 	done && \
 	$(GO) run ./cmd/lockstep config example | diff -u deploy/lockstep.example.yaml - || { echo "run make generate"; exit 1; }
 
-cross: tools # the code fits every platform, tests included, and the static binary builds; compiling for all would take ten times as long
+# Compiling for all platforms would take ten times as long.
+cross: tools ## type-check the code and its tests for every platform, and build the static binary
 	@for p in $(filter-out $(shell $(GO) env GOHOSTOS)/$(shell $(GO) env GOHOSTARCH),$(PLATFORMS)); do \
 		echo "type-check for $$p"; \
 		GOOS=$${p%/*} GOARCH=$${p#*/} CGO_ENABLED=0 $(TOOLS)/typecheck ./... || exit 1; \
@@ -193,10 +188,10 @@ cross: tools # the code fits every platform, tests included, and the static bina
 	GOOS=windows GOARCH=amd64 CGO_ENABLED=0 $(TOOLS)/typecheck ./cluster/client/recipes # and the client, without its tests, which start nodes
 	CGO_ENABLED=0 $(GO) build -trimpath -o /dev/null ./cmd/lockstep
 
-no-replace: # what is built is what the module proxy serves
+no-replace: ## verify that go.mod replaces no module, so that `go install` works
 	@if grep -nE '^[[:space:]]*replace|^replace' go.mod; then echo "go.mod must not replace modules"; exit 1; fi
 
-tools: # the pinned development tools, in bin/tools; fast when they are there
+tools: ## build the pinned development tools into bin/tools
 	@mkdir -p $(TOOLS)
 	@cd tools && $(GO) build -o $(TOOLS)/ tool ./protogen ./typecheck
 

@@ -2,24 +2,15 @@ package check
 
 import (
 	"bytes"
-	"cmp"
-	_ "embed"
 	"fmt"
-	"html/template"
 	"io"
 	"os"
 	"path/filepath"
-	"slices"
 	"strings"
 
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/exit"
 	"github.com/lockstepdb/lockstep/linearizability/report"
 )
-
-//go:embed index.html
-var indexText string
-
-var indexPage = template.Must(template.New("index").Parse(indexText))
 
 // output is the files that are written: one page for one history, or a folder with a page each and an index; and JUnit.
 type output struct {
@@ -129,66 +120,6 @@ func (o *output) name(file string) string {
 	}
 	o.taken[name] = true
 	return name
-}
-
-// row is a line of the index.
-type row struct {
-	File, Page, Verdict, Sentence string
-	Operations                    int
-}
-
-// gravest is the order of the index.
-var gravest = []string{"violation", "unreadable", "undecided", "linearizable"}
-
-// index lists the pages, the gravest first, if there is a folder of them.
-func (o *output) index(all []checked) error {
-	if o.dir == "" {
-		return nil
-	}
-	data := struct {
-		Counts []string
-		Rows   []row
-	}{}
-	count := map[string]int{}
-	for _, c := range all {
-		r := row{File: c.name, Page: c.page, Verdict: c.standing(), Operations: c.Result.Operations, Sentence: sentence(c)}
-		count[r.Verdict]++
-		data.Rows = append(data.Rows, r)
-	}
-	slices.SortStableFunc(data.Rows, func(a, b row) int {
-		return cmp.Compare(slices.Index(gravest, a.Verdict), slices.Index(gravest, b.Verdict))
-	})
-	for _, name := range gravest {
-		if count[name] > 0 {
-			data.Counts = append(data.Counts, fmt.Sprintf("%d %s", count[name], name))
-		}
-	}
-	var b bytes.Buffer
-	if err := indexPage.Execute(&b, data); err != nil {
-		return err
-	}
-	return o.write(filepath.Join(o.dir, "index.html"), b.Bytes())
-}
-
-// sentence returns the first that explains a violation, or why a history is undecided.
-func sentence(c checked) string {
-	for _, x := range c.Result.Contradictions {
-		return x.Sentence
-	}
-	for _, k := range c.Result.Keys {
-		if k.Contradiction != nil {
-			return k.Contradiction.Sentence
-		}
-	}
-	if c.Result.Reason != "" {
-		return c.Result.Reason
-	}
-	for _, k := range c.Result.Keys {
-		if k.Reason != "" {
-			return k.Reason
-		}
-	}
-	return ""
 }
 
 // junit writes the file for build servers.

@@ -99,7 +99,7 @@ func (s *Settings) finish(all []checked, out *output) error {
 	} else {
 		s.summary(all)
 	}
-	unwritten = errors.Join(unwritten, out.index(all), out.junit(reports))
+	unwritten = errors.Join(unwritten, out.index(all, s.KnownAnswers), out.junit(reports))
 	if unwritten != nil {
 		return unwritten
 	}

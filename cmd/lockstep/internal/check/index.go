@@ -1,0 +1,103 @@
+package check
+
+import (
+	"bytes"
+	"cmp"
+	_ "embed"
+	"fmt"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"github.com/lockstepdb/lockstep/internal/page"
+)
+
+//go:embed index.html
+var indexText string
+
+var indexPage = page.New(page.Source{HTML: indexText, Style: page.Document + `
+.panel { padding: 10px 22px; } a { color: var(--accent); } td:nth-child(2) { white-space: nowrap; }
+.good { color: var(--good); } .bad { color: var(--bad); font-weight: 600; }
+.open { color: var(--open); font-weight: 600; }`})
+
+// row is a line of the index.
+type row struct {
+	File, Page, Verdict, Sentence string
+	Operations                    int
+	Class                         page.Standing
+}
+
+// gravest is the order of the verdicts in the index.
+var gravest = []string{"violation", "unreadable", "undecided", "linearizable"}
+
+var standings = map[string]page.Standing{
+	"violation": page.Bad, "unreadable": page.Bad, "undecided": page.Open, "linearizable": page.Good,
+}
+
+// index lists the pages, the gravest first, if there is a directory of them. With knownAnswers a
+// violation is expected, and only a wrong answer is shown as bad.
+func (o *output) index(all []checked, knownAnswers bool) error {
+	if o.dir == "" {
+		return nil
+	}
+	all = slices.SortedStableFunc(slices.Values(all), func(a, b checked) int {
+		return cmp.Compare(slices.Index(gravest, a.standing()), slices.Index(gravest, b.standing()))
+	})
+	var rows, wrong []row
+	count := map[string]int{}
+	for _, c := range all {
+		r := row{File: c.name, Page: c.page, Verdict: c.standing(), Operations: c.Result.Operations, Sentence: sentence(c)}
+		count[r.Verdict]++
+		r.Class = standings[r.Verdict]
+		if knownAnswers {
+			if err := answer(c); err != nil {
+				r.Class, r.Verdict, r.Sentence = page.Bad, "wrong answer", err.Error()
+				wrong = append(wrong, r)
+				continue
+			}
+			r.Class, r.Verdict = page.Good, r.Verdict+", as expected"
+		}
+		rows = append(rows, r)
+	}
+	rows = append(wrong, rows...)
+
+	var counts []string
+	for _, name := range gravest {
+		if count[name] > 0 {
+			counts = append(counts, fmt.Sprintf("%d %s", count[name], name))
+		}
+	}
+	title, lead := "Checked histories", strings.Join(counts, ", ")
+	if knownAnswers {
+		title = "Planted examples"
+		lead = fmt.Sprintf("These histories test the checker: their violations are planted. %d of %d answers are right.",
+			len(rows)-len(wrong), len(rows))
+	}
+	var b bytes.Buffer
+	err := indexPage.Write(&b, map[string]any{"Standing": rows[0].Class, "Title": title, "Lead": lead, "Rows": rows})
+	if err != nil {
+		return err
+	}
+	return o.write(filepath.Join(o.dir, "index.html"), b.Bytes())
+}
+
+// sentence returns the first that explains a violation, or why a history is undecided.
+func sentence(c checked) string {
+	for _, x := range c.Result.Contradictions {
+		return x.Sentence
+	}
+	for _, k := range c.Result.Keys {
+		if k.Contradiction != nil {
+			return k.Contradiction.Sentence
+		}
+	}
+	if c.Result.Reason != "" {
+		return c.Result.Reason
+	}
+	for _, k := range c.Result.Keys {
+		if k.Reason != "" {
+			return k.Reason
+		}
+	}
+	return ""
+}
