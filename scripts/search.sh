@@ -30,7 +30,7 @@ attempt() {
 
 for part in "$@"; do
 	case $part in
-	sim) attempt "fresh seeds of the simulator" bin/lockstep sim --for "$length" ;;
+	sim) attempt "fresh seeds of the simulator" bin/lockstep sim --verbose --for "$length" ;;
 	drawn) attempt "tests that draw their inputs" ${GO:-go} run ./scripts/gotest -race off -drawn -- -short -count=1 -timeout 5m ;;
 	fuzz) attempt "fuzzing" ${GO:-go} run ./scripts/gotest -fuzz-only -fuzz-print -fuzz "$length" ;;
 	story) attempt "a cluster whose nodes are killed" ${GO:-go} run ./scripts/story -binary bin/lockstep -keys 20000 ;;

@@ -36,8 +36,9 @@ func newSim() *cobra.Command {
 		Long: `Run the code of the nodes with a simulated network, disks, clocks and clients. A seed decides everything that happens, so each run can
 be repeated, event for event.
 
-Worker processes, one per CPU, run seeds for a minute, or as long as --seeds or --for allow. Each failure comes with the command that
-replays it, and a directory with its plan, trace, history and report. If nothing fails, the last seed is kept in DIR/last.
+Worker processes, one per CPU, run seeds for a minute, or as long as --seeds or --for allow. The first two failures are printed, with --verbose
+all. Each comes with the command that replays it, and a directory with its plan, trace, history and report. If nothing fails, the last
+seed is kept in DIR/last.
 
 --seed runs one seed in this process and keeps it in DIR/SEED. --plan runs a plan from a file and keeps it in DIR/plan;
 ` + "`lockstep sim plan`" + ` prints plans, which you may edit.
@@ -75,6 +76,7 @@ Exit codes: 0 everything passed; 1 a seed failed; 2 interrupted; 64 --out or --j
 	f.BoolVar(&s.Trace, "trace", false, "print one line for each event (with --seed or --plan)")
 	f.Var(&s.Until, "until", "stop at this simulated time and keep nothing (with --seed or --plan)")
 	f.BoolVar(&s.RequireProbes, "require-probes", false, "fail if an event that must happen in some runs happened in none")
+	f.BoolVarP(&s.Verbose, "verbose", "v", false, "print every failure, and the counts of all operations, faults and probes")
 	c.AddCommand(newSimPlan(), newSimShrink(), newSimLikelihood())
 	return c
 }
@@ -87,7 +89,7 @@ func simSettings(c *cobra.Command, s *sim.Settings) error {
 	if given("seed") && given("plan") {
 		return usage(c, errors.New("--seed and --plan exclude each other"))
 	}
-	for _, name := range []string{"for", "seeds", "from", "workers", "require-probes"} {
+	for _, name := range []string{"for", "seeds", "from", "workers", "require-probes", "verbose"} {
 		if s.One && given(name) {
 			return usage(c, fmt.Errorf("--%s is for many seeds: leave it, or --seed and --plan", name))
 		}

@@ -7,6 +7,7 @@ import (
 	"maps"
 	"path/filepath"
 	"slices"
+	"strconv"
 	"strings"
 	"text/tabwriter"
 	"time"
@@ -17,8 +18,31 @@ import (
 	"github.com/lockstepdb/lockstep/sim/plan"
 )
 
+// Without Settings.Verbose, these bounds keep the output of many seeds within 24 lines.
+const (
+	failuresShownMax  = 2
+	seedsListedMax    = 5
+	messageLinesMax   = 2
+	messageColumnsMax = 80
+)
+
+// failurePrinter returns a function that prints the first failures as they are found, or with
+// Verbose all. It calls clearProgress before it prints.
+func (s *Settings) failurePrinter(clearProgress func()) func(fleet.Found) {
+	found := 0
+	return func(f fleet.Found) {
+		if found++; s.Verbose || found <= failuresShownMax {
+			clearProgress()
+			s.printFailure(f)
+		}
+	}
+}
+
 // printFailure shows a failure: the seed, what was violated, the command that shows it again, and where to look.
 func (s *Settings) printFailure(f fleet.Found) {
+	if !s.Verbose {
+		f.Message = strings.Join(human.Wrap(f.Message, messageColumnsMax, messageLinesMax), "\n  ")
+	}
 	printFailure(s.Out, fmt.Sprintf("seed %d", f.Seed), f)
 	fmt.Fprintln(s.Out) // the summary, or another one, follows
 }
@@ -45,6 +69,18 @@ func (s *Settings) printSummary(sum *fleet.Summary) {
 	row := func(name, format string, args ...any) { fmt.Fprintf(t, "%s\t%s\n", name, fmt.Sprintf(format, args...)) }
 	row("seeds", "%s, from %d on, profile %s, %s", human.Thousands(sum.Seeds), sum.From, sum.Profile, count(uint64(sum.Workers), "worker"))
 	row("time", "%.1f s, %.1f seeds/s", wall, float64(sum.Seeds)/wall)
+	if !s.Verbose {
+		row("simulated", "%v with %s and %s", sum.Simulated.Round(time.Second),
+			count(uint64(sum.Operations), "operation"), count(uint64(sum.Injected), "fault"))
+		row("probes", "%d of %d reached; --verbose lists them, the faults and every failure",
+			len(sum.Probes), len(sum.Probes)+len(sum.Unreached()))
+		if len(sum.Failures) > failuresShownMax {
+			row("failed", "%s", failedSeeds(sum.Failures))
+		}
+		t.Flush()
+		fmt.Fprintf(s.Out, "\n%s\n", s.verdict(sum))
+		return
+	}
 	if cpu := sum.CPU.Seconds(); cpu > 0 {
 		row("CPU", "%.1f s, %.1f seeds/s per core", cpu, float64(sum.Seeds)/cpu)
 	}
@@ -56,6 +92,19 @@ func (s *Settings) printSummary(sum *fleet.Summary) {
 	t.Flush()
 	printTables(s.Out, sum)
 	fmt.Fprintf(s.Out, "\n%s\n", s.verdict(sum))
+}
+
+// failedSeeds lists the first seeds that failed.
+func failedSeeds(failures []fleet.Found) string {
+	var seeds []string
+	for _, f := range failures[:min(len(failures), seedsListedMax)] {
+		seeds = append(seeds, strconv.FormatUint(f.Seed, 10))
+	}
+	text := "seeds " + strings.Join(seeds, ", ")
+	if more := len(failures) - len(seeds); more > 0 {
+		text += " and " + human.Thousands(more) + " more"
+	}
+	return text
 }
 
 // printTables shows the faults and the probes.

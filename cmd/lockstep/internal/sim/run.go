@@ -38,10 +38,7 @@ func (s *Settings) many(ctx context.Context) error {
 		From: s.From, Seeds: s.Seeds, For: s.For, Profile: s.Profile, Workers: s.Workers, Dir: s.Dir,
 		Replay: s.replay, Check: s.check, Version: version(), Worker: worker,
 		Progress: p.show,
-		Failed: func(f fleet.Found) {
-			p.Clear()
-			s.printFailure(f)
-		},
+		Failed:   s.failurePrinter(p.Clear),
 	})
 	p.Clear()
 	s.printSummary(sum)

@@ -25,6 +25,8 @@ type Settings struct {
 	Workers     int
 	// RequireProbes makes a probe that no run reached a failure.
 	RequireProbes bool
+	// Verbose prints every failure, figure, fault and probe. Without it the output fits on a screen.
+	Verbose bool
 
 	Profile string
 	JSON    string // a file, or Standard; empty: none

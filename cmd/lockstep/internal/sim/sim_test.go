@@ -8,6 +8,7 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
+	"strings"
 	"syscall"
 	"testing"
 	"time"
@@ -57,7 +58,7 @@ faults injected: 70,000
 
 func TestTheSummaryOfARunThatFailed(t *testing.T) {
 	var out bytes.Buffer
-	s := Settings{Out: &out, Dir: "reports/sim"}
+	s := Settings{Out: &out, Dir: "reports/sim", Verbose: true}
 	sum := failed()
 	for _, f := range sum.Failures {
 		s.printFailure(f)
@@ -76,6 +77,32 @@ $`, out.String())
 	err := ending(sum)
 	require.Equal(t, exit.Failure, exit.CodeOf(err))
 	require.EqualError(t, err, "2 of 1,234 seeds failed; replay with `lockstep sim --seed 17`")
+}
+
+// However much fails, the first line, the failures, the summary and the error fit on a screen.
+func TestTheOutputFitsOnAScreen(t *testing.T) {
+	var out bytes.Buffer
+	s := Settings{Out: &out, Dir: "reports/sim"}
+	sum := failed()
+	sum.Counts.Failures, sum.Failures = 300, nil
+	for seed := range uint64(300) {
+		sum.Failures = append(sum.Failures, fleet.Found{Seed: 4_000_000_000 + seed, Dir: "reports/sim/4000000000",
+			Failure: fleet.Failure{Kind: "state", Message: strings.Repeat("n2 differs\n", 100), At: 12_345_678_900},
+			Replay:  "bin/lockstep sim --seed 4000000000"})
+	}
+	out.WriteString("seeds from 4000000000 on\n")
+	show := s.failurePrinter(func() {})
+	for _, f := range sum.Failures {
+		show(f)
+	}
+	s.printSummary(sum)
+	out.WriteString("lockstep: " + ending(sum).Error())
+	lines := strings.Split(out.String(), "\n")
+	require.LessOrEqual(t, len(lines), 24, out.String())
+	for _, line := range lines {
+		require.LessOrEqual(t, len([]rune(line)), 100, line)
+	}
+	require.Contains(t, out.String(), "4000000004 and 295 more\n\nFAILED: 300 of 1,234 seeds\n")
 }
 
 func TestAnInterruptedRunIsUndecided(t *testing.T) {
