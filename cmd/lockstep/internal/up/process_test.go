@@ -74,7 +74,7 @@ func holdUntilSignal(dir string) {
 	if err := os.WriteFile(filepath.Join(dir, "held"), nil, 0o600); err != nil {
 		os.Exit(4)
 	}
-	select {} // SIGTERM ends the process
+	time.Sleep(time.Hour) // until SIGTERM; without cgo, select {} would exit as a deadlock
 }
 
 func startHolder(t *testing.T, dir string) *process.Process {
