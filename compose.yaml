@@ -1,4 +1,5 @@
-# Three nodes on http://127.0.0.1:8081..8083 (gRPC 9081..9083), Prometheus on 9090 and Grafana on 3000.
+# Three nodes on http://127.0.0.1:8081..8083 (gRPC 9081..9083, status pages 16901..16903),
+# Prometheus on 9090 and Grafana on 3000.
 #
 #   make image && docker compose up -d      the image is built with this machine's Go
 #   docker compose up -d --build            or within Docker
@@ -20,27 +21,27 @@ x-environment: &environment
   LOCKSTEP_INSECURE: "true" # plain text, within the network that compose makes and on loopback
   LOCKSTEP_KV_DATA_BYTES_MAX: 1GiB # of each node; by default half of the machine, which three would not fit
   LOCKSTEP_PEERS: >-
-    1=lockstep-1:16801,http=127.0.0.1:8081,grpc=127.0.0.1:9081;
-    2=lockstep-2:16801,http=127.0.0.1:8082,grpc=127.0.0.1:9082;
-    3=lockstep-3:16801,http=127.0.0.1:8083,grpc=127.0.0.1:9083
+    1=lockstep-1:16801,http=127.0.0.1:8081,grpc=127.0.0.1:9081,admin=127.0.0.1:16901;
+    2=lockstep-2:16801,http=127.0.0.1:8082,grpc=127.0.0.1:9082,admin=127.0.0.1:16902;
+    3=lockstep-3:16801,http=127.0.0.1:8083,grpc=127.0.0.1:9083,admin=127.0.0.1:16903
 
 services:
   lockstep-1:
     <<: *node
     environment: {<<: *environment, LOCKSTEP_NODE: "1"}
-    ports: ["127.0.0.1:8081:8081", "127.0.0.1:9081:9081"]
+    ports: ["127.0.0.1:8081:8081", "127.0.0.1:9081:9081", "127.0.0.1:16901:16901"]
     volumes: ["lockstep-1:/data"]
 
   lockstep-2:
     <<: *node
     environment: {<<: *environment, LOCKSTEP_NODE: "2"}
-    ports: ["127.0.0.1:8082:8081", "127.0.0.1:9082:9081"]
+    ports: ["127.0.0.1:8082:8081", "127.0.0.1:9082:9081", "127.0.0.1:16902:16901"]
     volumes: ["lockstep-2:/data"]
 
   lockstep-3:
     <<: *node
     environment: {<<: *environment, LOCKSTEP_NODE: "3"}
-    ports: ["127.0.0.1:8083:8081", "127.0.0.1:9083:9081"]
+    ports: ["127.0.0.1:8083:8081", "127.0.0.1:9083:9081", "127.0.0.1:16903:16901"]
     volumes: ["lockstep-3:/data"]
 
   prometheus:

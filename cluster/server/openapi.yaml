@@ -379,7 +379,7 @@ paths:
       operationId: getLimits
       tags: [keys]
       summary: Read the limits in the store's state
-      description: Those on the history, on transactions and on request keys. Until the first transaction they are those with which the node is configured.
+      description: Those on the history, on transactions and on request keys. Until the cluster has stored limits, they are those with which the node is configured.
       parameters:
         - $ref: "#/components/parameters/requestId"
       responses:

@@ -53,7 +53,7 @@ func newComposition(t *testing.T) *composition {
 	if why != "" {
 		t.Skip(why)
 	}
-	for _, port := range []string{"8081", "8082", "8083", "9081", "9082", "9083"} {
+	for _, port := range []string{"8081", "8082", "8083", "9081", "9082", "9083", "16901", "16902", "16903"} {
 		l, err := net.Listen("tcp", "127.0.0.1:"+port)
 		if err != nil {
 			t.Skipf("port %s is taken, and compose.yaml publishes it; free it to run the test", port)

@@ -68,7 +68,8 @@ func TestComposeConfiguresNodes(t *testing.T) {
 		require.Len(t, c.Peers, 3)
 		own := c.Peers[id-1]
 		require.Equal(t, name+":16801", own.Peer)
-		require.Equal(t, []string{own.HTTP + ":8081", own.GRPC + ":9081"}, service.Ports)
+		require.Equal(t, []string{own.HTTP + ":8081", own.GRPC + ":9081", own.Admin + ":16901"}, service.Ports)
+		require.Equal(t, "127.0.0.1:"+strconv.Itoa(16900+id), own.Admin, "it has no authentication")
 		require.Equal(t, []string{name + ":/data"}, service.Volumes)
 		require.True(t, strings.HasPrefix(c.DataDir, "/data/"))
 	}
