@@ -129,8 +129,8 @@ var (
 	faultValueTwice = &fault{"Value", "set with keep_value"}
 	faultTTL        = &fault{"TTLMillis", "not from 1 ms to 10 years"}
 	faultTTLUse     = &fault{"TTLMillis", "set on a command that grants no lease"}
-	faultKeyTTL     = &fault{"KeyTTLMillis", "above 10 years"}
-	faultKeyTTLUse  = &fault{"KeyTTLMillis", "set on a command other than a put, or with a lease"}
+	faultKeyTTL     = &fault{"TTLMillis", "above 10 years"}
+	faultKeyTTLUse  = &fault{"TTLMillis", "set on a command other than a put, or with a lease"}
 	faultKeep       = &fault{"KeepValue", "set on a command other than a put, as is keep_lease"}
 )
 

@@ -58,7 +58,7 @@ func TestPutWithTTLOnGRPC(t *testing.T) {
 	for _, ttl := range []uint64{0, kv.LeaseMillisMax + 1} {
 		_, err = c.Put(ctx, &kvpb.PutWithTTLRequest{Key: []byte("k"), TtlMillis: ttl})
 		require.Equal(t, codes.InvalidArgument, status.Code(err))
-		require.ErrorContains(t, err, "ttl_millis")
+		require.Regexp(t, `\bttl_millis`, err)
 	}
 }
 
