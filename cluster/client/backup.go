@@ -12,7 +12,7 @@ import (
 )
 
 // Backup writes the state of a node to w, as a file that `lockstep restore` reads: of the node given by Node, or else of the first of
-// Config.Addresses that answers. It holds every write that was acknowledged before the call; with Stale what the node has applied so far, also
+// Config.Addresses that can. It holds every write that was acknowledged before the call; with Stale what the node has applied so far, also
 // without a leader. progress gets the bytes so far and the file's size. What w received is usable only if the error is nil.
 func (c *Client) Backup(ctx context.Context, w io.Writer, progress func(done, of uint64), options ...ReadOption) error {
 	request, addresses := &kvpb.BackupRequest{}, c.config.Addresses
@@ -24,7 +24,7 @@ func (c *Client) Backup(ctx context.Context, w io.Writer, progress func(done, of
 			request.Consistency = kvpb.Consistency(o)
 		}
 	}
-	var refused *RefusedError
+	var refused, last *RefusedError
 	for i, address := range addresses {
 		d := &download{client: c, to: w, progress: progress}
 		err := d.run(ctx, address, request)
@@ -32,11 +32,17 @@ func (c *Client) Backup(ctx context.Context, w io.Writer, progress func(done, of
 			return err
 		}
 		refused.Attempts = i + 1
-		if d.done > 0 || refused.Reason != policy.ReasonUnreachable || ctx.Err() != nil {
-			break
+		if last == nil || refused.Reason != policy.ReasonUnreachable {
+			last = refused // a node's response says more than a failed connection
+		}
+		if d.done > 0 || refused.Reason.Next() != policy.Elsewhere || ctx.Err() != nil {
+			return refused
+		}
+		if last.Attempts = i + 1; i+1 < len(addresses) {
+			c.reportRetry(Retry{"backup", refused.Reason, address, refused.Message})
 		}
 	}
-	return refused
+	return last
 }
 
 // download is one attempt at a backup.
@@ -79,6 +85,7 @@ func (d *download) run(ctx context.Context, address string, q *kvpb.BackupReques
 }
 
 func (d *download) take(r *kvpb.BackupResponse) error {
+	d.client.reportResumed()
 	if _, err := d.to.Write(r.Data); err != nil {
 		return err
 	}

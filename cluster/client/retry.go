@@ -1,6 +1,10 @@
 package client
 
-import "github.com/lockstepdb/lockstep/cluster/client/policy"
+import (
+	"context"
+
+	"github.com/lockstepdb/lockstep/cluster/client/policy"
+)
 
 // Retry describes a failed attempt that the client follows with another one. See Config.OnRetry.
 type Retry struct {
@@ -27,7 +31,11 @@ func (c *Client) reportAttempt(name string, one *call, next *policy.Decision) {
 			c.reportResumed()
 		}
 	case a.Outcome != policy.Done && !(a.Reason == policy.ReasonNotLeader && a.Hinted):
-		c.reportRetry(Retry{name, a.Reason, one.node, one.result.message})
+		r := Retry{name, a.Reason, one.node, one.result.message}
+		if r.Message == context.Canceled.Error() { // that is only how the client left a silent node
+			r.Message = ""
+		}
+		c.reportRetry(r)
 	}
 }
 

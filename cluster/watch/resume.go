@@ -14,7 +14,7 @@ import (
 
 // ErrOtherCluster refuses to resume a watch that began on another cluster, usually one that had
 // the same addresses and was deleted. Its revisions mean nothing here.
-var ErrOtherCluster = errors.New("the cluster was set up anew")
+var ErrOtherCluster = errors.New("this one was set up anew")
 
 // Source identifies the node that served a watch, and so its cluster. A cluster has no random id
 // of its own, but it never reuses a node id, and each node's instance is random.

@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/lockstepdb/lockstep/cluster/client"
+	"github.com/lockstepdb/lockstep/cluster/client/policy"
 	"github.com/lockstepdb/lockstep/cluster/host"
 	"github.com/lockstepdb/lockstep/cluster/storage/vfs"
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/backup"
@@ -30,9 +31,11 @@ func newBackup() *cobra.Command {
 		Args:    args(1, 1),
 		Long: `Save all keys with their revisions, and all sessions, as they are at one moment. The cluster continues to serve meanwhile.
 
-The first --endpoint that answers sends its state: name a follower to spare the leader. The file holds every write that was
+The first --endpoint that can do so sends its state: name a follower to spare the leader. The file holds every write that was
 acknowledged before the command began. With --stale it holds what that node has applied so far, also when the cluster has lost its
 majority.
+
+During an outage it waits until --timeout, and reports the reason on stderr. If a transfer breaks, a file is begun again.
 
 The file appears under its name only when it is complete and its checksums are right. No file is overwritten. With - for FILE the backup
 goes to standard output and the report to stderr. FILE may also be a pipe or a device. What is written there is complete if the command
@@ -55,7 +58,17 @@ exits with 0.`,
 				}
 				report = c.ErrOrStderr()
 			}
-			saved, err := saveBackup(c, file, options)
+			var saved backup.Saved
+			save := func(context.CancelCauseFunc) (err error) {
+				saved, err = saveBackup(c, file, options)
+				return err
+			}
+			var err error
+			if file == backup.Standard {
+				err = untilCanceled(c, save)
+			} else {
+				err = save(nil) // a file is saved whether or not the report is read
+			}
 			if err != nil {
 				return err
 			}
@@ -77,11 +90,25 @@ exits with 0.`,
 
 func saveBackup(c *cobra.Command, file string, options []client.ReadOption) (saved backup.Saved, err error) {
 	written := "" // the stream that has received something, or may have
+	log := newOutageLog(c)
+	log.advice = map[client.Reason]string{policy.ReasonNoLeader: "; --stale needs no leader"}
 	err = withClient(c, func(ctx context.Context, cluster *client.Client) (err error) {
 		meter := backup.NewMeter(c.ErrOrStderr())
-		defer meter.Clear()
-		download := func(w io.Writer) error {
-			return cluster.Backup(ctx, w, func(done, of uint64) { meter.Show("received", int64(done), int64(of)) }, options...)
+		received := false
+		attempt := func(w io.Writer) error {
+			received = false
+			defer meter.Clear()
+			return cluster.Backup(ctx, w, func(done, of uint64) {
+				received = true
+				log.resume()
+				meter.Show("received", int64(done), int64(of))
+			}, options...)
+		}
+		download := func(w io.Writer) error { // what a stream has received cannot be taken back
+			return retryBackup(ctx, log, func() (bool, error) {
+				err := attempt(w)
+				return !received, err
+			})
 		}
 		switch {
 		case file == backup.Standard:
@@ -100,14 +127,37 @@ func saveBackup(c *cobra.Command, file string, options []client.ReadOption) (sav
 			saved.File = file
 			return errors.Join(err, f.Close())
 		default:
-			saved, err = backup.Save(vfs.OS(), file, download)
+			err = retryBackup(ctx, log, func() (again bool, err error) {
+				saved, err = backup.Save(vfs.OS(), file, attempt)
+				return true, err
+			})
 		}
 		return err
-	})
+	}, log.attach)
 	if err != nil && written != "" {
 		err = fmt.Errorf("what was written to %s is no complete backup: %w", written, err)
 	}
 	return saved, err
+}
+
+// backupRetryInterval is the pause between two attempts at a backup.
+const backupRetryInterval = 500 * time.Millisecond
+
+// retryBackup repeats an attempt that was refused for a temporary reason, if the attempt allows it.
+func retryBackup(ctx context.Context, log *outageLog, attempt func() (again bool, err error)) error {
+	for {
+		again, err := attempt()
+		refused := temporaryRefusal(err)
+		if refused == nil || !again || ctx.Err() != nil {
+			return err
+		}
+		log.retry(client.Retry{Reason: refused.Reason, Node: refused.Node, Message: refused.Message})
+		select {
+		case <-time.After(backupRetryInterval):
+		case <-ctx.Done():
+			return err
+		}
+	}
 }
 
 func newRestore() *cobra.Command {

@@ -166,7 +166,8 @@ func deadline(c *cobra.Command) (context.Context, context.CancelFunc, error) {
 }
 
 // withClient calls f with a client and a deadline, and gives its error an exit code.
-func withClient(c *cobra.Command, f func(context.Context, *client.Client) error) error {
+func withClient(c *cobra.Command, f func(context.Context, *client.Client) error,
+	adjust ...func(*client.Config)) error {
 	return withPatientClient(c, func(_ context.Context, cl *client.Client) error {
 		ctx, cancel, err := deadline(c)
 		if err != nil {
@@ -174,7 +175,7 @@ func withClient(c *cobra.Command, f func(context.Context, *client.Client) error)
 		}
 		defer cancel()
 		return f(ctx, cl)
-	})
+	}, adjust...)
 }
 
 // connection reads the flags that say which cluster to use, how, and how long a request may take.
@@ -190,13 +191,17 @@ func connection(c *cobra.Command) (o client.Config, err error) {
 }
 
 // withPatientClient is withClient for commands that go on for as long as the cluster answers: --timeout bounds each of their requests.
-func withPatientClient(c *cobra.Command, f func(context.Context, *client.Client) error) error {
+func withPatientClient(c *cobra.Command, f func(context.Context, *client.Client) error,
+	adjust ...func(*client.Config)) error {
 	o, err := connection(c)
 	if err != nil {
 		return err
 	}
 	// A write opens a session, one round trip more, so that an answer that is lost to a failover does not make it unknown.
 	o.RequestBytesMax = requestBytesMax
+	for _, change := range adjust {
+		change(&o)
+	}
 	cl, err := client.New(o)
 	if err != nil {
 		return usage(c, unprefixed(err))

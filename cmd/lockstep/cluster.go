@@ -98,7 +98,7 @@ delays the end of the hook, and so the stop, until load balancers have noticed.`
 					return err
 				}
 				return printTransfer(c, answer)
-			})
+			}, newOutageLog(c).attach)
 			time.Sleep(linger) // whatever came of it: the node stops all the same
 			return err
 		},
@@ -251,7 +251,7 @@ func changeMember(c *cobra.Command, change kvpb.MemberChange, node string, m *kv
 			return err
 		}
 		return printMembers(c, answer.GetMembers(), 0)
-	})
+	}, newOutageLog(c).attach)
 }
 
 // member is one line of `member list --json`.

@@ -51,7 +51,7 @@ The table shortens long values, and quotes keys and values that are not plain te
 	f.Uint64("revision", 0, "print the keys as they were at this revision of the store")
 	f.Bool("stale", false, "read what the node has, however old")
 	addClientFlags(c, kvTimeout)
-	f.Lookup("timeout").Usage = "how long the command may wait for the next keys"
+	f.Lookup("timeout").Usage = "how long to wait for the next keys; the default limits only the wait for the first ones"
 	return c
 }
 
@@ -134,11 +134,13 @@ func list(c *cobra.Command, given []string) error {
 	if err != nil {
 		return err
 	}
-	return withPatientClient(c, func(ctx context.Context, cl *client.Client) error {
-		if counts {
-			return printCount(c, ctx, cl, prefix, options)
-		}
-		return printList(c, cl.List(ctx, prefix, options...), keysOnly)
+	return untilCanceled(c, func(context.CancelCauseFunc) error {
+		return withPatientClient(c, func(ctx context.Context, cl *client.Client) error {
+			if counts {
+				return printCount(c, ctx, cl, prefix, options)
+			}
+			return printList(c, listThroughOutages(ctx, c, cl, prefix, options), keysOnly)
+		}, newOutageLog(c).attach)
 	})
 }
 

@@ -8,6 +8,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"iter"
 	"strconv"
 
 	"github.com/lockstepdb/lockstep/cluster/client"
@@ -25,7 +26,9 @@ func newKVWatch() *cobra.Command {
 also when nodes fail. A line has the revision, "put" or "delete", the key and the value.
 
 With --revision the changes since then come first. If the store no longer has them, the command exits with code 1: list the keys again, and
-watch from the revision after that of the list.`,
+watch from the revision after that of the list. It also exits with code 1 if the cluster was set up anew.
+
+During an outage it waits, also at the start, and reports the reason on stderr. At --wait or --timeout it gives up with code 69.`,
 		Example: `  lockstep kv watch orders/
   lockstep kv watch --key leader --limit 1
   lockstep kv watch orders/ --revision 1700 --json`,
@@ -42,7 +45,9 @@ watch from the revision after that of the list.`,
 	f.Int("limit", 0, "exit after this many changes")
 	f.Bool("previous", false, "also print what each key had before")
 	addClientFlags(c, kvTimeout)
-	f.Lookup("timeout").Usage = "how long a node may take to begin the watch"
+	f.Duration("wait", 0, "how long any outage may last; without it there is no limit")
+	f.Lookup("timeout").Usage = "how long the watch may take to begin; without it there is no limit"
+	f.Lookup("timeout").DefValue = "0s" // so that the help shows none
 	return c
 }
 
@@ -100,12 +105,31 @@ func watch(c *cobra.Command, given []string) error {
 	} else if previous {
 		options = append(options, client.WithPrevious())
 	}
-	return withPatientClient(c, func(ctx context.Context, cl *client.Client) error {
-		return printChanges(c, cl, ctx, key, limit, options)
+	wait, err := f.GetDuration("wait")
+	if err == nil && f.Changed("wait") && wait <= 0 {
+		err = usage(c, fmt.Errorf("--wait %v is not above 0", wait))
+	}
+	if err != nil {
+		return err
+	}
+	return untilCanceled(c, func(cancel context.CancelCauseFunc) error {
+		log := newOutageLog(c)
+		if wait > 0 {
+			log.limit(wait, cancel)
+		}
+		return withPatientClient(c, func(ctx context.Context, cl *client.Client) error {
+			for { // only a watch that has not begun runs out of time
+				err := printChanges(c, cl.WatchBatches(ctx, key, options...), revision, limit)
+				if !waitsOn(ctx, c, err) {
+					return err
+				}
+			}
+		}, log.attach)
 	})
 }
 
-func printChanges(c *cobra.Command, cl *client.Client, ctx context.Context, key []byte, limit int, options []client.WatchOption) error {
+// printChanges prints the batches of a watch that begins at revision from; 0: at the next one.
+func printChanges(c *cobra.Command, batches iter.Seq2[client.WatchBatch, error], from uint64, limit int) error {
 	out := bufio.NewWriter(c.OutOrStdout())
 	p := changePrinter{out: out, text: quote.Text}
 	if inHex(c) {
@@ -119,13 +143,16 @@ func printChanges(c *cobra.Command, cl *client.Client, ctx context.Context, key 
 		return err
 	}
 	began, reached := false, uint64(0)
-	for batch, err := range cl.WatchBatches(ctx, key, options...) {
+	for batch, err := range batches {
 		if err != nil {
 			return err
 		}
 		if !began { // who starts this in the background can wait for it
 			began = true
-			fmt.Fprintf(c.ErrOrStderr(), "watching from revision %d on\n", batch.Revision+1)
+			fmt.Fprintf(c.ErrOrStderr(), "watching from revision %d on\n", max(from, batch.Revision+1))
+			if from > batch.Revision+1 {
+				fmt.Fprintf(c.ErrOrStderr(), "waiting for it: the store is at revision %d\n", batch.Revision)
+			}
 		}
 		if progress && len(batch.Changes) == 0 && batch.Revision > reached {
 			if err := p.progress(batch.Revision); err != nil {

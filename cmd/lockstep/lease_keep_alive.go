@@ -15,7 +15,11 @@ func newLeaseKeepAlive() *cobra.Command {
 		Use:   "keep-alive LEASE",
 		Short: "Keep a lease alive until Ctrl-C",
 		Args:  args(1, 1),
-		Long:  "Renew a lease three times in each time to live, until Ctrl-C; with --once a single time. It exits with code 1 when the lease has ended.",
+		Long: `Renew a lease three times in each time to live, until Ctrl-C; with --once a single time. It exits with code 1 when the lease has expired.
+
+During an outage it waits, also at the start, and reports the reason on stderr: a lease does not expire while the cluster has no leader.
+If only this machine is cut off, the lease expires meanwhile. With --timeout the command gives up when that time and the time to live have
+passed. To stop work when a lease is lost, use ` + "`lockstep lock`.",
 		Example: `  lockstep lease keep-alive 7587848943239472601
   lockstep lease keep-alive 7587848943239472601 --once`,
 		RunE: func(c *cobra.Command, given []string) error {
@@ -31,12 +35,18 @@ func newLeaseKeepAlive() *cobra.Command {
 			if err != nil {
 				return err
 			}
-			return withPatientClient(c, func(ctx context.Context, cl *client.Client) error { return keepAlive(c, ctx, cl, id, once, bound) })
+			run := func(ctx context.Context, cl *client.Client) error { return keepAlive(c, ctx, cl, id, once, bound) }
+			if once {
+				return withPatientClient(c, run)
+			}
+			return untilCanceled(c, func(context.CancelCauseFunc) error {
+				return withPatientClient(c, run, newOutageLog(c).attach)
+			})
 		},
 	}
 	c.Flags().Bool("once", false, "renew it a single time")
 	addClientFlags(c, kvTimeout)
-	c.Flags().Lookup("timeout").Usage = "how long a renewal may take; longer while the lease can still be alive"
+	c.Flags().Lookup("timeout").Usage = "how long a renewal may take, or the time that the lease has left if longer; the default applies only to --once"
 	return c
 }
 
@@ -44,10 +54,13 @@ func keepAlive(c *cobra.Command, ctx context.Context, cl *client.Client, id uint
 	var expires time.Time // unless it is renewed; zero before the first renewal
 	for {
 		ttl, err := renew(ctx, cl, id, bound, expires)
-		expires = time.Now().Add(ttl)
+		if !once && waitsOn(ctx, c, err) {
+			continue
+		}
 		if err != nil {
 			return err
 		}
+		expires = time.Now().Add(ttl)
 		if wantsJSON(c) {
 			err = printJSON(c, leaseResult{leaseText(id), ttl.Milliseconds()})
 		} else {

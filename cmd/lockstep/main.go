@@ -3,6 +3,7 @@
 package main
 
 import (
+	"errors"
 	"fmt"
 	"io"
 	"os"
@@ -35,6 +36,9 @@ func run(args []string, in io.Reader, out, errs io.Writer) (code int) {
 	root.SetOut(out)
 	root.SetErr(errs)
 	err := root.Execute()
+	if errors.Is(err, errReaderGone) {
+		return exitBySIGPIPE(root)
+	}
 	if err != nil && err.Error() != "" { // `lockstep lock` only gives on how its command ended
 		fmt.Fprintf(root.ErrOrStderr(), "lockstep: %s\n", exit.OneLine(unprefixed(err).Error()))
 	}

@@ -19,8 +19,8 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// progressLines are what long commands add to stderr where it is no terminal.
-var progressLines = regexp.MustCompile(`(?m)^\[[#.]+\] .*\n`)
+// progressLines are what long commands add to stderr: how far they are, and why they wait.
+var progressLines = regexp.MustCompile(`(?m)^(\[[#.]+\]|waiting for the cluster:|resumed after) .*\n`)
 
 func TestMain(m *testing.M) {
 	testscript.Main(m, map[string]func(){"lockstep": main, lock.KeeperName: main})

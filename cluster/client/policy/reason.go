@@ -60,3 +60,6 @@ const (
 
 // Stop is what Reason.Next returns if trying again would end the same.
 const Stop = outcome.Stop
+
+// Elsewhere is what Reason.Next returns if another node may succeed.
+const Elsewhere = outcome.Elsewhere
