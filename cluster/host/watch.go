@@ -156,7 +156,14 @@ func (h *Host) Watch(ctx context.Context, r watch.Request) (server.Watcher, erro
 
 // checkResume refuses a watch that began on another cluster. It follows a linearizable read.
 func (h *Host) checkResume(ctx context.Context, r watch.Resume) error {
-	check := func() error { return r.Check(&h.status.Load().Membership, h.Machine().Revision()) }
+	check := func() error {
+		membership := &h.status.Load().Membership
+		members := make([]watch.Source, len(membership.Members))
+		for i, m := range membership.Members {
+			members[i] = watch.Source{Node: m.ID, Instance: m.Instance}
+		}
+		return r.Check(members, membership.Removed, h.Machine().Revision())
+	}
 	if check() == nil {
 		return nil
 	}

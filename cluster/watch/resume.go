@@ -8,7 +8,6 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/lockstepdb/lockstep/cluster"
 	"github.com/lockstepdb/lockstep/kv"
 )
 
@@ -19,8 +18,8 @@ var ErrOtherCluster = errors.New("this one was set up anew")
 // Source identifies the node that served a watch, and so its cluster. A cluster has no random id
 // of its own, but it never reuses a node id, and each node's instance is random.
 type Source struct {
-	Node     uint64 // 0: unknown
-	Instance cluster.Instance
+	Node     uint64   // 0: unknown
+	Instance [16]byte // a cluster.Instance
 }
 
 // String is the form that clients see, NODE-INSTANCE. It is empty if the source is unknown.
@@ -51,7 +50,7 @@ type Resume struct {
 // Check returns ErrOtherCluster if the watch cannot have begun on this cluster. The membership
 // and the newest revision must follow a linearizable read, or a lagging node would look like a
 // new cluster.
-func (r Resume) Check(members *cluster.Membership, newest uint64) error {
+func (r Resume) Check(members []Source, removed []uint64, newest uint64) error {
 	if r.Seen > newest {
 		return fmt.Errorf("%w: the watch had reached revision %d, and the store is at revision %d",
 			ErrOtherCluster, r.Seen, newest)
@@ -59,10 +58,8 @@ func (r Resume) Check(members *cluster.Membership, newest uint64) error {
 	// A restored cluster has new instances, but continues the old one's revisions after a gap.
 	// Its history decides whether the watch can continue.
 	restored := newest-r.Seen > kv.RestoreGap/2
-	if r.Source.Node == 0 || restored || slices.Contains(members.Removed, r.Source.Node) {
-		return nil
-	}
-	if m, ok := members.Find(r.Source.Node); ok && m.Instance == r.Source.Instance {
+	known := slices.Contains(members, r.Source) || slices.Contains(removed, r.Source.Node)
+	if r.Source.Node == 0 || known || restored {
 		return nil
 	}
 	return fmt.Errorf("%w: the watch got its revisions from instance %v, which is no member",

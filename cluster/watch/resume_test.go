@@ -4,14 +4,13 @@ import (
 	"errors"
 	"testing"
 
-	"github.com/lockstepdb/lockstep/cluster"
 	"github.com/lockstepdb/lockstep/kv"
 	"github.com/stretchr/testify/require"
 )
 
 func TestResumeRecognizesAnotherCluster(t *testing.T) {
-	own, foreign := cluster.Instance{1}, cluster.Instance{2}
-	members := &cluster.Membership{Members: []cluster.Member{{ID: 1, Instance: own}}, Removed: []uint64{2}}
+	own, foreign := [16]byte{1}, [16]byte{2}
+	members, removed := []Source{{1, own}}, []uint64{2}
 	for name, c := range map[string]struct {
 		resume Resume
 		newest uint64
@@ -26,12 +25,12 @@ func TestResumeRecognizesAnotherCluster(t *testing.T) {
 		"restored":                  {Resume{Source{1, foreign}, 7}, 5 + kv.RestoreGap, false},
 		"restored twice alike":      {Resume{Source{1, foreign}, 7 + kv.RestoreGap}, 9 + kv.RestoreGap, true},
 	} {
-		require.Equal(t, c.other, errors.Is(c.resume.Check(members, c.newest), ErrOtherCluster), name)
+		require.Equal(t, c.other, errors.Is(c.resume.Check(members, removed, c.newest), ErrOtherCluster), name)
 	}
 }
 
 func FuzzParseSource(f *testing.F) {
-	f.Add(Source{7, cluster.Instance{0xab}}.String())
+	f.Add(Source{7, [16]byte{0xab}}.String())
 	f.Add("7-ab")
 	f.Add("")
 	f.Fuzz(func(t *testing.T, text string) {
