@@ -2,6 +2,7 @@ package client_test
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"sync"
 	"testing"
@@ -272,13 +273,12 @@ func TestAWaitingClientOutlastsItsLease(t *testing.T) {
 	first, err := recipes.Lock(ctx, c, "jobs", recipes.Options{TTL: time.Hour})
 	require.NoError(t, err)
 	var restart func()
-	var stopped time.Time
 	_, err = recipes.Campaign(ctx, f.ConnectWithTimeout(t, 200*time.Millisecond), "jobs", recipes.Options{
 		TTL:     time.Second,
-		Waiting: func(client.KeyValue) { restart, stopped = f.StopFirst(t), time.Now() },
+		Waiting: func(client.KeyValue) { restart = f.StopFirst(t) },
 		Retrying: func(err error) {
 			switch {
-			case restart != nil && time.Since(stopped) > time.Second:
+			case restart != nil && errors.Is(err, client.ErrLeaseLost):
 				restart()
 				restart = nil
 			case err == nil && restart == nil:

@@ -10,6 +10,7 @@ import (
 	"os"
 	"os/signal"
 	"strings"
+	"sync/atomic"
 	"syscall"
 	"time"
 
@@ -70,14 +71,8 @@ Exit codes, besides those of the command:
 			if !lock.IsKeeper() {
 				return lock.StartKeeper()
 			}
-			// Neither a closed nor a blocked stderr may keep the keeper from its work. SIGPIPE is
-			// caught and not ignored, because the command would inherit that.
-			signal.Notify(make(chan os.Signal, 1), syscall.SIGPIPE)
-			errs := linequeue.New(c.ErrOrStderr())
-			c.Root().SetErr(errs)
-			s.Name, s.Command, s.Flush = given[0], given[1:], errs.Flush
-			s.Report = func(e lock.Event) { reportLockEvent(errs, e, wantsJSON(c)) }
-			return withPatientClient(c, func(ctx context.Context, cl *client.Client) error { return lock.Run(ctx, cl, s) })
+			s.Name, s.Command = given[0], given[1:]
+			return runKeeper(c, s)
 		},
 	}
 	f := c.Flags()
@@ -89,6 +84,33 @@ Exit codes, besides those of the command:
 	addClientFlags(c, kvTimeout)
 	f.Lookup("timeout").Usage = "how long each request to the cluster may take"
 	return c
+}
+
+func runKeeper(c *cobra.Command, s lock.Settings) error {
+	// Neither a closed nor a blocked stderr may keep the keeper from its work. SIGPIPE is caught and
+	// not ignored, because the command would inherit that.
+	signal.Notify(make(chan os.Signal, 1), syscall.SIGPIPE)
+	errs := linequeue.New(c.ErrOrStderr())
+	c.Root().SetErr(errs)
+
+	// Outages are reported only during the wait. After that stderr is the command's.
+	var acquired atomic.Bool
+	outages := newOutageLog(c)
+	s.Flush = errs.Flush
+	s.Retry = func(r client.Retry) {
+		if s.Wait != 0 && !acquired.Load() {
+			outages.retry(r)
+		}
+	}
+	s.Report = func(e lock.Event) {
+		if e.Event == "acquired" {
+			acquired.Store(true)
+		}
+		reportLockEvent(errs, e, wantsJSON(c))
+	}
+	return withPatientClient(c,
+		func(ctx context.Context, cl *client.Client) error { return lock.Run(ctx, cl, s) },
+		func(o *client.Config) { o.OnRetry, o.OnResume = s.Retry, outages.resume })
 }
 
 func lockSettings(c *cobra.Command) (s lock.Settings, err error) {
@@ -129,12 +151,10 @@ func reportLockEvent(w io.Writer, e lock.Event, asJSON bool) {
 	switch {
 	case asJSON:
 		_ = json.NewEncoder(w).Encode(e)
-	case e.Event == "waiting" && e.Reason != "":
-		fmt.Fprintf(w, "lockstep: waiting for the lock %q: %s\n", e.Name, e.Reason)
 	case e.Event == "waiting":
 		fmt.Fprintf(w, "lockstep: waiting for the lock %q, which %s has\n", e.Name, cmp.Or(e.Holder, "another client"))
 	case e.Event == "requeued":
-		fmt.Fprintf(w, "lockstep: in the queue of the lock %q again\n", e.Name)
+		fmt.Fprintf(w, "lockstep: entering the queue of the lock %q again: %s\n", e.Name, e.Reason)
 	case e.Event == "lost":
 		fmt.Fprintf(w, "lockstep: the lock %q is lost, so that the command is ended: %s\n", e.Name, strings.TrimPrefix(e.Reason, "lockstep: "))
 	case e.Event == "lingering":

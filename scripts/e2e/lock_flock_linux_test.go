@@ -74,6 +74,8 @@ var flockScriptProbes = []scriptProbe{
 	{"process-substitution", `$LOCK cat <(echo a) <(echo b)`, "a b"},
 	{"no-descriptor-leaks", `same sh -c 'find /proc/$$/fd -type l ! -lname "*/lockfile" -printf "%f\n"; :'`, "same"},
 	{"blocking-mode", `echo | same grep -h flags /proc/self/fdinfo/0 /proc/self/fdinfo/2`, "same"},
+	{"nonblocking-mode", `echo | { dd iflag=nonblock count=0; same grep flags /proc/self/fdinfo/0
+		grep -c 'flags.*04000' /proc/self/fdinfo/0; }`, "same 1"},
 	{"closed-descriptors", `$LOCK sh -c 'echo ran > out' <&- >&- 2>&-; echo $?; cat out`, "0 ran"},
 	{"callers-children", `$LOCK echo a > >(cat; sleep 0.3; echo b); wait $!`, "a b"},
 	{"dispositions", `same grep 'SigIgn\|SigBlk' /proc/self/status`, "same"},
@@ -138,6 +140,9 @@ var flockTerminalProbes = []terminalProbe{
 	{"read-in-background", dialogue("$LOCK ./ask &\n", "Stopped", "fg\n", "./ask", "a\n", "got a")},
 	{"pager", dialogue(
 		"$LOCK sh -c 'echo; ./await go' | { read; ./ask < /dev/tty; echo > go; }\n", "asking", "a\n", "got a")},
+	{"ctrl-c-while-waiting", dialogue(
+		"$LOCK ./pause > /dev/null & ./await ready; bash -c 'echo begun $?; $LOCK true; echo > continued'\n",
+		"begun 0", ctrlC, "prompt> ", "test -e continued; echo code $?\n", "code 1\r")},
 	{"window-size", func(m *terminal) {
 		dialogue("$LOCK ./count WINCH\n", "counting")(m)
 		m.resize(30, 100)
@@ -219,6 +224,9 @@ func TestALockEndsTheProcessesOfItsCommand(t *testing.T) {
 			"$LOCK ./pause\n", "pausing", ctrlZ, "Stopped",
 			"$LOCKSTEP kv delete --prefix $NAME/\n", "its key was deleted",
 			"while test -e /proc/$(cat pid); do sleep 0.05; done; fg; echo code $?\n", "code 143\r")},
+		{"suspended-while-waiting", dialogue(
+			"$LOCK ./pause & ./await ready; $LOCK ./ask\n", "waiting for the lock", ctrlZ, "Stopped",
+			"kill %1; wait %1; sleep 0.3; echo code $?; fg\n", "code 0\r", "", "asking", "a\n", "got a")},
 		{"ctrl-c-in-another-group", dialogue("$LOCK timeout 600 ./pause\n", "pausing", ctrlC, "prompt> ")},
 	} {
 		t.Run(p.name, func(t *testing.T) {

@@ -171,11 +171,12 @@ func TestWaitingForALockOutlastsAnOutage(t *testing.T) {
 		_, errs, code := lockstepIn(t, env, "", "lock", "jobs", "--wait", wait, "--timeout", "1s", "--", "true")
 		require.Equal(t, 69, code, errs)
 	}
-	eventually(t, "the first client reports the outage", early.says("the cluster is unavailable: "))
-	eventually(t, "the second client reports it", late.says(`{"event":"waiting","name":"jobs","reason":"the cluster `))
+	eventually(t, "the first client reports the outage", early.says("waiting for the cluster: "))
+	eventually(t, "it has lost its place", early.says("entering the queue"))
+	eventually(t, "the second client reports it", late.says(`{"event":"waiting","reason":`))
 	require.NoError(t, c.Signal(1, syscall.SIGCONT))
 
-	eventually(t, "the first client is in the queue again", early.says("in the queue"))
+	eventually(t, "the second client is in the queue", late.says(`"holder":`))
 	require.NoError(t, holder.Process.Signal(syscall.SIGTERM))
 	require.NoError(t, early.Wait(), "%s", &early.errs)
 	require.NoError(t, late.Wait(), "%s", &late.errs)

@@ -24,8 +24,8 @@ type Options struct {
 	// Waiting, when set, is called once if the client has to wait. It gets the holder's key.
 	Waiting func(holder client.KeyValue)
 	// Retrying, when set, is called with each error after which the client continues to wait: the
-	// cluster is unavailable, or the client has lost its place in the queue. It is called with nil
-	// when the client is in the queue again and has to wait there.
+	// cluster is unavailable, or the client has lost its place in the queue (ErrLeaseLost). It is
+	// called with nil when the client is in the queue again and has to wait there.
 	Retrying func(err error)
 }
 
@@ -125,11 +125,11 @@ func (p *place) before(l line) (*client.KeyValue, error) {
 	return last, nil
 }
 
-// waitFor returns when a key has changed since a revision. A put counts, too: it may have removed
-// the key's lease.
+// waitFor returns when a key has changed since a revision, or may have. A put counts, too: it may
+// have removed the key's lease.
 func (p *place) waitFor(ctx context.Context, key []byte, revision uint64) error {
 	for _, err := range p.client.WatchKey(ctx, key, client.Since(revision+1)) {
-		if errors.Is(err, client.ErrCompacted) {
+		if errors.Is(err, client.ErrCompacted) || errors.Is(err, client.ErrOtherCluster) {
 			return nil
 		}
 		return err

@@ -33,7 +33,6 @@ func (w *waiter) wait(parent context.Context) error {
 	for {
 		before, err := p.before(l)
 		if err != nil {
-			w.queued = false
 			return err
 		}
 		if before == nil {
@@ -54,10 +53,12 @@ func (w *waiter) wait(parent context.Context) error {
 
 // enter reads the queue, and takes a place in it if the client has none.
 func (w *waiter) enter(ctx context.Context) (l line, err error) {
-	if w.queued && w.place.lease.Err() == nil {
+	if w.queued {
+		if err := w.place.lease.Err(); err != nil {
+			return l, err
+		}
 		return w.place.look(ctx)
 	}
-	w.queued = false
 	if w.place != nil {
 		// Leases do not expire while there is no leader, so the old place may still be in the queue.
 		if err := w.place.lease.Revoke(ctx); err != nil {
@@ -95,6 +96,7 @@ func (w *waiter) setFailure(err error) {
 		w.options.Retrying(err)
 	}
 	w.failure = err
+	w.queued = w.queued && !errors.Is(err, client.ErrLeaseLost)
 }
 
 // giveUp leaves the queue, and returns why the client did not get the lock. last is the error of

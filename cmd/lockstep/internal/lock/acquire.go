@@ -4,23 +4,18 @@ import (
 	"cmp"
 	"context"
 	"errors"
-	"fmt"
-	"math/bits"
 	"strings"
 	"time"
 
 	"github.com/lockstepdb/lockstep/cluster/client"
+	"github.com/lockstepdb/lockstep/cluster/client/policy"
 	"github.com/lockstepdb/lockstep/cluster/client/recipes"
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/exit"
 )
 
-const (
-	// firstResponseTime is how long the cluster has at least to say whether the lock is free. A
-	// shorter Settings.Wait would report a healthy cluster as unavailable.
-	firstResponseTime = time.Second
-	// silenceMax is how long the first requests may take before that is reported.
-	silenceMax = 3 * time.Second
-)
+// firstResponseTime is how long the cluster has at least to say whether the lock is free. A shorter
+// Settings.Wait would report a healthy cluster as unavailable.
+const firstResponseTime = time.Second
 
 // acquire waits for the lock until Settings.Wait has passed or a signal arrives.
 func (s *Settings) acquire(parent context.Context, c *client.Client, signals *signals) (recipes.Held, error) {
@@ -37,6 +32,9 @@ func (s *Settings) acquire(parent context.Context, c *client.Client, signals *si
 			_ = held.Release() // otherwise its lease ends it
 		}
 		return recipes.Held{}, bySignal
+	}
+	if r, ok := retryOf(err); ok && r.Operation == "transaction" && r.Reason == policy.ReasonInvalid {
+		err = exit.New(exit.Usage, "choose a shorter NAME", "the cluster refuses the lock's key: %s", r.Message)
 	}
 	return held, err
 }
@@ -62,27 +60,17 @@ func (s *Settings) lock(ctx context.Context, c *client.Client) (recipes.Held, er
 		limit = time.AfterFunc(max(s.Wait, firstResponseTime), cancel)
 		defer limit.Stop()
 	}
-	silence := time.AfterFunc(silenceMax, func() {
-		s.Report(Event{Event: "waiting", Name: s.Name, Reason: "the cluster has not responded yet"})
-	})
-	defer silence.Stop()
-	queued, failures := false, uint(0)
 	o.Waiting = func(holder client.KeyValue) {
-		queued = true
-		silence.Stop()
 		s.Report(Event{Event: "waiting", Name: s.Name, Holder: string(holder.Value)})
 		if limit != nil {
 			limit.Reset(s.Wait - time.Since(begun))
 		}
 	}
 	o.Retrying = func(err error) {
-		silence.Stop()
-		if err == nil {
-			if failures = 0; queued {
-				s.Report(Event{Event: "requeued", Name: s.Name})
-			}
-		} else if failures++; bits.OnesCount(failures) == 1 { // at intervals that double
-			s.Report(Event{Event: "waiting", Name: s.Name, Reason: reason(err)})
+		if retry, ok := retryOf(err); ok {
+			s.Retry(retry)
+		} else if err != nil {
+			s.Report(Event{Event: "requeued", Name: s.Name, Reason: plain(err)})
 		}
 	}
 
@@ -98,30 +86,27 @@ func (s *Settings) lock(ctx context.Context, c *client.Client) (recipes.Held, er
 }
 
 func (s *Settings) unavailable(err error) error {
-	return exit.New(exit.Unavailable, "", "the lock %q was not taken: %s", s.Name, reason(err))
+	reason, advice := plain(err), ""
+	if retry, ok := retryOf(err); ok {
+		reason, advice = "the cluster is unavailable: "+retry.String(), retry.Reason.Definition().Advice
+	}
+	return exit.New(exit.Unavailable, advice, "the lock %q was not taken: %s", s.Name, reason)
 }
 
-// reason describes a temporary error without the request that met it, which the user has not made.
-func reason(err error) string {
-	var why client.Reason
-	var node, message string
-	if refused, ok := errors.AsType[*client.RefusedError](err); ok {
-		why, node, message = refused.Reason, refused.Node, refused.Message
-	} else if unknown, ok := errors.AsType[*client.UnknownError](err); ok {
-		why, node, message = unknown.Reason, unknown.Node, unknown.Message
+// retryOf describes an error of a request. The error's own text is about a request that the user
+// has not made. A lost lease is no such error.
+func retryOf(err error) (r client.Retry, ok bool) {
+	if errors.Is(err, client.ErrLeaseLost) {
+		return r, false
 	}
-	if why == 0 || errors.Is(err, client.ErrLeaseLost) {
-		return strings.ReplaceAll(err.Error(), "lockstep: ", "")
+	if e, ok := errors.AsType[*client.RefusedError](err); ok {
+		return client.Retry{Operation: e.Operation, Reason: e.Reason, Node: e.Node, Message: e.Message}, true
 	}
-	text := fmt.Sprint("the cluster is unavailable: ", why)
-	if node != "" {
-		text += " at " + node
+	if e, ok := errors.AsType[*client.UnknownError](err); ok {
+		return client.Retry{Operation: e.Operation, Reason: e.Reason, Node: e.Node, Message: e.Message}, true
 	}
-	if message != "" {
-		text += " (" + message + ")"
-	}
-	if advice := why.Definition().Advice; advice != "" {
-		text += "; " + advice
-	}
-	return text
+	return r, false
 }
+
+// plain is an error's text without the client's prefixes.
+func plain(err error) string { return strings.ReplaceAll(err.Error(), "lockstep: ", "") }

@@ -50,7 +50,8 @@ func Args() []string {
 // it, and returns its exit code as Run does.
 func StartKeeper() error {
 	received := make(chan os.Signal, signalsMax)
-	interruptible := !signal.Ignored(syscall.SIGINT)
+	// The first process of a container can't die by a signal of its own.
+	interruptible := !signal.Ignored(syscall.SIGINT) && os.Getpid() != 1
 	// A child inherits a signal as ignored only if it is not caught, so those are caught later.
 	for _, s := range forwarded {
 		if !signal.Ignored(s) {

@@ -42,17 +42,18 @@ type Settings struct {
 	ConflictCode exit.Code     // if another client has the lock
 	Holder       string        // what others read of this client
 	Command      []string
-	Report       func(Event) // must not block, and may be called concurrently
-	Flush        func()      // waits, for a bounded time, until the reported events are written
+	Report       func(Event)        // must not block
+	Retry        func(client.Retry) // gets each request that has failed during the wait
+	Flush        func()             // waits, for a bounded time, until the reported events are written
 }
 
 // Event is reported while the command waits and runs.
 type Event struct {
 	Event     string `json:"event"` // waiting, requeued, acquired, lost, lingering, released
 	Name      string `json:"name"`
-	Holder    string `json:"holder,omitempty"`    // of waiting for another client
+	Holder    string `json:"holder,omitempty"`    // of waiting
 	Revision  uint64 `json:"revision,omitempty"`  // of acquired: fences
-	Reason    string `json:"reason,omitempty"`    // of lost, and of waiting for the cluster
+	Reason    string `json:"reason,omitempty"`    // of requeued and lost
 	Processes []int  `json:"processes,omitempty"` // of lingering: SIGKILL has not ended them
 }
 
