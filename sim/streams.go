@@ -109,11 +109,22 @@ func (p *process) subscribe(s *feed) {
 		p.w.later(watch.ProgressNanos, remindWatchers, p.number, p.life, nil)
 	}
 	h.count++
-	if err := h.hub.Subscribe(h.count, s.request); err != nil {
+	// A run has one cluster, so no lag and no change of members may make it look like another.
+	membership := p.node.Status().Membership
+	var members []watch.Source
+	for _, m := range membership.Members {
+		members = append(members, watch.Source{Node: m.ID, Instance: m.Instance})
+	}
+	err := s.request.Resume.Check(members, membership.Removed, p.machine.Revision())
+	if err == nil {
+		err = h.hub.Subscribe(h.count, s.request)
+	}
+	if err != nil {
 		p.w.fail("watch", "n%d refuses a watch of %s from revision %d: %v", p.number, s.watcher.subject(), s.request.From, err)
 		return
 	}
 	s.number, s.machine = h.count, p.machine
+	s.source = watch.Source{Node: p.number, Instance: p.instance}
 	s.belowFloor = s.request.From > 0 && s.request.From < p.machine.Compacted()
 	h.open[s.number] = s
 	p.w.later(pulseEvery, pulse, p.number, p.life, s)

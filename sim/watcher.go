@@ -26,6 +26,7 @@ type watcher struct {
 	watches  bool
 	request  watch.Request
 	rule     policy.Watch
+	resume   watch.Resume           // from its last batch, of any watch
 	etcd     *pb.WatchCreateRequest // what it asks for next if it follows etcd's rules; nil: it does not
 	op       policy.Operation       // that opens a stream
 	opening  bool
@@ -53,6 +54,7 @@ type feed struct {
 	asked    uint64 // the newest committed revision when the node was asked
 	arrives  int64  // when its latest batch does: a stream keeps the order
 	broken   bool
+	source   watch.Source // of the node when the watch began
 
 	machine    *kv.Machine // of the node when the watch began
 	belowFloor bool        // it began there, and has not got its first batch
@@ -184,7 +186,7 @@ func (c *watcher) ask(d *policy.Decision) {
 	if c.etcd != nil {
 		c.resumeAsEtcd(s)
 	} else {
-		s.request.From = c.rule.Begin()
+		s.request.From, s.request.Resume = c.rule.Begin(), c.resume
 	}
 	if c.w.network.cut[0][p.number] == 0 {
 		c.w.later(c.latency(p), watchArrives, p.number, 0, s)
@@ -258,6 +260,9 @@ func batchArrives(w *World, t *task) {
 	if c.stream != s {
 		s.close() // its time was over
 		return
+	}
+	if c.resume.Source = s.source; b.Revision >= s.request.From {
+		c.resume.Seen = b.Revision
 	}
 	c.emit("batch", s.node.number, b.Revision, len(b.Changes))
 	if b.Compacted != 0 {

@@ -12,8 +12,9 @@ import (
 )
 
 // Backup writes the state of a node to w, as a file that `lockstep restore` reads: of the node given by Node, or else of the first of
-// Config.Addresses that can. It holds every write that was acknowledged before the call; with Stale what the node has applied so far, also
-// without a leader. progress gets the bytes so far and the file's size. What w received is usable only if the error is nil.
+// Config.Addresses that can. It holds every write that was acknowledged before the call; with
+// Stale what the node has applied so far, also without a leader. progress gets the bytes so far
+// and the file's size. What w received is usable only if the error is nil.
 func (c *Client) Backup(ctx context.Context, w io.Writer, progress func(done, of uint64), options ...ReadOption) error {
 	request, addresses := &kvpb.BackupRequest{}, c.config.Addresses
 	for _, o := range options {
