@@ -87,8 +87,8 @@ Exit codes, besides those of the command:
 }
 
 func runKeeper(c *cobra.Command, s lock.Settings) error {
-	// Neither a closed nor a blocked stderr may keep the keeper from its work. SIGPIPE is caught and
-	// not ignored, because the command would inherit that.
+	// Neither a closed nor a blocked stderr may keep the keeper from its work. SIGPIPE is caught
+	// and not ignored, because the command would inherit that.
 	signal.Notify(make(chan os.Signal, 1), syscall.SIGPIPE)
 	errs := linequeue.New(c.ErrOrStderr())
 	c.Root().SetErr(errs)

@@ -143,6 +143,7 @@ var flockTerminalProbes = []terminalProbe{
 	{"ctrl-c-while-waiting", dialogue(
 		"$LOCK ./pause > /dev/null & ./await ready; bash -c 'echo begun $?; $LOCK true; echo > continued'\n",
 		"begun 0", ctrlC, "prompt> ", "test -e continued; echo code $?\n", "code 1\r")},
+	{"sighup-to-job", dialogue("$LOCK ./count HUP & ./await ready; kill -HUP %1\n", "received 1")},
 	{"window-size", func(m *terminal) {
 		dialogue("$LOCK ./count WINCH\n", "counting")(m)
 		m.resize(30, 100)
@@ -202,6 +203,7 @@ func TestALockEndsTheProcessesOfItsCommand(t *testing.T) {
 			"pausing gone"},
 		{"key-overwritten", `$LOCK ./pause & ./await ready
 			$LOCKSTEP kv put "$($LOCKSTEP kv list --keys-only $NAME/)" v > /dev/null; wait $!; echo $?`, "pausing 143"},
+		{"ignore-another-signal", `$LOCK env --ignore-signal=PIPE sh -c 'kill -PIPE $$; echo survived'`, "survived"},
 		{"daemon-continues", `$LOCK sh -c 'setsid ./pause & ./await ready' > /dev/null; gone; kill $(cat pid)`, "runs"},
 		{"closed-stderr", `exec 5> >(:); wait $!; $PATIENT sh -c 'sh worker 2> /dev/null; :' 2>&5 &
 			./await ready; lose; wait $!; echo $?`, "cleaned 0 143"},

@@ -112,7 +112,8 @@ func TestACommandRunsUnderALock(t *testing.T) {
 	}
 }
 
-// A holder that is killed takes its command along, and the next one gets the lock. The killed leader of the cluster ends no lock.
+// A holder that is killed takes its command along, and the next one gets the lock. The killed
+// leader of the cluster ends no lock.
 func TestALockOutlivesTheLeaderAndNotItsHolder(t *testing.T) {
 	c := start(t, real.Options{Nodes: 3})
 	env, dir := []string{"LOCKSTEP_ENDPOINTS=" + endpoints(c)}, t.TempDir()

@@ -60,7 +60,7 @@ func (w *waiter) enter(ctx context.Context) (l line, err error) {
 		return w.place.look(ctx)
 	}
 	if w.place != nil {
-		// Leases do not expire while there is no leader, so the old place may still be in the queue.
+		// No lease expires without a leader, so the old place may still be in the queue.
 		if err := w.place.lease.Revoke(ctx); err != nil {
 			return l, err
 		}
