@@ -42,6 +42,7 @@ var emptyHasMeaning = []string{
 	"tls-ca", "tls-certificate", "tls-key", "tls-server-name",
 	"admin-address", "etcd-address", "server-access-file", "server-cors-origin", "tracing-endpoint",
 	"list from", "list to", "watch from", "watch to", "certs client", "check initial", "chaos claims",
+	"del prefix", // the command itself refuses it
 }
 
 func TestEveryFlagRefusesAnEmptyValue(t *testing.T) {

@@ -55,7 +55,7 @@ input is bad; 69 the cluster is unavailable, and nothing was changed.`,
 				}
 				defer in.Close()
 				return runImport(c, ctx, cl, in, o, line)
-			})
+			}, newOutageLog(c).attach)
 		},
 	}
 	f := c.Flags()
@@ -63,7 +63,7 @@ input is bad; 69 the cluster is unavailable, and nothing was changed.`,
 	f.BoolVar(&o.IfAbsent, "if-absent", false, "keep the keys that exist")
 	f.BoolVar(&dropLeases, "drop-leases", false, "also import keys that had a lease, as permanent keys")
 	addClientFlags(c, kvTimeout)
-	f.Lookup("timeout").Usage = "how long the command may wait for the cluster"
+	f.Lookup("timeout").Usage = "how long a request may take; without this flag, the import outlasts an outage once it has begun"
 	return c
 }
 
@@ -92,8 +92,8 @@ func runImport(c *cobra.Command, ctx context.Context, cl *client.Client, in *kvi
 	o kvimport.Options, line *progress.Line) error {
 	ctx, stop := signal.NotifyContext(ctx, stopSignals()...)
 	defer stop()
-	context.AfterFunc(ctx, stop) // a second Ctrl-C does not wait for the keys in progress
 
+	o.Wait = !c.Flags().Changed("timeout")
 	var shown [][]byte
 	var printErr error
 	o.Overwritten = func(key []byte) {

@@ -193,6 +193,10 @@ func deleteRange(c *cobra.Command, given []string) error {
 	if len(given) > 0 || c.Flags().Changed("if-revision") {
 		return usage(c, errors.New("--prefix, --from and --to go without KEY and --if-revision"))
 	}
+	if f := c.Flag("prefix"); f.Changed && f.Value.String() == "" {
+		return usage(c, errors.New("--prefix is empty, which would delete all keys: if you mean that, "+
+			"run `lockstep kv txn 'then delete prefix \"\"'`"))
+	}
 	prefix, err := bytesOf(c, c.Flag("prefix").Value.String())
 	if err != nil {
 		return err

@@ -4,6 +4,7 @@ import (
 	"bufio"
 	"bytes"
 	"context"
+	"encoding/base64"
 	"fmt"
 	"io"
 	"os"
@@ -115,6 +116,39 @@ func (n *outageNode) background(out io.Writer, args ...string) *job {
 func (j *job) exits(t *testing.T, want exit.Code) {
 	t.Helper()
 	require.Equal(t, want, <-j.code, j.errs.String())
+}
+
+// killOnWrite kills a node when a command first prints something.
+type killOnWrite struct {
+	sharedBuffer
+	once sync.Once
+	node *outageNode
+}
+
+func (k *killOnWrite) Write(p []byte) (int, error) {
+	k.once.Do(k.node.kill)
+	return k.sharedBuffer.Write(p)
+}
+
+func TestAnImportOutlastsAnOutage(t *testing.T) {
+	t.Parallel()
+	n := startOutageNode(t)
+	n.run("kv", "put", "--hex", "000000", "ff")
+	var input []byte
+	for i := range 2000 { // the first key is overwritten, which the command prints at once
+		key := base64.StdEncoding.EncodeToString([]byte{0, byte(i >> 8), byte(i)})
+		input = fmt.Appendf(input, `{"key":%q,"value":""}`, key)
+	}
+	file := filepath.Join(t.TempDir(), "keys")
+	require.NoError(t, os.WriteFile(file, input, 0o600))
+
+	out := &killOnWrite{node: n}
+	importing := n.background(out, "kv", "import", file, "--json")
+	importing.errs.await(t, `"event":"waiting"`)
+	n.start()
+	importing.exits(t, exit.OK)
+	require.Contains(t, out.String(), `{"created":1999,"overwritten":1,"unchanged":0,`)
+	require.Equal(t, "2000", n.run("kv", "list", "--count"))
 }
 
 func TestLongCommandsOutlastAnOutage(t *testing.T) {

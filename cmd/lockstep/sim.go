@@ -36,9 +36,9 @@ func newSim() *cobra.Command {
 		Long: `Run the code of the nodes with a simulated network, disks, clocks and clients. A seed decides everything that happens, so each run can
 be repeated, event for event.
 
-Worker processes, one per CPU, run seeds for a minute, or as long as --seeds or --for allow. The first two failures are printed, with --verbose
-all. Each comes with the command that replays it, and a directory with its plan, trace, history and report. If nothing fails, the last
-seed is kept in DIR/last.
+Worker processes, one per CPU, run seeds for a minute, or as long as --seeds or --for allow. The first two failures are printed, with
+--verbose all. Each comes with the command that replays it, and a directory with its plan, trace, history and report. If nothing fails,
+the last seed is kept in DIR/last.
 
 --seed runs one seed in this process and keeps it in DIR/SEED. --plan runs a plan from a file and keeps it in DIR/plan;
 ` + "`lockstep sim plan`" + ` prints plans, which you may edit.

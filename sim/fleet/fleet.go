@@ -14,6 +14,7 @@ package fleet
 import (
 	"context"
 	"errors"
+	"os"
 	"os/exec"
 	"path/filepath"
 	"strconv"
@@ -279,9 +280,13 @@ func (f *fleet) keep(d *desk, first Report, dir string) (Failure, error) {
 	return failure, err
 }
 
-// keepLast keeps the last seed of a run without failures.
+// keepLast keeps the last seed of a run without failures. After a failure it removes that of an
+// earlier run, which `make check` would report as the latest result.
 func (f *fleet) keepLast() error {
-	if f.job.Dir == "" || len(f.sum.Failures) > 0 || f.sum.Seeds == 0 || f.ctx.Err() != nil {
+	if f.job.Dir != "" && len(f.sum.Failures) > 0 {
+		return os.RemoveAll(filepath.Join(f.job.Dir, LastName))
+	}
+	if f.job.Dir == "" || f.sum.Seeds == 0 || f.ctx.Err() != nil {
 		return nil
 	}
 	d := f.desk()

@@ -199,6 +199,7 @@ func TestEveryFailureIsToldAndTheRunGoesOn(t *testing.T) {
 func TestAFailureIsKept(t *testing.T) {
 	j := jobOf("hostile", 8, 2)
 	j.Dir = t.TempDir()
+	require.NoError(t, os.Mkdir(filepath.Join(j.Dir, LastName), 0o700)) // of an earlier run
 	s := run(t, j)
 	require.Len(t, s.Failures, 3)
 	for _, f := range s.Failures {

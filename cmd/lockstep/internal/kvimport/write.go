@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"math"
 	"sync"
+	"time"
 
 	"github.com/lockstepdb/lockstep/cluster/client"
 	"github.com/lockstepdb/lockstep/cluster/client/policy"
@@ -17,6 +18,10 @@ import (
 type Options struct {
 	IfAbsent bool // keep the keys that exist
 	DryRun   bool // only report what would happen
+
+	// Wait makes the import outlast an outage once it has begun. Otherwise the client's timeout
+	// bounds each request.
+	Wait bool
 
 	// Overwritten is called for each key whose value or lease was replaced, in the input's order.
 	Overwritten func(key []byte)
@@ -37,12 +42,28 @@ type Report struct {
 	StoppedAt int `json:"stopped_at,omitempty"`
 }
 
-// Write imports the keys. The report is valid also with an error. When ctx ends, Write completes
-// the keys in progress first, so that no outcome is unknown.
+const (
+	// stopDelay is how long the keys in progress have to complete after the context has ended, so
+	// that their outcome is known.
+	stopDelay = 2 * time.Second
+	// forever is a deadline that replaces the client's timeout. The client then repeats a write in
+	// its session, and still learns whether it has overwritten a key.
+	forever = 10 * 365 * 24 * time.Hour
+)
+
+// Write imports the keys. The report is valid also with an error.
 func (in *Input) Write(ctx context.Context, c *client.Client, o Options) (Report, error) {
 	r := Report{Leased: in.Leased, Remaining: in.Keys}
 	if err := in.checkAccepted(ctx, c); err != nil {
 		return r, err
+	}
+	requests, cancel := context.WithCancel(context.WithoutCancel(ctx))
+	defer cancel()
+	defer context.AfterFunc(ctx, func() { time.AfterFunc(stopDelay, cancel) })()
+	if o.Wait {
+		var release context.CancelFunc
+		requests, release = context.WithTimeout(requests, forever)
+		defer release()
 	}
 	for batch, err := range in.batches() {
 		if err != nil {
@@ -52,7 +73,7 @@ func (in *Input) Write(ctx context.Context, c *client.Client, o Options) (Report
 			r.StoppedAt = batch[0].Number
 			return r, context.Cause(ctx)
 		}
-		if err := o.writeBatch(context.WithoutCancel(ctx), c, batch, &r); err != nil {
+		if err := o.writeBatch(requests, c, batch, &r); err != nil {
 			return r, err
 		}
 		o.Progress(in.Keys - r.Remaining)
