@@ -88,10 +88,14 @@ func checkWords(c *cobra.Command, words []string, argumentsWrong bool) error {
 			}
 			i++
 		case strings.EqualFold(next, "true") || strings.EqualFold(next, "false"):
-			// A KEY or VALUE may well be "true". An optional PREFIX would hide the mistake.
-			if argumentsWrong || argumentName(c, position) == "PREFIX" {
-				return fmt.Errorf("%s %s reads %q as an argument: write %s=%s, or put arguments before flags",
-					word, next, next, word, next)
+			// An argument may well be "true". An optional PREFIX would hide the mistake.
+			doubt := fmt.Errorf("%s %s reads %q as an argument: write %s=%s, or put arguments before flags",
+				word, next, next, word, next)
+			if argumentsWrong {
+				return doubt
+			}
+			if argumentName(c, position) == "PREFIX" {
+				fmt.Fprintln(c.ErrOrStderr(), "warning:", doubt)
 			}
 		}
 	}

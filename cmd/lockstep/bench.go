@@ -157,6 +157,7 @@ func addBenchFlags(c *cobra.Command, s *bench.Settings) {
 	f.BoolVar(&s.Check, "check", false, "record what clients see and check that it is linearizable; this costs the generator time, and memory afterwards")
 	typed.WordVar(f, &s.Workload.Mix, "workload", "put", "what clients ask for: "+strings.Join(workload.MixNames(), ", ")+"; the letters are YCSB's")
 	typed.WordVar(f, (*string)(&s.Workload.Distribution), "distribution", "", "how keys are chosen: uniform, zipfian, latest or hotspot (default: as the workload has it)")
+	typed.Optional(f, "distribution")
 	f.DurationVar(&s.Model.For, "for", 10*time.Second, "how long each run is measured")
 	f.DurationVar(&s.Model.Warmup, "warmup", 2*time.Second, "how long each run lasts before that")
 	typed.WordVar(f, (*string)(&s.Model.Arrivals), "arrivals", string(load.Poisson), "how operations of a rate are spread: even or poisson")

@@ -88,6 +88,7 @@ func addChaosStore(c *cobra.Command, s *chaos.Settings) {
 	typed.ChoiceVar(f, &s.PeerTransport, "peer-transport", chaos.PeerTransports, "what carries messages between Lockstep's nodes: grpc, direct or mixed (default: the seed decides)")
 	f.StringSliceVar(&s.Targets, "target", nil, "use the cluster that runs at these client addresses, and start none")
 	f.StringSliceVar(&s.Containers, "container", nil, "the containers of the --target nodes, in the same order: docker kills, pauses and stops them")
+	typed.Optional(f, "start-command", "target", "container")
 }
 
 // chaosStore checks them.

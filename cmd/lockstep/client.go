@@ -27,6 +27,7 @@ func addClientFlags(c *cobra.Command, timeout time.Duration) {
 	c.Flags().StringSlice("endpoint", defaultEndpoints, "gRPC addresses of nodes, by comma or repeated (environment: "+config.EndpointsVariable+")")
 	c.Flags().Duration("timeout", timeout, "how long the command may take")
 	typed.PathVar(c.Flags(), new(string), "token-file", "", "file with the access token (environment: the token itself in "+config.TokenVariable+")")
+	typed.Optional(c.Flags(), "token-file")
 	for _, f := range tlsFlags {
 		c.Flags().String(f.name, "", f.usage)
 		typed.AllowEmpty(c.Flags(), f.name) // none, whatever the variable says

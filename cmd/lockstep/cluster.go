@@ -27,7 +27,7 @@ func newStatus() *cobra.Command {
 		Args:    args(0, 0),
 		Long: `Ask every node in --endpoint, and every member that they know.
 
-HISTORY is for how many minutes back older revisions are readable: "all" if none has ended, "?" for a node of an earlier release.
+HISTORY is for how many minutes back older revisions are readable: "all" if none has ended, "?" for a node of an earlier build.
 
 It exits with code 69 if no node responds, and with code 1 if no leader is known.`,
 		Example: "  lockstep status\n  lockstep status --json --endpoint 10.0.0.1:9081",
@@ -198,6 +198,7 @@ Start the node first, with --join: its log has the instance id of its directory.
 	c.Flags().StringVar(&m.PeerAddress, "peer", "", "where other nodes connect, host:port")
 	c.Flags().StringVar(&m.HttpAddress, "http", "", "where HTTP clients connect, host:port")
 	c.Flags().StringVar(&m.GrpcAddress, "grpc", "", "where gRPC clients connect, host:port")
+	typed.Optional(c.Flags(), "http", "grpc")
 	addClientFlags(c, 10*time.Second)
 	return c
 }

@@ -43,6 +43,10 @@ var emptyHasMeaning = []string{
 	"admin-address", "etcd-address", "server-access-file", "server-cors-origin", "tracing-endpoint",
 	"list from", "list to", "watch from", "watch to", "certs client", "check initial", "chaos claims",
 	"del prefix", // the command itself refuses it
+	// These count as omitted.
+	"token-file", "put file", "cas file", "txn file", "check model", "check html", "check junit",
+	"sim json", "shrink json", "likelihood json", "start-command", "target", "container", "distribution",
+	"add http", "add grpc",
 }
 
 func TestEveryFlagRefusesAnEmptyValue(t *testing.T) {
@@ -91,21 +95,21 @@ func TestMisreadCommandLinesAreRefused(t *testing.T) {
 		"serve -c --node=1":                  "-c has no value before --node=1",
 		"kv del --prefix --json":             "--prefix has no value before --json",
 		"sim --json --trace":                 "--json has no value before --trace",
-		"kv list --reverse false":            "write --reverse=false",
-		"kv watch --previous True":           "write --previous=True",
 		"kv get --stale true k":              "write --stale=true",
 		"serve --insecure false":             "write --insecure=false",
 		"kv list —count":                     "typographic dash: write --count",
 		"kv put counter -1":                  "write -- before arguments that begin with a dash",
 		"kv del --prefix a/ --prefix b/":     `it is already "a/", and takes only one value`,
 		"token n --prefix a/ --prefix b/":    "takes only one value",
-		"kv watch --key a --key b":           "takes only one value",
 		"kv list --revision -1":              "write an integer from 0",
 		"kv list --limit 1e3":                "write an integer",
 		"kv get k --timeout 5":               "write a time with its unit",
 		"bench run --throughput-min NaN":     "it is not a number",
 		`up --dir ""`:                        "it is empty",
-		"chaos --target ,":                   "--target: it is empty",
+		"kv list --endpoint ,":               "--endpoint: it is empty",
+		"up --dir a --dir=":                  "--dir: it is empty",
+		"kv del --from a --from b":           "takes only one value",
+		"config print --peer= --peer 1=a:1":  "it is empty",
 		"up --nodes 99999999999999999999999": "out of range",
 	} {
 		_, err := parseOnly(strings.Fields(line)...)
@@ -122,6 +126,11 @@ func TestSimilarCommandLinesAreAccepted(t *testing.T) {
 		"kv cas enabled --if-absent true":     "if-absent=true",
 		"kv list true --reverse":              "reverse=true",
 		"kv list --reverse -- false":          "reverse=true",
+		"kv list --keys-only true":            "keys-only=true",
+		"kv list --from a --from b":           "from=b",
+		"kv watch --key a --key b":            "key=b",
+		"serve --data-dir= --data-dir /data":  "data-dir=/data",
+		"kv put k v --lease= --lease 5":       "lease=5",
 		"kv list --reverse=no":                "reverse=false",
 		"kv get k --timeout 1s --timeout 2s":  "timeout=2s",
 		"kv list --endpoint= --endpoint a:1":  "endpoint=[a:1]",

@@ -174,8 +174,8 @@ These flags refuse an empty value. To delete all keys, run: lockstep kv txn 'the
 	addRevision(c)
 	c.Flags().String("prefix", "", "delete all keys that begin with this")
 	typed.AllowEmpty(c.Flags(), "prefix") // deleteRange refuses it, and says how to delete all keys
-	typed.Once(c.Flags(), "prefix")
 	addBounds(c)
+	typed.Once(c.Flags(), rangeFlags...)
 	addClientFlags(c, kvTimeout)
 	return c
 }

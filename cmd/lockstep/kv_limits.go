@@ -87,7 +87,7 @@ func changeLimits(
 ) (*kvpb.Limits, error) {
 	// A node of an earlier release would ignore the spare bytes, and change the other limits.
 	errEarlier := errors.New("--history-spare-bytes needs version 4 of the data, and the node that " +
-		"responded runs an earlier release: upgrade all nodes first")
+		"responded runs an earlier build: upgrade all nodes first")
 	spare := change.GetHistorySpareBytes() > 0
 	if spare && before.HistorySpareBytes == nil {
 		return nil, errEarlier

@@ -60,7 +60,6 @@ func addBounds(c *cobra.Command) {
 	f := c.Flags()
 	f.String("from", "", "leave out the keys before this one")
 	f.String("to", "", "leave out this key and those after it")
-	typed.Once(f, "from", "to")
 }
 
 // bounds reads them. A script may compute bounds that select nothing, but no one means to watch

@@ -71,6 +71,7 @@ func expectation(c *cobra.Command) ([]client.WriteOption, error) {
 func addValueFlags(c *cobra.Command) {
 	typed.PathVar(c.Flags(), new(string), "file", "", "take the value from this file (-: from stdin)")
 	typed.Once(c.Flags(), "file")
+	typed.Optional(c.Flags(), "file")
 	addLeaseFlags(c)
 	addClientFlags(c, kvTimeout)
 }

@@ -1,15 +1,18 @@
 package main
 
 import (
+	"bytes"
 	"context"
 	"errors"
 	"fmt"
 	"io"
 	"os"
+	"slices"
 
 	"github.com/lockstepdb/lockstep/cluster/client"
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/exit"
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/typed"
+	"github.com/lockstepdb/lockstep/internal/ids"
 	"github.com/lockstepdb/lockstep/kv/form"
 	"github.com/lockstepdb/lockstep/kv/kvpb"
 	"github.com/spf13/cobra"
@@ -60,6 +63,7 @@ What begins with a brace is read as JSON, as POST /txn takes it.`,
 	}
 	typed.PathVar(c.Flags(), new(string), "file", "", "take the transaction from this file (-: from stdin)")
 	typed.Once(c.Flags(), "file")
+	typed.Optional(c.Flags(), "file")
 	addClientFlags(c, kvTimeout)
 	return c
 }
@@ -71,18 +75,26 @@ func readTxn(c *cobra.Command, given []string) (*kvpb.Transaction, error) {
 		return nil, err
 	}
 	isArgument := len(given) > 0 && given[0] != "-"
-	parse := form.ParseTxn
-	if inHex(c) && isArgument {
-		parse = form.ParseTxnHex
-	} else if inHex(c) {
-		if _, err := form.ParseTxnHex(text); err == nil {
-			return nil, usage(c, fmt.Errorf("%s: its keys and values look hexadecimal, but --hex "+
-				"decodes only an argument: pass it as one, or leave out --hex", place))
+	t, err := form.ParseTxn(text)
+	if inHex(c) {
+		var doubt error // whether the text is meant as it is written
+		switch decoded, notHex := form.ParseTxnHex(text); {
+		case isArgument && notHex == nil:
+			t, err = decoded, nil
+		case isArgument:
+			doubt = notHex
+		case notHex == nil:
+			doubt = errors.New("its keys and values look hexadecimal, but --hex " +
+				"decodes only an argument: pass it as one, or leave out --hex")
+		}
+		if doubt != nil && err == nil && onlyReads(t) { // --hex may be meant for the output
+			fmt.Fprintf(c.ErrOrStderr(), "warning: %s is read as plain text: %v\n", place, doubt)
+		} else if doubt != nil {
+			err = doubt
 		}
 	}
-	t, err := parse(text)
 	if err == nil {
-		return t, nil
+		return t, resolveLeases(c, t, text)
 	}
 	if isArgument {
 		if _, err := os.Stat(given[0]); err == nil {
@@ -90,6 +102,47 @@ func readTxn(c *cobra.Command, given []string) (*kvpb.Transaction, error) {
 		}
 	}
 	return nil, usage(c, fmt.Errorf("%s: %w", place, err))
+}
+
+func onlyReads(t *kvpb.Transaction) bool {
+	return !slices.ContainsFunc(slices.Concat(t.Success, t.Failure),
+		func(o *kvpb.TxnOperation) bool { return o.GetRange() == nil })
+}
+
+// resolveLeases applies leaseOf to the leases that the parser has read as decimal, since etcdctl's
+// hexadecimal ids can consist of digits, too.
+func resolveLeases(c *cobra.Command, t *kvpb.Transaction, text []byte) (err error) {
+	resolved := map[uint64]uint64{}
+	for _, lease := range leaseFields(t) {
+		if _, known := resolved[*lease]; !known {
+			resolved[*lease] = *lease
+			digits := leaseText(*lease)
+			if readings, _ := ids.LeaseReadings(digits); len(readings) > 1 && bytes.Contains(text, []byte(digits)) {
+				if resolved[*lease], err = leaseOf(c, digits); err != nil {
+					return err
+				}
+			}
+		}
+		*lease = resolved[*lease]
+	}
+	return nil
+}
+
+// leaseFields returns the places where a transaction names a lease.
+func leaseFields(t *kvpb.Transaction) (fields []*uint64) {
+	for _, compare := range t.Compares {
+		if compare.Target == kvpb.CompareTarget_COMPARE_TARGET_LEASE {
+			fields = append(fields, &compare.Number)
+		}
+	}
+	for _, o := range slices.Concat(t.Success, t.Failure) {
+		if put := o.GetPut(); put != nil {
+			fields = append(fields, &put.Lease)
+		} else if nested := o.GetTransaction(); nested != nil {
+			fields = append(fields, leaseFields(nested)...)
+		}
+	}
+	return fields
 }
 
 // txnText is the transaction as it was given, and where.

@@ -39,7 +39,6 @@ During an outage it waits, also at the start, and reports the reason on stderr. 
 	addBounds(c)
 	typed.AllowEmpty(f, "from", "to") // no bound
 	f.String("only", "", "print only \"puts\" or only \"deletes\"")
-	typed.Once(f, "key", "only")
 	f.Bool("progress", false, "also print up to which revision everything was printed, when other keys have changed")
 	f.Uint64("revision", 0, "begin with the changes of this revision of the store")
 	f.Int("limit", 0, "exit after this many changes")

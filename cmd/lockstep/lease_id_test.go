@@ -38,6 +38,14 @@ func TestALeaseThatCanBeDecimalOrHexadecimal(t *testing.T) {
 
 	revoke(text, 1, "lease not found")
 	grant(hexadecimal)
+	for _, txn := range []string{
+		`{"success":[{"put":{"key":"held","lease":"` + text + `"}}]}`,
+		"if lease held = " + text + "; then get held",
+	} {
+		var out bytes.Buffer
+		code := run([]string{"kv", "txn", txn, "--endpoint", address, "--timeout", "1m"}, nil, &out, &out)
+		require.Zero(t, code, out.String())
+	}
 	revoke(text, 0, `"1311768467284833366"`)
 	grant(hexadecimal)
 	grant(decimal)

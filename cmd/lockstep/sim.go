@@ -71,6 +71,7 @@ Exit codes: 0 everything passed; 1 a seed failed; 2 interrupted; 64 --out or --j
 	typed.WordVar(f, &s.Profile, "profile", plan.Profiles[0], strings.Join(plan.Profiles, ", "))
 	typed.PathVar(f, &s.Dir, "out", sim.DirDefault, "directory for the results")
 	typed.PathVar(f, &s.JSON, "json", "", "write the summary to a file, as JSON; -: to stdout, and the rest to stderr")
+	typed.Optional(f, "json")
 	f.Uint64Var(&s.Seed, "seed", 0, "run this seed, in this process")
 	typed.PathVar(f, &s.File, "plan", "", "run the plan in this file (-: from stdin), in this process")
 	f.BoolVar(&s.Trace, "trace", false, "print one line for each event (with --seed or --plan)")

@@ -38,6 +38,7 @@ func simStudy(c *cobra.Command, check func() error, run func(*cobra.Command, sim
 	f.IntVar(&s.Workers, "workers", 0, "processes that run candidates; 0: one per CPU")
 	typed.PathVar(f, &s.Dir, "out", sim.DirDefault, "directory for the results")
 	typed.PathVar(f, &s.JSON, "json", "", "write the result to a file, as JSON; -: to stdout, and the rest to stderr")
+	typed.Optional(f, "json")
 	return c
 }
 

@@ -41,6 +41,8 @@ func TestWordsMeanWhatWasTyped(t *testing.T) {
 		`O'Brien`:            "O'Brien",
 		`O'Brien # it's him`: "O'Brien",
 		`l’été`:              "l’été",
+		`’90s`:               "’90s",
+		`»more`:              "»more",
 		`5"`:                 `5"`,
 		`{"a":"b"}`:          `{"a":"b"}`,
 		`name='a'`:           `name='a'`,

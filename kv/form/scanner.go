@@ -157,14 +157,15 @@ func (s *scanner) unquoted() (string, error) {
 	start := s.at
 	text := before(s.text[start:], wordEnds)
 	s.at += len(text)
-	first, _ := utf8.DecodeRuneInString(text)
+	first, firstBytes := utf8.DecodeRuneInString(text)
 	last, lastBytes := utf8.DecodeLastRuneInString(text)
 	switch {
 	case invisible(first):
 		return "", s.failInvisible(start)
 	case invisible(last):
 		return "", s.failInvisible(s.at - lastBytes)
-	case strings.ContainsRune(otherQuotes, first):
+	case strings.ContainsRune(otherQuotes, first) && // without a second quote it is text, as in ’90s
+		strings.ContainsAny(before(s.text[start+firstBytes:], "\r\n;"), otherQuotes+`"'`):
 		return "", s.fail(start, `%c does not quote a word: use " or ', `+
 			`also around a word that begins with %[1]c`, first)
 	case strings.HasPrefix(text, `\"`), strings.HasPrefix(text, `\'`):

@@ -1,6 +1,7 @@
 package typed
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"io"
@@ -12,6 +13,7 @@ import (
 // Annotations of a flag.
 const (
 	allowsEmpty = "typed.allows-empty"
+	optional    = "typed.optional"
 	takesOne    = "typed.takes-one"
 )
 
@@ -19,8 +21,15 @@ const (
 // other flag refuses one, because that is what a shell passes for a variable that is not set.
 func AllowEmpty(flags *pflag.FlagSet, names ...string) { annotate(flags, allowsEmpty, names) }
 
+// Optional declares that an empty value counts as omitting these flags, with a warning. It is for
+// flags without a default that scripts fill from optional variables, and whose absence harms no data.
+func Optional(flags *pflag.FlagSet, names ...string) {
+	AllowEmpty(flags, names...)
+	annotate(flags, optional, names)
+}
+
 // Once declares that these flags refuse a second value. It is for flags that select what a command
-// acts on, where the user expects both to count. For other flags the last value counts, so that a
+// changes, where the user expects both to count. For other flags the last value counts, so that a
 // script can override its own defaults.
 func Once(flags *pflag.FlagSet, names ...string) { annotate(flags, takesOne, names) }
 
@@ -59,6 +68,8 @@ type checked struct {
 	pflag.Value
 	flag     *pflag.Flag
 	replaced string // an earlier value that a later one overrode
+	isSet    bool   // Value holds a value that was given, and is not empty
+	empty    bool   // the last value was empty
 }
 
 var errEmpty = errors.New("it is empty, as from a variable that is not set: give a value, or omit the flag")
@@ -66,8 +77,11 @@ var errEmpty = errors.New("it is empty, as from a variable that is not set: give
 func (c *checked) Set(text string) error {
 	// Blanks and quotes are part of a plain string, which may be a key.
 	verbatim := isBuiltin(c.Value) && c.Type() == "string"
-	empty := text == "" || !verbatim && Text(text) == ""
-	if empty && !c.has(allowsEmpty) && c.Type() != "stringSlice" { // Finish checks a complete list
+	c.empty = text == "" || !verbatim && Text(text) == ""
+	if c.empty && !c.has(allowsEmpty) && c.Type() != "stringSlice" { // Finish checks a complete list
+		if c.Type() == "string" {
+			return nil // Finish refuses it, unless a later value overrides it
+		}
 		return errEmpty
 	}
 	before, set := c.String(), c.Value.Set
@@ -77,34 +91,42 @@ func (c *checked) Set(text string) error {
 	if err := set(text); err != nil {
 		return err
 	}
-	if c.flag.Changed && c.String() != before {
+	if c.isSet && c.String() != before {
 		if c.has(takesOne) {
 			return fmt.Errorf("it is already %q, and takes only one value", before)
 		}
 		c.replaced = before
 	}
+	c.isSet = !c.empty
 	return nil
 }
 
 func (c *checked) has(annotation string) bool { return c.flag.Annotations[annotation] != nil }
 
-// Finish trims the elements of lists, and refuses a list without any. It warns of a path that was
-// taken literally, and of a file or name that a repeated flag overrode.
+// Finish trims the elements of lists, and refuses a string or list that has remained empty. It warns
+// of a path that was taken literally, and of a file or name that a repeated flag overrode.
 func Finish(flags *pflag.FlagSet, warnings io.Writer) (err error) {
 	flags.Visit(func(f *pflag.Flag) {
-		if c, ok := f.Value.(*checked); ok && c.replaced != "" && isName(c.Value) {
+		c, ok := f.Value.(*checked)
+		if ok && c.replaced != "" && isName(c.Value) {
 			fmt.Fprintf(warnings, "warning: --%s is given twice: %q counts, and %q does not\n",
 				f.Name, c.String(), c.replaced)
 		}
+		empty := ok && c.empty
 		switch v := Unwrap(f).(type) {
 		case path:
 			if today, literal := Literal(*v.to); literal {
 				fmt.Fprintf(warnings, "warning: --%s uses %s as it is written, since that exists; without it this would be %s\n", f.Name, *v.to, today)
 			}
 		case pflag.SliceValue:
-			if err == nil {
-				err = finishList(f, v)
-			}
+			err = cmp.Or(err, trimList(v))
+			empty = len(v.GetSlice()) == 0
+		}
+		switch {
+		case empty && f.Annotations[optional] != nil:
+			fmt.Fprintf(warnings, "warning: --%s is empty, and counts as omitted\n", f.Name)
+		case empty && f.Annotations[allowsEmpty] == nil:
+			err = cmp.Or(err, fmt.Errorf("--%s: %w", f.Name, errEmpty))
 		}
 	})
 	return err
@@ -117,15 +139,12 @@ func isName(v pflag.Value) bool {
 	return isPath || isBuiltin(v) && v.Type() == "string"
 }
 
-func finishList(f *pflag.Flag, list pflag.SliceValue) error {
+func trimList(list pflag.SliceValue) error {
 	var texts []string
 	for _, text := range list.GetSlice() {
 		if text = Text(text); text != "" {
 			texts = append(texts, text)
 		}
-	}
-	if len(texts) == 0 && f.Annotations[allowsEmpty] == nil {
-		return fmt.Errorf("--%s: %w", f.Name, errEmpty)
 	}
 	if slices.Equal(texts, list.GetSlice()) {
 		return nil
