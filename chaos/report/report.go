@@ -84,8 +84,9 @@ func viewOf(r *run.Result) view {
 		Legend: []legend{{"done", "acknowledged/s"}, {"open", "refused or unknown/s"}, {"p50", "median"}, {"p99", "p99"}, {"fault", "a fault"}, {"none", "no acknowledged write"}},
 	}
 	p.Title = strings.ToUpper(p.Verdict[:1]) + p.Verdict[1:]
-	p.Lead = fmt.Sprintf("%s operations of %d clients on %d nodes, under %d faults. The history is %s.", human.Thousands(r.Load.Total.All()), r.Options.Clients,
-		r.Options.Plan.Nodes, injected(r), r.Check.Verdict)
+	p.Lead = fmt.Sprintf("%s of %s on %s, under %s. The history is %s.",
+		human.Count(r.Load.Total.All(), "operation"), human.Count(r.Options.Clients, "client"),
+		human.Count(r.Options.Plan.Nodes, "node"), human.Count(injected(r), "fault"), r.Check.Verdict)
 	for _, i := range r.Faults[:min(len(r.Faults), faultsMax)] {
 		p.Faults = append(p.Faults, rowOf(r, i))
 	}
@@ -131,7 +132,7 @@ func rowOf(r *run.Result, i *faults.Injected) faultRow {
 	case i.Judged:
 		row.Recovery = span(i.Recovery)
 	default:
-		row.Recovery = "overtaken"
+		row.Recovery = "not measured"
 	}
 	if i.Err != nil {
 		row.Remark = i.Err.Error()

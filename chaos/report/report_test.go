@@ -54,6 +54,12 @@ func TestThePageTellsWhatHappened(t *testing.T) {
 	require.Contains(t, text, "default-src &#39;none&#39;")
 }
 
+func TestOneFaultIsSingular(t *testing.T) {
+	r := result(4)
+	r.Faults = r.Faults[:1]
+	require.Contains(t, written(t, r), "4 clients on 3 nodes, under 1 fault.")
+}
+
 func TestEachVerdictHasItsLook(t *testing.T) {
 	require.Contains(t, written(t, result(4)), `data-standing="good"`)
 	r := result(4)

@@ -32,6 +32,14 @@ func Thousands[N int | int64 | uint64](n N) string {
 	return sign + s
 }
 
+// Count writes a number with a noun whose plural ends in s: "1 key", "1,024 keys".
+func Count(n int, noun string) string {
+	if n != 1 {
+		noun += "s"
+	}
+	return Thousands(n) + " " + noun
+}
+
 // Span writes a duration with three digits or so.
 func Span(d time.Duration) string {
 	for _, step := range []struct{ from, digit time.Duration }{{10 * time.Second, 100 * time.Millisecond}, {time.Second, 10 * time.Millisecond},

@@ -115,10 +115,7 @@ func checkRun(kind string) (ownRun, error) {
 	r.Verdict, r.Why, r.Failed = h.Verdict, cmp.Or(h.why(), failure), failure != ""
 	if h.Operations > 0 {
 		r.Page = filepath.Base(page)
-		keys := human.Thousands(h.KeyCount) + " keys"
-		if h.KeyCount == 1 {
-			keys = "1 key"
-		}
+		keys := human.Count(h.KeyCount, "key")
 		r.Counts = fmt.Sprintf("%s of %s operations checked, %s, seed %s",
 			human.Thousands(h.Checked), human.Thousands(h.Operations), keys, cmp.Or(h.Seed, "unknown"))
 	}

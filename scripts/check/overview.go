@@ -87,7 +87,7 @@ func (o *overview) print(out io.Writer) {
 	fmt.Fprintln(out, "Lockstep's own runs")
 	for _, r := range o.Runs {
 		if r.Verdict == "" {
-			fmt.Fprintf(out, "  %-6s no run yet: `make %s` records one\n", r.Kind, r.Kind)
+			fmt.Fprintf(out, "  %-6s no history: `make %s` has not run, or has failed\n", r.Kind, r.Kind)
 			continue
 		}
 		fmt.Fprintf(out, "  %-6s %s\n", r.Kind, strings.TrimSuffix(r.Verdict+": "+r.Counts, ": "))

@@ -23,7 +23,7 @@ func (s *Settings) print(r *run.Result, dir string) {
 	if (s.Driver == DriverNative || s.Driver == DriverEtcdAPI) && len(s.Targets) == 0 {
 		leases = fmt.Sprintf(", lease reads %v, peer transport %s", r.Options.Plan.Node.LeaseReads, s.peerTransport(r.Options.Plan))
 	}
-	row("seed", "%d, %d nodes%s", r.Options.Plan.Seed, r.Options.Plan.Nodes, leases)
+	row("seed", "%d, %s%s", r.Options.Plan.Seed, human.Count(r.Options.Plan.Nodes, "node"), leases)
 	row("store", "%v", r.Options.Driver.Claims())
 	row("load", "%.0f s, %s operations, then %s reads to verify the keys", r.Length.Seconds(), human.Thousands(total.All()), human.Thousands(r.KeysRead))
 	row("throughput", "%s acknowledged/s outside of faults, %s/s over all", human.Thousands(int(r.Calm())), human.Thousands(perSecond(total.Acknowledged(), r.Length)))
@@ -57,12 +57,12 @@ func mostHeld(r *run.Result) string {
 	if len(most) == 0 {
 		return ""
 	}
-	return fmt.Sprintf("at most %.0f goroutines, %.0f descriptors, %.0f MB; %d processes ran long enough to show a leak",
+	return fmt.Sprintf("at most %.0f goroutines, %.0f descriptors, %.0f MB; processes that ran long enough to check for leaks: %d",
 		most["go_goroutines"], most["process_open_fds"], most["process_resident_memory_bytes"]/1e6, r.LivesJudged)
 }
 
 func (s *Settings) printOperations(r *run.Result) {
-	fmt.Fprintln(s.Out, "\noperations")
+	fmt.Fprintln(s.Out, "\noperations, by kind and then by client")
 	t := tabwriter.NewWriter(s.Out, 0, 0, 2, ' ', tabwriter.AlignRight)
 	fmt.Fprintln(t, "  \tdone\tcondition failed\trefused\tunknown\t")
 	line := func(name string, c workload.Counts) {
@@ -72,8 +72,8 @@ func (s *Settings) printOperations(r *run.Result) {
 		for _, name := range slices.Sorted(maps.Keys(group)) {
 			line(name, group[name])
 		}
+		line("all", r.Load.Total.Counts) // each group has every operation
 	}
-	line("all", r.Load.Total.Counts)
 	t.Flush()
 }
 
@@ -108,9 +108,9 @@ func recovery(r *run.Result) string {
 		judged += k.Judged
 	}
 	if judged == 0 {
-		return "no fault stood alone"
+		return "not measured after any fault"
 	}
-	return fmt.Sprintf("within %v after each of %d faults that were not overtaken by the next", short(r.WorstRecovery()), judged)
+	return fmt.Sprintf("within %v, measured after %s", short(r.WorstRecovery()), human.Count(judged, "fault"))
 }
 
 func perSecond(n int, d time.Duration) int { return int(float64(n) / max(d.Seconds(), 1e-9)) }
