@@ -210,6 +210,9 @@ func (c *Client) Transact(ctx context.Context, t *kvpb.Transaction, options ...W
 			return nil, &RefusedError{Operation: "transaction", Reason: policy.ReasonInvalid, Message: "conditions of a transaction are its compares"}
 		case leaseOption:
 			return nil, &RefusedError{Operation: "transaction", Reason: policy.ReasonInvalid, Message: "a lease is an option of OpPut"}
+		case ttlOption:
+			return nil, &RefusedError{Operation: "transaction", Reason: policy.ReasonInvalid,
+				Message: "WithTTL is an option of Put; in a transaction, give OpPut a lease"}
 		}
 	}
 	if readsOnly(t) { // it may take effect twice, and a caller with the role read can't open a session

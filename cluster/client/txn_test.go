@@ -2,6 +2,7 @@ package client
 
 import (
 	"testing"
+	"time"
 
 	"github.com/lockstepdb/lockstep/cluster/client/policy"
 	"github.com/lockstepdb/lockstep/kv/kvpb"
@@ -59,5 +60,16 @@ func TestTransactionsThatSayNothing(t *testing.T) {
 		require.ErrorAs(t, err, &refused)
 		require.Equal(t, policy.ReasonInvalid, refused.Reason)
 		require.ErrorContains(t, err, test.says)
+	}
+}
+
+// An ignored option would leave permanent keys, or write without a condition.
+func TestCommitRefusesTheOptionsOfAPut(t *testing.T) {
+	c := connect(t, newFakeCluster(t, 1))
+	for _, o := range []WriteOption{WithTTL(time.Minute), WithLease(5), IfAbsent()} {
+		_, err := c.Txn().Then(OpPut([]byte("a"), nil)).Commit(t.Context(), o)
+		var refused *RefusedError
+		require.ErrorAs(t, err, &refused, "%T", o)
+		require.Equal(t, policy.ReasonInvalid, refused.Reason)
 	}
 }
