@@ -46,10 +46,11 @@ func (x *exchange) noParametersInBody() bool {
 	}
 	c := x.s.newCall(Write)
 	defer c.release()
-	if !x.body(c) {
+	tooLong := x.r.ContentLength > int64(x.bodyMax()) // body allocates what is announced
+	if !tooLong && !x.body(c) {
 		return false
 	}
-	if bytes.ContainsAny(c.value, "=:0123456789") {
+	if tooLong || bytes.ContainsAny(c.value, "=:0123456789") {
 		x.problem(problemKey, "This request has no body: its parameters go into the query.", nil)
 		return false
 	}

@@ -54,6 +54,7 @@ func TestDoubtfulRequestsAreRefusedWithTheCause(t *testing.T) {
 		{"GET /keys", form, "prefix=b", "its parameters go into the query"},
 		{"GET /watch", form, "prefix=b", "its parameters go into the query"},
 		{"POST /leases?ttl=9s", form, "lease=7", "its parameters go into the query"},
+		{"GET /keys", "Content-Length: 50000000", "-", "its parameters go into the query"},
 		{"POST /txn", form, "if absent athen put a 1", "curl -d @FILE joins them"},
 
 		{"PUT /v1/a", "If-Match:", "v", "not a list of entity tags"},

@@ -67,7 +67,8 @@ func (x *exchange) written(kind kv.CommandKind, r *kv.Result, inSession bool) {
 	}
 }
 
-// command fills the call's command from the request, body included, and answers itself when it is not valid. With a ttl the key gets a lease of its own.
+// command fills the call's command from the request, body included, and answers itself when it is
+// not valid. With a ttl the key gets a lease of its own.
 func (x *exchange) command(c *call, kind kv.CommandKind) (ttl time.Duration, ok bool) {
 	var err error
 	switch {
