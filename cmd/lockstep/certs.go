@@ -58,8 +58,8 @@ each node's certificate the URI name lockstep:CLUSTER/node/ID.`,
 	f.StringVar(&o.Cluster, "cluster", o.Cluster, "name of the cluster that the nodes belong to")
 	f.UintSliceVar(&nodes, "node", []uint{1, 2, 3}, "ids of nodes, by comma or repeated")
 	f.StringSliceVar(&o.Clients, "client", []string{"client"}, "names of clients, by comma or repeated")
-	typed.AllowEmpty(f, "client") // none
 	f.StringSliceVar(&o.Hosts, "host", []string{"localhost", "127.0.0.1", "::1"}, "host names and IP addresses that clients use for the nodes")
+	typed.AllowEmpty(f, "client", "host") // none
 	f.IntVar(&days, "days", certsDays, "days until the certificates expire")
 	return c
 }

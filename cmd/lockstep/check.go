@@ -56,7 +56,7 @@ be read.`,
 	f.IntVar(&s.Workers, "workers", 0, "keys that are searched at once; 0: one per CPU")
 	typed.PathVar(f, &s.HTML, "html", "", "write an HTML report: a file (-: to stdout), or a directory for several histories")
 	typed.PathVar(f, &s.JUnit, "junit", "", "write JUnit XML with a test case for each key to a file (-: to stdout)")
-	typed.Optional(f, "model", "html", "junit")
+	typed.Optional(f, "model")
 	f.BoolVarP(&s.Quiet, "quiet", "q", false, "print no keys but those with a problem")
 	f.BoolVar(&s.KnownAnswers, "known-answers", false, "expect a violation in each file of a directory named bad, of the kind that begins the file's name")
 	return c

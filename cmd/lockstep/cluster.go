@@ -198,7 +198,6 @@ Start the node first, with --join: its log has the instance id of its directory.
 	c.Flags().StringVar(&m.PeerAddress, "peer", "", "where other nodes connect, host:port")
 	c.Flags().StringVar(&m.HttpAddress, "http", "", "where HTTP clients connect, host:port")
 	c.Flags().StringVar(&m.GrpcAddress, "grpc", "", "where gRPC clients connect, host:port")
-	typed.Optional(c.Flags(), "http", "grpc")
 	addClientFlags(c, 10*time.Second)
 	return c
 }

@@ -41,12 +41,12 @@ func parseOnly(line ...string) (*cobra.Command, error) {
 var emptyHasMeaning = []string{
 	"tls-ca", "tls-certificate", "tls-key", "tls-server-name",
 	"admin-address", "etcd-address", "server-access-file", "server-cors-origin", "tracing-endpoint",
-	"list from", "list to", "watch from", "watch to", "certs client", "check initial", "chaos claims",
+	"list from", "list to", "watch from", "watch to", "certs client", "certs host",
+	"check initial", "chaos claims",
 	"del prefix", // the command itself refuses it
 	// These count as omitted.
-	"token-file", "put file", "cas file", "txn file", "check model", "check html", "check junit",
+	"token-file", "put file", "cas file", "txn file", "check model",
 	"sim json", "shrink json", "likelihood json", "start-command", "target", "container", "distribution",
-	"add http", "add grpc",
 }
 
 func TestEveryFlagRefusesAnEmptyValue(t *testing.T) {

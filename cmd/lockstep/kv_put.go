@@ -194,7 +194,10 @@ func valueOf(c *cobra.Command, given []string) ([]byte, error) {
 // readValue stops at what no cluster takes.
 func readValue(r io.Reader) ([]byte, error) {
 	value, err := io.ReadAll(io.LimitReader(r, requestBytesMax+1))
-	if err == nil && len(value) > requestBytesMax {
+	if err != nil {
+		return nil, exit.Wrap(exit.Usage, "name a file that can be read", err)
+	}
+	if len(value) > requestBytesMax {
 		err = exit.New(exit.Usage, "split it", "the value is longer than %d bytes, which is more than kv.value-bytes-max can allow", requestBytesMax)
 	}
 	return value, err
