@@ -22,7 +22,7 @@ const (
 func AllowEmpty(flags *pflag.FlagSet, names ...string) { annotate(flags, allowsEmpty, names) }
 
 // Optional declares that an empty value counts as omitting these flags, with a warning. It is for
-// flags without a default that scripts fill from optional variables, and whose absence harms no data.
+// flags without a default that scripts fill from optional variables, where that harms no data.
 func Optional(flags *pflag.FlagSet, names ...string) {
 	AllowEmpty(flags, names...)
 	annotate(flags, optional, names)
@@ -103,7 +103,7 @@ func (c *checked) Set(text string) error {
 
 func (c *checked) has(annotation string) bool { return c.flag.Annotations[annotation] != nil }
 
-// Finish trims the elements of lists, and refuses a string or list that has remained empty. It warns
+// Finish trims the elements of lists, and refuses a string or list that is still empty. It warns
 // of a path that was taken literally, and of a file or name that a repeated flag overrode.
 func Finish(flags *pflag.FlagSet, warnings io.Writer) (err error) {
 	flags.Visit(func(f *pflag.Flag) {
