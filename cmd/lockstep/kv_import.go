@@ -9,6 +9,7 @@ import (
 	"os"
 	"os/signal"
 	"strings"
+	"syscall"
 	"time"
 
 	"github.com/lockstepdb/lockstep/cluster/client"
@@ -92,6 +93,12 @@ func runImport(c *cobra.Command, ctx context.Context, cl *client.Client, in *kvi
 	o kvimport.Options, line *progress.Line) error {
 	ctx, stop := signal.NotifyContext(ctx, stopSignals()...)
 	defer stop()
+	// A reader that has gone ends the import, but not by SIGPIPE: stderr must say how far it got.
+	brokenPipe := make(chan os.Signal, 1)
+	signal.Notify(brokenPipe, syscall.SIGPIPE)
+	defer signal.Stop(brokenPipe)
+	ctx, cancel := context.WithCancelCause(ctx)
+	defer cancel(nil)
 
 	o.Wait = !c.Flags().Changed("timeout")
 	var shown [][]byte
@@ -99,9 +106,12 @@ func runImport(c *cobra.Command, ctx context.Context, cl *client.Client, in *kvi
 	o.Overwritten = func(key []byte) {
 		if wantsJSON(c) {
 			line.Clear()
-			printErr = errors.Join(printErr, printJSON(c, struct {
+			if err := printJSON(c, struct {
 				Key []byte `json:"overwritten_key"`
-			}{key}))
+			}{key}); err != nil {
+				printErr = err
+				cancel(err)
+			}
 		} else if len(shown) < overwrittenShown {
 			shown = append(shown, key)
 		}
@@ -122,6 +132,9 @@ func runImport(c *cobra.Command, ctx context.Context, cl *client.Client, in *kvi
 		}{r, o.DryRun}))
 	} else {
 		_, printErr = io.WriteString(c.OutOrStdout(), importText(r, o.DryRun, shown, inHex(c)))
+	}
+	if err == nil && errors.Is(printErr, syscall.EPIPE) {
+		return errReaderGone
 	}
 	if err == nil {
 		return printErr
