@@ -32,7 +32,7 @@ Clients get the lock in the order in which they came, and continue to wait throu
 When the holder crashes, the next one has the lock after the TTL.
 
 The command runs as it would under flock: with this terminal, these descriptors and this process
-group. It receives the signals that lockstep receives. Its background processes end with it.
+group. Signals such as SIGTERM are forwarded to it. Its background processes end with it.
 
 The lock is lost if no node responds for the TTL, or if its key is deleted. Then the command and
 all its descendants get SIGTERM, and SIGKILL after the grace time. Another client may have the

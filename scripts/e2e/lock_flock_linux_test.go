@@ -90,6 +90,10 @@ var flockScriptProbes = []scriptProbe{
 	{"group-and-session", `same cut -d ' ' -f 5-7 /proc/self/stat`, "same"},
 	{"signal-to-group", `set -m; $LOCK ./count TERM > /dev/null & ./await ready; kill %1
 		./await received; cat received`, "received 1"},
+	{"signal-from-timeout", `timeout 600 $LOCK ./count TERM > /dev/null & ./await ready; kill -ALRM $!
+		./await received; cat received`, "received 1"},
+	{"deleted-program", `cp $(command -v $LOCKSTEP) copy; exec 9< copy; rm copy
+		/proc/self/fd/9 ${LOCK#* } echo ran`, "ran"},
 	{"death-by-signal", `$LOCK sh -c 'kill -USR1 $$'; echo $?`, "138"},
 	{"script-without-interpreter", `$LOCK ./plain a`, "./plain a"},
 	{"dot-in-path", `echo a | PATH=.:$PATH $LOCK ask`, "asking got a"},
@@ -185,9 +189,9 @@ PATIENT="$LOCKSTEP lock $NAME --grace 2m --"
 func TestALockEndsTheProcessesOfItsCommand(t *testing.T) {
 	c := start(t, real.Options{Nodes: 1})
 	for _, p := range []scriptProbe{
-		{"forwarded-signals", `set -m; for s in INT TERM HUP QUIT USR1 USR2; do
+		{"forwarded-signals", `set -m; for s in INT TERM HUP QUIT USR1 USR2 ALRM ABRT; do
 			rm -f ready; $LOCK ./count $s > /dev/null & ./await ready; kill -$s $!; wait $!; cat received >> all
-			done; uniq -c all`, "6 received 1"},
+			done; uniq -c all`, "8 received 1"},
 		{"grace-after-sigterm", `$PATIENT sh -c 'sh worker; :' & ./await ready; kill $!; wait $!; echo $?`,
 			"cleaned 1 143"},
 		{"grace-after-loss", `$PATIENT sh -c 'sh worker; :' & ./await ready; lose; wait $!; echo $?`,

@@ -171,6 +171,7 @@ func TestWaitingForALockOutlastsAnOutage(t *testing.T) {
 	for _, wait := range []string{"0s", "500ms"} {
 		_, errs, code := lockstepIn(t, env, "", "lock", "jobs", "--wait", wait, "--timeout", "1s", "--", "true")
 		require.Equal(t, 69, code, errs)
+		require.Contains(t, errs, `the lock "jobs" was not taken`)
 	}
 	eventually(t, "the first client reports the outage", early.says("waiting for the cluster: "))
 	eventually(t, "it has lost its place", early.says("entering the queue"))

@@ -46,7 +46,8 @@ func (s *Settings) lock(ctx context.Context, c *client.Client) (recipes.Held, er
 		switch {
 		case errors.Is(err, recipes.ErrHeld):
 			err = exit.New(s.ConflictCode, "wait for it with --wait", "%s", err)
-		case errors.Is(err, client.ErrUnknown), errors.Is(err, client.ErrLeaseLost):
+		case errors.Is(err, client.ErrUnknown), errors.Is(err, client.ErrLeaseLost),
+			errors.Is(err, context.DeadlineExceeded):
 			err = s.unavailable(err) // what became of the place is unknown, but the command has not run
 		}
 		return held, err

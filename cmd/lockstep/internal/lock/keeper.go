@@ -96,11 +96,9 @@ func StartKeeper() error {
 }
 
 func forkKeeper() (pid int, pipe *os.File, err error) {
-	program, err := os.Executable()
-	if err != nil { // without /proc
-		if program, err = exec.LookPath(os.Args[0]); err != nil {
-			return 0, nil, err
-		}
+	program, err := ownProgram()
+	if err != nil {
+		return 0, nil, err
 	}
 	theirs, ours, err := os.Pipe()
 	if err != nil {
@@ -117,4 +115,17 @@ func forkKeeper() (pid int, pipe *os.File, err error) {
 		return 0, nil, err
 	}
 	return pid, ours, nil
+}
+
+// ownProgram returns a path of this program. Linux has one that remains valid when an upgrade has
+// replaced or deleted the file.
+func ownProgram() (string, error) {
+	const running = "/proc/self/exe"
+	if _, err := os.Stat(running); err == nil {
+		return running, nil
+	}
+	if program, err := os.Executable(); err == nil {
+		return program, nil
+	}
+	return exec.LookPath(os.Args[0])
 }

@@ -10,8 +10,10 @@ import (
 )
 
 // forwarded are the signals that the command receives when they are sent to the wrapper.
+// Go's runtime would discard SIGALRM, and respond to SIGABRT, a watchdog's signal, with a crash.
 var forwarded = []os.Signal{
 	syscall.SIGINT, syscall.SIGTERM, syscall.SIGHUP, syscall.SIGQUIT, syscall.SIGUSR1, syscall.SIGUSR2,
+	syscall.SIGALRM, syscall.SIGABRT,
 }
 
 // signalsMax bounds the signals that wait in a channel, and those that wait for their match.
@@ -124,8 +126,13 @@ const (
 // and the command. Forwarding it would deliver it twice, which many programs take as a demand to
 // skip their cleanup. A signal that arrives at only one of the first two was sent to that process.
 // The sender is no help here: Go does not report it, and kill(2) looks the same in both cases.
+//
+// timeout(1) signals its child and then its group, so the wrapper may report two copies. A copy at
+// the wrapper within keeperDelayMax of a signal to the group therefore counts as the same signal.
 type signalMatcher struct {
 	unmatched []unmatchedSignal
+	lastGroup syscall.Signal // the last signal to the group
+	lastAt    time.Time
 }
 
 type unmatchedSignal struct {
@@ -138,6 +145,7 @@ func (m *signalMatcher) add(a arrival, now time.Time) (toGroup bool) {
 	other := arrival{a.signal, !a.atWrapper}
 	if i := slices.IndexFunc(m.unmatched, func(u unmatchedSignal) bool { return u.arrival == other }); i >= 0 {
 		m.unmatched = slices.Delete(m.unmatched, i, i+1)
+		m.lastGroup, m.lastAt = a.signal, now
 		return true
 	}
 	delay := wrapperDelayMax
@@ -156,7 +164,10 @@ func (m *signalMatcher) expire(now time.Time) (toProcess []syscall.Signal) {
 		if now.Before(u.due) {
 			return false
 		}
-		toProcess = append(toProcess, u.signal)
+		arrived := u.due.Add(-keeperDelayMax)
+		if !u.atWrapper || u.signal != m.lastGroup || arrived.Sub(m.lastAt) > keeperDelayMax {
+			toProcess = append(toProcess, u.signal)
+		}
 		return true
 	})
 	return toProcess
