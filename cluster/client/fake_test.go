@@ -145,7 +145,7 @@ func (n *fakeNode) start(t testing.TB, security credentials.TransportCredentials
 	kvpb.RegisterKVServer(n.server, n)
 	kvpb.RegisterClusterServer(n.server, n)
 	kvpb.RegisterLeaseServer(n.server, &fakeLeases{node: n})
-	go func() { _ = n.server.Serve(listener) }()
+	go func(s *grpc.Server) { _ = s.Serve(listener) }(n.server) // a restart replaces n.server
 }
 
 // kill ends the node with all its connections. restart brings it back at its address.

@@ -55,7 +55,7 @@ func (s *Server) historyAdvice() string {
 	advice := fmt.Sprintf("The history ends after %v, also on a quiet cluster. For the default of "+
 		"new clusters, run %s.", time.Duration(l.HistoryMillis)*time.Millisecond, switchToVersion4)
 	if s.o.Backend.Machine().Version() < 4 {
-		advice += " That also allows long keys in etcd's API. Afterwards earlier releases can't open the data."
+		advice += " That also allows long keys in etcd's API. Afterwards earlier builds can't open the data."
 	}
 	return advice
 }

@@ -122,6 +122,7 @@ func (s *scanner) word(what string) (word, error) {
 func (s *scanner) quoted() (string, error) {
 	open, q := s.at, s.text[s.at]
 	var text strings.Builder
+	text.Grow(len(before(s.text[open+1:], string(q)+"\n"))) // enough unless a quote is escaped
 	for s.at++; s.at < len(s.text) && s.text[s.at] != q && s.text[s.at] != '\n'; {
 		if q == '\'' || s.text[s.at] != '\\' {
 			text.WriteByte(s.text[s.at])

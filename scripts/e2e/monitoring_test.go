@@ -30,7 +30,7 @@ func TestDashboardAndAlertsFindTheirData(t *testing.T) {
 	}
 	c := start(t, real.Options{Nodes: 3, Env: []string{"LOCKSTEP_RAFT_SNAPSHOT_ENTRIES=50"}})
 	keepBusy(t, c)
-	_, errs, code := lockstep(t, "kv", "put", "leased", "v", "--ttl", "10m", "--endpoint", endpoints(c), "--timeout", "1m")
+	_, errs, code := lockstep(t, "lease", "grant", "10m", "--endpoint", endpoints(c), "--timeout", "1m")
 	require.Zero(t, code, errs)
 	p := startPrometheus(t, program, c)
 	queries := dashboardQueries(t)
