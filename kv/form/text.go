@@ -25,7 +25,8 @@ func parseText(input []byte, hex bool) (*kvpb.Transaction, error) {
 	empty := false // the section has no statement yet
 	for p.nextStatement() {
 		start := p.at
-		if etcdctlCompare.MatchString(before(p.text[start:], wordEnds)) {
+		// The first condition spares ordinary statements the regular expression's allocations.
+		if w := before(p.text[start:], wordEnds); strings.Contains(w, "(") && etcdctlCompare.MatchString(w) {
 			return nil, p.fail(start, `this is etcdctl's syntax. Write "if revision KEY = N" for `+
 				`mod("KEY"), or created, version, value or lease; and "then" and "else" before `+
 				`the operations instead of empty lines`)
