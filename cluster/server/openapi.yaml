@@ -264,7 +264,7 @@ paths:
       operationId: deleteRange
       tags: [keys]
       summary: Delete keys
-      description: Deletes all keys of a range together. It needs at least one parameter, and refuses empty ones; `from=%00` stands for all keys.
+      description: Deletes all keys of a range together. It needs at least one parameter, and refuses empty ones; `from=%00` selects all keys.
       parameters:
         - name: prefix
           in: query

@@ -152,7 +152,7 @@ func (s *scanner) quoted() (string, error) {
 	return text.String(), nil
 }
 
-// unquoted reads a word without quotes, in which every byte stands for itself, also the quotes in
+// unquoted reads a word without quotes, in which every byte is literal, also the quotes in
 // O'Brien and {"a":1}. It refuses a word that was probably meant differently.
 func (s *scanner) unquoted() (string, error) {
 	start := s.at

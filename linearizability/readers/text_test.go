@@ -22,7 +22,7 @@ const historyText = `0	:invoke	:write	[7 :a]
 1	:ok	:read	[7 :a]
 `
 
-// logPrefixes are how versions of Jepsen begin the line of an operation, in a file and on a console.
+// logPrefixes are how versions of Jepsen begin an operation's line, in a file and on a console.
 var logPrefixes = []string{
 	"2024-03-01 10:00:00,123{GMT}\tINFO\t[jepsen worker 1] jepsen.util: ",
 	"2025-03-01 10:00:00,123{GMT}\tINFO\t[jepsen worker 1] jepsen.print: ",

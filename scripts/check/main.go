@@ -1,5 +1,5 @@
 // Command check is `make check`. It runs `lockstep check` on the histories of Lockstep's last runs
-// and on the checker's planted examples, prints a short verdict, and writes an index of the reports.
+// and on the checker's planted examples, prints a short verdict, and writes the reports' index.
 package main
 
 import (

@@ -70,7 +70,7 @@ func forkExec(program string, args []string, sys *syscall.SysProcAttr) (pid int,
 	return syscall.ForkExec(program, args, &attributes)
 }
 
-// waitFor waits until a child has ended; -1 stands for any.
+// waitFor waits until a child has ended; -1 means any child.
 func waitFor(child int) (pid int, status syscall.WaitStatus, err error) {
 	for {
 		if pid, err = syscall.Wait4(child, &status, 0, nil); !errors.Is(err, syscall.EINTR) {

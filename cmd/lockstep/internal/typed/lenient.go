@@ -47,7 +47,7 @@ func spellInteger(text string) string {
 	return leadingZeros.ReplaceAllString(text, "$1$2")
 }
 
-// isBuiltin reports whether pflag parses a value. Paths and a node's settings have their own parser.
+// isBuiltin reports whether pflag parses a value. Paths and node settings have their own parser.
 func isBuiltin(v pflag.Value) bool {
 	t := reflect.TypeOf(v)
 	if t.Kind() == reflect.Pointer {
