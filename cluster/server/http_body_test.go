@@ -117,3 +117,12 @@ func TestOthersWriteWhileUploadsStall(t *testing.T) {
 		})
 	}
 }
+
+// A body returns all that it has reserved, however it is divided into a beginning and a rest.
+func TestBodiesOfEverySizeReturnTheirBudget(t *testing.T) {
+	g := start(t, nil)
+	for _, size := range []int{1, 64 * kib, 64*kib + 1, 100_000, 128 * kib, 128*kib + 1, 1 << 20} {
+		g.put("k", strings.Repeat("v", size))
+		g.requireNothingHeld()
+	}
+}

@@ -89,7 +89,8 @@ func (g *rig) requireNothingHeld() {
 	eventually(g.t, "nothing is held", func() bool {
 		g.uploads.mu.Lock()
 		defer g.uploads.mu.Unlock()
-		return g.uploads.turns.used == 0 && len(g.uploads.turns.senders) == 0
+		t := g.uploads.turns
+		return t.used == 0 && t.begun == 0 && t.reading == 0 && len(t.senders) == 0
 	})
 }
 

@@ -116,8 +116,10 @@ func (t *turns) ask(u *upload, n int64) {
 	t.waiting[u.size()]++
 }
 
+// size returns the queue in which a request waits. The rest after a beginning always takes a turn,
+// however short it is. Otherwise beginnings could fill the budget and then wait for each other.
 func (u *upload) size() int {
-	if u.wants > beginningBytesMax {
+	if u.wants > beginningBytesMax || u.begun > 0 {
 		return large
 	}
 	return beginning
@@ -229,18 +231,18 @@ func (t *turns) admits(u *upload) bool {
 }
 
 func (t *turns) admit(u *upload, now time.Time) {
-	s, n := t.senders[u.from], u.wants
-	if u.size() == large {
+	s, n, size := t.senders[u.from], u.wants, u.size()
+	t.stopWaiting(s, u)
+	if size == large {
 		n = min(n, t.max-t.used) // less only for one that is larger than any should be
-		u.turn = n
+		u.turn += n
 		t.reading += n
 		s.reading += n
 	} else {
-		u.begun = n
+		u.begun += n
 		t.begun += n
 	}
-	t.newest[u.size()] = false
-	t.stopWaiting(s, u)
+	t.newest[size] = false
 	u.due += n
 	t.use(s, n)
 	u.last = now // it could not send before

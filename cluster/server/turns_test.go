@@ -58,6 +58,13 @@ func TestWhoMayReadOn(t *testing.T) {
 			{0, "a2", asks(600 * kib), ""},
 			{0, "a3", asks(64 * kib), "a3"},
 		},
+		"the rest after a beginning takes a turn, however short it is": {
+			{0, "a1", asks(600 * kib), "a1"},
+			{0, "a2", asks(64 * kib), "a2"},
+			{0, "a2", sends(64 * kib), ""},
+			{0, "a2", asks(1), ""},
+			{0, "a1", finishes, "a2"},
+		},
 		"a silent one ends when another waits": {
 			{0, "a1", asks(600 * kib), "a1"},
 			{time.Hour, "a1", passes, ""},
@@ -154,9 +161,13 @@ func simulateUploads(t *testing.T, seed uint64) {
 	lines := make([]line, 1+random.IntN(8))
 	all := make([]*simulated, 1+random.IntN(100))
 	unasked, silent := 0, 0
+	// Clients often send many requests of one size. Mixed sizes hide a deadlock among equal ones.
+	smallest := random.Int64N(largest)
+	spread := 1 + random.Int64N(largest-smallest)>>random.IntN(8)
 	for i := range all {
 		l := random.IntN(len(lines))
-		u := &simulated{upload: upload{from: client{name: fmt.Sprint(l % 3)}, line: &lines[l]}, left: 1 + random.Int64N(largest), stopsAt: -1}
+		u := &simulated{left: smallest + 1 + random.Int64N(spread), stopsAt: -1}
+		u.upload = upload{from: client{name: fmt.Sprint(l % 3)}, line: &lines[l]}
 		u.overHTTP = unasked == most/4/beginningBytesMax || random.IntN(2) == 0
 		if u.overHTTP {
 			u.line = new(line)
@@ -165,7 +176,7 @@ func simulateUploads(t *testing.T, seed uint64) {
 			unasked++
 			u.allowed = min(u.left, beginningBytesMax)
 		}
-		if random.IntN(4) == 0 {
+		if seed%2 == 0 && random.IntN(4) == 0 { // evicting a silent upload would end a deadlock
 			u.stopsAt = 1 + random.Int64N(u.left)
 			silent++
 		}
@@ -184,11 +195,13 @@ func simulateUploads(t *testing.T, seed uint64) {
 			owner[u].allowed = min(owner[u].left, u.due)
 		}
 		require.LessOrEqual(t, rule.used, int64(most))
-		sum := int64(0)
+		var used, begun, reading int64
 		for _, u := range all {
-			sum += u.held + u.due
+			used += u.held + u.due
+			begun += u.begun
+			reading += u.turn
 		}
-		require.Equal(t, sum, rule.used)
+		require.Equal(t, [3]int64{used, begun, reading}, [3]int64{rule.used, rule.begun, rule.reading})
 	}
 	// Each silent one costs at most its limit, and each upload some steps.
 	horizon := time.Duration(silent+1)*silentOnBusyMax + time.Duration(len(all))*20*step
