@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"path"
 	"strings"
+	"sync"
 	"sync/atomic"
 	"testing"
 
@@ -145,22 +146,56 @@ func TestDeletesFreeDiskAfterARefusedSnapshot(t *testing.T) {
 	eventually(t, "puts work again", func() bool { return m.put("k", "there is room").Outcome == cluster.Done })
 }
 
-// The log of writes that replace others goes before it takes the reserve, though no snapshot is due: none of them is refused.
+// A node drops the log of overwritten values before it reaches the reserve, although no snapshot is
+// due. It refuses no put of a client that waits for that snapshot.
 func TestReplacingWritesAreNotRefusedForWantOfDisk(t *testing.T) {
-	g := newGroup(t, 1, func(c *Config) { c.Storage.SegmentBytes, c.Storage.DiskReserve = 1<<20, 8<<20 })
+	const segment, reserve = 1 << 20, 8 << 20
+	g := newGroup(t, 1, func(c *Config) { c.Storage.SegmentBytes, c.Storage.DiskReserve = segment, reserve })
 	fs := vfs.NewMem()
 	fs.SetCapacity(64 << 20)
 	g.members[0].deps.FS = fs
 	m := g.start().leader()
 	value := strings.Repeat("v", 100_000)
 	for i := range 1000 {
-		r := m.put(fmt.Sprint("k", i%10), value)
-		require.Equal(t, cluster.Done, r.Outcome, "put %d: reason %d", i, r.Reason)
-		if i%5 == 0 {
-			eventually(t, "the log goes", func() bool { return !m.host.store.Tight() })
-		}
+		m.mustPut(fmt.Sprint("k", i%10), value)
+		// Store.Tight would not do: it counts the last snapshot, and the next one can be much larger.
+		eventually(t, "the next snapshot fits above the reserve", func() bool {
+			free, err := fs.FreeBytes("")
+			require.NoError(t, err)
+			return free >= reserve+2*segment+replica.SnapshotBytes(m.host.Machine())
+		})
 	}
 	require.NotContains(t, m.logs.String(), "below the reserve")
+}
+
+// heldSnapshotFS keeps a written snapshot from being completed until release is closed.
+type heldSnapshotFS struct {
+	vfs.FS
+	release chan struct{}
+}
+
+func (f heldSnapshotFS) Rename(from, to string) error {
+	if path.Base(path.Dir(from)) == "snapshots" {
+		<-f.release
+	}
+	return f.FS.Rename(from, to)
+}
+
+// Puts that outrun the snapshot which would free the log are refused at the reserve. The node
+// accepts them again when that snapshot is complete.
+func TestPutsThatOutrunASnapshotAreRefusedUntilItIsComplete(t *testing.T) {
+	g := newGroup(t, 1, func(c *Config) { c.Storage.SegmentBytes, c.Storage.DiskReserve = 1<<20, 24<<20 })
+	mem := vfs.NewMem()
+	mem.SetCapacity(64 << 20)
+	fs := heldSnapshotFS{mem, make(chan struct{})}
+	g.members[0].deps.FS = fs
+	m := g.start().leader()
+	release := sync.OnceFunc(func() { close(fs.release) })
+	t.Cleanup(release) // before the group is killed
+	value := strings.Repeat("v", 100_000)
+	eventually(t, "puts are refused", func() bool { return m.put("k", value).Reason == cluster.ReasonDiskFull })
+	release()
+	eventually(t, "puts work again", func() bool { return m.put("k", value).Outcome == cluster.Done })
 }
 
 // A snapshot with a large history frees nothing, however little data there is. A node that expected

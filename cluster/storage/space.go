@@ -73,8 +73,9 @@ func (s *Store) Capacity() int64 {
 // that stays low is not written to again and again.
 const snapshotGainPart = 4
 
-// Tight says that space is low or soon will be: then what is kept only in case that the newest snapshot is damaged goes, as do files that
-// wait to be used again, so that writes which replace others are never refused. Safe for concurrent use.
+// Tight reports whether space is low or soon will be. The store then removes spare segments and
+// what it keeps only in case the newest snapshot is damaged, so that overwriting keys does not use
+// up the disk. Writes that outrun a snapshot can still reach the reserve. Safe for concurrent use.
 func (s *Store) Tight() bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()
