@@ -33,6 +33,7 @@ func isCoding(name string) bool { return name != "" && !strings.EqualFold(name, 
 
 // body reads the value into the call's buffer.
 func (x *exchange) body(c *call) bool {
+	c.value = c.value[:0] // a pooled call still has the body of an earlier request
 	if x.r.ContentLength == 0 {
 		return true
 	}
@@ -81,7 +82,6 @@ func (c *call) fill(r io.Reader, length int64, most int) error {
 		r = http.MaxBytesReader(c.w, io.NopCloser(r), int64(most))
 		size = most + 1 // one more, to see the end, or that it is too long
 	}
-	c.value = c.value[:0]
 	for room := 0; len(c.value) < size; {
 		if len(c.value) == room {
 			step := size

@@ -126,3 +126,14 @@ func TestBodiesOfEverySizeReturnTheirBudget(t *testing.T) {
 		g.requireNothingHeld()
 	}
 }
+
+// Calls are pooled with their buffers. An empty body must not be taken for the previous one.
+func TestAnEmptyBodyIsNotThatOfAnEarlierRequest(t *testing.T) {
+	g := start(t, nil)
+	for range 20 { // the pool does not always return the same call
+		r, body := g.send("POST /txn", "", "then put k v")
+		require.Equal(t, 200, r.StatusCode, body)
+		r, body = g.send("POST /txn", "", "")
+		require.Equal(t, 400, r.StatusCode, body)
+	}
+}
