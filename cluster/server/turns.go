@@ -107,6 +107,11 @@ func (t *turns) ask(u *upload, n int64) {
 	if u.ended || u.wants > 0 || n <= 0 {
 		return
 	}
+	// gRPC reads a second message even where only one is allowed, before the handler gets the
+	// first. Calls that kept their turns meanwhile could all wait for each other.
+	if u.turn > 0 {
+		t.keep(u, u.held)
+	}
 	s := t.sender(u)
 	t.events++
 	u.wants, u.order = n, t.events

@@ -65,6 +65,23 @@ func TestWhoMayReadOn(t *testing.T) {
 			{0, "a2", asks(1), ""},
 			{0, "a1", finishes, "a2"},
 		},
+		"one that asks again gives up its turn": {
+			{0, "a1", asks(300 * kib), "a1"},
+			{0, "a2", asks(300 * kib), "a2"},
+			{0, "a1", sends(300 * kib), ""},
+			{0, "a2", sends(300 * kib), ""},
+			{0, "a1", asks(400 * kib), ""},
+			{0, "a2", asks(400 * kib), "a1"},
+			{0, "a1", finishes, "a2"},
+		},
+		"one that asks again may end while it waits": {
+			{0, "a1", asks(300 * kib), "a1"},
+			{0, "a2", asks(300 * kib), "a2"},
+			{0, "a1", sends(300 * kib), ""},
+			{0, "a1", asks(400 * kib), ""},
+			{0, "a1", arrives, ""},
+			{0, "a3", asks(300 * kib), "a3"},
+		},
 		"a silent one ends when another waits": {
 			{0, "a1", asks(600 * kib), "a1"},
 			{time.Hour, "a1", passes, ""},
