@@ -72,6 +72,7 @@ type pipeline struct {
 
 	taken    []*operation // the writer's, swapped with answered
 	response kvpb.PipelineResponse
+	blocked  *time.Timer // runs while a small response is being sent; nil before the first
 }
 
 // Pipeline serves one stream until the client is done and everything is answered, the client is gone, or everything that was submitted is answered after

@@ -192,6 +192,14 @@ func (b *responseBatch) send() error {
 // send sends the response message, and watches one that may be large.
 func (p *pipeline) send(size int) error {
 	if size < untakenBytesMin {
+		// Send blocks if the client does not read, and the operations that wait behind it hold
+		// bytes that all clients share.
+		if p.blocked == nil {
+			p.blocked = time.AfterFunc(p.s.o.BodyTimeout, p.s.cutting(p.ctx))
+		} else {
+			p.blocked.Reset(p.s.o.BodyTimeout)
+		}
+		defer p.blocked.Stop()
 		return p.stream.Send(&p.response)
 	}
 	return p.stream.SendMsg(&largeAnswer{&p.response, p.s.o.BodyTimeout, p.s.cutting(p.ctx), p.ctx})

@@ -5,7 +5,9 @@ import (
 	"errors"
 	"io"
 	"math/rand/v2"
+	"slices"
 	"strconv"
+	"strings"
 	"sync"
 	"testing"
 	"time"
@@ -13,6 +15,7 @@ import (
 	"github.com/lockstepdb/lockstep/cluster"
 	"github.com/lockstepdb/lockstep/kv/kvpb"
 	"github.com/stretchr/testify/require"
+	"golang.org/x/net/http2"
 	"google.golang.org/grpc/codes"
 	"google.golang.org/grpc/status"
 )
@@ -357,4 +360,17 @@ func TestPipelineStress(t *testing.T) {
 	clients.Wait()
 	require.Zero(t, g.entrance.Bytes().Used())
 	require.Zero(t, gauge(t, g, "lockstep_requests_in_flight"))
+}
+
+// Results that are too small to be watched can block a stream, too. Its operations would hold
+// their part of the node's bytes in flight for as long as the client stays.
+func TestAPipelineWhoseSmallResultsAreNotReadEnds(t *testing.T) {
+	g := start(t, func(o *Options) { o.BodyTimeout, o.ResponseBytes = 200*time.Millisecond, 4000 })
+	g.put("k", strings.Repeat("v", 3000))
+	c := g.rude(t, http2.Setting{ID: http2.SettingInitialWindowSize, Val: 0})
+	gets := slices.Repeat([]*kvpb.Operation{{Kind: opGet, Key: []byte("k")}}, 100)
+	c.call(1, pipelineMethod)
+	c.data(1, message(&kvpb.PipelineRequest{Operations: gets}))
+	c.closed()
+	eventually(t, "the bytes are returned", func() bool { return g.entrance.Bytes().Used() == 0 })
 }
