@@ -261,3 +261,39 @@ func simulateUploads(t *testing.T, seed uint64) {
 	}
 	t.Fatal("some did not complete")
 }
+
+// Frames, handlers and cancellations report from different goroutines, so events come in any order.
+// No order may leave something counted after all uploads have finished.
+func TestEventsInAnyOrderLeaveNothingCounted(t *testing.T) {
+	first := seeds.First(t, 1)
+	for seed := first; seed < first+2000; seed++ {
+		random := rand.New(rand.NewPCG(seed, 0))
+		rule, now := newTurns(1600*kib, 300*kib), time.Unix(0, 0)
+		all := make([]*upload, 8)
+		for i := range all {
+			all[i] = &upload{from: client{name: fmt.Sprint(i % 3)}, line: new(line)}
+		}
+		for range 60 {
+			u, n := all[random.IntN(len(all))], random.Int64N(400*kib)>>random.IntN(4)
+			switch random.IntN(10) {
+			case 0:
+				rule.arrived(u)
+			case 1:
+				rule.keep(u, n)
+			case 2:
+				now = now.Add(silentMax)
+			case 3, 4, 5:
+				rule.came(u, n, now)
+			default:
+				rule.ask(u, n)
+			}
+			require.NotPanics(t, func() { rule.settle(now) }, "seed %d", seed)
+		}
+		for _, u := range all {
+			rule.finish(u)
+		}
+		require.Zero(t, [3]int64{rule.used, rule.begun, rule.reading}, "seed %d", seed)
+		require.Zero(t, rule.waiting, "seed %d", seed)
+		require.Empty(t, rule.senders, "seed %d", seed)
+	}
+}
