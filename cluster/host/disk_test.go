@@ -158,7 +158,7 @@ func TestReplacingWritesAreNotRefusedForWantOfDisk(t *testing.T) {
 	value := strings.Repeat("v", 100_000)
 	for i := range 1000 {
 		m.mustPut(fmt.Sprint("k", i%10), value)
-		// Store.Tight would not do: it counts the last snapshot, and the next one can be much larger.
+		// Store.Tight would not do: it counts the last snapshot, and the next can be much larger.
 		eventually(t, "the next snapshot fits above the reserve", func() bool {
 			free, err := fs.FreeBytes("")
 			require.NoError(t, err)
