@@ -62,10 +62,10 @@ vuln: tools ## look for known vulnerabilities in the dependencies; needs the net
 	@scripts/vuln.sh $(TOOLS)/govulncheck
 
 test: ## run all tests, with the race detector where it is available and useful
-	@$(GO) run ./scripts/gotest -- -timeout 15m ./...
+	@$(GO) run ./internal/devtools/gotest -- -timeout 15m ./...
 
 test-quick: ## run the tests that take less than a minute together
-	@$(GO) run ./scripts/gotest -race off -- -short -timeout 2m ./...
+	@$(GO) run ./internal/devtools/gotest -race off -- -short -timeout 2m ./...
 
 cover: ## run all tests and print what they cover
 	@mkdir -p bin
@@ -75,13 +75,13 @@ cover: ## run all tests and print what they cover
 	@echo "see bin/cover.html"
 
 fuzz: ## fuzz every target, together for FUZZ=10m
-	@$(GO) run ./scripts/gotest -fuzz-only -fuzz $(FUZZ)
+	@$(GO) run ./internal/devtools/gotest -fuzz-only -fuzz $(FUZZ)
 
 search: build ## search for bugs for some minutes, with new seeds, fuzzing and the race detector (ARGS="sim fuzz")
 	@GO="$(GO)" scripts/search.sh $(ARGS)
 
 check: build ## check the histories of the last `make sim` and `make chaos`, and test the checker with planted examples; reports in reports/check
-	@$(GO) run ./scripts/check
+	@$(GO) run ./internal/devtools/check
 
 sim: build ## run simulated clusters under faults, for a minute on all cores (ARGS="--seeds 100 --from 4000"); reports in reports/sim
 	@bin/lockstep sim $(ARGS)
@@ -149,7 +149,7 @@ k6: ## build k6 into bin/k6, for bench/k6 and `make bench-validate`; some minute
 	GOBIN=$(CURDIR)/bin $(GO) install go.k6.io/k6@$(K6)
 
 bench-validate: build ## compare the load generator with k6, and test it with a server that stalls, in less than 4 minutes (ARGS="-rate 1500 -apart-max 0.1")
-	@$(GO) run ./scripts/bench-validate -binary bin/lockstep -k6 bin/k6 $(ARGS)
+	@$(GO) run ./bench/validate -binary bin/lockstep -k6 bin/k6 $(ARGS)
 
 deploy-check: ## check the manifests, the chart, the dashboard, the compose file, the alerts and the release's recipe, without a cluster
 	cd deploy/validate && $(GO) test -vet=off -timeout 30m ./... # vet would look through all of Kubernetes, too
@@ -169,7 +169,7 @@ generate: tools ## write the generated code and files again
 	mv deploy/lockstep.example.yaml.new deploy/lockstep.example.yaml
 
 verify: lint generated cross no-replace ## run all checks except the tests: lint, generated code, platforms, import arrows, docs
-	$(GO) test -count=1 .
+	$(GO) test -count=1 ./internal/lint
 
 generated: tools ## verify that the generated code is up to date
 	@dir=$$(mktemp -d) && trap 'rm -rf "$$dir"' EXIT && \

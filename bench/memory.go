@@ -8,7 +8,7 @@ import (
 
 	"github.com/lockstepdb/lockstep/bench/load"
 	"github.com/lockstepdb/lockstep/bench/usage"
-	"github.com/lockstepdb/lockstep/internal/wait"
+	"github.com/lockstepdb/lockstep/internal/lib/wait"
 )
 
 // Memory is what the nodes of a store have resident at a moment.

@@ -3,7 +3,7 @@ package cluster
 import (
 	"fmt"
 
-	"github.com/lockstepdb/lockstep/internal/wire"
+	"github.com/lockstepdb/lockstep/internal/lib/wire"
 )
 
 // DecodeError says where bytes of a peer message, a recording or a membership stop making sense.

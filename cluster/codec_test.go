@@ -3,8 +3,8 @@ package cluster
 import (
 	"testing"
 
+	_ "github.com/lockstepdb/lockstep/internal/testutil/seeds"
 	"github.com/lockstepdb/lockstep/kv"
-	_ "github.com/lockstepdb/lockstep/scripts/seeds"
 	"github.com/stretchr/testify/require"
 	"go.etcd.io/raft/v3/raftpb"
 	"google.golang.org/protobuf/proto"

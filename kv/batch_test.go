@@ -5,8 +5,8 @@ import (
 	"encoding/binary"
 	"testing"
 
+	_ "github.com/lockstepdb/lockstep/internal/testutil/seeds"
 	"github.com/lockstepdb/lockstep/kv/kvpb"
-	_ "github.com/lockstepdb/lockstep/scripts/seeds"
 	"github.com/stretchr/testify/require"
 	"google.golang.org/protobuf/encoding/protowire"
 	"google.golang.org/protobuf/proto"

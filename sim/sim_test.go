@@ -5,7 +5,7 @@ import (
 	"os"
 	"testing"
 
-	"github.com/lockstepdb/lockstep/scripts/seeds"
+	"github.com/lockstepdb/lockstep/internal/testutil/seeds"
 	"github.com/lockstepdb/lockstep/sim/plan"
 	"github.com/stretchr/testify/require"
 )

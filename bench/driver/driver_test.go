@@ -16,8 +16,8 @@ import (
 	"github.com/lockstepdb/lockstep/bench/echo"
 	"github.com/lockstepdb/lockstep/bench/load"
 	"github.com/lockstepdb/lockstep/bench/workload"
+	"github.com/lockstepdb/lockstep/internal/testutil/closed"
 	"github.com/lockstepdb/lockstep/linearizability/history"
-	"github.com/lockstepdb/lockstep/scripts/closed"
 	"github.com/stretchr/testify/require"
 )
 

@@ -10,7 +10,7 @@ import (
 	"github.com/lockstepdb/lockstep/bench/driver/kvstorepb"
 	"github.com/lockstepdb/lockstep/bench/load"
 	"github.com/lockstepdb/lockstep/bench/workload"
-	"github.com/lockstepdb/lockstep/internal/socket"
+	"github.com/lockstepdb/lockstep/internal/lib/socket"
 	"github.com/lockstepdb/lockstep/linearizability/history"
 	"google.golang.org/grpc"
 	"google.golang.org/grpc/codes"

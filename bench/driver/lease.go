@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"github.com/lockstepdb/lockstep/cluster/client"
-	"github.com/lockstepdb/lockstep/internal/wait"
+	"github.com/lockstepdb/lockstep/internal/lib/wait"
 	etcdpb "go.etcd.io/etcd/api/v3/etcdserverpb"
 )
 

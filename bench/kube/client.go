@@ -11,7 +11,7 @@ import (
 	"net/url"
 	"time"
 
-	"github.com/lockstepdb/lockstep/internal/wait"
+	"github.com/lockstepdb/lockstep/internal/lib/wait"
 )
 
 const errorBytesMax = 1 << 10

@@ -7,8 +7,8 @@ import (
 	"syscall"
 	"time"
 
-	"github.com/lockstepdb/lockstep/internal/process"
-	"github.com/lockstepdb/lockstep/internal/wait"
+	"github.com/lockstepdb/lockstep/internal/lib/process"
+	"github.com/lockstepdb/lockstep/internal/lib/wait"
 )
 
 const (

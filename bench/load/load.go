@@ -15,7 +15,7 @@ import (
 	"time"
 
 	"github.com/lockstepdb/lockstep/bench/workload"
-	"github.com/lockstepdb/lockstep/internal/store"
+	"github.com/lockstepdb/lockstep/internal/harness/store"
 )
 
 const (

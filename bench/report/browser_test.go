@@ -5,7 +5,7 @@ import (
 	"testing"
 
 	"github.com/lockstepdb/lockstep/bench"
-	"github.com/lockstepdb/lockstep/internal/page/pagetest"
+	"github.com/lockstepdb/lockstep/internal/lib/page/pagetest"
 	"github.com/stretchr/testify/require"
 )
 

@@ -11,8 +11,8 @@ import (
 
 	"github.com/lockstepdb/lockstep/bench"
 	"github.com/lockstepdb/lockstep/bench/load"
-	"github.com/lockstepdb/lockstep/internal/chart"
-	"github.com/lockstepdb/lockstep/internal/human"
+	"github.com/lockstepdb/lockstep/internal/lib/chart"
+	"github.com/lockstepdb/lockstep/internal/lib/human"
 )
 
 // The charts, in units of their own; the page scales them.

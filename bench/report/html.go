@@ -10,8 +10,8 @@ import (
 	"time"
 
 	"github.com/lockstepdb/lockstep/bench"
-	"github.com/lockstepdb/lockstep/internal/human"
-	"github.com/lockstepdb/lockstep/internal/page"
+	"github.com/lockstepdb/lockstep/internal/lib/human"
+	"github.com/lockstepdb/lockstep/internal/lib/page"
 )
 
 var (

@@ -16,7 +16,7 @@ import (
 	"github.com/lockstepdb/lockstep/bench/machine"
 	"github.com/lockstepdb/lockstep/bench/usage"
 	"github.com/lockstepdb/lockstep/bench/workload"
-	"github.com/lockstepdb/lockstep/internal/chart"
+	"github.com/lockstepdb/lockstep/internal/lib/chart"
 	"github.com/lockstepdb/lockstep/linearizability/history"
 	"github.com/stretchr/testify/require"
 )

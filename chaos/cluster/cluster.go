@@ -15,8 +15,8 @@ import (
 	"github.com/lockstepdb/lockstep/chaos/network"
 	"github.com/lockstepdb/lockstep/chaos/proxy"
 	"github.com/lockstepdb/lockstep/chaos/timens"
-	"github.com/lockstepdb/lockstep/internal/process"
-	"github.com/lockstepdb/lockstep/internal/wait"
+	"github.com/lockstepdb/lockstep/internal/lib/process"
+	"github.com/lockstepdb/lockstep/internal/lib/wait"
 )
 
 const (

@@ -4,7 +4,7 @@ import (
 	"github.com/lockstepdb/lockstep/chaos/driver"
 	"github.com/lockstepdb/lockstep/chaos/network"
 	"github.com/lockstepdb/lockstep/chaos/proxy"
-	"github.com/lockstepdb/lockstep/internal/process"
+	"github.com/lockstepdb/lockstep/internal/lib/process"
 )
 
 // Links are how nodes and their clients are connected.

@@ -1,6 +1,6 @@
 package cluster
 
-import "github.com/lockstepdb/lockstep/internal/process"
+import "github.com/lockstepdb/lockstep/internal/lib/process"
 
 // FreeAddress finds a free address on loopback.
 func FreeAddress() (string, error) {

@@ -6,7 +6,7 @@ import (
 	"syscall"
 	"time"
 
-	"github.com/lockstepdb/lockstep/internal/process"
+	"github.com/lockstepdb/lockstep/internal/lib/process"
 )
 
 const (

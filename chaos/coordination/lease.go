@@ -8,7 +8,7 @@ import (
 
 	"github.com/lockstepdb/lockstep/cluster/client"
 	"github.com/lockstepdb/lockstep/cluster/client/policy"
-	"github.com/lockstepdb/lockstep/internal/wait"
+	"github.com/lockstepdb/lockstep/internal/lib/wait"
 )
 
 const (

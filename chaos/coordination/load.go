@@ -9,8 +9,8 @@ import (
 	"time"
 
 	"github.com/lockstepdb/lockstep/cluster/client"
-	"github.com/lockstepdb/lockstep/internal/boottime"
-	"github.com/lockstepdb/lockstep/internal/wait"
+	"github.com/lockstepdb/lockstep/internal/lib/boottime"
+	"github.com/lockstepdb/lockstep/internal/lib/wait"
 	"github.com/lockstepdb/lockstep/linearizability/history"
 	"github.com/lockstepdb/lockstep/sim/plan"
 )

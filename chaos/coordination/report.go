@@ -3,7 +3,7 @@ package coordination
 import (
 	"fmt"
 
-	"github.com/lockstepdb/lockstep/internal/human"
+	"github.com/lockstepdb/lockstep/internal/lib/human"
 )
 
 // violationsMax bounds the violations that one check reports: one fault tends to cause many.

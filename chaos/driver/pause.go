@@ -4,7 +4,7 @@ import (
 	"context"
 	"time"
 
-	"github.com/lockstepdb/lockstep/internal/wait"
+	"github.com/lockstepdb/lockstep/internal/lib/wait"
 )
 
 // Pause waits, and returns the context's error if that ends before.

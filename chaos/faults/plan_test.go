@@ -4,7 +4,7 @@ import (
 	"testing"
 
 	"github.com/lockstepdb/lockstep/chaos/network"
-	_ "github.com/lockstepdb/lockstep/scripts/seeds"
+	_ "github.com/lockstepdb/lockstep/internal/testutil/seeds"
 	"github.com/lockstepdb/lockstep/sim/plan"
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"

@@ -9,7 +9,7 @@ import (
 
 	"github.com/lockstepdb/lockstep/chaos/faults"
 	"github.com/lockstepdb/lockstep/chaos/run"
-	"github.com/lockstepdb/lockstep/internal/page/pagetest"
+	"github.com/lockstepdb/lockstep/internal/lib/page/pagetest"
 	"github.com/lockstepdb/lockstep/sim/plan"
 )
 

@@ -12,8 +12,8 @@ import (
 	"github.com/lockstepdb/lockstep/chaos/faults"
 	"github.com/lockstepdb/lockstep/chaos/run"
 	"github.com/lockstepdb/lockstep/chaos/workload"
-	"github.com/lockstepdb/lockstep/internal/chart"
-	"github.com/lockstepdb/lockstep/internal/human"
+	"github.com/lockstepdb/lockstep/internal/lib/chart"
+	"github.com/lockstepdb/lockstep/internal/lib/human"
 )
 
 // The chart, in units of its own; the page scales it.

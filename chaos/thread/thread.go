@@ -3,7 +3,7 @@
 // Deprecated: nothing in this module uses it.
 package thread
 
-import "github.com/lockstepdb/lockstep/internal/process"
+import "github.com/lockstepdb/lockstep/internal/lib/process"
 
 // ErrClosed is returned for work that comes after Close.
 var ErrClosed = process.ErrClosed

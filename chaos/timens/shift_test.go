@@ -6,7 +6,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/lockstepdb/lockstep/internal/process"
+	"github.com/lockstepdb/lockstep/internal/lib/process"
 	"github.com/stretchr/testify/require"
 )
 

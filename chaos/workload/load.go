@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"github.com/lockstepdb/lockstep/chaos/driver"
-	"github.com/lockstepdb/lockstep/internal/wait"
+	"github.com/lockstepdb/lockstep/internal/lib/wait"
 	"github.com/lockstepdb/lockstep/linearizability"
 	"github.com/lockstepdb/lockstep/linearizability/history"
 )

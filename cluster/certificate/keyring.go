@@ -10,7 +10,7 @@ import (
 	"sync/atomic"
 	"time"
 
-	"github.com/lockstepdb/lockstep/internal/textfile"
+	"github.com/lockstepdb/lockstep/internal/lib/textfile"
 )
 
 // Settings of a Keyring.

@@ -15,8 +15,8 @@ import (
 	"time"
 
 	"github.com/lockstepdb/lockstep/cluster/client/policy"
+	"github.com/lockstepdb/lockstep/internal/testutil/closed"
 	"github.com/lockstepdb/lockstep/kv/kvpb"
-	"github.com/lockstepdb/lockstep/scripts/closed"
 	"github.com/stretchr/testify/require"
 	"google.golang.org/grpc"
 )

@@ -12,7 +12,7 @@ import (
 	"time"
 
 	"github.com/lockstepdb/lockstep/cluster/certificate/certificatetest"
-	"github.com/lockstepdb/lockstep/scripts/closed"
+	"github.com/lockstepdb/lockstep/internal/testutil/closed"
 	"github.com/stretchr/testify/require"
 	"google.golang.org/grpc/credentials"
 )

@@ -8,7 +8,7 @@ import (
 	"sync"
 	"time"
 
-	"github.com/lockstepdb/lockstep/internal/boottime"
+	"github.com/lockstepdb/lockstep/internal/lib/boottime"
 )
 
 const (

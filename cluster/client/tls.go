@@ -7,7 +7,7 @@ import (
 	"errors"
 	"fmt"
 
-	"github.com/lockstepdb/lockstep/internal/textfile"
+	"github.com/lockstepdb/lockstep/internal/lib/textfile"
 	"google.golang.org/grpc"
 	"google.golang.org/grpc/credentials"
 	"google.golang.org/grpc/credentials/insecure"

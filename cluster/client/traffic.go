@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"github.com/lockstepdb/lockstep/cluster/client/policy"
-	"github.com/lockstepdb/lockstep/internal/socket"
+	"github.com/lockstepdb/lockstep/internal/lib/socket"
 	"github.com/lockstepdb/lockstep/kv/kvpb"
 )
 

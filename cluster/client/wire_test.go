@@ -4,8 +4,8 @@ import (
 	"testing"
 
 	"github.com/lockstepdb/lockstep/cluster/client/policy"
+	_ "github.com/lockstepdb/lockstep/internal/testutil/seeds"
 	"github.com/lockstepdb/lockstep/kv/kvpb"
-	_ "github.com/lockstepdb/lockstep/scripts/seeds"
 	"github.com/stretchr/testify/require"
 	"google.golang.org/grpc/codes"
 	"google.golang.org/protobuf/proto"

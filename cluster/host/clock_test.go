@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"github.com/lockstepdb/lockstep/cluster"
-	"github.com/lockstepdb/lockstep/internal/boottime"
+	"github.com/lockstepdb/lockstep/internal/lib/boottime"
 	"github.com/stretchr/testify/require"
 )
 

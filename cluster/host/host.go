@@ -22,7 +22,7 @@ import (
 	"github.com/lockstepdb/lockstep/cluster/storage/vfs"
 	"github.com/lockstepdb/lockstep/cluster/tracing"
 	"github.com/lockstepdb/lockstep/cluster/transport"
-	"github.com/lockstepdb/lockstep/internal/boottime"
+	"github.com/lockstepdb/lockstep/internal/lib/boottime"
 	"github.com/lockstepdb/lockstep/kv"
 )
 

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"testing"
 
-	"github.com/lockstepdb/lockstep/scripts/closed"
+	"github.com/lockstepdb/lockstep/internal/testutil/closed"
 	"github.com/stretchr/testify/require"
 
 	"github.com/lockstepdb/lockstep/cluster"

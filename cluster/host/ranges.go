@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"github.com/lockstepdb/lockstep/cluster/storage"
-	"github.com/lockstepdb/lockstep/internal/human"
+	"github.com/lockstepdb/lockstep/internal/lib/human"
 	"github.com/lockstepdb/lockstep/kv"
 )
 

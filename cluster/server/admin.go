@@ -10,7 +10,7 @@ import (
 	"strings"
 
 	"github.com/lockstepdb/lockstep/cluster"
-	"github.com/lockstepdb/lockstep/internal/textfile"
+	"github.com/lockstepdb/lockstep/internal/lib/textfile"
 	"github.com/prometheus/client_golang/prometheus/promhttp"
 )
 

@@ -9,7 +9,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/lockstepdb/lockstep/internal/ids"
+	"github.com/lockstepdb/lockstep/internal/lib/ids"
 	"github.com/lockstepdb/lockstep/kv"
 	"github.com/lockstepdb/lockstep/kv/form"
 )

@@ -13,7 +13,7 @@ import (
 
 	"github.com/prometheus/client_golang/prometheus"
 
-	"github.com/lockstepdb/lockstep/internal/socket"
+	"github.com/lockstepdb/lockstep/internal/lib/socket"
 )
 
 // listener bounds the connections that are open at a time. One that comes beyond the bound takes the place of one that is not in use, or is closed at

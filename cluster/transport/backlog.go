@@ -5,7 +5,7 @@ import (
 	"sync"
 	"sync/atomic"
 
-	"github.com/lockstepdb/lockstep/internal/socket"
+	"github.com/lockstepdb/lockstep/internal/lib/socket"
 )
 
 // backlogConn is a connection whose Write, once enabled, never waits: what the socket does not take is kept, and written by a goroutine. It is below

@@ -5,7 +5,7 @@ import (
 	"fmt"
 
 	"github.com/lockstepdb/lockstep/cluster"
-	"github.com/lockstepdb/lockstep/internal/wire"
+	"github.com/lockstepdb/lockstep/internal/lib/wire"
 )
 
 // A frame within a packet:

@@ -4,7 +4,7 @@ import (
 	"encoding/binary"
 	"fmt"
 
-	"github.com/lockstepdb/lockstep/internal/wire"
+	"github.com/lockstepdb/lockstep/internal/lib/wire"
 )
 
 // RefusalCode says why a peer is refused. Numbers are part of the protocol and never change.

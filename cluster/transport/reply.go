@@ -4,7 +4,7 @@ import (
 	"encoding/binary"
 
 	"github.com/lockstepdb/lockstep/cluster"
-	"github.com/lockstepdb/lockstep/internal/wire"
+	"github.com/lockstepdb/lockstep/internal/lib/wire"
 	"github.com/lockstepdb/lockstep/kv"
 )
 

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/lockstepdb/lockstep/scripts/closed"
+	"github.com/lockstepdb/lockstep/internal/testutil/closed"
 	"github.com/stretchr/testify/require"
 	"go.etcd.io/raft/v3/raftpb"
 )

@@ -8,7 +8,7 @@ import (
 	"google.golang.org/grpc/credentials"
 	"google.golang.org/grpc/credentials/insecure"
 
-	"github.com/lockstepdb/lockstep/internal/socket"
+	"github.com/lockstepdb/lockstep/internal/lib/socket"
 )
 
 // accepting are the credentials of the listening side.

@@ -3,7 +3,7 @@ package transport
 import (
 	"errors"
 
-	"github.com/lockstepdb/lockstep/internal/wire"
+	"github.com/lockstepdb/lockstep/internal/lib/wire"
 )
 
 // Trace is the trace that a Call belongs to, as the W3C headers traceparent and tracestate. The transport does not look into it.

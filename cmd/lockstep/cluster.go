@@ -14,7 +14,7 @@ import (
 	"github.com/lockstepdb/lockstep/cluster/client/endpoint"
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/status"
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/typed"
-	"github.com/lockstepdb/lockstep/internal/ids"
+	"github.com/lockstepdb/lockstep/internal/lib/ids"
 	"github.com/lockstepdb/lockstep/kv/kvpb"
 	"github.com/spf13/cobra"
 )

@@ -17,7 +17,7 @@ import (
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/kvimport"
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/progress"
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/quote"
-	"github.com/lockstepdb/lockstep/internal/human"
+	"github.com/lockstepdb/lockstep/internal/lib/human"
 	"github.com/spf13/cobra"
 )
 

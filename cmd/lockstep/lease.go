@@ -11,7 +11,7 @@ import (
 	"github.com/lockstepdb/lockstep/cluster/client/policy"
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/quote"
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/typed"
-	"github.com/lockstepdb/lockstep/internal/ids"
+	"github.com/lockstepdb/lockstep/internal/lib/ids"
 	"github.com/spf13/cobra"
 )
 

@@ -8,7 +8,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/lockstepdb/lockstep/cluster/client"
-	"github.com/lockstepdb/lockstep/scripts/closed"
+	"github.com/lockstepdb/lockstep/internal/testutil/closed"
 )
 
 // In an outage `lease keep-alive` tries until both its timeout and the lease's time have passed.

@@ -8,7 +8,7 @@ import (
 	"testing"
 
 	"github.com/lockstepdb/lockstep/cluster/server/access"
-	"github.com/lockstepdb/lockstep/internal/textfile"
+	"github.com/lockstepdb/lockstep/internal/lib/textfile"
 	"github.com/stretchr/testify/require"
 	"go.yaml.in/yaml/v3"
 )

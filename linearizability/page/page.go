@@ -6,8 +6,8 @@ package page
 import (
 	"time"
 
-	"github.com/lockstepdb/lockstep/internal/human"
-	"github.com/lockstepdb/lockstep/internal/page"
+	"github.com/lockstepdb/lockstep/internal/lib/human"
+	"github.com/lockstepdb/lockstep/internal/lib/page"
 )
 
 // Document is the style of a page that is read from top to bottom.

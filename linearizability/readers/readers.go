@@ -15,7 +15,7 @@ import (
 	"io"
 	"strings"
 
-	"github.com/lockstepdb/lockstep/internal/textfile"
+	"github.com/lockstepdb/lockstep/internal/lib/textfile"
 	"github.com/lockstepdb/lockstep/linearizability/history"
 )
 

@@ -12,7 +12,7 @@ import (
 	"testing"
 	"unicode/utf8"
 
-	_ "github.com/lockstepdb/lockstep/scripts/seeds"
+	_ "github.com/lockstepdb/lockstep/internal/testutil/seeds"
 	"github.com/stretchr/testify/require"
 	"golang.org/x/net/html"
 	"pgregory.net/rapid"

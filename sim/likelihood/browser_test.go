@@ -6,7 +6,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/lockstepdb/lockstep/internal/page/pagetest"
+	"github.com/lockstepdb/lockstep/internal/lib/page/pagetest"
 )
 
 func TestPageInABrowser(t *testing.T) {

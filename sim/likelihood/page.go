@@ -6,7 +6,7 @@ import (
 	"io"
 	"strings"
 
-	"github.com/lockstepdb/lockstep/internal/page"
+	"github.com/lockstepdb/lockstep/internal/lib/page"
 )
 
 var (

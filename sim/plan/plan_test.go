@@ -3,7 +3,7 @@ package plan
 import (
 	"testing"
 
-	_ "github.com/lockstepdb/lockstep/scripts/seeds"
+	_ "github.com/lockstepdb/lockstep/internal/testutil/seeds"
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 )

@@ -8,8 +8,8 @@ import (
 	"io"
 	"strconv"
 
-	"github.com/lockstepdb/lockstep/internal/human"
-	"github.com/lockstepdb/lockstep/internal/page"
+	"github.com/lockstepdb/lockstep/internal/lib/human"
+	"github.com/lockstepdb/lockstep/internal/lib/page"
 	"github.com/lockstepdb/lockstep/linearizability/verdict"
 )
 

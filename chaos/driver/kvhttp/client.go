@@ -14,8 +14,8 @@ import (
 	"time"
 
 	"github.com/lockstepdb/lockstep/chaos/driver"
-	"github.com/lockstepdb/lockstep/internal/store"
-	"github.com/lockstepdb/lockstep/internal/wait"
+	"github.com/lockstepdb/lockstep/internal/harness/store"
+	"github.com/lockstepdb/lockstep/internal/lib/wait"
 	"github.com/lockstepdb/lockstep/linearizability/history"
 )
 

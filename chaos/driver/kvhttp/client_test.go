@@ -11,8 +11,8 @@ import (
 	"time"
 
 	"github.com/lockstepdb/lockstep/chaos/driver"
+	"github.com/lockstepdb/lockstep/internal/testutil/closed"
 	"github.com/lockstepdb/lockstep/linearizability/history"
-	"github.com/lockstepdb/lockstep/scripts/closed"
 	"github.com/stretchr/testify/require"
 )
 

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/lockstepdb/lockstep/internal/store"
+	"github.com/lockstepdb/lockstep/internal/harness/store"
 )
 
 // Dialect is what a store promises beyond the statuses that every one has. The zero Dialect is a store that keeps values and

@@ -11,7 +11,7 @@ import (
 
 	"github.com/lockstepdb/lockstep/chaos/driver"
 	"github.com/lockstepdb/lockstep/chaos/driver/shell"
-	"github.com/lockstepdb/lockstep/internal/store"
+	"github.com/lockstepdb/lockstep/internal/harness/store"
 	"github.com/lockstepdb/lockstep/linearizability/history"
 )
 

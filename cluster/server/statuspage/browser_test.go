@@ -9,7 +9,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/lockstepdb/lockstep/internal/page/pagetest"
+	"github.com/lockstepdb/lockstep/internal/lib/page/pagetest"
 	"github.com/stretchr/testify/require"
 )
 

@@ -5,8 +5,8 @@ import (
 	"math"
 	"time"
 
-	"github.com/lockstepdb/lockstep/internal/chart"
-	"github.com/lockstepdb/lockstep/internal/human"
+	"github.com/lockstepdb/lockstep/internal/lib/chart"
+	"github.com/lockstepdb/lockstep/internal/lib/human"
 )
 
 // A chart has these units. The page stretches it.

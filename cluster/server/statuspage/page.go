@@ -7,8 +7,8 @@ import (
 	"time"
 
 	"github.com/lockstepdb/lockstep/cluster"
-	"github.com/lockstepdb/lockstep/internal/human"
-	"github.com/lockstepdb/lockstep/internal/page"
+	"github.com/lockstepdb/lockstep/internal/lib/human"
+	"github.com/lockstepdb/lockstep/internal/lib/page"
 )
 
 // Reading is what a node knows of itself when it is asked.

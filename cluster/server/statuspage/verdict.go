@@ -4,7 +4,7 @@ import (
 	"fmt"
 
 	"github.com/lockstepdb/lockstep/cluster"
-	"github.com/lockstepdb/lockstep/internal/page"
+	"github.com/lockstepdb/lockstep/internal/lib/page"
 )
 
 // verdict is what the page says at first sight.

@@ -6,7 +6,7 @@ package pagetest
 import (
 	"testing"
 
-	"github.com/lockstepdb/lockstep/internal/page/pagetest"
+	"github.com/lockstepdb/lockstep/internal/lib/page/pagetest"
 )
 
 type (

@@ -10,7 +10,7 @@ import (
 	"github.com/lockstepdb/lockstep/bench"
 	"github.com/lockstepdb/lockstep/bench/report"
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/quote"
-	"github.com/lockstepdb/lockstep/internal/human"
+	"github.com/lockstepdb/lockstep/internal/lib/human"
 )
 
 // shares are the quantiles that tables show.

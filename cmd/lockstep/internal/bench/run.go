@@ -11,7 +11,7 @@ import (
 	"github.com/lockstepdb/lockstep/bench"
 	"github.com/lockstepdb/lockstep/bench/load"
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/exit"
-	"github.com/lockstepdb/lockstep/internal/human"
+	"github.com/lockstepdb/lockstep/internal/lib/human"
 )
 
 // The files in a run's folder.

@@ -17,7 +17,7 @@ import (
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/exit"
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/folder"
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/progress"
-	"github.com/lockstepdb/lockstep/internal/human"
+	"github.com/lockstepdb/lockstep/internal/lib/human"
 )
 
 // session is what a command needs while it measures: its folder, stores that run, and subjects that are ready.

@@ -9,7 +9,7 @@ import (
 	"strings"
 
 	"github.com/lockstepdb/lockstep/cluster/host"
-	"github.com/lockstepdb/lockstep/internal/textfile"
+	"github.com/lockstepdb/lockstep/internal/lib/textfile"
 	"go.yaml.in/yaml/v3"
 )
 

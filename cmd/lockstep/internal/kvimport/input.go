@@ -16,7 +16,7 @@ import (
 	"strings"
 
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/exit"
-	"github.com/lockstepdb/lockstep/internal/textfile"
+	"github.com/lockstepdb/lockstep/internal/lib/textfile"
 )
 
 // entryBytesMax bounds one entry of the input. The longest key and value that a cluster can allow

@@ -8,7 +8,7 @@ import (
 	"strings"
 	"syscall"
 
-	"github.com/lockstepdb/lockstep/internal/process"
+	"github.com/lockstepdb/lockstep/internal/lib/process"
 )
 
 // command is a command that was started, with all its descendants.

@@ -10,8 +10,8 @@ import (
 
 	"github.com/lockstepdb/lockstep/cluster/client"
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/exit"
+	"github.com/lockstepdb/lockstep/internal/testutil/closed"
 	"github.com/lockstepdb/lockstep/kv/kvpb"
-	"github.com/lockstepdb/lockstep/scripts/closed"
 	"github.com/stretchr/testify/require"
 	"google.golang.org/grpc"
 )

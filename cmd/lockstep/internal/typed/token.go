@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"strings"
 
-	"github.com/lockstepdb/lockstep/internal/textfile"
+	"github.com/lockstepdb/lockstep/internal/lib/textfile"
 )
 
 // TokenBytesMax is how long the text of a token may be. A node takes no longer ones, so this finds a wrong file.

@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/exit"
-	"github.com/lockstepdb/lockstep/internal/process"
+	"github.com/lockstepdb/lockstep/internal/lib/process"
 )
 
 // DefaultEtcdPort is where etcd's clients look by default. Unlike the other ports it gives way when it is taken: a machine may well run etcd, and a command

@@ -9,7 +9,7 @@ import (
 	"strings"
 
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/exit"
-	"github.com/lockstepdb/lockstep/internal/process"
+	"github.com/lockstepdb/lockstep/internal/lib/process"
 )
 
 // nodeLogBytesMax is the size above which a node's log is moved aside when the node starts. One old log is kept.

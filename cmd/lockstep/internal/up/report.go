@@ -11,7 +11,7 @@ import (
 
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/certs"
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/quote"
-	"github.com/lockstepdb/lockstep/internal/process"
+	"github.com/lockstepdb/lockstep/internal/lib/process"
 )
 
 // report is where the user sees what happens.

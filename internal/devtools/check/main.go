@@ -1,0 +1,135 @@
+// Command check is `make check`. It runs `lockstep check` on the histories of Lockstep's last runs
+// and on the checker's planted examples, prints a short verdict, and writes the reports' index.
+package main
+
+import (
+	"bytes"
+	"cmp"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+	"io/fs"
+	"os"
+	"os/exec"
+	"path/filepath"
+
+	"github.com/lockstepdb/lockstep/internal/lib/human"
+)
+
+// Paths, relative to the root of the repository.
+const (
+	binary      = "bin/lockstep"
+	examplesDir = "linearizability/testdata"
+	reportsDir  = "reports"
+	outDir      = "reports/check"
+)
+
+func main() {
+	passed, err := run(os.Stdout)
+	if err != nil {
+		fmt.Fprintln(os.Stderr, "check:", err)
+	}
+	if err != nil || !passed {
+		os.Exit(1)
+	}
+}
+
+func run(out io.Writer) (passed bool, err error) {
+	var o overview
+	for _, kind := range []string{"sim", "chaos"} {
+		r, err := checkRun(kind)
+		if err != nil {
+			return false, err
+		}
+		o.Runs = append(o.Runs, r)
+	}
+	if o.Examples, err = checkExamples(); err != nil {
+		return false, err
+	}
+	if err := o.writeIndex(); err != nil {
+		return false, err
+	}
+	o.print(out)
+	return len(o.problems()) == 0, nil
+}
+
+// history is what is used here of docs/format/check-report.md.
+type history struct {
+	Verdict, Reason, Seed string
+	Operations, Checked   int
+	KeyCount              int `json:"key_count"`
+	Contradictions        []struct{ Sentence string }
+	Keys                  []struct {
+		Reason        string
+		Contradiction struct{ Sentence string }
+	}
+}
+
+// why returns the first explanation of a violation, or else of an undecided verdict.
+func (h *history) why() string {
+	sentence, reason := "", h.Reason
+	for _, c := range h.Contradictions {
+		sentence = cmp.Or(sentence, c.Sentence)
+	}
+	for _, k := range h.Keys {
+		sentence, reason = cmp.Or(sentence, k.Contradiction.Sentence), cmp.Or(reason, k.Reason)
+	}
+	return cmp.Or(sentence, reason)
+}
+
+// check runs `lockstep check`. failure is its message if its exit code is not 0.
+func check(args ...string) (histories []history, failure string, err error) {
+	var stdout, stderr bytes.Buffer
+	c := exec.Command(binary, append([]string{"check", "--json"}, args...)...)
+	c.Stdout, c.Stderr = &stdout, &stderr
+	err = c.Run()
+	var report struct{ Histories []history }
+	if json.NewDecoder(&stdout).Decode(&report) != nil || len(report.Histories) == 0 {
+		return nil, "", fmt.Errorf("%s check printed no report: %v: %s", binary, err, &stderr)
+	}
+	if err != nil {
+		failure = cmp.Or(stderr.String(), err.Error())
+	}
+	return report.Histories, failure, nil
+}
+
+// checkRun checks the history that `make sim` or `make chaos` recorded last.
+func checkRun(kind string) (ownRun, error) {
+	r := ownRun{Kind: kind}
+	page, junit := filepath.Join(outDir, kind+".html"), filepath.Join(outDir, kind+".xml")
+	for _, old := range []string{page, junit} { // those of an earlier run would mislead
+		if err := os.Remove(old); err != nil && !errors.Is(err, fs.ErrNotExist) {
+			return r, err
+		}
+	}
+	last := filepath.Join(reportsDir, kind, "last")
+	if _, err := os.Stat(last); errors.Is(err, fs.ErrNotExist) {
+		return r, nil
+	}
+	all, failure, err := check("--html", page, "--junit", junit, last)
+	if err != nil {
+		return r, err
+	}
+	h := all[0]
+	r.Verdict, r.Why, r.Failed = h.Verdict, cmp.Or(h.why(), failure), failure != ""
+	if h.Operations > 0 {
+		r.Page = filepath.Base(page)
+		keys := human.Count(h.KeyCount, "key")
+		r.Counts = fmt.Sprintf("%s of %s operations checked, %s, seed %s",
+			human.Thousands(h.Checked), human.Thousands(h.Operations), keys, cmp.Or(h.Seed, "unknown"))
+	}
+	return r, nil
+}
+
+// checkExamples tests the checker with the histories whose verdicts are known.
+func checkExamples() (examples, error) {
+	args := []string{"--known-answers", "--html", outDir + "/known/", "--junit", outDir + "/known.xml"}
+	bad, _ := filepath.Glob(examplesDir + "/bad/*") // the patterns are valid
+	good, _ := filepath.Glob(examplesDir + "/ok/*")
+	if len(bad) == 0 || len(good) == 0 {
+		return examples{}, fmt.Errorf("%s has no examples: run `make check` in the repository's root", examplesDir)
+	}
+	_, failure, err := check(append(append(args, good...), bad...)...)
+	return examples{Bad: len(bad), Good: len(good), Failure: failure}, err
+}

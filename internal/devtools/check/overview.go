@@ -1,0 +1,121 @@
+package main
+
+import (
+	"bytes"
+	_ "embed"
+	"fmt"
+	"io"
+	"os"
+	"path/filepath"
+	"strings"
+
+	"github.com/lockstepdb/lockstep/internal/lib/human"
+	"github.com/lockstepdb/lockstep/internal/lib/page"
+)
+
+// Bounds of an explanation in the terminal. The reports have all of it.
+const (
+	whyLinesMax   = 3
+	whyColumnsMax = 90
+)
+
+//go:embed index.html
+var indexText string
+
+var indexPage = page.New(page.Source{HTML: indexText, Style: page.Document + `
+.panel { padding: 10px 22px; } .panel p + p { margin-top: 6px; } a { color: var(--accent); }
+.failed { color: var(--bad); font-weight: 600; }`})
+
+// overview is what `make check` found.
+type overview struct {
+	Runs     []ownRun
+	Examples examples
+}
+
+// ownRun is the verdict on the last run of the simulator or of chaos.
+type ownRun struct {
+	Kind    string // "sim" or "chaos"
+	Verdict string // empty: there is no run
+	Failed  bool
+	Counts  string
+	Why     string // of a verdict that is not linearizable
+	Page    string // in outDir; empty: the history could not be read
+}
+
+// examples is the result of testing the checker.
+type examples struct {
+	Bad, Good int
+	Failure   string // empty: all answers are right
+}
+
+// Summary states the result in one line.
+func (e examples) Summary() string {
+	if e.Failure != "" {
+		return fmt.Sprintf("not all %d answers are right", e.Bad+e.Good)
+	}
+	return fmt.Sprintf("all %d answers are right: %d planted violations found, %d correct histories accepted",
+		e.Bad+e.Good, e.Bad, e.Good)
+}
+
+// problems names what failed.
+func (o *overview) problems() (all []string) {
+	for _, r := range o.Runs {
+		if r.Failed {
+			all = append(all, r.Kind+": "+r.Verdict)
+		}
+	}
+	if o.Examples.Failure != "" {
+		all = append(all, "wrong answers to examples")
+	}
+	return all
+}
+
+// headline returns the verdict. Right answers to the examples alone say nothing about Lockstep.
+func (o *overview) headline() (standing page.Standing, title, lead string) {
+	if problems := o.problems(); len(problems) > 0 {
+		return page.Bad, "FAILED", strings.Join(problems, ", ")
+	}
+	for _, r := range o.Runs {
+		if r.Verdict != "" {
+			return page.Good, "passed", "Lockstep's recorded runs are linearizable"
+		}
+	}
+	return page.Nothing, "no run checked", "only the checker was tested"
+}
+
+func (o *overview) print(out io.Writer) {
+	fmt.Fprintln(out, "Lockstep's own runs")
+	for _, r := range o.Runs {
+		if r.Verdict == "" {
+			fmt.Fprintf(out, "  %-6s no history: `make %s` has not run, or has failed\n", r.Kind, r.Kind)
+			continue
+		}
+		fmt.Fprintf(out, "  %-6s %s\n", r.Kind, strings.TrimSuffix(r.Verdict+": "+r.Counts, ": "))
+		printWhy(out, "         ", r.Why)
+		if r.Page != "" {
+			fmt.Fprintf(out, "         see %s\n", filepath.Join(outDir, r.Page))
+		}
+	}
+	fmt.Fprintln(out, "\nPlanted examples, which test the checker and are not runs of Lockstep")
+	fmt.Fprintf(out, "  %s\n", o.Examples.Summary())
+	printWhy(out, "  ", o.Examples.Failure)
+	_, title, lead := o.headline()
+	fmt.Fprintf(out, "\n%s: %s; see %s/index.html\n", title, lead, outDir)
+}
+
+func printWhy(out io.Writer, indent, why string) {
+	for _, line := range human.Wrap(why, whyColumnsMax, whyLinesMax) {
+		fmt.Fprintln(out, indent+line)
+	}
+}
+
+func (o *overview) writeIndex() error {
+	standing, title, lead := o.headline()
+	var b bytes.Buffer
+	err := indexPage.Write(&b, map[string]any{"Standing": standing, "Lead": lead, "Runs": o.Runs,
+		"Examples": o.Examples, "Title": strings.ToUpper(title[:1]) + strings.ToLower(title[1:])})
+	if err != nil {
+		return err
+	}
+	return os.WriteFile(filepath.Join(outDir, "index.html"), b.Bytes(), 0o644)
+}

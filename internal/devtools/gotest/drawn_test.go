@@ -1,0 +1,26 @@
+package main
+
+import (
+	"slices"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+)
+
+func TestTestsThatDrawAreFound(t *testing.T) {
+	all, err := drawnTests("../../..")
+	require.NoError(t, err)
+	tests := func(dir string) []string {
+		i := slices.IndexFunc(all, func(d drawn) bool { return d.dir == "../../../"+dir })
+		require.NotEqual(t, -1, i, dir)
+		return all[i].tests
+	}
+	require.Contains(t, tests("sim/plan"), "TestDrawnPlansRoundTrip")
+	require.Equal(t, []string{
+		"TestCallsWhoseFramesMix",
+		"TestEventsInAnyOrderLeaveNothingCounted",
+		"TestUploadsThatKeepSendingComplete",
+	}, tests("cluster/server"), "nothing that only waits")
+	args := freshArgs([]drawn{{"a", []string{"TestX", "TestB"}}, {"b", []string{"TestB"}}})
+	require.Equal(t, []string{"-run", "^(TestB|TestX)$", "./a", "./b", "-rapid.nofailfile"}, args)
+}

@@ -1,0 +1,66 @@
+package e2e
+
+import (
+	"os"
+	"os/exec"
+	"path/filepath"
+	"regexp"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+)
+
+// `make check` names Lockstep's own runs first, and its verdict fits on a screen.
+func TestMakeCheck(t *testing.T) {
+	dir := t.TempDir()
+	program := filepath.Join(dir, "check")
+	out, err := exec.Command("go", "build", "-o", program, "../devtools/check").CombinedOutput()
+	require.NoError(t, err, "%s", out)
+	require.NoError(t, os.Mkdir(filepath.Join(dir, "bin"), 0o700))
+	require.NoError(t, os.Symlink(binary, filepath.Join(dir, "bin", "lockstep")))
+	place := func(name, example string) {
+		name = filepath.Join(dir, name)
+		require.NoError(t, os.MkdirAll(filepath.Dir(name), 0o700))
+		require.NoError(t, os.WriteFile(name, []byte(document(t, "linearizability/testdata/"+example)), 0o600))
+	}
+	// check returns the output, and the index, whose links it verifies.
+	check := func(wantCode int) (output, index string) {
+		c := exec.Command(program)
+		c.Dir = dir
+		out, _ := c.CombinedOutput() // the code is verified
+		require.Equal(t, wantCode, c.ProcessState.ExitCode(), "%s", out)
+		require.Less(t, strings.Count(string(out), "\n"), 23, "%s", out)
+		require.NotRegexp(t, `.{101}`, string(out))
+		page, err := os.ReadFile(filepath.Join(dir, "reports/check/index.html"))
+		require.NoError(t, err)
+		for _, link := range regexp.MustCompile(`<a href="([^"]+)"`).FindAllStringSubmatch(string(page), -1) {
+			require.FileExists(t, filepath.Join(dir, "reports/check", link[1]))
+		}
+		return string(out), string(page)
+	}
+	const good, bad = "ok/stale-read-mended.jsonl", "bad/stale-read.jsonl"
+	place("linearizability/testdata/"+good, good)
+	place("linearizability/testdata/"+bad, bad)
+
+	output, _ := check(0)
+	require.Regexp(t, "(?s)`make sim` has not run, or has failed.*`make chaos`.*Planted examples.*all 2 answers are right.*no run checked", output)
+	known, err := os.ReadFile(filepath.Join(dir, "reports/check/known/index.html"))
+	require.NoError(t, err)
+	require.Regexp(t, `(?s)data-standing="good" aria.*Planted examples.*violation, as expected`, string(known))
+
+	place("reports/sim/last/history.jsonl", good)
+	place("reports/chaos/last/history.jsonl", good)
+	output, index := check(0)
+	require.Regexp(t, `(?s)reports/check/sim.html.*reports/check/chaos.html.*Planted examples.*\npassed: `, output)
+	require.Regexp(t, `(?s)href="sim.html".*href="chaos.html".*href="known/index.html"`, index)
+
+	place("reports/sim/last/history.jsonl", bad)
+	place("reports/chaos/last/history.jsonl", "bad/torn-range.jsonl")
+	for _, name := range []string{"a", "b", "c", "d", "e", "f"} {
+		place("linearizability/testdata/bad/"+name+".jsonl", good)
+	}
+	output, index = check(1)
+	require.Contains(t, output, "FAILED: sim: violation, chaos: violation, wrong answers")
+	require.Contains(t, index, `data-standing="bad" aria`)
+}

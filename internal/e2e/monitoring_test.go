@@ -1,0 +1,192 @@
+package e2e
+
+import (
+	"context"
+	"encoding/json"
+	"fmt"
+	"net/http"
+	"net/url"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+	"syscall"
+	"testing"
+	"time"
+
+	"github.com/lockstepdb/lockstep/internal/harness/testcluster"
+	"github.com/stretchr/testify/require"
+)
+
+// A query that parses may still find nothing, for want of a label or of the metric itself. So a real Prometheus is asked everything
+// that the dashboard and the alerts ask, about a real cluster that has something to do.
+func TestDashboardAndAlertsFindTheirData(t *testing.T) {
+	long(t)
+	program, err := exec.LookPath("prometheus")
+	if err != nil {
+		t.Skip("prometheus is not installed; install it (Debian's package has that name) to ask it the dashboard's queries")
+	}
+	c := start(t, testcluster.Options{Nodes: 3, Env: []string{"LOCKSTEP_RAFT_SNAPSHOT_ENTRIES=50"}})
+	keepBusy(t, c)
+	_, errs, code := lockstep(t, "lease", "grant", "10m", "--endpoint", endpoints(c), "--timeout", "1m")
+	require.Zero(t, code, errs)
+	p := startPrometheus(t, program, c)
+	queries := dashboardQueries(t)
+	for alert, query := range p.alertQueries(t) {
+		queries[alert] = query
+	}
+	require.Greater(t, len(queries), 40)
+	for deadline := time.Now().Add(patience); ; time.Sleep(time.Second) {
+		missing := p.missing(queries)
+		if len(missing) == 0 {
+			return
+		}
+		require.True(t, time.Now().Before(deadline), strings.Join(missing, "\n"))
+	}
+}
+
+// keepBusy writes and reads a little, on every node, until the test ends.
+func keepBusy(t *testing.T, c *testcluster.Cluster) {
+	ctx, cancel := context.WithCancel(t.Context())
+	done := make(chan struct{})
+	t.Cleanup(func() { cancel(); <-done })
+	var stores []testcluster.Store
+	for _, n := range c.Nodes() {
+		byGRPC, err := testcluster.GRPC(n.GRPC)
+		require.NoError(t, err)
+		stores = append(stores, testcluster.HTTP(n.HTTP), byGRPC)
+	}
+	go func() {
+		defer close(done)
+		for i := 0; ctx.Err() == nil; i++ {
+			s, key := stores[i%len(stores)], fmt.Sprint("key-", i%100)
+			_, _ = s.Put(ctx, key, "value") // what the cluster makes of it is for other tests
+			_, _, _ = s.Get(ctx, key)
+			time.Sleep(20 * time.Millisecond)
+		}
+		for _, s := range stores {
+			s.Close()
+		}
+	}()
+}
+
+// prometheus is a server on loopback, by its address.
+type prometheus string
+
+// startPrometheus runs it with the configuration of compose.yaml, but for addresses and intervals.
+func startPrometheus(t *testing.T, program string, c *testcluster.Cluster) prometheus {
+	const folder = "../../deploy/prometheus/"
+	text, err := os.ReadFile(folder + "prometheus.yml")
+	require.NoError(t, err)
+	rules, err := filepath.Abs(folder + "rules.yml")
+	require.NoError(t, err)
+	changes := []string{"[rules.yml]", "[" + rules + "]", "scrape_interval: 5s", "scrape_interval: 500ms", "evaluation_interval: 15s", "evaluation_interval: 1s"}
+	for _, n := range c.Nodes() {
+		changes = append(changes, fmt.Sprintf("lockstep-%d:16901", n.ID), n.Admin)
+	}
+	config := string(text)
+	for i := 0; i < len(changes); i += 2 {
+		require.Contains(t, config, changes[i])
+		config = strings.ReplaceAll(config, changes[i], changes[i+1])
+	}
+	dir := t.TempDir()
+	file := filepath.Join(dir, "prometheus.yml")
+	require.NoError(t, os.WriteFile(file, []byte(config), 0o600))
+	ports, err := testcluster.FreePorts(1)
+	require.NoError(t, err)
+	p := prometheus(fmt.Sprintf("127.0.0.1:%d", ports.HTTP))
+	server := exec.Command(program, "--config.file="+file, "--storage.tsdb.path="+filepath.Join(dir, "data"), "--web.listen-address="+string(p), "--log.level=warn")
+	server.Stderr = os.Stderr
+	require.NoError(t, server.Start())
+	t.Cleanup(func() {
+		_ = server.Process.Signal(syscall.SIGTERM)
+		_ = server.Wait()
+	})
+	return p
+}
+
+// ask fills in an answer of the API.
+func (p prometheus) ask(path string, answer any) error {
+	r, err := http.Get("http://" + string(p) + "/api/v1/" + path)
+	if err != nil {
+		return err
+	}
+	defer r.Body.Close()
+	return json.NewDecoder(r.Body).Decode(answer)
+}
+
+// missing are the queries that give no number, and why.
+func (p prometheus) missing(queries map[string]string) (out []string) {
+	for name, query := range queries {
+		if problem := p.problem(query); problem != "" {
+			out = append(out, name+": "+problem+": "+query)
+		}
+	}
+	return out
+}
+
+// problem says why a query gives no number; empty if it gives one.
+func (p prometheus) problem(query string) string {
+	var answer struct {
+		Error string
+		Data  struct {
+			Result []struct{ Value [2]any }
+		}
+	}
+	if err := p.ask("query?query="+url.QueryEscape(query), &answer); err != nil {
+		return err.Error()
+	}
+	for _, r := range answer.Data.Result {
+		if r.Value[1] != "NaN" {
+			return ""
+		}
+	}
+	return "no data " + answer.Error
+}
+
+// comparison is the form of every alert's expression.
+var comparison = regexp.MustCompile(`(?s)^(.+) (?:==|>|<) [0-9.]+$`)
+
+// rule is an alert as the API tells it.
+type rule struct{ Name, Query, Health string }
+
+// alertQueries waits until all rules are evaluated, and returns the left side of each: of a healthy cluster the whole finds nothing.
+func (p prometheus) alertQueries(t *testing.T) map[string]string {
+	var answer struct {
+		Data struct{ Groups []struct{ Rules []rule } }
+	}
+	eventually(t, "all rules are evaluated", func() bool {
+		return p.ask("rules", &answer) == nil && len(answer.Data.Groups) == 1 &&
+			!slices.ContainsFunc(answer.Data.Groups[0].Rules, func(r rule) bool { return r.Health != "ok" })
+	})
+	queries := map[string]string{}
+	for _, r := range answer.Data.Groups[0].Rules {
+		sides := comparison.FindStringSubmatch(r.Query)
+		require.NotNil(t, sides, "%s is not a comparison with a number: %s", r.Name, r.Query)
+		queries[r.Name] = sides[1]
+	}
+	return queries
+}
+
+// dashboardQueries are those of all panels, as Grafana would send them.
+func dashboardQueries(t *testing.T) map[string]string {
+	text, err := os.ReadFile("../../deploy/grafana/provisioning/dashboards/lockstep.json")
+	require.NoError(t, err)
+	var dashboard struct {
+		Panels []struct {
+			Title   string
+			Targets []struct{ RefID, Expr string }
+		}
+	}
+	require.NoError(t, json.Unmarshal(text, &dashboard))
+	chosen := strings.NewReplacer("$job", "lockstep", "$instance", ".*", "$__rate_interval", "10s")
+	queries := map[string]string{}
+	for _, p := range dashboard.Panels {
+		for _, q := range p.Targets {
+			queries[p.Title+" "+q.RefID] = chosen.Replace(q.Expr)
+		}
+	}
+	return queries
+}

@@ -1,0 +1,39 @@
+package lint_test
+
+import (
+	"os"
+	"os/exec"
+	"regexp"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+)
+
+// `make` lists every target, with the descriptions in one column and in plain words.
+func TestMakeListsEveryTarget(t *testing.T) {
+	if _, err := exec.LookPath("make"); err != nil {
+		t.Skip("make is not installed; install it to test the Makefile")
+	}
+	makefile, err := os.ReadFile("Makefile")
+	require.NoError(t, err)
+	var targets []string
+	for _, m := range regexp.MustCompile(`(?m)^([^\s.#:=][^\s:=]*):([^=]|$)`).FindAllStringSubmatch(string(makefile), -1) {
+		targets = append(targets, m[1])
+	}
+	require.Contains(t, targets, "k6")
+
+	out, err := exec.Command("make", "--no-print-directory").Output()
+	require.NoError(t, err)
+	var listed []string
+	columns := map[int]bool{}
+	for line := range strings.Lines(string(out)) {
+		start := regexp.MustCompile(`^  \S+ +`).FindString(line)
+		listed, columns[len(start)] = append(listed, strings.TrimSpace(start)), true
+		assert.Empty(t, oddWords.FindString(line), line)
+		assert.NotRegexp(t, `\blive\b|ends it with`, line)
+	}
+	assert.Equal(t, targets, listed, "a target needs `## what it does` after its prerequisites")
+	assert.Len(t, columns, 1, "a name is too long for the column in the target help")
+}
