@@ -41,7 +41,7 @@ type Model struct {
 	Warmup time.Duration
 	Seed   uint64
 	// Departure has the leader leave meanwhile.
-	Departure Departure
+	Departure Failover
 }
 
 // Rate makes an open model with one rate out of another model.

@@ -16,16 +16,16 @@ const (
 	Significant = .05
 )
 
-// Standing is a subject with its runs.
-type Standing struct {
+// Summary is a subject with its runs.
+type Summary struct {
 	Name string
 	Runs []*Result
 }
 
 // Compare runs the subjects in turns, in one order and then in the opposite one, so that a machine that becomes slower or faster
 // meanwhile favours none. All see the same operations at the same moments in a round. progress receives which run is next; it may be nil.
-func Compare(ctx context.Context, subjects []*Subject, m Model, rounds int, progress func(round int, s *Subject, p load.Progress)) ([]Standing, error) {
-	all := make([]Standing, len(subjects))
+func Compare(ctx context.Context, subjects []*Subject, m Model, rounds int, progress func(round int, s *Subject, p load.Progress)) ([]Summary, error) {
+	all := make([]Summary, len(subjects))
 	for i, s := range subjects {
 		all[i].Name = s.Name
 	}
@@ -75,9 +75,9 @@ type Row struct {
 }
 
 // Table sums up standings: a row for each figure that some run tells.
-func Table(all []Standing) []Row { return table(Figures, all) }
+func Table(all []Summary) []Row { return table(Figures, all) }
 
-func table(figures []Figure, all []Standing) []Row {
+func table(figures []Figure, all []Summary) []Row {
 	var rows []Row
 	for _, f := range figures {
 		row := RowOf(f, all)
@@ -89,7 +89,7 @@ func table(figures []Figure, all []Standing) []Row {
 }
 
 // RowOf holds the subjects against each other by one figure.
-func RowOf(f Figure, all []Standing) Row {
+func RowOf(f Figure, all []Summary) Row {
 	row := Row{Figure: f}
 	for _, s := range all {
 		row.Cells = append(row.Cells, cellOf(f, s.Runs))

@@ -14,7 +14,7 @@ var KindNames = map[history.Kind]string{history.Get: "get", history.Put: "put", 
 
 // KindTable has the latencies of each kind of operation. Reads and writes go different ways through a store, and a percentile over both says
 // little of either. There are no rows if all operations were of one kind.
-func KindTable(all []Standing) []Row {
+func KindTable(all []Summary) []Row {
 	kinds := map[history.Kind]bool{}
 	for _, s := range all {
 		for _, r := range s.Runs {

@@ -29,7 +29,7 @@ const (
 // Each round takes length; the leader is there for a fifth of it. told may be nil.
 func (s *Subject) Outages(ctx context.Context, length time.Duration, way Way, rounds int, told func(round int, outage time.Duration)) (all []time.Duration, err error) {
 	writes := int(outageRate * length.Seconds())
-	m := Model{For: length, InFlight: writes, Arrivals: load.Even, Departure: Departure{Way: way, At: length / 5}}.Rate(outageRate)
+	m := Model{For: length, InFlight: writes, Arrivals: load.Even, Departure: Failover{Way: way, At: length / 5}}.Rate(outageRate)
 	for round := range rounds {
 		r, err := s.Run(ctx, m, nil)
 		if err != nil {

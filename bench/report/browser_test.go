@@ -13,7 +13,7 @@ func TestPageInABrowser(t *testing.T) {
 	b := pagetest.Start(t)
 	r := example(t)
 	for i, name := range []string{"lockstep-stream", "lockstep-http", "etcd", "noop-grpc", "tcp-echo"} { // as many as `make bench` has
-		r.Standings = append(r.Standings, bench.Standing{Name: name, Runs: r.Standings[i%2].Runs})
+		r.Standings = append(r.Standings, bench.Summary{Name: name, Runs: r.Standings[i%2].Runs})
 	}
 	shows(t, b, r)
 }

@@ -106,7 +106,7 @@ const tooShort = "no run has a full second after its warm-up"
 
 // latencyChart draws the latency of each share of operations. Both axes are logarithmic: each step to the right leaves a tenth of the
 // operations before it, so that the tail has as much room as the rest.
-func latencyChart(all []bench.Standing) template.HTML {
+func latencyChart(all []bench.Summary) template.HTML {
 	var p plane
 	merged := make([]load.Latencies, len(all))
 	var ends []time.Duration
@@ -144,7 +144,7 @@ func latencyChart(all []bench.Standing) template.HTML {
 }
 
 // rateChart draws what each subject did in each full second.
-func rateChart(all []bench.Standing) template.HTML {
+func rateChart(all []bench.Summary) template.HTML {
 	var p plane
 	highest, length := 1, 0
 	for one := range seconds(all) {
@@ -163,7 +163,7 @@ func rateChart(all []bench.Standing) template.HTML {
 }
 
 // tailChart draws the p99 of each full second.
-func tailChart(all []bench.Standing) template.HTML {
+func tailChart(all []bench.Summary) template.HTML {
 	var p plane
 	var times []time.Duration
 	for one := range seconds(all) {
@@ -186,7 +186,7 @@ func tailChart(all []bench.Standing) template.HTML {
 }
 
 // seconds are all full ones of all runs.
-func seconds(all []bench.Standing) iter.Seq[*load.Second] {
+func seconds(all []bench.Summary) iter.Seq[*load.Second] {
 	return func(yield func(*load.Second) bool) {
 		for _, s := range all {
 			for _, r := range s.Runs {
@@ -202,7 +202,7 @@ func seconds(all []bench.Standing) iter.Seq[*load.Second] {
 }
 
 // overTime draws a value of each second, the runs of a subject behind each other, with the changes of leader and the faults.
-func (p *plane) overTime(all []bench.Standing, value func(*load.Second) float64) {
+func (p *plane) overTime(all []bench.Summary, value func(*load.Second) float64) {
 	length := 1
 	for _, s := range all {
 		sum := 0
@@ -219,7 +219,7 @@ func (p *plane) overTime(all []bench.Standing, value func(*load.Second) float64)
 	}
 }
 
-func (p *plane) runs(subject int, s bench.Standing, length float64, value func(*load.Second) float64) {
+func (p *plane) runs(subject int, s bench.Summary, length float64, value func(*load.Second) float64) {
 	var at []chart.Point
 	begins := 0.
 	for _, r := range s.Runs {

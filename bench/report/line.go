@@ -32,6 +32,6 @@ func Lines(r *bench.Result, m *bench.Model) (lines []Line) {
 var speeds = []string{"throughput", "p50", "p90", "p99", "p99.9", "max"}
 
 // Costs are the other figures: what the operations took from the machine.
-func Costs(all []bench.Standing) []bench.Row {
+func Costs(all []bench.Summary) []bench.Row {
 	return slices.DeleteFunc(bench.Table(all), func(r bench.Row) bool { return slices.Contains(speeds, r.Figure.Name) })
 }

@@ -28,7 +28,7 @@ type Report struct {
 	Model    bench.Model
 	// Connections are those of the clients to each store, Nodes how many a store has that keeps something.
 	Connections, Nodes int
-	Standings          []bench.Standing
+	Standings          []bench.Summary
 	// Steps are the rates that a sweep tried; Standings has the best one then.
 	Steps []bench.Step
 	// Histories were checked.

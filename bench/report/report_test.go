@@ -37,7 +37,7 @@ func example(t *testing.T) *Report {
 	synctest.Test(t, func(t *testing.T) {
 		r.Began = time.Now()
 		for i, took := range []steady{steady(8 * time.Millisecond), steady(2 * time.Millisecond)} {
-			s := bench.Standing{Name: []string{"slow", "<b>"}[i]}
+			s := bench.Summary{Name: []string{"slow", "<b>"}[i]}
 			for range 5 {
 				measured, err := load.Run(t.Context(), load.Options{Clients: []load.Client{took}, Workload: w, Workers: 4, For: 3 * time.Second, Warmup: time.Second})
 				require.NoError(t, err)

@@ -1,7 +1,7 @@
 // Package driver says what the harness needs to know of a store: how a node is started, what a client can ask, and what the
 // store promises.
 //
-// Driver is what each store has. Meter, Replacer and Rotter are parts that it may have in addition; faults that need a part that is
+// Driver is what each store has. Meter, Replacer and Corrupter are parts that it may have in addition; faults that need a part that is
 // missing are reported as not run. Package native is Lockstep's own driver; kvhttp speaks HTTP with any store, and program
 // lets a program speak for one, in any language.
 package driver
@@ -132,8 +132,8 @@ type Replacer interface {
 	Refusals() []int
 }
 
-// Rotter is a store that notices when its files change while a node is down.
-type Rotter interface {
+// Corrupter is a store that notices when its files change while a node is down.
+type Corrupter interface {
 	Replacer
 	// Rot picks a byte to be damaged in a stopped node's directory, of its log or of a snapshot; how chooses among them.
 	Rot(dir, what string, how func(n int) int) (Spot, error)

@@ -84,7 +84,7 @@ func betweenPeers(k plan.Kind) bool {
 // lacks says what a kind needs that the store or the harness does not have; empty: nothing.
 func (j *Injector) lacks(k plan.Kind) string {
 	_, replaces := j.o.Driver.(driver.Replacer)
-	_, rots := j.o.Driver.(driver.Rotter)
+	_, rots := j.o.Driver.(driver.Corrupter)
 	switch store := j.o.Driver.Claims().Store; {
 	case j.o.Cluster.Contained() && slices.Contains([]plan.Kind{plan.Crash, Minority, plan.CrashAll, plan.Storm, plan.Pause, LongPause, PauseAll, Stop, Rolling}, k):
 	case j.o.Cluster.Contained() && ofProcess(k):

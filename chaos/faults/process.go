@@ -216,7 +216,7 @@ func (j *Injector) damage(do func(context.Context) error) action {
 func (j *Injector) rot(ctx context.Context, i *Injected, slot int) error {
 	c := j.o.Cluster
 	c.Kill(slot)
-	spot, err := j.o.Driver.(driver.Rotter).Rot(c.Place(slot).Dir, i.Fault.Op, j.below)
+	spot, err := j.o.Driver.(driver.Corrupter).Rot(c.Place(slot).Dir, i.Fault.Op, j.below)
 	if err == nil {
 		err = c.Flip(spot)
 	}

@@ -59,7 +59,7 @@ func measure(ctx context.Context, o *options, p pair, mix string, preload bool) 
 	return nil
 }
 
-func figures(all []bench.Standing) string {
+func figures(all []bench.Summary) string {
 	cells := map[string][]bench.Cell{}
 	for _, f := range bench.Figures {
 		cells[f.Unit] = bench.RowOf(f, all).Cells

@@ -57,7 +57,7 @@ type Native struct {
 var (
 	_ driver.Driver = (*Native)(nil)
 	_ driver.Meter  = (*Native)(nil)
-	_ driver.Rotter = (*Native)(nil)
+	_ driver.Corrupter = (*Native)(nil)
 )
 
 // New returns a driver for a binary.

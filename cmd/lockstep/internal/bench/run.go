@@ -52,7 +52,7 @@ func Run(ctx context.Context, s Settings) error {
 		if err := n.ended(ctx, err); err != nil {
 			return err
 		}
-		n.report.Standings = []bench.Standing{{Name: subject.Name, Runs: []*bench.Result{r}}}
+		n.report.Standings = []bench.Summary{{Name: subject.Name, Runs: []*bench.Result{r}}}
 		return n.finish(ctx, nil, func() { n.printRun(r) }, s.missed(r))
 	})
 }
@@ -74,7 +74,7 @@ func Sweep(ctx context.Context, s Settings) error {
 		if len(found.Steps) == 0 {
 			return cut
 		}
-		standing := bench.Standing{Name: subject.Name}
+		standing := bench.Summary{Name: subject.Name}
 		for _, one := range found.Steps {
 			if one.Rate == found.Rate || found.Rate == 0 {
 				standing.Runs = []*bench.Result{one.Result}
@@ -82,7 +82,7 @@ func Sweep(ctx context.Context, s Settings) error {
 				n.report.Model = n.report.Model.Rate(one.Rate)
 			}
 		}
-		n.report.Standings, n.report.Steps = []bench.Standing{standing}, found.Steps
+		n.report.Standings, n.report.Steps = []bench.Summary{standing}, found.Steps
 		return n.finish(ctx, cut, func() { n.printBest(found) }, s.low(found))
 	})
 }

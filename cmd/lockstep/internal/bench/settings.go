@@ -89,7 +89,7 @@ func (t *Thresholds) low(f bench.Found) string {
 }
 
 // slower says which subject of a comparison is too slow; empty: none.
-func (t *Thresholds) slower(m *bench.Model, all []bench.Standing) string {
+func (t *Thresholds) slower(m *bench.Model, all []bench.Summary) string {
 	if t.SlowerMax == 0 {
 		return ""
 	}

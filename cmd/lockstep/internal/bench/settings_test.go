@@ -80,8 +80,8 @@ func TestTheRateOfASweep(t *testing.T) {
 // In the open model all stores do as many operations: one that is slower, or that does not keep up, shows in how long clients wait.
 func TestSlower(t *testing.T) {
 	const ms = time.Millisecond
-	standing := func(name string, took time.Duration, of100 int64, inFlight int) bench.Standing {
-		s := bench.Standing{Name: name}
+	standing := func(name string, took time.Duration, of100 int64, inFlight int) bench.Summary {
+		s := bench.Summary{Name: name}
 		for i := range bench.RoundsMin {
 			s.Runs = append(s.Runs, measured(t, &failing{took: took + time.Duration(i)*ms/10, of100: of100}, inFlight))
 		}
@@ -91,7 +91,7 @@ func TestSlower(t *testing.T) {
 	bound := Thresholds{SlowerMax: .5}
 	first := standing("first", 10*ms, 0, 100)
 	for _, c := range []struct {
-		other bench.Standing
+		other bench.Summary
 		want  string
 	}{
 		{standing("alike", 11*ms, 0, 100), ""},
@@ -100,11 +100,11 @@ func TestSlower(t *testing.T) {
 		{standing("broken", 1*ms, 10, 100), "p99 of broken was above any bound, with what failed or was dropped, that of first 10.3ms"},
 		{standing("full", 95*ms, 0, 5), "p99 of full was above any bound"},
 	} {
-		got := bound.slower(&open, []bench.Standing{first, c.other})
+		got := bound.slower(&open, []bench.Summary{first, c.other})
 		require.Equal(t, c.want == "", got == "", got)
 		require.Contains(t, got, c.want)
 	}
-	all := []bench.Standing{first, standing("half", 95*ms, 0, 5)}
+	all := []bench.Summary{first, standing("half", 95*ms, 0, 5)}
 	require.Contains(t, bound.slower(&bench.Model{}, all), "half did 50% fewer operations than first", "the closed model goes by the throughput")
 	require.Empty(t, (&Thresholds{}).slower(&open, all))
 }

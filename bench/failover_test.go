@@ -90,7 +90,7 @@ func TestNobodyLeavesAfterTheEnd(t *testing.T) {
 		e.leader.Store(2)
 		s := subjectIn(t, nil, "put", nil)
 		s.Store, s.clients = e, []load.Client{e}
-		r, err := s.Run(t.Context(), Model{Workers: 1, For: time.Second, Departure: Departure{Way: Killed, At: 5 * time.Second}}, nil)
+		r, err := s.Run(t.Context(), Model{Workers: 1, For: time.Second, Departure: Failover{Way: Killed, At: 5 * time.Second}}, nil)
 		require.NoError(t, err)
 		require.Empty(t, r.Faults)
 		require.Zero(t, r.Outage)
@@ -99,7 +99,7 @@ func TestNobodyLeavesAfterTheEnd(t *testing.T) {
 
 func TestOnlyOwnNodesCanLeave(t *testing.T) {
 	s := subjectIn(t, &memory{keys: map[string]string{}}, "put", nil)
-	_, err := s.Run(t.Context(), Model{Workers: 1, For: time.Second, Departure: Departure{Way: Killed}}, nil)
+	_, err := s.Run(t.Context(), Model{Workers: 1, For: time.Second, Departure: Failover{Way: Killed}}, nil)
 	require.ErrorContains(t, err, "its nodes can't be ended from here")
 }
 

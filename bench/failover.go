@@ -43,8 +43,8 @@ const (
 	Stopped Way = "stopped"
 )
 
-// Departure has the leader leave during a run. It comes back a moment later.
-type Departure struct {
+// Failover has the leader leave during a run. It comes back a moment later.
+type Failover struct {
 	Way Way // empty: it stays
 	// At counts from the end of the warm-up.
 	At time.Duration
@@ -68,7 +68,7 @@ func (s *Subject) clusterOf() (Cluster, error) {
 
 // departure is one that is carried out.
 type departure struct {
-	Departure
+	Failover
 	cluster  Cluster
 	recorder *linearizability.Recorder // may be nil
 	silence  silence
@@ -77,12 +77,12 @@ type departure struct {
 }
 
 // departure prepares one; nil if no node is to leave.
-func (s *Subject) departure(d Departure) (*departure, error) {
+func (s *Subject) departure(d Failover) (*departure, error) {
 	if d.Way == "" {
 		return nil, nil
 	}
 	c, err := s.clusterOf()
-	return &departure{Departure: d, cluster: c, recorder: s.Recorder}, err
+	return &departure{Failover: d, cluster: c, recorder: s.Recorder}, err
 }
 
 // listen has clients listen for silence.

@@ -16,3 +16,8 @@ func Pause(ctx context.Context, d time.Duration) error {
 	}
 	return ctx.Err()
 }
+
+// Rotter is the former name of Corrupter.
+//
+// Deprecated: Use Corrupter.
+type Rotter = Corrupter
