@@ -52,7 +52,7 @@ Exit codes: 0 everything passed; 1 a seed failed; 2 interrupted; 64 --out or --j
   lockstep sim plan 17 > plan.yaml; lockstep sim --plan plan.yaml`,
 		RunE: func(c *cobra.Command, _ []string) error {
 			if os.Getenv(fleet.WorkerVariable) != "" {
-				return fleet.Serve(c.InOrStdin(), c.OutOrStdout(), fleet.Live)
+				return fleet.Serve(c.InOrStdin(), c.OutOrStdout(), fleet.RunSeed)
 			}
 			if err := simSettings(c, &s); err != nil {
 				return err

@@ -152,7 +152,7 @@ func TestCanary(t *testing.T) {
 	}
 	canaries, err := Find([]string{"append-answered-early", "quorum-one-too-small"})
 	require.NoError(t, err)
-	w, err := Weave(t.Context(), canaries, t.TempDir())
+	w, err := BuildMutants(t.Context(), canaries, t.TempDir())
 	require.NoError(t, err)
 	for _, b := range canaries {
 		t.Run(b.Name, func(t *testing.T) {

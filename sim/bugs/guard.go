@@ -119,7 +119,7 @@ func (v *Victim) live(ctx context.Context, p *plan.Plan, seeds int) (seed uint64
 	defer pool.Close()
 	lived := *p
 	for range seeds {
-		if r, err := pool.Live(ctx, fleet.Life{Plan: &lived}); err != nil || r.Failure != nil {
+		if r, err := pool.RunSeed(ctx, fleet.Task{Plan: &lived}); err != nil || r.Failure != nil {
 			return lived.Seed, r.Failure, err
 		}
 		lived.Seed++

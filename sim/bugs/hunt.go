@@ -77,10 +77,10 @@ func (h *Hunt) worker() *exec.Cmd {
 }
 
 // lives are what is to be lived.
-func (h *Hunt) lives() iter.Seq[fleet.Life] {
-	return func(yield func(fleet.Life) bool) {
+func (h *Hunt) lives() iter.Seq[fleet.Task] {
+	return func(yield func(fleet.Task) bool) {
 		for seed := h.From; seed < h.From+h.SeedsMax; seed++ {
-			l := fleet.Life{Seed: seed, Profile: h.Profile}
+			l := fleet.Task{Seed: seed, Profile: h.Profile}
 			if h.Without != "" {
 				l.Plan = h.freed(seed)
 			}

@@ -108,7 +108,7 @@ func (t *Trial) run(ctx context.Context, b Bug, row *Row) error {
 		}
 		defer os.RemoveAll(dir)
 		alone := *t
-		if alone.Woven, err = Weave(ctx, []Bug{b}, dir); err != nil {
+		if alone.Woven, err = BuildMutants(ctx, []Bug{b}, dir); err != nil {
 			return err
 		}
 		return alone.run(ctx, b, row)

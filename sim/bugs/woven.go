@@ -48,8 +48,8 @@ func newWoven(dir string) *Woven {
 	return &Woven{dir: dir, numbers: map[string]int{}, apart: map[string]error{}}
 }
 
-// Weave makes one binary of many bugs. dir is an empty folder for it and for what the go command needs.
-func Weave(ctx context.Context, bank []Bug, dir string) (*Woven, error) {
+// BuildMutants makes one binary of many bugs. dir is an empty folder for it and for what the go command needs.
+func BuildMutants(ctx context.Context, bank []Bug, dir string) (*Woven, error) {
 	root, err := Root(ctx)
 	if err != nil {
 		return nil, err

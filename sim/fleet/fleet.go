@@ -184,7 +184,7 @@ func (f *fleet) work() error {
 }
 
 // life is the life of a seed.
-func (f *fleet) life(seed uint64) Life { return Life{Seed: seed, Profile: f.job.Profile} }
+func (f *fleet) life(seed uint64) Task { return Task{Seed: seed, Profile: f.job.Profile} }
 
 // judge adds a life to the sum. A share of those that passed is lived once more elsewhere.
 func (f *fleet) judge(d *desk, r Report) error {

@@ -32,7 +32,7 @@ func TestMain(m *testing.M) {
 }
 
 // ok is a life that passes, whose numbers follow from its seed.
-func ok(l Life) (Report, error) {
+func ok(l Task) (Report, error) {
 	return Report{
 		Seed: l.Seed, TraceHash: l.Seed * 7, Events: l.Seed, Simulated: int64(l.Seed), Operations: int(l.Seed % 10), Steps: 1, Nanoseconds: int64(l.Seed),
 		Faults: map[string]int{"crash": int(l.Seed % 3)}, Probes: map[string]int{"even": int(1 - l.Seed%2)}, Outcomes: map[string]int{"done": 1},
@@ -48,7 +48,7 @@ func overflow(n int) int {
 }
 
 // written leaves a trace if the life is to be kept.
-func written(l Life, trace string) error {
+func written(l Task, trace string) error {
 	if l.Keep == "" {
 		return nil
 	}
@@ -59,14 +59,14 @@ func written(l Life, trace string) error {
 }
 
 var runners = map[string]Runner{
-	"live": Live,
+	"live": RunSeed,
 	"ok":   ok,
-	"slow": func(l Life) (Report, error) {
+	"slow": func(l Task) (Report, error) {
 		time.Sleep(20 * time.Millisecond)
 		return ok(l)
 	},
 	// Each way in which a life can fail, at a seed of its own.
-	"hostile": func(l Life) (Report, error) {
+	"hostile": func(l Task) (Report, error) {
 		switch l.Seed {
 		case 3:
 			r, _ := ok(l)
@@ -86,14 +86,14 @@ var runners = map[string]Runner{
 		}
 		return ok(l)
 	},
-	"hang": func(l Life) (Report, error) {
+	"hang": func(l Task) (Report, error) {
 		if l.Seed == 2 {
 			select {}
 		}
 		return ok(l)
 	},
 	// Depends on what only keeping it changes.
-	"fickle": func(l Life) (Report, error) {
+	"fickle": func(l Task) (Report, error) {
 		r, _ := ok(l)
 		if l.Keep == "" {
 			return r, nil
@@ -102,27 +102,27 @@ var runners = map[string]Runner{
 		return r, written(l, "    1.000000  same\n")
 	},
 	// Depends on the processors that it finds.
-	"moody": func(l Life) (Report, error) {
+	"moody": func(l Task) (Report, error) {
 		r, _ := ok(l)
 		n := runtime.GOMAXPROCS(0)
 		r.TraceHash += uint64(n)
 		return r, written(l, fmt.Sprintf("    1.000000  same\n   12.000345  processors %d\n", n))
 	},
 	// Ends its process where there is another number of processors than this one.
-	"picky": func(l Life) (Report, error) {
+	"picky": func(l Task) (Report, error) {
 		if fmt.Sprint(runtime.GOMAXPROCS(0)) == os.Getenv("ENDED_BY") {
 			os.Exit(4)
 		}
 		return ok(l)
 	},
-	"broken": func(l Life) (Report, error) {
+	"broken": func(l Task) (Report, error) {
 		r, _ := ok(l)
 		r.Failure = &Failure{Kind: "state", Message: "all is lost"}
 		return r, nil
 	},
-	"full": func(l Life) (Report, error) { return Report{}, errors.New("no space left") },
+	"full": func(l Task) (Report, error) { return Report{}, errors.New("no space left") },
 	// Leaves its number where a test finds it, and never answers.
-	"orphan": func(Life) (Report, error) {
+	"orphan": func(Task) (Report, error) {
 		if err := os.WriteFile(os.Getenv("ORPHAN"), []byte(strconv.Itoa(os.Getpid())), 0o600); err != nil {
 			return Report{}, err
 		}

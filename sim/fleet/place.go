@@ -53,7 +53,7 @@ type process struct {
 
 // live has a life lived. If the worker does not survive it, that is the life's failure. The error is that of ctx when it ends
 // before the life does, or says why no worker can work.
-func (p *place) live(ctx context.Context, l Life) (Report, error) {
+func (p *place) live(ctx context.Context, l Task) (Report, error) {
 	if p.now == nil {
 		w, err := p.start()
 		if err != nil {
@@ -134,7 +134,7 @@ func (w *process) listen(out io.Reader) {
 }
 
 // wait waits for what comes of a life: an answer, or the failure that the worker's end is.
-func (p *place) wait(ctx context.Context, l Life) (answer, *Failure, error) {
+func (p *place) wait(ctx context.Context, l Task) (answer, *Failure, error) {
 	w := p.now
 	// A worker that died between two lives does not take the next one.
 	_ = w.ask.Encode(l)

@@ -43,10 +43,10 @@ func processors(workers int) int {
 // Workers returns how many lives can be under way at once.
 func (p *Pool) Workers() int { return p.size }
 
-// Live waits for a worker and has it live a life. A worker that does not survive it is replaced; its end is the life's failure.
+// RunSeed waits for a worker and has it live a life. A worker that does not survive it is replaced; its end is the life's failure.
 // The error is that of ctx when it ends first, or says why no worker can work or why the life could not be kept. It may be called
 // by several goroutines.
-func (p *Pool) Live(ctx context.Context, l Life) (Report, error) {
+func (p *Pool) RunSeed(ctx context.Context, l Task) (Report, error) {
 	if err := ctx.Err(); err != nil {
 		return Report{}, err
 	}
@@ -60,8 +60,8 @@ func (p *Pool) Live(ctx context.Context, l Life) (Report, error) {
 }
 
 // Keep lives a life once more to keep it, and returns the failure if it takes another course than before.
-func (p *Pool) Keep(ctx context.Context, l Life, before Report) (*Failure, error) {
-	r, err := p.Live(ctx, l)
+func (p *Pool) Keep(ctx context.Context, l Task, before Report) (*Failure, error) {
+	r, err := p.RunSeed(ctx, l)
 	if err != nil {
 		return nil, err
 	}
@@ -71,7 +71,7 @@ func (p *Pool) Keep(ctx context.Context, l Life, before Report) (*Failure, error
 	if parted := compare(before, r); parted != nil {
 		return parted, err
 	}
-	if r.Way() != before.Way() {
+	if r.FailureSignature() != before.FailureSignature() {
 		return r.Failure, err
 	}
 	return nil, err
@@ -80,7 +80,7 @@ func (p *Pool) Keep(ctx context.Context, l Life, before Report) (*Failure, error
 // Stream has all lives lived, several at once, and yields their reports in the order of the lives. It takes no more from lives
 // than it needs to keep the workers busy. Whoever breaks the loop abandons the lives under way: they are waited for, up to two
 // seconds.
-func (p *Pool) Stream(ctx context.Context, lives iter.Seq[Life]) iter.Seq2[Report, error] {
+func (p *Pool) Stream(ctx context.Context, lives iter.Seq[Task]) iter.Seq2[Report, error] {
 	return func(yield func(Report, error) bool) {
 		var busy sync.WaitGroup
 		defer busy.Wait()
@@ -98,7 +98,7 @@ func (p *Pool) Stream(ctx context.Context, lives iter.Seq[Life]) iter.Seq2[Repor
 				c := make(chan outcomeOf, 1)
 				ahead = append(ahead, c)
 				busy.Go(func() {
-					r, err := p.Live(ctx, l)
+					r, err := p.RunSeed(ctx, l)
 					c <- outcomeOf{r, err}
 				})
 			}

@@ -19,10 +19,10 @@ func poolOf(t *testing.T, runner string, workers int) *Pool {
 	return p
 }
 
-func seeds(n uint64) []Life {
-	var all []Life
+func seeds(n uint64) []Task {
+	var all []Task
 	for s := range n {
-		all = append(all, Life{Seed: s + 1})
+		all = append(all, Task{Seed: s + 1})
 	}
 	return all
 }
@@ -43,7 +43,7 @@ func TestAStreamKeepsItsOrder(t *testing.T) {
 func TestAStreamThatIsLeft(t *testing.T) {
 	p := poolOf(t, "slow", 2)
 	taken := 0
-	lives := func(yield func(Life) bool) {
+	lives := func(yield func(Task) bool) {
 		for _, l := range seeds(100) {
 			taken++
 			if !yield(l) {
@@ -57,7 +57,7 @@ func TestAStreamThatIsLeft(t *testing.T) {
 		break
 	}
 	require.LessOrEqual(t, taken, 2*p.Workers())
-	r, err := p.Live(t.Context(), Life{Seed: 7})
+	r, err := p.RunSeed(t.Context(), Task{Seed: 7})
 	require.NoError(t, err)
 	require.EqualValues(t, 49, r.TraceHash)
 }
@@ -67,14 +67,14 @@ func TestALifeIsCancelled(t *testing.T) {
 	ctx, cancel := context.WithCancel(t.Context())
 	ended := make(chan error)
 	go func() {
-		_, err := p.Live(ctx, Life{Seed: 2})
+		_, err := p.RunSeed(ctx, Task{Seed: 2})
 		ended <- err
 	}()
 	cancel()
 	require.ErrorIs(t, <-ended, context.Canceled)
-	_, err := p.Live(ctx, Life{Seed: 3})
+	_, err := p.RunSeed(ctx, Task{Seed: 3})
 	require.ErrorIs(t, err, context.Canceled)
-	r, err := p.Live(t.Context(), Life{Seed: 3})
+	r, err := p.RunSeed(t.Context(), Task{Seed: 3})
 	require.NoError(t, err)
 	require.EqualValues(t, 3, r.Seed)
 }
@@ -82,7 +82,7 @@ func TestALifeIsCancelled(t *testing.T) {
 func TestAPoolWhoseLivesHang(t *testing.T) {
 	p := NewPool(1, jobOf("hang", 0, 1).Worker, time.Second)
 	defer p.Close()
-	r, err := p.Live(t.Context(), Life{Seed: 2})
+	r, err := p.RunSeed(t.Context(), Task{Seed: 2})
 	require.NoError(t, err)
 	require.Equal(t, Hang, r.Failure.Kind)
 }
@@ -90,33 +90,33 @@ func TestAPoolWhoseLivesHang(t *testing.T) {
 func TestAPoolThatCannotStart(t *testing.T) {
 	p := NewPool(1, func() *exec.Cmd { return exec.Command("/nowhere/lockstep") }, 0)
 	defer p.Close()
-	_, err := p.Live(t.Context(), Life{})
+	_, err := p.RunSeed(t.Context(), Task{})
 	require.ErrorContains(t, err, "a worker can't start")
 }
 
 // A plan that is given is the life, whatever seed stands beside it; and a new course is the same until it begins.
 func TestALifeWithItsOwnPlan(t *testing.T) {
-	drawn, err := Live(Life{Seed: 4, Profile: "quiet"})
+	drawn, err := RunSeed(Task{Seed: 4, Profile: "quiet"})
 	require.NoError(t, err)
 	p := must(plan.Draw(4, "quiet"))
-	given, err := Live(Life{Seed: 99, Profile: "wild", Plan: p})
+	given, err := RunSeed(Task{Seed: 99, Profile: "wild", Plan: p})
 	require.NoError(t, err)
 	require.EqualValues(t, 4, given.Seed)
 	require.Equal(t, drawn.TraceHash, given.TraceHash)
 
-	late, err := Live(Life{Plan: p, Reseed: sim.Reseed{At: given.Simulated + 1, Seed: 5}})
+	late, err := RunSeed(Task{Plan: p, Reseed: sim.Reseed{At: given.Simulated + 1, Seed: 5}})
 	require.NoError(t, err)
 	require.Equal(t, drawn.TraceHash, late.TraceHash)
-	early, err := Live(Life{Plan: p, Reseed: sim.Reseed{At: 1e9, Seed: 5}})
+	early, err := RunSeed(Task{Plan: p, Reseed: sim.Reseed{At: 1e9, Seed: 5}})
 	require.NoError(t, err)
 	require.NotEqual(t, drawn.TraceHash, early.TraceHash)
 
-	for r, err := range poolOf(t, "live", 1).Stream(t.Context(), slices.Values([]Life{{Plan: p}})) {
+	for r, err := range poolOf(t, "live", 1).Stream(t.Context(), slices.Values([]Task{{Plan: p}})) {
 		require.NoError(t, err)
 		require.Equal(t, drawn.TraceHash, r.TraceHash)
 	}
 
-	bad, err := Live(Life{Seed: 7, Plan: &plan.Plan{Version: 1}})
+	bad, err := RunSeed(Task{Seed: 7, Plan: &plan.Plan{Version: 1}})
 	require.NoError(t, err)
 	require.Equal(t, BadPlan, bad.Failure.Kind)
 	require.EqualValues(t, 7, bad.Seed)

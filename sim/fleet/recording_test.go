@@ -22,7 +22,7 @@ func drawn(t *testing.T, seed uint64) *plan.Plan {
 // Keeping a life does not change it, and what is kept can be read and lived again.
 func TestWhatIsKeptIsTheLife(t *testing.T) {
 	dir := filepath.Join(t.TempDir(), "deep", "down")
-	bare, err := Live(Life{Seed: 4, Profile: "quiet"})
+	bare, err := RunSeed(Task{Seed: 4, Profile: "quiet"})
 	require.NoError(t, err)
 	var trace bytes.Buffer
 	kept, err := (&Recording{Plan: drawn(t, 4), Dir: dir, Replay: "again 4", Check: "check again 4", Trace: &trace}).Run()
@@ -94,7 +94,7 @@ func TestStop(t *testing.T) {
 	whole, err := (&Recording{Plan: drawn(t, 4), Stop: func() bool { return false }}).Run()
 	require.NoError(t, err)
 	require.False(t, whole.Stopped)
-	bare, err := Live(Life{Seed: 4, Profile: "quiet"})
+	bare, err := RunSeed(Task{Seed: 4, Profile: "quiet"})
 	require.NoError(t, err)
 	require.Equal(t, bare.TraceHash, whole.TraceHash)
 }
@@ -161,7 +161,7 @@ func TestAPanicIsAFailure(t *testing.T) {
 	require.FileExists(t, filepath.Join(dir, PlanName))
 	require.NoFileExists(t, filepath.Join(dir, PageName))
 
-	_, err = Live(Life{Seed: 4, Profile: "quiet"})
+	_, err = RunSeed(Task{Seed: 4, Profile: "quiet"})
 	require.NoError(t, err)
 }
 
@@ -197,7 +197,7 @@ func TestAPanicInTheMiddle(t *testing.T) {
 }
 
 func TestAnUnknownProfileIsAFailure(t *testing.T) {
-	r, err := Live(Life{Seed: 4, Profile: "wild"})
+	r, err := RunSeed(Task{Seed: 4, Profile: "wild"})
 	require.NoError(t, err)
 	require.Equal(t, BadPlan, r.Failure.Kind)
 }

@@ -56,15 +56,15 @@ type Report struct {
 	Stopped bool `json:"-"`
 }
 
-// Way is how a life fails. Two that fail in the same way are taken for one bug.
-type Way struct{ Kind, Contradiction string }
+// FailureSignature is how a life fails. Two that fail in the same way are taken for one bug.
+type FailureSignature struct{ Kind, Contradiction string }
 
-// Way returns how the life failed; the zero Way if it passed.
-func (r *Report) Way() Way {
+// FailureSignature returns how the life failed; the zero Way if it passed.
+func (r *Report) FailureSignature() FailureSignature {
 	if r.Failure == nil {
-		return Way{}
+		return FailureSignature{}
 	}
-	return Way{r.Failure.Kind, r.Failure.Contradiction}
+	return FailureSignature{r.Failure.Kind, r.Failure.Contradiction}
 }
 
 // Hash writes a trace hash as people compare it.

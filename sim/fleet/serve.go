@@ -53,16 +53,16 @@ func Serve(in io.Reader, out io.Writer, live Runner) error {
 	if err := w.Encode(hello{Ready: true}); err != nil {
 		return err
 	}
-	lives, failed := make(chan Life), make(chan error, 1)
+	lives, failed := make(chan Task), make(chan error, 1)
 	go func() { failed <- answerAll(lives, w, live) }()
 	return read(in, lives, failed)
 }
 
 // read hands the lives on. It goes on reading meanwhile, so that it sees the end of the input.
-func read(in io.Reader, lives chan<- Life, failed <-chan error) error {
+func read(in io.Reader, lives chan<- Task, failed <-chan error) error {
 	d := json.NewDecoder(in)
 	for {
-		var l Life
+		var l Task
 		if err := d.Decode(&l); errors.Is(err, io.EOF) {
 			return nil
 		} else if err != nil {
@@ -76,7 +76,7 @@ func read(in io.Reader, lives chan<- Life, failed <-chan error) error {
 	}
 }
 
-func answerAll(lives <-chan Life, w *json.Encoder, live Runner) error {
+func answerAll(lives <-chan Task, w *json.Encoder, live Runner) error {
 	for l := range lives {
 		r, err := live(l)
 		a := answer{Report: r}

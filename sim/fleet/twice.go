@@ -54,7 +54,7 @@ func (f *fleet) leave(d *desk) {
 
 // part lives a seed that took two courses again with traces, and adds to the failure where they part. The folder of the life gets
 // the one, and a folder in it the other.
-func (f *fleet) part(d *desk, l Life, failure *Failure) error {
+func (f *fleet) part(d *desk, l Task, failure *Failure) error {
 	again := l
 	again.Keep = filepath.Join(l.Keep, AgainName)
 	for range partTries {

@@ -21,7 +21,7 @@ import (
 var ErrPasses = errors.New("likelihood: the plan does not fail")
 
 // Lives has lives lived and yields their reports in order, as fleet.Pool.Stream does.
-type Lives func(context.Context, iter.Seq[fleet.Life]) iter.Seq2[fleet.Report, error]
+type Lives func(context.Context, iter.Seq[fleet.Task]) iter.Seq2[fleet.Report, error]
 
 // Options of Estimate.
 type Options struct {
@@ -70,7 +70,7 @@ const (
 // lives.
 func Estimate(ctx context.Context, p *plan.Plan, lives Lives, o Options) (*Curve, error) {
 	e := &estimate{ctx: ctx, plan: p, lives: lives, o: o, curve: &Curve{}}
-	for r, err := range lives(ctx, slices.Values([]fleet.Life{{Seed: p.Seed, Plan: p}})) {
+	for r, err := range lives(ctx, slices.Values([]fleet.Task{{Seed: p.Seed, Plan: p}})) {
 		if err != nil {
 			return nil, err
 		}
@@ -128,16 +128,16 @@ type estimate struct {
 
 // sample adds points.
 func (e *estimate) sample(moments []int64) {
-	lives := func(yield func(fleet.Life) bool) {
+	lives := func(yield func(fleet.Task) bool) {
 		for _, at := range moments {
 			for try := range e.o.Tries {
-				if !yield(fleet.Life{Seed: e.plan.Seed, Plan: e.plan, Reseed: sim.Reseed{At: at, Seed: uint64(try + 1)}}) {
+				if !yield(fleet.Task{Seed: e.plan.Seed, Plan: e.plan, Reseed: sim.Reseed{At: at, Seed: uint64(try + 1)}}) {
 					return
 				}
 			}
 		}
 	}
-	point, way := Point{}, e.curve.Report.Way()
+	point, way := Point{}, e.curve.Report.FailureSignature()
 	for r, err := range e.lives(e.ctx, lives) {
 		if e.ctx.Err() != nil {
 			e.curve.Interrupted = true
@@ -148,7 +148,7 @@ func (e *estimate) sample(moments []int64) {
 			return
 		}
 		point.Tries++
-		if r.Way() == way {
+		if r.FailureSignature() == way {
 			point.Fails++
 		}
 		if point.Tries == e.o.Tries {

@@ -17,8 +17,8 @@ import (
 )
 
 // fake lives nothing: fails says what comes of a life.
-func fake(fails func(fleet.Life) *fleet.Failure) Lives {
-	return func(ctx context.Context, lives iter.Seq[fleet.Life]) iter.Seq2[fleet.Report, error] {
+func fake(fails func(fleet.Task) *fleet.Failure) Lives {
+	return func(ctx context.Context, lives iter.Seq[fleet.Task]) iter.Seq2[fleet.Report, error] {
 		return func(yield func(fleet.Report, error) bool) {
 			for l := range lives {
 				if !yield(fleet.Report{Seed: l.Seed, Failure: fails(l), Simulated: 60e9}, ctx.Err()) {
@@ -33,7 +33,7 @@ const end = int64(40e9)
 
 // since fails from a moment on, and before it in one of so many courses.
 func since(moment int64, oneOf uint64) Lives {
-	return fake(func(l fleet.Life) *fleet.Failure {
+	return fake(func(l fleet.Task) *fleet.Failure {
 		if l.Reseed.Seed == 0 || l.Reseed.At >= moment || l.Reseed.Seed%oneOf == 0 {
 			return &fleet.Failure{Kind: "state", Message: "n1 and n2 differ", At: end}
 		}
@@ -84,7 +84,7 @@ func TestNoMoment(t *testing.T) {
 
 // A failure of another kind is not the failure that is looked for.
 func TestOnlyTheSameWayCounts(t *testing.T) {
-	c, err := Estimate(t.Context(), drawn(), fake(func(l fleet.Life) *fleet.Failure {
+	c, err := Estimate(t.Context(), drawn(), fake(func(l fleet.Task) *fleet.Failure {
 		if l.Reseed.Seed == 0 {
 			return &fleet.Failure{Kind: "state", At: 8} // a life can end before there are so many moments
 		}
@@ -96,15 +96,15 @@ func TestOnlyTheSameWayCounts(t *testing.T) {
 }
 
 func TestAFailureOfUnknownTime(t *testing.T) {
-	c, err := Estimate(t.Context(), drawn(), fake(func(fleet.Life) *fleet.Failure { return &fleet.Failure{Kind: fleet.Hang} }), usual)
+	c, err := Estimate(t.Context(), drawn(), fake(func(fleet.Task) *fleet.Failure { return &fleet.Failure{Kind: fleet.Hang} }), usual)
 	require.NoError(t, err)
 	require.Equal(t, int64(60e9), c.End)
 }
 
 func TestWhatCannotBeEstimated(t *testing.T) {
-	_, err := Estimate(t.Context(), drawn(), fake(func(fleet.Life) *fleet.Failure { return nil }), usual)
+	_, err := Estimate(t.Context(), drawn(), fake(func(fleet.Task) *fleet.Failure { return nil }), usual)
 	require.ErrorIs(t, err, ErrPasses)
-	broken := func(context.Context, iter.Seq[fleet.Life]) iter.Seq2[fleet.Report, error] {
+	broken := func(context.Context, iter.Seq[fleet.Task]) iter.Seq2[fleet.Report, error] {
 		return func(yield func(fleet.Report, error) bool) { yield(fleet.Report{}, errors.New("no paper")) }
 	}
 	_, err = Estimate(t.Context(), drawn(), broken, usual)

@@ -39,7 +39,7 @@ func TestAPlantedBugShrinks(t *testing.T) {
 		require.Empty(t, r.Plan.Faults)
 		require.LessOrEqual(t, len(r.Plan.Operations), 1)
 		require.LessOrEqual(t, r.Plan.Nodes+r.Plan.Spares, 4)
-		for again, err := range pool.Stream(t.Context(), slices.Values([]fleet.Life{{Plan: r.Plan}})) {
+		for again, err := range pool.Stream(t.Context(), slices.Values([]fleet.Task{{Plan: r.Plan}})) {
 			require.NoError(t, err)
 			require.Equal(t, r.Report.TraceHash, again.TraceHash)
 		}

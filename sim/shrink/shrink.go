@@ -24,7 +24,7 @@ import (
 var ErrPasses = errors.New("shrink: the plan does not fail")
 
 // Lives has lives lived and yields their reports in order, as fleet.Pool.Stream does.
-type Lives func(context.Context, iter.Seq[fleet.Life]) iter.Seq2[fleet.Report, error]
+type Lives func(context.Context, iter.Seq[fleet.Task]) iter.Seq2[fleet.Report, error]
 
 // Options of Shrink.
 type Options struct {
@@ -66,7 +66,7 @@ func Shrink(ctx context.Context, p *plan.Plan, lives Lives, o Options) (Result, 
 	if first.Failure == nil {
 		return Result{Plan: p, Report: first, First: first}, ErrPasses
 	}
-	s.way, s.report = first.Way(), first
+	s.way, s.report = first.FailureSignature(), first
 	s.busyOptions()
 	for s.round(0) || s.o.Seeds > 0 && s.round(s.o.Seeds) {
 	}
@@ -78,7 +78,7 @@ type shrinker struct {
 	ctx   context.Context
 	lives Lives
 	o     Options
-	way   fleet.Way
+	way   fleet.FailureSignature
 
 	best   *plan.Plan
 	key    uint64       // of best
@@ -92,7 +92,7 @@ type shrinker struct {
 
 // live lives the smallest plan so far once more, to learn what its faults hit.
 func (s *shrinker) live() (r fleet.Report, err error) {
-	one := func(yield func(fleet.Life) bool) { yield(fleet.Life{Seed: s.best.Seed, Plan: s.best, Hits: true}) }
+	one := func(yield func(fleet.Task) bool) { yield(fleet.Task{Seed: s.best.Seed, Plan: s.best, Hits: true}) }
 	for r, err = range s.lives(s.ctx, one) {
 		break
 	}
@@ -144,13 +144,13 @@ func (s *shrinker) first(candidates iter.Seq[*plan.Plan]) int {
 		return -1
 	}
 	var ahead []candidate
-	lives := func(yield func(fleet.Life) bool) {
+	lives := func(yield func(fleet.Task) bool) {
 		for c := range s.worthwhile(candidates) {
 			if s.o.Tries > 0 && s.tries+len(ahead) >= s.o.Tries {
 				return
 			}
 			ahead = append(ahead, c)
-			if !yield(fleet.Life{Seed: c.plan.Seed, Plan: c.plan}) {
+			if !yield(fleet.Task{Seed: c.plan.Seed, Plan: c.plan}) {
 				return
 			}
 		}
@@ -174,7 +174,7 @@ func (s *shrinker) first(candidates iter.Seq[*plan.Plan]) int {
 
 // judge takes a candidate if it still fails.
 func (s *shrinker) judge(c candidate, r fleet.Report) bool {
-	fails := r.Way() == s.way
+	fails := r.FailureSignature() == s.way
 	if fails {
 		s.best, s.key, s.report = c.plan, c.key, r
 	} else {

@@ -16,11 +16,11 @@ import (
 
 // fake lives nothing: a plan fails if it says so. It takes some lives ahead of those that it judges, as a pool does.
 func fake(ahead int, fails func(*plan.Plan) *fleet.Failure) Lives {
-	return func(ctx context.Context, lives iter.Seq[fleet.Life]) iter.Seq2[fleet.Report, error] {
+	return func(ctx context.Context, lives iter.Seq[fleet.Task]) iter.Seq2[fleet.Report, error] {
 		return func(yield func(fleet.Report, error) bool) {
 			next, stop := iter.Pull(lives)
 			defer stop()
-			var waiting []fleet.Life
+			var waiting []fleet.Task
 			for {
 				for len(waiting) < ahead {
 					l, ok := next()
@@ -42,7 +42,7 @@ func fake(ahead int, fails func(*plan.Plan) *fleet.Failure) Lives {
 	}
 }
 
-func judged(ctx context.Context, l fleet.Life, fails func(*plan.Plan) *fleet.Failure) (fleet.Report, error) {
+func judged(ctx context.Context, l fleet.Task, fails func(*plan.Plan) *fleet.Failure) (fleet.Report, error) {
 	if ctx.Err() != nil {
 		return fleet.Report{}, ctx.Err()
 	}
@@ -298,7 +298,7 @@ func TestBounds(t *testing.T) {
 func TestWhatCannotBeShrunk(t *testing.T) {
 	_, err := Shrink(t.Context(), drawn(t, 3), fake(1, failing(func(*plan.Plan) bool { return false })), Options{})
 	require.ErrorIs(t, err, ErrPasses)
-	broken := func(context.Context, iter.Seq[fleet.Life]) iter.Seq2[fleet.Report, error] {
+	broken := func(context.Context, iter.Seq[fleet.Task]) iter.Seq2[fleet.Report, error] {
 		return func(yield func(fleet.Report, error) bool) { yield(fleet.Report{}, errors.New("no paper")) }
 	}
 	_, err = Shrink(t.Context(), drawn(t, 3), broken, Options{})

@@ -93,7 +93,7 @@ func run(ctx context.Context) error {
 	}
 	defer os.RemoveAll(dir)
 	fmt.Fprintf(os.Stderr, "building a binary with %d bugs\n", len(bank))
-	if o.trial.Woven, err = bugs.Weave(ctx, bank, dir); err != nil {
+	if o.trial.Woven, err = bugs.BuildMutants(ctx, bank, dir); err != nil {
 		return err
 	}
 	switch {

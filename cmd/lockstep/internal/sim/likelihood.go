@@ -56,7 +56,7 @@ func (y *study) tell(ctx context.Context, c *likelihood.Curve) error {
 			return err
 		}
 	}
-	if err := y.keep(ctx, y.plan, &c.Report, fleet.Life{Keep: dir, Replay: y.replay}); err != nil {
+	if err := y.keep(ctx, y.plan, &c.Report, fleet.Task{Keep: dir, Replay: y.replay}); err != nil {
 		return err
 	}
 	page := likelihood.Page{Title: y.what(), Curve: c}

@@ -49,7 +49,7 @@ func Shrink(ctx context.Context, s Settings, o ShrinkSettings) error {
 	replay := s.Command + " --plan " + quote.Word(filepath.Join(dir, fleet.PlanName))
 	_, err = os.Stat(filepath.Join(dir, fleet.PlanName))
 	replaced := err == nil
-	if err := y.keep(ctx, r.Plan, &r.Report, fleet.Life{Keep: dir, Replay: replay, Note: shrunkNote(y, &r)}); err != nil {
+	if err := y.keep(ctx, r.Plan, &r.Report, fleet.Task{Keep: dir, Replay: replay, Note: shrunkNote(y, &r)}); err != nil {
 		return err
 	}
 	y.printShrunk(&r, time.Since(started), replay, dir)

@@ -49,7 +49,7 @@ func (s *study) noResult(ctx context.Context, err error, passes bool) error {
 }
 
 // keep repeats the run of a plan, and keeps it in a folder. An interruption does not keep it from that.
-func (s *study) keep(ctx context.Context, p *plan.Plan, before *fleet.Report, l fleet.Life) error {
+func (s *study) keep(ctx context.Context, p *plan.Plan, before *fleet.Report, l fleet.Task) error {
 	l.Seed, l.Plan, l.Version, l.Check = p.Seed, p, version(), s.check(l.Keep)
 	parted, err := s.pool.Keep(context.WithoutCancel(ctx), l, *before)
 	if err == nil && parted != nil {

@@ -14,8 +14,8 @@ import (
 	"github.com/lockstepdb/lockstep/sim/trace"
 )
 
-// Life is what a worker is asked to live.
-type Life struct {
+// Task is what a worker is asked to live.
+type Task struct {
 	Seed    uint64 `json:"seed"`
 	Profile string `json:"profile"`
 	// Plan is what to live; nil: what Seed and Profile give, which count only then.
@@ -36,10 +36,10 @@ type Life struct {
 }
 
 // Runner lives a life in this process.
-type Runner func(Life) (Report, error)
+type Runner func(Task) (Report, error)
 
-// Live is the Runner that simulates. The error is one of keeping it.
-func Live(l Life) (Report, error) {
+// RunSeed is the Runner that simulates. The error is one of keeping it.
+func RunSeed(l Task) (Report, error) {
 	p, err := l.decided()
 	if err != nil {
 		return Report{Seed: l.Seed, Failure: &Failure{Kind: BadPlan, Message: err.Error()}}, nil
@@ -62,7 +62,7 @@ func Live(l Life) (Report, error) {
 }
 
 // decided returns the plan of the life.
-func (l *Life) decided() (*plan.Plan, error) {
+func (l *Task) decided() (*plan.Plan, error) {
 	if l.Plan != nil {
 		return l.Plan, l.Plan.Validate()
 	}
