@@ -98,7 +98,7 @@ func (n *Node) admit(c *kv.Command, growth int64) Reason {
 		return Reason(outcome.ReasonTxnTooLarge) // or it would switch the version, and be refused
 	case len(n.behind(c.BatchVersion())) > 0:
 		return ReasonMembersBehind
-	case len(p.queue)+p.open >= Room(c, n.config.PendingMax) || p.queuedBytes >= Room(c, n.config.PendingBytesMax):
+	case len(p.queue)+p.open >= QueueLimit(c, n.config.PendingMax) || p.queuedBytes >= QueueLimit(c, n.config.PendingBytesMax):
 		return ReasonOverloaded
 	case !n.machine.ReserveResult(c, n.sessionBytesMax()):
 		return ReasonOverloaded
@@ -124,9 +124,9 @@ func (n *Node) sessionBytesMax() int64 {
 	return max(n.config.DataBytesMax/8, least)
 }
 
-// Room is how much of a limit on requests counts for a command. A lease must not end because others write too much, so what keeps it alive, or ends it to
+// QueueLimit is how much of a limit on requests counts for a command. A lease must not end because others write too much, so what keeps it alive, or ends it to
 // make room, has a quarter more.
-func Room(c *kv.Command, limit int) int {
+func QueueLimit(c *kv.Command, limit int) int {
 	if c != nil && (c.Kind == kv.KeepAlive || c.Kind == kv.RevokeLease) {
 		return limit + limit/4
 	}

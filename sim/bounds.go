@@ -80,7 +80,7 @@ func (b *bounds) requests(p *process, e *cluster.Effects, q *cluster.Queues) {
 	if held+len(e.Replies) != len(p.requests) {
 		b.w.fail("requests", "n%d was asked %d times; it holds %d requests, and answers %d", p.number, len(p.requests), held, len(e.Replies))
 	}
-	if q.Proposals > cluster.Room(&kv.Command{Kind: kv.KeepAlive}, b.config.PendingMax) || q.Reads > b.config.PendingMax {
+	if q.Proposals > cluster.QueueLimit(&kv.Command{Kind: kv.KeepAlive}, b.config.PendingMax) || q.Reads > b.config.PendingMax {
 		b.w.fail("bounds", "n%d holds %d proposals and %d reads; up to %d each", p.number, q.Proposals, q.Reads, b.config.PendingMax)
 	}
 }

@@ -9,12 +9,12 @@ import (
 )
 
 // newEntrance is what requests meet at a process, as at a real server.
-func (w *World) newEntrance() *replica.Entrance {
+func (w *World) newEntrance() *replica.Admission {
 	bytes := int64(w.plan.Node.RequestBytes)
 	if bytes == 0 {
 		bytes = 1 << 40
 	}
-	return replica.NewEntrance(w.machineOptions(), bytes, !w.plan.Clients.LeaderReads)
+	return replica.NewAdmission(w.machineOptions(), bytes, !w.plan.Clients.LeaderReads)
 }
 
 // enters says why a client's request is refused before the replica hears of it. What it holds counts until its response.

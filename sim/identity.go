@@ -35,8 +35,8 @@ func (p *process) owns(id storage.Identity) error {
 }
 
 // standing is what a process makes of a node, by the rule that package host follows, too.
-func (p *process) standing(of cluster.Introduction) cluster.Standing {
-	return p.members.Standing(p.instance, of)
+func (p *process) standing(of cluster.Introduction) cluster.PeerAdmission {
+	return p.members.PeerAdmission(p.instance, of)
 }
 
 // accepts says whether a peer's message may come in.

@@ -58,7 +58,7 @@ type process struct {
 	members cluster.Membership
 	told    cluster.Marks
 
-	entrance *replica.Entrance
+	entrance *replica.Admission
 	greeted  []uint64 // by node: the peer's life that the node has had a handshake with
 	inbox    replica.Inbox
 	batch    replica.Batch
@@ -72,7 +72,7 @@ type process struct {
 	compacting uint64           // index up to which the log is being dropped; 0: it is not
 	preparing  bool             // the next segment's file is being made
 	unprepared bool             // there was no room for it
-	room       replica.Room
+	room       replica.DiskPolicy
 	// refusesPuts: the node was told that disk is low.
 	refusesPuts bool
 
@@ -81,7 +81,7 @@ type process struct {
 	hops      map[uint64]*hop // requests that were forwarded and not answered
 	streams   streams
 	receiving *transfer // the snapshot on its way to this node; nil: none
-	incoming  replica.Incoming
+	incoming  replica.SnapshotReceiver
 	chunk     []byte // room for one of a snapshot
 }
 
@@ -466,7 +466,7 @@ func (p *process) halt() {
 	p.up, p.waking, p.receiving, p.leaving = false, false, nil, nil
 	p.life++
 	p.queued, p.writing, p.compacting, p.preparing, p.unprepared = nil, nil, 0, false, false
-	p.incoming, p.room, p.refusesPuts = replica.Incoming{}, replica.Room{}, false
+	p.incoming, p.room, p.refusesPuts = replica.SnapshotReceiver{}, replica.DiskPolicy{}, false
 	p.abandon()
 	p.replica, p.node, p.store, p.machine, p.streams = nil, nil, nil, nil, streams{}
 	p.refuseConnections()

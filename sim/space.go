@@ -81,7 +81,7 @@ func (p *process) measure() {
 	if err != nil {
 		p.w.fail("disk", "n%d can't measure free disk: %v", p.number, err)
 	}
-	events, compact := p.room.Look(space, applied, size)
+	events, compact := p.room.Observe(space, applied, size)
 	for _, e := range events {
 		p.give(e)
 	}

@@ -18,7 +18,7 @@ type streams struct {
 	retains bool // the hub's bound on retained changes is more than a run writes
 	serving bool // the next look at the hub is on the agenda
 	// patience says when the streams end, since the node lags.
-	patience watch.Patience
+	patience watch.UnreadyTimeout
 }
 
 // delivery is a batch on its way.

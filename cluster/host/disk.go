@@ -13,7 +13,7 @@ import (
 )
 
 // disk does what the log needs besides being written, on a goroutine of its own, so that no write waits for it: it prepares the next segment
-// and drops old ones. It also measures free disk; replica.Room decides what follows.
+// and drops old ones. It also measures free disk; replica.DiskPolicy decides what follows.
 type disk struct {
 	host    *Host
 	store   *storage.Store
@@ -22,7 +22,7 @@ type disk struct {
 	waiting atomic.Bool   // the next segment could not be prepared, and this is not tried again before the next look
 
 	mu   sync.Mutex
-	room replica.Room
+	room replica.DiskPolicy
 }
 
 func newDisk(h *Host, s *storage.Store) *disk {
@@ -105,7 +105,7 @@ func (d *disk) look() {
 	}
 	d.mu.Lock()
 	before := d.room.Low()
-	events, compact := d.room.Look(space, applied, size)
+	events, compact := d.room.Observe(space, applied, size)
 	low := d.room.Low()
 	d.mu.Unlock()
 	switch {

@@ -54,7 +54,7 @@
 //
 // # Outside the simulator
 //
-// Package sim runs the same replica, node and log, and asks the same replica.Entrance, Room and Incoming. No branch here decides what becomes of a request.
+// Package sim runs the same replica, node and log, and asks the same replica.Admission, DiskPolicy and SnapshotReceiver. No branch here decides what becomes of a request.
 // What a client hears still depends on the following, which the simulator does not run:
 //
 //	clock.go                 for how long the machine was suspended                              TestTheClockCountsSuspend

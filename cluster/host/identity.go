@@ -168,7 +168,7 @@ func (i *identity) meet(h *transport.Hello) error {
 // verifyMember judges by the membership. A node whose membership is old, or that joins and has none yet, also talks to
 // whoever knows its instance, since that can only come from a membership: its leader may have been added while it was away.
 func (i *identity) verifyMember(h *transport.Hello) error {
-	switch i.membership.Standing(i.own.Instance, cluster.Introduction{Node: h.Node, Instance: h.Instance, Target: h.TargetInstance}) {
+	switch i.membership.PeerAdmission(i.own.Instance, cluster.Introduction{Node: h.Node, Instance: h.Instance, Target: h.TargetInstance}) {
 	case cluster.KnownPeer:
 		return nil
 	case cluster.Guest:

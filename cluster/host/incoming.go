@@ -8,10 +8,10 @@ import (
 	"github.com/lockstepdb/lockstep/cluster/replica"
 )
 
-// incoming is replica.Incoming for all goroutines, and carries out what it says of the one snapshot that is being received.
+// incoming is replica.SnapshotReceiver for all goroutines, and carries out what it says of the one snapshot that is being received.
 type incoming struct {
 	mu     sync.Mutex
-	rules  replica.Incoming
+	rules  replica.SnapshotReceiver
 	cancel func()
 	ended  chan struct{} // closed when the place is free again
 }

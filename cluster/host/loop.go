@@ -33,7 +33,7 @@ type loop struct {
 	statusAt int64 // when the published status was made
 	hangs    bool  // the disk hangs, as the published status says
 	role     cluster.Role
-	patience watch.Patience
+	patience watch.UnreadyTimeout
 }
 
 var _ replica.Driver = (*loop)(nil)

@@ -15,7 +15,7 @@
 //
 // # A request
 //
-//  1. An Entrance says whether it is valid, and whether there is room for what it holds.
+//  1. An Admission says whether it is valid, and whether there is room for what it holds.
 //  2. The Inbox admits it, or refuses it at once: too many are open, or the node does not run.
 //  3. A request whose deadline has passed is refused. A read is made by this node. Anything else goes to the leader: to this node's own
 //     cluster.Node, or as a Forward to another one, which takes it in as a request that Stays.

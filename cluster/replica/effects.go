@@ -28,7 +28,7 @@ type Driver interface {
 	// Serve has reads made from this machine from now on.
 	Serve(*kv.Machine)
 	// Install has the machine of a received snapshot built; see cluster.Effects. A snapshot that is being saved is given up for it, and so is an
-	// earlier Install, see Incoming.
+	// earlier Install, see SnapshotReceiver.
 	Install(cluster.SnapshotMark)
 	OnRole(cluster.Role)
 	OnMembers(*cluster.Membership)

@@ -65,7 +65,7 @@ func (i *Inbox) Admit(r Request) cluster.Reason {
 	if i.reason != cluster.ReasonNone {
 		return i.reason
 	}
-	if i.open >= cluster.Room(r.Command, i.openMax) || r.Kind == Backup && i.backups == BackupsMax {
+	if i.open >= cluster.QueueLimit(r.Command, i.openMax) || r.Kind == Backup && i.backups == BackupsMax {
 		return cluster.ReasonOverloaded
 	}
 	if r.Kind == Backup {

@@ -29,8 +29,8 @@ func TestSends(t *testing.T) {
 }
 
 // A later leader's snapshot takes the place of an earlier one's, and of those that were accepted the last one is installed.
-func TestIncoming(t *testing.T) {
-	var i Incoming
+func TestSnapshotReceiver(t *testing.T) {
+	var i SnapshotReceiver
 	require.Equal(t, Taken, i.Receive(5))
 	require.Equal(t, Busy, i.Receive(4))
 	require.Equal(t, Busy, i.Receive(5))

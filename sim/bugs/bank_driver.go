@@ -8,11 +8,11 @@ func driverBugs() []Bug {
 			Name:  "lost-disk-accepted",
 			Title: "a node that lost its disk is taken for the one that it was, and votes with an empty log",
 			Edits: []Edit{
-				{"sim/identity.go", `	return p.members.Standing(p.instance, of)
+				{"sim/identity.go", `	return p.members.PeerAdmission(p.instance, of)
 `, `	if _, member := p.members.Find(of.Node); member {
 		return cluster.KnownPeer
 	}
-	return p.members.Standing(p.instance, of)
+	return p.members.PeerAdmission(p.instance, of)
 `},
 				// In production package host looks at the directory before it starts a node on it.
 				{"sim/process.go", `	if founding != nil && !p.join {

@@ -6,12 +6,12 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-func TestStanding(t *testing.T) {
+func TestPeerAdmission(t *testing.T) {
 	own, two, three, other := Instance{1}, Instance{2}, Instance{3}, Instance{9}
 	m := Membership{Members: []Member{{ID: 1, Instance: own}, {ID: 2, Instance: two}}, Removed: []uint64{4}}
 	for _, c := range []struct {
 		peer Introduction
-		want Standing
+		want PeerAdmission
 	}{
 		{Introduction{Node: 2, Instance: two, Target: own}, KnownPeer},
 		{Introduction{Node: 2, Instance: two}, KnownPeer}, // it has no membership yet
@@ -22,7 +22,7 @@ func TestStanding(t *testing.T) {
 		{Introduction{Node: 3, Instance: three}, Stranger},
 		{Introduction{Node: 4, Instance: other, Target: own}, Expelled},
 	} {
-		require.Equal(t, c.want, m.Standing(own, c.peer), "%+v", c.peer)
+		require.Equal(t, c.want, m.PeerAdmission(own, c.peer), "%+v", c.peer)
 	}
-	require.Equal(t, Stranger, (&Membership{}).Standing(own, Introduction{Node: 2, Instance: two}), "a node that joins knows nobody")
+	require.Equal(t, Stranger, (&Membership{}).PeerAdmission(own, Introduction{Node: 2, Instance: two}), "a node that joins knows nobody")
 }

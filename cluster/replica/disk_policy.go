@@ -10,9 +10,9 @@ import (
 	"github.com/lockstepdb/lockstep/kv"
 )
 
-// Room decides what a want of disk leads to: when the node refuses puts, what is dropped, and when a snapshot is taken because it frees some. The
+// DiskPolicy decides what a want of disk leads to: when the node refuses puts, what is dropped, and when a snapshot is taken because it frees some. The
 // zero value is that of a disk with room. A driver measures, see storage.Store.Measure, every DiskNanos and after each upkeep of the log.
-type Room struct {
+type DiskPolicy struct {
 	low, tight bool
 	// below: a snapshot of fewer bytes is worth a try at once; 0: the last one did not fail for want of room. The node waits after a failure,
 	// but not if a later snapshot has room.
@@ -20,45 +20,45 @@ type Room struct {
 }
 
 // Low says that the node was told to refuse puts.
-func (r *Room) Low() bool { return r.low }
+func (p *DiskPolicy) Low() bool { return p.low }
 
-// Look takes in what was measured, with the index that is applied and about what a snapshot of it takes. It returns what the node is told, and up to
+// Observe takes in what was measured, with the index that is applied and about what a snapshot of it takes. It returns what the node is told, and up to
 // which index the log is to be dropped now; 0: as far as the node said.
-func (r *Room) Look(s storage.Space, applied uint64, size int64) (events []cluster.Event, compact uint64) {
-	if s.Low != r.low {
-		r.low = s.Low
+func (p *DiskPolicy) Observe(s storage.Space, applied uint64, size int64) (events []cluster.Event, compact uint64) {
+	if s.Low != p.low {
+		p.low = s.Low
 		events = append(events, cluster.Event{Kind: cluster.EventDiskReserve, Failed: s.Low})
 	}
-	if s.Tight != r.tight {
-		if r.tight = s.Tight; s.Tight {
+	if s.Tight != p.tight {
+		if p.tight = s.Tight; s.Tight {
 			compact = s.Snapshot // more of it goes than usual
 		}
 	}
 	if s.Frees { // the log still holds what was deleted and replaced
-		events = append(events, cluster.Event{Kind: cluster.EventSnapshotWanted, Index: applied, Failed: r.fits(size)})
+		events = append(events, cluster.Event{Kind: cluster.EventSnapshotWanted, Index: applied, Failed: p.fits(size)})
 	}
 	return events, compact
 }
 
 // Unsaved takes in why a snapshot of about size bytes was not written; the node must have been told before. One that was refused before it began has
 // cost nothing. One that filled the disk is only followed by a much smaller one, so that a disk that others fill is not written to all the time.
-func (r *Room) Unsaved(err error, size int64) {
+func (p *DiskPolicy) Unsaved(err error, size int64) {
 	switch {
 	case errors.Is(err, storage.ErrNoRoom):
-		r.below = math.MaxInt64
+		p.below = math.MaxInt64
 	case errors.Is(err, syscall.ENOSPC), errors.Is(err, syscall.EDQUOT):
-		r.below = size / 2
+		p.below = size / 2
 	default:
-		r.below = 0
+		p.below = 0
 	}
 }
 
 // fits says once that a snapshot of about size bytes, for which the disk now has room, is worth a try at once.
-func (r *Room) fits(size int64) bool {
-	if size >= r.below {
+func (p *DiskPolicy) fits(size int64) bool {
+	if size >= p.below {
 		return false
 	}
-	r.below = 0
+	p.below = 0
 	return true
 }
 

@@ -13,8 +13,8 @@ import (
 )
 
 // The node hears of each change once. When disk gets tight more of the log goes, once; whenever a snapshot frees some, one is taken.
-func TestRoom(t *testing.T) {
-	var r Room
+func TestDiskPolicy(t *testing.T) {
+	var r DiskPolicy
 	for _, c := range []struct {
 		in      storage.Space
 		events  []cluster.Event
@@ -29,7 +29,7 @@ func TestRoom(t *testing.T) {
 		{in: storage.Space{Snapshot: 9}, events: []cluster.Event{{Kind: cluster.EventDiskReserve}}},
 		{in: storage.Space{Snapshot: 9, Tight: true}, compact: 9},
 	} {
-		events, compact := r.Look(c.in, 9, 100)
+		events, compact := r.Observe(c.in, 9, 100)
 		require.Equal(t, c.events, events)
 		require.Equal(t, c.compact, compact)
 		require.Equal(t, c.in.Low, r.Low())
@@ -38,9 +38,9 @@ func TestRoom(t *testing.T) {
 
 // A snapshot that had no room delays none that has.
 func TestASnapshotThatHasRoomDoesNotWait(t *testing.T) {
-	var r Room
+	var r DiskPolicy
 	hurried := func(size int64) bool {
-		events, _ := r.Look(storage.Space{Frees: true}, 9, size)
+		events, _ := r.Observe(storage.Space{Frees: true}, 9, size)
 		require.Len(t, events, 1)
 		return events[0].Failed
 	}

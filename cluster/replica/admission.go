@@ -7,19 +7,19 @@ import (
 	"github.com/lockstepdb/lockstep/kv"
 )
 
-// Entrance is what a client's request meets before the Inbox: whether it is valid, whether there is room for what it holds, and whether this node serves
+// Admission is what a client's request meets before the Inbox: whether it is valid, whether there is room for what it holds, and whether this node serves
 // it. It is safe for concurrent use.
-type Entrance struct {
+type Admission struct {
 	bounds        kv.Options
 	followerReads bool
 	bytes         Budget
 	longKeys      *func() bool // nil: never; a pointer keeps the exported type comparable
 }
 
-// NewEntrance judges by the bounds on keys and values. Requests without a response hold up to bytesMax. With followerReads any node makes linearizable
+// NewAdmission judges by the bounds on keys and values. Requests without a response hold up to bytesMax. With followerReads any node makes linearizable
 // reads, and not the leader alone.
-func NewEntrance(o kv.Options, bytesMax int64, followerReads bool) *Entrance {
-	return &Entrance{bounds: o.WithDefaults(), followerReads: followerReads, bytes: Budget{max: bytesMax}}
+func NewAdmission(o kv.Options, bytesMax int64, followerReads bool) *Admission {
+	return &Admission{bounds: o.WithDefaults(), followerReads: followerReads, bytes: Budget{max: bytesMax}}
 }
 
 // What is said about operations that do not fit.
@@ -30,24 +30,24 @@ const (
 
 // AllowLongKeys lets reads, compares and deletes name keys of up to kv.KeyBytesLimit whenever
 // allowed says that the store may hold such keys. Puts keep their bound. Call it before any use.
-func (e *Entrance) AllowLongKeys(allowed func() bool) { e.longKeys = &allowed }
+func (a *Admission) AllowLongKeys(allowed func() bool) { a.longKeys = &allowed }
 
 // wide returns the bounds with the longest key that the store may hold.
-func (e *Entrance) wide() kv.Options {
-	o := e.bounds
-	if e.longKeys != nil && (*e.longKeys)() {
+func (a *Admission) wide() kv.Options {
+	o := a.bounds
+	if a.longKeys != nil && (*a.longKeys)() {
 		o.KeyBytesMax = kv.KeyBytesLimit
 	}
 	return o
 }
 
 // InvalidKey says what is wrong with a key that is read or deleted; empty: nothing.
-func (e *Entrance) InvalidKey(key []byte) string {
+func (a *Admission) InvalidKey(key []byte) string {
 	if len(key) == 0 {
 		return errKeyEmpty
 	}
-	if len(key) > e.bounds.KeyBytesMax {
-		if most := e.wide().KeyBytesMax; len(key) > most {
+	if len(key) > a.bounds.KeyBytesMax {
+		if most := a.wide().KeyBytesMax; len(key) > most {
 			return "the key is " + kv.KeyTooLong(most)
 		}
 	}
@@ -56,22 +56,22 @@ func (e *Entrance) InvalidKey(key []byte) string {
 
 // InvalidCommand says what is wrong with a write; empty: nothing. condition is the number as it came. The state machine judges by the same rules; what a
 // client can get wrong most easily is said here in the API's words.
-func (e *Entrance) InvalidCommand(c *kv.Command, condition uint32) string {
-	if detail := e.InvalidPuts(c); detail != "" {
+func (a *Admission) InvalidCommand(c *kv.Command, condition uint32) string {
+	if detail := a.InvalidPuts(c); detail != "" {
 		return detail
 	}
 	if c.Kind == kv.Put || c.Kind == kv.Delete {
-		if detail := e.InvalidKey(c.Key); detail != "" {
+		if detail := a.InvalidKey(c.Key); detail != "" {
 			return detail
 		}
 	}
 	switch {
-	case len(c.Value) > e.bounds.ValueBytesMax:
-		return "the value is " + kv.ValueTooLong(e.bounds.ValueBytesMax)
+	case len(c.Value) > a.bounds.ValueBytesMax:
+		return "the value is " + kv.ValueTooLong(a.bounds.ValueBytesMax)
 	case condition > uint32(kv.RevisionEquals):
 		return errCondition
 	}
-	if err := e.Validate(c.Validate); err != nil {
+	if err := a.Validate(c.Validate); err != nil {
 		return err.Error()
 	}
 	return ""
@@ -79,8 +79,8 @@ func (e *Entrance) InvalidCommand(c *kv.Command, condition uint32) string {
 
 // InvalidPuts says that a command puts a key that is longer than the configured bound; empty: it
 // does not.
-func (e *Entrance) InvalidPuts(c *kv.Command) string {
-	if most := e.bounds.KeyBytesMax; c.Kind == kv.Put && len(c.Key) > most || putsLonger(c.Txn, most) {
+func (a *Admission) InvalidPuts(c *kv.Command) string {
+	if most := a.bounds.KeyBytesMax; c.Kind == kv.Put && len(c.Key) > most || putsLonger(c.Txn, most) {
 		return "the key is " + kv.KeyTooLong(most)
 	}
 	return ""
@@ -101,11 +101,11 @@ func putsLonger(t *kv.Txn, keyBytes int) bool {
 }
 
 // InvalidRange says what is wrong with a range; empty: nothing.
-func (e *Entrance) InvalidRange(r *kv.Range) string {
+func (a *Admission) InvalidRange(r *kv.Range) string {
 	if len(r.Key) == 0 {
 		return errKeyEmpty
 	}
-	if err := e.Validate(r.Validate); err != nil {
+	if err := a.Validate(r.Validate); err != nil {
 		return err.Error()
 	}
 	return ""
@@ -113,27 +113,27 @@ func (e *Entrance) InvalidRange(r *kv.Range) string {
 
 // Validate runs a check with the bounds for keys that are read, compared or deleted. It tries the
 // configured ones first, so that usual requests don't ask what the store allows.
-func (e *Entrance) Validate(check func(*kv.Options) error) error {
-	err := check(&e.bounds)
+func (a *Admission) Validate(check func(*kv.Options) error) error {
+	err := check(&a.bounds)
 	if err == nil {
 		return nil
 	}
-	if wide := e.wide(); wide != e.bounds {
+	if wide := a.wide(); wide != a.bounds {
 		return check(&wide)
 	}
 	return err
 }
 
 // ServesReads says whether a node in that role makes linearizable reads.
-func (e *Entrance) ServesReads(r cluster.Role) bool {
-	return e.followerReads || r.State == cluster.Leader
+func (a *Admission) ServesReads(r cluster.Role) bool {
+	return a.followerReads || r.State == cluster.Leader
 }
 
 // Bounds are those on keys and values.
-func (e *Entrance) Bounds() *kv.Options { return &e.bounds }
+func (a *Admission) Bounds() *kv.Options { return &a.bounds }
 
 // Bytes is what requests without a response hold.
-func (e *Entrance) Bytes() *Budget { return &e.bytes }
+func (a *Admission) Bytes() *Budget { return &a.bytes }
 
 // Budget counts bytes against a bound. The zero value admits nothing.
 type Budget struct {

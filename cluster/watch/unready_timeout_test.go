@@ -6,8 +6,8 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-func TestPatience(t *testing.T) {
-	p := Patience{ElectionNanos: 10}
+func TestUnreadyTimeout(t *testing.T) {
+	p := UnreadyTimeout{ElectionNanos: 10}
 	for _, step := range []struct {
 		now   int64
 		ready bool

@@ -11,8 +11,8 @@ import (
 )
 
 // What is at a limit is let in, and what is beyond it is not.
-func TestEntrance(t *testing.T) {
-	e := NewEntrance(kv.Options{KeyBytesMax: 3, ValueBytesMax: 5}, 10, false)
+func TestAdmission(t *testing.T) {
+	e := NewAdmission(kv.Options{KeyBytesMax: 3, ValueBytesMax: 5}, 10, false)
 	for _, c := range []struct {
 		key, value string
 		condition  uint32
@@ -32,7 +32,7 @@ func TestEntrance(t *testing.T) {
 
 	require.True(t, e.ServesReads(cluster.Role{State: cluster.Leader}))
 	require.False(t, e.ServesReads(cluster.Role{State: cluster.Follower}))
-	require.True(t, NewEntrance(kv.Options{}, 1, true).ServesReads(cluster.Role{State: cluster.Follower}))
+	require.True(t, NewAdmission(kv.Options{}, 1, true).ServesReads(cluster.Role{State: cluster.Follower}))
 
 	bytes := e.Bytes()
 	require.True(t, bytes.Reserve(10))

@@ -1,0 +1,6 @@
+package watch
+
+// Patience is the former name of UnreadyTimeout.
+//
+// Deprecated: Use UnreadyTimeout.
+type Patience = UnreadyTimeout
