@@ -6,9 +6,10 @@ import (
 	"testing"
 	"time"
 
+	"github.com/stretchr/testify/require"
+
 	"github.com/lockstepdb/lockstep/cluster"
 	"github.com/lockstepdb/lockstep/internal/lib/boottime"
-	"github.com/stretchr/testify/require"
 )
 
 func TestTheClockCountsSuspend(t *testing.T) {

@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"log/slog"
 	"net"
-	"slices"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -14,6 +13,7 @@ import (
 	"github.com/prometheus/client_golang/prometheus"
 
 	"github.com/lockstepdb/lockstep/cluster"
+	"github.com/lockstepdb/lockstep/cluster/host/internal/config"
 	"github.com/lockstepdb/lockstep/cluster/loglimit"
 	"github.com/lockstepdb/lockstep/cluster/replica"
 	"github.com/lockstepdb/lockstep/cluster/server"
@@ -103,7 +103,7 @@ func Open(c Config, d Dependencies) (*Host, error) {
 	if err := c.Validate(); err != nil {
 		return nil, err
 	}
-	c.complete()
+	completePeers(&c)
 	limit, err := raiseDescriptorLimit()
 	if err != nil {
 		return nil, err
@@ -134,15 +134,6 @@ func Open(c Config, d Dependencies) (*Host, error) {
 	return h, nil
 }
 
-// complete fills in what follows from the rest.
-func (c *Config) complete() {
-	if len(c.Peers) == 0 {
-		c.Peers = []Peer{{Node: c.Node, Peer: c.PeerAddress, HTTP: c.HTTPAddress, GRPC: c.GRPCAddress}}
-	}
-	c.Peers = slices.Clone(c.Peers)
-	slices.SortFunc(c.Peers, func(a, b Peer) int { return int(int64(a.Node) - int64(b.Node)) })
-}
-
 func open(c Config, d Dependencies, secured security, files descriptors, listeners Listeners) (*Host, error) {
 	h := newHost(c, d, listeners)
 	if h.clockErr != nil && c.Raft.LeaseReads {
@@ -153,7 +144,7 @@ func open(c Config, d Dependencies, secured security, files descriptors, listene
 	if err != nil {
 		return nil, err
 	}
-	h.store, h.memoryBytes = store, h.config.memoryBytes(store.Capacity())
+	h.store, h.memoryBytes = store, memoryBudget(&h.config, store.Capacity())
 	if err := h.assemble(d, created); err != nil {
 		h.flushTraces()
 		return nil, errors.Join(err, store.Close())
@@ -185,7 +176,7 @@ func newHost(c Config, d Dependencies, listeners Listeners) *Host {
 
 // assemble connects the parts.
 func (h *Host) assemble(d Dependencies, created bool) error {
-	machine, err := kv.New(h.config.machineOptions())
+	machine, err := kv.New(machineOptions(&h.config))
 	if err != nil {
 		return err
 	}
@@ -194,7 +185,7 @@ func (h *Host) assemble(d Dependencies, created bool) error {
 	id := h.store.Identity()
 	h.status.Store(&cluster.Status{Cluster: id.Cluster, ID: id.Node, DataBytesMax: int64(h.config.KV.DataBytesMax)})
 	h.identity = newIdentity(h.store, h.config.Peers)
-	h.identity.leases = h.config.leases()
+	h.identity.leases = leaderLeaseTiming(&h.config)
 	h.formation = newFormation(h)
 	h.transport = transport.New(transport.Options{Node: id.Node, Handler: peers{h}, Logger: h.log, Keyring: h.security.keyring,
 		Protocol: transport.Protocol(h.config.PeerTransport)})
@@ -214,64 +205,6 @@ func (h *Host) assemble(d Dependencies, created bool) error {
 	}
 	h.server, err = server.New(h.serverOptions(d, registry))
 	return err
-}
-
-func (h *Host) serverOptions(d Dependencies, registry *prometheus.Registry) server.Options {
-	c := &h.config
-	return server.Options{
-		Backend: h, Logger: h.log, LogLevel: d.LogLevel, Registerer: registry, Gatherer: registry, Tracer: h.tracer,
-		Cluster: c.Cluster, Version: d.Version, TLS: h.security.forClients(), Access: h.security.access,
-		RequestTimeout: time.Duration(c.Server.RequestTimeout), Writes: c.Server.Writes, FollowerReads: c.Server.FollowerReads,
-		CORSOrigins: c.Server.CORSOrigins, ConnectionsMax: h.descriptors.clients, AdminConnectionsMax: h.descriptors.admin, StreamsMax: c.Server.StreamsMax,
-		RateMax: c.Server.RateMax, RateBurst: c.Server.RateBurst, ReadHeaderTimeout: time.Duration(c.Server.HeaderTimeout),
-		BodyTimeout: time.Duration(c.Server.BodyTimeout), IdleTimeout: time.Duration(c.Server.IdleTimeout),
-		KeyBytesMax: c.KV.KeyBytesMax, ValueBytesMax: int(c.KV.ValueBytesMax), SessionWindow: c.KV.SessionWindow, Limits: c.limits(),
-		PendingMax: c.Server.PendingMax, DiskReserveBytes: int64(c.Storage.DiskReserve),
-		MemoryLimit:    int64(c.MemoryLimit),
-		AdminAddresses: c.adminAddresses(), EtcdAddresses: h.etcdAddresses(), Acquaintances: &h.acquaintances, AdminNames: c.adminNames(), Settings: d.Settings,
-		Warnings: c.securityWarnings(),
-	}
-}
-
-// adminAddresses are those that the configuration tells.
-func (c *Config) adminAddresses() map[uint64]string {
-	known := map[uint64]string{}
-	for _, p := range c.Peers {
-		if p.Admin != "" {
-			known[p.Node] = p.Admin
-		}
-	}
-	return known
-}
-
-// etcdAddresses are those that the configuration tells.
-func (h *Host) etcdAddresses() map[uint64]string {
-	c, known := &h.config, map[uint64]string{}
-	if l := h.listeners.Etcd; l != nil {
-		name, _, _ := net.SplitHostPort(c.EtcdAddress) // a name stays one: certificates have it
-		_, port, _ := net.SplitHostPort(l.Addr().String())
-		known[c.Node] = net.JoinHostPort(name, port)
-	}
-	for _, p := range c.Peers {
-		if p.Etcd != "" {
-			known[p.Node] = p.Etcd
-		}
-	}
-	return known
-}
-
-// adminNames are the host names that the configuration gives to admin addresses.
-func (c *Config) adminNames() (names []string) {
-	addresses := []string{c.AdminAddress}
-	for _, p := range c.Peers {
-		addresses = append(addresses, p.Admin)
-	}
-	for _, a := range addresses {
-		if name, _, err := net.SplitHostPort(a); err == nil && name != "" {
-			names = append(names, name)
-		}
-	}
-	return names
 }
 
 // listen binds what is not given.
@@ -344,7 +277,7 @@ func (h *Host) serve() error {
 		return err
 	}
 	h.log.Info("listening", "http", h.listeners.HTTP.Addr().String(), "grpc", h.listeners.GRPC.Addr().String(), "peer", h.listeners.Peer.Addr().String())
-	for _, warning := range h.config.securityWarnings() {
+	for _, warning := range config.SecurityWarnings(&h.config) {
 		h.log.Warn(warning)
 	}
 	h.log.Info("open files are limited", "limit", h.descriptors.limit, "http-connections-max", h.descriptors.clients,

@@ -8,8 +8,9 @@ import (
 	"testing"
 	"time"
 
-	"github.com/lockstepdb/lockstep/internal/testutil/closed"
 	"github.com/stretchr/testify/require"
+
+	"github.com/lockstepdb/lockstep/internal/testutil/closed"
 
 	"github.com/lockstepdb/lockstep/cluster"
 	"github.com/lockstepdb/lockstep/cluster/replica"

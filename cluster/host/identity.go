@@ -27,7 +27,7 @@ type identity struct {
 	own      storage.Identity // Cluster, Node, Instance, Join, Settings
 	place    transport.Place  // where others connect, as configured; empty on most nodes that joined
 	registry registry
-	leases   string // see Config.leases
+	leases   string // see leaderLeaseTiming
 	founders []Peer // as configured, by id; of a joining node: whom it is to find
 
 	mu       sync.Mutex

@@ -5,8 +5,9 @@ import (
 	"slices"
 	"testing"
 
-	"github.com/lockstepdb/lockstep/internal/testutil/closed"
 	"github.com/stretchr/testify/require"
+
+	"github.com/lockstepdb/lockstep/internal/testutil/closed"
 
 	"github.com/lockstepdb/lockstep/cluster"
 )

@@ -44,22 +44,6 @@ func (e *SettingsError) Error() string {
 		"since replaying the log must give the same state; restore the original values", e.Dir, e.Made, e.Configured)
 }
 
-// settings are those that decide what commands come to, as the store takes them: what behaves the same is the same text. All nodes must
-// have the same ones, for good.
-func (c *Config) settings() string {
-	o := c.machineOptions().WithDefaults()
-	return fmt.Sprintf("kv.key-bytes-max=%d kv.value-bytes-max=%d kv.sessions-max=%d kv.session-window=%d",
-		o.KeyBytesMax, o.ValueBytesMax, o.SessionsMax, o.SessionWindow)
-}
-
-// leases is the timing that lease reads rely on, empty without them.
-func (c *Config) leases() string {
-	if !c.Raft.LeaseReads {
-		return ""
-	}
-	return fmt.Sprintf("raft.tick=%v raft.election-ticks=%d", time.Duration(c.Raft.Tick), c.Raft.ElectionTicks)
-}
-
 // openStore opens the node's directory and makes it first if it is absent. A directory of another node is not touched.
 func openStore(fsys vfs.FS, c *Config) (s *storage.Store, created bool, err error) {
 	id, err := storage.Inspect(fsys, c.DataDir)
@@ -71,8 +55,8 @@ func openStore(fsys vfs.FS, c *Config) (s *storage.Store, created bool, err erro
 		}
 	case err != nil:
 		return nil, false, fmt.Errorf("data directory %s: %w", c.DataDir, err)
-	case id.Cluster == c.Cluster && id.Node == c.Node && id.Join == c.Join && id.Settings != c.settings():
-		return nil, false, &SettingsError{Dir: c.DataDir, Made: id.Settings, Configured: c.settings()}
+	case id.Cluster == c.Cluster && id.Node == c.Node && id.Join == c.Join && id.Settings != fixedSettings(c):
+		return nil, false, &SettingsError{Dir: c.DataDir, Made: id.Settings, Configured: fixedSettings(c)}
 	case id.Cluster != c.Cluster || id.Node != c.Node || id.Join != c.Join:
 		return nil, false, &DirectoryError{Dir: c.DataDir, Cluster: id.Cluster, Node: id.Node, WantedCluster: c.Cluster, WantedNode: c.Node,
 			Joined: id.Join, WantJoin: c.Join}
@@ -97,16 +81,16 @@ func openStore(fsys vfs.FS, c *Config) (s *storage.Store, created bool, err erro
 }
 
 func createStore(fsys vfs.FS, c *Config) error {
-	id, err := c.newIdentity()
+	id, err := newDirectoryIdentity(c)
 	if err != nil {
 		return err
 	}
 	return storage.Create(fsys, c.DataDir, id)
 }
 
-// newIdentity draws one for a directory that is to be made.
-func (c *Config) newIdentity() (storage.Identity, error) {
-	id := storage.Identity{Cluster: c.Cluster, Node: c.Node, Join: c.Join, Settings: c.settings()}
+// newDirectoryIdentity draws one for a directory that is to be made.
+func newDirectoryIdentity(c *Config) (storage.Identity, error) {
+	id := storage.Identity{Cluster: c.Cluster, Node: c.Node, Join: c.Join, Settings: fixedSettings(c)}
 	_, err := rand.Read(id.Instance[:])
 	return id, err
 }
@@ -155,7 +139,7 @@ func (h *Host) adviseRecovery(err error) error {
 func (h *Host) recoverMachine(r *cluster.Recovered) (err error) {
 	if r.Snapshot.Index == 0 {
 		h.bootstrap(r)
-		r.Machine, err = kv.New(h.config.machineOptions())
+		r.Machine, err = kv.New(machineOptions(&h.config))
 		return err
 	}
 	var meta kv.Meta
@@ -175,34 +159,6 @@ func (h *Host) bootstrap(r *cluster.Recovered) {
 	r.ConfState = &raftpb.ConfState{}
 	for _, m := range r.Membership.Members {
 		r.ConfState.Voters = append(r.ConfState.Voters, m.ID)
-	}
-}
-
-func (c *Config) machineOptions() kv.Options {
-	return kv.Options{
-		Shards: c.KV.Shards, KeyBytesMax: c.KV.KeyBytesMax, ValueBytesMax: int(c.KV.ValueBytesMax),
-		SessionsMax: c.KV.SessionsMax, SessionWindow: c.KV.SessionWindow, RebuildSparseRatio: c.KV.RebuildSparseRatio,
-		RebuildOperationsMin: c.KV.RebuildOperationsMin, RebuildDeletesMin: c.KV.RebuildDeletesMin,
-	}
-}
-
-// nodeConfig is the node's part of the configuration.
-func (h *Host) nodeConfig(epoch uint64) cluster.Config {
-	c := &h.config
-	tick := int64(c.Raft.Tick)
-	return cluster.Config{
-		ID: c.Node, Epoch: epoch,
-		TickNanos: tick, ElectionTicks: c.Raft.ElectionTicks, HeartbeatTicks: c.Raft.HeartbeatTicks,
-		// Deadlines of requests are the host's; the node's own bound is behind them.
-		RequestTicks:    int(2*int64(c.Server.RequestTimeout)/tick) + 1,
-		PendingMax:      c.Server.PendingMax,
-		SnapshotEntries: c.Raft.SnapshotEntries, SnapshotBytes: uint64(c.Raft.SnapshotBytes),
-		TailEntries: c.Raft.TailEntries, TailBytes: uint64(c.Raft.TailBytes),
-		DataBytesMax: int64(c.KV.DataBytesMax),
-		LeaseReads:   c.Raft.LeaseReads, LeaseDriftNanos: int64(c.Raft.LeaseDrift),
-		Logger:  raftLog{h.log},
-		Machine: c.machineOptions(), Limits: c.limits(),
-		MemoryBytes: h.memoryBytes, MemoryLimit: uint64(c.MemoryLimit),
 	}
 }
 
@@ -231,18 +187,4 @@ func (l raftLog) debugf(f string, v []any) {
 	if l.log.Enabled(context.Background(), slog.LevelDebug) {
 		l.log.Debug("raft", "text", fmt.Sprintf(f, v...))
 	}
-}
-
-// limits are those with which the cluster's state begins to have any.
-func (c *Config) limits() kv.Limits {
-	l := kv.Limits{
-		HistoryBytes: uint64(c.KV.HistoryBytes), HistoryMillis: uint64(time.Duration(c.KV.HistoryTime).Milliseconds()), TxnOperations: uint64(c.KV.TxnOperationsMax),
-		RequestKeys: uint64(c.KV.RequestKeysMax), RequestKeyMillis: uint64(time.Duration(c.KV.RequestKeyTime).Milliseconds()),
-		Leases: uint64(c.KV.LeasesMax), LeaseMillisMin: uint64(time.Duration(c.KV.LeaseTimeMin).Milliseconds()),
-		ValueBytes: max(kv.DefaultLimits().ValueBytes, uint64(c.KV.ValueBytesMax)),
-	}
-	if !c.KV.HistoryFixed {
-		l.HistorySpareBytes = kv.FoundingLimits().HistorySpareBytes
-	}
-	return l
 }

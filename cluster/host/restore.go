@@ -66,7 +66,7 @@ func contentOf(m *kv.Machine) Content {
 // checkKeys refuses a backup with a key that requests could not name.
 func checkKeys(m *kv.Machine) error {
 	if longest, most := m.LongestKey(), m.Bounds().KeyBytesMax; longest > most {
-		return &ConfigError{"kv.key-bytes-max", most, fmt.Sprintf("the backup has a key of %d bytes, which could be neither read nor deleted: set it to %d or more, the same on every node", longest, longest)}
+		return &ConfigError{Field: "kv.key-bytes-max", Value: most, Text: fmt.Sprintf("the backup has a key of %d bytes, which could be neither read nor deleted: set it to %d or more, the same on every node", longest, longest)}
 	}
 	return nil
 }
@@ -76,7 +76,7 @@ func checkKeys(m *kv.Machine) error {
 // there were before.
 func Restore(c Config, fsys vfs.FS, file string, again uint64, progress Progress) (Content, error) {
 	if c.Join {
-		return Content{}, &ConfigError{"join", c.Join, "restore the founding nodes; one that joins gets its state from them"}
+		return Content{}, &ConfigError{Field: "join", Value: c.Join, Text: "restore the founding nodes; one that joins gets its state from them"}
 	}
 	switch _, err := storage.Inspect(fsys, c.DataDir); {
 	case err == nil:
@@ -95,7 +95,7 @@ func Restore(c Config, fsys vfs.FS, file string, again uint64, progress Progress
 		return Content{}, &AgainError{again, most}
 	}
 	m.SkipAhead(1 + again)
-	id, err := c.newIdentity()
+	id, err := newDirectoryIdentity(&c)
 	if err != nil {
 		return Content{}, err
 	}
@@ -115,7 +115,7 @@ func readBackup(c *Config, fsys vfs.FS, file string, progress Progress) (*kv.Mac
 	}
 	defer r.Close()
 	done := int64(len(r.Raw()))
-	m, meta, err := cluster.RestoreMachine(c.machineOptions(), func() ([]byte, error) {
+	m, meta, err := cluster.RestoreMachine(machineOptions(c), func() ([]byte, error) {
 		chunk, err := r.Next()
 		done += int64(len(r.Raw()))
 		progress("read", done, r.Bytes())

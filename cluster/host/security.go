@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/lockstepdb/lockstep/cluster/certificate"
+	"github.com/lockstepdb/lockstep/cluster/host/internal/config"
 	"github.com/lockstepdb/lockstep/cluster/server/access"
 )
 
@@ -18,12 +19,13 @@ type security struct {
 
 // openSecurity reads what the configuration names. An error is a *ConfigError.
 func openSecurity(c *Config) (s security, err error) {
-	keyring, w, err := openKeyring(c)
-	if err != nil {
+	w := newWatched("certificate", c.TLS.Certificate, c.TLS.Key, c.TLS.CA)
+	if s.keyring, err = config.OpenKeyring(c); err != nil {
 		return s, err
 	}
-	if w != nil {
-		s.keyring, s.watched = keyring, append(s.watched, w)
+	if s.keyring != nil {
+		w.load = s.keyring.Load
+		s.watched = append(s.watched, w)
 	}
 	file := c.Server.AccessFile
 	if file == "" {
@@ -31,23 +33,11 @@ func openSecurity(c *Config) (s security, err error) {
 	}
 	w = newWatched("access file", file)
 	if s.access, err = access.Open(file); err != nil {
-		return s, &ConfigError{"server.access-file", file, errors.Unwrap(err).Error()}
+		return s, &ConfigError{Field: "server.access-file", Value: file, Text: errors.Unwrap(err).Error()}
 	}
 	w.load = s.access.Load
 	s.watched = append(s.watched, w)
 	return s, nil
-}
-
-// securityWarnings reports a node that looks protected and is not. etcd requires clients'
-// certificates as soon as it has an authority for them, so its operators expect the same here.
-func (c *Config) securityWarnings() []string {
-	checksClients := c.TLS.ClientCertificates == "required" || c.Server.AccessFile != ""
-	exposed := c.EtcdAddress != "" || !loopback(c.HTTPAddress) || !loopback(c.GRPCAddress)
-	if !c.TLS.on() || checksClients || !exposed {
-		return nil
-	}
-	return []string{"TLS is on, but a client without a certificate may read and write all keys. " +
-		"Set tls.client-certificates to required, or set server.access-file."}
 }
 
 // forClients is what the addresses for clients speak; nil for plain text.

@@ -205,7 +205,7 @@ func (h *Host) receiveSnapshot(in *transport.SnapshotReceiver) (*cluster.Staged,
 		return nil, 0, err
 	}
 	p := h.newProgress("receiving a snapshot", in.From, in.Mark().Index, in.Bytes)
-	meta, err := cluster.CheckSnapshot(h.config.machineOptions(), func() ([]byte, error) {
+	meta, err := cluster.CheckSnapshot(machineOptions(&h.config), func() ([]byte, error) {
 		chunk, err := in.Next()
 		if err == nil {
 			err = errors.Join(h.life.Err(), w.Write(chunk))
@@ -261,7 +261,7 @@ func (h *Host) restore(mark cluster.SnapshotMark) (*kv.Machine, kv.Meta, error) 
 		return nil, kv.Meta{}, err
 	}
 	defer r.Close()
-	machine, meta, err := cluster.RestoreMachine(h.config.machineOptions(), r.Next)
+	machine, meta, err := cluster.RestoreMachine(machineOptions(&h.config), r.Next)
 	if err != nil {
 		return nil, kv.Meta{}, fmt.Errorf("the snapshot at %d: %w", mark.Index, err)
 	}

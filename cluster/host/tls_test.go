@@ -17,6 +17,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/lockstepdb/lockstep/cluster/certificate/certificatetest"
+	"github.com/lockstepdb/lockstep/cluster/host/internal/config"
 )
 
 // withTLS gives each node of a group a certificate of its own.
@@ -178,7 +179,7 @@ func TestANodeWarnsIfTLSAdmitsEveryClient(t *testing.T) {
 		c := Default()
 		c.TLS.Certificate = "node.pem"
 		test.change(&c)
-		require.Equal(t, test.warns, len(c.securityWarnings()) > 0, name)
+		require.Equal(t, test.warns, len(config.SecurityWarnings(&c)) > 0, name)
 	}
 
 	secure := withTLS(certificatetest.New(t))

@@ -18,7 +18,7 @@ func (h *Host) trace(version string) error {
 	t, err := tracing.New(tracing.Options{Endpoint: c.Tracing.Endpoint, SampleRatio: c.Tracing.SampleRatio,
 		Cluster: c.Cluster, Node: c.Node, Version: version, Logger: h.log})
 	if err != nil {
-		return &ConfigError{"tracing.enabled", true, err.Error()}
+		return &ConfigError{Field: "tracing.enabled", Value: true, Text: err.Error()}
 	}
 	if t != nil {
 		h.tracer, h.stages = t, &stages{clock: h.clock}

@@ -122,6 +122,8 @@ var arrows = []arrow{
 	{"cluster/client", true, []string{"kv/kvpb", "cluster/client/...", "internal/lib/boottime", "internal/lib/socket", "internal/lib/textfile"}},
 	{"cluster/server/statuspage", true, []string{"cluster", "internal/lib/..."}},
 	{"cluster/host", true, []string{"cluster", "internal/lib/boottime", "internal/lib/human", "cluster/certificate", "cluster/host/...", "cluster/loglimit", "cluster/replica", "cluster/storage/...", "cluster/tracing", "cluster/transport/...", "cluster/server/...", "cluster/watch", "kv", "kv/kvpb"}},
+	{"cluster/host/internal/config", false, []string{"cluster", "cluster/certificate", "cluster/replica", "cluster/server",
+		"cluster/storage", "cluster/transport", "cluster/watch", "internal/lib/human", "kv"}},
 	{"linearizability", true, []string{"linearizability/...", "internal/lib/..."}},
 	{"internal/lib", true, []string{"internal/lib/..."}},
 	{"internal/testutil", true, nil},

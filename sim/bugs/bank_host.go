@@ -13,7 +13,7 @@ func HostBugs() []Bug {
 `, `	if _, meta, err = h.restore(r.Snapshot); err != nil {
 		return err
 	}
-	if r.Machine, err = kv.New(h.config.machineOptions()); err != nil {
+	if r.Machine, err = kv.New(machineOptions(&h.config)); err != nil {
 		return err
 	}
 	if _, _, err = r.Machine.Apply(r.Snapshot.Index, nil, nil); err != nil {

@@ -1,4 +1,4 @@
-package host
+package config
 
 import (
 	"crypto/tls"
@@ -42,13 +42,12 @@ func (e *ExpiredError) Error() string { return e.Setting.Error() }
 
 func (e *ExpiredError) Unwrap() error { return e.Setting }
 
-// openKeyring reads the certificate and says how to follow it; both are nil without TLS.
-func openKeyring(c *Config) (*certificate.Keyring, *watched, error) {
+// OpenKeyring reads the certificate, its key and the authorities. It returns nil without TLS.
+func OpenKeyring(c *Config) (*certificate.Keyring, error) {
 	t := &c.TLS
 	if !t.on() {
-		return nil, nil, nil
+		return nil, nil
 	}
-	w := newWatched("certificate", t.Certificate, t.Key, t.CA)
 	k, err := certificate.Open(certificate.Settings{
 		Cluster: c.Cluster, Node: c.Node, Certificate: t.Certificate, Key: t.Key, Authorities: t.CA,
 		Clients: clientCertificates[t.ClientCertificates], VersionMin: tlsVersions[t.VersionMin],
@@ -57,12 +56,11 @@ func openKeyring(c *Config) (*certificate.Keyring, *watched, error) {
 		field := map[string]string{t.Key: "tls.key", t.CA: "tls.ca", t.Certificate: "tls.certificate"}[wrong.File]
 		bad := &ConfigError{field, wrong.File, wrong.Err.Error()}
 		if expired := (*certificate.ExpiredError)(nil); errors.As(err, &expired) {
-			return nil, nil, &ExpiredError{bad}
+			return nil, &ExpiredError{bad}
 		}
-		return nil, nil, bad
+		return nil, bad
 	}
-	w.load = k.Load
-	return k, w, err
+	return k, err
 }
 
 // ToSelf is how a probe on the node's machine connects to the addresses for clients: it shows the node's own certificate, and wants to see one of the
@@ -71,9 +69,21 @@ func (c *Config) ToSelf() (*tls.Config, error) {
 	if err := c.validateTLS(); err != nil {
 		return nil, err
 	}
-	k, _, err := openKeyring(c)
+	k, err := OpenKeyring(c)
 	if k == nil || err != nil {
 		return nil, err
 	}
 	return k.ToNode(c.Node), nil
+}
+
+// SecurityWarnings reports a node that looks protected and is not. etcd requires clients'
+// certificates as soon as it has an authority for them, so its operators expect the same here.
+func SecurityWarnings(c *Config) []string {
+	checksClients := c.TLS.ClientCertificates == "required" || c.Server.AccessFile != ""
+	exposed := c.EtcdAddress != "" || !loopback(c.HTTPAddress) || !loopback(c.GRPCAddress)
+	if !c.TLS.on() || checksClients || !exposed {
+		return nil
+	}
+	return []string{"TLS is on, but a client without a certificate may read and write all keys. " +
+		"Set tls.client-certificates to required, or set server.access-file."}
 }

@@ -1,4 +1,4 @@
-package host
+package config
 
 import (
 	"fmt"
@@ -150,9 +150,9 @@ func (c *Config) validateLog() error {
 
 // validateNumbers checks each number against its range, and what several of them mean together.
 func (c *Config) validateNumbers() error {
-	for _, s := range c.ranges() {
+	for _, s := range Bounds(c) {
 		if s.outside {
-			return &ConfigError{s.field, s.value, fmt.Sprintf("it must be from %v to %v", s.lowest, s.highest)}
+			return &ConfigError{s.Field, s.value, fmt.Sprintf("it must be from %v to %v", s.Lowest, s.Highest)}
 		}
 	}
 	lease := c.Raft.Tick * Duration(c.Raft.ElectionTicks-2)

@@ -1,4 +1,4 @@
-package host
+package config
 
 import (
 	"fmt"
@@ -17,22 +17,22 @@ const (
 	openEnded = 1 << 50
 )
 
-// span is the range of a setting that is a number.
-type span struct {
-	field                  string
-	value, lowest, highest any
+// Bound is the range of a setting that is a number.
+type Bound struct {
+	Field                  string
+	value, Lowest, Highest any
 	outside                bool
 	upwards                bool // there is no limit that anybody would meet
 }
 
-func within[T ~int | ~int64 | ~uint64](field string, v, lowest, highest T) span {
-	return span{field, v, lowest, highest, v < lowest || v > highest, uint64(highest) >= openEnded}
+func within[T ~int | ~int64 | ~uint64](field string, v, lowest, highest T) Bound {
+	return Bound{field, v, lowest, highest, v < lowest || v > highest, uint64(highest) >= openEnded}
 }
 
-// ranges are those of all numbers but ratios. Validate and the documentation of the settings use them.
-func (c *Config) ranges() []span {
+// Bounds are those of all numbers but ratios. Validate and the documentation of the settings use them.
+func Bounds(c *Config) []Bound {
 	r, k, s := &c.Raft, &c.KV, &c.Server
-	return []span{
+	return []Bound{
 		within("memory-limit", c.MemoryLimit, 0, openEnded),
 
 		within("raft.tick", r.Tick, Duration(time.Millisecond), Duration(10*time.Second)),
@@ -81,13 +81,13 @@ func (c *Config) ranges() []span {
 // Range says for documentation which values a setting takes that is a number, such as 1..100; empty for others.
 func Range(key string) string {
 	c := Default()
-	for _, s := range c.ranges() {
+	for _, s := range Bounds(&c) {
 		switch {
-		case s.field != key:
+		case s.Field != key:
 		case s.upwards:
-			return "from " + written(s.lowest)
+			return "from " + written(s.Lowest)
 		default:
-			return written(s.lowest) + ".." + written(s.highest)
+			return written(s.Lowest) + ".." + written(s.Highest)
 		}
 	}
 	return ""

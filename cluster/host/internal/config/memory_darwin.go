@@ -1,4 +1,4 @@
-package host
+package config
 
 import (
 	"io/fs"

@@ -1,4 +1,4 @@
-package host
+package config
 
 import (
 	"bufio"
@@ -17,22 +17,6 @@ const memoryLimitMin = 32 << 20
 func MemoryLimit() (bytes int64, err error) {
 	bytes, _, err = memoryLimit()
 	return bytes, err
-}
-
-// DataLimit is the default of kv.data-bytes-max: half of the memory limit. The rest is for what a store needs apart from its data.
-func DataLimit() (bytes int64, err error) {
-	bytes, err = MemoryLimit()
-	return bytes / 2, err
-}
-
-// HistoryLimit is what kv.history-bytes amounts to on this machine.
-//
-// Deprecated: use Config.WithinMemory, which also considers memory-limit.
-func HistoryLimit(configured Size) Size {
-	c := Default()
-	c.KV.HistoryBytes = configured
-	c, _, _ = c.WithinMemory() // if the memory is unknown, the setting stays as it is
-	return c.KV.HistoryBytes
 }
 
 // WithinMemory returns the configuration with the defaults that depend on the node's memory, and
@@ -65,17 +49,6 @@ func (c Config) WithinMemory() (Config, map[string]string, error) {
 		c.KV.HistoryBytes, why["kv.history-bytes"] = c.MemoryLimit/16, "a sixteenth of the memory limit"
 	}
 	return c, why, nil
-}
-
-// memoryBytes is the node's budget for data plus history, if it has so many bytes of disk.
-func (c *Config) memoryBytes(disk int64) uint64 {
-	data := c.KV.DataBytesMax
-	if c.MemoryLimit > 0 {
-		// An operator may allow more data, but the history does not grow into that.
-		data = min(data, c.MemoryLimit/2)
-	}
-	// The disk holds the history in two snapshots, in one that is being written, and in the log.
-	return uint64(min(data+c.KV.HistoryBytes, Size(disk/4)))
 }
 
 // memoryLimit is what this process may use, in bytes, and where that is said: the smaller of the machine's memory and the
