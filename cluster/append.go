@@ -27,7 +27,7 @@ type appendQueue struct {
 	withEntries int // of pending
 	snapshots   int // of pending
 	// written is the hard state as the last Append carried it. Its Commit may be lower than raft's: a commit index alone is not
-	// written, since the leader sends it again. commitDurable is the exception.
+	// written, since the leader sends it again. ensureCommitDurable is the exception.
 	written HardState
 }
 
@@ -51,22 +51,22 @@ func (n *Node) onStorageAppend(m *raftpb.Message) {
 		p.snapshot = m.GetSnapshot()
 		p.staged = n.takeStaged(p.snapshot)
 	}
-	n.push(p)
+	n.startAppend(p)
 }
 
-// commitDurable says whether this node will know after a crash that an entry is committed. If not, it writes the commit index. A change of members is
+// ensureCommitDurable says whether this node will know after a crash that an entry is committed. If not, it writes the commit index. A change of members is
 // applied only after that. Otherwise the node that is left of two voters could forget the removal, and would wait for the other's vote permanently.
-func (n *Node) commitDurable(index uint64) bool {
+func (n *Node) ensureCommitDurable(index uint64) bool {
 	if n.appends.written.Commit < index {
 		hs := n.appends.written
 		hs.Commit = n.commit
-		n.push(pendingAppend{hardState: hs})
+		n.startAppend(pendingAppend{hardState: hs})
 	}
 	return n.log.hardState.Commit >= index
 }
 
-// push has an append written.
-func (n *Node) push(p pendingAppend) {
+// startAppend has an append written.
+func (n *Node) startAppend(p pendingAppend) {
 	n.appends.lastID++
 	p.id = n.appends.lastID
 	out := Append{ID: p.id, HardState: p.hardState, Entries: p.entries, Lost: p.lost, Sync: true}
@@ -91,8 +91,8 @@ func (n *Node) respondAfterAppends(responses []*raftpb.Message) {
 	switch {
 	case last < 0:
 		n.deliver(responses)
-	case n.diskHangs():
-		n.appends.pending[last].addNew(responses)
+	case n.isDiskHung():
+		n.appends.pending[last].addUniqueResponses(responses)
 	default:
 		n.appends.pending[last].responses = append(n.appends.pending[last].responses, responses...)
 	}
@@ -119,7 +119,7 @@ func (n *Node) onPersisted(id uint64) {
 // finishAppend brings the in-memory tail in step with the disk first, since raft reads it as soon as it has the responses.
 func (n *Node) finishAppend(p *pendingAppend) {
 	if p.lost {
-		n.fail(n.lost)
+		n.fail(n.lostEntries)
 		return
 	}
 	n.log.hardState = p.hardState

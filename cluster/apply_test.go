@@ -32,7 +32,7 @@ func TestALargeDeleteTakesSeveralSteps(t *testing.T) {
 		node.Step(Event{Kind: EventSnapshotSaved, Index: node.machine.Applied(), Failed: true})
 	}
 
-	node.snapshots.retry = 0
+	node.snapshots.retryAt = 0
 	applied := node.machine.Applied()
 	e = propose(2, &kv.Command{Kind: kv.Transaction, Txn: &kv.Txn{Then: []kv.Op{{Kind: kv.OpDelete, Key: []byte{0}, End: []byte{0}}}}})
 	for steps = 1; len(e.Replies) == 0; steps++ {

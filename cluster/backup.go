@@ -5,48 +5,48 @@ import (
 	"go.etcd.io/raft/v3/raftpb"
 )
 
-// backups holds the state of backups. A backup omits the history, so it can't be one of the node's
+// backupState holds the state of backups. A backup omits the history, so it can't be one of the node's
 // snapshots: a node that restarted from it would have another floor than its peers.
-type backups struct {
-	wanted  bool        // in this Step
-	id      uint64      // of the EventBackup
-	machine *kv.Machine // that is frozen for one; nil: none is being written
-	last    bool        // the last freeze was for a backup
+type backupState struct {
+	wanted     bool        // in this Step
+	id         uint64      // of the EventBackup
+	machine    *kv.Machine // that is frozen for one; nil: none is being written
+	frozenLast bool        // the last freeze was for a backup
 }
 
-// freeze starts a backup or a snapshot. The machine is frozen for one at a time; if both are
+// startBackupOrSnapshot starts a backup or a snapshot. The machine is frozen for one at a time; if both are
 // wanted they take turns, so that neither starves.
-func (n *Node) freeze() {
-	if !n.backups.last {
+func (n *Node) startBackupOrSnapshot() {
+	if !n.backups.frozenLast {
 		n.startBackup()
 	}
 	if n.startSnapshot(); n.effects.Snapshot != nil {
-		n.backups.last = false
+		n.backups.frozenLast = false
 	}
 	n.startBackup()
 	n.backups.wanted = false
 }
 
-// freezable says whether the machine is at an index, and free for a snapshot or a backup.
-func (n *Node) freezable() bool {
-	return n.snapshots.saving == nil && n.backups.machine == nil && !n.installing() &&
-		!n.machine.Frozen() && !n.applies.begun && n.failed == nil
+// canFreeze says whether the machine is at an index, and free for a snapshot or a backup.
+func (n *Node) canFreeze() bool {
+	return n.snapshots.saving == nil && n.backups.machine == nil && !n.isInstalling() &&
+		!n.machine.Frozen() && !n.applies.paused && n.failed == nil
 }
 
 func (n *Node) startBackup() {
 	b := &n.backups
-	if !b.wanted || !n.freezable() {
+	if !b.wanted || !n.canFreeze() {
 		return
 	}
 	// A restored cluster has members of its own.
 	members := AppendMembership(nil, Membership{}, &raftpb.ConfState{})
 	meta := kv.Meta{Index: n.machine.Applied(), Term: n.applies.term, Cluster: members}
 	n.effects.Backup, n.effects.BackupID = n.machine.FreezeWithoutHistory(meta), b.id
-	b.machine, b.last = n.machine, true
+	b.machine, b.frozenLast = n.machine, true
 }
 
 func (n *Node) onBackupWritten() {
-	if n.backups.machine == n.machine && !n.installing() { // otherwise it was released
+	if n.backups.machine == n.machine && !n.isInstalling() { // otherwise it was released
 		n.machine.Thaw()
 	}
 	n.backups.machine = nil

@@ -60,7 +60,7 @@ type Config struct {
 	// older reaches them by snapshot. The tighter one counts. Beside little data, whose snapshot is
 	// small, as little as an eighth of TailBytes is kept. While a follower needs a snapshot, and
 	// until it has caught up, eight times as much may be kept, or a quarter of data and history.
-	// Zero is 10,000 or 64 MiB, and grows with data and history: see tail.go.
+	// Zero is 10,000 or 64 MiB, and grows with data and history: see log_retention.go.
 	TailEntries uint64
 	TailBytes   uint64
 	// MaintainSteps bounds the item moves of the machine's background work in one Step; default 256.
@@ -94,7 +94,7 @@ type Config struct {
 	// smallest one of all members into the state (kv.Limits.MemoryBytes).
 	MemoryBytes uint64
 	// MemoryLimit is what the node's process may use; 0: not known. Near it, snapshots begin
-	// sooner, and puts pause (see memory.go).
+	// sooner, and puts pause (see memory_pressure.go).
 	MemoryLimit uint64
 }
 
@@ -122,7 +122,7 @@ func (c Config) WithDefaults() Config {
 	c.VersionMax = cmp.Or(c.VersionMax, kv.BatchVersion)
 	c.Limits = cmp.Or(c.Limits, kv.DefaultLimits())
 	if c.Logger == nil {
-		c.Logger = silent{}
+		c.Logger = discardLogger{}
 	}
 	return c
 }
@@ -140,7 +140,7 @@ func (c *Config) validate() error {
 		return fmt.Errorf("cluster: HeartbeatTicks is %d; at least 1", c.HeartbeatTicks)
 	case c.ElectionTicks < 3 || c.ElectionTicks <= c.HeartbeatTicks:
 		return fmt.Errorf("cluster: ElectionTicks is %d; at least 3 and above HeartbeatTicks (%d)", c.ElectionTicks, c.HeartbeatTicks)
-	case c.LeaseReads && c.leaseNanos() <= 0:
+	case c.LeaseReads && c.leaderLeaseNanos() <= 0:
 		return fmt.Errorf("cluster: LeaseDriftNanos %d leaves nothing of a lease of %d ticks of %d ns", c.LeaseDriftNanos, c.ElectionTicks-2, c.TickNanos)
 	}
 	return c.validateBounds()

@@ -27,7 +27,7 @@ func AppendEvent(dst []byte, e *Event) []byte {
 	}
 	switch {
 	case e.Command == nil:
-	case batched(e.Command):
+	case needsBatchEncoding(e.Command):
 		dst = wire.AppendBytes(dst, kv.AppendBatch(nil, kv.BatchID{}, []*kv.Command{e.Command}))
 	default:
 		dst = appendCommand(dst, e.Command)
@@ -54,9 +54,9 @@ func eventFlags(e *Event) (flags uint64) {
 		there bool
 		flag  uint64
 	}{
-		{e.Failed, eventFailed}, {e.Command != nil && !batched(e.Command), eventCommand}, {e.Message != nil, eventMessage},
+		{e.Failed, eventFailed}, {e.Command != nil && !needsBatchEncoding(e.Command), eventCommand}, {e.Message != nil, eventMessage},
 		{e.Staged != nil, eventStaged}, {e.Change != nil, eventChange}, {e.Wall != 0, eventWall},
-		{e.Command != nil && batched(e.Command), eventBatch},
+		{e.Command != nil && needsBatchEncoding(e.Command), eventBatch},
 	} {
 		if part.there {
 			flags |= part.flag
@@ -79,7 +79,7 @@ func DecodeEvent(b []byte) (Event, error) {
 		e.Command = d.batch()
 	}
 	if flags&eventMessage != 0 {
-		e.Message = d.inner()
+		e.Message = d.embeddedMessage()
 	}
 	if flags&eventStaged != 0 {
 		e.Staged = &Staged{Meta: kv.Meta{Index: d.Number(), Term: d.Number(), Cluster: d.Bytes()}}
@@ -111,14 +111,14 @@ func appendCommand(dst []byte, c *kv.Command) []byte {
 	return append(dst, c.Nonce[:]...)
 }
 
-// batched says whether a command is encoded as a batch. One that no batch can hold is not: events hold what clients ask for, valid or not.
-func batched(c *kv.Command) bool {
+// needsBatchEncoding says whether a command is encoded as a batch. One that no batch can hold is not: events hold what clients ask for, valid or not.
+func needsBatchEncoding(c *kv.Command) bool {
 	return c.BatchVersion() > 1 && c.Kind <= kv.SetMemory && c.Condition <= kv.RevisionEquals
 }
 
 func (d *decoder) batch() *kv.Command {
 	b, err := kv.DecodeBatch(d.Bytes())
-	if err != nil || len(b.Commands) != 1 || b.ID != (kv.BatchID{}) || !batched(&b.Commands[0]) {
+	if err != nil || len(b.Commands) != 1 || b.ID != (kv.BatchID{}) || !needsBatchEncoding(&b.Commands[0]) {
 		d.Fail("no single command")
 		return nil
 	}

@@ -23,8 +23,8 @@ type logCache struct {
 	snapshot          SnapshotMark
 	snapshotConfState *raftpb.ConfState
 	confIndex         uint64 // of the last applied conf change
-	// wanted is set when raft found no snapshot to send, or the driver asked for a newer one.
-	wanted bool
+	// snapshotWanted is set when raft found no snapshot to send, or the driver asked for a newer one.
+	snapshotWanted bool
 }
 
 func newLogCache(r *Recovered) (*logCache, error) {
@@ -32,7 +32,7 @@ func newLogCache(r *Recovered) (*logCache, error) {
 	if t.confState == nil {
 		t.confState = &raftpb.ConfState{}
 	}
-	entries := t.begin(r)
+	entries := t.initOffset(r)
 	for i, e := range entries {
 		if e.GetIndex() != t.offset+1+uint64(i) {
 			return nil, fmt.Errorf("cluster: recovered entry %d where %d was due after snapshot %d", e.GetIndex(), t.offset+1+uint64(i), t.offset)
@@ -47,9 +47,9 @@ func newLogCache(r *Recovered) (*logCache, error) {
 	return t, nil
 }
 
-// begin finds the tail's first entry. What lies at or below the snapshot is kept for followers that are a little behind: the first
+// initOffset finds the tail's first entry. What lies at or below the snapshot is kept for followers that are a little behind: the first
 // of it becomes the offset, of which only the term counts.
-func (t *logCache) begin(r *Recovered) []*raftpb.Entry {
+func (t *logCache) initOffset(r *Recovered) []*raftpb.Entry {
 	t.offset, t.offsetTerm = r.Snapshot.Index, r.Snapshot.Term
 	entries := r.Entries
 	if len(entries) == 0 || entries[0].GetIndex() > r.Snapshot.Index {
@@ -87,8 +87,8 @@ func (t *logCache) append(entries []*raftpb.Entry) {
 	}
 }
 
-// restart begins anew behind a received snapshot.
-func (t *logCache) restart(mark SnapshotMark, cs *raftpb.ConfState) {
+// resetTo begins anew behind a received snapshot.
+func (t *logCache) resetTo(mark SnapshotMark, cs *raftpb.ConfState) {
 	t.offset, t.offsetTerm, t.entries, t.bytes = mark.Index, mark.Term, nil, 0
 	t.snapshot, t.snapshotConfState, t.confIndex = mark, cs, mark.Index
 }
@@ -170,7 +170,7 @@ func (t *logCache) FirstIndex() (uint64, error) { return t.offset + 1, nil }
 // the tail does not continue, or that does not know the last conf change, is of no use to a follower; then a new one is wanted.
 func (t *logCache) Snapshot() (*raftpb.Snapshot, error) {
 	if t.snapshot.Index == 0 || t.snapshot.Index < t.offset || t.snapshot.Index < t.confIndex {
-		t.wanted = true
+		t.snapshotWanted = true
 		return nil, raft.ErrSnapshotTemporarilyUnavailable
 	}
 	return &raftpb.Snapshot{Metadata: &raftpb.SnapshotMetadata{

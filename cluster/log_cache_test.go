@@ -84,7 +84,7 @@ func TestTailSnapshotIsOfUse(t *testing.T) {
 	require.NoError(t, err)
 	_, err = cache.Snapshot()
 	require.ErrorIs(t, err, raft.ErrSnapshotTemporarilyUnavailable, "there is none")
-	require.True(t, cache.wanted)
+	require.True(t, cache.snapshotWanted)
 
 	cache.snapshot, cache.snapshotConfState = SnapshotMark{5, 1}, &raftpb.ConfState{}
 	s, err := cache.Snapshot()

@@ -209,7 +209,7 @@ func (n *Node) isLearner(id uint64) bool {
 func (n *Node) onChangeMember(id uint64, c *MemberChange) {
 	p := &n.proposals
 	switch {
-	case !n.leads():
+	case !n.isLeader():
 		n.refuse(id, n.notLeaderReason())
 		return
 	case n.transfer.active:
@@ -218,7 +218,7 @@ func (n *Node) onChangeMember(id uint64, c *MemberChange) {
 	case n.applies.term != n.term: // it has just been elected
 		n.refuse(id, ReasonNoLeader)
 		return
-	case p.changeTerm == n.term || len(p.queue)+p.open >= n.config.PendingMax:
+	case p.confChangeTerm == n.term || len(p.queue)+p.open >= n.config.PendingMax:
 		n.refuse(id, ReasonOverloaded)
 		return
 	case c.Validate() != nil:
@@ -227,10 +227,10 @@ func (n *Node) onChangeMember(id uint64, c *MemberChange) {
 	case n.members.check(c) != "" || c.Kind == AddLearner && n.members.Full() != "":
 		n.refuse(id, ReasonMembership)
 		return
-	case c.Kind == Promote && !n.caughtUp(c.Member.ID):
+	case c.Kind == Promote && !n.isCaughtUp(c.Member.ID):
 		n.refuse(id, ReasonBehind)
 		return
-	case c.Kind == Remove && !n.quorateWithout(c.Member.ID):
+	case c.Kind == Remove && !n.hasQuorumWithout(c.Member.ID):
 		n.refuse(id, ReasonQuorum)
 		return
 	case c.Kind == Remove && c.Member.ID == n.config.ID:
@@ -256,15 +256,15 @@ func (n *Node) onChangeMember(id uint64, c *MemberChange) {
 		n.refuse(id, ReasonOverloaded)
 		return
 	}
-	p.changeTerm, p.changeLast = n.term, n.leavesEvenly(c)
-	p.batches = append(p.batches, batch{term: n.term, first: p.next, last: p.next})
+	p.confChangeTerm, p.confChangeBlocks = n.term, n.isRemovalFromEven(c)
+	p.batches = append(p.batches, proposedBatch{term: n.term, first: p.next, last: p.next})
 	p.pending = append(p.pending, pendingProposal{id: id, deadline: n.deadline()})
 	p.next++
 	p.open++
 }
 
-// caughtUp says whether a learner follows the log closely: as a voter it must not hold up a commit while it catches up.
-func (n *Node) caughtUp(learner uint64) (ok bool) {
+// isCaughtUp says whether a learner follows the log closely: as a voter it must not hold up a commit while it catches up.
+func (n *Node) isCaughtUp(learner uint64) (ok bool) {
 	n.raw.WithProgress(func(id uint64, _ raft.ProgressType, pr tracker.Progress) {
 		if id == learner {
 			ok = pr.RecentActive && pr.State == tracker.StateReplicate && pr.Match+readyLagMax >= n.commit
@@ -273,10 +273,10 @@ func (n *Node) caughtUp(learner uint64) (ok bool) {
 	return ok
 }
 
-// quorateWithout says whether a quorum of the voters that are left without one answers. Removing one that works while others are down
+// hasQuorumWithout says whether a quorum of the voters that are left without one answers. Removing one that works while others are down
 // would stop the cluster for good: nothing could be committed any more, not even a change of members. Raft forgets now and then who
 // answered, until the next heartbeat: then the answer may be no where yes would be right.
-func (n *Node) quorateWithout(removed uint64) bool {
+func (n *Node) hasQuorumWithout(removed uint64) bool {
 	voters, active := 0, 0
 	n.raw.WithProgress(func(id uint64, kind raft.ProgressType, pr tracker.Progress) {
 		if kind == raft.ProgressTypeLearner || id == removed {
@@ -290,21 +290,21 @@ func (n *Node) quorateWithout(removed uint64) bool {
 	return 2*active > voters || n.isLearner(removed)
 }
 
-// leavesEvenly says whether a change removes one of an even number of voters. If power is lost just then, the voters that are left may not know that the
+// isRemovalFromEven says whether a change removes one of an even number of voters. If power is lost just then, the voters that are left may not know that the
 // removal is committed, and need the vote of the removed one. That one knows, never campaigns, and gives its vote to no shorter log: so it must not
 // get entries after its removal. After a removal from an odd number, a quorum of those that are left is also one of all.
-func (n *Node) leavesEvenly(c *MemberChange) bool {
+func (n *Node) isRemovalFromEven(c *MemberChange) bool {
 	return c.Kind == Remove && !n.isLearner(c.Member.ID) && n.members.voters()%2 == 0
 }
 
 // mustBeDurableFirst says whether an append waits until its entries are durable on this leader: those that begin its term, for one of an even number of
-// voters. It may be one whose removal this node forgot when it lost power, and which must not get entries after that: see leavesEvenly.
+// voters. It may be one whose removal this node forgot when it lost power, and which must not get entries after that: see isRemovalFromEven.
 func (n *Node) mustBeDurableFirst(m *raftpb.Message) bool {
 	entries := len(m.GetEntries())
-	return m.GetType() == raftpb.MsgApp && entries > 0 && m.GetIndex()+uint64(entries) > n.log.last() && n.withholdsEntries(m.GetTerm())
+	return m.GetType() == raftpb.MsgApp && entries > 0 && m.GetIndex()+uint64(entries) > n.log.last() && n.mustWithholdEntries(m.GetTerm())
 }
 
-func (n *Node) withholdsEntries(term uint64) bool {
+func (n *Node) mustWithholdEntries(term uint64) bool {
 	return n.applies.term != term && n.members.voters()%2 == 0
 }
 
@@ -324,7 +324,7 @@ func (n *Node) applyConfChange(e *raftpb.Entry) {
 		n.fail(fmt.Errorf("cluster: entry %d: %w", e.GetIndex(), err))
 		return
 	}
-	n.proposals.changeTerm = 0
+	n.proposals.confChangeTerm = 0
 	fits := n.members.check(&change) == ""
 	// Raft's part of an entry says the same as ours. It is not believed: raft panics on a change that can't be made.
 	cc = change.confChange(nil)
@@ -332,7 +332,7 @@ func (n *Node) applyConfChange(e *raftpb.Entry) {
 		cc.Changes = []*raftpb.ConfChangeSingle{{Type: raftpb.ConfChangeUpdateNode.Enum(), NodeId: new(uint64(0))}}
 	}
 	n.conf = n.raw.ApplyConfChange(cc)
-	n.lease.void()
+	n.leaderLease.invalidate()
 	if fits {
 		n.members.apply(&change)
 		n.log.confIndex = e.GetIndex()

@@ -23,20 +23,20 @@ type Node struct {
 	role               Role
 	term, vote, commit uint64
 
-	clock     clock
-	appends   appendQueue
-	applies   applyQueue
-	proposals proposals
-	reads     reads
-	readiness readiness
-	lease     lease
-	snapshots snapshots
-	backups   backups
-	transfer  transfer
-	offered   []uint64 // voters that were offered leadership since the disk hangs; at most hangOffersMax
-	logTime   logTime
-	versions  map[uint64]uint64 // of commands, which other nodes have said to apply; looked up, never walked
-	memory    map[uint64]uint64 // Config.MemoryBytes of other nodes; looked up, never walked
+	clock          clock
+	appends        appendQueue
+	applies        applyQueue
+	proposals      proposalQueue
+	reads          readQueue
+	readiness      readiness
+	leaderLease    leaderLease
+	snapshots      snapshotState
+	backups        backupState
+	transfer       leaderTransfer
+	offered        []uint64 // voters that were offered leadership since the disk hangs; at most hangOffersMax
+	logTime        logTime
+	memberVersions map[uint64]uint64 // of commands, which other nodes have said to apply; looked up, never walked
+	memberMemory   map[uint64]uint64 // Config.MemoryBytes of other nodes; looked up, never walked
 
 	timeoutNow *raftpb.Message // a MsgTimeoutNow that came while a change of members waited for the disk
 	campaignAt uint64          // in ticks: when to campaign after the leader's process ended; 0: never
@@ -44,8 +44,8 @@ type Node struct {
 	memoryReports    memoryReports
 	diskLow          bool
 	gotHeartbeatResp bool              // an answer to a heartbeat, in this Step
-	lost             *LostEntriesError // found, and fatal once that is durable
-	acknowledged     acknowledgements
+	lostEntries      *LostEntriesError // found, and fatal once that is durable
+	acks             ackTracker
 	failed           error // set once, with Effects.Fatal
 	effects          Effects
 }
@@ -77,10 +77,10 @@ func New(c Config, r Recovered) (*Node, error) {
 	n.appends.written = log.hardState
 	n.applies.term, n.applies.ackedIndex = r.Snapshot.Term, r.Snapshot.Index
 	n.proposals.next = 1
-	n.memory = map[uint64]uint64{c.ID: c.MemoryBytes}
-	n.lease.holdVotes = c.LeaseReads && r.Restarted
-	n.lease.driftMax = c.LeaseDriftNanos
-	n.snapshots.since = newSnapshotCount(r.Snapshot.Index)
+	n.memberMemory = map[uint64]uint64{c.ID: c.MemoryBytes}
+	n.leaderLease.restartHoldOff = c.LeaseReads && r.Restarted
+	n.leaderLease.driftMax = c.LeaseDriftNanos
+	n.snapshots.since = newSnapshotTrigger(r.Snapshot.Index)
 	n.role = Role{Term: n.term}
 	n.machine.AnswerTxns(c.ID, c.Epoch)
 	if n.raw, err = raft.NewRawNode(c.raftConfig(log, r.Snapshot.Index)); err != nil {
@@ -96,15 +96,15 @@ func (n *Node) Step(events ...Event) Effects {
 		return Effects{Fatal: n.failed}
 	}
 	n.effects.reset()
-	if n.applies.work = 0; n.proposals.nextStep {
+	if n.applies.work = 0; n.proposals.deferLarge {
 		n.applies.endStep(&n.config)
 	}
-	n.lease.fresh, n.gotHeartbeatResp = false, false
+	n.leaderLease.clockFresh, n.gotHeartbeatResp = false, false
 	for i := range events {
 		n.handle(&events[i])
 	}
-	n.drive()
-	if n.lost != nil {
+	n.processQueues()
+	if n.lostEntries != nil {
 		n.effects.Messages = n.effects.Messages[:0] // a vote or an acknowledgement would rest on entries that are gone
 	}
 	n.effects.Fatal = n.failed
@@ -135,7 +135,7 @@ func (n *Node) handle(e *Event) {
 	case EventUnreachable:
 		n.raw.ReportUnreachable(e.Peer)
 		if e.Failed {
-			n.onEnded(e.Peer)
+			n.onPeerExited(e.Peer)
 		}
 	case EventDiskReserve:
 		n.diskLow = e.Failed
@@ -154,30 +154,30 @@ func (n *Node) handle(e *Event) {
 	case EventMemberVersion:
 		n.onMemberVersion(e.Peer, e.Index)
 	case EventMemberMemory:
-		n.memory[e.Peer] = e.Index
+		n.memberMemory[e.Peer] = e.Index
 	default:
 		panic(fmt.Sprintf("cluster: unknown event kind %d", e.Kind))
 	}
 }
 
-// drive brings raft and the node's queues to rest, within the bound on applied bytes.
-func (n *Node) drive() {
+// processQueues brings raft and the node's queues to rest, within the bound on applied bytes.
+func (n *Node) processQueues() {
 	n.cancelRequests()
 	n.drainReady()
 	n.handleTimeoutNow()
-	if n.proposeOwn() {
+	if n.proposeLeaderCommand() {
 		n.drainReady() // so that it counts among the appends in flight
 	}
-	proposed := n.propose() || n.endLeases()
+	proposed := n.propose() || n.proposeLeaseExpiry()
 	if n.startReads() || proposed {
 		n.drainReady()
 	}
 	n.dropStaged()
 	n.releaseReads()
 	n.confirmReady()
-	n.freeze()
+	n.startBackupOrSnapshot()
 	n.trimLogCache()
-	if !n.installing() && n.machine.Maintain(n.config.MaintainSteps) || n.applies.waiting() {
+	if !n.isInstalling() && n.machine.Maintain(n.config.MaintainSteps) || n.applies.hasWork() {
 		n.effects.More = true
 	}
 }
@@ -228,30 +228,30 @@ func (n *Node) onOutgoing(m *raftpb.Message) {
 		n.noteLaggard(m.GetTo())
 	}
 	n.shortenProbe(m)
-	if m.GetType() == raftpb.MsgPreVote && !n.couldLead() || n.defersCommitNotice(m) {
+	if m.GetType() == raftpb.MsgPreVote && !n.canLead() || n.canSkipCommitNotice(m) {
 		return
 	}
 	if m.GetType() == raftpb.MsgHeartbeatResp {
-		if n.installing() {
+		if n.isInstalling() {
 			m.Reject = new(true)
 		}
-		n.acknowledged.ask(m)
+		n.acks.requestLogCheck(m)
 		n.reportMemory(m)
 	}
 	n.effects.Messages = append(n.effects.Messages, m)
 }
 
-// couldLead says whether this node would answer writes if it led. If not, it does not campaign: its log may be the longest, but then the others wait
+// canLead says whether this node would answer writes if it led. If not, it does not campaign: its log may be the longest, but then the others wait
 // for it. It still votes.
-func (n *Node) couldLead() bool { return !n.diskHangs() && !n.installing() }
+func (n *Node) canLead() bool { return !n.isDiskHung() && !n.isInstalling() }
 
-// defersCommitNotice says whether a message can be left out since it carries only a commit index. Entries are on their way to the peer then, and
+// canSkipCommitNotice says whether a message can be left out since it carries only a commit index. Entries are on their way to the peer then, and
 // the next message carries the index too. After an answer to a heartbeat the same message may be raft's question whether entries were lost: it is sent.
-func (n *Node) defersCommitNotice(m *raftpb.Message) (spared bool) {
+func (n *Node) canSkipCommitNotice(m *raftpb.Message) (spared bool) {
 	if m.GetType() != raftpb.MsgApp || len(m.GetEntries()) > 0 || m.GetIndex() <= m.GetCommit() || n.gotHeartbeatResp {
 		return false
 	}
-	if n.proposals.changeTerm == n.term {
+	if n.proposals.confChangeTerm == n.term {
 		return false // who does not know that a member is gone would need its vote, if this leader ended now
 	}
 	n.raw.WithProgress(func(id uint64, _ raft.ProgressType, pr tracker.Progress) {
@@ -284,7 +284,7 @@ func (n *Node) onRole(soft *raft.SoftState) {
 	if led && next.State != Leader {
 		n.onLostLeadership()
 	}
-	n.lease.void()
+	n.leaderLease.invalidate()
 	n.restartReads()
 	n.settleTransfer()
 }
@@ -310,47 +310,47 @@ func stateOf(s raft.StateType) State {
 
 // onReceive takes a peer's message. What no peer of this version would send is dropped, since raft panics on some of it.
 func (n *Node) onReceive(m *raftpb.Message, staged *Staged) {
-	if !plausible(m, n.config.ID) || n.lost != nil {
+	if !isValidMessage(m, n.config.ID) || n.lostEntries != nil {
 		return
 	}
 	take := true
 	switch m.GetType() {
 	case raftpb.MsgVote, raftpb.MsgPreVote:
-		take = n.lease.mayVote(m, n.clock.ticks)
+		take = n.leaderLease.mayVote(m, n.clock.ticks)
 	case raftpb.MsgTimeoutNow:
-		take = !n.lease.holdVotes && n.couldLead()
+		take = !n.leaderLease.restartHoldOff && n.canLead()
 		if take && n.applies.blocked {
 			take, n.timeoutNow = false, m
 		}
 	case raftpb.MsgHeartbeat:
 		if take = m.GetCommit() <= n.log.last(); take {
 			n.onHeartbeat(m)
-			m = n.believable(m)
+			m = n.clampCommit(m)
 		} else {
 			n.onCommitBeyondLog(m.GetCommit())
 		}
 	case raftpb.MsgApp:
-		take = len(m.GetEntries()) == 0 || n.takesEntries()
+		take = len(m.GetEntries()) == 0 || n.canAcceptEntries()
 	case raftpb.MsgAppResp:
-		take = !n.rejectsAcknowledged(m)
+		take = !n.isRejectionOfMatch(m)
 	case raftpb.MsgHeartbeatResp:
 		n.gotHeartbeatResp = true
 		n.noteInstaller(m)
 		n.noteMemory(m)
-		n.compareLogs(m)
+		n.onLogCheckRequest(m)
 	case raftpb.MsgReadIndex:
-		take = n.answersReadIndex()
+		take = n.canAnswerReadIndex()
 	case raftpb.MsgSnap:
-		take = n.stage(m, staged)
+		take = n.stageSnapshot(m, staged)
 	}
 	if take {
 		n.stepRaft(m)
 	}
 }
 
-// answersReadIndex says whether raft may see a peer's question now. A follower would pass it on in the peer's name, and a
+// canAnswerReadIndex says whether raft may see a peer's question now. A follower would pass it on in the peer's name, and a
 // single voter would answer at once, also before it applied an entry of its own term. The peer asks again.
-func (n *Node) answersReadIndex() bool {
+func (n *Node) canAnswerReadIndex() bool {
 	status := n.raw.BasicStatus()
 	if status.RaftState != raft.StateLeader {
 		return false

@@ -16,7 +16,7 @@ type queuedProposal struct {
 	command  *kv.Command
 	bytes    int // in an entry
 	cost     kv.Cost
-	growth   int64  // see growthOf
+	growth   int64  // see maxGrowth
 	deadline uint64 // in ticks
 	arrived  int64  // clock.now
 }
@@ -24,48 +24,48 @@ type queuedProposal struct {
 // pendingProposal is in an entry of this start, and not answered yet.
 type pendingProposal struct {
 	id       uint64
-	growth   int64 // see growthOf
+	growth   int64 // see maxGrowth
 	answered bool
 	deadline uint64 // in ticks
 }
 
-// batch is one entry that this start proposed.
-type batch struct {
+// proposedBatch is one entry that this start proposed.
+type proposedBatch struct {
 	term        uint64
 	first, last uint64 // sequence numbers, inclusive
 }
 
-// proposals holds the requests to change the store from their arrival to their answer.
+// proposalQueue holds the requests to change the store from their arrival to their answer.
 //
 // Invariants: pending[i] has the sequence number next-len(pending)+i; batches are in the order of their sequence numbers
 // and of their terms; deadlines never fall from one request to the next.
-type proposals struct {
-	queue       []queuedProposal
-	queuedBytes int // of memory
-	pending     []pendingProposal
-	next        uint64 // sequence number of the next command, from 1
-	batches     []batch
-	inflight    []uint64 // the last sequence number of each propose that is not settled; at most AppendsInflightMax
-	open        int      // pending without an answer
-	growth      int64    // what the data may grow by: the sum over what is queued or pending
-	changeTerm  uint64   // a conf change was proposed in this term and none was applied since
-	ownTerm     uint64   // proposeOwn added an entry in this term that is not applied yet
-	nextStep    bool     // the next Step applies nothing, and proposes a large command
-	changeLast  bool     // nothing is proposed behind that change: see leavesEvenly
-	largeDelete batch    // not applied yet, and its last command deletesMany; zero: none
-	canceled    []uint64
-	commands    []*kv.Command // reused
-	encoded     []byte        // the entries of one proposal; reused, since raft copies them
+type proposalQueue struct {
+	queue             []queuedProposal
+	queuedBytes       int // of memory
+	pending           []pendingProposal
+	next              uint64 // sequence number of the next command, from 1
+	batches           []proposedBatch
+	inflight          []uint64      // the last sequence number of each propose that is not settled; at most AppendsInflightMax
+	open              int           // pending without an answer
+	growth            int64         // what the data may grow by: the sum over what is queued or pending
+	confChangeTerm    uint64        // a conf change was proposed in this term and none was applied since
+	leaderCommandTerm uint64        // proposeLeaderCommand added an entry in this term that is not applied yet
+	deferLarge        bool          // the next Step applies nothing, and proposes a large command
+	confChangeBlocks  bool          // nothing is proposed behind that change: see isRemovalFromEven
+	largeDelete       proposedBatch // not applied yet, and its last command deletesMany; zero: none
+	canceled          []uint64
+	commands          []*kv.Command // reused
+	encoded           []byte        // the entries of one proposal; reused, since raft copies them
 }
 
 // onPropose queues a command, or says why not.
 func (n *Node) onPropose(id uint64, c *kv.Command) {
 	q := queuedProposal{id: id, command: c, bytes: c.Size(), cost: c.Cost()}
-	q.growth, q.deadline, q.arrived = growthOf(&q), n.deadline(), n.clock.now
+	q.growth, q.deadline, q.arrived = maxGrowth(&q), n.deadline(), n.clock.now
 	if reason := n.admit(c, q.growth); reason != ReasonNone {
 		n.refuse(id, reason)
 		if reason == ReasonMembersBehind {
-			n.effects.Replies[len(n.effects.Replies)-1].Behind = n.behind(c.BatchVersion())
+			n.effects.Replies[len(n.effects.Replies)-1].Behind = n.outdatedMembers(c.BatchVersion())
 		}
 		return
 	}
@@ -73,13 +73,13 @@ func (n *Node) onPropose(id uint64, c *kv.Command) {
 	p.queue = append(p.queue, q)
 	p.queuedBytes += q.memory()
 	p.growth += q.growth
-	if q.large() {
+	if q.isLarge() {
 		n.applies.endStep(&n.config)
 	}
 }
 
-// large reports whether the command takes a Step to check, and another one to encode.
-func (q *queuedProposal) large() bool { return q.cost.Work() > entryWorkMax }
+// isLarge reports whether the command takes a Step to check, and another one to encode.
+func (q *queuedProposal) isLarge() bool { return q.cost.Work() > entryWorkMax }
 
 // memory is about what the command keeps allocated while it waits.
 func (q *queuedProposal) memory() int { return max(q.bytes, q.cost.Bytes) }
@@ -96,7 +96,7 @@ func (n *Node) admit(c *kv.Command, growth int64) Reason {
 		return ReasonInvalid
 	case c.Txn != nil && n.machine.Version() == 1 && c.Txn.Validate(&bounds, int(n.config.Limits.TxnOperations)) != nil:
 		return Reason(outcome.ReasonTxnTooLarge) // or it would switch the version, and be refused
-	case len(n.behind(c.BatchVersion())) > 0:
+	case len(n.outdatedMembers(c.BatchVersion())) > 0:
 		return ReasonMembersBehind
 	case len(p.queue)+p.open >= QueueLimit(c, n.config.PendingMax) || p.queuedBytes >= QueueLimit(c, n.config.PendingBytesMax):
 		return ReasonOverloaded
@@ -108,7 +108,7 @@ func (n *Node) admit(c *kv.Command, growth int64) Reason {
 		return ReasonDiskFull
 	case n.config.DataBytesMax > 0 && n.machine.DataBytes()+p.growth+growth > n.config.DataBytesMax:
 		return ReasonDataFull
-	case n.putsPause():
+	case n.mustPausePuts():
 		return ReasonOverloaded
 	}
 	return ReasonNone
@@ -133,8 +133,8 @@ func QueueLimit(c *kv.Command, limit int) int {
 	return limit
 }
 
-// growthOf is what a command may add to kv.Machine.DataBytes at most: its size is above that of the keys and values that it puts.
-func growthOf(q *queuedProposal) int64 {
+// maxGrowth is what a command may add to kv.Machine.DataBytes at most: its size is above that of the keys and values that it puts.
+func maxGrowth(q *queuedProposal) int64 {
 	switch {
 	case q.command.Kind == kv.GrantLease:
 		return kv.ItemOverheadBytes
@@ -150,8 +150,8 @@ func (n *Node) deadline() uint64 { return n.clock.ticks + uint64(n.config.Reques
 // meanwhile is the next batch, which needs no timer. It says whether it proposed anything.
 func (n *Node) propose() bool {
 	p := &n.proposals
-	waited := p.nextStep
-	p.nextStep = false
+	waited := p.deferLarge
+	p.deferLarge = false
 	if len(p.queue) == 0 || n.role.State != Leader || n.transfer.active || n.failed != nil {
 		return false
 	}
@@ -160,30 +160,30 @@ func (n *Node) propose() bool {
 		// keep a member without it from being elected: see onChangeMember.
 		return false
 	}
-	if p.changeTerm == n.term && p.changeLast || !n.canPropose() || n.refuseUpgrades() || len(p.queue) == 0 {
+	if p.confChangeTerm == n.term && p.confChangeBlocks || !n.canPropose() || n.refuseUpgrades() || len(p.queue) == 0 {
 		return false
 	}
-	if p.queue[0].large() && n.applies.work > 0 && !waited {
-		p.nextStep, n.effects.More = true, true
+	if p.queue[0].isLarge() && n.applies.work > 0 && !waited {
+		p.deferLarge, n.effects.More = true, true
 		return false
 	}
 	prop := &raftpb.Message{Type: raftpb.MsgProp.Enum(), From: new(n.config.ID)}
 	taken, bytes, work, first, since := 0, 0, 0, p.next, n.logTime
 	for taken < len(p.queue) && bytes < int(n.config.MessageBytesMax) &&
-		work < entryWorkMax && !n.deleting() {
+		work < entryWorkMax && !n.largeDeletePending() {
 		e := n.nextEntry(p.queue[taken:])
 		commands, rest := p.queue[taken:taken+e.commands], p.queue[taken+e.commands:]
-		prop.Entries = append(prop.Entries, n.encodeEntry(commands, e.bytes, n.timeUntil(rest)))
-		if e.deletesMany {
+		prop.Entries = append(prop.Entries, n.encodeEntry(commands, e.bytes, n.batchTime(rest)))
+		if e.largeDelete {
 			p.largeDelete = p.batches[len(p.batches)-1]
 		}
 		taken, bytes, work = taken+e.commands, bytes+e.bytes, work+e.work
 	}
 	p.inflight = append(p.inflight, p.next-1)
 	if !n.submit(prop, taken, first) {
-		n.logTime, p.largeDelete = since, batch{}
+		n.logTime, p.largeDelete = since, proposedBatch{}
 	}
-	p.keepEncoded()
+	p.reuseEncodeBuffer()
 	n.effects.More = n.effects.More || len(p.queue) > 0 && len(p.inflight) < n.config.AppendsInflightMax && n.appends.withEntries+1 < n.config.AppendsInflightMax
 	return true
 }
@@ -191,7 +191,7 @@ func (n *Node) propose() bool {
 // canPropose says whether there is room for another batch in flight.
 func (n *Node) canPropose() bool {
 	p := &n.proposals
-	if n.deleting() {
+	if n.largeDeletePending() {
 		return false
 	}
 	settled := 0
@@ -215,12 +215,12 @@ const (
 // entrySize is the part of the queue that goes into one entry.
 type entrySize struct {
 	commands, bytes, work, ranges int
-	deletesMany                   bool // of the last command
+	largeDelete                   bool // of the last command
 }
 
 // nextEntry takes as many of the queued commands as fit into an entry.
 func (n *Node) nextEntry(queue []queuedProposal) (e entrySize) {
-	for e.commands < min(len(queue), n.config.EntryCommandsMax) && !e.deletesMany {
+	for e.commands < min(len(queue), n.config.EntryCommandsMax) && !e.largeDelete {
 		q := &queue[e.commands]
 		with := entrySize{
 			commands: e.commands + 1, bytes: e.bytes + q.bytes,
@@ -232,7 +232,7 @@ func (n *Node) nextEntry(queue []queuedProposal) (e entrySize) {
 		}
 		before := n.machine.Work()
 		e = with
-		e.deletesMany = n.deletesMany(q.command)
+		e.largeDelete = n.isLargeDelete(q.command)
 		e.work += int(n.machine.Work() - before)
 	}
 	return e
@@ -256,14 +256,14 @@ func (n *Node) encodeEntry(queue []queuedProposal, bytes int, until int64) *raft
 	}
 	p.next += uint64(len(queue))
 	p.open += len(queue)
-	p.batches = append(p.batches, batch{term: n.term, first: first, last: p.next - 1})
+	p.batches = append(p.batches, proposedBatch{term: n.term, first: first, last: p.next - 1})
 	id := kv.BatchID{Node: n.config.ID, Epoch: n.config.Epoch, Sequence: first}
 	before := len(p.encoded)
 	p.encoded = slices.Grow(p.encoded, bytes+kv.BatchHeaderBytesMax)
 	if n.machine.Version() > 1 {
-		p.encoded = kv.AppendTimedBatch(p.encoded, id, n.logTime.next(until), commands)
+		p.encoded = kv.AppendTimedBatch(p.encoded, id, n.logTime.takeMillis(until), commands)
 	} else { // it may begin with the switch to another version: what passed before it must not be counted after it
-		n.logTime.from = n.clock.now
+		n.logTime.loggedUntil = n.clock.now
 		p.encoded = kv.AppendBatch(p.encoded, id, commands)
 	}
 	clear(commands)
@@ -271,8 +271,8 @@ func (n *Node) encodeEntry(queue []queuedProposal, bytes int, until int64) *raft
 	return &raftpb.Entry{Type: raftpb.EntryNormal.Enum(), Data: slices.Clip(p.encoded[before:])}
 }
 
-// keepEncoded keeps the room for the next proposal, unless this one was unusually large.
-func (p *proposals) keepEncoded() {
+// reuseEncodeBuffer keeps the room for the next proposal, unless this one was unusually large.
+func (p *proposalQueue) reuseEncodeBuffer() {
 	p.encoded = p.encoded[:0]
 	if cap(p.encoded) > encodedKeptMax {
 		p.encoded = nil
@@ -324,7 +324,7 @@ func (n *Node) settle(i int, r Reply) {
 func (n *Node) settleDone(index, sequence uint64, results []kv.Result, txns []*kv.TxnResponse) {
 	p := &n.proposals
 	if sequence == p.largeDelete.first {
-		p.largeDelete = batch{}
+		p.largeDelete = proposedBatch{}
 	}
 	base := p.next - uint64(len(p.pending))
 	for i := range results {

@@ -199,7 +199,7 @@ func (r *run) invariants(t *rapid.T) {
 			r.leaders[n.role.Term] = id
 		}
 		if n.machine.Released() {
-			require.True(t, n.installing(), "node %d has no state", id)
+			require.True(t, n.isInstalling(), "node %d has no state", id)
 			continue
 		}
 		if n.machine.Applying() {

@@ -8,10 +8,10 @@ import (
 
 // waitingRead is a read without an index.
 type waitingRead struct {
-	id       uint64
-	deadline uint64 // in ticks
-	asked    uint64 // number of the first round that was started for it; 0: none yet
-	get      bool   // see EventGet
+	id         uint64
+	deadline   uint64 // in ticks
+	firstRound uint64 // number of the first round that was started for it; 0: none yet
+	get        bool   // see EventGet
 }
 
 // readRound is one ReadIndex question to raft. It serves the reads that arrived before it was asked, and no others; none if the node
@@ -25,21 +25,21 @@ type readRound struct {
 	reads  []waitingRead
 }
 
-// readyRead waits for its index to be applied.
-type readyRead struct {
+// indexedRead waits for its index to be applied.
+type indexedRead struct {
 	waitingRead
 	index uint64
 }
 
-// reads holds linearizable reads from their arrival to their release. At most Config.PendingMax in all.
-type reads struct {
+// readQueue holds linearizable reads from their arrival to their release. At most Config.PendingMax in all.
+type readQueue struct {
 	waiting []waitingRead
 	round   readRound
 	rounds  uint64 // started so far; makes contexts unique within an epoch
-	ready   []readyRead
+	ready   []indexedRead
 }
 
-func (r *reads) count() int { return len(r.waiting) + len(r.round.reads) + len(r.ready) }
+func (r *readQueue) count() int { return len(r.waiting) + len(r.round.reads) + len(r.ready) }
 
 // onRead queues a linearizable read. Any member serves it: a follower asks its leader for the index.
 func (n *Node) onRead(id uint64, get bool) {
@@ -57,7 +57,7 @@ func (n *Node) onRead(id uint64, get bool) {
 // needless. It says whether it asked.
 func (n *Node) startReads() bool {
 	r := &n.reads
-	if len(r.waiting) == 0 && !n.asksItself() || n.role.Leader == 0 || n.failed != nil {
+	if len(r.waiting) == 0 && !n.needsReadinessCheck() || n.role.Leader == 0 || n.failed != nil {
 		return false
 	}
 	if n.role.State == Leader {
@@ -66,8 +66,8 @@ func (n *Node) startReads() bool {
 		if n.applies.term != n.term {
 			return false
 		}
-		if n.lease.valid(n.clock.now) {
-			n.readyAt(r.waiting, n.commit)
+		if n.leaderLease.isValid(n.clock.now) {
+			n.setReadIndex(r.waiting, n.commit)
 			r.waiting = r.waiting[:0]
 			return false
 		}
@@ -89,12 +89,12 @@ func (n *Node) startRound() {
 	}
 	r.waiting = r.waiting[:0]
 	for i := range r.round.reads {
-		if w := &r.round.reads[i]; w.asked == 0 {
-			w.asked = r.rounds
+		if w := &r.round.reads[i]; w.firstRound == 0 {
+			w.firstRound = r.rounds
 		}
 	}
-	n.lease.round = n.lease.latest
-	n.readiness.ask(n.clock.ticks, r.rounds)
+	n.leaderLease.roundStart = n.leaderLease.lastTick
+	n.readiness.beginCheck(n.clock.ticks, r.rounds)
 	n.raw.ReadIndex(n.readContext(r.rounds))
 }
 
@@ -112,22 +112,22 @@ func (n *Node) readContext(number uint64) []byte {
 func (n *Node) onReadState(rs raft.ReadState) {
 	r := &n.reads
 	if !r.round.active || string(rs.RequestCtx) != string(n.readContext(r.round.number)) {
-		n.onLateAnswer(rs)
+		n.onLateReadState(rs)
 		return
 	}
-	n.readyAt(r.round.reads, rs.Index)
-	n.readiness.answer(rs.Index)
+	n.setReadIndex(r.round.reads, rs.Index)
+	n.readiness.setIndex(rs.Index)
 	if n.role.State == Leader && r.round.term == n.term {
-		n.lease.extend(r.round.start, &n.config, n.term)
+		n.leaderLease.extend(r.round.start, &n.config, n.term)
 	}
 	r.round.active = false
 	r.round.reads = r.round.reads[:0]
 	n.startReads()
 }
 
-// onLateAnswer takes the answer to a round that was started again since. It serves the reads that the round was started for. For those that were
+// onLateReadState takes the answer to a round that was started again since. It serves the reads that the round was started for. For those that were
 // received since, its index may be too old.
-func (n *Node) onLateAnswer(rs raft.ReadState) {
+func (n *Node) onLateReadState(rs raft.ReadState) {
 	r := &n.reads
 	if len(rs.RequestCtx) != readContextBytes {
 		return
@@ -139,8 +139,8 @@ func (n *Node) onLateAnswer(rs raft.ReadState) {
 	answer := func(reads []waitingRead) []waitingRead {
 		kept := reads[:0]
 		for _, w := range reads {
-			if w.asked != 0 && w.asked <= number {
-				r.ready = append(r.ready, readyRead{w, rs.Index})
+			if w.firstRound != 0 && w.firstRound <= number {
+				r.ready = append(r.ready, indexedRead{w, rs.Index})
 			} else {
 				kept = append(kept, w)
 			}
@@ -149,20 +149,20 @@ func (n *Node) onLateAnswer(rs raft.ReadState) {
 	}
 	r.round.reads, r.waiting = answer(r.round.reads), answer(r.waiting)
 	if number >= n.readiness.round {
-		n.readiness.answer(rs.Index)
+		n.readiness.setIndex(rs.Index)
 	}
 }
 
-// readyAt lets reads go once index is applied.
-func (n *Node) readyAt(reads []waitingRead, index uint64) {
+// setReadIndex lets reads go once index is applied.
+func (n *Node) setReadIndex(reads []waitingRead, index uint64) {
 	for _, w := range reads {
-		n.reads.ready = append(n.reads.ready, readyRead{w, index})
+		n.reads.ready = append(n.reads.ready, indexedRead{w, index})
 	}
 }
 
 // releaseReads answers the reads whose index is applied.
 func (n *Node) releaseReads() {
-	if n.installing() {
+	if n.isInstalling() {
 		return
 	}
 	r := &n.reads

@@ -85,7 +85,7 @@ func TestReadyEndsWhenANodeFallsBehind(t *testing.T) {
 	s.campaign(1)
 	elections := s.nodes[1].config.ElectionTicks
 	for i := 0; s.ready(3); i++ {
-		require.LessOrEqual(t, i, (readyIntervalElections+readyPatienceElections)*elections, "it never notices")
+		require.LessOrEqual(t, i, (readyIntervalElections+readyTimeoutElections)*elections, "it never notices")
 		s.put(1, uint64(100+i), "v")
 		s.tickOnce(1)
 		s.tickOnce(2)

@@ -39,14 +39,14 @@ const (
 	ReasonQuorum                 // without the member too few of the others would answer to continue; try again later
 	ReasonConnectionLost         // (drivers only) the connection to the node that proposed it broke; unknown
 
-	reasonsOfNodes = 18 // the first whose number is that of package outcome
+	nodeReasonsEnd = 18 // the first whose number is that of package outcome
 
 	// ReasonMembersBehind: Reply.Behind names members that must run a later release first.
 	ReasonMembersBehind = Reason(outcome.ReasonMembersBehind)
 )
 
 // nodeReasons are the reasons with numbers of their own.
-var nodeReasons = [reasonsOfNodes]struct {
+var nodeReasons = [nodeReasonsEnd]struct {
 	text   string
 	client outcome.Reason // what clients are told when a request was refused for it
 	label  string         // in metrics, unless it is client's
@@ -72,9 +72,9 @@ var nodeReasons = [reasonsOfNodes]struct {
 
 func (r Reason) String() string {
 	switch {
-	case r < reasonsOfNodes && nodeReasons[r].text != "":
+	case r < nodeReasonsEnd && nodeReasons[r].text != "":
 		return nodeReasons[r].text
-	case r >= reasonsOfNodes && outcome.Reason(r).InAPI():
+	case r >= nodeReasonsEnd && outcome.Reason(r).InAPI():
 		return outcome.Reason(r).String()
 	}
 	return fmt.Sprintf("reason %d", uint8(r))
@@ -83,9 +83,9 @@ func (r Reason) String() string {
 // Label is the reason's name in metrics.
 func (r Reason) Label() string {
 	switch {
-	case r < reasonsOfNodes && nodeReasons[r].label != "":
+	case r < nodeReasonsEnd && nodeReasons[r].label != "":
 		return nodeReasons[r].label
-	case r < reasonsOfNodes && nodeReasons[r].text != "", r >= reasonsOfNodes && outcome.Reason(r).InAPI():
+	case r < nodeReasonsEnd && nodeReasons[r].text != "", r >= nodeReasonsEnd && outcome.Reason(r).InAPI():
 		return r.ForClient().Label()
 	}
 	return fmt.Sprintf("reason_%d", uint8(r))
@@ -95,7 +95,7 @@ func (r Reason) Label() string {
 // attempt, at another node, may succeed.
 func (r Reason) ForClient() outcome.Reason {
 	told := outcome.Reason(r)
-	if r < reasonsOfNodes {
+	if r < nodeReasonsEnd {
 		told = nodeReasons[r].client
 	}
 	if !told.InAPI() {

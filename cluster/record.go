@@ -97,7 +97,7 @@ func DecodeRecord(b []byte) (Record, error) {
 		r.Appends = append(r.Appends, d.append())
 	}
 	for range d.Count(messageBytesMin) {
-		r.Messages = append(r.Messages, d.inner())
+		r.Messages = append(r.Messages, d.embeddedMessage())
 	}
 	for range d.Count(replyBytesMin) {
 		r.Replies = append(r.Replies, d.reply())

@@ -218,7 +218,7 @@ func TestImplausibleMessagesAreDropped(t *testing.T) {
 		s.everyone()
 		for range rapid.IntRange(1, 4).Draw(rt, "messages") {
 			m := drawFaulty(rt)
-			if plausible(m, 1) && !harmless(m.GetType()) {
+			if isValidMessage(m, 1) && !harmless(m.GetType()) {
 				continue // a lie that fits the form can be told only by a node that breaks the protocol
 			}
 			s.step(1, Event{Kind: EventReceive, Message: m})
@@ -272,11 +272,11 @@ func TestStagedSnapshotMustBeTheMessages(t *testing.T) {
 		}}}
 	}
 	n := s.nodes[1].node
-	require.True(t, n.stage(message(9, 2, conf), staged()))
-	require.False(t, n.stage(message(8, 2, conf), staged()))
-	require.False(t, n.stage(message(9, 3, conf), staged()))
-	require.False(t, n.stage(message(9, 2, other), staged()))
-	require.False(t, n.stage(message(9, 2, conf), nil))
+	require.True(t, n.stageSnapshot(message(9, 2, conf), staged()))
+	require.False(t, n.stageSnapshot(message(8, 2, conf), staged()))
+	require.False(t, n.stageSnapshot(message(9, 3, conf), staged()))
+	require.False(t, n.stageSnapshot(message(9, 2, other), staged()))
+	require.False(t, n.stageSnapshot(message(9, 2, conf), nil))
 }
 
 // TestACandidateAsksOnlyWithADurableVote: found by the simulator. A candidate that asked for votes while its own was being
@@ -379,7 +379,7 @@ func TestATransferThatWaitsKeepsARestartedNodesSilence(t *testing.T) {
 		s := newScene(t, 3, nil)
 		s.campaign(1)
 		n := s.nodes[2].node
-		n.applies.blocked, n.lease.holdVotes = true, silent
+		n.applies.blocked, n.leaderLease.restartHoldOff = true, silent
 		term := n.Marks().Term
 		s.step(2, Event{Kind: EventReceive, Message: &raftpb.Message{Type: raftpb.MsgTimeoutNow.Enum(), From: new(uint64(1)), To: new(uint64(2)), Term: &term}})
 		require.Equal(t, !silent, n.role.State == Candidate, "silent: %v", silent)

@@ -9,16 +9,16 @@ import (
 	"go.etcd.io/raft/v3/raftpb"
 )
 
-// snapshots holds the state of snapshots: one that is being saved, one that was received, the followers that need one.
-type snapshots struct {
-	saving   *saving
-	since    snapshotCount
-	retry    uint64 // clock.ticks before which no save is tried; 0 for none
-	needed   uint64 // the same for one that somebody waits for
-	failed   int    // saves in a row
-	replaced uint64 // clock.ticks until which another file that can't be read is not replaced; 0 for none
-	ticks    uint64
-	laggards []laggard
+// snapshotState holds the state of snapshots: one that is being saved, one that was received, the followers that need one.
+type snapshotState struct {
+	saving        *snapshotSave
+	since         snapshotTrigger
+	retryAt       uint64 // clock.ticks before which no save is tried; 0 for none
+	urgentRetryAt uint64 // the same for one that somebody waits for
+	failures      int    // saves in a row
+	replaceAt     uint64 // clock.ticks until which another file that can't be read is not replaced; 0 for none
+	ticks         uint64
+	laggards      []laggard
 	// installers are the followers of this leader that install a snapshot, by what they last said.
 	installers []uint64
 	staged     *Staged // of the MsgSnap that is being stepped
@@ -26,23 +26,23 @@ type snapshots struct {
 	install SnapshotMark
 }
 
-// saving is a snapshot whose file is being written.
-type saving struct {
+// snapshotSave is a snapshot whose file is being written.
+type snapshotSave struct {
 	mark     SnapshotMark
 	conf     *raftpb.ConfState
 	machine  *kv.Machine // that is frozen: a received snapshot may have taken its place since
 	logBytes uint64      // of the entries since the snapshot before
 }
 
-// snapshotCount counts what was applied since the last snapshot.
-type snapshotCount struct {
+// snapshotTrigger counts what was applied since the last snapshot.
+type snapshotTrigger struct {
 	index, entries, bytes uint64
 	unsaved               bool // the last one failed, so the next one is due
 }
 
-func newSnapshotCount(index uint64) snapshotCount { return snapshotCount{index: index} }
+func newSnapshotTrigger(index uint64) snapshotTrigger { return snapshotTrigger{index: index} }
 
-func (c *snapshotCount) add(e *raftpb.Entry) {
+func (c *snapshotTrigger) add(e *raftpb.Entry) {
 	c.entries++
 	c.bytes += uint64(len(e.GetData())) + entryOverheadBytes
 }
@@ -57,8 +57,8 @@ const (
 	appendOverheadBytes = 64
 )
 
-// due says whether enough was applied for the next snapshot, which would have stateBytes.
-func (c *snapshotCount) due(config *Config, stateBytes uint64) bool {
+// isDue says whether enough was applied for the next snapshot, which would have stateBytes.
+func (c *snapshotTrigger) isDue(config *Config, stateBytes uint64) bool {
 	logBytes := c.bytes + c.entries*appendOverheadBytes
 	// A restart holds the state and the log in memory, so an almost full store has a shorter log.
 	crowded := config.MemoryLimit > 0 && stateBytes+logBytes >= config.MemoryLimit/3*2
@@ -74,30 +74,30 @@ func (c *snapshotCount) due(config *Config, stateBytes uint64) bool {
 }
 
 // onTick lets a failed save be tried again in time.
-func (s *snapshots) onTick(ticks uint64, _ int) { s.ticks = ticks }
+func (s *snapshotState) onTick(ticks uint64, _ int) { s.ticks = ticks }
 
 // startSnapshot freezes the machine when enough was applied since the last snapshot, or a peer needs a newer one.
 func (n *Node) startSnapshot() {
 	s := &n.snapshots
-	due, retry := s.since.due(&n.config, uint64(n.machine.SnapshotBytes())), s.retry
-	if n.log.wanted {
-		due, retry = true, s.needed
+	due, retry := s.since.isDue(&n.config, uint64(n.machine.SnapshotBytes())), s.retryAt
+	if n.log.snapshotWanted {
+		due, retry = true, s.urgentRetryAt
 	}
 	applied := n.machine.Applied()
-	if !due || !n.freezable() || s.ticks < retry || applied <= n.log.snapshot.Index {
+	if !due || !n.canFreeze() || s.ticks < retry || applied <= n.log.snapshot.Index {
 		return
 	}
 	mark := SnapshotMark{Index: applied, Term: n.applies.term}
 	frozen := n.machine.Freeze(kv.Meta{Index: mark.Index, Term: mark.Term, Cluster: n.members.encode(n.conf)})
 	if frozen == nil {
 		n.config.Logger.Errorf("no snapshot at %d: the membership, with %d removed members, does not fit into one", applied, len(n.members.Removed))
-		s.pause(uint64(n.config.SnapshotRetryTicks), uint64(n.config.SnapshotRetryTicks))
+		s.backOff(uint64(n.config.SnapshotRetryTicks), uint64(n.config.SnapshotRetryTicks))
 		return
 	}
-	n.log.wanted = false
-	s.saving = &saving{mark: mark, conf: n.conf, machine: n.machine, logBytes: s.since.bytes}
+	n.log.snapshotWanted = false
+	s.saving = &snapshotSave{mark: mark, conf: n.conf, machine: n.machine, logBytes: s.since.bytes}
 	n.effects.Snapshot = frozen
-	s.since = newSnapshotCount(applied)
+	s.since = newSnapshotTrigger(applied)
 }
 
 // onSnapshotSaved ends a save.
@@ -107,39 +107,39 @@ func (n *Node) onSnapshotSaved(index uint64, failed bool) {
 		panic(fmt.Sprintf("cluster: snapshot %d saved without a request", index))
 	}
 	n.snapshots.saving = nil
-	if s.machine == n.machine && !n.installing() {
+	if s.machine == n.machine && !n.isInstalling() {
 		s.machine.Thaw()
 	} else if failed {
 		return // it was given up for a received one
 	}
 	if failed {
-		n.snapshots.pause(n.snapshotPause(), uint64(neededElections*n.config.ElectionTicks))
-		n.snapshots.failed++
+		n.snapshots.backOff(n.snapshotBackoffTicks(), uint64(urgentRetryElections*n.config.ElectionTicks))
+		n.snapshots.failures++
 		n.snapshots.since.unsaved = true
 		return
 	}
-	n.snapshots.failed = 0
+	n.snapshots.failures = 0
 	if s.mark.Index > n.log.snapshot.Index {
 		n.log.snapshot, n.log.snapshotConfState = s.mark, s.conf
 		n.effects.Compact = s.mark.Index
 	}
-	n.log.wanted = false // raft asked again while this one was being saved; if it does not do, raft will ask once more
+	n.log.snapshotWanted = false // raft asked again while this one was being saved; if it does not do, raft will ask once more
 }
 
-// neededElections is for how many elections at most a snapshot that somebody waits for is not tried again. A follower that needs one can't go on, and what
+// urgentRetryElections is for how many elections at most a snapshot that somebody waits for is not tried again. A follower that needs one can't go on, and what
 // has kept the node from saving may be over.
-const neededElections = 4
+const urgentRetryElections = 4
 
-// pause puts off the next save, and one that somebody waits for by no more than neededMax.
-func (s *snapshots) pause(ticks, neededMax uint64) {
-	s.retry, s.needed = s.ticks+ticks, s.ticks+min(ticks, neededMax)
+// backOff puts off the next save, and one that somebody waits for by no more than neededMax.
+func (s *snapshotState) backOff(ticks, neededMax uint64) {
+	s.retryAt, s.urgentRetryAt = s.ticks+ticks, s.ticks+min(ticks, neededMax)
 }
 
-// snapshotPause is the time from a failed save to the next attempt, in ticks. It starts short, since this node may soon lead followers that need a
+// snapshotBackoffTicks is the time from a failed save to the next attempt, in ticks. It starts short, since this node may soon lead followers that need a
 // snapshot, and doubles with each failure.
-func (n *Node) snapshotPause() uint64 {
+func (n *Node) snapshotBackoffTicks() uint64 {
 	const doublingsMax = 16
-	return uint64(min(n.config.ElectionTicks<<min(n.snapshots.failed, doublingsMax), n.config.SnapshotRetryTicks))
+	return uint64(min(n.config.ElectionTicks<<min(n.snapshots.failures, doublingsMax), n.config.SnapshotRetryTicks))
 }
 
 // onSnapshotWanted starts a snapshot, unless there is one of that index. roomy says that the last save failed for lack of disk space and that there
@@ -148,9 +148,9 @@ func (n *Node) onSnapshotWanted(index uint64, roomy bool) {
 	if index <= n.log.snapshot.Index {
 		return
 	}
-	n.log.wanted = true
+	n.log.snapshotWanted = true
 	if roomy {
-		n.snapshots.retry, n.snapshots.needed = 0, 0
+		n.snapshots.retryAt, n.snapshots.urgentRetryAt = 0, 0
 	}
 }
 
@@ -161,14 +161,14 @@ func (n *Node) onSnapshotUnreadable(index uint64) {
 	if index == 0 || index != n.log.snapshot.Index {
 		return // there is a newer one
 	}
-	n.log.snapshot, n.log.wanted = SnapshotMark{}, true
-	s.retry = max(s.retry, s.replaced)
-	s.needed = s.retry
-	s.replaced = max(s.retry, n.clock.ticks) + uint64(n.config.SnapshotRetryTicks)
+	n.log.snapshot, n.log.snapshotWanted = SnapshotMark{}, true
+	s.retryAt = max(s.retryAt, s.replaceAt)
+	s.urgentRetryAt = s.retryAt
+	s.replaceAt = max(s.retryAt, n.clock.ticks) + uint64(n.config.SnapshotRetryTicks)
 }
 
-// stage keeps a received snapshot until raft has checked its message.
-func (n *Node) stage(m *raftpb.Message, staged *Staged) bool {
+// stageSnapshot keeps a received snapshot until raft has checked its message.
+func (n *Node) stageSnapshot(m *raftpb.Message, staged *Staged) bool {
 	meta := m.GetSnapshot().GetMetadata()
 	if staged == nil || staged.Meta.Index != meta.GetIndex() || staged.Meta.Term != meta.GetTerm() ||
 		staged.Machine != nil && staged.Machine.Applied() != staged.Meta.Index {
@@ -202,7 +202,7 @@ func (n *Node) dropApplies() {
 	for len(n.applies.messages) > 0 {
 		n.popApply()
 	}
-	n.applies.blocked, n.applies.begun = false, false
+	n.applies.blocked, n.applies.paused = false, false
 }
 
 // onSnapshotSent ends a transfer to a peer.

@@ -15,8 +15,8 @@ import (
 // Until the mark is durable the old state may still be needed, since a crash would recover to it. From then on a crash recovers to the new one. In
 // between the node acknowledges entries and votes, but it applies nothing, answers no read and does not campaign.
 
-// installing reports whether the machine of an accepted snapshot is being built. The old one is the driver's then.
-func (n *Node) installing() bool { return n.snapshots.install.Index != 0 }
+// isInstalling reports whether the machine of an accepted snapshot is being built. The old one is the driver's then.
+func (n *Node) isInstalling() bool { return n.snapshots.install.Index != 0 }
 
 // installSnapshot is called when a received snapshot's mark is durable.
 func (n *Node) installSnapshot(p *pendingAppend) {
@@ -28,10 +28,10 @@ func (n *Node) installSnapshot(p *pendingAppend) {
 	n.dropApplies()
 	mark := markOf(p.snapshot)
 	n.members, n.conf = members, conf
-	n.log.restart(mark, conf)
+	n.log.resetTo(mark, conf)
 	n.applies.term, n.applies.ackedIndex = mark.Term, mark.Index
-	n.snapshots.since = newSnapshotCount(mark.Index)
-	n.lease.void()
+	n.snapshots.since = newSnapshotTrigger(mark.Index)
+	n.leaderLease.invalidate()
 	// Some of them may be among the entries that the snapshot stands for.
 	n.settleAllUnknown(ReasonSnapshotSkipped)
 	published := members.clone()
@@ -47,7 +47,7 @@ func (n *Node) installSnapshot(p *pendingAppend) {
 
 // onSnapshotInstalled takes the machine that was asked for. One that a newer snapshot has replaced meanwhile is dropped.
 func (n *Node) onSnapshotInstalled(s *Staged) {
-	if s == nil || s.Machine == nil || !n.installing() || s.Machine.Applied() != n.snapshots.install.Index {
+	if s == nil || s.Machine == nil || !n.isInstalling() || s.Machine.Applied() != n.snapshots.install.Index {
 		return
 	}
 	n.swapMachine(s.Machine)
@@ -73,5 +73,7 @@ func (n *Node) noteInstaller(m *raftpb.Message) {
 	}
 }
 
-// installs reports whether a follower of this leader installs a snapshot.
-func (n *Node) installs(peer uint64) bool { return slices.Contains(n.snapshots.installers, peer) }
+// isPeerInstalling reports whether a follower of this leader installs a snapshot.
+func (n *Node) isPeerInstalling(peer uint64) bool {
+	return slices.Contains(n.snapshots.installers, peer)
+}

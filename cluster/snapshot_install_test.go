@@ -22,7 +22,7 @@ func newInstallScene(t *testing.T, change func(*Config)) *hangScene {
 		s.pass(1)
 	}
 	s.start(3)
-	for i := 0; !s.nodes[3].node.installing(); i++ {
+	for i := 0; !s.nodes[3].node.isInstalling(); i++ {
 		require.Less(t, i, 100, "no snapshot arrives")
 		s.pass(1)
 	}
@@ -48,7 +48,7 @@ func TestANodeThatInstallsASnapshotDoesNotCampaign(t *testing.T) {
 	}
 	s.pass(4 * electionTicks)
 	require.EqualValues(t, 2, s.leader(3))
-	require.True(t, s.nodes[3].node.installing())
+	require.True(t, s.nodes[3].node.isInstalling())
 	require.Equal(t, Done, s.replies[s.write(2)].Outcome)
 }
 
@@ -142,7 +142,7 @@ func TestTheTailIsBoundedWhileASnapshotIsInstalled(t *testing.T) {
 				s.put(1, s.request, strings.Repeat("v", c.value))
 				s.pass(1)
 				require.Equal(t, Done, s.replies[s.request].Outcome)
-				require.True(t, s.nodes[3].node.installing())
+				require.True(t, s.nodes[3].node.isInstalling())
 				held = max(held, len(n.log.entries))
 				require.LessOrEqual(t, len(n.log.entries), entriesMax+n.config.InflightMax)
 				require.LessOrEqual(t, n.log.bytes, bytesMax+uint64(n.config.InflightMax*(c.value+100)))

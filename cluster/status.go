@@ -63,18 +63,18 @@ func (n *Node) Status() Status {
 		ID: n.config.ID, Role: n.role, Epoch: n.config.Epoch,
 		FirstIndex: first, LastIndex: n.log.last(), Commit: n.commit, Applied: n.machine.Applied(), Snapshot: n.log.snapshot.Index,
 		Membership: n.members.clone(), Pending: queues.Proposals, Reads: queues.Reads,
-		Ready: n.ready(), DataBytesMax: n.config.DataBytesMax, DiskLow: n.diskLow,
-		AppendNanos: int64(n.appendTicks()) * n.config.TickNanos, DiskHangs: n.diskHangs(),
-		Founding: n.founding(),
+		Ready: n.isReady(), DataBytesMax: n.config.DataBytesMax, DiskLow: n.diskLow,
+		AppendNanos: int64(n.appendTicks()) * n.config.TickNanos, DiskHangs: n.isDiskHung(),
+		Founding: n.isFounding(),
 	}
 	if n.role.State == Leader {
-		s.Peers, s.LeaseUntil = n.peers(), n.lease.until
+		s.Peers, s.LeaseUntil = n.peers(), n.leaderLease.until
 	}
 	return s
 }
 
 // LeaseUntil is Status.LeaseUntil, and costs nothing; only the goroutine that steps the node may call it.
-func (n *Node) LeaseUntil() int64 { return n.lease.until }
+func (n *Node) LeaseUntil() int64 { return n.leaderLease.until }
 
 // peers tells a leader's view of the others, by id: raft visits them in that order.
 func (n *Node) peers() (list []PeerStatus) {
@@ -124,7 +124,7 @@ type Queues struct {
 // Queues costs nothing, unlike Status; only the goroutine that steps the node may call it.
 func (n *Node) Queues() Queues {
 	q := Queues{Proposals: n.proposals.open + len(n.proposals.queue), Reads: n.reads.count(), Appends: len(n.appends.pending), Tail: len(n.log.entries)}
-	if t := &n.transfer; t.waits || t.active && t.cause != transferDiskHangs {
+	if t := &n.transfer; t.waiting || t.active && t.cause != transferDiskHangs {
 		q.Transfers = 1
 	}
 	return q

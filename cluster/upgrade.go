@@ -13,10 +13,10 @@ import (
 
 // onMemberVersion notes which version of commands a peer applies.
 func (n *Node) onMemberVersion(peer, version uint64) {
-	if n.versions == nil {
-		n.versions = map[uint64]uint64{}
+	if n.memberVersions == nil {
+		n.memberVersions = map[uint64]uint64{}
 	}
-	n.versions[peer] = version
+	n.memberVersions[peer] = version
 }
 
 // Applies is the newest version of the log's commands that a member has said to apply; 0: it has not said.
@@ -24,11 +24,11 @@ func (n *Node) Applies(member uint64) uint64 {
 	if member == n.config.ID {
 		return n.config.VersionMax
 	}
-	return n.versions[member]
+	return n.memberVersions[member]
 }
 
-// behind are the members for which a version is too new, or may be.
-func (n *Node) behind(version uint64) (members []uint64) {
+// outdatedMembers are the members for which a version is too new, or may be.
+func (n *Node) outdatedMembers(version uint64) (members []uint64) {
 	if version <= n.machine.Version() {
 		return nil
 	}
@@ -46,13 +46,13 @@ func (n *Node) refuseUpgrades() (waits bool) {
 	if n.machine.Version() == kv.BatchVersion || n.upgradeFor(n.proposals.queue) == nil {
 		return false
 	}
-	if n.proposals.changeTerm == n.term {
+	if n.proposals.confChangeTerm == n.term {
 		return true
 	}
 	var behind [][]uint64 // for each command that is refused
 	answered := len(n.effects.Replies)
 	n.dropQueued(ReasonMembersBehind, func(q *queuedProposal) bool {
-		members := n.behind(q.command.BatchVersion())
+		members := n.outdatedMembers(q.command.BatchVersion())
 		if len(members) > 0 {
 			behind = append(behind, members)
 		}
@@ -91,8 +91,8 @@ func (n *Node) upgradeTo(version uint64) *kv.Command {
 	return upgrade
 }
 
-// founding says whether the switch to Config.FoundingVersion is still to come, and possible.
-func (n *Node) founding() bool {
+// isFounding says whether the switch to Config.FoundingVersion is still to come, and possible.
+func (n *Node) isFounding() bool {
 	version := n.config.FoundingVersion
 	if n.machine.Version() >= version {
 		return false
@@ -100,7 +100,7 @@ func (n *Node) founding() bool {
 	// A leader that has restarted since the cluster formed may not have heard from a founder that
 	// is down. It relies on what the founders said then, so that the switch precedes every write.
 	known := n.config.FoundersVersion >= version && n.machine.Revision() == 0
-	return !slices.ContainsFunc(n.behind(version), func(id uint64) bool {
+	return !slices.ContainsFunc(n.outdatedMembers(version), func(id uint64) bool {
 		return !known || n.Applies(id) != 0
 	})
 }

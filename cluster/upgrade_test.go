@@ -52,7 +52,7 @@ func TestATransactionNamesTheMembersThatAreTooOld(t *testing.T) {
 	e := node.Step(Event{Kind: EventPropose, ID: 1, Command: aTxn()})
 	require.Equal(t, []Reply{{ID: 1, Outcome: Refused, Reason: ReasonMembersBehind, Leader: 1, Behind: []uint64{7, 8}}}, e.Replies)
 	node.Step(Event{Kind: EventMemberVersion, Peer: 7, Index: kv.BatchVersion}, Event{Kind: EventMemberVersion, Peer: 8, Index: kv.BatchVersion})
-	require.Empty(t, node.behind(aTxn().BatchVersion()))
+	require.Empty(t, node.outdatedMembers(aTxn().BatchVersion()))
 }
 
 // A learner that is added while a transaction waits in the queue counts as well: its release may not know transactions.
@@ -64,10 +64,10 @@ func TestAnUpgradeLooksAgainAtTheMembers(t *testing.T) {
 		require.Empty(t, node.effects.Replies)
 	}
 	queue(1)
-	node.proposals.changeTerm = node.term
+	node.proposals.confChangeTerm = node.term
 	require.False(t, node.propose(), "the change may bring a member that nobody has asked yet")
 	require.Len(t, node.proposals.queue, 1)
-	node.proposals.changeTerm = 0
+	node.proposals.confChangeTerm = 0
 	node.members.Members = append(node.members.Members, Member{ID: 7, Learner: true})
 	require.False(t, node.propose())
 	require.Equal(t, []Reply{{ID: 1, Outcome: Refused, Reason: ReasonMembersBehind, Leader: 1, Behind: []uint64{7}}}, node.effects.Replies)
@@ -127,7 +127,7 @@ func TestAnUpgradedClusterSwitchesOnlyAsFarAsNeeded(t *testing.T) {
 
 func TestTheBudgetFollowsTheSmallestMember(t *testing.T) {
 	node := soloNode(t)
-	node.config.FoundingVersion, node.memory[1] = 4, 900
+	node.config.FoundingVersion, node.memberMemory[1] = 4, 900
 	budget := func(events ...Event) uint64 {
 		settleOwn(node, events...)
 		return node.machine.Limits().MemoryBytes

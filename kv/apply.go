@@ -5,21 +5,21 @@ import (
 	"math"
 )
 
-// running is the entry that is being applied.
-type running struct {
-	index     uint64 // 0 when there is none
-	id        BatchID
-	commands  []Command // the room is kept for the next entry
-	next      int       // in commands
-	results   []Result
-	part      bool   // the next command is one of which a part is applied
-	once      uint64 // hash of the command, if its outcome is to be kept
-	ended     int    // keys of leases that ended by time
-	leasesDue bool   // more of them are left for the next entry
+// applyState is the entry that is being applied.
+type applyState struct {
+	index       uint64 // 0 when there is none
+	id          BatchID
+	commands    []Command // the room is kept for the next entry
+	next        int       // in commands
+	results     []Result
+	paused      bool   // the next command is one of which a part is applied
+	commandHash uint64 // hash of the command, if its outcome is to be kept
+	expiredKeys int    // keys of leases that ended by time
+	leasesDue   bool   // more of them are left for the next entry
 }
 
-// unfinished is the status of a command that continues in the next step. Only Continue sees it.
-const unfinished Status = math.MaxUint8
+// statusPaused is the status of a command that continues in the next step. Only Continue sees it.
+const statusPaused Status = math.MaxUint8
 
 // Apply applies the batch encoded in data as the entry at index, which must be above Applied (it panics otherwise).
 // Results are appended to results, one for each command. An empty data is an entry without commands.
@@ -36,24 +36,24 @@ func (m *Machine) Apply(index uint64, data []byte, results []Result) (BatchID, [
 // Begin is Apply for a writer that must not stop for long: Continue does it in steps, of which the last one makes it visible. Until the last one, data must
 // stay as it is, and the writer may call nothing else but Maintain.
 func (m *Machine) Begin(index uint64, data []byte, results []Result) error {
-	a := &m.running
+	a := &m.entry
 	if applied := m.applied.Load(); index <= applied {
 		panic(fmt.Sprintf("kv: apply of index %d, but %d is applied", index, applied))
 	}
 	if a.index != 0 {
 		panic(fmt.Sprintf("kv: apply of index %d, but %d is not complete", index, a.index))
 	}
-	m.answers.clear()
+	m.responses.reset()
 	batch := Batch{Commands: a.commands[:0]}
 	if len(data) > 0 {
 		var err error
 		if batch, err = decodeBatch(data, a.commands[:0]); err != nil {
 			return err
 		}
-		m.answers.begin(batch.ID)
-		m.elapse(batch.ElapsedMillis, len(batch.Commands))
+		m.responses.begin(batch.ID)
+		m.advanceLogTime(batch.ElapsedMillis, len(batch.Commands))
 	}
-	*a = running{index: index, id: batch.ID, commands: batch.Commands, results: results}
+	*a = applyState{index: index, id: batch.ID, commands: batch.Commands, results: results}
 	return nil
 }
 
@@ -62,7 +62,7 @@ func (m *Machine) Begin(index uint64, data []byte, results []Result) error {
 // always makes progress. With the last step it returns what Apply does. Writes of an unfinished
 // transaction are not visible yet, except as AppliedForGets says.
 func (m *Machine) Continue(keys int) (done bool, id BatchID, results []Result) {
-	a := &m.running
+	a := &m.entry
 	m.meter.allow(keys)
 	defer m.meter.endStep()
 	for ; a.next < len(a.commands); a.next++ {
@@ -71,24 +71,24 @@ func (m *Machine) Continue(keys int) (done bool, id BatchID, results []Result) {
 		}
 		c := &a.commands[a.next]
 		var r Result
-		if a.part {
+		if a.paused {
 			r = m.continueCommand(c)
 		} else {
-			at := a.next % aheadCommands
+			at := a.next % prefetchCommands
 			if at == 0 {
-				m.ahead.look(&m.store, a.commands[a.next:min(a.next+aheadCommands, len(a.commands))])
+				m.prefetcher.prefetch(&m.store, a.commands[a.next:min(a.next+prefetchCommands, len(a.commands))])
 			}
 			m.meter.charge(c.Cost().Work())
-			r = m.apply(c, m.ahead.hashes[at])
+			r = m.apply(c, m.prefetcher.hashes[at])
 		}
-		if a.part = r.Status == unfinished; a.part {
+		if a.paused = r.Status == statusPaused; a.paused {
 			m.beginPreview()
 			return false, BatchID{}, nil
 		}
 		a.results = append(a.results, r)
-		m.answer(c, &r)
+		m.collectResponse(c, &r)
 	}
-	if !m.endLeases() {
+	if !m.expireLeases() {
 		return false, BatchID{}, nil
 	}
 	if m.version > 1 {
@@ -98,8 +98,8 @@ func (m *Machine) Continue(keys int) (done bool, id BatchID, results []Result) {
 	m.applied.Store(a.index)
 	m.endPreview()
 	id, results = a.id, a.results
-	storeChanged(&m.published.leasesDue, int64(bit(a.leasesDue)))
-	*a = running{commands: keepScratch(a.commands)}
+	storeIfChanged(&m.published.leasesDue, int64(bit(a.leasesDue)))
+	*a = applyState{commands: reuseCommands(a.commands)}
 	m.publish()
 	return true, id, results
 }
@@ -110,18 +110,18 @@ func (m *Machine) continueCommand(c *Command) Result {
 		return m.continueRevoke()
 	}
 	r := m.stepTxn(c.Txn)
-	m.remember(c, &r)
+	m.recordOutcome(c, &r)
 	return r
 }
 
 // Applying says that a part of the entry after Applied is applied: the state is that of no index. Writer only.
-func (m *Machine) Applying() bool { return m.running.index != 0 }
+func (m *Machine) Applying() bool { return m.entry.index != 0 }
 
 // scratchCommandsMax bounds the decoded commands that Apply keeps room for: 0.7 MB.
 const scratchCommandsMax = 4096
 
-// keepScratch returns the room for the next batch, without what the commands refer to.
-func keepScratch(commands []Command) []Command {
+// reuseCommands returns the room for the next batch, without what the commands refer to.
+func reuseCommands(commands []Command) []Command {
 	if cap(commands) > scratchCommandsMax {
 		return nil
 	}

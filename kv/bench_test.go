@@ -435,10 +435,10 @@ func BenchmarkGrow(b *testing.B) {
 	for _, keys := range []int{benchKeys, 10 * benchKeys} {
 		b.Run(fmt.Sprintf("keys=%d", keys), func(b *testing.B) {
 			length := ringLength(keys/128) / 2 // the last doubling before so many keys
-			t := table{index: make([]uint64, length)}
+			t := hashTable{index: make([]uint64, length)}
 			for i := range length * 3 / 4 {
 				tag := uint32(i+1) * 0x9e3779b1
-				t.index[vacant(t.index, tag&uint32(length-1), uint32(length-1))] = uint64(tag)<<32 | uint64(i+1)
+				t.index[nextVacant(t.index, tag&uint32(length-1), uint32(length-1))] = uint64(tag)<<32 | uint64(i+1)
 			}
 			t.count = length * 3 / 4
 			start := processTime()

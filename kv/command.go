@@ -135,169 +135,169 @@ type Result struct {
 // makes Invalid of what this refuses. Zero fields of o count as their defaults.
 func (c *Command) Validate(o *Options) error {
 	effective := o.WithDefaults()
-	switch why := c.fault(&effective, TxnOperationsLimit); why {
+	switch why := c.check(&effective, TxnOperationsLimit); why {
 	case nil:
 		return nil
-	case faultTxn:
+	case invalidTxn:
 		return c.Txn.Validate(o, TxnOperationsLimit) // says more
 	default:
 		return &InvalidError{why.field, why.explain(&effective)}
 	}
 }
 
-// fault is a constant reason, so that Apply can judge without allocating.
-type fault struct{ field, reason string }
+// validationError is a constant reason, so that Apply can judge without allocating.
+type validationError struct{ field, reason string }
 
 // explain returns the reason, with the value and the setting of a limit that the options decide.
-func (f *fault) explain(o *Options) string {
+func (f *validationError) explain(o *Options) string {
 	switch f {
-	case faultKeyLong, faultEndLong:
+	case invalidKeyLong, invalidEndLong:
 		return KeyTooLong(o.KeyBytesMax)
-	case faultValueLong:
+	case invalidValueLong:
 		return ValueTooLong(o.ValueBytesMax)
 	}
 	return f.reason
 }
 
 var (
-	faultKind          = &fault{"Kind", "unknown kind of command"}
-	faultKeyEmpty      = &fault{"Key", "empty"}
-	faultKeyLong       = &fault{"Key", "too long"}
-	faultKeyUnused     = &fault{"Key", "set on a command that takes none"}
-	faultValueLong     = &fault{"Value", "too long"}
-	faultValueUnused   = &fault{"Value", "set on a command that takes none"}
-	faultCondition     = &fault{"Condition", "unknown condition"}
-	faultConditionUse  = &fault{"Condition", "set on a command that takes none"}
-	faultRevision      = &fault{"ConditionRevision", "zero, which no key has"}
-	faultRevisionUse   = &fault{"ConditionRevision", "set without the condition that the revision equals it"}
-	faultNonce         = &fault{"Nonce", "set on a command that opens no session"}
-	faultSession       = &fault{"Session", "zero in the closing of a session"}
-	faultSessionUse    = &fault{"Session", "set on a command that takes none"}
-	faultSessionAlone  = &fault{"Sequence", "zero within a session"}
-	faultSequenceAlone = &fault{"Session", "zero with a sequence number or an acknowledgement"}
-	faultSequence      = &fault{"Sequence", fmt.Sprintf("above %d", uint64(SequenceMax))}
-	faultAcknowledged  = &fault{"Acknowledged", "above the sequence number, so that it would refuse its own command"}
-	faultRequestKey    = &fault{"RequestKey", fmt.Sprintf("longer than %d bytes", RequestKeyBytesMax)}
-	faultRequestKeyUse = &fault{"RequestKey", "set within a session, or on a command that takes none"}
-	faultTxn           = &fault{"Txn", "not valid"}
-	faultTxnUse        = &fault{"Txn", "set on a command other than a transaction"}
-	faultCompact       = &fault{"Revision", "zero in a compaction"}
-	faultCompactUse    = &fault{"Revision", "set on a command other than a compaction"}
-	faultLimits        = &fault{"Limits", "missing"}
-	faultLimitsUse     = &fault{"Limits", "set on a command that takes none"}
+	invalidKind          = &validationError{"Kind", "unknown kind of command"}
+	invalidKeyEmpty      = &validationError{"Key", "empty"}
+	invalidKeyLong       = &validationError{"Key", "too long"}
+	invalidKeyUnused     = &validationError{"Key", "set on a command that takes none"}
+	invalidValueLong     = &validationError{"Value", "too long"}
+	invalidValueUnused   = &validationError{"Value", "set on a command that takes none"}
+	invalidCondition     = &validationError{"Condition", "unknown condition"}
+	invalidConditionUse  = &validationError{"Condition", "set on a command that takes none"}
+	invalidRevision      = &validationError{"ConditionRevision", "zero, which no key has"}
+	invalidRevisionUse   = &validationError{"ConditionRevision", "set without the condition that the revision equals it"}
+	invalidNonce         = &validationError{"Nonce", "set on a command that opens no session"}
+	invalidSession       = &validationError{"Session", "zero in the closing of a session"}
+	invalidSessionUse    = &validationError{"Session", "set on a command that takes none"}
+	invalidSessionAlone  = &validationError{"Sequence", "zero within a session"}
+	invalidSequenceAlone = &validationError{"Session", "zero with a sequence number or an acknowledgement"}
+	invalidSequence      = &validationError{"Sequence", fmt.Sprintf("above %d", uint64(SequenceMax))}
+	invalidAcknowledged  = &validationError{"Acknowledged", "above the sequence number, so that it would refuse its own command"}
+	invalidRequestKey    = &validationError{"RequestKey", fmt.Sprintf("longer than %d bytes", RequestKeyBytesMax)}
+	invalidRequestKeyUse = &validationError{"RequestKey", "set within a session, or on a command that takes none"}
+	invalidTxn           = &validationError{"Txn", "not valid"}
+	invalidTxnUse        = &validationError{"Txn", "set on a command other than a transaction"}
+	invalidCompact       = &validationError{"Revision", "zero in a compaction"}
+	invalidCompactUse    = &validationError{"Revision", "set on a command other than a compaction"}
+	invalidLimits        = &validationError{"Limits", "missing"}
+	invalidLimitsUse     = &validationError{"Limits", "set on a command that takes none"}
 )
 
-// fault judges by the limit on operations of a transaction, too.
-func (c *Command) fault(o *Options, operationsMax int) *fault {
-	if why := c.newerFault(); why != nil {
+// check judges by the limit on operations of a transaction, too.
+func (c *Command) check(o *Options, operationsMax int) *validationError {
+	if why := c.checkNewerFields(); why != nil {
 		return why
 	}
 	switch c.Kind {
 	case Put, Delete:
-		return c.writeFault(o)
+		return c.checkWrite(o)
 	case OpenSession, CloseSession, Compact, GrantLease, KeepAlive, RevokeLease:
-		return c.sessionFault()
+		return c.checkKeyless()
 	case Transaction:
-		if why := c.sessionFault(); why != nil {
+		if why := c.checkKeyless(); why != nil {
 			return why
 		}
 		if c.Txn.check(o, operationsMax) != nil {
-			return faultTxn
+			return invalidTxn
 		}
 		return nil
 	case Upgrade, SetLimits:
-		if why := c.sessionFault(); why != nil {
+		if why := c.checkKeyless(); why != nil {
 			return why
 		}
-		return c.Limits.fault(c.Version)
+		return c.Limits.check(c.Version)
 	case SetMemory:
 		if *c.Limits != (Limits{MemoryBytes: c.Limits.MemoryBytes}) {
-			return faultLimitsUse
+			return invalidLimitsUse
 		}
-		return c.sessionFault()
+		return c.checkKeyless()
 	default:
-		return faultKind
+		return invalidKind
 	}
 }
 
-// newerFault checks the fields that later versions than the first added.
-func (c *Command) newerFault() *fault {
+// checkNewerFields checks the fields that later versions than the first added.
+func (c *Command) checkNewerFields() *validationError {
 	switch {
 	case len(c.RequestKey) > RequestKeyBytesMax:
-		return faultRequestKey
+		return invalidRequestKey
 	case len(c.RequestKey) > 0 && (c.Session != 0 || c.Kind != Put && c.Kind != Delete && c.Kind != Transaction):
-		return faultRequestKeyUse
+		return invalidRequestKeyUse
 	case c.Txn != nil && c.Kind != Transaction:
-		return faultTxnUse
+		return invalidTxnUse
 	case (c.Revision != 0) != (c.Kind == Compact):
 		if c.Kind == Compact {
-			return faultCompact
+			return invalidCompact
 		}
-		return faultCompactUse
+		return invalidCompactUse
 	case (c.Limits != nil) != (c.Kind == Upgrade || c.Kind == SetLimits || c.Kind == SetMemory):
 		if c.Limits == nil {
-			return faultLimits
+			return invalidLimits
 		}
-		return faultLimitsUse
+		return invalidLimitsUse
 	}
-	return c.leaseFault()
+	return c.checkLease()
 }
 
-func (c *Command) writeFault(o *Options) *fault {
+func (c *Command) checkWrite(o *Options) *validationError {
 	switch {
 	case len(c.Key) == 0:
-		return faultKeyEmpty
+		return invalidKeyEmpty
 	case len(c.Key) > o.KeyBytesMax:
-		return faultKeyLong
+		return invalidKeyLong
 	case len(c.Value) > o.ValueBytesMax:
-		return faultValueLong
+		return invalidValueLong
 	case c.Kind == Delete && len(c.Value) > 0:
-		return faultValueUnused
+		return invalidValueUnused
 	case c.Condition > RevisionEquals:
-		return faultCondition
+		return invalidCondition
 	case c.Condition == RevisionEquals && c.ConditionRevision == 0:
-		return faultRevision
+		return invalidRevision
 	case c.Condition != RevisionEquals && c.ConditionRevision != 0:
-		return faultRevisionUse
+		return invalidRevisionUse
 	case c.Nonce != [NonceBytes]byte{}:
-		return faultNonce
+		return invalidNonce
 	}
-	return c.numbersFault()
+	return c.checkSequence()
 }
 
-func (c *Command) numbersFault() *fault {
+func (c *Command) checkSequence() *validationError {
 	switch {
 	case c.Session == 0 && (c.Sequence != 0 || c.Acknowledged != 0):
-		return faultSequenceAlone
+		return invalidSequenceAlone
 	case c.Session != 0 && c.Sequence == 0:
-		return faultSessionAlone
+		return invalidSessionAlone
 	case c.Acknowledged > c.Sequence:
-		return faultAcknowledged
+		return invalidAcknowledged
 	case c.Sequence > SequenceMax:
-		return faultSequence
+		return invalidSequence
 	}
 	return nil
 }
 
-// sessionFault checks the fields of a command that is about no single key.
-func (c *Command) sessionFault() *fault {
+// checkKeyless checks the fields of a command that is about no single key.
+func (c *Command) checkKeyless() *validationError {
 	switch {
 	case len(c.Key) > 0:
-		return faultKeyUnused
+		return invalidKeyUnused
 	case len(c.Value) > 0:
-		return faultValueUnused
+		return invalidValueUnused
 	case c.Condition != Always:
-		return faultConditionUse
+		return invalidConditionUse
 	case c.ConditionRevision != 0:
-		return faultRevisionUse
+		return invalidRevisionUse
 	case c.Kind == CloseSession && c.Session == 0:
-		return faultSession
+		return invalidSession
 	case c.Kind != OpenSession && c.Nonce != [NonceBytes]byte{}:
-		return faultNonce
+		return invalidNonce
 	case c.Kind == Transaction:
-		return c.numbersFault()
+		return c.checkSequence()
 	case c.Kind != CloseSession && (c.Session != 0 || c.Sequence != 0 || c.Acknowledged != 0):
-		return faultSessionUse
+		return invalidSessionUse
 	}
 	return nil
 }

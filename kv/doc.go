@@ -25,23 +25,23 @@
 // history has what it replaced. Gets find the cell in a hash table, ranges in an ordered index. Both change only when a key
 // appears or disappears.
 //
-//	version.go            a key's state from one revision on, in one block of memory
-//	cells.go              the place of each key, by number
-//	table.go, shard.go    key to cell for gets
-//	order.go, view.go     the ordered index, and what a reader sees of it
-//	history.go            the latest writes
-//	store.go, reading.go  put them together
-//	scan.go               a range that is being read
-//	meter.go, cost.go     the work of a step, and of a command
+//	mvcc_version.go            a key's state from one revision on, in one block of memory
+//	mvcc_cells.go              the place of each key, by number
+//	mvcc_hashtable.go, mvcc_shard.go    key to cell for gets
+//	mvcc_btree.go, mvcc_btree_view.go     the ordered index, and what a reader sees of it
+//	mvcc_history.go            the latest writes
+//	mvcc_store.go, range_read.go  put them together
+//	range_scan.go               a range that is being read
+//	apply_meter.go, command_cost.go     the work of a step, and of a command
 //	txn*.go               transactions
-//	preview.go            what gets see of a large delete
-//	leases.go             leases and their keys
-//	maintain.go, pack.go  giving memory back
+//	apply_preview.go            what gets see of a large delete
+//	lease_table.go             leases and their keys
+//	machine_maintain.go, mvcc_defrag.go  giving memory back
 //	settings.go           limits, log time and the version of the state
 //
-// The floor is the oldest revision that can be read, and part of the state (floor.go). In version 1 it is the newest revision.
+// The floor is the oldest revision that can be read, and part of the state (mvcc_compaction.go). In version 1 it is the newest revision.
 // A write leaves the history when the floor has passed it and no range is being read at a revision before it. A snapshot does not
-// hold it up: for each key that is written before the snapshot has read it, one old version is kept aside (kept.go).
+// hold it up: for each key that is written before the snapshot has read it, one old version is kept aside (snapshot_versions.go).
 //
 // # Guarantees
 //

@@ -27,8 +27,8 @@ func (m *Machine) Lease(id uint64) (Lease, bool) {
 	if !found {
 		return Lease{}, false
 	}
-	t := &l.terms[slot]
-	left := t.endMillis - min(t.endMillis, m.LogTime())
+	t := &l.records[slot]
+	left := t.expiryMillis - min(t.expiryMillis, m.LogTime())
 	return Lease{ID: id, TTLMillis: t.ttlMillis, RemainingMillis: min(left, t.ttlMillis), Keys: l.keys[slot].count}, true
 }
 
@@ -51,7 +51,7 @@ func (m *Machine) LeaseKeys(id uint64, after []byte, limit int) (keys [][]byte) 
 // leaseKeysPage is how many keys of a lease are read under its lock.
 const leaseKeysPage = 1024
 
-func (l *leases) keysAfter(id uint64, after []byte, limit int) (keys [][]byte) {
+func (l *leaseTable) keysAfter(id uint64, after []byte, limit int) (keys [][]byte) {
 	l.mu.RLock()
 	defer l.mu.RUnlock()
 	slot, found := l.slots[id]
@@ -94,13 +94,13 @@ func (m *Machine) LeaseIDs(after uint64, limit int) (ids []uint64) {
 	l := &m.leases
 	for from, more := 0, true; more; from += some {
 		l.mu.RLock()
-		end := min(from+some, len(l.terms))
+		end := min(from+some, len(l.records))
 		for slot := from; slot < end; slot++ {
-			if id := l.terms[slot].id; id > after {
+			if id := l.records[slot].id; id > after {
 				ids = append(ids, id)
 			}
 		}
-		more = end < len(l.terms)
+		more = end < len(l.records)
 		l.mu.RUnlock()
 	}
 	slices.Sort(ids)
@@ -121,17 +121,17 @@ func (m *Machine) LeasesDue() bool { return m.published.leasesDue.Load() != 0 }
 func (m *Machine) Expired() uint64 { return uint64(m.published.leasesExpired.Load()) }
 
 var (
-	faultVersion    = &fault{"Version", "neither 0 nor a version from 2 on, or set on a command other than an upgrade"}
-	faultLease      = &fault{"Lease", fmt.Sprintf("above %d", uint64(LeaseIDMax))}
-	faultLeaseNone  = &fault{"Lease", "zero in a keep-alive or a revocation"}
-	faultLeaseUse   = &fault{"Lease", "set on what takes none, as are keep_value and keep_lease"}
-	faultLeaseTwice = &fault{"Lease", "set with keep_lease"}
-	faultValueTwice = &fault{"Value", "set with keep_value"}
-	faultTTL        = &fault{"TTLMillis", "not from 1 ms to 10 years"}
-	faultTTLUse     = &fault{"TTLMillis", "set on a command that grants no lease"}
-	faultKeyTTL     = &fault{"TTLMillis", "above 10 years"}
-	faultKeyTTLUse  = &fault{"TTLMillis", "set on a command other than a put, or with a lease"}
-	faultKeep       = &fault{"KeepValue", "set on a command other than a put, as is keep_lease"}
+	invalidVersion    = &validationError{"Version", "neither 0 nor a version from 2 on, or set on a command other than an upgrade"}
+	invalidLease      = &validationError{"Lease", fmt.Sprintf("above %d", uint64(LeaseIDMax))}
+	invalidLeaseNone  = &validationError{"Lease", "zero in a keep-alive or a revocation"}
+	invalidLeaseUse   = &validationError{"Lease", "set on what takes none, as are keep_value and keep_lease"}
+	invalidLeaseTwice = &validationError{"Lease", "set with keep_lease"}
+	invalidValueTwice = &validationError{"Value", "set with keep_value"}
+	invalidTTL        = &validationError{"TTLMillis", "not from 1 ms to 10 years"}
+	invalidTTLUse     = &validationError{"TTLMillis", "set on a command that grants no lease"}
+	invalidKeyTTL     = &validationError{"TTLMillis", "above 10 years"}
+	invalidKeyTTLUse  = &validationError{"TTLMillis", "set on a command other than a put, or with a lease"}
+	invalidKeep       = &validationError{"KeepValue", "set on a command other than a put, as is keep_lease"}
 )
 
 // needsLeases says whether a command takes version 3 of the state.
@@ -156,51 +156,51 @@ func (t *Txn) needsLeases() bool {
 	return false
 }
 
-// leaseFault checks the fields about leases.
-func (c *Command) leaseFault() *fault {
+// checkLease checks the fields about leases.
+func (c *Command) checkLease() *validationError {
 	switch {
 	case c.Version != 0 && (c.Kind != Upgrade || c.Version < 2 || c.Version > BatchVersion):
-		return faultVersion
+		return invalidVersion
 	case c.TTLMillis != 0 && c.Kind != GrantLease:
-		return faultTTLUse
+		return invalidTTLUse
 	case (c.KeepValue || c.KeepLease) && c.Kind != Put:
-		return faultKeep
+		return invalidKeep
 	case c.KeyTTLMillis != 0 && (c.Kind != Put || c.Lease != 0 || c.KeepLease):
-		return faultKeyTTLUse
+		return invalidKeyTTLUse
 	case c.KeyTTLMillis > LeaseMillisMax:
-		return faultKeyTTL
+		return invalidKeyTTL
 	}
 	switch c.Kind {
 	case Put:
-		return attachFault(c.Lease, c.Value, c.KeepValue, c.KeepLease)
+		return checkPutLease(c.Lease, c.Value, c.KeepValue, c.KeepLease)
 	case GrantLease:
 		if c.TTLMillis == 0 || c.TTLMillis > LeaseMillisMax {
-			return faultTTL
+			return invalidTTL
 		}
 	case KeepAlive, RevokeLease:
 		if c.Lease == 0 {
-			return faultLeaseNone
+			return invalidLeaseNone
 		}
 	default:
 		if c.Lease != 0 {
-			return faultLeaseUse
+			return invalidLeaseUse
 		}
 	}
 	if c.Lease > LeaseIDMax {
-		return faultLease
+		return invalidLease
 	}
 	return nil
 }
 
-// attachFault checks what a put says about its key's lease.
-func attachFault(lease uint64, value []byte, keepValue, keepLease bool) *fault {
+// checkPutLease checks what a put says about its key's lease.
+func checkPutLease(lease uint64, value []byte, keepValue, keepLease bool) *validationError {
 	switch {
 	case lease > LeaseIDMax:
-		return faultLease
+		return invalidLease
 	case keepLease && lease != 0:
-		return faultLeaseTwice
+		return invalidLeaseTwice
 	case keepValue && len(value) > 0:
-		return faultValueTwice
+		return invalidValueTwice
 	}
 	return nil
 }

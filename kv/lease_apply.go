@@ -6,8 +6,8 @@ import "encoding/binary"
 // ends, however many keys it has, since all of them are deleted under one revision; the others follow with the next entries.
 const LeaseEndKeysMax = 4096
 
-// ending is a lease whose keys are being deleted, in steps if there are many.
-type ending struct {
+// revocation is a lease whose keys are being deleted, in steps if there are many.
+type revocation struct {
 	active            bool
 	slot              uint32
 	revision, deleted uint64
@@ -15,33 +15,33 @@ type ending struct {
 
 func (m *Machine) grantLease(c *Command) Result {
 	l := &m.leases
-	r := m.refusal(OK)
+	r := m.result(OK)
 	if slot, found := l.find(c.Lease); found {
-		r.Status, r.Lease, r.TTLMillis = LeaseExists, c.Lease, l.terms[slot].ttlMillis
+		r.Status, r.Lease, r.TTLMillis = LeaseExists, c.Lease, l.records[slot].ttlMillis
 		return r
 	}
 	if uint64(len(l.slots)) >= m.limits.Leases {
-		return m.refusal(LeasesFull)
+		return m.result(LeasesFull)
 	}
-	t := m.addLease(leaseTerm{id: c.Lease, ttlMillis: c.TTLMillis})
+	t := m.addLease(leaseRecord{id: c.Lease, ttlMillis: c.TTLMillis})
 	r.Lease, r.TTLMillis = t.id, t.ttlMillis
 	return r
 }
 
 // addLease starts a lease's time and returns it as it was granted. It chooses the id if that is 0.
-func (m *Machine) addLease(t leaseTerm) leaseTerm {
+func (m *Machine) addLease(t leaseRecord) leaseRecord {
 	if t.id == 0 {
-		t.id = m.chooseLease()
+		t.id = m.newLeaseID()
 	}
 	t.ttlMillis = max(t.ttlMillis, m.limits.LeaseMillisMin)
-	t.endMillis = m.logMillis + t.ttlMillis
+	t.expiryMillis = m.logMillis + t.ttlMillis
 	m.meter.charge(searchWork)
 	m.leases.add(t)
 	return t
 }
 
-// chooseLease returns an unused id, which follows from the state and yet not from how many leases there were. The rule is part of the format.
-func (m *Machine) chooseLease() uint64 {
+// newLeaseID returns an unused id, which follows from the state and yet not from how many leases there were. The rule is part of the format.
+func (m *Machine) newLeaseID() uint64 {
 	l := &m.leases
 	for {
 		var numbers [3 * 8]byte
@@ -61,10 +61,10 @@ func (m *Machine) chooseLease() uint64 {
 func (m *Machine) keepAlive(id uint64) Result {
 	slot, found := m.leases.find(id)
 	if !found {
-		return m.refusal(LeaseNotFound)
+		return m.result(LeaseNotFound)
 	}
-	r := m.refusal(OK)
-	r.Lease, r.TTLMillis = id, m.leases.terms[slot].ttlMillis
+	r := m.result(OK)
+	r.Lease, r.TTLMillis = id, m.leases.records[slot].ttlMillis
 	m.leases.renew(slot, m.logMillis+r.TTLMillis)
 	return r
 }
@@ -72,30 +72,30 @@ func (m *Machine) keepAlive(id uint64) Result {
 func (m *Machine) revokeLease(id uint64) Result {
 	slot, found := m.leases.find(id)
 	if !found {
-		return m.refusal(LeaseNotFound)
+		return m.result(LeaseNotFound)
 	}
-	m.beginEnd(slot)
+	m.beginRevocation(slot)
 	return m.continueRevoke()
 }
 
 func (m *Machine) continueRevoke() Result {
-	if !m.stepEnd() {
-		return Result{Status: unfinished}
+	if !m.stepRevocation() {
+		return Result{Status: statusPaused}
 	}
-	r := m.refusal(OK)
-	r.Changed = m.ending.deleted
+	r := m.result(OK)
+	r.Changed = m.revocation.deleted
 	return r
 }
 
-func (m *Machine) beginEnd(slot uint32) {
-	m.ending = ending{active: true, slot: slot, revision: m.revision.Load() + 1}
+func (m *Machine) beginRevocation(slot uint32) {
+	m.revocation = revocation{active: true, slot: slot, revision: m.revision.Load() + 1}
 }
 
-// stepEnd deletes keys of the lease that ends until none is left or the meter is exhausted.
-func (m *Machine) stepEnd() (done bool) {
-	e := &m.ending
+// stepRevocation deletes keys of the lease that ends until none is left or the meter is exhausted.
+func (m *Machine) stepRevocation() (done bool) {
+	e := &m.revocation
 	for keys := &m.leases.keys[e.slot]; keys.count > 0; {
-		at := m.touch(m.cells.load().key(keys.first()))
+		at := m.findForWrite(m.cells.load().key(keys.first()))
 		m.removeAt(&at, e.revision)
 		if e.deleted++; keys.count > 0 && m.meter.exhausted() {
 			return false
@@ -110,20 +110,20 @@ func (m *Machine) stepEnd() (done bool) {
 	return true
 }
 
-// endLeases ends those whose time has come, as many as an entry may, or as this step may.
-func (m *Machine) endLeases() (done bool) {
-	l, a := &m.leases, &m.running
+// expireLeases ends those whose time has come, as many as an entry may, or as this step may.
+func (m *Machine) expireLeases() (done bool) {
+	l, a := &m.leases, &m.entry
 	for touched := 0; ; {
-		if !m.ending.active {
-			if !l.reorder(m.logMillis, &m.meter) {
+		if !m.revocation.active {
+			if !l.fixHeap(m.logMillis, &m.meter) {
 				return false
 			}
-			slot, due := l.due(m.logMillis)
+			slot, due := l.nextExpired(m.logMillis)
 			if !due {
 				return true
 			}
 			weight := 1 + l.keys[slot].count
-			if a.ended > 0 && a.ended+weight > LeaseEndKeysMax {
+			if a.expiredKeys > 0 && a.expiredKeys+weight > LeaseEndKeysMax {
 				a.leasesDue = true
 				return true
 			}
@@ -131,21 +131,21 @@ func (m *Machine) endLeases() (done bool) {
 				return false
 			}
 			if touched == 0 {
-				touched = m.ahead.lookUpDue(&m.store, m.logMillis)
+				touched = m.prefetcher.prefetchExpiring(&m.store, m.logMillis)
 			}
 			touched--
-			a.ended += weight
-			m.beginEnd(slot)
+			a.expiredKeys += weight
+			m.beginRevocation(slot)
 		}
-		if !m.stepEnd() {
+		if !m.stepRevocation() {
 			return false
 		}
 		l.expired++
 	}
 }
 
-// attachable says whether a put may do to a key's lease what it wants. old is the key's version, nil for none.
-func (m *Machine) attachable(lease uint64, keeps bool, old *version) Status {
+// checkAttach says whether a put may do to a key's lease what it wants. old is the key's version, nil for none.
+func (m *Machine) checkAttach(lease uint64, keeps bool, old *version) Status {
 	if keeps && old == nil {
 		return KeyNotFound
 	}
@@ -157,8 +157,8 @@ func (m *Machine) attachable(lease uint64, keeps bool, old *version) Status {
 	return OK
 }
 
-// putKept is putAt for a put that may keep the key's value or lease.
-func (m *Machine) putKept(at *spot, key, value []byte, lease uint64, keepValue, keepLease bool, revision uint64) *version {
+// putKey is putAt for a put that may keep the key's value or lease.
+func (m *Machine) putKey(at *keyLocation, key, value []byte, lease uint64, keepValue, keepLease bool, revision uint64) *version {
 	if keepValue {
 		value = at.newest.value()
 	}
@@ -171,8 +171,8 @@ func (m *Machine) putKept(at *spot, key, value []byte, lease uint64, keepValue, 
 	return now
 }
 
-// deleteAt deletes a key that exists, for a client's command.
-func (m *Machine) deleteAt(at *spot, revision uint64) {
+// deleteKey deletes a key that exists, for a client's command.
+func (m *Machine) deleteKey(at *keyLocation, revision uint64) {
 	old := at.live()
 	m.removeAt(at, revision)
 	m.removePrivateLease(old)

@@ -10,12 +10,12 @@ package kv
 const KeyTTLVersion = 4
 
 // findPrivate returns the slot of a lease, if that exists and is private. Writer only.
-func (l *leases) findPrivate(id uint64) (slot uint32, private bool) {
+func (l *leaseTable) findPrivate(id uint64) (slot uint32, private bool) {
 	if id == 0 {
 		return 0, false
 	}
 	slot, found := l.find(id)
-	return slot, found && l.terms[slot].private
+	return slot, found && l.records[slot].private
 }
 
 // grantPrivateLease returns the lease for a put that replaces old, or 0 at the limit of leases. A
@@ -28,7 +28,7 @@ func (m *Machine) grantPrivateLease(ttlMillis uint64, old *version) uint64 {
 	if !refresh && uint64(len(m.leases.slots)) >= m.limits.Leases {
 		return 0
 	}
-	return m.addLease(leaseTerm{ttlMillis: ttlMillis, private: true}).id
+	return m.addLease(leaseRecord{ttlMillis: ttlMillis, private: true}).id
 }
 
 // removePrivateLease removes the lease of a version that was replaced or deleted, if the lease is
@@ -50,7 +50,7 @@ func (m *Machine) shareLease(id uint64) {
 	l := &m.leases
 	if slot, private := l.findPrivate(id); private {
 		l.mu.Lock()
-		l.terms[slot].private = false
+		l.records[slot].private = false
 		l.mu.Unlock()
 	}
 }

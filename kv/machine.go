@@ -21,29 +21,29 @@ type Machine struct {
 	preview atomic.Pointer[preview]
 
 	// The rest is the writer's alone.
-	applied  atomic.Uint64
-	sessions sessions
-	ahead    ahead         // scratch of Apply
-	digest   xxhash.Digest // scratch of commandHash
-	replayed uint64        // commands answered from a session's results
+	applied    atomic.Uint64
+	sessions   sessionTable
+	prefetcher prefetcher    // scratch of Apply
+	digest     xxhash.Digest // scratch of commandHash
+	replayed   uint64        // commands answered from a session's results
 
 	settings
-	requests requestKeys
-	txn      txnRun // scratch of transactions
-	encoded  []byte // scratch of commandHash
-	answers  answers
-	running  running
-	ending   ending
-	bounds   Options // by which commands are checked: the options, as the state extends them
+	requests   requestKeys
+	txn        txnState // scratch of transactions
+	encoded    []byte   // scratch of commandHash
+	responses  txnResponses
+	entry      applyState
+	revocation revocation
+	bounds     Options // by which commands are checked: the options, as the state extends them
 
-	maintained maintained
+	maintenance maintenanceState
 
-	published published
+	published publishedStats
 	released  atomic.Bool
 }
 
-// published is what Stats and DataBytes read beside the writer. It is stored once for each batch.
-type published struct {
+// publishedStats is what Stats and DataBytes read beside the writer. It is stored once for each batch.
+type publishedStats struct {
 	keys, dataBytes, sessions, keptVersions atomic.Int64
 	rebuilds, sessionsEvicted, replayed     atomic.Int64
 	leases, leasesExpired, leasesDue        atomic.Int64
@@ -121,25 +121,25 @@ func (m *Machine) Stats() Stats {
 func (m *Machine) publish() {
 	m.settings.publish(m.requests.count())
 	p := &m.published
-	storeChanged(&p.keys, m.keys)
-	storeChanged(&p.dataBytes, m.dataBytes)
-	storeChanged(&p.historyBytes, int64(m.historyBytes))
-	storeChanged(&p.snapshotBytes, m.snapshotBytes(true))
-	storeChanged(&p.historyMillis, int64(m.historyMillis()))
-	storeChanged(&p.sessions, int64(m.sessions.count))
-	storeChanged(&p.sessionsEvicted, int64(m.sessions.evicted))
-	storeChanged(&p.replayed, int64(m.replayed))
-	storeChanged(&p.leases, int64(len(m.leases.slots)))
-	storeChanged(&p.leasesExpired, int64(m.leases.expired))
+	storeIfChanged(&p.keys, m.keys)
+	storeIfChanged(&p.dataBytes, m.dataBytes)
+	storeIfChanged(&p.historyBytes, int64(m.historyBytes))
+	storeIfChanged(&p.snapshotBytes, m.snapshotBytes(true))
+	storeIfChanged(&p.historyMillis, int64(m.historyMillis()))
+	storeIfChanged(&p.sessions, int64(m.sessions.count))
+	storeIfChanged(&p.sessionsEvicted, int64(m.sessions.evicted))
+	storeIfChanged(&p.replayed, int64(m.replayed))
+	storeIfChanged(&p.leases, int64(len(m.leases.slots)))
+	storeIfChanged(&p.leasesExpired, int64(m.leases.expired))
 	kept := int64(0)
 	if m.snapshot != nil {
-		kept = m.snapshot.kept.count.Load()
+		kept = m.snapshot.versions.count.Load()
 	}
-	storeChanged(&p.keptVersions, kept)
+	storeIfChanged(&p.keptVersions, kept)
 }
 
-// storeChanged spares readers of the counter's cache line a store that changes nothing.
-func storeChanged(counter *atomic.Int64, value int64) {
+// storeIfChanged spares readers of the counter's cache line a store that changes nothing.
+func storeIfChanged(counter *atomic.Int64, value int64) {
 	if counter.Load() != value {
 		counter.Store(value)
 	}

@@ -180,10 +180,10 @@ func equalItems(a, b Item) bool {
 }
 
 func (o *oracle) checkSessions(t require.TestingT, m *Machine) {
-	require.Equal(t, o.last, m.sessions.last)
+	require.Equal(t, o.last, m.sessions.lastID)
 	require.Equal(t, len(o.sessions), m.Stats().Sessions)
 	i := 0
-	m.sessions.byUse(func(s *session) {
+	m.sessions.eachByAge(func(s *session) {
 		want := o.sessions[i]
 		i++
 		require.Equal(t, []any{want.id, want.floor, want.nonce}, []any{s.id, s.floor, s.nonce})

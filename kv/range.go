@@ -60,41 +60,41 @@ func PrefixEnd(prefix []byte) []byte {
 // Validate says why a range cannot be read (*InvalidError), nil if it can. Zero fields of o count as their defaults.
 func (r *Range) Validate(o *Options) error {
 	effective := o.WithDefaults()
-	if why := r.fault(&effective); why != nil {
+	if why := r.check(&effective); why != nil {
 		return &InvalidError{why.field, why.explain(&effective)}
 	}
 	return nil
 }
 
 var (
-	faultEndLong       = &fault{"End", "too long"}
-	faultLimitNegative = &fault{"Limit", "negative"}
-	faultBytesNegative = &fault{"BytesMax", "negative"}
+	invalidEndLong       = &validationError{"End", "too long"}
+	invalidLimitNegative = &validationError{"Limit", "negative"}
+	invalidBytesNegative = &validationError{"BytesMax", "negative"}
 )
 
-func (r *Range) fault(o *Options) *fault {
+func (r *Range) check(o *Options) *validationError {
 	switch {
 	case r.Limit < 0:
-		return faultLimitNegative
+		return invalidLimitNegative
 	case r.BytesMax < 0:
-		return faultBytesNegative
+		return invalidBytesNegative
 	}
-	return boundsFault(r.Key, r.End, o)
+	return checkRangeBounds(r.Key, r.End, o)
 }
 
-// boundsFault checks the bounds of a range. They may be one byte longer than a key, since a page starts right after the last one.
-func boundsFault(key, end []byte, o *Options) *fault {
+// checkRangeBounds checks the bounds of a range. They may be one byte longer than a key, since a page starts right after the last one.
+func checkRangeBounds(key, end []byte, o *Options) *validationError {
 	longest := o.KeyBytesMax
 	if len(end) > 0 {
 		longest++
 	}
 	switch {
 	case len(key) == 0:
-		return faultKeyEmpty
+		return invalidKeyEmpty
 	case len(key) > longest:
-		return faultKeyLong
+		return invalidKeyLong
 	case len(end) > longest:
-		return faultEndLong
+		return invalidEndLong
 	}
 	return nil
 }

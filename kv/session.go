@@ -63,8 +63,8 @@ type session struct {
 	// ring holds the outcome of a sequence number at number mod length. Its length is a power of two, no more than the
 	// window needs; entries below floor or of another number count as empty, so that raising the floor is one store.
 	ring []outcome
-	// copied is the freeze after which ring became this session's own again.
-	copied uint64
+	// ringCapture is the freeze after which ring became this session's own again.
+	ringCapture uint64
 	// older and newer are entries in the order of use, -1 at the ends. A free entry's newer is the next free one.
 	older, newer int32
 	// reserved is the length of ring, or what it may grow to by admitted commands; not state.
@@ -99,12 +99,12 @@ func (s *session) outcome(sequence uint64) *outcome {
 // record keeps an outcome whose number is at or above the floor and within the window.
 func (s *session) record(o outcome) {
 	if length := ringLength(int(o.sequence - s.floor + 1)); length > len(s.ring) {
-		s.extend(length)
+		s.growRing(length)
 	}
 	s.ring[o.sequence&uint64(len(s.ring)-1)] = o
 }
 
-func (s *session) extend(length int) {
+func (s *session) growRing(length int) {
 	ring := make([]outcome, length)
 	for i := range s.ring {
 		if o := &s.ring[i]; o.sequence >= s.floor {
@@ -123,25 +123,25 @@ func (s *session) outcomes(visit func(*outcome)) {
 	}
 }
 
-// sessions is the session table. Entries are values in one slice, so that a freeze copies them in one sweep; the rings
+// sessionTable is the session table. Entries are values in one slice, so that a freeze copies them in one sweep; the rings
 // they refer to are copied when they are first written after it.
-type sessions struct {
-	entries         []session
-	byID            map[uint64]int32 // looked up only, never ranged over
-	byNonce         map[[NonceBytes]byte]int32
-	oldest, newest  int32 // by use; -1 when there is none
-	free            int32 // -1 when there is none
-	count           int
-	slots           int    // in all rings: no fewer than there are outcomes
-	reserved        int    // the sum over all sessions
-	last            uint64 // the last id given
-	freezes         uint64 // how often the table was captured
-	evicted         uint64
-	sharedWithReads bool // a capture is being read: rings of before it must not change
+type sessionTable struct {
+	entries        []session
+	byID           map[uint64]int32 // looked up only, never ranged over
+	byNonce        map[[NonceBytes]byte]int32
+	oldest, newest int32 // by use; -1 when there is none
+	free           int32 // -1 when there is none
+	count          int
+	slots          int    // in all rings: no fewer than there are outcomes
+	reserved       int    // the sum over all sessions
+	lastID         uint64 // the last id given
+	captures       uint64 // how often the table was captured
+	evicted        uint64
+	captured       bool // a capture is being read: rings of before it must not change
 }
 
-func newSessions() sessions {
-	return sessions{
+func newSessions() sessionTable {
+	return sessionTable{
 		byID:    make(map[uint64]int32),
 		byNonce: make(map[[NonceBytes]byte]int32),
 		oldest:  -1, newest: -1, free: -1,
@@ -149,7 +149,7 @@ func newSessions() sessions {
 }
 
 // open returns the nonce's session, or a new one after evicting until there is room. replayed says that it was there.
-func (t *sessions) open(nonce [NonceBytes]byte, sessionsMax int) (id uint64, replayed bool) {
+func (t *sessionTable) open(nonce [NonceBytes]byte, sessionsMax int) (id uint64, replayed bool) {
 	if entry, ok := t.byNonce[nonce]; ok {
 		t.touch(entry)
 		return t.entries[entry].id, true
@@ -158,13 +158,13 @@ func (t *sessions) open(nonce [NonceBytes]byte, sessionsMax int) (id uint64, rep
 		t.close(t.oldest)
 		t.evicted++
 	}
-	t.last++
-	t.add(session{id: t.last, nonce: nonce, floor: 1})
-	return t.last, false
+	t.lastID++
+	t.add(session{id: t.lastID, nonce: nonce, floor: 1})
+	return t.lastID, false
 }
 
 // add appends a session as the one used last.
-func (t *sessions) add(s session) int32 {
+func (t *sessionTable) add(s session) int32 {
 	entry := t.free
 	if entry >= 0 {
 		t.free = t.entries[entry].newer
@@ -172,7 +172,7 @@ func (t *sessions) add(s session) int32 {
 		entry = int32(len(t.entries))
 		t.entries = append(t.entries, session{})
 	}
-	s.copied = t.freezes
+	s.ringCapture = t.captures
 	t.entries[entry] = s
 	t.byID[s.id] = entry
 	t.byNonce[s.nonce] = entry
@@ -183,7 +183,7 @@ func (t *sessions) add(s session) int32 {
 	return entry
 }
 
-func (t *sessions) close(entry int32) {
+func (t *sessionTable) close(entry int32) {
 	t.unlink(entry)
 	s := &t.entries[entry]
 	t.slots -= len(s.ring)
@@ -196,14 +196,14 @@ func (t *sessions) close(entry int32) {
 }
 
 // touch makes an entry the one used last.
-func (t *sessions) touch(entry int32) {
+func (t *sessionTable) touch(entry int32) {
 	if t.newest != entry {
 		t.unlink(entry)
 		t.link(entry)
 	}
 }
 
-func (t *sessions) link(entry int32) {
+func (t *sessionTable) link(entry int32) {
 	s := &t.entries[entry]
 	s.older, s.newer = t.newest, -1
 	if t.newest >= 0 {
@@ -214,7 +214,7 @@ func (t *sessions) link(entry int32) {
 	t.newest = entry
 }
 
-func (t *sessions) unlink(entry int32) {
+func (t *sessionTable) unlink(entry int32) {
 	s := &t.entries[entry]
 	if s.older >= 0 {
 		t.entries[s.older].newer = s.newer
@@ -230,11 +230,11 @@ func (t *sessions) unlink(entry int32) {
 
 // record keeps an outcome, and returns the bytes that it allocated for that. A ring that a capture
 // may be reading is copied first.
-func (t *sessions) record(s *session, o outcome) (allocated int) {
+func (t *sessionTable) record(s *session, o outcome) (allocated int) {
 	length := len(s.ring)
-	if t.sharedWithReads && s.copied != t.freezes {
+	if t.captured && s.ringCapture != t.captures {
 		s.ring = slices.Clone(s.ring)
-		s.copied = t.freezes
+		s.ringCapture = t.captures
 		allocated = length * outcomeBytes
 	}
 	s.record(o)
@@ -246,26 +246,26 @@ func (t *sessions) record(s *session, o outcome) (allocated int) {
 	return allocated
 }
 
-// captured is the session table at one moment.
-type captured struct {
+// sessionsCapture is the session table at one moment.
+type sessionsCapture struct {
 	entries []session
 	oldest  int32
 	count   int
-	last    uint64
+	lastID  uint64
 }
 
 // capture costs one copy of the entries: 80 bytes each, not of their results.
-func (t *sessions) capture() captured {
-	t.freezes++
-	t.sharedWithReads = true
-	return captured{slices.Clone(t.entries), t.oldest, t.count, t.last}
+func (t *sessionTable) capture() sessionsCapture {
+	t.captures++
+	t.captured = true
+	return sessionsCapture{slices.Clone(t.entries), t.oldest, t.count, t.lastID}
 }
 
 // release says that the capture is not read any more.
-func (t *sessions) release() { t.sharedWithReads = false }
+func (t *sessionTable) release() { t.captured = false }
 
-// byUse calls visit from the session used longest ago to the one used last.
-func (t *sessions) byUse(visit func(*session)) {
+// eachByAge calls visit from the session used longest ago to the one used last.
+func (t *sessionTable) eachByAge(visit func(*session)) {
 	for entry := t.oldest; entry >= 0; entry = t.entries[entry].newer {
 		visit(&t.entries[entry])
 	}

@@ -17,7 +17,7 @@ func (m *Machine) ReserveResult(c *Command, bytesMax int64) bool {
 	entry, open := t.byID[c.Session]
 	if !open {
 		// One that has expired keeps nothing. One that is still to be opened can't reserve yet.
-		return c.Session <= t.last
+		return c.Session <= t.lastID
 	}
 	s := &t.entries[entry]
 	floor := min(max(s.floor, c.Acknowledged), c.Sequence)
@@ -31,7 +31,7 @@ func (m *Machine) ReserveResult(c *Command, bytesMax int64) bool {
 }
 
 // reserve notes that a session's ring has this length, or may get it.
-func (t *sessions) reserve(s *session, length int) {
+func (t *sessionTable) reserve(s *session, length int) {
 	if length > s.reserved {
 		t.reserved += length - s.reserved
 		s.reserved = length

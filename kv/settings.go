@@ -37,10 +37,10 @@ const LongKeysVersion = 4
 
 // Bounds are the options by which commands and ranges are checked: the state may allow longer keys
 // and values than Options do. Safe for concurrent use.
-func (m *Machine) Bounds() Options { return m.options.within(m.Version(), m.Limits().ValueBytes) }
+func (m *Machine) Bounds() Options { return m.options.extendedBy(m.Version(), m.Limits().ValueBytes) }
 
-// within returns the options as a state of a version, with Limits.ValueBytes, extends them.
-func (o Options) within(version, valueBytes uint64) Options {
+// extendedBy returns the options as a state of a version, with Limits.ValueBytes, extends them.
+func (o Options) extendedBy(version, valueBytes uint64) Options {
 	o.ValueBytesMax = max(o.ValueBytesMax, int(valueBytes))
 	if version >= LongKeysVersion {
 		o.KeyBytesMax = KeyBytesLimit
@@ -82,41 +82,41 @@ func (m *Machine) upgrade(version uint64, l *Limits) Result {
 	}
 	for m.version < max(2, version) {
 		m.version++
-		m.limits.take(l, m.version)
+		m.limits.copyAddedIn(l, m.version)
 	}
-	m.limitsChanged()
-	return m.refusal(OK)
+	m.updateBounds()
+	return m.result(OK)
 }
 
 func (m *Machine) setLimits(l *Limits) {
 	before := m.limits
 	m.limits = *l
 	if l.LeaseMillisMin == 0 {
-		m.limits.take(&before, 3)
+		m.limits.copyAddedIn(&before, 3)
 	}
 	m.limits.MemoryBytes = before.MemoryBytes
-	m.limitsChanged()
+	m.updateBounds()
 }
 
-func (m *Machine) limitsChanged() { m.bounds = m.options.within(m.version, m.limits.ValueBytes) }
+func (m *Machine) updateBounds() { m.bounds = m.options.extendedBy(m.version, m.limits.ValueBytes) }
 
 // compactTo is the command Compact.
 func (m *Machine) compactTo(revision uint64) Result {
 	switch {
 	case revision > m.revision.Load():
-		return m.refusal(FutureRevision)
+		return m.result(FutureRevision)
 	case revision < m.Compacted():
-		return m.refusal(Compacted)
+		return m.result(Compacted)
 	}
-	if m.running.id.Node != 0 { // the leader's own batches, which free its disk, have no id
+	if m.entry.id.Node != 0 { // the leader's own batches, which free its disk, have no id
 		m.requestedFloor.Store(revision)
 	}
 	m.compact(revision)
-	return m.refusal(OK)
+	return m.result(OK)
 }
 
-// elapse counts the time that a batch brings, and ends what is due.
-func (m *Machine) elapse(millis uint64, commands int) {
+// advanceLogTime counts the time that a batch brings, and ends what is due.
+func (m *Machine) advanceLogTime(millis uint64, commands int) {
 	if m.version < 2 {
 		return
 	}

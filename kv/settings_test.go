@@ -161,7 +161,7 @@ func TestSettingsSurviveASnapshot(t *testing.T) {
 
 	for name, damage := range map[string]func(b []byte) []byte{
 		"cut off":       func(b []byte) []byte { return b[:len(b)-1] },
-		"twice":         func(b []byte) []byte { return payload[:len("key 0")+requestBytesMore] },
+		"twice":         func(b []byte) []byte { return payload[:len("key 0")+requestOverheadBytes] },
 		"empty":         func(b []byte) []byte { return append([]byte{0}, b[2:]...) },
 		"later":         func(b []byte) []byte { b[2+7] = 1; return b },
 		"unknown flags": func(b []byte) []byte { b[len(b)-1] = 4; return b },

@@ -33,7 +33,7 @@ func (m *Machine) freeze(meta Meta, withHistory bool) *Snapshot {
 	if m.Frozen() {
 		panic("kv: freeze while a snapshot is frozen")
 	}
-	if applied := m.applied.Load(); meta.Index != applied || m.running.index != 0 {
+	if applied := m.applied.Load(); meta.Index != applied || m.entry.index != 0 {
 		panic(fmt.Sprintf("kv: freeze at index %d, but %d is applied", meta.Index, applied))
 	}
 	if len(meta.Cluster) > ClusterBytesMax {
@@ -41,15 +41,15 @@ func (m *Machine) freeze(meta Meta, withHistory bool) *Snapshot {
 	}
 	meta.Cluster = slices.Clone(meta.Cluster)
 	sessions := m.sessions.capture()
-	history := pastCapture{floor: m.revision.Load()}
+	history := historyCapture{floor: m.revision.Load()}
 	if withHistory {
-		history = m.capturePast()
+		history = m.captureHistory()
 	}
 	s := &Snapshot{
 		meta: meta, sessions: sessions, nextSession: sessions.oldest,
 		revision: m.revision.Load(), keys: uint64(m.keys), dataBytes: uint64(m.dataBytes),
-		view: m.open(notRead), kept: newKept(&m.store, history.floor), history: history,
-		order: chunkOrder[m.version], version: uint32(m.version), estimate: m.snapshotBytes(withHistory),
+		view: m.openView(pinNothing), versions: newSnapshotVersions(&m.store, history.floor), history: history,
+		chunkKinds: chunkOrder[m.version], version: uint32(m.version), estimate: m.snapshotBytes(withHistory),
 	}
 	if m.version > 1 {
 		s.settings = m.captureSettings()
@@ -69,9 +69,9 @@ func (m *Machine) Thaw() {
 		panic("kv: thaw without a freeze")
 	}
 	m.snapshot.thawed.Store(true)
-	m.close(m.snapshot.view)
-	m.snapshot, m.pinned = nil, 0
-	m.history.letGo()
+	m.closeView(m.snapshot.view)
+	m.snapshot, m.snapshotPinnedBytes = nil, 0
+	m.history.dropTrimmed()
 	m.sessions.release()
 	m.published.frozen.Store(false)
 	m.publish()
@@ -81,10 +81,10 @@ func (m *Machine) Thaw() {
 type Snapshot struct {
 	meta                      Meta
 	revision, keys, dataBytes uint64
-	sessions                  captured
+	sessions                  sessionsCapture
 	view                      *view
-	kept                      *kept
-	history                   pastCapture
+	versions                  *snapshotVersions
+	history                   historyCapture
 	settings                  settingsCapture // from version 2 on
 	leases                    leasesCapture   // from version 3 on
 	version                   uint32
@@ -92,14 +92,14 @@ type Snapshot struct {
 	thawed                    atomic.Bool
 
 	// How far it is.
-	order       []chunkKind // of the next chunk, and those after it; none after the last one
+	chunkKinds  []chunkKind // of the next chunk, and those after it; none after the last one
 	chunks      uint64
 	bytes       uint64
 	hash        xxhash.Digest // of all bytes so far
 	nextSession int32
-	walk        walk
-	ahead       []uint32 // cells of the next keys, in room
-	room        [rangeAhead]uint32
+	iter        iterator
+	nextCells   []uint32 // cells of the next keys, in room
+	cellBuffer  [prefetchKeys]uint32
 	next        *version // to be written, nil after the last one
 	nextWrite   uint64   // its number in the history
 	value       []byte   // what is left of a value that did not fit
@@ -120,45 +120,45 @@ func (s *Snapshot) Next(dst []byte) (chunk []byte, done bool) {
 	if s.chunks == 0 {
 		dst = appendPreamble(dst, s.version)
 	}
-	if len(s.order) == 0 {
+	if len(s.chunkKinds) == 0 {
 		panic("kv: snapshot read past its last chunk")
 	}
-	frame, kind := len(dst), s.order[0]
+	frame, kind := len(dst), s.chunkKinds[0]
 	dst = slices.Grow(dst, s.payloadBytes(kind)+frameBytes)[:frame+frameBytes]
 	dst = s.appendPayload(kind, dst, len(dst)+ChunkBytes)
-	seal(dst[frame:], s.chunks, kind)
+	sealChunk(dst[frame:], s.chunks, kind)
 	s.chunks++
 	s.bytes += uint64(len(dst) - start)
 	s.hash.Write(dst[start:])
-	for kind.once() || !s.more(kind) {
-		if s.order = s.order[1:]; len(s.order) == 0 {
+	for kind.isSingle() || !s.hasMore(kind) {
+		if s.chunkKinds = s.chunkKinds[1:]; len(s.chunkKinds) == 0 {
 			break
 		}
-		if kind = s.order[0]; kind == itemsChunk {
-			s.walk = walk{view: s.view}
-			s.walk.down(&s.view.root, false)
-			s.step()
+		if kind = s.chunkKinds[0]; kind == itemsChunk {
+			s.iter = iterator{view: s.view}
+			s.iter.descend(&s.view.root, false)
+			s.advanceKey()
 		} else if kind == writesChunk {
 			s.nextWrite = s.history.begin
 		} else if kind == leasesChunk {
 			s.leases.sort()
 		}
-		if kind.once() {
+		if kind.isSingle() {
 			break
 		}
 	}
-	return dst, len(s.order) == 0
+	return dst, len(s.chunkKinds) == 0
 }
 
-// more says whether there is more for a chunk of a kind that may come several times, or not at all.
-func (s *Snapshot) more(kind chunkKind) bool {
+// hasMore says whether there is more for a chunk of a kind that may come several times, or not at all.
+func (s *Snapshot) hasMore(kind chunkKind) bool {
 	switch kind {
 	case sessionsChunk:
 		return s.nextSession >= 0
 	case requestsChunk:
 		return s.settings.requests.count() > 0
 	case leasesChunk:
-		return len(s.leases.terms) > 0
+		return len(s.leases.records) > 0
 	case itemsChunk:
 		return s.value != nil || s.next != nil
 	default:
@@ -172,7 +172,7 @@ func (s *Snapshot) payloadBytes(kind chunkKind) int {
 	case sessionsChunk:
 		return min(ChunkBytes, s.sessions.count*(sessionHeadSize+outcomeSize))
 	case leasesChunk:
-		return min(ChunkBytes, len(s.leases.terms)*leaseTermBytes)
+		return min(ChunkBytes, len(s.leases.records)*leaseRecordBytes)
 	case itemsChunk:
 		// The overhead that is counted with a key is above what its head takes. A history may have had more.
 		return int(min(ChunkBytes, s.dataBytes-min(s.dataBytes, s.itemBytes)+uint64(len(s.value))))
@@ -210,7 +210,7 @@ func (s *Snapshot) appendPayload(kind chunkKind, dst []byte, end int) []byte {
 
 func (s *Snapshot) appendHeader(dst []byte) []byte {
 	for _, number := range [...]uint64{
-		s.meta.Index, s.meta.Term, s.revision, s.keys, s.dataBytes, s.sessions.last, uint64(s.sessions.count),
+		s.meta.Index, s.meta.Term, s.revision, s.keys, s.dataBytes, s.sessions.lastID, uint64(s.sessions.count),
 	} {
 		dst = binary.LittleEndian.AppendUint64(dst, number)
 	}
@@ -243,32 +243,32 @@ func appendSession(dst []byte, s *session, count int) []byte {
 	return dst
 }
 
-// step goes to the next key that was there when the machine was frozen, or at the floor of its history.
-func (s *Snapshot) step() {
+// advanceKey goes to the next key that was there when the machine was frozen, or at the floor of its history.
+func (s *Snapshot) advanceKey() {
 	s.next = nil
 	for s.next == nil {
-		if len(s.ahead) == 0 && !s.look() {
+		if len(s.nextCells) == 0 && !s.fetchCells() {
 			return
 		}
-		s.next = s.history.atFloor(s.kept.take(s.view.pages, s.ahead[0]))
-		s.ahead = s.ahead[1:]
+		s.next = s.history.atFloor(s.versions.take(s.view.pages, s.nextCells[0]))
+		s.nextCells = s.nextCells[1:]
 	}
 }
 
-// look finds the next keys, and has the processor fetch their versions from memory side by side. They are taken later, one by one.
-func (s *Snapshot) look() bool {
-	var versions [rangeAhead]*version
-	s.ahead = s.room[:0]
-	for len(s.ahead) < rangeAhead {
-		number := s.walk.next()
+// fetchCells finds the next keys, and has the processor fetch their versions from memory side by side. They are taken later, one by one.
+func (s *Snapshot) fetchCells() bool {
+	var versions [prefetchKeys]*version
+	s.nextCells = s.cellBuffer[:0]
+	for len(s.nextCells) < prefetchKeys {
+		number := s.iter.next()
 		if number == 0 {
 			break
 		}
-		versions[len(s.ahead)] = s.view.pages.at(number).Load()
-		s.ahead = append(s.ahead, number)
+		versions[len(s.nextCells)] = s.view.pages.at(number).Load()
+		s.nextCells = append(s.nextCells, number)
 	}
-	touch(versions[:len(s.ahead)])
-	return len(s.ahead) > 0
+	loadIntoCache(versions[:len(s.nextCells)])
+	return len(s.nextCells) > 0
 }
 
 func (s *Snapshot) appendItems(dst []byte, end int) []byte {
@@ -280,7 +280,7 @@ func (s *Snapshot) appendItems(dst []byte, end int) []byte {
 		s.itemBytes += uint64(item.dataBytes())
 		s.value = item.value()
 		dst = s.appendValue(dst, end)
-		s.step()
+		s.advanceKey()
 	}
 	return dst
 }
@@ -288,7 +288,7 @@ func (s *Snapshot) appendItems(dst []byte, end int) []byte {
 func (s *Snapshot) appendWrites(dst []byte, end int) []byte {
 	dst = s.appendValue(dst, end)
 	for s.value == nil && s.nextWrite < s.history.end {
-		v := s.history.at(s.nextWrite).now.Load()
+		v := s.history.at(s.nextWrite).current.Load()
 		if len(dst)+writeHeadBytes+v.leaseAndKeyBytes() > end {
 			break
 		}

@@ -14,8 +14,8 @@ func (m *Machine) snapshotBytes(withHistory bool) int64 {
 	}
 	bytes := m.dataBytes + m.keys*(keyBytes-ItemOverheadBytes) +
 		int64(m.sessions.count*sessionHeadSize+m.sessions.slots*outcomeSize) +
-		int64(m.requests.count()*requestBytesMore+m.requests.keyBytes) +
-		int64(len(m.leases.slots)*leaseTermBytes)
+		int64(m.requests.count()*requestOverheadBytes+m.requests.keyBytes) +
+		int64(len(m.leases.slots)*leaseRecordBytes)
 	if withHistory {
 		// encodedBytes includes writes below the floor that are not forgotten yet, such as a large
 		// delete. No write takes more than twice what the history's limit counts for it.

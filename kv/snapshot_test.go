@@ -272,7 +272,7 @@ func reseal(chunk []byte, number int) []byte {
 		frame = chunk[preambleBytes:]
 	}
 	if len(frame) >= frameBytes {
-		seal(frame, uint64(number), chunkKind(binary.LittleEndian.Uint32(frame[16:])))
+		sealChunk(frame, uint64(number), chunkKind(binary.LittleEndian.Uint32(frame[16:])))
 	}
 	return chunk
 }

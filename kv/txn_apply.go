@@ -6,24 +6,24 @@ import (
 	"github.com/cespare/xxhash/v2"
 )
 
-// txnRun applies a transaction in steps. First the compares decide which operations take effect
+// txnState applies a transaction in steps. First the compares decide which operations take effect
 // (txn_compare.go). Then these follow one after the other, under a revision that no reader sees
 // yet, and at last that revision is committed.
-type txnRun struct {
-	comparing comparing
+type txnState struct {
+	compares  compareProgress
 	branch    uint64 // as Result.Branch
 	listed    bool   // the compares are done, and ops has the operations of their branches
 	ops       []txnOp
 	next      int    // in ops
-	from      []byte // where the delete of a range continues; nil: at its start
+	resumeKey []byte // where the delete of a range continues; nil: at its start
 	revision  uint64 // of the writes
 	changed   uint64
 
 	// What only the node that responds needs (txn_read.go).
-	response *TxnResponse // nil on other nodes
-	room     int          // for what it reads
-	scan     scan         // of the operation that has paused; without a view if there is none
-	earlier  Result       // if Replayed: the transaction is a retry, and is only read again
+	response   *TxnResponse // nil on other nodes
+	readBudget int          // for what it reads
+	scan       scan         // of the operation that has paused; without a view if there is none
+	replayed   Result       // if Replayed: the transaction is a retry, and is only read again
 }
 
 // txnOp is an operation that takes effect, other than a nested transaction, with its response if
@@ -33,14 +33,14 @@ type txnOp struct {
 	response *OpResponse
 }
 
-// transact applies a transaction, or as much of it as this step may.
-func (m *Machine) transact(t *Txn) Result {
-	m.txn.start(m.revision.Load()+1, m.answers.wanted)
+// applyTxn applies a transaction, or as much of it as this step may.
+func (m *Machine) applyTxn(t *Txn) Result {
+	m.txn.start(m.revision.Load()+1, m.responses.wanted)
 	return m.stepTxn(t)
 }
 
-func (r *txnRun) start(revision uint64, answer bool) {
-	*r = txnRun{ops: r.ops[:0], revision: revision, room: TxnReadBytesMax}
+func (r *txnState) start(revision uint64, answer bool) {
+	*r = txnState{ops: r.ops[:0], revision: revision, readBudget: TxnReadBytesMax}
 	if answer {
 		r.response = &TxnResponse{}
 	}
@@ -50,13 +50,13 @@ func (r *txnRun) start(revision uint64, answer bool) {
 func (m *Machine) stepTxn(t *Txn) Result {
 	r := &m.txn
 	if !r.listed {
-		if !m.decide(t, new(uint)) {
-			return Result{Status: unfinished}
+		if !m.evaluateBranches(t, new(uint)) {
+			return Result{Status: statusPaused}
 		}
-		r.list(t, r.response, new(uint))
+		r.listOps(t, r.response, new(uint))
 		if status := m.checkOps(); status != OK {
-			r.forget()
-			return m.refusal(status)
+			r.clearOps()
+			return m.result(status)
 		}
 		for i := range r.ops { // before the first write, which might remove a private lease
 			m.shareLease(r.ops[i].Lease)
@@ -64,18 +64,18 @@ func (m *Machine) stepTxn(t *Txn) Result {
 	}
 	for r.next < len(r.ops) {
 		if !m.stepOp(&r.ops[r.next]) {
-			return Result{Status: unfinished}
+			return Result{Status: statusPaused}
 		}
 		if r.next++; r.next < len(r.ops) && m.meter.exhausted() {
-			return Result{Status: unfinished}
+			return Result{Status: statusPaused}
 		}
 	}
-	return m.endTxn()
+	return m.commitTxn()
 }
 
-// list collects the operations that take effect by r.branch, in their order, and allocates their
+// listOps collects the operations that take effect by r.branch, in their order, and allocates their
 // responses. bit counts the transactions that were passed.
-func (r *txnRun) list(t *Txn, response *TxnResponse, bit *uint) {
+func (r *txnState) listOps(t *Txn, response *TxnResponse, bit *uint) {
 	r.listed = true
 	ops, succeeded := t.branch(r.branch, bit)
 	if response != nil {
@@ -96,20 +96,20 @@ func (r *txnRun) list(t *Txn, response *TxnResponse, bit *uint) {
 			nested = &TxnResponse{}
 			op.response.Txn = nested
 		}
-		r.list(op.Txn, nested, bit)
+		r.listOps(op.Txn, nested, bit)
 	}
 }
 
 // checkOps refuses the transaction before its first write if one of its operations would fail.
 func (m *Machine) checkOps() Status {
 	r := &m.txn
-	if r.comparing.keys > TxnCompareKeysMax {
+	if r.compares.keys > TxnCompareKeysMax {
 		return Invalid
 	}
 	for i := range r.ops {
 		op := &r.ops[i]
 		if keeps := op.KeepValue || op.KeepLease; keeps || op.Lease != 0 {
-			if status := m.attachable(op.Lease, keeps, m.latest(op.Key)); status != OK {
+			if status := m.checkAttach(op.Lease, keeps, m.latest(op.Key)); status != OK {
 				return status
 			}
 		}
@@ -129,15 +129,15 @@ func (m *Machine) checkOps() Status {
 func (m *Machine) stepOp(op *txnOp) (done bool) {
 	r := &m.txn
 	switch {
-	case r.earlier.Replayed:
-		return m.repeatOp(op)
+	case r.replayed.Replayed:
+		return m.replayOp(op)
 	case op.Kind == OpPut:
-		at := m.touch(op.Key)
-		r.previous(op, at.live())
-		m.putKept(&at, op.Key, op.Value, op.Lease, op.KeepValue, op.KeepLease, r.revision)
+		at := m.findForWrite(op.Key)
+		r.addPrevious(op, at.live())
+		m.putKey(&at, op.Key, op.Value, op.Lease, op.KeepValue, op.KeepLease, r.revision)
 		r.changed++
 	case op.Kind == OpRange && r.response != nil:
-		op.response.Range, done = m.read(op.Range, cmp.Or(op.Range.Revision, r.revision))
+		op.response.Range, done = m.readRange(op.Range, cmp.Or(op.Range.Revision, r.revision))
 		return done
 	case op.Kind == OpRange:
 	case len(op.End) > 0:
@@ -148,8 +148,8 @@ func (m *Machine) stepOp(op *txnOp) (done bool) {
 	return true
 }
 
-// touch finds a key that is about to be written.
-func (m *Machine) touch(key []byte) spot {
+// findForWrite finds a key that is about to be written.
+func (m *Machine) findForWrite(key []byte) keyLocation {
 	at := m.find(key, xxhash.Sum64(key))
 	m.shards[at.shard].operations++
 	return at
@@ -157,42 +157,42 @@ func (m *Machine) touch(key []byte) spot {
 
 // removeKey deletes a key for an operation, if the key exists.
 func (m *Machine) removeKey(op *txnOp, key []byte) {
-	r, at := &m.txn, m.touch(key)
+	r, at := &m.txn, m.findForWrite(key)
 	if at.live() == nil {
 		return
 	}
 	r.changed++
 	if r.response != nil {
 		op.response.Deleted++
-		r.previous(op, at.live())
+		r.addPrevious(op, at.live())
 	}
-	m.deleteAt(&at, r.revision)
+	m.deleteKey(&at, r.revision)
 }
 
-// removeAhead is how many keys of a range are looked up together before they are deleted.
-const removeAhead = 128
+// deleteBatchKeys is how many keys of a range are looked up together before they are deleted.
+const deleteBatchKeys = 128
 
 // removeRange deletes the keys of a range in their order, until the meter is exhausted.
 func (m *Machine) removeRange(op *txnOp) (done bool) {
 	r := &m.txn
 	s := spanOf(op.Key, op.End)
-	if r.from != nil {
-		s.from, r.from = r.from, nil
+	if r.resumeKey != nil {
+		s.from, r.resumeKey = r.resumeKey, nil
 	}
-	var room [removeAhead]*version
-	for more := !s.empty(); more; {
-		some, most := room[:0], min(removeAhead, m.meter.keysLeft())
+	var room [deleteBatchKeys]*version
+	for more := !s.isEmpty(); more; {
+		some, most := room[:0], min(deleteBatchKeys, m.meter.keysLeft())
 		more = false
 		m.ascend(s.from, s.end, func(v *version) bool {
 			some = append(some, v)
 			more = uint64(len(some)) >= most || m.meter.exhausted()
 			return !more
 		})
-		m.ahead.lookUp(&m.store, some)
+		m.prefetcher.prefetchVersions(&m.store, some)
 		for i, v := range some {
 			m.removeKey(op, v.key())
 			if m.meter.exhausted() && (more || i < len(some)-1) {
-				r.from = keyAfter(v.key())
+				r.resumeKey = keyAfter(v.key())
 				return false
 			}
 		}
@@ -203,29 +203,29 @@ func (m *Machine) removeRange(op *txnOp) (done bool) {
 	return true
 }
 
-// endTxn makes the writes visible, all at once.
-func (m *Machine) endTxn() Result {
+// commitTxn makes the writes visible, all at once.
+func (m *Machine) commitTxn() Result {
 	r := &m.txn
 	result := Result{Revision: r.revision - 1, Branch: r.branch, Changed: r.changed}
-	if r.earlier.Replayed {
-		result = r.earlier
+	if r.replayed.Replayed {
+		result = r.replayed
 	} else if r.changed > 0 {
 		result.Revision = r.revision
 		m.commit(r.revision)
 	}
-	r.response.at(result.Revision)
-	r.forget()
+	r.response.setRevision(result.Revision)
+	r.clearOps()
 	return result
 }
 
-// forget lets go of the command, which is not kept.
-func (r *txnRun) forget() {
+// clearOps lets go of the command, which is not kept.
+func (r *txnState) clearOps() {
 	clear(r.ops)
 	r.ops = r.ops[:0]
 }
 
-// at sets the revision of a response and of those within it. What was read under the revision of a write that did not take place has this one as well.
-func (t *TxnResponse) at(revision uint64) {
+// setRevision sets the revision of a response and of those within it. What was read under the revision of a write that did not take place has this one as well.
+func (t *TxnResponse) setRevision(revision uint64) {
 	if t == nil {
 		return
 	}
@@ -234,6 +234,6 @@ func (t *TxnResponse) at(revision uint64) {
 		if r := t.Ops[i].Range; r != nil {
 			r.Revision = min(r.Revision, revision)
 		}
-		t.Ops[i].Txn.at(revision)
+		t.Ops[i].Txn.setRevision(revision)
 	}
 }

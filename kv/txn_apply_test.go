@@ -70,7 +70,7 @@ func (n *txnModel) txn(t *Txn) (Result, *TxnResponse) {
 		n.revision++
 		r.Revision++
 	}
-	response.at(r.Revision)
+	response.setRevision(r.Revision)
 	return r, response
 }
 
@@ -200,7 +200,7 @@ func drawValidTxn(t *rapid.T, depth int) *Txn {
 					Reverse: rapid.Bool().Draw(t, "reverse"), KeysOnly: rapid.Bool().Draw(t, "keys only"), CountOnly: rapid.IntRange(0, 5).Draw(t, "count only") == 0}
 			}
 			ops = append(ops, op)
-			if err := writtenOnce(&Txn{Then: ops}); err != nil {
+			if err := checkOverlap(&Txn{Then: ops}); err != nil {
 				ops = ops[:len(ops)-1]
 			}
 		}

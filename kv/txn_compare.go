@@ -6,34 +6,34 @@ import "bytes"
 // transaction that needs more is Invalid: no other write is applied until it is done.
 const TxnCompareKeysMax = 50_000
 
-// comparing is how far the compares of a transaction are evaluated. They can pause at any key,
+// compareProgress is how far the compares of a transaction are evaluated. They can pause at any key,
 // since comparing the values of a range may read hundreds of MiB.
-type comparing struct {
-	decided uint   // transactions, nested ones included, whose bit in txnRun.branch is known
-	next    int    // among the compares of the transaction that is not decided yet
-	from    []byte // where that compare's range continues; nil: at its start
-	keys    int    // in ranges, that were looked at so far
+type compareProgress struct {
+	decided   uint   // transactions, nested ones included, whose bit in txnState.branch is known
+	next      int    // among the compares of the transaction that is not decided yet
+	resumeKey []byte // where that compare's range continues; nil: at its start
+	keys      int    // in ranges, that were looked at so far
 }
 
-// decide evaluates the compares of a transaction and of the nested ones that take effect. All of
+// evaluateBranches evaluates the compares of a transaction and of the nested ones that take effect. All of
 // them see the state before the transaction. It returns false if it had to pause; the next call
 // follows the known branches to that place. bit counts the transactions that were passed.
-func (m *Machine) decide(t *Txn, bit *uint) (done bool) {
+func (m *Machine) evaluateBranches(t *Txn, bit *uint) (done bool) {
 	r := &m.txn
-	if *bit == r.comparing.decided {
-		holds, done := m.compare(t.Compares, &r.comparing)
+	if *bit == r.compares.decided {
+		holds, done := m.evaluateCompares(t.Compares, &r.compares)
 		if !done {
 			return false
 		}
 		if holds {
 			r.branch |= 1 << *bit
 		}
-		r.comparing = comparing{decided: *bit + 1, keys: r.comparing.keys}
+		r.compares = compareProgress{decided: *bit + 1, keys: r.compares.keys}
 	}
 	ops, _ := t.branch(r.branch, bit)
 	m.meter.charge(len(ops))
 	for i := range ops {
-		if ops[i].Kind == OpTxn && !m.decide(ops[i].Txn, bit) {
+		if ops[i].Kind == OpTxn && !m.evaluateBranches(ops[i].Txn, bit) {
 			return false
 		}
 	}
@@ -49,15 +49,15 @@ func (t *Txn) branch(bits uint64, next *uint) (ops []Op, succeeded bool) {
 	return t.Else, false
 }
 
-// compare continues to evaluate compares, until one fails or the meter is exhausted.
-func (m *Machine) compare(compares []Compare, at *comparing) (holds, done bool) {
+// evaluateCompares continues to evaluate compares, until one fails or the meter is exhausted.
+func (m *Machine) evaluateCompares(compares []Compare, at *compareProgress) (holds, done bool) {
 	for first := at.next; at.next < len(compares); at.next++ {
 		if at.next > first && m.meter.exhausted() {
 			return false, false
 		}
 		c := &compares[at.next]
 		if len(c.End) == 0 {
-			holds, done = m.holds(c, m.latest(c.Key)), true
+			holds, done = m.evaluateCompare(c, m.latest(c.Key)), true
 		} else {
 			holds, done = m.compareRange(c, at)
 		}
@@ -69,27 +69,27 @@ func (m *Machine) compare(compares []Compare, at *comparing) (holds, done bool) 
 }
 
 // compareRange reports whether a compare is true of every key in its range.
-func (m *Machine) compareRange(c *Compare, at *comparing) (holds, done bool) {
-	s, found := spanOf(c.Key, c.End), at.from != nil
+func (m *Machine) compareRange(c *Compare, at *compareProgress) (holds, done bool) {
+	s, found := spanOf(c.Key, c.End), at.resumeKey != nil
 	if found {
-		s.from, at.from = at.from, nil
+		s.from, at.resumeKey = at.resumeKey, nil
 	}
 	holds = true
-	if !s.empty() {
+	if !s.isEmpty() {
 		m.ascend(s.from, s.end, func(v *version) bool {
 			at.keys++
-			found, holds = true, m.holds(c, v) && at.keys <= TxnCompareKeysMax
+			found, holds = true, m.evaluateCompare(c, v) && at.keys <= TxnCompareKeysMax
 			if holds && m.meter.exhausted() {
-				at.from = keyAfter(v.key())
+				at.resumeKey = keyAfter(v.key())
 			}
-			return holds && at.from == nil
+			return holds && at.resumeKey == nil
 		})
 	}
-	return holds && (found || m.holds(c, nil)), at.from == nil
+	return holds && (found || m.evaluateCompare(c, nil)), at.resumeKey == nil
 }
 
-// holds reports whether a compare is true of a key's version, nil if the key is not there.
-func (m *Machine) holds(c *Compare, v *version) bool {
+// evaluateCompare reports whether a compare is true of a key's version, nil if the key is not there.
+func (m *Machine) evaluateCompare(c *Compare, v *version) bool {
 	if c.Target == CompareValue && v != nil {
 		m.meter.charge(min(v.valueBytes(), len(c.Value)))
 	}

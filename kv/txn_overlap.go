@@ -7,14 +7,14 @@ import (
 	"slices"
 )
 
-// writtenOnce checks that no key is put twice, or put and deleted, by operations that can take
+// checkOverlap checks that no key is put twice, or put and deleted, by operations that can take
 // effect together. That is etcd's rule, except that etcd overlooks some deletes: those from a key
 // on, and those in a nested transaction after the one that puts.
 //
 // Only keys that are put can conflict. They are sorted once, and what a branch may write is then
 // a set of their numbers. So long keys are compared as rarely in a deeply nested transaction as in
 // a flat one.
-func writtenOnce(t *Txn) *TxnError {
+func checkOverlap(t *Txn) *TxnError {
 	keys := appendPutKeys(make([][]byte, 0, 8), t)
 	if len(keys) == 0 {
 		return nil
@@ -82,7 +82,7 @@ func (s writeSet) addOps(ops []Op, keys [][]byte) (twice int) {
 			at, _ := slices.BinarySearchFunc(keys, op.Key, bytes.Compare)
 			twice = s.add(at/64, writeWord{puts: 1 << (at % 64)})
 		case OpDelete:
-			for from, end := deletedAmong(keys, op); from < end && twice < 0; from += 64 - from%64 {
+			for from, end := deletedKeyRange(keys, op); from < end && twice < 0; from += 64 - from%64 {
 				count := min(end-from, 64-from%64)
 				twice = s.add(from/64, writeWord{deletes: (1<<count - 1) << (from % 64)})
 			}
@@ -97,18 +97,18 @@ func (s writeSet) addOps(ops []Op, keys [][]byte) (twice int) {
 	return twice
 }
 
-// deletedAmong returns the numbers of the sorted keys that a delete covers; end is exclusive.
-func deletedAmong(keys [][]byte, op *Op) (from, end int) {
+// deletedKeyRange returns the numbers of the sorted keys that a delete covers; end is exclusive.
+func deletedKeyRange(keys [][]byte, op *Op) (from, end int) {
 	from, found := slices.BinarySearchFunc(keys, op.Key, bytes.Compare)
 	switch {
 	case len(op.End) == 0:
 		return from, from + int(bit(found))
-	case toTheEnd(op.End):
+	case isOpenEnded(op.End):
 		return from, len(keys)
 	}
 	end, _ = slices.BinarySearchFunc(keys, op.End, bytes.Compare)
 	return from, end
 }
 
-// toTheEnd reports whether a range with this End has every key from its first on.
-func toTheEnd(end []byte) bool { return len(end) == 1 && end[0] == 0 }
+// isOpenEnded reports whether a range with this End has every key from its first on.
+func isOpenEnded(end []byte) bool { return len(end) == 1 && end[0] == 0 }

@@ -5,49 +5,49 @@ package kv
 // changes is not affected.
 const TxnReadBytesMax = 4 << 20
 
-// read reads a range for the response, at a revision that may be the transaction's own and not
+// readRange reads a range for the response, at a revision that may be the transaction's own and not
 // committed yet. If it had to pause, the next call with the same arguments continues. The result
 // is nil, and the response says so, if there is no room for it or the revision is compacted.
-func (m *Machine) read(asked *Range, revision uint64) (result *RangeResult, done bool) {
+func (m *Machine) readRange(asked *Range, revision uint64) (result *RangeResult, done bool) {
 	r := &m.txn
 	c := &r.scan
 	if c.view == nil {
-		if r.room < 0 || revision < m.Compacted() {
+		if r.readBudget < 0 || revision < m.Compacted() {
 			r.response.ReadsUnavailable = true
 			return nil, true
 		}
 		// The view keeps nothing of the history, since the floor does not rise within a command.
-		bounded := r.bound(asked)
-		c.begin(m.open(notRead), &bounded, revision, &m.meter)
+		bounded := r.limitToBudget(asked)
+		c.begin(m.openView(pinNothing), &bounded, revision, &m.meter)
 	}
 	if !c.run(&m.store, &m.meter) {
 		return nil, false
 	}
-	m.close(c.view)
-	result = r.take(asked, &c.asked, c.result)
+	m.closeView(c.view)
+	result = r.chargeBudget(asked, &c.request, c.result)
 	*c = scan{}
 	return result, true
 }
 
-// bound returns a range that reads about as much as there is room for.
-func (r *txnRun) bound(asked *Range) Range {
+// limitToBudget returns a range that reads about as much as there is room for.
+func (r *txnState) limitToBudget(asked *Range) Range {
 	bounded := *asked
-	most := max(r.room/ItemOverheadBytes, 1)
+	most := max(r.readBudget/ItemOverheadBytes, 1)
 	if bounded.Limit == 0 || bounded.Limit > most {
 		bounded.Limit = most
 	}
-	if bounded.BytesMax == 0 || bounded.BytesMax > r.room {
-		bounded.BytesMax = max(r.room, 1)
+	if bounded.BytesMax == 0 || bounded.BytesMax > r.readBudget {
+		bounded.BytesMax = max(r.readBudget, 1)
 	}
 	return bounded
 }
 
-// take accounts for a result, and returns nil if it was the room that ended it.
-func (r *txnRun) take(asked, bounded *Range, result RangeResult) *RangeResult {
+// chargeBudget accounts for a result, and returns nil if it was the room that ended it.
+func (r *txnState) chargeBudget(asked, bounded *Range, result RangeResult) *RangeResult {
 	for i := range result.Items {
-		r.room -= len(result.Items[i].Key) + len(result.Items[i].Value) + ItemOverheadBytes
+		r.readBudget -= len(result.Items[i].Key) + len(result.Items[i].Value) + ItemOverheadBytes
 	}
-	if r.room < -TxnReadBytesMax/2 { // the first item is read whatever its size, and may be too much to be sent
+	if r.readBudget < -TxnReadBytesMax/2 { // the first item is read whatever its size, and may be too much to be sent
 		r.response.ReadsUnavailable = true
 		return nil
 	}
@@ -59,12 +59,12 @@ func (r *txnRun) take(asked, bounded *Range, result RangeResult) *RangeResult {
 	return &result
 }
 
-// previous gives the response what a write replaces, if it was asked for and there is room.
-func (r *txnRun) previous(op *txnOp, before *version) {
+// addPrevious gives the response what a write replaces, if it was asked for and there is room.
+func (r *txnState) addPrevious(op *txnOp, before *version) {
 	if r.response == nil || !op.PreviousValue || before == nil {
 		return
 	}
-	if r.room -= int(before.dataBytes()); r.room < 0 {
+	if r.readBudget -= int(before.dataBytes()); r.readBudget < 0 {
 		r.response.ReadsUnavailable = true
 		op.response.Previous = nil
 		return
@@ -72,39 +72,39 @@ func (r *txnRun) previous(op *txnOp, before *version) {
 	op.response.Previous = append(op.response.Previous, KeyValue{before.key(), before.item()})
 }
 
-// repeatTxn begins the response to a transaction that took effect at an earlier attempt.
-func (m *Machine) repeatTxn(t *Txn, earlier Result) Result {
+// replayTxn begins the response to a transaction that took effect at an earlier attempt.
+func (m *Machine) replayTxn(t *Txn, earlier Result) Result {
 	r := &m.txn
 	r.start(earlier.Revision, true)
-	r.branch, r.earlier = earlier.Branch, earlier
-	r.list(t, r.response, new(uint))
+	r.branch, r.replayed = earlier.Branch, earlier
+	r.listOps(t, r.response, new(uint))
 	return m.stepTxn(t)
 }
 
-// repeatOp reads again what an operation read at the earlier attempt, where that gives the same:
+// replayOp reads again what an operation read at the earlier attempt, where that gives the same:
 // at the transaction's revision if no later operation wrote there, at the revision before if no
 // earlier one did.
-func (m *Machine) repeatOp(op *txnOp) (done bool) {
+func (m *Machine) replayOp(op *txnOp) (done bool) {
 	r := &m.txn
-	changed, before, after := r.earlier.Changed > 0, r.ops[:r.next], r.ops[r.next+1:]
+	changed, before, after := r.replayed.Changed > 0, r.ops[:r.next], r.ops[r.next+1:]
 	key, end, _ := op.keys()
 	done = true
 	switch {
 	case op.Kind == OpRange && op.Range.Revision != 0:
-		op.response.Range, done = m.read(op.Range, op.Range.Revision)
+		op.response.Range, done = m.readRange(op.Range, op.Range.Revision)
 	case op.Kind == OpRange && (!changed || !m.mayWrite(after, key, end)):
-		op.response.Range, done = m.read(op.Range, r.revision)
+		op.response.Range, done = m.readRange(op.Range, r.revision)
 	case !changed || op.Kind == OpPut && !op.PreviousValue:
 		// It deleted nothing, or nothing was asked.
 	case m.mayWrite(before, key, end):
 		r.response.ReadsUnavailable = true
 	case op.Kind == OpRange:
-		if op.response.Range, done = m.read(op.Range, r.revision-1); op.response.Range != nil {
+		if op.response.Range, done = m.readRange(op.Range, r.revision-1); op.response.Range != nil {
 			op.response.Range.Revision = r.revision
 		}
 	default:
 		var was *RangeResult
-		was, done = m.read(&Range{Key: key, End: end, CountOnly: !op.PreviousValue}, r.revision-1)
+		was, done = m.readRange(&Range{Key: key, End: end, CountOnly: !op.PreviousValue}, r.revision-1)
 		if was != nil && op.Kind == OpDelete {
 			op.response.Deleted = was.Count
 		}
@@ -123,7 +123,7 @@ func (m *Machine) mayWrite(ops []txnOp, key, end []byte) bool {
 		m.meter.charge(commandWork/8 + len(op.Key))
 		switch {
 		case op.Kind == OpRange:
-		case len(op.End) == 0 && s.contains(op.Key), len(op.End) > 0 && s.meets(spanOf(op.Key, op.End)):
+		case len(op.End) == 0 && s.contains(op.Key), len(op.End) > 0 && s.overlaps(spanOf(op.Key, op.End)):
 			return true
 		}
 	}

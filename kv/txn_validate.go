@@ -37,22 +37,22 @@ type TxnError struct {
 	Reason string
 }
 
-func (e *TxnError) Error() string { return e.invalid().Error() }
+func (e *TxnError) Error() string { return e.asInvalid().Error() }
 
 // Place is At as the APIs spell it, such as "success[2].transaction.compares[0].key".
 func (e *TxnError) Place() string { return apiName(e.At) }
 
-func (e *TxnError) Unwrap() error { return e.invalid() }
+func (e *TxnError) Unwrap() error { return e.asInvalid() }
 
-func (e *TxnError) invalid() *InvalidError {
+func (e *TxnError) asInvalid() *InvalidError {
 	if e.At == "" {
 		return &InvalidError{"Txn", e.Reason}
 	}
 	return &InvalidError{"Txn." + e.At, e.Reason}
 }
 
-// within adds where the transaction or operation lies in the one around it.
-func (e *TxnError) within(place string) *TxnError {
+// prependPath adds where the transaction or operation lies in the one around it.
+func (e *TxnError) prependPath(place string) *TxnError {
 	if e.At != "" && e.At[0] != '[' {
 		place += "."
 	}
@@ -72,25 +72,25 @@ func (t *Txn) Validate(o *Options, operationsMax int) error {
 
 // check is Validate for Apply. It allocates for an error, or when there are many writes.
 func (t *Txn) check(o *Options, operationsMax int) *TxnError {
-	c := txnCheck{options: o, operationsMax: min(operationsMax, TxnOperationsLimit)}
-	if err := c.txn(t, 1); err != nil {
+	c := txnValidator{options: o, operationsMax: min(operationsMax, TxnOperationsLimit)}
+	if err := c.checkTxn(t, 1); err != nil {
 		return err
 	}
 	if c.writes < 2 {
 		return nil
 	}
-	return writtenOnce(t)
+	return checkOverlap(t)
 }
 
-// txnCheck checks a transaction's fields and counts what it consists of.
-type txnCheck struct {
+// txnValidator checks a transaction's fields and counts what it consists of.
+type txnValidator struct {
 	options          *Options
 	operationsMax    int
 	operations, txns int
 	writes           int
 }
 
-func (c *txnCheck) txn(t *Txn, depth int) *TxnError {
+func (c *txnValidator) checkTxn(t *Txn, depth int) *TxnError {
 	if t == nil {
 		return &TxnError{TxnFields, "", "missing"}
 	}
@@ -105,33 +105,33 @@ func (c *txnCheck) txn(t *Txn, depth int) *TxnError {
 		return &TxnError{TxnOperations, "", fmt.Sprintf("more than %d compares and operations (kv.txn-operations-max), those of both branches and of nested transactions included", c.operationsMax)}
 	}
 	for i := range t.Compares {
-		if why := t.Compares[i].fault(c.options); why != nil {
-			return (&TxnError{TxnFields, why.field, why.explain(c.options)}).within(fmt.Sprintf("Compares[%d]", i))
+		if why := t.Compares[i].check(c.options); why != nil {
+			return (&TxnError{TxnFields, why.field, why.explain(c.options)}).prependPath(fmt.Sprintf("Compares[%d]", i))
 		}
 	}
-	if err := c.branch(t.Then, "Then", depth); err != nil {
+	if err := c.checkBranch(t.Then, "Then", depth); err != nil {
 		return err
 	}
-	return c.branch(t.Else, "Else", depth)
+	return c.checkBranch(t.Else, "Else", depth)
 }
 
-func (c *txnCheck) branch(ops []Op, name string, depth int) *TxnError {
+func (c *txnValidator) checkBranch(ops []Op, name string, depth int) *TxnError {
 	for i := range ops {
-		if err := c.op(&ops[i], depth); err != nil {
-			return err.within(fmt.Sprintf("%s[%d]", name, i))
+		if err := c.checkOp(&ops[i], depth); err != nil {
+			return err.prependPath(fmt.Sprintf("%s[%d]", name, i))
 		}
 	}
 	return nil
 }
 
-func (c *txnCheck) op(op *Op, depth int) *TxnError {
-	why := op.fault(c.options)
+func (c *txnValidator) checkOp(op *Op, depth int) *TxnError {
+	why := op.check(c.options)
 	switch {
 	case why != nil:
 		return &TxnError{TxnFields, why.field, why.explain(c.options)}
 	case op.Kind == OpTxn:
-		if err := c.txn(op.Txn, depth+1); err != nil {
-			return err.within("Txn")
+		if err := c.checkTxn(op.Txn, depth+1); err != nil {
+			return err.prependPath("Txn")
 		}
 	case op.Kind != OpRange:
 		c.writes++
@@ -140,65 +140,65 @@ func (c *txnCheck) op(op *Op, depth int) *TxnError {
 }
 
 var (
-	faultTarget         = &fault{"Target", "unknown target"}
-	faultRelation       = &fault{"Relation", "unknown relation"}
-	faultCompareNumber  = &fault{"Number", "set on a compare of values"}
-	faultCompareValue   = &fault{"Value", "set on a compare of numbers"}
-	faultOpKind         = &fault{"Kind", "unknown kind of operation"}
-	faultOpKey          = &fault{"Key", "set on an operation that takes none"}
-	faultOpEnd          = &fault{"End", "set on an operation other than a delete"}
-	faultOpValue        = &fault{"Value", "set on an operation that takes none"}
-	faultOpPrevious     = &fault{"PreviousValue", "set on an operation that writes nothing itself"}
-	faultOpRange        = &fault{"Range", "set on an operation of another kind"}
-	faultOpRangeMissing = &fault{"Range", "missing"}
-	faultOpTxn          = &fault{"Txn", "set on an operation of another kind"}
+	invalidTarget         = &validationError{"Target", "unknown target"}
+	invalidRelation       = &validationError{"Relation", "unknown relation"}
+	invalidCompareNumber  = &validationError{"Number", "set on a compare of values"}
+	invalidCompareValue   = &validationError{"Value", "set on a compare of numbers"}
+	invalidOpKind         = &validationError{"Kind", "unknown kind of operation"}
+	invalidOpKey          = &validationError{"Key", "set on an operation that takes none"}
+	invalidOpEnd          = &validationError{"End", "set on an operation other than a delete"}
+	invalidOpValue        = &validationError{"Value", "set on an operation that takes none"}
+	invalidOpPrevious     = &validationError{"PreviousValue", "set on an operation that writes nothing itself"}
+	invalidOpRange        = &validationError{"Range", "set on an operation of another kind"}
+	invalidOpRangeMissing = &validationError{"Range", "missing"}
+	invalidOpTxn          = &validationError{"Txn", "set on an operation of another kind"}
 )
 
-func (c *Compare) fault(o *Options) *fault {
+func (c *Compare) check(o *Options) *validationError {
 	switch {
 	case c.Target > CompareLease:
-		return faultTarget
+		return invalidTarget
 	case c.Relation > NotEqual:
-		return faultRelation
+		return invalidRelation
 	case c.Target == CompareValue && c.Number != 0:
-		return faultCompareNumber
+		return invalidCompareNumber
 	case c.Target != CompareValue && len(c.Value) > 0:
-		return faultCompareValue
+		return invalidCompareValue
 	case len(c.Value) > o.ValueBytesMax:
-		return faultValueLong
+		return invalidValueLong
 	}
-	return boundsFault(c.Key, c.End, o)
+	return checkRangeBounds(c.Key, c.End, o)
 }
 
-func (op *Op) fault(o *Options) *fault {
+func (op *Op) check(o *Options) *validationError {
 	writes := op.Kind == OpPut || op.Kind == OpDelete
 	switch {
 	case op.Kind < OpPut || op.Kind > OpTxn:
-		return faultOpKind
+		return invalidOpKind
 	case !writes && len(op.Key) > 0:
-		return faultOpKey
+		return invalidOpKey
 	case op.Kind != OpDelete && len(op.End) > 0:
-		return faultOpEnd
+		return invalidOpEnd
 	case op.Kind != OpPut && len(op.Value) > 0:
-		return faultOpValue
+		return invalidOpValue
 	case !writes && op.PreviousValue:
-		return faultOpPrevious
+		return invalidOpPrevious
 	case op.Kind != OpRange && op.Range != nil:
-		return faultOpRange
+		return invalidOpRange
 	case op.Kind != OpTxn && op.Txn != nil:
-		return faultOpTxn
+		return invalidOpTxn
 	case len(op.Value) > o.ValueBytesMax:
-		return faultValueLong
+		return invalidValueLong
 	case op.Kind != OpPut && (op.Lease != 0 || op.KeepValue || op.KeepLease):
-		return faultLeaseUse
-	case op.Kind == OpPut && attachFault(op.Lease, op.Value, op.KeepValue, op.KeepLease) != nil:
-		return attachFault(op.Lease, op.Value, op.KeepValue, op.KeepLease)
+		return invalidLeaseUse
+	case op.Kind == OpPut && checkPutLease(op.Lease, op.Value, op.KeepValue, op.KeepLease) != nil:
+		return checkPutLease(op.Lease, op.Value, op.KeepValue, op.KeepLease)
 	case writes:
-		return boundsFault(op.Key, op.End, o)
+		return checkRangeBounds(op.Key, op.End, o)
 	case op.Kind == OpRange && op.Range == nil:
-		return faultOpRangeMissing
+		return invalidOpRangeMissing
 	case op.Kind == OpRange:
-		return op.Range.fault(o)
+		return op.Range.check(o)
 	}
 	return nil
 }

@@ -119,7 +119,7 @@ func TestWrittenOnceIsTheRule(t *testing.T) {
 	}
 	rapid.Check(t, func(t *rapid.T) {
 		branch := ops(t, 2)
-		err := writtenOnce(&Txn{Then: branch})
+		err := checkOverlap(&Txn{Then: branch})
 		wrong := ""
 		for _, path := range paths(branch) {
 			for _, k := range keys {

@@ -40,7 +40,7 @@ func overwrite(t *testing.T, m *Machine, bytes int) {
 
 func TestAQuietClusterKeepsItsHistory(t *testing.T) {
 	m := founded(t, 128*miB)
-	for range 2 * stretchesMax { // each write begins a stretch
+	for range 2 * segmentsMax { // each write begins a stretch
 		applyTimed(t, m, ElapsedMillisMax, put("k", "v"))
 		for range 4 {
 			applyTimed(t, m, ElapsedMillisMax)
@@ -53,7 +53,7 @@ func TestAQuietClusterKeepsItsHistory(t *testing.T) {
 	// It still ends in small steps.
 	overwrite(t, m, 900*kiB)
 	require.Positive(t, m.Compacted())
-	require.Less(t, m.Compacted(), uint64(stretchesMax))
+	require.Less(t, m.Compacted(), uint64(segmentsMax))
 }
 
 func TestABusyClusterKeepsItsHistoryForFifteenMinutes(t *testing.T) {

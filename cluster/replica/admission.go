@@ -32,8 +32,8 @@ const (
 // allowed says that the store may hold such keys. Puts keep their bound. Call it before any use.
 func (a *Admission) AllowLongKeys(allowed func() bool) { a.longKeys = &allowed }
 
-// wide returns the bounds with the longest key that the store may hold.
-func (a *Admission) wide() kv.Options {
+// widestBounds returns the bounds with the longest key that the store may hold.
+func (a *Admission) widestBounds() kv.Options {
 	o := a.bounds
 	if a.longKeys != nil && (*a.longKeys)() {
 		o.KeyBytesMax = kv.KeyBytesLimit
@@ -47,7 +47,7 @@ func (a *Admission) InvalidKey(key []byte) string {
 		return errKeyEmpty
 	}
 	if len(key) > a.bounds.KeyBytesMax {
-		if most := a.wide().KeyBytesMax; len(key) > most {
+		if most := a.widestBounds().KeyBytesMax; len(key) > most {
 			return "the key is " + kv.KeyTooLong(most)
 		}
 	}
@@ -80,19 +80,19 @@ func (a *Admission) InvalidCommand(c *kv.Command, condition uint32) string {
 // InvalidPuts says that a command puts a key that is longer than the configured bound; empty: it
 // does not.
 func (a *Admission) InvalidPuts(c *kv.Command) string {
-	if most := a.bounds.KeyBytesMax; c.Kind == kv.Put && len(c.Key) > most || putsLonger(c.Txn, most) {
+	if most := a.bounds.KeyBytesMax; c.Kind == kv.Put && len(c.Key) > most || putsLongerKey(c.Txn, most) {
 		return "the key is " + kv.KeyTooLong(most)
 	}
 	return ""
 }
 
-func putsLonger(t *kv.Txn, keyBytes int) bool {
+func putsLongerKey(t *kv.Txn, keyBytes int) bool {
 	if t == nil {
 		return false
 	}
 	for _, branch := range [...][]kv.Op{t.Then, t.Else} {
 		for i := range branch {
-			if op := &branch[i]; op.Kind == kv.OpPut && len(op.Key) > keyBytes || putsLonger(op.Txn, keyBytes) {
+			if op := &branch[i]; op.Kind == kv.OpPut && len(op.Key) > keyBytes || putsLongerKey(op.Txn, keyBytes) {
 				return true
 			}
 		}
@@ -118,7 +118,7 @@ func (a *Admission) Validate(check func(*kv.Options) error) error {
 	if err == nil {
 		return nil
 	}
-	if wide := a.wide(); wide != a.bounds {
+	if wide := a.widestBounds(); wide != a.bounds {
 		return check(&wide)
 	}
 	return err

@@ -10,9 +10,9 @@ import (
 // being written, or is being read. Others are refused.
 const BackupsMax = 2
 
-// askForBackup refuses the backups that were given up, and asks the node for the oldest other one
+// requestBackup refuses the backups that were given up, and asks the node for the oldest other one
 // whose index is applied. It comes last in a turn, so that the request is still open in the Step.
-func (r *Replica) askForBackup(givenUp []any) {
+func (r *Replica) requestBackup(givenUp []any) {
 	applied, asked := r.node.Marks().Applied, false
 	r.backups = slices.DeleteFunc(r.backups, func(id uint64) bool {
 		switch e := r.requests.get(id); {
@@ -24,7 +24,7 @@ func (r *Replica) askForBackup(givenUp []any) {
 		default:
 			if !asked && applied >= max(e.Index, 1) {
 				asked = true
-				r.event(cluster.Event{Kind: cluster.EventBackup, ID: id})
+				r.queueEvent(cluster.Event{Kind: cluster.EventBackup, ID: id})
 			}
 			return false
 		}

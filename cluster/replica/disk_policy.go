@@ -14,9 +14,9 @@ import (
 // zero value is that of a disk with room. A driver measures, see storage.Store.Measure, every DiskNanos and after each upkeep of the log.
 type DiskPolicy struct {
 	low, tight bool
-	// below: a snapshot of fewer bytes is worth a try at once; 0: the last one did not fail for want of room. The node waits after a failure,
+	// retryBelowBytes: a snapshot of fewer bytes is worth a try at once; 0: the last one did not fail for want of room. The node waits after a failure,
 	// but not if a later snapshot has room.
-	below int64
+	retryBelowBytes int64
 }
 
 // Low says that the node was told to refuse puts.
@@ -35,7 +35,7 @@ func (p *DiskPolicy) Observe(s storage.Space, applied uint64, size int64) (event
 		}
 	}
 	if s.Frees { // the log still holds what was deleted and replaced
-		events = append(events, cluster.Event{Kind: cluster.EventSnapshotWanted, Index: applied, Failed: p.fits(size)})
+		events = append(events, cluster.Event{Kind: cluster.EventSnapshotWanted, Index: applied, Failed: p.takeRetry(size)})
 	}
 	return events, compact
 }
@@ -45,20 +45,20 @@ func (p *DiskPolicy) Observe(s storage.Space, applied uint64, size int64) (event
 func (p *DiskPolicy) Unsaved(err error, size int64) {
 	switch {
 	case errors.Is(err, storage.ErrNoRoom):
-		p.below = math.MaxInt64
+		p.retryBelowBytes = math.MaxInt64
 	case errors.Is(err, syscall.ENOSPC), errors.Is(err, syscall.EDQUOT):
-		p.below = size / 2
+		p.retryBelowBytes = size / 2
 	default:
-		p.below = 0
+		p.retryBelowBytes = 0
 	}
 }
 
-// fits says once that a snapshot of about size bytes, for which the disk now has room, is worth a try at once.
-func (p *DiskPolicy) fits(size int64) bool {
-	if size >= p.below {
+// takeRetry says once that a snapshot of about size bytes, for which the disk now has room, is worth a try at once.
+func (p *DiskPolicy) takeRetry(size int64) bool {
+	if size >= p.retryBelowBytes {
 		return false
 	}
-	p.below = 0
+	p.retryBelowBytes = 0
 	return true
 }
 

@@ -9,9 +9,9 @@ import "github.com/lockstepdb/lockstep/cluster"
 // moment, or a transfer of leadership failed.
 const ForwardRetryNanos = 50_000_000
 
-// turnedAway says that a refusal speaks of the node and not of the request. A membership change or a transfer that was refused because another
+// isRetriable says that a refusal speaks of the node and not of the request. A membership change or a transfer that was refused because another
 // one is under way is not made after that one: it may not be wanted any more.
-func (e *entry) turnedAway(r *cluster.Reply) bool {
+func (e *openRequest) isRetriable(r *cluster.Reply) bool {
 	if r.Outcome != cluster.Refused || e.canceled || e.Stays {
 		return false
 	}
@@ -30,32 +30,32 @@ type refusal struct {
 	at         int64
 }
 
-// next is the leader that a request goes to after a refusal; 0: it waits.
-func (f refusal) next(now int64, role cluster.Role) uint64 {
+// nextLeader is the leader that a request goes to after a refusal; 0: it waits.
+func (f refusal) nextLeader(now int64, role cluster.Role) uint64 {
 	if role.Leader == f.node && role.Term == f.term && now-f.at < ForwardRetryNanos {
 		return 0
 	}
 	return role.Leader
 }
 
-// leadsElsewhere says that another node leads.
-func (r *Replica) leadsElsewhere() bool {
+// hasRemoteLeader says that another node leads.
+func (r *Replica) hasRemoteLeader() bool {
 	return r.role.State != cluster.Leader && r.role.Leader != 0 && r.role.Leader != r.config.Node
 }
 
-// hopeful says whether a request still waits for a leader. One that there was a leader for does so until its deadline. One that came after
+// mayWaitForLeader says whether a request still waits for a leader. One that there was a leader for does so until its deadline. One that came after
 // that, or at a node that is stopping, waits for as long as an election takes: a node that is cut off must say so soon, and clients go
 // elsewhere.
-func (r *Replica) hopeful(e *entry) bool {
+func (r *Replica) mayWaitForLeader(e *openRequest) bool {
 	if e.peer != 0 && !r.stopping {
 		return true
 	}
-	return r.leaderless != 0 && r.now-r.leaderless < r.config.ElectionNanos
+	return r.leaderlessSince != 0 && r.now-r.leaderlessSince < r.config.ElectionNanos
 }
 
-// keep holds a request that was turned away, or sends it on at once. false: the refusal is its response.
-func (r *Replica) keep(reply *cluster.Reply, e *entry) bool {
-	if !e.turnedAway(reply) || r.role.Leader == 0 && !r.hopeful(e) {
+// retry holds a request that was turned away, or sends it on at once. false: the refusal is its response.
+func (r *Replica) retry(reply *cluster.Reply, e *openRequest) bool {
+	if !e.isRetriable(reply) || r.role.Leader == 0 && !r.mayWaitForLeader(e) {
 		return false
 	}
 	e.refusal = refusal{node: r.config.Node, term: r.role.Term, at: r.now}
@@ -63,19 +63,19 @@ func (r *Replica) keep(reply *cluster.Reply, e *entry) bool {
 		e.refusal.node = e.peer
 	}
 	e.forwarded = false
-	if e.Kind != Read && r.leadsElsewhere() && e.refusal.next(r.now, r.role) != 0 {
+	if e.Kind != Read && r.hasRemoteLeader() && e.refusal.nextLeader(r.now, r.role) != 0 {
 		r.forward(reply.ID, e)
 		return true
 	}
-	e.waits = true
+	e.waiting = true
 	r.checkKeepAlives = r.checkKeepAlives || e.isKeepAlive()
 	r.waiting = append(r.waiting, reply.ID)
 	return true
 }
 
-// place gives requests that wait to the leader, once there is one. It returns false if it left
+// dispatchWaiting gives requests that wait to the leader, once there is one. It returns false if it left
 // some for the next turn.
-func (r *Replica) place() (done bool) {
+func (r *Replica) dispatchWaiting() (done bool) {
 	all, work := r.waiting, 0
 	r.waiting = r.waiting[:0]
 	for i, id := range all {
@@ -87,37 +87,37 @@ func (r *Replica) place() (done bool) {
 		if e == nil {
 			continue // its deadline has passed
 		}
-		if e.refusal.next(r.now, r.role) == 0 {
-			if r.role.Leader != 0 || r.hopeful(e) {
+		if e.refusal.nextLeader(r.now, r.role) == 0 {
+			if r.role.Leader != 0 || r.mayWaitForLeader(e) {
 				r.waiting = append(r.waiting, id)
 			} else {
 				r.respond(id, e, cluster.Reply{Outcome: cluster.Refused, Reason: cluster.ReasonNoLeader})
 			}
 			continue
 		}
-		e.waits = false
+		e.waiting = false
 		work += e.work()
-		r.give(id, e)
+		r.dispatch(id, e)
 	}
 	return true
 }
 
-// give hands a request to whoever answers it.
-func (r *Replica) give(id uint64, e *entry) {
+// dispatch hands a request to whoever answers it.
+func (r *Replica) dispatch(id uint64, e *openRequest) {
 	if e.Kind == Backup {
 		r.backups = append(r.backups, id)
 		return
 	}
-	if e.Kind != Read && !e.Stays && r.leadsElsewhere() {
+	if e.Kind != Read && !e.Stays && r.hasRemoteLeader() {
 		r.forward(id, e)
 		return
 	}
-	e.givenIn = r.role
-	r.event(e.event(id))
+	e.dispatchRole = r.role
+	r.queueEvent(e.event(id))
 }
 
 // forward sends a request on to the leader.
-func (r *Replica) forward(id uint64, e *entry) {
+func (r *Replica) forward(id uint64, e *openRequest) {
 	if e.Kind == Write && e.Command.BatchVersion() > max(1, r.node.Applies(r.role.Leader)) {
 		// An earlier release would break the connection over it, and every other request on it would be unknown.
 		r.respond(id, e, cluster.Reply{Outcome: cluster.Refused, Reason: cluster.ReasonMembersBehind, Behind: []uint64{r.role.Leader}, Leader: r.role.Leader})
@@ -130,6 +130,6 @@ func (r *Replica) forward(id uint64, e *entry) {
 			return
 		}
 	}
-	e.forwarded, e.peer, e.givenIn = true, f.To, r.role
+	e.forwarded, e.peer, e.dispatchRole = true, f.To, r.role
 	r.effects.Forwards = append(r.effects.Forwards, f)
 }

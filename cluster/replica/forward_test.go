@@ -9,8 +9,8 @@ import (
 )
 
 func TestWhichRefusalsSpeakOfTheNodeAlone(t *testing.T) {
-	write, change := &entry{Request: Request{Kind: Write}}, &entry{Request: Request{Kind: ChangeMember}}
-	stays := &entry{Request: Request{Kind: Write, Stays: true}}
+	write, change := &openRequest{Request: Request{Kind: Write}}, &openRequest{Request: Request{Kind: ChangeMember}}
+	stays := &openRequest{Request: Request{Kind: Write, Stays: true}}
 	for _, c := range []struct {
 		reason        cluster.Reason
 		write, change bool
@@ -21,21 +21,21 @@ func TestWhichRefusalsSpeakOfTheNodeAlone(t *testing.T) {
 		{cluster.ReasonMembership, false, false}, {cluster.ReasonConnectionLost, false, false},
 	} {
 		refused, unknown := &cluster.Reply{Outcome: cluster.Refused, Reason: c.reason}, &cluster.Reply{Outcome: cluster.Unknown, Reason: c.reason}
-		require.Equal(t, c.write, write.turnedAway(refused), c.reason)
-		require.Equal(t, c.change, change.turnedAway(refused), c.reason)
-		require.False(t, stays.turnedAway(refused), c.reason)
-		require.False(t, write.turnedAway(unknown), "what may have taken effect is never sent again")
+		require.Equal(t, c.write, write.isRetriable(refused), c.reason)
+		require.Equal(t, c.change, change.isRetriable(refused), c.reason)
+		require.False(t, stays.isRetriable(refused), c.reason)
+		require.False(t, write.isRetriable(unknown), "what may have taken effect is never sent again")
 	}
-	canceled := &entry{Request: Request{Kind: Write}, canceled: true}
-	require.False(t, canceled.turnedAway(&cluster.Reply{Outcome: cluster.Refused, Reason: cluster.ReasonNotLeader}))
+	canceled := &openRequest{Request: Request{Kind: Write}, canceled: true}
+	require.False(t, canceled.isRetriable(&cluster.Reply{Outcome: cluster.Refused, Reason: cluster.ReasonNotLeader}))
 }
 
 func TestWhereARefusedRequestGoesNext(t *testing.T) {
 	by := refusal{node: 2, term: 5, at: 1000}
 	soon, later := int64(1001), 1000+int64(ForwardRetryNanos)
-	require.Zero(t, by.next(later, cluster.Role{Term: 6}), "no leader")
-	require.Zero(t, by.next(soon, cluster.Role{Term: 5, Leader: 2}), "not at once to the one that refused")
-	require.EqualValues(t, 2, by.next(later, cluster.Role{Term: 5, Leader: 2}))
-	require.EqualValues(t, 3, by.next(soon, cluster.Role{Term: 6, Leader: 3}))
-	require.EqualValues(t, 2, by.next(soon, cluster.Role{Term: 7, Leader: 2}), "it was elected again")
+	require.Zero(t, by.nextLeader(later, cluster.Role{Term: 6}), "no leader")
+	require.Zero(t, by.nextLeader(soon, cluster.Role{Term: 5, Leader: 2}), "not at once to the one that refused")
+	require.EqualValues(t, 2, by.nextLeader(later, cluster.Role{Term: 5, Leader: 2}))
+	require.EqualValues(t, 3, by.nextLeader(soon, cluster.Role{Term: 6, Leader: 3}))
+	require.EqualValues(t, 2, by.nextLeader(soon, cluster.Role{Term: 7, Leader: 2}), "it was elected again")
 }

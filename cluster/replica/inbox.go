@@ -17,22 +17,22 @@ const turnWorkMax = 256 * kv.KeyWork
 
 // Batch is what a turn takes in at once.
 type Batch struct {
-	Events   []cluster.Event
-	Requests []Request
-	Answers  []cluster.Reply // to Forwards
-	Tick     bool            // time has passed, though nothing else may have happened
-	stops    bool
-	more     bool  // requests were left for the next turn
-	givenUp  []any // owners of backups
-	bytes    int   // of the messages among Events
+	Events          []cluster.Event
+	Requests        []Request
+	Answers         []cluster.Reply // to Forwards
+	Tick            bool            // time has passed, though nothing else may have happened
+	stop            bool
+	more            bool  // requests were left for the next turn
+	canceledBackups []any // owners of backups
+	bytes           int   // of the messages among Events
 }
 
 // reset keeps the arrays and drops what they point to.
 func (b *Batch) reset() {
 	clear(b.Events)
 	clear(b.Requests)
-	clear(b.givenUp)
-	*b = Batch{Events: b.Events[:0], Requests: b.Requests[:0], Answers: b.Answers[:0], givenUp: b.givenUp[:0]}
+	clear(b.canceledBackups)
+	*b = Batch{Events: b.Events[:0], Requests: b.Requests[:0], Answers: b.Answers[:0], canceledBackups: b.canceledBackups[:0]}
 }
 
 // Inbox is what waits for the next turn, within limits. It refuses requests until Open.
@@ -79,10 +79,10 @@ func (i *Inbox) Admit(r Request) cluster.Reason {
 // Stop begins a graceful stop: leadership is handed over, if this node has it, and what is open gets its response. The node has drained once
 // Unanswered returns 0. Later calls do nothing. It is the driver that lets no new clients in.
 func (i *Inbox) Stop(now int64, owner any) {
-	if i.reason != cluster.ReasonNone || i.batch.stops {
+	if i.reason != cluster.ReasonNone || i.batch.stop {
 		return
 	}
-	i.batch.stops = true
+	i.batch.stop = true
 	i.batch.Requests = append(i.batch.Requests, Request{Kind: HandOver, Stays: true, Deadline: now + HandOverNanos, Owner: owner})
 	i.open++
 }
@@ -90,7 +90,7 @@ func (i *Inbox) Stop(now int64, owner any) {
 // GiveUp ends the wait of a backup's owner, who still gets a Response.
 func (i *Inbox) GiveUp(owner any) {
 	if i.reason == cluster.ReasonNone {
-		i.batch.givenUp = append(i.batch.givenUp, owner)
+		i.batch.canceledBackups = append(i.batch.canceledBackups, owner)
 	}
 }
 
@@ -102,12 +102,12 @@ func (i *Inbox) Event(e cluster.Event) {
 	if i.reason == cluster.ReasonNone {
 		i.batch.Events = append(i.batch.Events, e)
 	} else if e.Kind == cluster.EventMemberVersion || e.Kind == cluster.EventMemberMemory {
-		i.early(e)
+		i.keepHandshakeEvent(e)
 	}
 }
 
-// early keeps what a peer said in its handshake before there is a node: the latest of each, since it is not said again on a connection that lasts.
-func (i *Inbox) early(e cluster.Event) {
+// keepHandshakeEvent keeps what a peer said in its handshake before there is a node: the latest of each, since it is not said again on a connection that lasts.
+func (i *Inbox) keepHandshakeEvent(e cluster.Event) {
 	for at := range i.batch.Events {
 		if known := &i.batch.Events[at]; known.Peer == e.Peer && known.Kind == e.Kind {
 			i.batch.Events[at] = e

@@ -11,31 +11,31 @@ import (
 // A shorter deadline for all keep-alives would be simpler, but then no keep-alive would be
 // acknowledged while a working leader is slow.
 
-// giveUpKeepAlives ends the keep-alives that have lost their leader, as if their deadline had
+// abortStrandedKeepAlives ends the keep-alives that have lost their leader, as if their deadline had
 // passed. The outcome is unknown if they may be in a log.
-func (r *Replica) giveUpKeepAlives() {
+func (r *Replica) abortStrandedKeepAlives() {
 	r.checkKeepAlives = false
 	for _, id := range r.requests.all() {
 		e := r.requests.get(id)
 		if !e.isKeepAlive() || e.canceled {
 			continue
 		}
-		var patience int64
+		var timeout int64
 		switch {
-		case e.waits:
-			patience = r.config.ElectionNanos
-		case e.givenIn.Term != r.role.Term || e.givenIn.Leader != r.role.Leader:
+		case e.waiting:
+			timeout = r.config.ElectionNanos
+		case e.dispatchRole.Term != r.role.Term || e.dispatchRole.Leader != r.role.Leader:
 			// Not at once: after a transfer of leadership the result is about to arrive.
-			patience = r.config.ElectionNanos / 2
+			timeout = r.config.ElectionNanos / 2
 		default:
 			continue
 		}
-		if r.now-e.began >= patience {
-			r.overdue(id)
+		if r.now-e.began >= timeout {
+			r.expireRequest(id)
 		} else {
 			r.checkKeepAlives = true
 		}
 	}
 }
 
-func (e *entry) isKeepAlive() bool { return e.Kind == Write && e.Command.Kind == kv.KeepAlive }
+func (e *openRequest) isKeepAlive() bool { return e.Kind == Write && e.Command.Kind == kv.KeepAlive }

@@ -26,18 +26,18 @@ type Replica struct {
 	// Of the turn.
 	now, wall int64
 	events    []cluster.Event // that the node gets; those before given it had
-	given     int
+	nextEvent int
 	more      bool // the node wants another Step
 	backlog   bool // requests were left for the next turn
 
-	requests   table
-	role       cluster.Role
-	waiting    []uint64 // requests that wait for a leader; see forward.go
-	leaderless int64    // since when no leader is known; 0: one is, or none ever was
-	moved      bool     // place is due: the role has changed, or the last call left requests
-	stopping   bool
-	sends      sends
-	backups    []uint64 // requests that wait for the machine to be frozen
+	requests        requestTable
+	role            cluster.Role
+	waiting         []uint64 // requests that wait for a leader; see forward.go
+	leaderlessSince int64    // since when no leader is known; 0: one is, or none ever was
+	dispatchDue     bool     // place is due: the role has changed, or the last call left requests
+	stopping        bool
+	snapshots       snapshotSender
+	backups         []uint64 // requests that wait for the machine to be frozen
 
 	// checkKeepAlives is set while a keep-alive may have lost its leader; see keepalive.go.
 	checkKeepAlives bool
@@ -71,75 +71,75 @@ func (r *Replica) Turn(now, wall int64, b *Batch) {
 	r.now, r.wall = now, wall
 	r.effects.reset()
 	clear(r.events)
-	r.events, r.given = r.events[:0], 0
-	r.stopping, r.backlog = r.stopping || b.stops, b.more
-	for _, e := range r.sends.due(now) {
-		r.event(e)
+	r.events, r.nextEvent = r.events[:0], 0
+	r.stopping, r.backlog = r.stopping || b.stop, b.more
+	for _, e := range r.snapshots.dueFailures(now) {
+		r.queueEvent(e)
 	}
 	for i := range b.Events {
 		e := &b.Events[i]
 		switch e.Kind {
 		case cluster.EventSnapshotSent:
-			if !r.sends.ended(now, e) {
+			if !r.snapshots.finish(now, e) {
 				continue
 			}
 		case cluster.EventSnapshotUnreadable:
-			if !r.sends.unreadable(e.Index) {
+			if !r.snapshots.noteUnreadable(e.Index) {
 				continue
 			}
 		}
-		r.event(*e)
+		r.queueEvent(*e)
 	}
 	for i := range b.Requests {
-		r.request(&b.Requests[i])
+		r.accept(&b.Requests[i])
 	}
 	for i := range b.Answers {
-		r.reply(&b.Answers[i])
+		r.onReply(&b.Answers[i])
 	}
 	if r.checkKeepAlives && b.Tick {
-		r.giveUpKeepAlives()
+		r.abortStrandedKeepAlives()
 	}
-	if len(r.waiting) > 0 && (b.Tick || r.moved) {
-		r.moved = !r.place()
+	if len(r.waiting) > 0 && (b.Tick || r.dispatchDue) {
+		r.dispatchDue = !r.dispatchWaiting()
 	} else {
-		r.moved = false
+		r.dispatchDue = false
 	}
-	for _, id := range r.requests.overdue(now) {
-		r.overdue(id)
+	for _, id := range r.requests.expired(now) {
+		r.expireRequest(id)
 	}
-	r.askForBackup(b.givenUp)
+	r.requestBackup(b.canceledBackups)
 	if len(r.events) == 0 {
-		r.event(cluster.Event{Kind: cluster.EventTick, Now: now, Wall: wall})
+		r.queueEvent(cluster.Event{Kind: cluster.EventTick, Now: now, Wall: wall})
 	}
 }
 
-// event queues an event for the node. Each Step's begins with the time.
-func (r *Replica) event(e cluster.Event) {
+// queueEvent queues an event for the node. Each Step's begins with the time.
+func (r *Replica) queueEvent(e cluster.Event) {
 	if len(r.events)%StepEventsMax == 0 && e.Kind != cluster.EventTick {
 		r.events = append(r.events, cluster.Event{Kind: cluster.EventTick, Now: r.now, Wall: r.wall})
 	}
 	r.events = append(r.events, e)
 }
 
-// request takes a request in.
-func (r *Replica) request(q *Request) {
-	e := entry{Request: *q, began: r.now}
-	switch reason := q.invalid(); {
+// accept takes a request in.
+func (r *Replica) accept(q *Request) {
+	e := openRequest{Request: *q, began: r.now}
+	switch reason := q.check(); {
 	case reason != cluster.ReasonNone:
 		r.finish(&e, cluster.Reply{Outcome: cluster.Refused, Reason: reason})
 	case q.Deadline != 0 && q.Deadline <= r.now:
 		r.finish(&e, cluster.Reply{Outcome: cluster.Refused, Reason: cluster.ReasonCanceled})
 	default:
 		id := r.requests.add(e)
-		r.give(id, r.requests.get(id))
+		r.dispatch(id, r.requests.get(id))
 	}
 }
 
-// overdue gives up a request whose deadline has passed. One that the node has is canceled there, which answers it.
-func (r *Replica) overdue(id uint64) {
+// expireRequest gives up a request whose deadline has passed. One that the node has is canceled there, which answers it.
+func (r *Replica) expireRequest(id uint64) {
 	e := r.requests.get(id)
 	switch {
-	case e.waits:
+	case e.waiting:
 		r.respond(id, e, cluster.Reply{Outcome: cluster.Refused, Reason: cluster.ReasonNoLeader})
 	case e.Kind == Backup:
 		r.respond(id, e, cluster.Reply{Outcome: cluster.Refused, Reason: cluster.ReasonCanceled})
@@ -148,25 +148,25 @@ func (r *Replica) overdue(id uint64) {
 		r.effects.Withdrawals = append(r.effects.Withdrawals, Withdrawal{To: e.peer, ID: id})
 	default:
 		e.canceled = true
-		r.event(cluster.Event{Kind: cluster.EventCancel, ID: id})
+		r.queueEvent(cluster.Event{Kind: cluster.EventCancel, ID: id})
 	}
 }
 
 // Next is what the node is given by the next Step; nil: the turn is over. It is valid until then.
 func (r *Replica) Next() []cluster.Event {
-	if r.given == len(r.events) {
+	if r.nextEvent == len(r.events) {
 		return nil
 	}
-	return r.events[r.given:min(r.given+StepEventsMax, len(r.events))]
+	return r.events[r.nextEvent:min(r.nextEvent+StepEventsMax, len(r.events))]
 }
 
 // Step gives the node what Next returned, and returns what is to be done.
 func (r *Replica) Step() *Effects {
 	events := r.Next()
-	if r.given > 0 {
+	if r.nextEvent > 0 {
 		r.effects.reset()
 	}
-	r.given += len(events)
+	r.nextEvent += len(events)
 	e := &r.effects
 	e.Node = r.node.Step(events...)
 	r.more = e.Node.More && e.Node.Fatal == nil
@@ -176,7 +176,7 @@ func (r *Replica) Step() *Effects {
 		}
 	}
 	e.Node.Messages = slices.DeleteFunc(e.Node.Messages, func(m *raftpb.Message) bool {
-		return m.GetType() == raftpb.MsgSnap && !r.sends.begin(r.now, m)
+		return m.GetType() == raftpb.MsgSnap && !r.snapshots.begin(r.now, m)
 	})
 	if e.Node.Backup != nil {
 		r.respondToBackup(&e.Node)
@@ -185,7 +185,7 @@ func (r *Replica) Step() *Effects {
 		r.onRole(*e.Node.Role)
 	}
 	for i := range e.Node.Replies {
-		r.reply(&e.Node.Replies[i])
+		r.onReply(&e.Node.Replies[i])
 	}
 	return e
 }
@@ -193,39 +193,39 @@ func (r *Replica) Step() *Effects {
 // More asks for another turn soon, though nothing may have happened.
 func (r *Replica) More() bool {
 	return r.more || r.backlog ||
-		r.moved && len(r.waiting) > 0
+		r.dispatchDue && len(r.waiting) > 0
 }
 
 func (r *Replica) onRole(role cluster.Role) {
 	before := r.role
-	r.role, r.moved, r.checkKeepAlives = role, true, true
+	r.role, r.dispatchDue, r.checkKeepAlives = role, true, true
 	switch {
 	case role.Leader != 0:
-		r.leaderless = 0
+		r.leaderlessSince = 0
 	case before.Leader != 0:
-		r.leaderless = r.now
+		r.leaderlessSince = r.now
 	}
 }
 
-// reply takes in what a node says to a request: this node, or the one that it was forwarded to.
-func (r *Replica) reply(reply *cluster.Reply) {
+// onReply takes in what a node says to a request: this node, or the one that it was forwarded to.
+func (r *Replica) onReply(reply *cluster.Reply) {
 	e := r.requests.get(reply.ID)
 	if e == nil {
 		return // answered already: its deadline passed while it was with another node
 	}
-	if !r.keep(reply, e) {
+	if !r.retry(reply, e) {
 		r.respond(reply.ID, e, *reply)
 	}
 }
 
 // respond ends a request of the table.
-func (r *Replica) respond(id uint64, e *entry, reply cluster.Reply) {
+func (r *Replica) respond(id uint64, e *openRequest, reply cluster.Reply) {
 	reply.ID = id
 	r.finish(e, reply)
 	r.requests.release(id)
 }
 
-func (r *Replica) finish(e *entry, reply cluster.Reply) {
+func (r *Replica) finish(e *openRequest, reply cluster.Reply) {
 	r.effects.Responses = append(r.effects.Responses, Response{Request: e.Request, Reply: reply, Began: e.began, Forwarded: e.forwarded})
 }
 
@@ -240,13 +240,13 @@ func (r *Replica) Abandon(rest *Batch) []Response {
 	for _, id := range r.requests.all() {
 		e := r.requests.get(id)
 		reply := cluster.Reply{Outcome: cluster.Unknown, Reason: cluster.ReasonStopping}
-		if e.waits || e.Kind == Read || e.Kind == Backup {
+		if e.waiting || e.Kind == Read || e.Kind == Backup {
 			reply.Outcome = cluster.Refused
 		}
 		r.respond(id, e, reply)
 	}
 	for i := range rest.Requests {
-		r.finish(&entry{Request: rest.Requests[i]}, cluster.Reply{Outcome: cluster.Refused, Reason: cluster.ReasonStopping})
+		r.finish(&openRequest{Request: rest.Requests[i]}, cluster.Reply{Outcome: cluster.Refused, Reason: cluster.ReasonStopping})
 	}
 	return r.effects.Responses
 }

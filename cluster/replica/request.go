@@ -83,8 +83,8 @@ func (r *Request) work() int {
 	return r.Command.Cost().Work()
 }
 
-// invalid says that no node could make anything of the request.
-func (r *Request) invalid() (reason cluster.Reason) {
+// check says that no node could make anything of the request.
+func (r *Request) check() (reason cluster.Reason) {
 	// A member that is added must name its instance: without it the node could lose its directory and vote again.
 	if r.Kind == ChangeMember && r.Change.Kind == cluster.AddLearner && r.Change.Member.Instance == (cluster.Instance{}) {
 		return cluster.ReasonMembership

@@ -11,7 +11,7 @@ import (
 
 // So many snapshots are sent at a time. The node hears at once that there is no room for another one, and a while later that one has failed.
 func TestSends(t *testing.T) {
-	var s sends
+	var s snapshotSender
 	to := func(peer uint64) *raftpb.Message { return &raftpb.Message{To: &peer} }
 	sent := func(peer uint64, failed bool) *cluster.Event {
 		return &cluster.Event{Kind: cluster.EventSnapshotSent, Peer: peer, Failed: failed}
@@ -19,13 +19,13 @@ func TestSends(t *testing.T) {
 	require.True(t, s.begin(0, to(1)))
 	require.True(t, s.begin(0, to(2)))
 	require.False(t, s.begin(0, to(3)))
-	require.Equal(t, []cluster.Event{*sent(3, true)}, s.due(0))
-	require.Empty(t, s.due(0))
-	require.False(t, s.ended(10, sent(1, true)))
+	require.Equal(t, []cluster.Event{*sent(3, true)}, s.dueFailures(0))
+	require.Empty(t, s.dueFailures(0))
+	require.False(t, s.finish(10, sent(1, true)))
 	require.True(t, s.begin(10, to(3)))
-	require.True(t, s.ended(11, sent(2, false)))
-	require.Empty(t, s.due(10+ResendNanos-1))
-	require.Equal(t, []cluster.Event{*sent(1, true)}, s.due(10+ResendNanos))
+	require.True(t, s.finish(11, sent(2, false)))
+	require.Empty(t, s.dueFailures(10+ResendNanos-1))
+	require.Equal(t, []cluster.Event{*sent(1, true)}, s.dueFailures(10+ResendNanos))
 }
 
 // A later leader's snapshot takes the place of an earlier one's, and of those that were accepted the last one is installed.

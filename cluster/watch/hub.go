@@ -60,9 +60,9 @@ type Hub struct {
 	list     []*watcher // the same in an order that is no matter of chance
 	index    index
 
-	tip      kv.ChangeReader
-	complete uint64 // the tip has read everything up to this revision
-	read     uint64 // the revision of the last change that the tip has read, or complete
+	tip              kv.ChangeReader
+	completeRevision uint64 // the tip has read everything up to this revision
+	readRevision     uint64 // the revision of the last change that the tip has read, or complete
 
 	retained uint64 // the machine keeps the changes after it; no reader needs an earlier one
 	steps    int    // since retained was last computed
@@ -110,21 +110,21 @@ func (h *Hub) Serve(m *kv.Machine) {
 	}
 	h.retainAfter(h.retained)
 	for _, w := range h.building {
-		if !w.gone {
-			h.fallBehind(w, w.batch.changes[0].ModRevision)
+		if !w.canceled {
+			h.markBehind(w, w.batch.changes[0].ModRevision)
 		}
 	}
 	h.building = h.building[:0]
 	for _, w := range h.list {
-		if w.behind && !w.lost {
-			h.fallBehind(w, w.from)
+		if w.behind && !w.compacted {
+			h.markBehind(w, w.from)
 		}
 	}
 	var err error
-	if h.tip, err = m.Changes(h.complete); err != nil {
-		h.overtaken()
+	if h.tip, err = m.Changes(h.completeRevision); err != nil {
+		h.resetTip()
 	}
-	h.read = h.complete
+	h.readRevision = h.completeRevision
 }
 
 // Subscribe adds a watcher, or says why not: ErrFull, or a *kv.InvalidError. Its first batch is empty and says where it begins.
@@ -137,19 +137,19 @@ func (h *Hub) Subscribe(id uint64, r Request) error {
 		return err
 	}
 	if len(h.list) == 0 { // nobody needed the tip to go on
-		h.tip, h.complete = h.machine.NextChanges()
-		h.read = h.complete
-		h.retainAfter(h.complete)
+		h.tip, h.completeRevision = h.machine.NextChanges()
+		h.readRevision = h.completeRevision
+		h.retainAfter(h.completeRevision)
 	}
 	if r.From == 0 {
 		r.From = h.machine.Revision() + 1
 	}
-	w := &watcher{id: id, request: r, from: r.From, ready: true, listed: len(h.list)}
+	w := &watcher{id: id, request: r, from: r.From, ready: true, listIndex: len(h.list)}
 	h.watchers[id] = w
 	h.list = append(h.list, w)
 	h.index.add(w)
-	if w.from <= h.read {
-		h.fallBehind(w, w.from)
+	if w.from <= h.readRevision {
+		h.markBehind(w, w.from)
 	}
 	h.enqueue(w)
 	return nil
@@ -161,11 +161,11 @@ func (h *Hub) Cancel(id uint64) {
 	if w == nil {
 		return
 	}
-	w.gone, w.batch = true, batch{}
+	w.canceled, w.batch = true, pendingBatch{}
 	delete(h.watchers, id)
 	last := len(h.list) - 1
-	h.list[w.listed] = h.list[last]
-	h.list[w.listed].listed = w.listed
+	h.list[w.listIndex] = h.list[last]
+	h.list[w.listIndex].listIndex = w.listIndex
 	h.list[last] = nil
 	h.list = h.list[:last]
 	h.index.remove(w)
@@ -189,7 +189,7 @@ func (h *Hub) Ready(id uint64) (step bool) {
 // Ask has a watcher get a batch at the tip, even if that is empty: it then has everything that was applied before the call.
 func (h *Hub) Ask(id uint64) {
 	if w := h.watchers[id]; w != nil {
-		w.asked = true
+		w.progressWanted = true
 		h.enqueue(w)
 	}
 }
@@ -198,7 +198,7 @@ func (h *Hub) Ask(id uint64) {
 func (h *Hub) Remind() {
 	for _, w := range h.list {
 		if w.request.Progress && w.quiet {
-			w.asked = true
+			w.progressWanted = true
 			h.enqueue(w)
 		}
 		w.quiet = true
@@ -206,18 +206,18 @@ func (h *Hub) Remind() {
 			w.reminders++
 		}
 	}
-	h.retain()
+	h.updateRetention()
 }
 
-// retain lets the machine forget what the tip has read, unless a watcher that is behind needs it.
-func (h *Hub) retain() {
+// updateRetention lets the machine forget what the tip has read, unless a watcher that is behind needs it.
+func (h *Hub) updateRetention() {
 	if len(h.list) == 0 {
 		return
 	}
-	after := h.complete
+	after := h.completeRevision
 	for _, w := range h.list {
-		if w.retains() {
-			after = min(after, max(w.from, w.passed)-1)
+		if w.needsRetention() {
+			after = min(after, max(w.from, w.readRevision)-1)
 		}
 	}
 	h.steps = 0
@@ -231,7 +231,7 @@ func (h *Hub) retainAfter(revision uint64) {
 
 // enqueue has a watcher served if it takes a batch and there may be one.
 func (h *Hub) enqueue(w *watcher) bool {
-	if !w.ready || w.begun && !w.behind && !w.asked {
+	if !w.ready || w.started && !w.behind && !w.progressWanted {
 		return false
 	}
 	if !w.queued {
@@ -252,7 +252,7 @@ func (h *Hub) Step() (sends []Send, more bool) {
 	more, end := h.readTip()
 	h.serveQueue(end)
 	if h.steps++; h.steps*retainWatchers >= len(h.list) {
-		h.retain()
+		h.updateRetention()
 	}
 	return h.sends, more || len(h.queue) > 0 && !h.machine.Released()
 }
@@ -261,27 +261,27 @@ func (h *Hub) Step() (sends []Send, more bool) {
 func (h *Hub) readTip() (more, end bool) {
 	n, last := 0, true
 	for ; n < h.stepChanges && h.tip.Next(); n++ {
-		h.read = max(h.read, h.tip.Revision())
-		h.spread()
+		h.readRevision = max(h.readRevision, h.tip.Revision())
+		h.fanOut()
 		if last = h.tip.Last(); last {
-			h.complete = h.read
+			h.completeRevision = h.readRevision
 		}
 	}
 	if err := h.tip.Err(); err != nil {
 		if errors.Is(err, kv.ErrReleased) {
 			return false, false
 		}
-		h.overtaken()
+		h.resetTip()
 		return false, true
 	}
 	waiting := h.building[:0]
 	for _, w := range h.building {
 		switch {
-		case w.gone || w.behind || len(w.batch.changes) == 0: // it was full, and is sent; it may have caught up by itself since
-		case !last && w.batch.changes[len(w.batch.changes)-1].ModRevision == h.read:
+		case w.canceled || w.behind || len(w.batch.changes) == 0: // it was full, and is sent; it may have caught up by itself since
+		case !last && w.batch.changes[len(w.batch.changes)-1].ModRevision == h.readRevision:
 			waiting = append(waiting, w)
 		default:
-			w.from = max(w.from, h.complete+1)
+			w.from = max(w.from, h.completeRevision+1)
 			h.send(w)
 		}
 	}
@@ -290,15 +290,15 @@ func (h *Hub) readTip() (more, end bool) {
 	return n == h.stepChanges, n < h.stepChanges
 }
 
-// spread gives the change that the tip is at to those who want it.
-func (h *Hub) spread() {
+// fanOut gives the change that the tip is at to those who want it.
+func (h *Hub) fanOut() {
 	var complete, bare *kv.Change // one for all
 	h.index.each(h.tip.Key(), func(g *group) {
 		for _, w := range g.watchers {
 			if w.behind || h.tip.Revision() < w.from || !w.wants(&h.tip) {
 				continue
 			}
-			if !w.ready || !w.begun {
+			if !w.ready || !w.started {
 				w.behind, w.from, w.reader = true, h.tip.Revision(), h.tip.Before()
 				continue
 			}
@@ -326,30 +326,30 @@ func withoutPrevious(c *kv.Change) *kv.Change {
 	return &kv.Change{KeyValue: c.KeyValue, Deleted: c.Deleted}
 }
 
-// overtaken continues the tip at the end. Those who were there look by themselves whether anything is left for them.
-func (h *Hub) overtaken() {
+// resetTip continues the tip at the end. Those who were there look by themselves whether anything is left for them.
+func (h *Hub) resetTip() {
 	tip, newest := h.machine.NextChanges()
 	for _, w := range h.list {
 		if w.behind {
 			continue
 		}
-		from := max(h.complete+1, w.from)
+		from := max(h.completeRevision+1, w.from)
 		if len(w.batch.changes) > 0 {
 			from = w.batch.changes[0].ModRevision
 		}
 		if from <= newest {
-			h.fallBehind(w, from)
+			h.markBehind(w, from)
 		}
 	}
 	h.building = h.building[:0]
-	h.tip, h.complete, h.read = tip, newest, newest
+	h.tip, h.completeRevision, h.readRevision = tip, newest, newest
 }
 
-// fallBehind has a watcher continue by itself from a revision, with a new reader.
-func (h *Hub) fallBehind(w *watcher, from uint64) {
+// markBehind has a watcher continue by itself from a revision, with a new reader.
+func (h *Hub) markBehind(w *watcher, from uint64) {
 	w.behind, w.from = true, from
 	h.retainAfter(min(h.retained, from-1))
-	w.open(h.machine)
+	w.openReader(h.machine)
 	h.enqueue(w)
 }
 
@@ -362,18 +362,18 @@ func (h *Hub) serveQueue(atEnd bool) {
 		h.queue = h.queue[1:]
 		w.queued = false
 		switch {
-		case w.gone || !w.ready:
-		case w.lost:
+		case w.canceled || !w.ready:
+		case w.compacted:
 			h.sends = append(h.sends, Send{w.id, &Batch{Revision: w.from - 1, Compacted: h.machine.Compacted()}})
 			h.Cancel(w.id)
-		case !w.begun:
-			w.begun, w.ready = true, false
+		case !w.started:
+			w.started, w.ready = true, false
 			h.sends = append(h.sends, Send{w.id, &Batch{Revision: w.request.From - 1}})
 		case w.behind:
 			changes = h.catchUp(w, changes) - 1
-		case w.asked && atEnd:
-			w.asked = false
-			w.from = max(w.from, h.complete+1)
+		case w.progressWanted && atEnd:
+			w.progressWanted = false
+			w.from = max(w.from, h.completeRevision+1)
 			h.send(w)
 		default:
 			h.enqueue(w)
@@ -386,10 +386,10 @@ func (h *Hub) catchUp(w *watcher, changes int) (left int) {
 	r := &w.reader
 	for ; changes > 0; changes-- {
 		if !r.Next() {
-			h.caughtUp(w)
+			h.finishCatchUp(w)
 			return changes
 		}
-		w.passed = r.Revision()
+		w.readRevision = r.Revision()
 		if !w.group.contains(r.Key()) || !w.wants(r) {
 			continue
 		}
@@ -410,21 +410,21 @@ func (h *Hub) catchUp(w *watcher, changes int) (left int) {
 	return 0
 }
 
-// caughtUp has a watcher that has read everything continue at the tip.
-func (h *Hub) caughtUp(w *watcher) {
+// finishCatchUp has a watcher that has read everything continue at the tip.
+func (h *Hub) finishCatchUp(w *watcher) {
 	switch err := w.reader.Err(); {
 	case isCompacted(err):
-		h.fallBehind(w, w.from) // which finds that it is lost, unless its key has not changed
+		h.markBehind(w, w.from) // which finds that it is lost, unless its key has not changed
 		return
 	case err != nil:
 		return // Serve will bring a machine
 	}
 	w.behind, w.reader, w.sent, w.skip = false, kv.ChangeReader{}, 0, 0
-	w.from = max(w.from, w.passed+1, h.complete+1)
-	if len(w.batch.changes) > 0 || w.asked {
-		w.asked = false
+	w.from = max(w.from, w.readRevision+1, h.completeRevision+1)
+	if len(w.batch.changes) > 0 || w.progressWanted {
+		w.progressWanted = false
 		h.send(w)
 	}
 }
 
-func (h *Hub) send(w *watcher) { h.sends = append(h.sends, Send{w.id, w.take()}) }
+func (h *Hub) send(w *watcher) { h.sends = append(h.sends, Send{w.id, w.takeBatch()}) }

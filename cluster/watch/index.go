@@ -5,9 +5,9 @@ import "bytes"
 // index finds the watchers of a key. Those of the same range are a group, since there are often many. Single keys are looked up in a map, ranges in a
 // tree by their beginning, in which each node knows the furthest end below it.
 type index struct {
-	groups map[bounds]*group
-	root   *group
-	made   uint64 // groups so far
+	groups     map[bounds]*group
+	root       *group
+	groupsMade uint64 // groups so far
 }
 
 type bounds struct{ key, end string }
@@ -16,20 +16,20 @@ type bounds struct{ key, end string }
 type group struct {
 	bounds
 	from     []byte
-	end      end
+	end      rangeEnd
 	watchers []*watcher
 
 	priority    uint64
 	left, right *group
-	furthest    end // of this node and those below
+	furthest    rangeEnd // of this node and those below
 }
 
-// end is where a range ends: before a key, or nowhere if that is nil.
-type end []byte
+// rangeEnd is where a range ends: before a key, or nowhere if that is nil.
+type rangeEnd []byte
 
-func (e end) isAfter(key []byte) bool { return e == nil || bytes.Compare(key, e) < 0 }
+func (e rangeEnd) isAfter(key []byte) bool { return e == nil || bytes.Compare(key, e) < 0 }
 
-func furthest(a, b end) end {
+func furthest(a, b rangeEnd) rangeEnd {
 	if a == nil || b == nil {
 		return nil
 	}
@@ -46,19 +46,19 @@ func (x *index) add(w *watcher) {
 	if g == nil {
 		g = &group{bounds: b, from: []byte(b.key)}
 		if b.end != "\x00" {
-			g.end = end(b.end)
+			g.end = rangeEnd(b.end)
 		}
 		if x.groups == nil {
 			x.groups = map[bounds]*group{}
 		}
 		x.groups[b] = g
 		if b.end != "" {
-			x.made++
-			g.priority, g.furthest = mix(x.made), g.end
+			x.groupsMade++
+			g.priority, g.furthest = splitmix64(x.groupsMade), g.end
 			x.root = insert(x.root, g)
 		}
 	}
-	w.group, w.at = g, len(g.watchers)
+	w.group, w.groupIndex = g, len(g.watchers)
 	g.watchers = append(g.watchers, w)
 }
 
@@ -66,8 +66,8 @@ func (x *index) add(w *watcher) {
 func (x *index) remove(w *watcher) {
 	g := w.group
 	last := len(g.watchers) - 1
-	g.watchers[w.at] = g.watchers[last]
-	g.watchers[w.at].at = w.at
+	g.watchers[w.groupIndex] = g.watchers[last]
+	g.watchers[w.groupIndex].groupIndex = w.groupIndex
 	g.watchers[last] = nil
 	if g.watchers = g.watchers[:last]; last > 0 {
 		return
@@ -185,8 +185,8 @@ func merge(before, after *group) *group {
 	}
 }
 
-// mix makes a number look random, the same one each time (splitmix64).
-func mix(n uint64) uint64 {
+// splitmix64 makes a number look random, the same one each time (splitmix64).
+func splitmix64(n uint64) uint64 {
 	n *= 0x9e3779b97f4a7c15
 	n = (n ^ n>>30) * 0xbf58476d1ce4e5b9
 	n = (n ^ n>>27) * 0x94d049bb133111eb

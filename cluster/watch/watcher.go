@@ -11,34 +11,34 @@ import (
 // At the tip it has everything that the hub has read, and costs nothing until something of its range changes. Otherwise it is behind: it reads the
 // history by itself, a part at a time, until it has reached the end.
 type watcher struct {
-	id      uint64
-	request Request
-	group   *group
-	at      int // in the group
-	listed  int // in Hub.list
+	id         uint64
+	request    Request
+	group      *group
+	groupIndex int // in the group
+	listIndex  int // in Hub.list
 
-	from   uint64 // the first revision that was not sent completely, or is wanted; at the tip it may be older than that
-	sent   int    // changes of revision from that were sent; 0 at the tip
-	behind bool
-	reader kv.ChangeReader // of a watcher that is behind: where it continues
-	skip   int             // wanted changes that the reader comes to, and that were sent
-	passed uint64          // revision of the last change that the reader came to
-	lost   bool            // what follows is compacted
+	from         uint64 // the first revision that was not sent completely, or is wanted; at the tip it may be older than that
+	sent         int    // changes of revision from that were sent; 0 at the tip
+	behind       bool
+	reader       kv.ChangeReader // of a watcher that is behind: where it continues
+	skip         int             // wanted changes that the reader comes to, and that were sent
+	readRevision uint64          // revision of the last change that the reader came to
+	compacted    bool            // what follows is compacted
 
-	ready  bool // it takes a batch
-	begun  bool // it got the first one
-	asked  bool // it gets a batch at the tip, though there may be no change
-	quiet  bool // since the last reminder it got nothing
-	queued bool
-	gone   bool
+	ready          bool // it takes a batch
+	started        bool // it got the first one
+	progressWanted bool // it gets a batch at the tip, though there may be no change
+	quiet          bool // since the last reminder it got nothing
+	queued         bool
+	canceled       bool
 
 	reminders int // since it last took a batch, while it takes none
 
-	batch batch
+	batch pendingBatch
 }
 
-// batch are changes that were not sent yet.
-type batch struct {
+// pendingBatch are changes that were not sent yet.
+type pendingBatch struct {
 	changes []*kv.Change
 	bytes   int
 	// Where the last revision begins: in changes, and in the history.
@@ -46,10 +46,10 @@ type batch struct {
 	start kv.ChangeReader
 }
 
-// open has a watcher that is behind continue in the history of a machine.
-func (w *watcher) open(m *kv.Machine) {
+// openReader has a watcher that is behind continue in the history of a machine.
+func (w *watcher) openReader(m *kv.Machine) {
 	var err error
-	w.batch, w.skip, w.passed = batch{}, w.sent, 0
+	w.batch, w.skip, w.readRevision = pendingBatch{}, w.sent, 0
 	requested := m.CompactedByRequest()
 	ended := w.from <= requested
 	if w.request.AtFloor {
@@ -59,7 +59,7 @@ func (w *watcher) open(m *kv.Machine) {
 		w.reader, err = m.Changes(w.from - 1)
 	}
 	// A client that compacts expects older watches to end, as they do in etcd.
-	w.lost = isCompacted(err) && (ended || len(w.request.End) > 0 || !w.openBelowFloor(m))
+	w.compacted = isCompacted(err) && (ended || len(w.request.End) > 0 || !w.openBelowFloor(m))
 }
 
 // openBelowFloor has the watcher of one key continue, if the key proves that it misses no change.
@@ -72,12 +72,14 @@ func (w *watcher) openBelowFloor(m *kv.Machine) (ok bool) {
 	if w.request.Previous && first.Version > 1 {
 		return false // the value that it replaced is gone
 	}
-	w.batch, w.passed = batch{changes: []*kv.Change{first}, bytes: changeBytes(first)}, w.from
+	w.batch, w.readRevision = pendingBatch{changes: []*kv.Change{first}, bytes: changeBytes(first)}, w.from
 	return true
 }
 
-// retains says whether the watcher is behind, and is expected to read on soon.
-func (w *watcher) retains() bool { return w.behind && !w.lost && w.reminders < stalledReminders }
+// needsRetention says whether the watcher is behind, and is expected to read on soon.
+func (w *watcher) needsRetention() bool {
+	return w.behind && !w.compacted && w.reminders < stalledReminders
+}
 
 func isCompacted(err error) bool {
 	var compacted *kv.CompactedError
@@ -119,10 +121,10 @@ func (w *watcher) add(r *kv.ChangeReader, c *kv.Change, bytesMax int) (full bool
 	return true
 }
 
-// take returns the batch, and begins the next one.
-func (w *watcher) take() *Batch {
+// takeBatch returns the batch, and begins the next one.
+func (w *watcher) takeBatch() *Batch {
 	b := &Batch{Revision: w.from - 1, Changes: w.batch.changes, More: w.sent > 0}
-	w.batch = batch{}
+	w.batch = pendingBatch{}
 	w.ready, w.quiet = false, false
 	return b
 }

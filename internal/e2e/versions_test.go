@@ -26,10 +26,10 @@ var nextRelease = sync.OnceValues(func() (string, error) {
 	}
 	const oldest = `map[bool]uint64{false: 1, true: 5}[os.Getenv("` + farRelease + `") != ""]`
 	return bugs.Build(context.Background(), bugs.Bug{Name: "the next release", Edits: []bugs.Edit{
-		{File: "kv/batch.go", Old: "\t\"math/bits\"\n", New: "\t\"math/bits\"\n\t\"os\"\n"},
-		{File: "kv/batch.go", Old: "const BatchVersion = 4\n", New: "const BatchVersion = 5\n"},
-		{File: "kv/batch.go", Old: "const BatchVersionOldest = 1\n", New: "var BatchVersionOldest = " + oldest + "\n"},
-		{File: "kv/batch.go", Old: "if b.Version < BatchVersionOldest {", New: "if uint64(b.Version) < BatchVersionOldest {"},
+		{File: "kv/codec_batch.go", Old: "\t\"math/bits\"\n", New: "\t\"math/bits\"\n\t\"os\"\n"},
+		{File: "kv/codec_batch.go", Old: "const BatchVersion = 4\n", New: "const BatchVersion = 5\n"},
+		{File: "kv/codec_batch.go", Old: "const BatchVersionOldest = 1\n", New: "var BatchVersionOldest = " + oldest + "\n"},
+		{File: "kv/codec_batch.go", Old: "if b.Version < BatchVersionOldest {", New: "if uint64(b.Version) < BatchVersionOldest {"},
 	}}, dir)
 })
 

@@ -49,8 +49,8 @@ type jsonParser struct {
 }
 
 func parseJSON(input []byte, hex bool) (*kvpb.Transaction, error) {
-	if at := noText(input); at >= 0 {
-		return nil, failAt(input, at, "this is no UTF-8: use a member such as key_base64 for bytes that are no text")
+	if at := firstInvalidUTF8(input); at >= 0 {
+		return nil, errorAt(input, at, "this is no UTF-8: use a member such as key_base64 for bytes that are no text")
 	}
 	p := &jsonParser{input: input, d: json.NewDecoder(bytes.NewReader(input))}
 	p.d.UseNumber()
@@ -58,11 +58,11 @@ func parseJSON(input []byte, hex bool) (*kvpb.Transaction, error) {
 	if err != nil {
 		return nil, err
 	}
-	rest := p.start()
+	rest := p.nextOffset()
 	if _, err := p.d.Token(); !errors.Is(err, io.EOF) {
-		return nil, failAt(input, rest, "there is more after the transaction")
+		return nil, errorAt(input, rest, "there is more after the transaction")
 	}
-	r := &reader{input: input, hex: hex}
+	r := &txnDecoder{input: input, hex: hex}
 	t := r.transaction(root)
 	if r.err != nil {
 		return nil, r.err
@@ -70,8 +70,8 @@ func parseJSON(input []byte, hex bool) (*kvpb.Transaction, error) {
 	return t, nil
 }
 
-// noText is where an input is no UTF-8; -1: nowhere.
-func noText(input []byte) int {
+// firstInvalidUTF8 is where an input is no UTF-8; -1: nowhere.
+func firstInvalidUTF8(input []byte) int {
 	for at := 0; at < len(input); {
 		r, size := utf8.DecodeRune(input[at:])
 		if r == utf8.RuneError && size == 1 {
@@ -82,8 +82,8 @@ func noText(input []byte) int {
 	return -1
 }
 
-// start is where the next token begins.
-func (p *jsonParser) start() int {
+// nextOffset is where the next token begins.
+func (p *jsonParser) nextOffset() int {
 	at := int(p.d.InputOffset())
 	for at < len(p.input) && strings.IndexByte(" \t\r\n,:", p.input[at]) >= 0 {
 		at++
@@ -92,13 +92,13 @@ func (p *jsonParser) start() int {
 }
 
 func (p *jsonParser) node(depth int) (*node, error) {
-	n := &node{offset: p.start()}
+	n := &node{offset: p.nextOffset()}
 	token, err := p.token()
 	if err != nil {
 		return nil, err
 	}
 	if p.values++; p.values > jsonValuesMax {
-		return nil, failAt(p.input, n.offset, "more than %d values, which no transaction has", jsonValuesMax)
+		return nil, errorAt(p.input, n.offset, "more than %d values, which no transaction has", jsonValuesMax)
 	}
 	delim, ok := token.(json.Delim)
 	if !ok {
@@ -106,15 +106,15 @@ func (p *jsonParser) node(depth int) (*node, error) {
 		return n, nil
 	}
 	if depth == jsonDepthMax {
-		return nil, failAt(p.input, n.offset, "nested deeper than %d objects and lists", jsonDepthMax)
+		return nil, errorAt(p.input, n.offset, "nested deeper than %d objects and lists", jsonDepthMax)
 	}
 	n.value = delim
 	for p.d.More() {
 		var one member
 		if delim == '{' {
-			one.offset = p.start()
+			one.offset = p.nextOffset()
 			if len(n.members) == jsonMembersMax {
-				return nil, failAt(p.input, one.offset, "more than %d members, which no object has", jsonMembersMax)
+				return nil, errorAt(p.input, one.offset, "more than %d members, which no object has", jsonMembersMax)
 			}
 			name, err := p.token()
 			if err != nil {
@@ -122,7 +122,7 @@ func (p *jsonParser) node(depth int) (*node, error) {
 			}
 			one.name = name.(string) // the decoder takes nothing else there
 		} else if p.items++; p.items > operationsMax {
-			return nil, failAt(p.input, p.start(), "%v", ErrTooLarge)
+			return nil, errorAt(p.input, p.nextOffset(), "%v", ErrTooLarge)
 		}
 		if one.value, err = p.node(depth + 1); err != nil {
 			return nil, err
@@ -138,18 +138,18 @@ func (p *jsonParser) node(depth int) (*node, error) {
 }
 
 func (p *jsonParser) token() (json.Token, error) {
-	start := p.start()
+	start := p.nextOffset()
 	token, err := p.d.Token()
 	var syntax *json.SyntaxError
 	switch {
 	case errors.As(err, &syntax):
-		return nil, failAt(p.input, max(int(syntax.Offset)-1, start), "no JSON: %v", err)
+		return nil, errorAt(p.input, max(int(syntax.Offset)-1, start), "no JSON: %v", err)
 	case err != nil:
-		return nil, failAt(p.input, len(p.input), "the document ends too early")
+		return nil, errorAt(p.input, len(p.input), "the document ends too early")
 	}
 	if text, ok := token.(string); ok && strings.ContainsRune(text, utf8.RuneError) {
 		if i := loneSurrogate(p.input[start:p.d.InputOffset()]); i >= 0 {
-			return nil, failAt(p.input, start+i,
+			return nil, errorAt(p.input, start+i,
 				"half of a surrogate pair is no text: use a member such as key_base64")
 		}
 	}
@@ -181,21 +181,21 @@ func loneSurrogate(raw []byte) int {
 	return -1
 }
 
-// reader turns nodes into a transaction. The first error stays.
-type reader struct {
+// txnDecoder turns nodes into a transaction. The first error stays.
+type txnDecoder struct {
 	input []byte
 	hex   bool // keys and values are hexadecimal
 	err   *Error
 }
 
-func (r *reader) fail(offset int, reason string, args ...any) {
+func (r *txnDecoder) fail(offset int, reason string, args ...any) {
 	if r.err == nil {
-		r.err = failAt(r.input, offset, reason, args...)
+		r.err = errorAt(r.input, offset, reason, args...)
 	}
 }
 
-// each calls the function for each member of an object. One without a function is unknown.
-func (r *reader) each(n *node, functions map[string]func(*node)) {
+// eachMember calls the function for each member of an object. One without a function is unknown.
+func (r *txnDecoder) eachMember(n *node, functions map[string]func(*node)) {
 	if n.value != json.Delim('{') {
 		r.fail(n.offset, "an object is expected here")
 		return
@@ -216,7 +216,7 @@ func (r *reader) each(n *node, functions map[string]func(*node)) {
 	}
 }
 
-func (r *reader) all(n *node, f func(*node)) {
+func (r *txnDecoder) eachItem(n *node, f func(*node)) {
 	if n.value != json.Delim('[') {
 		r.fail(n.offset, "a list is expected here")
 	}
@@ -228,12 +228,12 @@ func (r *reader) all(n *node, f func(*node)) {
 	}
 }
 
-func (r *reader) transaction(n *node) *kvpb.Transaction {
+func (r *txnDecoder) transaction(n *node) *kvpb.Transaction {
 	t := &kvpb.Transaction{}
-	r.each(n, map[string]func(*node){
-		"compares": func(n *node) { r.all(n, func(n *node) { t.Compares = append(t.Compares, r.compare(n)) }) },
-		"success":  func(n *node) { r.all(n, func(n *node) { t.Success = append(t.Success, r.operation(n)) }) },
-		"failure":  func(n *node) { r.all(n, func(n *node) { t.Failure = append(t.Failure, r.operation(n)) }) },
+	r.eachMember(n, map[string]func(*node){
+		"compares": func(n *node) { r.eachItem(n, func(n *node) { t.Compares = append(t.Compares, r.compare(n)) }) },
+		"success":  func(n *node) { r.eachItem(n, func(n *node) { t.Success = append(t.Success, r.operation(n)) }) },
+		"failure":  func(n *node) { r.eachItem(n, func(n *node) { t.Failure = append(t.Failure, r.operation(n)) }) },
 	})
 	return t
 }
@@ -246,21 +246,21 @@ var jsonTargets = map[string]kvpb.CompareTarget{
 	"lease":           kvpb.CompareTarget_COMPARE_TARGET_LEASE,
 }
 
-func (r *reader) compare(n *node) *kvpb.Compare {
+func (r *txnDecoder) compare(n *node) *kvpb.Compare {
 	c, targeted := &kvpb.Compare{}, false
 	var number *node // how it is read depends on the target, which may follow it
 	members := map[string]func(*node){
 		"target": func(n *node) {
-			c.Target, targeted = choose(r, n, jsonTargets, "version, create_revision, mod_revision, value and lease"), true
+			c.Target, targeted = readEnum(r, n, jsonTargets, "version, create_revision, mod_revision, value and lease"), true
 		},
 		"relation": func(n *node) {
-			c.Relation = choose(r, n, relations, "=, !=, < and >")
+			c.Relation = readEnum(r, n, relations, "=, !=, < and >")
 		},
 		"number": func(n *node) { number = n },
 	}
-	r.bytes(members, "value", &c.Value)
-	done := r.keys(members, n, &c.Key, &c.RangeEnd)
-	r.each(n, members)
+	r.addBytesMembers(members, "value", &c.Value)
+	done := r.addRangeMembers(members, n, &c.Key, &c.RangeEnd)
+	r.eachMember(n, members)
 	done()
 	if c.Value != nil && !targeted {
 		c.Target = kvpb.CompareTarget_COMPARE_TARGET_VALUE
@@ -275,23 +275,23 @@ func (r *reader) compare(n *node) *kvpb.Compare {
 	return c
 }
 
-func (r *reader) operation(n *node) *kvpb.TxnOperation {
+func (r *txnDecoder) operation(n *node) *kvpb.TxnOperation {
 	o := &kvpb.TxnOperation{}
-	r.each(n, map[string]func(*node){
+	r.eachMember(n, map[string]func(*node){
 		"put": func(n *node) {
 			put := &kvpb.TxnPut{}
 			members := map[string]func(*node){"previous": r.boolean(&put.Previous), "lease": r.lease(&put.Lease), "keep_value": r.boolean(&put.KeepValue),
 				"keep_lease": r.boolean(&put.KeepLease)}
-			r.bytes(members, "key", &put.Key)
-			r.bytes(members, "value", &put.Value)
-			r.each(n, members)
+			r.addBytesMembers(members, "key", &put.Key)
+			r.addBytesMembers(members, "value", &put.Value)
+			r.eachMember(n, members)
 			o.Operation = &kvpb.TxnOperation_Put{Put: put}
 		},
 		"delete": func(n *node) {
 			d := &kvpb.TxnDelete{}
 			members := map[string]func(*node){"previous": r.boolean(&d.Previous)}
-			done := r.keys(members, n, &d.Key, &d.RangeEnd)
-			r.each(n, members)
+			done := r.addRangeMembers(members, n, &d.Key, &d.RangeEnd)
+			r.eachMember(n, members)
 			done()
 			o.Operation = &kvpb.TxnOperation_Delete{Delete: d}
 		},
@@ -299,8 +299,8 @@ func (r *reader) operation(n *node) *kvpb.TxnOperation {
 			q := &kvpb.RangeRequest{}
 			members := map[string]func(*node){"revision": r.number(&q.Revision), "limit": r.number(&q.Limit), "bytes_max": r.number(&q.BytesMax),
 				"reverse": r.boolean(&q.Reverse), "keys_only": r.boolean(&q.KeysOnly), "count_only": r.boolean(&q.CountOnly)}
-			done := r.keys(members, n, &q.Key, &q.RangeEnd)
-			r.each(n, members)
+			done := r.addRangeMembers(members, n, &q.Key, &q.RangeEnd)
+			r.eachMember(n, members)
 			done()
 			o.Operation = &kvpb.TxnOperation_Range{Range: q}
 		},
@@ -312,12 +312,12 @@ func (r *reader) operation(n *node) *kvpb.TxnOperation {
 	return o
 }
 
-// keys adds the members that say which keys are meant: a key, with range_end a range, or a prefix. Call done after the members were read.
-func (r *reader) keys(members map[string]func(*node), n *node, key, rangeEnd *[]byte) (done func()) {
+// addRangeMembers adds the members that say which keys are meant: a key, with range_end a range, or a prefix. Call done after the members were read.
+func (r *txnDecoder) addRangeMembers(members map[string]func(*node), n *node, key, rangeEnd *[]byte) (done func()) {
 	var prefix []byte
-	r.bytes(members, "key", key)
-	r.bytes(members, "range_end", rangeEnd)
-	r.bytes(members, "prefix", &prefix)
+	r.addBytesMembers(members, "key", key)
+	r.addBytesMembers(members, "range_end", rangeEnd)
+	r.addBytesMembers(members, "prefix", &prefix)
 	return func() {
 		switch {
 		case prefix == nil:
@@ -329,8 +329,8 @@ func (r *reader) keys(members map[string]func(*node), n *node, key, rangeEnd *[]
 	}
 }
 
-// bytes adds the two members in which bytes can be. What was given is not nil.
-func (r *reader) bytes(members map[string]func(*node), name string, to *[]byte) {
+// addBytesMembers adds the two members in which bytes can be. What was given is not nil.
+func (r *txnDecoder) addBytesMembers(members map[string]func(*node), name string, to *[]byte) {
 	members[name] = func(n *node) {
 		text, ok := n.value.(string)
 		if !ok {
@@ -358,7 +358,7 @@ func (r *reader) bytes(members map[string]func(*node), name string, to *[]byte) 
 }
 
 // number reads a number, also from a string, since JavaScript's numbers end at 2^53.
-func (r *reader) number(to *uint64) func(*node) {
+func (r *txnDecoder) number(to *uint64) func(*node) {
 	return func(n *node) {
 		text, ok := n.value.(string)
 		if !ok {
@@ -373,7 +373,7 @@ func (r *reader) number(to *uint64) func(*node) {
 }
 
 // lease reads a lease: a number, or a string in any form in which one is printed.
-func (r *reader) lease(to *uint64) func(*node) {
+func (r *txnDecoder) lease(to *uint64) func(*node) {
 	return func(n *node) {
 		text, ok := n.value.(string)
 		if !ok {
@@ -387,7 +387,7 @@ func (r *reader) lease(to *uint64) func(*node) {
 	}
 }
 
-func (r *reader) boolean(to *bool) func(*node) {
+func (r *txnDecoder) boolean(to *bool) func(*node) {
 	return func(n *node) {
 		var ok bool
 		if *to, ok = n.value.(bool); !ok {
@@ -396,8 +396,8 @@ func (r *reader) boolean(to *bool) func(*node) {
 	}
 }
 
-// choose reads one of a few names.
-func choose[T any](r *reader, n *node, from map[string]T, names string) T {
+// readEnum reads one of a few names.
+func readEnum[T any](r *txnDecoder, n *node, from map[string]T, names string) T {
 	text, _ := n.value.(string)
 	value, ok := from[text]
 	if !ok {

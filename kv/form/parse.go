@@ -49,8 +49,8 @@ func quote(text string) string {
 	return strconv.Quote(text)
 }
 
-// failAt is the error at a place in the input.
-func failAt(input []byte, offset int, reason string, args ...any) *Error {
+// errorAt is the error at a place in the input.
+func errorAt(input []byte, offset int, reason string, args ...any) *Error {
 	before := input[:min(offset, len(input))]
 	line := before[bytes.LastIndexByte(before, '\n')+1:]
 	return &Error{bytes.Count(before, []byte{'\n'}) + 1, utf8.RuneCount(line) + 1, fmt.Sprintf(reason, args...)}

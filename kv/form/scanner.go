@@ -42,17 +42,17 @@ func (s *scanner) fail(offset int, reason string, args ...any) error {
 	if s.invisibleAt != 0 {
 		return s.failInvisible(s.invisibleAt)
 	}
-	return failAt([]byte(s.text), offset, reason, args...)
+	return errorAt([]byte(s.text), offset, reason, args...)
 }
 
 func (s *scanner) failInvisible(offset int) error {
 	r, _ := utf8.DecodeRuneInString(s.text[offset:])
-	return failAt([]byte(s.text), offset, "the invisible character %U does not separate words: "+
+	return errorAt([]byte(s.text), offset, "the invisible character %U does not separate words: "+
 		"replace it with a space, or quote the key or value that contains it", r)
 }
 
-// invisible reports whether r is shown as a blank or not at all, like a no-break space.
-func invisible(r rune) bool {
+// isInvisible reports whether r is shown as a blank or not at all, like a no-break space.
+func isInvisible(r rune) bool {
 	return unicode.IsSpace(r) || strings.ContainsRune("\u200b\u200e\u200f\u2060\ufeff", r)
 }
 
@@ -62,7 +62,7 @@ func (s *scanner) nextStatement() bool {
 	for s.at < len(s.text) {
 		switch c := s.text[s.at]; {
 		case c == '#':
-			s.at += len(before(s.text[s.at:], "\r\n"))
+			s.at += len(cutAtAny(s.text[s.at:], "\r\n"))
 		case strings.IndexByte(wordEnds, c) >= 0:
 			s.at++
 		default:
@@ -88,7 +88,7 @@ func (s *scanner) endStatement() error {
 	if start := s.at; !s.hasWord() || strings.Contains(s.text[start:s.at], "\r") {
 		return nil
 	}
-	extra := before(s.text[s.at:], wordEnds)
+	extra := cutAtAny(s.text[s.at:], wordEnds)
 	if strings.HasPrefix(extra, "--") {
 		return s.fail(s.at, "%s is too much here: statements have no flags. For ranges write "+
 			"list PREFIX or delete prefix PREFIX; JSON has the other options", quote(extra))
@@ -122,7 +122,7 @@ func (s *scanner) word(what string) (word, error) {
 func (s *scanner) quoted() (string, error) {
 	open, q := s.at, s.text[s.at]
 	var text strings.Builder
-	text.Grow(len(before(s.text[open+1:], string(q)+"\n"))) // enough unless a quote is escaped
+	text.Grow(len(cutAtAny(s.text[open+1:], string(q)+"\n"))) // enough unless a quote is escaped
 	for s.at++; s.at < len(s.text) && s.text[s.at] != q && s.text[s.at] != '\n'; {
 		if q == '\'' || s.text[s.at] != '\\' {
 			text.WriteByte(s.text[s.at])
@@ -145,7 +145,7 @@ func (s *scanner) quoted() (string, error) {
 		return "", s.fail(open, `the quote %c is not closed on its line: close it, or write `+
 			`\n for a line end and \" or ' for a quote, within double quotes`, q)
 	}
-	if s.at++; before(s.text[s.at:], wordEnds) != "" {
+	if s.at++; cutAtAny(s.text[s.at:], wordEnds) != "" {
 		return "", s.fail(s.at, `a blank is missing after the quote: put the complete word `+
 			`in double quotes, and write \" or ' for a quote in it`)
 	}
@@ -156,23 +156,23 @@ func (s *scanner) quoted() (string, error) {
 // O'Brien and {"a":1}. It refuses a word that was probably meant differently.
 func (s *scanner) unquoted() (string, error) {
 	start := s.at
-	text := before(s.text[start:], wordEnds)
+	text := cutAtAny(s.text[start:], wordEnds)
 	s.at += len(text)
 	first, firstBytes := utf8.DecodeRuneInString(text)
 	last, lastBytes := utf8.DecodeLastRuneInString(text)
 	switch {
-	case invisible(first):
+	case isInvisible(first):
 		return "", s.failInvisible(start)
-	case invisible(last):
+	case isInvisible(last):
 		return "", s.failInvisible(s.at - lastBytes)
 	case strings.ContainsRune(otherQuotes, first) && // without a second quote it is text, as in ’90s
-		strings.ContainsAny(before(s.text[start+firstBytes:], "\r\n;"), otherQuotes+`"'`):
+		strings.ContainsAny(cutAtAny(s.text[start+firstBytes:], "\r\n;"), otherQuotes+`"'`):
 		return "", s.fail(start, `%c does not quote a word: use " or ', `+
 			`also around a word that begins with %[1]c`, first)
 	case strings.HasPrefix(text, `\"`), strings.HasPrefix(text, `\'`):
 		return "", s.fail(start, "a backslash precedes the quote: remove it, or quote the word")
 	}
-	if i := strings.IndexFunc(text, invisible); i >= 0 && s.invisibleAt == 0 {
+	if i := strings.IndexFunc(text, isInvisible); i >= 0 && s.invisibleAt == 0 {
 		s.invisibleAt = start + i
 	}
 	for _, q := range []string{`"`, `'`} {
@@ -184,7 +184,7 @@ func (s *scanner) unquoted() (string, error) {
 		i := strings.LastIndex(text, q)
 		previous, _ := utf8.DecodeLastRuneInString(text[:i])
 		if !unicode.IsLetter(previous) && !unicode.IsDigit(previous) &&
-			strings.Contains(before(s.text[s.at:], "\r\n;"), q) {
+			strings.Contains(cutAtAny(s.text[s.at:], "\r\n;"), q) {
 			return "", s.failInnerQuote(start + i)
 		}
 	}
@@ -196,8 +196,8 @@ func (s *scanner) failInnerQuote(offset int) error {
 		"put the complete word in quotes")
 }
 
-// before returns the text up to the first of some bytes.
-func before(text, ends string) string {
+// cutAtAny returns the text up to the first of some bytes.
+func cutAtAny(text, ends string) string {
 	if i := strings.IndexAny(text, ends); i >= 0 {
 		return text[:i]
 	}

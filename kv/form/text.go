@@ -26,7 +26,7 @@ func parseText(input []byte, hex bool) (*kvpb.Transaction, error) {
 	for p.nextStatement() {
 		start := p.at
 		// The first condition spares ordinary statements the regular expression's allocations.
-		if w := before(p.text[start:], wordEnds); strings.Contains(w, "(") && etcdctlCompare.MatchString(w) {
+		if w := cutAtAny(p.text[start:], wordEnds); strings.Contains(w, "(") && etcdctlCompare.MatchString(w) {
 			return nil, p.fail(start, `this is etcdctl's syntax. Write "if revision KEY = N" for `+
 				`mod("KEY"), or created, version, value or lease; and "then" and "else" before `+
 				`the operations instead of empty lines`)
@@ -43,7 +43,7 @@ func parseText(input []byte, hex bool) (*kvpb.Transaction, error) {
 			continue
 		}
 		if len(t.Compares)+len(t.Success)+len(t.Failure) == operationsMax {
-			return nil, failAt(input, start, "%v", ErrTooLarge)
+			return nil, errorAt(input, start, "%v", ErrTooLarge)
 		}
 		if err := p.statement(t, section.keyword(), first); err != nil {
 			return nil, err
@@ -219,7 +219,7 @@ func (p *textParser) operation(kind word) (*kvpb.TxnOperation, error) {
 		put := &kvpb.TxnPut{Key: key, Value: value}
 		return &kvpb.TxnOperation{Operation: &kvpb.TxnOperation_Put{Put: put}}, err
 	case "delete":
-		key, rangeEnd, err := p.deleted()
+		key, rangeEnd, err := p.deleteTarget()
 		d := &kvpb.TxnDelete{Key: key, RangeEnd: rangeEnd}
 		return &kvpb.TxnOperation{Operation: &kvpb.TxnOperation_Delete{Delete: d}}, err
 	case "get":
@@ -239,8 +239,8 @@ func (p *textParser) operation(kind word) (*kvpb.TxnOperation, error) {
 	return nil, p.fail(kind.offset, "%s is none of %s", quote(kind.text), operationKinds)
 }
 
-// deleted reads what follows delete: KEY, or prefix PREFIX.
-func (p *textParser) deleted() (key, rangeEnd []byte, err error) {
+// deleteTarget reads what follows delete: KEY, or prefix PREFIX.
+func (p *textParser) deleteTarget() (key, rangeEnd []byte, err error) {
 	w, err := p.word("the key")
 	if err != nil {
 		return nil, nil, err

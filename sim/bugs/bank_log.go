@@ -61,8 +61,8 @@ func logBugs() []Bug {
 			Name:  "compacted-before-snapshot",
 			Title: "the log is compacted as soon as a snapshot is begun",
 			Edits: []Edit{
-				{"cluster/snapshot.go", `	s.since = newSnapshotCount(applied)
-`, `	s.since = newSnapshotCount(applied)
+				{"cluster/snapshot.go", `	s.since = newSnapshotTrigger(applied)
+`, `	s.since = newSnapshotTrigger(applied)
 	n.effects.Compact = mark.Index
 `},
 				{"cluster/storage/compact.go", `	if index > newest.mark.Index {
@@ -89,7 +89,7 @@ func logBugs() []Bug {
 		{
 			Name:  "tail-trimmed-too-far",
 			Title: "entries leave memory once they are committed, though they are not applied",
-			Edits: []Edit{{"cluster/tail.go", `applied := n.applies.ackedIndex`, `applied := n.commit`}},
+			Edits: []Edit{{"cluster/log_retention.go", `applied := n.applies.ackedIndex`, `applied := n.commit`}},
 		},
 		{
 			Name:  "applied-index-kept",

@@ -31,19 +31,19 @@ func machineBugs() []Bug {
 		{
 			Name:  "hanging-leader-stays",
 			Title: "a leader whose disk does not answer leads on, and no write is done",
-			Edits: []Edit{{"cluster/clock.go", `	n.leaveToHealthyDisks()
+			Edits: []Edit{{"cluster/tick.go", `	n.resignIfDiskHangs()
 `, ``}},
 		},
 		{
 			Name:  "behind-taken-for-hanging",
 			Title: "a leader whose disk does not answer waits for a node that can get no snapshot from it",
-			Edits: []Edit{{"cluster/diskhang.go", ` || pr.Next < first`, ` || pr.Next < min(first, 0)`}},
+			Edits: []Edit{{"cluster/disk_hang.go", ` || pr.Next < first`, ` || pr.Next < min(first, 0)`}},
 		},
 		{
 			Name:  "lease-over-a-pause",
 			Title: "a lease depends on the monotonic clock alone, which stood still while the virtual machine was paused",
-			Edits: []Edit{{"cluster/lease.go", `	return l.fresh && now < l.until && l.latest.diverged(l.began) <= l.driftMax
-`, `	return l.fresh && now < l.until
+			Edits: []Edit{{"cluster/leader_lease.go", `	return l.clockFresh && now < l.until && l.lastTick.driftSince(l.leaseStart) <= l.driftMax
+`, `	return l.clockFresh && now < l.until
 `}},
 		},
 	}

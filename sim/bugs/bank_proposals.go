@@ -88,10 +88,10 @@ func proposalBugs() []Bug {
 		{
 			Name:  "superseded-too-early",
 			Title: "requests of earlier terms are refused as soon as another leader is known",
-			Edits: []Edit{{"cluster/node.go", `	n.lease.void()
+			Edits: []Edit{{"cluster/node.go", `	n.leaderLease.invalidate()
 	n.restartReads()
 `, `	n.settleSuperseded(n.term)
-	n.lease.void()
+	n.leaderLease.invalidate()
 	n.restartReads()
 `}},
 		},
@@ -128,13 +128,13 @@ func proposalBugs() []Bug {
 			Name:  "map-order-decides",
 			Title: "who takes the leadership over depends on the order of a map",
 			Twice: true,
-			Edits: []Edit{{"cluster/transfer.go", `	n.raw.WithProgress(func(id uint64, kind raft.ProgressType, pr tracker.Progress) {
+			Edits: []Edit{{"cluster/leader_transfer.go", `	n.raw.WithProgress(func(id uint64, kind raft.ProgressType, pr tracker.Progress) {
 		if id == n.config.ID || kind == raft.ProgressTypeLearner || (wanted != 0 && id != wanted) {
 			return
 		}
 		fits = true
 		// Raft visits in the order of ids, so that equals are decided by the lowest.
-		if wanted != 0 || pr.RecentActive && !n.installs(id) && (to == 0 || pr.Match > match) {
+		if wanted != 0 || pr.RecentActive && !n.isPeerInstalling(id) && (to == 0 || pr.Match > match) {
 			to, match = id, pr.Match
 		}
 	})
@@ -144,7 +144,7 @@ func proposalBugs() []Bug {
 			continue
 		}
 		fits = true
-		if wanted != 0 || pr.RecentActive && !n.installs(id) && (to == 0 || pr.Match > match) {
+		if wanted != 0 || pr.RecentActive && !n.isPeerInstalling(id) && (to == 0 || pr.Match > match) {
 			to, match = id, pr.Match
 		}
 	}

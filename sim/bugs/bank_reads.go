@@ -6,8 +6,8 @@ func readBugs() []Bug {
 		{
 			Name:  "leader-reads-locally",
 			Title: "a leader answers reads from its own state without asking a quorum",
-			Edits: []Edit{{"cluster/read.go", `		if n.lease.valid(n.clock.now) {
-`, `		if n.lease.fresh {
+			Edits: []Edit{{"cluster/read.go", `		if n.leaderLease.isValid(n.clock.now) {
+`, `		if n.leaderLease.clockFresh {
 `}},
 		},
 		{
@@ -33,43 +33,43 @@ func readBugs() []Bug {
 		{
 			Name:  "lease-without-margin",
 			Title: "a lease lasts a whole election timeout: its margins are forgotten",
-			Edits: []Edit{{"cluster/lease.go", `	return int64(c.ElectionTicks-2)*c.TickNanos - c.LeaseDriftNanos
+			Edits: []Edit{{"cluster/leader_lease.go", `	return int64(c.ElectionTicks-2)*c.TickNanos - c.LeaseDriftNanos
 `, `	return int64(c.ElectionTicks) * c.TickNanos
 `}},
 		},
 		{
 			Name:  "lease-from-the-answer",
 			Title: "a lease begins when its round is confirmed, not when it was begun",
-			Edits: []Edit{{"cluster/read.go", `		n.lease.extend(r.round.start, &n.config, n.term)
-`, `		n.lease.extend(n.clock.now, &n.config, n.term)
+			Edits: []Edit{{"cluster/read.go", `		n.leaderLease.extend(r.round.start, &n.config, n.term)
+`, `		n.leaderLease.extend(n.clock.now, &n.config, n.term)
 `}},
 		},
 		{
 			Name:  "lease-kept-in-transfer",
 			Title: "a lease is kept while the leadership is handed over",
-			Edits: []Edit{{"cluster/transfer.go", `	n.lease.bar(n.term)
+			Edits: []Edit{{"cluster/leader_transfer.go", `	n.leaderLease.disableForTerm(n.term)
 `, ``}},
 		},
 		{
 			Name:  "lease-with-old-time",
 			Title: "a lease is compared with the time of an earlier step",
 			Edits: []Edit{
-				{"cluster/clock.go", `	now     int64  // of the last Tick event
+				{"cluster/tick.go", `	now     int64  // of the last Tick event
 `, `	now     int64  // of the last Tick event
 	before  int64  // of the one before
 `},
-				{"cluster/clock.go", `	c.now = max(c.now, now)
+				{"cluster/tick.go", `	c.now = max(c.now, now)
 `, `	c.before, c.now = c.now, max(c.now, now)
 `},
-				{"cluster/read.go", `		if n.lease.valid(n.clock.now) {
-`, `		if n.lease.valid(n.clock.before) {
+				{"cluster/read.go", `		if n.leaderLease.isValid(n.clock.now) {
+`, `		if n.leaderLease.isValid(n.clock.before) {
 `},
 			},
 		},
 		{
 			Name:  "vote-without-patience",
 			Title: "a node that answered a heartbeat gives its vote to another before a lease that counts on it has ended",
-			Edits: []Edit{{"cluster/lease.go", `	return ticks >= l.voteHoldOff || string(m.GetContext()) == campaignTransfer
+			Edits: []Edit{{"cluster/leader_lease.go", `	return ticks >= l.voteHoldOff || string(m.GetContext()) == campaignTransfer
 `, `	return true
 `}},
 		},
@@ -77,7 +77,7 @@ func readBugs() []Bug {
 			Name:  "vote-after-restart",
 			Title: "a restarted node votes at once, though it may have answered a heartbeat on which a lease counts",
 			Edits: []Edit{
-				{"cluster/node.go", `	n.lease.holdVotes = c.LeaseReads && r.Restarted
+				{"cluster/node.go", `	n.leaderLease.restartHoldOff = c.LeaseReads && r.Restarted
 `, ``},
 			},
 		},
@@ -115,7 +115,7 @@ func readBugs() []Bug {
 		return false
 	}
 `, `	if n.role.State != Leader {
-		n.readyAt(r.waiting, n.commit)
+		n.setReadIndex(r.waiting, n.commit)
 		r.waiting = r.waiting[:0]
 		return false
 	}
@@ -127,7 +127,7 @@ func readBugs() []Bug {
 		{
 			Name:  "follower-passes-question-on",
 			Title: "a node that does not lead any more passes a follower's question on in its name",
-			Edits: []Edit{{"cluster/node.go", `		take = n.answersReadIndex()
+			Edits: []Edit{{"cluster/node.go", `		take = n.canAnswerReadIndex()
 `, ``}},
 		},
 	}

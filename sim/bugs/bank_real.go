@@ -45,7 +45,7 @@ func realBugs() []Bug {
 			Title: "a node that lost its directory believes a heartbeat that was meant for what it had been",
 			Edits: []Edit{{"cluster/node.go", `		if take = m.GetCommit() <= n.log.last(); take {
 `, `		if take = len(n.members.Members) == 0 || m.GetCommit() <= n.log.last(); take {
-`}, {"cluster/lost.go", `if m.GetTerm() < a.term || m.GetCommit()`, `if len(n.members.Members) == 0 || m.GetTerm() < a.term || m.GetCommit()`}},
+`}, {"cluster/lost_entries.go", `if m.GetTerm() < a.term || m.GetCommit()`, `if len(n.members.Members) == 0 || m.GetTerm() < a.term || m.GetCommit()`}},
 		},
 		{
 			Name:  "failed-disk-outlived",
@@ -74,31 +74,31 @@ func realBugs() []Bug {
 		{
 			Name:  "removal-forgotten",
 			Title: "who is left of two forgets in a crash that the other one is gone, and waits for its vote",
-			Edits: []Edit{{"cluster/apply.go", `e.GetType() == raftpb.EntryConfChangeV2 && !n.commitDurable(e.GetIndex())`, `false`}},
+			Edits: []Edit{{"cluster/apply.go", `e.GetType() == raftpb.EntryConfChangeV2 && !n.ensureCommitDurable(e.GetIndex())`, `false`}},
 		},
 		{
 			Name:  "removed-with-the-longer-log",
 			Title: "one of two voters gets entries behind its own removal, and the other one, which lost them, needs its vote",
-			Edits: []Edit{{"cluster/proposal.go", `p.changeTerm == n.term && p.changeLast || !n.canPropose()`, `!n.canPropose()`}},
+			Edits: []Edit{{"cluster/proposal.go", `p.confChangeTerm == n.term && p.confChangeBlocks || !n.canPropose()`, `!n.canPropose()`}},
 		},
 		{
 			Name:  "replaced-entries-believed",
 			Title: "a node whose disk lost the last writes commits the entries that they had replaced",
-			Edits: []Edit{{"cluster/node.go", `m = n.believable(m)`, ``}},
+			Edits: []Edit{{"cluster/node.go", `m = n.clampCommit(m)`, ``}},
 		},
 		{
 			Name:  "old-change-to-new-members",
 			Title: "a change of members that still waited is made once more to those of a received snapshot",
-			Edits: []Edit{{"cluster/apply.go", `	q.blocked = n.appends.snapshots > 0 || n.installing()
+			Edits: []Edit{{"cluster/apply.go", `	q.blocked = n.appends.snapshots > 0 || n.isInstalling()
 `, `	q.blocked = false
 `}},
 		},
 		{
 			Name:  "session-dead-after-refusals",
 			Title: "a session does not outlive more refused writes in a row than its window holds",
-			Edits: []Edit{{"kv/write.go", `	s.floor = max(s.floor, c.Acknowledged)
+			Edits: []Edit{{"kv/apply_command.go", `	s.floor = max(s.floor, c.Acknowledged)
 `, `	if c.Acknowledged > s.floor+window {
-		return m.refusal(Invalid)
+		return m.result(Invalid)
 	}
 	s.floor = max(s.floor, c.Acknowledged)
 `}},

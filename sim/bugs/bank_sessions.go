@@ -6,14 +6,14 @@ func sessionBugs() []Bug {
 		{
 			Name:  "retry-applied-twice",
 			Title: "a put without a condition is not looked up among the results of its session",
-			Edits: []Edit{{"kv/write.go", `	if known := s.outcome(c.Sequence); known != nil {
+			Edits: []Edit{{"kv/apply_command.go", `	if known := s.outcome(c.Sequence); known != nil {
 `, `	if known := s.outcome(c.Sequence); known != nil && (c.Kind != Put || c.Condition != Always) {
 `}},
 		},
 		{
 			Name:  "failed-condition-not-kept",
 			Title: "a condition that failed is evaluated anew when the request is repeated",
-			Edits: []Edit{{"kv/write.go", `	if known := s.outcome(c.Sequence); known != nil {
+			Edits: []Edit{{"kv/apply_command.go", `	if known := s.outcome(c.Sequence); known != nil {
 `, `	if known := s.outcome(c.Sequence); known != nil && known.status == OK {
 `}},
 		},
@@ -27,8 +27,8 @@ func sessionBugs() []Bug {
 		{
 			Name:  "acknowledged-applied-again",
 			Title: "a number that was acknowledged, or given up, is taken once more",
-			Edits: []Edit{{"kv/write.go", `	case c.Sequence < s.floor:
-		return m.refusal(SequenceAcknowledged)
+			Edits: []Edit{{"kv/apply_command.go", `	case c.Sequence < s.floor:
+		return m.result(SequenceAcknowledged)
 `, `	case c.Sequence < s.floor:
 		return m.write(c, hash)
 `}},
@@ -37,7 +37,7 @@ func sessionBugs() []Bug {
 			Name:  "sessions-evicted-by-ticks",
 			Title: "each node ends idle sessions by its own ticks",
 			Edits: []Edit{
-				{"cluster/clock.go", `	n.expireProposals()
+				{"cluster/tick.go", `	n.expireProposals()
 `, `	if n.clock.ticks%100 == 0 {
 		n.machine.ExpireSession()
 	}

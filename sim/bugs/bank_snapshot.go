@@ -7,7 +7,7 @@ func snapshotBugs() []Bug {
 			Name:  "snapshot-without-sessions",
 			Title: "a snapshot lacks the session table",
 			Edits: []Edit{{"kv/snapshot.go", `	sessions := m.sessions.capture()
-`, `	sessions := captured{oldest: -1, last: m.sessions.last}
+`, `	sessions := sessionsCapture{oldest: -1, lastID: m.sessions.lastID}
 `}},
 		},
 		{
@@ -21,30 +21,30 @@ func snapshotBugs() []Bug {
 		{
 			Name:  "snapshot-without-revision",
 			Title: "a restored machine counts revisions from 0 again",
-			Edits: []Edit{{"kv/restorer.go", `	m.revision.Store(r.header.revision)
+			Edits: []Edit{{"kv/snapshot_restore.go", `	m.revision.Store(r.header.revision)
 `, ``}},
 		},
 		{
 			Name:  "snapshot-while-writing",
 			Title: "a snapshot takes the new value of a key that is overwritten while it is read",
-			Edits: []Edit{{"kv/kept.go", `	if v.modRevision > k.revision { // it was replaced, and before that it was kept
+			Edits: []Edit{{"kv/snapshot_versions.go", `	if v.modRevision > k.revision { // it was replaced, and before that it was kept
 `, `	if v.modRevision > k.revision && v.createRevision == v.modRevision {
 `}},
 		},
 		{
 			Name:  "session-shared-with-snapshot",
 			Title: "the results that a snapshot is reading change under it",
-			Edits: []Edit{{"kv/session.go", `	if t.sharedWithReads && s.copied != t.freezes {
-`, `	if t.sharedWithReads && s.copied > t.freezes {
+			Edits: []Edit{{"kv/session.go", `	if t.captured && s.ringCapture != t.captures {
+`, `	if t.captured && s.ringCapture > t.captures {
 `}},
 		},
 		{
 			Name:  "snapshot-keeps-membership",
 			Title: "a received snapshot replaces the data, but not the membership",
 			Edits: []Edit{{"cluster/snapshot_install.go", `	n.members, n.conf = members, conf
-	n.log.restart(mark, conf)
+	n.log.resetTo(mark, conf)
 `, `	members = n.members
-	n.log.restart(mark, conf)
+	n.log.resetTo(mark, conf)
 `}},
 		},
 		{

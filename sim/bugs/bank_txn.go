@@ -16,23 +16,23 @@ func txnBugs() []Bug {
 		{
 			Name:  "compare-sees-own-write",
 			Title: "a compare of a nested transaction sees what the outer one wrote before it",
-			Edits: []Edit{{"kv/txn_compare.go", `		if ops[i].Kind == OpTxn && !m.decide(ops[i].Txn, bit) {
+			Edits: []Edit{{"kv/txn_compare.go", `		if ops[i].Kind == OpTxn && !m.evaluateBranches(ops[i].Txn, bit) {
 `, `		for j := range i {
-			if t := ops[i].Txn; t != nil && len(t.Compares) > 0 && *bit == r.comparing.decided &&
+			if t := ops[i].Txn; t != nil && len(t.Compares) > 0 && *bit == r.compares.decided &&
 				m.mayWrite([]txnOp{{Op: &ops[j]}}, t.Compares[0].Key, t.Compares[0].End) {
-				r.comparing = comparing{decided: *bit + 1}
+				r.compares = compareProgress{decided: *bit + 1}
 			}
 		}
-		if ops[i].Kind == OpTxn && !m.decide(ops[i].Txn, bit) {
+		if ops[i].Kind == OpTxn && !m.evaluateBranches(ops[i].Txn, bit) {
 `}},
 		},
 		{
 			Name:  "retry-takes-other-branch",
 			Title: "a repeated transaction is applied once more if its compares lead to the other branch by now",
-			Edits: []Edit{{"kv/write.go", `	if known := s.outcome(c.Sequence); known != nil {
+			Edits: []Edit{{"kv/apply_command.go", `	if known := s.outcome(c.Sequence); known != nil {
 `, `	if known := s.outcome(c.Sequence); known != nil && (c.Kind != Transaction || func() bool {
 		m.meter.endStep()
-		holds, _ := m.compare(c.Txn.Compares, &comparing{})
+		holds, _ := m.evaluateCompares(c.Txn.Compares, &compareProgress{})
 		return holds
 	}() == (known.result().Branch&1 == 1)) {
 `}},
@@ -40,18 +40,18 @@ func txnBugs() []Bug {
 		{
 			Name:  "retry-reads-other-branch",
 			Title: "the response to a repeated transaction is that of the branch to which its compares lead by now",
-			Edits: []Edit{{"kv/txn_read.go", `	r.branch, r.earlier = earlier.Branch, earlier
-`, `	r.earlier = earlier
+			Edits: []Edit{{"kv/txn_read.go", `	r.branch, r.replayed = earlier.Branch, earlier
+`, `	r.replayed = earlier
 	m.meter.endStep()
-	m.decide(t, new(uint))
+	m.evaluateBranches(t, new(uint))
 `}},
 		},
 		{
 			Name:  "retry-reads-newest",
 			Title: "the response to a repeated transaction shows keys as they are now",
-			Edits: []Edit{{"kv/txn_read.go", `		bounded := r.bound(asked)
-`, `		bounded := r.bound(asked)
-		if r.earlier.Replayed {
+			Edits: []Edit{{"kv/txn_read.go", `		bounded := r.limitToBudget(asked)
+`, `		bounded := r.limitToBudget(asked)
+		if r.replayed.Replayed {
 			revision = m.revision.Load()
 		}
 `}},
@@ -59,14 +59,14 @@ func txnBugs() []Bug {
 		{
 			Name:  "large-delete-skips-keys",
 			Title: "a delete of a range that takes several steps skips keys that begin with the last one of a step",
-			Edits: []Edit{{"kv/txn_apply.go", `				r.from = keyAfter(v.key())
-`, `				r.from = PrefixEnd(v.key())
+			Edits: []Edit{{"kv/txn_apply.go", `				r.resumeKey = keyAfter(v.key())
+`, `				r.resumeKey = PrefixEnd(v.key())
 `}},
 		},
 		{
 			Name:  "preview-keeps-keys",
 			Title: "during a large delete, gets return its revision and the keys that it deletes",
-			Edits: []Edit{{"kv/preview.go", `			return nil, p.revision
+			Edits: []Edit{{"kv/apply_preview.go", `			return nil, p.revision
 `, `			return v, p.revision
 `}},
 		},
@@ -78,8 +78,8 @@ func txnBugs() []Bug {
 		{
 			Name:  "request-keys-evicted",
 			Title: "a full table of request keys forgets the oldest one instead of refusing new ones",
-			Edits: []Edit{{"kv/requestkey.go", `	if m.requests.count() >= m.limits.RequestKeys {
-		return m.refusal(RequestKeysFull)
+			Edits: []Edit{{"kv/session_request_keys.go", `	if m.requests.count() >= m.limits.RequestKeys {
+		return m.result(RequestKeysFull)
 	}
 `, `	if m.requests.count() >= m.limits.RequestKeys {
 		m.requests.expire(m.logMillis, 0, 1)
@@ -89,7 +89,7 @@ func txnBugs() []Bug {
 		{
 			Name:  "request-key-forgets-refusal",
 			Title: "a condition that failed is not kept under its request key, and a repeated request is evaluated anew",
-			Edits: []Edit{{"kv/write.go", `	case len(c.RequestKey) > 0:
+			Edits: []Edit{{"kv/apply_command.go", `	case len(c.RequestKey) > 0:
 		m.requests.add(`, `	case len(c.RequestKey) > 0 && r.Status == OK:
 		m.requests.add(`}},
 		},

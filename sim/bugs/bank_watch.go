@@ -6,10 +6,10 @@ func watchBugs() []Bug {
 		{
 			Name:  "progress-before-changes",
 			Title: "a batch of a watcher that is behind says how far the others are",
-			Edits: []Edit{{"cluster/watch/hub.go", `func (h *Hub) send(w *watcher) { h.sends = append(h.sends, Send{w.id, w.take()}) }
+			Edits: []Edit{{"cluster/watch/hub.go", `func (h *Hub) send(w *watcher) { h.sends = append(h.sends, Send{w.id, w.takeBatch()}) }
 `, `func (h *Hub) send(w *watcher) {
-	b := w.take()
-	b.Revision = max(b.Revision, h.complete)
+	b := w.takeBatch()
+	b.Revision = max(b.Revision, h.completeRevision)
 	h.sends = append(h.sends, Send{w.id, b})
 }
 `}},
@@ -17,8 +17,8 @@ func watchBugs() []Bug {
 		{
 			Name:  "compaction-drops-a-delete",
 			Title: "a delete that is just above the floor of the history is taken for forgotten",
-			Edits: []Edit{{"kv/changes.go", `		if r.now.modRevision > r.after {
-`, `		if r.now.modRevision > r.after && (!r.now.deleted() || r.now.modRevision > r.machine.compacted()+1) {
+			Edits: []Edit{{"kv/mvcc_changes.go", `		if r.current.modRevision > r.after {
+`, `		if r.current.modRevision > r.after && (!r.current.deleted() || r.current.modRevision > r.machine.compacted()+1) {
 `}},
 		},
 		{
@@ -29,12 +29,12 @@ func watchBugs() []Bug {
 		{
 			Name:  "watch-below-the-floor-misses-a-change",
 			Title: "a watch of one key resumes below the floor, though the key has changed since",
-			Edits: []Edit{{"kv/changes.go", `v.modRevision > from || `, ``}},
+			Edits: []Edit{{"kv/mvcc_changes.go", `v.modRevision > from || `, ``}},
 		},
 		{
 			Name:  "floor-ends-connected-watches",
 			Title: "the store forgets changes below the floor that the hub has not read yet",
-			Edits: []Edit{{"kv/changes.go", `m.unread.Store(after)`, `m.unread.Store(^uint64(0))`}},
+			Edits: []Edit{{"kv/mvcc_changes.go", `m.watchRevision.Store(after)`, `m.watchRevision.Store(^uint64(0))`}},
 		},
 		{
 			Name:  "resumed-watch-skips-a-change",
@@ -68,23 +68,23 @@ func leaseBugs() []Bug {
 		{
 			Name:  "time-counted-twice",
 			Title: "a node that leads again counts the time since it led last, which others have counted",
-			Edits: []Edit{{"cluster/logtime.go", `		*t = logTime{term: term, began: now, from: now}
+			Edits: []Edit{{"cluster/log_time.go", `		*t = logTime{term: term, began: now, loggedUntil: now}
 `, `		if t.term > 0 {
-			now = t.from
+			now = t.loggedUntil
 		}
-		*t = logTime{term: term, began: now, from: now}
+		*t = logTime{term: term, began: now, loggedUntil: now}
 `}},
 		},
 		{
 			Name:  "time-from-before-the-switch",
 			Title: "the first leases also lose the time that passed before the state had any",
-			Edits: []Edit{{"cluster/proposal.go", `		n.logTime.from = n.clock.now
+			Edits: []Edit{{"cluster/proposal.go", `		n.logTime.loggedUntil = n.clock.now
 `, ``}},
 		},
 		{
 			Name:  "idle-cluster-stops-time",
 			Title: "no time passes for leases while no client writes",
-			Edits: []Edit{{"cluster/logtime.go", ` || n.machine.LeaseCount() > 0
+			Edits: []Edit{{"cluster/log_time.go", ` || n.machine.LeaseCount() > 0
 `, `
 `}},
 		},
@@ -98,12 +98,12 @@ func leaseBugs() []Bug {
 		{
 			Name:  "private-lease-restored-as-ordinary",
 			Title: "a node that starts from a snapshot keeps leases that the others remove",
-			Edits: []Edit{{"kv/lease_snapshot.go", `t.ttlMillis&^privateTTL, true`, `t.ttlMillis&^privateTTL, false`}},
+			Edits: []Edit{{"kv/snapshot_lease.go", `t.ttlMillis&^privateTTL, true`, `t.ttlMillis&^privateTTL, false`}},
 		},
 		{
 			Name:  "lease-missing-in-a-snapshot",
 			Title: "a restored state lacks its first lease",
-			Edits: []Edit{{"kv/lease_snapshot.go", `	m.leases.add(t)
+			Edits: []Edit{{"kv/snapshot_lease.go", `	m.leases.add(t)
 `, `	if before > 0 {
 		m.leases.add(t)
 	}

@@ -1,0 +1,82 @@
+package kv
+
+import (
+	"encoding/binary"
+
+	"github.com/cespare/xxhash/v2"
+)
+
+// StateHash is a digest of everything in the state: keys, values, metadata, revision, applied index, sessions with
+// their results and order of use, and the counter of session ids. Equal states have equal digests, however they are
+// laid out in memory. Its cost is that of reading everything: for tests, the simulator and
+// comparing nodes. Writer only.
+func (m *Machine) StateHash() uint64 { return new(StateHasher).Hash(m) }
+
+// StateHasher makes the StateHash of a machine again and again. It remembers the digests of what is in the history, since writes do not change.
+type StateHasher struct {
+	m       *Machine
+	history historyDigests
+}
+
+// Hash returns what m.StateHash does.
+func (h *StateHasher) Hash(m *Machine) uint64 {
+	if h.m != m {
+		*h = StateHasher{m: m}
+	}
+	var sum uint64 // of the items' digests: a sum does not depend on the order
+	var d digest
+	m.each(func(v *version) { sum += d.item(v) })
+	d.start()
+	d.numbers(sum, m.revision.Load(), m.applied.Load(), uint64(m.keys), uint64(m.dataBytes))
+	d.numbers(m.sessions.lastID, uint64(m.sessions.count))
+	m.sessions.eachByAge(d.session)
+	m.settingsDigest(&d)
+	if m.version > 1 {
+		d.numbers(h.history.sum(&m.store))
+	}
+	return d.hash.Sum64()
+}
+
+// digest writes numbers and bytes to a hash.
+type digest struct {
+	hash   xxhash.Digest
+	buffer [8 * 8]byte
+}
+
+func (d *digest) start() { d.hash.Reset() }
+
+func (d *digest) numbers(values ...uint64) {
+	b := d.buffer[:0]
+	for _, value := range values {
+		b = binary.LittleEndian.AppendUint64(b, value)
+	}
+	d.hash.Write(b)
+}
+
+func (d *digest) item(v *version) uint64 {
+	d.start()
+	d.numbers(uint64(v.keyBytes()), v.createRevision, v.modRevision, v.version())
+	d.hash.Write(v.data())
+	if lease := v.lease(); lease != 0 {
+		d.numbers(lease)
+	}
+	return d.hash.Sum64()
+}
+
+func (d *digest) session(s *session) {
+	d.numbers(s.id, s.floor)
+	d.hash.Write(s.nonce[:])
+	s.outcomes(d.outcome)
+	d.numbers(0) // ends the outcomes: no sequence number is 0
+}
+
+func (d *digest) outcome(o *outcome) {
+	d.numbers(o.sequence, o.command, o.revision, o.createRevision, o.modRevision, o.version, uint64(o.status), uint64(o.flags()))
+}
+
+func bit(b bool) uint64 {
+	if b {
+		return 1
+	}
+	return 0
+}

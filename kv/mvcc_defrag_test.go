@@ -1,0 +1,86 @@
+package kv
+
+import (
+	"bytes"
+	"fmt"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+)
+
+// rest calls Maintain as the ticks of an idle node do.
+func rest(maintain func(steps int) bool) {
+	for range defragStableCalls + 1 {
+		for maintain(256) {
+		}
+	}
+}
+
+func TestAStoreThatHasShrunkIsPacked(t *testing.T) {
+	limits := DefaultLimits()
+	limits.HistoryBytes = 0
+	m := withLeases(t, limits)
+	applyTimed(t, m, 0, grant(1, 10_000))
+	const keys = 8000
+	write := func(picked func(i int) bool, kind CommandKind) {
+		for i := range keys {
+			if !picked(i) {
+				continue
+			}
+			c := &Command{Kind: kind, Key: fmt.Appendf(nil, "key%05d", i)}
+			if kind == Put {
+				c.Value, c.Lease = bytes.Repeat([]byte{byte(i)}, 4000+i%13), uint64(i%3%2)
+			}
+			applyTimed(t, m, 0, c)
+			m.Maintain(256)
+		}
+	}
+	packed := func() (count int) {
+		m.each(func(v *version) { count += int(bit(v.packed())) })
+		return count
+	}
+	write(func(int) bool { return true }, Put)
+	write(func(i int) bool { return i%4 != 0 }, Delete)
+	require.Zero(t, packed(), "not while it shrinks")
+
+	all := &Range{Key: []byte{0}, End: []byte{0}}
+	before, err := m.Range(all)
+	require.NoError(t, err)
+	view, state := m.openView(0), map[string]uint64{}
+	for _, item := range before.Items {
+		state[string(item.Key)] = item.ModRevision
+	}
+	during := make(chan RangeResult, 1)
+	go func() {
+		r, _ := m.Range(all) // an error leaves it empty
+		during <- r
+	}()
+	rest(m.Maintain)
+	require.Equal(t, before, <-during)
+	require.Equal(t, keys/4, packed())
+	after, err := m.Range(all)
+	require.NoError(t, err)
+	require.Equal(t, before, after)
+
+	write(func(i int) bool { return i%4 == 0 && i%16 != 0 || i%100 == 1 }, Put)
+	checkView(t, &m.store, view, state)
+	m.closeView(view)
+	survivor := m.latest([]byte("key00016"))
+	rest(m.Maintain)
+	require.NotSame(t, survivor, m.latest([]byte("key00016")), "it would keep a block of garbage")
+	require.Equal(t, keys/16, packed(), "what was overwritten may be so again")
+	checkStore(t, &m.store)
+	checkForgotten(t, &m.store)
+}
+
+func TestAForgottenHistoryKeepsNoBlocks(t *testing.T) {
+	m := withLeases(t, DefaultLimits())
+	for range 3 * blockWrites {
+		applyTimed(t, m, 0, &Command{Kind: Put, Key: []byte("k")})
+	}
+	require.Positive(t, m.HistoryBytes())
+	applyTimed(t, m, 0, &Command{Kind: Compact, Revision: m.Revision()})
+	rest(m.Maintain)
+	require.Len(t, m.history.blocks.Load().list, 1)
+	require.Zero(t, m.HistoryBytes())
+}

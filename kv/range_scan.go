@@ -1,0 +1,168 @@
+package kv
+
+import (
+	"runtime"
+	"slices"
+)
+
+// scan reads a range of keys at one revision from a view. It can pause at any key or write, since
+// a transaction reads within the writer's step, and the cost of a range has no useful bound: an
+// older revision takes every write since then to be undone.
+//
+// First it counts the keys, then it collects the items that the range's limits allow.
+type scan struct {
+	request Range
+	keys    keySpan
+	view    *view
+	result  RangeResult
+
+	undo     uint64 // the writes below this number are still to be undone for the count
+	deletes  bool   // a key of the range was deleted after the revision
+	counted  bool
+	itemsMax int
+	bytes    int // of the items
+	iter     iterator
+	// prefetched[next:fetched] are the next keys, each by a version that may be newer than the revision.
+	prefetched    [prefetchKeys]*version
+	next, fetched int
+}
+
+// prefetchKeys is how many versions a range fetches from memory side by side, as Apply does.
+const prefetchKeys = 32
+
+// begin starts the scan of a range. The view must stay open until run has returned true.
+func (c *scan) begin(v *view, r *Range, revision uint64, m *meter) {
+	*c = scan{request: *r, keys: r.span(), view: v, result: RangeResult{Revision: revision}}
+	if !c.keys.isEmpty() {
+		c.result.Count, c.undo = v.count(&c.keys, m), v.historyEnd
+	}
+}
+
+// run continues until the result is complete or the meter is exhausted. Each call makes progress.
+func (c *scan) run(s *store, m *meter) (done bool) {
+	if !c.counted {
+		if c.counted = c.undoChanges(&s.history, m); !c.counted {
+			return false
+		}
+		if c.request.CountOnly || c.keys.isEmpty() {
+			return true
+		}
+		c.seek(m)
+	}
+	return c.collect(s, m)
+}
+
+// undoChanges corrects the index's count by what was created and deleted since the revision.
+func (c *scan) undoChanges(h *history, m *meter) (done bool) {
+	for c.undo > 0 {
+		now, was := h.load(c.undo - 1)
+		if now == nil || now.modRevision <= c.result.Revision {
+			break
+		}
+		c.undo--
+		if now.deleted() != was.deleted() && c.keys.contains(now.key()) {
+			if now.deleted() {
+				c.result.Count++
+				c.deletes = true
+			} else {
+				c.result.Count--
+			}
+		}
+		if m.charge(visitWork + now.keyBytes()); m.exhausted() {
+			return false
+		}
+	}
+	return true
+}
+
+// seek goes to the first key, and allocates the items.
+func (c *scan) seek(m *meter) {
+	r := &c.request
+	c.itemsMax = int(c.result.Count)
+	if r.Limit > 0 {
+		c.itemsMax = min(c.itemsMax, r.Limit)
+	}
+	capacity := c.itemsMax
+	if r.BytesMax > 0 { // it may end the result far earlier
+		capacity = min(capacity, 1024)
+	}
+	c.result.Items = make([]KeyValue, 0, capacity)
+	m.charge(capacity * itemWork)
+
+	// The head of a queue may follow a million deleted keys. They can be skipped without a look at
+	// each, unless one of them still existed at the revision.
+	c.iter = iterator{view: c.view, skipDeleted: !c.deletes}
+	switch {
+	case !r.Reverse:
+		c.iter.seek(c.keys.from, m)
+	case c.keys.end == nil:
+		c.iter.seekEnd()
+	default:
+		c.iter.seek(c.keys.end, m)
+	}
+}
+
+// collect adds keys to the result. It relies on the count to stop at the end of the range.
+func (c *scan) collect(s *store, m *meter) (done bool) {
+	for len(c.result.Items) < c.itemsMax && (c.next < c.fetched || c.fetch()) {
+		v := c.prefetched[c.next]
+		m.charge(visitWork)
+		switch {
+		case v == nil:
+			return true // the history has lost it, which the caller notices
+		case v.modRevision > c.result.Revision:
+			c.prefetched[c.next] = s.history.predecessor(v)
+		case v.deleted():
+			c.next++
+		default:
+			c.next++
+			if !c.add(v, m) {
+				c.itemsMax = len(c.result.Items)
+			}
+		}
+		if m.exhausted() && len(c.result.Items) < c.itemsMax {
+			return false
+		}
+	}
+	c.result.More = uint64(len(c.result.Items)) < c.result.Count
+	return true
+}
+
+// fetch loads the newest versions of the next keys. It returns false after the last key.
+func (c *scan) fetch() bool {
+	most := min(prefetchKeys, c.itemsMax-len(c.result.Items))
+	c.next, c.fetched = 0, len(c.iter.fetch(c.prefetched[:0:most], c.request.Reverse))
+	return c.fetched > 0
+}
+
+// add appends a key to the result, unless that would exceed Range.BytesMax.
+func (c *scan) add(v *version, m *meter) bool {
+	item := KeyValue{v.key(), v.item()}
+	if c.request.KeysOnly {
+		item.Value = nil
+	}
+	c.bytes += len(item.Key) + len(item.Value)
+	if c.request.BytesMax > 0 && c.bytes > c.request.BytesMax && len(c.result.Items) > 0 {
+		return false
+	}
+	if n := len(c.result.Items); n == cap(c.result.Items) {
+		// Once, by the size of the items so far: append would copy them again and again.
+		fit := float64(c.request.BytesMax) / float64(c.bytes) * float64(n) * 1.125
+		more := int(min(max(fit, 2*float64(n)), float64(c.itemsMax))) - n
+		c.result.Items = slices.Grow(c.result.Items, more)
+		m.charge(more * itemWork)
+	}
+	c.result.Items = append(c.result.Items, item)
+	return true
+}
+
+// loadIntoCache has the CPU wait for all of the versions together instead of one after the other.
+func loadIntoCache(versions []*version) {
+	sum := uint64(0)
+	for _, v := range versions {
+		sum |= v.modRevision
+	}
+	if sum == 0 {
+		runtime.KeepAlive(versions) // never: without this the compiler could leave the reads out
+	}
+}

@@ -1,0 +1,186 @@
+package kv
+
+import (
+	"bytes"
+	"encoding/binary"
+	"math"
+	"slices"
+	"sort"
+
+	"github.com/cespare/xxhash/v2"
+)
+
+// A snapshot of version 2 holds the history: first the keys as they were at the floor, then every write above it, from which a reader makes the
+// newest state and what each write replaced.
+//
+//	history  floor u64 | for each stretch, the oldest first: revision u64 | bytes u64 | log time of its first batch u64, of its last one u64
+//	writes   key length u32 | value length u32, the highest number for a delete | revision u64 | key | value
+//	         lengths, revision and key lie within one chunk; a value may go on in the next ones
+const (
+	segmentBytes   = 4 * 8
+	writeHeadBytes = 2*4 + 8
+	// segmentsMax is the most that a history has. With limits that stay the same there are fewer: see segmentsMin.
+	segmentsMax = 8 * segmentsMin
+
+	deletedLength = math.MaxUint32
+)
+
+// historyCapture is what a snapshot needs of the history. The writes stay as they are until the snapshot ends.
+type historyCapture struct {
+	historyWindow
+	floor    uint64
+	segments []historySegment
+}
+
+// captureHistory costs a copy of the stretches.
+func (s *store) captureHistory() historyCapture {
+	c := s.currentHistory()
+	c.segments = slices.Clone(c.segments)
+	return c
+}
+
+// currentHistory is valid until the next write.
+func (s *store) currentHistory() historyCapture {
+	c := historyCapture{floor: s.floor.Load()}
+	if c.floor == noHistory {
+		return historyCapture{floor: s.revision.Load()} // nothing of the history is needed, and nothing is held
+	}
+	c.historyWindow, c.segments = s.history.window(), s.segments
+	forgotten := sort.Search(int(c.end-c.begin), func(i int) bool { return c.at(c.begin+uint64(i)).current.Load().modRevision > c.floor })
+	c.begin += uint64(forgotten)
+	return c
+}
+
+// atFloor returns what counted at the floor instead of a version of the snapshot's revision.
+func (c *historyCapture) atFloor(v *version) *version {
+	for v != nil && v.modRevision > c.floor {
+		v = c.predecessor(v)
+	}
+	if v == nil || v.deleted() {
+		return nil
+	}
+	return v
+}
+
+func (c *historyCapture) appendHistory(dst []byte) []byte {
+	dst = binary.LittleEndian.AppendUint64(dst, c.floor)
+	for _, s := range c.segments {
+		for _, number := range [...]uint64{s.revision, s.bytes, s.firstMillis, s.lastMillis} {
+			dst = binary.LittleEndian.AppendUint64(dst, number)
+		}
+	}
+	return dst
+}
+
+func appendWriteHead(dst []byte, v *version) []byte {
+	length := uint32(v.valueBytes())
+	if v.deleted() {
+		length = deletedLength
+	}
+	dst = binary.LittleEndian.AppendUint32(dst, keyLength(v))
+	dst = binary.LittleEndian.AppendUint32(dst, length)
+	dst = binary.LittleEndian.AppendUint64(dst, v.modRevision)
+	return append(appendLease(dst, v), v.key()...)
+}
+
+// restoreHistory reads the section of that name and begins the history at its floor. It returns why it is refused, "" if it is not.
+func (s *store) restoreHistory(c *cursor, revision uint64) (why string) {
+	if n := len(c.rest()) - 8; n < 0 || n%segmentBytes != 0 || n/segmentBytes > segmentsMax {
+		return "history of another length"
+	}
+	floor := c.u64()
+	before := floor
+	for len(c.rest()) > 0 {
+		part := historySegment{revision: c.u64(), bytes: c.u64(), firstMillis: c.u64(), lastMillis: c.u64()}
+		if part.revision <= before || part.firstMillis > part.lastMillis || part.bytes > math.MaxUint64/segmentsMax {
+			return "impossible stretch of the history"
+		}
+		before = part.revision
+		s.segments = append(s.segments, part)
+		s.historyBytes += part.bytes
+	}
+	if before > revision {
+		return "history that ends after the store's revision"
+	}
+	s.revision.Store(floor)
+	s.floor.Store(floor)
+	s.incompleteFloor.Store(floor)
+	return ""
+}
+
+// restoreWrite does a write of the history. It returns why it is refused, "" if it is not.
+func (s *store) restoreWrite(key, value []byte, write *versionHeader) (why string) {
+	before, revision := s.latest(key), write.modRevision
+	switch {
+	case write.deleted && before == nil:
+		return "delete of a key that is not there"
+	case before != nil && before.modRevision >= revision:
+		return "key that is written twice under one revision"
+	}
+	if s.restoringRevision != revision {
+		s.commitRestored()
+		s.restoringRevision = revision
+	}
+	if write.deleted {
+		s.remove(key, revision)
+	} else {
+		if before != nil && bytes.Equal(value, before.value()) {
+			value = before.value() // shared again, or the restored store would be larger
+		}
+		at := s.find(key, xxhash.Sum64(key))
+		s.putAt(&at, key, value, write.lease, revision)
+	}
+	return ""
+}
+
+// commitRestored ends a revision of the history that is being restored.
+func (s *store) commitRestored() {
+	if s.restoringRevision != 0 {
+		s.commit(s.restoringRevision)
+		s.restoringRevision, s.unsegmentedBytes = 0, 0 // it is counted by the stretches
+	}
+}
+
+// historyDigests holds the digest of each write of a history, with what it replaced.
+type historyDigests struct {
+	begin uint64 // number of the first write
+	bytes []byte // writeDigestBytes for each
+}
+
+const writeDigestBytes = 3 * 8
+
+// sum is a digest of the history: every write above the floor with what it replaced.
+func (p *historyDigests) sum(s *store) uint64 {
+	past := s.currentHistory()
+	p.update(&past)
+	var sum digest
+	sum.start()
+	sum.numbers(past.floor)
+	for _, part := range past.segments {
+		sum.numbers(part.revision, part.bytes, part.firstMillis, part.lastMillis)
+	}
+	sum.hash.Write(p.bytes)
+	return sum.hash.Sum64()
+}
+
+// update drops what the history has forgotten, and adds what was written since.
+func (p *historyDigests) update(past *historyCapture) {
+	known := p.begin + uint64(len(p.bytes)/writeDigestBytes)
+	if known < past.begin || p.begin > past.begin {
+		p.begin, p.bytes, known = past.begin, p.bytes[:0], past.begin
+	}
+	p.bytes = p.bytes[(past.begin-p.begin)*writeDigestBytes:]
+	p.begin = past.begin
+	var item digest
+	for ; known < past.end; known++ {
+		w := past.at(known)
+		now, was := w.current.Load(), w.replaced.Load()
+		replaced := uint64(0)
+		if !was.deleted() { // a deletion may be forgotten by one node and not by another
+			replaced = item.item(was)
+		}
+		for _, number := range [...]uint64{item.item(now), bit(now.deleted()), replaced} {
+			p.bytes = binary.LittleEndian.AppendUint64(p.bytes, number)
+		}
+	}
+}

@@ -1,0 +1,147 @@
+package kv
+
+// addItems adds items, or the writes of the history.
+func (r *Restorer) addItems(c *cursor, kind chunkKind) error {
+	if len(c.rest()) == 0 {
+		return r.errorAt(c.at, "empty %s chunk", kind)
+	}
+	if r.missingBytes > 0 {
+		if err := r.continueValue(c); err != nil {
+			return err
+		}
+	}
+	for len(c.rest()) > 0 {
+		add := r.addItem
+		if kind == writesChunk {
+			add = r.addWrite
+		}
+		if err := add(c); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func (r *Restorer) addWrite(c *cursor) error {
+	at := c.at
+	if len(c.rest()) < writeHeadBytes {
+		return r.errorAt(at, "write is cut off")
+	}
+	keyBytes, valueBytes := c.u32(), c.u32()
+	write := versionHeader{modRevision: c.u64(), deleted: valueBytes == deletedLength}
+	if write.deleted {
+		valueBytes = 0
+	}
+	if r.version > 2 {
+		var ok bool
+		if write.lease, ok = c.lease(&keyBytes); !ok || write.deleted && write.lease != 0 {
+			return r.errorAt(at, "impossible lease")
+		}
+	}
+	switch {
+	case keyBytes == 0 || keyBytes > KeyBytesLimit || valueBytes > ValueBytesLimit:
+		return r.errorAt(at, "key of %d bytes and value of %d are out of bounds", keyBytes, valueBytes)
+	case write.modRevision <= r.floor() || write.modRevision < r.lastRevision || write.modRevision > r.header.revision:
+		return r.errorAt(at, "write of revision %d after one of %d, floor %d, store %d", write.modRevision, r.lastRevision, r.floor(), r.header.revision)
+	}
+	r.lastRevision = write.modRevision
+	key := c.take(int(keyBytes))
+	if key == nil {
+		return r.errorAt(at, "key is cut off")
+	}
+	return r.readValue(c, write, key, int(valueBytes))
+}
+
+// continueValue takes more of a value that began in an earlier chunk.
+func (r *Restorer) continueValue(c *cursor) error {
+	more := c.take(min(r.missingBytes, len(c.rest())))
+	r.partialData = append(r.partialData, more...)
+	r.missingBytes -= len(more)
+	if r.missingBytes == 0 {
+		err := r.insert(r.partial, r.partialData[:r.partialKey], r.partialData[r.partialKey:])
+		r.partialData = r.partialData[:0]
+		return err
+	}
+	return nil
+}
+
+func (r *Restorer) addItem(c *cursor) error {
+	at := c.at
+	if len(c.rest()) < itemHeadSize {
+		return r.errorAt(at, "item is cut off")
+	}
+	keyBytes, valueBytes := c.u32(), c.u32()
+	item := versionHeader{createRevision: c.u64(), modRevision: c.u64(), version: c.u64()}
+	if r.version > 2 {
+		var ok bool
+		if item.lease, ok = c.lease(&keyBytes); !ok {
+			return r.errorAt(at, "impossible lease")
+		}
+	}
+	if keyBytes == 0 || keyBytes > KeyBytesLimit || valueBytes > ValueBytesLimit {
+		return r.errorAt(at, "key of %d bytes and value of %d are out of bounds", keyBytes, valueBytes)
+	}
+	if why := r.checkItem(&item); why != "" {
+		return r.errorAt(at, "%s: create %d, mod %d, version %d, store %d", why, item.createRevision, item.modRevision, item.version, r.header.revision)
+	}
+	key := c.take(int(keyBytes))
+	if key == nil {
+		return r.errorAt(at, "key is cut off")
+	}
+	if r.machine.latest(key) != nil {
+		return r.errorAt(at, "key is there twice")
+	}
+	return r.readValue(c, item, key, int(valueBytes))
+}
+
+func (r *Restorer) checkItem(item *versionHeader) string {
+	switch {
+	case item.createRevision == 0 || item.createRevision > item.modRevision || item.modRevision > r.floor():
+		return "impossible revisions"
+	case item.version == 0 || item.version-1 > item.modRevision-item.createRevision || item.version > versionMax:
+		return "impossible version"
+	case r.version == 1 && r.items >= r.header.keys:
+		return "more keys than in the header"
+	}
+	return ""
+}
+
+// readValue stores the item if its value is all there; otherwise it waits for the next chunk.
+func (r *Restorer) readValue(c *cursor, item versionHeader, key []byte, valueBytes int) error {
+	if valueBytes <= len(c.rest()) {
+		return r.insert(item, key, c.take(valueBytes))
+	}
+	if len(c.data) < frameBytes+ChunkBytes {
+		return r.errorAt(c.at, "value continues in the next chunk, but this one is not full")
+	}
+	part := c.take(len(c.rest()))
+	r.partial, r.partialKey, r.missingBytes = item, len(key), valueBytes-len(part)
+	r.partialData = append(append(r.partialData[:0], key...), part...)
+	return nil
+}
+
+func (r *Restorer) insert(item versionHeader, key, value []byte) error {
+	if r.lastKind == writesChunk {
+		if r.checkOnly {
+			return nil
+		}
+		if why := r.machine.restoreWrite(key, value, &item); why != "" {
+			return r.errorAt(0, "%s", why)
+		}
+		return nil
+	}
+	r.items++
+	r.itemData += uint64(len(key)+len(value)) + ItemOverheadBytes
+	if !r.checkOnly {
+		r.machine.restoreItem(item, key, value)
+	}
+	return nil
+}
+
+// floor is the revision that the items are of.
+func (r *Restorer) floor() uint64 {
+	if r.version == 1 {
+		return r.header.revision
+	}
+	return r.machine.compacted()
+}

@@ -1,0 +1,164 @@
+package kv
+
+import (
+	"encoding/binary"
+	"slices"
+)
+
+// In a snapshot of version 2 the settings and the request keys follow as two sections of their own:
+//
+//	settings     log time u64 | history bytes u64 | history ms u64 | operations u64 | request keys u64 | request key ms u64 |
+//	             number of request keys in the snapshot u64
+//	request keys whole entries, the oldest first:
+//	             key length u8 | key | log time u64 | command hash u64 | revision u64 | create u64 | mod u64 | version u64 | status u8 | flags u8
+//
+// The last fields are those of a session's result without its number (see snapshot_format.go). Flag 1: the key existed; 2: of a transaction, whose create
+// is its branch and whose mod is the number of changed keys.
+//
+// In version 4 the settings end with the limits of that version that are not zero, by rising
+// number, so that further limits can be added without a new version:
+//
+//	limit        number of its field in kvpb.CommandLimits u64 | value u64
+const (
+	settingsBytes        = 7 * 8
+	requestOverheadBytes = 1 + 8 + 5*8 + 2 // beside the key
+)
+
+// settingsCapture is what a snapshot needs of the settings and the request keys. It may be read while the machine goes on.
+type settingsCapture struct {
+	logMillis uint64
+	limits    Limits
+	requests  requestKeys // those that are not written yet
+}
+
+// captureSettings costs a copy of the list of blocks, 32 bytes for 1,000 request keys.
+func (m *Machine) captureSettings() settingsCapture {
+	t := m.requests
+	return settingsCapture{m.logMillis, m.limits, requestKeys{blocks: slices.Clone(t.blocks), begin: t.begin, end: t.end}}
+}
+
+func (s *settingsCapture) appendSettings(dst []byte) []byte {
+	l := &s.limits
+	for _, number := range [...]uint64{
+		s.logMillis, l.HistoryBytes, l.HistoryMillis, l.TxnOperations, l.RequestKeys, l.RequestKeyMillis, s.requests.count(),
+	} {
+		dst = binary.LittleEndian.AppendUint64(dst, number)
+	}
+	return dst
+}
+
+// appendNumbered appends the limits of version 4.
+func (l *Limits) appendNumbered(dst []byte) []byte {
+	for i, limit := range l.addedIn(4) {
+		if *limit != 0 {
+			dst = binary.LittleEndian.AppendUint64(dst, limitsFields[3]+1+uint64(i))
+			dst = binary.LittleEndian.AppendUint64(dst, *limit)
+		}
+	}
+	return dst
+}
+
+// restoreNumberedLimits reads the limits of version 4, which end the settings.
+func (r *Restorer) restoreNumberedLimits(c *cursor) error {
+	limits := r.machine.limits.addedIn(4)
+	for last := limitsFields[3]; len(c.rest()) >= 2*8; {
+		number, value := c.u64(), c.u64()
+		switch {
+		case number <= last || value == 0:
+			return r.errorAt(c.at, "limit %d is out of order or zero", number)
+		case number > limitsFields[4]:
+			newer := &VersionError{"limits field", number, limitsFields[4]}
+			return &SnapshotError{r.chunks, int64(r.bytes) + int64(c.at), newer.Error(), newer}
+		}
+		*limits[number-limitsFields[3]-1], last = value, number
+	}
+	return nil
+}
+
+// appendRequests appends the next request keys, so that dst gets no longer than end. None is left when s.requests.count() is 0.
+func (s *settingsCapture) appendRequests(dst []byte, end int) []byte {
+	for t := &s.requests; t.count() > 0; {
+		r := t.at(t.begin)
+		if len(dst)+len(r.key)+requestOverheadBytes > end {
+			break
+		}
+		dst = append(append(dst, byte(len(r.key))), r.key...)
+		dst = binary.LittleEndian.AppendUint64(dst, r.millis)
+		dst = appendOutcome(dst, &r.outcome)
+		if t.begin++; t.begin%requestBlock == 0 {
+			t.blocks = t.blocks[1:]
+		}
+	}
+	return dst
+}
+
+// appendOutcome leaves out the sequence number.
+func appendOutcome(dst []byte, o *outcome) []byte {
+	for _, number := range [...]uint64{o.command, o.revision, o.createRevision, o.modRevision, o.version} {
+		dst = binary.LittleEndian.AppendUint64(dst, number)
+	}
+	return append(dst, byte(o.status), o.flags())
+}
+
+// restoreSettings reads the section of that name, and says how many request keys and leases follow. It returns why it is refused, "" if it is not.
+func (m *Machine) restoreSettings(c *cursor, version uint32) (requests, leases uint64, why string) {
+	fixed := settingsBytes + int(bit(version > 2))*leaseSettingsBytes
+	if len(c.rest()) < fixed || len(c.rest()) > fixed && version < 4 {
+		return 0, 0, "settings of another length"
+	}
+	m.version, m.logMillis = uint64(version), c.u64()
+	m.limits = Limits{HistoryBytes: c.u64(), HistoryMillis: c.u64(), TxnOperations: c.u64(), RequestKeys: c.u64(), RequestKeyMillis: c.u64()}
+	if requests = c.u64(); requests > RequestKeysLimit {
+		return 0, 0, "more request keys than there can be"
+	}
+	if version > 2 {
+		if leases, why = m.restoreLeaseSettings(c); why != "" {
+			return 0, 0, why
+		}
+	}
+	if fault := m.limits.check(m.version); fault != nil {
+		return 0, 0, fault.field + " is " + fault.reason
+	}
+	m.updateBounds()
+	return requests, leases, ""
+}
+
+// restoreRequest reads the next request key. revision is the store's. It returns why it is refused, "" if it is not.
+func (m *Machine) restoreRequest(c *cursor, revision uint64) (why string) {
+	head := c.take(1)
+	if head == nil || len(c.rest()) < int(head[0])+requestOverheadBytes-1 {
+		return "request key is cut off"
+	}
+	key := string(c.take(int(head[0])))
+	r := requestKeyEntry{key: key, millis: c.u64()}
+	r.outcome = outcome{command: c.u64(), revision: c.u64(), createRevision: c.u64(), modRevision: c.u64(), version: c.u64()}
+	flags := c.take(2)
+	r.status = Status(flags[0])
+	t := &m.requests
+	switch _, twice := t.byKey[key]; {
+	case key == "" || len(key) > RequestKeyBytesMax || twice:
+		return "request key is impossible or there twice"
+	case r.millis > m.logMillis || t.count() > 0 && r.millis < t.at(t.end-1).millis:
+		return "request key of an impossible time"
+	case !r.setFlags(flags[1]):
+		return "request key with unknown flags"
+	}
+	if why := r.outcome.check(revision, m.version); why != "" {
+		return why
+	}
+	t.add(r)
+	return ""
+}
+
+// check says why an outcome cannot be one of a store at a revision, "" if it can.
+func (o *outcome) check(revision, version uint64) string {
+	switch r := o.result(); {
+	case o.status > ConditionFailed, o.txn && version == 1, o.leased && version < KeyTTLVersion:
+		return "impossible status or flag"
+	case o.leased && (r.Lease == 0 || r.Lease > LeaseIDMax):
+		return "impossible lease"
+	case r.Revision > revision, r.ModRevision > r.Revision, r.CreateRevision > r.ModRevision:
+		return "impossible revisions"
+	}
+	return ""
+}
