@@ -9,8 +9,9 @@ import (
 
 	"github.com/lockstepdb/lockstep/cluster/certificate"
 	"github.com/lockstepdb/lockstep/cluster/client"
+	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/cli"
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/exit"
-	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/typed"
+	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/input"
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 	"github.com/stretchr/testify/require"
@@ -32,7 +33,7 @@ func parseOnly(line ...string) (*cobra.Command, error) {
 	})
 	root.SetOut(io.Discard)
 	root.SetErr(io.Discard)
-	setArgs(root, line)
+	cli.SetArgs(root, line)
 	return root.ExecuteC()
 }
 
@@ -56,7 +57,7 @@ func TestEveryFlagRefusesAnEmptyValue(t *testing.T) {
 			flags.AddFlag(f)
 			err := flags.Set(f.Name, "")
 			if err == nil {
-				err = typed.Finish(flags, io.Discard)
+				err = input.Finish(flags, io.Discard)
 			}
 			if slices.Contains(emptyHasMeaning, f.Name) || slices.Contains(emptyHasMeaning, c.Name()+" "+f.Name) {
 				require.NoError(t, err, "%s --%s", c.CommandPath(), f.Name)
@@ -81,7 +82,7 @@ func TestEveryIntegerFlagIsDecimal(t *testing.T) {
 
 func TestEveryCommandRefusesAnEmptyFirstArgument(t *testing.T) {
 	eachCommand(newRoot(), func(c *cobra.Command, words []string) {
-		if c.Args == nil || argumentName(c, 0) == "PREFIX" {
+		if c.Args == nil || cli.ArgumentName(c, 0) == "PREFIX" {
 			return
 		}
 		_, err := parseOnly(append(words, "")...)

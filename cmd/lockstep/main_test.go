@@ -12,6 +12,7 @@ import (
 	"github.com/lockstepdb/lockstep/chaos/cluster"
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/config"
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/lock"
+	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/serve"
 	"github.com/lockstepdb/lockstep/internal/testutil/closed"
 	"github.com/rogpeppe/go-internal/testscript"
 	"github.com/spf13/cobra"
@@ -124,7 +125,7 @@ func TestServeFlagsAreDocumented(t *testing.T) {
 	for _, name := range []string{"--raft-tick", "--peer ", "--storage-disk-reserve", "--server-writes", "--insecure"} {
 		require.Contains(t, out.String(), name)
 	}
-	require.NotContains(t, out.String(), parentFlag)
+	require.NotContains(t, out.String(), serve.ParentFlag)
 }
 
 // toolPages document the commands for testing; all others are in docs/cli.md.
@@ -141,7 +142,7 @@ func TestTheCommandLineIsDocumented(t *testing.T) {
 		require.NoError(t, err)
 		require.True(t, strings.Contains(string(text), what), "docs/%s.md has no %s", page, what)
 	}
-	known := map[string]bool{"help": true, parentFlag: true}
+	known := map[string]bool{"help": true, serve.ParentFlag: true}
 	for _, s := range config.Settings() {
 		known[s.Flag] = true
 	}

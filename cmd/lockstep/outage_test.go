@@ -17,6 +17,7 @@ import (
 	"time"
 
 	"github.com/lockstepdb/lockstep/chaos/cluster"
+	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/cli"
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/exit"
 	"github.com/stretchr/testify/require"
 )
@@ -93,8 +94,8 @@ func (n *outageNode) background(out io.Writer, args ...string) *job {
 	j, root := &job{code: make(chan exit.Code, 1)}, newRoot()
 	c, _, err := root.Find(args)
 	require.NoError(n.t, err)
-	if timeout := c.Flag("timeout").Value; timeout.String() == kvTimeout.String() {
-		require.NoError(n.t, timeout.Set((outageQuietTime * 9 / 10).String()))
+	if timeout := c.Flag("timeout").Value; timeout.String() == cli.DefaultTimeout.String() {
+		require.NoError(n.t, timeout.Set((cli.OutageQuietTime * 9 / 10).String()))
 	}
 	if out == nil {
 		out = &j.out

@@ -10,17 +10,7 @@ import (
 	"github.com/lockstepdb/lockstep/cluster/server/access"
 	"github.com/lockstepdb/lockstep/internal/lib/textfile"
 	"github.com/stretchr/testify/require"
-	"go.yaml.in/yaml/v3"
 )
-
-// A prefix that is read as other bytes than those that were typed would open other keys.
-func TestYAMLText(t *testing.T) {
-	for _, text := range []string{"", "orders/", "a\"b\\c: #\n\x00\x7f", "\u00ff\u2028\U0001f511", "\xff", "a\xc3", "\xed\xa0\x80/"} {
-		var read struct{ Prefix string }
-		require.NoError(t, yaml.Unmarshal([]byte("prefix: "+yamlText(text)), &read), "%q", text)
-		require.Equal(t, text, read.Prefix)
-	}
-}
 
 // utf16LE encodes a text as PowerShell's > does.
 func utf16LE(text string) string {

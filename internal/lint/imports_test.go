@@ -135,6 +135,8 @@ var arrows = []arrow{
 	{"chaos/canary", true, []string{"chaos/...", "sim/bugs"}},
 	{"bench", true, []string{"cluster/client/...", "linearizability/...", "bench/...", "internal/harness/...", "internal/lib/...", "kv/kvpb"}},
 	{"cmd", true, []string{"cluster/...", "kv", "kv/form", "kv/kvpb", "sim/...", "linearizability/...", "chaos/...", "bench/...", "cmd/...", "internal/lib/...", "deploy"}},
+	// What the commands share imports no command.
+	{"cmd/lockstep/internal/cli", true, []string{"cluster/client/...", "cmd/lockstep/internal/exit", "cmd/lockstep/internal/input", "cmd/lockstep/internal/linequeue"}},
 	{"scripts", true, []string{"internal/testutil/..."}}, // deprecated forwarders
 	{"deploy", true, []string{"deploy/..."}},
 }

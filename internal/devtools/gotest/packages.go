@@ -16,7 +16,7 @@ var slowest = []string{"internal/e2e", "cluster/host", "chaos/run", "linearizabi
 var sequential = []string{
 	"internal/lint", "bench/machine", "bench/report", "bench/statistics", "bench/usage", "bench/workload", "chaos/report", "chaos/strace",
 	"cluster", "cluster/client/endpoint", "cluster/client/policy", "cluster/outcome", "cluster/replica", "cluster/server/access",
-	"cmd/lockstep/internal/certs", "cmd/lockstep/internal/config", "cmd/lockstep/internal/exit", "cmd/lockstep/internal/typed",
+	"cmd/lockstep/internal/certs", "cmd/lockstep/internal/config", "cmd/lockstep/internal/exit", "cmd/lockstep/internal/input",
 	"deploy/deb", "deploy/grafana", "internal/lib/chart", "internal/lib/page", "internal/lib/page/pagetest",
 	"linearizability/explain", "linearizability/history", "linearizability/internal/generate", "linearizability/model", "linearizability/readers", "linearizability/report",
 	"linearizability/witness", "linearizability/zones",

@@ -2,8 +2,13 @@
 package build
 
 import (
+	"encoding/json"
+	"fmt"
 	"runtime"
 	"runtime/debug"
+
+	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/cli"
+	"github.com/spf13/cobra"
 )
 
 // Set by the linker (see the Makefile); a plain `go build` leaves them empty.
@@ -34,4 +39,25 @@ func moduleVersion() string {
 		return b.Main.Version
 	}
 	return "devel"
+}
+
+func NewVersionCommand() *cobra.Command {
+	return &cobra.Command{
+		Use:     "version",
+		Short:   "Print the version",
+		Args:    cli.Args(0, 0),
+		Example: "  lockstep version --json",
+		RunE: func(c *cobra.Command, _ []string) error {
+			v := Current()
+			if cli.WantsJSON(c) {
+				return json.NewEncoder(c.OutOrStdout()).Encode(v)
+			}
+			text := "lockstep " + v.Version
+			if v.Commit != "" {
+				text += " (" + v.Commit + ")"
+			}
+			_, err := fmt.Fprintf(c.OutOrStdout(), "%s %s %s\n", text, v.Go, v.Platform)
+			return err
+		},
+	}
 }

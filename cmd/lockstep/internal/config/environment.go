@@ -6,23 +6,22 @@ import (
 	"sort"
 	"strings"
 
-	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/typed"
+	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/cli"
+	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/input"
 )
 
 const environmentPrefix = "LOCKSTEP_"
 
 // Variables that are not settings of a node, and that the commands read themselves.
 const (
-	FileVariable      = "LOCKSTEP_CONFIG"    // the configuration file, like --config
-	EndpointsVariable = "LOCKSTEP_ENDPOINTS" // the nodes that client commands ask, like --endpoint
-	TokenVariable     = "LOCKSTEP_TOKEN"     // what client commands show to the nodes, like --token-file
-	JoinedVariable    = "LOCKSTEP_JOINED"    // ids of nodes that joined, by the place that LOCKSTEP_NODE names: see rename
-	LockVariable      = "LOCKSTEP_LOCK"      // for the command of `lockstep lock`, which may be a node
-	FenceVariable     = "LOCKSTEP_LOCK_REVISION"
+	FileVariable   = "LOCKSTEP_CONFIG" // the configuration file, like --config
+	JoinedVariable = "LOCKSTEP_JOINED" // ids of nodes that joined, by the place that LOCKSTEP_NODE names: see rename
+	LockVariable   = "LOCKSTEP_LOCK"   // for the command of `lockstep lock`, which may be a node
+	FenceVariable  = "LOCKSTEP_LOCK_REVISION"
 )
 
 // commandVariables are those above.
-var commandVariables = []string{FileVariable, EndpointsVariable, TokenVariable, JoinedVariable, LockVariable, FenceVariable}
+var commandVariables = []string{FileVariable, cli.EndpointsVariable, cli.TokenVariable, JoinedVariable, LockVariable, FenceVariable}
 
 // injected matches the variables that Kubernetes adds to every container for a service whose name is "lockstep" or
 // begins with "lockstep-": NAME_SERVICE_HOST, NAME_SERVICE_PORT, NAME_SERVICE_PORT_PORTNAME, and those of
@@ -47,7 +46,7 @@ func loadEnvironment(settings []Setting, environ []string) (layer, error) {
 	sort.Strings(sorted) // so that the first error is always the same one
 	for _, pair := range sorted {
 		name, value, _ := strings.Cut(pair, "=")
-		if !strings.HasPrefix(name, environmentPrefix) || typed.Text(value) == "" || slices.Contains(commandVariables, name) {
+		if !strings.HasPrefix(name, environmentPrefix) || input.Text(value) == "" || slices.Contains(commandVariables, name) {
 			continue
 		}
 		s, known := find(settings, name, byEnv)
@@ -66,7 +65,7 @@ func loadEnvironment(settings []Setting, environ []string) (layer, error) {
 // split cuts a variable or a flag into the texts of a list.
 func (s Setting) split(value string) []string {
 	if s.kind == list {
-		return strings.Split(typed.Text(value), ",")
+		return strings.Split(input.Text(value), ",")
 	}
 	return []string{value}
 }

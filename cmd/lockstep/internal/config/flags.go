@@ -4,13 +4,13 @@ import (
 	"fmt"
 	"strings"
 
-	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/typed"
+	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/input"
 	"github.com/spf13/pflag"
 )
 
 // AddFlags gives the flag set --config and one flag for every setting.
 func AddFlags(flags *pflag.FlagSet) {
-	typed.PathVarP(flags, new(string), "config", "c", "", "YAML file of settings (environment: "+FileVariable+")")
+	input.PathVarP(flags, new(string), "config", "c", "", "YAML file of settings (environment: "+FileVariable+")")
 	defaults := defaultTexts()
 	for _, s := range Settings() {
 		usage := strings.ReplaceAll(s.Usage, "`", "") // pflag takes what is in backquotes for the name of the value
@@ -23,7 +23,7 @@ func AddFlags(flags *pflag.FlagSet) {
 		}
 	}
 	// Empty switches these off, whatever a variable or the file says.
-	typed.AllowEmpty(flags, "admin-address", "etcd-address", "tls-certificate", "tls-key", "tls-ca",
+	input.AllowEmpty(flags, "admin-address", "etcd-address", "tls-certificate", "tls-key", "tls-ca",
 		"server-access-file", "server-cors-origin", "tracing-endpoint")
 }
 
@@ -62,7 +62,7 @@ func loadFlags(flags *pflag.FlagSet) (layer, error) {
 	l := newLayer()
 	var failed error
 	flags.Visit(func(f *pflag.Flag) {
-		v, ok := typed.Unwrap(f).(*flagValue)
+		v, ok := input.Unwrap(f).(*flagValue)
 		if !ok || failed != nil {
 			return
 		}
@@ -80,7 +80,7 @@ func path(flags *pflag.FlagSet, environ []string) (string, error) {
 		}
 		return p, err
 	}
-	p, err := typed.Path(variable(environ, FileVariable), typed.InUse)
+	p, err := input.Path(variable(environ, FileVariable), input.InUse)
 	if err != nil {
 		err = &Error{Place: FileVariable, Reason: err.Error()}
 	}

@@ -5,7 +5,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/typed"
+	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/input"
 )
 
 // joined is JoinedVariable, read: the ids of the nodes that joined, by place.
@@ -14,12 +14,12 @@ type joined map[uint64]uint64
 // parseJoined reads PLACE=ID, more of them by comma.
 func parseJoined(text string) (joined, error) {
 	j, ids := joined{}, map[uint64]bool{}
-	text = typed.Text(text)
+	text = input.Text(text)
 	if text == "" {
 		return nil, nil
 	}
 	for part := range strings.SplitSeq(text, ",") {
-		a, b, _ := strings.Cut(typed.Text(part), "=")
+		a, b, _ := strings.Cut(input.Text(part), "=")
 		place, err := strconv.ParseUint(a, 10, 64)
 		id, err2 := strconv.ParseUint(b, 10, 64)
 		if err != nil || err2 != nil || place == 0 || id == 0 || j[place] != 0 || ids[id] {

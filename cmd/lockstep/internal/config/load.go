@@ -11,12 +11,16 @@ package config
 
 import (
 	"fmt"
+	"os"
+	"path/filepath"
 	"reflect"
 	"strings"
 
 	"github.com/knadh/koanf/providers/confmap"
 	"github.com/knadh/koanf/v2"
 	"github.com/lockstepdb/lockstep/cluster/host"
+	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/exit"
+	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 )
 
@@ -171,4 +175,38 @@ func fieldByTag(v reflect.Value, tag string) reflect.Value {
 		}
 	}
 	panic("config: no field has the key " + tag)
+}
+
+// WithAbsoluteDataDir makes the data directory's path absolute: messages name it, and are read elsewhere.
+func WithAbsoluteDataDir(e Effective) (Effective, error) {
+	var err error
+	e.Config.DataDir, err = filepath.Abs(e.Config.DataDir)
+	return e, exit.Wrap(exit.Failure, "", err)
+}
+
+const settingsHint = "`lockstep config example` explains every setting"
+
+// FromCommand merges the command's flags, the environment, the file and the defaults.
+func FromCommand(c *cobra.Command) (Effective, error) {
+	e, err := Load(c.Flags(), os.Environ())
+	return e, exit.Wrap(exit.Usage, settingsHint, err)
+}
+
+// ValidFromCommand also checks the values, for commands that use the data directory.
+func ValidFromCommand(c *cobra.Command) (Effective, error) {
+	e, err := FromCommand(c)
+	if err == nil {
+		err = exit.Wrap(exit.Usage, settingsHint, e.Validate())
+	}
+	if err != nil {
+		return e, err
+	}
+	if warning := e.Warning(); warning != "" {
+		fmt.Fprintln(c.ErrOrStderr(), "warning:", warning)
+	}
+	// An empty flag switches the list off, but is also what a variable leaves that is not set.
+	if c.Flags().Changed("server-access-file") && e.Config.Server.AccessFile == "" {
+		fmt.Fprintln(c.ErrOrStderr(), "warning: --server-access-file is empty: every client may do everything")
+	}
+	return e, nil
 }

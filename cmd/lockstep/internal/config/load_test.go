@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"github.com/lockstepdb/lockstep/cluster/host"
+	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/cli"
 	"github.com/spf13/pflag"
 	"github.com/stretchr/testify/require"
 )
@@ -64,7 +65,7 @@ func TestEverySettingHasNamesOfItsOwn(t *testing.T) {
 		require.Empty(t, variables[s.Env], "%s is also %s", s.Env, s.Key)
 		require.False(t, isInjected(s.Env, "tcp://10.0.0.1:8081"), "%s looks like a service link", s.Env)
 		require.NotEqual(t, FileVariable, s.Env)
-		require.NotEqual(t, EndpointsVariable, s.Env)
+		require.NotEqual(t, cli.EndpointsVariable, s.Env)
 		flags[s.Flag], variables[s.Env] = s.Key, s.Key
 	}
 }

@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"github.com/lockstepdb/lockstep/cluster/host"
-	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/typed"
+	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/input"
 )
 
 // parsePeer reads 1=host:port,http=host:port,grpc=host:port,admin=host:port,etcd=host:port, the form of --peer. All but the first address may be left out.
@@ -29,7 +29,7 @@ func parsePeer(text string) (host.Peer, error) {
 			return bad(fmt.Sprintf("it has no field %q", name))
 		}
 		earlier := *field
-		if *field, err = readAddress(typed.Text(address), name+"-address"); err != nil {
+		if *field, err = readAddress(input.Text(address), name+"-address"); err != nil {
 			return bad(fmt.Sprintf("%s address %q: %v", name, address, err))
 		}
 		if earlier != "" && earlier != *field {
@@ -94,7 +94,7 @@ func (s Setting) parseTexts(texts []string) (any, error) {
 	case list:
 		items := []string{}
 		for _, text := range texts {
-			if text = typed.Text(text); text != "" {
+			if text = input.Text(text); text != "" {
 				items = append(items, text)
 			}
 		}

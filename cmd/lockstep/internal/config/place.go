@@ -11,7 +11,7 @@ import (
 	"github.com/lockstepdb/lockstep/cluster/client/endpoint"
 	"github.com/lockstepdb/lockstep/cluster/storage"
 	"github.com/lockstepdb/lockstep/cluster/storage/vfs"
-	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/typed"
+	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/input"
 )
 
 // filesTLS are set together, or none of them.
@@ -62,7 +62,7 @@ func isNodes(dir string) bool {
 // nameAsMade reads the cluster's name. Earlier releases took quotes around it for a part of it: a directory that was made so keeps its name.
 // So does one whose name is not UTF-8, which gRPC can't send and a new cluster must not have.
 func (e *Effective) nameAsMade() error {
-	name := typed.Text(e.Config.Cluster)
+	name := input.Text(e.Config.Cluster)
 	if name == e.Config.Cluster && utf8.ValidString(name) {
 		return nil
 	}
@@ -78,7 +78,7 @@ func (e *Effective) nameAsMade() error {
 
 // Warning says that the data directory is one that an earlier release made by taking its name literally; empty otherwise.
 func (e Effective) Warning() string {
-	today, literal := typed.Literal(e.Config.DataDir)
+	today, literal := input.Literal(e.Config.DataDir)
 	if !literal {
 		return ""
 	}

@@ -11,7 +11,7 @@ import (
 	"strings"
 
 	"github.com/lockstepdb/lockstep/cluster/host"
-	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/typed"
+	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/input"
 )
 
 // Setting is one key of the configuration, under each name that it has.
@@ -110,11 +110,11 @@ func (s Setting) parse(text string) (any, error) {
 	case s.Key == "cluster":
 		return text, nil // see nameAsMade
 	case s.Key == "data-dir":
-		return typed.Path(text, isNodes)
+		return input.Path(text, isNodes)
 	case slices.Contains(files, s.Key):
-		return typed.Path(text, typed.InUse)
+		return input.Path(text, input.InUse)
 	}
-	text = typed.Text(text)
+	text = input.Text(text)
 	switch {
 	case defaultPorts[s.Key] != "":
 		return readAddress(text, s.Key)
@@ -145,11 +145,11 @@ func parseNumber(t reflect.Type, text string) (any, error) {
 	digits := strings.ReplaceAll(text, "_", "")
 	switch t.Kind() {
 	case reflect.Bool:
-		return typed.Bool(text)
+		return input.Bool(text)
 	case reflect.Int:
-		return typed.Int(digits)
+		return input.Int(digits)
 	case reflect.Uint64:
-		return typed.Uint(digits)
+		return input.Uint(digits)
 	case reflect.Float64:
 		return strconv.ParseFloat(text, 64)
 	}

@@ -1,124 +1,162 @@
 package lock
 
 import (
+	"cmp"
+	"context"
+	"encoding/json"
 	"errors"
 	"fmt"
+	"io"
 	"os"
-	"os/exec"
+	"os/signal"
 	"strings"
+	"sync/atomic"
 	"syscall"
+	"time"
 
-	"github.com/lockstepdb/lockstep/internal/lib/process"
+	"github.com/lockstepdb/lockstep/cluster/client"
+	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/cli"
+	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/config"
+	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/exit"
+	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/linequeue"
+	"github.com/spf13/cobra"
 )
 
-// command is a command that was started, with all its descendants.
-type command struct {
-	pid       int
-	exited    chan syscall.WaitStatus
-	childless chan struct{}  // closed when the keeper has no child left
-	seen      map[int]uint64 // start times of the descendants at the last look, by process id
-}
+func NewCommand() *cobra.Command {
+	c := &cobra.Command{
+		Use:   "lock NAME [flags] -- COMMAND [ARGUMENTS]",
+		Short: "Run a command under a lock",
+		Long: `Wait for a lock, run a command while this client holds it, and exit with the command's code.
+Clients get the lock in the order in which they came, and continue to wait through an outage.
+When the holder crashes, the next one has the lock after the TTL.
 
-// startCommand starts a command as execvp(3) does.
-func startCommand(args []string, signals *signals) (*command, error) {
-	program, err := lookPath(args[0])
-	if err != nil {
-		return nil, fmt.Errorf("start %s: %w", args[0], err)
-	}
-	adoptOrphans()
-	c := &command{exited: make(chan syscall.WaitStatus, 1), childless: make(chan struct{})}
-	err = signals.aroundFork(func() error {
-		return process.OnThread(func() (err error) {
-			c.pid, err = forkExec(program, args, dieWithKeeper())
-			if errors.Is(err, syscall.ENOEXEC) { // a script without #!
-				args = append([]string{"/bin/sh", program}, args[1:]...)
-				c.pid, err = forkExec(args[0], args, dieWithKeeper())
+The command runs as it would under flock: with this terminal, these descriptors and this process
+group. Signals such as SIGTERM are forwarded to it. Its background processes end with it.
+
+The lock is lost if no node responds for the TTL, or if its key is deleted. Then the command and
+all its descendants get SIGTERM, and SIGKILL after the grace time. Another client may have the
+lock by then. A command that must not overlap with the next one sends ` + config.FenceVariable + `
+with each request, and what it protects refuses lower revisions than it has seen: docs/locks.md.
+
+With --json, events go to stderr: stdout is the command's.
+
+Exit codes, besides those of the command:
+   1  another client has the lock (change this code with -E)
+   2  the lock was lost, and the command then exited with 0
+  64  the command can't be started
+  69  the cluster is unavailable; the command has not run`,
+		Example: `  lockstep lock jobs/nightly -- ./backup.sh
+  lockstep lock jobs/nightly --wait 0s -E 0 -- ./backup.sh   # skip it if the lock is held`,
+		Args: func(c *cobra.Command, given []string) error {
+			switch before := c.ArgsLenAtDash(); {
+			case len(given) == 0 || before == 0:
+				return cli.Usage(c, errors.New("NAME is missing"))
+			case given[0] == "":
+				return cli.Usage(c, errors.New("NAME is empty"))
+			case len(given) == 1:
+				return cli.Usage(c, errors.New("COMMAND is missing"))
+			case before != 1:
+				return cli.Usage(c, errors.New("write -- between NAME and COMMAND"))
+			case given[1] == "":
+				return cli.Usage(c, errors.New("COMMAND is empty"))
 			}
-			return err
-		})
-	})
-	if err != nil {
-		return nil, fmt.Errorf("start %s: %w", program, err)
-	}
-	go c.reap()
-	return c, nil
-}
-
-// lookPath differs from exec.LookPath as execvp(3) does: it accepts "." in PATH, and has a default.
-func lookPath(name string) (string, error) {
-	if strings.Contains(name, "/") {
-		return name, nil
-	}
-	if _, set := os.LookupEnv("PATH"); !set {
-		for _, dir := range []string{"/bin/", "/usr/bin/"} {
-			if program, err := exec.LookPath(dir + name); err == nil {
-				return program, nil
+			return nil
+		},
+		RunE: func(c *cobra.Command, given []string) error {
+			s, err := lockSettings(c)
+			if err != nil {
+				return err
 			}
-		}
+			if !IsKeeper() {
+				return StartKeeper()
+			}
+			s.Name, s.Command = given[0], given[1:]
+			return runKeeper(c, s)
+		},
 	}
-	program, err := exec.LookPath(name)
-	if err != nil && !errors.Is(err, exec.ErrDot) {
-		return "", errors.Unwrap(err)
-	}
-	return program, nil
+	f := c.Flags()
+	f.Duration("ttl", 10*time.Second, "how long the others wait at most if this machine crashes")
+	f.Duration("wait", NoLimit, "how long to wait for the lock; 0s: not at all")
+	f.Lookup("wait").DefValue = "no limit"
+	f.Duration("grace", 5*time.Second, "time between SIGTERM and SIGKILL when the command's processes are ended")
+	f.IntP("conflict-exit-code", "E", int(exit.Failure), "exit code if another client has the lock, 0 to 255")
+	cli.AddClientFlags(c, cli.DefaultTimeout)
+	f.Lookup("timeout").Usage = "how long each request to the cluster may take"
+	return c
 }
 
-// forkExec starts a child that inherits the environment, the process group, and every descriptor
-// that this process has inherited.
-func forkExec(program string, args []string, sys *syscall.SysProcAttr) (pid int, err error) {
-	attributes := syscall.ProcAttr{Env: os.Environ(), Files: []uintptr{0, 1, 2}, Sys: sys}
-	return syscall.ForkExec(program, args, &attributes)
-}
+func runKeeper(c *cobra.Command, s Settings) error {
+	// Neither a closed nor a blocked stderr may keep the keeper from its work. SIGPIPE is caught
+	// and not ignored, because the command would inherit that.
+	signal.Notify(make(chan os.Signal, 1), syscall.SIGPIPE)
+	errs := linequeue.New(c.ErrOrStderr())
+	c.Root().SetErr(errs)
 
-// waitFor waits until a child has ended; -1 means any child.
-func waitFor(child int) (pid int, status syscall.WaitStatus, err error) {
-	for {
-		if pid, err = syscall.Wait4(child, &status, 0, nil); !errors.Is(err, syscall.EINTR) {
-			return pid, status, err
+	// Outages are reported only during the wait. After that stderr is the command's.
+	var acquired atomic.Bool
+	outages := cli.NewOutageLog(c)
+	s.Flush = errs.Flush
+	s.Retry = func(r client.Retry) {
+		if s.Wait != 0 && !acquired.Load() {
+			outages.OnRetry(r)
 		}
 	}
+	s.Report = func(e Event) {
+		if e.Event == "acquired" {
+			acquired.Store(true)
+		}
+		reportLockEvent(errs, e, cli.WantsJSON(c))
+	}
+	return cli.WithLongLivedClient(c,
+		func(ctx context.Context, cl *client.Client) error { return Run(ctx, cl, s) },
+		func(o *client.Config) { o.OnRetry, o.OnResume = s.Retry, outages.OnResume })
 }
 
-// reap collects the command, and the orphans that the keeper has adopted.
-func (c *command) reap() {
-	defer close(c.childless)
-	for exited := c.exited; ; {
-		pid, status, err := waitFor(-1)
-		if err != nil {
-			return
-		}
-		if pid == c.pid && exited != nil { // an orphan may get the same id later
-			exited <- status
-			exited = nil
-		}
+func lockSettings(c *cobra.Command) (s Settings, err error) {
+	f := c.Flags()
+	if s.TTL, err = f.GetDuration("ttl"); err != nil {
+		return s, err
 	}
+	if s.Wait, err = f.GetDuration("wait"); err != nil {
+		return s, err
+	}
+	if s.Grace, err = f.GetDuration("grace"); err != nil {
+		return s, err
+	}
+	conflictCode, err := f.GetInt("conflict-exit-code")
+	if err != nil {
+		return s, err
+	}
+	s.ConflictCode = exit.Code(conflictCode)
+	switch {
+	case conflictCode < 0 || conflictCode > 255:
+		return s, cli.Usage(c, fmt.Errorf("--conflict-exit-code %d is not between 0 and 255", conflictCode))
+	case s.TTL < time.Second:
+		return s, cli.Usage(c, fmt.Errorf("--ttl %v is below a second", s.TTL))
+	case s.Wait < 0 && f.Changed("wait"):
+		return s, cli.Usage(c, fmt.Errorf("--wait %v is negative", s.Wait))
+	case s.Grace < 0:
+		return s, cli.Usage(c, fmt.Errorf("--grace %v is negative", s.Grace))
+	}
+	host, err := os.Hostname()
+	if err != nil {
+		host = "unknown host"
+	}
+	s.Holder = fmt.Sprintf("%s, process %d", host, os.Getppid()) // the keeper's parent is the wrapper
+	return s, nil
 }
 
-// processInfo is a row of the system's list of processes.
-type processInfo struct {
-	pid, parent, group, session int
-	started                     uint64 // distinguishes processes that had the same id
-	stopped                     bool
-	ignored                     uint64 // bit n-1 is set if signal n is ignored
-}
-
-func (p processInfo) ignores(s syscall.Signal) bool { return p.ignored>>(s-1)&1 != 0 }
-
-// descendants lists the processes below the keeper. One that was listed before still
-// counts after its parent has ended, which matters where the keeper can't adopt it.
-func (c *command) descendants() (found []processInfo) {
-	self, children := os.Getpid(), map[int][]processInfo{}
-	for _, p := range listProcesses() {
-		if started, ok := c.seen[p.pid]; p.parent == self || ok && started == p.started {
-			found = append(found, p)
-		} else {
-			children[p.parent] = append(children[p.parent], p)
-		}
+func reportLockEvent(w io.Writer, e Event, asJSON bool) {
+	switch {
+	case asJSON:
+		_ = json.NewEncoder(w).Encode(e)
+	case e.Event == "waiting":
+		fmt.Fprintf(w, "lockstep: waiting for the lock %q, which %s has\n", e.Name, cmp.Or(e.Holder, "another client"))
+	case e.Event == "requeued":
+		fmt.Fprintf(w, "lockstep: entering the queue of the lock %q again: %s\n", e.Name, e.Reason)
+	case e.Event == "lost":
+		fmt.Fprintf(w, "lockstep: the lock %q is lost, so that the command is ended: %s\n", e.Name, strings.TrimPrefix(e.Reason, "lockstep: "))
+	case e.Event == "lingering":
+		fmt.Fprintf(w, "lockstep: waiting for the processes %v, which SIGKILL has not ended\n", e.Processes)
 	}
-	c.seen = map[int]uint64{}
-	for i := 0; i < len(found); i++ {
-		c.seen[found[i].pid] = found[i].started
-		found = append(found, children[found[i].pid]...)
-	}
-	return found
 }

@@ -86,7 +86,7 @@ func (l *lines) String() string {
 	return l.text.String()
 }
 
-func config(t *testing.T) host.Config {
+func nodeConfig(t *testing.T) host.Config {
 	c := host.Default()
 	c.Node, c.DataDir = 1, filepath.Join(t.TempDir(), "data")
 	c.HTTPAddress, c.GRPCAddress, c.PeerAddress, c.AdminAddress = "127.0.0.1:0", "127.0.0.1:0", "127.0.0.1:0", ""
@@ -107,7 +107,7 @@ func TestANodeEndsWithItsParent(t *testing.T) {
 	var log lines
 	ended := make(chan error, 1)
 	go func() {
-		ended <- Run(context.Background(), Options{Config: config(t), ParentFD: fds[0], Log: &log})
+		ended <- Run(context.Background(), Options{Config: nodeConfig(t), ParentFD: fds[0], Log: &log})
 	}()
 	require.Eventually(t, func() bool { return bytes.Contains([]byte(log.String()), []byte("listening")) }, time.Minute, 10*time.Millisecond)
 	require.NoError(t, unix.Close(fds[1]))
@@ -127,7 +127,7 @@ func TestANodeEndsWithItsParent(t *testing.T) {
 }
 
 func TestANodeThatCannotStartSaysWhy(t *testing.T) {
-	c := config(t)
+	c := nodeConfig(t)
 	c.Node = 0
 	err := Run(t.Context(), Options{Config: c, ParentFD: NoParent, Log: &lines{}})
 	require.Equal(t, exit.Usage, exit.CodeOf(err))

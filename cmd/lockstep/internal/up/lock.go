@@ -1,7 +1,6 @@
 package up
 
 import (
-	"context"
 	"errors"
 	"fmt"
 	"io"
@@ -9,7 +8,6 @@ import (
 	"os"
 	"path/filepath"
 	"syscall"
-	"time"
 
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/exit"
 	"golang.org/x/sys/unix"
@@ -52,35 +50,4 @@ func holder(dir string) (pid int, err error) {
 		return 0, nil
 	}
 	return int(query.Pid), nil
-}
-
-// downPoll is how often Down looks whether the cluster is gone.
-const downPoll = 50 * time.Millisecond
-
-// Down asks the `lockstep up` that runs on dir to stop and waits until it has. It returns its pid, 0 when none runs.
-// The pid is the kernel's answer to who holds the lock, so it never signals a stranger.
-func Down(ctx context.Context, dir string) (pid int, err error) {
-	pid, err = holder(dir)
-	if err != nil || pid == 0 {
-		return 0, err
-	}
-	if pid < 0 {
-		return 0, exit.New(exit.Failure, "stop it where it was started", "a process that is not visible here uses %s", dir)
-	}
-	if err := syscall.Kill(pid, syscall.SIGTERM); err != nil {
-		return pid, exit.Wrap(exit.Failure, "stop it as the user who started it", fmt.Errorf("signal process %d: %w", pid, err))
-	}
-	tick := time.NewTicker(downPoll)
-	defer tick.Stop()
-	for {
-		now, err := holder(dir)
-		if err != nil || now != pid {
-			return pid, err
-		}
-		select {
-		case <-ctx.Done():
-			return pid, exit.New(exit.Failure, fmt.Sprintf("look at it, or end it with kill -9 %d", pid), "process %d has not stopped in time", pid)
-		case <-tick.C:
-		}
-	}
 }

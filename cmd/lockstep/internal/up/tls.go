@@ -10,8 +10,8 @@ import (
 
 	"github.com/lockstepdb/lockstep/cluster/client"
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/certs"
-	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/config"
-	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/typed"
+	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/cli"
+	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/input"
 	"google.golang.org/grpc"
 )
 
@@ -57,9 +57,9 @@ func (p Plan) tlsArgs(n Node) []string {
 
 // security is what probes speak.
 func (p Plan) security() ([]grpc.DialOption, error) {
-	token, err := typed.Token(os.Getenv(config.TokenVariable)) // the nodes inherit their settings, and one may be an access file
+	token, err := input.Token(os.Getenv(cli.TokenVariable)) // the nodes inherit their settings, and one may be an access file
 	if err != nil {
-		return nil, fmt.Errorf("%s: %w", config.TokenVariable, err)
+		return nil, fmt.Errorf("%s: %w", cli.TokenVariable, err)
 	}
 	if !p.TLS {
 		return client.SecurityOptions(nil, token), nil

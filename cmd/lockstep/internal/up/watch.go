@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"time"
 
-	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/config"
+	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/cli"
 	"google.golang.org/grpc/codes"
 	"google.golang.org/grpc/status"
 )
@@ -56,7 +56,7 @@ type observation struct {
 func (o observation) trouble() string {
 	switch {
 	case status.Code(o.err) == codes.Unauthenticated:
-		return "it has an access list: set " + config.TokenVariable
+		return "it has an access list: set " + cli.TokenVariable
 	case o.err != nil:
 		return "it does not answer"
 	case o.leader == 0:

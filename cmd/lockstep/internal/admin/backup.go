@@ -1,0 +1,164 @@
+package admin
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+	"time"
+
+	"github.com/lockstepdb/lockstep/cluster/client"
+	"github.com/lockstepdb/lockstep/cluster/client/policy"
+	"github.com/lockstepdb/lockstep/cluster/storage/vfs"
+	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/cli"
+	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/exit"
+	"github.com/spf13/cobra"
+)
+
+func NewBackupCommand() *cobra.Command {
+	var stale bool
+	c := &cobra.Command{
+		Use:   "backup FILE",
+		Short: "Save the state of a running cluster to a file",
+		Args:  cli.Args(1, 1),
+		Long: `Save all keys with their revisions, and all sessions, as they are at one moment. The cluster continues to serve meanwhile.
+
+The first --endpoint that can do so sends its state: name a follower to spare the leader. The file holds every write that was
+acknowledged before the command began. With --stale it holds what that node has applied so far, also when the cluster has lost its
+majority.
+
+During an outage it waits until --timeout, and reports the reason on stderr. If a transfer breaks, a file is begun again.
+
+The file appears under its name only when it is complete and its checksums are right. No file is overwritten. With - for FILE the backup
+goes to standard output and the report to stderr. FILE may also be a pipe or a device. What is written there is complete if the command
+exits with 0.`,
+		Example: `  lockstep backup monday.lockstep
+  lockstep backup - | gzip > monday.lockstep.gz
+  lockstep backup last.lockstep --endpoint 10.0.0.2:9081 --stale`,
+		RunE: func(c *cobra.Command, given []string) error {
+			var options []client.ReadOption
+			if stale {
+				options = append(options, client.Stale())
+			}
+			file, report := given[0], c.OutOrStdout()
+			if file == "/dev/stdout" || IsStream(file) && IsSame(file, c.OutOrStdout()) {
+				file = Standard
+			}
+			if file == Standard {
+				if cli.IsTerminal(c.OutOrStdout()) {
+					return cli.Usage(c, errors.New("a backup is binary, and standard output is a terminal: redirect it, as in `lockstep backup - > FILE`, or name a file"))
+				}
+				report = c.ErrOrStderr()
+			}
+			var saved Saved
+			save := func(context.CancelCauseFunc) (err error) {
+				saved, err = saveBackup(c, file, options)
+				return err
+			}
+			var err error
+			if file == Standard {
+				err = cli.RunWhileOutputIsRead(c, save)
+			} else {
+				err = save(nil) // a file is saved whether or not the report is read
+			}
+			if err != nil {
+				return err
+			}
+			if cli.WantsJSON(c) {
+				return json.NewEncoder(report).Encode(saved)
+			}
+			name := saved.File
+			if name == Standard {
+				name = "standard output"
+			}
+			_, err = fmt.Fprintf(report, "%s: %s, up to entry %d of the log\n", name, Bytes(saved.Bytes), saved.Index)
+			return err
+		},
+	}
+	c.Flags().BoolVar(&stale, "stale", false, "save what this node has applied, without asking the others")
+	cli.AddClientFlags(c, time.Hour)
+	return c
+}
+
+func saveBackup(c *cobra.Command, file string, options []client.ReadOption) (saved Saved, err error) {
+	written := "" // the stream that has received something, or may have
+	log := cli.NewOutageLog(c)
+	log.Advice = map[client.Reason]string{policy.ReasonNoLeader: "; --stale needs no leader"}
+	err = cli.WithClient(c, func(ctx context.Context, cluster *client.Client) (err error) {
+		meter := NewMeter(c.ErrOrStderr())
+		received := false
+		attempt := func(w io.Writer) error {
+			received = false
+			defer meter.Clear()
+			return cluster.Backup(ctx, w, func(done, of uint64) {
+				received = true
+				log.OnResume()
+				meter.Show("received", int64(done), int64(of))
+			}, options...)
+		}
+		download := func(w io.Writer) error { // what a stream has received cannot be taken back
+			return retryBackup(ctx, log, func() (bool, error) {
+				err := attempt(w)
+				return !received, err
+			})
+		}
+		switch {
+		case file == Standard:
+			written = "standard output"
+			saved, err = Send(c.OutOrStdout(), download)
+		case IsStream(file):
+			f, err := OpenStream(ctx, file)
+			if err != nil {
+				return err
+			}
+			if cli.IsTerminal(f) {
+				return errors.Join(exit.New(exit.Usage, "name a file", "a backup is binary, and %s is a terminal", file), f.Close())
+			}
+			written = file
+			saved, err = Send(f, download)
+			saved.File = file
+			return errors.Join(err, f.Close())
+		default:
+			err = retryBackup(ctx, log, func() (again bool, err error) {
+				saved, err = Save(vfs.OS(), file, attempt)
+				return true, err
+			})
+		}
+		return err
+	}, log.Attach)
+	if err != nil && written != "" {
+		err = fmt.Errorf("what was written to %s is no complete backup: %w", written, err)
+	}
+	return saved, err
+}
+
+// backupRetryInterval is the pause between two attempts at a backup.
+const backupRetryInterval = 500 * time.Millisecond
+
+// retryBackup repeats an attempt that was refused for a temporary reason, if the attempt allows it.
+func retryBackup(ctx context.Context, log *cli.OutageLog, attempt func() (again bool, err error)) error {
+	for {
+		again, err := attempt()
+		refused := temporaryRefusal(err)
+		if refused == nil || !again || ctx.Err() != nil {
+			return err
+		}
+		log.OnRetry(client.Retry{Reason: refused.Reason, Node: refused.Node, Message: refused.Message})
+		select {
+		case <-time.After(backupRetryInterval):
+		case <-ctx.Done():
+			return err
+		}
+	}
+}
+
+// temporaryRefusal returns the refusal in err if a later attempt may succeed, and otherwise nil.
+func temporaryRefusal(err error) *client.RefusedError {
+	var refused *client.RefusedError
+	if !errors.As(err, &refused) || refused.Reason.Next() == policy.Stop ||
+		refused.Reason == policy.ReasonDamaged {
+		return nil
+	}
+	return refused
+}

@@ -1,0 +1,116 @@
+package admin
+
+import (
+	"bytes"
+	"cmp"
+	"errors"
+	"io"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+	"testing/iotest"
+
+	"github.com/lockstepdb/lockstep/cluster"
+	"github.com/lockstepdb/lockstep/cluster/storage"
+	"github.com/lockstepdb/lockstep/cluster/storage/vfs"
+	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/exit"
+	"github.com/stretchr/testify/require"
+)
+
+// whole is a small backup.
+func whole(t *testing.T) []byte {
+	fsys, mark := vfs.NewMem(), cluster.SnapshotMark{Index: 7, Term: 2}
+	id := storage.Identity{Cluster: "x", Node: 1}
+	require.NoError(t, storage.Restore(fsys, "/d", id, mark, func(w *storage.SnapshotWriter) error { return w.Write([]byte("state")) }))
+	r, err := storage.OpenBackup(fsys, "/d/snapshots/0000000000000007-0000000000000002.snap")
+	require.NoError(t, err)
+	defer r.Close()
+	var all []byte
+	for err == nil {
+		all = append(all, r.Raw()...)
+		_, err = r.Next()
+	}
+	return append(all, r.Raw()...)
+}
+
+// Only what is whole gets the name, and it gets it durably.
+func TestSaveKeepsOnlyWholeBackups(t *testing.T) {
+	fsys, file := vfs.NewMem(), whole(t)
+	require.NoError(t, fsys.MkdirAll("/b"))
+	sending := func(b []byte, err error) func(io.Writer) error {
+		return func(w io.Writer) error {
+			_, writeErr := w.Write(b)
+			return errors.Join(writeErr, err)
+		}
+	}
+	nothing := func(why string) {
+		names, err := fsys.List("/b")
+		require.NoError(t, err)
+		require.Empty(t, names, why)
+	}
+	broken := errors.New("the connection broke")
+	_, err := Save(fsys, "/b/x", sending(file[:20], broken))
+	require.ErrorIs(t, err, broken)
+	nothing("it broke")
+	_, err = Save(fsys, "/b/x", sending(file[:len(file)-1], nil))
+	require.Equal(t, exit.BadData, exit.CodeOf(err))
+	nothing("it lacks its end")
+
+	saved, err := Save(fsys, "/b/x", sending(file, nil))
+	require.NoError(t, err)
+	require.Equal(t, Saved{File: "/b/x", Bytes: int64(len(file)), Index: 7}, saved)
+	after := fsys.Crash(func(int) int { return 0 })
+	_, err = storage.OpenBackup(after, "/b/x")
+	require.NoError(t, err)
+	_, err = Save(after, "/b/x", sending(file, nil))
+	require.ErrorContains(t, err, "exists already")
+	_, err = storage.OpenBackup(after, "/b/x.part")
+	require.ErrorIs(t, err, fs.ErrNotExist)
+}
+
+func TestThroughPipes(t *testing.T) {
+	file := whole(t)
+	read := func(in io.Reader) error {
+		_, err := check(Source{Name: Standard, In: in}, Standard)
+		return err
+	}
+	for name, c := range map[string]struct {
+		sent []byte
+		err  error
+		code exit.Code
+	}{
+		"complete": {file, nil, exit.OK},
+		"cut":      {file[:len(file)-1], nil, exit.BadData},
+		"longer":   {append(bytes.Clone(file), 0), nil, exit.BadData},
+		"damaged":  {append([]byte{file[0] ^ 1}, file[1:]...), nil, exit.BadData},
+		"broken":   {file[:20], exit.New(exit.Unavailable, "", "the connection broke"), exit.Unavailable},
+	} {
+		t.Run(name, func(t *testing.T) {
+			var out bytes.Buffer
+			saved, err := Send(&out, func(w io.Writer) error {
+				_, writeErr := io.Copy(w, iotest.OneByteReader(bytes.NewReader(c.sent)))
+				return cmp.Or(c.err, writeErr)
+			})
+			require.Equal(t, c.code, exit.CodeOf(err), "%v", err)
+			if err == nil {
+				require.Equal(t, Saved{File: Standard, Bytes: int64(len(file)), Index: 7}, saved)
+				require.Equal(t, file, out.Bytes())
+			}
+			require.Equal(t, c.code == exit.OK, read(iotest.HalfReader(bytes.NewReader(c.sent))) == nil)
+		})
+	}
+	err := read(strings.NewReader("\x1f\x8b\x08"))
+	require.ErrorContains(t, err, "gunzip")
+	zipped := filepath.Join(t.TempDir(), "b.gz")
+	require.NoError(t, os.WriteFile(zipped, []byte("\x1f\x8b\x08"), 0o600))
+	_, err = Source{FS: vfs.OS()}.Open(zipped)
+	require.ErrorContains(t, err, "gunzip")
+}
+
+func TestBytes(t *testing.T) {
+	require.Equal(t, "0.5 KiB", Bytes(512))
+	require.Equal(t, "1.5 MiB", Bytes(3<<19))
+	require.Equal(t, "2.0 GiB", Bytes(2<<30))
+}

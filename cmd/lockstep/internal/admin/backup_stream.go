@@ -1,0 +1,108 @@
+package admin
+
+import (
+	"bufio"
+	"errors"
+	"io"
+	"os"
+
+	"github.com/lockstepdb/lockstep/cluster/storage"
+	"github.com/lockstepdb/lockstep/cluster/storage/vfs"
+	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/exit"
+)
+
+// Standard stands for standard input or output where a file is named.
+const Standard = "-"
+
+// Send has download write a backup to out, and checks it on its way. After an error what was written is incomplete or damaged.
+func Send(out io.Writer, download func(io.Writer) error) (Saved, error) {
+	type result struct {
+		saved Saved
+		err   error
+	}
+	received, copied := io.Pipe()
+	checked := make(chan result, 1)
+	go func() {
+		saved, err := check(Source{Name: Standard, In: received}, Standard)
+		received.CloseWithError(err) // ends the download early if it is damaged
+		checked <- result{saved, err}
+	}()
+	err := download(io.MultiWriter(out, copied))
+	copied.CloseWithError(err)
+	r := <-checked
+	if err == nil || r.err != nil && errors.Is(err, r.err) {
+		err = exit.Wrap(exit.BadData, "try again", r.err)
+	}
+	r.saved.File = Standard
+	return r.saved, err
+}
+
+// Source is a file system from which a backup can also be read through a pipe: In, under Name, or one that a name stands for.
+type Source struct {
+	vfs.FS
+	Name string
+	In   io.Reader
+}
+
+// gzipMark begins compressed files.
+const gzipMark = "\x1f\x8b"
+
+// Open opens a file for reading.
+func (s Source) Open(name string) (vfs.File, error) {
+	f, err := s.open(name)
+	if err != nil {
+		return nil, err
+	}
+	head := make([]byte, len(gzipMark))
+	if in, ok := f.(*stream); ok {
+		head, _ = in.from.Peek(len(head)) // the next read returns the error again
+	} else if _, err := f.ReadAt(head, 0); err != nil {
+		return f, nil // the same
+	}
+	if string(head) == gzipMark {
+		err := exit.New(exit.BadData, "decompress it: gunzip -c FILE | lockstep restore -", "%s is compressed with gzip", name)
+		return nil, errors.Join(err, f.Close())
+	}
+	return f, nil
+}
+
+func (s Source) open(name string) (vfs.File, error) {
+	if name == s.Name {
+		return newStream(s.In, io.NopCloser(nil)), nil
+	}
+	if found, err := os.Stat(name); err != nil || found.Mode().IsRegular() || found.IsDir() {
+		return s.FS.Open(name)
+	}
+	f, err := os.Open(name)
+	if err != nil {
+		return nil, err
+	}
+	return newStream(f, f), nil
+}
+
+// stream is a file that can only be read once, from its beginning to its end.
+type stream struct {
+	vfs.File // nil: nothing is ever written
+	from     *bufio.Reader
+	closer   io.Closer
+}
+
+// streamBufferBytes spares a system call for each of a backup's many short reads.
+const streamBufferBytes = 256 << 10
+
+func newStream(from io.Reader, c io.Closer) *stream {
+	return &stream{from: bufio.NewReaderSize(from, streamBufferBytes), closer: c}
+}
+
+func (s *stream) Close() error { return s.closer.Close() }
+
+func (s *stream) Size() (int64, error) { return storage.SizeUnknown, nil }
+
+// ReadAt reads what comes next, whatever the offset: a backup is read in order.
+func (s *stream) ReadAt(b []byte, _ int64) (int, error) {
+	n, err := io.ReadFull(s.from, b)
+	if errors.Is(err, io.ErrUnexpectedEOF) {
+		err = io.EOF
+	}
+	return n, err
+}

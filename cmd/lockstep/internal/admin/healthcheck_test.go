@@ -1,0 +1,76 @@
+package admin
+
+import (
+	"context"
+	"net/http"
+	"net/http/httptest"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/lockstepdb/lockstep/cluster/certificate/certificatetest"
+	"github.com/lockstepdb/lockstep/cluster/host"
+	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/exit"
+	"github.com/stretchr/testify/require"
+)
+
+func TestAsk(t *testing.T) {
+	node := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		if r.URL.Path == string(Ready) {
+			http.Error(w, "no leader is known", http.StatusServiceUnavailable)
+		}
+	}))
+	address := &host.Config{HTTPAddress: strings.TrimPrefix(node.URL, "http://"), TLS: host.Default().TLS}
+	require.NoError(t, checkHealth(t.Context(), address, Live))
+	err := checkHealth(t.Context(), address, Ready)
+	require.Equal(t, exit.Failure, exit.CodeOf(err))
+	require.ErrorContains(t, err, "no leader is known")
+
+	node.Close()
+	err = checkHealth(t.Context(), address, Live)
+	require.Equal(t, exit.Unavailable, exit.CodeOf(err))
+	require.ErrorContains(t, err, "refused")
+}
+
+// A node that wants certificates from everybody is asked with its own; one of another node is not the one that was asked for.
+func TestAskOverMutualTLS(t *testing.T) {
+	folder := certificatetest.New(t)
+	folder.Keyring("demo", 1)
+	c := host.Default()
+	c.Cluster, c.Node, c.DataDir = "demo", 1, t.TempDir()+"/node"
+	c.HTTPAddress, c.GRPCAddress, c.PeerAddress, c.AdminAddress = "127.0.0.1:0", "127.0.0.1:0", "127.0.0.1:0", ""
+	c.TLS.Certificate, c.TLS.Key, c.TLS.CA, c.TLS.ClientCertificates = folder.File("node.pem"), folder.File("node-key.pem"), folder.File("ca.pem"), "required"
+	h, err := host.Open(c, host.Dependencies{})
+	require.NoError(t, err)
+	ctx, stop := context.WithCancel(t.Context())
+	ended := make(chan error, 1)
+	go func() { ended <- h.Run(ctx) }()
+	t.Cleanup(func() { stop(); require.NoError(t, <-ended) })
+	c.HTTPAddress, _, _, _ = h.Addresses()
+
+	require.NoError(t, checkHealth(t.Context(), &c, Live))
+	require.Eventually(t, func() bool { return checkHealth(t.Context(), &c, Ready) == nil }, time.Minute, 10*time.Millisecond)
+
+	plain := c
+	plain.TLS = host.Default().TLS
+	require.Error(t, checkHealth(t.Context(), &plain, Live))
+
+	folder.Keyring("demo", 2)
+	c.Node = 2
+	err = checkHealth(t.Context(), &c, Live)
+	require.ErrorContains(t, err, "identifies lockstep:demo/node/1")
+	expired, err := folder.Node("demo", 2, certificatetest.Hosts, -time.Minute)
+	folder.Write("node", expired, err)
+	require.Equal(t, exit.Unavailable, exit.CodeOf(checkHealth(t.Context(), &c, Live)))
+	c.TLS.CA = "nowhere.pem"
+	require.Equal(t, exit.Usage, exit.CodeOf(checkHealth(t.Context(), &c, Live)))
+}
+
+func TestReachable(t *testing.T) {
+	for listen, want := range map[string]string{
+		"0.0.0.0:8081": "127.0.0.1:8081", ":8081": "127.0.0.1:8081", "[::]:8081": "[::1]:8081",
+		"10.0.0.1:8081": "10.0.0.1:8081", "node-1:8081": "node-1:8081",
+	} {
+		require.Equal(t, want, reachable(listen), listen)
+	}
+}

@@ -1,0 +1,178 @@
+package admin
+
+import (
+	"context"
+	"encoding/hex"
+	"encoding/json"
+	"fmt"
+	"io"
+	"text/tabwriter"
+	"time"
+
+	"github.com/lockstepdb/lockstep/cluster/client"
+	"github.com/lockstepdb/lockstep/cluster/client/endpoint"
+	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/cli"
+	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/input"
+	"github.com/lockstepdb/lockstep/internal/lib/ids"
+	"github.com/lockstepdb/lockstep/kv/kvpb"
+	"github.com/spf13/cobra"
+)
+
+func nodeID(c *cobra.Command, text string) (uint64, error) {
+	id, err := ids.ParseNode(text)
+	return id, cli.Usage(c, err)
+}
+
+func NewMemberCommand() *cobra.Command {
+	c := &cobra.Command{
+		Use:   "member",
+		Short: "List, add, promote and remove members",
+		Args:  cli.NoUnknownCommand,
+		RunE:  cli.ShowHelp,
+	}
+	c.AddCommand(newMemberList(), newMemberAdd(), newMemberPromote(), newMemberRemove())
+	return c
+}
+
+func newMemberList() *cobra.Command {
+	c := &cobra.Command{
+		Use:     "list",
+		Short:   "List the members",
+		Args:    cli.Args(0, 0),
+		Example: "  lockstep member list",
+		RunE: func(c *cobra.Command, _ []string) error {
+			return cli.WithClient(c, func(ctx context.Context, cluster *client.Client) error {
+				answer, err := cluster.Members(ctx)
+				if err != nil {
+					return err
+				}
+				return printMembers(c, answer.GetMembers(), answer.GetLeader())
+			})
+		},
+	}
+	cli.AddClientFlags(c, 3*time.Second)
+	return c
+}
+
+func newMemberAdd() *cobra.Command {
+	m := &kvpb.Member{}
+	var instance string
+	c := &cobra.Command{
+		Use:   "add NODE",
+		Short: "Add a learner",
+		Args:  cli.Args(1, 1),
+		Long: `Add a node as a learner, which receives the log but has no vote. Its id must never have been used before.
+
+Start the node first, with --join: its log has the instance id of its directory.`,
+		Example: "  lockstep member add 4 --instance 6f1e… --peer 10.0.0.4:16801 --http 10.0.0.4:8081 --grpc 10.0.0.4:9081",
+		RunE: func(c *cobra.Command, given []string) error {
+			bytes, err := hex.DecodeString(input.Text(instance))
+			if err != nil || len(bytes) != 16 {
+				return cli.Usage(c, fmt.Errorf("--instance %q is not 32 hexadecimal digits", instance))
+			}
+			m.Instance, m.Learner = bytes, true
+			if err := readMember(m); err != nil {
+				return cli.Usage(c, err)
+			}
+			return changeMember(c, kvpb.MemberChange_MEMBER_CHANGE_ADD_LEARNER, given[0], m)
+		},
+	}
+	c.Flags().StringVar(&instance, "instance", "", "the directory's instance id, 32 hexadecimal digits")
+	c.Flags().StringVar(&m.PeerAddress, "peer", "", "where other nodes connect, host:port")
+	c.Flags().StringVar(&m.HttpAddress, "http", "", "where HTTP clients connect, host:port")
+	c.Flags().StringVar(&m.GrpcAddress, "grpc", "", "where gRPC clients connect, host:port")
+	cli.AddClientFlags(c, 10*time.Second)
+	return c
+}
+
+// readMember reads the addresses of a new member as people type them.
+func readMember(m *kvpb.Member) error {
+	for _, a := range []struct {
+		flag, port string
+		address    *string
+	}{{"peer", "16801", &m.PeerAddress}, {"http", "8081", &m.HttpAddress}, {"grpc", "9081", &m.GrpcAddress}} {
+		if *a.address == "" {
+			continue
+		}
+		e, err := endpoint.Parse(*a.address, a.port)
+		if err != nil {
+			return fmt.Errorf("--%s %q: %w", a.flag, *a.address, err)
+		}
+		*a.address = e.Address
+	}
+	return nil
+}
+
+func newMemberPromote() *cobra.Command {
+	return memberChange("promote NODE", "Make a learner a voter", "  lockstep member promote 4", kvpb.MemberChange_MEMBER_CHANGE_PROMOTE)
+}
+
+func newMemberRemove() *cobra.Command {
+	return memberChange("remove NODE", "Remove a member permanently", "  lockstep member remove 3", kvpb.MemberChange_MEMBER_CHANGE_REMOVE)
+}
+
+func memberChange(use, short, example string, change kvpb.MemberChange) *cobra.Command {
+	c := &cobra.Command{
+		Use: use, Short: short, Example: example, Args: cli.Args(1, 1),
+		RunE: func(c *cobra.Command, given []string) error {
+			return changeMember(c, change, given[0], &kvpb.Member{})
+		},
+	}
+	cli.AddClientFlags(c, 10*time.Second)
+	return c
+}
+
+func changeMember(c *cobra.Command, change kvpb.MemberChange, node string, m *kvpb.Member) error {
+	id, err := nodeID(c, node)
+	if err != nil {
+		return err
+	}
+	m.Node = id
+	return cli.WithClient(c, func(ctx context.Context, cluster *client.Client) error {
+		answer, err := cluster.ChangeMember(ctx, change, m)
+		if err != nil {
+			return err
+		}
+		return printMembers(c, answer.GetMembers(), 0)
+	}, cli.NewOutageLog(c).Attach)
+}
+
+// member is one line of `member list --json`.
+type member struct {
+	Node     uint64 `json:"node"`
+	Instance string `json:"instance"`
+	Peer     string `json:"peer"`
+	HTTP     string `json:"http"`
+	GRPC     string `json:"grpc"`
+	Learner  bool   `json:"learner"`
+}
+
+func printMembers(c *cobra.Command, all []*kvpb.Member, leader uint64) error {
+	members := make([]member, len(all))
+	for i, m := range all {
+		members[i] = member{m.GetNode(), hex.EncodeToString(m.GetInstance()), m.GetPeerAddress(), m.GetHttpAddress(), m.GetGrpcAddress(), m.GetLearner()}
+	}
+	if cli.WantsJSON(c) {
+		return json.NewEncoder(c.OutOrStdout()).Encode(struct {
+			Members []member `json:"members"`
+			Leader  uint64   `json:"leader,omitempty"`
+		}{members, leader})
+	}
+	return writeMembers(c.OutOrStdout(), members, leader)
+}
+
+func writeMembers(w io.Writer, members []member, leader uint64) error {
+	t := tabwriter.NewWriter(w, 0, 0, 2, ' ', 0)
+	fmt.Fprintln(t, "NODE\tPART\tPEER\tHTTP\tGRPC\tINSTANCE")
+	for _, m := range members {
+		part := "voter"
+		switch {
+		case m.Learner:
+			part = "learner"
+		case m.Node == leader:
+			part = "leader"
+		}
+		fmt.Fprintf(t, "%d\t%s\t%s\t%s\t%s\t%s\n", m.Node, part, m.Peer, m.HTTP, m.GRPC, m.Instance)
+	}
+	return t.Flush()
+}

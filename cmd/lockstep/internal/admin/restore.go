@@ -1,0 +1,135 @@
+package admin
+
+import (
+	"errors"
+	"fmt"
+	"io/fs"
+	"syscall"
+
+	"github.com/lockstepdb/lockstep/cluster/host"
+	"github.com/lockstepdb/lockstep/cluster/storage/vfs"
+	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/cli"
+	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/config"
+	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/exit"
+	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/serve"
+	"github.com/lockstepdb/lockstep/kv"
+	"github.com/spf13/cobra"
+)
+
+func NewRestoreCommand() *cobra.Command {
+	var (
+		check bool
+		again uint64
+	)
+	c := &cobra.Command{
+		Use:   "restore FILE",
+		Short: "Make a node of a new cluster from a backup",
+		Args:  cli.Args(1, 1),
+		Long: `Make the data directory of a founding node with the keys and sessions of a backup. Nothing that exists is changed.
+
+Do it for every founding node, from the same file and with the settings that the node will have, and then start them all. Nodes that
+were restored from different files, or not at all, refuse each other.
+
+If you already restored backups of the same cluster, trial restores included, pass their number on every node: --again 1 for the second.
+Then no revision or session that a client remembers from one of them can match another in this one.
+
+With --check the file is only verified, which needs as much memory as the data. For "-" standard input is read.`,
+		Example: `  lockstep restore monday.lockstep --check
+  gunzip -c monday.lockstep.gz | lockstep restore - --check
+  lockstep restore monday.lockstep --config lockstep.yaml
+  lockstep restore monday.lockstep --config lockstep.yaml --again 1`,
+		RunE: func(c *cobra.Command, given []string) error {
+			if check && again > 0 {
+				return cli.Usage(c, errors.New("--check makes nothing: leave --again"))
+			}
+			load := config.ValidFromCommand
+			work := func(c host.Config, fsys vfs.FS, file string, p host.Progress) (host.Content, error) {
+				return host.Restore(c, fsys, file, again, p)
+			}
+			if check {
+				load, work = config.FromCommand, host.ReadBackup
+			}
+			e, err := load(c)
+			if err != nil {
+				return err
+			}
+			at, err := config.WithAbsoluteDataDir(e)
+			if err != nil {
+				return err
+			}
+			file := given[0]
+			if file == Standard || file == "/dev/stdin" {
+				if cli.IsTerminal(c.InOrStdin()) {
+					return cli.Usage(c, errors.New("standard input is a terminal: send a backup through it, as in `lockstep restore - < FILE`, or name a file"))
+				}
+				file = "standard input"
+			}
+			meter := NewMeter(c.ErrOrStderr())
+			content, err := work(at.Config, Source{FS: vfs.OS(), Name: "standard input", In: c.InOrStdin()}, file, meter.Show)
+			meter.Clear()
+			if err != nil {
+				return restoreError(err)
+			}
+			if warning := content.Warning(at.Config); warning != "" {
+				fmt.Fprintln(c.ErrOrStderr(), "warning:", warning)
+			}
+			return printContent(c, given[0], e, content, check)
+		},
+	}
+	config.AddFlags(c.Flags())
+	c.Flags().BoolVar(&check, "check", false, "only read the backup and report whether it is complete")
+	c.Flags().Uint64Var(&again, "again", 0, "how many clusters were already restored from backups of the same cluster")
+	return c
+}
+
+func restoreError(err error) error {
+	var again *host.AgainError
+	if errors.As(err, &again) {
+		return exit.Wrap(exit.Usage, "", err)
+	}
+	if errors.Is(err, fs.ErrNotExist) {
+		return exit.Wrap(exit.BadData, "name a file that `lockstep backup` wrote", err)
+	}
+	if errors.Is(err, syscall.EISDIR) {
+		return exit.Wrap(exit.Failure, "name a file that `lockstep backup` wrote", err)
+	}
+	return serve.Classify(err)
+}
+
+// restored is what `restore --json` prints.
+type restored struct {
+	File      string `json:"file"`
+	Dir       string `json:"dir,omitempty"`
+	Keys      int    `json:"keys"`
+	Sessions  int    `json:"sessions"`
+	DataBytes int64  `json:"data_bytes"`
+	Revision  uint64 `json:"revision"`
+	Index     uint64 `json:"index"`
+	// LongestKey is in bytes: kv.key-bytes-max of the new cluster must not be lower, unless the
+	// backup has version 4.
+	LongestKey int `json:"longest_key"`
+}
+
+func printContent(c *cobra.Command, file string, e config.Effective, content host.Content, check bool) error {
+	r := restored{file, e.Config.DataDir, content.Keys, content.Sessions, content.DataBytes, content.Revision, content.Index, content.LongestKey}
+	if check {
+		r.Dir = ""
+	}
+	if cli.WantsJSON(c) {
+		return cli.PrintJSON(c, r)
+	}
+	text := fmt.Sprintf("%s is complete: keys %d, sessions %d, revision %d\n", file, r.Keys, r.Sessions, r.Revision)
+	if most := e.Config.KV.KeyBytesMax; check && r.LongestKey > most && content.Version < kv.LongKeysVersion {
+		text += fmt.Sprintf("Its longest key has %d bytes, and kv.key-bytes-max is %d: raise it before you restore.\n", r.LongestKey, most)
+	}
+	if !check {
+		at, err := config.WithAbsoluteDataDir(e)
+		if err != nil {
+			return err
+		}
+		text = fmt.Sprintf("node %d of cluster %s made in %s: keys %d, sessions %d, revision %d\nRestore every founding node in the same way, then start them all.\n",
+			e.Config.Node, e.Config.Cluster, at.Config.DataDir, r.Keys, r.Sessions, r.Revision)
+	}
+	_, err := fmt.Fprint(c.OutOrStdout(), text)
+	return err
+}

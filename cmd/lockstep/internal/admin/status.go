@@ -1,0 +1,268 @@
+package admin
+
+import (
+	"context"
+	"encoding/json"
+	"fmt"
+	"io"
+	"maps"
+	"slices"
+	"sort"
+	"strings"
+	"sync"
+	"text/tabwriter"
+	"time"
+
+	"github.com/lockstepdb/lockstep/cluster/client"
+	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/cli"
+	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/exit"
+	"github.com/lockstepdb/lockstep/kv/kvpb"
+	"github.com/spf13/cobra"
+	"google.golang.org/grpc"
+)
+
+// NodeStatus is a node's view of itself, or why it has none.
+type NodeStatus struct {
+	Node     uint64 `json:"node,omitempty"`
+	Endpoint string `json:"endpoint"`
+	Error    string `json:"error,omitempty"`
+	Cluster  string `json:"cluster,omitempty"`
+	Role     string `json:"role,omitempty"`
+	Ready    bool   `json:"ready"`
+	Term     uint64 `json:"term"`
+	Leader   uint64 `json:"leader"`
+	Commit   uint64 `json:"commit_index"`
+	Applied  uint64 `json:"applied_index"`
+	Revision uint64 `json:"revision"`
+	Keys     uint64 `json:"keys"`
+	Bytes    uint64 `json:"data_bytes"`
+	BytesMax uint64 `json:"data_bytes_max"`
+	Sessions uint64 `json:"sessions"`
+	// Lag is how many committed entries the node has not applied, by the highest commit index of those that answered.
+	Lag     uint64 `json:"lag_entries"`
+	Version string `json:"version,omitempty"`
+	// DataVersion is that of the replicated data; 0 from a release that does not report it, nor
+	// what its history holds.
+	DataVersion     uint64 `json:"data_version,omitempty"`
+	HistoryBytes    uint64 `json:"history_bytes"`
+	HistoryBytesMax uint64 `json:"history_bytes_max"`
+	HistoryComplete bool   `json:"history_complete"`
+	HistoryMinutes  uint64 `json:"history_minutes"`
+	HistoryAdvice   string `json:"history_advice,omitempty"`
+	// Warnings say what an operator should change about the node.
+	Warnings []string `json:"warnings,omitempty"`
+}
+
+// Status is what all nodes that were asked say.
+type Status struct {
+	// Leader is the one of the highest term that a node knows; 0 for none.
+	Leader uint64       `json:"leader"`
+	Term   uint64       `json:"term"`
+	Nodes  []NodeStatus `json:"nodes"`
+}
+
+// Ask asks the nodes at the addresses, and the members that they know of. The error is exit.Unavailable when none answers, and
+// exit.Failure when no leader is known; the Status is whole then, too.
+// security says how to connect, see client.SecurityOptions.
+func Ask(ctx context.Context, endpoints []string, security []grpc.DialOption) (Status, error) {
+	if len(endpoints) == 0 {
+		return Status{}, exit.New(exit.Usage, "name a node with --endpoint", "no node to ask")
+	}
+	round := &round{security: security, asked: map[string]bool{}}
+	round.ask(ctx, endpoints)
+	round.group.Wait()
+	s := Status{Nodes: distinct(round.answers)}
+	s.summarize()
+	return s, s.verdict()
+}
+
+// round asks each address once.
+type round struct {
+	security []grpc.DialOption
+	group    sync.WaitGroup
+	mu       sync.Mutex
+	asked    map[string]bool
+	answers  []*NodeStatus
+}
+
+// ask starts the questions. A node that answers also tells its members, which are asked in turn.
+func (r *round) ask(ctx context.Context, addresses []string) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	for _, address := range addresses {
+		if r.asked[address] || address == "" {
+			continue
+		}
+		r.asked[address] = true
+		n := &NodeStatus{Endpoint: address}
+		r.answers = append(r.answers, n)
+		r.group.Go(func() { r.ask(ctx, n.ask(ctx, r.security)) })
+	}
+}
+
+// distinct drops a node's second address, and puts the nodes that answered first, by id.
+func distinct(answers []*NodeStatus) []NodeStatus {
+	var nodes []NodeStatus
+	seen := map[uint64]bool{}
+	for _, n := range answers {
+		if n.Error == "" && seen[n.Node] {
+			continue
+		}
+		seen[n.Node] = n.Error == ""
+		nodes = append(nodes, *n)
+	}
+	sort.SliceStable(nodes, func(i, j int) bool {
+		a, b := nodes[i], nodes[j]
+		if (a.Error == "") != (b.Error == "") {
+			return a.Error == ""
+		}
+		return a.Node < b.Node || a.Node == b.Node && a.Endpoint < b.Endpoint
+	})
+	return nodes
+}
+
+// ask fills in the node's answer and returns the addresses of all members that it knows.
+func (n *NodeStatus) ask(ctx context.Context, security []grpc.DialOption) (members []string) {
+	conn, err := grpc.NewClient(n.Endpoint, security...)
+	if err != nil {
+		n.Error = err.Error()
+		return nil
+	}
+	defer conn.Close()
+	nodes := kvpb.NewClusterClient(conn)
+	s, err := nodes.Status(ctx, &kvpb.StatusRequest{})
+	if err != nil {
+		n.Error = "no answer: " + exit.OneLine(client.ErrorMessage(err))
+		return nil
+	}
+	n.take(s)
+	all, err := nodes.Members(ctx, &kvpb.MembersRequest{})
+	if err != nil {
+		return nil // it told the rest
+	}
+	for _, m := range all.GetMembers() {
+		members = append(members, m.GetGrpcAddress())
+	}
+	return members
+}
+
+func (n *NodeStatus) take(s *kvpb.StatusResponse) {
+	n.Node, n.Cluster, n.Role, n.Ready = s.GetNode(), s.GetCluster(), s.GetRole(), s.GetReady()
+	n.Term, n.Leader = s.GetTerm(), s.GetLeader()
+	n.Commit, n.Applied, n.Revision = s.GetCommitIndex(), s.GetAppliedIndex(), s.GetRevision()
+	n.Keys, n.Bytes, n.BytesMax, n.Sessions = s.GetKeys(), s.GetDataBytes(), s.GetDataBytesMax(), s.GetSessions()
+	n.Version, n.Warnings = s.GetVersion(), s.GetWarnings()
+	n.DataVersion, n.HistoryAdvice = s.GetDataVersion(), s.GetHistoryAdvice()
+	n.HistoryBytes, n.HistoryBytesMax = s.GetHistoryBytes(), s.GetHistoryBytesMax()
+	n.HistoryMinutes, n.HistoryComplete = s.GetHistoryMillis()/60_000, s.GetHistoryComplete()
+}
+
+func (s *Status) summarize() {
+	commit := uint64(0)
+	for _, n := range s.Nodes {
+		commit = max(commit, n.Commit)
+		if n.Leader != 0 && n.Term >= s.Term {
+			s.Leader, s.Term = n.Leader, n.Term
+		}
+	}
+	for i := range s.Nodes {
+		if n := &s.Nodes[i]; n.Error == "" {
+			n.Lag = commit - n.Applied
+		}
+	}
+}
+
+func (s *Status) verdict() error {
+	answered := 0
+	for _, n := range s.Nodes {
+		if n.Error == "" {
+			answered++
+		}
+	}
+	switch {
+	case answered == 0:
+		return exit.New(exit.Unavailable, "check that nodes run, or name others with --endpoint", "no node answers")
+	case s.Leader == 0:
+		return exit.New(exit.Failure, "start more nodes: a majority is needed", "no leader is known")
+	}
+	return nil
+}
+
+// WriteTable prints the nodes for people.
+func (s Status) WriteTable(w io.Writer) error {
+	t := tabwriter.NewWriter(w, 0, 0, 2, ' ', 0)
+	fmt.Fprintln(t, "NODE\tENDPOINT\tROLE\tREADY\tTERM\tLEADER\tCOMMIT\tAPPLIED\tLAG\tREVISION\tKEYS\tVERSION\tHISTORY")
+	for _, n := range s.Nodes {
+		if n.Error != "" {
+			fmt.Fprintf(t, "?\t%s\t%s\n", n.Endpoint, n.Error)
+			continue
+		}
+		history := "?"
+		if n.HistoryComplete {
+			history = "all"
+		} else if n.DataVersion > 0 {
+			history = fmt.Sprintf("%dm", n.HistoryMinutes)
+		}
+		fmt.Fprintf(t, "%d\t%s\t%s\t%v\t%d\t%d\t%d\t%d\t%d\t%d\t%d\t%s\t%s\n", n.Node, n.Endpoint, n.Role, n.Ready, n.Term, n.Leader,
+			n.Commit, n.Applied, n.Lag, n.Revision, n.Keys, n.Version, history)
+	}
+	return t.Flush()
+}
+
+// WriteWarnings prints each warning once, with the nodes that report it, and advice on the history.
+func (s Status) WriteWarnings(w io.Writer) {
+	nodes := map[string][]string{}
+	for _, n := range s.Nodes {
+		for _, warning := range n.Warnings {
+			nodes[warning] = append(nodes[warning], fmt.Sprint("node ", n.Node))
+		}
+	}
+	for _, warning := range slices.Sorted(maps.Keys(nodes)) {
+		fmt.Fprintf(w, "warning: %s: %s\n", strings.Join(nodes[warning], ", "), exit.OneLine(warning))
+	}
+	for _, n := range s.Nodes {
+		if n.HistoryAdvice != "" { // the limits are the cluster's, so one node's advice is enough
+			fmt.Fprintf(w, "note: %s\n", exit.OneLine(n.HistoryAdvice))
+			break
+		}
+	}
+}
+
+// WriteJSON prints one line.
+func (s Status) WriteJSON(w io.Writer) error { return json.NewEncoder(w).Encode(s) }
+
+func NewStatusCommand() *cobra.Command {
+	c := &cobra.Command{
+		Use:   "status",
+		Short: "Show the status of every node",
+		Args:  cli.Args(0, 0),
+		Long: `Ask every node in --endpoint, and every member that they know.
+
+HISTORY is for how many minutes back older revisions are readable: "all" if none has ended, "?" for a node of an earlier build.
+
+It exits with code 69 if no node responds, and with code 1 if no leader is known.`,
+		Example: "  lockstep status\n  lockstep status --json --endpoint 10.0.0.1:9081",
+		RunE: func(c *cobra.Command, _ []string) error {
+			o, err := cli.ClientConfig(c)
+			if err != nil {
+				return err
+			}
+			ctx, cancel := context.WithTimeout(c.Context(), o.Timeout)
+			defer cancel()
+			s, verdict := Ask(ctx, o.Addresses, client.SecurityOptions(o.TLS, o.Token))
+			write := s.WriteTable
+			if cli.WantsJSON(c) {
+				write = s.WriteJSON
+			}
+			if err := write(c.OutOrStdout()); err != nil {
+				return err
+			}
+			if !cli.WantsJSON(c) {
+				s.WriteWarnings(c.ErrOrStderr())
+			}
+			return verdict
+		},
+	}
+	cli.AddClientFlags(c, 3*time.Second)
+	return c
+}

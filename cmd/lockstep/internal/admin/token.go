@@ -1,0 +1,117 @@
+package admin
+
+import (
+	"encoding/base64"
+	"errors"
+	"fmt"
+	"io/fs"
+	"os"
+	"regexp"
+	"strconv"
+	"strings"
+	"unicode/utf8"
+
+	"github.com/lockstepdb/lockstep/cluster/server/access"
+	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/cli"
+	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/exit"
+	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/input"
+	"github.com/lockstepdb/lockstep/internal/lib/textfile"
+	"github.com/spf13/cobra"
+)
+
+func NewTokenCommand() *cobra.Command {
+	var file, prefix string
+	role := access.Read
+	c := &cobra.Command{
+		Use:   "token NAME",
+		Short: "Create an access token",
+		Args:  cli.Args(1, 1),
+		Long: `Create a random token, add its holder to the nodes' access list, and print the token. The file has only its hash, so it can't be shown
+again.
+
+Nodes read the list that server.access-file names, and again within 4 seconds of a change. Clients send the token from LOCKSTEP_TOKEN or
+--token-file, or in the HTTP header Authorization: Bearer TOKEN.`,
+		Example: `  lockstep token ops --role admin --file access.yaml
+  LOCKSTEP_TOKEN=$(lockstep token orders --role write --prefix orders/ --file access.yaml) lockstep kv put orders/1 paid`,
+		RunE: func(c *cobra.Command, given []string) error {
+			if file == "" {
+				return cli.Usage(c, errors.New("--file is missing: name the nodes' access list"))
+			}
+			if file == "-" {
+				return cli.Usage(c, errors.New("--file - is no file: the list is read and then extended, so name one"))
+			}
+			token := access.NewToken()
+			entry := fmt.Sprintf("- name: %s\n  token: %s\n  role: %s\n  prefix: %s\n", yamlText(given[0]), access.Hash(token), role, yamlText(prefix))
+			if err := addEntry(file, entry); err != nil {
+				return err
+			}
+			if cli.WantsJSON(c) {
+				return cli.PrintJSON(c, map[string]string{"token": token, "hash": access.Hash(token)})
+			}
+			_, err := fmt.Fprintln(c.OutOrStdout(), token)
+			return err
+		},
+	}
+	input.PathVar(c.Flags(), &file, "file", "", "the access list; it is created if it does not exist")
+	c.Flags().TextVar(&role, "role", access.Read, "read, write, or admin, which may also change members and the leader")
+	c.Flags().StringVar(&prefix, "prefix", "", "allow only keys with this prefix")
+	input.Once(c.Flags(), "file", "prefix")
+	return c
+}
+
+// yamlText writes any bytes so that YAML reads them back. In quotes \xff would be the character of that number, and not the byte.
+func yamlText(s string) string {
+	if utf8.ValidString(s) {
+		return strconv.Quote(s)
+	}
+	return "!!binary " + base64.StdEncoding.EncodeToString([]byte(s))
+}
+
+// addEntry adds to a list that can be used, and only if it still can then.
+func addEntry(file, entry string) error {
+	const remedy = "correct it, or name another file"
+	text, err := os.ReadFile(file)
+	if err != nil && !errors.Is(err, fs.ErrNotExist) {
+		return exit.Wrap(exit.Failure, remedy, err)
+	}
+	if err := access.Check(text); err != nil {
+		return exit.Wrap(exit.BadData, remedy, fmt.Errorf("%s: %w", file, err))
+	}
+	list, err := textfile.Decode(text)
+	if err != nil {
+		return err // Check has decoded it
+	}
+	added := textfile.EncodeLike(text, layOutLike(string(list), entry))
+	if err := access.Check(append(text, added...)); err != nil {
+		return exit.Wrap(exit.BadData, "begin each entry with a dash, and remove [ ] around the list",
+			fmt.Errorf("%s is valid, but would not be with another entry at its end: %w", file, err))
+	}
+	f, err := os.OpenFile(file, os.O_APPEND|os.O_CREATE|os.O_WRONLY, 0o600)
+	if err != nil {
+		return exit.Wrap(exit.Failure, remedy, err)
+	}
+	_, err = f.Write(added)
+	return exit.Wrap(exit.Failure, remedy, errors.Join(err, f.Close()))
+}
+
+// entryStart matches the beginning of an entry, with its indentation.
+var entryStart = regexp.MustCompile(`(?m)^( *)-\s`)
+
+// layOutLike gives an entry the indentation and the line ends of the list that it continues.
+func layOutLike(list, entry string) string {
+	indent, lineEnd := "", "\n"
+	if first := entryStart.FindStringSubmatch(list); first != nil {
+		indent = first[1]
+	}
+	if strings.Contains(list, "\r\n") {
+		lineEnd = "\r\n"
+	}
+	var b strings.Builder
+	if list != "" && !strings.HasSuffix(list, "\n") {
+		b.WriteString(lineEnd)
+	}
+	for line := range strings.Lines(entry) {
+		b.WriteString(indent + strings.TrimSuffix(line, "\n") + lineEnd)
+	}
+	return b.String()
+}

@@ -1,0 +1,91 @@
+package admin
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"time"
+
+	"github.com/lockstepdb/lockstep/cluster/client"
+	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/cli"
+	"github.com/lockstepdb/lockstep/kv/kvpb"
+	"github.com/spf13/cobra"
+)
+
+func NewTransferLeaderCommand() *cobra.Command {
+	var (
+		ifLeader bool
+		linger   time.Duration
+	)
+	c := &cobra.Command{
+		Use:   "transfer-leader [NODE]",
+		Short: "Transfer leadership to another node",
+		Args:  cli.Args(0, 1),
+		Long: `Transfer leadership to the node with this id, or to the most up-to-date voter.
+
+With --if-leader nothing happens unless the node at the first --endpoint leads. Use it in hooks that run before a node stops; --linger
+delays the end of the hook, and so the stop, until load balancers have noticed.`,
+		Example: `  lockstep transfer-leader 2
+  lockstep transfer-leader --if-leader --linger 5s --endpoint 127.0.0.1:9081`,
+		RunE: func(c *cobra.Command, given []string) error {
+			if linger < 0 {
+				return cli.Usage(c, fmt.Errorf("--linger %v is negative", linger))
+			}
+			to := uint64(0)
+			if len(given) == 1 {
+				id, err := nodeID(c, given[0])
+				if err != nil {
+					return err
+				}
+				to = id
+			}
+			only := ""
+			if ifLeader {
+				addresses, err := cli.Endpoints(c)
+				if err != nil || len(addresses) == 0 {
+					return cli.Usage(c, errors.Join(errors.New("--if-leader needs an --endpoint"), err))
+				}
+				only = addresses[0]
+			}
+			err := cli.WithClient(c, func(ctx context.Context, cluster *client.Client) error {
+				answer, err := transfer(ctx, cluster, to, only)
+				if err != nil {
+					return err
+				}
+				return printTransfer(c, answer)
+			}, cli.NewOutageLog(c).Attach)
+			time.Sleep(linger) // whatever came of it: the node stops all the same
+			return err
+		},
+	}
+	c.Flags().BoolVar(&ifLeader, "if-leader", false, "only if the node at the first --endpoint leads")
+	c.Flags().DurationVar(&linger, "linger", 0, "wait this long afterwards")
+	cli.AddClientFlags(c, 10*time.Second)
+	return c
+}
+
+// transfer hands leadership over; with only, the address of a node, it tells who leads if that is not the one.
+func transfer(ctx context.Context, cluster *client.Client, to uint64, only string) (*kvpb.TransferLeaderResponse, error) {
+	if only != "" {
+		s, err := cluster.Status(ctx, client.Node(only))
+		if err != nil {
+			return nil, err
+		}
+		if s.GetLeader() != s.GetNode() {
+			return &kvpb.TransferLeaderResponse{Leader: s.GetLeader(), Term: s.GetTerm()}, nil
+		}
+	}
+	return cluster.TransferLeader(ctx, to)
+}
+
+func printTransfer(c *cobra.Command, answer *kvpb.TransferLeaderResponse) error {
+	if cli.WantsJSON(c) {
+		return json.NewEncoder(c.OutOrStdout()).Encode(struct {
+			Leader uint64 `json:"leader"`
+			Term   uint64 `json:"term"`
+		}{answer.GetLeader(), answer.GetTerm()})
+	}
+	_, err := fmt.Fprintf(c.OutOrStdout(), "node %d leads (term %d)\n", answer.GetLeader(), answer.GetTerm())
+	return err
+}

@@ -1,0 +1,122 @@
+package certs
+
+import (
+	"errors"
+	"fmt"
+	"os"
+	"strings"
+	"time"
+
+	"github.com/lockstepdb/lockstep/cluster/host"
+	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/cli"
+	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/input"
+	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/quote"
+	"github.com/spf13/cobra"
+)
+
+// certsDays is how long certificates last, and certsDaysMax what may be asked for.
+const (
+	certsDays    = 365
+	certsDaysMax = 36500
+)
+
+func NewCommand() *cobra.Command {
+	o := Options{Cluster: host.Default().Cluster}
+	var nodes []uint
+	var days int
+	c := &cobra.Command{
+		Use:   "certs",
+		Short: "Make certificates for development",
+		Args:  cli.Args(0, 0),
+		Long: `Make an authority and the certificates of three nodes and a client, as PEM files in a directory. With --node or --client only these are
+made, by the authority that is already there. Existing files are never overwritten.
+
+The authority's key is in the same directory: whoever can read it can act as any node. In production use your own authority, and give
+each node's certificate the URI name lockstep:CLUSTER/node/ID.`,
+		Example: `  lockstep certs
+  lockstep certs --cluster prod --host db.example.org,10.0.0.1
+  lockstep certs --node 4
+  lockstep certs --client backup`,
+		RunE: func(c *cobra.Command, _ []string) error {
+			if err := certsSettings(c, &o, nodes, days); err != nil {
+				return err
+			}
+			made, err := Make(o)
+			if err != nil {
+				return err
+			}
+			if cli.WantsJSON(c) {
+				return cli.PrintJSON(c, map[string]any{"dir": o.Dir, "made": made})
+			}
+			_, err = fmt.Fprint(c.OutOrStdout(), certsText(o, made))
+			return err
+		},
+	}
+	f := c.Flags()
+	input.PathVar(f, &o.Dir, "dir", "./certs", "directory of the certificates")
+	f.StringVar(&o.Cluster, "cluster", o.Cluster, "name of the cluster that the nodes belong to")
+	f.UintSliceVar(&nodes, "node", []uint{1, 2, 3}, "ids of nodes, by comma or repeated")
+	f.StringSliceVar(&o.Clients, "client", []string{"client"}, "names of clients, by comma or repeated")
+	f.StringSliceVar(&o.Hosts, "host", []string{"localhost", "127.0.0.1", "::1"}, "host names and IP addresses that clients use for the nodes")
+	input.AllowEmpty(f, "client", "host") // none
+	f.IntVar(&days, "days", certsDays, "days until the certificates expire")
+	return c
+}
+
+// certsSettings completes what the flags give. One of --node and --client alone leaves the other's default out.
+func certsSettings(c *cobra.Command, o *Options, nodes []uint, days int) error {
+	if days < 1 || days > certsDaysMax {
+		return cli.Usage(c, fmt.Errorf("--days %d is not from 1 to %d", days, certsDaysMax))
+	}
+	o.Lasts = time.Duration(days) * 24 * time.Hour
+	for i, text := range o.Hosts {
+		host, err := Host(text)
+		if err != nil {
+			return cli.Usage(c, fmt.Errorf("--host %w", err))
+		}
+		o.Hosts[i] = host
+	}
+	node, client := c.Flags().Changed("node"), c.Flags().Changed("client")
+	if node && !client {
+		o.Clients = nil
+	}
+	if client && !node {
+		return nil
+	}
+	for _, id := range nodes {
+		if id == 0 {
+			return cli.Usage(c, errors.New("--node 0 is no node: ids begin at 1"))
+		}
+		o.Nodes = append(o.Nodes, uint64(id))
+	}
+	return nil
+}
+
+// certsText says what was made and what to do next.
+func certsText(o Options, made []string) string {
+	var b strings.Builder
+	fmt.Fprintf(&b, "made in %s: %s\n", o.Dir, strings.Join(made, ", "))
+	ca := quote.Word(CA(o.Dir))
+	if len(o.Nodes) > 0 {
+		id := o.Nodes[0]
+		fmt.Fprintf(&b, "\nStart node %d with\n  --cluster %s --node %d %s --tls-ca %s --tls-client-certificates required\n",
+			id, quote.Word(o.Cluster), id, pairFlags(o.Dir, NodeName(id)), ca)
+	}
+	client := "client"
+	if len(o.Clients) > 0 {
+		client = o.Clients[0]
+	}
+	certificate, _ := Files(o.Dir, client)
+	if _, err := os.Stat(certificate); err != nil {
+		fmt.Fprintf(&b, "\nMake a client's certificate with\n  %s certs --dir %s --client %s\n",
+			cli.ProgramName(), quote.Word(o.Dir), client)
+	}
+	fmt.Fprintf(&b, "\nTalk to the nodes with\n  %s status --tls-ca %s %s\n", cli.ProgramName(), ca, pairFlags(o.Dir, client))
+	return b.String()
+}
+
+// pairFlags name a certificate and its key.
+func pairFlags(dir, name string) string {
+	certificate, key := Files(dir, name)
+	return "--tls-certificate " + quote.Word(certificate) + " --tls-key " + quote.Word(key)
+}

@@ -1,0 +1,228 @@
+package chaos
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"math/rand/v2"
+	"net"
+	"os"
+	"os/signal"
+	"path/filepath"
+	"strings"
+	"time"
+
+	"github.com/lockstepdb/lockstep/chaos/driver/kvhttp"
+	"github.com/lockstepdb/lockstep/chaos/faults"
+	"github.com/lockstepdb/lockstep/cluster/host"
+	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/cli"
+	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/input"
+	"github.com/lockstepdb/lockstep/sim/plan"
+	"github.com/spf13/cobra"
+)
+
+const (
+	chaosFor   = 2 * time.Minute
+	chaosNodes = 3
+	// chaosTargetFaults need nothing but proxies in front of the nodes.
+	chaosTargetFaults = "connection,slow,-clog"
+	// chaosContainerFaults are what can be done to containers.
+	chaosContainerFaults = "kill,-reboot,pause,stop"
+)
+
+func NewCommand() *cobra.Command {
+	var s Settings
+	c := &cobra.Command{
+		Use:   "chaos",
+		Short: "Break real processes under load, and check what clients saw",
+		Args:  cli.NoUnknownCommand,
+		Long: `Start a cluster of real processes on loopback, use all of its APIs while faults happen, heal it, read everything back, and check the
+history of all operations. Watchers, leases and locks run next to the other clients and are verified, too.
+The results are in DIR/TIME; DIR/last points to the newest.
+
+The faults are drawn from the seed and written to plan.yaml, which --plan repeats. --plan also accepts plans of the simulator.
+
+Exit codes: 0 every check passed; 1 one failed; 2 nothing was proved (the history is empty or incomplete, or no two operations were
+concurrent); 3 a recovery took longer than --recovery-max.`,
+		Example: `  lockstep chaos
+  lockstep chaos --for 30m --nodes 5 --seed 7
+  lockstep chaos --faults kill,pause,partition
+  lockstep chaos --faults all,-disk --recovery-max 3s
+  sudo lockstep chaos --network namespaces
+  lockstep chaos --plan reports/chaos/last/plan.yaml
+  lockstep chaos --driver lockstep-etcd
+  lockstep chaos --driver etcd
+  lockstep chaos --driver kv-http --start-command './store --id $NODE --listen $LISTEN --peers $PEERS --data $DIR'
+  lockstep chaos --target 10.0.0.1:8081,10.0.0.2:8081,10.0.0.3:8081`,
+		RunE: func(c *cobra.Command, _ []string) error {
+			if err := chaosSettings(c, &s); err != nil {
+				return err
+			}
+			ctx, stop := signal.NotifyContext(c.Context(), cli.StopSignals()...)
+			defer stop()
+			context.AfterFunc(ctx, stop) // a second Ctrl-C ends the process, and the kernel its nodes
+			return Run(ctx, s)
+		},
+	}
+	addChaosShape(c, &s)
+	f := c.Flags()
+	input.PathVar(f, &s.File, "plan", "", "inject the faults in this file (-: from stdin)")
+	f.IntVar(&s.Rate, "rate", RateDefault, "operations per second of all clients together")
+	f.BoolVar(&s.Coordination, "coordination", true, "also run and verify watchers, leases and locks")
+	f.DurationVar(&s.RecoveryMax, "recovery-max", 0, "exit with code 3 if a recovery takes longer; 0: no limit")
+	f.TextVar(&s.DiskSize, "disk-size", host.Size(0), "give each node a file system of its own in memory, of this `size`, to be filled; needs root and Linux (default: none)")
+	input.PathVar(f, &s.Dir, "out", filepath.Join("reports", "chaos"), "directory for the results")
+	addChaosStore(c, &s)
+	c.AddCommand(newChaosPlan())
+	return c
+}
+
+// addChaosStore adds the flags that say whose store it is about.
+func addChaosStore(c *cobra.Command, s *Settings) {
+	f := c.Flags()
+	f.StringVar(&s.Driver, "driver", DriverNative, "the store: lockstep, lockstep-etcd (through etcd's API), kv-http, etcd, or the path of a driver program")
+	f.StringVar(&s.Start, "start-command", "", "the shell command that runs a node of another store, which finds $NODE, $DIR, $LISTEN and others in its environment")
+	f.StringVar(&s.Claims, "claims", "", "what a kv-http store promises beyond the statuses: "+strings.Join(kvhttp.ClaimNames(), ", "))
+	input.AllowEmpty(f, "claims") // none
+	input.ChoiceVar(f, &s.PeerTransport, "peer-transport", PeerTransports, "what carries messages between Lockstep's nodes: grpc, direct or mixed (default: the seed decides)")
+	f.StringSliceVar(&s.Targets, "target", nil, "use the cluster that runs at these client addresses, and start none")
+	f.StringSliceVar(&s.Containers, "container", nil, "the containers of the --target nodes, in the same order: docker kills, pauses and stops them")
+	input.Optional(f, "start-command", "target", "container")
+}
+
+// chaosStore checks them.
+func chaosStore(c *cobra.Command, s *Settings) error {
+	given := c.Flags().Changed
+	starts, targets := s.Start != "", len(s.Targets) > 0
+	switch {
+	case starts && targets:
+		return cli.Usage(c, errors.New("--target names running nodes, and --start-command starts new ones: omit one of them"))
+	case len(s.Containers) > 0 && len(s.Containers) != len(s.Targets):
+		return cli.Usage(c, fmt.Errorf("%d containers for %d targets: name the container of each, in the same order", len(s.Containers), len(s.Targets)))
+	case targets && (given("nodes") || given("disk-size")):
+		return cli.Usage(c, errors.New("--target defines the nodes: omit --nodes and --disk-size"))
+	case targets && s.Network != Proxies:
+		return cli.Usage(c, errors.New("--target names running nodes, which are outside the namespaces: omit --network"))
+	case len(s.Targets) > plan.NodesMax:
+		return cli.Usage(c, fmt.Errorf("--target has %d addresses, and %d is the most", len(s.Targets), plan.NodesMax))
+	case (starts || targets) && s.Driver == DriverEtcdAPI:
+		return cli.Usage(c, errors.New("--driver lockstep-etcd starts its own nodes: use --driver etcd with --target or --start-command"))
+	case starts && s.Driver == DriverNative:
+		return cli.Usage(c, errors.New("--start-command is for other stores: add --driver kv-http, or the path of a program"))
+	case s.Driver == DriverHTTP && !starts && !targets:
+		return cli.Usage(c, errors.New("--driver kv-http needs --start-command, or --target"))
+	case s.PeerTransport != "" && (targets || s.Driver != DriverNative && s.Driver != DriverEtcdAPI):
+		return cli.Usage(c, errors.New("--peer-transport is for nodes of Lockstep that this command starts: omit it"))
+	case s.Claims != "" && s.Driver != DriverHTTP:
+		return cli.Usage(c, errors.New("--claims is for --driver kv-http: other drivers know what their store promises"))
+	}
+	for _, a := range s.Targets {
+		if _, _, err := net.SplitHostPort(a); err != nil {
+			return cli.Usage(c, fmt.Errorf("--target %s: use HOST:PORT", a))
+		}
+	}
+	return nil
+}
+
+// addChaosShape adds the flags that a plan is drawn from.
+func addChaosShape(c *cobra.Command, s *Settings) {
+	f := c.Flags()
+	f.Uint64Var(&s.Seed, "seed", 0, "draw the faults and the operations from this seed (default: a random one)")
+	f.DurationVar(&s.For, "for", chaosFor, "how long faults happen")
+	f.IntVar(&s.Nodes, "nodes", chaosNodes, fmt.Sprintf("nodes of the cluster, 1 to %d", plan.NodesMax))
+	f.IntVar(&s.Clients, "clients", ClientsDefault, "clients that work at once")
+	s.Network = Proxies
+	f.Var(&s.Network, "network", "network between the nodes: proxies, or namespaces with the kernel's network, which need root and Linux")
+	f.String("faults", "all", "all, none, or a list of groups ("+groupNames()+") and kinds; a minus removes")
+}
+
+func groupNames() string {
+	var names []string
+	for _, g := range faults.Groups {
+		names = append(names, g.Name)
+	}
+	return strings.Join(names, ", ")
+}
+
+// chaosSettings completes what the flags give, and says what is wrong with them.
+func chaosSettings(c *cobra.Command, s *Settings) error {
+	given := c.Flags().Changed
+	s.In, s.Out, s.Errs = c.InOrStdin(), c.OutOrStdout(), c.ErrOrStderr()
+	s.Command, s.JSON = cli.ProgramName()+" chaos", cli.WantsJSON(c)
+	binary, err := os.Executable()
+	if err != nil {
+		return err
+	}
+	s.Binary = binary
+	for _, name := range []string{"seed", "for", "nodes", "faults"} {
+		if given("plan") && given(name) {
+			return cli.Usage(c, fmt.Errorf("the plan already decides --%s: omit one of them", name))
+		}
+	}
+	switch {
+	case s.Rate < 1 || s.Rate > 1_000_000:
+		return cli.Usage(c, fmt.Errorf("--rate %d is not from 1 to 1000000", s.Rate))
+	case s.RecoveryMax < 0:
+		return cli.Usage(c, errors.New("--recovery-max must not be negative"))
+	}
+	if err := chaosStore(c, s); err != nil {
+		return err
+	}
+	return chaosShape(c, s)
+}
+
+// chaosShape checks what a plan is drawn from.
+func chaosShape(c *cobra.Command, s *Settings) error {
+	list, err := c.Flags().GetString("faults")
+	if len(s.Targets) > 0 && !c.Flags().Changed("faults") {
+		list = chaosTargetFaults
+		if len(s.Containers) > 0 {
+			list = chaosContainerFaults + "," + chaosTargetFaults
+		}
+	}
+	if err == nil {
+		s.Faults, err = faults.Parse(list, s.Network.Kinds())
+	}
+	switch {
+	case err != nil:
+		return cli.Usage(c, err)
+	case s.For <= 0 || s.For > time.Duration(plan.DurationMax):
+		return cli.Usage(c, fmt.Errorf("--for %v is not above 0 and up to %v", s.For, time.Duration(plan.DurationMax)))
+	case s.Nodes < 1 || s.Nodes > plan.NodesMax:
+		return cli.Usage(c, fmt.Errorf("--nodes %d is not from 1 to %d", s.Nodes, plan.NodesMax))
+	case s.Clients < 1 || s.Clients > 1000:
+		return cli.Usage(c, fmt.Errorf("--clients %d is not from 1 to 1000", s.Clients))
+	}
+	if !c.Flags().Changed("seed") {
+		s.Seed = uint64(rand.Uint32())
+	}
+	return nil
+}
+
+func newChaosPlan() *cobra.Command {
+	var s Settings
+	c := &cobra.Command{
+		Use:   "plan",
+		Short: "Print the plan that a seed draws",
+		Args:  cli.Args(0, 0),
+		Long: `Print the faults that a seed draws, with their times and targets. The file can be edited, and carried out with
+` + "`lockstep chaos --plan FILE`" + `.`,
+		Example: "  lockstep chaos plan --seed 7 > plan.yaml",
+		RunE: func(c *cobra.Command, _ []string) error {
+			if cli.WantsJSON(c) {
+				return cli.Usage(c, errors.New("chaos plan prints YAML only"))
+			}
+			if err := chaosShape(c, &s); err != nil {
+				return err
+			}
+			text, err := faults.Encode(s.Draw())
+			if err != nil {
+				return err
+			}
+			_, err = c.OutOrStdout().Write(text)
+			return err
+		},
+	}
+	addChaosShape(c, &s)
+	return c
+}

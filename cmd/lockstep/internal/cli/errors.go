@@ -1,0 +1,58 @@
+package cli
+
+import (
+	"errors"
+	"fmt"
+	"strings"
+
+	"github.com/lockstepdb/lockstep/cluster/client"
+	"github.com/lockstepdb/lockstep/cluster/client/policy"
+	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/exit"
+	"github.com/spf13/cobra"
+)
+
+// Usage marks an error of the command line itself.
+func Usage(c *cobra.Command, err error) error {
+	return exit.Wrap(exit.Usage, fmt.Sprintf("see `%s --help`", c.CommandPath()), err)
+}
+
+// TrimErrorPrefix drops the name that main prints already.
+func TrimErrorPrefix(err error) error {
+	if text, ok := strings.CutPrefix(err.Error(), "lockstep: "); ok {
+		return errors.New(text)
+	}
+	return err
+}
+
+// ClientError gives an error of the client its exit code. The client's texts say what to do next.
+func ClientError(err error) error {
+	var refused *client.RefusedError
+	code := exit.Failure
+	switch {
+	case err == nil:
+		return nil
+	case errors.Is(err, client.ErrUnknown):
+		code = exit.Undecided
+	case errors.As(err, &refused):
+		code = refusedCode(refused.Reason)
+	case !errors.Is(err, client.ErrCondition):
+		return err
+	}
+	return exit.Wrap(code, "", TrimErrorPrefix(err))
+}
+
+func refusedCode(r client.Reason) exit.Code {
+	switch r {
+	case policy.ReasonInvalid, policy.ReasonTxnTooLarge, policy.ReasonResponseTooLarge:
+		return exit.Usage
+	case policy.ReasonMembership, policy.ReasonDataFull, policy.ReasonDiskFull, policy.ReasonUnauthenticated, policy.ReasonPermissionDenied,
+		policy.ReasonCompacted, policy.ReasonFutureRevision, policy.ReasonMembersBehind, policy.ReasonLeaseNotFound, policy.ReasonLeaseExists,
+		policy.ReasonLeasesFull, policy.ReasonKeyNotFound, policy.ReasonOtherCluster:
+		return exit.Failure
+	case policy.ReasonDamaged:
+		return exit.BadData
+	case policy.ReasonUnsupported, policy.ReasonClosed, policy.ReasonTooMany:
+		return exit.Internal
+	}
+	return exit.Unavailable
+}

@@ -1,0 +1,107 @@
+package cli
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+	"slices"
+	"sync"
+	"time"
+
+	"github.com/lockstepdb/lockstep/cluster/client"
+	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/exit"
+	"github.com/spf13/cobra"
+)
+
+// OutageQuietTime is how long a command waits before it says so. Most failovers are shorter.
+const OutageQuietTime = time.Second
+
+// OutageLog reports on stderr that a command waits for the cluster: once for each reason in an
+// outage, and once when the outage is over. It is safe for concurrent use.
+type OutageLog struct {
+	out    io.Writer
+	json   bool
+	Advice map[client.Reason]string // appended to the line of a reason
+
+	mu       sync.Mutex
+	since    time.Time       // of the outage; zero: there is none
+	reported []client.Reason // in this outage
+	last     client.Retry
+	waitMax  time.Duration // 0: no limit
+	giveUp   *time.Timer   // runs during an outage; nil without a limit
+}
+
+// outageEvent is a line of outageLog with --json.
+type outageEvent struct {
+	Event        string `json:"event"` // waiting, resumed
+	Reason       string `json:"reason,omitempty"`
+	Node         string `json:"node,omitempty"`
+	Message      string `json:"message,omitempty"`
+	WaitedMillis int64  `json:"waited_millis,omitempty"`
+}
+
+func NewOutageLog(c *cobra.Command) *OutageLog {
+	return &OutageLog{out: c.ErrOrStderr(), json: WantsJSON(c)}
+}
+
+// attach has a client report to the log.
+func (l *OutageLog) Attach(o *client.Config) { o.OnRetry, o.OnResume = l.OnRetry, l.OnResume }
+
+// limit cancels a context when a single outage has lasted for waitMax.
+func (l *OutageLog) CancelAfter(waitMax time.Duration, cancel context.CancelCauseFunc) {
+	l.waitMax = waitMax
+	l.giveUp = time.AfterFunc(time.Hour, func() {
+		l.mu.Lock()
+		defer l.mu.Unlock()
+		cancel(exit.New(exit.Unavailable, "check that a majority of the nodes runs",
+			"gave up after --wait %v: %v", waitMax, l.last))
+	})
+	l.giveUp.Stop()
+}
+
+func (l *OutageLog) OnRetry(r client.Retry) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	l.last = r
+	if l.since.IsZero() {
+		if l.since = time.Now(); l.giveUp != nil {
+			l.giveUp.Reset(l.waitMax)
+		}
+	}
+	if time.Since(l.since) < OutageQuietTime || slices.Contains(l.reported, r.Reason) {
+		return
+	}
+	l.reported = append(l.reported, r.Reason)
+	l.print(outageEvent{Event: "waiting", Reason: r.Reason.Label(), Node: r.Node, Message: r.Message},
+		"waiting for the cluster: "+r.String()+l.Advice[r.Reason])
+}
+
+func (l *OutageLog) OnResume() {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	if l.giveUp != nil {
+		l.giveUp.Stop()
+	}
+	if waited := time.Since(l.since); len(l.reported) > 0 {
+		l.print(outageEvent{Event: "resumed", WaitedMillis: waited.Milliseconds()},
+			fmt.Sprint("resumed after ", waited.Round(time.Second)))
+	}
+	l.since, l.reported = time.Time{}, nil
+}
+
+// print ignores errors: the command's work does not depend on stderr.
+func (l *OutageLog) print(e outageEvent, text string) {
+	if l.json {
+		_ = json.NewEncoder(l.out).Encode(e)
+		return
+	}
+	fmt.Fprintln(l.out, exit.OneLine(text))
+}
+
+// ShouldRetry says whether a long-running command repeats a call that has failed. It does if the call
+// only ran out of time, and the user has not chosen that time.
+func ShouldRetry(ctx context.Context, c *cobra.Command, err error) bool {
+	return errors.Is(err, context.DeadlineExceeded) && ctx.Err() == nil && !c.Flags().Changed("timeout")
+}

@@ -1,0 +1,71 @@
+package cli
+
+import (
+	"errors"
+	"regexp"
+	"strings"
+
+	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/input"
+	"github.com/spf13/cobra"
+)
+
+// ApplyRules makes all commands below root validate their input and report usage errors in the same
+// way. Call it after the last command was added.
+func ApplyRules(root *cobra.Command) {
+	root.PersistentPreRunE = func(c *cobra.Command, _ []string) error {
+		return Usage(c, input.Finish(c.Flags(), c.ErrOrStderr()))
+	}
+	root.SetFlagErrorFunc(func(c *cobra.Command, err error) error { return Usage(c, plainError(err)) })
+	strict(root)
+	applyFlagRules(root)
+}
+
+// applyFlagRules makes the flags of all commands follow the rules of package input.
+func applyFlagRules(c *cobra.Command) {
+	input.Apply(c.PersistentFlags())
+	input.Apply(c.Flags())
+	for _, sub := range c.Commands() {
+		applyFlagRules(sub)
+	}
+}
+
+// strict makes cobra's own commands end with a usage error, as ours do, when they are asked for something unknown.
+func strict(root *cobra.Command) {
+	root.InitDefaultHelpCmd()
+	root.InitDefaultCompletionCmd()
+	for _, c := range root.Commands() {
+		switch c.Name() {
+		case "help":
+			c.Run, c.RunE = nil, helpFor
+		case "completion":
+			c.Args, c.Run, c.RunE = NoUnknownCommand, nil, ShowHelp
+			for _, shell := range c.Commands() {
+				shell.Args = Args(0, 0)
+			}
+		}
+	}
+}
+
+// helpFor shows the help of the command that the words name.
+func helpFor(help *cobra.Command, words []string) error {
+	c, rest, err := help.Root().Find(words)
+	if c == nil {
+		return Usage(help, err)
+	}
+	if len(rest) > 0 {
+		return NoUnknownCommand(c, rest)
+	}
+	c.InitDefaultHelpFlag() // so that it is listed
+	return c.Help()
+}
+
+// internals are the parts of a flag's error that only tell how it was parsed.
+var internals = regexp.MustCompile(`strconv\.\w+: parsing "[^"]*": |time: `)
+
+func plainError(err error) error {
+	text := internals.ReplaceAllString(err.Error(), "")
+	if strings.HasPrefix(text, "unknown shorthand flag") { // such as the value -1
+		text += ": write -- before arguments that begin with a dash"
+	}
+	return errors.New(text)
+}

@@ -1,0 +1,66 @@
+package config
+
+import (
+	"strings"
+
+	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/cli"
+	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/exit"
+	"github.com/spf13/cobra"
+)
+
+func NewCommand() *cobra.Command {
+	c := &cobra.Command{
+		Use:   "config",
+		Short: "Show a node's settings",
+		Args:  cli.NoUnknownCommand,
+		RunE:  cli.ShowHelp,
+	}
+	c.AddCommand(newConfigPrint(), newConfigExample())
+	return c
+}
+
+func newConfigPrint() *cobra.Command {
+	c := &cobra.Command{
+		Use:   "print",
+		Short: "Print the settings in effect and where each came from",
+		Args:  cli.Args(0, 0),
+		Long:  "Print the settings that `lockstep serve` would use with the same flags, environment and file, and where each came from.",
+		Example: `  lockstep config print --config lockstep.yaml
+  LOCKSTEP_RAFT_TICK=20ms lockstep config print --json`,
+		RunE: func(c *cobra.Command, _ []string) error {
+			e, err := FromCommand(c)
+			if err != nil {
+				return err
+			}
+			write := e.WriteTable
+			if cli.WantsJSON(c) {
+				write = e.WriteJSON
+			}
+			if err := write(c.OutOrStdout()); err != nil {
+				return err
+			}
+			return exit.Wrap(exit.Usage, "a node would not start", e.Validate())
+		},
+	}
+	AddFlags(c.Flags())
+	return c
+}
+
+func newConfigExample() *cobra.Command {
+	return &cobra.Command{
+		Use:     "example",
+		Short:   "Print a commented file with every setting",
+		Args:    cli.Args(0, 0),
+		Example: "  lockstep config example > lockstep.yaml",
+		RunE: func(c *cobra.Command, _ []string) error {
+			if !cli.WantsJSON(c) {
+				return WriteExample(c.OutOrStdout())
+			}
+			var text strings.Builder
+			if err := WriteExample(&text); err != nil {
+				return err
+			}
+			return cli.PrintJSON(c, map[string]string{"yaml": text.String()})
+		},
+	}
+}

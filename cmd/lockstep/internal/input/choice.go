@@ -1,0 +1,32 @@
+package input
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/spf13/pflag"
+)
+
+// ChoiceVar defines a flag that takes one of a few words, in any case. Its default is empty.
+func ChoiceVar(flags *pflag.FlagSet, to *string, name string, words []string, usage string) {
+	flags.Var(choice{to, words}, name, usage)
+}
+
+type choice struct {
+	to    *string
+	words []string
+}
+
+func (c choice) String() string { return *c.to }
+
+func (c choice) Type() string { return "string" }
+
+func (c choice) Set(text string) error {
+	word := strings.ToLower(Text(text))
+	if !slices.Contains(c.words, word) {
+		return fmt.Errorf("use one of %s", strings.Join(c.words, ", "))
+	}
+	*c.to = word
+	return nil
+}

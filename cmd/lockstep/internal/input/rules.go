@@ -1,0 +1,153 @@
+package input
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"io"
+	"slices"
+
+	"github.com/spf13/pflag"
+)
+
+// Annotations of a flag.
+const (
+	allowsEmpty = "input.allows-empty"
+	optional    = "input.optional"
+	takesOne    = "input.takes-one"
+)
+
+// AllowEmpty declares that an empty value has a meaning for these flags, such as "none". Every
+// other flag refuses one, because that is what a shell passes for a variable that is not set.
+func AllowEmpty(flags *pflag.FlagSet, names ...string) { annotate(flags, allowsEmpty, names) }
+
+// Optional declares that an empty value counts as omitting these flags, with a warning. It is for
+// flags without a default that scripts fill from optional variables, where that harms no data.
+func Optional(flags *pflag.FlagSet, names ...string) {
+	AllowEmpty(flags, names...)
+	annotate(flags, optional, names)
+}
+
+// Once declares that these flags refuse a second value. It is for flags that select what a command
+// changes, where the user expects both to count. For other flags the last value counts, so that a
+// script can override its own defaults.
+func Once(flags *pflag.FlagSet, names ...string) { annotate(flags, takesOne, names) }
+
+func annotate(flags *pflag.FlagSet, key string, names []string) {
+	for _, name := range names {
+		if err := flags.SetAnnotation(name, key, []string{"true"}); err != nil {
+			panic(err) // the program has no such flag
+		}
+	}
+}
+
+// Apply makes all flags follow the rules of this package. Call it after the last flag is defined,
+// and Finish after parsing.
+func Apply(flags *pflag.FlagSet) {
+	flags.VisitAll(func(f *pflag.Flag) {
+		if _, applied := f.Value.(*checked); applied {
+			return
+		}
+		if isBuiltin(f.Value) && (f.DefValue == "0s" || f.DefValue == "[]") {
+			f.DefValue = "" // pflag hides such a default only for its own types
+		}
+		f.Value = &checked{Value: f.Value, flag: f}
+	})
+}
+
+// Unwrap returns the value with which a flag was defined.
+func Unwrap(f *pflag.Flag) pflag.Value {
+	if c, ok := f.Value.(*checked); ok {
+		return c.Value
+	}
+	return f.Value
+}
+
+// checked is the value of a flag after Apply.
+type checked struct {
+	pflag.Value
+	flag     *pflag.Flag
+	replaced string // an earlier value that a later one overrode
+	isSet    bool   // Value holds a value that was given, and is not empty
+	empty    bool   // the last value was empty
+}
+
+var errEmpty = errors.New("it is empty, as from a variable that is not set: give a value, or omit the flag")
+
+func (c *checked) Set(text string) error {
+	// Blanks and quotes are part of a plain string, which may be a key.
+	verbatim := isBuiltin(c.Value) && c.Type() == "string"
+	c.empty = text == "" || !verbatim && Text(text) == ""
+	if c.empty && !c.has(allowsEmpty) && c.Type() != "stringSlice" { // Finish checks a complete list
+		if c.Type() == "string" {
+			return nil // Finish refuses it, unless a later value overrides it
+		}
+		return errEmpty
+	}
+	before, set := c.String(), c.Value.Set
+	if isBuiltin(c.Value) && !verbatim {
+		set = func(text string) error { return setLeniently(c.Value, text) }
+	}
+	if err := set(text); err != nil {
+		return err
+	}
+	if c.isSet && c.String() != before {
+		if c.has(takesOne) {
+			return fmt.Errorf("it is already %q, and takes only one value", before)
+		}
+		c.replaced = before
+	}
+	c.isSet = !c.empty
+	return nil
+}
+
+func (c *checked) has(annotation string) bool { return c.flag.Annotations[annotation] != nil }
+
+// Finish trims the elements of lists, and refuses a string or list that is still empty. It warns
+// of a path that was taken literally, and of a file or name that a repeated flag overrode.
+func Finish(flags *pflag.FlagSet, warnings io.Writer) (err error) {
+	flags.Visit(func(f *pflag.Flag) {
+		c, ok := f.Value.(*checked)
+		if ok && c.replaced != "" && isName(c.Value) {
+			fmt.Fprintf(warnings, "warning: --%s is given twice: %q counts, and %q does not\n",
+				f.Name, c.String(), c.replaced)
+		}
+		empty := ok && c.empty
+		switch v := Unwrap(f).(type) {
+		case path:
+			if today, literal := Literal(*v.to); literal {
+				fmt.Fprintf(warnings, "warning: --%s uses %s as it is written, since that exists; without it this would be %s\n", f.Name, *v.to, today)
+			}
+		case pflag.SliceValue:
+			err = cmp.Or(err, trimList(v))
+			empty = len(v.GetSlice()) == 0
+		}
+		switch {
+		case empty && f.Annotations[optional] != nil:
+			fmt.Fprintf(warnings, "warning: --%s is empty, and counts as omitted\n", f.Name)
+		case empty && f.Annotations[allowsEmpty] == nil:
+			err = cmp.Or(err, fmt.Errorf("--%s: %w", f.Name, errEmpty))
+		}
+	})
+	return err
+}
+
+// isName reports whether a value is a path or a plain string. A user may expect two of those to be
+// merged, but not two numbers.
+func isName(v pflag.Value) bool {
+	_, isPath := v.(path)
+	return isPath || isBuiltin(v) && v.Type() == "string"
+}
+
+func trimList(list pflag.SliceValue) error {
+	var texts []string
+	for _, text := range list.GetSlice() {
+		if text = Text(text); text != "" {
+			texts = append(texts, text)
+		}
+	}
+	if slices.Equal(texts, list.GetSlice()) {
+		return nil
+	}
+	return list.Replace(texts)
+}

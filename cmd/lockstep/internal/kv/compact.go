@@ -1,0 +1,46 @@
+package kv
+
+import (
+	"context"
+	"fmt"
+
+	"github.com/lockstepdb/lockstep/cluster/client"
+	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/cli"
+	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/input"
+	"github.com/spf13/cobra"
+)
+
+func newKVCompact() *cobra.Command {
+	c := &cobra.Command{
+		Use:   "compact [REVISION]",
+		Short: "Give the memory of old revisions back",
+		Args:  cli.Args(0, 1),
+		Long: `Make revisions below REVISION unreadable, or all but the newest one. The store does so by itself within its limits on history:
+see ` + "`lockstep kv limits`.",
+		Example: "  lockstep kv compact\n  lockstep kv compact 1700",
+		RunE: func(c *cobra.Command, given []string) error {
+			var revision uint64
+			if len(given) > 0 {
+				var err error
+				if revision, err = input.Uint(given[0]); err != nil || revision == 0 {
+					return cli.Usage(c, fmt.Errorf("%q is no revision: they are numbers from 1", given[0]))
+				}
+			}
+			return cli.WithClient(c, func(ctx context.Context, cl *client.Client) error {
+				oldest, err := cl.Compact(ctx, revision)
+				if err != nil {
+					return err
+				}
+				if cli.WantsJSON(c) {
+					return cli.PrintJSON(c, struct {
+						OldestRevision uint64 `json:"oldest_revision"`
+					}{oldest})
+				}
+				_, err = fmt.Fprintf(c.OutOrStdout(), "the oldest readable revision is %d\n", oldest)
+				return err
+			})
+		},
+	}
+	cli.AddClientFlags(c, cli.DefaultTimeout)
+	return c
+}

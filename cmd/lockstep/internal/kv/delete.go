@@ -1,0 +1,108 @@
+package kv
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+
+	"github.com/lockstepdb/lockstep/cluster/client"
+	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/cli"
+	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/input"
+	"github.com/spf13/cobra"
+)
+
+func newKVDel() *cobra.Command {
+	c := &cobra.Command{
+		Use:     "del KEY",
+		Aliases: []string{"delete"},
+		Short:   "Delete a key, or all of a range",
+		Args:    cli.Args(0, 1),
+		Long: `Delete a key, or together all keys that --prefix, --from and --to select. Deleting an absent key is no error.
+
+These flags refuse an empty value. To delete all keys, run: lockstep kv txn 'then delete prefix ""'`,
+		Example: "  lockstep kv del greeting\n  lockstep kv del lock --if-revision 17\n  lockstep kv delete --prefix tmp/\n  lockstep kv delete --prefix log/ --to log/2026",
+		RunE: func(c *cobra.Command, given []string) error {
+			if slices.ContainsFunc(rangeFlags, c.Flags().Changed) {
+				return deleteRange(c, given)
+			}
+			if err := cli.Args(1, 1)(c, given); err != nil {
+				return err
+			}
+			key, err := bytesOf(c, given[0])
+			if err != nil {
+				return err
+			}
+			options, err := revision(c)
+			if err != nil {
+				return err
+			}
+			return cli.WithClient(c, func(ctx context.Context, cl *client.Client) error {
+				r, err := cl.Delete(ctx, key, options...)
+				if err != nil {
+					return err
+				}
+				return printDelete(c, r)
+			})
+		},
+	}
+	addRevision(c)
+	c.Flags().String("prefix", "", "delete all keys that begin with this")
+	input.AllowEmpty(c.Flags(), "prefix") // deleteRange refuses it, and says how to delete all keys
+	addBounds(c)
+	input.Once(c.Flags(), rangeFlags...)
+	cli.AddClientFlags(c, cli.DefaultTimeout)
+	return c
+}
+
+func printDelete(c *cobra.Command, r client.DeleteResult) error {
+	if cli.WantsJSON(c) {
+		return cli.PrintJSON(c, struct {
+			Revision    uint64 `json:"revision"`
+			Existed     bool   `json:"existed"`
+			ModRevision uint64 `json:"mod_revision"`
+		}{r.Revision, r.Existed, r.ModRevision})
+	}
+	text := "deleted"
+	if !r.Existed {
+		text = "it did not exist"
+	}
+	_, err := fmt.Fprintf(c.OutOrStdout(), "%s (revision %d)\n", text, r.Revision)
+	return err
+}
+
+// rangeFlags make del delete a range.
+var rangeFlags = []string{"prefix", "from", "to"}
+
+// deleteRange deletes all keys of a range by one transaction.
+func deleteRange(c *cobra.Command, given []string) error {
+	if len(given) > 0 || c.Flags().Changed("if-revision") {
+		return cli.Usage(c, errors.New("--prefix, --from and --to go without KEY and --if-revision"))
+	}
+	if f := c.Flag("prefix"); f.Changed && f.Value.String() == "" {
+		return cli.Usage(c, errors.New("--prefix is empty, which would delete all keys: if you mean that, "+
+			"run `lockstep kv txn 'then delete prefix \"\"'`"))
+	}
+	prefix, err := bytesOf(c, c.Flag("prefix").Value.String())
+	if err != nil {
+		return err
+	}
+	from, to, err := bounds(c)
+	if err != nil {
+		return err
+	}
+	return cli.WithClient(c, func(ctx context.Context, cl *client.Client) error {
+		r, err := cl.Txn().Then(client.OpDeleteRange(prefix, from, to)).Commit(ctx)
+		if err != nil {
+			return err
+		}
+		if cli.WantsJSON(c) {
+			return cli.PrintJSON(c, struct {
+				Revision uint64 `json:"revision"`
+				Deleted  uint64 `json:"deleted"`
+			}{r.Revision, r.Changed})
+		}
+		_, err = fmt.Fprintf(c.OutOrStdout(), "%s deleted (revision %d)\n", keys(r.Changed), r.Revision)
+		return err
+	})
+}

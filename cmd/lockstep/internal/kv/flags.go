@@ -1,0 +1,74 @@
+package kv
+
+import (
+	"bytes"
+	"encoding/hex"
+	"errors"
+	"fmt"
+
+	"github.com/lockstepdb/lockstep/cluster/client"
+	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/cli"
+	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/input"
+	"github.com/spf13/cobra"
+)
+
+// addRevision gives a write its --if-revision.
+func addRevision(c *cobra.Command) {
+	c.Flags().Uint64("if-revision", 0, "only if the key's mod revision is this one")
+	input.Once(c.Flags(), "if-revision")
+}
+
+// revision reads it; nil without the flag.
+func revision(c *cobra.Command) ([]client.WriteOption, error) {
+	r, err := c.Flags().GetUint64("if-revision")
+	switch {
+	case err != nil:
+		return nil, err
+	case !c.Flags().Changed("if-revision"):
+		return nil, nil
+	case r == 0:
+		return nil, cli.Usage(c, errors.New("0 is no revision: they begin at 1"))
+	}
+	return []client.WriteOption{client.IfRevision(r)}, nil
+}
+
+func inHex(c *cobra.Command) bool {
+	on, err := c.Flags().GetBool("hex")
+	return err == nil && on
+}
+
+// bytesOf is what an argument stands for.
+func bytesOf(c *cobra.Command, argument string) ([]byte, error) {
+	if !inHex(c) {
+		return []byte(argument), nil
+	}
+	b, err := hex.DecodeString(argument)
+	if err != nil {
+		return nil, cli.Usage(c, fmt.Errorf("%q is not hexadecimal: write two digits for each byte, such as 00ff", argument))
+	}
+	return b, nil
+}
+
+// addBounds gives a command about a range its --from and --to.
+func addBounds(c *cobra.Command) {
+	f := c.Flags()
+	f.String("from", "", "leave out the keys before this one")
+	f.String("to", "", "leave out this key and those after it")
+}
+
+// bounds reads them. A script may compute bounds that select nothing, but no one means to watch
+// such a range, and with --reverse they are most likely swapped.
+func bounds(c *cobra.Command) (from, to []byte, err error) {
+	if from, err = bytesOf(c, c.Flag("from").Value.String()); err == nil {
+		to, err = bytesOf(c, c.Flag("to").Value.String())
+	}
+	if err != nil || len(to) == 0 || bytes.Compare(from, to) <= 0 {
+		return from, to, err
+	}
+	swapped := errors.New("--from is after --to, so the range has no keys: --from is always the lower bound")
+	if reverse, _ := c.Flags().GetBool("reverse"); reverse || c.Name() == "watch" {
+		return nil, nil, cli.Usage(c, swapped)
+	}
+	fmt.Fprintln(c.ErrOrStderr(), "warning:", swapped)
+	return from, to, nil
+}

@@ -1,0 +1,35 @@
+package kv
+
+import (
+	"fmt"
+	"strconv"
+	"unicode/utf8"
+)
+
+// shortened is a value for a table: its beginning and its length, if it is long.
+func shortened(value []byte, text func([]byte) string) string {
+	end := 0
+	for range tableValueRunes {
+		_, size := utf8.DecodeRune(value[end:])
+		end += size
+	}
+	if end == len(value) {
+		return text(value)
+	}
+	return fmt.Sprintf("%s… (%d bytes)", text(value[:end]), len(value))
+}
+
+// leaseText is a lease for JSON, where large numbers are not safe; empty: none.
+func leaseText(lease uint64) string {
+	if lease == 0 {
+		return ""
+	}
+	return strconv.FormatUint(lease, 10)
+}
+
+func keys(n uint64) string {
+	if n == 1 {
+		return "1 key"
+	}
+	return fmt.Sprintf("%d keys", n)
+}

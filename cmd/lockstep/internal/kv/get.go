@@ -1,0 +1,88 @@
+package kv
+
+import (
+	"context"
+	"encoding/hex"
+	"errors"
+	"fmt"
+
+	"github.com/lockstepdb/lockstep/cluster/client"
+	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/cli"
+	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/exit"
+	"github.com/spf13/cobra"
+)
+
+func newKVGet() *cobra.Command {
+	c := &cobra.Command{
+		Use:   "get KEY",
+		Short: "Read a key",
+		Args:  cli.Args(1, 1),
+		Long:  "Print a key's value unchanged; only a terminal gets a line end after it. It exits with code 1 if the key does not exist.",
+		Example: `  lockstep kv get greeting
+  lockstep kv get greeting --json
+  lockstep kv get photo > photo.jpg`,
+		RunE: func(c *cobra.Command, given []string) error {
+			key, err := bytesOf(c, given[0])
+			if err != nil {
+				return err
+			}
+			stale, err := c.Flags().GetBool("stale")
+			if err != nil {
+				return err
+			}
+			return cli.WithClient(c, func(ctx context.Context, cl *client.Client) error {
+				consistency := client.Linearizable()
+				if stale {
+					consistency = client.Stale()
+				}
+				item, err := cl.Get(ctx, key, consistency)
+				if err != nil {
+					return err
+				}
+				return printItem(c, key, item)
+			})
+		},
+	}
+	c.Flags().Bool("stale", false, "read what the node has, however old")
+	cli.AddClientFlags(c, cli.DefaultTimeout)
+	return c
+}
+
+// itemResult is what get prints with --json; encoding/json writes bytes as base64.
+type itemResult struct {
+	Key            []byte `json:"key"`
+	Found          bool   `json:"found"`
+	Value          []byte `json:"value"`
+	Revision       uint64 `json:"revision"`
+	CreateRevision uint64 `json:"create_revision"`
+	ModRevision    uint64 `json:"mod_revision"`
+	Version        uint64 `json:"version"`
+	Lease          string `json:"lease,omitempty"`
+}
+
+func printItem(c *cobra.Command, key []byte, item client.Item) error {
+	var absent error
+	if !item.Found {
+		absent = exit.New(exit.Failure, "", "the key does not exist (store revision %d)", item.Revision)
+	}
+	if item.Found && item.Value == nil {
+		item.Value = []byte{} // "" in JSON: null is for a key that does not exist
+	}
+	if cli.WantsJSON(c) {
+		err := cli.PrintJSON(c, itemResult{key, item.Found, item.Value, item.Revision, item.CreateRevision, item.ModRevision, item.Version, leaseText(item.Lease)})
+		return errors.Join(err, absent)
+	}
+	if absent != nil {
+		return absent
+	}
+	out := c.OutOrStdout()
+	if inHex(c) {
+		_, err := fmt.Fprintln(out, hex.EncodeToString(item.Value))
+		return err
+	}
+	_, err := out.Write(item.Value)
+	if err == nil && cli.IsTerminal(out) {
+		_, err = fmt.Fprintln(out)
+	}
+	return err
+}

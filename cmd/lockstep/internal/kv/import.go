@@ -1,0 +1,199 @@
+package kv
+
+import (
+	"context"
+	"encoding/hex"
+	"errors"
+	"fmt"
+	"io"
+	"os"
+	"os/signal"
+	"strings"
+	"syscall"
+	"time"
+
+	"github.com/lockstepdb/lockstep/cluster/client"
+	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/cli"
+	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/exit"
+	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/progress"
+	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/quote"
+	"github.com/lockstepdb/lockstep/internal/lib/human"
+	"github.com/spf13/cobra"
+)
+
+// overwrittenShown is how many overwritten keys the report names without --json.
+const overwrittenShown = 20
+
+func newKVImport() *cobra.Command {
+	var o Options
+	var dropLeases bool
+	c := &cobra.Command{
+		Use:   "import [FILE]",
+		Short: "Write the keys that `kv list --json` printed",
+		Args:  cli.Args(0, 1),
+		Long: `Write the keys that ` + "`lockstep kv list --json`" + ` printed, from FILE or from stdin. An entry needs
+"key" and "value", both in base64. All input is checked first: bad input changes nothing.
+
+A key that exists with another value or with a lease is overwritten, and the report names it. No
+key is deleted. Keys get new revisions. Keys that had a lease when they were listed are left out,
+since they were meant to expire.
+
+The import is not one transaction. If it stops, it reports what was done, and you can run it again.
+
+Exit codes: 1 the import stopped; 2 likewise, and the outcome of some writes is unknown; 65 the
+input is bad; 69 the cluster is unavailable, and nothing was changed.`,
+		Example: `  lockstep kv list app/ --json > app.jsonl
+  lockstep kv import app.jsonl --dry-run
+  lockstep kv import app.jsonl
+  lockstep kv list app/ --json | lockstep kv import --endpoint 10.0.0.2:9081`,
+		RunE: func(c *cobra.Command, given []string) error {
+			return cli.WithLongLivedClient(c, func(ctx context.Context, cl *client.Client) error {
+				line := progress.NewLine(c.ErrOrStderr()).Quiet(time.Second, 2*time.Second)
+				defer line.Clear()
+				in, err := readImport(c, given, dropLeases, line)
+				if err != nil {
+					return err
+				}
+				defer in.Close()
+				return runImport(c, ctx, cl, in, o, line)
+			}, cli.NewOutageLog(c).Attach)
+		},
+	}
+	f := c.Flags()
+	f.BoolVar(&o.DryRun, "dry-run", false, "write nothing, and report what would happen")
+	f.BoolVar(&o.IfAbsent, "if-absent", false, "keep the keys that exist")
+	f.BoolVar(&dropLeases, "drop-leases", false, "also import keys that had a lease, as permanent keys")
+	cli.AddClientFlags(c, cli.DefaultTimeout)
+	f.Lookup("timeout").Usage = "how long a request may take; without this flag, the import outlasts an outage once it has begun"
+	return c
+}
+
+func readImport(c *cobra.Command, given []string, dropLeases bool, line *progress.Line) (*Input, error) {
+	source := c.InOrStdin()
+	if len(given) == 0 && cli.IsTerminal(source) {
+		return nil, cli.Usage(c, errors.New("FILE is missing, and stdin is a terminal"))
+	}
+	if len(given) > 0 && given[0] != "-" {
+		f, err := os.Open(given[0])
+		if err != nil {
+			return nil, exit.Wrap(exit.Usage, "name a file that can be read", err)
+		}
+		defer f.Close()
+		if info, err := f.Stat(); err == nil && info.IsDir() {
+			return nil, cli.Usage(c, fmt.Errorf("%s is a directory", given[0]))
+		}
+		source = f
+	}
+	return Read(source, dropLeases, func(entries int) {
+		line.Show("reading", "reading: "+human.Thousands(entries)+" keys")
+	})
+}
+
+func runImport(c *cobra.Command, ctx context.Context, cl *client.Client, in *Input,
+	o Options, line *progress.Line) error {
+	ctx, stop := signal.NotifyContext(ctx, cli.StopSignals()...)
+	defer stop()
+	// A reader that has gone ends the import, but not by SIGPIPE: stderr must say how far it got.
+	brokenPipe := make(chan os.Signal, 1)
+	signal.Notify(brokenPipe, syscall.SIGPIPE)
+	defer signal.Stop(brokenPipe)
+	ctx, cancel := context.WithCancelCause(ctx)
+	defer cancel(nil)
+
+	o.Wait = !c.Flags().Changed("timeout")
+	var shown [][]byte
+	var printErr error
+	o.Overwritten = func(key []byte) {
+		if cli.WantsJSON(c) {
+			line.Clear()
+			if err := cli.PrintJSON(c, struct {
+				Key []byte `json:"overwritten_key"`
+			}{key}); err != nil {
+				printErr = err
+				cancel(err)
+			}
+		} else if len(shown) < overwrittenShown {
+			shown = append(shown, key)
+		}
+	}
+	o.Progress = func(done int) {
+		line.Show("writing", fmt.Sprintf("%s %s of %s keys", progress.Bar(float64(done), float64(in.Keys)),
+			human.Thousands(done), human.Thousands(in.Keys)))
+	}
+	r, err := in.Write(ctx, cl, o)
+	line.Clear()
+	if err != nil && r.Remaining == in.Keys {
+		return err // which says that nothing was changed
+	}
+	if cli.WantsJSON(c) {
+		printErr = errors.Join(printErr, cli.PrintJSON(c, struct {
+			Report
+			DryRun bool `json:"dry_run"`
+		}{r, o.DryRun}))
+	} else {
+		_, printErr = io.WriteString(c.OutOrStdout(), importText(r, o.DryRun, shown, inHex(c)))
+	}
+	if err == nil && errors.Is(printErr, syscall.EPIPE) {
+		return cli.ErrReaderGone
+	}
+	if err == nil {
+		return printErr
+	}
+	code := exit.Failure
+	if r.Unknown > 0 {
+		code = exit.Undecided
+	}
+	return exit.New(code, "run the import again to complete it", "the import stopped at entry %d: %s",
+		r.StoppedAt, importCause(err))
+}
+
+// importCause leaves out what the client's error says about its one call, such as that nothing was
+// changed.
+func importCause(err error) string {
+	var refused *client.RefusedError
+	var unknown *client.UnknownError
+	switch {
+	case errors.As(err, &refused):
+		return client.Retry{Reason: refused.Reason, Node: refused.Node, Message: refused.Message}.String()
+	case errors.As(err, &unknown):
+		return client.Retry{Reason: unknown.Reason, Node: unknown.Node, Message: unknown.Message}.String()
+	}
+	return err.Error()
+}
+
+// importText is the report for people. shown are the first keys that were overwritten.
+func importText(r Report, dryRun bool, shown [][]byte, inHex bool) string {
+	var b strings.Builder
+	verb, text := "overwrote", quote.Text
+	if dryRun {
+		verb = "would overwrite"
+	}
+	if inHex {
+		text = hex.EncodeToString
+	}
+	for _, key := range shown {
+		fmt.Fprintln(&b, verb, text(key))
+	}
+	if more := r.Overwritten - len(shown); more > 0 {
+		fmt.Fprintf(&b, "%s %s more; --json names all\n", verb, human.Thousands(more))
+	}
+	if dryRun {
+		b.WriteString("dry run: ")
+	}
+	fmt.Fprintf(&b, "%s created, %s overwritten", human.Thousands(r.Created), human.Thousands(r.Overwritten))
+	for _, part := range []struct {
+		count int
+		text  string
+	}{
+		{r.Unchanged, "unchanged"},
+		{r.Kept, "kept"},
+		{r.Unknown, "unknown"},
+		{r.Remaining, "not imported"},
+		{r.Leased, "left out for having a lease (see --drop-leases)"},
+	} {
+		if part.count > 0 {
+			fmt.Fprintf(&b, ", %s %s", human.Thousands(part.count), part.text)
+		}
+	}
+	return b.String() + "\n"
+}

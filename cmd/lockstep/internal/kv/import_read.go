@@ -1,0 +1,197 @@
+package kv
+
+import (
+	"bufio"
+	"encoding/base64"
+	"encoding/gob"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+	"iter"
+	"os"
+	"strings"
+
+	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/exit"
+	"github.com/lockstepdb/lockstep/internal/lib/textfile"
+)
+
+// entryBytesMax bounds one entry of the input. The longest key and value that a cluster can allow
+// take less in base64.
+const entryBytesMax = 24 << 20
+
+// Entry is a key of the input.
+type Entry struct {
+	Number     int // in the input, from 1; kv list writes one entry on each line
+	Key, Value []byte
+}
+
+// Input is checked input. Its entries are in a temporary file, since a pipe can be read only once
+// and may hold more than fits in memory.
+type Input struct {
+	Keys   int // to import
+	Leased int // keys that are left out because they had a lease
+
+	file *os.File
+	// A cluster that accepts these four entries accepts all: it limits lengths, and an access
+	// grant is one prefix.
+	lowest, highest, longestKey, longestValue Entry
+}
+
+// Read reads all of r. Keys that had a lease are left out unless dropLeases is set: a lock or a
+// sign of life must not become permanent by accident. progress gets the number of entries so far.
+func Read(r io.Reader, dropLeases bool, progress func(entries int)) (_ *Input, err error) {
+	file, err := os.CreateTemp("", "lockstep-import-")
+	if err != nil {
+		return nil, temporaryFileError(err)
+	}
+	defer func() {
+		if err != nil {
+			file.Close()
+		}
+	}()
+	if err := os.Remove(file.Name()); err != nil {
+		return nil, temporaryFileError(err)
+	}
+	in, buffered := &Input{file: file}, bufio.NewWriter(file)
+	limited := &io.LimitedReader{R: textfile.NewReader(r)}
+	decoder, encoder := json.NewDecoder(limited), gob.NewEncoder(buffered)
+	decoder.DisallowUnknownFields()
+	for number := 1; ; number++ {
+		limited.N = entryBytesMax
+		e, leased, err := decodeEntry(decoder)
+		switch e.Number = number; {
+		case err != nil && limited.N == 0:
+			return nil, badEntry(number, fmt.Errorf("it is longer than %d MiB", entryBytesMax>>20))
+		case err == io.EOF:
+			return in, temporaryFileError(buffered.Flush())
+		case err != nil:
+			return nil, badEntry(number, err)
+		case leased && !dropLeases:
+			in.Leased++
+		default:
+			in.add(e)
+			if err := encoder.Encode(&e); err != nil {
+				return nil, temporaryFileError(err)
+			}
+		}
+		progress(number)
+	}
+}
+
+// Close frees the temporary file.
+func (in *Input) Close() error { return in.file.Close() }
+
+func badEntry(number int, err error) error {
+	return exit.New(exit.BadData, "nothing was imported", "entry %d: %v", number, err)
+}
+
+func temporaryFileError(err error) error {
+	return exit.Wrap(exit.Failure, "set TMPDIR to a directory with space for a copy of the input", err)
+}
+
+// listed is what `kv list --json` and `kv get --json` print for a key. Other fields are refused:
+// they show another format, such as a watch's changes, which must not be taken for keys to write.
+type listed struct {
+	Key   string  `json:"key"`
+	Value *string `json:"value"`
+	Lease string  `json:"lease"`
+
+	// The cluster gives each key new numbers.
+	Found          json.RawMessage `json:"found"`
+	Revision       json.RawMessage `json:"revision"`
+	CreateRevision json.RawMessage `json:"create_revision"`
+	ModRevision    json.RawMessage `json:"mod_revision"`
+	Version        json.RawMessage `json:"version"`
+}
+
+const expected = `expected what ` + "`lockstep kv list --json`" + ` writes, such as {"key":"YQ==","value":"Yg=="}`
+
+// decodeEntry returns io.EOF after the last entry.
+func decodeEntry(d *json.Decoder) (e Entry, leased bool, err error) {
+	var l listed
+	var mistyped *json.UnmarshalTypeError
+	switch err = d.Decode(&l); {
+	case err == io.EOF:
+	case errors.Is(err, io.ErrUnexpectedEOF):
+		err = errors.New("the input ends in the middle of it")
+	case errors.As(err, &mistyped) && mistyped.Field != "":
+		err = fmt.Errorf("%q is not a string; %s", mistyped.Field, expected)
+	case mistyped != nil && mistyped.Value == "array":
+		err = errors.New("it is a JSON array; `jq -c '.[]'` writes its entries one by one")
+	case mistyped != nil:
+		err = errors.New(expected)
+	case err != nil:
+		err = fmt.Errorf("%s; %s", strings.TrimPrefix(err.Error(), "json: "), expected)
+	default:
+		e, err = l.entry()
+	}
+	return e, l.Lease != "" && l.Lease != "0", err
+}
+
+func (l *listed) entry() (e Entry, err error) {
+	switch e.Key, err = base64.StdEncoding.DecodeString(l.Key); {
+	case err != nil:
+		return e, fmt.Errorf("the key %.60q is not base64; %s", l.Key, expected)
+	case len(e.Key) == 0:
+		return e, errors.New("it has no key; " + expected)
+	case l.Value == nil:
+		return e, fmt.Errorf("the key %.60q has no value, as after --keys-only or a failed read", e.Key)
+	}
+	if e.Value, err = base64.StdEncoding.DecodeString(*l.Value); err != nil {
+		return e, fmt.Errorf("the value of the key %.60q is not base64; %s", e.Key, expected)
+	}
+	return e, nil
+}
+
+func (in *Input) add(e Entry) {
+	in.Keys++
+	keyOnly := Entry{Number: e.Number, Key: e.Key}
+	if in.Keys == 1 || string(e.Key) < string(in.lowest.Key) {
+		in.lowest = keyOnly
+	}
+	if string(e.Key) > string(in.highest.Key) {
+		in.highest = keyOnly
+	}
+	if len(e.Key) > len(in.longestKey.Key) {
+		in.longestKey = keyOnly
+	}
+	if in.Keys == 1 || len(e.Value) > len(in.longestValue.Value) {
+		in.longestValue = e
+	}
+}
+
+// A batch is written concurrently. These bound how many keys it has, and their bytes.
+const (
+	batchKeysMax  = 512
+	batchBytesMax = 4 << 20
+)
+
+// batches returns the entries in their order. No batch has a key twice, so the last entry of a key
+// decides its value.
+func (in *Input) batches() iter.Seq2[[]Entry, error] {
+	return func(yield func([]Entry, error) bool) {
+		decoder := gob.NewDecoder(io.NewSectionReader(in.file, 0, 1<<62))
+		var batch []Entry
+		keys, bytes := map[string]bool{}, 0
+		for range in.Keys {
+			var e Entry
+			if err := decoder.Decode(&e); err != nil {
+				yield(nil, fmt.Errorf("reading the temporary copy of the input: %w", err))
+				return
+			}
+			if len(batch) == batchKeysMax || bytes >= batchBytesMax || keys[string(e.Key)] {
+				if !yield(batch, nil) {
+					return
+				}
+				batch, bytes = nil, 0
+				clear(keys)
+			}
+			batch, bytes = append(batch, e), bytes+len(e.Key)+len(e.Value)
+			keys[string(e.Key)] = true
+		}
+		if len(batch) > 0 {
+			yield(batch, nil)
+		}
+	}
+}

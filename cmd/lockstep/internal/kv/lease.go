@@ -1,0 +1,187 @@
+package kv
+
+import (
+	"context"
+	"encoding/hex"
+	"errors"
+	"fmt"
+	"time"
+
+	"github.com/lockstepdb/lockstep/cluster/client"
+	"github.com/lockstepdb/lockstep/cluster/client/policy"
+	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/cli"
+	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/input"
+	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/quote"
+	"github.com/lockstepdb/lockstep/internal/lib/ids"
+	"github.com/spf13/cobra"
+)
+
+func NewLeaseCommand() *cobra.Command {
+	c := &cobra.Command{
+		Use:   "lease",
+		Short: "Have keys deleted when nothing keeps them alive",
+		Args:  cli.NoUnknownCommand,
+		Long: `A lease ends when its time to live has passed since the grant or the last keep-alive. Then the keys that were put with it are deleted, all
+together.
+
+LEASE is a number as these commands print it, or in hexadecimal as etcdctl and the key of a lock show it.
+
+Exit codes: 1 there is no such lease, or it has ended; 2 the outcome is unknown; 69 the cluster could not do it, and nothing was changed.`,
+		RunE: cli.ShowHelp,
+	}
+	c.AddCommand(newLeaseGrant(), newLeaseKeepAlive(), newLeaseRevoke(), newLeaseGet(), newLeaseList())
+	return c
+}
+
+// leaseOf reads the id of a lease. If the text can be decimal or etcdctl's hexadecimal, it asks the
+// cluster which of the two leases exists.
+func leaseOf(c *cobra.Command, text string) (uint64, error) {
+	readings, err := ids.LeaseReadings(text)
+	if err != nil {
+		return 0, cli.Usage(c, err)
+	}
+	if len(readings) == 1 {
+		return readings[0], nil
+	}
+	var existing []uint64
+	err = cli.WithClient(c, func(ctx context.Context, cl *client.Client) error {
+		for _, id := range readings {
+			switch _, err := cl.LeaseState(ctx, id); {
+			case isRefusal(err, policy.ReasonLeaseNotFound):
+			case err == nil, isRefusal(err, policy.ReasonPermissionDenied): // for its keys
+				existing = append(existing, id)
+			default:
+				return err
+			}
+		}
+		return nil
+	})
+	switch {
+	case err != nil:
+		return 0, err
+	case len(existing) > 1:
+		return 0, cli.Usage(c, fmt.Errorf("%q can be decimal or hexadecimal, and both leases exist: "+
+			"write %#x for lease %[2]d, or %#[3]x for lease %[3]d", text, existing[0], existing[1]))
+	case len(existing) == 1:
+		return existing[0], nil
+	}
+	return readings[0], nil // the command reports that there is no such lease
+}
+
+func isRefusal(err error, reason client.Reason) bool {
+	var refused *client.RefusedError
+	return errors.As(err, &refused) && refused.Reason == reason
+}
+
+// leaseResult is what grant and keep-alive print with --json. The number is text, since JSON's are not safe above 2^53.
+type leaseResult struct {
+	Lease     string `json:"lease"`
+	TTLMillis int64  `json:"ttl_millis"`
+}
+
+func newLeaseGrant() *cobra.Command {
+	c := &cobra.Command{
+		Use:     "grant TTL",
+		Short:   "Grant a lease and print its number",
+		Args:    cli.Args(1, 1),
+		Long:    "Grant a lease that ends after TTL, such as 10s or 5m, unless it is kept alive. Print its number.",
+		Example: "  lease=$(lockstep lease grant 30s)\n  lockstep kv put workers/1 ready --lease $lease",
+		RunE: func(c *cobra.Command, given []string) error {
+			ttl, err := input.Duration(given[0])
+			if err != nil || ttl < time.Millisecond {
+				return cli.Usage(c, fmt.Errorf("%q is no time to live: write 10s or 5m", given[0]))
+			}
+			return cli.WithClient(c, func(ctx context.Context, cl *client.Client) error {
+				lease, err := cl.Grant(ctx, ttl)
+				if err != nil {
+					return err
+				}
+				if cli.WantsJSON(c) {
+					return cli.PrintJSON(c, leaseResult{leaseText(lease.ID()), lease.TTL().Milliseconds()})
+				}
+				_, err = fmt.Fprintln(c.OutOrStdout(), lease.ID())
+				return err
+			})
+		},
+	}
+	cli.AddClientFlags(c, cli.DefaultTimeout)
+	return c
+}
+
+func newLeaseRevoke() *cobra.Command {
+	c := &cobra.Command{
+		Use:     "revoke LEASE",
+		Short:   "End a lease now and delete its keys",
+		Args:    cli.Args(1, 1),
+		Example: "  lockstep lease revoke 7587848943239472601",
+		RunE: func(c *cobra.Command, given []string) error {
+			id, err := leaseOf(c, given[0])
+			if err != nil {
+				return err
+			}
+			return cli.WithClient(c, func(ctx context.Context, cl *client.Client) error {
+				if err := cl.Revoke(ctx, id); err != nil {
+					return err
+				}
+				if cli.WantsJSON(c) {
+					return cli.PrintJSON(c, struct {
+						Lease string `json:"lease"`
+					}{leaseText(id)})
+				}
+				_, err := fmt.Fprintln(c.OutOrStdout(), "revoked")
+				return err
+			})
+		},
+	}
+	cli.AddClientFlags(c, cli.DefaultTimeout)
+	return c
+}
+
+func newLeaseGet() *cobra.Command {
+	c := &cobra.Command{
+		Use:     "get LEASE",
+		Short:   "Show how much time a lease has left, and its keys",
+		Args:    cli.Args(1, 1),
+		Example: "  lockstep lease get 7587848943239472601",
+		RunE: func(c *cobra.Command, given []string) error {
+			id, err := leaseOf(c, given[0])
+			if err != nil {
+				return err
+			}
+			return cli.WithClient(c, func(ctx context.Context, cl *client.Client) error {
+				lease, err := cl.LeaseState(ctx, id)
+				if err != nil {
+					return err
+				}
+				return printLease(c, &lease)
+			})
+		},
+	}
+	c.Flags().Bool("hex", false, "print the keys in hexadecimal")
+	cli.AddClientFlags(c, cli.DefaultTimeout)
+	return c
+}
+
+func printLease(c *cobra.Command, lease *client.LeaseState) error {
+	if cli.WantsJSON(c) {
+		return cli.PrintJSON(c, struct {
+			leaseResult
+			RemainingMillis int64    `json:"remaining_millis"`
+			KeyCount        uint64   `json:"key_count"`
+			Keys            [][]byte `json:"keys"`
+		}{leaseResult{leaseText(lease.ID), lease.TTL.Milliseconds()}, lease.Left.Milliseconds(), lease.KeyCount, append([][]byte{}, lease.Keys...)})
+	}
+	out, text := c.OutOrStdout(), quote.Text
+	if inHex(c) {
+		text = hex.EncodeToString
+	}
+	_, err := fmt.Fprintf(out, "%v of %v left, %s\n", lease.Left.Round(time.Millisecond), lease.TTL, keys(lease.KeyCount))
+	for _, key := range lease.Keys {
+		_, failed := fmt.Fprintln(out, text(key))
+		err = errors.Join(err, failed)
+	}
+	if uint64(len(lease.Keys)) < lease.KeyCount {
+		fmt.Fprintf(c.ErrOrStderr(), "only the first %d keys are shown\n", len(lease.Keys))
+	}
+	return err
+}

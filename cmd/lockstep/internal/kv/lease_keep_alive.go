@@ -1,0 +1,95 @@
+package kv
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"time"
+
+	"github.com/lockstepdb/lockstep/cluster/client"
+	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/cli"
+	"github.com/spf13/cobra"
+)
+
+func newLeaseKeepAlive() *cobra.Command {
+	c := &cobra.Command{
+		Use:   "keep-alive LEASE",
+		Short: "Keep a lease alive until Ctrl-C",
+		Args:  cli.Args(1, 1),
+		Long: `Renew a lease three times in each time to live, until Ctrl-C; with --once a single time. It exits with code 1 when the lease has expired.
+
+During an outage it waits, also at the start, and reports the reason on stderr: a lease does not expire while the cluster has no leader.
+If only this machine is cut off, the lease expires meanwhile. With --timeout the command gives up when that time and the time to live have
+passed. To stop work when a lease is lost, use ` + "`lockstep lock`.",
+		Example: `  lockstep lease keep-alive 7587848943239472601
+  lockstep lease keep-alive 7587848943239472601 --once`,
+		RunE: func(c *cobra.Command, given []string) error {
+			id, err := leaseOf(c, given[0])
+			if err != nil {
+				return err
+			}
+			once, err := c.Flags().GetBool("once")
+			if err != nil {
+				return err
+			}
+			bound, err := cli.Timeout(c)
+			if err != nil {
+				return err
+			}
+			run := func(ctx context.Context, cl *client.Client) error { return keepAlive(c, ctx, cl, id, once, bound) }
+			if once {
+				return cli.WithLongLivedClient(c, run)
+			}
+			return cli.RunWhileOutputIsRead(c, func(context.CancelCauseFunc) error {
+				return cli.WithLongLivedClient(c, run, cli.NewOutageLog(c).Attach)
+			})
+		},
+	}
+	c.Flags().Bool("once", false, "renew it a single time")
+	cli.AddClientFlags(c, cli.DefaultTimeout)
+	c.Flags().Lookup("timeout").Usage = "how long a renewal may take, or the time that the lease has left if longer; the default applies only to --once"
+	return c
+}
+
+func keepAlive(c *cobra.Command, ctx context.Context, cl *client.Client, id uint64, once bool, bound time.Duration) error {
+	var expires time.Time // unless it is renewed; zero before the first renewal
+	for {
+		ttl, err := renew(ctx, cl, id, bound, expires)
+		if !once && cli.ShouldRetry(ctx, c, err) {
+			continue
+		}
+		if err != nil {
+			return err
+		}
+		expires = time.Now().Add(ttl)
+		if cli.WantsJSON(c) {
+			err = cli.PrintJSON(c, leaseResult{leaseText(id), ttl.Milliseconds()})
+		} else {
+			_, err = fmt.Fprintf(c.OutOrStdout(), "it lasts for another %v\n", ttl)
+		}
+		if err != nil || once {
+			return err
+		}
+		select {
+		case <-time.After(ttl / 3):
+		case <-ctx.Done():
+			return ctx.Err()
+		}
+	}
+}
+
+// renew tries for bound, or until the lease may have expired if that is later.
+func renew(ctx context.Context, cl *client.Client, id uint64, bound time.Duration, expires time.Time) (time.Duration, error) {
+	if left := time.Until(expires); left > 0 {
+		// With the lease's own deadline the client leaves a silent node in time.
+		limited, cancel := context.WithTimeout(ctx, left)
+		defer cancel()
+		ttl, err := cl.Renew(limited, id)
+		if bound -= left; bound <= 0 || !errors.Is(err, context.DeadlineExceeded) {
+			return ttl, err
+		}
+	}
+	limited, cancel := context.WithTimeout(ctx, bound)
+	defer cancel()
+	return cl.Renew(limited, id)
+}

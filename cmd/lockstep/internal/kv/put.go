@@ -1,0 +1,205 @@
+package kv
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"os"
+	"time"
+
+	"github.com/lockstepdb/lockstep/cluster/client"
+	"github.com/lockstepdb/lockstep/cluster/client/policy"
+	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/cli"
+	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/exit"
+	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/input"
+	"github.com/spf13/cobra"
+)
+
+func newKVPut() *cobra.Command {
+	c := &cobra.Command{
+		Use:   "put KEY [VALUE]",
+		Short: "Write a key",
+		Args:  cli.Args(1, 2),
+		Long:  "Write a key. VALUE is taken from the argument, from stdin if it is -, or from --file.",
+		Example: `  lockstep kv put greeting hello
+  lockstep kv put photo --file photo.jpg
+  date | lockstep kv put now -
+  lockstep kv put workers/1 ready --ttl 30s`,
+		RunE: func(c *cobra.Command, given []string) error { return put(c, given, nil) },
+	}
+	addValueFlags(c)
+	return c
+}
+
+func newKVCAS() *cobra.Command {
+	c := &cobra.Command{
+		Use:   "cas KEY [VALUE]",
+		Short: "Write a key if it is as expected",
+		Args:  cli.Args(1, 2),
+		Long:  "Write a key only if its last write has the given revision, or if the key does not exist. Otherwise it changes nothing and exits with code 1.",
+		Example: `  lockstep kv cas lock alice --if-absent
+  lockstep kv cas lock bob --if-revision 17`,
+		RunE: func(c *cobra.Command, given []string) error {
+			options, err := expectation(c)
+			if err != nil {
+				return err
+			}
+			return put(c, given, options)
+		},
+	}
+	addRevision(c)
+	c.Flags().Bool("if-absent", false, "only if the key does not exist")
+	addValueFlags(c)
+	return c
+}
+
+// expectation reads the flags of cas, of which one is needed.
+func expectation(c *cobra.Command) ([]client.WriteOption, error) {
+	absent, err := c.Flags().GetBool("if-absent")
+	if err != nil {
+		return nil, err
+	}
+	if absent == c.Flags().Changed("if-revision") {
+		return nil, cli.Usage(c, errors.New("say what to expect with either --if-revision or --if-absent"))
+	}
+	if absent {
+		return []client.WriteOption{client.IfAbsent()}, nil
+	}
+	return revision(c)
+}
+
+func addValueFlags(c *cobra.Command) {
+	input.PathVar(c.Flags(), new(string), "file", "", "take the value from this file (-: from stdin)")
+	input.Once(c.Flags(), "file")
+	input.Optional(c.Flags(), "file")
+	addLeaseFlags(c)
+	cli.AddClientFlags(c, cli.DefaultTimeout)
+}
+
+// putResult is what put and cas print with --json.
+type putResult struct {
+	Revision       uint64 `json:"revision"`
+	Existed        bool   `json:"existed"`
+	CreateRevision uint64 `json:"create_revision"`
+	ModRevision    uint64 `json:"mod_revision"`
+	Version        uint64 `json:"version"`
+	Lease          string `json:"lease,omitempty"`
+}
+
+func put(c *cobra.Command, given []string, options []client.WriteOption) error {
+	key, err := bytesOf(c, given[0])
+	if err != nil {
+		return err
+	}
+	lease, ttl, err := leaseFlags(c)
+	if err != nil {
+		return err
+	}
+	value, err := valueOf(c, given[1:])
+	if err != nil {
+		return err
+	}
+	return cli.WithClient(c, func(ctx context.Context, cl *client.Client) error {
+		var r client.PutResult
+		if ttl > 0 {
+			r, err = putWithTTL(ctx, cl, key, value, ttl, options)
+		} else {
+			r, err = cl.Put(ctx, key, value, append(options, client.WithLease(lease))...)
+			r.Lease = lease
+		}
+		if err != nil {
+			return err
+		}
+		if cli.WantsJSON(c) {
+			return cli.PrintJSON(c, putResult{r.Revision, r.Existed, r.CreateRevision, r.ModRevision, r.Version, leaseText(r.Lease)})
+		}
+		text := fmt.Sprintf("revision %d", r.ModRevision)
+		if r.Lease != 0 {
+			text += fmt.Sprintf(", lease %d", r.Lease)
+		}
+		_, err = fmt.Fprintln(c.OutOrStdout(), text)
+		return err
+	})
+}
+
+// addLeaseFlags gives a write its --lease and --ttl.
+func addLeaseFlags(c *cobra.Command) {
+	c.Flags().String("lease", "", "delete the key when this lease expires")
+	input.Once(c.Flags(), "lease")
+	c.Flags().Duration("ttl", 0, "delete the key after this time, unless it is written again or its lease is kept alive")
+}
+
+// leaseFlags reads --lease and --ttl, of which at most one is set.
+func leaseFlags(c *cobra.Command) (lease uint64, ttl time.Duration, err error) {
+	f := c.Flags()
+	switch {
+	case f.Changed("lease") && f.Changed("ttl"):
+		err = cli.Usage(c, errors.New("--lease and --ttl exclude each other"))
+	case f.Changed("lease"):
+		lease, err = leaseOf(c, f.Lookup("lease").Value.String())
+	case f.Changed("ttl"):
+		if ttl, err = f.GetDuration("ttl"); err == nil && ttl < time.Millisecond {
+			err = cli.Usage(c, fmt.Errorf("--ttl %v is no time to live: write 10s or 5m", ttl))
+		}
+	}
+	return lease, ttl, err
+}
+
+// putWithTTL writes a key that expires. A cluster below version 4 of the data has no command for
+// that, and gets a grant followed by a put.
+func putWithTTL(ctx context.Context, cl *client.Client, key, value []byte, ttl time.Duration,
+	options []client.WriteOption) (client.PutResult, error) {
+	r, err := cl.Put(ctx, key, value, append(options, client.WithTTL(ttl))...)
+	var refused *client.RefusedError
+	if !errors.As(err, &refused) || refused.Reason != policy.ReasonUnsupported {
+		return r, err
+	}
+	lease, err := cl.Grant(ctx, ttl)
+	if err != nil {
+		return r, err
+	}
+	r, err = cl.Put(ctx, key, value, append(options, client.WithLease(lease.ID()))...)
+	if err != nil && !errors.Is(err, client.ErrUnknown) {
+		_ = lease.Revoke(ctx) // otherwise it expires
+	}
+	r.Lease = lease.ID()
+	return r, err
+}
+
+// valueOf takes the value from the argument, from stdin or from --file. Those two give raw bytes.
+func valueOf(c *cobra.Command, given []string) ([]byte, error) {
+	file, err := c.Flags().GetString("file")
+	switch {
+	case err != nil:
+		return nil, err
+	case file != "" && len(given) > 0:
+		return nil, cli.Usage(c, errors.New("VALUE and --file exclude each other"))
+	case file == "" && len(given) == 0:
+		return nil, cli.Usage(c, errors.New("VALUE is missing: give it as an argument, as - for stdin, or with --file"))
+	case file == "-":
+		return readValue(c.InOrStdin())
+	case file != "":
+		f, err := os.Open(file)
+		if err != nil {
+			return nil, exit.Wrap(exit.Usage, "name a file that can be read", err)
+		}
+		defer f.Close()
+		return readValue(f)
+	case given[0] == "-":
+		return readValue(c.InOrStdin())
+	}
+	return bytesOf(c, given[0])
+}
+
+// readValue stops at what no cluster takes.
+func readValue(r io.Reader) ([]byte, error) {
+	value, err := io.ReadAll(io.LimitReader(r, cli.RequestBytesMax+1))
+	if err != nil {
+		return nil, exit.Wrap(exit.Usage, "name a file that can be read", err)
+	}
+	if len(value) > cli.RequestBytesMax {
+		err = exit.New(exit.Usage, "split it", "the value is longer than %d bytes, which is more than kv.value-bytes-max can allow", cli.RequestBytesMax)
+	}
+	return value, err
+}

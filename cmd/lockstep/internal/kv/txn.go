@@ -1,0 +1,233 @@
+package kv
+
+import (
+	"bytes"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"os"
+	"slices"
+
+	"github.com/lockstepdb/lockstep/cluster/client"
+	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/cli"
+	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/exit"
+	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/input"
+	"github.com/lockstepdb/lockstep/internal/lib/ids"
+	"github.com/lockstepdb/lockstep/kv/form"
+	"github.com/lockstepdb/lockstep/kv/kvpb"
+	"github.com/spf13/cobra"
+)
+
+func newKVTxn() *cobra.Command {
+	c := &cobra.Command{
+		Use:   "txn [TEXT]",
+		Short: "Read and change several keys together",
+		Args:  cli.Args(0, 1),
+		Long: `Apply a transaction. If all compares hold, the operations after "then" take effect
+together. Otherwise those after "else" do, and the command exits with code 1.
+
+TEXT is taken from the argument, from --file, or else from stdin. A statement ends with its line
+or with a semicolon:
+
+  if absent KEY                    then put KEY VALUE
+  if exists KEY                    then delete KEY
+  if value KEY = VALUE             then delete prefix PREFIX
+  if revision KEY = N              then get KEY
+  if version KEY > N               else list PREFIX
+
+The relation is =, !=, < or >. "revision" is that of the key's last write, "created" that of its
+first; "lease" is the key's lease, or 0. A word that begins with # begins a comment.
+
+Quote a key or value that is empty, has a blank or a semicolon, or begins with # or a quote.
+'Single quotes' keep every character. "Double quotes" have the escapes \", \\, \n and \xff.
+With --hex, keys and values are hexadecimal in the argument and the output, but not in a file or
+on stdin.
+
+What begins with a brace is read as JSON, as POST /txn takes it.`,
+		Example: `  lockstep kv txn 'if absent lock; then put lock alice; else get lock'
+  lockstep kv txn 'then put a 1; put b 2; delete prefix tmp/'
+  lockstep kv txn --file move.txn --json`,
+		RunE: func(c *cobra.Command, given []string) error {
+			t, err := readTxn(c, given)
+			if err != nil {
+				return err
+			}
+			return cli.WithClient(c, func(ctx context.Context, cl *client.Client) error {
+				r, err := cl.Transact(ctx, t)
+				if err != nil {
+					return err
+				}
+				return printTxn(c, r)
+			})
+		},
+	}
+	input.PathVar(c.Flags(), new(string), "file", "", "take the transaction from this file (-: from stdin)")
+	input.Once(c.Flags(), "file")
+	input.Optional(c.Flags(), "file")
+	cli.AddClientFlags(c, cli.DefaultTimeout)
+	return c
+}
+
+// readTxn reads and parses the transaction. As elsewhere, --hex decodes only an argument.
+func readTxn(c *cobra.Command, given []string) (*kvpb.Transaction, error) {
+	text, place, err := txnText(c, given)
+	if err != nil {
+		return nil, err
+	}
+	isArgument := len(given) > 0 && given[0] != "-"
+	t, err := form.ParseTxn(text)
+	if inHex(c) {
+		var doubt error // whether the text is meant as it is written
+		switch decoded, notHex := form.ParseTxnHex(text); {
+		case isArgument && notHex == nil:
+			t, err = decoded, nil
+		case isArgument:
+			doubt = notHex
+		case notHex == nil:
+			doubt = errors.New("its keys and values look hexadecimal, but --hex " +
+				"decodes only an argument: pass it as one, or leave out --hex")
+		}
+		if doubt != nil && err == nil && onlyReads(t) { // --hex may be meant for the output
+			fmt.Fprintf(c.ErrOrStderr(), "warning: %s is read as plain text: %v\n", place, doubt)
+		} else if doubt != nil {
+			err = doubt
+		}
+	}
+	if err == nil {
+		return t, resolveLeases(c, t, text)
+	}
+	if isArgument {
+		if _, err := os.Stat(given[0]); err == nil {
+			return nil, cli.Usage(c, fmt.Errorf("%q is a file: pass it with --file", given[0]))
+		}
+	}
+	return nil, cli.Usage(c, fmt.Errorf("%s: %w", place, err))
+}
+
+func onlyReads(t *kvpb.Transaction) bool {
+	return !slices.ContainsFunc(slices.Concat(t.Success, t.Failure),
+		func(o *kvpb.TxnOperation) bool { return o.GetRange() == nil })
+}
+
+// resolveLeases applies leaseOf to the leases that the parser has read as decimal, since etcdctl's
+// hexadecimal ids can consist of digits, too.
+func resolveLeases(c *cobra.Command, t *kvpb.Transaction, text []byte) (err error) {
+	resolved := map[uint64]uint64{}
+	for _, lease := range leaseFields(t) {
+		if _, known := resolved[*lease]; !known {
+			resolved[*lease] = *lease
+			digits := leaseText(*lease)
+			if readings, _ := ids.LeaseReadings(digits); len(readings) > 1 && bytes.Contains(text, []byte(digits)) {
+				if resolved[*lease], err = leaseOf(c, digits); err != nil {
+					return err
+				}
+			}
+		}
+		*lease = resolved[*lease]
+	}
+	return nil
+}
+
+// leaseFields returns the places where a transaction names a lease.
+func leaseFields(t *kvpb.Transaction) (fields []*uint64) {
+	for _, compare := range t.Compares {
+		if compare.Target == kvpb.CompareTarget_COMPARE_TARGET_LEASE {
+			fields = append(fields, &compare.Number)
+		}
+	}
+	for _, o := range slices.Concat(t.Success, t.Failure) {
+		if put := o.GetPut(); put != nil {
+			fields = append(fields, &put.Lease)
+		} else if nested := o.GetTransaction(); nested != nil {
+			fields = append(fields, leaseFields(nested)...)
+		}
+	}
+	return fields
+}
+
+// txnText is the transaction as it was given, and where.
+func txnText(c *cobra.Command, given []string) (text []byte, place string, err error) {
+	file, err := c.Flags().GetString("file")
+	switch {
+	case err != nil:
+		return nil, "", err
+	case file != "" && len(given) > 0:
+		return nil, "", cli.Usage(c, errors.New("TEXT and --file exclude each other"))
+	case len(given) > 0 && given[0] != "-":
+		return []byte(given[0]), "TEXT", nil
+	case file != "" && file != "-":
+		f, err := os.Open(file)
+		if err != nil {
+			return nil, "", exit.Wrap(exit.Usage, "name a file that can be read", err)
+		}
+		defer f.Close()
+		text, err = readTxnText(f)
+		return text, file, err
+	case file == "" && len(given) == 0 && cli.IsTerminal(c.InOrStdin()):
+		return nil, "", cli.Usage(c, errors.New("TEXT is missing: give it as an argument, on stdin, or with --file"))
+	}
+	text, err = readTxnText(c.InOrStdin())
+	return text, "stdin", err
+}
+
+func readTxnText(r io.Reader) ([]byte, error) {
+	text, err := io.ReadAll(io.LimitReader(r, cli.RequestBytesMax+1))
+	if len(text) > cli.RequestBytesMax {
+		return nil, exit.New(exit.Usage, "split it",
+			"the transaction is longer than %d bytes, which no cluster accepts", cli.RequestBytesMax)
+	}
+	return text, exit.Wrap(exit.Usage, "name a file that can be read", err)
+}
+
+var errCompares = errors.New(`the compares do not hold, so that the operations after "else" took effect, if there are any`)
+
+func printTxn(c *cobra.Command, r *kvpb.TxnResponse) error {
+	out := c.OutOrStdout()
+	var err error
+	if cli.WantsJSON(c) {
+		_, err = out.Write(append(form.AppendTxn(nil, r), '\n'))
+	} else {
+		err = printTxnText(c, out, r)
+	}
+	if err == nil && !r.Succeeded {
+		return exit.Wrap(exit.Failure, "", errCompares)
+	}
+	return err
+}
+
+// printTxnText prints what was read as list does, and then what was changed.
+func printTxnText(c *cobra.Command, out io.Writer, r *kvpb.TxnResponse) error {
+	var read []client.KeyValue
+	collect(r, &read)
+	if len(read) > 0 {
+		err := printList(c, func(yield func(client.KeyValue, error) bool) {
+			for _, item := range read {
+				if !yield(item, nil) {
+					return
+				}
+			}
+		}, false)
+		if err != nil {
+			return err
+		}
+	}
+	if r.ReadsUnavailable {
+		fmt.Fprintln(c.ErrOrStderr(), "some of what it read is not shown: it takes too much, or can't be read again; read the keys by themselves")
+	}
+	_, err := fmt.Fprintf(out, "%s changed (revision %d)\n", keys(r.Changed), r.Revision)
+	return err
+}
+
+// collect gathers what a transaction read, in the order of its operations.
+func collect(r *kvpb.TxnResponse, read *[]client.KeyValue) {
+	for _, one := range r.Results {
+		for _, item := range one.GetRange().GetItems() {
+			*read = append(*read, client.KeyValue{Key: item.Key, Item: client.Item{Found: true, Value: item.Value, Revision: r.Revision,
+				CreateRevision: item.CreateRevision, ModRevision: item.ModRevision, Version: item.Version, Lease: item.Lease}})
+		}
+		if nested := one.GetTransaction(); nested != nil {
+			collect(nested, read)
+		}
+	}
+}

@@ -1,0 +1,124 @@
+package lock
+
+import (
+	"errors"
+	"fmt"
+	"os"
+	"os/exec"
+	"strings"
+	"syscall"
+
+	"github.com/lockstepdb/lockstep/internal/lib/process"
+)
+
+// command is a command that was started, with all its descendants.
+type command struct {
+	pid       int
+	exited    chan syscall.WaitStatus
+	childless chan struct{}  // closed when the keeper has no child left
+	seen      map[int]uint64 // start times of the descendants at the last look, by process id
+}
+
+// startCommand starts a command as execvp(3) does.
+func startCommand(args []string, signals *signals) (*command, error) {
+	program, err := lookPath(args[0])
+	if err != nil {
+		return nil, fmt.Errorf("start %s: %w", args[0], err)
+	}
+	adoptOrphans()
+	c := &command{exited: make(chan syscall.WaitStatus, 1), childless: make(chan struct{})}
+	err = signals.aroundFork(func() error {
+		return process.OnThread(func() (err error) {
+			c.pid, err = forkExec(program, args, dieWithKeeper())
+			if errors.Is(err, syscall.ENOEXEC) { // a script without #!
+				args = append([]string{"/bin/sh", program}, args[1:]...)
+				c.pid, err = forkExec(args[0], args, dieWithKeeper())
+			}
+			return err
+		})
+	})
+	if err != nil {
+		return nil, fmt.Errorf("start %s: %w", program, err)
+	}
+	go c.reap()
+	return c, nil
+}
+
+// lookPath differs from exec.LookPath as execvp(3) does: it accepts "." in PATH, and has a default.
+func lookPath(name string) (string, error) {
+	if strings.Contains(name, "/") {
+		return name, nil
+	}
+	if _, set := os.LookupEnv("PATH"); !set {
+		for _, dir := range []string{"/bin/", "/usr/bin/"} {
+			if program, err := exec.LookPath(dir + name); err == nil {
+				return program, nil
+			}
+		}
+	}
+	program, err := exec.LookPath(name)
+	if err != nil && !errors.Is(err, exec.ErrDot) {
+		return "", errors.Unwrap(err)
+	}
+	return program, nil
+}
+
+// forkExec starts a child that inherits the environment, the process group, and every descriptor
+// that this process has inherited.
+func forkExec(program string, args []string, sys *syscall.SysProcAttr) (pid int, err error) {
+	attributes := syscall.ProcAttr{Env: os.Environ(), Files: []uintptr{0, 1, 2}, Sys: sys}
+	return syscall.ForkExec(program, args, &attributes)
+}
+
+// waitFor waits until a child has ended; -1 means any child.
+func waitFor(child int) (pid int, status syscall.WaitStatus, err error) {
+	for {
+		if pid, err = syscall.Wait4(child, &status, 0, nil); !errors.Is(err, syscall.EINTR) {
+			return pid, status, err
+		}
+	}
+}
+
+// reap collects the command, and the orphans that the keeper has adopted.
+func (c *command) reap() {
+	defer close(c.childless)
+	for exited := c.exited; ; {
+		pid, status, err := waitFor(-1)
+		if err != nil {
+			return
+		}
+		if pid == c.pid && exited != nil { // an orphan may get the same id later
+			exited <- status
+			exited = nil
+		}
+	}
+}
+
+// processInfo is a row of the system's list of processes.
+type processInfo struct {
+	pid, parent, group, session int
+	started                     uint64 // distinguishes processes that had the same id
+	stopped                     bool
+	ignored                     uint64 // bit n-1 is set if signal n is ignored
+}
+
+func (p processInfo) ignores(s syscall.Signal) bool { return p.ignored>>(s-1)&1 != 0 }
+
+// descendants lists the processes below the keeper. One that was listed before still
+// counts after its parent has ended, which matters where the keeper can't adopt it.
+func (c *command) descendants() (found []processInfo) {
+	self, children := os.Getpid(), map[int][]processInfo{}
+	for _, p := range listProcesses() {
+		if started, ok := c.seen[p.pid]; p.parent == self || ok && started == p.started {
+			found = append(found, p)
+		} else {
+			children[p.parent] = append(children[p.parent], p)
+		}
+	}
+	c.seen = map[int]uint64{}
+	for i := 0; i < len(found); i++ {
+		c.seen[found[i].pid] = found[i].started
+		found = append(found, children[found[i].pid]...)
+	}
+	return found
+}

@@ -1,0 +1,194 @@
+package sim
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"math"
+	"math/rand/v2"
+	"os"
+	"os/signal"
+	"runtime"
+	"slices"
+	"strings"
+	"syscall"
+	"time"
+
+	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/cli"
+	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/exit"
+	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/input"
+	"github.com/lockstepdb/lockstep/sim/fleet"
+	"github.com/lockstepdb/lockstep/sim/plan"
+	"github.com/spf13/cobra"
+)
+
+// simFor is how long seeds are run when nothing bounds them.
+const simFor = 60 * time.Second
+
+func NewCommand() *cobra.Command {
+	var s Settings
+	c := &cobra.Command{
+		Use:   "sim",
+		Short: "Test simulated clusters under random faults",
+		Args:  cli.NoUnknownCommand,
+		Long: `Run the code of the nodes with a simulated network, disks, clocks and clients. A seed decides everything that happens, so each run can
+be repeated, event for event.
+
+Worker processes, one per CPU, run seeds for a minute, or as long as --seeds or --for allow. The first two failures are printed, with
+--verbose all. Each comes with the command that replays it, and a directory with its plan, trace, history and report. If nothing fails,
+the last seed is kept in DIR/last.
+
+--seed runs one seed in this process and keeps it in DIR/SEED. --plan runs a plan from a file and keeps it in DIR/plan;
+` + "`lockstep sim plan`" + ` prints plans, which you may edit.
+
+One seed in 16 runs twice, in two processes, and both runs must be the same.
+
+Exit codes: 0 everything passed; 1 a seed failed; 2 interrupted; 64 --out or --json can't be written; 65 a plan can't be read.`,
+		Example: `  lockstep sim
+  lockstep sim --seeds 100 --from 4000 --json out.json
+  lockstep sim --seed 17 --trace --until 12.5s
+  lockstep sim plan 17 > plan.yaml; lockstep sim --plan plan.yaml`,
+		RunE: func(c *cobra.Command, _ []string) error {
+			if os.Getenv(fleet.WorkerVariable) != "" {
+				return fleet.Serve(c.InOrStdin(), c.OutOrStdout(), fleet.RunSeed)
+			}
+			if err := simSettings(c, &s); err != nil {
+				return err
+			}
+			ctx, stop := signal.NotifyContext(c.Context(), os.Interrupt, syscall.SIGTERM)
+			defer stop()
+			context.AfterFunc(ctx, stop) // the second signal ends what hangs
+			return Run(ctx, s)
+		},
+	}
+	f := c.Flags()
+	f.DurationVar(&s.For, "for", simFor, "begin seeds for this long; with --seeds only if it is given")
+	f.Uint64Var(&s.Seeds, "seeds", 0, "how many seeds to run (default: as many as --for allows)")
+	f.Uint64Var(&s.From, "from", 0, "the first seed; the others follow it (default: drawn anew each time)")
+	f.IntVar(&s.Workers, "workers", 0, "processes that run seeds; 0: one per CPU")
+	input.WordVar(f, &s.Profile, "profile", plan.Profiles[0], strings.Join(plan.Profiles, ", "))
+	input.PathVar(f, &s.Dir, "out", DirDefault, "directory for the results")
+	input.PathVar(f, &s.JSON, "json", "", "write the summary to a file, as JSON; -: to stdout, and the rest to stderr")
+	input.Optional(f, "json")
+	f.Uint64Var(&s.Seed, "seed", 0, "run this seed, in this process")
+	input.PathVar(f, &s.File, "plan", "", "run the plan in this file (-: from stdin), in this process")
+	f.BoolVar(&s.Trace, "trace", false, "print one line for each event (with --seed or --plan)")
+	f.Var(&s.Until, "until", "stop at this simulated time and keep nothing (with --seed or --plan)")
+	f.BoolVar(&s.RequireProbes, "require-probes", false, "fail if an event that must happen in some runs happened in none")
+	f.BoolVarP(&s.Verbose, "verbose", "v", false, "print every failure, and the counts of all operations, faults and probes")
+	c.AddCommand(newSimPlan(), newSimShrink(), newSimLikelihood())
+	return c
+}
+
+// simSettings completes what the flags give, and says what is wrong with them.
+func simSettings(c *cobra.Command, s *Settings) error {
+	given := c.Flags().Changed
+	s.One = given("seed") || given("plan")
+	s.Out, s.Errs, s.Command = c.OutOrStdout(), c.ErrOrStderr(), cli.ProgramName()+" sim"
+	if given("seed") && given("plan") {
+		return cli.Usage(c, errors.New("--seed and --plan exclude each other"))
+	}
+	for _, name := range []string{"for", "seeds", "from", "workers", "require-probes", "verbose"} {
+		if s.One && given(name) {
+			return cli.Usage(c, fmt.Errorf("--%s is for many seeds: leave it, or --seed and --plan", name))
+		}
+	}
+	for _, name := range []string{"trace", "until"} {
+		if !s.One && given(name) {
+			return cli.Usage(c, fmt.Errorf("--%s is for one run: choose it with --seed or --plan", name))
+		}
+	}
+	switch {
+	case given("plan") && given("profile"):
+		return cli.Usage(c, errors.New("a plan has its own profile: omit --profile"))
+	case s.Trace && s.JSON == Standard:
+		return cli.Usage(c, errors.New("--trace and --json - both want standard output"))
+	}
+	simStandard(c, s)
+	if err := knownProfile(c, s.Profile); err != nil || s.One {
+		return err
+	}
+	return simBounds(c, s)
+}
+
+// simStandard gives standard input and output to those who ask for them. Where JSON goes to stdout, text goes to stderr.
+func simStandard(c *cobra.Command, s *Settings) {
+	s.In = c.InOrStdin()
+	if s.JSON == Standard {
+		s.JSONOut, s.Out = s.Out, s.Errs
+	}
+}
+
+// simBounds checks which seeds are to be lived, for how long and by whom.
+func simBounds(c *cobra.Command, s *Settings) error {
+	given := c.Flags().Changed
+	switch {
+	case given("seeds") && s.Seeds == 0:
+		return cli.Usage(c, errors.New("--seeds 0 is not above 0"))
+	case s.For <= 0:
+		return cli.Usage(c, fmt.Errorf("--for %v is not above 0", s.For))
+	case s.Workers < 0:
+		return cli.Usage(c, errors.New("--workers must not be negative"))
+	case s.Seeds > 0 && s.From > math.MaxUint64-(s.Seeds-1):
+		return cli.Usage(c, fmt.Errorf("there are no %d seeds from %d on", s.Seeds, s.From))
+	}
+	if s.Seeds > 0 && !given("for") {
+		s.For = 0
+	}
+	if !given("from") {
+		s.From = freshSeed()
+	}
+	if s.Workers == 0 {
+		s.Workers = runtime.GOMAXPROCS(0)
+	}
+	return nil
+}
+
+// freshSeedMax keeps seeds short enough to be told by phone. Two runs hardly ever meet the same ones.
+const freshSeedMax = 10_000_000_000
+
+// freshSeed draws where a run begins, so that each explores something new.
+func freshSeed() uint64 { return 1 + rand.Uint64N(freshSeedMax) }
+
+func knownProfile(c *cobra.Command, name string) error {
+	if !slices.Contains(plan.Profiles, name) {
+		return cli.Usage(c, fmt.Errorf("unknown profile %q: use %s", name, strings.Join(plan.Profiles, ", ")))
+	}
+	return nil
+}
+
+func newSimPlan() *cobra.Command {
+	var profile string
+	c := &cobra.Command{
+		Use:   "plan SEED",
+		Short: "Print the plan of a seed",
+		Args:  cli.Args(1, 1),
+		Long: `Print everything that a seed decides before the run: the size of the cluster, the options of its nodes, what its clients do, and every
+fault with its time and target. You can edit the file, and run it with ` + "`lockstep sim --plan FILE`" + `.`,
+		Example: "  lockstep sim plan 17 > plan.yaml",
+		RunE: func(c *cobra.Command, given []string) error {
+			if cli.WantsJSON(c) {
+				return cli.Usage(c, errors.New("sim plan prints YAML only"))
+			}
+			seed, err := seedOf(c, given[0])
+			if err != nil {
+				return err
+			}
+			if err := knownProfile(c, profile); err != nil {
+				return err
+			}
+			p, err := plan.Draw(seed, profile)
+			if err != nil {
+				return exit.Wrap(exit.Internal, "", err)
+			}
+			text, err := plan.Encode(p)
+			if err != nil {
+				return err
+			}
+			_, err = c.OutOrStdout().Write(text)
+			return err
+		},
+	}
+	input.WordVar(c.Flags(), &profile, "profile", plan.Profiles[0], strings.Join(plan.Profiles, ", "))
+	return c
+}

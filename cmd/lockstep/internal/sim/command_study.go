@@ -1,0 +1,138 @@
+package sim
+
+import (
+	"errors"
+	"fmt"
+	"os"
+	"os/signal"
+	"runtime"
+	"strings"
+	"syscall"
+	"time"
+
+	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/cli"
+	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/input"
+	"github.com/lockstepdb/lockstep/sim/plan"
+	"github.com/spf13/cobra"
+)
+
+// simStudy gives a command that looks into one failing run its arguments and flags; run gets them checked.
+func simStudy(c *cobra.Command, check func() error, run func(*cobra.Command, Settings) error) *cobra.Command {
+	s := Settings{One: true}
+	c.Args = cli.Args(0, 1)
+	c.RunE = func(c *cobra.Command, given []string) error {
+		if err := simStudySettings(c, &s, given); err != nil {
+			return err
+		}
+		if err := check(); err != nil {
+			return cli.Usage(c, err)
+		}
+		ctx, stop := signal.NotifyContext(c.Context(), os.Interrupt, syscall.SIGTERM)
+		defer stop()
+		c.SetContext(ctx)
+		return run(c, s)
+	}
+	f := c.Flags()
+	input.PathVar(f, &s.File, "plan", "", "the plan in this file (-: from stdin) instead of a seed's")
+	input.WordVar(f, &s.Profile, "profile", plan.Profiles[0], strings.Join(plan.Profiles, ", "))
+	f.IntVar(&s.Workers, "workers", 0, "processes that run candidates; 0: one per CPU")
+	input.PathVar(f, &s.Dir, "out", DirDefault, "directory for the results")
+	input.PathVar(f, &s.JSON, "json", "", "write the result to a file, as JSON; -: to stdout, and the rest to stderr")
+	input.Optional(f, "json")
+	return c
+}
+
+// simStudySettings completes what the command line gives, and says what is wrong with it.
+func simStudySettings(c *cobra.Command, s *Settings, given []string) error {
+	s.Out, s.Errs, s.Command = c.OutOrStdout(), c.ErrOrStderr(), cli.ProgramName()+" sim"
+	changed := c.Flags().Changed
+	switch {
+	case len(given) == 0 && !changed("plan"):
+		return cli.Usage(c, errors.New("SEED is missing, or --plan FILE"))
+	case len(given) > 0 && changed("plan"):
+		return cli.Usage(c, errors.New("SEED and --plan exclude each other"))
+	case changed("plan") && changed("profile"):
+		return cli.Usage(c, errors.New("a plan has its own profile: omit --profile"))
+	case s.Workers < 0:
+		return cli.Usage(c, errors.New("--workers must not be negative"))
+	}
+	simStandard(c, s)
+	if len(given) > 0 {
+		var err error
+		if s.Seed, err = seedOf(c, given[0]); err != nil {
+			return err
+		}
+	}
+	if s.Workers == 0 {
+		s.Workers = runtime.GOMAXPROCS(0)
+	}
+	return knownProfile(c, s.Profile)
+}
+
+func seedOf(c *cobra.Command, text string) (uint64, error) {
+	seed, err := input.Uint(text)
+	if err != nil {
+		return 0, cli.Usage(c, fmt.Errorf("%q is not a seed: a number from 0 on", text))
+	}
+	return seed, nil
+}
+
+// shrinkFor is how long candidates are tried when nothing else is said.
+const shrinkFor = 2 * time.Minute
+
+func newSimShrink() *cobra.Command {
+	var o ShrinkSettings
+	c := &cobra.Command{
+		Use:   "shrink [SEED]",
+		Short: "Find the smallest plan that fails as a seed does",
+		Long: `Remove what a failure does not need: faults, operations, clients and nodes. Then simplify the rest, as long as the run still fails in
+the same way. The result is kept in DIR/SEED-shrunk, with its trace, history and report; DIR is the value of --out.
+
+Exit codes: 0 the plan is smaller, or --for or --tries are used up; 2 the seed does not fail, or the command was interrupted (then the
+smallest plan so far is kept); 65 a plan can't be read.`,
+		Example: "  lockstep sim shrink 17\n  lockstep sim shrink --plan plan.yaml --for 10m",
+	}
+	c = simStudy(c, func() error {
+		switch {
+		case o.For <= 0:
+			return fmt.Errorf("--for %v is not above 0", o.For)
+		case o.Tries < 0:
+			return errors.New("--tries must not be negative")
+		case o.Seeds < 0:
+			return errors.New("--reseed must not be negative")
+		}
+		return nil
+	}, func(c *cobra.Command, s Settings) error { return Shrink(c.Context(), s, o) })
+	f := c.Flags()
+	f.DurationVar(&o.For, "for", shrinkFor, "stop after this time")
+	f.IntVar(&o.Tries, "tries", 0, "stop after this many candidates; 0: no limit")
+	f.IntVar(&o.Seeds, "reseed", 5, "once nothing else helps, also try candidates that pass with this many other seeds")
+	return c
+}
+
+func newSimLikelihood() *cobra.Command {
+	var o LikelihoodSettings
+	c := &cobra.Command{
+		Use:   "likelihood [SEED]",
+		Short: "Find the moment at which a seed's failure became certain",
+		Long: `Repeat a failing seed: unchanged until a moment T, and with other random numbers after it. Before the bug happens the failure is rare;
+after it, it is certain. The share of failures is printed for each T, and written as a page to DIR/SEED; DIR is the value of --out.
+
+Exit codes: 0 finished; 2 the seed does not fail, or the command was interrupted; 65 a plan can't be read.`,
+		Example: "  lockstep sim likelihood 17\n  lockstep sim likelihood --plan reports/sim/17-shrunk/plan.yaml --tries 100",
+	}
+	c = simStudy(c, func() error {
+		switch {
+		case o.Tries < 1 || o.Points < 1:
+			return errors.New("--tries and --points must be above 0")
+		case o.Refine < 0:
+			return errors.New("--refine must not be negative")
+		}
+		return nil
+	}, func(c *cobra.Command, s Settings) error { return Likelihood(c.Context(), s, o) })
+	f := c.Flags()
+	f.IntVar(&o.Tries, "tries", 20, "runs for each moment")
+	f.IntVar(&o.Points, "points", 24, "moments, evenly over the run")
+	f.IntVar(&o.Refine, "refine", 16, "maximum of additional moments where the share jumps")
+	return c
+}

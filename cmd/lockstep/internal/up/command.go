@@ -1,0 +1,114 @@
+package up
+
+import (
+	"context"
+	"fmt"
+	"os"
+	"os/signal"
+
+	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/cli"
+	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/config"
+	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/exit"
+	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/input"
+	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/serve"
+	"github.com/spf13/cobra"
+)
+
+// defaultDir is where `up` keeps its data.
+const defaultDir = "./data"
+
+func NewCommand() *cobra.Command {
+	var o Options
+	c := &cobra.Command{
+		Use:   "up",
+		Short: "Start a cluster on this machine and follow it",
+		Args:  cli.Args(0, 0),
+		Long: `Start a cluster of real nodes on loopback, with durable data, and print a line for each event.
+
+Node i uses each port plus i - 1. A node that exits is restarted after 2 s. Ctrl-C stops all nodes; they also stop when this process
+exits for any other reason. The directory remembers its cluster: the next start uses the same data, nodes and ports. LOCKSTEP_* variables
+set the nodes' settings, see ` + "`lockstep config example`" + `. Each node gets an equal share of the memory, unless LOCKSTEP_MEMORY_LIMIT is set.`,
+		Example: `  lockstep up
+  lockstep up --nodes 5 --dir /var/tmp/five --http-port 8181 --grpc-port 9181 --peer-port 17801 --admin-port 17901
+  lockstep up --json | head -1 | jq .nodes`,
+		RunE: func(c *cobra.Command, _ []string) error {
+			ctx, stop := signal.NotifyContext(c.Context(), cli.StopSignals()...)
+			defer stop()
+			if out, _ := cli.QueueOutput(c); cli.WantsJSON(c) {
+				out.ReportBy(DroppedLine)
+			}
+			context.AfterFunc(ctx, stop) // a second signal ends the process at once, and the nodes with it
+			return runUp(ctx, c, o)
+		},
+	}
+	f := c.Flags()
+	f.IntVar(&o.Nodes, "nodes", DefaultNodes, "how many nodes")
+	input.PathVar(f, &o.Dir, "dir", defaultDir, "directory of the data")
+	f.IntVar(&o.Ports.HTTP, "http-port", DefaultPorts.HTTP, "HTTP port of node 1")
+	f.IntVar(&o.Ports.GRPC, "grpc-port", DefaultPorts.GRPC, "gRPC port of node 1")
+	f.IntVar(&o.Ports.Peer, "peer-port", DefaultPorts.Peer, "peer port of node 1")
+	f.IntVar(&o.Ports.Admin, "admin-port", DefaultPorts.Admin, "admin port of node 1")
+	f.IntVar(&o.Ports.Etcd, "etcd-port", DefaultEtcdPort, "port of node 1 for etcd's clients; if the default is taken: 2389, 2399, ...")
+	f.Bool("tls", false, "use TLS, with certificates that are created in DIR/tls")
+	cli.AddPeerTransportFlag(c, new(string))
+	f.BoolVar(&o.NoRestart, "no-restart", false, "do not restart nodes that exit")
+	return c
+}
+
+func runUp(ctx context.Context, c *cobra.Command, o Options) error {
+	binary, err := os.Executable()
+	if err != nil {
+		return exit.Wrap(exit.Internal, "", err)
+	}
+	if err := forgetDefaults(c, &o.Wish); err != nil {
+		return err
+	}
+	if c.Flags().Changed("tls") {
+		secured, err := c.Flags().GetBool("tls")
+		if err != nil {
+			return err
+		}
+		o.TLS = &secured
+	}
+	if chosen := c.Flag("peer-transport"); chosen.Changed { // the nodes inherit the variable
+		if err := os.Setenv("LOCKSTEP_PEER_TRANSPORT", chosen.Value.String()); err != nil {
+			return err
+		}
+	}
+	o.Binary, o.Command, o.Environ, o.JSON, o.Out = binary, os.Args[0], os.Environ(), cli.WantsJSON(c), c.OutOrStdout()
+	o.Check = checkServe
+	return Run(ctx, o)
+}
+
+// forgetDefaults leaves only what the user asked for: the rest is for cluster.json to say. A zero that was asked for is wrong, since it
+// would pass for no wish.
+func forgetDefaults(c *cobra.Command, w *Wish) error {
+	for _, wish := range []struct {
+		flag  string
+		value *int
+	}{
+		{"nodes", &w.Nodes}, {"http-port", &w.Ports.HTTP}, {"grpc-port", &w.Ports.GRPC}, {"peer-port", &w.Ports.Peer}, {"admin-port", &w.Ports.Admin},
+		{"etcd-port", &w.Ports.Etcd},
+	} {
+		switch {
+		case !c.Flags().Changed(wish.flag):
+			*wish.value = 0
+		case *wish.value <= 0:
+			return cli.Usage(c, fmt.Errorf("--%s %d is not above 0", wish.flag, *wish.value))
+		}
+	}
+	return nil
+}
+
+// checkServe reads a node's command line and environment as the node will.
+func checkServe(line []string) error {
+	c := serve.NewCommand()
+	if err := c.ParseFlags(line); err != nil {
+		return cli.Usage(c, err)
+	}
+	e, err := config.ValidFromCommand(c)
+	if err == nil && e.Config.TLS.Certificate != "" && e.Origins["tls.certificate"].Layer != config.Flag {
+		err = exit.New(exit.Usage, "unset it and pass --tls", "%s is one certificate, and `up` gives each node its own", e.Origins["tls.certificate"].Place)
+	}
+	return err
+}

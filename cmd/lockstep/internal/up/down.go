@@ -1,0 +1,82 @@
+package up
+
+import (
+	"context"
+	"fmt"
+	"syscall"
+	"time"
+
+	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/cli"
+	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/exit"
+	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/input"
+	"github.com/spf13/cobra"
+)
+
+// downTimeout is more than what `up` takes to stop its nodes.
+const downTimeout = 30 * time.Second
+
+func NewDownCommand() *cobra.Command {
+	var dir string
+	c := &cobra.Command{
+		Use:     "down",
+		Short:   "Stop the cluster that `up` started",
+		Args:    cli.Args(0, 0),
+		Long:    "Ask the `lockstep up` that runs on a directory to stop, and wait until it has. The data stays.",
+		Example: "  lockstep down --dir ./data",
+		RunE: func(c *cobra.Command, _ []string) error {
+			ctx, cancel := context.WithTimeout(c.Context(), downTimeout)
+			defer cancel()
+			pid, err := Down(ctx, dir)
+			if err != nil {
+				return err
+			}
+			return printDown(c, dir, pid)
+		},
+	}
+	input.PathVar(c.Flags(), &dir, "dir", defaultDir, "directory of the data")
+	return c
+}
+
+func printDown(c *cobra.Command, dir string, pid int) error {
+	var err error
+	switch {
+	case cli.WantsJSON(c):
+		_, err = fmt.Fprintf(c.OutOrStdout(), "{\"pid\":%d}\n", pid)
+	case pid == 0:
+		_, err = fmt.Fprintf(c.OutOrStdout(), "nothing runs on %s\n", dir)
+	default:
+		_, err = fmt.Fprintf(c.OutOrStdout(), "stopped (pid %d)\n", pid)
+	}
+	return err
+}
+
+// downPoll is how often Down looks whether the cluster is gone.
+const downPoll = 50 * time.Millisecond
+
+// Down asks the `lockstep up` that runs on dir to stop and waits until it has. It returns its pid, 0 when none runs.
+// The pid is the kernel's answer to who holds the lock, so it never signals a stranger.
+func Down(ctx context.Context, dir string) (pid int, err error) {
+	pid, err = holder(dir)
+	if err != nil || pid == 0 {
+		return 0, err
+	}
+	if pid < 0 {
+		return 0, exit.New(exit.Failure, "stop it where it was started", "a process that is not visible here uses %s", dir)
+	}
+	if err := syscall.Kill(pid, syscall.SIGTERM); err != nil {
+		return pid, exit.Wrap(exit.Failure, "stop it as the user who started it", fmt.Errorf("signal process %d: %w", pid, err))
+	}
+	tick := time.NewTicker(downPoll)
+	defer tick.Stop()
+	for {
+		now, err := holder(dir)
+		if err != nil || now != pid {
+			return pid, err
+		}
+		select {
+		case <-ctx.Done():
+			return pid, exit.New(exit.Failure, fmt.Sprintf("look at it, or end it with kill -9 %d", pid), "process %d has not stopped in time", pid)
+		case <-tick.C:
+		}
+	}
+}
