@@ -16,7 +16,7 @@ const (
 	applicantSilenceMax = 10 * time.Second
 )
 
-// acquaintances keeps what etcd's API needs of other nodes' handshakes; see server.Acquaintances. All members connect to each other, so it need not be in the
+// acquaintances keeps what etcd's API needs of other nodes' handshakes; see server.PeerDirectory. All members connect to each other, so it need not be in the
 // membership, which would take a new format.
 type acquaintances struct {
 	mu                  sync.Mutex

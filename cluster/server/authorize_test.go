@@ -15,6 +15,8 @@ import (
 
 	"github.com/lockstepdb/lockstep/cluster/certificate/certificatetest"
 	"github.com/lockstepdb/lockstep/cluster/server/access"
+	"github.com/lockstepdb/lockstep/cluster/server/internal/httpapi"
+	"github.com/lockstepdb/lockstep/cluster/server/internal/service"
 	"github.com/lockstepdb/lockstep/kv/form"
 	"github.com/lockstepdb/lockstep/kv/kvpb"
 	"github.com/prometheus/client_golang/prometheus/testutil"
@@ -94,8 +96,8 @@ func TestWhoMayDoWhatOnHTTP(t *testing.T) {
 		}
 		require.Equal(t, challenge, r.Header.Get("WWW-Authenticate"))
 	}
-	require.Equal(t, 4.0, testutil.ToFloat64(g.metrics.rejections[kvpb.Reason_REASON_UNAUTHENTICATED]))
-	require.Equal(t, 6.0, testutil.ToFloat64(g.metrics.rejections[kvpb.Reason_REASON_PERMISSION_DENIED]))
+	require.Equal(t, 4.0, testutil.ToFloat64(g.Metrics.Failures[kvpb.Reason_REASON_UNAUTHENTICATED]))
+	require.Equal(t, 6.0, testutil.ToFloat64(g.Metrics.Failures[kvpb.Reason_REASON_PERMISSION_DENIED]))
 	log := g.logged.String()
 	require.Contains(t, log, `msg="request denied"`)
 	require.Contains(t, log, "caller=reader")
@@ -223,7 +225,7 @@ func TestTheCheckAllocatesNothing(t *testing.T) {
 	r := &http.Request{Header: http.Header{"Authorization": {"Bearer " + writerToken}}, TLS: &tls.ConnectionState{}}
 	key := []byte("a/k")
 	require.Zero(t, testing.AllocsPerRun(10_000, func() {
-		if judge(list.Of(httpCaller(r)), methodPut, key) != 0 {
+		if service.Authorize(list.Of(httpapi.CredentialsOf(r)), service.MethodPut, key) != 0 {
 			panic("denied")
 		}
 	}))
@@ -241,7 +243,7 @@ func TestAReaderCannotMakeWritesFail(t *testing.T) {
 	require.NoError(t, err)
 	_, err = kv.Txn(reader, &kvpb.TxnRequest{Transaction: read, Session: opened.Session, Sequence: far, Acknowledged: far})
 	require.NoError(t, err)
-	_, err = kv.Txn(metadata.AppendToOutgoingContext(reader, headerRequestKey, "first"), &kvpb.TxnRequest{Transaction: read})
+	_, err = kv.Txn(metadata.AppendToOutgoingContext(reader, service.HeaderRequestKey, "first"), &kvpb.TxnRequest{Transaction: read})
 	require.NoError(t, err)
 	for _, headers := range []string{
 		fmt.Sprintf("Lockstep-Session: %d\nLockstep-Sequence: %d\nLockstep-Acknowledged: %[2]d", opened.Session, far),
@@ -255,7 +257,7 @@ func TestAReaderCannotMakeWritesFail(t *testing.T) {
 	_, err = kv.Put(writer, put)
 	require.NoError(t, err)
 	for _, key := range []string{"first", "second"} {
-		_, err = kv.Put(metadata.AppendToOutgoingContext(writer, headerRequestKey, key), &kvpb.PutRequest{Key: put.Key})
+		_, err = kv.Put(metadata.AppendToOutgoingContext(writer, service.HeaderRequestKey, key), &kvpb.PutRequest{Key: put.Key})
 		require.NoError(t, err, "the reader has taken the request key")
 	}
 

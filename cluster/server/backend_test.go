@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"github.com/lockstepdb/lockstep/cluster"
+	"github.com/lockstepdb/lockstep/cluster/server/internal/service"
 	"github.com/lockstepdb/lockstep/cluster/watch"
 	"github.com/lockstepdb/lockstep/kv"
 	"github.com/prometheus/client_golang/prometheus"
@@ -303,6 +304,7 @@ func (l *lines) String() string {
 // rig is a started server with its node.
 type rig struct {
 	*Server
+	*service.Service
 	t        testing.TB
 	node     *oneNode
 	registry *prometheus.Registry
@@ -339,7 +341,7 @@ func startOn(t testing.TB, change func(*Options), l Listeners) *rig {
 	}
 	s, err := New(o)
 	require.NoError(t, err)
-	g.Server = s
+	g.Server, g.Service = s, s.service
 	g.http, g.grpcAddr = l.HTTP.Addr().String(), l.GRPC.Addr().String()
 	if l.Admin != nil {
 		g.adminURL = "http://" + l.Admin.Addr().String()
@@ -391,8 +393,8 @@ func requireNoneLeft(t testing.TB) {
 		buf := make([]byte, 1<<20)
 		var out []string
 		for _, stack := range strings.Split(string(buf[:runtime.Stack(buf, true)]), "\n\n") {
-			for _, ours := range []string{"server.(*Server)", "server.(*pipeline)", "server.kvService", "server.healthService",
-				"http.(*conn).serve", "grpc.(*Server)", "transport.(*http2Server)", "server.(*listener)"} {
+			for _, ours := range []string{"server.(*Server)", "cluster/server/internal/",
+				"http.(*conn).serve", "grpc.(*Server)", "transport.(*http2Server)"} {
 				if strings.Contains(stack, ours) && !strings.Contains(stack, "requireNoneLeft") {
 					out = append(out, stack)
 					break
@@ -410,5 +412,12 @@ func requireNoneLeft(t testing.TB) {
 			require.Fail(t, "goroutines left after Stop", stacks)
 		}
 		<-time.After(5 * time.Millisecond)
+	}
+}
+
+func signal(c chan struct{}) {
+	select {
+	case c <- struct{}{}:
+	default:
 	}
 }

@@ -9,6 +9,8 @@ import (
 	"net/http"
 	"testing"
 
+	"github.com/lockstepdb/lockstep/cluster/server/internal/grpcapi"
+	"github.com/lockstepdb/lockstep/cluster/server/internal/service"
 	"github.com/lockstepdb/lockstep/cluster/tracing"
 	"github.com/lockstepdb/lockstep/kv"
 	"github.com/lockstepdb/lockstep/kv/kvpb"
@@ -87,4 +89,6 @@ func benchmarkPipeline(b *testing.B, kind kvpb.OperationKind, each int, change f
 	}
 }
 
-func operationMethodName(k kvpb.OperationKind) string { return methodNames[operationMethod(k)] }
+func operationMethodName(k kvpb.OperationKind) string {
+	return service.MethodNames[grpcapi.OperationMethod(k)]
+}

@@ -9,6 +9,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/lockstepdb/lockstep/cluster/server/internal/httpapi"
 	"github.com/stretchr/testify/require"
 	"google.golang.org/grpc"
 	"google.golang.org/grpc/mem"
@@ -63,7 +64,7 @@ func costlyRequests(t testing.TB) []costlyRequest {
 	ownConn, etcdConn := own.dial(), etcd.dial()
 	call := func(method, message string) func() string {
 		conn, b := ownConn, []byte(message)
-		if transportOf(method) == overEtcd {
+		if strings.HasPrefix(method, "/etcdserverpb.") {
 			conn = etcdConn
 		}
 		return func() string {
@@ -107,8 +108,8 @@ func costlyRequests(t testing.TB) []costlyRequest {
 		{"json/name", "unknown member", txn(`{"` + filled(body, "\x7f") + `":1}`)},
 		{"json/nested", "nested", txn(`{"success":` + filled(body, "["))},
 		{"json/blanks", "ends too early", txn(`{` + filled(body, " "))},
-		{"limits/name", "400", request("PUT", url+"/limits", `{"`+filled(limitsBytesMax, "\x7f")+`":1}`)},
-		{"limits/nested", "400", request("PUT", url+"/limits", `{"leases":`+filled(limitsBytesMax, "["))},
+		{"limits/name", "400", request("PUT", url+"/limits", `{"`+filled(httpapi.LimitsBytesMax, "\x7f")+`":1}`)},
+		{"limits/nested", "400", request("PUT", url+"/limits", `{"leases":`+filled(httpapi.LimitsBytesMax, "["))},
 		{"query/range", "400", request("GET", url+"/keys?"+numbered(6000, "%d", "&"), "")},
 		{"query/watch", "400", request("GET", url+"/watch?"+numbered(6000, "%d", "&"), "")},
 		{"query/lease", "400", request("POST", url+"/leases?"+numbered(6000, "%d", "&"), "")},

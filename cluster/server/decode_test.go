@@ -16,7 +16,6 @@ import (
 	grpcgzip "google.golang.org/grpc/encoding/gzip"
 	healthpb "google.golang.org/grpc/health/grpc_health_v1"
 	"google.golang.org/grpc/status"
-	"google.golang.org/protobuf/proto"
 )
 
 func TestMessageOfManyTinyOperations(t *testing.T) {
@@ -30,31 +29,7 @@ func TestMessageOfManyTinyOperations(t *testing.T) {
 	_, err := p.Recv()
 	require.Equal(t, codes.Internal, status.Code(err))
 	require.ErrorContains(t, err, "far more than the 4096 operations")
-	require.Zero(t, g.entrance.Bytes().Used())
-}
-
-// The codec decodes what protobuf decodes, and nothing else, except for the bound.
-func FuzzPipelineRequest(f *testing.F) {
-	seed, err := proto.Marshal(&kvpb.PipelineRequest{Operations: []*kvpb.Operation{{Id: 1, Kind: opPut, Key: []byte("k"), Value: []byte("v")}, {}}})
-	require.NoError(f, err)
-	f.Add(seed)
-	f.Add([]byte{0x0a, 0x80})
-	f.Add([]byte{0x0a, 0, 0x0a, 0, 0x0a, 0, 0x0a, 0, 0x0a, 0})
-	f.Fuzz(func(t *testing.T, b []byte) {
-		var got, want kvpb.PipelineRequest
-		gotErr := unmarshalPipeline(b, &got, excessFactor)
-		wantErr := proto.UnmarshalOptions{DiscardUnknown: true}.Unmarshal(b, &want)
-		if fieldsAbove(b, excessFactor) {
-			require.Greater(t, len(b), 2*excessFactor)
-			require.Error(t, gotErr)
-			return
-		}
-		require.Equal(t, wantErr == nil, gotErr == nil)
-		require.LessOrEqual(t, len(got.Operations), excessFactor)
-		if wantErr == nil {
-			require.True(t, proto.Equal(&want, &got))
-		}
-	})
+	require.Zero(t, g.Admission.Bytes().Used())
 }
 
 // gzipped is a compressed gRPC message with its prefix.
@@ -93,9 +68,7 @@ func TestClientsMayCompress(t *testing.T) {
 }
 
 func (g *rig) decodedUsed() int {
-	g.decoded.mu.Lock()
-	defer g.decoded.mu.Unlock()
-	return g.decoded.used
+	return g.grpcAPI.Decoded.Used()
 }
 
 func TestCompressedMessagesKeepTheBounds(t *testing.T) {
@@ -135,7 +108,7 @@ func TestDecodedMessagesShareABudget(t *testing.T) {
 		c.call(2*i+1, putMethod, "grpc-encoding", "gzip")
 		require.NoError(t, c.WriteData(2*i+1, true, put))
 	}
-	eventually(t, "calls wait", func() bool { return g.node.queued() == 3 && len(g.decoded.head) == 1 })
+	eventually(t, "calls wait", func() bool { return g.node.queued() == 3 && g.grpcAPI.Decoded.HasWaiter() })
 	g.node.hold(false)
 	for _, e := range c.endings(calls) {
 		require.Equal(t, codes.OK, e.code)
@@ -157,23 +130,4 @@ func TestResponsesAreNotCompressed(t *testing.T) {
 		}
 		return ok
 	}))
-}
-
-// Neither the estimate nor the decompressor fails on any input, and what inflates has its size.
-func FuzzDecodeMessage(f *testing.F) {
-	f.Add([]byte{0x12, 2, 0x22, 0})
-	f.Add(gzipped([]byte("text"))[messagePrefixBytes:])
-	f.Fuzz(func(t *testing.T, b []byte) {
-		var q etcdpb.TxnRequest
-		cost := decodedBytes(b, q.ProtoReflect().Descriptor(), 1, txnDecodedBytesMax)
-		if cost <= txnDecodedBytesMax && unmarshaling.Unmarshal(b, &q) == nil {
-			require.GreaterOrEqual(t, cost, (len(q.Compare)+len(q.Success)+len(q.Failure))*submessageBytes)
-		}
-		if isGzip(b) {
-			size := int(binary.LittleEndian.Uint16(b[len(b)-4:]))
-			if out, err := inflate(b, size); err == nil {
-				require.Len(t, out, size)
-			}
-		}
-	})
 }

@@ -3,12 +3,11 @@ package server
 import (
 	"testing"
 
+	"github.com/lockstepdb/lockstep/cluster"
 	"github.com/stretchr/testify/require"
 	etcdpb "go.etcd.io/etcd/api/v3/etcdserverpb"
 	"go.etcd.io/etcd/api/v3/v3rpc/rpctypes"
 	"google.golang.org/grpc/metadata"
-
-	"github.com/lockstepdb/lockstep/cluster"
 )
 
 // clientv3 ends a watch for good if it arrives at "no leader" during a hand-over.

@@ -8,6 +8,8 @@ import (
 	"time"
 
 	"github.com/lockstepdb/lockstep/cluster"
+	"github.com/lockstepdb/lockstep/cluster/server/internal/grpcapi"
+	"github.com/lockstepdb/lockstep/cluster/server/internal/service"
 	"github.com/lockstepdb/lockstep/kv"
 	"github.com/lockstepdb/lockstep/kv/kvpb"
 	"github.com/stretchr/testify/require"
@@ -195,7 +197,7 @@ func TestUnaryDeadlines(t *testing.T) {
 	g.node.mu.Unlock()
 	require.Less(t, deadline, int64(time.Minute), "the caller's deadline wins when it is earlier")
 	g.node.hold(false)
-	eventually(t, "applied", func() bool { return g.entrance.Bytes().Used() == 0 && g.node.machine.Revision() > 0 })
+	eventually(t, "applied", func() bool { return g.Admission.Bytes().Used() == 0 && g.node.machine.Revision() > 0 })
 
 	g = start(t, func(o *Options) { o.RequestTimeout = 20 * time.Millisecond })
 	g.node.hold(true)
@@ -251,7 +253,7 @@ func TestUnaryPanic(t *testing.T) {
 	_, err := g.kv().Get(ctx, &kvpb.GetRequest{Key: []byte("k")})
 	require.Equal(t, codes.Internal, status.Code(err))
 	require.Contains(t, g.logged.String(), "request=mine-1")
-	require.Contains(t, g.logged.String(), "grpc.go")
+	require.Contains(t, g.logged.String(), "grpcapi/kv.go")
 	g.node.machine = machine
 }
 
@@ -333,7 +335,7 @@ func TestClusterService(t *testing.T) {
 
 // A learner that is promoted before it has caught up was answered by a panic, since the counters had no place for the reason.
 func TestEveryReasonIsCounted(t *testing.T) {
-	require.Len(t, kvpb.Reason_name, reasonsMax)
+	require.Len(t, kvpb.Reason_name, service.ReasonCount)
 	g := start(t, nil)
 	g.node.change = func(context.Context, cluster.MemberChange) error {
 		return &cluster.Rejection{Outcome: cluster.Refused, Reason: cluster.ReasonBehind}
@@ -342,7 +344,7 @@ func TestEveryReasonIsCounted(t *testing.T) {
 	_, err := kvpb.NewClusterClient(g.dial()).ChangeMember(background(t), promote)
 	require.Equal(t, codes.Unavailable, status.Code(err))
 	for _, f := range allFailures {
-		g.Server.metrics.failed(f)
+		g.Metrics.CountFailure(f)
 	}
 }
 
@@ -354,14 +356,14 @@ func TestHealth(t *testing.T) {
 		require.NoError(t, err)
 		return r.Status
 	}
-	for _, service := range healthServices {
+	for _, service := range grpcapi.HealthServices {
 		require.Equal(t, healthpb.HealthCheckResponse_SERVING, check(service))
 	}
 	_, err := c.Check(ctx, &healthpb.HealthCheckRequest{Service: "nobody"})
 	require.Equal(t, codes.NotFound, status.Code(err))
 	all, err := c.List(ctx, &healthpb.HealthListRequest{})
 	require.NoError(t, err)
-	require.Len(t, all.Statuses, len(healthServices))
+	require.Len(t, all.Statuses, len(grpcapi.HealthServices))
 	watch, err := c.Watch(ctx, &healthpb.HealthCheckRequest{})
 	require.NoError(t, err)
 	next := func() healthpb.HealthCheckResponse_ServingStatus {
@@ -402,14 +404,14 @@ func TestReflection(t *testing.T) {
 func TestFailuresAreConsistent(t *testing.T) {
 	seen := map[string]bool{}
 	for r := cluster.ReasonNone; r <= cluster.ReasonConnectionLost; r++ {
-		f := failureOf(&cluster.Reply{Outcome: cluster.Refused, Reason: r})
-		require.Equal(t, effectNone, f.effect, r)
-		require.NotEqual(t, codes.Aborted, f.code, r)
-		require.NotEqual(t, 504, f.status, r)
-		require.Equal(t, strings.ReplaceAll(strings.ToLower(reasonName(f.reason)), "_", "-"), f.slug)
-		seen[f.slug] = true
-		require.Same(t, failUnknown, failureOf(&cluster.Reply{Outcome: cluster.Unknown, Reason: r}))
+		f := service.FailureOf(&cluster.Reply{Outcome: cluster.Refused, Reason: r})
+		require.Equal(t, service.EffectNone, f.Effect, r)
+		require.NotEqual(t, codes.Aborted, f.Code, r)
+		require.NotEqual(t, 504, f.Status, r)
+		require.Equal(t, strings.ReplaceAll(strings.ToLower(service.ReasonName(f.Reason)), "_", "-"), f.Slug)
+		seen[f.Slug] = true
+		require.Same(t, service.FailUnknown, service.FailureOf(&cluster.Reply{Outcome: cluster.Unknown, Reason: r}))
 	}
-	require.Equal(t, effectUnknown, failUnknown.effect)
+	require.Equal(t, service.EffectUnknown, service.FailUnknown.Effect)
 	require.Greater(t, len(seen), 8)
 }

@@ -104,9 +104,7 @@ func TestOthersWriteWhileUploadsStall(t *testing.T) {
 		}
 	}
 	eventually(t, "the server has read what came", func() bool {
-		g.uploads.mu.Lock()
-		defer g.uploads.mu.Unlock()
-		return g.uploads.turns.used >= 2<<20
+		return g.Uploads.Used() >= 2<<20
 	})
 	for i := range 5 {
 		g.put(fmt.Sprint("small", i), "v")

@@ -59,7 +59,7 @@ func TestAnEventSourceLearnsWhyItCannotResume(t *testing.T) {
 
 func TestAQuietWatchRepeatsItsProgress(t *testing.T) {
 	g := start(t, nil)
-	g.Server.watches.silenceMax = time.Millisecond
+	g.Watches.SilenceMax = time.Millisecond
 	_, silent := g.get(background(t), "/watch?prefix=a&progress=false")
 	_, lines := g.get(background(t), "/watch?prefix=a")
 	for range 5 {

@@ -4,11 +4,11 @@ import (
 	"encoding/json"
 	"fmt"
 	"net/http"
-	"net/url"
 	"slices"
 	"strings"
 	"testing"
 
+	"github.com/lockstepdb/lockstep/cluster/server/internal/httpapi"
 	"github.com/lockstepdb/lockstep/kv"
 	"github.com/stretchr/testify/require"
 )
@@ -79,7 +79,7 @@ func TestDoubtfulRequestsAreRefusedWithTheCause(t *testing.T) {
 	require.Equal(t, limits, m.Limits())
 	require.Equal(t, compacted, m.Compacted())
 	require.Equal(t, 1, m.LeaseCount())
-	require.Zero(t, g.entrance.Bytes().Used())
+	require.Zero(t, g.Admission.Bytes().Used())
 }
 
 func TestSloppyRequestsMeanWhatWasMeant(t *testing.T) {
@@ -118,7 +118,7 @@ func TestURLsTakeLeasesInEveryPrintedForm(t *testing.T) {
 		r, body := g.send("DELETE /leases/0000000000000010", "", "-")
 		require.Equal(t, want, r.StatusCode, body)
 	}
-	require.Equal(t, "/leases/%225%22%2Fkeep-alive", redirectPath(`/leases/"5"/keep-alive`))
+	require.Equal(t, "/leases/%225%22%2Fkeep-alive", httpapi.RedirectPath(`/leases/"5"/keep-alive`))
 }
 
 // Every next link can be followed, also after keys that would not fit into it.
@@ -169,18 +169,4 @@ func TestTheIndexNamesEveryPath(t *testing.T) {
 			require.Contains(t, words, path)
 		}
 	}
-}
-
-// A query that is accepted means what it means to net/url.
-func FuzzParseQuery(f *testing.F) {
-	for _, seed := range []string{"a=b+c&&d", "prefix='a'", "%zz", "a;b", "=&a==%ff"} {
-		f.Add(seed)
-	}
-	f.Fuzz(func(t *testing.T, query string) {
-		if got, err := parseQuery(query); err == nil {
-			want, err := url.ParseQuery(query)
-			require.NoError(t, err)
-			require.Equal(t, want, got)
-		}
-	})
 }

@@ -13,6 +13,8 @@ import (
 	"time"
 
 	"github.com/lockstepdb/lockstep/cluster"
+	"github.com/lockstepdb/lockstep/cluster/server/internal/httpapi"
+	"github.com/lockstepdb/lockstep/cluster/server/internal/service"
 	"github.com/stretchr/testify/require"
 )
 
@@ -65,10 +67,10 @@ func (g *rig) put(key, value string) *http.Response {
 }
 
 // problemOf decodes a problem and checks what all have.
-func problemOf(t testing.TB, r *http.Response, body string) document {
+func problemOf(t testing.TB, r *http.Response, body string) httpapi.ProblemDocument {
 	t.Helper()
 	require.Equal(t, "application/problem+json", r.Header.Get("Content-Type"), body)
-	var d document
+	var d httpapi.ProblemDocument
 	require.NoError(t, json.Unmarshal([]byte(body), &d), body)
 	require.Equal(t, r.StatusCode, d.Status)
 	require.NotEmpty(t, d.Title)
@@ -156,8 +158,8 @@ func TestKeyStatuses(t *testing.T) {
 			require.Equal(t, c.status, r.StatusCode, body)
 			if c.slug != "" {
 				d := problemOf(t, r, body)
-				require.Equal(t, problemTypes+c.slug, d.Type)
-				require.Equal(t, effectNone, d.Effect)
+				require.Equal(t, problemTypePrefix+c.slug, d.Type)
+				require.Equal(t, service.EffectNone, d.Effect)
 			}
 			if c.status == 405 || c.name == "options" {
 				require.Equal(t, keyMethods, r.Header.Get("Allow"))
@@ -173,7 +175,7 @@ func TestChunkedBodyTooLong(t *testing.T) {
 	r, body := g.raw("PUT /v1/k HTTP/1.1\r\nHost: x\r\nTransfer-Encoding: chunked\r\n\r\n5\r\nabcde\r\n0\r\n\r\n")
 	require.Equal(t, 413, r.StatusCode)
 	problemOf(t, r, body)
-	require.Zero(t, g.entrance.Bytes().Used(), "bytes in flight are given back")
+	require.Zero(t, g.Admission.Bytes().Used(), "bytes in flight are given back")
 }
 
 func TestBodyIsNotAskedForWhenItIsTooLong(t *testing.T) {
@@ -259,7 +261,7 @@ func TestReadPreconditions(t *testing.T) {
 func TestAFailedConditionMentionsEarlierCopies(t *testing.T) {
 	g := start(t, nil)
 	g.put("a", "x")
-	condition := func(line, headers string) document {
+	condition := func(line, headers string) httpapi.ProblemDocument {
 		t.Helper()
 		r, body := g.send(line, headers, "v")
 		require.Equal(t, 412, r.StatusCode, body)
@@ -267,8 +269,8 @@ func TestAFailedConditionMentionsEarlierCopies(t *testing.T) {
 	}
 	for line, headers := range map[string]string{"PUT /v1/a": "If-None-Match: *", "DELETE /v1/a": `If-Match: "9"`} {
 		d := condition(line, headers)
-		require.Equal(t, effectNone, d.Effect)
-		require.Equal(t, effectUnknown, d.EarlierAttempt)
+		require.Equal(t, service.EffectNone, d.Effect)
+		require.Equal(t, service.EffectUnknown, d.EarlierAttempt)
 		require.Contains(t, d.Detail, "earlier copy")
 	}
 	require.Empty(t, condition("GET /v1/a", `If-Match: "9"`).EarlierAttempt, "a read has no effect")
@@ -287,37 +289,37 @@ func TestFailures(t *testing.T) {
 		line   string
 		status int
 		slug   string
-		effect effect
+		effect service.Effect
 		retry  string
 	}{
-		{refused(cluster.ReasonNoLeader), "PUT", 503, "no-leader", effectNone, "1"},
-		{refused(cluster.ReasonNoLeader), "GET", 503, "no-leader", effectNone, "1"},
-		{refused(cluster.ReasonTransferring), "PUT", 503, "no-leader", effectNone, "1"},
-		{refused(cluster.ReasonStopping), "PUT", 503, "stopping", effectNone, "1"},
-		{refused(cluster.ReasonSuperseded), "PUT", 503, "superseded", effectNone, "1"},
-		{refused(cluster.ReasonCanceled), "PUT", 503, "deadline", effectNone, "1"},
-		{refused(cluster.ReasonExpired), "GET", 503, "deadline", effectNone, "1"},
-		{refused(cluster.ReasonOverloaded), "PUT", 429, "overloaded", effectNone, "1"},
-		{refused(cluster.ReasonOverloaded), "GET", 429, "overloaded", effectNone, "1"},
-		{refused(cluster.ReasonDataFull), "PUT", 507, "data-full", effectNone, "5"},
-		{refused(cluster.ReasonDiskFull), "PUT", 507, "disk-full", effectNone, "5"},
-		{refused(cluster.ReasonInvalid), "PUT", 400, "invalid", effectNone, ""},
-		{unknown, "PUT", 504, "outcome-unknown", effectUnknown, ""},
-		{unknown, "DELETE", 504, "outcome-unknown", effectUnknown, ""},
-		{unknown, "GET", 503, "deadline", effectNone, "1"},
-		{cluster.Reply{Outcome: cluster.Unknown, Reason: cluster.ReasonConnectionLost}, "PUT", 504, "outcome-unknown", effectUnknown, ""},
-		{cluster.Reply{Outcome: cluster.Unknown, Reason: cluster.ReasonSnapshotSkipped}, "PUT", 504, "outcome-unknown", effectUnknown, ""},
-		{cluster.Reply{}, "PUT", 504, "outcome-unknown", effectUnknown, ""}, // a Backend that forgot the outcome
+		{refused(cluster.ReasonNoLeader), "PUT", 503, "no-leader", service.EffectNone, "1"},
+		{refused(cluster.ReasonNoLeader), "GET", 503, "no-leader", service.EffectNone, "1"},
+		{refused(cluster.ReasonTransferring), "PUT", 503, "no-leader", service.EffectNone, "1"},
+		{refused(cluster.ReasonStopping), "PUT", 503, "stopping", service.EffectNone, "1"},
+		{refused(cluster.ReasonSuperseded), "PUT", 503, "superseded", service.EffectNone, "1"},
+		{refused(cluster.ReasonCanceled), "PUT", 503, "deadline", service.EffectNone, "1"},
+		{refused(cluster.ReasonExpired), "GET", 503, "deadline", service.EffectNone, "1"},
+		{refused(cluster.ReasonOverloaded), "PUT", 429, "overloaded", service.EffectNone, "1"},
+		{refused(cluster.ReasonOverloaded), "GET", 429, "overloaded", service.EffectNone, "1"},
+		{refused(cluster.ReasonDataFull), "PUT", 507, "data-full", service.EffectNone, "5"},
+		{refused(cluster.ReasonDiskFull), "PUT", 507, "disk-full", service.EffectNone, "5"},
+		{refused(cluster.ReasonInvalid), "PUT", 400, "invalid", service.EffectNone, ""},
+		{unknown, "PUT", 504, "outcome-unknown", service.EffectUnknown, ""},
+		{unknown, "DELETE", 504, "outcome-unknown", service.EffectUnknown, ""},
+		{unknown, "GET", 503, "deadline", service.EffectNone, "1"},
+		{cluster.Reply{Outcome: cluster.Unknown, Reason: cluster.ReasonConnectionLost}, "PUT", 504, "outcome-unknown", service.EffectUnknown, ""},
+		{cluster.Reply{Outcome: cluster.Unknown, Reason: cluster.ReasonSnapshotSkipped}, "PUT", 504, "outcome-unknown", service.EffectUnknown, ""},
+		{cluster.Reply{}, "PUT", 504, "outcome-unknown", service.EffectUnknown, ""}, // a Backend that forgot the outcome
 	} {
 		g.node.force(c.reply)
 		r, body := g.send(c.line+" /v1/k", "", "v")
 		require.Equal(t, c.status, r.StatusCode, body)
 		d := problemOf(t, r, body)
-		require.Equal(t, problemTypes+c.slug, d.Type)
+		require.Equal(t, problemTypePrefix+c.slug, d.Type)
 		require.Equal(t, c.effect, d.Effect)
 		require.Equal(t, c.retry, r.Header.Get("Retry-After"))
 		if c.status != 400 {
-			require.Equal(t, &leaderDocument{Node: 1, Term: 7, HTTP: "127.0.0.1:2", GRPC: "127.0.0.1:3"}, d.Leader)
+			require.Equal(t, &httpapi.LeaderDocument{Node: 1, Term: 7, HTTP: "127.0.0.1:2", GRPC: "127.0.0.1:3"}, d.Leader)
 		}
 	}
 }
@@ -337,7 +339,7 @@ func TestInflightBytes(t *testing.T) {
 	require.Equal(t, 429, r.StatusCode, body)
 	g.node.hold(false)
 	require.Equal(t, 201, <-answer)
-	require.Zero(t, g.entrance.Bytes().Used())
+	require.Zero(t, g.Admission.Bytes().Used())
 }
 
 // A client that goes away leaves its write to the node; neither its bytes nor its accounts may go before Done.
@@ -351,13 +353,13 @@ func TestClientGoesAway(t *testing.T) {
 	eventually(t, "queued", func() bool { return g.node.queued() == 1 })
 	conn.Close()
 	eventually(t, "the handler returned", func() bool { return strings.Contains(g.logged.String(), "OUTCOME_UNKNOWN") })
-	require.Equal(t, int64(4), g.entrance.Bytes().Used())
+	require.Equal(t, int64(4), g.Admission.Bytes().Used())
 	for i := range 50 { // calls that would reuse the buffers
 		r, _ := g.send(fmt.Sprintf("GET /v1/x%d?consistency=stale", i), "", "-")
 		require.Equal(t, 404, r.StatusCode)
 	}
 	g.node.hold(false)
-	eventually(t, "applied", func() bool { return g.entrance.Bytes().Used() == 0 })
+	eventually(t, "applied", func() bool { return g.Admission.Bytes().Used() == 0 })
 	r, body := g.send("GET /v1/gone", "", "-")
 	require.Equal(t, 200, r.StatusCode)
 	require.Equal(t, "kept", body)
@@ -393,9 +395,9 @@ func TestPanicIsToldAndLogged(t *testing.T) {
 	g.node.machine = nil
 	r, body := g.send("GET /v1/k", "X-Request-Id: abc", "-")
 	require.Equal(t, 500, r.StatusCode)
-	require.Equal(t, problemTypes+"internal", problemOf(t, r, body).Type)
+	require.Equal(t, problemTypePrefix+"internal", problemOf(t, r, body).Type)
 	require.Contains(t, g.logged.String(), "request=abc")
-	require.Contains(t, g.logged.String(), "http_key.go")
+	require.Contains(t, g.logged.String(), "httpapi/get.go")
 	g.node.machine = machine
 }
 
@@ -428,20 +430,20 @@ func TestSessions(t *testing.T) {
 	require.Equal(t, first.Header.Get("ETag"), again.Header.Get("ETag"))
 	r, body = write("PUT /v1/k", "other", 1, 0)
 	require.Equal(t, 409, r.StatusCode)
-	require.Equal(t, problemTypes+"sequence-reused", problemOf(t, r, body).Type)
+	require.Equal(t, problemTypePrefix+"sequence-reused", problemOf(t, r, body).Type)
 	r, body = write("PUT /v1/k", "v", 100, 0)
 	require.Equal(t, 409, r.StatusCode)
-	require.Equal(t, problemTypes+"sequence-out-of-window", problemOf(t, r, body).Type)
+	require.Equal(t, problemTypePrefix+"sequence-out-of-window", problemOf(t, r, body).Type)
 	r, _ = write("DELETE /v1/k", "-", 3, 3)
 	require.Equal(t, 204, r.StatusCode)
 	r, body = write("PUT /v1/k", "v", 1, 0)
 	require.Equal(t, 409, r.StatusCode)
-	require.Equal(t, problemTypes+"sequence-acknowledged", problemOf(t, r, body).Type)
+	require.Equal(t, problemTypePrefix+"sequence-acknowledged", problemOf(t, r, body).Type)
 	r, _ = g.send("DELETE /sessions/"+id, "", "-")
 	require.Equal(t, 204, r.StatusCode)
 	r, body = g.send("DELETE /sessions/"+id, "", "-")
 	require.Equal(t, 410, r.StatusCode)
-	require.Equal(t, problemTypes+"session-expired", problemOf(t, r, body).Type)
+	require.Equal(t, problemTypePrefix+"session-expired", problemOf(t, r, body).Type)
 
 	for line, status := range map[string]int{"GET /sessions": 405, "PUT /sessions/1": 405, "DELETE /sessions/x": 400,
 		"DELETE /sessions/": 400, "DELETE /sessions/0": 400, "POST /sessions?x": 400} {
@@ -518,22 +520,6 @@ func TestLogsHaveNoKeys(t *testing.T) {
 	require.Equal(t, 503, r.StatusCode)
 	require.Contains(t, g.logged.String(), "/v1/secretkey")
 	require.NotContains(t, g.logged.String(), "secretvalue")
-}
-
-func TestWarningsAreLimited(t *testing.T) {
-	l := newRequestLog(nil, 1, time.Time{})
-	second := time.Unix(100, 0)
-	for range warningsPerSecond {
-		_, ok := l.admit(second)
-		require.True(t, ok)
-	}
-	for range 3 {
-		_, ok := l.admit(second)
-		require.False(t, ok)
-	}
-	suppressed, ok := l.admit(second.Add(time.Second))
-	require.True(t, ok)
-	require.Equal(t, 3, suppressed)
 }
 
 func TestCORS(t *testing.T) {

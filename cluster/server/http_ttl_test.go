@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"github.com/lockstepdb/lockstep/cluster"
+	"github.com/lockstepdb/lockstep/cluster/server/internal/service"
 	"github.com/lockstepdb/lockstep/kv"
 	"github.com/lockstepdb/lockstep/kv/kvpb"
 	"github.com/stretchr/testify/assert"
@@ -46,7 +47,7 @@ func TestPutWithTTLOnGRPC(t *testing.T) {
 	q := &kvpb.PutWithTTLRequest{Key: []byte("k"), TtlMillis: 10_000}
 	_, err := c.Put(ctx, q)
 	require.Equal(t, codes.Unimplemented, status.Code(err))
-	require.ErrorContains(t, err, switchToVersion4)
+	require.ErrorContains(t, err, service.SwitchToVersion4)
 	require.EqualValues(t, 1, g.node.Machine().Version(), "the way back stays open")
 
 	g.node.mu.Lock()

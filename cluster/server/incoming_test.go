@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/lockstepdb/lockstep/cluster"
+	"github.com/lockstepdb/lockstep/cluster/server/internal/grpcapi"
 	"github.com/lockstepdb/lockstep/internal/testutil/seeds"
 	"github.com/lockstepdb/lockstep/kv/kvpb"
 	"github.com/stretchr/testify/require"
@@ -86,12 +87,7 @@ func (c *rude) data(stream uint32, b []byte) {
 // requireNothingHeld says that all accounts are closed.
 func (g *rig) requireNothingHeld() {
 	g.t.Helper()
-	eventually(g.t, "nothing is held", func() bool {
-		g.uploads.mu.Lock()
-		defer g.uploads.mu.Unlock()
-		t := g.uploads.turns
-		return t.used == 0 && t.begun == 0 && t.reading == 0 && len(t.senders) == 0
-	})
+	eventually(g.t, "nothing is held", g.Uploads.IsEmpty)
 }
 
 // The caller is judged by the headers. Without a token nothing of a message is waited for.
@@ -240,9 +236,7 @@ func TestUnfinishedMessagesHoldLittle(t *testing.T) {
 			for _, e := range c.endings(ending) {
 				require.Equal(t, ended{codes.ResourceExhausted, "OVERLOADED"}, e)
 			}
-			g.uploads.mu.Lock()
-			require.LessOrEqual(t, g.uploads.turns.used, int64(4<<20))
-			g.uploads.mu.Unlock()
+			require.LessOrEqual(t, g.Uploads.Used(), int64(4<<20))
 
 			kv := g.kv()
 			for i := range 5 {
@@ -299,7 +293,7 @@ func TestRightsAreThoseAtTheEndOfAMessage(t *testing.T) {
 	c.call(1, putMethod, "authorization", "Bearer "+adminToken)
 	whole := message(&kvpb.PutRequest{Key: []byte("k"), Value: []byte("v")})
 	c.data(1, whole[:7])
-	time.Sleep(rightsInterval + 100*time.Millisecond)
+	time.Sleep(grpcapi.ReauthorizeInterval + 100*time.Millisecond)
 	require.NoError(t, os.WriteFile(file, nil, 0o600))
 	require.NoError(t, list.Load())
 	require.NoError(t, c.WriteData(1, true, whole[7:]))

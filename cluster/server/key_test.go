@@ -8,6 +8,8 @@ import (
 	"testing"
 
 	"github.com/lockstepdb/lockstep/cluster"
+	"github.com/lockstepdb/lockstep/cluster/server/internal/httpapi"
+	"github.com/lockstepdb/lockstep/cluster/server/internal/service"
 	"github.com/lockstepdb/lockstep/kv"
 	"github.com/stretchr/testify/require"
 )
@@ -57,9 +59,9 @@ func TestWeirdKeysThroughRedirects(t *testing.T) {
 		r, body := follower.send("PUT "+path, "", c.target)
 		require.Equal(t, 307, r.StatusCode, body)
 		d := problemOf(t, r, body)
-		require.Equal(t, problemTypes+"redirect", d.Type)
+		require.Equal(t, problemTypePrefix+"redirect", d.Type)
 		require.Equal(t, uint64(2), d.Leader.Node)
-		require.Equal(t, effectNone, d.Effect)
+		require.Equal(t, service.EffectNone, d.Effect)
 
 		// The way of a client that takes Location as it is, and that of net/http, which resolves it.
 		location := r.Header.Get("Location")
@@ -75,7 +77,7 @@ func TestWeirdKeysThroughRedirects(t *testing.T) {
 			r, _ = leader.send("DELETE "+target, "", "-")
 			require.Equal(t, 204, r.StatusCode)
 		}
-		if redirectSafe(path) && strings.HasPrefix(path, "/") {
+		if httpapi.IsRedirectSafe(path) && strings.HasPrefix(path, "/") {
 			require.Equal(t, "http://"+leader.http+path, location, "a path that survives is kept byte for byte")
 		}
 	}
@@ -199,14 +201,14 @@ func FuzzKey(f *testing.F) {
 		f.Add([]byte(c.key))
 	}
 	f.Fuzz(func(t *testing.T, key []byte) {
-		path := keyPrefix + EscapeKey(key)
-		require.True(t, len(key) == 0 || redirectSafe(path) || string(key) == "." || string(key) == "..")
+		path := httpapi.KeyPrefix + EscapeKey(key)
+		require.True(t, len(key) == 0 || httpapi.IsRedirectSafe(path) || string(key) == "." || string(key) == "..")
 		u, err := url.ParseRequestURI(path)
 		require.NoError(t, err)
-		gotPath, query := splitTarget(u.RequestURI())
+		gotPath, query := httpapi.SplitTarget(u.RequestURI())
 		require.Equal(t, path, gotPath)
 		require.Empty(t, query)
-		got, err := appendKey(nil, gotPath[len(keyPrefix):])
+		got, err := httpapi.AppendKey(nil, gotPath[len(httpapi.KeyPrefix):])
 		require.NoError(t, err)
 		require.Equal(t, string(key), string(got))
 	})
@@ -220,23 +222,23 @@ func FuzzTarget(f *testing.F) {
 	f.Add("%")
 	f.Add("://")
 	f.Fuzz(func(t *testing.T, target string) {
-		path, query := splitTarget(target)
+		path, query := httpapi.SplitTarget(target)
 		require.NotContains(t, path, "?")
 		require.LessOrEqual(t, len(path)+len(query), len(target)+1)
-		if !strings.HasPrefix(path, keyPrefix) {
+		if !strings.HasPrefix(path, httpapi.KeyPrefix) {
 			return
 		}
-		key, err := appendKey(nil, path[len(keyPrefix):])
+		key, err := httpapi.AppendKey(nil, path[len(httpapi.KeyPrefix):])
 		if err != nil || len(key) == 0 || string(key) == "." || string(key) == ".." {
 			return
 		}
 		location, err := url.Parse("http://follower.example/")
 		require.NoError(t, err)
-		location, err = location.Parse("http://leader.example:1" + redirectPath(path))
+		location, err = location.Parse("http://leader.example:1" + httpapi.RedirectPath(path))
 		require.NoError(t, err)
-		redirected, _ := splitTarget(location.RequestURI())
-		require.True(t, strings.HasPrefix(redirected, keyPrefix), redirected)
-		got, err := appendKey(nil, redirected[len(keyPrefix):])
+		redirected, _ := httpapi.SplitTarget(location.RequestURI())
+		require.True(t, strings.HasPrefix(redirected, httpapi.KeyPrefix), redirected)
+		got, err := httpapi.AppendKey(nil, redirected[len(httpapi.KeyPrefix):])
 		require.NoError(t, err)
 		require.Equal(t, string(key), string(got))
 	})

@@ -14,6 +14,7 @@ import (
 	"time"
 
 	"github.com/lockstepdb/lockstep/cluster"
+	"github.com/lockstepdb/lockstep/cluster/server/internal/service"
 	"github.com/lockstepdb/lockstep/kv"
 	"github.com/lockstepdb/lockstep/kv/kvpb"
 	"github.com/prometheus/client_golang/prometheus/testutil"
@@ -21,6 +22,7 @@ import (
 	"golang.org/x/net/http2"
 	"golang.org/x/net/http2/hpack"
 	"google.golang.org/grpc/codes"
+	healthpb "google.golang.org/grpc/health/grpc_health_v1"
 	"google.golang.org/grpc/metadata"
 	"google.golang.org/grpc/status"
 	"google.golang.org/protobuf/proto"
@@ -214,24 +216,8 @@ func TestRateOfOneCaller(t *testing.T) {
 	})
 }
 
-func TestRatesAreBounded(t *testing.T) {
-	r := newRates(1, 2)
-	now := time.Now()
-	for i := range clientsMax {
-		require.True(t, r.admit(client{name: fmt.Sprint(i)}, now))
-	}
-	late := func(name string) bool { return r.admit(client{name: name}, now) }
-	require.True(t, late("a"))
-	require.True(t, late("b"))
-	require.False(t, late("c"), "those without room share a bucket")
-	require.Len(t, r.buckets, clientsMax)
-	now = now.Add(sweepInterval)
-	require.True(t, late("c"))
-	require.Len(t, r.buckets, 1, "full buckets are forgotten")
-}
-
 func TestSlowHeaders(t *testing.T) {
-	g := start(t, func(o *Options) { o.ReadHeaderTimeout, o.SilenceMax = 100*time.Millisecond, silenceMin })
+	g := start(t, func(o *Options) { o.ReadHeaderTimeout, o.SilenceMax = 100*time.Millisecond, service.SilenceMin })
 	conn, err := net.Dial("tcp", g.http)
 	require.NoError(t, err)
 	defer conn.Close()
@@ -308,13 +294,13 @@ func TestSlowReaderOverGRPC(t *testing.T) {
 		if method == "Pipeline" {
 			q = message(&kvpb.PipelineRequest{Operations: []*kvpb.Operation{{Id: 1, Kind: kvpb.OperationKind_OPERATION_KIND_GET, Key: get.Key, Consistency: get.Consistency}}})
 		}
-		before := testutil.ToFloat64(g.metrics.cut)
+		before := testutil.ToFloat64(g.Metrics.ConnectionsCut)
 		eventually(t, "it is cut", func() bool { // on a busy machine the question itself may come too late
 			c := g.rude(t)
 			c.call(1, "/lockstep.kv.v1.KV/"+method)
 			_ = c.WriteData(1, method == "Get", q)
 			c.closed() // it reads, and never says that there is room for more than the first 64 KiB
-			return testutil.ToFloat64(g.metrics.cut) > before
+			return testutil.ToFloat64(g.Metrics.ConnectionsCut) > before
 		})
 	}
 	require.NotContains(t, g.logged.String(), "panic")
@@ -391,17 +377,10 @@ func TestHeaderBytesOverGRPC(t *testing.T) {
 	require.True(t, refused)
 }
 
-func TestWaitingMessagesLeaveTokensForCalls(t *testing.T) {
-	r, c, now := newRates(1, 1), client{name: "a"}, time.Now()
-	require.True(t, r.await(t.Context(), c))
-	require.True(t, r.admit(c, now))
-	require.False(t, r.admit(c, now))
-}
-
 func TestRefusalsAtLimitsNameThem(t *testing.T) {
 	g := start(t, func(o *Options) { o.RateMax, o.RateBurst = 7000, 7000 })
 	for want, reply := range map[string]cluster.Reply{
-		`7000 a second \(server.rate-max`: {Outcome: cluster.Refused, Reason: reasonRate},
+		`7000 a second \(server.rate-max`: {Outcome: cluster.Refused, Reason: service.ReasonRateLimited},
 		`\d+ bytes .*\(kv.data-bytes-max`: {Outcome: cluster.Refused, Reason: cluster.ReasonDataFull},
 		`131072 \(kv.request-keys-max`:    {Outcome: cluster.Done, Result: kv.Result{Status: kv.RequestKeysFull}},
 		`262144 \(kv.leases-max`:          {Outcome: cluster.Done, Result: kv.Result{Status: kv.LeasesFull}},
@@ -412,4 +391,50 @@ func TestRefusalsAtLimitsNameThem(t *testing.T) {
 		_, err := g.kv().Put(background(t), &kvpb.PutRequest{Key: []byte("k")})
 		require.Regexp(t, want, err)
 	}
+}
+
+// Connections that never finish a request keep no health check and no other client out, however many there are.
+func TestConnectionsInUseReplaceOthers(t *testing.T) {
+	const bound = 12
+	g := start(t, func(o *Options) { o.ConnectionsMax, o.Access = bound, listOf(t) })
+	used := g.dial()
+	stream, err := kvpb.NewKVClient(used).Pipeline(as(t, adminToken))
+	require.NoError(t, err)
+	ask := func(id uint64) {
+		t.Helper()
+		require.NoError(t, stream.Send(&kvpb.PipelineRequest{Operations: []*kvpb.Operation{{Id: id, Kind: opPut, Key: []byte("k")}}}))
+		_, err := stream.Recv()
+		require.NoError(t, err)
+	}
+	ask(1)
+	for i := range bound {
+		begin(t, g.http, "PUT /v1/k"+announced)
+		if i == 0 {
+			continue // the stream has this place
+		}
+		c := g.rude(t)
+		c.call(1, []string{"/grpc.health.v1.Health/Watch", putMethod}[i%2], "authorization", "Bearer "+adminToken)
+		if i%2 == 0 {
+			c.data(1, message(&healthpb.HealthCheckRequest{}))
+		}
+	}
+	fresh := http.Client{Transport: &http.Transport{DisableKeepAlives: true}}
+	for range 2 * bound {
+		eventually(t, "a health check is answered", func() bool {
+			r, err := fresh.Get("http://" + g.http + "/livez")
+			if err != nil {
+				return false
+			}
+			r.Body.Close()
+			return r.StatusCode == 200
+		})
+		eventually(t, "so is one over gRPC", func() bool {
+			conn := g.dial()
+			defer conn.Close()
+			_, err := healthpb.NewHealthClient(conn).Check(as(t, ""), &healthpb.HealthCheckRequest{})
+			return err == nil
+		})
+	}
+	ask(2) // a stream in use stays
+	require.Contains(t, g.metricsText(), fmt.Sprintf("lockstep_connections_refused_total{listener=%q}", "http"))
 }

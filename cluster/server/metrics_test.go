@@ -9,12 +9,10 @@ import (
 	"testing"
 
 	"github.com/lockstepdb/lockstep/cluster"
+	"github.com/lockstepdb/lockstep/cluster/server/internal/httpapi"
 	"github.com/lockstepdb/lockstep/kv/kvpb"
-	"github.com/prometheus/client_golang/prometheus"
 	"github.com/prometheus/client_golang/prometheus/testutil/promlint"
 	"github.com/stretchr/testify/require"
-	"google.golang.org/grpc/codes"
-	"google.golang.org/grpc/status"
 )
 
 // gauge sums a metric's series.
@@ -91,37 +89,10 @@ func TestMetrics(t *testing.T) {
 	require.Contains(t, r.Header.Get("Content-Type"), "openmetrics")
 }
 
-// However clients vary what they send, the number of series stays within what this package names itself.
-func TestCardinality(t *testing.T) {
-	m, err := newMetrics(prometheus.NewRegistry())
-	require.NoError(t, err)
-	for status := range 1000 {
-		m.count(overHTTP, methodGet, httpCodeIndex(status), 1)
-	}
-	for code := range 100 {
-		m.count(overGRPC, methodGet, codeIndex(statusError(codes.Code(code))), 1)
-	}
-	series := make(chan prometheus.Metric, 1000)
-	m.requests.Collect(series)
-	require.LessOrEqual(t, len(series), len(httpCodes)+17)
-	require.Less(t, len(httpCodes), codesMax)
-	for _, full := range []string{"", "/", "x", "/a/b", "/lockstep.kv.v1.KV/Nope", "/lockstep.kv.v1.KV"} {
-		require.Equal(t, methodOther, methodOf(full))
-	}
-}
-
-func TestMetricsAreRegisteredOnce(t *testing.T) {
-	r := prometheus.NewRegistry()
-	_, err := newMetrics(r)
-	require.NoError(t, err)
-	_, err = newMetrics(r)
-	require.Error(t, err)
-}
-
 func TestAdmin(t *testing.T) {
 	g := start(t, nil)
 	_, text := g.admin("GET", "/raft", "")
-	var d raftDocument
+	var d httpapi.RaftDocument
 	require.NoError(t, json.Unmarshal([]byte(text), &d))
 	require.Equal(t, "leader", d.Role)
 	require.Len(t, d.Members, 2)
@@ -163,7 +134,7 @@ func TestOptions(t *testing.T) {
 	s, err := New(Options{Backend: node})
 	require.NoError(t, err)
 	require.Error(t, s.Start(Listeners{}))
-	require.Equal(t, WritesForward, s.o.Writes)
+	require.Equal(t, WritesForward, s.service.Writes)
 }
 
 func TestFailedListenerIsTold(t *testing.T) {
@@ -176,5 +147,3 @@ func TestFailedListenerIsTold(t *testing.T) {
 	require.NoError(t, s.Stop(background(t)))
 	require.Error(t, s.Start(Listeners{HTTP: listen(t), GRPC: listen(t)}))
 }
-
-func statusError(c codes.Code) error { return status.Error(c, "x") }

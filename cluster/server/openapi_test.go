@@ -12,6 +12,8 @@ import (
 
 	"github.com/lockstepdb/lockstep/cluster"
 	"github.com/lockstepdb/lockstep/cluster/server/access"
+	"github.com/lockstepdb/lockstep/cluster/server/internal/apidoc"
+	"github.com/lockstepdb/lockstep/cluster/server/internal/service"
 	"github.com/lockstepdb/lockstep/cluster/watch"
 	"github.com/lockstepdb/lockstep/kv"
 	"github.com/lockstepdb/lockstep/kv/kvpb"
@@ -42,7 +44,7 @@ func (s spec) resolve(v any) any {
 
 func readSpec(t *testing.T) spec {
 	var s map[string]any
-	require.NoError(t, yaml.Unmarshal(openapiSource, &s))
+	require.NoError(t, yaml.Unmarshal(apidoc.Source, &s))
 	return s
 }
 
@@ -370,11 +372,11 @@ func (s spec) checkSchema(t *testing.T, schema map[string]any, v any) {
 }
 
 func TestOpenAPIForms(t *testing.T) {
-	d, err := parseOpenAPI(openapiSource)
+	d, err := apidoc.Parse(apidoc.Source)
 	require.NoError(t, err)
 	var fromJSON, fromYAML map[string]any
-	require.NoError(t, json.Unmarshal(d.json, &fromJSON))
-	require.NoError(t, yaml.Unmarshal(d.yaml, &fromYAML))
+	require.NoError(t, json.Unmarshal(d.JSON, &fromJSON))
+	require.NoError(t, yaml.Unmarshal(d.YAML, &fromYAML))
 	a, err := json.Marshal(fromJSON)
 	require.NoError(t, err)
 	b, err := json.Marshal(fromYAML)
@@ -382,7 +384,7 @@ func TestOpenAPIForms(t *testing.T) {
 	require.JSONEq(t, string(b), string(a))
 	requireResolvable(t, readSpec(t), fromYAML)
 
-	page := string(d.page)
+	page := string(d.HTML)
 	for _, outside := range []string{"<script", "<link", "<img", "src=", "@import", "url(", "http://", "https://"} {
 		require.NotContains(t, page, outside, "the page works offline and without scripts")
 	}
@@ -394,7 +396,7 @@ func TestOpenAPIForms(t *testing.T) {
 	for _, schema := range []string{"Problem", "Session", "Health"} {
 		require.Contains(t, page, `id="schema-`+schema+`"`)
 	}
-	_, err = parseOpenAPI([]byte("a: [b"))
+	_, err = apidoc.Parse([]byte("a: [b"))
 	require.Error(t, err)
 }
 
@@ -415,29 +417,15 @@ func requireResolvable(t *testing.T, s spec, v any) {
 }
 
 // allFailures are all that an operation can fail by.
-var allFailures = append([]*failure{failRate}, failures[1:]...)
-
-// The URI of every problem type leads to a heading of the API's documentation, below which its status is told.
-func TestProblemTypesAreDocumented(t *testing.T) {
-	text, err := os.ReadFile("../../docs/api.md")
-	require.NoError(t, err)
-	all := []*problem{problemRedirect, problemKey, problemNotFound, problemPath, problemMethod, problemLength, problemCondition,
-		problemValueLength, problemKeyLength, problemCoding, problemHeaders, problemInternal}
-	for _, f := range allFailures {
-		all = append(all, f.problem())
-	}
-	for _, p := range all {
-		require.Contains(t, string(text), fmt.Sprintf("\n#### %s\n%d. ", p.slug, p.status), "docs/api.md")
-	}
-}
+var allFailures = append([]*service.Failure{service.FailRateLimited}, service.Failures[1:]...)
 
 // Every reason of the protocol has a failure, and stands in the row of its code in the documentation's table.
 func TestReasonsAreDocumented(t *testing.T) {
 	text, err := os.ReadFile("../../docs/api.md")
 	require.NoError(t, err)
-	of := map[kvpb.Reason]*failure{}
+	of := map[kvpb.Reason]*service.Failure{}
 	for _, f := range allFailures {
-		of[f.reason] = f
+		of[f.Reason] = f
 	}
 	for number, name := range kvpb.Reason_name {
 		reason := kvpb.Reason(number)
@@ -445,7 +433,7 @@ func TestReasonsAreDocumented(t *testing.T) {
 			continue
 		}
 		require.Contains(t, of, reason, "no failure has the reason")
-		code := strings.ToUpper(regexp.MustCompile("([a-z])([A-Z])").ReplaceAllString(of[reason].code.String(), "${1}_$2"))
+		code := strings.ToUpper(regexp.MustCompile("([a-z])([A-Z])").ReplaceAllString(of[reason].Code.String(), "${1}_$2"))
 		row := fmt.Sprintf("(?m)^\\| `%s` \\|.*`%s`", code, strings.TrimPrefix(name, "REASON_"))
 		require.Regexp(t, row, string(text), "docs/api.md")
 	}

@@ -115,7 +115,7 @@ func TestPipelineMixedOperations(t *testing.T) {
 	require.NoError(t, p.CloseSend())
 	_, err := p.Recv()
 	require.ErrorIs(t, err, io.EOF)
-	require.Zero(t, g.entrance.Bytes().Used())
+	require.Zero(t, g.Admission.Bytes().Used())
 }
 
 // One message is one Submit, in which the linearizable reads share one Request.
@@ -242,9 +242,9 @@ func TestPipelineClientGoesAway(t *testing.T) {
 	_, err = stream.Recv()
 	require.Equal(t, codes.Canceled, status.Code(err))
 	eventually(t, "the stream ended", func() bool { return gauge(t, g, "lockstep_pipeline_streams") == 0 })
-	require.Equal(t, int64(4), g.entrance.Bytes().Used())
+	require.Equal(t, int64(4), g.Admission.Bytes().Used())
 	g.node.hold(false)
-	eventually(t, "given back", func() bool { return g.entrance.Bytes().Used() == 0 && gauge(t, g, "lockstep_requests_in_flight") == 0 })
+	eventually(t, "given back", func() bool { return g.Admission.Bytes().Used() == 0 && gauge(t, g, "lockstep_requests_in_flight") == 0 })
 	item, _, found := g.node.machine.Get([]byte("k"))
 	require.True(t, found)
 	require.Equal(t, "v", string(item.Value))
@@ -261,7 +261,7 @@ func TestPipelineInflightBytes(t *testing.T) {
 	require.Equal(t, kvpb.Reason_REASON_OVERLOADED, r.Reason)
 	g.node.hold(false)
 	require.Zero(t, p.receive(1)[1].Code)
-	eventually(t, "given back", func() bool { return g.entrance.Bytes().Used() == 0 })
+	eventually(t, "given back", func() bool { return g.Admission.Bytes().Used() == 0 })
 }
 
 func TestPipelineReaderPanic(t *testing.T) {
@@ -358,7 +358,7 @@ func TestPipelineStress(t *testing.T) {
 		})
 	}
 	clients.Wait()
-	require.Zero(t, g.entrance.Bytes().Used())
+	require.Zero(t, g.Admission.Bytes().Used())
 	require.Zero(t, gauge(t, g, "lockstep_requests_in_flight"))
 }
 
@@ -372,5 +372,5 @@ func TestAPipelineWhoseSmallResultsAreNotReadEnds(t *testing.T) {
 	c.call(1, pipelineMethod)
 	c.data(1, message(&kvpb.PipelineRequest{Operations: gets}))
 	c.closed()
-	eventually(t, "the bytes are returned", func() bool { return g.entrance.Bytes().Used() == 0 })
+	eventually(t, "the bytes are returned", func() bool { return g.Admission.Bytes().Used() == 0 })
 }

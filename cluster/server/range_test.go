@@ -11,6 +11,7 @@ import (
 	"testing"
 
 	"github.com/lockstepdb/lockstep/cluster"
+	"github.com/lockstepdb/lockstep/cluster/server/internal/service"
 	"github.com/lockstepdb/lockstep/kv/kvpb"
 	"github.com/stretchr/testify/require"
 	"google.golang.org/genproto/googleapis/rpc/errdetails"
@@ -113,7 +114,7 @@ func TestRangesThatCanNotBeRead(t *testing.T) {
 
 // A list is one state in many pages, although others write between them.
 func TestAListIsOneState(t *testing.T) {
-	const keys = 3 * listPartKeys
+	const keys = 3 * service.ListPartKeys
 	g := start(t, nil)
 	for i := range keys {
 		g.node.write(fmt.Sprintf("k%06d", i), strings.Repeat("v", 100))
@@ -148,13 +149,13 @@ func TestAListIsOneState(t *testing.T) {
 			require.LessOrEqual(t, one.ModRevision, revision)
 		}
 	}
-	eventually(t, "a list that has ended holds nothing", func() bool { return g.listed.Used() == 0 })
+	eventually(t, "a list that has ended holds nothing", func() bool { return g.ListedKeys.Used() == 0 })
 }
 
 func TestALimitedListEnds(t *testing.T) {
 	g := start(t, nil)
 	for i := range 10 {
-		g.node.write(fmt.Sprint("k", i), strings.Repeat("v", listPageBytes/3))
+		g.node.write(fmt.Sprint("k", i), strings.Repeat("v", service.ListPageBytes/3))
 	}
 	q := prefixed("k")
 	q.Limit = 7
@@ -280,7 +281,7 @@ func TestListingOverHTTP(t *testing.T) {
 
 	for _, query := range []string{"prefix=a&prefix=b", "limit=0", "limit=x", "limit=-1", "revision=0", "only=values", "order=up", "encoding=hex", "consistency=some", "prefix=%zz", "keys-only"} {
 		r, body := g.send("GET /keys?"+query, "", "-")
-		require.Equal(t, "invalid", strings.TrimPrefix(problemOf(t, r, body).Type, problemTypes), query)
+		require.Equal(t, "invalid", strings.TrimPrefix(problemOf(t, r, body).Type, problemTypePrefix), query)
 	}
 	r, body := g.send("PUT /keys", "", "-")
 	require.Equal(t, http.StatusMethodNotAllowed, r.StatusCode, body)
@@ -289,10 +290,10 @@ func TestListingOverHTTP(t *testing.T) {
 // A list whose rest can't be read has no end that looks complete.
 func TestAListThatBreaksIsNotComplete(t *testing.T) {
 	g := start(t, nil)
-	for i := range 3 * listPartKeys {
+	for i := range 3 * service.ListPartKeys {
 		g.node.write(fmt.Sprintf("k%06d", i), strings.Repeat("v", 1000))
 	}
-	g.listed.Take(listedKeysMax) // so that its parts are read one by one
+	g.ListedKeys.Take(service.ListedKeysMax) // so that its parts are read one by one
 	r, err := http.Get("http://" + g.http + "/keys")
 	require.NoError(t, err)
 	defer r.Body.Close()

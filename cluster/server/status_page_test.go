@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/lockstepdb/lockstep/cluster/server/internal/httpapi"
 	"github.com/lockstepdb/lockstep/cluster/server/statuspage"
 	"github.com/lockstepdb/lockstep/kv/kvpb"
 	"github.com/stretchr/testify/require"
@@ -28,30 +29,30 @@ func TestAdminRoot(t *testing.T) {
 	require.NotContains(t, text, "data-renew")
 	r, text = g.admin("GET", "/", "", "Accept", "*/*")
 	require.Equal(t, plainText, r.Header.Get("Content-Type"))
-	require.Equal(t, adminIndex, text)
+	require.Equal(t, httpapi.AdminIndex, text)
 }
 
 // What the page shows of the load is what clients did, whichever way they came.
 func TestTallies(t *testing.T) {
 	g := start(t, nil)
-	before := g.tally()
+	before := g.httpAPI.ReadCounters()
 	g.put("a", "1")
 	g.put("b", "1")
 	g.send("GET /v1/a", "", "-")
 	p := g.pipeline()
 	p.send(&kvpb.Operation{Id: 1, Kind: opPut, Key: []byte("c")})
 	p.receive(1)
-	now := g.tally()
-	s := now.since(&before)
-	seconds := now.at.Sub(before.at).Seconds()
+	now := g.httpAPI.ReadCounters()
+	s := now.Since(&before)
+	seconds := now.At.Sub(before.At).Seconds()
 	require.InDelta(t, 1, s.Reads*seconds, 1e-6)
 	require.InDelta(t, 3, s.Writes*seconds, 1e-6)
 	require.InDelta(t, 3, s.Applied*seconds, 1e-6)
 	require.Positive(t, s.ReadLatency.Half)
 	require.GreaterOrEqual(t, s.WriteLatency.Most, s.WriteLatency.Half)
-	require.Zero(t, now.since(&now).WriteLatency)
-	now.machine = nil // as when a snapshot was installed
-	require.True(t, math.IsNaN(now.since(&before).Applied))
+	require.Zero(t, now.Since(&now).WriteLatency)
+	now.Machine = nil // as when a snapshot was installed
+	require.True(t, math.IsNaN(now.Since(&before).Applied))
 }
 
 // The server itself looks and takes samples, as long as it serves the page.

@@ -76,7 +76,7 @@ func TestTransactionsThatAreRefused(t *testing.T) {
 		require.Equal(t, test.reason, status.Convert(err).Details()[0].(*errdetails.ErrorInfo).Reason, "%v", err)
 	}
 	require.Zero(t, g.node.machine.Revision())
-	require.Zero(t, g.entrance.Bytes().Used())
+	require.Zero(t, g.Admission.Bytes().Used())
 
 	g.node.force(cluster.Reply{Outcome: cluster.Refused, Reason: cluster.Reason(kvpb.Reason_REASON_MEMBERS_BEHIND), Behind: []uint64{2, 3}})
 	_, err := client.Txn(ctx, &kvpb.TxnRequest{Transaction: transaction(t, "then put a 1")})

@@ -7,11 +7,11 @@ import (
 	"net/http"
 	"os"
 	"strings"
-	"sync/atomic"
 	"testing"
 	"time"
 
 	"github.com/lockstepdb/lockstep/cluster"
+	"github.com/lockstepdb/lockstep/cluster/server/internal/service"
 	"github.com/lockstepdb/lockstep/cluster/watch"
 	"github.com/lockstepdb/lockstep/kv/kvpb"
 	"github.com/stretchr/testify/require"
@@ -80,7 +80,7 @@ func TestWatchOnGRPC(t *testing.T) {
 	_, err = g.kv().Compact(ctx, &kvpb.CompactRequest{})
 	require.NoError(t, err)
 	code, reason, facts := ending(t, g.watch(ctx, &kvpb.WatchRequest{Key: []byte("a1"), Revision: 1}))
-	require.Equal(t, "OUT_OF_RANGE COMPACTED", codeName(overGRPC, int(code))+" "+reason)
+	require.Equal(t, "OUT_OF_RANGE COMPACTED", service.CodeName(service.OverGRPC, int(code))+" "+reason)
 	require.NotEmpty(t, facts["oldest_revision"])
 
 	for _, q := range []*kvpb.WatchRequest{{}, {Key: []byte("a"), NoPuts: true, NoDeletes: true}} {
@@ -89,11 +89,11 @@ func TestWatchOnGRPC(t *testing.T) {
 	}
 	g.node.set(func(*cluster.Status) { g.node.watch = watch.ErrFull })
 	code, reason, _ = ending(t, g.watch(ctx, &kvpb.WatchRequest{Key: []byte("a")}))
-	require.Equal(t, "RESOURCE_EXHAUSTED WATCHERS_FULL", codeName(overGRPC, int(code))+" "+reason)
+	require.Equal(t, "RESOURCE_EXHAUSTED WATCHERS_FULL", service.CodeName(service.OverGRPC, int(code))+" "+reason)
 
 	require.NoError(t, g.Stop(ctx), "open watches do not hold up a stop")
 	code, reason, facts = ending(t, w)
-	require.Equal(t, "UNAVAILABLE STOPPING", codeName(overGRPC, int(code))+" "+reason)
+	require.Equal(t, "UNAVAILABLE STOPPING", service.CodeName(service.OverGRPC, int(code))+" "+reason)
 	require.NotEmpty(t, facts["resume_revision"])
 }
 
@@ -200,8 +200,8 @@ func TestSlowWatchersKeepTheirConnection(t *testing.T) {
 		g.node.write("a", value)
 	}
 	eventually(t, "both are behind", func() bool {
-		open, most := g.Server.watches.behind()
-		return open == 2 && most > 0 && g.Server.watches.unread.Load() > 1<<20
+		open, most := g.Watches.Stats()
+		return open == 2 && most > 0 && g.Watches.Unread.Load() > 1<<20
 	})
 	<-time.After(2 * bound) // which may not matter
 	for n := 0; n < writes; {
@@ -212,19 +212,5 @@ func TestSlowWatchersKeepTheirConnection(t *testing.T) {
 		require.NoError(t, err)
 		n += strings.Count(text, `"key"`)
 	}
-	eventually(t, "nothing is held", func() bool { return g.Server.watches.unread.Load() == 0 })
-}
-
-func TestDeliveriesAreCutWhenTheyHoldTooMuch(t *testing.T) {
-	var w watches
-	var cuts atomic.Int64
-	cut := func() { cuts.Add(1) }
-	small := w.deliver(1, time.Millisecond, cut)
-	<-time.After(20 * time.Millisecond)
-	require.Zero(t, cuts.Load())
-	large := w.deliver(unreadBytesMax, time.Millisecond, cut)
-	eventually(t, "both are cut", func() bool { return cuts.Load() == 2 })
-	small.done()
-	large.done()
-	require.Zero(t, w.unread.Load())
+	eventually(t, "nothing is held", func() bool { return g.Watches.Unread.Load() == 0 })
 }

@@ -101,6 +101,13 @@ type arrow struct {
 	may    []string // folders; a name that ends in /... includes what is below
 }
 
+// belowTheAPIs is what package service and both API packages of the server may import. httpapi and
+// grpcapi never import each other.
+var belowTheAPIs = []string{
+	"cluster", "cluster/loglimit", "cluster/outcome", "cluster/replica", "cluster/tracing", "cluster/watch",
+	"cluster/server/access", "cluster/server/internal/admission", "cluster/server/statuspage", "kv", "kv/kvpb",
+}
+
 // arrows is the design's list. A folder without an entry fails the test, so that a new one gets a rule.
 var arrows = []arrow{
 	{"kv", false, []string{"kv/kvpb"}},
@@ -117,7 +124,12 @@ var arrows = []arrow{
 	{"cluster/tracing", true, nil},
 	{"cluster/transport", true, []string{"cluster", "cluster/certificate", "cluster/loglimit", "cluster/replica", "cluster/transport/...", "internal/lib/socket", "internal/lib/wire", "kv", "kv/kvpb"}},
 	{"cluster/etcd", true, []string{"cluster", "cluster/watch", "kv"}},
-	{"cluster/server", true, []string{"cluster", "cluster/etcd", "cluster/loglimit", "cluster/outcome", "cluster/replica", "cluster/server/...", "cluster/tracing", "cluster/watch", "internal/lib/ids", "internal/lib/socket", "internal/lib/textfile", "kv", "kv/form", "kv/kvpb"}},
+	{"cluster/server", true, []string{"cluster/server/...", "internal/lib/textfile"}},
+	{"cluster/server/internal/admission", true, []string{"cluster/server/access", "internal/lib/socket"}},
+	{"cluster/server/internal/apidoc", true, nil},
+	{"cluster/server/internal/service", true, belowTheAPIs},
+	{"cluster/server/internal/httpapi", true, append([]string{"cluster/server/internal/service", "cluster/server/internal/apidoc", "kv/form", "internal/lib/ids", "internal/lib/textfile"}, belowTheAPIs...)},
+	{"cluster/server/internal/grpcapi", true, append([]string{"cluster/server/internal/service", "cluster/etcd"}, belowTheAPIs...)},
 	{"cluster/client/policy", true, []string{"cluster/outcome"}},
 	{"cluster/client", true, []string{"kv/kvpb", "cluster/client/...", "internal/lib/boottime", "internal/lib/socket", "internal/lib/textfile"}},
 	{"cluster/server/statuspage", true, []string{"cluster", "internal/lib/..."}},

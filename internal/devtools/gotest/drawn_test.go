@@ -16,11 +16,11 @@ func TestTestsThatDrawAreFound(t *testing.T) {
 		return all[i].tests
 	}
 	require.Contains(t, tests("sim/plan"), "TestDrawnPlansRoundTrip")
+	require.Equal(t, []string{"TestCallsWhoseFramesMix"}, tests("cluster/server"), "nothing that only waits")
 	require.Equal(t, []string{
-		"TestCallsWhoseFramesMix",
 		"TestEventsInAnyOrderLeaveNothingCounted",
 		"TestUploadsThatKeepSendingComplete",
-	}, tests("cluster/server"), "nothing that only waits")
+	}, tests("cluster/server/internal/admission"))
 	args := freshArgs([]drawn{{"a", []string{"TestX", "TestB"}}, {"b", []string{"TestB"}}})
 	require.Equal(t, []string{"-run", "^(TestB|TestX)$", "./a", "./b", "-rapid.nofailfile"}, args)
 }

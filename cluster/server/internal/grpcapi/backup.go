@@ -1,0 +1,54 @@
+package grpcapi
+
+import (
+	"bytes"
+	"errors"
+	"io"
+
+	"github.com/lockstepdb/lockstep/cluster/server/internal/service"
+	"github.com/lockstepdb/lockstep/kv/kvpb"
+	"google.golang.org/grpc"
+	"google.golang.org/grpc/codes"
+	"google.golang.org/grpc/status"
+)
+
+// Backup streams a snapshot file. A follower does it as well as the leader, whatever the configuration says of reads.
+func (c clusterService) Backup(q *kvpb.BackupRequest, stream grpc.ServerStreamingServer[kvpb.BackupResponse]) error {
+	s, ctx := c.s, stream.Context()
+	index := s.Backend.Machine().Applied() // the status may be older than what was acknowledged
+	switch q.Consistency {
+	case kvpb.Consistency_CONSISTENCY_STALE:
+	case kvpb.Consistency_CONSISTENCY_LINEARIZABLE:
+		var err error
+		if index, err = s.readIndex(ctx, service.MethodBackup); err != nil {
+			return err
+		}
+	default:
+		return s.fail(ctx, service.MethodBackup, service.FailInvalid, 0, errConsistency)
+	}
+	file, err := s.Backend.Backup(ctx, index)
+	if err != nil {
+		return s.rejectionError(ctx, service.MethodBackup, err, "")
+	}
+	defer file.Close()
+	late := s.cutting(ctx) // who does not read keeps one of few files open
+	return sendFile(file, func(r *kvpb.BackupResponse) error { return stream.SendMsg(&largeAnswer{r, s.BodyTimeout, late, ctx}) })
+}
+
+// sendFile sends what lies in the file, each chunk checked. The first message also tells the size.
+func sendFile(file service.Backup, send func(*kvpb.BackupResponse) error) error {
+	r := &kvpb.BackupResponse{Data: bytes.Clone(file.Raw()), TotalBytes: uint64(file.Bytes())}
+	for {
+		if err := send(r); err != nil {
+			return err
+		}
+		_, err := file.Next()
+		if err != nil && !errors.Is(err, io.EOF) {
+			return status.Error(codes.DataLoss, err.Error())
+		}
+		r = &kvpb.BackupResponse{Data: bytes.Clone(file.Raw())} // gRPC may look at it after Send
+		if err != nil {
+			return send(r)
+		}
+	}
+}

@@ -1,0 +1,129 @@
+package grpcapi
+
+import (
+	"context"
+	"fmt"
+	"slices"
+
+	"github.com/lockstepdb/lockstep/cluster"
+	"github.com/lockstepdb/lockstep/cluster/server/internal/service"
+	"github.com/lockstepdb/lockstep/kv/kvpb"
+)
+
+// clusterService answers lockstep.kv.v1.Cluster.
+type clusterService struct {
+	kvpb.UnimplementedClusterServer
+	s *Server
+}
+
+func (c clusterService) Status(context.Context, *kvpb.StatusRequest) (*kvpb.StatusResponse, error) {
+	s := c.s
+	st := s.Backend.Status()
+	stats := s.Backend.Machine().Stats()
+	watchers, _ := s.Watches.Stats()
+	r := &kvpb.StatusResponse{Cluster: s.Cluster, Node: st.ID, Role: service.RoleName(st.Role.State), Term: st.Role.Term,
+		Leader: st.Role.Leader, FirstIndex: st.FirstIndex, LastIndex: st.LastIndex, CommitIndex: st.Commit,
+		AppliedIndex: st.Applied, SnapshotIndex: st.Snapshot, Revision: stats.Revision, Keys: uint64(stats.Keys),
+		DataBytes: uint64(stats.DataBytes), DataBytesMax: uint64(st.DataBytesMax), Sessions: uint64(stats.Sessions),
+		Version: s.Version, Ready: s.UnreadyReason() == "", Epoch: st.Epoch,
+		Leases: uint64(s.Backend.Machine().LeaseCount()), Watchers: uint64(watchers), Warnings: s.Warnings}
+	m := s.Backend.Machine()
+	r.DataVersion, r.HistoryAdvice, r.HistoryComplete = m.Version(), s.HistoryAdvice(), service.IsHistoryComplete(m)
+	r.HistoryBytes, r.HistoryBytesMax, r.HistoryMillis = uint64(m.HistoryBytes()), m.HistoryBytesMax(), m.HistoryMillis()
+	for _, p := range st.Peers {
+		r.Peers = append(r.Peers, &kvpb.PeerProgress{Node: p.ID, State: p.State, Match: p.Match, Next: p.Next,
+			RecentActive: p.RecentActive, Learner: p.Learner})
+	}
+	return r, nil
+}
+
+func membersOf(m cluster.Membership) []*kvpb.Member {
+	out := make([]*kvpb.Member, 0, len(m.Members))
+	for i := range m.Members {
+		one := &m.Members[i]
+		out = append(out, &kvpb.Member{Node: one.ID, Instance: append([]byte(nil), one.Instance[:]...), PeerAddress: one.Peer,
+			HttpAddress: one.HTTP, GrpcAddress: one.GRPC, Learner: one.Learner})
+	}
+	return out
+}
+
+func (c clusterService) Members(context.Context, *kvpb.MembersRequest) (*kvpb.MembersResponse, error) {
+	st := c.s.Backend.Status()
+	return &kvpb.MembersResponse{Members: membersOf(st.Membership), Leader: st.Role.Leader}, nil
+}
+
+func (c clusterService) TransferLeader(ctx context.Context, q *kvpb.TransferLeaderRequest) (*kvpb.TransferLeaderResponse, error) {
+	ctx, cancel := context.WithTimeout(ctx, c.s.RequestTimeout)
+	defer cancel()
+	if err := c.s.Backend.Transfer(ctx, q.Node); err != nil {
+		misfit := "there is no other voter"
+		if q.Node != 0 {
+			misfit = c.explainMembershipConflict(q.Node, true)
+		}
+		return nil, c.s.rejectionError(ctx, service.MethodTransferLeader, err, misfit)
+	}
+	role := c.s.Backend.Status().Role
+	return &kvpb.TransferLeaderResponse{Leader: role.Leader, Term: role.Term}, nil
+}
+
+func (c clusterService) ChangeMember(ctx context.Context, q *kvpb.ChangeMemberRequest) (*kvpb.ChangeMemberResponse, error) {
+	change, detail := parseMemberChange(q)
+	if detail != "" {
+		return nil, c.s.fail(ctx, service.MethodChangeMember, service.FailInvalid, 0, detail)
+	}
+	ctx, cancel := context.WithTimeout(ctx, c.s.RequestTimeout)
+	defer cancel()
+	if err := c.s.Backend.ChangeMember(ctx, change); err != nil {
+		return nil, c.s.rejectionError(ctx, service.MethodChangeMember, err, c.explainMembershipConflict(change.Member.ID, change.Kind != cluster.AddLearner))
+	}
+	return &kvpb.ChangeMemberResponse{Members: membersOf(c.s.Backend.Status().Membership)}, nil
+}
+
+// explainMembershipConflict says why a request about a node does not fit the membership as this node knows it, "" when it finds nothing. It only explains a
+// refusal: whether something fits is the leader's to say.
+func (c clusterService) explainMembershipConflict(node uint64, wanted bool) string {
+	st := c.s.Backend.Status()
+	_, member := st.Membership.Find(node)
+	switch {
+	case wanted && !member:
+		return fmt.Sprintf("no such member: node %d, as far as node %d knows", node, st.ID)
+	case !wanted && member:
+		return fmt.Sprintf("node %d is a member already", node)
+	case slices.Contains(st.Membership.Removed, node):
+		return fmt.Sprintf("node id %d was removed, and ids are not used again", node)
+	case !wanted:
+		return st.Membership.Full()
+	}
+	return ""
+}
+
+// parseMemberChange checks a change and says what is wrong with it.
+func parseMemberChange(q *kvpb.ChangeMemberRequest) (c cluster.MemberChange, detail string) {
+	m := q.Member
+	if m.GetNode() == 0 {
+		return c, "member.node is required"
+	}
+	c.Member = cluster.Member{ID: m.Node, Peer: m.PeerAddress, HTTP: m.HttpAddress, GRPC: m.GrpcAddress}
+	switch q.Change {
+	case kvpb.MemberChange_MEMBER_CHANGE_ADD_LEARNER:
+		c.Kind = cluster.AddLearner
+		c.Member.Learner = true
+		if len(m.Instance) != len(c.Member.Instance) {
+			return c, fmt.Sprintf("member.instance has %d bytes", len(c.Member.Instance))
+		}
+		copy(c.Member.Instance[:], m.Instance)
+		if m.PeerAddress == "" || m.HttpAddress == "" || m.GrpcAddress == "" {
+			return c, "a new member needs its three addresses"
+		}
+	case kvpb.MemberChange_MEMBER_CHANGE_PROMOTE:
+		c.Kind = cluster.Promote
+	case kvpb.MemberChange_MEMBER_CHANGE_REMOVE:
+		c.Kind = cluster.Remove
+	default:
+		return c, "unknown change"
+	}
+	if err := c.Validate(); err != nil {
+		return c, err.Error()
+	}
+	return c, ""
+}

@@ -1,0 +1,260 @@
+package grpcapi
+
+import (
+	"bytes"
+	"compress/gzip"
+	"context"
+	"encoding/binary"
+	"errors"
+	"fmt"
+	"io"
+	"sync"
+
+	"github.com/lockstepdb/lockstep/cluster/server/internal/service"
+	"github.com/lockstepdb/lockstep/kv"
+	"github.com/lockstepdb/lockstep/kv/kvpb"
+	"google.golang.org/grpc/codes"
+	"google.golang.org/grpc/mem"
+	"google.golang.org/grpc/status"
+	"google.golang.org/protobuf/encoding/protowire"
+	protobuf "google.golang.org/protobuf/proto"
+	"google.golang.org/protobuf/reflect/protoreflect"
+)
+
+// The size of a message on the wire does not bound its memory: gzip expands it up to 1,000 times,
+// and an empty submessage of two bytes decodes to a struct of 200. So gRPC only receives messages.
+// This file measures each one, refuses it or waits for memory, and then decodes it.
+
+// Estimates and bounds of what decoding adds to the bytes of a message.
+const (
+	submessageBytes = service.SubmessageBytes
+	fieldBytes      = 32
+	// decodedBytesMax is for all requests except transactions and pipelines. Up to this size
+	// a message needs no reservation, either.
+	decodedBytesMax = 64 << 10
+	// txnOperationBytes covers an operation that has all of its fields.
+	txnOperationBytes  = 2*submessageBytes + 16*fieldBytes
+	txnDecodedBytesMax = kv.TxnOperationsLimit * txnOperationBytes
+	// messageDepthMax allows for a request, two levels for each transaction, and an operation.
+	messageDepthMax = 2*kv.TxnDepthMax + 2
+)
+
+// encoded is a message as it arrived. The codec fills it in.
+type encoded struct{ buffer mem.Buffer }
+
+// receiveMessage takes the next message from gRPC and decodes it. It returns its size on the wire.
+func (c *incoming) receiveMessage(receive func(any) error, message any) (int, error) {
+	err := receive(&c.next)
+	buffer := c.next.buffer
+	if c.next.buffer = nil; buffer == nil {
+		return 0, err
+	}
+	defer buffer.Free()
+	if err == nil {
+		err = c.decode(buffer.ReadOnlyData(), message.(protobuf.Message))
+	}
+	return buffer.Len(), err
+}
+
+func (c *incoming) decode(b []byte, message protobuf.Message) error {
+	s, size := c.s, len(b)
+	compressed := isGzip(b)
+	if compressed {
+		size = int(binary.LittleEndian.Uint32(b[len(b)-4:])) // inflate verifies it
+	}
+	switch {
+	case service.RequiredRole[c.method] == 0 && size > openMessageBytesMax:
+		return s.fail(c, c.method, service.FailOverloaded, 0, messageLong(openMessageBytesMax))
+	case size > s.MessageBytesMax:
+		return status.Errorf(codes.ResourceExhausted,
+			"the message has %d bytes after decompression, and may have %d", size, s.MessageBytesMax)
+	case service.LongLived[c.method] && c.method != service.MethodPipeline && size > s.streamMessageBytesMax():
+		return s.fail(c, c.method, service.FailInvalid, 0, messageLong(s.streamMessageBytesMax()))
+	}
+	most := decodedBytesMax
+	if c.method == service.MethodTxn {
+		most = txnDecodedBytesMax
+	}
+
+	// One reservation at most: calls that held one and waited for another could deadlock.
+	reserved := compressed && size > decodedBytesMax
+	if reserved {
+		release, err := c.reserveDecoded(size + most)
+		if err != nil {
+			return err
+		}
+		defer release()
+	}
+	if compressed {
+		var err error
+		if b, err = inflate(b, size); err != nil {
+			return status.Errorf(codes.Internal, "the message can't be decompressed: %v", err)
+		}
+	}
+
+	if pipeline, ok := message.(*kvpb.PipelineRequest); ok {
+		return undecodable(unmarshalPipeline(b, pipeline, excessFactor*s.MessageOperationsMax))
+	}
+	if len(b)/2*submessageBytes > decodedBytesMax { // shorter ones can't take more
+		switch cost := decodedBytes(b, message.ProtoReflect().Descriptor(), 1, most); {
+		case cost > most && c.method == service.MethodTxn:
+			return s.fail(c, c.method, s.TxnTooLarge(), 0, "")
+		case cost > most:
+			return s.fail(c, c.method, service.FailInvalid, 0, errFieldsMany)
+		case cost > decodedBytesMax && !reserved:
+			release, err := c.reserveDecoded(cost)
+			if err != nil {
+				return err
+			}
+			defer release()
+		}
+	}
+	return undecodable(unmarshaling.Unmarshal(b, message))
+}
+
+// reserveDecoded waits for memory. A unary call keeps it to its end, and its release does nothing.
+// A stream has no end in time, and what it keeps of its messages has other bounds.
+func (c *incoming) reserveDecoded(bytes int) (release func(), err error) {
+	waiting, cancel := context.WithTimeout(c, c.s.RequestTimeout)
+	defer cancel()
+	if release = c.s.Decoded.Reserve(waiting, bytes); release == nil {
+		detail := fmt.Sprintf("compressed messages and large transactions hold their limit of %d bytes",
+			c.s.Decoded.Size)
+		return nil, c.s.failOrContext(c, c.method, service.FailOverloaded.WithDetail(detail, service.Facts{}), 0)
+	}
+	if service.LongLived[c.method] {
+		return release, nil
+	}
+	context.AfterFunc(c, release)
+	return func() {}, nil
+}
+
+// streamMessageBytesMax is for streams other than pipelines. Their requests have two keys at most,
+// which may be longer on etcd's port, and no budget counts them once they have arrived.
+func (s *Server) streamMessageBytesMax() int {
+	return 2*max(s.KeyBytesMax, 64<<10) + service.MessageBytesSlack
+}
+
+func messageLong(bytesMax int) string {
+	return fmt.Sprintf("a message of this method has at most %d bytes", bytesMax)
+}
+
+var errFieldsMany = fmt.Sprintf("the message has more than %d fields or %d submessages",
+	decodedBytesMax/fieldBytes, decodedBytesMax/submessageBytes)
+
+// undecodable is gRPC's usual status for an error of a decoder; nil for none.
+func undecodable(err error) error {
+	if err == nil {
+		return nil
+	}
+	return status.Errorf(codes.Internal, "grpc: failed to unmarshal the received message: %v", err)
+}
+
+// unmarshaling drops unknown fields: a watch would keep them for as long as it lasts.
+var unmarshaling = protobuf.UnmarshalOptions{Merge: true, DiscardUnknown: true}
+
+// decodedBytes estimates what a message takes in memory besides its own bytes. It stops counting
+// above most. What is malformed is left to the decoder.
+func decodedBytes(b []byte, message protoreflect.MessageDescriptor, depth, most int) (total int) {
+	for fields := message.Fields(); len(b) > 0 && total <= most; {
+		number, kind, tag := protowire.ConsumeTag(b)
+		if tag < 0 {
+			break
+		}
+		if depth > messageDepthMax || kind == protowire.StartGroupType { // groups nest, too; no API has any
+			return most + 1
+		}
+		size := protowire.ConsumeFieldValue(number, kind, b[tag:])
+		if size < 0 {
+			break
+		}
+		cost := fieldBytes
+		if field := fields.ByNumber(number); field != nil && kind == protowire.BytesType {
+			switch value, _ := protowire.ConsumeBytes(b[tag:]); {
+			case field.Message() != nil:
+				cost = submessageBytes + decodedBytes(value, field.Message(), depth+1, most-total)
+			case field.IsPacked():
+				cost += len(value) * fieldBytes
+			}
+		}
+		total, b = total+cost, b[tag+size:]
+	}
+	return total
+}
+
+// excessFactor times Options.MessageOperationsMax operations in a message are still answered one
+// by one. More end the stream.
+const excessFactor = 4
+
+// unmarshalPipeline decodes into operations that were released. From the first field on that is no
+// operation, it leaves the message to protobuf. Operations have no submessages, so it is enough to
+// count them.
+func unmarshalPipeline(b []byte, message *kvpb.PipelineRequest, operationsMax int) error {
+	if fieldsAbove(b, operationsMax) {
+		return fmt.Errorf("the message holds far more than the %d operations that it may", operationsMax/excessFactor)
+	}
+	const operationTag = 1<<3 | byte(protowire.BytesType)
+	for len(b) > 0 && b[0] == operationTag {
+		encoded, size := protowire.ConsumeBytes(b[1:])
+		if size < 0 {
+			break
+		}
+		op := operationRequestPool.Get().(*kvpb.Operation)
+		if err := unmarshaling.Unmarshal(encoded, op); err != nil {
+			return err
+		}
+		message.Operations, b = append(message.Operations, op), b[1+size:]
+	}
+	return unmarshaling.Unmarshal(b, message)
+}
+
+// fieldsAbove says whether an encoded message has more than n fields at its top. What is malformed
+// is left to the decoder.
+func fieldsAbove(b []byte, n int) bool {
+	for count := 0; len(b) > 0; count++ {
+		if count == n {
+			return true
+		}
+		_, _, size := protowire.ConsumeField(b)
+		if size < 0 {
+			return false
+		}
+		b = b[size:]
+	}
+	return false
+}
+
+// keepCompressed takes the place of gRPC's decompressor, which would inflate the messages of all
+// calls at once, without a bound on their sum. It leaves them compressed for decode.
+type keepCompressed struct{}
+
+func (keepCompressed) Type() string                   { return "gzip" }
+func (keepCompressed) Do(r io.Reader) ([]byte, error) { return io.ReadAll(r) }
+
+// isGzip recognizes gzip's header and leaves room for its trailer. No protobuf message begins like
+// that: 0x1f is the tag of a wire type that does not exist.
+func isGzip(b []byte) bool { return len(b) >= 18 && b[0] == 0x1f && b[1] == 0x8b }
+
+var gzipReaders = sync.Pool{New: func() any { return new(gzip.Reader) }}
+
+// inflate decompresses a message that must have exactly size bytes.
+func inflate(b []byte, size int) ([]byte, error) {
+	compressed, r := bytes.NewReader(b), gzipReaders.Get().(*gzip.Reader)
+	defer gzipReaders.Put(r)
+	defer compressed.Reset(nil) // the pooled reader refers to it
+	if err := r.Reset(compressed); err != nil {
+		return nil, err
+	}
+	out := make([]byte, size+1)
+	if _, err := io.ReadFull(r, out[:size]); err != nil {
+		return nil, err
+	}
+	switch _, err := io.ReadFull(r, out[size:]); err { // the checksum is verified at the end
+	case io.EOF:
+		return out[:size], nil
+	case nil:
+		return nil, errors.New("it is longer than its trailer says")
+	default:
+		return nil, err
+	}
+}

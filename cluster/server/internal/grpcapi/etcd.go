@@ -1,0 +1,132 @@
+package grpcapi
+
+import (
+	"context"
+	"slices"
+	"strings"
+
+	"github.com/lockstepdb/lockstep/cluster/etcd"
+	"github.com/lockstepdb/lockstep/cluster/server/internal/admission"
+	"github.com/lockstepdb/lockstep/cluster/server/internal/service"
+	"go.etcd.io/etcd/api/v3/v3rpc/rpctypes"
+	"google.golang.org/grpc"
+	"google.golang.org/grpc/codes"
+	healthpb "google.golang.org/grpc/health/grpc_health_v1"
+	"google.golang.org/grpc/status"
+)
+
+// etcdPrefix begins the full name of each method of etcd's API.
+const etcdPrefix = "/etcdserverpb."
+
+// NewEtcdServer serves etcd's API, with the limits and the access list of the node's own.
+func (s *Server) NewEtcdServer(l *admission.Listener) *grpc.Server {
+	s.etcdListener = l
+	s.etcdKeys, s.etcdBytes, s.etcdEvents = admission.NewRoom(service.ListedKeysMax), admission.NewRoom(etcdResponseBytesMax), admission.NewRoom(etcdEventBytesMax)
+	s.etcdSmallEvents = admission.NewRoom(etcdEventBytesMax)
+	g := s.newGRPCServer(grpc.StreamInterceptor(s.interceptEtcdStream), grpc.UnknownServiceHandler(func(_ any, stream grpc.ServerStream) error {
+		name, _ := grpc.MethodFromServerStream(stream)
+		return etcd.Unimplemented(name)
+	}))
+	etcd.Register(g, etcdNode{s}, s.Cluster, func(d *grpc.ServiceDesc) *grpc.ServiceDesc {
+		out := s.withAuth(d)
+		out.Methods = slices.DeleteFunc(out.Methods, func(m grpc.MethodDesc) bool {
+			return methodOf("/"+d.ServiceName+"/"+m.MethodName) == service.MethodOther
+		})
+		return out
+	})
+	g.RegisterService(s.withAuth(&healthpb.Health_ServiceDesc), healthService{s: s})
+	return g
+}
+
+// ServeEtcd accepts connections once the node has been ready, as etcd does. clientv3 spreads its requests over all nodes that complete a handshake,
+// and tries no other one for a write that is refused: during a recovery, a third of the writes would fail.
+func (s *Server) ServeEtcd(g *grpc.Server) error {
+	s.readiness.subscribe()
+	for ready, changed := s.readiness.check(); !ready && !s.IsDraining(); ready, changed = s.readiness.check() {
+		select {
+		case <-changed:
+		case <-s.Draining:
+		}
+	}
+	s.readiness.unsubscribe()
+	return g.Serve(s.etcdListener) // after Stop it only closes the listener
+}
+
+// transportOf is the way in which a gRPC call came.
+func transportOf(fullMethod string) service.Transport {
+	if strings.HasPrefix(fullMethod, etcdPrefix) {
+		return service.OverEtcd
+	}
+	return service.OverGRPC
+}
+
+func isEtcdCall(ctx context.Context) bool {
+	c := incomingOf(ctx)
+	return c != nil && c.transport == service.OverEtcd
+}
+
+// handleEtcdUnary handles a unary call that was permitted.
+func (s *Server) handleEtcdUnary(ctx context.Context, q any, handle grpc.UnaryHandler) (any, error) {
+	if err := s.checkLeader(incomingOf(ctx)); err != nil {
+		return nil, err
+	}
+	response, err := handle(ctx, q)
+	if err != nil {
+		return nil, err
+	}
+	return s.etcdResponse(ctx, response)
+}
+
+func (s *Server) interceptEtcdStream(impl any, stream grpc.ServerStream, info *grpc.StreamServerInfo, handle grpc.StreamHandler) error {
+	c := incomingOf(stream.Context())
+	if c == nil { // a method that does not exist
+		return handle(impl, stream)
+	}
+	return s.interceptStream(impl, stream, info, func(impl any, stream grpc.ServerStream) error {
+		if err := s.checkLeader(c); err != nil {
+			return err
+		}
+		return handle(impl, &etcdStream{stream, s})
+	})
+}
+
+// checkLeader refuses a client that requires a leader if this node knows none.
+//
+// clientv3 ends its watches at that refusal, and a stopping leader sends its clients to the other
+// nodes just as it hands over. So an election gets its time: a read waits for one that has just
+// begun, and is refused at once on a node that has been without a leader for longer.
+func (s *Server) checkLeader(c *incoming) error {
+	required := slices.Contains(c.headers[rpctypes.MetadataRequireLeaderKey], rpctypes.MetadataHasLeader)
+	if !required || s.Backend.Status().Role.Leader != 0 {
+		return nil
+	}
+	_, err := s.readIndex(c, c.method)
+	return err
+}
+
+// translateError is an error as the call's client knows it.
+func (c *incoming) translateError(err error) error {
+	if err == nil || c.transport != service.OverEtcd {
+		return err
+	}
+	if err = etcd.Error(err); err == rpctypes.ErrGRPCInvalidAuthToken && credentialsOf(c).Token == "" {
+		return rpctypes.ErrGRPCUserEmpty // by which clients know that they have to log in
+	}
+	if err == rpctypes.ErrGRPCRequestTooManyRequests && c.method == service.MethodWatches {
+		return status.Error(codes.Unavailable, rpctypes.ErrorDesc(err)) // after etcd's own code clientv3 would give up all watches of the stream
+	}
+	return err
+}
+
+// etcdMethods are the methods of etcd's API as this package knows them.
+var etcdMethods = map[string]service.Method{
+	"KV/Range": service.MethodRange, "KV/RangeStream": service.MethodList, "KV/Put": service.MethodPut, "KV/DeleteRange": service.MethodDelete, "KV/Txn": service.MethodTxn, "KV/Compact": service.MethodCompact,
+	"Watch/Watch":      service.MethodWatches,
+	"Lease/LeaseGrant": service.MethodGrantLease, "Lease/LeaseRevoke": service.MethodRevokeLease, "Lease/LeaseKeepAlive": service.MethodKeepAlive, "Lease/LeaseTimeToLive": service.MethodGetLease,
+	"Lease/LeaseLeases":  service.MethodListLeases,
+	"Cluster/MemberList": service.MethodMembers, "Cluster/MemberAdd": service.MethodChangeMember, "Cluster/MemberRemove": service.MethodChangeMember, "Cluster/MemberPromote": service.MethodChangeMember,
+	"Cluster/MemberUpdate": service.MethodChangeMember,
+	"Maintenance/Status":   service.MethodStatus, "Maintenance/Alarm": service.MethodStatus, "Maintenance/Defragment": service.MethodStatus, "Maintenance/Hash": service.MethodBackup, "Maintenance/HashKV": service.MethodBackup,
+	"Maintenance/Snapshot": service.MethodBackup, "Maintenance/MoveLeader": service.MethodTransferLeader,
+	"Auth/Authenticate": service.MethodAuthenticate, "Auth/AuthStatus": service.MethodAuthenticate,
+}

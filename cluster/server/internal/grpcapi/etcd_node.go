@@ -1,0 +1,244 @@
+package grpcapi
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"net"
+
+	"github.com/lockstepdb/lockstep/cluster"
+	"github.com/lockstepdb/lockstep/cluster/etcd"
+	"github.com/lockstepdb/lockstep/cluster/server/access"
+	"github.com/lockstepdb/lockstep/cluster/server/internal/admission"
+	"github.com/lockstepdb/lockstep/cluster/server/internal/service"
+	"github.com/lockstepdb/lockstep/cluster/watch"
+	"github.com/lockstepdb/lockstep/kv"
+	"github.com/lockstepdb/lockstep/kv/kvpb"
+	"go.etcd.io/etcd/api/v3/v3rpc/rpctypes"
+	"google.golang.org/grpc/status"
+)
+
+// etcdNode is a server as package etcd needs it.
+type etcdNode struct{ s *Server }
+
+// Linearize works on followers, whatever the configuration says: etcd's clients follow no redirect.
+func (n etcdNode) Linearize(ctx context.Context) error {
+	_, err := n.s.readIndex(ctx, incomingOf(ctx).method)
+	return err
+}
+
+func (n etcdNode) LinearizeGet(ctx context.Context) error {
+	_, err := n.s.readIndex(ctx, service.MethodGet)
+	return err
+}
+
+func (n etcdNode) Propose(ctx context.Context, c *kv.Command, bytes int) (cluster.Reply, error) {
+	s, k := n.s, incomingOf(ctx).method
+	s.Metrics.ReceivedBytes[service.OverEtcd].Add(float64(bytes))
+	if err := s.validateEtcd(c); err != nil {
+		s.Metrics.CountFailure(service.FailInvalid)
+		return cluster.Reply{}, etcd.Invalid(s.withLongKeysAdvice(c, err))
+	}
+	return s.propose(ctx, k, c, int64(bytes))
+}
+
+// withLongKeysAdvice names the remedy for a long key in an upgraded cluster, where
+// kv.key-bytes-max can't be raised.
+func (s *Server) withLongKeysAdvice(c *kv.Command, err error) error {
+	usual := s.KeyBytesMax == kv.Options{}.WithDefaults().KeyBytesMax
+	if !usual || s.MayHoldLongKeys() || s.Admission.InvalidPuts(c) == "" {
+		return err
+	}
+	return fmt.Errorf("%w; version 4 of the data allows %d bytes: %s switches to it",
+		err, kv.KeyBytesLimit, service.SwitchToVersion4)
+}
+
+// validateEtcd checks a command of etcd's API, which may write longer values than the other APIs,
+// and longer keys unless an operator has chosen a limit for them.
+func (s *Server) validateEtcd(c *kv.Command) error {
+	if s.KeyBytesMax != (kv.Options{}).WithDefaults().KeyBytesMax {
+		if detail := s.Admission.InvalidPuts(c); detail != "" {
+			return errors.New(detail)
+		}
+	}
+	return s.Admission.Validate(func(o *kv.Options) error {
+		bounds := *o
+		bounds.ValueBytesMax = max(bounds.ValueBytesMax, s.Backend.Machine().ValueBytesMax())
+		return c.Validate(&bounds)
+	})
+}
+
+func (n etcdNode) Range(r *kv.Range) (kv.RangeResult, error) {
+	result, f := n.s.ReadRange(r)
+	if f != nil {
+		n.s.Metrics.CountFailure(f)
+		return result, statusError(f, "", nil)
+	}
+	return result, nil
+}
+
+func (n etcdNode) ReserveKeys(ctx context.Context, keys int) error {
+	waiting, cancel := context.WithTimeout(ctx, n.s.RequestTimeout)
+	defer cancel()
+	release := n.s.etcdKeys.Reserve(waiting, keys)
+	if release == nil {
+		return n.s.failOrContext(ctx, incomingOf(ctx).method, service.FailOverloaded, 0)
+	}
+	context.AfterFunc(ctx, release)
+	return nil
+}
+
+// ReserveEvents has no timeout, since the watcher would only come again. Instead a client that is slow while others wait loses its connection.
+func (n etcdNode) ReserveEvents(ctx context.Context, bytes int) (release func()) {
+	room := n.s.etcdEvents
+	if bytes <= etcdSmallEventBytesMax {
+		room = n.s.etcdSmallEvents
+	}
+	return room.Borrow(ctx, bytes, n.s.BodyTimeout, n.s.cutting(ctx))
+}
+
+// Admit waits instead of refusing. After a failure clientv3 sends all its watches and keep-alives at once, and a watch that is refused ends permanently.
+func (n etcdNode) Admit(ctx context.Context, message any) error {
+	if r := n.s.RateLimiter; r != nil && !r.Wait(ctx, admission.ClientOf(incomingOf(ctx).grant, peerAddress(ctx))) {
+		return status.FromContextError(ctx.Err()).Err()
+	}
+	return n.Permit(ctx, message)
+}
+
+func (n etcdNode) Permit(ctx context.Context, message any) error {
+	return n.s.authorizeKeys(ctx, message)
+}
+
+func (n etcdNode) Backup(ctx context.Context, send func(part []byte, total uint64) error) error {
+	index, err := n.s.readIndex(ctx, service.MethodBackup)
+	if err != nil {
+		return err
+	}
+	file, err := n.s.Backend.Backup(ctx, index)
+	if err != nil {
+		return n.rejectionError(ctx, err)
+	}
+	defer file.Close()
+	return sendFile(file, func(r *kvpb.BackupResponse) error { return send(r.Data, r.TotalBytes) })
+}
+
+func (n etcdNode) Machine() *kv.Machine   { return n.s.Backend.Machine() }
+func (n etcdNode) Status() cluster.Status { return n.s.Backend.Status() }
+
+// etcdWatcher is a watch whose errors are those of the API.
+type etcdWatcher struct {
+	*service.Watch
+	first *watch.Batch
+}
+
+func (n etcdNode) Watch(ctx context.Context, r watch.Request) (etcd.Watcher, error) {
+	w, first, f := n.s.BeginWatch(ctx, n.s.newCaller(ctx), r)
+	if f == service.FailClientGone {
+		return nil, context.Canceled
+	}
+	if f != nil {
+		return nil, n.s.fail(ctx, service.MethodWatches, f, 0, "")
+	}
+	return &etcdWatcher{w, first}, nil
+}
+
+func (w *etcdWatcher) Next() (*watch.Batch, error) {
+	batch, f := w.first, (*service.Failure)(nil)
+	if w.first = nil; batch == nil {
+		batch, f = w.Watch.Next()
+	}
+	if f == service.FailClientGone {
+		return nil, context.Canceled
+	}
+	if f != nil {
+		return nil, statusError(f, "", nil)
+	}
+	w.MarkSending(batch)
+	return batch, nil
+}
+
+func (w *etcdWatcher) Progress() { w.Watcher.Progress() }
+
+func (n etcdNode) MayUse(ctx context.Context, lease uint64, write bool) error {
+	need := access.Read
+	if write {
+		need = access.Write
+	}
+	if n.s.Access == nil {
+		return nil
+	}
+	if err := n.Linearize(ctx); err != nil { // a follower may not know the keys yet
+		return err
+	}
+	if !n.s.MayUseKeys(incomingOf(ctx).grant, need, lease) {
+		return n.s.deny(ctx, incomingOf(ctx), service.ReasonPermissionDenied)
+	}
+	return nil
+}
+
+func (n etcdNode) Transfer(ctx context.Context, to uint64) error {
+	bounded, cancel := context.WithTimeout(ctx, n.s.RequestTimeout)
+	defer cancel()
+	return n.rejectionError(ctx, n.s.Backend.Transfer(bounded, to))
+}
+
+func (n etcdNode) ChangeMember(ctx context.Context, c cluster.MemberChange) error {
+	bounded, cancel := context.WithTimeout(ctx, n.s.RequestTimeout)
+	defer cancel()
+	return n.rejectionError(ctx, n.s.Backend.ChangeMember(bounded, c))
+}
+
+func (n etcdNode) rejectionError(ctx context.Context, err error) error {
+	if err == nil {
+		return nil
+	}
+	return n.s.rejectionError(ctx, incomingOf(ctx).method, err, "")
+}
+
+// Authenticate takes a token of the access list for a password; the name does not matter.
+func (n etcdNode) Authenticate(_, password string) (string, error) {
+	switch {
+	case n.s.Access == nil:
+		return "", rpctypes.ErrGRPCAuthNotEnabled
+	case n.s.Access.Bearer(password) == nil:
+		return "", rpctypes.ErrGRPCAuthFailed
+	}
+	return password, nil
+}
+
+func (n etcdNode) Address(node uint64) string {
+	o := &n.s.Options
+	address := o.EtcdAddresses[node]
+	if address == "" && o.Acquaintances != nil {
+		address = o.Acquaintances.EtcdAddress(node)
+	}
+	host, port, err := net.SplitHostPort(address)
+	if err != nil {
+		return ""
+	}
+	// A node that listens on all interfaces is reached by the name that its other clients use.
+	members := o.Backend.Status().Membership
+	member, _ := members.Find(node)
+	for _, other := range [...]string{member.GRPC, member.Peer, "localhost:0"} {
+		if host == "" || net.ParseIP(host).IsUnspecified() {
+			host, _, _ = net.SplitHostPort(other)
+		}
+	}
+	return n.URL(net.JoinHostPort(host, port))
+}
+
+func (n etcdNode) URL(address string) string {
+	if n.s.TLS != nil {
+		return "https://" + address
+	}
+	return "http://" + address
+}
+
+func (n etcdNode) Applicant(peerAddress string) (cluster.Member, bool) {
+	if n.s.Acquaintances == nil {
+		return cluster.Member{}, false
+	}
+	return n.s.Acquaintances.Applicant(peerAddress)
+}
+
+func (n etcdNode) Draining() <-chan struct{} { return n.s.Draining }

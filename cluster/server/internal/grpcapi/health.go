@@ -1,0 +1,137 @@
+package grpcapi
+
+import (
+	"context"
+	"slices"
+	"sync"
+	"time"
+
+	"github.com/lockstepdb/lockstep/cluster/server/internal/service"
+	"github.com/lockstepdb/lockstep/kv/kvpb"
+	"google.golang.org/grpc"
+	"google.golang.org/grpc/codes"
+	healthpb "google.golang.org/grpc/health/grpc_health_v1"
+	"google.golang.org/grpc/status"
+)
+
+// healthInterval is how often a watched health is looked at. A node does not report when it becomes ready.
+const healthInterval = 200 * time.Millisecond
+
+// readinessMonitor looks at the node for all who watch its health together, and wakes them when it has changed.
+type readinessMonitor struct {
+	isReady func() bool
+
+	mu          sync.Mutex
+	subscribers int
+	wasReady    bool
+	changed     chan struct{} // closed at the next change
+	stop        chan struct{} // closed when the last watcher leaves
+}
+
+// subscribe begins to look for another watcher, which must call leave.
+func (r *readinessMonitor) subscribe() {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	if r.subscribers++; r.subscribers > 1 {
+		return
+	}
+	r.wasReady, r.changed, r.stop = r.isReady(), make(chan struct{}), make(chan struct{})
+	go r.poll(r.stop)
+}
+
+func (r *readinessMonitor) unsubscribe() {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	if r.subscribers--; r.subscribers == 0 {
+		close(r.stop)
+	}
+}
+
+func (r *readinessMonitor) poll(stop <-chan struct{}) {
+	ticker := time.NewTicker(healthInterval)
+	defer ticker.Stop()
+	for {
+		select {
+		case <-stop:
+			return
+		case <-ticker.C:
+			r.check()
+		}
+	}
+}
+
+// check returns whether the node is ready, and what is closed when that has changed.
+func (r *readinessMonitor) check() (ready bool, changed <-chan struct{}) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	if now := r.isReady(); now != r.wasReady {
+		r.wasReady = now
+		close(r.changed)
+		r.changed = make(chan struct{})
+	}
+	return r.wasReady, r.changed
+}
+
+// healthService answers grpc.health.v1 with the node's readiness of the moment, which is why it is not grpc's own
+// health.Server: that one keeps what it was last told.
+type healthService struct {
+	healthpb.UnimplementedHealthServer
+	s *Server
+}
+
+// HealthServices are the services whose health can be asked for; the empty one is the whole server.
+var HealthServices = []string{"", kvpb.KV_ServiceDesc.ServiceName, kvpb.Lease_ServiceDesc.ServiceName,
+	kvpb.TTL_ServiceDesc.ServiceName, kvpb.Cluster_ServiceDesc.ServiceName}
+
+func servingStatus(service string, ready bool) healthpb.HealthCheckResponse_ServingStatus {
+	switch {
+	case !slices.Contains(HealthServices, service):
+		return healthpb.HealthCheckResponse_SERVICE_UNKNOWN
+	case ready:
+		return healthpb.HealthCheckResponse_SERVING
+	}
+	return healthpb.HealthCheckResponse_NOT_SERVING
+}
+
+func (h healthService) Check(_ context.Context, q *healthpb.HealthCheckRequest) (*healthpb.HealthCheckResponse, error) {
+	serving := servingStatus(q.Service, h.s.UnreadyReason() == "")
+	if serving == healthpb.HealthCheckResponse_SERVICE_UNKNOWN {
+		return nil, status.Error(codes.NotFound, "unknown service")
+	}
+	return &healthpb.HealthCheckResponse{Status: serving}, nil
+}
+
+func (h healthService) List(context.Context, *healthpb.HealthListRequest) (*healthpb.HealthListResponse, error) {
+	r := &healthpb.HealthListResponse{Statuses: map[string]*healthpb.HealthCheckResponse{}}
+	ready := h.s.UnreadyReason() == ""
+	for _, service := range HealthServices {
+		r.Statuses[service] = &healthpb.HealthCheckResponse{Status: servingStatus(service, ready)}
+	}
+	return r, nil
+}
+
+// Watch reports the health and each change of it, and ends when the server stops.
+func (h healthService) Watch(q *healthpb.HealthCheckRequest, stream grpc.ServerStreamingServer[healthpb.HealthCheckResponse]) error {
+	h.s.readiness.subscribe()
+	defer h.s.readiness.unsubscribe()
+	last := healthpb.HealthCheckResponse_UNKNOWN
+	for {
+		draining := h.s.IsDraining() // before the look, so that the last status is that of a stopping server
+		ready, changed := h.s.readiness.check()
+		if serving := servingStatus(q.Service, ready); serving != last {
+			last = serving
+			if err := stream.Send(&healthpb.HealthCheckResponse{Status: serving}); err != nil {
+				return err
+			}
+		}
+		if draining {
+			return statusError(service.FailStopping, "", nil)
+		}
+		select {
+		case <-changed:
+		case <-h.s.Draining:
+		case <-stream.Context().Done():
+			return status.FromContextError(stream.Context().Err()).Err()
+		}
+	}
+}

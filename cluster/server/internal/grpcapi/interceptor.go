@@ -1,0 +1,134 @@
+package grpcapi
+
+import (
+	"context"
+	"runtime/debug"
+	"time"
+
+	"github.com/lockstepdb/lockstep/cluster"
+	"github.com/lockstepdb/lockstep/cluster/server/internal/service"
+	"google.golang.org/grpc"
+	"google.golang.org/grpc/codes"
+	"google.golang.org/grpc/metadata"
+	"google.golang.org/grpc/status"
+)
+
+// interceptUnary is the one interceptor of unary calls, after receive: it counts, logs at debug, refuses keys that are not the caller's, and turns a panic into INTERNAL.
+func (s *Server) interceptUnary(ctx context.Context, q any, info *grpc.UnaryServerInfo, handle grpc.UnaryHandler) (r any, err error) {
+	start := time.Now()
+	c := incomingOf(ctx)
+	k := c.method
+	s.Metrics.Inflight[c.transport].Inc()
+	defer func() {
+		if v := recover(); v != nil {
+			r, err = nil, s.panicError(ctx, k, v)
+		}
+		s.Metrics.Inflight[c.transport].Dec()
+		err = c.translateError(err)
+		s.recordCall(ctx, k, start, err)
+		c.frames.client.EndRequest()
+	}()
+	if err := s.authorizeKeys(ctx, q); err != nil {
+		return nil, err
+	}
+	if c.transport == service.OverEtcd {
+		return s.handleEtcdUnary(ctx, q, handle)
+	}
+	r, err = handle(ctx, q)
+	return s.watched(ctx, r), err
+}
+
+// panicError logs a panic and is the error that the caller gets for it. Whether the call had an effect is not known.
+func (s *Server) panicError(ctx context.Context, k service.Method, v any) error {
+	s.Log.Panic(s.Log.RequestID(requestID(ctx)), service.OverGRPC, k, v, debug.Stack())
+	return status.Error(codes.Internal, "a defect in the server; the outcome is unknown")
+}
+
+// recordCall counts and logs one call or stream.
+func (s *Server) recordCall(ctx context.Context, k service.Method, start time.Time, err error) {
+	t, took := incomingOf(ctx).transport, time.Since(start)
+	s.Metrics.CountRequests(t, k, codeIndex(err), 1)
+	if !service.LongLived[k] { // how long a stream was open is no latency
+		s.Metrics.ObserveDuration(t, k, took)
+	}
+	if s.Log.IsDebugEnabled() {
+		s.Log.Logger.Debug("request", "request", s.Log.RequestID(requestID(ctx)), "transport", service.TransportNames[t], "method", service.MethodNames[k],
+			"code", status.Code(err).String(), "took", took)
+	}
+}
+
+// ReauthorizeInterval is how often a backup's caller is looked up: its stream may last for long, and asks for nothing on the way.
+const ReauthorizeInterval = time.Second
+
+// interceptStream is the one interceptor of streams.
+func (s *Server) interceptStream(impl any, stream grpc.ServerStream, info *grpc.StreamServerInfo, handle grpc.StreamHandler) (err error) {
+	start, ctx := time.Now(), stream.Context()
+	c := incomingOf(ctx)
+	// Watches and etcd's streams end with their context. Pipelines and supervised watch c.over.
+	withContext := c.method == service.MethodWatch || c.mayRest() && c.transport == service.OverEtcd
+	if err = c.handle(ctx, !withContext); err == nil {
+		counted := &incomingStream{ServerStream: stream, call: c}
+		defer counted.end()
+		if withContext || c.mayRest() { // they end by themselves when they are to
+			err = s.handleWithRecovery(impl, counted, c.method, handle)
+		} else {
+			err = s.superviseStream(impl, counted, handle)
+		}
+	}
+	if refusal := c.finish(); refusal != nil {
+		err = refusal
+	}
+	err = c.translateError(err)
+	s.recordCall(ctx, c.method, start, err)
+	return err
+}
+
+// superviseStream ends a stream whose handler would go on for as long as its client wishes: when the server stops, except for watches of health, which report
+// that first; when the client owes a message for too long; and a backup also when its caller may not have it any more.
+func (s *Server) superviseStream(impl any, stream *incomingStream, handle grpc.StreamHandler) error {
+	k, ctx := stream.call.method, stream.Context()
+	ended := make(chan error, 1)
+	go func() { ended <- s.handleWithRecovery(impl, stream, k, handle) }()
+	draining := s.Draining
+	if k == service.MethodHealth {
+		draining = nil
+	}
+	caller, rights := s.newCaller(ctx), time.NewTicker(ReauthorizeInterval)
+	defer rights.Stop()
+	if caller == nil || service.RequiredRole[k] == 0 {
+		rights.Stop()
+	}
+	for {
+		select {
+		case err := <-ended:
+			return err
+		case <-draining:
+			return statusError(service.FailStopping, "", nil)
+		case <-stream.call.over:
+			return errRefused
+		case <-rights.C:
+			if why := service.Authorize(caller.Grant(), k, nil); why != cluster.ReasonNone {
+				s.LogDenied("", service.OverGRPC, k, caller.Grant())
+				return s.fail(ctx, k, service.RefusalFor(why), 0, "the access list has changed")
+			}
+		}
+	}
+}
+
+func (s *Server) handleWithRecovery(impl any, stream grpc.ServerStream, k service.Method, handle grpc.StreamHandler) (err error) {
+	defer func() {
+		if v := recover(); v != nil {
+			err = s.panicError(stream.Context(), k, v)
+		}
+	}()
+	return handle(impl, stream)
+}
+
+// requestID is the x-request-id that the caller sent.
+func requestID(ctx context.Context) string {
+	md, _ := metadata.FromIncomingContext(ctx)
+	if ids := md.Get(service.HeaderRequestID); len(ids) > 0 {
+		return ids[0]
+	}
+	return ""
+}

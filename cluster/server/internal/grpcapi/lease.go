@@ -1,0 +1,105 @@
+package grpcapi
+
+import (
+	"context"
+	"math"
+
+	"github.com/lockstepdb/lockstep/cluster/server/internal/service"
+	"github.com/lockstepdb/lockstep/kv"
+	"github.com/lockstepdb/lockstep/kv/kvpb"
+	"google.golang.org/grpc"
+)
+
+// leaseService answers lockstep.kv.v1.Lease.
+type leaseService struct {
+	kvpb.UnimplementedLeaseServer
+	s *Server
+}
+
+func (l leaseService) Grant(ctx context.Context, q *kvpb.GrantLeaseRequest) (*kvpb.GrantLeaseResponse, error) {
+	r, err := l.s.write(ctx, service.MethodGrantLease, &kv.Command{Kind: kv.GrantLease, Lease: q.Lease, TTLMillis: q.TtlMillis}, 0)
+	if err != nil {
+		return nil, err
+	}
+	return &kvpb.GrantLeaseResponse{Revision: r.Revision, Lease: r.Lease, TtlMillis: r.TTLMillis}, nil
+}
+
+func (l leaseService) Revoke(ctx context.Context, q *kvpb.RevokeLeaseRequest) (*kvpb.RevokeLeaseResponse, error) {
+	r, err := l.s.write(ctx, service.MethodRevokeLease, &kv.Command{Kind: kv.RevokeLease, Lease: q.Lease}, 0)
+	if err != nil {
+		return nil, err
+	}
+	return &kvpb.RevokeLeaseResponse{Revision: r.Revision, Deleted: r.Changed}, nil
+}
+
+// beginLeaseRead waits until leases may be read.
+func (s *Server) beginLeaseRead(ctx context.Context, k service.Method, c kvpb.Consistency) error {
+	switch c {
+	case kvpb.Consistency_CONSISTENCY_LINEARIZABLE:
+		return s.linearize(ctx, k)
+	case kvpb.Consistency_CONSISTENCY_STALE:
+		return nil
+	}
+	return s.fail(ctx, k, service.FailInvalid, 0, errConsistency)
+}
+
+func (l leaseService) Get(ctx context.Context, q *kvpb.GetLeaseRequest) (*kvpb.GetLeaseResponse, error) {
+	s := l.s
+	if err := s.beginLeaseRead(ctx, service.MethodGetLease, q.Consistency); err != nil {
+		return nil, err
+	}
+	one, f := s.ReadLease(incomingOf(ctx).grant, q.Lease, q.KeysAfter, int(min(q.KeysLimit, math.MaxInt)))
+	if f != nil {
+		return nil, s.fail(ctx, service.MethodGetLease, f, 0, "")
+	}
+	return &kvpb.GetLeaseResponse{Revision: one.Revision, Lease: one.ID, TtlMillis: one.TTLMillis, RemainingMillis: one.RemainingMillis,
+		KeyCount: uint64(one.Keys), Keys: one.PageKeys}, nil
+}
+
+func (l leaseService) List(ctx context.Context, q *kvpb.ListLeasesRequest) (*kvpb.ListLeasesResponse, error) {
+	s := l.s
+	if err := s.beginLeaseRead(ctx, service.MethodListLeases, q.Consistency); err != nil {
+		return nil, err
+	}
+	r := s.ListLeases(q.After, q.Limit)
+	if s.Backend.Machine().Released() {
+		return nil, s.fail(ctx, service.MethodListLeases, service.FailNoLeader, 0, service.InstallingDetail)
+	}
+	return r, nil
+}
+
+// KeepAlive is a pipeline with one operation in a message.
+func (l leaseService) KeepAlive(stream grpc.BidiStreamingServer[kvpb.KeepAliveRequest, kvpb.KeepAliveResponse]) error {
+	return l.s.servePipeline(keepAliveStream{stream})
+}
+
+// keepAliveStream has the form of a pipeline.
+type keepAliveStream struct {
+	grpc.BidiStreamingServer[kvpb.KeepAliveRequest, kvpb.KeepAliveResponse]
+}
+
+func (k keepAliveStream) Recv() (*kvpb.PipelineRequest, error) {
+	q, err := k.BidiStreamingServer.Recv()
+	if err != nil {
+		return nil, err
+	}
+	op := operationRequestPool.Get().(*kvpb.Operation)
+	op.Id, op.Kind, op.Lease = q.Id, kvpb.OperationKind_OPERATION_KIND_KEEP_ALIVE, q.Lease
+	return &kvpb.PipelineRequest{Operations: []*kvpb.Operation{op}}, nil
+}
+
+func (k keepAliveStream) Send(r *kvpb.PipelineResponse) error {
+	for _, one := range r.Results {
+		err := k.BidiStreamingServer.Send(&kvpb.KeepAliveResponse{Id: one.Id, Lease: one.Lease, Code: one.Code, Reason: one.Reason, Message: one.Message,
+			Leader: one.Leader, TtlMillis: one.TtlMillis})
+		if err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// SendMsg gets the larger messages of a pipeline. As many small ones they need no watch.
+func (k keepAliveStream) SendMsg(message any) error {
+	return k.Send(message.(*largeAnswer).message.(*kvpb.PipelineResponse))
+}

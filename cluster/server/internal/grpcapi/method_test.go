@@ -1,0 +1,30 @@
+package grpcapi
+
+import (
+	"testing"
+
+	"github.com/lockstepdb/lockstep/cluster/server/internal/service"
+	"github.com/prometheus/client_golang/prometheus"
+	"github.com/stretchr/testify/require"
+	"google.golang.org/grpc/codes"
+	"google.golang.org/grpc/status"
+)
+
+// However clients vary what they send, the number of series stays within what this package names itself.
+func TestCardinality(t *testing.T) {
+	m, err := service.NewMetrics(prometheus.NewRegistry())
+	require.NoError(t, err)
+	for status := range 1000 {
+		m.CountRequests(service.OverHTTP, service.MethodGet, service.HTTPCodeIndex(status), 1)
+	}
+	for code := range 100 {
+		m.CountRequests(service.OverGRPC, service.MethodGet, codeIndex(status.Error(codes.Code(code), "x")), 1)
+	}
+	series := make(chan prometheus.Metric, 1000)
+	m.Requests.Collect(series)
+	require.LessOrEqual(t, len(series), len(service.HTTPCodes)+17)
+	require.Less(t, len(service.HTTPCodes), service.CodeCount)
+	for _, full := range []string{"", "/", "x", "/a/b", "/lockstep.kv.v1.KV/Nope", "/lockstep.kv.v1.KV"} {
+		require.Equal(t, service.MethodOther, methodOf(full))
+	}
+}

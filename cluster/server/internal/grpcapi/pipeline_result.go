@@ -1,0 +1,207 @@
+package grpcapi
+
+import (
+	"sync"
+	"time"
+
+	"github.com/lockstepdb/lockstep/cluster/server/internal/service"
+	"github.com/lockstepdb/lockstep/kv"
+	"github.com/lockstepdb/lockstep/kv/kvpb"
+)
+
+// resultBytes bounds what a result takes besides its value and message: sixteen fields of at most twelve bytes.
+const resultBytes = 192
+
+// resultsPool has the results of messages that were sent: nothing looks at a message after Send. All streams share it, since one for keep-alives needs
+// thousands and uses them once.
+var resultsPool = sync.Pool{New: func() any { return new([]*kvpb.OperationResult) }}
+
+// sendAnswered sends everything that is answered by now, in as few messages as Options.ResponseBytes allows.
+func (p *pipeline) sendAnswered() error {
+	p.mu.Lock()
+	p.writing, p.answered = p.answered, p.writing[:0]
+	p.mu.Unlock()
+	if len(p.writing) == 0 {
+		return nil
+	}
+	b := responseBatch{p: p, now: time.Now(), results: resultsPool.Get().(*[]*kvpb.OperationResult)}
+	defer resultsPool.Put(b.results)
+	for i, head := range p.writing {
+		p.writing[i] = nil
+		for o := head; o != nil; {
+			next := o.next
+			if next != nil {
+				next.Reply = o.Reply
+			}
+			if err := b.add(o); err != nil {
+				p.discardUnsent(o, next, p.writing[i+1:])
+				return err
+			}
+			o.release()
+			o = next
+		}
+	}
+	return b.send()
+}
+
+// discardUnsent settles what a failed send leaves. What was already in the failed message is settled by the batch.
+func (p *pipeline) discardUnsent(o, next *operation, rest []*operation) {
+	o.next = nil
+	p.discard(o)
+	p.discard(next)
+	for _, head := range rest {
+		p.discard(head)
+	}
+}
+
+// responseBatch fills one response message after the other.
+type responseBatch struct {
+	p            *pipeline
+	results      *[]*kvpb.OperationResult // empty from count on
+	now          time.Time
+	size         int // of the message so far, at most
+	count        int // results in it
+	accepted     int // of those
+	bytes        int // that they held in flight
+	sent         int // bytes of values
+	hintedLeader uint64
+	hint         *kvpb.LeaderHint
+}
+
+// add makes an operation's result, the read included, and sends the message when it is full.
+func (b *responseBatch) add(o *operation) error {
+	s := b.p.s
+	var item kv.Item
+	var revision uint64
+	var found bool
+	f := b.failure(o)
+	if f == nil && o.method == service.MethodGet {
+		var ok bool
+		if item, revision, found, ok = s.Get(o.op.Key); !ok {
+			f = service.FailNoLeader
+		}
+	}
+	if b.count > 0 && b.size+resultBytes+len(item.Value) > s.ResponseBytes {
+		if err := b.send(); err != nil {
+			return err
+		}
+	}
+	r := b.next(o.op.Id)
+	if o.method == service.MethodKeepAlive {
+		r.Lease = o.op.Lease
+	}
+	code := 0
+	switch {
+	case f != nil:
+		b.fail(r, f, o)
+		code = int(f.Code)
+	case o.method == service.MethodGet:
+		r.Revision, r.Found, r.Value = revision, found, item.Value
+		r.CreateRevision, r.ModRevision, r.Version, r.Lease = item.CreateRevision, item.ModRevision, item.Version, item.Lease
+	default:
+		s.fillWrite(r, &o.Reply.Result, o.method)
+	}
+	b.size += resultBytes + len(item.Value) + len(r.Message)
+	b.sent += len(item.Value)
+	b.bytes += o.bytes
+	if o.accepted {
+		b.accepted++
+	}
+	s.Metrics.CountRequests(service.OverPipeline, o.method, code, 1)
+	s.Metrics.ObserveDuration(service.OverPipeline, o.method, b.now.Sub(o.start))
+	return nil
+}
+
+// failure of an answered operation.
+func (b *responseBatch) failure(o *operation) *service.Failure {
+	if o.method == service.MethodGet {
+		return service.ReadFailure(&o.Reply)
+	}
+	return service.FailureOf(&o.Reply)
+}
+
+// next is the next result of the message, empty except its id.
+func (b *responseBatch) next(id uint64) *kvpb.OperationResult {
+	if b.count == len(*b.results) {
+		*b.results = append(*b.results, new(kvpb.OperationResult))
+	}
+	r := (*b.results)[b.count]
+	b.count++
+	r.Id = id
+	return r
+}
+
+// fail fills in a failure. The leader is looked up once a batch.
+func (b *responseBatch) fail(r *kvpb.OperationResult, f *service.Failure, o *operation) {
+	s := b.p.s
+	s.Metrics.CountFailure(f)
+	r.Code, r.Reason, r.Message = uint32(f.Code), f.Reason, statusMessage(f, s.FailureDetail(f, o.detail))
+	if !f.NeedsLeaderHint() {
+		return
+	}
+	if b.hint == nil || b.hintedLeader != o.Reply.Leader {
+		b.hint, b.hintedLeader = s.LeaderHint(o.Reply.Leader), o.Reply.Leader
+	}
+	r.Leader = b.hint
+	if f.Status >= 500 {
+		s.logFailure(b.p.ctx, service.OverPipeline, o.method, f)
+	}
+}
+
+// fillWrite fills in the result of a write.
+func (s *Server) fillWrite(r *kvpb.OperationResult, result *kv.Result, k service.Method) {
+	r.Revision = result.Revision
+	switch k {
+	case service.MethodOpenSession:
+		r.Session, r.Window = result.Session, uint64(s.SessionWindow)
+	case service.MethodKeepAlive:
+		r.TtlMillis = result.TTLMillis
+	case service.MethodPut, service.MethodDelete:
+		r.ConditionFailed, r.Found = result.Status == kv.ConditionFailed, result.Existed
+		r.ModRevision = result.ModRevision
+		if k == service.MethodPut {
+			r.CreateRevision, r.Version = result.CreateRevision, result.Version
+		}
+	}
+}
+
+// send sends the message, if there is something in it, and makes room for as much.
+func (b *responseBatch) send() error {
+	if b.count == 0 {
+		return nil
+	}
+	p := b.p
+	p.response.Results = (*b.results)[:b.count]
+	err := b.p.send(b.size)
+	p.s.Metrics.SentBytes[service.OverPipeline].Add(float64(b.sent))
+	p.s.Admission.Bytes().Release(int64(b.bytes))
+	p.s.Metrics.Inflight[service.OverPipeline].Sub(float64(b.count))
+	p.mu.Lock()
+	p.operations -= b.count
+	p.bytes -= b.bytes
+	p.accepted -= b.accepted
+	p.mu.Unlock()
+	signal(p.capacityFreed)
+	for _, r := range p.response.Results {
+		r.Reset() // or the pool would keep values alive
+	}
+	p.response.Results = nil
+	b.size, b.count, b.accepted, b.bytes, b.sent = 0, 0, 0, 0, 0
+	return err
+}
+
+// send sends the response message, and watches one that may be large.
+func (p *pipeline) send(size int) error {
+	if size < untakenBytesMin {
+		// Send blocks if the client does not read, and the operations that wait behind it hold
+		// bytes that all clients share.
+		if p.blocked == nil {
+			p.blocked = time.AfterFunc(p.s.BodyTimeout, p.s.cutting(p.ctx))
+		} else {
+			p.blocked.Reset(p.s.BodyTimeout)
+		}
+		defer p.blocked.Stop()
+		return p.stream.Send(&p.response)
+	}
+	return p.stream.SendMsg(&largeAnswer{&p.response, p.s.BodyTimeout, p.s.cutting(p.ctx), p.ctx})
+}

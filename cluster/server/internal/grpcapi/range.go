@@ -1,0 +1,87 @@
+package grpcapi
+
+import (
+	"context"
+
+	"github.com/lockstepdb/lockstep/cluster"
+	"github.com/lockstepdb/lockstep/cluster/server/internal/service"
+	"github.com/lockstepdb/lockstep/kv"
+	"github.com/lockstepdb/lockstep/kv/kvpb"
+	"google.golang.org/grpc"
+)
+
+// beginRange checks a request, and waits until the range may be read.
+func (s *Server) beginRange(ctx context.Context, k service.Method, q *kvpb.RangeRequest) (kv.Range, error) {
+	s.Metrics.ReceivedBytes[service.OverGRPC].Add(float64(len(q.Key) + len(q.RangeEnd)))
+	r := service.RangeOf(q)
+	if q.Consistency != kvpb.Consistency_CONSISTENCY_LINEARIZABLE && q.Consistency != kvpb.Consistency_CONSISTENCY_STALE {
+		return r, s.fail(ctx, k, service.FailInvalid, 0, errConsistency)
+	}
+	if detail := s.Admission.InvalidRange(&r); detail != "" {
+		return r, s.fail(ctx, k, service.FailInvalid, 0, detail)
+	}
+	bytes, f := s.PageBytes(q.BytesMax)
+	if f != nil {
+		return r, s.fail(ctx, k, f, 0, "")
+	}
+	r.BytesMax = bytes
+	if q.Consistency == kvpb.Consistency_CONSISTENCY_LINEARIZABLE {
+		return r, s.linearize(ctx, k)
+	}
+	return r, nil
+}
+
+// Range reads one page.
+func (k kvService) Range(ctx context.Context, q *kvpb.RangeRequest) (*kvpb.RangeResponse, error) {
+	r, err := k.s.beginRange(ctx, service.MethodRange, q)
+	if err != nil {
+		return nil, err
+	}
+	if r.Limit == 0 || r.Limit > service.PageKeysMax {
+		r.Limit = service.PageKeysMax
+	}
+	result, f := k.s.ReadRange(&r)
+	if f != nil {
+		return nil, k.s.fail(ctx, service.MethodRange, f, 0, "")
+	}
+	return k.s.rangeResponse(&result), nil
+}
+
+// List streams the pages of a range. Who takes them slowly holds no more than one of them, and what gRPC keeps for its window.
+func (k kvService) List(q *kvpb.RangeRequest, stream grpc.ServerStreamingServer[kvpb.RangeResponse]) error {
+	s, ctx := k.s, stream.Context()
+	if err := s.authorizeKeys(ctx, q); err != nil {
+		return err
+	}
+	r, err := s.beginRange(ctx, service.MethodList, q)
+	if err != nil {
+		return err
+	}
+	r.BytesMax = 0 // pages are cut here
+	l, caller, late := s.NewList(r), s.newCaller(ctx), s.cutting(ctx)
+	defer l.Close()
+	for {
+		page, last, f := l.Next()
+		if f != nil {
+			return s.fail(ctx, service.MethodList, f, 0, "")
+		}
+		if err := stream.SendMsg(&largeAnswer{s.rangeResponse(&page), s.BodyTimeout, late, ctx}); err != nil || last {
+			return err
+		}
+		if caller != nil { // the access list may have changed
+			if why := service.AuthorizeRange(caller.Grant(), service.MethodList, q.Key, q.RangeEnd); why != cluster.ReasonNone {
+				return s.fail(ctx, service.MethodList, service.RefusalFor(why), 0, "")
+			}
+		}
+	}
+}
+
+// rangeResponse refers to the keys and values of the result.
+func (s *Server) rangeResponse(r *kv.RangeResult) *kvpb.RangeResponse {
+	bytes := 0
+	for i := range r.Items {
+		bytes += len(r.Items[i].Value)
+	}
+	s.Metrics.SentBytes[service.OverGRPC].Add(float64(bytes))
+	return &kvpb.RangeResponse{Revision: r.Revision, Items: service.KeyValues(r.Items), Count: r.Count, More: r.More}
+}

@@ -1,0 +1,56 @@
+package grpcapi
+
+import (
+	"context"
+	"strings"
+
+	"github.com/lockstepdb/lockstep/cluster/server/internal/service"
+	"github.com/lockstepdb/lockstep/cluster/tracing"
+	"go.opentelemetry.io/otel/attribute"
+	"go.opentelemetry.io/otel/codes"
+	"go.opentelemetry.io/otel/trace"
+	"google.golang.org/genproto/googleapis/rpc/code"
+	"google.golang.org/grpc"
+	grpccodes "google.golang.org/grpc/codes"
+	"google.golang.org/grpc/metadata"
+	"google.golang.org/grpc/status"
+)
+
+// unaryInterceptor puts spans around unary calls, except health checks and the like. Without a tracer it is the interceptor itself.
+func (s *Server) unaryInterceptor() grpc.UnaryServerInterceptor {
+	if s.Tracer == nil {
+		return s.interceptUnary
+	}
+	return func(ctx context.Context, q any, info *grpc.UnaryServerInfo, handle grpc.UnaryHandler) (any, error) {
+		k := methodOf(info.FullMethod)
+		if k >= service.MethodStatus {
+			return s.interceptUnary(ctx, q, info, handle)
+		}
+		ctx = s.Tracer.Begin(ctx, strings.Join(metadata.ValueFromIncomingContext(ctx, "traceparent"), ","),
+			strings.Join(metadata.ValueFromIncomingContext(ctx, "tracestate"), ","), service.MethodNames[k], service.SpanOptions[transportOf(info.FullMethod)]...)
+		span := trace.SpanFromContext(ctx)
+		defer span.End()
+		r, err := s.interceptUnary(ctx, q, info, handle)
+		c := status.Code(err)
+		span.SetAttributes(attribute.String("rpc.response.status_code", code.Code(c).String()))
+		if isServerFault(c) {
+			span.SetStatus(codes.Error, code.Code(c).String())
+		}
+		return r, err
+	}
+}
+
+// isServerFault says whether OpenTelemetry's conventions for gRPC count a code as an error of the server's span. The other codes are about what the
+// caller sent.
+func isServerFault(c grpccodes.Code) bool {
+	switch c {
+	case grpccodes.Unknown, grpccodes.DeadlineExceeded, grpccodes.Unimplemented, grpccodes.Internal, grpccodes.Unavailable, grpccodes.DataLoss:
+		return true
+	}
+	return false
+}
+
+// startRootTrace begins a trace for one operation of a pipeline: a stream lasts too long to be one itself.
+func (s *Server) startRootTrace(k service.Method) *tracing.Request {
+	return s.Tracer.Root(service.MethodNames[k], service.SpanOptions[service.OverPipeline]...)
+}

@@ -1,0 +1,40 @@
+package grpcapi
+
+import (
+	"context"
+
+	"github.com/lockstepdb/lockstep/cluster/server/internal/service"
+	"github.com/lockstepdb/lockstep/kv"
+	"github.com/lockstepdb/lockstep/kv/kvpb"
+	"google.golang.org/grpc/codes"
+	"google.golang.org/grpc/status"
+)
+
+// ttlService answers lockstep.kv.v1.TTL.
+type ttlService struct {
+	kvpb.UnimplementedTTLServer
+	s *Server
+}
+
+// errKeyTTLVersion refuses the call instead of switching the version. `lockstep kv put --ttl` uses
+// it, and a command that earlier releases served must not end the way back to them.
+var errKeyTTLVersion = status.Error(codes.Unimplemented, "a put with a time to live needs version 4 "+
+	"of the data: grant a lease and put the key with it, or switch with "+service.SwitchToVersion4)
+
+func (t ttlService) Put(ctx context.Context, q *kvpb.PutWithTTLRequest) (*kvpb.PutResponse, error) {
+	s := t.s
+	if q.TtlMillis == 0 {
+		return nil, s.fail(ctx, service.MethodPut, service.FailInvalid, 0, "ttl_millis is missing")
+	}
+	switch has, f := s.HasKeyTTL(ctx); {
+	case f != nil:
+		return nil, s.failOrContext(ctx, service.MethodPut, f, 0)
+	case !has:
+		return nil, errKeyTTLVersion
+	}
+	return s.put(ctx, &kv.Command{
+		Kind: kv.Put, Key: q.Key, Value: q.Value, KeyTTLMillis: q.TtlMillis,
+		Condition: kv.Condition(q.Condition), ConditionRevision: q.ConditionRevision,
+		Session: q.Session, Sequence: q.Sequence, Acknowledged: q.Acknowledged,
+	}, q.Condition)
+}

@@ -1,0 +1,71 @@
+package grpcapi
+
+import (
+	"github.com/lockstepdb/lockstep/cluster/server/internal/service"
+	"github.com/lockstepdb/lockstep/cluster/watch"
+	"github.com/lockstepdb/lockstep/kv"
+	"github.com/lockstepdb/lockstep/kv/kvpb"
+	"google.golang.org/grpc"
+	"google.golang.org/grpc/status"
+)
+
+// Watch streams changes. It has no goroutine but its own: there may be many.
+func (k kvService) Watch(q *kvpb.WatchRequest, stream grpc.ServerStreamingServer[kvpb.WatchResponse]) error {
+	s, ctx := k.s, stream.Context()
+	if err := s.authorizeKeys(ctx, q); err != nil {
+		return err
+	}
+	s.Metrics.ReceivedBytes[service.OverGRPC].Add(float64(len(q.Key) + len(q.RangeEnd)))
+	source, ok := watch.ParseSource(q.Instance)
+	if !ok && q.Instance != "" {
+		return s.fail(ctx, service.MethodWatch, service.FailInvalid, 0, "instance is not that of a WatchResponse")
+	}
+	w, batch, f := s.BeginWatch(ctx, s.newCaller(ctx), watch.Request{Key: q.Key, End: q.RangeEnd, From: q.Revision, Previous: q.Previous, NoPuts: q.NoPuts,
+		NoDeletes: q.NoDeletes, Progress: q.Progress, Resume: watch.Resume{Source: source, Seen: q.SeenRevision}})
+	if f == nil {
+		defer w.Close()
+	}
+	cut := s.cutting(ctx)
+	for instance := s.WatchSource(); f == nil; instance = "" {
+		w.MarkSending(batch)
+		r := s.watchResponse(batch, q.Previous)
+		r.Instance = instance
+		answer := &unhurriedAnswer{largeAnswer: largeAnswer{r, s.BodyTimeout, cut, ctx}, watches: &s.Watches}
+		if err := stream.SendMsg(answer); err != nil {
+			return err
+		}
+		if answer.taken != nil {
+			select {
+			case <-answer.taken:
+			case <-w.Context.Done():
+			}
+		}
+		batch, f = w.Next()
+	}
+	if f == service.FailClientGone {
+		return status.FromContextError(ctx.Err()).Err()
+	}
+	return s.fail(ctx, service.MethodWatch, f, 0, "")
+}
+
+// watchResponse refers to the keys and values of a batch.
+func (s *Server) watchResponse(b *watch.Batch, previous bool) *kvpb.WatchResponse {
+	r := &kvpb.WatchResponse{Revision: b.Revision, More: b.More}
+	if len(b.Changes) == 0 {
+		return r
+	}
+	bytes := 0
+	all, items := make([]kvpb.Change, len(b.Changes)), make([]kvpb.KeyValue, len(b.Changes))
+	r.Changes = make([]*kvpb.Change, len(b.Changes))
+	for i, c := range b.Changes {
+		bytes += len(c.Value)
+		service.FillKeyValue(&items[i], &c.KeyValue)
+		all[i].Item, all[i].Deleted = &items[i], c.Deleted
+		if previous && c.Previous != nil {
+			all[i].Previous = service.KeyValues([]kv.KeyValue{*c.Previous})[0]
+		}
+		r.Changes[i] = &all[i]
+	}
+	s.Metrics.SentBytes[service.OverGRPC].Add(float64(bytes))
+	return r
+}

@@ -1,0 +1,182 @@
+package httpapi
+
+import (
+	"encoding/json"
+	"fmt"
+	"io"
+	"log/slog"
+	"net"
+	"net/http"
+	"net/http/pprof"
+	"strconv"
+	"strings"
+	"time"
+
+	"github.com/lockstepdb/lockstep/cluster"
+	"github.com/lockstepdb/lockstep/cluster/server/internal/admission"
+	"github.com/lockstepdb/lockstep/cluster/server/internal/service"
+	"github.com/lockstepdb/lockstep/internal/lib/textfile"
+	"github.com/prometheus/client_golang/prometheus/promhttp"
+)
+
+const AdminIndex = `Lockstep, admin
+
+  /               in a browser: this node and its cluster at a glance
+  /metrics        Prometheus, OpenMetrics on request
+  /raft           this node's view of the cluster, as JSON
+  /log-level      GET shows it, PUT debug, info, warn or error sets it
+  /debug/pprof/   profiles
+  /livez          200 while the process serves
+`
+
+// symbolsBytesMax bounds a request for the names of addresses, whose response is built in memory.
+// Profiles contain their names, so that go tool pprof sends none.
+const symbolsBytesMax = 256 << 10
+
+func (s *Server) adminMux() http.Handler {
+	mux := http.NewServeMux()
+	mux.HandleFunc("GET /{$}", s.serveAdminRoot)
+	mux.HandleFunc("GET /livez", func(w http.ResponseWriter, _ *http.Request) { writeBody(w, plainText, []byte("ok\n")) })
+	mux.HandleFunc("GET /raft", s.serveRaft)
+	if s.Gatherer != nil {
+		mux.Handle("GET /metrics", promhttp.HandlerFor(s.Gatherer, promhttp.HandlerOpts{EnableOpenMetrics: true}))
+	}
+	if s.LogLevel != nil {
+		mux.HandleFunc("GET /log-level", s.getLogLevel)
+		mux.HandleFunc("PUT /log-level", s.putLogLevel)
+	}
+	mux.HandleFunc("/debug/pprof/", pprof.Index)
+	mux.HandleFunc("/debug/pprof/cmdline", pprof.Cmdline)
+	mux.HandleFunc("/debug/pprof/profile", pprof.Profile)
+	mux.Handle("/debug/pprof/symbol", http.MaxBytesHandler(http.HandlerFunc(pprof.Symbol), symbolsBytesMax))
+	mux.HandleFunc("/debug/pprof/trace", pprof.Trace)
+	return mux
+}
+
+func writeBody(w http.ResponseWriter, contentType string, body []byte) {
+	w.Header().Set("Content-Type", contentType)
+	w.Header().Set("Content-Length", strconv.Itoa(len(body)))
+	w.Write(body)
+}
+
+func writeJSON(w http.ResponseWriter, v any) {
+	body, err := json.MarshalIndent(v, "", "  ")
+	if err != nil {
+		panic(err) // structs of strings and numbers
+	}
+	writeBody(w, "application/json", append(body, '\n'))
+}
+
+// RaftDocument is the body of /raft.
+type RaftDocument struct {
+	Cluster  string           `json:"cluster"`
+	Node     uint64           `json:"node"`
+	Epoch    uint64           `json:"epoch"`
+	Role     string           `json:"role"`
+	Term     uint64           `json:"term"`
+	Leader   uint64           `json:"leader"`
+	Ready    bool             `json:"ready"`
+	First    uint64           `json:"first_index"`
+	Last     uint64           `json:"last_index"`
+	Commit   uint64           `json:"commit_index"`
+	Applied  uint64           `json:"applied_index"`
+	Snapshot uint64           `json:"snapshot_index"`
+	Pending  int              `json:"pending_proposals"`
+	Reads    int              `json:"pending_reads"`
+	DiskLow  bool             `json:"disk_low"`
+	Members  []memberDocument `json:"members"`
+	Removed  []uint64         `json:"removed"`
+	Peers    []peerDocument   `json:"peers"`
+}
+
+type memberDocument struct {
+	Node    uint64 `json:"node"`
+	Learner bool   `json:"learner"`
+	Peer    string `json:"peer"`
+	HTTP    string `json:"http"`
+	GRPC    string `json:"grpc"`
+}
+
+type peerDocument struct {
+	Node    uint64 `json:"node"`
+	State   string `json:"state"`
+	Match   uint64 `json:"match"`
+	Next    uint64 `json:"next"`
+	Learner bool   `json:"learner"`
+}
+
+func (s *Server) serveRaft(w http.ResponseWriter, _ *http.Request) {
+	st := s.Backend.Status()
+	d := RaftDocument{Cluster: s.Cluster, Node: st.ID, Epoch: st.Epoch, Role: service.RoleName(st.Role.State), Term: st.Role.Term,
+		Leader: st.Role.Leader, Ready: s.UnreadyReason() == "", First: st.FirstIndex, Last: st.LastIndex, Commit: st.Commit,
+		Applied: st.Applied, Snapshot: st.Snapshot, Pending: st.Pending, Reads: st.Reads, DiskLow: st.DiskLow,
+		Members: memberDocuments(st.Membership), Removed: append([]uint64{}, st.Membership.Removed...), Peers: []peerDocument{}}
+	for _, p := range st.Peers {
+		d.Peers = append(d.Peers, peerDocument{p.ID, p.State, p.Match, p.Next, p.Learner})
+	}
+	writeJSON(w, d)
+}
+
+func memberDocuments(m cluster.Membership) []memberDocument {
+	out := []memberDocument{}
+	for _, one := range m.Members {
+		out = append(out, memberDocument{one.ID, one.Learner, one.Peer, one.HTTP, one.GRPC})
+	}
+	return out
+}
+
+func (s *Server) getLogLevel(w http.ResponseWriter, _ *http.Request) {
+	writeBody(w, plainText, []byte(strings.ToLower(s.LogLevel.Level().String())+"\n"))
+}
+
+// logLevelBytesMax bounds the body of PUT /log-level.
+const logLevelBytesMax = 64
+
+func (s *Server) putLogLevel(w http.ResponseWriter, r *http.Request) {
+	body, err := io.ReadAll(http.MaxBytesReader(w, r.Body, logLevelBytesMax))
+	if err == nil {
+		body, err = textfile.Decode(body)
+	}
+	var level slog.Level
+	if err == nil {
+		err = level.UnmarshalText([]byte(strings.TrimSpace(string(body))))
+	}
+	if err != nil {
+		http.Error(w, "expected debug, info, warn or error as the body", http.StatusBadRequest)
+		return
+	}
+	s.LogLevel.Set(level)
+	s.Logger.Info("log level changed", "level", strings.ToLower(level.String()))
+	s.getLogLevel(w, r)
+}
+
+// guardAdmin puts what is said above, and the bounds on slow clients, before the admin address.
+func (s *Server) guardAdmin(admin http.Handler) http.Handler {
+	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		if r.Body == nil || r.Body == http.NoBody {
+			c := admission.ConnectionOf(r)
+			c.BeginRequest()
+			defer c.EndRequest()
+			s.serveAdmin(w, r, admin)
+			return
+		}
+		until := time.Now().Add(s.BodyTimeout)
+		setReadDeadline(w, until)
+		answerFirst(w)
+		w.Header().Set("Connection", "close")
+		s.serveAdmin(w, r, admin)
+		linger(w, r, until)
+	})
+}
+
+func (s *Server) serveAdmin(w http.ResponseWriter, r *http.Request, admin http.Handler) {
+	local, _ := r.Context().Value(http.LocalAddrContextKey).(*net.TCPAddr)
+	switch {
+	case local != nil && local.IP.IsLoopback() && !s.isAdminHost(r.Host):
+		http.Error(w, fmt.Sprintf("%q is none of this address's names: use 127.0.0.1 or localhost, or name the host in admin-address", r.Host), http.StatusForbidden)
+	case !s.isOriginAllowed(r):
+		http.Error(w, "a web page sent this, and its origin is not in server.cors-origins", http.StatusForbidden)
+	default:
+		admin.ServeHTTP(w, r)
+	}
+}

@@ -1,0 +1,151 @@
+package httpapi
+
+import (
+	"errors"
+	"math"
+	"strconv"
+	"strings"
+
+	"github.com/lockstepdb/lockstep/kv"
+)
+
+// entityTag is one entity tag of a list. Ours are mod revisions; another server's has revision 0, which no key ever has.
+type entityTag struct {
+	weak     bool
+	revision uint64
+}
+
+// tagList is a parsed If-Match or If-None-Match (RFC 9110, 13.1.1 and 13.1.2).
+type tagList struct {
+	wildcard bool // *
+	list     []entityTag
+}
+
+// tagsMax bounds the tags of one request.
+const tagsMax = 64
+
+var (
+	errTags     = errors.New("not a list of entity tags: expected * or quoted tags separated by commas")
+	errTagsMany = errors.New("more than " + strconv.Itoa(tagsMax) + " entity tags")
+)
+
+// parseTags parses the values of all header lines of one name, as one list. No value at all is no list and no error.
+func parseTags(values []string) (tagList, error) {
+	var t tagList
+	for _, v := range values {
+		if err := t.add(v); err != nil {
+			return tagList{}, err
+		}
+	}
+	if t.wildcard && len(t.list) > 0 || len(values) > 0 && !t.wildcard && len(t.list) == 0 {
+		return tagList{}, errTags
+	}
+	return t, nil
+}
+
+// add parses one header line. Empty elements are allowed in lists (RFC 9110, 5.6.1.2).
+func (t *tagList) add(v string) error {
+	for {
+		v = strings.TrimLeft(v, " \t,")
+		if v == "" {
+			return nil
+		}
+		if v[0] == '*' {
+			if t.wildcard {
+				return errTags
+			}
+			t.wildcard = true
+			v = v[1:]
+		} else {
+			one, rest, err := cutTag(v)
+			if err != nil {
+				return err
+			}
+			if len(t.list) == tagsMax {
+				return errTagsMany
+			}
+			t.list = append(t.list, one)
+			v = rest
+		}
+		v = strings.TrimLeft(v, " \t")
+		if v != "" && v[0] != ',' {
+			return errTags
+		}
+	}
+}
+
+// cutTag parses the entity tag at the start of v.
+func cutTag(v string) (one entityTag, rest string, err error) {
+	v, one.weak = strings.CutPrefix(v, "W/")
+	if !strings.HasPrefix(v, `"`) {
+		return entityTag{}, "", errTags
+	}
+	opaque, rest, ok := strings.Cut(v[1:], `"`)
+	if !ok || strings.ContainsFunc(opaque, func(r rune) bool { return r <= ' ' || r == 0x7f }) {
+		return entityTag{}, "", errTags
+	}
+	one.revision, _ = parseUint(opaque)
+	return one, rest, nil
+}
+
+// matches compares strongly: a weak tag matches nothing.
+func (t *tagList) matches(revision uint64) bool {
+	for _, one := range t.list {
+		if !one.weak && one.revision == revision {
+			return true
+		}
+	}
+	return t.wildcard
+}
+
+// matchesWeakly ignores whether a tag is weak.
+func (t *tagList) matchesWeakly(revision uint64) bool {
+	for _, one := range t.list {
+		if one.revision == revision {
+			return true
+		}
+	}
+	return t.wildcard
+}
+
+func (t *tagList) isEmpty() bool { return !t.wildcard && len(t.list) == 0 }
+
+// noRevision is a mod revision that no key reaches, for a tag that can never match.
+const noRevision = math.MaxUint64
+
+var (
+	errConditionBoth     = errors.New("If-Match and If-None-Match cannot be used together on a write")
+	errConditionNotStar  = errors.New("If-None-Match on a write must be *")
+	errConditionManyTags = errors.New("If-Match on a write must have one entity tag, or *")
+)
+
+// writeCondition turns preconditions of a write into a command's. A tag that is weak or not ours never matches, which
+// the state machine then finds itself, so that the answer carries the current revision.
+func writeCondition(match, noneMatch tagList) (kv.Condition, uint64, error) {
+	switch {
+	case match.isEmpty() && noneMatch.isEmpty():
+		return kv.Always, 0, nil
+	case !match.isEmpty() && !noneMatch.isEmpty():
+		return 0, 0, errConditionBoth
+	case noneMatch.wildcard:
+		return kv.MustNotExist, 0, nil
+	case !noneMatch.isEmpty():
+		return 0, 0, errConditionNotStar
+	case match.wildcard:
+		return kv.MustExist, 0, nil
+	}
+	revision := uint64(0)
+	for _, one := range match.list {
+		if one.weak || one.revision == 0 || one.revision == revision {
+			continue
+		}
+		if revision != 0 {
+			return 0, 0, errConditionManyTags
+		}
+		revision = one.revision
+	}
+	if revision == 0 {
+		revision = noRevision
+	}
+	return kv.RevisionEquals, revision, nil
+}

@@ -1,0 +1,219 @@
+package httpapi
+
+import (
+	"fmt"
+	"maps"
+	"net/http"
+	"net/url"
+	"strconv"
+	"time"
+
+	"github.com/lockstepdb/lockstep/cluster/server/internal/service"
+	"github.com/lockstepdb/lockstep/kv"
+	"github.com/lockstepdb/lockstep/kv/form"
+)
+
+// keysPath is where ranges are read. It is outside of /v1/, where every path is a key.
+const keysPath = "/keys"
+
+// rangeQuery is the query of a request for a range.
+type rangeQuery struct {
+	r      kv.Range
+	skip   int // the first keys of r, which are left out; r.Limit includes them
+	stale  bool
+	base64 bool // for all keys and values, and not only for those that are no text
+}
+
+// rangeParameters are those that a query for a range may have, each once.
+var rangeParameters = map[string]func(q *rangeQuery, value string) error{
+	"prefix": func(*rangeQuery, string) error { return nil }, // these three make the range, together
+	"from":   func(*rangeQuery, string) error { return nil },
+	"to":     func(*rangeQuery, string) error { return nil },
+	"limit": func(q *rangeQuery, v string) (err error) {
+		q.r.Limit, err = parseCount(v)
+		return err
+	},
+	"skip": func(q *rangeQuery, v string) (err error) {
+		q.skip, err = parseCount(v)
+		return err
+	},
+	"revision": func(q *rangeQuery, v string) error {
+		n, ok := parseUint(v)
+		q.r.Revision = n
+		return requirePositive(n, ok)
+	},
+	"order": func(q *rangeQuery, v string) (err error) {
+		q.r.Reverse, err = parseChoice(v, "ascending", "descending")
+		return err
+	},
+	"only": func(q *rangeQuery, v string) (err error) {
+		q.r.CountOnly, err = parseChoice(v, "keys", "count")
+		q.r.KeysOnly = !q.r.CountOnly
+		return err
+	},
+	"encoding": func(q *rangeQuery, v string) (err error) {
+		q.base64, err = parseChoice(v, "text", "base64")
+		return err
+	},
+	"consistency": func(q *rangeQuery, v string) (err error) {
+		q.stale, err = parseChoice(v, "linearizable", "stale")
+		return err
+	},
+}
+
+// parseRange reads the query of a request for a range.
+func parseRange(query string) (q rangeQuery, values url.Values, err error) {
+	if values, err = readQuery(query, &q, rangeParameters); err != nil {
+		return q, nil, err
+	}
+	if q.r.Limit > 0 {
+		q.r.Limit += q.skip
+	}
+	q.r.Key, q.r.End = boundsOf(values)
+	return q, values, nil
+}
+
+// serveKeys answers requests for /keys.
+func (x *exchange) serveKeys() {
+	switch x.r.Method {
+	case http.MethodGet:
+	case http.MethodDelete:
+		x.deleteRange()
+		return
+	default:
+		x.respondWithAllow("GET, DELETE, OPTIONS")
+		return
+	}
+	x.method = service.MethodList
+	q, values, err := parseRange(x.query)
+	detail := ""
+	if err != nil {
+		detail = err.Error()
+	} else {
+		detail = x.s.Admission.InvalidRange(&q.r)
+	}
+	if detail != "" {
+		x.writeProblem(problemInvalid, detail, nil)
+		return
+	}
+	x.bytesIn = len(q.r.Key) + len(q.r.End)
+	if !x.authorizeRange(q.r.Key, q.r.End) || !x.checkNoParametersInBody() {
+		return
+	}
+	if !q.stale {
+		c := x.s.NewCall(service.Read)
+		if !x.linearize(c) {
+			return
+		}
+		c.Release()
+	}
+	l := x.s.NewList(q.r)
+	defer l.Close()
+	page, last, f := l.Next()
+	if f != nil {
+		x.fail(f, 0, "")
+		return
+	}
+	x.setRevision(page.Revision)
+	x.setInstance()
+	h := x.w.Header()
+	h["Content-Type"] = []string{"application/json"}
+	h["Cache-Control"] = noCache
+	h["X-Content-Type-Options"] = nosniff
+	x.writeHeader(http.StatusOK)
+	x.writePages(l, &q, values, page, last)
+}
+
+// writePages writes the pages of a list as one JSON document, with a line for each key, so that neither side needs to hold it.
+func (x *exchange) writePages(l *service.List, q *rangeQuery, values url.Values, page kv.RangeResult, last bool) {
+	b := fmt.Appendf(nil, `{"revision":%d,"count":%d`, page.Revision, page.Count-min(page.Count, uint64(q.skip)))
+	if !q.r.CountOnly {
+		b = append(b, `,"keys":[`...)
+	}
+	separator := "\n"
+	var at listPosition
+	for {
+		for i := range page.Items {
+			if at.advance(page.Items[i].Key); at.keys <= q.skip {
+				continue
+			}
+			b = append(b, separator...)
+			b = form.AppendKey(b, formOf(&page.Items[i]), q.r.KeysOnly, q.base64)
+			separator = ",\n"
+			x.bytesOut += len(page.Items[i].Value)
+		}
+		if last {
+			break
+		}
+		if !x.send(b) || !x.isStillAuthorized(q) {
+			panic(http.ErrAbortHandler) // the client sees that the document has no end
+		}
+		b = b[:0]
+		var f *service.Failure
+		if page, last, f = l.Next(); f != nil {
+			x.s.Metrics.CountFailure(f)
+			panic(http.ErrAbortHandler)
+		}
+	}
+	if !q.r.CountOnly {
+		b = fmt.Appendf(b, "\n],\"more\":%v", page.More)
+	}
+	if page.More {
+		b = fmt.Appendf(b, `,"next":"%s"`, x.nextPageLink(values, q, page.Revision, &at)) // it is percent-encoded, and can be copied with its ampersands
+	}
+	x.send(append(b, "}\n"...))
+}
+
+// send writes a part of the response, which the client must take within Options.BodyTimeout.
+func (x *exchange) send(b []byte) bool {
+	if d, ok := x.w.(interface{ SetWriteDeadline(time.Time) error }); ok {
+		d.SetWriteDeadline(time.Now().Add(x.s.BodyTimeout))
+	}
+	_, err := x.w.Write(b)
+	return err == nil
+}
+
+// shortKeyBytesMax is the length up to which a key fits into a link however it is escaped.
+const shortKeyBytesMax = 1 << 10
+
+// listPosition is how far a list has come.
+type listPosition struct {
+	keys           int
+	last           []byte
+	lastShort      []byte // the last key of at most shortKeyBytesMax; nil: none
+	keysAfterShort int    // keys after lastShort
+}
+
+func (p *listPosition) advance(key []byte) {
+	p.keys++
+	p.last = key
+	p.keysAfterShort++
+	if len(key) <= shortKeyBytesMax {
+		p.lastShort, p.keysAfterShort = key, 0
+	}
+}
+
+// nextPageLink returns the path and query that continue a list after its last key. If a request has no
+// room for that key, they continue after the last short one and skip the rest, which is exact
+// because the revision is fixed.
+func (x *exchange) nextPageLink(values url.Values, q *rangeQuery, revision uint64, at *listPosition) string {
+	link := func(after []byte, skip int) string {
+		next := maps.Clone(values)
+		next.Set("revision", strconv.FormatUint(revision, 10))
+		if next.Del("skip"); skip > 0 {
+			next.Set("skip", strconv.Itoa(skip))
+		}
+		if r := q.r; after != nil {
+			if service.ContinueAfter(&r, after); r.Reverse {
+				next.Set("to", string(r.End))
+			} else {
+				next.Set("from", string(r.Key))
+			}
+		}
+		return keysPath + "?" + next.Encode()
+	}
+	if next := link(at.last, 0); len(next) <= x.s.HeaderBytesMax-service.HeaderBytesSlack {
+		return next
+	}
+	return link(at.lastShort, at.keysAfterShort)
+}

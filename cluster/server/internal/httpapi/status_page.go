@@ -1,0 +1,99 @@
+package httpapi
+
+import (
+	"bytes"
+	"math"
+	"net/http"
+	"strings"
+	"time"
+
+	"github.com/lockstepdb/lockstep/cluster/server/internal/service"
+	"github.com/lockstepdb/lockstep/cluster/server/statuspage"
+	"github.com/lockstepdb/lockstep/kv"
+)
+
+// serveAdminRoot is a page for browsers and an index for everybody else.
+func (s *Server) serveAdminRoot(w http.ResponseWriter, r *http.Request) {
+	h := w.Header()
+	h.Set("Vary", "Accept")
+	h["Cache-Control"] = noCache
+	h["X-Content-Type-Options"] = nosniff
+	if !strings.Contains(r.Header.Get("Accept"), "text/html") {
+		writeBody(w, plainText, []byte(AdminIndex))
+		return
+	}
+	h.Set("Content-Security-Policy", "frame-ancestors 'none'") // what a page can't say of itself; the page says the rest
+	h.Set("Referrer-Policy", "no-referrer")
+	var page bytes.Buffer
+	if err := statuspage.Write(&page, s.readStatus(r.URL.Query().Has("still")), s.History); err != nil {
+		s.Logger.Error("the status page can't be made", "error", err.Error())
+		http.Error(w, "the status page can't be made: see the node's log", http.StatusInternalServerError)
+		return
+	}
+	writeBody(w, "text/html; charset=utf-8", page.Bytes())
+}
+
+func (s *Server) readStatus(still bool) statuspage.Reading {
+	m := s.Backend.Machine()
+	watches, _ := s.Watches.Stats()
+	return statuspage.Reading{
+		Now: time.Now(), Began: s.began, Cluster: s.Cluster, Version: s.Version, Status: s.Backend.Status(), Unready: s.UnreadyReason(),
+		Keys: m.Stats().Keys, DataBytes: m.DataBytes(), Leases: m.LeaseCount(), Watches: watches, Pages: s.AdminAddresses, Settings: s.Settings, Still: still,
+		HistoryBytes: m.HistoryBytes(), HistoryAge: time.Duration(m.HistoryMillis()) * time.Millisecond,
+		HistoryAdvice: s.HistoryAdvice(), HistoryComplete: service.IsHistoryComplete(m),
+		ConfigWarnings: s.Warnings,
+	}
+}
+
+// SampleStatus feeds the status page until the server stops.
+func (s *Server) SampleStatus() {
+	looks, samples := time.NewTicker(statuspage.LookInterval), time.NewTicker(statuspage.SampleInterval)
+	defer looks.Stop()
+	defer samples.Stop()
+	last := s.ReadCounters()
+	for {
+		select {
+		case <-s.Draining:
+			return
+		case <-looks.C:
+			s.History.Look(time.Now(), s.Backend.Status().Peers)
+		case <-samples.C:
+			now := s.ReadCounters()
+			s.History.Add(now.Since(&last))
+			last = now
+		}
+	}
+}
+
+// Counters is what was counted up to a moment.
+type Counters struct {
+	At            time.Time
+	reads, writes statuspage.Distribution
+	Machine       *kv.Machine
+	revision      uint64
+}
+
+func (s *Server) ReadCounters() Counters {
+	m := s.Backend.Machine()
+	return Counters{At: time.Now(), reads: s.Metrics.Latencies(service.MethodGet, service.MethodHead), writes: s.Metrics.Latencies(service.MethodPut, service.MethodDelete),
+		Machine: m, revision: m.Revision()}
+}
+
+// Since is what happened between two tallies; not a number where that can't be told.
+func (t *Counters) Since(before *Counters) statuspage.Sample {
+	seconds := t.At.Sub(before.At).Seconds()
+	out := statuspage.Sample{At: t.At, Applied: math.NaN()}
+	if t.Machine == before.Machine { // else a snapshot took its place, and jumped ahead
+		out.Applied = float64(t.revision-before.revision) / seconds
+	}
+	summary := func(now, before statuspage.Distribution) (rate float64, latency statuspage.Latency) {
+		added, ok := now.Since(before)
+		if !ok {
+			return math.NaN(), latency
+		}
+		return float64(added.Count()) / seconds, added.Latency()
+	}
+	out.Reads, out.ReadLatency = summary(t.reads, before.reads)
+	out.Writes, out.WriteLatency = summary(t.writes, before.writes)
+	return out
+}

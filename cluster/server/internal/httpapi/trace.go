@@ -1,0 +1,42 @@
+package httpapi
+
+import (
+	"net/http"
+	"slices"
+	"strings"
+
+	"github.com/lockstepdb/lockstep/cluster/server/internal/service"
+	"go.opentelemetry.io/otel/attribute"
+	"go.opentelemetry.io/otel/codes"
+	"go.opentelemetry.io/otel/trace"
+)
+
+// withTracing begins the spans of requests on keys and sessions. Without a tracer it is the handler itself.
+func (s *Server) withTracing(handle http.HandlerFunc) http.HandlerFunc {
+	if s.Tracer == nil {
+		return handle
+	}
+	return func(w http.ResponseWriter, r *http.Request) {
+		if !strings.HasPrefix(r.URL.Path, KeyPrefix) && !slices.Contains([]string{keysPath, txnPath, compactPath, watchPath}, r.URL.Path) && !strings.HasPrefix(r.URL.Path, sessionsPath) && !strings.HasPrefix(r.URL.Path, leasesPath) {
+			handle(w, r)
+			return
+		}
+		ctx := s.Tracer.Begin(r.Context(), r.Header.Get("Traceparent"), strings.Join(r.Header["Tracestate"], ","),
+			service.MethodNames[service.MethodOther], service.SpanOptions[service.OverHTTP]...)
+		defer trace.SpanFromContext(ctx).End()
+		handle(w, r.WithContext(ctx))
+	}
+}
+
+// annotateSpan completes the exchange's span, if it has one, by what is known in the end.
+func (x *exchange) annotateSpan() {
+	if x.s.Tracer == nil {
+		return
+	}
+	span := trace.SpanFromContext(x.r.Context())
+	span.SetName(service.MethodNames[x.method])
+	span.SetAttributes(attribute.Int("http.response.status_code", x.status), attribute.String("lockstep.request", x.id))
+	if x.status >= http.StatusInternalServerError {
+		span.SetStatus(codes.Error, http.StatusText(x.status))
+	}
+}

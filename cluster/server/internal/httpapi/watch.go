@@ -1,0 +1,265 @@
+package httpapi
+
+import (
+	"encoding/json"
+	"errors"
+	"fmt"
+	"net/http"
+	"strconv"
+	"strings"
+	"time"
+
+	"github.com/lockstepdb/lockstep/cluster/server/access"
+	"github.com/lockstepdb/lockstep/cluster/server/internal/service"
+	"github.com/lockstepdb/lockstep/cluster/watch"
+	"github.com/lockstepdb/lockstep/kv"
+	"github.com/lockstepdb/lockstep/kv/form"
+)
+
+// watchPath is where changes are watched.
+const watchPath = "/watch"
+
+// watchQuery is the query of a request for changes.
+type watchQuery struct {
+	r      watch.Request
+	base64 bool // as in rangeQuery
+	silent bool // progress=false: not even a line against idle timeouts
+}
+
+// watchParameters are those that a query for changes may have, each once.
+var watchParameters = map[string]func(q *watchQuery, value string) error{
+	"key":    func(*watchQuery, string) error { return nil }, // these four make the range, together
+	"prefix": func(*watchQuery, string) error { return nil },
+	"from":   func(*watchQuery, string) error { return nil },
+	"to":     func(*watchQuery, string) error { return nil },
+	"revision": func(q *watchQuery, v string) error {
+		n, ok := parseUint(v)
+		q.r.From = n
+		return requirePositive(n, ok)
+	},
+	"instance": func(q *watchQuery, v string) error {
+		var ok bool
+		if q.r.Resume.Source, ok = watch.ParseSource(v); !ok {
+			return errors.New("must be the Lockstep-Instance header of an earlier watch or list")
+		}
+		return nil
+	},
+	"progress": func(q *watchQuery, v string) (err error) {
+		q.r.Progress, err = parseChoice(v, "false", "true")
+		q.silent = !q.r.Progress
+		return err
+	},
+	"only": func(q *watchQuery, v string) (err error) {
+		q.r.NoPuts, err = parseChoice(v, "puts", "deletes")
+		q.r.NoDeletes = !q.r.NoPuts
+		return err
+	},
+	"previous": func(q *watchQuery, v string) (err error) {
+		q.r.Previous, err = parseChoice(v, "false", "true")
+		return err
+	},
+	"encoding": func(q *watchQuery, v string) (err error) {
+		q.base64, err = parseChoice(v, "text", "base64")
+		return err
+	},
+}
+
+// parseWatch reads the query of a request for changes.
+func parseWatch(query string) (q watchQuery, err error) {
+	values, err := readQuery(query, &q, watchParameters)
+	if err != nil {
+		return q, err
+	}
+	if !values.Has("key") {
+		q.r.Key, q.r.End = boundsOf(values)
+		return q, nil
+	}
+	if values.Has("prefix") || values.Has("from") || values.Has("to") {
+		return q, errors.New("the query parameter key stands alone, without prefix, from and to")
+	}
+	q.r.Key = []byte(values.Get("key"))
+	return q, nil
+}
+
+// serveWatch answers requests for /watch.
+func (x *exchange) serveWatch() {
+	if x.r.Method != http.MethodGet {
+		x.respondWithAllow("GET, OPTIONS")
+		return
+	}
+	x.method = service.MethodWatch
+	if f := finalEvent(x.r.Header.Get(headerLastEvent)); f != nil {
+		x.writeProblem(problemOf(f), "", nil)
+		return
+	}
+	x.isEventStream = strings.Contains(x.r.Header.Get("Accept"), eventStream)
+	q, err := parseWatch(x.query)
+	if err == nil {
+		err = q.applyLastEventID(x.r.Header[headerLastEvent])
+	}
+	if err != nil {
+		x.writeProblem(problemInvalid, err.Error(), nil)
+		return
+	}
+	x.bytesIn = len(q.r.Key) + len(q.r.End)
+	if !x.authorizeRange(q.r.Key, q.r.End) || !x.checkNoParametersInBody() {
+		return
+	}
+	lines := watchEncoder{x: x, q: &q, isEventStream: x.isEventStream}
+	q.r.Progress = q.r.Progress || lines.isEventStream // it costs nobody's attention there
+	var caller *access.Caller
+	if x.s.Access != nil {
+		caller = x.s.Access.NewCaller(CredentialsOf(x.r))
+	}
+	w, batch, f := x.s.BeginWatch(x.r.Context(), caller, q.r)
+	switch {
+	case f == service.FailClientGone:
+		panic(http.ErrAbortHandler)
+	case f != nil:
+		x.fail(f, 0, "")
+		return
+	}
+	defer w.Close()
+	x.setStreamHeaders()
+	x.setInstance()
+	x.setRevision(batch.Revision)
+	x.writeHeader(http.StatusOK)
+	idle := time.AfterFunc(x.s.Watches.SilenceMax, func() {
+		if !q.silent {
+			w.Watcher.Progress()
+		}
+	})
+	defer idle.Stop()
+	for f == nil {
+		w.MarkSending(batch)
+		if !x.sendUnhurried(lines.encode(batch)) {
+			return
+		}
+		idle.Reset(x.s.Watches.SilenceMax)
+		batch, f = w.Next()
+	}
+	if f != service.FailClientGone {
+		x.s.Metrics.CountFailure(f)
+		x.sendUnhurried(lines.encodeEnd(f))
+	}
+}
+
+// setStreamHeaders sets the headers of a watch's response.
+func (x *exchange) setStreamHeaders() {
+	h := x.w.Header()
+	h["Content-Type"] = []string{"application/x-ndjson"}
+	if x.isEventStream {
+		h["Content-Type"] = []string{eventStream}
+	}
+	h["Cache-Control"] = noCache
+	h["X-Content-Type-Options"] = nosniff
+	h["X-Accel-Buffering"] = []string{"no"} // nginx would keep changes back until it has many
+}
+
+// setInstance sets the header with which a later watch verifies that it is on the same cluster.
+func (x *exchange) setInstance() {
+	if source := x.s.WatchSource(); source != "" {
+		x.w.Header()[headerInstance] = []string{source}
+	}
+}
+
+// sendUnhurried sends a part of a watch. The client may take as long as it likes, unless such clients hold too much memory together.
+func (x *exchange) sendUnhurried(b []byte) bool {
+	c := http.NewResponseController(x.w)
+	c.SetWriteDeadline(time.Time{})
+	d := x.s.Watches.Deliver(len(b), x.s.BodyTimeout, func() { c.SetWriteDeadline(time.Now()) })
+	defer d.Done()
+	_, err := x.w.Write(b)
+	return err == nil && c.Flush() == nil
+}
+
+// watchEncoder write batches as lines of JSON or as server-sent events: one for each revision, so that a client never has half a transaction without
+// knowing it.
+type watchEncoder struct {
+	x             *exchange
+	q             *watchQuery
+	isEventStream bool
+	b             []byte
+}
+
+// encode returns the lines of a batch, which are valid until the next call.
+func (l *watchEncoder) encode(batch *watch.Batch) []byte {
+	if cap(l.b) > service.PooledBufferBytesMax {
+		l.b = nil
+	}
+	l.b = l.b[:0]
+	changes := batch.Changes
+	if len(changes) == 0 {
+		l.appendProgress(batch.Revision)
+	}
+	for len(changes) > 0 {
+		n, revision := 1, changes[0].ModRevision
+		for n < len(changes) && changes[n].ModRevision == revision {
+			n++
+		}
+		l.appendRevision(revision, changes[:n], batch.More && n == len(changes))
+		changes = changes[n:]
+	}
+	return l.b
+}
+
+// appendProgress says how far the watch is. As an event it has no data, so that it moves a browser's last event id and is not shown to the page.
+func (l *watchEncoder) appendProgress(revision uint64) {
+	if l.isEventStream {
+		l.b = fmt.Appendf(l.b, "id: %d\n\n", revision)
+		return
+	}
+	l.b = fmt.Appendf(l.b, "{\"revision\":%d,\"changes\":[]}\n", revision)
+}
+
+func (l *watchEncoder) appendRevision(revision uint64, changes []*kv.Change, more bool) {
+	if l.isEventStream {
+		if !more { // else a client that resumes after it would miss the rest of the revision
+			l.b = fmt.Appendf(l.b, "id: %d\n", revision)
+		}
+		l.b = append(l.b, "data: "...)
+	}
+	l.b = append(strconv.AppendUint(append(l.b, `{"revision":`...), revision, 10), `,"changes":[`...)
+	for i, c := range changes {
+		if i > 0 {
+			l.b = append(l.b, ',')
+		}
+		var previous *form.Key
+		if l.q.r.Previous && c.Previous != nil {
+			previous = formOf(c.Previous)
+		}
+		l.b = form.AppendChange(l.b, formOf(&c.KeyValue), c.Deleted, previous, l.q.base64)
+		l.x.bytesOut += len(c.Value)
+	}
+	l.b = append(l.b, ']')
+	if more {
+		l.b = append(l.b, `,"more":true`...)
+	}
+	l.b = append(l.b, "}\n"...)
+	if l.isEventStream {
+		l.b = append(l.b, '\n')
+	}
+}
+
+// encodeEnd returns the line or event that says why the watch ends.
+func (l *watchEncoder) encodeEnd(f *service.Failure) []byte {
+	if l.isEventStream {
+		return l.x.appendEndEvent(nil, f)
+	}
+	return append(l.x.errorLine(f), '\n')
+}
+
+// errorLine returns a failure as a line of a watch, without the line break.
+func (x *exchange) errorLine(f *service.Failure) []byte {
+	var d ProblemDocument
+	x.completeDocument(problemOf(f), &d)
+	text, err := json.Marshal(&d)
+	if err != nil {
+		panic(err) // as in writeProblemDocument
+	}
+	return fmt.Appendf(nil, `{"error":%s}`, text)
+}
+
+func formOf(k *kv.KeyValue) *form.Key {
+	return &form.Key{Key: k.Key, Value: k.Value, CreateRevision: k.CreateRevision, ModRevision: k.ModRevision, Version: k.Version, Lease: k.Lease}
+}

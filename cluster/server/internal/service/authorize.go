@@ -1,0 +1,135 @@
+package service
+
+import (
+	"crypto/tls"
+	"net/netip"
+	"strings"
+	"time"
+
+	"github.com/lockstepdb/lockstep/cluster"
+	"github.com/lockstepdb/lockstep/cluster/outcome"
+	"github.com/lockstepdb/lockstep/cluster/server/access"
+	"github.com/lockstepdb/lockstep/cluster/server/internal/admission"
+	"github.com/lockstepdb/lockstep/kv"
+	"github.com/lockstepdb/lockstep/kv/kvpb"
+)
+
+// Reasons that the node knows nothing of: the caller is turned away before it is asked.
+const (
+	ReasonUnauthenticated                 = cluster.Reason(outcome.ReasonUnauthenticated)
+	ReasonPermissionDenied                = cluster.Reason(outcome.ReasonPermissionDenied)
+	ReasonRateLimited      cluster.Reason = 200
+)
+
+// Authorize says whether a caller may do something with a key; nil: with none. An empty key is refused for that, later.
+func Authorize(g *access.Grant, k Method, key []byte) cluster.Reason {
+	switch {
+	case g == nil:
+		return ReasonUnauthenticated
+	case (k == MethodBackup || k == MethodCompact || k == MethodLimits || k == MethodListLeases) && !g.AllowsKey(RequiredRole[k], nil): // they are about all keys, and the grant is for those with a prefix
+		return ReasonPermissionDenied
+	case len(key) == 0 && g.Allows(RequiredRole[k]), len(key) > 0 && g.AllowsKey(RequiredRole[k], key):
+		return cluster.ReasonNone
+	}
+	return ReasonPermissionDenied
+}
+
+// AuthorizeRange says whether a caller may do something with all keys of a range.
+func AuthorizeRange(g *access.Grant, k Method, key, end []byte) cluster.Reason {
+	switch {
+	case g == nil:
+		return ReasonUnauthenticated
+	case len(key) == 0 && g.Allows(RequiredRole[k]), len(key) > 0 && g.AllowsRange(RequiredRole[k], key, end): // an empty key is refused for that, later
+		return cluster.ReasonNone
+	}
+	return ReasonPermissionDenied
+}
+
+// AuthorizeTxn says whether a caller may do everything that a transaction might: which branch takes effect tells what its compares saw.
+func AuthorizeTxn(g *access.Grant, t *kvpb.Transaction) cluster.Reason {
+	if g == nil {
+		return ReasonUnauthenticated
+	}
+	for _, c := range t.GetCompares() {
+		if why := AuthorizeRange(g, MethodRange, c.Key, c.RangeEnd); why != cluster.ReasonNone {
+			return why
+		}
+	}
+	for _, branch := range [][]*kvpb.TxnOperation{t.GetSuccess(), t.GetFailure()} {
+		for _, o := range branch {
+			if why := authorizeOperation(g, o); why != cluster.ReasonNone {
+				return why
+			}
+		}
+	}
+	return Authorize(g, MethodTxn, nil)
+}
+
+func authorizeOperation(g *access.Grant, o *kvpb.TxnOperation) cluster.Reason {
+	switch o := o.Operation.(type) {
+	case *kvpb.TxnOperation_Put:
+		return Authorize(g, MethodPut, o.Put.GetKey())
+	case *kvpb.TxnOperation_Delete:
+		return AuthorizeRange(g, MethodDelete, o.Delete.GetKey(), o.Delete.GetRangeEnd())
+	case *kvpb.TxnOperation_Range:
+		return AuthorizeRange(g, MethodRange, o.Range.GetKey(), o.Range.GetRangeEnd())
+	case *kvpb.TxnOperation_Transaction:
+		return AuthorizeTxn(g, o.Transaction)
+	}
+	return cluster.ReasonNone // it is refused for that, later
+}
+
+// IgnoreReadersSession takes session and request key from the transaction of a caller that may not
+// write. Both are in tables that all callers share, where it could use up the numbers of a writer's
+// session, or the request keys. Its transactions only read, so they may take effect twice. Refusing
+// them would break clients that send a request key with every transaction.
+func (s *Service) IgnoreReadersSession(g *access.Grant, c *kv.Command) {
+	if s.Access != nil && !g.Allows(access.Write) {
+		c.Session, c.Sequence, c.Acknowledged, c.RequestKey = 0, 0, 0, nil
+	}
+}
+
+// BearerToken takes the token out of an Authorization header. One of another scheme is taken as it is: nobody has such a token, and the caller must not
+// pass for one who shows none.
+func BearerToken(authorization string) string {
+	const scheme = "Bearer "
+	if len(authorization) > len(scheme) && strings.EqualFold(authorization[:len(scheme)], scheme) {
+		return authorization[len(scheme):]
+	}
+	return authorization
+}
+
+// CertificateName is the name in a client's certificate, which the TLS handshake has verified.
+func CertificateName(s *tls.ConnectionState) string {
+	if s == nil || len(s.PeerCertificates) == 0 {
+		return ""
+	}
+	return s.PeerCertificates[0].Subject.CommonName
+}
+
+// IsUnrestricted says that everybody may do everything, as often as they like.
+func (s *Service) IsUnrestricted() bool { return s.Access == nil && s.RateLimiter == nil }
+
+// Admit checks an operation: first whether its client has not sent too many, so that guesses at tokens count as well, and then whether it may do this.
+func (s *Service) Admit(g *access.Grant, from netip.Addr, k Method, key []byte, now time.Time) cluster.Reason {
+	switch {
+	case s.RateLimiter != nil && !s.RateLimiter.Allow(admission.ClientOf(g, from), now):
+		return ReasonRateLimited
+	case s.Access == nil:
+		return cluster.ReasonNone
+	}
+	return Authorize(g, k, key)
+}
+
+// LogDenied tells who was turned away, and neither key nor value. Lines are as limited as those about failures.
+func (s *Service) LogDenied(id string, t Transport, k Method, g *access.Grant) {
+	suppressed, ok := s.Log.Admit(time.Now())
+	if !ok {
+		return
+	}
+	name := ""
+	if g != nil {
+		name = g.Name
+	}
+	s.Log.denied(id, t, k, name, suppressed)
+}

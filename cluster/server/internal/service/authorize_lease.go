@@ -1,0 +1,99 @@
+package service
+
+import (
+	"context"
+	"slices"
+	"time"
+
+	"github.com/lockstepdb/lockstep/cluster"
+	"github.com/lockstepdb/lockstep/cluster/server/access"
+	"github.com/lockstepdb/lockstep/kv"
+)
+
+// A lease has no owner. As in etcd, a caller may renew it, revoke it or attach a key to it if it may write all keys that the lease has. The access list is
+// no part of the replicated state, so this is checked before a command is proposed: a key that is attached at the same time is not seen.
+
+const ForeignLeaseDetail = "the lease has keys that the caller may not write"
+
+// MayUseKeys says whether a caller may do something with all keys of a lease, as far as this node has applied.
+func (s *Service) MayUseKeys(g *access.Grant, need access.Role, lease uint64) bool {
+	first, last, _ := s.Backend.Machine().LeaseBounds(lease)
+	return s.Access == nil || allowsKeysBetween(g, need, first, last)
+}
+
+// allowsKeysBetween relies on a grant being one prefix: all keys between two that have it have it, too.
+func allowsKeysBetween(g *access.Grant, need access.Role, first, last []byte) bool {
+	return first == nil || g != nil && g.AllowsKey(need, first) && g.AllowsKey(need, last)
+}
+
+// UsesLease says whether a command renews, revokes or may attach a key to a lease for which match is true.
+func UsesLease(c *kv.Command, match func(lease uint64) bool) bool {
+	return c.Lease != 0 && c.Kind != kv.GrantLease && match(c.Lease) || txnUsesLease(c.Txn, match)
+}
+
+func txnUsesLease(t *kv.Txn, match func(lease uint64) bool) bool {
+	uses := func(op kv.Op) bool { return op.Lease != 0 && match(op.Lease) || txnUsesLease(op.Txn, match) }
+	return t != nil && (slices.ContainsFunc(t.Then, uses) || slices.ContainsFunc(t.Else, uses))
+}
+
+// keepAliveCheckMax bounds how long a keep-alive waits for this node to apply its lease. A node
+// whose disk hangs never does, and the client must try another one while the lease lasts.
+const keepAliveCheckMax = time.Second
+
+// LeaseCheck checks commands that arrived together, with at most one linearizable read for all of them.
+type LeaseCheck struct {
+	Service  *Service
+	readDone bool
+	failed   cluster.Reason // why the read was not made
+}
+
+// NeedsLeaseCheck says whether a command must wait for a LeaseCheck, since this node may not have applied its lease's keys yet. A holder's usual requests don't:
+// reads are refused under overload, when keep-alives are not.
+func (s *Service) NeedsLeaseCheck(g *access.Grant, c *kv.Command) bool {
+	if s.Access == nil || g != nil && g.AllowsKey(access.Write, nil) {
+		return false
+	}
+	return UsesLease(c, func(lease uint64) bool {
+		first, last, found := s.Backend.Machine().LeaseBounds(lease)
+		return !found || c.Kind == kv.RevokeLease || first == nil && c.Kind != kv.KeepAlive || !allowsKeysBetween(g, access.Write, first, last)
+	})
+}
+
+// Authorize says why a command must not be proposed for a caller; ReasonNone: it may be.
+func (l *LeaseCheck) Authorize(ctx context.Context, g *access.Grant, c *kv.Command) cluster.Reason {
+	s := l.Service
+	if !s.NeedsLeaseCheck(g, c) {
+		return cluster.ReasonNone
+	}
+	if c.Kind == kv.KeepAlive {
+		var cancel context.CancelFunc
+		ctx, cancel = context.WithTimeout(ctx, keepAliveCheckMax)
+		defer cancel()
+	}
+	if l.linearize(ctx); l.failed != cluster.ReasonNone {
+		return l.failed
+	}
+	m := s.Backend.Machine()
+	switch {
+	case UsesLease(c, func(lease uint64) bool { return !s.MayUseKeys(g, access.Write, lease) }):
+		return ReasonPermissionDenied
+	case m.Released(): // it has made way for a snapshot, and shows no keys
+		return cluster.ReasonNoLeader
+	}
+	return cluster.ReasonNone
+}
+
+func (l *LeaseCheck) linearize(ctx context.Context) {
+	if l.readDone {
+		return
+	}
+	l.readDone = true
+	c := l.Service.NewCall(Read)
+	reply, released := c.Submit(ctx, l.Service.EffectiveTimeout(ctx))
+	if !released {
+		c.Release()
+	}
+	if reply.Outcome != cluster.Done {
+		l.failed = reply.Reason
+	}
+}

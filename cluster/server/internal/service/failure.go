@@ -1,0 +1,216 @@
+package service
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"github.com/lockstepdb/lockstep/cluster"
+	"github.com/lockstepdb/lockstep/cluster/outcome"
+	"github.com/lockstepdb/lockstep/kv"
+	"github.com/lockstepdb/lockstep/kv/kvpb"
+	"google.golang.org/grpc/codes"
+)
+
+// Effect says whether an operation that failed may have changed the store.
+type Effect string
+
+const (
+	EffectNone    Effect = "none"
+	EffectUnknown Effect = "unknown"
+)
+
+// Failure is why an operation was not done, as both APIs report it. Failures are the constants below; none is changed.
+type Failure struct {
+	Reason     kvpb.Reason
+	Code       codes.Code
+	Status     int           // of HTTP
+	Slug       string        // the problem type's last part; stable
+	Title      string        // the problem's title, and the gRPC status message
+	Effect     Effect        //
+	RetryAfter time.Duration // when trying again is useful; 0: it is not
+	// Of one request alone:
+	Detail string // for people
+	Facts  Facts
+}
+
+// Facts are numbers that a client needs to do better next time. Their names are the same in both APIs.
+type Facts struct {
+	OldestRevision   *uint64 `json:"oldest_revision,omitempty"`
+	NewestRevision   *uint64 `json:"newest_revision,omitempty"`
+	ResponseBytesMax *uint64 `json:"response_bytes_max,omitempty"`
+	TxnOperationsMax *uint64 `json:"txn_operations_max,omitempty"`
+	// ResumeRevision is the first revision that a watch has not reported completely.
+	ResumeRevision *uint64 `json:"resume_revision,omitempty"`
+	// MembersBehind are nodes that run too old a release.
+	MembersBehind []uint64 `json:"members_behind,omitempty"`
+}
+
+// Metadata is the form of facts in an ErrorInfo.
+func (f *Facts) Metadata() map[string]string {
+	all := map[string]string{}
+	for name, value := range map[string]*uint64{"oldest_revision": f.OldestRevision, "newest_revision": f.NewestRevision, "response_bytes_max": f.ResponseBytesMax,
+		"txn_operations_max": f.TxnOperationsMax, "resume_revision": f.ResumeRevision} {
+		if value != nil {
+			all[name] = strconv.FormatUint(*value, 10)
+		}
+	}
+	if len(f.MembersBehind) > 0 {
+		all["members_behind"] = JoinNumbers(f.MembersBehind)
+	}
+	return all
+}
+
+// JoinNumbers writes numbers with commas.
+func JoinNumbers(numbers []uint64) string {
+	return strings.Trim(strings.ReplaceAll(fmt.Sprint(numbers), " ", ","), "[]")
+}
+
+// WithDetail is the failure with what is to say about one request.
+func (f *Failure) WithDetail(detail string, known Facts) *Failure {
+	one := *f
+	one.Detail, one.Facts = detail, known
+	return &one
+}
+
+// Failures holds one for each reason of the API.
+var Failures = func() (all [ReasonCount]*Failure) {
+	for i := 1; i < ReasonCount; i++ {
+		r := outcome.Reason(i)
+		d, effect := r.Definition(), EffectNone
+		if r == outcome.ReasonOutcomeUnknown {
+			effect = EffectUnknown
+		}
+		all[i] = &Failure{Reason: kvpb.Reason(i), Code: d.Code, Status: d.Status, Slug: strings.ReplaceAll(d.Name, " ", "-"), Title: d.Title, Effect: effect, RetryAfter: d.RetryAfter}
+	}
+	return all
+}()
+
+// Those that the server itself reports.
+var (
+	FailNotLeader        = Failures[outcome.ReasonNotLeader]
+	FailNoLeader         = Failures[outcome.ReasonNoLeader]
+	FailOverloaded       = Failures[outcome.ReasonOverloaded]
+	FailInvalid          = Failures[outcome.ReasonInvalid]
+	FailStopping         = Failures[outcome.ReasonStopping]
+	FailUnknown          = Failures[outcome.ReasonOutcomeUnknown]
+	FailMembership       = Failures[outcome.ReasonMembership]
+	FailDeadline         = Failures[outcome.ReasonDeadline]
+	failLeaseNotFound    = Failures[outcome.ReasonLeaseNotFound]
+	FailPermissionDenied = Failures[outcome.ReasonPermissionDenied]
+	// FailRateLimited is an overload of the client's own making. Rates are whole numbers a second, so that another operation is free after one.
+	FailRateLimited = &Failure{Reason: kvpb.Reason_REASON_OVERLOADED, Code: codes.ResourceExhausted, Status: 429, Slug: "rate-limited",
+		Title: "This client sends more operations than it may", Effect: EffectNone, RetryAfter: time.Second}
+)
+
+var failComparedKeys = FailInvalid.WithDetail(fmt.Sprintf("its compares cover more than %d keys (no setting "+
+	"raises this limit), or another limit was lowered meanwhile", kv.TxnCompareKeysMax), Facts{})
+
+// FailureDetail returns the detail of a failure. Where it has none and is a limit's, that is the limit's
+// value and setting.
+func (s *Service) FailureDetail(f *Failure, detail string) string {
+	if detail = cmp.Or(detail, f.Detail); detail != "" {
+		return detail
+	}
+	switch f {
+	case FailRateLimited:
+		return fmt.Sprintf("the limit is %d a second (server.rate-max)", s.RateMax)
+	case Failures[outcome.ReasonDataFull]:
+		return fmt.Sprintf("it is %d bytes on this node (kv.data-bytes-max)", s.Backend.Status().DataBytesMax)
+	case Failures[outcome.ReasonDiskFull]:
+		return fmt.Sprintf("it is %d bytes on this node (storage.disk-reserve)", s.DiskReserveBytes)
+	case FailOverloaded:
+		return fmt.Sprintf("the limit is %d requests in progress (server.pending-max), fewer if they are "+
+			"large, or while the node is near its memory limit (memory-limit)", s.PendingMax)
+	case Failures[outcome.ReasonSequenceOutOfWindow]:
+		return fmt.Sprintf("the limit is %d after the acknowledged one (kv.session-window)", s.SessionWindow)
+	case Failures[outcome.ReasonRequestKeysFull]:
+		return fmt.Sprintf("the limit is %d (kv.request-keys-max, or `lockstep kv limits`)", s.CurrentLimits().RequestKeys)
+	case Failures[outcome.ReasonLeasesFull]:
+		return fmt.Sprintf("the limit is %d (kv.leases-max, or `lockstep kv limits`)", s.CurrentLimits().Leases)
+	case Failures[outcome.ReasonTxnTooLarge]:
+		return s.TxnTooLarge().Detail
+	}
+	return ""
+}
+
+// InflightFull refuses a request at Options.InflightBytesMax.
+func (s *Service) InflightFull() *Failure {
+	detail := fmt.Sprintf("the requests in progress hold their limit of %d bytes (a part of memory-limit)",
+		s.InflightBytesMax)
+	return FailOverloaded.WithDetail(detail, Facts{})
+}
+
+// ReceivingFull explains why a request ended at Options.ReceivingBytesMax, which has no setting.
+func (s *Service) ReceivingFull() string {
+	return fmt.Sprintf("unfinished requests share %d bytes: this one sent nothing while others waited, "+
+		"or too many had begun", s.ReceivingBytesMax)
+}
+
+// RefusalFor returns the failure of a refusal. Reasons that only come with unknown outcomes of writes mean for a read that
+// this node cannot find out now.
+func RefusalFor(r cluster.Reason) *Failure {
+	if r == ReasonRateLimited {
+		return FailRateLimited
+	}
+	return Failures[r.ForClient()]
+}
+
+// FailureOf is nil when the operation was done, failed conditions included.
+func FailureOf(r *cluster.Reply, accepted ...kv.Status) *Failure {
+	if r.Outcome == cluster.Done && slices.Contains(accepted, r.Result.Status) {
+		return nil
+	}
+	if r.Outcome == cluster.Refused {
+		f := RefusalFor(r.Reason)
+		if len(r.Behind) > 0 {
+			f = f.WithDetail("nodes that run an older release: "+JoinNumbers(r.Behind), Facts{MembersBehind: r.Behind})
+		}
+		return f
+	}
+	if r.Outcome == cluster.Done && r.Result.Status == kv.Invalid {
+		return failComparedKeys // all else was checked before it was proposed
+	}
+	return Failures[r.Why()]
+}
+
+// LeaderHint names the leader that the reply names, or the one that this node knows; nil without one. A leader that stops
+// does not name itself.
+func (s *Service) LeaderHint(leader uint64) *kvpb.LeaderHint {
+	status := s.Backend.Status()
+	if leader == 0 {
+		leader = status.Role.Leader
+	}
+	if leader == 0 || leader == s.NodeID && s.IsStopping() {
+		return nil
+	}
+	h := &kvpb.LeaderHint{Node: leader, Term: status.Role.Term}
+	for i := range status.Membership.Members {
+		if m := &status.Membership.Members[i]; m.ID == leader {
+			h.GrpcAddress, h.HttpAddress = m.GRPC, m.HTTP
+		}
+	}
+	return h
+}
+
+// NeedsLeaderHint says whether it helps the caller to know the leader.
+func (f *Failure) NeedsLeaderHint() bool { return f.Status >= 500 || f.Slug == FailOverloaded.Slug }
+
+// ReadFailure is nil when the read may be made. A read changes nothing, so that none has an unknown outcome.
+func ReadFailure(r *cluster.Reply) *Failure {
+	switch r.Outcome {
+	case cluster.Done:
+		return nil
+	default:
+		return RefusalFor(r.Reason)
+	}
+}
+
+// ReasonCount is one above the highest number of kvpb.Reason.
+const ReasonCount = int(outcome.ReasonsEnd)
+
+// ReasonName is a reason as it is written in an ErrorInfo and in problems.
+func ReasonName(r kvpb.Reason) string { return strings.TrimPrefix(r.String(), "REASON_") }

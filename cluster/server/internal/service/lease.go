@@ -1,0 +1,85 @@
+package service
+
+import (
+	"context"
+	"slices"
+
+	"github.com/lockstepdb/lockstep/cluster"
+	"github.com/lockstepdb/lockstep/cluster/server/access"
+	"github.com/lockstepdb/lockstep/kv"
+	"github.com/lockstepdb/lockstep/kv/kvpb"
+)
+
+// Bounds of what is returned about leases.
+const (
+	LeaseKeysMax = 1000 // keys of one
+	leasesMax    = 1000 // leases in a list
+)
+
+// LeaseState is what is returned about a lease.
+type LeaseState struct {
+	kv.Lease
+	Revision uint64
+	PageKeys [][]byte
+}
+
+// ReadLease reads a lease and some of its keys, of what is applied here.
+func (s *Service) ReadLease(g *access.Grant, lease uint64, after []byte, limit int) (*LeaseState, *Failure) {
+	m := s.Backend.Machine()
+	one, found := m.Lease(lease)
+	state := &LeaseState{Lease: one, Revision: m.Revision()}
+	if limit > 0 {
+		state.PageKeys = m.LeaseKeys(lease, after, min(limit, LeaseKeysMax))
+	}
+	// The keys that are returned are checked themselves: the lease may have others by now.
+	hidden := func(key []byte) bool { return s.Access != nil && !g.AllowsKey(access.Read, key) }
+	if !s.MayUseKeys(g, access.Read, lease) || slices.ContainsFunc(state.PageKeys, hidden) {
+		if limit > 0 {
+			return nil, FailPermissionDenied.WithDetail("the lease has keys that the caller may not read", Facts{})
+		}
+		state.Keys = 0
+	}
+	switch {
+	case m.Released():
+		return nil, FailNoLeader.WithDetail(InstallingDetail, Facts{})
+	case !found:
+		return nil, failLeaseNotFound
+	}
+	return state, nil
+}
+
+// ListLeases reads a page of what is applied here.
+func (s *Service) ListLeases(after, limit uint64) *kvpb.ListLeasesResponse {
+	m := s.Backend.Machine()
+	if limit == 0 || limit > leasesMax {
+		limit = leasesMax
+	}
+	r := &kvpb.ListLeasesResponse{Revision: m.Revision(), Count: uint64(m.LeaseCount()), Leases: m.LeaseIDs(after, int(limit)+1)}
+	if r.More = len(r.Leases) > int(limit); r.More {
+		r.Leases = r.Leases[:limit]
+	}
+	return r
+}
+
+// HasKeyTTL reports whether the cluster has switched to the version in which a put with a time to
+// live is one command. Before it denies that, it catches up with the leader: a node that lags
+// would otherwise treat a retry differently from the node that took the first attempt.
+func (s *Service) HasKeyTTL(ctx context.Context) (bool, *Failure) {
+	if s.Backend.Machine().Version() >= kv.KeyTTLVersion {
+		return true, nil
+	}
+	check := LeaseCheck{Service: s}
+	if check.linearize(ctx); check.failed != cluster.ReasonNone {
+		return false, RefusalFor(check.failed)
+	}
+	return s.Backend.Machine().Version() >= kv.KeyTTLVersion, nil
+}
+
+// RevokeLeaseAsync revokes a lease for which there is no use. It ends by itself if that fails, so that there is no need to wait.
+func (s *Service) RevokeLeaseAsync(lease uint64) {
+	c := s.NewCall(Write)
+	c.Command = kv.Command{Kind: kv.RevokeLease, Lease: lease}
+	c.DeadlineNanos = s.Backend.Now() + int64(s.RequestTimeout)
+	c.state.Store(callAbandoned) // callDone releases it
+	s.Backend.Submit(&c.Request)
+}

@@ -1,0 +1,180 @@
+package service
+
+import (
+	"errors"
+	"fmt"
+
+	"github.com/lockstepdb/lockstep/cluster"
+	"github.com/lockstepdb/lockstep/cluster/outcome"
+	"github.com/lockstepdb/lockstep/kv"
+)
+
+// Bounds of ranges, besides Options.ResponseBytes.
+const (
+	// PageKeysMax is the most keys in a page, since each takes some bytes that kv.Range.BytesMax does not count.
+	PageKeysMax = 16 << 10
+	// ListPageBytes is the size of a list's pages. One of them waits for the client at a time.
+	ListPageBytes = 256 << 10
+	// ListPartKeys is how many keys a list looks up at a time.
+	ListPartKeys = 4 << 10
+	// ListedKeysMax is how many keys all lists together may look up at once where only the newest revision is readable. A list refers to keys and
+	// values and copies none: 72 MiB.
+	ListedKeysMax = 1 << 20
+)
+
+// ReadRange reads a range of what is applied here.
+func (s *Service) ReadRange(r *kv.Range) (kv.RangeResult, *Failure) {
+	m := s.Backend.Machine()
+	result, err := m.Range(r)
+	switch {
+	case m.Released():
+		return kv.RangeResult{}, FailNoLeader.WithDetail(InstallingDetail, Facts{})
+	case err != nil:
+		f := rangeFailure(err)
+		if f.Facts.OldestRevision != nil && m.Version() == 1 {
+			f = f.WithDetail(f.Detail+"; this cluster keeps no history yet: `lockstep kv compact` begins it", f.Facts)
+		}
+		return kv.RangeResult{}, f
+	}
+	s.Metrics.listedKeys.Add(float64(len(result.Items)))
+	return result, nil
+}
+
+// rangeFailure is why the store did not read a range.
+func rangeFailure(err error) *Failure {
+	var compacted *kv.CompactedError
+	var future *kv.FutureRevisionError
+	switch {
+	case errors.As(err, &compacted):
+		return Failures[outcome.ReasonCompacted].WithDetail(fmt.Sprintf("revision %d was asked for, the oldest readable one is %d", compacted.Requested, compacted.Oldest),
+			Facts{OldestRevision: &compacted.Oldest})
+	case errors.As(err, &future):
+		return Failures[outcome.ReasonFutureRevision].WithDetail(fmt.Sprintf("revision %d was asked for, the newest one is %d", future.Requested, future.Newest),
+			Facts{NewestRevision: &future.Newest})
+	}
+	return FailInvalid.WithDetail(err.Error(), Facts{})
+}
+
+// WithRevisions names what is readable in the refusal of a transaction or compaction for its revision. A result has no floor, so it is this node's, which
+// may be a little behind the leader's.
+func (s *Service) WithRevisions(f *Failure, r *cluster.Reply) *Failure {
+	switch r.Result.Status {
+	case kv.Compacted:
+		oldest := s.Backend.Machine().Compacted()
+		return f.WithDetail(fmt.Sprintf("the oldest readable one is %d", oldest), Facts{OldestRevision: &oldest})
+	case kv.FutureRevision:
+		newest := r.Result.Revision
+		return f.WithDetail(fmt.Sprintf("the newest one is %d", newest), Facts{NewestRevision: &newest})
+	}
+	return f
+}
+
+// PageBytes is how much a page may take, when a client asks for some size (0: for none).
+func (s *Service) PageBytes(asked uint64) (int, *Failure) {
+	most := uint64(s.ResponseBytes)
+	switch {
+	case asked == 0:
+		return s.ResponseBytes, nil
+	case asked > most:
+		return 0, Failures[outcome.ReasonResponseTooLarge].WithDetail(fmt.Sprintf("a page has at most %d bytes of keys and values", most), Facts{ResponseBytesMax: &most})
+	}
+	return int(asked), nil
+}
+
+// List reads a range of any size at one revision, in parts, and gives it out in pages.
+type List struct {
+	s         *Service
+	remaining kv.Range // what was not looked up yet
+	limited   bool     // rest.Limit is what is left of the client's limit
+	buffered  []kv.KeyValue
+	more      bool   // after those found
+	revision  uint64 // of all parts
+	count     uint64 // of the whole range
+	reserved  int64  // of Server.listed
+}
+
+// NewList begins a list, which the caller closes.
+func (s *Service) NewList(r kv.Range) *List {
+	return &List{s: s, remaining: r, limited: r.Limit > 0, more: true}
+}
+
+func (l *List) Close() { l.s.ListedKeys.Release(l.reserved) }
+
+// Next returns the next page. last says that none follows.
+func (l *List) Next() (page kv.RangeResult, last bool, f *Failure) {
+	if len(l.buffered) == 0 {
+		if f := l.readPart(); f != nil {
+			return page, false, f
+		}
+	}
+	n := 0
+	for bytes := 0; n < min(len(l.buffered), PageKeysMax); n++ {
+		bytes += len(l.buffered[n].Key) + len(l.buffered[n].Value)
+		if bytes > ListPageBytes && n > 0 {
+			break
+		}
+	}
+	page = kv.RangeResult{Revision: l.revision, Items: l.buffered[:n:n], Count: l.count, More: l.more || n < len(l.buffered)}
+	l.buffered = l.buffered[n:]
+	return page, len(l.buffered) == 0 && (!l.more || l.limited && l.remaining.Limit == 0), nil
+}
+
+// readPart looks the next part up.
+func (l *List) readPart() *Failure {
+	r, first := l.remaining, l.revision == 0
+	part := ListPartKeys
+	if first {
+		part = l.firstPartKeys()
+	}
+	if !l.limited || r.Limit > part {
+		r.Limit = part
+	}
+	result, f := l.s.ReadRange(&r)
+	if f != nil {
+		return f
+	}
+	if first {
+		l.revision, l.count = result.Revision, result.Count
+		l.remaining.Revision = result.Revision
+	}
+	l.buffered, l.more = result.Items, result.More
+	if n := len(result.Items); n > 0 {
+		if l.limited {
+			l.remaining.Limit -= n
+		}
+		ContinueAfter(&l.remaining, result.Items[n-1].Key)
+	}
+	return nil
+}
+
+// firstPartKeys is how many keys to look up first: all of them if no write may come in between, since the store keeps no earlier revisions, and if there is room.
+func (l *List) firstPartKeys() int {
+	m := l.s.Backend.Machine()
+	if l.remaining.CountOnly || m.Compacted() < m.Revision() {
+		return ListPartKeys
+	}
+	counting := l.remaining
+	counting.CountOnly = true
+	counted, err := m.Range(&counting)
+	if err != nil || counted.Count <= ListPartKeys {
+		return ListPartKeys
+	}
+	wanted := counted.Count + ListPartKeys // some may be created meanwhile
+	if l.limited {
+		wanted = min(wanted, uint64(l.remaining.Limit))
+	}
+	if wanted > ListedKeysMax || !l.s.ListedKeys.Reserve(int64(wanted)) {
+		return ListPartKeys
+	}
+	l.reserved = int64(wanted)
+	return int(wanted)
+}
+
+// ContinueAfter leaves of a range what comes after a key.
+func ContinueAfter(r *kv.Range, key []byte) {
+	if r.Reverse {
+		r.End = key
+		return
+	}
+	r.Key = append(key[:len(key):len(key)], 0)
+}

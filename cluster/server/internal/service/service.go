@@ -1,0 +1,141 @@
+package service
+
+import (
+	"context"
+	"time"
+
+	"github.com/lockstepdb/lockstep/cluster"
+	"github.com/lockstepdb/lockstep/cluster/replica"
+	"github.com/lockstepdb/lockstep/cluster/server/internal/admission"
+	"github.com/lockstepdb/lockstep/kv"
+)
+
+// Service is the state that all APIs of one server share.
+type Service struct {
+	Options
+	NodeID      uint64
+	Metrics     *Metrics
+	Log         *RequestLog
+	Admission   *replica.Admission     // validates requests, and bounds the bytes of those in flight
+	Uploads     *admission.Uploads     // bounds the bytes of requests that are still arriving
+	RateLimiter *admission.RateLimiter // nil without Options.RateMax
+	ListedKeys  *replica.Budget        // see ListedKeysMax
+	Watches     WatchRegistry
+	Draining    chan struct{} // closed by Drain
+}
+
+// New returns a Service for valid options that have their defaults. It fails if one of its metrics
+// is registered already.
+func New(o Options) (*Service, error) {
+	m, err := NewMetrics(o.Registerer)
+	if err != nil {
+		return nil, err
+	}
+	bounds := kv.Options{KeyBytesMax: o.KeyBytesMax, ValueBytesMax: o.ValueBytesMax}
+	s := &Service{
+		Options: o, NodeID: o.Backend.Status().ID, Metrics: m, Draining: make(chan struct{}),
+		Admission:   replica.NewAdmission(bounds, o.InflightBytesMax, o.FollowerReads),
+		RateLimiter: admission.NewRateLimiter(o.RateMax, o.RateBurst),
+		ListedKeys:  replica.NewBudget(ListedKeysMax),
+	}
+	s.Uploads = s.NewUploads()
+	s.Admission.AllowLongKeys(s.MayHoldLongKeys)
+	s.Log = newRequestLog(o.Logger, s.NodeID, time.Now())
+	s.Watches.init(s)
+	if o.Registerer != nil {
+		err = o.Registerer.Register(&s.Watches)
+	}
+	return s, err
+}
+
+// NewUploads returns a budget of Options.ReceivingBytesMax.
+func (s *Service) NewUploads() *admission.Uploads {
+	return admission.NewUploads(s.ReceivingBytesMax, admission.MessageCost(int64(s.requestBytesMax())+MessageBytesSlack))
+}
+
+// Drain begins a graceful stop: the server reports that it is not ready, and all watches end. It
+// must be called at most once.
+func (s *Service) Drain() {
+	close(s.Draining)
+	s.Watches.stop()
+}
+
+// EffectiveTimeout is the server's bound or what the caller's deadline leaves of it.
+func (s *Service) EffectiveTimeout(ctx context.Context) time.Duration {
+	if deadline, ok := ctx.Deadline(); ok {
+		return min(s.RequestTimeout, time.Until(deadline))
+	}
+	return s.RequestTimeout
+}
+
+// RefusesReads says whether this node must not serve linearizable reads.
+func (s *Service) RefusesReads() bool {
+	return !s.Admission.ServesReads(s.Backend.Status().Role)
+}
+
+// CountHeaders counts headers, each time that one comes.
+func CountHeaders(header map[string][]string) (n int) {
+	for _, values := range header {
+		n += len(values)
+	}
+	return n
+}
+
+// UnreadyReason says why this node is not ready, and nothing when it is.
+func (s *Service) UnreadyReason() string {
+	if s.IsStopping() {
+		return "stopping"
+	}
+	st := s.Backend.Status()
+	switch {
+	case st.Ready:
+		return ""
+	case st.Role.Leader == 0:
+		return "no leader known"
+	default:
+		return "catching up"
+	}
+}
+
+// RoleName is a node's part as the APIs tell it.
+func RoleName(s cluster.State) string {
+	switch s {
+	case cluster.Follower:
+		return "follower"
+	case cluster.Candidate:
+		return "candidate"
+	case cluster.PreCandidate:
+		return "pre-candidate"
+	case cluster.Leader:
+		return "leader"
+	case cluster.Learner:
+		return "learner"
+	}
+	return "unknown"
+}
+
+// MayHoldLongKeys says whether the store may hold keys of up to kv.KeyBytesLimit. A node that is not
+// ready may not have applied the switch to that version yet, and leaves the decision to the store.
+func (s *Service) MayHoldLongKeys() bool {
+	return s.Backend.Machine().Version() >= kv.LongKeysVersion || s.UnreadyReason() != ""
+}
+
+// IsDraining says that Stop was called.
+func (s *Service) IsDraining() bool {
+	select {
+	case <-s.Draining:
+		return true
+	default:
+		return false
+	}
+}
+
+// IsStopping says that this server or its node stops.
+func (s *Service) IsStopping() bool {
+	select {
+	case <-s.Backend.Stopping():
+		return true
+	default:
+		return s.IsDraining()
+	}
+}

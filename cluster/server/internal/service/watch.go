@@ -1,0 +1,277 @@
+package service
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"math"
+	"sync"
+	"sync/atomic"
+	"time"
+
+	"github.com/lockstepdb/lockstep/cluster"
+	"github.com/lockstepdb/lockstep/cluster/outcome"
+	"github.com/lockstepdb/lockstep/cluster/server/access"
+	"github.com/lockstepdb/lockstep/cluster/watch"
+	"github.com/lockstepdb/lockstep/kv"
+	"github.com/prometheus/client_golang/prometheus"
+)
+
+// unreadBytesMax is how much all clients of watches may leave unread together without a bound on time. Above it those lose their connection that have not
+// taken a batch within Options.BodyTimeout. Each has one batch at most; everything else that it is behind by is in the store's history.
+const unreadBytesMax = 64 << 20
+
+// WatchRegistry are those that clients have open on this server, whichever way they came.
+type WatchRegistry struct {
+	s      *Service
+	Unread atomic.Int64 // bytes that were sent and have not been taken
+	// SilenceMax is watchSilenceMax, except in tests.
+	SilenceMax time.Duration
+
+	mu      sync.Mutex
+	open    map[*Watch]struct{}
+	stopped bool // the server stops
+}
+
+// Watch is a client's watch. One goroutine uses it, besides the accounts of watches.
+type Watch struct {
+	s       *Service
+	Context context.Context // ends with the client's, or for a *watchEndError as its cause
+	cancel  context.CancelCauseFunc
+	Watcher Watcher
+
+	caller        *access.Caller // nil: everybody may do everything; used under watches.mu
+	key, rangeEnd []byte
+	from          uint64        // as requested
+	sent          atomic.Uint64 // all changes up to this revision were taken or are being sent
+	isBehind      atomic.Bool   // the client has not taken the last batch
+}
+
+// watchEndError is why a watch ends that its client would go on with.
+type watchEndError struct{ failure *Failure }
+
+func (e *watchEndError) Error() string { return e.failure.Title }
+
+func (w *WatchRegistry) init(s *Service) {
+	w.s, w.open, w.SilenceMax = s, map[*Watch]struct{}{}, watchSilenceMax
+	if s.Access != nil {
+		s.Access.OnLoad(w.reauthorize)
+	}
+}
+
+// reauthorize ends the watches whose callers may not have them any more.
+func (w *WatchRegistry) reauthorize() {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	for one := range w.open {
+		one.reauthorize()
+	}
+}
+
+func (w *Watch) reauthorize() {
+	if w.caller == nil {
+		return
+	}
+	if why := AuthorizeRange(w.caller.Grant(), MethodWatch, w.key, w.rangeEnd); why != cluster.ReasonNone {
+		w.cancel(&watchEndError{RefusalFor(why).WithDetail("the access list has changed", Facts{})})
+	}
+}
+
+// stop ends all watches. Their clients continue on another node.
+func (w *WatchRegistry) stop() {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	w.stopped = true
+	for one := range w.open {
+		one.cancel(&watchEndError{FailStopping})
+	}
+}
+
+// Stats returns how many watches there are, and by how many revisions the one is behind whose client is the slowest to take what it was sent.
+func (w *WatchRegistry) Stats() (open int, most uint64) {
+	now := w.s.Backend.Machine().Revision()
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	for one := range w.open {
+		if sent := one.sent.Load(); one.isBehind.Load() && sent < now {
+			most = max(most, now-sent)
+		}
+	}
+	return len(w.open), most
+}
+
+var (
+	watchersMetric = prometheus.NewDesc("lockstep_watchers", "Open watches of clients.", nil, nil)
+	watchLagMetric = prometheus.NewDesc("lockstep_watch_lag_revisions", "By how many revisions the slowest client of a watch is behind.", nil, nil)
+)
+
+// Describe implements prometheus.Collector.
+func (w *WatchRegistry) Describe(out chan<- *prometheus.Desc) {
+	out <- watchersMetric
+	out <- watchLagMetric
+}
+
+// Collect implements prometheus.Collector.
+func (w *WatchRegistry) Collect(out chan<- prometheus.Metric) {
+	open, most := w.Stats()
+	out <- prometheus.MustNewConstMetric(watchersMetric, prometheus.GaugeValue, float64(open))
+	out <- prometheus.MustNewConstMetric(watchLagMetric, prometheus.GaugeValue, float64(most))
+}
+
+// BeginWatch begins a watch, and returns its first batch, which says where it begins. The caller closes it.
+func (s *Service) BeginWatch(ctx context.Context, caller *access.Caller, r watch.Request) (*Watch, *watch.Batch, *Failure) {
+	if detail := s.Admission.InvalidRange(&kv.Range{Key: r.Key, End: r.End}); detail != "" {
+		return nil, nil, FailInvalid.WithDetail(detail, Facts{})
+	}
+	if r.NoPuts && r.NoDeletes {
+		return nil, nil, FailInvalid.WithDetail("a watch without puts and deletes reports nothing", Facts{})
+	}
+	w := &Watch{s: s, caller: caller, key: r.Key, rangeEnd: r.End, from: r.From}
+	w.Context, w.cancel = context.WithCancelCause(ctx)
+	if r.From > 0 {
+		w.sent.Store(r.From - 1)
+	}
+	s.Watches.add(w)
+	beginning, cancel := context.WithTimeout(w.Context, s.EffectiveTimeout(ctx))
+	defer cancel()
+	var err error
+	var first *watch.Batch
+	if w.Watcher, err = s.Backend.Watch(beginning, r); err == nil {
+		first, err = w.Watcher.Next(beginning)
+	}
+	if err != nil {
+		f := w.failure(err)
+		w.Close()
+		return nil, nil, f
+	}
+	return w, w.clampProgress(first), nil
+}
+
+// clampProgress lowers the progress of a watch that begins in the future to the store's revision. The
+// hub reports the revision before the watch's first one, which is what etcd's API needs.
+func (w *Watch) clampProgress(b *watch.Batch) *watch.Batch {
+	if len(b.Changes) == 0 && b.Revision < w.from {
+		b.Revision = min(b.Revision, w.s.Backend.Machine().Revision())
+	}
+	return b
+}
+
+// WatchSource identifies this node to the clients of watches; see watch.Source.
+func (s *Service) WatchSource() string {
+	members := s.Backend.Status().Membership
+	m, _ := members.Find(s.NodeID)
+	return watch.Source{Node: m.ID, Instance: m.Instance}.String()
+}
+
+// add takes a watch into the list, and ends it at once if it came too late.
+func (w *WatchRegistry) add(one *Watch) {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	w.open[one] = struct{}{}
+	if w.stopped {
+		one.cancel(&watchEndError{FailStopping})
+	}
+	one.reauthorize()
+}
+
+func (w *Watch) Close() {
+	w.cancel(nil)
+	if w.Watcher != nil {
+		w.Watcher.Close()
+	}
+	w.s.Watches.mu.Lock()
+	defer w.s.Watches.mu.Unlock()
+	delete(w.s.Watches.open, w)
+}
+
+// Next waits for the next batch, once the client has taken the last one.
+func (w *Watch) Next() (*watch.Batch, *Failure) {
+	w.isBehind.Store(false)
+	batch, err := w.Watcher.Next(w.Context)
+	if err != nil {
+		return nil, w.failure(err)
+	}
+	return w.clampProgress(batch), nil
+}
+
+// MarkSending says that a batch is on its way to the client.
+func (w *Watch) MarkSending(b *watch.Batch) {
+	w.isBehind.Store(true)
+	w.s.Metrics.watchChanges.Add(float64(len(b.Changes)))
+	w.sent.Store(max(w.sent.Load(), b.Revision))
+}
+
+// FailClientGone stands for the end of a watch whose client is gone.
+var FailClientGone = &Failure{}
+
+// failure is why a watch ended or was refused. After a temporary one it can be resumed elsewhere.
+func (w *Watch) failure(err error) *Failure {
+	next := w.sent.Load() + 1
+	var known Facts
+	if next > 1 {
+		known.ResumeRevision = &next
+	}
+	var end *watchEndError
+	var compacted *kv.CompactedError
+	var stopped *watch.StoppedError
+	var rejected *cluster.Rejection
+	var invalid *kv.InvalidError
+	switch {
+	case errors.As(context.Cause(w.Context), &end):
+		return end.failure.WithDetail(end.failure.Detail, known)
+	case w.Context.Err() != nil:
+		return FailClientGone
+	case errors.As(err, &compacted):
+		return Failures[outcome.ReasonCompacted].WithDetail(fmt.Sprintf("the changes after revision %d are no longer there: read the keys at revision %d or later, and watch from the next one on",
+			compacted.Requested, compacted.Oldest), Facts{OldestRevision: &compacted.Oldest})
+	case errors.As(err, &stopped):
+		if stopped.From > 0 {
+			known.ResumeRevision = &stopped.From
+		}
+		return FailStopping.WithDetail("", known)
+	case errors.As(err, &rejected):
+		return RefusalFor(rejected.Reason).WithDetail("", known)
+	case errors.Is(err, watch.ErrFull):
+		return Failures[outcome.ReasonWatchersFull].WithDetail(err.Error(), known)
+	case errors.Is(err, watch.ErrOtherCluster):
+		return Failures[outcome.ReasonOtherCluster].WithDetail(err.Error(), Facts{})
+	case errors.As(err, &invalid):
+		return FailInvalid.WithDetail(err.Error(), Facts{})
+	}
+	return FailNoLeader.WithDetail("", known) // the time to begin was over
+}
+
+// Delivery is a large part of a watch that its client has not taken.
+type Delivery struct {
+	watches *WatchRegistry
+	bytes   int64
+	timer   *time.Timer
+	over    atomic.Bool
+}
+
+// Deliver begins a delivery. Each time that the bound has passed, cut is called if clients hold too much.
+func (w *WatchRegistry) Deliver(bytes int, bound time.Duration, cut func()) *Delivery {
+	d := &Delivery{watches: w, bytes: int64(bytes)}
+	w.Unread.Add(d.bytes)
+	d.timer = time.AfterFunc(math.MaxInt64, func() {
+		switch {
+		case d.over.Load():
+		case w.Unread.Load() > unreadBytesMax:
+			cut()
+		default:
+			d.timer.Reset(bound)
+		}
+	})
+	d.timer.Reset(bound) // only now: the function uses the timer
+	return d
+}
+
+func (d *Delivery) Done() {
+	d.over.Store(true)
+	d.timer.Stop()
+	d.watches.Unread.Add(-d.bytes)
+}
+
+// watchSilenceMax is the longest that a watch sends nothing. nginx and most load balancers close
+// a response after 60 s of silence.
+const watchSilenceMax = 30 * time.Second
