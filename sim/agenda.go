@@ -2,132 +2,138 @@ package sim
 
 import "fmt"
 
-// task is something that happens at a moment. Which fields count depends on what it does.
-type task struct {
-	moment
-	does func(*World, *task)
-	// a and b are numbers for it, and it is something for it: a closure would cost an allocation for each task.
+// event is something that is scheduled to happen at a simulated time: a call of a handler with
+// arguments. Handlers are named onX. It is unrelated to trace.Event, which reports what happened,
+// and to cluster.Event, which is a node's input.
+type event struct {
+	eventKey
+	handler func(*World, *event)
+	// a, b and arg are the handler's arguments; a closure would cost an allocation for each event.
+	// For an event of a process, a is the process's number and b its incarnation.
 	a, b uint64
-	it   any
-	next uint64 // place of the next one in a list of distant tasks, plus 1; 0 ends it
+	arg  any
+	// next is the slot of the next event in the same bucket, plus 1; 0 ends the list.
+	next uint64
 }
 
-// moment is when a task happens.
-type moment struct {
+// eventKey is the sort key of an event.
+type eventKey struct {
 	at int64
-	// order is the task's number, which breaks ties in the order of scheduling, and below it the place of the task.
+	// order holds the event's sequence number, which breaks ties in the order of scheduling, and in
+	// its low bits the event's slot.
 	order uint64
 }
 
-// agenda is what will happen. The tasks lie in places where they stay. Those of the near future are in a heap of their moments:
-// what moves within it is small and holds no pointer, which would have to be told to the garbage collector at every move. The
-// distant ones, most of them deadlines that are over by then, wait in lists, one for each slice of time, so that the heap stays
-// small.
+// eventQueue is the priority queue of all scheduled events. An event stays in one slot until it
+// runs. Only the keys of near events are in the heap: keys are small and hold no pointer, so moving
+// one needs no write barrier. Distant events, mostly deadlines that are obsolete by then, wait in
+// one linked list for each bucket of time, which keeps the heap small.
 //
-// Invariant: what happens up to the end of slice past is in the heap. The heap may hold more than that.
-type agenda struct {
-	heap    []moment // four children a node: flatter and so kinder to the cache than two
-	distant []uint64 // by slice: place of the first task in its list, plus 1; 0 for none
-	past    int64
-	tasks   []task
-	free    []uint64 // places without a task
-	count   uint64   // tasks so far
+// Invariant: every event up to the end of lastBucket is in the heap. The heap may hold more.
+type eventQueue struct {
+	heap    []eventKey // 4-ary: flatter than a binary heap, so fewer cache misses
+	buckets []uint64   // by bucket: the slot of its first event, plus 1; 0 if it is empty
+	// the last bucket that was moved into the heap
+	lastBucket int64
+	slots      []event
+	free       []uint64 // unused slots
+	count      uint64   // events scheduled so far
 }
 
 const (
-	// placeBits bounds how many tasks wait at once; 40 bits are left for their numbers.
-	placeBits = 24
-	// sliceBits makes a slice 8.4 ms long.
-	sliceBits = 23
-	// slicesMax bounds the lists. What happens after 2.4 hours is in the heap.
-	slicesMax = 1 << 20
+	// slotBits bounds how many events are scheduled at once; 40 bits remain for sequence numbers.
+	slotBits = 24
+	// bucketBits makes a bucket 8.4 ms long.
+	bucketBits = 23
+	// bucketsMax bounds the number of buckets. Events after 2.4 hours go directly into the heap.
+	bucketsMax = 1 << 20
 )
 
-func (m moment) before(o moment) bool { return m.at < o.at || m.at == o.at && m.order < o.order }
+func (m eventKey) before(o eventKey) bool { return m.at < o.at || m.at == o.at && m.order < o.order }
 
-func (m moment) place() uint64 { return m.order & (1<<placeBits - 1) }
+func (m eventKey) slot() uint64 { return m.order & (1<<slotBits - 1) }
 
-func (m moment) slice() int64 { return m.at >> sliceBits }
+func (m eventKey) bucket() int64 { return m.at >> bucketBits }
 
-// add schedules a task.
-func (a *agenda) add(t task) {
-	place := a.room()
-	a.count++
-	t.order = a.count<<placeBits | place
-	if s := t.slice(); s > a.past && s < slicesMax {
-		for int64(len(a.distant)) <= s {
-			a.distant = append(a.distant, 0)
+// push schedules an event.
+func (q *eventQueue) push(ev event) {
+	place := q.allocSlot()
+	q.count++
+	ev.order = q.count<<slotBits | place
+	if s := ev.bucket(); s > q.lastBucket && s < bucketsMax {
+		for int64(len(q.buckets)) <= s {
+			q.buckets = append(q.buckets, 0)
 		}
-		t.next, a.distant[s] = a.distant[s], place+1
+		ev.next, q.buckets[s] = q.buckets[s], place+1
 	} else {
-		a.push(t.moment)
+		q.heapPush(ev.eventKey)
 	}
-	a.tasks[place] = t
+	q.slots[place] = ev
 }
 
-// room finds a place for a task.
-func (a *agenda) room() uint64 {
-	if last := len(a.free) - 1; last >= 0 {
-		place := a.free[last]
-		a.free = a.free[:last]
+// allocSlot returns an unused slot.
+func (q *eventQueue) allocSlot() uint64 {
+	if last := len(q.free) - 1; last >= 0 {
+		place := q.free[last]
+		q.free = q.free[:last]
 		return place
 	}
-	if len(a.tasks) == 1<<placeBits {
-		panic(fmt.Sprintf("sim: %d tasks wait at once", len(a.tasks)))
+	if len(q.slots) == 1<<slotBits {
+		panic(fmt.Sprintf("sim: %d tasks wait at once", len(q.slots)))
 	}
-	a.tasks = append(a.tasks, task{})
-	return uint64(len(a.tasks) - 1)
+	q.slots = append(q.slots, event{})
+	return uint64(len(q.slots) - 1)
 }
 
-// take removes the next task and puts it into t; false when there is none.
-func (a *agenda) take(t *task) bool {
-	a.approach()
-	last := len(a.heap) - 1
+// pop removes the earliest event and stores it in ev. It returns false if the queue is empty.
+func (q *eventQueue) pop(ev *event) bool {
+	q.refillHeap()
+	last := len(q.heap) - 1
 	if last < 0 {
 		return false
 	}
-	place := a.heap[0].place()
-	*t = a.tasks[place]
-	a.tasks[place].it = nil // what it is about need not live on
-	a.free = append(a.free, place)
-	m := a.heap[last]
-	a.heap = a.heap[:last]
+	place := q.heap[0].slot()
+	*ev = q.slots[place]
+	q.slots[place].arg = nil // lets the argument be garbage collected
+	q.free = append(q.free, place)
+	m := q.heap[last]
+	q.heap = q.heap[:last]
 	if last > 0 {
-		a.sink(m)
+		q.siftDown(m)
 	}
 	return true
 }
 
-// approach moves distant tasks into the heap until the first one there is the next of all.
-func (a *agenda) approach() {
-	for a.past+1 < int64(len(a.distant)) && (len(a.heap) == 0 || a.heap[0].slice() > a.past) {
-		a.past++
-		for next := a.distant[a.past]; next != 0; {
-			t := &a.tasks[next-1]
-			a.push(t.moment)
-			next = t.next
+// refillHeap moves buckets into the heap until the heap's first event is the earliest of all.
+func (q *eventQueue) refillHeap() {
+	for q.lastBucket+1 < int64(len(q.buckets)) && (len(q.heap) == 0 || q.heap[0].bucket() > q.lastBucket) {
+		q.lastBucket++
+		for next := q.buckets[q.lastBucket]; next != 0; {
+			ev := &q.slots[next-1]
+			q.heapPush(ev.eventKey)
+			next = ev.next
 		}
 	}
 }
 
-// push puts a moment into the heap.
-func (a *agenda) push(m moment) {
-	a.heap = append(a.heap, m)
-	i := len(a.heap) - 1
+// heapPush inserts a key into the heap.
+func (q *eventQueue) heapPush(m eventKey) {
+	q.heap = append(q.heap, m)
+	i := len(q.heap) - 1
 	for i > 0 {
 		parent := (i - 1) / 4
-		if !m.before(a.heap[parent]) {
+		if !m.before(q.heap[parent]) {
 			break
 		}
-		a.heap[i] = a.heap[parent]
+		q.heap[i] = q.heap[parent]
 		i = parent
 	}
-	a.heap[i] = m
+	q.heap[i] = m
 }
 
-// sink puts m, which replaces the first, into its place.
-func (a *agenda) sink(m moment) {
-	heap := a.heap
+// siftDown replaces the root of the heap by m and restores the heap order.
+func (q *eventQueue) siftDown(m eventKey) {
+	heap := q.heap
 	i := 0
 	for {
 		c := 4*i + 1

@@ -9,29 +9,30 @@ import (
 	"pgregory.net/rapid"
 )
 
-// An agenda gives tasks back by time, and those of one time in the order of scheduling, whatever is added meanwhile.
+// An agenda gives tasks back by time, and those of one time in the order of scheduling, whatever is
+// added meanwhile.
 func TestAgendaKeepsOrder(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
-		var a agenda
-		var model []task
+		var a eventQueue
+		var model []event
 		now, number := int64(0), uint64(0)
 		add := func() {
 			number++
-			after := rapid.SampledFrom([]int64{0, 1, 1 << sliceBits, 1<<sliceBits - 1, 3 << sliceBits, 90_000_000_000, slicesMax << sliceBits}).Draw(t, "after")
-			next := task{moment: moment{at: now + after + rapid.Int64Range(0, 3).Draw(t, "and")}, a: number, it: number}
-			a.add(next)
+			after := rapid.SampledFrom([]int64{0, 1, 1 << bucketBits, 1<<bucketBits - 1, 3 << bucketBits, 90_000_000_000, bucketsMax << bucketBits}).Draw(t, "after")
+			next := event{eventKey: eventKey{at: now + after + rapid.Int64Range(0, 3).Draw(t, "and")}, a: number, arg: number}
+			a.push(next)
 			model = append(model, next)
-			slices.SortStableFunc(model, func(x, y task) int { return int(min(max(x.at-y.at, -1), 1)) })
+			slices.SortStableFunc(model, func(x, y event) int { return int(min(max(x.at-y.at, -1), 1)) })
 		}
 		take := func() bool {
-			var got task
-			require.Equal(t, len(model) > 0, a.take(&got))
+			var got event
+			require.Equal(t, len(model) > 0, a.pop(&got))
 			if len(model) == 0 {
 				return false
 			}
 			require.Equal(t, model[0].a, got.a, "of tasks at %d and %d", model[0].at, got.at)
 			require.Equal(t, model[0].at, got.at)
-			require.Equal(t, model[0].it, got.it)
+			require.Equal(t, model[0].arg, got.arg)
 			now, model = got.at, model[1:]
 			return true
 		}

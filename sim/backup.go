@@ -12,53 +12,54 @@ import (
 	"github.com/lockstepdb/lockstep/sim/plan"
 )
 
-// backup is one that an operator makes of a node, as package server and package host do it: a
-// linearizable read returns the index, and the state at that index or a later one is written to a
-// file and read. Then it is restored: it must hold the state of its index, without the history.
+// backup is an operator's backup of a node. It follows the steps of packages server and host: a
+// linearizable read returns an index, and the state at that index or a later one is written to a
+// file and read back. The simulator then restores the backup, which must hold the state at its
+// index, without the MVCC history.
 type backup struct {
-	of, life uint64 // of the node
-	index    uint64 // that it has to reach
-	mark     cluster.SnapshotMark
-	frozen   *kv.Snapshot // until the file is written
-	machine  *kv.Machine  // that is frozen
-	writer   *storage.BackupWriter
-	reader   *storage.SnapshotReader
-	chunks   [][]byte
+	node, incarnation uint64
+	index             uint64 // the read index, which the backup must include
+	mark              cluster.SnapshotMark
+	frozen            *kv.Snapshot // nil once the file is written
+	machine           *kv.Machine  // the state machine that was frozen
+	writer            *storage.BackupWriter
+	reader            *storage.SnapshotReader
+	chunks            [][]byte
 }
 
-// backUp begins the backup of an operation, if the node runs.
-func (w *World) backUp(o *plan.Operation) {
-	p := w.leading(o.Target)
+// startBackup begins the backup that an operation of the plan asks for, if the node is running.
+func (w *World) startBackup(o *plan.Operation) {
+	p := w.findLeader(o.Target)
 	if p == nil {
 		p = w.process(uint64(max(o.Node, 1)))
 	}
-	if !p.up || p.leaving != nil {
+	if !p.up || p.shutdown != nil {
 		return
 	}
-	b := &backup{of: p.number, life: p.life}
-	b.ask(p, &request{do: askRead, backup: b})
+	b := &backup{node: p.number, incarnation: p.incarnation}
+	b.submit(p, &request{kind: kindRead, backup: b})
 }
 
-// ask gives a request to the node.
-func (b *backup) ask(p *process, r *request) {
-	q := r.replicas()
+// submit gives a request of the backup to the node.
+func (b *backup) submit(p *process, r *request) {
+	q := r.toReplica()
 	q.Index, q.Deadline = b.index, p.clock.now(p.w.now)+int64(p.w.plan.Clients.Deadline)
 	p.admit(r, q)
 }
 
-// answered goes on with what the replica said.
-func (b *backup) answered(p *process, r *replica.Response) {
+// handleResponse continues the backup after the replica's response.
+func (b *backup) handleResponse(p *process, r *replica.Response) {
 	switch {
 	case r.Reply.Outcome != cluster.Done:
 		p.w.probe(probeBackupRefused)
 	case r.Kind == replica.Read:
-		p.w.checks.reads(p, r.Owner.(*request), r.Reply.Index)
+		p.w.checks.checkReadIndex(p, r.Owner.(*request), r.Reply.Index)
 		b.index = r.Reply.Index
-		p.w.later(0, wantBackup, 0, 0, b) // not in the middle of a step
+		p.w.after(0, onBackupRequest, 0, 0, b) // must not run in the middle of a step
 		return
 	default:
 		b.mark, b.frozen, b.machine = r.Snapshot, r.Backup, p.machine
-		p.w.later(p.chunkTime(), continueBackup, 0, 0, b)
+		p.w.after(p.chunkTime(), onBackupChunk, 0, 0, b)
 		return
 	}
 	if r.Kind == replica.Backup && r.Began != 0 {
@@ -66,57 +67,58 @@ func (b *backup) answered(p *process, r *replica.Response) {
 	}
 }
 
-// wantBackup is the task that asks for the snapshot.
-func wantBackup(w *World, t *task) {
-	b := t.it.(*backup)
-	if p := w.process(b.of); p.up && p.life == b.life {
-		b.ask(p, &request{do: askBackup, backup: b})
+// onBackupRequest asks the node for the snapshot to back up.
+func onBackupRequest(w *World, ev *event) {
+	b := ev.arg.(*backup)
+	if p := w.process(b.node); p.up && p.incarnation == b.incarnation {
+		b.submit(p, &request{kind: kindBackup, backup: b})
 	}
 }
 
-// continueBackup is the task that writes or reads the next chunk.
-func continueBackup(w *World, t *task) {
-	b := t.it.(*backup)
-	p := w.process(b.of)
+// onBackupChunk writes or reads the next chunk of a backup.
+func onBackupChunk(w *World, ev *event) {
+	b := ev.arg.(*backup)
+	p := w.process(b.node)
 	switch {
-	case !p.up || p.life != b.life:
+	case !p.up || p.incarnation != b.incarnation:
 		w.probe(probeBackupBroken)
 		return
 	case p.paused > 0:
-		w.later(stillEvery, continueBackup, 0, 0, b)
+		w.after(pausePollNanos, onBackupChunk, 0, 0, b)
 		return
-	case p.hangs(t):
+	case p.deferIfDiskHangs(ev):
 		return
 	}
-	step := b.read
+	step := b.readChunk
 	if b.frozen != nil {
-		step = b.write
+		step = b.writeChunk
 	}
 	err := step(p)
-	if !p.storeLives() {
+	if !p.surviveStoreError() {
 		return
 	}
 	if b.frozen != nil && (err != nil || b.reader != nil) {
 		b.frozen = nil
-		p.give(cluster.Event{Kind: cluster.EventBackupWritten})
+		p.enqueue(cluster.Event{Kind: cluster.EventBackupWritten})
 	}
 	if err == nil {
-		w.later(p.chunkTime(), continueBackup, 0, 0, b)
+		w.after(p.chunkTime(), onBackupChunk, 0, 0, b)
 		return
 	}
 	p.inbox.BackupEnded()
 	switch {
 	case errors.Is(err, io.EOF):
-		b.restore(w)
-	case !w.explains(err):
-		w.fail("backup", "a backup of n%d can't be written or read: %v", b.of, err)
+		b.checkRestore(w)
+	case !w.isExpectedSnapshotError(err):
+		w.fail("backup", "a backup of n%d can't be written or read: %v", b.node, err)
 	default:
 		w.probe(probeBackupBroken)
 	}
 }
 
-// write creates the file, or writes a chunk of it. After the last one it opens the file.
-func (b *backup) write(p *process) (err error) {
+// writeChunk creates the file or writes one chunk to it. After the last chunk it opens the file for
+// reading.
+func (b *backup) writeChunk(p *process) (err error) {
 	if b.writer == nil {
 		if err := p.store.MakeRoom(b.frozen.Bytes()); err != nil {
 			return err
@@ -126,7 +128,7 @@ func (b *backup) write(p *process) (err error) {
 		return err
 	}
 	last := false
-	if err = errGivenUp; !b.machine.Released() {
+	if err = errStateReleased; !b.machine.Released() {
 		p.chunk, last = b.frozen.Next(p.chunk[:0])
 		err = b.writer.Write(p.chunk)
 	}
@@ -138,8 +140,8 @@ func (b *backup) write(p *process) (err error) {
 	return err
 }
 
-// read reads a chunk; io.EOF at the file's end.
-func (b *backup) read(*process) error {
+// readChunk reads one chunk. It returns io.EOF at the end of the file.
+func (b *backup) readChunk(*process) error {
 	chunk, err := b.reader.Next()
 	if err == nil {
 		b.chunks = append(b.chunks, bytes.Clone(chunk))
@@ -147,8 +149,8 @@ func (b *backup) read(*process) error {
 	return err
 }
 
-// restore builds a machine of the backup and compares it with the log.
-func (b *backup) restore(w *World) {
+// checkRestore builds a state machine from the backup and compares it with the reference model.
+func (b *backup) checkRestore(w *World) {
 	machine, meta, err := cluster.RestoreMachine(w.machineOptions(), func() ([]byte, error) {
 		if len(b.chunks) == 0 {
 			return nil, io.EOF
@@ -159,12 +161,12 @@ func (b *backup) restore(w *World) {
 	})
 	switch {
 	case err != nil:
-		w.fail("backup", "a backup of n%d can't be restored: %v", b.of, err)
+		w.fail("backup", "a backup of n%d can't be restored: %v", b.node, err)
 	case meta.Index < b.index:
-		w.fail("backup", "a backup of n%d is of index %d, and all up to %d was acknowledged before it was asked for", b.of, meta.Index, b.index)
+		w.fail("backup", "a backup of n%d is of index %d, and all up to %d was acknowledged before it was asked for", b.node, meta.Index, b.index)
 	default:
-		if wrong := w.checks.replay.differsAs(machine, meta.Index, true); wrong != "" {
-			w.fail("backup", "a backup of n%d at index %d: %s", b.of, meta.Index, wrong)
+		if wrong := w.checks.model.diff(machine, meta.Index, true); wrong != "" {
+			w.fail("backup", "a backup of n%d at index %d: %s", b.node, meta.Index, wrong)
 		}
 		w.probe(probeBackupRestored)
 	}

@@ -9,64 +9,70 @@ import (
 	"go.etcd.io/raft/v3/raftpb"
 )
 
-// bounds checks that nothing in a node grows beyond what its configuration says, and that it forgets no request.
-type bounds struct {
-	w      *World
-	config cluster.Config // in effect
-	logs   []logGrowth    // by process number-1
-	most   int            // bytes of an entry, so far
+// boundsChecker verifies that no queue, message, entry or log of a node exceeds its configured
+// limit, and that a node loses no request.
+type boundsChecker struct {
+	w             *World
+	config        cluster.Config // with defaults filled in
+	logs          []logGrowth    // by process number-1
+	entryBytesMax int            // the size of the largest committed entry so far
 }
 
-// logGrowth notes how much a process had written to its log when it was allowed to drop entries.
+// logGrowth records the state of a process's log at its last four compactions, the newest last.
 type logGrowth struct {
-	life    uint64
-	written [4]uint64 // at the last compactions, the newest last
-	last    [4]uint64 // index of the log's last entry then
-	allowed [4]uint64 // up to which index entries could go then
-	count   int
-	peak    uint64 // the highest index that the log ever held, over all lives
+	incarnation uint64
+	written     [4]uint64 // bytes appended up to each compaction
+	last        [4]uint64 // the log's last index at each compaction
+	allowed     [4]uint64 // the index up to which each compaction could drop entries
+	// compactions in this incarnation
+	count int
+	peak  uint64 // the highest index that the log held in any incarnation
 }
 
-func (b *bounds) init(w *World) {
+func (b *boundsChecker) init(w *World) {
 	b.w = w
 	b.config = configOf(&w.plan.Node).WithDefaults()
 	b.config.Machine = w.machineOptions().WithDefaults()
 	b.logs = make([]logGrowth, w.plan.Nodes+w.plan.Spares)
 }
 
-// A node appends also for each new term and vote, which no configuration bounds: this many may wait for a slow disk.
+// votesWaitingMax is how many additional appends may wait for a slow disk. A node also appends for
+// each new term and vote, and no setting limits those.
 const votesWaitingMax = 64
 
-// pinnedTail is how many times its bound the tail may grow while a follower needs a snapshot; or to one entry for so many bytes of data.
+// While a follower needs a snapshot, the log's tail in memory may grow to pinnedTail times its
+// limit, or to one entry for each pinnedTailBytes of data.
 const (
 	pinnedTail      = 8
 	pinnedTailBytes = 4 * 512
 )
 
-// entryOverheadBytes is what the node counts for an entry beside its data.
+// entryOverheadBytes is what a node counts for an entry in addition to its data.
 const entryOverheadBytes = 16
 
-// stepped looks at a node after a step, before its effects are carried out.
-func (b *bounds) stepped(p *process, v *view, e *cluster.Effects, s *cluster.Marks) {
+// checkStep checks a node after a step, before the step's effects are carried out.
+func (b *boundsChecker) checkStep(p *process, v *logView, e *cluster.Effects, s *cluster.Marks) {
 	q, g := p.node.Queues(), &b.logs[p.number-1]
 	g.peak = max(g.peak, v.last())
-	b.requests(p, e, &q)
+	b.checkRequests(p, e, &q)
 	if most := max(b.config.AppendsInflightMax, b.config.InflightMax) + votesWaitingMax; q.Appends > most {
 		b.w.fail("bounds", "n%d has %d appends waiting for its disk; up to %d", p.number, q.Appends, most)
 	}
-	if !e.More && s.Applied == s.Commit { // raft is told of what was applied once its whole portion is; the rest may wait for the disk
+	// Raft learns of applied entries only when its entire batch is applied, and the rest of the
+	// batch may be waiting for the disk.
+	if !e.More && s.Applied == s.Commit {
 		m := p.node.Machine()
-		b.tail(p, q.Tail, int(s.Last)-int(s.Applied), int(m.DataBytes()+m.HistoryBytes()))
+		b.checkTail(p, q.Tail, int(s.Last)-int(s.Applied), int(m.DataBytes()+m.HistoryBytes()))
 	}
 	if e.Compact > 0 {
-		b.compacted(p, s.Last, e.Compact)
+		b.recordCompaction(p, s.Last, e.Compact)
 	}
 	if e.Machine == nil {
-		b.applied(p, v.applied, s.Applied)
+		b.checkApplyBytes(p, v.applied, s.Applied)
 	}
 	for _, m := range e.Messages {
 		if m.GetType() == raftpb.MsgApp && len(m.GetEntries()) > 1 {
-			b.message(p, m)
+			b.checkMessageSize(p, m)
 		}
 	}
 	if n := p.node.Machine().Stats().Sessions; n > b.config.Machine.SessionsMax {
@@ -74,8 +80,9 @@ func (b *bounds) stepped(p *process, v *view, e *cluster.Effects, s *cluster.Mar
 	}
 }
 
-// requests checks that every request that the node was asked is somewhere: held by it, or answered just now.
-func (b *bounds) requests(p *process, e *cluster.Effects, q *cluster.Queues) {
+// checkRequests verifies that every request given to the node is either pending in it or answered
+// in this step.
+func (b *boundsChecker) checkRequests(p *process, e *cluster.Effects, q *cluster.Queues) {
 	held := q.Proposals + q.Reads + q.Transfers
 	if held+len(e.Replies) != len(p.requests) {
 		b.w.fail("requests", "n%d was asked %d times; it holds %d requests, and answers %d", p.number, len(p.requests), held, len(e.Replies))
@@ -85,15 +92,17 @@ func (b *bounds) requests(p *process, e *cluster.Effects, q *cluster.Queues) {
 	}
 }
 
-// tail checks the entries that are kept in memory. Those that are not applied yet are needed, however many they are.
-func (b *bounds) tail(p *process, held, needed, data int) {
+// checkTail checks the number of entries in memory. Unapplied entries are always allowed, however
+// many there are.
+func (b *boundsChecker) checkTail(p *process, held, needed, data int) {
 	if most := max(needed, pinnedTail*int(b.config.TailEntries), data/pinnedTailBytes); held > most {
 		b.w.fail("bounds", "n%d keeps %d entries in memory; up to %d", p.number, held, most)
 	}
 }
 
-// applied checks that one step applies no more than it may: the last entry may go beyond.
-func (b *bounds) applied(p *process, from, to uint64) {
+// checkApplyBytes verifies that one step applies at most ApplyBytesMax. Only the step's last entry
+// may exceed the limit.
+func (b *boundsChecker) checkApplyBytes(p *process, from, to uint64) {
 	sum := uint64(0)
 	for i := max(from, cluster.FoundingIndex) + 1; i < to; i++ {
 		sum += uint64(len(b.w.checks.committed[i].entry.GetData())) + entryOverheadBytes
@@ -103,8 +112,8 @@ func (b *bounds) applied(p *process, from, to uint64) {
 	}
 }
 
-// message checks the size of an append message of several entries.
-func (b *bounds) message(p *process, m *raftpb.Message) {
+// checkMessageSize checks the size of an append message that holds several entries.
+func (b *boundsChecker) checkMessageSize(p *process, m *raftpb.Message) {
 	sum := uint64(0)
 	for _, e := range m.GetEntries() {
 		sum += uint64(len(e.GetData()))
@@ -114,11 +123,12 @@ func (b *bounds) message(p *process, m *raftpb.Message) {
 	}
 }
 
-// batch checks the size of an entry of several commands.
-func (b *bounds) batch(index uint64, batch *kv.Batch, e *raftpb.Entry) {
+// checkBatchSize checks the size of an entry that holds several commands.
+func (b *boundsChecker) checkBatchSize(index uint64, batch *kv.Batch, e *raftpb.Entry) {
 	n, bytes := len(batch.Commands), len(e.GetData())
-	b.most = max(b.most, bytes)
-	if n > 0 && batch.Commands[0].Kind == kv.Upgrade { // it goes in front of what needs it
+	b.entryBytesMax = max(b.entryBytesMax, bytes)
+	// An upgrade does not count: the node puts it before the command that needs it.
+	if n > 0 && batch.Commands[0].Kind == kv.Upgrade {
 		n, bytes = n-1, bytes-batch.Commands[0].Size()
 	}
 	if n > b.config.EntryCommandsMax || n > 1 && bytes > b.config.EntryBytesMax+kv.BatchHeaderBytesMax {
@@ -126,10 +136,10 @@ func (b *bounds) batch(index uint64, batch *kv.Batch, e *raftpb.Entry) {
 	}
 }
 
-func (b *bounds) compacted(p *process, last, allowed uint64) {
+func (b *boundsChecker) recordCompaction(p *process, last, allowed uint64) {
 	g := &b.logs[p.number-1]
-	if g.life != p.life {
-		*g = logGrowth{life: p.life, peak: g.peak}
+	if g.incarnation != p.incarnation {
+		*g = logGrowth{incarnation: p.incarnation, peak: g.peak}
 	}
 	for i := range len(g.written) - 1 {
 		g.written[i], g.last[i], g.allowed[i] = g.written[i+1], g.last[i+1], g.allowed[i+1]
@@ -139,15 +149,18 @@ func (b *bounds) compacted(p *process, last, allowed uint64) {
 	g.count++
 }
 
-// segmentHeadBytes is above what a segment has besides entries. One that a single large entry does not fit into is as long as that needs.
+// segmentHeadBytes is an upper bound on a segment's bytes that are not entries. A segment that is
+// too small for a single entry grows to fit the entry.
 const segmentHeadBytes = 512
 
-// segmentsKept is how many segments a log may have beside those that it needs: one that is written, one of which a part is needed, four spare
-// files, and those that starts and snapshots ended early.
-const segmentsKept = 12
+// extraSegmentsMax is how many segments a log may have in addition to those that it needs: the
+// active one, a partly needed one, four spare files, and those that restarts and snapshots ended
+// early.
+const extraSegmentsMax = 12
 
-// olderSnapshot is the index of the second-newest snapshot on a process's disk; 0 if there are not two.
-func olderSnapshot(p *process) uint64 {
+// olderSnapshotIndex returns the index of the second-newest snapshot on a process's disk, or 0 if
+// there are fewer than two.
+func olderSnapshotIndex(p *process) uint64 {
 	names := p.disk.mem.DurableNames(nil, path.Join(dataDir, "snapshots"))
 	if len(names) < 2 {
 		return 0
@@ -159,15 +172,16 @@ func olderSnapshot(p *process) uint64 {
 	return index
 }
 
-// log checks that a log that was compacted several times has dropped what was written before the third-last time. Entries that another leader
-// replaced may keep their segments until the older one of two snapshots has passed their highest index, and what was far from being applied
-// then may still be needed.
-func (b *bounds) log(p *process) {
+// checkLogSize verifies that a log that was compacted several times has dropped what was written
+// before the oldest recorded compaction. There are two exceptions. Entries that another leader
+// overwrote may keep their segments until the older of two snapshots has passed their highest
+// index. Entries that were far from being applied at that compaction may still be needed.
+func (b *boundsChecker) checkLogSize(p *process) {
 	g, stats := &b.logs[p.number-1], p.store.Stats()
-	if g.life != p.life || g.count < len(g.written) || g.peak > olderSnapshot(p) || g.last[0] > g.allowed[len(g.allowed)-2] {
+	if g.incarnation != p.incarnation || g.count < len(g.written) || g.peak > olderSnapshotIndex(p) || g.last[0] > g.allowed[len(g.allowed)-2] {
 		return
 	}
-	most := int64(stats.AppendedBytes-g.written[0])*2 + segmentsKept*int64(b.w.plan.Node.SegmentBytes+b.most+segmentHeadBytes)
+	most := int64(stats.AppendedBytes-g.written[0])*2 + extraSegmentsMax*int64(b.w.plan.Node.SegmentBytes+b.entryBytesMax+segmentHeadBytes)
 	if stats.LogBytes > most {
 		b.w.fail("bounds", "n%d has a log of %d bytes in %d segments at the end; up to %d", p.number, stats.LogBytes, stats.Segments, most)
 	}

@@ -2,42 +2,46 @@ package sim
 
 import "github.com/lockstepdb/lockstep/cluster"
 
-// budget says how much may be taken from the cluster for good. A quorum of the voters must keep what they hold, in every membership
-// that somebody still goes by, and no quorum of those that are left may lack what is committed. It is judged by what the disks
-// hold.
-type budget struct {
-	latest cluster.Membership // that was applied anywhere
-	at     uint64             // the index up to which was applied then
+// faultBudget limits the faults that take a node or its data away permanently, so that a correct
+// cluster always survives a plan. A quorum of voters must keep its data in every membership that
+// some node still uses, and no quorum of the remaining voters may lack a committed entry. The
+// budget is computed from what the disks hold.
+type faultBudget struct {
+	latest cluster.Membership // the newest membership that any node has applied
+	index  uint64             // that node's applied index at the time
 }
 
-// changed follows the membership.
-func (b *budget) changed(m cluster.Membership, applied uint64) {
-	if applied >= b.at {
-		b.latest, b.at = m, applied
+// updateMembers records a membership unless a newer one is known.
+func (b *faultBudget) updateMembers(m cluster.Membership, applied uint64) {
+	if applied >= b.index {
+		b.latest, b.index = m, applied
 	}
 }
 
-// affords says whether the cluster can do without those that it has lost, and without one more; nil: without those alone.
-func (w *World) affords(without *process) bool {
-	if !w.quorate(&w.budget.latest, without) {
+// canLose reports whether the cluster survives the loss of one more process in addition to those
+// already lost. With nil it considers only those already lost.
+func (w *World) canLose(without *process) bool {
+	if !w.hasSafeQuorum(&w.budget.latest, without) {
 		return false
 	}
 	for _, member := range w.budget.latest.Members {
 		p := w.process(member.ID)
-		if p != without && p.has(&member) && len(p.members.Members) > 0 && !w.quorate(&p.members, without) {
+		if p != without && p.isMember(&member) && len(p.members.Members) > 0 && !w.hasSafeQuorum(&p.members, without) {
 			return false
 		}
 	}
 	return true
 }
 
-// has says whether a process still takes part as that member.
-func (p *process) has(m *cluster.Member) bool {
-	return p.instance == m.Instance && !p.lost && p.away == ""
+// isMember reports whether the process still acts as member m: it has the same directory,
+// undamaged, and no permanent fault.
+func (p *process) isMember(m *cluster.Member) bool {
+	return p.instance == m.Instance && !p.lost && p.permanentFault == ""
 }
 
-// quorate says whether those that are left are a quorum, and every quorum of them holds what is committed.
-func (w *World) quorate(m *cluster.Membership, without *process) bool {
+// hasSafeQuorum reports whether the remaining voters of m are a quorum, and those of them that lack
+// the last committed entry are not.
+func (w *World) hasSafeQuorum(m *cluster.Membership, without *process) bool {
 	voters, left, behind := 0, 0, 0
 	last := len(w.checks.committed) - 1
 	for i := range m.Members {
@@ -46,13 +50,13 @@ func (w *World) quorate(m *cluster.Membership, without *process) bool {
 		}
 		voters++
 		p := w.process(m.Members[i].ID)
-		if p == without || !p.has(&m.Members[i]) {
+		if p == without || !p.isMember(&m.Members[i]) {
 			continue
 		}
-		if p.forgot == nil { // else it may have to go, though it still votes
+		if p.lostWrite == nil { // a node with a lost write still votes, but may have to stop
 			left++
 		}
-		if last > cluster.FoundingIndex && !p.durable.holds(uint64(last), w.checks.committed[last].mark) {
+		if last > cluster.FoundingIndex && !p.durable.contains(uint64(last), w.checks.committed[last].id) {
 			behind++
 		}
 	}

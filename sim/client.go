@@ -13,44 +13,48 @@ import (
 	"github.com/lockstepdb/lockstep/sim/trace"
 )
 
-// client is a user of the store: the policy of the real client, over the simulated network.
+// client runs the plan's key-value and membership operations. It uses the real client's retry
+// policy over the simulated network.
 type client struct {
-	w      *World
-	number int
-	life   uint64 // counts deaths
-	random *plan.Stream
-	policy *policy.Client
-	open   int // calls under way
-	// waiting are calls whose time has come while the pipeline was full, in order.
+	w           *World
+	number      int
+	incarnation uint64 // increases with each crash of the client
+	random      *plan.Stream
+	policy      *policy.Client
+	inFlight    int
+	// waiting holds, in order, the indexes of operations that became due while the pipeline was
+	// full.
 	waiting []int
-	// seen is the newest mod revision of each key that this client knows of, for conditions.
+	// seen is the newest mod revision that this client has seen of each key. Conditional writes use
+	// it.
 	seen map[string]uint64
-	// revisions are some of those that the client saw, to read at.
+	// revisions is a sample of the revisions that the client has seen. Reads of the past use it.
 	revisions [8]uint64
 }
 
-// call is an operation under way.
+// call is a client's operation in progress, across all its attempts.
 type call struct {
-	client   *client
-	life     uint64
-	plan     *plan.Operation
-	asks     *plan.Operation // what it asks for: plan, or what another call asked for that it repeats
+	client      *client
+	incarnation uint64
+	plan        *plan.Operation
+	effective   *plan.Operation // plan, or the operation of the call that this one repeats
+	// the call whose request key this one reuses, or nil
 	repeats  *call
-	repeated bool      // it is one of several calls under one request key
-	list     *kv.Range // of a read of several keys
-	page     int       // how many pages came before it
+	repeated bool      // several calls share this call's request key
+	list     *kv.Range // the range to read, or nil
+	page     int       // the number of earlier pages
 	op       policy.Operation
-	expected uint64 // the revision of a condition
-	// key and value are those of every attempt. Nobody changes them.
-	key, value []byte
-	recorded   int  // place in the history; -1 if it is not recorded
-	examined   bool // it is one of the final checks
-	done       bool
-	attempt    uint32     // the last one
-	probed     uint64     // the node that was probed with it; 0: none
-	opening    bool       // it opened a session
-	unknown    bool       // an attempt may have had its effect
-	told       *kv.Result // of a write with a request key that was done
+	expected uint64 // the revision that a condition expects, or that a compaction names
+	// key and value are shared by all attempts and never modified.
+	key, value   []byte
+	historyIndex int  // the operation's index in the history; -1 if it is not recorded
+	isFinalCheck bool // see finalChecks
+	done         bool
+	attempt      uint32     // the number of the latest attempt
+	probed       uint64     // the node that the latest attempt probes for liveness, or 0
+	opening      bool       // the latest attempt opens a session
+	unknown      bool       // some attempt may have taken effect
+	firstResult  *kv.Result // the first result under this call's request key
 }
 
 func newClient(w *World, number int) *client {
@@ -59,7 +63,7 @@ func newClient(w *World, number int) *client {
 	return c
 }
 
-// reset begins anew, as a new process of the same user does.
+// reset gives the client a new identity and no calls, like a restarted process.
 func (c *client) reset() {
 	p := &c.w.plan.Clients
 	var err error
@@ -70,48 +74,48 @@ func (c *client) reset() {
 	if err != nil {
 		panic(err)
 	}
-	c.life++
-	c.open = 0
+	c.incarnation++
+	c.inFlight = 0
 }
 
-// arrive is the task of an operation whose time has come.
-func arrive(w *World, t *task) {
-	o := &w.plan.Operations[t.a]
+// onOperationDue starts or queues the plan's operation ev.a.
+func onOperationDue(w *World, ev *event) {
+	o := &w.plan.Operations[ev.a]
 	c := w.clients[o.Client-1]
 	w.arrived++
 	if o.Do == plan.Backup {
-		if !w.ended {
-			w.backUp(o)
+		if !w.healed {
+			w.startBackup(o)
 		}
 		return
 	}
-	if o.Do == plan.Again && w.keyed == nil {
+	if o.Do == plan.Again && w.lastKeyedCall == nil {
 		return
 	}
-	if c.open >= w.plan.Clients.Pipeline {
-		c.waiting = append(c.waiting, int(t.a))
+	if c.inFlight >= w.plan.Clients.Pipeline {
+		c.waiting = append(c.waiting, int(ev.a))
 		return
 	}
-	c.start(int(t.a))
+	c.start(int(ev.a))
 }
 
-// start begins the call of an operation of the plan.
+// start begins the call for the plan's operation with that index.
 func (c *client) start(number int) { c.begin(&call{plan: &c.w.plan.Operations[number]}) }
 
-// begin begins a call, of which its operation is known.
+// begin records the invocation of k and starts its first attempt. k.plan must be set.
 func (c *client) begin(k *call) {
-	k.client, k.life, k.recorded, k.asks = c, c.life, -1, k.plan
+	k.client, k.incarnation, k.historyIndex, k.effective = c, c.incarnation, -1, k.plan
 	if k.plan.Do == plan.Again {
-		k.repeats = c.w.keyed
-		k.asks, k.expected = k.repeats.asks, k.repeats.expected
+		k.repeats = c.w.lastKeyedCall
+		k.effective, k.expected = k.repeats.effective, k.repeats.expected
 	}
-	o := k.asks
+	o := k.effective
 	k.key = []byte(o.Key)
-	if kinds[o.Do] == history.Put || o.Do == plan.Txn {
-		k.value = value(c.w.plan, o)
+	if historyKinds[o.Do] == history.Put || o.Do == plan.Txn {
+		k.value = valueOf(c.w.plan, o)
 	}
 	deadline := int64(c.w.plan.Clients.Deadline)
-	if k.examined {
+	if k.isFinalCheck {
 		deadline = finalCheckTime
 	}
 	k.op = policy.Operation{Kind: policy.Write, Deadline: c.w.now + deadline, Owner: k}
@@ -123,7 +127,7 @@ func (c *client) begin(k *call) {
 		c.prepareList(k)
 	case plan.Compact:
 		k.op.Sessionless, k.op.Repeatable = true, true
-		k.expected = max(1, c.earlier(o.Number))
+		k.expected = max(1, c.pastRevision(o.Number))
 	case plan.GetFollower, plan.GetStale:
 		k.op.Kind, k.op.Pinned, k.op.Node = policy.Read, o.Node > 0, o.Node-1
 	case plan.AddMember, plan.Promote, plan.Remove, plan.Transfer:
@@ -136,36 +140,37 @@ func (c *client) begin(k *call) {
 	if o.Keyed {
 		k.op.Sessionless, k.op.Repeatable = true, true
 		if k.repeats == nil {
-			c.w.keyed = k
+			c.w.lastKeyedCall = k
 		}
 	}
-	if p := c.w.leading(o.Target); p != nil {
+	if p := c.w.findLeader(o.Target); p != nil {
 		k.op.Pinned, k.op.Node = true, int(p.number)-1
 	}
-	c.open++
-	c.w.history.invoke(c.w.now, k)
+	c.inFlight++
+	c.w.history.recordInvoke(c.w.now, k)
 	c.w.emit(trace.Event{Kind: trace.Invoke, Client: c.number, What: string(k.plan.Do), Text: o.Key, Numbers: numbers{uint64(k.plan.Number)}})
-	c.w.at(k.op.Deadline, expire, 0, 0, k)
-	c.follow(k, c.policy.Start(c.w.now, c.random.Next(), &k.op), nil)
+	c.w.at(k.op.Deadline, onCallDeadline, 0, 0, k)
+	c.execute(k, c.policy.Start(c.w.now, c.random.Next(), &k.op), nil)
 }
 
-// follow does what the policy decides.
-func (c *client) follow(k *call, d policy.Decision, a *answer) {
+// execute carries out a decision of the retry policy, and then resumes the calls that the policy
+// has unblocked.
+func (c *client) execute(k *call, d policy.Decision, a *answer) {
 	switch d.Action {
 	case policy.Send, policy.Open:
 		c.send(k, &d)
 	case policy.Wait:
-		c.w.at(d.At, awake, c.life, 0, k)
+		c.w.at(d.At, onBackoffEnd, c.incarnation, 0, k)
 	case policy.Finish:
 		c.finish(k, &d, a)
 	}
 	for op := c.policy.Ready(); op != nil; op = c.policy.Ready() {
 		next := op.Owner.(*call)
-		c.follow(next, c.policy.Wake(c.w.now, c.random.Next(), op), nil)
+		c.execute(next, c.policy.Wake(c.w.now, c.random.Next(), op), nil)
 	}
 }
 
-// send puts an attempt on its way.
+// send sends one attempt.
 func (c *client) send(k *call, d *policy.Decision) {
 	if k.unknown && k.op.Kind == policy.Write && d.Action == policy.Send {
 		c.w.probe(probeRetryAfterUnknown)
@@ -173,47 +178,47 @@ func (c *client) send(k *call, d *policy.Decision) {
 	k.attempt, k.opening = d.Attempt, d.Action == policy.Open
 	r := &request{call: k, attempt: d.Attempt, node: d.Node}
 	if d.Action == policy.Open {
-		r.do, r.command = askWrite, kv.Command{Kind: kv.OpenSession, Nonce: d.Nonce}
+		r.kind, r.command = kindWrite, kv.Command{Kind: kv.OpenSession, Nonce: d.Nonce}
 	} else {
-		k.fill(r, d)
+		k.fillRequest(r, d)
 	}
 	node := uint64(d.Node + 1)
 	if k.probed = 0; d.Probe {
 		k.probed = node
 	}
 	if c.w.network.cut[0][node] == 0 {
-		c.w.later(c.w.network.latency(0, node), arrives, node, 0, r)
+		c.w.after(c.w.network.latency(0, node), onRequestArrival, node, 0, r)
 	}
 	if d.At > 0 && d.At < k.op.Deadline {
-		c.w.at(d.At, attemptOver, uint64(d.Attempt), 0, k)
+		c.w.at(d.At, onAttemptTimeout, uint64(d.Attempt), 0, k)
 	}
 }
 
-// fill says what the request asks for.
-func (k *call) fill(r *request, d *policy.Decision) {
-	o := k.asks
+// fillRequest sets the kind and the arguments of an attempt's request.
+func (k *call) fillRequest(r *request, d *policy.Decision) {
+	o := k.effective
 	r.command = kv.Command{Key: k.key, Session: d.Session, Sequence: d.Sequence, Acknowledged: d.Acknowledged}
 	switch o.Do {
 	case plan.Get, plan.GetFollower:
-		r.do = askRead
+		r.kind = kindRead
 		return
 	case plan.GetStale:
-		r.do = askStale
+		r.kind = kindStaleRead
 		return
 	case plan.List, plan.Past, plan.Pages:
-		r.do, r.list = askRead, k.list
+		r.kind, r.list = kindRead, k.list
 		return
 	case plan.Compact:
-		r.do, r.command = askWrite, kv.Command{Kind: kv.Compact, Revision: k.expected}
+		r.kind, r.command = kindWrite, kv.Command{Kind: kv.Compact, Revision: k.expected}
 		return
 	case plan.AddMember, plan.Promote, plan.Remove:
-		r.do, r.change = askChange, k.change()
+		r.kind, r.change = kindMemberChange, k.memberChange()
 		return
 	case plan.Transfer:
-		r.do, r.peer = askTransfer, uint64(o.Node)
+		r.kind, r.peer = kindTransfer, uint64(o.Node)
 		return
 	}
-	r.do = askWrite
+	r.kind = kindWrite
 	r.command.Kind, r.command.Value = kv.Put, k.value
 	switch o.Do {
 	case plan.Txn, plan.Clear:
@@ -223,11 +228,11 @@ func (k *call) fill(r *request, d *policy.Decision) {
 	case plan.PutPresent:
 		r.command.Condition = kv.MustExist
 	case plan.Swap:
-		k.expect(&r.command)
+		k.setCondition(&r.command)
 	case plan.Delete, plan.DeleteSwap:
 		r.command.Kind, r.command.Value = kv.Delete, nil
 		if o.Do == plan.DeleteSwap {
-			k.expect(&r.command)
+			k.setCondition(&r.command)
 		}
 	}
 	if o.Keyed {
@@ -235,8 +240,9 @@ func (k *call) fill(r *request, d *policy.Decision) {
 	}
 }
 
-// expect sets the condition on the revision that the client saw last; if it saw none, on absence.
-func (k *call) expect(c *kv.Command) {
+// setCondition makes c conditional on the revision that the client saw last. If the client saw
+// none, a put requires that the key is absent, and a delete is unconditional.
+func (k *call) setCondition(c *kv.Command) {
 	c.Condition, c.ConditionRevision = kv.RevisionEquals, k.expected
 	if k.expected == 0 {
 		c.Condition = kv.MustNotExist
@@ -246,8 +252,8 @@ func (k *call) expect(c *kv.Command) {
 	}
 }
 
-// value returns what an operation writes: nobody else writes it.
-func value(p *plan.Plan, o *plan.Operation) []byte {
+// valueOf returns the value that an operation writes. No other operation writes the same value.
+func valueOf(p *plan.Plan, o *plan.Operation) []byte {
 	if o.Number == p.Clients.Empty {
 		return []byte{}
 	}
@@ -262,7 +268,7 @@ func value(p *plan.Plan, o *plan.Operation) []byte {
 	return b
 }
 
-func (k *call) change() *cluster.MemberChange {
+func (k *call) memberChange() *cluster.MemberChange {
 	p := k.client.w.process(uint64(k.plan.Node))
 	change := &cluster.MemberChange{Member: p.member()}
 	switch k.plan.Do {
@@ -276,28 +282,29 @@ func (k *call) change() *cluster.MemberChange {
 	return change
 }
 
-// answered is the task of an answer that reaches its client.
-func answered(w *World, t *task) {
-	v := t.it.(*response)
+// onAnswer delivers an answer to its client.
+func onAnswer(w *World, ev *event) {
+	v := ev.arg.(*response)
 	k := v.r.call
 	c := k.client
-	if k.done || k.life != c.life || w.network.cut[uint64(v.r.node+1)][0] > 0 {
+	if k.done || k.incarnation != c.incarnation || w.network.cut[uint64(v.r.node+1)][0] > 0 {
 		return
 	}
-	if wrong := misjudged(v); wrong != "" {
+	if wrong := checkValidation(v); wrong != "" {
 		w.fail("validation", "n%d %s: number %d", v.r.node+1, wrong, k.plan.Number)
 		return
 	}
-	if wrong := misnumbered(v); wrong != policy.ReasonNone {
+	if wrong := sequenceError(v); wrong != policy.ReasonNone {
 		w.fail("session", "client %d gets %q for operation %d, which it has not finished", c.number, wrong, k.plan.Number)
 		return
 	}
 	k.unknown = k.unknown || v.a.Outcome == policy.Unknown && v.r.command.Kind != kv.OpenSession
-	c.follow(k, c.policy.Answered(w.now, c.random.Next(), &k.op, v.r.attempt, v.a.Answer), &v.a)
+	c.execute(k, c.policy.Answered(w.now, c.random.Next(), &k.op, v.r.attempt, v.a.Answer), &v.a)
 }
 
-// misnumbered returns what a node says of a write that the client numbered wrong: no client does.
-func misnumbered(v *response) policy.Reason {
+// sequenceError returns the reason if a node rejected a write for its session sequence number. That
+// never happens to a correct client.
+func sequenceError(v *response) policy.Reason {
 	switch v.a.Reason {
 	case policy.ReasonSequenceAcknowledged, policy.ReasonSequenceOutOfWindow, policy.ReasonSequenceReused:
 		return v.a.Reason
@@ -305,65 +312,66 @@ func misnumbered(v *response) policy.Reason {
 	return policy.ReasonNone
 }
 
-// attemptOver is the task at the end of an attempt's time.
-func attemptOver(w *World, t *task) {
-	k := t.it.(*call)
-	if k.done || k.life != k.client.life {
+// onAttemptTimeout ends attempt ev.a as lost, unless the policy extends it because the node answers
+// a probe.
+func onAttemptTimeout(w *World, ev *event) {
+	k := ev.arg.(*call)
+	if k.done || k.incarnation != k.client.incarnation {
 		return
 	}
 	c := k.client
-	if w.plan.Clients.Doubling && uint32(t.a) == k.attempt && k.probed != 0 && w.answersProbe(k.probed) {
+	if w.plan.Clients.Doubling && uint32(ev.a) == k.attempt && k.probed != 0 && w.canAnswerProbe(k.probed) {
 		if end := c.policy.AttemptEnd(&k.op, policy.Traffic{ProbedAt: w.now}); end > w.now {
 			w.probe(probeAttemptDoubled)
 			if end < k.op.Deadline {
-				w.at(end, attemptOver, t.a, 0, k)
+				w.at(end, onAttemptTimeout, ev.a, 0, k)
 			}
 			return
 		}
 	}
-	k.unknown = k.unknown || uint32(t.a) == k.attempt && !k.opening
-	c.follow(k, c.policy.Answered(w.now, c.random.Next(), &k.op, uint32(t.a), policy.LostAnswer()), nil)
+	k.unknown = k.unknown || uint32(ev.a) == k.attempt && !k.opening
+	c.execute(k, c.policy.Answered(w.now, c.random.Next(), &k.op, uint32(ev.a), policy.LostAnswer()), nil)
 }
 
-// answersProbe reports whether a client hears from a node that it asks who leads, and learns that.
-func (w *World) answersProbe(node uint64) bool {
+// canAnswerProbe reports whether a client's probe would reach the node and return a leader.
+func (w *World) canAnswerProbe(node uint64) bool {
 	p, cut := w.process(node), w.network.cut
 	return p.up && p.paused == 0 && p.role.Leader != 0 && cut[0][node] == 0 && cut[node][0] == 0
 }
 
-// awake is the task at the end of a wait.
-func awake(w *World, t *task) {
-	k := t.it.(*call)
-	if k.done || k.life != k.client.life {
+// onBackoffEnd resumes a call after its backoff.
+func onBackoffEnd(w *World, ev *event) {
+	k := ev.arg.(*call)
+	if k.done || k.incarnation != k.client.incarnation {
 		return
 	}
-	k.client.follow(k, k.client.policy.Wake(w.now, k.client.random.Next(), &k.op), nil)
+	k.client.execute(k, k.client.policy.Wake(w.now, k.client.random.Next(), &k.op), nil)
 }
 
-// expire is the task at a call's deadline.
-func expire(w *World, t *task) {
-	k := t.it.(*call)
-	if k.done || k.life != k.client.life {
+// onCallDeadline ends a call at its deadline.
+func onCallDeadline(w *World, ev *event) {
+	k := ev.arg.(*call)
+	if k.done || k.incarnation != k.client.incarnation {
 		return
 	}
-	k.client.follow(k, k.client.policy.Expired(w.now, &k.op, false), nil)
+	k.client.execute(k, k.client.policy.Expired(w.now, &k.op, false), nil)
 }
 
-// finish records the outcome and lets the next call begin.
+// finish records the outcome of a call and starts the next page or the next waiting call.
 func (c *client) finish(k *call, d *policy.Decision, a *answer) {
 	k.done = true
-	c.open--
-	c.w.history.done(c.w.now, k, d, a)
+	c.inFlight--
+	c.w.history.recordReturn(c.w.now, k, d, a)
 	c.w.emit(trace.Event{Kind: trace.Return, Client: c.number, What: d.Outcome.String(), Text: reasonText(d), Numbers: a.numbers(k)})
-	if k.examined {
+	if k.isFinalCheck {
 		c.w.checkFinalRequest(k, d, a)
 	}
 	if d.Outcome == policy.Done {
-		c.learn(k, a)
+		c.recordAnswer(k, a)
 	}
 	if next := k.nextPage(d, a); next != nil {
-		c.open++ // its place is kept
-		c.w.later(pause(k.plan), turnPage, c.life, 0, next)
+		c.inFlight++ // the next page keeps the slot in the pipeline
+		c.w.after(pageDelay(k.plan), onNextPage, c.incarnation, 0, next)
 		return
 	}
 	if len(c.waiting) > 0 {
@@ -373,7 +381,7 @@ func (c *client) finish(k *call, d *policy.Decision, a *answer) {
 	}
 }
 
-// numbers are those of the event in which a client learns an answer; nil: there was none.
+// numbers returns the fields of the trace event for a call's return. a is nil if no answer arrived.
 func (a *answer) numbers(k *call) numbers {
 	n := numbers{uint64(k.plan.Number)}
 	if a != nil {
@@ -382,7 +390,7 @@ func (a *answer) numbers(k *call) numbers {
 	return n
 }
 
-// reasonText says why an operation was not done.
+// reasonText returns why an operation was not done, or "".
 func reasonText(d *policy.Decision) string {
 	if d.Reason == policy.ReasonNone {
 		return ""
@@ -390,11 +398,11 @@ func reasonText(d *policy.Decision) string {
 	return d.Reason.String()
 }
 
-// die forgets all calls: their outcomes stay unknown.
-func (c *client) die() {
+// crash makes the client forget all calls in progress. Their outcomes stay unknown.
+func (c *client) crash() {
 	c.reset()
 	c.w.probe(probeClientDied)
-	for len(c.waiting) > 0 && c.open < c.w.plan.Clients.Pipeline {
+	for len(c.waiting) > 0 && c.inFlight < c.w.plan.Clients.Pipeline {
 		next := c.waiting[0]
 		c.waiting = c.waiting[1:]
 		c.start(next)

@@ -1,27 +1,33 @@
 package sim
 
-// clock is the one that a process counts ticks and leases by: monotonic, and going on while the machine sleeps. It may run fast or slow.
+// clock is a process's monotonic clock, which drives ticks and leases. It keeps running while the
+// machine is suspended, and it may run fast or slow. Parameters named world are the simulator's
+// true time. All times are in nanoseconds.
 type clock struct {
-	base, since int64 // it showed base when the world's clock showed since
-	ppm         int64
-	asked       int64 // the sum of what faults ask for; ppm is within what the plan allows
-	stood       int64 // for how long it has stood still so far
-	stoodAt     int64 // what it showed when it went on last; 0: it never stood still
+	base, since int64 // the clock read base at world time since
+	// the drift in parts per million, within the plan's limit
+	ppm          int64
+	requestedPPM int64 // the sum of the drifts that active faults ask for
+	frozenNanos  int64 // the total time for which the clock was frozen
+	thawedAt     int64 // the reading when the last freeze ended; 0 if there was none
 }
 
-// wallBase is what a wall clock shows when its monotonic one shows 0.
+// wallBase is the wall clock's reading when the monotonic clock reads 0.
 const wallBase = 1_800_000_000_000_000_000
 
-// wall is the wall clock. It is adjusted at the same rate, and knows of the time in which the monotonic one stood still.
-func (c *clock) wall(world int64) int64 { return wallBase + c.now(world) + c.stood }
+// wall returns the wall clock. It drifts like the monotonic clock, but includes the time in which
+// that was frozen.
+func (c *clock) wall(world int64) int64 { return wallBase + c.now(world) + c.frozenNanos }
 
-// stand takes time away that has just passed, as a paused virtual machine does.
-func (c *clock) stand(world, passed int64) {
-	before := c.now(world - passed) // the rate may have changed since: it goes back no further
+// rewind takes back the time that has just passed, as if the clock had been frozen in a paused
+// virtual machine.
+func (c *clock) rewind(world, passed int64) {
+	// If the rate has changed meanwhile, the clock goes back only to that change.
+	before := c.now(world - passed)
 	lost := max(0, c.now(world)-max(before, c.base))
 	c.jump(world, -lost)
-	c.stood += lost
-	c.stoodAt = c.now(world)
+	c.frozenNanos += lost
+	c.thawedAt = c.now(world)
 }
 
 func (c *clock) now(world int64) int64 {
@@ -29,20 +35,20 @@ func (c *clock) now(world int64) int64 {
 	return c.base + passed + passed/1_000_000*c.ppm + passed%1_000_000*c.ppm/1_000_000
 }
 
-// set changes the rate from now on.
-func (c *clock) set(world, ppm int64) { c.base, c.since, c.ppm = c.now(world), world, ppm }
+// setRate changes the drift from this moment on.
+func (c *clock) setRate(world, ppm int64) { c.base, c.since, c.ppm = c.now(world), world, ppm }
 
-// drift has the clock run faster, or slower, by so much more.
+// drift adds ppm to the drift, and clamps the result to ±limit.
 func (c *clock) drift(world, ppm, limit int64) {
-	c.asked += ppm
-	c.set(world, max(-limit, min(limit, c.asked)))
+	c.requestedPPM += ppm
+	c.setRate(world, max(-limit, min(limit, c.requestedPPM)))
 }
 
 // jump sets the clock forward.
 func (c *clock) jump(world, by int64) {
-	c.set(world, c.ppm)
+	c.setRate(world, c.ppm)
 	c.base += by
 }
 
-// after returns how much world time passes while the clock advances by d.
-func (c *clock) after(d int64) int64 { return d * 1_000_000 / (1_000_000 + c.ppm) }
+// worldDuration returns how much true time passes while the clock advances by d.
+func (c *clock) worldDuration(d int64) int64 { return d * 1_000_000 / (1_000_000 + c.ppm) }

@@ -27,178 +27,181 @@ func TestEveryRuleCanBeBroken(t *testing.T) {
 	}
 	for _, c := range []struct {
 		kind, says string
-		show       func(w *World, l, f *process, last cluster.Marks) // the leader, a follower, and where they stand
+		// the leader, a follower, and where they stand
+		show func(w *World, l, f *process, last cluster.Marks)
 	}{
 		{"patience", "campaigns", func(w *World, l, f *process, last cluster.Marks) {
-			w.does(f, message(raftpb.MsgPreVote, f.number, l.number, last.Term+1, last.Last))
+			w.stepWithMessage(f, message(raftpb.MsgPreVote, f.number, l.number, last.Term+1, last.Last))
 		}},
 		{"patience", "gives", func(w *World, l, f *process, last cluster.Marks) {
-			w.does(f, message(raftpb.MsgPreVoteResp, f.number, 5, last.Term+1, 0), received(message(raftpb.MsgPreVote, 5, f.number, last.Term+1, last.Last)))
+			w.stepWithMessage(f, message(raftpb.MsgPreVoteResp, f.number, 5, last.Term+1, 0), received(message(raftpb.MsgPreVote, 5, f.number, last.Term+1, last.Last)))
 		}},
 		{"patience", "leads", func(w *World, l, f *process, last cluster.Marks) {
-			w.conduct.nodes[l.number-1].ticks += 1000
-			w.does(l, nil)
+			w.protocol.nodes[l.number-1].ticks += 1000
+			w.stepWithMessage(l, nil)
 		}},
 		{"patience", "resigns", func(w *World, l, f *process, last cluster.Marks) {
-			w.conduct.stepped(l, []cluster.Event{{}}, &cluster.Effects{Role: &cluster.Role{Term: last.Term}})
+			w.protocol.checkStep(l, []cluster.Event{{}}, &cluster.Effects{Role: &cluster.Role{Term: last.Term}})
 		}},
 		{"members", "campaigns", func(w *World, l, f *process, last cluster.Marks) {
-			w.checks.appended(f, w.checks.view(f), appendOf(change(last.Last+1, last.Term)))
-			b := &w.conduct.nodes[f.number-1]
-			b.commit, b.hears = last.Last+1, -never
-			w.does(f, message(raftpb.MsgPreVote, f.number, l.number, last.Term+1, last.Last))
+			w.checks.recordAppend(f, w.checks.view(f), appendOf(change(last.Last+1, last.Term)))
+			b := &w.protocol.nodes[f.number-1]
+			b.commit, b.leaderHeardAt = last.Last+1, -never
+			w.stepWithMessage(f, message(raftpb.MsgPreVote, f.number, l.number, last.Term+1, last.Last))
 		}},
 		{"members", "changes the members", func(w *World, l, f *process, last cluster.Marks) {
 			a := appendOf(change(last.Last+1, last.Term), change(last.Last+2, last.Term))
-			w.checks.appended(l, w.checks.view(l), a)
-			w.conduct.stepped(l, []cluster.Event{{}}, &cluster.Effects{Appends: []cluster.Append{*a}})
+			w.checks.recordAppend(l, w.checks.view(l), a)
+			w.protocol.checkStep(l, []cluster.Event{{}}, &cluster.Effects{Appends: []cluster.Append{*a}})
 		}},
 		{"members", "own removal", func(w *World, l, f *process, last cluster.Marks) {
 			a := appendOf(removal(t, last.Last+1, last.Term, l.number))
-			w.checks.appended(l, w.checks.view(l), a)
-			w.conduct.stepped(l, []cluster.Event{{}}, &cluster.Effects{Appends: []cluster.Append{*a}})
+			w.checks.recordAppend(l, w.checks.view(l), a)
+			w.protocol.checkStep(l, []cluster.Event{{}}, &cluster.Effects{Appends: []cluster.Append{*a}})
 		}},
 		{"members", "behind its own removal", func(w *World, l, f *process, last cluster.Marks) {
-			w.checks.appended(l, w.checks.view(l), appendOf(removal(t, last.Last+1, last.Term-1, l.number)))
+			w.checks.recordAppend(l, w.checks.view(l), appendOf(removal(t, last.Last+1, last.Term-1, l.number)))
 			e := entry(last.Last+2, last.Term)
 			e.Data = []byte("a batch")
 			a := appendOf(e)
-			w.checks.appended(l, w.checks.view(l), a)
-			w.conduct.stepped(l, []cluster.Event{{}}, &cluster.Effects{Appends: []cluster.Append{*a}})
+			w.checks.recordAppend(l, w.checks.view(l), a)
+			w.protocol.checkStep(l, []cluster.Event{{}}, &cluster.Effects{Appends: []cluster.Append{*a}})
 		}},
-		{"patience", "gives", func(w *World, l, f *process, last cluster.Marks) { // it has forgotten whom it follows, and not what it has promised
+		// it has forgotten whom it follows, and not what it has promised
+		{"patience", "gives", func(w *World, l, f *process, last cluster.Marks) {
 			w.plan.Node.LeaseReads = true
-			w.conduct.nodes[f.number-1].promised = w.conduct.nodes[f.number-1].ticks
+			w.protocol.nodes[f.number-1].heartbeatAckedAt = w.protocol.nodes[f.number-1].ticks
 			f.role.Leader = 0
-			w.does(f, message(raftpb.MsgVoteResp, f.number, 5, last.Term+1, 0), received(message(raftpb.MsgVote, 5, f.number, last.Term+1, last.Last)))
+			w.stepWithMessage(f, message(raftpb.MsgVoteResp, f.number, 5, last.Term+1, 0), received(message(raftpb.MsgVote, 5, f.number, last.Term+1, last.Last)))
 		}},
 		{"lease", "promised", func(w *World, l, f *process, last cluster.Marks) {
 			w.plan.Node.LeaseReads = true
-			w.conduct.nodes[l.number-1].tenure.until = -1 // as if it had begun now, without any answer
-			w.does(l, nil)
+			// as if it had begun now, without any answer
+			w.protocol.nodes[l.number-1].lease.until = -1
+			w.stepWithMessage(l, nil)
 		}},
 		{"lease", "after its lease ended", func(w *World, l, f *process, last cluster.Marks) {
-			w.conduct.withinLease(l, &tenure{until: 2}, 1)
+			w.protocol.checkLeaseRead(l, &leaseState{until: 2}, 1)
 			require.Nil(t, w.failure)
-			l.clock.stood = 1e9
-			w.conduct.withinLease(l, &tenure{until: 2}, 1)
+			l.clock.frozenNanos = 1e9
+			w.protocol.checkLeaseRead(l, &leaseState{until: 2}, 1)
 		}},
 		{"lease", "since its election", func(w *World, l, f *process, last cluster.Marks) {
-			w.conduct.addsTime(l, last.Term, uint64(w.now/1e6))
+			w.protocol.checkLogTime(l, last.Term, uint64(w.now/1e6))
 		}},
 		{"commit", "has compared", func(w *World, l, f *process, last cluster.Marks) {
-			w.conduct.follows(f, &w.conduct.nodes[f.number-1], nil, last.Last+1)
+			w.protocol.checkFollowerCommit(f, &w.protocol.nodes[f.number-1], nil, last.Last+1)
 		}},
 		{"members", "one of 2 voters", func(w *World, l, f *process, last cluster.Marks) {
-			w.checks.appended(l, w.checks.view(l), appendOf(removal(t, last.Last+1, last.Term, f.number)))
-			w.conduct.addsBehind(l, last.Last+2)
+			w.checks.recordAppend(l, w.checks.view(l), appendOf(removal(t, last.Last+1, last.Term, f.number)))
+			w.protocol.checkAppendAfterRemoval(l, last.Last+2)
 			require.Nil(t, w.failure, "of five voters")
 			l.members.Members = []cluster.Member{l.member(), f.member()}
-			w.conduct.addsBehind(l, last.Last+2)
+			w.protocol.checkAppendAfterRemoval(l, last.Last+2)
 		}},
 		{"term", "stays", func(w *World, l, f *process, last cluster.Marks) {
-			w.does(l, nil, received(message(raftpb.MsgHeartbeatResp, f.number, l.number, last.Term+1, 0)))
+			w.stepWithMessage(l, nil, received(message(raftpb.MsgHeartbeatResp, f.number, l.number, last.Term+1, 0)))
 		}},
 		{"term", "does not tell", func(w *World, l, f *process, last cluster.Marks) {
-			w.does(f, nil, received(message(raftpb.MsgHeartbeat, l.number, f.number, last.Term-1, 0)))
+			w.stepWithMessage(f, nil, received(message(raftpb.MsgHeartbeat, l.number, f.number, last.Term-1, 0)))
 		}},
 		{"term", "campaign", func(w *World, l, f *process, last cluster.Marks) {
-			w.does(f, nil, received(message(raftpb.MsgPreVote, l.number, f.number, last.Term-1, 0)))
+			w.stepWithMessage(f, nil, received(message(raftpb.MsgPreVote, l.number, f.number, last.Term-1, 0)))
 		}},
 		{"durability", "acknowledges", func(w *World, l, f *process, last cluster.Marks) {
-			w.checks.appended(f, w.checks.view(f), appendOf(entry(last.Last+1, last.Term)))
-			w.rests(f, message(raftpb.MsgAppResp, f.number, l.number, last.Term, last.Last+1))
+			w.checks.recordAppend(f, w.checks.view(f), appendOf(entry(last.Last+1, last.Term)))
+			w.checkMessageDurable(f, message(raftpb.MsgAppResp, f.number, l.number, last.Term, last.Last+1))
 		}},
 		{"durability", "votes", func(w *World, l, f *process, last cluster.Marks) {
-			w.rests(f, message(raftpb.MsgVoteResp, f.number, l.number, last.Term+1, 0))
+			w.checkMessageDurable(f, message(raftpb.MsgVoteResp, f.number, l.number, last.Term+1, 0))
 		}},
 		{"durability", "has applied", func(w *World, l, f *process, last cluster.Marks) {
-			f.durable.entries, f.durable.mark = nil, 0
+			f.durable.entries, f.durable.snapshotIndex = nil, 0
 			w.checks.view(f).applied--
-			w.rests(f, nil)
+			w.checkMessageDurable(f, nil)
 		}},
 		{"vote", "both", func(w *World, l, f *process, last cluster.Marks) {
 			for _, to := range []uint64{4, 5} {
-				w.checks.leaving(w.checks.view(f), message(raftpb.MsgVoteResp, f.number, to, last.Term+1, 0), last.Term+1)
+				w.checks.recordPromise(w.checks.view(f), message(raftpb.MsgVoteResp, f.number, to, last.Term+1, 0), last.Term+1)
 			}
 		}},
 		{"snapshot", "which it holds", func(w *World, l, f *process, last cluster.Marks) {
-			w.checks.restarted(f, w.checks.view(f), cluster.SnapshotMark{Index: last.Last, Term: last.Term})
+			w.checks.checkSnapshotInstall(f, w.checks.view(f), cluster.SnapshotMark{Index: last.Last, Term: last.Term})
 		}},
 		{"disk", "continues", func(w *World, l, f *process, last cluster.Marks) {
-			f.disk.lost = true
+			f.disk.powerLost = true
 			require.Error(t, f.store.Seal())
-			f.endsWithItsDisk()
+			f.checkStoreHealthy()
 		}},
 		{"disk", "would still change", func(w *World, l, f *process, last cluster.Marks) {
 			_, err := f.disk.mem.Create(logDir + "/a name")
 			require.NoError(t, err)
-			f.recoversForGood()
+			f.checkRecoveryDurable()
 		}},
 		{"bounds", "received snapshots", func(w *World, l, f *process, last cluster.Marks) {
 			require.True(t, f.store.Hold(cluster.SnapshotMark{Index: last.Last, Term: last.Term}))
-			w.checks.disk(f)
+			w.checks.checkDiskUsage(f)
 		}},
 		{"applied", "keeps it", func(w *World, l, f *process, last cluster.Marks) {
-			b := &w.conduct.nodes[f.number-1]
+			b := &w.protocol.nodes[f.number-1]
 			b.applied, b.appliedAt = last.Applied, b.ticks-1000
 			last.Commit++
-			w.conduct.applies(f, b, &last, 10)
+			w.protocol.checkApplyProgress(f, b, &last, 10)
 		}},
 		{"snapshot", "still waits", func(w *World, l, f *process, last cluster.Marks) {
 			mark := cluster.SnapshotMark{Index: last.Last, Term: last.Term}
 			_, err := f.store.CreateSnapshot(mark)
 			require.NoError(t, err)
-			f.gaveUp(mark, errStream)
+			f.checkSnapshotAborted(mark, errStream)
 		}},
 		{"transfer", "lacks", func(w *World, l, f *process, last cluster.Marks) {
-			w.checks.appended(l, w.checks.view(l), appendOf(entry(last.Last+1, last.Term)))
-			w.does(l, message(raftpb.MsgTimeoutNow, l.number, f.number, last.Term, 0))
+			w.checks.recordAppend(l, w.checks.view(l), appendOf(entry(last.Last+1, last.Term)))
+			w.stepWithMessage(l, message(raftpb.MsgTimeoutNow, l.number, f.number, last.Term, 0))
 		}},
 		{"commit", "does not commit", func(w *World, l, f *process, last cluster.Marks) {
-			w.checks.appended(l, w.checks.view(l), appendOf(entry(last.Last+1, last.Term)))
-			w.conduct.count(l, []uint64{last.Last, last.Last + 1, last.Last + 1}, &last)
+			w.checks.recordAppend(l, w.checks.view(l), appendOf(entry(last.Last+1, last.Term)))
+			w.protocol.checkQuorumIndex(l, []uint64{last.Last, last.Last + 1, last.Last + 1}, &last)
 		}},
 		{"economy", "again", func(w *World, l, f *process, last cluster.Marks) {
 			m := message(raftpb.MsgApp, l.number, f.number, last.Term, last.Last, entry(last.Last+1, last.Term))
-			w.does(l, nil, received(message(raftpb.MsgAppResp, f.number, l.number, last.Term, last.Last)))
+			w.stepWithMessage(l, nil, received(message(raftpb.MsgAppResp, f.number, l.number, last.Term, last.Last)))
 			w.nodeSteps++
-			w.does(l, m)
+			w.stepWithMessage(l, m)
 			require.Nil(t, w.failure)
-			w.does(l, m)
+			w.stepWithMessage(l, m)
 		}},
 		{"log", "has its place", func(w *World, l, f *process, last cluster.Marks) {
-			w.does(l, message(raftpb.MsgApp, l.number, f.number, last.Term, last.Last, entry(last.Last+2, last.Term)))
+			w.stepWithMessage(l, message(raftpb.MsgApp, l.number, f.number, last.Term, last.Last, entry(last.Last+2, last.Term)))
 		}},
 		{"economy", "part", func(w *World, l, f *process, last cluster.Marks) {
 			for i := range uint64(2000) {
 				m := message(raftpb.MsgAppResp, f.number, l.number, last.Term, 2000-i)
 				m.Reject = new(true)
-				w.does(l, nil, received(m))
+				w.stepWithMessage(l, nil, received(m))
 			}
 		}},
 		{"economy", "snapshot", func(w *World, l, f *process, last cluster.Marks) {
-			w.does(l, message(raftpb.MsgSnap, l.number, f.number, last.Term, 0))
+			w.stepWithMessage(l, message(raftpb.MsgSnap, l.number, f.number, last.Term, 0))
 		}},
 		{"economy", "question", func(w *World, l, f *process, last cluster.Marks) {
 			question := &raftpb.Entry{Data: []byte("a question")}
 			answer := message(raftpb.MsgReadIndexResp, l.number, f.number, last.Term, 0, question)
-			w.does(l, answer, received(message(raftpb.MsgReadIndex, f.number, l.number, 0, 0, question)))
+			w.stepWithMessage(l, answer, received(message(raftpb.MsgReadIndex, f.number, l.number, 0, 0, question)))
 			require.Nil(t, w.failure)
-			w.does(l, answer)
+			w.stepWithMessage(l, answer)
 		}},
 		{"service", "no node has taken", func(w *World, l, f *process, last cluster.Marks) {
-			w.ended, l.role.State, w.service.since = false, cluster.Follower, -1e12
-			watchService(w, nil)
+			w.healed, l.role.State, w.availability.stalledSince = false, cluster.Follower, -1e12
+			onAvailabilityCheck(w, nil)
 		}},
 		{"service", "has applied", func(w *World, l, f *process, last cluster.Marks) {
-			w.ended = false
-			watchService(w, nil)
-			w.service.calm, w.service.committed = -1e12, last.Applied+1
-			watchService(w, nil)
+			w.healed = false
+			onAvailabilityCheck(w, nil)
+			w.availability.stableSince, w.availability.committed = -1e12, last.Applied+1
+			onAvailabilityCheck(w, nil)
 		}},
 	} {
-		w, r := lived(t, small(1, 5, 0))
+		w, r := runPlan(t, smallPlan(1, 5, 0))
 		require.Nil(t, r.Failure)
 		l, f := w.leader(), w.processes[0]
 		if l == f {
@@ -211,24 +214,24 @@ func TestEveryRuleCanBeBroken(t *testing.T) {
 	}
 }
 
-// does has a process send a message after it was given events.
-func (w *World) does(p *process, m *raftpb.Message, events ...cluster.Event) {
+// stepWithMessage has a process send a message after it was given events.
+func (w *World) stepWithMessage(p *process, m *raftpb.Message, events ...cluster.Event) {
 	e := &cluster.Effects{}
 	if m != nil {
 		e.Messages = append(e.Messages, m)
 	}
 	events = append([]cluster.Event{{Kind: cluster.EventTick}}, events...)
-	w.conduct.stepped(p, events, e)
-	w.economy.stepped(p, events, e)
+	w.protocol.checkStep(p, events, e)
+	w.efficiency.checkStep(p, events, e)
 }
 
-// rests has a process send a message, and what it rests on be looked at.
-func (w *World) rests(p *process, m *raftpb.Message) {
+// checkMessageDurable has a process send a message, and what it rests on be looked at.
+func (w *World) checkMessageDurable(p *process, m *raftpb.Message) {
 	e, s := &cluster.Effects{}, p.node.Marks()
 	if m != nil {
 		e.Messages = append(e.Messages, m)
 	}
-	w.checks.rests(p, w.checks.view(p), e, &s)
+	w.checks.checkStepDurable(p, w.checks.view(p), e, &s)
 }
 
 // removal is an entry that removes a member.

@@ -32,7 +32,8 @@ func TestEtcdClientsAreDeterministic(t *testing.T) {
 	require.Equal(t, before+1, coroutines(), "one that is left would be seen")
 }
 
-// coroutines leaves out other goroutines: the checker's workers may still be exiting when a run has returned.
+// coroutines leaves out other goroutines: the checker's workers may still be exiting when a run has
+// returned.
 func coroutines() int {
 	stacks := make([]byte, 4<<20)
 	return bytes.Count(stacks[:runtime.Stack(stacks, true)], []byte("created by iter.Pull"))
@@ -40,16 +41,16 @@ func coroutines() int {
 
 func TestControllersCheckWhatTheyRead(t *testing.T) {
 	c := &controller{w: &World{}, known: map[string]int64{}}
-	c.w.checks.replay.keys = map[string]*keyHistory{objects[0]: {states: []keyState{
-		{revision: 1, exists: true, item: kv.Item{Value: []byte("v"), CreateRevision: 1, ModRevision: 1, Version: 1}},
+	c.w.checks.model.keys = map[string]*keyHistory{objects[0]: {versions: []KeyVersion{
+		{revision: 1, Exists: true, Item: kv.Item{Value: []byte("v"), CreateRevision: 1, ModRevision: 1, Version: 1}},
 		{revision: 2},
 	}}}
 	q := &pb.RangeRequest{Key: []byte(objects[0])}
 	r := &pb.RangeResponse{Count: 1, Kvs: []*mvccpb.KeyValue{{Key: q.Key, Value: []byte("v"), CreateRevision: 2, ModRevision: 2, Version: 1}}}
-	require.Empty(t, c.differs(q, r, 2))
-	require.NotEmpty(t, c.differs(q, r, 1), "not written yet")
-	require.NotEmpty(t, c.differs(q, r, 3), "deleted")
-	require.NotEmpty(t, c.differs(q, &pb.RangeResponse{}, 2), "missing")
+	require.Empty(t, c.checkRange(q, r, 2))
+	require.NotEmpty(t, c.checkRange(q, r, 1), "not written yet")
+	require.NotEmpty(t, c.checkRange(q, r, 3), "deleted")
+	require.NotEmpty(t, c.checkRange(q, &pb.RangeResponse{}, 2), "missing")
 	r.Kvs[0].ModRevision = 1
-	require.NotEmpty(t, c.differs(q, r, 2), "the store's own number")
+	require.NotEmpty(t, c.checkRange(q, r, 2), "the store's own number")
 }

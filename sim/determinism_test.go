@@ -31,19 +31,21 @@ func hashes(t *testing.T, procs string, command ...string) string {
 	return string(out)
 }
 
-// Two processes, which have other addresses, other maps and another number of threads, live the same lives.
-func TestTwoProcessesLiveTheSame(t *testing.T) {
+// Two processes, which have other addresses, other maps and another number of threads, live the
+// same lives.
+func TestTwoProcessesRunTheSame(t *testing.T) {
 	binary := hasher(t, runtime.GOARCH)
 	for _, profile := range []string{"standard", "production"} {
-		count := lives(8)
+		count := seedCount(8)
 		one, four := hashes(t, "1", binary, profile, fmt.Sprint(count)), hashes(t, "4", binary, profile, fmt.Sprint(count))
 		require.Equal(t, int(count), strings.Count(one, "\n"))
 		require.Equal(t, one, four)
 	}
 }
 
-// Another architecture orders its memory, sizes its registers and fuses its arithmetic in other ways. The lives are the same.
-func TestAnotherArchitectureLivesTheSame(t *testing.T) {
+// Another architecture orders its memory, sizes its registers and fuses its arithmetic in other
+// ways. The lives are the same.
+func TestAnotherArchitectureRunsTheSame(t *testing.T) {
 	emulator, err := exec.LookPath("qemu-aarch64")
 	if err != nil || runtime.GOOS != "linux" || runtime.GOARCH != "amd64" {
 		t.Skip("needs linux on amd64 with qemu-aarch64 to run arm64 code; install qemu-user")

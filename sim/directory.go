@@ -10,13 +10,15 @@ import (
 	"github.com/lockstepdb/lockstep/sim/plan"
 )
 
-// intact says that nothing has happened to a process's directory that is not over.
-func (p *process) intact() bool {
-	return !p.lost && !p.unborn && !p.swapped && p.rot == nil && p.forgot == nil
+// isIntact reports whether the process's directory is free of faults: not wiped, swapped or
+// corrupted, and without a lost write.
+func (p *process) isIntact() bool {
+	return !p.lost && !p.needsDirectory && !p.swapped && p.corruption == nil && p.lostWrite == nil
 }
 
-// stop takes a process's power away, if it still has it, so that all that is left on its disk is durable.
-func (p *process) stop() {
+// powerOff cuts the power, also of a process that has exited, so that everything left on its disk
+// is durable.
+func (p *process) powerOff() {
 	if p.up {
 		p.crash("power lost")
 		return
@@ -24,71 +26,75 @@ func (p *process) stop() {
 	p.disk.crash()
 }
 
-// wipe takes a directory away. What starts in its place is another instance, of which nobody has been promised anything.
-func (f *faults) wipe(fault *plan.Fault, p *process) bool {
-	if !p.intact() || !fault.Beyond && !f.w.affords(p) {
+// wipe injects the loss of a data directory. The process restarts as a new instance, which has
+// promised nothing.
+func (f *faultInjector) wipe(fault *plan.Fault, p *process) bool {
+	if !p.isIntact() || !fault.Beyond && !f.w.canLose(p) {
 		return false
 	}
-	p.stop()
+	p.powerOff()
 	p.wipe()
-	f.w.later(int64(fault.For), start, p.number, p.life, nil)
+	f.w.after(int64(fault.For), onStart, p.number, p.incarnation, nil)
 	return true
 }
 
-// gone is what a directory that was wiped had held: the acknowledgements that were on their way were true when they left.
-type gone struct {
+// wipedDirectory is what a directory held when it was wiped. The checker needs it because
+// acknowledgements that are still in flight were true when they were sent.
+type wipedDirectory struct {
 	instance cluster.Instance
 	durable  durableLog
 }
 
-// held says whether the directory of an instance holds an entry, or did when it was wiped.
-func (p *process) held(instance cluster.Instance, index uint64, mark entryMark) bool {
+// heldDurably reports whether an instance's directory holds an entry, or held it when it was wiped.
+func (p *process) heldDurably(instance cluster.Instance, index uint64, mark entryID) bool {
 	if p.instance == instance {
-		return p.durable.holds(index, mark)
+		return p.durable.contains(index, mark)
 	}
-	for i := range p.gone {
-		if p.gone[i].instance == instance {
-			return p.gone[i].durable.holds(index, mark)
+	for i := range p.wiped {
+		if p.wiped[i].instance == instance {
+			return p.wiped[i].durable.contains(index, mark)
 		}
 	}
 	return false
 }
 
 func (p *process) wipe() {
-	p.gone = append(p.gone, gone{p.instance, p.durable})
-	p.disk.use(vfs.NewMem())
+	p.wiped = append(p.wiped, wipedDirectory{p.instance, p.durable})
+	p.disk.mount(vfs.NewMem())
 	p.durable = durableLog{}
-	p.identify()
-	p.unborn, p.lost, p.rot, p.forgot, p.sealed, p.members = true, false, nil, nil, false, cluster.Membership{}
-	p.w.checks.forget(p)
+	p.newInstance()
+	p.needsDirectory, p.lost, p.corruption, p.lostWrite, p.sealed, p.members = true, false, nil, nil, false, cluster.Membership{}
+	p.w.checks.resetNode(p)
 }
 
-// swap gives two nodes each other's directory, or the log in it, until undo. Neither may start on it.
-func (f *faults) swap(fault *plan.Fault, p *process) (undo func()) {
-	q := f.partner(fault, p)
-	if q == nil || !p.intact() || !q.intact() {
+// swapDisks exchanges the directories of two nodes, or only their logs, until undo. Both nodes must
+// refuse to start.
+func (f *faultInjector) swapDisks(fault *plan.Fault, p *process) (undo func()) {
+	q := f.pickSwapPartner(fault, p)
+	if q == nil || !p.isIntact() || !q.isIntact() {
 		return nil
 	}
-	p.stop()
-	q.stop()
+	p.powerOff()
+	q.powerOff()
 	exchange := func() { p.disk.mem, q.disk.mem = q.disk.mem, p.disk.mem }
 	if fault.Part == plan.PartLog {
 		exchange = func() { exchangeLogs(p.disk.mem, q.disk.mem) }
 	}
 	f.exchange(exchange, true, p, q)
 	for _, v := range []*process{p, q} {
-		f.w.later(f.random().Between(0, int64(fault.For)), start, v.number, v.life, nil)
+		f.w.after(f.random().Between(0, int64(fault.For)), onStart, v.number, v.incarnation, nil)
 	}
 	return func() {
 		f.exchange(exchange, false, p, q)
 		for _, v := range []*process{p, q} {
-			f.w.later(0, start, v.number, v.life, nil)
+			f.w.after(0, onStart, v.number, v.incarnation, nil)
 		}
 	}
 }
 
-// refusesSwap judges a start on another node's directory, or on its log.
-func (p *process) refusesSwap(err error) {
+// checkSwapRefusal verifies that a start on another node's directory or log fails for the right
+// reason.
+func (p *process) checkSwapRefusal(err error) {
 	var directory *directoryError
 	var owner *storage.IdentityError
 	if !errors.As(err, &directory) && !errors.As(err, &owner) {
@@ -96,11 +102,11 @@ func (p *process) refusesSwap(err error) {
 		return
 	}
 	p.w.probe(probeWrongDirectory)
-	p.leave(err)
+	p.exit(err)
 }
 
-// partner is the other node of a swap; nil if there is none.
-func (f *faults) partner(fault *plan.Fault, p *process) *process {
+// pickSwapPartner returns the other node of a swap, or nil if there is none.
+func (f *faultInjector) pickSwapPartner(fault *plan.Fault, p *process) *process {
 	if n := fault.Peer.Node(); n > 0 {
 		if int(p.number) == n {
 			return nil
@@ -114,32 +120,32 @@ func (f *faults) partner(fault *plan.Fault, p *process) *process {
 	return f.w.processes[at]
 }
 
-func (f *faults) exchange(exchange func(), swapped bool, both ...*process) {
+func (f *faultInjector) exchange(exchange func(), swapped bool, both ...*process) {
 	for _, v := range both {
 		v.disk.mem.SetHook(nil)
 		v.swapped = swapped
 	}
 	exchange()
 	for _, v := range both {
-		v.disk.use(v.disk.mem)
+		v.disk.mount(v.disk.mem)
 	}
 }
 
 // exchangeLogs exchanges the segments of two stopped nodes.
 func exchangeLogs(a, b *vfs.Mem) {
 	dir := path.Join(dataDir, "log")
-	fromA, fromB := take(a, dir), take(b, dir)
-	fill(a, fromB)
-	fill(b, fromA)
+	fromA, fromB := removeFiles(a, dir), removeFiles(b, dir)
+	writeFiles(a, fromB)
+	writeFiles(b, fromA)
 }
 
-type file struct {
+type savedFile struct {
 	name  string
 	bytes []byte
 }
 
-// take empties a directory.
-func take(m *vfs.Mem, dir string) (files []file) {
+// removeFiles empties a directory and returns its files.
+func removeFiles(m *vfs.Mem, dir string) (files []savedFile) {
 	for _, name := range m.DurableNames(nil, dir) {
 		name = path.Join(dir, name)
 		b, err := m.ReadFile(name)
@@ -147,9 +153,9 @@ func take(m *vfs.Mem, dir string) (files []file) {
 			err = m.Remove(name)
 		}
 		if err != nil {
-			panic(err) // all is durable, and nothing hooks in
+			panic(err) // cannot happen: all files are durable, and no fault hook is set
 		}
-		files = append(files, file{name, b})
+		files = append(files, savedFile{name, b})
 	}
 	if err := m.SyncDir(dir); err != nil {
 		panic(err)
@@ -157,7 +163,7 @@ func take(m *vfs.Mem, dir string) (files []file) {
 	return files
 }
 
-func fill(m *vfs.Mem, files []file) {
+func writeFiles(m *vfs.Mem, files []savedFile) {
 	for _, f := range files {
 		if err := m.WriteFile(f.name, f.bytes); err != nil {
 			panic(err)

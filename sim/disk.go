@@ -12,30 +12,33 @@ import (
 	"github.com/lockstepdb/lockstep/sim/trace"
 )
 
-// errInjected is within every error that a fault causes.
+// errInjected is wrapped by every error that a fault causes.
 var errInjected = errors.New("injected")
 
-// errPower is what every call gets once the power is lost: the process is about to learn that it is dead.
+// errPower is returned by every disk operation after a power loss, until the simulator notices it
+// and crashes the process.
 var errPower = fmt.Errorf("power lost: %w", errInjected)
 
-// disk is what a process stores on. Faults strike at single calls.
+// disk is a process's simulated disk. It intercepts each file system operation to inject faults.
+// full, shared and hangs count active faults, which may overlap.
 type disk struct {
-	p          *process
-	mem        *vfs.Mem
-	lost       bool   // the power, in the middle of a call
-	full       int    // counts the faults that fill it
-	shared     int    // counts the faults that have others use it, too
-	hangs      int    // counts the faults that have it not answer
-	hung       uint64 // how often it began not to answer
-	waiting    []task // until it answers
-	stalled    int64  // since when no node takes writes, though only this disk hangs
-	behind     lag
-	slow       int64
-	traps      []*trap
-	left       int  // calls until the power is lost; below 0: no end
-	recovering bool // the process is reading the directory
-	rots       bool // what was not synced, when the power is lost now
-	// synced is the end of what was durable for certain when the power was lost last.
+	p            *process
+	mem          *vfs.Mem
+	powerLost    bool    // the power was lost during an operation
+	full         int     // writes fail with ENOSPC
+	shared       int     // other programs use up space
+	hangs        int     // operations do not return
+	hangCount    uint64  // how many hangs have begun; identifies the current one
+	waiting      []event // the events that wait for the hang to end
+	stalledSince int64   // since when this hang alone has kept the cluster from taking writes
+	catchUp      catchUpTracker
+	// added to each sync and snapshot chunk, in nanoseconds
+	extraLatency   int64
+	traps          []*diskTrap
+	callsLeft      int  // operations until the power is lost; negative for no limit
+	recovering     bool // the process is recovering from this disk
+	corruptOnCrash bool // the next crash corrupts the unsynced tail of the log
+	// synced is the end of the synced part of the log at the last power loss.
 	synced struct {
 		segment string
 		off     int64
@@ -43,63 +46,64 @@ type disk struct {
 }
 
 func (d *disk) init(p *process) {
-	d.p, d.left = p, -1
-	d.use(vfs.NewMem())
+	d.p, d.callsLeft = p, -1
+	d.mount(vfs.NewMem())
 }
 
-func (d *disk) use(m *vfs.Mem) {
+// mount makes m the disk's file system.
+func (d *disk) mount(m *vfs.Mem) {
 	d.mem = m
-	m.SetHook(d.before)
+	m.SetHook(d.intercept)
 	if d.shared == 0 {
-		m.SetCapacity(0) // it may have been another process's
+		m.SetCapacity(0) // m may come from another process's disk
 	}
 }
 
-// resume gives the power back.
-func (d *disk) resume() { d.lost, d.left = false, -1 }
+// restorePower lets operations succeed again after a power loss.
+func (d *disk) restorePower() { d.powerLost, d.callsLeft = false, -1 }
 
-// before is asked about each call.
-func (d *disk) before(op vfs.Op) error {
-	if d.lost {
+// intercept runs before each file system operation. It returns the error to inject, if any.
+func (d *disk) intercept(op vfs.Op) error {
+	if d.powerLost {
 		return errPower
 	}
 	switch op.Kind {
 	case vfs.OpRead:
-		return d.springOnRead(op)
+		return d.fireReadTraps(op)
 	case vfs.OpSyncDir:
-		d.p.durable.rename()
+		d.p.durable.invalidateNames()
 	}
-	if d.left >= 0 {
-		if d.left == 0 {
-			d.lost = true
+	if d.callsLeft >= 0 {
+		if d.callsLeft == 0 {
+			d.powerLost = true
 			return errPower
 		}
-		d.left--
+		d.callsLeft--
 	}
 	d.p.w.emit(trace.Event{Kind: trace.Disk, Node: d.p.number, What: string(op.Kind), Text: op.Name,
 		Numbers: numbers{uint64(op.Off), uint64(op.Len), xxhash.Sum64(op.Data)}})
 	if d.full > 0 && (op.Kind == vfs.OpWrite || op.Kind == vfs.OpPreallocate || op.Kind == vfs.OpCreate) {
 		return fmt.Errorf("%w: %w", syscall.ENOSPC, errInjected)
 	}
-	return d.spring(op)
+	return d.fireTraps(op)
 }
 
-// crash leaves what a disk may hold after the power was lost now.
+// crash replaces the disk's contents by a random state that a power loss could leave.
 func (d *disk) crash() {
 	d.synced.segment, d.synced.off = d.p.durable.segment, d.p.durable.off
-	d.use(d.mem.Crash(d.p.local.Below))
-	d.tellFate(d.mem.Fate())
-	d.lost, d.left = false, -1
+	d.mount(d.mem.Crash(d.p.random.Below))
+	d.probeCrashDamage(d.mem.Fate())
+	d.powerLost, d.callsLeft = false, -1
 	d.p.durable.reset()
 	d.p.readDurable()
-	if d.rots {
-		d.rots = false
-		d.p.rotTail()
+	if d.corruptOnCrash {
+		d.corruptOnCrash = false
+		d.p.corruptTail()
 	}
 }
 
-// tellFate says what became of what was not synced.
-func (d *disk) tellFate(f vfs.Fate) {
+// probeCrashDamage reports as probes what a crash did to unsynced data.
+func (d *disk) probeCrashDamage(f vfs.Fate) {
 	for _, c := range []struct {
 		probe probe
 		count int
@@ -110,9 +114,9 @@ func (d *disk) tellFate(f vfs.Fate) {
 	}
 }
 
-// write starts on what is queued, unless a write is under way.
-func (p *process) write() {
-	if p.busy() || len(p.queued) == 0 {
+// startWrite begins writing all queued appends as one batch, unless a write is in progress.
+func (p *process) startWrite() {
+	if p.isWriting() || len(p.queued) == 0 {
 		return
 	}
 	p.writing, p.queued = p.queued, nil
@@ -121,85 +125,87 @@ func (p *process) write() {
 	latency := int64(1000)
 	for i := range p.writing {
 		if p.writing[i].Sync {
-			latency = p.local.Between(int64(d.SyncMin), int64(d.SyncMax)) + p.disk.slow
+			latency = p.random.Between(int64(d.SyncMin), int64(d.SyncMax)) + p.disk.extraLatency
 			break
 		}
 	}
-	p.w.later(latency, written, p.number, p.life, nil)
+	p.w.after(latency, onWriteDone, p.number, p.incarnation, nil)
 }
 
-// busy says that the goroutine that writes has something to do.
-func (p *process) busy() bool { return len(p.writing) > 0 }
+// isWriting reports whether a write to the log is in progress.
+func (p *process) isWriting() bool { return len(p.writing) > 0 }
 
-// stillEvery is how long a task of a process that is paused waits before it looks again, in nanoseconds.
-const stillEvery = 5_000_000
+// pausePollNanos is how long an event of a paused process is postponed before it tries again.
+const pausePollNanos = 5_000_000
 
-// written is the task at the end of a write: it takes effect at once, and is reported.
-func written(w *World, t *task) {
-	p := w.process(t.a)
-	if !p.up || p.life != t.b {
+// onWriteDone ends the latency of a log write. The entire write is performed at this moment.
+func onWriteDone(w *World, ev *event) {
+	p := w.process(ev.a)
+	if !p.up || p.incarnation != ev.b {
 		return
 	}
 	if p.paused > 0 {
-		w.later(stillEvery, written, t.a, t.b, nil)
+		w.after(pausePollNanos, onWriteDone, ev.a, ev.b, nil)
 		return
 	}
-	if p.hangs(t) {
+	if p.deferIfDiskHangs(ev) {
 		return
 	}
 	appends := p.writing
 	p.writing = nil
-	if !p.append(appends) {
+	if !p.persist(appends) {
 		return
 	}
-	p.write()
+	p.startWrite()
 }
 
-// append writes and reports; false if the process did not outlive it.
-func (p *process) append(appends []cluster.Append) bool {
+// persist writes appends to the log and schedules the report to the node. It returns false if the
+// process died.
+func (p *process) persist(appends []cluster.Append) bool {
 	if len(appends) == 0 {
 		return true
 	}
 	_, err := p.store.Append(appends)
-	if !p.survives(err) {
+	if !p.survive(err) {
 		return false
 	}
-	if p.disk.persisted() {
+	if p.disk.firePersistedTrap() {
 		p.crash("power lost once the append was durable")
-		p.w.later(p.local.Between(10_000_000, 2_000_000_000), start, p.number, p.life, nil)
+		p.w.after(p.random.Between(10_000_000, 2_000_000_000), onStart, p.number, p.incarnation, nil)
 		return false
 	}
 	p.readDurable()
-	p.hears(appends[len(appends)-1].ID)
-	p.sealSoon()
-	p.prepare()
+	p.reportPersisted(appends[len(appends)-1].ID)
+	p.scheduleSeal()
+	p.prepareSegment()
 	return true
 }
 
-// sealSoon has the log sealed unless something is written until then.
-func (p *process) sealSoon() {
-	if p.quiet == 0 {
-		p.w.later(replica.SealNanos, quiet, p.number, p.life, nil)
+// scheduleSeal arranges for the log to be sealed after replica.SealNanos without a write.
+func (p *process) scheduleSeal() {
+	if p.sealAt == 0 {
+		p.w.after(replica.SealNanos, onSealTimer, p.number, p.incarnation, nil)
 	}
-	p.quiet = p.w.now + replica.SealNanos
+	p.sealAt = p.w.now + replica.SealNanos
 }
 
-// quiet is the task that seals a log to which nothing was written for a while.
-func quiet(w *World, t *task) {
-	p := w.process(t.a)
+// onSealTimer seals the log if it has been idle for long enough.
+func onSealTimer(w *World, ev *event) {
+	p := w.process(ev.a)
 	switch {
-	case !p.up || p.life != t.b || p.hangs(t):
-	case p.busy() || p.paused > 0 || w.now < p.quiet:
-		w.later(max(stillEvery, p.quiet-w.now), quiet, t.a, t.b, nil)
+	case !p.up || p.incarnation != ev.b || p.deferIfDiskHangs(ev):
+	case p.isWriting() || p.paused > 0 || w.now < p.sealAt:
+		w.after(max(pausePollNanos, p.sealAt-w.now), onSealTimer, ev.a, ev.b, nil)
 	default:
-		p.quiet = 0
+		p.sealAt = 0
 		p.seal()
 	}
 }
 
-// seal protects the last write; false if the process did not outlive it.
+// seal appends a seal, which proves to recovery that the last write was synced. It returns false if
+// the process died.
 func (p *process) seal() bool {
-	if !p.survives(p.store.Seal()) {
+	if !p.survive(p.store.Seal()) {
 		return false
 	}
 	p.readDurable()
@@ -207,60 +213,62 @@ func (p *process) seal() bool {
 	return true
 }
 
-// hearMax is how late a node may hear of what is durable, in nanoseconds: its goroutine may have other things to do.
-const hearMax = 30_000_000
+// persistReportDelayMax is how late a node may learn that an append is durable, in nanoseconds. In
+// production the node's goroutine may be busy.
+const persistReportDelayMax = 30_000_000
 
-// hears tells the node that an append is durable: at once, as a rule.
-func (p *process) hears(id uint64) {
-	late := p.local.Between(0, hearMax)
-	if p.local.Below(4) > 0 {
+// reportPersisted notifies the node that an append is durable, usually without delay.
+func (p *process) reportPersisted(id uint64) {
+	late := p.random.Between(0, persistReportDelayMax)
+	if p.random.Below(4) > 0 {
 		late = 0
 	}
-	p.hearsAt = max(p.hearsAt, p.w.now+late) // in order
-	p.w.at(p.hearsAt, persisted, p.number, p.life, id)
+	p.persistReportAt = max(p.persistReportAt, p.w.now+late) // reports stay in order
+	p.w.at(p.persistReportAt, onPersisted, p.number, p.incarnation, id)
 }
 
-func persisted(w *World, t *task) {
-	if p := w.process(t.a); p.up && p.life == t.b {
-		p.give(cluster.Event{Kind: cluster.EventPersisted, ID: t.it.(uint64)})
+func onPersisted(w *World, ev *event) {
+	if p := w.process(ev.a); p.up && p.incarnation == ev.b {
+		p.enqueue(cluster.Event{Kind: cluster.EventPersisted, ID: ev.arg.(uint64)})
 	}
 }
 
-// readDurable brings the independent view of the disk up to date.
+// readDurable updates p.durable from the disk.
 func (p *process) readDurable() {
 	if err := p.durable.read(p.disk.mem); err != nil {
 		p.w.fail("disk", "n%d: an independent reader finds: %v", p.number, err)
 	}
-	p.remembers()
+	p.clearLostWrite()
 }
 
-// survives says whether the process goes on after a call to its store.
-func (p *process) survives(err error) bool {
-	if p.disk.lost {
+// survive handles the result of a call to the store. It crashes the process after a power loss,
+// exits it after an error, and reports whether the process is still running.
+func (p *process) survive(err error) bool {
+	if p.disk.powerLost {
 		p.crash("power lost in a disk operation")
-		p.w.later(p.local.Between(10_000_000, 2_000_000_000), start, p.number, p.life, nil)
+		p.w.after(p.random.Between(10_000_000, 2_000_000_000), onStart, p.number, p.incarnation, nil)
 		return false
 	}
 	if err != nil {
-		p.exit(err)
+		p.exitOnDiskError(err)
 		return false
 	}
 	return true
 }
 
-// interrupt decides how far a write got that was under way when the power was lost: it had not begun, it was cut short
-// at some call, or it was done and nobody heard of it.
-func (p *process) interrupt() {
-	switch p.local.Below(3) {
+// interruptWrite decides how far the write in progress got before a power loss: it had not begun,
+// it was cut off at some operation, or it completed but was never reported.
+func (p *process) interruptWrite() {
+	switch p.random.Below(3) {
 	case 0:
 		return
 	case 1:
-		p.disk.left = 1 + p.local.Below(3)
+		p.disk.callsLeft = 1 + p.random.Below(3)
 	}
 	_, err := p.store.Append(p.writing)
 	if err == nil {
 		p.w.probe(probeUnreported)
-	} else if !injected(err) {
+	} else if !isInjected(err) {
 		p.w.fail("disk", "n%d: an append failed though the disk did nothing wrong: %v", p.number, err)
 	}
 }

@@ -10,23 +10,25 @@ import (
 	"github.com/lockstepdb/lockstep/cluster/storage/vfs"
 )
 
-// durableLog is what a process's disk would give back after a loss of power now, as an independent reader finds it by
-// docs/format/log.md. It asks neither the store nor the node: what they believe is what is to be checked.
+// durableLog is the log that a process's disk would hold after a power loss at this moment. It is
+// an independent parser of docs/format/log.md. It uses neither the store nor the node, because
+// their beliefs are what is being checked.
 type durableLog struct {
-	segment  string // name of the one that is being read
-	off      int64  // up to which it was read
-	recycled int    // segments that were read and lie over old ones
-	seed     uint32
-	buffer   []byte
-	names    []string // in logDir
-	listed   bool     // no name became durable since names was made
+	segment  string // the name of the segment being read
+	off      int64  // the offset up to which that segment was read
+	recycled int    // how many of the segments read reuse an old file
+	// the segment's checksum seed
+	seed   uint32
+	buffer []byte
+	names  []string // the durable file names in logDir
+	listed bool     // names is up to date
 
-	first   uint64 // index of entries[0]
-	entries []entryMark
-	mark    uint64 // index of the last snapshot mark
-	term    uint64
-	vote    uint64
-	commit  uint64
+	first         uint64 // the index of entries[0]
+	entries       []entryID
+	snapshotIndex uint64 // from the last snapshot mark
+	term          uint64
+	vote          uint64
+	commit        uint64
 }
 
 const (
@@ -43,18 +45,19 @@ const (
 
 var castagnoli = crc32.MakeTable(crc32.Castagnoli)
 
-// rename says that names are about to become durable.
-func (d *durableLog) rename() { d.listed = false }
+// invalidateNames is called before a directory sync, which may make new file names durable.
+func (d *durableLog) invalidateNames() { d.listed = false }
 
-// reset forgets everything: the disk is another one now.
+// reset forgets everything read so far, because the disk's contents were replaced.
 func (d *durableLog) reset() {
 	*d = durableLog{buffer: d.buffer, names: d.names, entries: d.entries[:0]}
 }
 
-// logDir is where the segments are. Their names have one length, so that the order of names is the order of segments.
+// logDir is the directory of the log's segments. Their names have equal length, so they sort in log
+// order.
 const logDir = dataDir + "/log"
 
-// read takes in what became durable since the last time.
+// read parses whatever has become durable since the last call.
 func (d *durableLog) read(m *vfs.Mem) error {
 	if !d.listed {
 		d.names, d.listed = m.DurableNames(d.names[:0], logDir), true
@@ -70,7 +73,7 @@ func (d *durableLog) read(m *vfs.Mem) error {
 	return nil
 }
 
-// readSegment goes on with a segment, or begins with it.
+// readSegment parses the unread part of a segment.
 func (d *durableLog) readSegment(m *vfs.Mem, name string) error {
 	if name != d.segment {
 		d.segment, d.off = name, 0
@@ -91,7 +94,7 @@ func (d *durableLog) readSegment(m *vfs.Mem, name string) error {
 		d.off, b = headerBytes, b[headerBytes:]
 	}
 	for {
-		used := d.frame(b)
+		used := d.readFrame(b)
 		if used == 0 {
 			return nil
 		}
@@ -100,8 +103,9 @@ func (d *durableLog) readSegment(m *vfs.Mem, name string) error {
 	}
 }
 
-// frame takes the frame at the beginning of b, and returns its length; 0 if there is none, or not all of one.
-func (d *durableLog) frame(b []byte) int64 {
+// readFrame parses the frame at the start of b and returns its length, or 0 if there is no complete
+// frame.
+func (d *durableLog) readFrame(b []byte) int64 {
 	length := frameLength(b, d.seed, d.off)
 	if length == 0 {
 		return 0
@@ -109,14 +113,14 @@ func (d *durableLog) frame(b []byte) int64 {
 	payload := int64(binary.LittleEndian.Uint32(b[8:]))
 	switch body := b[frameBytes : frameBytes+payload]; b[12] {
 	case frameCheckpoint:
-		d.checkpoint(body)
+		d.readCheckpoint(body)
 	case frameAppend:
-		d.append(b[13], body)
+		d.readAppend(b[13], body)
 	}
 	return length
 }
 
-// frameLength is the length of the whole frame at the beginning of b; 0 if there is none.
+// frameLength returns the length of the intact frame at the start of b, or 0 if there is none.
 func frameLength(b []byte, seed uint32, off int64) int64 {
 	if !isFrameHeader(b, seed, off) {
 		return 0
@@ -129,35 +133,39 @@ func frameLength(b []byte, seed uint32, off int64) int64 {
 	return length
 }
 
-// isFrameHeader says whether b begins with a whole header, whatever has become of the rest of its frame.
+// isFrameHeader reports whether b starts with an intact frame header. The rest of the frame may be
+// torn.
 func isFrameHeader(b []byte, seed uint32, off int64) bool {
 	return len(b) >= frameBytes && binary.LittleEndian.Uint32(b) == crc32.Update(seed^uint32(off), castagnoli, b[4:frameBytes])
 }
 
-// checkpoint takes what a new segment says of all before it: entries behind the last one are void.
-func (d *durableLog) checkpoint(b []byte) {
+// readCheckpoint applies a segment's summary of all earlier segments. Entries after the
+// checkpoint's last index are dropped.
+func (d *durableLog) readCheckpoint(b []byte) {
 	var v [checkpointFields]uint64
 	for i := range v {
 		v[i] = binary.LittleEndian.Uint64(b[8*i:])
 	}
 	d.term, d.vote, d.commit = v[1], v[2], v[3]
-	if v[4] > d.mark {
-		d.restart(v[4])
+	if v[4] > d.snapshotIndex {
+		d.resetToSnapshot(v[4])
 	}
 	if last := v[6]; len(d.entries) == 0 {
-		d.first = max(last, d.mark) + 1
+		d.first = max(last, d.snapshotIndex) + 1
 	} else if last+1 < d.first+uint64(len(d.entries)) {
 		d.entries = d.entries[:max(last+1, d.first)-d.first]
 	}
 }
 
-// restart begins the log behind a snapshot.
-func (d *durableLog) restart(mark uint64) { d.mark, d.first, d.entries = mark, mark+1, d.entries[:0] }
+// resetToSnapshot empties the log and makes it start after a snapshot.
+func (d *durableLog) resetToSnapshot(mark uint64) {
+	d.snapshotIndex, d.first, d.entries = mark, mark+1, d.entries[:0]
+}
 
-func (d *durableLog) append(parts byte, b []byte) {
+func (d *durableLog) readAppend(parts byte, b []byte) {
 	le := binary.LittleEndian
 	if parts&partMark != 0 {
-		d.restart(le.Uint64(b))
+		d.resetToSnapshot(le.Uint64(b))
 		b = b[16:]
 	}
 	if parts&partHardState != 0 {
@@ -169,20 +177,21 @@ func (d *durableLog) append(parts byte, b []byte) {
 	}
 	index, count := le.Uint64(b), le.Uint32(b[8:])
 	b = b[16:]
-	if len(d.entries) == 0 || index < d.first { // what they replace may begin in a segment that is gone
+	// the overwritten entries may start in a deleted segment
+	if len(d.entries) == 0 || index < d.first {
 		d.first = index
 	}
 	d.entries = d.entries[:min(index-d.first, uint64(len(d.entries)))]
 	for range count {
 		size := int(le.Uint32(b[12:]))
-		d.entries = append(d.entries, entryMark{term: le.Uint64(b), digest: xxhash.Sum64(b[16 : 16+size])})
+		d.entries = append(d.entries, entryID{term: le.Uint64(b), digest: xxhash.Sum64(b[16 : 16+size])})
 		b = b[16+size:]
 	}
 }
 
-// holds says whether the disk holds an entry, or a snapshot that covers it.
-func (d *durableLog) holds(index uint64, mark entryMark) bool {
-	if index <= d.mark {
+// contains reports whether the disk holds an entry, or a snapshot that covers it.
+func (d *durableLog) contains(index uint64, mark entryID) bool {
+	if index <= d.snapshotIndex {
 		return true
 	}
 	return index >= d.first && index-d.first < uint64(len(d.entries)) && d.entries[index-d.first] == mark

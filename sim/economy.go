@@ -5,136 +5,145 @@ import (
 	"go.etcd.io/raft/v3/raftpb"
 )
 
-// economy checks that a leader does nothing over and over. What is only slow heals by itself before anything is missing, so no other check sees it: entries
-// that are sent twice, a follower that lives on snapshots, a search for the place where two logs part that looks at every entry.
-type economy struct {
-	w       *World
-	streams [][]stream // by leader and follower, by process number
-	asked   []map[string]int
+// efficiencyChecker detects wasted replication: entries resent without a loss, needless snapshots,
+// and log probing that goes back one entry at a time. None of these violates safety, and the
+// cluster still makes progress, so no other checker sees them.
+type efficiencyChecker struct {
+	w     *World
+	peers [][]replicationState // by leader and follower, by process number
+	// by process number and request context: how many are unanswered
+	readIndexRequests []map[string]int
 }
 
-// stream is what a leader sends a follower in one term.
-type stream struct {
+// replicationState tracks what a leader has sent to one follower in one term.
+type replicationState struct {
 	term uint64
-	// sent is the last entry that left, 0 if the next append may begin anywhere. While the leader is unsure what the follower holds, it may send the same
-	// again.
-	sent   uint64
-	unsure bool
-	since  int    // the step in which it became sure
-	left   int    // the step in which sent left
-	match  uint64 // the highest entry that was acknowledged
-	// refused is the lowest place that the follower refused since it last took something, and back how many times it went lower.
-	refused uint64
-	back    int
+	// sent is the index of the last entry sent, or 0 if the next append may start anywhere.
+	sent uint64
+	// the leader does not know the follower's log, and may resend entries
+	probing         bool
+	replicatingStep int    // the step in which probing ended
+	sentStep        int    // the step in which sent was set
+	match           uint64 // the highest acknowledged index
+	// rejected is the lowest index that the follower has rejected since it last accepted an append,
+	// and stepsBack how often that index has fallen.
+	rejected  uint64
+	stepsBack int
 }
 
-func (e *economy) init(w *World) {
+func (e *efficiencyChecker) init(w *World) {
 	n := w.plan.Nodes + w.plan.Spares + 1
-	e.w, e.streams, e.asked = w, make([][]stream, n), make([]map[string]int, n)
-	for i := range e.streams {
-		e.streams[i], e.asked[i] = make([]stream, n), map[string]int{}
+	e.w, e.peers, e.readIndexRequests = w, make([][]replicationState, n), make([]map[string]int, n)
+	for i := range e.peers {
+		e.peers[i], e.readIndexRequests[i] = make([]replicationState, n), map[string]int{}
 	}
 }
 
-// started begins a life.
-func (e *economy) started(p *process) {
-	clear(e.streams[p.number])
-	clear(e.asked[p.number])
+// resetNode begins tracking a new incarnation.
+func (e *efficiencyChecker) resetNode(p *process) {
+	clear(e.peers[p.number])
+	clear(e.readIndexRequests[p.number])
 }
 
-// stepped looks at what a node was told, and what it sends.
-func (e *economy) stepped(p *process, events []cluster.Event, effects *cluster.Effects) {
+// checkStep checks the messages that a node sends in a step against the events that it received.
+func (e *efficiencyChecker) checkStep(p *process, events []cluster.Event, effects *cluster.Effects) {
 	term := p.node.Marks().Term
 	wrote := false // a write became durable
 	for i := range events {
-		e.told(p, &events[i], term)
+		e.recordEvent(p, &events[i], term)
 		wrote = wrote || events[i].Kind == cluster.EventPersisted
 	}
 	for _, m := range effects.Messages {
 		switch m.GetType() {
 		case raftpb.MsgApp:
 			if n := len(m.GetEntries()); n > 0 {
-				e.appends(p, m, term, wrote)
+				e.checkAppend(p, m, term, wrote)
 			}
 		case raftpb.MsgSnap:
-			e.snapshot(p, m, events)
+			e.checkSnapshotNeeded(p, m, events)
 		case raftpb.MsgReadIndexResp:
-			e.answers(p, m)
+			e.checkReadIndexResponse(p, m)
 		}
 	}
 }
 
-// stream is what the leader p sends to a peer in a term; nil for who is no peer.
-func (e *economy) stream(p *process, peer, term uint64) *stream {
-	if peer >= uint64(len(e.streams)) {
+// peerState returns the state of the replication from leader p to a peer in a term, or nil for an
+// unknown peer.
+func (e *efficiencyChecker) peerState(p *process, peer, term uint64) *replicationState {
+	if peer >= uint64(len(e.peers)) {
 		return nil
 	}
-	s := &e.streams[p.number][peer]
+	s := &e.peers[p.number][peer]
 	if s.term != term {
-		*s = stream{term: term, unsure: true}
+		*s = replicationState{term: term, probing: true}
 	}
 	return s
 }
 
-func (e *economy) told(p *process, event *cluster.Event, term uint64) {
-	switch event.Kind {
+func (e *efficiencyChecker) recordEvent(p *process, input *cluster.Event, term uint64) {
+	switch input.Kind {
 	case cluster.EventUnreachable, cluster.EventSnapshotSent:
-		if s := e.stream(p, event.Peer, term); s != nil {
-			s.unsure = true
+		if s := e.peerState(p, input.Peer, term); s != nil {
+			s.probing = true
 		}
 	case cluster.EventReceive:
-		m := event.Message
+		m := input.Message
 		switch {
 		case m.GetType() == raftpb.MsgReadIndex && len(m.GetEntries()) == 1:
-			e.asked[p.number][string(m.GetEntries()[0].GetData())]++
-		case m.GetType() == raftpb.MsgHeartbeatResp && m.GetIndex() > 0: // a follower that has restarted asks for a comparison of the logs
-			if s := e.stream(p, m.GetFrom(), term); s != nil {
-				s.unsure = true
+			e.readIndexRequests[p.number][string(m.GetEntries()[0].GetData())]++
+		case m.GetType() == raftpb.MsgHeartbeatResp && m.GetIndex() > 0:
+			// A restarted follower asks the leader to probe its log.
+			if s := e.peerState(p, m.GetFrom(), term); s != nil {
+				s.probing = true
 			}
-		case m.GetType() == raftpb.MsgAppResp && m.GetTerm() == term && p.role.State == cluster.Leader: // before that it answers something of an earlier term
-			if s := e.stream(p, m.GetFrom(), term); s != nil {
-				e.answered(p, s, m)
+		case m.GetType() == raftpb.MsgAppResp && m.GetTerm() == term && p.role.State == cluster.Leader:
+			// A response that arrives before the node leads belongs to an earlier term.
+			if s := e.peerState(p, m.GetFrom(), term); s != nil {
+				e.checkAppendResponse(p, s, m)
 			}
 		}
 	}
 }
 
-// answered follows what a leader learns of a follower's log.
-func (e *economy) answered(p *process, s *stream, m *raftpb.Message) {
+// checkAppendResponse records what a leader learns of a follower's log, and verifies that probing
+// skips entire terms.
+func (e *efficiencyChecker) checkAppendResponse(p *process, s *replicationState, m *raftpb.Message) {
 	switch {
 	case !m.GetReject():
-		s.refused, s.back = 0, 0
-		if m.GetIndex() >= s.match && s.unsure {
-			s.unsure, s.sent, s.since = false, 0, e.w.nodeSteps
+		s.rejected, s.stepsBack = 0, 0
+		if m.GetIndex() >= s.match && s.probing {
+			s.probing, s.sent, s.replicatingStep = false, 0, e.w.nodeSteps
 		}
 		s.match = max(s.match, m.GetIndex())
-	case s.refused == 0 || m.GetIndex() < s.refused:
-		s.unsure, s.refused = true, m.GetIndex()
-		if s.back++; s.back > stepsBackMax && s.back > stepsBackMax+e.terms(p)+e.terms(e.w.process(m.GetFrom())) {
-			e.w.fail("economy", "n%d has asked n%d %d times where their logs part, and goes back by too little each time", p.number, m.GetFrom(), s.back)
+	case s.rejected == 0 || m.GetIndex() < s.rejected:
+		s.probing, s.rejected = true, m.GetIndex()
+		if s.stepsBack++; s.stepsBack > stepsBackMax && s.stepsBack > stepsBackMax+e.countTerms(p)+e.countTerms(e.w.process(m.GetFrom())) {
+			e.w.fail("economy", "n%d has asked n%d %d times where their logs part, and goes back by too little each time", p.number, m.GetFrom(), s.stepsBack)
 		}
 	default:
-		s.unsure = true
+		s.probing = true
 	}
 }
 
-// stepsBackMax is how often a leader may go back besides once for each term in its log and in the follower's.
+// stepsBackMax is how often probing may go back, in addition to once for each term in the leader's
+// log and in the follower's.
 const stepsBackMax = 8
 
-// terms counts the terms of the entries that a process holds.
-func (e *economy) terms(p *process) (n int) {
+// countTerms counts the distinct terms in a process's log.
+func (e *efficiencyChecker) countTerms(p *process) (n int) {
 	last := uint64(0)
 	for i := range e.w.checks.view(p).entries {
-		if t := e.w.checks.view(p).entries[i].mark.term; t != last {
+		if t := e.w.checks.view(p).entries[i].id.term; t != last {
 			n, last = n+1, t
 		}
 	}
 	return n
 }
 
-// appends checks that no entry is sent again without a reason.
-func (e *economy) appends(p *process, m *raftpb.Message, term uint64, wrote bool) {
-	s := e.stream(p, m.GetTo(), term)
+// checkAppend verifies that an append message holds consecutive entries, and that none is resent
+// without a reason.
+func (e *efficiencyChecker) checkAppend(p *process, m *raftpb.Message, term uint64, wrote bool) {
+	s := e.peerState(p, m.GetTo(), term)
 	if s == nil || m.GetTerm() != term {
 		return
 	}
@@ -144,25 +153,28 @@ func (e *economy) appends(p *process, m *raftpb.Message, term uint64, wrote bool
 			e.w.fail("log", "n%d sends n%d entry %d where %d has its place", p.number, m.GetTo(), entry.GetIndex(), first+uint64(i))
 		}
 	}
-	// At the beginning of a term, appends may wait for the leader's own disk. Meanwhile answers can have it send the same again, also from an earlier
-	// entry on, and all leave together.
-	waited := s.left == e.w.nodeSteps && wrote
-	if !s.unsure && s.sent != 0 && first <= s.sent && !waited {
+	// At the start of a term, append messages may wait for the leader's own disk. Responses that
+	// arrive meanwhile can make the leader queue the same entries again, or earlier ones, and all
+	// these messages are then sent in one step.
+	waited := s.sentStep == e.w.nodeSteps && wrote
+	if !s.probing && s.sent != 0 && first <= s.sent && !waited {
 		e.w.fail("economy", "n%d sends n%d entry %d again, and nothing says that it was lost", p.number, m.GetTo(), first)
 	}
-	if s.since != e.w.nodeSteps { // else it may have left before the answer was looked at
-		s.sent, s.left = m.GetIndex()+uint64(len(m.GetEntries())), e.w.nodeSteps
+	// In the step in which probing ended, the message may predate the response that ended it.
+	if s.replicatingStep != e.w.nodeSteps {
+		s.sent, s.sentStep = m.GetIndex()+uint64(len(m.GetEntries())), e.w.nodeSteps
 	}
 }
 
-// snapshot checks that whoever could go on from the log gets no snapshot.
-func (e *economy) snapshot(p *process, m *raftpb.Message, events []cluster.Event) {
-	if s := e.stream(p, m.GetTo(), m.GetTerm()); s != nil {
-		s.unsure = true
+// checkSnapshotNeeded verifies that no snapshot is sent to a follower that could catch up from the
+// log.
+func (e *efficiencyChecker) checkSnapshotNeeded(p *process, m *raftpb.Message, events []cluster.Event) {
+	if s := e.peerState(p, m.GetTo(), m.GetTerm()); s != nil {
+		s.probing = true
 	}
 	for i := range events {
 		if events[i].Kind == cluster.EventReceive && events[i].Message.GetFrom() == m.GetTo() && events[i].Message.GetType() == raftpb.MsgAppResp {
-			return // it may have come behind the decision
+			return // the response may have been handled after the snapshot was chosen
 		}
 	}
 	status := p.node.Status()
@@ -173,13 +185,13 @@ func (e *economy) snapshot(p *process, m *raftpb.Message, events []cluster.Event
 	}
 }
 
-// answers checks that a question for the commit index is answered once.
-func (e *economy) answers(p *process, m *raftpb.Message) {
+// checkReadIndexResponse verifies that each ReadIndex request is answered at most once.
+func (e *efficiencyChecker) checkReadIndexResponse(p *process, m *raftpb.Message) {
 	if len(m.GetEntries()) != 1 {
 		return
 	}
 	question := string(m.GetEntries()[0].GetData())
-	if e.asked[p.number][question]--; e.asked[p.number][question] < 0 {
+	if e.readIndexRequests[p.number][question]--; e.readIndexRequests[p.number][question] < 0 {
 		e.w.fail("economy", "n%d answers a question of n%d for its commit index more often than it was asked", p.number, m.GetTo())
 	}
 }

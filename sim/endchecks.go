@@ -11,65 +11,67 @@ import (
 	"go.etcd.io/raft/v3/raftpb"
 )
 
-// ending checks what can be told only once everything is at rest.
-func (c *checks) ending() {
+// checkFinalState runs the checks that need a quiescent cluster.
+func (c *safetyChecker) checkFinalState() {
 	l := c.w.leader()
 	m := l.node.Machine()
-	if wrong := c.replay.differs(m, m.Applied()); wrong != "" {
+	if wrong := c.model.Diff(m, m.Applied()); wrong != "" {
 		c.w.fail("replay", "n%d at the end: %s", l.number, wrong)
 	}
-	c.acknowledged(l)
-	c.replayed(l, m)
-	c.restored(l, m)
+	c.checkAckedWrites(l)
+	c.checkLogReplay(l, m)
+	c.checkSnapshotRestore(l, m)
 	for _, p := range c.w.processes {
 		if p.up {
-			c.disk(p)
+			c.checkDiskUsage(p)
 		}
 	}
 }
 
-// acknowledged checks that every write that a client was told of is there, or something newer.
-func (c *checks) acknowledged(l *process) {
+// checkAckedWrites verifies that every acknowledged write is in the leader's state, or was
+// overwritten by a later one.
+func (c *safetyChecker) checkAckedWrites(l *process) {
 	for i := range c.w.history.h.Operations {
 		o := &c.w.history.h.Operations[i]
 		if o.Kind == history.Get || o.Kind == history.Transact || o.Outcome != history.Done || o.Kind == history.Delete && o.Existed != history.Yes {
 			continue
 		}
-		if wrong := c.present(l, o); wrong != "" {
+		if wrong := c.describeLostWrite(l, o); wrong != "" {
 			c.w.fail("acknowledged", "a client has an acknowledged write to %s at revision %d, and %s", o.Key, o.Revision, wrong)
 			return
 		}
 	}
 }
 
-// present says in which way a write is missing; "" if it is there.
-func (c *checks) present(l *process, o *history.Operation) string {
+// describeLostWrite describes how an acknowledged write is missing, or returns "".
+func (c *safetyChecker) describeLostWrite(l *process, o *history.Operation) string {
 	item, _, found := l.node.Machine().Get([]byte(o.Key))
 	switch {
-	case o.Revision == 0 || o.Revision > uint64(len(c.replay.changes)):
+	case o.Revision == 0 || o.Revision > uint64(len(c.model.Changes)):
 		return "nothing that was committed has that revision"
-	case c.replay.changes[o.Revision-1].key != o.Key || c.replay.changes[o.Revision-1].deleted != (o.Kind == history.Delete):
+	case c.model.Changes[o.Revision-1].Key != o.Key || c.model.Changes[o.Revision-1].Deleted != (o.Kind == history.Delete):
 		return "something else was committed at it"
 	case found && item.ModRevision < o.Revision:
 		return "what is there is older"
 	case found && item.ModRevision == o.Revision && (o.Kind == history.Delete || history.Of(string(item.Value)) != o.Value):
 		return "what is there is something else"
-	case !found && o.Kind == history.Put && !c.deletedAfter(o):
+	case !found && o.Kind == history.Put && !c.isDeletedLater(o):
 		return "nothing is there"
 	}
 	return ""
 }
 
-func (c *checks) deletedAfter(o *history.Operation) bool {
-	deletes := func(did change) bool { return did.key == o.Key && did.deleted }
-	return slices.ContainsFunc(c.replay.changes[o.Revision:], func(did change) bool { return deletes(did) || slices.ContainsFunc(did.more, deletes) })
+func (c *safetyChecker) isDeletedLater(o *history.Operation) bool {
+	deletes := func(did Change) bool { return did.Key == o.Key && did.Deleted }
+	return slices.ContainsFunc(c.model.Changes[o.Revision:], func(did Change) bool { return deletes(did) || slices.ContainsFunc(did.More, deletes) })
 }
 
-// replayed has a new machine apply the whole log from its begin: it comes to the same state, its sessions with all their results included.
-func (c *checks) replayed(l *process, m *kv.Machine) {
+// checkLogReplay applies the entire committed log to a new state machine. The result must equal the
+// leader's state, including the sessions and their cached results.
+func (c *safetyChecker) checkLogReplay(l *process, m *kv.Machine) {
 	fresh, err := kv.New(kv.Options{Shards: 1, SessionsMax: m.Options().SessionsMax, SessionWindow: m.Options().SessionWindow})
 	if err != nil {
-		panic(err) // the options are those of every node
+		panic(err) // cannot happen: every node uses these options
 	}
 	for i := uint64(cluster.FoundingIndex); i <= m.Applied() && err == nil; i++ {
 		var commands []byte
@@ -83,8 +85,9 @@ func (c *checks) replayed(l *process, m *kv.Machine) {
 	}
 }
 
-// restored takes a snapshot and restores it: it holds the same state. The life is over, so that a snapshot which is being saved need not be.
-func (c *checks) restored(l *process, m *kv.Machine) {
+// checkSnapshotRestore verifies that a snapshot of m restores to the same state. The run is over,
+// so a snapshot in progress can be abandoned.
+func (c *safetyChecker) checkSnapshotRestore(l *process, m *kv.Machine) {
 	want := m.StateHash()
 	for m.Frozen() {
 		if !m.Maintain(1<<20) && m.Frozen() {
@@ -113,20 +116,24 @@ func holdsCommands(e *raftpb.Entry) bool {
 	return e.GetType() == raftpb.EntryNormal && len(e.GetData()) > 0
 }
 
-// filesMax is how many snapshot files may lie on a disk: the two that are kept, those that are held until their marks are in the log, as many
-// that no mark leads to yet, and one that is being saved and one that is being received.
-const filesMax = 2 + 2*storage.HeldMax + 2
+// snapshotFilesMax is how many snapshot files a disk may hold: the two that are kept, the received
+// ones that are held until their marks are in the log, as many again that no mark refers to yet,
+// one being saved and one being received.
+const snapshotFilesMax = 2 + 2*storage.HeldMax + 2
 
-// disk checks that what is not needed any more has gone from a process's disk.
-func (c *checks) disk(p *process) {
-	// Not the durable names: a removal becomes durable only with the name of the next snapshot.
+// checkDiskUsage verifies that a process has deleted the snapshots and segments that it does not
+// need.
+func (c *safetyChecker) checkDiskUsage(p *process) {
+	// This lists the current names, not the durable ones: a removal becomes durable only together
+	// with the name of the next snapshot.
 	if names, err := p.disk.mem.List(path.Join(dataDir, "snapshots")); err != nil {
 		c.w.fail("disk", "the snapshots of n%d can't be listed: %v", p.number, err)
-	} else if len(names) > filesMax {
-		c.w.fail("bounds", "n%d has %d snapshot files at the end; up to %d", p.number, len(names), filesMax)
+	} else if len(names) > snapshotFilesMax {
+		c.w.fail("bounds", "n%d has %d snapshot files at the end; up to %d", p.number, len(names), snapshotFilesMax)
 	}
-	if n := p.store.Held(); n > 0 && p.disk.hangs == 0 { // otherwise its mark still waits for the log
+	// on a hanging disk the mark cannot reach the log
+	if n := p.store.Held(); n > 0 && p.disk.hangs == 0 {
 		c.w.fail("bounds", "n%d still holds %d received snapshots at the end; only %d can be held, and then it takes no other", p.number, n, storage.HeldMax)
 	}
-	c.bounds.log(p)
+	c.bounds.checkLogSize(p)
 }

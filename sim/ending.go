@@ -9,62 +9,66 @@ import (
 	"github.com/lockstepdb/lockstep/sim/trace"
 )
 
-// endSafety is the task that ends the faults: the cluster is healed and has to come to rest.
-func endSafety(w *World, _ *task) {
-	w.ended = true
+// onSafetyPhaseEnd heals the faults and starts the liveness phase, in which the cluster must become
+// quiescent.
+func onSafetyPhaseEnd(w *World, _ *event) {
+	w.healed = true
 	w.emit(trace.Event{Kind: trace.Heal, What: "everything", Text: "the safety phase is over"})
-	w.faults.endAll()
+	w.faults.healAll()
 	for _, c := range w.clients {
-		c.waiting = nil // what did not find room until now would ask nodes that have left, one deadline after the other
+		// Queued operations are dropped. They would call removed nodes and wait out one deadline
+		// after another.
+		c.waiting = nil
 	}
 	for _, p := range w.processes {
 		if !p.up {
-			w.later(p.local.Between(0, 100_000_000), start, p.number, p.life, nil)
+			w.after(p.random.Between(0, 100_000_000), onStart, p.number, p.incarnation, nil)
 		}
 	}
-	w.later(0, nudge, 0, 0, nil)
+	w.after(0, onNudgeLeader, 0, 0, nil)
 	last := w.now
 	for i := range w.plan.Operations {
 		last = max(last, int64(w.plan.Operations[i].At))
 	}
-	w.at(last+int64(w.plan.Liveness), endLiveness, 0, 0, nil)
+	w.at(last+int64(w.plan.Liveness), onLivenessPhaseEnd, 0, 0, nil)
 }
 
-// endLiveness is the task at the end of the time in which all must come to rest.
-func endLiveness(w *World, t *task) {
-	if asked := uint64(w.finalChecks.asked); asked > t.a { // it has come to rest, and is being examined
-		w.later(int64(w.plan.Liveness)+finalCheckTime, endLiveness, asked, 0, nil)
+// onLivenessPhaseEnd fails the run if the cluster has a quorum and is not quiescent. ev.a is the
+// number of final requests that had been sent when the event was scheduled.
+func onLivenessPhaseEnd(w *World, ev *event) {
+	if asked := uint64(w.finalChecks.sent); asked > ev.a { // the final requests are making progress
+		w.after(int64(w.plan.Liveness)+finalCheckTime, onLivenessPhaseEnd, asked, 0, nil)
 		return
 	}
-	w.over = true
+	w.finished = true
 	switch {
-	case w.settled():
-	case !w.affords(nil):
+	case w.isQuiescent():
+	case !w.canLose(nil):
 		w.probe(probeNoQuorum)
 	default:
-		w.fail("liveness", "%s, %.1f s after all faults ended", w.stuck(), float64(w.plan.Liveness)/1e9)
+		w.fail("liveness", "%s, %.1f s after all faults ended", w.pendingWork(), float64(w.plan.Liveness)/1e9)
 	}
 }
 
-// settled says that every call is finished and all members hold the same state.
-func (w *World) settled() bool { return w.stuck() == "" }
+// isQuiescent reports whether every call has finished and all members have applied the same log.
+func (w *World) isQuiescent() bool { return w.pendingWork() == "" }
 
-// stuck says what is not at rest yet.
-func (w *World) stuck() string {
+// pendingWork describes what keeps the cluster from being quiescent, or returns "".
+func (w *World) pendingWork() string {
 	if w.arrived < len(w.plan.Operations) {
 		return "not every operation has begun"
 	}
 	for _, c := range w.clients {
-		if c.open > 0 || len(c.waiting) > 0 {
+		if c.inFlight > 0 || len(c.waiting) > 0 {
 			return "a client still waits for an answer"
 		}
 	}
 	l := w.leader()
-	if l == nil || l.away != "" {
+	if l == nil || l.permanentFault != "" {
 		return "no leader"
 	}
 	s := l.node.Marks()
-	if s.Applied != w.checks.replay.applied() {
+	if s.Applied != w.checks.model.Applied() {
 		return "the leader has not applied everything that was ever committed"
 	}
 	if s.Applied != s.Last {
@@ -75,7 +79,7 @@ func (w *World) stuck() string {
 	}
 	for _, m := range l.members.Members {
 		p := w.process(m.ID)
-		if !p.has(&m) {
+		if !p.isMember(&m) {
 			continue
 		}
 		if !p.up {
@@ -84,44 +88,44 @@ func (w *World) stuck() string {
 		if p.node.Marks().Applied != s.Applied {
 			return "a member lags"
 		}
-		if p.role.Term != l.role.Term || p.role.Leader != l.number { // it may be about to depose it
+		// the member may be about to depose the leader
+		if p.role.Term != l.role.Term || p.role.Leader != l.number {
 			return "a member does not follow the leader"
 		}
 	}
 	for _, p := range w.processes {
-		if p.up && p.holds() > 0 {
+		if p.up && p.openRequests() > 0 {
 			return "a node still holds a request for which no client waits"
 		}
 	}
-	if !w.leasesEnd() {
+	if !w.checkLeasesExpire() {
 		return "a lease has not ended yet"
 	}
 	for _, c := range w.watchers {
-		if c.lacks() {
+		if c.isBehind() {
 			return fmt.Sprintf("watcher %d lacks changes from revision %d on", c.number, c.next)
 		}
 	}
 	return ""
 }
 
-// result judges the history and sums up.
-func (w *World) result() Result {
+// finish runs the checks of the final state and of the history, and returns the run's result.
+func (w *World) finish() Result {
 	w.history.h.Sort()
 	for _, c := range w.controllers {
-		c.hangUp()
+		c.endCall()
 		c.checkRefusals()
 	}
-	if w.failure == nil && w.ended && w.settled() {
-		w.checks.ending()
+	if w.failure == nil && w.healed && w.isQuiescent() {
+		w.checks.checkFinalState()
 	}
 	if w.failure == nil {
-		w.judge()
+		w.checkLinearizability()
 	}
-	return w.sum()
+	return w.buildResult()
 }
 
-// sum sums up.
-func (w *World) sum() Result {
+func (w *World) buildResult() Result {
 	h := &w.history.h
 	return Result{
 		Failure: w.failure, TraceHash: w.eventLog.hash.Sum(), Events: w.events, Simulated: w.now, Operations: len(h.Operations),
@@ -129,31 +133,33 @@ func (w *World) sum() Result {
 	}
 }
 
-// SearchSteps bounds the search for an order of one key's operations. The revisions tell it as a rule; where they do not, a hundred times as
-// many steps do not either, and cost more than the rest of the life.
+// SearchSteps bounds the linearizability checker's search for an order of one key's operations.
+// Revisions usually determine the order. Where they do not, a hundred times as many steps do not
+// find it either, and cost more than the rest of the run.
 const SearchSteps = 50_000
 
-// judge checks that the history is linearizable.
-func (w *World) judge() {
-	v := linearizability.Check(context.Background(), &w.history.h, linearizability.Options{Workers: 1, Steps: SearchSteps, Guess: w.guess()})
+// checkLinearizability verifies that the clients' history is linearizable.
+func (w *World) checkLinearizability() {
+	v := linearizability.Check(context.Background(), &w.history.h, linearizability.Options{Workers: 1, Steps: SearchSteps, Guess: w.guessRevisions()})
 	switch {
 	case v.Verdict == verdict.Linearizable || v.Checked == 0:
 	case v.Verdict == verdict.Undecided:
-		// The log did not tell which of several lost writes it was, and the search did not find out.
+		// The log does not show which of several writes with unknown outcomes took effect, and the
+		// search ran out of steps.
 		w.probe(probeUndecided)
 	case len(v.Contradictions) > 0:
-		w.contradicted(&v.Contradictions[0])
+		w.failLinearizability(&v.Contradictions[0])
 	default:
 		for _, k := range v.Keys {
 			if k.Contradiction != nil {
-				w.contradicted(k.Contradiction)
+				w.failLinearizability(k.Contradiction)
 			}
 		}
 	}
 }
 
-// contradicted fails the life by a contradiction in its history.
-func (w *World) contradicted(c *verdict.Contradiction) {
+// failLinearizability fails the run with a contradiction in its history.
+func (w *World) failLinearizability(c *verdict.Contradiction) {
 	if w.failure == nil {
 		w.fail("linearizability", "%s", c.Sentence)
 		w.failure.Contradiction = string(c.Kind)

@@ -8,8 +8,8 @@ import (
 	"github.com/lockstepdb/lockstep/sim/plan"
 )
 
-// newEntrance is what requests meet at a process, as at a real server.
-func (w *World) newEntrance() *replica.Admission {
+// newAdmission returns the admission control of a process, which is the real server's.
+func (w *World) newAdmission() *replica.Admission {
 	bytes := int64(w.plan.Node.RequestBytes)
 	if bytes == 0 {
 		bytes = 1 << 40
@@ -17,26 +17,27 @@ func (w *World) newEntrance() *replica.Admission {
 	return replica.NewAdmission(w.machineOptions(), bytes, !w.plan.Clients.LeaderReads)
 }
 
-// enters says why a client's request is refused before the replica hears of it. What it holds counts until its response.
-func (p *process) enters(r *request) cluster.Reason {
+// checkAdmission returns why a client's request is refused before it reaches the replica, or
+// ReasonNone. An admitted write's bytes stay reserved until its response.
+func (p *process) checkAdmission(r *request) cluster.Reason {
 	c := &r.command
-	switch r.do {
-	case askRead, askStale:
+	switch r.kind {
+	case kindRead, kindStaleRead:
 		if r.list != nil {
 			break
 		}
-		if p.entrance.InvalidKey(c.Key) != "" {
+		if p.admission.InvalidKey(c.Key) != "" {
 			return cluster.ReasonInvalid
 		}
-		if r.do == askRead && !p.entrance.ServesReads(p.role) {
+		if r.kind == kindRead && !p.admission.ServesReads(p.role) {
 			return cluster.ReasonNotLeader
 		}
-	case askWrite:
-		if p.entrance.InvalidCommand(c, uint32(c.Condition)) != "" {
+	case kindWrite:
+		if p.admission.InvalidCommand(c, uint32(c.Condition)) != "" {
 			return cluster.ReasonInvalid
 		}
 		bytes := int64(len(c.Key) + len(c.Value))
-		if !p.entrance.Bytes().Reserve(bytes) {
+		if !p.admission.Bytes().Reserve(bytes) {
 			p.w.probe(probeBytesInFlight)
 			return cluster.ReasonOverloaded
 		}
@@ -45,26 +46,29 @@ func (p *process) enters(r *request) cluster.Reason {
 	return cluster.ReasonNone
 }
 
-// unfit says that no node may take the operation: its key or value is too long.
-func (k *call) unfit() bool {
+// isOversized reports whether the call's key or value is too long, so that every node must refuse
+// it.
+func (k *call) isOversized() bool {
 	o, key := k.client.w.machineOptions().WithDefaults(), len(k.key)
-	switch k.asks.Do {
+	switch k.effective.Do {
 	case plan.List, plan.Past, plan.Pages, plan.Compact:
 		return false
 	case plan.Txn:
-		key += len(companion)
+		key += len(companionSuffix)
 	}
 	return key > o.KeyBytesMax || len(k.value) > o.ValueBytesMax
 }
 
-// misjudged says in which way a node is wrong about whether an operation is valid; empty: it is right.
-func misjudged(v *response) string {
+// checkValidation describes how a node accepted an invalid operation or refused a valid one, or
+// returns "".
+func checkValidation(v *response) string {
 	invalid := v.a.Outcome == policy.Refused && v.a.Reason == policy.ReasonInvalid
-	unfit := v.r.call.unfit() && v.r.command.Kind != kv.OpenSession // which may be answered late, when the call has gone on
+	// The answer to opening a session may arrive late, when the call has moved on to its write.
+	oversized := v.r.call.isOversized() && v.r.command.Kind != kv.OpenSession
 	switch {
-	case unfit && v.a.Outcome == policy.Done:
+	case oversized && v.a.Outcome == policy.Done:
 		return "takes an operation whose key or value is too long"
-	case invalid && !unfit:
+	case invalid && !oversized:
 		return "refuses a valid operation as invalid"
 	case invalid:
 		v.r.call.client.w.probe(probeInvalid)

@@ -19,38 +19,40 @@ import (
 	"google.golang.org/protobuf/proto"
 )
 
-// etcdCall is a call of etcd's KV or lease service at a process. Package etcd's own handler serves it, and the call is that handler's node. A handler blocks
-// while the replica works, so it runs as a coroutine: it and the simulation take turns, and no scheduler decides anything.
+// etcdCall is a call of etcd's KV or lease service at a process. The real handler of package etcd
+// serves it, and etcdCall is that handler's etcd.Node. A handler blocks while the replica works, so
+// it runs as a coroutine: handler and simulator alternate, and the Go scheduler decides nothing.
 type etcdCall struct {
-	etcd.Node // nil: these services need only the methods of this file
+	etcd.Node // nil: these services use only the methods in this file
 
-	p       *process
-	life    uint64
-	method  string
-	service any
-	methods []grpc.MethodDesc
-	resume  func() (struct{}, bool)
-	stop    func()
-	yield   func(struct{}) bool
-	reply   cluster.Reply
-	// abandoned: the client no longer waits. The handler runs to its end, on the node of the process's life then, and can ask it nothing more.
+	p           *process
+	incarnation uint64
+	method      string
+	service     any
+	methods     []grpc.MethodDesc
+	resume      func() (struct{}, bool)
+	stop        func()
+	yield       func(struct{}) bool
+	reply       cluster.Reply
+	// abandoned is set when the client has stopped waiting. The handler then runs to its end
+	// against node, which belongs to the call's incarnation, and all its further requests fail.
 	abandoned bool
 	node      *cluster.Node
 }
 
-// serveEtcd begins a call. Its stop must be called once the client no longer waits.
+// serveEtcd starts a call. The caller must call its stop function when the client stops waiting.
 func (p *process) serveEtcd(method string, request, response proto.Message, done func(error)) *etcdCall {
-	k := &etcdCall{p: p, life: p.life, node: p.node, method: method}
+	k := &etcdCall{p: p, incarnation: p.incarnation, node: p.node, method: method}
 	etcd.Register(k, k, "sim", func(d *grpc.ServiceDesc) *grpc.ServiceDesc { return d })
 	k.resume, k.stop = iter.Pull(func(yield func(struct{}) bool) {
 		k.yield = yield
 		done(k.handle(request, response))
 	})
-	p.w.later(0, resumeEtcd, 0, 0, k)
+	p.w.after(0, onEtcdResume, 0, 0, k)
 	return k
 }
 
-// RegisterService takes the handlers, instead of a gRPC server.
+// RegisterService implements grpc.ServiceRegistrar. It keeps the handlers of the call's service.
 func (k *etcdCall) RegisterService(d *grpc.ServiceDesc, service any) {
 	wanted := &pb.KV_ServiceDesc
 	if strings.HasPrefix(k.method, "Lease") {
@@ -61,7 +63,7 @@ func (k *etcdCall) RegisterService(d *grpc.ServiceDesc, service any) {
 	}
 }
 
-// renewer is the lease service without its stream.
+// renewer is the lease service's keep-alive without the gRPC stream.
 type renewer interface {
 	Renew(ctx context.Context, id int64) (*pb.LeaseKeepAliveResponse, error)
 }
@@ -77,7 +79,7 @@ func (k *etcdCall) invoke(request proto.Message) (any, error) {
 	}, nil)
 }
 
-// handle runs the method, and fills in the response as the client decodes it.
+// handle runs the method and fills in the response as a client would decode it.
 func (k *etcdCall) handle(request, response proto.Message) error {
 	out, err := k.invoke(request)
 	if err != nil {
@@ -90,21 +92,21 @@ func (k *etcdCall) handle(request, response proto.Message) error {
 	return nil
 }
 
-// resumeEtcd is the task that runs a handler until it waits again.
-func resumeEtcd(w *World, t *task) {
-	switch k := t.it.(*etcdCall); {
-	case k.p.life != k.life:
+// onEtcdResume runs a handler until it blocks again.
+func onEtcdResume(w *World, ev *event) {
+	switch k := ev.arg.(*etcdCall); {
+	case k.p.incarnation != k.incarnation:
 	case k.p.paused > 0:
-		w.later(stillEvery, resumeEtcd, 0, 0, k)
+		w.after(pausePollNanos, onEtcdResume, 0, 0, k)
 	default:
 		k.resume()
 	}
 }
 
-// ask gives the replica a request, and waits for the reply.
-func (k *etcdCall) ask(r *request) (cluster.Reply, error) {
-	p, q := k.p, r.replicas()
-	if p.leaving != nil || k.abandoned {
+// submit gives a request to the replica and suspends the handler until the reply arrives.
+func (k *etcdCall) submit(r *request) (cluster.Reply, error) {
+	p, q := k.p, r.toReplica()
+	if p.shutdown != nil || k.abandoned {
 		return cluster.Reply{}, apiError(policy.ReasonStopping)
 	}
 	q.Deadline = p.clock.now(p.w.now) + int64(p.w.plan.Clients.Attempt)
@@ -122,24 +124,24 @@ func (k *etcdCall) ask(r *request) (cluster.Reply, error) {
 	return k.reply, nil
 }
 
-// answered lets the handler continue, a little later: more may be applied by then.
-func (k *etcdCall) answered(q *replica.Response) {
+// handleResponse resumes the handler after a short delay, in which the node may apply more entries.
+func (k *etcdCall) handleResponse(q *replica.Response) {
 	k.reply = q.Reply
-	k.p.w.later(k.p.local.Between(0, 1_000_000), resumeEtcd, 0, 0, k)
+	k.p.w.after(k.p.random.Between(0, 1_000_000), onEtcdResume, 0, 0, k)
 }
 
 func (k *etcdCall) Linearize(context.Context) error {
-	_, err := k.ask(&request{do: askRead, etcd: k})
+	_, err := k.submit(&request{kind: kindRead, etcd: k})
 	return err
 }
 
 func (k *etcdCall) LinearizeGet(context.Context) error {
-	_, err := k.ask(&request{do: askRead, get: true, etcd: k})
+	_, err := k.submit(&request{kind: kindRead, get: true, etcd: k})
 	return err
 }
 
 func (k *etcdCall) Propose(_ context.Context, c *kv.Command, _ int) (cluster.Reply, error) {
-	return k.ask(&request{do: askWrite, command: *c, etcd: k})
+	return k.submit(&request{kind: kindWrite, command: *c, etcd: k})
 }
 
 func (k *etcdCall) Range(r *kv.Range) (kv.RangeResult, error) {
@@ -154,13 +156,13 @@ func (k *etcdCall) Range(r *kv.Range) (kv.RangeResult, error) {
 	return result, err
 }
 
-// MayUse allows everything: there is no access list.
+// MayUse allows everything, because the simulator has no access list.
 func (k *etcdCall) MayUse(context.Context, uint64, bool) error { return nil }
 
 func (k *etcdCall) Machine() *kv.Machine   { return k.node.Machine() }
 func (k *etcdCall) Status() cluster.Status { return k.node.Status() }
 
-// apiError is a reason as the node's own API reports it.
+// apiError returns the gRPC error with which the native API reports a reason.
 func apiError(r policy.Reason) error {
 	s, err := status.New(r.Definition().Code, r.Definition().Title).WithDetails(&errdetails.ErrorInfo{Reason: strings.ToUpper(r.Label())})
 	if err != nil {

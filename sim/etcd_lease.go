@@ -8,19 +8,20 @@ import (
 	"go.etcd.io/etcd/api/v3/v3rpc/rpctypes"
 )
 
-// useLease grants a lease if the controller has none. Otherwise it renews it, asks for its time, or revokes it.
+// useLease grants a lease if the controller has none. Otherwise it renews the lease, asks for its
+// time to live, or revokes it.
 func (c *controller) useLease() {
-	id, log := c.lease, &c.w.checks.replay
+	id, log := c.lease, &c.w.checks.model
 	if id == 0 {
 		c.grant()
 		return
 	}
-	existed, began := log.lease(uint64(id)) != nil, log.settings.millis
+	existed, began := log.Lease(uint64(id)) != nil, log.Settings.Millis
 	reports := func(exists bool) (wrong string) {
 		switch {
 		case exists && !existed:
 			return fmt.Sprintf("lease %d exists, and by the log it ended before the call", id)
-		case !exists && log.lease(uint64(id)) != nil:
+		case !exists && log.Lease(uint64(id)) != nil:
 			return fmt.Sprintf("lease %d has ended, and by the log it exists", id)
 		case !exists:
 			c.lease = 0
@@ -34,8 +35,8 @@ func (c *controller) useLease() {
 			if err != nil {
 				return ""
 			}
-			if l := log.lease(uint64(id)); l != nil && r.TTL > 0 && l.end < began+l.ttl {
-				return fmt.Sprintf("lease %d is renewed for %d ms after log time %d, and by the log it ends at %d", id, l.ttl, began, l.end)
+			if l := log.Lease(uint64(id)); l != nil && r.TTL > 0 && l.Expiry < began+l.TTL {
+				return fmt.Sprintf("lease %d is renewed for %d ms after log time %d, and by the log it ends at %d", id, l.TTL, began, l.Expiry)
 			}
 			return reports(r.TTL > 0)
 		})
@@ -61,15 +62,16 @@ func (c *controller) grant() {
 	q, r := &pb.LeaseGrantRequest{TTL: c.random.Between(1, 10)}, &pb.LeaseGrantResponse{}
 	c.send("LeaseGrant", q, r, func(err error) string {
 		c.lease = r.ID
-		if l := c.w.checks.replay.lease(uint64(r.ID)); l != nil && (r.TTL < q.TTL || l.ttl < uint64(q.TTL)*1000) {
-			return fmt.Sprintf("a lease of %d s is granted for %d s, and by the log for %d ms", q.TTL, r.TTL, l.ttl)
+		if l := c.w.checks.model.Lease(uint64(r.ID)); l != nil && (r.TTL < q.TTL || l.TTL < uint64(q.TTL)*1000) {
+			return fmt.Sprintf("a lease of %d s is granted for %d s, and by the log for %d ms", q.TTL, r.TTL, l.TTL)
 		}
 		return ""
 	})
 }
 
-// reportsEnd says that a response is to a keep-alive of a lease that has ended. As in etcd, its header has the node's own revision, which may be old.
-func reportsEnd(r etcdResponse) bool {
+// isExpiredKeepAlive reports whether r answers a keep-alive of a lease that does not exist. As in
+// etcd, its header has the node's local revision, which may be stale.
+func isExpiredKeepAlive(r etcdResponse) bool {
 	renewal, ok := r.(*pb.LeaseKeepAliveResponse)
 	return ok && renewal.TTL == 0
 }

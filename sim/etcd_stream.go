@@ -10,47 +10,49 @@ import (
 	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
 )
 
-// etcdStream drives etcd.Watches, as the watch service does. All of etcd's watchers at a process share one, as if they came through a proxy.
+// etcdStream drives etcd.Watches as the real watch service does. All etcd watchers of a process
+// share one stream, as if they connected through a proxy.
 type etcdStream struct {
 	p           *process
-	life        uint64
+	incarnation uint64
 	watches     *etcd.Watches
-	feeds       map[int64]*feed
+	streams     map[int64]*watchStream
 	interrupted bool
 }
 
-// etcdWatch is a feed's part of an etcdStream.
+// etcdWatch is one watch within an etcdStream.
 type etcdWatch struct {
 	request *pb.WatchCreateRequest
-	stream  *etcdStream // nil until it has begun
+	stream  *etcdStream // nil until the watch is created
 	id      int64
 }
 
-// etcdStream returns the stream for new watchers.
+// etcdStream returns the stream that new watches join.
 func (p *process) etcdStream() *etcdStream {
-	e := p.streams.etcd
+	e := p.watchServer.etcd
 	if e == nil || e.interrupted {
-		e = &etcdStream{p: p, life: p.life, feeds: map[int64]*feed{}}
-		e.watches, p.streams.etcd = etcd.NewWatches(e), e
+		e = &etcdStream{p: p, incarnation: p.incarnation, streams: map[int64]*watchStream{}}
+		e.watches, p.watchServer.etcd = etcd.NewWatches(e), e
 	}
 	return e
 }
 
-// request handles a request of the client, once the stream takes one.
+// request runs handle after a delay, as soon as the stream can take a client's request.
 func (e *etcdStream) request(after int64, handle func()) {
-	e.p.w.later(after, func(*World, *task) {
+	e.p.w.after(after, func(*World, *event) {
 		switch {
-		case !e.p.up || e.p.life != e.life:
+		case !e.p.up || e.p.incarnation != e.incarnation:
 		case e.p.paused > 0 || e.watches.Waits():
-			e.request(stillEvery, handle)
+			e.request(pausePollNanos, handle)
 		default:
 			handle()
 		}
 	}, 0, 0, nil)
 }
 
-// sendAsEtcd takes a batch of the hub.
-func (s *feed) sendAsEtcd(b *watch.Batch) {
+// sendAsEtcd passes a batch from the watch hub to the etcd stream. The first batch creates the
+// watch.
+func (s *watchStream) sendAsEtcd(b *watch.Batch) {
 	switch e := s.etcd.stream; {
 	case e == nil:
 		e = s.node.etcdStream()
@@ -59,15 +61,15 @@ func (s *feed) sendAsEtcd(b *watch.Batch) {
 		e.watches.Compacted(s.etcd.id)
 	default:
 		e.watches.Take(s.etcd.id, b)
-		if random := e.p.streams.random; len(b.Changes) > 0 && random.Below(8) == 0 && !e.p.w.ended {
+		if random := e.p.watchServer.random; len(b.Changes) > 0 && random.Below(8) == 0 && !e.p.w.healed {
 			e.request(random.Between(0, 100_000_000), e.watches.RequestProgress)
 		}
 	}
 }
 
-func (e *etcdStream) begin(s *feed, first *watch.Batch) {
+func (e *etcdStream) begin(s *watchStream, first *watch.Batch) {
 	if s.broken || e.interrupted {
-		s.lose()
+		s.drop()
 		return
 	}
 	id, refusal := e.watches.ChooseID(s.etcd.request)
@@ -75,7 +77,7 @@ func (e *etcdStream) begin(s *feed, first *watch.Batch) {
 		e.p.w.fail("watch", "n%d refuses a watch of %s: %s", e.p.number, s.watcher.subject(), refusal)
 		return
 	}
-	s.etcd.stream, s.etcd.id, e.feeds[id] = e, id, s
+	s.etcd.stream, s.etcd.id, e.streams[id] = e, id, s
 	if e.watches.Begin(id, s.etcd.request, first.Revision); first.Compacted != 0 {
 		e.watches.Compacted(id)
 	}
@@ -88,34 +90,35 @@ func (w *etcdWatch) cancel() {
 
 func (e *etcdStream) Machine() *kv.Machine          { return e.p.machine }
 func (e *etcdStream) WithMemory(_ int, send func()) { send() }
-func (e *etcdStream) Ready(id int64)                { e.feeds[id].awaitRoom() }
+func (e *etcdStream) Ready(id int64)                { e.streams[id].scheduleReady() }
 
 func (e *etcdStream) Header(revision uint64) *pb.ResponseHeader {
 	return &pb.ResponseHeader{Revision: int64(revision) + 1}
 }
 
-// Send gives the response to a progress request to all watchers, as clientv3 does.
+// Send delivers a response to its watcher. A response to a progress request goes to all watchers,
+// as in clientv3.
 func (e *etcdStream) Send(r *pb.WatchResponse) {
-	for _, id := range slices.Sorted(maps.Keys(e.feeds)) {
-		if s := e.feeds[id]; !s.broken && (r.WatchId == id || r.WatchId == -1) {
+	for _, id := range slices.Sorted(maps.Keys(e.streams)) {
+		if s := e.streams[id]; !s.broken && (r.WatchId == id || r.WatchId == -1) {
 			s.transmit(batchOf(r))
 		}
 	}
 }
 
 func (e *etcdStream) Ask(id int64) {
-	e.p.streams.hub.Ask(e.feeds[id].number)
+	e.p.watchServer.hub.Ask(e.streams[id].number)
 	e.p.serveWatchers()
 }
 
 func (e *etcdStream) Cancel(id int64) {
-	e.feeds[id].leaveHub()
-	delete(e.feeds, id)
+	e.streams[id].leaveHub()
+	delete(e.streams, id)
 }
 
 func (e *etcdStream) Interrupt() {
 	e.interrupted = true
-	for _, id := range slices.Sorted(maps.Keys(e.feeds)) {
-		e.feeds[id].lose()
+	for _, id := range slices.Sorted(maps.Keys(e.streams)) {
+		e.streams[id].drop()
 	}
 }

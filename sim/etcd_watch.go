@@ -9,9 +9,10 @@ import (
 	"google.golang.org/protobuf/proto"
 )
 
-// Watchers that follow the rules of etcd's clientv3. etcdStream serves them.
+// This file holds the client side of watchers that follow the rules of etcd's clientv3. etcdStream
+// is the server side.
 
-// etcdRequest is a watch as etcd's clients ask for it.
+// etcdRequest converts a watch request to etcd's form.
 func etcdRequest(r *watch.Request) *pb.WatchCreateRequest {
 	q := &pb.WatchCreateRequest{Key: r.Key, RangeEnd: r.End, PrevKv: r.Previous, ProgressNotify: r.Progress}
 	if r.From > 0 {
@@ -26,48 +27,54 @@ func etcdRequest(r *watch.Request) *pb.WatchCreateRequest {
 	return q
 }
 
-// resumeAsEtcd sets the request for the next stream, and expects changes from its start revision on.
-func (c *watcher) resumeAsEtcd(s *feed) {
+// resumeAsEtcd sets the request of a new stream, and makes the watcher expect changes from that
+// request's start revision on.
+func (c *watcher) resumeAsEtcd(s *watchStream) {
 	if start := c.etcd.StartRevision; start > 0 {
-		c.next, c.had, c.clear = uint64(max(start-1, 1)), 0, 0
+		c.next, c.delivered, c.caughtUpTo = uint64(max(start-1, 1)), 0, 0
 	}
 	s.request, s.etcd = etcd.WatchRequest(c.etcd), &etcdWatch{request: proto.CloneOf(c.etcd)}
 }
 
-// takeAsEtcd checks a response, and notes where clientv3 would resume.
-func (c *watcher) takeAsEtcd(s *feed, b *watch.Batch, first bool) (wrong string) {
+// checkEtcdBatch checks a response, and records the revision at which clientv3 would resume.
+func (c *watcher) checkEtcdBatch(s *watchStream, b *watch.Batch, first bool) (wrong string) {
 	switch q, header := c.etcd, int64(b.Revision)+1; {
 	case first && q.StartRevision != 0:
-		return "" // its header means nothing to the client
+		return "" // clientv3 ignores this header
 	case first:
-		q.StartRevision = header // not the next one: clientv3 gets this revision's events if its stream breaks now
+		// This is not header+1: if the stream breaks here, clientv3 receives this revision's
+		// events.
+		q.StartRevision = header
 	case len(b.Changes) > 0:
 		q.StartRevision = int64(b.Changes[len(b.Changes)-1].ModRevision) + 2
 	default:
 		q.StartRevision = header + 1
 	}
-	return c.take(s, b, first)
+	return c.checkBatch(s, b, first)
 }
 
-// lacksPrevious says that a change may come without the value before it, and does: etcd has none at the compacted revision.
-func (s *feed) lacksPrevious(c *kv.Change) bool {
-	return s.etcd != nil && c.Previous == nil && c.ModRevision == s.request.From && c.ModRevision <= s.node.w.checks.replay.settings.floor
+// lacksPrevious reports whether a change has no previous value and is allowed to have none. etcd
+// sends none at the compacted revision.
+func (s *watchStream) lacksPrevious(c *kv.Change) bool {
+	return s.etcd != nil && c.Previous == nil && c.ModRevision == s.request.From && c.ModRevision <= s.node.w.checks.model.Settings.Floor
 }
 
-// batchOf is a response in the form that watchers check.
+// batchOf converts an etcd response to the form that watchers check.
 func batchOf(r *pb.WatchResponse) *watch.Batch {
-	if r.CompactRevision != 0 { // the last revision whose changes are gone; the store has no number for etcd's first
+	// Compacted is the last revision whose changes are gone. It is at least 1, because the store
+	// has no number for etcd's first revision.
+	if r.CompactRevision != 0 {
 		return &watch.Batch{Compacted: uint64(max(r.CompactRevision-2, 1))}
 	}
 	b := &watch.Batch{Revision: uint64(r.Header.Revision - 1)}
 	for _, e := range r.Events {
-		b.Changes = append(b.Changes, &kv.Change{KeyValue: *storeForm(e.Kv), Previous: storeForm(e.PrevKv), Deleted: e.Type == mvccpb.Event_DELETE})
+		b.Changes = append(b.Changes, &kv.Change{KeyValue: *fromEtcdKeyValue(e.Kv), Previous: fromEtcdKeyValue(e.PrevKv), Deleted: e.Type == mvccpb.Event_DELETE})
 	}
 	return b
 }
 
-// storeForm has those fields of a key that watchers check.
-func storeForm(v *mvccpb.KeyValue) *kv.KeyValue {
+// fromEtcdKeyValue converts the fields of a key that watchers check.
+func fromEtcdKeyValue(v *mvccpb.KeyValue) *kv.KeyValue {
 	if v == nil {
 		return nil
 	}

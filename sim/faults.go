@@ -10,28 +10,31 @@ import (
 	"go.etcd.io/raft/v3/raftpb"
 )
 
-// faults injects what the plan asks for, and undoes it.
-type faults struct {
-	w        *World
-	seed     uint64
-	streams  map[int]*plan.Stream // of each fault
-	now      int                  // the fault that is being carried out
-	injected map[string]int
-	waiting  []int // faults that wait for a node to become candidate
-	ambushes []int // faults that wait for their moment
-	undo     map[int]func()
-	struck   map[int]uint64   // who suffers
-	stays    map[int]*process // who suffers from a fault that is not healed
+// faultInjector injects and heals the plan's faults. Faults are identified by their index in the
+// plan.
+type faultInjector struct {
+	w       *World
+	seed    uint64
+	streams map[int]*plan.Stream // one random stream for each fault
+	current int                  // the fault being injected
+	// counts by kind, for the result
+	injected          map[string]int
+	awaitingCandidate []int // faults that wait for a node to campaign
+	awaitingMoment    []int // faults that wait for a plan.Moment
+	// heals each active fault
+	undo      map[int]func()
+	victims   map[int]uint64   // the process that each fault hit
+	permanent map[int]*process // the victims of faults that are never healed
 }
 
-func (f *faults) init(w *World) {
+func (f *faultInjector) init(w *World) {
 	f.w, f.seed, f.streams, f.injected = w, w.plan.Seed, map[int]*plan.Stream{}, map[string]int{}
-	f.undo, f.struck, f.stays = map[int]func(){}, map[int]uint64{}, map[int]*process{}
+	f.undo, f.victims, f.permanent = map[int]func(){}, map[int]uint64{}, map[int]*process{}
 }
 
-// stream is where a fault's random numbers come from. It is split off by what the fault does and when: that others come or go changes
-// nothing in it.
-func (f *faults) stream(i int) *plan.Stream {
+// stream returns a fault's random stream. The stream is derived from the fault's kind and time, not
+// its index, so that adding or removing other faults does not change it.
+func (f *faultInjector) stream(i int) *plan.Stream {
 	s := f.streams[i]
 	if s == nil {
 		fault := &f.w.plan.Faults[i]
@@ -41,67 +44,70 @@ func (f *faults) stream(i int) *plan.Stream {
 	return s
 }
 
-// random is the stream of the fault that is being carried out.
-func (f *faults) random() *plan.Stream { return f.stream(f.now) }
+// random returns the stream of the fault being injected.
+func (f *faultInjector) random() *plan.Stream { return f.stream(f.current) }
 
-// reseed has all faults go on from another seed.
-func (f *faults) reseed(seed uint64) { f.seed, f.streams = seed, map[int]*plan.Stream{} }
+// reseed derives the streams of all faults from another seed.
+func (f *faultInjector) reseed(seed uint64) { f.seed, f.streams = seed, map[int]*plan.Stream{} }
 
-// schedule puts all faults on the agenda.
-func (f *faults) schedule() {
+// schedule adds the plan's faults to the event queue.
+func (f *faultInjector) schedule() {
 	for i := range f.w.plan.Faults {
-		f.w.at(int64(f.w.plan.Faults[i].At), inject, uint64(i), 0, nil)
+		f.w.at(int64(f.w.plan.Faults[i].At), onFaultDue, uint64(i), 0, nil)
 	}
 }
 
-// inject is the task that begins a fault.
-func inject(w *World, t *task) {
-	f := &w.plan.Faults[t.a]
-	if w.ended {
+// onFaultDue injects fault ev.a, or arms it if it waits for a trigger.
+func onFaultDue(w *World, ev *event) {
+	f := &w.plan.Faults[ev.a]
+	if w.healed {
 		return
 	}
 	switch {
 	case f.Node == plan.Rising:
-		w.faults.waiting = append(w.faults.waiting, int(t.a))
+		w.faults.awaitingCandidate = append(w.faults.awaitingCandidate, int(ev.a))
 		return
 	case f.When != "":
-		w.faults.ambushes = append(w.faults.ambushes, int(t.a))
+		w.faults.awaitingMoment = append(w.faults.awaitingMoment, int(ev.a))
 		return
 	}
-	w.faults.now = int(t.a)
-	w.faults.begin(int(t.a), w.faults.target(f.Node))
+	w.faults.current = int(ev.a)
+	w.faults.begin(int(ev.a), w.faults.pickTarget(f.Node))
 }
 
-// rising begins the faults that wait for a candidate.
-func (f *faults) rising(p *process) {
-	waiting := f.waiting
-	f.waiting = nil
+// triggerOnCampaign triggers the faults that wait for a candidate.
+func (f *faultInjector) triggerOnCampaign(p *process) {
+	waiting := f.awaitingCandidate
+	f.awaitingCandidate = nil
 	for _, i := range waiting {
-		// After the step: a crash must not happen in the middle of it.
-		f.w.later(0, strike, uint64(i), p.number, nil)
+		// The fault runs as a separate event, because a crash must not happen in the middle of a
+		// step.
+		f.w.after(0, onFaultTriggered, uint64(i), p.number, nil)
 	}
 }
 
-func strike(w *World, t *task) {
-	if w.ended {
+// onFaultTriggered injects fault ev.a, whose trigger has occurred. Process ev.b is the victim, unless
+// the fault names another target.
+func onFaultTriggered(w *World, ev *event) {
+	if w.healed {
 		return
 	}
-	p := w.process(t.b)
-	if f := &w.plan.Faults[t.a]; f.When != "" && f.Node != plan.Itself && f.Node != plan.Other {
-		w.faults.now = int(t.a)
-		p = w.faults.target(f.Node)
+	p := w.process(ev.b)
+	if f := &w.plan.Faults[ev.a]; f.When != "" && f.Node != plan.Itself && f.Node != plan.Other {
+		w.faults.current = int(ev.a)
+		p = w.faults.pickTarget(f.Node)
 	}
-	w.faults.begin(int(t.a), p)
+	w.faults.begin(int(ev.a), p)
 }
 
-// target finds who suffers; nil if nobody can.
-func (f *faults) target(t plan.Target) *process {
+// pickTarget returns the victim of a fault, or nil if no process matches.
+func (f *faultInjector) pickTarget(t plan.Target) *process {
 	if n := t.Node(); n > 0 {
 		return f.w.process(uint64(n))
 	}
 	leader := f.w.leader()
 	if t == plan.Deposed {
-		t, leader = plan.Leader, f.w.leading(t)
+		t, leader = plan.Leader, f.w.findLeader(t)
 	}
 	var choice []*process
 	for _, p := range f.w.processes {
@@ -115,7 +121,7 @@ func (f *faults) target(t plan.Target) *process {
 	return choice[f.random().Below(len(choice))]
 }
 
-// leader is who leads in the highest term; nil if nobody does.
+// leader returns the leader with the highest term, or nil if there is none.
 func (w *World) leader() (l *process) {
 	for _, p := range w.processes {
 		if p.up && p.role.State == cluster.Leader && (l == nil || p.role.Term > l.role.Term) {
@@ -125,8 +131,9 @@ func (w *World) leader() (l *process) {
 	return l
 }
 
-// leading is who leads in the highest term, or in the lowest one, as a target says; nil if nobody does.
-func (w *World) leading(t plan.Target) (l *process) {
+// findLeader returns the leader with the highest term for plan.Leader, and with the lowest term for
+// plan.Deposed. It returns nil for other targets, or if there is no leader.
+func (w *World) findLeader(t plan.Target) (l *process) {
 	switch t {
 	case plan.Leader:
 		return w.leader()
@@ -140,10 +147,10 @@ func (w *World) leading(t plan.Target) (l *process) {
 	return l
 }
 
-// begin does what a fault does and schedules its end.
-func (f *faults) begin(i int, p *process) {
+// begin injects fault i into p and schedules its healing.
+func (f *faultInjector) begin(i int, p *process) {
 	fault := &f.w.plan.Faults[i]
-	f.now = i
+	f.current = i
 	if p == nil && fault.Node != "" {
 		return
 	}
@@ -151,24 +158,25 @@ func (f *faults) begin(i int, p *process) {
 	if !done {
 		return
 	}
-	if !waits(fault) {
+	if !isDiskTrap(fault) {
 		f.injected[string(fault.Do)]++
 	}
-	f.mark(i, fault, p)
+	f.record(i, fault, p)
 	if fault.Stays {
-		f.keep(i, fault, p)
+		f.makePermanent(i, fault, p)
 	}
 	if undo == nil {
 		return
 	}
 	f.undo[i] = undo
-	if f.stays[i] != nil {
+	if f.permanent[i] != nil {
 		return
 	}
-	f.w.later(int64(fault.For), heal, uint64(i), 0, nil)
+	f.w.after(int64(fault.For), onFaultEnd, uint64(i), 0, nil)
 }
 
-func (f *faults) mark(i int, fault *plan.Fault, p *process) {
+// record adds an injected fault to the trace and the history.
+func (f *faultInjector) record(i int, fault *plan.Fault, p *process) {
 	e := trace.Event{Kind: trace.Fault, What: string(fault.Do), Text: "for " + fault.For.String(), Numbers: numbers{uint64(i)}}
 	to := f.w.now + int64(fault.For)
 	if fault.Stays {
@@ -176,25 +184,26 @@ func (f *faults) mark(i int, fault *plan.Fault, p *process) {
 	}
 	node := ""
 	if p != nil {
-		node, e.Node, f.struck[i] = fmt.Sprintf("n%d", p.number), p.number, p.number
+		node, e.Node, f.victims[i] = fmt.Sprintf("n%d", p.number), p.number, p.number
 	}
 	f.w.emit(e)
-	f.w.history.mark(f.w.now, to, node, string(fault.Do))
+	f.w.history.recordFault(f.w.now, to, node, string(fault.Do))
 }
 
-// heal is the task that ends a fault.
-func heal(w *World, t *task) { w.faults.end(int(t.a)) }
+// onFaultEnd heals fault ev.a.
+func onFaultEnd(w *World, ev *event) { w.faults.heal(int(ev.a)) }
 
-func (f *faults) end(i int) {
+func (f *faultInjector) heal(i int) {
 	if undo := f.undo[i]; undo != nil {
 		delete(f.undo, i)
 		undo()
-		f.w.emit(trace.Event{Kind: trace.Heal, Node: f.struck[i], What: string(f.w.plan.Faults[i].Do), Numbers: numbers{uint64(i)}})
+		f.w.emit(trace.Event{Kind: trace.Heal, Node: f.victims[i], What: string(f.w.plan.Faults[i].Do), Numbers: numbers{uint64(i)}})
 	}
 }
 
-// waits says that a fault is armed when it begins, and counts when it strikes.
-func waits(fault *plan.Fault) bool {
+// isDiskTrap reports whether a fault only arms a diskTrap when it begins. Such a fault is counted
+// when the trap fires.
+func isDiskTrap(fault *plan.Fault) bool {
 	switch fault.Do {
 	case plan.CrashAt, plan.DiskError, plan.ShortWrite:
 		return true
@@ -204,78 +213,80 @@ func waits(fault *plan.Fault) bool {
 	return false
 }
 
-// struckNow counts a fault that has waited.
-func (f *faults) struckNow(kind plan.Kind) { f.injected[string(kind)]++ }
+// countInjected counts a fault whose trap has fired.
+func (f *faultInjector) countInjected(kind plan.Kind) { f.injected[string(kind)]++ }
 
-// keep has a fault stay for good, if the others can do without the node.
-func (f *faults) keep(i int, fault *plan.Fault, p *process) {
-	if p.away == "" && f.w.affords(p) {
-		p.away, f.stays[i] = fault.Do, p
+// makePermanent marks a fault as never healed, if the cluster can lose the node.
+func (f *faultInjector) makePermanent(i int, fault *plan.Fault, p *process) {
+	if p.permanentFault == "" && f.w.canLose(p) {
+		p.permanentFault, f.permanent[i] = fault.Do, p
 	}
 }
 
-// leftBehind are the probes of nodes that are not healed, by what they suffer from.
-var leftBehind = map[plan.Kind]probe{plan.Crash: probeLeftDown, plan.Isolate: probeLeftAlone, plan.DiskHang: probeLeftHanging}
+// permanentFaultProbes holds the probe for each kind of permanent fault.
+var permanentFaultProbes = map[plan.Kind]probe{plan.Crash: probeLeftDown, plan.Isolate: probeLeftIsolated, plan.DiskHang: probeLeftHanging}
 
-// endAll ends every fault, in order; but for those that stay, as long as the others are a quorum. They may be no more, if the membership
-// has changed.
-func (f *faults) endAll() {
-	f.waiting, f.ambushes = nil, nil
-	stays := f.w.affords(nil)
+// healAll heals all faults in the plan's order, except for permanent ones. It heals those too if
+// the other nodes are not a quorum, which a membership change can cause.
+func (f *faultInjector) healAll() {
+	f.awaitingCandidate, f.awaitingMoment = nil, nil
+	stays := f.w.canLose(nil)
 	for i := range f.w.plan.Faults {
-		if p := f.stays[i]; p != nil && stays {
-			f.w.probe(leftBehind[p.away])
+		if p := f.permanent[i]; p != nil && stays {
+			f.w.probe(permanentFaultProbes[p.permanentFault])
 			continue
 		} else if p != nil {
-			p.away = ""
+			p.permanentFault = ""
 		}
-		f.end(i)
+		f.heal(i)
 	}
 }
 
-// apply begins a fault and returns what ends it, nil if it ends by itself. Not done: it can't happen now.
-func (f *faults) apply(fault *plan.Fault, p *process) (undo func(), done bool) {
+// apply injects a fault. undo heals it, and is nil for a fault that needs no healing. done is false
+// if the fault is not possible at this moment.
+func (f *faultInjector) apply(fault *plan.Fault, p *process) (undo func(), done bool) {
 	switch fault.Do {
 	case plan.Wipe:
 		return nil, f.wipe(fault, p)
 	case plan.Rot:
 		if fault.Part == plan.PartTail {
-			return p.disk.set(trapOf(fault)), true
+			return p.disk.arm(trapOf(fault)), true
 		}
-		return nil, f.rot(fault, p)
+		return nil, f.corrupt(fault, p)
 	case plan.SnapshotRots:
-		return nil, f.rotSnapshot(p)
+		return nil, f.corruptLiveSnapshot(p)
 	case plan.SwapDisks:
-		undo = f.swap(fault, p)
+		undo = f.swapDisks(fault, p)
 		return undo, undo != nil
 	}
 	return f.applyToNetwork(fault, p), true
 }
 
-// applyToNetwork begins a fault of the network or of clients.
-func (f *faults) applyToNetwork(fault *plan.Fault, p *process) (undo func()) {
+// applyToNetwork injects a fault of the network or a client, and passes other faults to
+// applyToProcess.
+func (f *faultInjector) applyToNetwork(fault *plan.Fault, p *process) (undo func()) {
 	n := &f.w.network
 	switch fault.Do {
 	case plan.Partition:
-		return n.part(groupsOf(fault.Groups, len(f.w.processes)))
+		return n.partition(groupsOf(fault.Groups, len(f.w.processes)))
 	case plan.Ring:
 		return n.ring()
 	case plan.Isolate:
 		return n.isolate(p.number)
 	case plan.OneWay:
-		return n.oneWay(p.number, uint64(fault.Peer.Node()))
+		return n.cutOutbound(p.number, uint64(fault.Peer.Node()))
 	case plan.Deaf:
-		return n.deaf(p.number, uint64(fault.Peer.Node()))
+		return n.cutInbound(p.number, uint64(fault.Peer.Node()))
 	case plan.Flap:
 		return f.flap(fault, p)
 	case plan.Lose:
-		return n.losing(fault, p)
+		return n.dropMessages(fault, p)
 	case plan.Duplicate:
-		n.double += fault.PPM
-		return func() { n.double -= fault.PPM }
+		n.duplicatePPM += fault.PPM
+		return func() { n.duplicatePPM -= fault.PPM }
 	case plan.Replay:
-		n.replay += fault.PPM
-		return func() { n.replay -= fault.PPM }
+		n.replayPPM += fault.PPM
+		return func() { n.replayPPM -= fault.PPM }
 	case plan.Slow:
 		n.slow[p.number] += int64(fault.Latency)
 		return func() { n.slow[p.number] -= int64(fault.Latency) }
@@ -286,56 +297,56 @@ func (f *faults) applyToNetwork(fault *plan.Fault, p *process) (undo func()) {
 		n.cut[p.number][0]++
 		return func() { n.cut[0][p.number]--; n.cut[p.number][0]-- }
 	case plan.ClientDies:
-		f.w.clients[fault.Client-1].die()
+		f.w.clients[fault.Client-1].crash()
 		return nil
 	}
 	return f.applyToProcess(fault, p)
 }
 
-// applyToProcess begins a fault of processes, disks and clocks.
-func (f *faults) applyToProcess(fault *plan.Fault, p *process) (undo func()) {
+// applyToProcess injects a fault of a process, a disk or a clock.
+func (f *faultInjector) applyToProcess(fault *plan.Fault, p *process) (undo func()) {
 	switch fault.Do {
 	case plan.Crash:
-		f.w.crash(p, int64(fault.For)) // one that stays away does not start, whatever is on the agenda
+		f.w.crash(p, int64(fault.For)) // onStart ignores the restart if the crash is permanent
 	case plan.CrashAll:
 		for _, p := range f.w.processes {
 			f.w.crash(p, int64(fault.For)+f.random().Between(0, 200_000_000))
 		}
 	case plan.Storm:
-		return f.storm(fault, p)
+		return f.crashRepeatedly(fault, p)
 	case plan.Stop:
-		p.quit(int64(fault.For))
+		p.beginShutdown(int64(fault.For))
 	case plan.Pause:
-		return p.standStill(&p.paused)
+		return p.pause(&p.paused)
 	case plan.Busy:
-		return p.standStill(&p.busyNode)
+		return p.pause(&p.busyNode)
 	case plan.Suspend:
 		return f.suspend(p)
 	case plan.Freeze:
 		return f.freeze(p)
 	case plan.DiskHang:
-		return p.hang()
+		return p.hangDisk()
 	case plan.CrashAt, plan.DiskError, plan.ShortWrite:
-		undo = p.disk.set(trapOf(fault))
+		undo = p.disk.arm(trapOf(fault))
 		if fault.Op == plan.OpRecovery {
 			f.w.crash(p, f.random().Between(0, 1_000_000_000))
 		}
 		return undo
 	case plan.DiskSlow:
-		p.disk.slow += int64(fault.Latency)
-		return func() { p.disk.slow -= int64(fault.Latency) }
+		p.disk.extraLatency += int64(fault.Latency)
+		return func() { p.disk.extraLatency -= int64(fault.Latency) }
 	case plan.DiskFull:
 		return p.disk.fill(fault.Nth)
 	case plan.DiskLow:
-		p.low++
-		return func() { p.low-- }
+		p.lowDisk++
+		return func() { p.lowDisk-- }
 	case plan.NoDescriptors:
-		p.exhausted++
-		return func() { p.exhausted-- }
+		p.noDescriptors++
+		return func() { p.noDescriptors-- }
 	case plan.Rolling:
-		return f.roll()
+		return f.rollingRestart()
 	case plan.DiskFluctuates:
-		return f.fluctuate(fault, p)
+		return f.fluctuateFreeSpace(fault, p)
 	case plan.Drift:
 		limit := f.driftMax()
 		p.clock.drift(f.w.now, int64(fault.PPM), limit)
@@ -347,30 +358,31 @@ func (f *faults) applyToProcess(fault *plan.Fault, p *process) (undo func()) {
 	return nil
 }
 
-// driftMax is how far off a clock may run, in parts of a million. With lease reads two clocks must stay within the bound that a node
-// has by default, an eighth.
-func (f *faults) driftMax() int64 {
+// driftMax returns the largest drift of a clock, in parts per million. With leader leases or lock
+// clients, two clocks must stay within an eighth of each other, which is a node's default bound.
+func (f *faultInjector) driftMax() int64 {
 	if f.w.plan.Node.LeaseReads || f.w.plan.Clients.Holders > 0 {
 		return 60_000
 	}
 	return 500_000
 }
 
-// crash takes a process's power away and starts it again after a while.
+// crash cuts a process's power and restarts it after down nanoseconds.
 func (w *World) crash(p *process, down int64) {
 	if !p.up {
 		return
 	}
 	p.crash("power lost")
-	w.later(down, start, p.number, p.life, nil)
+	w.after(down, onStart, p.number, p.incarnation, nil)
 }
 
-// standStill has a process, or its node alone, stand still until undo. A start in between is another process, with which nothing is wrong.
-func (p *process) standStill(faults *int) (undo func()) {
-	life := p.life
+// pause suspends a process, or only its node, until undo. faults is the counter of that kind of
+// pause. A restart in between ends the pause.
+func (p *process) pause(faults *int) (undo func()) {
+	incarnation := p.incarnation
 	*faults++
 	return func() {
-		if p.life != life {
+		if p.incarnation != incarnation {
 			return
 		}
 		if *faults--; *faults == 0 && p.up {
@@ -379,27 +391,27 @@ func (p *process) standStill(faults *int) (undo func()) {
 	}
 }
 
-// storm crashes a process again and again.
-func (f *faults) storm(fault *plan.Fault, p *process) func() {
-	on, number := true, f.now
-	var again func(*World, *task)
-	again = func(w *World, _ *task) {
+// crashRepeatedly crashes a process at random intervals until undo.
+func (f *faultInjector) crashRepeatedly(fault *plan.Fault, p *process) func() {
+	on, number := true, f.current
+	var again func(*World, *event)
+	again = func(w *World, _ *event) {
 		if !on {
 			return
 		}
 		w.crash(p, f.stream(number).Between(0, int64(fault.Period)))
-		w.later(f.stream(number).Between(int64(fault.Period)/2, int64(fault.Period)*2), again, 0, 0, nil)
+		w.after(f.stream(number).Between(int64(fault.Period)/2, int64(fault.Period)*2), again, 0, 0, nil)
 	}
-	f.w.later(0, again, 0, 0, nil)
+	f.w.after(0, again, 0, 0, nil)
 	return func() { on = false }
 }
 
-// flap isolates a process again and again.
-func (f *faults) flap(fault *plan.Fault, p *process) func() {
+// flap isolates and reconnects a process at random intervals until undo.
+func (f *faultInjector) flap(fault *plan.Fault, p *process) func() {
 	var undo func()
-	on, number := true, f.now
-	var again func(*World, *task)
-	again = func(w *World, _ *task) {
+	on, number := true, f.current
+	var again func(*World, *event)
+	again = func(w *World, _ *event) {
 		if !on {
 			return
 		}
@@ -409,9 +421,9 @@ func (f *faults) flap(fault *plan.Fault, p *process) func() {
 			undo()
 			undo = nil
 		}
-		w.later(f.stream(number).Between(int64(fault.Period)/2, int64(fault.Period)*2), again, 0, 0, nil)
+		w.after(f.stream(number).Between(int64(fault.Period)/2, int64(fault.Period)*2), again, 0, 0, nil)
 	}
-	f.w.later(0, again, 0, 0, nil)
+	f.w.after(0, again, 0, 0, nil)
 	return func() {
 		on = false
 		if undo != nil {
@@ -421,7 +433,8 @@ func (f *faults) flap(fault *plan.Fault, p *process) func() {
 	}
 }
 
-// groupsOf returns each process's group; a process in none is alone.
+// groupsOf returns the group of each process in a partition. A process in no group gets a group of
+// its own.
 func groupsOf(groups [][]int, count int) []int {
 	of := make([]int, count+1)
 	for i := range of {
@@ -437,12 +450,13 @@ func groupsOf(groups [][]int, count int) []int {
 	return of
 }
 
-// block cuts the links that match, among processes, until undo.
+// block cuts the matching links between processes until undo.
 func (n *network) block(matches func(from, to int) bool) (undo func()) {
-	return n.count(n.cut, matches)
+	return n.addFault(n.cut, matches)
 }
 
-func (n *network) count(links [][]int, matches func(from, to int) bool) (undo func()) {
+// addFault increments the fault counters of the matching links between processes until undo.
+func (n *network) addFault(links [][]int, matches func(from, to int) bool) (undo func()) {
 	var hit [][2]int
 	for from := 1; from < len(links); from++ {
 		for to := 1; to < len(links); to++ {
@@ -459,11 +473,11 @@ func (n *network) count(links [][]int, matches func(from, to int) bool) (undo fu
 	}
 }
 
-func (n *network) part(of []int) func() {
+func (n *network) partition(of []int) func() {
 	return n.block(func(from, to int) bool { return of[from] != of[to] })
 }
 
-// ring leaves each process in touch with just enough neighbours for a majority.
+// ring leaves each process connected to just enough neighbours for a majority.
 func (n *network) ring() func() {
 	count := n.w.plan.Nodes
 	reach := (count/2 + 1) / 2
@@ -477,33 +491,33 @@ func (n *network) isolate(p uint64) func() {
 	return n.block(func(from, to int) bool { return from == int(p) || to == int(p) })
 }
 
-func (n *network) oneWay(p, peer uint64) func() {
+func (n *network) cutOutbound(p, peer uint64) func() {
 	return n.block(func(from, to int) bool { return from == int(p) && (peer == 0 || to == int(peer)) })
 }
 
-func (n *network) deaf(p, peer uint64) func() {
+func (n *network) cutInbound(p, peer uint64) func() {
 	return n.block(func(from, to int) bool { return to == int(p) && (peer == 0 || from == int(peer)) })
 }
 
 func (n *network) clog(p, peer uint64) func() {
-	undo := n.count(n.clogged, func(from, to int) bool { return from == int(p) && (peer == 0 || to == int(peer)) })
+	undo := n.addFault(n.clogged, func(from, to int) bool { return from == int(p) && (peer == 0 || to == int(peer)) })
 	return func() {
 		undo()
-		n.release()
+		n.releaseClogged()
 	}
 }
 
-func (n *network) losing(fault *plan.Fault, p *process) func() {
-	l := loss{random: n.w.faults.random(), ppm: fault.PPM, all: fault.Message == "", to: uint64(fault.Peer.Node())}
+func (n *network) dropMessages(fault *plan.Fault, p *process) func() {
+	l := lossRule{random: n.w.faults.random(), ppm: fault.PPM, all: fault.Message == "", to: uint64(fault.Peer.Node())}
 	if p != nil {
 		l.from = p.number
 	}
 	l.message = raftpb.MessageType(raftpb.MessageType_value[fault.Message])
-	n.lose = append(n.lose, l)
+	n.losses = append(n.losses, l)
 	return func() {
-		for i := range n.lose {
-			if n.lose[i] == l {
-				n.lose = append(n.lose[:i:i], n.lose[i+1:]...)
+		for i := range n.losses {
+			if n.losses[i] == l {
+				n.losses = append(n.losses[:i:i], n.losses[i+1:]...)
 				return
 			}
 		}

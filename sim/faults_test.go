@@ -12,8 +12,9 @@ import (
 	"go.etcd.io/raft/v3/raftpb"
 )
 
-// small is a plan of 30 s on a network and disks that do nothing wrong, with a write and a read each 50 ms.
-func small(seed uint64, nodes, spares int, faults ...plan.Fault) *plan.Plan {
+// smallPlan is a plan of 30 s on a network and disks that do nothing wrong, with a write and a read
+// each 50 ms.
+func smallPlan(seed uint64, nodes, spares int, faults ...plan.Fault) *plan.Plan {
 	p := &plan.Plan{
 		Version: plan.Version, Seed: seed, Profile: "standard", Nodes: nodes, Spares: spares, Safety: 30 * second, Liveness: 60 * second,
 		Node:    plan.Node{Tick: 1e8, ElectionTicks: 10, HeartbeatTicks: 1, RequestTicks: 20, SnapshotEntries: 50, TailEntries: 10, SegmentBytes: 4 << 10},
@@ -35,29 +36,29 @@ func changeAt(p *plan.Plan, at plan.Duration, do plan.Action, node int) {
 	p.Operations = append(p.Operations, plan.Operation{At: at, Client: 1, Do: do, Node: node, Number: len(p.Operations) + 1})
 }
 
-// lived lives a plan, and returns the world in which it ended.
-func lived(t *testing.T, p *plan.Plan) (*World, Result) {
+// runPlan lives a plan, and returns the world in which it ended.
+func runPlan(t *testing.T, p *plan.Plan) (*World, Result) {
 	t.Helper()
 	require.NoError(t, p.Validate())
-	only.Lock()
-	defer only.Unlock()
+	runMu.Lock()
+	defer runMu.Unlock()
 	w := newWorld(p, Options{})
 	before := rand.Reader
 	rand.Reader = &w.jitter
 	defer func() { rand.Reader = before }()
-	w.begin()
-	w.live(0)
-	r := w.result()
+	w.start()
+	w.run(0)
+	r := w.finish()
 	require.Nil(t, r.Failure, "seed %d", p.Seed)
 	return w, r
 }
 
-// reaches lives a plan with several seeds, until all probes are reached.
-func reaches(t *testing.T, draw func(seed uint64) *plan.Plan, probes ...string) {
+// requireProbes lives a plan with several seeds, until all probes are reached.
+func requireProbes(t *testing.T, draw func(seed uint64) *plan.Plan, probes ...string) {
 	t.Helper()
 	sum := map[string]int{}
 	for seed := uint64(1); seed <= 30; seed++ {
-		_, r := lived(t, draw(seed))
+		_, r := runPlan(t, draw(seed))
 		missing := 0
 		for _, name := range probes {
 			if sum[name] += r.Probes[name]; sum[name] == 0 {
@@ -96,107 +97,109 @@ func doneBetween(r Result, from, to plan.Duration) (n int) {
 }
 
 func TestAWipedNodeIsRefusedAndReplaced(t *testing.T) {
-	p := small(1, 3, 1, plan.Fault{At: 5 * second, For: second, Do: plan.Wipe, Node: "3"})
+	p := smallPlan(1, 3, 1, plan.Fault{At: 5 * second, For: second, Do: plan.Wipe, Node: "3"})
 	changeAt(p, 10*second, plan.Remove, 3)
 	changeAt(p, 11*second, plan.AddMember, 4)
 	for at := plan.Duration(12 * second); at < 20*second; at += second {
 		changeAt(p, at, plan.Promote, 4)
 	}
-	w, r := lived(t, p)
+	w, r := runPlan(t, p)
 	require.NotZero(t, r.Probes["node without its directory refused by its peers"])
 	require.Equal(t, "124", members(w.budget.latest))
 	require.False(t, w.process(3).up)
 	require.NotZero(t, doneAfter(r, 20*second))
 }
 
-// A spare that was wiped before it was added is as good as new; one that was wiped afterwards is refused.
+// A spare that was wiped before it was added is as good as new; one that was wiped afterwards is
+// refused.
 func TestAWipedSpare(t *testing.T) {
-	p := small(2, 3, 1, plan.Fault{At: second, For: second, Do: plan.Wipe, Node: "4"})
+	p := smallPlan(2, 3, 1, plan.Fault{At: second, For: second, Do: plan.Wipe, Node: "4"})
 	changeAt(p, 5*second, plan.AddMember, 4)
-	w, r := lived(t, p)
+	w, r := runPlan(t, p)
 	require.Zero(t, r.Probes["node without its directory refused by its peers"])
 	require.Equal(t, "1234l", members(w.budget.latest))
 	require.True(t, w.process(4).up)
 
 	p.Faults[0].At = 10 * second
-	w, r = lived(t, p)
+	w, r = runPlan(t, p)
 	require.NotZero(t, r.Probes["node without its directory refused by its peers"])
 	require.Empty(t, w.process(4).members.Members, "nobody lets it in")
 }
 
 func TestLossesStayWithinTheBudget(t *testing.T) {
 	two := []plan.Fault{{At: 5 * second, For: second, Do: plan.Wipe, Node: "3"}, {At: 10 * second, For: second, Do: plan.Wipe, Node: "2"}}
-	_, r := lived(t, small(3, 3, 0, two...))
+	_, r := runPlan(t, smallPlan(3, 3, 0, two...))
 	require.Equal(t, 1, r.Faults["wipe"], "the second is one too many")
 	require.NotZero(t, doneAfter(r, 12*second))
 
-	_, r = lived(t, small(3, 5, 0, two...))
+	_, r = runPlan(t, smallPlan(3, 5, 0, two...))
 	require.Equal(t, 2, r.Faults["wipe"])
 	require.NotZero(t, doneAfter(r, 12*second))
 
 	two[1].Beyond = true
-	_, r = lived(t, small(3, 3, 0, two...))
+	_, r = runPlan(t, smallPlan(3, 3, 0, two...))
 	require.Equal(t, 2, r.Faults["wipe"])
 	require.Zero(t, doneAfter(r, 10*second), "nobody can commit")
 	require.NotZero(t, r.Probes["no progress without a quorum"])
 }
 
 // What would be left must hold what is committed, too.
-func TestTheBudgetIsJudgedByTheDisks(t *testing.T) {
-	w := newWorld(small(4, 3, 0), Options{})
+func TestTheBudgetCountsWhatDisksHold(t *testing.T) {
+	w := newWorld(smallPlan(4, 3, 0), Options{})
 	w.bootstrap()
-	require.True(t, w.affords(w.process(3)))
+	require.True(t, w.canLose(w.process(3)))
 	w.process(2).lost = true
-	require.False(t, w.affords(w.process(3)), "one of three would be left")
+	require.False(t, w.canLose(w.process(3)), "one of three would be left")
 	w.process(2).lost = false
-	mark := entryMark{term: 1, digest: 7}
-	w.checks.committed = append(w.checks.committed, committedEntry{mark: mark})
+	mark := entryID{term: 1, digest: 7}
+	w.checks.committed = append(w.checks.committed, committedEntry{id: mark})
 	for _, n := range []uint64{1, 3} {
-		w.process(n).durable = durableLog{first: cluster.FoundingIndex + 1, entries: []entryMark{mark}}
+		w.process(n).durable = durableLog{first: cluster.FoundingIndex + 1, entries: []entryID{mark}}
 	}
-	require.True(t, w.affords(w.process(3)), "n1 has it, and no quorum is without n1")
+	require.True(t, w.canLose(w.process(3)), "n1 has it, and no quorum is without n1")
 	w.process(1).durable = durableLog{}
-	require.False(t, w.affords(w.process(3)), "only n3 has it")
+	require.False(t, w.canLose(w.process(3)), "only n3 has it")
 }
 
 func TestRotInTheLogIsRefused(t *testing.T) {
-	reaches(t, func(seed uint64) *plan.Plan {
-		return small(seed, 3, 0, plan.Fault{At: 15 * second, For: second, Do: plan.Rot, Part: plan.PartLog, Node: "2"})
+	requireProbes(t, func(seed uint64) *plan.Plan {
+		return smallPlan(seed, 3, 0, plan.Fault{At: 15 * second, For: second, Do: plan.Rot, Part: plan.PartLog, Node: "2"})
 	}, "start refused because of rot in the log", "node without its directory refused by its peers")
 }
 
 func TestRotInTheIdentityIsRefused(t *testing.T) {
-	reaches(t, func(seed uint64) *plan.Plan {
-		return small(seed, 3, 0, plan.Fault{At: 5 * second, For: second, Do: plan.Rot, Part: plan.PartIdentity, Node: plan.Leader})
+	requireProbes(t, func(seed uint64) *plan.Plan {
+		return smallPlan(seed, 3, 0, plan.Fault{At: 5 * second, For: second, Do: plan.Rot, Part: plan.PartIdentity, Node: plan.Leader})
 	}, "start refused because of rot in the identity")
 }
 
 func TestRotInTheTailIsCut(t *testing.T) {
-	reaches(t, func(seed uint64) *plan.Plan {
-		return small(seed, 3, 0, plan.Fault{At: 10 * second, For: 9 * second, Do: plan.Rot, Part: plan.PartTail, Node: plan.Follower})
+	requireProbes(t, func(seed uint64) *plan.Plan {
+		return smallPlan(seed, 3, 0, plan.Fault{At: 10 * second, For: 9 * second, Do: plan.Rot, Part: plan.PartTail, Node: plan.Follower})
 	}, "rot in the tail", "rotten tail cut on recovery")
 }
 
 func TestRotInASnapshotIsPassedOverOrRefused(t *testing.T) {
-	reaches(t, func(seed uint64) *plan.Plan {
-		return small(seed, 3, 0, plan.Fault{At: plan.Duration(seed) * second, For: second, Do: plan.Rot, Part: plan.PartSnapshot, Node: plan.Any})
+	requireProbes(t, func(seed uint64) *plan.Plan {
+		return smallPlan(seed, 3, 0, plan.Fault{At: plan.Duration(seed) * second, For: second, Do: plan.Rot, Part: plan.PartSnapshot, Node: plan.Any})
 	}, "rotten snapshot passed over", "start refused because of rot in the snapshot")
 }
 
-// A cluster of one can't afford any loss: beyond that it does not start again, and makes nothing up.
+// A cluster of one can't afford any loss: beyond that it does not start again, and makes nothing
+// up.
 func TestRotBeyondTheBudget(t *testing.T) {
 	rot := plan.Fault{At: 15 * second, For: second, Do: plan.Rot, Part: plan.PartLog, Node: "1"}
-	_, r := lived(t, small(5, 1, 0, rot))
+	_, r := runPlan(t, smallPlan(5, 1, 0, rot))
 	require.Empty(t, r.Faults)
 	rot.Beyond = true
-	_, r = lived(t, small(5, 1, 0, rot))
+	_, r = runPlan(t, smallPlan(5, 1, 0, rot))
 	require.NotZero(t, r.Probes["start refused because of rot in the log"])
 	require.Zero(t, doneAfter(r, 15*second))
 }
 
 func TestSwappedDirectoriesAreRefused(t *testing.T) {
 	for _, part := range []string{"", plan.PartLog} {
-		w, r := lived(t, small(6, 3, 0, plan.Fault{At: 10 * second, For: 3 * second, Do: plan.SwapDisks, Part: part, Node: "1", Peer: "2"}))
+		w, r := runPlan(t, smallPlan(6, 3, 0, plan.Fault{At: 10 * second, For: 3 * second, Do: plan.SwapDisks, Part: part, Node: "1", Peer: "2"}))
 		require.Equal(t, 2, r.Probes["start refused on another node's directory"])
 		require.True(t, w.process(1).up && w.process(2).up, "they have their own again")
 		require.NotZero(t, doneAfter(r, 14*second))
@@ -214,25 +217,25 @@ func TestPowerIsLostAtMoments(t *testing.T) {
 		"write lost in a crash":                 "sync",
 	} {
 		t.Run(probe, func(t *testing.T) {
-			reaches(t, func(seed uint64) *plan.Plan {
+			requireProbes(t, func(seed uint64) *plan.Plan {
 				f := plan.Fault{At: 5 * second, For: 20 * second, Do: plan.CrashAt, Op: op, Nth: 1 + int(seed%10), Node: plan.Any}
 				g := f
 				g.At += 10 * second
-				return small(seed, 3, 0, f, g)
+				return smallPlan(seed, 3, 0, f, g)
 			}, probe)
 		})
 	}
 }
 
 func TestAShortWriteEndsTheProcess(t *testing.T) {
-	reaches(t, func(seed uint64) *plan.Plan {
-		return small(seed, 3, 0, plan.Fault{At: 5 * second, For: 5 * second, Do: plan.ShortWrite, Nth: 3, Node: plan.Any})
+	requireProbes(t, func(seed uint64) *plan.Plan {
+		return smallPlan(seed, 3, 0, plan.Fault{At: 5 * second, For: 5 * second, Do: plan.ShortWrite, Nth: 3, Node: plan.Any})
 	}, "write cut short by an error", "ended after a disk error", "torn tail cut on recovery")
 }
 
 func TestClocksJumpAndDrift(t *testing.T) {
-	p := small(7, 3, 0, plan.Fault{At: 10 * second, Do: plan.ClockJump, Latency: 3600 * second, Node: plan.Leader})
-	_, r := lived(t, p)
+	p := smallPlan(7, 3, 0, plan.Fault{At: 10 * second, Do: plan.ClockJump, Latency: 3600 * second, Node: plan.Leader})
+	_, r := runPlan(t, p)
 	require.Equal(t, 1, r.Faults["clock-jump"])
 	p.Node.LeaseReads = true
 	require.ErrorContains(t, p.Validate(), "lease_reads off")
@@ -249,12 +252,12 @@ func TestClocksJumpAndDrift(t *testing.T) {
 }
 
 func TestLossOfOneLinksMessages(t *testing.T) {
-	l := loss{message: raftpb.MsgAppResp, from: 2, to: 1}
-	require.True(t, l.hits(&packet{from: 2, to: 1, kind: raftpb.MsgAppResp}))
+	l := lossRule{message: raftpb.MsgAppResp, from: 2, to: 1}
+	require.True(t, l.matches(&packet{from: 2, to: 1, kind: raftpb.MsgAppResp}))
 	for _, k := range []packet{{from: 3, to: 1, kind: raftpb.MsgAppResp}, {from: 2, to: 3, kind: raftpb.MsgAppResp}, {from: 2, to: 1, kind: raftpb.MsgApp}} {
-		require.False(t, l.hits(&k))
+		require.False(t, l.matches(&k))
 	}
-	_, r := lived(t, small(8, 3, 0, plan.Fault{At: 5 * second, For: 20 * second, Do: plan.Lose, PPM: 1_000_000, Node: "2", Peer: "1"}))
+	_, r := runPlan(t, smallPlan(8, 3, 0, plan.Fault{At: 5 * second, For: 20 * second, Do: plan.Lose, PPM: 1_000_000, Node: "2", Peer: "1"}))
 	require.Equal(t, 1, r.Faults["lose"])
 }
 
@@ -263,7 +266,7 @@ func TestNodesLeftBehind(t *testing.T) {
 	stays := func(do plan.Kind, node plan.Target) plan.Fault {
 		return plan.Fault{At: 25 * second, Do: do, Node: node, Stays: true}
 	}
-	w, r := lived(t, small(9, 5, 0, stays(plan.Crash, "1"), stays(plan.Isolate, "2"), stays(plan.Crash, "3")))
+	w, r := runPlan(t, smallPlan(9, 5, 0, stays(plan.Crash, "1"), stays(plan.Isolate, "2"), stays(plan.Crash, "3")))
 	require.Equal(t, 1, r.Probes["node left down by crash"])
 	require.Equal(t, 1, r.Probes["node left isolated"])
 	require.False(t, w.process(1).up)
@@ -274,23 +277,23 @@ func TestNodesLeftBehind(t *testing.T) {
 
 // A follower whose disk hangs disturbs nobody.
 func TestAFollowerWithAHangingDisk(t *testing.T) {
-	_, r := lived(t, small(1, 3, 0, plan.Fault{At: 10 * second, For: 15 * second, Do: plan.DiskHang, Node: plan.Follower}))
+	_, r := runPlan(t, smallPlan(1, 3, 0, plan.Fault{At: 10 * second, For: 15 * second, Do: plan.DiskHang, Node: plan.Follower}))
 	require.NotZero(t, doneBetween(r, 11*second, 24*second))
 }
 
 // Another node takes over from a leader whose disk hangs, and writes go on.
 func TestALeaderWithAHangingDisk(t *testing.T) {
-	_, r := lived(t, small(1, 3, 0, plan.Fault{At: 10 * second, For: 15 * second, Do: plan.DiskHang, Node: plan.Leader}))
+	_, r := runPlan(t, smallPlan(1, 3, 0, plan.Fault{At: 10 * second, For: 15 * second, Do: plan.DiskHang, Node: plan.Leader}))
 	require.NotZero(t, r.Probes["leader with a hanging disk replaced"])
 	require.NotZero(t, doneBetween(r, 18*second, 24*second))
 }
 
 func TestAGracefulStop(t *testing.T) {
-	_, r := lived(t, small(1, 3, 0, plan.Fault{At: 10 * second, For: 5 * second, Do: plan.Stop, Node: plan.Leader}))
+	_, r := runPlan(t, smallPlan(1, 3, 0, plan.Fault{At: 10 * second, For: 5 * second, Do: plan.Stop, Node: plan.Leader}))
 	require.Equal(t, 1, r.Probes["stopped gracefully"])
 	require.NotZero(t, r.Probes["leadership transferred"])
 	require.NotZero(t, doneBetween(r, 11*second, 15*second))
-	_, r = lived(t, small(1, 1, 0, plan.Fault{At: 10 * second, For: 5 * second, Do: plan.Stop, Node: "1"}))
+	_, r = runPlan(t, smallPlan(1, 1, 0, plan.Fault{At: 10 * second, For: 5 * second, Do: plan.Stop, Node: "1"}))
 	require.Equal(t, 1, r.Probes["stopped gracefully"])
 	require.NotZero(t, doneAfter(r, 16*second))
 }
@@ -298,9 +301,9 @@ func TestAGracefulStop(t *testing.T) {
 func TestASuspendedLeader(t *testing.T) {
 	for _, kind := range []plan.Kind{plan.Suspend, plan.Freeze} {
 		for _, leases := range []bool{false, true} {
-			p := small(1, 3, 0, plan.Fault{At: 10 * second, For: 5 * second, Do: kind, Node: plan.Leader})
+			p := smallPlan(1, 3, 0, plan.Fault{At: 10 * second, For: 5 * second, Do: kind, Node: plan.Leader})
 			p.Node.LeaseReads = leases
-			_, r := lived(t, p)
+			_, r := runPlan(t, p)
 			require.NotZero(t, r.Probes["two leaders of different terms"])
 			require.NotZero(t, doneBetween(r, 13*second, 15*second))
 		}
@@ -309,16 +312,17 @@ func TestASuspendedLeader(t *testing.T) {
 
 // An acknowledged entry at the end of a sealed log rots: the node must not start without it.
 func TestRotAfterAGracefulStopIsRefused(t *testing.T) {
-	reaches(t, func(seed uint64) *plan.Plan {
-		return small(seed, 3, 0, plan.Fault{At: 10 * second, For: 8 * second, Do: plan.Stop, Node: "2"},
+	requireProbes(t, func(seed uint64) *plan.Plan {
+		return smallPlan(seed, 3, 0, plan.Fault{At: 10 * second, For: 8 * second, Do: plan.Stop, Node: "2"},
 			plan.Fault{At: 14 * second, For: second, Do: plan.Rot, Part: plan.PartEnd, Node: "2"})
 	}, "stopped gracefully", "start refused because of rot in the log", "rotten end cut on recovery without loss")
 }
 
-// After a crash nothing proves that it was synced: the node forgets what it had acknowledged, learns so, and stops for good.
+// After a crash nothing proves that it was synced: the node forgets what it had acknowledged,
+// learns so, and stops for good.
 func TestANodeThatForgetsStops(t *testing.T) {
-	reaches(t, func(seed uint64) *plan.Plan {
-		return small(seed, 3, 0, plan.Fault{At: 10 * second, For: second, Do: plan.Rot, Part: plan.PartEnd, Node: plan.Follower})
+	requireProbes(t, func(seed uint64) *plan.Plan {
+		return smallPlan(seed, 3, 0, plan.Fault{At: 10 * second, For: second, Do: plan.Rot, Part: plan.PartEnd, Node: plan.Follower})
 	}, "node started without what it had acknowledged", "node without what it had acknowledged stopped")
 }
 
@@ -333,17 +337,17 @@ func TestFaultsWaitForTheirMoment(t *testing.T) {
 	}
 	faults = append(faults, at(plan.SendsSnapshot, plan.Other), plan.Fault{At: 6 * second, For: second, Do: plan.Crash, Node: plan.Leader},
 		plan.Fault{At: 9 * second, For: 4 * second, Do: plan.Isolate, Node: "3"})
-	p := small(1, 3, 1, faults...)
+	p := smallPlan(1, 3, 1, faults...)
 	changeAt(p, 15*second, plan.AddMember, 4)
 	changeAt(p, 16*second, plan.Transfer, 0)
-	_, r := lived(t, p)
+	_, r := runPlan(t, p)
 	require.Equal(t, len(plan.Moments())+1, r.Faults["pause"], "not every moment came")
 }
 
 // A disk that is full from its nth write on takes those before.
 func TestADiskFillsUp(t *testing.T) {
-	p := small(1, 3, 0, plan.Fault{At: 5 * second, For: 5 * second, Do: plan.DiskFull, Node: "2", Nth: 20})
-	_, r := lived(t, p)
+	p := smallPlan(1, 3, 0, plan.Fault{At: 5 * second, For: 5 * second, Do: plan.DiskFull, Node: "2", Nth: 20})
+	_, r := runPlan(t, p)
 	require.Equal(t, 1, r.Faults["disk-full"])
 	require.NotZero(t, r.Probes["ended after a disk error"])
 }

@@ -8,31 +8,34 @@ import (
 	"github.com/lockstepdb/lockstep/sim/plan"
 )
 
-// finalChecks are requests to a cluster that is at rest. A cluster that answers no client is at rest, too: so every kind of operation must now
-// succeed, one after the other, and every member must serve.
+// finalChecks holds the requests that are sent, one at a time, to the quiescent cluster. A cluster
+// that answers no client would be quiescent too, so every kind of operation must succeed and every
+// member must serve a read.
 type finalChecks struct {
-	questions []plan.Operation
-	asked     int
+	operations []plan.Operation
+	sent       int
 }
 
-// finalCheckTime is how long a client may retry such a request, in nanoseconds: long enough to ask other nodes when one is cut off for good.
+// finalCheckTime is how long a client may retry a final request, in nanoseconds. It is long enough
+// to try other nodes when one is permanently isolated.
 const finalCheckTime = 20_000_000_000
 
-// nextFinalCheck sends the next request; false if there is none left.
+// nextFinalCheck sends the next final request. It returns false if none is left.
 func (w *World) nextFinalCheck() bool {
-	if w.finalChecks.questions == nil {
-		w.finalChecks.questions = w.finalRequests()
+	if w.finalChecks.operations == nil {
+		w.finalChecks.operations = w.finalRequests()
 	}
-	if w.finalChecks.asked == len(w.finalChecks.questions) {
+	if w.finalChecks.sent == len(w.finalChecks.operations) {
 		return false
 	}
-	o := &w.finalChecks.questions[w.finalChecks.asked]
-	w.finalChecks.asked++
-	w.clients[0].begin(&call{plan: o, examined: true})
+	o := &w.finalChecks.operations[w.finalChecks.sent]
+	w.finalChecks.sent++
+	w.clients[0].begin(&call{plan: o, isFinalCheck: true})
 	return true
 }
 
-// finalRequests are reads of all keys, in which every acknowledged write must show; one write of each kind; and a read at each member.
+// finalRequests returns a read of each key, which must show every acknowledged write, one write of
+// each kind, and a read at each member.
 func (w *World) finalRequests() (all []plan.Operation) {
 	keys, number := []string{}, 0
 	for i := range w.plan.Operations {
@@ -56,28 +59,30 @@ func (w *World) finalRequests() (all []plan.Operation) {
 		ask(do, keys[0], 0)
 	}
 	for _, m := range w.leader().members.Members {
-		if w.process(m.ID).has(&m) && !w.plan.Clients.LeaderReads {
+		if w.process(m.ID).isMember(&m) && !w.plan.Clients.LeaderReads {
 			ask(plan.GetFollower, keys[0], int(m.ID))
 		}
 	}
 	return all
 }
 
-// checkFinalRequest checks the outcome of such a request; last is the last answer, nil if there was none. Limits that the plan set may still refuse it.
+// checkFinalRequest verifies that a final request succeeded, unless a limit of the plan explains
+// its failure. last is the last answer, or nil.
 func (w *World) checkFinalRequest(k *call, d *policy.Decision, last *answer) {
 	reason := d.Reason
 	if d.Outcome == policy.Unknown && last != nil {
-		reason = last.Reason // of an attempt that came after one whose answer was lost
+		reason = last.Reason // the reason of a retry after a lost answer
 	}
 	switch {
 	case d.Outcome == policy.Done:
 	case reason == policy.ReasonDataFull && w.plan.Node.DataBytes > 0:
-	case reason == policy.ReasonSessionExpired && k.unknown: // a client opens another one, unless an attempt may have had its effect
+	case reason == policy.ReasonSessionExpired && k.unknown:
+		// A client opens a new session only if no attempt can have taken effect.
 	case d.Outcome == policy.Unknown && !w.plan.Clients.Sessions && w.plan.Network.LossPPM+w.plan.Network.ReorderPPM > 0:
-		// It may be lost or late, and is not sent again.
-	case !w.affords(nil): // a change that was asked for in better times has taken the quorum away
+		// The request may be lost or late, and without a session it is not retried.
+	case !w.canLose(nil): // an earlier membership change has destroyed the quorum
 		w.probe(probeNoQuorum)
-		w.over = true
+		w.finished = true
 	default:
 		at := ""
 		if k.plan.Node > 0 {

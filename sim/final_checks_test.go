@@ -10,13 +10,13 @@ import (
 )
 
 // A cluster at rest has to serve: an answer that refuses is a failure, whatever the plan was about.
-func TestTheExam(t *testing.T) {
-	w, r := lived(t, small(1, 3, 0))
-	require.Equal(t, len(w.finalChecks.questions), w.finalChecks.asked)
-	require.GreaterOrEqual(t, w.finalChecks.asked, 1+7+3, "a key, each kind of write, and each member")
+func TestFinalRequests(t *testing.T) {
+	w, r := runPlan(t, smallPlan(1, 3, 0))
+	require.Equal(t, len(w.finalChecks.operations), w.finalChecks.sent)
+	require.GreaterOrEqual(t, w.finalChecks.sent, 1+7+3, "a key, each kind of write, and each member")
 	require.Nil(t, r.Failure)
 
-	k := &call{plan: &w.finalChecks.questions[0], examined: true, unknown: true}
+	k := &call{plan: &w.finalChecks.operations[0], isFinalCheck: true, unknown: true}
 	w.checkFinalRequest(k, &policy.Decision{Outcome: policy.Refused, Reason: policy.ReasonSessionExpired}, nil)
 	w.checkFinalRequest(k, &policy.Decision{Outcome: policy.Unknown, Reason: policy.ReasonNoAnswer}, &answer{Answer: policy.Answer{Reason: policy.ReasonSessionExpired}})
 	require.Nil(t, w.failure)

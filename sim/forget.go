@@ -9,51 +9,55 @@ import (
 	"github.com/lockstepdb/lockstep/sim/plan"
 )
 
-// forgotten is the last entry that a process had acknowledged and lost, with the end of what its disk had synced.
-type forgotten struct {
+// lostWrite is the last entry that a process acknowledged and then lost, because the last synced
+// frame of its log was corrupted.
+type lostWrite struct {
 	index uint64
-	mark  entryMark
+	id    entryID
 }
 
-// rotEnd damages the last frame that a stopped process synced. Nothing after it proves that it was ever durable, so that it looks like a torn
-// write, unless the log was sealed: then a start without it is a failure. Otherwise the process forgets it, and the fault does not happen where
-// the cluster could then decide something twice.
-func (f *faults) rotEnd(fault *plan.Fault, p *process) bool {
-	r := f.placeAtEnd(p)
+// corruptLastFrame corrupts the last frame that a stopped process synced. No later frame proves
+// that this frame was durable, so recovery cannot distinguish the damage from a torn write, and
+// drops the frame. A sealed log has that proof, and a start without the frame is then a failure.
+// For an unsealed log the fault is skipped if losing the frame could make a correct cluster decide
+// something twice.
+func (f *faultInjector) corruptLastFrame(fault *plan.Fault, p *process) bool {
+	r := f.pickLastFrameByte(p)
 	if r == nil {
 		return false
 	}
-	if r.part == plan.PartLog { // a later frame is the proof
-		p.rots(r, 1+f.random().Below(255))
+	if r.part == plan.PartLog { // a later frame proves that this one was synced
+		p.corrupt(r, 1+f.random().Below(255))
 		return true
 	}
 	before := p.durable
 	before.entries = slices.Clone(before.entries)
 	mask := 1 + f.random().Below(255)
-	p.flip(r, mask)
+	p.flipBits(r, mask)
 	p.durable.reset()
 	p.readDurable()
-	p.forgot = p.durable.lacks(&before)
-	if !p.sealed && !fault.Beyond && !f.w.outlives(p, &before) {
-		p.forgot = nil
-		p.flip(r, mask)
+	p.lostWrite = p.durable.lastLostEntry(&before)
+	if !p.sealed && !fault.Beyond && !f.w.toleratesLostWrite(p, &before) {
+		p.lostWrite = nil
+		p.flipBits(r, mask)
 		p.durable.reset()
 		p.readDurable()
 		return false
 	}
-	p.rot = r
-	p.w.probe(probeRotEnd)
+	p.corruption = r
+	p.w.probe(probeCorruptLastFrame)
 	return true
 }
 
-// placeAtEnd draws a byte of the last frame, or of the one before it if the last one may be a seal.
-func (f *faults) placeAtEnd(p *process) *rot {
-	c := drawChart(p.disk.mem)
+// pickLastFrameByte picks a byte of the last frame, or of the frame before it if the last one may
+// be a seal.
+func (f *faultInjector) pickLastFrameByte(p *process) *corruption {
+	c := readLogLayout(p.disk.mem)
 	if len(c) == 0 {
 		return nil
 	}
 	s := &c[len(c)-1]
-	frames := s.frames[1:] // the first is the checkpoint
+	frames := s.frames[1:] // the first frame is the checkpoint
 	if len(frames) == 0 {
 		return nil
 	}
@@ -62,74 +66,76 @@ func (f *faults) placeAtEnd(p *process) *rot {
 	if p.sealed && last > 0 && f.random().Below(4) > 0 {
 		from, end = frames[last-1], frames[last]
 	}
-	r := s.rot(plan.PartEnd, f.random().Between(from, end-1))
-	if r.off < s.proven {
+	r := s.corruptionAt(plan.PartEnd, f.random().Between(from, end-1))
+	if r.off < s.provenEnd {
 		r.part = plan.PartLog
 	}
 	return r
 }
 
-// lacks returns the last entry that a log held before and does not hold now; nil if there is none.
-func (d *durableLog) lacks(before *durableLog) *forgotten {
+// lastLostEntry returns the last entry that is in before but not in d, or nil.
+func (d *durableLog) lastLostEntry(before *durableLog) *lostWrite {
 	for i := len(before.entries) - 1; i >= 0; i-- {
-		if index := before.first + uint64(i); !d.holds(index, before.entries[i]) {
-			return &forgotten{index, before.entries[i]}
+		if index := before.first + uint64(i); !d.contains(index, before.entries[i]) {
+			return &lostWrite{index, before.entries[i]}
 		}
 	}
 	return nil
 }
 
-// outlives says whether the cluster keeps its promises though a process has forgotten what it had acknowledged: no vote is among it, all of it is
-// committed, and whoever lacks it is no quorum.
-func (w *World) outlives(p *process, before *durableLog) bool {
+// toleratesLostWrite reports whether a correct cluster stays safe although p has lost acknowledged
+// writes. That requires that no term, vote or snapshot mark is lost, that all lost entries are
+// committed, and that the nodes that lack them are no quorum.
+func (w *World) toleratesLostWrite(p *process, before *durableLog) bool {
 	now := &p.durable
-	if now.term != before.term || now.vote != before.vote || now.mark != before.mark {
+	if now.term != before.term || now.vote != before.vote || now.snapshotIndex != before.snapshotIndex {
 		return false
 	}
-	if p.forgot == nil {
+	if p.lostWrite == nil {
 		return true
 	}
 	for i, mark := range before.entries {
 		index := before.first + uint64(i)
-		if !now.holds(index, mark) && (index >= uint64(len(w.checks.committed)) || w.checks.committed[index].mark != mark) {
+		if !now.contains(index, mark) && (index >= uint64(len(w.checks.committed)) || w.checks.committed[index].id != mark) {
 			return false
 		}
 	}
-	return w.affords(nil)
+	return w.canLose(nil)
 }
 
-// remembers notes that a process has got back what it had forgotten.
-func (p *process) remembers() {
-	if p.forgot != nil && p.durable.holds(p.forgot.index, p.forgot.mark) {
-		p.forgot = nil
+// clearLostWrite ends the fault once the lost entry is on the process's disk again.
+func (p *process) clearLostWrite() {
+	if p.lostWrite != nil && p.durable.contains(p.lostWrite.index, p.lostWrite.id) {
+		p.lostWrite = nil
 	}
 }
 
-// startsForgetful judges a start after the end of the log had rotted.
-func (p *process) startsForgetful() {
+// checkStartAfterLostWrite checks a successful start after the log's last frame was corrupted.
+func (p *process) checkStartAfterLostWrite() {
 	switch {
-	case p.forgot == nil:
-		p.w.probe(probeRottenEndHarmless)
+	case p.lostWrite == nil:
+		p.w.probe(probeCorruptLastFrameHarmless)
 	case p.sealed:
-		p.w.fail("rot", "n%d had sealed its log, and started without entry %d, which it had acknowledged", p.number, p.forgot.index)
+		p.w.fail("rot", "n%d had sealed its log, and started without entry %d, which it had acknowledged", p.number, p.lostWrite.index)
 	default:
-		p.w.checks.forgives(p)
-		p.w.probe(probeForgot)
+		p.w.checks.forgetAcks(p)
+		p.w.probe(probeStartWithLostWrite)
 	}
 }
 
-// forgives takes the promises back that a process can't remember.
-func (c *checks) forgives(p *process) { c.view(p).promised = 0 }
+// forgetAcks releases a process from the acknowledgements that it has lost.
+func (c *safetyChecker) forgetAcks(p *process) { c.view(p).ackedIndex = 0 }
 
-// notices says whether a node that can't go on, or can't start, is right: it has forgotten entries, and stays away until an operator replaces it.
-func (p *process) notices(err error) bool {
-	var lost *cluster.LostEntriesError  // while it runs
-	var damage *storage.CorruptionError // at each later start
-	if p.forgot == nil || !errors.As(err, &lost) && !errors.As(err, &damage) {
+// stopForLostWrite reports whether a lost write explains a node's fatal error or failed start. If
+// so, the process exits and stays down until an operator replaces it.
+func (p *process) stopForLostWrite(err error) bool {
+	var lost *cluster.LostEntriesError  // reported by a running node
+	var damage *storage.CorruptionError // reported at each later start
+	if p.lostWrite == nil || !errors.As(err, &lost) && !errors.As(err, &damage) {
 		return false
 	}
-	p.w.probe(probeForgetfulStopped)
+	p.w.probe(probeStopForLostWrite)
 	p.lost = true
-	p.leave(err)
+	p.exit(err)
 	return true
 }

@@ -5,121 +5,125 @@ import (
 	"github.com/lockstepdb/lockstep/cluster/replica"
 )
 
-// hop is a request on its way from one process to the one that leads, and back.
-type hop struct {
-	from, to uint64
-	id       uint64 // as the sender numbers it
-	life     uint64 // of the sender
-	timeout  int64
-	request  replica.Request
-	sent     bool // it has left, and may arrive
-	over     bool // the sender was told, or has withdrawn it
+// forwardedRequest is a request that a follower has forwarded to the leader.
+type forwardedRequest struct {
+	from, to    uint64
+	id          uint64 // assigned by the sender
+	incarnation uint64 // of the sender
+	timeout     int64
+	request     replica.Request
+	sent        bool // the request has left, and may arrive
+	finished    bool // the sender has its reply, or has withdrawn the request
 }
 
-// lostConnection is what a sender learns when the connection breaks on which it waits for an answer.
+// lostConnection is the reply that a sender gets when the connection breaks while it waits.
 var lostConnection = cluster.Reply{Outcome: cluster.Unknown, Reason: cluster.ReasonConnectionLost}
 
-// queueMax is how long a forwarded request may wait for the connection, in nanoseconds, and linkSilenceMax how long a sender waits on one that is dead.
+// forwardQueueTimeMax is how long a forwarded request may wait for its connection, and
+// linkSilenceMax how long a sender may take to notice a dead connection, in nanoseconds.
 const (
-	queueMax       = 2_000_000
-	linkSilenceMax = 2_000_000_000
+	forwardQueueTimeMax = 2_000_000
+	linkSilenceMax      = 2_000_000_000
 )
 
-// Forward sends a request to the process that leads.
+// Forward sends a request to the leader.
 func (p *process) Forward(f *replica.Forward) {
-	h := &hop{from: p.number, to: f.To, id: f.ID, life: p.life, timeout: f.Timeout, request: f.Request}
-	p.hops[f.ID] = h
+	h := &forwardedRequest{from: p.number, to: f.To, id: f.ID, incarnation: p.incarnation, timeout: f.Timeout, request: f.Request}
+	p.forwarded[f.ID] = h
 	p.w.probe(probeForwarded)
-	p.w.later(p.w.network.links[h.from][h.to].Between(0, queueMax), departs, 0, 0, h)
+	p.w.after(p.w.network.links[h.from][h.to].Between(0, forwardQueueTimeMax), onForwardSend, 0, 0, h)
 }
 
-// Withdraw takes a request back that has not left.
+// Withdraw cancels a forwarded request, and reports to the replica whether it was still unsent.
 func (p *process) Withdraw(w replica.Withdrawal) {
-	h := p.hops[w.ID]
-	unsent := h != nil && !h.sent && !h.over
+	h := p.forwarded[w.ID]
+	unsent := h != nil && !h.sent && !h.finished
 	if h != nil {
-		h.over = true
-		delete(p.hops, w.ID)
+		h.finished = true
+		delete(p.forwarded, w.ID)
 	}
 	p.inbox.Withdrawn(w, unsent)
 	p.wake(0)
 }
 
-// departs is the task of a forwarded request that leaves, if there is a connection.
-func departs(w *World, t *task) {
-	h := t.it.(*hop)
+// onForwardSend sends a forwarded request, or refuses it if there is no connection.
+func onForwardSend(w *World, ev *event) {
+	h := ev.arg.(*forwardedRequest)
 	from := w.process(h.from)
 	switch {
-	case h.over || !from.up || from.life != h.life:
+	case h.finished || !from.up || from.incarnation != h.incarnation:
 	case w.network.cut[h.from][h.to] > 0 || !w.process(h.to).up:
-		h.tell(w, cluster.Reply{Outcome: cluster.Refused, Reason: cluster.ReasonNoLeader})
+		h.deliverReply(w, cluster.Reply{Outcome: cluster.Refused, Reason: cluster.ReasonNoLeader})
 	default:
 		h.sent = true
-		w.later(w.network.latency(h.from, h.to), forwardArrives, 0, 0, h)
+		w.after(w.network.latency(h.from, h.to), onForwardArrival, 0, 0, h)
 	}
 }
 
-// forwardArrives is the task of a forwarded request that reaches the other process. It may do so after its sender has given up.
-func forwardArrives(w *World, t *task) {
-	h := t.it.(*hop)
+// onForwardArrival delivers a forwarded request to the leader, possibly after the sender has given
+// up.
+func onForwardArrival(w *World, ev *event) {
+	h := ev.arg.(*forwardedRequest)
 	to := w.process(h.to)
 	switch {
-	case w.network.cut[h.from][h.to] > 0 || !to.up || !to.accepts(w.process(h.from).introduce(h.to)):
-		w.later(w.network.links[h.to][h.from].Between(0, linkSilenceMax), breaks, 0, 0, h)
+	case w.network.cut[h.from][h.to] > 0 || !to.up || !to.acceptsPeer(w.process(h.from).introduction(h.to)):
+		w.after(w.network.links[h.to][h.from].Between(0, linkSilenceMax), onForwardBroken, 0, 0, h)
 	case to.paused > 0:
-		w.later(stillEvery, forwardArrives, 0, 0, h)
+		w.after(pausePollNanos, onForwardArrival, 0, 0, h)
 	default:
-		to.takeForwarded(h)
+		to.acceptForwarded(h)
 	}
 }
 
-// takeForwarded lets another process's request in. What it points to is copied, as on a real connection.
-func (p *process) takeForwarded(h *hop) {
-	r := &request{hop: h, peer: h.request.Peer}
+// acceptForwarded admits a forwarded request. It copies the request's data, as a real connection
+// would.
+func (p *process) acceptForwarded(h *forwardedRequest) {
+	r := &request{forwarded: h, peer: h.request.Peer}
 	asked := h.request.Owner.(*request)
-	r.do, r.command = asked.do, asked.command
+	r.kind, r.command = asked.kind, asked.command
 	if asked.change != nil {
 		r.change = new(*asked.change)
 	}
-	q := r.replicas().Received(p.clock.now(p.w.now), h.timeout)
+	q := r.toReplica().Received(p.clock.now(p.w.now), h.timeout)
 	p.admit(r, q)
 }
 
-// returns sends the answer to a forwarded request back. It may get lost with its connection.
-func (p *process) returns(h *hop, e cluster.Reply) {
-	if !p.w.ended && p.w.network.links[h.to][h.from].Below(16) == 0 {
+// replyToForwarder sends the reply to a forwarded request. During the safety phase the connection
+// may break instead.
+func (p *process) replyToForwarder(h *forwardedRequest, e cluster.Reply) {
+	if !p.w.healed && p.w.network.links[h.to][h.from].Below(16) == 0 {
 		e = lostConnection
 	}
-	p.w.later(p.w.network.latency(h.to, h.from), returned, 0, 0, &reply{h, e})
+	p.w.after(p.w.network.latency(h.to, h.from), onForwardReply, 0, 0, &forwardReply{h, e})
 }
 
-// reply is an answer to a forwarded request on its way.
-type reply struct {
-	hop *hop
+// forwardReply is the reply to a forwarded request in flight.
+type forwardReply struct {
+	request *forwardedRequest
 	cluster.Reply
 }
 
-func returned(w *World, t *task) {
-	r := t.it.(*reply)
-	if w.network.cut[r.hop.to][r.hop.from] > 0 {
-		w.later(w.network.links[r.hop.to][r.hop.from].Between(0, linkSilenceMax), breaks, 0, 0, r.hop)
+func onForwardReply(w *World, ev *event) {
+	r := ev.arg.(*forwardReply)
+	if w.network.cut[r.request.to][r.request.from] > 0 {
+		w.after(w.network.links[r.request.to][r.request.from].Between(0, linkSilenceMax), onForwardBroken, 0, 0, r.request)
 		return
 	}
-	r.hop.tell(w, r.Reply)
+	r.request.deliverReply(w, r.Reply)
 }
 
-// breaks is the task of a sender that notices that a connection is dead.
-func breaks(w *World, t *task) { t.it.(*hop).tell(w, lostConnection) }
+// onForwardBroken lets a sender notice that its connection is dead.
+func onForwardBroken(w *World, ev *event) { ev.arg.(*forwardedRequest).deliverReply(w, lostConnection) }
 
-// tell gives the sender an answer, once.
-func (h *hop) tell(w *World, e cluster.Reply) {
+// deliverReply gives the sender its reply, at most once.
+func (h *forwardedRequest) deliverReply(w *World, e cluster.Reply) {
 	from := w.process(h.from)
-	if h.over || !from.up || from.life != h.life {
+	if h.finished || !from.up || from.incarnation != h.incarnation {
 		return
 	}
-	h.over = true
-	delete(from.hops, h.id)
+	h.finished = true
+	delete(from.forwarded, h.id)
 	e.ID = h.id
 	from.inbox.Answer(e)
-	from.wake(from.local.Between(0, 20_000))
+	from.wake(from.random.Between(0, 20_000))
 }

@@ -7,7 +7,8 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// The checker searched these seeds' histories for an order in vain: many writes of unknown outcome, of which the log tells what became.
+// The checker searched these seeds' histories for an order in vain: many writes of unknown outcome,
+// of which the log tells what became.
 func TestTheLogDecidesHistories(t *testing.T) {
 	for _, seed := range []uint64{4638970246, 4638970255, 4638970283, 4638970584, 4638970805} {
 		r := Run(draw(t, seed, "standard"), Options{})
@@ -31,23 +32,23 @@ func TestGuess(t *testing.T) {
 	put := func(value string) history.Operation {
 		return history.Operation{Kind: history.Put, Key: "k1", Value: history.Of(value)}
 	}
-	one, two, gone := change{key: "k1", value: "one"}, change{key: "k1", value: "two"}, change{key: "k1", deleted: true}
-	both := change{key: "k1", value: "one", more: []change{{key: "k1'", value: "one'"}}}
+	one, two, gone := Change{Key: "k1", Value: "one"}, Change{Key: "k1", Value: "two"}, Change{Key: "k1", Deleted: true}
+	both := Change{Key: "k1", Value: "one", More: []Change{{Key: "k1'", Value: "one'"}}}
 	for _, c := range []struct {
 		name    string
-		changes []change
+		changes []Change
 		ops     []history.Operation
 		want    map[int]uint64
 	}{
-		{"a put is told by its value", []change{one, two}, []history.Operation{put("two"), put("three")}, map[int]uint64{0: 2}},
-		{"a delete takes what no result has", []change{one, gone}, []history.Operation{remove(0)}, map[int]uint64{0: 2}},
-		{"a condition holds at one place", []change{one, gone, two, gone}, []history.Operation{remove(0), remove(1)}, map[int]uint64{1: 2, 0: 4}},
-		{"a result that deleted nothing may share its revision", []change{one, gone}, []history.Operation{clearing(history.Done, 2, 0), remove(0)}, map[int]uint64{1: 2}},
-		{"a result that deleted has its revision", []change{one, gone}, []history.Operation{clearing(history.Done, 2, 1), remove(0)}, map[int]uint64{}},
-		{"a transaction would have deleted both keys", []change{both, gone}, []history.Operation{clearing(history.Unknown, 0, 0), remove(0)}, map[int]uint64{1: 2}},
+		{"a put is told by its value", []Change{one, two}, []history.Operation{put("two"), put("three")}, map[int]uint64{0: 2}},
+		{"a delete takes what no result has", []Change{one, gone}, []history.Operation{remove(0)}, map[int]uint64{0: 2}},
+		{"a condition holds at one place", []Change{one, gone, two, gone}, []history.Operation{remove(0), remove(1)}, map[int]uint64{1: 2, 0: 4}},
+		{"a result that deleted nothing may share its revision", []Change{one, gone}, []history.Operation{clearing(history.Done, 2, 0), remove(0)}, map[int]uint64{1: 2}},
+		{"a result that deleted has its revision", []Change{one, gone}, []history.Operation{clearing(history.Done, 2, 1), remove(0)}, map[int]uint64{}},
+		{"a transaction would have deleted both keys", []Change{both, gone}, []history.Operation{clearing(history.Unknown, 0, 0), remove(0)}, map[int]uint64{1: 2}},
 	} {
 		w := &World{}
-		w.checks.replay.changes, w.checks.replay.names, w.history.h.Operations = c.changes, []string{"k1", "k1'"}, c.ops
-		require.Equal(t, c.want, w.guess(), c.name)
+		w.checks.model.Changes, w.checks.model.names, w.history.h.Operations = c.changes, []string{"k1", "k1'"}, c.ops
+		require.Equal(t, c.want, w.guessRevisions(), c.name)
 	}
 }

@@ -7,16 +7,16 @@ import (
 	"github.com/lockstepdb/lockstep/kv"
 )
 
-// ttlKeys is how many keys with a time to live the holders share.
+// ttlKeys is how many keys with a time to live the lock clients share.
 const ttlKeys = 2
 
-// writeTTLKey is the task in which a holder refreshes or deletes a key with a time to live. The
-// reference model checks the result, and that no node keeps a lease which the key has left.
-func writeTTLKey(w *World, t *task) {
-	if w.ended {
+// onWriteTTLKey makes a lock client refresh or delete a key with a time to live. The reference
+// model checks the result, and that no node keeps the lease that the key had before.
+func onWriteTTLKey(w *World, ev *event) {
+	if w.healed {
 		return
 	}
-	h := w.holder(t.a)
+	h := w.lockClient(ev.a)
 	h.writes++
 	value := fmt.Appendf(nil, "h%d.%d", h.number, h.writes)
 	c := kv.Command{Kind: kv.Put, RequestKey: value}
@@ -28,9 +28,9 @@ func writeTTLKey(w *World, t *task) {
 		c.Condition = kv.MustNotExist
 		fallthrough
 	default:
-		c.Value, c.KeyTTLMillis = value, uint64(h.random.Between(1000, holderTTLMillisMax))
+		c.Value, c.KeyTTLMillis = value, uint64(h.random.Between(1000, leaseTTLMillisMax))
 	}
-	h.ask(c, true, func(d *policy.Decision, a *answer, _ int64) {
+	h.submit(c, true, func(d *policy.Decision, a *answer, _ int64) {
 		switch {
 		case d.Outcome != policy.Done || a.result.Lease == 0:
 		case a.result.Replayed:
@@ -39,5 +39,5 @@ func writeTTLKey(w *World, t *task) {
 			w.probe(probeTTLRefreshed)
 		}
 	})
-	w.later(h.random.Between(0, 3_000_000_000), writeTTLKey, uint64(h.number), 0, nil)
+	w.after(h.random.Between(0, 3_000_000_000), onWriteTTLKey, uint64(h.number), 0, nil)
 }

@@ -10,21 +10,22 @@ import (
 	"github.com/lockstepdb/lockstep/sim/trace"
 )
 
-// What is below stands for package host's handshake between peers, and for what it does about a directory that is empty or
-// another node's: see "Formation" there.
+// This file simulates package host's handshake between peers, and its handling of a directory that
+// is empty or belongs to another node. See "Formation" in that package.
 
-// errUnformed says that a founding node's directory is a new one: it takes part in nothing until all others have met it.
+// errUnformed means that a founding node has a new directory. Such a node takes part in nothing
+// until all other founding nodes have shaken hands with it.
 var errUnformed = errors.New("the directory is new, and its cluster was founded long ago")
 
-// directoryError says that a directory belongs to another node than the one that is started on it.
+// directoryError means that a node was started on another node's directory.
 type directoryError struct{ found, want uint64 }
 
 func (e *directoryError) Error() string {
 	return fmt.Sprintf("the directory belongs to node %d, and not to node %d", e.found, e.want)
 }
 
-// owns says whether a process may use a directory.
-func (p *process) owns(id storage.Identity) error {
+// checkIdentity returns an error if the process may not use a directory with that identity.
+func (p *process) checkIdentity(id storage.Identity) error {
 	switch {
 	case id.Node != p.number:
 		return &directoryError{found: id.Node, want: p.number}
@@ -34,73 +35,77 @@ func (p *process) owns(id storage.Identity) error {
 	return nil
 }
 
-// standing is what a process makes of a node, by the rule that package host follows, too.
-func (p *process) standing(of cluster.Introduction) cluster.PeerAdmission {
+// peerAdmission classifies a peer by the same rule as package host.
+func (p *process) peerAdmission(of cluster.Introduction) cluster.PeerAdmission {
 	return p.members.PeerAdmission(p.instance, of)
 }
 
-// accepts says whether a peer's message may come in.
-func (p *process) accepts(of cluster.Introduction) bool {
-	switch p.standing(of) {
+// acceptsPeer reports whether the process accepts messages from a peer.
+func (p *process) acceptsPeer(of cluster.Introduction) bool {
+	switch p.peerAdmission(of) {
 	case cluster.KnownPeer, cluster.Guest:
 		return true
 	case cluster.Expelled:
-		p.w.probe(probeStranger)
+		p.w.probe(probeRemovedPeerRejected)
 		return false
 	case cluster.Stranger:
-		// One that joins talks to whom it is configured to find.
+		// A joining node without a membership accepts the founding nodes, which are its configured
+		// peers.
 		return len(p.members.Members) == 0 && int(of.Node) <= p.w.plan.Nodes
 	}
 	return false
 }
 
-// introduce is what a process says of itself to another.
-func (p *process) introduce(to uint64) cluster.Introduction {
+// introduction returns what the process sends to a peer in the handshake.
+func (p *process) introduction(to uint64) cluster.Introduction {
 	known, _ := p.members.Find(to)
 	return cluster.Introduction{Node: p.number, Instance: p.instance, Target: known.Instance}
 }
 
-// turnsAway says whether a process refuses another for good.
-func (p *process) turnsAway(q *process) bool {
-	s := p.standing(q.introduce(p.number))
+// rejectsPeer reports whether p permanently rejects q, because q was removed or has lost its
+// directory.
+func (p *process) rejectsPeer(q *process) bool {
+	s := p.peerAdmission(q.introduction(p.number))
 	return s == cluster.Replaced || s == cluster.Expelled
 }
 
-// greet tells the node what a peer says in its handshake, once for each start of either.
-func (p *process) greet(peer uint64) {
-	if life := p.w.process(peer).life; p.greeted[peer-1] != life {
-		p.greeted[peer-1] = life
+// handshake passes a peer's memory budget and format version to the node, once for each start of
+// either process.
+func (p *process) handshake(peer uint64) {
+	if incarnation := p.w.process(peer).incarnation; p.handshakes[peer-1] != incarnation {
+		p.handshakes[peer-1] = incarnation
 		if bytes := p.w.process(peer).memoryBytes(); bytes > 0 {
-			p.give(cluster.Event{Kind: cluster.EventMemberMemory, Peer: peer, Index: bytes})
+			p.enqueue(cluster.Event{Kind: cluster.EventMemberMemory, Peer: peer, Index: bytes})
 		}
-		p.give(cluster.Event{Kind: cluster.EventMemberVersion, Peer: peer, Index: kv.BatchVersion})
+		p.enqueue(cluster.Event{Kind: cluster.EventMemberVersion, Peer: peer, Index: kv.BatchVersion})
 	}
 }
 
-// knockEvery is how often a node without a membership shakes hands with the founding nodes.
-const knockEvery = 500_000_000
+// handshakeRetryNanos is how often a node without a membership shakes hands with the founding
+// nodes.
+const handshakeRetryNanos = 500_000_000
 
-// knock is the task of a process that belongs to nobody yet: it shakes hands with each founding node that it reaches, and ends when one turns
-// it away. That all of them have a new directory, and so found another cluster, does not happen here: their data is gone
-// then, and no check has anything to say.
-func knock(w *World, t *task) {
-	p := w.process(t.a)
-	if p.life != t.b || len(p.members.Members) > 0 {
+// retryHandshake makes a process without a membership shake hands with each reachable founding
+// node, and exit if one rejects it. The simulator leaves out the case that all founding nodes have
+// new directories and found a new cluster: the data is gone then, and nothing is left to check.
+func retryHandshake(w *World, ev *event) {
+	p := w.process(ev.a)
+	if p.incarnation != ev.b || len(p.members.Members) > 0 {
 		return
 	}
 	for _, q := range w.processes[:w.plan.Nodes] {
-		if q != p && q.up && q.paused == 0 && w.network.cut[p.number][q.number] == 0 && w.network.cut[q.number][p.number] == 0 && q.turnsAway(p) {
-			p.turnedAway(q)
+		if q != p && q.up && q.paused == 0 && w.network.cut[p.number][q.number] == 0 && w.network.cut[q.number][p.number] == 0 && q.rejectsPeer(p) {
+			p.exitRejected(q)
 			return
 		}
 	}
-	w.later(knockEvery, knock, t.a, t.b, nil)
+	w.after(handshakeRetryNanos, retryHandshake, ev.a, ev.b, nil)
 }
 
-// turnedAway ends a process for good: its directory is not the one that its peers know.
-func (p *process) turnedAway(by *process) {
+// exitRejected stops a process permanently because a peer has rejected it.
+func (p *process) exitRejected(by *process) {
 	p.w.emit(trace.Event{Kind: trace.Exit, Node: p.number, Peer: by.number, Text: fmt.Sprintf("refused by n%d: it has lost its directory, or was removed", by.number)})
-	p.w.probe(probeTurnedAway)
-	p.close()
+	p.w.probe(probeRejectedByPeers)
+	p.closeStore()
 	p.halt()
 }

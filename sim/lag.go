@@ -1,12 +1,14 @@
 package sim
 
-// lag is what keeps voters from committing: some of them lack entries that come before the next write, and may get them one by one.
-type lag struct{ reached uint64 } // the sum of their last indexes
+// catchUpTracker detects that writes are delayed only because voters are catching up, which may
+// happen one entry at a time. The availability checks do not count that time as a stall.
+// the sum of the voters' last indexes at the previous call
+type catchUpTracker struct{ reached uint64 }
 
-// shrinks says whether a quorum has to wait for voters that are behind, and these have got on since the last call. besides is a process that doesn't count;
-// nil: all do.
-func (l *lag) shrinks(w *World, besides *process) bool {
-	voters, current, reached, goal := 0, 0, uint64(0), w.nextWrite(besides)
+// isCatchingUp reports whether a quorum needs voters that are behind, and the voters have made
+// progress since the last call. It ignores the process except, which may be nil.
+func (l *catchUpTracker) isCatchingUp(w *World, except *process) bool {
+	voters, current, reached, goal := 0, 0, uint64(0), w.catchUpTarget(except)
 	for i := range w.budget.latest.Members {
 		m := &w.budget.latest.Members[i]
 		if m.Learner {
@@ -14,7 +16,7 @@ func (l *lag) shrinks(w *World, besides *process) bool {
 		}
 		voters++
 		q := w.process(m.ID)
-		if q == besides || !q.up {
+		if q == except || !q.up {
 			continue
 		}
 		last := q.node.Marks().Last
@@ -28,16 +30,17 @@ func (l *lag) shrinks(w *World, besides *process) bool {
 	return 2*current <= voters && reached > before
 }
 
-// nextWrite is up to where a quorum has to have the log before anything is written: where the leader's term begins, or without a leader what is committed.
-func (w *World) nextWrite(besides *process) uint64 {
-	index := w.checks.replay.applied()
+// catchUpTarget returns the index that a quorum must reach before a new write can commit: the first
+// entry of the leader's term, or the commit index if there is no leader.
+func (w *World) catchUpTarget(except *process) uint64 {
+	index := w.checks.model.Applied()
 	l := w.leader()
-	if l == nil || l == besides {
+	if l == nil || l == except {
 		return index
 	}
 	v := w.checks.view(l)
 	for i := v.last(); i > index; i-- {
-		if e := v.at(i); e == nil || e.mark.term < l.role.Term {
+		if e := v.at(i); e == nil || e.id.term < l.role.Term {
 			return i + 1
 		}
 	}

@@ -8,29 +8,31 @@ import (
 	"go.etcd.io/raft/v3/raftpb"
 )
 
-// question is a number that a leader's heartbeats carried, and when the first one left, on its own clock.
-type question struct {
+// heartbeatRound is a round of a leader's heartbeats: the number that they carry, and when the
+// first one was sent by the leader's clock.
+type heartbeatRound struct {
 	term, number uint64
 	at           int64
 }
 
-// tenure is what a leader's lease may rest on: when the heartbeats left that its voters answered.
-type tenure struct {
-	questions []question
-	answered  []int64 // by process number
-	until     int64   // of the lease, in the last step
-	stood     int64   // for how long the clock had stood still when the lease was last extended
+// leaseState tracks the heartbeats that a leader lease may be based on.
+type leaseState struct {
+	rounds      []heartbeatRound
+	ackedAt     []int64 // by process number: the send time of the last round that it answered
+	until       int64   // the end of the leader lease after the previous step
+	frozenNanos int64   // the clock's frozenNanos when the leader lease was last extended
 }
 
-// lease checks that a lease lasts no longer than a quorum has promised to wait. Whether another leader is elected within the rest is another matter.
-func (c *conduct) lease(p *process, b *bearing, events []cluster.Event, e *cluster.Effects) {
+// checkLeaderLease verifies that a leader lease lasts no longer than a quorum has promised not to
+// vote, whether or not another leader is elected in the excess time.
+func (c *protocolChecker) checkLeaderLease(p *process, b *nodeState, events []cluster.Event, e *cluster.Effects) {
 	if !c.w.plan.Node.LeaseReads || p.role.State != cluster.Leader {
 		return
 	}
-	t, now := &b.tenure, events[0].Now
+	t, now := &b.lease, events[0].Now
 	for i := range events {
 		if m := events[i].Message; events[i].Kind == cluster.EventReceive && m.GetType() == raftpb.MsgHeartbeatResp && len(m.GetContext()) == 8 {
-			t.hears(m)
+			t.recordAck(m)
 		}
 	}
 	if until := p.node.LeaseUntil(); until > t.until && e.Role == nil && e.Members == nil {
@@ -41,7 +43,7 @@ func (c *conduct) lease(p *process, b *bearing, events []cluster.Event, e *clust
 			case m.ID == p.number:
 				since = append(since, now)
 			default:
-				since = append(since, t.answered[m.ID])
+				since = append(since, t.ackedAt[m.ID])
 			}
 		}
 		slices.Sort(since)
@@ -51,23 +53,24 @@ func (c *conduct) lease(p *process, b *bearing, events []cluster.Event, e *clust
 		}
 	}
 	if p.node.LeaseUntil() > t.until {
-		t.stood = p.clock.stood
+		t.frozenNanos = p.clock.frozenNanos
 	}
 	t.until = p.node.LeaseUntil()
-	if t.until > 0 && e.Members == nil && voters(&p.members) > 1 && readsAtOnce(events, e) {
-		c.withinLease(p, t, now)
+	if t.until > 0 && e.Members == nil && countVoters(&p.members) > 1 && hasLocalRead(events, e) {
+		c.checkLeaseRead(p, t, now)
 	}
 	for _, m := range e.Messages {
 		if m.GetType() == raftpb.MsgHeartbeat && len(m.GetContext()) == 8 {
-			t.asks(m.GetTerm(), binary.LittleEndian.Uint64(m.GetContext()), now)
+			t.recordHeartbeat(m.GetTerm(), binary.LittleEndian.Uint64(m.GetContext()), now)
 		}
 	}
 }
 
 func isRead(e *cluster.Event) bool { return e.Kind == cluster.EventRead || e.Kind == cluster.EventGet }
 
-// readsAtOnce says whether a read is released in the step that received it, so that no other node can have confirmed it.
-func readsAtOnce(events []cluster.Event, e *cluster.Effects) bool {
+// hasLocalRead reports whether a read is released in the step that received it, so that no other
+// node can have confirmed the leadership.
+func hasLocalRead(events []cluster.Event, e *cluster.Effects) bool {
 	for i := range e.Replies {
 		for j := range events {
 			if isRead(&events[j]) && events[j].ID == e.Replies[i].ID && e.Replies[i].Outcome == cluster.Done {
@@ -78,30 +81,31 @@ func readsAtOnce(events []cluster.Event, e *cluster.Effects) bool {
 	return false
 }
 
-// withinLease checks that a lease that is used has not ended, whether or not another node leads yet. Time in which the clock stood still counts, except
-// for the drift that leases allow.
-func (c *conduct) withinLease(p *process, t *tenure, now int64) {
-	unnoticed := max(0, p.clock.stood-t.stood-c.w.checks.bounds.config.LeaseDriftNanos)
+// checkLeaseRead verifies that the leader lease has not expired when a read uses it, whether or not
+// another node leads yet. Time in which the clock was frozen counts, except for the drift that
+// leader leases tolerate.
+func (c *protocolChecker) checkLeaseRead(p *process, t *leaseState, now int64) {
+	unnoticed := max(0, p.clock.frozenNanos-t.frozenNanos-c.w.checks.bounds.config.LeaseDriftNanos)
 	if late := now + unnoticed - t.until; late >= 0 {
 		c.w.fail("lease", "n%d answers a read without asking a quorum, %.3f s after its lease ended", p.number, float64(late)/1e9)
 	}
 }
 
-func (t *tenure) asks(term, number uint64, now int64) {
-	if last := len(t.questions) - 1; last < 0 || t.questions[last].term != term || t.questions[last].number < number {
-		if last >= 0 && t.questions[last].term != term {
-			t.questions = t.questions[:0]
+func (t *leaseState) recordHeartbeat(term, number uint64, now int64) {
+	if last := len(t.rounds) - 1; last < 0 || t.rounds[last].term != term || t.rounds[last].number < number {
+		if last >= 0 && t.rounds[last].term != term {
+			t.rounds = t.rounds[:0]
 		}
-		t.questions = append(t.questions, question{term, number, now})
+		t.rounds = append(t.rounds, heartbeatRound{term, number, now})
 	}
 }
 
-// hears notes an answer. It also answers all that was asked before.
-func (t *tenure) hears(m *raftpb.Message) {
+// recordAck records a heartbeat response, which also acknowledges all earlier rounds.
+func (t *leaseState) recordAck(m *raftpb.Message) {
 	number := binary.LittleEndian.Uint64(m.GetContext())
-	for i := len(t.questions) - 1; i >= 0; i-- {
-		if q := &t.questions[i]; q.term == m.GetTerm() && q.number <= number {
-			t.answered[m.GetFrom()] = max(t.answered[m.GetFrom()], q.at)
+	for i := len(t.rounds) - 1; i >= 0; i-- {
+		if q := &t.rounds[i]; q.term == m.GetTerm() && q.number <= number {
+			t.ackedAt[m.GetFrom()] = max(t.ackedAt[m.GetFrom()], q.at)
 			return
 		}
 	}

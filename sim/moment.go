@@ -8,25 +8,26 @@ import (
 	"go.etcd.io/raft/v3/raftpb"
 )
 
-// happens begins the faults that wait for a moment: after the step in which it comes, since none may strike in the middle.
-// other is whom it concerns besides; 0: nobody.
-func (f *faults) happens(p *process, m plan.Moment, other uint64) {
-	f.ambushes = slices.DeleteFunc(f.ambushes, func(i int) bool {
+// trigger starts the faults that wait for moment m of p. They run after the current step, because
+// no fault may hit in the middle of one. other is the peer that the moment involves, or 0.
+func (f *faultInjector) trigger(p *process, m plan.Moment, other uint64) {
+	f.awaitingMoment = slices.DeleteFunc(f.awaitingMoment, func(i int) bool {
 		fault := &f.w.plan.Faults[i]
 		if fault.When != m {
 			return false
 		}
-		who := p.number
+		victim := p.number
 		if fault.Node == plan.Other {
-			who = f.beside(p, other, i)
+			victim = f.pickOtherNode(p, other, i)
 		}
-		f.w.later(int64(fault.After), strike, uint64(i), who, nil)
+		f.w.after(int64(fault.After), onFaultTriggered, uint64(i), victim, nil)
 		return true
 	})
 }
 
-// beside is whom a moment of p concerns, or another process that does not lead if it concerns nobody; p itself if there is none.
-func (f *faults) beside(p *process, other uint64, fault int) uint64 {
+// pickOtherNode returns the victim for the target plan.Other: the peer that the moment involves, or
+// else a random running non-leader other than p, or else p.
+func (f *faultInjector) pickOtherNode(p *process, other uint64, fault int) uint64 {
 	if other >= 1 && other <= uint64(len(f.w.processes)) {
 		return other
 	}
@@ -43,46 +44,46 @@ func (f *faults) beside(p *process, other uint64, fault int) uint64 {
 	return choice[f.stream(fault).Below(len(choice))]
 }
 
-// watch looks for the moments in what a step asks for.
-func (f *faults) watch(p *process, e *cluster.Effects) {
-	if len(f.ambushes) == 0 {
+// detectMoments triggers the faults that wait for something in a step's effects.
+func (f *faultInjector) detectMoments(p *process, e *cluster.Effects) {
+	if len(f.awaitingMoment) == 0 {
 		return
 	}
 	if e.Role != nil {
 		switch e.Role.State {
 		case cluster.PreCandidate:
-			f.happens(p, plan.Campaigns, 0)
+			f.trigger(p, plan.Campaigns, 0)
 		case cluster.Candidate:
-			f.happens(p, plan.Stands, 0)
+			f.trigger(p, plan.Stands, 0)
 		case cluster.Leader:
-			f.happens(p, plan.Leads, 0)
+			f.trigger(p, plan.Leads, 0)
 		}
 	}
 	for _, m := range e.Messages {
 		switch {
 		case m.GetType() == raftpb.MsgVoteResp && !m.GetReject():
-			f.happens(p, plan.Votes, m.GetTo())
+			f.trigger(p, plan.Votes, m.GetTo())
 		case m.GetType() == raftpb.MsgTimeoutNow:
-			f.happens(p, plan.HandsOver, m.GetTo())
+			f.trigger(p, plan.HandsOver, m.GetTo())
 		case m.GetType() == raftpb.MsgSnap:
-			f.happens(p, plan.SendsSnapshot, m.GetTo())
+			f.trigger(p, plan.SendsSnapshot, m.GetTo())
 		}
 	}
 	for i := range e.Appends {
 		if e.Appends[i].Snapshot.Index != 0 {
-			f.happens(p, plan.TakesSnapshot, 0)
+			f.trigger(p, plan.TakesSnapshot, 0)
 		}
 		if slices.ContainsFunc(e.Appends[i].Entries, func(e *raftpb.Entry) bool { return e.GetType() == raftpb.EntryConfChangeV2 }) {
-			f.happens(p, plan.LogsChange, 0)
+			f.trigger(p, plan.LogsChange, 0)
 		}
 	}
 	if e.Members != nil {
-		f.happens(p, plan.AppliesChange, 0)
+		f.trigger(p, plan.AppliesChange, 0)
 	}
 	if e.Snapshot != nil {
-		f.happens(p, plan.SavesSnapshot, 0)
+		f.trigger(p, plan.SavesSnapshot, 0)
 	}
 	if e.Compact > 0 {
-		f.happens(p, plan.Compacts, 0)
+		f.trigger(p, plan.Compacts, 0)
 	}
 }

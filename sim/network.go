@@ -10,47 +10,54 @@ import (
 	"go.etcd.io/raft/v3/raftpb"
 )
 
-// network carries messages between processes, and between them and clients.
+// network carries messages between processes, and between processes and clients. Its matrices are
+// indexed by the process numbers of sender and receiver; 0 is the clients.
 type network struct {
-	w     *World
-	links [][]*plan.Stream // by sender and receiver, since what happens on one link must not change what happens on another
-	last  [][]int64        // when the latest message arrives on a link that keeps the order
-	// cut[from][to] counts the faults that keep messages from passing, by process number; 0 stands for the clients.
-	cut     [][]int
-	clogged [][]int
-	held    []*packet // on clogged links
-	slow    []int64   // by process number
-	lose    []loss
-	double  int // parts of a million, on top of the plan's
-	replay  int
-	echoes  int64  // until when replayed messages arrive: those of a former leader keep its followers from campaigning
-	sent    uint64 // messages so far
-	free    []*packet
+	w *World
+	// links holds a random stream for each link, so that traffic on one link does not change the
+	// draws of another.
+	links       [][]*plan.Stream
+	lastArrival [][]int64 // of the latest message, for links that preserve order
+	// cut counts the faults that drop all messages on a link.
+	cut [][]int
+	// counts the faults that hold messages back
+	clogged        [][]int
+	cloggedPackets []*packet
+	slow           []int64 // extra latency by process number, in nanoseconds
+	losses         []lossRule
+	duplicatePPM   int // added to the plan's rate
+	replayPPM      int
+	// replaysUntil is when the last replayed message arrives. Replayed messages of a former leader
+	// keep its followers from campaigning.
+	replaysUntil int64
+	sent         uint64 // the number of messages so far
+	free         []*packet
 }
 
-// loss is a fault that loses messages of one type, or all.
-type loss struct {
-	random  *plan.Stream // of the fault
+// lossRule is an active fault that drops messages of one type, or of all types.
+type lossRule struct {
+	random  *plan.Stream // the fault's stream
 	ppm     int
 	message raftpb.MessageType
 	all     bool
-	// from and to are whose messages, and to whom; 0: anybody.
+	// from and to select the sender and the receiver; 0 matches any.
 	from, to uint64
 }
 
-func (l *loss) hits(k *packet) bool {
+func (l *lossRule) matches(k *packet) bool {
 	return (l.all || l.message == k.kind) && (l.from == 0 || l.from == k.from) && (l.to == 0 || l.to == k.to)
 }
 
-// packet is a peer message on its way. Its bytes are not changed before its last copy is gone, so that it can be delivered twice.
+// packet is a peer message in flight. Its bytes stay unchanged until its last copy has arrived, so
+// it can be delivered more than once.
 type packet struct {
 	from, to uint64
 	sender   cluster.Introduction
 	kind     raftpb.MessageType
-	number   uint64 // counts the messages of a life
+	number   uint64 // unique within a run
 	bytes    []byte
 	hash     uint64 // of bytes
-	copies   int    // on their way
+	copies   int    // how many are in flight
 }
 
 func (n *network) init(w *World) {
@@ -64,21 +71,21 @@ func (n *network) init(w *World) {
 	n.slow = make([]int64, count)
 }
 
-// seed gives each link a stream.
+// seed gives each link a random stream.
 func (n *network) seed(seed uint64, count int) {
-	n.links, n.last = make([][]*plan.Stream, count), make([][]int64, count)
+	n.links, n.lastArrival = make([][]*plan.Stream, count), make([][]int64, count)
 	for from := range n.links {
-		n.links[from], n.last[from] = make([]*plan.Stream, count), make([]int64, count)
+		n.links[from], n.lastArrival[from] = make([]*plan.Stream, count), make([]int64, count)
 		for to := range n.links[from] {
 			n.links[from][to] = plan.NewStream(seed, "link", uint64(from*count+to))
 		}
 	}
 }
 
-// replayMax is how much later a message may come once more, in nanoseconds.
+// replayMax is the longest delay of a replayed message, in nanoseconds.
 const replayMax = 10_000_000_000
 
-// latency draws how long a message between two takes.
+// latency draws the delay of a message on a link.
 func (n *network) latency(from, to uint64) int64 {
 	p := &n.w.plan.Network
 	random := n.links[from][to]
@@ -90,17 +97,18 @@ func (n *network) latency(from, to uint64) int64 {
 	return d
 }
 
-// arrival draws when a peer's message arrives. A connection keeps the order; where the plan asks for it, so does the link.
+// arrival draws the arrival time of a peer message. If the plan asks for it, the link preserves
+// order, as a connection does.
 func (n *network) arrival(from, to uint64) int64 {
 	at := n.w.now + n.latency(from, to)
 	if n.w.plan.Network.Ordered {
-		at = max(at, n.last[from][to])
-		n.last[from][to] = at
+		at = max(at, n.lastArrival[from][to])
+		n.lastArrival[from][to] = at
 	}
 	return at
 }
 
-// send puts a peer message on its way, or loses it.
+// send sends a peer message, which may be dropped, duplicated or replayed later.
 func (n *network) send(from *process, m *raftpb.Message) {
 	if to := m.GetTo(); to < 1 || int(to) > len(n.w.processes) {
 		return
@@ -110,60 +118,61 @@ func (n *network) send(from *process, m *raftpb.Message) {
 		return
 	}
 	k := n.pack(from, m)
-	n.w.message(trace.Send, k.from, k.to, k, m)
-	if n.lost(k) {
-		n.w.message(trace.Lose, k.from, k.to, k, m)
-		from.unreached(k.to)
+	n.w.emitMessage(trace.Send, k.from, k.to, k, m)
+	if n.drawLoss(k) {
+		n.w.emitMessage(trace.Lose, k.from, k.to, k, m)
+		from.reportUnreachable(k.to)
 		n.recycle(k)
 		return
 	}
 	n.dispatch(k)
 	random := n.links[k.from][k.to]
-	if random.Hit(n.w.plan.Network.DuplicatePPM + n.double) {
+	if random.Hit(n.w.plan.Network.DuplicatePPM + n.duplicatePPM) {
 		n.dispatch(k)
 	}
-	late, hit := random.Between(0, replayMax), random.Hit(n.replay)
+	late, hit := random.Between(0, replayMax), random.Hit(n.replayPPM)
 	if hit {
 		k.copies++
-		n.echoes = max(n.echoes, n.w.now+late)
-		n.w.later(late, deliver, k.to, 0, k)
+		n.replaysUntil = max(n.replaysUntil, n.w.now+late)
+		n.w.after(late, onPacketArrival, k.to, 0, k)
 	}
 }
 
-// unreachedMax is how late a node hears that a peer can't be reached, in nanoseconds.
-const unreachedMax = 50_000_000
+// unreachableDelayMax is how late a node may learn that a peer is unreachable, in nanoseconds.
+const unreachableDelayMax = 50_000_000
 
-// unreached tells a node that what it sent to a peer was lost: the connection broke.
-func (p *process) unreached(peer uint64) {
-	p.w.later(p.w.network.links[p.number][peer].Between(0, unreachedMax), unreachable, p.number, p.life, peer)
+// reportUnreachable notifies the node that a message to a peer was lost, as a broken connection
+// would.
+func (p *process) reportUnreachable(peer uint64) {
+	p.w.after(p.w.network.links[p.number][peer].Between(0, unreachableDelayMax), onUnreachable, p.number, p.incarnation, peer)
 }
 
-// refuseConnections tells some peers that a process has ended: its machine answers for it that nobody listens. They may hear it late, or when it runs
-// again already.
+// refuseConnections notifies some peers that the process has exited, as a refused connection would.
+// They may learn it late, even after the process has restarted.
 func (p *process) refuseConnections() {
 	for _, q := range p.w.processes {
-		if q != p && q.up && p.local.Below(2) == 0 && p.w.network.cut[p.number][q.number] == 0 {
-			p.w.later(p.w.network.latency(p.number, q.number), connectionRefused, q.number, q.life, p.number)
+		if q != p && q.up && p.random.Below(2) == 0 && p.w.network.cut[p.number][q.number] == 0 {
+			p.w.after(p.w.network.latency(p.number, q.number), onConnectionRefused, q.number, q.incarnation, p.number)
 		}
 	}
 }
 
-func connectionRefused(w *World, t *task) {
-	if p := w.process(t.a); p.up && p.life == t.b {
-		if p.role.State == cluster.Follower && p.role.Leader == t.it.(uint64) {
-			w.probe(probeDeserted)
+func onConnectionRefused(w *World, ev *event) {
+	if p := w.process(ev.a); p.up && p.incarnation == ev.b {
+		if p.role.State == cluster.Follower && p.role.Leader == ev.arg.(uint64) {
+			w.probe(probeLeaderExitNoticed)
 		}
-		p.give(cluster.Event{Kind: cluster.EventUnreachable, Peer: t.it.(uint64), Failed: true})
+		p.enqueue(cluster.Event{Kind: cluster.EventUnreachable, Peer: ev.arg.(uint64), Failed: true})
 	}
 }
 
-func unreachable(w *World, t *task) {
-	if p := w.process(t.a); p.up && p.life == t.b {
-		p.give(cluster.Event{Kind: cluster.EventUnreachable, Peer: t.it.(uint64)})
+func onUnreachable(w *World, ev *event) {
+	if p := w.process(ev.a); p.up && p.incarnation == ev.b {
+		p.enqueue(cluster.Event{Kind: cluster.EventUnreachable, Peer: ev.arg.(uint64)})
 	}
 }
 
-// pack makes the packet of a message, out of one that has arrived if there is any.
+// pack encodes a message into a packet, reusing a free packet if there is one.
 func (n *network) pack(from *process, m *raftpb.Message) *packet {
 	last := len(n.free) - 1
 	if last < 0 {
@@ -173,88 +182,89 @@ func (n *network) pack(from *process, m *raftpb.Message) *packet {
 	n.free = n.free[:last]
 	n.sent++
 	bytes := cluster.AppendMessage(slices.Grow(k.bytes[:0], cluster.MessageSize(m)), m)
-	*k = packet{from: from.number, to: m.GetTo(), sender: from.introduce(m.GetTo()), kind: m.GetType(), number: n.sent, bytes: bytes, hash: xxhash.Sum64(bytes)}
+	*k = packet{from: from.number, to: m.GetTo(), sender: from.introduction(m.GetTo()), kind: m.GetType(), number: n.sent, bytes: bytes, hash: xxhash.Sum64(bytes)}
 	return k
 }
 
-// recycle takes back a packet that has no copy on its way any more.
+// recycle frees a packet if no copy of it is in flight.
 func (n *network) recycle(k *packet) {
 	if k.copies == 0 {
 		n.free = append(n.free, k)
 	}
 }
 
-// lost draws whether a message gets lost.
-func (n *network) lost(k *packet) bool {
+// drawLoss decides whether a message is dropped.
+func (n *network) drawLoss(k *packet) bool {
 	if lost := n.links[k.from][k.to].Hit(n.w.plan.Network.LossPPM); lost || n.cut[k.from][k.to] > 0 {
 		return true
 	}
-	for i := range n.lose {
-		if n.lose[i].hits(k) && n.lose[i].random.Hit(n.lose[i].ppm) {
+	for i := range n.losses {
+		if n.losses[i].matches(k) && n.losses[i].random.Hit(n.losses[i].ppm) {
 			return true
 		}
 	}
 	return false
 }
 
-// dispatch sends one copy.
+// dispatch sends one copy of a packet.
 func (n *network) dispatch(k *packet) {
 	k.copies++
 	if n.clogged[k.from][k.to] > 0 {
-		n.held = append(n.held, k)
+		n.cloggedPackets = append(n.cloggedPackets, k)
 		return
 	}
-	n.w.at(n.arrival(k.from, k.to), deliver, k.to, 0, k)
+	n.w.at(n.arrival(k.from, k.to), onPacketArrival, k.to, 0, k)
 }
 
-// release sends what a clog held back.
-func (n *network) release() {
-	held := n.held
-	n.held = nil
+// releaseClogged sends the packets of links that are not clogged any more.
+func (n *network) releaseClogged() {
+	held := n.cloggedPackets
+	n.cloggedPackets = nil
 	for _, k := range held {
 		k.copies--
 		n.dispatch(k)
 	}
 }
 
-// deliver hands a message over.
-func deliver(w *World, t *task) {
-	k := t.it.(*packet)
+// onPacketArrival delivers a packet to its receiver, if possible.
+func onPacketArrival(w *World, ev *event) {
+	k := ev.arg.(*packet)
 	k.copies--
 	p := w.process(k.to)
 	switch {
 	case !p.up:
-		w.undelivered(k, "to a node that is down")
+		w.emitUndelivered(k, "to a node that is down")
 	case w.network.cut[k.from][k.to] > 0:
-		w.undelivered(k, "on a link that was cut")
-	case !p.accepts(k.sender):
-		w.undelivered(k, "to a node that does not take it")
+		w.emitUndelivered(k, "on a link that was cut")
+	case !p.acceptsPeer(k.sender):
+		w.emitUndelivered(k, "to a node that does not take it")
 	default:
 		p.receive(k)
 	}
 	w.network.recycle(k)
 }
 
-// undelivered tells of a message that was sent and does not arrive.
-func (w *World) undelivered(k *packet, why string) {
+// emitUndelivered records a trace event for a message that was dropped on arrival.
+func (w *World) emitUndelivered(k *packet, why string) {
 	w.emit(trace.Event{Kind: trace.Lose, Node: k.from, Peer: k.to, What: messageNames[k.kind], Text: why, Numbers: numbers{4: k.number}})
 }
 
-// receive takes a copy of a packet's message.
+// receive decodes a packet and queues its message for the node.
 func (p *process) receive(k *packet) {
-	m, err := k.open()
+	m, err := k.decode()
 	if err != nil {
 		p.w.fail("codec", "a message of n%d does not decode: %v", k.from, err)
 		return
 	}
-	p.w.message(trace.Receive, k.to, k.from, k, m)
-	p.greet(k.from)
-	p.give(cluster.Event{Kind: cluster.EventReceive, Message: m})
+	p.w.emitMessage(trace.Receive, k.to, k.from, k, m)
+	p.handshake(k.from)
+	p.enqueue(cluster.Event{Kind: cluster.EventReceive, Message: m})
 }
 
-// open decodes a message of its own for each copy, since raft keeps and changes messages. What the message refers to lies in
-// the bytes: the last copy keeps those of the packet if there is any of that.
-func (k *packet) open() (*raftpb.Message, error) {
+// decode returns a separate message for each copy of the packet, because raft keeps and modifies
+// messages. A message's context and entries alias the decoded bytes, so the last copy takes over
+// the packet's buffer if it has either.
+func (k *packet) decode() (*raftpb.Message, error) {
 	if k.copies > 0 {
 		return cluster.DecodeMessage(slices.Clone(k.bytes))
 	}

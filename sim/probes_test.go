@@ -16,13 +16,15 @@ func TestProbesHaveNamesOfTheirOwn(t *testing.T) {
 	}
 }
 
-// probeSeeds is how many standard seeds it takes, with room: at the time of writing the first 150 reached all.
+// probeSeeds is how many standard seeds it takes, with room: at the time of writing the first 150
+// reached all.
 const probeSeeds = 250
 
-// A probe that the standard plans never reach says that something is not put to the test any more. Fewer lives reach most.
+// A probe that the standard plans never reach says that something is not put to the test any more.
+// Fewer lives reach most.
 func TestEveryProbeIsReached(t *testing.T) {
-	most := lives(probeSeeds)
-	reached := liveSeeds(t, "standard", 1, most, Options{})
+	most := seedCount(probeSeeds)
+	reached := runSeeds(t, "standard", 1, most, Options{})
 	missing := []string{}
 	for _, p := range Probes() {
 		if reached[p.Name] == 0 && !p.Seldom {

@@ -15,95 +15,105 @@ import (
 	"go.etcd.io/raft/v3/raftpb"
 )
 
-// process is one node with its directory. It drives a replica as package host does in production: it starts, takes turns, writes its log one batch
-// at a time, and dies.
+// process is a simulated server process: one node with its data directory. It drives a replica as
+// package host does in production. It recovers, runs the replica's turns, writes its log one batch
+// at a time, and crashes or exits.
 type process struct {
 	w        *World
 	number   uint64
 	instance cluster.Instance
-	join     bool
+	// the node is a spare, which joins the cluster after its founding
+	join bool
 
-	disk     disk
-	durable  durableLog   // what the disk holds for certain, by an independent reader
-	local    *plan.Stream // scheduling, latencies, what becomes of unsynced writes
-	raft     *plan.Stream // raft's jitter
-	clock    clock
-	up       bool
-	life     uint64 // counts starts: tasks of an earlier life are void
-	epoch    uint64 // of this start
-	paused   int    // pauses that are on
-	busyNode int    // faults that keep its node from taking turns
-	asleep   int    // of them, those of the whole machine
-	leaving  *leaving
-	low      int // faults that have the disk reach its reserve
-	// exhausted counts the faults that leave it no file descriptor.
-	exhausted int
-	// What has happened to the directory, or will not end.
-	unborn       bool       // it is gone, and made at the next start
-	lost         bool       // what it held can't be counted on any more
-	swapped      bool       // it is another node's
-	rot          *rot       // nil: none
-	snapshotRots int        // how often a snapshot was damaged while it ran
-	sealed       bool       // its log was sealed, and nothing was written since
-	quiet        int64      // when the log is to be sealed if nothing is written until then; 0: it is sealed
-	forgot       *forgotten // nil: nothing
-	gone         []gone     // what was there before
-	away         plan.Kind  // the fault that stays for good
+	disk       disk
+	durable    durableLog   // what is synced, according to an independent parser
+	random     *plan.Stream // for scheduling, latencies and the fate of unsynced writes
+	raftRandom *plan.Stream // for raft's election jitter
+	clock      clock
+	up         bool
+	// incarnation increases at each start and each exit. Events of an earlier incarnation are
+	// ignored.
+	incarnation uint64
+	epoch       uint64 // the storage epoch of this start
+	paused      int    // counts the faults that pause the entire process
+	busyNode    int    // counts the faults that only keep the node from taking turns
+	suspended   int    // counts the pauses that suspend the entire machine
+	// nil unless a graceful stop is in progress
+	shutdown *shutdown
+	lowDisk  int // counts the faults that make free disk fall below the reserve
+	// noDescriptors counts the faults that use up the process's file descriptors.
+	noDescriptors int
+	// The state of the directory, and permanent faults.
+	needsDirectory      bool        // the directory was wiped, and the next start creates it
+	lost                bool        // the cluster cannot count on the directory's data
+	swapped             bool        // the directory is another node's
+	corruption          *corruption // nil if there is none
+	snapshotCorruptions int         // how often a snapshot was corrupted while the process ran
+	sealed              bool        // nothing was written since the log was sealed
+	// when the idle log is to be sealed; 0 if no seal is scheduled
+	sealAt         int64
+	lostWrite      *lostWrite       // nil if there is none
+	wiped          []wipedDirectory // the process's earlier directories
+	permanentFault plan.Kind        // the fault that is never healed, or ""
 
 	store   *storage.Store
 	replica *replica.Replica
-	node    *cluster.Node // the replica's, to be looked at
+	node    *cluster.Node // the replica's node, for inspection only
 	machine *kv.Machine
 	role    cluster.Role
 	members cluster.Membership
-	told    cluster.Marks
+	// as last reported in the trace
+	lastMarks cluster.Marks
 
-	entrance *replica.Admission
-	greeted  []uint64 // by node: the peer's life that the node has had a handshake with
-	inbox    replica.Inbox
-	batch    replica.Batch
-	answered int // requests since the last turn began
-	waking   bool
-	// hearsAt is when the node hears of the latest append that is durable.
-	hearsAt int64
+	admission  *replica.Admission
+	handshakes []uint64 // by node number-1: the peer's incarnation at the last handshake
+	inbox      replica.Inbox
+	batch      replica.Batch
+	answered   int // responses since the last turn began
+	// a turn is scheduled
+	waking bool
+	// persistReportAt is when the node learns of the latest durable append.
+	persistReportAt int64
 
-	queued     []cluster.Append // handed out by the node, not being written yet
-	writing    []cluster.Append // being written
-	compacting uint64           // index up to which the log is being dropped; 0: it is not
-	preparing  bool             // the next segment's file is being made
-	unprepared bool             // there was no room for it
-	room       replica.DiskPolicy
-	// refusesPuts: the node was told that disk is low.
+	queued        []cluster.Append // appends that wait for the next write
+	writing       []cluster.Append // the appends of the write in progress
+	compacting    uint64           // the index of the log compaction in progress, or 0
+	preparing     bool             // the next segment's file is being created
+	prepareFailed bool             // there was no space for that file
+	diskPolicy    replica.DiskPolicy
+	// refusesPuts is set while the node knows that disk is low.
 	refusesPuts bool
 
-	// requests are those that the node was asked and has not answered: the checks have a list of their own.
-	requests  map[uint64]*request
-	hops      map[uint64]*hop // requests that were forwarded and not answered
-	streams   streams
-	receiving *transfer // the snapshot on its way to this node; nil: none
-	incoming  replica.SnapshotReceiver
-	chunk     []byte // room for one of a snapshot
+	// requests holds the requests that the node has received and not answered. The checkers use it,
+	// independently of the node's own lists.
+	requests    map[uint64]*request
+	forwarded   map[uint64]*forwardedRequest // forwarded requests without a reply
+	watchServer watchServer
+	receiving   *snapshotTransfer // the snapshot being received, or nil
+	incoming    replica.SnapshotReceiver
+	chunk       []byte // a buffer for one chunk of a snapshot
 }
 
 func newProcess(w *World, number uint64) *process {
-	p := &process{w: w, number: number, local: plan.NewStream(w.plan.Seed, "process", number), raft: plan.NewStream(w.plan.Seed, "raft", number)}
+	p := &process{w: w, number: number, random: plan.NewStream(w.plan.Seed, "process", number), raftRandom: plan.NewStream(w.plan.Seed, "raft", number)}
 	p.join = int(number) > w.plan.Nodes
 	p.disk.init(p)
-	p.clock.base = p.local.Between(0, 1_000_000_000_000)
-	p.identify()
+	p.clock.base = p.random.Between(0, 1_000_000_000_000)
+	p.newInstance()
 	return p
 }
 
-// identify draws the instance of a new directory.
-func (p *process) identify() {
-	if _, err := p.local.Read(p.instance[:]); err != nil {
+// newInstance draws the instance ID of a new directory.
+func (p *process) newInstance() {
+	if _, err := p.random.Read(p.instance[:]); err != nil {
 		panic(err)
 	}
 }
 
 const dataDir = "/node"
 
-// settings is what decides what commands come to.
+// settings stands in for the settings that affect the results of commands, which a directory's
+// identity records.
 const settings = "simulated"
 
 func (w *World) machineOptions() kv.Options {
@@ -111,16 +121,17 @@ func (w *World) machineOptions() kv.Options {
 		KeyBytesMax: plan.KeyBytesMax, ValueBytesMax: plan.ValueBytesMax}
 }
 
-// bootstrap makes the directories of all founding nodes, who have met.
+// bootstrap creates all directories. Those of the founding nodes are created as if their handshakes
+// were complete.
 func (w *World) bootstrap() {
 	var members []cluster.Member
 	for _, p := range w.processes[:w.plan.Nodes] {
 		members = append(members, p.member())
 	}
 	founding, _ := cluster.Founding(members)
-	w.budget.changed(founding, 0)
+	w.budget.updateMembers(founding, 0)
 	for _, p := range w.processes {
-		if err := p.create(&founding); err != nil {
+		if err := p.createDirectory(&founding); err != nil {
 			panic(err)
 		}
 		if !p.join {
@@ -133,8 +144,9 @@ func (p *process) member() cluster.Member {
 	return cluster.Member{ID: p.number, Instance: p.instance}
 }
 
-// create makes the directory; of a cluster that was founded by others if founding is nil.
-func (p *process) create(founding *cluster.Membership) error {
+// createDirectory creates the data directory. founding is nil if the cluster was founded without
+// this directory.
+func (p *process) createDirectory(founding *cluster.Membership) error {
 	id := storage.Identity{Cluster: "sim", Node: p.number, Instance: p.instance, Join: p.join, Settings: settings}
 	if founding != nil && !p.join {
 		id.Formed, id.Founding = true, *founding
@@ -142,34 +154,34 @@ func (p *process) create(founding *cluster.Membership) error {
 	return storage.Create(p.disk.mem, dataDir, id)
 }
 
-// start is the task that begins a life.
-func start(w *World, t *task) {
-	p := w.process(t.a)
-	if p.up || p.life != t.b || p.away == plan.Crash || p.hangs(t) {
+// onStart starts a process, unless it is running or has crashed permanently.
+func onStart(w *World, ev *event) {
+	p := w.process(ev.a)
+	if p.up || p.incarnation != ev.b || p.permanentFault == plan.Crash || p.deferIfDiskHangs(ev) {
 		return
 	}
-	p.begin()
+	p.start()
 }
 
-// begin recovers and goes on.
-func (p *process) begin() {
-	p.life++
-	p.told = cluster.Marks{}
-	p.disk.resume()
+// start recovers from the directory and runs a new incarnation.
+func (p *process) start() {
+	p.incarnation++
+	p.lastMarks = cluster.Marks{}
+	p.disk.restorePower()
 	p.disk.recovering = true
 	recovered, epoch, err := p.recover()
 	p.disk.recovering = false
-	if p.disk.lost {
+	if p.disk.powerLost {
 		p.w.probe(probeRecoveryPower)
 		p.crash("power lost during recovery")
-		p.w.later(p.local.Between(10_000_000, 2_000_000_000), start, p.number, p.life, nil)
+		p.w.after(p.random.Between(10_000_000, 2_000_000_000), onStart, p.number, p.incarnation, nil)
 		return
 	}
 	if err != nil {
-		p.cannotStart(err)
+		p.handleStartError(err)
 		return
 	}
-	p.w.jitter.current = p.raft
+	p.w.jitter.current = p.raftRandom
 	node, err := cluster.New(p.config(epoch), recovered)
 	p.w.jitter.current = nil
 	if err != nil {
@@ -180,45 +192,46 @@ func (p *process) begin() {
 		p.w.fail("identity", "n%d started on another node's directory", p.number)
 		return
 	}
-	p.outlivedRot(&recovered)
-	p.recoversForGood()
+	p.checkStartAfterCorruption(&recovered)
+	p.checkRecoveryDurable()
 	p.readDurable()
 	p.node, p.machine, p.members, p.role = node, recovered.Machine, recovered.Membership, cluster.Role{Term: recovered.HardState.Term}
-	p.up, p.paused, p.busyNode, p.asleep, p.waking, p.sealed, p.quiet = true, 0, 0, 0, false, false, 0
+	p.up, p.paused, p.busyNode, p.suspended, p.waking, p.sealed, p.sealAt = true, 0, 0, 0, false, false, 0
 	p.replica = replica.New(replica.Config{Node: p.number, ElectionNanos: 2 * int64(p.w.plan.Node.Tick) * int64(p.w.plan.Node.ElectionTicks)}, node)
-	p.inbox, p.answered = replica.NewInbox(2*p.w.checks.bounds.config.PendingMax), 0 // so that the node comes to its own limits, too
-	p.greeted = make([]uint64, len(p.w.processes))
+	// The inbox is larger than the node's own limits, so that those are reached too.
+	p.inbox, p.answered = replica.NewInbox(2*p.w.checks.bounds.config.PendingMax), 0
+	p.handshakes = make([]uint64, len(p.w.processes))
 	p.inbox.Open()
-	p.entrance = p.w.newEntrance()
-	p.requests, p.hops = map[uint64]*request{}, map[uint64]*hop{}
+	p.admission = p.w.newAdmission()
+	p.requests, p.forwarded = map[uint64]*request{}, map[uint64]*forwardedRequest{}
 	p.epoch = epoch
-	p.w.checks.started(p, &recovered)
-	p.w.witness.started(p, &recovered)
-	p.w.economy.started(p)
-	p.w.conduct.started(p, &recovered)
+	p.w.checks.checkRecovery(p, &recovered)
+	p.w.observer.observeStart(p, &recovered)
+	p.w.efficiency.resetNode(p)
+	p.w.protocol.resetNode(p, &recovered)
 	p.w.emit(trace.Event{Kind: trace.Start, Node: p.number, Numbers: numbers{epoch, recovered.HardState.Term, recovered.HardState.Commit,
 		recovered.Snapshot.Index, uint64(len(recovered.Entries))}})
-	p.tellState()
-	p.w.later(p.clock.after(p.local.Between(0, int64(p.w.plan.Node.Tick))), tick, p.number, p.life, nil)
+	p.emitState()
+	p.w.after(p.clock.worldDuration(p.random.Between(0, int64(p.w.plan.Node.Tick))), onTick, p.number, p.incarnation, nil)
 	p.wake(0)
-	p.w.later(knockEvery, knock, p.number, p.life, nil)
-	p.w.later(0, look, p.number, p.life, nil)
+	p.w.after(handshakeRetryNanos, retryHandshake, p.number, p.incarnation, nil)
+	p.w.after(0, onDiskCheck, p.number, p.incarnation, nil)
 }
 
-// recover reads the directory.
+// recover opens the store and reads the node's state from it.
 func (p *process) recover() (r cluster.Recovered, epoch uint64, err error) {
-	if p.unborn {
-		if err := p.create(nil); err != nil && !errors.Is(err, fs.ErrExist) {
+	if p.needsDirectory {
+		if err := p.createDirectory(nil); err != nil && !errors.Is(err, fs.ErrExist) {
 			return r, 0, err
 		}
-		p.unborn = false
+		p.needsDirectory = false
 	}
 	s, err := storage.Open(volume{p.disk.mem, p}, dataDir, storage.Options{SegmentBytes: int64(p.w.plan.Node.SegmentBytes), DiskReserveBytes: diskReserve})
 	if err != nil {
 		return r, 0, err
 	}
 	p.store = s
-	if err := p.owns(s.Identity()); err != nil {
+	if err := p.checkIdentity(s.Identity()); err != nil {
 		return r, 0, err
 	}
 	read, err := s.Recover()
@@ -246,7 +259,7 @@ func (p *process) recover() (r cluster.Recovered, epoch uint64, err error) {
 	return r, read.Epoch, err
 }
 
-// restore builds a machine from a snapshot file.
+// restore builds a state machine from a snapshot file.
 func (p *process) restore(mark cluster.SnapshotMark) (*kv.Machine, kv.Meta, error) {
 	r, err := p.store.OpenSnapshot(mark)
 	if err != nil {
@@ -256,23 +269,24 @@ func (p *process) restore(mark cluster.SnapshotMark) (*kv.Machine, kv.Meta, erro
 	return cluster.RestoreMachine(p.w.machineOptions(), r.Next)
 }
 
-// cannotStart judges a start that failed: an injected error means another try, anything else is a bug.
-func (p *process) cannotStart(err error) {
+// handleStartError retries a start that failed with an injected error. It fails the run if no fault
+// explains the error.
+func (p *process) handleStartError(err error) {
 	switch {
 	case errors.Is(err, errUnformed):
-		p.leave(err)
-		p.w.later(0, knock, p.number, p.life, nil)
-	case injected(err):
+		p.exit(err)
+		p.w.after(0, retryHandshake, p.number, p.incarnation, nil)
+	case isInjected(err):
 		p.w.probe(probeRecoveryError)
-		p.leave(err)
-		p.w.later(p.local.Between(100_000_000, 2_000_000_000), start, p.number, p.life, nil)
+		p.exit(err)
+		p.w.after(p.random.Between(100_000_000, 2_000_000_000), onStart, p.number, p.incarnation, nil)
 	case p.swapped:
-		p.refusesSwap(err)
-	case p.refusesRot(err), p.rot == nil && p.notices(err):
+		p.checkSwapRefusal(err)
+	case p.stopForCorruption(err), p.corruption == nil && p.stopForLostWrite(err):
 	case errors.Is(err, fs.ErrNotExist):
 		p.w.fail("start", "n%d has no directory: %v", p.number, err)
-	case p.rot != nil:
-		p.w.fail("rot", "n%d can't start, but that byte %d of %s had rotted does not explain it: %v", p.number, p.rot.off, p.rot.name, err)
+	case p.corruption != nil:
+		p.w.fail("rot", "n%d can't start, but that byte %d of %s had rotted does not explain it: %v", p.number, p.corruption.off, p.corruption.name, err)
 	default:
 		p.w.fail("start", "n%d can't start, and nothing damaged its data: %v", p.number, err)
 	}
@@ -280,17 +294,18 @@ func (p *process) cannotStart(err error) {
 
 func (p *process) config(epoch uint64) cluster.Config {
 	c := configOf(&p.w.plan.Node)
-	c.ID, c.Epoch, c.Machine, c.Logger = p.number, epoch, p.w.machineOptions(), raftLog{p}
+	c.ID, c.Epoch, c.Machine, c.Logger = p.number, epoch, p.w.machineOptions(), raftLogger{p}
 	c.MemoryBytes, c.MemoryLimit = p.memoryBytes(), 2*p.memoryBytes()
 	return c
 }
 
-// memoryBytes is the process's budget for data plus history, which differs by node and by start.
+// memoryBytes returns the process's memory budget for data and MVCC history. It varies by node and
+// by start.
 func (p *process) memoryBytes() uint64 {
-	return uint64(p.w.plan.Node.MemoryBytes) * (1 + (p.number+p.life)%3)
+	return uint64(p.w.plan.Node.MemoryBytes) * (1 + (p.number+p.incarnation)%3)
 }
 
-// configOf is what all nodes have in common.
+// configOf returns the configuration that all nodes share.
 func configOf(o *plan.Node) cluster.Config {
 	limits := kv.DefaultLimits()
 	limits.HistoryBytes = cmp.Or(uint64(o.HistoryBytes), limits.HistoryBytes)
@@ -307,43 +322,43 @@ func configOf(o *plan.Node) cluster.Config {
 	}
 }
 
-// tick passes time at the rate of the process's clock.
-func tick(w *World, t *task) {
-	p := w.process(t.a)
-	if !p.up || p.life != t.b {
+// onTick gives the node a tick, and schedules the next one by the process's clock.
+func onTick(w *World, ev *event) {
+	p := w.process(ev.a)
+	if !p.up || p.incarnation != ev.b {
 		return
 	}
-	w.later(p.clock.after(int64(w.plan.Node.Tick)), tick, t.a, t.b, nil)
+	w.after(p.clock.worldDuration(int64(w.plan.Node.Tick)), onTick, ev.a, ev.b, nil)
 	p.inbox.Tick()
 	p.wake(0)
 }
 
-// give queues an event for the next turn.
-func (p *process) give(e cluster.Event) {
+// enqueue queues an event for the node's next turn.
+func (p *process) enqueue(e cluster.Event) {
 	p.inbox.Event(e)
-	p.wake(p.local.Between(0, 20_000))
+	p.wake(p.random.Between(0, 20_000))
 }
 
-// wake has the next turn begin soon.
+// wake schedules a turn after a delay, unless one is scheduled or the process is paused.
 func (p *process) wake(after int64) {
 	if p.waking || p.paused > 0 || p.busyNode > 0 {
 		return
 	}
 	p.waking = true
-	p.w.later(after, turn, p.number, p.life, nil)
+	p.w.after(after, onTurn, p.number, p.incarnation, nil)
 }
 
-// turn is the task that takes what is waiting through the replica.
-func turn(w *World, t *task) {
-	p := w.process(t.a)
-	if !p.up || p.life != t.b {
+// onTurn runs one turn of the replica: it steps the node with everything in the inbox.
+func onTurn(w *World, ev *event) {
+	p := w.process(ev.a)
+	if !p.up || p.incarnation != ev.b {
 		return
 	}
 	p.waking = false
 	if p.paused > 0 || p.busyNode > 0 {
 		return
 	}
-	p.endsWithItsDisk()
+	p.checkStoreHealthy()
 	p.batch = p.inbox.Take(p.batch, p.answered)
 	p.answered = 0
 	p.replica.Turn(p.clock.now(w.now), p.clock.wall(w.now), &p.batch)
@@ -353,76 +368,78 @@ func turn(w *World, t *task) {
 		}
 	}
 	if p.replica.More() {
-		// Left undone for a while now and then: nothing may depend on it.
-		p.wake(p.local.Between(0, 1)*p.local.Between(0, 100_000_000) + 1000)
+		// The remaining work is sometimes delayed, because correctness must not depend on its
+		// timing.
+		p.wake(p.random.Between(0, 1)*p.random.Between(0, 100_000_000) + 1000)
 	}
 }
 
-// step steps the replica, checks what its node did, and carries the effects out; false if the process did not outlive it.
+// step steps the replica, runs the checkers, and carries out the effects. It returns false if the
+// process died.
 func (p *process) step(events []cluster.Event) bool {
 	w := p.w
-	p.asks(events)
-	w.jitter.current = p.raft
+	p.recordRequests(events)
+	w.jitter.current = p.raftRandom
 	effects := p.replica.Step()
 	w.jitter.current = nil
 	w.nodeSteps++
-	if err := effects.Node.Fatal; err != nil { // it ends before it carries anything out
-		if !p.notices(err) {
+	if err := effects.Node.Fatal; err != nil { // the process exits without carrying out any effect
+		if !p.stopForLostWrite(err) {
 			w.fail("fatal", "n%d can't continue: %v", p.number, err)
 		}
 		return false
 	}
-	w.checks.stepped(p, &effects.Node)
-	w.economy.stepped(p, events, &effects.Node)
-	w.conduct.stepped(p, events, &effects.Node)
-	w.witness.stepped(p, events, &effects.Node)
-	p.tellState()
+	w.checks.checkStep(p, &effects.Node)
+	w.efficiency.checkStep(p, events, &effects.Node)
+	w.protocol.checkStep(p, events, &effects.Node)
+	w.observer.observeStep(p, events, &effects.Node)
+	p.emitState()
 	effects.CarryOut(p)
-	p.replied(effects.Node.Replies)
+	p.checkReplies(effects.Node.Replies)
 	p.serveWatchers()
 	return true
 }
 
-// tellState tells of the node's place in term and log, if it has moved.
-func (p *process) tellState() {
-	if m := p.node.Marks(); m != p.told {
-		p.told = m
+// emitState records the node's term, vote and indexes in the trace if they have changed.
+func (p *process) emitState() {
+	if m := p.node.Marks(); m != p.lastMarks {
+		p.lastMarks = m
 		p.w.emit(trace.Event{Kind: trace.State, Node: p.number, Numbers: numbers{m.Term, m.Vote, m.Commit, m.Applied, m.Last}})
 	}
 }
 
-// tellExit tells that the process ends by itself.
-func (p *process) tellExit(err error) {
+// emitExit records in the trace that the process exits.
+func (p *process) emitExit(err error) {
 	p.w.emit(trace.Event{Kind: trace.Exit, Node: p.number, Text: err.Error()})
 }
 
 var _ replica.Driver = (*process)(nil)
 
-// Release lets the file of a received snapshot go.
+// Release frees the file of a received snapshot that raft does not need.
 func (p *process) Release(mark cluster.SnapshotMark) {
 	p.w.probe(probeSnapshotUseless)
 	p.store.Release(mark)
 }
 
-// Serve has reads made from another machine.
+// Serve switches reads and watches to another state machine.
 func (p *process) Serve(m *kv.Machine) {
 	p.machine = m
-	if p.streams.hub != nil {
-		p.streams.hub.Serve(m)
+	if p.watchServer.hub != nil {
+		p.watchServer.hub.Serve(m)
 	}
 }
 
-// OnMembers follows a change of members.
+// OnMembers records a new membership.
 func (p *process) OnMembers(m *cluster.Membership) {
 	p.members = *m
-	p.w.budget.changed(p.members, p.node.Marks().Applied)
+	p.w.budget.updateMembers(p.members, p.node.Marks().Applied)
 }
 
 // Append queues appends for the disk.
 func (p *process) Append(appends []cluster.Append, compact uint64) {
 	p.queued = append(p.queued, appends...)
-	p.compact(compact)
-	p.write()
+	p.compactLog(compact)
+	p.startWrite()
 }
 
 // Send hands messages to the network.
@@ -432,66 +449,67 @@ func (p *process) Send(messages []*raftpb.Message) {
 	}
 }
 
-// Fail is not called: step sees to it.
+// Fail is never called, because step handles fatal errors first.
 func (p *process) Fail(err error) { panic(err) }
 
-// OnRole follows a change of leader.
+// OnRole records a change of role or leader.
 func (p *process) OnRole(r cluster.Role) {
 	p.role = r
 	p.w.emit(trace.Event{Kind: trace.Role, Node: p.number, Peer: r.Leader, What: r.State.String(), Numbers: numbers{r.Term}})
-	if r.State == cluster.Leader && r.Term > p.w.led {
-		p.w.led = r.Term
-		p.w.history.leader(p.w.now, fmt.Sprintf("n%d", p.number))
+	if r.State == cluster.Leader && r.Term > p.w.lastLeaderTerm {
+		p.w.lastLeaderTerm = r.Term
+		p.w.history.recordLeader(p.w.now, fmt.Sprintf("n%d", p.number))
 	}
 	if r.State == cluster.Candidate || r.State == cluster.PreCandidate {
-		p.w.faults.rising(p)
+		p.w.faults.triggerOnCampaign(p)
 	}
 }
 
-// crash takes the power away: what was not synced is in doubt.
+// crash cuts the power. Unsynced writes may be lost, torn or reordered.
 func (p *process) crash(why string) {
 	p.w.emit(trace.Event{Kind: trace.Crash, Node: p.number, Text: why})
 	if p.up {
 		if len(p.writing) > 0 {
-			p.interrupt()
+			p.interruptWrite()
 		}
-		p.interruptUpkeep()
+		p.interruptMaintenance()
 	}
 	p.disk.crash()
 	p.halt()
 }
 
-// halt ends a life. Whoever waits for an answer learns that the connection broke, or nothing.
+// halt ends the incarnation. Waiting clients see a broken connection, or no answer at all.
 func (p *process) halt() {
-	p.up, p.waking, p.receiving, p.leaving = false, false, nil, nil
-	p.life++
-	p.queued, p.writing, p.compacting, p.preparing, p.unprepared = nil, nil, 0, false, false
-	p.incoming, p.room, p.refusesPuts = replica.SnapshotReceiver{}, replica.DiskPolicy{}, false
-	p.abandon()
-	p.replica, p.node, p.store, p.machine, p.streams = nil, nil, nil, nil, streams{}
+	p.up, p.waking, p.receiving, p.shutdown = false, false, nil, nil
+	p.incarnation++
+	p.queued, p.writing, p.compacting, p.preparing, p.prepareFailed = nil, nil, 0, false, false
+	p.incoming, p.diskPolicy, p.refusesPuts = replica.SnapshotReceiver{}, replica.DiskPolicy{}, false
+	p.breakConnections()
+	p.replica, p.node, p.store, p.machine, p.watchServer = nil, nil, nil, nil, watchServer{}
 	p.refuseConnections()
-	p.w.witness.down()
+	p.w.observer.observeExit()
 }
 
-// close lets the directory go, as the end of a process does. What it wrote stays in the page cache.
-func (p *process) close() {
+// closeStore closes the store as a process exit would. Unsynced writes stay in the page cache.
+func (p *process) closeStore() {
 	if p.store != nil {
-		p.disk.resume()
+		p.disk.restorePower()
 		if err := p.store.Close(); err != nil {
 			p.w.fail("disk", "n%d can't close its store: %v", p.number, err)
 		}
 	}
 }
 
-// exit is what a process does about a disk that failed: it ends at once, and is started again.
-func (p *process) exit(err error) {
-	p.tellExit(err)
-	if !injected(err) {
+// exitOnDiskError exits the process at once and schedules its restart. It fails the run if the
+// error was not injected.
+func (p *process) exitOnDiskError(err error) {
+	p.emitExit(err)
+	if !isInjected(err) {
 		p.w.fail("disk", "n%d ended though its disk did nothing wrong: %v", p.number, err)
 		return
 	}
-	p.w.probe(probeEnded)
-	p.close()
+	p.w.probe(probeDiskErrorExit)
+	p.closeStore()
 	p.halt()
-	p.w.later(p.local.Between(100_000_000, 2_000_000_000), start, p.number, p.life, nil)
+	p.w.after(p.random.Between(100_000_000, 2_000_000_000), onStart, p.number, p.incarnation, nil)
 }

@@ -8,8 +8,8 @@ import (
 	"pgregory.net/rapid"
 )
 
-// TestPlans lives plans that rapid draws piece by piece, so that one that fails shrinks to a few nodes, faults and operations. It is printed
-// as a file for `lockstep sim --plan`.
+// TestPlans lives plans that rapid draws piece by piece, so that one that fails shrinks to a few
+// nodes, faults and operations. It is printed as a file for `lockstep sim --plan`.
 func TestPlans(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		p := drawPlan(t)

@@ -7,23 +7,24 @@ import (
 	"github.com/lockstepdb/lockstep/sim/plan"
 )
 
-// recording is the history of what the clients saw. Virtual time makes it exact.
-type recording struct {
-	h        history.History
-	outcomes map[string]int
-	leads    int // the mark of who leads, behind its place; 0: nobody does
+// historyRecorder records the clients' history for the linearizability checker. Virtual time makes
+// the timestamps exact.
+type historyRecorder struct {
+	h          history.History
+	outcomes   map[string]int
+	leaderMark int // the index of the current leader's mark in h.Marks, plus 1; 0 if none
 }
 
-// finalRoom is about how many operations the final checks add to the plan's.
-const finalRoom = 32
+// finalOperations is roughly how many operations the final checks add to those of the plan.
+const finalOperations = 32
 
-func (r *recording) init(p *plan.Plan) {
+func (r *historyRecorder) init(p *plan.Plan) {
 	r.h.Origin = history.Origin{Format: "lockstep", Store: "lockstep", Seed: p.Seed, HasSeed: true, Revisions: history.Contract}
-	r.h.Operations = make([]history.Operation, 0, len(p.Operations)+finalRoom)
+	r.h.Operations = make([]history.Operation, 0, len(p.Operations)+finalOperations)
 	r.outcomes = map[string]int{}
 }
 
-var kinds = map[plan.Action]history.Kind{
+var historyKinds = map[plan.Action]history.Kind{
 	plan.Get: history.Get, plan.GetFollower: history.Get, plan.GetStale: history.Get, plan.Put: history.Put, plan.PutAbsent: history.Put,
 	plan.PutPresent: history.Put, plan.Swap: history.Put, plan.Delete: history.Delete, plan.DeleteSwap: history.Delete,
 	plan.List: history.Transact, plan.Txn: history.Transact, plan.Clear: history.Transact,
@@ -32,20 +33,21 @@ var kinds = map[plan.Action]history.Kind{
 
 var outcomeNames = [...]string{history.Unknown: "unknown", history.Done: "done", history.ConditionFailed: "condition failed", history.Refused: "refused"}
 
-// invoke records a call. Until it returns, and if it never does, its outcome is unknown.
-func (r *recording) invoke(now int64, k *call) {
+// recordInvoke records the start of a call. Its outcome is unknown until it returns, which it may
+// never do.
+func (r *historyRecorder) recordInvoke(now int64, k *call) {
 	if k.repeats != nil {
-		r.repeat(k)
+		r.recordRepeat(k)
 		return
 	}
-	kind, ok := kinds[k.plan.Do]
+	kind, ok := historyKinds[k.plan.Do]
 	if !ok {
 		return
 	}
 	if kind == history.Transact {
-		k.recorded = len(r.h.Operations)
+		k.historyIndex = len(r.h.Operations)
 		r.h.Origin.Transactions = true
-		r.h.Operations = append(r.h.Operations, history.Operation{Client: int32(k.client.number), Kind: kind, Key: history.SeveralKeys, Transaction: k.recordedTxn(), Invoke: now, Return: history.Forever})
+		r.h.Operations = append(r.h.Operations, history.Operation{Client: int32(k.client.number), Kind: kind, Key: history.SeveralKeys, Transaction: k.historyTxn(), Invoke: now, Return: history.Forever})
 		return
 	}
 	o := history.Operation{Client: int32(k.client.number), Kind: kind, Key: k.plan.Key, Stale: k.plan.Do == plan.GetStale, Invoke: now, Return: history.Forever}
@@ -65,22 +67,22 @@ func (r *recording) invoke(now int64, k *call) {
 			o.Condition.Kind = history.MustNotExist
 		}
 	}
-	k.recorded = len(r.h.Operations)
+	k.historyIndex = len(r.h.Operations)
 	r.h.Operations = append(r.h.Operations, o)
 }
 
-// done records what the client learned.
-func (r *recording) done(now int64, k *call, d *policy.Decision, a *answer) {
-	if k.recorded < 0 {
+// recordReturn records the outcome of a call.
+func (r *historyRecorder) recordReturn(now int64, k *call, d *policy.Decision, a *answer) {
+	if k.historyIndex < 0 {
 		r.outcomes["membership "+d.Outcome.String()]++
 		return
 	}
-	if o := &r.h.Operations[k.recorded]; k.repeated && (d.Outcome != policy.Done || o.Outcome != history.Unknown) {
+	if o := &r.h.Operations[k.historyIndex]; k.repeated && (d.Outcome != policy.Done || o.Outcome != history.Unknown) {
 		r.outcomes["repeated "+d.Outcome.String()]++
 		return
 	}
-	defer func() { r.outcomes[outcomeNames[r.h.Operations[k.recorded].Outcome]]++ }()
-	o := &r.h.Operations[k.recorded]
+	defer func() { r.outcomes[outcomeNames[r.h.Operations[k.historyIndex].Outcome]]++ }()
+	o := &r.h.Operations[k.historyIndex]
 	switch d.Outcome {
 	case policy.Refused:
 		o.Outcome, o.Return = history.Refused, now
@@ -93,24 +95,26 @@ func (r *recording) done(now int64, k *call, d *policy.Decision, a *answer) {
 	case policy.Done:
 		o.Outcome, o.Return = history.Done, now
 		if o.Kind == history.Transact {
-			k.answeredTxn(o, a)
+			k.recordTxnResult(o, a)
 		} else if o.Kind == history.Get {
-			r.read(o, k, a)
+			r.recordRead(o, k, a)
 		} else {
-			r.written(o, k, &a.result)
+			r.recordWrite(o, k, &a.result)
 		}
 	}
 }
 
-// repeat joins a call with the one that it repeats: together they have one effect, whichever brings it. So neither is refused before both are.
-func (r *recording) repeat(k *call) {
-	k.recorded, k.repeated, k.repeats.repeated = k.repeats.recorded, true, true
-	if o := &r.h.Operations[k.recorded]; o.Outcome == history.Refused {
+// recordRepeat merges a call into the operation that it repeats. Calls under one request key have a
+// single effect, which any of them may cause, so a refusal of one does not make the operation
+// refused.
+func (r *historyRecorder) recordRepeat(k *call) {
+	k.historyIndex, k.repeated, k.repeats.repeated = k.repeats.historyIndex, true, true
+	if o := &r.h.Operations[k.historyIndex]; o.Outcome == history.Refused {
 		o.Outcome, o.Return = history.Unknown, history.Forever
 	}
 }
 
-func (r *recording) read(o *history.Operation, k *call, a *answer) {
+func (r *historyRecorder) recordRead(o *history.Operation, k *call, a *answer) {
 	o.Revision, o.HasObserved = a.at, true
 	if a.found {
 		o.Observed, o.KeyRevision = history.Of(string(a.item.Value)), a.item.ModRevision
@@ -120,7 +124,7 @@ func (r *recording) read(o *history.Operation, k *call, a *answer) {
 	}
 }
 
-func (r *recording) written(o *history.Operation, k *call, v *kv.Result) {
+func (r *historyRecorder) recordWrite(o *history.Operation, k *call, v *kv.Result) {
 	o.Revision = v.Revision
 	if v.Status == kv.ConditionFailed {
 		o.Outcome, o.KeyRevision = history.ConditionFailed, v.ModRevision
@@ -137,19 +141,19 @@ func (r *recording) written(o *history.Operation, k *call, v *kv.Result) {
 	}
 }
 
-// mark records a fault for reports.
-func (r *recording) mark(from, to int64, node, text string) {
+// recordFault adds a fault to the history, for reports.
+func (r *historyRecorder) recordFault(from, to int64, node, text string) {
 	r.h.Marks = append(r.h.Marks, history.Mark{Kind: history.Fault, Node: node, From: from, To: to, Text: text})
 }
 
-// leader records that a node leads from now on; "" for nobody.
-func (r *recording) leader(now int64, node string) {
-	if r.leads > 0 {
-		r.h.Marks[r.leads-1].To = now
-		r.leads = 0
+// recordLeader records that a node leads from this moment on; "" means that none does.
+func (r *historyRecorder) recordLeader(now int64, node string) {
+	if r.leaderMark > 0 {
+		r.h.Marks[r.leaderMark-1].To = now
+		r.leaderMark = 0
 	}
 	if node != "" {
 		r.h.Marks = append(r.h.Marks, history.Mark{Kind: history.Leader, Node: node, From: now, To: history.Forever})
-		r.leads = len(r.h.Marks)
+		r.leaderMark = len(r.h.Marks)
 	}
 }

@@ -9,7 +9,8 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// TestRegressions lives the plans that once showed something: each says in its first lines what it was.
+// TestRegressions lives the plans that once showed something: each says in its first lines what it
+// was.
 func TestRegressions(t *testing.T) {
 	files, err := filepath.Glob("testdata/regressions/*.yaml")
 	require.NoError(t, err)

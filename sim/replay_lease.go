@@ -9,84 +9,88 @@ import (
 	"github.com/lockstepdb/lockstep/kv"
 )
 
-// replayLeases is what version 3 adds to the state.
-type replayLeases struct {
-	list []*replayLease
+// leaseTable is the state that version 3 of the command format adds.
+type leaseTable struct {
+	list []*Lease
+	// generates lease IDs
 	seed uint64
 }
 
-type replayLease struct {
-	id, ttl, end uint64
-	private      bool // granted by a put, and named by none since
+// Lease is a lease. TTL and Expiry are in milliseconds of log time.
+type Lease struct {
+	ID, TTL, Expiry uint64
+	private         bool // granted by a put with a time to live, and not named by a put since
 }
 
-func (r *replay) lease(id uint64) *replayLease {
+// Lease returns the lease with that ID, or nil.
+func (r *Store) Lease(id uint64) *Lease {
 	for _, l := range r.leases.list {
-		if l.id == id {
+		if l.ID == id {
 			return l
 		}
 	}
 	return nil
 }
 
-func (r *replay) onLease(c *kv.Command) kv.Result {
-	now, result := r.settings.millis, r.refusal(kv.OK)
-	l := r.lease(c.Lease)
+func (r *Store) applyLeaseCommand(c *kv.Command) kv.Result {
+	now, result := r.Settings.Millis, r.result(kv.OK)
+	l := r.Lease(c.Lease)
 	switch {
 	case c.Kind == kv.GrantLease && l != nil:
 		result.Status = kv.LeaseExists
-	case c.Kind == kv.GrantLease && len(r.leases.list) >= int(r.settings.limits.Leases):
-		return r.refusal(kv.LeasesFull)
+	case c.Kind == kv.GrantLease && len(r.leases.list) >= int(r.Settings.Limits.Leases):
+		return r.result(kv.LeasesFull)
 	case c.Kind == kv.GrantLease:
 		l = r.grant(c.Lease, c.TTLMillis)
 	case l == nil:
-		return r.refusal(kv.LeaseNotFound)
+		return r.result(kv.LeaseNotFound)
 	case c.Kind == kv.KeepAlive:
-		l.end = now + l.ttl
+		l.Expiry = now + l.TTL
 	default:
-		result.Changed = r.endLease(l)
-		result.Revision = r.state().revision
+		result.Changed = r.revokeLease(l)
+		result.Revision = r.Summary().Revision
 		return result
 	}
-	result.Lease, result.TTLMillis = l.id, l.ttl
+	result.Lease, result.TTLMillis = l.ID, l.TTL
 	return result
 }
 
-func (r *replay) grant(id, ttl uint64) *replayLease {
-	l := &replayLease{id: id, ttl: max(ttl, r.settings.limits.LeaseMillisMin)}
-	for l.id == 0 || r.lease(l.id) != nil {
-		r.leases.seed = hashOf(r.leases.seed, r.state().revision, r.settings.millis)
-		l.id = r.leases.seed >> 1
+func (r *Store) grant(id, ttl uint64) *Lease {
+	l := &Lease{ID: id, TTL: max(ttl, r.Settings.Limits.LeaseMillisMin)}
+	for l.ID == 0 || r.Lease(l.ID) != nil {
+		r.leases.seed = hashOf(r.leases.seed, r.Summary().Revision, r.Settings.Millis)
+		l.ID = r.leases.seed >> 1
 	}
-	l.end = r.settings.millis + l.ttl
+	l.Expiry = r.Settings.Millis + l.TTL
 	r.leases.list = append(r.leases.list, l)
 	return l
 }
 
 // grantPrivate returns the lease for a put with a time to live, or 0 if there are too many.
-func (r *replay) grantPrivate(h *keyHistory, ttl uint64) uint64 {
-	old := r.lease(h.last().item.Lease)
-	if (old == nil || !old.private) && len(r.leases.list) >= int(r.settings.limits.Leases) {
+func (r *Store) grantPrivate(h *keyHistory, ttl uint64) uint64 {
+	old := r.Lease(h.last().Item.Lease)
+	if (old == nil || !old.private) && len(r.leases.list) >= int(r.Settings.Limits.Leases) {
 		return 0
 	}
 	l := r.grant(0, ttl)
 	l.private = true
-	return l.id
+	return l.ID
 }
 
-// afterWrite applies the rules of private leases to a command that took effect. named are the
-// leases of its puts.
-func (r *replay) afterWrite(named ...uint64) {
-	r.leases.list = slices.DeleteFunc(r.leases.list, func(l *replayLease) bool {
-		l.private = l.private && !slices.Contains(named, l.id)
-		return l.private && len(r.held(l)) == 0
+// releasePrivateLeases runs after each command that took effect. A private lease that one of the
+// command's puts named becomes an ordinary lease, and a private lease without keys is deleted.
+func (r *Store) releasePrivateLeases(named ...uint64) {
+	r.leases.list = slices.DeleteFunc(r.leases.list, func(l *Lease) bool {
+		l.private = l.private && !slices.Contains(named, l.ID)
+		return l.private && len(r.attachedKeys(l)) == 0
 	})
 }
 
-// repeat returns the first result to a retry, and renews the private lease that it names.
-func (r *replay) repeat(first kv.Result) kv.Result {
-	if l := r.lease(first.Lease); l != nil && l.private {
-		l.end = r.settings.millis + l.ttl
+// replayResult returns the first attempt's result for a retry, and renews the private lease that
+// the result names.
+func (r *Store) replayResult(first kv.Result) kv.Result {
+	if l := r.Lease(first.Lease); l != nil && l.private {
+		l.Expiry = r.Settings.Millis + l.TTL
 	}
 	r.replayed++
 	first.Replayed = true
@@ -101,10 +105,10 @@ func hashOf(numbers ...uint64) uint64 {
 	return xxhash.Sum64(b)
 }
 
-// held lists the keys of a lease in their order.
-func (r *replay) held(l *replayLease) (names []string) {
+// attachedKeys returns the keys of a lease, sorted.
+func (r *Store) attachedKeys(l *Lease) (names []string) {
 	for _, name := range r.names {
-		if now := r.keys[name].last(); now.exists && now.item.Lease == l.id {
+		if now := r.keys[name].last(); now.Exists && now.Item.Lease == l.ID {
 			names = append(names, name)
 		}
 	}
@@ -112,43 +116,44 @@ func (r *replay) held(l *replayLease) (names []string) {
 	return names
 }
 
-// endLease deletes the keys of a lease under one revision. It returns how many there were.
-func (r *replay) endLease(l *replayLease) uint64 {
-	r.leases.list = slices.DeleteFunc(r.leases.list, func(other *replayLease) bool { return other == l })
-	var did []change
-	for _, name := range r.held(l) {
-		did = append(did, r.remove(r.keys[name], name))
+// revokeLease deletes a lease and, in one revision, its keys. It returns the number of keys.
+func (r *Store) revokeLease(l *Lease) uint64 {
+	r.leases.list = slices.DeleteFunc(r.leases.list, func(other *Lease) bool { return other == l })
+	var changes []Change
+	for _, name := range r.attachedKeys(l) {
+		changes = append(changes, r.remove(r.keys[name], name))
 	}
-	if len(did) > 0 {
-		did[0].more = did[1:]
-		r.turn(did[0])
+	if len(changes) > 0 {
+		changes[0].More = changes[1:]
+		r.commitRevision(changes[0])
 	}
-	return uint64(len(did))
+	return uint64(len(changes))
 }
 
-// endLeases ends a batch: the leases go whose time has come, until they had 4,096 keys.
-func (r *replay) endLeases() {
-	slices.SortFunc(r.leases.list, func(a, b *replayLease) int { return cmp.Or(cmp.Compare(a.end, b.end), cmp.Compare(a.id, b.id)) })
-	for count := 0; len(r.leases.list) > 0 && r.leases.list[0].end <= r.settings.millis; {
-		weight := 1 + len(r.held(r.leases.list[0]))
+// expireLeases runs at the end of each batch. It revokes expired leases, oldest first, up to a
+// total of 4,096 leases and keys, but at least one lease.
+func (r *Store) expireLeases() {
+	slices.SortFunc(r.leases.list, func(a, b *Lease) int { return cmp.Or(cmp.Compare(a.Expiry, b.Expiry), cmp.Compare(a.ID, b.ID)) })
+	for count := 0; len(r.leases.list) > 0 && r.leases.list[0].Expiry <= r.Settings.Millis; {
+		weight := 1 + len(r.attachedKeys(r.leases.list[0]))
 		if count > 0 && count+weight > 4096 {
 			break
 		}
 		count += weight
-		r.endLease(r.leases.list[0])
+		r.revokeLease(r.leases.list[0])
 	}
-	r.states[len(r.states)-1].leases = r.leaseMark()
+	r.summaries[len(r.summaries)-1].leases = r.leaseDigest()
 }
 
-// leaseMark tells apart the leases of two states: it is 0 if there are none.
-func (r *replay) leaseMark() (mark uint64) {
+// leaseDigest returns a digest of all leases, or 0 if there are none.
+func (r *Store) leaseDigest() (mark uint64) {
 	for _, l := range r.leases.list {
-		mark += hashOf(l.id, l.ttl, l.end-min(l.end, r.settings.millis), uint64(len(r.held(l))))
+		mark += hashOf(l.ID, l.TTL, l.Expiry-min(l.Expiry, r.Settings.Millis), uint64(len(r.attachedKeys(l))))
 	}
 	return mark
 }
 
-func leaseMarkOf(m *kv.Machine) (mark uint64) {
+func leaseDigestOf(m *kv.Machine) (mark uint64) {
 	for _, id := range m.LeaseIDs(0, 0) {
 		l, _ := m.Lease(id)
 		mark += hashOf(l.ID, l.TTLMillis, l.RemainingMillis, uint64(l.Keys))
@@ -156,30 +161,31 @@ func leaseMarkOf(m *kv.Machine) (mark uint64) {
 	return mark
 }
 
-// attach finds the value and the lease that a put gives its key.
-func (r *replay) attach(h *keyHistory, value []byte, lease uint64, keepValue, keepLease bool) (kv.Item, kv.Status) {
+// resolvePut returns the value and the lease that a put gives its key.
+func (r *Store) resolvePut(h *keyHistory, value []byte, lease uint64, keepValue, keepLease bool) (kv.Item, kv.Status) {
 	old := h.last()
 	next := kv.Item{Value: value, Lease: lease}
 	switch {
-	case (keepValue || keepLease) && !old.exists:
+	case (keepValue || keepLease) && !old.Exists:
 		return next, kv.KeyNotFound
-	case lease != 0 && r.lease(lease) == nil:
+	case lease != 0 && r.Lease(lease) == nil:
 		return next, kv.LeaseNotFound
 	}
 	if keepValue {
-		next.Value = old.item.Value
+		next.Value = old.Item.Value
 	}
 	if keepLease {
-		next.Lease = old.item.Lease
+		next.Lease = old.Item.Lease
 	}
 	return next, kv.OK
 }
 
-// bounds are the options by which a command is checked: the state may allow longer keys and values.
-func (r *replay) bounds() *kv.Options {
+// validationOptions returns the options that commands are validated with. The replicated limits may
+// allow longer keys and values than the node's options.
+func (r *Store) validationOptions() *kv.Options {
 	o := r.options
-	o.ValueBytesMax = max(o.ValueBytesMax, int(r.settings.limits.ValueBytes))
-	if r.settings.version >= 4 {
+	o.ValueBytesMax = max(o.ValueBytesMax, int(r.Settings.Limits.ValueBytes))
+	if r.Settings.Version >= 4 {
 		o.KeyBytesMax = 65535
 	}
 	return &o

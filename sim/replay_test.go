@@ -10,16 +10,17 @@ import (
 	"pgregory.net/rapid"
 )
 
-// The store and its second implementation give the same results and the same state, for whatever the log may hold.
-func TestTheReplayAgreesWithTheStore(t *testing.T) {
+// The store and its second implementation give the same results and the same state, for whatever
+// the log may hold.
+func TestTheModelAgreesWithTheMachine(t *testing.T) {
 	var seen [kv.KeyNotFound + 1]int
 	changed := 0 // keys, by transactions
 	rapid.Check(t, func(t *rapid.T) {
 		o := kv.Options{KeyBytesMax: 2, SessionsMax: 2, SessionWindow: 4}
 		m, err := kv.New(o)
 		require.NoError(t, err)
-		var r replay
-		r.init(o, 0)
+		var r Store
+		r.Init(o, 0)
 		wrote, entries := 0, rapid.Uint64Range(1, 30).Draw(t, "entries")
 		for index := uint64(2); index < 2+entries; index++ {
 			var commands []*kv.Command
@@ -34,14 +35,14 @@ func TestTheReplayAgreesWithTheStore(t *testing.T) {
 			require.NoError(t, err)
 			_, results, err := m.Apply(index, data, nil)
 			require.NoError(t, err)
-			r.apply(&b)
+			r.Apply(&b)
 			for i, c := range commands {
-				require.Empty(t, r.fate(1, 1, c).answer(results[i]))
+				require.Empty(t, r.Record(1, 1, c).CheckResult(results[i]))
 				seen[results[i].Status]++
 				changed += int(results[i].Changed)
 			}
-			require.Empty(t, r.differs(m, index))
-			require.Len(t, r.changes, int(m.Revision()))
+			require.Empty(t, r.Diff(m, index))
+			require.Len(t, r.Changes, int(m.Revision()))
 		}
 	})
 	if testing.Short() {
@@ -55,12 +56,12 @@ func TestTheReplayAgreesWithTheStore(t *testing.T) {
 }
 
 // A history that does not end by age gets more stretches than a short run has batches.
-func TestReplayMergesStretchesLikeTheMachine(t *testing.T) {
+func TestModelMergesSegmentsLikeTheMachine(t *testing.T) {
 	require.EqualValues(t, kv.BatchVersion, plan.FoundingVersionMax)
 	m, err := kv.New(kv.Options{})
 	require.NoError(t, err)
-	var r replay
-	r.init(m.Options(), 0)
+	var r Store
+	r.Init(m.Options(), 0)
 	limits := kv.FoundingLimits()
 	limits.HistoryBytes, limits.HistoryMillis = 60_000, 1000
 	c := &kv.Command{Kind: kv.Upgrade, Version: 4, Limits: &limits}
@@ -70,21 +71,21 @@ func TestReplayMergesStretchesLikeTheMachine(t *testing.T) {
 		require.NoError(t, err)
 		_, _, err = m.Apply(index, data, nil)
 		require.NoError(t, err)
-		r.apply(&b)
-		require.Empty(t, r.differs(m, index))
+		r.Apply(&b)
+		require.Empty(t, r.Diff(m, index))
 		c = &kv.Command{Kind: kv.Put, Key: []byte("k"), Value: fmt.Append(nil, index*index*index)}
 	}
-	require.InDelta(t, 256, len(r.settings.history), 2)
+	require.InDelta(t, 256, len(r.Settings.history), 2)
 	require.Positive(t, m.Compacted())
 }
 
 // The draws above seldom name a private lease, since the store chooses its id. These do.
-func TestReplayEndsPrivateLeasesLikeTheMachine(t *testing.T) {
+func TestModelExpiresPrivateLeasesLikeTheMachine(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		m, err := kv.New(kv.Options{})
 		require.NoError(t, err)
-		var r replay
-		r.init(m.Options(), 0)
+		var r Store
+		r.Init(m.Options(), 0)
 		limits := kv.FoundingLimits()
 		limits.Leases = 3
 		key := func() []byte { return []byte(rapid.SampledFrom([]string{"a", "b", "c", "d"}).Draw(t, "key")) }
@@ -98,9 +99,9 @@ func TestReplayEndsPrivateLeasesLikeTheMachine(t *testing.T) {
 			require.NoError(t, err)
 			_, results, err := m.Apply(index, data, nil)
 			require.NoError(t, err)
-			r.apply(&b)
-			require.Empty(t, r.fate(1, 1, c).answer(results[0]))
-			require.Empty(t, r.differs(m, index))
+			r.Apply(&b)
+			require.Empty(t, r.Record(1, 1, c).CheckResult(results[0]))
+			require.Empty(t, r.Diff(m, index))
 
 			value := fmt.Append(nil, index)
 			c = &kv.Command{Kind: kv.Put, Key: key(), Value: value}

@@ -8,38 +8,44 @@ import (
 	"github.com/lockstepdb/lockstep/kv"
 )
 
-// replaySettings is what version 2 adds to the state besides keys.
-type replaySettings struct {
-	version  int // 0 before the upgrade
-	limits   kv.Limits
-	millis   uint64 // log time
-	requests []replayRequest
+// Settings is the state that version 2 of the command format adds: the limits, the log's time, the
+// request keys and the extent of the MVCC history.
+type Settings struct {
+	Version  int // of the command format; 0 before the first upgrade
+	Limits   kv.Limits
+	Millis   uint64 // the log's time
+	requests []keyedRequest
 
-	began    uint64          // the first floor
-	floor    uint64          // the oldest revision that can be read
-	history  []replayStretch // above the floor
-	replaced uint64          // bytes of what the batch replaced so far
+	firstFloor uint64           // the revision at the upgrade to version 2
+	Floor      uint64           // the oldest revision that can be read
+	history    []historySegment // the revisions above Floor, oldest first
+	replaced   uint64           // the bytes that the current batch has added to the history
 
-	// Which rules of version 4 have decided about the floor since the witness last looked.
-	outlived, yielded, keptNewest bool
+	// These flags record which rules of version 4 have affected the floor. The simulator reports
+	// them as probes and clears them.
+	KeptPastAge, CutForMemory, KeptNewest bool
 
-	requested uint64 // the revision of the last Compact
+	CompactRevision uint64 // the revision of the last Compact command
 }
 
-// replayStretch is a part of the history: the floor rises by whole ones.
-type replayStretch struct {
+// historySegment is a run of revisions in the MVCC history. Automatic compaction drops entire
+// segments.
+type historySegment struct {
+	// its last revision, and its size
 	revision, bytes uint64
-	first, last     uint64 // log time of its batches
+	first, last     uint64 // the log time of its first and last batch
 }
 
-type replayRequest struct {
+// keyedRequest is a write that is remembered under its request key.
+type keyedRequest struct {
 	key    string
 	millis uint64
-	replayResult
+	cachedResult
 }
 
-// newer is what tells apart commands that version 1 does not have, "" for one that it has.
-func newer(c *kv.Command) string {
+// encodeNewerFields encodes the fields that were added after version 1 of the command format. It
+// returns "" for a command of version 1.
+func encodeNewerFields(c *kv.Command) string {
 	if c.BatchVersion() == 1 {
 		return ""
 	}
@@ -49,75 +55,79 @@ func newer(c *kv.Command) string {
 	return string(kv.AppendBatch(nil, kv.BatchID{}, []*kv.Command{&only}))
 }
 
-// elapse lets the time of a batch pass, and forgets the request keys that are old enough: 1,024 and two for each command at most.
-func (r *replay) elapse(b *kv.Batch) {
-	s := &r.settings
-	if s.version < 2 {
+// advanceTime adds a batch's elapsed time to the log's time, and forgets expired request keys: at
+// most 1,024 plus two for each command.
+func (r *Store) advanceTime(b *kv.Batch) {
+	s := &r.Settings
+	if s.Version < 2 {
 		return
 	}
-	s.millis += b.ElapsedMillis
-	for n := 1024 + 2*len(b.Commands); n > 0 && len(s.requests) > 0 && s.requests[0].millis+s.limits.RequestKeyMillis <= s.millis; n-- {
+	s.Millis += b.ElapsedMillis
+	for n := 1024 + 2*len(b.Commands); n > 0 && len(s.requests) > 0 && s.requests[0].millis+s.Limits.RequestKeyMillis <= s.Millis; n-- {
 		s.requests = s.requests[1:]
 	}
 }
 
-func (r *replay) set(c *kv.Command) kv.Result {
-	s := &r.settings
+// applySetting applies a Compact, SetMemory, SetLimits or Upgrade command.
+func (r *Store) applySetting(c *kv.Command) kv.Result {
+	s := &r.Settings
 	switch {
-	case c.Kind == kv.Compact && c.Revision > r.state().revision:
-		return r.refusal(kv.FutureRevision)
-	case c.Kind == kv.Compact && c.Revision < s.floor:
-		return r.refusal(kv.Compacted)
+	case c.Kind == kv.Compact && c.Revision > r.Summary().Revision:
+		return r.result(kv.FutureRevision)
+	case c.Kind == kv.Compact && c.Revision < s.Floor:
+		return r.result(kv.Compacted)
 	case c.Kind == kv.Compact:
 		s.compact(c.Revision)
-		s.requested = c.Revision
+		s.CompactRevision = c.Revision
 	case c.Kind == kv.SetMemory:
-		s.limits.MemoryBytes = c.Limits.MemoryBytes
+		s.Limits.MemoryBytes = c.Limits.MemoryBytes
 	case c.Kind == kv.SetLimits:
 		s.setLimits(*c.Limits, c.Limits.LeaseMillisMin != 0)
-	case max(2, int(c.Version)) > s.version:
-		if s.version < 2 {
+	case max(2, int(c.Version)) > s.Version:
+		if s.Version < 2 {
 			s.setLimits(*c.Limits, false)
-			s.replaced, s.began = 0, r.state().revision
-			s.compact(r.state().revision)
+			s.replaced, s.firstFloor = 0, r.Summary().Revision
+			s.compact(r.Summary().Revision)
 		}
-		if s.version < 3 && c.Version >= 3 {
-			s.limits.Leases, s.limits.LeaseMillisMin, s.limits.ValueBytes = c.Limits.Leases, c.Limits.LeaseMillisMin, c.Limits.ValueBytes
+		if s.Version < 3 && c.Version >= 3 {
+			s.Limits.Leases, s.Limits.LeaseMillisMin, s.Limits.ValueBytes = c.Limits.Leases, c.Limits.LeaseMillisMin, c.Limits.ValueBytes
 		}
-		// An upgrade to an earlier version has neither.
-		s.limits.HistorySpareBytes, s.limits.MemoryBytes = c.Limits.HistorySpareBytes, c.Limits.MemoryBytes
-		s.version = max(2, int(c.Version))
+		// Both are 0 in an upgrade to a version before 4.
+		s.Limits.HistorySpareBytes, s.Limits.MemoryBytes = c.Limits.HistorySpareBytes, c.Limits.MemoryBytes
+		s.Version = max(2, int(c.Version))
 	}
-	return r.refusal(kv.OK)
+	return r.result(kv.OK)
 }
 
-// setLimits leaves out those of version 3 unless it is said to take them, and the budget of memory.
-func (s *replaySettings) setLimits(l kv.Limits, newer bool) {
+// setLimits replaces the limits. It keeps the memory budget, and keeps the limits of version 3
+// unless newer is set.
+func (s *Settings) setLimits(l kv.Limits, newer bool) {
 	if !newer {
-		l.Leases, l.LeaseMillisMin, l.ValueBytes = s.limits.Leases, s.limits.LeaseMillisMin, s.limits.ValueBytes
+		l.Leases, l.LeaseMillisMin, l.ValueBytes = s.Limits.Leases, s.Limits.LeaseMillisMin, s.Limits.ValueBytes
 	}
-	l.MemoryBytes = s.limits.MemoryBytes
-	s.limits = l
+	l.MemoryBytes = s.Limits.MemoryBytes
+	s.Limits = l
 }
 
-// historyBytesMax is the size at which the history ends now.
-func (r *replay) historyBytesMax() uint64 {
-	l := &r.settings.limits
+// historyBytesMax returns the current limit on the size of the MVCC history.
+func (r *Store) historyBytesMax() uint64 {
+	l := &r.Settings.Limits
 	if l.HistorySpareBytes == 0 || l.MemoryBytes == 0 || l.HistoryBytes == 0 {
 		return l.HistoryBytes
 	}
 	unused := int64(l.MemoryBytes)
 	for _, name := range r.names {
-		if key := r.keys[name].last(); key.exists {
-			unused -= int64(len(name) + len(key.item.Value) + 96)
+		if key := r.keys[name].last(); key.Exists {
+			unused -= int64(len(name) + len(key.Item.Value) + 96)
 		}
 	}
 	return max(min(l.HistorySpareBytes, uint64(max(0, unused))/2), min(l.HistoryBytes, l.MemoryBytes/8))
 }
 
-// merge joins the two neighbors with the fewest bytes, if the history has too many stretches.
-func (s *replaySettings) merge() {
-	if s.limits.HistorySpareBytes == 0 || len(s.history) <= 256 {
+// mergeSegments joins the two adjacent segments with the fewest bytes, if the history has too many
+// segments.
+func (s *Settings) mergeSegments() {
+	if s.Limits.HistorySpareBytes == 0 || len(s.history) <= 256 {
 		return
 	}
 	var pairs []uint64
@@ -126,131 +136,134 @@ func (s *replaySettings) merge() {
 	}
 	at := slices.Index(pairs, slices.Min(pairs))
 	older, newer := s.history[at], s.history[at+1]
-	s.history = slices.Replace(s.history, at, at+2, replayStretch{newer.revision, pairs[at], older.first, newer.last})
+	s.history = slices.Replace(s.history, at, at+2, historySegment{newer.revision, pairs[at], older.first, newer.last})
 }
 
-func (s *replaySettings) compact(revision uint64) {
-	s.floor = revision
-	s.history = slices.DeleteFunc(s.history, func(part replayStretch) bool { return part.revision <= revision })
+func (s *Settings) compact(revision uint64) {
+	s.Floor = revision
+	s.history = slices.DeleteFunc(s.history, func(part historySegment) bool { return part.revision <= revision })
 }
 
-// raiseFloor ends a batch: it adds what was written to the history, and takes from this what is beyond the limits.
-func (r *replay) raiseFloor() {
-	s, state := &r.settings, &r.states[len(r.states)-1]
-	bytesMax, age := r.historyBytesMax(), s.limits.HistoryMillis
-	newest := s.floor
+// raiseFloor runs at the end of each batch. It adds the batch's writes to the MVCC history, and
+// compacts what exceeds the limits on size and age.
+func (r *Store) raiseFloor() {
+	s, state := &r.Settings, &r.summaries[len(r.summaries)-1]
+	bytesMax, age := r.historyBytesMax(), s.Limits.HistoryMillis
+	newest := s.Floor
 	if n := len(s.history); n > 0 {
 		newest = s.history[n-1].revision
 	}
 	switch {
-	case s.version < 2 || bytesMax == 0 || age == 0:
-		s.compact(state.revision)
-	case state.revision > newest:
+	case s.Version < 2 || bytesMax == 0 || age == 0:
+		s.compact(state.Revision)
+	case state.Revision > newest:
 		n := len(s.history)
-		if n == 0 || s.history[n-1].bytes > bytesMax/128 || s.millis-s.history[n-1].first > age/128 {
-			s.history = append(s.history, replayStretch{first: s.millis})
+		if n == 0 || s.history[n-1].bytes > bytesMax/128 || s.Millis-s.history[n-1].first > age/128 {
+			s.history = append(s.history, historySegment{first: s.Millis})
 			n++
 		}
 		last := &s.history[n-1]
-		last.revision, last.last = state.revision, s.millis
+		last.revision, last.last = state.Revision, s.Millis
 		last.bytes += s.replaced
 	}
 	s.replaced = 0
-	s.merge()
+	s.mergeSegments()
 	for len(s.history) > 0 {
 		oldest, bytes := s.history[0], uint64(0)
 		for _, part := range s.history {
 			bytes += part.bytes
 		}
-		expired := oldest.last+age < s.millis
-		if expired && s.limits.HistorySpareBytes > 0 && bytes-oldest.bytes < s.limits.HistoryBytes {
-			expired, s.outlived = false, true
+		expired := oldest.last+age < s.Millis
+		if expired && s.Limits.HistorySpareBytes > 0 && bytes-oldest.bytes < s.Limits.HistoryBytes {
+			expired, s.KeptPastAge = false, true
 		}
 		if bytes <= bytesMax && !expired {
 			break
 		}
-		s.yielded = s.yielded || bytes > bytesMax && bytes <= s.limits.HistorySpareBytes
-		if s.version >= 4 && oldest.revision == state.revision {
-			s.compact(state.revision - 1)
-			s.keptNewest = true
+		s.CutForMemory = s.CutForMemory || bytes > bytesMax && bytes <= s.Limits.HistorySpareBytes
+		if s.Version >= 4 && oldest.revision == state.Revision {
+			s.compact(state.Revision - 1)
+			s.KeptNewest = true
 			break
 		}
 		s.compact(oldest.revision)
 	}
-	state.floor = s.floor
+	state.floor = s.Floor
 }
 
-// underKey does a write once for its request key.
-func (r *replay) underKey(name commandName, c *kv.Command) (kv.Result, string) {
+// writeWithRequestKey applies a write once for its request key.
+func (r *Store) writeWithRequestKey(name commandID, c *kv.Command) (kv.Result, string) {
 	name.node, name.epoch = 0, 0
-	s := &r.settings
+	s := &r.Settings
 	for _, known := range s.requests {
 		switch {
 		case known.key != string(c.RequestKey):
 		case known.command != name:
-			return r.refusal(kv.RequestKeyReused), ""
+			return r.result(kv.RequestKeyReused), ""
 		default:
-			return r.repeat(known.result), ""
+			return r.replayResult(known.result), ""
 		}
 	}
-	if uint64(len(s.requests)) >= s.limits.RequestKeys {
-		return r.refusal(kv.RequestKeysFull), ""
+	if uint64(len(s.requests)) >= s.Limits.RequestKeys {
+		return r.result(kv.RequestKeysFull), ""
 	}
 	result, wrong := r.write(c)
 	if result.Status <= kv.ConditionFailed {
-		s.requests = append(s.requests, replayRequest{string(c.RequestKey), s.millis, replayResult{name, result}})
+		s.requests = append(s.requests, keyedRequest{string(c.RequestKey), s.Millis, cachedResult{name, result}})
 	}
 	return result, wrong
 }
 
-// transact applies a transaction: all compares first, then what takes effect, in its order.
-func (r *replay) transact(t *kv.Txn) (result kv.Result, wrong string) {
-	result = r.refusal(kv.OK)
-	ops, _ := r.choose(t, &result.Branch, 0)
+// applyTxn applies a transaction. It evaluates all compares first, and then applies the chosen
+// operations in order.
+func (r *Store) applyTxn(t *kv.Txn) (result kv.Result, wrong string) {
+	result = r.result(kv.OK)
+	ops, _ := r.chooseBranches(t, &result.Branch, 0)
 	for _, op := range ops {
 		if op.Kind == kv.OpPut {
-			if _, status := r.attach(r.key(string(op.Key)), nil, op.Lease, op.KeepValue, op.KeepLease); status != kv.OK {
-				return r.refusal(status), ""
+			if _, status := r.resolvePut(r.key(string(op.Key)), nil, op.Lease, op.KeepValue, op.KeepLease); status != kv.OK {
+				return r.result(status), ""
 			}
 		}
 		switch {
 		case op.Kind != kv.OpRange || op.Range.Revision == 0:
 		case op.Range.Revision > result.Revision:
-			return r.refusal(kv.FutureRevision), ""
-		case op.Range.Revision < r.settings.floor:
-			return r.refusal(kv.Compacted), ""
+			return r.result(kv.FutureRevision), ""
+		case op.Range.Revision < r.Settings.Floor:
+			return r.result(kv.Compacted), ""
 		}
 	}
-	var did []change
+	var changes []Change
 	var named []uint64
 	for _, op := range ops {
 		switch op.Kind {
 		case kv.OpPut:
 			named = append(named, op.Lease)
-			next, _ := r.attach(r.key(string(op.Key)), op.Value, op.Lease, op.KeepValue, op.KeepLease)
-			_, one, again := r.put(r.key(string(op.Key)), op.Key, next, op.KeepValue)
-			did = append(did, one)
-			if again != "" {
-				wrong = again
+			next, _ := r.resolvePut(r.key(string(op.Key)), op.Value, op.Lease, op.KeepValue, op.KeepLease)
+			_, change, duplicate := r.put(r.key(string(op.Key)), op.Key, next, op.KeepValue)
+			changes = append(changes, change)
+			if duplicate != "" {
+				wrong = duplicate
 			}
 		case kv.OpDelete:
-			for _, name := range r.there(op.Key, op.End) {
-				did = append(did, r.remove(r.keys[name], name))
+			for _, name := range r.keysInRange(op.Key, op.End) {
+				changes = append(changes, r.remove(r.keys[name], name))
 			}
 		}
 	}
-	r.afterWrite(named...)
-	if result.Changed = uint64(len(did)); len(did) > 0 {
-		did[0].more = slices.Clone(did[1:])
-		result.Revision = r.turn(did[0])
+	r.releasePrivateLeases(named...)
+	if result.Changed = uint64(len(changes)); len(changes) > 0 {
+		changes[0].More = slices.Clone(changes[1:])
+		result.Revision = r.commitRevision(changes[0])
 	}
 	return result, wrong
 }
 
-// choose lists the operations of the branches that are taken, which it notes from a bit on. It returns the next bit.
-func (r *replay) choose(t *kv.Txn, branch *uint64, bit int) (ops []*kv.Op, next int) {
+// chooseBranches returns the operations of the branches that a transaction takes. It records each
+// choice in branch, starting at bit, and returns the next unused bit.
+func (r *Store) chooseBranches(t *kv.Txn, branch *uint64, bit int) (ops []*kv.Op, next int) {
 	taken := t.Then
-	if r.all(t.Compares) {
+	if r.comparesHold(t.Compares) {
 		*branch |= 1 << bit
 	} else {
 		taken = t.Else
@@ -262,29 +275,29 @@ func (r *replay) choose(t *kv.Txn, branch *uint64, bit int) (ops []*kv.Op, next 
 			continue
 		}
 		var nested []*kv.Op
-		nested, bit = r.choose(taken[i].Txn, branch, bit)
+		nested, bit = r.chooseBranches(taken[i].Txn, branch, bit)
 		ops = append(ops, nested...)
 	}
 	return ops, bit
 }
 
-// all says whether every compare holds for every key that it is about.
-func (r *replay) all(compares []kv.Compare) bool {
+// comparesHold reports whether every compare holds for every key in its range.
+func (r *Store) comparesHold(compares []kv.Compare) bool {
 	for _, c := range compares {
-		names := r.there(c.Key, c.End)
+		names := r.keysInRange(c.Key, c.End)
 		for _, name := range names {
-			if !compared(&c, r.keys[name].last().item) {
+			if !compareHolds(&c, r.keys[name].last().Item) {
 				return false
 			}
 		}
-		if len(names) == 0 && (c.Target == kv.CompareValue || !compared(&c, kv.Item{})) {
+		if len(names) == 0 && (c.Target == kv.CompareValue || !compareHolds(&c, kv.Item{})) {
 			return false
 		}
 	}
 	return true
 }
 
-func compared(c *kv.Compare, i kv.Item) bool {
+func compareHolds(c *kv.Compare, i kv.Item) bool {
 	order := 0
 	switch c.Target {
 	case kv.CompareValue:
@@ -301,15 +314,15 @@ func compared(c *kv.Compare, i kv.Item) bool {
 	return c.Relation == kv.Equal && order == 0 || c.Relation == kv.NotEqual && order != 0 || c.Relation == kv.Less && order < 0 || c.Relation == kv.Greater && order > 0
 }
 
-// there lists the keys of a range that exist.
-func (r *replay) there(key, end []byte) (names []string) {
+// keysInRange returns the existing keys of a range.
+func (r *Store) keysInRange(key, end []byte) (names []string) {
 	from, to := string(key), string(end)
 	for _, name := range r.names {
 		within := name == from
 		if to != "" {
 			within = name >= from && (to == "\x00" || name < to)
 		}
-		if within && r.keys[name].last().exists {
+		if within && r.keys[name].last().Exists {
 			names = append(names, name)
 		}
 	}

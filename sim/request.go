@@ -8,43 +8,45 @@ import (
 	"github.com/lockstepdb/lockstep/sim/trace"
 )
 
-// request is an attempt of a client's call, at the process that it reached; or what another process has forwarded.
+// request is a request at a process. At most one of call, forwarded, backup, lockAttempt, etcd and
+// stream is set, and identifies the sender. None is set if the process itself asks.
 type request struct {
-	get     bool    // a read of one key
-	call    *call   // nil: it was forwarded, or the process itself asks
-	hop     *hop    // of a forwarded one
-	backup  *backup // that an operator makes
-	holder  *attempted
-	etcd    *etcdCall
-	stream  *feed // of a watch from now on
-	attempt uint32
-	node    int // as the client numbers it
-	command kv.Command
-	list    *kv.Range             // of a read of several keys
-	change  *cluster.MemberChange // nil: none; few requests have one
-	do      asked
-	peer    uint64
-	step    int    // in which the node was asked to read
-	term    uint64 // of the node then
-	// committed is the last index that anybody had committed then.
+	get         bool  // a read of one key
+	call        *call // an attempt of a client's call
+	forwarded   *forwardedRequest
+	backup      *backup
+	lockAttempt *lockAttempt
+	etcd        *etcdCall
+	stream      *watchStream // a watch that is being set up
+	attempt     uint32
+	node        int // the client's index of the node, from 0
+	command     kv.Command
+	list        *kv.Range             // the range to read, or nil
+	change      *cluster.MemberChange // a pointer, because few requests have one
+	kind        requestKind
+	// the target of a leader transfer
+	peer uint64
+	step int    // the step in which the node received the read
+	term uint64 // the node's term in that step
+	// committed is the highest index that any node had committed when the read was admitted.
 	committed uint64
 	responded bool
-	bytes     int64 // that it holds at the entrance
+	bytes     int64 // reserved in the admission control
 }
 
-// asked is what a request wants of a node.
-type asked uint8
+// requestKind is what a request asks of a node.
+type requestKind uint8
 
 const (
-	askRead asked = iota + 1
-	askStale
-	askWrite
-	askChange
-	askTransfer
-	askBackup
+	kindRead requestKind = iota + 1
+	kindStaleRead
+	kindWrite
+	kindMemberChange
+	kindTransfer
+	kindBackup
 )
 
-// answer is what goes back to the client.
+// answer is what a client receives for an attempt.
 type answer struct {
 	policy.Answer
 	result kv.Result
@@ -52,30 +54,33 @@ type answer struct {
 	list   *kv.RangeResult
 	item   kv.Item
 	found  bool
-	at     uint64 // revision of a read
+	at     uint64 // the revision of a read
 }
 
-// arrives is the task of a request that reaches a process.
-func arrives(w *World, t *task) {
-	p, r := w.process(t.a), t.it.(*request)
+// onRequestArrival delivers a client's request to process ev.a. ev.b is 1 if the request has waited
+// in the socket of a paused process.
+func onRequestArrival(w *World, ev *event) {
+	p, r := w.process(ev.a), ev.arg.(*request)
 	w.emit(trace.Event{Kind: trace.Request, Node: p.number, Client: r.call.client.number, Numbers: numbers{uint64(r.call.plan.Number), uint64(r.attempt)}})
 	switch {
 	case w.network.cut[0][p.number] > 0:
-		return // the client's time runs out
+		return // the attempt times out
 	case !p.up:
-		w.unheard(p, r, t.b > 0)
-	case p.leaving != nil:
-		p.turnsDown(r, t.b > 0)
-	case p.asleep > 0, p.paused > 0 && r.do == askStale: // the others wait in the inbox
-		w.later(50_000_000, arrives, t.a, 1, r)
+		w.respondForDownNode(p, r, ev.b > 0)
+	case p.shutdown != nil:
+		p.refuseClient(r, ev.b > 0)
+	case p.suspended > 0, p.paused > 0 && r.kind == kindStaleRead:
+		// other requests to a paused process wait in its inbox
+		w.after(50_000_000, onRequestArrival, ev.a, 1, r)
 	default:
-		p.take(r)
+		p.handleRequest(r)
 	}
 }
 
-// unheard answers for a process that is down. A machine that lives refuses the connection; one without power is silent, and the client's
-// time runs out; what had waited in a socket is lost.
-func (w *World) unheard(p *process, r *request, waited bool) {
+// respondForDownNode handles a request to a process that is down. A running machine refuses the
+// connection. A machine without power stays silent, and the attempt times out. A request that had
+// waited in a socket sees a broken connection.
+func (w *World) respondForDownNode(p *process, r *request, waited bool) {
 	silent := w.network.links[0][p.number].Below(2) == 0
 	switch {
 	case waited:
@@ -85,68 +90,71 @@ func (w *World) unheard(p *process, r *request, waited bool) {
 	}
 }
 
-// cancelMax is how soon some callers give a request up, in nanoseconds.
+// cancelMax is the time within which some callers cancel a request, in nanoseconds.
 const cancelMax = 300_000_000
 
-// deadline draws when a request ends: with the attempt's time, or earlier where the caller gives it up.
-func (p *process) deadline(r *request) int64 {
+// drawDeadline returns a request's deadline on the process's clock: the attempt's timeout, or an
+// earlier time if the caller cancels.
+func (p *process) drawDeadline(r *request) int64 {
 	after := int64(p.w.plan.Clients.Attempt)
-	early := p.local.Between(0, cancelMax)
-	if p.local.Below(8) == 0 && !r.call.examined {
+	early := p.random.Between(0, cancelMax)
+	if p.random.Below(8) == 0 && !r.call.isFinalCheck {
 		after = min(after, early)
 	}
-	p.w.later(p.clock.after(after), overdue, p.number, p.life, r)
+	p.w.after(p.clock.worldDuration(after), onRequestDeadline, p.number, p.incarnation, r)
 	return p.clock.now(p.w.now) + after
 }
 
-// overdue is the task at a request's deadline. A turn sees to it; without this one it would be that of the next tick.
-func overdue(w *World, t *task) {
-	if p := w.process(t.a); p.up && p.life == t.b && !t.it.(*request).responded {
-		p.wake(p.local.Between(0, 20_000))
+// onRequestDeadline starts a turn, which expires the request. Otherwise the request would expire
+// only at the next tick.
+func onRequestDeadline(w *World, ev *event) {
+	if p := w.process(ev.a); p.up && p.incarnation == ev.b && !ev.arg.(*request).responded {
+		p.wake(p.random.Between(0, 20_000))
 	}
 }
 
-// askKinds are the replica's names of what is asked.
-var askKinds = [...]replica.Kind{askRead: replica.Read, askWrite: replica.Write, askChange: replica.ChangeMember, askTransfer: replica.Transfer, askBackup: replica.Backup}
+// replicaKinds maps request kinds to those of package replica.
+var replicaKinds = [...]replica.Kind{kindRead: replica.Read, kindWrite: replica.Write, kindMemberChange: replica.ChangeMember, kindTransfer: replica.Transfer, kindBackup: replica.Backup}
 
-// take lets a client's request in.
-func (p *process) take(r *request) {
-	if reason := p.enters(r); reason != cluster.ReasonNone {
+// handleRequest runs admission control for a client's request. It serves a stale read at once, and
+// queues any other request.
+func (p *process) handleRequest(r *request) {
+	if reason := p.checkAdmission(r); reason != cluster.ReasonNone {
 		p.w.respond(p, r, answerTo(r, &cluster.Reply{Outcome: cluster.Refused, Reason: reason, Leader: p.role.Leader}))
 		return
 	}
-	if r.do == askStale {
-		p.w.respond(p, r, p.look(r))
+	if r.kind == kindStaleRead {
+		p.w.respond(p, r, p.readLocal(r))
 		return
 	}
-	r.get = r.do == askRead && r.list == nil
-	q := r.replicas()
-	q.Stays, q.Deadline = !p.w.plan.Clients.Forward && r.do != askRead, p.deadline(r)
+	r.get = r.kind == kindRead && r.list == nil
+	q := r.toReplica()
+	q.Stays, q.Deadline = !p.w.plan.Clients.Forward && r.kind != kindRead, p.drawDeadline(r)
 	p.admit(r, q)
 }
 
-// replicas is the request as a replica takes it.
-func (r *request) replicas() replica.Request {
-	return replica.Request{Kind: askKinds[r.do], Get: r.get, Command: &r.command, Change: r.change, Peer: r.peer, Owner: r}
+// toReplica converts the request for the replica.
+func (r *request) toReplica() replica.Request {
+	return replica.Request{Kind: replicaKinds[r.kind], Get: r.get, Command: &r.command, Change: r.change, Peer: r.peer, Owner: r}
 }
 
-// admit gives a request to the inbox, which may refuse it.
+// admit gives a request to the replica's inbox, which may refuse it.
 func (p *process) admit(r *request, q replica.Request) {
-	if r.do == askRead {
+	if r.kind == kindRead {
 		r.committed = uint64(len(p.w.checks.committed) - 1)
 	}
 	reason := p.inbox.Admit(q)
 	if reason == cluster.ReasonNone {
-		p.wake(p.local.Between(0, 20_000))
+		p.wake(p.random.Between(0, 20_000))
 		return
 	}
-	p.w.witness.refused(r, reason)
-	p.answered-- // it was never counted
+	p.w.observer.observeRefusal(r, reason)
+	p.answered-- // offsets Respond's count: the inbox never held this request
 	p.Respond(&replica.Response{Request: q, Reply: cluster.Reply{Outcome: cluster.Refused, Reason: reason}})
 }
 
-// asks notes what the node is asked in the next step.
-func (p *process) asks(events []cluster.Event) {
+// recordRequests records the requests among the events of the node's next step.
+func (p *process) recordRequests(events []cluster.Event) {
 	for i := range events {
 		e := &events[i]
 		switch e.Kind {
@@ -160,31 +168,31 @@ func (p *process) asks(events []cluster.Event) {
 		r := p.replica.Request(e.ID).Owner.(*request)
 		p.requests[e.ID] = r
 		switch {
-		case r.do == askWrite:
-			p.w.checks.given(p, r)
-		case r.do == askChange && r.change.Kind == cluster.Remove && r.change.Member.ID == p.number && p.role.State == cluster.Leader:
-			p.w.probe(probeLeaderToGo)
+		case r.kind == kindWrite:
+			p.w.checks.recordProposal(p, r)
+		case r.kind == kindMemberChange && r.change.Kind == cluster.Remove && r.change.Member.ID == p.number && p.role.State == cluster.Leader:
+			p.w.probe(probeLeaderSelfRemoval)
 		}
 	}
 }
 
-// look reads the machine as it is now.
-func (p *process) look(r *request) answer {
+// readLocal reads from the state machine in its current state.
+func (p *process) readLocal(r *request) answer {
 	if r.list != nil {
-		return p.lookAt(r.list)
+		return p.readRange(r.list)
 	}
 	item, revision, found := p.machine.Get(r.command.Key)
 	if p.machine.Released() { // a received snapshot is being installed
 		return answer{Answer: policy.Answer{Outcome: policy.Refused, Reason: policy.ReasonNoLeader}}
 	}
-	if r.do == askStale && revision < p.w.checks.replay.state().revision {
+	if r.kind == kindStaleRead && revision < p.w.checks.model.Summary().Revision {
 		p.w.probe(probeStaleOld)
 	}
 	return answer{Answer: policy.Answer{Outcome: policy.Done}, item: item, at: revision, found: found}
 }
 
-// replied checks what the node said, whatever the replica makes of it.
-func (p *process) replied(replies []cluster.Reply) {
+// checkReplies checks the node's own replies, regardless of how the replica passes them on.
+func (p *process) checkReplies(replies []cluster.Reply) {
 	for i := range replies {
 		e := &replies[i]
 		r := p.requests[e.ID]
@@ -193,14 +201,15 @@ func (p *process) replied(replies []cluster.Reply) {
 			return
 		}
 		delete(p.requests, e.ID)
-		p.w.witness.replied(p, r, e)
-		if r.do == askWrite {
-			p.w.checks.replied(p, r, e)
+		p.w.observer.observeReply(p, r, e)
+		if r.kind == kindWrite {
+			p.w.checks.checkReply(p, r, e)
 		}
 	}
 }
 
-// Respond answers a request. A read is made after its release, as the caller's own goroutine does.
+// Respond routes a response to the request's sender. A released read is performed a little later,
+// as it is on the caller's goroutine in production.
 func (p *process) Respond(q *replica.Response) {
 	r, e := q.Owner.(*request), &q.Reply
 	if r.responded {
@@ -209,53 +218,53 @@ func (p *process) Respond(q *replica.Response) {
 	}
 	p.answered++
 	r.responded = true
-	p.entrance.Bytes().Release(r.bytes)
+	p.admission.Bytes().Release(r.bytes)
 	switch {
-	case r.hop != nil:
-		p.returns(r.hop, *e)
+	case r.forwarded != nil:
+		p.replyToForwarder(r.forwarded, *e)
 		return
 	case r.backup != nil:
-		r.backup.answered(p, q)
+		r.backup.handleResponse(p, q)
 		return
-	case r.holder != nil:
-		r.holder.answered(p, q)
+	case r.lockAttempt != nil:
+		r.lockAttempt.handleResponse(p, q)
 		return
 	case r.etcd != nil:
-		r.etcd.answered(q)
+		r.etcd.handleResponse(q)
 		return
 	case r.stream != nil:
-		r.stream.prepared(p, q)
+		r.stream.handleResponse(p, q)
 		return
-	case r.call == nil: // it was the process itself that asked
+	case r.call == nil: // the process's own request
 		return
 	}
 	p.w.emit(trace.Event{Kind: trace.Reply, Node: p.number, Client: r.call.client.number, What: e.Outcome.String(), Numbers: numbers{uint64(r.call.plan.Number), uint64(r.attempt), e.Result.Revision}})
-	if e.Outcome == cluster.Done && r.do == askRead {
-		p.w.checks.reads(p, r, e.Index)
+	if e.Outcome == cluster.Done && r.kind == kindRead {
+		p.w.checks.checkReadIndex(p, r, e.Index)
 		if e.Index > p.node.Machine().Applied() {
 			p.w.probe(probeGetDuringDelete)
 		}
-		p.w.later(p.local.Between(0, 100_000), read, p.number, p.life, r)
+		p.w.after(p.random.Between(0, 100_000), onReadReleased, p.number, p.incarnation, r)
 		return
 	}
 	p.w.respond(p, r, answerTo(r, e))
 }
 
-// read is the task that makes a read that was released.
-func read(w *World, t *task) {
-	p, r := w.process(t.a), t.it.(*request)
-	if !p.up || p.life != t.b {
+// onReadReleased performs a linearizable read that the node has released.
+func onReadReleased(w *World, ev *event) {
+	p, r := w.process(ev.a), ev.arg.(*request)
+	if !p.up || p.incarnation != ev.b {
 		w.respond(p, r, answer{Answer: policy.LostAnswer()})
 		return
 	}
 	if p.paused > 0 {
-		w.later(stillEvery, read, t.a, t.b, r)
+		w.after(pausePollNanos, onReadReleased, ev.a, ev.b, r)
 		return
 	}
-	w.respond(p, r, p.look(r))
+	w.respond(p, r, p.readLocal(r))
 }
 
-// answerTo translates a reply as the servers do.
+// answerTo converts a reply as the real servers do.
 func answerTo(r *request, e *cluster.Reply) answer {
 	a := answer{result: e.Result, txn: e.Txn}
 	if e.Leader != 0 {
@@ -265,7 +274,7 @@ func answerTo(r *request, e *cluster.Reply) answer {
 	if e.Outcome != policy.Done {
 		return a
 	}
-	if a.Reason != policy.ReasonNone && r.do == askWrite {
+	if a.Reason != policy.ReasonNone && r.kind == kindWrite {
 		a.Outcome = policy.Refused
 	}
 	if r.command.Kind == kv.OpenSession {
@@ -274,38 +283,40 @@ func answerTo(r *request, e *cluster.Reply) answer {
 	return a
 }
 
-// response is an answer on its way.
+// response is an answer in flight.
 type response struct {
 	r *request
 	a answer
 }
 
-// respond sends an answer back.
+// respond sends an answer to a client.
 func (w *World) respond(p *process, r *request, a answer) {
 	if w.network.cut[p.number][0] > 0 {
 		return
 	}
-	w.later(w.network.latency(p.number, 0), answered, 0, 0, &response{r, a})
+	w.after(w.network.latency(p.number, 0), onAnswer, 0, 0, &response{r, a})
 }
 
-// abandon breaks the connections of a process that died. Some clients notice, others wait until their time is over.
-func (p *process) abandon() {
+// breakConnections breaks the connections of a process that has died. Some clients notice, and the
+// others time out.
+func (p *process) breakConnections() {
 	if p.replica == nil {
 		return
 	}
-	for _, q := range p.open() {
+	for _, q := range p.closeReplica() {
 		switch r := q.Owner.(*request); {
-		case r.hop != nil:
-			p.returns(r.hop, lostConnection)
-		case r.call != nil && p.local.Below(2) == 0:
+		case r.forwarded != nil:
+			p.replyToForwarder(r.forwarded, lostConnection)
+		case r.call != nil && p.random.Below(2) == 0:
 			p.w.respond(p, r, answer{Answer: policy.LostAnswer()})
 		}
 	}
-	p.requests, p.hops = nil, nil
+	p.requests, p.forwarded = nil, nil
 }
 
-// open ends the replica and returns what was open, with the responses that there is time for on a graceful stop.
-func (p *process) open() []replica.Response {
+// closeReplica shuts the replica down and returns a response for each open request. Only a graceful
+// stop sends these responses.
+func (p *process) closeReplica() []replica.Response {
 	rest := p.inbox.Close(cluster.ReasonStopping)
 	return p.replica.Abandon(&rest)
 }

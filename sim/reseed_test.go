@@ -7,7 +7,8 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// A life that is reseeded is the same until then, and another one afterwards; the same new seed gives the same rest.
+// A life that is reseeded is the same until then, and another one afterwards; the same new seed
+// gives the same rest.
 func TestReseed(t *testing.T) {
 	const at = 20_000_000_000
 	lived := func(seed uint64) (before, after []trace.Event) {

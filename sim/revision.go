@@ -8,17 +8,19 @@ import (
 	"github.com/lockstepdb/lockstep/sim/plan"
 )
 
-// What clients do with older revisions, and with answers that they got under a request key.
+// This file holds the clients' reads at past revisions, their paged lists, and the check of request
+// keys.
 
-// learn takes note of what an operation that was done shows.
-func (c *client) learn(k *call, a *answer) {
+// recordAnswer remembers the revision of a completed operation, and checks the result of a write
+// with a request key.
+func (c *client) recordAnswer(k *call, a *answer) {
 	if r := max(a.at, a.result.Revision); r > 0 {
 		c.revisions[k.plan.Number%len(c.revisions)] = r
 	}
-	if !k.asks.Keyed {
+	if !k.effective.Keyed {
 		return
 	}
-	// All calls under one request key have one result, whoever made them.
+	// All calls under one request key must have the same result, whichever client made them.
 	first := k
 	if k.repeats != nil {
 		first = k.repeats
@@ -26,26 +28,28 @@ func (c *client) learn(k *call, a *answer) {
 	}
 	result := a.result
 	result.Replayed = false
-	if first.told == nil {
-		first.told = &result
-	} else if *first.told != result {
-		c.w.fail("request key", "client %d repeats number %d under its request key and gets %+v; the first answer was %+v", c.number, k.asks.Number, result, *first.told)
+	if first.firstResult == nil {
+		first.firstResult = &result
+	} else if *first.firstResult != result {
+		c.w.fail("request key", "client %d repeats number %d under its request key and gets %+v; the first answer was %+v", c.number, k.effective.Number, result, *first.firstResult)
 	}
 }
 
-// earlier is a revision that the client saw; 0 if there is none at that place.
-func (c *client) earlier(number int) uint64 { return c.revisions[number/2%len(c.revisions)] }
+// pastRevision returns a revision that the client has seen, chosen by an operation's number. It
+// returns 0 if that slot is empty.
+func (c *client) pastRevision(number int) uint64 { return c.revisions[number/2%len(c.revisions)] }
 
-// prepareList says what a read of several keys asks for, unless it is a next page.
+// prepareList sets the range of a list call, unless the call continues an earlier page, and pins a
+// page to a node if the plan asks for it.
 func (c *client) prepareList(k *call) {
 	switch {
 	case k.list != nil:
 	case k.plan.Do == plan.Pages:
 		k.list = &kv.Range{Key: []byte(allKeys), End: []byte(allKeysEnd), Limit: 1 + k.plan.Number%3, Reverse: k.plan.Number%4 == 0}
 	default:
-		k.list = listed(k.plan)
+		k.list = listRange(k.plan)
 		if k.plan.Do == plan.Past {
-			k.list.Revision = c.earlier(k.plan.Number)
+			k.list.Revision = c.pastRevision(k.plan.Number)
 		}
 	}
 	if k.plan.Do == plan.Pages && k.plan.Node > 0 {
@@ -53,7 +57,7 @@ func (c *client) prepareList(k *call) {
 	}
 }
 
-// nextPage continues a list where a page ended; nil if that was the last one.
+// nextPage returns the call for the next page of a list, or nil after the last page.
 func (k *call) nextPage(d *policy.Decision, a *answer) *call {
 	if k.plan.Do != plan.Pages || d.Outcome != policy.Done || !a.list.More || len(a.list.Items) == 0 {
 		return nil
@@ -68,22 +72,23 @@ func (k *call) nextPage(d *policy.Decision, a *answer) *call {
 	return &call{plan: k.plan, list: &next, page: k.page + 1}
 }
 
-// pause is how long a client takes over a page, in nanoseconds.
-func pause(o *plan.Operation) int64 { return [...]int64{0, 1e6, 50e6, 1e9}[o.Number%4] }
+// pageDelay returns how long a client waits between two pages, in nanoseconds.
+func pageDelay(o *plan.Operation) int64 { return [...]int64{0, 1e6, 50e6, 1e9}[o.Number%4] }
 
-// turnPage is the task that asks for the next page.
-func turnPage(w *World, t *task) {
-	k := t.it.(*call)
-	if c := w.clients[k.plan.Client-1]; c.life == t.a {
-		c.open--
+// onNextPage starts the call for the next page.
+func onNextPage(w *World, ev *event) {
+	k := ev.arg.(*call)
+	if c := w.clients[k.plan.Client-1]; c.incarnation == ev.a {
+		c.inFlight--
 		c.begin(k)
 	}
 }
 
-// cannotLook checks why a node does not read several keys: the committed log must have given their revision up.
-func (p *process) cannotLook(l *kv.Range, err error) answer {
+// checkRangeError verifies that a range read failed only because the committed log has compacted
+// its revision.
+func (p *process) checkRangeError(l *kv.Range, err error) answer {
 	var gone *kv.CompactedError
-	floor := p.w.checks.replay.settings.floor
+	floor := p.w.checks.model.Settings.Floor
 	if !errors.As(err, &gone) || l.Revision == 0 || l.Revision >= floor || gone.Oldest > floor {
 		p.w.fail("range", "n%d can't read keys at revision %d (0: the newest), and everything from %d on is readable: %v", p.number, l.Revision, floor, err)
 		return answer{Answer: policy.LostAnswer()}

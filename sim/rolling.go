@@ -1,18 +1,19 @@
 package sim
 
-// roll restarts one member after the other, as in an upgrade: each once the one before says that it is ready again. That is all that whoever does it looks
-// at, so that a quorum has to serve all the time; watchService sees to that.
-func (f *faults) roll() (undo func()) {
+// rollingRestart restarts the members one after another, as in an upgrade. Like an operator, it
+// waits only until the previous member reports that it is ready. A quorum must serve throughout,
+// which availabilityChecker verifies.
+func (f *faultInjector) rollingRestart() (undo func()) {
 	on, next := true, 0
 	var last *process
-	var committed uint64 // when that was stopped
-	var again func(*World, *task)
-	again = func(w *World, _ *task) {
+	var committed uint64 // the commit index when last was stopped
+	var again func(*World, *event)
+	again = func(w *World, _ *event) {
 		if !on {
 			return
 		}
-		w.later(int64(w.plan.Node.Tick), again, 0, 0, nil)
-		if last != nil && !last.ready() {
+		w.after(int64(w.plan.Node.Tick), again, 0, 0, nil)
+		if last != nil && !last.isReady() {
 			return
 		}
 		if last != nil && last.node.Marks().Applied < committed {
@@ -20,20 +21,20 @@ func (f *faults) roll() (undo func()) {
 		}
 		if next == len(w.processes) {
 			on = false
-			w.probe(probeRolled)
+			w.probe(probeRollingRestart)
 			return
 		}
-		if p := w.processes[next]; p.ready() {
+		if p := w.processes[next]; p.isReady() {
 			last, committed = p, uint64(len(w.checks.committed)-1)
-			p.quit(p.local.Between(0, 1_000_000_000))
+			p.beginShutdown(p.random.Between(0, 1_000_000_000))
 		}
 		next++
 	}
-	f.w.later(0, again, 0, 0, nil)
+	f.w.after(0, again, 0, 0, nil)
 	return func() { on = false }
 }
 
-// ready says what the process's readiness probe does.
-func (p *process) ready() bool {
-	return p.up && p.leaving == nil && p.node.Status().Ready
+// isReady returns the result of the process's readiness probe.
+func (p *process) isReady() bool {
+	return p.up && p.shutdown == nil && p.node.Status().Ready
 }

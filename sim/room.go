@@ -1,33 +1,33 @@
 package sim
 
-// room is what a World leaves to the next one of its process: memory, and nothing of what it held. Growing it anew would be a tenth of all
-// that a life allocates.
-type room struct {
-	heap          []moment
-	tasks         []task
-	distant, free []uint64
+// bufferCache keeps the slices of the event queue and the network's packets for the next run. Only
+// the memory is reused, not the contents. This saves a tenth of a run's allocations.
+type bufferCache struct {
+	heap          []eventKey
+	slots         []event
+	buckets, free []uint64
 	packets       []*packet
 }
 
-// left is the room of the last World. Whoever holds the lock only may touch it.
-var left room
+// cachedBuffers holds the buffers of the previous run. runMu guards it.
+var cachedBuffers bufferCache
 
-// tasksKeptMax bounds what is kept after a life in which unusually much waited.
-const tasksKeptMax = 1 << 16
+// cachedSlotsMax bounds the cache: the buffers of a run with a longer event queue are not kept.
+const cachedSlotsMax = 1 << 16
 
-// takeRoom gives an empty agenda and network the room that the last ones had.
-func (w *World) takeRoom() {
-	a := &w.agenda
-	a.heap, a.tasks, a.distant, a.free, w.network.free = left.heap, left.tasks, left.distant, left.free, left.packets
-	left = room{}
+// takeBuffers gives the cached buffers to a new World.
+func (w *World) takeBuffers() {
+	q := &w.queue
+	q.heap, q.slots, q.buckets, q.free, w.network.free = cachedBuffers.heap, cachedBuffers.slots, cachedBuffers.buckets, cachedBuffers.free, cachedBuffers.packets
+	cachedBuffers = bufferCache{}
 }
 
-// leaveRoom is for the end of a life: nothing happens any more.
-func (w *World) leaveRoom() {
-	a := &w.agenda
-	if len(a.tasks) <= tasksKeptMax {
-		clear(a.tasks) // what they are about need not live on
-		left = room{a.heap[:0], a.tasks[:0], a.distant[:0], a.free[:0], w.network.free}
+// returnBuffers moves the buffers of a finished run into the cache.
+func (w *World) returnBuffers() {
+	q := &w.queue
+	if len(q.slots) <= cachedSlotsMax {
+		clear(q.slots) // lets the events' arguments be garbage collected
+		cachedBuffers = bufferCache{q.heap[:0], q.slots[:0], q.buckets[:0], q.free[:0], w.network.free}
 	}
-	w.agenda, w.network.free = agenda{}, nil
+	w.queue, w.network.free = eventQueue{}, nil
 }

@@ -15,35 +15,43 @@ import (
 	"github.com/lockstepdb/lockstep/sim/plan"
 )
 
-// rot is what has happened to a byte of a stopped process's directory, and what has to come of it: a start is refused that
-// names the place (PartLog, PartIdentity); the byte is cut off (PartTail); or the file is passed over, if another snapshot or the whole log takes its
-// place (PartSnapshot).
-type rot struct {
+// corruption is a damaged byte in a process's directory (bit rot). Its part determines what the
+// next start must do:
+//   - PartLog, PartIdentity: refuse to start, and name the damaged place.
+//   - PartTail: cut the byte off the log.
+//   - PartSnapshot: skip the file, if another snapshot or the complete log can replace it.
+//   - PartEnd: see corruptLastFrame.
+type corruption struct {
+	// one of the plan.Part constants
 	part string
-	name string // of the file
+	name string // the path of the file
 	off  int64
-	// Of a log: the segment, and where the frame begins that the byte is in, or the header.
+	// For a log, segment is the segment's number, and from the offset of the frame or header that
+	// holds the byte.
 	segment uint64
 	from    int64
 }
 
-// chart is what an independent reader finds in a log, by docs/format/log.md: the segments that count, oldest first.
-type chart []mapped
+// logLayout lists the segments that belong to a log, oldest first. It comes from an independent
+// parser of docs/format/log.md.
+type logLayout []segmentLayout
 
-// mapped is a segment and where its frames are.
-type mapped struct {
+// segmentLayout holds the positions of a segment's frames.
+type segmentLayout struct {
 	seq    uint64
 	name   string
-	frames []int64 // where each begins; the checkpoint is the first
-	end    int64   // of the last one, or where the next segment goes on
-	proven int64   // all below is known to have been durable: its rot can't be taken for a torn write
+	frames []int64 // the offset of each frame; the first is the checkpoint
+	end    int64   // the end of the last frame, or the offset where the next segment takes over
+	// provenEnd is the offset up to which the log proves that it was synced. Corruption below it
+	// cannot be mistaken for a torn write.
+	provenEnd int64
 }
 
-// drawChart reads the log of a stopped process.
-func drawChart(m *vfs.Mem) (c chart) {
+// readLogLayout parses the log of a stopped process.
+func readLogLayout(m *vfs.Mem) (c logLayout) {
 	dir := path.Join(dataDir, "log")
 	names := m.DurableNames(nil, dir)
-	next := uint64(0) // 0: any
+	next := uint64(0) // the number of the segment to read next; 0 for any
 	end := int64(0)
 	for i := len(names) - 1; i >= 0; i-- {
 		seq, err := strconv.ParseUint(strings.TrimSuffix(names[i], ".seg"), 16, 64)
@@ -54,12 +62,12 @@ func drawChart(m *vfs.Mem) (c chart) {
 		if err != nil || len(b) < headerBytes+frameBytes+8*checkpointFields {
 			return nil
 		}
-		s := mapSegment(b)
+		s := readSegmentLayout(b)
 		s.seq, s.name = seq, path.Join(dir, names[i])
 		if next != 0 {
-			s.end, s.proven = end, end
+			s.end, s.provenEnd = end, end
 		}
-		c = append(chart{s}, c...)
+		c = append(logLayout{s}, c...)
 		checkpoint := b[headerBytes+frameBytes:]
 		next, end = binary.LittleEndian.Uint64(checkpoint[64:]), int64(binary.LittleEndian.Uint64(checkpoint[72:]))
 		if next == 0 {
@@ -69,29 +77,30 @@ func drawChart(m *vfs.Mem) (c chart) {
 	return c
 }
 
-// mapSegment finds the whole frames.
-func mapSegment(b []byte) mapped {
-	s := mapped{end: headerBytes, proven: headerBytes + frameBytes + 8*checkpointFields}
+// readSegmentLayout finds the intact frames of a segment.
+func readSegmentLayout(b []byte) segmentLayout {
+	s := segmentLayout{end: headerBytes, provenEnd: headerBytes + frameBytes + 8*checkpointFields}
 	seed := binary.LittleEndian.Uint32(b[64:])
 	for {
 		length := frameLength(b[s.end:], seed, s.end)
 		if length == 0 {
 			break
 		}
-		s.proven = max(s.proven, int64(binary.LittleEndian.Uint64(b[s.end+16:])))
+		s.provenEnd = max(s.provenEnd, int64(binary.LittleEndian.Uint64(b[s.end+16:])))
 		s.frames = append(s.frames, s.end)
 		s.end += length
 	}
-	for off := s.end; off+frameBytes <= int64(len(b)); off += 8 { // the header of a torn frame is a proof, too
+	// The intact header of a torn frame also proves what was synced before it.
+	for off := s.end; off+frameBytes <= int64(len(b)); off += 8 {
 		if isFrameHeader(b[off:], seed, off) {
-			s.proven = max(s.proven, min(s.end, int64(binary.LittleEndian.Uint64(b[off+16:]))))
+			s.provenEnd = max(s.provenEnd, min(s.end, int64(binary.LittleEndian.Uint64(b[off+16:]))))
 		}
 	}
 	return s
 }
 
-// frameAt is where the frame begins that holds a byte; 0 for the header.
-func (s *mapped) frameAt(off int64) (from int64) {
+// frameAt returns the offset of the frame that holds a byte, or 0 for the segment's header.
+func (s *segmentLayout) frameAt(off int64) (from int64) {
 	for _, f := range s.frames {
 		if f <= off {
 			from = f
@@ -100,27 +109,29 @@ func (s *mapped) frameAt(off int64) (from int64) {
 	return from
 }
 
-// rot flips bits of a stopped node's directory. Those of a tail need one: they wait for a write that is not synced yet.
-func (f *faults) rot(fault *plan.Fault, p *process) bool {
-	if !p.intact() {
+// corrupt powers a process off and flips bits in its directory. It does not handle PartTail, which
+// needs an unsynced write and therefore uses a diskTrap.
+func (f *faultInjector) corrupt(fault *plan.Fault, p *process) bool {
+	if !p.isIntact() {
 		return false
 	}
-	if !fault.Beyond && !f.w.affords(p) {
+	if !fault.Beyond && !f.w.canLose(p) {
 		return false
 	}
-	p.stop()
-	f.w.later(int64(fault.For), start, p.number, p.life, nil)
+	p.powerOff()
+	f.w.after(int64(fault.For), onStart, p.number, p.incarnation, nil)
 	if fault.Part == plan.PartEnd {
-		return f.rotEnd(fault, p)
+		return f.corruptLastFrame(fault, p)
 	}
-	r := f.place(fault.Part, p)
-	p.rots(r, 1+f.random().Below(255))
-	return r != nil // else there is nothing of the kind, and a crash is all that it was
+	r := f.pickByte(fault.Part, p)
+	p.corrupt(r, 1+f.random().Below(255))
+	return r != nil // without a file of that kind, the fault was only a crash
 }
 
-// rotSnapshot flips bits of the newest snapshot of a process that runs: it notices when it sends the file, or when it starts again.
-func (f *faults) rotSnapshot(p *process) bool {
-	if !p.up || !p.intact() || !f.w.affords(p) {
+// corruptLiveSnapshot flips bits in the newest snapshot of a running process. The node notices when
+// it sends the file or restarts.
+func (f *faultInjector) corruptLiveSnapshot(p *process) bool {
+	if !p.up || !p.isIntact() || !f.w.canLose(p) {
 		return false
 	}
 	dir := path.Join(dataDir, "snapshots")
@@ -128,42 +139,43 @@ func (f *faults) rotSnapshot(p *process) bool {
 	if len(names) == 0 {
 		return false
 	}
-	r := f.placeInFile(plan.PartSnapshot, p, path.Join(dir, names[len(names)-1]))
+	r := f.pickFileByte(plan.PartSnapshot, p, path.Join(dir, names[len(names)-1]))
 	if r == nil {
 		return false
 	}
-	p.flip(r, 1+f.random().Below(255))
-	p.rot = r
-	p.snapshotRots++
-	p.w.probe(probeRotSnapshot)
+	p.flipBits(r, 1+f.random().Below(255))
+	p.corruption = r
+	p.snapshotCorruptions++
+	p.w.probe(probeCorruptSnapshot)
 	return true
 }
 
-// replaced ends the rot of a snapshot whose file was written anew.
-func (p *process) replaced(mark cluster.SnapshotMark) {
-	if p.rot != nil && p.rot.part == plan.PartSnapshot && path.Base(p.rot.name) == snapshotFile(mark) {
-		p.rot = nil
-		p.w.probe(probeRottenSnapshotReplaced)
+// clearSnapshotCorruption forgets the corruption of a snapshot whose file was rewritten.
+func (p *process) clearSnapshotCorruption(mark cluster.SnapshotMark) {
+	if p.corruption != nil && p.corruption.part == plan.PartSnapshot && path.Base(p.corruption.name) == snapshotFile(mark) {
+		p.corruption = nil
+		p.w.probe(probeCorruptSnapshotReplaced)
 	}
 }
 
-// rots flips the bits of a byte that stand in mask.
-func (p *process) rots(r *rot, mask int) {
+// corrupt flips the bits of mask in the byte that r names, and records the corruption. r may be
+// nil.
+func (p *process) corrupt(r *corruption, mask int) {
 	if r == nil {
 		return
 	}
-	p.flip(r, mask)
-	p.rot = r
+	p.flipBits(r, mask)
+	p.corruption = r
 	p.lost = r.part != plan.PartTail
 	if !p.lost {
 		p.durable.reset()
 		p.readDurable()
 	}
-	p.w.probe(rotted[r.part])
+	p.w.probe(corruptionProbes[r.part])
 }
 
-// flip changes the bits of a byte that stand in mask. A second time undoes it.
-func (p *process) flip(r *rot, mask int) {
+// flipBits flips the bits of mask in the byte that r names. A second call undoes the first.
+func (p *process) flipBits(r *corruption, mask int) {
 	for bit := range uint(8) {
 		if mask>>bit&1 == 1 {
 			if err := p.disk.mem.FlipBit(r.name, r.off, bit); err != nil {
@@ -173,55 +185,57 @@ func (p *process) flip(r *rot, mask int) {
 	}
 }
 
-// rotTail is for a process that has just lost its power between a write and its sync.
-func (p *process) rotTail() {
-	if p.intact() {
-		p.rots(p.placeInTail(), 1+p.local.Below(255))
+// corruptTail corrupts the log of a process that has just lost power between a write and its sync.
+func (p *process) corruptTail() {
+	if p.isIntact() {
+		p.corrupt(p.pickTailByte(), 1+p.random.Below(255))
 	}
 }
 
-// place draws a byte of a part that a node has; nil if it has none.
-func (f *faults) place(part string, p *process) *rot {
+// pickByte picks a byte in a part of the directory, or in a random part for "". It returns nil if
+// the node has no such file.
+func (f *faultInjector) pickByte(part string, p *process) *corruption {
 	switch part {
 	case plan.PartLog:
-		return f.placeInLog(p)
+		return f.pickLogByte(p)
 	case plan.PartSnapshot:
-		return f.placeInSnapshot(p)
+		return f.pickSnapshotByte(p)
 	case plan.PartIdentity:
-		return f.placeInFile(part, p, path.Join(dataDir, "IDENTITY"))
+		return f.pickFileByte(part, p, path.Join(dataDir, "IDENTITY"))
 	}
-	return f.place([]string{plan.PartLog, plan.PartSnapshot, plan.PartIdentity}[f.random().Below(3)], p)
+	return f.pickByte([]string{plan.PartLog, plan.PartSnapshot, plan.PartIdentity}[f.random().Below(3)], p)
 }
 
-// placeInLog draws a byte whose rot can be told from a torn write. That of the very last synced write can't: it is left alone, since
-// no store could be blamed.
-func (f *faults) placeInLog(p *process) *rot {
-	c := drawChart(p.disk.mem)
+// pickLogByte picks a byte whose corruption can be distinguished from a torn write. That excludes
+// the last synced write, for which no store could detect the difference.
+func (f *faultInjector) pickLogByte(p *process) *corruption {
+	c := readLogLayout(p.disk.mem)
 	if len(c) == 0 {
 		return nil
 	}
 	s := &c[f.random().Below(len(c))]
-	return s.rot(plan.PartLog, f.random().Between(0, s.proven-1))
+	return s.corruptionAt(plan.PartLog, f.random().Between(0, s.provenEnd-1))
 }
 
-func (s *mapped) rot(part string, off int64) *rot {
-	return &rot{part: part, name: s.name, off: off, segment: s.seq, from: s.frameAt(off)}
+func (s *segmentLayout) corruptionAt(part string, off int64) *corruption {
+	return &corruption{part: part, name: s.name, off: off, segment: s.seq, from: s.frameAt(off)}
 }
 
-// placeInTail draws a byte of the frames that survived the last crash though they had never been synced.
-func (p *process) placeInTail() *rot {
-	c := drawChart(p.disk.mem)
+// pickTailByte picks a byte of the frames that survived the last crash although they were never
+// synced.
+func (p *process) pickTailByte() *corruption {
+	c := readLogLayout(p.disk.mem)
 	if len(c) == 0 {
 		return nil
 	}
 	s := &c[len(c)-1]
-	if path.Base(s.name) != p.disk.synced.segment || p.disk.synced.off < s.proven || p.disk.synced.off >= s.end {
+	if path.Base(s.name) != p.disk.synced.segment || p.disk.synced.off < s.provenEnd || p.disk.synced.off >= s.end {
 		return nil
 	}
-	return s.rot(plan.PartTail, p.local.Between(p.disk.synced.off, s.end-1))
+	return s.corruptionAt(plan.PartTail, p.random.Between(p.disk.synced.off, s.end-1))
 }
 
-func (f *faults) placeInSnapshot(p *process) *rot {
+func (f *faultInjector) pickSnapshotByte(p *process) *corruption {
 	dir := path.Join(dataDir, "snapshots")
 	var names []string
 	for _, name := range p.disk.mem.DurableNames(nil, dir) {
@@ -232,31 +246,31 @@ func (f *faults) placeInSnapshot(p *process) *rot {
 	if len(names) == 0 {
 		return nil
 	}
-	return f.placeInFile(plan.PartSnapshot, p, names[f.random().Below(len(names))])
+	return f.pickFileByte(plan.PartSnapshot, p, names[f.random().Below(len(names))])
 }
 
-// placeInFile draws any byte of a file.
-func (f *faults) placeInFile(part string, p *process, name string) *rot {
+// pickFileByte picks any byte of a file.
+func (f *faultInjector) pickFileByte(part string, p *process, name string) *corruption {
 	b, err := p.disk.mem.ReadFile(name)
 	if err != nil || len(b) == 0 {
 		return nil
 	}
-	return &rot{part: part, name: name, off: int64(f.random().Below(len(b)))}
+	return &corruption{part: part, name: name, off: int64(f.random().Below(len(b)))}
 }
 
-// explains says whether an error is what has to come of the rot.
-func (r *rot) explains(err error) bool {
+// explains reports whether err is the error that this corruption must cause.
+func (r *corruption) explains(err error) bool {
 	var damage *storage.CorruptionError
 	var format *storage.FormatError
 	var gap *storage.SnapshotError
 	if errors.As(err, &format) {
-		// A version that looks newer is told before anything else.
-		return format.File == r.name && r.inVersion()
+		// A format version that looks too new is reported before any checksum is verified.
+		return format.File == r.name && r.isInVersion()
 	}
 	switch r.part {
 	case plan.PartLog:
 		return errors.As(err, &damage) && damage.Segment == r.segment && damage.Offset >= r.from && damage.Offset <= r.off
-	case plan.PartSnapshot, plan.PartEnd: // the end may be the mark that a snapshot counts by
+	case plan.PartSnapshot, plan.PartEnd: // the last frame may hold the mark of a snapshot
 		return errors.As(err, &gap)
 	case plan.PartIdentity:
 		return errors.As(err, &damage) && damage.File == r.name
@@ -264,69 +278,73 @@ func (r *rot) explains(err error) bool {
 	return false
 }
 
-// inVersion says whether the byte is in the version of the file's format.
-func (r *rot) inVersion() bool {
+// isInVersion reports whether the byte is part of the file's format version.
+func (r *corruption) isInVersion() bool {
 	if r.part == plan.PartIdentity {
 		return r.off >= int64(len("lockstep identity ")) && r.off <= int64(len("lockstep identity 1"))
 	}
 	return r.off >= 8 && r.off < 12
 }
 
-// rotted and rotRefused are the probes of rot, by the part of the directory.
+// These maps hold, by part of the directory, the probes for an injected corruption and for the
+// start that it prevents.
 var (
-	rotted = map[string]probe{
-		plan.PartLog: probeRotLog, plan.PartTail: probeRotTail, plan.PartSnapshot: probeRotSnapshot, plan.PartIdentity: probeRotIdentity,
+	corruptionProbes = map[string]probe{
+		plan.PartLog: probeCorruptLog, plan.PartTail: probeCorruptTail, plan.PartSnapshot: probeCorruptSnapshot, plan.PartIdentity: probeCorruptIdentity,
 	}
-	rotRefused = map[string]probe{
+	refusedStartProbes = map[string]probe{
 		plan.PartLog: probeRefusedLog, plan.PartEnd: probeRefusedLog, plan.PartSnapshot: probeRefusedSnapshot, plan.PartIdentity: probeRefusedIdentity,
 	}
 )
 
-// refusesRot judges a start that was refused; false if nothing explains it.
-func (p *process) refusesRot(err error) bool {
-	if p.rot == nil || !p.rot.explains(err) {
+// stopForCorruption reports whether the injected corruption explains a failed start. If so, the
+// process exits.
+func (p *process) stopForCorruption(err error) bool {
+	if p.corruption == nil || !p.corruption.explains(err) {
 		return false
 	}
-	p.w.probe(rotRefused[p.rot.part])
+	p.w.probe(refusedStartProbes[p.corruption.part])
 	p.lost = true
-	p.leave(err)
-	if p.local.Below(2) == 0 {
-		// The operator clears the directory and tries again, although the documentation says otherwise.
+	p.exit(err)
+	if p.random.Below(2) == 0 {
+		// The operator wipes the directory and starts the node again, against the advice of the
+		// documentation.
 		p.wipe()
-		p.w.later(p.local.Between(0, 2_000_000_000), start, p.number, p.life, nil)
+		p.w.after(p.random.Between(0, 2_000_000_000), onStart, p.number, p.incarnation, nil)
 	}
 	return true
 }
 
-// leave ends a process that did not begin.
-func (p *process) leave(err error) {
-	p.tellExit(err)
-	p.close()
+// exit ends a process without a power loss.
+func (p *process) exit(err error) {
+	p.emitExit(err)
+	p.closeStore()
 	p.halt()
 }
 
-// outlivedRot judges a start that was not refused.
-func (p *process) outlivedRot(r *cluster.Recovered) {
-	if p.rot == nil {
+// checkStartAfterCorruption verifies that a successful start was allowed despite the injected
+// corruption.
+func (p *process) checkStartAfterCorruption(r *cluster.Recovered) {
+	if p.corruption == nil {
 		return
 	}
-	switch p.rot.part {
+	switch p.corruption.part {
 	case plan.PartLog, plan.PartIdentity:
-		p.w.fail("rot", "n%d started, though byte %d of %s, which was durable, had rotted", p.number, p.rot.off, p.rot.name)
+		p.w.fail("rot", "n%d started, though byte %d of %s, which was durable, had rotted", p.number, p.corruption.off, p.corruption.name)
 	case plan.PartTail:
-		p.w.probe(probeRottenTailCut)
+		p.w.probe(probeCorruptTailCut)
 	case plan.PartEnd:
-		p.startsForgetful()
+		p.checkStartAfterLostWrite()
 	case plan.PartSnapshot:
-		if path.Base(p.rot.name) == snapshotFile(r.Snapshot) {
-			p.w.fail("rot", "n%d started from %s, though byte %d of it had rotted", p.number, p.rot.name, p.rot.off)
+		if path.Base(p.corruption.name) == snapshotFile(r.Snapshot) {
+			p.w.fail("rot", "n%d started from %s, though byte %d of it had rotted", p.number, p.corruption.name, p.corruption.off)
 		}
-		p.w.probe(probeRottenSnapshotPassed)
+		p.w.probe(probeCorruptSnapshotSkipped)
 	}
-	p.rot, p.lost = nil, false
+	p.corruption, p.lost = nil, false
 }
 
-// snapshotFile is the name of a snapshot's file.
+// snapshotFile returns the name of a snapshot's file.
 func snapshotFile(m cluster.SnapshotMark) string {
 	return fmt.Sprintf("%016x-%016x.snap", m.Index, m.Term)
 }

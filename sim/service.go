@@ -7,59 +7,64 @@ import (
 	"github.com/lockstepdb/lockstep/sim/plan"
 )
 
-// service checks that a quorum which nothing disturbs takes writes, whoever else is away, and that its members keep up. Without that, whatever the next fault
-// shakes loose would be seen only if it lasts until the end.
-type service struct {
-	since     int64  // the time from which on nothing has disturbed them, and nobody took a write
-	who       uint64 // they, a bit for each
-	calm      int64  // from which on it was always they
-	committed uint64 // then
-	behind    lag
-	applied   uint64 // the sum of what they have applied
+// availabilityChecker verifies, during the safety phase, that a healthy quorum takes writes
+// whatever other nodes are down, and that its members keep up. Without it, a stall that the next
+// fault happens to resolve would go unnoticed.
+type availabilityChecker struct {
+	stalledSince int64  // since when a healthy quorum has taken no writes
+	healthySet   uint64 // a bit for each healthy process
+	stableSince  int64  // when healthySet last changed, or its progress was last checked
+	committed    uint64 // the commit index at stableSince
+	catchUp      catchUpTracker
+	applied      uint64 // the sum of the healthy members' applied indexes
 }
 
-// watchService is the task that looks once in a tick.
-func watchService(w *World, _ *task) {
-	if w.ended {
+// onAvailabilityCheck runs the availabilityChecker once a tick.
+func onAvailabilityCheck(w *World, _ *event) {
+	if w.healed {
 		return
 	}
-	s, well := &w.service, w.undisturbed()
-	who := uint64(0)
-	for _, p := range well {
-		who |= 1 << p.number
+	s, healthy := &w.availability, w.healthyQuorum()
+	set := uint64(0)
+	for _, p := range healthy {
+		set |= 1 << p.number
 	}
-	if who != s.who {
-		s.who, s.calm, s.committed = who, w.now, uint64(len(w.checks.committed)-1) // who has just come back has to catch up
+	if set != s.healthySet {
+		// A node that has just returned gets time to catch up.
+		s.healthySet, s.stableSince, s.committed = set, w.now, uint64(len(w.checks.committed)-1)
 	}
-	takers := well
-	if l := w.leader(); l != nil && l.leaving != nil {
-		takers = append(slices.Clip(well), l) // it leads until another one has all entries
+	candidates := healthy
+	if l := w.leader(); l != nil && l.shutdown != nil {
+		// a stopping leader leads until its successor has all entries
+		candidates = append(slices.Clip(healthy), l)
 	}
-	if len(well) == 0 || w.servesAmong(takers) || s.behind.shrinks(w, nil) || s.applies(w, well) {
-		s.since = w.now
+	if len(healthy) == 0 || w.hasServingLeader(candidates) || s.catchUp.isCatchingUp(w, nil) || s.isApplyingBacklog(w, healthy) {
+		s.stalledSince = w.now
 	}
 	most := w.stallMax()
-	if w.now-s.since > most {
-		w.fail("service", "no node has taken a write for %.1f s, though %d nodes are a quorum and nothing disturbs them", float64(w.now-s.since)/1e9, len(well))
+	if w.now-s.stalledSince > most {
+		w.fail("service", "no node has taken a write for %.1f s, though %d nodes are a quorum and nothing disturbs them", float64(w.now-s.stalledSince)/1e9, len(healthy))
 	}
-	if len(well) > 0 && w.now-s.calm > most {
-		w.probe(probeCalm)
+	if len(healthy) > 0 && w.now-s.stableSince > most {
+		w.probe(probeHealthyQuorum)
 		n := &w.plan.Node
-		for _, p := range well {
-			if applied := p.node.Marks().Applied; applied < s.committed && n.MessageBytes == 0 && n.ApplyBytes == 0 { // else it may take long
-				w.fail("service", "n%d has applied %d, and %d was committed %.1f s ago, since when nothing disturbs it", p.number, applied, s.committed, float64(w.now-s.calm)/1e9)
+		for _, p := range healthy {
+			// With small limits on messages or applying, catching up may take longer.
+			if applied := p.node.Marks().Applied; applied < s.committed && n.MessageBytes == 0 && n.ApplyBytes == 0 {
+				w.fail("service", "n%d has applied %d, and %d was committed %.1f s ago, since when nothing disturbs it", p.number, applied, s.committed, float64(w.now-s.stableSince)/1e9)
 			}
 		}
-		s.calm, s.committed = w.now, uint64(len(w.checks.committed)-1)
+		s.stableSince, s.committed = w.now, uint64(len(w.checks.committed)-1)
 	}
-	w.later(int64(w.plan.Node.Tick), watchService, 0, 0, nil)
+	w.after(int64(w.plan.Node.Tick), onAvailabilityCheck, 0, 0, nil)
 }
 
-// applies says whether nobody leads while one of them still applies what was committed before, and has got on since the last call. Who has a change of members
-// to apply may not campaign, and may take long if it applies a few bytes at a time.
-func (s *service) applies(w *World, well []*process) bool {
+// isApplyingBacklog reports whether there is no leader while a healthy member still applies
+// committed entries, and has made progress since the last call. A node with an unapplied membership
+// change may not campaign, and it may take long if it applies only a few bytes in each step.
+func (s *availabilityChecker) isApplyingBacklog(w *World, healthy []*process) bool {
 	behind, applied := false, uint64(0)
-	for _, p := range well {
+	for _, p := range healthy {
 		m := p.node.Marks()
 		applied += m.Applied
 		behind = behind || m.Applied < m.Commit
@@ -69,35 +74,37 @@ func (s *service) applies(w *World, well []*process) bool {
 	return behind && applied > before && w.plan.Node.ApplyBytes > 0 && w.leader() == nil
 }
 
-// undisturbed lists the members that nothing is wrong with, if they are a quorum by everybody's word and no fault touches more than single nodes.
-func (w *World) undisturbed() []*process {
-	if w.now < w.network.echoes {
+// healthyQuorum returns the healthy members. It returns nil unless they are a quorum in every
+// membership that one of them uses, and all active faults are clock drifts, rolling restarts or
+// isolations of single nodes.
+func (w *World) healthyQuorum() []*process {
+	if w.now < w.network.replaysUntil {
 		return nil
 	}
-	if l := w.leader(); l != nil && l.snapshotRots > 1 && l.rot != nil && l.rot.part == plan.PartSnapshot {
-		return nil // a node pauses before it replaces another damaged snapshot
+	if l := w.leader(); l != nil && l.snapshotCorruptions > 1 && l.corruption != nil && l.corruption.part == plan.PartSnapshot {
+		return nil // a node waits before it replaces a second damaged snapshot
 	}
-	var away [plan.NodesMax + plan.SparesMax + 1]bool
+	var isolated [plan.NodesMax + plan.SparesMax + 1]bool
 	for i := range w.faults.undo {
 		switch w.plan.Faults[i].Do {
 		case plan.Drift, plan.Rolling:
 		case plan.Isolate:
-			away[w.faults.struck[i]] = true
-		default: // watchStall judges what a disk that hangs may do
+			isolated[w.faults.victims[i]] = true
+		default: // onStallCheck covers hanging disks
 			return nil
 		}
 	}
-	isWell := func(m *cluster.Member) bool {
+	isHealthy := func(m *cluster.Member) bool {
 		p := w.process(m.ID)
-		return p.up && p.leaving == nil && p.paused == 0 && !away[m.ID] && p.has(m) && p.forgot == nil
+		return p.up && p.shutdown == nil && p.paused == 0 && !isolated[m.ID] && p.isMember(m) && p.lostWrite == nil
 	}
-	well := make([]*process, 0, len(w.budget.latest.Members)+1)
+	healthy := make([]*process, 0, len(w.budget.latest.Members)+1)
 	for i := range w.budget.latest.Members {
-		if m := &w.budget.latest.Members[i]; isWell(m) {
-			well = append(well, w.process(m.ID))
+		if m := &w.budget.latest.Members[i]; isHealthy(m) {
+			healthy = append(healthy, w.process(m.ID))
 		}
 	}
-	for _, p := range append(well, nil) {
+	for _, p := range append(healthy, nil) {
 		members := w.budget.latest.Members
 		if p != nil {
 			members = p.members.Members
@@ -106,7 +113,7 @@ func (w *World) undisturbed() []*process {
 		for i := range members {
 			if !members[i].Learner {
 				voters++
-				if isWell(&members[i]) {
+				if isHealthy(&members[i]) {
 					left++
 				}
 			}
@@ -115,13 +122,14 @@ func (w *World) undisturbed() []*process {
 			return nil
 		}
 	}
-	return well
+	return healthy
 }
 
-// servesAmong says whether one of them takes writes: it has committed an entry of its own term, though it may have much to apply before that.
-func (w *World) servesAmong(all []*process) bool {
+// hasServingLeader reports whether one of the processes leads and has committed an entry of its own
+// term. It may still have many entries to apply.
+func (w *World) hasServingLeader(all []*process) bool {
 	for _, p := range all {
-		if p.role.State == cluster.Leader && w.checks.committed[p.node.Marks().Commit].mark.term == p.role.Term {
+		if p.role.State == cluster.Leader && w.checks.committed[p.node.Marks().Commit].id.term == p.role.Term {
 			return true
 		}
 	}

@@ -9,16 +9,18 @@ import (
 	"github.com/lockstepdb/lockstep/sim/plan"
 )
 
-// Operations on several keys. The keys of a plan begin with k; each has a companion that only transactions write, so that what tears them apart is seen.
+// This file holds the clients' operations on several keys: lists and transactions.
 
+// The keys of a plan start with k. Each has a companion key that only transactions write, so that a
+// partly applied transaction is visible.
 const (
-	allKeys    = "k"
-	allKeysEnd = "l"
-	companion  = "'"
+	allKeys         = "k"
+	allKeysEnd      = "l"
+	companionSuffix = "'"
 )
 
-// listed is the range that a List reads: each number asks for another form.
-func listed(o *plan.Operation) *kv.Range {
+// listRange returns the range that a List reads. The operation's number selects the options.
+func listRange(o *plan.Operation) *kv.Range {
 	r := &kv.Range{Key: []byte(allKeys), End: []byte(allKeysEnd)}
 	switch o.Number % 6 {
 	case 0:
@@ -33,24 +35,26 @@ func listed(o *plan.Operation) *kv.Range {
 	return r
 }
 
-// transaction is what a Txn or a Clear asks for. If the key is still as the client saw it last, a Txn writes it and its companion; otherwise it reads all
-// keys. Some write the companion in a transaction within, on the same condition: it still holds there. A Clear deletes both.
+// transaction builds the transaction of a Txn or a Clear. A Txn writes the key and its companion if
+// the key is unchanged since the client last saw it, and reads all keys in either case. Some Txns
+// write the companion in a nested transaction with the same condition, which must still hold there.
+// A Clear deletes both keys.
 func (k *call) transaction() *kv.Txn {
-	key, other := k.key, append(k.key[:len(k.key):len(k.key)], companion...)
+	key, other := k.key, append(k.key[:len(k.key):len(k.key)], companionSuffix...)
 	all := kv.Op{Kind: kv.OpRange, Range: &kv.Range{Key: []byte(allKeys), End: []byte(allKeysEnd)}}
-	if k.asks.Do == plan.Clear {
+	if k.effective.Do == plan.Clear {
 		return &kv.Txn{Then: []kv.Op{{Kind: kv.OpDelete, Key: key, End: kv.PrefixEnd(other)}, all}}
 	}
 	same := []kv.Compare{{Key: key, Target: kv.CompareModRevision, Number: k.expected}}
-	second := kv.Op{Kind: kv.OpPut, Key: other, Value: fmt.Appendf(nil, "v%d%s", k.asks.Number, companion)}
-	if k.asks.Number%4 == 0 {
+	second := kv.Op{Kind: kv.OpPut, Key: other, Value: fmt.Appendf(nil, "v%d%s", k.effective.Number, companionSuffix)}
+	if k.effective.Number%4 == 0 {
 		second = kv.Op{Kind: kv.OpTxn, Txn: &kv.Txn{Compares: same, Then: []kv.Op{second}}}
 	}
 	return &kv.Txn{Compares: same, Then: []kv.Op{{Kind: kv.OpPut, Key: key, Value: k.value}, second, all}, Else: []kv.Op{all}}
 }
 
-// recordedTxn is the call as the history has it.
-func (k *call) recordedTxn() *history.Transaction {
+// historyTxn converts the call to a transaction of the history.
+func (k *call) historyTxn() *history.Transaction {
 	switch {
 	case k.list != nil:
 		return &history.Transaction{Kind: history.Steps, Then: []history.Step{stepOf(&kv.Op{Kind: kv.OpRange, Range: k.list})}}
@@ -88,8 +92,8 @@ func stepOf(o *kv.Op) history.Step {
 	return history.Step{Kind: history.Get, Key: string(r.Key), End: string(r.End), Limit: int64(r.Limit), Revision: int64(r.Revision), CountOnly: r.CountOnly, KeysOnly: r.KeysOnly, Reverse: r.Reverse}
 }
 
-// answeredTxn adds the result to a recorded call.
-func (k *call) answeredTxn(o *history.Operation, a *answer) {
+// recordTxnResult adds the result to the call's operation in the history.
+func (k *call) recordTxnResult(o *history.Operation, a *answer) {
 	t := *o.Transaction
 	t.Answered = true
 	switch {
@@ -108,9 +112,9 @@ func (k *call) answeredTxn(o *history.Operation, a *answer) {
 		t.Succeeded, t.Results = a.txn.Succeeded, resultsOf(a.txn.Ops)
 	}
 	o.Transaction = &t
-	k.client.seen[k.asks.Key] = 0
-	if k.asks.Do == plan.Txn && t.Succeeded {
-		k.client.seen[k.asks.Key] = a.result.Revision
+	k.client.seen[k.effective.Key] = 0
+	if k.effective.Do == plan.Txn && t.Succeeded {
+		k.client.seen[k.effective.Key] = a.result.Revision
 	}
 }
 
@@ -138,14 +142,14 @@ func rangeResult(r *kv.RangeResult) history.StepResult {
 	return result
 }
 
-// lookAt reads several keys of the machine as it is now.
-func (p *process) lookAt(l *kv.Range) answer {
+// readRange reads a range from the state machine in its current state.
+func (p *process) readRange(l *kv.Range) answer {
 	result, err := p.machine.Range(l)
 	if p.machine.Released() { // a received snapshot is being installed
 		return answer{Answer: policy.Answer{Outcome: policy.Refused, Reason: policy.ReasonNoLeader}}
 	}
 	if err != nil {
-		return p.cannotLook(l, err)
+		return p.checkRangeError(l, err)
 	}
 	if l.Revision > 0 && p.machine.Revision() > l.Revision {
 		p.w.probe(probePastRead)

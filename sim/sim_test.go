@@ -10,8 +10,8 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// lives is how many lives a test may take, of so many at full length.
-func lives(full int) uint64 {
+// seedCount is how many lives a test may take, of so many at full length.
+func seedCount(full int) uint64 {
 	if testing.Short() {
 		full /= 4
 	}
@@ -29,8 +29,8 @@ func replayOf(seed uint64, profile string) string {
 	return fmt.Sprintf("bin/lockstep sim --seed %d --profile %s", seed, profile)
 }
 
-// liveSeeds lives seeds one after the other, and counts which probes they reach.
-func liveSeeds(t *testing.T, profile string, from, to uint64, o Options) (reached map[string]int) {
+// runSeeds lives seeds one after the other, and counts which probes they reach.
+func runSeeds(t *testing.T, profile string, from, to uint64, o Options) (reached map[string]int) {
 	reached = map[string]int{}
 	for seed := from; seed <= to; seed++ {
 		r := Run(draw(t, seed, profile), o)
@@ -44,10 +44,11 @@ func liveSeeds(t *testing.T, profile string, from, to uint64, o Options) (reache
 	return reached
 }
 
-// LOCKSTEP_SIM_SEEDS=FROM-TO chooses the seeds of TestSeeds, LOCKSTEP_SIM_TRACE=1 prints what happens. `make sim` runs fresh ones.
+// LOCKSTEP_SIM_SEEDS=FROM-TO chooses the seeds of TestSeeds, LOCKSTEP_SIM_TRACE=1 prints what
+// happens. `make sim` runs fresh ones.
 func TestSeeds(t *testing.T) {
 	from := seeds.First(t, 1_000_001)
-	to := from + lives(100) - 1
+	to := from + seedCount(100) - 1
 	if text := os.Getenv("LOCKSTEP_SIM_SEEDS"); text != "" {
 		_, err := fmt.Sscanf(text, "%d-%d", &from, &to)
 		require.NoError(t, err, "LOCKSTEP_SIM_SEEDS is FROM-TO")
@@ -56,19 +57,19 @@ func TestSeeds(t *testing.T) {
 	if os.Getenv("LOCKSTEP_SIM_TRACE") != "" {
 		o.Trace = os.Stdout
 	}
-	liveSeeds(t, "standard", from, to, o)
+	runSeeds(t, "standard", from, to, o)
 }
 
 // The timings that a node has by default are another world than the standard one.
 func TestProductionSeeds(t *testing.T) {
 	from := seeds.First(t, 1_000_001)
-	to := from + lives(10) - 1
-	liveSeeds(t, "production", from, to, Options{})
+	to := from + seedCount(10) - 1
+	runSeeds(t, "production", from, to, Options{})
 }
 
 // The same plan is the same life, event for event.
 func TestTheSameSeedTwice(t *testing.T) {
-	for seed := uint64(1); seed <= lives(5); seed++ {
+	for seed := uint64(1); seed <= seedCount(5); seed++ {
 		a, b := Run(draw(t, seed, "standard"), Options{}), Run(draw(t, seed, "standard"), Options{})
 		require.Equal(t, a.TraceHash, b.TraceHash, "seed %d", seed)
 		require.Equal(t, a.History.Operations, b.History.Operations)
@@ -78,8 +79,8 @@ func TestTheSameSeedTwice(t *testing.T) {
 }
 
 // Without faults everything is done, and nothing is refused or unknown but what the plan provokes.
-func TestAQuietLife(t *testing.T) {
-	for seed := uint64(1); seed <= lives(5); seed++ {
+func TestAQuietRun(t *testing.T) {
+	for seed := uint64(1); seed <= seedCount(5); seed++ {
 		p := draw(t, seed, "quiet")
 		p.Network.LossPPM = 0
 		r := Run(p, Options{})

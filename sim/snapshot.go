@@ -13,75 +13,78 @@ import (
 	"go.etcd.io/raft/v3/raftpb"
 )
 
-// saving is a snapshot that is being written, chunk by chunk.
-type saving struct {
+// snapshotSave is a snapshot that is being written to disk, chunk by chunk.
+type snapshotSave struct {
 	snapshot *kv.Snapshot
-	machine  *kv.Machine // that is frozen
+	machine  *kv.Machine // the state machine that was frozen
 	writer   *storage.SnapshotWriter
 	mark     cluster.SnapshotMark
-	size     int64 // about
+	size     int64 // an estimate, in bytes
 }
 
-// Save writes a snapshot.
+// Save starts writing a snapshot.
 func (p *process) Save(s *kv.Snapshot) {
 	meta := s.Meta()
-	job := &saving{snapshot: s, machine: p.machine, mark: cluster.SnapshotMark{Index: meta.Index, Term: meta.Term}}
-	p.tellSnapshot("save", 0, job.mark)
-	p.w.later(p.chunkTime(), save, p.number, p.life, job)
+	job := &snapshotSave{snapshot: s, machine: p.machine, mark: cluster.SnapshotMark{Index: meta.Index, Term: meta.Term}}
+	p.emitSnapshot("save", 0, job.mark)
+	p.w.after(p.chunkTime(), onSaveChunk, p.number, p.incarnation, job)
 }
 
-// tellSnapshot tells what becomes of a snapshot.
-func (p *process) tellSnapshot(what string, peer uint64, mark cluster.SnapshotMark) {
+// emitSnapshot records a trace event about a snapshot.
+func (p *process) emitSnapshot(what string, peer uint64, mark cluster.SnapshotMark) {
 	p.w.emit(trace.Event{Kind: trace.Snapshot, Node: p.number, Peer: peer, What: what, Numbers: numbers{mark.Index, mark.Term}})
 }
 
 // chunkTime draws how long a chunk of a snapshot takes.
-func (p *process) chunkTime() int64 { return p.local.Between(1000, 5_000_000) + p.disk.slow }
+func (p *process) chunkTime() int64 { return p.random.Between(1000, 5_000_000) + p.disk.extraLatency }
 
-// save writes the next chunk.
-func save(w *World, t *task) {
-	p, job := w.process(t.a), t.it.(*saving)
-	if !p.up || p.life != t.b {
+// onSaveChunk writes the next chunk of a snapshot.
+func onSaveChunk(w *World, ev *event) {
+	p, job := w.process(ev.a), ev.arg.(*snapshotSave)
+	if !p.up || p.incarnation != ev.b {
 		return
 	}
 	if p.paused > 0 {
-		w.later(stillEvery, save, t.a, t.b, job)
+		w.after(pausePollNanos, onSaveChunk, ev.a, ev.b, job)
 		return
 	}
-	if p.hangs(t) {
+	if p.deferIfDiskHangs(ev) {
 		return
 	}
 	done, err := p.saveChunk(job)
-	if !p.storeLives() {
+	if !p.surviveStoreError() {
 		return
 	}
 	switch {
 	case err != nil:
-		if !w.explains(err) {
+		if !w.isExpectedSnapshotError(err) {
 			w.fail("snapshot", "n%d can't save a snapshot: %v", p.number, err)
 			return
 		}
-		if !errors.Is(err, storage.ErrNoRoom) { // it never began: what the store waits for is a snapshot that is being received
-			p.gaveUp(job.mark, err)
+		// With ErrNoRoom the save never began, so any file that the store has open for this mark
+		// belongs to a snapshot being received.
+		if !errors.Is(err, storage.ErrNoRoom) {
+			p.checkSnapshotAborted(job.mark, err)
 		}
-		// One of the same place may be on its way in: the node asks again later.
+		// A snapshot with the same mark may be arriving from the leader. The node tries again
+		// later.
 		w.probe(probeSnapshotNotSaved)
-		p.give(cluster.Event{Kind: cluster.EventSnapshotSaved, Failed: true})
-		p.room.Unsaved(err, job.size)
+		p.enqueue(cluster.Event{Kind: cluster.EventSnapshotSaved, Failed: true})
+		p.diskPolicy.Unsaved(err, job.size)
 		if errors.Is(err, storage.ErrNoRoom) {
-			w.probe(probeSnapshotRoomless)
+			w.probe(probeSnapshotNoSpace)
 		}
 	case done:
-		p.replaced(job.mark)
-		p.tellSnapshot("saved", 0, job.mark)
+		p.clearSnapshotCorruption(job.mark)
+		p.emitSnapshot("saved", 0, job.mark)
 		w.probe(probeSnapshotSaved)
-		p.give(cluster.Event{Kind: cluster.EventSnapshotSaved, Index: job.mark.Index})
+		p.enqueue(cluster.Event{Kind: cluster.EventSnapshotSaved, Index: job.mark.Index})
 	default:
-		w.later(p.chunkTime(), save, t.a, t.b, job)
+		w.after(p.chunkTime(), onSaveChunk, ev.a, ev.b, job)
 	}
 }
 
-func (p *process) saveChunk(job *saving) (done bool, err error) {
+func (p *process) saveChunk(job *snapshotSave) (done bool, err error) {
 	if job.writer == nil {
 		job.size = replica.SnapshotBytes(p.machine)
 		if err := p.store.MakeRoom(job.size); err != nil {
@@ -92,7 +95,7 @@ func (p *process) saveChunk(job *saving) (done bool, err error) {
 	}
 	if job.machine.Released() {
 		job.writer.Abort()
-		return false, errGivenUp
+		return false, errStateReleased
 	}
 	chunk, last := job.snapshot.Next(p.chunk[:0])
 	p.chunk = chunk
@@ -106,194 +109,203 @@ func (p *process) saveChunk(job *saving) (done bool, err error) {
 	return true, job.writer.Commit()
 }
 
-// errGivenUp ends a save whose state was released for a received snapshot.
-var errGivenUp = errors.New("the state was given up")
+// errStateReleased aborts a save whose state machine was released to install a received snapshot.
+var errStateReleased = errors.New("the state was given up")
 
-// explains says whether something that happened explains why a snapshot could not be written, read or taken.
-func (w *World) explains(err error) bool {
-	var rotten *storage.CorruptionError
-	var format *storage.FormatError // the number of the format may rot, too
-	return injected(err) || errors.Is(err, errStream) || errors.Is(err, errGivenUp) ||
-		errors.Is(err, storage.ErrSnapshotBusy) || // another one of the same place is on its way in
-		errors.Is(err, fs.ErrNotExist) || // newer ones have driven it out meanwhile
-		(errors.As(err, &rotten) || errors.As(err, &format)) && w.reached[probeRotSnapshot] > 0
+// isExpectedSnapshotError reports whether a fault or a legitimate race explains why a snapshot
+// could not be written, read or received.
+func (w *World) isExpectedSnapshotError(err error) bool {
+	var corrupt *storage.CorruptionError
+	var format *storage.FormatError // the corrupted byte may be in the format version
+	return isInjected(err) || errors.Is(err, errStream) || errors.Is(err, errStateReleased) ||
+		// a snapshot with the same mark is being received
+		errors.Is(err, storage.ErrSnapshotBusy) ||
+		errors.Is(err, fs.ErrNotExist) || // newer snapshots have replaced the file
+		(errors.As(err, &corrupt) || errors.As(err, &format)) && w.reached[probeCorruptSnapshot] > 0
 }
 
-// gaveUp checks that another snapshot of the same mark can be written after one that failed.
-func (p *process) gaveUp(mark cluster.SnapshotMark, err error) {
+// checkSnapshotAborted verifies that a failed snapshot does not block the next one with the same
+// mark.
+func (p *process) checkSnapshotAborted(mark cluster.SnapshotMark, err error) {
 	if p.store.Writes(mark) && !errors.Is(err, storage.ErrSnapshotBusy) {
 		p.w.fail("snapshot", "n%d has given a snapshot of index %d up, and its store still waits for the rest: %v", p.number, mark.Index, err)
 	}
 }
 
-// storeLives ends the process if its store has failed, as package host does; false if it is down.
-func (p *process) storeLives() bool {
+// surviveStoreError ends the process if its store has failed, as package host does. It reports
+// whether the process is still running.
+func (p *process) surviveStoreError() bool {
 	if !p.up {
 		return false
 	}
-	return p.survives(p.store.Err())
+	return p.survive(p.store.Err())
 }
 
-// transfer is a snapshot on its way to a peer.
-type transfer struct {
-	message  *raftpb.Message
-	mark     cluster.SnapshotMark
-	from, to uint64
-	life     uint64 // of the sender
-	toLife   uint64 // of the receiver
-	reader   *storage.SnapshotReader
-	writer   *storage.SnapshotWriter
-	silent   int64 // since when a disk hangs; 0: none does
-	replaced bool  // by that of a later leader
-	copied   bool  // it is a duplicate, of which the sender's node knows nothing
+// snapshotTransfer is a snapshot that is being streamed to a peer.
+type snapshotTransfer struct {
+	message       *raftpb.Message
+	mark          cluster.SnapshotMark
+	from, to      uint64
+	incarnation   uint64 // of the sender
+	toIncarnation uint64 // of the receiver
+	reader        *storage.SnapshotReader
+	writer        *storage.SnapshotWriter
+	stalledSince  int64 // since when either disk hangs; 0 if none does
+	replaced      bool  // a later leader's transfer has displaced this one
+	isDuplicate   bool  // the network made this copy, and the sender's node gets no report of it
 }
 
 // SendSnapshot streams a snapshot to a peer.
 func (p *process) SendSnapshot(m *raftpb.Message) {
 	meta := m.GetSnapshot().GetMetadata()
-	job := &transfer{message: m, from: p.number, to: m.GetTo(), life: p.life, mark: cluster.SnapshotMark{Index: meta.GetIndex(), Term: meta.GetTerm()}}
-	p.tellSnapshot("send", job.to, job.mark)
-	p.w.later(p.w.network.latency(job.from, job.to), carry, 0, 0, job)
+	job := &snapshotTransfer{message: m, from: p.number, to: m.GetTo(), incarnation: p.incarnation, mark: cluster.SnapshotMark{Index: meta.GetIndex(), Term: meta.GetTerm()}}
+	p.emitSnapshot("send", job.to, job.mark)
+	p.w.after(p.w.network.latency(job.from, job.to), onTransferChunk, 0, 0, job)
 }
 
-// carry takes one chunk from the sender's file to the receiver's.
-func carry(w *World, t *task) {
-	job := t.it.(*transfer)
+// onTransferChunk copies one chunk from the sender's file to the receiver's.
+func onTransferChunk(w *World, ev *event) {
+	job := ev.arg.(*snapshotTransfer)
 	from := w.process(job.from)
-	if !from.up || from.life != job.life {
+	if !from.up || from.incarnation != job.incarnation {
 		job.abort(w)
 		return
 	}
 	if from.paused > 0 {
-		w.later(stillEvery, carry, 0, 0, job)
+		w.after(pausePollNanos, onTransferChunk, 0, 0, job)
 		return
 	}
 	if job.replaced {
-		if !from.hangs(t) {
+		if !from.deferIfDiskHangs(ev) {
 			job.report(w, true)
 		}
 		return
 	}
-	if job.waits(w) {
+	if job.waitForDisks(w) {
 		return
 	}
-	done, err := job.chunk(w)
-	if !w.process(job.to).storeLives() && err == nil {
+	done, err := job.copyChunk(w)
+	if !w.process(job.to).surviveStoreError() && err == nil {
 		err = errPower
 	}
 	switch {
 	case err != nil:
-		if !w.explains(err) {
+		if !w.isExpectedSnapshotError(err) {
 			w.fail("snapshot", "a snapshot does not get from n%d to n%d: %v", job.from, job.to, err)
 			return
 		}
 		w.probe(probeSnapshotBroken)
 		job.abort(w)
-		if to := w.process(job.to); to.up && to.life == job.toLife { // it had begun
-			to.gaveUp(job.mark, err)
+		// the receiver had accepted the transfer
+		if to := w.process(job.to); to.up && to.incarnation == job.toIncarnation {
+			to.checkSnapshotAborted(job.mark, err)
 		}
 		job.report(w, true)
 	case done:
-		// The answer may be lost though all has arrived.
+		// The response may be lost although the entire snapshot has arrived.
 		lost := w.network.links[job.to][job.from].Below(8) == 0
 		job.report(w, lost || w.network.cut[job.to][job.from] > 0)
 		job.duplicate(w)
 	default:
-		w.later(w.network.latency(job.from, job.to), carry, 0, 0, job)
+		w.after(w.network.latency(job.from, job.to), onTransferChunk, 0, 0, job)
 	}
 }
 
-// duplicate may deliver a snapshot once more. A leader does that by itself only if it misses the answer and then gets a late one to a heartbeat.
-func (j *transfer) duplicate(w *World) {
-	if n := &w.network; !j.copied && n.double > 0 && n.links[j.from][j.to].Hit(n.double) {
-		w.later(n.latency(j.from, j.to), carry, 0, 0, &transfer{message: j.message, mark: j.mark, from: j.from, to: j.to, life: j.life, copied: true})
+// duplicate sometimes delivers a snapshot a second time. On its own, a leader does that only if it
+// misses the response and then gets a late heartbeat response.
+func (j *snapshotTransfer) duplicate(w *World) {
+	if n := &w.network; !j.isDuplicate && n.duplicatePPM > 0 && n.links[j.from][j.to].Hit(n.duplicatePPM) {
+		w.after(n.latency(j.from, j.to), onTransferChunk, 0, 0, &snapshotTransfer{message: j.message, mark: j.mark, from: j.from, to: j.to, incarnation: j.incarnation, isDuplicate: true})
 	}
 }
 
-// waits reports whether a disk hangs. After a while each side gives the transfer up, since others may wait for its place; the side whose disk hangs
-// notices only when that answers.
-func (j *transfer) waits(w *World) bool {
+// waitForDisks reports whether either side's disk hangs, and postpones the transfer if so. After a
+// timeout both sides give up, because other transfers may be waiting. The side whose disk hangs
+// does so only when the hang ends.
+func (j *snapshotTransfer) waitForDisks(w *World) bool {
 	from, to := w.process(j.from), w.process(j.to)
 	switch {
 	case from.disk.hangs == 0 && to.disk.hangs == 0:
-		j.silent = 0
+		j.stalledSince = 0
 		return false
-	case j.silent == 0:
-		j.silent = w.now
-	case w.now-j.silent >= replica.TransferSilenceNanos:
-		fail, abort := task{does: failed, it: j}, task{does: aborted, it: j}
-		if !from.hangs(&fail) {
-			failed(w, &fail)
+	case j.stalledSince == 0:
+		j.stalledSince = w.now
+	case w.now-j.stalledSince >= replica.TransferSilenceNanos:
+		fail, abort := event{handler: onTransferFailed, arg: j}, event{handler: onTransferAborted, arg: j}
+		if !from.deferIfDiskHangs(&fail) {
+			onTransferFailed(w, &fail)
 		}
-		if !to.hangs(&abort) {
-			aborted(w, &abort)
+		if !to.deferIfDiskHangs(&abort) {
+			onTransferAborted(w, &abort)
 		}
 		return true
 	}
-	w.later(stillEvery, carry, 0, 0, j)
+	w.after(pausePollNanos, onTransferChunk, 0, 0, j)
 	return true
 }
 
-func failed(w *World, t *task) { t.it.(*transfer).report(w, true) }
+func onTransferFailed(w *World, ev *event) { ev.arg.(*snapshotTransfer).report(w, true) }
 
-func aborted(w *World, t *task) { t.it.(*transfer).abort(w) }
+func onTransferAborted(w *World, ev *event) { ev.arg.(*snapshotTransfer).abort(w) }
 
-func (j *transfer) report(w *World, failed bool) {
+// report notifies the sender's node of the transfer's outcome.
+func (j *snapshotTransfer) report(w *World, failed bool) {
 	from := w.process(j.from)
-	if !from.up || from.life != j.life || j.copied {
+	if !from.up || from.incarnation != j.incarnation || j.isDuplicate {
 		return
 	}
-	from.give(cluster.Event{Kind: cluster.EventSnapshotSent, Peer: j.to, Failed: failed})
+	from.enqueue(cluster.Event{Kind: cluster.EventSnapshotSent, Peer: j.to, Failed: failed})
 }
 
-// abort gives the receiver's half up.
-func (j *transfer) abort(w *World) {
+// abort ends the receiver's side of the transfer.
+func (j *snapshotTransfer) abort(w *World) {
 	to := w.process(j.to)
-	if j.writer == nil || !to.up || to.life != j.toLife {
+	if j.writer == nil || !to.up || to.incarnation != j.toIncarnation {
 		return
 	}
 	j.writer.Abort()
 	j.writer = nil
-	to.received()
+	to.endReceive()
 }
 
 var errStream = errors.New("the stream broke")
 
-// chunk moves one chunk; done when the receiver has all and its node was told.
-func (j *transfer) chunk(w *World) (done bool, err error) {
+// copyChunk advances the transfer by one step. done is true when the receiver has the entire
+// snapshot and its node was notified.
+func (j *snapshotTransfer) copyChunk(w *World) (done bool, err error) {
 	from, to := w.process(j.from), w.process(j.to)
-	if w.network.cut[j.from][j.to] > 0 || !to.up || to.paused > 0 || j.writer != nil && to.life != j.toLife {
+	if w.network.cut[j.from][j.to] > 0 || !to.up || to.paused > 0 || j.writer != nil && to.incarnation != j.toIncarnation {
 		return false, errStream
 	}
 	if j.reader == nil {
 		j.reader, err = from.store.OpenSnapshot(j.mark)
-		j.unreadable(from, err)
+		j.reportUnreadable(from, err)
 		return false, err
 	}
 	if j.writer == nil {
-		return false, j.open(to, from)
+		return false, j.openReceiver(to, from)
 	}
 	chunk, err := j.reader.Next()
 	if errors.Is(err, io.EOF) {
 		return true, j.finish(to)
 	}
 	if err != nil {
-		j.unreadable(from, err)
+		j.reportUnreadable(from, err)
 		return false, err
 	}
 	return false, j.writer.Write(chunk)
 }
 
-// unreadable has the sender replace a file that it can't read.
-func (j *transfer) unreadable(from *process, err error) {
+// reportUnreadable makes the sender replace a snapshot file that it cannot read.
+func (j *snapshotTransfer) reportUnreadable(from *process, err error) {
 	if storage.Unreadable(err) {
-		from.give(cluster.Event{Kind: cluster.EventSnapshotUnreadable, Index: j.mark.Index})
+		from.enqueue(cluster.Event{Kind: cluster.EventSnapshotUnreadable, Index: j.mark.Index})
 	}
 }
 
-// open prepares the receiver.
-func (j *transfer) open(to, from *process) (err error) {
-	if !to.accepts(from.introduce(j.to)) {
+// openReceiver reserves the receiver's slot for an incoming snapshot and creates the file.
+func (j *snapshotTransfer) openReceiver(to, from *process) (err error) {
+	if !to.acceptsPeer(from.introduction(j.to)) {
 		return errStream
 	}
 	place := to.incoming.Receive(j.message.GetTerm())
@@ -305,29 +317,30 @@ func (j *transfer) open(to, from *process) (err error) {
 	if place != replica.Taken {
 		return errStream
 	}
-	j.toLife, to.receiving = to.life, j
+	j.toIncarnation, to.receiving = to.incarnation, j
 	if j.writer, err = to.store.CreateSnapshot(j.mark); err != nil {
-		to.received()
+		to.endReceive()
 	}
 	return err
 }
 
-// received frees the place of the snapshot that was on its way here.
-func (p *process) received() {
+// endReceive frees the slot for an incoming snapshot.
+func (p *process) endReceive() {
 	p.receiving = nil
 	p.incoming.Received()
 }
 
-// finish checks the file and gives the message to the node, which asks for the machine later.
-func (j *transfer) finish(to *process) error {
-	to.received()
+// finish commits and verifies the received file, and gives the message to the node. The node calls
+// Install later.
+func (j *snapshotTransfer) finish(to *process) error {
+	to.endReceive()
 	w := j.writer
 	j.writer = nil
 	if err := w.Commit(); err != nil {
 		return err
 	}
-	to.replaced(j.mark)
-	meta, err := to.check(j.mark)
+	to.clearSnapshotCorruption(j.mark)
+	meta, err := to.verifySnapshot(j.mark)
 	if err != nil {
 		return err
 	}
@@ -339,14 +352,14 @@ func (j *transfer) finish(to *process) error {
 		to.w.probe(probeSnapshotRefused)
 		return errStream
 	}
-	to.tellSnapshot("received", j.from, j.mark)
+	to.emitSnapshot("received", j.from, j.mark)
 	to.w.probe(probeSnapshotReceived)
-	to.give(cluster.Event{Kind: cluster.EventReceive, Message: m, Staged: &cluster.Staged{Meta: meta}})
+	to.enqueue(cluster.Event{Kind: cluster.EventReceive, Message: m, Staged: &cluster.Staged{Meta: meta}})
 	return nil
 }
 
-// check reads a received file.
-func (p *process) check(mark cluster.SnapshotMark) (kv.Meta, error) {
+// verifySnapshot reads a received file and checks its integrity.
+func (p *process) verifySnapshot(mark cluster.SnapshotMark) (kv.Meta, error) {
 	r, err := p.store.OpenSnapshot(mark)
 	if err != nil {
 		return kv.Meta{}, err
@@ -355,40 +368,40 @@ func (p *process) check(mark cluster.SnapshotMark) (kv.Meta, error) {
 	return cluster.CheckSnapshot(p.w.machineOptions(), r.Next)
 }
 
-// Install releases the old state at once, and has the new one built a while later.
+// Install releases the old state machine at once, and builds the new one after a delay.
 func (p *process) Install(mark cluster.SnapshotMark) {
 	p.machine.Release()
 	p.incoming.Install(mark)
-	p.tellSnapshot("install", 0, mark)
-	p.w.later(p.chunkTime(), install, p.number, p.life, mark)
+	p.emitSnapshot("install", 0, mark)
+	p.w.after(p.chunkTime(), onInstall, p.number, p.incarnation, mark)
 }
 
-// install builds the machine of a received snapshot.
-func install(w *World, t *task) {
-	p, mark := w.process(t.a), t.it.(cluster.SnapshotMark)
-	if !p.up || p.life != t.b {
+// onInstall builds the state machine from a received snapshot.
+func onInstall(w *World, ev *event) {
+	p, mark := w.process(ev.a), ev.arg.(cluster.SnapshotMark)
+	if !p.up || p.incarnation != ev.b {
 		return
 	}
 	if p.paused > 0 {
-		w.later(stillEvery, install, t.a, t.b, mark)
+		w.after(pausePollNanos, onInstall, ev.a, ev.b, mark)
 		return
 	}
-	if p.hangs(t) || !p.incoming.Installs(mark) {
+	if p.deferIfDiskHangs(ev) || !p.incoming.Installs(mark) {
 		return
 	}
 	machine, meta, err := p.restore(mark)
-	if !p.storeLives() {
+	if !p.surviveStoreError() {
 		return
 	}
 	switch {
 	case err == nil:
-		p.give(cluster.Event{Kind: cluster.EventSnapshotInstalled, Staged: &cluster.Staged{Machine: machine, Meta: meta}})
-	case !w.explains(err):
+		p.enqueue(cluster.Event{Kind: cluster.EventSnapshotInstalled, Staged: &cluster.Staged{Machine: machine, Meta: meta}})
+	case !w.isExpectedSnapshotError(err):
 		w.fail("snapshot", "n%d can't install a received snapshot: %v", p.number, err)
-	default: // the process ends, and recovers from the log that begins with this snapshot
-		p.tellExit(err)
-		p.close()
+	default: // the process exits, and recovers from the log that starts with this snapshot
+		p.emitExit(err)
+		p.closeStore()
 		p.halt()
-		w.later(p.local.Between(100_000_000, 2_000_000_000), start, p.number, p.life, nil)
+		w.after(p.random.Between(100_000_000, 2_000_000_000), onStart, p.number, p.incarnation, nil)
 	}
 }

@@ -7,63 +7,64 @@ import (
 	"github.com/lockstepdb/lockstep/cluster/replica"
 )
 
-// leaving is a graceful stop under way, as package host does it: no request is accepted any more, leadership is handed over, what is open gets
-// its answer, and the log is sealed.
-type leaving struct {
-	endBy int64 // when the process ends, whatever is open
-	down  int64 // how long it stays away
+// shutdown is a graceful stop in progress. As in package host, the process refuses new requests,
+// transfers its leadership, answers open requests, and seals its log.
+type shutdown struct {
+	deadline int64 // when the process exits even with open requests
+	downtime int64 // how long it stays down, in nanoseconds
 }
 
-// drainEvery is how often a process that stops looks whether it has drained, in nanoseconds.
+// drainEvery is how often a stopping process checks for open requests, in nanoseconds.
 const drainEvery = 20_000_000
 
-// quit begins a graceful stop.
-func (p *process) quit(down int64) {
-	if !p.up || p.leaving != nil {
+// beginShutdown starts a graceful stop. The process restarts down nanoseconds after its exit.
+func (p *process) beginShutdown(down int64) {
+	if !p.up || p.shutdown != nil {
 		return
 	}
-	p.leaving = &leaving{endBy: p.w.now + replica.StopNanos, down: down}
-	p.inbox.Stop(p.clock.now(p.w.now), &request{do: askTransfer})
-	p.wake(p.local.Between(0, 20_000))
-	p.w.later(drainEvery, drain, p.number, p.life, nil)
+	p.shutdown = &shutdown{deadline: p.w.now + replica.StopNanos, downtime: down}
+	p.inbox.Stop(p.clock.now(p.w.now), &request{kind: kindTransfer})
+	p.wake(p.random.Between(0, 20_000))
+	p.w.after(drainEvery, onDrainCheck, p.number, p.incarnation, nil)
 }
 
-// drain is the task that waits until a process that stops has nothing left to do.
-func drain(w *World, t *task) {
-	p := w.process(t.a)
-	if !p.up || p.life != t.b {
+// onDrainCheck finishes a graceful stop once no request is open, or at its deadline.
+func onDrainCheck(w *World, ev *event) {
+	p := w.process(ev.a)
+	if !p.up || p.incarnation != ev.b {
 		return
 	}
-	if p.paused > 0 || w.now < p.leaving.endBy && p.holds() > 0 {
-		w.later(drainEvery, drain, t.a, t.b, nil)
+	if p.paused > 0 || w.now < p.shutdown.deadline && p.openRequests() > 0 {
+		w.after(drainEvery, onDrainCheck, ev.a, ev.b, nil)
 		return
 	}
-	p.endGracefully()
+	p.finishShutdown()
 }
 
-var errAsked = errors.New("stopped, as it was asked to")
+var errShutdown = errors.New("stopped, as it was asked to")
 
-// endGracefully ends a process that has drained. What is being written is finished; what waits for that is not begun.
-func (p *process) endGracefully() {
-	down := p.leaving.down
+// finishShutdown ends a stopping process. The write in progress is completed, and queued appends
+// are dropped.
+func (p *process) finishShutdown() {
+	down := p.shutdown.downtime
 	if p.disk.hangs > 0 {
-		p.interrupt() // it is killed, since it would wait for its disk
-	} else if !p.append(p.writing) || !p.seal() {
+		p.interruptWrite() // the process is killed, because it would wait for its disk
+	} else if !p.persist(p.writing) || !p.seal() {
 		return
 	}
-	for _, r := range p.open() {
+	for _, r := range p.closeReplica() {
 		p.Respond(&r)
 	}
-	p.leave(errAsked)
+	p.exit(errShutdown)
 	p.w.probe(probeStopped)
-	if p.w.ended {
+	if p.w.healed {
 		down = 0
 	}
-	p.w.later(down, start, p.number, p.life, nil)
+	p.w.after(down, onStart, p.number, p.incarnation, nil)
 }
 
-// turnsDown answers a client that finds a process which is about to end: it listens no more.
-func (p *process) turnsDown(r *request, waited bool) {
+// refuseClient answers a request to a stopping process, which has closed its listener.
+func (p *process) refuseClient(r *request, waited bool) {
 	a := policy.UnsentAnswer()
 	if waited {
 		a = policy.LostAnswer()
@@ -71,5 +72,5 @@ func (p *process) turnsDown(r *request, waited bool) {
 	p.w.respond(p, r, answer{Answer: a})
 }
 
-// holds returns how many requests have no response yet.
-func (p *process) holds() int { return p.inbox.Unanswered() - p.answered }
+// openRequests returns how many requests have no response yet.
+func (p *process) openRequests() int { return p.inbox.Unanswered() - p.answered }

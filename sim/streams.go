@@ -8,108 +8,113 @@ import (
 	"github.com/lockstepdb/lockstep/sim/plan"
 )
 
-// streams is a node's side of the watches: the real hub, and what package host does around it.
-type streams struct {
-	hub     *watch.Hub // nil: nobody has watched since the node started
-	open    map[uint64]*feed
+// watchServer is a node's side of the watches: the real watch.Hub, and a simulation of what package
+// host does around it.
+type watchServer struct {
+	hub     *watch.Hub // nil until the first watch of this incarnation
+	open    map[uint64]*watchStream
 	etcd    *etcdStream
 	count   uint64
 	random  *plan.Stream
-	retains bool // the hub's bound on retained changes is more than a run writes
-	serving bool // the next look at the hub is on the agenda
-	// patience says when the streams end, since the node lags.
-	patience watch.UnreadyTimeout
+	retains bool // the hub's limit on retained changes exceeds what a run writes
+	serving bool // a step of the hub is scheduled
+	// unready decides when the streams are closed because the node has not been ready for too long.
+	unready watch.UnreadyTimeout
 }
 
-// delivery is a batch on its way.
+// delivery is a batch in flight.
 type delivery struct {
-	stream *feed
+	stream *watchStream
 	batch  *watch.Batch
 }
 
-// pulseEvery is how often both ends of a stream look whether the other one is still there, in nanoseconds.
-const pulseEvery = 1_000_000_000
+// keepAliveNanos is how often both ends of a stream check that the other end is alive.
+const keepAliveNanos = 1_000_000_000
 
-// watchArrives is the task of a question for a stream that reaches a node.
-func watchArrives(w *World, t *task) {
-	p, s := w.process(t.a), t.it.(*feed)
+// onWatchRequest delivers a request for a watch stream to process ev.a.
+func onWatchRequest(w *World, ev *event) {
+	p, s := w.process(ev.a), ev.arg.(*watchStream)
 	switch {
 	case w.network.cut[0][p.number] > 0, s.broken:
-	case !p.up, p.leaving != nil:
+	case !p.up, p.shutdown != nil:
 		if s.watcher.random.Below(2) == 0 {
 			s.reply(policy.UnsentAnswer())
 		}
-	case p.asleep > 0:
-		w.later(50_000_000, watchArrives, t.a, 0, s)
+	case p.suspended > 0:
+		w.after(50_000_000, onWatchRequest, ev.a, 0, s)
 	default:
-		s.nodeLife, s.asked = p.life, w.checks.replay.state().revision
+		s.nodeIncarnation, s.committedAtRequest = p.incarnation, w.checks.model.Summary().Revision
 		if c := watch.Enabling(p.machine); c != nil {
-			s.prepare(p, &request{do: askWrite, command: *c, stream: s})
+			s.prepare(p, &request{kind: kindWrite, command: *c, stream: s})
 			return
 		}
-		s.prepare(p, &request{do: askRead, stream: s})
+		s.prepare(p, &request{kind: kindRead, stream: s})
 	}
 }
 
-// prepare asks the node for what a watch needs first: a history, and that everything which was committed before is applied.
-func (s *feed) prepare(p *process, r *request) {
-	q := r.replicas()
+// prepare submits a request that a watch needs before it starts: the command that enables the MVCC
+// history, or a linearizable read, which ensures that all committed entries are applied.
+func (s *watchStream) prepare(p *process, r *request) {
+	q := r.toReplica()
 	q.Deadline = p.clock.now(p.w.now) + int64(p.w.plan.Clients.Attempt)
 	p.admit(r, q)
 }
 
-// prepared goes on with a watch.
-func (s *feed) prepared(p *process, q *replica.Response) {
+// handleResponse continues setting up a watch after the replica's response.
+func (s *watchStream) handleResponse(p *process, q *replica.Response) {
 	r := q.Owner.(*request)
 	switch {
 	case q.Reply.Outcome != cluster.Done:
 		s.reply(policy.Answer{Outcome: policy.Refused, Reason: q.Reply.Why()})
 		return
-	case r.do == askRead:
-		p.w.checks.reads(p, r, q.Reply.Index)
+	case r.kind == kindRead:
+		p.w.checks.checkReadIndex(p, r, q.Reply.Index)
 	}
-	p.w.later(0, watchPrepared, p.number, p.life, r) // not in the middle of a step
+	// must not run in the middle of a step
+	p.w.after(0, onWatchPrepared, p.number, p.incarnation, r)
 }
 
-// watchPrepared is the task that does it.
-func watchPrepared(w *World, t *task) {
-	p, r := w.process(t.a), t.it.(*request)
+// onWatchPrepared takes the next step of setting up a watch: the linearizable read, or the
+// subscription.
+func onWatchPrepared(w *World, ev *event) {
+	p, r := w.process(ev.a), ev.arg.(*request)
 	switch {
-	case !p.up || p.life != t.b:
-	case r.do == askWrite:
-		r.stream.prepare(p, &request{do: askRead, stream: r.stream})
+	case !p.up || p.incarnation != ev.b:
+	case r.kind == kindWrite:
+		r.stream.prepare(p, &request{kind: kindRead, stream: r.stream})
 	default:
 		p.subscribe(r.stream)
 	}
 }
 
-// reply answers the question for a stream.
-func (s *feed) reply(a policy.Answer) {
+// reply sends the client the answer to its request for a stream.
+func (s *watchStream) reply(a policy.Answer) {
 	w := s.node.w
 	if w.network.cut[s.node.number][0] == 0 {
-		w.later(s.watcher.latency(s.node), func(*World, *task) { s.answer(a) }, 0, 0, nil)
+		w.after(s.watcher.latency(s.node), func(*World, *event) { s.deliverAnswer(a) }, 0, 0, nil)
 	}
 }
 
-// subscribe has the hub serve a stream.
-func (p *process) subscribe(s *feed) {
-	h := &p.streams
+// subscribe registers a stream with the hub, which it creates on first use.
+func (p *process) subscribe(s *watchStream) {
+	h := &p.watchServer
 	if s.broken {
 		return
 	}
 	if h.hub == nil {
-		h.random = plan.NewStream(p.w.plan.Seed+p.life, "hub", p.number)
+		h.random = plan.NewStream(p.w.plan.Seed+p.incarnation, "hub", p.number)
 		o := watch.Options{BatchBytesMax: []int{0, 0, 1, 300}[h.random.Below(4)]}
 		if h.retains = o.BatchBytesMax == 0; !h.retains {
 			o.RetainedBytesMax = o.BatchBytesMax
 		}
-		h.hub, h.open = watch.New(o), map[uint64]*feed{}
-		h.patience.ElectionNanos = 2 * int64(p.w.plan.Node.Tick) * int64(p.w.plan.Node.ElectionTicks)
+		h.hub, h.open = watch.New(o), map[uint64]*watchStream{}
+		h.unready.ElectionNanos = 2 * int64(p.w.plan.Node.Tick) * int64(p.w.plan.Node.ElectionTicks)
 		h.hub.Serve(p.machine)
-		p.w.later(watch.ProgressNanos, remindWatchers, p.number, p.life, nil)
+		p.w.after(watch.ProgressNanos, onProgressTimer, p.number, p.incarnation, nil)
 	}
 	h.count++
-	// A run has one cluster, so no lag and no change of members may make it look like another.
+	// A run has only one cluster, so neither lag nor a membership change may make the resume check
+	// take it for another.
 	membership := p.node.Status().Membership
 	var members []watch.Source
 	for _, m := range membership.Members {
@@ -127,29 +132,30 @@ func (p *process) subscribe(s *feed) {
 	s.source = watch.Source{Node: p.number, Instance: p.instance}
 	s.belowFloor = s.request.From > 0 && s.request.From < p.machine.Compacted()
 	h.open[s.number] = s
-	p.w.later(pulseEvery, pulse, p.number, p.life, s)
+	p.w.after(keepAliveNanos, onStreamKeepAlive, p.number, p.incarnation, s)
 	p.serveWatchers()
 }
 
-// serveWatchers has the hub looked at soon: something was applied, or a watcher wants something.
+// serveWatchers schedules a step of the hub, because an entry was applied or a watcher needs
+// something.
 func (p *process) serveWatchers() {
-	h := &p.streams
+	h := &p.watchServer
 	if h.hub == nil || h.serving {
 		return
 	}
 	h.serving = true
-	p.w.later(h.random.Between(0, 200_000), serveWatchers, p.number, p.life, nil)
+	p.w.after(h.random.Between(0, 200_000), onHubStep, p.number, p.incarnation, nil)
 }
 
-// serveWatchers is the task that looks at a hub.
-func serveWatchers(w *World, t *task) {
-	p := w.process(t.a)
-	if !p.up || p.life != t.b {
+// onHubStep steps the hub and sends its batches.
+func onHubStep(w *World, ev *event) {
+	p := w.process(ev.a)
+	if !p.up || p.incarnation != ev.b {
 		return
 	}
-	h := &p.streams
+	h := &p.watchServer
 	if p.paused > 0 {
-		w.later(stillEvery, serveWatchers, t.a, t.b, nil)
+		w.after(pausePollNanos, onHubStep, ev.a, ev.b, nil)
 		return
 	}
 	h.serving = false
@@ -167,9 +173,10 @@ func serveWatchers(w *World, t *task) {
 	}
 }
 
-// send puts a batch on its way. The next one follows when there is room for it: soon, unless the client is slow.
-func (s *feed) send(b *watch.Batch) {
-	if b.Compacted != 0 && s.resumable(b) {
+// send checks a batch from the hub and sends it. The hub sends the next batch when the stream is
+// ready again, which is soon unless the client is slow.
+func (s *watchStream) send(b *watch.Batch) {
+	if b.Compacted != 0 && s.isResumable(b) {
 		s.node.w.fail("watch", "n%d ends the watch of %s after revision %d, though the key is unchanged",
 			s.node.number, s.watcher.subject(), b.Revision)
 	} else if b.Compacted == 0 && s.belowFloor {
@@ -181,113 +188,120 @@ func (s *feed) send(b *watch.Batch) {
 		return
 	}
 	if b.Compacted != 0 {
-		if p := s.node; p.streams.retains && s.arrives != 0 && s.machine == p.machine {
+		if p := s.node; p.watchServer.retains && s.lastArrival != 0 && s.machine == p.machine {
 			p.w.fail("watch", "n%d ends the watch of %s, which has begun and takes its batches, at floor %d",
 				p.number, s.watcher.subject(), b.Compacted)
 		}
 		s.leaveHub()
 	}
 	if s.transmit(b); !s.broken {
-		s.awaitRoom()
+		s.scheduleReady()
 	}
 }
 
-// resumable says whether the log proves that a watch which ends as compacted could have continued:
-// it is of one key that exists and was last changed before, and no client has compacted it.
-func (s *feed) resumable(end *watch.Batch) bool {
-	r := s.node.w.checks.replay
+// isResumable reports whether the reference model proves that a watch that ended as compacted could
+// have continued: it watches a single existing key that has not changed since end.Revision, and no
+// client has compacted beyond that revision.
+func (s *watchStream) isResumable(end *watch.Batch) bool {
+	r := s.node.w.checks.model
 	key := r.keys[string(s.request.Key)]
-	if len(s.request.End) > 0 || key == nil || end.Revision < r.settings.requested {
+	if len(s.request.End) > 0 || key == nil || end.Revision < r.Settings.CompactRevision {
 		return false
 	}
-	now := key.at(r.applied())
-	return now.exists && now.item.ModRevision <= end.Revision
+	now := key.at(r.Applied())
+	return now.Exists && now.Item.ModRevision <= end.Revision
 }
 
-func (s *feed) transmit(b *watch.Batch) {
+// transmit sends a batch over the network, in order. A cut link breaks the stream.
+func (s *watchStream) transmit(b *watch.Batch) {
 	p, w := s.node, s.node.w
-	first := s.arrives == 0
-	s.arrives = max(s.arrives+1, w.now+s.watcher.latency(p))
+	first := s.lastArrival == 0
+	s.lastArrival = max(s.lastArrival+1, w.now+s.watcher.latency(p))
 	if w.network.cut[p.number][0] > 0 {
-		s.lose()
+		s.drop()
 		return
 	}
 	number := uint64(1)
 	if first {
 		number = 0
 	}
-	w.at(s.arrives, batchArrives, number, 0, &delivery{s, b})
+	w.at(s.lastArrival, onBatchArrival, number, 0, &delivery{s, b})
 }
 
-func (s *feed) awaitRoom() {
+// scheduleReady simulates backpressure: it reports to the hub after a delay that the stream can
+// take another batch.
+func (s *watchStream) scheduleReady() {
 	p, w := s.node, s.node.w
-	room := p.streams.random.Between(0, 100_000)
-	if p.streams.random.Below(20) == 0 && !w.ended { // a fault, which ends with the others
-		room = p.streams.random.Between(0, 3_000_000_000)
+	room := p.watchServer.random.Between(0, 100_000)
+	// a slow client is a fault, so only in the safety phase
+	if p.watchServer.random.Below(20) == 0 && !w.healed {
+		room = p.watchServer.random.Between(0, 3_000_000_000)
 	}
-	w.later(room, readyWatcher, p.number, p.life, s)
+	w.after(room, onStreamReady, p.number, p.incarnation, s)
 }
 
-// readyWatcher is the task of a stream that has room for another batch.
-func readyWatcher(w *World, t *task) {
-	p, s := w.process(t.a), t.it.(*feed)
-	if !p.up || p.life != t.b || s.number == 0 {
+// onStreamReady reports to the hub that a stream can take another batch. Sometimes it also requests
+// a progress notification.
+func onStreamReady(w *World, ev *event) {
+	p, s := w.process(ev.a), ev.arg.(*watchStream)
+	if !p.up || p.incarnation != ev.b || s.number == 0 {
 		return
 	}
-	p.streams.hub.Ready(s.number)
-	if s.etcd == nil && p.streams.random.Below(30) == 0 {
-		p.streams.hub.Ask(s.number)
+	p.watchServer.hub.Ready(s.number)
+	if s.etcd == nil && p.watchServer.random.Below(30) == 0 {
+		p.watchServer.hub.Ask(s.number)
 	}
 	p.serveWatchers()
 }
 
-// remindWatchers is the task that has quiet watchers hear how far they are.
-func remindWatchers(w *World, t *task) {
-	p := w.process(t.a)
-	if !p.up || p.life != t.b {
+// onProgressTimer makes the hub send progress notifications to idle watchers.
+func onProgressTimer(w *World, ev *event) {
+	p := w.process(ev.a)
+	if !p.up || p.incarnation != ev.b {
 		return
 	}
-	p.streams.hub.Remind()
+	p.watchServer.hub.Remind()
 	p.serveWatchers()
-	w.later(watch.ProgressNanos, remindWatchers, t.a, t.b, nil)
+	w.after(watch.ProgressNanos, onProgressTimer, ev.a, ev.b, nil)
 }
 
-// lose has a stream break, since something of it was lost: its client notices after a while.
-func (s *feed) lose() {
+// drop breaks a stream. Its client notices after a delay.
+func (s *watchStream) drop() {
 	s.broken = true
 	s.unsubscribe()
-	s.node.w.later(s.watcher.random.Between(0, pulseEvery), streamLost, 0, 0, s)
+	s.node.w.after(s.watcher.random.Between(0, keepAliveNanos), onStreamLost, 0, 0, s)
 }
 
-// streamLost is the task of a client that notices it.
-func streamLost(w *World, t *task) {
-	if s := t.it.(*feed); s.watcher.life == s.life {
-		s.breaks()
+// onStreamLost lets a client notice that its stream is broken.
+func onStreamLost(w *World, ev *event) {
+	if s := ev.arg.(*watchStream); s.watcher.generation == s.generation {
+		s.reconnect()
 	}
 }
 
-// pulse is the task of both ends that look whether the other one is still there.
-func pulse(w *World, t *task) {
-	p, s := w.process(t.a), t.it.(*feed)
-	if s.broken || s.watcher.life != s.life {
+// onStreamKeepAlive breaks a stream whose node is down, unreachable or unready for too long, and
+// closes one whose client has left.
+func onStreamKeepAlive(w *World, ev *event) {
+	p, s := w.process(ev.a), ev.arg.(*watchStream)
+	if s.broken || s.watcher.generation != s.generation {
 		s.close()
 		return
 	}
-	if !p.up || p.life != t.b || p.paused == 0 && p.streams.patience.Over(p.clock.now(w.now), p.node.Status().Ready) || w.network.cut[0][p.number]+w.network.cut[p.number][0] > 0 {
-		s.lose()
+	if !p.up || p.incarnation != ev.b || p.paused == 0 && p.watchServer.unready.Over(p.clock.now(w.now), p.node.Status().Ready) || w.network.cut[0][p.number]+w.network.cut[p.number][0] > 0 {
+		s.drop()
 		return
 	}
-	w.later(pulseEvery, pulse, t.a, t.b, s)
+	w.after(keepAliveNanos, onStreamKeepAlive, ev.a, ev.b, s)
 }
 
 // close ends a stream.
-func (s *feed) close() {
+func (s *watchStream) close() {
 	s.broken = true
 	s.unsubscribe()
 }
 
-// unsubscribe takes a stream from the hub.
-func (s *feed) unsubscribe() {
+// unsubscribe removes a stream from the hub, by way of its etcd stream if it has one.
+func (s *watchStream) unsubscribe() {
 	if s.etcd != nil && s.etcd.stream != nil {
 		s.etcd.cancel()
 		return
@@ -295,10 +309,10 @@ func (s *feed) unsubscribe() {
 	s.leaveHub()
 }
 
-func (s *feed) leaveHub() {
-	if p := s.node; s.number > 0 && p.up && p.life == s.nodeLife {
-		p.streams.hub.Cancel(s.number)
-		delete(p.streams.open, s.number)
+func (s *watchStream) leaveHub() {
+	if p := s.node; s.number > 0 && p.up && p.incarnation == s.nodeIncarnation {
+		p.watchServer.hub.Cancel(s.number)
+		delete(p.watchServer.open, s.number)
 	}
 	s.number = 0
 }

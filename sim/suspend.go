@@ -1,34 +1,36 @@
 package sim
 
-// retransmitMax is how long after a machine has woken the network may take to deliver what was sent to it before, in nanoseconds: a sender
-// tries again at intervals that grow.
+// retransmitMax is how long after a machine wakes up the messages sent to it meanwhile may take to
+// arrive, in nanoseconds. Senders retransmit at growing intervals.
 const retransmitMax = 500_000_000
 
-// freeze has a virtual machine stand still until undo, with its monotonic clock. A pause within the drift that leases allow can't be noticed: there the
-// clock goes on, since other faults may use up what is allowed.
-func (f *faults) freeze(p *process) (undo func()) {
-	wake, began, life := f.suspend(p), f.w.now, p.life
+// freeze pauses a virtual machine, including its monotonic clock, until undo. A node cannot detect
+// a freeze within the drift that leader leases tolerate. For such a short freeze the clock keeps
+// running, because other faults may have used up that tolerance.
+func (f *faultInjector) freeze(p *process) (undo func()) {
+	wake, began, incarnation := f.suspend(p), f.w.now, p.incarnation
 	n := &f.w.plan.Node
 	return func() {
-		if slept := f.w.now - began; p.life == life && (!n.LeaseReads || slept > int64(n.Tick)*int64(n.ElectionTicks)/4) {
-			p.clock.stand(f.w.now, slept)
+		if slept := f.w.now - began; p.incarnation == incarnation && (!n.LeaseReads || slept > int64(n.Tick)*int64(n.ElectionTicks)/4) {
+			p.clock.rewind(f.w.now, slept)
 		}
 		wake()
 	}
 }
 
-// suspend has a machine sleep until undo. Its clock counts the time, since package host reads the one that does.
-func (f *faults) suspend(p *process) (undo func()) {
+// suspend puts a machine to sleep until undo. Its clock keeps running, because package host reads a
+// clock that counts suspended time.
+func (f *faultInjector) suspend(p *process) (undo func()) {
 	n, random := &f.w.network, f.random()
-	wake := p.standStill(&p.paused)
-	p.asleep++
-	arrive := n.count(n.clogged, func(from, to int) bool { return from == int(p.number) || to == int(p.number) })
+	wake := p.pause(&p.paused)
+	p.suspended++
+	arrive := n.addFault(n.clogged, func(from, to int) bool { return from == int(p.number) || to == int(p.number) })
 	return func() {
 		wake()
-		p.asleep--
-		f.w.later(random.Between(0, retransmitMax), func(*World, *task) {
+		p.suspended--
+		f.w.after(random.Between(0, retransmitMax), func(*World, *event) {
 			arrive()
-			n.release()
+			n.releaseClogged()
 		}, 0, 0, nil)
 	}
 }

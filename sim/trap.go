@@ -11,35 +11,37 @@ import (
 	"github.com/lockstepdb/lockstep/sim/plan"
 )
 
-// trap is a fault that waits for the nth operation of a kind, or for a moment.
-type trap struct {
-	kind vfs.OpKind // empty: any that changes something
-	nth  int        // 0: it has acted
-	// recovering and persisted say that it waits for an operation of a recovery, or for an append that has become durable.
+// diskTrap is an armed disk fault. It fires at the nth matching disk operation.
+type diskTrap struct {
+	kind vfs.OpKind // empty matches every operation except reads
+	nth  int        // the remaining count; 0 once the trap has fired
+	// recovering restricts the trap to operations during recovery. persisted makes it count appends
+	// that have become durable instead of operations.
 	recovering, persisted bool
-	does                  act
+	action                trapAction
 	fault                 plan.Kind
 }
 
-// act is what a trap does.
-type act uint8
+// trapAction is what a diskTrap does when it fires.
+type trapAction uint8
 
 const (
-	losesPower act = iota // before the operation
-	fails
-	writesShort
-	rotsTail // loses power, and what was not synced rots
-	fills    // from then on there is no room
+	trapPowerLoss trapAction = iota // before the operation
+	trapError
+	trapShortWrite
+	trapCorruptTail // loses power, and corrupts the unsynced tail of the log
+	trapDiskFull    // the disk is full from then on
 )
 
-// fill has the disk refuse what needs room, from the nth write on, until undo; 0: from now on.
+// fill makes the disk fail with ENOSPC from the nth write on, until undo. With 0 it is full at
+// once.
 func (d *disk) fill(nth int) func() {
 	if nth == 0 {
 		d.full++
 		return func() { d.full-- }
 	}
-	t := &trap{kind: vfs.OpWrite, nth: nth, does: fills, fault: plan.DiskFull}
-	undo := d.set(t)
+	t := &diskTrap{kind: vfs.OpWrite, nth: nth, action: trapDiskFull, fault: plan.DiskFull}
+	undo := d.arm(t)
 	return func() {
 		undo()
 		if t.nth == 0 {
@@ -48,22 +50,22 @@ func (d *disk) fill(nth int) func() {
 	}
 }
 
-// set arms a trap until undo.
-func (d *disk) set(t *trap) (undo func()) {
+// arm activates a trap until undo.
+func (d *disk) arm(t *diskTrap) (undo func()) {
 	d.traps = append(d.traps, t)
-	return func() { d.traps = slices.DeleteFunc(d.traps, func(other *trap) bool { return other == t }) }
+	return func() { d.traps = slices.DeleteFunc(d.traps, func(other *diskTrap) bool { return other == t }) }
 }
 
-// trapOf is the trap that a fault asks for.
-func trapOf(fault *plan.Fault) *trap {
-	t := &trap{kind: vfs.OpKind(fault.Op), nth: fault.Nth, fault: fault.Do}
+// trapOf returns the trap for a fault.
+func trapOf(fault *plan.Fault) *diskTrap {
+	t := &diskTrap{kind: vfs.OpKind(fault.Op), nth: fault.Nth, fault: fault.Do}
 	switch {
 	case fault.Do == plan.DiskError:
-		t.does = fails
+		t.action = trapError
 	case fault.Do == plan.ShortWrite:
-		t.kind, t.does = vfs.OpWrite, writesShort
+		t.kind, t.action = vfs.OpWrite, trapShortWrite
 	case fault.Do == plan.Rot:
-		t.kind, t.nth, t.does = vfs.OpSync, 1, rotsTail
+		t.kind, t.nth, t.action = vfs.OpSync, 1, trapCorruptTail
 	case fault.Op == plan.OpRecovery:
 		t.kind, t.recovering = "", true
 	case fault.Op == plan.OpPersisted:
@@ -72,8 +74,8 @@ func trapOf(fault *plan.Fault) *trap {
 	return t
 }
 
-// springs counts what a trap waits for, and says whether it acts now.
-func (t *trap) springs() bool {
+// countDown counts one matching operation, and reports whether the trap fires.
+func (t *diskTrap) countDown() bool {
 	if t.nth == 0 {
 		return false
 	}
@@ -81,74 +83,76 @@ func (t *trap) springs() bool {
 	return t.nth == 0
 }
 
-// spring lets the traps act on an operation.
-func (d *disk) spring(op vfs.Op) error {
+// fireTraps counts an operation for the matching traps, and returns the error of the first one that
+// fires.
+func (d *disk) fireTraps(op vfs.Op) error {
 	for _, t := range d.traps {
-		if t.persisted || t.recovering && !d.recovering || t.kind != "" && t.kind != op.Kind || t.does == rotsTail && !inLog(op) {
+		if t.persisted || t.recovering && !d.recovering || t.kind != "" && t.kind != op.Kind || t.action == trapCorruptTail && !isLogOp(op) {
 			continue
 		}
-		if t.springs() {
-			return d.act(t, op)
+		if t.countDown() {
+			return d.fire(t, op)
 		}
 	}
 	return nil
 }
 
-// springOnRead lets those traps act that wait for reads: other operations are counted without them.
-func (d *disk) springOnRead(op vfs.Op) error {
+// fireReadTraps is fireTraps for reads. Only traps that wait for reads count them.
+func (d *disk) fireReadTraps(op vfs.Op) error {
 	for _, t := range d.traps {
-		if t.kind == vfs.OpRead && t.springs() {
-			return d.act(t, op)
+		if t.kind == vfs.OpRead && t.countDown() {
+			return d.fire(t, op)
 		}
 	}
 	return nil
 }
 
-func (d *disk) act(t *trap, op vfs.Op) error {
-	if t.does == fills { // it counted when it began
+func (d *disk) fire(t *diskTrap, op vfs.Op) error {
+	if t.action == trapDiskFull { // this fault was counted when it began
 		d.full++
 		return fmt.Errorf("%w: %w", syscall.ENOSPC, errInjected)
 	}
-	d.p.w.faults.struckNow(t.fault)
-	switch t.does {
-	case fails:
+	d.p.w.faults.countInjected(t.fault)
+	switch t.action {
+	case trapError:
 		return fmt.Errorf("%w: %w", syscall.EIO, errInjected)
-	case writesShort:
+	case trapShortWrite:
 		d.p.w.probe(probeShortWrite)
-		return &vfs.ShortWriteError{Bytes: d.p.local.Below(op.Len), Err: fmt.Errorf("%w: %w", syscall.EIO, errInjected)}
-	case rotsTail:
-		d.rots = true
+		return &vfs.ShortWriteError{Bytes: d.p.random.Below(op.Len), Err: fmt.Errorf("%w: %w", syscall.EIO, errInjected)}
+	case trapCorruptTail:
+		d.corruptOnCrash = true
 	}
-	d.lost = true
+	d.powerLost = true
 	d.p.w.probe(probeChosenOperation)
-	if moment, ok := d.moment(op); ok {
+	if moment, ok := d.powerLossProbe(op); ok {
 		d.p.w.probe(moment)
 	}
 	return errPower
 }
 
-func inLog(op vfs.Op) bool { return strings.HasPrefix(op.Name, path.Join(dataDir, "log")) }
+func isLogOp(op vfs.Op) bool { return strings.HasPrefix(op.Name, path.Join(dataDir, "log")) }
 
-// moment names an operation before which a loss of power is of interest; false if it is none.
-func (d *disk) moment(op vfs.Op) (probe, bool) {
+// powerLossProbe returns the probe for a power loss just before op, or false if there is none.
+func (d *disk) powerLossProbe(op vfs.Op) (probe, bool) {
 	inSnapshots := strings.HasPrefix(op.Name, path.Join(dataDir, "snapshots"))
 	switch {
 	case d.recovering:
-	case op.Kind == vfs.OpSync && inLog(op):
+	case op.Kind == vfs.OpSync && isLogOp(op):
 		return probeWriteSync, true
 	case (op.Kind == vfs.OpRename || op.Kind == vfs.OpSyncDir) && inSnapshots:
 		return probeSnapshotRename, true
-	case op.Kind == vfs.OpRename && inLog(op):
+	case op.Kind == vfs.OpRename && isLogOp(op):
 		return probeSegmentRename, true
 	}
 	return 0, false
 }
 
-// persisted is asked once an append is durable, before anybody hears of it: true if the power is lost then.
-func (d *disk) persisted() bool {
+// firePersistedTrap is called when an append is durable, before the node learns of it. It reports
+// whether the power is lost at that moment.
+func (d *disk) firePersistedTrap() bool {
 	for _, t := range d.traps {
-		if t.persisted && t.springs() {
-			d.p.w.faults.struckNow(t.fault)
+		if t.persisted && t.countDown() {
+			d.p.w.faults.countInjected(t.fault)
 			d.p.w.probe(probeSyncSend)
 			return true
 		}

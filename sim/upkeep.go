@@ -1,90 +1,94 @@
 package sim
 
-// What the log needs besides being written happens while it is written, as package host does it on a goroutine of its own.
+// This file simulates the log's background work: preparing the next segment, and compaction. Both
+// run concurrently with writes, as on their own goroutine in package host.
+
 const (
-	prepareMax = 50_000_000 // how long it may take until the next segment's file is ready, in nanoseconds
-	compactMax = 50_000_000 // how long it may take until old segments are dropped, in nanoseconds
+	prepareMax = 50_000_000 // the longest preparation of a segment, in nanoseconds
+	compactMax = 50_000_000 // the longest compaction, in nanoseconds
 )
 
-// prepare has the next segment's file made, unless there is one.
-func (p *process) prepare() {
+// prepareSegment starts creating the next segment's file, unless it exists.
+func (p *process) prepareSegment() {
 	if p.preparing || p.store.Prepared() {
 		return
 	}
 	p.preparing = true
-	p.w.later(p.local.Between(0, prepareMax), prepared, p.number, p.life, nil)
+	p.w.after(p.random.Between(0, prepareMax), onSegmentPrepared, p.number, p.incarnation, nil)
 }
 
-// prepared is the task at the end of a preparation.
-func prepared(w *World, t *task) {
-	p := w.process(t.a)
-	if !p.up || p.life != t.b {
+// onSegmentPrepared creates the next segment's file.
+func onSegmentPrepared(w *World, ev *event) {
+	p := w.process(ev.a)
+	if !p.up || p.incarnation != ev.b {
 		return
 	}
 	if p.paused > 0 {
-		w.later(stillEvery, prepared, t.a, t.b, nil)
+		w.after(pausePollNanos, onSegmentPrepared, ev.a, ev.b, nil)
 		return
 	}
-	if p.hangs(t) {
+	if p.deferIfDiskHangs(ev) {
 		return
 	}
 	p.preparing = false
 	err := p.store.Prepare()
-	if p.unprepared = err != nil && p.store.Err() == nil && !p.disk.lost; p.unprepared {
-		err = nil // for want of room: it is tried again
+	if p.prepareFailed = err != nil && p.store.Err() == nil && !p.disk.powerLost; p.prepareFailed {
+		err = nil // the disk is full; onDiskCheck retries
 	}
-	if p.survives(err) {
-		p.measure()
+	if p.survive(err) {
+		p.measureDisk()
 	}
 }
 
-// compact has the log up to an index dropped; 0: no more of it.
-func (p *process) compact(index uint64) {
+// compactLog schedules the compaction of the log up to an index; 0 does nothing.
+func (p *process) compactLog(index uint64) {
 	if index == 0 {
 		return
 	}
 	if p.compacting == 0 {
-		p.w.later(p.local.Between(0, compactMax), compacted, p.number, p.life, nil)
+		p.w.after(p.random.Between(0, compactMax), onLogCompacted, p.number, p.incarnation, nil)
 	}
 	p.compacting = max(p.compacting, index)
 }
 
-// compacted is the task at the end of a compaction.
-func compacted(w *World, t *task) {
-	p := w.process(t.a)
-	if !p.up || p.life != t.b {
+// onLogCompacted performs the scheduled compaction.
+func onLogCompacted(w *World, ev *event) {
+	p := w.process(ev.a)
+	if !p.up || p.incarnation != ev.b {
 		return
 	}
 	if p.paused > 0 {
-		w.later(stillEvery, compacted, t.a, t.b, nil)
+		w.after(pausePollNanos, onLogCompacted, ev.a, ev.b, nil)
 		return
 	}
-	if p.hangs(t) {
+	if p.deferIfDiskHangs(ev) {
 		return
 	}
 	index := p.compacting
 	p.compacting = 0
-	if p.survives(p.store.Compact(index)) {
-		p.measure()
+	if p.survive(p.store.Compact(index)) {
+		p.measureDisk()
 	}
 }
 
-// upkeepCallsMax is above the calls that a preparation makes, and a compaction that drops two segments.
-const upkeepCallsMax = 6
+// maintenanceCallsMax is more disk operations than a preparation needs, or a compaction that drops
+// two segments.
+const maintenanceCallsMax = 6
 
-// interruptUpkeep decides how far a compaction or a preparation got that was under way when the power was lost.
-func (p *process) interruptUpkeep() {
-	if p.disk.lost || p.disk.left >= 0 || p.compacting == 0 && !p.preparing {
+// interruptMaintenance decides how far the compaction or preparation in progress got before a power
+// loss.
+func (p *process) interruptMaintenance() {
+	if p.disk.powerLost || p.disk.callsLeft >= 0 || p.compacting == 0 && !p.preparing {
 		return
 	}
-	p.disk.left = p.local.Below(upkeepCallsMax)
+	p.disk.callsLeft = p.random.Below(maintenanceCallsMax)
 	var err error
 	if p.compacting > 0 {
 		err = p.store.Compact(p.compacting)
 	} else {
 		err = p.store.Prepare()
 	}
-	if err != nil && !injected(err) {
+	if err != nil && !isInjected(err) {
 		p.w.fail("disk", "n%d: the log's upkeep failed though the disk did nothing wrong: %v", p.number, err)
 	}
 }

@@ -11,10 +11,12 @@ import (
 	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
 )
 
-// watcher is a client that watches: one range after the other, from revisions that are old, future, or gone. Each stream may break, or end with its node, and the
-// client goes on by the real client's rules: policy.Client says where, and policy.Watch from which revision and what of it is new.
+// watcher is a client that watches one random range after another, starting at past, future or
+// compacted revisions. A stream may break or die with its node. The watcher then resumes by the
+// real client's rules: policy.Client picks the node, and policy.Watch picks the revision and drops
+// duplicates.
 //
-// What it delivers is compared with the changes that the committed log comes to.
+// Every delivered change is compared with the reference model.
 type watcher struct {
 	w      *World
 	number int
@@ -22,42 +24,46 @@ type watcher struct {
 	policy *policy.Client
 	config policy.Config
 
-	life     uint64 // counts watches, with the breaks between them
-	watches  bool
-	request  watch.Request
-	rule     policy.Watch
-	resume   watch.Resume           // from its last batch, of any watch
-	etcd     *pb.WatchCreateRequest // what it asks for next if it follows etcd's rules; nil: it does not
-	op       policy.Operation       // that opens a stream
-	opening  bool
-	openings uint64 // how often one was asked for: what comes late of an earlier time is no answer
-	stream   *feed  // that is open; nil: none
+	generation uint64 // increases when a watch begins or ends; cancels older events
+	// a watch is in progress
+	active      bool
+	request     watch.Request
+	watchPolicy policy.Watch
+	resume      watch.Resume           // from the last batch of any of its watches
+	etcd        *pb.WatchCreateRequest // the next request of an etcd watcher; nil for a native one
+	op          policy.Operation       // the operation that opens a stream
+	opening     bool
+	// counts those operations, so that late answers to earlier ones are ignored
+	openings uint64
+	stream   *watchStream // the open stream, or nil
 
-	// What comes next: of the wanted changes of revision next, all but the first had. next is 0 until the first answer to a watch from now on.
-	next uint64
-	had  int
-	// clear is a revision: there is nothing wanted from next up to it.
-	clear uint64
+	// next is the revision that the watcher expects, and delivered how many of that revision's
+	// matching changes it has received. For a watch from the current revision, next is 0 until the
+	// first batch.
+	next      uint64
+	delivered int
+	// caughtUpTo caches a result of isBehind: no matching change is missing up to this revision.
+	caughtUpTo uint64
 }
 
-// feed is the stream that a node sends for a watch.
-type feed struct {
-	watcher  *watcher
-	life     uint64 // of the watcher
-	node     *process
-	nodeLife uint64
-	number   uint64 // at the node's hub; 0: it is not there
-	request  watch.Request
-	etcd     *etcdWatch // nil: it is of the node's own API
-	attempt  uint32
-	opening  uint64 // the watcher's openings then
-	asked    uint64 // the newest committed revision when the node was asked
-	arrives  int64  // when its latest batch does: a stream keeps the order
-	broken   bool
-	source   watch.Source // of the node when the watch began
+// watchStream is one stream from a node to a watcher.
+type watchStream struct {
+	watcher            *watcher
+	generation         uint64 // of the watcher
+	node               *process
+	nodeIncarnation    uint64
+	number             uint64 // its ID in the node's hub; 0 if it is not subscribed
+	request            watch.Request
+	etcd               *etcdWatch // nil for the native API
+	attempt            uint32
+	opening            uint64 // the watcher's openings when the stream was requested
+	committedAtRequest uint64 // the committed revision when the request reached the node
+	lastArrival        int64  // when the latest batch arrives; a stream preserves order
+	broken             bool
+	source             watch.Source // the node's identity when the watch began
 
-	machine    *kv.Machine // of the node when the watch began
-	belowFloor bool        // it began there, and has not got its first batch
+	machine    *kv.Machine // the node's state machine when the watch began
+	belowFloor bool        // the watch starts below the compaction floor and has had no batch yet
 }
 
 func newWatcher(w *World, number int) *watcher {
@@ -74,49 +80,49 @@ func newWatcher(w *World, number int) *watcher {
 
 func (w *World) watcher(number uint64) *watcher { return w.watchers[number-1] }
 
-// emit tells what a watcher does.
+// emit records a trace event of the watcher.
 func (c *watcher) emit(what string, node, revision uint64, changes int) {
 	c.w.emit(trace.Event{Kind: trace.Watch, Node: node, What: what, Numbers: numbers{uint64(c.number), revision, uint64(changes)}})
 }
 
-// beginWatch is the task that begins another watch.
-func beginWatch(w *World, t *task) {
-	c := w.watcher(t.a)
-	if c.life != t.b || w.ended {
+// onWatchBegin starts a new watch.
+func onWatchBegin(w *World, ev *event) {
+	c := w.watcher(ev.a)
+	if c.generation != ev.b || w.healed {
 		return
 	}
-	c.life++
-	c.watches, c.request = true, c.draw()
-	c.rule, c.next, c.had, c.clear = policy.NewWatch(c.request.From), c.request.From, 0, 0
+	c.generation++
+	c.active, c.request = true, c.drawRequest()
+	c.watchPolicy, c.next, c.delivered, c.caughtUpTo = policy.NewWatch(c.request.From), c.request.From, 0, 0
 	if c.number > w.plan.Clients.Watchers {
 		c.etcd = etcdRequest(&c.request)
 	}
 	c.emit("begin", 0, c.request.From, 0)
 	c.open()
-	w.later(c.random.Between(0, 30_000_000_000), endWatch, t.a, c.life, nil)
+	w.after(c.random.Between(0, 30_000_000_000), onWatchEnd, ev.a, c.generation, nil)
 }
 
-// endWatch is the task that gives a watch up, for another one.
-func endWatch(w *World, t *task) {
-	if c := w.watcher(t.a); c.life == t.b && !w.ended {
-		c.rest()
+// onWatchEnd cancels a watch, so that the watcher starts another one.
+func onWatchEnd(w *World, ev *event) {
+	if c := w.watcher(ev.a); c.generation == ev.b && !w.healed {
+		c.restart()
 	}
 }
 
-// rest ends the watch, and begins another one after a while.
-func (c *watcher) rest() {
-	c.leave()
+// restart ends the watch and schedules the next one.
+func (c *watcher) restart() {
+	c.closeStream()
 	if c.opening {
 		c.opening = false
 		c.policy.Expired(c.w.now, &c.op, false)
 	}
-	c.life++
-	c.watches = false
-	c.w.later(c.random.Between(0, 2_000_000_000), beginWatch, uint64(c.number), c.life, nil)
+	c.generation++
+	c.active = false
+	c.w.after(c.random.Between(0, 2_000_000_000), onWatchBegin, uint64(c.number), c.generation, nil)
 }
 
-// draw says what to watch.
-func (c *watcher) draw() watch.Request {
+// drawRequest draws the range, the start revision and the options of a watch.
+func (c *watcher) drawRequest() watch.Request {
 	r := watch.Request{Key: []byte{0}, End: []byte{0}} // all keys
 	if o := c.w.plan.Operations; len(o) > 0 {
 		if key := o[c.random.Below(len(o))].Key; key != "" && len(key) < plan.KeyBytesMax && c.random.Below(3) > 0 {
@@ -126,7 +132,7 @@ func (c *watcher) draw() watch.Request {
 			}
 		}
 	}
-	newest := int(c.w.checks.replay.state().revision)
+	newest := int(c.w.checks.model.Summary().Revision)
 	switch c.random.Below(8) {
 	case 0, 1:
 	case 2:
@@ -141,58 +147,58 @@ func (c *watcher) draw() watch.Request {
 	return r
 }
 
-// open asks for a stream, from where the last one ended.
+// open requests a stream that resumes where the last one ended.
 func (c *watcher) open() {
 	c.op, c.opening = policy.Operation{Kind: policy.Read, Owner: c}, true
 	c.openings++
-	c.follow(c.policy.Start(c.w.now, c.random.Next(), &c.op), nil)
+	c.execute(c.policy.Start(c.w.now, c.random.Next(), &c.op), nil)
 }
 
-// reopen is the task at the end of the wait before the next stream.
-func reopen(w *World, t *task) {
-	if c := w.watcher(t.a); c.life == t.b && c.stream == nil {
+// onWatchReopen requests the next stream after a backoff.
+func onWatchReopen(w *World, ev *event) {
+	if c := w.watcher(ev.a); c.generation == ev.b && c.stream == nil {
 		c.open()
 	}
 }
 
-// follow does what the policy decides about the operation that opens a stream.
-func (c *watcher) follow(d policy.Decision, s *feed) {
+// execute carries out a decision of the retry policy for the operation that opens a stream.
+func (c *watcher) execute(d policy.Decision, s *watchStream) {
 	switch d.Action {
 	case policy.Send:
-		c.ask(&d)
+		c.sendAttempt(&d)
 	case policy.Wait:
-		c.w.at(d.At, wakeWatcher, uint64(c.number), c.life, nil)
+		c.w.at(d.At, onWatchBackoffEnd, uint64(c.number), c.generation, nil)
 	case policy.Finish:
 		c.opening = false
 		if d.Outcome == policy.Done {
 			c.stream = s
 			return
 		}
-		c.again()
+		c.scheduleReopen()
 	}
 }
 
-// wakeWatcher is the task at the end of a wait.
-func wakeWatcher(w *World, t *task) {
-	if c := w.watcher(t.a); c.life == t.b {
-		c.follow(c.policy.Wake(w.now, c.random.Next(), &c.op), nil)
+// onWatchBackoffEnd resumes that operation after its backoff.
+func onWatchBackoffEnd(w *World, ev *event) {
+	if c := w.watcher(ev.a); c.generation == ev.b {
+		c.execute(c.policy.Wake(w.now, c.random.Next(), &c.op), nil)
 	}
 }
 
-// ask sends a node the question for a stream.
-func (c *watcher) ask(d *policy.Decision) {
+// sendAttempt sends a request for a stream to a node.
+func (c *watcher) sendAttempt(d *policy.Decision) {
 	p := c.w.process(uint64(d.Node + 1))
-	s := &feed{watcher: c, life: c.life, node: p, request: c.request, attempt: d.Attempt, opening: c.openings}
+	s := &watchStream{watcher: c, generation: c.generation, node: p, request: c.request, attempt: d.Attempt, opening: c.openings}
 	if c.etcd != nil {
 		c.resumeAsEtcd(s)
 	} else {
-		s.request.From, s.request.Resume = c.rule.Begin(), c.resume
+		s.request.From, s.request.Resume = c.watchPolicy.Begin(), c.resume
 	}
 	if c.w.network.cut[0][p.number] == 0 {
-		c.w.later(c.latency(p), watchArrives, p.number, 0, s)
+		c.w.after(c.latency(p), onWatchRequest, p.number, 0, s)
 	}
 	if d.At > 0 {
-		c.w.at(d.At, watchLate, 0, 0, s)
+		c.w.at(d.At, onWatchAttemptTimeout, 0, 0, s)
 	}
 }
 
@@ -201,64 +207,68 @@ func (c *watcher) latency(p *process) int64 {
 	return c.random.Between(int64(n.LatencyMin), int64(n.LatencyMax)) + c.w.network.slow[p.number]
 }
 
-// watchLate is the task at the end of an attempt's time.
-func watchLate(w *World, t *task) { t.it.(*feed).answer(policy.LostAnswer()) }
+// onWatchAttemptTimeout ends an unanswered request for a stream as lost.
+func onWatchAttemptTimeout(w *World, ev *event) {
+	ev.arg.(*watchStream).deliverAnswer(policy.LostAnswer())
+}
 
-// answer gives the policy the answer to the question for a stream.
-func (s *feed) answer(a policy.Answer) {
+// deliverAnswer passes the answer to a request for a stream to the retry policy.
+func (s *watchStream) deliverAnswer(a policy.Answer) {
 	c := s.watcher
-	if c.life != s.life || c.stream != nil || c.openings != s.opening {
+	if c.generation != s.generation || c.stream != nil || c.openings != s.opening {
 		return
 	}
 	if a.Outcome != policy.Done {
 		s.close()
 	}
-	c.follow(c.policy.Answered(c.w.now, c.random.Next(), &c.op, s.attempt, a), s)
+	c.execute(c.policy.Answered(c.w.now, c.random.Next(), &c.op, s.attempt, a), s)
 }
 
-// leave closes the stream.
-func (c *watcher) leave() {
+// closeStream closes the open stream, if there is one.
+func (c *watcher) closeStream() {
 	if c.stream != nil {
 		c.stream.close()
 	}
 	c.stream = nil
 }
 
-// again asks for the next stream after a while.
-func (c *watcher) again() {
-	c.w.later(c.rule.Ended(c.random.Next(), c.config.BackoffMin, c.config.BackoffMax), reopen, uint64(c.number), c.life, nil)
+// scheduleReopen requests the next stream after a backoff.
+func (c *watcher) scheduleReopen() {
+	c.w.after(c.watchPolicy.Ended(c.random.Next(), c.config.BackoffMin, c.config.BackoffMax), onWatchReopen, uint64(c.number), c.generation, nil)
 }
 
-// breaks ends a stream that the client has: it goes on with another one.
-func (s *feed) breaks() {
+// reconnect closes a broken stream. If it is the watcher's current stream, the watcher opens
+// another one.
+func (s *watchStream) reconnect() {
 	c := s.watcher
 	s.close()
 	if c.stream != s {
 		return
 	}
-	c.emit("break", s.node.number, c.next, c.had)
+	c.emit("break", s.node.number, c.next, c.delivered)
 	c.w.probe(probeWatchResumed)
 	if c.etcd != nil {
 		c.w.probe(probeEtcdResumed)
 	}
 	c.stream = nil
 	c.policy.Left(c.w.now, int(s.node.number)-1)
-	c.again()
+	c.scheduleReopen()
 }
 
-// batchArrives is the task of a batch that reaches its client.
-func batchArrives(w *World, t *task) {
-	d := t.it.(*delivery)
+// onBatchArrival delivers a batch to its watcher and checks it. ev.a is 0 for a stream's first
+// batch.
+func onBatchArrival(w *World, ev *event) {
+	d := ev.arg.(*delivery)
 	s, b := d.stream, d.batch
 	c := s.watcher
-	if s.broken || c.life != s.life {
+	if s.broken || c.generation != s.generation {
 		return
 	}
-	if t.a == 0 { // the first one answers the question
-		s.answer(policy.Answer{Outcome: policy.Done})
+	if ev.a == 0 { // the first batch answers the request for the stream
+		s.deliverAnswer(policy.Answer{Outcome: policy.Done})
 	}
 	if c.stream != s {
-		s.close() // its time was over
+		s.close() // the attempt has timed out
 		return
 	}
 	if c.resume.Source = s.source; b.Revision >= s.request.From {
@@ -266,19 +276,20 @@ func batchArrives(w *World, t *task) {
 	}
 	c.emit("batch", s.node.number, b.Revision, len(b.Changes))
 	if b.Compacted != 0 {
-		c.compacted(s, b)
+		c.checkCompacted(s, b)
 		return
 	}
-	take := c.take
+	take := c.checkBatch
 	if c.etcd != nil {
-		take = c.takeAsEtcd
+		take = c.checkEtcdBatch
 	}
-	if wrong := take(s, b, t.a == 0); wrong != "" {
+	if wrong := take(s, b, ev.a == 0); wrong != "" {
 		w.fail("watch", "watcher %d of %s, from revision %d, by n%d: %s", c.number, c.subject(), c.request.From, s.node.number, wrong)
 		return
 	}
-	if c.random.Below(40) == 0 && !w.ended { // a fault, which ends with the others
-		s.breaks()
+	// a broken stream is a fault, so only in the safety phase
+	if c.random.Below(40) == 0 && !w.healed {
+		s.reconnect()
 	}
 }
 
@@ -286,24 +297,25 @@ func (c *watcher) subject() string {
 	return fmt.Sprintf("%q to %q", c.request.Key, c.request.End)
 }
 
-// compacted checks that a watch which ends for want of history has missed some.
-func (c *watcher) compacted(s *feed, b *watch.Batch) {
-	if floor := c.w.checks.replay.settings.floor; c.next > floor || b.Compacted > floor || b.Compacted < c.next {
+// checkCompacted verifies that a watch that ends as compacted really needs a compacted revision.
+func (c *watcher) checkCompacted(s *watchStream, b *watch.Batch) {
+	if floor := c.w.checks.model.Settings.Floor; c.next > floor || b.Compacted > floor || b.Compacted < c.next {
 		c.w.fail("watch", "watcher %d needs revision %d, and n%d says that %d is the oldest that can be read; by the log it is %d", c.number, c.next, s.node.number, b.Compacted, floor)
 	}
 	c.w.probe(probeWatchCompacted)
-	c.rest()
+	c.restart()
 }
 
-// take checks a batch. It says what must not be.
-func (c *watcher) take(s *feed, b *watch.Batch, first bool) (wrong string) {
-	newest := c.w.checks.replay.state().revision
+// checkBatch verifies that a batch holds exactly the next matching changes, in order. It describes
+// the violation, or returns "".
+func (c *watcher) checkBatch(s *watchStream, b *watch.Batch, first bool) (wrong string) {
+	newest := c.w.checks.model.Summary().Revision
 	if c.next == 0 {
 		switch {
 		case !first || len(b.Changes) > 0:
 			return "changes come before it is said where the watch begins"
-		case b.Revision < s.asked:
-			return fmt.Sprintf("it begins after revision %d, and %d was committed before", b.Revision, s.asked)
+		case b.Revision < s.committedAtRequest:
+			return fmt.Sprintf("it begins after revision %d, and %d was committed before", b.Revision, s.committedAtRequest)
 		}
 		c.next = b.Revision + 1
 	}
@@ -317,48 +329,49 @@ func (c *watcher) take(s *feed, b *watch.Batch, first bool) (wrong string) {
 	for i, change := range b.Changes {
 		revisions[i] = change.ModRevision
 	}
-	old := c.rule.Take(policy.Batch{Revision: b.Revision, More: b.More, Revisions: revisions})
+	old := c.watchPolicy.Take(policy.Batch{Revision: b.Revision, More: b.More, Revisions: revisions})
 	for _, change := range b.Changes[old:] {
-		want := c.following(newest)
+		want := c.nextExpected(newest)
 		if want == nil {
-			return fmt.Sprintf("%s comes, and no change was due", changeText(change))
+			return fmt.Sprintf("%s comes, and no change was due", ChangeText(change))
 		}
-		if wrong := want.differs(c.next, change, c.request.Previous && !s.lacksPrevious(change)); wrong != "" {
+		if wrong := want.Diff(c.next, change, c.request.Previous && !s.lacksPrevious(change)); wrong != "" {
 			return wrong
 		}
-		c.had++
+		c.delivered++
 	}
 	if b.More {
-		c.w.probe(probeWatchDivided)
+		c.w.probe(probeWatchRevisionSplit)
 		if len(b.Changes) == 0 || b.Changes[len(b.Changes)-1].ModRevision != b.Revision+1 {
 			return fmt.Sprintf("revision %d is to continue, and nothing of it is there", b.Revision+1)
 		}
 		return ""
 	}
-	if want := c.following(b.Revision); want != nil {
-		return fmt.Sprintf("everything up to revision %d is there, but not %s of revision %d", b.Revision, want.key, c.next)
+	if want := c.nextExpected(b.Revision); want != nil {
+		return fmt.Sprintf("everything up to revision %d is there, but not %s of revision %d", b.Revision, want.Key, c.next)
 	}
 	if b.Revision >= c.next {
-		c.next, c.had = b.Revision+1, 0
+		c.next, c.delivered = b.Revision+1, 0
 	}
 	return ""
 }
 
-// following returns the next wanted change up to a revision, and goes on to its revision; nil: there is none.
-func (c *watcher) following(revision uint64) *change {
-	all := c.w.checks.replay.changes
-	for ; c.next <= min(revision, uint64(len(all))); c.next, c.had = c.next+1, 0 {
-		did, n := &all[c.next-1], 0
-		for i := -1; i < len(did.more); i++ {
-			one := did
+// nextExpected returns the next matching change up to a revision, or nil. It advances c.next to
+// that change's revision.
+func (c *watcher) nextExpected(revision uint64) *Change {
+	all := c.w.checks.model.Changes
+	for ; c.next <= min(revision, uint64(len(all))); c.next, c.delivered = c.next+1, 0 {
+		first, n := &all[c.next-1], 0
+		for i := -1; i < len(first.More); i++ {
+			change := first
 			if i >= 0 {
-				one = &did.more[i]
+				change = &first.More[i]
 			}
-			if !c.wants(one) {
+			if !c.matches(change) {
 				continue
 			}
-			if n == c.had {
-				return one
+			if n == c.delivered {
+				return change
 			}
 			n++
 		}
@@ -366,60 +379,64 @@ func (c *watcher) following(revision uint64) *change {
 	return nil
 }
 
-func (c *watcher) wants(one *change) bool {
-	key, from, end := one.key, string(c.request.Key), string(c.request.End)
+func (c *watcher) matches(change *Change) bool {
+	key, from, end := change.Key, string(c.request.Key), string(c.request.End)
 	within := key == from
 	if end != "" {
 		within = key >= from && (end == "\x00" || key < end)
 	}
-	return within && (one.deleted && !c.request.NoDeletes || !one.deleted && !c.request.NoPuts)
+	return within && (change.Deleted && !c.request.NoDeletes || !change.Deleted && !c.request.NoPuts)
 }
 
-// lacks says that there are changes which the watcher did not get yet.
-func (c *watcher) lacks() bool {
-	if !c.watches || c.w.checks.replay.settings.version < 2 { // a member that is lost for good can keep a cluster from switching
+// isBehind reports whether the watcher still has changes to receive.
+func (c *watcher) isBehind() bool {
+	// Watches need version 2 of the command format, and a permanently lost member can prevent the
+	// upgrade.
+	if !c.active || c.w.checks.model.Settings.Version < 2 {
 		return false
 	}
 	if c.next == 0 || c.stream == nil {
 		return true
 	}
-	newest := c.w.checks.replay.state().revision
-	if c.clear >= newest {
+	newest := c.w.checks.model.Summary().Revision
+	if c.caughtUpTo >= newest {
 		return false
 	}
-	before, had := c.next, c.had
-	missing := c.following(newest) != nil
-	c.next, c.had = before, had
+	before, had := c.next, c.delivered
+	missing := c.nextExpected(newest) != nil
+	c.next, c.delivered = before, had
 	if !missing {
-		c.clear = newest
+		c.caughtUpTo = newest
 	}
 	return missing
 }
 
-// differs says in which way a change is another one than this of a revision; "" if it is the same.
-func (want *change) differs(revision uint64, got *kv.Change, previous bool) string {
-	same := got.ModRevision == revision && string(got.Key) == want.key && got.Deleted == want.deleted && string(got.Value) == want.value
+// Diff compares a change that a watcher received with this change, which has the given revision.
+// previous says whether the watcher asked for previous values.
+func (want *Change) Diff(revision uint64, got *kv.Change, previous bool) string {
+	same := got.ModRevision == revision && string(got.Key) == want.Key && got.Deleted == want.Deleted && string(got.Value) == want.Value
 	if !same {
-		return fmt.Sprintf("%s comes, and %s was due", changeText(got), want.text(revision))
+		return fmt.Sprintf("%s comes, and %s was due", ChangeText(got), want.text(revision))
 	}
 	switch was := got.Previous; {
 	case !previous && was != nil:
-		return changeText(got) + " comes with the value before, which was not asked for"
+		return ChangeText(got) + " comes with the value before, which was not asked for"
 	case !previous:
 	case (was != nil) != want.existed, was != nil && (was.ModRevision != want.before.ModRevision || string(was.Value) != string(want.before.Value)):
-		return fmt.Sprintf("%s comes with another value before it than the one of revision %d", changeText(got), want.before.ModRevision)
+		return fmt.Sprintf("%s comes with another value before it than the one of revision %d", ChangeText(got), want.before.ModRevision)
 	}
 	return ""
 }
 
-func (want *change) text(revision uint64) string {
-	if want.deleted {
-		return fmt.Sprintf("the delete of %q at revision %d", want.key, revision)
+func (want *Change) text(revision uint64) string {
+	if want.Deleted {
+		return fmt.Sprintf("the delete of %q at revision %d", want.Key, revision)
 	}
-	return fmt.Sprintf("%q = %.20q at revision %d", want.key, want.value, revision)
+	return fmt.Sprintf("%q = %.20q at revision %d", want.Key, want.Value, revision)
 }
 
-func changeText(c *kv.Change) string {
-	is := change{key: string(c.Key), value: string(c.Value), deleted: c.Deleted}
+// ChangeText describes a change for a failure message.
+func ChangeText(c *kv.Change) string {
+	is := Change{Key: string(c.Key), Value: string(c.Value), Deleted: c.Deleted}
 	return is.text(c.ModRevision)
 }

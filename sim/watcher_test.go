@@ -10,14 +10,15 @@ import (
 	"github.com/lockstepdb/lockstep/kv"
 )
 
-// What a watcher must not get is told apart: another change, one twice, none, half a revision, and progress that comes early or goes back.
+// What a watcher must not get is told apart: another change, one twice, none, half a revision, and
+// progress that comes early or goes back.
 func TestWatchersCheckWhatTheyGet(t *testing.T) {
 	w := &World{}
-	w.checks.replay.states = []stateMark{{revision: 3}}
-	w.checks.replay.changes = []change{
-		{key: "a", value: "1"},
-		{key: "a", value: "2", existed: true, before: kv.Item{Value: []byte("1"), ModRevision: 1}, more: []change{{key: "b", value: "3"}}},
-		{key: "a", deleted: true, existed: true, before: kv.Item{Value: []byte("2"), ModRevision: 2}},
+	w.checks.model.summaries = []Summary{{Revision: 3}}
+	w.checks.model.Changes = []Change{
+		{Key: "a", Value: "1"},
+		{Key: "a", Value: "2", existed: true, before: kv.Item{Value: []byte("1"), ModRevision: 1}, More: []Change{{Key: "b", Value: "3"}}},
+		{Key: "a", Deleted: true, existed: true, before: kv.Item{Value: []byte("2"), ModRevision: 2}},
 	}
 	put := func(key, value string, revision uint64) *kv.Change {
 		return &kv.Change{KeyValue: kv.KeyValue{Key: []byte(key), Item: kv.Item{Value: []byte(value), ModRevision: revision}}}
@@ -41,12 +42,12 @@ func TestWatchersCheckWhatTheyGet(t *testing.T) {
 		{3, []watch.Batch{{Revision: 3, Changes: []*kv.Change{gone}}, {Revision: 5}}, "everything up to revision 5 is there, and the newest is 3"},
 		{0, []watch.Batch{{Revision: 1}}, "it begins after revision 1, and 2 was committed before"},
 	} {
-		client := &watcher{w: w, request: watch.Request{Key: []byte("a"), End: []byte("c"), From: c.from}, rule: policy.NewWatch(c.from), next: c.from}
+		client := &watcher{w: w, request: watch.Request{Key: []byte("a"), End: []byte("c"), From: c.from}, watchPolicy: policy.NewWatch(c.from), next: c.from}
 		wrong := ""
-		client.rule.Begin()
+		client.watchPolicy.Begin()
 		for i := range c.batches {
 			if wrong == "" {
-				wrong = client.take(&feed{asked: 2}, &c.batches[i], i == 0)
+				wrong = client.checkBatch(&watchStream{committedAtRequest: 2}, &c.batches[i], i == 0)
 			}
 		}
 		require.Equal(t, c.wrong, wrong)

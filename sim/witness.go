@@ -7,36 +7,39 @@ import (
 	"go.etcd.io/raft/v3/raftpb"
 )
 
-// witness sees from outside which probes are reached.
-type witness struct {
-	memoryBytes uint64 // the budget in the state
+// probeObserver detects probes from outside the nodes, in their effects, messages and replies.
+type probeObserver struct {
+	memoryBytes uint64 // the memory budget in the model after the last commit
 
 	w     *World
-	sites []site // by process number-1
+	nodes []observedNode // by process number-1
 }
 
-// site is what the witness remembers of a process's life.
-type site struct {
+// observedNode is what the probeObserver remembers of one incarnation.
+type observedNode struct {
+	// the node has been leader
 	led      bool
-	overlaid bool // writes went beside a snapshot that is being saved
+	overlaid bool // keys were written during the snapshot in progress
 	recycled int
 }
 
-func (s *witness) init(w *World) { s.w, s.sites = w, make([]site, w.plan.Nodes+w.plan.Spares) }
+func (s *probeObserver) init(w *World) {
+	s.w, s.nodes = w, make([]observedNode, w.plan.Nodes+w.plan.Spares)
+}
 
-func (s *witness) site(p *process) *site { return &s.sites[p.number-1] }
+func (s *probeObserver) node(p *process) *observedNode { return &s.nodes[p.number-1] }
 
-// started begins a life.
-func (s *witness) started(p *process, r *cluster.Recovered) {
-	*s.site(p) = site{recycled: p.durable.recycled}
+// observeStart begins observing a new incarnation.
+func (s *probeObserver) observeStart(p *process, r *cluster.Recovered) {
+	*s.node(p) = observedNode{recycled: p.durable.recycled}
 	if n := len(r.Entries); n > 0 && r.Entries[n-1].GetIndex() > max(r.HardState.Commit, r.Snapshot.Index) {
 		s.w.probe(probeRecoveredBacklog)
 	}
-	s.w.faults.happens(p, plan.Starts, 0)
+	s.w.faults.trigger(p, plan.Starts, 0)
 }
 
-// stepped looks at what a node does, before it is carried out.
-func (s *witness) stepped(p *process, events []cluster.Event, e *cluster.Effects) {
+// observeStep observes a step's effects before they are carried out.
+func (s *probeObserver) observeStep(p *process, events []cluster.Event, e *cluster.Effects) {
 	for i := range events {
 		if !isRead(&events[i]) {
 			continue
@@ -46,35 +49,35 @@ func (s *witness) stepped(p *process, events []cluster.Event, e *cluster.Effects
 		}
 	}
 	if e.Role != nil {
-		s.role(p, e.Role)
+		s.observeRole(p, e.Role)
 	}
 	for _, m := range e.Messages {
-		s.refusal(m)
+		s.observeRejection(m)
 	}
-	s.appends(p, e)
-	if e.Members != nil && e.Install.Index == 0 { // otherwise it came with a snapshot
-		s.members(p, e.Members)
+	s.observeAppends(p, e)
+	if e.Members != nil && e.Install.Index == 0 { // otherwise the membership came with a snapshot
+		s.observeMembers(p, e.Members)
 	}
 	if e.Compact > 0 && p.role.State == cluster.Leader {
-		s.compacted(p, e.Compact)
+		s.observeCompaction(p, e.Compact)
 	}
-	s.snapshot(p)
-	s.w.faults.watch(p, e)
+	s.observeSnapshot(p)
+	s.w.faults.detectMoments(p, e)
 }
 
-func (s *witness) role(p *process, r *cluster.Role) {
+func (s *probeObserver) observeRole(p *process, r *cluster.Role) {
 	before := p.role
 	switch {
 	case r.State == cluster.Candidate && r.Term > cluster.FoundingTerm+1 && s.w.checks.leaders[r.Term-1] == 0:
 		s.w.probe(probeNoWinner)
 	case r.State == cluster.Leader:
-		s.site(p).led = true
+		s.node(p).led = true
 		for _, q := range s.w.processes {
 			if q != p && q.up && q.role.State == cluster.Leader && q.role.Term < r.Term {
 				s.w.probe(probeTwoLeaders)
 			}
-			if q != p && q.up && q.disk.hangs > 0 && s.site(q).led {
-				s.w.probe(probeHangOutlived)
+			if q != p && q.up && q.disk.hangs > 0 && s.node(q).led {
+				s.w.probe(probeHungLeaderReplaced)
 			}
 		}
 	case before.State == cluster.Leader && r.Term == before.Term && r.Leader == 0:
@@ -85,7 +88,7 @@ func (s *witness) role(p *process, r *cluster.Role) {
 	}
 }
 
-func (s *witness) refusal(m *raftpb.Message) {
+func (s *probeObserver) observeRejection(m *raftpb.Message) {
 	switch {
 	case !m.GetReject():
 	case m.GetType() == raftpb.MsgPreVoteResp:
@@ -95,23 +98,23 @@ func (s *witness) refusal(m *raftpb.Message) {
 	}
 }
 
-func (s *witness) appends(p *process, e *cluster.Effects) {
-	waiting := withEntries(p.queued) + withEntries(p.writing)
+func (s *probeObserver) observeAppends(p *process, e *cluster.Effects) {
+	waiting := countWithEntries(p.queued) + countWithEntries(p.writing)
 	for i := range e.Appends {
-		if e.Appends[i].Snapshot.Index != 0 && waiting+withEntries(e.Appends[:i]) > 0 {
+		if e.Appends[i].Snapshot.Index != 0 && waiting+countWithEntries(e.Appends[:i]) > 0 {
 			s.w.probe(probeSnapshotInFlight)
 		}
 	}
-	if now := withEntries(e.Appends); now > 0 && waiting > 0 {
+	if now := countWithEntries(e.Appends); now > 0 && waiting > 0 {
 		s.w.probe(probeAppendsWaited)
 	}
-	if site := s.site(p); p.durable.recycled > site.recycled {
+	if site := s.node(p); p.durable.recycled > site.recycled {
 		site.recycled = p.durable.recycled
 		s.w.probe(probeSegmentRecycled)
 	}
 }
 
-func withEntries(appends []cluster.Append) (n int) {
+func countWithEntries(appends []cluster.Append) (n int) {
 	for i := range appends {
 		if len(appends[i].Entries) > 0 {
 			n++
@@ -120,8 +123,8 @@ func withEntries(appends []cluster.Append) (n int) {
 	return n
 }
 
-// members tells which change came.
-func (s *witness) members(p *process, now *cluster.Membership) {
+// observeMembers classifies a membership change.
+func (s *probeObserver) observeMembers(p *process, now *cluster.Membership) {
 	for _, m := range p.members.Members {
 		after, ok := now.Find(m.ID)
 		switch {
@@ -147,8 +150,8 @@ func (s *witness) members(p *process, now *cluster.Membership) {
 	}
 }
 
-// compacted says whether a leader leaves somebody behind.
-func (s *witness) compacted(p *process, index uint64) {
+// observeCompaction detects that a leader drops entries that a member still needs.
+func (s *probeObserver) observeCompaction(p *process, index uint64) {
 	for _, m := range p.members.Members {
 		if s.w.checks.view(s.w.process(m.ID)).last() < index {
 			s.w.probe(probeCompactedPast)
@@ -157,78 +160,78 @@ func (s *witness) compacted(p *process, index uint64) {
 	}
 }
 
-func (s *witness) snapshot(p *process) {
-	site, m := s.site(p), p.node.Machine()
+func (s *probeObserver) observeSnapshot(p *process) {
+	site, m := s.node(p), p.node.Machine()
 	overlaid := m.Frozen() && m.Stats().OverlayKeys > 0
 	if overlaid && !site.overlaid {
-		s.w.probe(probeSnapshotBeside)
+		s.w.probe(probeApplyDuringSnapshot)
 	}
 	site.overlaid = overlaid
 }
 
-// committed sees an entry that nobody committed before.
-func (s *witness) committed(p *process, e *heldEntry, evicted bool) {
-	if p.role.State == cluster.Leader && e.mark.term < p.role.Term {
+// observeCommit observes an entry that is committed for the first time.
+func (s *probeObserver) observeCommit(p *process, e *logEntry, evicted bool) {
+	if p.role.State == cluster.Leader && e.id.term < p.role.Term {
 		s.w.probe(probeOlderTerm)
 	}
 	if e.entry.GetType() == raftpb.EntryConfChangeV2 {
-		s.w.faults.happens(p, plan.CommitsChange, 0)
+		s.w.faults.trigger(p, plan.CommitsChange, 0)
 	}
 	if evicted {
 		s.w.probe(probeEvicted)
 	}
-	rules := &s.w.checks.replay.settings
-	if rules.outlived {
-		s.w.probe(probeHistoryOutlived)
+	rules := &s.w.checks.model.Settings
+	if rules.KeptPastAge {
+		s.w.probe(probeHistoryKeptPastAge)
 	}
-	if rules.yielded {
-		s.w.probe(probeHistoryYielded)
+	if rules.CutForMemory {
+		s.w.probe(probeHistoryCutForMemory)
 	}
-	if rules.keptNewest {
+	if rules.KeptNewest {
 		s.w.probe(probeNewestKept)
 	}
-	if s.memoryBytes != 0 && s.memoryBytes != rules.limits.MemoryBytes {
+	if s.memoryBytes != 0 && s.memoryBytes != rules.Limits.MemoryBytes {
 		s.w.probe(probeBudgetChanged)
 	}
-	s.memoryBytes, rules.outlived, rules.yielded, rules.keptNewest = rules.limits.MemoryBytes, false, false, false
+	s.memoryBytes, rules.KeptPastAge, rules.CutForMemory, rules.KeptNewest = rules.Limits.MemoryBytes, false, false, false
 }
 
-// replied sees an answer of a node.
-func (s *witness) replied(p *process, r *request, e *cluster.Reply) {
+// observeReply observes a node's reply to a request.
+func (s *probeObserver) observeReply(p *process, r *request, e *cluster.Reply) {
 	switch {
-	case r.do == askTransfer && e.Outcome == cluster.Done:
+	case r.kind == kindTransfer && e.Outcome == cluster.Done:
 		s.w.probe(probeTransferDone)
-	case r.do == askTransfer && e.Outcome == cluster.Unknown:
+	case r.kind == kindTransfer && e.Outcome == cluster.Unknown:
 		s.w.probe(probeTransferFailed)
-	case r.do == askRead && e.Outcome == cluster.Done:
-		s.read(p, r)
+	case r.kind == kindRead && e.Outcome == cluster.Done:
+		s.observeRead(p, r)
 	case e.Outcome == cluster.Unknown:
-		s.unknown(p, e)
+		s.observeUnknown(p, e)
 	case e.Outcome == cluster.Refused:
-		s.refused(r, e.Reason)
-	case r.do == askWrite:
-		s.result(r, &e.Result)
+		s.observeRefusal(r, e.Reason)
+	case r.kind == kindWrite:
+		s.observeResult(r, &e.Result)
 	}
 }
 
-func (s *witness) read(p *process, r *request) {
+func (s *probeObserver) observeRead(p *process, r *request) {
 	leads := p.role.State == cluster.Leader
 	switch {
 	case !leads:
 		s.w.probe(probeFollowerRead)
 	case !s.w.plan.Node.LeaseReads || len(p.members.Members) < 2:
-	case r.step == s.w.nodeSteps: // nobody could have been asked meanwhile
+	case r.step == s.w.nodeSteps: // released at once, so no peer was asked
 		s.w.probe(probeLeaseRead)
 	default:
-		s.w.probe(probeLeaseOver)
+		s.w.probe(probeReadWithoutLease)
 	}
 	if r.term < p.role.Term {
 		s.w.probe(probeReadOverChange)
 	}
 }
 
-func (s *witness) unknown(p *process, e *cluster.Reply) {
-	if s.site(p).led && p.role.State != cluster.Leader {
+func (s *probeObserver) observeUnknown(p *process, e *cluster.Reply) {
+	if s.node(p).led && p.role.State != cluster.Leader {
 		s.w.probe(probeLeaderLostUnknown)
 	}
 	switch e.Reason {
@@ -239,7 +242,7 @@ func (s *witness) unknown(p *process, e *cluster.Reply) {
 	}
 }
 
-func (s *witness) refused(r *request, reason cluster.Reason) {
+func (s *probeObserver) observeRefusal(r *request, reason cluster.Reason) {
 	switch reason {
 	case cluster.ReasonSuperseded:
 		s.w.probe(probeSuperseded)
@@ -254,13 +257,13 @@ func (s *witness) refused(r *request, reason cluster.Reason) {
 	case cluster.ReasonQuorum:
 		s.w.probe(probeRemovalRefused)
 	case cluster.ReasonExpired:
-		if r.do == askRead {
+		if r.kind == kindRead {
 			s.w.probe(probeReadExpired)
 		}
 	}
 }
 
-func (s *witness) result(r *request, result *kv.Result) {
+func (s *probeObserver) observeResult(r *request, result *kv.Result) {
 	switch {
 	case result.Status == kv.ConditionFailed:
 		s.w.probe(probeConditionFailed)
@@ -271,8 +274,8 @@ func (s *witness) result(r *request, result *kv.Result) {
 	}
 }
 
-// down sees a process go.
-func (s *witness) down() {
+// observeExit detects that the last running process has gone down.
+func (s *probeObserver) observeExit() {
 	for _, p := range s.w.processes {
 		if p.up {
 			return

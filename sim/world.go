@@ -1,11 +1,3 @@
-// Package sim runs a whole cluster and its clients in one goroutine, under a virtual clock, from one seed.
-//
-// Start with plan.Draw and Run. A World holds the processes (package cluster's node over package storage's log, both
-// unchanged), the network, the disks and the clients, and an agenda of what happens next. Nothing in it reads a clock, a global
-// source of randomness or the order of a map, so one plan gives one life, event for event, on every machine.
-//
-// One simulation runs per process at a time: raft draws the jitter of its elections from crypto/rand.Reader, which a World
-// replaces while it runs by the stream of the node that is being stepped.
 package sim
 
 import (
@@ -19,140 +11,150 @@ import (
 	"github.com/lockstepdb/lockstep/sim/trace"
 )
 
-// Failure is what was found: the first thing that must not happen.
+// Failure is the first violation that a run found.
 type Failure struct {
-	// Kind names the check that failed.
+	// Kind is the name of the check that failed.
 	Kind string
 	// Message says in one sentence what was violated.
 	Message string
-	// At is when, in nanoseconds of simulated time.
+	// At is the simulated time of the violation, in nanoseconds.
 	At int64
-	// Contradiction is the kind that the checker names, if the history is not linearizable.
+	// Contradiction is the kind of contradiction that the linearizability checker found, if that
+	// check failed.
 	Contradiction string
 }
 
-// Error returns kind and message.
+// Error returns the kind and the message.
 func (f *Failure) Error() string { return f.Kind + ": " + f.Message }
 
-// Result is what came of a life.
+// Result is the outcome and the statistics of a run.
 type Result struct {
+	// nil if the run passed
 	Failure    *Failure
 	TraceHash  uint64
-	Events     uint64 // things that happened
-	Simulated  int64  // nanoseconds
+	Events     uint64 // the number of scheduled events that ran
+	Simulated  int64  // simulated time, in nanoseconds
 	Operations int
-	Outcomes   map[string]int // of operations, by outcome
-	Faults     map[string]int // injected, by kind
-	Probes     map[string]int // reached, by name
+	Outcomes   map[string]int // operations, counted by outcome
+	Faults     map[string]int // injected faults, counted by kind
+	Probes     map[string]int // reached probes, counted by name
 	History    *history.History
-	Steps      int // of nodes
+	Steps      int // the steps of all nodes
 }
 
-// World is one cluster with everything around it.
+// World is the state of one run: the cluster, its network and clients, the fault injector and the
+// checkers.
 type World struct {
-	plan   *plan.Plan
-	now    int64
-	agenda agenda
-	task   task // that is happening: a variable of live would escape to the heap, task by task
-	events uint64
-	stop   func() bool // nil: never
+	plan  *plan.Plan
+	now   int64
+	queue eventQueue
+	// current is the event being handled. A local variable of run would escape to the heap.
+	current event
+	events  uint64
+	stop    func() bool // Options.Stop
 
 	processes   []*process
 	network     network
 	clients     []*client
 	watchers    []*watcher
-	holders     []*holder
+	lockClients []*lockClient
 	controllers []*controller
-	protected   map[string]held // by lock
-	restsTerm   uint64          // of the last committed entry at restsSince
-	restsSince  int64           // the cluster, but for leases that have not ended; 0: it does not
-	faults      faults
-	checks      checks
-	budget      budget
-	finalChecks finalChecks
-	witness     witness
-	economy     economy
-	conduct     conduct
-	service     service
-	eventLog    eventLog
-	history     recording
-	jitter      reader
-	keyed       *call  // the latest write with a request key
-	led         uint64 // the highest term in which somebody led
-	nodeSteps   int
-	arrived     int // operations whose time has come
-	nudges      int
+	resources   map[string]fencedResource // by lock
+	// the term of the last committed entry at quiescentSince
+	quiescentTerm uint64
+	// since when only unexpired leases keep the run from ending
+	quiescentSince int64
+	faults         faultInjector
+	checks         safetyChecker
+	budget         faultBudget
+	finalChecks    finalChecks
+	observer       probeObserver
+	efficiency     efficiencyChecker
+	protocol       protocolChecker
+	availability   availabilityChecker
+	eventLog       eventLog
+	history        historyRecorder
+	jitter         jitterReader
+	lastKeyedCall  *call  // the latest write with a request key
+	lastLeaderTerm uint64 // the highest term that had a leader
+	nodeSteps      int
+	arrived        int // the number of operations that have become due
+	// see onNudgeLeader
+	nudges int
 
-	failure *Failure
-	reached [probeCount]int // by probe
-	ended   bool            // the safety phase is over
-	over    bool            // all is
+	failure  *Failure
+	reached  [probeCount]int // by probe
+	healed   bool            // the safety phase is over
+	finished bool            // the run is over
 }
 
-// only keeps a second World from running beside the first.
-var only sync.Mutex
+// runMu serializes runs, because they share crypto/rand.Reader and cachedBuffers.
+var runMu sync.Mutex
 
-// reader is what crypto/rand.Reader is while a World runs.
-type reader struct{ current *plan.Stream }
+// jitterReader replaces crypto/rand.Reader during a run. It reads from the random stream of the
+// node that is being stepped.
+type jitterReader struct{ current *plan.Stream }
 
-func (r *reader) Read(b []byte) (int, error) {
+func (r *jitterReader) Read(b []byte) (int, error) {
 	if r.current == nil {
 		panic("sim: random bytes were asked for outside of a node's step")
 	}
 	return r.current.Read(b)
 }
 
-// eventsMax bounds a life: one that goes beyond it is stuck in a loop.
+// eventsMax bounds the events of a run. A run with more is stuck in a loop.
 const eventsMax = 50_000_000
 
-// Options of a run.
+// Options controls a run. The zero value runs the plan to its end without a trace.
 type Options struct {
-	// Trace gets a line for each event, and Events the event itself, which is valid during the call only; nil for none. What
-	// reads along changes nothing.
+	// Trace receives a line of text for each trace event. Events receives the event itself, which
+	// is valid only during the call. Both may be nil, and neither changes the run.
 	Trace  io.Writer
 	Events func(*trace.Event)
-	// Until ends the run at that time; 0: no bound.
+	// Until ends the run at that simulated time, in nanoseconds; 0 means no limit.
 	Until int64
-	// Stop is asked now and then, and ends the run where it is when it says true; nil for never.
+	// Stop is polled periodically, and ends the run when it returns true. It may be nil.
 	Stop func() bool
-	// Reseed gives the rest of the life another course.
+	// Reseed changes the random numbers for the rest of the run.
 	Reseed Reseed
-	// Lost is called with what there was when the code under test panics, while the panic goes on; nil for nobody.
+	// Lost receives the partial result if the code under test panics. The panic then continues.
+	// Lost may be nil.
 	Lost func(Result)
 }
 
-// Reseed has all streams of random numbers go on from another seed from a moment on: the life is the same until then, and
-// another one afterwards. The plan stays.
+// Reseed derives all random streams from another seed at a given time. The run is identical up to
+// that time and diverges afterwards. The plan does not change.
 type Reseed struct {
 	At   int64  // nanoseconds of simulated time
-	Seed uint64 // 0: never
+	Seed uint64 // 0 disables reseeding
 }
 
-// Run lives a plan to its end. The plan must be valid.
+// Run simulates p until it completes or a check fails. p must be valid. Calls are serialized,
+// because Run replaces crypto/rand.Reader.
 func Run(p *plan.Plan, o Options) Result {
-	only.Lock()
-	defer only.Unlock()
+	runMu.Lock()
+	defer runMu.Unlock()
 	w := newWorld(p, o)
-	w.takeRoom()
+	w.takeBuffers()
 	before := rand.Reader
 	rand.Reader = &w.jitter
 	defer func() { rand.Reader = before }()
-	w.begin()
+	w.start()
 	if o.Reseed.Seed != 0 {
-		w.at(o.Reseed.At, reseed, o.Reseed.Seed, 0, nil)
+		w.at(o.Reseed.At, onReseed, o.Reseed.Seed, 0, nil)
 	}
-	lost := true
+	panicking := true
 	defer func() {
-		if lost && o.Lost != nil {
+		if panicking && o.Lost != nil {
 			w.history.h.Sort()
-			o.Lost(w.sum())
+			o.Lost(w.buildResult())
 		}
 	}()
 	w.stop = o.Stop
-	w.live(o.Until)
-	w.leaveRoom()
-	r := w.result()
-	lost = false
+	w.run(o.Until)
+	w.returnBuffers()
+	r := w.finish()
+	panicking = false
 	for _, p := range w.processes {
 		p.disk.mem.Discard()
 	}
@@ -164,9 +166,9 @@ func newWorld(p *plan.Plan, o Options) *World {
 	w.eventLog.init(&o)
 	w.network.init(w)
 	w.checks.init(w)
-	w.witness.init(w)
-	w.economy.init(w)
-	w.conduct.init(w)
+	w.observer.init(w)
+	w.efficiency.init(w)
+	w.protocol.init(w)
 	w.faults.init(w)
 	for i := 1; i <= p.Nodes+p.Spares; i++ {
 		w.processes = append(w.processes, newProcess(w, uint64(i)))
@@ -178,9 +180,9 @@ func newWorld(p *plan.Plan, o Options) *World {
 	for i := 1; i <= p.Clients.Watchers+p.Clients.EtcdWatchers; i++ {
 		w.watchers = append(w.watchers, newWatcher(w, i))
 	}
-	w.protected = map[string]held{}
+	w.resources = map[string]fencedResource{}
 	for i := 1; i <= p.Clients.Holders; i++ {
-		w.holders = append(w.holders, newHolder(w, i))
+		w.lockClients = append(w.lockClients, newLockClient(w, i))
 	}
 	for i := 1; i <= p.Clients.Controllers; i++ {
 		w.controllers = append(w.controllers, newController(w, i))
@@ -188,71 +190,73 @@ func newWorld(p *plan.Plan, o Options) *World {
 	return w
 }
 
-// begin founds the cluster, starts it, and puts the faults and the operations on the agenda.
-func (w *World) begin() {
+// start founds the cluster, and schedules the starts of the processes, the clients, the faults and
+// the operations.
+func (w *World) start() {
 	w.bootstrap()
 	for _, p := range w.processes {
-		w.later(p.local.Between(0, 50_000_000), start, p.number, p.life, nil)
+		w.after(p.random.Between(0, 50_000_000), onStart, p.number, p.incarnation, nil)
 	}
 	for _, c := range w.watchers {
-		w.later(c.random.Between(0, 3_000_000_000), beginWatch, uint64(c.number), c.life, nil)
+		w.after(c.random.Between(0, 3_000_000_000), onWatchBegin, uint64(c.number), c.generation, nil)
 	}
-	for _, h := range w.holders {
-		w.later(h.random.Between(0, 3_000_000_000), takeLease, uint64(h.number), h.life, nil)
+	for _, h := range w.lockClients {
+		w.after(h.random.Between(0, 3_000_000_000), onGrantLease, uint64(h.number), h.generation, nil)
 		if w.plan.Clients.TTLKeys {
-			w.later(h.random.Between(0, 3_000_000_000), writeTTLKey, uint64(h.number), 0, nil)
+			w.after(h.random.Between(0, 3_000_000_000), onWriteTTLKey, uint64(h.number), 0, nil)
 		}
 	}
 	for _, c := range w.controllers {
-		c.next()
+		c.scheduleNextCall()
 	}
 	w.faults.schedule()
 	for i := range w.plan.Operations {
-		w.at(int64(w.plan.Operations[i].At), arrive, uint64(i), 0, nil)
+		w.at(int64(w.plan.Operations[i].At), onOperationDue, uint64(i), 0, nil)
 	}
-	w.at(int64(w.plan.Safety), endSafety, 0, 0, nil)
-	w.later(0, watchService, 0, 0, nil)
+	w.at(int64(w.plan.Safety), onSafetyPhaseEnd, 0, 0, nil)
+	w.after(0, onAvailabilityCheck, 0, 0, nil)
 }
 
-// stopEvery is the number of tasks between two questions to Options.Stop.
+// stopEvery is the number of events between two calls of Options.Stop.
 const stopEvery = 1024
 
-// live takes one task after another.
-func (w *World) live(until int64) {
-	for t := &w.task; w.failure == nil; {
+// run is the event loop. It returns at the first failure, at the end of the run, or at time until
+// if that is not 0.
+func (w *World) run(until int64) {
+	for ev := &w.current; w.failure == nil; {
 		if w.stop != nil && w.events%stopEvery == 0 && w.stop() {
 			return
 		}
-		if !w.agenda.take(t) || until != 0 && t.at > until {
+		if !w.queue.pop(ev) || until != 0 && ev.at > until {
 			return
 		}
-		if t.at < w.now {
-			panic(fmt.Sprintf("sim: a task for %d at %d", t.at, w.now))
+		if ev.at < w.now {
+			panic(fmt.Sprintf("sim: a task for %d at %d", ev.at, w.now))
 		}
-		w.now = t.at
+		w.now = ev.at
 		w.events++
 		if w.events > eventsMax {
 			w.fail("runaway", "more than %d events", eventsMax)
 			return
 		}
-		t.does(w, t)
-		if w.over || w.ended && w.settled() && !w.nextFinalCheck() {
+		ev.handler(w, ev)
+		if w.finished || w.healed && w.isQuiescent() && !w.nextFinalCheck() {
 			return
 		}
 	}
 }
 
-// at schedules a task.
-func (w *World) at(at int64, does func(*World, *task), a, b uint64, it any) {
-	w.agenda.add(task{moment: moment{at: at}, does: does, a: a, b: b, it: it})
+// at schedules an event at a simulated time.
+func (w *World) at(at int64, handler func(*World, *event), a, b uint64, arg any) {
+	w.queue.push(event{eventKey: eventKey{at: at}, handler: handler, a: a, b: b, arg: arg})
 }
 
-// later schedules a task after a while.
-func (w *World) later(after int64, does func(*World, *task), a, b uint64, it any) {
-	w.at(w.now+after, does, a, b, it)
+// after schedules an event after a delay.
+func (w *World) after(delay int64, handler func(*World, *event), a, b uint64, arg any) {
+	w.at(w.now+delay, handler, a, b, arg)
 }
 
-// fail ends the run. The first failure counts.
+// fail ends the run with a failure of the named check. Only the first failure is kept.
 func (w *World) fail(kind, format string, args ...any) {
 	if w.failure == nil {
 		w.failure = &Failure{Kind: kind, Message: fmt.Sprintf(format, args...), At: w.now}
@@ -260,24 +264,24 @@ func (w *World) fail(kind, format string, args ...any) {
 	}
 }
 
-// reseed is the task that gives the rest of the life another course.
-func reseed(w *World, t *task) {
-	w.network.seed(t.a, len(w.network.links))
-	w.faults.reseed(t.a)
+// onReseed derives all random streams from the seed ev.a.
+func onReseed(w *World, ev *event) {
+	w.network.seed(ev.a, len(w.network.links))
+	w.faults.reseed(ev.a)
 	for _, p := range w.processes {
-		p.local, p.raft = plan.NewStream(t.a, "process", p.number), plan.NewStream(t.a, "raft", p.number)
+		p.random, p.raftRandom = plan.NewStream(ev.a, "process", p.number), plan.NewStream(ev.a, "raft", p.number)
 	}
 	for _, c := range w.clients {
-		c.random = plan.NewStream(t.a, "client", uint64(c.number))
+		c.random = plan.NewStream(ev.a, "client", uint64(c.number))
 	}
 	for _, c := range w.watchers {
-		c.random = plan.NewStream(t.a, "watcher", uint64(c.number))
+		c.random = plan.NewStream(ev.a, "watcher", uint64(c.number))
 	}
-	for _, h := range w.holders {
-		h.random = plan.NewStream(t.a, "holder", uint64(h.number))
+	for _, h := range w.lockClients {
+		h.random = plan.NewStream(ev.a, "holder", uint64(h.number))
 	}
 	for _, c := range w.controllers {
-		c.random = plan.NewStream(t.a, "controller", uint64(c.number))
+		c.random = plan.NewStream(ev.a, "controller", uint64(c.number))
 	}
 }
 

@@ -51,8 +51,8 @@ func realBugs() []Bug {
 			Name:  "failed-disk-outlived",
 			Title: "a node whose disk failed while it wrote a snapshot lives on, and can never take another",
 			// In production package host looks at the store after a snapshot that failed.
-			Edits: []Edit{{"sim/snapshot.go", `	return p.survives(p.store.Err())
-`, `	return !p.disk.lost || p.survives(p.store.Err())
+			Edits: []Edit{{"sim/snapshot.go", `	return p.survive(p.store.Err())
+`, `	return !p.disk.lost || p.survive(p.store.Err())
 `}},
 		},
 		{

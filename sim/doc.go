@@ -1,0 +1,26 @@
+// Package sim is a deterministic simulator. It runs an entire cluster and its clients in one
+// goroutine under a virtual clock, injects faults, and checks invariants after every step.
+//
+// Start with plan.Draw, which derives a plan from a seed, and Run. A run has a safety phase, in
+// which faults are injected, and a liveness phase, in which the healed cluster must become
+// quiescent and serve requests.
+//
+// The nodes run the production code of packages cluster, replica, storage, watch and kv. The
+// network, the disks, the clocks and the goroutines of package host are simulated. Nothing reads a
+// real clock or a global source of randomness, or depends on the order of a map, so a plan gives
+// the same run, event for event, on every machine.
+//
+// Only one run is active in a process at a time. The raft library draws its election jitter from
+// crypto/rand.Reader, which Run replaces by the random stream of the node that is being stepped.
+//
+// The prefix of a file's name gives its group:
+//
+//   - world*: the event loop and its queue, the phases of a run, the network, the trace, probes.
+//   - node_*: a simulated server process with its disk, clock, requests, snapshots and watches.
+//   - client_*: the workloads: key-value operations, watches, locks, etcd's API, backups.
+//   - fault_*: the fault injector, the faults, and the budget for permanent damage.
+//   - check_*: the checkers, one file for each group of guarantees. docs/design.md maps the check
+//     names in failures to these files.
+//
+// The checkers compare the nodes with the reference model in sim/internal/model.
+package sim
