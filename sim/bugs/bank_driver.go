@@ -8,14 +8,14 @@ func driverBugs() []Bug {
 			Name:  "lost-disk-accepted",
 			Title: "a node that lost its disk is taken for the one that it was, and votes with an empty log",
 			Edits: []Edit{
-				{"sim/identity.go", `	return p.members.PeerAdmission(p.instance, of)
+				{"sim/node_handshake.go", `	return p.members.PeerAdmission(p.instance, of)
 `, `	if _, member := p.members.Find(of.Node); member {
 		return cluster.KnownPeer
 	}
 	return p.members.PeerAdmission(p.instance, of)
 `},
 				// In production package host looks at the directory before it starts a node on it.
-				{"sim/process.go", `	if founding != nil && !p.join {
+				{"sim/node_process.go", `	if founding != nil && !p.join {
 		id.Formed, id.Founding = true, *founding
 	}
 `, `	if !p.join {
@@ -33,7 +33,7 @@ func driverBugs() []Bug {
 			Name: "appends-merged-out-of-order",
 			// In production package host's queue hands the appends to the goroutine that writes.
 			Title: "of two appends that wait to be written the later one is written first",
-			Edits: []Edit{{"sim/disk.go", `	p.writing, p.queued = p.queued, nil
+			Edits: []Edit{{"sim/node_disk.go", `	p.writing, p.queued = p.queued, nil
 `, `	p.writing, p.queued = p.queued, nil
 	if n := len(p.writing); n > 1 {
 		p.writing[n-1], p.writing[n-2] = p.writing[n-2], p.writing[n-1]
