@@ -8,25 +8,30 @@ import (
 	"github.com/lockstepdb/lockstep/cluster/storage/vfs"
 )
 
-// SizeUnknown is the size of a file that can only be read from its beginning to its end, such as a pipe. OpenBackup reads such files, too.
+// SizeUnknown is the size reported for a file that can only be read sequentially, such as a pipe.
+// OpenBackup accepts such files.
 const SizeUnknown = -1
 
-// OpenBackup opens a snapshot file that lies anywhere, of whatever cluster. A backup is such a file.
+// OpenBackup opens a backup, which is a file in the snapshot format. Unlike Store.OpenSnapshot, it
+// accepts any path and a file of any cluster.
 func OpenBackup(fsys vfs.FS, name string) (*SnapshotReader, error) {
 	r, _, err := openAnySnapshot(fsys, name)
-	if err == nil && (r.size == SizeUnknown || r.size%sectorBytes == sha256.Size) {
+	if err == nil && (r.size == SizeUnknown || r.size%etcdPaddingBytes == sha256.Size) {
 		r.hash = sha256.New()
 		r.hash.Write(r.Raw())
 	}
 	return r, err
 }
 
-// BackupWriter writes a file in the format of a snapshot that never becomes one of the store's.
+// BackupWriter writes a backup: a temporary file in the snapshot format that the store never uses
+// as a snapshot.
 type BackupWriter struct{ w *SnapshotWriter }
 
-// CreateBackup begins a backup next to the snapshots, one at a time.
+// CreateBackup begins a backup file in the snapshot directory. Only one backup may be written at a
+// time.
 func (s *Store) CreateBackup(mark cluster.SnapshotMark) (BackupWriter, error) {
-	// No snapshot has term 0, and every release removes such a temporary file when it starts.
+	// The file is named like a temporary snapshot of term 0. No real snapshot has that term, and
+	// every release removes such a file at startup.
 	w, err := s.createSnapshot(cluster.SnapshotMark{Index: mark.Index}, mark)
 	return BackupWriter{w}, err
 }
@@ -37,7 +42,8 @@ func (b BackupWriter) Write(chunk []byte) error { return b.w.Write(chunk) }
 // Abort removes the file.
 func (b BackupWriter) Abort() { b.w.Abort() }
 
-// Finish opens the complete file and removes its name: it is gone when the reader is closed.
+// Finish completes the file, opens it for reading and unlinks it, so that its space is freed when
+// the reader is closed.
 func (b BackupWriter) Finish() (*SnapshotReader, error) {
 	defer b.w.Abort()
 	if err := b.w.writeTrailer(); err != nil {
@@ -47,28 +53,34 @@ func (b BackupWriter) Finish() (*SnapshotReader, error) {
 	return r, err
 }
 
-// sectorBytes: a backup that was saved through etcd's API continues with zeros up to a multiple of this, and the SHA-256 of all that. etcdctl keeps no other file.
-const sectorBytes = 512
+// etcdPaddingBytes is the alignment of a backup that was saved through etcd's API. Such a file is
+// padded with zeros to a multiple of this size and ends with the SHA-256 of all preceding bytes,
+// because etcdctl discards any other file.
+const etcdPaddingBytes = 512
 
-// etcdSuffix is what may follow the trailer; nil: nothing.
+// etcdSuffix returns the padding and hash that may follow the trailer (see etcdPaddingBytes), or
+// nil if nothing may follow.
 func (r *SnapshotReader) etcdSuffix() []byte {
 	if r.hash == nil {
 		return nil
 	}
-	padding := make([]byte, (sectorBytes-r.off%sectorBytes)%sectorBytes)
+	padding := make([]byte, (etcdPaddingBytes-r.off%etcdPaddingBytes)%etcdPaddingBytes)
 	r.hash.Write(padding)
 	return r.hash.Sum(padding)
 }
 
-// Restore makes a directory as Create does, but with a snapshot, which write fills in, and a log that begins behind it. The identity comes last here,
-// too: until then nothing takes the directory for a node's. After a crash in the middle it holds a snapshot without an identity, and Create and
-// Restore refuse it: empty it first.
+// Restore creates a data directory as Create does, but with a snapshot and a log that begins after
+// that snapshot. The function write supplies the snapshot's chunks.
+//
+// As in Create, the identity file is written last, so an incomplete directory is never mistaken for
+// a node's. A crash during Restore can leave a snapshot without an identity file. Create and
+// Restore refuse such a directory: empty it first.
 func Restore(fsys vfs.FS, dir string, id Identity, mark cluster.SnapshotMark, write func(*SnapshotWriter) error) error {
 	if id.Join {
 		return errors.New("storage: a node that joins gets its state from the cluster, and not from a backup")
 	}
 	return create(fsys, dir, id, func() error {
-		o, err := Options{}.checked()
+		o, err := Options{}.validated()
 		if err != nil {
 			return err
 		}
@@ -83,11 +95,12 @@ func Restore(fsys vfs.FS, dir string, id Identity, mark cluster.SnapshotMark, wr
 		if err := w.Commit(); err != nil {
 			return err
 		}
-		return createGenesis(fsys, dir, id, restored(mark))
+		return createGenesis(fsys, dir, id, restoredCheckpoint(mark))
 	})
 }
 
-// restored is what the log of such a directory says: everything up to the snapshot is committed and was dropped.
-func restored(m cluster.SnapshotMark) checkpoint {
-	return checkpoint{hard: cluster.HardState{Term: m.Term, Commit: m.Index}, mark: m, last: point{m.Index, m.Term}}
+// restoredCheckpoint returns the first checkpoint of a restored directory: all entries up to the
+// snapshot are committed and compacted.
+func restoredCheckpoint(m cluster.SnapshotMark) checkpoint {
+	return checkpoint{hard: cluster.HardState{Term: m.Term, Commit: m.Index}, mark: m, last: position{m.Index, m.Term}}
 }

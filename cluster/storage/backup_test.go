@@ -19,7 +19,7 @@ var (
 
 func writeRestored(w *SnapshotWriter) error { return w.Write([]byte("state at 50")) }
 
-// A restored directory goes on behind its snapshot, and does not start without it.
+// A restored directory continues after its snapshot, and does not start without it.
 func TestRestore(t *testing.T) {
 	fsys := vfs.NewMem()
 	require.NoError(t, Restore(fsys, testDir, restoredIdentity, restoredMark, writeRestored))
@@ -39,7 +39,8 @@ func TestRestore(t *testing.T) {
 	require.ErrorAs(t, recoverError(t, fsys, tinyOptions()), &missing)
 }
 
-// Whenever the power fails, the directory is a whole node's or nobody's: never one that starts empty.
+// Whenever the power fails, the directory is complete or has no identity: never one that starts
+// empty.
 func TestRestoreCrashesAtEveryCall(t *testing.T) {
 	cut := errors.New("no power")
 	for at := 1; ; at++ {
@@ -69,7 +70,8 @@ func TestRestoreCrashesAtEveryCall(t *testing.T) {
 	}
 }
 
-// What Raw gives, one behind the other, is the file; and a backup that lost its end, or a bit, is known.
+// What Raw gives, one behind the other, is the file; and a backup that lost its end, or a bit, is
+// known.
 func TestABackupIsCheckedToItsEnd(t *testing.T) {
 	fsys := vfs.NewMem()
 	require.NoError(t, Restore(fsys, testDir, restoredIdentity, restoredMark, writeRestored))

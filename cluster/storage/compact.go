@@ -5,18 +5,20 @@ import (
 	"path"
 )
 
-// sparesMax is how many dropped segments are kept to be written again.
-const sparesMax = 4
+// spareSegmentsMax is how many files of compacted segments are kept for reuse as new segments.
+const spareSegmentsMax = 4
 
-// Compact drops whole segments whose entries are all at or below index, oldest first and each durably before the next, so
-// that a crash never leaves a hole. index must be at or below the newest durable snapshot's: everything else is a mistake
-// that would lose entries, and panics. It may run concurrently with Append, so that no write waits for it.
+// Compact drops the segments whose entries are all at or below index. It drops the oldest first and
+// makes each removal durable before the next, so that a crash never leaves a hole in the log. It
+// panics if index is above the newest durable snapshot, since that would lose entries. It may run
+// concurrently with Append, so that no write waits for it.
 //
-// Entries that lead from the previous kept snapshot to the newest one stay although index would let them go, so that a
-// newest file that turns out to be damaged can be passed over. While space is tight they go, and older snapshots with them.
-// Up to 4 dropped files are kept aside to be written again.
+// Regardless of index, Compact keeps the entries between the previous snapshot and the newest one,
+// so that recovery can fall back to the previous snapshot if the newest is damaged. While disk
+// space is tight (see Tight), it drops those entries and the older snapshots too. Up to 4 dropped
+// files are kept for reuse.
 func (s *Store) Compact(index uint64) error {
-	if err := s.usable(); err != nil {
+	if err := s.checkUsable(); err != nil {
 		return err
 	}
 	if !s.log.ready {
@@ -27,11 +29,11 @@ func (s *Store) Compact(index uint64) error {
 	_, _ = s.CheckSpace()
 	tight := s.Tight()
 	limit := s.compactLimit(index, tight)
-	for seg := s.droppable(limit); seg != nil; seg = s.droppable(limit) {
+	for seg := s.oldestDroppable(limit); seg != nil; seg = s.oldestDroppable(limit) {
 		if err := s.dropSegment(seg, tight); err != nil {
 			return s.fail(err)
 		}
-		s.forget(seg)
+		s.untrackSegment(seg)
 	}
 	if tight {
 		if err := s.dropSnapshots(); err != nil {
@@ -42,7 +44,7 @@ func (s *Store) Compact(index uint64) error {
 	return nil
 }
 
-// compactLimit is the index up to which entries may go.
+// compactLimit returns the highest index that Compact may drop.
 func (s *Store) compactLimit(index uint64, tight bool) uint64 {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -50,48 +52,50 @@ func (s *Store) compactLimit(index uint64, tight bool) uint64 {
 	if index > newest.mark.Index {
 		panic(fmt.Sprintf("storage: compaction to %d, but the newest durable snapshot is %d", index, newest.mark.Index))
 	}
-	if kept := s.anchoredSnapshots(); !tight && len(kept) > 1 && s.o.SnapshotsKept > 1 {
+	if kept := s.usableSnapshots(); !tight && len(kept) > 1 && s.o.SnapshotsKept > 1 {
 		index = min(index, kept[len(kept)-2].mark.Index)
 	}
 	return index
 }
 
-// droppable is the oldest segment if it can go, and nil otherwise. The one that is written never goes, nor the last one that a start
-// would find.
-func (s *Store) droppable(limit uint64) *segment {
+// oldestDroppable returns the oldest segment if it can be dropped, and nil otherwise. It never
+// returns the segment being written, nor the last segment that recovery would find.
+func (s *Store) oldestDroppable(limit uint64) *segment {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if len(s.segments) == 1 || s.segments[1].unnamed || s.segments[0].indexMax > limit {
+	if len(s.segments) == 1 || s.segments[1].hasTempName || s.segments[0].indexMax > limit {
 		return nil
 	}
 	return s.segments[0]
 }
 
-// forget takes the oldest segment, whose file is gone, out of the log.
-func (s *Store) forget(seg *segment) {
+// untrackSegment removes the oldest segment, whose file is gone, from the store's state.
+func (s *Store) untrackSegment(seg *segment) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.segments = s.segments[1:]
-	// Not what the next one's checkpoint ends with: a mark in it may have voided that.
-	index := min(seg.indexMax, s.published.last.index)
-	s.published.dropTo(index)
-	s.dropped = max(s.dropped, index)
+	// The last entry in the next segment's checkpoint would be the wrong index: a snapshot mark in
+	// the next segment may have invalidated that entry.
+	index := min(seg.indexMax, s.durableState.last.index)
+	s.durableState.dropTo(index)
+	s.droppedIndex = max(s.droppedIndex, index)
 }
 
+// dropSegment durably removes a segment's file, or renames it to a spare for reuse.
 func (s *Store) dropSegment(seg *segment, tight bool) error {
 	dir := path.Join(s.dir, logDir)
 	s.mu.Lock()
-	enough := len(s.spares) >= sparesMax
+	enough := len(s.spares) >= spareSegmentsMax
 	s.mu.Unlock()
 	if seg.bytes != s.o.SegmentBytes || tight || enough {
-		if err := s.fs.Remove(seg.name); err != nil {
-			return &FailedError{Op: "remove", File: seg.name, Err: err}
+		if err := s.fs.Remove(seg.path); err != nil {
+			return &FailedError{Op: "remove", File: seg.path, Err: err}
 		}
 		return syncDir(s.fs, dir)
 	}
-	// Its name is gone for good before anything is written into it.
-	spare := seg.name + tempSuffix
-	if err := rename(s.fs, seg.name, spare); err != nil {
+	// The rename must be durable before the file is overwritten with a new segment.
+	spare := seg.path + tempSuffix
+	if err := rename(s.fs, seg.path, spare); err != nil {
 		return err
 	}
 	s.mu.Lock()

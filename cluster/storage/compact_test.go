@@ -9,7 +9,8 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// markOver is a log of several segments, and a received snapshot in the middle of it whose mark is appended.
+// markOver is a log of several segments, and a received snapshot in the middle of it whose mark is
+// appended.
 func markOver(t *testing.T, sync bool) (*Store, func() Recovered) {
 	fsys := newDir(t)
 	s, _ := start(t, fsys, tinyOptions())
@@ -67,8 +68,9 @@ func TestCompactKeepsWhatIsNeeded(t *testing.T) {
 	require.NoError(t, err)
 }
 
-// A start removes an empty first segment. Its name must be gone for good before a later segment is dropped: otherwise a loss of
-// power may bring the first one back and take the second one away, and that looks like a hole.
+// A start removes an empty first segment. Its name must be gone for good before a later segment is
+// dropped: otherwise a loss of power may bring the first one back and take the second one away, and
+// that looks like a hole.
 func TestSupersededSegmentsAreGoneBeforeOthersAreDropped(t *testing.T) {
 	for seed := range int64(64) {
 		choose := rand.New(rand.NewSource(seed)).Intn
@@ -120,7 +122,8 @@ func (f *duringSyncFile) SyncData() error {
 	return f.File.SyncData()
 }
 
-// A new segment has a temporary name until its first sync is done. A start after a crash before that needs the segment before it.
+// A new segment has a temporary name until its first sync is done. A start after a crash before
+// that needs the segment before it.
 func TestCompactKeepsASegmentThatAStartFinds(t *testing.T) {
 	mem := newDir(t)
 	fsys := &duringSync{FS: mem, do: func() {}}
@@ -130,7 +133,7 @@ func TestCompactKeepsASegmentThatAStartFinds(t *testing.T) {
 	snapshotAt(t, s, last, 1)
 	crashes := 0
 	fsys.do = func() {
-		if s.log.temp == "" {
+		if s.log.tempPath == "" {
 			return
 		}
 		require.NoError(t, s.Compact(last))

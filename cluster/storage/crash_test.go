@@ -73,11 +73,13 @@ type crasher struct {
 	store  *Store
 	o      Options
 
-	// history are the states that were asked for since the last recovery; those before durable are past.
-	history  []model
-	durable  int
-	epoch    uint64
-	newest   uint64 // index of the newest snapshot that was reported durable and belongs to the durable log
+	// history are the states that were asked for since the last recovery; those before durable are
+	// past.
+	history []model
+	durable int
+	epoch   uint64
+	// index of the newest snapshot that was reported durable and belongs to the durable log
+	newest   uint64
 	snapshot cluster.SnapshotMark
 	term     uint64
 	fuse     int // calls until the power goes; 0: never
@@ -91,15 +93,15 @@ func newCrasher(choose func(int) int, fatal func(string, ...any)) *crasher {
 	c := &crasher{choose: choose, fatal: fatal, fs: vfs.NewMem(), term: 1,
 		o: Options{SegmentBytes: 1 << 10, DiskReserveBytes: -1, SnapshotsKept: 1 + choose(3), TailBytes: int64(choose(2)) * 700}}
 	c.history = []model{{}}
-	for c.light(); Create(c.fs, testDir, testIdentity) != nil; c.light() {
+	for c.armPowerLoss(); Create(c.fs, testDir, testIdentity) != nil; c.armPowerLoss() {
 		c.powerLoss()
 	}
 	c.recover()
 	return c
 }
 
-// light burns the fuse: after as many calls as were drawn, or never, everything fails.
-func (c *crasher) light() {
+// armPowerLoss makes the modifying call number c.fuse and all later ones fail. With 0 none fails.
+func (c *crasher) armPowerLoss() {
 	left := c.fuse
 	c.fs.SetHook(func(op vfs.Op) error {
 		if left == 0 || op.Kind == vfs.OpRead {
@@ -138,13 +140,14 @@ func (c *crasher) crash() {
 	c.recover()
 }
 
-// recover starts until it succeeds, perhaps with a crash in the middle, and finds the state among those that may be.
+// recover starts until it succeeds, perhaps with a crash in the middle, and finds the state among
+// those that may be.
 func (c *crasher) recover() {
 	for tries := 0; ; tries++ {
 		if tries < 3 && c.choose(3) == 0 {
 			c.fuse = 1 + c.choose(12)
 		}
-		c.light()
+		c.armPowerLoss()
 		s, err := Open(c.fs, testDir, c.o)
 		if err != nil {
 			c.fail("open: %v", err)
@@ -152,7 +155,7 @@ func (c *crasher) recover() {
 		r, err := s.Recover()
 		if err == nil {
 			c.store = s
-			c.light()
+			c.armPowerLoss()
 			c.compare(r)
 			return
 		}
@@ -374,12 +377,12 @@ func (c *crasher) receiveSnapshot() error {
 	return nil
 }
 
-// run takes steps and goes on working after each crash.
+// run takes steps and keeps working after each crash.
 func (c *crasher) run(steps int) {
 	for range steps {
 		if c.choose(6) == 0 {
 			c.fuse = 1 + c.choose(8)
-			c.light()
+			c.armPowerLoss()
 		}
 		c.step()
 	}
@@ -393,7 +396,8 @@ func TestCrashes(t *testing.T) {
 	})
 }
 
-// TestCrashAtEveryCall plays one workload again and again, and takes the power away at each call in turn.
+// TestCrashAtEveryCall plays one workload again and again, and takes the power away at each call in
+// turn.
 func TestCrashAtEveryCall(t *testing.T) {
 	workloads, losses := 4, 2
 	if testing.Short() {
@@ -414,7 +418,8 @@ func TestCrashAtEveryCall(t *testing.T) {
 	t.Logf("%d crashes", crashes)
 }
 
-// crashAt runs a workload whose steps depend on seed alone, with a power loss at call at, whose outcome depends on loss.
+// crashAt runs a workload whose steps depend on seed alone, with a power loss at call at, whose
+// outcome depends on loss.
 func crashAt(t *testing.T, seed int64, at int, loss int64, crashes *int) (fired int) {
 	work, fate := rand.New(rand.NewSource(seed)), rand.New(rand.NewSource(loss*1_000_003+int64(at)))
 	source := work
@@ -422,7 +427,7 @@ func crashAt(t *testing.T, seed int64, at int, loss int64, crashes *int) (fired 
 		t.Fatalf("seed %d call %d loss %d: "+format, append([]any{seed, at, loss}, args...)...)
 	})
 	c.crashes, c.burnt, c.machine, c.fuse = 0, false, true, at
-	c.light()
+	c.armPowerLoss()
 	for range 25 {
 		c.step()
 		if c.burnt {

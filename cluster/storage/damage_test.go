@@ -14,8 +14,9 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// written is a directory with entries 1 to 9, each synced by itself in one segment, and where the frames of each are.
-func written(t *testing.T, o Options) (fsys *vfs.Mem, name string, offsets []int64) {
+// writeLog makes a directory with entries 1 to 9, each synced by itself in one segment, and where
+// the frames of each are.
+func writeLog(t *testing.T, o Options) (fsys *vfs.Mem, name string, offsets []int64) {
 	t.Helper()
 	fsys = newDir(t)
 	s, _ := start(t, fsys, o)
@@ -25,12 +26,12 @@ func written(t *testing.T, o Options) (fsys *vfs.Mem, name string, offsets []int
 	}
 	require.Equal(t, 1, s.Stats().Segments)
 	offsets = append(offsets, s.log.end())
-	name = s.log.current.name
+	name = s.log.current.path
 	require.NoError(t, s.Close())
 	return fsys, name, offsets
 }
 
-func wide() Options { return Options{SegmentBytes: 4 << 10, DiskReserveBytes: -1} }
+func largeSegmentOptions() Options { return Options{SegmentBytes: 4 << 10, DiskReserveBytes: -1} }
 
 // recoverError is what a start says.
 func recoverError(t *testing.T, fsys vfs.FS, o Options) error {
@@ -51,11 +52,11 @@ func edit(t *testing.T, fsys *vfs.Mem, name string, change func(b []byte) []byte
 	require.NoError(t, fsys.WriteFile(name, change(b)))
 }
 
-// A log that loses its last 5 bytes loses one entry, goes on from there, and starts again.
+// A log that loses its last 5 bytes loses one entry, continues from there, and starts again.
 func TestLastFiveBytesLost(t *testing.T) {
 	for _, how := range []string{"file cut", "zeros"} {
 		t.Run(how, func(t *testing.T) {
-			fsys, name, off := written(t, wide())
+			fsys, name, off := writeLog(t, largeSegmentOptions())
 			edit(t, fsys, name, func(b []byte) []byte {
 				if how == "file cut" {
 					return b[:off[9]-5]
@@ -63,13 +64,13 @@ func TestLastFiveBytesLost(t *testing.T) {
 				clear(b[off[9]-12 : off[9]]) // 7 of them are the frame's padding
 				return b
 			})
-			s, r := start(t, fsys, wide())
+			s, r := start(t, fsys, largeSegmentOptions())
 			require.Equal(t, lines(entryRun(1, 8, 1)), lines(r.Entries))
 			require.Positive(t, r.TailCutBytes)
 			put(t, s, synced(entryRun(9, 12, 2)))
 			require.NoError(t, s.Close())
 			for range 2 {
-				s, r = start(t, fsys, wide())
+				s, r = start(t, fsys, largeSegmentOptions())
 				require.Equal(t, append(lines(entryRun(1, 8, 1)), lines(entryRun(9, 12, 2))...), lines(r.Entries))
 				require.Zero(t, r.TailCutBytes)
 				require.NoError(t, s.Close())
@@ -81,11 +82,11 @@ func TestLastFiveBytesLost(t *testing.T) {
 func TestDamageBelowTheDurableOffsetIsCorruption(t *testing.T) {
 	for at := 0; at < 9; at++ {
 		for _, shift := range []int64{0, 5, 8, 16, 30, 60} {
-			fsys, name, off := written(t, wide())
+			fsys, name, off := writeLog(t, largeSegmentOptions())
 			require.NoError(t, fsys.FlipBit(name, off[at]+shift, 3))
 			before, err := fsys.ReadFile(name)
 			require.NoError(t, err)
-			err = recoverError(t, fsys, wide())
+			err = recoverError(t, fsys, largeSegmentOptions())
 			if at == 8 {
 				require.NoError(t, err, "the last synced write can't be told from a torn one")
 				continue
@@ -103,28 +104,28 @@ func TestDamageBelowTheDurableOffsetIsCorruption(t *testing.T) {
 
 func TestFrameBehindTheTearIsCutAndStaysCut(t *testing.T) {
 	fsys := newDir(t)
-	s, _ := start(t, fsys, wide())
+	s, _ := start(t, fsys, largeSegmentOptions())
 	put(t, s, synced(entryRun(1, 1, 1)))
 	second := s.log.end()
 	for i := uint64(2); i <= 4; i++ {
 		put(t, s, cluster.Append{Entries: entryRun(i, i, 1)}) // not synced: 3 may survive without 2
 	}
-	name := s.log.current.name
+	name := s.log.current.path
 	require.NoError(t, s.Close())
 	edit(t, fsys, name, func(b []byte) []byte { clear(b[second : second+40]); return b })
-	s, r := start(t, fsys, wide())
+	s, r := start(t, fsys, largeSegmentOptions())
 	require.Equal(t, lines(entryRun(1, 1, 1)), lines(r.Entries))
 	// A frame of the same length in the place of 2 would make 3 and 4 fit again.
 	put(t, s, synced(entryRun(2, 2, 2)))
 	require.NoError(t, s.Close())
-	_, r = start(t, fsys, wide())
+	_, r = start(t, fsys, largeSegmentOptions())
 	require.Equal(t, append(lines(entryRun(1, 1, 1)), lines(entryRun(2, 2, 2))...), lines(r.Entries))
 }
 
 // A start reads what a failed sync left in the page cache; it must be on disk when it is returned.
 func TestWhatAFailedSyncLeftIsWrittenAgain(t *testing.T) {
 	fsys := newDir(t)
-	s, _ := start(t, fsys, wide())
+	s, _ := start(t, fsys, largeSegmentOptions())
 	put(t, s, synced(entryRun(1, 3, 1)))
 	fsys.SetHook(func(op vfs.Op) error {
 		if op.Kind == vfs.OpSync {
@@ -145,9 +146,9 @@ func TestWhatAFailedSyncLeftIsWrittenAgain(t *testing.T) {
 	require.Equal(t, err, again)
 	require.NoError(t, s.Close())
 
-	_, r := start(t, fsys, wide())
+	_, r := start(t, fsys, largeSegmentOptions())
 	require.Len(t, r.Entries, 6)
-	_, r = start(t, fsys.Crash(func(int) int { return 0 }), wide())
+	_, r = start(t, fsys.Crash(func(int) int { return 0 }), largeSegmentOptions())
 	require.Len(t, r.Entries, 6)
 }
 
@@ -195,8 +196,8 @@ func TestLowDiskIsReported(t *testing.T) {
 	require.False(t, low, "room again after compaction")
 }
 
-// rolled is a directory with at least 6 segments.
-func rolled(t *testing.T) (fsys *vfs.Mem, names []string) {
+// writeSegments makes a directory with at least 6 segments.
+func writeSegments(t *testing.T) (fsys *vfs.Mem, names []string) {
 	t.Helper()
 	fsys = newDir(t)
 	s, _ := start(t, fsys, tinyOptions())
@@ -204,7 +205,7 @@ func rolled(t *testing.T) (fsys *vfs.Mem, names []string) {
 		put(t, s, synced(entryRun(i, i, 1)))
 	}
 	for _, seg := range s.segments {
-		names = append(names, seg.name)
+		names = append(names, seg.path)
 	}
 	require.Greater(t, len(names), 5)
 	require.NoError(t, s.Close())
@@ -212,21 +213,21 @@ func rolled(t *testing.T) (fsys *vfs.Mem, names []string) {
 }
 
 func TestMissingSegments(t *testing.T) {
-	fsys, names := rolled(t)
+	fsys, names := writeSegments(t)
 	require.NoError(t, fsys.Remove(names[3]))
 	var damage *CorruptionError
 	require.ErrorAs(t, recoverError(t, fsys, tinyOptions()), &damage)
 	require.Equal(t, names[3], damage.File)
 	require.Contains(t, damage.Reason, "missing")
 
-	fsys, names = rolled(t)
+	fsys, names = writeSegments(t)
 	require.NoError(t, fsys.Remove(names[0]))
 	var missing *SnapshotError
 	require.ErrorAs(t, recoverError(t, fsys, tinyOptions()), &missing)
 	require.Greater(t, missing.First, uint64(1))
 	require.Contains(t, missing.Error(), "there is none")
 
-	fsys, names = rolled(t)
+	fsys, names = writeSegments(t)
 	for _, name := range names {
 		require.NoError(t, fsys.Remove(name))
 	}
@@ -235,7 +236,7 @@ func TestMissingSegments(t *testing.T) {
 }
 
 func TestDamageInOlderSegmentsIsCorruption(t *testing.T) {
-	fsys, names := rolled(t)
+	fsys, names := writeSegments(t)
 	size := int64(1 << 10)
 	for off := int64(0); off < size; off += 7 {
 		changed := fsys.Crash(func(int) int { return 0 })
@@ -259,20 +260,20 @@ func TestDamageInOlderSegmentsIsCorruption(t *testing.T) {
 
 func TestHalfHeaderIsCorruption(t *testing.T) {
 	for _, keep := range []int{0, 7, 30, 71, 90, 150} {
-		fsys, name, _ := written(t, wide())
+		fsys, name, _ := writeLog(t, largeSegmentOptions())
 		edit(t, fsys, name, func(b []byte) []byte { return b[:keep] })
 		var damage *CorruptionError
-		require.ErrorAs(t, recoverError(t, fsys, wide()), &damage, "%d bytes", keep)
+		require.ErrorAs(t, recoverError(t, fsys, largeSegmentOptions()), &damage, "%d bytes", keep)
 	}
 }
 
 func TestRecycledFramesNeverCount(t *testing.T) {
-	fsys, name, off := written(t, wide())
-	s, err := Open(fsys, testDir, wide())
+	fsys, name, off := writeLog(t, largeSegmentOptions())
+	s, err := Open(fsys, testDir, largeSegmentOptions())
 	require.NoError(t, err)
 	_, err = s.Recover()
 	require.NoError(t, err)
-	current := s.log.current.name
+	current := s.log.current.path
 	require.NoError(t, s.Close())
 	// The frames of the old segment, byte for byte, at their offsets behind the new one's head.
 	old, err := fsys.ReadFile(name)
@@ -288,13 +289,13 @@ func TestRecycledFramesNeverCount(t *testing.T) {
 		head, _ := appendSegmentHead(nil, seg, decodeCheckpoint(b[segmentHeaderBytes+frameHeaderBytes:]))
 		return append(head, b[len(head):]...)
 	})
-	_, r := start(t, fsys, wide())
+	_, r := start(t, fsys, largeSegmentOptions())
 	require.Len(t, r.Entries, 9)
 	require.Zero(t, r.TailCutBytes)
 }
 
 func TestForeignAndNewerFilesAreRefusedByName(t *testing.T) {
-	fsys, name, _ := written(t, wide())
+	fsys, name, _ := writeLog(t, largeSegmentOptions())
 	for field, id := range map[string]Identity{
 		"cluster":  {Cluster: "green", Node: 7, Instance: testIdentity.Instance},
 		"node":     {Cluster: "blue", Node: 8, Instance: testIdentity.Instance},
@@ -303,24 +304,24 @@ func TestForeignAndNewerFilesAreRefusedByName(t *testing.T) {
 		moved := fsys.Crash(func(int) int { return 0 })
 		require.NoError(t, moved.WriteFile(path.Join(testDir, identityName), encodeIdentity(id)))
 		var other *IdentityError
-		require.ErrorAs(t, recoverError(t, moved, wide()), &other)
+		require.ErrorAs(t, recoverError(t, moved, largeSegmentOptions()), &other)
 		require.Equal(t, field, other.Field)
 		require.Equal(t, name, other.File)
 	}
 	edit(t, fsys, name, func(b []byte) []byte { b[8]++; return b })
 	var format *FormatError
-	require.ErrorAs(t, recoverError(t, fsys, wide()), &format)
+	require.ErrorAs(t, recoverError(t, fsys, largeSegmentOptions()), &format)
 	require.Equal(t, FormatError{File: name, Version: 2, Supported: 1}, *format)
 
 	edit(t, fsys, path.Join(testDir, identityName), func(b []byte) []byte {
 		return bytes.Replace(b, []byte("identity 1"), []byte("identity 2"), 1)
 	})
-	require.ErrorAs(t, recoverError(t, fsys, wide()), &format)
+	require.ErrorAs(t, recoverError(t, fsys, largeSegmentOptions()), &format)
 	require.Equal(t, path.Join(testDir, identityName), format.File)
 }
 
 func TestReadErrorsAreNotDamage(t *testing.T) {
-	fsys, name, _ := written(t, wide())
+	fsys, name, _ := writeLog(t, largeSegmentOptions())
 	before, err := fsys.ReadFile(name)
 	require.NoError(t, err)
 	reads := 0
@@ -332,7 +333,7 @@ func TestReadErrorsAreNotDamage(t *testing.T) {
 		}
 		return nil
 	})
-	err = recoverError(t, fsys, wide())
+	err = recoverError(t, fsys, largeSegmentOptions())
 	var failed *FailedError
 	require.ErrorAs(t, err, &failed)
 	require.Equal(t, "read", failed.Op)
@@ -340,7 +341,7 @@ func TestReadErrorsAreNotDamage(t *testing.T) {
 	after, err := fsys.ReadFile(name)
 	require.NoError(t, err)
 	require.Equal(t, before, after)
-	_, r := start(t, fsys, wide())
+	_, r := start(t, fsys, largeSegmentOptions())
 	require.Len(t, r.Entries, 9)
 }
 
@@ -385,14 +386,14 @@ func TestDamagedSnapshotFallsBackAsFarAsTheLogReaches(t *testing.T) {
 
 func TestMarkWithoutItsFile(t *testing.T) {
 	fsys := newDir(t)
-	s, _ := start(t, fsys, wide())
+	s, _ := start(t, fsys, largeSegmentOptions())
 	mark := cluster.SnapshotMark{Index: 50, Term: 3}
 	require.Panics(t, func() { _, _ = s.Append([]cluster.Append{{Snapshot: mark, Sync: true}}) })
 	snapshotAt(t, s, 50, 3)
 	put(t, s, cluster.Append{Snapshot: mark, Sync: true})
 	require.NoError(t, s.Close())
 	require.NoError(t, fsys.Remove(s.snapshotPath(mark)))
-	err := recoverError(t, fsys, wide())
+	err := recoverError(t, fsys, largeSegmentOptions())
 	var missing *SnapshotError
 	require.ErrorAs(t, err, &missing)
 	require.Contains(t, err.Error(), snapshotName(mark))
@@ -400,7 +401,7 @@ func TestMarkWithoutItsFile(t *testing.T) {
 
 func TestReceivedSnapshotThatRaftDidNotAcceptIsPassedOver(t *testing.T) {
 	fsys := newDir(t)
-	s, _ := start(t, fsys, wide())
+	s, _ := start(t, fsys, largeSegmentOptions())
 	put(t, s, synced(entryRun(1, 10, 1)))
 	snapshotAt(t, s, 8, 1)
 	for i := uint64(100); i < 105; i++ {
@@ -411,19 +412,19 @@ func TestReceivedSnapshotThatRaftDidNotAcceptIsPassedOver(t *testing.T) {
 	require.NoError(t, s.Close())
 	names, err := fsys.List(path.Join(testDir, snapshotDir))
 	require.NoError(t, err)
-	require.Len(t, names, 1+unanchoredKept, "they are bounded")
-	_, r := start(t, fsys, wide())
+	require.Len(t, names, 1+unacceptedKept, "they are bounded")
+	_, r := start(t, fsys, largeSegmentOptions())
 	require.Equal(t, cluster.SnapshotMark{Index: 8, Term: 1}, r.Snapshot)
 	require.Equal(t, uint64(8), r.HardState.Commit)
-	require.Len(t, r.SnapshotsRejected, unanchoredKept)
+	require.Len(t, r.SnapshotsRejected, unacceptedKept)
 	require.Contains(t, r.SnapshotsRejected[0], "not accepted")
 }
 
-// Found by the simulator: the mark of a snapshot that the node had accepted waited for a slow log, while newer snapshots arrived and
-// drove its file out.
+// Found by the simulator: the mark of a snapshot that the node had accepted waited for a slow log,
+// while newer snapshots arrived and drove its file out.
 func TestHeldSnapshotOutlivesNewerOnes(t *testing.T) {
 	fsys := newDir(t)
-	s, _ := start(t, fsys, wide())
+	s, _ := start(t, fsys, largeSegmentOptions())
 	put(t, s, synced(entryRun(1, 10, 1)))
 	held := cluster.SnapshotMark{Index: 100, Term: 4}
 	snapshotAt(t, s, held.Index, held.Term)
@@ -446,7 +447,7 @@ func TestHeldSnapshotOutlivesNewerOnes(t *testing.T) {
 // The same snapshot may arrive twice, and be taken once.
 func TestHoldsOfOneMarkEndTogether(t *testing.T) {
 	fsys := newDir(t)
-	s, _ := start(t, fsys, wide())
+	s, _ := start(t, fsys, largeSegmentOptions())
 	held := cluster.SnapshotMark{Index: 100, Term: 4}
 	snapshotAt(t, s, held.Index, held.Term)
 	for range HeldMax {
@@ -469,7 +470,7 @@ func TestAppendsThatWouldBreakTheLogPanic(t *testing.T) {
 		"commit above":    {HardState: cluster.HardState{Term: 3, Commit: 40}},
 	} {
 		t.Run(name, func(t *testing.T) {
-			s, _ := start(t, newDir(t), wide())
+			s, _ := start(t, newDir(t), largeSegmentOptions())
 			put(t, s, cluster.Append{Entries: entryRun(1, 10, 2), HardState: cluster.HardState{Term: 2, Vote: 1, Commit: 5}, Sync: true})
 			require.Panics(t, func() { _, _ = s.Append([]cluster.Append{a}) })
 		})
@@ -479,9 +480,9 @@ func TestAppendsThatWouldBreakTheLogPanic(t *testing.T) {
 func TestCreateRefusesADirectoryInUse(t *testing.T) {
 	fsys := newDir(t)
 	require.ErrorIs(t, Create(fsys, testDir, testIdentity), fs.ErrExist)
-	s, err := Open(fsys, testDir, wide())
+	s, err := Open(fsys, testDir, largeSegmentOptions())
 	require.NoError(t, err)
-	_, err = Open(fsys, testDir, wide())
+	_, err = Open(fsys, testDir, largeSegmentOptions())
 	var locked *vfs.LockedError
 	require.ErrorAs(t, err, &locked)
 	require.NoError(t, s.Close())
@@ -490,25 +491,25 @@ func TestCreateRefusesADirectoryInUse(t *testing.T) {
 	require.Equal(t, ErrClosed, err)
 
 	// An identity that was deleted by hand does not turn a log into nothing.
-	fsys, _, _ = written(t, wide())
+	fsys, _, _ = writeLog(t, largeSegmentOptions())
 	require.NoError(t, fsys.Remove(path.Join(testDir, identityName)))
 	require.ErrorIs(t, Create(fsys, testDir, testIdentity), fs.ErrExist)
-	_, err = Open(fsys, testDir, wide())
+	_, err = Open(fsys, testDir, largeSegmentOptions())
 	require.ErrorIs(t, err, fs.ErrNotExist)
 	_, err = Inspect(fsys, testDir)
 	require.ErrorIs(t, err, fs.ErrNotExist)
 }
 
 func TestRestartsDoNotPileUpSegments(t *testing.T) {
-	fsys, _, _ := written(t, wide())
+	fsys, _, _ := writeLog(t, largeSegmentOptions())
 	for range 20 {
-		s, r := start(t, fsys, wide())
+		s, r := start(t, fsys, largeSegmentOptions())
 		require.Len(t, r.Entries, 9)
 		require.LessOrEqual(t, s.Stats().Segments, 2)
 		put(t, s, cluster.Append{HardState: cluster.HardState{Term: 10 + r.Epoch, Vote: 7}, Sync: true})
 		require.NoError(t, s.Close())
 	}
-	_, r := start(t, fsys, wide())
+	_, r := start(t, fsys, largeSegmentOptions())
 	require.Equal(t, 10+r.Epoch-1, r.HardState.Term)
 	names, err := fsys.List(path.Join(testDir, logDir))
 	require.NoError(t, err)
@@ -516,7 +517,7 @@ func TestRestartsDoNotPileUpSegments(t *testing.T) {
 }
 
 func TestDump(t *testing.T) {
-	fsys, name, off := written(t, wide())
+	fsys, name, off := writeLog(t, largeSegmentOptions())
 	dump := func() string {
 		calls := fsys.Calls()
 		var b strings.Builder

@@ -1,84 +1,124 @@
-// Package storage keeps a node's directory: its identity, its log, and its snapshot files.
+// Package storage manages a node's data directory: its identity, its write-ahead log (WAL), and its
+// snapshot files.
 //
-// Create makes a directory once, or Restore, from a backup. After that each start is Open, Recover, then Append from one goroutine, with
-// Prepare, Compact, CreateSnapshot and OpenSnapshot from others; Seal and Close at the end. Inspect and Dump read a directory and change nothing.
-// The package starts no goroutine and knows no clock, so that the simulator runs it as it is, over a file system of its own.
+// Create makes a directory once; Restore makes one from a backup. Each start then calls Open and
+// Recover. After that one goroutine calls Append, while others may call Prepare, Compact,
+// CreateSnapshot and OpenSnapshot. A graceful stop calls Seal and Close. Inspect and Dump read a
+// directory and change nothing. The package starts no goroutine and reads no clock, so that the
+// simulator can run it unchanged on a simulated file system.
 //
 // # Model
 //
-//	LOCK                                  taken by the process that uses the directory
-//	IDENTITY                              text; replaced whole
-//	log/<sequence>.seg                    segments of the log
-//	snapshots/<index>-<term>.snap         snapshot files
-//	...tmp                                being written, or the file of a later segment; worth nothing after a crash
+//	LOCK                            locked by the process that uses the directory
+//	IDENTITY                        a text file, replaced atomically
+//	log/<sequence>.seg              segments of the log
+//	snapshots/<index>-<term>.snap   snapshot files
+//	*.tmp                           unfinished files and future segments; void after a crash
 //
-// The log is a chain of segments. A segment begins with a header, which says whose it is, and a checkpoint: the epoch, the
-// hard state, the last snapshot mark and the last entry of everything before it, and the link: which segment it continues,
-// and up to which offset. Behind that come append frames. Both are drawn in segment.go and frame.go, and in docs/format/log.md.
-// The checkpoint is why head segments can be dropped whole; the link is why nothing behind the end of an older segment counts.
+// The log is a chain of segments. A segment consists of a header that names its owner, a
+// checkpoint, and append frames. segment.go, frame.go and docs/format/log.md show the bytes. These
+// terms occur throughout:
 //
-// One cluster.Append is one frame, so that a crash keeps all of it or nothing; only one above 1 MiB is spread over several,
-// each of which leaves a state that raft may find. One Append call is one write and one sync.
+//   - The epoch counts the starts of the node.
+//   - A snapshot mark is the index and term of a snapshot. In the log it records that Raft accepted
+//     a snapshot from the leader, which replaces all entries so far.
+//   - A checkpoint summarizes all earlier segments: the epoch, the hard state, the last snapshot
+//     mark and the last entry. It allows Compact to drop the oldest segments.
+//   - The link, a part of the checkpoint, names the previous segment and the offset at which that
+//     segment ends. Recovery ignores the bytes after that offset.
+//
+// One cluster.Append is one frame, so a crash keeps all of it or nothing. Only an append above 1
+// MiB is split into several frames, each of which leaves a state that is valid for Raft. One call
+// of Store.Append is one write and one fsync for all its appends (group commit).
 //
 // # Guarantees
 //
-//   - What an Append with Sync wrote is found by every later Recover, as long as the assumptions below hold.
-//   - What Recover returns is what some number of appends, in order, came to: all that were reported durable, and perhaps more
-//     of those that were begun. It is durable itself when Recover returns.
-//   - An epoch that Recover returned is above all that it returned before.
-//   - Damage is an error with segment and offset. Only what no sync can have covered is cut, and only from the end.
-//   - After a write or sync that failed the store takes no more: what such a file holds is in doubt until it is read again.
+//   - Every later Recover finds what an Append with Sync wrote, as long as the assumptions below
+//     hold.
+//   - Recover returns the result of a prefix of the appends. The prefix includes all appends that
+//     were reported durable, and perhaps further ones that had begun. That result is itself durable
+//     when Recover returns.
+//   - Each Recover returns a higher epoch than all earlier ones.
+//   - Corruption is reported as an error with segment and offset. Recover truncates only the end of
+//     the log, and only bytes that no sync is known to have covered.
+//   - After a failed write or sync the store refuses all changes, because the file's contents are
+//     unknown until it is read again.
 //
 // # Assumptions about disks
 //
-//   - A sync that returned nil keeps what was written before it through a loss of power; an fsync of a directory its names.
-//   - A rename within a directory leaves the old or the new file, never neither.
-//   - A sector of 512 bytes is old or new after a loss of power, in any combination within what was not synced. Sectors that
-//     were not being written stay as they are.
-//   - Bits rot, but CRC-32C tells: two errors that cancel are taken to be impossible.
-//   - A directory is used by one process; the lock sees to it where the file system has locks.
-//   - No file vanishes once its name is durable. A missing segment in the middle is seen, and one at the head, but not the
-//     newest one: that looks like a log that ends earlier. A directory that was restored from an old copy looks whole, too: never do that.
+//   - After a successful sync, earlier writes to the file survive a power loss. After an fsync of a
+//     directory, its names survive.
+//   - After a crash, a rename within a directory leaves the old or the new file, never neither.
+//   - After a power loss, each unsynced sector of 512 bytes is either old or new, in any
+//     combination. Sectors that were not being written are unchanged.
+//   - Bits may rot, but CRC-32C detects it. Errors that cancel out are assumed not to occur.
+//   - Only one process uses a directory. The lock enforces this if the file system has locks.
+//   - No file vanishes once its name is durable. Recover detects a missing oldest or middle
+//     segment, but a missing newest segment looks like a shorter log. A directory that was replaced
+//     by an old copy looks intact too: never do that.
 //
-// Damage to the last synced write, when nothing was written after it, looks like a write that was torn, and is cut. Each frame
-// records the offset that was durable before it, so that one later frame in the same segment, or any later segment, is enough to
-// tell them apart. Seal writes such a frame: call it before Close on a graceful stop, and after some time without an Append.
-// Then only a crash leaves a write for whose damage there is no proof, and that write was made shortly before.
+// Corruption of the last synced write is indistinguishable from a torn write if nothing was written
+// after it, and is truncated. To narrow this gap, each frame records the offset that was durable
+// before the frame was written. So one later frame in the same segment, or any later segment,
+// proves that the write was durable. Seal writes such a frame: call it before Close on a graceful
+// stop, and after some time without an Append. The gap then affects only a write that was made
+// shortly before a crash.
 //
 // # Recovery
 //
-// Steps 1 to 7 only read. An error in them leaves the directory as it is.
+// Steps 1 to 7 only read, so an error in them leaves the directory unchanged.
 //
-//  1. List the segments by sequence number. None at all: the log was lost, since Create makes the first one. Names that
-//     end in .tmp are passed over everywhere.
-//  2. Go from the newest segment back along the links. Each header and checkpoint was durable before the file got its
-//     name, so that damage there is corruption, never a tear. A header of another cluster, node or instance is an *IdentityError, one of a
-//     newer format a *FormatError. A segment between a segment and the one that it links to was replaced by it (step 10). A link to a
-//     segment that is missing is corruption if there are older ones, and the cut of a Compact otherwise.
-//  3. Read the frames of each segment but the last, up to the end that the next one's link names. Everything there was durable:
-//     anything but a whole frame is corruption. The next checkpoint must say what these frames come to.
-//  4. Read the frames of the last segment, up to the first place without one. Look at everything behind that place. If a frame
-//     header there, whole and in its place, records a durable offset above it, the place was durable: corruption. Otherwise it is the
-//     end, and all behind it is an unsynced tail, also whole frames: they were not synced, and what they build on is missing.
-//  5. Frames whose checksums are right but which can't follow the ones before are corruption: a gap between entries, entries that replace
-//     committed ones or lie at or below a snapshot mark, a mark below the commit, a term or commit that goes back, a second vote in a
-//     term, a commit above the last entry. Otherwise entries replace those from their first index on, a mark voids all entries before it
-//     and after it, and the last hard state wins.
-//  6. Take the newest snapshot file that is whole, all checksums read, and that the log continues: its index is at or above the one before
-//     the first entry, and at or below the last entry, with the same term as the log has there. Others are passed over
-//     and told. So is a file beyond the last entry: it was received, and its mark, with which raft accepts it, did not get to
-//     the disk; nobody was promised anything of it, and raft will ask for it again. If the log begins at its beginning, no file
-//     is needed. If it does not and no file leads up to it, a *SnapshotError says what is missing: this is also the case of a mark whose file is gone.
-//  7. Read the entries: all above the snapshot, and up to TailBytes of those below it. The commit is that of the hard
-//     state, or the snapshot's index if that is higher: a commit alone is not synced, and a snapshot is of what was committed.
-//  8. Remove temporary files that have names which this package gives.
-//  9. Write the bytes above the last recorded durable offset of the last segment once more, cut the tail off, and sync. A sync that failed
-//     in an earlier process may have left them in the page cache, readable, but marked clean and not on disk.
-//  10. Begin a new segment: its checkpoint has the next epoch and its link the end of step 4. It is written aside, synced,
-//     renamed, and the directory synced. This one rename makes the cut and the epoch durable together; a crash before it leaves a directory from
-//     which steps 1 to 9 find the same, and an epoch that nobody was told. A last segment without entries or marks is
-//     replaced instead of continued: the new checkpoint says all that it said.
-//  11. Remove what was replaced.
+//  1. List the segments by sequence number, ignoring names that end in .tmp (as all steps do). If
+//     there is no segment, the log was lost, since Create writes the first one.
+//  2. Follow the links back from the newest segment. Each header and checkpoint was durable before
+//     its file got its name, so damage there is corruption, never a torn write. A header of another
+//     cluster, node or instance is an *IdentityError, and a newer format is a *FormatError. A
+//     segment that a link skips was superseded in step 10 of an earlier recovery. A link to a
+//     missing segment is corruption if older segments exist, and otherwise the result of Compact.
+//  3. Read the frames of each segment except the last, up to the end that the next segment's link
+//     names. All these bytes were durable, so anything except intact frames is corruption. The next
+//     checkpoint must match the state that these frames produce.
+//  4. Read the frames of the last segment, up to the first offset without an intact frame, and
+//     search the rest of the file for frame headers. If a valid header there records a durable
+//     offset above that offset, the damaged bytes were durable: corruption. Otherwise the log ends
+//     there, and the rest is an unsynced tail. That includes intact frames, since they were not
+//     synced and their predecessors are missing.
+//  5. A frame with valid checksums is corruption if it cannot follow the earlier frames: a gap
+//     between entries, entries that replace committed ones or are at or below a snapshot mark, a
+//     mark below the commit index, a decreasing term or commit index, a second vote in a term, or a
+//     commit index above the last entry. Otherwise entries replace all entries from their first
+//     index on, a snapshot mark discards all entries so far whatever their index, and the last hard
+//     state wins.
+//  6. Choose the newest snapshot file whose checksums are all valid and from which the log
+//     continues: its index is between the index before the first entry and the last entry, and its
+//     term is the log's term at that index. Skip and report the other files. A file beyond the last
+//     entry is skipped too: it was received, but the snapshot mark with which Raft accepts it never
+//     reached the disk, so it was not acknowledged and Raft will request it again. A log that was
+//     never compacted needs no snapshot. If the log needs one and no file fits, as when the file of
+//     a snapshot mark is gone, a *SnapshotError states what is missing.
+//  7. Load all entries above the snapshot, and up to TailBytes of those below it. The commit index
+//     is that of the hard state, or the snapshot's index if that is higher: a change of the commit
+//     index alone is not synced, and a snapshot holds only committed entries.
+//  8. Remove the temporary files whose names this package generates.
+//  9. In the last segment, rewrite the bytes above the last recorded durable offset, truncate the
+//     tail, and sync. A failed fsync in an earlier process may have left these bytes in the page
+//     cache, readable and marked clean, but not on disk.
+//  10. Begin a new segment, whose checkpoint has the next epoch and links to the end found in
+//     step 4. Write it under a temporary name, sync it, rename it, and sync the directory. This
+//     rename makes the truncation and the epoch durable together. After a crash before it, steps 1
+//     to 9 give the same result, and the new epoch was never reported. If the last segment has
+//     neither entries nor snapshot marks, the new segment supersedes it, since the new checkpoint
+//     holds all its information.
+//  11. Remove the superseded segments.
 //
-// Nothing that was cut can come back: the link says where the old segment ends, and new frames go to a file of their own.
+// A truncated tail cannot reappear: the link states where the old segment ends, and new frames go
+// to a new file.
+//
+// # Files
+//
+//   - store.go, identity.go, founding_version.go: creating and opening a directory.
+//   - log.go, seal.go, prepare_segment.go, compact.go: writing, syncing and compacting the log.
+//   - segment.go, frame.go, log_state.go: the log's format and invariants.
+//   - recovery.go, segment_scanner.go, read_buffer.go, load_entries.go, dump.go: reading the log.
+//   - snapshot.go, backup.go: snapshot files. disk_space.go: the disk reserve.
 package storage

@@ -10,15 +10,17 @@ import (
 	"github.com/lockstepdb/lockstep/cluster/storage/vfs"
 )
 
-// DumpOptions says how much Dump shows.
+// DumpOptions controls how much Dump prints.
 type DumpOptions struct {
-	// DataBytes of each entry's data are shown in hexadecimal. 0: none, since it may be what users would not have shown.
+	// DataBytes is how many bytes of each entry's data are printed, in hexadecimal. The default is
+	// 0, because the data may be confidential.
 	DataBytes int
 }
 
-// Dump prints a log as text: one line a segment, one a frame, one an entry, the snapshot files, and what Recover would say.
-// It changes nothing, needs no lock, and reads on behind damage. The error is one of reading the directory or of
-// writing to w; damage is only told.
+// Dump prints a log as text: a line for each segment, frame, entry and snapshot file, and then the
+// result that Recover would have. It changes nothing, takes no lock, and continues after
+// corruption. Corruption is printed; the returned error is from reading the directory or writing to
+// w.
 func Dump(fsys vfs.FS, dir string, w io.Writer, o DumpOptions) error {
 	d := &dumper{fs: fsys, dir: dir, o: o, w: w}
 	id, err := readIdentity(fsys, dir)
@@ -30,21 +32,22 @@ func Dump(fsys vfs.FS, dir string, w io.Writer, o DumpOptions) error {
 	if err := r.listSegments(); err != nil {
 		d.printf("log: %v\n", err)
 	}
-	d.ends = d.links(r)
+	d.ends = d.readSegmentEnds(r)
 	for _, seq := range r.sequences {
-		d.segment(r, seq)
+		d.printSegment(r, seq)
 	}
-	d.outcome(&recovery{fs: fsys, dir: dir, owner: id.owner(), o: r.o})
+	d.printRecovery(&recovery{fs: fsys, dir: dir, owner: id.owner(), o: r.o})
 	return d.err
 }
 
+// dumper holds the state of one Dump.
 type dumper struct {
 	fs   vfs.FS
 	dir  string
 	o    DumpOptions
 	w    io.Writer
-	ends map[uint64]int64 // where segments end, as their successors say
-	err  error            // of w
+	ends map[uint64]int64 // end offset of each segment, from its successor's link
+	err  error            // first error of writing to w or reading the directory
 }
 
 func (d *dumper) printf(format string, args ...any) {
@@ -53,8 +56,8 @@ func (d *dumper) printf(format string, args ...any) {
 	}
 }
 
-// links asks all segments where those before them end.
-func (d *dumper) links(r *recovery) map[uint64]int64 {
+// readSegmentEnds returns the end offset of each segment that another segment links to.
+func (d *dumper) readSegmentEnds(r *recovery) map[uint64]int64 {
 	ends := map[uint64]int64{}
 	for _, seq := range r.sequences {
 		if seg, err := r.readHead(seq); err == nil {
@@ -64,7 +67,7 @@ func (d *dumper) links(r *recovery) map[uint64]int64 {
 	return ends
 }
 
-func (d *dumper) segment(r *recovery, seq uint64) {
+func (d *dumper) printSegment(r *recovery, seq uint64) {
 	name := path.Join(logDir, segmentName(seq))
 	seg, err := r.readHead(seq)
 	if err != nil {
@@ -75,39 +78,40 @@ func (d *dumper) segment(r *recovery, seq uint64) {
 	d.printf("segment %d file %s bytes %d recycled %t first %d\n", seq, name, seg.bytes, seg.flags&segmentRecycled != 0, seg.first)
 	d.printf("  %d@%d checkpoint epoch %d term %d vote %d commit %d mark %d/%d last %d/%d previous %d@%d\n", seq, segmentHeaderBytes,
 		c.epoch, c.hard.Term, c.hard.Vote, c.hard.Commit, c.mark.Index, c.mark.Term, c.last.index, c.last.term, c.prev.seq, c.prev.end)
-	f, err := d.fs.Open(seg.name)
+	f, err := d.fs.Open(seg.path)
 	if err != nil {
 		d.printf("  %v\n", err)
 		return
 	}
 	defer f.Close()
-	d.frames(newScan(f, seg))
+	d.printFrames(newSegmentScanner(f, seg))
 }
 
-// frames prints frames up to the end that is known, or as long as there are any, and then looks behind it.
-func (d *dumper) frames(s *scan) {
-	visit := func(off int64, h frameHeader, rec decoded) string {
-		d.frame(s.seg.seq, off, h, rec)
+// printFrames prints a segment's frames up to its known end. If the end is not known, it prints all
+// intact frames and then checks the tail.
+func (d *dumper) printFrames(s *segmentScanner) {
+	visit := func(off int64, h frameHeader, rec decodedRecord) string {
+		d.printFrame(s.seg.seq, off, h, rec)
 		return ""
 	}
 	end, known := d.ends[s.seg.seq]
 	if known {
-		if err := s.sealed(end, visit); err != nil {
+		if err := s.scanClosed(end, visit); err != nil {
 			d.printf("  damage: %v\n", err)
 			return
 		}
 		d.printf("  end %d@%d\n", s.seg.seq, end)
 		return
 	}
-	t, err := s.open(visit)
+	t, err := s.scanLast(visit)
 	if err != nil {
 		d.printf("  damage: %v\n", err)
 		return
 	}
-	d.printf("  end %d@%d unsynced tail behind it %d bytes\n", s.seg.seq, t.end, t.cut)
+	d.printf("  end %d@%d unsynced tail behind it %d bytes\n", s.seg.seq, t.end, t.cutBytes)
 }
 
-func (d *dumper) frame(seq uint64, off int64, h frameHeader, rec decoded) {
+func (d *dumper) printFrame(seq uint64, off int64, h frameHeader, rec decodedRecord) {
 	d.printf("  %d@%d append bytes %d durable %d", seq, off, h.bytes(), h.durable)
 	if rec.mark.Index != 0 {
 		d.printf(" mark %d/%d", rec.mark.Index, rec.mark.Term)
@@ -129,10 +133,10 @@ func (d *dumper) frame(seq uint64, off int64, h frameHeader, rec decoded) {
 	})
 }
 
-// outcome tells what Recover would find.
-func (d *dumper) outcome(r *recovery) {
+// printRecovery prints the result that Recover would have.
+func (d *dumper) printRecovery(r *recovery) {
 	err := r.analyse()
-	for _, m := range r.files {
+	for _, m := range r.snapshots {
 		d.printf("snapshot %s\n", path.Join(snapshotDir, snapshotName(m)))
 	}
 	for _, why := range r.rejected {
@@ -149,5 +153,5 @@ func (d *dumper) outcome(r *recovery) {
 	h := r.hardState()
 	d.printf("recovery: epoch %d, then the next start is %d; term %d vote %d commit %d; snapshot %d/%d; entries %d to %d; %d bytes of unsynced tail to cut\n",
 		r.state.epoch, r.state.epoch+1, h.Term, h.Vote, h.Commit, r.snapshot.Index, r.snapshot.Term,
-		r.state.base.index+1, r.state.last.index, r.tail.cut)
+		r.state.base.index+1, r.state.last.index, r.tail.cutBytes)
 }

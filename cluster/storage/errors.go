@@ -9,14 +9,14 @@ import (
 	"github.com/lockstepdb/lockstep/cluster"
 )
 
-// ErrClosed is returned for use after Close.
+// ErrClosed is returned when a Store is used after Close.
 var ErrClosed = errors.New("storage: the store is closed")
 
-// CorruptionError says that something that was durable does not read back. Nothing was changed.
+// CorruptionError reports that durable data is damaged or missing. The store has changed nothing.
 type CorruptionError struct {
 	File    string // path
-	Segment uint64 // sequence number; 0 when it is not about a segment
-	Offset  int64  // of the damaged place in the file
+	Segment uint64 // sequence number; 0 if the file is not a segment
+	Offset  int64  // of the damage in the file
 	Reason  string
 }
 
@@ -27,7 +27,7 @@ func (e *CorruptionError) Error() string {
 	return fmt.Sprintf("storage: log segment %d (%s) is damaged at offset %d: %s", e.Segment, e.File, e.Offset, e.Reason)
 }
 
-// FormatError says that a file was written by a newer version of this software.
+// FormatError reports that a file was written by a newer version of this software.
 type FormatError struct {
 	File               string
 	Version, Supported uint32
@@ -38,7 +38,8 @@ func (e *FormatError) Error() string {
 		e.File, e.Version, e.Supported)
 }
 
-// IdentityError says that a file belongs to another cluster, node or instance than the directory.
+// IdentityError reports that a file belongs to another cluster, node or instance than its
+// directory.
 type IdentityError struct {
 	File        string
 	Field       string // "cluster", "node" or "instance"
@@ -49,21 +50,24 @@ func (e *IdentityError) Error() string {
 	return fmt.Sprintf("storage: %s belongs to another %s: %s instead of %s", e.File, e.Field, e.Found, e.Want)
 }
 
-// FailedError is the write, sync or full-disk error that ended the store. Every later change returns the same one.
-// What was written since the last good sync is in doubt until the next Recover.
+// FailedError reports a failed file operation, such as a write, an fsync, or a write to a full
+// disk. If it has stopped the store, every later change returns the same error, and the writes
+// since the last successful sync are in doubt until the next Recover.
 type FailedError struct {
 	Op   string // write, sync, create, ...
 	File string
 	Err  error
 
-	ended bool // the store; reading a backup and making a directory return such errors, too
+	// fatal is set if the error has stopped a store. It is not set for errors from reading a backup
+	// or creating a directory.
+	fatal bool
 }
 
 func (e *FailedError) Error() string {
-	if noRoom(e.Err) {
-		return fullDisk(e.Op, e.File, e.Err)
+	if isDiskFull(e.Err) {
+		return diskFullMessage(e.Op, e.File, e.Err)
 	}
-	if !e.ended {
+	if !e.fatal {
 		return fmt.Sprintf("storage: %s of %s failed: %v", e.Op, e.File, e.Err)
 	}
 	return fmt.Sprintf("storage: %s of %s failed, the store takes no more writes: %v", e.Op, e.File, e.Err)
@@ -71,37 +75,40 @@ func (e *FailedError) Error() string {
 
 func (e *FailedError) Unwrap() error { return e.Err }
 
-// fullDisk says what to do about a full disk, whether a store runs or its directory is being made.
-func fullDisk(op, file string, err error) string {
+// diskFullMessage formats the error for a full disk, with advice. It suits both a running store and
+// a directory that is being created.
+func diskFullMessage(op, file string, err error) string {
 	if errno := syscall.Errno(0); errors.As(err, &errno) {
-		err = errno // without the path, which is named already
+		err = errno // drop the path, which the message already has
 	}
 	return fmt.Sprintf("storage: the disk is full: %s of %s failed (%v): free some space, then try again", op, file, err)
 }
 
-// snapshotError is why one snapshot could not be written. The store continues.
-type snapshotError struct {
+// snapshotWriteError reports that one snapshot could not be written. The store remains usable.
+type snapshotWriteError struct {
 	op, file string
 	err      error
 }
 
-func (e *snapshotError) Error() string {
-	if noRoom(e.err) {
-		return fullDisk(e.op, e.file, e.err)
+func (e *snapshotWriteError) Error() string {
+	if isDiskFull(e.err) {
+		return diskFullMessage(e.op, e.file, e.err)
 	}
 	return fmt.Sprintf("storage: %s snapshot: %v", e.op, e.err)
 }
 
-func (e *snapshotError) Unwrap() error { return e.err }
+func (e *snapshotWriteError) Unwrap() error { return e.err }
 
-// SnapshotError says that the log does not begin at entry 1 and no snapshot file leads up to its beginning.
+// SnapshotError reports that the log does not begin at entry 1 and no snapshot file covers the
+// entries before its beginning.
 type SnapshotError struct {
 	Dir string
-	// First is the first entry that the log has, or would have; Last the last one.
+	// First and Last are the indexes of the log's first and last entry. In an empty log, First is
+	// the index of the next entry.
 	First, Last uint64
-	// Mark is the snapshot that the log itself names as its beginning; zero when it was cut by Compact.
+	// Mark is the snapshot mark at which the log begins, or zero if Compact shortened the log.
 	Mark     cluster.SnapshotMark
-	Rejected []string // files that were passed over, and why
+	Rejected []string // the skipped files, each with the reason
 }
 
 func (e *SnapshotError) Error() string {
@@ -117,5 +124,6 @@ func (e *SnapshotError) Error() string {
 		e.Dir, e.First, e.First-1, want, found)
 }
 
-// ErrSnapshotBusy is within what CreateSnapshot returns when a snapshot of the same place is already being written or received.
+// ErrSnapshotBusy is wrapped in the error of CreateSnapshot if a snapshot with the same index and
+// term is already being written or received.
 var ErrSnapshotBusy = errors.New("a snapshot of that place is being written")

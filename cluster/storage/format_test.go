@@ -14,7 +14,8 @@ import (
 	"go.etcd.io/raft/v3/raftpb"
 )
 
-// golden compares with a file in testdata, so that no change of a format goes unnoticed. With LOCKSTEP_UPDATE=1 it writes the file.
+// golden compares with a file in testdata, so that no change of a format goes unnoticed. With
+// LOCKSTEP_UPDATE=1 it writes the file.
 func golden(t *testing.T, name, got string) {
 	t.Helper()
 	file := filepath.Join("testdata", name)
@@ -29,11 +30,11 @@ func golden(t *testing.T, name, got string) {
 
 func TestGoldenBytes(t *testing.T) {
 	fsys := newDir(t)
-	s, _ := start(t, fsys, wide())
+	s, _ := start(t, fsys, largeSegmentOptions())
 	put(t, s,
 		cluster.Append{HardState: cluster.HardState{Term: 2, Vote: 7}, Sync: true},
 		cluster.Append{Entries: entryRun(1, 2, 2), HardState: cluster.HardState{Term: 2, Vote: 7, Commit: 1}, Sync: true})
-	name, end := s.log.current.name, s.log.end()
+	name, end := s.log.current.path, s.log.end()
 	snapshotAt(t, s, 9, 3)
 	put(t, s, cluster.Append{Snapshot: cluster.SnapshotMark{Index: 9, Term: 3}, HardState: cluster.HardState{Term: 3, Commit: 9}, Sync: true})
 	end = max(end, s.log.end())
@@ -63,9 +64,9 @@ func TestGoldenBytes(t *testing.T) {
 // FuzzRecord: what decodes encodes to the same bytes.
 func FuzzRecord(f *testing.F) {
 	for _, r := range []record{
-		{hard: cluster.HardState{Term: 1, Vote: 2, Commit: 3}},
+		{hardState: cluster.HardState{Term: 1, Vote: 2, Commit: 3}},
 		{mark: cluster.SnapshotMark{Index: 4, Term: 5}},
-		{mark: cluster.SnapshotMark{Index: 4, Term: 5}, hard: cluster.HardState{Term: 6}, entries: entryRun(5, 7, 6)},
+		{mark: cluster.SnapshotMark{Index: 4, Term: 5}, hardState: cluster.HardState{Term: 6}, entries: entryRun(5, 7, 6)},
 	} {
 		b := appendRecord(nil, r, 0, 0, 0)
 		f.Add(b[13], b[frameHeaderBytes:frameHeaderBytes+r.payloadBytes()])
@@ -75,7 +76,7 @@ func FuzzRecord(f *testing.F) {
 		if reason != "" {
 			return
 		}
-		r := record{mark: d.mark, hard: d.hard}
+		r := record{mark: d.mark, hardState: d.hard}
 		d.eachEntry(func(e rawEntry) bool {
 			r.entries = append(r.entries, &raftpb.Entry{Index: &e.index, Term: &e.term, Type: &e.kind, Data: e.data})
 			return true
@@ -100,13 +101,14 @@ func FuzzFrameHeader(f *testing.F) {
 	})
 }
 
-// FuzzRecover mutates the newest segment: whatever it holds, Recover ends, without a panic, and what it returns comes back.
+// FuzzRecover mutates the newest segment: whatever it holds, Recover ends, without a panic, and
+// what it returns comes back.
 func FuzzRecover(f *testing.F) {
 	fsys := newDir(f)
-	s, _ := start(f, fsys, wide())
+	s, _ := start(f, fsys, largeSegmentOptions())
 	put(f, s, synced(entryRun(1, 5, 1)), cluster.Append{HardState: cluster.HardState{Term: 2, Vote: 1, Commit: 3}})
 	put(f, s, synced(entryRun(4, 6, 2)))
-	name, end := s.log.current.name, s.log.end()
+	name, end := s.log.current.path, s.log.end()
 	require.NoError(f, s.Close())
 	whole, err := fsys.ReadFile(name)
 	require.NoError(f, err)
@@ -115,11 +117,11 @@ func FuzzRecover(f *testing.F) {
 	f.Add(append(append([]byte{}, whole[:segmentFirstFrame]...), whole[end-100:]...), true)
 	f.Fuzz(func(t *testing.T, b []byte, reseal bool) {
 		if reseal {
-			sealAll(b)
+			fixChecksums(b)
 		}
 		mem := fsys.Crash(func(int) int { return 0 })
 		require.NoError(t, mem.WriteFile(name, b))
-		s, err := Open(mem, testDir, wide())
+		s, err := Open(mem, testDir, largeSegmentOptions())
 		require.NoError(t, err)
 		r, err := s.Recover()
 		require.NoError(t, s.Close())
@@ -127,15 +129,15 @@ func FuzzRecover(f *testing.F) {
 		if err != nil {
 			return
 		}
-		_, again := start(t, mem.Crash(func(int) int { return 0 }), wide())
+		_, again := start(t, mem.Crash(func(int) int { return 0 }), largeSegmentOptions())
 		require.Equal(t, lines(r.Entries), lines(again.Entries))
 		require.Equal(t, r.HardState, again.HardState)
 		require.Equal(t, r.Epoch+1, again.Epoch)
 	})
 }
 
-// sealAll makes checksums right, so that the fuzzer gets behind them.
-func sealAll(b []byte) {
+// fixChecksums makes checksums right, so that the fuzzer gets behind them.
+func fixChecksums(b []byte) {
 	if len(b) < segmentFirstFrame {
 		return
 	}
@@ -150,7 +152,7 @@ func sealAll(b []byte) {
 		}
 		clear(b[off+frameHeaderBytes+size : end])
 		sealed := append([]byte{}, b[off:off+frameHeaderBytes+size]...)
-		sealed = sealFrame(sealed, 0, off, seed, frameKind(b[off+12]), frameParts(b[off+13]), int64(le.Uint64(b[off+16:])))
+		sealed = finishFrame(sealed, 0, off, seed, frameKind(b[off+12]), frameParts(b[off+13]), int64(le.Uint64(b[off+16:])))
 		copy(b[off:end], sealed)
 		off = end
 	}
@@ -160,7 +162,7 @@ func sealAll(b []byte) {
 func FuzzSnapshot(f *testing.F) {
 	mark := cluster.SnapshotMark{Index: 3, Term: 1}
 	fsys := newDir(f)
-	s, _ := start(f, fsys, wide())
+	s, _ := start(f, fsys, largeSegmentOptions())
 	snapshotAt(f, s, 3, 1)
 	whole, err := fsys.ReadFile(s.snapshotPath(mark))
 	require.NoError(f, err)

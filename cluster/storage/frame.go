@@ -8,7 +8,8 @@ import (
 	"go.etcd.io/raft/v3/raftpb"
 )
 
-// A frame is what one write appends at least. Integers are little endian; a frame starts at a multiple of 8.
+// A frame is the smallest unit of a write to the log. Integers are little endian, and a frame
+// starts at a multiple of 8.
 //
 //	 0        4        8        12   13    14     16              24
 //	+--------+--------+--------+----+-----+------+---------------+-----------------+---------+
@@ -16,25 +17,29 @@ import (
 //	| CRC    | CRC    | bytes  |    |     |      | offset        |                 | to 8    |
 //	+--------+--------+--------+----+-----+------+---------------+-----------------+---------+
 //
-// The header CRC covers bytes 4 to 24. It starts from the segment's seed XOR the frame's offset, so that a frame counts
-// only at its own place of its own segment; the payload CRC, which covers payload and zeros, is bound to the place by it.
-// Both are CRC-32C. The durable offset says that all bytes of this segment below it were on disk before this frame was
-// written: whatever is damaged below it has rotted and was not torn.
+// Both checksums are CRC-32C. The header CRC covers bytes 4 to 24. Its initial value is the
+// segment's seed XOR the frame's offset, so a frame is valid only at its own offset in its own
+// segment. The payload CRC covers the payload and the padding, and is itself covered by the header
+// CRC.
+//
+// The durable offset states that all bytes of this segment below it were on disk before this frame
+// was written. Damage below it is therefore corruption, not a torn write.
 const (
 	frameHeaderBytes = 24
 	frameAlign       = 8
-	// framePayloadBytesMax bounds an append that is one giant entry.
+	// framePayloadBytesMax bounds the frame of a single huge entry, which cannot be split.
 	framePayloadBytesMax = 1 << 30
-	// framePayloadBytesTarget is where the entries of one append are divided into several frames.
+	// framePayloadBytesTarget is the size above which an append is split into several frames.
 	framePayloadBytesTarget = 1 << 20
 )
 
+// frameKind is the type of a frame.
 type frameKind uint8
 
-// The numbers are on disk and never change.
+// These numbers are stored on disk and must never change.
 const (
-	frameCheckpoint frameKind = 1 // first frame of a segment, and nowhere else
-	frameAppend     frameKind = 2 // one cluster.Append, or a part of a big one
+	frameCheckpoint frameKind = 1 // the first frame of a segment, and no other
+	frameAppend     frameKind = 2 // one cluster.Append, or a part of a large one
 )
 
 func (k frameKind) String() string {
@@ -47,14 +52,17 @@ func (k frameKind) String() string {
 	return "unknown"
 }
 
-// parts says what the payload of an append frame holds, in this order.
+// frameParts is the set of parts in the payload of an append frame. The parts appear in the order
+// of the constants.
 type frameParts uint8
 
 const (
-	partMark    frameParts = 1 << iota // index u64, term u64
-	partHard                           // term u64, vote u64, commit u64
-	partEntries                        // first index u64, count u32, zero u32, then the entries: term u64, type u32, bytes u32, data
-	partsKnown  = partMark | partHard | partEntries
+	partMark      frameParts = 1 << iota // index u64, term u64
+	partHardState                        // term u64, vote u64, commit u64
+	// partEntries is the first index u64, count u32, zero u32, and then each entry: term u64, type
+	// u32, bytes u32, data.
+	partEntries
+	partsKnown = partMark | partHardState | partEntries
 )
 
 const (
@@ -68,25 +76,27 @@ var castagnoli = crc32.MakeTable(crc32.Castagnoli)
 
 var le = binary.LittleEndian
 
+// frameHeader is the decoded header of a frame; see frameHeaderBytes for the layout.
 type frameHeader struct {
 	payloadCRC uint32
-	length     uint32 // of the payload without the zeros behind it
+	length     uint32 // of the payload, without padding
 	kind       frameKind
 	parts      frameParts
 	durable    int64
 }
 
-// bytes is the whole frame's length.
+// bytes returns the length of the frame, including header and padding.
 func (h frameHeader) bytes() int64 { return frameHeaderBytes + align(int64(h.length)) }
 
 func align(n int64) int64 { return (n + frameAlign - 1) &^ (frameAlign - 1) }
 
-// frameSeed binds a header's CRC to a place.
+// frameSeed returns the initial value of a header's CRC, which ties the frame to its segment and
+// offset.
 func frameSeed(segmentSeed uint32, offset int64) uint32 { return segmentSeed ^ uint32(offset) }
 
-// sealFrame pads the payload behind buf[start+frameHeaderBytes:] and fills in the header that was left blank at start.
-// offset is the frame's place in the segment.
-func sealFrame(buf []byte, start int, offset int64, seed uint32, kind frameKind, parts frameParts, durable int64) []byte {
+// finishFrame pads the payload at the end of buf and fills in the blank header at buf[start:].
+// offset is the frame's offset in the segment.
+func finishFrame(buf []byte, start int, offset int64, seed uint32, kind frameKind, parts frameParts, durable int64) []byte {
 	length := len(buf) - start - frameHeaderBytes
 	for len(buf)%frameAlign != start%frameAlign {
 		buf = append(buf, 0)
@@ -100,11 +110,12 @@ func sealFrame(buf []byte, start int, offset int64, seed uint32, kind frameKind,
 	return buf
 }
 
-// reasonTooLong is the only reason that comes with a header whose checksum matches.
+// reasonTooLong is the only reason for which decodeFrameHeader rejects a header whose checksum
+// matches.
 const reasonTooLong = "frame is longer than the rest of the segment"
 
-// decodeFrameHeader reads the header of a frame at offset; space is what the segment has from there on.
-// A reason says why there is no valid header.
+// decodeFrameHeader decodes the header of the frame at offset. space is the number of bytes that
+// the segment has from offset on. If the header is not valid, reason says why.
 func decodeFrameHeader(b []byte, seed uint32, offset, space int64) (h frameHeader, reason string) {
 	if space < frameHeaderBytes || len(b) < frameHeaderBytes {
 		return h, "no room for a frame header"
@@ -116,7 +127,7 @@ func decodeFrameHeader(b []byte, seed uint32, offset, space int64) (h frameHeade
 		parts:      frameParts(b[13]),
 		durable:    int64(le.Uint64(b[16:])),
 	}
-	// The cheap conditions come first: the search behind a torn frame tries every multiple of 8.
+	// The cheap checks come first, because the search after a torn frame tries every multiple of 8.
 	if h.kind == 0 && h.length == 0 && le.Uint32(b) == 0 {
 		return h, "no frame"
 	}
@@ -132,13 +143,13 @@ func decodeFrameHeader(b []byte, seed uint32, offset, space int64) (h frameHeade
 	return h, ""
 }
 
-// record is what an append frame says: mark first, then entries, then the hard state, each replacing what was before.
-// After each frame the state is one that raft may find.
+// record is the content of an append frame. Its parts take effect in this order: the snapshot mark,
+// the entries, the hard state. After each record the log's state is valid for Raft.
 type record struct {
-	mark    cluster.SnapshotMark
-	hard    cluster.HardState
-	entries []*raftpb.Entry
-	lost    bool // see cluster.Append
+	mark      cluster.SnapshotMark
+	hardState cluster.HardState
+	entries   []*raftpb.Entry
+	lost      bool // see cluster.Append.Lost
 }
 
 func (r record) payloadBytes() int64 {
@@ -146,7 +157,7 @@ func (r record) payloadBytes() int64 {
 	if r.mark.Index != 0 {
 		n += markBytes
 	}
-	if r.hard.Term != 0 {
+	if r.hardState.Term != 0 {
 		n += hardStateBytes
 	}
 	if len(r.entries) > 0 {
@@ -160,7 +171,7 @@ func (r record) payloadBytes() int64 {
 
 func entryBytes(e *raftpb.Entry) int64 { return entryHeaderBytes + int64(len(e.GetData())) }
 
-// appendRecord encodes the frame of r at offset behind buf.
+// appendRecord appends the frame of r to buf. offset is the frame's offset in the segment.
 func appendRecord(buf []byte, r record, offset int64, seed uint32, durable int64) []byte {
 	start := len(buf)
 	buf = append(buf, blankHeader[:]...)
@@ -169,15 +180,15 @@ func appendRecord(buf []byte, r record, offset int64, seed uint32, durable int64
 		parts |= partMark
 		buf = appendUint64s(buf, r.mark.Index, r.mark.Term)
 	}
-	if r.hard.Term != 0 {
-		parts |= partHard
-		buf = appendUint64s(buf, r.hard.Term, r.hard.Vote, r.hard.Commit)
+	if r.hardState.Term != 0 {
+		parts |= partHardState
+		buf = appendUint64s(buf, r.hardState.Term, r.hardState.Vote, r.hardState.Commit)
 	}
 	if len(r.entries) > 0 {
 		parts |= partEntries
 		buf = appendEntries(buf, r.entries)
 	}
-	return sealFrame(buf, start, offset, seed, frameAppend, parts, durable)
+	return finishFrame(buf, start, offset, seed, frameAppend, parts, durable)
 }
 
 var blankHeader [frameHeaderBytes]byte
@@ -203,18 +214,19 @@ func appendEntries(buf []byte, entries []*raftpb.Entry) []byte {
 	return buf
 }
 
-// decoded is a record that was read; its entries are still in the payload that it was read from.
-type decoded struct {
+// decodedRecord is a record that was read from a frame. Its entries are still encoded, and alias
+// the frame's payload.
+type decodedRecord struct {
 	mark  cluster.SnapshotMark
 	hard  cluster.HardState
 	first uint64 // index of the first entry
 	count uint64
-	raw   []byte // the entries
+	raw   []byte // the encoded entries
 }
 
-// decodeRecord checks the payload of an append frame whole, so that a walk over its entries can't fail.
-// What decodes encodes to the same bytes.
-func decodeRecord(parts frameParts, b []byte) (d decoded, reason string) {
+// decodeRecord decodes and validates the entire payload of an append frame, so that eachEntry
+// cannot fail. The encoding is canonical: a payload that decodes encodes to the same bytes.
+func decodeRecord(parts frameParts, b []byte) (d decodedRecord, reason string) {
 	if parts == 0 || parts&^partsKnown != 0 {
 		return d, "append frame with unknown parts"
 	}
@@ -228,7 +240,7 @@ func decodeRecord(parts frameParts, b []byte) (d decoded, reason string) {
 		}
 		b = b[markBytes:]
 	}
-	if parts&partHard != 0 {
+	if parts&partHardState != 0 {
 		if len(b) < hardStateBytes {
 			return d, "append frame is too short for its hard state"
 		}
@@ -247,7 +259,7 @@ func decodeRecord(parts frameParts, b []byte) (d decoded, reason string) {
 	return decodeEntriesPart(d, b)
 }
 
-func decodeEntriesPart(d decoded, b []byte) (decoded, string) {
+func decodeEntriesPart(d decodedRecord, b []byte) (decodedRecord, string) {
 	if len(b) < entriesHeaderBytes || le.Uint32(b[12:]) != 0 {
 		return d, "header of the entries is not valid"
 	}
@@ -273,15 +285,15 @@ func decodeEntriesPart(d decoded, b []byte) (decoded, string) {
 	return d, ""
 }
 
-// rawEntry is an entry in a payload; data aliases it.
+// rawEntry is an entry whose data aliases a frame's payload.
 type rawEntry struct {
 	index, term uint64
 	kind        raftpb.EntryType
 	data        []byte
 }
 
-// eachEntry walks over the entries; an index at which yield returns false is the last one.
-func (d decoded) eachEntry(yield func(rawEntry) bool) {
+// eachEntry calls yield for each entry in order, until yield returns false.
+func (d decodedRecord) eachEntry(yield func(rawEntry) bool) {
 	rest := d.raw
 	for i := range d.count {
 		size := entryHeaderBytes + int(le.Uint32(rest[12:]))

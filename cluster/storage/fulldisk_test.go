@@ -10,7 +10,8 @@ import (
 	"github.com/lockstepdb/lockstep/cluster/storage/vfs"
 )
 
-// Who makes a directory on a full disk reads that it is full, and where. The same directory can be made once there is room.
+// Who makes a directory on a full disk reads that it is full, and where. The same directory can be
+// made once there is room.
 func TestMakingADirectoryOnAFullDisk(t *testing.T) {
 	for name, create := range map[string]func(vfs.FS) error{
 		"first start": func(f vfs.FS) error { return Create(f, testDir, testIdentity) },

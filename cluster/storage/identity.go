@@ -26,33 +26,39 @@ const (
 	identityBytesMax = 1 << 20
 )
 
-// Identity is what a directory belongs to; written once, except the founding membership.
+// Identity states which node of which cluster owns a directory. It is fixed at creation, except for
+// the fields about the cluster's formation: Met, Formed and Founding.
 type Identity struct {
 	Cluster  string // the cluster's name, 1..128 bytes
 	Node     uint64 // not 0
 	Instance cluster.Instance
-	// Join: made to join a running cluster; it never founds one.
+	// Join is set if the directory was created to join a running cluster. Such a node never founds
+	// one.
 	Join bool
-	// Settings are those that decide what commands come to, as text. They are fixed with the directory: a log that was written
-	// under some of them must not be replayed under others. At most 1,024 bytes.
+	// Settings is the text of the settings that affect the results of commands, at most 1,024
+	// bytes. They are fixed at creation, because replaying the log under other settings could give
+	// another state.
 	Settings string
-	// Restored names the state that the directory was made with, see Restore; empty for none. All founding nodes have the same one. At most
-	// 128 bytes.
+	// Restored identifies the backup's state from which Restore created the directory, in at most
+	// 128 bytes; otherwise it is empty. All founding nodes have the same value.
 	Restored string
-	// Met are the founding nodes' instances that this directory has recorded so far, by node; kept after Form. See Store.Meet.
+	// Met lists the instances of the founding nodes that Store.Meet has recorded, sorted by node.
+	// It is kept after Store.Form.
 	Met []Met
-	// Formed: every founding node has met every other one. Founding is the membership at that moment. A node neither votes nor campaigns before.
+	// Formed is set once every founding node has recorded every other one, and Founding is the
+	// membership at that moment. Until then the node neither votes nor campaigns.
 	Formed   bool
 	Founding cluster.Membership
 }
 
-// Met is a founding node that this directory has met, and the instance that it had then.
+// Met is a founding node and the instance that it presented in its first handshake.
 type Met struct {
 	Node     uint64
 	Instance cluster.Instance
 }
 
-// OtherInstanceError says that a founding node came back with another instance: its directory was lost.
+// OtherInstanceError reports that a founding node presented another instance than before, which
+// means that its directory was lost or replaced.
 type OtherInstanceError struct {
 	Node        uint64
 	Known, Seen cluster.Instance
@@ -63,8 +69,9 @@ func (e *OtherInstanceError) Error() string {
 		e.Node, e.Seen[:], e.Known[:])
 }
 
-// met returns the identity with one more founding node recorded; the same one when it was recorded before.
-func (id Identity) met(node uint64, instance cluster.Instance) (Identity, error) {
+// withMet returns the identity with the founding node recorded in Met. If the node is already
+// recorded, the identity is unchanged.
+func (id Identity) withMet(node uint64, instance cluster.Instance) (Identity, error) {
 	at, known := slices.BinarySearchFunc(id.Met, node, func(m Met, n uint64) int { return cmp.Compare(m.Node, n) })
 	if !known {
 		id.Met = slices.Insert(slices.Clone(id.Met), at, Met{Node: node, Instance: instance})
@@ -92,7 +99,8 @@ func (id Identity) validate() error {
 	return nil
 }
 
-// encodeIdentity writes one fact a line, for people to read; the last line is the checksum of the others.
+// encodeIdentity returns the contents of the identity file: human-readable text with one fact on
+// each line. The last line is the checksum of the others.
 func encodeIdentity(id Identity) []byte {
 	var b bytes.Buffer
 	fmt.Fprintf(&b, "lockstep identity %d\n", identityFormat)
@@ -114,7 +122,8 @@ func encodeIdentity(id Identity) []byte {
 	return b.Bytes()
 }
 
-// decodeIdentity takes only what encodeIdentity writes, byte for byte.
+// decodeIdentity parses an identity file. It accepts only the exact bytes that encodeIdentity
+// writes.
 func decodeIdentity(file string, b []byte) (Identity, error) {
 	damaged := func(reason string) (Identity, error) {
 		return Identity{}, &CorruptionError{File: file, Reason: reason}
@@ -257,7 +266,7 @@ func readIdentity(fsys vfs.FS, dir string) (Identity, error) {
 	return decodeIdentity(name, b)
 }
 
-// writeIdentity replaces the file at once: a crash leaves the old one or the new one.
+// writeIdentity replaces the identity file atomically: a crash leaves the old or the new file.
 func writeIdentity(fsys vfs.FS, dir string, id Identity) error {
 	name := path.Join(dir, identityName)
 	temp := name + tempSuffix
@@ -272,7 +281,8 @@ func writeIdentity(fsys vfs.FS, dir string, id Identity) error {
 	return syncAndRename(fsys, f, err, temp, name)
 }
 
-// syncAndRename syncs a file that was written aside, with err as the outcome so far, and gives it its name. It closes the file.
+// syncAndRename fsyncs and closes a temporary file, and durably renames it. err is the result of
+// writing the file; if it is not nil, the file is only closed.
 func syncAndRename(fsys vfs.FS, f vfs.File, err error, temp, name string) error {
 	op := "write"
 	if err == nil {
@@ -287,7 +297,7 @@ func syncAndRename(fsys vfs.FS, f vfs.File, err error, temp, name string) error 
 	return rename(fsys, temp, name)
 }
 
-// rename is durable when it returns nil.
+// rename renames a file and fsyncs its directory, so that the new name is durable.
 func rename(fsys vfs.FS, from, to string) error {
 	if err := fsys.Rename(from, to); err != nil {
 		return &FailedError{Op: "rename", File: to, Err: err}

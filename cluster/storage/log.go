@@ -10,39 +10,46 @@ import (
 )
 
 const (
-	// writeBytesMax is how much is queued before it is written: more goes out in pieces.
+	// writeBytesMax is the buffer size at which frames are written. A larger batch takes several
+	// writes.
 	writeBytesMax = 4 << 20
-	// bufferKeepBytes is the most that the buffer keeps between calls: a single large write does not stay in memory.
+	// bufferKeepBytes is the largest buffer that is kept between calls, so that a single large
+	// write does not hold its memory permanently.
 	bufferKeepBytes = 2 * writeBytesMax
 )
 
-// log is the writer's end of the log.
-type log struct {
-	current  *segment // being written; the last one of Store.segments
-	file     vfs.File // of current
-	temp     string   // the file's path until the first sync, after which it gets the segment's name; empty: it has it
-	state    logState // as of everything in file and buf
-	voids    bool     // a snapshot mark was added since the last sync: then the older segments' entries count until it is durable
-	buf      []byte   // frames that are not written yet
-	written  int64    // where buf goes
-	durable  int64    // everything in file below is on disk
-	sealed   int64    // end() when nothing was left to seal; see Seal
-	appended uint64   // bytes of frames since Open
-	ready    bool     // Recover is done
+// logWriter is the state of the goroutine that appends to the log.
+type logWriter struct {
+	current *segment // the segment being written; the last of Store.segments
+	file    vfs.File // the file of current
+	// tempPath is the file's path until its first sync, after which it is renamed to the segment's
+	// path. From then on tempPath is empty.
+	tempPath string
+	state    logState // includes all frames in file and buf
+	// markUnsynced is set if a snapshot mark was added since the last sync. The entries of older
+	// segments stay valid until the mark is durable.
+	markUnsynced bool
+	buf          []byte // frames that are not written yet
+	written      int64  // the file offset at which buf will be written
+	durable      int64  // the file is on disk below this offset
+	sealedEnd    int64  // the value of end() when the log was last sealed; see Seal
+	appended     uint64 // bytes of frames since Open
+	ready        bool   // Recover has finished
 }
 
-// end is where the next frame goes.
-func (l *log) end() int64 { return l.written + int64(len(l.buf)) }
+// end returns the offset of the next frame.
+func (l *logWriter) end() int64 { return l.written + int64(len(l.buf)) }
 
-// Append writes the appends, in order, with one write and, if any asks for it, one sync. With a sync they are durable
-// when it returns nil, and so is all that came before. A batch above 4 MiB, or one that does not fit into the segment,
-// takes several writes. Entries are read only until it returns.
+// Append writes the appends to the log in order, as a group commit: one write for all of them and,
+// if any of them has Sync set, one fsync. After that fsync they and all earlier appends are
+// durable. A batch above 4 MiB, or one that does not fit into the current segment, takes several
+// writes. Append does not retain the entries. low is the latest result of CheckSpace.
 //
-// Any error is final: the store refuses all further writes with it. What was appended may or may not be found by the next
-// Recover. low is what CheckSpace said last. Appends that would break the log (a gap, a change of what is
-// committed, a term that goes back) panic: they can't come from a correct node.
+// Any error is permanent: the store refuses all further writes with it, and the next Recover may or
+// may not find the appends. Append panics on an append that would break the log's invariants (a
+// gap, a change to a committed entry, a decreasing term), since no correct node produces one.
 func (s *Store) Append(appends []cluster.Append) (low bool, err error) {
-	if err := s.usable(); err != nil {
+	if err := s.checkUsable(); err != nil {
 		return false, err
 	}
 	if !s.log.ready {
@@ -51,23 +58,23 @@ func (s *Store) Append(appends []cluster.Append) (low bool, err error) {
 	before, sync := s.log.appended, false
 	for i := range appends {
 		sync = sync || appends[i].Sync
-		if err := s.add(&appends[i]); err != nil {
+		if err := s.bufferAppend(&appends[i]); err != nil {
 			return false, s.fail(err)
 		}
 	}
-	if err := s.finish(sync); err != nil {
+	if err := s.flushAndSync(sync); err != nil {
 		return false, s.fail(err)
 	}
 	for i := range appends {
 		if appends[i].Snapshot.Index != 0 {
-			s.releaseAll(appends[i].Snapshot)
+			s.releaseAllHolds(appends[i].Snapshot)
 		}
 	}
 	return s.countAppended(s.log.appended - before), nil
 }
 
-// finish writes what is queued and syncs if asked to.
-func (s *Store) finish(sync bool) error {
+// flushAndSync writes the buffered frames and, if sync is set, fsyncs the log.
+func (s *Store) flushAndSync(sync bool) error {
 	if err := s.flush(); err != nil {
 		return err
 	}
@@ -77,39 +84,40 @@ func (s *Store) finish(sync bool) error {
 	if !sync {
 		return nil
 	}
-	return s.sync()
+	return s.fsyncLog()
 }
 
-// add queues the frames of one append.
-func (s *Store) add(a *cluster.Append) error {
-	r := record{mark: a.Snapshot, hard: a.HardState, entries: a.Entries, lost: a.Lost}
-	if r.mark.Index == 0 && r.hard.Term == 0 && len(r.entries) == 0 {
+// bufferAppend buffers the frames of one append.
+func (s *Store) bufferAppend(a *cluster.Append) error {
+	r := record{mark: a.Snapshot, hardState: a.HardState, entries: a.Entries, lost: a.Lost}
+	if r.mark.Index == 0 && r.hardState.Term == 0 && len(r.entries) == 0 {
 		return nil
 	}
 	if r.mark.Index != 0 {
-		s.mustHave(r.mark)
+		s.mustHaveSnapshot(r.mark)
 	}
-	// The common case: one frame, all of it or nothing survives a crash.
+	// The common case is a single frame, of which a crash keeps all or nothing.
 	if r.payloadBytes() <= framePayloadBytesTarget {
-		return s.queue(r)
+		return s.bufferRecord(r)
 	}
-	return s.divide(r)
+	return s.splitRecord(r)
 }
 
-// divide spreads a big append over frames of about the target. Each carries the hard state with a commit that its
-// entries bear out, so that any number of them is a state that raft may find.
-func (s *Store) divide(r record) error {
+// splitRecord buffers a large record as frames of about framePayloadBytesTarget. Each frame has the
+// hard state, with its commit index capped at the frame's last entry, so that every prefix of the
+// frames is a valid state for Raft.
+func (s *Store) splitRecord(r record) error {
 	for rest := r.entries; ; {
 		n, size := 0, int64(0)
 		for n < len(rest) && (n == 0 || size+entryBytes(rest[n]) <= framePayloadBytesTarget) {
 			size += entryBytes(rest[n])
 			n++
 		}
-		part := record{mark: r.mark, hard: r.hard, entries: rest[:n]}
+		part := record{mark: r.mark, hardState: r.hardState, entries: rest[:n]}
 		if n < len(rest) {
-			part.hard.Commit = min(part.hard.Commit, rest[n-1].GetIndex())
+			part.hardState.Commit = min(part.hardState.Commit, rest[n-1].GetIndex())
 		}
-		if err := s.queue(part); err != nil {
+		if err := s.bufferRecord(part); err != nil {
 			return err
 		}
 		if rest = rest[n:]; len(rest) == 0 {
@@ -119,8 +127,9 @@ func (s *Store) divide(r record) error {
 	}
 }
 
-// queue puts one frame into the buffer, after a roll when it does not fit into the segment.
-func (s *Store) queue(r record) error {
+// bufferRecord buffers one frame. If the frame does not fit into the current segment, it first
+// begins a new segment.
+func (s *Store) bufferRecord(r record) error {
 	l := &s.log
 	payload := r.payloadBytes()
 	if payload > framePayloadBytesMax {
@@ -128,28 +137,30 @@ func (s *Store) queue(r record) error {
 	}
 	size := frameHeaderBytes + align(payload) + sealBytes
 	if l.end()+size > l.current.bytes {
-		if err := s.roll(size); err != nil {
+		if err := s.rollSegment(size); err != nil {
 			return err
 		}
 	}
-	l.admit(r)
-	s.encode(r)
+	l.applyRecord(r)
+	s.encodeRecord(r)
 	if len(l.buf) >= writeBytesMax {
 		return s.flush()
 	}
 	return nil
 }
 
-// encode puts the frame of a record, for which there is room, into the buffer.
-func (s *Store) encode(r record) {
+// encodeRecord appends the frame of r to the buffer. The frame must fit into the segment.
+func (s *Store) encodeRecord(r record) {
 	l := &s.log
 	before := len(l.buf)
 	l.buf = appendRecord(l.buf, r, l.end(), l.current.seed, l.durable)
 	l.appended += uint64(len(l.buf) - before)
 }
 
-// admit takes a record into the state, or panics: what is refused here would be unreadable. A lost record is meant to be.
-func (l *log) admit(r record) {
+// applyRecord updates the log's state with r. It panics if r breaks the log's invariants, because
+// recovery would reject such a log. The hard state of a lost record is not checked: its purpose is
+// to make recovery fail (see cluster.Append.Lost).
+func (l *logWriter) applyRecord(r record) {
 	must := func(reason string) {
 		if reason != "" {
 			panic("storage: append breaks the log: " + reason)
@@ -158,42 +169,42 @@ func (l *log) admit(r record) {
 	seg := l.current
 	if r.mark.Index != 0 {
 		must(l.state.setMark(r.mark))
-		seg.indexMax, l.voids = 0, true
+		seg.indexMax, l.markUnsynced = 0, true
 	}
 	if len(r.entries) > 0 {
-		must(l.state.setEntries(r.entries[0].GetIndex()))
-		l.admitEntries(r.entries)
+		must(l.state.beginEntries(r.entries[0].GetIndex()))
+		l.applyEntries(r.entries)
 		seg.indexMax = max(seg.indexMax, l.state.last.index)
 	}
-	if r.hard.Term != 0 && !r.lost {
-		must(l.state.setHard(r.hard))
+	if r.hardState.Term != 0 && !r.lost {
+		must(l.state.setHardState(r.hardState))
 	}
 }
 
-func (l *log) admitEntries(entries []*raftpb.Entry) {
+func (l *logWriter) applyEntries(entries []*raftpb.Entry) {
 	for _, e := range entries {
 		if e.GetIndex() != l.state.last.index+1 {
 			panic(fmt.Sprintf("storage: entry %d follows entry %d in one append", e.GetIndex(), l.state.last.index))
 		}
-		l.state.push(e.GetTerm())
+		l.state.appendEntry(e.GetTerm())
 	}
 }
 
-// voidEntries is what a snapshot mark does to the segments so far.
-func voidEntries(segments []*segment) {
+// invalidateEntries notes that a snapshot mark has replaced all entries of the segments.
+func invalidateEntries(segments []*segment) {
 	for _, seg := range segments {
 		seg.indexMax = 0
 	}
 }
 
-// flush writes the buffer, in one call.
+// flush writes the buffer to the file with a single write.
 func (s *Store) flush() error {
 	l := &s.log
 	if len(l.buf) == 0 {
 		return nil
 	}
 	if _, err := l.file.WriteAt(l.buf, l.written); err != nil {
-		return &FailedError{Op: "write", File: l.current.name, Err: err}
+		return &FailedError{Op: "write", File: l.current.path, Err: err}
 	}
 	l.written += int64(len(l.buf))
 	l.buf = l.buf[:0]
@@ -201,66 +212,71 @@ func (s *Store) flush() error {
 	return nil
 }
 
-// sync makes what was written durable, if anything is not yet. The first sync of a segment also gives it its name.
-func (s *Store) sync() error {
+// fsyncLog makes all written frames durable with one fdatasync, unless they already are. This is
+// the only fsync on the path of a write. After a segment's first sync, fsyncLog also renames the
+// file to its final name.
+func (s *Store) fsyncLog() error {
 	l := &s.log
-	if l.durable == l.written && l.temp == "" {
+	if l.durable == l.written && l.tempPath == "" {
 		return nil
 	}
 	if err := l.file.SyncData(); err != nil {
-		return &FailedError{Op: "sync", File: l.current.name, Err: err}
+		return &FailedError{Op: "sync", File: l.current.path, Err: err}
 	}
-	if l.temp != "" {
-		if err := rename(s.fs, l.temp, l.current.name); err != nil {
+	if l.tempPath != "" {
+		if err := rename(s.fs, l.tempPath, l.current.path); err != nil {
 			return err
 		}
-		l.temp = ""
+		l.tempPath = ""
 		s.mu.Lock()
-		l.current.unnamed = false
+		l.current.hasTempName = false
 		s.mu.Unlock()
 	}
 	l.durable = l.written
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if l.voids {
-		voidEntries(s.segments[:len(s.segments)-1])
-		l.voids = false
+	if l.markUnsynced {
+		invalidateEntries(s.segments[:len(s.segments)-1])
+		l.markUnsynced = false
 	}
-	if s.dropped > 0 {
-		l.state.dropTo(min(s.dropped, l.state.last.index))
-		s.dropped = 0
+	if s.droppedIndex > 0 {
+		l.state.dropTo(min(s.droppedIndex, l.state.last.index))
+		s.droppedIndex = 0
 	}
-	s.published = l.state
+	s.durableState = l.state
 	s.stats.Syncs++
 	return nil
 }
 
-// roll ends the current segment and begins the next one, with room for size bytes of frames.
-func (s *Store) roll(size int64) error {
+// rollSegment ends the current segment and begins the next one, with space for at least size bytes
+// of frames.
+func (s *Store) rollSegment(size int64) error {
 	l := &s.log
-	// The old one is durable before the new one says where it ends.
+	// The old segment must be durable before the new segment's link states where it ends.
 	if err := s.flush(); err != nil {
 		return err
 	}
-	if err := s.sync(); err != nil {
+	if err := s.fsyncLog(); err != nil {
 		return err
 	}
 	old := l.current
-	return s.begin(old.seq+1, link{old.seq, old.end}, size)
+	return s.beginSegment(old.seq+1, segmentLink{old.seq, old.end}, size)
 }
 
-// begin turns to the next segment. Its header and checkpoint are written with its first frames, and it gets its name once these are
-// durable, so that a crash leaves it whole or absent.
+// beginSegment switches to a new segment. Its header and checkpoint are written together with its
+// first frames, and the file gets its final name once they are durable, so a crash leaves the
+// segment intact or absent.
 //
-// A new segment costs one sync more than another append, that of the directory. Prepare has reserved its space, once for
-// SegmentBytes of log. In a recycled file the blocks have been written before, so that syncs into them change no metadata either.
-func (s *Store) begin(seq uint64, prev link, size int64) error {
+// A new segment costs one more sync than an ordinary append: that of the directory. Prepare has
+// already preallocated the file, once for SegmentBytes of log. The blocks of a recycled file were
+// written before, so syncing them changes no metadata either.
+func (s *Store) beginSegment(seq uint64, prev segmentLink, size int64) error {
 	l := &s.log
-	b, err := s.takeBlank(seq, segmentFirstFrame+size)
+	b, err := s.takeSegmentFile(seq, segmentFirstFrame+size)
 	if err != nil {
 		return err
 	}
-	seg := &segment{name: path.Join(s.dir, logDir, segmentName(seq)), bytes: b.bytes, end: segmentFirstFrame, unnamed: true}
+	seg := &segment{path: path.Join(s.dir, logDir, segmentName(seq)), bytes: b.bytes, end: segmentFirstFrame, hasTempName: true}
 	if b.recycled {
 		seg.flags = segmentRecycled
 	}
@@ -269,34 +285,36 @@ func (s *Store) begin(seq uint64, prev link, size int64) error {
 	seg.first = seg.checkpoint.last.index + 1
 	l.buf, seg.seed = appendSegmentHead(l.buf[:0], seg.segmentHeader, seg.checkpoint)
 	if l.file != nil {
-		// Everything in it is synced; there is nothing left that could fail.
+		// The old file is completely synced, so an error from Close cannot mean lost data.
 		l.file.Close()
 	}
-	l.current, l.file, l.temp = seg, b.file, b.path
-	l.written, l.durable, l.sealed = 0, segmentFirstFrame, segmentFirstFrame
+	l.current, l.file, l.tempPath = seg, b.file, b.path
+	l.written, l.durable, l.sealedEnd = 0, segmentFirstFrame, segmentFirstFrame
 	s.mu.Lock()
 	s.segments = append(s.segments, seg)
 	s.mu.Unlock()
 	return nil
 }
 
-// genesis is what the log of a new directory says: epoch 0, no entries. A founding node's begins where the cluster is founded
-// (cluster.FoundingIndex), one that joins has nothing to begin from but a snapshot.
+// genesis returns the first checkpoint of a new directory: epoch 0 and no entries. A founding
+// node's log begins at cluster.FoundingIndex. A joining node's log is empty until it receives a
+// snapshot.
 func genesis(join bool) checkpoint {
 	if join {
 		return checkpoint{}
 	}
 	return checkpoint{
 		hard: cluster.HardState{Term: cluster.FoundingTerm, Commit: cluster.FoundingIndex},
-		last: founding,
+		last: foundingPosition,
 	}
 }
 
-// founding is the place of the log that every founding node has without an entry or a snapshot.
-var founding = point{cluster.FoundingIndex, cluster.FoundingTerm}
+// foundingPosition is the position at which every founding node's log begins. No entry or snapshot
+// is stored for it.
+var foundingPosition = position{cluster.FoundingIndex, cluster.FoundingTerm}
 
-// createGenesis writes the first segment of a new directory. The first Recover puts its own in
-// its place. It is there so that a log that was lost is never taken for one that was not begun.
+// createGenesis writes the first segment of a new directory, which the first Recover supersedes.
+// The segment exists so that a lost log is never mistaken for a new one.
 func createGenesis(fsys vfs.FS, dir string, id Identity, c checkpoint) error {
 	name := path.Join(dir, logDir, segmentName(1))
 	temp := name + tempSuffix
@@ -309,7 +327,7 @@ func createGenesis(fsys vfs.FS, dir string, id Identity, c checkpoint) error {
 	return syncAndRename(fsys, f, err, temp, name)
 }
 
-// isGenesis says whether a file is what createGenesis writes, for whomever.
+// isGenesis reports whether a file was written by createGenesis for an empty log, of any owner.
 func isGenesis(fsys vfs.FS, file, name string) bool {
 	if name != segmentName(1) {
 		return false
@@ -323,7 +341,7 @@ func isGenesis(fsys vfs.FS, file, name string) bool {
 	return err == nil && (seg.checkpoint == genesis(true) || seg.checkpoint == genesis(false)) && seg.bytes == segmentFirstFrame
 }
 
-// countAppended keeps a figure of Stats, and returns whether space is low.
+// countAppended adds n to Stats.AppendedBytes and reports whether disk space is low.
 func (s *Store) countAppended(n uint64) (low bool) {
 	s.mu.Lock()
 	defer s.mu.Unlock()

@@ -13,7 +13,8 @@ func TestALogThatLacksAcknowledgedEntriesIsRefused(t *testing.T) {
 	s, _ := start(t, fsys, tinyOptions())
 	put(t, s, cluster.Append{HardState: cluster.HardState{Term: 1, Commit: 5}, Entries: entryRun(1, 5, 1), Sync: true})
 	put(t, s, cluster.Append{HardState: cluster.HardState{Term: 1, Commit: 8}, Lost: true, Sync: true})
-	put(t, s, cluster.Append{HardState: cluster.HardState{Term: 2, Commit: 5}, Sync: true}) // was on its way already
+	// was on its way already
+	put(t, s, cluster.Append{HardState: cluster.HardState{Term: 2, Commit: 5}, Sync: true})
 	require.NoError(t, s.Close())
 	for range 2 {
 		s, err := Open(fsys, testDir, tinyOptions())

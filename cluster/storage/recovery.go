@@ -11,40 +11,45 @@ import (
 	"go.etcd.io/raft/v3/raftpb"
 )
 
-// Recovered is what the log and the snapshot files hold.
+// Recovered is the state that Recover read from the log and the snapshot files.
 type Recovered struct {
-	Epoch     uint64 // of this start; above all earlier ones, durable already
-	Restarted bool   // an earlier epoch existed
+	Epoch     uint64 // of this start; already durable, and above all earlier ones
+	Restarted bool   // the directory had an earlier epoch
 	HardState cluster.HardState
-	Snapshot  cluster.SnapshotMark // newest whole one that the log continues; zero when there is none
-	Entries   []*raftpb.Entry      // without a gap, from at most Snapshot.Index+1 on; the caller's
-	// For the operator's log.
-	TailCutBytes      int64    // unsynced bytes cut from the end
-	SnapshotsRejected []string // damaged or half-written files that were passed over, and why
+	// Snapshot is the newest intact snapshot from which the log continues, or zero if there is
+	// none.
+	Snapshot cluster.SnapshotMark
+	// Entries are consecutive and begin at Snapshot.Index+1 or earlier. The caller owns them.
+	Entries []*raftpb.Entry
+	// TailCutBytes is how many unsynced bytes were truncated from the end of the log. It and
+	// SnapshotsRejected are meant for the operator's log.
+	TailCutBytes      int64
+	SnapshotsRejected []string // the snapshot files that were skipped, each with the reason
 }
 
-// recovery reads a directory and changes nothing. The steps are those of the package's documentation.
+// recovery holds the state of the read-only steps of recovery, which the package comment lists.
 type recovery struct {
 	fs    vfs.FS
 	dir   string
-	owner owner
+	owner fileOwner
 	o     Options
 
-	sequences []uint64   // of all segment files, ascending
-	chain     []*segment // those that count, oldest first
-	content   bool       // the last one holds entries or a mark
-	state     logState
-	tail      tornTail
-	spans     spans
-	window    window // of the scan under way
+	sequences      []uint64   // of all segment files, ascending
+	chain          []*segment // the segments that form the log, oldest first
+	lastHasContent bool       // the last segment holds entries or a snapshot mark
+	state          logState
+	tail           tornTail
+	spans          entrySpans
+	buffer         readBuffer // shared by all scanners
 
-	files    []cluster.SnapshotMark // ascending
-	sizes    map[cluster.SnapshotMark]int64
+	snapshots []cluster.SnapshotMark // of all snapshot files, ascending
+	sizes     map[cluster.SnapshotMark]int64
+	// snapshot is the one that chooseSnapshot selected.
 	snapshot cluster.SnapshotMark
 	rejected []string
 }
 
-// analyse takes all steps that only read.
+// analyse runs steps 1 to 6 of recovery, which only read.
 func (r *recovery) analyse() error {
 	for _, step := range []func() error{r.listSegments, r.followLinks, r.replay, r.listSnapshots, r.chooseSnapshot} {
 		if err := step(); err != nil {
@@ -73,7 +78,8 @@ func (r *recovery) listSegments() error {
 	return nil
 }
 
-// followLinks goes from the newest segment back along the links. What it passes over was put aside by an earlier recovery.
+// followLinks builds the chain by following the links back from the newest segment. Segments that a
+// link skips were superseded by an earlier recovery.
 func (r *recovery) followLinks() error {
 	newest := len(r.sequences) - 1
 	for i := newest; ; {
@@ -89,7 +95,8 @@ func (r *recovery) followLinks() error {
 		for i--; i >= 0 && r.sequences[i] > prev; i-- {
 		}
 		if i < 0 {
-			return nil // the head was dropped by Compact: a snapshot has to lead up to what is left
+			// Compact dropped the older segments. A snapshot must cover their entries.
+			return nil
 		}
 		if r.sequences[i] != prev {
 			return &CorruptionError{File: r.segmentPath(prev), Segment: prev,
@@ -98,6 +105,7 @@ func (r *recovery) followLinks() error {
 	}
 }
 
+// readHead reads the header and checkpoint of segment seq.
 func (r *recovery) readHead(seq uint64) (*segment, error) {
 	name := r.segmentPath(seq)
 	f, err := r.fs.Open(name)
@@ -108,7 +116,7 @@ func (r *recovery) readHead(seq uint64) (*segment, error) {
 	return readSegmentHead(f, name, seq, &r.owner)
 }
 
-// replay reads the frames in order and computes what the log comes to.
+// replay reads all frames in order and computes the log's state.
 func (r *recovery) replay() error {
 	r.state = stateOf(r.chain[0].checkpoint)
 	for i := range r.chain {
@@ -121,33 +129,35 @@ func (r *recovery) replay() error {
 
 func (r *recovery) replaySegment(i int) error {
 	seg := r.chain[i]
-	if reason := r.takeCheckpoint(seg.checkpoint); reason != "" {
-		return &CorruptionError{File: seg.name, Segment: seg.seq, Offset: segmentHeaderBytes, Reason: reason}
+	if reason := r.applyCheckpoint(seg.checkpoint); reason != "" {
+		return &CorruptionError{File: seg.path, Segment: seg.seq, Offset: segmentHeaderBytes, Reason: reason}
 	}
-	f, err := r.fs.Open(seg.name)
+	f, err := r.fs.Open(seg.path)
 	if err != nil {
-		return &FailedError{Op: "open", File: seg.name, Err: err}
+		return &FailedError{Op: "open", File: seg.path, Err: err}
 	}
 	defer f.Close()
-	s := r.scan(f, seg)
-	r.content = false
-	visit := func(off int64, h frameHeader, d decoded) string { return r.take(i, off, h, d) }
+	s := r.newScanner(f, seg)
+	r.lastHasContent = false
+	visit := func(off int64, h frameHeader, d decodedRecord) string { return r.applyFrame(i, off, h, d) }
 	if i+1 < len(r.chain) {
-		return s.sealed(r.chain[i+1].checkpoint.prev.end, visit)
+		return s.scanClosed(r.chain[i+1].checkpoint.prev.end, visit)
 	}
-	r.tail, err = s.open(visit)
+	r.tail, err = s.scanLast(visit)
 	return err
 }
 
-// scan begins to read a segment, through the buffer of the scan before, which is at its end.
-func (r *recovery) scan(f vfs.File, seg *segment) *scan {
-	r.window = window{file: f, name: seg.name, size: seg.bytes, buf: r.window.buf[:0]}
-	return &scan{seg: seg, w: &r.window}
+// newScanner returns a scanner for seg. It reuses the buffer of the previous scanner, which must be
+// finished.
+func (r *recovery) newScanner(f vfs.File, seg *segment) *segmentScanner {
+	r.buffer = readBuffer{file: f, name: seg.path, size: seg.bytes, buf: r.buffer.buf[:0]}
+	return &segmentScanner{seg: seg, buffer: &r.buffer}
 }
 
-// takeCheckpoint compares what a segment says of those before it with what they said. Its hard state may be newer: it
-// also stands for segments that were put aside, and for the commit that a snapshot implies.
-func (r *recovery) takeCheckpoint(c checkpoint) (reason string) {
+// applyCheckpoint verifies that a segment's checkpoint matches the state after the earlier
+// segments, and adopts its epoch and hard state. That hard state may be newer, since it also covers
+// superseded segments and the commit index that a snapshot implies.
+func (r *recovery) applyCheckpoint(c checkpoint) (reason string) {
 	s := &r.state
 	switch {
 	case c.last.index != s.last.index || c.last.term != s.last.term && s.last.term != 0:
@@ -159,24 +169,24 @@ func (r *recovery) takeCheckpoint(c checkpoint) (reason string) {
 		return fmt.Sprintf("its epoch is %d after epoch %d", c.epoch, s.epoch)
 	}
 	s.epoch = c.epoch
-	return s.setHard(c.hard)
+	return s.setHardState(c.hard)
 }
 
-// take applies one append frame.
-func (r *recovery) take(i int, off int64, h frameHeader, d decoded) (reason string) {
+// applyFrame applies the append frame at offset off of segment i of the chain.
+func (r *recovery) applyFrame(i int, off int64, h frameHeader, d decodedRecord) (reason string) {
 	if reason := r.state.replay(d); reason != "" {
 		return reason
 	}
 	if d.mark.Index != 0 {
-		voidEntries(r.chain[:i+1])
-		r.spans.void()
-		r.content = true
+		invalidateEntries(r.chain[:i+1])
+		r.spans.reset()
+		r.lastHasContent = true
 	}
 	if d.count != 0 {
 		last := d.first + d.count - 1
-		r.spans.add(span{seg: i, from: off, end: off + h.bytes(), first: d.first, last: last})
+		r.spans.add(entrySpan{seg: i, from: off, end: off + h.bytes(), first: d.first, last: last})
 		r.chain[i].indexMax = max(r.chain[i].indexMax, last)
-		r.content = true
+		r.lastHasContent = true
 	}
 	return ""
 }
@@ -189,30 +199,32 @@ func (r *recovery) listSnapshots() error {
 	}
 	for _, name := range names {
 		if m, ok := parseSnapshotName(name); ok {
-			r.files = append(r.files, m) // in order, since names sort as marks do
+			r.snapshots = append(r.snapshots, m) // sorted, since names sort like marks
 		}
 	}
 	return nil
 }
 
-// chooseSnapshot takes the newest whole file that the log continues from, and says why newer ones were passed over.
+// chooseSnapshot selects the newest intact snapshot file from which the log continues, and records
+// why newer files were skipped.
 func (r *recovery) chooseSnapshot() error {
 	r.sizes = map[cluster.SnapshotMark]int64{}
-	for i := len(r.files) - 1; i >= 0 && r.snapshot.Index == 0; i-- {
-		if err := r.trySnapshot(r.files[i]); err != nil {
+	for i := len(r.snapshots) - 1; i >= 0 && r.snapshot.Index == 0; i-- {
+		if err := r.trySnapshot(r.snapshots[i]); err != nil {
 			return err
 		}
 	}
-	if r.snapshot.Index == 0 && r.state.base.index != 0 && r.state.base != founding {
+	if r.snapshot.Index == 0 && r.state.base.index != 0 && r.state.base != foundingPosition {
 		return &SnapshotError{Dir: r.dir, First: r.state.base.index + 1, Last: r.state.last.index, Mark: r.state.mark, Rejected: r.rejected}
 	}
 	return nil
 }
 
+// trySnapshot selects the snapshot m if it is usable, and otherwise records why it is not.
 func (r *recovery) trySnapshot(m cluster.SnapshotMark) error {
 	name := snapshotName(m)
-	if !r.state.continues(m) {
-		r.rejected = append(r.rejected, fmt.Sprintf("%s: %s", name, r.discontinuity(m)))
+	if !r.state.continuesFrom(m) {
+		r.rejected = append(r.rejected, fmt.Sprintf("%s: %s", name, r.explainDiscontinuity(m)))
 		return nil
 	}
 	size, err := verifySnapshot(r.fs, path.Join(r.dir, snapshotDir, name), m, r.owner.cluster)
@@ -228,7 +240,8 @@ func (r *recovery) trySnapshot(m cluster.SnapshotMark) error {
 	return nil
 }
 
-func (r *recovery) discontinuity(m cluster.SnapshotMark) string {
+// explainDiscontinuity describes why the log does not continue from the snapshot m.
+func (r *recovery) explainDiscontinuity(m cluster.SnapshotMark) string {
 	switch {
 	case m.Index > r.state.last.index:
 		return fmt.Sprintf("received, but not accepted before the crash: the log ends with entry %d and has no mark of it", r.state.last.index)
@@ -239,19 +252,22 @@ func (r *recovery) discontinuity(m cluster.SnapshotMark) string {
 	return fmt.Sprintf("the log has entry %d of term %d", m.Index, term)
 }
 
-// hardState is the recovered one: what a snapshot covers is committed, although the write that said so was not synced.
+// hardState returns the recovered hard state. Its commit index is at least the snapshot's index: a
+// snapshot holds only committed entries, even if the frame with that commit index was not synced.
 func (r *recovery) hardState() cluster.HardState {
 	h := r.state.hard
 	h.Commit = max(h.Commit, r.snapshot.Index)
 	return h
 }
 
-// Recover reads everything, cuts an unsynced tail durably, begins a new epoch durably, and makes the store ready for
-// Append. It is called once. Damage is a *CorruptionError with segment and offset, a snapshot that is missing a
-// *SnapshotError; then, and when the disk fails, nothing but unsynced or temporary files was changed and Recover can be tried again
-// with a new Store.
+// Recover reads the log and the newest usable snapshot, durably truncates an unsynced tail, durably
+// begins a new epoch, and makes the store ready for Append. It must be called once.
+//
+// It reports corruption as a *CorruptionError with segment and offset, and a missing snapshot as a
+// *SnapshotError. After these errors, and after a disk failure, only unsynced data and temporary
+// files have changed, and Recover can be retried with a new Store.
 func (s *Store) Recover() (Recovered, error) {
-	if err := s.usable(); err != nil {
+	if err := s.checkUsable(); err != nil {
 		return Recovered{}, err
 	}
 	if s.log.ready {
@@ -261,30 +277,31 @@ func (s *Store) Recover() (Recovered, error) {
 	if err := r.analyse(); err != nil {
 		return Recovered{}, err
 	}
-	entries, err := r.load()
+	entries, err := r.loadEntries()
 	if err != nil {
 		return Recovered{}, err
 	}
 	restarted := r.state.epoch > 0
-	if err := s.resume(r); err != nil {
+	if err := s.resumeWriting(r); err != nil {
 		return Recovered{}, s.fail(err)
 	}
 	return Recovered{
 		Epoch: s.log.state.epoch, Restarted: restarted, HardState: s.log.state.hard, Snapshot: r.snapshot,
-		Entries: entries, TailCutBytes: r.tail.cut, SnapshotsRejected: r.rejected,
+		Entries: entries, TailCutBytes: r.tail.cutBytes, SnapshotsRejected: r.rejected,
 	}, nil
 }
 
-// resume takes the steps that write.
-func (s *Store) resume(r *recovery) error {
+// resumeWriting runs steps 8 to 11 of recovery, which write.
+func (s *Store) resumeWriting(r *recovery) error {
 	if err := s.removeTemps(); err != nil {
 		return err
 	}
-	if err := settle(s.fs, r.chain[len(r.chain)-1], r.tail); err != nil {
+	if err := repairTail(s.fs, r.chain[len(r.chain)-1], r.tail); err != nil {
 		return err
 	}
-	if len(r.files) > 0 {
-		// The last start may have ended since it could not make a snapshot's name durable. The log is about to rely on that name.
+	if len(r.snapshots) > 0 {
+		// The previous process may have exited because it could not make a snapshot's name durable.
+		// The log is about to rely on that name.
 		if err := syncDir(s.fs, path.Join(s.dir, snapshotDir)); err != nil {
 			return err
 		}
@@ -294,24 +311,25 @@ func (s *Store) resume(r *recovery) error {
 	l.state.hard = r.hardState()
 	l.state.epoch++
 	last := r.chain[len(r.chain)-1]
-	prev := link{last.seq, r.tail.end}
+	prev := segmentLink{last.seq, r.tail.end}
 	s.segments = r.chain
-	if !r.content {
-		// The new checkpoint says all that this segment said, so it takes its place: restarts do not pile up files.
+	if !r.lastHasContent {
+		// The new checkpoint holds all information of the last segment and supersedes it, so that
+		// restarts do not accumulate files.
 		prev, s.segments = last.checkpoint.prev, r.chain[:len(r.chain)-1]
 	}
-	if err := s.begin(r.sequences[len(r.sequences)-1]+1, prev, 0); err != nil {
+	if err := s.beginSegment(r.sequences[len(r.sequences)-1]+1, prev, 0); err != nil {
 		return err
 	}
-	if err := s.finish(true); err != nil {
+	if err := s.flushAndSync(true); err != nil {
 		return err
 	}
 	if err := s.removeSuperseded(r.sequences); err != nil {
 		return err
 	}
 	s.mu.Lock()
-	for _, m := range r.files {
-		if l.state.continues(m) && !before(r.snapshot, m) {
+	for _, m := range r.snapshots {
+		if l.state.continuesFrom(m) && !markLess(r.snapshot, m) {
 			s.snapshots = append(s.snapshots, snapshotFile{m, r.sizes[m]})
 		}
 	}
@@ -321,47 +339,50 @@ func (s *Store) resume(r *recovery) error {
 	return nil
 }
 
-// settle makes what was found in the last segment durable. The bytes above the last recorded durable offset are written
-// once more: they may have been read from a page cache that a failed sync has marked clean.
-func settle(fsys vfs.FS, seg *segment, t tornTail) error {
-	f, err := fsys.OpenReadWrite(seg.name)
+// repairTail truncates the torn tail of the last segment and makes the remaining frames durable. It
+// rewrites the bytes above the last recorded durable offset, because they may have been read from
+// pages that a failed fsync marked clean without writing them.
+func repairTail(fsys vfs.FS, seg *segment, t tornTail) error {
+	f, err := fsys.OpenReadWrite(seg.path)
 	if err != nil {
-		return &FailedError{Op: "open", File: seg.name, Err: err}
+		return &FailedError{Op: "open", File: seg.path, Err: err}
 	}
-	err = rewrite(f, seg, t)
+	err = rewriteTail(f, seg, t)
 	if closeErr := f.Close(); err == nil && closeErr != nil {
-		err = &FailedError{Op: "close", File: seg.name, Err: closeErr}
+		err = &FailedError{Op: "close", File: seg.path, Err: closeErr}
 	}
 	return err
 }
 
-func rewrite(f vfs.File, seg *segment, t tornTail) error {
-	w := window{file: f, name: seg.name, size: t.end}
+func rewriteTail(f vfs.File, seg *segment, t tornTail) error {
+	w := readBuffer{file: f, name: seg.path, size: t.end}
 	for off := t.durable; off < t.end; {
-		b, err := w.at(off, windowBytes)
+		b, err := w.bytesAt(off, readAheadBytes)
 		if err != nil {
 			return err
 		}
 		if len(b) == 0 {
-			return &FailedError{Op: "read", File: seg.name, Err: fmt.Errorf("file shrank to %d bytes", off)}
+			return &FailedError{Op: "read", File: seg.path, Err: fmt.Errorf("file shrank to %d bytes", off)}
 		}
 		if _, err := f.WriteAt(b, off); err != nil {
-			return &FailedError{Op: "write", File: seg.name, Err: err}
+			return &FailedError{Op: "write", File: seg.path, Err: err}
 		}
 		off += int64(len(b))
 	}
-	// The rest is void once the next segment links to the end; cutting it off makes room for that segment.
+	// The new segment's link will invalidate the tail anyway. Truncating it frees disk space for
+	// that segment.
 	if err := f.Truncate(t.end); err != nil {
-		return &FailedError{Op: "truncate", File: seg.name, Err: err}
+		return &FailedError{Op: "truncate", File: seg.path, Err: err}
 	}
 	if err := f.Sync(); err != nil {
-		return &FailedError{Op: "sync", File: seg.name, Err: err}
+		return &FailedError{Op: "sync", File: seg.path, Err: err}
 	}
 	seg.bytes = t.end
 	return nil
 }
 
-// removeTemps removes what was being written. Other people's files stay, whatever they are called.
+// removeTemps removes the store's temporary files. It keeps all other files, even if their names
+// end in .tmp.
 func (s *Store) removeTemps() error {
 	for _, d := range []string{"", logDir, snapshotDir} {
 		dir := path.Join(s.dir, d)
@@ -370,7 +391,7 @@ func (s *Store) removeTemps() error {
 			return &FailedError{Op: "list", File: dir, Err: err}
 		}
 		for _, name := range names {
-			if !ownTemp(d, name) {
+			if !isOwnTempFile(d, name) {
 				continue
 			}
 			if err := s.fs.Remove(path.Join(dir, name)); err != nil {
@@ -381,8 +402,9 @@ func (s *Store) removeTemps() error {
 	return nil
 }
 
-// removeSuperseded removes segments that the chain passes over, durably: if a loss of power could bring one back after a
-// segment that passes over it was dropped, it would look like the far side of a hole.
+// removeSuperseded removes the segments that the chain skips. The removal must be durable: if a
+// power loss brought such a segment back after its successor was compacted, the log would seem to
+// have a hole.
 func (s *Store) removeSuperseded(sequences []uint64) error {
 	counts := map[uint64]bool{}
 	for _, seg := range s.segments {

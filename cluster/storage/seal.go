@@ -1,17 +1,20 @@
 package storage
 
-// sealBytes is the length of a seal. Each segment keeps room for one, so that a seal needs neither a roll nor free disk.
+// sealBytes is the length of the frame that Seal writes. Each segment reserves that much, so that
+// Seal needs neither a new segment nor free disk space.
 const sealBytes = frameHeaderBytes + hardStateBytes
 
-// Seal protects the last write while nothing follows it: damage to the last synced frame looks like a write that was torn, unless a
-// later frame records that it was durable. Seal appends and syncs such a frame, an ordinary one that repeats the hard state. If the
-// log is sealed already, it does nothing. Like Append it also makes everything durable that was appended without a sync, and its
-// errors are final. Call it before Close on a graceful stop, and after some time without an Append.
+// Seal makes corruption of the last write detectable. Damage to the last synced frame looks like a
+// torn write unless a later frame records that it was durable. Seal appends and syncs such a frame,
+// an ordinary one that repeats the hard state. It does nothing if the log is already sealed.
+//
+// Seal also makes earlier unsynced appends durable. As with Append, its errors are permanent. Call
+// it before Close on a graceful stop, and after some time without an Append.
 func (s *Store) Seal() error {
-	if err := s.usable(); err != nil {
+	if err := s.checkUsable(); err != nil {
 		return err
 	}
-	if !s.log.ready || s.log.sealed == s.log.end() {
+	if !s.log.ready || s.log.sealedEnd == s.log.end() {
 		return nil
 	}
 	if err := s.seal(); err != nil {
@@ -21,19 +24,19 @@ func (s *Store) Seal() error {
 }
 
 func (s *Store) seal() error {
-	// Only what is durable now can be recorded as such.
-	if err := s.finish(true); err != nil {
+	// Sync first, so that the new frame's durable offset covers all earlier frames.
+	if err := s.flushAndSync(true); err != nil {
 		return err
 	}
 	l := &s.log
 	if l.state.hard.Term == 0 {
-		return nil // no raft log has entries before it has a term
+		return nil // nothing to protect: a Raft log without a term has no entries
 	}
-	s.encode(record{hard: l.state.hard})
-	if err := s.finish(true); err != nil {
+	s.encodeRecord(record{hardState: l.state.hard})
+	if err := s.flushAndSync(true); err != nil {
 		return err
 	}
-	l.sealed = l.end()
+	l.sealedEnd = l.end()
 	s.countAppended(sealBytes)
 	return nil
 }

@@ -20,16 +20,17 @@ var lastWrites = map[string]cluster.Append{
 	"not synced": {Entries: entryRun(6, 6, 2), HardState: elected},
 }
 
-// sealed is a directory after a last append and a seal, and where the last frame before the seal is.
-func sealed(t *testing.T, last cluster.Append) (fsys *vfs.Mem, name string, from, end int64) {
+// writeSealedLog makes a directory with a last append and a seal, and returns the offsets of the
+// last frame before the seal.
+func writeSealedLog(t *testing.T, last cluster.Append) (fsys *vfs.Mem, name string, from, end int64) {
 	t.Helper()
 	fsys = newDir(t)
-	s, _ := start(t, fsys, wide())
+	s, _ := start(t, fsys, largeSegmentOptions())
 	put(t, s, cluster.Append{Entries: entryRun(1, 5, 2), HardState: elected, Sync: true})
 	if last.Snapshot.Index != 0 {
 		snapshotAt(t, s, last.Snapshot.Index, last.Snapshot.Term)
 	}
-	name, from = s.log.current.name, s.log.end()
+	name, from = s.log.current.path, s.log.end()
 	put(t, s, last)
 	end = s.log.end()
 	require.NoError(t, s.Seal())
@@ -37,17 +38,18 @@ func sealed(t *testing.T, last cluster.Append) (fsys *vfs.Mem, name string, from
 	return fsys, name, from, end
 }
 
-// A node that was stopped gracefully notices that its last write has rotted, whatever it was, and does not forget it.
+// A node that was stopped gracefully notices that its last write has rotted, whatever it was, and
+// does not forget it.
 func TestDamageToTheLastWriteBeforeASealIsRefused(t *testing.T) {
 	for what, last := range lastWrites {
 		t.Run(what, func(t *testing.T) {
-			whole, name, from, end := sealed(t, last)
+			whole, name, from, end := writeSealedLog(t, last)
 			for off := from; off < end; off++ {
 				fsys := whole.Crash(func(int) int { return 0 })
 				require.NoError(t, fsys.FlipBit(name, off, uint(off)%8))
 				before, err := fsys.ReadFile(name)
 				require.NoError(t, err)
-				err = recoverError(t, fsys, wide())
+				err = recoverError(t, fsys, largeSegmentOptions())
 				var damage *CorruptionError
 				require.ErrorAs(t, err, &damage, "byte %d", off-from)
 				require.Equal(t, []any{name, uint64(2), from}, []any{damage.File, damage.Segment, damage.Offset})
@@ -62,11 +64,11 @@ func TestDamageToTheLastWriteBeforeASealIsRefused(t *testing.T) {
 // The seal itself says nothing new, so that its loss costs nothing.
 func TestDamagedSealIsCut(t *testing.T) {
 	last := lastWrites["entries"]
-	whole, name, _, end := sealed(t, last)
+	whole, name, _, end := writeSealedLog(t, last)
 	for off := end; off < end+sealBytes; off++ {
 		fsys := whole.Crash(func(int) int { return 0 })
 		require.NoError(t, fsys.FlipBit(name, off, uint(off)%8))
-		_, r := start(t, fsys, wide())
+		_, r := start(t, fsys, largeSegmentOptions())
 		require.Equal(t, last.HardState, r.HardState)
 		require.Equal(t, append(lines(entryRun(1, 5, 2)), lines(last.Entries)...), lines(r.Entries))
 	}
@@ -74,7 +76,7 @@ func TestDamagedSealIsCut(t *testing.T) {
 
 func TestSealIsOneOrdinaryFrame(t *testing.T) {
 	fsys := newDir(t)
-	s, err := Open(fsys, testDir, wide())
+	s, err := Open(fsys, testDir, largeSegmentOptions())
 	require.NoError(t, err)
 	require.NoError(t, s.Seal(), "before Recover there is nothing to seal")
 	_, err = s.Recover()
@@ -99,13 +101,14 @@ func TestSealIsOneOrdinaryFrame(t *testing.T) {
 	require.Equal(t, 2, strings.Count(text.String(), "append bytes 48 "))
 	require.NoError(t, s.Close())
 	require.ErrorIs(t, s.Seal(), ErrClosed)
-	_, r := start(t, fsys, wide())
+	_, r := start(t, fsys, largeSegmentOptions())
 	require.Equal(t, elected, r.HardState)
 	require.Len(t, r.Entries, 6)
 	require.Zero(t, r.TailCutBytes)
 }
 
-// A full disk does not keep a node from sealing its log: each segment has room for a seal, wherever its last frame ends.
+// A full disk does not keep a node from sealing its log: each segment has room for a seal, wherever
+// its last frame ends.
 func TestSealNeedsNoNewSpace(t *testing.T) {
 	for spare := range 2 * sealBytes {
 		fsys := newDir(t)

@@ -13,30 +13,34 @@ import (
 	"github.com/lockstepdb/lockstep/cluster/storage/vfs"
 )
 
-// A segment is a file of the log: a header, a checkpoint frame, and then append frames. It gets its name only once header
-// and checkpoint are durable in it, so a segment without them is damaged and never just unfinished.
+// A segment is one file of the log: a header, a checkpoint frame, and then append frames. The file
+// gets its final name only after header and checkpoint are durable, so a segment without them is
+// corrupt, never merely unfinished.
 //
-//	 0         8         12      16        24     32          48         56        64       68     72
-//	+---------+---------+-------+---------+------+-----------+----------+---------+--------+------+-------
-//	| "lockseg| version | flags | cluster | node | instance  | sequence | first   | header | zero | frames
-//	|  \n"    |         |       | hash    |      | (16)      | number   | index   | CRC    |      |
-//	+---------+---------+-------+---------+------+-----------+----------+---------+--------+------+-------
+//	 0         8         12      16        24     32         48         56      64       68     72
+//	+---------+---------+-------+---------+------+----------+----------+-------+--------+------+
+//	| "lockseg| version | flags | cluster | node | instance | sequence | first | header | zero |
+//	|  \n"    |         |       | hash    |      | (16)     | number   | index | CRC    |      |
+//	+---------+---------+-------+---------+------+----------+----------+-------+--------+------+
 //
-// The header CRC covers bytes 0 to 64 and is the seed of all frames' CRCs. First index is the index of the first entry
-// that may follow. Flag 1: the file was recycled, so old frames lie behind the newest one.
+// The frames follow at offset 72. The header CRC covers bytes 0 to 64 and is the seed of the
+// frames' CRCs. The first index is that of the entry after the checkpoint's last entry. Flag 1
+// means that the file was recycled, so stale frames follow the newest frame.
 const (
 	segmentMagic       = "lockseg\n"
 	segmentFormat      = 1
 	segmentHeaderBytes = 72
 	segmentRecycled    = 1
 
-	// checkpointBytes is the payload of a checkpoint: ten u64, in the order of the type's fields.
+	// checkpointBytes is the size of a checkpoint's payload: ten u64, in the order of the type's
+	// fields.
 	checkpointBytes = 80
-	// segmentFirstFrame is where the first append frame of a segment is.
+	// segmentFirstFrame is the offset of a segment's first append frame.
 	segmentFirstFrame = segmentHeaderBytes + frameHeaderBytes + checkpointBytes
 )
 
-// SegmentBytesMax is the upper bound of Options.SegmentBytes. It keeps offsets within the 32 bits that a frame's seed has of them.
+// SegmentBytesMax is the upper bound of Options.SegmentBytes. It keeps offsets within the 32 bits
+// that enter a frame's CRC seed.
 const SegmentBytesMax = 1 << 31
 
 const segmentBytesMin = 1 << 10
@@ -46,43 +50,46 @@ const (
 	tempSuffix    = ".tmp"
 )
 
-// checkpoint is what all segments before this one come to, so that they can be dropped, and where the log before it ends.
+// checkpoint is the first frame of a segment. It summarizes all earlier segments, so that they can
+// be dropped, and links to the previous segment.
 type checkpoint struct {
 	epoch uint64
 	hard  cluster.HardState
-	mark  cluster.SnapshotMark // the last one in the log
-	last  point                // the last entry, or the mark that took its place
-	prev  link
+	mark  cluster.SnapshotMark // the last snapshot mark in the log
+	last  position             // the last entry, or the snapshot mark that replaced it
+	prev  segmentLink
 }
 
-// point is an entry's place in the log. Term 0: not known.
-type point struct{ index, term uint64 }
+// position is the index and term of a log entry. Term 0 means that the term is not known.
+type position struct{ index, term uint64 }
 
-// link names the segment that the log continues from, and the offset up to which it counts. All below it was durable
-// before the link was; all behind it is void. Sequence 0: there is none.
-type link struct {
+// segmentLink names the previous segment and the offset at which it ends. The bytes below that
+// offset were durable before the link was written, and the bytes after it are ignored. Sequence
+// number 0 means that there is no previous segment.
+type segmentLink struct {
 	seq uint64
 	end int64
 }
 
+// segmentHeader is the decoded header of a segment; see segmentMagic for the layout.
 type segmentHeader struct {
 	flags uint32
-	owner owner
+	owner fileOwner
 	seq   uint64
 	first uint64
 	seed  uint32
 }
 
-// owner is whom a file belongs to.
-type owner struct {
+// fileOwner identifies the data directory to which a file belongs.
+type fileOwner struct {
 	cluster  uint64 // hash of the cluster's name
 	node     uint64
 	instance cluster.Instance
 }
 
-func (id Identity) owner() owner {
+func (id Identity) owner() fileOwner {
 	sum := sha256.Sum256([]byte(id.Cluster))
-	return owner{cluster: le.Uint64(sum[:]), node: id.Node, instance: id.Instance}
+	return fileOwner{cluster: le.Uint64(sum[:]), node: id.Node, instance: id.Instance}
 }
 
 func segmentName(seq uint64) string { return fmt.Sprintf("%016x%s", seq, segmentSuffix) }
@@ -96,7 +103,8 @@ func parseSegmentName(name string) (uint64, bool) {
 	return seq, err == nil && seq != 0 && segmentName(seq) == name
 }
 
-// appendSegmentHead encodes a header and the checkpoint frame behind it, and returns the seed for further frames.
+// appendSegmentHead appends a segment's header and checkpoint frame to buf. It also returns the CRC
+// seed for the segment's other frames.
 func appendSegmentHead(buf []byte, h segmentHeader, c checkpoint) ([]byte, uint32) {
 	start := len(buf)
 	buf = append(buf, segmentMagic...)
@@ -112,11 +120,11 @@ func appendSegmentHead(buf []byte, h segmentHeader, c checkpoint) ([]byte, uint3
 	buf = append(buf, blankHeader[:]...)
 	buf = appendUint64s(buf, c.epoch, c.hard.Term, c.hard.Vote, c.hard.Commit, c.mark.Index, c.mark.Term,
 		c.last.index, c.last.term, c.prev.seq, uint64(c.prev.end))
-	buf = sealFrame(buf, frame, int64(frame-start), seed, frameCheckpoint, 0, 0)
+	buf = finishFrame(buf, frame, int64(frame-start), seed, frameCheckpoint, 0, 0)
 	return buf, seed
 }
 
-// decodeSegmentHeader checks a header, but not whom it belongs to.
+// decodeSegmentHeader decodes and verifies a segment's header, except for its owner.
 func decodeSegmentHeader(file string, seq uint64, b []byte) (segmentHeader, error) {
 	damaged := func(offset int64, reason string) (segmentHeader, error) {
 		return segmentHeader{}, &CorruptionError{File: file, Segment: seq, Offset: offset, Reason: reason}
@@ -127,7 +135,7 @@ func decodeSegmentHeader(file string, seq uint64, b []byte) (segmentHeader, erro
 	if string(b[:8]) != segmentMagic {
 		return damaged(0, "not a log segment")
 	}
-	// Version before checksum: a newer format may lay out the rest in another way.
+	// Check the version before the checksum, because a newer format may have another layout.
 	if v := le.Uint32(b[8:]); v > segmentFormat {
 		return segmentHeader{}, &FormatError{File: file, Version: v, Supported: segmentFormat}
 	}
@@ -144,14 +152,14 @@ func decodeSegmentHeader(file string, seq uint64, b []byte) (segmentHeader, erro
 	return h, nil
 }
 
-func decodeOwner(b []byte) owner {
-	o := owner{cluster: le.Uint64(b), node: le.Uint64(b[8:])}
+func decodeOwner(b []byte) fileOwner {
+	o := fileOwner{cluster: le.Uint64(b), node: le.Uint64(b[8:])}
 	copy(o.instance[:], b[16:32])
 	return o
 }
 
-// check compares a file's owner with the directory's.
-func (o owner) check(file string, want owner) error {
+// check returns an *IdentityError if o, the owner of a file, differs from want.
+func (o fileOwner) check(file string, want fileOwner) error {
 	mismatch := func(field, found, want string) error {
 		return &IdentityError{File: file, Field: field, Found: found, Want: want}
 	}
@@ -172,26 +180,30 @@ func decodeCheckpoint(b []byte) checkpoint {
 		epoch: u(0),
 		hard:  cluster.HardState{Term: u(1), Vote: u(2), Commit: u(3)},
 		mark:  cluster.SnapshotMark{Index: u(4), Term: u(5)},
-		last:  point{u(6), u(7)},
-		prev:  link{u(8), int64(u(9))},
+		last:  position{u(6), u(7)},
+		prev:  segmentLink{u(8), int64(u(9))},
 	}
 }
 
-// segment is one file of the log as recovery and the writer know it.
+// segment describes one file of the log, for recovery and for the writer.
 type segment struct {
 	segmentHeader
 	checkpoint checkpoint
-	name       string // path
-	bytes      int64  // of the file
-	end        int64  // where its frames end
-	unnamed    bool   // its file has a temporary name, since its first sync is not done: a start would not find it. Under Store.mu
-	// indexMax is the highest index of an entry in it that was not voided by a snapshot mark; 0 for none.
-	// It is the highest of all, also of those that were replaced, since the replacement may be in a later segment.
+	path       string
+	bytes      int64 // the file's size
+	end        int64 // the offset at which the frames end
+	// hasTempName is set until the segment's first sync and rename; recovery would not find the
+	// segment before. Store.mu guards it.
+	hasTempName bool
+	// indexMax is the highest index of the segment's entries that no snapshot mark has invalidated,
+	// or 0 if there are none. It includes entries that were overwritten, since their replacements
+	// may be in a later segment.
 	indexMax uint64
 }
 
-// readSegmentHead reads and checks header and checkpoint. want nil: of any owner.
-func readSegmentHead(f vfs.File, name string, seq uint64, want *owner) (*segment, error) {
+// readSegmentHead reads and verifies a segment's header and checkpoint. If want is nil, it accepts
+// any owner.
+func readSegmentHead(f vfs.File, name string, seq uint64, want *fileOwner) (*segment, error) {
 	size, err := f.Size()
 	if err != nil {
 		return nil, &FailedError{Op: "size", File: name, Err: err}
@@ -213,7 +225,7 @@ func readSegmentHead(f vfs.File, name string, seq uint64, want *owner) (*segment
 	if reason != "" {
 		return nil, &CorruptionError{File: name, Segment: seq, Offset: segmentHeaderBytes, Reason: reason}
 	}
-	return &segment{segmentHeader: h, checkpoint: c, name: name, bytes: size, end: segmentFirstFrame}, nil
+	return &segment{segmentHeader: h, checkpoint: c, path: name, bytes: size, end: segmentFirstFrame}, nil
 }
 
 func decodeCheckpointFrame(h segmentHeader, b []byte) (c checkpoint, reason string) {

@@ -18,7 +18,8 @@ import (
 	"github.com/lockstepdb/lockstep/cluster/storage/vfs"
 )
 
-// A snapshot file is a header, chunks, and a trailer, so that a file that was cut short anywhere is known.
+// A snapshot file consists of a header, chunks, and a trailer, so that truncation at any offset is
+// detected.
 //
 //	header   0         8         12     16        24      32     40       44     48
 //	        +---------+---------+------+---------+-------+------+--------+------+
@@ -33,7 +34,8 @@ import (
 //	        | CRC u32 | 0xffffffff | number of chunks | bytes of data    |    and the file ends
 //	        +---------+------------+------------------+------------------+
 //
-// Each CRC but the header's covers what follows it and starts from the header's CRC. Integers are little endian.
+// The CRC of a chunk or the trailer covers the rest of that chunk or trailer, with the header's CRC
+// as its initial value. Integers are little endian.
 const (
 	snapshotMagic       = "locksnap"
 	snapshotFormat      = 1
@@ -43,15 +45,16 @@ const (
 	trailerLength       = 1<<32 - 1
 	snapshotSuffix      = ".snap"
 
-	// SnapshotChunkBytesMax is the most that one SnapshotWriter.Write takes.
+	// SnapshotChunkBytesMax is the largest chunk that SnapshotWriter.Write accepts.
 	SnapshotChunkBytesMax = 16 << 20
-	// snapshotSyncBytes is how much of a snapshot may wait in the page cache: syncs of the log would wait behind it.
+	// snapshotSyncBytes bounds the unsynced bytes of a snapshot in the page cache, because the
+	// log's fsyncs would have to wait for them.
 	snapshotSyncBytes = 8 << 20
-	// unanchoredKept is how many received files are kept for raft to accept.
-	unanchoredKept = 2
+	// unacceptedKept is how many received snapshot files are kept while Raft has not accepted them.
+	unacceptedKept = 2
 )
 
-// snapshotFile is a whole file.
+// snapshotFile describes a complete, durable snapshot file.
 type snapshotFile struct {
 	mark  cluster.SnapshotMark
 	bytes int64
@@ -77,7 +80,8 @@ func (s *Store) snapshotPath(m cluster.SnapshotMark) string {
 	return path.Join(s.dir, snapshotDir, snapshotName(m))
 }
 
-func before(a, b cluster.SnapshotMark) bool {
+// markLess orders snapshot marks by index, then by term.
+func markLess(a, b cluster.SnapshotMark) bool {
 	return a.Index < b.Index || a.Index == b.Index && a.Term < b.Term
 }
 
@@ -91,17 +95,18 @@ func appendSnapshotHeader(buf []byte, clusterHash uint64, m cluster.SnapshotMark
 	return le.AppendUint32(le.AppendUint32(buf, seed), 0), seed
 }
 
-// appendChunkHeader reserves the CRC; sealChunk fills it in.
+// appendChunkHeader appends a chunk's header with a blank CRC, which checksumChunk fills in.
 func appendChunkHeader(buf []byte, length uint32, number uint64) []byte {
 	buf = le.AppendUint32(buf, 0)
 	buf = le.AppendUint32(buf, length)
 	return le.AppendUint64(buf, number)
 }
 
-func sealChunk(b []byte, seed uint32) { le.PutUint32(b, crc32.Update(seed, castagnoli, b[4:])) }
+func checksumChunk(b []byte, seed uint32) { le.PutUint32(b, crc32.Update(seed, castagnoli, b[4:])) }
 
-// mustHave panics when a mark goes into the log without its file: the log would lead to nothing.
-func (s *Store) mustHave(m cluster.SnapshotMark) {
+// mustHaveSnapshot panics if there is no durable file for a snapshot mark that is about to be
+// appended. Such a log could not be recovered.
+func (s *Store) mustHaveSnapshot(m cluster.SnapshotMark) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	for _, f := range s.snapshots {
@@ -112,89 +117,95 @@ func (s *Store) mustHave(m cluster.SnapshotMark) {
 	panic(fmt.Sprintf("storage: snapshot mark %d of term %d is appended, but there is no durable file of it", m.Index, m.Term))
 }
 
-// anchoredSnapshots are the files that the durable log continues from, oldest first. Others were received, and raft has
-// not accepted them yet, or never will. The lock is held.
-func (s *Store) anchoredSnapshots() []snapshotFile {
+// usableSnapshots returns the snapshot files from which the durable log continues, oldest first. It
+// omits received files that Raft has not accepted. The caller holds s.mu.
+func (s *Store) usableSnapshots() []snapshotFile {
 	var kept []snapshotFile
 	for _, f := range s.snapshots {
-		if s.published.continues(f.mark) {
+		if s.durableState.continuesFrom(f.mark) {
 			kept = append(kept, f)
 		}
 	}
 	return kept
 }
 
-// newestSnapshot is the newest file that the log continues from. The lock is held.
+// newestSnapshot returns the newest snapshot file from which the durable log continues. The caller
+// holds s.mu.
 func (s *Store) newestSnapshot() (snapshotFile, bool) {
 	for i := len(s.snapshots) - 1; i >= 0; i-- {
-		if s.published.continues(s.snapshots[i].mark) {
+		if s.durableState.continuesFrom(s.snapshots[i].mark) {
 			return s.snapshots[i], true
 		}
 	}
 	return snapshotFile{}, false
 }
 
-// SnapshotWriter writes a snapshot file aside. It is for one goroutine, any one.
+// SnapshotWriter writes a snapshot to a temporary file, which Commit renames. It may be used by any
+// goroutine, but by one at a time.
 //
-// A full disk while chunks are written fails the writer only; a sync or a rename that fails ends the store.
+// A full disk while writing fails only this snapshot. Any other failed sync, or a failed rename,
+// stops the store.
 type SnapshotWriter struct {
-	s      *Store
-	mark   cluster.SnapshotMark
-	file   vfs.File
-	temp   string
-	seed   uint32
-	off    int64
-	synced int64
-	chunks uint64
-	data   uint64
-	buf    []byte
-	room   *[]byte // where buf came from
-	err    error   // the first one; Commit returns it
-	done   bool
+	s         *Store
+	mark      cluster.SnapshotMark
+	file      vfs.File
+	temp      string
+	seed      uint32
+	off       int64
+	synced    int64
+	chunks    uint64
+	dataBytes uint64
+	buf       []byte
+	pooled    *[]byte // the holder of buf in snapshotBuffers
+	err       error   // the first error; Commit returns it
+	done      bool
 }
 
-// snapshotRoom holds the buffers of writers that are done: each needs one as long as its longest chunk.
-var snapshotRoom sync.Pool
+// snapshotBuffers pools the buffers of SnapshotWriters. Each buffer grows to the writer's longest
+// chunk.
+var snapshotBuffers sync.Pool
 
-// end lets the mark and the buffer go.
-func (w *SnapshotWriter) end() {
+// release returns the writer's buffer to the pool and allows another writer for its mark.
+func (w *SnapshotWriter) release() {
 	w.done = true
-	*w.room, w.buf = w.buf[:0], nil
-	snapshotRoom.Put(w.room)
-	w.s.release(w.mark)
+	*w.pooled, w.buf = w.buf[:0], nil
+	snapshotBuffers.Put(w.pooled)
+	w.s.releaseWriter(w.mark)
 }
 
-// CreateSnapshot begins a snapshot file beside the others. The mark's index is above 0; one writer a mark at a time.
+// CreateSnapshot begins a snapshot file. The mark's index must be above 0, and each mark can have
+// only one writer at a time.
 func (s *Store) CreateSnapshot(mark cluster.SnapshotMark) (*SnapshotWriter, error) {
 	return s.createSnapshot(mark, mark)
 }
 
-// createSnapshot begins a file that is named after mark, and has content in its header.
+// createSnapshot begins a file that is named after mark and has the mark content in its header. The
+// two differ for a backup.
 func (s *Store) createSnapshot(mark, content cluster.SnapshotMark) (*SnapshotWriter, error) {
-	if err := s.usable(); err != nil {
+	if err := s.checkUsable(); err != nil {
 		return nil, err
 	}
 	if mark.Index == 0 {
 		return nil, errors.New("storage: snapshot of index 0")
 	}
-	if !s.claim(mark) {
+	if !s.claimWriter(mark) {
 		return nil, fmt.Errorf("storage: index %d, term %d: %w", mark.Index, mark.Term, ErrSnapshotBusy)
 	}
 	w := &SnapshotWriter{s: s, mark: mark, temp: s.snapshotPath(mark) + tempSuffix}
-	err := s.fs.Remove(w.temp) // of a writer that could not remove it
+	err := s.fs.Remove(w.temp) // a leftover of an earlier writer
 	if err == nil || errors.Is(err, fs.ErrNotExist) {
 		w.file, err = s.fs.Create(w.temp)
 	}
 	if err != nil {
-		s.release(mark)
-		return nil, &snapshotError{"create", w.temp, err}
+		s.releaseWriter(mark)
+		return nil, &snapshotWriteError{"create", w.temp, err}
 	}
-	if room, ok := snapshotRoom.Get().(*[]byte); ok {
-		w.room = room
+	if room, ok := snapshotBuffers.Get().(*[]byte); ok {
+		w.pooled = room
 	} else {
-		w.room = new([]byte)
+		w.pooled = new([]byte)
 	}
-	w.buf, w.seed = appendSnapshotHeader((*w.room)[:0], s.owner.cluster, content)
+	w.buf, w.seed = appendSnapshotHeader((*w.pooled)[:0], s.owner.cluster, content)
 	if err := w.flush(); err != nil {
 		w.Abort()
 		return nil, err
@@ -202,8 +213,9 @@ func (s *Store) createSnapshot(mark, content cluster.SnapshotMark) (*SnapshotWri
 	return w, nil
 }
 
-// claim takes a mark for a writer, release gives it back.
-func (s *Store) claim(mark cluster.SnapshotMark) bool {
+// claimWriter reserves a mark for one writer until releaseWriter. It returns false if the mark
+// already has a writer.
+func (s *Store) claimWriter(mark cluster.SnapshotMark) bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if slices.Contains(s.writing, mark) {
@@ -213,14 +225,14 @@ func (s *Store) claim(mark cluster.SnapshotMark) bool {
 	return true
 }
 
-func (s *Store) release(mark cluster.SnapshotMark) {
+func (s *Store) releaseWriter(mark cluster.SnapshotMark) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.writing = slices.DeleteFunc(s.writing, func(m cluster.SnapshotMark) bool { return m == mark })
 }
 
-// Write appends one chunk (at most 16 MiB), framed and checksummed. The chunk is not kept; an empty one is nothing.
-// After an error only Abort is left.
+// Write appends one chunk of at most 16 MiB, with a header and a checksum. It does not retain the
+// chunk, and ignores an empty one. After an error the caller must call Abort.
 func (w *SnapshotWriter) Write(chunk []byte) error {
 	if w.err != nil || len(chunk) == 0 {
 		return w.err
@@ -229,9 +241,9 @@ func (w *SnapshotWriter) Write(chunk []byte) error {
 		return fmt.Errorf("storage: snapshot chunk of %d bytes, at most %d", len(chunk), SnapshotChunkBytesMax)
 	}
 	w.buf = append(appendChunkHeader(w.buf, uint32(len(chunk)), w.chunks), chunk...)
-	sealChunk(w.buf, w.seed)
+	checksumChunk(w.buf, w.seed)
 	w.chunks++
-	w.data += uint64(len(chunk))
+	w.dataBytes += uint64(len(chunk))
 	if err := w.flush(); err != nil {
 		return err
 	}
@@ -243,7 +255,7 @@ func (w *SnapshotWriter) Write(chunk []byte) error {
 
 func (w *SnapshotWriter) flush() error {
 	if _, err := w.file.WriteAt(w.buf, w.off); err != nil {
-		w.err = &snapshotError{"write", w.temp, err}
+		w.err = &snapshotWriteError{"write", w.temp, err}
 		return w.err
 	}
 	w.off += int64(len(w.buf))
@@ -252,8 +264,10 @@ func (w *SnapshotWriter) flush() error {
 }
 
 func (w *SnapshotWriter) sync(sync func() error) error {
-	if err := sync(); noRoom(err) { // network file systems and quotas may report it only now; nothing relies on this file yet
-		w.err = &snapshotError{"sync", w.temp, err}
+	// Network file systems and quotas may report a full disk only at the sync. The store can
+	// continue, since nothing relies on this file yet.
+	if err := sync(); isDiskFull(err) {
+		w.err = &snapshotWriteError{"sync", w.temp, err}
 		return w.err
 	} else if err != nil {
 		w.err = w.s.fail(&FailedError{Op: "sync", File: w.temp, Err: err})
@@ -263,26 +277,27 @@ func (w *SnapshotWriter) sync(sync func() error) error {
 	return nil
 }
 
-// Commit syncs, renames and syncs the directory: durable when it returns nil. Older files beyond SnapshotsKept are
-// removed, but none that the log may still need: files are counted only when the durable log continues from them. After an error
-// the file is given up, and another one of the same mark may be begun.
+// Commit makes the snapshot durable: it fsyncs the file, renames it, and fsyncs the directory. It
+// then removes older snapshots beyond SnapshotsKept. Only files from which the durable log
+// continues count towards that limit, so no file that the log may need is removed. After an error
+// the file is abandoned, and another one with the same mark may be created.
 func (w *SnapshotWriter) Commit() error {
 	if w.done {
 		return errors.New("storage: snapshot was committed or aborted before")
 	}
-	if err := w.seal(); err != nil {
+	if err := w.finishFile(); err != nil {
 		w.Abort()
 		return err
 	}
-	defer w.end()
+	defer w.release()
 	if err := w.file.Close(); err != nil {
 		return w.s.fail(&FailedError{Op: "close", File: w.temp, Err: err})
 	}
-	return w.s.adopt(w)
+	return w.s.publishSnapshot(w)
 }
 
-// seal writes the trailer and syncs the file.
-func (w *SnapshotWriter) seal() error {
+// finishFile writes the trailer and fsyncs the file.
+func (w *SnapshotWriter) finishFile() error {
 	if err := w.writeTrailer(); err != nil {
 		return err
 	}
@@ -290,12 +305,12 @@ func (w *SnapshotWriter) seal() error {
 }
 
 func (w *SnapshotWriter) writeTrailer() error {
-	if err := errors.Join(w.err, w.s.usable()); err != nil {
+	if err := errors.Join(w.err, w.s.checkUsable()); err != nil {
 		return err
 	}
 	w.buf = appendChunkHeader(w.buf, trailerLength, w.chunks)
-	w.buf = le.AppendUint64(w.buf, w.data)
-	sealChunk(w.buf, w.seed)
+	w.buf = le.AppendUint64(w.buf, w.dataBytes)
+	checksumChunk(w.buf, w.seed)
 	return w.flush()
 }
 
@@ -304,64 +319,68 @@ func (w *SnapshotWriter) Abort() {
 	if w.done {
 		return
 	}
-	defer w.end()
+	defer w.release()
 	w.err = errors.New("storage: snapshot was aborted")
-	// What can't be removed now is removed by the next Recover.
+	// If the removal fails, the next Recover removes the file.
 	w.file.Close()
 	w.s.fs.Remove(w.temp)
 }
 
-// adopt gives a durable file its name, counts it, and removes what it makes superfluous. The log is not held up meanwhile.
-func (s *Store) adopt(w *SnapshotWriter) error {
-	s.adopting.Lock()
-	defer s.adopting.Unlock()
+// publishSnapshot renames a synced snapshot file to its final name, tracks it, and removes the
+// files that it makes obsolete. It does not block appends to the log.
+func (s *Store) publishSnapshot(w *SnapshotWriter) error {
+	s.publishing.Lock()
+	defer s.publishing.Unlock()
 	if err := rename(s.fs, w.temp, s.snapshotPath(w.mark)); err != nil {
 		return s.fail(err)
 	}
-	if err := s.removeSnapshots(s.count(snapshotFile{w.mark, w.off})); err != nil {
+	if err := s.removeSnapshots(s.trackSnapshot(snapshotFile{w.mark, w.off})); err != nil {
 		return s.fail(err)
 	}
 	return nil
 }
 
-// count adds a durable file to the table, and drops from it what is superfluous. It returns the names to keep.
-func (s *Store) count(added snapshotFile) (keep map[string]bool) {
+// trackSnapshot adds a durable file to s.snapshots and prunes that list. It returns the names of
+// the files to keep.
+func (s *Store) trackSnapshot(added snapshotFile) (keep map[string]bool) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.snapshots = insertSnapshot(s.snapshots, added)
-	return s.prune(added)
+	return s.pruneSnapshots(added)
 }
 
-// dropSnapshots removes what is superfluous now that space is tight.
+// dropSnapshots removes the snapshot files that are not kept while disk space is tight.
 func (s *Store) dropSnapshots() error {
-	s.adopting.Lock()
-	defer s.adopting.Unlock()
+	s.publishing.Lock()
+	defer s.publishing.Unlock()
 	s.mu.Lock()
-	keep := s.prune(snapshotFile{})
+	keep := s.pruneSnapshots(snapshotFile{})
 	s.mu.Unlock()
 	return s.removeSnapshots(keep)
 }
 
-// prune drops superfluous files from the table: those that are neither among the newest SnapshotsKept that the durable log
-// continues from, nor newer than those, nor held, nor the added one. While space is tight, only the newest one is kept. It returns the
-// names to keep. The lock is held.
-func (s *Store) prune(added snapshotFile) (keep map[string]bool) {
-	anchored, kept := s.anchoredSnapshots(), s.o.SnapshotsKept
+// pruneSnapshots drops obsolete files from s.snapshots and returns the names of the files to keep.
+// The caller holds s.mu. It keeps:
+//   - the newest SnapshotsKept usable files, or only the newest one while disk space is tight;
+//   - the newest unacceptedKept of the files that are newer than those;
+//   - the held files and the added file.
+func (s *Store) pruneSnapshots(added snapshotFile) (keep map[string]bool) {
+	anchored, kept := s.usableSnapshots(), s.o.SnapshotsKept
 	var newest cluster.SnapshotMark
 	if n := len(anchored); n > 0 {
 		newest = anchored[n-1].mark
-		if s.tight(anchored[n-1].bytes) {
+		if s.isTight(anchored[n-1].bytes) {
 			kept = 1
 		}
 	}
 	left := slices.Clone(anchored[max(0, len(anchored)-kept):])
 	waiting := s.snapshots
-	for len(waiting) > 0 && !before(newest, waiting[0].mark) {
+	for len(waiting) > 0 && !markLess(newest, waiting[0].mark) {
 		waiting = waiting[1:]
 	}
-	left = append(left, waiting[max(0, len(waiting)-unanchoredKept):]...)
+	left = append(left, waiting[max(0, len(waiting)-unacceptedKept):]...)
 	for _, f := range s.snapshots {
-		// The added one was asked for now, whatever it is, and the mark of it may be next.
+		// Always keep the added file: its snapshot mark may be the next append.
 		if f == added || slices.Contains(s.held, f.mark) {
 			left = insertSnapshot(left, f)
 		}
@@ -374,11 +393,13 @@ func (s *Store) prune(added snapshotFile) (keep map[string]bool) {
 	return keep
 }
 
-// HeldMax bounds how many files are held at once.
+// HeldMax bounds the number of holds on snapshot files; see Hold.
 const HeldMax = 2
 
-// Hold keeps a received file until its mark was appended, or Release is called: from when it is given to the node, which may have
-// its mark appended however slow the log is meanwhile and however many snapshots arrive. False: HeldMax are held already.
+// Hold protects a received snapshot file from removal until its mark is appended to the log or
+// Release is called. Call it before passing the snapshot to the node, which may append the mark
+// much later if the log is slow, after further snapshots have arrived. Hold returns false if there
+// are already HeldMax holds.
 func (s *Store) Hold(mark cluster.SnapshotMark) bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -389,28 +410,30 @@ func (s *Store) Hold(mark cluster.SnapshotMark) bool {
 	return true
 }
 
-// Held is how many holds there are.
+// Held returns the number of holds on snapshot files.
 func (s *Store) Held() int {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	return len(s.held)
 }
 
-// Writes says whether a file of that mark is being written: no other one can be begun meanwhile.
+// Writes reports whether a snapshot with this mark is being written. While it is, CreateSnapshot
+// refuses the mark.
 func (s *Store) Writes(mark cluster.SnapshotMark) bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	return slices.Contains(s.writing, mark)
 }
 
-// releaseAll ends all holds of a mark that is in the log: the file is counted on now.
-func (s *Store) releaseAll(mark cluster.SnapshotMark) {
+// releaseAllHolds ends all holds of a mark that was appended. From then on the log itself protects
+// the file.
+func (s *Store) releaseAllHolds(mark cluster.SnapshotMark) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.held = slices.DeleteFunc(s.held, func(m cluster.SnapshotMark) bool { return m == mark })
 }
 
-// Release ends one hold: the node had no use for the snapshot.
+// Release ends one hold, for a snapshot that the node did not accept.
 func (s *Store) Release(mark cluster.SnapshotMark) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -430,8 +453,8 @@ func insertSnapshot(list []snapshotFile, f snapshotFile) []snapshotFile {
 	return slices.Insert(list, i, f)
 }
 
-// removeSnapshots removes the files that are not kept, also those that Recover passed over. A removal that is lost in a
-// crash is made again after the next Commit.
+// removeSnapshots removes all snapshot files that are not in keep, including those that Recover
+// skipped. It does not sync: a removal that a crash undoes is repeated after the next Commit.
 func (s *Store) removeSnapshots(keep map[string]bool) error {
 	dir := path.Join(s.dir, snapshotDir)
 	names, err := s.fs.List(dir)
@@ -449,8 +472,9 @@ func (s *Store) removeSnapshots(keep map[string]bool) error {
 	return nil
 }
 
-// OpenSnapshot reads a snapshot file; it may be read to its end even when the file is removed meanwhile. mark zero: the
-// newest that the log continues from. fs.ErrNotExist when there is none.
+// OpenSnapshot opens a snapshot file, which stays readable even if it is removed meanwhile. A zero
+// mark selects the newest snapshot from which the log continues. The error wraps fs.ErrNotExist if
+// there is no such file.
 func (s *Store) OpenSnapshot(mark cluster.SnapshotMark) (*SnapshotReader, error) {
 	if s.closed.Load() {
 		return nil, ErrClosed
@@ -467,7 +491,8 @@ func (s *Store) OpenSnapshot(mark cluster.SnapshotMark) (*SnapshotReader, error)
 	return openSnapshot(s.fs, s.snapshotPath(mark), mark, s.owner.cluster)
 }
 
-// OpenBackedUp opens the snapshot of a mark for a backup, or the newest one if newer ones have driven that out.
+// OpenBackedUp opens the snapshot with the given mark to serve as a backup. If that file was
+// already removed, it opens the newest snapshot.
 func (s *Store) OpenBackedUp(mark cluster.SnapshotMark) (*SnapshotReader, error) {
 	r, err := s.OpenSnapshot(mark)
 	if errors.Is(err, fs.ErrNotExist) {
@@ -476,31 +501,32 @@ func (s *Store) OpenBackedUp(mark cluster.SnapshotMark) (*SnapshotReader, error)
 	return r, err
 }
 
-// SnapshotReader reads a snapshot file chunk by chunk, and checks each.
+// SnapshotReader reads a snapshot file chunk by chunk, and verifies each chunk.
 type SnapshotReader struct {
-	mark   cluster.SnapshotMark
-	file   vfs.File
-	name   string
-	size   int64
-	seed   uint32
-	off    int64
-	chunks uint64
-	data   uint64
-	buf    []byte
-	end    bool
-	hash   hash.Hash // of all that was read, if the file may have an etcdSuffix
+	mark      cluster.SnapshotMark
+	file      vfs.File
+	name      string
+	size      int64
+	seed      uint32
+	off       int64
+	chunks    uint64
+	dataBytes uint64
+	buf       []byte
+	atEnd     bool
+	hash      hash.Hash // of all bytes read; nil unless the file may have an etcdSuffix
 }
 
-// openSnapshot opens a file of a directory: it must be of its cluster and of the mark in its name.
+// openSnapshot opens a snapshot file of a data directory, and verifies that its header has the
+// expected cluster and mark.
 func openSnapshot(fsys vfs.FS, name string, mark cluster.SnapshotMark, clusterHash uint64) (*SnapshotReader, error) {
 	r, found, err := openAnySnapshot(fsys, name)
 	switch {
 	case err != nil:
 		return nil, err
 	case found != clusterHash:
-		err = owner{cluster: found}.check(r.name, owner{cluster: clusterHash})
+		err = fileOwner{cluster: found}.check(r.name, fileOwner{cluster: clusterHash})
 	case r.mark != mark:
-		err = r.corrupt(24, "the file is of another index and term than its name")
+		err = r.corruptionAt(24, "the file is of another index and term than its name")
 	}
 	if err != nil {
 		return nil, errors.Join(err, r.Close())
@@ -508,20 +534,21 @@ func openSnapshot(fsys vfs.FS, name string, mark cluster.SnapshotMark, clusterHa
 	return r, nil
 }
 
-// openAnySnapshot opens a file of any cluster and any name, and tells the hash of the cluster's.
+// openAnySnapshot opens a snapshot file with any name and of any cluster. It also returns the hash
+// of the cluster's name.
 func openAnySnapshot(fsys vfs.FS, name string) (r *SnapshotReader, clusterHash uint64, err error) {
 	f, err := fsys.Open(name)
 	if err != nil {
 		return nil, 0, fmt.Errorf("storage: open snapshot: %w", err)
 	}
 	r = &SnapshotReader{file: f, name: name}
-	if clusterHash, err = r.header(); err != nil {
+	if clusterHash, err = r.readHeader(); err != nil {
 		return nil, 0, errors.Join(err, f.Close())
 	}
 	return r, clusterHash, nil
 }
 
-func (r *SnapshotReader) header() (clusterHash uint64, err error) {
+func (r *SnapshotReader) readHeader() (clusterHash uint64, err error) {
 	size, err := r.file.Size()
 	if err != nil {
 		return 0, &FailedError{Op: "size", File: r.name, Err: err}
@@ -532,7 +559,7 @@ func (r *SnapshotReader) header() (clusterHash uint64, err error) {
 		return 0, err
 	}
 	if string(b[:8]) != snapshotMagic {
-		return 0, r.corrupt(0, "not a snapshot file")
+		return 0, r.corruptionAt(0, "not a snapshot file")
 	}
 	if v := le.Uint32(b[8:]); v > snapshotFormat {
 		return 0, &FormatError{File: r.name, Version: v, Supported: snapshotFormat}
@@ -542,15 +569,15 @@ func (r *SnapshotReader) header() (clusterHash uint64, err error) {
 	var want [snapshotHeaderBytes]byte
 	_, r.seed = appendSnapshotHeader(want[:0], clusterHash, r.mark)
 	if string(want[:]) != string(b) {
-		return 0, r.corrupt(0, "checksum of the header does not match")
+		return 0, r.corruptionAt(0, "checksum of the header does not match")
 	}
 	return clusterHash, nil
 }
 
-// read takes the next n bytes, into the buffer behind what it holds of the current chunk.
+// read appends the file's next n bytes to r.buf and returns them.
 func (r *SnapshotReader) read(n int) ([]byte, error) {
 	if r.size != SizeUnknown && r.size-r.off < int64(n) {
-		return nil, r.corrupt(r.off, "the file ends too early")
+		return nil, r.corruptionAt(r.off, "the file ends too early")
 	}
 	start := len(r.buf)
 	for cap(r.buf) < start+n {
@@ -559,7 +586,7 @@ func (r *SnapshotReader) read(n int) ([]byte, error) {
 	r.buf = r.buf[:start+n]
 	if got, err := r.file.ReadAt(r.buf[start:], r.off); got < n {
 		if errors.Is(err, io.EOF) {
-			return nil, r.corrupt(r.off+int64(got), "the file ends too early")
+			return nil, r.corruptionAt(r.off+int64(got), "the file ends too early")
 		}
 		return nil, &FailedError{Op: "read", File: r.name, Err: err}
 	}
@@ -570,24 +597,25 @@ func (r *SnapshotReader) read(n int) ([]byte, error) {
 	return r.buf[start:], nil
 }
 
-func (r *SnapshotReader) corrupt(offset int64, reason string) error {
+func (r *SnapshotReader) corruptionAt(offset int64, reason string) error {
 	return &CorruptionError{File: r.name, Offset: offset, Reason: reason}
 }
 
-// Mark is what the file is a snapshot of.
+// Mark returns the snapshot's index and term.
 func (r *SnapshotReader) Mark() cluster.SnapshotMark { return r.mark }
 
-// Bytes is the file's size; SizeUnknown until the end of one that has none.
+// Bytes returns the file's size. For a pipe it returns SizeUnknown until the end was read.
 func (r *SnapshotReader) Bytes() int64 { return r.size }
 
-// Raw is what was read last, as it lies in the file, until the next call of Next: the header at first, then each chunk with its frame, then the
-// trailer. One behind the other they are the file.
+// Raw returns the bytes that were read last, exactly as they are in the file: first the header,
+// then each chunk with its header, then the trailer. Concatenated they are the file. The result is
+// valid until the next call of Next.
 func (r *SnapshotReader) Raw() []byte { return r.buf }
 
-// Next returns the next chunk, valid until the next call; io.EOF after the last; *CorruptionError for damage.
-// Only io.EOF says that the chunks so far were all.
+// Next returns the next chunk, which is valid until the next call. It returns io.EOF after the last
+// chunk, and a *CorruptionError for damage. Only io.EOF confirms that the snapshot is complete.
 func (r *SnapshotReader) Next() ([]byte, error) {
-	if r.end {
+	if r.atEnd {
 		return nil, io.EOF
 	}
 	at := r.off
@@ -601,28 +629,30 @@ func (r *SnapshotReader) Next() ([]byte, error) {
 	if length == trailerLength {
 		rest = trailerBytes - chunkHeaderBytes
 	} else if length == 0 || length > SnapshotChunkBytesMax {
-		return nil, r.corrupt(at, "chunk with an impossible length")
+		return nil, r.corruptionAt(at, "chunk with an impossible length")
 	}
 	if _, err := r.read(rest); err != nil {
 		return nil, err
 	}
 	if le.Uint32(r.buf) != crc32.Update(r.seed, castagnoli, r.buf[4:]) {
-		return nil, r.corrupt(at, "checksum of the chunk does not match")
+		return nil, r.corruptionAt(at, "checksum of the chunk does not match")
 	}
 	if number != r.chunks {
-		return nil, r.corrupt(at, fmt.Sprintf("chunk %d in the place of %d", number, r.chunks))
+		return nil, r.corruptionAt(at, fmt.Sprintf("chunk %d in the place of %d", number, r.chunks))
 	}
 	if length == trailerLength {
-		return nil, r.trailer(at)
+		return nil, r.checkTrailer(at)
 	}
 	r.chunks++
-	r.data += uint64(length)
+	r.dataBytes += uint64(length)
 	return r.buf[chunkHeaderBytes:], nil
 }
 
-func (r *SnapshotReader) trailer(at int64) error {
-	if total := le.Uint64(r.buf[chunkHeaderBytes:]); total != r.data {
-		return r.corrupt(at, fmt.Sprintf("%d bytes of data, but the trailer counts %d", r.data, total))
+// checkTrailer verifies the trailer at offset at and the end of the file. It returns io.EOF on
+// success.
+func (r *SnapshotReader) checkTrailer(at int64) error {
+	if total := le.Uint64(r.buf[chunkHeaderBytes:]); total != r.dataBytes {
+		return r.corruptionAt(at, fmt.Sprintf("%d bytes of data, but the trailer counts %d", r.dataBytes, total))
 	}
 	if r.size == SizeUnknown || r.hash != nil {
 		suffix := r.etcdSuffix()
@@ -633,16 +663,16 @@ func (r *SnapshotReader) trailer(at int64) error {
 		}
 	}
 	if r.off != r.size {
-		return r.corrupt(r.off, "the file continues after its trailer")
+		return r.corruptionAt(r.off, "the file continues after its trailer")
 	}
-	r.end = true
+	r.atEnd = true
 	return io.EOF
 }
 
-// Close lets the file go.
+// Close closes the file.
 func (r *SnapshotReader) Close() error { return r.file.Close() }
 
-// verifySnapshot reads a whole file and checks all of it.
+// verifySnapshot reads a snapshot file, verifies all its checksums, and returns its size.
 func verifySnapshot(fsys vfs.FS, name string, mark cluster.SnapshotMark, clusterHash uint64) (bytes int64, err error) {
 	r, err := openSnapshot(fsys, name, mark, clusterHash)
 	if err != nil {

@@ -13,7 +13,7 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// Writers and readers of snapshots run beside appends and compactions.
+// Writers and readers of snapshots run concurrently with appends and compactions.
 func TestSnapshotsBesideAppends(t *testing.T) {
 	fsys := newDir(t)
 	s, _ := start(t, fsys, tinyOptions())
@@ -43,7 +43,8 @@ func TestSnapshotsBesideAppends(t *testing.T) {
 	require.Equal(t, uint64(193), r.Snapshot.Index)
 }
 
-// readNewest may find that the file was replaced by a newer one meanwhile, but never one that is not whole.
+// readNewest may find that the file was replaced by a newer one meanwhile, but never one that is
+// not whole.
 func readNewest(t *testing.T, s *Store) {
 	r, err := s.OpenSnapshot(cluster.SnapshotMark{})
 	if errors.Is(err, fs.ErrNotExist) {
@@ -67,7 +68,7 @@ func readNewest(t *testing.T, s *Store) {
 
 func TestSnapshotOnAFullDiskFailsItsWriterOnly(t *testing.T) {
 	fsys := newDir(t)
-	s, _ := start(t, fsys, wide())
+	s, _ := start(t, fsys, largeSegmentOptions())
 	put(t, s, synced(entryRun(1, 3, 1)))
 	w, err := s.CreateSnapshot(cluster.SnapshotMark{Index: 3, Term: 1})
 	require.NoError(t, err)
@@ -76,7 +77,8 @@ func TestSnapshotOnAFullDiskFailsItsWriterOnly(t *testing.T) {
 	fsys.SetCapacity(1)
 	require.ErrorIs(t, w.Write(make([]byte, 100)), syscall.ENOSPC)
 	require.ErrorIs(t, w.Commit(), syscall.ENOSPC)
-	fsys.SetCapacity(0) // and another one of the same mark can be written, though nobody called Abort
+	// and another one of the same mark can be written, although Abort was not called
+	fsys.SetCapacity(0)
 	put(t, s, synced(entryRun(4, 4, 1)))
 	snapshotAt(t, s, 3, 1)
 	require.Equal(t, uint64(3), s.Stats().SnapshotIndex)
@@ -85,7 +87,7 @@ func TestSnapshotOnAFullDiskFailsItsWriterOnly(t *testing.T) {
 // Network file systems and quotas may report a want of room only when a file is synced.
 func TestSnapshotThatFindsNoRoomAtItsSyncFailsItsWriterOnly(t *testing.T) {
 	fsys := newDir(t)
-	s, _ := start(t, fsys, wide())
+	s, _ := start(t, fsys, largeSegmentOptions())
 	put(t, s, synced(entryRun(1, 3, 1)))
 	w, err := s.CreateSnapshot(cluster.SnapshotMark{Index: 3, Term: 1})
 	require.NoError(t, err)
@@ -104,7 +106,7 @@ func TestSnapshotThatFindsNoRoomAtItsSyncFailsItsWriterOnly(t *testing.T) {
 
 func TestSnapshotSyncErrorIsFinal(t *testing.T) {
 	fsys := newDir(t)
-	s, _ := start(t, fsys, wide())
+	s, _ := start(t, fsys, largeSegmentOptions())
 	put(t, s, synced(entryRun(1, 3, 1)))
 	w, err := s.CreateSnapshot(cluster.SnapshotMark{Index: 3, Term: 1})
 	require.NoError(t, err)
@@ -123,8 +125,8 @@ func TestSnapshotSyncErrorIsFinal(t *testing.T) {
 	require.Equal(t, s.snapshotPath(cluster.SnapshotMark{Index: 3, Term: 1})+tempSuffix, failed.File)
 }
 
-// A snapshot's file is there under its name, but the directory could not be synced. The next start finds it, and may drop the log before it only once
-// the name is durable.
+// A snapshot's file is there under its name, but the directory could not be synced. The next start
+// finds it, and may drop the log before it only once the name is durable.
 func TestASnapshotWhoseNameWasNotDurableIsMadeSo(t *testing.T) {
 	fsys := newDir(t)
 	s, _ := start(t, fsys, tinyOptions())

@@ -13,7 +13,8 @@ import (
 
 const testDir = "/data"
 
-// testIdentity is that of a node that joined: its log has no founding place, so that tests count entries from 1.
+// testIdentity is that of a node that joined: its log has no founding place, so that tests count
+// entries from 1.
 var testIdentity = Identity{Cluster: "blue", Node: 7, Instance: cluster.Instance{1, 2, 3}, Join: true}
 
 func tinyOptions() Options { return Options{SegmentBytes: 1 << 10, DiskReserveBytes: -1} }
@@ -175,6 +176,7 @@ func TestCompactDropsSegmentsAndRecyclesThem(t *testing.T) {
 	_, r := start(t, fsys, tinyOptions())
 	require.Equal(t, uint64(190), r.Snapshot.Index)
 	require.Greater(t, r.Entries[0].GetIndex(), uint64(50))
-	require.LessOrEqual(t, r.Entries[0].GetIndex(), uint64(141)) // the fallback to snapshot 140 is kept
+	// the fallback to snapshot 140 is kept
+	require.LessOrEqual(t, r.Entries[0].GetIndex(), uint64(141))
 	require.Equal(t, uint64(200), r.Entries[len(r.Entries)-1].GetIndex())
 }

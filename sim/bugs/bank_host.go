@@ -44,7 +44,7 @@ func HostBugs() []Bug {
 		{
 			Name:  "sync-does-nothing",
 			Title: "the sync of a log file does nothing and says that it worked",
-			Edits: []Edit{{"cluster/storage/vfs/os.go", `	err := syncData(f.fd)
+			Edits: []Edit{{"cluster/storage/vfs/os.go", `	err := fdatasync(f.fd)
 `, `	var err error
 `}},
 		},

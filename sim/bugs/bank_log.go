@@ -19,27 +19,27 @@ func logBugs() []Bug {
 			Name:  "old-suffix-recovered",
 			Title: "recovery puts entries in their places and never cuts what stood behind those that were replaced",
 			Edits: []Edit{
-				{"cluster/storage/span.go", `	replaced := false
+				{"cluster/storage/load_entries.go", `	replaced := false
 	for len(list) > 0 && list[len(list)-1].first >= n.first {
 		list, replaced = list[:len(list)-1], true
 	}
 `, `	replaced := false
 `},
-				{"cluster/storage/span.go", `			top.last, replaced = n.first-1, true
+				{"cluster/storage/load_entries.go", `			top.last, replaced = n.first-1, true
 `, `			replaced = true
 `},
-				{"cluster/storage/span.go", `		if n := len(l.entries); n > 0 && l.entries[n-1].GetIndex()+1 != e.index {
+				{"cluster/storage/load_entries.go", `		if n := len(l.entries); n > 0 && l.entries[n-1].GetIndex()+1 != e.index {
 			reason = fmt.Sprintf("entry %d follows entry %d, on second reading", e.index, l.entries[n-1].GetIndex())
 			return false
 		}
 `, `		if len(l.entries) > 0 {
 			if at := e.index - l.entries[0].GetIndex(); at < uint64(len(l.entries)) {
-				l.entries[at] = l.own(e)
+				l.entries[at] = l.copyEntry(e)
 				return true
 			}
 		}
 `},
-				{"cluster/storage/span.go", `l.entries[n-1].GetIndex() != r.state.last.index ||`, `l.entries[n-1].GetIndex() < r.state.last.index ||`},
+				{"cluster/storage/load_entries.go", `l.entries[n-1].GetIndex() != r.state.last.index ||`, `l.entries[n-1].GetIndex() < r.state.last.index ||`},
 			},
 		},
 		{
@@ -75,12 +75,12 @@ func logBugs() []Bug {
 			Title: "the log's segments go before the snapshot mark that makes them void is durable",
 			Edits: []Edit{
 				{"cluster/append.go", `Sync: true}`, `Sync: p.hardState.Term != n.appends.written.Term || p.hardState.Vote != n.appends.written.Vote || len(p.entries) > 0}`},
-				{"cluster/storage/log.go", `	l.admit(r)
-`, `	l.admit(r)
+				{"cluster/storage/log.go", `	l.applyRecord(r)
+`, `	l.applyRecord(r)
 	if r.mark.Index != 0 {
 		s.mu.Lock()
-		voidEntries(s.segments)
-		s.published = l.state
+		invalidateEntries(s.segments)
+		s.durableState = l.state
 		s.mu.Unlock()
 	}
 `},
@@ -106,7 +106,7 @@ func logBugs() []Bug {
 			Title: "of the appends that are written together, those with entries come last",
 			Edits: []Edit{{"cluster/storage/log.go", `	for i := range appends {
 		sync = sync || appends[i].Sync
-		if err := s.add(&appends[i]); err != nil {
+		if err := s.bufferAppend(&appends[i]); err != nil {
 			return false, s.fail(err)
 		}
 	}
@@ -116,7 +116,7 @@ func logBugs() []Bug {
 				continue
 			}
 			sync = sync || appends[i].Sync
-			if err := s.add(&appends[i]); err != nil {
+			if err := s.bufferAppend(&appends[i]); err != nil {
 				return false, s.fail(err)
 			}
 		}

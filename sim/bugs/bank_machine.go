@@ -15,8 +15,8 @@ func machineBugs() []Bug {
 		{
 			Name:  "seal-missing",
 			Title: "a log is synced on a graceful stop and after a quiet moment, but no seal is written",
-			Edits: []Edit{{"cluster/storage/seal.go", `	s.encode(record{hard: l.state.hard})
-	if err := s.finish(true); err != nil {
+			Edits: []Edit{{"cluster/storage/seal.go", `	s.encodeRecord(record{hardState: l.state.hard})
+	if err := s.flushAndSync(true); err != nil {
 		return err
 	}
 `, ``}},
@@ -24,8 +24,8 @@ func machineBugs() []Bug {
 		{
 			Name:  "seal-proves-nothing",
 			Title: "recovery takes a frame that only repeats the hard state for no proof that what is before it was durable",
-			Edits: []Edit{{"cluster/storage/scan.go", `		if h.durable > t.end {
-`, `		if h.durable > t.end && h.parts != partHard {
+			Edits: []Edit{{"cluster/storage/segment_scanner.go", `		if h.durable > t.end {
+`, `		if h.durable > t.end && h.parts != partHardState {
 `}},
 		},
 		{

@@ -65,7 +65,7 @@ func persistenceBugs() []Bug {
 		{
 			Name:  "segment-ended-unsynced",
 			Title: "the end of a segment is not synced before the next one begins",
-			Edits: []Edit{{"cluster/storage/log.go", `	if err := s.sync(); err != nil {
+			Edits: []Edit{{"cluster/storage/log.go", `	if err := s.fsyncLog(); err != nil {
 		return err
 	}
 	old := l.current
@@ -76,7 +76,7 @@ func persistenceBugs() []Bug {
 			Name:  "fsync-error-ignored",
 			Title: "an fsync that fails is taken for one that did its work",
 			Edits: []Edit{{"cluster/storage/log.go", `	if err := l.file.SyncData(); err != nil {
-		return &FailedError{Op: "sync", File: l.current.name, Err: err}
+		return &FailedError{Op: "sync", File: l.current.path, Err: err}
 	}
 `, `	_ = l.file.SyncData()
 `}},
@@ -85,11 +85,11 @@ func persistenceBugs() []Bug {
 			Name:  "fsync-error-retried",
 			Title: "an fsync that failed is tried again, and believed the second time",
 			Edits: []Edit{{"cluster/storage/log.go", `	if err := l.file.SyncData(); err != nil {
-		return &FailedError{Op: "sync", File: l.current.name, Err: err}
+		return &FailedError{Op: "sync", File: l.current.path, Err: err}
 	}
 `, `	if err := l.file.SyncData(); err != nil {
 		if err = l.file.SyncData(); err != nil {
-			return &FailedError{Op: "sync", File: l.current.name, Err: err}
+			return &FailedError{Op: "sync", File: l.current.path, Err: err}
 		}
 	}
 `}},
@@ -98,8 +98,8 @@ func persistenceBugs() []Bug {
 			Name:  "torn-tail-kept",
 			Title: "a torn tail is found on recovery, but not cut",
 			Edits: []Edit{
-				{"cluster/storage/recovery.go", `	prev := link{last.seq, r.tail.end}
-`, `	prev := link{last.seq, r.tail.end + r.tail.cut}
+				{"cluster/storage/recovery.go", `	prev := segmentLink{last.seq, r.tail.end}
+`, `	prev := segmentLink{last.seq, r.tail.end + r.tail.cutBytes}
 `},
 				{"cluster/storage/recovery.go", `	if err := f.Truncate(t.end); err != nil {
 `, `	if err := f.Truncate(t.end + t.cut); err != nil {
@@ -112,18 +112,18 @@ func persistenceBugs() []Bug {
 		{
 			Name:  "damage-taken-for-tail",
 			Title: "damage below what was durable is taken for a torn tail, and cut off with all behind it",
-			Edits: []Edit{{"cluster/storage/scan.go", `		if h.durable > t.end {
+			Edits: []Edit{{"cluster/storage/segment_scanner.go", `		if h.durable > t.end {
 `, `		if h.durable > off {
 `}},
 		},
 		{
 			Name:  "segment-name-not-durable",
 			Title: "the directory is not synced after a segment gets its name",
-			Edits: []Edit{{"cluster/storage/log.go", `		if err := rename(s.fs, l.temp, l.current.name); err != nil {
+			Edits: []Edit{{"cluster/storage/log.go", `		if err := rename(s.fs, l.tempPath, l.current.path); err != nil {
 			return err
 		}
-`, `		if err := s.fs.Rename(l.temp, l.current.name); err != nil {
-			return &FailedError{Op: "rename", File: l.temp, Err: err}
+`, `		if err := s.fs.Rename(l.tempPath, l.current.path); err != nil {
+			return &FailedError{Op: "rename", File: l.tempPath, Err: err}
 		}
 `}},
 		},

@@ -31,9 +31,9 @@ func realBugs() []Bug {
 		{
 			Name:  "snapshot-place-taken",
 			Title: "a snapshot whose last bytes found no room is given up, and none of the same mark can ever be written",
-			Edits: []Edit{{"cluster/storage/snapshot.go", `	if err := w.seal(); err != nil {
+			Edits: []Edit{{"cluster/storage/snapshot.go", `	if err := w.finishFile(); err != nil {
 		w.Abort()
-`, `	if err := w.seal(); err != nil {
+`, `	if err := w.finishFile(); err != nil {
 `}},
 		},
 		{

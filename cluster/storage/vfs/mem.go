@@ -10,45 +10,48 @@ import (
 	"syscall"
 )
 
-// Mem is a file system in memory, for tests. It tells synced from unsynced contents and names, fails on demand, and can
-// lose power. Locks end with Crash. It starts with the directories "." and "/".
+// Mem is an in-memory file system for tests. It tracks which contents and names are synced, injects
+// errors (SetHook), and simulates power loss (Crash), which also releases all locks. It starts with
+// the directories "." and "/".
 type Mem struct {
-	mu       sync.Mutex
-	dirs     map[string]*memDir
-	locks    map[string]bool
-	hook     func(Op) error
-	calls    int
-	capacity int64 // 0: no limit
-	fate     Fate
-	latest   resolved
+	mu         sync.Mutex
+	dirs       map[string]*memDir
+	locks      map[string]bool
+	hook       func(Op) error
+	calls      int
+	capacity   int64 // in bytes; 0: no limit
+	fate       Fate
+	lastLookup pathLookup
 }
 
-// resolved is what a name leads to. Directories stay, so that it holds for ever.
-type resolved struct {
+// pathLookup caches the directory and base name of a path. Directories are never removed, so it
+// never becomes stale.
+type pathLookup struct {
 	name, leaf string
 	dir        *memDir
 }
 
-// memDir is a directory: the names as a running process sees them, those that would survive a crash for certain, and
-// what was done in between.
+// memDir is a directory. names is what a running process sees, durable is what certainly survives a
+// crash, and pending lists the changes from durable to names.
 type memDir struct {
 	names   map[string]*inode
 	durable map[string]*inode
 	pending []dirChange
 }
 
-// dirChange is an unsynced change of names: each name in sets gets its inode; nil removes it.
-type dirChange struct{ sets []nameSet }
+// dirChange is an unsynced change to a directory. A crash keeps all of its entries or none.
+type dirChange struct{ entries []dirEntry }
 
-type nameSet struct {
+// dirEntry binds a name to an inode. A nil inode removes the name.
+type dirEntry struct {
 	name string
 	node *inode
 }
 
-// OpKind is what an Op does.
+// OpKind is the kind of a file system operation.
 type OpKind string
 
-// The kinds that a hook sees. Reads are seen by kind OpRead only.
+// The kinds of operations that a hook sees. OpRead is the only kind that changes nothing.
 const (
 	OpCreate      OpKind = "create"
 	OpRename      OpKind = "rename"
@@ -61,12 +64,12 @@ const (
 	OpRead        OpKind = "read"
 )
 
-// Op is a call that is about to take effect.
+// Op describes a call to the hook before the call takes effect.
 type Op struct {
-	N    int // counts the calls that change something, from 1; 0 for OpRead
+	N    int // numbers the modifying calls, from 1; 0 for OpRead
 	Kind OpKind
 	Name string
-	Off  int64 // of a write or read; the new size of a truncation or preallocation
+	Off  int64 // offset of a write or read; new size for a truncation or preallocation
 	Len  int
 	Data []byte // of a write; valid during the call only
 }
@@ -78,14 +81,15 @@ func NewMem() *Mem {
 	return m
 }
 
-// Discard empties all files, and leaves their memory to other file systems. This one must not be used afterwards.
+// Discard empties all files and recycles their memory for other file systems. m must not be used
+// afterwards.
 func (m *Mem) Discard() {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	for _, d := range m.dirs {
 		for _, node := range d.names {
 			node.durable = contents{}
-			node.content.leave()
+			node.content.recycle()
 		}
 	}
 }
@@ -94,7 +98,7 @@ func newMemDir() *memDir {
 	return &memDir{names: map[string]*inode{}, durable: map[string]*inode{}}
 }
 
-// ShortWriteError is what a hook returns to have the first Bytes bytes of a write take effect, and the rest not.
+// ShortWriteError is returned by a hook to make only the first Bytes bytes of a write take effect.
 type ShortWriteError struct {
 	Bytes int
 	Err   error
@@ -104,31 +108,36 @@ func (e *ShortWriteError) Error() string { return fmt.Sprintf("%d bytes written:
 
 func (e *ShortWriteError) Unwrap() error { return e.Err }
 
-// SetHook has hook called before each call takes effect; an error from it is the call's, which then has no effect, but for that of a *ShortWriteError.
-// A sync that fails with syscall.EIO does what kernels do: what was not synced stays readable, counts as clean, and is
-// lost in a crash whatever later syncs say, unless it is written again. The hook runs with the file system locked and must not call it.
+// SetHook installs a hook that runs before each call takes effect. If the hook returns an error,
+// the call fails with it and has no effect, except as a *ShortWriteError specifies. The hook runs
+// with the file system locked and must not call it.
+//
+// A sync that fails with syscall.EIO behaves as in real kernels: the unsynced data stays readable
+// but is marked clean, so a crash loses it despite later successful syncs, unless it is written
+// again.
 func (m *Mem) SetHook(hook func(Op) error) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	m.hook = hook
 }
 
-// SetCapacity bounds the sum of all files' sizes; 0 lifts the bound. Beyond it writes fail with syscall.ENOSPC.
+// SetCapacity bounds the total size of all files; 0 removes the bound. Writes beyond it fail with
+// syscall.ENOSPC.
 func (m *Mem) SetCapacity(bytes int64) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	m.capacity = bytes
 }
 
-// Calls is how many calls have changed something or failed to, so far.
+// Calls returns the number of modifying calls so far, including failed ones.
 func (m *Mem) Calls() int {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	return m.calls
 }
 
-// check counts a call and asks the hook about it. The lock is held.
-func (m *Mem) check(op Op) error {
+// runHook counts a call and passes it to the hook. The caller holds m.mu.
+func (m *Mem) runHook(op Op) error {
 	if op.Kind != OpRead {
 		m.calls++
 		op.N = m.calls
@@ -142,7 +151,7 @@ func (m *Mem) check(op Op) error {
 	return nil
 }
 
-// MkdirAll is durable at once.
+// MkdirAll implements FS. The new directories are durable immediately.
 func (m *Mem) MkdirAll(dir string) error {
 	m.mu.Lock()
 	defer m.mu.Unlock()
@@ -152,47 +161,48 @@ func (m *Mem) MkdirAll(dir string) error {
 	return nil
 }
 
-// dir finds the directory of a name, and the name in it. The lock is held.
-func (m *Mem) dir(op, name string) (*memDir, string, error) {
-	if name == m.latest.name && m.latest.dir != nil {
-		return m.latest.dir, m.latest.leaf, nil
+// lookupDir returns the directory and the base name of a path. The caller holds m.mu.
+func (m *Mem) lookupDir(op, name string) (*memDir, string, error) {
+	if name == m.lastLookup.name && m.lastLookup.dir != nil {
+		return m.lastLookup.dir, m.lastLookup.leaf, nil
 	}
 	clean := path.Clean(name)
 	d := m.dirs[path.Dir(clean)]
 	if d == nil {
 		return nil, "", &fs.PathError{Op: op, Path: clean, Err: fs.ErrNotExist}
 	}
-	m.latest = resolved{name, path.Base(clean), d}
-	return d, m.latest.leaf, nil
+	m.lastLookup = pathLookup{name, path.Base(clean), d}
+	return d, m.lastLookup.leaf, nil
 }
 
+// Create implements FS.
 func (m *Mem) Create(name string) (File, error) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	d, leaf, err := m.dir("create", name)
+	d, leaf, err := m.lookupDir("create", name)
 	if err != nil {
 		return nil, err
 	}
 	if d.names[leaf] != nil {
 		return nil, &fs.PathError{Op: "create", Path: name, Err: fs.ErrExist}
 	}
-	if err := m.check(Op{Kind: OpCreate, Name: name}); err != nil {
+	if err := m.runHook(Op{Kind: OpCreate, Name: name}); err != nil {
 		return nil, err
 	}
-	node := &inode{open: 1}
-	d.change(nameSet{leaf, node})
+	node := &inode{openCount: 1}
+	d.change(dirEntry{leaf, node})
 	return &memFile{fs: m, node: node, name: name, writable: true}, nil
 }
 
-// change is a change of names that no sync covers yet.
-func (d *memDir) change(sets ...nameSet) {
+// change applies an unsynced change to the directory.
+func (d *memDir) change(sets ...dirEntry) {
 	for _, s := range sets {
 		d.set(d.names, s)
 	}
 	d.pending = append(d.pending, dirChange{sets})
 }
 
-func (*memDir) set(names map[string]*inode, s nameSet) {
+func (*memDir) set(names map[string]*inode, s dirEntry) {
 	if s.node == nil {
 		delete(names, s.name)
 		return
@@ -200,8 +210,10 @@ func (*memDir) set(names map[string]*inode, s nameSet) {
 	names[s.name] = s.node
 }
 
+// Open implements FS.
 func (m *Mem) Open(name string) (File, error) { return m.open(name, false) }
 
+// OpenReadWrite implements FS.
 func (m *Mem) OpenReadWrite(name string) (File, error) { return m.open(name, true) }
 
 func (m *Mem) open(name string, writable bool) (File, error) {
@@ -211,12 +223,12 @@ func (m *Mem) open(name string, writable bool) (File, error) {
 	if err != nil {
 		return nil, err
 	}
-	node.open++
+	node.openCount++
 	return &memFile{fs: m, node: node, name: name, writable: writable}, nil
 }
 
 func (m *Mem) find(op, name string) (*inode, error) {
-	d, leaf, err := m.dir(op, name)
+	d, leaf, err := m.lookupDir(op, name)
 	if err != nil {
 		return nil, err
 	}
@@ -227,7 +239,7 @@ func (m *Mem) find(op, name string) (*inode, error) {
 	return node, nil
 }
 
-// Rename works within one directory, which is all that the store needs.
+// Rename implements FS, but only within one directory, which is all that package storage needs.
 func (m *Mem) Rename(from, to string) error {
 	m.mu.Lock()
 	defer m.mu.Unlock()
@@ -238,28 +250,30 @@ func (m *Mem) Rename(from, to string) error {
 	if err != nil {
 		return err
 	}
-	if err := m.check(Op{Kind: OpRename, Name: to}); err != nil {
+	if err := m.runHook(Op{Kind: OpRename, Name: to}); err != nil {
 		return err
 	}
-	d, leaf, _ := m.dir("rename", from)
-	d.change(nameSet{leaf, nil}, nameSet{path.Base(to), node})
+	d, leaf, _ := m.lookupDir("rename", from)
+	d.change(dirEntry{leaf, nil}, dirEntry{path.Base(to), node})
 	return nil
 }
 
+// Remove implements FS.
 func (m *Mem) Remove(name string) error {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	if _, err := m.find("remove", name); err != nil {
 		return err
 	}
-	if err := m.check(Op{Kind: OpRemove, Name: name}); err != nil {
+	if err := m.runHook(Op{Kind: OpRemove, Name: name}); err != nil {
 		return err
 	}
-	d, leaf, _ := m.dir("remove", name)
-	d.change(nameSet{leaf, nil})
+	d, leaf, _ := m.lookupDir("remove", name)
+	d.change(dirEntry{leaf, nil})
 	return nil
 }
 
+// List implements FS.
 func (m *Mem) List(dir string) ([]string, error) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
@@ -287,6 +301,7 @@ func sortedNames(m map[string]*inode) []string {
 	return names
 }
 
+// SyncDir implements FS.
 func (m *Mem) SyncDir(dir string) error {
 	m.mu.Lock()
 	defer m.mu.Unlock()
@@ -294,32 +309,35 @@ func (m *Mem) SyncDir(dir string) error {
 	if d == nil {
 		return &fs.PathError{Op: "syncdir", Path: dir, Err: fs.ErrNotExist}
 	}
-	if err := m.check(Op{Kind: OpSyncDir, Name: dir}); err != nil {
+	if err := m.runHook(Op{Kind: OpSyncDir, Name: dir}); err != nil {
 		return err
 	}
-	d.settle()
+	d.makeDurable()
 	return nil
 }
 
-func (d *memDir) settle() {
+// makeDurable syncs the directory, and recycles the memory of files that nothing refers to any
+// more.
+func (d *memDir) makeDurable() {
 	var touched []*inode
 	for _, c := range d.pending {
-		for _, s := range c.sets {
+		for _, s := range c.entries {
 			touched = append(touched, d.durable[s.name], s.node)
 			d.set(d.durable, s)
 		}
 	}
 	d.pending = nil
 	for _, node := range touched {
-		if node != nil && node.open == 0 && !node.apart && !d.holds(node) {
+		if node != nil && node.openCount == 0 && !node.unshared && !d.references(node) {
 			node.durable = contents{}
-			node.content.leave()
+			node.content.recycle()
 		}
 	}
 }
 
-// holds says whether a file has a name, now or after a crash. Names are all that is pending.
-func (d *memDir) holds(node *inode) bool {
+// references reports whether the directory has a current or durable name for node. It ignores
+// pending changes, so the caller must have applied them.
+func (d *memDir) references(node *inode) bool {
 	for _, names := range [...]map[string]*inode{d.names, d.durable} {
 		for _, other := range names {
 			if other == node {
@@ -330,6 +348,7 @@ func (d *memDir) holds(node *inode) bool {
 	return false
 }
 
+// Lock implements FS.
 func (m *Mem) Lock(name string) (io.Closer, error) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
@@ -337,12 +356,12 @@ func (m *Mem) Lock(name string) (io.Closer, error) {
 	if m.locks[name] {
 		return nil, &LockedError{Name: name}
 	}
-	d, leaf, err := m.dir("lock", name)
+	d, leaf, err := m.lookupDir("lock", name)
 	if err != nil {
 		return nil, err
 	}
 	if d.names[leaf] == nil {
-		d.change(nameSet{leaf, &inode{}})
+		d.change(dirEntry{leaf, &inode{}})
 	}
 	m.locks[name] = true
 	return &memLock{m, name}, nil
@@ -360,6 +379,7 @@ func (l *memLock) Close() error {
 	return nil
 }
 
+// FreeBytes implements FS. Without a capacity it reports 1 PiB.
 func (m *Mem) FreeBytes(string) (int64, error) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
@@ -369,7 +389,7 @@ func (m *Mem) FreeBytes(string) (int64, error) {
 	return max(0, m.capacity-m.used()), nil
 }
 
-// used is the sum of all files' sizes. The lock is held.
+// used returns the total size of all files. The caller holds m.mu.
 func (m *Mem) used() int64 {
 	var sum int64
 	for _, d := range m.dirs {

@@ -6,8 +6,8 @@ import (
 	"sync"
 )
 
-// contents is what a file holds: bytes, and zeros behind them up to size. Files are reserved in advance and hardly ever filled,
-// so the zeros are not there before something is written behind them.
+// contents is the data of a file: bytes, followed by zeros up to size. The zeros take no memory,
+// because files are preallocated and rarely filled.
 //
 // Invariant: len(bytes) <= size.
 type contents struct {
@@ -20,19 +20,19 @@ func (c *contents) apply(change fileChange) {
 		c.resize(change.size)
 		return
 	}
-	c.reach(change.off + int64(len(change.data)))
+	c.extendTo(change.off + int64(len(change.data)))
 	copy(c.bytes[change.off:], change.data)
 }
 
-// grows says whether a change leaves all bytes as they are, and writes behind them at most.
-func (c *contents) grows(change *fileChange) bool {
+// onlyAppends reports whether a change leaves all existing bytes unmodified.
+func (c *contents) onlyAppends(change *fileChange) bool {
 	if change.data == nil {
 		return change.size >= int64(len(c.bytes))
 	}
 	return change.off >= int64(len(c.bytes))
 }
 
-// resize cuts, or extends with zeros.
+// resize truncates the contents, or extends them with zeros.
 func (c *contents) resize(size int64) {
 	if size < int64(len(c.bytes)) {
 		c.bytes = c.bytes[:size]
@@ -40,8 +40,9 @@ func (c *contents) resize(size int64) {
 	c.size = size
 }
 
-// reach makes bytes reach up to end at least. Growth is by doubling, so that many small appends stay cheap.
-func (c *contents) reach(end int64) {
+// extendTo makes c.bytes at least end bytes long. The capacity doubles, so that many small appends
+// stay cheap.
+func (c *contents) extendTo(end int64) {
 	c.size = max(c.size, end)
 	old := int64(len(c.bytes))
 	switch {
@@ -50,39 +51,40 @@ func (c *contents) reach(end int64) {
 		c.bytes = c.bytes[:end]
 		clear(c.bytes[old:])
 	default:
-		grown := room(end)
+		grown := getBuffer(end)
 		clear(grown[copy(grown, c.bytes):])
 		c.bytes = grown
 	}
 }
 
-// rooms holds the memory of files that are gone, by the logarithm of its length: a simulated node writes and removes snapshots all the time.
-var rooms [32]sync.Pool
+// bufferPools recycles the memory of removed files, indexed by the base-2 logarithm of the
+// capacity. A simulated node constantly writes and removes snapshots.
+var bufferPools [32]sync.Pool
 
-// roomBytesMin is what a file has room for at first: most get several small writes.
-const roomBytesMin = 2048
+// bufferBytesMin is a file's initial capacity. Most files get several small writes.
+const bufferBytesMin = 2048
 
-// room returns a slice of that length, with anything in it.
-func room(length int64) []byte {
-	class := bits.Len64(uint64(max(length, roomBytesMin-1)))
-	if class < len(rooms) {
-		if b, ok := rooms[class].Get().(*[]byte); ok {
+// getBuffer returns a slice of the given length with arbitrary contents.
+func getBuffer(length int64) []byte {
+	class := bits.Len64(uint64(max(length, bufferBytesMin-1)))
+	if class < len(bufferPools) {
+		if b, ok := bufferPools[class].Get().(*[]byte); ok {
 			return (*b)[:length]
 		}
 	}
 	return make([]byte, length, 1<<class)
 }
 
-// leave gives the memory back. Nothing may refer to it any more.
-func (c *contents) leave() {
+// recycle returns the memory to bufferPools. Nothing may refer to it afterwards.
+func (c *contents) recycle() {
 	b := c.bytes
-	if class := bits.Len64(uint64(cap(b))) - 1; class > 0 && class < len(rooms) && cap(b) == 1<<class {
-		rooms[class].Put(&b)
+	if class := bits.Len64(uint64(cap(b))) - 1; class > 0 && class < len(bufferPools) && cap(b) == 1<<class {
+		bufferPools[class].Put(&b)
 	}
 	*c = contents{}
 }
 
-// readAt reads at an offset below size.
+// readAt copies the contents at off, which must be below c.size, into p.
 func (c *contents) readAt(p []byte, off int64) int {
 	p = p[:min(int64(len(p)), c.size-off)]
 	n := 0

@@ -6,24 +6,26 @@ import (
 	"slices"
 )
 
-// SectorBytes is what most disks write whole or not at all.
+// SectorBytes is the unit that most disks write atomically.
 const SectorBytes = 512
 
-// Fate counts what became of unsynced changes when the power was lost.
+// Fate counts what a simulated power loss did to the unsynced changes.
 type Fate struct {
-	NamesLost  int // changes of names that did not survive
+	NamesLost  int // directory changes that were lost
 	WritesLost int
 	WritesTorn int
-	// Reordered writes survived, whole or in part, although an earlier one to the same file was lost.
+	// Reordered counts the writes that survived, at least in part, although an earlier write to the
+	// same file was lost.
 	Reordered int
 }
 
-// Fate is that of the file system that Crash made this one of; zero for any other.
+// Fate returns the counts of the Crash that produced m, or zero if NewMem did.
 func (m *Mem) Fate() Fate { return m.fate }
 
-// Crash returns the file system that is found after the power was lost now; m itself is left as it is. choose(n) returns
-// a number in [0, n) and decides the fate of each unsynced change: 0 always stands for the loss of it, so that a
-// choose that returns 0 keeps only what was synced. All of what is left is durable.
+// Crash simulates a power loss and returns the resulting file system, in which everything is
+// durable. It does not change m. choose(n) must return a number in [0, n), and decides what happens
+// to each unsynced change. 0 always means that the change is lost, so a choose that always returns
+// 0 keeps only synced data.
 func (m *Mem) Crash(choose func(n int) int) *Mem {
 	m.mu.Lock()
 	defer m.mu.Unlock()
@@ -44,7 +46,8 @@ func (m *Mem) sortedDirs() []string {
 	return sortedNames(set)
 }
 
-// crash decides names first, then the contents of the files that still have one.
+// crash returns the directory after a power loss. It first decides which names survive, and then
+// the contents of those files.
 func (d *memDir) crash(choose func(int) int, moved map[*inode]*inode, fate *Fate) *memDir {
 	names := map[string]*inode{}
 	for name, node := range d.durable {
@@ -55,7 +58,7 @@ func (d *memDir) crash(choose func(int) int, moved map[*inode]*inode, fate *Fate
 			fate.NamesLost++
 			continue
 		}
-		for _, s := range c.sets {
+		for _, s := range c.entries {
 			d.set(names, s)
 		}
 	}
@@ -81,7 +84,7 @@ func (n *inode) crash(choose func(int) int, fate *Fate) *inode {
 		case 1:
 			left.apply(c)
 		case 2:
-			left.tear(c, choose)
+			left.applyTorn(c, choose)
 			fate.WritesTorn++
 		}
 		if lost > 0 {
@@ -92,13 +95,14 @@ func (n *inode) crash(choose func(int) int, fate *Fate) *inode {
 	return newInode(left)
 }
 
-// tear applies part of a write: some sectors in any combination, or the first bytes up to anywhere, since not every disk keeps
-// sectors whole. Where the file grew but bytes are lost, zeros are found.
-func (c *contents) tear(change fileChange, choose func(int) int) {
+// applyTorn applies part of a write: either any subset of its sectors, or a prefix of any length,
+// since not every disk writes sectors atomically. Lost bytes beyond the old end of the file read as
+// zeros.
+func (c *contents) applyTorn(change fileChange, choose func(int) int) {
 	if change.data == nil {
 		return
 	}
-	c.reach(change.off + int64(len(change.data)))
+	c.extendTo(change.off + int64(len(change.data)))
 	if choose(2) == 0 {
 		copy(c.bytes[change.off:], change.data[:choose(len(change.data))])
 		return
@@ -113,7 +117,7 @@ func (c *contents) tear(change fileChange, choose func(int) int) {
 	}
 }
 
-// FlipBit inverts one bit of a file, as rot does: durably, and without a trace.
+// FlipBit simulates bit rot: it silently and durably inverts one bit of a file.
 func (m *Mem) FlipBit(name string, off int64, bit uint) error {
 	m.mu.Lock()
 	defer m.mu.Unlock()
@@ -124,10 +128,10 @@ func (m *Mem) FlipBit(name string, off int64, bit uint) error {
 	if off < 0 || off >= node.content.size {
 		return &fs.PathError{Op: "flip", Path: name, Err: fs.ErrInvalid}
 	}
-	node.settle()
-	node.part()
+	node.makeDurable()
+	node.unshare()
 	for _, c := range []*contents{&node.content, &node.durable} {
-		c.reach(off + 1)
+		c.extendTo(off + 1)
 		c.bytes[off] ^= 1 << (bit % 8)
 	}
 	return nil
@@ -146,24 +150,24 @@ func (m *Mem) ReadFile(name string) ([]byte, error) {
 	return b, nil
 }
 
-// WriteFile makes or replaces a file, durably, and its directory with it.
+// WriteFile durably creates or replaces a file, and creates its directory if needed.
 func (m *Mem) WriteFile(name string, b []byte) error {
 	if err := m.MkdirAll(path.Dir(path.Clean(name))); err != nil {
 		return err
 	}
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	d, leaf, err := m.dir("write", name)
+	d, leaf, err := m.lookupDir("write", name)
 	if err != nil {
 		return err
 	}
-	d.settle()
+	d.makeDurable()
 	node := newInode(contents{slices.Clone(b), int64(len(b))})
 	d.names[leaf], d.durable[leaf] = node, node
 	return nil
 }
 
-// DurableNames appends to dst the names in a directory that a crash could not take away, sorted.
+// DurableNames appends to dst the sorted names in a directory that would certainly survive a crash.
 func (m *Mem) DurableNames(dst []string, dir string) []string {
 	m.mu.Lock()
 	defer m.mu.Unlock()
@@ -179,12 +183,12 @@ func (m *Mem) DurableNames(dst []string, dir string) []string {
 	return dst
 }
 
-// DurableFrom appends to dst what a file durably holds from an offset on, up to the last byte that was written: zeros behind it
-// that were only reserved are left out. False if a crash could take away its name.
+// DurableFrom appends to dst a file's durable contents from off up to the last written byte,
+// omitting preallocated zeros after it. It returns false if the file's name is not durable.
 func (m *Mem) DurableFrom(dst []byte, name string, off int64) ([]byte, bool) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	d, leaf, err := m.dir("read", name)
+	d, leaf, err := m.lookupDir("read", name)
 	if err != nil || d.durable[leaf] == nil {
 		return dst, false
 	}

@@ -8,28 +8,29 @@ import (
 	"syscall"
 )
 
-// inode is a file's contents: as a running process sees them, as they would survive a crash for certain, and the changes
-// in between, in order.
+// inode holds a file's data. content is what a running process sees, durable is what certainly
+// survives a crash, and pending lists the changes from durable to content in order.
 //
-// Most files only grow. Until something else happens to one, each byte is there once: nothing writes where a byte was written before, so
-// that durable can refer to the first of content's bytes, and pending to those behind them.
+// Most files are only appended to. As long as that holds, the three share memory: durable refers to
+// a prefix of content's bytes, and pending to the rest. The first overwrite or truncation calls
+// unshare.
 type inode struct {
-	content contents
-	durable contents
-	apart   bool // content and durable have bytes of their own
-	pending []fileChange
-	data    []byte // of pending, one after the other, once it is apart
-	open    int    // files that are open
+	content     contents
+	durable     contents
+	unshared    bool // content and durable have separate memory
+	pending     []fileChange
+	pendingData []byte // holds the data of pending once the inode is unshared
+	openCount   int    // the number of open handles
 }
 
-// fileChange writes data at off, or sets the size when data is nil.
+// fileChange writes data at off, or sets the file's size if data is nil.
 type fileChange struct {
 	data []byte
 	off  int64
 	size int64
 }
 
-// memFile is an open file. It stays readable when its name is removed.
+// memFile is an open file. It stays readable after its name is removed.
 type memFile struct {
 	fs       *Mem
 	node     *inode
@@ -38,54 +39,55 @@ type memFile struct {
 	closed   bool
 }
 
-// newInode returns a file that holds c durably, and takes it over.
+// newInode returns a file whose durable contents are c. It takes ownership of c.
 func newInode(c contents) *inode { return &inode{content: c, durable: c} }
 
 func (n *inode) apply(c fileChange) {
-	if !n.apart && !n.content.grows(&c) {
-		n.part()
+	if !n.unshared && !n.content.onlyAppends(&c) {
+		n.unshare()
 	}
-	if c.data != nil && n.apart {
-		at := len(n.data)
-		n.data = append(n.data, c.data...)
-		c.data = n.data[at:len(n.data):len(n.data)]
+	if c.data != nil && n.unshared {
+		at := len(n.pendingData)
+		n.pendingData = append(n.pendingData, c.data...)
+		c.data = n.pendingData[at:len(n.pendingData):len(n.pendingData)]
 	}
 	n.content.apply(c)
-	if c.data != nil && !n.apart {
+	if c.data != nil && !n.unshared {
 		c.data = n.content.bytes[c.off:len(n.content.bytes):len(n.content.bytes)]
 	}
 	n.pending = append(n.pending, c)
 }
 
-// part gives content bytes of its own. Those that it had until now stay with what is pending, and durable must not grow into them.
-func (n *inode) part() {
-	if !n.apart {
-		n.content, n.durable.bytes, n.apart = n.content.clone(), slices.Clip(n.durable.bytes), true
+// unshare gives content its own copy of the bytes. The pending changes still refer to the old
+// memory, so durable is clipped to keep it from growing into them.
+func (n *inode) unshare() {
+	if !n.unshared {
+		n.content, n.durable.bytes, n.unshared = n.content.clone(), slices.Clip(n.durable.bytes), true
 	}
 }
 
-// settle makes the changes durable.
-func (n *inode) settle() {
-	if !n.apart {
+// makeDurable makes the pending changes durable.
+func (n *inode) makeDurable() {
+	if !n.unshared {
 		n.durable = n.content
 	} else {
 		for _, c := range n.pending {
 			n.durable.apply(c)
 		}
 	}
-	n.forget()
+	n.dropPending()
 }
 
-// forget ends what is pending.
-func (n *inode) forget() { n.pending, n.data = n.pending[:0], n.data[:0] }
+// dropPending forgets the pending changes.
+func (n *inode) dropPending() { n.pending, n.pendingData = n.pending[:0], n.pendingData[:0] }
 
 func (f *memFile) ReadAt(p []byte, off int64) (int, error) {
 	f.fs.mu.Lock()
 	defer f.fs.mu.Unlock()
-	if err := f.use("read", false); err != nil {
+	if err := f.checkAccess("read", false); err != nil {
 		return 0, err
 	}
-	if err := f.fs.check(Op{Kind: OpRead, Name: f.name, Off: off, Len: len(p)}); err != nil {
+	if err := f.fs.runHook(Op{Kind: OpRead, Name: f.name, Off: off, Len: len(p)}); err != nil {
 		return 0, err
 	}
 	if off >= f.node.content.size {
@@ -98,8 +100,9 @@ func (f *memFile) ReadAt(p []byte, off int64) (int, error) {
 	return n, nil
 }
 
-// use refuses a closed file, and a write to a file that was opened for reading. The lock is held.
-func (f *memFile) use(op string, write bool) error {
+// checkAccess rejects any use of a closed file, and a write to a read-only file. The caller holds
+// f.fs.mu.
+func (f *memFile) checkAccess(op string, write bool) error {
 	if f.closed {
 		return &fs.PathError{Op: op, Path: f.name, Err: fs.ErrClosed}
 	}
@@ -116,7 +119,7 @@ func (f *memFile) WriteAt(p []byte, off int64) (int, error) {
 		return 0, nil
 	}
 	c := fileChange{data: p, off: off}
-	err := f.alter(Op{Kind: OpWrite, Off: off, Len: len(p), Data: p}, c, off+int64(len(p)))
+	err := f.applyChange(Op{Kind: OpWrite, Off: off, Len: len(p), Data: p}, c, off+int64(len(p)))
 	if short := (*ShortWriteError)(nil); errors.As(err, &short) && short.Bytes > 0 && short.Bytes < len(p) {
 		c.data = c.data[:short.Bytes]
 		f.node.apply(c)
@@ -128,10 +131,11 @@ func (f *memFile) WriteAt(p []byte, off int64) (int, error) {
 	return len(p), nil
 }
 
-// alter makes a change that leaves the file at least size bytes long. The lock is held.
-func (f *memFile) alter(op Op, c fileChange, size int64) error {
+// applyChange applies c, unless the hook or the capacity rejects it. After c the file has at least
+// size bytes. The caller holds f.fs.mu.
+func (f *memFile) applyChange(op Op, c fileChange, size int64) error {
 	op.Name = f.name
-	err := errors.Join(f.use(string(op.Kind), true), f.fs.check(op))
+	err := errors.Join(f.checkAccess(string(op.Kind), true), f.fs.runHook(op))
 	if err != nil {
 		return err
 	}
@@ -148,40 +152,40 @@ func (f *memFile) SyncData() error { return f.Sync() }
 func (f *memFile) Sync() error {
 	f.fs.mu.Lock()
 	defer f.fs.mu.Unlock()
-	if err := f.use("sync", false); err != nil {
+	if err := f.checkAccess("sync", false); err != nil {
 		return err
 	}
-	err := f.fs.check(Op{Kind: OpSync, Name: f.name})
+	err := f.fs.runHook(Op{Kind: OpSync, Name: f.name})
 	if errors.Is(err, syscall.EIO) {
-		f.node.part()
-		f.node.forget()
+		f.node.unshare()
+		f.node.dropPending()
 	}
 	if err != nil {
 		return err
 	}
-	f.node.settle()
+	f.node.makeDurable()
 	return nil
 }
 
 func (f *memFile) Size() (int64, error) {
 	f.fs.mu.Lock()
 	defer f.fs.mu.Unlock()
-	return f.node.content.size, f.use("size", false)
+	return f.node.content.size, f.checkAccess("size", false)
 }
 
 func (f *memFile) Truncate(size int64) error {
 	f.fs.mu.Lock()
 	defer f.fs.mu.Unlock()
-	return f.alter(Op{Kind: OpTruncate, Off: size}, fileChange{size: size}, size)
+	return f.applyChange(Op{Kind: OpTruncate, Off: size}, fileChange{size: size}, size)
 }
 
 func (f *memFile) Preallocate(size int64) error {
 	f.fs.mu.Lock()
 	defer f.fs.mu.Unlock()
 	if size <= f.node.content.size {
-		return f.use(string(OpPreallocate), true)
+		return f.checkAccess(string(OpPreallocate), true)
 	}
-	return f.alter(Op{Kind: OpPreallocate, Off: size}, fileChange{size: size}, size)
+	return f.applyChange(Op{Kind: OpPreallocate, Off: size}, fileChange{size: size}, size)
 }
 
 func (f *memFile) Close() error {
@@ -191,6 +195,6 @@ func (f *memFile) Close() error {
 		return &fs.PathError{Op: "close", Path: f.name, Err: fs.ErrClosed}
 	}
 	f.closed = true
-	f.node.open--
+	f.node.openCount--
 	return nil
 }

@@ -97,10 +97,10 @@ func TestWriteZerosCoversTheRange(t *testing.T) {
 	require.NoError(t, err)
 	_, err = f.WriteAt([]byte("abc"), 0)
 	require.NoError(t, err)
-	require.NoError(t, writeZeros(f, 3, 3*zeroBytes+5))
+	require.NoError(t, writeZeros(f, 3, 3*zeroFillBytes+5))
 	size, err := f.Size()
 	require.NoError(t, err)
-	require.Equal(t, int64(3*zeroBytes+5), size)
+	require.Equal(t, int64(3*zeroFillBytes+5), size)
 	b, err := m.ReadFile("/x")
 	require.NoError(t, err)
 	require.Equal(t, "abc\x00", string(b[:4]))
@@ -192,7 +192,8 @@ func TestFateOfACrash(t *testing.T) {
 		write(t, m, "/d/a", int64(off), text)
 	}
 	write(t, m, "/d/b", 0, "new")
-	draws := []int{0, 0, 1, 2, 1, 1} // b's name is lost, so is a's first write; the second survives, of the third its only sector
+	// b's name is lost, so is a's first write; the second survives, of the third its only sector
+	draws := []int{0, 0, 1, 2, 1, 1}
 	after := m.Crash(func(int) int { d := draws[0]; draws = draws[1:]; return d })
 	require.Equal(t, Fate{NamesLost: 1, WritesLost: 1, WritesTorn: 1, Reordered: 2}, after.Fate())
 	require.Zero(t, m.Fate())
@@ -256,8 +257,8 @@ func TestHookAndCapacity(t *testing.T) {
 	require.Equal(t, byte('0'), b[0])
 }
 
-// A reserved file reads as zeros wherever nothing was written, also where it was cut and grew again; what a crash leaves is
-// not touched by what is written afterwards before that is synced.
+// A reserved file reads as zeros wherever nothing was written, also where it was cut and grew
+// again; what a crash leaves is not touched by what is written afterwards before that is synced.
 func TestReservedSpaceIsZeros(t *testing.T) {
 	m := NewMem()
 	f, err := m.Create("a")

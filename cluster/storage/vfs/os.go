@@ -18,24 +18,27 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// fileMode and dirMode keep other users out: a log holds everything that clients wrote.
+// fileMode and dirMode deny access to other users, because the log holds everything that clients
+// wrote.
 const (
 	fileMode = 0o600
 	dirMode  = 0o700
 )
 
-// zeroBytes is the size of one write where space can be reserved only by writing.
-const zeroBytes = 1 << 20
+// zeroFillBytes is the size of each write when space can only be reserved by writing zeros.
+const zeroFillBytes = 1 << 20
 
-// OS is the real file system. Files are opened with O_CLOEXEC. The names of all directories on the way to one that is given to MkdirAll are
-// durable when it returns. Without a free file descriptor, opening a file waits for one for some seconds.
+// OS returns the operating system's file system. It opens files with O_CLOEXEC, and waits some
+// seconds if no file descriptor is free. When its MkdirAll returns, the names of all directories in
+// the path are durable.
 func OS() FS { return osFS{} }
 
 type osFS struct{}
 
 func (o osFS) MkdirAll(dir string) error { return mkdirAll(dir, o.SyncDir) }
 
-// mkdirAll also syncs the names of directories that exist: the process that made them may have ended before it did so.
+// mkdirAll creates dir and its parents. It also syncs the names of directories that already exist,
+// because the process that created them may have crashed before syncing.
 func mkdirAll(dir string, syncDir func(string) error) error {
 	parent := filepath.Dir(dir)
 	if parent == dir {
@@ -48,7 +51,8 @@ func mkdirAll(dir string, syncDir func(string) error) error {
 	if err == nil {
 		return syncDir(parent)
 	}
-	// Not every error says so of a directory that exists: its file system may be read-only, for example.
+	// Mkdir of an existing directory does not always fail with EEXIST, for example on a read-only
+	// file system.
 	st, statErr := os.Stat(dir)
 	if statErr != nil {
 		return err
@@ -59,7 +63,9 @@ func mkdirAll(dir string, syncDir func(string) error) error {
 	if err := syncDir(parent); errors.Is(err, syscall.EIO) {
 		return err
 	}
-	return nil // a directory that this process can't open or sync is not one in which an earlier one made another
+	// Ignore other errors: if this process can't open or sync the parent, an earlier run did not
+	// create dir in it.
+	return nil
 }
 
 func (osFS) Create(name string) (File, error) {
@@ -75,7 +81,7 @@ func (osFS) Rename(from, to string) error { return os.Rename(from, to) }
 func (osFS) Remove(name string) error { return os.Remove(name) }
 
 func (osFS) List(dir string) ([]string, error) {
-	d, err := openPatiently(dir, os.O_RDONLY)
+	d, err := openWithRetry(dir, os.O_RDONLY)
 	if err != nil {
 		return nil, err
 	}
@@ -93,7 +99,7 @@ func (osFS) List(dir string) ([]string, error) {
 }
 
 func (osFS) SyncDir(dir string) error {
-	d, err := openPatiently(dir, os.O_RDONLY)
+	d, err := openWithRetry(dir, os.O_RDONLY)
 	if err != nil {
 		return err
 	}
@@ -103,20 +109,20 @@ func (osFS) SyncDir(dir string) error {
 
 func (osFS) FreeBytes(dir string) (int64, error) {
 	var st unix.Statfs_t
-	if err := retry(func() error { return unix.Statfs(dir, &st) }); err != nil {
+	if err := retryOnEINTR(func() error { return unix.Statfs(dir, &st) }); err != nil {
 		return 0, &fs.PathError{Op: "statfs", Path: dir, Err: err}
 	}
 	return int64(st.Bavail) * int64(st.Bsize), nil
 }
 
-// Lock takes a flock, which the kernel lets go when the process ends, however it ends. The file's text is only for the
-// error that the next one sees.
+// Lock takes a flock, which the kernel releases however the process exits. The PID in the file only
+// serves the error message of another process that tries to lock it.
 func (osFS) Lock(name string) (io.Closer, error) {
 	f, err := os.OpenFile(name, os.O_RDWR|os.O_CREATE, fileMode)
 	if err != nil {
 		return nil, err
 	}
-	err = retry(func() error { return unix.Flock(int(f.Fd()), unix.LOCK_EX|unix.LOCK_NB) })
+	err = retryOnEINTR(func() error { return unix.Flock(int(f.Fd()), unix.LOCK_EX|unix.LOCK_NB) })
 	if errors.Is(err, unix.EWOULDBLOCK) {
 		locked := &LockedError{Name: name, PID: readPID(f)}
 		f.Close()
@@ -145,20 +151,22 @@ func writePID(f *os.File) error {
 	}
 	_, err := f.WriteAt([]byte(strconv.Itoa(os.Getpid())+"\n"), 0)
 	if errors.Is(err, syscall.ENOSPC) {
-		return nil // a full disk must not keep a node from starting; the lock holds without the text
+		// A full disk must not prevent a node from starting. The lock works without the PID.
+		return nil
 	}
 	return err
 }
 
-// osFile keeps the descriptor beside the file, so that a sync allocates nothing.
+// osFile is an open file of the operating system. It caches the descriptor, so that a sync
+// allocates nothing.
 type osFile struct {
 	*os.File
 	fd        int
-	unwritten unwritten
+	unwritten unwrittenRange
 }
 
 func openOS(name string, flags int) (File, error) {
-	f, err := openPatiently(name, flags)
+	f, err := openWithRetry(name, flags)
 	if err != nil {
 		return nil, err
 	}
@@ -166,13 +174,16 @@ func openOS(name string, flags int) (File, error) {
 }
 
 const (
-	// descriptorWait is how long an open waits for a file descriptor. Others are given back all the time, those of connections above all,
-	// and a log whose next file can't be opened ends the node.
+	// descriptorWait is how long an open waits for a free file descriptor. Waiting is worthwhile
+	// because connections release descriptors all the time, and failing to open the next log
+	// segment stops the node.
 	descriptorWait = 5 * time.Second
 	descriptorPoll = 10 * time.Millisecond
 )
 
-func openPatiently(name string, flags int) (*os.File, error) {
+// openWithRetry opens a file, and retries for up to descriptorWait while no file descriptor is
+// free.
+func openWithRetry(name string, flags int) (*os.File, error) {
 	for began := time.Now(); ; time.Sleep(descriptorPoll) {
 		f, err := os.OpenFile(name, flags|syscall.O_CLOEXEC, fileMode)
 		if !errors.Is(err, syscall.EMFILE) && !errors.Is(err, syscall.ENFILE) || time.Since(began) > descriptorWait {
@@ -182,13 +193,13 @@ func openPatiently(name string, flags int) (*os.File, error) {
 }
 
 func (f *osFile) SyncData() error {
-	err := syncData(f.fd)
+	err := fdatasync(f.fd)
 	runtime.KeepAlive(f.File)
 	return f.wrap("fdatasync", err)
 }
 
 func (f *osFile) Sync() error {
-	err := syncAll(f.fd)
+	err := fsync(f.fd)
 	runtime.KeepAlive(f.File)
 	return f.wrap("fsync", err)
 }
@@ -212,7 +223,7 @@ func (f *osFile) Preallocate(size int64) error {
 		return writeZeros(f, old, size)
 	}
 	if err == nil {
-		f.unwritten = unwritten{old, size}
+		f.unwritten = unwrittenRange{old, size}
 	}
 	return f.wrap("preallocate", err)
 }
@@ -224,9 +235,9 @@ func (f *osFile) wrap(op string, err error) error {
 	return &fs.PathError{Op: op, Path: f.Name(), Err: err}
 }
 
-// writeZeros reserves space where the file system has no call for it.
+// writeZeros reserves space on file systems that do not support preallocation.
 func writeZeros(w io.WriterAt, from, to int64) error {
-	zeros := make([]byte, min(zeroBytes, to-from))
+	zeros := make([]byte, min(zeroFillBytes, to-from))
 	for from < to {
 		n, err := w.WriteAt(zeros[:min(int64(len(zeros)), to-from)], from)
 		if err != nil {
@@ -237,8 +248,8 @@ func writeZeros(w io.WriterAt, from, to int64) error {
 	return nil
 }
 
-// retry calls again after a signal cut a system call short before it did anything.
-func retry(call func() error) error {
+// retryOnEINTR repeats a system call while it is interrupted by a signal.
+func retryOnEINTR(call func() error) error {
 	for {
 		if err := call(); err != unix.EINTR {
 			return err

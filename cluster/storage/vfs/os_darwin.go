@@ -2,11 +2,12 @@ package vfs
 
 import "golang.org/x/sys/unix"
 
-// syncData and syncAll are both F_FULLFSYNC: on darwin fsync returns once the drive has the data in its volatile cache.
-// A volume that can't do it fails here, which is better than a promise that does not hold.
-func syncData(fd int) error { return syncAll(fd) }
+// fdatasync and fsync both use F_FULLFSYNC, because darwin's own fsync returns once the data is in
+// the drive's volatile cache. On a volume without F_FULLFSYNC they fail, which is better than
+// falsely reporting durability.
+func fdatasync(fd int) error { return fsync(fd) }
 
-func syncAll(fd int) error {
+func fsync(fd int) error {
 	for {
 		if _, err := unix.FcntlInt(uintptr(fd), unix.F_FULLFSYNC, 0); err != unix.EINTR {
 			return err
@@ -14,16 +15,17 @@ func syncAll(fd int) error {
 	}
 }
 
-// preallocate reserves blocks behind the file's end, in one piece if there is one, and sets the length.
+// preallocate reserves blocks after the end of the file, contiguous ones if possible, and sets the
+// file's length.
 func preallocate(fd int, from, to int64) error {
 	space := unix.Fstore_t{Flags: unix.F_ALLOCATECONTIG, Posmode: unix.F_PEOFPOSMODE, Length: to - from}
-	err := retry(func() error { return unix.FcntlFstore(uintptr(fd), unix.F_PREALLOCATE, &space) })
+	err := retryOnEINTR(func() error { return unix.FcntlFstore(uintptr(fd), unix.F_PREALLOCATE, &space) })
 	if err != nil {
 		space.Flags = unix.F_ALLOCATEALL
-		err = retry(func() error { return unix.FcntlFstore(uintptr(fd), unix.F_PREALLOCATE, &space) })
+		err = retryOnEINTR(func() error { return unix.FcntlFstore(uintptr(fd), unix.F_PREALLOCATE, &space) })
 	}
 	if err != nil {
 		return err
 	}
-	return retry(func() error { return unix.Ftruncate(fd, to) })
+	return retryOnEINTR(func() error { return unix.Ftruncate(fd, to) })
 }

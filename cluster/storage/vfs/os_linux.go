@@ -2,8 +2,8 @@ package vfs
 
 import "golang.org/x/sys/unix"
 
-// syncData is fdatasync: it also writes a length that is needed to read the data back, but no time stamps.
-func syncData(fd int) error {
+// fdatasync syncs a file's data and the length needed to read it back, but not its timestamps.
+func fdatasync(fd int) error {
 	for {
 		if err := unix.Fdatasync(fd); err != unix.EINTR {
 			return err
@@ -11,7 +11,7 @@ func syncData(fd int) error {
 	}
 }
 
-func syncAll(fd int) error {
+func fsync(fd int) error {
 	for {
 		if err := unix.Fsync(fd); err != unix.EINTR {
 			return err
@@ -19,7 +19,7 @@ func syncAll(fd int) error {
 	}
 }
 
-// preallocate reserves blocks and sets the length. The blocks read as zeros.
+// preallocate reserves blocks and sets the file's length. The blocks read as zeros.
 func preallocate(fd int, from, to int64) error {
-	return retry(func() error { return unix.Fallocate(fd, 0, from, to-from) })
+	return retryOnEINTR(func() error { return unix.Fallocate(fd, 0, from, to-from) })
 }

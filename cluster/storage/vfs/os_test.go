@@ -12,7 +12,8 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// A process may end between making a directory and syncing its name. The next one finds it, and must sync the name.
+// A process may end between making a directory and syncing its name. The next one finds it, and
+// must sync the name.
 func TestMkdirAllSyncsTheNamesOfDirectoriesThatExist(t *testing.T) {
 	top := t.TempDir()
 	require.NoError(t, os.MkdirAll(filepath.Join(top, "a", "b"), 0o700))
@@ -25,7 +26,7 @@ func TestMkdirAllSyncsTheNamesOfDirectoriesThatExist(t *testing.T) {
 	for _, dir := range []string{filepath.Dir(top), top, filepath.Join(top, "a"), filepath.Join(top, "a", "b")} {
 		require.True(t, synced[dir], dir)
 	}
-	// Somebody else's directory may not be for this process to open.
+	// This process may not be allowed to open another user's directory.
 	require.NoError(t, mkdirAll(filepath.Join(top, "a"), func(string) error { return syscall.EACCES }))
 	require.ErrorIs(t, mkdirAll(filepath.Join(top, "a"), func(string) error { return syscall.EIO }), syscall.EIO)
 	require.ErrorIs(t, mkdirAll(filepath.Join(top, "new"), func(string) error { return syscall.EACCES }), syscall.EACCES)

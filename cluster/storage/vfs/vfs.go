@@ -1,21 +1,23 @@
-// Package vfs is the small part of a file system that the log and the snapshots need.
+// Package vfs is the file system interface that package storage uses for the log and the snapshots.
 //
-// Start with OS, which is the real one, or with NewMem, which lives in memory and can lose power: its Crash gives the
-// file system that a machine might find after it went down at that moment. The simulator brings one of its own.
+// OS returns the real file system. NewMem returns an in-memory one for tests, whose Crash method
+// gives a state that a machine might find after a power loss. The simulator has its own
+// implementation.
 //
 // # Model
 //
-// Contents and directory entries are volatile until they are synced, each on its own: File.SyncData and File.Sync make a
-// file's contents durable but not its name; FS.SyncDir makes names durable but not contents. Unsynced changes may be lost,
+// File contents and directory entries are volatile until they are synced, and are synced
+// separately: File.SyncData and File.Sync make a file's contents durable but not its name, and
+// FS.SyncDir makes names durable but not contents. In a crash, an unsynced change may be lost,
 // kept, kept in part, or kept although an earlier one was lost.
 //
-// # What is relied upon
+// # Assumptions
 //
-//   - A sync that returned nil covers all writes that were begun before it. A sync that failed leaves everything since the
-//     last good one in doubt for ever, whatever a later sync says.
-//   - Rename replaces its target, and a crash leaves either the old or the new one.
-//   - A write that does not extend a file leaves all bytes outside of its range alone, also when it is torn.
-//   - Rewriting a range with the bytes that it already holds can't harm them.
+//   - A successful sync covers all writes that began before it. After a failed sync, all writes
+//     since the last successful one are permanently in doubt, even if a later sync succeeds.
+//   - Rename replaces its target atomically: a crash leaves the old or the new file.
+//   - A write that does not extend a file changes no byte outside its range, even if it is torn.
+//   - Rewriting a range with the bytes that it already holds cannot damage them.
 package vfs
 
 import (
@@ -23,48 +25,54 @@ import (
 	"io"
 )
 
-// FS is a file system. Names are paths with slashes; all methods are safe for concurrent use on different files.
-// Errors satisfy errors.Is with fs.ErrNotExist and fs.ErrExist, and syscall.ENOSPC for a full disk.
+// FS is a file system. Names are slash-separated paths. All methods are safe for concurrent use on
+// different files. Errors match fs.ErrNotExist, fs.ErrExist and, for a full disk, syscall.ENOSPC
+// under errors.Is.
 type FS interface {
-	// MkdirAll makes a directory and those above it that are missing, durably.
+	// MkdirAll durably creates a directory and its missing parents.
 	MkdirAll(dir string) error
-	// Create makes a file for reading and writing; fs.ErrExist if it is there.
+	// Create creates a file for reading and writing. It fails with fs.ErrExist if the file exists.
 	Create(name string) (File, error)
-	// Open opens for reading only; OpenReadWrite for both.
+	// Open opens a file for reading, and OpenReadWrite for reading and writing.
 	Open(name string) (File, error)
 	OpenReadWrite(name string) (File, error)
-	// Rename replaces to when it is there.
+	// Rename renames a file, and replaces the target if it exists.
 	Rename(from, to string) error
 	Remove(name string) error
 	// List returns the names in a directory, sorted.
 	List(dir string) ([]string, error)
 	// SyncDir makes creations, renames and removals in the directory durable.
 	SyncDir(dir string) error
-	// Lock takes an exclusive lock that ends with the process; a *LockedError that says who holds it otherwise.
+	// Lock takes an exclusive lock, which is released at the latest when the process exits. If the
+	// lock is taken, it returns a *LockedError that names the holder.
 	Lock(name string) (io.Closer, error)
-	// FreeBytes is the space available to this process below dir.
+	// FreeBytes returns the disk space that is available to this process in dir.
 	FreeBytes(dir string) (int64, error)
 }
 
-// File is an open file. Writes are volatile until a sync that was begun after them has returned nil. One goroutine at a time may change it.
+// File is an open file. A write is volatile until a sync that began after it has succeeded. Only
+// one goroutine at a time may modify the file.
 type File interface {
 	io.ReaderAt
 	io.WriterAt
 	io.Closer
-	// SyncData makes contents (and a length needed to read them) durable: fdatasync; F_FULLFSYNC on darwin.
+	// SyncData makes the contents durable, and the length needed to read them. It is fdatasync on
+	// Linux and F_FULLFSYNC on darwin.
 	SyncData() error
-	// Sync makes contents and metadata durable: fsync; F_FULLFSYNC on darwin.
+	// Sync makes the contents and all metadata durable. It is fsync on Linux and F_FULLFSYNC on
+	// darwin.
 	Sync() error
 	Size() (int64, error)
 	Truncate(size int64) error
-	// Preallocate extends the file with zeros to size, so that later writes within it need no new space. It never shrinks.
+	// Preallocate extends the file with zeros to size, so that later writes within that size need
+	// no new disk space. It never shrinks the file.
 	Preallocate(size int64) error
 }
 
-// LockedError says that another holder has the lock.
+// LockedError reports that a lock is already held.
 type LockedError struct {
 	Name string // of the lock file
-	PID  int    // of the process that holds it; 0 when it could not be read
+	PID  int    // of the holder; 0 if it could not be read
 }
 
 func (e *LockedError) Error() string {

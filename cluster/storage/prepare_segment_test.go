@@ -13,7 +13,8 @@ import (
 	"go.etcd.io/raft/v3/raftpb"
 )
 
-// fill appends until the next append does not fit into the current segment, and returns the index of the last entry.
+// fill appends until the next append does not fit into the current segment, and returns the index
+// of the last entry.
 func fill(t testing.TB, s *Store, last uint64) uint64 {
 	t.Helper()
 	next := func(i uint64) cluster.Append { return synced([]*raftpb.Entry{entry(i, 1, fmt.Sprintf("%050d", i))}) }
@@ -26,7 +27,8 @@ func fill(t testing.TB, s *Store, last uint64) uint64 {
 	return last
 }
 
-// What is slow about a new segment is done before Append needs it: then it takes two syncs more than another append takes.
+// What is slow about a new segment is done before Append needs it: then it takes two syncs more
+// than another append takes.
 func TestAppendFindsThePreparedSegment(t *testing.T) {
 	fsys := newDir(t)
 	s, _ := start(t, fsys, tinyOptions())
@@ -59,7 +61,8 @@ func TestAppendFindsThePreparedSegment(t *testing.T) {
 	require.Equal(t, last, r.Entries[len(r.Entries)-1].GetIndex())
 }
 
-// Want of room or of descriptors may pass. The node goes on for as long as the current segment has room, and tries again.
+// A lack of disk space or descriptors may be temporary. The node continues for as long as the
+// current segment has room, and tries again.
 func TestAPreparationThatFailsForWantOfSomethingIsTriedAgain(t *testing.T) {
 	for _, want := range []error{syscall.ENOSPC, syscall.EDQUOT, syscall.EMFILE, syscall.ENFILE} {
 		for _, at := range []vfs.OpKind{vfs.OpCreate, vfs.OpPreallocate, vfs.OpSync} {
@@ -78,7 +81,7 @@ func TestAPreparationThatFailsForWantOfSomethingIsTriedAgain(t *testing.T) {
 				require.NoError(t, s.Err())
 				low, err := s.CheckSpace()
 				require.NoError(t, err)
-				require.Equal(t, noRoom(want), low, "without room for the next segment there is none for data")
+				require.Equal(t, isDiskFull(want), low, "without room for the next segment there is none for data")
 				put(t, s, synced(entryRun(4, 4, 1)))
 
 				require.NoError(t, s.Prepare())
@@ -104,7 +107,8 @@ func TestAPreparationThatFailsOtherwiseEndsTheStore(t *testing.T) {
 	require.ErrorIs(t, s.Err(), syscall.EIO)
 }
 
-// A disk without room for a whole segment takes a smaller one, so that deletes get through, and a snapshot's Compact after them.
+// A disk without room for a whole segment takes a smaller one, so that deletes get through, and a
+// snapshot's Compact after them.
 func TestSmallSegmentsUseTheLastRoom(t *testing.T) {
 	fsys := newDir(t)
 	o := Options{SegmentBytes: 64 << 10, DiskReserveBytes: -1}
@@ -139,7 +143,8 @@ func TestGiantEntryGrowsThePreparedSegment(t *testing.T) {
 	require.Len(t, r.Entries, 3)
 }
 
-// Segments are prepared and dropped, and snapshots saved, while the log is written. Nothing of it may be lost or wait for ever.
+// Segments are prepared and dropped, and snapshots saved, while the log is written. Nothing of it
+// may be lost or wait indefinitely.
 func TestUpkeepBesideAppend(t *testing.T) {
 	const total = 3000
 	fsys := newDir(t)
@@ -183,7 +188,8 @@ func TestUpkeepBesideAppend(t *testing.T) {
 	require.Less(t, len(r.Entries), 300, "segments were dropped")
 }
 
-// Only what the store itself was writing goes at a start. People keep other things in a data directory, a folder of their own included.
+// Only what the store itself was writing goes at a start. People keep other things in a data
+// directory, a directory of their own included.
 func TestForeignTemporaryFilesStay(t *testing.T) {
 	fsys := newDir(t)
 	foreign := []string{"thesis.tmp", "folder.tmp/notes", "log/notes.tmp", "log/1.seg.tmp", "snapshots/x.snap.tmp"}

@@ -21,7 +21,7 @@ func TestZerosWrittenAheadChangeNothing(t *testing.T) {
 	grow := func(size int) { want = append(want, make([]byte, max(0, size-len(want)))...) }
 	random, ahead := rand.New(rand.NewPCG(1, 2)), 0
 	for step := range 500 {
-		switch at := random.IntN(3 * aheadBytes); random.IntN(4) {
+		switch at := random.IntN(3 * zeroAheadBytes); random.IntN(4) {
 		case 0:
 			require.NoError(t, f.Preallocate(int64(at)))
 			grow(at)
@@ -29,7 +29,7 @@ func TestZerosWrittenAheadChangeNothing(t *testing.T) {
 			want = want[:min(at/4, len(want))]
 			require.NoError(t, f.Truncate(int64(len(want))))
 		default:
-			b, before := bytes.Repeat([]byte{byte(step) | 1}, 1+random.IntN(2*aheadWriteMax)), f.(*osFile).unwritten.from
+			b, before := bytes.Repeat([]byte{byte(step) | 1}, 1+random.IntN(2*zeroAheadWriteMax)), f.(*osFile).unwritten.from
 			_, err := f.WriteAt(b, int64(at))
 			require.NoError(t, err)
 			grow(at + len(b))

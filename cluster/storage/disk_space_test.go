@@ -8,10 +8,11 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// The answer changes once when disk fills up, and once when there is clearly room again, whatever lies between.
+// The answer changes once when disk fills up, and once when there is clearly room again, whatever
+// lies between.
 func TestSpaceHasOneAnswerBetweenItsThresholds(t *testing.T) {
 	const mib = 1 << 20
-	s := newSpace(Options{SegmentBytes: 64 * mib, DiskReserveBytes: 256 * mib})
+	s := newSpaceMonitor(Options{SegmentBytes: 64 * mib, DiskReserveBytes: 256 * mib})
 	for _, c := range []struct {
 		free int64
 		low  bool
@@ -20,14 +21,14 @@ func TestSpaceHasOneAnswerBetweenItsThresholds(t *testing.T) {
 		{256, false}, // a segment was prepared
 		{0, true}, {1000, false},
 	} {
-		s.look(c.free * mib)
+		s.observe(c.free * mib)
 		require.Equal(t, c.low, s.low, "%d MiB free", c.free)
 	}
-	none := newSpace(Options{SegmentBytes: 64 * mib, DiskReserveBytes: -1})
-	none.look(0)
+	none := newSpaceMonitor(Options{SegmentBytes: 64 * mib, DiskReserveBytes: -1})
+	none.observe(0)
 	require.False(t, none.low, "no reserve")
 	none.full = true
-	none.look(0)
+	none.observe(0)
 	require.True(t, none.low, "but no room for the log either")
 }
 
@@ -67,7 +68,8 @@ func TestSnapshotThatFreesSpace(t *testing.T) {
 	require.False(t, s.SnapshotFreesSpace(300, 0))
 }
 
-// Somebody else has taken all of the disk. The prepared segment has room for a small snapshot, which frees the rest of the log.
+// Another program has taken all of the disk. The prepared segment has room for a small snapshot,
+// which frees the rest of the log.
 func TestPreparedSegmentMakesRoomForASnapshot(t *testing.T) {
 	fsys := newDir(t)
 	o := Options{SegmentBytes: 16 << 10, DiskReserveBytes: 32 << 10}

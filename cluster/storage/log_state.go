@@ -6,30 +6,32 @@ import (
 	"github.com/lockstepdb/lockstep/cluster"
 )
 
-// logState is what the log comes to, frame by frame: the writer keeps it to encode checkpoints and to refuse appends
-// that break the log, and recovery computes it again.
+// logState is the state of the log after some frame, without the entries' data. The writer
+// maintains it to encode checkpoints and to reject appends that break the log's invariants.
+// Recovery recomputes it from the frames.
 type logState struct {
 	epoch uint64
 	hard  cluster.HardState
-	mark  cluster.SnapshotMark // the last one
-	base  point                // the entry before the first one that the log has
-	last  point                // the last entry; equal to base when there is none
-	// runs are the terms of the entries behind base. The slice is never changed in place: a copy of the state keeps it.
+	mark  cluster.SnapshotMark // the last snapshot mark
+	base  position             // the entry before the log's first entry
+	last  position             // the last entry; equal to base if the log is empty
+	// runs holds the terms of the entries after base. Its elements are never modified, so copies of
+	// the state can share it.
 	runs []termRun
 }
 
-// termRun says that entries from first on, up to the next run, have the term.
+// termRun gives the term of the entries from index first up to the next run.
 type termRun struct{ first, term uint64 }
 
 func stateOf(c checkpoint) logState {
 	return logState{epoch: c.epoch, hard: c.hard, mark: c.mark, base: c.last, last: c.last}
 }
 
-func (s *logState) checkpoint(prev link) checkpoint {
+func (s *logState) checkpoint(prev segmentLink) checkpoint {
 	return checkpoint{epoch: s.epoch, hard: s.hard, mark: s.mark, last: s.last, prev: prev}
 }
 
-// term is that of the entry at index; false when it is not known.
+// term returns the term of the entry at index, or false if it is not known.
 func (s *logState) term(index uint64) (uint64, bool) {
 	if index == s.base.index {
 		return s.base.term, index == 0 || s.base.term != 0
@@ -45,30 +47,33 @@ func (s *logState) term(index uint64) (uint64, bool) {
 	return 0, false
 }
 
-// continues says whether the log continues from a snapshot: it has the entry at its index, with its term, or begins right behind it.
-func (s *logState) continues(m cluster.SnapshotMark) bool {
+// continuesFrom reports whether the log continues from the snapshot m: the log has an entry with
+// m's index and term, or begins right after that entry.
+func (s *logState) continuesFrom(m cluster.SnapshotMark) bool {
 	if m.Index < s.base.index || m.Index > s.last.index {
 		return false
 	}
 	term, known := s.term(m.Index)
-	// Where the term of the base is not known the entries before it were dropped on the ground of a snapshot, at or above it.
+	// If the base's term is unknown, the index suffices: the earlier entries were compacted because
+	// of a snapshot at or above the base.
 	return !known && m.Index == s.base.index || known && term == m.Term
 }
 
-// setMark begins the log behind a snapshot.
+// setMark discards all entries and restarts the log after the snapshot m.
 func (s *logState) setMark(m cluster.SnapshotMark) (reason string) {
 	if m.Index < s.hard.Commit {
 		return fmt.Sprintf("snapshot mark %d is below commit %d", m.Index, s.hard.Commit)
 	}
 	s.mark = m
-	s.base = point{m.Index, m.Term}
+	s.base = position{m.Index, m.Term}
 	s.last = s.base
 	s.runs = nil
 	return ""
 }
 
-// setEntries checks that entries may begin at first, and drops those that they replace.
-func (s *logState) setEntries(first uint64) (reason string) {
+// beginEntries checks that new entries may begin at index first, and drops the entries that they
+// overwrite.
+func (s *logState) beginEntries(first uint64) (reason string) {
 	switch {
 	case first > s.last.index+1:
 		return fmt.Sprintf("entries %d to %d are missing", s.last.index+1, first-1)
@@ -77,37 +82,37 @@ func (s *logState) setEntries(first uint64) (reason string) {
 	case first <= s.hard.Commit:
 		return fmt.Sprintf("entry %d replaces a committed one, commit is %d", first, s.hard.Commit)
 	case first <= s.base.index:
-		// Only a log whose head was dropped: the entries that are replaced were in it.
-		s.base, s.runs = point{index: first - 1}, nil
+		// This happens only in a compacted log: the overwritten entries were in a dropped segment.
+		s.base, s.runs = position{index: first - 1}, nil
 	case first <= s.last.index:
-		s.cutRuns(first)
+		s.truncateRuns(first)
 	}
-	s.last = point{index: first - 1}
+	s.last = position{index: first - 1}
 	s.last.term, _ = s.term(first - 1)
 	return ""
 }
 
-// cutRuns drops what is known of entries from first on.
-func (s *logState) cutRuns(first uint64) {
+// truncateRuns forgets the terms of the entries from index first on.
+func (s *logState) truncateRuns(first uint64) {
 	n := len(s.runs)
 	for n > 0 && s.runs[n-1].first >= first {
 		n--
 	}
-	// The capacity goes too, so that the next run is added to a copy.
+	// Clip the capacity too, so that appending the next run copies the slice.
 	s.runs = s.runs[:n:n]
 }
 
-// push adds an entry behind the last one.
-func (s *logState) push(term uint64) {
-	s.last = point{s.last.index + 1, term}
+// appendEntry adds an entry with the given term after the last entry.
+func (s *logState) appendEntry(term uint64) {
+	s.last = position{s.last.index + 1, term}
 	if n := len(s.runs); n > 0 && s.runs[n-1].term == term {
 		return
 	}
 	s.runs = append(s.runs[:len(s.runs):len(s.runs)], termRun{s.last.index, term})
 }
 
-// setHard replaces the hard state.
-func (s *logState) setHard(h cluster.HardState) (reason string) {
+// setHardState replaces the hard state, or returns the invariant that h would break.
+func (s *logState) setHardState(h cluster.HardState) (reason string) {
 	old := s.hard
 	switch {
 	case h.Term < old.Term:
@@ -123,7 +128,7 @@ func (s *logState) setHard(h cluster.HardState) (reason string) {
 	return ""
 }
 
-// dropTo forgets entries up to index, which segments at the head held.
+// dropTo forgets the entries up to index, after their segments were compacted.
 func (s *logState) dropTo(index uint64) {
 	if index <= s.base.index {
 		return
@@ -138,27 +143,27 @@ func (s *logState) dropTo(index uint64) {
 	if index >= s.last.index {
 		runs = nil
 	}
-	s.base, s.runs = point{index, term}, runs
+	s.base, s.runs = position{index, term}, runs
 }
 
-// replay applies a record that was read.
-func (s *logState) replay(d decoded) (reason string) {
+// replay applies a record that was read from the log.
+func (s *logState) replay(d decodedRecord) (reason string) {
 	if d.mark.Index != 0 {
 		if reason = s.setMark(d.mark); reason != "" {
 			return reason
 		}
 	}
 	if d.count != 0 {
-		if reason = s.setEntries(d.first); reason != "" {
+		if reason = s.beginEntries(d.first); reason != "" {
 			return reason
 		}
 		d.eachEntry(func(e rawEntry) bool {
-			s.push(e.term)
+			s.appendEntry(e.term)
 			return true
 		})
 	}
 	if d.hard.Term != 0 {
-		return s.setHard(d.hard)
+		return s.setHardState(d.hard)
 	}
 	return ""
 }

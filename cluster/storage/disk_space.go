@@ -1,0 +1,207 @@
+package storage
+
+import (
+	"errors"
+	"fmt"
+	"io"
+	"math"
+	"path"
+	"syscall"
+)
+
+// spaceMonitor decides whether free disk space is low, with hysteresis. All code asks this one
+// place, so that the answers are consistent.
+type spaceMonitor struct {
+	reserve int64 // space is low below this many free bytes; 0: no reserve
+	// margin is how much more than reserve must be free for space to stop being low. It is at least
+	// a segment, so that preparing the next segment does not make space low again.
+	margin int64
+	full   bool // the last attempt to prepare a segment hit a full disk
+	low    bool
+	free   int64 // bytes at the last measurement
+}
+
+func newSpaceMonitor(o Options) spaceMonitor {
+	reserve := max(0, o.DiskReserveBytes)
+	return spaceMonitor{reserve: reserve, margin: max(o.SegmentBytes, reserve/10)}
+}
+
+// observe records a measurement of the free bytes and updates low.
+func (s *spaceMonitor) observe(free int64) {
+	s.free = free
+	switch {
+	case free < s.reserve || s.full:
+		s.low = true
+	case free >= s.reserve+s.margin:
+		s.low = false
+	}
+}
+
+// CheckSpace measures the free disk space and reports whether it is low: below the reserve, or too
+// small for the next segment. Space stays low until at least a segment more than the reserve is
+// free. On an error CheckSpace returns the previous answer. It is safe for concurrent use.
+//
+// The store calls it whenever it creates or removes files. A driver should also call it about once
+// a second, since other programs use the disk too.
+func (s *Store) CheckSpace() (low bool, err error) {
+	free, err := s.fs.FreeBytes(s.dir)
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if err == nil {
+		s.space.observe(free)
+	}
+	return s.space.low, err
+}
+
+// Capacity returns how many bytes of disk the store can use: the free space plus the size of its
+// log and snapshots. It returns math.MaxInt64 if the free space can't be read.
+func (s *Store) Capacity() int64 {
+	bytes, err := s.fs.FreeBytes(s.dir)
+	if err != nil {
+		return math.MaxInt64
+	}
+	for _, dir := range []string{path.Join(s.dir, logDir), path.Join(s.dir, snapshotDir)} {
+		names, _ := s.fs.List(dir) // Recover reports any error
+		for _, name := range names {
+			if f, err := s.fs.Open(path.Join(dir, name)); err == nil {
+				size, _ := f.Size()
+				bytes += size
+				f.Close()
+			}
+		}
+	}
+	return bytes
+}
+
+// snapshotGainDivisor sets the minimum gain of a snapshot that is taken to free disk space: beyond
+// its own size it must free at least size/snapshotGainDivisor. Otherwise a disk that stays low
+// would get one snapshot after another.
+const snapshotGainDivisor = 4
+
+// Tight reports whether disk space is low or soon will be. The store then removes spare segments
+// and whatever it keeps only in case the newest snapshot is damaged, so that overwriting keys does
+// not fill the disk. Writes that outrun a snapshot can still reach the reserve. Tight is safe for
+// concurrent use.
+func (s *Store) Tight() bool {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	newest, _ := s.newestSnapshot()
+	return s.isTight(newest.bytes)
+}
+
+// isTight reports whether space is low, or a snapshot of size bytes will soon fit only by using the
+// reserve. The caller holds s.mu.
+func (s *Store) isTight(size int64) bool {
+	return s.space.low || s.space.free < s.space.reserve+2*s.space.margin+size
+}
+
+// SnapshotFreesSpace reports whether space is tight and a snapshot at index, of about size bytes,
+// would help: it fits (see MakeRoom), and the Compact after it frees more than it takes. While
+// space is not yet low, the snapshot must fit without using the reserve. The method is safe for
+// concurrent use.
+func (s *Store) SnapshotFreesSpace(index uint64, size int64) bool {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	room := s.freeForSnapshot() + s.reclaimableBytes()
+	if !s.space.low {
+		room -= s.space.reserve
+	}
+	if newest, _ := s.newestSnapshot(); !s.isTight(size) || index <= newest.mark.Index || size > room {
+		return false
+	}
+	var freed int64
+	for _, seg := range s.segments[:len(s.segments)-1] {
+		if seg.indexMax > index {
+			break
+		}
+		freed += seg.bytes
+	}
+	for _, f := range s.usableSnapshots() {
+		freed += f.bytes
+	}
+	return freed >= size+max(s.o.SegmentBytes, size/snapshotGainDivisor)
+}
+
+// Space is the result of Store.Measure.
+type Space struct {
+	Low, Tight bool   // see CheckSpace and Tight
+	Frees      bool   // a snapshot would free space; see SnapshotFreesSpace
+	Snapshot   uint64 // index of the newest snapshot; 0 if there is none
+}
+
+// Measure checks the free disk space. applied and size are the index and the estimated bytes of a
+// snapshot taken now. On an error the result rests on the previous measurement. Measure is safe for
+// concurrent use.
+func (s *Store) Measure(applied uint64, size int64) (Space, error) {
+	low, err := s.CheckSpace()
+	return Space{Low: low, Tight: s.Tight(), Frees: s.SnapshotFreesSpace(applied, size), Snapshot: s.Stats().SnapshotIndex}, err
+}
+
+// ErrNoRoom is wrapped in the error of MakeRoom for a snapshot that does not fit on the disk.
+var ErrNoRoom = errors.New("has no room")
+
+// MakeRoom checks that a snapshot of about size bytes fits on the disk next to the log's next
+// segment. A snapshot that does not fit would fill the disk and then be removed. While space is
+// low, MakeRoom halves the prepared segment if that frees enough. It is safe for concurrent use.
+func (s *Store) MakeRoom(size int64) error {
+	s.preparing.Lock()
+	defer s.preparing.Unlock()
+	if _, err := s.CheckSpace(); err != nil {
+		return nil // the free space is unknown, so let the write try
+	}
+	s.mu.Lock()
+	next, room, lent := s.next, s.freeForSnapshot(), s.reclaimableBytes()
+	s.mu.Unlock()
+	switch {
+	case size <= room:
+		return nil
+	case size > room+lent:
+		return fmt.Errorf("storage: a snapshot of about %d bytes %w: next to the log, %d are free on the disk", size, ErrNoRoom, max(room, 0))
+	}
+	if err := next.file.Truncate(next.bytes - lent); err != nil {
+		return s.fail(&FailedError{Op: "truncate", File: next.path, Err: err})
+	}
+	s.mu.Lock()
+	next.bytes -= lent
+	s.mu.Unlock()
+	return nil
+}
+
+// freeForSnapshot returns how many free bytes a snapshot may use, leaving space for the next
+// segment. The caller holds s.mu.
+func (s *Store) freeForSnapshot() int64 {
+	free := s.space.free
+	switch {
+	case s.next != nil:
+		return free
+	case s.space.full:
+		return free - free/4 // the next segments will be small
+	}
+	return free - s.o.SegmentBytes
+}
+
+// reclaimableBytes returns how many bytes MakeRoom may take from the prepared segment. The caller
+// holds s.mu.
+func (s *Store) reclaimableBytes() int64 {
+	if !s.space.low || s.next == nil || s.next.bytes < s.o.SegmentBytes {
+		return 0
+	}
+	return s.next.bytes / 2
+}
+
+// isDiskFull reports whether err means a full disk or an exceeded quota.
+func isDiskFull(err error) bool {
+	return errors.Is(err, syscall.ENOSPC) || errors.Is(err, syscall.EDQUOT)
+}
+
+// Unreadable reports whether an error from opening or reading a snapshot means that the file must
+// be replaced. A lack of file descriptors, for example, does not.
+func Unreadable(err error) bool {
+	return err != nil && !errors.Is(err, io.EOF) && !errors.Is(err, ErrClosed) && !isResourceShortage(err)
+}
+
+// isResourceShortage reports whether err means a lack of disk space or file descriptors, which may
+// be temporary.
+func isResourceShortage(err error) bool {
+	return isDiskFull(err) || errors.Is(err, syscall.EMFILE) || errors.Is(err, syscall.ENFILE)
+}

@@ -1,0 +1,178 @@
+package storage
+
+import (
+	"fmt"
+
+	"go.etcd.io/raft/v3/raftpb"
+)
+
+// entrySpan locates the entries first to last: they are in the frames between two offsets of one
+// segment. These frames may also hold entries that were overwritten.
+type entrySpan struct {
+	seg         int // index in recovery.chain
+	from, end   int64
+	first, last uint64
+	truncated   bool // entries after last were overwritten, so the span must not grow
+}
+
+const (
+	// spanBytesMax bounds the size of a span. Smaller spans take more memory, and larger ones cause
+	// more needless reading.
+	spanBytesMax = 1 << 20
+	// dataBlockBytes is the size of an allocation that the data of small entries shares. A single
+	// retained entry keeps that much memory alive.
+	dataBlockBytes = 64 << 10
+	// ownedEntriesMax is how many entry structs share an allocation.
+	ownedEntriesMax = 64
+)
+
+// entrySpans locates all entries of the log, in order and without a gap.
+type entrySpans []entrySpan
+
+func (s *entrySpans) reset() { *s = nil }
+
+// add records a frame with new entries, and drops the entries that they overwrite.
+func (s *entrySpans) add(n entrySpan) {
+	list := *s
+	replaced := false
+	for len(list) > 0 && list[len(list)-1].first >= n.first {
+		list, replaced = list[:len(list)-1], true
+	}
+	if len(list) > 0 {
+		top := &list[len(list)-1]
+		if top.last >= n.first {
+			top.last, replaced = n.first-1, true
+		}
+		top.truncated = top.truncated || replaced
+		if !top.truncated && top.seg == n.seg && n.end-top.from <= spanBytesMax {
+			top.end, top.last = n.end, n.last
+			return
+		}
+	}
+	*s = append(list, n)
+}
+
+// firstToLoad returns the lowest index from which the entries up to index take at most the given
+// bytes of frames.
+func (s entrySpans) firstToLoad(index uint64, bytes int64) uint64 {
+	from := index + 1
+	for i := len(s) - 1; i >= 0; i-- {
+		if s[i].first > index {
+			continue
+		}
+		bytes -= s[i].end - s[i].from
+		if bytes < 0 {
+			break
+		}
+		from = s[i].first
+	}
+	return from
+}
+
+// loadEntries reads the entries that Recover returns: all above the snapshot, and up to TailBytes
+// of those at or below it.
+func (r *recovery) loadEntries() ([]*raftpb.Entry, error) {
+	var l entryLoader
+	l.from = r.spans.firstToLoad(r.snapshot.Index, r.o.TailBytes)
+	for _, sp := range r.spans {
+		if sp.last >= l.from {
+			l.bytes += sp.end - sp.from
+		}
+	}
+	for _, sp := range r.spans {
+		if sp.last < l.from {
+			continue
+		}
+		if err := r.loadSpan(&l, sp); err != nil {
+			return nil, err
+		}
+	}
+	if n := len(l.entries); n > 0 && l.entries[n-1].GetIndex() != r.state.last.index || n == 0 && r.state.last != r.state.base && r.state.last.index > r.snapshot.Index {
+		panic(fmt.Sprintf("storage: %d entries were loaded, the last one should be %d", n, r.state.last.index))
+	}
+	return l.entries, nil
+}
+
+func (r *recovery) loadSpan(l *entryLoader, sp entrySpan) error {
+	seg := r.chain[sp.seg]
+	f, err := r.fs.Open(seg.path)
+	if err != nil {
+		return &FailedError{Op: "open", File: seg.path, Err: err}
+	}
+	defer f.Close()
+	s := r.newScanner(f, seg)
+	s.buffer.size = min(s.buffer.size, sp.end) // do not read ahead into the next span
+	end, reason, err := s.visitFrames(sp.from, sp.end, func(_ int64, _ frameHeader, d decodedRecord) string {
+		return l.add(d, sp)
+	})
+	if err == nil && reason != "" {
+		err = s.corruptionAt(end, reason+", on second reading")
+	}
+	return err
+}
+
+// entryLoader copies entries out of the read buffer, with few allocations.
+type entryLoader struct {
+	// from is the first index to load.
+	from    uint64
+	bytes   int64 // of the frames that are not loaded yet
+	entries []*raftpb.Entry
+	owned   []ownedEntry // the unused rest of the current block of entries
+	block   []byte       // the unused rest of the current block of data
+}
+
+// ownedEntry holds an entry together with the values that its pointer fields refer to, which saves
+// allocations.
+type ownedEntry struct {
+	entry       raftpb.Entry
+	index, term uint64
+	kind        raftpb.EntryType
+}
+
+func (l *entryLoader) add(d decodedRecord, sp entrySpan) (reason string) {
+	d.eachEntry(func(e rawEntry) bool {
+		if e.index < l.from || e.index < sp.first {
+			return true
+		}
+		if e.index > sp.last {
+			return false
+		}
+		if n := len(l.entries); n > 0 && l.entries[n-1].GetIndex()+1 != e.index {
+			reason = fmt.Sprintf("entry %d follows entry %d, on second reading", e.index, l.entries[n-1].GetIndex())
+			return false
+		}
+		l.entries = append(l.entries, l.copyEntry(e))
+		return true
+	})
+	return reason
+}
+
+func (l *entryLoader) copyEntry(e rawEntry) *raftpb.Entry {
+	if len(l.owned) == 0 {
+		l.owned = make([]ownedEntry, min(ownedEntriesMax, max(1, l.bytes/entryHeaderBytes)))
+	}
+	o := &l.owned[0]
+	l.owned = l.owned[1:]
+	l.bytes -= entryHeaderBytes + int64(len(e.data))
+	o.index, o.term, o.kind = e.index, e.term, e.kind
+	o.entry.Index, o.entry.Term, o.entry.Type = &o.index, &o.term, &o.kind
+	if len(e.data) > 0 {
+		o.entry.Data = l.copyData(e.data)
+	}
+	return &o.entry
+}
+
+// copyData copies an entry's data. Large data gets its own allocation, and small data shares a
+// block.
+func (l *entryLoader) copyData(data []byte) []byte {
+	if len(data) >= dataBlockBytes/4 {
+		return append([]byte(nil), data...)
+	}
+	if len(l.block) < len(data) {
+		l.block = make([]byte, max(int64(len(data)), min(dataBlockBytes, l.bytes+int64(len(data)))))
+	}
+	n := copy(l.block, data)
+	own := l.block[:n:n]
+	l.block = l.block[n:]
+	return own
+}

@@ -1,0 +1,342 @@
+package storage
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"io"
+	"io/fs"
+	"path"
+	"strings"
+	"sync"
+	"sync/atomic"
+
+	"github.com/lockstepdb/lockstep/cluster"
+	"github.com/lockstepdb/lockstep/cluster/storage/vfs"
+)
+
+// The names of the files and subdirectories in a data directory.
+const (
+	lockName     = "LOCK"
+	identityName = "IDENTITY"
+	logDir       = "log"
+	snapshotDir  = "snapshots"
+)
+
+// Options configures a Store. A zero field selects its default.
+type Options struct {
+	// SegmentBytes is the preallocated size of a segment, from 1 KiB to 2 GiB; default 64 MiB. With
+	// small segments the log switches files more often, at four syncs each time.
+	SegmentBytes int64
+	// DiskReserveBytes is the free disk space below which CheckSpace reports low space; default 256
+	// MiB. A negative value means no reserve.
+	DiskReserveBytes int64
+	// SnapshotsKept is how many snapshots are kept; default 2. With 1, recovery has no fallback for
+	// a damaged snapshot.
+	SnapshotsKept int
+	// TailBytes bounds the frames at or below the snapshot whose entries Recover returns; default
+	// 64 MiB. The disk may hold more.
+	TailBytes int64
+}
+
+// WithDefaults returns o with zero fields replaced by their defaults.
+func (o Options) WithDefaults() Options {
+	o.SegmentBytes = cmp.Or(o.SegmentBytes, 64<<20)
+	o.DiskReserveBytes = cmp.Or(o.DiskReserveBytes, 256<<20)
+	o.SnapshotsKept = cmp.Or(o.SnapshotsKept, 2)
+	o.TailBytes = cmp.Or(o.TailBytes, 64<<20)
+	return o
+}
+
+// validated returns o with its defaults, and an error if a value is out of bounds.
+func (o Options) validated() (Options, error) {
+	o = o.WithDefaults()
+	if o.SegmentBytes < segmentBytesMin || o.SegmentBytes > SegmentBytesMax {
+		return o, fmt.Errorf("storage: segment bytes %d, must be %d to %d", o.SegmentBytes, segmentBytesMin, int64(SegmentBytesMax))
+	}
+	if o.SnapshotsKept < 1 || o.TailBytes < 0 {
+		return o, fmt.Errorf("storage: %d snapshots kept and %d tail bytes, must be at least 1 and 0", o.SnapshotsKept, o.TailBytes)
+	}
+	return o, nil
+}
+
+// Store is an open data directory: identity, log and snapshots. Recover, Append, Seal, Form and
+// Close must be called from one goroutine at a time. Once Recover has returned, all other methods
+// may run concurrently on other goroutines. Nothing may run concurrently with Close.
+type Store struct {
+	fs    vfs.FS
+	dir   string
+	o     Options
+	lock  io.Closer
+	owner fileOwner
+
+	identityMu sync.Mutex // guards id
+	id         Identity
+
+	// failed is the error that stopped the store. It is set once and never cleared.
+	failed atomic.Pointer[FailedError]
+	closed atomic.Bool
+
+	log logWriter
+
+	publishing sync.Mutex // serializes the renaming and removal of snapshot files
+	compacting sync.Mutex // serializes Compact
+	preparing  sync.Mutex // serializes making and taking segment files; guards newestSeq
+	newestSeq  uint64     // sequence number of the newest segment
+
+	mu sync.Mutex // guards the following fields
+	// segments are the log's segments, oldest first. The last one is being written.
+	segments     []*segment
+	next         *preallocatedFile // the file of the next segment; nil if not prepared
+	spares       []string          // paths of compacted segments for reuse, of SegmentBytes each
+	droppedIndex uint64            // highest index compacted since the last sync; 0: none
+	space        spaceMonitor
+	// durableState is the log's state at the last sync. It decides which snapshot files are usable
+	// for recovery.
+	durableState logState
+	snapshots    []snapshotFile         // complete files, ascending by index and term
+	writing      []cluster.SnapshotMark // marks of open writers
+	held         []cluster.SnapshotMark // see Hold
+	stats        Stats
+}
+
+// Inspect reads a directory's identity without changing or locking anything. The error wraps
+// fs.ErrNotExist if there is no identity file.
+func Inspect(fs vfs.FS, dir string) (Identity, error) { return readIdentity(fs, dir) }
+
+// Create durably creates a data directory for id. It returns an error that wraps fs.ErrExist if the
+// directory already has an identity file, or has a log or snapshots without one. After a crash
+// during Create it can be called again.
+func Create(fsys vfs.FS, dir string, id Identity) error {
+	return create(fsys, dir, id, func() error { return createGenesis(fsys, dir, id, genesis(id.Join)) })
+}
+
+// create creates a data directory whose initial log and snapshot are written by begin.
+func create(fsys vfs.FS, dir string, id Identity, begin func() error) error {
+	if err := id.validate(); err != nil {
+		return err
+	}
+	for _, d := range []string{path.Join(dir, logDir), path.Join(dir, snapshotDir)} {
+		if err := fsys.MkdirAll(d); err != nil {
+			return &FailedError{Op: "create", File: d, Err: err}
+		}
+	}
+	lock, err := fsys.Lock(path.Join(dir, lockName))
+	if err != nil {
+		return err
+	}
+	return errors.Join(createLocked(fsys, dir, id, begin), lock.Close())
+}
+
+func createLocked(fsys vfs.FS, dir string, id Identity, begin func() error) error {
+	_, err := readIdentity(fsys, dir)
+	if err == nil {
+		return &fs.PathError{Op: "storage: create", Path: path.Join(dir, identityName), Err: fs.ErrExist}
+	}
+	if !errors.Is(err, fs.ErrNotExist) {
+		return err
+	}
+	if err := removeIncompleteCreate(fsys, dir); err != nil {
+		return err
+	}
+	if err := begin(); err != nil {
+		return err
+	}
+	// Write the identity file last, so that a directory that has one is complete.
+	return writeIdentity(fsys, dir, id)
+}
+
+// removeIncompleteCreate removes the files that an interrupted Create left. It fails if the log or
+// snapshot directory holds any other file.
+func removeIncompleteCreate(fsys vfs.FS, dir string) error {
+	held := func(d, name string) error {
+		return fmt.Errorf("storage: %s holds %s but no %s: %w", dir, path.Join(d, name), identityName, fs.ErrExist)
+	}
+	for _, d := range []string{logDir, snapshotDir} {
+		names, err := fsys.List(path.Join(dir, d))
+		if err != nil {
+			return err
+		}
+		for _, name := range names {
+			full := path.Join(dir, d, name)
+			if !isOwnTempFile(d, name) && (d != logDir || !isGenesis(fsys, full, name)) {
+				return held(d, name)
+			}
+			if err := fsys.Remove(full); err != nil {
+				return &FailedError{Op: "remove", File: full, Err: err}
+			}
+		}
+	}
+	return nil
+}
+
+// Open locks a data directory, reads its identity, and checks its format version. It changes only
+// the lock file.
+func Open(fsys vfs.FS, dir string, o Options) (*Store, error) {
+	o, err := o.validated()
+	if err != nil {
+		return nil, err
+	}
+	// Check before locking, so that no lock file is created in an unrelated directory.
+	if _, err := readIdentity(fsys, dir); err != nil {
+		return nil, err
+	}
+	lock, err := fsys.Lock(path.Join(dir, lockName))
+	if err != nil {
+		return nil, err
+	}
+	id, err := readIdentity(fsys, dir)
+	if err != nil {
+		return nil, errors.Join(err, lock.Close())
+	}
+	return &Store{fs: fsys, dir: dir, id: id, owner: id.owner(), o: o, lock: lock, space: newSpaceMonitor(o)}, nil
+}
+
+// Identity returns the directory's identity. The caller must not modify its slices. It is safe for
+// concurrent use.
+func (s *Store) Identity() Identity {
+	s.identityMu.Lock()
+	defer s.identityMu.Unlock()
+	return s.id
+}
+
+// Meet durably records the instance of a founding node. The first instance recorded for a node is
+// final: for any other, Meet returns an *OtherInstanceError and changes nothing. It is safe for
+// concurrent use, also with Recover and Append.
+func (s *Store) Meet(node uint64, instance cluster.Instance) error {
+	if err := s.checkUsable(); err != nil {
+		return err
+	}
+	s.identityMu.Lock()
+	defer s.identityMu.Unlock()
+	id, err := s.id.withMet(node, instance)
+	if err != nil || len(id.Met) == len(s.id.Met) {
+		return err
+	}
+	return s.setIdentity(id)
+}
+
+// setIdentity durably replaces the identity. The caller holds s.identityMu.
+func (s *Store) setIdentity(id Identity) error {
+	if err := writeIdentity(s.fs, s.dir, id); err != nil {
+		return s.fail(err)
+	}
+	s.id = id
+	return nil
+}
+
+// Form durably records the founding membership. It cannot be changed afterwards.
+func (s *Store) Form(founding cluster.Membership) error {
+	if err := s.checkUsable(); err != nil {
+		return err
+	}
+	s.identityMu.Lock()
+	defer s.identityMu.Unlock()
+	id := s.id
+	id.Formed, id.Founding = true, founding
+	if err := id.validate(); err != nil {
+		return err
+	}
+	if s.id.Formed {
+		if string(encodeIdentity(s.id)) != string(encodeIdentity(id)) {
+			return fmt.Errorf("storage: %s was formed with another membership", s.dir)
+		}
+		return nil
+	}
+	return s.setIdentity(id)
+}
+
+// Close closes the files and releases the lock. Appends that were not synced may be lost. A second
+// call does nothing.
+func (s *Store) Close() error {
+	if s.closed.Swap(true) {
+		return nil
+	}
+	var errs []error
+	if s.log.file != nil {
+		errs = append(errs, s.log.file.Close())
+	}
+	if s.next != nil {
+		errs = append(errs, s.next.file.Close())
+	}
+	return errors.Join(append(errs, s.lock.Close())...)
+}
+
+// checkUsable returns an error if the store is closed or has failed.
+func (s *Store) checkUsable() error {
+	if s.closed.Load() {
+		return ErrClosed
+	}
+	if f := s.failed.Load(); f != nil {
+		return f
+	}
+	return nil
+}
+
+// Err returns the error that has permanently stopped the store, or nil. After an error the driver
+// must stop the node, even if it has nothing to append. Err is safe for concurrent use.
+func (s *Store) Err() error {
+	if f := s.failed.Load(); f != nil {
+		return f
+	}
+	return nil
+}
+
+// fail permanently stops the store. It returns the first error with which it was called.
+func (s *Store) fail(err error) error {
+	var f *FailedError
+	if !errors.As(err, &f) {
+		f = &FailedError{Op: "use", File: s.dir, Err: err}
+	}
+	last := *f // a copy, since other goroutines may hold the error
+	last.fatal = true
+	s.failed.CompareAndSwap(nil, &last)
+	return s.failed.Load()
+}
+
+// isOwnTempFile reports whether name is one of the store's temporary files. dir is logDir,
+// snapshotDir, or empty for the data directory itself.
+func isOwnTempFile(dir, name string) bool {
+	stem, ok := strings.CutSuffix(name, tempSuffix)
+	if !ok {
+		return false
+	}
+	switch dir {
+	case logDir:
+		_, ok = parseSegmentName(stem)
+	case snapshotDir:
+		_, ok = parseSnapshotName(stem)
+	default:
+		ok = stem == identityName
+	}
+	return ok
+}
+
+// Stats holds a Store's figures for metrics.
+type Stats struct {
+	Segments      int
+	LogBytes      int64 // size of all segment files, including prepared and spare ones
+	AppendedBytes uint64
+	Syncs         uint64 // fsyncs of the log since Open
+	SnapshotBytes int64  // size of the newest snapshot file
+	SnapshotIndex uint64
+	FreeBytes     int64 // at the last CheckSpace
+}
+
+// Stats returns the current figures. It is safe for concurrent use.
+func (s *Store) Stats() Stats {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	st := s.stats
+	st.FreeBytes, st.Segments, st.LogBytes = s.space.free, len(s.segments), int64(len(s.spares))*s.o.SegmentBytes
+	for _, seg := range s.segments {
+		st.LogBytes += seg.bytes
+	}
+	if s.next != nil {
+		st.LogBytes += s.next.bytes
+	}
+	if newest, ok := s.newestSnapshot(); ok {
+		st.SnapshotIndex, st.SnapshotBytes = newest.mark.Index, newest.bytes
+	}
+	return st
+}
