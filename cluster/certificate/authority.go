@@ -14,16 +14,19 @@ import (
 	"time"
 )
 
-// backdated lets machines whose clocks are a little behind take a new certificate.
-const backdated = 5 * time.Minute
+// clockSkewMargin is how far a new certificate is backdated, so that machines whose clocks are
+// slightly slow accept it.
+const clockSkewMargin = 5 * time.Minute
 
-// Authority signs certificates for development and tests. Its key lies beside the nodes' own, which no production should do.
+// Authority is a certificate authority (CA) for development and tests. Its key is stored next to
+// the nodes' keys, which is unsuitable for production.
 type Authority struct{ pair tls.Certificate }
 
 // Issued is a certificate and its key, both in PEM form.
 type Issued struct{ Certificate, Key []byte }
 
-// NewAuthority makes an authority that ends after a time, and what it takes to open it again.
+// NewAuthority creates a CA that expires after lasts. It also returns the CA's certificate and key,
+// which OpenAuthority can read from files.
 func NewAuthority(name string, lasts time.Duration) (*Authority, Issued, error) {
 	template := &x509.Certificate{Subject: pkix.Name{CommonName: name}, IsCA: true, BasicConstraintsValid: true, MaxPathLenZero: true,
 		KeyUsage: x509.KeyUsageCertSign | x509.KeyUsageCRLSign}
@@ -35,13 +38,14 @@ func NewAuthority(name string, lasts time.Duration) (*Authority, Issued, error) 
 	return &Authority{pair}, issued, err
 }
 
-// OpenAuthority reads an authority from its files.
+// OpenAuthority reads a CA from its certificate file and key file.
 func OpenAuthority(file, keyFile string) (*Authority, error) {
 	pair, err := readPair(file, keyFile)
 	return &Authority{pair}, err
 }
 
-// Node issues a certificate that speaks for a node. Clients find the node under the hosts, which are DNS names or IP addresses.
+// Node issues a certificate for a node. hosts are the DNS names and IP addresses under which
+// clients reach the node.
 func (a *Authority) Node(cluster string, node uint64, hosts []string, lasts time.Duration) (Issued, error) {
 	name := NodeName(cluster, node)
 	template := &x509.Certificate{Subject: pkix.Name{CommonName: fmt.Sprintf("node-%d", node)}, URIs: []*url.URL{name},
@@ -56,24 +60,26 @@ func (a *Authority) Node(cluster string, node uint64, hosts []string, lasts time
 	return sign(template, a, lasts)
 }
 
-// Client issues a certificate for a client, whose name is its common name.
+// Client issues a client certificate with name as its common name.
 func (a *Authority) Client(name string, lasts time.Duration) (Issued, error) {
 	return sign(&x509.Certificate{Subject: pkix.Name{CommonName: name}, ExtKeyUsage: []x509.ExtKeyUsage{x509.ExtKeyUsageClientAuth}}, a, lasts)
 }
 
-// sign draws a key and signs a certificate for it; without an authority it signs itself.
+// sign generates a key and issues a certificate for it. If by is nil, the certificate is
+// self-signed.
 func sign(template *x509.Certificate, by *Authority, lasts time.Duration) (Issued, error) {
 	key, err := ecdsa.GenerateKey(elliptic.P256(), rand.Reader)
 	if err != nil {
 		return Issued{}, err
 	}
-	template.NotBefore, template.NotAfter = time.Now().Add(-backdated), time.Now().Add(lasts)
+	template.NotBefore, template.NotAfter = time.Now().Add(-clockSkewMargin), time.Now().Add(lasts)
 	template.KeyUsage |= x509.KeyUsageDigitalSignature
 	parent, signer := template, any(key)
 	if by != nil {
 		parent, signer = by.pair.Leaf, by.pair.PrivateKey
 	}
-	der, err := x509.CreateCertificate(rand.Reader, template, parent, key.Public(), signer) // it draws the serial number
+	// CreateCertificate generates the serial number.
+	der, err := x509.CreateCertificate(rand.Reader, template, parent, key.Public(), signer)
 	if err != nil {
 		return Issued{}, err
 	}

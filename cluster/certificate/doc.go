@@ -1,21 +1,23 @@
-// Package certificate says who is at the other end of a TLS connection, and keeps this node's own certificate fresh.
+// Package certificate authenticates nodes in TLS connections, and reloads a node's certificate
+// without a restart.
 //
-// A node opens a Keyring on its PEM files and takes the TLS configurations of its sockets from it; Keyring.Load reads the files again.
-// An Authority issues certificates for development and tests.
+// A node opens a Keyring on its PEM files and takes the TLS configurations of its sockets from it.
+// Keyring.Load reads the files again. An Authority issues certificates for development and tests.
 //
-// # Who a certificate speaks for
+// # Node names
 //
-// A node's certificate names the node in a subject alternative name of the kind URI:
+// A node's certificate names the node in a URI subject alternative name (SAN):
 //
-//	lockstep:CLUSTER/node/ID      such as lockstep:prod/node/3; CLUSTER is percent-encoded like a segment of a path
+//	lockstep:CLUSTER/node/ID      for example lockstep:prod/node/3
 //
-// Peers know each other by this name alone and never by address, so that nodes can move. A certificate may hold the names of several
-// nodes; whoever has its key can then speak as any of them. DNS names and IP addresses in it are for clients.
+// CLUSTER is percent-encoded like a path segment. Peers authenticate each other by this name alone,
+// never by address, so that nodes can move. A certificate may name several nodes, and the holder of
+// its key can then act as any of them. Its DNS names and IP addresses are only for clients.
 //
 // # Guarantees
 //
-//   - A peer is verified against the configured authorities and its name before anything is told to it.
-//   - What was loaded is used as a whole: a handshake never sees a new certificate with old authorities.
-//   - Files that can't be used change nothing: Load returns the error and the earlier ones stay.
-//   - Sessions are not resumed, so that every connection is judged by the files of its time.
+//   - A node verifies a peer's certificate chain and name before it sends the peer any data.
+//   - A reload is atomic: a handshake never uses a new certificate with the old authorities.
+//   - If the files are invalid, Load returns an error and the previous ones stay in use.
+//   - TLS sessions are never resumed, so every connection is verified against the current files.
 package certificate

@@ -13,21 +13,22 @@ import (
 	"github.com/lockstepdb/lockstep/internal/lib/textfile"
 )
 
-// Settings of a Keyring.
+// Settings configures a Keyring.
 type Settings struct {
-	Cluster string // together with Node, whom the certificate must speak for
+	Cluster string // with Node, the identity that the certificate must name
 	Node    uint64
 
-	Certificate string // PEM file: the node's certificate, then those between it and the authority
+	Certificate string // PEM file: the node's certificate, then any intermediates
 	Key         string // PEM file: the certificate's private key
-	Authorities string // PEM file: who may sign the certificates of nodes and clients
+	Authorities string // PEM file: the CAs for the certificates of nodes and clients
 
-	// Clients says whether clients show certificates: tls.NoClientCert, tls.VerifyClientCertIfGiven or tls.RequireAndVerifyClientCert.
+	// Clients sets whether clients present certificates: tls.NoClientCert,
+	// tls.VerifyClientCertIfGiven or tls.RequireAndVerifyClientCert.
 	Clients    tls.ClientAuthType
 	VersionMin uint16 // tls.VersionTLS13 or tls.VersionTLS12
 }
 
-// FileError is a file that can't be used.
+// FileError reports a certificate or key file that can't be used.
 type FileError struct {
 	File string
 	Err  error
@@ -37,35 +38,37 @@ func (e *FileError) Error() string { return fmt.Sprintf("%s: %v", e.File, e.Err)
 
 func (e *FileError) Unwrap() error { return e.Err }
 
-// ExpiredError is a certificate that can't be used now, because it, or one that it was signed with, has expired or is not valid yet. It could
-// be used at another time: nothing else is wrong with it.
+// ExpiredError reports that a certificate or one in its chain has expired or is not valid yet, and
+// that nothing else is wrong with it.
 type ExpiredError struct{ Err error }
 
 func (e *ExpiredError) Error() string { return e.Err.Error() }
 
 func (e *ExpiredError) Unwrap() error { return e.Err }
 
-// Keyring holds a node's certificate and the authorities that it trusts. All methods but Load may be called from anywhere.
+// Keyring holds a node's certificate and the authorities that it trusts. All methods except Load
+// are safe for concurrent use.
 type Keyring struct {
 	settings Settings
-	current  atomic.Pointer[keys]
+	current  atomic.Pointer[loadedKeys]
 }
 
-// keys are what one Load has read. They never change.
-type keys struct {
+// loadedKeys is the immutable result of one Load.
+type loadedKeys struct {
 	certificate     tls.Certificate
 	authorities     *x509.CertPool
-	begins, expires time.Time   // of the certificate and those that it was signed with
-	peers, clients  *tls.Config // of the listening side
+	begins, expires time.Time   // the certificate's start, and the earliest expiry in its chain
+	peers, clients  *tls.Config // server configurations
 }
 
-// Open reads the files. The error is a *FileError.
+// Open reads the files of s. Any error is a *FileError.
 func Open(s Settings) (*Keyring, error) {
 	k := &Keyring{settings: s}
 	return k, k.Load()
 }
 
-// Load reads the files again. Handshakes from now on use what it read; connections that exist go on. When it fails nothing changes.
+// Load reads the files again. Later handshakes use the new contents, and existing connections are
+// not affected. On an error nothing changes.
 func (k *Keyring) Load() error {
 	s := &k.settings
 	authorities, err := readAuthorities(s.Authorities)
@@ -76,18 +79,18 @@ func (k *Keyring) Load() error {
 	if err != nil {
 		return err
 	}
-	expires, err := s.usable(certificate, authorities, time.Now())
+	expires, err := s.validateCertificate(certificate, authorities, time.Now())
 	if err != nil {
 		return &FileError{s.Certificate, err}
 	}
-	n := &keys{certificate: certificate, authorities: authorities, begins: certificate.Leaf.NotBefore, expires: expires}
-	n.peers = s.listening(n, tls.RequireAndVerifyClientCert)
-	n.clients = s.listening(n, s.Clients)
+	n := &loadedKeys{certificate: certificate, authorities: authorities, begins: certificate.Leaf.NotBefore, expires: expires}
+	n.peers = s.serverConfig(n, tls.RequireAndVerifyClientCert)
+	n.clients = s.serverConfig(n, s.Clients)
 	k.current.Store(n)
 	return nil
 }
 
-// readAuthorities takes every certificate of a PEM file.
+// readAuthorities reads all certificates of a PEM file.
 func readAuthorities(file string) (*x509.CertPool, error) {
 	text, err := readFile(file)
 	if err != nil {
@@ -120,7 +123,7 @@ func readPair(file, keyFile string) (tls.Certificate, error) {
 	return pair, nil
 }
 
-// readFile drops the path that the operating system's errors repeat.
+// readFile reads a file, and strips the path from any error, since FileError adds it.
 func readFile(file string) ([]byte, error) {
 	text, err := textfile.ReadFile(file)
 	if e := (*os.PathError)(nil); errors.As(err, &e) {
@@ -129,18 +132,19 @@ func readFile(file string) ([]byte, error) {
 	return text, err
 }
 
-// usable checks a certificate as a peer will, which is better now than when all of them refuse it, and returns until when it can be used.
-func (s *Settings) usable(c tls.Certificate, authorities *x509.CertPool, now time.Time) (until time.Time, err error) {
-	until, misnamed := c.Leaf.NotAfter, speaksFor(c.Leaf, s.Cluster, s.Node)
+// validateCertificate verifies the node's own certificate as a peer would, so that a bad one fails
+// here instead of being refused by every peer. It returns when the certificate's chain expires.
+func (s *Settings) validateCertificate(c tls.Certificate, authorities *x509.CertPool, now time.Time) (until time.Time, err error) {
+	until, misnamed := c.Leaf.NotAfter, checkNodeName(c.Leaf, s.Cluster, s.Node)
 	for _, use := range []x509.ExtKeyUsage{x509.ExtKeyUsageServerAuth, x509.ExtKeyUsageClientAuth} {
-		ends, err := verify(c.Leaf, between(c), authorities, use, now)
+		ends, err := verifyChain(c.Leaf, intermediates(c), authorities, use, now)
 		if err == nil {
 			until = earlier(until, ends)
 			continue
 		}
 		refused := fmt.Errorf("%w; peers would refuse it (a node needs a certificate for servers and clients that an authority in %s signed)", err, s.Authorities)
 		for _, other := range []time.Time{c.Leaf.NotBefore, c.Leaf.NotAfter} {
-			if _, err := verify(c.Leaf, between(c), authorities, use, other); err == nil && misnamed == nil {
+			if _, err := verifyChain(c.Leaf, intermediates(c), authorities, use, other); err == nil && misnamed == nil {
 				return until, &ExpiredError{refused}
 			}
 		}
@@ -156,8 +160,8 @@ func earlier(a, b time.Time) time.Time {
 	return a
 }
 
-// between are the certificates behind the first one. Those that can't be parsed are of no use to anybody.
-func between(c tls.Certificate) []*x509.Certificate {
+// intermediates returns the certificates after the leaf, skipping any that can't be parsed.
+func intermediates(c tls.Certificate) []*x509.Certificate {
 	var all []*x509.Certificate
 	for _, der := range c.Certificate[1:] {
 		if parsed, err := x509.ParseCertificate(der); err == nil {
@@ -167,8 +171,9 @@ func between(c tls.Certificate) []*x509.Certificate {
 	return all
 }
 
-// verify returns until when the authorities vouch for a certificate: as long as no other of one chain expires.
-func verify(leaf *x509.Certificate, rest []*x509.Certificate, authorities *x509.CertPool, use x509.ExtKeyUsage, now time.Time) (until time.Time, err error) {
+// verifyChain verifies leaf against the authorities. It returns when the longest-lived valid chain
+// expires.
+func verifyChain(leaf *x509.Certificate, rest []*x509.Certificate, authorities *x509.CertPool, use x509.ExtKeyUsage, now time.Time) (until time.Time, err error) {
 	o := x509.VerifyOptions{Roots: authorities, Intermediates: x509.NewCertPool(), KeyUsages: []x509.ExtKeyUsage{use}, CurrentTime: now}
 	for _, c := range rest {
 		o.Intermediates.AddCert(c)
@@ -186,41 +191,44 @@ func verify(leaf *x509.Certificate, rest []*x509.Certificate, authorities *x509.
 	return until, err
 }
 
-// listening is the configuration of an address under one set of keys.
-func (s *Settings) listening(k *keys, clients tls.ClientAuthType) *tls.Config {
+// serverConfig returns a TLS server configuration that uses the keys k.
+func (s *Settings) serverConfig(k *loadedKeys, clients tls.ClientAuthType) *tls.Config {
 	return &tls.Config{MinVersion: s.VersionMin, Certificates: []tls.Certificate{k.certificate}, ClientCAs: k.authorities, ClientAuth: clients,
 		SessionTicketsDisabled: true}
 }
 
-// ForPeers is the configuration of the address for peers. Each must show a certificate; Speaks judges its name once the peer has said who it is.
+// ForPeers returns the TLS configuration of the listener for peers. Each peer must present a
+// certificate. After the peer has stated its node id, the caller checks the certificate's name with
+// Speaks.
 func (k *Keyring) ForPeers() *tls.Config {
-	return k.following(func(now *keys) *tls.Config { return now.peers })
+	return k.reloadingConfig(func(now *loadedKeys) *tls.Config { return now.peers })
 }
 
-// ForClients is the configuration of an address for clients.
+// ForClients returns the TLS configuration of a listener for clients.
 func (k *Keyring) ForClients() *tls.Config {
-	return k.following(func(now *keys) *tls.Config { return now.clients })
+	return k.reloadingConfig(func(now *loadedKeys) *tls.Config { return now.clients })
 }
 
-// following chooses the keys of the moment at each handshake.
-func (k *Keyring) following(choose func(*keys) *tls.Config) *tls.Config {
+// reloadingConfig returns a TLS configuration that uses the most recently loaded keys for each
+// handshake.
+func (k *Keyring) reloadingConfig(choose func(*loadedKeys) *tls.Config) *tls.Config {
 	return &tls.Config{MinVersion: k.settings.VersionMin, SessionTicketsDisabled: true,
 		GetConfigForClient: func(*tls.ClientHelloInfo) (*tls.Config, error) { return choose(k.current.Load()), nil }}
 }
 
-// ToNode is the configuration for connecting to a node, which has to prove that it is that one.
+// ToNode returns the TLS configuration for dialling a node, whose certificate must name that node.
 func (k *Keyring) ToNode(node uint64) *tls.Config {
 	return &tls.Config{
 		MinVersion: k.settings.VersionMin,
 		GetClientCertificate: func(*tls.CertificateRequestInfo) (*tls.Certificate, error) {
 			return &k.current.Load().certificate, nil
 		},
-		// This turns off only the comparison with the address, and with it the rest of the standard verification, which VerifyConnection does
-		// instead: a node is known by its id, wherever it runs.
+		// A node is identified by its id, wherever it runs, so the host name must not be checked.
+		// This flag turns off all standard verification, and VerifyConnection does the rest of it.
 		InsecureSkipVerify: true,
 		VerifyConnection: func(s tls.ConnectionState) error {
 			shown := s.PeerCertificates
-			if _, err := verify(shown[0], shown[1:], k.current.Load().authorities, x509.ExtKeyUsageServerAuth, time.Now()); err != nil {
+			if _, err := verifyChain(shown[0], shown[1:], k.current.Load().authorities, x509.ExtKeyUsageServerAuth, time.Now()); err != nil {
 				return err
 			}
 			return k.Speaks(shown[0], node)
@@ -228,13 +236,14 @@ func (k *Keyring) ToNode(node uint64) *tls.Config {
 	}
 }
 
-// Speaks is nil when a certificate, verified before, may speak for a node of this cluster.
+// Speaks returns nil if the certificate names the given node of this cluster. It does not verify
+// the chain; the caller must have done so.
 func (k *Keyring) Speaks(c *x509.Certificate, node uint64) error {
-	return speaksFor(c, k.settings.Cluster, node)
+	return checkNodeName(c, k.settings.Cluster, node)
 }
 
-// Expires is when the certificate in use can't be used any more: it, or one that it was signed with, expires.
+// Expires returns when the current certificate, or one in its chain, expires.
 func (k *Keyring) Expires() time.Time { return k.current.Load().expires }
 
-// Begins is from when on the certificate in use is valid.
+// Begins returns when the current certificate became valid.
 func (k *Keyring) Begins() time.Time { return k.current.Load().begins }

@@ -40,7 +40,8 @@ func echo(t *testing.T, c *tls.Config) (address string, handshakes <-chan error)
 	return l.Addr().String(), outcomes
 }
 
-// talk sends a byte and waits for it to come back: with TLS 1.3 a client learns only then that it was refused.
+// talk sends a byte and waits for it to come back: with TLS 1.3 a client learns only then that it
+// was refused.
 func talk(c net.Conn) error {
 	_ = c.SetDeadline(time.Now().Add(time.Minute))
 	if _, err := c.Write([]byte{7}); err != nil {
@@ -161,7 +162,8 @@ func TestFilesThatCanNotBeUsed(t *testing.T) {
 	}
 }
 
-// Only a certificate that would do at another time is told apart from one that never will: who restarts nodes tries again with the first.
+// ExpiredError is only for a certificate that would be valid at another time, since a supervisor
+// retries a start after that error.
 func TestWhatHasExpired(t *testing.T) {
 	p := certificatetest.New(t)
 	issue(p, "current", time.Hour)
@@ -206,7 +208,8 @@ func TestTheAuthorityMayExpireFirst(t *testing.T) {
 	require.WithinDuration(t, time.Now().Add(time.Hour), k.Expires(), 30*time.Minute)
 }
 
-// New files count for new connections. Old connections live on, and files that are broken change nothing.
+// New files count for new connections. Old connections live on, and files that are broken change
+// nothing.
 func TestLoadUnderAConnection(t *testing.T) {
 	p := certificatetest.New(t)
 	k := p.Keyring(cluster, 1)

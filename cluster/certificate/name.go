@@ -9,15 +9,15 @@ import (
 	"strings"
 )
 
-// scheme of the names of nodes.
+// scheme is the URI scheme of node names.
 const scheme = "lockstep"
 
-// NodeName is the name by which a certificate speaks for a node.
+// NodeName returns the URI that names a node in a certificate.
 func NodeName(cluster string, node uint64) *url.URL {
 	return &url.URL{Scheme: scheme, Opaque: url.PathEscape(cluster) + "/node/" + strconv.FormatUint(node, 10)}
 }
 
-// nodeNames are the names of nodes in a certificate, of any cluster.
+// nodeNames returns the node names in a certificate, of any cluster.
 func nodeNames(c *x509.Certificate) []string {
 	var names []string
 	for _, u := range c.URIs {
@@ -28,8 +28,9 @@ func nodeNames(c *x509.Certificate) []string {
 	return names
 }
 
-// speaksFor is nil when the certificate holds the node's name, and otherwise says whose it holds.
-func speaksFor(c *x509.Certificate, cluster string, node uint64) error {
+// checkNodeName returns nil if the certificate names the node, and otherwise an error that lists
+// the names that it has.
+func checkNodeName(c *x509.Certificate, cluster string, node uint64) error {
 	want, names := NodeName(cluster, node).String(), nodeNames(c)
 	switch {
 	case slices.Contains(names, want):

@@ -34,7 +34,7 @@ func TestWhoACertificateSpeaksFor(t *testing.T) {
 			require.NoError(t, err)
 			c.URIs = append(c.URIs, u)
 		}
-		err := speaksFor(c, test.cluster, test.node)
+		err := checkNodeName(c, test.cluster, test.node)
 		if test.refusal == "" {
 			require.NoError(t, err, test.names)
 			continue

@@ -1,4 +1,4 @@
-// Package loglimit keeps a line that is due again and again from filling a log.
+// Package loglimit rate-limits log lines, so that a recurring event does not flood the log.
 package loglimit
 
 import (
@@ -6,20 +6,23 @@ import (
 	"time"
 )
 
-// Limiter admits up to Lines log lines, at least one, in each period of Every. It is safe for concurrent use.
+// Limiter admits up to Lines log lines (at least one) in each period of length Every. It is safe
+// for concurrent use.
 type Limiter struct {
 	Every time.Duration
 	Lines int
 
-	mu         sync.Mutex
+	mu sync.Mutex
+	// about is the subject of the last line.
 	about      string
 	since      time.Time // start of the period
-	written    int       // in it
+	written    int       // lines admitted in this period
 	suppressed int
 }
 
-// Admit says whether a line may be written now, and how many were suppressed since the last one. A line about something else than the one before
-// starts a period of its own.
+// Admit reports whether a line may be written now and, if so, how many lines were suppressed since
+// the last admitted one. A line whose subject about differs from the previous line's starts a new
+// period.
 func (l *Limiter) Admit(now time.Time, about string) (suppressed int, ok bool) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -35,7 +38,7 @@ func (l *Limiter) Admit(now time.Time, about string) (suppressed int, ok bool) {
 	return suppressed, true
 }
 
-// Reset admits the next line whatever it is about.
+// Reset starts a new period, so that the next line is admitted.
 func (l *Limiter) Reset() {
 	l.mu.Lock()
 	defer l.mu.Unlock()

@@ -10,27 +10,29 @@ import (
 	"go.opentelemetry.io/otel/trace"
 )
 
-// Request is a traced request on its way through a node. Its methods are called by one goroutine at a time, and none after Finish.
+// Request is the trace of one request within a node. Only one goroutine at a time may call its
+// methods, and none after Finish.
 type Request struct {
-	tracer  *Tracer
-	span    trace.Span
-	forward trace.Span // to the leader; nil when it was not sent on
-	began   time.Time  // when it was submitted to the node
-	whole   bool       // Finish ends the span, since nobody else does
+	tracer   *Tracer
+	span     trace.Span
+	forward  trace.Span // the span of forwarding to the leader; nil if not forwarded
+	began    time.Time  // when the request was submitted to the node
+	ownsSpan bool       // Finish ends span; otherwise the caller of Tracer.Begin does
 }
 
-// Stage is a part of a request's way.
+// Stage is a phase of a request, such as "queue" or "replicate". It becomes a child span.
 type Stage struct {
 	Name       string
-	Begin, End time.Time // by the monotonic clock
+	Begin, End time.Time // with monotonic clock readings
 }
 
-// Began is when the request was submitted to the node.
+// Began returns when the request was submitted to the node.
 func (r *Request) Began() time.Time { return r.began }
 
-// Forward begins the way to the leader and back, and returns the W3C headers for it.
+// Forward starts the span for forwarding the request to the leader, and returns the W3C headers to
+// send along.
 func (r *Request) Forward(peer uint64) (parent, state string) {
-	if r.forward != nil { // an earlier leader turned it away
+	if r.forward != nil { // a former leader refused the request
 		r.forward.End()
 	}
 	ctx, span := r.tracer.tracer.Start(trace.ContextWithSpan(context.Background(), r.span), "forward",
@@ -41,61 +43,65 @@ func (r *Request) Forward(peer uint64) (parent, state string) {
 	return headers["traceparent"], headers["tracestate"]
 }
 
-// finished is a request with all that is known of it.
-type finished struct {
+// finishedRequest holds the arguments of Finish until their spans are created.
+type finishedRequest struct {
 	request *Request
 	end     time.Time
 	failure string
 	stages  []Stage
 }
 
-// Finish tells how the request ended, failure being empty when it was done, and which stages it went through. It never blocks.
+// Finish records the request's result and stages. failure is empty if the request succeeded. Finish
+// never blocks: if the tracer's queue is full, the spans are dropped.
 func (r *Request) Finish(failure string, stages ...Stage) {
 	select {
-	case r.tracer.finished <- finished{r, time.Now(), failure, stages}:
+	case r.tracer.finished <- finishedRequest{r, time.Now(), failure, stages}:
 	default:
-		r.tracer.outbox.dropped.Add(uint64(len(stages)) + 1)
+		r.tracer.queue.dropped.Add(uint64(len(stages)) + 1)
 	}
 }
 
-// run makes spans of what is finished, apart from the node's goroutine, until Close.
+// run creates the spans of finished requests until Close. It has its own goroutine, so that this
+// work does not delay the node.
 func (t *Tracer) run() {
 	for {
 		select {
 		case f := <-t.finished:
-			f.tell()
+			f.emitSpans()
 		case <-t.closing:
 			for n := len(t.finished); n > 0; n-- {
 				f := <-t.finished
-				f.tell()
+				f.emitSpans()
 			}
 			return
 		}
 	}
 }
 
-func (f *finished) tell() {
+// emitSpans creates the spans of the stages, and ends the request's open spans.
+func (f *finishedRequest) emitSpans() {
 	r := f.request
 	ctx := trace.ContextWithSpanContext(context.Background(), r.span.SpanContext())
 	for _, s := range f.stages {
-		_, span := r.tracer.tracer.Start(ctx, s.Name, trace.WithTimestamp(r.wall(s.Begin)))
-		span.End(trace.WithTimestamp(r.wall(s.End)))
+		_, span := r.tracer.tracer.Start(ctx, s.Name, trace.WithTimestamp(r.wallTime(s.Begin)))
+		span.End(trace.WithTimestamp(r.wallTime(s.End)))
 	}
 	if r.forward != nil {
-		conclude(r.forward, f.failure, r.wall(f.end))
+		endSpan(r.forward, f.failure, r.wallTime(f.end))
 	}
-	if r.whole {
-		conclude(r.span, f.failure, r.wall(f.end))
+	if r.ownsSpan {
+		endSpan(r.span, f.failure, r.wallTime(f.end))
 	}
 }
 
-func conclude(span trace.Span, failure string, end time.Time) {
+func endSpan(span trace.Span, failure string, end time.Time) {
 	if failure != "" {
 		span.SetStatus(codes.Error, failure)
 	}
 	span.End(trace.WithTimestamp(end))
 }
 
-// wall is a time by the wall clock as it was when the request began: a clock that was set since the node started, or is set now, would
-// otherwise tear stages and request apart.
-func (r *Request) wall(t time.Time) time.Time { return r.began.Add(t.Sub(r.began)) }
+// wallTime converts t to the wall clock as it was when the request began. Otherwise a change of the
+// system clock, since the node started or during the request, would shift the stages relative to
+// the request.
+func (r *Request) wallTime(t time.Time) time.Time { return r.began.Add(t.Sub(r.began)) }

@@ -1,10 +1,13 @@
-// Package tracing tells OpenTelemetry what became of a request, and where a write spent its time.
+// Package tracing exports OpenTelemetry traces that show the result of a request and where a write
+// spent its time.
 //
-// New makes a Tracer, which a node has at most one of. A nil *Tracer is one that is off. Whoever receives a request begins its span; the
-// driver of the node adds the stages by Request.Finish. Spans never hold keys or values.
+// New creates a node's Tracer. A nil *Tracer means that tracing is off. The server that receives a
+// request starts its span, and the node's driver adds the stages with Request.Finish. Spans never
+// contain keys or values.
 //
-// Sampling is decided once, by the caller or by the first node; the other nodes follow. Nothing here blocks a request: what can't be
-// sent in time is dropped and counted.
+// The client or the first node decides whether a request is sampled, and the other nodes follow
+// that decision. Tracing never blocks a request: spans that can't be sent in time are dropped and
+// counted.
 package tracing
 
 import (
@@ -24,10 +27,15 @@ import (
 	"go.opentelemetry.io/otel/trace"
 )
 
-// Options of a Tracer. The standard variables OTEL_* complete them, see docs/tracing.md.
+// Options configures a Tracer, together with the standard OTEL_* environment variables; see
+// docs/tracing.md.
 type Options struct {
-	Endpoint    string  // URL of the collector; empty: that of OTEL_EXPORTER_OTLP_ENDPOINT, or endpointDefault
-	SampleRatio float64 // of the requests that come without a trace, 0 to 1; OTEL_TRACES_SAMPLER takes its place
+	// Endpoint is the collector's URL. If it is empty, OTEL_EXPORTER_OTLP_ENDPOINT applies, or else
+	// endpointDefault.
+	Endpoint string
+	// SampleRatio is the fraction of requests without a trace context that are sampled, from 0
+	// to 1. OTEL_TRACES_SAMPLER overrides it.
+	SampleRatio float64
 	Cluster     string
 	Node        uint64
 	Version     string // of the binary
@@ -36,26 +44,27 @@ type Options struct {
 
 const endpointDefault = "http://127.0.0.1:4317"
 
-// finishedMax bounds the requests whose stages are not spans yet.
+// finishedMax bounds the finished requests that wait for their spans to be created.
 const finishedMax = 1024
 
-// Tracer makes the spans of one node.
+// Tracer creates and exports the spans of one node.
 type Tracer struct {
 	provider *sdktrace.TracerProvider
 	tracer   trace.Tracer
-	outbox   *outbox
+	queue    *spanQueue
 
-	finished chan finished
+	finished chan finishedRequest
 	closing  chan struct{}
 	work     sync.WaitGroup
 }
 
-// New returns nil when OTEL_SDK_DISABLED says so. It connects to the collector in the background, now and whenever the connection is lost.
+// New returns a Tracer, or nil if OTEL_SDK_DISABLED is true. The Tracer connects and reconnects to
+// the collector in the background.
 func New(o Options) (*Tracer, error) {
 	if disabled, _ := strconv.ParseBool(os.Getenv("OTEL_SDK_DISABLED")); disabled {
 		return nil, nil
 	}
-	if p := first("OTEL_EXPORTER_OTLP_TRACES_PROTOCOL", "OTEL_EXPORTER_OTLP_PROTOCOL"); p != "" && p != "grpc" {
+	if p := firstEnv("OTEL_EXPORTER_OTLP_TRACES_PROTOCOL", "OTEL_EXPORTER_OTLP_PROTOCOL"); p != "" && p != "grpc" {
 		return nil, fmt.Errorf("OTEL_EXPORTER_OTLP_PROTOCOL is %q: traces leave by grpc, which collectors take at port 4317", p)
 	}
 	described, err := o.resource()
@@ -66,15 +75,15 @@ func New(o Options) (*Tracer, error) {
 	if err != nil {
 		return nil, fmt.Errorf("the exporter of traces: %w", err)
 	}
-	t := &Tracer{outbox: newOutbox(exporter, o.Logger), finished: make(chan finished, finishedMax), closing: make(chan struct{})}
-	t.provider = sdktrace.NewTracerProvider(append(o.samplerOptions(), sdktrace.WithResource(described), sdktrace.WithSpanProcessor(t.outbox))...)
+	t := &Tracer{queue: newSpanQueue(exporter, o.Logger), finished: make(chan finishedRequest, finishedMax), closing: make(chan struct{})}
+	t.provider = sdktrace.NewTracerProvider(append(o.samplerOptions(), sdktrace.WithResource(described), sdktrace.WithSpanProcessor(t.queue))...)
 	t.tracer = t.provider.Tracer("github.com/lockstepdb/lockstep")
 	t.work.Go(t.run)
 	return t, nil
 }
 
-// first is the first of the variables that is set.
-func first(names ...string) string {
+// firstEnv returns the value of the first of the environment variables that is set.
+func firstEnv(names ...string) string {
 	for _, name := range names {
 		if v := os.Getenv(name); v != "" {
 			return v
@@ -85,7 +94,7 @@ func first(names ...string) string {
 
 func (o *Options) exporterOptions() []otlptracegrpc.Option {
 	endpoint := o.Endpoint
-	if endpoint == "" && first("OTEL_EXPORTER_OTLP_TRACES_ENDPOINT", "OTEL_EXPORTER_OTLP_ENDPOINT") == "" {
+	if endpoint == "" && firstEnv("OTEL_EXPORTER_OTLP_TRACES_ENDPOINT", "OTEL_EXPORTER_OTLP_ENDPOINT") == "" {
 		endpoint = endpointDefault
 	}
 	if endpoint == "" {
@@ -95,13 +104,14 @@ func (o *Options) exporterOptions() []otlptracegrpc.Option {
 }
 
 func (o *Options) samplerOptions() []sdktrace.TracerProviderOption {
-	if first("OTEL_TRACES_SAMPLER") != "" {
-		return nil // the provider reads it
+	if firstEnv("OTEL_TRACES_SAMPLER") != "" {
+		return nil // the SDK reads the variable itself
 	}
 	return []sdktrace.TracerProviderOption{sdktrace.WithSampler(sdktrace.ParentBased(sdktrace.TraceIDRatioBased(o.SampleRatio)))}
 }
 
-// resource describes the node. OTEL_RESOURCE_ATTRIBUTES and OTEL_SERVICE_NAME go first.
+// resource returns the attributes that describe the node. OTEL_RESOURCE_ATTRIBUTES and
+// OTEL_SERVICE_NAME take precedence.
 func (o *Options) resource() (*resource.Resource, error) {
 	r, err := resource.New(context.Background(), resource.WithTelemetrySDK(), resource.WithAttributes(
 		attribute.String("service.name", "lockstep"),
@@ -115,32 +125,35 @@ func (o *Options) resource() (*resource.Resource, error) {
 	return r, nil
 }
 
-// Close sends what is left, for as long as ctx lasts. What ends later is lost.
+// Close exports the remaining spans until ctx ends. Spans that end later are lost.
 func (t *Tracer) Close(ctx context.Context) error {
 	if t == nil {
 		return nil
 	}
 	close(t.closing)
 	t.work.Wait()
-	defer t.outbox.cut()
+	defer t.queue.cancelExports()
 	return t.provider.Shutdown(ctx)
 }
 
-// within is a context of the trace that the W3C headers traceparent and tracestate tell of, if they do.
-func within(ctx context.Context, parent, state string) context.Context {
+// withRemoteTrace returns ctx with the trace context from the W3C headers traceparent and
+// tracestate, if there is one.
+func withRemoteTrace(ctx context.Context, parent, state string) context.Context {
 	if parent == "" {
 		return ctx
 	}
 	return propagation.TraceContext{}.Extract(ctx, propagation.MapCarrier{"traceparent": parent, "tracestate": state})
 }
 
-// Begin starts the span of a request that a client sent with these W3C headers, or without. The caller ends the span in the context.
+// Begin starts the span of a client's request. parent and state are the request's W3C headers, and
+// may be empty. The caller must end the span in the returned context.
 func (t *Tracer) Begin(ctx context.Context, parent, state, name string, options ...trace.SpanStartOption) context.Context {
-	ctx, _ = t.tracer.Start(within(ctx, parent, state), name, options...)
+	ctx, _ = t.tracer.Start(withRemoteTrace(ctx, parent, state), name, options...)
 	return ctx
 }
 
-// Request is the request whose span Begin put into ctx; nil when it is not traced.
+// Request returns the Request for the span that Begin put into ctx, or nil if that span is not
+// sampled.
 func (t *Tracer) Request(ctx context.Context) *Request {
 	span := trace.SpanFromContext(ctx)
 	if !span.IsRecording() {
@@ -149,32 +162,35 @@ func (t *Tracer) Request(ctx context.Context) *Request {
 	return &Request{tracer: t, span: span, began: time.Now()}
 }
 
-// Root is a request that begins a trace; nil when it is not traced.
+// Root starts a new trace and returns its Request, or nil if it is not sampled.
 func (t *Tracer) Root(name string, options ...trace.SpanStartOption) *Request {
-	return t.whole(context.Background(), name, options...)
+	return t.startRequest(context.Background(), name, options...)
 }
 
-// Forwarded is a request that another node sent on, with what Request.Forward gave there; nil when it is not traced, or this node traces nothing.
+// Forwarded starts the span of a request that another node forwarded, with the headers from that
+// node's Request.Forward. It returns nil if the request is not sampled or t is nil.
 func (t *Tracer) Forwarded(parent, state string) *Request {
 	if t == nil || parent == "" {
 		return nil
 	}
-	return t.whole(within(context.Background(), parent, state), "write", trace.WithSpanKind(trace.SpanKindServer))
+	return t.startRequest(withRemoteTrace(context.Background(), parent, state), "write", trace.WithSpanKind(trace.SpanKindServer))
 }
 
-// whole starts a span that Finish ends.
-func (t *Tracer) whole(ctx context.Context, name string, options ...trace.SpanStartOption) *Request {
+// startRequest starts a span that Request.Finish will end. It returns nil if the span is not
+// sampled.
+func (t *Tracer) startRequest(ctx context.Context, name string, options ...trace.SpanStartOption) *Request {
 	_, span := t.tracer.Start(ctx, name, options...)
 	if !span.IsRecording() {
 		return nil
 	}
-	return &Request{tracer: t, span: span, began: span.(sdktrace.ReadOnlySpan).StartTime(), whole: true}
+	return &Request{tracer: t, span: span, began: span.(sdktrace.ReadOnlySpan).StartTime(), ownsSpan: true}
 }
 
-// Spans counts what became of the spans that ended. All are 0 when t is nil.
+// Spans returns how many ended spans were exported, failed to export, and were dropped. All are 0
+// if t is nil.
 func (t *Tracer) Spans() (exported, failed, dropped uint64) {
 	if t == nil {
 		return 0, 0, 0
 	}
-	return t.outbox.exported.Load(), t.outbox.failed.Load(), t.outbox.dropped.Load()
+	return t.queue.exported.Load(), t.queue.failed.Load(), t.queue.dropped.Load()
 }

@@ -18,7 +18,8 @@ import (
 
 const serviceName = "lockstep.transport.v1.Peer"
 
-// serviceDesc is written by hand: each method is a stream of packets both ways.
+// serviceDesc describes the gRPC service for peers. It is written by hand, because each method is
+// just a bidirectional stream of packets.
 var serviceDesc = grpc.ServiceDesc{
 	ServiceName: serviceName,
 	HandlerType: (*any)(nil),
@@ -36,29 +37,30 @@ func streamDesc(k LinkKind) *grpc.StreamDesc {
 
 func methodName(k LinkKind) string { return "/" + serviceName + "/" + k.String() }
 
-// acceptGRPC serves a stream of gRPC.
+// acceptGRPC serves an incoming gRPC stream.
 func (t *Transport) acceptGRPC(k LinkKind, s grpc.ServerStream) error {
 	conn := inboundOf(s.Context()).conn
-	taking := &takingStream{ServerStream: s, conn: conn}
+	taking := &meteredStream{ServerStream: s, conn: conn}
 	s = taking
 	if k == Bulk || k == Forward {
 		go taking.reportProgress()
 	}
-	defer conn.drop(false) // what the stream had not taken is gone with it
-	if err := s.SetHeader(metadata.Pairs(takesTraces, "1")); err != nil {
+	defer conn.releaseBuffered(false) // the stream's unread messages are freed with it
+	if err := s.SetHeader(metadata.Pairs(acceptsTracesHeader, "1")); err != nil {
 		return err
 	}
 	return t.accept(k, s)
 }
 
-// accept serves a stream that a peer dialled.
+// accept performs the handshake on an incoming stream of either protocol, and then serves the
+// stream according to its kind.
 func (t *Transport) accept(k LinkKind, s stream) error {
-	theirs, err := t.welcome(s)
+	theirs, err := t.acceptHandshake(s)
 	if err != nil {
 		return err
 	}
 	if k == Control {
-		t.tell(&theirs)
+		t.recordAdvertised(&theirs)
 		if p := t.peer(theirs.Node); p != nil {
 			p.retryNow()
 		}
@@ -72,40 +74,43 @@ func (t *Transport) accept(k LinkKind, s stream) error {
 	return t.acceptMessages(theirs, k, s)
 }
 
-// welcome is the acceptor's half of the handshake. The peer is verified, and durably recorded if the handler does so,
-// before the answer leaves.
-func (t *Transport) welcome(s stream) (Hello, error) {
+// acceptHandshake is the acceptor's half of the handshake. It answers only after the handler has
+// verified the peer and, during cluster formation, durably recorded it.
+func (t *Transport) acceptHandshake(s stream) (Hello, error) {
 	p, err := receiveWithin(s, handshakeTimeout, nil)
 	if err != nil {
 		return Hello{}, err
 	}
-	theirs, err := readGreeting(p.frames)
+	theirs, err := readHello(p.frames)
 	if err != nil {
 		return Hello{}, err
 	}
 	own := t.hello(theirs.Node)
-	refusal := t.certificateMismatch(s.Context(), &theirs)
+	refusal := t.checkCertificate(s.Context(), &theirs)
 	if refusal == nil {
-		refusal = judge(&own, &theirs)
+		refusal = checkHello(&own, &theirs)
 	}
 	if refusal == nil {
-		if err := t.verify(theirs); err != nil {
+		if err := t.verifyPeer(theirs); err != nil {
 			refusal = err.(*Refusal)
 		}
 	}
 	if refusal != nil {
-		t.log.Debug("refused a peer", "peer", theirs.Node, "address", remote(s.Context()), "error", refusal.Error())
+		t.log.Debug("refused a peer", "peer", theirs.Node, "address", remoteAddress(s.Context()), "error", refusal.Error())
 		if err := s.SendMsg(&packet{appendFrame(nil, frameRefusal, appendRefusal(nil, refusal))}); err != nil {
 			return Hello{}, err
 		}
 		return Hello{}, refusal
 	}
-	inboundOf(s.Context()).conn.judged.Store(true) // before the answer, which allows it to begin
-	own = t.hello(theirs.Node)                     // what was recorded by now is in it
+	// Lift the limit for unverified peers before the answer, which allows the peer to send.
+	inboundOf(s.Context()).conn.verified.Store(true)
+	// Build the Hello again, to include what Verify has just recorded.
+	own = t.hello(theirs.Node)
 	return theirs, s.SendMsg(&packet{appendFrame(nil, frameHello, appendHello(nil, &own))})
 }
 
-// receiveWithin is RecvMsg with a bound. When it is late the caller must return from the stream's handler, which ends RecvMsg.
+// receiveWithin is RecvMsg with a timeout and cancellation. After either, the caller must return
+// from the stream's handler, which unblocks the pending RecvMsg.
 func receiveWithin(s stream, d time.Duration, cancelled <-chan struct{}) (packet, error) {
 	type received struct {
 		p   packet
@@ -125,31 +130,32 @@ func receiveWithin(s stream, d time.Duration, cancelled <-chan struct{}) (packet
 	case <-cancelled:
 		return packet{}, errCancelled
 	case <-timer.C:
-		return packet{}, fmt.Errorf("transport: nothing came from %s within %v", remote(s.Context()), d)
+		return packet{}, fmt.Errorf("transport: nothing came from %s within %v", remoteAddress(s.Context()), d)
 	}
 }
 
-func remote(ctx context.Context) string {
+func remoteAddress(ctx context.Context) string {
 	if p, ok := grpcpeer.FromContext(ctx); ok {
 		return p.Addr.String()
 	}
 	return "an unknown address"
 }
 
-// acceptMessages receives raft messages until the stream ends, or until a ping of a peer that was removed in the meantime: that one dials
-// again and is told.
+// acceptMessages receives Raft messages and answers pings until the stream ends. Each ping also
+// rechecks the peer: if it was removed from the cluster, the stream ends, so that the peer dials
+// again and gets a refusal.
 func (t *Transport) acceptMessages(theirs Hello, k LinkKind, s stream) error {
 	for from := theirs.Node; ; {
 		var p packet
 		if err := s.RecvMsg(&p); err != nil {
 			return err
 		}
-		messages, pings, err := t.messages(from, p.frames)
+		messages, pings, err := t.decodeMessages(from, p.frames)
 		if err != nil {
 			t.log.Error("peer broke the protocol", "peer", from, "link", k.String(), "error", err.Error())
 			return err
 		}
-		t.received(from, k, len(messages)+pings, len(p.frames))
+		t.countReceived(from, k, len(messages)+pings, len(p.frames))
 		if len(messages) > 0 {
 			t.handler.Receive(from, messages)
 		}
@@ -157,16 +163,16 @@ func (t *Transport) acceptMessages(theirs Hello, k LinkKind, s stream) error {
 			if refusal := (*Refusal)(nil); errors.As(t.handler.Verify(theirs), &refusal) && refusal.Code == RefusedRemoved {
 				return refusal
 			}
-			if err := s.SendMsg(&packet{appendFrame(nil, framePong, pongTime(t.now()))}); err != nil {
+			if err := s.SendMsg(&packet{appendFrame(nil, framePong, encodePongTime(t.now()))}); err != nil {
 				return err
 			}
 		}
 	}
 }
 
-// messages decodes the raft messages of one packet and counts the pings.
-func (t *Transport) messages(from uint64, b []byte) (out []*raftpb.Message, pings int, err error) {
-	f := frames{b: b, peer: from}
+// decodeMessages decodes the Raft messages of one packet and counts its pings.
+func (t *Transport) decodeMessages(from uint64, b []byte) (out []*raftpb.Message, pings int, err error) {
+	f := frameReader{b: b, peer: from}
 	for f.more() {
 		k, payload, err := f.next()
 		if err != nil {
@@ -180,19 +186,20 @@ func (t *Transport) messages(from uint64, b []byte) (out []*raftpb.Message, ping
 			if err != nil {
 				return nil, 0, err
 			}
-			if err := t.legitimate(from, m); err != nil {
-				return nil, 0, f.broken(err.Error())
+			if err := t.validateMessage(from, m); err != nil {
+				return nil, 0, f.protocolError(err.Error())
 			}
 			out = append(out, m)
 		default:
-			return nil, 0, f.unexpected(k)
+			return nil, 0, f.unexpectedFrame(k)
 		}
 	}
 	return out, pings, nil
 }
 
-// legitimate refuses messages that only a node says to itself, and messages in another node's name.
-func (t *Transport) legitimate(from uint64, m *raftpb.Message) error {
+// validateMessage rejects a message with the wrong sender or recipient, and the types that a peer
+// must not send here: Raft's local messages, MsgSnap and MsgProp.
+func (t *Transport) validateMessage(from uint64, m *raftpb.Message) error {
 	switch {
 	case m.GetFrom() != from:
 		return fmt.Errorf("a message in the name of node %d", m.GetFrom())

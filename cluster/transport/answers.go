@@ -6,16 +6,18 @@ import (
 	"github.com/lockstepdb/lockstep/cluster"
 )
 
-// Answers takes the answers to calls that came up one stream and sends them down. Its methods never block.
+// Answers sends the replies to the calls that a peer forwarded on one stream. Its methods never
+// block.
 type Answers struct {
 	signal chan struct{}
 
-	mu      sync.Mutex
-	open    int // calls without an answer
-	replies []cluster.Reply
+	mu         sync.Mutex
+	unanswered int // calls whose reply is not sent yet
+	replies    []cluster.Reply
 }
 
-// Answer queues the answer to one call; Reply.ID is Call.ID. When the stream has ended it goes nowhere.
+// Answer queues the reply to one call. Reply.ID must be the Call.ID. If the stream has ended, the
+// reply is dropped.
 func (a *Answers) Answer(r cluster.Reply) {
 	a.mu.Lock()
 	a.replies = append(a.replies, r)
@@ -26,31 +28,33 @@ func (a *Answers) Answer(r cluster.Reply) {
 	}
 }
 
-// admit counts calls in, and says how many of them are within the bound.
+// admit returns how many of n new calls fit within answersMax, and counts those as unanswered.
 func (a *Answers) admit(n int) int {
 	a.mu.Lock()
 	defer a.mu.Unlock()
-	n = max(0, min(n, answersMax-a.open)) // refusals of calls beyond the bound count until they are sent, too
-	a.open += n
+	// Unsent refusals count too, so a.unanswered may exceed answersMax.
+	n = max(0, min(n, answersMax-a.unanswered))
+	a.unanswered += n
 	return n
 }
 
-// take swaps the queue out.
+// take returns the queued replies, and reuses spare as the new queue.
 func (a *Answers) take(spare []cluster.Reply) []cluster.Reply {
 	a.mu.Lock()
 	defer a.mu.Unlock()
 	out := a.replies
 	a.replies = spare[:0]
-	a.open -= len(out)
+	a.unanswered -= len(out)
 	return out
 }
 
-// acceptForwards is the life of a forward stream on the answering side.
+// acceptForwards receives forwarded calls and passes them to the handler until the stream ends. A
+// second goroutine sends the replies.
 func (t *Transport) acceptForwards(from uint64, s stream) error {
 	a := &Answers{signal: make(chan struct{}, 1)}
 	ended := make(chan struct{})
 	var sending sync.WaitGroup
-	sending.Go(func() { a.send(s, ended) })
+	sending.Go(func() { a.sendLoop(s, ended) })
 	defer sending.Wait()
 	defer close(ended)
 	for {
@@ -63,24 +67,25 @@ func (t *Transport) acceptForwards(from uint64, s stream) error {
 			t.log.Error("peer broke the protocol", "peer", from, "link", Forward.String(), "error", err.Error())
 			return err
 		}
-		t.received(from, Forward, len(calls), len(p.frames))
+		t.countReceived(from, Forward, len(calls), len(p.frames))
 		n := a.admit(len(calls))
 		for _, c := range calls[n:] {
-			a.overloaded(c.ID)
+			a.refuseOverloaded(c.ID)
 		}
 		t.handler.Forwarded(from, calls[:n], a)
 	}
 }
 
-// overloaded refuses a call that was not admitted.
-func (a *Answers) overloaded(id uint64) {
+// refuseOverloaded answers a call that was not admitted with ReasonOverloaded.
+func (a *Answers) refuseOverloaded(id uint64) {
 	a.mu.Lock()
-	a.open++ // take counts it down
+	a.unanswered++ // take decrements it for every reply
 	a.mu.Unlock()
 	a.Answer(cluster.Reply{ID: id, Outcome: cluster.Refused, Reason: cluster.ReasonOverloaded})
 }
 
-func (a *Answers) send(s stream, ended <-chan struct{}) {
+// sendLoop sends the queued replies in packets until the stream ends.
+func (a *Answers) sendLoop(s stream, ended <-chan struct{}) {
 	var buffer []byte
 	var replies []cluster.Reply
 	for {
@@ -95,7 +100,7 @@ func (a *Answers) send(s stream, ended <-chan struct{}) {
 		buffer = buffer[:0]
 		for i := range replies {
 			buffer = appendReply(buffer, &replies[i])
-			if len(buffer) < flushBytes && i < len(replies)-1 {
+			if len(buffer) < packetBytesTarget && i < len(replies)-1 {
 				continue
 			}
 			if err := s.SendMsg(&packet{buffer}); err != nil {
@@ -103,6 +108,6 @@ func (a *Answers) send(s stream, ended <-chan struct{}) {
 			}
 			buffer = buffer[:0]
 		}
-		buffer = retain(buffer)
+		buffer = reusableBuffer(buffer)
 	}
 }

@@ -8,16 +8,18 @@ import (
 	"github.com/lockstepdb/lockstep/internal/lib/socket"
 )
 
-// backlogConn is a connection whose Write, once enabled, never waits: what the socket does not take is kept, and written by a goroutine. It is below
-// TLS, which can't continue after a partial write. Its users bound the backlog to one packet, by asking for idle before or await after each.
+// backlogConn is a connection whose Write never blocks once enabled is set: it buffers what the
+// socket does not accept, and a goroutine writes that backlog. It is a layer below TLS, because TLS
+// can't continue after a partial write. Callers bound the backlog to one packet by checking
+// isDrained before each packet or calling awaitDrained after it.
 type backlogConn struct {
 	net.Conn
 	enabled atomic.Bool
 
 	mu      sync.Mutex
 	backlog []byte
-	drained chan struct{} // closed when the backlog is written; nil: there is none
-	err     error         // of the first write that failed
+	drained chan struct{} // closed when the backlog is written; nil without a backlog
+	err     error         // of the first failed write
 }
 
 func (c *backlogConn) Write(b []byte) (int, error) {
@@ -56,15 +58,15 @@ func (c *backlogConn) drain() {
 	c.drained, c.backlog = nil, nil
 }
 
-// idle reports whether the socket has taken everything.
-func (c *backlogConn) idle() bool {
+// isDrained reports whether the backlog is empty.
+func (c *backlogConn) isDrained() bool {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	return c.drained == nil
 }
 
-// await returns when the socket has taken what was written before, or is closed.
-func (c *backlogConn) await() error {
+// awaitDrained waits until the current backlog is written or the connection has failed.
+func (c *backlogConn) awaitDrained() error {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	if drained := c.drained; drained != nil {

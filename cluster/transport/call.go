@@ -10,24 +10,26 @@ import (
 	"github.com/lockstepdb/lockstep/kv"
 )
 
-// CallKind says what a forwarded request asks for. Numbers are part of the protocol and never change.
+// CallKind is the type of a forwarded request. The numbers are part of the protocol and must never
+// change.
 type CallKind uint8
 
+// The kinds of calls, each with the field of Call that it uses.
 const (
 	CallWrite        CallKind = iota + 1 // Command
 	CallChangeMember                     // Change
 	CallTransfer                         // Peer
 )
 
-// Call is a request that another node answers.
+// Call is a request that a node forwards to the leader.
 type Call struct {
-	ID      uint64 // the caller's, unique among its calls without an answer
+	ID      uint64 // chosen by the caller; unique among its unanswered calls
 	Kind    CallKind
-	Timeout time.Duration // from now on; 0: none
-	Command *kv.Command   // of a CallWrite; on the receiving side its key and value alias the received frame
+	Timeout time.Duration // relative to now; 0: none
+	Command *kv.Command   // for CallWrite; when received, key and value alias the packet
 	Change  cluster.MemberChange
 	Peer    uint64
-	Trace   Trace // zero: it is not traced; lost on the way to a peer of a release without traces
+	Trace   Trace // zero if not traced; not sent to a release without tracing
 }
 
 func appendCall(dst []byte, c *Call) []byte {
@@ -49,9 +51,9 @@ func appendCall(dst []byte, c *Call) []byte {
 }
 
 func decodeCalls(from uint64, b []byte) ([]Call, error) {
-	f := frames{b: b, peer: from}
+	f := frameReader{b: b, peer: from}
 	var out []Call
-	var trace Trace // of the next call
+	var trace Trace // belongs to the next call
 	for f.more() {
 		k, payload, err := f.next()
 		if err != nil {
@@ -59,16 +61,16 @@ func decodeCalls(from uint64, b []byte) ([]Call, error) {
 		}
 		if k == frameTrace {
 			if trace, err = decodeTrace(payload); err != nil {
-				return nil, f.broken(err.Error())
+				return nil, f.protocolError(err.Error())
 			}
 			continue
 		}
 		if k != frameCall {
-			return nil, f.unexpected(k)
+			return nil, f.unexpectedFrame(k)
 		}
 		c, err := decodeCall(payload)
 		if err != nil {
-			return nil, f.broken(err.Error())
+			return nil, f.protocolError(err.Error())
 		}
 		c.Trace, trace = trace, Trace{}
 		out = append(out, c)

@@ -6,11 +6,12 @@ import (
 	"google.golang.org/grpc/mem"
 )
 
-// packet is what a stream carries at a time: frames, one after the other.
+// packet is one message on a stream: a sequence of frames.
 type packet struct{ frames []byte }
 
-// rawCodec passes bytes through. What is sent is copied into a pooled buffer, so that the caller may use its own again at
-// once; what is received is memory of its own, since raft entries keep pointing into it.
+// rawCodec is a gRPC codec that passes the bytes of a packet through. Marshal copies them into a
+// pooled buffer, so that the caller can reuse its own buffer immediately. Unmarshal allocates new
+// memory, because decoded Raft entries keep pointing into it.
 type rawCodec struct{}
 
 func (rawCodec) Name() string { return "lockstep-raw" }

@@ -5,39 +5,43 @@ import (
 	"time"
 )
 
-// noticeDelay lets an append without entries, which brings a follower the commit index, travel with the next append. Sent alone, these notices and their
-// answers are half of all packets while clients write one after the other. One waits only if the one before it was soon followed by entries, so that a
-// follower's watchers learn of a single write at once. To raft this is a network that delays a message.
-type noticeDelay struct {
-	max  time.Duration
-	late func() // sends what has waited in vain
+// commitNoticeDelay briefly delays a commit notice, so that it can share a packet with the next
+// append. A commit notice is a MsgApp without entries, which gives a follower the new commit index.
+// Sent alone, notices and their responses are half of all packets while clients write sequentially.
+//
+// A notice is delayed only if the previous notice was soon followed by entries, so that a
+// follower's watchers see an isolated write immediately. For Raft the delay is just network
+// latency.
+type commitNoticeDelay struct {
+	max   time.Duration
+	flush func() // sends the notice if no entries follow within max
 
 	mu    sync.Mutex
-	since time.Duration // of the first notice after the last entries; 0: there was none
-	busy  bool          // entries followed the last notice within max
+	since time.Duration // time of the first notice since the last entries; 0: none
+	busy  bool          // entries followed the previous notice within max
 	timer *time.Timer
 }
 
-// hold reports whether a notice is to wait.
-func (d *noticeDelay) hold(now time.Duration) bool {
+// shouldDelay reports whether a notice is to be delayed, and starts the timer if so.
+func (d *commitNoticeDelay) shouldDelay(now time.Duration) bool {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	if d.since != 0 {
-		return false // a leader that repeats itself is waiting for an answer
+		return false // a leader that repeats a notice is waiting for a response
 	}
 	d.since = now
 	switch {
 	case !d.busy:
 	case d.timer == nil:
-		d.timer = time.AfterFunc(d.max, d.late)
+		d.timer = time.AfterFunc(d.max, d.flush)
 	default:
 		d.timer.Reset(d.max)
 	}
 	return d.busy
 }
 
-// entries notes that entries leave, and with them the notice that waits.
-func (d *noticeDelay) entries(now time.Duration) {
+// onEntries records that entries are being sent, which takes any delayed notice along.
+func (d *commitNoticeDelay) onEntries(now time.Duration) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	if d.since == 0 {

@@ -14,37 +14,38 @@ import (
 	"github.com/lockstepdb/lockstep/internal/lib/socket"
 )
 
-// Meet goes through the handshake with the node at address and hangs up. Both sides have then verified (and, while a cluster
-// forms, recorded) each other; the answer is what the peer says of itself. A *Refusal says that one refused the other.
+// Meet performs the handshake with the node at address, closes the connection, and returns the
+// peer's Hello. Both sides have then verified each other and, during cluster formation, recorded
+// each other. The error is a *Refusal if either side refused.
 func (t *Transport) Meet(ctx context.Context, node uint64, address string) (Hello, error) {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
 	stop := context.AfterFunc(t.ctx, cancel)
 	defer stop()
-	conn, _, hello, err := t.dial(ctx, node, address, Control)
+	conn, _, hello, err := t.dialGRPC(ctx, node, address, Control)
 	if err != nil {
 		return Hello{}, err
 	}
 	return hello, conn.Close()
 }
 
-// connection is a link's stream after the handshake.
+// connection is a link's stream after a successful handshake.
 type connection struct {
 	stream
 	io.Closer
-	traces   bool // the peer knows frameTrace
+	traces   bool // the peer understands frameTrace
 	protocol Protocol
 }
 
-// connect dials a link: directly if both nodes choose that, and otherwise by gRPC. Nothing is
-// remembered, since a peer may return with another setting or as another release.
+// connect dials a link with the protocol Direct if both nodes are configured for it, and otherwise
+// with gRPC. It negotiates every time, since a peer may restart with another setting or release.
 func (t *Transport) connect(ctx context.Context, node uint64, address string, k LinkKind) (connection, error) {
 	if t.direct {
 		if s, err := t.dialDirect(ctx, node, address, k); !errors.Is(err, errOnlyGRPC) {
 			return connection{s, s, true, Direct}, err
 		}
 	}
-	conn, s, _, err := t.dial(ctx, node, address, k)
+	conn, s, _, err := t.dialGRPC(ctx, node, address, k)
 	if err != nil {
 		return connection{}, err
 	}
@@ -53,16 +54,17 @@ func (t *Transport) connect(ctx context.Context, node uint64, address string, k 
 		conn.Close()
 		return connection{}, err
 	}
-	return connection{s, conn, len(announced.Get(takesTraces)) > 0, GRPC}, nil
+	return connection{s, conn, len(announced.Get(acceptsTracesHeader)) > 0, GRPC}, nil
 }
 
-// dial connects by gRPC, opens the kind's stream and shakes hands. The caller closes the connection.
-func (t *Transport) dial(ctx context.Context, node uint64, address string, k LinkKind) (*grpc.ClientConn, grpc.ClientStream, Hello, error) {
+// dialGRPC connects with gRPC, opens a stream of kind k, and performs the handshake. The caller
+// closes the connection.
+func (t *Transport) dialGRPC(ctx context.Context, node uint64, address string, k LinkKind) (*grpc.ClientConn, grpc.ClientStream, Hello, error) {
 	conn, err := grpc.NewClient("passthrough:///"+address, t.dialOptions(node, k)...)
 	if err != nil {
 		return nil, nil, Hello{}, fmt.Errorf("transport: address %q of node %d: %w", address, node, err)
 	}
-	stream, hello, err := t.open(ctx, conn, node, k)
+	stream, hello, err := t.openStream(ctx, conn, node, k)
 	if err != nil {
 		conn.Close()
 		return nil, nil, Hello{}, err
@@ -72,7 +74,7 @@ func (t *Transport) dial(ctx context.Context, node uint64, address string, k Lin
 
 func (t *Transport) dialOptions(node uint64, k LinkKind) []grpc.DialOption {
 	o := []grpc.DialOption{
-		grpc.WithTransportCredentials(t.dialling(node)),
+		grpc.WithTransportCredentials(t.clientCredentials(node)),
 		grpc.WithDefaultCallOptions(grpc.ForceCodecV2(rawCodec{}),
 			grpc.MaxCallRecvMsgSize(repliesBytesMax), grpc.MaxCallSendMsgSize(FrameBytesMax)),
 		grpc.WithContextDialer(dialSocket),
@@ -86,38 +88,41 @@ func (t *Transport) dialOptions(node uint64, k LinkKind) []grpc.DialOption {
 	return o
 }
 
-// dialSocket connects for links of both protocols. It ignores proxies in the environment.
+// dialSocket opens the TCP connection for either protocol. It ignores proxy settings in the
+// environment.
 func dialSocket(ctx context.Context, address string) (net.Conn, error) {
 	return socket.Dial(ctx, new(net.Dialer), address, unacknowledgedMax)
 }
 
-// open begins the stream and shakes hands within handshakeTimeout. The stream lives as long as ctx.
-func (t *Transport) open(ctx context.Context, conn *grpc.ClientConn, node uint64, k LinkKind) (grpc.ClientStream, Hello, error) {
+// openStream opens a gRPC stream and performs the handshake within handshakeTimeout. The stream
+// ends with ctx.
+func (t *Transport) openStream(ctx context.Context, conn *grpc.ClientConn, node uint64, k LinkKind) (grpc.ClientStream, Hello, error) {
 	ctx, cancel := context.WithCancelCause(ctx)
-	late := time.AfterFunc(handshakeTimeout, func() { cancel(errHandshakeLate) })
+	late := time.AfterFunc(handshakeTimeout, func() { cancel(errHandshakeTimeout) })
 	var hello Hello
 	stream, err := conn.NewStream(ctx, streamDesc(k), methodName(k))
 	if err == nil {
-		hello, err = t.greet(stream, node)
+		hello, err = t.sendHandshake(stream, node)
 	}
 	if !late.Stop() && err == nil {
-		err = errHandshakeLate
+		err = errHandshakeTimeout
 	}
 	if err != nil {
 		cause := context.Cause(ctx)
 		cancel(err)
-		if errors.Is(cause, errHandshakeLate) {
-			err = errHandshakeLate
+		if errors.Is(cause, errHandshakeTimeout) {
+			err = errHandshakeTimeout
 		}
 		return nil, Hello{}, err
 	}
 	return stream, hello, nil
 }
 
-var errHandshakeLate = fmt.Errorf("transport: no answer to the handshake within %v", handshakeTimeout)
+var errHandshakeTimeout = fmt.Errorf("transport: no answer to the handshake within %v", handshakeTimeout)
 
-// greet sends this node's Hello and checks the answer.
-func (t *Transport) greet(s stream, node uint64) (Hello, error) {
+// sendHandshake is the dialler's half of the handshake: it sends this node's Hello and verifies the
+// peer's.
+func (t *Transport) sendHandshake(s stream, node uint64) (Hello, error) {
 	own := t.hello(node)
 	if err := s.SendMsg(&packet{appendFrame(nil, frameHello, appendHello(nil, &own))}); err != nil && !errors.Is(err, io.EOF) {
 		return Hello{}, err
@@ -126,7 +131,7 @@ func (t *Transport) greet(s stream, node uint64) (Hello, error) {
 	if err := s.RecvMsg(&p); err != nil {
 		return Hello{}, err
 	}
-	theirs, err := readGreeting(p.frames)
+	theirs, err := readHello(p.frames)
 	if err != nil {
 		return Hello{}, err
 	}
@@ -134,21 +139,22 @@ func (t *Transport) greet(s stream, node uint64) (Hello, error) {
 		return Hello{}, &Refusal{Code: RefusedTarget, Node: theirs.Node, By: t.node,
 			Text: fmt.Sprintf("it answers at the address of node %d: check the peers' addresses", node)}
 	}
-	if r := judge(&own, &theirs); r != nil {
+	if r := checkHello(&own, &theirs); r != nil {
 		return Hello{}, r
 	}
-	return theirs, t.verify(theirs)
+	return theirs, t.verifyPeer(theirs)
 }
 
-// readGreeting reads the first frame of the other side: its Hello, or its Refusal as the error.
-func readGreeting(b []byte) (Hello, error) {
-	f := frames{b: b}
+// readHello decodes the peer's first frame, which is a Hello or a Refusal. A Refusal is returned as
+// the error.
+func readHello(b []byte) (Hello, error) {
+	f := frameReader{b: b}
 	k, payload, err := f.next()
 	switch {
 	case err != nil:
 		return Hello{}, err
 	case len(payload) > helloBytesMax:
-		return Hello{}, f.broken("the handshake's first frame is too large")
+		return Hello{}, f.protocolError("the handshake's first frame is too large")
 	case k == frameHello:
 		return decodeHello(payload)
 	case k == frameRefusal:
@@ -158,11 +164,11 @@ func readGreeting(b []byte) (Hello, error) {
 		}
 		return Hello{}, r
 	}
-	return Hello{}, f.unexpected(k)
+	return Hello{}, f.unexpectedFrame(k)
 }
 
-// verify asks the handler. It returns nil or a *Refusal.
-func (t *Transport) verify(theirs Hello) error {
+// verifyPeer calls Handler.Verify and converts any error to a *Refusal.
+func (t *Transport) verifyPeer(theirs Hello) error {
 	err := t.handler.Verify(theirs)
 	if err == nil {
 		return nil

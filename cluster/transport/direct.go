@@ -13,22 +13,25 @@ import (
 	"time"
 )
 
-// stream carries packets both ways: a stream of gRPC, or a directStream. One goroutine at a time may send, and one may receive.
+// stream carries packets in both directions. It is a gRPC stream or a directStream. One goroutine
+// may send while another receives.
 type stream interface {
 	Context() context.Context
 	SendMsg(packet any) error
 	RecvMsg(packet any) error
 }
 
-// A packet on a direct stream; one without frames only shows that its sender is there:
+// packetHeaderBytes is the size of the length prefix of a packet on a direct stream. A packet
+// without frames is a keepalive.
 //
 //	+--------------+--------+
 //	| length 4, LE | frames |
 //	+--------------+--------+
 const packetHeaderBytes = 4
 
-// directStream carries packets on a TCP or TLS connection with nothing in between. gRPC hands each message to a goroutine of its own on both sides, and
-// these wake-ups cost more than everything else that a follower does with a small append.
+// directStream carries packets directly on a TCP or TLS connection, without gRPC. gRPC passes each
+// message through another goroutine on both sides, and these wake-ups cost more than everything
+// else that a follower does for a small append.
 type directStream struct {
 	ctx    context.Context
 	cancel context.CancelCauseFunc
@@ -36,18 +39,19 @@ type directStream struct {
 	conn   net.Conn // socket, or TLS over it
 
 	in       *bufio.Reader
-	bytesMax int      // of a received packet
-	account  *inbound // of what has arrived of a packet; nil at the side that dialled
+	bytesMax int          // the largest packet that is accepted
+	account  *inboundConn // counts partly received packets; nil on the dialling side
 
-	writing sync.Mutex // never held while waiting
+	writing sync.Mutex // never held while blocked on the network
 	out     []byte
 
-	sent, heard atomic.Bool // since keepAlive last looked
-	closed      chan struct{}
+	sent, received atomic.Bool // since keepAlive last checked
+	closed         chan struct{}
 }
 
-// newDirectStream owns the connection, which it closes when ctx ends. account is nil at the side that dialled.
-func newDirectStream(ctx context.Context, socket *backlogConn, conn net.Conn, account *inbound) *directStream {
+// newDirectStream takes ownership of the connection and closes it when ctx ends. account is nil on
+// the dialling side.
+func newDirectStream(ctx context.Context, socket *backlogConn, conn net.Conn, account *inboundConn) *directStream {
 	s := &directStream{socket: socket, conn: conn, account: account, bytesMax: repliesBytesMax, closed: make(chan struct{})}
 	if account != nil {
 		s.bytesMax = FrameBytesMax
@@ -61,14 +65,14 @@ func newDirectStream(ctx context.Context, socket *backlogConn, conn net.Conn, ac
 
 func (s *directStream) Context() context.Context { return s.ctx }
 
-// Close ends all calls that wait.
+// Close closes the connection, which unblocks all pending calls.
 func (s *directStream) Close() error {
 	s.cancel(nil)
 	<-s.closed
 	return nil
 }
 
-// fail ends the stream, and returns the first reason for that.
+// fail ends the stream if err is not nil, and returns the first error that ended it.
 func (s *directStream) fail(err error) error {
 	if err == nil {
 		return nil
@@ -77,20 +81,21 @@ func (s *directStream) fail(err error) error {
 	return context.Cause(s.ctx)
 }
 
-// SendMsg returns when the socket has taken the packet.
+// SendMsg sends a packet and waits until the socket has accepted all of it.
 func (s *directStream) SendMsg(m any) error {
-	if err := s.post(m.(*packet).frames); err != nil {
+	if err := s.sendNoWait(m.(*packet).frames); err != nil {
 		return err
 	}
-	return s.fail(s.socket.await())
+	return s.fail(s.socket.awaitDrained())
 }
 
-// post sends a packet without waiting.
-func (s *directStream) post(frames []byte) error {
+// sendNoWait sends a packet without blocking; see backlogConn.
+func (s *directStream) sendNoWait(frames []byte) error {
 	s.writing.Lock()
 	defer s.writing.Unlock()
 	s.sent.Store(true)
-	copied := min(len(frames), directBufferBytes-packetHeaderBytes) // a small packet takes one write, and a large one is not copied
+	// A small packet is copied so that it takes a single write. Most of a large one is not copied.
+	copied := min(len(frames), directBufferBytes-packetHeaderBytes)
 	s.out = append(binary.LittleEndian.AppendUint32(s.out[:0], uint32(len(frames))), frames[:copied]...)
 	_, err := s.conn.Write(s.out)
 	if err == nil && copied < len(frames) {
@@ -99,14 +104,14 @@ func (s *directStream) post(frames []byte) error {
 	return s.fail(err)
 }
 
-// Read fills s.in.
+// Read reads from the connection for s.in, and notes the activity for keepAlive.
 func (s *directStream) Read(b []byte) (int, error) {
 	n, err := s.conn.Read(b)
-	s.heard.Store(true)
+	s.received.Store(true)
 	return n, err
 }
 
-// RecvMsg receives the next packet into memory of its own.
+// RecvMsg receives the next packet that is not a keepalive, into newly allocated memory.
 func (s *directStream) RecvMsg(m any) (err error) {
 	p := m.(*packet)
 	for p.frames = nil; len(p.frames) == 0 && err == nil; {
@@ -115,8 +120,9 @@ func (s *directStream) RecvMsg(m any) (err error) {
 	return s.fail(err)
 }
 
-// readPacket checks the length of a packet before it takes memory for it. account may be nil.
-func readPacket(in *bufio.Reader, bytesMax int, account *inbound) ([]byte, error) {
+// readPacket reads one packet, and checks its length before allocating memory for it. account may
+// be nil.
+func readPacket(in *bufio.Reader, bytesMax int, account *inboundConn) ([]byte, error) {
 	header, err := in.Peek(packetHeaderBytes)
 	if err != nil {
 		return nil, err
@@ -124,17 +130,17 @@ func readPacket(in *bufio.Reader, bytesMax int, account *inbound) ([]byte, error
 	n := int64(binary.LittleEndian.Uint32(header))
 	if n > int64(bytesMax) {
 		if account != nil {
-			return nil, account.refuse("it announced a packet of more than %d bytes", bytesMax)
+			return nil, account.limitError("it announced a packet of more than %d bytes", bytesMax)
 		}
 		return nil, &ProtocolError{Text: fmt.Sprintf("a packet of %d bytes; at most %d are accepted", n, bytesMax)}
 	}
 	if account != nil {
-		defer account.drop(false)
+		defer account.releaseBuffered(false)
 		if err := account.admit(packetHeaderBytes+int(n), int(n)); err != nil {
 			return nil, err
 		}
 	}
-	_, _ = in.Discard(packetHeaderBytes) // they are buffered
+	_, _ = in.Discard(packetHeaderBytes) // cannot fail: Peek has buffered the header
 	frames := make([]byte, n)
 	_, err = io.ReadFull(in, frames)
 	return frames, err
@@ -142,8 +148,10 @@ func readPacket(in *bufio.Reader, bytesMax int, account *inbound) ([]byte, error
 
 var errSilent = errors.New("transport: nothing arrives from the peer any more")
 
-// keepAlive ends a stream on which nothing arrives, and sees to it that something does at the other side. Neither side waits for an answer, which on a
-// slow link would queue after megabytes. It counts intervals instead of reading a clock, so that a pause of this process is not held against the peer.
+// keepAlive sends an empty packet when the stream is idle, and closes the stream when nothing
+// arrives for too long. Keepalives are not answered, because on a slow link an answer would queue
+// after megabytes. The function counts ticks instead of reading a clock, so that a pause of this
+// process does not count as silence of the peer.
 func (s *directStream) keepAlive() {
 	defer close(s.closed)
 	defer s.socket.Close()
@@ -155,10 +163,10 @@ func (s *directStream) keepAlive() {
 			return
 		case <-ticker.C:
 		}
-		if !s.sent.Swap(false) && s.socket.idle() {
-			_ = s.post(nil) // a failure ends ctx
+		if !s.sent.Swap(false) && s.socket.isDrained() {
+			_ = s.sendNoWait(nil) // on failure it cancels s.ctx
 		}
-		if silent++; s.heard.Swap(false) {
+		if silent++; s.received.Swap(false) {
 			silent = 0
 		}
 	}

@@ -47,7 +47,8 @@ func TestWithDirectLinks(t *testing.T) {
 	}
 }
 
-// Send returns while the peer reads nothing, and what the caller, the link's goroutine and the backlog write arrives in order.
+// Send returns while the peer reads nothing, and what the caller, the link's goroutine and the
+// backlog write arrives in order.
 func TestAppendsKeepTheirOrderOnEveryKindOfLink(t *testing.T) {
 	for _, c := range []struct {
 		tls                    bool
@@ -123,26 +124,26 @@ func TestStrangersAnnounceNoLargePackets(t *testing.T) {
 	require.NoError(t, err)
 	_, _ = io.Copy(io.Discard, conn) // until it is closed
 	require.Contains(t, log.String(), "it sent more than 131072 bytes before it was known")
-	require.Zero(t, e.receiving.Load())
+	require.Zero(t, e.bufferedBytes.Load())
 }
 
 func TestANoticeWaitsOnlyWhileEntriesFollowSoon(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		const ms = time.Millisecond
 		late := make(chan time.Time, 2)
-		d := noticeDelay{max: ms, late: func() { late <- time.Now() }}
-		require.False(t, d.hold(10*ms), "a single write")
-		d.entries(10*ms + ms/2)
-		require.True(t, d.hold(11*ms))
-		d.entries(11*ms + ms/2)
+		d := commitNoticeDelay{max: ms, flush: func() { late <- time.Now() }}
+		require.False(t, d.shouldDelay(10*ms), "a single write")
+		d.onEntries(10*ms + ms/2)
+		require.True(t, d.shouldDelay(11*ms))
+		d.onEntries(11*ms + ms/2)
 		<-time.After(time.Second)
 		require.Empty(t, late, "it left with the entries")
 		began := time.Now()
-		require.True(t, d.hold(12*ms))
+		require.True(t, d.shouldDelay(12*ms))
 		require.Equal(t, ms, (<-late).Sub(began))
-		require.False(t, d.hold(14*ms), "a probe")
-		d.entries(20 * ms)
-		require.False(t, d.hold(21*ms), "the last one waited in vain")
+		require.False(t, d.shouldDelay(14*ms), "a probe")
+		d.onEntries(20 * ms)
+		require.False(t, d.shouldDelay(21*ms), "the last one waited in vain")
 	})
 }
 

@@ -1,46 +1,64 @@
-// Package transport carries what nodes say to each other.
+// Package transport is the network layer between nodes. It carries Raft messages, forwarded
+// requests and snapshots.
 //
-// Use New with a Handler, Serve to accept peers, SetPeers to say whom to dial, and then Send for raft messages, Forward
-// for requests that the leader must answer, SendSnapshot for a snapshot file, and Meet for a handshake alone.
+// Call New with a Handler, Serve to accept peers, and SetPeers to dial them. Then use Send for Raft
+// messages, Forward for requests that the leader must answer, SendSnapshot for a snapshot file, and
+// Meet for just a handshake.
 //
 // # Model
 //
-// Every node dials every other one and sends on the streams that it dialled; what it receives arrives on streams that the
-// peer dialled. For each peer there are three lasting links, each a connection and a stream of its own:
+// Every node dials every other node. It sends on the streams that it dialled, and receives on those
+// that its peers dialled. For each peer it keeps three long-lived links, each with its own
+// connection and stream:
 //
-//	control   heartbeats, votes, read rounds, their responses, and the hand-over of leadership
-//	bulk      appends and everything else of raft
-//	forward   requests up, their answers down on the same stream
+//	control   heartbeats, votes, ReadIndex, their responses, and leader transfer
+//	bulk      appends and all other Raft messages
+//	forward   forwarded requests, and their replies on the same stream
 //
-// A snapshot goes over a fourth connection that lives as long as the transfer. Separate connections, and not only
-// streams, because streams of one connection share its window and its TCP queue: an append of many megabytes would hold
-// up the heartbeat behind it.
+// A snapshot uses a fourth connection for the duration of the transfer. Separate connections avoid
+// head-of-line blocking: the streams of one connection would share its flow-control window and its
+// TCP queue, so an append of many megabytes would delay the next heartbeat.
 //
-// A stream carries packets. A packet is a sequence of frames, each a kind, a length and a payload (frame.go); all that is queued for a
-// peer goes out in one, up to flushBytes. Each packet is a gRPC message. If both nodes choose the
-// protocol Direct, their lasting links write the same packets straight to the connection
-// (direct.go), on the same port: the first bytes decide (preface.go).
+// A stream carries packets. A packet is a sequence of frames, each with a kind, a length and a
+// payload (frame.go). Everything that is queued on a link is batched into one packet, up to
+// packetBytesTarget. By default each packet is a gRPC message. If both nodes are configured for the
+// protocol Direct, their long-lived links write the same packets straight to the connection
+// (direct.go). Both protocols use the same port, and the first bytes select one (preface.go).
 //
 // # Handshake
 //
-// The first frame both ways is a Hello. It names the versions that its sender understands, cluster, node and instance of its sender and whom it believes to talk
-// to. The acceptor checks first and answers with its own Hello or with a Refusal; then the dialler checks. Handler.Verify
-// has the last word on both sides; it may record the peer durably before it returns, which is what the formation of a
-// cluster rests on. The handshake is bounded by handshakeTimeout.
+// The first frame in each direction is a Hello. It states the sender's cluster, node, instance and
+// supported versions, and the node that the sender expects to reach. The acceptor checks first, and
+// answers with its own Hello or with a Refusal. Then the dialler checks. On both sides the last
+// check is Handler.Verify, which may durably record the peer before it returns; cluster formation
+// relies on that. The handshake must finish within handshakeTimeout.
 //
-// With a Keyring every link is mutual TLS. The dialler tells nothing before the other side has proved to be the node that it dials; the
-// acceptor refuses a Hello in the name of a node for which the peer's certificate does not speak.
+// With a Keyring every link uses mutual TLS. The dialler sends nothing until the acceptor's
+// certificate has proved that it is the intended node. The acceptor refuses a Hello from a node
+// that the peer's certificate does not name.
 //
 // # Guarantees
 //
-//   - A raft message is delivered at most once per Send, to the node and instance it was meant for, or dropped. A drop and a
-//     broken link are reported by Handler.Unreachable, once per episode.
-//   - Send, Forward and answers never block. Each queue is bounded by messages and by bytes.
-//   - A forwarded request is answered exactly once: by the peer; or as Unknown (ReasonConnectionLost) when it may have left
-//     and its stream broke; or as Refused when it certainly did not leave.
-//   - A received message is decoded into memory of its own.
-//   - A peer that has moved is found at the address that it reports, and where it was told to be in SetPeers otherwise.
-//   - A peer that does not answer pings for peerSilenceMax loses its connections and is dialled again. A single connection that
-//     goes silent while pings are answered is replaced after unacknowledgedMax, or if a proxy acknowledges its bytes, after
-//     keepaliveInterval and peerSilenceMax (gRPC), or directSilentMax intervals of directKeepalive.
+//   - A Raft message is delivered at most once per Send, and only to the intended node and
+//     instance. Handler.Unreachable reports dropped messages and broken links, once for each
+//     outage.
+//   - Send, Forward and Answers.Answer never block. Each queue is bounded in messages and in bytes.
+//   - A forwarded request is answered exactly once: by the peer; or as Unknown
+//     (ReasonConnectionLost) if its stream broke after it may have been sent; or as Refused if it
+//     was certainly not sent.
+//   - A received message never aliases a buffer that the transport reuses.
+//   - A peer that has moved is dialled at the address that it advertises. Otherwise the address
+//     from SetPeers is used.
+//   - If a peer answers no ping for peerSilenceMax, all its links are closed and dialled again. A
+//     single link that goes silent while pings are answered is replaced after unacknowledgedMax. If
+//     a proxy acknowledges its bytes, that takes keepaliveInterval plus peerSilenceMax with gRPC,
+//     or directSilentMax times directKeepalive with Direct.
+//
+// # Files
+//
+//   - Outgoing: peer.go, route.go, link.go, link_write.go, dial.go, message_queue.go,
+//     forward_queue.go, commit_notice.go.
+//   - Incoming: accept.go, inbound_conn.go, answers.go.
+//   - Wire formats: frame.go, hello.go, refusal.go, call.go, reply.go, txn_reply.go, trace.go.
+//   - snapshot.go has both sides of a snapshot transfer, and limits.go all bounds and timeouts.
 package transport

@@ -7,12 +7,13 @@ import (
 	"github.com/lockstepdb/lockstep/cluster"
 )
 
-// Forward queues the call for the peer and encodes it at once; nothing of it is kept. It never blocks. Handler.Answered tells the answer,
-// also when the call could not be queued; it may be called before Forward returns.
+// Forward encodes the call and queues it for the peer, without blocking or retaining c. The reply
+// always goes to Handler.Answered, even if the call could not be queued. That may happen before
+// Forward returns.
 func (t *Transport) Forward(to uint64, c *Call) {
 	reason := cluster.ReasonNoLeader
 	if p := t.peer(to); p != nil {
-		if reason = p.forward.box.(*forwardQueue).push(c); reason == cluster.ReasonNone {
+		if reason = p.forward.queue.(*forwardQueue).push(c); reason == cluster.ReasonNone {
 			return
 		}
 		p.counters[Forward].dropped.Add(1)
@@ -20,38 +21,40 @@ func (t *Transport) Forward(to uint64, c *Call) {
 	t.handler.Answered([]cluster.Reply{{ID: c.ID, Outcome: cluster.Refused, Reason: reason}})
 }
 
-// Withdraw takes a call back that has not left yet. True means that it certainly has no effect; it is then not answered.
+// Withdraw cancels a forwarded call that has not been sent yet. If it returns true, the call
+// certainly has no effect and gets no reply.
 func (t *Transport) Withdraw(to, id uint64) bool {
 	p := t.peer(to)
-	return p != nil && p.forward.box.(*forwardQueue).withdraw(id)
+	return p != nil && p.forward.queue.(*forwardQueue).withdraw(id)
 }
 
-// queuedCall is an encoded call, behind its trace if it has one.
+// queuedCall is an encoded call, preceded by its trace frame if it has one.
 type queuedCall struct {
 	id    uint64
 	frame []byte
 }
 
-// forwardQueue queues forwarded requests and remembers those that left.
+// forwardQueue is the sendQueue of the forward link. It queues forwarded requests and tracks those
+// that await a reply.
 type forwardQueue struct {
 	answered func([]cluster.Reply)
 	signal   chan struct{}
 
-	mu     sync.Mutex
-	open   bool // a session is up; otherwise calls are refused at once
-	traces bool // its peer takes them
-	queued []queuedCall
-	bytes  int
-	left   map[uint64]struct{} // calls that left and are not answered
+	mu       sync.Mutex
+	open     bool // the link is connected; otherwise calls are refused immediately
+	traces   bool // the peer accepts trace frames
+	queued   []queuedCall
+	bytes    int
+	inFlight map[uint64]struct{} // ids of the calls that were sent and are not answered
 
-	replies []cluster.Reply // of receive and flush alone
+	replies []cluster.Reply // used only by receive and deliverReceived
 }
 
 func newForwardQueue(answered func([]cluster.Reply)) *forwardQueue {
-	return &forwardQueue{answered: answered, signal: make(chan struct{}, 1), left: map[uint64]struct{}{}}
+	return &forwardQueue{answered: answered, signal: make(chan struct{}, 1), inFlight: map[uint64]struct{}{}}
 }
 
-// push queues the call or says why not.
+// push queues the call, or returns the reason for refusing it.
 func (c *forwardQueue) push(call *Call) cluster.Reason {
 	trace := appendTrace(nil, &call.Trace)
 	frame := appendCall(trace, call)
@@ -63,7 +66,7 @@ func (c *forwardQueue) push(call *Call) cluster.Reason {
 	switch {
 	case !c.open:
 		return cluster.ReasonNoLeader
-	case len(c.queued)+len(c.left) >= forwardCallsMax, c.bytes+len(frame) > forwardBytesMax:
+	case len(c.queued)+len(c.inFlight) >= forwardCallsMax, c.bytes+len(frame) > forwardBytesMax:
 		return cluster.ReasonOverloaded
 	}
 	c.queued = append(c.queued, queuedCall{id: call.ID, frame: frame})
@@ -89,15 +92,16 @@ func (c *forwardQueue) withdraw(id uint64) bool {
 
 func (c *forwardQueue) wake() <-chan struct{} { return c.signal }
 
-// take counts a call as left before the connection has it: whether a failed write reached the peer can't be known.
+// take marks calls as in flight before they are written, because a failed write may still have
+// reached the peer.
 func (c *forwardQueue) take(dst []byte) ([]byte, int) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	n := 0
-	for n < len(c.queued) && (n == 0 || len(dst)+len(c.queued[n].frame) <= flushBytes) {
+	for n < len(c.queued) && (n == 0 || len(dst)+len(c.queued[n].frame) <= packetBytesTarget) {
 		dst = append(dst, c.queued[n].frame...)
 		c.bytes -= len(c.queued[n].frame)
-		c.left[c.queued[n].id] = struct{}{}
+		c.inFlight[c.queued[n].id] = struct{}{}
 		n++
 	}
 	c.queued = slices.Delete(c.queued, 0, n)
@@ -116,13 +120,14 @@ func (c *forwardQueue) receive(k frameKind, payload []byte) error {
 	return nil
 }
 
-// flush hands on the answers that are still waited for.
-func (c *forwardQueue) flush() {
+// deliverReceived passes the received replies to the handler, except those for calls that are not
+// in flight.
+func (c *forwardQueue) deliverReceived() {
 	c.mu.Lock()
 	known := c.replies[:0]
 	for _, r := range c.replies {
-		if _, ok := c.left[r.ID]; ok {
-			delete(c.left, r.ID)
+		if _, ok := c.inFlight[r.ID]; ok {
+			delete(c.inFlight, r.ID)
 			known = append(known, r)
 		}
 	}
@@ -133,26 +138,26 @@ func (c *forwardQueue) flush() {
 	c.replies = known[:0]
 }
 
-func (c *forwardQueue) sent() {}
+func (c *forwardQueue) onSent() {}
 
-func (c *forwardQueue) opened(traces bool) {
+func (c *forwardQueue) onConnected(traces bool) {
 	c.mu.Lock()
 	c.open, c.traces = true, traces
 	c.mu.Unlock()
 }
 
-// broke answers everything: refused what did not leave, unknown what did.
-func (c *forwardQueue) broke(bool) (dropped int, report bool) {
+// onDisconnected answers all calls: queued calls as Refused, and calls in flight as Unknown.
+func (c *forwardQueue) onDisconnected(bool) (dropped int, report bool) {
 	c.mu.Lock()
 	var replies []cluster.Reply
 	for _, q := range c.queued {
 		replies = append(replies, cluster.Reply{ID: q.id, Outcome: cluster.Refused, Reason: cluster.ReasonNoLeader})
 	}
 	dropped = len(c.queued)
-	for id := range c.left {
+	for id := range c.inFlight {
 		replies = append(replies, cluster.Reply{ID: id, Outcome: cluster.Unknown, Reason: cluster.ReasonConnectionLost})
 	}
-	clear(c.left)
+	clear(c.inFlight)
 	c.open, c.queued, c.bytes = false, nil, 0
 	c.mu.Unlock()
 	if len(replies) > 0 {

@@ -83,7 +83,7 @@ func TestForwardToAStrangerIsRefused(t *testing.T) {
 func TestACallThatLeftCanNotBeWithdrawn(t *testing.T) {
 	var answered []cluster.Reply
 	c := newForwardQueue(func(r []cluster.Reply) { answered = append(answered, r...) })
-	c.opened(false)
+	c.onConnected(false)
 	for id := uint64(1); id <= 3; id++ {
 		require.Equal(t, cluster.ReasonNone, c.push(&Call{ID: id, Kind: CallTransfer}))
 	}
@@ -92,7 +92,7 @@ func TestACallThatLeftCanNotBeWithdrawn(t *testing.T) {
 	require.Equal(t, 2, n)
 	require.False(t, c.withdraw(1))
 	require.Equal(t, cluster.ReasonNone, c.push(&Call{ID: 4, Kind: CallTransfer}))
-	c.broke(true)
+	c.onDisconnected(true)
 	require.Len(t, answered, 3)
 	outcomes := map[uint64]cluster.Outcome{}
 	for _, r := range answered {
@@ -102,14 +102,15 @@ func TestACallThatLeftCanNotBeWithdrawn(t *testing.T) {
 	require.Zero(t, c.bytes)
 }
 
-// A node of a release without traces announces nothing: it must get the very bytes that it got before.
+// A node of a release without traces announces nothing: it must get the very bytes that it got
+// before.
 func TestATraceGoesOnlyToWhoTakesIt(t *testing.T) {
 	plain := &Call{ID: 1, Kind: CallWrite, Command: put("k", "v")}
 	traced := *plain
 	traced.Trace = Trace{Parent: "00-parent"}
 	for _, announced := range []bool{false, true} {
 		c := newForwardQueue(func([]cluster.Reply) {})
-		c.opened(announced)
+		c.onConnected(announced)
 		require.Equal(t, cluster.ReasonNone, c.push(&traced))
 		sent, _ := c.take(nil)
 		if !announced {
@@ -124,7 +125,7 @@ func TestATraceGoesOnlyToWhoTakesIt(t *testing.T) {
 
 func TestForwardedRequestsAreBounded(t *testing.T) {
 	c := newForwardQueue(func([]cluster.Reply) {})
-	c.opened(false)
+	c.onConnected(false)
 	for id := range uint64(forwardCallsMax) {
 		require.Equal(t, cluster.ReasonNone, c.push(&Call{ID: id, Kind: CallTransfer}))
 	}

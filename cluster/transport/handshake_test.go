@@ -78,7 +78,7 @@ func TestAnotherVersionIsRefused(t *testing.T) {
 	own := Hello{Version: ProtocolVersion, Cluster: "c", Node: 2}
 	theirs, err := decodeHello(appendHello(nil, &Hello{Version: 9, Cluster: "c", Node: 1, Target: 2}))
 	require.NoError(t, err)
-	r := judge(&own, &theirs)
+	r := checkHello(&own, &theirs)
 	require.Equal(t, RefusedVersion, r.Code)
 	require.Contains(t, r.Text, "version 9")
 }
@@ -98,20 +98,20 @@ func TestReleasesWithoutACommonVersionRefuseEachOther(t *testing.T) {
 		{"older commands", own.Frames, Versions{1, 1}, "applies version 1 of the log's commands"},
 	} {
 		theirs := Hello{Version: ProtocolVersion, Frames: c.frames, Commands: c.commands, Cluster: "c", Node: 1, Target: 2}
-		r := judge(&own, &theirs)
+		r := checkHello(&own, &theirs)
 		if c.text == "" {
 			require.Nil(t, r, c.name)
 			continue
 		}
 		require.Equal(t, RefusedVersion, r.Code, c.name)
 		require.Contains(t, r.Text, c.text)
-		require.NotNil(t, judge(&theirs, &own), "%s: both sides see it", c.name)
+		require.NotNil(t, checkHello(&theirs, &own), "%s: both sides see it", c.name)
 	}
 }
 
 func TestANodeWithThisNodesIDIsRefused(t *testing.T) {
 	h := Hello{Version: ProtocolVersion, Cluster: "c", Node: 2, Target: 2}
-	require.Equal(t, RefusedTarget, judge(&h, &h).Code)
+	require.Equal(t, RefusedTarget, checkHello(&h, &h).Code)
 }
 
 // A refused link keeps trying, tells the handler, and carries nothing.
@@ -136,7 +136,8 @@ func TestARefusedLinkCarriesNothing(t *testing.T) {
 	awaitLinks(t, a, b)
 }
 
-// Someone who connects and says nothing, or nonsense, does not hold a stream for ever and hurts nobody.
+// A connection that sends nothing, or nonsense, does not keep its stream and does not affect other
+// peers.
 func TestStrangersAreDisconnected(t *testing.T) {
 	noLeaks(t)
 	a, b := newEndpoint(t, 1), newEndpoint(t, 2)

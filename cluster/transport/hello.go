@@ -9,14 +9,14 @@ import (
 	"github.com/lockstepdb/lockstep/kv"
 )
 
-// ProtocolVersion of the handshake. A peer that speaks another one is refused.
+// ProtocolVersion is the version of the handshake. A peer with another version is refused.
 const ProtocolVersion = 1
 
-// Versions are those of something that a node understands.
+// Versions is an inclusive range of versions that a node supports.
 type Versions struct{ Oldest, Newest uint64 }
 
-// meets says whether there is a version that both understand.
-func (v Versions) meets(other Versions) bool {
+// overlaps reports whether the two ranges have a version in common.
+func (v Versions) overlaps(other Versions) bool {
 	return v.Oldest <= other.Newest && other.Oldest <= v.Newest
 }
 
@@ -27,45 +27,56 @@ func (v Versions) String() string {
 	return fmt.Sprintf("versions %d to %d", v.Oldest, v.Newest)
 }
 
-// What this release understands. A link carries the newest frames that both sides know; which commands are written is for the whole cluster
-// to agree on: see kv.BatchVersion.
+// The versions that this release supports. A link uses the newest frames that both sides know. The
+// version of commands must be agreed by the entire cluster; see kv.BatchVersion.
 var (
 	frameVersions   = Versions{1, 1}
 	commandVersions = Versions{kv.BatchVersionOldest, kv.BatchVersion}
 )
 
-// Hello is the first frame both ways.
+// Hello is the handshake message, with which a node introduces itself. It is the first frame in
+// each direction.
 type Hello struct {
-	Version  uint64   // ProtocolVersion; set by the transport, like the next one
-	Frames   Versions // of frames and messages
-	Commands Versions // of the log's entries; the transport sets it, but keeps a higher Oldest: that of the state
+	Version uint64   // ProtocolVersion; set by the transport
+	Frames  Versions // of frames and messages; set by the transport
+	// Commands are the versions of log entries that the sender can apply. The transport sets them,
+	// but keeps a higher Oldest from the handler, which is the version of the node's state.
+	Commands Versions
 	Cluster  string
-	Node     uint64 // who speaks
+	Node     uint64 // the sender
 	Instance cluster.Instance
-	Address  string // where the speaker takes peers' connections, host:port; may be empty
+	Address  string // the sender's address for peers, host:port; may be empty
 
-	Target         uint64           // whom the speaker believes to talk to
-	TargetInstance cluster.Instance // as the speaker knows it; zero when it does not
+	Target         uint64           // the node that the sender expects to reach
+	TargetInstance cluster.Instance // as known to the sender; zero if unknown
 
-	Settings string // those that decide what commands come to; the same on all nodes
-	Leases   string // with lease reads: the timing that leases rely on, the same on all nodes; empty without
-	Formed   bool   // the speaker's directory is formed: it may vote
-	Founding uint64 // digest of the founding nodes and their addresses as the speaker knows them; 0: it founds nothing
-	Met      []Met  // the founding nodes that the speaker has recorded durably, itself included, by ascending id
+	// Settings are the settings that affect the results of commands. They must be the same on all
+	// nodes.
+	Settings string
+	// Leases is the timing that the leader lease relies on, or empty without lease reads. It must
+	// be the same on all nodes.
+	Leases string
+	Formed bool // the sender has completed cluster formation and may vote
+	// Founding is a digest of the founding nodes and their addresses as the sender knows them, or 0
+	// if the sender is no founding node.
+	Founding uint64
+	// Met lists the founding nodes that the sender has durably recorded, including itself, by
+	// ascending id.
+	Met []Met
 
-	HTTP, GRPC string // where the speaker takes clients' connections, host:port; empty from earlier releases
-	Etcd       string // the same for etcd's clients; its host may be unspecified
+	HTTP, GRPC string // the sender's addresses for clients, host:port; empty in earlier releases
+	Etcd       string // its address for etcd's clients; the host may be unspecified
 
-	MemoryBytes uint64 // the speaker's budget for data plus history; 0 from earlier releases
+	MemoryBytes uint64 // the sender's budget for data plus history; 0 in earlier releases
 }
 
-// Met is a founding node with the instance that was recorded for it.
+// Met is a founding node and the instance that was recorded for it.
 type Met struct {
 	Node     uint64
 	Instance cluster.Instance
 }
 
-const metMax = 1024 // founding nodes in a Hello
+const metMax = 1024 // the most founding nodes in a Hello
 
 func appendHello(dst []byte, h *Hello) []byte {
 	dst = binary.AppendUvarint(dst, h.Version)
@@ -92,7 +103,7 @@ func appendHello(dst []byte, h *Hello) []byte {
 	return binary.AppendUvarint(wire.AppendBytes(dst, h.Etcd), h.MemoryBytes)
 }
 
-// decodeHello reads the version first and nothing else of another version.
+// decodeHello decodes a Hello. If it has another protocol version, only Version is set.
 func decodeHello(b []byte) (Hello, error) {
 	c := wire.Read(b)
 	h := Hello{Version: c.Number()}
@@ -101,8 +112,8 @@ func decodeHello(b []byte) (Hello, error) {
 	}
 	h.Frames = Versions{c.Number(), c.Number()}
 	h.Commands = Versions{c.Number(), c.Number()}
-	h.Cluster, h.Node, h.Instance, h.Address = string(c.Bytes()), c.Number(), instance(&c), string(c.Bytes())
-	h.Target, h.TargetInstance = c.Number(), instance(&c)
+	h.Cluster, h.Node, h.Instance, h.Address = string(c.Bytes()), c.Number(), readInstance(&c), string(c.Bytes())
+	h.Target, h.TargetInstance = c.Number(), readInstance(&c)
 	h.Settings, h.Leases = string(c.Bytes()), string(c.Bytes())
 	h.Formed, h.Founding = c.Bool(), c.Number()
 	n := c.Number()
@@ -110,7 +121,7 @@ func decodeHello(b []byte) (Hello, error) {
 		c.Fail("too many founding nodes")
 	}
 	for i := uint64(0); i < n && !c.Failed(); i++ {
-		h.Met = append(h.Met, Met{Node: c.Number(), Instance: instance(&c)})
+		h.Met = append(h.Met, Met{Node: c.Number(), Instance: readInstance(&c)})
 	}
 	if len(c.Rest()) > 0 {
 		h.HTTP, h.GRPC = string(c.Bytes()), string(c.Bytes())
@@ -121,14 +132,15 @@ func decodeHello(b []byte) (Hello, error) {
 	if len(c.Rest()) > 0 {
 		h.MemoryBytes = c.Number()
 	}
-	if c.Failed() { // what a later release adds behind is not for this one
+	if c.Failed() { // trailing bytes are fine: a later release may add fields
 		return Hello{}, &ProtocolError{Text: "the handshake's first frame can't be understood"}
 	}
 	return h, nil
 }
 
-// judge compares a peer's Hello with what this node says of itself.
-func judge(own, theirs *Hello) *Refusal {
+// checkHello compares a peer's Hello with this node's, and returns a Refusal if the two nodes are
+// incompatible.
+func checkHello(own, theirs *Hello) *Refusal {
 	refuse := func(code RefusalCode, format string, args ...any) *Refusal {
 		return &Refusal{Code: code, Node: theirs.Node, By: own.Node, Text: fmt.Sprintf(format, args...)}
 	}
@@ -136,10 +148,10 @@ func judge(own, theirs *Hello) *Refusal {
 	case theirs.Version != ProtocolVersion:
 		return refuse(RefusedVersion, "it uses version %d of the peer protocol and node %d uses version %d: run adjacent releases",
 			theirs.Version, own.Node, uint64(ProtocolVersion))
-	case !theirs.Frames.meets(own.Frames):
+	case !theirs.Frames.overlaps(own.Frames):
 		return refuse(RefusedVersion, "it uses %v of the peers' messages and node %d uses %v: run adjacent releases",
 			theirs.Frames, own.Node, own.Frames)
-	case !theirs.Commands.meets(own.Commands):
+	case !theirs.Commands.overlaps(own.Commands):
 		return refuse(RefusedVersion, "it applies %v of the log's commands and node %d applies %v, which would give different data: run adjacent releases",
 			theirs.Commands, own.Node, own.Commands)
 	case theirs.Cluster != own.Cluster:

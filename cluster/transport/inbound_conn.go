@@ -13,27 +13,29 @@ import (
 	grpcpeer "google.golang.org/grpc/peer"
 )
 
-// inbound is a connection that someone dialled. gRPC takes a whole message before anybody sees it, so what a connection holds of messages
-// that are not complete is bounded here: to strangerBytesMax of anything until its node is known and checked, and after that to
-// receivingBytesMax, and receivingTotalMax with all others.
-type inbound struct {
+// inboundConn is an accepted connection that bounds the memory of partly received messages. gRPC
+// can't do that, since it buffers an entire message before delivering it. Until the handshake has
+// verified the peer, the connection may send unverifiedBytesMax in total. After that it may have
+// receivingBytesMax buffered, and all connections together receivingTotalMax.
+type inboundConn struct {
 	net.Conn
 	t *Transport
 
-	judged atomic.Bool // it is a node of this cluster
+	verified atomic.Bool // the handshake has verified the peer
 
-	mu     sync.Mutex
-	held   int64 // bytes of messages that were not taken yet; they are counted in t.receiving, too
-	closed bool  // nothing is held or counted any more
+	mu            sync.Mutex
+	bufferedBytes int64 // of undelivered messages; also counted in t.bufferedBytes
+	closed        bool  // no more bytes are counted
 
-	// Of the goroutine that reads.
-	unread  []byte // the preface, which gRPC has not seen
-	strange int    // bytes read before it was checked
-	data    dataCounter
+	// Only the reading goroutine uses the following fields.
+	unread          []byte // the preface, which dispatch has read and gRPC has not
+	unverifiedBytes int    // bytes read before the peer was verified
+	data            dataCounter
 }
 
-// Read is gRPC's. It counts, and fails at the bounds: gRPC then closes the connection.
-func (c *inbound) Read(b []byte) (n int, err error) {
+// Read is called by gRPC. It counts the bytes and fails if they exceed a limit, which makes gRPC
+// close the connection.
+func (c *inboundConn) Read(b []byte) (n int, err error) {
 	if len(c.unread) > 0 {
 		n = copy(b, c.unread)
 		c.unread = c.unread[n:]
@@ -46,26 +48,29 @@ func (c *inbound) Read(b []byte) (n int, err error) {
 	return n, err
 }
 
-// admit counts bytes of the connection, of which data belong to messages, or refuses them.
-func (c *inbound) admit(bytes, data int) error {
-	if !c.judged.Load() {
-		if c.strange += bytes; c.strange > strangerBytesMax {
-			return c.refuse("it sent more than %d bytes before it was known", strangerBytesMax)
+// admit accounts for received bytes, of which data are message payload. It returns an error if a
+// limit is exceeded.
+func (c *inboundConn) admit(bytes, data int) error {
+	if !c.verified.Load() {
+		if c.unverifiedBytes += bytes; c.unverifiedBytes > unverifiedBytesMax {
+			return c.limitError("it sent more than %d bytes before it was known", unverifiedBytesMax)
 		}
 	}
 	switch {
 	case data == 0:
-	case c.hold(int64(data)) > receivingBytesMax:
-		return c.refuse("it holds more than %d bytes of unfinished messages", receivingBytesMax)
-	case !c.room():
-		return c.refuse("all peers hold more than %d bytes of unfinished messages", receivingTotalMax)
+	case c.addBuffered(int64(data)) > receivingBytesMax:
+		return c.limitError("it holds more than %d bytes of unfinished messages", receivingBytesMax)
+	case !c.awaitBudget():
+		return c.limitError("all peers hold more than %d bytes of unfinished messages", receivingTotalMax)
 	}
 	return nil
 }
 
-// room waits for a while when all connections together hold too much. One that holds little is never the one to wait: heartbeats continue.
-func (c *inbound) room() bool {
-	for deadline := time.Now().Add(handshakeTimeout); c.t.receiving.Load() > receivingTotalMax && c.hold(0) > flushBytes; {
+// awaitBudget applies backpressure: it waits while all connections together buffer more than
+// receivingTotalMax, and returns false on a timeout. A connection that buffers little never waits,
+// so heartbeats continue.
+func (c *inboundConn) awaitBudget() bool {
+	for deadline := time.Now().Add(handshakeTimeout); c.t.bufferedBytes.Load() > receivingTotalMax && c.addBuffered(0) > packetBytesTarget; {
 		if time.Now().After(deadline) || c.t.ctx.Err() != nil {
 			return false
 		}
@@ -74,50 +79,54 @@ func (c *inbound) room() bool {
 	return true
 }
 
-func (c *inbound) refuse(format string, bound int) error {
+// limitError returns the error for an exceeded limit, and logs it at a limited rate.
+func (c *inboundConn) limitError(format string, bound int) error {
 	err := fmt.Errorf("transport: "+format, bound)
-	if _, ok := c.t.strangers.Admit(time.Now(), ""); ok {
+	if _, ok := c.t.badConnLogLimiter.Admit(time.Now(), ""); ok {
 		c.t.log.Warn("closed a connection at the peers' address", "address", c.RemoteAddr().String(), "error", err.Error())
 	}
 	return err
 }
 
-// hold counts bytes that came, or that were taken if n is negative, and returns how many are held.
-func (c *inbound) hold(n int64) int64 {
+// addBuffered adds n to the buffered bytes and returns their total. n is negative for delivered
+// messages.
+func (c *inboundConn) addBuffered(n int64) int64 {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	if !c.closed {
-		c.held += n
-		c.t.receiving.Add(n)
+		c.bufferedBytes += n
+		c.t.bufferedBytes.Add(n)
 	}
-	return c.held
+	return c.bufferedBytes
 }
 
-// drop notes that nothing is held any more.
-func (c *inbound) drop(closed bool) {
+// releaseBuffered resets the buffered bytes to 0. If closed is set, no later bytes are counted.
+func (c *inboundConn) releaseBuffered(closed bool) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	c.t.receiving.Add(-c.held)
-	c.held, c.closed = 0, c.closed || closed
+	c.t.bufferedBytes.Add(-c.bufferedBytes)
+	c.bufferedBytes, c.closed = 0, c.closed || closed
 }
 
-// Close may be called more than once.
-func (c *inbound) Close() error {
-	c.drop(true)
+// Close closes the connection and releases its buffered bytes. It may be called more than once.
+func (c *inboundConn) Close() error {
+	c.releaseBuffered(true)
 	return c.Conn.Close()
 }
 
-// dataCounter finds the DATA frames in the bytes of an HTTP/2 connection, which carry the messages.
+// dataCounter parses the frame headers of an HTTP/2 connection to count the payload of DATA frames,
+// which carry the gRPC messages.
 type dataCounter struct {
-	preface int // bytes of the client's preface that were read
+	preface int // bytes of the client preface read so far
 	header  [9]byte
-	have    int // bytes of the header
-	rest    int // of the frame's payload
+	have    int // bytes of header read so far
+	rest    int // unread bytes of the current frame's payload
 }
 
 const clientPrefaceBytes = 24
 
-// count returns how many of the next bytes are payload of DATA frames.
+// count consumes the connection's next bytes and returns how many of them are payload of DATA
+// frames.
 func (d *dataCounter) count(b []byte) (data int) {
 	n := min(clientPrefaceBytes-d.preface, len(b))
 	d.preface += n
@@ -125,7 +134,7 @@ func (d *dataCounter) count(b []byte) (data int) {
 		if d.rest > 0 {
 			n = min(d.rest, len(b))
 			d.rest -= n
-			if d.header[3] == 0 { // the frame's type
+			if d.header[3] == 0 { // frame type 0 is DATA
 				data += n
 			}
 			continue
@@ -138,10 +147,10 @@ func (d *dataCounter) count(b []byte) (data int) {
 	return data
 }
 
-// inboundInfo leads from a stream to its connection.
+// inboundInfo attaches the connection to gRPC's AuthInfo, so that a stream's handler can find it.
 type inboundInfo struct {
 	credentials.AuthInfo
-	conn *inbound
+	conn *inboundConn
 }
 
 func inboundOf(ctx context.Context) inboundInfo {
@@ -149,37 +158,38 @@ func inboundOf(ctx context.Context) inboundInfo {
 	return p.AuthInfo.(inboundInfo)
 }
 
-// takingStream notes which messages were taken.
-type takingStream struct {
+// meteredStream is a gRPC stream that subtracts each delivered message from its connection's
+// buffered bytes.
+type meteredStream struct {
 	grpc.ServerStream
-	conn *inbound
+	conn *inboundConn
 
-	sending sync.Mutex
-	greeted bool // the first packet was sent, which must be that of the handshake
+	sending   sync.Mutex
+	helloSent bool // the handshake's packet was sent; no other packet may precede it
 }
 
-// messageHeaderBytes precede each gRPC message.
+// messageHeaderBytes is the size of gRPC's prefix before each message.
 const messageHeaderBytes = 5
 
-func (s *takingStream) RecvMsg(m any) error {
+func (s *meteredStream) RecvMsg(m any) error {
 	err := s.ServerStream.RecvMsg(m)
 	if err == nil {
-		s.conn.hold(-int64(messageHeaderBytes + len(m.(*packet).frames)))
+		s.conn.addBuffered(-int64(messageHeaderBytes + len(m.(*packet).frames)))
 	}
 	return err
 }
 
-func (s *takingStream) SendMsg(m any) error {
+func (s *meteredStream) SendMsg(m any) error {
 	s.sending.Lock()
 	defer s.sending.Unlock()
-	s.greeted = true
+	s.helloSent = true
 	return s.ServerStream.SendMsg(m)
 }
 
-// reportProgress sends empty packets while a message is arriving, until the stream ends. Otherwise
-// the dialler hears nothing on a slow link and sends a ping, which queues behind that message. It
-// would then give the connection up, and begin the message again.
-func (s *takingStream) reportProgress() {
+// reportProgress sends empty packets while a message is arriving, until the stream ends. Otherwise,
+// on a slow link, the dialler would hear nothing and send a keepalive ping, which queues after that
+// message. When the ping timed out, the dialler would reconnect and begin the message again.
+func (s *meteredStream) reportProgress() {
 	ticker := time.NewTicker(progressInterval)
 	defer ticker.Stop()
 	for {
@@ -189,7 +199,7 @@ func (s *takingStream) reportProgress() {
 		case <-ticker.C:
 		}
 		s.sending.Lock()
-		if s.greeted && s.conn.hold(0) > 0 {
+		if s.helloSent && s.conn.addBuffered(0) > 0 {
 			_ = s.ServerStream.SendMsg(&packet{}) // a failure ends the stream
 		}
 		s.sending.Unlock()

@@ -19,7 +19,8 @@ import (
 	"github.com/lockstepdb/lockstep/cluster/certificate/certificatetest"
 )
 
-// Whoever is not known yet can't make a node hold more than a greeting, with a client's certificate or in plain text.
+// An unverified peer can't make a node buffer more than a handshake, neither with a client's
+// certificate nor in plain text.
 func TestStrangersSendNoLargeMessages(t *testing.T) {
 	f := certificatetest.New(t)
 	secured, log := newSecured(t, 2, f.Keyring("c", 2))
@@ -35,7 +36,7 @@ func TestStrangersSendNoLargeMessages(t *testing.T) {
 	}
 	require.Equal(t, codes.Unavailable, status.Code(err), "it is closed, and not answered once all is there: %v", err)
 	require.Contains(t, log.String(), "it sent more than 131072 bytes before it was known")
-	eventually(t, "nothing of it is held", func() bool { return secured.receiving.Load() == 0 })
+	eventually(t, "nothing of it is held", func() bool { return secured.bufferedBytes.Load() == 0 })
 }
 
 // What is held is counted exactly, so that it comes down to nothing over any time.
@@ -48,19 +49,19 @@ func TestWhatIsHeldIsCounted(t *testing.T) {
 		a.Send([]*raftpb.Message{message(raftpb.MsgApp, 1, 2, rand.IntN(3<<20)), message(raftpb.MsgHeartbeat, 1, 2, 0)})
 	}
 	eventually(t, "all arrive", func() bool { return b.count(raftpb.MsgApp) == 20 && b.count(raftpb.MsgHeartbeat) == 20 })
-	eventually(t, "nothing is held", func() bool { return b.receiving.Load() == 0 })
+	eventually(t, "nothing is held", func() bool { return b.bufferedBytes.Load() == 0 })
 }
 
 // All connections together hold a bounded amount. One that holds little is not held up.
 func TestAllConnectionsAreBoundedTogether(t *testing.T) {
 	e := newEndpoint(t, 1)
-	e.receiving.Add(receivingTotalMax)
-	defer e.receiving.Add(-receivingTotalMax)
-	open := func() (*inbound, *http2.Framer) {
+	e.bufferedBytes.Add(receivingTotalMax)
+	defer e.bufferedBytes.Add(-receivingTotalMax)
+	open := func() (*inboundConn, *http2.Framer) {
 		near, far := net.Pipe()
 		t.Cleanup(func() { near.Close(); far.Close() })
-		c := &inbound{Conn: near, t: e.Transport}
-		c.judged.Store(true)
+		c := &inboundConn{Conn: near, t: e.Transport}
+		c.verified.Store(true)
 		go func() { _, _ = io.WriteString(far, http2.ClientPreface) }()
 		_, err := io.ReadFull(c, make([]byte, clientPrefaceBytes))
 		require.NoError(t, err)
@@ -117,7 +118,7 @@ func TestTheDiallerHearsOfAMessageThatIsStillArriving(t *testing.T) {
 			_, _ = io.CopyN(far, near, 32<<10)
 		}
 	}()
-	conn, stream, _, err := a.dial(background(t), 2, l.Addr().String(), Bulk)
+	conn, stream, _, err := a.dialGRPC(background(t), 2, l.Addr().String(), Bulk)
 	require.NoError(t, err)
 	defer conn.Close()
 	require.NoError(t, stream.SendMsg(&packet{make([]byte, 48<<10)}))

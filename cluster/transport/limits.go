@@ -6,46 +6,65 @@ import (
 	"github.com/lockstepdb/lockstep/cluster/replica"
 )
 
-// Bounds of queues, frames and waits. Bytes are counted as encoded, within a few per cent.
+// Limits of queues, packets and waits. Bytes are counted as encoded, to within a few percent.
 const (
 	controlMessagesMax = 4096    // queued for one peer
-	controlBytesMax    = 4 << 20 // queued for one peer; read rounds carry small contexts
+	controlBytesMax    = 4 << 20 // queued for one peer; ReadIndex messages carry small contexts
 	bulkMessagesMax    = 4096    // queued for one peer; above cluster.Config.InflightMax
 	bulkBytesMax       = 64 << 20
-	forwardCallsMax    = 65536 // queued or without an answer, for one peer
+	forwardCallsMax    = 65536 // queued or unanswered, for one peer
 	forwardBytesMax    = 64 << 20
-	answersMax         = 65536 // calls of one peer's stream that are being answered
+	answersMax         = 65536 // unanswered calls on one incoming stream
 
-	flushBytes    = 1 << 20  // frames that go out in one packet, unless a single one is larger
-	FrameBytesMax = 64 << 20 // largest packet that is accepted; a single raft entry or snapshot chunk must fit
+	packetBytesTarget = 1 << 20 // size of a packet, unless a single frame is larger
+	// FrameBytesMax is the size of the largest packet that is accepted. A single Raft entry or
+	// snapshot chunk must fit into it.
+	FrameBytesMax = 64 << 20
 	helloBytesMax = 64 << 10
 
-	// What is held of messages that are not complete, at the side that was dialled.
-	strangerBytesMax  = 2 * helloBytesMax             // by a connection whose node is not known yet, HTTP/2 included
-	receivingBytesMax = FrameBytesMax + 2*windowBytes // by one connection
-	receivingTotalMax = 256 << 20                     // by all of them; those that hold less than flushBytes don't wait
-	// repliesBytesMax bounds a message at the side that dialled: answersMax of the largest answers, and pongs.
+	// unverifiedBytesMax limits all bytes of an accepted connection, including HTTP/2 framing,
+	// until the handshake has verified its node.
+	unverifiedBytesMax = 2 * helloBytesMax
+	// receivingBytesMax limits the bytes of partly received packets on one accepted connection.
+	receivingBytesMax = FrameBytesMax + 2*windowBytes
+	// receivingTotalMax limits those bytes on all accepted connections together. A connection that
+	// buffers at most packetBytesTarget is exempt.
+	receivingTotalMax = 256 << 20
+	// repliesBytesMax bounds a packet that the dialling side receives: answersMax of the largest
+	// replies, plus pongs.
 	repliesBytesMax = 8 << 20
 
-	handshakeTimeout  = 2 * time.Second // dialling, both Hellos and the durable record in between
-	pingInterval      = 500 * time.Millisecond
-	peerSilenceMax    = 3 * time.Second  // without a pong on the control link
-	keepaliveInterval = 10 * time.Second // between gRPC's own pings; the least that it allows
-	progressInterval  = time.Second      // see reportProgress
-	backoffMin        = 20 * time.Millisecond
-	backoffMax        = time.Second
-	desertedTimeout   = 500 * time.Millisecond // an answer takes a round trip, 200 ms between continents
+	handshakeTimeout     = 2 * time.Second // covers dialling, both Hellos, and the fsync in between
+	pingInterval         = 500 * time.Millisecond
+	peerSilenceMax       = 3 * time.Second  // without a pong on the control link
+	keepaliveInterval    = 10 * time.Second // between gRPC's own pings; gRPC's minimum
+	progressInterval     = time.Second      // see reportProgress
+	backoffMin           = 20 * time.Millisecond
+	backoffMax           = time.Second
+	livenessProbeTimeout = 500 * time.Millisecond // needs a round trip, 200 ms between continents
 
 	directBufferBytes = 64 << 10
-	directKeepalive   = 2 * time.Second  // a direct stream sends something in at least every second of these intervals
-	directSilentMax   = 5                // intervals in which nothing arrives, until it is closed
-	unacknowledgedMax = 5 * time.Second  // until the kernel gives up sent bytes; above peerSilenceMax, since a peer that does not read counts too
-	inlineBytesMax    = 32 << 10         // queued bytes that the caller of Send writes itself; more would hold the node up
-	noticeDelayMax    = time.Millisecond // see noticeDelay
+	// directKeepalive is the keepalive interval of a direct stream, which sends at least once in
+	// any two intervals.
+	directKeepalive = 2 * time.Second
+	// directSilentMax is the number of intervals without received bytes that closes a direct
+	// stream.
+	directSilentMax = 5
+	// unacknowledgedMax is the TCP user timeout: how long sent bytes may stay unacknowledged before
+	// the kernel closes the connection. It is above peerSilenceMax, since it also applies to a peer
+	// that merely does not read.
+	unacknowledgedMax = 5 * time.Second
+	// inlineBytesMax is the most queued bytes that the caller of Send writes itself. Writing more
+	// would delay the node's event loop.
+	inlineBytesMax = 32 << 10
+	noticeDelayMax = time.Millisecond // see commitNoticeDelay
 
-	snapshotSilenceMax   = time.Duration(replica.TransferSilenceNanos) // without progress of a transfer
-	snapshotFinishMax    = time.Minute                                 // how long a receiver may be busy after the last chunk
-	snapshotBusyInterval = time.Second                                 // how often a receiver that is still building says so
+	// snapshotSilenceMax is how long a snapshot transfer may make no progress.
+	snapshotSilenceMax = time.Duration(replica.TransferSilenceNanos)
+	// snapshotFinishMax is how long a receiver may be busy after the last chunk.
+	snapshotFinishMax = time.Minute
+	// snapshotBusyInterval is how often a receiver reports that it is still busy.
+	snapshotBusyInterval = time.Second
 
 	windowBytes     = 4 << 20 // HTTP/2 window of bulk and snapshot connections
 	refusalLogEvery = 30 * time.Second

@@ -17,28 +17,29 @@ import (
 
 var errUnexpected = errors.New("transport: this frame does not come down this link")
 
-// link keeps one stream to a peer up and pumps its box into it.
+// link maintains one outgoing stream to a peer and sends its queue on that stream. A session is the
+// lifetime of one connection; when it ends, the link reconnects with backoff.
 type link struct {
-	peer *peer
-	kind LinkKind
-	box  box
+	peer  *peer
+	kind  LinkKind
+	queue sendQueue
 
-	retry chan struct{} // has room for one: try again now
+	retry chan struct{} // capacity 1; ends the current backoff
 
-	mu      sync.Mutex
-	current context.CancelFunc // of the session that is running
+	mu            sync.Mutex
+	cancelSession context.CancelFunc // cancels the current session
 
-	sending sync.Mutex    // held from taking frames until they are sent, which keeps their order
-	direct  *directStream // of the session that is running, if it has one
+	sending sync.Mutex    // held from dequeuing frames until they are sent, to keep their order
+	direct  *directStream // the current session's stream, if its protocol is Direct
 	buffer  []byte
 
-	at   string           // where the peer was reached last
-	down time.Time        // since when there is no session; zero while there is one
-	ends loglimit.Limiter // of lines about how sessions end, by kind
+	address       string           // where the peer was last reached
+	downSince     time.Time        // when the link went down; zero while it is connected
+	endLogLimiter loglimit.Limiter // limits the log lines of logEnd
 }
 
-func newLink(p *peer, k LinkKind, b box) *link {
-	return &link{peer: p, kind: k, box: b, retry: make(chan struct{}, 1), ends: loglimit.Limiter{Every: refusalLogEvery}}
+func newLink(p *peer, k LinkKind, b sendQueue) *link {
+	return &link{peer: p, kind: k, queue: b, retry: make(chan struct{}, 1), endLogLimiter: loglimit.Limiter{Every: refusalLogEvery}}
 }
 
 func (l *link) retryNow() {
@@ -48,30 +49,31 @@ func (l *link) retryNow() {
 	}
 }
 
+// reset ends the current session, which makes the link reconnect.
 func (l *link) reset() {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	if l.current != nil {
-		l.current()
+	if l.cancelSession != nil {
+		l.cancelSession()
 	}
 }
 
-// run keeps the link up until ctx ends.
+// run keeps the link connected until ctx ends.
 func (l *link) run(ctx context.Context) {
-	l.down = time.Now()
+	l.downSince = time.Now()
 	wait := backoffMin
-	known := true // how the peer is: it was never met, or its end was told
+	known := true // false from a connection until the peer's exit is reported
 	for ctx.Err() == nil {
-		connected, err := l.session(ctx)
-		l.ended(connected, err, ctx.Err() != nil)
-		if known = known && !connected; !known && l.kind == Control && ctx.Err() == nil && l.connectionRefused() {
+		connected, err := l.runSession(ctx)
+		l.onSessionEnd(connected, err, ctx.Err() != nil)
+		if known = known && !connected; !known && l.kind == Control && ctx.Err() == nil && l.isConnectionRefused() {
 			l.peer.t.handler.Ended(l.peer.id)
 			known = true
 		}
 		if connected {
 			wait = backoffMin
 		}
-		if l.pause(ctx, wait) {
+		if l.backOff(ctx, wait) {
 			wait = backoffMin
 		} else {
 			wait = min(2*wait, backoffMax)
@@ -79,8 +81,9 @@ func (l *link) run(ctx context.Context) {
 	}
 }
 
-// pause waits between half of d and d; true says that it was woken.
-func (l *link) pause(ctx context.Context, d time.Duration) bool {
+// backOff waits for a random time between d/2 and d. It returns true if retryNow ended the wait
+// early.
+func (l *link) backOff(ctx context.Context, d time.Duration) bool {
 	timer := time.NewTimer(d/2 + rand.N(d/2))
 	defer timer.Stop()
 	select {
@@ -92,30 +95,30 @@ func (l *link) pause(ctx context.Context, d time.Duration) bool {
 	return false
 }
 
-// session is one life of the link: connect, handshake, pump until something breaks.
-func (l *link) session(parent context.Context) (connected bool, err error) {
+// runSession connects, performs the handshake, and then sends and receives until an error occurs.
+func (l *link) runSession(parent context.Context) (connected bool, err error) {
 	ctx, cancel := context.WithCancel(parent)
 	defer cancel()
 	l.mu.Lock()
-	l.current = cancel
+	l.cancelSession = cancel
 	l.mu.Unlock()
-	conn, err := l.find(ctx)
+	conn, err := l.dialAnyAddress(ctx)
 	if err != nil {
 		return false, err
 	}
 	defer conn.Close()
-	l.opened(conn)
+	l.onConnected(conn)
 	defer l.peer.counters[l.kind].connected.Add(-1)
 	var reading sync.WaitGroup
-	defer reading.Wait() // after cancel, which runs first
+	defer reading.Wait() // runs after the cancel below
 	defer cancel()
 	read := make(chan error, 1)
-	silence := l.watch()
+	silence := l.startPongTimer()
 	reading.Go(func() {
-		read <- l.read(conn.stream, silence)
+		read <- l.readLoop(conn.stream, silence)
 		cancel()
 	})
-	err = l.write(ctx, conn.stream)
+	err = l.writeLoop(ctx, conn.stream)
 	cancel()
 	cause := <-read
 	if silence != nil {
@@ -127,14 +130,14 @@ func (l *link) session(parent context.Context) (connected bool, err error) {
 	return true, err
 }
 
-// find dials the peer where it may be, one address after the other.
-func (l *link) find(ctx context.Context) (connection, error) {
+// dialAnyAddress tries the peer's known addresses in order, and returns the first connection.
+func (l *link) dialAnyAddress(ctx context.Context) (connection, error) {
 	var all error
 	for _, address := range l.peer.route.addresses() {
 		conn, err := l.peer.t.connect(ctx, l.peer.id, address, l.kind)
 		if err == nil {
-			l.at = address
-			l.peer.route.reached(address)
+			l.address = address
+			l.peer.route.setReached(address)
 			return conn, nil
 		}
 		if all != nil {
@@ -145,46 +148,49 @@ func (l *link) find(ctx context.Context) (connection, error) {
 	return connection{}, all
 }
 
-// connectionRefused says that no process listens at the peer's address. A machine answers so for a process that is gone; one that is cut off or has lost
-// its power does not answer at all.
-func (l *link) connectionRefused() bool {
-	conn, err := net.DialTimeout("tcp", l.at, desertedTimeout)
+// isConnectionRefused reports whether the peer's machine refuses connections at its address, which
+// shows that the process has exited. A machine that is partitioned or has lost power does not
+// answer at all.
+func (l *link) isConnectionRefused() bool {
+	conn, err := net.DialTimeout("tcp", l.address, livenessProbeTimeout)
 	if err == nil {
 		conn.Close()
 	}
 	return errors.Is(err, syscall.ECONNREFUSED)
 }
 
-// watch resets the peer's links when no pong arrives for too long; only the control link, whose traffic is light, pings.
-func (l *link) watch() *time.Timer {
+// startPongTimer starts a timer that resets all links to the peer if no pong arrives in time. Only
+// the control link pings, since its traffic is light; for other links the result is nil.
+func (l *link) startPongTimer() *time.Timer {
 	if l.kind != Control {
 		return nil
 	}
 	return time.AfterFunc(peerSilenceMax, l.peer.reset)
 }
 
-func (l *link) opened(conn connection) {
+// onConnected updates the queue, counters and log after a successful handshake.
+func (l *link) onConnected(conn connection) {
 	c := &l.peer.counters[l.kind]
 	c.direct.Store(conn.protocol == Direct)
 	c.connects.Add(1)
 	c.connected.Add(1)
-	l.box.opened(conn.traces)
-	l.down = time.Time{}
-	l.ends.Reset()
-	l.peer.t.log.Debug("peer connected", "peer", l.peer.id, "link", l.kind.String(), "address", l.at,
+	l.queue.onConnected(conn.traces)
+	l.downSince = time.Time{}
+	l.endLogLimiter.Reset()
+	l.peer.t.log.Debug("peer connected", "peer", l.peer.id, "link", l.kind.String(), "address", l.address,
 		"transport", conn.protocol)
 	if l.peer.t.direct && conn.protocol != Direct && l.kind == Bulk {
 		l.peer.t.log.Info("the links to a peer use gRPC: its peer-transport is grpc, "+
 			"it is an earlier release, or a proxy is in between", "peer", l.peer.id)
 	}
 	if _, moved := l.peer.route.moved(); moved && l.kind == Control {
-		l.peer.t.log.Info("peer has moved", "peer", l.peer.id, "address", l.at, "before", l.peer.route.recorded)
+		l.peer.t.log.Info("peer has moved", "peer", l.peer.id, "address", l.address, "before", l.peer.route.configured)
 	}
 }
 
-// ended reports that the session is over or could not begin.
-func (l *link) ended(connected bool, err error, stopping bool) {
-	dropped, report := l.box.broke(connected)
+// onSessionEnd notifies the queue and the handler that a session has ended or could not begin.
+func (l *link) onSessionEnd(connected bool, err error, stopping bool) {
+	dropped, report := l.queue.onDisconnected(connected)
 	l.peer.counters[l.kind].dropped.Add(uint64(dropped))
 	if stopping {
 		return
@@ -198,24 +204,25 @@ func (l *link) ended(connected bool, err error, stopping bool) {
 	l.logEnd(connected, err)
 }
 
-// logEnd logs how a session ended when that is of another kind than last time, and again every refusalLogEvery. Only the control link speaks
-// above debug level. A peer that can't be reached is worth a warning once it had the time to start.
+// logEnd logs why a session ended: immediately if the cause differs from the last one, and
+// otherwise every refusalLogEvery. Only the control link logs above debug level. An unreachable
+// peer is a warning only after it has had time to start.
 func (l *link) logEnd(connected bool, err error) {
 	now := time.Now()
 	if connected {
-		l.down = now
+		l.downSince = now
 	}
 	kind, level, refusal := "peer not reachable", slog.LevelInfo, (*Refusal)(nil)
-	why := "" // a refusal's text has no ports in it, which differ each time
+	why := "" // only for refusals; other errors contain ports, which differ each time
 	switch {
 	case errors.As(err, &refusal):
 		kind, level, why = "peer refused", slog.LevelError, refusal.Text
 	case connected:
 		kind, level = "peer disconnected", slog.LevelWarn
-	case now.Sub(l.down) >= peerSilenceMax:
+	case now.Sub(l.downSince) >= peerSilenceMax:
 		kind, level = "peer not reachable: start it, or check its address in the setting peers, here and there", slog.LevelWarn
 	}
-	if _, ok := l.ends.Admit(now, kind+why); !ok {
+	if _, ok := l.endLogLimiter.Admit(now, kind+why); !ok {
 		return
 	}
 	if l.kind != Control {
@@ -228,14 +235,14 @@ func (l *link) logEnd(connected bool, err error) {
 	l.peer.t.log.Log(context.Background(), level, kind, "peer", l.peer.id, "link", l.kind.String(), "address", strings.Join(l.peer.route.addresses(), ", "), "error", text)
 }
 
-// read takes what comes down the stream.
-func (l *link) read(s stream, silence *time.Timer) error {
+// readLoop receives the pongs and replies that the peer sends back on this link's stream.
+func (l *link) readLoop(s stream, silence *time.Timer) error {
 	for {
 		var p packet
 		if err := s.RecvMsg(&p); err != nil {
 			return err
 		}
-		f := frames{b: p.frames, peer: l.peer.id}
+		f := frameReader{b: p.frames, peer: l.peer.id}
 		n := 0
 		for ; f.more(); n++ {
 			k, payload, err := f.next()
@@ -246,12 +253,12 @@ func (l *link) read(s stream, silence *time.Timer) error {
 				silence.Reset(peerSilenceMax)
 				l.peer.drift.observe(payload, l.peer.t.now())
 			default:
-				if err := l.box.receive(k, payload); err != nil {
+				if err := l.queue.receive(k, payload); err != nil {
 					return err
 				}
 			}
 		}
-		l.box.flush()
-		l.peer.t.received(l.peer.id, l.kind, n, len(p.frames))
+		l.queue.deliverReceived()
+		l.peer.t.countReceived(l.peer.id, l.kind, n, len(p.frames))
 	}
 }

@@ -5,14 +5,15 @@ import (
 	"time"
 )
 
-// flush has the raft messages of the link sent, and never waits. If they are few and the socket is ready it writes them itself, which costs less than
-// waking the link's goroutine.
+// flush starts sending the link's queued Raft messages, and never blocks. If they are small and a
+// direct stream's socket is ready, flush writes them itself, which is cheaper than waking the
+// link's goroutine.
 func (l *link) flush() {
-	o := l.box.(*outbox)
+	o := l.queue.(*messageQueue)
 	if l.sending.TryLock() {
-		inline := l.direct != nil && o.queuedBytes() <= inlineBytesMax && l.direct.socket.idle()
+		inline := l.direct != nil && o.queuedBytes() <= inlineBytesMax && l.direct.socket.isDrained()
 		if inline {
-			_, _ = l.sendNext(l.direct.post) // a failure ends the session
+			_, _ = l.sendNext(l.direct.sendNoWait) // a failure ends the session
 		}
 		l.sending.Unlock()
 		if inline {
@@ -25,8 +26,8 @@ func (l *link) flush() {
 	}
 }
 
-// write pumps the box into the stream, and pings on the control link.
-func (l *link) write(ctx context.Context, s stream) (err error) {
+// writeLoop sends the queued frames until an error occurs. On the control link it also sends pings.
+func (l *link) writeLoop(ctx context.Context, s stream) (err error) {
 	var pings <-chan time.Time
 	if l.kind == Control {
 		ticker := time.NewTicker(pingInterval)
@@ -43,7 +44,7 @@ func (l *link) write(ctx context.Context, s stream) (err error) {
 			err = ctx.Err()
 		case <-pings:
 			err = send(appendFrame(nil, framePing, nil))
-		case <-l.box.wake():
+		case <-l.queue.wake():
 			l.sending.Lock()
 			for sent := true; sent; {
 				sent, err = l.sendNext(send)
@@ -60,26 +61,26 @@ func (l *link) setDirect(s *directStream) {
 	l.direct = s
 }
 
-// sendNext sends one packet, if anything is queued. l.sending is held.
+// sendNext sends one packet if anything is queued. The caller holds l.sending.
 func (l *link) sendNext(send func(frames []byte) error) (sent bool, err error) {
-	b, n := l.box.take(l.buffer[:0])
+	b, n := l.queue.take(l.buffer[:0])
 	if n == 0 {
 		return false, nil
 	}
-	l.buffer = retain(b)
+	l.buffer = reusableBuffer(b)
 	if err := send(b); err != nil {
 		return false, err
 	}
-	l.box.sent()
+	l.queue.onSent()
 	c := &l.peer.counters[l.kind]
 	c.sentFrames.Add(uint64(n))
 	c.sentBytes.Add(uint64(len(b)))
 	return true, nil
 }
 
-// retain drops a buffer that one large message made larger than is worth keeping.
-func retain(b []byte) []byte {
-	if cap(b) > 2*flushBytes {
+// reusableBuffer returns b for reuse, or nil if a large message has made it too large to keep.
+func reusableBuffer(b []byte) []byte {
+	if cap(b) > 2*packetBytesTarget {
 		return nil
 	}
 	return b

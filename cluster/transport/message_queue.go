@@ -8,51 +8,53 @@ import (
 	"github.com/lockstepdb/lockstep/cluster"
 )
 
-// box is a link's bounded queue.
-type box interface {
-	// wake has room for one; it is signalled when the link's goroutine is to send what is queued.
+// sendQueue is the bounded queue of a link: a messageQueue or a forwardQueue.
+type sendQueue interface {
+	// wake returns a channel of capacity 1 that signals the link's goroutine to send.
 	wake() <-chan struct{}
-	// take appends frames of what is queued to dst, up to about flushBytes, and returns how many.
+	// take dequeues frames up to about packetBytesTarget, appends them to dst, and returns their
+	// number.
 	take(dst []byte) ([]byte, int)
-	// receive takes a frame that came down the link's stream.
+	// receive handles a frame that the peer sent back on the link's stream.
 	receive(k frameKind, payload []byte) error
-	// flush hands on what receive gathered from one packet.
-	flush()
-	// sent says that everything taken so far was handed to the connection.
-	sent()
-	// opened says that a session began, and whether its acceptor takes traces.
-	opened(traces bool)
-	// broke says that a session ended, or could not begin (connected false). It returns the number of what was dropped, and
-	// whether the peer is to be reported as unreachable.
-	broke(connected bool) (dropped int, report bool)
+	// deliverReceived passes on what receive has collected from one packet.
+	deliverReceived()
+	// onSent reports that all frames from take were written to the connection.
+	onSent()
+	// onConnected reports that a session has begun, and whether the peer accepts traces.
+	onConnected(traces bool)
+	// onDisconnected reports that a session has ended or, if connected is false, could not begin.
+	// It returns the number of dropped items, and whether to report the peer as unreachable.
+	onDisconnected(connected bool) (dropped int, report bool)
 }
 
-// outbox queues raft messages. While the link is broken it drops at once: an append that waited for the peer to come back
-// would be stale, and raft probes anyway.
-type outbox struct {
+// messageQueue is the sendQueue for Raft messages. While the peer can't be reached it drops
+// messages immediately: an append that waited for the peer would be stale, and Raft probes the
+// follower anyway.
+type messageQueue struct {
 	messagesMax, bytesMax int
 	signal                chan struct{}
 
-	mu       sync.Mutex
-	queued   []*raftpb.Message
-	bytes    int
-	shut     bool // the last attempt to connect failed
-	dropping bool // within an episode that was reported
+	mu          sync.Mutex
+	queued      []*raftpb.Message
+	bytes       int
+	unreachable bool // the last attempt to connect failed
+	dropping    bool // the current outage has been reported
 
-	batch []*raftpb.Message // of take alone
+	batch []*raftpb.Message // used only by take
 }
 
-func newOutbox(messagesMax, bytesMax int) *outbox {
-	return &outbox{messagesMax: messagesMax, bytesMax: bytesMax, signal: make(chan struct{}, 1)}
+func newMessageQueue(messagesMax, bytesMax int) *messageQueue {
+	return &messageQueue{messagesMax: messagesMax, bytesMax: bytesMax, signal: make(chan struct{}, 1)}
 }
 
-// push queues the message or drops it; first is true for the first drop of an episode.
-func (o *outbox) push(m *raftpb.Message) (queued, first bool) {
+// push queues or drops the message. first is true for the first drop of an outage.
+func (o *messageQueue) push(m *raftpb.Message) (queued, first bool) {
 	size := cluster.MessageSize(m)
 	o.mu.Lock()
 	defer o.mu.Unlock()
 	full := len(o.queued) >= o.messagesMax || (len(o.queued) > 0 && o.bytes+size > o.bytesMax)
-	if o.shut || full {
+	if o.unreachable || full {
 		first, o.dropping = !o.dropping, true
 		return false, first
 	}
@@ -61,19 +63,19 @@ func (o *outbox) push(m *raftpb.Message) (queued, first bool) {
 	return true, false
 }
 
-func (o *outbox) queuedBytes() int {
+func (o *messageQueue) queuedBytes() int {
 	o.mu.Lock()
 	defer o.mu.Unlock()
 	return o.bytes
 }
 
-func (o *outbox) wake() <-chan struct{} { return o.signal }
+func (o *messageQueue) wake() <-chan struct{} { return o.signal }
 
-func (o *outbox) take(dst []byte) ([]byte, int) {
+func (o *messageQueue) take(dst []byte) ([]byte, int) {
 	o.batch = o.batch[:0]
 	o.mu.Lock()
 	n, size := 0, 0
-	for n < len(o.queued) && (n == 0 || size+cluster.MessageSize(o.queued[n]) <= flushBytes) {
+	for n < len(o.queued) && (n == 0 || size+cluster.MessageSize(o.queued[n]) <= packetBytesTarget) {
 		size += cluster.MessageSize(o.queued[n])
 		n++
 	}
@@ -92,29 +94,30 @@ func (o *outbox) take(dst []byte) ([]byte, int) {
 	return dst, n
 }
 
-func (o *outbox) receive(frameKind, []byte) error { return errUnexpected }
+func (o *messageQueue) receive(frameKind, []byte) error { return errUnexpected }
 
-func (o *outbox) flush() {}
+func (o *messageQueue) deliverReceived() {}
 
-// sent ends an episode once the queue is empty: a single message that got through between two drops does not.
-func (o *outbox) sent() {
+// onSent ends an outage once the queue is empty. A single message that gets through between two
+// drops does not end it.
+func (o *messageQueue) onSent() {
 	o.mu.Lock()
 	o.dropping = o.dropping && len(o.queued) > 0
 	o.mu.Unlock()
 }
 
-func (o *outbox) opened(bool) {
+func (o *messageQueue) onConnected(bool) {
 	o.mu.Lock()
-	o.shut = false
+	o.unreachable = false
 	o.mu.Unlock()
 }
 
-func (o *outbox) broke(connected bool) (dropped int, report bool) {
+func (o *messageQueue) onDisconnected(connected bool) (dropped int, report bool) {
 	o.mu.Lock()
 	defer o.mu.Unlock()
 	dropped = len(o.queued)
 	clear(o.queued)
-	o.queued, o.bytes, o.shut = o.queued[:0], 0, !connected
+	o.queued, o.bytes, o.unreachable = o.queued[:0], 0, !connected
 	report = !o.dropping && (connected || dropped > 0)
 	o.dropping = o.dropping || report
 	return dropped, report

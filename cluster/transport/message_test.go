@@ -34,7 +34,8 @@ func TestMessagesReachTheNodeTheyAreFor(t *testing.T) {
 			require.NotSame(t, &sent.Entries[0].Data[0], &m.Entries[0].Data[0])
 		}
 	}
-	eventually(t, "it is counted", func() bool { return a.stats(2, Bulk).SentFrames == 1 }) // after it has left
+	// after it has left
+	eventually(t, "it is counted", func() bool { return a.stats(2, Bulk).SentFrames == 1 })
 }
 
 // A flood of appends that the peer does not read fills the bulk queue and nothing else.
@@ -59,7 +60,8 @@ func TestAFloodOfAppendsDoesNotDelayHeartbeats(t *testing.T) {
 	require.Equal(t, 1, a.drops(2), "an episode is reported once")
 	b.release()
 	eventually(t, "the rest arrives", func() bool { return b.count(raftpb.MsgApp) == appends-int(dropped) })
-	eventually(t, "the episode is over", func() bool { return a.stats(2, Bulk).SentFrames == appends-dropped }) // which is so before it is counted
+	// which is so before it is counted
+	eventually(t, "the episode is over", func() bool { return a.stats(2, Bulk).SentFrames == appends-dropped })
 
 	b.stall()
 	for range appends {
@@ -69,7 +71,7 @@ func TestAFloodOfAppendsDoesNotDelayHeartbeats(t *testing.T) {
 }
 
 func TestQueuesAreBounded(t *testing.T) {
-	o := newOutbox(10, 10_000)
+	o := newMessageQueue(10, 10_000)
 	for range 10 {
 		queued, first := o.push(message(raftpb.MsgHeartbeat, 1, 2, 0))
 		require.True(t, queued)
@@ -82,7 +84,7 @@ func TestQueuesAreBounded(t *testing.T) {
 	require.False(t, first)
 	_, n := o.take(nil)
 	require.Equal(t, 10, n)
-	o.sent()
+	o.onSent()
 	queued, _ = o.push(message(raftpb.MsgApp, 1, 2, 20_000))
 	require.True(t, queued, "a message above the bound passes alone")
 	queued, first = o.push(message(raftpb.MsgApp, 1, 2, 100))
@@ -91,14 +93,14 @@ func TestQueuesAreBounded(t *testing.T) {
 }
 
 func TestFlushesAreBounded(t *testing.T) {
-	o := newOutbox(bulkMessagesMax, bulkBytesMax)
+	o := newMessageQueue(bulkMessagesMax, bulkBytesMax)
 	for range 5 {
-		o.push(message(raftpb.MsgApp, 1, 2, flushBytes*2/5))
+		o.push(message(raftpb.MsgApp, 1, 2, packetBytesTarget*2/5))
 	}
 	for _, want := range []int{2, 2, 1, 0} {
 		b, n := o.take(nil)
 		require.Equal(t, want, n)
-		require.LessOrEqual(t, len(b), flushBytes)
+		require.LessOrEqual(t, len(b), packetBytesTarget)
 	}
 	require.Zero(t, o.bytes)
 }
@@ -122,17 +124,18 @@ func TestLinksComeBack(t *testing.T) {
 	require.GreaterOrEqual(t, a.stats(2, Control).Connects, uint64(2))
 }
 
-// A peer that comes back dials at once, and that ends the backoff of whoever waits for it.
+// A peer that restarts dials immediately, which ends the backoff of the nodes that wait for it.
 func TestAPeerThatDialsEndsTheBackoff(t *testing.T) {
 	a, b := newEndpoint(t, 1), newEndpoint(t, 2)
-	p := &peer{id: 2, counters: &counters{}, t: a.Transport, cancel: func() {}} // its links do not run
+	// its links do not run
+	p := &peer{id: 2, counters: &counters{}, t: a.Transport, cancel: func() {}}
 	p.control, p.bulk, p.forward = newLink(p, Control, nil), newLink(p, Bulk, nil), newLink(p, Forward, nil)
 	a.mu.Lock()
 	a.peers[2] = p
 	a.mu.Unlock()
 	b.SetPeers(map[uint64]string{1: a.address})
 	for _, l := range []*link{p.control, p.bulk, p.forward} {
-		require.True(t, l.pause(background(t), time.Hour))
+		require.True(t, l.backOff(background(t), time.Hour))
 	}
 }
 
@@ -174,9 +177,9 @@ func TestMessagesInAnothersNameAreRefused(t *testing.T) {
 		"a proposal":       message(raftpb.MsgProp, 1, 2, 5),
 		"a snapshot":       message(raftpb.MsgSnap, 1, 2, 0),
 	} {
-		require.Error(t, e.legitimate(1, m), name)
+		require.Error(t, e.validateMessage(1, m), name)
 	}
-	require.NoError(t, e.legitimate(1, message(raftpb.MsgApp, 1, 2, 5)))
+	require.NoError(t, e.validateMessage(1, message(raftpb.MsgApp, 1, 2, 5)))
 }
 
 func FuzzFrames(f *testing.F) {
@@ -184,7 +187,7 @@ func FuzzFrames(f *testing.F) {
 	f.Add([]byte{3, 255, 255, 255, 255})
 	f.Fuzz(func(t *testing.T, b []byte) {
 		var again []byte
-		w := frames{b: b}
+		w := frameReader{b: b}
 		for w.more() {
 			k, payload, err := w.next()
 			if err != nil {

@@ -7,13 +7,13 @@ import (
 	"go.etcd.io/raft/v3/raftpb"
 )
 
-// peer holds the three links to one node.
+// peer holds the three long-lived links to one node.
 type peer struct {
 	id       uint64
 	route    route
 	counters *counters
 	drift    clockDrift
-	notices  noticeDelay
+	notices  commitNoticeDelay
 	t        *Transport
 	control  *link
 	bulk     *link
@@ -21,20 +21,20 @@ type peer struct {
 	cancel   context.CancelFunc
 }
 
-// startPeer is called with t.mu held.
+// startPeer creates a peer and starts its links. The caller holds t.mu.
 func (t *Transport) startPeer(id uint64, address string) *peer {
 	ctx, cancel := context.WithCancel(t.ctx)
-	p := &peer{id: id, route: route{recorded: address}, counters: t.idle[id], t: t, cancel: cancel}
+	p := &peer{id: id, route: route{configured: address}, counters: t.retiredCounters[id], t: t, cancel: cancel}
 	if p.counters == nil {
 		p.counters = &counters{}
 	}
-	delete(t.idle, id)
-	p.route.tell(t.places[id])
-	control := newOutbox(controlMessagesMax, controlBytesMax)
-	bulk := newOutbox(bulkMessagesMax, bulkBytesMax)
+	delete(t.retiredCounters, id)
+	p.route.setAdvertised(t.advertised[id])
+	control := newMessageQueue(controlMessagesMax, controlBytesMax)
+	bulk := newMessageQueue(bulkMessagesMax, bulkBytesMax)
 	p.control = newLink(p, Control, control)
 	p.bulk = newLink(p, Bulk, bulk)
-	p.notices.max, p.notices.late = noticeDelayMax, p.bulk.flush
+	p.notices.max, p.notices.flush = noticeDelayMax, p.bulk.flush
 	p.forward = newLink(p, Forward, newForwardQueue(t.handler.Answered))
 	for _, l := range []*link{p.control, p.bulk, p.forward} {
 		t.work.Go(func() { l.run(ctx) })
@@ -44,13 +44,14 @@ func (t *Transport) startPeer(id uint64, address string) *peer {
 
 func (p *peer) stop() { p.cancel() }
 
-// queue queues the message on its link and reports the first drop of an episode. It adds the links that are to be flushed to due.
-func (p *peer) queue(m *raftpb.Message, due []*link) []*link {
+// enqueue queues the message on the link for its type, and reports the first drop of an outage to
+// the handler. It returns due extended by the links that the caller must flush.
+func (p *peer) enqueue(m *raftpb.Message, due []*link) []*link {
 	l := p.bulk
-	if onControl(m.GetType()) {
+	if isControlMessage(m.GetType()) {
 		l = p.control
 	}
-	queued, first := l.box.(*outbox).push(m)
+	queued, first := l.queue.(*messageQueue).push(m)
 	if !queued {
 		p.counters[l.kind].dropped.Add(1)
 	}
@@ -59,10 +60,12 @@ func (p *peer) queue(m *raftpb.Message, due []*link) []*link {
 	}
 	switch k := m.GetType(); {
 	case k == raftpb.MsgApp && len(m.GetEntries()) > 0:
-		p.notices.entries(p.t.now())
-	case k == raftpb.MsgApp && p.notices.hold(p.t.now()):
+		p.notices.onEntries(p.t.now())
+	case k == raftpb.MsgApp && p.notices.shouldDelay(p.t.now()):
 		return due
-	case k == raftpb.MsgReadIndexResp, k == raftpb.MsgTimeoutNow: // the peer needs the commit index to act on them
+	case k == raftpb.MsgReadIndexResp, k == raftpb.MsgTimeoutNow:
+		// The peer needs the commit index to act on these messages, so send any delayed commit
+		// notice too.
 		due = append(due, p.bulk)
 	}
 	if slices.Contains(due, l) {
@@ -71,22 +74,24 @@ func (p *peer) queue(m *raftpb.Message, due []*link) []*link {
 	return append(due, l)
 }
 
-// retryNow ends the backoff of all links: the peer is there, since it dialled this node.
+// retryNow ends the backoff of all links. It is called when the peer has dialled this node, and so
+// is known to be up.
 func (p *peer) retryNow() {
 	for _, l := range []*link{p.control, p.bulk, p.forward} {
 		l.retryNow()
 	}
 }
 
-// reset breaks the current connection of all links: the peer went silent.
+// reset closes the current connections of all links, after the peer has gone silent.
 func (p *peer) reset() {
 	for _, l := range []*link{p.control, p.bulk, p.forward} {
 		l.reset()
 	}
 }
 
-// onControl says which messages go apart from appends, so that none of them waits behind megabytes.
-func onControl(k raftpb.MessageType) bool {
+// isControlMessage reports whether a message type uses the control link, where it does not queue
+// after large appends.
+func isControlMessage(k raftpb.MessageType) bool {
 	switch k {
 	case raftpb.MsgHeartbeat, raftpb.MsgHeartbeatResp, raftpb.MsgVote, raftpb.MsgVoteResp, raftpb.MsgPreVote,
 		raftpb.MsgPreVoteResp, raftpb.MsgReadIndex, raftpb.MsgReadIndexResp, raftpb.MsgTimeoutNow, raftpb.MsgTransferLeader:

@@ -11,21 +11,24 @@ import (
 	grpcpeer "google.golang.org/grpc/peer"
 )
 
-// directPreface and the LinkKind begin a direct stream, and the acceptor repeats both. Together they are as long as the preface of HTTP/2: so an acceptor
-// reads the same number of bytes to distinguish the two, and a release that knows only gRPC closes the connection at once.
+// directPreface, followed by the LinkKind, begins a direct stream, and the acceptor echoes both.
+// Together they are as long as HTTP/2's client preface. So an acceptor reads the same number of
+// bytes for either protocol, and a release that knows only gRPC closes the connection immediately.
 const directPreface = "LOCKSTEP PEER LINK 1\r\n\n"
 
+// preface holds the first bytes of a connection, which select the protocol.
 type preface [clientPrefaceBytes]byte
 
 func prefaceOf(k LinkKind) preface { return preface(append([]byte(directPreface), byte(k))) }
 
-// errOnlyGRPC means that what listens at an address did not accept a direct stream: a node that
-// is set to gRPC, an earlier release, or a proxy for HTTP/2.
+// errOnlyGRPC means that the other side did not accept a direct stream. It may be a node that is
+// configured for gRPC, an earlier release, or an HTTP/2 proxy.
 var errOnlyGRPC = errors.New("transport: the peer accepts no direct stream")
 
-// dialDirect connects and shakes hands within handshakeTimeout. The stream ends with ctx at the latest.
+// dialDirect opens a direct stream and performs the handshake within handshakeTimeout. The stream
+// ends with ctx at the latest.
 func (t *Transport) dialDirect(ctx context.Context, node uint64, address string, k LinkKind) (s *directStream, err error) {
-	handshake, cancel := context.WithTimeoutCause(ctx, handshakeTimeout, errHandshakeLate)
+	handshake, cancel := context.WithTimeoutCause(ctx, handshakeTimeout, errHandshakeTimeout)
 	defer cancel()
 	raw, err := dialSocket(handshake, address)
 	if err != nil {
@@ -33,13 +36,13 @@ func (t *Transport) dialDirect(ctx context.Context, node uint64, address string,
 	}
 	inTime := context.AfterFunc(handshake, func() { raw.Close() })
 	under := &backlogConn{Conn: raw}
-	conn, _, err := t.dialling(node).ClientHandshake(handshake, address, under)
+	conn, _, err := t.clientCredentials(node).ClientHandshake(handshake, address, under)
 	if err == nil {
 		err = offerDirect(conn, k)
 	}
 	if err == nil {
 		s = newDirectStream(ctx, under, conn, nil)
-		_, err = t.greet(s, node)
+		_, err = t.sendHandshake(s, node)
 	}
 	if !inTime() {
 		err = context.Cause(handshake)
@@ -54,7 +57,8 @@ func (t *Transport) dialDirect(ctx context.Context, node uint64, address string,
 	return s, nil
 }
 
-// offerDirect exchanges prefaces. After any failure gRPC is tried, which reports the same one if it had another cause.
+// offerDirect exchanges prefaces. It returns errOnlyGRPC for any failure: if the failure has
+// another cause, the following attempt with gRPC reports that cause.
 func offerDirect(conn net.Conn, k LinkKind) error {
 	var answer preface
 	own := prefaceOf(k)
@@ -67,13 +71,14 @@ func offerDirect(conn net.Conn, k LinkKind) error {
 	return nil
 }
 
-// dispatch reads the preface of an accepted connection. It serves a direct stream to its end and then returns credentials.ErrConnDispatched; nil
-// leaves the connection to gRPC.
+// dispatch reads the preface of an accepted connection and selects the protocol. It serves a direct
+// stream until that ends, and then returns credentials.ErrConnDispatched. It returns nil to leave
+// the connection to gRPC.
 func (t *Transport) dispatch(under *backlogConn, info inboundInfo) error {
 	defer context.AfterFunc(t.ctx, func() { under.Close() })()
 	in := info.conn
 	var theirs preface
-	if _, err := io.ReadFull(in.Conn, theirs[:]); err != nil { // within gRPC's deadline for a handshake
+	if _, err := io.ReadFull(in.Conn, theirs[:]); err != nil { // gRPC's handshake deadline applies
 		return err
 	}
 	k := LinkKind(theirs[len(directPreface)])
@@ -89,6 +94,6 @@ func (t *Transport) dispatch(under *backlogConn, info inboundInfo) error {
 	}
 	s := newDirectStream(grpcpeer.NewContext(t.ctx, &grpcpeer.Peer{Addr: in.RemoteAddr(), AuthInfo: info}), under, in.Conn, in)
 	defer s.Close()
-	_ = t.accept(k, s) // the dialler reports the end of its link
+	_ = t.accept(k, s) // the dialler logs why its link ended
 	return credentials.ErrConnDispatched
 }

@@ -7,36 +7,40 @@ import (
 	"github.com/lockstepdb/lockstep/internal/lib/wire"
 )
 
-// RefusalCode says why a peer is refused. Numbers are part of the protocol and never change.
+// RefusalCode is the reason for refusing a peer. The numbers are part of the protocol and must
+// never change.
 type RefusalCode uint8
 
 const (
-	RefusedVersion     RefusalCode = iota + 1 // another version of the protocol
-	RefusedCluster                            // another cluster
-	RefusedTarget                             // the address belongs to another node
-	RefusedInstance                           // a node came back without its directory
-	RefusedRemoved                            // the node was removed from the cluster
-	RefusedUnknown                            // the node is not a member (or not yet, as far as this node knows)
-	RefusedFounding                           // the configured founding nodes differ
-	RefusedBusy                               // not now; try again
-	RefusedFailed                             // the acceptor failed at something of its own
-	RefusedSettings                           // settings that decide what commands come to differ
-	RefusedCertificate                        // the certificate speaks for another node
+	RefusedVersion  RefusalCode = iota + 1 // incompatible versions
+	RefusedCluster                         // another cluster
+	RefusedTarget                          // the address belongs to another node
+	RefusedInstance                        // the node has lost or replaced its data directory
+	RefusedRemoved                         // the node was removed from the cluster
+	// RefusedUnknown means that the node is no member, as far as the refusing node knows yet.
+	RefusedUnknown
+	RefusedFounding    // the configured founding nodes differ
+	RefusedBusy        // temporary; try again
+	RefusedFailed      // the refusing node had an internal error
+	RefusedSettings    // settings that must be the same on all nodes differ
+	RefusedCertificate // the certificate names another node
 )
 
-// Refusal says that one of two nodes does not talk to the other. It is the error of a failed handshake on both sides.
+// Refusal reports that one node has refused another in the handshake. Both sides get it as the
+// handshake's error.
 type Refusal struct {
 	Code RefusalCode
-	Node uint64 // the node that is at fault: the stranger, or the one that lost its directory
+	Node uint64 // the node at fault, such as one that lost its directory
 	By   uint64 // the node that refused
-	Text string // why, and what to do
+	Text string // the reason, and what to do
 }
 
 func (r *Refusal) Error() string {
 	return fmt.Sprintf("node %d is refused by node %d: %s", r.Node, r.By, r.Text)
 }
 
-// OtherInstance is the refusal of a node that lost its directory; by knows it under an earlier instance.
+// OtherInstance returns the refusal of a node that has lost its data directory. by is the node that
+// knows its earlier instance.
 func OtherInstance(node, by uint64) *Refusal {
 	return &Refusal{Code: RefusedInstance, Node: node, By: by, Text: fmt.Sprintf(
 		"node %d came back with another instance, so its data-dir is not the directory that it had: if that is a mistake, start it with the right one; "+

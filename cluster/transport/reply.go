@@ -34,7 +34,8 @@ func appendReply(dst []byte, r *cluster.Reply) []byte {
 	return endFrame(appendReplyParts(dst, r), at)
 }
 
-// Parts that only the answer to a command of version 2 or later has. Who sent such a command can read them.
+// Flags of the optional parts of a reply. Only replies to commands of version 2 or later have such
+// parts, and a node that sent such a command can decode them.
 const (
 	replyTxn = 1 << iota
 	replyBehind

@@ -7,38 +7,40 @@ import (
 	"sync"
 )
 
-// Place is where a node is reached, as host:port each. HTTP and GRPC are for clients, and empty when they were not told.
+// Place holds a node's addresses, each as host:port. HTTP and GRPC are for clients, and are empty
+// if the node did not advertise them.
 type Place struct{ Peer, HTTP, GRPC string }
 
-// route is how a peer is reached: at the address that is recorded here, or where it says itself that it is. A node that has moved tells so
-// when it dials this one.
+// route chooses the address at which to dial a peer: the one from SetPeers, or the one that the
+// peer advertises. A node that has moved advertises its new address when it dials this node.
 type route struct {
-	recorded string
+	configured string
 
-	mu   sync.Mutex
-	told Place  // by the peer, of itself; Peer is empty if it is of no use
-	good string // where it was reached last, unless it has told of another place since
+	mu          sync.Mutex
+	advertised  Place  // from the peer's Hello; zero if its address is unusable
+	lastReached string // cleared when the peer advertises another address
 }
 
-// tell takes in what a verified peer says of itself. Nobody else is believed about it.
-func (r *route) tell(p Place) {
-	if !reachable(p.Peer, r.recorded) {
+// setAdvertised records the addresses from a verified peer's own Hello. Addresses that third
+// parties report are never used.
+func (r *route) setAdvertised(p Place) {
+	if !isUsableAddress(p.Peer, r.configured) {
 		p = Place{}
 	}
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	if p.Peer != r.told.Peer {
-		r.good = ""
+	if p.Peer != r.advertised.Peer {
+		r.lastReached = ""
 	}
-	r.told = p
+	r.advertised = p
 }
 
-// addresses are where to try, in this order.
+// addresses returns the addresses to try, in order of preference.
 func (r *route) addresses() []string {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	var all []string
-	for _, address := range []string{r.good, r.told.Peer, r.recorded} {
+	for _, address := range []string{r.lastReached, r.advertised.Peer, r.configured} {
 		if address != "" && !slices.Contains(all, address) {
 			all = append(all, address)
 		}
@@ -46,60 +48,63 @@ func (r *route) addresses() []string {
 	return all
 }
 
-// reached notes where the peer was found.
-func (r *route) reached(address string) {
+// setReached records the address at which the peer was reached.
+func (r *route) setReached(address string) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	r.good = address
+	r.lastReached = address
 }
 
-// moved is where the peer is if that is not the recorded address.
+// moved returns the peer's advertised addresses, and whether it was reached there instead of at the
+// configured address.
 func (r *route) moved() (Place, bool) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	return r.told, r.good != "" && r.good == r.told.Peer && r.good != r.recorded
+	return r.advertised, r.lastReached != "" && r.lastReached == r.advertised.Peer && r.lastReached != r.configured
 }
 
-// reachable says whether an address that a peer tells can be one for others. Not every node knows its own: it may listen on all interfaces,
-// or be configured with an address of its own machine.
-func reachable(address, recorded string) bool {
+// isUsableAddress reports whether another node can dial an advertised address. Not every node knows
+// its public address: it may listen on all interfaces, or be configured with a loopback address.
+func isUsableAddress(address, recorded string) bool {
 	host, port, err := net.SplitHostPort(address)
 	if err != nil || host == "" || port == "" || port == "0" || len(address) > addressBytesMax {
 		return false
 	}
-	return !unspecified(host) && (!loopback(host) || loopbackAddress(recorded))
+	return !isUnspecified(host) && (!isLoopback(host) || isLoopbackAddress(recorded))
 }
 
-func unspecified(host string) bool {
+func isUnspecified(host string) bool {
 	ip, err := netip.ParseAddr(host)
 	return err == nil && ip.IsUnspecified()
 }
 
-func loopback(host string) bool {
+func isLoopback(host string) bool {
 	ip, err := netip.ParseAddr(host)
 	return host == "localhost" || err == nil && ip.IsLoopback()
 }
 
-func loopbackAddress(address string) bool {
+func isLoopbackAddress(address string) bool {
 	host, _, err := net.SplitHostPort(address)
-	return err == nil && loopback(host)
+	return err == nil && isLoopback(host)
 }
 
-// tell takes in where a verified peer says that it is, also before it is known where else it may be.
-func (t *Transport) tell(h *Hello) {
+// recordAdvertised stores the addresses from a verified peer's Hello, even if SetPeers has not
+// named that peer yet.
+func (t *Transport) recordAdvertised(h *Hello) {
 	place := Place{Peer: h.Address, HTTP: h.HTTP, GRPC: h.GRPC}
 	t.mu.Lock()
-	if _, known := t.places[h.Node]; known || len(t.places) < metMax {
-		t.places[h.Node] = place
+	if _, known := t.advertised[h.Node]; known || len(t.advertised) < metMax {
+		t.advertised[h.Node] = place
 	}
 	p := t.peers[h.Node]
 	t.mu.Unlock()
 	if p != nil {
-		p.route.tell(place)
+		p.route.setAdvertised(place)
 	}
 }
 
-// Moved are the peers that were reached elsewhere than SetPeers said, and where they say that they are.
+// Moved returns the advertised addresses of the peers that were reached at another address than
+// SetPeers gave.
 func (t *Transport) Moved() map[uint64]Place {
 	t.mu.RLock()
 	defer t.mu.RUnlock()

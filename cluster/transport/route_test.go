@@ -13,29 +13,30 @@ import (
 )
 
 func TestWhereAPeerIsLookedFor(t *testing.T) {
-	r := route{recorded: "old:1"}
+	r := route{configured: "old:1"}
 	require.Equal(t, []string{"old:1"}, r.addresses())
-	r.reached("old:1")
-	r.tell(Place{Peer: "new:1"})
+	r.setReached("old:1")
+	r.setAdvertised(Place{Peer: "new:1"})
 	require.Equal(t, []string{"new:1", "old:1"}, r.addresses(), "where it says that it is now comes first")
 	_, moved := r.moved()
 	require.False(t, moved, "it was not reached there yet")
-	r.reached("old:1") // it can't be reached from here by the name that it has for itself
-	r.tell(Place{Peer: "new:1"})
+	r.setReached("old:1") // it can't be reached from here by the name that it has for itself
+	r.setAdvertised(Place{Peer: "new:1"})
 	require.Equal(t, []string{"old:1", "new:1"}, r.addresses())
-	r.reached("new:1")
+	r.setReached("new:1")
 	place, moved := r.moved()
 	require.True(t, moved)
 	require.Equal(t, Place{Peer: "new:1"}, place)
-	r.tell(Place{Peer: "old:1"})
+	r.setAdvertised(Place{Peer: "old:1"})
 	require.Equal(t, []string{"old:1"}, r.addresses(), "it has moved back")
 	for _, useless := range []string{"", "0.0.0.0:1", "[::]:1", ":1", "127.0.0.1:1", "localhost:1", "new", "new:0"} {
-		r.tell(Place{Peer: useless})
+		r.setAdvertised(Place{Peer: useless})
 		require.Equal(t, []string{"old:1"}, r.addresses(), useless)
 	}
 }
 
-// A node that starts again elsewhere is found by those that know its old address alone, since it dials them.
+// A node that starts again elsewhere is found by those that know its old address alone, since it
+// dials them.
 func TestAPeerThatMovedIsFound(t *testing.T) {
 	noLeaks(t)
 	a, b := newEndpoint(t, 1), newEndpoint(t, 2)
@@ -51,7 +52,7 @@ func TestAPeerThatMovedIsFound(t *testing.T) {
 	require.Equal(t, moved.address, a.Moved()[2].Peer)
 }
 
-// A peer that dialled before this node knew its peers has told where it is, too.
+// The address that a peer advertises is used even if it dialled before this node knew its peers.
 func TestAPeerIsFoundThatCameEarly(t *testing.T) {
 	a, b := newEndpoint(t, 1), newEndpoint(t, 2)
 	b.SetPeers(map[uint64]string{1: a.address})

@@ -17,21 +17,24 @@ import (
 	"github.com/lockstepdb/lockstep/internal/lib/wire"
 )
 
-// SnapshotHeader begins a transfer.
+// SnapshotHeader is the first frame of a snapshot transfer.
 type SnapshotHeader struct {
 	Message *raftpb.Message // the MsgSnap, without data
-	Bytes   int64           // about what follows; for progress only
+	Bytes   int64           // the approximate size; only for logging progress
 }
 
-// Mark names the snapshot.
+// Mark returns the snapshot's index and term.
 func (h *SnapshotHeader) Mark() cluster.SnapshotMark {
 	m := h.Message.GetSnapshot().GetMetadata()
 	return cluster.SnapshotMark{Index: m.GetIndex(), Term: m.GetTerm()}
 }
 
-// SendSnapshot streams a snapshot to the peer of its message on a connection of its own and returns nil once the peer has it, durably.
-// next returns the chunks in order, at most FrameBytesMax less a frame header each, and io.EOF after the last; a chunk may be
-// overwritten when next is called again. It gives up after snapshotSilenceMax without progress.
+// SendSnapshot streams a snapshot to the recipient of h.Message on a separate connection. It
+// returns nil once the peer has stored the snapshot durably, and gives up after snapshotSilenceMax
+// without progress.
+//
+// next returns the chunks in order, and io.EOF after the last. A chunk and its frame header must
+// fit into FrameBytesMax. next may reuse a chunk's memory in its following call.
 func (t *Transport) SendSnapshot(ctx context.Context, h SnapshotHeader, next func() ([]byte, error)) error {
 	p := t.peer(h.Message.GetTo())
 	if p == nil {
@@ -41,7 +44,7 @@ func (t *Transport) SendSnapshot(ctx context.Context, h SnapshotHeader, next fun
 	defer cancel(nil)
 	stop := context.AfterFunc(t.ctx, func() { cancel(context.Canceled) })
 	defer stop()
-	conn, stream, _, err := t.dial(ctx, p.id, p.route.addresses()[0], Snapshot)
+	conn, stream, _, err := t.dialGRPC(ctx, p.id, p.route.addresses()[0], Snapshot)
 	if err != nil {
 		return err
 	}
@@ -51,48 +54,49 @@ func (t *Transport) SendSnapshot(ctx context.Context, h SnapshotHeader, next fun
 	p.counters[Snapshot].connects.Add(1)
 	p.counters[Snapshot].connected.Add(1)
 	defer p.counters[Snapshot].connected.Add(-1)
-	err = t.stream(&outgoing{stream: stream, counters: p.counters, silence: silence, silenceMax: t.snapshotSilenceMax, finishMax: t.snapshotFinishMax}, h, next)
+	err = t.streamSnapshot(&snapshotSender{stream: stream, counters: p.counters, silence: silence, silenceMax: t.snapshotSilenceMax, finishMax: t.snapshotFinishMax}, h, next)
 	if cause := context.Cause(ctx); err != nil && errors.Is(cause, errSnapshotSilent) {
 		return cause
 	}
 	return err
 }
 
-// errSnapshotUnfinished ends a transfer to a receiver that has everything and does not say that it is durable. Its disk may hang, and others wait for
-// the transfer's place.
+// errSnapshotUnfinished ends a transfer whose receiver has all chunks but does not confirm that
+// they are durable. The receiver's disk may hang, and other followers may be waiting for their
+// transfers.
 var errSnapshotUnfinished = errors.New("transport: the receiver has the whole snapshot and does not finish: its disk may hang")
 
 var errSnapshotSilent = fmt.Errorf("transport: a snapshot's transfer made no progress for %v", snapshotSilenceMax)
 
-// outgoing is a transfer at its sender.
-type outgoing struct {
+// snapshotSender is the sending side of a snapshot transfer.
+type snapshotSender struct {
 	stream     grpc.ClientStream
 	counters   *counters
 	silence    *time.Timer
 	buffer     []byte
-	silenceMax time.Duration // without progress
+	silenceMax time.Duration // the longest time without progress
 	finishMax  time.Duration // how long the receiver may be busy after the last chunk
 }
 
-func (t *Transport) stream(o *outgoing, h SnapshotHeader, next func() ([]byte, error)) error {
+func (t *Transport) streamSnapshot(o *snapshotSender, h SnapshotHeader, next func() ([]byte, error)) error {
 	if err := o.send(frameSnapshot, appendSnapshotHeader(nil, &h)); err != nil {
-		return o.result(err)
+		return o.awaitResult(err)
 	}
 	for n := uint64(0); ; n++ {
 		chunk, err := next()
 		if errors.Is(err, io.EOF) {
-			return o.result(o.send(frameSnapshotEnd, binary.AppendUvarint(nil, n)))
+			return o.awaitResult(o.send(frameSnapshotEnd, binary.AppendUvarint(nil, n)))
 		}
 		if err != nil {
 			return err
 		}
 		if err := o.send(frameChunk, chunk); err != nil {
-			return o.result(err)
+			return o.awaitResult(err)
 		}
 	}
 }
 
-func (o *outgoing) send(k frameKind, payload []byte) error {
+func (o *snapshotSender) send(k frameKind, payload []byte) error {
 	o.buffer = appendFrame(o.buffer[:0], k, payload)
 	if err := o.stream.SendMsg(&packet{o.buffer}); err != nil {
 		return err
@@ -103,8 +107,9 @@ func (o *outgoing) send(k frameKind, payload []byte) error {
 	return nil
 }
 
-// result waits for the receiver's word, which also explains an end of the stream (sendErr io.EOF) before all was sent.
-func (o *outgoing) result(sendErr error) error {
+// awaitResult waits for the receiver's result. If the receiver ended the stream early (sendErr is
+// io.EOF), the result states why.
+func (o *snapshotSender) awaitResult(sendErr error) error {
 	if sendErr != nil && !errors.Is(sendErr, io.EOF) {
 		return sendErr
 	}
@@ -114,7 +119,7 @@ func (o *outgoing) result(sendErr error) error {
 		if err := o.stream.RecvMsg(&p); err != nil {
 			return err
 		}
-		f := frames{b: p.frames}
+		f := frameReader{b: p.frames}
 		k, payload, err := f.next()
 		switch {
 		case err != nil:
@@ -129,12 +134,12 @@ func (o *outgoing) result(sendErr error) error {
 		case k == frameSnapshotResult:
 			return &SnapshotRejectedError{Text: string(payload)}
 		default:
-			return f.unexpected(k)
+			return f.unexpectedFrame(k)
 		}
 	}
 }
 
-// SnapshotRejectedError says why the receiver did not take a snapshot.
+// SnapshotRejectedError reports why the receiver rejected a snapshot.
 type SnapshotRejectedError struct{ Text string }
 
 func (e *SnapshotRejectedError) Error() string {
@@ -156,7 +161,8 @@ func decodeSnapshotHeader(b []byte) (SnapshotHeader, error) {
 	return SnapshotHeader{Message: m, Bytes: int64(min(n, 1<<62))}, err
 }
 
-// SnapshotReceiver reads a snapshot that a peer streams. It is for one goroutine.
+// SnapshotReceiver reads a snapshot that a peer streams. Except for Cancel, only one goroutine may
+// use it.
 type SnapshotReceiver struct {
 	From uint64
 	SnapshotHeader
@@ -172,11 +178,11 @@ type SnapshotReceiver struct {
 
 var errCancelled = errors.New("transport: another transfer took this one's place")
 
-// Cancel ends Next with an error. It may be called by any goroutine, any number of times.
+// Cancel makes Next return an error. Any goroutine may call it, any number of times.
 func (r *SnapshotReceiver) Cancel() { r.cancel.Do(func() { close(r.cancelled) }) }
 
-// Next returns the next chunk, which belongs to the caller, and io.EOF after the last one of a whole snapshot.
-// It gives up after snapshotSilenceMax without one.
+// Next returns the next chunk, which the caller owns, or io.EOF once the snapshot is complete. It
+// fails if no chunk arrives within snapshotSilenceMax.
 func (r *SnapshotReceiver) Next() ([]byte, error) {
 	if r.ended {
 		return nil, io.EOF
@@ -188,8 +194,8 @@ func (r *SnapshotReceiver) Next() ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
-	r.t.received(r.From, Snapshot, 1, len(p.frames))
-	f := frames{b: p.frames, peer: r.From}
+	r.t.countReceived(r.From, Snapshot, 1, len(p.frames))
+	f := frameReader{b: p.frames, peer: r.From}
 	k, payload, err := f.next()
 	switch {
 	case err != nil:
@@ -198,22 +204,23 @@ func (r *SnapshotReceiver) Next() ([]byte, error) {
 		r.chunks++
 		return payload, nil
 	case k != frameSnapshotEnd:
-		return nil, f.unexpected(k)
+		return nil, f.unexpectedFrame(k)
 	}
 	if c := wire.Read(payload); c.Number() != r.chunks || c.End() != nil {
-		return nil, f.broken(fmt.Sprintf("a snapshot ended after %d chunks, which is not what its sender counted", r.chunks))
+		return nil, f.protocolError(fmt.Sprintf("a snapshot ended after %d chunks, which is not what its sender counted", r.chunks))
 	}
 	r.ended = true
 	return nil, io.EOF
 }
 
-// acceptSnapshot is the life of a snapshot stream on the receiving side. Only this goroutine and busy send on it, one at a time.
+// acceptSnapshot passes an incoming snapshot to the handler and sends the result. Only this
+// goroutine and that of reportBusy send on the stream, never at the same time.
 func (t *Transport) acceptSnapshot(from uint64, s stream) error {
-	r, err := t.snapshotReceiver(from, s)
+	r, err := t.newSnapshotReceiver(from, s)
 	if err != nil {
 		return err
 	}
-	stopBusy := t.busy(s)
+	stopBusy := t.reportBusy(s)
 	err = t.handler.Snapshot(r)
 	stopBusy()
 	text := ""
@@ -226,18 +233,19 @@ func (t *Transport) acceptSnapshot(from uint64, s stream) error {
 	return nil
 }
 
-func (t *Transport) snapshotReceiver(from uint64, s stream) (*SnapshotReceiver, error) {
+// newSnapshotReceiver reads and validates the header of an incoming snapshot.
+func (t *Transport) newSnapshotReceiver(from uint64, s stream) (*SnapshotReceiver, error) {
 	p, err := receiveWithin(s, handshakeTimeout, nil)
 	if err != nil {
 		return nil, err
 	}
-	f := frames{b: p.frames, peer: from}
+	f := frameReader{b: p.frames, peer: from}
 	k, payload, err := f.next()
 	if err != nil {
 		return nil, err
 	}
 	if k != frameSnapshot {
-		return nil, f.unexpected(k)
+		return nil, f.unexpectedFrame(k)
 	}
 	h, err := decodeSnapshotHeader(payload)
 	if err != nil {
@@ -245,13 +253,14 @@ func (t *Transport) snapshotReceiver(from uint64, s stream) (*SnapshotReceiver, 
 	}
 	m := h.Message
 	if m.GetFrom() != from || m.GetTo() != t.node || m.GetType() != raftpb.MsgSnap || h.Mark().Index == 0 {
-		return nil, f.broken("a snapshot whose message is not the sender's MsgSnap for this node")
+		return nil, f.protocolError("a snapshot whose message is not the sender's MsgSnap for this node")
 	}
 	return &SnapshotReceiver{From: from, SnapshotHeader: h, t: t, stream: s, cancelled: make(chan struct{})}, nil
 }
 
-// busy tells the sender now and then that the receiver is alive, until the returned function is called.
-func (t *Transport) busy(s stream) (stop func()) {
+// reportBusy periodically sends frameSnapshotBusy, so that the sender does not time out, until stop
+// is called.
+func (t *Transport) reportBusy(s stream) (stop func()) {
 	done := make(chan struct{})
 	var sending sync.WaitGroup
 	sending.Go(func() {

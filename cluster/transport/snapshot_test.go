@@ -105,7 +105,8 @@ func TestASnapshotThatIsNotTakenSaysWhy(t *testing.T) {
 	require.Equal(t, "no room", rejected.Text)
 }
 
-// A receiver whose disk hangs says that it is busy, and would hold one of the few places for transfers as long as that lasts.
+// A receiver whose disk hangs says that it is busy, and would hold one of the few places for
+// transfers as long as that lasts.
 func TestASnapshotThatIsNotFinishedIsGivenUp(t *testing.T) {
 	a, b := newEndpoint(t, 1), newEndpoint(t, 2)
 	a.snapshotFinishMax = 0

@@ -6,7 +6,7 @@ import (
 	"sync/atomic"
 )
 
-// LinkKind names what a connection carries.
+// LinkKind is the kind of traffic that a connection carries; see the package comment.
 type LinkKind uint8
 
 const (
@@ -17,38 +17,43 @@ const (
 	linkKinds
 )
 
-// LinkKinds are all of them, for labels.
+// LinkKinds lists all kinds, for the labels of metrics.
 var LinkKinds = [linkKinds]LinkKind{Control, Bulk, Forward, Snapshot}
 
 func (k LinkKind) String() string {
 	return [...]string{"control", "bulk", "forward", "snapshot"}[k]
 }
 
-// counters of one peer, by kind of link.
+// counters holds the statistics of one peer, by kind of link.
 type counters [linkKinds]struct {
 	sentFrames, sentBytes, receivedFrames, receivedBytes, dropped, connects atomic.Uint64
 	connected                                                               atomic.Int64
-	direct                                                                  atomic.Bool // the newest session
+	// direct is set if the latest session uses the protocol Direct.
+	direct atomic.Bool
 }
 
-// PeerStats is what the transport counted for one peer and kind of link since it began.
+// PeerStats holds the transport's counters for one peer and kind of link, since New.
 type PeerStats struct {
 	Peer uint64
 	Kind LinkKind
-	// Frames and bytes as encoded, without HTTP/2 and TCP. Received is what came on streams of that kind that the peer dialled,
-	// and answers to forwarded requests.
+	// Bytes are counted as encoded, without HTTP/2 and TCP overhead. The received counts cover the
+	// streams that the peer dialled, and the replies to forwarded requests.
 	SentFrames, SentBytes, ReceivedFrames, ReceivedBytes uint64
-	Dropped                                              uint64   // messages or requests that were not sent
-	Connects                                             uint64   // handshakes that this node began and that came through
-	Connected                                            bool     // this node's own link is up
-	Protocol                                             Protocol // of that link; empty while it is down
+	// Dropped counts the messages or requests that were not sent.
+	Dropped uint64
+	// Connects counts the successful handshakes that this node began.
+	Connects uint64
+	// Connected is set while the link that this node dials is up.
+	Connected bool
+	// Protocol is the protocol of that link, or empty while the link is down.
+	Protocol Protocol
 }
 
-// Stats returns the counters of all peers that were ever dialled, by id and kind.
+// Stats returns the counters of all peers that were ever dialled, sorted by id and kind.
 func (t *Transport) Stats() []PeerStats {
 	t.mu.RLock()
 	all := map[uint64]*counters{}
-	for id, c := range t.idle {
+	for id, c := range t.retiredCounters {
 		all[id] = c
 	}
 	for id, p := range t.peers {
@@ -83,7 +88,8 @@ func (c *counters) read(id uint64, k LinkKind) PeerStats {
 	return s
 }
 
-// Drifts returns how much faster each peer's clock runs than this node's, over the last half minute: 0.01 for a hundredth, 0 until it is known.
+// Drifts returns how much faster each peer's clock ran than this node's in the last 30 seconds.
+// 0.01 means 1%. The value is 0 until it is known.
 func (t *Transport) Drifts() map[uint64]float64 {
 	t.mu.RLock()
 	defer t.mu.RUnlock()
@@ -94,8 +100,8 @@ func (t *Transport) Drifts() map[uint64]float64 {
 	return all
 }
 
-// received counts a gRPC message that came from the peer, if the peer is one that this node dials too.
-func (t *Transport) received(from uint64, k LinkKind, frames, bytes int) {
+// countReceived counts a packet from a peer. It ignores peers that this node does not dial.
+func (t *Transport) countReceived(from uint64, k LinkKind, frames, bytes int) {
 	if p := t.peer(from); p != nil {
 		p.counters[k].receivedFrames.Add(uint64(frames))
 		p.counters[k].receivedBytes.Add(uint64(bytes))

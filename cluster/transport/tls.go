@@ -11,8 +11,8 @@ import (
 	"github.com/lockstepdb/lockstep/internal/lib/socket"
 )
 
-// accepting are the credentials of the listening side.
-func (t *Transport) accepting() credentials.TransportCredentials {
+// serverCredentials returns the gRPC credentials for accepted connections.
+func (t *Transport) serverCredentials() credentials.TransportCredentials {
 	c := &acceptingCredentials{TransportCredentials: insecure.NewCredentials(), t: t}
 	if t.keyring != nil {
 		c.TransportCredentials = credentials.NewTLS(t.keyring.ForPeers())
@@ -20,49 +20,53 @@ func (t *Transport) accepting() credentials.TransportCredentials {
 	return c
 }
 
-// dialling are the credentials for a link to a node. Whoever answers must prove to be that node before the Hello leaves.
-func (t *Transport) dialling(node uint64) credentials.TransportCredentials {
+// clientCredentials returns the gRPC credentials for dialling a node. With TLS, the other side must
+// prove to be that node before the Hello is sent.
+func (t *Transport) clientCredentials(node uint64) credentials.TransportCredentials {
 	if t.keyring == nil {
 		return insecure.NewCredentials()
 	}
 	return credentials.NewTLS(t.keyring.ToNode(node))
 }
 
-// certificateMismatch refuses a peer whose certificate does not speak for the node that it says to be; nil: it may continue.
-func (t *Transport) certificateMismatch(ctx context.Context, theirs *Hello) *Refusal {
-	if t.keyring == nil || theirs.Version != ProtocolVersion { // of another version nothing else was read, and it is refused for that
+// checkCertificate returns a Refusal if the peer's certificate does not name the node that its
+// Hello claims to be.
+func (t *Transport) checkCertificate(ctx context.Context, theirs *Hello) *Refusal {
+	// A Hello of another version has no decoded node, and checkHello refuses it.
+	if t.keyring == nil || theirs.Version != ProtocolVersion {
 		return nil
 	}
 	info := inboundOf(ctx)
-	shown := info.AuthInfo.(credentials.TLSInfo).State.PeerCertificates // one at least: the handshake demands it
+	// The TLS handshake has ensured that there is at least one certificate.
+	shown := info.AuthInfo.(credentials.TLSInfo).State.PeerCertificates
 	err := t.keyring.Speaks(shown[0], theirs.Node)
 	if err == nil {
 		return nil
 	}
 	r := &Refusal{Code: RefusedCertificate, Node: theirs.Node, By: t.node, Text: err.Error() + ": give each node a certificate of its own"}
-	if _, ok := t.mismatches.Admit(time.Now(), ""); ok {
+	if _, ok := t.badCertLogLimiter.Admit(time.Now(), ""); ok {
 		t.log.Warn("refused a peer for its certificate", "address", info.conn.RemoteAddr().String(), "error", r.Error())
 	}
 	return r
 }
 
-// acceptingCredentials bound what a connection may send, and log failed TLS handshakes, which gRPC keeps to itself: the one who dialled learns
-// little more than that it failed.
+// acceptingCredentials wraps each accepted connection in an inboundConn and selects its protocol.
+// It also logs failed TLS handshakes, which gRPC hides and of which the dialler learns few details.
 type acceptingCredentials struct {
 	credentials.TransportCredentials
 	t *Transport
 }
 
-// ServerHandshake is called for each connection that arrives.
+// ServerHandshake is called by gRPC for each accepted connection.
 func (c *acceptingCredentials) ServerHandshake(raw net.Conn) (net.Conn, credentials.AuthInfo, error) {
 	under := &backlogConn{Conn: socket.Wrap(raw)}
 	conn, info, err := c.TransportCredentials.ServerHandshake(under)
 	if err != nil {
-		if _, ok := c.t.strangers.Admit(time.Now(), ""); ok {
+		if _, ok := c.t.badConnLogLimiter.Admit(time.Now(), ""); ok {
 			c.t.log.Warn("no TLS with a process that connected as a peer", "address", raw.RemoteAddr().String(), "error", err.Error())
 		}
 		return conn, info, err
 	}
-	in := inboundInfo{info, &inbound{Conn: conn, t: c.t}}
+	in := inboundInfo{info, &inboundConn{Conn: conn, t: c.t}}
 	return in.conn, in, c.t.dispatch(under, in)
 }

@@ -94,7 +94,7 @@ func TestClientsAreNoPeers(t *testing.T) {
 	require.NoError(t, stream.SendMsg(&packet{appendFrame(nil, frameHello, appendHello(nil, &hello))}))
 	var p packet
 	require.NoError(t, stream.RecvMsg(&p))
-	_, err = readGreeting(p.frames)
+	_, err = readHello(p.frames)
 	require.Equal(t, RefusedCertificate, refusalOf(t, err).Code)
 	require.Contains(t, log.String(), "alice")
 }

@@ -6,14 +6,15 @@ import (
 	"github.com/lockstepdb/lockstep/internal/lib/wire"
 )
 
-// Trace is the trace that a Call belongs to, as the W3C headers traceparent and tracestate. The transport does not look into it.
+// Trace is the trace context of a Call: the W3C headers traceparent and tracestate. The transport
+// does not interpret them.
 type Trace struct{ Parent, State string }
 
-// takesTraces is the gRPC header by which an acceptor announces that it knows frameTrace. Nodes of earlier releases do not, and would
-// take it for a breach of the protocol.
-const takesTraces = "lockstep-takes-traces"
+// acceptsTracesHeader is the gRPC header with which an acceptor announces that it understands
+// frameTrace. Earlier releases would treat that frame as a protocol error.
+const acceptsTracesHeader = "lockstep-takes-traces"
 
-// appendTrace appends nothing for a call without a trace.
+// appendTrace appends a trace frame, or nothing if t is empty.
 func appendTrace(dst []byte, t *Trace) []byte {
 	if t.Parent == "" {
 		return dst

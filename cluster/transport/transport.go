@@ -18,38 +18,47 @@ import (
 	"github.com/lockstepdb/lockstep/cluster/loglimit"
 )
 
-// Handler is what the transport needs of the node's driver. Methods are called from many goroutines, and some of them from
-// within Send and Forward; none may block for long but Verify and Snapshot.
+// Handler is the interface through which the transport calls the node's driver. Its methods are
+// called from many goroutines, some from within Send and Forward. Only Verify and Snapshot may
+// block for long.
 type Handler interface {
-	// Hello is what this node says of itself to target (0: not known yet). Versions and Target are filled in by the transport.
+	// Hello returns this node's Hello for the node target, which is 0 if unknown. The transport
+	// fills in the versions and Target.
 	Hello(target uint64) Hello
-	// Verify checks a peer whose cluster, version and target are right. What it records is durable when it returns nil.
-	// An error that is a *Refusal is told to the peer; any other one as RefusedFailed.
+	// Verify checks a peer whose cluster, version and target are correct. Anything that it records
+	// must be durable when it returns nil. A *Refusal is sent to the peer as it is, and any other
+	// error as RefusedFailed.
 	Verify(peer Hello) error
-	// Refused reports a handshake that this node began and that one of the two refused; peer is the node that it wanted to reach.
+	// Refused reports that either side refused a handshake that this node began. peer is the node
+	// that was dialled.
 	Refused(peer uint64, r *Refusal)
-	// Receive takes messages from a peer; it owns them. It may call Send, Forward and SetPeers. Until it returns, the link reads nothing and answers no ping.
+	// Receive takes ownership of Raft messages from a peer. It may call Send, Forward and SetPeers.
+	// Until it returns, the link reads nothing and answers no ping.
 	Receive(from uint64, messages []*raftpb.Message)
-	// Unreachable says that messages to the peer were or may have been dropped; once per episode.
+	// Unreachable reports that messages to the peer may have been dropped. It is called once for
+	// each outage.
 	Unreachable(peer uint64)
-	// Ended says that the peer's process has ended: it was connected, and now no process listens at its address.
+	// Ended reports that the peer's process has exited: it was connected, and its address now
+	// refuses connections.
 	Ended(peer uint64)
-	// Forwarded takes requests of a peer. Each is answered once through answers.Answer, now or later, or never when the node stops.
+	// Forwarded receives requests that a peer forwards. The handler must answer each once through
+	// answers.Answer, now or later, unless the node stops.
 	Forwarded(from uint64, calls []Call, answers *Answers)
-	// Answered takes answers to requests given to Forward. Reply.ID is Call.ID.
+	// Answered receives the replies to calls of Forward. Reply.ID is the Call.ID.
 	Answered(replies []cluster.Reply)
-	// Snapshot takes a snapshot that a peer streams. It returns nil once the snapshot is durable and given to the node.
+	// Snapshot receives a snapshot that a peer streams. It returns nil once the snapshot is durable
+	// and was passed to the node.
 	Snapshot(in *SnapshotReceiver) error
 }
 
-// Options of a Transport.
+// Options configures a Transport.
 type Options struct {
 	Node    uint64
 	Handler Handler
 	Logger  *slog.Logger
-	// Keyring secures all links, and says which node a peer may be; nil: plain text.
+	// Keyring provides mutual TLS for all links and authenticates the peers. nil means plain text.
 	Keyring *certificate.Keyring
-	// Protocol is this node's choice for its lasting links; empty: GRPC.
+	// Protocol is this node's preference for its long-lived links. The default is GRPC.
 	Protocol Protocol
 }
 
@@ -59,57 +68,59 @@ type Transport struct {
 	handler Handler
 	log     *slog.Logger
 	keyring *certificate.Keyring // nil: plain text
-	direct  bool                 // it offers and accepts direct streams
-	// Lines about those who speak no TLS with this node, and about those whose certificate is for another one.
-	strangers, mismatches loglimit.Limiter
-	server                *grpc.Server
-	receiving             atomic.Int64 // bytes of unfinished messages, on all connections that others dialled
+	direct  bool                 // this node offers and accepts direct streams
+	// These limit the log lines about connections that fail TLS or exceed a limit, and about
+	// certificates that name another node.
+	badConnLogLimiter, badCertLogLimiter loglimit.Limiter
+	server                               *grpc.Server
+	// bufferedBytes counts the bytes of partly received messages on all accepted connections.
+	bufferedBytes atomic.Int64
 
 	snapshotSilenceMax, snapshotFinishMax time.Duration
 
 	began  time.Time
-	ctx    context.Context // ends with Close
+	ctx    context.Context // cancelled by Close
 	cancel context.CancelFunc
 	work   sync.WaitGroup
 
-	mu     sync.RWMutex
-	closed bool
-	peers  map[uint64]*peer
-	places map[uint64]Place     // what peers said of themselves
-	idle   map[uint64]*counters // of peers that are not dialled any more: counters never go back
+	mu              sync.RWMutex
+	closed          bool
+	peers           map[uint64]*peer
+	advertised      map[uint64]Place     // the addresses from each peer's Hello
+	retiredCounters map[uint64]*counters // of former peers, so that counters never decrease
 }
 
-// New returns a transport that neither accepts nor dials yet.
+// New returns a transport, which does nothing until Serve or SetPeers is called.
 func New(o Options) *Transport {
 	ctx, cancel := context.WithCancel(context.Background())
 	t := &Transport{
-		strangers: loglimit.Limiter{Every: refusalLogEvery}, mismatches: loglimit.Limiter{Every: refusalLogEvery},
+		badConnLogLimiter: loglimit.Limiter{Every: refusalLogEvery}, badCertLogLimiter: loglimit.Limiter{Every: refusalLogEvery},
 		node: o.Node, handler: o.Handler, log: o.Logger, keyring: o.Keyring, began: time.Now(), ctx: ctx, cancel: cancel,
 		direct: o.Protocol == Direct, snapshotSilenceMax: snapshotSilenceMax, snapshotFinishMax: snapshotFinishMax,
-		peers: map[uint64]*peer{}, places: map[uint64]Place{}, idle: map[uint64]*counters{},
+		peers: map[uint64]*peer{}, advertised: map[uint64]Place{}, retiredCounters: map[uint64]*counters{},
 	}
 	t.server = grpc.NewServer(
-		grpc.Creds(t.accepting()),
+		grpc.Creds(t.serverCredentials()),
 		grpc.ForceServerCodecV2(rawCodec{}),
 		grpc.MaxRecvMsgSize(FrameBytesMax), grpc.MaxSendMsgSize(FrameBytesMax),
 		grpc.InitialWindowSize(windowBytes), grpc.InitialConnWindowSize(windowBytes),
 		grpc.ConnectionTimeout(handshakeTimeout),
-		grpc.MaxConcurrentStreams(1), // each link has a connection of its own
+		grpc.MaxConcurrentStreams(1), // each link has its own connection
 		grpc.WaitForHandlers(true),
-		// A connection without a link is a stranger's, or was left behind.
+		// Close connections without a stream: they are abandoned, or not from a peer.
 		grpc.KeepaliveParams(keepalive.ServerParameters{MaxConnectionIdle: peerSilenceMax, Time: 2 * peerSilenceMax, Timeout: peerSilenceMax}),
-		// gRPC takes more than two pings within five minutes for an attack, on a link that carries nothing back: it would break
-		// every such link each 40 s.
+		// By default gRPC treats more than two pings within five minutes as abuse if it sends no
+		// data itself. That would break every one-way link after 40 s.
 		grpc.KeepaliveEnforcementPolicy(keepalive.EnforcementPolicy{MinTime: keepaliveInterval / 2, PermitWithoutStream: true}),
 	)
 	t.server.RegisterService(&serviceDesc, t)
 	return t
 }
 
-// now is a monotonic clock, above 0.
+// now returns the time of a monotonic clock, which is always above 0.
 func (t *Transport) now() time.Duration { return time.Since(t.began) + 1 }
 
-// Serve accepts peers until Close; it owns the listener.
+// Serve accepts peers until Close is called. It takes ownership of the listener.
 func (t *Transport) Serve(l net.Listener) error {
 	err := t.server.Serve(l)
 	if t.ctx.Err() != nil {
@@ -118,14 +129,15 @@ func (t *Transport) Serve(l net.Listener) error {
 	return err
 }
 
-// SetPeers says whom to dial and where: node id to host:port. Peers that are gone or moved lose their links.
+// SetPeers sets the peers to dial, as a map from node id to host:port. It closes the links of peers
+// that are absent or have another address.
 func (t *Transport) SetPeers(addresses map[uint64]string) {
 	var gone []*peer
 	t.mu.Lock()
 	for id, p := range t.peers {
-		if addresses[id] != p.route.recorded {
+		if addresses[id] != p.route.configured {
 			gone = append(gone, p)
-			t.idle[id] = p.counters
+			t.retiredCounters[id] = p.counters
 			delete(t.peers, id)
 		}
 	}
@@ -140,12 +152,12 @@ func (t *Transport) SetPeers(addresses map[uint64]string) {
 	}
 }
 
-// Send queues each message for the peer it is addressed to and takes it over. It never blocks.
+// Send takes ownership of the messages and queues each for its recipient. It never blocks.
 func (t *Transport) Send(messages []*raftpb.Message) {
 	due := make([]*link, 0, 8)
 	for _, m := range messages {
 		if p := t.peer(m.GetTo()); p != nil {
-			due = p.queue(m, due)
+			due = p.enqueue(m, due)
 		}
 	}
 	for _, l := range due {
@@ -153,7 +165,7 @@ func (t *Transport) Send(messages []*raftpb.Message) {
 	}
 }
 
-// Close ends all links and the server, and returns when nothing of them runs any more.
+// Close stops all links and the server, and waits for their goroutines.
 func (t *Transport) Close() {
 	t.mu.Lock()
 	t.closed = true
@@ -170,7 +182,7 @@ func (t *Transport) peer(id uint64) *peer {
 	return t.peers[id]
 }
 
-// hello is this node's, for the target and its instance as the handler knows it.
+// hello returns the handler's Hello for target, completed with the fields that the transport sets.
 func (t *Transport) hello(target uint64) Hello {
 	h := t.handler.Hello(target)
 	h.Version, h.Frames, h.Node, h.Target = ProtocolVersion, frameVersions, t.node, target

@@ -8,12 +8,14 @@ import (
 	"github.com/lockstepdb/lockstep/kv"
 )
 
-// What a transaction read goes back to the node whose client asked, after the other fields of an answer. Numbers are varints.
+// Flags of a transaction's response, which is an optional part of the reply to a forwarded request.
+// It has the following layout, in which numbers are varints.
 //
 //	response   flags | revision | operations: count, each
 //	operation  kind | deleted | previous: list of items | flag, range | flag, response
 //	range      revision | count | more | items
-//	items      count, each: key | value | create revision | mod revision | version | lease, if the response has the flag for it
+//	items      count, each: key | value | create revision | mod revision | version |
+//	           lease (only with the flag txnLeases)
 const (
 	txnSucceeded = 1 << iota
 	txnUnavailable
@@ -52,7 +54,8 @@ func appendTxn(dst []byte, t *kv.TxnResponse) []byte {
 	return dst
 }
 
-// hasLeases says whether there is more to tell than a node knows that runs a release without leases.
+// hasLeases reports whether any key in the response has a lease. A response without one is encoded
+// so that a release without leases can decode it.
 func hasLeases(t *kv.TxnResponse) bool {
 	has := func(i kv.KeyValue) bool { return i.Lease != 0 }
 	return slices.ContainsFunc(t.Ops, func(o kv.OpResponse) bool {
@@ -75,13 +78,14 @@ func appendItems(dst []byte, items []kv.KeyValue, leases bool) []byte {
 	return dst
 }
 
-// The least bytes that an element of a list takes.
+// The minimum encoded sizes of list elements, which bound the counts that a reply may claim.
 const (
 	opBytesMin   = 5
 	itemBytesMin = 5
 )
 
-// readTxn reads a response that is nested in at most depth others. What it returns aliases the answer.
+// readTxn decodes a response that may contain depth more levels of nested responses. The result
+// aliases the reader's bytes.
 func readTxn(c *wire.Reader, depth int) *kv.TxnResponse {
 	flags := c.Bounded("flags of a transaction", txnFlagsAll)
 	if depth < 0 {

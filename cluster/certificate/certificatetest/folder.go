@@ -1,4 +1,5 @@
-// Package certificatetest makes certificates for tests: a Folder has an authority of its own, and issues into files.
+// Package certificatetest creates certificates for tests. Start with New, which creates a CA and a
+// temporary directory for the certificates that the CA issues.
 package certificatetest
 
 import (
@@ -12,24 +13,26 @@ import (
 	"github.com/lockstepdb/lockstep/cluster/certificate"
 )
 
-// Hosts under which clients find the nodes of a test.
+// Hosts are the names under which clients reach the nodes of a test.
 var Hosts = []string{"localhost", "127.0.0.1"}
 
-// authorityLasts is longer than what tests issue, since no certificate can be used longer than its authority.
-const authorityLasts = 1000 * 24 * time.Hour
+// authorityValidity exceeds the validity of the certificates that tests issue, since a certificate
+// can't outlive its CA.
+const authorityValidity = 1000 * 24 * time.Hour
 
-// Folder holds NAME.pem and NAME-key.pem for everything that was issued; its authority is called ca.
+// Folder is a directory with NAME.pem and NAME-key.pem for each issued certificate. The NAME of its
+// CA is "ca".
 type Folder struct {
 	*certificate.Authority
 	t   testing.TB
 	dir string
 }
 
-// New makes a folder that lives as long as the test.
+// New creates a CA and a directory that is removed at the end of the test.
 func New(t testing.TB) *Folder {
 	t.Helper()
 	f := &Folder{t: t, dir: t.TempDir()}
-	authority, issued, err := certificate.NewAuthority("test", authorityLasts)
+	authority, issued, err := certificate.NewAuthority("test", authorityValidity)
 	f.Authority = authority
 	f.Write("ca", issued, err)
 	return f
@@ -42,10 +45,11 @@ func (f *Folder) must(err error) {
 	}
 }
 
-// File is the path of a file in the folder.
+// File returns the path of a file in the directory.
 func (f *Folder) File(name string) string { return filepath.Join(f.dir, name) }
 
-// Write writes what was issued, over what was there.
+// Write stores an issued certificate and its key, replacing any files of that name. It fails the
+// test if err is not nil.
 func (f *Folder) Write(name string, i certificate.Issued, err error) {
 	f.t.Helper()
 	f.must(err)
@@ -53,7 +57,7 @@ func (f *Folder) Write(name string, i certificate.Issued, err error) {
 	f.must(os.WriteFile(f.File(name+"-key.pem"), i.Key, 0o600))
 }
 
-// Pair is a certificate as crypto/tls takes it, also one that no Keyring would.
+// Pair converts an issued certificate for crypto/tls, even one that a Keyring would reject.
 func (f *Folder) Pair(i certificate.Issued, err error) tls.Certificate {
 	f.t.Helper()
 	f.must(err)
@@ -62,13 +66,13 @@ func (f *Folder) Pair(i certificate.Issued, err error) tls.Certificate {
 	return pair
 }
 
-// Settings are those of a node with the certificate of the name.
+// Settings returns the settings of a node that uses the certificate with the given name.
 func (f *Folder) Settings(name, cluster string, node uint64) certificate.Settings {
 	return certificate.Settings{Cluster: cluster, Node: node, Certificate: f.File(name + ".pem"), Key: f.File(name + "-key.pem"),
 		Authorities: f.File("ca.pem"), Clients: tls.VerifyClientCertIfGiven, VersionMin: tls.VersionTLS13}
 }
 
-// Keyring issues node's certificate as the file "node" and opens a keyring on it.
+// Keyring issues a certificate for the node under the name "node", and opens a keyring on it.
 func (f *Folder) Keyring(cluster string, node uint64) *certificate.Keyring {
 	f.t.Helper()
 	issued, err := f.Node(cluster, node, Hosts, time.Hour)
@@ -78,7 +82,8 @@ func (f *Folder) Keyring(cluster string, node uint64) *certificate.Keyring {
 	return k
 }
 
-// ToServers is a client's configuration. It shows the certificates given.
+// ToServers returns a client's TLS configuration, which trusts the CA and presents the given
+// certificates.
 func (f *Folder) ToServers(shown ...tls.Certificate) *tls.Config {
 	f.t.Helper()
 	text, err := os.ReadFile(f.File("ca.pem"))
