@@ -47,7 +47,7 @@ exits with 0.`,
 			}
 			if file == Standard {
 				if cli.IsTerminal(c.OutOrStdout()) {
-					return cli.Usage(c, errors.New("a backup is binary, and standard output is a terminal: redirect it, as in `lockstep backup - > FILE`, or name a file"))
+					return cli.Usagef(c, "a backup is binary, and standard output is a terminal: redirect it, as in `lockstep backup - > FILE`, or name a file")
 				}
 				report = c.ErrOrStderr()
 			}
@@ -140,8 +140,9 @@ const backupRetryInterval = 500 * time.Millisecond
 func retryBackup(ctx context.Context, log *cli.OutageLog, attempt func() (again bool, err error)) error {
 	for {
 		again, err := attempt()
-		refused := temporaryRefusal(err)
-		if refused == nil || !again || ctx.Err() != nil {
+		refused, ok := errors.AsType[*client.RefusedError](err)
+		if !ok || refused.Reason.Next() == policy.Stop || refused.Reason == policy.ReasonDamaged ||
+			!again || ctx.Err() != nil {
 			return err
 		}
 		log.OnRetry(client.Retry{Reason: refused.Reason, Node: refused.Node, Message: refused.Message})
@@ -151,14 +152,4 @@ func retryBackup(ctx context.Context, log *cli.OutageLog, attempt func() (again 
 			return err
 		}
 	}
-}
-
-// temporaryRefusal returns the refusal in err if a later attempt may succeed, and otherwise nil.
-func temporaryRefusal(err error) *client.RefusedError {
-	var refused *client.RefusedError
-	if !errors.As(err, &refused) || refused.Reason.Next() == policy.Stop ||
-		refused.Reason == policy.ReasonDamaged {
-		return nil
-	}
-	return refused
 }

@@ -89,6 +89,7 @@ func reachable(listen string) string {
 }
 
 func NewHealthcheckCommand() *cobra.Command {
+	var live bool
 	c := &cobra.Command{
 		Use:   "healthcheck",
 		Short: "Ask the node on this machine whether it can serve",
@@ -107,7 +108,7 @@ It prints nothing and exits with code 0 if the node can serve, with code 1 if it
 				return err
 			}
 			question := Ready
-			if live, err := c.Flags().GetBool("live"); err == nil && live {
+			if live {
 				question = Live
 			}
 			ctx, cancel, err := cli.TimeoutContext(c)
@@ -119,7 +120,7 @@ It prints nothing and exits with code 0 if the node can serve, with code 1 if it
 		},
 	}
 	config.AddFlags(c.Flags())
-	c.Flags().Bool("live", false, "ask only whether its process serves")
+	c.Flags().BoolVar(&live, "live", false, "ask only whether its process serves")
 	c.Flags().Duration("timeout", 3*time.Second, "how long the command may take")
 	return c
 }

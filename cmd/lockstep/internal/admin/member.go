@@ -3,9 +3,7 @@ package admin
 import (
 	"context"
 	"encoding/hex"
-	"encoding/json"
 	"fmt"
-	"io"
 	"text/tabwriter"
 	"time"
 
@@ -30,7 +28,11 @@ func NewMemberCommand() *cobra.Command {
 		Args:  cli.NoUnknownCommand,
 		RunE:  cli.ShowHelp,
 	}
-	c.AddCommand(newMemberList(), newMemberAdd(), newMemberPromote(), newMemberRemove())
+	c.AddCommand(newMemberList(), newMemberAdd(),
+		memberChange("promote NODE", "Make a learner a voter", "  lockstep member promote 4",
+			kvpb.MemberChange_MEMBER_CHANGE_PROMOTE),
+		memberChange("remove NODE", "Remove a member permanently", "  lockstep member remove 3",
+			kvpb.MemberChange_MEMBER_CHANGE_REMOVE))
 	return c
 }
 
@@ -68,7 +70,7 @@ Start the node first, with --join: its log has the instance id of its directory.
 		RunE: func(c *cobra.Command, given []string) error {
 			bytes, err := hex.DecodeString(input.Text(instance))
 			if err != nil || len(bytes) != 16 {
-				return cli.Usage(c, fmt.Errorf("--instance %q is not 32 hexadecimal digits", instance))
+				return cli.Usagef(c, "--instance %q is not 32 hexadecimal digits", instance)
 			}
 			m.Instance, m.Learner = bytes, true
 			if err := readMember(m); err != nil {
@@ -101,14 +103,6 @@ func readMember(m *kvpb.Member) error {
 		*a.address = e.Address
 	}
 	return nil
-}
-
-func newMemberPromote() *cobra.Command {
-	return memberChange("promote NODE", "Make a learner a voter", "  lockstep member promote 4", kvpb.MemberChange_MEMBER_CHANGE_PROMOTE)
-}
-
-func newMemberRemove() *cobra.Command {
-	return memberChange("remove NODE", "Remove a member permanently", "  lockstep member remove 3", kvpb.MemberChange_MEMBER_CHANGE_REMOVE)
 }
 
 func memberChange(use, short, example string, change kvpb.MemberChange) *cobra.Command {
@@ -153,16 +147,12 @@ func printMembers(c *cobra.Command, all []*kvpb.Member, leader uint64) error {
 		members[i] = member{m.GetNode(), hex.EncodeToString(m.GetInstance()), m.GetPeerAddress(), m.GetHttpAddress(), m.GetGrpcAddress(), m.GetLearner()}
 	}
 	if cli.WantsJSON(c) {
-		return json.NewEncoder(c.OutOrStdout()).Encode(struct {
+		return cli.PrintJSON(c, struct {
 			Members []member `json:"members"`
 			Leader  uint64   `json:"leader,omitempty"`
 		}{members, leader})
 	}
-	return writeMembers(c.OutOrStdout(), members, leader)
-}
-
-func writeMembers(w io.Writer, members []member, leader uint64) error {
-	t := tabwriter.NewWriter(w, 0, 0, 2, ' ', 0)
+	t := tabwriter.NewWriter(c.OutOrStdout(), 0, 0, 2, ' ', 0)
 	fmt.Fprintln(t, "NODE\tPART\tPEER\tHTTP\tGRPC\tINSTANCE")
 	for _, m := range members {
 		part := "voter"

@@ -40,7 +40,7 @@ With --check the file is only verified, which needs as much memory as the data. 
   lockstep restore monday.lockstep --config lockstep.yaml --again 1`,
 		RunE: func(c *cobra.Command, given []string) error {
 			if check && again > 0 {
-				return cli.Usage(c, errors.New("--check makes nothing: leave --again"))
+				return cli.Usagef(c, "--check makes nothing: leave --again")
 			}
 			load := config.ValidFromCommand
 			work := func(c host.Config, fsys vfs.FS, file string, p host.Progress) (host.Content, error) {
@@ -60,7 +60,7 @@ With --check the file is only verified, which needs as much memory as the data. 
 			file := given[0]
 			if file == Standard || file == "/dev/stdin" {
 				if cli.IsTerminal(c.InOrStdin()) {
-					return cli.Usage(c, errors.New("standard input is a terminal: send a backup through it, as in `lockstep restore - < FILE`, or name a file"))
+					return cli.Usagef(c, "standard input is a terminal: send a backup through it, as in `lockstep restore - < FILE`, or name a file")
 				}
 				file = "standard input"
 			}
@@ -73,7 +73,7 @@ With --check the file is only verified, which needs as much memory as the data. 
 			if warning := content.Warning(at.Config); warning != "" {
 				fmt.Fprintln(c.ErrOrStderr(), "warning:", warning)
 			}
-			return printContent(c, given[0], e, content, check)
+			return printContent(c, given[0], e, at.Config.DataDir, content, check)
 		},
 	}
 	config.AddFlags(c.Flags())
@@ -110,26 +110,19 @@ type restored struct {
 	LongestKey int `json:"longest_key"`
 }
 
-func printContent(c *cobra.Command, file string, e config.Effective, content host.Content, check bool) error {
+func printContent(c *cobra.Command, file string, e config.Effective, absoluteDir string,
+	content host.Content, check bool) error {
 	r := restored{file, e.Config.DataDir, content.Keys, content.Sessions, content.DataBytes, content.Revision, content.Index, content.LongestKey}
 	if check {
 		r.Dir = ""
-	}
-	if cli.WantsJSON(c) {
-		return cli.PrintJSON(c, r)
 	}
 	text := fmt.Sprintf("%s is complete: keys %d, sessions %d, revision %d\n", file, r.Keys, r.Sessions, r.Revision)
 	if most := e.Config.KV.KeyBytesMax; check && r.LongestKey > most && content.Version < kv.LongKeysVersion {
 		text += fmt.Sprintf("Its longest key has %d bytes, and kv.key-bytes-max is %d: raise it before you restore.\n", r.LongestKey, most)
 	}
 	if !check {
-		at, err := config.WithAbsoluteDataDir(e)
-		if err != nil {
-			return err
-		}
 		text = fmt.Sprintf("node %d of cluster %s made in %s: keys %d, sessions %d, revision %d\nRestore every founding node in the same way, then start them all.\n",
-			e.Config.Node, e.Config.Cluster, at.Config.DataDir, r.Keys, r.Sessions, r.Revision)
+			e.Config.Node, e.Config.Cluster, absoluteDir, r.Keys, r.Sessions, r.Revision)
 	}
-	_, err := fmt.Fprint(c.OutOrStdout(), text)
-	return err
+	return cli.PrintResult(c, r, "%s", text)
 }

@@ -35,21 +35,17 @@ Nodes read the list that server.access-file names, and again within 4 seconds of
   LOCKSTEP_TOKEN=$(lockstep token orders --role write --prefix orders/ --file access.yaml) lockstep kv put orders/1 paid`,
 		RunE: func(c *cobra.Command, given []string) error {
 			if file == "" {
-				return cli.Usage(c, errors.New("--file is missing: name the nodes' access list"))
+				return cli.Usagef(c, "--file is missing: name the nodes' access list")
 			}
 			if file == "-" {
-				return cli.Usage(c, errors.New("--file - is no file: the list is read and then extended, so name one"))
+				return cli.Usagef(c, "--file - is no file: the list is read and then extended, so name one")
 			}
 			token := access.NewToken()
 			entry := fmt.Sprintf("- name: %s\n  token: %s\n  role: %s\n  prefix: %s\n", yamlText(given[0]), access.Hash(token), role, yamlText(prefix))
 			if err := addEntry(file, entry); err != nil {
 				return err
 			}
-			if cli.WantsJSON(c) {
-				return cli.PrintJSON(c, map[string]string{"token": token, "hash": access.Hash(token)})
-			}
-			_, err := fmt.Fprintln(c.OutOrStdout(), token)
-			return err
+			return cli.PrintResult(c, map[string]string{"token": token, "hash": access.Hash(token)}, "%s\n", token)
 		},
 	}
 	input.PathVar(c.Flags(), &file, "file", "", "the access list; it is created if it does not exist")

@@ -2,9 +2,7 @@ package admin
 
 import (
 	"context"
-	"encoding/json"
 	"errors"
-	"fmt"
 	"time"
 
 	"github.com/lockstepdb/lockstep/cluster/client"
@@ -30,7 +28,7 @@ delays the end of the hook, and so the stop, until load balancers have noticed.`
   lockstep transfer-leader --if-leader --linger 5s --endpoint 127.0.0.1:9081`,
 		RunE: func(c *cobra.Command, given []string) error {
 			if linger < 0 {
-				return cli.Usage(c, fmt.Errorf("--linger %v is negative", linger))
+				return cli.Usagef(c, "--linger %v is negative", linger)
 			}
 			to := uint64(0)
 			if len(given) == 1 {
@@ -42,7 +40,7 @@ delays the end of the hook, and so the stop, until load balancers have noticed.`
 			}
 			only := ""
 			if ifLeader {
-				addresses, err := cli.Endpoints(c)
+				addresses, _, err := cli.Endpoints(c)
 				if err != nil || len(addresses) == 0 {
 					return cli.Usage(c, errors.Join(errors.New("--if-leader needs an --endpoint"), err))
 				}
@@ -53,7 +51,9 @@ delays the end of the hook, and so the stop, until load balancers have noticed.`
 				if err != nil {
 					return err
 				}
-				return printTransfer(c, answer)
+				leader, term := answer.GetLeader(), answer.GetTerm()
+				return cli.PrintResult(c, map[string]uint64{"leader": leader, "term": term},
+					"node %d leads (term %d)\n", leader, term)
 			}, cli.NewOutageLog(c).Attach)
 			time.Sleep(linger) // whatever came of it: the node stops all the same
 			return err
@@ -77,15 +77,4 @@ func transfer(ctx context.Context, cluster *client.Client, to uint64, only strin
 		}
 	}
 	return cluster.TransferLeader(ctx, to)
-}
-
-func printTransfer(c *cobra.Command, answer *kvpb.TransferLeaderResponse) error {
-	if cli.WantsJSON(c) {
-		return json.NewEncoder(c.OutOrStdout()).Encode(struct {
-			Leader uint64 `json:"leader"`
-			Term   uint64 `json:"term"`
-		}{answer.GetLeader(), answer.GetTerm()})
-	}
-	_, err := fmt.Fprintf(c.OutOrStdout(), "node %d leads (term %d)\n", answer.GetLeader(), answer.GetTerm())
-	return err
 }

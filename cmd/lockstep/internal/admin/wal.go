@@ -35,10 +35,10 @@ Nothing is changed, and a node may run on the directory meanwhile. It prints tex
 		Example: "  lockstep wal dump ./data/node-1\n  lockstep wal dump ./data/node-1 --data-bytes 64",
 		RunE: func(c *cobra.Command, given []string) error {
 			if cli.WantsJSON(c) {
-				return cli.Usage(c, errors.New("wal dump prints text only"))
+				return cli.Usagef(c, "wal dump prints text only")
 			}
 			if o.DataBytes < 0 {
-				return cli.Usage(c, fmt.Errorf("--data-bytes %d is negative", o.DataBytes))
+				return cli.Usagef(c, "--data-bytes %d is negative", o.DataBytes)
 			}
 			err := storage.Dump(vfs.OS(), given[0], c.OutOrStdout(), o)
 			if errors.Is(err, fs.ErrNotExist) {

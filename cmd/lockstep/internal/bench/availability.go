@@ -17,6 +17,7 @@ import (
 	"github.com/lockstepdb/lockstep/bench/statistics"
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/exit"
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/progress"
+	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/rundir"
 	"github.com/lockstepdb/lockstep/internal/lib/human"
 )
 
@@ -143,16 +144,17 @@ func (n *session) spells(what string, all []spell, cut error) error {
 func Memory(ctx context.Context, s Settings) error {
 	return s.within(ctx, func(ctx context.Context, n *session) error {
 		var all []resident
+		var cut error
 		for _, one := range n.subjects {
 			looks, err := one.Memories(ctx, s.Model, memoryTimes, func(p load.Progress) { n.show(one.Name, p) })
 			for _, l := range looks {
 				all = append(all, resident{one.Name, l.After.Seconds(), l.Nodes})
 			}
-			if cut := n.ended(ctx, err); cut != nil {
-				return errors.Join(cut, n.found(findings{Memory: all}, cut, func() { n.printMemory(all) }))
+			if cut = n.ended(ctx, err); cut != nil {
+				break
 			}
 		}
-		return n.found(findings{Memory: all}, nil, func() { n.printMemory(all) })
+		return errors.Join(cut, n.found(findings{Memory: all}, cut, func() { n.printMemory(all) }))
 	})
 }
 
@@ -177,7 +179,7 @@ func (n *session) found(f findings, cut error, print func()) error {
 	}
 	f.Command, f.Machine, f.Keys = n.Command, n.report.Machine, n.Workload.Keys
 	encode := func(w io.Writer) error { return json.NewEncoder(w).Encode(f) }
-	if err := write(filepath.Join(n.dir, jsonName), encode); err != nil {
+	if err := rundir.WriteFile(filepath.Join(n.dir, jsonName), encode); err != nil {
 		return exit.Wrap(exit.Failure, "", err)
 	}
 	if n.JSON {

@@ -12,6 +12,7 @@ import (
 	benchreport "github.com/lockstepdb/lockstep/bench/report"
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/exit"
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/progress"
+	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/rundir"
 	"github.com/lockstepdb/lockstep/linearizability"
 	"github.com/lockstepdb/lockstep/linearizability/history"
 	"github.com/lockstepdb/lockstep/linearizability/report"
@@ -82,7 +83,7 @@ func (r *record) judge(ctx context.Context) error {
 	began := time.Now()
 	result := linearizability.Check(ctx, h, linearizability.Options{})
 	r.result = &result
-	return write(filepath.Join(r.dir, checkName), func(w io.Writer) error {
+	return rundir.WriteFile(filepath.Join(r.dir, checkName), func(w io.Writer) error {
 		return report.HTML(w, report.Checked{History: h, Result: result, Command: "lockstep check " + name, Nanoseconds: time.Since(began).Nanoseconds()})
 	})
 }
@@ -136,13 +137,4 @@ func (n *session) judged() error {
 		}
 	}
 	return undecided
-}
-
-// write makes a file.
-func write(name string, write func(io.Writer) error) error {
-	f, err := os.Create(name)
-	if err != nil {
-		return err
-	}
-	return errors.Join(write(f), f.Close())
 }

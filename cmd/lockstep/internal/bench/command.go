@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"math/rand/v2"
 	"os"
-	"os/signal"
 	"path/filepath"
 	"strings"
 	"text/tabwriter"
@@ -81,8 +80,8 @@ history is not linearizable.`,
 	}
 	addBenchFlags(c, &s)
 	f := c.Flags()
-	f.Float64("rate", 0, "operations that begin each second, whatever the store does; 0: as fast as the workers get responses")
-	f.String("stages", "", "rates that change: RATE:TIME or FROM-TO:TIME, with commas between them; instead of --rate and --for")
+	f.Float64Var(&s.Rate, "rate", 0, "operations that begin each second, whatever the store does; 0: as fast as the workers get responses")
+	f.StringVar(&s.Stages, "stages", "", "rates that change: RATE:TIME or FROM-TO:TIME, with commas between them; instead of --rate and --for")
 	f.DurationVar(&s.Model.Departure.At, "kill-leader-at", 0, "kill the leader this long after the warm-up, and restart it 2 s later")
 	f.DurationVar(&s.P99Max, "p99-max", 0, "exit with code 3 if more than 1% of the operations take longer, fail or are dropped; 0: no limit")
 	f.Float64Var(&s.ThroughputMin, "throughput-min", 0, "exit with code 3 if fewer operations are done per second")
@@ -104,7 +103,7 @@ It exits with code 3 if no rate holds the level, or the highest is below --throu
   lockstep bench sweep lockstep-http --p99 10ms --throughput-min 5000`,
 		RunE: func(c *cobra.Command, words []string) error {
 			if !(s.From >= bench.SweepLeast && s.From <= load.RateMax) {
-				return cli.Usage(c, fmt.Errorf("--from %g is not from %d to %d", s.From, bench.SweepLeast, load.RateMax))
+				return cli.Usagef(c, "--from %g is not from %d to %d", s.From, bench.SweepLeast, load.RateMax)
 			}
 			return runBench(c, &s, words, Sweep)
 		},
@@ -136,7 +135,7 @@ It exits with code 3 if a store is slower than the first by more than --slower-m
 	}
 	addBenchFlags(c, &s)
 	f := c.Flags()
-	f.Float64("rate", 0, "operations that begin each second, whatever the store does; 0: as fast as the workers get responses")
+	f.Float64Var(&s.Rate, "rate", 0, "operations that begin each second, whatever the store does; 0: as fast as the workers get responses")
 	f.IntVar(&s.Rounds, "rounds", bench.RoundsMin, fmt.Sprintf("how often each store is measured, %d or more", bench.RoundsMin))
 	f.Float64Var(&s.SlowerMax, "slower-max", 0, "exit with code 3 if a store's throughput, with --rate its p99, is worse than the first one's by more than this share; 0: no limit")
 	return c
@@ -177,9 +176,8 @@ func runBench(c *cobra.Command, s *Settings, words []string, run func(context.Co
 	if err := benchSettings(c, s, words); err != nil {
 		return cli.Usage(c, err)
 	}
-	ctx, stop := signal.NotifyContext(c.Context(), cli.StopSignals()...)
+	ctx, stop := cli.NotifyContext(c, cli.StopSignals()...)
 	defer stop()
-	context.AfterFunc(ctx, stop) // a second Ctrl-C ends the process, and the kernel its nodes
 	return run(ctx, *s)
 }
 
@@ -228,34 +226,22 @@ func benchSeveral(s *Settings) error {
 	return nil
 }
 
-// benchModel reads the flags that make the model an open one.
-func benchModel(c *cobra.Command, s *Settings) error {
-	given := c.Flags().Changed
-	if given("stages") {
+// benchModel applies --stages or --rate, which make the load open-loop.
+func benchModel(c *cobra.Command, s *Settings) (err error) {
+	if given := c.Flags().Changed; given("stages") {
 		if given("rate") || given("for") {
 			return errors.New("--stages replaces --rate and --for: omit them")
 		}
-		text, err := c.Flags().GetString("stages")
-		if err == nil {
-			s.Model.Stages, err = load.ParseStages(text)
-		}
-		if err != nil {
+		if s.Model.Stages, err = load.ParseStages(s.Stages); err != nil {
 			return err
 		}
 	}
-	if given("rate") {
-		rate, err := c.Flags().GetFloat64("rate")
-		if err != nil {
-			return err
-		}
-		if rate != 0 {
-			s.Model = s.Model.Rate(rate)
-		}
+	if s.Rate != 0 {
+		s.Model = s.Model.Rate(s.Rate)
 	}
-	if len(s.Model.Stages) == 0 {
-		return nil
+	if len(s.Model.Stages) > 0 {
+		_, err = load.NewSchedule(s.Model.Stages, s.Model.Arrivals, 1, 0)
 	}
-	_, err := load.NewSchedule(s.Model.Stages, s.Model.Arrivals, 1, 0)
 	return err
 }
 

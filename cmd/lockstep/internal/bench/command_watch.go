@@ -1,7 +1,6 @@
 package bench
 
 import (
-	"fmt"
 	"time"
 
 	"github.com/lockstepdb/lockstep/bench/load"
@@ -25,7 +24,7 @@ of that rate the time from a write's acknowledgement until a watcher has it; and
   lockstep bench watch lockstep-grpc etcd --watchers 5000`,
 		RunE: func(c *cobra.Command, words []string) error {
 			if s.Watchers < 1 || s.Others < 1 || max(s.Watchers, s.Others) > benchWatchersMax {
-				return cli.Usage(c, fmt.Errorf("--watchers %d and --others %d: both are from 1 to %d", s.Watchers, s.Others, benchWatchersMax))
+				return cli.Usagef(c, "--watchers %d and --others %d: both are from 1 to %d", s.Watchers, s.Others, benchWatchersMax)
 			}
 			return runBench(c, &s, words, Watch)
 		},
@@ -53,7 +52,7 @@ no longer renewed, and the latency of writes is measured while all of them expir
   lockstep bench leases lockstep-grpc etcd --leases 10000 --ttl 5s`,
 		RunE: func(c *cobra.Command, words []string) error {
 			if s.Leases < 1 || s.Leases > benchLeasesMax || s.TTL < time.Second || s.TTL > time.Hour {
-				return cli.Usage(c, fmt.Errorf("--leases %d --ttl %v: from 1 to %d leases, from a second to an hour", s.Leases, s.TTL, benchLeasesMax))
+				return cli.Usagef(c, "--leases %d --ttl %v: from 1 to %d leases, from a second to an hour", s.Leases, s.TTL, benchLeasesMax)
 			}
 			return runBench(c, &s, words, Leases)
 		},

@@ -32,16 +32,17 @@ type leased struct {
 func Leases(ctx context.Context, s Settings) error {
 	return s.within(ctx, func(ctx context.Context, n *session) error {
 		var all []leased
+		var cut error
 		for _, one := range n.subjects {
 			l, err := n.leases(ctx, one)
 			if len(l.Beside) > 0 {
 				all = append(all, leased{one.Name, l.Alone, l.Beside, l.Lost, l.Rate, l.Expiry.Quantile(.5), l.Expiry.Quantile(.99), l.BeforeExpiry.Quantile(.99)})
 			}
-			if cut := n.ended(ctx, err); cut != nil {
-				return errors.Join(cut, n.found(findings{Leases: all}, cut, func() { n.printLeased(all) }))
+			if cut = n.ended(ctx, err); cut != nil {
+				break
 			}
 		}
-		return n.found(findings{Leases: all}, nil, func() { n.printLeased(all) })
+		return errors.Join(cut, n.found(findings{Leases: all}, cut, func() { n.printLeased(all) }))
 	})
 }
 

@@ -11,6 +11,7 @@ import (
 	"github.com/lockstepdb/lockstep/bench"
 	"github.com/lockstepdb/lockstep/bench/load"
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/exit"
+	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/rundir"
 	"github.com/lockstepdb/lockstep/internal/lib/human"
 )
 
@@ -136,8 +137,8 @@ func (n *session) threshold(missed string) error {
 
 // write writes all reports, and prints the one that --json asks for.
 func (n *session) write() error {
-	err := errors.Join(write(filepath.Join(n.dir, pageName), n.report.HTML), write(filepath.Join(n.dir, jsonName), n.report.JSON),
-		write(filepath.Join(n.dir, gobenchName), n.report.GoBench))
+	err := errors.Join(rundir.WriteFile(filepath.Join(n.dir, pageName), n.report.HTML), rundir.WriteFile(filepath.Join(n.dir, jsonName), n.report.JSON),
+		rundir.WriteFile(filepath.Join(n.dir, gobenchName), n.report.GoBench))
 	if err == nil && n.JSON {
 		err = n.report.JSON(n.Out)
 	}

@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"os"
 	"path/filepath"
 	"time"
 
@@ -13,10 +12,9 @@ import (
 	"github.com/lockstepdb/lockstep/bench/machine"
 	"github.com/lockstepdb/lockstep/bench/report"
 	"github.com/lockstepdb/lockstep/bench/workload"
-	"github.com/lockstepdb/lockstep/chaos/cluster"
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/exit"
-	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/folder"
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/progress"
+	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/rundir"
 	"github.com/lockstepdb/lockstep/internal/lib/human"
 )
 
@@ -37,7 +35,8 @@ func (s *Settings) open(ctx context.Context, cut context.CancelCauseFunc) (*sess
 	if err != nil {
 		return n, exit.Wrap(exit.Usage, "", err)
 	}
-	if n.dir, err = s.makeDir(); err != nil {
+	// Each store has its own directory below that of its run.
+	if n.dir, err = rundir.New(s.Dir, filepath.Join(s.Dir, "*"), s.Errs); err != nil {
 		return n, err
 	}
 	n.stores = stores{settings: s, dir: n.dir, all: map[string]*store{}, cut: cut}
@@ -61,21 +60,6 @@ func (s *Settings) nodes() int {
 		}
 	}
 	return s.Nodes
-}
-
-// makeDir makes the run's folder, once what earlier runs have left is gone.
-func (s *Settings) makeDir() (string, error) {
-	if err := os.MkdirAll(s.Dir, 0o755); err != nil {
-		return "", exit.Wrap(exit.Usage, "name another place with --out", err)
-	}
-	did, err := cluster.Sweep(filepath.Join(s.Dir, "*")) // each store has a folder in its run's
-	for _, what := range did {
-		fmt.Fprintln(s.Errs, "left by an earlier run:", what)
-	}
-	if err != nil {
-		return "", exit.Wrap(exit.Failure, "end it by hand", fmt.Errorf("an earlier run left something: %w", err))
-	}
-	return folder.New(s.Dir, time.Now())
 }
 
 // add starts the store of a subject, connects to it, and fills it unless that is done.

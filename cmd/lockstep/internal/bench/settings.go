@@ -19,6 +19,9 @@ type Settings struct {
 	Subjects []Subject
 	Workload workload.Options
 	Model    bench.Model
+	// Rate and Stages are the flags that Model.Stages is made from.
+	Rate   float64
+	Stages string
 	// Connections and Timeout are those of the clients, Nodes how many a cluster has that is started.
 	Connections, Nodes int
 	Timeout            time.Duration

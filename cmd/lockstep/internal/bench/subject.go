@@ -1,7 +1,6 @@
 package bench
 
 import (
-	"errors"
 	"fmt"
 	"net"
 	"slices"
@@ -53,9 +52,6 @@ func ParseSubjects(words []string) ([]Subject, error) {
 			return nil, fmt.Errorf("two subjects are called %s: name one, as in other=%s", s.Name, word)
 		}
 		all = append(all, s)
-	}
-	if len(all) == 0 {
-		return nil, errors.New("no subject")
 	}
 	return all, nil
 }

@@ -33,16 +33,17 @@ type watched struct {
 func Watch(ctx context.Context, s Settings) error {
 	return s.within(ctx, func(ctx context.Context, n *session) error {
 		var all []watched
+		var cut error
 		for _, one := range n.subjects {
 			w, err := n.watch(ctx, one)
 			if len(w.Alone) > 0 {
 				all = append(all, w)
 			}
-			if cut := n.ended(ctx, err); cut != nil {
-				return errors.Join(cut, n.found(findings{Watches: all}, cut, func() { n.printWatched(all) }))
+			if cut = n.ended(ctx, err); cut != nil {
+				break
 			}
 		}
-		return n.found(findings{Watches: all}, nil, func() { n.printWatched(all) })
+		return errors.Join(cut, n.found(findings{Watches: all}, cut, func() { n.printWatched(all) }))
 	})
 }
 

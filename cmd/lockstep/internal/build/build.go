@@ -2,8 +2,6 @@
 package build
 
 import (
-	"encoding/json"
-	"fmt"
 	"runtime"
 	"runtime/debug"
 
@@ -49,15 +47,11 @@ func NewVersionCommand() *cobra.Command {
 		Example: "  lockstep version --json",
 		RunE: func(c *cobra.Command, _ []string) error {
 			v := Current()
-			if cli.WantsJSON(c) {
-				return json.NewEncoder(c.OutOrStdout()).Encode(v)
-			}
-			text := "lockstep " + v.Version
+			text := v.Version
 			if v.Commit != "" {
 				text += " (" + v.Commit + ")"
 			}
-			_, err := fmt.Fprintf(c.OutOrStdout(), "%s %s %s\n", text, v.Go, v.Platform)
-			return err
+			return cli.PrintResult(c, v, "lockstep %s %s %s\n", text, v.Go, v.Platform)
 		},
 	}
 }

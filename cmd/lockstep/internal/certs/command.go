@@ -1,7 +1,6 @@
 package certs
 
 import (
-	"errors"
 	"fmt"
 	"os"
 	"strings"
@@ -45,11 +44,7 @@ each node's certificate the URI name lockstep:CLUSTER/node/ID.`,
 			if err != nil {
 				return err
 			}
-			if cli.WantsJSON(c) {
-				return cli.PrintJSON(c, map[string]any{"dir": o.Dir, "made": made})
-			}
-			_, err = fmt.Fprint(c.OutOrStdout(), certsText(o, made))
-			return err
+			return cli.PrintResult(c, map[string]any{"dir": o.Dir, "made": made}, "%s", certsText(o, made))
 		},
 	}
 	f := c.Flags()
@@ -66,13 +61,13 @@ each node's certificate the URI name lockstep:CLUSTER/node/ID.`,
 // certsSettings completes what the flags give. One of --node and --client alone leaves the other's default out.
 func certsSettings(c *cobra.Command, o *Options, nodes []uint, days int) error {
 	if days < 1 || days > certsDaysMax {
-		return cli.Usage(c, fmt.Errorf("--days %d is not from 1 to %d", days, certsDaysMax))
+		return cli.Usagef(c, "--days %d is not from 1 to %d", days, certsDaysMax)
 	}
 	o.Lasts = time.Duration(days) * 24 * time.Hour
 	for i, text := range o.Hosts {
 		host, err := Host(text)
 		if err != nil {
-			return cli.Usage(c, fmt.Errorf("--host %w", err))
+			return cli.Usagef(c, "--host %w", err)
 		}
 		o.Hosts[i] = host
 	}
@@ -85,7 +80,7 @@ func certsSettings(c *cobra.Command, o *Options, nodes []uint, days int) error {
 	}
 	for _, id := range nodes {
 		if id == 0 {
-			return cli.Usage(c, errors.New("--node 0 is no node: ids begin at 1"))
+			return cli.Usagef(c, "--node 0 is no node: ids begin at 1")
 		}
 		o.Nodes = append(o.Nodes, uint64(id))
 	}

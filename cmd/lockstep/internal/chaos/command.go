@@ -1,13 +1,10 @@
 package chaos
 
 import (
-	"context"
-	"errors"
 	"fmt"
 	"math/rand/v2"
 	"net"
 	"os"
-	"os/signal"
 	"path/filepath"
 	"strings"
 	"time"
@@ -58,9 +55,8 @@ concurrent); 3 a recovery took longer than --recovery-max.`,
 			if err := chaosSettings(c, &s); err != nil {
 				return err
 			}
-			ctx, stop := signal.NotifyContext(c.Context(), cli.StopSignals()...)
+			ctx, stop := cli.NotifyContext(c, cli.StopSignals()...)
 			defer stop()
-			context.AfterFunc(ctx, stop) // a second Ctrl-C ends the process, and the kernel its nodes
 			return Run(ctx, s)
 		},
 	}
@@ -96,29 +92,29 @@ func chaosStore(c *cobra.Command, s *Settings) error {
 	starts, targets := s.Start != "", len(s.Targets) > 0
 	switch {
 	case starts && targets:
-		return cli.Usage(c, errors.New("--target names running nodes, and --start-command starts new ones: omit one of them"))
+		return cli.Usagef(c, "--target names running nodes, and --start-command starts new ones: omit one of them")
 	case len(s.Containers) > 0 && len(s.Containers) != len(s.Targets):
-		return cli.Usage(c, fmt.Errorf("%d containers for %d targets: name the container of each, in the same order", len(s.Containers), len(s.Targets)))
+		return cli.Usagef(c, "%d containers for %d targets: name the container of each, in the same order", len(s.Containers), len(s.Targets))
 	case targets && (given("nodes") || given("disk-size")):
-		return cli.Usage(c, errors.New("--target defines the nodes: omit --nodes and --disk-size"))
+		return cli.Usagef(c, "--target defines the nodes: omit --nodes and --disk-size")
 	case targets && s.Network != Proxies:
-		return cli.Usage(c, errors.New("--target names running nodes, which are outside the namespaces: omit --network"))
+		return cli.Usagef(c, "--target names running nodes, which are outside the namespaces: omit --network")
 	case len(s.Targets) > plan.NodesMax:
-		return cli.Usage(c, fmt.Errorf("--target has %d addresses, and %d is the most", len(s.Targets), plan.NodesMax))
+		return cli.Usagef(c, "--target has %d addresses, and %d is the most", len(s.Targets), plan.NodesMax)
 	case (starts || targets) && s.Driver == DriverEtcdAPI:
-		return cli.Usage(c, errors.New("--driver lockstep-etcd starts its own nodes: use --driver etcd with --target or --start-command"))
+		return cli.Usagef(c, "--driver lockstep-etcd starts its own nodes: use --driver etcd with --target or --start-command")
 	case starts && s.Driver == DriverNative:
-		return cli.Usage(c, errors.New("--start-command is for other stores: add --driver kv-http, or the path of a program"))
+		return cli.Usagef(c, "--start-command is for other stores: add --driver kv-http, or the path of a program")
 	case s.Driver == DriverHTTP && !starts && !targets:
-		return cli.Usage(c, errors.New("--driver kv-http needs --start-command, or --target"))
+		return cli.Usagef(c, "--driver kv-http needs --start-command, or --target")
 	case s.PeerTransport != "" && (targets || s.Driver != DriverNative && s.Driver != DriverEtcdAPI):
-		return cli.Usage(c, errors.New("--peer-transport is for nodes of Lockstep that this command starts: omit it"))
+		return cli.Usagef(c, "--peer-transport is for nodes of Lockstep that this command starts: omit it")
 	case s.Claims != "" && s.Driver != DriverHTTP:
-		return cli.Usage(c, errors.New("--claims is for --driver kv-http: other drivers know what their store promises"))
+		return cli.Usagef(c, "--claims is for --driver kv-http: other drivers know what their store promises")
 	}
 	for _, a := range s.Targets {
 		if _, _, err := net.SplitHostPort(a); err != nil {
-			return cli.Usage(c, fmt.Errorf("--target %s: use HOST:PORT", a))
+			return cli.Usagef(c, "--target %s: use HOST:PORT", a)
 		}
 	}
 	return nil
@@ -156,14 +152,14 @@ func chaosSettings(c *cobra.Command, s *Settings) error {
 	s.Binary = binary
 	for _, name := range []string{"seed", "for", "nodes", "faults"} {
 		if given("plan") && given(name) {
-			return cli.Usage(c, fmt.Errorf("the plan already decides --%s: omit one of them", name))
+			return cli.Usagef(c, "the plan already decides --%s: omit one of them", name)
 		}
 	}
 	switch {
 	case s.Rate < 1 || s.Rate > 1_000_000:
-		return cli.Usage(c, fmt.Errorf("--rate %d is not from 1 to 1000000", s.Rate))
+		return cli.Usagef(c, "--rate %d is not from 1 to 1000000", s.Rate)
 	case s.RecoveryMax < 0:
-		return cli.Usage(c, errors.New("--recovery-max must not be negative"))
+		return cli.Usagef(c, "--recovery-max must not be negative")
 	}
 	if err := chaosStore(c, s); err != nil {
 		return err
@@ -187,11 +183,11 @@ func chaosShape(c *cobra.Command, s *Settings) error {
 	case err != nil:
 		return cli.Usage(c, err)
 	case s.For <= 0 || s.For > time.Duration(plan.DurationMax):
-		return cli.Usage(c, fmt.Errorf("--for %v is not above 0 and up to %v", s.For, time.Duration(plan.DurationMax)))
+		return cli.Usagef(c, "--for %v is not above 0 and up to %v", s.For, time.Duration(plan.DurationMax))
 	case s.Nodes < 1 || s.Nodes > plan.NodesMax:
-		return cli.Usage(c, fmt.Errorf("--nodes %d is not from 1 to %d", s.Nodes, plan.NodesMax))
+		return cli.Usagef(c, "--nodes %d is not from 1 to %d", s.Nodes, plan.NodesMax)
 	case s.Clients < 1 || s.Clients > 1000:
-		return cli.Usage(c, fmt.Errorf("--clients %d is not from 1 to 1000", s.Clients))
+		return cli.Usagef(c, "--clients %d is not from 1 to 1000", s.Clients)
 	}
 	if !c.Flags().Changed("seed") {
 		s.Seed = uint64(rand.Uint32())
@@ -210,7 +206,7 @@ func newChaosPlan() *cobra.Command {
 		Example: "  lockstep chaos plan --seed 7 > plan.yaml",
 		RunE: func(c *cobra.Command, _ []string) error {
 			if cli.WantsJSON(c) {
-				return cli.Usage(c, errors.New("chaos plan prints YAML only"))
+				return cli.Usagef(c, "chaos plan prints YAML only")
 			}
 			if err := chaosShape(c, &s); err != nil {
 				return err

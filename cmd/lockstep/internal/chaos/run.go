@@ -8,13 +8,12 @@ import (
 	"path/filepath"
 	"time"
 
-	"github.com/lockstepdb/lockstep/chaos/cluster"
 	"github.com/lockstepdb/lockstep/chaos/driver"
 	"github.com/lockstepdb/lockstep/chaos/faults"
 	"github.com/lockstepdb/lockstep/chaos/run"
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/exit"
-	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/folder"
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/progress"
+	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/rundir"
 	"github.com/lockstepdb/lockstep/internal/lib/textfile"
 	"github.com/lockstepdb/lockstep/sim/plan"
 )
@@ -46,17 +45,7 @@ func Run(ctx context.Context, s Settings) error {
 	if c, ok := d.(io.Closer); ok {
 		defer c.Close()
 	}
-	if err := os.MkdirAll(s.Dir, 0o755); err != nil {
-		return exit.Wrap(exit.Usage, "name another place with --out", err)
-	}
-	did, err := cluster.Sweep(s.Dir)
-	for _, what := range did {
-		fmt.Fprintln(s.Errs, "left by an earlier run:", what)
-	}
-	if err != nil {
-		return exit.Wrap(exit.Failure, "end it by hand", fmt.Errorf("an earlier run left something: %w", err))
-	}
-	dir, err := folder.New(s.Dir, time.Now())
+	dir, err := rundir.New(s.Dir, s.Dir, s.Errs)
 	if err != nil {
 		return err
 	}

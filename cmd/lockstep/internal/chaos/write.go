@@ -9,6 +9,7 @@ import (
 
 	chaosreport "github.com/lockstepdb/lockstep/chaos/report"
 	"github.com/lockstepdb/lockstep/chaos/run"
+	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/rundir"
 	"github.com/lockstepdb/lockstep/linearizability/report"
 )
 
@@ -24,14 +25,6 @@ func (s *Settings) write(r *run.Result, dir string) error {
 	history := filepath.Join(dir, run.HistoryName)
 	checked := report.Checked{History: r.History, Result: r.Check, Command: "lockstep check " + history, Nanoseconds: r.CheckTook.Nanoseconds()}
 	return errors.Join(
-		page(filepath.Join(dir, "report.html"), func(w io.Writer) error { return report.HTML(w, checked) }),
-		page(filepath.Join(dir, "index.html"), func(w io.Writer) error { return chaosreport.HTML(w, r) }))
-}
-
-func page(name string, write func(io.Writer) error) error {
-	f, err := os.Create(name)
-	if err != nil {
-		return err
-	}
-	return errors.Join(write(f), f.Close())
+		rundir.WriteFile(filepath.Join(dir, "report.html"), func(w io.Writer) error { return report.HTML(w, checked) }),
+		rundir.WriteFile(filepath.Join(dir, "index.html"), func(w io.Writer) error { return chaosreport.HTML(w, r) }))
 }

@@ -1,11 +1,7 @@
 package check
 
 import (
-	"context"
-	"errors"
-	"fmt"
 	"os"
-	"os/signal"
 	"slices"
 	"strings"
 	"syscall"
@@ -39,9 +35,8 @@ be read.`,
 			if err := studySettings(c, &s, given); err != nil {
 				return err
 			}
-			ctx, stop := signal.NotifyContext(c.Context(), os.Interrupt, syscall.SIGTERM)
+			ctx, stop := cli.NotifyContext(c, os.Interrupt, syscall.SIGTERM)
 			defer stop()
-			context.AfterFunc(ctx, stop) // a second Ctrl-C ends the process
 			return Run(ctx, s)
 		},
 	}
@@ -68,25 +63,25 @@ func studySettings(c *cobra.Command, s *Settings, given []string) error {
 	s.InitialGiven = c.Flags().Changed("initial")
 	s.Command = "lockstep check"
 	if s.Format != "auto" && !slices.Contains(readers.Formats, s.Format) {
-		return cli.Usage(c, fmt.Errorf("unknown format %q: use auto, %s", s.Format, strings.Join(readers.Formats, ", ")))
+		return cli.Usagef(c, "unknown format %q: use auto, %s", s.Format, strings.Join(readers.Formats, ", "))
 	}
 	if s.Model != "" && !slices.Contains(readers.Models, s.Model) {
-		return cli.Usage(c, fmt.Errorf("unknown model %q: use %s", s.Model, strings.Join(readers.Models, ", ")))
+		return cli.Usagef(c, "unknown model %q: use %s", s.Model, strings.Join(readers.Models, ", "))
 	}
 	if err := studyReports(c, s); err != nil {
 		return err
 	}
 	if s.Workers < 0 {
-		return cli.Usage(c, errors.New("--workers must not be negative"))
+		return cli.Usagef(c, "--workers must not be negative")
 	}
 	if len(given) == 0 {
 		if cli.IsTerminal(s.In) {
-			return cli.Usage(c, errors.New("FILE is missing, and standard input is a terminal"))
+			return cli.Usagef(c, "FILE is missing, and standard input is a terminal")
 		}
 		s.Files = []string{"-"}
 	}
 	if i := slices.Index(given, "-"); i >= 0 && slices.Contains(given[i+1:], "-") {
-		return cli.Usage(c, errors.New("standard input can be read only once"))
+		return cli.Usagef(c, "standard input can be read only once")
 	}
 	return nil
 }
@@ -104,9 +99,9 @@ func studyReports(c *cobra.Command, s *Settings) error {
 	}
 	switch {
 	case len(wanted) > 1:
-		return cli.Usage(c, fmt.Errorf("%s and %s both want standard output", wanted[0], wanted[1]))
+		return cli.Usagef(c, "%s and %s both want standard output", wanted[0], wanted[1])
 	case s.HTML == Standard && len(s.Files) > 1:
-		return cli.Usage(c, fmt.Errorf("--html - is one page, and there are %d histories: name a directory for their pages", len(s.Files)))
+		return cli.Usagef(c, "--html - is one page, and there are %d histories: name a directory for their pages", len(s.Files))
 	case len(wanted) > 0 && !s.JSON:
 		s.Out, s.Reports = s.Errs, s.Out
 	}

@@ -20,13 +20,13 @@ func Args(least, most int) cobra.PositionalArgs {
 	return func(c *cobra.Command, given []string) error {
 		switch {
 		case len(given) < least:
-			return Usage(c, fmt.Errorf("%s is missing", ArgumentName(c, len(given))))
+			return Usagef(c, "%s is missing", ArgumentName(c, len(given)))
 		case most >= 0 && len(given) > most:
-			return Usage(c, fmt.Errorf("%q is one argument too many", given[most]))
+			return Usagef(c, "%q is one argument too many", given[most])
 		}
 		for i, argument := range given {
 			if name := ArgumentName(c, i); argument == "" && !slices.Contains(mayBeEmpty, name) {
-				return Usage(c, fmt.Errorf("%s is empty, as from a variable that is not set", name))
+				return Usagef(c, "%s is empty, as from a variable that is not set", name)
 			}
 		}
 		return nil

@@ -49,16 +49,14 @@ var tlsFlags = []struct{ name, variable, usage string }{
 func clientTLS(c *cobra.Command) (*tls.Config, error) {
 	given, on := map[string]string{}, false
 	for _, f := range tlsFlags {
-		value, err := c.Flags().GetString(f.name)
-		if err != nil {
-			return nil, err
-		}
-		if !c.Flags().Changed(f.name) && f.variable != "" {
-			value = os.Getenv(f.variable)
-		}
+		value := c.Flag(f.name).Value.String()
 		if f.variable != "" {
+			if !c.Flags().Changed(f.name) {
+				value = os.Getenv(f.variable)
+			}
+			var err error
 			if value, err = input.Path(value, input.InUse); err != nil {
-				return nil, Usage(c, fmt.Errorf("--%s or %s: %w", f.name, f.variable, err))
+				return nil, Usagef(c, "--%s or %s: %w", f.name, f.variable, err)
 			}
 		}
 		given[f.name], on = value, on || value != ""
@@ -67,10 +65,7 @@ func clientTLS(c *cobra.Command) (*tls.Config, error) {
 		return nil, nil
 	}
 	secured, err := client.TLSFiles{CA: given["tls-ca"], Certificate: given["tls-certificate"], Key: given["tls-key"], ServerName: given["tls-server-name"]}.Config()
-	if err != nil {
-		return nil, Usage(c, err)
-	}
-	return secured, nil
+	return secured, Usage(c, err)
 }
 
 // tokenOf reads the file that --token-file names, else the variable.
@@ -91,7 +86,7 @@ func tokenOf(c *cobra.Command) (string, error) {
 		err = errors.New("it holds no token")
 	}
 	if err != nil {
-		return "", Usage(c, fmt.Errorf("%s: %w", place, err))
+		return "", Usagef(c, "%s: %w", place, err)
 	}
 	return token, nil
 }
@@ -106,24 +101,8 @@ func readToken(file string) ([]byte, error) {
 	return io.ReadAll(io.LimitReader(f, input.TokenBytesMax+1))
 }
 
-// security is how the flags and variables say to connect.
-func security(c *cobra.Command) (*tls.Config, string, error) {
-	_, secured, err := nodes(c)
-	if err != nil {
-		return nil, "", err
-	}
-	token, err := tokenOf(c)
-	return secured, token, err
-}
-
-// Endpoints are the flag's, else the variable's, else the default, each as host:port.
-func Endpoints(c *cobra.Command) ([]string, error) {
-	addresses, _, err := nodes(c)
-	return addresses, err
-}
-
-// nodes are the addresses to ask, and how; TLS may follow from either.
-func nodes(c *cobra.Command) ([]string, *tls.Config, error) {
+// Endpoints are the addresses to ask, and how; TLS may follow from either.
+func Endpoints(c *cobra.Command) ([]string, *tls.Config, error) {
 	texts, err := c.Flags().GetStringSlice("endpoint")
 	if err != nil {
 		return nil, nil, err
@@ -133,7 +112,7 @@ func nodes(c *cobra.Command) ([]string, *tls.Config, error) {
 		name, texts = EndpointsVariable, []string{value}
 	} else if !c.Flags().Changed("endpoint") && os.Getenv("LOCKSTEP_ENDPOINT") != "" {
 		// The flag's name suggests this variable. Ignoring it would send writes to another cluster.
-		return nil, nil, Usage(c, errors.New("LOCKSTEP_ENDPOINT is not read: set "+EndpointsVariable))
+		return nil, nil, Usagef(c, "LOCKSTEP_ENDPOINT is not read: set "+EndpointsVariable)
 	}
 	secured, err := clientTLS(c)
 	if err != nil {
@@ -144,7 +123,7 @@ func nodes(c *cobra.Command) ([]string, *tls.Config, error) {
 		err = errors.New("names no node: write host:port, such as 127.0.0.1:9081")
 	}
 	if err != nil {
-		return nil, nil, Usage(c, fmt.Errorf("%s: %w", name, err))
+		return nil, nil, Usagef(c, "%s: %w", name, err)
 	}
 	return addresses, secured, nil
 }
@@ -184,10 +163,10 @@ func WithClient(c *cobra.Command, f func(context.Context, *client.Client) error,
 
 // ClientConfig reads the flags that say which cluster to use, how, and how long a request may take.
 func ClientConfig(c *cobra.Command) (o client.Config, err error) {
-	if o.Addresses, err = Endpoints(c); err != nil {
+	if o.Addresses, o.TLS, err = Endpoints(c); err != nil {
 		return o, err
 	}
-	if o.TLS, o.Token, err = security(c); err != nil {
+	if o.Token, err = tokenOf(c); err != nil {
 		return o, err
 	}
 	o.Timeout, err = Timeout(c)

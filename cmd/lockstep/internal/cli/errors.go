@@ -56,3 +56,21 @@ func refusedCode(r client.Reason) exit.Code {
 	}
 	return exit.Unavailable
 }
+
+// Usagef is Usage for an error that is formatted as by fmt.Errorf.
+func Usagef(c *cobra.Command, format string, args ...any) error {
+	return Usage(c, fmt.Errorf(format, args...))
+}
+
+// AsRetry extracts the reason, node and message from the error of a request that was refused or
+// whose outcome is unknown. The error's own text describes that single request, which is misleading
+// for a command that makes many.
+func AsRetry(err error) (r client.Retry, ok bool) {
+	if e, ok := errors.AsType[*client.RefusedError](err); ok {
+		return client.Retry{Operation: e.Operation, Reason: e.Reason, Node: e.Node, Message: e.Message}, true
+	}
+	if e, ok := errors.AsType[*client.UnknownError](err); ok {
+		return client.Retry{Operation: e.Operation, Reason: e.Reason, Node: e.Node, Message: e.Message}, true
+	}
+	return r, false
+}

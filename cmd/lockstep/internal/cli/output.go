@@ -2,6 +2,7 @@ package cli
 
 import (
 	"encoding/json"
+	"fmt"
 	"io"
 	"os"
 	"os/signal"
@@ -52,4 +53,13 @@ func FlushOutput(streams ...io.Writer) {
 			q.Flush()
 		}
 	}
+}
+
+// PrintResult prints a command's result: asJSON with --json, and otherwise the formatted text.
+func PrintResult(c *cobra.Command, asJSON any, format string, args ...any) error {
+	if WantsJSON(c) {
+		return PrintJSON(c, asJSON)
+	}
+	_, err := fmt.Fprintf(c.OutOrStdout(), format, args...)
+	return err
 }

@@ -1,9 +1,12 @@
 package cli
 
 import (
+	"context"
 	"os"
 	"os/signal"
 	"syscall"
+
+	"github.com/spf13/cobra"
 )
 
 // StopSignals are those that end a command which runs for long. SIGHUP is left ignored if it was at the start, as nohup has it, so that the
@@ -14,4 +17,12 @@ func StopSignals() []os.Signal {
 		signals = append(signals, syscall.SIGHUP)
 	}
 	return signals
+}
+
+// NotifyContext returns a context that the first of the signals cancels. A second signal has its
+// default effect, so that a second Ctrl-C terminates a command whose graceful stop hangs.
+func NotifyContext(c *cobra.Command, signals ...os.Signal) (context.Context, context.CancelFunc) {
+	ctx, stop := signal.NotifyContext(c.Context(), signals...)
+	context.AfterFunc(ctx, stop)
+	return ctx, stop
 }

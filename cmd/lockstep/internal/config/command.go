@@ -53,14 +53,11 @@ func newConfigExample() *cobra.Command {
 		Args:    cli.Args(0, 0),
 		Example: "  lockstep config example > lockstep.yaml",
 		RunE: func(c *cobra.Command, _ []string) error {
-			if !cli.WantsJSON(c) {
-				return WriteExample(c.OutOrStdout())
-			}
 			var text strings.Builder
 			if err := WriteExample(&text); err != nil {
 				return err
 			}
-			return cli.PrintJSON(c, map[string]string{"yaml": text.String()})
+			return cli.PrintResult(c, map[string]string{"yaml": text.String()}, "%s", &text)
 		},
 	}
 }

@@ -2,7 +2,6 @@ package kv
 
 import (
 	"context"
-	"fmt"
 
 	"github.com/lockstepdb/lockstep/cluster/client"
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/cli"
@@ -23,7 +22,7 @@ see ` + "`lockstep kv limits`.",
 			if len(given) > 0 {
 				var err error
 				if revision, err = input.Uint(given[0]); err != nil || revision == 0 {
-					return cli.Usage(c, fmt.Errorf("%q is no revision: they are numbers from 1", given[0]))
+					return cli.Usagef(c, "%q is no revision: they are numbers from 1", given[0])
 				}
 			}
 			return cli.WithClient(c, func(ctx context.Context, cl *client.Client) error {
@@ -31,13 +30,8 @@ see ` + "`lockstep kv limits`.",
 				if err != nil {
 					return err
 				}
-				if cli.WantsJSON(c) {
-					return cli.PrintJSON(c, struct {
-						OldestRevision uint64 `json:"oldest_revision"`
-					}{oldest})
-				}
-				_, err = fmt.Fprintf(c.OutOrStdout(), "the oldest readable revision is %d\n", oldest)
-				return err
+				return cli.PrintResult(c, map[string]uint64{"oldest_revision": oldest},
+					"the oldest readable revision is %d\n", oldest)
 			})
 		},
 	}

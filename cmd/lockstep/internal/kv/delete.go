@@ -2,8 +2,6 @@ package kv
 
 import (
 	"context"
-	"errors"
-	"fmt"
 	"slices"
 
 	"github.com/lockstepdb/lockstep/cluster/client"
@@ -56,19 +54,15 @@ These flags refuse an empty value. To delete all keys, run: lockstep kv txn 'the
 }
 
 func printDelete(c *cobra.Command, r client.DeleteResult) error {
-	if cli.WantsJSON(c) {
-		return cli.PrintJSON(c, struct {
-			Revision    uint64 `json:"revision"`
-			Existed     bool   `json:"existed"`
-			ModRevision uint64 `json:"mod_revision"`
-		}{r.Revision, r.Existed, r.ModRevision})
-	}
 	text := "deleted"
 	if !r.Existed {
 		text = "it did not exist"
 	}
-	_, err := fmt.Fprintf(c.OutOrStdout(), "%s (revision %d)\n", text, r.Revision)
-	return err
+	return cli.PrintResult(c, struct {
+		Revision    uint64 `json:"revision"`
+		Existed     bool   `json:"existed"`
+		ModRevision uint64 `json:"mod_revision"`
+	}{r.Revision, r.Existed, r.ModRevision}, "%s (revision %d)\n", text, r.Revision)
 }
 
 // rangeFlags make del delete a range.
@@ -77,11 +71,11 @@ var rangeFlags = []string{"prefix", "from", "to"}
 // deleteRange deletes all keys of a range by one transaction.
 func deleteRange(c *cobra.Command, given []string) error {
 	if len(given) > 0 || c.Flags().Changed("if-revision") {
-		return cli.Usage(c, errors.New("--prefix, --from and --to go without KEY and --if-revision"))
+		return cli.Usagef(c, "--prefix, --from and --to go without KEY and --if-revision")
 	}
 	if f := c.Flag("prefix"); f.Changed && f.Value.String() == "" {
-		return cli.Usage(c, errors.New("--prefix is empty, which would delete all keys: if you mean that, "+
-			"run `lockstep kv txn 'then delete prefix \"\"'`"))
+		return cli.Usagef(c, "--prefix is empty, which would delete all keys: if you mean that, "+
+			"run `lockstep kv txn 'then delete prefix \"\"'`")
 	}
 	prefix, err := bytesOf(c, c.Flag("prefix").Value.String())
 	if err != nil {
@@ -96,13 +90,9 @@ func deleteRange(c *cobra.Command, given []string) error {
 		if err != nil {
 			return err
 		}
-		if cli.WantsJSON(c) {
-			return cli.PrintJSON(c, struct {
-				Revision uint64 `json:"revision"`
-				Deleted  uint64 `json:"deleted"`
-			}{r.Revision, r.Changed})
-		}
-		_, err = fmt.Fprintf(c.OutOrStdout(), "%s deleted (revision %d)\n", keys(r.Changed), r.Revision)
-		return err
+		return cli.PrintResult(c, struct {
+			Revision uint64 `json:"revision"`
+			Deleted  uint64 `json:"deleted"`
+		}{r.Revision, r.Changed}, "%s deleted (revision %d)\n", keys(r.Changed), r.Revision)
 	})
 }

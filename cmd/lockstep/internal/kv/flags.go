@@ -27,7 +27,7 @@ func revision(c *cobra.Command) ([]client.WriteOption, error) {
 	case !c.Flags().Changed("if-revision"):
 		return nil, nil
 	case r == 0:
-		return nil, cli.Usage(c, errors.New("0 is no revision: they begin at 1"))
+		return nil, cli.Usagef(c, "0 is no revision: they begin at 1")
 	}
 	return []client.WriteOption{client.IfRevision(r)}, nil
 }
@@ -44,7 +44,7 @@ func bytesOf(c *cobra.Command, argument string) ([]byte, error) {
 	}
 	b, err := hex.DecodeString(argument)
 	if err != nil {
-		return nil, cli.Usage(c, fmt.Errorf("%q is not hexadecimal: write two digits for each byte, such as 00ff", argument))
+		return nil, cli.Usagef(c, "%q is not hexadecimal: write two digits for each byte, such as 00ff", argument)
 	}
 	return b, nil
 }
@@ -71,4 +71,15 @@ func bounds(c *cobra.Command) (from, to []byte, err error) {
 	}
 	fmt.Fprintln(c.ErrOrStderr(), "warning:", swapped)
 	return from, to, nil
+}
+
+// validateLimitAndRevision checks the flags --limit and --revision of `kv list` and `kv watch`.
+func validateLimitAndRevision(c *cobra.Command, limit int, revision uint64) error {
+	switch changed := c.Flags().Changed; {
+	case changed("limit") && limit < 1:
+		return cli.Usagef(c, "--limit %d is not above 0", limit)
+	case changed("revision") && revision == 0:
+		return cli.Usagef(c, "0 is no revision: they begin at 1")
+	}
+	return nil
 }

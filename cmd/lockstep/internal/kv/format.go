@@ -1,9 +1,13 @@
 package kv
 
 import (
+	"encoding/hex"
 	"fmt"
 	"strconv"
 	"unicode/utf8"
+
+	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/quote"
+	"github.com/spf13/cobra"
 )
 
 // shortened is a value for a table: its beginning and its length, if it is long.
@@ -32,4 +36,13 @@ func keys(n uint64) string {
 		return "1 key"
 	}
 	return fmt.Sprintf("%d keys", n)
+}
+
+// bytesFormatter returns the function that turns keys and values into text: hexadecimal with --hex,
+// and otherwise quoted where necessary.
+func bytesFormatter(c *cobra.Command) func([]byte) string {
+	if inHex(c) {
+		return hex.EncodeToString
+	}
+	return quote.Text
 }

@@ -13,6 +13,7 @@ import (
 )
 
 func newKVGet() *cobra.Command {
+	var stale bool
 	c := &cobra.Command{
 		Use:   "get KEY",
 		Short: "Read a key",
@@ -23,10 +24,6 @@ func newKVGet() *cobra.Command {
   lockstep kv get photo > photo.jpg`,
 		RunE: func(c *cobra.Command, given []string) error {
 			key, err := bytesOf(c, given[0])
-			if err != nil {
-				return err
-			}
-			stale, err := c.Flags().GetBool("stale")
 			if err != nil {
 				return err
 			}
@@ -43,7 +40,7 @@ func newKVGet() *cobra.Command {
 			})
 		},
 	}
-	c.Flags().Bool("stale", false, "read what the node has, however old")
+	c.Flags().BoolVar(&stale, "stale", false, "read what the node has, however old")
 	cli.AddClientFlags(c, cli.DefaultTimeout)
 	return c
 }

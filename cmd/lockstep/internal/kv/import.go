@@ -2,7 +2,6 @@ package kv
 
 import (
 	"context"
-	"encoding/hex"
 	"errors"
 	"fmt"
 	"io"
@@ -16,7 +15,6 @@ import (
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/cli"
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/exit"
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/progress"
-	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/quote"
 	"github.com/lockstepdb/lockstep/internal/lib/human"
 	"github.com/spf13/cobra"
 )
@@ -71,7 +69,7 @@ input is bad; 69 the cluster is unavailable, and nothing was changed.`,
 func readImport(c *cobra.Command, given []string, dropLeases bool, line *progress.Line) (*Input, error) {
 	source := c.InOrStdin()
 	if len(given) == 0 && cli.IsTerminal(source) {
-		return nil, cli.Usage(c, errors.New("FILE is missing, and stdin is a terminal"))
+		return nil, cli.Usagef(c, "FILE is missing, and stdin is a terminal")
 	}
 	if len(given) > 0 && given[0] != "-" {
 		f, err := os.Open(given[0])
@@ -80,7 +78,7 @@ func readImport(c *cobra.Command, given []string, dropLeases bool, line *progres
 		}
 		defer f.Close()
 		if info, err := f.Stat(); err == nil && info.IsDir() {
-			return nil, cli.Usage(c, fmt.Errorf("%s is a directory", given[0]))
+			return nil, cli.Usagef(c, "%s is a directory", given[0])
 		}
 		source = f
 	}
@@ -131,7 +129,7 @@ func runImport(c *cobra.Command, ctx context.Context, cl *client.Client, in *Inp
 			DryRun bool `json:"dry_run"`
 		}{r, o.DryRun}))
 	} else {
-		_, printErr = io.WriteString(c.OutOrStdout(), importText(r, o.DryRun, shown, inHex(c)))
+		_, printErr = io.WriteString(c.OutOrStdout(), importText(r, o.DryRun, shown, bytesFormatter(c)))
 	}
 	if err == nil && errors.Is(printErr, syscall.EPIPE) {
 		return cli.ErrReaderGone
@@ -143,33 +141,19 @@ func runImport(c *cobra.Command, ctx context.Context, cl *client.Client, in *Inp
 	if r.Unknown > 0 {
 		code = exit.Undecided
 	}
-	return exit.New(code, "run the import again to complete it", "the import stopped at entry %d: %s",
-		r.StoppedAt, importCause(err))
-}
-
-// importCause leaves out what the client's error says about its one call, such as that nothing was
-// changed.
-func importCause(err error) string {
-	var refused *client.RefusedError
-	var unknown *client.UnknownError
-	switch {
-	case errors.As(err, &refused):
-		return client.Retry{Reason: refused.Reason, Node: refused.Node, Message: refused.Message}.String()
-	case errors.As(err, &unknown):
-		return client.Retry{Reason: unknown.Reason, Node: unknown.Node, Message: unknown.Message}.String()
+	cause := err.Error()
+	if request, ok := cli.AsRetry(err); ok {
+		cause = request.String()
 	}
-	return err.Error()
+	return exit.New(code, "run the import again to complete it", "the import stopped at entry %d: %s", r.StoppedAt, cause)
 }
 
 // importText is the report for people. shown are the first keys that were overwritten.
-func importText(r Report, dryRun bool, shown [][]byte, inHex bool) string {
+func importText(r Report, dryRun bool, shown [][]byte, text func([]byte) string) string {
 	var b strings.Builder
-	verb, text := "overwrote", quote.Text
+	verb := "overwrote"
 	if dryRun {
 		verb = "would overwrite"
-	}
-	if inHex {
-		text = hex.EncodeToString
 	}
 	for _, key := range shown {
 		fmt.Fprintln(&b, verb, text(key))

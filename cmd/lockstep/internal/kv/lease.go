@@ -2,7 +2,6 @@ package kv
 
 import (
 	"context"
-	"encoding/hex"
 	"errors"
 	"fmt"
 	"time"
@@ -11,7 +10,6 @@ import (
 	"github.com/lockstepdb/lockstep/cluster/client/policy"
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/cli"
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/input"
-	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/quote"
 	"github.com/lockstepdb/lockstep/internal/lib/ids"
 	"github.com/spf13/cobra"
 )
@@ -60,8 +58,8 @@ func leaseOf(c *cobra.Command, text string) (uint64, error) {
 	case err != nil:
 		return 0, err
 	case len(existing) > 1:
-		return 0, cli.Usage(c, fmt.Errorf("%q can be decimal or hexadecimal, and both leases exist: "+
-			"write %#x for lease %[2]d, or %#[3]x for lease %[3]d", text, existing[0], existing[1]))
+		return 0, cli.Usagef(c, "%q can be decimal or hexadecimal, and both leases exist: "+
+			"write %#x for lease %[2]d, or %#[3]x for lease %[3]d", text, existing[0], existing[1])
 	case len(existing) == 1:
 		return existing[0], nil
 	}
@@ -89,18 +87,14 @@ func newLeaseGrant() *cobra.Command {
 		RunE: func(c *cobra.Command, given []string) error {
 			ttl, err := input.Duration(given[0])
 			if err != nil || ttl < time.Millisecond {
-				return cli.Usage(c, fmt.Errorf("%q is no time to live: write 10s or 5m", given[0]))
+				return cli.Usagef(c, "%q is no time to live: write 10s or 5m", given[0])
 			}
 			return cli.WithClient(c, func(ctx context.Context, cl *client.Client) error {
 				lease, err := cl.Grant(ctx, ttl)
 				if err != nil {
 					return err
 				}
-				if cli.WantsJSON(c) {
-					return cli.PrintJSON(c, leaseResult{leaseText(lease.ID()), lease.TTL().Milliseconds()})
-				}
-				_, err = fmt.Fprintln(c.OutOrStdout(), lease.ID())
-				return err
+				return cli.PrintResult(c, leaseResult{leaseText(lease.ID()), lease.TTL().Milliseconds()}, "%d\n", lease.ID())
 			})
 		},
 	}
@@ -123,13 +117,7 @@ func newLeaseRevoke() *cobra.Command {
 				if err := cl.Revoke(ctx, id); err != nil {
 					return err
 				}
-				if cli.WantsJSON(c) {
-					return cli.PrintJSON(c, struct {
-						Lease string `json:"lease"`
-					}{leaseText(id)})
-				}
-				_, err := fmt.Fprintln(c.OutOrStdout(), "revoked")
-				return err
+				return cli.PrintResult(c, map[string]string{"lease": leaseText(id)}, "revoked\n")
 			})
 		},
 	}
@@ -171,10 +159,7 @@ func printLease(c *cobra.Command, lease *client.LeaseState) error {
 			Keys            [][]byte `json:"keys"`
 		}{leaseResult{leaseText(lease.ID), lease.TTL.Milliseconds()}, lease.Left.Milliseconds(), lease.KeyCount, append([][]byte{}, lease.Keys...)})
 	}
-	out, text := c.OutOrStdout(), quote.Text
-	if inHex(c) {
-		text = hex.EncodeToString
-	}
+	out, text := c.OutOrStdout(), bytesFormatter(c)
 	_, err := fmt.Fprintf(out, "%v of %v left, %s\n", lease.Left.Round(time.Millisecond), lease.TTL, keys(lease.KeyCount))
 	for _, key := range lease.Keys {
 		_, failed := fmt.Fprintln(out, text(key))

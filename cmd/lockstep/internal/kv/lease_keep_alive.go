@@ -3,7 +3,6 @@ package kv
 import (
 	"context"
 	"errors"
-	"fmt"
 	"time"
 
 	"github.com/lockstepdb/lockstep/cluster/client"
@@ -12,6 +11,7 @@ import (
 )
 
 func newLeaseKeepAlive() *cobra.Command {
+	var once bool
 	c := &cobra.Command{
 		Use:   "keep-alive LEASE",
 		Short: "Keep a lease alive until Ctrl-C",
@@ -28,10 +28,6 @@ passed. To stop work when a lease is lost, use ` + "`lockstep lock`.",
 			if err != nil {
 				return err
 			}
-			once, err := c.Flags().GetBool("once")
-			if err != nil {
-				return err
-			}
 			bound, err := cli.Timeout(c)
 			if err != nil {
 				return err
@@ -45,7 +41,7 @@ passed. To stop work when a lease is lost, use ` + "`lockstep lock`.",
 			})
 		},
 	}
-	c.Flags().Bool("once", false, "renew it a single time")
+	c.Flags().BoolVar(&once, "once", false, "renew it a single time")
 	cli.AddClientFlags(c, cli.DefaultTimeout)
 	c.Flags().Lookup("timeout").Usage = "how long a renewal may take, or the time that the lease has left if longer; the default applies only to --once"
 	return c
@@ -62,11 +58,7 @@ func keepAlive(c *cobra.Command, ctx context.Context, cl *client.Client, id uint
 			return err
 		}
 		expires = time.Now().Add(ttl)
-		if cli.WantsJSON(c) {
-			err = cli.PrintJSON(c, leaseResult{leaseText(id), ttl.Milliseconds()})
-		} else {
-			_, err = fmt.Fprintf(c.OutOrStdout(), "it lasts for another %v\n", ttl)
-		}
+		err = cli.PrintResult(c, leaseResult{leaseText(id), ttl.Milliseconds()}, "it lasts for another %v\n", ttl)
 		if err != nil || once {
 			return err
 		}

@@ -52,7 +52,7 @@ that the data leaves unused, up to --history-spare-bytes. If that is 0, the hist
 				}
 			}
 			if min(historyTime, requestAge, leaseTime) < 0 {
-				return cli.Usage(c, errors.New("a time must not be negative"))
+				return cli.Usagef(c, "a time must not be negative")
 			}
 			return cli.WithClient(c, func(ctx context.Context, cl *client.Client) error {
 				l, err := cl.Limits(ctx)

@@ -3,7 +3,6 @@ package kv
 import (
 	"bufio"
 	"context"
-	"encoding/hex"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -15,7 +14,6 @@ import (
 	"github.com/lockstepdb/lockstep/cluster/client"
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/cli"
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/input"
-	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/quote"
 	"github.com/spf13/cobra"
 )
 
@@ -26,7 +24,15 @@ const (
 	tableValueRunes = 60
 )
 
+// listFlags holds the flags of `kv list`.
+type listFlags struct {
+	keysOnly, count, reverse, stale bool
+	limit                           int    // 0 means no limit
+	revision                        uint64 // 0 means the current revision
+}
+
 func newKVList() *cobra.Command {
+	var l listFlags
 	c := &cobra.Command{
 		Use:     "list [PREFIX]",
 		Aliases: []string{"ls"},
@@ -39,54 +45,45 @@ The table shortens long values, and quotes keys and values that are not plain te
   lockstep kv list orders/ --keys-only --limit 10
   lockstep kv list --count
   lockstep kv list orders/ --from orders/2026 --to orders/2027 --json`,
-		RunE: list,
+		RunE: l.run,
 	}
 	f := c.Flags()
-	f.Bool("keys-only", false, "print the keys alone, one a line")
-	f.Bool("count", false, "print only how many keys there are")
-	f.Int("limit", 0, "print this many keys at most")
-	f.Bool("reverse", false, "begin with the last key")
+	f.BoolVar(&l.keysOnly, "keys-only", false, "print the keys alone, one a line")
+	f.BoolVar(&l.count, "count", false, "print only how many keys there are")
+	f.IntVar(&l.limit, "limit", 0, "print this many keys at most")
+	f.BoolVar(&l.reverse, "reverse", false, "begin with the last key")
 	addBounds(c)
 	input.AllowEmpty(f, "from", "to") // no bound, as for the first page of a loop
-	f.Uint64("revision", 0, "print the keys as they were at this revision of the store")
-	f.Bool("stale", false, "read what the node has, however old")
+	f.Uint64Var(&l.revision, "revision", 0, "print the keys as they were at this revision of the store")
+	f.BoolVar(&l.stale, "stale", false, "read what the node has, however old")
 	cli.AddClientFlags(c, cli.DefaultTimeout)
 	f.Lookup("timeout").Usage = "how long to wait for the next keys; the default limits only the wait for the first ones"
 	return c
 }
 
-// rangeOptions reads the flags of list.
-func rangeOptions(c *cobra.Command) (options []client.RangeOption, err error) {
-	f := c.Flags()
-	for name, option := range map[string]client.RangeOption{"keys-only": client.KeysOnly(), "count": client.CountOnly(), "reverse": client.Reverse(), "stale": client.Stale()} {
-		on, err := f.GetBool(name)
-		if err != nil {
-			return nil, err
-		}
-		if on {
-			options = append(options, option)
-		}
-	}
+// rangeOptions validates the flags and translates them for the client.
+func (l *listFlags) rangeOptions(c *cobra.Command) ([]client.RangeOption, error) {
 	from, to, err := bounds(c)
 	if err != nil {
 		return nil, err
 	}
-	options = append(options, client.From(from), client.To(to))
-	limit, err := f.GetInt("limit")
-	if err == nil && f.Changed("limit") && limit < 1 {
-		err = cli.Usage(c, fmt.Errorf("--limit %d is not above 0", limit))
+	options := []client.RangeOption{client.From(from), client.To(to), client.Limit(l.limit), client.AtRevision(l.revision)}
+	if l.keysOnly {
+		options = append(options, client.KeysOnly())
 	}
-	if err != nil {
-		return nil, err
+	if l.count {
+		options = append(options, client.CountOnly())
 	}
-	revision, err := f.GetUint64("revision")
-	if err == nil && f.Changed("revision") && revision == 0 {
-		err = cli.Usage(c, errors.New("0 is no revision: they begin at 1"))
+	if l.reverse {
+		options = append(options, client.Reverse())
 	}
-	return append(options, client.Limit(limit), client.AtRevision(revision)), err
+	if l.stale {
+		options = append(options, client.Stale())
+	}
+	return options, validateLimitAndRevision(c, l.limit, l.revision)
 }
 
-func list(c *cobra.Command, given []string) error {
+func (l *listFlags) run(c *cobra.Command, given []string) error {
 	var prefix []byte
 	var err error
 	if len(given) > 0 {
@@ -94,27 +91,19 @@ func list(c *cobra.Command, given []string) error {
 			return err
 		}
 	}
-	options, err := rangeOptions(c)
+	options, err := l.rangeOptions(c)
 	if err != nil {
 		return err
 	}
-	counts, err := c.Flags().GetBool("count")
-	if err != nil {
-		return err
-	}
-	if counts && c.Flags().Changed("limit") {
+	if l.count && c.Flags().Changed("limit") {
 		fmt.Fprintln(c.ErrOrStderr(), "warning: --count counts all keys, whatever --limit is")
-	}
-	keysOnly, err := c.Flags().GetBool("keys-only")
-	if err != nil {
-		return err
 	}
 	return cli.RunWhileOutputIsRead(c, func(context.CancelCauseFunc) error {
 		return cli.WithLongLivedClient(c, func(ctx context.Context, cl *client.Client) error {
-			if counts {
+			if l.count {
 				return printCount(c, ctx, cl, prefix, options)
 			}
-			return printList(c, listThroughOutages(ctx, c, cl, prefix, options), keysOnly)
+			return printList(c, l.listThroughOutages(ctx, c, cl, prefix, options), l.keysOnly)
 		}, cli.NewOutageLog(c).Attach)
 	})
 }
@@ -124,14 +113,10 @@ func printCount(c *cobra.Command, ctx context.Context, cl *client.Client, prefix
 	if err != nil {
 		return err
 	}
-	if cli.WantsJSON(c) {
-		return cli.PrintJSON(c, struct {
-			Revision uint64 `json:"revision"`
-			Count    uint64 `json:"count"`
-		}{page.Revision, page.Count})
-	}
-	_, err = fmt.Fprintln(c.OutOrStdout(), page.Count)
-	return err
+	return cli.PrintResult(c, struct {
+		Revision uint64 `json:"revision"`
+		Count    uint64 `json:"count"`
+	}{page.Revision, page.Count}, "%d\n", page.Count)
 }
 
 // listItem is a line of list with --json; encoding/json writes bytes as base64.
@@ -148,10 +133,7 @@ type listItem struct {
 // printList prints keys while they arrive. An error says that the list is not complete.
 func printList(c *cobra.Command, items iter.Seq2[client.KeyValue, error], keysOnly bool) (err error) {
 	out := bufio.NewWriter(c.OutOrStdout())
-	p := listPrinter{text: quote.Text, keysOnly: keysOnly, out: out}
-	if inHex(c) {
-		p.text = hex.EncodeToString
-	}
+	p := listPrinter{text: bytesFormatter(c), keysOnly: keysOnly, out: out}
 	if cli.WantsJSON(c) {
 		p.json = json.NewEncoder(out)
 	} else if !keysOnly {
@@ -212,10 +194,8 @@ func (p *listPrinter) print(item *client.KeyValue) (err error) {
 
 // listThroughOutages is Client.List that waits for the cluster once it has returned a key, and
 // then continues at the same revision. Before that, a list fails as soon as any other read does.
-func listThroughOutages(ctx context.Context, c *cobra.Command, cl *client.Client, prefix []byte,
+func (l *listFlags) listThroughOutages(ctx context.Context, c *cobra.Command, cl *client.Client, prefix []byte,
 	options []client.RangeOption) iter.Seq2[client.KeyValue, error] {
-	limit, _ := c.Flags().GetInt("limit") // rangeOptions has read both
-	reverse, _ := c.Flags().GetBool("reverse")
 	return func(yield func(client.KeyValue, error) bool) {
 		var last client.KeyValue
 		for count, rest := 0, options; ; {
@@ -236,11 +216,11 @@ func listThroughOutages(ctx context.Context, c *cobra.Command, cl *client.Client
 				return
 			}
 			after := client.From(slices.Concat(last.Key, []byte{0}))
-			if reverse {
+			if l.reverse {
 				after = client.To(last.Key)
 			}
 			rest = append(slices.Clip(options), after, client.AtRevision(last.Revision),
-				client.Limit(limit-count)) // negative without --limit, which is no limit
+				client.Limit(l.limit-count)) // negative without --limit, which is no limit
 		}
 	}
 }

@@ -33,6 +33,7 @@ func newKVPut() *cobra.Command {
 }
 
 func newKVCAS() *cobra.Command {
+	var ifAbsent bool
 	c := &cobra.Command{
 		Use:   "cas KEY [VALUE]",
 		Short: "Write a key if it is as expected",
@@ -41,7 +42,13 @@ func newKVCAS() *cobra.Command {
 		Example: `  lockstep kv cas lock alice --if-absent
   lockstep kv cas lock bob --if-revision 17`,
 		RunE: func(c *cobra.Command, given []string) error {
-			options, err := expectation(c)
+			if ifAbsent == c.Flags().Changed("if-revision") {
+				return cli.Usagef(c, "say what to expect with either --if-revision or --if-absent")
+			}
+			if ifAbsent {
+				return put(c, given, []client.WriteOption{client.IfAbsent()})
+			}
+			options, err := revision(c)
 			if err != nil {
 				return err
 			}
@@ -49,31 +56,18 @@ func newKVCAS() *cobra.Command {
 		},
 	}
 	addRevision(c)
-	c.Flags().Bool("if-absent", false, "only if the key does not exist")
+	c.Flags().BoolVar(&ifAbsent, "if-absent", false, "only if the key does not exist")
 	addValueFlags(c)
 	return c
 }
 
-// expectation reads the flags of cas, of which one is needed.
-func expectation(c *cobra.Command) ([]client.WriteOption, error) {
-	absent, err := c.Flags().GetBool("if-absent")
-	if err != nil {
-		return nil, err
-	}
-	if absent == c.Flags().Changed("if-revision") {
-		return nil, cli.Usage(c, errors.New("say what to expect with either --if-revision or --if-absent"))
-	}
-	if absent {
-		return []client.WriteOption{client.IfAbsent()}, nil
-	}
-	return revision(c)
-}
-
 func addValueFlags(c *cobra.Command) {
-	input.PathVar(c.Flags(), new(string), "file", "", "take the value from this file (-: from stdin)")
-	input.Once(c.Flags(), "file")
-	input.Optional(c.Flags(), "file")
-	addLeaseFlags(c)
+	f := c.Flags()
+	input.PathVar(f, new(string), "file", "", "take the value from this file (-: from stdin)")
+	input.Optional(f, "file")
+	f.String("lease", "", "delete the key when this lease expires")
+	f.Duration("ttl", 0, "delete the key after this time, unless it is written again or its lease is kept alive")
+	input.Once(f, "file", "lease")
 	cli.AddClientFlags(c, cli.DefaultTimeout)
 }
 
@@ -111,23 +105,13 @@ func put(c *cobra.Command, given []string, options []client.WriteOption) error {
 		if err != nil {
 			return err
 		}
-		if cli.WantsJSON(c) {
-			return cli.PrintJSON(c, putResult{r.Revision, r.Existed, r.CreateRevision, r.ModRevision, r.Version, leaseText(r.Lease)})
-		}
 		text := fmt.Sprintf("revision %d", r.ModRevision)
 		if r.Lease != 0 {
 			text += fmt.Sprintf(", lease %d", r.Lease)
 		}
-		_, err = fmt.Fprintln(c.OutOrStdout(), text)
-		return err
+		result := putResult{r.Revision, r.Existed, r.CreateRevision, r.ModRevision, r.Version, leaseText(r.Lease)}
+		return cli.PrintResult(c, result, "%s\n", text)
 	})
-}
-
-// addLeaseFlags gives a write its --lease and --ttl.
-func addLeaseFlags(c *cobra.Command) {
-	c.Flags().String("lease", "", "delete the key when this lease expires")
-	input.Once(c.Flags(), "lease")
-	c.Flags().Duration("ttl", 0, "delete the key after this time, unless it is written again or its lease is kept alive")
 }
 
 // leaseFlags reads --lease and --ttl, of which at most one is set.
@@ -135,12 +119,12 @@ func leaseFlags(c *cobra.Command) (lease uint64, ttl time.Duration, err error) {
 	f := c.Flags()
 	switch {
 	case f.Changed("lease") && f.Changed("ttl"):
-		err = cli.Usage(c, errors.New("--lease and --ttl exclude each other"))
+		err = cli.Usagef(c, "--lease and --ttl exclude each other")
 	case f.Changed("lease"):
 		lease, err = leaseOf(c, f.Lookup("lease").Value.String())
 	case f.Changed("ttl"):
 		if ttl, err = f.GetDuration("ttl"); err == nil && ttl < time.Millisecond {
-			err = cli.Usage(c, fmt.Errorf("--ttl %v is no time to live: write 10s or 5m", ttl))
+			err = cli.Usagef(c, "--ttl %v is no time to live: write 10s or 5m", ttl)
 		}
 	}
 	return lease, ttl, err
@@ -169,14 +153,11 @@ func putWithTTL(ctx context.Context, cl *client.Client, key, value []byte, ttl t
 
 // valueOf takes the value from the argument, from stdin or from --file. Those two give raw bytes.
 func valueOf(c *cobra.Command, given []string) ([]byte, error) {
-	file, err := c.Flags().GetString("file")
-	switch {
-	case err != nil:
-		return nil, err
+	switch file := c.Flag("file").Value.String(); {
 	case file != "" && len(given) > 0:
-		return nil, cli.Usage(c, errors.New("VALUE and --file exclude each other"))
+		return nil, cli.Usagef(c, "VALUE and --file exclude each other")
 	case file == "" && len(given) == 0:
-		return nil, cli.Usage(c, errors.New("VALUE is missing: give it as an argument, as - for stdin, or with --file"))
+		return nil, cli.Usagef(c, "VALUE is missing: give it as an argument, as - for stdin, or with --file")
 	case file == "-":
 		return readValue(c.InOrStdin())
 	case file != "":

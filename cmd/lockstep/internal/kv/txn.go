@@ -99,10 +99,10 @@ func readTxn(c *cobra.Command, given []string) (*kvpb.Transaction, error) {
 	}
 	if isArgument {
 		if _, err := os.Stat(given[0]); err == nil {
-			return nil, cli.Usage(c, fmt.Errorf("%q is a file: pass it with --file", given[0]))
+			return nil, cli.Usagef(c, "%q is a file: pass it with --file", given[0])
 		}
 	}
-	return nil, cli.Usage(c, fmt.Errorf("%s: %w", place, err))
+	return nil, cli.Usagef(c, "%s: %w", place, err)
 }
 
 func onlyReads(t *kvpb.Transaction) bool {
@@ -148,12 +148,9 @@ func leaseFields(t *kvpb.Transaction) (fields []*uint64) {
 
 // txnText is the transaction as it was given, and where.
 func txnText(c *cobra.Command, given []string) (text []byte, place string, err error) {
-	file, err := c.Flags().GetString("file")
-	switch {
-	case err != nil:
-		return nil, "", err
+	switch file := c.Flag("file").Value.String(); {
 	case file != "" && len(given) > 0:
-		return nil, "", cli.Usage(c, errors.New("TEXT and --file exclude each other"))
+		return nil, "", cli.Usagef(c, "TEXT and --file exclude each other")
 	case len(given) > 0 && given[0] != "-":
 		return []byte(given[0]), "TEXT", nil
 	case file != "" && file != "-":
@@ -165,7 +162,7 @@ func txnText(c *cobra.Command, given []string) (text []byte, place string, err e
 		text, err = readTxnText(f)
 		return text, file, err
 	case file == "" && len(given) == 0 && cli.IsTerminal(c.InOrStdin()):
-		return nil, "", cli.Usage(c, errors.New("TEXT is missing: give it as an argument, on stdin, or with --file"))
+		return nil, "", cli.Usagef(c, "TEXT is missing: give it as an argument, on stdin, or with --file")
 	}
 	text, err = readTxnText(c.InOrStdin())
 	return text, "stdin", err
@@ -198,9 +195,7 @@ func printTxn(c *cobra.Command, r *kvpb.TxnResponse) error {
 
 // printTxnText prints what was read as list does, and then what was changed.
 func printTxnText(c *cobra.Command, out io.Writer, r *kvpb.TxnResponse) error {
-	var read []client.KeyValue
-	collect(r, &read)
-	if len(read) > 0 {
+	if read := collect(r); len(read) > 0 {
 		err := printList(c, func(yield func(client.KeyValue, error) bool) {
 			for _, item := range read {
 				if !yield(item, nil) {
@@ -220,14 +215,15 @@ func printTxnText(c *cobra.Command, out io.Writer, r *kvpb.TxnResponse) error {
 }
 
 // collect gathers what a transaction read, in the order of its operations.
-func collect(r *kvpb.TxnResponse, read *[]client.KeyValue) {
+func collect(r *kvpb.TxnResponse) (read []client.KeyValue) {
 	for _, one := range r.Results {
 		for _, item := range one.GetRange().GetItems() {
-			*read = append(*read, client.KeyValue{Key: item.Key, Item: client.Item{Found: true, Value: item.Value, Revision: r.Revision,
+			read = append(read, client.KeyValue{Key: item.Key, Item: client.Item{Found: true, Value: item.Value, Revision: r.Revision,
 				CreateRevision: item.CreateRevision, ModRevision: item.ModRevision, Version: item.Version, Lease: item.Lease}})
 		}
 		if nested := one.GetTransaction(); nested != nil {
-			collect(nested, read)
+			read = append(read, collect(nested)...)
 		}
 	}
+	return read
 }

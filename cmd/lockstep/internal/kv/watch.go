@@ -3,21 +3,30 @@ package kv
 import (
 	"bufio"
 	"context"
-	"encoding/hex"
 	"encoding/json"
-	"errors"
 	"fmt"
 	"io"
 	"iter"
+	"slices"
+	"time"
 
 	"github.com/lockstepdb/lockstep/cluster/client"
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/cli"
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/input"
-	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/quote"
 	"github.com/spf13/cobra"
 )
 
+// watchFlags holds the flags of `kv watch`.
+type watchFlags struct {
+	key, only          string
+	progress, previous bool
+	revision           uint64        // of the first change; 0 means the next revision
+	limit              int           // 0 means no limit
+	wait               time.Duration // the longest outage to wait for; 0 means no limit
+}
+
 func newKVWatch() *cobra.Command {
+	var w watchFlags
 	c := &cobra.Command{
 		Use:   "watch [PREFIX]",
 		Short: "Print changes of keys as they happen",
@@ -32,93 +41,79 @@ During an outage it waits, also at the start, and reports the reason on stderr. 
 		Example: `  lockstep kv watch orders/
   lockstep kv watch --key leader --limit 1
   lockstep kv watch orders/ --revision 1700 --json`,
-		RunE: watch,
+		RunE: w.run,
 	}
 	f := c.Flags()
-	f.String("key", "", "watch this key alone")
+	f.StringVar(&w.key, "key", "", "watch this key alone")
 	addBounds(c)
 	input.AllowEmpty(f, "from", "to") // no bound
-	f.String("only", "", "print only \"puts\" or only \"deletes\"")
-	f.Bool("progress", false, "also print up to which revision everything was printed, when other keys have changed")
-	f.Uint64("revision", 0, "begin with the changes of this revision of the store")
-	f.Int("limit", 0, "exit after this many changes")
-	f.Bool("previous", false, "also print what each key had before")
+	f.StringVar(&w.only, "only", "", "print only \"puts\" or only \"deletes\"")
+	f.BoolVar(&w.progress, "progress", false, "also print up to which revision everything was printed, when other keys have changed")
+	f.Uint64Var(&w.revision, "revision", 0, "begin with the changes of this revision of the store")
+	f.IntVar(&w.limit, "limit", 0, "exit after this many changes")
+	f.BoolVar(&w.previous, "previous", false, "also print what each key had before")
 	cli.AddClientFlags(c, cli.DefaultTimeout)
-	f.Duration("wait", 0, "how long any outage may last; without it there is no limit")
+	f.DurationVar(&w.wait, "wait", 0, "how long any outage may last; without it there is no limit")
 	f.Lookup("timeout").Usage = "how long the watch may take to begin; without it there is no limit"
 	f.Lookup("timeout").DefValue = "0s" // so that the help shows none
 	return c
 }
 
-func watch(c *cobra.Command, given []string) error {
-	f := c.Flags()
-	name, err := f.GetString("key")
-	if err != nil {
-		return err
-	}
-	single := f.Changed("key")
+// watchOptions validates the arguments and flags, and translates them for the client.
+func (w *watchFlags) watchOptions(c *cobra.Command, given []string) (prefix []byte, _ []client.WatchOption, err error) {
+	changed, name := c.Flags().Changed, w.key
 	switch {
-	case single && len(given) > 0:
-		return cli.Usage(c, errors.New("PREFIX and --key exclude each other"))
-	case single && (f.Changed("from") || f.Changed("to")):
-		return cli.Usage(c, errors.New("--key goes without --from and --to"))
+	case changed("key") && len(given) > 0:
+		return nil, nil, cli.Usagef(c, "PREFIX and --key exclude each other")
+	case changed("key") && (changed("from") || changed("to")):
+		return nil, nil, cli.Usagef(c, "--key goes without --from and --to")
 	case len(given) > 0:
 		name = given[0]
 	}
-	key, err := bytesOf(c, name)
-	if err != nil {
-		return err
+	if prefix, err = bytesOf(c, name); err != nil {
+		return nil, nil, err
 	}
-	limit, err := f.GetInt("limit")
-	if err == nil && f.Changed("limit") && limit < 1 {
-		err = cli.Usage(c, fmt.Errorf("--limit %d is not above 0", limit))
-	}
-	if err != nil {
-		return err
-	}
-	revision, err := f.GetUint64("revision")
-	if err == nil && f.Changed("revision") && revision == 0 {
-		err = cli.Usage(c, errors.New("0 is no revision: they begin at 1"))
-	}
-	if err != nil {
-		return err
+	if err := validateLimitAndRevision(c, w.limit, w.revision); err != nil {
+		return nil, nil, err
 	}
 	from, to, err := bounds(c)
 	if err != nil {
-		return err
+		return nil, nil, err
 	}
-	if single {
-		to = append(key[:len(key):len(key)], 0) // no other key is between the two
+	if changed("key") {
+		to = append(slices.Clip(prefix), 0) // the smallest key after the watched key
 	}
-	options := []client.WatchOption{client.Since(revision), client.From(from), client.To(to)}
-	switch only := c.Flag("only").Value.String(); {
-	case only == "puts":
+	options := []client.WatchOption{client.Since(w.revision), client.From(from), client.To(to)}
+	switch {
+	case w.only == "puts":
 		options = append(options, client.PutsOnly())
-	case only == "deletes":
+	case w.only == "deletes":
 		options = append(options, client.DeletesOnly())
-	case f.Changed("only"):
-		return cli.Usage(c, fmt.Errorf("--only %q is neither puts nor deletes", only))
+	case changed("only"):
+		return nil, nil, cli.Usagef(c, "--only %q is neither puts nor deletes", w.only)
 	}
-	if previous, err := f.GetBool("previous"); err != nil {
-		return err
-	} else if previous {
+	if w.previous {
 		options = append(options, client.WithPrevious())
 	}
-	wait, err := f.GetDuration("wait")
-	if err == nil && f.Changed("wait") && wait <= 0 {
-		err = cli.Usage(c, fmt.Errorf("--wait %v is not above 0", wait))
-	}
+	return prefix, options, nil
+}
+
+func (w *watchFlags) run(c *cobra.Command, given []string) error {
+	prefix, options, err := w.watchOptions(c, given)
 	if err != nil {
 		return err
 	}
+	if c.Flags().Changed("wait") && w.wait <= 0 {
+		return cli.Usagef(c, "--wait %v is not above 0", w.wait)
+	}
 	return cli.RunWhileOutputIsRead(c, func(cancel context.CancelCauseFunc) error {
 		log := cli.NewOutageLog(c)
-		if wait > 0 {
-			log.CancelAfter(wait, cancel)
+		if w.wait > 0 {
+			log.CancelAfter(w.wait, cancel)
 		}
 		return cli.WithLongLivedClient(c, func(ctx context.Context, cl *client.Client) error {
 			for { // only a watch that has not begun runs out of time
-				err := printChanges(c, cl.WatchBatches(ctx, key, options...), revision, limit)
+				err := w.printChanges(c, cl.WatchBatches(ctx, prefix, options...))
 				if !cli.ShouldRetry(ctx, c, err) {
 					return err
 				}
@@ -128,32 +123,25 @@ func watch(c *cobra.Command, given []string) error {
 }
 
 // printChanges prints the batches of a watch that begins at revision from; 0: at the next one.
-func printChanges(c *cobra.Command, batches iter.Seq2[client.WatchBatch, error], from uint64, limit int) error {
+func (w *watchFlags) printChanges(c *cobra.Command, batches iter.Seq2[client.WatchBatch, error]) error {
 	out := bufio.NewWriter(c.OutOrStdout())
-	p := changePrinter{out: out, text: quote.Text}
-	if inHex(c) {
-		p.text = hex.EncodeToString
-	}
+	p := changePrinter{out: out, text: bytesFormatter(c)}
 	if cli.WantsJSON(c) {
 		p.json = json.NewEncoder(out)
 	}
-	progress, err := c.Flags().GetBool("progress")
-	if err != nil {
-		return err
-	}
-	began, reached := false, uint64(0)
+	began, reached, left := false, uint64(0), w.limit
 	for batch, err := range batches {
 		if err != nil {
 			return err
 		}
 		if !began { // who starts this in the background can wait for it
 			began = true
-			fmt.Fprintf(c.ErrOrStderr(), "watching from revision %d on\n", max(from, batch.Revision+1))
-			if from > batch.Revision+1 {
+			fmt.Fprintf(c.ErrOrStderr(), "watching from revision %d on\n", max(w.revision, batch.Revision+1))
+			if w.revision > batch.Revision+1 {
 				fmt.Fprintf(c.ErrOrStderr(), "waiting for it: the store is at revision %d\n", batch.Revision)
 			}
 		}
-		if progress && len(batch.Changes) == 0 && batch.Revision > reached {
+		if w.progress && len(batch.Changes) == 0 && batch.Revision > reached {
 			if err := p.progress(batch.Revision); err != nil {
 				return err
 			}
@@ -163,7 +151,7 @@ func printChanges(c *cobra.Command, batches iter.Seq2[client.WatchBatch, error],
 			if err := p.print(&batch.Changes[i]); err != nil {
 				return err
 			}
-			if limit--; limit == 0 {
+			if left--; left == 0 {
 				return out.Flush()
 			}
 		}

@@ -10,6 +10,7 @@ import (
 	"github.com/lockstepdb/lockstep/cluster/client"
 	"github.com/lockstepdb/lockstep/cluster/client/policy"
 	"github.com/lockstepdb/lockstep/cluster/client/recipes"
+	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/cli"
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/exit"
 )
 
@@ -94,20 +95,11 @@ func (s *Settings) unavailable(err error) error {
 	return exit.New(exit.Unavailable, advice, "the lock %q was not taken: %s", s.Name, reason)
 }
 
-// retryOf describes an error of a request. The error's own text is about a request that the user
-// has not made. A lost lease is no such error.
-func retryOf(err error) (r client.Retry, ok bool) {
-	if errors.Is(err, client.ErrLeaseLost) {
-		return r, false
-	}
-	if e, ok := errors.AsType[*client.RefusedError](err); ok {
-		return client.Retry{Operation: e.Operation, Reason: e.Reason, Node: e.Node, Message: e.Message}, true
-	}
-	if e, ok := errors.AsType[*client.UnknownError](err); ok {
-		return client.Retry{Operation: e.Operation, Reason: e.Reason, Node: e.Node, Message: e.Message}, true
-	}
-	return r, false
-}
-
 // plain is an error's text without the client's prefixes.
 func plain(err error) string { return strings.ReplaceAll(err.Error(), "lockstep: ", "") }
+
+// retryOf is cli.AsRetry, except that a lost lease does not count as a failed request.
+func retryOf(err error) (client.Retry, bool) {
+	r, ok := cli.AsRetry(err)
+	return r, ok && !errors.Is(err, client.ErrLeaseLost)
+}

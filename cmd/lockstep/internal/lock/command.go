@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"encoding/json"
-	"errors"
 	"fmt"
 	"io"
 	"os"
@@ -23,6 +22,7 @@ import (
 )
 
 func NewCommand() *cobra.Command {
+	var s Settings
 	c := &cobra.Command{
 		Use:   "lock NAME [flags] -- COMMAND [ARGUMENTS]",
 		Short: "Run a command under a lock",
@@ -50,21 +50,20 @@ Exit codes, besides those of the command:
 		Args: func(c *cobra.Command, given []string) error {
 			switch before := c.ArgsLenAtDash(); {
 			case len(given) == 0 || before == 0:
-				return cli.Usage(c, errors.New("NAME is missing"))
+				return cli.Usagef(c, "NAME is missing")
 			case given[0] == "":
-				return cli.Usage(c, errors.New("NAME is empty"))
+				return cli.Usagef(c, "NAME is empty")
 			case len(given) == 1:
-				return cli.Usage(c, errors.New("COMMAND is missing"))
+				return cli.Usagef(c, "COMMAND is missing")
 			case before != 1:
-				return cli.Usage(c, errors.New("write -- between NAME and COMMAND"))
+				return cli.Usagef(c, "write -- between NAME and COMMAND")
 			case given[1] == "":
-				return cli.Usage(c, errors.New("COMMAND is empty"))
+				return cli.Usagef(c, "COMMAND is empty")
 			}
 			return nil
 		},
 		RunE: func(c *cobra.Command, given []string) error {
-			s, err := lockSettings(c)
-			if err != nil {
+			if err := lockSettings(c, &s); err != nil {
 				return err
 			}
 			if !IsKeeper() {
@@ -75,11 +74,11 @@ Exit codes, besides those of the command:
 		},
 	}
 	f := c.Flags()
-	f.Duration("ttl", 10*time.Second, "how long the others wait at most if this machine crashes")
-	f.Duration("wait", NoLimit, "how long to wait for the lock; 0s: not at all")
+	f.DurationVar(&s.TTL, "ttl", 10*time.Second, "how long the others wait at most if this machine crashes")
+	f.DurationVar(&s.Wait, "wait", NoLimit, "how long to wait for the lock; 0s: not at all")
 	f.Lookup("wait").DefValue = "no limit"
-	f.Duration("grace", 5*time.Second, "time between SIGTERM and SIGKILL when the command's processes are ended")
-	f.IntP("conflict-exit-code", "E", int(exit.Failure), "exit code if another client has the lock, 0 to 255")
+	f.DurationVar(&s.Grace, "grace", 5*time.Second, "time between SIGTERM and SIGKILL when the command's processes are ended")
+	f.IntVarP((*int)(&s.ConflictCode), "conflict-exit-code", "E", int(exit.Failure), "exit code if another client has the lock, 0 to 255")
 	cli.AddClientFlags(c, cli.DefaultTimeout)
 	f.Lookup("timeout").Usage = "how long each request to the cluster may take"
 	return c
@@ -112,38 +111,23 @@ func runKeeper(c *cobra.Command, s Settings) error {
 		func(o *client.Config) { o.OnRetry, o.OnResume = s.Retry, outages.OnResume })
 }
 
-func lockSettings(c *cobra.Command) (s Settings, err error) {
-	f := c.Flags()
-	if s.TTL, err = f.GetDuration("ttl"); err != nil {
-		return s, err
-	}
-	if s.Wait, err = f.GetDuration("wait"); err != nil {
-		return s, err
-	}
-	if s.Grace, err = f.GetDuration("grace"); err != nil {
-		return s, err
-	}
-	conflictCode, err := f.GetInt("conflict-exit-code")
-	if err != nil {
-		return s, err
-	}
-	s.ConflictCode = exit.Code(conflictCode)
+func lockSettings(c *cobra.Command, s *Settings) error {
 	switch {
-	case conflictCode < 0 || conflictCode > 255:
-		return s, cli.Usage(c, fmt.Errorf("--conflict-exit-code %d is not between 0 and 255", conflictCode))
+	case s.ConflictCode < 0 || s.ConflictCode > 255:
+		return cli.Usagef(c, "--conflict-exit-code %d is not between 0 and 255", s.ConflictCode)
 	case s.TTL < time.Second:
-		return s, cli.Usage(c, fmt.Errorf("--ttl %v is below a second", s.TTL))
-	case s.Wait < 0 && f.Changed("wait"):
-		return s, cli.Usage(c, fmt.Errorf("--wait %v is negative", s.Wait))
+		return cli.Usagef(c, "--ttl %v is below a second", s.TTL)
+	case s.Wait < 0 && c.Flags().Changed("wait"):
+		return cli.Usagef(c, "--wait %v is negative", s.Wait)
 	case s.Grace < 0:
-		return s, cli.Usage(c, fmt.Errorf("--grace %v is negative", s.Grace))
+		return cli.Usagef(c, "--grace %v is negative", s.Grace)
 	}
 	host, err := os.Hostname()
 	if err != nil {
 		host = "unknown host"
 	}
 	s.Holder = fmt.Sprintf("%s, process %d", host, os.Getppid()) // the keeper's parent is the wrapper
-	return s, nil
+	return nil
 }
 
 func reportLockEvent(w io.Writer, e Event, asJSON bool) {

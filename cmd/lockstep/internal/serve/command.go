@@ -10,6 +10,7 @@ import (
 const ParentFlag = "exit-with-parent-fd"
 
 func NewCommand() *cobra.Command {
+	var parent int
 	c := &cobra.Command{
 		Use:   "serve",
 		Short: "Run one node",
@@ -38,17 +39,11 @@ other than loopback addresses, and a network that is trusted. TLS alone admits e
 			if cli.WantsJSON(c) {
 				e.Config.Log.Format = "json"
 			}
-			parent, err := c.Flags().GetInt(ParentFlag)
-			if err != nil {
-				return err
-			}
 			return Run(c.Context(), Options{Config: e.Config, Settings: e.Public(), ParentFD: parent, Log: log})
 		},
 	}
 	config.AddFlags(c.Flags())
-	c.Flags().Int(ParentFlag, NoParent, "stop when this descriptor, a pipe, is closed at its other end")
-	if err := c.Flags().MarkHidden(ParentFlag); err != nil {
-		panic(err) // the flag was added above
-	}
+	c.Flags().IntVar(&parent, ParentFlag, NoParent, "stop when this descriptor, a pipe, is closed at its other end")
+	c.Flag(ParentFlag).Hidden = true
 	return c
 }

@@ -1,13 +1,9 @@
 package sim
 
 import (
-	"context"
-	"errors"
-	"fmt"
 	"math"
 	"math/rand/v2"
 	"os"
-	"os/signal"
 	"runtime"
 	"slices"
 	"strings"
@@ -55,9 +51,8 @@ Exit codes: 0 everything passed; 1 a seed failed; 2 interrupted; 64 --out or --j
 			if err := simSettings(c, &s); err != nil {
 				return err
 			}
-			ctx, stop := signal.NotifyContext(c.Context(), os.Interrupt, syscall.SIGTERM)
+			ctx, stop := cli.NotifyContext(c, os.Interrupt, syscall.SIGTERM)
 			defer stop()
-			context.AfterFunc(ctx, stop) // the second signal ends what hangs
 			return Run(ctx, s)
 		},
 	}
@@ -86,23 +81,23 @@ func simSettings(c *cobra.Command, s *Settings) error {
 	s.One = given("seed") || given("plan")
 	s.Out, s.Errs, s.Command = c.OutOrStdout(), c.ErrOrStderr(), cli.ProgramName()+" sim"
 	if given("seed") && given("plan") {
-		return cli.Usage(c, errors.New("--seed and --plan exclude each other"))
+		return cli.Usagef(c, "--seed and --plan exclude each other")
 	}
 	for _, name := range []string{"for", "seeds", "from", "workers", "require-probes", "verbose"} {
 		if s.One && given(name) {
-			return cli.Usage(c, fmt.Errorf("--%s is for many seeds: leave it, or --seed and --plan", name))
+			return cli.Usagef(c, "--%s is for many seeds: leave it, or --seed and --plan", name)
 		}
 	}
 	for _, name := range []string{"trace", "until"} {
 		if !s.One && given(name) {
-			return cli.Usage(c, fmt.Errorf("--%s is for one run: choose it with --seed or --plan", name))
+			return cli.Usagef(c, "--%s is for one run: choose it with --seed or --plan", name)
 		}
 	}
 	switch {
 	case given("plan") && given("profile"):
-		return cli.Usage(c, errors.New("a plan has its own profile: omit --profile"))
+		return cli.Usagef(c, "a plan has its own profile: omit --profile")
 	case s.Trace && s.JSON == Standard:
-		return cli.Usage(c, errors.New("--trace and --json - both want standard output"))
+		return cli.Usagef(c, "--trace and --json - both want standard output")
 	}
 	simStandard(c, s)
 	if err := knownProfile(c, s.Profile); err != nil || s.One {
@@ -124,13 +119,13 @@ func simBounds(c *cobra.Command, s *Settings) error {
 	given := c.Flags().Changed
 	switch {
 	case given("seeds") && s.Seeds == 0:
-		return cli.Usage(c, errors.New("--seeds 0 is not above 0"))
+		return cli.Usagef(c, "--seeds 0 is not above 0")
 	case s.For <= 0:
-		return cli.Usage(c, fmt.Errorf("--for %v is not above 0", s.For))
+		return cli.Usagef(c, "--for %v is not above 0", s.For)
 	case s.Workers < 0:
-		return cli.Usage(c, errors.New("--workers must not be negative"))
+		return cli.Usagef(c, "--workers must not be negative")
 	case s.Seeds > 0 && s.From > math.MaxUint64-(s.Seeds-1):
-		return cli.Usage(c, fmt.Errorf("there are no %d seeds from %d on", s.Seeds, s.From))
+		return cli.Usagef(c, "there are no %d seeds from %d on", s.Seeds, s.From)
 	}
 	if s.Seeds > 0 && !given("for") {
 		s.For = 0
@@ -152,7 +147,7 @@ func freshSeed() uint64 { return 1 + rand.Uint64N(freshSeedMax) }
 
 func knownProfile(c *cobra.Command, name string) error {
 	if !slices.Contains(plan.Profiles, name) {
-		return cli.Usage(c, fmt.Errorf("unknown profile %q: use %s", name, strings.Join(plan.Profiles, ", ")))
+		return cli.Usagef(c, "unknown profile %q: use %s", name, strings.Join(plan.Profiles, ", "))
 	}
 	return nil
 }
@@ -168,7 +163,7 @@ fault with its time and target. You can edit the file, and run it with ` + "`loc
 		Example: "  lockstep sim plan 17 > plan.yaml",
 		RunE: func(c *cobra.Command, given []string) error {
 			if cli.WantsJSON(c) {
-				return cli.Usage(c, errors.New("sim plan prints YAML only"))
+				return cli.Usagef(c, "sim plan prints YAML only")
 			}
 			seed, err := seedOf(c, given[0])
 			if err != nil {

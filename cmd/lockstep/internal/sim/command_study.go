@@ -48,13 +48,13 @@ func simStudySettings(c *cobra.Command, s *Settings, given []string) error {
 	changed := c.Flags().Changed
 	switch {
 	case len(given) == 0 && !changed("plan"):
-		return cli.Usage(c, errors.New("SEED is missing, or --plan FILE"))
+		return cli.Usagef(c, "SEED is missing, or --plan FILE")
 	case len(given) > 0 && changed("plan"):
-		return cli.Usage(c, errors.New("SEED and --plan exclude each other"))
+		return cli.Usagef(c, "SEED and --plan exclude each other")
 	case changed("plan") && changed("profile"):
-		return cli.Usage(c, errors.New("a plan has its own profile: omit --profile"))
+		return cli.Usagef(c, "a plan has its own profile: omit --profile")
 	case s.Workers < 0:
-		return cli.Usage(c, errors.New("--workers must not be negative"))
+		return cli.Usagef(c, "--workers must not be negative")
 	}
 	simStandard(c, s)
 	if len(given) > 0 {
@@ -72,7 +72,7 @@ func simStudySettings(c *cobra.Command, s *Settings, given []string) error {
 func seedOf(c *cobra.Command, text string) (uint64, error) {
 	seed, err := input.Uint(text)
 	if err != nil {
-		return 0, cli.Usage(c, fmt.Errorf("%q is not a seed: a number from 0 on", text))
+		return 0, cli.Usagef(c, "%q is not a seed: a number from 0 on", text)
 	}
 	return seed, nil
 }

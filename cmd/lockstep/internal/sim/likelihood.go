@@ -29,7 +29,7 @@ func Likelihood(ctx context.Context, s Settings, o LikelihoodSettings) error {
 	defer y.close()
 	p := newMeter(s.Errs, 0, 0)
 	c, err := likelihood.Estimate(ctx, y.plan, y.pool.Stream, likelihood.Options{Tries: o.Tries, Points: o.Points, Refine: o.Refine, Progress: func(lives, atMost int) {
-		p.Show("", fmt.Sprintf("%s %s %s of at most %s", progress.Bar(float64(lives), float64(atMost)), time.Since(p.started).Round(time.Second), count(uint64(lives), "live"), human.Thousands(uint64(atMost))))
+		p.Show("", fmt.Sprintf("%s %s %s of at most %s", progress.Bar(float64(lives), float64(atMost)), time.Since(p.started).Round(time.Second), human.Count(lives, "live"), human.Thousands(atMost)))
 	}})
 	p.Clear()
 	if err != nil {

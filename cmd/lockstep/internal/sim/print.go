@@ -67,11 +67,11 @@ func (s *Settings) printSummary(sum *fleet.Summary) {
 	wall := max(sum.Wall.Seconds(), 1e-9)
 	t := tabwriter.NewWriter(s.Out, 0, 0, 2, ' ', 0)
 	row := func(name, format string, args ...any) { fmt.Fprintf(t, "%s\t%s\n", name, fmt.Sprintf(format, args...)) }
-	row("seeds", "%s, from %d on, profile %s, %s", human.Thousands(sum.Seeds), sum.From, sum.Profile, count(uint64(sum.Workers), "worker"))
+	row("seeds", "%s, from %d on, profile %s, %s", human.Thousands(sum.Seeds), sum.From, sum.Profile, human.Count(sum.Workers, "worker"))
 	row("time", "%.1f s, %.1f seeds/s", wall, float64(sum.Seeds)/wall)
 	if !s.Verbose {
 		row("simulated", "%v with %s and %s", sum.Simulated.Round(time.Second),
-			count(uint64(sum.Operations), "operation"), count(uint64(sum.Injected), "fault"))
+			human.Count(sum.Operations, "operation"), human.Count(sum.Injected, "fault"))
 		row("probes", "%d of %d reached; --verbose lists them, the faults and every failure",
 			len(sum.Probes), len(sum.Probes)+len(sum.Unreached()))
 		if len(sum.Failures) > failuresShownMax {
@@ -86,8 +86,8 @@ func (s *Settings) printSummary(sum *fleet.Summary) {
 	}
 	row("simulated", "%v, %s times real time", sum.Simulated.Round(time.Second), human.Thousands(uint64(sum.Simulated.Seconds()/wall)))
 	row("events", "%s, %s/s", human.Thousands(sum.Events), human.Thousands(uint64(float64(sum.Events)/wall)))
-	row("operations", "%s: %s", human.Thousands(uint64(sum.Operations)), listed(sum.Outcomes))
-	row("twice", "%s ran in two processes each, to compare", count(uint64(sum.Twice), "seed"))
+	row("operations", "%s: %s", human.Thousands(sum.Operations), listed(sum.Outcomes))
+	row("twice", "%s ran in two processes each, to compare", human.Count(sum.Twice, "seed"))
 	row("slowest", "seed %d, %.2f s", sum.Slowest, sum.SlowestTime.Seconds())
 	t.Flush()
 	printTables(s.Out, sum)
@@ -109,7 +109,7 @@ func failedSeeds(failures []fleet.Found) string {
 
 // printTables shows the faults and the probes.
 func printTables(out io.Writer, sum *fleet.Summary) {
-	fmt.Fprintf(out, "\nfaults injected: %s\n", human.Thousands(uint64(sum.Injected)))
+	fmt.Fprintf(out, "\nfaults injected: %s\n", human.Thousands(sum.Injected))
 	columns(out, faults(sum), 4)
 	fmt.Fprintf(out, "\nprobes reached: %d\n", len(sum.Probes))
 	columns(out, sum.Probes, 2)
@@ -133,11 +133,11 @@ func printTables(out io.Writer, sum *fleet.Summary) {
 func (s *Settings) verdict(sum *fleet.Summary) string {
 	switch {
 	case sum.Counts.Failures > 0:
-		return fmt.Sprintf("FAILED: %d of %s", sum.Counts.Failures, count(sum.Seeds, "seed"))
+		return fmt.Sprintf("FAILED: %d of %s", sum.Counts.Failures, human.Count(int(sum.Seeds), "seed"))
 	case sum.Interrupted:
-		return fmt.Sprintf("interrupted: %s passed", count(sum.Seeds, "seed"))
+		return fmt.Sprintf("interrupted: %s passed", human.Count(int(sum.Seeds), "seed"))
 	}
-	return fmt.Sprintf("passed: %s%s; see %s for seed %d", count(sum.Seeds, "seed"), undecided(sum), s.last(), sum.Last())
+	return fmt.Sprintf("passed: %s%s; see %s for seed %d", human.Count(int(sum.Seeds), "seed"), undecided(sum), s.last(), sum.Last())
 }
 
 // undecided says how many histories were not checked; nothing if all were.
@@ -145,15 +145,12 @@ func undecided(sum *fleet.Summary) string {
 	if sum.Undecided() == 0 {
 		return ""
 	}
-	return fmt.Sprintf(", the histories of %s undecided", human.Thousands(uint64(sum.Undecided())))
+	return fmt.Sprintf(", the histories of %s undecided", human.Thousands(sum.Undecided()))
 }
 
 // printOne prints the result of one run.
 func (s *Settings) printOne(sum *fleet.Summary, r *fleet.Recording) {
-	out := s.Out
-	if s.Trace {
-		out = s.Errs // standard output is the trace
-	}
+	out := s.resultOutput()
 	what := s.what()
 	for _, f := range sum.Failures {
 		printFailure(out, what, f)
@@ -167,8 +164,8 @@ func (s *Settings) printOne(sum *fleet.Summary, r *fleet.Recording) {
 		verdict = fmt.Sprintf("nothing failed until %v", r.Until)
 	}
 	fmt.Fprintf(out, "%s: %s, trace hash %s\n", what, verdict, fleet.Hash(sum.TraceHash()))
-	fmt.Fprintf(out, "  %v simulated, %s, %s: %s\n", sum.Simulated.Round(time.Millisecond), count(sum.Events, "event"), count(uint64(sum.Operations), "operation"), listed(sum.Outcomes))
-	fmt.Fprintf(out, "  %s: %s\n", count(uint64(sum.Injected), "fault"), listed(sum.Faults))
+	fmt.Fprintf(out, "  %v simulated, %s, %s: %s\n", sum.Simulated.Round(time.Millisecond), human.Count(int(sum.Events), "event"), human.Count(sum.Operations, "operation"), listed(sum.Outcomes))
+	fmt.Fprintf(out, "  %s: %s\n", human.Count(sum.Injected, "fault"), listed(sum.Faults))
 	if r.Dir != "" {
 		fmt.Fprintf(out, "  see %s\n", r.Dir)
 	}
@@ -176,20 +173,14 @@ func (s *Settings) printOne(sum *fleet.Summary, r *fleet.Recording) {
 
 // printAside says that another plan of the seed stays where it is.
 func (s *Settings) printAside() {
-	out := s.Out
-	if s.Trace {
-		out = s.Errs
-	}
+	out := s.resultOutput()
 	kept := filepath.Join(s.Dir, s.name(), fleet.PlanName)
 	fmt.Fprintf(out, "  under this version seed %d is another plan (or of another profile); the one that failed is kept: `%s --plan %s`\n", s.Seed, s.Command, quote.Word(kept))
 }
 
 // printBefore says whether the run is the one that was kept before.
 func (s *Settings) printBefore(before *fleet.Kept, hash uint64) {
-	out := s.Out
-	if s.Trace {
-		out = s.Errs
-	}
+	out := s.resultOutput()
 	same := before.TraceHash == fleet.Hash(hash)
 	switch now := version(); {
 	case before.Version != now && same:
@@ -218,7 +209,7 @@ func columns(out io.Writer, counts map[string]int, across int) {
 	for i := range rows {
 		var cells []string
 		for j := i; j < len(names); j += rows {
-			cells = append(cells, "  "+names[j], human.Thousands(uint64(counts[names[j]])))
+			cells = append(cells, "  "+names[j], human.Thousands(counts[names[j]]))
 		}
 		fmt.Fprintln(t, strings.Join(cells, "\t"))
 	}
@@ -228,7 +219,7 @@ func columns(out io.Writer, counts map[string]int, across int) {
 func listed(counts map[string]int) string {
 	var parts []string
 	for _, name := range byCount(counts) {
-		parts = append(parts, name+" "+human.Thousands(uint64(counts[name])))
+		parts = append(parts, name+" "+human.Thousands(counts[name]))
 	}
 	if len(parts) == 0 {
 		return "none"
@@ -243,10 +234,10 @@ func byCount(counts map[string]int) []string {
 	return names
 }
 
-// count writes "1 seed" or "12,345 seeds".
-func count(n uint64, what string) string {
-	if n == 1 {
-		return "1 " + what
+// resultOutput returns where the result of a single run is printed. With --trace, stdout is taken.
+func (s *Settings) resultOutput() io.Writer {
+	if s.Trace {
+		return s.Errs
 	}
-	return human.Thousands(n) + " " + what + "s"
+	return s.Out
 }

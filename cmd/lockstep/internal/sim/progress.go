@@ -37,10 +37,10 @@ func (m *meter) line(c fleet.Counts, after time.Duration) string {
 	if m.seeds > 0 {
 		share = max(share, float64(c.Seeds)/float64(m.seeds))
 	}
-	line := fmt.Sprintf("%s %s %s, %s simulated, %s, %s, slowest %d (%.2f s)", progress.Bar(share, 1), after.Round(time.Second), count(c.Seeds, "seed"),
-		c.Simulated.Round(time.Second), count(uint64(c.Operations), "operation"), count(uint64(c.Injected), "fault"), c.Slowest, c.SlowestTime.Seconds())
+	line := fmt.Sprintf("%s %s %s, %s simulated, %s, %s, slowest %d (%.2f s)", progress.Bar(share, 1), after.Round(time.Second), human.Count(int(c.Seeds), "seed"),
+		c.Simulated.Round(time.Second), human.Count(c.Operations, "operation"), human.Count(c.Injected, "fault"), c.Slowest, c.SlowestTime.Seconds())
 	if c.Failures > 0 {
-		line += ", FAILED: " + human.Thousands(uint64(c.Failures))
+		line += ", FAILED: " + human.Thousands(c.Failures)
 	}
 	return line
 }

@@ -13,6 +13,7 @@ import (
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/build"
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/exit"
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/quote"
+	"github.com/lockstepdb/lockstep/internal/lib/human"
 	"github.com/lockstepdb/lockstep/internal/lib/textfile"
 	"github.com/lockstepdb/lockstep/sim"
 	"github.com/lockstepdb/lockstep/sim/fleet"
@@ -60,7 +61,7 @@ func missing(probes []sim.Probe) error {
 	if len(probes) == 0 {
 		return nil
 	}
-	return exit.New(exit.Failure, "run more seeds, or find out why it does not happen any more", "%s not reached: %s", count(uint64(len(probes)), "probe"), probes[0].Name)
+	return exit.New(exit.Failure, "run more seeds, or find out why it does not happen any more", "%s not reached: %s", human.Count(len(probes), "probe"), probes[0].Name)
 }
 
 // worker is a process of this binary that runs the seeds that it is sent.
@@ -99,11 +100,11 @@ func (s *Settings) check(dir string) string {
 func ending(sum *fleet.Summary) error {
 	switch {
 	case sum.Counts.Failures > 0:
-		return exit.New(exit.Failure, fmt.Sprintf("replay with `%s`", sum.Failures[0].Replay), "%d of %s failed", sum.Counts.Failures, count(sum.Seeds, "seed"))
+		return exit.New(exit.Failure, fmt.Sprintf("replay with `%s`", sum.Failures[0].Replay), "%d of %s failed", sum.Counts.Failures, human.Count(int(sum.Seeds), "seed"))
 	case sum.Interrupted:
 		return exit.New(exit.Undecided, "", "interrupted; what was run until then passed")
 	case sum.TooManyUndecided():
-		return exit.New(exit.Failure, "find out why the checker gives up more often than it did", "the histories of %s could not be decided", count(uint64(sum.Undecided()), "seed"))
+		return exit.New(exit.Failure, "find out why the checker gives up more often than it did", "the histories of %s could not be decided", human.Count(sum.Undecided(), "seed"))
 	}
 	return nil
 }

@@ -98,8 +98,8 @@ func sizeOf(p *plan.Plan) size {
 }
 
 func (z size) String() string {
-	return fmt.Sprintf("%s, %s, %s, %s", count(uint64(z.Faults), "fault"), count(uint64(z.Operations), "operation"), count(uint64(z.Clients), "client"),
-		count(uint64(z.Nodes+z.Spares), "node"))
+	return fmt.Sprintf("%s, %s, %s, %s", human.Count(z.Faults, "fault"), human.Count(z.Operations, "operation"), human.Count(z.Clients, "client"),
+		human.Count(z.Nodes+z.Spares, "node"))
 }
 
 func shrinkLine(g shrink.Progress, after, length time.Duration) string {
@@ -110,7 +110,7 @@ func tries(n int) string {
 	if n == 1 {
 		return "1 try"
 	}
-	return human.Thousands(uint64(n)) + " tries"
+	return human.Thousands(n) + " tries"
 }
 
 // shrunkNote is the first line of the plan that is kept.

@@ -15,6 +15,7 @@ import (
 
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/exit"
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/quote"
+	"github.com/lockstepdb/lockstep/internal/lib/human"
 	"github.com/lockstepdb/lockstep/sim"
 	"github.com/lockstepdb/lockstep/sim/fleet"
 	"github.com/lockstepdb/lockstep/sim/plan"
@@ -249,6 +250,6 @@ func TestAnInterruptedLifeIsUndecided(t *testing.T) {
 }
 
 func TestNumbers(t *testing.T) {
-	require.Equal(t, "1 seed", count(1, "seed"))
+	require.Equal(t, "1 seed", human.Count(1, "seed"))
 	require.Equal(t, "'a b'", quote.Word("a b"))
 }

@@ -2,9 +2,7 @@ package up
 
 import (
 	"context"
-	"fmt"
 	"os"
-	"os/signal"
 
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/cli"
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/config"
@@ -32,12 +30,11 @@ set the nodes' settings, see ` + "`lockstep config example`" + `. Each node gets
   lockstep up --nodes 5 --dir /var/tmp/five --http-port 8181 --grpc-port 9181 --peer-port 17801 --admin-port 17901
   lockstep up --json | head -1 | jq .nodes`,
 		RunE: func(c *cobra.Command, _ []string) error {
-			ctx, stop := signal.NotifyContext(c.Context(), cli.StopSignals()...)
+			ctx, stop := cli.NotifyContext(c, cli.StopSignals()...)
 			defer stop()
 			if out, _ := cli.QueueOutput(c); cli.WantsJSON(c) {
 				out.ReportBy(DroppedLine)
 			}
-			context.AfterFunc(ctx, stop) // a second signal ends the process at once, and the nodes with it
 			return runUp(ctx, c, o)
 		},
 	}
@@ -49,7 +46,7 @@ set the nodes' settings, see ` + "`lockstep config example`" + `. Each node gets
 	f.IntVar(&o.Ports.Peer, "peer-port", DefaultPorts.Peer, "peer port of node 1")
 	f.IntVar(&o.Ports.Admin, "admin-port", DefaultPorts.Admin, "admin port of node 1")
 	f.IntVar(&o.Ports.Etcd, "etcd-port", DefaultEtcdPort, "port of node 1 for etcd's clients; if the default is taken: 2389, 2399, ...")
-	f.Bool("tls", false, "use TLS, with certificates that are created in DIR/tls")
+	o.TLS = f.Bool("tls", false, "use TLS, with certificates that are created in DIR/tls")
 	cli.AddPeerTransportFlag(c, new(string))
 	f.BoolVar(&o.NoRestart, "no-restart", false, "do not restart nodes that exit")
 	return c
@@ -63,20 +60,15 @@ func runUp(ctx context.Context, c *cobra.Command, o Options) error {
 	if err := forgetDefaults(c, &o.Wish); err != nil {
 		return err
 	}
-	if c.Flags().Changed("tls") {
-		secured, err := c.Flags().GetBool("tls")
-		if err != nil {
-			return err
-		}
-		o.TLS = &secured
+	if !c.Flags().Changed("tls") {
+		o.TLS = nil
 	}
 	if chosen := c.Flag("peer-transport"); chosen.Changed { // the nodes inherit the variable
 		if err := os.Setenv("LOCKSTEP_PEER_TRANSPORT", chosen.Value.String()); err != nil {
 			return err
 		}
 	}
-	o.Binary, o.Command, o.Environ, o.JSON, o.Out = binary, os.Args[0], os.Environ(), cli.WantsJSON(c), c.OutOrStdout()
-	o.Check = checkServe
+	o.Binary, o.Command, o.JSON, o.Out = binary, os.Args[0], cli.WantsJSON(c), c.OutOrStdout()
 	return Run(ctx, o)
 }
 
@@ -94,7 +86,7 @@ func forgetDefaults(c *cobra.Command, w *Wish) error {
 		case !c.Flags().Changed(wish.flag):
 			*wish.value = 0
 		case *wish.value <= 0:
-			return cli.Usage(c, fmt.Errorf("--%s %d is not above 0", wish.flag, *wish.value))
+			return cli.Usagef(c, "--%s %d is not above 0", wish.flag, *wish.value)
 		}
 	}
 	return nil

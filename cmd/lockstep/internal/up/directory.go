@@ -12,6 +12,7 @@ import (
 	"strings"
 
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/exit"
+	"github.com/lockstepdb/lockstep/internal/lib/human"
 	"github.com/lockstepdb/lockstep/internal/lib/textfile"
 	"golang.org/x/sys/unix"
 )
@@ -120,7 +121,7 @@ func overlay(dst *int, wish int) {
 func (m memory) with(w Wish, dir string) (memory, error) {
 	if w.Nodes != 0 && w.Nodes != m.Nodes {
 		return m, exit.New(exit.BadData, "leave --nodes out, or choose another --dir",
-			"%s holds cluster %s of %s, not %d", dir, m.Cluster, count(m.Nodes, "node"), w.Nodes)
+			"%s holds cluster %s of %s, not %d", dir, m.Cluster, human.Count(m.Nodes, "node"), w.Nodes)
 	}
 	overlay(&m.Ports.HTTP, w.Ports.HTTP)
 	overlay(&m.Ports.GRPC, w.Ports.GRPC)

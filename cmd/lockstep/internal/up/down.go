@@ -30,24 +30,15 @@ func NewDownCommand() *cobra.Command {
 			if err != nil {
 				return err
 			}
-			return printDown(c, dir, pid)
+			result := map[string]int{"pid": pid}
+			if pid == 0 {
+				return cli.PrintResult(c, result, "nothing runs on %s\n", dir)
+			}
+			return cli.PrintResult(c, result, "stopped (pid %d)\n", pid)
 		},
 	}
 	input.PathVar(c.Flags(), &dir, "dir", defaultDir, "directory of the data")
 	return c
-}
-
-func printDown(c *cobra.Command, dir string, pid int) error {
-	var err error
-	switch {
-	case cli.WantsJSON(c):
-		_, err = fmt.Fprintf(c.OutOrStdout(), "{\"pid\":%d}\n", pid)
-	case pid == 0:
-		_, err = fmt.Fprintf(c.OutOrStdout(), "nothing runs on %s\n", dir)
-	default:
-		_, err = fmt.Fprintf(c.OutOrStdout(), "stopped (pid %d)\n", pid)
-	}
-	return err
 }
 
 // downPoll is how often Down looks whether the cluster is gone.

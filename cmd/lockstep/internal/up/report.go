@@ -11,6 +11,7 @@ import (
 
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/certs"
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/quote"
+	"github.com/lockstepdb/lockstep/internal/lib/human"
 	"github.com/lockstepdb/lockstep/internal/lib/process"
 )
 
@@ -121,7 +122,7 @@ func (e Event) sentence() string {
 func (r *textReport) ready(p Plan, _ uint64) {
 	r.endDots()
 	var b strings.Builder // one Write, so that it is never torn
-	fmt.Fprintf(&b, "\nLockstep cluster %s: %s, data in %s\n\n", p.Cluster, count(len(p.Nodes), "node"), p.Dir)
+	fmt.Fprintf(&b, "\nLockstep cluster %s: %s, data in %s\n\n", p.Cluster, human.Count(len(p.Nodes), "node"), p.Dir)
 	t := tabwriter.NewWriter(&b, 0, 0, 2, ' ', 0)
 	fmt.Fprintln(t, "NODE\tROLE\tPID\tHTTP\tGRPC\tPEER\tADMIN\tLOG\tETCD")
 	for _, n := range p.Nodes {
@@ -140,13 +141,6 @@ func (r *textReport) ready(p Plan, _ uint64) {
 func DroppedLine(dropped uint64) []byte {
 	line, _ := json.Marshal(Event{Time: time.Now(), Kind: EventDropped, Lines: dropped}) // an Event always has a JSON form
 	return append(line, '\n')
-}
-
-func count(n int, what string) string {
-	if n == 1 {
-		return "1 " + what
-	}
-	return fmt.Sprintf("%d %ss", n, what)
 }
 
 // examples are lines to copy; a test runs them as they stand.

@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"io"
+	"os"
 	"path/filepath"
 	"syscall"
 	"time"
@@ -29,12 +30,9 @@ type Options struct {
 	Dir       string
 	NoRestart bool
 	JSON      bool
-	Binary    string   // the lockstep binary to run the nodes with
-	Command   string   // how the user called it, for the examples
-	Environ   []string // for the nodes
+	Binary    string // the lockstep binary to run the nodes with
+	Command   string // how the user called it, for the examples
 	Out       io.Writer
-	// Check looks at a node's command line before anything is written; nil for none.
-	Check func(args []string) error
 }
 
 // Run starts the cluster, follows it and stops it when ctx ends. It returns nil after a stop that was asked for.
@@ -64,31 +62,29 @@ func Run(ctx context.Context, o Options) error {
 }
 
 // prepare makes every check, and writes nothing.
-func prepare(o Options) (directory, Plan, error) {
+func prepare(o Options) (d directory, p Plan, err error) {
 	if o.Dir == "" {
-		return directory{}, Plan{}, exit.New(exit.Usage, "name a directory with --dir", "no directory")
+		return d, p, exit.New(exit.Usage, "name a directory with --dir", "no directory")
 	}
 	dir, err := filepath.Abs(o.Dir)
 	if err != nil {
-		return directory{}, Plan{}, err
+		return d, p, err
 	}
-	d, err := examine(dir, o.Wish)
+	d, err = examine(dir, o.Wish)
 	if err != nil {
-		return directory{}, Plan{}, err
+		return d, p, err
 	}
-	p, err := newPlan(d.memory, dir)
+	p, err = newPlan(d.memory, dir)
 	if err != nil {
-		return directory{}, Plan{}, err
+		return d, p, err
 	}
 	p = p.share()
 	if err := checkIdentities(p); err != nil {
-		return directory{}, Plan{}, err
+		return d, p, err
 	}
-	if o.Check != nil {
-		for _, n := range p.Nodes {
-			if err := o.Check(p.serveArgs(n)[1:]); err != nil {
-				return directory{}, Plan{}, err
-			}
+	for _, n := range p.Nodes {
+		if err := checkServe(p.serveArgs(n)[1:]); err != nil {
+			return d, p, err
 		}
 	}
 	return d, p, p.checkPorts()
@@ -144,7 +140,7 @@ func (s *supervisor) startAll() error {
 }
 
 func (s *supervisor) start(n *Node) error {
-	p, err := start(s.options.Binary, s.plan.serveArgs(*n), s.options.Environ, n.Dir)
+	p, err := start(s.options.Binary, s.plan.serveArgs(*n), os.Environ(), n.Dir)
 	if err != nil {
 		return exit.Wrap(exit.Failure, "", fmt.Errorf("start node %d: %w", n.ID, err))
 	}

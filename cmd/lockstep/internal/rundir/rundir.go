@@ -1,0 +1,61 @@
+// Package folder makes a folder for each run of a command that keeps what it found.
+package rundir
+
+import (
+	"errors"
+	"fmt"
+	"io"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"strconv"
+	"time"
+
+	"github.com/lockstepdb/lockstep/chaos/cluster"
+	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/exit"
+)
+
+// last is the name of the link to the newest run.
+const last = "last"
+
+// New creates the directory of a run below base, names it after the current time, and points the
+// link "last" to it. First it cleans up what earlier runs have left, and reports that to errs.
+// parents is the glob pattern of the directories that contain the directories of clusters.
+func New(base, parents string, errs io.Writer) (string, error) {
+	if err := os.MkdirAll(base, 0o755); err != nil {
+		return "", exit.Wrap(exit.Usage, "name another place with --out", err)
+	}
+	leftovers, err := cluster.Sweep(parents)
+	for _, what := range leftovers {
+		fmt.Fprintln(errs, "left by an earlier run:", what)
+	}
+	if err != nil {
+		return "", exit.Wrap(exit.Failure, "end it by hand", fmt.Errorf("an earlier run left something: %w", err))
+	}
+	timestamp := time.Now().Format("2006-01-02T15-04-05")
+	name := timestamp
+	for i := 2; ; i++ {
+		err := os.Mkdir(filepath.Join(base, name), 0o755)
+		if err == nil {
+			break
+		}
+		if !errors.Is(err, fs.ErrExist) {
+			return "", exit.Wrap(exit.Usage, "name another place with --out", err)
+		}
+		name = timestamp + "-" + strconv.Itoa(i)
+	}
+	link := filepath.Join(base, last)
+	if err := os.Remove(link); err != nil && !errors.Is(err, fs.ErrNotExist) {
+		return "", err
+	}
+	return filepath.Join(base, name), os.Symlink(name, link)
+}
+
+// WriteFile creates a file and has write fill it.
+func WriteFile(name string, write func(io.Writer) error) error {
+	f, err := os.Create(name)
+	if err != nil {
+		return err
+	}
+	return errors.Join(write(f), f.Close())
+}
