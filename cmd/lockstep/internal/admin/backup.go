@@ -42,22 +42,22 @@ exits with 0.`,
 				options = append(options, client.Stale())
 			}
 			file, report := given[0], c.OutOrStdout()
-			if file == "/dev/stdout" || IsStream(file) && IsSame(file, c.OutOrStdout()) {
-				file = Standard
+			if file == "/dev/stdout" || isStream(file) && isSameFile(file, c.OutOrStdout()) {
+				file = stdio
 			}
-			if file == Standard {
+			if file == stdio {
 				if cli.IsTerminal(c.OutOrStdout()) {
 					return cli.Usagef(c, "a backup is binary, and standard output is a terminal: redirect it, as in `lockstep backup - > FILE`, or name a file")
 				}
 				report = c.ErrOrStderr()
 			}
-			var saved Saved
+			var saved backupResult
 			save := func(context.CancelCauseFunc) (err error) {
-				saved, err = saveBackup(c, file, options)
+				saved, err = runBackup(c, file, options)
 				return err
 			}
 			var err error
-			if file == Standard {
+			if file == stdio {
 				err = cli.RunWhileOutputIsRead(c, save)
 			} else {
 				err = save(nil) // a file is saved whether or not the report is read
@@ -69,10 +69,10 @@ exits with 0.`,
 				return json.NewEncoder(report).Encode(saved)
 			}
 			name := saved.File
-			if name == Standard {
+			if name == stdio {
 				name = "standard output"
 			}
-			_, err = fmt.Fprintf(report, "%s: %s, up to entry %d of the log\n", name, Bytes(saved.Bytes), saved.Index)
+			_, err = fmt.Fprintf(report, "%s: %s, up to entry %d of the log\n", name, formatBytes(saved.Bytes), saved.Index)
 			return err
 		},
 	}
@@ -81,12 +81,12 @@ exits with 0.`,
 	return c
 }
 
-func saveBackup(c *cobra.Command, file string, options []client.ReadOption) (saved Saved, err error) {
+func runBackup(c *cobra.Command, file string, options []client.ReadOption) (saved backupResult, err error) {
 	written := "" // the stream that has received something, or may have
 	log := cli.NewOutageLog(c)
 	log.Advice = map[client.Reason]string{policy.ReasonNoLeader: "; --stale needs no leader"}
 	err = cli.WithClient(c, func(ctx context.Context, cluster *client.Client) (err error) {
-		meter := NewMeter(c.ErrOrStderr())
+		meter := newByteProgress(c.ErrOrStderr())
 		received := false
 		attempt := func(w io.Writer) error {
 			received = false
@@ -94,7 +94,7 @@ func saveBackup(c *cobra.Command, file string, options []client.ReadOption) (sav
 			return cluster.Backup(ctx, w, func(done, of uint64) {
 				received = true
 				log.OnResume()
-				meter.Show("received", int64(done), int64(of))
+				meter.update("received", int64(done), int64(of))
 			}, options...)
 		}
 		download := func(w io.Writer) error { // what a stream has received cannot be taken back
@@ -104,11 +104,11 @@ func saveBackup(c *cobra.Command, file string, options []client.ReadOption) (sav
 			})
 		}
 		switch {
-		case file == Standard:
+		case file == stdio:
 			written = "standard output"
-			saved, err = Send(c.OutOrStdout(), download)
-		case IsStream(file):
-			f, err := OpenStream(ctx, file)
+			saved, err = streamBackup(c.OutOrStdout(), download)
+		case isStream(file):
+			f, err := openStream(ctx, file)
 			if err != nil {
 				return err
 			}
@@ -116,12 +116,12 @@ func saveBackup(c *cobra.Command, file string, options []client.ReadOption) (sav
 				return errors.Join(exit.New(exit.Usage, "name a file", "a backup is binary, and %s is a terminal", file), f.Close())
 			}
 			written = file
-			saved, err = Send(f, download)
+			saved, err = streamBackup(f, download)
 			saved.File = file
 			return errors.Join(err, f.Close())
 		default:
 			err = retryBackup(ctx, log, func() (again bool, err error) {
-				saved, err = Save(vfs.OS(), file, attempt)
+				saved, err = saveBackupFile(vfs.OS(), file, attempt)
 				return true, err
 			})
 		}

@@ -19,8 +19,8 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// whole is a small backup.
-func whole(t *testing.T) []byte {
+// validBackup is a small backup.
+func validBackup(t *testing.T) []byte {
 	fsys, mark := vfs.NewMem(), cluster.SnapshotMark{Index: 7, Term: 2}
 	id := storage.Identity{Cluster: "x", Node: 1}
 	require.NoError(t, storage.Restore(fsys, "/d", id, mark, func(w *storage.SnapshotWriter) error { return w.Write([]byte("state")) }))
@@ -37,7 +37,7 @@ func whole(t *testing.T) []byte {
 
 // Only what is whole gets the name, and it gets it durably.
 func TestSaveKeepsOnlyWholeBackups(t *testing.T) {
-	fsys, file := vfs.NewMem(), whole(t)
+	fsys, file := vfs.NewMem(), validBackup(t)
 	require.NoError(t, fsys.MkdirAll("/b"))
 	sending := func(b []byte, err error) func(io.Writer) error {
 		return func(w io.Writer) error {
@@ -51,29 +51,29 @@ func TestSaveKeepsOnlyWholeBackups(t *testing.T) {
 		require.Empty(t, names, why)
 	}
 	broken := errors.New("the connection broke")
-	_, err := Save(fsys, "/b/x", sending(file[:20], broken))
+	_, err := saveBackupFile(fsys, "/b/x", sending(file[:20], broken))
 	require.ErrorIs(t, err, broken)
 	nothing("it broke")
-	_, err = Save(fsys, "/b/x", sending(file[:len(file)-1], nil))
+	_, err = saveBackupFile(fsys, "/b/x", sending(file[:len(file)-1], nil))
 	require.Equal(t, exit.BadData, exit.CodeOf(err))
 	nothing("it lacks its end")
 
-	saved, err := Save(fsys, "/b/x", sending(file, nil))
+	saved, err := saveBackupFile(fsys, "/b/x", sending(file, nil))
 	require.NoError(t, err)
-	require.Equal(t, Saved{File: "/b/x", Bytes: int64(len(file)), Index: 7}, saved)
+	require.Equal(t, backupResult{File: "/b/x", Bytes: int64(len(file)), Index: 7}, saved)
 	after := fsys.Crash(func(int) int { return 0 })
 	_, err = storage.OpenBackup(after, "/b/x")
 	require.NoError(t, err)
-	_, err = Save(after, "/b/x", sending(file, nil))
+	_, err = saveBackupFile(after, "/b/x", sending(file, nil))
 	require.ErrorContains(t, err, "exists already")
 	_, err = storage.OpenBackup(after, "/b/x.part")
 	require.ErrorIs(t, err, fs.ErrNotExist)
 }
 
 func TestThroughPipes(t *testing.T) {
-	file := whole(t)
+	file := validBackup(t)
 	read := func(in io.Reader) error {
-		_, err := check(Source{Name: Standard, In: in}, Standard)
+		_, err := verifyBackup(pipeFS{Name: stdio, In: in}, stdio)
 		return err
 	}
 	for name, c := range map[string]struct {
@@ -89,13 +89,13 @@ func TestThroughPipes(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			var out bytes.Buffer
-			saved, err := Send(&out, func(w io.Writer) error {
+			saved, err := streamBackup(&out, func(w io.Writer) error {
 				_, writeErr := io.Copy(w, iotest.OneByteReader(bytes.NewReader(c.sent)))
 				return cmp.Or(c.err, writeErr)
 			})
 			require.Equal(t, c.code, exit.CodeOf(err), "%v", err)
 			if err == nil {
-				require.Equal(t, Saved{File: Standard, Bytes: int64(len(file)), Index: 7}, saved)
+				require.Equal(t, backupResult{File: stdio, Bytes: int64(len(file)), Index: 7}, saved)
 				require.Equal(t, file, out.Bytes())
 			}
 			require.Equal(t, c.code == exit.OK, read(iotest.HalfReader(bytes.NewReader(c.sent))) == nil)
@@ -105,12 +105,12 @@ func TestThroughPipes(t *testing.T) {
 	require.ErrorContains(t, err, "gunzip")
 	zipped := filepath.Join(t.TempDir(), "b.gz")
 	require.NoError(t, os.WriteFile(zipped, []byte("\x1f\x8b\x08"), 0o600))
-	_, err = Source{FS: vfs.OS()}.Open(zipped)
+	_, err = pipeFS{FS: vfs.OS()}.Open(zipped)
 	require.ErrorContains(t, err, "gunzip")
 }
 
 func TestBytes(t *testing.T) {
-	require.Equal(t, "0.5 KiB", Bytes(512))
-	require.Equal(t, "1.5 MiB", Bytes(3<<19))
-	require.Equal(t, "2.0 GiB", Bytes(2<<30))
+	require.Equal(t, "0.5 KiB", formatBytes(512))
+	require.Equal(t, "1.5 MiB", formatBytes(3<<19))
+	require.Equal(t, "2.0 GiB", formatBytes(2<<30))
 }

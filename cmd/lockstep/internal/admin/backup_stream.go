@@ -11,19 +11,19 @@ import (
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/exit"
 )
 
-// Standard stands for standard input or output where a file is named.
-const Standard = "-"
+// stdio stands for standard input or output where a file is named.
+const stdio = "-"
 
-// Send has download write a backup to out, and checks it on its way. After an error what was written is incomplete or damaged.
-func Send(out io.Writer, download func(io.Writer) error) (Saved, error) {
+// streamBackup has download write a backup to out, and checks it on its way. After an error what was written is incomplete or damaged.
+func streamBackup(out io.Writer, download func(io.Writer) error) (backupResult, error) {
 	type result struct {
-		saved Saved
+		saved backupResult
 		err   error
 	}
 	received, copied := io.Pipe()
 	checked := make(chan result, 1)
 	go func() {
-		saved, err := check(Source{Name: Standard, In: received}, Standard)
+		saved, err := verifyBackup(pipeFS{Name: stdio, In: received}, stdio)
 		received.CloseWithError(err) // ends the download early if it is damaged
 		checked <- result{saved, err}
 	}()
@@ -33,42 +33,42 @@ func Send(out io.Writer, download func(io.Writer) error) (Saved, error) {
 	if err == nil || r.err != nil && errors.Is(err, r.err) {
 		err = exit.Wrap(exit.BadData, "try again", r.err)
 	}
-	r.saved.File = Standard
+	r.saved.File = stdio
 	return r.saved, err
 }
 
-// Source is a file system from which a backup can also be read through a pipe: In, under Name, or one that a name stands for.
-type Source struct {
+// pipeFS is a file system from which a backup can also be read through a pipe: In, under Name, or one that a name stands for.
+type pipeFS struct {
 	vfs.FS
 	Name string
 	In   io.Reader
 }
 
-// gzipMark begins compressed files.
-const gzipMark = "\x1f\x8b"
+// gzipMagic begins compressed files.
+const gzipMagic = "\x1f\x8b"
 
 // Open opens a file for reading.
-func (s Source) Open(name string) (vfs.File, error) {
+func (s pipeFS) Open(name string) (vfs.File, error) {
 	f, err := s.open(name)
 	if err != nil {
 		return nil, err
 	}
-	head := make([]byte, len(gzipMark))
-	if in, ok := f.(*stream); ok {
-		head, _ = in.from.Peek(len(head)) // the next read returns the error again
+	head := make([]byte, len(gzipMagic))
+	if in, ok := f.(*pipeFile); ok {
+		head, _ = in.reader.Peek(len(head)) // the next read returns the error again
 	} else if _, err := f.ReadAt(head, 0); err != nil {
 		return f, nil // the same
 	}
-	if string(head) == gzipMark {
+	if string(head) == gzipMagic {
 		err := exit.New(exit.BadData, "decompress it: gunzip -c FILE | lockstep restore -", "%s is compressed with gzip", name)
 		return nil, errors.Join(err, f.Close())
 	}
 	return f, nil
 }
 
-func (s Source) open(name string) (vfs.File, error) {
+func (s pipeFS) open(name string) (vfs.File, error) {
 	if name == s.Name {
-		return newStream(s.In, io.NopCloser(nil)), nil
+		return newPipeFile(s.In, io.NopCloser(nil)), nil
 	}
 	if found, err := os.Stat(name); err != nil || found.Mode().IsRegular() || found.IsDir() {
 		return s.FS.Open(name)
@@ -77,30 +77,30 @@ func (s Source) open(name string) (vfs.File, error) {
 	if err != nil {
 		return nil, err
 	}
-	return newStream(f, f), nil
+	return newPipeFile(f, f), nil
 }
 
-// stream is a file that can only be read once, from its beginning to its end.
-type stream struct {
+// pipeFile is a file that can only be read once, from its beginning to its end.
+type pipeFile struct {
 	vfs.File // nil: nothing is ever written
-	from     *bufio.Reader
+	reader   *bufio.Reader
 	closer   io.Closer
 }
 
-// streamBufferBytes spares a system call for each of a backup's many short reads.
-const streamBufferBytes = 256 << 10
+// pipeBufferBytes spares a system call for each of a backup's many short reads.
+const pipeBufferBytes = 256 << 10
 
-func newStream(from io.Reader, c io.Closer) *stream {
-	return &stream{from: bufio.NewReaderSize(from, streamBufferBytes), closer: c}
+func newPipeFile(from io.Reader, c io.Closer) *pipeFile {
+	return &pipeFile{reader: bufio.NewReaderSize(from, pipeBufferBytes), closer: c}
 }
 
-func (s *stream) Close() error { return s.closer.Close() }
+func (s *pipeFile) Close() error { return s.closer.Close() }
 
-func (s *stream) Size() (int64, error) { return storage.SizeUnknown, nil }
+func (s *pipeFile) Size() (int64, error) { return storage.SizeUnknown, nil }
 
 // ReadAt reads what comes next, whatever the offset: a backup is read in order.
-func (s *stream) ReadAt(b []byte, _ int64) (int, error) {
-	n, err := io.ReadFull(s.from, b)
+func (s *pipeFile) ReadAt(b []byte, _ int64) (int, error) {
+	n, err := io.ReadFull(s.reader, b)
 	if errors.Is(err, io.ErrUnexpectedEOF) {
 		err = io.EOF
 	}

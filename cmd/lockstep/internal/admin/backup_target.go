@@ -8,18 +8,18 @@ import (
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/exit"
 )
 
-// descriptor matches the names of what the shell opened: bash writes /dev/fd/63 for >(gzip).
-var descriptor = regexp.MustCompile(`^/(dev|proc/[^/]+)/fd/[0-9]+$|^/dev/std(in|out|err)$`)
+// descriptorPath matches the names of what the shell opened: bash writes /dev/fd/63 for >(gzip).
+var descriptorPath = regexp.MustCompile(`^/(dev|proc/[^/]+)/fd/[0-9]+$|^/dev/std(in|out|err)$`)
 
-// IsStream says that a name stands for something that exists and is written from its beginning to its end: a pipe, a device, or what the shell
+// isStream says that a name stands for something that exists and is written from its beginning to its end: a pipe, a device, or what the shell
 // opened. It is never replaced or removed.
-func IsStream(name string) bool {
+func isStream(name string) bool {
 	found, err := os.Stat(name)
-	return err == nil && !found.IsDir() && (!found.Mode().IsRegular() || descriptor.MatchString(name))
+	return err == nil && !found.IsDir() && (!found.Mode().IsRegular() || descriptorPath.MatchString(name))
 }
 
-// IsSame says that a name stands for the open file f.
-func IsSame(name string, f any) bool {
+// isSameFile says that a name stands for the open file f.
+func isSameFile(name string, f any) bool {
 	open, ok := f.(*os.File)
 	if !ok {
 		return false
@@ -29,8 +29,8 @@ func IsSame(name string, f any) bool {
 	return err == nil && err2 == nil && os.SameFile(a, b)
 }
 
-// OpenStream opens a stream for writing. A named pipe opens only when a process reads from it, which ctx bounds.
-func OpenStream(ctx context.Context, name string) (*os.File, error) {
+// openStream opens a stream for writing. A named pipe opens only when a process reads from it, which ctx bounds.
+func openStream(ctx context.Context, name string) (*os.File, error) {
 	type result struct {
 		f   *os.File
 		err error

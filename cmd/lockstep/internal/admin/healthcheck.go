@@ -18,12 +18,12 @@ import (
 	"github.com/spf13/cobra"
 )
 
-// Question is a path that a node answers with 200 for yes.
-type Question string
+// healthPath is a path that a node answers with 200 for yes.
+type healthPath string
 
 const (
-	Ready Question = "/readyz" // it can serve: a leader is known, and the node keeps up with it
-	Live  Question = "/livez"  // its process serves
+	readinessPath healthPath = "/readyz" // it can serve: a leader is known, and the node keeps up with it
+	livenessPath  healthPath = "/livez"  // its process serves
 )
 
 // reasonBytesMax bounds what is read of an answer.
@@ -31,10 +31,10 @@ const reasonBytesMax = 1 << 10
 
 // Ask asks the node of the configuration at its address for HTTP clients, over TLS if it speaks that. It ends with nil for yes. Whether it lives is
 // asked at the admin address, if there is one: who kills nodes by the answer must not do so because of an old certificate or too many clients.
-func checkHealth(ctx context.Context, c *host.Config, q Question) error {
+func checkHealth(ctx context.Context, c *host.Config, q healthPath) error {
 	scheme, address := "http://", c.AdminAddress
 	var secured *tls.Config
-	if q != Live || address == "" {
+	if q != livenessPath || address == "" {
 		var err error
 		secured, err = c.ToSelf()
 		if expired := (*host.ExpiredError)(nil); errors.As(err, &expired) {
@@ -47,14 +47,14 @@ func checkHealth(ctx context.Context, c *host.Config, q Question) error {
 			scheme = "https://"
 		}
 	}
-	r, err := http.NewRequestWithContext(ctx, http.MethodGet, scheme+reachable(address)+string(q), nil)
+	r, err := http.NewRequestWithContext(ctx, http.MethodGet, scheme+localDialAddress(address)+string(q), nil)
 	if err != nil {
 		return exit.Wrap(exit.Usage, "http-address is host:port", err)
 	}
 	client := http.Client{Transport: &http.Transport{TLSClientConfig: secured, DisableKeepAlives: true}} // no proxy: it is this machine
 	answer, err := client.Do(r)
 	if err != nil {
-		return exit.New(exit.Unavailable, "the node's log has the reason", "no answer from %s: %w", r.URL.Host, cause(err))
+		return exit.New(exit.Unavailable, "the node's log has the reason", "no answer from %s: %w", r.URL.Host, unwrapURLError(err))
 	}
 	defer answer.Body.Close()
 	reason, err := io.ReadAll(io.LimitReader(answer.Body, reasonBytesMax))
@@ -64,16 +64,16 @@ func checkHealth(ctx context.Context, c *host.Config, q Question) error {
 	return nil
 }
 
-// cause is an error without the address, which net/http repeats.
-func cause(err error) error {
+// unwrapURLError is an error without the address, which net/http repeats.
+func unwrapURLError(err error) error {
 	if inner := errors.Unwrap(err); inner != nil {
 		return inner
 	}
 	return err
 }
 
-// reachable is where a listening address is reached from this machine: one that stands for all interfaces is so on loopback.
-func reachable(listen string) string {
+// localDialAddress is where a listening address is reached from this machine: one that stands for all interfaces is so on loopback.
+func localDialAddress(listen string) string {
 	host, port, err := net.SplitHostPort(listen)
 	if err != nil {
 		return listen
@@ -107,9 +107,9 @@ It prints nothing and exits with code 0 if the node can serve, with code 1 if it
 			if err != nil {
 				return err
 			}
-			question := Ready
+			question := readinessPath
 			if live {
-				question = Live
+				question = livenessPath
 			}
 			ctx, cancel, err := cli.TimeoutContext(c)
 			if err != nil {

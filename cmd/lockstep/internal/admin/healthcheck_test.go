@@ -16,18 +16,18 @@ import (
 
 func TestAsk(t *testing.T) {
 	node := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		if r.URL.Path == string(Ready) {
+		if r.URL.Path == string(readinessPath) {
 			http.Error(w, "no leader is known", http.StatusServiceUnavailable)
 		}
 	}))
 	address := &host.Config{HTTPAddress: strings.TrimPrefix(node.URL, "http://"), TLS: host.Default().TLS}
-	require.NoError(t, checkHealth(t.Context(), address, Live))
-	err := checkHealth(t.Context(), address, Ready)
+	require.NoError(t, checkHealth(t.Context(), address, livenessPath))
+	err := checkHealth(t.Context(), address, readinessPath)
 	require.Equal(t, exit.Failure, exit.CodeOf(err))
 	require.ErrorContains(t, err, "no leader is known")
 
 	node.Close()
-	err = checkHealth(t.Context(), address, Live)
+	err = checkHealth(t.Context(), address, livenessPath)
 	require.Equal(t, exit.Unavailable, exit.CodeOf(err))
 	require.ErrorContains(t, err, "refused")
 }
@@ -48,22 +48,22 @@ func TestAskOverMutualTLS(t *testing.T) {
 	t.Cleanup(func() { stop(); require.NoError(t, <-ended) })
 	c.HTTPAddress, _, _, _ = h.Addresses()
 
-	require.NoError(t, checkHealth(t.Context(), &c, Live))
-	require.Eventually(t, func() bool { return checkHealth(t.Context(), &c, Ready) == nil }, time.Minute, 10*time.Millisecond)
+	require.NoError(t, checkHealth(t.Context(), &c, livenessPath))
+	require.Eventually(t, func() bool { return checkHealth(t.Context(), &c, readinessPath) == nil }, time.Minute, 10*time.Millisecond)
 
 	plain := c
 	plain.TLS = host.Default().TLS
-	require.Error(t, checkHealth(t.Context(), &plain, Live))
+	require.Error(t, checkHealth(t.Context(), &plain, livenessPath))
 
 	folder.Keyring("demo", 2)
 	c.Node = 2
-	err = checkHealth(t.Context(), &c, Live)
+	err = checkHealth(t.Context(), &c, livenessPath)
 	require.ErrorContains(t, err, "identifies lockstep:demo/node/1")
 	expired, err := folder.Node("demo", 2, certificatetest.Hosts, -time.Minute)
 	folder.Write("node", expired, err)
-	require.Equal(t, exit.Unavailable, exit.CodeOf(checkHealth(t.Context(), &c, Live)))
+	require.Equal(t, exit.Unavailable, exit.CodeOf(checkHealth(t.Context(), &c, livenessPath)))
 	c.TLS.CA = "nowhere.pem"
-	require.Equal(t, exit.Usage, exit.CodeOf(checkHealth(t.Context(), &c, Live)))
+	require.Equal(t, exit.Usage, exit.CodeOf(checkHealth(t.Context(), &c, livenessPath)))
 }
 
 func TestReachable(t *testing.T) {
@@ -71,6 +71,6 @@ func TestReachable(t *testing.T) {
 		"0.0.0.0:8081": "127.0.0.1:8081", ":8081": "127.0.0.1:8081", "[::]:8081": "[::1]:8081",
 		"10.0.0.1:8081": "10.0.0.1:8081", "node-1:8081": "node-1:8081",
 	} {
-		require.Equal(t, want, reachable(listen), listen)
+		require.Equal(t, want, localDialAddress(listen), listen)
 	}
 }

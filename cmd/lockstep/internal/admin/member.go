@@ -16,7 +16,7 @@ import (
 	"github.com/spf13/cobra"
 )
 
-func nodeID(c *cobra.Command, text string) (uint64, error) {
+func parseNodeID(c *cobra.Command, text string) (uint64, error) {
 	id, err := ids.ParseNode(text)
 	return id, cli.Usage(c, err)
 }
@@ -29,9 +29,9 @@ func NewMemberCommand() *cobra.Command {
 		RunE:  cli.ShowHelp,
 	}
 	c.AddCommand(newMemberList(), newMemberAdd(),
-		memberChange("promote NODE", "Make a learner a voter", "  lockstep member promote 4",
+		newMemberChange("promote NODE", "Make a learner a voter", "  lockstep member promote 4",
 			kvpb.MemberChange_MEMBER_CHANGE_PROMOTE),
-		memberChange("remove NODE", "Remove a member permanently", "  lockstep member remove 3",
+		newMemberChange("remove NODE", "Remove a member permanently", "  lockstep member remove 3",
 			kvpb.MemberChange_MEMBER_CHANGE_REMOVE))
 	return c
 }
@@ -68,12 +68,12 @@ func newMemberAdd() *cobra.Command {
 Start the node first, with --join: its log has the instance id of its directory.`,
 		Example: "  lockstep member add 4 --instance 6f1e… --peer 10.0.0.4:16801 --http 10.0.0.4:8081 --grpc 10.0.0.4:9081",
 		RunE: func(c *cobra.Command, given []string) error {
-			bytes, err := hex.DecodeString(input.Text(instance))
+			bytes, err := hex.DecodeString(input.Unquote(instance))
 			if err != nil || len(bytes) != 16 {
 				return cli.Usagef(c, "--instance %q is not 32 hexadecimal digits", instance)
 			}
 			m.Instance, m.Learner = bytes, true
-			if err := readMember(m); err != nil {
+			if err := normalizeAddresses(m); err != nil {
 				return cli.Usage(c, err)
 			}
 			return changeMember(c, kvpb.MemberChange_MEMBER_CHANGE_ADD_LEARNER, given[0], m)
@@ -87,8 +87,8 @@ Start the node first, with --join: its log has the instance id of its directory.
 	return c
 }
 
-// readMember reads the addresses of a new member as people type them.
-func readMember(m *kvpb.Member) error {
+// normalizeAddresses reads the addresses of a new member as people type them.
+func normalizeAddresses(m *kvpb.Member) error {
 	for _, a := range []struct {
 		flag, port string
 		address    *string
@@ -105,7 +105,7 @@ func readMember(m *kvpb.Member) error {
 	return nil
 }
 
-func memberChange(use, short, example string, change kvpb.MemberChange) *cobra.Command {
+func newMemberChange(use, short, example string, change kvpb.MemberChange) *cobra.Command {
 	c := &cobra.Command{
 		Use: use, Short: short, Example: example, Args: cli.Args(1, 1),
 		RunE: func(c *cobra.Command, given []string) error {
@@ -117,7 +117,7 @@ func memberChange(use, short, example string, change kvpb.MemberChange) *cobra.C
 }
 
 func changeMember(c *cobra.Command, change kvpb.MemberChange, node string, m *kvpb.Member) error {
-	id, err := nodeID(c, node)
+	id, err := parseNodeID(c, node)
 	if err != nil {
 		return err
 	}
@@ -131,8 +131,8 @@ func changeMember(c *cobra.Command, change kvpb.MemberChange, node string, m *kv
 	}, cli.NewOutageLog(c).Attach)
 }
 
-// member is one line of `member list --json`.
-type member struct {
+// memberJSON is one line of `member list --json`.
+type memberJSON struct {
 	Node     uint64 `json:"node"`
 	Instance string `json:"instance"`
 	Peer     string `json:"peer"`
@@ -142,14 +142,14 @@ type member struct {
 }
 
 func printMembers(c *cobra.Command, all []*kvpb.Member, leader uint64) error {
-	members := make([]member, len(all))
+	members := make([]memberJSON, len(all))
 	for i, m := range all {
-		members[i] = member{m.GetNode(), hex.EncodeToString(m.GetInstance()), m.GetPeerAddress(), m.GetHttpAddress(), m.GetGrpcAddress(), m.GetLearner()}
+		members[i] = memberJSON{m.GetNode(), hex.EncodeToString(m.GetInstance()), m.GetPeerAddress(), m.GetHttpAddress(), m.GetGrpcAddress(), m.GetLearner()}
 	}
 	if cli.WantsJSON(c) {
 		return cli.PrintJSON(c, struct {
-			Members []member `json:"members"`
-			Leader  uint64   `json:"leader,omitempty"`
+			Members []memberJSON `json:"members"`
+			Leader  uint64       `json:"leader,omitempty"`
 		}{members, leader})
 	}
 	t := tabwriter.NewWriter(c.OutOrStdout(), 0, 0, 2, ' ', 0)

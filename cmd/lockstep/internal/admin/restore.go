@@ -58,22 +58,22 @@ With --check the file is only verified, which needs as much memory as the data. 
 				return err
 			}
 			file := given[0]
-			if file == Standard || file == "/dev/stdin" {
+			if file == stdio || file == "/dev/stdin" {
 				if cli.IsTerminal(c.InOrStdin()) {
 					return cli.Usagef(c, "standard input is a terminal: send a backup through it, as in `lockstep restore - < FILE`, or name a file")
 				}
 				file = "standard input"
 			}
-			meter := NewMeter(c.ErrOrStderr())
-			content, err := work(at.Config, Source{FS: vfs.OS(), Name: "standard input", In: c.InOrStdin()}, file, meter.Show)
+			meter := newByteProgress(c.ErrOrStderr())
+			content, err := work(at.Config, pipeFS{FS: vfs.OS(), Name: "standard input", In: c.InOrStdin()}, file, meter.update)
 			meter.Clear()
 			if err != nil {
-				return restoreError(err)
+				return classifyRestoreError(err)
 			}
 			if warning := content.Warning(at.Config); warning != "" {
 				fmt.Fprintln(c.ErrOrStderr(), "warning:", warning)
 			}
-			return printContent(c, given[0], e, at.Config.DataDir, content, check)
+			return printRestoreResult(c, given[0], e, at.Config.DataDir, content, check)
 		},
 	}
 	config.AddFlags(c.Flags())
@@ -82,7 +82,7 @@ With --check the file is only verified, which needs as much memory as the data. 
 	return c
 }
 
-func restoreError(err error) error {
+func classifyRestoreError(err error) error {
 	var again *host.AgainError
 	if errors.As(err, &again) {
 		return exit.Wrap(exit.Usage, "", err)
@@ -93,11 +93,11 @@ func restoreError(err error) error {
 	if errors.Is(err, syscall.EISDIR) {
 		return exit.Wrap(exit.Failure, "name a file that `lockstep backup` wrote", err)
 	}
-	return serve.Classify(err)
+	return serve.ClassifyError(err)
 }
 
-// restored is what `restore --json` prints.
-type restored struct {
+// restoreResult is what `restore --json` prints.
+type restoreResult struct {
 	File      string `json:"file"`
 	Dir       string `json:"dir,omitempty"`
 	Keys      int    `json:"keys"`
@@ -110,9 +110,9 @@ type restored struct {
 	LongestKey int `json:"longest_key"`
 }
 
-func printContent(c *cobra.Command, file string, e config.Effective, absoluteDir string,
+func printRestoreResult(c *cobra.Command, file string, e config.Effective, absoluteDir string,
 	content host.Content, check bool) error {
-	r := restored{file, e.Config.DataDir, content.Keys, content.Sessions, content.DataBytes, content.Revision, content.Index, content.LongestKey}
+	r := restoreResult{file, e.Config.DataDir, content.Keys, content.Sessions, content.DataBytes, content.Revision, content.Index, content.LongestKey}
 	if check {
 		r.Dir = ""
 	}

@@ -21,8 +21,8 @@ import (
 	"google.golang.org/grpc"
 )
 
-// NodeStatus is a node's view of itself, or why it has none.
-type NodeStatus struct {
+// nodeStatus is a node's view of itself, or why it has none.
+type nodeStatus struct {
 	Node     uint64 `json:"node,omitempty"`
 	Endpoint string `json:"endpoint"`
 	Error    string `json:"error,omitempty"`
@@ -53,56 +53,56 @@ type NodeStatus struct {
 	Warnings []string `json:"warnings,omitempty"`
 }
 
-// Status is what all nodes that were asked say.
-type Status struct {
+// clusterStatus is what all nodes that were asked say.
+type clusterStatus struct {
 	// Leader is the one of the highest term that a node knows; 0 for none.
 	Leader uint64       `json:"leader"`
 	Term   uint64       `json:"term"`
-	Nodes  []NodeStatus `json:"nodes"`
+	Nodes  []nodeStatus `json:"nodes"`
 }
 
-// Ask asks the nodes at the addresses, and the members that they know of. The error is exit.Unavailable when none answers, and
+// queryCluster asks the nodes at the addresses, and the members that they know of. The error is exit.Unavailable when none answers, and
 // exit.Failure when no leader is known; the Status is whole then, too.
 // security says how to connect, see client.SecurityOptions.
-func Ask(ctx context.Context, endpoints []string, security []grpc.DialOption) (Status, error) {
+func queryCluster(ctx context.Context, endpoints []string, security []grpc.DialOption) (clusterStatus, error) {
 	if len(endpoints) == 0 {
-		return Status{}, exit.New(exit.Usage, "name a node with --endpoint", "no node to ask")
+		return clusterStatus{}, exit.New(exit.Usage, "name a node with --endpoint", "no node to ask")
 	}
-	round := &round{security: security, asked: map[string]bool{}}
-	round.ask(ctx, endpoints)
+	round := &statusQuery{dialOptions: security, queried: map[string]bool{}}
+	round.queryNodes(ctx, endpoints)
 	round.group.Wait()
-	s := Status{Nodes: distinct(round.answers)}
-	s.summarize()
-	return s, s.verdict()
+	s := clusterStatus{Nodes: dedupeAndSort(round.statuses)}
+	s.computeLeaderAndLag()
+	return s, s.exitError()
 }
 
-// round asks each address once.
-type round struct {
-	security []grpc.DialOption
-	group    sync.WaitGroup
-	mu       sync.Mutex
-	asked    map[string]bool
-	answers  []*NodeStatus
+// statusQuery asks each address once.
+type statusQuery struct {
+	dialOptions []grpc.DialOption
+	group       sync.WaitGroup
+	mu          sync.Mutex
+	queried     map[string]bool
+	statuses    []*nodeStatus
 }
 
-// ask starts the questions. A node that answers also tells its members, which are asked in turn.
-func (r *round) ask(ctx context.Context, addresses []string) {
+// queryNodes starts the questions. A node that answers also tells its members, which are asked in turn.
+func (r *statusQuery) queryNodes(ctx context.Context, addresses []string) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	for _, address := range addresses {
-		if r.asked[address] || address == "" {
+		if r.queried[address] || address == "" {
 			continue
 		}
-		r.asked[address] = true
-		n := &NodeStatus{Endpoint: address}
-		r.answers = append(r.answers, n)
-		r.group.Go(func() { r.ask(ctx, n.ask(ctx, r.security)) })
+		r.queried[address] = true
+		n := &nodeStatus{Endpoint: address}
+		r.statuses = append(r.statuses, n)
+		r.group.Go(func() { r.queryNodes(ctx, n.query(ctx, r.dialOptions)) })
 	}
 }
 
-// distinct drops a node's second address, and puts the nodes that answered first, by id.
-func distinct(answers []*NodeStatus) []NodeStatus {
-	var nodes []NodeStatus
+// dedupeAndSort drops a node's second address, and puts the nodes that answered first, by id.
+func dedupeAndSort(answers []*nodeStatus) []nodeStatus {
+	var nodes []nodeStatus
 	seen := map[uint64]bool{}
 	for _, n := range answers {
 		if n.Error == "" && seen[n.Node] {
@@ -121,8 +121,8 @@ func distinct(answers []*NodeStatus) []NodeStatus {
 	return nodes
 }
 
-// ask fills in the node's answer and returns the addresses of all members that it knows.
-func (n *NodeStatus) ask(ctx context.Context, security []grpc.DialOption) (members []string) {
+// query fills in the node's answer and returns the addresses of all members that it knows.
+func (n *nodeStatus) query(ctx context.Context, security []grpc.DialOption) (members []string) {
 	conn, err := grpc.NewClient(n.Endpoint, security...)
 	if err != nil {
 		n.Error = err.Error()
@@ -135,7 +135,7 @@ func (n *NodeStatus) ask(ctx context.Context, security []grpc.DialOption) (membe
 		n.Error = "no answer: " + exit.OneLine(client.ErrorMessage(err))
 		return nil
 	}
-	n.take(s)
+	n.fillFrom(s)
 	all, err := nodes.Members(ctx, &kvpb.MembersRequest{})
 	if err != nil {
 		return nil // it told the rest
@@ -146,7 +146,7 @@ func (n *NodeStatus) ask(ctx context.Context, security []grpc.DialOption) (membe
 	return members
 }
 
-func (n *NodeStatus) take(s *kvpb.StatusResponse) {
+func (n *nodeStatus) fillFrom(s *kvpb.StatusResponse) {
 	n.Node, n.Cluster, n.Role, n.Ready = s.GetNode(), s.GetCluster(), s.GetRole(), s.GetReady()
 	n.Term, n.Leader = s.GetTerm(), s.GetLeader()
 	n.Commit, n.Applied, n.Revision = s.GetCommitIndex(), s.GetAppliedIndex(), s.GetRevision()
@@ -157,7 +157,7 @@ func (n *NodeStatus) take(s *kvpb.StatusResponse) {
 	n.HistoryMinutes, n.HistoryComplete = s.GetHistoryMillis()/60_000, s.GetHistoryComplete()
 }
 
-func (s *Status) summarize() {
+func (s *clusterStatus) computeLeaderAndLag() {
 	commit := uint64(0)
 	for _, n := range s.Nodes {
 		commit = max(commit, n.Commit)
@@ -172,7 +172,7 @@ func (s *Status) summarize() {
 	}
 }
 
-func (s *Status) verdict() error {
+func (s *clusterStatus) exitError() error {
 	answered := 0
 	for _, n := range s.Nodes {
 		if n.Error == "" {
@@ -188,8 +188,8 @@ func (s *Status) verdict() error {
 	return nil
 }
 
-// WriteTable prints the nodes for people.
-func (s Status) WriteTable(w io.Writer) error {
+// writeTable prints the nodes for people.
+func (s clusterStatus) writeTable(w io.Writer) error {
 	t := tabwriter.NewWriter(w, 0, 0, 2, ' ', 0)
 	fmt.Fprintln(t, "NODE\tENDPOINT\tROLE\tREADY\tTERM\tLEADER\tCOMMIT\tAPPLIED\tLAG\tREVISION\tKEYS\tVERSION\tHISTORY")
 	for _, n := range s.Nodes {
@@ -209,8 +209,8 @@ func (s Status) WriteTable(w io.Writer) error {
 	return t.Flush()
 }
 
-// WriteWarnings prints each warning once, with the nodes that report it, and advice on the history.
-func (s Status) WriteWarnings(w io.Writer) {
+// writeWarnings prints each warning once, with the nodes that report it, and advice on the history.
+func (s clusterStatus) writeWarnings(w io.Writer) {
 	nodes := map[string][]string{}
 	for _, n := range s.Nodes {
 		for _, warning := range n.Warnings {
@@ -228,8 +228,8 @@ func (s Status) WriteWarnings(w io.Writer) {
 	}
 }
 
-// WriteJSON prints one line.
-func (s Status) WriteJSON(w io.Writer) error { return json.NewEncoder(w).Encode(s) }
+// writeJSON prints one line.
+func (s clusterStatus) writeJSON(w io.Writer) error { return json.NewEncoder(w).Encode(s) }
 
 func NewStatusCommand() *cobra.Command {
 	c := &cobra.Command{
@@ -249,16 +249,16 @@ It exits with code 69 if no node responds, and with code 1 if no leader is known
 			}
 			ctx, cancel := context.WithTimeout(c.Context(), o.Timeout)
 			defer cancel()
-			s, verdict := Ask(ctx, o.Addresses, client.SecurityOptions(o.TLS, o.Token))
-			write := s.WriteTable
+			s, verdict := queryCluster(ctx, o.Addresses, client.SecurityOptions(o.TLS, o.Token))
+			write := s.writeTable
 			if cli.WantsJSON(c) {
-				write = s.WriteJSON
+				write = s.writeJSON
 			}
 			if err := write(c.OutOrStdout()); err != nil {
 				return err
 			}
 			if !cli.WantsJSON(c) {
-				s.WriteWarnings(c.ErrOrStderr())
+				s.writeWarnings(c.ErrOrStderr())
 			}
 			return verdict
 		},

@@ -16,23 +16,23 @@ import (
 	"google.golang.org/grpc"
 )
 
-// fake is a node that answers as told.
-type fake struct {
+// fakeNode is a node that answers as told.
+type fakeNode struct {
 	kvpb.UnimplementedClusterServer
 	status  *kvpb.StatusResponse
 	members []*kvpb.Member
 }
 
-func (f *fake) Status(context.Context, *kvpb.StatusRequest) (*kvpb.StatusResponse, error) {
+func (f *fakeNode) Status(context.Context, *kvpb.StatusRequest) (*kvpb.StatusResponse, error) {
 	return f.status, nil
 }
 
-func (f *fake) Members(context.Context, *kvpb.MembersRequest) (*kvpb.MembersResponse, error) {
+func (f *fakeNode) Members(context.Context, *kvpb.MembersRequest) (*kvpb.MembersResponse, error) {
 	return &kvpb.MembersResponse{Members: f.members}, nil
 }
 
 // startFakes serves nodes that know each other and returns their addresses.
-func startFakes(t *testing.T, nodes ...*fake) []string {
+func startFakes(t *testing.T, nodes ...*fakeNode) []string {
 	t.Helper()
 	var addresses []string
 	var members []*kvpb.Member
@@ -52,19 +52,19 @@ func startFakes(t *testing.T, nodes ...*fake) []string {
 	return addresses
 }
 
-func ask(t *testing.T, endpoints ...string) (Status, error) {
+func queryEndpoints(t *testing.T, endpoints ...string) (clusterStatus, error) {
 	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
 	defer cancel()
-	return Ask(ctx, endpoints, client.SecurityOptions(nil, ""))
+	return queryCluster(ctx, endpoints, client.SecurityOptions(nil, ""))
 }
 
 func TestAskFindsAllMembersFromOne(t *testing.T) {
 	addresses := startFakes(t,
-		&fake{status: &kvpb.StatusResponse{Node: 1, Role: "follower", Term: 4, Leader: 2, CommitIndex: 90, AppliedIndex: 80}},
-		&fake{status: &kvpb.StatusResponse{Node: 2, Role: "leader", Term: 4, Leader: 2, CommitIndex: 100, AppliedIndex: 99}},
-		&fake{status: &kvpb.StatusResponse{Node: 3, Role: "follower", Term: 3, Leader: 1, CommitIndex: 50, AppliedIndex: 50}},
+		&fakeNode{status: &kvpb.StatusResponse{Node: 1, Role: "follower", Term: 4, Leader: 2, CommitIndex: 90, AppliedIndex: 80}},
+		&fakeNode{status: &kvpb.StatusResponse{Node: 2, Role: "leader", Term: 4, Leader: 2, CommitIndex: 100, AppliedIndex: 99}},
+		&fakeNode{status: &kvpb.StatusResponse{Node: 3, Role: "follower", Term: 3, Leader: 1, CommitIndex: 50, AppliedIndex: 50}},
 	)
-	s, err := ask(t, addresses[2])
+	s, err := queryEndpoints(t, addresses[2])
 	require.NoError(t, err)
 	require.EqualValues(t, 2, s.Leader)
 	require.EqualValues(t, 4, s.Term)
@@ -74,13 +74,13 @@ func TestAskFindsAllMembersFromOne(t *testing.T) {
 		require.Equal(t, lag, s.Nodes[i].Lag)
 	}
 	var table bytes.Buffer
-	require.NoError(t, s.WriteTable(&table))
+	require.NoError(t, s.writeTable(&table))
 	require.Equal(t, 4, strings.Count(table.String(), "\n"))
 }
 
 func TestADeadNodeIsALineAtTheEnd(t *testing.T) {
-	addresses := startFakes(t, &fake{status: &kvpb.StatusResponse{Node: 5, Term: 1, Leader: 5}})
-	s, err := ask(t, closed.Address(t), addresses[0], addresses[0])
+	addresses := startFakes(t, &fakeNode{status: &kvpb.StatusResponse{Node: 5, Term: 1, Leader: 5}})
+	s, err := queryEndpoints(t, closed.Address(t), addresses[0], addresses[0])
 	require.NoError(t, err)
 	require.Len(t, s.Nodes, 2)
 	require.Empty(t, s.Nodes[0].Error)
@@ -88,11 +88,11 @@ func TestADeadNodeIsALineAtTheEnd(t *testing.T) {
 }
 
 func TestVerdicts(t *testing.T) {
-	_, err := ask(t, closed.Address(t))
+	_, err := queryEndpoints(t, closed.Address(t))
 	require.Equal(t, exit.Unavailable, exit.CodeOf(err))
-	addresses := startFakes(t, &fake{status: &kvpb.StatusResponse{Node: 1, Term: 1}})
-	_, err = ask(t, addresses...)
+	addresses := startFakes(t, &fakeNode{status: &kvpb.StatusResponse{Node: 1, Term: 1}})
+	_, err = queryEndpoints(t, addresses...)
 	require.Equal(t, exit.Failure, exit.CodeOf(err))
-	_, err = ask(t)
+	_, err = queryEndpoints(t)
 	require.Equal(t, exit.Usage, exit.CodeOf(err))
 }

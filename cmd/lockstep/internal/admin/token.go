@@ -41,8 +41,8 @@ Nodes read the list that server.access-file names, and again within 4 seconds of
 				return cli.Usagef(c, "--file - is no file: the list is read and then extended, so name one")
 			}
 			token := access.NewToken()
-			entry := fmt.Sprintf("- name: %s\n  token: %s\n  role: %s\n  prefix: %s\n", yamlText(given[0]), access.Hash(token), role, yamlText(prefix))
-			if err := addEntry(file, entry); err != nil {
+			entry := fmt.Sprintf("- name: %s\n  token: %s\n  role: %s\n  prefix: %s\n", yamlString(given[0]), access.Hash(token), role, yamlString(prefix))
+			if err := appendAccessEntry(file, entry); err != nil {
 				return err
 			}
 			return cli.PrintResult(c, map[string]string{"token": token, "hash": access.Hash(token)}, "%s\n", token)
@@ -55,16 +55,16 @@ Nodes read the list that server.access-file names, and again within 4 seconds of
 	return c
 }
 
-// yamlText writes any bytes so that YAML reads them back. In quotes \xff would be the character of that number, and not the byte.
-func yamlText(s string) string {
+// yamlString writes any bytes so that YAML reads them back. In quotes \xff would be the character of that number, and not the byte.
+func yamlString(s string) string {
 	if utf8.ValidString(s) {
 		return strconv.Quote(s)
 	}
 	return "!!binary " + base64.StdEncoding.EncodeToString([]byte(s))
 }
 
-// addEntry adds to a list that can be used, and only if it still can then.
-func addEntry(file, entry string) error {
+// appendAccessEntry adds to a list that can be used, and only if it still can then.
+func appendAccessEntry(file, entry string) error {
 	const remedy = "correct it, or name another file"
 	text, err := os.ReadFile(file)
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
@@ -77,7 +77,7 @@ func addEntry(file, entry string) error {
 	if err != nil {
 		return err // Check has decoded it
 	}
-	added := textfile.EncodeLike(text, layOutLike(string(list), entry))
+	added := textfile.EncodeLike(text, matchLayout(string(list), entry))
 	if err := access.Check(append(text, added...)); err != nil {
 		return exit.Wrap(exit.BadData, "begin each entry with a dash, and remove [ ] around the list",
 			fmt.Errorf("%s is valid, but would not be with another entry at its end: %w", file, err))
@@ -93,8 +93,8 @@ func addEntry(file, entry string) error {
 // entryStart matches the beginning of an entry, with its indentation.
 var entryStart = regexp.MustCompile(`(?m)^( *)-\s`)
 
-// layOutLike gives an entry the indentation and the line ends of the list that it continues.
-func layOutLike(list, entry string) string {
+// matchLayout gives an entry the indentation and the line ends of the list that it continues.
+func matchLayout(list, entry string) string {
 	indent, lineEnd := "", "\n"
 	if first := entryStart.FindStringSubmatch(list); first != nil {
 		indent = first[1]

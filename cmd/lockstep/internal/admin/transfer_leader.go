@@ -32,7 +32,7 @@ delays the end of the hook, and so the stop, until load balancers have noticed.`
 			}
 			to := uint64(0)
 			if len(given) == 1 {
-				id, err := nodeID(c, given[0])
+				id, err := parseNodeID(c, given[0])
 				if err != nil {
 					return err
 				}
@@ -47,7 +47,7 @@ delays the end of the hook, and so the stop, until load balancers have noticed.`
 				only = addresses[0]
 			}
 			err := cli.WithClient(c, func(ctx context.Context, cluster *client.Client) error {
-				answer, err := transfer(ctx, cluster, to, only)
+				answer, err := transferLeadership(ctx, cluster, to, only)
 				if err != nil {
 					return err
 				}
@@ -65,8 +65,8 @@ delays the end of the hook, and so the stop, until load balancers have noticed.`
 	return c
 }
 
-// transfer hands leadership over; with only, the address of a node, it tells who leads if that is not the one.
-func transfer(ctx context.Context, cluster *client.Client, to uint64, only string) (*kvpb.TransferLeaderResponse, error) {
+// transferLeadership hands leadership over; with only, the address of a node, it tells who leads if that is not the one.
+func transferLeadership(ctx context.Context, cluster *client.Client, to uint64, only string) (*kvpb.TransferLeaderResponse, error) {
 	if only != "" {
 		s, err := cluster.Status(ctx, client.Node(only))
 		if err != nil {

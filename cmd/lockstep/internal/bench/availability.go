@@ -21,108 +21,108 @@ import (
 	"github.com/lockstepdb/lockstep/internal/lib/human"
 )
 
-// memoryTimes is how often the memory is looked at during the load, after the first time.
-const memoryTimes = 5
+// memorySamples is how often the memory is looked at during the load, after the first time.
+const memorySamples = 5
 
-// spell is something that was timed in several rounds.
-type spell struct {
-	Store  string          `json:"store"`
-	What   string          `json:"what"`
-	Rounds []time.Duration `json:"rounds_ns"`
-	Median time.Duration   `json:"median_ns"`
-	Worst  time.Duration   `json:"worst_ns"`
-	max    time.Duration   // that was asked for; 0: none
+// timing is something that was timed in several rounds.
+type timing struct {
+	Store     string          `json:"store"`
+	What      string          `json:"what"`
+	Rounds    []time.Duration `json:"rounds_ns"`
+	Median    time.Duration   `json:"median_ns"`
+	Worst     time.Duration   `json:"worst_ns"`
+	threshold time.Duration   // that was asked for; 0: none
 }
 
-// resident is the memory of a store's nodes at one moment.
-type resident struct {
+// memorySample is the memory of a store's nodes at one moment.
+type memorySample struct {
 	Store string  `json:"store"`
 	After float64 `json:"after_seconds"`
 	Nodes []int64 `json:"nodes_bytes"`
 }
 
-// findings is what these commands write as JSON.
-type findings struct {
+// jsonResults is what these commands write as JSON.
+type jsonResults struct {
 	Command string          `json:"command"`
 	Partial string          `json:"partial,omitempty"` // why less was measured than was asked for
 	Machine machine.Machine `json:"machine"`
 	Keys    int             `json:"keys"`
-	Spells  []spell         `json:"times,omitempty"`
-	Memory  []resident      `json:"memory,omitempty"`
-	Watches []watched       `json:"watches,omitempty"`
-	Leases  []leased        `json:"leases,omitempty"`
+	Timings []timing        `json:"times,omitempty"`
+	Memory  []memorySample  `json:"memory,omitempty"`
+	Watches []watchResult   `json:"watches,omitempty"`
+	Leases  []leaseResult   `json:"leases,omitempty"`
 }
 
-// outages is what Failover measures.
-const outages = "the leader leaves; the longest time without an acknowledged write"
+// failoverTitle is what Failover measures.
+const failoverTitle = "the leader leaves; the longest time without an acknowledged write"
 
-// Failover has the leader of each store leave, again and again, and tells for how long no write is acknowledged.
-func Failover(ctx context.Context, s Settings) error {
+// runFailover has the leader of each store leave, again and again, and tells for how long no write is acknowledged.
+func runFailover(ctx context.Context, s settings) error {
 	ways := []struct {
 		way  bench.Way
 		what string
 		max  time.Duration
 	}{{bench.Stopped, "graceful stop", s.StopMax}, {bench.Killed, "kill -9", s.KillMax}}
-	return s.within(ctx, func(ctx context.Context, n *session) error {
-		var all []spell
+	return s.withSession(ctx, func(ctx context.Context, n *session) error {
+		var all []timing
 		for _, one := range n.subjects {
 			for _, w := range ways {
 				n.line.Show(one.Name+w.what, progress.Bar(0, 1)+" "+one.Name+", "+w.what)
-				times, err := one.Outages(ctx, s.Model.For, w.way, s.Repeat, n.rounds(one.Name+", "+w.what))
+				times, err := one.Outages(ctx, s.Model.For, w.way, s.Repeat, n.roundProgress(one.Name+", "+w.what))
 				if len(times) > 0 {
-					all = append(all, spellOf(one.Name, w.what, times, w.max))
+					all = append(all, newTiming(one.Name, w.what, times, w.max))
 				}
-				if cut := n.ended(ctx, err); cut != nil {
-					return n.spells(outages, all, cut)
+				if cut := n.abortError(ctx, err); cut != nil {
+					return n.reportTimings(failoverTitle, all, cut)
 				}
 			}
 		}
-		return n.spells(outages, all, nil)
+		return n.reportTimings(failoverTitle, all, nil)
 	})
 }
 
-// Restart kills all nodes of each store, again and again, and tells how soon a key can be read after they were started.
-func Restart(ctx context.Context, s Settings) error {
+// runRestart kills all nodes of each store, again and again, and tells how soon a key can be read after they were started.
+func runRestart(ctx context.Context, s settings) error {
 	what := fmt.Sprintf("%s keys; from the start of all nodes to the first read", human.Thousands(s.Workload.Keys))
-	return s.within(ctx, func(ctx context.Context, n *session) error {
-		var all []spell
+	return s.withSession(ctx, func(ctx context.Context, n *session) error {
+		var all []timing
 		for _, one := range n.subjects {
 			n.line.Show(one.Name, progress.Bar(0, 1)+" "+one.Name)
-			times, err := one.Restarts(ctx, s.Repeat, n.rounds(one.Name))
+			times, err := one.Restarts(ctx, s.Repeat, n.roundProgress(one.Name))
 			if len(times) > 0 {
-				all = append(all, spellOf(one.Name, "restart of all nodes", times, s.RestartMax))
+				all = append(all, newTiming(one.Name, "restart of all nodes", times, s.RestartMax))
 			}
-			if cut := n.ended(ctx, err); cut != nil {
-				return n.spells(what, all, cut)
+			if cut := n.abortError(ctx, err); cut != nil {
+				return n.reportTimings(what, all, cut)
 			}
 		}
-		return n.spells(what, all, nil)
+		return n.reportTimings(what, all, nil)
 	})
 }
 
-// rounds shows how far a measurement is.
-func (n *session) rounds(what string) func(int, time.Duration) {
+// roundProgress shows how far a measurement is.
+func (n *session) roundProgress(what string) func(int, time.Duration) {
 	return func(round int, took time.Duration) {
 		n.line.Show(what, fmt.Sprintf("%s %s: round %d of %d took %s", progress.Bar(float64(round+1), float64(n.Repeat)), what, round+1, n.Repeat, human.Span(took)))
 	}
 }
 
-func spellOf(store, what string, rounds []time.Duration, bound time.Duration) spell {
+func newTiming(store, what string, rounds []time.Duration, bound time.Duration) timing {
 	var all []float64
 	for _, one := range rounds {
 		all = append(all, float64(one))
 	}
-	return spell{Store: store, What: what, Rounds: rounds, Median: time.Duration(statistics.Median(all)), Worst: slices.Max(rounds), max: bound}
+	return timing{Store: store, What: what, Rounds: rounds, Median: time.Duration(statistics.Median(all)), Worst: slices.Max(rounds), threshold: bound}
 }
 
-// spells writes and prints what was timed, and holds it against its bounds unless the measurement was cut short.
-func (n *session) spells(what string, all []spell, cut error) error {
+// reportTimings writes and prints what was timed, and holds it against its bounds unless the measurement was cut short.
+func (n *session) reportTimings(what string, all []timing, cut error) error {
 	if len(all) == 0 {
 		return cut
 	}
-	err := n.found(findings{Spells: all}, cut, func() {
+	err := n.reportResults(jsonResults{Timings: all}, cut, func() {
 		fmt.Fprintf(n.Out, "%s\n\n", what)
-		t := n.table(tabwriter.AlignRight)
+		t := n.newTable(tabwriter.AlignRight)
 		fmt.Fprintln(t, "\t\trounds\tmedian\tworst\t")
 		for _, one := range all {
 			fmt.Fprintf(t, "%s\t%s\t%d\t%s\t%s\t\n", one.Store, one.What, len(one.Rounds), human.Span(one.Median), human.Span(one.Worst))
@@ -133,34 +133,34 @@ func (n *session) spells(what string, all []spell, cut error) error {
 		return errors.Join(cut, err)
 	}
 	for _, one := range all {
-		if one.max > 0 && one.Worst > one.max && err == nil {
-			err = n.threshold(fmt.Sprintf("%s, %s: the worst was %s, above %v", one.Store, one.What, human.Span(one.Worst), one.max))
+		if one.threshold > 0 && one.Worst > one.threshold && err == nil {
+			err = n.thresholdError(fmt.Sprintf("%s, %s: the worst was %s, above %v", one.Store, one.What, human.Span(one.Worst), one.threshold))
 		}
 	}
 	return err
 }
 
-// Memory looks at what the nodes of each store have resident once it is filled, and while its keys are overwritten.
-func Memory(ctx context.Context, s Settings) error {
-	return s.within(ctx, func(ctx context.Context, n *session) error {
-		var all []resident
+// runMemory looks at what the nodes of each store have resident once it is filled, and while its keys are overwritten.
+func runMemory(ctx context.Context, s settings) error {
+	return s.withSession(ctx, func(ctx context.Context, n *session) error {
+		var all []memorySample
 		var cut error
 		for _, one := range n.subjects {
-			looks, err := one.Memories(ctx, s.Model, memoryTimes, func(p load.Progress) { n.show(one.Name, p) })
+			looks, err := one.Memories(ctx, s.Model, memorySamples, func(p load.Progress) { n.showProgress(one.Name, p) })
 			for _, l := range looks {
-				all = append(all, resident{one.Name, l.After.Seconds(), l.Nodes})
+				all = append(all, memorySample{one.Name, l.After.Seconds(), l.Nodes})
 			}
-			if cut = n.ended(ctx, err); cut != nil {
+			if cut = n.abortError(ctx, err); cut != nil {
 				break
 			}
 		}
-		return errors.Join(cut, n.found(findings{Memory: all}, cut, func() { n.printMemory(all) }))
+		return errors.Join(cut, n.reportResults(jsonResults{Memory: all}, cut, func() { n.printMemory(all) }))
 	})
 }
 
-func (n *session) printMemory(all []resident) {
+func (n *session) printMemory(all []memorySample) {
 	fmt.Fprintf(n.Out, "%s keys are written, then overwritten by %d workers; resident memory of the largest node\n\n", human.Thousands(n.Workload.Keys), n.Model.Workers)
-	t := n.table(tabwriter.AlignRight)
+	t := n.newTable(tabwriter.AlignRight)
 	for i, one := range all {
 		if i == 0 || one.Store != all[i-1].Store {
 			fmt.Fprintf(t, "%s\tfilled\t", one.Store)
@@ -172,10 +172,10 @@ func (n *session) printMemory(all []resident) {
 	t.Flush()
 }
 
-// found writes findings, and prints them. cut says why they are not all; it may be nil.
-func (n *session) found(f findings, cut error, print func()) error {
+// reportResults writes findings, and prints them. cut says why they are not all; it may be nil.
+func (n *session) reportResults(f jsonResults, cut error, print func()) error {
 	if cut != nil {
-		f.Partial = reason(cut)
+		f.Partial = abortReason(cut)
 	}
 	f.Command, f.Machine, f.Keys = n.Command, n.report.Machine, n.Workload.Keys
 	encode := func(w io.Writer) error { return json.NewEncoder(w).Encode(f) }

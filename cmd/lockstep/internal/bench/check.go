@@ -20,12 +20,12 @@ import (
 )
 
 const (
-	historyName = "history.jsonl"
-	checkName   = "history.html"
+	historyName   = "history.jsonl"
+	checkPageName = "history.html"
 )
 
-// record is the history of a store: of all subjects that use it, since each sees what the others wrote.
-type record struct {
+// historyFile is the history of a store: of all subjects that use it, since each sees what the others wrote.
+type historyFile struct {
 	name     string // of these subjects
 	dir      string
 	file     *os.File
@@ -33,9 +33,9 @@ type record struct {
 	result   *verdict.Result // nil: it was not checked
 }
 
-// record begins the history of a subject's store. What revisions are worth is known of some stores only.
-func (s *Settings) record(one *Subject, dir string) (*record, error) {
-	r := &record{name: one.Name, dir: dir}
+// createHistoryFile begins the history of a subject's store. What revisions are worth is known of some stores only.
+func (s *settings) createHistoryFile(one *subjectSpec, dir string) (*historyFile, error) {
+	r := &historyFile{name: one.Name, dir: dir}
 	err := os.MkdirAll(dir, 0o755) // a store that runs elsewhere has left no folder
 	if err == nil {
 		r.file, err = os.Create(filepath.Join(dir, historyName))
@@ -54,18 +54,18 @@ func (s *Settings) record(one *Subject, dir string) (*record, error) {
 	return r, nil
 }
 
-// to is the recorder for the clients; nil without a record.
-func (r *record) to() *linearizability.Recorder {
+// recorderOrNil is the recorder for the clients; nil without a record.
+func (r *historyFile) recorderOrNil() *linearizability.Recorder {
 	if r == nil {
 		return nil
 	}
 	return r.recorder
 }
 
-func (r *record) close() error { return errors.Join(r.recorder.Close(), r.file.Close()) }
+func (r *historyFile) close() error { return errors.Join(r.recorder.Close(), r.file.Close()) }
 
-// judge checks the history and writes its page.
-func (r *record) judge(ctx context.Context) error {
+// check checks the history and writes its page.
+func (r *historyFile) check(ctx context.Context) error {
 	if err := r.recorder.Close(); err != nil {
 		return err
 	}
@@ -83,14 +83,14 @@ func (r *record) judge(ctx context.Context) error {
 	began := time.Now()
 	result := linearizability.Check(ctx, h, linearizability.Options{})
 	r.result = &result
-	return rundir.WriteFile(filepath.Join(r.dir, checkName), func(w io.Writer) error {
+	return rundir.WriteFile(filepath.Join(r.dir, checkPageName), func(w io.Writer) error {
 		return report.HTML(w, report.Checked{History: h, Result: result, Command: "lockstep check " + name, Nanoseconds: time.Since(began).Nanoseconds()})
 	})
 }
 
-// failure says why a history is not accepted.
-func (r *record) failure() error {
-	see := "see " + filepath.Join(r.dir, checkName)
+// exitError says why a history is not accepted.
+func (r *historyFile) exitError() error {
+	see := "see " + filepath.Join(r.dir, checkPageName)
 	switch r.result.Verdict {
 	case verdict.Linearizable:
 		return nil
@@ -100,12 +100,12 @@ func (r *record) failure() error {
 	return exit.New(exit.Undecided, see, "the history of %s could not be checked: %s", r.name, r.result.Reason)
 }
 
-// check checks the histories of all stores, once nothing is measured any more.
-func (n *session) check(ctx context.Context) error {
+// checkHistories checks the histories of all stores, once nothing is measured any more.
+func (n *session) checkHistories(ctx context.Context) error {
 	defer n.line.Clear()
-	for _, r := range n.records() {
+	for _, r := range n.historyFiles() {
 		n.line.Show("check", progress.Bar(1, 1)+" checking the history of "+r.name)
-		if err := r.judge(ctx); err != nil {
+		if err := r.check(ctx); err != nil {
 			return exit.Wrap(exit.Failure, "see "+n.dir, err)
 		}
 		n.report.Histories = append(n.report.Histories, benchreport.History{Store: r.name, Verdict: r.result.Verdict.String(), Checked: r.result.Checked})
@@ -113,11 +113,11 @@ func (n *session) check(ctx context.Context) error {
 	return nil
 }
 
-// records are those of the stores, in the order of the subjects.
-func (n *session) records() (all []*record) {
-	seen := map[*record]bool{}
+// historyFiles are those of the stores, in the order of the subjects.
+func (n *session) historyFiles() (all []*historyFile) {
+	seen := map[*historyFile]bool{}
 	for _, s := range n.subjects {
-		if r := s.Store.(*store).record; r != nil && !seen[r] {
+		if r := s.Store.(*store).history; r != nil && !seen[r] {
 			seen[r] = true
 			all = append(all, r)
 		}
@@ -125,11 +125,11 @@ func (n *session) records() (all []*record) {
 	return all
 }
 
-// judged is the first history that is not accepted, the worst kind first.
-func (n *session) judged() error {
+// historyError is the first history that is not accepted, the worst kind first.
+func (n *session) historyError() error {
 	var undecided error
-	for _, r := range n.records() {
-		switch err := r.failure(); {
+	for _, r := range n.historyFiles() {
+		switch err := r.exitError(); {
 		case exit.CodeOf(err) == exit.Failure:
 			return err
 		case err != nil && undecided == nil:

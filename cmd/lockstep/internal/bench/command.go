@@ -23,11 +23,11 @@ import (
 )
 
 const (
-	benchDriver   = "lockstep-grpc"
-	benchNodesMax = 9
-	// benchRoundsMax and benchConnectionsMax keep typing errors from running for days.
-	benchRoundsMax      = 1000
-	benchConnectionsMax = 1000
+	defaultDriver = "lockstep-grpc"
+	nodesMax      = 9
+	// roundsMax and connectionsMax keep typing errors from running for days.
+	roundsMax      = 1000
+	connectionsMax = 1000
 )
 
 func NewCommand() *cobra.Command {
@@ -45,7 +45,7 @@ A running store keeps the keys that are written. They are new, with a prefix tha
 Drivers:
 ` + driverTable(),
 	}
-	c.AddCommand(newBenchRun(), newBenchSweep(), newBenchCompare(), newBenchFailover(), newBenchRestart(), newBenchMemory(), newBenchWatch(), newBenchLeases(), newBenchEcho())
+	c.AddCommand(newRunCommand(), newSweepCommand(), newCompareCommand(), newFailoverCommand(), newRestartCommand(), newMemoryCommand(), newWatchCommand(), newLeasesCommand(), newEchoCommand())
 	return c
 }
 
@@ -59,13 +59,13 @@ func driverTable() string {
 	return b.String()
 }
 
-func newBenchRun() *cobra.Command {
-	var s Settings
+func newRunCommand() *cobra.Command {
+	var s settings
 	c := &cobra.Command{
 		Use:   "run [SUBJECT]",
 		Short: "Measure one store once",
 		Args:  cli.Args(0, 1),
-		Long: `Measure one store once: ` + benchDriver + ` if no SUBJECT is given. By default each worker begins an operation when its last one has
+		Long: `Measure one store once: ` + defaultDriver + ` if no SUBJECT is given. By default each worker begins an operation when its last one has
 ended. With --rate or --stages operations begin on schedule, whether or not earlier ones have ended, and latency counts from the
 scheduled time.
 
@@ -76,9 +76,9 @@ history is not linearizable.`,
   lockstep bench run lockstep-stream --workload b --workers 512 --check
   lockstep bench run --stages 0-20000:30s,20000:10s --p99-max 20ms
   lockstep bench run lockstep-http@127.0.0.1:8081,127.0.0.1:8082`,
-		RunE: func(c *cobra.Command, words []string) error { return runBench(c, &s, words, Run) },
+		RunE: func(c *cobra.Command, words []string) error { return runBench(c, &s, words, runOnce) },
 	}
-	addBenchFlags(c, &s)
+	addLoadFlags(c, &s)
 	f := c.Flags()
 	f.Float64Var(&s.Rate, "rate", 0, "operations that begin each second, whatever the store does; 0: as fast as the workers get responses")
 	f.StringVar(&s.Stages, "stages", "", "rates that change: RATE:TIME or FROM-TO:TIME, with commas between them; instead of --rate and --for")
@@ -88,8 +88,8 @@ history is not linearizable.`,
 	return c
 }
 
-func newBenchSweep() *cobra.Command {
-	var s Settings
+func newSweepCommand() *cobra.Command {
+	var s settings
 	c := &cobra.Command{
 		Use:   "sweep [SUBJECT]",
 		Short: "Find the highest rate that a store holds",
@@ -105,10 +105,10 @@ It exits with code 3 if no rate holds the level, or the highest is below --throu
 			if !(s.From >= bench.SweepLeast && s.From <= load.RateMax) {
 				return cli.Usagef(c, "--from %g is not from %d to %d", s.From, bench.SweepLeast, load.RateMax)
 			}
-			return runBench(c, &s, words, Sweep)
+			return runBench(c, &s, words, runSweep)
 		},
 	}
-	addBenchFlags(c, &s)
+	addLoadFlags(c, &s)
 	f := c.Flags()
 	f.DurationVar(&s.Level.P99, "p99", 50*time.Millisecond, "99 of 100 operations of each kind must be done within this time")
 	f.Float64Var(&s.Level.Failures, "failures", .01, "the share of operations that may end without a result")
@@ -117,8 +117,8 @@ It exits with code 3 if no rate holds the level, or the highest is below --throu
 	return c
 }
 
-func newBenchCompare() *cobra.Command {
-	var s Settings
+func newCompareCommand() *cobra.Command {
+	var s settings
 	c := &cobra.Command{
 		Use:   "compare SUBJECT...",
 		Short: "Measure several stores in turns",
@@ -131,9 +131,9 @@ It exits with code 3 if a store is slower than the first by more than --slower-m
 		Example: `  lockstep bench compare lockstep-grpc lockstep-stream lockstep-http noop-grpc
   lockstep bench compare old=lockstep-grpc@./lockstep-1.0 new=lockstep-grpc --slower-max 0.05
   lockstep bench compare lockstep-http mine=kv-http@'sh start.sh' --workload b`,
-		RunE: func(c *cobra.Command, words []string) error { return runBench(c, &s, words, Compare) },
+		RunE: func(c *cobra.Command, words []string) error { return runBench(c, &s, words, runCompare) },
 	}
-	addBenchFlags(c, &s)
+	addLoadFlags(c, &s)
 	f := c.Flags()
 	f.Float64Var(&s.Rate, "rate", 0, "operations that begin each second, whatever the store does; 0: as fast as the workers get responses")
 	f.IntVar(&s.Rounds, "rounds", bench.RoundsMin, fmt.Sprintf("how often each store is measured, %d or more", bench.RoundsMin))
@@ -141,8 +141,8 @@ It exits with code 3 if a store is slower than the first by more than --slower-m
 	return c
 }
 
-// addBenchFlags adds what all three have in common that measure operations.
-func addBenchFlags(c *cobra.Command, s *Settings) {
+// addLoadFlags adds what all three have in common that measure operations.
+func addLoadFlags(c *cobra.Command, s *settings) {
 	addStoreFlags(c, s, 100_000)
 	f := c.Flags()
 	f.IntVar(&s.Model.Workers, "workers", 128, "clients that each do one operation after the other, without a rate")
@@ -157,7 +157,7 @@ func addBenchFlags(c *cobra.Command, s *Settings) {
 }
 
 // addStoreFlags adds what is about stores and their clients.
-func addStoreFlags(c *cobra.Command, s *Settings, keys int) {
+func addStoreFlags(c *cobra.Command, s *settings, keys int) {
 	s.Repeat = 1 // unless there is a flag for it
 	f := c.Flags()
 	f.IntVar(&s.Workload.Keys, "keys", keys, "keys that are written before anything is measured")
@@ -172,8 +172,8 @@ func addStoreFlags(c *cobra.Command, s *Settings, keys int) {
 }
 
 // runBench completes the settings and carries a command out.
-func runBench(c *cobra.Command, s *Settings, words []string, run func(context.Context, Settings) error) error {
-	if err := benchSettings(c, s, words); err != nil {
+func runBench(c *cobra.Command, s *settings, words []string, run func(context.Context, settings) error) error {
+	if err := completeSettings(c, s, words); err != nil {
 		return cli.Usage(c, err)
 	}
 	ctx, stop := cli.NotifyContext(c, cli.StopSignals()...)
@@ -181,15 +181,15 @@ func runBench(c *cobra.Command, s *Settings, words []string, run func(context.Co
 	return run(ctx, *s)
 }
 
-func benchSettings(c *cobra.Command, s *Settings, words []string) (err error) {
+func completeSettings(c *cobra.Command, s *settings, words []string) (err error) {
 	s.Out, s.Errs, s.JSON = c.OutOrStdout(), c.ErrOrStderr(), cli.WantsJSON(c)
 	if s.Binary, err = os.Executable(); err != nil {
 		return err
 	}
 	if len(words) == 0 {
-		words = []string{benchDriver}
+		words = []string{defaultDriver}
 	}
-	if s.Subjects, err = ParseSubjects(words); err != nil {
+	if s.Subjects, err = parseSubjects(words); err != nil {
 		return err
 	}
 	if !c.Flags().Changed("seed") {
@@ -202,19 +202,19 @@ func benchSettings(c *cobra.Command, s *Settings, words []string) (err error) {
 		return err
 	}
 	if w.Mix().Several() {
-		if err := benchSeveral(s); err != nil {
+		if err := validateMultiKeyWorkload(s); err != nil {
 			return err
 		}
 	}
 	if c.Flags().Changed("kill-leader-at") {
 		s.Model.Departure.Way = bench.Killed
 	}
-	s.Command = benchCommand(c, s, words)
-	return errors.Join(benchModel(c, s), benchBounds(s))
+	s.Command = replayCommand(c, s, words)
+	return errors.Join(applyRateFlags(c, s), validateBounds(s))
 }
 
-// benchSeveral checks that a workload with operations on several keys can be carried out.
-func benchSeveral(s *Settings) error {
+// validateMultiKeyWorkload checks that a workload with operations on several keys can be carried out.
+func validateMultiKeyWorkload(s *settings) error {
 	if s.Check {
 		return fmt.Errorf("--check: histories of `bench` have operations on single keys, and the workload %s has others; use `chaos`, which checks them", s.Workload.Mix)
 	}
@@ -226,8 +226,8 @@ func benchSeveral(s *Settings) error {
 	return nil
 }
 
-// benchModel applies --stages or --rate, which make the load open-loop.
-func benchModel(c *cobra.Command, s *Settings) (err error) {
+// applyRateFlags applies --stages or --rate, which make the load open-loop.
+func applyRateFlags(c *cobra.Command, s *settings) (err error) {
 	if given := c.Flags().Changed; given("stages") {
 		if given("rate") || given("for") {
 			return errors.New("--stages replaces --rate and --for: omit them")
@@ -245,8 +245,8 @@ func benchModel(c *cobra.Command, s *Settings) (err error) {
 	return err
 }
 
-// benchBounds checks what must be right before stores are started.
-func benchBounds(s *Settings) error {
+// validateBounds checks what must be right before stores are started.
+func validateBounds(s *settings) error {
 	m := &s.Model
 	switch {
 	case m.For <= 0 || m.Warmup < 0 || m.For+m.Warmup > load.LengthMax:
@@ -257,20 +257,20 @@ func benchBounds(s *Settings) error {
 		return fmt.Errorf("--in-flight %d is not from 1 to %d", m.InFlight, load.InFlightMax)
 	case m.Arrivals != load.Even && m.Arrivals != load.Poisson:
 		return fmt.Errorf("--arrivals %s: use %s or %s", m.Arrivals, load.Even, load.Poisson)
-	case s.Connections < 1 || s.Connections > benchConnectionsMax:
-		return fmt.Errorf("--connections %d is not from 1 to %d", s.Connections, benchConnectionsMax)
-	case s.Nodes < 1 || s.Nodes > benchNodesMax:
-		return fmt.Errorf("--nodes %d is not from 1 to %d", s.Nodes, benchNodesMax)
+	case s.Connections < 1 || s.Connections > connectionsMax:
+		return fmt.Errorf("--connections %d is not from 1 to %d", s.Connections, connectionsMax)
+	case s.Nodes < 1 || s.Nodes > nodesMax:
+		return fmt.Errorf("--nodes %d is not from 1 to %d", s.Nodes, nodesMax)
 	case s.Timeout <= 0:
 		return fmt.Errorf("--timeout %v is not above 0", s.Timeout)
-	case s.Rounds != 0 && (s.Rounds < bench.RoundsMin || s.Rounds > benchRoundsMax):
-		return fmt.Errorf("--rounds %d is not from %d to %d: fewer prove little", s.Rounds, bench.RoundsMin, benchRoundsMax)
+	case s.Rounds != 0 && (s.Rounds < bench.RoundsMin || s.Rounds > roundsMax):
+		return fmt.Errorf("--rounds %d is not from %d to %d: fewer prove little", s.Rounds, bench.RoundsMin, roundsMax)
 	case m.Departure.At < 0 || m.Departure.At >= m.Length():
 		return fmt.Errorf("--kill-leader-at %v is not within the %v of the run", m.Departure.At, m.Length())
-	case m.Departure.Way != "" && !s.Subjects[0].Leads():
+	case m.Departure.Way != "" && !s.Subjects[0].hasKillableLeader():
 		return fmt.Errorf("--kill-leader-at: %s has no leader that can be killed from here; omit the flag, or use a store that is started here and reports its leader: lockstep-grpc, etcd", s.Subjects[0].Name)
-	case s.Repeat < 1 || s.Repeat > benchRoundsMax:
-		return fmt.Errorf("--rounds %d is not from 1 to %d", s.Repeat, benchRoundsMax)
+	case s.Repeat < 1 || s.Repeat > roundsMax:
+		return fmt.Errorf("--rounds %d is not from 1 to %d", s.Repeat, roundsMax)
 	case s.Level.P99 < 0 || s.Level.Failures < 0 || s.Level.Failures > 1:
 		return errors.New("--p99 and --failures: a time and a share from 0 to 1")
 	case s.P99Max < 0 || s.StopMax < 0 || s.KillMax < 0 || s.RestartMax < 0 || s.ThroughputMin < 0 || s.SlowerMax < 0 || s.SlowerMax >= 1:
@@ -279,8 +279,8 @@ func benchBounds(s *Settings) error {
 	return nil
 }
 
-// benchCommand is what runs the same again, the seed included.
-func benchCommand(c *cobra.Command, s *Settings, words []string) string {
+// replayCommand is what runs the same again, the seed included.
+func replayCommand(c *cobra.Command, s *settings, words []string) string {
 	text := cli.ProgramName() + strings.TrimPrefix(c.CommandPath(), c.Root().Name())
 	for _, w := range words {
 		text += " " + quote.Word(w)

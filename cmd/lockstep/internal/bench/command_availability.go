@@ -8,16 +8,16 @@ import (
 	"github.com/spf13/cobra"
 )
 
-// overwrites fills in what these commands do not ask: clients write keys that are there.
-func overwrites() Settings {
-	var s Settings
+// overwriteSettings fills in what these commands do not ask: clients write keys that are there.
+func overwriteSettings() settings {
+	var s settings
 	s.Workload.Mix = "put"
 	s.Model.Arrivals, s.Model.InFlight, s.Model.Workers = load.Even, 1, 1
 	return s
 }
 
-func newBenchFailover() *cobra.Command {
-	s := overwrites()
+func newFailoverCommand() *cobra.Command {
+	s := overwriteSettings()
 	s.Model.For = 5 * time.Second // of each round; stores have another leader after two, if not before
 	c := &cobra.Command{
 		Use:   "failover [SUBJECT...]",
@@ -30,7 +30,7 @@ It exits with code 3 if the worst round is above --stop-max or --kill-max.`,
 		Example: `  lockstep bench failover
   lockstep bench failover lockstep-grpc etcd --rounds 20
   lockstep bench failover --stop-max 100ms --kill-max 1s`,
-		RunE: func(c *cobra.Command, words []string) error { return runBench(c, &s, words, Failover) },
+		RunE: func(c *cobra.Command, words []string) error { return runBench(c, &s, words, runFailover) },
 	}
 	addStoreFlags(c, &s, 1000)
 	f := c.Flags()
@@ -40,8 +40,8 @@ It exits with code 3 if the worst round is above --stop-max or --kill-max.`,
 	return c
 }
 
-func newBenchRestart() *cobra.Command {
-	s := overwrites()
+func newRestartCommand() *cobra.Command {
+	s := overwriteSettings()
 	s.Model.For = time.Second // nothing is measured by its length
 	c := &cobra.Command{
 		Use:   "restart [SUBJECT...]",
@@ -52,7 +52,7 @@ func newBenchRestart() *cobra.Command {
 It exits with code 3 if the worst round is above --restart-max.`,
 		Example: `  lockstep bench restart --keys 1000000
   lockstep bench restart lockstep-grpc etcd --keys 200000`,
-		RunE: func(c *cobra.Command, words []string) error { return runBench(c, &s, words, Restart) },
+		RunE: func(c *cobra.Command, words []string) error { return runBench(c, &s, words, runRestart) },
 	}
 	addStoreFlags(c, &s, 100_000)
 	f := c.Flags()
@@ -61,8 +61,8 @@ It exits with code 3 if the worst round is above --restart-max.`,
 	return c
 }
 
-func newBenchMemory() *cobra.Command {
-	s := overwrites()
+func newMemoryCommand() *cobra.Command {
+	s := overwriteSettings()
 	c := &cobra.Command{
 		Use:   "memory [SUBJECT...]",
 		Short: "Measure the memory of nodes, filled and while keys are overwritten",
@@ -70,7 +70,7 @@ func newBenchMemory() *cobra.Command {
 		Long:  `Fill each store, and measure the resident memory of its nodes, then again while clients overwrite the keys: it should not keep growing.`,
 		Example: `  lockstep bench memory --keys 200000 --for 10m
   lockstep bench memory lockstep-grpc etcd`,
-		RunE: func(c *cobra.Command, words []string) error { return runBench(c, &s, words, Memory) },
+		RunE: func(c *cobra.Command, words []string) error { return runBench(c, &s, words, runMemory) },
 	}
 	addStoreFlags(c, &s, 200_000)
 	c.Flags().IntVar(&s.Model.Workers, "workers", 128, "clients that each write one key after the other")

@@ -15,7 +15,7 @@ import (
 	"github.com/spf13/cobra"
 )
 
-func newBenchEcho() *cobra.Command {
+func newEchoCommand() *cobra.Command {
 	var address string
 	var pace echo.Pace
 	var valueBytes int
@@ -35,7 +35,7 @@ or with a known delay to test a load generator. SIGTERM stops it.`,
 			}
 			ctx, stop := signal.NotifyContext(c.Context(), os.Interrupt, syscall.SIGTERM)
 			defer stop()
-			go serve.PaceCollector(ctx, host.Default()) // a ceiling has to have what a node has
+			go serve.TuneGC(ctx, host.Default()) // a ceiling has to have what a node has
 			return exit.Wrap(exit.Usage, "", echo.Serve(ctx, words[0], l, valueBytes, pace))
 		},
 	}

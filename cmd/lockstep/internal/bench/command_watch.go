@@ -8,11 +8,11 @@ import (
 	"github.com/spf13/cobra"
 )
 
-// benchWatchersMax and benchLeasesMax keep typing errors from taking all memory.
-const benchWatchersMax, benchLeasesMax = 100_000, 1_000_000
+// watchersMax and leasesMax keep typing errors from taking all memory.
+const watchersMax, leasesMax = 100_000, 1_000_000
 
-func newBenchWatch() *cobra.Command {
-	s := overwrites()
+func newWatchCommand() *cobra.Command {
+	s := overwriteSettings()
 	s.Model.Arrivals, s.Model.InFlight, s.Model.Warmup = load.Poisson, 4096, time.Second
 	c := &cobra.Command{
 		Use:   "watch [SUBJECT...]",
@@ -23,10 +23,10 @@ of that rate the time from a write's acknowledgement until a watcher has it; and
 		Example: `  lockstep bench watch
   lockstep bench watch lockstep-grpc etcd --watchers 5000`,
 		RunE: func(c *cobra.Command, words []string) error {
-			if s.Watchers < 1 || s.Others < 1 || max(s.Watchers, s.Others) > benchWatchersMax {
-				return cli.Usagef(c, "--watchers %d and --others %d: both are from 1 to %d", s.Watchers, s.Others, benchWatchersMax)
+			if s.Watchers < 1 || s.Others < 1 || max(s.Watchers, s.Others) > watchersMax {
+				return cli.Usagef(c, "--watchers %d and --others %d: both are from 1 to %d", s.Watchers, s.Others, watchersMax)
 			}
-			return runBench(c, &s, words, Watch)
+			return runBench(c, &s, words, runWatch)
 		},
 	}
 	addStoreFlags(c, &s, 20_000)
@@ -39,8 +39,8 @@ of that rate the time from a write's acknowledgement until a watcher has it; and
 	return c
 }
 
-func newBenchLeases() *cobra.Command {
-	s := overwrites()
+func newLeasesCommand() *cobra.Command {
+	s := overwriteSettings()
 	s.Model.Arrivals, s.Model.InFlight, s.Model.Warmup = load.Poisson, 4096, time.Second
 	c := &cobra.Command{
 		Use:   "leases [SUBJECT...]",
@@ -51,10 +51,10 @@ no longer renewed, and the latency of writes is measured while all of them expir
 		Example: `  lockstep bench leases
   lockstep bench leases lockstep-grpc etcd --leases 10000 --ttl 5s`,
 		RunE: func(c *cobra.Command, words []string) error {
-			if s.Leases < 1 || s.Leases > benchLeasesMax || s.TTL < time.Second || s.TTL > time.Hour {
-				return cli.Usagef(c, "--leases %d --ttl %v: from 1 to %d leases, from a second to an hour", s.Leases, s.TTL, benchLeasesMax)
+			if s.Leases < 1 || s.Leases > leasesMax || s.TTL < time.Second || s.TTL > time.Hour {
+				return cli.Usagef(c, "--leases %d --ttl %v: from 1 to %d leases, from a second to an hour", s.Leases, s.TTL, leasesMax)
 			}
-			return runBench(c, &s, words, Leases)
+			return runBench(c, &s, words, runLeases)
 		},
 	}
 	addStoreFlags(c, &s, 20_000)

@@ -14,13 +14,13 @@ import (
 	"github.com/lockstepdb/lockstep/internal/lib/human"
 )
 
-// leased is what was measured of a store's leases.
-type leased struct {
+// leaseResult is what was measured of a store's leases.
+type leaseResult struct {
 	Store string `json:"store"`
 	// Alone and Beside are writes a second without leases, and while they were renewed.
-	Alone  []float64 `json:"puts_alone"`
-	Beside []float64 `json:"puts_with_leases"`
-	Lost   int       `json:"lost"`
+	Alone      []float64 `json:"puts_alone"`
+	WithLeases []float64 `json:"puts_with_leases"`
+	Lost       int       `json:"lost"`
 	// Rate is at how many writes a second the others were measured: how long writes took while all leases expired.
 	Rate      float64       `json:"rate"`
 	ExpiryP50 time.Duration `json:"expiry_p50_ns"`
@@ -28,39 +28,39 @@ type leased struct {
 	BeforeP99 time.Duration `json:"before_expiry_p99_ns"`
 }
 
-// Leases measures what live leases cost others, and their end.
-func Leases(ctx context.Context, s Settings) error {
-	return s.within(ctx, func(ctx context.Context, n *session) error {
-		var all []leased
+// runLeases measures what live leases cost others, and their end.
+func runLeases(ctx context.Context, s settings) error {
+	return s.withSession(ctx, func(ctx context.Context, n *session) error {
+		var all []leaseResult
 		var cut error
 		for _, one := range n.subjects {
-			l, err := n.leases(ctx, one)
+			l, err := n.measureLeases(ctx, one)
 			if len(l.Beside) > 0 {
-				all = append(all, leased{one.Name, l.Alone, l.Beside, l.Lost, l.Rate, l.Expiry.Quantile(.5), l.Expiry.Quantile(.99), l.BeforeExpiry.Quantile(.99)})
+				all = append(all, leaseResult{one.Name, l.Alone, l.Beside, l.Lost, l.Rate, l.Expiry.Quantile(.5), l.Expiry.Quantile(.99), l.BeforeExpiry.Quantile(.99)})
 			}
-			if cut = n.ended(ctx, err); cut != nil {
+			if cut = n.abortError(ctx, err); cut != nil {
 				break
 			}
 		}
-		return errors.Join(cut, n.found(findings{Leases: all}, cut, func() { n.printLeased(all) }))
+		return errors.Join(cut, n.reportResults(jsonResults{Leases: all}, cut, func() { n.printLeaseResults(all) }))
 	})
 }
 
-func (n *session) leases(ctx context.Context, one *bench.Subject) (bench.Leased, error) {
+func (n *session) measureLeases(ctx context.Context, one *bench.Subject) (bench.Leased, error) {
 	granted := func(done int) {
 		n.line.Show(one.Name+"grant", fmt.Sprintf("%s %s: %s of %s leases granted", progress.Bar(float64(done), float64(n.Leases)), one.Name,
 			human.Thousands(done), human.Thousands(n.Leases)))
 	}
-	return one.Leases(ctx, n.Model, n.Leases, n.TTL, n.Repeat, granted, func(what string, p load.Progress) { n.show(one.Name+", "+what, p) })
+	return one.Leases(ctx, n.Model, n.Leases, n.TTL, n.Repeat, granted, func(what string, p load.Progress) { n.showProgress(one.Name+", "+what, p) })
 }
 
-func (n *session) printLeased(all []leased) {
+func (n *session) printLeaseResults(all []leaseResult) {
 	fmt.Fprintf(n.Out, "%s leases of %v, each with a key and renewed every %v; puts per second by %d workers\n\n", human.Thousands(n.Leases), n.TTL,
 		(n.TTL / 3).Round(time.Millisecond), n.Model.Workers)
-	t := n.table(tabwriter.AlignRight)
+	t := n.newTable(tabwriter.AlignRight)
 	fmt.Fprintln(t, "\tputs/s alone\twith leases\t\tleases lost\ta put while all expire\tp99\tp99 before\tat puts/s\t")
 	for _, l := range all {
-		alone, beside := statistics.Median(l.Alone), statistics.Median(l.Beside)
+		alone, beside := statistics.Median(l.Alone), statistics.Median(l.WithLeases)
 		fmt.Fprintf(t, "%s\t%s\t%s\t%.2f×\t%s\t%s\t%s\t%s\t%s\t\n", l.Store, human.Thousands(int(alone)), human.Thousands(int(beside)), beside/alone,
 			human.Thousands(l.Lost), human.Span(l.ExpiryP50), human.Span(l.ExpiryP99), human.Span(l.BeforeP99), human.Thousands(int(l.Rate)))
 	}

@@ -13,21 +13,21 @@ import (
 	"github.com/lockstepdb/lockstep/internal/lib/human"
 )
 
-// shares are the quantiles that tables show.
-var shares = []float64{.5, .9, .99, .999}
+// tableQuantiles are the quantiles that tables show.
+var tableQuantiles = []float64{.5, .9, .99, .999}
 
-func (n *session) table(flags uint) *tabwriter.Writer {
+func (n *session) newTable(flags uint) *tabwriter.Writer {
 	return tabwriter.NewWriter(n.Out, 0, 0, 2, ' ', flags)
 }
 
 // printRun prints one run: its operations, then what it cost.
 func (n *session) printRun(r *bench.Result) {
 	fmt.Fprintf(n.Out, "%s: %s\n%s\n\n", n.subjects[0].Name, n.report.Load(), report.Arrival(n.Model))
-	t := n.table(tabwriter.AlignRight)
+	t := n.newTable(tabwriter.AlignRight)
 	fmt.Fprintln(t, "\t\toperations\t/s\tp50\tp90\tp99\tp99.9\tmax\t")
 	for _, one := range report.Lines(r, &n.Model) {
 		fmt.Fprintf(t, "%s\t%s\t%s\t%s\t", one.Name, one.Outcome, human.Thousands(one.Latencies.Count()), human.Thousands(int(one.Rate)))
-		for _, share := range shares {
+		for _, share := range tableQuantiles {
 			fmt.Fprintf(t, "%s\t", human.Span(one.Latencies.Quantile(share)))
 		}
 		fmt.Fprintf(t, "%s\t\n", human.Span(one.Latencies.Max()))
@@ -44,20 +44,20 @@ func (n *session) printRun(r *bench.Result) {
 
 func (n *session) printCosts() {
 	fmt.Fprintln(n.Out)
-	t := n.table(0)
+	t := n.newTable(0)
 	for _, row := range report.Costs(n.report.Standings) {
 		fmt.Fprintf(t, "%s\t%s\n", row.Figure.Name, report.Amount(row.Figure, row.Cells[0].Median))
 	}
 	t.Flush()
 }
 
-// columns are the figures that a comparison prints; the page has all.
-var columns = []string{"throughput", "p50", "p99", "p99.9", "servers' CPU"}
+// comparisonColumns are the figures that a comparison prints; the page has all.
+var comparisonColumns = []string{"throughput", "p50", "p99", "p99.9", "servers' CPU"}
 
-// printTable prints a comparison, a line for each subject.
-func (n *session) printTable() {
+// printComparison prints a comparison, a line for each subject.
+func (n *session) printComparison() {
 	fmt.Fprintf(n.Out, "%s\n%s, %d rounds\n\n", n.report.Load(), report.Arrival(n.Model), len(n.report.Standings[0].Runs))
-	n.printRows(slices.DeleteFunc(bench.Table(n.report.Standings), func(r bench.Row) bool { return !slices.Contains(columns, r.Figure.Name) }))
+	n.printRows(slices.DeleteFunc(bench.Table(n.report.Standings), func(r bench.Row) bool { return !slices.Contains(comparisonColumns, r.Figure.Name) }))
 	for rows := range slices.Chunk(bench.KindTable(n.report.Standings), bench.KindFigures) {
 		fmt.Fprintln(n.Out)
 		n.printRows(rows)
@@ -68,7 +68,7 @@ func (n *session) printTable() {
 
 // printRows prints figures side by side, a line for each subject.
 func (n *session) printRows(rows []bench.Row) {
-	t := n.table(tabwriter.AlignRight)
+	t := n.newTable(tabwriter.AlignRight)
 	for _, row := range rows {
 		fmt.Fprintf(t, "\t%s\t", row.Figure.Name)
 	}
@@ -76,15 +76,15 @@ func (n *session) printRows(rows []bench.Row) {
 	for i, s := range n.report.Standings {
 		fmt.Fprint(t, s.Name)
 		for _, row := range rows {
-			fmt.Fprint(t, cellText(row.Figure, row.Cells[i], i > 0))
+			fmt.Fprint(t, formatCell(row.Figure, row.Cells[i], i > 0))
 		}
 		fmt.Fprintln(t, "\t")
 	}
 	t.Flush()
 }
 
-// cellText is a median with its spread, and then its ratio to the first subject's.
-func cellText(f bench.Figure, c bench.Cell, compared bool) string {
+// formatCell is a median with its spread, and then its ratio to the first subject's.
+func formatCell(f bench.Figure, c bench.Cell, compared bool) string {
 	if len(c.Values) == 0 {
 		return "\t-\t"
 	}
@@ -95,7 +95,7 @@ func cellText(f bench.Figure, c bench.Cell, compared bool) string {
 	return text
 }
 
-func (n *session) sweepHead() {
+func (n *session) printSweepHeader() {
 	if !n.JSON {
 		fmt.Fprintf(n.Out, "%s: %s\nhighest rate with p99 <= %v for each kind of operation, failures <= %g%% and nothing dropped; latencies are those of the slowest kind\n\n%12s %10s %10s %10s\n", n.subjects[0].Name, n.report.Load(),
 			n.Level.P99, 100*n.Level.Failures, "rate", "p50", "p99", "p99.9")
@@ -146,8 +146,8 @@ func (n *session) printHistories() {
 	}
 }
 
-// printEnd prints what makes the figures less worth, and where the rest is.
-func (n *session) printEnd() {
+// printFooter prints what makes the figures less worth, and where the rest is.
+func (n *session) printFooter() {
 	for _, w := range n.report.Warnings() {
 		fmt.Fprintln(n.Out, "mind:", w)
 	}

@@ -20,17 +20,17 @@ import (
 
 // session is what a command needs while it measures: its folder, stores that run, and subjects that are ready.
 type session struct {
-	*Settings
+	*settings
 	dir      string
 	line     *progress.Line
-	stores   stores
+	stores   storeSet
 	subjects []*bench.Subject
 	report   report.Report
 }
 
-// open makes the folder, starts the stores, and fills them. Whatever it returns must be closed. cut is told when a node ends by itself.
-func (s *Settings) open(ctx context.Context, cut context.CancelCauseFunc) (*session, error) {
-	n := &session{Settings: s, line: progress.NewLine(s.Errs)}
+// openSession makes the folder, starts the stores, and fills them. Whatever it returns must be closed. cut is told when a node ends by itself.
+func (s *settings) openSession(ctx context.Context, cut context.CancelCauseFunc) (*session, error) {
+	n := &session{settings: s, line: progress.NewLine(s.Errs)}
 	w, err := workload.New(s.Workload)
 	if err != nil {
 		return n, exit.Wrap(exit.Usage, "", err)
@@ -39,21 +39,21 @@ func (s *Settings) open(ctx context.Context, cut context.CancelCauseFunc) (*sess
 	if n.dir, err = rundir.New(s.Dir, filepath.Join(s.Dir, "*"), s.Errs); err != nil {
 		return n, err
 	}
-	n.stores = stores{settings: s, dir: n.dir, all: map[string]*store{}, cut: cut}
-	n.report = report.Report{Command: s.Command, Began: time.Now(), Workload: w, Model: s.Model, Connections: s.Connections, Nodes: s.nodes()}
+	n.stores = storeSet{settings: s, dir: n.dir, all: map[string]*store{}, abort: cut}
+	n.report = report.Report{Command: s.Command, Began: time.Now(), Workload: w, Model: s.Model, Connections: s.Connections, Nodes: s.nodeCount()}
 	if n.report.Machine, err = machine.Describe(n.dir); err != nil {
 		return n, err
 	}
 	for i := range s.Subjects {
-		if err := n.add(ctx, &s.Subjects[i]); err != nil {
+		if err := n.addSubject(ctx, &s.Subjects[i]); err != nil {
 			return n, exit.Wrap(exit.Failure, "see "+n.dir, err)
 		}
 	}
 	return n, nil
 }
 
-// nodes is how many the stores have that keep something.
-func (s *Settings) nodes() int {
+// nodeCount is how many the stores have that keep something.
+func (s *settings) nodeCount() int {
 	for i := range s.Subjects {
 		if all := s.Subjects[i].addresses(); len(all) > 0 {
 			return len(all)
@@ -62,17 +62,17 @@ func (s *Settings) nodes() int {
 	return s.Nodes
 }
 
-// add starts the store of a subject, connects to it, and fills it unless that is done.
-func (n *session) add(ctx context.Context, one *Subject) error {
+// addSubject starts the store of a subject, connects to it, and fills it unless that is done.
+func (n *session) addSubject(ctx context.Context, one *subjectSpec) error {
 	n.line.Show(one.Name, progress.Bar(0, 1)+" starting "+one.Name)
-	st, fresh, err := n.stores.of(ctx, one)
+	st, fresh, err := n.stores.getOrStart(ctx, one)
 	if err != nil {
 		return fmt.Errorf("%s: %w", one.Name, err)
 	}
-	form, cancel := context.WithTimeout(ctx, formTimeout)
+	form, cancel := context.WithTimeout(ctx, startupTimeout)
 	defer cancel()
 	subject, err := bench.Connect(form, bench.Options{Name: one.Name, Driver: one.Driver, Store: st, Connections: n.Connections, Timeout: n.Timeout,
-		Workload: n.Workload, Beside: n.subjects, Nap: load.Nap, Recorder: st.record.to()})
+		Workload: n.Workload, Beside: n.subjects, Nap: load.Nap, Recorder: st.history.recorderOrNil()})
 	if err != nil {
 		return err
 	}
@@ -89,8 +89,8 @@ func (n *session) add(ctx context.Context, one *Subject) error {
 	})
 }
 
-// show shows how a run goes.
-func (n *session) show(what string, p load.Progress) {
+// showProgress shows how a run goes.
+func (n *session) showProgress(what string, p load.Progress) {
 	text := fmt.Sprintf("%s %s: %v of %v, %s ops/s", progress.Bar(p.After.Seconds(), p.Of.Seconds()), what, p.After.Round(time.Second), p.Of.Round(time.Second), human.Thousands(p.Rate))
 	if p.Failed > 0 {
 		text += fmt.Sprintf(", %s failed", human.Thousands(p.Failed))
@@ -101,10 +101,10 @@ func (n *session) show(what string, p load.Progress) {
 	n.line.Show(what, text)
 }
 
-// ended says why a measurement did not come to its end, if it did not: err is what it returned.
-func (n *session) ended(ctx context.Context, err error) error {
+// abortError says why a measurement did not come to its end, if it did not: err is what it returned.
+func (n *session) abortError(ctx context.Context, err error) error {
 	n.line.Clear()
-	var gone *nodeEnded
+	var gone *nodeExitError
 	switch cause := context.Cause(ctx); {
 	case errors.As(cause, &gone): // err only follows from it
 		return exit.New(exit.Failure, "see "+n.dir, "%w", gone)

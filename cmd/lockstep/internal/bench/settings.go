@@ -14,9 +14,9 @@ import (
 	"github.com/lockstepdb/lockstep/linearizability/history"
 )
 
-// Settings are what the command line says.
-type Settings struct {
-	Subjects []Subject
+// settings are what the command line says.
+type settings struct {
+	Subjects []subjectSpec
 	Workload workload.Options
 	Model    bench.Model
 	// Rate and Stages are the flags that Model.Stages is made from.
@@ -41,7 +41,7 @@ type Settings struct {
 	// Level and From are those of a sweep.
 	Level bench.Level
 	From  float64
-	Thresholds
+	thresholds
 
 	Dir  string // for all runs
 	JSON bool
@@ -52,8 +52,8 @@ type Settings struct {
 	Out, Errs io.Writer
 }
 
-// Thresholds end the command with a code of their own when they are missed. 0: none.
-type Thresholds struct {
+// thresholds end the command with a code of their own when they are missed. 0: none.
+type thresholds struct {
 	// P99Max is for the operations of a run.
 	P99Max time.Duration
 	// ThroughputMin is for a run, and for the rate that a sweep finds.
@@ -64,8 +64,8 @@ type Thresholds struct {
 	StopMax, KillMax, RestartMax time.Duration
 }
 
-// missed says which threshold a run misses; empty: none. A run in which nothing was done misses all that one may ask.
-func (t *Thresholds) missed(r *bench.Result) string {
+// checkRun says which threshold a run misses; empty: none. A run in which nothing was done misses all that one may ask.
+func (t *thresholds) checkRun(r *bench.Result) string {
 	switch p99 := r.Waited(.99); {
 	case r.Count(history.Done) == 0:
 		return "nothing was done"
@@ -80,8 +80,8 @@ func (t *Thresholds) missed(r *bench.Result) string {
 	return ""
 }
 
-// low says why what a sweep has found is too little; empty: it is not.
-func (t *Thresholds) low(f bench.Found) string {
+// checkSweep says why what a sweep has found is too little; empty: it is not.
+func (t *thresholds) checkSweep(f bench.Found) string {
 	switch {
 	case f.Rate == 0:
 		return "no rate was found that holds the level"
@@ -91,8 +91,8 @@ func (t *Thresholds) low(f bench.Found) string {
 	return ""
 }
 
-// slower says which subject of a comparison is too slow; empty: none.
-func (t *Thresholds) slower(m *bench.Model, all []bench.Summary) string {
+// checkComparison says which subject of a comparison is too slow; empty: none.
+func (t *thresholds) checkComparison(m *bench.Model, all []bench.Summary) string {
 	if t.SlowerMax == 0 {
 		return ""
 	}
@@ -104,14 +104,14 @@ func (t *Thresholds) slower(m *bench.Model, all []bench.Summary) string {
 		case row.Figure.Higher && c.Ratio < 1-t.SlowerMax:
 			return fmt.Sprintf("%s did %.0f%% fewer operations than %s", all[i].Name, 100*(1-c.Ratio), all[0].Name)
 		case !row.Figure.Higher && c.Ratio > 1+t.SlowerMax:
-			return fmt.Sprintf("p99 of %s was %s, that of %s %s", all[i].Name, wait(c.Median), all[0].Name, wait(first.Median))
+			return fmt.Sprintf("p99 of %s was %s, that of %s %s", all[i].Name, formatP99(c.Median), all[0].Name, formatP99(first.Median))
 		}
 	}
 	return ""
 }
 
-// wait writes a median of load.Result.Waited. No run is as long as load.Never, nor as half of it.
-func wait(median float64) string {
+// formatP99 writes a median of load.Result.Waited. No run is as long as load.Never, nor as half of it.
+func formatP99(median float64) string {
 	if median > float64(load.LengthMax) {
 		return "above any bound, with what failed or was dropped"
 	}

@@ -15,14 +15,14 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// failing takes its time, and fails some of each hundred operations.
-type failing struct {
+// failingStore takes its time, and fails some of each hundred operations.
+type failingStore struct {
 	took  time.Duration
 	of100 int64
 	asked atomic.Int64
 }
 
-func (f *failing) Do(context.Context, *workload.Operation) load.Answer {
+func (f *failingStore) Do(context.Context, *workload.Operation) load.Answer {
 	time.Sleep(f.took)
 	if f.asked.Add(1)%100 < f.of100 {
 		return load.Answer{Outcome: history.Refused, Err: errors.New("no leader")}
@@ -30,8 +30,8 @@ func (f *failing) Do(context.Context, *workload.Operation) load.Answer {
 	return load.Answer{Outcome: history.Done}
 }
 
-// measured is what 100 operations a second for ten seconds find, of which so many may be under way.
-func measured(t *testing.T, f *failing, inFlight int) (r *bench.Result) {
+// measureRun is what 100 operations a second for ten seconds find, of which so many may be under way.
+func measureRun(t *testing.T, f *failingStore, inFlight int) (r *bench.Result) {
 	synctest.Test(t, func(t *testing.T) {
 		w, err := workload.New(workload.Options{Mix: "put", Keys: 100, KeyBytes: 32, ValueBytes: 64})
 		require.NoError(t, err)
@@ -48,21 +48,21 @@ func measured(t *testing.T, f *failing, inFlight int) (r *bench.Result) {
 func TestThresholds(t *testing.T) {
 	ms := time.Millisecond
 	for _, c := range []struct {
-		store    *failing
+		store    *failingStore
 		inFlight int
-		bounds   Thresholds
+		bounds   thresholds
 		want     string
 	}{
-		{&failing{took: 10 * ms}, 100, Thresholds{P99Max: 20 * ms, ThroughputMin: 99}, ""},
-		{&failing{took: 10 * ms}, 100, Thresholds{P99Max: 9 * ms}, "p99 was 10ms, above 9ms"},
-		{&failing{took: 10 * ms, of100: 1}, 100, Thresholds{P99Max: 20 * ms}, ""},
-		{&failing{took: 10 * ms, of100: 91}, 100, Thresholds{P99Max: 20 * ms}, "p99 was above 20ms: of the operations that were due 910 failed and 0 were dropped"},
-		{&failing{took: 95 * ms}, 1, Thresholds{P99Max: time.Hour}, "and 900 were dropped"},
-		{&failing{took: 10 * ms, of100: 100}, 100, Thresholds{P99Max: 20 * ms}, "nothing was done"},
-		{&failing{took: 10 * ms, of100: 100}, 100, Thresholds{}, "nothing was done"},
-		{&failing{took: 10 * ms}, 100, Thresholds{ThroughputMin: 200}, "operations/s were done, below 200"},
+		{&failingStore{took: 10 * ms}, 100, thresholds{P99Max: 20 * ms, ThroughputMin: 99}, ""},
+		{&failingStore{took: 10 * ms}, 100, thresholds{P99Max: 9 * ms}, "p99 was 10ms, above 9ms"},
+		{&failingStore{took: 10 * ms, of100: 1}, 100, thresholds{P99Max: 20 * ms}, ""},
+		{&failingStore{took: 10 * ms, of100: 91}, 100, thresholds{P99Max: 20 * ms}, "p99 was above 20ms: of the operations that were due 910 failed and 0 were dropped"},
+		{&failingStore{took: 95 * ms}, 1, thresholds{P99Max: time.Hour}, "and 900 were dropped"},
+		{&failingStore{took: 10 * ms, of100: 100}, 100, thresholds{P99Max: 20 * ms}, "nothing was done"},
+		{&failingStore{took: 10 * ms, of100: 100}, 100, thresholds{}, "nothing was done"},
+		{&failingStore{took: 10 * ms}, 100, thresholds{ThroughputMin: 200}, "operations/s were done, below 200"},
 	} {
-		missed := c.bounds.missed(measured(t, c.store, c.inFlight))
+		missed := c.bounds.checkRun(measureRun(t, c.store, c.inFlight))
 		if c.want == "" {
 			require.Empty(t, missed)
 		}
@@ -71,10 +71,10 @@ func TestThresholds(t *testing.T) {
 }
 
 func TestTheRateOfASweep(t *testing.T) {
-	bound := Thresholds{ThroughputMin: 500}
-	require.Empty(t, bound.low(bench.Found{Rate: 500}))
-	require.Contains(t, bound.low(bench.Found{Rate: 499, AtLeast: true}), "499/s, below 500")
-	require.Contains(t, (&Thresholds{}).low(bench.Found{}), "no rate was found", "also without a bound")
+	bound := thresholds{ThroughputMin: 500}
+	require.Empty(t, bound.checkSweep(bench.Found{Rate: 500}))
+	require.Contains(t, bound.checkSweep(bench.Found{Rate: 499, AtLeast: true}), "499/s, below 500")
+	require.Contains(t, (&thresholds{}).checkSweep(bench.Found{}), "no rate was found", "also without a bound")
 }
 
 // In the open model all stores do as many operations: one that is slower, or that does not keep up, shows in how long clients wait.
@@ -83,12 +83,12 @@ func TestSlower(t *testing.T) {
 	standing := func(name string, took time.Duration, of100 int64, inFlight int) bench.Summary {
 		s := bench.Summary{Name: name}
 		for i := range bench.RoundsMin {
-			s.Runs = append(s.Runs, measured(t, &failing{took: took + time.Duration(i)*ms/10, of100: of100}, inFlight))
+			s.Runs = append(s.Runs, measureRun(t, &failingStore{took: took + time.Duration(i)*ms/10, of100: of100}, inFlight))
 		}
 		return s
 	}
 	open := bench.Model{}.Rate(100)
-	bound := Thresholds{SlowerMax: .5}
+	bound := thresholds{SlowerMax: .5}
 	first := standing("first", 10*ms, 0, 100)
 	for _, c := range []struct {
 		other bench.Summary
@@ -100,11 +100,11 @@ func TestSlower(t *testing.T) {
 		{standing("broken", 1*ms, 10, 100), "p99 of broken was above any bound, with what failed or was dropped, that of first 10.3ms"},
 		{standing("full", 95*ms, 0, 5), "p99 of full was above any bound"},
 	} {
-		got := bound.slower(&open, []bench.Summary{first, c.other})
+		got := bound.checkComparison(&open, []bench.Summary{first, c.other})
 		require.Equal(t, c.want == "", got == "", got)
 		require.Contains(t, got, c.want)
 	}
 	all := []bench.Summary{first, standing("half", 95*ms, 0, 5)}
-	require.Contains(t, bound.slower(&bench.Model{}, all), "half did 50% fewer operations than first", "the closed model goes by the throughput")
-	require.Empty(t, (&Thresholds{}).slower(&open, all))
+	require.Contains(t, bound.checkComparison(&bench.Model{}, all), "half did 50% fewer operations than first", "the closed model goes by the throughput")
+	require.Empty(t, (&thresholds{}).checkComparison(&open, all))
 }

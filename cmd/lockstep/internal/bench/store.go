@@ -23,12 +23,12 @@ import (
 )
 
 const (
-	// formTimeout bounds how long a cluster takes to serve.
-	formTimeout = time.Minute
+	// startupTimeout bounds how long a cluster takes to serve.
+	startupTimeout = time.Minute
 )
 
-// syncsSeries count the syncs of a node's log, by what the node runs.
-var syncsSeries = map[benchdriver.Server]string{
+// fsyncMetrics count the syncs of a node's log, by what the node runs.
+var fsyncMetrics = map[benchdriver.Server]string{
 	benchdriver.Lockstep:     "lockstep_log_sync_duration_seconds_count",
 	benchdriver.LockstepEtcd: "lockstep_log_sync_duration_seconds_count",
 	benchdriver.Etcd:         "etcd_disk_wal_fsync_duration_seconds_count",
@@ -41,13 +41,13 @@ type store struct {
 	server    benchdriver.Server
 	metrics   *native.Native // reads those of the nodes
 	driver    driver.Driver  // of the cluster
-	record    *record        // nil: it is not checked
+	history   *historyFile   // nil: it is not checked
 }
 
 var _ bench.Cluster = (*store)(nil)
 
 // startStore starts what a subject needs, in a folder of its own. cut is told when a node ends by itself, which is to end ctx.
-func (s *Settings) startStore(ctx context.Context, one *Subject, dir string, cut context.CancelCauseFunc) (*store, error) {
+func (s *settings) startStore(ctx context.Context, one *subjectSpec, dir string, cut context.CancelCauseFunc) (*store, error) {
 	if all := one.addresses(); len(all) > 0 {
 		return &store{addresses: all}, nil
 	}
@@ -62,13 +62,13 @@ func (s *Settings) startStore(ctx context.Context, one *Subject, dir string, cut
 		st.metrics = native.New("", "bench", nil)
 	}
 	c, err := cluster.Start(cluster.Options{Driver: d, Nodes: nodes, Dir: dir, Links: cluster.Direct(), Ended: func(c *cluster.Cluster, slot int, e cluster.Ending) {
-		cut(&nodeEnded{one.Name, slot, e, c.Log(slot)})
+		cut(&nodeExitError{one.Name, slot, e, c.Log(slot)})
 	}})
 	if err != nil {
 		return nil, err
 	}
 	st.cluster = c
-	form, cancel := context.WithTimeout(ctx, formTimeout)
+	form, cancel := context.WithTimeout(ctx, startupTimeout)
 	defer cancel()
 	if err := c.Await(form, "the new cluster", c.AllReady); err != nil {
 		return nil, errors.Join(fmt.Errorf("%w; see the nodes' logs in %s", err, dir), c.Close())
@@ -86,7 +86,7 @@ func (s *Settings) startStore(ctx context.Context, one *Subject, dir string, cut
 }
 
 // nodeDriver says how the nodes of a subject's store are started, and how many.
-func (s *Settings) nodeDriver(one *Subject) (driver.Driver, int, error) {
+func (s *settings) nodeDriver(one *subjectSpec) (driver.Driver, int, error) {
 	switch one.Driver.Server {
 	case benchdriver.Lockstep, benchdriver.LockstepEtcd:
 		binary := s.Binary
@@ -101,20 +101,20 @@ func (s *Settings) nodeDriver(one *Subject) (driver.Driver, int, error) {
 		}
 		return d, s.Nodes, nil
 	case benchdriver.GRPCEcho:
-		return &process{name: one.Name, command: s.echo("grpc")}, 1, nil
+		return &opaqueDriver{name: one.Name, command: s.echoCommand("grpc")}, 1, nil
 	case benchdriver.HTTPEcho:
-		return &process{name: one.Name, command: s.echo("http")}, 1, nil
+		return &opaqueDriver{name: one.Name, command: s.echoCommand("http")}, 1, nil
 	case benchdriver.TCPEcho:
-		return &process{name: one.Name, command: s.echo("tcp")}, 1, nil
+		return &opaqueDriver{name: one.Name, command: s.echoCommand("tcp")}, 1, nil
 	case benchdriver.Etcd:
-		d, err := s.etcd(one.Where)
+		d, err := s.etcdDriver(one.Where)
 		return d, s.Nodes, err
 	}
-	return &process{name: one.Name, command: shell.Command(one.Where).Line}, s.Nodes, nil
+	return &opaqueDriver{name: one.Name, command: shell.Command(one.Where).Line}, s.Nodes, nil
 }
 
-// echo runs a server that does nothing.
-func (s *Settings) echo(protocol string) func(driver.Place) (line, environ []string) {
+// echoCommand runs a server that does nothing.
+func (s *settings) echoCommand(protocol string) func(driver.Place) (line, environ []string) {
 	return func(p driver.Place) (line, environ []string) {
 		return []string{s.Binary, "bench", "echo", protocol, "--address", p.Listen.HTTP, "--value-bytes", strconv.Itoa(s.Workload.ValueBytes)}, os.Environ()
 	}
@@ -126,8 +126,8 @@ const etcdCommand = `exec %s --name "$NODE" --data-dir "$DIR" --log-level warn \
 	--listen-peer-urls "http://$PEER_LISTEN" --initial-advertise-peer-urls "http://$PEER_ADDRESS" \
 	--initial-cluster "$(echo "$PEERS" | sed 's|=|=http://|g')"`
 
-// etcd starts a binary; by default the one that `make peers` puts next to this one. The driver program that is built with it knows which node leads.
-func (s *Settings) etcd(binary string) (driver.Driver, error) {
+// etcdDriver starts a binary; by default the one that `make peers` puts next to this one. The driver program that is built with it knows which node leads.
+func (s *settings) etcdDriver(binary string) (driver.Driver, error) {
 	peers := filepath.Join(filepath.Dir(s.Binary), "peers")
 	if binary == "" {
 		binary = filepath.Join(peers, "etcd")
@@ -136,13 +136,13 @@ func (s *Settings) etcd(binary string) (driver.Driver, error) {
 		return nil, exit.New(exit.Usage, "run `make peers`, or use etcd@PATH", "there is no etcd at %s", binary)
 	}
 	command := fmt.Sprintf(etcdCommand, quote.Word(binary))
-	if program := filepath.Join(peers, "driver-etcd"); exists(program) {
+	if program := filepath.Join(peers, "driver-etcd"); fileExists(program) {
 		return speaker.New(program, command)
 	}
-	return &process{name: "etcd", command: shell.Command(command).Line}, nil
+	return &opaqueDriver{name: "etcd", command: shell.Command(command).Line}, nil
 }
 
-func exists(name string) bool {
+func fileExists(name string) bool {
 	_, err := os.Stat(name)
 	return err == nil
 }
@@ -163,7 +163,7 @@ func (s *store) Processes() (pids []int) {
 
 // Leader asks the nodes. Those of which only the command is known can't tell.
 func (s *store) Leader(ctx context.Context) int {
-	if _, silent := s.driver.(*process); silent || s.cluster == nil {
+	if _, silent := s.driver.(*opaqueDriver); silent || s.cluster == nil {
 		return 0
 	}
 	return cluster.LeaderOf(s.cluster.States(ctx))
@@ -199,7 +199,7 @@ func (s *store) Await(ctx context.Context) error {
 
 // Syncs sums up what the nodes count.
 func (s *store) Syncs(ctx context.Context) (sum float64, ok bool) {
-	series, counted := syncsSeries[s.server]
+	series, counted := fsyncMetrics[s.server]
 	if !counted || s.cluster == nil {
 		return 0, false
 	}
@@ -220,8 +220,8 @@ func (s *store) Syncs(ctx context.Context) (sum float64, ok bool) {
 
 func (s *store) close() error {
 	var all []error
-	if s.record != nil {
-		all = append(all, s.record.close())
+	if s.history != nil {
+		all = append(all, s.history.close())
 	}
 	if s.cluster != nil {
 		all = append(all, s.cluster.Close())
@@ -232,25 +232,25 @@ func (s *store) close() error {
 	return errors.Join(all...)
 }
 
-// stores are those of a run, each started once for all subjects that use it.
-type stores struct {
-	settings *Settings
+// storeSet are those of a run, each started once for all subjects that use it.
+type storeSet struct {
+	settings *settings
 	dir      string
 	all      map[string]*store
-	cut      context.CancelCauseFunc // told when a node ends by itself
+	abort    context.CancelCauseFunc // told when a node ends by itself
 }
 
-// of starts the store of a subject unless it runs; fresh says that it was started now.
-func (s *stores) of(ctx context.Context, one *Subject) (st *store, fresh bool, err error) {
+// getOrStart starts the store of a subject unless it runs; fresh says that it was started now.
+func (s *storeSet) getOrStart(ctx context.Context, one *subjectSpec) (st *store, fresh bool, err error) {
 	key := string(one.Driver.Server) + "@" + one.Where
 	if st := s.all[key]; st != nil {
-		if st.record != nil {
-			st.record.name += ", " + one.Name
+		if st.history != nil {
+			st.history.name += ", " + one.Name
 		}
 		return st, false, nil
 	}
 	dir := filepath.Join(s.dir, fmt.Sprintf("store-%d", len(s.all)+1))
-	if st, err = s.settings.startStore(ctx, one, dir, s.cut); err != nil {
+	if st, err = s.settings.startStore(ctx, one, dir, s.abort); err != nil {
 		return nil, true, err
 	}
 	s.all[key] = st
@@ -258,12 +258,12 @@ func (s *stores) of(ctx context.Context, one *Subject) (st *store, fresh bool, e
 		if len(s.settings.Subjects) == 1 {
 			dir = s.dir
 		}
-		st.record, err = s.settings.record(one, dir)
+		st.history, err = s.settings.createHistoryFile(one, dir)
 	}
 	return st, true, err
 }
 
-func (s *stores) close() error {
+func (s *storeSet) close() error {
 	var all []error
 	for _, st := range s.all {
 		all = append(all, st.close())

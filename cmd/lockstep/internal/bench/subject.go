@@ -9,8 +9,8 @@ import (
 	"github.com/lockstepdb/lockstep/bench/driver"
 )
 
-// Subject is what the command line says of a store and how to use it: [NAME=]DRIVER[@WHERE].
-type Subject struct {
+// subjectSpec is what the command line says of a store and how to use it: [NAME=]DRIVER[@WHERE].
+type subjectSpec struct {
 	Name   string
 	Driver *driver.Driver
 	// Where is a list of addresses at which the store runs. Otherwise it says how to start it: the path of another lockstep binary, or for other
@@ -18,8 +18,8 @@ type Subject struct {
 	Where string
 }
 
-// ParseSubject reads one.
-func ParseSubject(text string) (s Subject, err error) {
+// parseSubject reads one.
+func parseSubject(text string) (s subjectSpec, err error) {
 	way, where, placed := strings.Cut(text, "@")
 	name, driverName, named := strings.Cut(way, "=")
 	if !named {
@@ -40,15 +40,15 @@ func ParseSubject(text string) (s Subject, err error) {
 	return s, nil
 }
 
-// ParseSubjects reads several, whose names must differ.
-func ParseSubjects(words []string) ([]Subject, error) {
-	var all []Subject
+// parseSubjects reads several, whose names must differ.
+func parseSubjects(words []string) ([]subjectSpec, error) {
+	var all []subjectSpec
 	for _, word := range words {
-		s, err := ParseSubject(word)
+		s, err := parseSubject(word)
 		if err != nil {
 			return nil, err
 		}
-		if slices.ContainsFunc(all, func(o Subject) bool { return o.Name == s.Name }) {
+		if slices.ContainsFunc(all, func(o subjectSpec) bool { return o.Name == s.Name }) {
 			return nil, fmt.Errorf("two subjects are called %s: name one, as in other=%s", s.Name, word)
 		}
 		all = append(all, s)
@@ -57,7 +57,7 @@ func ParseSubjects(words []string) ([]Subject, error) {
 }
 
 // addresses are those at which the store runs; none if it is to be started.
-func (s *Subject) addresses() []driver.Address {
+func (s *subjectSpec) addresses() []driver.Address {
 	var all []driver.Address
 	for _, a := range strings.Split(s.Where, ",") {
 		if host, port, err := net.SplitHostPort(a); err != nil || port == "" || strings.ContainsAny(host, " /") {
@@ -68,7 +68,7 @@ func (s *Subject) addresses() []driver.Address {
 	return all
 }
 
-// Leads says that the store is started here and can say which of its nodes leads.
-func (s *Subject) Leads() bool {
+// hasKillableLeader says that the store is started here and can say which of its nodes leads.
+func (s *subjectSpec) hasKillableLeader() bool {
 	return (s.Driver.Server == driver.Lockstep || s.Driver.Server == driver.LockstepEtcd || s.Driver.Server == driver.Etcd) && len(s.addresses()) == 0
 }

@@ -19,49 +19,49 @@ import (
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/exit"
 )
 
-// authority is the name of the authority's files.
-const authority = "ca"
+// caName is the name of the authority's files.
+const caName = "ca"
 
 // Options of Make.
 type Options struct {
-	Dir     string
-	Cluster string
-	Nodes   []uint64
-	Clients []string
-	Hosts   []string // DNS host names and IP addresses that clients use for the nodes
-	Lasts   time.Duration
+	Dir      string
+	Cluster  string
+	Nodes    []uint64
+	Clients  []string
+	Hosts    []string // DNS host names and IP addresses that clients use for the nodes
+	Validity time.Duration
 }
 
 // NodeName is the name of a node's files.
 func NodeName(id uint64) string { return fmt.Sprintf("node-%d", id) }
 
-// CA is the file of the authority's certificate.
-func CA(dir string) string { return filepath.Join(dir, authority+".pem") }
+// CAFile is the file of the authority's certificate.
+func CAFile(dir string) string { return filepath.Join(dir, caName+".pem") }
 
 // Files are those of a node or client.
 func Files(dir, name string) (certificate, key string) {
 	return filepath.Join(dir, name+".pem"), filepath.Join(dir, name+"-key.pem")
 }
 
-// Make writes what the options name, and returns the names in the order of their making. It writes nothing if one of them exists.
-func Make(o Options) ([]string, error) {
+// Generate writes what the options name, and returns the names in the order of their making. It writes nothing if one of them exists.
+func Generate(o Options) ([]string, error) {
 	if err := o.validate(); err != nil {
 		return nil, err
 	}
-	signer, made, err := o.signer()
+	signer, made, err := o.openOrCreateCA()
 	if err != nil {
 		return made, err
 	}
 	for _, id := range o.Nodes {
-		issued, err := signer.Node(o.Cluster, id, o.Hosts, o.Lasts)
-		if err = errors.Join(err, o.write(NodeName(id), issued)); err != nil {
+		issued, err := signer.Node(o.Cluster, id, o.Hosts, o.Validity)
+		if err = errors.Join(err, o.writeKeyPair(NodeName(id), issued)); err != nil {
 			return made, err
 		}
 		made = append(made, NodeName(id))
 	}
 	for _, name := range o.Clients {
-		issued, err := signer.Client(name, o.Lasts)
-		if err = errors.Join(err, o.write(name, issued)); err != nil {
+		issued, err := signer.Client(name, o.Validity)
+		if err = errors.Join(err, o.writeKeyPair(name, issued)); err != nil {
 			return made, err
 		}
 		made = append(made, name)
@@ -73,7 +73,7 @@ func (o *Options) validate() error {
 	if !utf8.ValidString(o.Cluster) {
 		return exit.New(exit.Usage, "use letters and digits", "the cluster's name %q is not UTF-8", o.Cluster)
 	}
-	names := []string{authority}
+	names := []string{caName}
 	for _, id := range o.Nodes {
 		names = append(names, NodeName(id))
 	}
@@ -86,7 +86,7 @@ func (o *Options) validate() error {
 			return exit.New(exit.Usage, "use letters and digits", "the name %q is not UTF-8", name)
 		case slices.Contains(names[:i], name):
 			return exit.New(exit.Usage, "give each its own name", "%s is named twice", name)
-		case i > 0 && o.exists(name):
+		case i > 0 && o.keyPairExists(name):
 			return exit.New(exit.Failure, "name others, choose another --dir, or remove both files to make new ones", "%s or its key exists already",
 				filepath.Join(o.Dir, name+".pem"))
 		}
@@ -94,9 +94,9 @@ func (o *Options) validate() error {
 	return nil
 }
 
-// exists says that one of two files is there, or can't be told not to be.
-func (o *Options) exists(name string) bool {
-	for _, file := range o.pair(name) {
+// keyPairExists says that one of two files is there, or can't be told not to be.
+func (o *Options) keyPairExists(name string) bool {
+	for _, file := range o.keyPairFiles(name) {
 		if _, err := os.Lstat(file); !errors.Is(err, fs.ErrNotExist) {
 			return true
 		}
@@ -104,32 +104,32 @@ func (o *Options) exists(name string) bool {
 	return false
 }
 
-func (o *Options) pair(name string) []string {
+func (o *Options) keyPairFiles(name string) []string {
 	certificate, key := Files(o.Dir, name)
 	return []string{certificate, key}
 }
 
-// signer opens the folder's authority, or makes one.
-func (o *Options) signer() (a *certificate.Authority, made []string, err error) {
-	if o.exists(authority) {
-		a, err = certificate.OpenAuthority(Files(o.Dir, authority))
+// openOrCreateCA opens the folder's authority, or makes one.
+func (o *Options) openOrCreateCA() (a *certificate.Authority, made []string, err error) {
+	if o.keyPairExists(caName) {
+		a, err = certificate.OpenAuthority(Files(o.Dir, caName))
 		return a, nil, exit.Wrap(exit.BadData, "restore it, or choose another --dir", err)
 	}
 	if err := os.MkdirAll(o.Dir, 0o700); err != nil {
 		return nil, nil, exit.Wrap(exit.Failure, "choose another --dir", err)
 	}
-	a, issued, err := certificate.NewAuthority("Lockstep development, cluster "+o.Cluster, o.Lasts)
-	return a, []string{authority}, errors.Join(err, o.write(authority, issued))
+	a, issued, err := certificate.NewAuthority("Lockstep development, cluster "+o.Cluster, o.Validity)
+	return a, []string{caName}, errors.Join(err, o.writeKeyPair(caName, issued))
 }
 
-// write makes both files, readable for their owner alone. The key comes first: a certificate without one is of no use.
-func (o *Options) write(name string, i certificate.Issued) error {
+// writeKeyPair makes both files, readable for their owner alone. The key comes first: a certificate without one is of no use.
+func (o *Options) writeKeyPair(name string, i certificate.Issued) error {
 	certificate, key := Files(o.Dir, name)
-	return exit.Wrap(exit.Failure, "choose another --dir", errors.Join(create(key, i.Key), create(certificate, i.Certificate)))
+	return exit.Wrap(exit.Failure, "choose another --dir", errors.Join(createExclusive(key, i.Key), createExclusive(certificate, i.Certificate)))
 }
 
-// create never writes over a file.
-func create(file string, text []byte) error {
+// createExclusive never writes over a file.
+func createExclusive(file string, text []byte) error {
 	f, err := os.OpenFile(file, os.O_CREATE|os.O_EXCL|os.O_WRONLY, 0o600)
 	if err != nil {
 		return err

@@ -12,22 +12,22 @@ import (
 )
 
 func options(dir string) Options {
-	return Options{Dir: dir, Cluster: "c", Nodes: []uint64{1, 2}, Clients: []string{"alice"}, Hosts: []string{"localhost"}, Lasts: time.Hour}
+	return Options{Dir: dir, Cluster: "c", Nodes: []uint64{1, 2}, Clients: []string{"alice"}, Hosts: []string{"localhost"}, Validity: time.Hour}
 }
 
 func TestNodesTakeWhatIsMade(t *testing.T) {
 	dir := t.TempDir() + "/certs"
-	made, err := Make(options(dir))
+	made, err := Generate(options(dir))
 	require.NoError(t, err)
 	require.Equal(t, []string{"ca", "node-1", "node-2", "alice"}, made)
 	later := options(dir)
 	later.Nodes, later.Clients = []uint64{3}, nil
-	made, err = Make(later)
+	made, err = Generate(later)
 	require.NoError(t, err)
 	require.Equal(t, []string{"node-3"}, made, "the authority was there")
 	for _, id := range []uint64{1, 2, 3} {
 		file, key := Files(dir, NodeName(id))
-		_, err := certificate.Open(certificate.Settings{Cluster: "c", Node: id, Certificate: file, Key: key, Authorities: CA(dir), VersionMin: tls.VersionTLS13})
+		_, err := certificate.Open(certificate.Settings{Cluster: "c", Node: id, Certificate: file, Key: key, Authorities: CAFile(dir), VersionMin: tls.VersionTLS13})
 		require.NoError(t, err)
 		s, err := os.Stat(key)
 		require.NoError(t, err)
@@ -39,7 +39,7 @@ func TestNothingIsWrittenOver(t *testing.T) {
 	dir := t.TempDir()
 	_, key := Files(dir, "alice")
 	require.NoError(t, os.WriteFile(key, []byte("mine"), 0o600))
-	_, err := Make(options(dir))
+	_, err := Generate(options(dir))
 	require.Equal(t, exit.Failure, exit.CodeOf(err))
 	require.ErrorContains(t, err, "alice.pem or its key exists already")
 	entries, err := os.ReadDir(dir)
@@ -51,14 +51,14 @@ func TestNamesThatAreNoFiles(t *testing.T) {
 	for _, name := range []string{"", "../x", "a/b", ".hidden", "ca", "node-1"} {
 		o := options(t.TempDir())
 		o.Clients = []string{name}
-		_, err := Make(o)
+		_, err := Generate(o)
 		require.Equal(t, exit.Usage, exit.CodeOf(err), name)
 	}
 }
 
 func TestADamagedAuthorityIsToldSo(t *testing.T) {
 	dir := t.TempDir()
-	require.NoError(t, os.WriteFile(CA(dir), []byte("x"), 0o600))
-	_, err := Make(options(dir))
+	require.NoError(t, os.WriteFile(CAFile(dir), []byte("x"), 0o600))
+	_, err := Generate(options(dir))
 	require.Equal(t, exit.BadData, exit.CodeOf(err))
 }

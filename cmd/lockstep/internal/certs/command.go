@@ -13,10 +13,10 @@ import (
 	"github.com/spf13/cobra"
 )
 
-// certsDays is how long certificates last, and certsDaysMax what may be asked for.
+// defaultDays is how long certificates last, and daysMax what may be asked for.
 const (
-	certsDays    = 365
-	certsDaysMax = 36500
+	defaultDays = 365
+	daysMax     = 36500
 )
 
 func NewCommand() *cobra.Command {
@@ -37,14 +37,14 @@ each node's certificate the URI name lockstep:CLUSTER/node/ID.`,
   lockstep certs --node 4
   lockstep certs --client backup`,
 		RunE: func(c *cobra.Command, _ []string) error {
-			if err := certsSettings(c, &o, nodes, days); err != nil {
+			if err := completeOptions(c, &o, nodes, days); err != nil {
 				return err
 			}
-			made, err := Make(o)
+			made, err := Generate(o)
 			if err != nil {
 				return err
 			}
-			return cli.PrintResult(c, map[string]any{"dir": o.Dir, "made": made}, "%s", certsText(o, made))
+			return cli.PrintResult(c, map[string]any{"dir": o.Dir, "made": made}, "%s", formatNextSteps(o, made))
 		},
 	}
 	f := c.Flags()
@@ -54,18 +54,18 @@ each node's certificate the URI name lockstep:CLUSTER/node/ID.`,
 	f.StringSliceVar(&o.Clients, "client", []string{"client"}, "names of clients, by comma or repeated")
 	f.StringSliceVar(&o.Hosts, "host", []string{"localhost", "127.0.0.1", "::1"}, "host names and IP addresses that clients use for the nodes")
 	input.AllowEmpty(f, "client", "host") // none
-	f.IntVar(&days, "days", certsDays, "days until the certificates expire")
+	f.IntVar(&days, "days", defaultDays, "days until the certificates expire")
 	return c
 }
 
-// certsSettings completes what the flags give. One of --node and --client alone leaves the other's default out.
-func certsSettings(c *cobra.Command, o *Options, nodes []uint, days int) error {
-	if days < 1 || days > certsDaysMax {
-		return cli.Usagef(c, "--days %d is not from 1 to %d", days, certsDaysMax)
+// completeOptions completes what the flags give. One of --node and --client alone leaves the other's default out.
+func completeOptions(c *cobra.Command, o *Options, nodes []uint, days int) error {
+	if days < 1 || days > daysMax {
+		return cli.Usagef(c, "--days %d is not from 1 to %d", days, daysMax)
 	}
-	o.Lasts = time.Duration(days) * 24 * time.Hour
+	o.Validity = time.Duration(days) * 24 * time.Hour
 	for i, text := range o.Hosts {
-		host, err := Host(text)
+		host, err := parseHost(text)
 		if err != nil {
 			return cli.Usagef(c, "--host %w", err)
 		}
@@ -87,15 +87,15 @@ func certsSettings(c *cobra.Command, o *Options, nodes []uint, days int) error {
 	return nil
 }
 
-// certsText says what was made and what to do next.
-func certsText(o Options, made []string) string {
+// formatNextSteps says what was made and what to do next.
+func formatNextSteps(o Options, made []string) string {
 	var b strings.Builder
 	fmt.Fprintf(&b, "made in %s: %s\n", o.Dir, strings.Join(made, ", "))
-	ca := quote.Word(CA(o.Dir))
+	ca := quote.Word(CAFile(o.Dir))
 	if len(o.Nodes) > 0 {
 		id := o.Nodes[0]
 		fmt.Fprintf(&b, "\nStart node %d with\n  --cluster %s --node %d %s --tls-ca %s --tls-client-certificates required\n",
-			id, quote.Word(o.Cluster), id, pairFlags(o.Dir, NodeName(id)), ca)
+			id, quote.Word(o.Cluster), id, keyPairFlags(o.Dir, NodeName(id)), ca)
 	}
 	client := "client"
 	if len(o.Clients) > 0 {
@@ -106,12 +106,12 @@ func certsText(o Options, made []string) string {
 		fmt.Fprintf(&b, "\nMake a client's certificate with\n  %s certs --dir %s --client %s\n",
 			cli.ProgramName(), quote.Word(o.Dir), client)
 	}
-	fmt.Fprintf(&b, "\nTalk to the nodes with\n  %s status --tls-ca %s %s\n", cli.ProgramName(), ca, pairFlags(o.Dir, client))
+	fmt.Fprintf(&b, "\nTalk to the nodes with\n  %s status --tls-ca %s %s\n", cli.ProgramName(), ca, keyPairFlags(o.Dir, client))
 	return b.String()
 }
 
-// pairFlags name a certificate and its key.
-func pairFlags(dir, name string) string {
+// keyPairFlags name a certificate and its key.
+func keyPairFlags(dir, name string) string {
 	certificate, key := Files(dir, name)
 	return "--tls-certificate " + quote.Word(certificate) + " --tls-key " + quote.Word(key)
 }

@@ -10,23 +10,23 @@ import (
 	"golang.org/x/net/idna"
 )
 
-// label is a part of a host name.
-const label = `[a-zA-Z0-9_]([a-zA-Z0-9_-]{0,61}[a-zA-Z0-9_])?`
+// dnsLabel is a part of a host name.
+const dnsLabel = `[a-zA-Z0-9_]([a-zA-Z0-9_-]{0,61}[a-zA-Z0-9_])?`
 
 var (
-	// hostName matches what clients can compare with an address.
-	hostName = regexp.MustCompile(`^(\*\.)?(` + label + `\.)*` + label + `$`)
-	// numeric matches what would have to be an IP address.
-	numeric = regexp.MustCompile(`(^|\.)[0-9]+$`)
+	// hostNamePattern matches what clients can compare with an address.
+	hostNamePattern = regexp.MustCompile(`^(\*\.)?(` + dnsLabel + `\.)*` + dnsLabel + `$`)
+	// numericLastLabel matches what would have to be an IP address.
+	numericLastLabel = regexp.MustCompile(`(^|\.)[0-9]+$`)
 )
 
-// Host is the name or IP address that a certificate has for what was typed, which may be a whole address with its scheme and port.
-func Host(text string) (string, error) {
+// parseHost is the name or IP address that a certificate has for what was typed, which may be a whole address with its scheme and port.
+func parseHost(text string) (string, error) {
 	host := text
 	if _, err := netip.ParseAddr(text); err != nil {
 		e, err := endpoint.Parse(text, "1")
 		if err != nil {
-			return "", noHost(text)
+			return "", invalidHostError(text)
 		}
 		host = e.Address[:strings.LastIndexByte(e.Address, ':')]
 		host = strings.TrimSuffix(strings.TrimPrefix(host, "["), "]")
@@ -38,15 +38,15 @@ func Host(text string) (string, error) {
 	if strings.ContainsFunc(host, func(r rune) bool { return r > '~' }) {
 		var err error
 		if host, err = idna.Lookup.ToASCII(host); err != nil {
-			return "", noHost(text)
+			return "", invalidHostError(text)
 		}
 	}
-	if len(host) > 253 || !hostName.MatchString(host) || numeric.MatchString(host) {
-		return "", noHost(text)
+	if len(host) > 253 || !hostNamePattern.MatchString(host) || numericLastLabel.MatchString(host) {
+		return "", invalidHostError(text)
 	}
 	return host, nil
 }
 
-func noHost(text string) error {
+func invalidHostError(text string) error {
 	return fmt.Errorf("%q is no host name or IP address: write it like db.example.org or 10.0.0.1", text)
 }

@@ -19,16 +19,16 @@ import (
 )
 
 const (
-	chaosFor   = 2 * time.Minute
-	chaosNodes = 3
-	// chaosTargetFaults need nothing but proxies in front of the nodes.
-	chaosTargetFaults = "connection,slow,-clog"
-	// chaosContainerFaults are what can be done to containers.
-	chaosContainerFaults = "kill,-reboot,pause,stop"
+	defaultDuration = 2 * time.Minute
+	defaultNodes    = 3
+	// targetFaults need nothing but proxies in front of the nodes.
+	targetFaults = "connection,slow,-clog"
+	// containerFaults are what can be done to containers.
+	containerFaults = "kill,-reboot,pause,stop"
 )
 
 func NewCommand() *cobra.Command {
-	var s Settings
+	var s settings
 	c := &cobra.Command{
 		Use:   "chaos",
 		Short: "Break real processes under load, and check what clients saw",
@@ -52,42 +52,42 @@ concurrent); 3 a recovery took longer than --recovery-max.`,
   lockstep chaos --driver kv-http --start-command './store --id $NODE --listen $LISTEN --peers $PEERS --data $DIR'
   lockstep chaos --target 10.0.0.1:8081,10.0.0.2:8081,10.0.0.3:8081`,
 		RunE: func(c *cobra.Command, _ []string) error {
-			if err := chaosSettings(c, &s); err != nil {
+			if err := completeSettings(c, &s); err != nil {
 				return err
 			}
 			ctx, stop := cli.NotifyContext(c, cli.StopSignals()...)
 			defer stop()
-			return Run(ctx, s)
+			return runChaos(ctx, s)
 		},
 	}
-	addChaosShape(c, &s)
+	addPlanFlags(c, &s)
 	f := c.Flags()
 	input.PathVar(f, &s.File, "plan", "", "inject the faults in this file (-: from stdin)")
-	f.IntVar(&s.Rate, "rate", RateDefault, "operations per second of all clients together")
+	f.IntVar(&s.Rate, "rate", defaultRate, "operations per second of all clients together")
 	f.BoolVar(&s.Coordination, "coordination", true, "also run and verify watchers, leases and locks")
 	f.DurationVar(&s.RecoveryMax, "recovery-max", 0, "exit with code 3 if a recovery takes longer; 0: no limit")
 	f.TextVar(&s.DiskSize, "disk-size", host.Size(0), "give each node a file system of its own in memory, of this `size`, to be filled; needs root and Linux (default: none)")
 	input.PathVar(f, &s.Dir, "out", filepath.Join("reports", "chaos"), "directory for the results")
-	addChaosStore(c, &s)
-	c.AddCommand(newChaosPlan())
+	addStoreFlags(c, &s)
+	c.AddCommand(newPlanCommand())
 	return c
 }
 
-// addChaosStore adds the flags that say whose store it is about.
-func addChaosStore(c *cobra.Command, s *Settings) {
+// addStoreFlags adds the flags that say whose store it is about.
+func addStoreFlags(c *cobra.Command, s *settings) {
 	f := c.Flags()
-	f.StringVar(&s.Driver, "driver", DriverNative, "the store: lockstep, lockstep-etcd (through etcd's API), kv-http, etcd, or the path of a driver program")
+	f.StringVar(&s.Driver, "driver", driverNative, "the store: lockstep, lockstep-etcd (through etcd's API), kv-http, etcd, or the path of a driver program")
 	f.StringVar(&s.Start, "start-command", "", "the shell command that runs a node of another store, which finds $NODE, $DIR, $LISTEN and others in its environment")
 	f.StringVar(&s.Claims, "claims", "", "what a kv-http store promises beyond the statuses: "+strings.Join(kvhttp.ClaimNames(), ", "))
 	input.AllowEmpty(f, "claims") // none
-	input.ChoiceVar(f, &s.PeerTransport, "peer-transport", PeerTransports, "what carries messages between Lockstep's nodes: grpc, direct or mixed (default: the seed decides)")
+	input.ChoiceVar(f, &s.PeerTransport, "peer-transport", peerTransports, "what carries messages between Lockstep's nodes: grpc, direct or mixed (default: the seed decides)")
 	f.StringSliceVar(&s.Targets, "target", nil, "use the cluster that runs at these client addresses, and start none")
 	f.StringSliceVar(&s.Containers, "container", nil, "the containers of the --target nodes, in the same order: docker kills, pauses and stops them")
 	input.Optional(f, "start-command", "target", "container")
 }
 
-// chaosStore checks them.
-func chaosStore(c *cobra.Command, s *Settings) error {
+// validateStoreFlags checks them.
+func validateStoreFlags(c *cobra.Command, s *settings) error {
 	given := c.Flags().Changed
 	starts, targets := s.Start != "", len(s.Targets) > 0
 	switch {
@@ -97,19 +97,19 @@ func chaosStore(c *cobra.Command, s *Settings) error {
 		return cli.Usagef(c, "%d containers for %d targets: name the container of each, in the same order", len(s.Containers), len(s.Targets))
 	case targets && (given("nodes") || given("disk-size")):
 		return cli.Usagef(c, "--target defines the nodes: omit --nodes and --disk-size")
-	case targets && s.Network != Proxies:
+	case targets && s.Network != networkProxies:
 		return cli.Usagef(c, "--target names running nodes, which are outside the namespaces: omit --network")
 	case len(s.Targets) > plan.NodesMax:
 		return cli.Usagef(c, "--target has %d addresses, and %d is the most", len(s.Targets), plan.NodesMax)
-	case (starts || targets) && s.Driver == DriverEtcdAPI:
+	case (starts || targets) && s.Driver == driverEtcdAPI:
 		return cli.Usagef(c, "--driver lockstep-etcd starts its own nodes: use --driver etcd with --target or --start-command")
-	case starts && s.Driver == DriverNative:
+	case starts && s.Driver == driverNative:
 		return cli.Usagef(c, "--start-command is for other stores: add --driver kv-http, or the path of a program")
-	case s.Driver == DriverHTTP && !starts && !targets:
+	case s.Driver == driverHTTP && !starts && !targets:
 		return cli.Usagef(c, "--driver kv-http needs --start-command, or --target")
-	case s.PeerTransport != "" && (targets || s.Driver != DriverNative && s.Driver != DriverEtcdAPI):
+	case s.PeerTransport != "" && (targets || s.Driver != driverNative && s.Driver != driverEtcdAPI):
 		return cli.Usagef(c, "--peer-transport is for nodes of Lockstep that this command starts: omit it")
-	case s.Claims != "" && s.Driver != DriverHTTP:
+	case s.Claims != "" && s.Driver != driverHTTP:
 		return cli.Usagef(c, "--claims is for --driver kv-http: other drivers know what their store promises")
 	}
 	for _, a := range s.Targets {
@@ -120,19 +120,19 @@ func chaosStore(c *cobra.Command, s *Settings) error {
 	return nil
 }
 
-// addChaosShape adds the flags that a plan is drawn from.
-func addChaosShape(c *cobra.Command, s *Settings) {
+// addPlanFlags adds the flags that a plan is drawn from.
+func addPlanFlags(c *cobra.Command, s *settings) {
 	f := c.Flags()
 	f.Uint64Var(&s.Seed, "seed", 0, "draw the faults and the operations from this seed (default: a random one)")
-	f.DurationVar(&s.For, "for", chaosFor, "how long faults happen")
-	f.IntVar(&s.Nodes, "nodes", chaosNodes, fmt.Sprintf("nodes of the cluster, 1 to %d", plan.NodesMax))
-	f.IntVar(&s.Clients, "clients", ClientsDefault, "clients that work at once")
-	s.Network = Proxies
+	f.DurationVar(&s.For, "for", defaultDuration, "how long faults happen")
+	f.IntVar(&s.Nodes, "nodes", defaultNodes, fmt.Sprintf("nodes of the cluster, 1 to %d", plan.NodesMax))
+	f.IntVar(&s.Clients, "clients", defaultClients, "clients that work at once")
+	s.Network = networkProxies
 	f.Var(&s.Network, "network", "network between the nodes: proxies, or namespaces with the kernel's network, which need root and Linux")
-	f.String("faults", "all", "all, none, or a list of groups ("+groupNames()+") and kinds; a minus removes")
+	f.String("faults", "all", "all, none, or a list of groups ("+faultGroupNames()+") and kinds; a minus removes")
 }
 
-func groupNames() string {
+func faultGroupNames() string {
 	var names []string
 	for _, g := range faults.Groups {
 		names = append(names, g.Name)
@@ -140,8 +140,8 @@ func groupNames() string {
 	return strings.Join(names, ", ")
 }
 
-// chaosSettings completes what the flags give, and says what is wrong with them.
-func chaosSettings(c *cobra.Command, s *Settings) error {
+// completeSettings completes what the flags give, and says what is wrong with them.
+func completeSettings(c *cobra.Command, s *settings) error {
 	given := c.Flags().Changed
 	s.In, s.Out, s.Errs = c.InOrStdin(), c.OutOrStdout(), c.ErrOrStderr()
 	s.Command, s.JSON = cli.ProgramName()+" chaos", cli.WantsJSON(c)
@@ -161,23 +161,23 @@ func chaosSettings(c *cobra.Command, s *Settings) error {
 	case s.RecoveryMax < 0:
 		return cli.Usagef(c, "--recovery-max must not be negative")
 	}
-	if err := chaosStore(c, s); err != nil {
+	if err := validateStoreFlags(c, s); err != nil {
 		return err
 	}
-	return chaosShape(c, s)
+	return parsePlanFlags(c, s)
 }
 
-// chaosShape checks what a plan is drawn from.
-func chaosShape(c *cobra.Command, s *Settings) error {
+// parsePlanFlags checks what a plan is drawn from.
+func parsePlanFlags(c *cobra.Command, s *settings) error {
 	list, err := c.Flags().GetString("faults")
 	if len(s.Targets) > 0 && !c.Flags().Changed("faults") {
-		list = chaosTargetFaults
+		list = targetFaults
 		if len(s.Containers) > 0 {
-			list = chaosContainerFaults + "," + chaosTargetFaults
+			list = containerFaults + "," + targetFaults
 		}
 	}
 	if err == nil {
-		s.Faults, err = faults.Parse(list, s.Network.Kinds())
+		s.Faults, err = faults.Parse(list, s.Network.faultKinds())
 	}
 	switch {
 	case err != nil:
@@ -195,8 +195,8 @@ func chaosShape(c *cobra.Command, s *Settings) error {
 	return nil
 }
 
-func newChaosPlan() *cobra.Command {
-	var s Settings
+func newPlanCommand() *cobra.Command {
+	var s settings
 	c := &cobra.Command{
 		Use:   "plan",
 		Short: "Print the plan that a seed draws",
@@ -208,10 +208,10 @@ func newChaosPlan() *cobra.Command {
 			if cli.WantsJSON(c) {
 				return cli.Usagef(c, "chaos plan prints YAML only")
 			}
-			if err := chaosShape(c, &s); err != nil {
+			if err := parsePlanFlags(c, &s); err != nil {
 				return err
 			}
-			text, err := faults.Encode(s.Draw())
+			text, err := faults.Encode(s.drawPlan())
 			if err != nil {
 				return err
 			}
@@ -219,6 +219,6 @@ func newChaosPlan() *cobra.Command {
 			return err
 		},
 	}
-	addChaosShape(c, &s)
+	addPlanFlags(c, &s)
 	return c
 }

@@ -23,10 +23,10 @@ import (
 
 // The drivers that are built in. Any other name stands for a program.
 const (
-	DriverNative = "lockstep"
-	DriverHTTP   = "kv-http"
-	// DriverEtcdAPI is Lockstep's nodes with the clients of the program driverEtcd.
-	DriverEtcdAPI = "lockstep-etcd"
+	driverNative = "lockstep"
+	driverHTTP   = "kv-http"
+	// driverEtcdAPI is Lockstep's nodes with the clients of the program driverEtcd.
+	driverEtcdAPI = "lockstep-etcd"
 )
 
 const driverEtcd = "etcd"
@@ -34,25 +34,25 @@ const driverEtcd = "etcd"
 // peersDir holds the programs that `make peers` builds, next to the binary.
 const peersDir = "peers"
 
-// driver makes the one that the settings name, for a plan.
-func (s *Settings) driver(p *faults.Plan) (driver.Driver, error) {
+// newDriver makes the one that the settings name, for a plan.
+func (s *settings) newDriver(p *faults.Plan) (driver.Driver, error) {
 	nodes := native.New(s.Binary, fmt.Sprintf("chaos-%d", p.Seed), nodeFlags(p))
-	nodes.PeerTransport = s.peerTransport(p)
+	nodes.PeerTransport = s.choosePeerTransport(p)
 	nodes.DataBytesShared, _ = host.DataLimit() // 0 if the memory is not known
 	switch s.Driver {
-	case DriverNative:
+	case driverNative:
 		if len(s.Targets) > 0 {
 			return kvhttp.New("lockstep", kvhttp.Lockstep, ""), nil // its gRPC addresses are not known
 		}
 		return nodes, nil
-	case DriverHTTP:
+	case driverHTTP:
 		d, err := kvhttp.Parse(s.Claims)
 		if err != nil {
 			return nil, exit.Wrap(exit.Usage, "", fmt.Errorf("--claims: %w", err))
 		}
 		return kvhttp.New("kv-http", d, shell.Command(s.Start)), nil
 	}
-	path, err := s.program()
+	path, err := s.findDriverProgram()
 	if err != nil {
 		return nil, err
 	}
@@ -60,7 +60,7 @@ func (s *Settings) driver(p *faults.Plan) (driver.Driver, error) {
 	if err != nil {
 		return nil, exit.Wrap(exit.Usage, "see docs/chaos-other-stores.md", err)
 	}
-	if s.Driver == DriverEtcdAPI {
+	if s.Driver == driverEtcdAPI {
 		return native.Etcd{Native: nodes, Clients: d}, nil
 	}
 	if !d.Starts() && len(s.Targets) == 0 {
@@ -69,13 +69,13 @@ func (s *Settings) driver(p *faults.Plan) (driver.Driver, error) {
 	return d, nil
 }
 
-// program finds the program of a driver: at a path, or by a name among those that were built.
-func (s *Settings) program() (string, error) {
+// findDriverProgram finds the program of a driver: at a path, or by a name among those that were built.
+func (s *settings) findDriverProgram() (string, error) {
 	if strings.ContainsRune(s.Driver, filepath.Separator) {
 		return s.Driver, nil
 	}
 	name := s.Driver
-	if name == DriverEtcdAPI {
+	if name == driverEtcdAPI {
 		name = driverEtcd
 	}
 	path := filepath.Join(filepath.Dir(s.Binary), peersDir, "driver-"+name)
@@ -88,12 +88,12 @@ func (s *Settings) program() (string, error) {
 	return path, nil
 }
 
-// PeerTransports are the values of Settings.PeerTransport.
-var PeerTransports = []string{"grpc", "direct", native.MixedTransports}
+// peerTransports are the values of Settings.PeerTransport.
+var peerTransports = []string{"grpc", "direct", native.MixedTransports}
 
-// peerTransport follows from the plan's seed unless it was chosen, so that runs cover all of them.
-func (s *Settings) peerTransport(p *faults.Plan) string {
-	return cmp.Or(s.PeerTransport, PeerTransports[p.Seed%uint64(len(PeerTransports))])
+// choosePeerTransport follows from the plan's seed unless it was chosen, so that runs cover all of them.
+func (s *settings) choosePeerTransport(p *faults.Plan) string {
+	return cmp.Or(s.PeerTransport, peerTransports[p.Seed%uint64(len(peerTransports))])
 }
 
 // nodeFlags are what Lockstep's nodes are started with.
@@ -106,12 +106,12 @@ func nodeFlags(p *faults.Plan) []string {
 	return flags
 }
 
-// store is the part of a command that says which store it is about.
-func (s *Settings) store() string {
+// storeFlags is the part of a command that says which store it is about.
+func (s *settings) storeFlags() string {
 	text := ""
 	for _, f := range [][2]string{{"--driver", s.Driver}, {"--start-command", s.Start}, {"--claims", s.Claims}, {"--target", strings.Join(s.Targets, ",")},
 		{"--container", strings.Join(s.Containers, ",")}, {"--peer-transport", s.PeerTransport}} {
-		if f[1] != "" && f != [2]string{"--driver", DriverNative} {
+		if f[1] != "" && f != [2]string{"--driver", driverNative} {
 			text += " " + f[0] + " " + quote.Word(f[1])
 		}
 	}

@@ -10,49 +10,49 @@ import (
 	"github.com/lockstepdb/lockstep/sim/plan"
 )
 
-// Network says what lies between the nodes.
-type Network string
+// networkKind says what lies between the nodes.
+type networkKind string
 
 const (
-	// Proxies need no privileges.
-	Proxies Network = "proxies"
-	// Namespaces are the kernel's own network.
-	Namespaces Network = "namespaces"
+	// networkProxies need no privileges.
+	networkProxies networkKind = "proxies"
+	// networkNamespaces are the kernel's own network.
+	networkNamespaces networkKind = "namespaces"
 )
 
-// Kinds are the faults that such a network is made for.
-func (n Network) Kinds() []plan.Kind {
-	if n == Namespaces {
+// faultKinds are the faults that such a network is made for.
+func (n networkKind) faultKinds() []plan.Kind {
+	if n == networkNamespaces {
 		return faults.Kinds()
 	}
 	return faults.Streams()
 }
 
 // Set takes a flag's value.
-func (n *Network) Set(text string) error {
-	if *n = Network(text); *n != Proxies && *n != Namespaces {
-		return fmt.Errorf("use %s or %s", Proxies, Namespaces)
+func (n *networkKind) Set(text string) error {
+	if *n = networkKind(text); *n != networkProxies && *n != networkNamespaces {
+		return fmt.Errorf("use %s or %s", networkProxies, networkNamespaces)
 	}
 	return nil
 }
 
 // String and Type are for the flag, too.
-func (n *Network) String() string { return string(*n) }
+func (n *networkKind) String() string { return string(*n) }
 
 // Type names what the flag takes.
-func (n *Network) Type() string { return "network" }
+func (n *networkKind) Type() string { return "network" }
 
-// enter has the process begin again where the network can be made.
-func (n Network) enter() error {
-	if n != Namespaces {
+// enterNamespace has the process begin again where the network can be made.
+func (n networkKind) enterNamespace() error {
+	if n != networkNamespaces {
 		return nil
 	}
-	return exit.Wrap(exit.Usage, fmt.Sprintf("take --network %s without them", Proxies), netns.Enter())
+	return exit.Wrap(exit.Usage, fmt.Sprintf("take --network %s without them", networkProxies), netns.Enter())
 }
 
-// links makes the network; nil stands for proxies, which the cluster makes itself.
-func (n Network) links() (cluster.Links, error) {
-	if n != Namespaces {
+// newLinks makes the network; nil stands for proxies, which the cluster makes itself.
+func (n networkKind) newLinks() (cluster.Links, error) {
+	if n != networkNamespaces {
 		return nil, nil
 	}
 	return netns.New()

@@ -14,40 +14,40 @@ import (
 	"github.com/lockstepdb/lockstep/internal/lib/human"
 )
 
-// print shows what a run did and found.
-func (s *Settings) print(r *run.Result, dir string) {
+// printResult shows what a run did and found.
+func (s *settings) printResult(r *run.Result, dir string) {
 	t := tabwriter.NewWriter(s.Out, 0, 0, 2, ' ', 0)
 	row := func(name, format string, args ...any) { fmt.Fprintf(t, "%s\t%s\n", name, fmt.Sprintf(format, args...)) }
 	total := r.Load.Total
 	leases := ""
-	if (s.Driver == DriverNative || s.Driver == DriverEtcdAPI) && len(s.Targets) == 0 {
-		leases = fmt.Sprintf(", lease reads %v, peer transport %s", r.Options.Plan.Node.LeaseReads, s.peerTransport(r.Options.Plan))
+	if (s.Driver == driverNative || s.Driver == driverEtcdAPI) && len(s.Targets) == 0 {
+		leases = fmt.Sprintf(", lease reads %v, peer transport %s", r.Options.Plan.Node.LeaseReads, s.choosePeerTransport(r.Options.Plan))
 	}
 	row("seed", "%d, %s%s", r.Options.Plan.Seed, human.Count(r.Options.Plan.Nodes, "node"), leases)
 	row("store", "%v", r.Options.Driver.Claims())
 	row("load", "%.0f s, %s operations, then %s reads to verify the keys", r.Length.Seconds(), human.Thousands(total.All()), human.Thousands(r.KeysRead))
 	row("throughput", "%s acknowledged/s outside of faults, %s/s over all", human.Thousands(int(r.Calm())), human.Thousands(perSecond(total.Acknowledged(), r.Length)))
-	row("latency", "median %v, p99 %v, p99.9 %v", short(total.Latencies.Quantile(.5)), short(total.Latencies.Quantile(.99)), short(total.Latencies.Quantile(.999)))
-	row("unavailable", "longest window without an acknowledged write: %v, at %.1f s", short(r.Load.Longest.Length()), r.Load.Longest.From.Seconds())
-	row("recovery", "%s", recovery(r))
+	row("latency", "median %v, p99 %v, p99.9 %v", roundDuration(total.Latencies.Quantile(.5)), roundDuration(total.Latencies.Quantile(.99)), roundDuration(total.Latencies.Quantile(.999)))
+	row("unavailable", "longest window without an acknowledged write: %v, at %.1f s", roundDuration(r.Load.Longest.Length()), r.Load.Longest.From.Seconds())
+	row("recovery", "%s", formatRecovery(r))
 	row("contended", "%s operations overlapped another one on their key", human.Thousands(r.Contended))
-	if most := mostHeld(r); most != "" {
+	if most := formatPeakUsage(r); most != "" {
 		row("nodes held", "%s", most)
 	}
 	row("check", "%s: %s of %s operations checked, on %s keys, in %v", r.Check.Verdict,
-		human.Thousands(r.Check.Checked), human.Thousands(r.Check.Operations), human.Thousands(r.KeysChecked()), short(r.CheckTook))
+		human.Thousands(r.Check.Checked), human.Thousands(r.Check.Operations), human.Thousands(r.KeysChecked()), roundDuration(r.CheckTook))
 	for _, c := range r.Checks() {
 		row(c.Name, "%s: %s", c.Verdict, c.Detail)
 	}
 	t.Flush()
 	s.printOperations(r)
 	s.printFaults(r)
-	fmt.Fprintf(s.Out, "\n%s\n", verdictLine(r))
+	fmt.Fprintf(s.Out, "\n%s\n", formatVerdict(r))
 	fmt.Fprintf(s.Out, "see %s; the same faults again: %s\n", dir, r.Options.Command)
 }
 
-// mostHeld is what a node held at most, and how many processes could be checked by it.
-func mostHeld(r *run.Result) string {
+// formatPeakUsage is what a node held at most, and how many processes could be checked by it.
+func formatPeakUsage(r *run.Result) string {
 	most := map[string]float64{}
 	for _, u := range r.Usage {
 		for name, v := range u.Most {
@@ -61,7 +61,7 @@ func mostHeld(r *run.Result) string {
 		most["go_goroutines"], most["process_open_fds"], most["process_resident_memory_bytes"]/1e6, r.LivesJudged)
 }
 
-func (s *Settings) printOperations(r *run.Result) {
+func (s *settings) printOperations(r *run.Result) {
 	fmt.Fprintln(s.Out, "\noperations, by kind and then by client")
 	t := tabwriter.NewWriter(s.Out, 0, 0, 2, ' ', tabwriter.AlignRight)
 	fmt.Fprintln(t, "  \tdone\tcondition failed\trefused\tunknown\t")
@@ -77,13 +77,13 @@ func (s *Settings) printOperations(r *run.Result) {
 	t.Flush()
 }
 
-func (s *Settings) printFaults(r *run.Result) {
+func (s *settings) printFaults(r *run.Result) {
 	fmt.Fprintln(s.Out, "\nfaults")
 	t := tabwriter.NewWriter(s.Out, 0, 0, 2, ' ', 0)
 	for _, l := range r.Kinds() {
 		text := ""
 		if l.Judged > 0 {
-			text = "recovered within " + short(l.Worst).String()
+			text = "recovered within " + roundDuration(l.Worst).String()
 		}
 		if l.NotRun > 0 {
 			text += fmt.Sprintf("  %d not run: %s", l.NotRun, l.Why)
@@ -93,7 +93,7 @@ func (s *Settings) printFaults(r *run.Result) {
 	t.Flush()
 }
 
-func verdictLine(r *run.Result) string {
+func formatVerdict(r *run.Result) string {
 	text := r.Verdict().String()
 	for _, why := range append(slices.Clone(r.Failures), r.Unchecked...) {
 		text += "\n  " + why
@@ -101,8 +101,8 @@ func verdictLine(r *run.Result) string {
 	return text
 }
 
-// recovery sums up how long the cluster took after the faults of which that can be said.
-func recovery(r *run.Result) string {
+// formatRecovery sums up how long the cluster took after the faults of which that can be said.
+func formatRecovery(r *run.Result) string {
 	judged := 0
 	for _, k := range r.Kinds() {
 		judged += k.Judged
@@ -110,20 +110,20 @@ func recovery(r *run.Result) string {
 	if judged == 0 {
 		return "not measured after any fault"
 	}
-	return fmt.Sprintf("within %v, measured after %s", short(r.WorstRecovery()), human.Count(judged, "fault"))
+	return fmt.Sprintf("within %v, measured after %s", roundDuration(r.WorstRecovery()), human.Count(judged, "fault"))
 }
 
 func perSecond(n int, d time.Duration) int { return int(float64(n) / max(d.Seconds(), 1e-9)) }
 
-func short(d time.Duration) time.Duration {
+func roundDuration(d time.Duration) time.Duration {
 	if d > time.Second {
 		return d.Round(10 * time.Millisecond)
 	}
 	return d.Round(10 * time.Microsecond)
 }
 
-// summary is what --json prints, and what summary.json holds.
-type summary struct {
+// summaryJSON is what --json prints, and what summary.json holds.
+type summaryJSON struct {
 	Verdict        string                     `json:"verdict"`
 	Failures       []string                   `json:"failures"`
 	Unchecked      []string                   `json:"unchecked"`
@@ -150,13 +150,13 @@ type summary struct {
 	coordination.Report
 }
 
-func summaryOf(r *run.Result, dir string) summary {
+func newSummaryJSON(r *run.Result, dir string) summaryJSON {
 	c := r.Load.Total.Counts
 	etcd := ""
 	if r.EtcdCheck != nil {
 		etcd = r.EtcdCheck.Verdict.String()
 	}
-	return summary{Verdict: r.Verdict().String(), Failures: append([]string{}, r.Failures...), Unchecked: append([]string{}, r.Unchecked...), Dir: dir,
+	return summaryJSON{Verdict: r.Verdict().String(), Failures: append([]string{}, r.Failures...), Unchecked: append([]string{}, r.Unchecked...), Dir: dir,
 		Replay: r.Options.Command, Seed: r.Options.Plan.Seed, Nodes: r.Options.Plan.Nodes, Seconds: r.Length.Seconds(), Operations: c.All(),
 		Outcomes: map[string]int{"done": c.Done, "condition-failed": c.ConditionFailed, "refused": c.Refused, "unknown": c.Unknown},
 		ByKind:   r.Load.ByKind, ByWay: r.Load.ByWay, CalmPerSecond: r.Calm(), MedianNS: r.Load.Total.Latencies.Quantile(.5), P99NS: r.Load.Total.Latencies.Quantile(.99),
@@ -164,6 +164,6 @@ func summaryOf(r *run.Result, dir string) summary {
 		CheckedVerdict: r.Check.Verdict.String(), Faults: r.Kinds(), Usage: r.Usage, EtcdVerdict: etcd, Report: r.Coordination}
 }
 
-func (s *Settings) printJSON(r *run.Result, dir string) error {
-	return json.NewEncoder(s.Out).Encode(summaryOf(r, dir))
+func (s *settings) printJSON(r *run.Result, dir string) error {
+	return json.NewEncoder(s.Out).Encode(newSummaryJSON(r, dir))
 }

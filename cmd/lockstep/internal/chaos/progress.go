@@ -10,8 +10,8 @@ import (
 	"github.com/lockstepdb/lockstep/internal/lib/human"
 )
 
-// line says how the run goes.
-func line(p run.Progress) string {
+// formatProgress says how the run goes.
+func formatProgress(p run.Progress) string {
 	if p.Phase != "faults" {
 		return p.Phase
 	}

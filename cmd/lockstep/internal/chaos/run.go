@@ -29,16 +29,16 @@ const (
 	spreadKeys = 5000
 )
 
-// Run does what the settings say. Its error carries the exit code.
-func Run(ctx context.Context, s Settings) error {
-	p, err := s.plan()
+// runChaos does what the settings say. Its error carries the exit code.
+func runChaos(ctx context.Context, s settings) error {
+	p, err := s.loadPlan()
 	if err != nil {
 		return err
 	}
-	if err := s.Network.enter(); err != nil {
+	if err := s.Network.enterNamespace(); err != nil {
 		return err
 	}
-	d, err := s.driver(p)
+	d, err := s.newDriver(p)
 	if err != nil {
 		return err
 	}
@@ -53,8 +53,8 @@ func Run(ctx context.Context, s Settings) error {
 		return err
 	}
 	show := progress.NewLine(s.Errs)
-	o := s.options(d, p, dir, show)
-	if o.Links, err = s.Network.links(); err != nil {
+	o := s.runOptions(d, p, dir, show)
+	if o.Links, err = s.Network.newLinks(); err != nil {
 		return exit.Wrap(exit.Failure, "", fmt.Errorf("no network could be made: %w", err))
 	}
 	r, err := run.Run(ctx, o)
@@ -62,16 +62,16 @@ func Run(ctx context.Context, s Settings) error {
 	if err != nil {
 		return exit.Wrap(exit.Failure, "see "+dir, err)
 	}
-	return s.finish(r, dir)
+	return s.reportResult(r, dir)
 }
 
 // Plan returns what would be run.
-func (s *Settings) plan() (*faults.Plan, error) {
+func (s *settings) loadPlan() (*faults.Plan, error) {
 	if s.File == "" {
 		if len(s.Targets) > 0 {
 			s.Nodes = len(s.Targets)
 		}
-		return s.Draw(), nil
+		return s.drawPlan(), nil
 	}
 	var text []byte
 	var err error
@@ -93,13 +93,13 @@ func (s *Settings) plan() (*faults.Plan, error) {
 	return p, nil
 }
 
-// Draw makes the plan of the seed.
-func (s *Settings) Draw() *faults.Plan {
+// drawPlan makes the plan of the seed.
+func (s *settings) drawPlan() *faults.Plan {
 	return faults.Draw(faults.Shape{Seed: s.Seed, Nodes: s.Nodes, For: plan.Duration(s.For), Kinds: s.Faults, Clients: s.Clients})
 }
 
 // writePlans writes the plan, and what the simulator can try of it.
-func (s *Settings) writePlans(p *faults.Plan, dir string) error {
+func (s *settings) writePlans(p *faults.Plan, dir string) error {
 	text, err := faults.Encode(p)
 	if err != nil {
 		return err
@@ -117,24 +117,24 @@ func (s *Settings) writePlans(p *faults.Plan, dir string) error {
 	return os.WriteFile(filepath.Join(dir, "sim.yaml"), text, 0o644)
 }
 
-func (s *Settings) options(d driver.Driver, p *faults.Plan, dir string, show *progress.Line) run.Options {
+func (s *settings) runOptions(d driver.Driver, p *faults.Plan, dir string, show *progress.Line) run.Options {
 	return run.Options{Driver: d, Plan: p, Dir: dir, Targets: s.Targets, Containers: s.Containers,
-		Command: s.replay(dir), Clients: s.Clients, Rate: s.Rate, Hot: hotKeys, Spread: spreadKeys,
+		Command: s.replayCommand(dir), Clients: s.Clients, Rate: s.Rate, Hot: hotKeys, Spread: spreadKeys,
 		Coordination: s.Coordination,
 		Memory:       int64(s.DiskSize), FullAt: segmentBytes - 1, Reserve: diskReserve,
-		Progress: func(p run.Progress) { show.Show(p.Phase, line(p)) }}
+		Progress: func(p run.Progress) { show.Show(p.Phase, formatProgress(p)) }}
 }
 
-// replay is the command that carries out the same faults again.
-func (s *Settings) replay(dir string) string {
-	text := s.Command + s.store()
-	if s.Network != Proxies {
+// replayCommand is the command that carries out the same faults again.
+func (s *settings) replayCommand(dir string) string {
+	text := s.Command + s.storeFlags()
+	if s.Network != networkProxies {
 		text += " --network " + string(s.Network)
 	}
-	if s.Clients != ClientsDefault {
+	if s.Clients != defaultClients {
 		text += fmt.Sprintf(" --clients %d", s.Clients)
 	}
-	if s.Rate != RateDefault {
+	if s.Rate != defaultRate {
 		text += fmt.Sprintf(" --rate %d", s.Rate)
 	}
 	if !s.Coordination {
@@ -146,9 +146,9 @@ func (s *Settings) replay(dir string) string {
 	return fmt.Sprintf("%s --plan %s", text, filepath.Join(dir, "plan.yaml"))
 }
 
-// finish writes, prints and checks what was found.
-func (s *Settings) finish(r *run.Result, dir string) error {
-	if err := s.write(r, dir); err != nil {
+// reportResult writes, prints and checks what was found.
+func (s *settings) reportResult(r *run.Result, dir string) error {
+	if err := s.writeReports(r, dir); err != nil {
 		return err
 	}
 	if s.JSON {
@@ -156,13 +156,13 @@ func (s *Settings) finish(r *run.Result, dir string) error {
 			return err
 		}
 	} else {
-		s.print(r, dir)
+		s.printResult(r, dir)
 	}
-	return s.judge(r, dir)
+	return s.exitError(r, dir)
 }
 
-// judge returns the exit code.
-func (s *Settings) judge(r *run.Result, dir string) error {
+// exitError returns the exit code.
+func (s *settings) exitError(r *run.Result, dir string) error {
 	switch r.Verdict() {
 	case run.Failed:
 		return exit.New(exit.Failure, "see "+dir, "%s", r.Failures[0])

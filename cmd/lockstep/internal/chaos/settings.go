@@ -12,12 +12,12 @@ import (
 
 // What a run takes unless it is told otherwise.
 const (
-	ClientsDefault = 96
-	RateDefault    = 2000
+	defaultClients = 96
+	defaultRate    = 2000
 )
 
-// Settings are what the command line says.
-type Settings struct {
+// settings are what the command line says.
+type settings struct {
 	Seed   uint64
 	For    time.Duration
 	Nodes  int
@@ -32,8 +32,8 @@ type Settings struct {
 	// Load.
 	Clients, Rate int
 	Coordination  bool // watchers, leases and locks, too
-	Network       Network
-	// PeerTransport is one of PeerTransports; empty: the plan's seed decides.
+	Network       networkKind
+	// PeerTransport is one of peerTransports; empty: the plan's seed decides.
 	PeerTransport string
 	// DiskSize gives each node a file system of its own in memory; 0: none.
 	DiskSize host.Size

@@ -13,9 +13,9 @@ import (
 	"github.com/lockstepdb/lockstep/linearizability/report"
 )
 
-// write puts what was found into the run's folder.
-func (s *Settings) write(r *run.Result, dir string) error {
-	text, err := json.MarshalIndent(summaryOf(r, dir), "", "  ")
+// writeReports puts what was found into the run's folder.
+func (s *settings) writeReports(r *run.Result, dir string) error {
+	text, err := json.MarshalIndent(newSummaryJSON(r, dir), "", "  ")
 	if err != nil {
 		return err
 	}

@@ -13,7 +13,7 @@ import (
 )
 
 func NewCommand() *cobra.Command {
-	var s Settings
+	var s settings
 	c := &cobra.Command{
 		Use:   "check [FILE...]",
 		Short: "Check whether recorded histories are linearizable",
@@ -32,12 +32,12 @@ be read.`,
   lockstep check --format jepsen-log --model cas-register --budget 30s,50000000 etcd_*.log
   lockstep check --json < history.jsonl`,
 		RunE: func(c *cobra.Command, given []string) error {
-			if err := studySettings(c, &s, given); err != nil {
+			if err := completeSettings(c, &s, given); err != nil {
 				return err
 			}
 			ctx, stop := cli.NotifyContext(c, os.Interrupt, syscall.SIGTERM)
 			defer stop()
-			return Run(ctx, s)
+			return checkFiles(ctx, s)
 		},
 	}
 	f := c.Flags()
@@ -56,8 +56,8 @@ be read.`,
 	return c
 }
 
-// studySettings completes what the flags give, and says what is wrong with them.
-func studySettings(c *cobra.Command, s *Settings, given []string) error {
+// completeSettings completes what the flags give, and says what is wrong with them.
+func completeSettings(c *cobra.Command, s *settings, given []string) error {
 	s.Files, s.JSON = given, cli.WantsJSON(c)
 	s.In, s.Out, s.Errs = c.InOrStdin(), c.OutOrStdout(), c.ErrOrStderr()
 	s.InitialGiven = c.Flags().Changed("initial")
@@ -68,7 +68,7 @@ func studySettings(c *cobra.Command, s *Settings, given []string) error {
 	if s.Model != "" && !slices.Contains(readers.Models, s.Model) {
 		return cli.Usagef(c, "unknown model %q: use %s", s.Model, strings.Join(readers.Models, ", "))
 	}
-	if err := studyReports(c, s); err != nil {
+	if err := assignStdout(c, s); err != nil {
 		return err
 	}
 	if s.Workers < 0 {
@@ -86,13 +86,13 @@ func studySettings(c *cobra.Command, s *Settings, given []string) error {
 	return nil
 }
 
-// studyReports gives standard output to the report that is to go there, and standard error to the rest.
-func studyReports(c *cobra.Command, s *Settings) error {
+// assignStdout gives standard output to the report that is to go there, and standard error to the rest.
+func assignStdout(c *cobra.Command, s *settings) error {
 	var wanted []string
 	for _, w := range []struct {
 		flag string
 		is   bool
-	}{{"--html -", s.HTML == Standard}, {"--junit -", s.JUnit == Standard}, {"--json", s.JSON}} {
+	}{{"--html -", s.HTML == stdio}, {"--junit -", s.JUnit == stdio}, {"--json", s.JSON}} {
 		if w.is {
 			wanted = append(wanted, w.flag)
 		}
@@ -100,7 +100,7 @@ func studyReports(c *cobra.Command, s *Settings) error {
 	switch {
 	case len(wanted) > 1:
 		return cli.Usagef(c, "%s and %s both want standard output", wanted[0], wanted[1])
-	case s.HTML == Standard && len(s.Files) > 1:
+	case s.HTML == stdio && len(s.Files) > 1:
 		return cli.Usagef(c, "--html - is one page, and there are %d histories: name a directory for their pages", len(s.Files))
 	case len(wanted) > 0 && !s.JSON:
 		s.Out, s.Reports = s.Errs, s.Out

@@ -20,37 +20,37 @@ var indexPage = page.New(page.Source{HTML: indexText, Style: page.Document + `
 .good { color: var(--good); } .bad { color: var(--bad); font-weight: 600; }
 .open { color: var(--open); font-weight: 600; }`})
 
-// row is a line of the index.
-type row struct {
+// indexRow is a line of the index.
+type indexRow struct {
 	File, Page, Verdict, Sentence string
 	Operations                    int
 	Class                         page.Standing
 }
 
-// gravest is the order of the verdicts in the index.
-var gravest = []string{"violation", "unreadable", "undecided", "linearizable"}
+// verdictsBySeverity is the order of the verdicts in the index.
+var verdictsBySeverity = []string{"violation", "unreadable", "undecided", "linearizable"}
 
-var standings = map[string]page.Standing{
+var verdictStyles = map[string]page.Standing{
 	"violation": page.Bad, "unreadable": page.Bad, "undecided": page.Open, "linearizable": page.Good,
 }
 
-// index lists the pages, the gravest first, if there is a directory of them. With knownAnswers a
+// writeIndex lists the pages, the gravest first, if there is a directory of them. With knownAnswers a
 // violation is expected, and only a wrong answer is shown as bad.
-func (o *output) index(all []checked, knownAnswers bool) error {
+func (o *reportWriter) writeIndex(all []fileResult, knownAnswers bool) error {
 	if o.dir == "" {
 		return nil
 	}
-	all = slices.SortedStableFunc(slices.Values(all), func(a, b checked) int {
-		return cmp.Compare(slices.Index(gravest, a.standing()), slices.Index(gravest, b.standing()))
+	all = slices.SortedStableFunc(slices.Values(all), func(a, b fileResult) int {
+		return cmp.Compare(slices.Index(verdictsBySeverity, a.verdictName()), slices.Index(verdictsBySeverity, b.verdictName()))
 	})
-	var rows, wrong []row
+	var rows, wrong []indexRow
 	count := map[string]int{}
 	for _, c := range all {
-		r := row{File: c.name, Page: c.page, Verdict: c.standing(), Operations: c.Result.Operations, Sentence: sentence(c)}
+		r := indexRow{File: c.name, Page: c.page, Verdict: c.verdictName(), Operations: c.Result.Operations, Sentence: firstExplanation(c)}
 		count[r.Verdict]++
-		r.Class = standings[r.Verdict]
+		r.Class = verdictStyles[r.Verdict]
 		if knownAnswers {
-			if err := answer(c); err != nil {
+			if err := verifyKnownAnswer(c); err != nil {
 				r.Class, r.Verdict, r.Sentence = page.Bad, "wrong answer", err.Error()
 				wrong = append(wrong, r)
 				continue
@@ -62,7 +62,7 @@ func (o *output) index(all []checked, knownAnswers bool) error {
 	rows = append(wrong, rows...)
 
 	var counts []string
-	for _, name := range gravest {
+	for _, name := range verdictsBySeverity {
 		if count[name] > 0 {
 			counts = append(counts, fmt.Sprintf("%d %s", count[name], name))
 		}
@@ -81,8 +81,8 @@ func (o *output) index(all []checked, knownAnswers bool) error {
 	return o.write(filepath.Join(o.dir, "index.html"), b.Bytes())
 }
 
-// sentence returns the first that explains a violation, or why a history is undecided.
-func sentence(c checked) string {
+// firstExplanation returns the first that explains a violation, or why a history is undecided.
+func firstExplanation(c fileResult) string {
 	for _, x := range c.Result.Contradictions {
 		return x.Sentence
 	}

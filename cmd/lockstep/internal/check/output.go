@@ -12,24 +12,24 @@ import (
 	"github.com/lockstepdb/lockstep/linearizability/report"
 )
 
-// output is the files that are written: one page for one history, or a folder with a page each and an index; and JUnit.
-type output struct {
+// reportWriter is the files that are written: one page for one history, or a folder with a page each and an index; and JUnit.
+type reportWriter struct {
 	file      string // one page
 	dir       string // or a folder
 	junitFile string
-	taken     map[string]bool
-	standard  io.Writer // of a report whose file is "-"
+	usedNames map[string]bool
+	stdout    io.Writer // of a report whose file is "-"
 }
 
-// Standard stands for standard input or output where a file is named.
-const Standard = "-"
+// stdio stands for standard input or output where a file is named.
+const stdio = "-"
 
-// newOutput prepares the places, so that a long check does not end with a report that can't be written. A folder of pages is meant when there
+// newReportWriter prepares the places, so that a long check does not end with a report that can't be written. A folder of pages is meant when there
 // are several histories, or the path is one or ends like one.
-func newOutput(s *Settings) (*output, error) {
-	out := &output{junitFile: s.JUnit, taken: map[string]bool{"index.html": true}, standard: s.Reports}
-	if s.HTML == Standard {
-		out.file = Standard
+func newReportWriter(s *settings) (*reportWriter, error) {
+	out := &reportWriter{junitFile: s.JUnit, usedNames: map[string]bool{"index.html": true}, stdout: s.Reports}
+	if s.HTML == stdio {
+		out.file = stdio
 	} else if s.HTML != "" {
 		at, err := os.Stat(s.HTML)
 		folder := err == nil && at.IsDir() || strings.HasSuffix(s.HTML, "/")
@@ -42,44 +42,44 @@ func newOutput(s *Settings) (*output, error) {
 			out.file = s.HTML
 		}
 	}
-	return out, out.prepare()
+	return out, out.checkWritable()
 }
 
-// prepare makes the folders and tries the files.
-func (o *output) prepare() error {
+// checkWritable makes the folders and tries the files.
+func (o *reportWriter) checkWritable() error {
 	if o.dir != "" {
 		if err := os.MkdirAll(o.dir, 0o755); err != nil {
-			return unwritable(err)
+			return unwritableError(err)
 		}
 	}
 	for _, file := range []string{o.file, o.junitFile} {
-		if file == "" || file == Standard {
+		if file == "" || file == stdio {
 			continue
 		}
 		if err := os.MkdirAll(filepath.Dir(file), 0o755); err != nil {
-			return unwritable(err)
+			return unwritableError(err)
 		}
 		if found, err := os.Stat(file); err == nil && !found.IsDir() && !found.Mode().IsRegular() {
 			continue // who reads a pipe would take this for the end of the report
 		}
 		f, err := os.OpenFile(file, os.O_WRONLY|os.O_CREATE, 0o644)
 		if err != nil {
-			return unwritable(err)
+			return unwritableError(err)
 		}
 		f.Close()
 	}
 	return nil
 }
 
-func unwritable(err error) error {
+func unwritableError(err error) error {
 	return exit.Wrap(exit.Usage, "name another place for the report", err)
 }
 
-// page writes the page of one history.
-func (o *output) page(c *checked) error {
+// writePage writes the page of one history.
+func (o *reportWriter) writePage(c *fileResult) error {
 	path := o.file
 	if o.dir != "" {
-		c.page = o.name(c.name)
+		c.page = o.uniquePageName(c.name)
 		path = filepath.Join(o.dir, c.page)
 	}
 	if c.err != nil {
@@ -96,18 +96,18 @@ func (o *output) page(c *checked) error {
 	return o.write(path, b.Bytes())
 }
 
-func (o *output) write(path string, b []byte) error {
+func (o *reportWriter) write(path string, b []byte) error {
 	var err error
-	if path == Standard {
-		_, err = o.standard.Write(b)
+	if path == stdio {
+		_, err = o.stdout.Write(b)
 	} else {
 		err = os.WriteFile(path, b, 0o644)
 	}
 	return exit.Wrap(exit.BadData, "the report is incomplete", err)
 }
 
-// name returns a page's file name, which no other page has.
-func (o *output) name(file string) string {
+// uniquePageName returns a page's file name, which no other page has.
+func (o *reportWriter) uniquePageName(file string) string {
 	clean := strings.Trim(strings.Map(func(r rune) rune {
 		if r == '/' || r == '\\' || r == ':' || r == ' ' {
 			return '-'
@@ -115,15 +115,15 @@ func (o *output) name(file string) string {
 		return r
 	}, filepath.ToSlash(file)), "-.")
 	name := clean + ".html"
-	for i := 2; o.taken[name]; i++ {
+	for i := 2; o.usedNames[name]; i++ {
 		name = fmt.Sprintf("%s-%d.html", clean, i)
 	}
-	o.taken[name] = true
+	o.usedNames[name] = true
 	return name
 }
 
-// junit writes the file for build servers.
-func (o *output) junit(all []report.Checked) error {
+// writeJUnit writes the file for build servers.
+func (o *reportWriter) writeJUnit(all []report.Checked) error {
 	if o.junitFile == "" {
 		return nil
 	}

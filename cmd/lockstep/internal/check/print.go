@@ -12,14 +12,14 @@ import (
 	"github.com/lockstepdb/lockstep/linearizability/verdict"
 )
 
-// print shows one file's verdict, its keys, and why it is violated.
-func (s *Settings) print(c checked) {
+// printResult shows one file's verdict, its keys, and why it is violated.
+func (s *settings) printResult(c fileResult) {
 	if c.err != nil {
 		fmt.Fprintf(s.Out, "%s: %s\n", c.name, c.Unread)
 		return
 	}
-	fmt.Fprintf(s.Out, "%s: %s (%s, %s)\n", c.name, c.Result.Verdict, counts(c), time.Duration(c.Nanoseconds).Round(time.Millisecond))
-	for _, line := range remarks(c) {
+	fmt.Fprintf(s.Out, "%s: %s (%s, %s)\n", c.name, c.Result.Verdict, formatCounts(c), time.Duration(c.Nanoseconds).Round(time.Millisecond))
+	for _, line := range historyNotes(c) {
 		fmt.Fprintln(s.Out, "  "+line)
 	}
 	s.printKeys(c.History, c.Result)
@@ -33,20 +33,20 @@ func (s *Settings) print(c checked) {
 	}
 }
 
-func counts(c checked) string {
-	return fmt.Sprintf("%s, %d checked, %s", amount(c.Result.Operations, "operation"), c.Result.Checked, amount(c.History.KeyCount(), "key"))
+func formatCounts(c fileResult) string {
+	return fmt.Sprintf("%s, %d checked, %s", pluralize(c.Result.Operations, "operation"), c.Result.Checked, pluralize(c.History.KeyCount(), "key"))
 }
 
-// amount returns "1 key", "2 keys".
-func amount(n int, of string) string {
+// pluralize returns "1 key", "2 keys".
+func pluralize(n int, of string) string {
 	if n == 1 {
 		return "1 " + of
 	}
 	return fmt.Sprintf("%d %ss", n, of)
 }
 
-// remarks are what a reader should know of a history besides its verdict.
-func remarks(c checked) []string {
+// historyNotes are what a reader should know of a history besides its verdict.
+func historyNotes(c fileResult) []string {
 	var lines []string
 	if c.Result.Reason != "" {
 		lines = append(lines, c.Result.Reason)
@@ -65,11 +65,11 @@ func remarks(c checked) []string {
 	return lines
 }
 
-// alikeMax is how many undecided keys of one reason are listed; the rest are counted.
-const alikeMax = 10
+// undecidedPerReasonMax is how many undecided keys of one reason are listed; the rest are counted.
+const undecidedPerReasonMax = 10
 
 // printKeys shows a line for each key, or with Quiet only for those with a problem.
-func (s *Settings) printKeys(h *history.History, r verdict.Result) {
+func (s *settings) printKeys(h *history.History, r verdict.Result) {
 	t := tabwriter.NewWriter(s.Out, 0, 0, 2, ' ', 0)
 	header := false
 	alike := map[string]int{}
@@ -82,7 +82,7 @@ func (s *Settings) printKeys(h *history.History, r verdict.Result) {
 			if alike[k.Reason] == 0 {
 				reasons = append(reasons, k.Reason)
 			}
-			if alike[k.Reason]++; alike[k.Reason] > alikeMax {
+			if alike[k.Reason]++; alike[k.Reason] > undecidedPerReasonMax {
 				continue
 			}
 		}
@@ -98,25 +98,25 @@ func (s *Settings) printKeys(h *history.History, r verdict.Result) {
 	}
 	t.Flush()
 	for _, reason := range reasons {
-		if more := alike[reason] - alikeMax; more > 0 {
-			fmt.Fprintf(s.Out, "  and %s: %s\n", amount(more, "more key"), reason)
+		if more := alike[reason] - undecidedPerReasonMax; more > 0 {
+			fmt.Fprintf(s.Out, "  and %s: %s\n", pluralize(more, "more key"), reason)
 		}
 	}
 }
 
 // printContradiction shows the sentence and the operations that it speaks of.
-func (s *Settings) printContradiction(h *history.History, c *verdict.Contradiction) {
+func (s *settings) printContradiction(h *history.History, c *verdict.Contradiction) {
 	fmt.Fprintf(s.Out, "\n  %s: %s\n", c.Kind, c.Sentence)
 	t := tabwriter.NewWriter(s.Out, 0, 0, 2, ' ', 0)
-	origin := earliest(h, c.Operations)
+	origin := earliestInvoke(h, c.Operations)
 	for _, i := range c.Operations {
 		o := &h.Operations[i]
-		fmt.Fprintf(t, "    %s\t%s\t%s\t%s\n", h.ClientName(o.Client), h.Call(o)+" → "+o.Result(), span(h, o, origin), line(o))
+		fmt.Fprintf(t, "    %s\t%s\t%s\t%s\n", h.ClientName(o.Client), h.Call(o)+" → "+o.Result(), formatInterval(h, o, origin), formatLine(o))
 	}
 	t.Flush()
 }
 
-func earliest(h *history.History, indices []int32) int64 {
+func earliestInvoke(h *history.History, indices []int32) int64 {
 	first := history.Forever
 	for _, i := range indices {
 		first = min(first, h.Operations[i].Invoke)
@@ -124,8 +124,8 @@ func earliest(h *history.History, indices []int32) int64 {
 	return first
 }
 
-// span shows when an operation was under way, counted from the first that is shown; nothing where the record has no clock.
-func span(h *history.History, o *history.Operation, origin int64) string {
+// formatInterval shows when an operation was under way, counted from the first that is shown; nothing where the record has no clock.
+func formatInterval(h *history.History, o *history.Operation, origin int64) string {
 	invoke := "+" + time.Duration(o.Invoke-origin).String()
 	switch {
 	case h.Origin.Untimed:
@@ -136,21 +136,21 @@ func span(h *history.History, o *history.Operation, origin int64) string {
 	return invoke + " to +" + time.Duration(o.Return-origin).String()
 }
 
-func line(o *history.Operation) string {
+func formatLine(o *history.Operation) string {
 	if o.Line == 0 {
 		return ""
 	}
 	return fmt.Sprintf("line %d", o.Line)
 }
 
-// summary closes the output of several files.
-func (s *Settings) summary(all []checked) {
+// printSummary closes the output of several files.
+func (s *settings) printSummary(all []fileResult) {
 	if len(all) < 2 {
 		return
 	}
 	count := map[string]int{}
 	for _, c := range all {
-		count[c.standing()]++
+		count[c.verdictName()]++
 	}
 	var parts []string
 	for _, name := range []string{"linearizable", "violation", "undecided", "unreadable"} {
@@ -161,8 +161,8 @@ func (s *Settings) summary(all []checked) {
 	fmt.Fprintf(s.Out, "\n%d histories: %s\n", len(all), strings.Join(parts, ", "))
 }
 
-// standing is what became of a file, in a word.
-func (c *checked) standing() string {
+// verdictName is what became of a file, in a word.
+func (c *fileResult) verdictName() string {
 	switch {
 	case c.err == nil:
 		return c.Result.Verdict.String()

@@ -11,44 +11,44 @@ import (
 )
 
 const (
-	// quietFor is how long nothing is shown: most checks end sooner.
-	quietFor = 2 * time.Second
-	// quietElsewhere is the same where there is no terminal.
-	quietElsewhere = 10 * time.Second
-	redrawEvery    = 100 * time.Millisecond
+	// terminalDelay is how long nothing is shown: most checks end sooner.
+	terminalDelay = 2 * time.Second
+	// logDelay is the same where there is no terminal.
+	logDelay       = 10 * time.Second
+	redrawInterval = 100 * time.Millisecond
 
 	barCells = 24
 )
 
-// meter shows on stderr how far the check is: a bar on a terminal, now and then a line elsewhere.
-type meter struct {
-	files int
-	ended chan struct{}
+// progressMeter shows on stderr how far the check is: a bar on a terminal, now and then a line elsewhere.
+type progressMeter struct {
+	files  int
+	stopCh chan struct{}
 
 	mu          sync.Mutex
 	line        *progress.Line
 	file        int
 	name        string
 	began       time.Time // with this file
-	read        int64     // bytes
+	bytesRead   int64     // bytes
 	done, total int       // keys
 	hidden      bool
 	stopped     bool
 }
 
-// startMeter begins to watch; stop ends it.
-func startMeter(out io.Writer, files int) *meter {
-	m := &meter{line: progress.NewLine(out).Quiet(quietFor, quietElsewhere), files: files, ended: make(chan struct{}), hidden: true}
+// startProgressMeter begins to watch; stop ends it.
+func startProgressMeter(out io.Writer, files int) *progressMeter {
+	m := &progressMeter{line: progress.NewLine(out).Delay(terminalDelay, logDelay), files: files, stopCh: make(chan struct{}), hidden: true}
 	go m.run()
 	return m
 }
 
-func (m *meter) run() {
-	t := time.NewTicker(redrawEvery)
+func (m *progressMeter) run() {
+	t := time.NewTicker(redrawInterval)
 	defer t.Stop()
 	for {
 		select {
-		case <-m.ended:
+		case <-m.stopCh:
 			return
 		case <-t.C:
 			m.mu.Lock()
@@ -59,39 +59,39 @@ func (m *meter) run() {
 }
 
 // stop ends it, and leaves no line behind.
-func (m *meter) stop() {
+func (m *progressMeter) stop() {
 	m.hide()
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	if !m.stopped {
 		m.stopped = true
-		close(m.ended)
+		close(m.stopCh)
 	}
 }
 
-// begin turns to a file.
-func (m *meter) begin(i int, name string) {
+// beginFile turns to a file.
+func (m *progressMeter) beginFile(i int, name string) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	m.file, m.name, m.began, m.read, m.done, m.total, m.hidden = i, name, time.Now(), 0, 0, 0, false
+	m.file, m.name, m.began, m.bytesRead, m.done, m.total, m.hidden = i, name, time.Now(), 0, 0, 0, false
 }
 
-// bytes counts what was read.
-func (m *meter) bytes(n int) {
+// addBytes counts what was read.
+func (m *progressMeter) addBytes(n int) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	m.read += int64(n)
+	m.bytesRead += int64(n)
 }
 
-// keys is told how many keys of how many are decided.
-func (m *meter) keys(done, total int) {
+// setKeys is told how many keys of how many are decided.
+func (m *progressMeter) setKeys(done, total int) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	m.done, m.total = done, total
 }
 
 // hide removes the bar, so that results stand on lines of their own.
-func (m *meter) hide() {
+func (m *progressMeter) hide() {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	m.hidden = true
@@ -99,22 +99,22 @@ func (m *meter) hide() {
 }
 
 // show is called with the lock held.
-func (m *meter) show() {
+func (m *progressMeter) show() {
 	if !m.hidden {
-		m.line.Show("", fmt.Sprintf("%s file %d of %d, %s: %s, %s", m.bar(), m.file+1, m.files, m.name, m.what(), time.Since(m.began).Round(time.Second)))
+		m.line.Show("", fmt.Sprintf("%s file %d of %d, %s: %s, %s", m.bar(), m.file+1, m.files, m.name, m.formatPhase(), time.Since(m.began).Round(time.Second)))
 	}
 }
 
-func (m *meter) what() string {
+func (m *progressMeter) formatPhase() string {
 	const mebibyte = 1 << 20
 	if m.total == 0 && m.done == 0 {
-		return fmt.Sprintf("%d MiB read", m.read/mebibyte)
+		return fmt.Sprintf("%d MiB read", m.bytesRead/mebibyte)
 	}
-	return fmt.Sprintf("%d of %s decided", m.done, amount(m.total, "key"))
+	return fmt.Sprintf("%d of %s decided", m.done, pluralize(m.total, "key"))
 }
 
 // bar draws how much of all files is done, where the keys of the current file are its parts.
-func (m *meter) bar() string {
+func (m *progressMeter) bar() string {
 	cells := barCells * m.file / m.files
 	if m.total > 0 {
 		cells += barCells * m.done / m.total / m.files

@@ -14,8 +14,8 @@ import (
 	"github.com/lockstepdb/lockstep/linearizability/verdict"
 )
 
-// checked is one argument: what was found, or why it could not be read or was not reached.
-type checked struct {
+// fileResult is one argument: what was found, or why it could not be read or was not reached.
+type fileResult struct {
 	name string
 	page string // its page in the folder of pages
 	report.Checked
@@ -25,59 +25,59 @@ type checked struct {
 // errInterrupted is why a file was not reached.
 var errInterrupted = errors.New("not checked: interrupted")
 
-// Run checks all files. Its error carries the exit code. When ctx ends, what was not decided by then is undecided.
-func Run(ctx context.Context, s Settings) error {
-	out, err := newOutput(&s)
+// checkFiles checks all files. Its error carries the exit code. When ctx ends, what was not decided by then is undecided.
+func checkFiles(ctx context.Context, s settings) error {
+	out, err := newReportWriter(&s)
 	if err != nil {
 		return err
 	}
-	all := make([]checked, 0, len(s.Files))
-	p := startMeter(s.Errs, len(s.Files))
+	all := make([]fileResult, 0, len(s.Files))
+	p := startProgressMeter(s.Errs, len(s.Files))
 	defer p.stop()
 	var unwritten error
 	for i, name := range s.Files {
-		p.begin(i, name)
-		c := s.one(ctx, name, p)
+		p.beginFile(i, name)
+		c := s.checkFile(ctx, name, p)
 		p.hide()
-		unwritten = errors.Join(unwritten, out.page(&c))
+		unwritten = errors.Join(unwritten, out.writePage(&c))
 		if !s.JSON {
-			s.print(c)
+			s.printResult(c)
 		}
-		all = append(all, c.lean(&s))
+		all = append(all, c.releaseHistory(&s))
 	}
 	p.stop()
-	return errors.Join(s.finish(all, out), unwritten)
+	return errors.Join(s.reportAll(all, out), unwritten)
 }
 
-// one reads and checks one file.
-func (s *Settings) one(ctx context.Context, name string, p *meter) checked {
-	c := checked{name: name}
+// checkFile reads and checks one file.
+func (s *settings) checkFile(ctx context.Context, name string, p *progressMeter) fileResult {
+	c := fileResult{name: name}
 	started := time.Now()
 	if ctx.Err() != nil {
 		c.err = errInterrupted
-	} else if c.History, c.err = s.read(ctx, name, p); ctx.Err() != nil && c.err != nil {
+	} else if c.History, c.err = s.readHistory(ctx, name, p); ctx.Err() != nil && c.err != nil {
 		c.err = errInterrupted
 	}
 	var guess map[int]uint64
 	if c.err == nil {
-		guess, c.err = guessFor(name, c.History)
+		guess, c.err = readGuess(name, c.History)
 	}
 	if c.err != nil {
 		c.History = &history.History{Origin: history.Origin{File: name}}
-		c.Unread = unreadable(c.err)
+		c.Unread = formatReadError(c.err)
 		c.Result.Reason = c.Unread
 		return c
 	}
 	c.Result = linearizability.Check(ctx, c.History, linearizability.Options{
-		Steps: s.Budget.Steps, Time: s.Budget.Time, Workers: s.Workers, Tiers: s.Tiers, Progress: p.keys, Certificates: s.HTML != "", Guess: guess,
+		Steps: s.Budget.Steps, Time: s.Budget.Time, Workers: s.Workers, Tiers: s.Tiers, Progress: p.setKeys, Certificates: s.HTML != "", Guess: guess,
 	})
-	c.Command = s.command(name)
+	c.Command = s.replayCommand(name)
 	c.Nanoseconds = time.Since(started).Nanoseconds()
 	return c
 }
 
-// lean forgets the history unless something still needs it: many files may follow.
-func (c checked) lean(s *Settings) checked {
+// releaseHistory forgets the history unless something still needs it: many files may follow.
+func (c fileResult) releaseHistory(s *settings) fileResult {
 	if !s.JSON && s.JUnit == "" {
 		c.History = &history.History{Origin: c.History.Origin}
 	}
@@ -87,8 +87,8 @@ func (c checked) lean(s *Settings) checked {
 	return c
 }
 
-// finish writes what covers all files and decides how the command ends.
-func (s *Settings) finish(all []checked, out *output) error {
+// reportAll writes what covers all files and decides how the command ends.
+func (s *settings) reportAll(all []fileResult, out *reportWriter) error {
 	reports := make([]report.Checked, 0, len(all))
 	for _, c := range all {
 		reports = append(reports, c.Checked)
@@ -97,20 +97,20 @@ func (s *Settings) finish(all []checked, out *output) error {
 	if s.JSON {
 		unwritten = report.JSON(s.Out, reports)
 	} else {
-		s.summary(all)
+		s.printSummary(all)
 	}
-	unwritten = errors.Join(unwritten, out.index(all, s.KnownAnswers), out.junit(reports))
+	unwritten = errors.Join(unwritten, out.writeIndex(all, s.KnownAnswers), out.writeJUnit(reports))
 	if unwritten != nil {
 		return unwritten
 	}
 	if s.KnownAnswers {
-		return s.answers(all)
+		return s.verifyKnownAnswers(all)
 	}
-	return ending(all)
+	return exitError(all)
 }
 
-// ending turns the verdicts into the command's error: a violation before an unreadable file before what is undecided.
-func ending(all []checked) error {
+// exitError turns the verdicts into the command's error: a violation before an unreadable file before what is undecided.
+func exitError(all []fileResult) error {
 	count := map[verdict.Verdict]int{}
 	var unread []error
 	interrupted := false
@@ -127,21 +127,21 @@ func ending(all []checked) error {
 	}
 	switch {
 	case count[verdict.Violation] > 0:
-		return exit.New(exit.Failure, "", "%s not linearizable", part(count[verdict.Violation], len(all)))
+		return exit.New(exit.Failure, "", "%s not linearizable", formatSubject(count[verdict.Violation], len(all)))
 	case len(unread) == 1:
 		return exit.Wrap(exit.BadData, "", unread[0])
 	case len(unread) > 1:
-		return exit.New(exit.BadData, "see above", "%d of %s can't be read", len(unread), amount(len(all), "file"))
+		return exit.New(exit.BadData, "see above", "%d of %s can't be read", len(unread), pluralize(len(all), "file"))
 	case interrupted:
-		return exit.New(exit.Undecided, "", "interrupted: %s undecided", part(count[verdict.Undecided], len(all)))
+		return exit.New(exit.Undecided, "", "interrupted: %s undecided", formatSubject(count[verdict.Undecided], len(all)))
 	case count[verdict.Undecided] > 0:
-		return exit.New(exit.Undecided, "see the reason above, or read docs/linearizability.md", "%s undecided", part(count[verdict.Undecided], len(all)))
+		return exit.New(exit.Undecided, "see the reason above, or read docs/linearizability.md", "%s undecided", formatSubject(count[verdict.Undecided], len(all)))
 	}
 	return nil
 }
 
-// part returns "the history is", or "2 of 3 histories are".
-func part(n, of int) string {
+// formatSubject returns "the history is", or "2 of 3 histories are".
+func formatSubject(n, of int) string {
 	switch {
 	case of == 1:
 		return "the history is"
@@ -151,8 +151,8 @@ func part(n, of int) string {
 	return fmt.Sprintf("%d of %d histories are", n, of)
 }
 
-// command returns the line that repeats the check of one file.
-func (s *Settings) command(name string) string {
+// replayCommand returns the line that repeats the check of one file.
+func (s *settings) replayCommand(name string) string {
 	line := s.Command
 	add := func(flag, value string) {
 		if value != "" {

@@ -22,18 +22,18 @@ const (
 	stale = "../../../../linearizability/testdata/bad/stale-read.jsonl"
 )
 
-func settings(t *testing.T, files ...string) (Settings, *bytes.Buffer) {
+func testSettings(t *testing.T, files ...string) (settings, *bytes.Buffer) {
 	var out bytes.Buffer
-	return Settings{Files: files, Format: "auto", Command: "lockstep check", Out: &out, Errs: io.Discard, In: strings.NewReader("")}, &out
+	return settings{Files: files, Format: "auto", Command: "lockstep check", Out: &out, Errs: io.Discard, In: strings.NewReader("")}, &out
 }
 
 // What was not reached is undecided, and never passes.
 func TestAnInterruptedCheckIsUndecided(t *testing.T) {
 	ctx, cancel := context.WithCancel(context.Background())
 	cancel()
-	s, out := settings(t, good, stale)
+	s, out := testSettings(t, good, stale)
 	s.JUnit = filepath.Join(t.TempDir(), "junit.xml")
-	err := Run(ctx, s)
+	err := checkFiles(ctx, s)
 	require.Equal(t, exit.Undecided, exit.CodeOf(err), err)
 	require.Contains(t, out.String(), "2 histories: 2 undecided")
 	junit, err := os.ReadFile(s.JUnit)
@@ -44,11 +44,11 @@ func TestAnInterruptedCheckIsUndecided(t *testing.T) {
 // The first file is decided when the interrupt comes, the second is not reached.
 func TestAnInterruptBetweenFiles(t *testing.T) {
 	ctx, cancel := context.WithCancel(context.Background())
-	s, _ := settings(t, "-", stale)
+	s, _ := testSettings(t, "-", stale)
 	b, err := os.ReadFile(good)
 	require.NoError(t, err)
 	s.In = io.MultiReader(bytes.NewReader(b), over{cancel})
-	err = Run(ctx, s)
+	err = checkFiles(ctx, s)
 	require.Equal(t, exit.Undecided, exit.CodeOf(err), err)
 }
 
@@ -65,9 +65,9 @@ func TestUnreadableFilesAreReported(t *testing.T) {
 	dir := t.TempDir()
 	empty := filepath.Join(dir, "empty.jsonl")
 	require.NoError(t, os.WriteFile(empty, nil, 0o600))
-	s, out := settings(t, empty, good)
+	s, out := testSettings(t, empty, good)
 	s.JSON, s.JUnit = true, filepath.Join(dir, "junit.xml")
-	err := Run(context.Background(), s)
+	err := checkFiles(context.Background(), s)
 	require.Equal(t, exit.BadData, exit.CodeOf(err), err)
 	var document struct {
 		Verdict   string
@@ -86,23 +86,23 @@ func TestUnreadableFilesAreReported(t *testing.T) {
 
 // A report that can't be written is told before a long check, not as a violation.
 func TestReportsThatCannotBeWritten(t *testing.T) {
-	for _, change := range []func(*Settings){
-		func(s *Settings) { s.HTML = "/dev/null/x.html" },
-		func(s *Settings) { s.JUnit = t.TempDir() },
-		func(s *Settings) { s.HTML, s.Files = filepath.Join(t.TempDir(), "x.html"), []string{good, stale} },
+	for _, change := range []func(*settings){
+		func(s *settings) { s.HTML = "/dev/null/x.html" },
+		func(s *settings) { s.JUnit = t.TempDir() },
+		func(s *settings) { s.HTML, s.Files = filepath.Join(t.TempDir(), "x.html"), []string{good, stale} },
 	} {
-		s, out := settings(t, good)
+		s, out := testSettings(t, good)
 		change(&s)
-		require.Equal(t, exit.Usage, exit.CodeOf(Run(context.Background(), s)))
+		require.Equal(t, exit.Usage, exit.CodeOf(checkFiles(context.Background(), s)))
 		require.Empty(t, out.String())
 	}
 }
 
 // The index has the gravest first, and a page for each, also if a file is named twice.
 func TestTheIndex(t *testing.T) {
-	s, _ := settings(t, good, stale, good)
+	s, _ := testSettings(t, good, stale, good)
 	s.HTML = filepath.Join(t.TempDir(), "pages")
-	require.Equal(t, exit.Failure, exit.CodeOf(Run(context.Background(), s)))
+	require.Equal(t, exit.Failure, exit.CodeOf(checkFiles(context.Background(), s)))
 	b, err := os.ReadFile(filepath.Join(s.HTML, "index.html"))
 	require.NoError(t, err)
 	require.Contains(t, string(b), "1 violation, 2 linearizable")
@@ -122,13 +122,13 @@ func TestProgress(t *testing.T) {
 		var out bytes.Buffer
 		line := progress.NewLine(&out)
 		line.Terminal = true
-		p := &meter{line: line, files: 2, ended: make(chan struct{}), hidden: true}
-		p.begin(1, "b.edn")
-		p.bytes(3 << 20)
+		p := &progressMeter{line: line, files: 2, stopCh: make(chan struct{}), hidden: true}
+		p.beginFile(1, "b.edn")
+		p.addBytes(3 << 20)
 		time.Sleep(time.Minute)
 		p.show()
 		require.Contains(t, out.String(), "[############............] file 2 of 2, b.edn: 3 MiB read, 1m0s")
-		p.keys(1, 2)
+		p.setKeys(1, 2)
 		time.Sleep(time.Second)
 		p.show()
 		require.Contains(t, out.String(), "[##################......] file 2 of 2, b.edn: 1 of 2 keys decided")
@@ -142,13 +142,13 @@ func TestProgress(t *testing.T) {
 }
 
 func TestBudget(t *testing.T) {
-	for text, want := range map[string]Budget{"30s": {Time: 30 * time.Second}, "5000": {Steps: 5000}, "1m, 7": {Steps: 7, Time: time.Minute}, "7,1m": {Steps: 7, Time: time.Minute}} {
-		var b Budget
+	for text, want := range map[string]budgetFlag{"30s": {Time: 30 * time.Second}, "5000": {Steps: 5000}, "1m, 7": {Steps: 7, Time: time.Minute}, "7,1m": {Steps: 7, Time: time.Minute}} {
+		var b budgetFlag
 		require.NoError(t, b.Set(text))
 		require.Equal(t, want, b)
 	}
 	for _, bad := range []string{"", "0", "-1", "-1s", "5,6", "1s,2s", "soon", "5,"} {
-		require.Error(t, new(Budget).Set(bad), bad)
+		require.Error(t, new(budgetFlag).Set(bad), bad)
 	}
-	require.ErrorContains(t, new(Tiers).Set("luck"), "unknown tier")
+	require.ErrorContains(t, new(tiersFlag).Set("luck"), "unknown tier")
 }

@@ -14,15 +14,15 @@ import (
 	"github.com/lockstepdb/lockstep/linearizability/verdict"
 )
 
-// Settings are what the command line says.
-type Settings struct {
+// settings are what the command line says.
+type settings struct {
 	Files        []string // at least one; "-" is In
 	Format       string
 	Model        string
 	Initial      string
 	InitialGiven bool
-	Budget       Budget
-	Tiers        Tiers
+	Budget       budgetFlag
+	Tiers        tiersFlag
 	Workers      int
 	HTML, JUnit  string // a report's file; "-" is Reports
 	JSON, Quiet  bool
@@ -35,14 +35,14 @@ type Settings struct {
 	Reports   io.Writer // standard output, when a report is what goes there
 }
 
-// Budget is the value of --budget. The zero Budget stands for the defaults.
-type Budget struct {
+// budgetFlag is the value of --budget. The zero Budget stands for the defaults.
+type budgetFlag struct {
 	Steps int64
 	Time  time.Duration
 }
 
 // String returns what Set takes.
-func (b *Budget) String() string {
+func (b *budgetFlag) String() string {
 	var parts []string
 	if b.Time != 0 {
 		parts = append(parts, b.Time.String())
@@ -54,11 +54,11 @@ func (b *Budget) String() string {
 }
 
 // Type names the value in the help.
-func (b *Budget) Type() string { return "time,steps" }
+func (b *budgetFlag) Type() string { return "time,steps" }
 
 // Set reads "30s", "5000000" or both with a comma.
-func (b *Budget) Set(s string) error {
-	*b = Budget{}
+func (b *budgetFlag) Set(s string) error {
+	*b = budgetFlag{}
 	for _, part := range strings.Split(s, ",") {
 		part = strings.TrimSpace(part)
 		steps, err := strconv.ParseInt(part, 10, 64)
@@ -75,13 +75,13 @@ func (b *Budget) Set(s string) error {
 	return nil
 }
 
-// Tiers is the value of --tiers.
-type Tiers []verdict.Tier
+// tiersFlag is the value of --tiers.
+type tiersFlag []verdict.Tier
 
-var tiers = []verdict.Tier{verdict.Witness, verdict.Zones, verdict.Search}
+var allTiers = []verdict.Tier{verdict.Witness, verdict.Zones, verdict.Search}
 
 // String returns what Set takes.
-func (t *Tiers) String() string {
+func (t *tiersFlag) String() string {
 	var names []string
 	for _, tier := range *t {
 		names = append(names, tier.String())
@@ -90,17 +90,17 @@ func (t *Tiers) String() string {
 }
 
 // Type names the value in the help.
-func (t *Tiers) Type() string { return "list" }
+func (t *tiersFlag) Type() string { return "list" }
 
 // Set reads names with commas.
-func (t *Tiers) Set(s string) error {
+func (t *tiersFlag) Set(s string) error {
 	*t = nil
 	for _, name := range strings.Split(s, ",") {
-		i := slices.IndexFunc(tiers, func(tier verdict.Tier) bool { return strings.EqualFold(tier.String(), strings.TrimSpace(name)) })
+		i := slices.IndexFunc(allTiers, func(tier verdict.Tier) bool { return strings.EqualFold(tier.String(), strings.TrimSpace(name)) })
 		if i < 0 {
 			return fmt.Errorf("unknown tier %q: use witness, zones, search, or several with commas", name)
 		}
-		*t = append(*t, tiers[i])
+		*t = append(*t, allTiers[i])
 	}
 	return nil
 }

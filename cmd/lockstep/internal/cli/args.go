@@ -10,12 +10,12 @@ import (
 	"github.com/spf13/pflag"
 )
 
-// mayBeEmpty names the arguments for which an empty one has a meaning. For the others it is what a
+// emptyAllowedArguments names the arguments for which an empty one has a meaning. For the others it is what a
 // shell passes for a variable that is not set.
-var mayBeEmpty = []string{"VALUE", "PREFIX"}
+var emptyAllowedArguments = []string{"VALUE", "PREFIX"}
 
 // Args checks the number of arguments: between least and most, or any number when most is negative.
-// It refuses empty ones, see mayBeEmpty.
+// It refuses empty ones, see emptyAllowedArguments.
 func Args(least, most int) cobra.PositionalArgs {
 	return func(c *cobra.Command, given []string) error {
 		switch {
@@ -25,7 +25,7 @@ func Args(least, most int) cobra.PositionalArgs {
 			return Usagef(c, "%q is one argument too many", given[most])
 		}
 		for i, argument := range given {
-			if name := ArgumentName(c, i); argument == "" && !slices.Contains(mayBeEmpty, name) {
+			if name := ArgumentName(c, i); argument == "" && !slices.Contains(emptyAllowedArguments, name) {
 				return Usagef(c, "%s is empty, as from a variable that is not set", name)
 			}
 		}
@@ -42,7 +42,7 @@ func ArgumentName(c *cobra.Command, i int) string {
 	return "an argument"
 }
 
-// SetArgs sets the command line, and has the command that it names check it by checkWords.
+// SetArgs sets the command line, and has the command that it names check it by rejectMisparsedWords.
 func SetArgs(root *cobra.Command, line []string) {
 	root.SetArgs(line)
 	c, words, err := root.Find(line)
@@ -52,37 +52,37 @@ func SetArgs(root *cobra.Command, line []string) {
 	checkArguments := c.Args
 	c.Args = func(c *cobra.Command, given []string) error {
 		wrong := checkArguments(c, given)
-		if err := checkWords(c, words, wrong != nil); err != nil {
+		if err := rejectMisparsedWords(c, words, wrong != nil); err != nil {
 			return Usage(c, err)
 		}
 		if wrong == nil {
-			warnOfJSON(c, words)
+			warnOfNonUTF8(c, words)
 		}
 		return wrong
 	}
 }
 
-// checkWords refuses command lines that pflag parses otherwise than their writer meant. It needs
+// rejectMisparsedWords refuses command lines that pflag parses otherwise than their writer meant. It needs
 // the words as typed, because pflag does not report which of them were adjacent.
-func checkWords(c *cobra.Command, words []string, argumentsWrong bool) error {
+func rejectMisparsedWords(c *cobra.Command, words []string, argumentsWrong bool) error {
 	position := 0 // of the next argument
 	for i := 0; i < len(words) && words[i] != "--"; i++ {
 		word, next := words[i], ""
 		if i+1 < len(words) {
 			next = words[i+1]
 		}
-		f := flagOf(c, word)
+		f := lookupFlag(c, word)
 		switch {
 		case f == nil:
 			// Word processors turn -- into one long dash.
-			if name := strings.TrimLeft(word, "–—"); name != word && flagOf(c, "--"+name) != nil {
+			if name := strings.TrimLeft(word, "–—"); name != word && lookupFlag(c, "--"+name) != nil {
 				return fmt.Errorf("%q begins with a typographic dash: write --%s", word, name)
 			}
 			position++
 		case strings.Contains(word, "="):
 		case f.NoOptDefVal == "":
 			// In `--dir $DIR --tls` an empty variable leaves no word.
-			if flagOf(c, next) != nil {
+			if lookupFlag(c, next) != nil {
 				return fmt.Errorf("%s has no value before %s: give one, or write %s=%s if that is the value",
 					word, next, word, next)
 			}
@@ -102,8 +102,8 @@ func checkWords(c *cobra.Command, words []string, argumentsWrong bool) error {
 	return nil
 }
 
-// flagOf returns the flag that a word such as --dir, --dir=data or -c names, or nil.
-func flagOf(c *cobra.Command, word string) *pflag.Flag {
+// lookupFlag returns the flag that a word such as --dir, --dir=data or -c names, or nil.
+func lookupFlag(c *cobra.Command, word string) *pflag.Flag {
 	word, _, _ = strings.Cut(word, "=")
 	if name, ok := strings.CutPrefix(word, "--"); ok {
 		return c.Flags().Lookup(name)
@@ -114,9 +114,9 @@ func flagOf(c *cobra.Command, word string) *pflag.Flag {
 	return nil
 }
 
-// warnOfJSON warns of a name or path that JSON can't hold. Commands with --hex need no warning:
+// warnOfNonUTF8 warns of a name or path that JSON can't hold. Commands with --hex need no warning:
 // they print keys and values in base64.
-func warnOfJSON(c *cobra.Command, words []string) {
+func warnOfNonUTF8(c *cobra.Command, words []string) {
 	if !WantsJSON(c) || c.Flags().Lookup("hex") != nil {
 		return
 	}

@@ -68,8 +68,8 @@ func clientTLS(c *cobra.Command) (*tls.Config, error) {
 	return secured, Usage(c, err)
 }
 
-// tokenOf reads the file that --token-file names, else the variable.
-func tokenOf(c *cobra.Command) (string, error) {
+// loadToken reads the file that --token-file names, else the variable.
+func loadToken(c *cobra.Command) (string, error) {
 	file, err := c.Flags().GetString("token-file")
 	if err != nil {
 		return "", err
@@ -77,7 +77,7 @@ func tokenOf(c *cobra.Command) (string, error) {
 	text, place := []byte(os.Getenv(TokenVariable)), TokenVariable
 	if file != "" {
 		place = "--token-file " + file
-		if text, err = readToken(file); err != nil {
+		if text, err = readTokenFile(file); err != nil {
 			return "", Usage(c, err)
 		}
 	}
@@ -91,8 +91,8 @@ func tokenOf(c *cobra.Command) (string, error) {
 	return token, nil
 }
 
-// readToken reads no more than shows that a file is too long.
-func readToken(file string) ([]byte, error) {
+// readTokenFile reads no more than shows that a file is too long.
+func readTokenFile(file string) ([]byte, error) {
 	f, err := os.Open(file)
 	if err != nil {
 		return nil, err
@@ -166,7 +166,7 @@ func ClientConfig(c *cobra.Command) (o client.Config, err error) {
 	if o.Addresses, o.TLS, err = Endpoints(c); err != nil {
 		return o, err
 	}
-	if o.Token, err = tokenOf(c); err != nil {
+	if o.Token, err = loadToken(c); err != nil {
 		return o, err
 	}
 	o.Timeout, err = Timeout(c)

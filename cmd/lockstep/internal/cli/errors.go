@@ -34,14 +34,14 @@ func ClientError(err error) error {
 	case errors.Is(err, client.ErrUnknown):
 		code = exit.Undecided
 	case errors.As(err, &refused):
-		code = refusedCode(refused.Reason)
+		code = exitCodeForRefusal(refused.Reason)
 	case !errors.Is(err, client.ErrCondition):
 		return err
 	}
 	return exit.Wrap(code, "", TrimErrorPrefix(err))
 }
 
-func refusedCode(r client.Reason) exit.Code {
+func exitCodeForRefusal(r client.Reason) exit.Code {
 	switch r {
 	case policy.ReasonInvalid, policy.ReasonTxnTooLarge, policy.ReasonResponseTooLarge:
 		return exit.Usage

@@ -25,12 +25,12 @@ type OutageLog struct {
 	json   bool
 	Advice map[client.Reason]string // appended to the line of a reason
 
-	mu       sync.Mutex
-	since    time.Time       // of the outage; zero: there is none
-	reported []client.Reason // in this outage
-	last     client.Retry
-	waitMax  time.Duration // 0: no limit
-	giveUp   *time.Timer   // runs during an outage; nil without a limit
+	mu          sync.Mutex
+	since       time.Time       // of the outage; zero: there is none
+	reported    []client.Reason // in this outage
+	lastRetry   client.Retry
+	waitMax     time.Duration // 0: no limit
+	giveUpTimer *time.Timer   // runs during an outage; nil without a limit
 }
 
 // outageEvent is a line of outageLog with --json.
@@ -52,22 +52,22 @@ func (l *OutageLog) Attach(o *client.Config) { o.OnRetry, o.OnResume = l.OnRetry
 // limit cancels a context when a single outage has lasted for waitMax.
 func (l *OutageLog) CancelAfter(waitMax time.Duration, cancel context.CancelCauseFunc) {
 	l.waitMax = waitMax
-	l.giveUp = time.AfterFunc(time.Hour, func() {
+	l.giveUpTimer = time.AfterFunc(time.Hour, func() {
 		l.mu.Lock()
 		defer l.mu.Unlock()
 		cancel(exit.New(exit.Unavailable, "check that a majority of the nodes runs",
-			"gave up after --wait %v: %v", waitMax, l.last))
+			"gave up after --wait %v: %v", waitMax, l.lastRetry))
 	})
-	l.giveUp.Stop()
+	l.giveUpTimer.Stop()
 }
 
 func (l *OutageLog) OnRetry(r client.Retry) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	l.last = r
+	l.lastRetry = r
 	if l.since.IsZero() {
-		if l.since = time.Now(); l.giveUp != nil {
-			l.giveUp.Reset(l.waitMax)
+		if l.since = time.Now(); l.giveUpTimer != nil {
+			l.giveUpTimer.Reset(l.waitMax)
 		}
 	}
 	if time.Since(l.since) < OutageQuietTime || slices.Contains(l.reported, r.Reason) {
@@ -81,8 +81,8 @@ func (l *OutageLog) OnRetry(r client.Retry) {
 func (l *OutageLog) OnResume() {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	if l.giveUp != nil {
-		l.giveUp.Stop()
+	if l.giveUpTimer != nil {
+		l.giveUpTimer.Stop()
 	}
 	if waited := time.Since(l.since); len(l.reported) > 0 {
 		l.print(outageEvent{Event: "resumed", WaitedMillis: waited.Milliseconds()},

@@ -15,11 +15,11 @@ func NewCommand() *cobra.Command {
 		Args:  cli.NoUnknownCommand,
 		RunE:  cli.ShowHelp,
 	}
-	c.AddCommand(newConfigPrint(), newConfigExample())
+	c.AddCommand(newPrintCommand(), newExampleCommand())
 	return c
 }
 
-func newConfigPrint() *cobra.Command {
+func newPrintCommand() *cobra.Command {
 	c := &cobra.Command{
 		Use:   "print",
 		Short: "Print the settings in effect and where each came from",
@@ -32,9 +32,9 @@ func newConfigPrint() *cobra.Command {
 			if err != nil {
 				return err
 			}
-			write := e.WriteTable
+			write := e.writeTable
 			if cli.WantsJSON(c) {
-				write = e.WriteJSON
+				write = e.writeJSON
 			}
 			if err := write(c.OutOrStdout()); err != nil {
 				return err
@@ -46,7 +46,7 @@ func newConfigPrint() *cobra.Command {
 	return c
 }
 
-func newConfigExample() *cobra.Command {
+func newExampleCommand() *cobra.Command {
 	return &cobra.Command{
 		Use:     "example",
 		Short:   "Print a commented file with every setting",
@@ -54,7 +54,7 @@ func newConfigExample() *cobra.Command {
 		Example: "  lockstep config example > lockstep.yaml",
 		RunE: func(c *cobra.Command, _ []string) error {
 			var text strings.Builder
-			if err := WriteExample(&text); err != nil {
+			if err := writeExample(&text); err != nil {
 				return err
 			}
 			return cli.PrintResult(c, map[string]string{"yaml": text.String()}, "%s", &text)

@@ -51,14 +51,14 @@ func configuration() string {
 }
 
 func (s Setting) standard() string {
-	v := value(defaults(), s.Key)
+	v := fieldByKey(defaults(), s.Key)
 	switch {
 	case s.Key == "node" || s.Key == "data-dir":
 		return "required"
 	case v.Kind() == reflect.String && v.String() == "" || v.Kind() == reflect.Slice && v.Len() == 0:
 		return "none"
 	}
-	return "`" + text(plain(v)) + "`"
+	return "`" + formatValue(printableValue(v)) + "`"
 }
 
 func cell(text string) string { return strings.ReplaceAll(text, "|", `\|`) }

@@ -27,8 +27,8 @@ func imageEnvironment(t *testing.T) map[string]string {
 	return env
 }
 
-// node is what a node makes of the environment, on top of the image's.
-func node(t *testing.T, env map[string]string) Effective {
+// loadNodeConfig is what a node makes of the environment, on top of the image's.
+func loadNodeConfig(t *testing.T, env map[string]string) Effective {
 	all := imageEnvironment(t)
 	maps.Copy(all, env)
 	var pairs []string
@@ -63,7 +63,7 @@ func TestComposeConfiguresNodes(t *testing.T) {
 		name := "lockstep-" + strconv.Itoa(id)
 		service, ok := compose.Services[name]
 		require.True(t, ok, name)
-		c := node(t, service.Environment).Config
+		c := loadNodeConfig(t, service.Environment).Config
 		require.Equal(t, uint64(id), c.Node)
 		require.Len(t, c.Peers, 3)
 		own := c.Peers[id-1]
@@ -98,7 +98,7 @@ func TestKubernetesConfiguresNodes(t *testing.T) {
 	}
 	for id := 1; id <= set.Spec.Replicas; id++ {
 		env["LOCKSTEP_NODE"] = strconv.Itoa(id) // Kubernetes takes it from the pod's index
-		c := node(t, env).Config
+		c := loadNodeConfig(t, env).Config
 		require.Len(t, c.Peers, set.Spec.Replicas)
 		require.Equal(t, "lockstep-"+env["LOCKSTEP_NODE"]+".lockstep-peers.space.svc:16801", c.Peers[id-1].Peer)
 	}

@@ -6,9 +6,9 @@ import (
 	"github.com/lockstepdb/lockstep/kv"
 )
 
-// derive replaces the zeros that stand for something else, as a node does when it starts, and says by key what they stand for.
+// resolveDerivedDefaults replaces the zeros that stand for something else, as a node does when it starts, and says by key what they stand for.
 // A limit that the machine does not tell stays zero: the node says so when it starts.
-func derive(c host.Config) (host.Config, map[string]string) {
+func resolveDerivedDefaults(c host.Config) (host.Config, map[string]string) {
 	c, why, _ := c.WithinMemory()
 	if c.Raft.LeaseDrift == 0 {
 		node := cluster.Config{TickNanos: int64(c.Raft.Tick), ElectionTicks: c.Raft.ElectionTicks}.WithDefaults()

@@ -20,13 +20,13 @@ const (
 	FenceVariable  = "LOCKSTEP_LOCK_REVISION"
 )
 
-// commandVariables are those above.
-var commandVariables = []string{FileVariable, cli.EndpointsVariable, cli.TokenVariable, JoinedVariable, LockVariable, FenceVariable}
+// nonSettingVariables are those above.
+var nonSettingVariables = []string{FileVariable, cli.EndpointsVariable, cli.TokenVariable, JoinedVariable, LockVariable, FenceVariable}
 
-// injected matches the variables that Kubernetes adds to every container for a service whose name is "lockstep" or
+// injectedVariable matches the variables that Kubernetes adds to every container for a service whose name is "lockstep" or
 // begins with "lockstep-": NAME_SERVICE_HOST, NAME_SERVICE_PORT, NAME_SERVICE_PORT_PORTNAME, and those of
 // Docker-style links, NAME_PORT_8081_TCP with its _PROTO, _PORT and _ADDR.
-var injected = regexp.MustCompile(`^LOCKSTEP_([A-Z0-9_]+_)?(SERVICE_HOST|SERVICE_PORT(_[A-Z0-9_]+)?|PORT_[0-9]+_(TCP|UDP|SCTP)(_(PROTO|PORT|ADDR))?)$`)
+var injectedVariable = regexp.MustCompile(`^LOCKSTEP_([A-Z0-9_]+_)?(SERVICE_HOST|SERVICE_PORT(_[A-Z0-9_]+)?|PORT_[0-9]+_(TCP|UDP|SCTP)(_(PROTO|PORT|ADDR))?)$`)
 
 // injectedPort is NAME_PORT, which Kubernetes sets to an address. With any other value it is a user's mistake.
 var (
@@ -35,7 +35,7 @@ var (
 )
 
 func isInjected(name, value string) bool {
-	return injected.MatchString(name) || injectedPort.MatchString(name) && injectedPortValue.MatchString(value)
+	return injectedVariable.MatchString(name) || injectedPort.MatchString(name) && injectedPortValue.MatchString(value)
 }
 
 // loadEnvironment reads the LOCKSTEP_* variables. An empty variable counts as not set, because that is what
@@ -46,34 +46,34 @@ func loadEnvironment(settings []Setting, environ []string) (layer, error) {
 	sort.Strings(sorted) // so that the first error is always the same one
 	for _, pair := range sorted {
 		name, value, _ := strings.Cut(pair, "=")
-		if !strings.HasPrefix(name, environmentPrefix) || input.Text(value) == "" || slices.Contains(commandVariables, name) {
+		if !strings.HasPrefix(name, environmentPrefix) || input.Unquote(value) == "" || slices.Contains(nonSettingVariables, name) {
 			continue
 		}
-		s, known := find(settings, name, byEnv)
+		s, known := findSetting(settings, name, byEnv)
 		switch {
 		case known:
-			if err := l.set(s, Origin{Environment, name}, s.split(value)); err != nil {
+			if err := l.set(s, Origin{Environment, name}, s.splitList(value)); err != nil {
 				return layer{}, err
 			}
 		case !isInjected(name, value):
-			return layer{}, unknownVariable(settings, name)
+			return layer{}, unknownVariableError(settings, name)
 		}
 	}
 	return l, nil
 }
 
-// split cuts a variable or a flag into the texts of a list.
-func (s Setting) split(value string) []string {
-	if s.kind == list {
-		return strings.Split(input.Text(value), ",")
+// splitList cuts a variable or a flag into the texts of a list.
+func (s Setting) splitList(value string) []string {
+	if s.kind == listKind {
+		return strings.Split(input.Unquote(value), ",")
 	}
 	return []string{value}
 }
 
-func unknownVariable(settings []Setting, name string) error {
-	names := slices.Clone(commandVariables)
+func unknownVariableError(settings []Setting, name string) error {
+	names := slices.Clone(nonSettingVariables)
 	for _, s := range settings {
 		names = append(names, s.Env)
 	}
-	return unknown("environment variable", name, "", names)
+	return unknownNameError("environment variable", name, "", names)
 }

@@ -9,7 +9,7 @@ import (
 	"github.com/lockstepdb/lockstep/cluster/host"
 )
 
-const exampleHead = `# Lockstep: every setting of a node.
+const exampleHeader = `# Lockstep: every setting of a node.
 #
 #   lockstep serve --config FILE
 #
@@ -21,11 +21,11 @@ const exampleHead = `# Lockstep: every setting of a node.
 # of three nodes on one machine.
 `
 
-// WriteExample prints a complete, commented configuration file.
-func WriteExample(w io.Writer) error {
+// writeExample prints a complete, commented configuration file.
+func writeExample(w io.Writer) error {
 	example := exampleConfig()
 	var b strings.Builder
-	b.WriteString(exampleHead)
+	b.WriteString(exampleHeader)
 	section := ""
 	for _, s := range Settings() {
 		head, name, nested := strings.Cut(s.Key, ".")
@@ -39,26 +39,26 @@ func WriteExample(w io.Writer) error {
 			fmt.Fprintf(&b, "\n%s:", head)
 			section = head
 		}
-		fmt.Fprintf(&b, "\n%s# %s.\n%s%s:%s\n", indent, s.comment(), indent, name, yamlValue(value(example, s.Key)))
+		fmt.Fprintf(&b, "\n%s# %s.\n%s%s:%s\n", indent, s.exampleComment(), indent, name, yamlValue(fieldByKey(example, s.Key)))
 	}
 	_, err := io.WriteString(w, b.String())
 	return err
 }
 
-func (s Setting) comment() string {
+func (s Setting) exampleComment() string {
 	c := strings.ToUpper(s.Usage[:1]) + s.Usage[1:]
-	if s.Range != "" && s.kind != peers {
+	if s.Range != "" && s.kind != peersKind {
 		c += " (" + s.Range + ")"
 	}
 	c += ". Default: "
-	v := value(defaults(), s.Key)
+	v := fieldByKey(defaults(), s.Key)
 	switch {
 	case s.Key == "node" || s.Key == "data-dir":
 		return c + "none, it is required"
 	case v.Kind() == reflect.String && v.String() == "" || v.Kind() == reflect.Slice && v.Len() == 0:
 		return c + "none"
 	}
-	return c + text(plain(v))
+	return c + formatValue(printableValue(v))
 }
 
 // yamlValue follows the colon behind a key.
@@ -73,7 +73,7 @@ func yamlValue(v reflect.Value) string {
 	case []string:
 		return " [" + strings.Join(x, ", ") + "]"
 	}
-	s := fmt.Sprint(plain(v))
+	s := fmt.Sprint(printableValue(v))
 	if s == "" {
 		s = `""`
 	}

@@ -20,7 +20,7 @@ const fileBytesMax = 1 << 20
 func loadFile(settings []Setting, path string) (layer, error) {
 	text, err := readBounded(path)
 	if err != nil {
-		return layer{}, &Error{Place: path, Reason: reason(err)}
+		return layer{}, &Error{Place: path, Reason: errorWithoutPath(err)}
 	}
 	var doc yaml.Node
 	decoder := yaml.NewDecoder(bytes.NewReader(text))
@@ -33,8 +33,8 @@ func loadFile(settings []Setting, path string) (layer, error) {
 	if err := decoder.Decode(&yaml.Node{}); !errors.Is(err, io.EOF) {
 		return layer{}, &Error{Place: path, Reason: "it holds more than one YAML document"}
 	}
-	f := file{path: path, settings: settings, layer: newLayer()}
-	return f.layer, f.walk("", doc.Content[0])
+	f := fileLoader{path: path, settings: settings, layer: newLayer()}
+	return f.layer, f.loadMapping("", doc.Content[0])
 }
 
 func readBounded(path string) ([]byte, error) {
@@ -56,61 +56,61 @@ func readBounded(path string) ([]byte, error) {
 	return textfile.Decode(text)
 }
 
-// reason strips the path that the operating system's errors repeat.
-func reason(err error) string {
+// errorWithoutPath strips the path that the operating system's errors repeat.
+func errorWithoutPath(err error) string {
 	if e := (*os.PathError)(nil); errors.As(err, &e) {
 		return e.Err.Error()
 	}
 	return err.Error()
 }
 
-type file struct {
+type fileLoader struct {
 	path     string
 	settings []Setting
 	layer    layer
 }
 
-func (f *file) place(n *yaml.Node) string { return fmt.Sprintf("%s:%d", f.path, n.Line) }
+func (f *fileLoader) position(n *yaml.Node) string { return fmt.Sprintf("%s:%d", f.path, n.Line) }
 
-// walk takes the mapping n, whose keys follow prefix.
-func (f *file) walk(prefix string, n *yaml.Node) error {
-	n = resolve(n)
+// loadMapping takes the mapping n, whose keys follow prefix.
+func (f *fileLoader) loadMapping(prefix string, n *yaml.Node) error {
+	n = resolveAlias(n)
 	if isNull(n) {
 		return nil
 	}
 	if n.Kind != yaml.MappingNode {
-		return &Error{Place: f.place(n), Key: strings.TrimSuffix(prefix, "."), Reason: "keys with values are expected here"}
+		return &Error{Place: f.position(n), Key: strings.TrimSuffix(prefix, "."), Reason: "keys with values are expected here"}
 	}
 	seen := map[string]bool{}
 	for i := 0; i+1 < len(n.Content); i += 2 {
-		name, value := n.Content[i], resolve(n.Content[i+1])
+		name, value := n.Content[i], resolveAlias(n.Content[i+1])
 		key := prefix + name.Value
 		if _, set := f.layer.origins[key]; set || seen[key] { // also as raft.tick and in the section raft
-			return &Error{Place: f.place(name), Key: key, Reason: "it is set twice"}
+			return &Error{Place: f.position(name), Key: key, Reason: "it is set twice"}
 		}
 		seen[key] = true
-		if err := f.take(key, name, value); err != nil {
+		if err := f.loadKey(key, name, value); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
-func (f *file) take(key string, name, value *yaml.Node) error {
-	if s, ok := find(f.settings, key, byKey); ok {
-		return f.value(s, name, value)
+func (f *fileLoader) loadKey(key string, name, value *yaml.Node) error {
+	if s, ok := findSetting(f.settings, key, byKey); ok {
+		return f.loadSetting(s, name, value)
 	}
 	if f.isSection(key) {
-		return f.walk(key+".", value)
+		return f.loadMapping(key+".", value)
 	}
 	names := make([]string, 0, len(f.settings))
 	for _, s := range f.settings {
 		names = append(names, s.Key)
 	}
-	return unknown("key", key, f.place(name), names)
+	return unknownNameError("key", key, f.position(name), names)
 }
 
-func (f *file) isSection(key string) bool {
+func (f *fileLoader) isSection(key string) bool {
 	for _, s := range f.settings {
 		if strings.HasPrefix(s.Key, key+".") {
 			return true
@@ -119,29 +119,29 @@ func (f *file) isSection(key string) bool {
 	return false
 }
 
-// value takes one setting. A key without a value counts as not set.
-func (f *file) value(s Setting, name, n *yaml.Node) error {
+// loadSetting takes one setting. A key without a value counts as not set.
+func (f *fileLoader) loadSetting(s Setting, name, n *yaml.Node) error {
 	if isNull(n) {
 		return nil
 	}
-	origin := Origin{File, f.place(name)}
+	origin := Origin{File, f.position(name)}
 	switch {
-	case s.kind == scalar && n.Kind == yaml.ScalarNode:
+	case s.kind == scalarKind && n.Kind == yaml.ScalarNode:
 		return f.layer.set(s, origin, []string{n.Value})
-	case s.kind == scalar:
-		return &Error{Place: f.place(n), Key: s.Key, Reason: "one value is expected, a " + s.Type()}
+	case s.kind == scalarKind:
+		return &Error{Place: f.position(n), Key: s.Key, Reason: "one value is expected, a " + s.Type()}
 	case n.Kind == yaml.ScalarNode: // as a flag or a variable has it
-		texts := s.split(n.Value)
+		texts := s.splitList(n.Value)
 		if _, err := s.parseTexts(texts); err == nil {
 			return f.layer.set(s, origin, texts)
 		}
-		return &Error{Place: f.place(n), Key: s.Key, Reason: "a list is expected"}
+		return &Error{Place: f.position(n), Key: s.Key, Reason: "a list is expected"}
 	case n.Kind != yaml.SequenceNode:
-		return &Error{Place: f.place(n), Key: s.Key, Reason: "a list is expected"}
+		return &Error{Place: f.position(n), Key: s.Key, Reason: "a list is expected"}
 	}
 	texts := make([]string, len(n.Content))
 	for i, item := range n.Content {
-		text, err := f.item(s, resolve(item))
+		text, err := f.listItemText(s, resolveAlias(item))
 		if err != nil {
 			return err
 		}
@@ -150,11 +150,11 @@ func (f *file) value(s Setting, name, n *yaml.Node) error {
 	return f.layer.set(s, origin, texts)
 }
 
-// item gives an element of a list the form that the flag has.
-func (f *file) item(s Setting, n *yaml.Node) (string, error) {
-	if s.kind != peers || n.Kind == yaml.ScalarNode {
+// listItemText gives an element of a list the form that the flag has.
+func (f *fileLoader) listItemText(s Setting, n *yaml.Node) (string, error) {
+	if s.kind != peersKind || n.Kind == yaml.ScalarNode {
 		if n.Kind != yaml.ScalarNode {
-			return "", &Error{Place: f.place(n), Key: s.Key, Reason: "a string is expected"}
+			return "", &Error{Place: f.position(n), Key: s.Key, Reason: "a string is expected"}
 		}
 		return n.Value, nil
 	}
@@ -166,14 +166,14 @@ func (f *file) item(s Setting, n *yaml.Node) (string, error) {
 	for i := 0; i+1 < len(n.Content); i += 2 {
 		field, ok := fields[n.Content[i].Value]
 		if !ok {
-			return "", unknown("key", s.Key+"."+n.Content[i].Value, f.place(n.Content[i]), []string{s.Key + ".node", s.Key + ".peer", s.Key + ".http", s.Key + ".grpc", s.Key + ".admin", s.Key + ".etcd"})
+			return "", unknownNameError("key", s.Key+"."+n.Content[i].Value, f.position(n.Content[i]), []string{s.Key + ".node", s.Key + ".peer", s.Key + ".http", s.Key + ".grpc", s.Key + ".admin", s.Key + ".etcd"})
 		}
 		*field = n.Content[i+1].Value
 	}
 	return formatPeer(id, p), nil
 }
 
-func resolve(n *yaml.Node) *yaml.Node {
+func resolveAlias(n *yaml.Node) *yaml.Node {
 	for n.Kind == yaml.AliasNode {
 		n = n.Alias
 	}

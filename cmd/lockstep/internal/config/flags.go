@@ -17,7 +17,7 @@ func AddFlags(flags *pflag.FlagSet) {
 		if s.Range != "" {
 			usage += " (" + s.Range + ")"
 		}
-		f := flags.VarPF(&flagValue{setting: s, shown: defaults[s.Key]}, s.Flag, "", usage)
+		f := flags.VarPF(&flagValue{setting: s, defaultText: defaults[s.Key]}, s.Flag, "", usage)
 		if s.Type() == "bool" {
 			f.NoOptDefVal = "true"
 		}
@@ -29,14 +29,14 @@ func AddFlags(flags *pflag.FlagSet) {
 
 // flagValue keeps what the user wrote. It is parsed with the other layers, so that all errors read alike.
 type flagValue struct {
-	setting Setting
-	shown   string // the default, for help
-	texts   []string
+	setting     Setting
+	defaultText string // the default, for help
+	texts       []string
 }
 
 func (v *flagValue) String() string {
 	if v.texts == nil {
-		return v.shown
+		return v.defaultText
 	}
 	return strings.Join(v.texts, " ")
 }
@@ -45,10 +45,10 @@ func (v *flagValue) Type() string { return v.setting.Type() }
 
 func (v *flagValue) Set(text string) error {
 	texts := []string{text}
-	if v.setting.kind == list {
-		texts = v.setting.split(text)
+	if v.setting.kind == listKind {
+		texts = v.setting.splitList(text)
 	}
-	if v.setting.kind == scalar {
+	if v.setting.kind == scalarKind {
 		v.texts = nil // the last one counts
 	}
 	if _, err := v.setting.parseTexts(texts); err != nil {
@@ -71,8 +71,8 @@ func loadFlags(flags *pflag.FlagSet) (layer, error) {
 	return l, failed
 }
 
-// path of the configuration file: the flag, else the variable, else none.
-func path(flags *pflag.FlagSet, environ []string) (string, error) {
+// configFilePath of the configuration file: the flag, else the variable, else none.
+func configFilePath(flags *pflag.FlagSet, environ []string) (string, error) {
 	if flags != nil && flags.Changed("config") {
 		p, err := flags.GetString("config")
 		if err == nil && p == "" {
@@ -80,15 +80,15 @@ func path(flags *pflag.FlagSet, environ []string) (string, error) {
 		}
 		return p, err
 	}
-	p, err := input.Path(variable(environ, FileVariable), input.InUse)
+	p, err := input.Path(lookupVariable(environ, FileVariable), input.InUse)
 	if err != nil {
 		err = &Error{Place: FileVariable, Reason: err.Error()}
 	}
 	return p, err
 }
 
-// variable is the last value of a variable; empty if it is not set.
-func variable(environ []string, name string) (value string) {
+// lookupVariable is the last value of a variable; empty if it is not set.
+func lookupVariable(environ []string, name string) (value string) {
 	for _, pair := range environ {
 		if n, v, _ := strings.Cut(pair, "="); n == name {
 			value = v

@@ -92,7 +92,7 @@ type Effective struct {
 
 // Load merges the layers. flags may be nil. It does not check the values against each other: host.Config does.
 func Load(flags *pflag.FlagSet, environ []string) (Effective, error) {
-	file, err := path(flags, environ)
+	file, err := configFilePath(flags, environ)
 	if err != nil {
 		return Effective{}, err
 	}
@@ -104,11 +104,11 @@ func Load(flags *pflag.FlagSet, environ []string) (Effective, error) {
 	if err != nil {
 		return e, err
 	}
-	j, err := parseJoined(variable(environ, JoinedVariable))
+	j, err := parseJoined(lookupVariable(environ, JoinedVariable))
 	if err != nil {
 		return Effective{}, err
 	}
-	e.rename(j)
+	e.applyJoinedIDs(j)
 	return e, nil
 }
 
@@ -154,13 +154,13 @@ func merge(layers []layer) (Effective, error) {
 	if err := k.Unmarshal("", &e.Config); err != nil {
 		return Effective{}, fmt.Errorf("merge settings: %w", err)
 	}
-	e.fixHistory()
-	err := e.nameAsMade()
+	e.applyLegacyHistoryLimits()
+	err := e.normalizeClusterName()
 	return e, err
 }
 
-// value returns the field that a key names.
-func value(c host.Config, key string) reflect.Value {
+// fieldByKey returns the field that a key names.
+func fieldByKey(c host.Config, key string) reflect.Value {
 	v := reflect.ValueOf(c)
 	for _, name := range strings.Split(key, ".") {
 		v = fieldByTag(v, name)
@@ -201,7 +201,7 @@ func ValidFromCommand(c *cobra.Command) (Effective, error) {
 	if err != nil {
 		return e, err
 	}
-	if warning := e.Warning(); warning != "" {
+	if warning := e.literalDataDirWarning(); warning != "" {
 		fmt.Fprintln(c.ErrOrStderr(), "warning:", warning)
 	}
 	// An empty flag switches the list off, but is also what a variable leaves that is not set.

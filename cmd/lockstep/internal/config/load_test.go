@@ -52,7 +52,7 @@ func TestEverySettingIsDocumented(t *testing.T) {
 	for _, s := range Settings() {
 		keys = append(keys, s.Key)
 	}
-	for key := range docs {
+	for key := range settingDocs {
 		documented = append(documented, key)
 	}
 	require.ElementsMatch(t, keys, documented)
@@ -71,7 +71,7 @@ func TestEverySettingHasNamesOfItsOwn(t *testing.T) {
 }
 
 func TestNames(t *testing.T) {
-	s, ok := find(Settings(), "raft.election-ticks", byKey)
+	s, ok := findSetting(Settings(), "raft.election-ticks", byKey)
 	require.True(t, ok)
 	require.Equal(t, "raft-election-ticks", s.Flag)
 	require.Equal(t, "LOCKSTEP_RAFT_ELECTION_TICKS", s.Env)
@@ -114,7 +114,7 @@ func TestEverySettingTakesEffectFromEveryLayer(t *testing.T) {
 			fromFile, err := Load(flagSet(t, "--config", writeFile(t, yamlOf(s.Key, text))), nil)
 			require.NoError(t, err)
 			for _, e := range []Effective{fromFlag, fromEnv, fromFile} {
-				require.NotEqual(t, plain(value(defaults(), s.Key)), plain(value(e.Config, s.Key)))
+				require.NotEqual(t, printableValue(fieldByKey(defaults(), s.Key)), printableValue(fieldByKey(e.Config, s.Key)))
 				require.Equal(t, fromFlag.Config, e.Config)
 			}
 		})
@@ -124,10 +124,10 @@ func TestEverySettingTakesEffectFromEveryLayer(t *testing.T) {
 // otherText is a value that differs from the default.
 func otherText(s Setting) string {
 	switch {
-	case s.kind == peers:
+	case s.kind == peersKind:
 		return "7=127.0.0.1:1,http=127.0.0.1:2,grpc=127.0.0.1:3"
 	case s.Type() == "bool":
-		return map[bool]string{true: "false", false: "true"}[value(defaults(), s.Key).Bool()]
+		return map[bool]string{true: "false", false: "true"}[fieldByKey(defaults(), s.Key).Bool()]
 	case s.Type() == "duration":
 		return "77ms"
 	case s.Type() == "size":
@@ -141,7 +141,7 @@ func otherText(s Setting) string {
 }
 
 func yamlOf(key, text string) string {
-	if s, _ := find(Settings(), key, byKey); s.kind != scalar {
+	if s, _ := findSetting(Settings(), key, byKey); s.kind != scalarKind {
 		text = "[\"" + text + "\"]"
 	}
 	if head, name, nested := strings.Cut(key, "."); nested {
@@ -276,7 +276,7 @@ func TestNumbersAreDecimal(t *testing.T) {
 
 func TestExampleFileIsCompleteAndLoads(t *testing.T) {
 	var b bytes.Buffer
-	require.NoError(t, WriteExample(&b))
+	require.NoError(t, writeExample(&b))
 	text, err := os.ReadFile(examplePath)
 	require.NoError(t, err)
 	require.Equal(t, b.String(), string(text), "run make generate")
@@ -295,22 +295,22 @@ func TestPrint(t *testing.T) {
 	e, err := Load(flagSet(t, "--node=3", "--peer", "3=a:1"), nil)
 	require.NoError(t, err)
 	var table, js bytes.Buffer
-	require.NoError(t, e.WriteTable(&table))
+	require.NoError(t, e.writeTable(&table))
 	require.Regexp(t, `(?m)^node +3 +flag --node$`, table.String())
 	require.Regexp(t, `(?m)^raft.tick +50ms +default$`, table.String())
-	require.NoError(t, e.WriteJSON(&js))
-	var parsed struct{ Settings []Row }
+	require.NoError(t, e.writeJSON(&js))
+	var parsed struct{ Settings []settingRow }
 	require.NoError(t, json.Unmarshal(js.Bytes(), &parsed))
 	require.Len(t, parsed.Settings, len(Settings()))
 }
 
 func TestNearest(t *testing.T) {
-	require.Equal(t, 3, distance("kitten", "sitting"))
-	require.Equal(t, 0, distance("", ""))
-	require.Equal(t, "data-dir", nearest("datadir", []string{"node", "data-dir"}))
-	require.Empty(t, nearest("zzz", []string{"node", "data-dir"}))
-	require.Empty(t, nearest("LOCKSTEP_PORT", []string{"LOCKSTEP_NODE", "LOCKSTEP_JOIN"}), "they have only the prefix in common")
-	require.Empty(t, nearest("a-long-name-of-something-else", []string{"a-long-story-of-nothing-else"}))
+	require.Equal(t, 3, editDistance("kitten", "sitting"))
+	require.Equal(t, 0, editDistance("", ""))
+	require.Equal(t, "data-dir", closestName("datadir", []string{"node", "data-dir"}))
+	require.Empty(t, closestName("zzz", []string{"node", "data-dir"}))
+	require.Empty(t, closestName("LOCKSTEP_PORT", []string{"LOCKSTEP_NODE", "LOCKSTEP_JOIN"}), "they have only the prefix in common")
+	require.Empty(t, closestName("a-long-name-of-something-else", []string{"a-long-story-of-nothing-else"}))
 }
 
 func FuzzFile(f *testing.F) {

@@ -29,7 +29,7 @@ func parsePeer(text string) (host.Peer, error) {
 			return bad(fmt.Sprintf("it has no field %q", name))
 		}
 		earlier := *field
-		if *field, err = readAddress(input.Text(address), name+"-address"); err != nil {
+		if *field, err = parseAddress(input.Unquote(address), name+"-address"); err != nil {
 			return bad(fmt.Sprintf("%s address %q: %v", name, address, err))
 		}
 		if earlier != "" && earlier != *field {
@@ -91,15 +91,15 @@ func peerMap(p host.Peer) map[string]any {
 // parseTexts turns the texts of a repeated flag, or the parts of a variable, into what koanf merges.
 func (s Setting) parseTexts(texts []string) (any, error) {
 	switch s.kind {
-	case list:
+	case listKind:
 		items := []string{}
 		for _, text := range texts {
-			if text = input.Text(text); text != "" {
+			if text = input.Unquote(text); text != "" {
 				items = append(items, text)
 			}
 		}
 		return items, nil
-	case peers:
+	case peersKind:
 		all := make([]any, 0, len(texts))
 		for _, text := range texts {
 			each := splitPeers(text)

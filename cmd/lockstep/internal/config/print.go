@@ -12,8 +12,8 @@ import (
 	"github.com/lockstepdb/lockstep/cluster/host"
 )
 
-// Row is one line of `lockstep config print`.
-type Row struct {
+// settingRow is one line of `lockstep config print`.
+type settingRow struct {
 	Key   string `json:"key"`
 	Value any    `json:"value"`
 	From  string `json:"from"`
@@ -22,20 +22,20 @@ type Row struct {
 	Derived string `json:"derived,omitempty"`
 }
 
-// Rows lists the effective values in the order of Settings.
-func (e Effective) Rows() []Row {
+// rows lists the effective values in the order of Settings.
+func (e Effective) rows() []settingRow {
 	settings := Settings()
-	effective, why := derive(e.Config)
-	rows := make([]Row, len(settings))
+	effective, why := resolveDerivedDefaults(e.Config)
+	rows := make([]settingRow, len(settings))
 	for i, s := range settings {
 		o := e.Origins[s.Key]
-		rows[i] = Row{Key: s.Key, Value: plain(value(effective, s.Key)), From: o.Layer.String(), Place: o.Place, Derived: why[s.Key]}
+		rows[i] = settingRow{Key: s.Key, Value: printableValue(fieldByKey(effective, s.Key)), From: o.Layer.String(), Place: o.Place, Derived: why[s.Key]}
 	}
 	return rows
 }
 
-// plain gives a value the form that it has in the file.
-func plain(v reflect.Value) any {
+// printableValue gives a value the form that it has in the file.
+func printableValue(v reflect.Value) any {
 	switch x := v.Interface().(type) {
 	case []host.Peer:
 		texts := make([]string, len(x))
@@ -55,11 +55,11 @@ func plain(v reflect.Value) any {
 	return v.Interface()
 }
 
-// WriteTable prints the rows for people.
-func (e Effective) WriteTable(w io.Writer) error {
+// writeTable prints the rows for people.
+func (e Effective) writeTable(w io.Writer) error {
 	t := tabwriter.NewWriter(w, 0, 0, 2, ' ', 0)
 	fmt.Fprintln(t, "KEY\tVALUE\tFROM")
-	for _, r := range e.Rows() {
+	for _, r := range e.rows() {
 		from := r.From
 		if r.Place != "" {
 			from += " " + r.Place
@@ -77,21 +77,21 @@ func (e Effective) WriteTable(w io.Writer) error {
 }
 
 // lines are the value in the table: each element of a list has its own.
-func (r Row) lines() []string {
+func (r settingRow) lines() []string {
 	if list, ok := r.Value.([]string); ok && len(list) > 0 {
 		return list
 	}
-	return []string{text(r.Value)}
+	return []string{formatValue(r.Value)}
 }
 
-// WriteJSON prints {"settings":[{"key":…,"value":…,"from":…,"place":…}]}.
-func (e Effective) WriteJSON(w io.Writer) error {
+// writeJSON prints {"settings":[{"key":…,"value":…,"from":…,"place":…}]}.
+func (e Effective) writeJSON(w io.Writer) error {
 	return json.NewEncoder(w).Encode(struct {
-		Settings []Row `json:"settings"`
-	}{e.Rows()})
+		Settings []settingRow `json:"settings"`
+	}{e.rows()})
 }
 
-func text(v any) string {
+func formatValue(v any) string {
 	if list, ok := v.([]string); ok {
 		v = strings.Join(list, " ")
 	}
@@ -105,9 +105,9 @@ func text(v any) string {
 func defaultTexts() map[string]string {
 	texts := map[string]string{}
 	for _, s := range Settings() {
-		v := value(defaults(), s.Key)
+		v := fieldByKey(defaults(), s.Key)
 		if !v.IsZero() {
-			texts[s.Key] = text(plain(v))
+			texts[s.Key] = formatValue(printableValue(v))
 		}
 	}
 	return texts

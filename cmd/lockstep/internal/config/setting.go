@@ -20,17 +20,17 @@ type Setting struct {
 	Flag string // without dashes: raft-tick
 	Env  string // LOCKSTEP_RAFT_TICK
 	Doc         // what it means
-	kind kind
+	kind settingKind
 	typ  reflect.Type
 }
 
-// kind says how a setting is written.
-type kind uint8
+// settingKind says how a setting is written.
+type settingKind uint8
 
 const (
-	scalar kind = iota
-	list        // several strings
-	peers       // the founding nodes
+	scalarKind settingKind = iota
+	listKind               // several strings
+	peersKind              // the founding nodes
 )
 
 // Settings lists every key of host.Config in the order of its fields. It is derived from the struct's koanf tags, so
@@ -46,7 +46,7 @@ func appendSettings(dst []Setting, prefix string, t reflect.Type) []Setting {
 		if tag == "" || !f.IsExported() {
 			continue
 		}
-		if f.Type.Kind() == reflect.Struct && !isText(f.Type) {
+		if f.Type.Kind() == reflect.Struct && !isTextUnmarshaler(f.Type) {
 			dst = appendSettings(dst, prefix+tag+".", f.Type)
 			continue
 		}
@@ -56,15 +56,15 @@ func appendSettings(dst []Setting, prefix string, t reflect.Type) []Setting {
 }
 
 func newSetting(key string, t reflect.Type) Setting {
-	s := Setting{Key: key, Flag: strings.ReplaceAll(key, ".", "-"), Env: environmentName(key), Doc: docs[key], typ: t}
+	s := Setting{Key: key, Flag: strings.ReplaceAll(key, ".", "-"), Env: environmentName(key), Doc: settingDocs[key], typ: t}
 	if r := host.Range(key); r != "" {
 		s.Range = strings.Replace(cmp.Or(s.Range, "%s"), "%s", r, 1)
 	}
 	switch {
 	case t == reflect.TypeFor[[]host.Peer]():
-		s.kind, s.Flag = peers, "peer"
+		s.kind, s.Flag = peersKind, "peer"
 	case t.Kind() == reflect.Slice:
-		s.kind, s.Flag = list, strings.TrimSuffix(s.Flag, "s")
+		s.kind, s.Flag = listKind, strings.TrimSuffix(s.Flag, "s")
 	}
 	return s
 }
@@ -74,14 +74,14 @@ func environmentName(key string) string {
 	return environmentPrefix + strings.ToUpper(strings.NewReplacer(".", "_", "-", "_").Replace(key))
 }
 
-func isText(t reflect.Type) bool {
+func isTextUnmarshaler(t reflect.Type) bool {
 	return reflect.PointerTo(t).Implements(reflect.TypeFor[encoding.TextUnmarshaler]())
 }
 
 // Type names what is expected, as help texts and errors show it.
 func (s Setting) Type() string {
 	switch {
-	case s.kind == peers:
+	case s.kind == peersKind:
 		return "peer"
 	case s.typ == reflect.TypeFor[host.Duration]():
 		return "duration"
@@ -97,8 +97,8 @@ func (s Setting) Type() string {
 	return "string"
 }
 
-// choices are the settings that take one of a few words.
-var choices = []string{"peer-transport", "log.level", "log.format", "tls.client-certificates", "server.writes"}
+// enumKeys are the settings that take one of a few words.
+var enumKeys = []string{"peer-transport", "log.level", "log.format", "tls.client-certificates", "server.writes"}
 
 // versionPrefix is what others write before a version of TLS.
 var versionPrefix = regexp.MustCompile(`(?i)^tls ?v?`)
@@ -108,17 +108,17 @@ var versionPrefix = regexp.MustCompile(`(?i)^tls ?v?`)
 func (s Setting) parse(text string) (any, error) {
 	switch {
 	case s.Key == "cluster":
-		return text, nil // see nameAsMade
+		return text, nil // see normalizeClusterName
 	case s.Key == "data-dir":
-		return input.Path(text, isNodes)
-	case slices.Contains(files, s.Key):
+		return input.Path(text, isNodeDir)
+	case slices.Contains(fileKeys, s.Key):
 		return input.Path(text, input.InUse)
 	}
-	text = input.Text(text)
+	text = input.Unquote(text)
 	switch {
 	case defaultPorts[s.Key] != "":
-		return readAddress(text, s.Key)
-	case isText(s.typ):
+		return parseAddress(text, s.Key)
+	case isTextUnmarshaler(s.typ):
 		v := reflect.New(s.typ).Interface().(encoding.TextUnmarshaler)
 		if err := v.UnmarshalText([]byte(text)); err != nil {
 			return nil, err
@@ -126,7 +126,7 @@ func (s Setting) parse(text string) (any, error) {
 		return text, nil
 	case s.Key == "tls.version-min":
 		return versionPrefix.ReplaceAllString(text, ""), nil
-	case slices.Contains(choices, s.Key):
+	case slices.Contains(enumKeys, s.Key):
 		if text = strings.ToLower(text); s.Key == "log.level" && text == "warning" {
 			text = "warn"
 		}
@@ -136,7 +136,7 @@ func (s Setting) parse(text string) (any, error) {
 	}
 	v, err := parseNumber(s.typ, text)
 	if err != nil {
-		return nil, fmt.Errorf("%q is not %s", text, article(s.typ))
+		return nil, fmt.Errorf("%q is not %s", text, describeType(s.typ))
 	}
 	return v, nil
 }
@@ -156,7 +156,7 @@ func parseNumber(t reflect.Type, text string) (any, error) {
 	panic(fmt.Sprintf("config: a field of type %v has no textual form", t))
 }
 
-func article(t reflect.Type) string {
+func describeType(t reflect.Type) string {
 	switch t.Kind() {
 	case reflect.Bool:
 		return "true or false"
@@ -168,8 +168,8 @@ func article(t reflect.Type) string {
 	return "a number"
 }
 
-// find returns the setting that has the name, by key, flag or variable as the selector says.
-func find(settings []Setting, name string, selector func(Setting) string) (Setting, bool) {
+// findSetting returns the setting that has the name, by key, flag or variable as the selector says.
+func findSetting(settings []Setting, name string, selector func(Setting) string) (Setting, bool) {
 	for _, s := range settings {
 		if selector(s) == name {
 			return s, true

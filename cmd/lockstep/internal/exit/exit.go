@@ -51,13 +51,13 @@ type Error struct {
 	Code Code
 	// Err is what went wrong.
 	Err error
-	// Next is what the user can do about it; empty when nothing is known.
-	Next string
+	// Hint is what the user can do about it; empty when nothing is known.
+	Hint string
 }
 
 // New returns an error without a cause. next may be empty.
 func New(code Code, next, format string, args ...any) *Error {
-	return &Error{Code: code, Err: fmt.Errorf(format, args...), Next: next}
+	return &Error{Code: code, Err: fmt.Errorf(format, args...), Hint: next}
 }
 
 // Wrap gives err a code and a remedy, unless it has them already.
@@ -68,14 +68,14 @@ func Wrap(code Code, next string, err error) error {
 	if already := (*Error)(nil); errors.As(err, &already) {
 		return err
 	}
-	return &Error{Code: code, Err: err, Next: next}
+	return &Error{Code: code, Err: err, Hint: next}
 }
 
 // Error is always one line.
 func (e *Error) Error() string {
 	s := e.Err.Error()
-	if e.Next != "" {
-		s += "; " + e.Next
+	if e.Hint != "" {
+		s += "; " + e.Hint
 	}
 	return OneLine(s)
 }

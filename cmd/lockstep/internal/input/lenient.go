@@ -15,7 +15,7 @@ import (
 
 // Bool reads what strconv.ParseBool reads, and yes, no, on and off, in any case.
 func Bool(text string) (bool, error) {
-	switch text = strings.ToLower(Text(text)); text {
+	switch text = strings.ToLower(Unquote(text)); text {
 	case "yes", "on":
 		return true, nil
 	case "no", "off":
@@ -27,23 +27,25 @@ func Bool(text string) (bool, error) {
 // Duration reads a time with its unit, such as 30s, 1h30m or "30 s".
 func Duration(text string) (time.Duration, error) {
 	var d host.Duration
-	err := d.UnmarshalText([]byte(Text(text)))
+	err := d.UnmarshalText([]byte(Unquote(text)))
 	return time.Duration(d), err
 }
 
-// Uint reads a number as a flag does, see spellInteger.
-func Uint(text string) (uint64, error) { return strconv.ParseUint(spellInteger(text), 0, 64) }
+// Uint reads a number as a flag does, see normalizeInteger.
+func Uint(text string) (uint64, error) { return strconv.ParseUint(normalizeInteger(text), 0, 64) }
 
 // Int is Uint for a signed number.
-func Int(text string) (int64, error) { return strconv.ParseInt(spellInteger(text), 0, strconv.IntSize) }
+func Int(text string) (int64, error) {
+	return strconv.ParseInt(normalizeInteger(text), 0, strconv.IntSize)
+}
 
 // leadingZeros would make Go read a number as octal.
 var leadingZeros = regexp.MustCompile(`^([+-]?)0[0_]*([0-9])`)
 
-// spellInteger writes an integer for strconv's base 0. It is decimal unless it has a prefix such as
+// normalizeInteger writes an integer for strconv's base 0. It is decimal unless it has a prefix such as
 // 0x. It may be quoted like an ETag, which proxies mark as weak.
-func spellInteger(text string) string {
-	text = Text(strings.TrimPrefix(Text(text), "W/"))
+func normalizeInteger(text string) string {
+	text = Unquote(strings.TrimPrefix(Unquote(text), "W/"))
 	return leadingZeros.ReplaceAllString(text, "$1$2")
 }
 
@@ -60,7 +62,7 @@ func isBuiltin(v pflag.Value) bool {
 func setLeniently(v pflag.Value, text string) error {
 	switch v.Type() {
 	case "int", "int32", "int64", "uint", "uint32", "uint64":
-		err := v.Set(spellInteger(text))
+		err := v.Set(normalizeInteger(text))
 		switch {
 		case errors.Is(err, strconv.ErrSyntax) && v.Type()[0] == 'u':
 			return errors.New("write an integer from 0, such as 17")
@@ -69,7 +71,7 @@ func setLeniently(v pflag.Value, text string) error {
 		}
 		return err
 	case "float64":
-		if strings.EqualFold(Text(text), "nan") { // it would pass every threshold
+		if strings.EqualFold(Unquote(text), "nan") { // it would pass every threshold
 			return errors.New("it is not a number")
 		}
 	}
@@ -77,7 +79,7 @@ func setLeniently(v pflag.Value, text string) error {
 	if err == nil {
 		return nil
 	}
-	if usual := spell(v.Type(), text); usual != text && v.Set(usual) == nil {
+	if usual := normalize(v.Type(), text); usual != text && v.Set(usual) == nil {
 		return nil
 	}
 	if v.Type() == "duration" {
@@ -90,15 +92,15 @@ func setLeniently(v pflag.Value, text string) error {
 func WordVar(flags *pflag.FlagSet, to *string, name, standard, usage string) {
 	flags.StringVar(to, name, standard, usage)
 	f := flags.Lookup(name)
-	f.Value = word{f.Value}
+	f.Value = wordValue{f.Value}
 }
 
-type word struct{ pflag.Value }
+type wordValue struct{ pflag.Value }
 
-func (w word) Set(text string) error { return w.Value.Set(strings.ToLower(Text(text))) }
+func (w wordValue) Set(text string) error { return w.Value.Set(strings.ToLower(Unquote(text))) }
 
-// spell writes a text as pflag reads that type.
-func spell(kind, text string) string {
+// normalize writes a text as pflag reads that type.
+func normalize(kind, text string) string {
 	switch kind {
 	case "bool":
 		if on, err := Bool(text); err == nil {
@@ -109,25 +111,25 @@ func spell(kind, text string) string {
 			return d.String()
 		}
 	case "uintSlice":
-		return strings.Join(elements(text), ",")
+		return strings.Join(splitList(text), ",")
 	case "stringSlice":
 		var line strings.Builder
 		w := csv.NewWriter(&line)
-		if w.Write(elements(text)) == nil {
+		if w.Write(splitList(text)) == nil {
 			w.Flush()
 			return strings.TrimSuffix(line.String(), "\n")
 		}
 	}
-	return Text(text)
+	return Unquote(text)
 }
 
-// elements are those of a list. Empty ones are dropped, since nothing can be meant by them.
-func elements(text string) (all []string) {
-	if whole := Text(text); !strings.ContainsAny(whole, `"'`) { // else each has its own quotes
+// splitList are those of a list. Empty ones are dropped, since nothing can be meant by them.
+func splitList(text string) (all []string) {
+	if whole := Unquote(text); !strings.ContainsAny(whole, `"'`) { // else each has its own quotes
 		text = whole
 	}
 	for part := range strings.SplitSeq(text, ",") {
-		if part = Text(part); part != "" {
+		if part = Unquote(part); part != "" {
 			all = append(all, part)
 		}
 	}

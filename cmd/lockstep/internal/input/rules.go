@@ -45,40 +45,40 @@ func annotate(flags *pflag.FlagSet, key string, names []string) {
 // and Finish after parsing.
 func Apply(flags *pflag.FlagSet) {
 	flags.VisitAll(func(f *pflag.Flag) {
-		if _, applied := f.Value.(*checked); applied {
+		if _, applied := f.Value.(*strictValue); applied {
 			return
 		}
 		if isBuiltin(f.Value) && (f.DefValue == "0s" || f.DefValue == "[]") {
 			f.DefValue = "" // pflag hides such a default only for its own types
 		}
-		f.Value = &checked{Value: f.Value, flag: f}
+		f.Value = &strictValue{Value: f.Value, flag: f}
 	})
 }
 
 // Unwrap returns the value with which a flag was defined.
 func Unwrap(f *pflag.Flag) pflag.Value {
-	if c, ok := f.Value.(*checked); ok {
+	if c, ok := f.Value.(*strictValue); ok {
 		return c.Value
 	}
 	return f.Value
 }
 
-// checked is the value of a flag after Apply.
-type checked struct {
+// strictValue is the value of a flag after Apply.
+type strictValue struct {
 	pflag.Value
-	flag     *pflag.Flag
-	replaced string // an earlier value that a later one overrode
-	isSet    bool   // Value holds a value that was given, and is not empty
-	empty    bool   // the last value was empty
+	flag       *pflag.Flag
+	overridden string // an earlier value that a later one overrode
+	isSet      bool   // Value holds a value that was given, and is not empty
+	empty      bool   // the last value was empty
 }
 
 var errEmpty = errors.New("it is empty, as from a variable that is not set: give a value, or omit the flag")
 
-func (c *checked) Set(text string) error {
+func (c *strictValue) Set(text string) error {
 	// Blanks and quotes are part of a plain string, which may be a key.
 	verbatim := isBuiltin(c.Value) && c.Type() == "string"
-	c.empty = text == "" || !verbatim && Text(text) == ""
-	if c.empty && !c.has(allowsEmpty) && c.Type() != "stringSlice" { // Finish checks a complete list
+	c.empty = text == "" || !verbatim && Unquote(text) == ""
+	if c.empty && !c.hasAnnotation(allowsEmpty) && c.Type() != "stringSlice" { // Finish checks a complete list
 		if c.Type() == "string" {
 			return nil // Finish refuses it, unless a later value overrides it
 		}
@@ -92,30 +92,32 @@ func (c *checked) Set(text string) error {
 		return err
 	}
 	if c.isSet && c.String() != before {
-		if c.has(takesOne) {
+		if c.hasAnnotation(takesOne) {
 			return fmt.Errorf("it is already %q, and takes only one value", before)
 		}
-		c.replaced = before
+		c.overridden = before
 	}
 	c.isSet = !c.empty
 	return nil
 }
 
-func (c *checked) has(annotation string) bool { return c.flag.Annotations[annotation] != nil }
+func (c *strictValue) hasAnnotation(annotation string) bool {
+	return c.flag.Annotations[annotation] != nil
+}
 
 // Finish trims the elements of lists, and refuses a string or list that is still empty. It warns
 // of a path that was taken literally, and of a file or name that a repeated flag overrode.
 func Finish(flags *pflag.FlagSet, warnings io.Writer) (err error) {
 	flags.Visit(func(f *pflag.Flag) {
-		c, ok := f.Value.(*checked)
-		if ok && c.replaced != "" && isName(c.Value) {
+		c, ok := f.Value.(*strictValue)
+		if ok && c.overridden != "" && isPathOrString(c.Value) {
 			fmt.Fprintf(warnings, "warning: --%s is given twice: %q counts, and %q does not\n",
-				f.Name, c.String(), c.replaced)
+				f.Name, c.String(), c.overridden)
 		}
 		empty := ok && c.empty
 		switch v := Unwrap(f).(type) {
-		case path:
-			if today, literal := Literal(*v.to); literal {
+		case pathValue:
+			if today, literal := WasTakenLiterally(*v.to); literal {
 				fmt.Fprintf(warnings, "warning: --%s uses %s as it is written, since that exists; without it this would be %s\n", f.Name, *v.to, today)
 			}
 		case pflag.SliceValue:
@@ -132,17 +134,17 @@ func Finish(flags *pflag.FlagSet, warnings io.Writer) (err error) {
 	return err
 }
 
-// isName reports whether a value is a path or a plain string. A user may expect two of those to be
+// isPathOrString reports whether a value is a path or a plain string. A user may expect two of those to be
 // merged, but not two numbers.
-func isName(v pflag.Value) bool {
-	_, isPath := v.(path)
+func isPathOrString(v pflag.Value) bool {
+	_, isPath := v.(pathValue)
 	return isPath || isBuiltin(v) && v.Type() == "string"
 }
 
 func trimList(list pflag.SliceValue) error {
 	var texts []string
 	for _, text := range list.GetSlice() {
-		if text = Text(text); text != "" {
+		if text = Unquote(text); text != "" {
 			texts = append(texts, text)
 		}
 	}

@@ -13,14 +13,14 @@ import (
 	"strings"
 )
 
-// quotes are the pairs that Text removes: those of shells, and those that word processors and web
+// quotePairs are the pairs that Text removes: those of shells, and those that word processors and web
 // pages put in their place.
-var quotes = [][2]string{{`"`, `"`}, {"'", "'"}, {"“", "”"}, {"‘", "’"}, {"„", "“"}, {"”", "”"}}
+var quotePairs = [][2]string{{`"`, `"`}, {"'", "'"}, {"“", "”"}, {"‘", "’"}, {"„", "“"}, {"”", "”"}}
 
-// Text removes the blanks around a text, and one pair of quotes. A second pair is part of the text.
-func Text(text string) string {
+// Unquote removes the blanks around a text, and one pair of quotes. A second pair is part of the text.
+func Unquote(text string) string {
 	text = strings.TrimSpace(text)
-	for _, pair := range quotes {
+	for _, pair := range quotePairs {
 		if rest, ok := strings.CutPrefix(text, pair[0]); ok && strings.HasSuffix(rest, pair[1]) {
 			return strings.TrimSuffix(rest, pair[1])
 		}
@@ -28,21 +28,21 @@ func Text(text string) string {
 	return text
 }
 
-// variable matches what a shell would replace.
-var variable = regexp.MustCompile(`\$(\{|[A-Za-z_])`)
+// shellVariable matches what a shell would replace.
+var shellVariable = regexp.MustCompile(`\$(\{|[A-Za-z_])`)
 
 // Path reads the path of a file or directory, with ~ for the home directory. Earlier releases took every path literally: what used says is in
 // use under the literal path keeps being used, and Literal tells.
 func Path(text string, used func(path string) bool) (string, error) {
-	path, err := meant(text)
+	path, err := expandPath(text)
 	if path != text && text != "" && used(text) {
 		return text, nil
 	}
 	return path, err
 }
 
-func meant(text string) (string, error) {
-	path := Text(text)
+func expandPath(text string) (string, error) {
+	path := Unquote(text)
 	switch {
 	case path == "~", strings.HasPrefix(path, "~/"):
 		home, err := os.UserHomeDir()
@@ -52,7 +52,7 @@ func meant(text string) (string, error) {
 		return home + path[1:], nil
 	case strings.HasPrefix(path, "~"):
 		return "", errors.New("another user's home directory is not looked up: write the path in full, or ./" + path + " for that name")
-	case variable.MatchString(path):
+	case shellVariable.MatchString(path):
 		return "", errors.New("variables are not replaced here: write the path in full")
 	case strings.Trim(path, `"'`) != path:
 		return "", errors.New("it has a quote at one end: remove it")
@@ -62,9 +62,9 @@ func meant(text string) (string, error) {
 	return path, nil
 }
 
-// Literal says what a path that Path returned would be today, if it was only taken literally because it is in use.
-func Literal(path string) (today string, literal bool) {
-	today, err := meant(path)
+// WasTakenLiterally says what a path that Path returned would be today, if it was only taken literally because it is in use.
+func WasTakenLiterally(path string) (today string, literal bool) {
+	today, err := expandPath(path)
 	if err != nil {
 		today = "an error"
 	}

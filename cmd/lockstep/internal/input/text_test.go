@@ -16,7 +16,7 @@ func TestText(t *testing.T) {
 	for text, want := range map[string]string{
 		" a\r\n": "a", `"a b"`: "a b", "'a'": "a", `""`: "", `""a""`: `"a"`, `"a`: `"a`, `a"b"`: `a"b"`, "": "", `"`: `"`,
 	} {
-		require.Equal(t, want, Text(text), text)
+		require.Equal(t, want, Unquote(text), text)
 	}
 }
 
@@ -29,7 +29,7 @@ func TestPath(t *testing.T) {
 		path, err := Path(text, none)
 		require.NoError(t, err, text)
 		require.Equal(t, want, path, text)
-		_, literal := Literal(path)
+		_, literal := WasTakenLiterally(path)
 		require.False(t, literal, text)
 	}
 	for text, why := range map[string]string{

@@ -11,8 +11,8 @@ import (
 // TokenBytesMax is how long the text of a token may be. A node takes no longer ones, so this finds a wrong file.
 const TokenBytesMax = 4096
 
-// scheme precedes a token in the header of HTTP.
-const scheme = "bearer "
+// bearerPrefix precedes a token in the header of HTTP.
+const bearerPrefix = "bearer "
 
 // Token reads an access token. Editors and PowerShell may have put a byte order mark before it or saved it as UTF-16, and it may have been copied from
 // a header with "Bearer " before it. An error never shows any of it.
@@ -24,9 +24,9 @@ func Token(text string) (string, error) {
 	if err != nil {
 		return "", errors.New("it is no text: save the token as UTF-8")
 	}
-	token := Text(string(decoded))
-	if len(token) > len(scheme) && strings.EqualFold(token[:len(scheme)], scheme) {
-		token = Text(token[len(scheme):])
+	token := Unquote(string(decoded))
+	if len(token) > len(bearerPrefix) && strings.EqualFold(token[:len(bearerPrefix)], bearerPrefix) {
+		token = Unquote(token[len(bearerPrefix):])
 	}
 	if strings.ContainsAny(token, "\r\n") {
 		return "", errors.New("it has more than one line: leave only the token")

@@ -9,7 +9,7 @@ import (
 	"github.com/spf13/cobra"
 )
 
-func newKVCompact() *cobra.Command {
+func newCompact() *cobra.Command {
 	c := &cobra.Command{
 		Use:   "compact [REVISION]",
 		Short: "Give the memory of old revisions back",

@@ -10,7 +10,7 @@ import (
 	"github.com/spf13/cobra"
 )
 
-func newKVDel() *cobra.Command {
+func newDelete() *cobra.Command {
 	c := &cobra.Command{
 		Use:     "del KEY",
 		Aliases: []string{"delete"},
@@ -27,11 +27,11 @@ These flags refuse an empty value. To delete all keys, run: lockstep kv txn 'the
 			if err := cli.Args(1, 1)(c, given); err != nil {
 				return err
 			}
-			key, err := bytesOf(c, given[0])
+			key, err := decodeArgument(c, given[0])
 			if err != nil {
 				return err
 			}
-			options, err := revision(c)
+			options, err := ifRevisionOption(c)
 			if err != nil {
 				return err
 			}
@@ -44,10 +44,10 @@ These flags refuse an empty value. To delete all keys, run: lockstep kv txn 'the
 			})
 		},
 	}
-	addRevision(c)
+	addIfRevisionFlag(c)
 	c.Flags().String("prefix", "", "delete all keys that begin with this")
 	input.AllowEmpty(c.Flags(), "prefix") // deleteRange refuses it, and says how to delete all keys
-	addBounds(c)
+	addBoundsFlags(c)
 	input.Once(c.Flags(), rangeFlags...)
 	cli.AddClientFlags(c, cli.DefaultTimeout)
 	return c
@@ -77,11 +77,11 @@ func deleteRange(c *cobra.Command, given []string) error {
 		return cli.Usagef(c, "--prefix is empty, which would delete all keys: if you mean that, "+
 			"run `lockstep kv txn 'then delete prefix \"\"'`")
 	}
-	prefix, err := bytesOf(c, c.Flag("prefix").Value.String())
+	prefix, err := decodeArgument(c, c.Flag("prefix").Value.String())
 	if err != nil {
 		return err
 	}
-	from, to, err := bounds(c)
+	from, to, err := parseBounds(c)
 	if err != nil {
 		return err
 	}
@@ -93,6 +93,6 @@ func deleteRange(c *cobra.Command, given []string) error {
 		return cli.PrintResult(c, struct {
 			Revision uint64 `json:"revision"`
 			Deleted  uint64 `json:"deleted"`
-		}{r.Revision, r.Changed}, "%s deleted (revision %d)\n", keys(r.Changed), r.Revision)
+		}{r.Revision, r.Changed}, "%s deleted (revision %d)\n", formatKeyCount(r.Changed), r.Revision)
 	})
 }

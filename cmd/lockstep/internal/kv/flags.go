@@ -12,14 +12,14 @@ import (
 	"github.com/spf13/cobra"
 )
 
-// addRevision gives a write its --if-revision.
-func addRevision(c *cobra.Command) {
+// addIfRevisionFlag gives a write its --if-revision.
+func addIfRevisionFlag(c *cobra.Command) {
 	c.Flags().Uint64("if-revision", 0, "only if the key's mod revision is this one")
 	input.Once(c.Flags(), "if-revision")
 }
 
-// revision reads it; nil without the flag.
-func revision(c *cobra.Command) ([]client.WriteOption, error) {
+// ifRevisionOption reads it; nil without the flag.
+func ifRevisionOption(c *cobra.Command) ([]client.WriteOption, error) {
 	r, err := c.Flags().GetUint64("if-revision")
 	switch {
 	case err != nil:
@@ -32,14 +32,14 @@ func revision(c *cobra.Command) ([]client.WriteOption, error) {
 	return []client.WriteOption{client.IfRevision(r)}, nil
 }
 
-func inHex(c *cobra.Command) bool {
+func wantsHex(c *cobra.Command) bool {
 	on, err := c.Flags().GetBool("hex")
 	return err == nil && on
 }
 
-// bytesOf is what an argument stands for.
-func bytesOf(c *cobra.Command, argument string) ([]byte, error) {
-	if !inHex(c) {
+// decodeArgument is what an argument stands for.
+func decodeArgument(c *cobra.Command, argument string) ([]byte, error) {
+	if !wantsHex(c) {
 		return []byte(argument), nil
 	}
 	b, err := hex.DecodeString(argument)
@@ -49,18 +49,18 @@ func bytesOf(c *cobra.Command, argument string) ([]byte, error) {
 	return b, nil
 }
 
-// addBounds gives a command about a range its --from and --to.
-func addBounds(c *cobra.Command) {
+// addBoundsFlags gives a command about a range its --from and --to.
+func addBoundsFlags(c *cobra.Command) {
 	f := c.Flags()
 	f.String("from", "", "leave out the keys before this one")
 	f.String("to", "", "leave out this key and those after it")
 }
 
-// bounds reads them. A script may compute bounds that select nothing, but no one means to watch
+// parseBounds reads them. A script may compute bounds that select nothing, but no one means to watch
 // such a range, and with --reverse they are most likely swapped.
-func bounds(c *cobra.Command) (from, to []byte, err error) {
-	if from, err = bytesOf(c, c.Flag("from").Value.String()); err == nil {
-		to, err = bytesOf(c, c.Flag("to").Value.String())
+func parseBounds(c *cobra.Command) (from, to []byte, err error) {
+	if from, err = decodeArgument(c, c.Flag("from").Value.String()); err == nil {
+		to, err = decodeArgument(c, c.Flag("to").Value.String())
 	}
 	if err != nil || len(to) == 0 || bytes.Compare(from, to) <= 0 {
 		return from, to, err

@@ -10,8 +10,8 @@ import (
 	"github.com/spf13/cobra"
 )
 
-// shortened is a value for a table: its beginning and its length, if it is long.
-func shortened(value []byte, text func([]byte) string) string {
+// truncateValue is a value for a table: its beginning and its length, if it is long.
+func truncateValue(value []byte, text func([]byte) string) string {
 	end := 0
 	for range tableValueRunes {
 		_, size := utf8.DecodeRune(value[end:])
@@ -23,15 +23,15 @@ func shortened(value []byte, text func([]byte) string) string {
 	return fmt.Sprintf("%s… (%d bytes)", text(value[:end]), len(value))
 }
 
-// leaseText is a lease for JSON, where large numbers are not safe; empty: none.
-func leaseText(lease uint64) string {
+// formatLeaseID is a lease for JSON, where large numbers are not safe; empty: none.
+func formatLeaseID(lease uint64) string {
 	if lease == 0 {
 		return ""
 	}
 	return strconv.FormatUint(lease, 10)
 }
 
-func keys(n uint64) string {
+func formatKeyCount(n uint64) string {
 	if n == 1 {
 		return "1 key"
 	}
@@ -41,7 +41,7 @@ func keys(n uint64) string {
 // bytesFormatter returns the function that turns keys and values into text: hexadecimal with --hex,
 // and otherwise quoted where necessary.
 func bytesFormatter(c *cobra.Command) func([]byte) string {
-	if inHex(c) {
+	if wantsHex(c) {
 		return hex.EncodeToString
 	}
 	return quote.Text

@@ -12,7 +12,7 @@ import (
 	"github.com/spf13/cobra"
 )
 
-func newKVGet() *cobra.Command {
+func newGet() *cobra.Command {
 	var stale bool
 	c := &cobra.Command{
 		Use:   "get KEY",
@@ -23,7 +23,7 @@ func newKVGet() *cobra.Command {
   lockstep kv get greeting --json
   lockstep kv get photo > photo.jpg`,
 		RunE: func(c *cobra.Command, given []string) error {
-			key, err := bytesOf(c, given[0])
+			key, err := decodeArgument(c, given[0])
 			if err != nil {
 				return err
 			}
@@ -45,8 +45,8 @@ func newKVGet() *cobra.Command {
 	return c
 }
 
-// itemResult is what get prints with --json; encoding/json writes bytes as base64.
-type itemResult struct {
+// getResult is what get prints with --json; encoding/json writes bytes as base64.
+type getResult struct {
 	Key            []byte `json:"key"`
 	Found          bool   `json:"found"`
 	Value          []byte `json:"value"`
@@ -66,14 +66,14 @@ func printItem(c *cobra.Command, key []byte, item client.Item) error {
 		item.Value = []byte{} // "" in JSON: null is for a key that does not exist
 	}
 	if cli.WantsJSON(c) {
-		err := cli.PrintJSON(c, itemResult{key, item.Found, item.Value, item.Revision, item.CreateRevision, item.ModRevision, item.Version, leaseText(item.Lease)})
+		err := cli.PrintJSON(c, getResult{key, item.Found, item.Value, item.Revision, item.CreateRevision, item.ModRevision, item.Version, formatLeaseID(item.Lease)})
 		return errors.Join(err, absent)
 	}
 	if absent != nil {
 		return absent
 	}
 	out := c.OutOrStdout()
-	if inHex(c) {
+	if wantsHex(c) {
 		_, err := fmt.Fprintln(out, hex.EncodeToString(item.Value))
 		return err
 	}

@@ -19,11 +19,11 @@ import (
 	"github.com/spf13/cobra"
 )
 
-// overwrittenShown is how many overwritten keys the report names without --json.
-const overwrittenShown = 20
+// overwrittenShownMax is how many overwritten keys the report names without --json.
+const overwrittenShownMax = 20
 
-func newKVImport() *cobra.Command {
-	var o Options
+func newImport() *cobra.Command {
+	var o importOptions
 	var dropLeases bool
 	c := &cobra.Command{
 		Use:   "import [FILE]",
@@ -46,9 +46,9 @@ input is bad; 69 the cluster is unavailable, and nothing was changed.`,
   lockstep kv list app/ --json | lockstep kv import --endpoint 10.0.0.2:9081`,
 		RunE: func(c *cobra.Command, given []string) error {
 			return cli.WithLongLivedClient(c, func(ctx context.Context, cl *client.Client) error {
-				line := progress.NewLine(c.ErrOrStderr()).Quiet(time.Second, 2*time.Second)
+				line := progress.NewLine(c.ErrOrStderr()).Delay(time.Second, 2*time.Second)
 				defer line.Clear()
-				in, err := readImport(c, given, dropLeases, line)
+				in, err := openAndReadImport(c, given, dropLeases, line)
 				if err != nil {
 					return err
 				}
@@ -66,7 +66,7 @@ input is bad; 69 the cluster is unavailable, and nothing was changed.`,
 	return c
 }
 
-func readImport(c *cobra.Command, given []string, dropLeases bool, line *progress.Line) (*Input, error) {
+func openAndReadImport(c *cobra.Command, given []string, dropLeases bool, line *progress.Line) (*importInput, error) {
 	source := c.InOrStdin()
 	if len(given) == 0 && cli.IsTerminal(source) {
 		return nil, cli.Usagef(c, "FILE is missing, and stdin is a terminal")
@@ -82,13 +82,13 @@ func readImport(c *cobra.Command, given []string, dropLeases bool, line *progres
 		}
 		source = f
 	}
-	return Read(source, dropLeases, func(entries int) {
+	return readImportEntries(source, dropLeases, func(entries int) {
 		line.Show("reading", "reading: "+human.Thousands(entries)+" keys")
 	})
 }
 
-func runImport(c *cobra.Command, ctx context.Context, cl *client.Client, in *Input,
-	o Options, line *progress.Line) error {
+func runImport(c *cobra.Command, ctx context.Context, cl *client.Client, in *importInput,
+	o importOptions, line *progress.Line) error {
 	ctx, stop := signal.NotifyContext(ctx, cli.StopSignals()...)
 	defer stop()
 	// A reader that has gone ends the import, but not by SIGPIPE: stderr must say how far it got.
@@ -110,7 +110,7 @@ func runImport(c *cobra.Command, ctx context.Context, cl *client.Client, in *Inp
 				printErr = err
 				cancel(err)
 			}
-		} else if len(shown) < overwrittenShown {
+		} else if len(shown) < overwrittenShownMax {
 			shown = append(shown, key)
 		}
 	}
@@ -118,18 +118,18 @@ func runImport(c *cobra.Command, ctx context.Context, cl *client.Client, in *Inp
 		line.Show("writing", fmt.Sprintf("%s %s of %s keys", progress.Bar(float64(done), float64(in.Keys)),
 			human.Thousands(done), human.Thousands(in.Keys)))
 	}
-	r, err := in.Write(ctx, cl, o)
+	r, err := in.writeTo(ctx, cl, o)
 	line.Clear()
 	if err != nil && r.Remaining == in.Keys {
 		return err // which says that nothing was changed
 	}
 	if cli.WantsJSON(c) {
 		printErr = errors.Join(printErr, cli.PrintJSON(c, struct {
-			Report
+			importReport
 			DryRun bool `json:"dry_run"`
 		}{r, o.DryRun}))
 	} else {
-		_, printErr = io.WriteString(c.OutOrStdout(), importText(r, o.DryRun, shown, bytesFormatter(c)))
+		_, printErr = io.WriteString(c.OutOrStdout(), formatImportReport(r, o.DryRun, shown, bytesFormatter(c)))
 	}
 	if err == nil && errors.Is(printErr, syscall.EPIPE) {
 		return cli.ErrReaderGone
@@ -148,8 +148,8 @@ func runImport(c *cobra.Command, ctx context.Context, cl *client.Client, in *Inp
 	return exit.New(code, "run the import again to complete it", "the import stopped at entry %d: %s", r.StoppedAt, cause)
 }
 
-// importText is the report for people. shown are the first keys that were overwritten.
-func importText(r Report, dryRun bool, shown [][]byte, text func([]byte) string) string {
+// formatImportReport is the report for people. shown are the first keys that were overwritten.
+func formatImportReport(r importReport, dryRun bool, shown [][]byte, text func([]byte) string) string {
 	var b strings.Builder
 	verb := "overwrote"
 	if dryRun {

@@ -20,27 +20,27 @@ import (
 // take less in base64.
 const entryBytesMax = 24 << 20
 
-// Entry is a key of the input.
-type Entry struct {
+// importEntry is a key of the input.
+type importEntry struct {
 	Number     int // in the input, from 1; kv list writes one entry on each line
 	Key, Value []byte
 }
 
-// Input is checked input. Its entries are in a temporary file, since a pipe can be read only once
+// importInput is checked input. Its entries are in a temporary file, since a pipe can be read only once
 // and may hold more than fits in memory.
-type Input struct {
+type importInput struct {
 	Keys   int // to import
 	Leased int // keys that are left out because they had a lease
 
 	file *os.File
 	// A cluster that accepts these four entries accepts all: it limits lengths, and an access
 	// grant is one prefix.
-	lowest, highest, longestKey, longestValue Entry
+	lowest, highest, longestKey, longestValue importEntry
 }
 
-// Read reads all of r. Keys that had a lease are left out unless dropLeases is set: a lock or a
+// readImportEntries reads all of r. Keys that had a lease are left out unless dropLeases is set: a lock or a
 // sign of life must not become permanent by accident. progress gets the number of entries so far.
-func Read(r io.Reader, dropLeases bool, progress func(entries int)) (_ *Input, err error) {
+func readImportEntries(r io.Reader, dropLeases bool, progress func(entries int)) (_ *importInput, err error) {
 	file, err := os.CreateTemp("", "lockstep-import-")
 	if err != nil {
 		return nil, temporaryFileError(err)
@@ -53,7 +53,7 @@ func Read(r io.Reader, dropLeases bool, progress func(entries int)) (_ *Input, e
 	if err := os.Remove(file.Name()); err != nil {
 		return nil, temporaryFileError(err)
 	}
-	in, buffered := &Input{file: file}, bufio.NewWriter(file)
+	in, buffered := &importInput{file: file}, bufio.NewWriter(file)
 	limited := &io.LimitedReader{R: textfile.NewReader(r)}
 	decoder, encoder := json.NewDecoder(limited), gob.NewEncoder(buffered)
 	decoder.DisallowUnknownFields()
@@ -62,15 +62,15 @@ func Read(r io.Reader, dropLeases bool, progress func(entries int)) (_ *Input, e
 		e, leased, err := decodeEntry(decoder)
 		switch e.Number = number; {
 		case err != nil && limited.N == 0:
-			return nil, badEntry(number, fmt.Errorf("it is longer than %d MiB", entryBytesMax>>20))
+			return nil, badEntryError(number, fmt.Errorf("it is longer than %d MiB", entryBytesMax>>20))
 		case err == io.EOF:
 			return in, temporaryFileError(buffered.Flush())
 		case err != nil:
-			return nil, badEntry(number, err)
+			return nil, badEntryError(number, err)
 		case leased && !dropLeases:
 			in.Leased++
 		default:
-			in.add(e)
+			in.recordEntry(e)
 			if err := encoder.Encode(&e); err != nil {
 				return nil, temporaryFileError(err)
 			}
@@ -80,9 +80,9 @@ func Read(r io.Reader, dropLeases bool, progress func(entries int)) (_ *Input, e
 }
 
 // Close frees the temporary file.
-func (in *Input) Close() error { return in.file.Close() }
+func (in *importInput) Close() error { return in.file.Close() }
 
-func badEntry(number int, err error) error {
+func badEntryError(number int, err error) error {
 	return exit.New(exit.BadData, "nothing was imported", "entry %d: %v", number, err)
 }
 
@@ -90,9 +90,9 @@ func temporaryFileError(err error) error {
 	return exit.Wrap(exit.Failure, "set TMPDIR to a directory with space for a copy of the input", err)
 }
 
-// listed is what `kv list --json` and `kv get --json` print for a key. Other fields are refused:
+// listedKeyJSON is what `kv list --json` and `kv get --json` print for a key. Other fields are refused:
 // they show another format, such as a watch's changes, which must not be taken for keys to write.
-type listed struct {
+type listedKeyJSON struct {
 	Key   string  `json:"key"`
 	Value *string `json:"value"`
 	Lease string  `json:"lease"`
@@ -105,48 +105,48 @@ type listed struct {
 	Version        json.RawMessage `json:"version"`
 }
 
-const expected = `expected what ` + "`lockstep kv list --json`" + ` writes, such as {"key":"YQ==","value":"Yg=="}`
+const formatHint = `expected what ` + "`lockstep kv list --json`" + ` writes, such as {"key":"YQ==","value":"Yg=="}`
 
 // decodeEntry returns io.EOF after the last entry.
-func decodeEntry(d *json.Decoder) (e Entry, leased bool, err error) {
-	var l listed
+func decodeEntry(d *json.Decoder) (e importEntry, leased bool, err error) {
+	var l listedKeyJSON
 	var mistyped *json.UnmarshalTypeError
 	switch err = d.Decode(&l); {
 	case err == io.EOF:
 	case errors.Is(err, io.ErrUnexpectedEOF):
 		err = errors.New("the input ends in the middle of it")
 	case errors.As(err, &mistyped) && mistyped.Field != "":
-		err = fmt.Errorf("%q is not a string; %s", mistyped.Field, expected)
+		err = fmt.Errorf("%q is not a string; %s", mistyped.Field, formatHint)
 	case mistyped != nil && mistyped.Value == "array":
 		err = errors.New("it is a JSON array; `jq -c '.[]'` writes its entries one by one")
 	case mistyped != nil:
-		err = errors.New(expected)
+		err = errors.New(formatHint)
 	case err != nil:
-		err = fmt.Errorf("%s; %s", strings.TrimPrefix(err.Error(), "json: "), expected)
+		err = fmt.Errorf("%s; %s", strings.TrimPrefix(err.Error(), "json: "), formatHint)
 	default:
-		e, err = l.entry()
+		e, err = l.toEntry()
 	}
 	return e, l.Lease != "" && l.Lease != "0", err
 }
 
-func (l *listed) entry() (e Entry, err error) {
+func (l *listedKeyJSON) toEntry() (e importEntry, err error) {
 	switch e.Key, err = base64.StdEncoding.DecodeString(l.Key); {
 	case err != nil:
-		return e, fmt.Errorf("the key %.60q is not base64; %s", l.Key, expected)
+		return e, fmt.Errorf("the key %.60q is not base64; %s", l.Key, formatHint)
 	case len(e.Key) == 0:
-		return e, errors.New("it has no key; " + expected)
+		return e, errors.New("it has no key; " + formatHint)
 	case l.Value == nil:
 		return e, fmt.Errorf("the key %.60q has no value, as after --keys-only or a failed read", e.Key)
 	}
 	if e.Value, err = base64.StdEncoding.DecodeString(*l.Value); err != nil {
-		return e, fmt.Errorf("the value of the key %.60q is not base64; %s", e.Key, expected)
+		return e, fmt.Errorf("the value of the key %.60q is not base64; %s", e.Key, formatHint)
 	}
 	return e, nil
 }
 
-func (in *Input) add(e Entry) {
+func (in *importInput) recordEntry(e importEntry) {
 	in.Keys++
-	keyOnly := Entry{Number: e.Number, Key: e.Key}
+	keyOnly := importEntry{Number: e.Number, Key: e.Key}
 	if in.Keys == 1 || string(e.Key) < string(in.lowest.Key) {
 		in.lowest = keyOnly
 	}
@@ -169,13 +169,13 @@ const (
 
 // batches returns the entries in their order. No batch has a key twice, so the last entry of a key
 // decides its value.
-func (in *Input) batches() iter.Seq2[[]Entry, error] {
-	return func(yield func([]Entry, error) bool) {
+func (in *importInput) batches() iter.Seq2[[]importEntry, error] {
+	return func(yield func([]importEntry, error) bool) {
 		decoder := gob.NewDecoder(io.NewSectionReader(in.file, 0, 1<<62))
-		var batch []Entry
+		var batch []importEntry
 		keys, bytes := map[string]bool{}, 0
 		for range in.Keys {
-			var e Entry
+			var e importEntry
 			if err := decoder.Decode(&e); err != nil {
 				yield(nil, fmt.Errorf("reading the temporary copy of the input: %w", err))
 				return

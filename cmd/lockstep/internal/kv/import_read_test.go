@@ -11,10 +11,10 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-const good = `{"key":"YQ==","value":"Yg==","revision":7,"create_revision":1,"mod_revision":2,"version":2}`
+const validEntry = `{"key":"YQ==","value":"Yg==","revision":7,"create_revision":1,"mod_revision":2,"version":2}`
 
-func entriesOf(t *testing.T, r io.Reader) (entries []Entry, err error) {
-	in, err := Read(r, false, func(int) {})
+func entriesOf(t *testing.T, r io.Reader) (entries []importEntry, err error) {
+	in, err := readImportEntries(r, false, func(int) {})
 	if err != nil {
 		return nil, err
 	}
@@ -29,18 +29,18 @@ func entriesOf(t *testing.T, r io.Reader) (entries []Entry, err error) {
 }
 
 func TestFilesAreReadAsPeopleSaveThem(t *testing.T) {
-	utf16 := "\xff\xfe" + strings.Join(strings.Split(good+"\r\n", ""), "\x00") + "\x00"
-	for _, text := range []string{good, good + "\r\n\r\n", "\ufeff" + good + "\n", utf16} {
+	utf16 := "\xff\xfe" + strings.Join(strings.Split(validEntry+"\r\n", ""), "\x00") + "\x00"
+	for _, text := range []string{validEntry, validEntry + "\r\n\r\n", "\ufeff" + validEntry + "\n", utf16} {
 		entries, err := entriesOf(t, strings.NewReader(text))
 		require.NoError(t, err)
-		require.Equal(t, []Entry{{1, []byte("a"), []byte("b")}}, entries)
+		require.Equal(t, []importEntry{{1, []byte("a"), []byte("b")}}, entries)
 	}
 }
 
 func TestOtherFormatsAreRefusedWithTheCause(t *testing.T) {
 	for text, cause := range map[string]string{
 		`KEY  REVISION  VALUE`:                            "kv list --json",
-		`[` + good + `]`:                                  "jq -c",
+		`[` + validEntry + `]`:                            "jq -c",
 		`{"revision":7,"count":3}`:                        `unknown field "count"`,
 		`{"type":"delete","key":"YQ==","value":""}`:       `unknown field "type"`,
 		`{"key":"YQ==","found":false,"value":null}`:       "has no value",
@@ -52,7 +52,7 @@ func TestOtherFormatsAreRefusedWithTheCause(t *testing.T) {
 		`"text"`:                                          "kv list --json",
 		`{"key":"` + strings.Repeat("A", 2*entryBytesMax): "longer than 24 MiB",
 	} {
-		_, err := entriesOf(t, strings.NewReader(good+"\n"+text))
+		_, err := entriesOf(t, strings.NewReader(validEntry+"\n"+text))
 		require.ErrorContains(t, err, cause)
 		require.ErrorContains(t, err, "entry 2: ")
 		require.Equal(t, exit.BadData, exit.CodeOf(err))
@@ -61,9 +61,9 @@ func TestOtherFormatsAreRefusedWithTheCause(t *testing.T) {
 
 func TestEntriesKeepTheirOrderAcrossBatches(t *testing.T) {
 	var text strings.Builder
-	var want []Entry
+	var want []importEntry
 	for i := range 3 * batchKeysMax {
-		e := Entry{i + 1, fmt.Append(nil, i%(batchKeysMax+100)), fmt.Append(nil, i)}
+		e := importEntry{i + 1, fmt.Append(nil, i%(batchKeysMax+100)), fmt.Append(nil, i)}
 		require.NoError(t, json.NewEncoder(&text).Encode(map[string][]byte{"key": e.Key, "value": e.Value}))
 		want = append(want, e)
 	}
@@ -73,7 +73,7 @@ func TestEntriesKeepTheirOrderAcrossBatches(t *testing.T) {
 }
 
 func FuzzRead(f *testing.F) {
-	f.Add(good + "\n" + good)
+	f.Add(validEntry + "\n" + validEntry)
 	f.Add(`{"key":"YQ==","value":"","lease":"5"}`)
 	f.Fuzz(func(t *testing.T, text string) {
 		entries, err := entriesOf(t, strings.NewReader(text))

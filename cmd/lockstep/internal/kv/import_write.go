@@ -14,8 +14,8 @@ import (
 	"github.com/lockstepdb/lockstep/cluster/client/policy"
 )
 
-// Options say how Input.Write treats the cluster's keys.
-type Options struct {
+// importOptions say how Input.Write treats the cluster's keys.
+type importOptions struct {
 	IfAbsent bool // keep the keys that exist
 	DryRun   bool // only report what would happen
 
@@ -29,8 +29,8 @@ type Options struct {
 	Progress func(keys int)
 }
 
-// Report counts what happened to the keys of the input.
-type Report struct {
+// importReport counts what happened to the keys of the input.
+type importReport struct {
 	Created     int `json:"created"`
 	Overwritten int `json:"overwritten"`
 	Unchanged   int `json:"unchanged"` // they had that value, and no lease
@@ -43,26 +43,26 @@ type Report struct {
 }
 
 const (
-	// stopDelay is how long the keys in progress have to complete after the context has ended, so
+	// drainTimeout is how long the keys in progress have to complete after the context has ended, so
 	// that their outcome is known.
-	stopDelay = 2 * time.Second
-	// forever is a deadline that replaces the client's timeout. The client then repeats a write in
+	drainTimeout = 2 * time.Second
+	// noTimeout is a deadline that replaces the client's timeout. The client then repeats a write in
 	// its session, and still learns whether it has overwritten a key.
-	forever = 10 * 365 * 24 * time.Hour
+	noTimeout = 10 * 365 * 24 * time.Hour
 )
 
-// Write imports the keys. The report is valid also with an error.
-func (in *Input) Write(ctx context.Context, c *client.Client, o Options) (Report, error) {
-	r := Report{Leased: in.Leased, Remaining: in.Keys}
+// writeTo imports the keys. The report is valid also with an error.
+func (in *importInput) writeTo(ctx context.Context, c *client.Client, o importOptions) (importReport, error) {
+	r := importReport{Leased: in.Leased, Remaining: in.Keys}
 	if err := in.checkAccepted(ctx, c); err != nil {
 		return r, err
 	}
 	requests, cancel := context.WithCancel(context.WithoutCancel(ctx))
 	defer cancel()
-	defer context.AfterFunc(ctx, func() { time.AfterFunc(stopDelay, cancel) })()
+	defer context.AfterFunc(ctx, func() { time.AfterFunc(drainTimeout, cancel) })()
 	if o.Wait {
 		var release context.CancelFunc
-		requests, release = context.WithTimeout(requests, forever)
+		requests, release = context.WithTimeout(requests, noTimeout)
 		defer release()
 	}
 	for batch, err := range in.batches() {
@@ -83,18 +83,18 @@ func (in *Input) Write(ctx context.Context, c *client.Client, o Options) (Report
 
 // checkAccepted learns before the first write whether the cluster would refuse an entry for its
 // size or by the access list. It sends puts whose condition never holds.
-func (in *Input) checkAccepted(ctx context.Context, c *client.Client) error {
+func (in *importInput) checkAccepted(ctx context.Context, c *client.Client) error {
 	if in.Keys == 0 {
 		return nil
 	}
-	for _, e := range [...]Entry{in.lowest, in.highest, in.longestKey, in.longestValue} {
+	for _, e := range [...]importEntry{in.lowest, in.highest, in.longestKey, in.longestValue} {
 		_, err := c.Put(ctx, e.Key, e.Value, client.IfRevision(math.MaxInt64))
 		var refused *client.RefusedError
 		var unknown *client.UnknownError
 		switch {
 		case errors.Is(err, client.ErrCondition):
 		case errors.As(err, &refused) && refused.Reason == policy.ReasonInvalid:
-			return badEntry(e.Number, fmt.Errorf("the key %.60q is refused: %s", e.Key, refused.Message))
+			return badEntryError(e.Number, fmt.Errorf("the key %.60q is refused: %s", e.Key, refused.Message))
 		case errors.As(err, &unknown): // this put has no effect in any case
 			return &client.RefusedError{Operation: "import", Reason: policy.ReasonUnreachable,
 				Node: unknown.Node, Message: unknown.Message, Cause: unknown.Cause}
@@ -105,21 +105,21 @@ func (in *Input) checkAccepted(ctx context.Context, c *client.Client) error {
 	return nil
 }
 
-// outcome is what happened to one key.
-type outcome int
+// importOutcome is what happened to one key.
+type importOutcome int
 
 const (
-	created outcome = iota
+	created importOutcome = iota
 	overwritten
 	unchanged
 	kept
 )
 
-func (o *Options) writeBatch(ctx context.Context, c *client.Client, batch []Entry, r *Report) error {
-	outcomes, errs := make([]outcome, len(batch)), make([]error, len(batch))
+func (o *importOptions) writeBatch(ctx context.Context, c *client.Client, batch []importEntry, r *importReport) error {
+	outcomes, errs := make([]importOutcome, len(batch)), make([]error, len(batch))
 	var all sync.WaitGroup
 	for i, e := range batch {
-		all.Go(func() { outcomes[i], errs[i] = o.write(ctx, c, e) })
+		all.Go(func() { outcomes[i], errs[i] = o.importKey(ctx, c, e) })
 	}
 	all.Wait()
 
@@ -144,9 +144,9 @@ func (o *Options) writeBatch(ctx context.Context, c *client.Client, batch []Entr
 	return first
 }
 
-// write imports one key. It does not write a key that has its value already, so that repeating an
+// importKey imports one key. It does not write a key that has its value already, so that repeating an
 // import wakes no watcher. It tries the put first, since most imports are of new keys.
-func (o *Options) write(ctx context.Context, c *client.Client, e Entry) (outcome, error) {
+func (o *importOptions) importKey(ctx context.Context, c *client.Client, e importEntry) (importOutcome, error) {
 	if !o.DryRun {
 		_, err := c.Put(ctx, e.Key, e.Value, client.IfAbsent())
 		switch {

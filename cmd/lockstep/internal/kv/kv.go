@@ -17,6 +17,6 @@ nothing was changed.`,
 		RunE: cli.ShowHelp,
 	}
 	c.PersistentFlags().Bool("hex", false, "keys and values are hexadecimal in arguments and output, but not in files, stdin and JSON")
-	c.AddCommand(newKVPut(), newKVGet(), newKVList(), newKVWatch(), newKVDel(), newKVCAS(), newKVTxn(), newKVImport(), newKVCompact(), newKVLimits())
+	c.AddCommand(newPut(), newGet(), newList(), newWatch(), newDelete(), newCAS(), newTxn(), newImport(), newCompact(), newLimits())
 	return c
 }

@@ -31,9 +31,9 @@ Exit codes: 1 there is no such lease, or it has ended; 2 the outcome is unknown;
 	return c
 }
 
-// leaseOf reads the id of a lease. If the text can be decimal or etcdctl's hexadecimal, it asks the
+// resolveLeaseID reads the id of a lease. If the text can be decimal or etcdctl's hexadecimal, it asks the
 // cluster which of the two leases exists.
-func leaseOf(c *cobra.Command, text string) (uint64, error) {
+func resolveLeaseID(c *cobra.Command, text string) (uint64, error) {
 	readings, err := ids.LeaseReadings(text)
 	if err != nil {
 		return 0, cli.Usage(c, err)
@@ -94,7 +94,7 @@ func newLeaseGrant() *cobra.Command {
 				if err != nil {
 					return err
 				}
-				return cli.PrintResult(c, leaseResult{leaseText(lease.ID()), lease.TTL().Milliseconds()}, "%d\n", lease.ID())
+				return cli.PrintResult(c, leaseResult{formatLeaseID(lease.ID()), lease.TTL().Milliseconds()}, "%d\n", lease.ID())
 			})
 		},
 	}
@@ -109,7 +109,7 @@ func newLeaseRevoke() *cobra.Command {
 		Args:    cli.Args(1, 1),
 		Example: "  lockstep lease revoke 7587848943239472601",
 		RunE: func(c *cobra.Command, given []string) error {
-			id, err := leaseOf(c, given[0])
+			id, err := resolveLeaseID(c, given[0])
 			if err != nil {
 				return err
 			}
@@ -117,7 +117,7 @@ func newLeaseRevoke() *cobra.Command {
 				if err := cl.Revoke(ctx, id); err != nil {
 					return err
 				}
-				return cli.PrintResult(c, map[string]string{"lease": leaseText(id)}, "revoked\n")
+				return cli.PrintResult(c, map[string]string{"lease": formatLeaseID(id)}, "revoked\n")
 			})
 		},
 	}
@@ -132,7 +132,7 @@ func newLeaseGet() *cobra.Command {
 		Args:    cli.Args(1, 1),
 		Example: "  lockstep lease get 7587848943239472601",
 		RunE: func(c *cobra.Command, given []string) error {
-			id, err := leaseOf(c, given[0])
+			id, err := resolveLeaseID(c, given[0])
 			if err != nil {
 				return err
 			}
@@ -157,10 +157,10 @@ func printLease(c *cobra.Command, lease *client.LeaseState) error {
 			RemainingMillis int64    `json:"remaining_millis"`
 			KeyCount        uint64   `json:"key_count"`
 			Keys            [][]byte `json:"keys"`
-		}{leaseResult{leaseText(lease.ID), lease.TTL.Milliseconds()}, lease.Left.Milliseconds(), lease.KeyCount, append([][]byte{}, lease.Keys...)})
+		}{leaseResult{formatLeaseID(lease.ID), lease.TTL.Milliseconds()}, lease.Left.Milliseconds(), lease.KeyCount, append([][]byte{}, lease.Keys...)})
 	}
 	out, text := c.OutOrStdout(), bytesFormatter(c)
-	_, err := fmt.Fprintf(out, "%v of %v left, %s\n", lease.Left.Round(time.Millisecond), lease.TTL, keys(lease.KeyCount))
+	_, err := fmt.Fprintf(out, "%v of %v left, %s\n", lease.Left.Round(time.Millisecond), lease.TTL, formatKeyCount(lease.KeyCount))
 	for _, key := range lease.Keys {
 		_, failed := fmt.Fprintln(out, text(key))
 		err = errors.Join(err, failed)

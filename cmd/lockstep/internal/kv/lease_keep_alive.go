@@ -24,7 +24,7 @@ passed. To stop work when a lease is lost, use ` + "`lockstep lock`.",
 		Example: `  lockstep lease keep-alive 7587848943239472601
   lockstep lease keep-alive 7587848943239472601 --once`,
 		RunE: func(c *cobra.Command, given []string) error {
-			id, err := leaseOf(c, given[0])
+			id, err := resolveLeaseID(c, given[0])
 			if err != nil {
 				return err
 			}
@@ -50,7 +50,7 @@ passed. To stop work when a lease is lost, use ` + "`lockstep lock`.",
 func keepAlive(c *cobra.Command, ctx context.Context, cl *client.Client, id uint64, once bool, bound time.Duration) error {
 	var expires time.Time // unless it is renewed; zero before the first renewal
 	for {
-		ttl, err := renew(ctx, cl, id, bound, expires)
+		ttl, err := renewLease(ctx, cl, id, bound, expires)
 		if !once && cli.ShouldRetry(ctx, c, err) {
 			continue
 		}
@@ -58,7 +58,7 @@ func keepAlive(c *cobra.Command, ctx context.Context, cl *client.Client, id uint
 			return err
 		}
 		expires = time.Now().Add(ttl)
-		err = cli.PrintResult(c, leaseResult{leaseText(id), ttl.Milliseconds()}, "it lasts for another %v\n", ttl)
+		err = cli.PrintResult(c, leaseResult{formatLeaseID(id), ttl.Milliseconds()}, "it lasts for another %v\n", ttl)
 		if err != nil || once {
 			return err
 		}
@@ -70,8 +70,8 @@ func keepAlive(c *cobra.Command, ctx context.Context, cl *client.Client, id uint
 	}
 }
 
-// renew tries for bound, or until the lease may have expired if that is later.
-func renew(ctx context.Context, cl *client.Client, id uint64, bound time.Duration, expires time.Time) (time.Duration, error) {
+// renewLease tries for bound, or until the lease may have expired if that is later.
+func renewLease(ctx context.Context, cl *client.Client, id uint64, bound time.Duration, expires time.Time) (time.Duration, error) {
 	if left := time.Until(expires); left > 0 {
 		// With the lease's own deadline the client leaves a silent node in time.
 		limited, cancel := context.WithTimeout(ctx, left)

@@ -19,7 +19,7 @@ func TestARenewalIsTriedWhileTheLeaseCanBeAlive(t *testing.T) {
 	const short, long = 50 * time.Millisecond, 400 * time.Millisecond
 	for _, c := range []struct{ timeout, left time.Duration }{{short, long}, {long, short}} {
 		began := time.Now()
-		_, err := renew(t.Context(), cl, 1, c.timeout, began.Add(c.left))
+		_, err := renewLease(t.Context(), cl, 1, c.timeout, began.Add(c.left))
 		require.ErrorIs(t, err, context.DeadlineExceeded)
 		require.Greater(t, time.Since(began), long-short)
 	}

@@ -53,7 +53,7 @@ func listLeases(c *cobra.Command, ctx context.Context, cl *client.Client, long b
 		leases = append(leases, client.LeaseState{ID: id})
 	}
 	if long && !cli.WantsJSON(c) && len(leases) > 0 {
-		if _, err := fmt.Fprintf(c.OutOrStdout(), leaseRow, "LEASE", "LEFT", "TTL", "KEYS", "FIRST KEY"); err != nil {
+		if _, err := fmt.Fprintf(c.OutOrStdout(), leaseRowFormat, "LEASE", "LEFT", "TTL", "KEYS", "FIRST KEY"); err != nil {
 			return err
 		}
 	}
@@ -96,8 +96,8 @@ func readLeases(ctx context.Context, cl *client.Client, listed []client.LeaseSta
 	return alive, nil
 }
 
-// leaseRow has fixed widths, so that the table is printed while it is read.
-const leaseRow = "%-19v  %-10v  %-10v  %-5v  %s\n"
+// leaseRowFormat has fixed widths, so that the table is printed while it is read.
+const leaseRowFormat = "%-19v  %-10v  %-10v  %-5v  %s\n"
 
 // printLeaseRow prints the id alone for a lease whose state was not read.
 func printLeaseRow(c *cobra.Command, lease *client.LeaseState) (err error) {
@@ -105,15 +105,15 @@ func printLeaseRow(c *cobra.Command, lease *client.LeaseState) (err error) {
 	case cli.WantsJSON(c) && known:
 		return printLease(c, lease)
 	case cli.WantsJSON(c):
-		return cli.PrintJSON(c, map[string]string{"lease": leaseText(lease.ID)})
+		return cli.PrintJSON(c, map[string]string{"lease": formatLeaseID(lease.ID)})
 	case !known:
 		_, err = fmt.Fprintln(c.OutOrStdout(), lease.ID)
 		return err
 	}
 	first := "-"
 	if len(lease.Keys) > 0 {
-		first = shortened(lease.Keys[0], quote.Text)
+		first = truncateValue(lease.Keys[0], quote.Text)
 	}
-	_, err = fmt.Fprintf(c.OutOrStdout(), leaseRow, lease.ID, lease.Left.Round(time.Second), lease.TTL, lease.KeyCount, first)
+	_, err = fmt.Fprintf(c.OutOrStdout(), leaseRowFormat, lease.ID, lease.Left.Round(time.Second), lease.TTL, lease.KeyCount, first)
 	return err
 }

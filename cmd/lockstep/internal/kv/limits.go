@@ -15,7 +15,7 @@ import (
 	"github.com/spf13/cobra"
 )
 
-func newKVLimits() *cobra.Command {
+func newLimits() *cobra.Command {
 	var (
 		historyBytes, spareBytes           host.Size
 		historyTime, requestAge, leaseTime time.Duration

@@ -31,7 +31,7 @@ type listFlags struct {
 	revision                        uint64 // 0 means the current revision
 }
 
-func newKVList() *cobra.Command {
+func newList() *cobra.Command {
 	var l listFlags
 	c := &cobra.Command{
 		Use:     "list [PREFIX]",
@@ -52,7 +52,7 @@ The table shortens long values, and quotes keys and values that are not plain te
 	f.BoolVar(&l.count, "count", false, "print only how many keys there are")
 	f.IntVar(&l.limit, "limit", 0, "print this many keys at most")
 	f.BoolVar(&l.reverse, "reverse", false, "begin with the last key")
-	addBounds(c)
+	addBoundsFlags(c)
 	input.AllowEmpty(f, "from", "to") // no bound, as for the first page of a loop
 	f.Uint64Var(&l.revision, "revision", 0, "print the keys as they were at this revision of the store")
 	f.BoolVar(&l.stale, "stale", false, "read what the node has, however old")
@@ -63,7 +63,7 @@ The table shortens long values, and quotes keys and values that are not plain te
 
 // rangeOptions validates the flags and translates them for the client.
 func (l *listFlags) rangeOptions(c *cobra.Command) ([]client.RangeOption, error) {
-	from, to, err := bounds(c)
+	from, to, err := parseBounds(c)
 	if err != nil {
 		return nil, err
 	}
@@ -87,7 +87,7 @@ func (l *listFlags) run(c *cobra.Command, given []string) error {
 	var prefix []byte
 	var err error
 	if len(given) > 0 {
-		if prefix, err = bytesOf(c, given[0]); err != nil {
+		if prefix, err = decodeArgument(c, given[0]); err != nil {
 			return err
 		}
 	}
@@ -103,7 +103,7 @@ func (l *listFlags) run(c *cobra.Command, given []string) error {
 			if l.count {
 				return printCount(c, ctx, cl, prefix, options)
 			}
-			return printList(c, l.listThroughOutages(ctx, c, cl, prefix, options), l.keysOnly)
+			return printList(c, l.listWithResume(ctx, c, cl, prefix, options), l.keysOnly)
 		}, cli.NewOutageLog(c).Attach)
 	})
 }
@@ -133,7 +133,7 @@ type listItem struct {
 // printList prints keys while they arrive. An error says that the list is not complete.
 func printList(c *cobra.Command, items iter.Seq2[client.KeyValue, error], keysOnly bool) (err error) {
 	out := bufio.NewWriter(c.OutOrStdout())
-	p := listPrinter{text: bytesFormatter(c), keysOnly: keysOnly, out: out}
+	p := listPrinter{formatBytes: bytesFormatter(c), keysOnly: keysOnly, out: out}
 	if cli.WantsJSON(c) {
 		p.json = json.NewEncoder(out)
 	} else if !keysOnly {
@@ -158,26 +158,26 @@ func printList(c *cobra.Command, items iter.Seq2[client.KeyValue, error], keysOn
 }
 
 type listPrinter struct {
-	out      io.Writer
-	json     *json.Encoder     // nil: not JSON
-	table    *tabwriter.Writer // nil: no table
-	text     func([]byte) string
-	keysOnly bool
-	rows     int
+	out         io.Writer
+	json        *json.Encoder     // nil: not JSON
+	table       *tabwriter.Writer // nil: no table
+	formatBytes func([]byte) string
+	keysOnly    bool
+	rows        int
 }
 
 func (p *listPrinter) print(item *client.KeyValue) (err error) {
 	p.rows++
 	switch {
 	case p.json != nil:
-		line := listItem{Key: item.Key, Revision: item.Revision, CreateRevision: item.CreateRevision, ModRevision: item.ModRevision, Version: item.Version, Lease: leaseText(item.Lease)}
+		line := listItem{Key: item.Key, Revision: item.Revision, CreateRevision: item.CreateRevision, ModRevision: item.ModRevision, Version: item.Version, Lease: formatLeaseID(item.Lease)}
 		if !p.keysOnly {
 			value := append([]byte{}, item.Value...) // "" for an empty one, not null
 			line.Value = &value
 		}
 		return p.json.Encode(line)
 	case p.table == nil:
-		_, err = fmt.Fprintln(p.out, p.text(item.Key))
+		_, err = fmt.Fprintln(p.out, p.formatBytes(item.Key))
 		return err
 	case p.rows == 1:
 		if _, err = fmt.Fprintln(p.table, "KEY\tREVISION\tVALUE"); err != nil {
@@ -188,13 +188,13 @@ func (p *listPrinter) print(item *client.KeyValue) (err error) {
 			return err
 		}
 	}
-	_, err = fmt.Fprintf(p.table, "%s\t%d\t%s\n", p.text(item.Key), item.ModRevision, shortened(item.Value, p.text))
+	_, err = fmt.Fprintf(p.table, "%s\t%d\t%s\n", p.formatBytes(item.Key), item.ModRevision, truncateValue(item.Value, p.formatBytes))
 	return err
 }
 
-// listThroughOutages is Client.List that waits for the cluster once it has returned a key, and
+// listWithResume is Client.List that waits for the cluster once it has returned a key, and
 // then continues at the same revision. Before that, a list fails as soon as any other read does.
-func (l *listFlags) listThroughOutages(ctx context.Context, c *cobra.Command, cl *client.Client, prefix []byte,
+func (l *listFlags) listWithResume(ctx context.Context, c *cobra.Command, cl *client.Client, prefix []byte,
 	options []client.RangeOption) iter.Seq2[client.KeyValue, error] {
 	return func(yield func(client.KeyValue, error) bool) {
 		var last client.KeyValue

@@ -16,7 +16,7 @@ import (
 	"github.com/spf13/cobra"
 )
 
-func newKVPut() *cobra.Command {
+func newPut() *cobra.Command {
 	c := &cobra.Command{
 		Use:   "put KEY [VALUE]",
 		Short: "Write a key",
@@ -26,13 +26,13 @@ func newKVPut() *cobra.Command {
   lockstep kv put photo --file photo.jpg
   date | lockstep kv put now -
   lockstep kv put workers/1 ready --ttl 30s`,
-		RunE: func(c *cobra.Command, given []string) error { return put(c, given, nil) },
+		RunE: func(c *cobra.Command, given []string) error { return runPut(c, given, nil) },
 	}
 	addValueFlags(c)
 	return c
 }
 
-func newKVCAS() *cobra.Command {
+func newCAS() *cobra.Command {
 	var ifAbsent bool
 	c := &cobra.Command{
 		Use:   "cas KEY [VALUE]",
@@ -46,16 +46,16 @@ func newKVCAS() *cobra.Command {
 				return cli.Usagef(c, "say what to expect with either --if-revision or --if-absent")
 			}
 			if ifAbsent {
-				return put(c, given, []client.WriteOption{client.IfAbsent()})
+				return runPut(c, given, []client.WriteOption{client.IfAbsent()})
 			}
-			options, err := revision(c)
+			options, err := ifRevisionOption(c)
 			if err != nil {
 				return err
 			}
-			return put(c, given, options)
+			return runPut(c, given, options)
 		},
 	}
-	addRevision(c)
+	addIfRevisionFlag(c)
 	c.Flags().BoolVar(&ifAbsent, "if-absent", false, "only if the key does not exist")
 	addValueFlags(c)
 	return c
@@ -81,16 +81,16 @@ type putResult struct {
 	Lease          string `json:"lease,omitempty"`
 }
 
-func put(c *cobra.Command, given []string, options []client.WriteOption) error {
-	key, err := bytesOf(c, given[0])
+func runPut(c *cobra.Command, given []string, options []client.WriteOption) error {
+	key, err := decodeArgument(c, given[0])
 	if err != nil {
 		return err
 	}
-	lease, ttl, err := leaseFlags(c)
+	lease, ttl, err := parseLeaseFlags(c)
 	if err != nil {
 		return err
 	}
-	value, err := valueOf(c, given[1:])
+	value, err := loadValue(c, given[1:])
 	if err != nil {
 		return err
 	}
@@ -109,19 +109,19 @@ func put(c *cobra.Command, given []string, options []client.WriteOption) error {
 		if r.Lease != 0 {
 			text += fmt.Sprintf(", lease %d", r.Lease)
 		}
-		result := putResult{r.Revision, r.Existed, r.CreateRevision, r.ModRevision, r.Version, leaseText(r.Lease)}
+		result := putResult{r.Revision, r.Existed, r.CreateRevision, r.ModRevision, r.Version, formatLeaseID(r.Lease)}
 		return cli.PrintResult(c, result, "%s\n", text)
 	})
 }
 
-// leaseFlags reads --lease and --ttl, of which at most one is set.
-func leaseFlags(c *cobra.Command) (lease uint64, ttl time.Duration, err error) {
+// parseLeaseFlags reads --lease and --ttl, of which at most one is set.
+func parseLeaseFlags(c *cobra.Command) (lease uint64, ttl time.Duration, err error) {
 	f := c.Flags()
 	switch {
 	case f.Changed("lease") && f.Changed("ttl"):
 		err = cli.Usagef(c, "--lease and --ttl exclude each other")
 	case f.Changed("lease"):
-		lease, err = leaseOf(c, f.Lookup("lease").Value.String())
+		lease, err = resolveLeaseID(c, f.Lookup("lease").Value.String())
 	case f.Changed("ttl"):
 		if ttl, err = f.GetDuration("ttl"); err == nil && ttl < time.Millisecond {
 			err = cli.Usagef(c, "--ttl %v is no time to live: write 10s or 5m", ttl)
@@ -151,8 +151,8 @@ func putWithTTL(ctx context.Context, cl *client.Client, key, value []byte, ttl t
 	return r, err
 }
 
-// valueOf takes the value from the argument, from stdin or from --file. Those two give raw bytes.
-func valueOf(c *cobra.Command, given []string) ([]byte, error) {
+// loadValue takes the value from the argument, from stdin or from --file. Those two give raw bytes.
+func loadValue(c *cobra.Command, given []string) ([]byte, error) {
 	switch file := c.Flag("file").Value.String(); {
 	case file != "" && len(given) > 0:
 		return nil, cli.Usagef(c, "VALUE and --file exclude each other")
@@ -170,7 +170,7 @@ func valueOf(c *cobra.Command, given []string) ([]byte, error) {
 	case given[0] == "-":
 		return readValue(c.InOrStdin())
 	}
-	return bytesOf(c, given[0])
+	return decodeArgument(c, given[0])
 }
 
 // readValue stops at what no cluster takes.

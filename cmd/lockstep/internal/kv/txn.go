@@ -19,7 +19,7 @@ import (
 	"github.com/spf13/cobra"
 )
 
-func newKVTxn() *cobra.Command {
+func newTxn() *cobra.Command {
 	c := &cobra.Command{
 		Use:   "txn [TEXT]",
 		Short: "Read and change several keys together",
@@ -71,13 +71,13 @@ What begins with a brace is read as JSON, as POST /txn takes it.`,
 
 // readTxn reads and parses the transaction. As elsewhere, --hex decodes only an argument.
 func readTxn(c *cobra.Command, given []string) (*kvpb.Transaction, error) {
-	text, place, err := txnText(c, given)
+	text, place, err := loadTxnText(c, given)
 	if err != nil {
 		return nil, err
 	}
 	isArgument := len(given) > 0 && given[0] != "-"
 	t, err := form.ParseTxn(text)
-	if inHex(c) {
+	if wantsHex(c) {
 		var doubt error // whether the text is meant as it is written
 		switch decoded, notHex := form.ParseTxnHex(text); {
 		case isArgument && notHex == nil:
@@ -88,7 +88,7 @@ func readTxn(c *cobra.Command, given []string) (*kvpb.Transaction, error) {
 			doubt = errors.New("its keys and values look hexadecimal, but --hex " +
 				"decodes only an argument: pass it as one, or leave out --hex")
 		}
-		if doubt != nil && err == nil && onlyReads(t) { // --hex may be meant for the output
+		if doubt != nil && err == nil && isReadOnly(t) { // --hex may be meant for the output
 			fmt.Fprintf(c.ErrOrStderr(), "warning: %s is read as plain text: %v\n", place, doubt)
 		} else if doubt != nil {
 			err = doubt
@@ -105,21 +105,21 @@ func readTxn(c *cobra.Command, given []string) (*kvpb.Transaction, error) {
 	return nil, cli.Usagef(c, "%s: %w", place, err)
 }
 
-func onlyReads(t *kvpb.Transaction) bool {
+func isReadOnly(t *kvpb.Transaction) bool {
 	return !slices.ContainsFunc(slices.Concat(t.Success, t.Failure),
 		func(o *kvpb.TxnOperation) bool { return o.GetRange() == nil })
 }
 
-// resolveLeases applies leaseOf to the leases that the parser has read as decimal, since etcdctl's
+// resolveLeases applies resolveLeaseID to the leases that the parser has read as decimal, since etcdctl's
 // hexadecimal ids can consist of digits, too.
 func resolveLeases(c *cobra.Command, t *kvpb.Transaction, text []byte) (err error) {
 	resolved := map[uint64]uint64{}
 	for _, lease := range leaseFields(t) {
 		if _, known := resolved[*lease]; !known {
 			resolved[*lease] = *lease
-			digits := leaseText(*lease)
+			digits := formatLeaseID(*lease)
 			if readings, _ := ids.LeaseReadings(digits); len(readings) > 1 && bytes.Contains(text, []byte(digits)) {
-				if resolved[*lease], err = leaseOf(c, digits); err != nil {
+				if resolved[*lease], err = resolveLeaseID(c, digits); err != nil {
 					return err
 				}
 			}
@@ -146,8 +146,8 @@ func leaseFields(t *kvpb.Transaction) (fields []*uint64) {
 	return fields
 }
 
-// txnText is the transaction as it was given, and where.
-func txnText(c *cobra.Command, given []string) (text []byte, place string, err error) {
+// loadTxnText is the transaction as it was given, and where.
+func loadTxnText(c *cobra.Command, given []string) (text []byte, place string, err error) {
 	switch file := c.Flag("file").Value.String(); {
 	case file != "" && len(given) > 0:
 		return nil, "", cli.Usagef(c, "TEXT and --file exclude each other")
@@ -177,7 +177,7 @@ func readTxnText(r io.Reader) ([]byte, error) {
 	return text, exit.Wrap(exit.Usage, "name a file that can be read", err)
 }
 
-var errCompares = errors.New(`the compares do not hold, so that the operations after "else" took effect, if there are any`)
+var errComparesFailed = errors.New(`the compares do not hold, so that the operations after "else" took effect, if there are any`)
 
 func printTxn(c *cobra.Command, r *kvpb.TxnResponse) error {
 	out := c.OutOrStdout()
@@ -188,14 +188,14 @@ func printTxn(c *cobra.Command, r *kvpb.TxnResponse) error {
 		err = printTxnText(c, out, r)
 	}
 	if err == nil && !r.Succeeded {
-		return exit.Wrap(exit.Failure, "", errCompares)
+		return exit.Wrap(exit.Failure, "", errComparesFailed)
 	}
 	return err
 }
 
 // printTxnText prints what was read as list does, and then what was changed.
 func printTxnText(c *cobra.Command, out io.Writer, r *kvpb.TxnResponse) error {
-	if read := collect(r); len(read) > 0 {
+	if read := collectReads(r); len(read) > 0 {
 		err := printList(c, func(yield func(client.KeyValue, error) bool) {
 			for _, item := range read {
 				if !yield(item, nil) {
@@ -210,19 +210,19 @@ func printTxnText(c *cobra.Command, out io.Writer, r *kvpb.TxnResponse) error {
 	if r.ReadsUnavailable {
 		fmt.Fprintln(c.ErrOrStderr(), "some of what it read is not shown: it takes too much, or can't be read again; read the keys by themselves")
 	}
-	_, err := fmt.Fprintf(out, "%s changed (revision %d)\n", keys(r.Changed), r.Revision)
+	_, err := fmt.Fprintf(out, "%s changed (revision %d)\n", formatKeyCount(r.Changed), r.Revision)
 	return err
 }
 
-// collect gathers what a transaction read, in the order of its operations.
-func collect(r *kvpb.TxnResponse) (read []client.KeyValue) {
+// collectReads gathers what a transaction read, in the order of its operations.
+func collectReads(r *kvpb.TxnResponse) (read []client.KeyValue) {
 	for _, one := range r.Results {
 		for _, item := range one.GetRange().GetItems() {
 			read = append(read, client.KeyValue{Key: item.Key, Item: client.Item{Found: true, Value: item.Value, Revision: r.Revision,
 				CreateRevision: item.CreateRevision, ModRevision: item.ModRevision, Version: item.Version, Lease: item.Lease}})
 		}
 		if nested := one.GetTransaction(); nested != nil {
-			read = append(read, collect(nested)...)
+			read = append(read, collectReads(nested)...)
 		}
 	}
 	return read

@@ -25,7 +25,7 @@ type watchFlags struct {
 	wait               time.Duration // the longest outage to wait for; 0 means no limit
 }
 
-func newKVWatch() *cobra.Command {
+func newWatch() *cobra.Command {
 	var w watchFlags
 	c := &cobra.Command{
 		Use:   "watch [PREFIX]",
@@ -45,7 +45,7 @@ During an outage it waits, also at the start, and reports the reason on stderr. 
 	}
 	f := c.Flags()
 	f.StringVar(&w.key, "key", "", "watch this key alone")
-	addBounds(c)
+	addBoundsFlags(c)
 	input.AllowEmpty(f, "from", "to") // no bound
 	f.StringVar(&w.only, "only", "", "print only \"puts\" or only \"deletes\"")
 	f.BoolVar(&w.progress, "progress", false, "also print up to which revision everything was printed, when other keys have changed")
@@ -70,13 +70,13 @@ func (w *watchFlags) watchOptions(c *cobra.Command, given []string) (prefix []by
 	case len(given) > 0:
 		name = given[0]
 	}
-	if prefix, err = bytesOf(c, name); err != nil {
+	if prefix, err = decodeArgument(c, name); err != nil {
 		return nil, nil, err
 	}
 	if err := validateLimitAndRevision(c, w.limit, w.revision); err != nil {
 		return nil, nil, err
 	}
-	from, to, err := bounds(c)
+	from, to, err := parseBounds(c)
 	if err != nil {
 		return nil, nil, err
 	}
@@ -125,7 +125,7 @@ func (w *watchFlags) run(c *cobra.Command, given []string) error {
 // printChanges prints the batches of a watch that begins at revision from; 0: at the next one.
 func (w *watchFlags) printChanges(c *cobra.Command, batches iter.Seq2[client.WatchBatch, error]) error {
 	out := bufio.NewWriter(c.OutOrStdout())
-	p := changePrinter{out: out, text: bytesFormatter(c)}
+	p := changePrinter{out: out, formatBytes: bytesFormatter(c)}
 	if cli.WantsJSON(c) {
 		p.json = json.NewEncoder(out)
 	}
@@ -142,7 +142,7 @@ func (w *watchFlags) printChanges(c *cobra.Command, batches iter.Seq2[client.Wat
 			}
 		}
 		if w.progress && len(batch.Changes) == 0 && batch.Revision > reached {
-			if err := p.progress(batch.Revision); err != nil {
+			if err := p.printProgress(batch.Revision); err != nil {
 				return err
 			}
 		}
@@ -174,42 +174,42 @@ type changeItem struct {
 	Previous       *changeItem `json:"previous,omitempty"`
 }
 
-func changeOf(item *client.KeyValue, deleted bool) *changeItem {
+func newChangeItem(item *client.KeyValue, deleted bool) *changeItem {
 	out := &changeItem{Key: item.Key, Deleted: deleted, ModRevision: item.ModRevision}
 	if !deleted {
 		value := append([]byte{}, item.Value...) // "" for an empty one
-		out.Value, out.CreateRevision, out.Version, out.Lease = &value, item.CreateRevision, item.Version, leaseText(item.Lease)
+		out.Value, out.CreateRevision, out.Version, out.Lease = &value, item.CreateRevision, item.Version, formatLeaseID(item.Lease)
 	}
 	return out
 }
 
 type changePrinter struct {
-	out  io.Writer
-	json *json.Encoder // nil: not JSON
-	text func([]byte) string
+	out         io.Writer
+	json        *json.Encoder // nil: not JSON
+	formatBytes func([]byte) string
 }
 
 func (p *changePrinter) print(change *client.Change) error {
 	if p.json != nil {
-		line := changeOf(&change.KeyValue, change.Deleted)
+		line := newChangeItem(&change.KeyValue, change.Deleted)
 		if change.Previous != nil {
-			line.Previous = changeOf(change.Previous, false)
+			line.Previous = newChangeItem(change.Previous, false)
 		}
 		return p.json.Encode(line)
 	}
 	was := ""
 	if change.Previous != nil {
-		was = "  (was " + shortened(change.Previous.Value, p.text) + ")"
+		was = "  (was " + truncateValue(change.Previous.Value, p.formatBytes) + ")"
 	}
 	if change.Deleted {
-		_, err := fmt.Fprintf(p.out, "%d  delete  %s%s\n", change.ModRevision, p.text(change.Key), was)
+		_, err := fmt.Fprintf(p.out, "%d  delete  %s%s\n", change.ModRevision, p.formatBytes(change.Key), was)
 		return err
 	}
-	_, err := fmt.Fprintf(p.out, "%d  put     %s  %s%s\n", change.ModRevision, p.text(change.Key), shortened(change.Value, p.text), was)
+	_, err := fmt.Fprintf(p.out, "%d  put     %s  %s%s\n", change.ModRevision, p.formatBytes(change.Key), truncateValue(change.Value, p.formatBytes), was)
 	return err
 }
 
-func (p *changePrinter) progress(revision uint64) error {
+func (p *changePrinter) printProgress(revision uint64) error {
 	if p.json != nil {
 		return p.json.Encode(map[string]uint64{"progress": revision})
 	}

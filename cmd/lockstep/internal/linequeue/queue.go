@@ -18,43 +18,43 @@ import (
 const (
 	// backlogBytesMax bounds the lines that wait for the file.
 	backlogBytesMax = 1 << 20
-	// stalledMax is how long Flush waits for a file that takes nothing.
-	stalledMax = time.Second
-	// flushMax is how long Flush waits for one that is slow.
-	flushMax = 5 * time.Second
+	// stallTimeout is how long Flush waits for a file that takes nothing.
+	stallTimeout = time.Second
+	// flushTimeout is how long Flush waits for one that is slow.
+	flushTimeout = 5 * time.Second
 )
 
 // Queue is an io.Writer. All methods may be called from anywhere.
 type Queue struct {
 	out io.Writer
 
-	mu      sync.Mutex
-	report  func(dropped uint64) []byte
-	lines   [][]byte
-	bytes   int    // in lines
-	dropped uint64 // lines that are not reported yet
-	writing bool   // a line is on its way to the file
+	mu            sync.Mutex
+	formatDropped func(dropped uint64) []byte
+	lines         [][]byte
+	bytes         int    // in lines
+	dropped       uint64 // lines that are not reported yet
+	writing       bool   // a line is on its way to the file
 
-	more  chan struct{} // lines wait
-	moved chan struct{} // the file took a line, or refused it
+	wake     chan struct{} // lines wait
+	progress chan struct{} // the file took a line, or refused it
 }
 
 // New returns a queue in front of out, which is never closed.
 func New(out io.Writer) *Queue {
-	q := &Queue{out: out, report: reportText, more: make(chan struct{}, 1), moved: make(chan struct{}, 1)}
+	q := &Queue{out: out, formatDropped: formatDroppedText, wake: make(chan struct{}, 1), progress: make(chan struct{}, 1)}
 	go q.run()
 	return q
 }
 
-func reportText(dropped uint64) []byte {
+func formatDroppedText(dropped uint64) []byte {
 	return fmt.Appendf(nil, "(%d lines were dropped, because they were not read)\n", dropped)
 }
 
-// ReportBy sets what makes the line that reports dropped ones, for output that has a format of its own.
-func (q *Queue) ReportBy(report func(dropped uint64) []byte) {
+// SetDroppedFormat sets what makes the line that reports dropped ones, for output that has a format of its own.
+func (q *Queue) SetDroppedFormat(report func(dropped uint64) []byte) {
 	q.mu.Lock()
 	defer q.mu.Unlock()
-	q.report = report
+	q.formatDropped = report
 }
 
 // Write queues a line and never fails.
@@ -67,7 +67,7 @@ func (q *Queue) Write(line []byte) (int, error) {
 		q.pop()
 		q.dropped++
 	}
-	signal(q.more)
+	notify(q.wake)
 	return len(line), nil
 }
 
@@ -80,7 +80,7 @@ func (q *Queue) pop() []byte {
 	return line
 }
 
-func signal(c chan struct{}) {
+func notify(c chan struct{}) {
 	select {
 	case c <- struct{}{}:
 	default:
@@ -88,11 +88,11 @@ func signal(c chan struct{}) {
 }
 
 func (q *Queue) run() {
-	for range q.more {
+	for range q.wake {
 		for q.writeNext() {
-			signal(q.moved)
+			notify(q.progress)
 		}
-		signal(q.moved)
+		notify(q.progress)
 	}
 }
 
@@ -103,7 +103,7 @@ func (q *Queue) writeNext() bool {
 		q.mu.Unlock()
 		return false
 	}
-	line, dropped, report := q.pop(), q.dropped, q.report
+	line, dropped, report := q.pop(), q.dropped, q.formatDropped
 	q.dropped = 0
 	q.mu.Unlock()
 
@@ -125,13 +125,13 @@ func (q *Queue) writeNext() bool {
 
 // Flush waits until the file has taken all lines. It gives up on a file that takes none for a second, and on any after five.
 func (q *Queue) Flush() {
-	late, stalled := time.NewTimer(flushMax), time.NewTimer(stalledMax)
+	late, stalled := time.NewTimer(flushTimeout), time.NewTimer(stallTimeout)
 	defer late.Stop()
 	defer stalled.Stop()
-	for q.waiting() {
+	for q.hasPending() {
 		select {
-		case <-q.moved:
-			stalled.Reset(stalledMax)
+		case <-q.progress:
+			stalled.Reset(stallTimeout)
 		case <-stalled.C:
 			return
 		case <-late.C:
@@ -140,7 +140,7 @@ func (q *Queue) Flush() {
 	}
 }
 
-func (q *Queue) waiting() bool {
+func (q *Queue) hasPending() bool {
 	q.mu.Lock()
 	defer q.mu.Unlock()
 	return q.writing || len(q.lines) > 0

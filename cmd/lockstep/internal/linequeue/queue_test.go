@@ -31,7 +31,7 @@ func (p *pipe) Write(line []byte) (int, error) {
 }
 
 // A queue's goroutine lives as long as its process, and synctest wants to see its end.
-func end(q *Queue) { close(q.more) }
+func end(q *Queue) { close(q.wake) }
 
 func TestLinesArriveInOrder(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
@@ -69,17 +69,17 @@ func TestAHangingReaderHoldsNothingUp(t *testing.T) {
 		require.Len(t, q.lines, 8)
 		fmt.Fprintln(q, "fatal")
 		q.Flush()
-		require.Equal(t, stalledMax, time.Since(began))
+		require.Equal(t, stallTimeout, time.Since(began))
 
 		close(p.hang)
 		q.Flush()
-		require.Equal(t, "first\n"+string(reportText(13))+strings.Repeat(line, 7)+"fatal\n", p.took.String())
+		require.Equal(t, "first\n"+string(formatDroppedText(13))+strings.Repeat(line, 7)+"fatal\n", p.took.String())
 	})
 }
 
 func TestASlowReaderGetsTheLastLines(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		p := &pipe{slow: stalledMax - time.Millisecond}
+		p := &pipe{slow: stallTimeout - time.Millisecond}
 		q := New(p)
 		defer end(q)
 		for i := range 4 {
@@ -93,8 +93,8 @@ func TestASlowReaderGetsTheLastLines(t *testing.T) {
 			fmt.Fprintln(q, "more")
 		}
 		q.Flush()
-		require.Equal(t, flushMax, time.Since(began))
-		time.Sleep(10 * stalledMax)
+		require.Equal(t, flushTimeout, time.Since(began))
+		time.Sleep(10 * stallTimeout)
 	})
 }
 
@@ -121,7 +121,7 @@ func TestAReaderThatComesBackHearsWhatItMissed(t *testing.T) {
 			q.Flush()
 		}
 		p.err = nil
-		q.ReportBy(func(dropped uint64) []byte { return fmt.Appendf(nil, "dropped %d\n", dropped) })
+		q.SetDroppedFormat(func(dropped uint64) []byte { return fmt.Appendf(nil, "dropped %d\n", dropped) })
 		fmt.Fprintln(q, "heard")
 		q.Flush()
 		require.Equal(t, "dropped 3\nheard\n", p.took.String())

@@ -19,14 +19,14 @@ import (
 const firstResponseTime = time.Second
 
 // acquire waits for the lock until Settings.Wait has passed or a signal arrives.
-func (s *Settings) acquire(parent context.Context, c *client.Client, signals *signals) (recipes.Held, error) {
+func (s *settings) acquire(parent context.Context, c *client.Client, signals *signalState) (recipes.Held, error) {
 	ctx, cancel := context.WithCancel(parent)
 	interrupted := make(chan error, 1)
 	go func() {
 		defer cancel()
-		interrupted <- signals.await(ctx)
+		interrupted <- signals.waitForSignal(ctx)
 	}()
-	held, err := s.lock(ctx, c)
+	held, err := s.waitInQueue(ctx, c)
 	cancel()
 	if bySignal := <-interrupted; bySignal != nil {
 		if err == nil {
@@ -40,7 +40,7 @@ func (s *Settings) acquire(parent context.Context, c *client.Client, signals *si
 	return held, err
 }
 
-func (s *Settings) lock(ctx context.Context, c *client.Client) (recipes.Held, error) {
+func (s *settings) waitInQueue(ctx context.Context, c *client.Client) (recipes.Held, error) {
 	o := recipes.Options{TTL: s.TTL, Value: []byte(s.Holder)}
 	if s.Wait == 0 {
 		held, err := recipes.TryLock(ctx, c, s.Name, o)
@@ -49,7 +49,7 @@ func (s *Settings) lock(ctx context.Context, c *client.Client) (recipes.Held, er
 			err = exit.New(s.ConflictCode, "wait for it with --wait", "%s", err)
 		case errors.Is(err, client.ErrUnknown), errors.Is(err, client.ErrLeaseLost),
 			errors.Is(err, context.DeadlineExceeded):
-			err = s.unavailable(err) // what became of the place is unknown, but the command has not run
+			err = s.unavailableError(err) // what became of the place is unknown, but the command has not run
 		}
 		return held, err
 	}
@@ -63,7 +63,7 @@ func (s *Settings) lock(ctx context.Context, c *client.Client) (recipes.Held, er
 		defer limit.Stop()
 	}
 	o.Waiting = func(holder client.KeyValue) {
-		s.Report(Event{Event: "waiting", Name: s.Name, Holder: string(holder.Value)})
+		s.Report(event{Event: "waiting", Name: s.Name, Holder: string(holder.Value)})
 		if limit != nil {
 			limit.Reset(s.Wait - time.Since(begun))
 		}
@@ -72,7 +72,7 @@ func (s *Settings) lock(ctx context.Context, c *client.Client) (recipes.Held, er
 		if retry, ok := retryOf(err); ok {
 			s.Retry(retry)
 		} else if err != nil {
-			s.Report(Event{Event: "requeued", Name: s.Name, Reason: plain(err)})
+			s.Report(event{Event: "requeued", Name: s.Name, Reason: errorText(err)})
 		}
 	}
 
@@ -82,21 +82,21 @@ func (s *Settings) lock(ctx context.Context, c *client.Client) (recipes.Held, er
 			s.Name, s.Wait, cmp.Or(string(busy.Holder.Value), "another client"))
 	}
 	if err != nil && ctx.Err() != nil {
-		return held, s.unavailable(err)
+		return held, s.unavailableError(err)
 	}
 	return held, err
 }
 
-func (s *Settings) unavailable(err error) error {
-	reason, advice := plain(err), ""
+func (s *settings) unavailableError(err error) error {
+	reason, advice := errorText(err), ""
 	if retry, ok := retryOf(err); ok {
 		reason, advice = "the cluster is unavailable: "+retry.String(), retry.Reason.Definition().Advice
 	}
 	return exit.New(exit.Unavailable, advice, "the lock %q was not taken: %s", s.Name, reason)
 }
 
-// plain is an error's text without the client's prefixes.
-func plain(err error) string { return strings.ReplaceAll(err.Error(), "lockstep: ", "") }
+// errorText is an error's text without the client's prefixes.
+func errorText(err error) string { return strings.ReplaceAll(err.Error(), "lockstep: ", "") }
 
 // retryOf is cli.AsRetry, except that a lost lease does not count as a failed request.
 func retryOf(err error) (client.Retry, bool) {

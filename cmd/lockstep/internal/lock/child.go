@@ -11,22 +11,22 @@ import (
 	"github.com/lockstepdb/lockstep/internal/lib/process"
 )
 
-// command is a command that was started, with all its descendants.
-type command struct {
+// child is a command that was started, with all its descendants.
+type child struct {
 	pid       int
 	exited    chan syscall.WaitStatus
 	childless chan struct{}  // closed when the keeper has no child left
 	seen      map[int]uint64 // start times of the descendants at the last look, by process id
 }
 
-// startCommand starts a command as execvp(3) does.
-func startCommand(args []string, signals *signals) (*command, error) {
+// startChild starts a command as execvp(3) does.
+func startChild(args []string, signals *signalState) (*child, error) {
 	program, err := lookPath(args[0])
 	if err != nil {
 		return nil, fmt.Errorf("start %s: %w", args[0], err)
 	}
 	adoptOrphans()
-	c := &command{exited: make(chan syscall.WaitStatus, 1), childless: make(chan struct{})}
+	c := &child{exited: make(chan syscall.WaitStatus, 1), childless: make(chan struct{})}
 	err = signals.aroundFork(func() error {
 		return process.OnThread(func() (err error) {
 			c.pid, err = forkExec(program, args, dieWithKeeper())
@@ -70,8 +70,8 @@ func forkExec(program string, args []string, sys *syscall.SysProcAttr) (pid int,
 	return syscall.ForkExec(program, args, &attributes)
 }
 
-// waitFor waits until a child has ended; -1 means any child.
-func waitFor(child int) (pid int, status syscall.WaitStatus, err error) {
+// waitForChild waits until a child has ended; -1 means any child.
+func waitForChild(child int) (pid int, status syscall.WaitStatus, err error) {
 	for {
 		if pid, err = syscall.Wait4(child, &status, 0, nil); !errors.Is(err, syscall.EINTR) {
 			return pid, status, err
@@ -80,10 +80,10 @@ func waitFor(child int) (pid int, status syscall.WaitStatus, err error) {
 }
 
 // reap collects the command, and the orphans that the keeper has adopted.
-func (c *command) reap() {
+func (c *child) reap() {
 	defer close(c.childless)
 	for exited := c.exited; ; {
-		pid, status, err := waitFor(-1)
+		pid, status, err := waitForChild(-1)
 		if err != nil {
 			return
 		}
@@ -106,7 +106,7 @@ func (p processInfo) ignores(s syscall.Signal) bool { return p.ignored>>(s-1)&1 
 
 // descendants lists the processes below the keeper. One that was listed before still
 // counts after its parent has ended, which matters where the keeper can't adopt it.
-func (c *command) descendants() (found []processInfo) {
+func (c *child) descendants() (found []processInfo) {
 	self, children := os.Getpid(), map[int][]processInfo{}
 	for _, p := range listProcesses() {
 		if started, ok := c.seen[p.pid]; p.parent == self || ok && started == p.started {

@@ -22,7 +22,7 @@ import (
 )
 
 func NewCommand() *cobra.Command {
-	var s Settings
+	var s settings
 	c := &cobra.Command{
 		Use:   "lock NAME [flags] -- COMMAND [ARGUMENTS]",
 		Short: "Run a command under a lock",
@@ -63,11 +63,11 @@ Exit codes, besides those of the command:
 			return nil
 		},
 		RunE: func(c *cobra.Command, given []string) error {
-			if err := lockSettings(c, &s); err != nil {
+			if err := completeSettings(c, &s); err != nil {
 				return err
 			}
-			if !IsKeeper() {
-				return StartKeeper()
+			if !isKeeper() {
+				return runWrapper()
 			}
 			s.Name, s.Command = given[0], given[1:]
 			return runKeeper(c, s)
@@ -75,7 +75,7 @@ Exit codes, besides those of the command:
 	}
 	f := c.Flags()
 	f.DurationVar(&s.TTL, "ttl", 10*time.Second, "how long the others wait at most if this machine crashes")
-	f.DurationVar(&s.Wait, "wait", NoLimit, "how long to wait for the lock; 0s: not at all")
+	f.DurationVar(&s.Wait, "wait", waitForever, "how long to wait for the lock; 0s: not at all")
 	f.Lookup("wait").DefValue = "no limit"
 	f.DurationVar(&s.Grace, "grace", 5*time.Second, "time between SIGTERM and SIGKILL when the command's processes are ended")
 	f.IntVarP((*int)(&s.ConflictCode), "conflict-exit-code", "E", int(exit.Failure), "exit code if another client has the lock, 0 to 255")
@@ -84,7 +84,7 @@ Exit codes, besides those of the command:
 	return c
 }
 
-func runKeeper(c *cobra.Command, s Settings) error {
+func runKeeper(c *cobra.Command, s settings) error {
 	// Neither a closed nor a blocked stderr may keep the keeper from its work. SIGPIPE is caught
 	// and not ignored, because the command would inherit that.
 	signal.Notify(make(chan os.Signal, 1), syscall.SIGPIPE)
@@ -100,18 +100,18 @@ func runKeeper(c *cobra.Command, s Settings) error {
 			outages.OnRetry(r)
 		}
 	}
-	s.Report = func(e Event) {
+	s.Report = func(e event) {
 		if e.Event == "acquired" {
 			acquired.Store(true)
 		}
-		reportLockEvent(errs, e, cli.WantsJSON(c))
+		printEvent(errs, e, cli.WantsJSON(c))
 	}
 	return cli.WithLongLivedClient(c,
-		func(ctx context.Context, cl *client.Client) error { return Run(ctx, cl, s) },
+		func(ctx context.Context, cl *client.Client) error { return holdAndRun(ctx, cl, s) },
 		func(o *client.Config) { o.OnRetry, o.OnResume = s.Retry, outages.OnResume })
 }
 
-func lockSettings(c *cobra.Command, s *Settings) error {
+func completeSettings(c *cobra.Command, s *settings) error {
 	switch {
 	case s.ConflictCode < 0 || s.ConflictCode > 255:
 		return cli.Usagef(c, "--conflict-exit-code %d is not between 0 and 255", s.ConflictCode)
@@ -130,7 +130,7 @@ func lockSettings(c *cobra.Command, s *Settings) error {
 	return nil
 }
 
-func reportLockEvent(w io.Writer, e Event, asJSON bool) {
+func printEvent(w io.Writer, e event, asJSON bool) {
 	switch {
 	case asJSON:
 		_ = json.NewEncoder(w).Encode(e)

@@ -24,8 +24,8 @@ const KeeperName = "lock-keeper"
 // fromWrapper reads the pipe. It is nil in every process except the keeper.
 var fromWrapper *gob.Decoder
 
-// IsKeeper reports whether this process is the keeper. Args must have been called.
-func IsKeeper() bool { return fromWrapper != nil }
+// isKeeper reports whether this process is the keeper. Args must have been called.
+func isKeeper() bool { return fromWrapper != nil }
 
 // Args returns the arguments of this process or, in the keeper, those of its wrapper.
 func Args() []string {
@@ -46,14 +46,14 @@ func Args() []string {
 	return args
 }
 
-// StartKeeper is the wrapper. It runs its own command line again in the keeper, passes signals to
+// runWrapper is the wrapper. It runs its own command line again in the keeper, passes signals to
 // it, and returns its exit code as Run does.
-func StartKeeper() error {
+func runWrapper() error {
 	received := make(chan os.Signal, signalsMax)
 	// The first process of a container can't die by a signal of its own.
 	interruptible := !signal.Ignored(syscall.SIGINT) && os.Getpid() != 1
 	// A child inherits a signal as ignored only if it is not caught, so those are caught later.
-	for _, s := range forwarded {
+	for _, s := range forwardedSignals {
 		if !signal.Ignored(s) {
 			signal.Notify(received, s)
 		}
@@ -63,7 +63,7 @@ func StartKeeper() error {
 		return exit.New(exit.Failure, "", "start the process that holds the lock: %v", err)
 	}
 	defer pipe.Close()
-	signal.Notify(received, forwarded...)
+	signal.Notify(received, forwardedSignals...)
 
 	interrupted := make(chan bool)
 	go func() {
@@ -75,7 +75,7 @@ func StartKeeper() error {
 		}
 		interrupted <- sawInterrupt
 	}()
-	_, status, err := waitFor(keeper)
+	_, status, err := waitForChild(keeper)
 	if err != nil {
 		return fmt.Errorf("wait for the process that holds the lock: %w", err)
 	}
@@ -92,7 +92,7 @@ func StartKeeper() error {
 		return exit.New(exit.Code(code), "look for processes that the command has left",
 			"the process that held the lock was killed")
 	}
-	return silent(code)
+	return silentExit(code)
 }
 
 func forkKeeper() (pid int, pipe *os.File, err error) {

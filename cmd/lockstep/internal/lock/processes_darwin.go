@@ -25,7 +25,7 @@ func listProcesses() (all []processInfo) {
 	rows, _ := unix.SysctlKinfoProcSlice("kern.proc.all")
 	for i := range rows {
 		if rows[i].Proc.P_stat != stateZombie {
-			all = append(all, processOf(&rows[i]))
+			all = append(all, newProcessInfo(&rows[i]))
 		}
 	}
 	return all
@@ -36,10 +36,10 @@ func readProcess(pid int) (processInfo, error) {
 	if err != nil {
 		return processInfo{}, err
 	}
-	return processOf(row), nil
+	return newProcessInfo(row), nil
 }
 
-func processOf(row *unix.KinfoProc) processInfo {
+func newProcessInfo(row *unix.KinfoProc) processInfo {
 	pid := int(row.Proc.P_pid)
 	session, _ := unix.Getsid(pid) // it fails if the process has just ended
 	return processInfo{

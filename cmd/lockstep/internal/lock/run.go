@@ -3,7 +3,7 @@
 // Three processes take part. All are in the process group in which `lockstep lock` was started, so
 // the command meets the terminal and job control as it would under flock(1):
 //
-//	lockstep lock    the wrapper, which its caller waits for and sends signals to: StartKeeper
+//	lockstep lock    the wrapper, which its caller waits for and sends signals to: runWrapper
 //	  lock-keeper    holds the lock, and ends the command's processes: Run
 //	    COMMAND
 //
@@ -30,11 +30,11 @@ import (
 	"github.com/lockstepdb/lockstep/internal/lib/wait"
 )
 
-// NoLimit as Settings.Wait waits for as long as it takes.
-const NoLimit = time.Duration(-1)
+// waitForever as Settings.Wait waits for as long as it takes.
+const waitForever = time.Duration(-1)
 
-// Settings of Run.
-type Settings struct {
+// settings of Run.
+type settings struct {
 	Name         string
 	TTL          time.Duration
 	Wait         time.Duration // for the lock; 0: take it only if it is free
@@ -42,13 +42,13 @@ type Settings struct {
 	ConflictCode exit.Code     // if another client has the lock
 	Holder       string        // what others read of this client
 	Command      []string
-	Report       func(Event)        // must not block
+	Report       func(event)        // must not block
 	Retry        func(client.Retry) // gets each request that has failed during the wait
 	Flush        func()             // waits, for a bounded time, until the reported events are written
 }
 
-// Event is reported while the command waits and runs.
-type Event struct {
+// event is reported while the command waits and runs.
+type event struct {
 	Event     string `json:"event"` // waiting, requeued, acquired, lost, lingering, released
 	Name      string `json:"name"`
 	Holder    string `json:"holder,omitempty"`    // of waiting
@@ -57,25 +57,25 @@ type Event struct {
 	Processes []int  `json:"processes,omitempty"` // of lingering: SIGKILL has not ended them
 }
 
-// Run is the keeper. It waits for the lock, runs the command, and releases the lock when the
+// holdAndRun is the keeper. It waits for the lock, runs the command, and releases the lock when the
 // command's processes have ended. The command's exit code is returned as an error without a text.
-func Run(ctx context.Context, c *client.Client, s Settings) error {
+func holdAndRun(ctx context.Context, c *client.Client, s settings) error {
 	ctx = context.WithoutCancel(ctx) // only signals and the loss of the lock end the command
 	signals := receiveSignals()
 	held, err := s.acquire(ctx, c, signals)
 	if err != nil {
 		return err
 	}
-	s.Report(Event{Event: "acquired", Name: s.Name, Revision: held.Revision()})
+	s.Report(event{Event: "acquired", Name: s.Name, Revision: held.Revision()})
 	s.Flush() // before the command's own output
 
-	holding, stop := whileHeld(ctx, c, held)
+	holding, stop := monitorLock(ctx, c, held)
 	code, lost, err := s.runCommand(holding, held.Revision(), signals)
 	stop()
 	if lost {
 		releaseLost(held)
 	} else if held.Release() == nil {
-		s.Report(Event{Event: "released", Name: s.Name})
+		s.Report(event{Event: "released", Name: s.Name})
 	}
 	switch {
 	case err != nil:
@@ -84,7 +84,7 @@ func Run(ctx context.Context, c *client.Client, s Settings) error {
 		return exit.New(exit.Undecided, "check what the command has done",
 			"the lock was lost before the command ended")
 	}
-	return silent(code)
+	return silentExit(code)
 }
 
 // releaseLost does not wait for a cluster that is probably unavailable. If the lease still exists,
@@ -98,32 +98,32 @@ func releaseLost(held recipes.Held) {
 	}
 }
 
-func (s *Settings) runCommand(holding context.Context, revision uint64, signals *signals) (code int, lost bool, err error) {
-	for len(signals.arrivals) > 0 { // the command did not exist yet, so it has not received these
-		if got := <-signals.arrivals; !signals.ignored[got.signal] {
+func (s *settings) runCommand(holding context.Context, revision uint64, signals *signalState) (code int, lost bool, err error) {
+	for len(signals.received) > 0 { // the command did not exist yet, so it has not received these
+		if got := <-signals.received; !signals.ignored[got.signal] {
 			return signalCode(got.signal), false, nil
 		}
 	}
 	if holding.Err() != nil {
-		return 0, true, s.unavailable(context.Cause(holding))
+		return 0, true, s.unavailableError(context.Cause(holding))
 	}
 	err = errors.Join(os.Setenv(config.LockVariable, s.Name),
 		os.Setenv(config.FenceVariable, strconv.FormatUint(revision, 10)))
 	if err != nil {
 		return 0, false, err
 	}
-	command, err := startCommand(s.Command, signals)
+	command, err := startChild(s.Command, signals)
 	if err != nil {
 		return 0, false, exit.Wrap(exit.Usage, "name a program that can be run", err)
 	}
-	v := supervisor{Settings: s, command: command, signals: signals}
+	v := supervisor{settings: s, child: command, signals: signals}
 	v.run(holding)
 	return v.code, v.lost, nil
 }
 
-// whileHeld returns a context that ends with the lock's lease, or when its key is deleted or loses
+// monitorLock returns a context that ends with the lock's lease, or when its key is deleted or loses
 // that lease. A command makes no fenced write that would notice that.
-func whileHeld(ctx context.Context, c *client.Client, held recipes.Held) (holding context.Context, stop context.CancelFunc) {
+func monitorLock(ctx context.Context, c *client.Client, held recipes.Held) (holding context.Context, stop context.CancelFunc) {
 	ctx, stop = held.Context(ctx)
 	holding, lose := context.WithCancelCause(ctx)
 	go func() {
@@ -176,8 +176,8 @@ func exitCode(status syscall.WaitStatus) int {
 
 func signalCode(s syscall.Signal) int { return 128 + int(s) }
 
-// silent is an exit code without a message: the command has said why.
-func silent(code int) error {
+// silentExit is an exit code without a message: the command has said why.
+func silentExit(code int) error {
 	if code == 0 {
 		return nil
 	}

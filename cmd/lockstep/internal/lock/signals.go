@@ -9,9 +9,9 @@ import (
 	"time"
 )
 
-// forwarded are the signals that the command receives when they are sent to the wrapper.
+// forwardedSignals are the signals that the command receives when they are sent to the wrapper.
 // Go's runtime would discard SIGALRM, and respond to SIGABRT, a watchdog's signal, with a crash.
-var forwarded = []os.Signal{
+var forwardedSignals = []os.Signal{
 	syscall.SIGINT, syscall.SIGTERM, syscall.SIGHUP, syscall.SIGQUIT, syscall.SIGUSR1, syscall.SIGUSR2,
 	syscall.SIGALRM, syscall.SIGABRT,
 }
@@ -19,26 +19,26 @@ var forwarded = []os.Signal{
 // signalsMax bounds the signals that wait in a channel, and those that wait for their match.
 const signalsMax = 64
 
-// arrival is a signal that one of the two processes has received.
-type arrival struct {
+// receivedSignal is a signal that one of the two processes has received.
+type receivedSignal struct {
 	signal    syscall.Signal
 	atWrapper bool // otherwise at the keeper
 }
 
-// signals is what the keeper knows of signals.
-type signals struct {
+// signalState is what the keeper knows of signals.
+type signalState struct {
 	own      chan os.Signal
-	arrivals chan arrival            // the end of the wrapper arrives as SIGKILL
+	received chan receivedSignal     // the end of the wrapper arrives as SIGKILL
 	ignored  map[syscall.Signal]bool // by the caller, so the command inherits them as ignored
 }
 
-func receiveSignals() *signals {
-	s := &signals{
+func receiveSignals() *signalState {
+	s := &signalState{
 		own:      make(chan os.Signal, signalsMax),
-		arrivals: make(chan arrival, signalsMax),
+		received: make(chan receivedSignal, signalsMax),
 		ignored:  inheritedIgnored(),
 	}
-	for _, one := range forwarded {
+	for _, one := range forwardedSignals {
 		if s.ignored[one.(syscall.Signal)] {
 			signal.Ignore(one)
 		} else {
@@ -47,15 +47,15 @@ func receiveSignals() *signals {
 	}
 	go func() {
 		for got := range s.own {
-			s.arrivals <- arrival{signal: got.(syscall.Signal)}
+			s.received <- receivedSignal{signal: got.(syscall.Signal)}
 		}
 	}()
 	go func() {
 		var got syscall.Signal
 		for fromWrapper.Decode(&got) == nil {
-			s.arrivals <- arrival{got, true}
+			s.received <- receivedSignal{got, true}
 		}
-		s.arrivals <- arrival{syscall.SIGKILL, true}
+		s.received <- receivedSignal{syscall.SIGKILL, true}
 	}()
 	return s
 }
@@ -68,7 +68,7 @@ func inheritedIgnored() map[syscall.Signal]bool {
 		syscall.SIGINT: signal.Ignored(syscall.SIGINT),
 	}
 	self, _ := readProcess(os.Getpid()) // after an error it ignores nothing
-	for _, s := range jobControl {
+	for _, s := range jobControlSignals {
 		ignored[s] = self.ignores(s)
 	}
 	// POSIX has a script start its background jobs with /dev/null as stdin, and with both SIGINT
@@ -79,13 +79,13 @@ func inheritedIgnored() map[syscall.Signal]bool {
 	return ignored
 }
 
-// await returns the exit code for the first signal that is not ignored, or nil when ctx ends.
-func (s *signals) await(ctx context.Context) error {
+// waitForSignal returns the exit code for the first signal that is not ignored, or nil when ctx ends.
+func (s *signalState) waitForSignal(ctx context.Context) error {
 	for {
 		select {
-		case got := <-s.arrivals:
+		case got := <-s.received:
 			if !s.ignored[got.signal] {
-				return silent(signalCode(got.signal))
+				return silentExit(signalCode(got.signal))
 			}
 		case <-ctx.Done():
 			return nil
@@ -93,22 +93,22 @@ func (s *signals) await(ctx context.Context) error {
 	}
 }
 
-// jobControl are the signals by which a terminal stops a process group.
-var jobControl = []syscall.Signal{syscall.SIGTSTP, syscall.SIGTTIN, syscall.SIGTTOU}
+// jobControlSignals are the signals by which a terminal stops a process group.
+var jobControlSignals = []syscall.Signal{syscall.SIGTSTP, syscall.SIGTTIN, syscall.SIGTTOU}
 
 // aroundFork calls fork with the dispositions that the command inherits. From then on job control
 // does not stop the keeper. Until then it does, so that a suspended job does not take the lock.
-func (s *signals) aroundFork(fork func() error) error {
-	for _, one := range jobControl {
+func (s *signalState) aroundFork(fork func() error) error {
+	for _, one := range jobControlSignals {
 		if !s.ignored[one] {
 			signal.Notify(make(chan os.Signal, 1), one) // exec resets a caught signal to the default
 		}
 	}
 	err := fork()
-	for _, one := range jobControl {
+	for _, one := range jobControlSignals {
 		signal.Ignore(one) // a caught SIGTTOU would interrupt a write to the terminal forever
 	}
-	signal.Notify(s.own, forwarded...)
+	signal.Notify(s.own, forwardedSignals...)
 	return err
 }
 
@@ -136,14 +136,14 @@ type signalMatcher struct {
 }
 
 type unmatchedSignal struct {
-	arrival
+	receivedSignal
 	due time.Time
 }
 
 // add reports whether the arrival is the second copy of a signal to the group.
-func (m *signalMatcher) add(a arrival, now time.Time) (toGroup bool) {
-	other := arrival{a.signal, !a.atWrapper}
-	if i := slices.IndexFunc(m.unmatched, func(u unmatchedSignal) bool { return u.arrival == other }); i >= 0 {
+func (m *signalMatcher) add(a receivedSignal, now time.Time) (toGroup bool) {
+	other := receivedSignal{a.signal, !a.atWrapper}
+	if i := slices.IndexFunc(m.unmatched, func(u unmatchedSignal) bool { return u.receivedSignal == other }); i >= 0 {
 		m.unmatched = slices.Delete(m.unmatched, i, i+1)
 		m.lastGroup, m.lastAt = a.signal, now
 		return true

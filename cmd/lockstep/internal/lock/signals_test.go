@@ -29,7 +29,7 @@ func TestOnlySignalsThatMissedTheCommandAreForwarded(t *testing.T) {
 		now, forwarded := time.Unix(0, 0), 0
 		for _, at := range c.arrivals {
 			if at != '.' {
-				m.add(arrival{syscall.SIGTERM, at == 'w'}, now)
+				m.add(receivedSignal{syscall.SIGTERM, at == 'w'}, now)
 			}
 			now = now.Add(10 * time.Millisecond)
 			forwarded += len(m.expire(now))

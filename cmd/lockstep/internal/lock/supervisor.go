@@ -22,9 +22,9 @@ const (
 
 // supervisor forwards signals to a running command, and ends its processes.
 type supervisor struct {
-	*Settings
-	command *command
-	signals *signals
+	*settings
+	child   *child
+	signals *signalState
 	matcher signalMatcher
 
 	exited bool
@@ -32,8 +32,8 @@ type supervisor struct {
 	lost   bool
 
 	// The last signal that asked the command to end; 0: none.
-	request     syscall.Signal
-	requestedAt time.Time
+	stopSignal   syscall.Signal
+	stopSignalAt time.Time
 
 	// When the remaining processes get SIGTERM and SIGKILL, and when they are reported. Zero: not
 	// planned, or done. SIGKILL is repeated, since a process may fork while the list is read.
@@ -42,34 +42,34 @@ type supervisor struct {
 
 // run returns when the command and its processes have ended.
 func (v *supervisor) run(holding context.Context) {
-	gone, childless, arrivals := holding.Done(), v.command.childless, v.signals.arrivals
+	gone, childless, arrivals := holding.Done(), v.child.childless, v.signals.received
 	for {
 		var poll <-chan time.Time
 		if !v.killAt.IsZero() || len(v.matcher.unmatched) > 0 {
 			poll = time.After(pollInterval)
 		} else if !adoptsOrphans {
-			v.command.descendants() // while their parents still show whose they are
+			v.child.descendants() // while their parents still show whose they are
 			poll = time.After(10 * pollInterval)
 		}
 		select {
-		case status := <-v.command.exited:
+		case status := <-v.child.exited:
 			v.exited, v.code = true, exitCode(status)
 			if v.killAt.IsZero() {
-				if time.Since(v.requestedAt) > v.Grace+wrapperDelayMax {
-					v.request = 0 // it had another purpose, such as a SIGHUP to reload
+				if time.Since(v.stopSignalAt) > v.Grace+wrapperDelayMax {
+					v.stopSignal = 0 // it had another purpose, such as a SIGHUP to reload
 				}
-				v.planEnd(settleTime, v.Grace)
+				v.scheduleTermination(settleTime, v.Grace)
 			}
 		case <-childless:
 			childless = nil
 		case got := <-arrivals:
-			v.receive(got)
+			v.handleSignal(got)
 		case <-gone:
 			gone, v.lost = nil, true
-			v.Report(Event{Event: "lost", Name: v.Name, Reason: context.Cause(holding).Error()})
+			v.Report(event{Event: "lost", Name: v.Name, Reason: context.Cause(holding).Error()})
 			if v.killAt.IsZero() {
-				v.request = 0 // every process gets SIGTERM, whatever it has received before
-				v.planEnd(0, v.Grace)
+				v.stopSignal = 0 // every process gets SIGTERM, whatever it has received before
+				v.scheduleTermination(0, v.Grace)
 			}
 		case <-poll:
 		}
@@ -84,28 +84,28 @@ func (v *supervisor) run(holding context.Context) {
 		if v.exited && childless == nil && adoptsOrphans {
 			return
 		}
-		remaining := v.remaining()
+		remaining := v.remainingProcesses()
 		// The list can miss a process that forks and exits while it is read. So it decides only
 		// where the keeper's children do not: see adoptsOrphans, and daemons.
 		if v.exited && len(remaining) == 0 && (!adoptsOrphans || v.sparesDaemons()) {
 			return
 		}
-		v.end(remaining, time.Now())
+		v.terminate(remaining, time.Now())
 	}
 }
 
-func (v *supervisor) planEnd(delay, grace time.Duration) {
+func (v *supervisor) scheduleTermination(delay, grace time.Duration) {
 	v.termAt = time.Now().Add(delay)
 	v.killAt = v.termAt.Add(grace)
 	v.lingerAt = v.killAt.Add(lingerTime)
 }
 
-func (v *supervisor) receive(a arrival) {
+func (v *supervisor) handleSignal(a receivedSignal) {
 	if a.signal != syscall.SIGUSR1 && a.signal != syscall.SIGUSR2 && !v.signals.ignored[a.signal] {
-		v.request, v.requestedAt = a.signal, time.Now()
+		v.stopSignal, v.stopSignalAt = a.signal, time.Now()
 	}
 	if a.signal == syscall.SIGKILL {
-		v.planEnd(0, 0)
+		v.scheduleTermination(0, 0)
 	} else if v.matcher.add(a, time.Now()) {
 		v.forward(a.signal, true)
 	}
@@ -116,31 +116,31 @@ func (v *supervisor) receive(a arrival) {
 func (v *supervisor) forward(s syscall.Signal, sentToGroup bool) {
 	for _, p := range v.processes() {
 		if v.inJob(p) && (!sentToGroup || p.group != syscall.Getpgrp()) {
-			send(p, s)
+			sendSignal(p, s)
 		}
 	}
 }
 
 func (v *supervisor) inJob(p processInfo) bool {
-	return p.group == syscall.Getpgrp() || p.group == v.command.pid || p.pid == v.command.pid
+	return p.group == syscall.Getpgrp() || p.group == v.child.pid || p.pid == v.child.pid
 }
 
 // processes lists the command and its descendants.
 func (v *supervisor) processes() []processInfo {
-	all := v.command.descendants()
-	listed := slices.ContainsFunc(all, func(p processInfo) bool { return p.pid == v.command.pid })
+	all := v.child.descendants()
+	listed := slices.ContainsFunc(all, func(p processInfo) bool { return p.pid == v.child.pid })
 	if !v.exited && !listed { // without /proc
-		all = append(all, processInfo{pid: v.command.pid, group: syscall.Getpgrp()})
+		all = append(all, processInfo{pid: v.child.pid, group: syscall.Getpgrp()})
 	}
 	return all
 }
 
 // sparesDaemons reports whether processes with a session of their own continue. They do after a
 // command that ends by itself, such as one that starts a server.
-func (v *supervisor) sparesDaemons() bool { return !v.lost && v.request == 0 }
+func (v *supervisor) sparesDaemons() bool { return !v.lost && v.stopSignal == 0 }
 
-// remaining lists the processes that must end before the lock is released.
-func (v *supervisor) remaining() []processInfo {
+// remainingProcesses lists the processes that must end before the lock is released.
+func (v *supervisor) remainingProcesses() []processInfo {
 	all := v.processes()
 	if !v.sparesDaemons() {
 		return all
@@ -149,14 +149,14 @@ func (v *supervisor) remaining() []processInfo {
 	return slices.DeleteFunc(all, func(p processInfo) bool { return p.session != session })
 }
 
-// end takes the steps that are due.
-func (v *supervisor) end(remaining []processInfo, now time.Time) {
+// terminate takes the steps that are due.
+func (v *supervisor) terminate(remaining []processInfo, now time.Time) {
 	if !v.termAt.IsZero() && !now.Before(v.termAt) {
 		v.termAt = time.Time{}
 		for _, p := range remaining {
 			// A second signal would interrupt the cleanup that the first one has begun.
-			if v.request == 0 || !v.inJob(p) || p.ignores(v.request) {
-				send(p, syscall.SIGTERM)
+			if v.stopSignal == 0 || !v.inJob(p) || p.ignores(v.stopSignal) {
+				sendSignal(p, syscall.SIGTERM)
 			}
 		}
 	}
@@ -165,17 +165,17 @@ func (v *supervisor) end(remaining []processInfo, now time.Time) {
 	}
 	var pids []int
 	for _, p := range remaining {
-		send(p, syscall.SIGKILL)
+		sendSignal(p, syscall.SIGKILL)
 		pids = append(pids, p.pid)
 	}
 	if !v.lingerAt.IsZero() && now.After(v.lingerAt) {
 		v.lingerAt = time.Time{}
-		v.Report(Event{Event: "lingering", Name: v.Name, Processes: pids})
+		v.Report(event{Event: "lingering", Name: v.Name, Processes: pids})
 	}
 }
 
-// send ignores errors: the process has just ended, or it is another user's and will be reported.
-func send(p processInfo, s syscall.Signal) {
+// sendSignal ignores errors: the process has just ended, or it is another user's and will be reported.
+func sendSignal(p processInfo, s syscall.Signal) {
 	_ = syscall.Kill(p.pid, s)
 	if p.stopped {
 		_ = syscall.Kill(p.pid, syscall.SIGCONT) // it handles no signal while it is stopped

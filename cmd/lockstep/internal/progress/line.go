@@ -12,20 +12,20 @@ import (
 )
 
 const (
-	// drawEvery is the least time between two texts on a terminal, and plainEvery between two lines elsewhere.
-	drawEvery  = 100 * time.Millisecond
-	plainEvery = 10 * time.Second
-	barCells   = 16
+	// terminalInterval is the least time between two texts on a terminal, and logInterval between two lines elsewhere.
+	terminalInterval = 100 * time.Millisecond
+	logInterval      = 10 * time.Second
+	barCells         = 16
 )
 
 // Line is one line that changes on a terminal, and now and then a line elsewhere. One goroutine at a time may use it.
 type Line struct {
-	Terminal bool
-	out      io.Writer
-	quiet    time.Time // nothing is shown before
-	next     time.Time // nothing is shown before unless the phase changes
-	phase    string
-	drawn    bool
+	Terminal   bool
+	out        io.Writer
+	showAfter  time.Time // nothing is shown before
+	nextUpdate time.Time // nothing is shown before unless the phase changes
+	phase      string
+	drawn      bool
 }
 
 // NewLine returns a line that is not shown yet.
@@ -34,11 +34,11 @@ func NewLine(out io.Writer) *Line {
 	return &Line{out: out, Terminal: ok && term.IsTerminal(int(f.Fd()))}
 }
 
-// Quiet has nothing shown for so long from now, on a terminal and elsewhere: most commands are done by then.
-func (l *Line) Quiet(terminal, elsewhere time.Duration) *Line {
-	l.quiet = time.Now().Add(elsewhere)
+// Delay has nothing shown for so long from now, on a terminal and elsewhere: most commands are done by then.
+func (l *Line) Delay(terminal, elsewhere time.Duration) *Line {
+	l.showAfter = time.Now().Add(elsewhere)
 	if l.Terminal {
-		l.quiet = time.Now().Add(terminal)
+		l.showAfter = time.Now().Add(terminal)
 	}
 	return l
 }
@@ -46,16 +46,16 @@ func (l *Line) Quiet(terminal, elsewhere time.Duration) *Line {
 // Show replaces the line, when the phase changes or the last text has been there for a while.
 func (l *Line) Show(phase, text string) {
 	now := time.Now()
-	if now.Before(l.quiet) || phase == l.phase && now.Before(l.next) {
+	if now.Before(l.showAfter) || phase == l.phase && now.Before(l.nextUpdate) {
 		return
 	}
 	l.phase = phase
 	if !l.Terminal {
-		l.next = now.Add(plainEvery)
+		l.nextUpdate = now.Add(logInterval)
 		fmt.Fprintln(l.out, text)
 		return
 	}
-	l.next, l.drawn = now.Add(drawEvery), true
+	l.nextUpdate, l.drawn = now.Add(terminalInterval), true
 	fmt.Fprintf(l.out, "\r\x1b[K%s", text)
 }
 

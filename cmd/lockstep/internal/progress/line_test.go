@@ -13,7 +13,7 @@ import (
 func TestWithoutATerminal(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		var out bytes.Buffer
-		l := NewLine(&out).Quiet(0, 5*time.Second)
+		l := NewLine(&out).Delay(0, 5*time.Second)
 		for range 26 {
 			l.Show("load", "a")
 			time.Sleep(time.Second)

@@ -39,11 +39,11 @@ other than loopback addresses, and a network that is trusted. TLS alone admits e
 			if cli.WantsJSON(c) {
 				e.Config.Log.Format = "json"
 			}
-			return Run(c.Context(), Options{Config: e.Config, Settings: e.Public(), ParentFD: parent, Log: log})
+			return runNode(c.Context(), options{Config: e.Config, Settings: e.StatusPageSettings(), ParentFD: parent, Log: log})
 		},
 	}
 	config.AddFlags(c.Flags())
-	c.Flags().IntVar(&parent, ParentFlag, NoParent, "stop when this descriptor, a pipe, is closed at its other end")
+	c.Flags().IntVar(&parent, ParentFlag, noParent, "stop when this descriptor, a pipe, is closed at its other end")
 	c.Flag(ParentFlag).Hidden = true
 	return c
 }

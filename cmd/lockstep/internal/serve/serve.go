@@ -26,25 +26,25 @@ import (
 	"go.opentelemetry.io/otel"
 )
 
-// NoParent means that the node runs on when its parent ends.
-const NoParent = -1
+// noParent means that the node runs on when its parent ends.
+const noParent = -1
 
 // stopGrace is what a graceful stop may take beyond its own bound before the process ends anyway.
 const stopGrace = 2 * time.Second
 
-// Options of Run.
-type Options struct {
+// options of Run.
+type options struct {
 	Config host.Config
 	// Settings are what the node's status page shows of the configuration.
 	Settings []statuspage.Setting
-	// ParentFD is a pipe that reads as ended when the parent is gone; NoParent for none.
+	// ParentFD is a pipe that reads as ended when the parent is gone; noParent for none.
 	ParentFD int
 	// Log takes a line with each Write, and the node waits for it: a *linequeue.Queue never blocks.
 	Log io.Writer
 }
 
-// Run serves until SIGTERM, SIGINT or the end of the parent, and then stops gracefully. A second signal ends the process at once.
-func Run(ctx context.Context, o Options) error {
+// runNode serves until SIGTERM, SIGINT or the end of the parent, and then stops gracefully. A second signal ends the process at once.
+func runNode(ctx context.Context, o options) error {
 	log, level, err := newLogger(o.Config.Log, o.Log)
 	if err != nil {
 		return err
@@ -52,29 +52,29 @@ func Run(ctx context.Context, o Options) error {
 	ctx, stop := signal.NotifyContext(ctx, os.Interrupt, syscall.SIGTERM)
 	defer stop()
 	signal.Ignore(syscall.SIGHUP) // a closed terminal is no reason to stop serving
-	ctx = endWithParent(ctx, o.ParentFD, log)
+	ctx = cancelOnParentExit(ctx, o.ParentFD, log)
 	otel.SetErrorHandler(otel.ErrorHandlerFunc(func(err error) { log.Warn("tracing", "error", err.Error()) })) // it would write to stderr itself
 
 	h, err := host.Open(o.Config, host.Dependencies{Logger: log, LogLevel: level, Version: build.Current().Version, Settings: o.Settings})
 	if err != nil {
-		return Classify(err)
+		return ClassifyError(err)
 	}
-	go PaceCollector(ctx, o.Config)
-	notify(stateReady, log) // the sockets are bound; whether it can serve is for healthcheck and /readyz
+	go TuneGC(ctx, o.Config)
+	notifySystemd(stateReady, log) // the sockets are bound; whether it can serve is for healthcheck and /readyz
 	defer context.AfterFunc(ctx, func() {
 		stop() // from now on a signal has its default effect
-		notify(stateStopping, log)
-		time.AfterFunc(time.Duration(o.Config.Server.StopTimeout)+stopGrace, func() { abandon(log, o.Log) })
+		notifySystemd(stateStopping, log)
+		time.AfterFunc(time.Duration(o.Config.Server.StopTimeout)+stopGrace, func() { forceExit(log, o.Log) })
 	})()
 	err = h.Run(ctx)
 	if r := (*transport.Refusal)(nil); errors.As(err, &r) && r.Code == transport.RefusedInstance {
 		err = fmt.Errorf("%w; its data-dir is %s now", err, o.Config.DataDir)
 	}
-	return Classify(err)
+	return ClassifyError(err)
 }
 
-// abandon ends a process whose stop hangs. What was acknowledged is durable.
-func abandon(log *slog.Logger, lines io.Writer) {
+// forceExit ends a process whose stop hangs. What was acknowledged is durable.
+func forceExit(log *slog.Logger, lines io.Writer) {
 	log.Error("the stop takes too long, exiting at once")
 	if q, ok := lines.(*linequeue.Queue); ok {
 		q.Flush()
@@ -88,7 +88,7 @@ func newLogger(c host.LogConfig, w io.Writer) (*slog.Logger, *slog.LevelVar, err
 		return nil, nil, exit.New(exit.Usage, "one of debug, info, warn, error", "log.level is %q", c.Level)
 	}
 	if q, ok := w.(*linequeue.Queue); ok {
-		q.ReportBy(droppedLine(c.Format))
+		q.SetDroppedFormat(droppedLineFormatter(c.Format))
 	}
 	return slog.New(newHandler(c.Format, w, level)), level, nil
 }
@@ -101,8 +101,8 @@ func newHandler(format string, w io.Writer, level slog.Leveler) slog.Handler {
 	return slog.NewTextHandler(w, o)
 }
 
-// droppedLine makes the line that replaces lines of the log that were dropped.
-func droppedLine(format string) func(dropped uint64) []byte {
+// droppedLineFormatter makes the line that replaces lines of the log that were dropped.
+func droppedLineFormatter(format string) func(dropped uint64) []byte {
 	return func(dropped uint64) []byte {
 		var line bytes.Buffer
 		slog.New(newHandler(format, &line, slog.LevelWarn)).Warn("log lines were dropped, because they were not read", "lines", dropped)
@@ -110,10 +110,10 @@ func droppedLine(format string) func(dropped uint64) []byte {
 	}
 }
 
-// endWithParent returns a context that also ends when the pipe's other end is closed, which the kernel does when the parent
+// cancelOnParentExit returns a context that also ends when the pipe's other end is closed, which the kernel does when the parent
 // ends, however it ends.
-func endWithParent(ctx context.Context, fd int, log *slog.Logger) context.Context {
-	if fd == NoParent {
+func cancelOnParentExit(ctx context.Context, fd int, log *slog.Logger) context.Context {
+	if fd == noParent {
 		return ctx
 	}
 	ctx, cancel := context.WithCancel(ctx)
@@ -126,8 +126,8 @@ func endWithParent(ctx context.Context, fd int, log *slog.Logger) context.Contex
 	return ctx
 }
 
-// Classify gives the reason of a node's end its exit code.
-func Classify(err error) error {
+// ClassifyError gives the reason of a node's end its exit code.
+func ClassifyError(err error) error {
 	var (
 		expired   *host.ExpiredError
 		config    *host.ConfigError

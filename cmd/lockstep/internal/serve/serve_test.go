@@ -40,7 +40,7 @@ func TestClassify(t *testing.T) {
 		{errors.Join(errors.New("http-address"), os.NewSyscallError("bind", syscall.EADDRINUSE)), exit.Unavailable},
 		{errors.New("disk"), exit.Failure},
 	} {
-		require.Equal(t, c.code, exit.CodeOf(Classify(c.err)), "%v", c.err)
+		require.Equal(t, c.code, exit.CodeOf(ClassifyError(c.err)), "%v", c.err)
 	}
 }
 
@@ -68,19 +68,19 @@ func TestLogger(t *testing.T) {
 	require.Equal(t, exit.Usage, exit.CodeOf(err))
 }
 
-// lines is a log that goroutines may write to.
-type lines struct {
+// logBuffer is a log that goroutines may write to.
+type logBuffer struct {
 	mu   sync.Mutex
 	text bytes.Buffer
 }
 
-func (l *lines) Write(b []byte) (int, error) {
+func (l *logBuffer) Write(b []byte) (int, error) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	return l.text.Write(b)
 }
 
-func (l *lines) String() string {
+func (l *logBuffer) String() string {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	return l.text.String()
@@ -104,10 +104,10 @@ func TestANodeEndsWithItsParent(t *testing.T) {
 
 	var fds [2]int
 	require.NoError(t, unix.Pipe(fds[:])) // raw: Run takes the one, and os.File would close it once more
-	var log lines
+	var log logBuffer
 	ended := make(chan error, 1)
 	go func() {
-		ended <- Run(context.Background(), Options{Config: nodeConfig(t), ParentFD: fds[0], Log: &log})
+		ended <- runNode(context.Background(), options{Config: nodeConfig(t), ParentFD: fds[0], Log: &log})
 	}()
 	require.Eventually(t, func() bool { return bytes.Contains([]byte(log.String()), []byte("listening")) }, time.Minute, 10*time.Millisecond)
 	require.NoError(t, unix.Close(fds[1]))
@@ -129,6 +129,6 @@ func TestANodeEndsWithItsParent(t *testing.T) {
 func TestANodeThatCannotStartSaysWhy(t *testing.T) {
 	c := nodeConfig(t)
 	c.Node = 0
-	err := Run(t.Context(), Options{Config: c, ParentFD: NoParent, Log: &lines{}})
+	err := runNode(t.Context(), options{Config: c, ParentFD: noParent, Log: &logBuffer{}})
 	require.Equal(t, exit.Usage, exit.CodeOf(err))
 }

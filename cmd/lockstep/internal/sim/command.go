@@ -18,11 +18,11 @@ import (
 	"github.com/spf13/cobra"
 )
 
-// simFor is how long seeds are run when nothing bounds them.
-const simFor = 60 * time.Second
+// defaultDuration is how long seeds are run when nothing bounds them.
+const defaultDuration = 60 * time.Second
 
 func NewCommand() *cobra.Command {
-	var s Settings
+	var s settings
 	c := &cobra.Command{
 		Use:   "sim",
 		Short: "Test simulated clusters under random faults",
@@ -48,21 +48,21 @@ Exit codes: 0 everything passed; 1 a seed failed; 2 interrupted; 64 --out or --j
 			if os.Getenv(fleet.WorkerVariable) != "" {
 				return fleet.Serve(c.InOrStdin(), c.OutOrStdout(), fleet.RunSeed)
 			}
-			if err := simSettings(c, &s); err != nil {
+			if err := completeSettings(c, &s); err != nil {
 				return err
 			}
 			ctx, stop := cli.NotifyContext(c, os.Interrupt, syscall.SIGTERM)
 			defer stop()
-			return Run(ctx, s)
+			return runSim(ctx, s)
 		},
 	}
 	f := c.Flags()
-	f.DurationVar(&s.For, "for", simFor, "begin seeds for this long; with --seeds only if it is given")
+	f.DurationVar(&s.For, "for", defaultDuration, "begin seeds for this long; with --seeds only if it is given")
 	f.Uint64Var(&s.Seeds, "seeds", 0, "how many seeds to run (default: as many as --for allows)")
 	f.Uint64Var(&s.From, "from", 0, "the first seed; the others follow it (default: drawn anew each time)")
 	f.IntVar(&s.Workers, "workers", 0, "processes that run seeds; 0: one per CPU")
 	input.WordVar(f, &s.Profile, "profile", plan.Profiles[0], strings.Join(plan.Profiles, ", "))
-	input.PathVar(f, &s.Dir, "out", DirDefault, "directory for the results")
+	input.PathVar(f, &s.Dir, "out", defaultDir, "directory for the results")
 	input.PathVar(f, &s.JSON, "json", "", "write the summary to a file, as JSON; -: to stdout, and the rest to stderr")
 	input.Optional(f, "json")
 	f.Uint64Var(&s.Seed, "seed", 0, "run this seed, in this process")
@@ -71,51 +71,51 @@ Exit codes: 0 everything passed; 1 a seed failed; 2 interrupted; 64 --out or --j
 	f.Var(&s.Until, "until", "stop at this simulated time and keep nothing (with --seed or --plan)")
 	f.BoolVar(&s.RequireProbes, "require-probes", false, "fail if an event that must happen in some runs happened in none")
 	f.BoolVarP(&s.Verbose, "verbose", "v", false, "print every failure, and the counts of all operations, faults and probes")
-	c.AddCommand(newSimPlan(), newSimShrink(), newSimLikelihood())
+	c.AddCommand(newPlanCommand(), newShrinkCommand(), newLikelihoodCommand())
 	return c
 }
 
-// simSettings completes what the flags give, and says what is wrong with them.
-func simSettings(c *cobra.Command, s *Settings) error {
+// completeSettings completes what the flags give, and says what is wrong with them.
+func completeSettings(c *cobra.Command, s *settings) error {
 	given := c.Flags().Changed
-	s.One = given("seed") || given("plan")
+	s.Single = given("seed") || given("plan")
 	s.Out, s.Errs, s.Command = c.OutOrStdout(), c.ErrOrStderr(), cli.ProgramName()+" sim"
 	if given("seed") && given("plan") {
 		return cli.Usagef(c, "--seed and --plan exclude each other")
 	}
 	for _, name := range []string{"for", "seeds", "from", "workers", "require-probes", "verbose"} {
-		if s.One && given(name) {
+		if s.Single && given(name) {
 			return cli.Usagef(c, "--%s is for many seeds: leave it, or --seed and --plan", name)
 		}
 	}
 	for _, name := range []string{"trace", "until"} {
-		if !s.One && given(name) {
+		if !s.Single && given(name) {
 			return cli.Usagef(c, "--%s is for one run: choose it with --seed or --plan", name)
 		}
 	}
 	switch {
 	case given("plan") && given("profile"):
 		return cli.Usagef(c, "a plan has its own profile: omit --profile")
-	case s.Trace && s.JSON == Standard:
+	case s.Trace && s.JSON == stdio:
 		return cli.Usagef(c, "--trace and --json - both want standard output")
 	}
-	simStandard(c, s)
-	if err := knownProfile(c, s.Profile); err != nil || s.One {
+	assignStdio(c, s)
+	if err := validateProfile(c, s.Profile); err != nil || s.Single {
 		return err
 	}
-	return simBounds(c, s)
+	return completeSeedRange(c, s)
 }
 
-// simStandard gives standard input and output to those who ask for them. Where JSON goes to stdout, text goes to stderr.
-func simStandard(c *cobra.Command, s *Settings) {
+// assignStdio gives standard input and output to those who ask for them. Where JSON goes to stdout, text goes to stderr.
+func assignStdio(c *cobra.Command, s *settings) {
 	s.In = c.InOrStdin()
-	if s.JSON == Standard {
+	if s.JSON == stdio {
 		s.JSONOut, s.Out = s.Out, s.Errs
 	}
 }
 
-// simBounds checks which seeds are to be lived, for how long and by whom.
-func simBounds(c *cobra.Command, s *Settings) error {
+// completeSeedRange checks which seeds are to be lived, for how long and by whom.
+func completeSeedRange(c *cobra.Command, s *settings) error {
 	given := c.Flags().Changed
 	switch {
 	case given("seeds") && s.Seeds == 0:
@@ -131,7 +131,7 @@ func simBounds(c *cobra.Command, s *Settings) error {
 		s.For = 0
 	}
 	if !given("from") {
-		s.From = freshSeed()
+		s.From = randomSeed()
 	}
 	if s.Workers == 0 {
 		s.Workers = runtime.GOMAXPROCS(0)
@@ -139,20 +139,20 @@ func simBounds(c *cobra.Command, s *Settings) error {
 	return nil
 }
 
-// freshSeedMax keeps seeds short enough to be told by phone. Two runs hardly ever meet the same ones.
-const freshSeedMax = 10_000_000_000
+// randomSeedMax keeps seeds short enough to be told by phone. Two runs hardly ever meet the same ones.
+const randomSeedMax = 10_000_000_000
 
-// freshSeed draws where a run begins, so that each explores something new.
-func freshSeed() uint64 { return 1 + rand.Uint64N(freshSeedMax) }
+// randomSeed draws where a run begins, so that each explores something new.
+func randomSeed() uint64 { return 1 + rand.Uint64N(randomSeedMax) }
 
-func knownProfile(c *cobra.Command, name string) error {
+func validateProfile(c *cobra.Command, name string) error {
 	if !slices.Contains(plan.Profiles, name) {
 		return cli.Usagef(c, "unknown profile %q: use %s", name, strings.Join(plan.Profiles, ", "))
 	}
 	return nil
 }
 
-func newSimPlan() *cobra.Command {
+func newPlanCommand() *cobra.Command {
 	var profile string
 	c := &cobra.Command{
 		Use:   "plan SEED",
@@ -165,11 +165,11 @@ fault with its time and target. You can edit the file, and run it with ` + "`loc
 			if cli.WantsJSON(c) {
 				return cli.Usagef(c, "sim plan prints YAML only")
 			}
-			seed, err := seedOf(c, given[0])
+			seed, err := parseSeed(c, given[0])
 			if err != nil {
 				return err
 			}
-			if err := knownProfile(c, profile); err != nil {
+			if err := validateProfile(c, profile); err != nil {
 				return err
 			}
 			p, err := plan.Draw(seed, profile)

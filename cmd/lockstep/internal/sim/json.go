@@ -45,15 +45,15 @@ type slowestJSON struct {
 	Wall float64 `json:"wall_seconds"`
 }
 
-// writeJSON writes the summary for programs, if it is wanted.
-func (s *Settings) writeJSON(sum *fleet.Summary) error {
+// writeSummaryJSON writes the summary for programs, if it is wanted.
+func (s *settings) writeSummaryJSON(sum *fleet.Summary) error {
 	if s.JSON == "" {
 		return nil
 	}
 	j := summaryJSON{
-		Version: version(), Profile: sum.Profile, From: sum.From, Seeds: sum.Seeds, Workers: sum.Workers, Interrupted: sum.Interrupted,
+		Version: buildVersion(), Profile: sum.Profile, From: sum.From, Seeds: sum.Seeds, Workers: sum.Workers, Interrupted: sum.Interrupted,
 		Failures: []failureJSON{}, Unreached: []string{}, Wall: sum.Wall.Seconds(), Simulated: sum.Simulated.Seconds(), CPU: sum.CPU.Seconds(), Events: sum.Events, Steps: sum.Steps,
-		Operations: sum.Operations, Outcomes: sum.Outcomes, Faults: faults(sum), Probes: sum.Probes, Slowest: slowestJSON{sum.Slowest, sum.SlowestTime.Seconds()},
+		Operations: sum.Operations, Outcomes: sum.Outcomes, Faults: faultCounts(sum), Probes: sum.Probes, Slowest: slowestJSON{sum.Slowest, sum.SlowestTime.Seconds()},
 		Twice: sum.Twice,
 	}
 	for _, p := range sum.Unreached() {
@@ -62,19 +62,19 @@ func (s *Settings) writeJSON(sum *fleet.Summary) error {
 	for _, f := range sum.Failures {
 		j.Failures = append(j.Failures, failureJSON{f.Seed, f.Kind, f.Message, float64(f.At) / 1e9, f.Replay, f.Dir})
 	}
-	if s.One {
+	if s.Single {
 		j.TraceHash = fleet.Hash(sum.TraceHash())
 	}
-	return s.writeFile(j)
+	return s.writeJSONValue(j)
 }
 
-// writeFile writes a value where --json says. The folder is there: see writable.
-func (s *Settings) writeFile(v any) error {
+// writeJSONValue writes a value where --json says. The folder is there: see writable.
+func (s *settings) writeJSONValue(v any) error {
 	text, err := json.MarshalIndent(v, "", "  ")
 	if err != nil {
 		return err
 	}
-	if s.JSON == Standard {
+	if s.JSON == stdio {
 		_, err := s.JSONOut.Write(append(text, '\n'))
 		return err
 	}

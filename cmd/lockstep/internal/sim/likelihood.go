@@ -17,25 +17,25 @@ import (
 	"github.com/lockstepdb/lockstep/sim/plan"
 )
 
-// LikelihoodSettings say how closely `lockstep sim likelihood` looks.
-type LikelihoodSettings struct{ Tries, Points, Refine int }
+// likelihoodSettings say how closely `lockstep sim likelihood` looks.
+type likelihoodSettings struct{ Tries, Points, Refine int }
 
-// Likelihood finds out when a failure of a run became certain.
-func Likelihood(ctx context.Context, s Settings, o LikelihoodSettings) error {
-	y, err := s.study()
+// runLikelihood finds out when a failure of a run became certain.
+func runLikelihood(ctx context.Context, s settings, o likelihoodSettings) error {
+	y, err := s.startAnalysis()
 	if err != nil {
 		return err
 	}
 	defer y.close()
-	p := newMeter(s.Errs, 0, 0)
+	p := newProgressMeter(s.Errs, 0, 0)
 	c, err := likelihood.Estimate(ctx, y.plan, y.pool.Stream, likelihood.Options{Tries: o.Tries, Points: o.Points, Refine: o.Refine, Progress: func(lives, atMost int) {
 		p.Show("", fmt.Sprintf("%s %s %s of at most %s", progress.Bar(float64(lives), float64(atMost)), time.Since(p.started).Round(time.Second), human.Count(lives, "live"), human.Thousands(atMost)))
 	}})
 	p.Clear()
 	if err != nil {
-		return y.noResult(ctx, err, errors.Is(err, likelihood.ErrPasses))
+		return y.failureError(ctx, err, errors.Is(err, likelihood.ErrPasses))
 	}
-	if err := y.tell(ctx, c); err != nil {
+	if err := y.reportCurve(ctx, c); err != nil {
 		return err
 	}
 	if c.Interrupted {
@@ -44,31 +44,31 @@ func Likelihood(ctx context.Context, s Settings, o LikelihoodSettings) error {
 	return nil
 }
 
-// linesMax is how many lines of the trace are shown around the moment.
-const linesMax = 20
+// traceLinesMax is how many lines of the trace are shown around the moment.
+const traceLinesMax = 20
 
-// tell prints the curve and writes it.
-func (y *study) tell(ctx context.Context, c *likelihood.Curve) error {
-	dir := filepath.Join(y.Dir, y.name())
+// reportCurve prints the curve and writes it.
+func (y *analysis) reportCurve(ctx context.Context, c *likelihood.Curve) error {
+	dir := filepath.Join(y.Dir, y.runDirName())
 	if y.File == "" {
 		var err error
-		if dir, _, err = fleet.Folder(dir, y.file, version()); err != nil {
+		if dir, _, err = fleet.Folder(dir, y.file, buildVersion()); err != nil {
 			return err
 		}
 	}
-	if err := y.keep(ctx, y.plan, &c.Report, fleet.Task{Keep: dir, Replay: y.replay}); err != nil {
+	if err := y.saveRun(ctx, y.plan, &c.Report, fleet.Task{Keep: dir, Replay: y.replay}); err != nil {
 		return err
 	}
-	page := likelihood.Page{Title: y.what(), Curve: c}
+	page := likelihood.Page{Title: y.runLabel(), Curve: c}
 	j, found := c.Jump()
 	if found {
 		var err error
 		page.Replay = fmt.Sprintf("%s --trace --until %v | tail -50", y.replay, plan.Duration(j.To))
-		if page.Lines, err = linesAround(dir, j); err != nil {
+		if page.Lines, err = readTraceAround(dir, j); err != nil {
 			return err
 		}
 	}
-	y.printWay(&c.Report)
+	y.printOriginalFailure(&c.Report)
 	c.Text(y.Out)
 	fmt.Fprintf(y.Out, "\n%s\n", c.Sentence())
 	if len(page.Lines) > 0 {
@@ -92,14 +92,14 @@ func (y *study) tell(ctx context.Context, c *likelihood.Curve) error {
 	return y.writeCurve(c)
 }
 
-// linesAround reads what the trace says between two moments.
-func linesAround(dir string, j likelihood.Jump) ([]string, error) {
+// readTraceAround reads what the trace says between two moments.
+func readTraceAround(dir string, j likelihood.Jump) ([]string, error) {
 	f, err := os.Open(filepath.Join(dir, fleet.TraceName))
 	if err != nil {
 		return nil, err
 	}
 	defer f.Close()
-	return likelihood.Around(f, j.From, j.To, linesMax)
+	return likelihood.Around(f, j.From, j.To, traceLinesMax)
 }
 
 // curveJSON is what --json writes.
@@ -115,10 +115,10 @@ type curveJSON struct {
 	Replay      string             `json:"replay"`
 }
 
-func (y *study) writeCurve(c *likelihood.Curve) error {
+func (y *analysis) writeCurve(c *likelihood.Curve) error {
 	if y.JSON == "" {
 		return nil
 	}
 	jumps := append([]likelihood.Jump{}, c.Jumps()...)
-	return y.writeFile(curveJSON{version(), c.Report.Seed, c.Report.Failure.Kind, c.Report.Failure.Message, c.End, c.Interrupted, c.Points, jumps, y.replay})
+	return y.writeJSONValue(curveJSON{buildVersion(), c.Report.Seed, c.Report.Failure.Kind, c.Report.Failure.Message, c.End, c.Interrupted, c.Points, jumps, y.replay})
 }

@@ -28,7 +28,7 @@ const (
 
 // failurePrinter returns a function that prints the first failures as they are found, or with
 // Verbose all. It calls clearProgress before it prints.
-func (s *Settings) failurePrinter(clearProgress func()) func(fleet.Found) {
+func (s *settings) failurePrinter(clearProgress func()) func(fleet.Found) {
 	found := 0
 	return func(f fleet.Found) {
 		if found++; s.Verbose || found <= failuresShownMax {
@@ -39,7 +39,7 @@ func (s *Settings) failurePrinter(clearProgress func()) func(fleet.Found) {
 }
 
 // printFailure shows a failure: the seed, what was violated, the command that shows it again, and where to look.
-func (s *Settings) printFailure(f fleet.Found) {
+func (s *settings) printFailure(f fleet.Found) {
 	if !s.Verbose {
 		f.Message = strings.Join(human.Wrap(f.Message, messageColumnsMax, messageLinesMax), "\n  ")
 	}
@@ -48,14 +48,14 @@ func (s *Settings) printFailure(f fleet.Found) {
 }
 
 func printFailure(out io.Writer, what string, f fleet.Found) {
-	fmt.Fprintf(out, "%s failed: %s\n  %s%s\n  replay: %s\n", what, f.Kind, f.Message, when(&f.Failure), f.Replay)
+	fmt.Fprintf(out, "%s failed: %s\n  %s%s\n  replay: %s\n", what, f.Kind, f.Message, formatFailureTime(&f.Failure), f.Replay)
 	if f.Dir != "" {
 		fmt.Fprintf(out, "  see %s\n", f.Dir)
 	}
 }
 
-// when says the time of a failure, if it is known.
-func when(f *fleet.Failure) string {
+// formatFailureTime says the time of a failure, if it is known.
+func formatFailureTime(f *fleet.Failure) string {
 	if f.At == 0 {
 		return ""
 	}
@@ -63,7 +63,7 @@ func when(f *fleet.Failure) string {
 }
 
 // printSummary shows what a run did and found.
-func (s *Settings) printSummary(sum *fleet.Summary) {
+func (s *settings) printSummary(sum *fleet.Summary) {
 	wall := max(sum.Wall.Seconds(), 1e-9)
 	t := tabwriter.NewWriter(s.Out, 0, 0, 2, ' ', 0)
 	row := func(name, format string, args ...any) { fmt.Fprintf(t, "%s\t%s\n", name, fmt.Sprintf(format, args...)) }
@@ -75,10 +75,10 @@ func (s *Settings) printSummary(sum *fleet.Summary) {
 		row("probes", "%d of %d reached; --verbose lists them, the faults and every failure",
 			len(sum.Probes), len(sum.Probes)+len(sum.Unreached()))
 		if len(sum.Failures) > failuresShownMax {
-			row("failed", "%s", failedSeeds(sum.Failures))
+			row("failed", "%s", formatFailedSeeds(sum.Failures))
 		}
 		t.Flush()
-		fmt.Fprintf(s.Out, "\n%s\n", s.verdict(sum))
+		fmt.Fprintf(s.Out, "\n%s\n", s.formatVerdict(sum))
 		return
 	}
 	if cpu := sum.CPU.Seconds(); cpu > 0 {
@@ -86,16 +86,16 @@ func (s *Settings) printSummary(sum *fleet.Summary) {
 	}
 	row("simulated", "%v, %s times real time", sum.Simulated.Round(time.Second), human.Thousands(uint64(sum.Simulated.Seconds()/wall)))
 	row("events", "%s, %s/s", human.Thousands(sum.Events), human.Thousands(uint64(float64(sum.Events)/wall)))
-	row("operations", "%s: %s", human.Thousands(sum.Operations), listed(sum.Outcomes))
+	row("operations", "%s: %s", human.Thousands(sum.Operations), formatCounts(sum.Outcomes))
 	row("twice", "%s ran in two processes each, to compare", human.Count(sum.Twice, "seed"))
 	row("slowest", "seed %d, %.2f s", sum.Slowest, sum.SlowestTime.Seconds())
 	t.Flush()
 	printTables(s.Out, sum)
-	fmt.Fprintf(s.Out, "\n%s\n", s.verdict(sum))
+	fmt.Fprintf(s.Out, "\n%s\n", s.formatVerdict(sum))
 }
 
-// failedSeeds lists the first seeds that failed.
-func failedSeeds(failures []fleet.Found) string {
+// formatFailedSeeds lists the first seeds that failed.
+func formatFailedSeeds(failures []fleet.Found) string {
 	var seeds []string
 	for _, f := range failures[:min(len(failures), seedsListedMax)] {
 		seeds = append(seeds, strconv.FormatUint(f.Seed, 10))
@@ -110,9 +110,9 @@ func failedSeeds(failures []fleet.Found) string {
 // printTables shows the faults and the probes.
 func printTables(out io.Writer, sum *fleet.Summary) {
 	fmt.Fprintf(out, "\nfaults injected: %s\n", human.Thousands(sum.Injected))
-	columns(out, faults(sum), 4)
+	printColumns(out, faultCounts(sum), 4)
 	fmt.Fprintf(out, "\nprobes reached: %d\n", len(sum.Probes))
-	columns(out, sum.Probes, 2)
+	printColumns(out, sum.Probes, 2)
 	missed := sum.Unreached()
 	if len(missed) == 0 {
 		return
@@ -129,29 +129,29 @@ func printTables(out io.Writer, sum *fleet.Summary) {
 	t.Flush()
 }
 
-// verdict is the last line: whether all is well, and where to look.
-func (s *Settings) verdict(sum *fleet.Summary) string {
+// formatVerdict is the last line: whether all is well, and where to look.
+func (s *settings) formatVerdict(sum *fleet.Summary) string {
 	switch {
 	case sum.Counts.Failures > 0:
 		return fmt.Sprintf("FAILED: %d of %s", sum.Counts.Failures, human.Count(int(sum.Seeds), "seed"))
 	case sum.Interrupted:
 		return fmt.Sprintf("interrupted: %s passed", human.Count(int(sum.Seeds), "seed"))
 	}
-	return fmt.Sprintf("passed: %s%s; see %s for seed %d", human.Count(int(sum.Seeds), "seed"), undecided(sum), s.last(), sum.Last())
+	return fmt.Sprintf("passed: %s%s; see %s for seed %d", human.Count(int(sum.Seeds), "seed"), formatUndecided(sum), s.lastRunDir(), sum.Last())
 }
 
-// undecided says how many histories were not checked; nothing if all were.
-func undecided(sum *fleet.Summary) string {
+// formatUndecided says how many histories were not checked; nothing if all were.
+func formatUndecided(sum *fleet.Summary) string {
 	if sum.Undecided() == 0 {
 		return ""
 	}
 	return fmt.Sprintf(", the histories of %s undecided", human.Thousands(sum.Undecided()))
 }
 
-// printOne prints the result of one run.
-func (s *Settings) printOne(sum *fleet.Summary, r *fleet.Recording) {
+// printSingleRun prints the result of one run.
+func (s *settings) printSingleRun(sum *fleet.Summary, r *fleet.Recording) {
 	out := s.resultOutput()
-	what := s.what()
+	what := s.runLabel()
 	for _, f := range sum.Failures {
 		printFailure(out, what, f)
 		return
@@ -164,25 +164,25 @@ func (s *Settings) printOne(sum *fleet.Summary, r *fleet.Recording) {
 		verdict = fmt.Sprintf("nothing failed until %v", r.Until)
 	}
 	fmt.Fprintf(out, "%s: %s, trace hash %s\n", what, verdict, fleet.Hash(sum.TraceHash()))
-	fmt.Fprintf(out, "  %v simulated, %s, %s: %s\n", sum.Simulated.Round(time.Millisecond), human.Count(int(sum.Events), "event"), human.Count(sum.Operations, "operation"), listed(sum.Outcomes))
-	fmt.Fprintf(out, "  %s: %s\n", human.Count(sum.Injected, "fault"), listed(sum.Faults))
+	fmt.Fprintf(out, "  %v simulated, %s, %s: %s\n", sum.Simulated.Round(time.Millisecond), human.Count(int(sum.Events), "event"), human.Count(sum.Operations, "operation"), formatCounts(sum.Outcomes))
+	fmt.Fprintf(out, "  %s: %s\n", human.Count(sum.Injected, "fault"), formatCounts(sum.Faults))
 	if r.Dir != "" {
 		fmt.Fprintf(out, "  see %s\n", r.Dir)
 	}
 }
 
-// printAside says that another plan of the seed stays where it is.
-func (s *Settings) printAside() {
+// printPreservedPlan says that another plan of the seed stays where it is.
+func (s *settings) printPreservedPlan() {
 	out := s.resultOutput()
-	kept := filepath.Join(s.Dir, s.name(), fleet.PlanName)
+	kept := filepath.Join(s.Dir, s.runDirName(), fleet.PlanName)
 	fmt.Fprintf(out, "  under this version seed %d is another plan (or of another profile); the one that failed is kept: `%s --plan %s`\n", s.Seed, s.Command, quote.Word(kept))
 }
 
-// printBefore says whether the run is the one that was kept before.
-func (s *Settings) printBefore(before *fleet.Kept, hash uint64) {
+// printComparisonWithSaved says whether the run is the one that was kept before.
+func (s *settings) printComparisonWithSaved(before *fleet.Kept, hash uint64) {
 	out := s.resultOutput()
 	same := before.TraceHash == fleet.Hash(hash)
-	switch now := version(); {
+	switch now := buildVersion(); {
 	case before.Version != now && same:
 		fmt.Fprintf(out, "  the code has changed (%s, now %s); the run is still the same as the one that was kept\n", before.Version, now)
 	case before.Version != now:
@@ -192,8 +192,8 @@ func (s *Settings) printBefore(before *fleet.Kept, hash uint64) {
 	}
 }
 
-// faults counts each kind there is, so that one which was never injected shows.
-func faults(sum *fleet.Summary) map[string]int {
+// faultCounts counts each kind there is, so that one which was never injected shows.
+func faultCounts(sum *fleet.Summary) map[string]int {
 	all := maps.Clone(sum.Faults)
 	for _, k := range plan.Kinds() {
 		all[string(k)] += 0
@@ -201,9 +201,9 @@ func faults(sum *fleet.Summary) map[string]int {
 	return all
 }
 
-// columns shows counts by name, the largest first, in several columns.
-func columns(out io.Writer, counts map[string]int, across int) {
-	names := byCount(counts)
+// printColumns shows counts by name, the largest first, in several columns.
+func printColumns(out io.Writer, counts map[string]int, across int) {
+	names := sortedByCount(counts)
 	t := tabwriter.NewWriter(out, 0, 0, 2, ' ', 0)
 	rows := (len(names) + across - 1) / across
 	for i := range rows {
@@ -216,9 +216,9 @@ func columns(out io.Writer, counts map[string]int, across int) {
 	t.Flush()
 }
 
-func listed(counts map[string]int) string {
+func formatCounts(counts map[string]int) string {
 	var parts []string
-	for _, name := range byCount(counts) {
+	for _, name := range sortedByCount(counts) {
 		parts = append(parts, name+" "+human.Thousands(counts[name]))
 	}
 	if len(parts) == 0 {
@@ -227,15 +227,15 @@ func listed(counts map[string]int) string {
 	return strings.Join(parts, ", ")
 }
 
-// byCount returns the names, the most frequent first.
-func byCount(counts map[string]int) []string {
+// sortedByCount returns the names, the most frequent first.
+func sortedByCount(counts map[string]int) []string {
 	names := slices.Sorted(maps.Keys(counts))
 	slices.SortStableFunc(names, func(a, b string) int { return cmp.Compare(counts[b], counts[a]) })
 	return names
 }
 
 // resultOutput returns where the result of a single run is printed. With --trace, stdout is taken.
-func (s *Settings) resultOutput() io.Writer {
+func (s *settings) resultOutput() io.Writer {
 	if s.Trace {
 		return s.Errs
 	}

@@ -10,26 +10,26 @@ import (
 	"github.com/lockstepdb/lockstep/sim/fleet"
 )
 
-// quietFor is how long nothing is shown where there is no terminal.
-const quietFor = 5 * time.Second
+// logDelay is how long nothing is shown where there is no terminal.
+const logDelay = 5 * time.Second
 
-// meter shows on stderr how far the run is.
-type meter struct {
+// progressMeter shows on stderr how far the run is.
+type progressMeter struct {
 	*progress.Line
 	seeds   uint64        // 0: no bound
 	length  time.Duration // likewise
 	started time.Time
 }
 
-func newMeter(out io.Writer, seeds uint64, length time.Duration) *meter {
-	return &meter{Line: progress.NewLine(out).Quiet(0, quietFor), seeds: seeds, length: length, started: time.Now()}
+func newProgressMeter(out io.Writer, seeds uint64, length time.Duration) *progressMeter {
+	return &progressMeter{Line: progress.NewLine(out).Delay(0, logDelay), seeds: seeds, length: length, started: time.Now()}
 }
 
 // show shows the counts of a fleet.
-func (m *meter) show(c fleet.Counts) { m.Show("", m.line(c, time.Since(m.started))) }
+func (m *progressMeter) show(c fleet.Counts) { m.Show("", m.format(c, time.Since(m.started))) }
 
-// line says how far the run is after a while.
-func (m *meter) line(c fleet.Counts, after time.Duration) string {
+// format says how far the run is after a while.
+func (m *progressMeter) format(c fleet.Counts, after time.Duration) string {
 	share := 0.0
 	if m.length > 0 {
 		share = after.Seconds() / m.length.Seconds()

@@ -20,43 +20,43 @@ import (
 	"github.com/lockstepdb/lockstep/sim/plan"
 )
 
-// Run does what the settings say. Its error carries the exit code.
-func Run(ctx context.Context, s Settings) error {
-	if s.One {
-		return s.one(ctx)
+// runSim does what the settings say. Its error carries the exit code.
+func runSim(ctx context.Context, s settings) error {
+	if s.Single {
+		return s.runSingle(ctx)
 	}
-	return s.many(ctx)
+	return s.runSeeds(ctx)
 }
 
-// many has a fleet run seeds.
-func (s *Settings) many(ctx context.Context) error {
-	if err := s.writable(); err != nil {
+// runSeeds has a fleet run seeds.
+func (s *settings) runSeeds(ctx context.Context) error {
+	if err := s.checkWritable(); err != nil {
 		return err
 	}
 	fmt.Fprintf(s.Out, "seeds from %d on\n", s.From) // first, so that a run which is killed can be repeated
-	p := newMeter(s.Errs, s.Seeds, s.For)
+	p := newProgressMeter(s.Errs, s.Seeds, s.For)
 	sum, err := fleet.Run(ctx, fleet.Job{
 		From: s.From, Seeds: s.Seeds, For: s.For, Profile: s.Profile, Workers: s.Workers, Dir: s.Dir,
-		Replay: s.replay, Check: s.check, Version: version(), Worker: worker,
+		Replay: s.replayCommand, Check: s.checkCommand, Version: buildVersion(), Worker: workerCommand,
 		Progress: p.show,
 		Failed:   s.failurePrinter(p.Clear),
 	})
 	p.Clear()
 	s.printSummary(sum)
-	if err := s.writeJSON(sum); err != nil {
+	if err := s.writeSummaryJSON(sum); err != nil {
 		return err
 	}
 	if err != nil {
 		return exit.Wrap(exit.Failure, "", err)
 	}
-	if err := ending(sum); err != nil || !s.RequireProbes {
+	if err := exitError(sum); err != nil || !s.RequireProbes {
 		return err
 	}
-	return missing(sum.Unreached())
+	return unreachedProbesError(sum.Unreached())
 }
 
-// missing is the error of a run that did not reach these probes, and should have.
-func missing(probes []sim.Probe) error {
+// unreachedProbesError is the error of a run that did not reach these probes, and should have.
+func unreachedProbesError(probes []sim.Probe) error {
 	probes = slices.DeleteFunc(probes, func(p sim.Probe) bool { return p.Seldom })
 	if len(probes) == 0 {
 		return nil
@@ -64,11 +64,11 @@ func missing(probes []sim.Probe) error {
 	return exit.New(exit.Failure, "run more seeds, or find out why it does not happen any more", "%s not reached: %s", human.Count(len(probes), "probe"), probes[0].Name)
 }
 
-// worker is a process of this binary that runs the seeds that it is sent.
-func worker() *exec.Cmd { return fleet.Self("sim") }
+// workerCommand is a process of this binary that runs the seeds that it is sent.
+func workerCommand() *exec.Cmd { return fleet.Self("sim") }
 
-// version is that of this program. A build of a working copy says only from which commit it was changed.
-func version() string {
+// buildVersion is that of this program. A build of a working copy says only from which commit it was changed.
+func buildVersion() string {
 	v := build.Current()
 	if v.Commit != "" && !strings.Contains(v.Version, v.Commit) {
 		return v.Version + " (" + v.Commit + ")"
@@ -76,28 +76,28 @@ func version() string {
 	return v.Version
 }
 
-// DirDefault is the folder for what is kept.
-var DirDefault = filepath.Join("reports", "sim")
+// defaultDir is the folder for what is kept.
+var defaultDir = filepath.Join("reports", "sim")
 
-// replay is the command that runs a seed again.
-func (s *Settings) replay(seed uint64) string {
+// replayCommand is the command that runs a seed again.
+func (s *settings) replayCommand(seed uint64) string {
 	line := s.Command + " --seed " + strconv.FormatUint(seed, 10)
 	if s.Profile != plan.Profiles[0] {
 		line += " --profile " + s.Profile
 	}
-	if s.Dir != DirDefault {
+	if s.Dir != defaultDir {
 		line += " --out " + quote.Word(s.Dir)
 	}
 	return line
 }
 
-// check is the command that checks the history in a folder again.
-func (s *Settings) check(dir string) string {
+// checkCommand is the command that checks the history in a folder again.
+func (s *settings) checkCommand(dir string) string {
 	return strings.TrimSuffix(s.Command, " sim") + " check " + quote.Word(filepath.Join(dir, fleet.HistoryName))
 }
 
-// ending turns the summary into the command's error.
-func ending(sum *fleet.Summary) error {
+// exitError turns the summary into the command's error.
+func exitError(sum *fleet.Summary) error {
 	switch {
 	case sum.Counts.Failures > 0:
 		return exit.New(exit.Failure, fmt.Sprintf("replay with `%s`", sum.Failures[0].Replay), "%d of %s failed", sum.Counts.Failures, human.Count(int(sum.Seeds), "seed"))
@@ -109,38 +109,38 @@ func ending(sum *fleet.Summary) error {
 	return nil
 }
 
-// one runs a seed in this process, so that a debugger can follow it.
-func (s *Settings) one(ctx context.Context) error {
-	r, err := s.recording()
+// runSingle runs a seed in this process, so that a debugger can follow it.
+func (s *settings) runSingle(ctx context.Context) error {
+	r, err := s.newRecording()
 	if err != nil {
 		return err
 	}
-	if err := s.writable(); err != nil {
+	if err := s.checkWritable(); err != nil {
 		return err
 	}
-	before, another, err := s.before(r)
+	before, another, err := s.loadSavedRun(r)
 	if err != nil {
 		return err
 	}
-	lines := &traceOut{out: s.Out}
+	lines := &traceWriter{out: s.Out}
 	if s.Trace {
 		r.Trace = lines
 	}
-	r.Check = s.check(r.Dir)
+	r.Check = s.checkCommand(r.Dir)
 	r.Stop = func() bool { return ctx.Err() != nil }
 	report, err := r.Run()
 	if err != nil {
 		return err
 	}
 	sum := fleet.Single(report, r.Plan.Profile, r.Replay, r.Dir)
-	s.printOne(sum, r)
+	s.printSingleRun(sum, r)
 	switch {
 	case another:
-		s.printAside()
+		s.printPreservedPlan()
 	case before != nil && r.Until == 0 && !report.Stopped:
-		s.printBefore(before, report.TraceHash)
+		s.printComparisonWithSaved(before, report.TraceHash)
 	}
-	if err := s.writeJSON(sum); err != nil {
+	if err := s.writeSummaryJSON(sum); err != nil {
 		return err
 	}
 	switch {
@@ -154,12 +154,12 @@ func (s *Settings) one(ctx context.Context) error {
 	return nil
 }
 
-// before returns what was kept when the same plan was run before: in the folder in which this run will be kept, or next to the
+// loadSavedRun returns what was kept when the same plan was run before: in the folder in which this run will be kept, or next to the
 // plan's file. Nil if there is nothing. It moves the run aside if it would replace the failure of another plan or version, and says
 // whether that is another plan.
-func (s *Settings) before(r *fleet.Recording) (k *fleet.Kept, another bool, err error) {
-	dir := filepath.Join(s.Dir, s.name())
-	if s.File != "" && s.File != Standard {
+func (s *settings) loadSavedRun(r *fleet.Recording) (k *fleet.Kept, another bool, err error) {
+	dir := filepath.Join(s.Dir, s.runDirName())
+	if s.File != "" && s.File != stdio {
 		dir = filepath.Dir(s.File)
 	}
 	if k, err = fleet.ReadKept(dir); err != nil {
@@ -176,45 +176,45 @@ func (s *Settings) before(r *fleet.Recording) (k *fleet.Kept, another bool, err 
 	return k, another, nil
 }
 
-// recording prepares the run that is asked for.
-func (s *Settings) recording() (*fleet.Recording, error) {
-	r := &fleet.Recording{Replay: s.replay(s.Seed), Version: version(), Until: plan.Duration(s.Until)}
+// newRecording prepares the run that is asked for.
+func (s *settings) newRecording() (*fleet.Recording, error) {
+	r := &fleet.Recording{Replay: s.replayCommand(s.Seed), Version: buildVersion(), Until: plan.Duration(s.Until)}
 	var err error
 	switch s.File {
 	case "":
 		if r.Plan, err = plan.Draw(s.Seed, s.Profile); err == nil {
 			r.File, err = plan.Encode(r.Plan)
 		}
-	case Standard:
-		r.Replay = s.Command + " --plan " + quote.Word(filepath.Join(s.Dir, s.name(), fleet.PlanName)) // where it is kept
+	case stdio:
+		r.Replay = s.Command + " --plan " + quote.Word(filepath.Join(s.Dir, s.runDirName(), fleet.PlanName)) // where it is kept
 		var file []byte
 		if file, err = io.ReadAll(textfile.NewReader(s.In)); err != nil {
 			return nil, exit.Wrap(exit.BadData, "", err)
 		}
-		r.Plan, r.File, err = decodePlan(s.what(), file)
+		r.Plan, r.File, err = decodePlan(s.runLabel(), file)
 	default:
 		r.Replay = s.Command + " --plan " + quote.Word(s.File)
 		r.Plan, r.File, err = readPlan(s.File)
 	}
 	if s.Until == 0 { // what is cut off is no run to keep
-		r.Dir = filepath.Join(s.Dir, s.name())
+		r.Dir = filepath.Join(s.Dir, s.runDirName())
 	}
 	return r, err
 }
 
-// what names the run in what is printed.
-func (s *Settings) what() string {
+// runLabel names the run in what is printed.
+func (s *settings) runLabel() string {
 	switch s.File {
 	case "":
 		return fmt.Sprintf("seed %d", s.Seed)
-	case Standard:
+	case stdio:
 		return "standard input"
 	}
 	return s.File
 }
 
-// name is that of the folder in which the run is kept. A plan that was edited must not replace what is kept of its seed.
-func (s *Settings) name() string {
+// runDirName is that of the folder in which the run is kept. A plan that was edited must not replace what is kept of its seed.
+func (s *settings) runDirName() string {
 	if s.File != "" {
 		return "plan"
 	}
@@ -237,5 +237,5 @@ func decodePlan(name string, file []byte) (*plan.Plan, []byte, error) {
 	return p, file, nil
 }
 
-// last is the folder that a run which passed leaves.
-func (s *Settings) last() string { return filepath.Join(s.Dir, fleet.LastName) }
+// lastRunDir is the folder that a run which passed leaves.
+func (s *settings) lastRunDir() string { return filepath.Join(s.Dir, fleet.LastName) }

@@ -10,14 +10,14 @@ import (
 	"github.com/lockstepdb/lockstep/sim/plan"
 )
 
-// Settings are what the command line says.
-type Settings struct {
-	// One is set when one run is asked for: that of Seed, or of the plan in File.
-	One   bool
-	Seed  uint64
-	File  string
-	Trace bool
-	Until Moment
+// settings are what the command line says.
+type settings struct {
+	// Single is set when one run is asked for: that of Seed, or of the plan in File.
+	Single bool
+	Seed   uint64
+	File   string
+	Trace  bool
+	Until  untilFlag
 
 	// The others say which seeds a fleet runs.
 	Seeds, From uint64
@@ -41,14 +41,14 @@ type Settings struct {
 	Out, Errs io.Writer
 }
 
-// Standard stands for standard input or output in the place of a file's name.
-const Standard = "-"
+// stdio stands for standard input or output in the place of a file's name.
+const stdio = "-"
 
-// Moment is the value of --until: a time within a run. 0, which no user can pass: its end.
-type Moment plan.Duration
+// untilFlag is the value of --until: a time within a run. 0, which no user can pass: its end.
+type untilFlag plan.Duration
 
 // String returns what Set takes.
-func (m *Moment) String() string {
+func (m *untilFlag) String() string {
 	if *m == 0 {
 		return ""
 	}
@@ -56,10 +56,10 @@ func (m *Moment) String() string {
 }
 
 // Type names the value in the help.
-func (m *Moment) Type() string { return "time" }
+func (m *untilFlag) Type() string { return "time" }
 
 // Set reads "12.5s".
-func (m *Moment) Set(s string) error {
+func (m *untilFlag) Set(s string) error {
 	d, err := plan.ParseDuration(s)
 	switch {
 	case err != nil:
@@ -67,6 +67,6 @@ func (m *Moment) Set(s string) error {
 	case d <= 0:
 		return errors.New("it is not above 0")
 	}
-	*m = Moment(d)
+	*m = untilFlag(d)
 	return nil
 }

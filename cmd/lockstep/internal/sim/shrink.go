@@ -20,36 +20,36 @@ import (
 	"github.com/lockstepdb/lockstep/sim/shrink"
 )
 
-// ShrinkSettings bound `lockstep sim shrink`.
-type ShrinkSettings struct {
+// shrinkSettings bound `lockstep sim shrink`.
+type shrinkSettings struct {
 	For   time.Duration
 	Tries int // 0: no bound
 	Seeds int // other seeds for each candidate
 }
 
-// Shrink finds the smallest plan that fails as a run does, and keeps it.
-func Shrink(ctx context.Context, s Settings, o ShrinkSettings) error {
-	y, err := s.study()
+// runShrink finds the smallest plan that fails as a run does, and keeps it.
+func runShrink(ctx context.Context, s settings, o shrinkSettings) error {
+	y, err := s.startAnalysis()
 	if err != nil {
 		return err
 	}
 	defer y.close()
 	started := time.Now()
-	p := newMeter(s.Errs, 0, o.For)
+	p := newProgressMeter(s.Errs, 0, o.For)
 	bounded, cancel := context.WithTimeout(ctx, o.For)
 	defer cancel()
 	r, err := shrink.Shrink(bounded, y.plan, y.pool.Stream, shrink.Options{Tries: o.Tries, Seeds: o.Seeds, Progress: func(g shrink.Progress) {
-		p.Show("", shrinkLine(g, time.Since(p.started), o.For))
+		p.Show("", formatShrinkProgress(g, time.Since(p.started), o.For))
 	}})
 	p.Clear()
 	if err != nil {
-		return y.noResult(ctx, err, errors.Is(err, shrink.ErrPasses))
+		return y.failureError(ctx, err, errors.Is(err, shrink.ErrPasses))
 	}
 	dir := filepath.Join(s.Dir, fmt.Sprintf("%d-shrunk", y.plan.Seed))
 	replay := s.Command + " --plan " + quote.Word(filepath.Join(dir, fleet.PlanName))
 	_, err = os.Stat(filepath.Join(dir, fleet.PlanName))
 	replaced := err == nil
-	if err := y.keep(ctx, r.Plan, &r.Report, fleet.Task{Keep: dir, Replay: replay, Note: shrunkNote(y, &r)}); err != nil {
+	if err := y.saveRun(ctx, r.Plan, &r.Report, fleet.Task{Keep: dir, Replay: replay, Note: shrunkNote(y, &r)}); err != nil {
 		return err
 	}
 	y.printShrunk(&r, time.Since(started), replay, dir)
@@ -57,7 +57,7 @@ func Shrink(ctx context.Context, s Settings, o ShrinkSettings) error {
 		fmt.Fprintln(s.Out, "  it replaces the plan that was kept there before")
 	}
 	if s.JSON != "" {
-		if err := s.writeFile(shrunkJSON{version(), r.First.Seed, r.First.Failure.Kind, r.First.Failure.Message, r.Report.Failure.Message, sizeOf(y.plan), sizeOf(r.Plan), r.Tries, r.Minimal, time.Since(started).Seconds(), replay, dir}); err != nil {
+		if err := s.writeJSONValue(shrunkJSON{buildVersion(), r.First.Seed, r.First.Failure.Kind, r.First.Failure.Message, r.Report.Failure.Message, measurePlan(y.plan), measurePlan(r.Plan), r.Tries, r.Minimal, time.Since(started).Seconds(), replay, dir}); err != nil {
 			return err
 		}
 	}
@@ -69,22 +69,22 @@ func Shrink(ctx context.Context, s Settings, o ShrinkSettings) error {
 
 // shrunkJSON is what --json writes.
 type shrunkJSON struct {
-	Version string  `json:"version"`
-	Seed    uint64  `json:"seed"`
-	Kind    string  `json:"kind"`
-	Message string  `json:"message"`        // of the run that was given
-	Shrunk  string  `json:"shrunk_message"` // of the run that is left
-	From    size    `json:"from"`
-	To      size    `json:"to"`
-	Tries   int     `json:"tries"`
-	Minimal bool    `json:"minimal"`
-	Wall    float64 `json:"wall_seconds"`
-	Replay  string  `json:"replay"`
-	Dir     string  `json:"dir"`
+	Version string   `json:"version"`
+	Seed    uint64   `json:"seed"`
+	Kind    string   `json:"kind"`
+	Message string   `json:"message"`        // of the run that was given
+	Shrunk  string   `json:"shrunk_message"` // of the run that is left
+	From    planSize `json:"from"`
+	To      planSize `json:"to"`
+	Tries   int      `json:"tries"`
+	Minimal bool     `json:"minimal"`
+	Wall    float64  `json:"wall_seconds"`
+	Replay  string   `json:"replay"`
+	Dir     string   `json:"dir"`
 }
 
-// size is how large a plan is.
-type size struct {
+// planSize is how large a plan is.
+type planSize struct {
 	Faults     int     `json:"faults"`
 	Operations int     `json:"operations"`
 	Clients    int     `json:"clients"`
@@ -93,20 +93,20 @@ type size struct {
 	Safety     float64 `json:"safety_seconds"`
 }
 
-func sizeOf(p *plan.Plan) size {
-	return size{len(p.Faults), len(p.Operations), p.Clients.Count, p.Nodes, p.Spares, float64(p.Safety) / 1e9}
+func measurePlan(p *plan.Plan) planSize {
+	return planSize{len(p.Faults), len(p.Operations), p.Clients.Count, p.Nodes, p.Spares, float64(p.Safety) / 1e9}
 }
 
-func (z size) String() string {
+func (z planSize) String() string {
 	return fmt.Sprintf("%s, %s, %s, %s", human.Count(z.Faults, "fault"), human.Count(z.Operations, "operation"), human.Count(z.Clients, "client"),
 		human.Count(z.Nodes+z.Spares, "node"))
 }
 
-func shrinkLine(g shrink.Progress, after, length time.Duration) string {
-	return fmt.Sprintf("%s %s %s: %s; trying %s", progress.Bar(after.Seconds(), length.Seconds()), after.Round(time.Second), tries(g.Tries), sizeOf(g.Plan), g.Step)
+func formatShrinkProgress(g shrink.Progress, after, length time.Duration) string {
+	return fmt.Sprintf("%s %s %s: %s; trying %s", progress.Bar(after.Seconds(), length.Seconds()), after.Round(time.Second), formatTries(g.Tries), measurePlan(g.Plan), g.Step)
 }
 
-func tries(n int) string {
+func formatTries(n int) string {
 	if n == 1 {
 		return "1 try"
 	}
@@ -114,16 +114,16 @@ func tries(n int) string {
 }
 
 // shrunkNote is the first line of the plan that is kept.
-func shrunkNote(y *study, r *shrink.Result) string {
-	return fmt.Sprintf("Shrunk from %s (%s): fails with %s: %s", y.what(), y.plan.Profile, r.Report.Failure.Kind, r.Report.Failure.Message)
+func shrunkNote(y *analysis, r *shrink.Result) string {
+	return fmt.Sprintf("Shrunk from %s (%s): fails with %s: %s", y.runLabel(), y.plan.Profile, r.Report.Failure.Kind, r.Report.Failure.Message)
 }
 
 // faultsShownMax is how many faults are still worth a line each.
 const faultsShownMax = 20
 
-func (y *study) printShrunk(r *shrink.Result, took time.Duration, replay, dir string) {
-	y.printWay(&r.First)
-	from, to := sizeOf(y.plan), sizeOf(r.Plan)
+func (y *analysis) printShrunk(r *shrink.Result, took time.Duration, replay, dir string) {
+	y.printOriginalFailure(&r.First)
+	from, to := measurePlan(y.plan), measurePlan(r.Plan)
 	t := tabwriter.NewWriter(y.Out, 0, 0, 2, ' ', tabwriter.AlignRight)
 	row := func(name string, before, after any) { fmt.Fprintf(t, "%s\t%v\t%v\t\n", name, before, after) }
 	row("", "before", "after")
@@ -137,8 +137,8 @@ func (y *study) printShrunk(r *shrink.Result, took time.Duration, replay, dir st
 	if lines := faultLines(r.Plan); len(lines) <= faultsShownMax {
 		fmt.Fprintf(y.Out, "\n%s\n", strings.Join(lines, "\n"))
 	}
-	fmt.Fprintf(y.Out, "\nwhat is left fails: %s\n  %s%s\n\n", r.Report.Failure.Kind, r.Report.Failure.Message, when(r.Report.Failure))
-	fmt.Fprintf(y.Out, "shrunk in %.1f s and %s", took.Seconds(), tries(r.Tries))
+	fmt.Fprintf(y.Out, "\nwhat is left fails: %s\n  %s%s\n\n", r.Report.Failure.Kind, r.Report.Failure.Message, formatFailureTime(r.Report.Failure))
+	fmt.Fprintf(y.Out, "shrunk in %.1f s and %s", took.Seconds(), formatTries(r.Tries))
 	if !r.Minimal {
 		fmt.Fprint(y.Out, "; more may go with more time")
 	}

@@ -23,8 +23,8 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// failed is the summary of a run in which two of many seeds failed.
-func failed() *fleet.Summary {
+// failedSummary is the summary of a run in which two of many seeds failed.
+func failedSummary() *fleet.Summary {
 	return &fleet.Summary{
 		Counts: fleet.Counts{Seeds: 1234, Simulated: 20 * time.Hour, Events: 5_000_000, Operations: 500_000, Injected: 70_000, Failures: 2, Twice: 77, Slowest: 8, SlowestTime: time.Second},
 		From:   1, Profile: "standard", Workers: 2, Wall: time.Minute, CPU: 2 * time.Minute,
@@ -59,8 +59,8 @@ faults injected: 70,000
 
 func TestTheSummaryOfARunThatFailed(t *testing.T) {
 	var out bytes.Buffer
-	s := Settings{Out: &out, Dir: "reports/sim", Verbose: true}
-	sum := failed()
+	s := settings{Out: &out, Dir: "reports/sim", Verbose: true}
+	sum := failedSummary()
 	for _, f := range sum.Failures {
 		s.printFailure(f)
 	}
@@ -75,7 +75,7 @@ probes not reached: \d+
 FAILED: 2 of 1,234 seeds
 $`, out.String())
 	require.NotRegexp(t, `(?m) $`, out.String())
-	err := ending(sum)
+	err := exitError(sum)
 	require.Equal(t, exit.Failure, exit.CodeOf(err))
 	require.EqualError(t, err, "2 of 1,234 seeds failed; replay with `lockstep sim --seed 17`")
 }
@@ -83,8 +83,8 @@ $`, out.String())
 // However much fails, the first line, the failures, the summary and the error fit on a screen.
 func TestTheOutputFitsOnAScreen(t *testing.T) {
 	var out bytes.Buffer
-	s := Settings{Out: &out, Dir: "reports/sim"}
-	sum := failed()
+	s := settings{Out: &out, Dir: "reports/sim"}
+	sum := failedSummary()
 	sum.Counts.Failures, sum.Failures = 300, nil
 	for seed := range uint64(300) {
 		sum.Failures = append(sum.Failures, fleet.Found{Seed: 4_000_000_000 + seed, Dir: "reports/sim/4000000000",
@@ -97,7 +97,7 @@ func TestTheOutputFitsOnAScreen(t *testing.T) {
 		show(f)
 	}
 	s.printSummary(sum)
-	out.WriteString("lockstep: " + ending(sum).Error())
+	out.WriteString("lockstep: " + exitError(sum).Error())
 	lines := strings.Split(out.String(), "\n")
 	require.LessOrEqual(t, len(lines), 24, out.String())
 	for _, line := range lines {
@@ -107,32 +107,32 @@ func TestTheOutputFitsOnAScreen(t *testing.T) {
 }
 
 func TestAnInterruptedRunIsUndecided(t *testing.T) {
-	sum := failed()
+	sum := failedSummary()
 	sum.Interrupted = true
-	require.Equal(t, exit.Failure, exit.CodeOf(ending(sum)))
+	require.Equal(t, exit.Failure, exit.CodeOf(exitError(sum)))
 	sum.Counts.Failures, sum.Failures = 0, nil
-	require.Equal(t, exit.Undecided, exit.CodeOf(ending(sum)))
+	require.Equal(t, exit.Undecided, exit.CodeOf(exitError(sum)))
 	sum.Interrupted = false
-	require.NoError(t, ending(sum))
+	require.NoError(t, exitError(sum))
 }
 
 // A run says how many histories were not judged, and fails if they are many.
 func TestUndecidedHistoriesAreTold(t *testing.T) {
-	sum := failed()
+	sum := failedSummary()
 	sum.Counts.Failures, sum.Failures = 0, nil
-	s := Settings{Dir: "reports/sim"}
-	require.NotContains(t, s.verdict(sum), "undecided")
+	s := settings{Dir: "reports/sim"}
+	require.NotContains(t, s.formatVerdict(sum), "undecided")
 	sum.Probes = map[string]int{sim.UndecidedProbe: 12}
-	require.Contains(t, s.verdict(sum), "passed: 1,234 seeds, the histories of 12 undecided; see ")
-	require.NoError(t, ending(sum))
+	require.Contains(t, s.formatVerdict(sum), "passed: 1,234 seeds, the histories of 12 undecided; see ")
+	require.NoError(t, exitError(sum))
 	sum.Probes[sim.UndecidedProbe] = 50
-	require.Equal(t, exit.Failure, exit.CodeOf(ending(sum)))
-	require.ErrorContains(t, ending(sum), "50 seeds could not be decided")
+	require.Equal(t, exit.Failure, exit.CodeOf(exitError(sum)))
+	require.ErrorContains(t, exitError(sum), "50 seeds could not be decided")
 }
 
 func TestProbesThatAreRequired(t *testing.T) {
-	require.NoError(t, missing([]sim.Probe{{Name: "history undecided", Seldom: true}}))
-	err := missing([]sim.Probe{{Name: "history undecided", Seldom: true}, {Name: "snapshot saved"}})
+	require.NoError(t, unreachedProbesError([]sim.Probe{{Name: "history undecided", Seldom: true}}))
+	err := unreachedProbesError([]sim.Probe{{Name: "history undecided", Seldom: true}, {Name: "snapshot saved"}})
 	require.Equal(t, exit.Failure, exit.CodeOf(err))
 	require.ErrorContains(t, err, "1 probe not reached: snapshot saved")
 }
@@ -140,13 +140,13 @@ func TestProbesThatAreRequired(t *testing.T) {
 // What a replay says of the life that was kept before.
 func TestTheCodeHasChanged(t *testing.T) {
 	for _, c := range []struct{ version, hash, want string }{
-		{version(), "0000000000000007", ""},
-		{version(), "0000000000000008", "the run is not the one that was kept: trace hash 0000000000000008"},
-		{"v0.1", "0000000000000007", "the code has changed (v0.1, now " + version() + "); the run is still the same"},
+		{buildVersion(), "0000000000000007", ""},
+		{buildVersion(), "0000000000000008", "the run is not the one that was kept: trace hash 0000000000000008"},
+		{"v0.1", "0000000000000007", "the code has changed (v0.1, now " + buildVersion() + "); the run is still the same"},
 		{"v0.1", "0000000000000008", "and so has the run: trace hash 0000000000000008 was kept"},
 	} {
 		var out bytes.Buffer
-		(&Settings{Out: &out}).printBefore(&fleet.Kept{Version: c.version, TraceHash: c.hash}, 7)
+		(&settings{Out: &out}).printComparisonWithSaved(&fleet.Kept{Version: c.version, TraceHash: c.hash}, 7)
 		if c.want == "" {
 			require.Empty(t, out.String())
 		}
@@ -159,14 +159,14 @@ func TestProgressOfShrinking(t *testing.T) {
 	require.NoError(t, err)
 	p.Nodes, p.Spares, p.Clients.Count, p.Operations, p.Faults = 3, 1, 1, p.Operations[:2], nil
 	require.Equal(t, "[####............] 30s 1,234 tries: 0 faults, 2 operations, 1 client, 4 nodes; trying faults",
-		shrinkLine(shrink.Progress{Plan: p, Tries: 1234, Step: "faults"}, 30*time.Second, 2*time.Minute))
+		formatShrinkProgress(shrink.Progress{Plan: p, Tries: 1234, Step: "faults"}, 30*time.Second, 2*time.Minute))
 	p.Faults = []plan.Fault{{Do: plan.Crash, Node: "1"}}
 	require.Equal(t, []string{"faults:", `  - {at: 0s, do: crash, node: "1"}`}, faultLines(p))
 }
 
 func TestFailuresInJSON(t *testing.T) {
-	s := Settings{JSON: filepath.Join(t.TempDir(), "out.json")}
-	require.NoError(t, s.writeJSON(failed()))
+	s := settings{JSON: filepath.Join(t.TempDir(), "out.json")}
+	require.NoError(t, s.writeSummaryJSON(failedSummary()))
 	text, err := os.ReadFile(s.JSON)
 	require.NoError(t, err)
 	var j map[string]any
@@ -180,23 +180,23 @@ func TestFailuresInJSON(t *testing.T) {
 }
 
 func TestTheReplayNamesTheProfile(t *testing.T) {
-	s := Settings{Command: "bin/lockstep sim", Dir: DirDefault, Profile: "standard"}
-	require.Equal(t, "bin/lockstep sim --seed 7", s.replay(7))
+	s := settings{Command: "bin/lockstep sim", Dir: defaultDir, Profile: "standard"}
+	require.Equal(t, "bin/lockstep sim --seed 7", s.replayCommand(7))
 	s.Profile = "quiet"
-	require.Equal(t, "bin/lockstep sim --seed 7 --profile quiet", s.replay(7))
+	require.Equal(t, "bin/lockstep sim --seed 7 --profile quiet", s.replayCommand(7))
 }
 
 func TestProgress(t *testing.T) {
-	c := failed().Counts
+	c := failedSummary().Counts
 	require.Equal(t, "[########........] 30s 1,234 seeds, 20h0m0s simulated, 500,000 operations, 70,000 faults, slowest 8 (1.00 s), FAILED: 2",
-		(&meter{length: time.Minute}).line(c, 30*time.Second))
+		(&progressMeter{length: time.Minute}).format(c, 30*time.Second))
 	c.Failures = 0
 	require.Equal(t, "[################] 30s 1,234 seeds, 20h0m0s simulated, 500,000 operations, 70,000 faults, slowest 8 (1.00 s)",
-		(&meter{length: time.Minute, seeds: 1234}).line(c, 30*time.Second))
+		(&progressMeter{length: time.Minute, seeds: 1234}).format(c, 30*time.Second))
 
 	// Where there is no terminal, a short run shows nothing.
 	var out bytes.Buffer
-	newMeter(&out, 3, 0).show(c)
+	newProgressMeter(&out, 3, 0).show(c)
 	require.Empty(t, out.String())
 }
 
@@ -205,17 +205,17 @@ func TestWhatCannotBeWritten(t *testing.T) {
 	dir := t.TempDir()
 	file := filepath.Join(dir, "file")
 	require.NoError(t, os.WriteFile(file, []byte("text"), 0o600))
-	for _, s := range []Settings{
+	for _, s := range []settings{
 		{Dir: file}, {Dir: filepath.Join(file, "below")}, {Dir: dir, JSON: dir}, {Dir: dir, JSON: filepath.Join(dir, "missing", "out.json")}, {Dir: dir, JSON: filepath.Join(file, "out.json")},
 	} {
-		require.Equal(t, exit.Usage, exit.CodeOf(s.writable()), "%+v", s)
-		require.Error(t, Run(t.Context(), s))
+		require.Equal(t, exit.Usage, exit.CodeOf(s.checkWritable()), "%+v", s)
+		require.Error(t, runSim(t.Context(), s))
 	}
-	for _, s := range []Settings{
-		{Dir: filepath.Join(dir, "deep", "down")}, {Dir: dir, JSON: file}, {Dir: dir, JSON: filepath.Join(dir, "new.json")}, {Dir: dir, JSON: Standard},
+	for _, s := range []settings{
+		{Dir: filepath.Join(dir, "deep", "down")}, {Dir: dir, JSON: file}, {Dir: dir, JSON: filepath.Join(dir, "new.json")}, {Dir: dir, JSON: stdio},
 		{Dir: filepath.Join(file, "below"), Until: 1}, {Dir: filepath.Join(dir, "a"), JSON: filepath.Join(dir, "a", "out.json")},
 	} {
-		require.NoError(t, s.writable(), "%+v", s)
+		require.NoError(t, s.checkWritable(), "%+v", s)
 	}
 	text, err := os.ReadFile(file)
 	require.NoError(t, err)
@@ -225,24 +225,24 @@ func TestWhatCannotBeWritten(t *testing.T) {
 	require.Len(t, names, 3)
 }
 
-// failing is a writer that fails.
-type failing struct{ err error }
+// failingWriter is a writer that fails.
+type failingWriter struct{ err error }
 
-func (f failing) Write([]byte) (int, error) { return 0, f.err }
+func (f failingWriter) Write([]byte) (int, error) { return 0, f.err }
 
 func TestATraceThatCannotBeWritten(t *testing.T) {
-	s := Settings{One: true, Seed: 4, Profile: "quiet", Trace: true, Until: 2e8, Out: failing{syscall.ENOSPC}, Errs: io.Discard}
-	require.ErrorIs(t, Run(t.Context(), s), syscall.ENOSPC)
-	s.Out = failing{syscall.EPIPE} // the reader has seen enough
-	require.NoError(t, Run(t.Context(), s))
+	s := settings{Single: true, Seed: 4, Profile: "quiet", Trace: true, Until: 2e8, Out: failingWriter{syscall.ENOSPC}, Errs: io.Discard}
+	require.ErrorIs(t, runSim(t.Context(), s), syscall.ENOSPC)
+	s.Out = failingWriter{syscall.EPIPE} // the reader has seen enough
+	require.NoError(t, runSim(t.Context(), s))
 }
 
 func TestAnInterruptedLifeIsUndecided(t *testing.T) {
 	ctx, cancel := context.WithCancel(t.Context())
 	cancel()
 	var out bytes.Buffer
-	s := Settings{One: true, Seed: 4, Profile: "quiet", Dir: t.TempDir(), JSON: Standard, JSONOut: &out, Out: &out, Errs: io.Discard}
-	err := Run(ctx, s)
+	s := settings{Single: true, Seed: 4, Profile: "quiet", Dir: t.TempDir(), JSON: stdio, JSONOut: &out, Out: &out, Errs: io.Discard}
+	err := runSim(ctx, s)
 	require.Equal(t, exit.Undecided, exit.CodeOf(err))
 	require.Contains(t, out.String(), "seed 4: interrupted, nothing failed until 0s, ")
 	require.Contains(t, out.String(), `"interrupted": true`)

@@ -16,7 +16,7 @@ import (
 const defaultDir = "./data"
 
 func NewCommand() *cobra.Command {
-	var o Options
+	var o options
 	c := &cobra.Command{
 		Use:   "up",
 		Short: "Start a cluster on this machine and follow it",
@@ -33,31 +33,31 @@ set the nodes' settings, see ` + "`lockstep config example`" + `. Each node gets
 			ctx, stop := cli.NotifyContext(c, cli.StopSignals()...)
 			defer stop()
 			if out, _ := cli.QueueOutput(c); cli.WantsJSON(c) {
-				out.ReportBy(DroppedLine)
+				out.SetDroppedFormat(formatDroppedEvent)
 			}
 			return runUp(ctx, c, o)
 		},
 	}
 	f := c.Flags()
-	f.IntVar(&o.Nodes, "nodes", DefaultNodes, "how many nodes")
+	f.IntVar(&o.Nodes, "nodes", defaultNodes, "how many nodes")
 	input.PathVar(f, &o.Dir, "dir", defaultDir, "directory of the data")
-	f.IntVar(&o.Ports.HTTP, "http-port", DefaultPorts.HTTP, "HTTP port of node 1")
-	f.IntVar(&o.Ports.GRPC, "grpc-port", DefaultPorts.GRPC, "gRPC port of node 1")
-	f.IntVar(&o.Ports.Peer, "peer-port", DefaultPorts.Peer, "peer port of node 1")
-	f.IntVar(&o.Ports.Admin, "admin-port", DefaultPorts.Admin, "admin port of node 1")
-	f.IntVar(&o.Ports.Etcd, "etcd-port", DefaultEtcdPort, "port of node 1 for etcd's clients; if the default is taken: 2389, 2399, ...")
+	f.IntVar(&o.Ports.HTTP, "http-port", defaultPorts.HTTP, "HTTP port of node 1")
+	f.IntVar(&o.Ports.GRPC, "grpc-port", defaultPorts.GRPC, "gRPC port of node 1")
+	f.IntVar(&o.Ports.Peer, "peer-port", defaultPorts.Peer, "peer port of node 1")
+	f.IntVar(&o.Ports.Admin, "admin-port", defaultPorts.Admin, "admin port of node 1")
+	f.IntVar(&o.Ports.Etcd, "etcd-port", defaultEtcdPort, "port of node 1 for etcd's clients; if the default is taken: 2389, 2399, ...")
 	o.TLS = f.Bool("tls", false, "use TLS, with certificates that are created in DIR/tls")
 	cli.AddPeerTransportFlag(c, new(string))
 	f.BoolVar(&o.NoRestart, "no-restart", false, "do not restart nodes that exit")
 	return c
 }
 
-func runUp(ctx context.Context, c *cobra.Command, o Options) error {
+func runUp(ctx context.Context, c *cobra.Command, o options) error {
 	binary, err := os.Executable()
 	if err != nil {
 		return exit.Wrap(exit.Internal, "", err)
 	}
-	if err := forgetDefaults(c, &o.Wish); err != nil {
+	if err := clearUnsetFlags(c, &o.overrides); err != nil {
 		return err
 	}
 	if !c.Flags().Changed("tls") {
@@ -69,12 +69,12 @@ func runUp(ctx context.Context, c *cobra.Command, o Options) error {
 		}
 	}
 	o.Binary, o.Command, o.JSON, o.Out = binary, os.Args[0], cli.WantsJSON(c), c.OutOrStdout()
-	return Run(ctx, o)
+	return runCluster(ctx, o)
 }
 
-// forgetDefaults leaves only what the user asked for: the rest is for cluster.json to say. A zero that was asked for is wrong, since it
+// clearUnsetFlags leaves only what the user asked for: the rest is for cluster.json to say. A zero that was asked for is wrong, since it
 // would pass for no wish.
-func forgetDefaults(c *cobra.Command, w *Wish) error {
+func clearUnsetFlags(c *cobra.Command, w *overrides) error {
 	for _, wish := range []struct {
 		flag  string
 		value *int
@@ -92,8 +92,8 @@ func forgetDefaults(c *cobra.Command, w *Wish) error {
 	return nil
 }
 
-// checkServe reads a node's command line and environment as the node will.
-func checkServe(line []string) error {
+// validateServeArgs reads a node's command line and environment as the node will.
+func validateServeArgs(line []string) error {
 	c := serve.NewCommand()
 	if err := c.ParseFlags(line); err != nil {
 		return cli.Usage(c, err)

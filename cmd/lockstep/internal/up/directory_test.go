@@ -9,9 +9,9 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-func claimed(t *testing.T, dir string, w Wish) directory {
+func claimDirectory(t *testing.T, dir string, w overrides) directory {
 	t.Helper()
-	d, err := examine(dir, w)
+	d, err := inspectDirectory(dir, w)
 	require.NoError(t, err)
 	unlock, err := d.claim()
 	require.NoError(t, err)
@@ -32,37 +32,37 @@ func names(t *testing.T, dir string) []string {
 
 func TestExamineWritesNothing(t *testing.T) {
 	dir := filepath.Join(t.TempDir(), "a", "b")
-	_, err := examine(dir, Wish{})
+	_, err := inspectDirectory(dir, overrides{})
 	require.NoError(t, err)
 	require.NoFileExists(t, filepath.Dir(dir))
 }
 
 func TestADirectoryRemembersItsCluster(t *testing.T) {
 	dir := filepath.Join(t.TempDir(), "data")
-	first := claimed(t, dir, Wish{Nodes: 5, Ports: Ports{HTTP: 18081}})
-	again := claimed(t, dir, Wish{})
-	require.Equal(t, first.memory, again.memory)
+	first := claimDirectory(t, dir, overrides{Nodes: 5, Ports: ports{HTTP: 18081}})
+	again := claimDirectory(t, dir, overrides{})
+	require.Equal(t, first.manifest, again.manifest)
 	require.False(t, again.changed)
-	require.Equal(t, 5, again.memory.Nodes)
-	require.Equal(t, 18081, again.memory.Ports.HTTP)
-	require.Equal(t, DefaultPorts.GRPC, again.memory.Ports.GRPC)
+	require.Equal(t, 5, again.manifest.Nodes)
+	require.Equal(t, 18081, again.manifest.Ports.HTTP)
+	require.Equal(t, defaultPorts.GRPC, again.manifest.Ports.GRPC)
 }
 
 func TestPortsMayChangeAndAreRemembered(t *testing.T) {
 	dir := filepath.Join(t.TempDir(), "data")
-	first := claimed(t, dir, Wish{})
-	second := claimed(t, dir, Wish{Ports: Ports{Admin: 20000}})
-	third := claimed(t, dir, Wish{})
-	require.Equal(t, first.memory.Cluster, third.memory.Cluster)
-	require.Equal(t, second.memory, third.memory)
-	require.Equal(t, 20000, third.memory.Ports.Admin)
+	first := claimDirectory(t, dir, overrides{})
+	second := claimDirectory(t, dir, overrides{Ports: ports{Admin: 20000}})
+	third := claimDirectory(t, dir, overrides{})
+	require.Equal(t, first.manifest.Cluster, third.manifest.Cluster)
+	require.Equal(t, second.manifest, third.manifest)
+	require.Equal(t, 20000, third.manifest.Ports.Admin)
 }
 
 func TestAnotherNumberOfNodesIsRefused(t *testing.T) {
 	dir := filepath.Join(t.TempDir(), "data")
-	claimed(t, dir, Wish{})
+	claimDirectory(t, dir, overrides{})
 	before := names(t, dir)
-	_, err := examine(dir, Wish{Nodes: 5})
+	_, err := inspectDirectory(dir, overrides{Nodes: 5})
 	require.Equal(t, exit.BadData, exit.CodeOf(err))
 	require.ErrorContains(t, err, "of 3 nodes, not 5")
 	require.Equal(t, before, names(t, dir))
@@ -71,10 +71,10 @@ func TestAnotherNumberOfNodesIsRefused(t *testing.T) {
 func TestForeignFilesAreRefused(t *testing.T) {
 	dir := t.TempDir()
 	require.NoError(t, os.WriteFile(filepath.Join(dir, ".gitkeep"), nil, 0o600))
-	_, err := examine(dir, Wish{})
+	_, err := inspectDirectory(dir, overrides{})
 	require.NoError(t, err)
 	require.NoError(t, os.WriteFile(filepath.Join(dir, "thesis.tex"), nil, 0o600))
-	_, err = examine(dir, Wish{})
+	_, err = inspectDirectory(dir, overrides{})
 	require.Equal(t, exit.BadData, exit.CodeOf(err))
 	require.ErrorContains(t, err, "thesis.tex")
 	require.Equal(t, []string{".gitkeep", "thesis.tex"}, names(t, dir))
@@ -84,8 +84,8 @@ func TestDamagedMemoryIsRefused(t *testing.T) {
 	for name, text := range map[string]string{"torn": `{"format":1,`, "newer": `{"format":2}`, "other": `{}`} {
 		t.Run(name, func(t *testing.T) {
 			dir := t.TempDir()
-			require.NoError(t, os.WriteFile(filepath.Join(dir, memoryFile), []byte(text), 0o600))
-			_, err := examine(dir, Wish{})
+			require.NoError(t, os.WriteFile(filepath.Join(dir, manifestFile), []byte(text), 0o600))
+			_, err := inspectDirectory(dir, overrides{})
 			require.Equal(t, exit.BadData, exit.CodeOf(err))
 		})
 	}
@@ -95,7 +95,7 @@ func TestAFileIsNoDirectory(t *testing.T) {
 	name := filepath.Join(t.TempDir(), "file")
 	require.NoError(t, os.WriteFile(name, nil, 0o600))
 	for _, dir := range []string{name, filepath.Join(name, "below")} {
-		_, err := examine(dir, Wish{})
+		_, err := inspectDirectory(dir, overrides{})
 		require.Equal(t, exit.Failure, exit.CodeOf(err), dir)
 		require.ErrorContains(t, err, "choose another --dir")
 	}
@@ -109,6 +109,6 @@ func TestAnUnwritableDirectoryIsRefused(t *testing.T) {
 			t.Skipf("root may write everywhere and can't mount a read-only directory here (%v); run as another user to check that an unwritable directory is refused", err)
 		}
 	}
-	_, err := examine(filepath.Join(dir, "data"), Wish{})
+	_, err := inspectDirectory(filepath.Join(dir, "data"), overrides{})
 	require.ErrorContains(t, err, "cannot write to")
 }

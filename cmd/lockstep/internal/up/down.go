@@ -26,7 +26,7 @@ func NewDownCommand() *cobra.Command {
 		RunE: func(c *cobra.Command, _ []string) error {
 			ctx, cancel := context.WithTimeout(c.Context(), downTimeout)
 			defer cancel()
-			pid, err := Down(ctx, dir)
+			pid, err := stopCluster(ctx, dir)
 			if err != nil {
 				return err
 			}
@@ -41,13 +41,13 @@ func NewDownCommand() *cobra.Command {
 	return c
 }
 
-// downPoll is how often Down looks whether the cluster is gone.
-const downPoll = 50 * time.Millisecond
+// downPollInterval is how often Down looks whether the cluster is gone.
+const downPollInterval = 50 * time.Millisecond
 
-// Down asks the `lockstep up` that runs on dir to stop and waits until it has. It returns its pid, 0 when none runs.
+// stopCluster asks the `lockstep up` that runs on dir to stop and waits until it has. It returns its pid, 0 when none runs.
 // The pid is the kernel's answer to who holds the lock, so it never signals a stranger.
-func Down(ctx context.Context, dir string) (pid int, err error) {
-	pid, err = holder(dir)
+func stopCluster(ctx context.Context, dir string) (pid int, err error) {
+	pid, err = lockHolder(dir)
 	if err != nil || pid == 0 {
 		return 0, err
 	}
@@ -57,10 +57,10 @@ func Down(ctx context.Context, dir string) (pid int, err error) {
 	if err := syscall.Kill(pid, syscall.SIGTERM); err != nil {
 		return pid, exit.Wrap(exit.Failure, "stop it as the user who started it", fmt.Errorf("signal process %d: %w", pid, err))
 	}
-	tick := time.NewTicker(downPoll)
+	tick := time.NewTicker(downPollInterval)
 	defer tick.Stop()
 	for {
-		now, err := holder(dir)
+		now, err := lockHolder(dir)
 		if err != nil || now != pid {
 			return pid, err
 		}

@@ -8,9 +8,9 @@ import (
 	"github.com/lockstepdb/lockstep/internal/lib/process"
 )
 
-// DefaultEtcdPort is where etcd's clients look by default. Unlike the other ports it gives way when it is taken: a machine may well run etcd, and a command
+// defaultEtcdPort is where etcd's clients look by default. Unlike the other ports it gives way when it is taken: a machine may well run etcd, and a command
 // line that moves the other four for a second cluster must not fail for an API that it never asked for.
-const DefaultEtcdPort = 2379
+const defaultEtcdPort = 2379
 
 const (
 	// etcdPortsStep is from one range of ports to the next that is tried, and etcdRangesMax how many are.
@@ -19,7 +19,7 @@ const (
 )
 
 // withEtcd is the plan with etcd's API on a port and those after it.
-func (p Plan) withEtcd(first int) Plan {
+func (p clusterPlan) withEtcd(first int) clusterPlan {
 	p.Nodes = slices.Clone(p.Nodes)
 	for i := range p.Nodes {
 		p.Nodes[i].Etcd = process.Loopback(first + i)
@@ -30,14 +30,14 @@ func (p Plan) withEtcd(first int) Plan {
 // findEtcdPorts gives the nodes the first free range from a port on, and keeps other runs of `up` from choosing it until release.
 //
 // The TCP ports can't do that: they are free until the nodes have started, and while one is down. So the UDP port of the same number serves as a lock.
-func (p Plan) findEtcdPorts(from int) (found Plan, release func(), err error) {
+func (p clusterPlan) findEtcdPorts(from int) (found clusterPlan, release func(), err error) {
 	for i := range etcdRangesMax {
 		found = p.withEtcd(from + i*etcdPortsStep)
 		held, err := net.ListenPacket("udp", found.Nodes[0].Etcd)
 		if err != nil {
 			continue
 		}
-		if found.distinct() == nil && found.checkPorts() == nil {
+		if found.validatePorts() == nil && found.checkPortsFree() == nil {
 			return found, func() { held.Close() }, nil
 		}
 		held.Close()

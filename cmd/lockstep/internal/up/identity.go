@@ -11,7 +11,7 @@ import (
 
 // checkIdentities refuses node directories that hold the data of another cluster or node. A directory without data is fine
 // here: whether the node may start empty is for its peers to say.
-func checkIdentities(p Plan) error {
+func checkIdentities(p clusterPlan) error {
 	for _, n := range p.Nodes {
 		id, err := storage.Inspect(vfs.OS(), n.Dir)
 		switch {

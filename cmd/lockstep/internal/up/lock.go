@@ -17,8 +17,8 @@ import (
 // to a file could belong to a stranger by now. Such a lock is gone as soon as the process closes any descriptor of the
 // file, so this process opens it once.
 
-// lock takes the directory until unlock or the end of the process.
-func lock(dir string) (unlock func(), err error) {
+// lockDirectory takes the directory until unlock or the end of the process.
+func lockDirectory(dir string) (unlock func(), err error) {
 	f, err := os.OpenFile(filepath.Join(dir, lockFile), os.O_CREATE|os.O_RDWR, fileMode)
 	if err != nil {
 		return nil, exit.Wrap(exit.Failure, "choose another --dir", err)
@@ -26,14 +26,14 @@ func lock(dir string) (unlock func(), err error) {
 	whole := unix.Flock_t{Type: unix.F_WRLCK, Whence: io.SeekStart}
 	if err := unix.FcntlFlock(f.Fd(), unix.F_SETLK, &whole); err != nil {
 		f.Close()
-		pid, _ := holder(dir)
-		return nil, inUse(dir, pid)
+		pid, _ := lockHolder(dir)
+		return nil, inUseError(dir, pid)
 	}
 	return func() { f.Close() }, nil
 }
 
-// holder is the process that has locked the directory, 0 if none has.
-func holder(dir string) (pid int, err error) {
+// lockHolder is the process that has locked the directory, 0 if none has.
+func lockHolder(dir string) (pid int, err error) {
 	f, err := os.OpenFile(filepath.Join(dir, lockFile), os.O_RDWR, 0)
 	if errors.Is(err, fs.ErrNotExist) || errors.Is(err, syscall.ENOTDIR) {
 		return 0, nil

@@ -19,33 +19,33 @@ import (
 // nodesMax bounds a cluster on one machine; each port range holds as many.
 const nodesMax = 9
 
-// Ports are those of node 1; node i uses each plus i - 1.
-type Ports struct {
+// ports are those of node 1; node i uses each plus i - 1.
+type ports struct {
 	HTTP  int `json:"http"`
 	GRPC  int `json:"grpc"`
 	Peer  int `json:"peer"`
 	Admin int `json:"admin"`
-	Etcd  int `json:"etcd,omitempty"` // 0: see DefaultEtcdPort
+	Etcd  int `json:"etcd,omitempty"` // 0: see defaultEtcdPort
 }
 
-// DefaultPorts are used unless the user or cluster.json says otherwise.
-var DefaultPorts = Ports{HTTP: 8081, GRPC: 9081, Peer: 16801, Admin: 16901}
+// defaultPorts are used unless the user or cluster.json says otherwise.
+var defaultPorts = ports{HTTP: 8081, GRPC: 9081, Peer: 16801, Admin: 16901}
 
-// DefaultNodes is the default size of a cluster.
-const DefaultNodes = 3
+// defaultNodes is the default size of a cluster.
+const defaultNodes = 3
 
-// Plan says which nodes run where.
-type Plan struct {
+// clusterPlan says which nodes run where.
+type clusterPlan struct {
 	Cluster string
 	Dir     string
-	Nodes   []Node
+	Nodes   []plannedNode
 	// MemoryLimit of each node; 0 leaves it to the node.
 	MemoryLimit int64
 	TLS         bool
 }
 
-// Node is one planned process. Addresses are host:port.
-type Node struct {
+// plannedNode is one planned process. Addresses are host:port.
+type plannedNode struct {
 	ID    uint64 `json:"id"`
 	PID   int    `json:"pid"`  // 0: it does not run
 	Role  string `json:"role"` // by its own account
@@ -57,13 +57,13 @@ type Node struct {
 	Dir   string `json:"dir"`
 }
 
-func newPlan(m memory, dir string) (Plan, error) {
+func newPlan(m manifest, dir string) (clusterPlan, error) {
 	if m.Nodes < 1 || m.Nodes > nodesMax {
-		return Plan{}, exit.New(exit.Usage, fmt.Sprintf("choose 1 to %d with --nodes", nodesMax), "%d nodes are not possible", m.Nodes)
+		return clusterPlan{}, exit.New(exit.Usage, fmt.Sprintf("choose 1 to %d with --nodes", nodesMax), "%d nodes are not possible", m.Nodes)
 	}
-	p := Plan{Cluster: m.Cluster, Dir: dir, TLS: m.TLS}
+	p := clusterPlan{Cluster: m.Cluster, Dir: dir, TLS: m.TLS}
 	for i := range m.Nodes {
-		p.Nodes = append(p.Nodes, Node{
+		p.Nodes = append(p.Nodes, plannedNode{
 			ID:    uint64(i + 1),
 			HTTP:  process.Loopback(m.Ports.HTTP + i),
 			GRPC:  process.Loopback(m.Ports.GRPC + i),
@@ -75,15 +75,15 @@ func newPlan(m memory, dir string) (Plan, error) {
 	if m.Ports.Etcd != 0 {
 		p = p.withEtcd(m.Ports.Etcd)
 	}
-	return p, p.distinct()
+	return p, p.validatePorts()
 }
 
 // listener is an address that a node is going to listen on.
 type listener struct {
-	address, what, flag string
+	address, purpose, flag string
 }
 
-func (n Node) listeners() []listener {
+func (n plannedNode) listeners() []listener {
 	all := []listener{
 		{n.HTTP, fmt.Sprintf("HTTP of node %d", n.ID), "--http-port"},
 		{n.GRPC, fmt.Sprintf("gRPC of node %d", n.ID), "--grpc-port"},
@@ -96,18 +96,18 @@ func (n Node) listeners() []listener {
 	return all
 }
 
-// distinct refuses ports that overlap or do not exist.
-func (p Plan) distinct() error {
+// validatePorts refuses ports that overlap or do not exist.
+func (p clusterPlan) validatePorts() error {
 	seen := map[string]listener{}
 	for _, n := range p.Nodes {
 		for _, l := range n.listeners() {
 			_, port, _ := net.SplitHostPort(l.address)
 			if number, _ := strconv.Atoi(port); number < 1 || number > 65535 {
-				return exit.New(exit.Usage, "choose 1..65535 with "+l.flag, "port %s (%s) does not exist", port, l.what)
+				return exit.New(exit.Usage, "choose 1..65535 with "+l.flag, "port %s (%s) does not exist", port, l.purpose)
 			}
 			if other, taken := seen[l.address]; taken {
 				return exit.New(exit.Usage, "choose ranges that do not overlap with "+other.flag+" and "+l.flag,
-					"port %s would serve both %s and %s", port, other.what, l.what)
+					"port %s would serve both %s and %s", port, other.purpose, l.purpose)
 			}
 			seen[l.address] = l
 		}
@@ -115,8 +115,8 @@ func (p Plan) distinct() error {
 	return nil
 }
 
-// checkPorts binds and releases every address, so that a port in use is told before anything is written.
-func (p Plan) checkPorts() error {
+// checkPortsFree binds and releases every address, so that a port in use is told before anything is written.
+func (p clusterPlan) checkPortsFree() error {
 	for _, n := range p.Nodes {
 		for _, l := range n.listeners() {
 			s, err := net.Listen("tcp", l.address)
@@ -134,14 +134,14 @@ func (p Plan) checkPorts() error {
 func portError(l listener, err error) error {
 	if errors.Is(err, syscall.EADDRINUSE) {
 		return exit.New(exit.Unavailable, "stop what uses it, or choose other ports with "+l.flag,
-			"%s (%s) is in use", l.address, l.what)
+			"%s (%s) is in use", l.address, l.purpose)
 	}
-	return exit.New(exit.Unavailable, "choose other ports with "+l.flag, "cannot listen on %s (%s): %w", l.address, l.what, err)
+	return exit.New(exit.Unavailable, "choose other ports with "+l.flag, "cannot listen on %s (%s): %w", l.address, l.purpose, err)
 }
 
 // serveArgs is the command line of a node. Flags and not a file: they override whatever LOCKSTEP_* settings the nodes
 // inherit, and `ps` shows them.
-func (p Plan) serveArgs(n Node) []string {
+func (p clusterPlan) serveArgs(n plannedNode) []string {
 	args := []string{"serve",
 		"--cluster", p.Cluster, "--node", strconv.FormatUint(n.ID, 10), "--data-dir", n.Dir, "--join=false",
 		"--http-address", n.HTTP, "--grpc-address", n.GRPC, "--peer-address", n.Peer, "--admin-address", n.Admin}
@@ -160,19 +160,19 @@ func (p Plan) serveArgs(n Node) []string {
 
 // Settings by which a user may say how much memory each node takes.
 const (
-	memoryLimitName = "LOCKSTEP_MEMORY_LIMIT"
-	dataLimitName   = "LOCKSTEP_KV_DATA_BYTES_MAX"
+	memoryLimitVariable = "LOCKSTEP_MEMORY_LIMIT"
+	dataLimitVariable   = "LOCKSTEP_KV_DATA_BYTES_MAX"
 )
 
-// running is the plan without the nodes that do not run.
-func (p Plan) running() Plan {
-	p.Nodes = slices.DeleteFunc(slices.Clone(p.Nodes), func(n Node) bool { return n.PID == 0 })
+// runningNodes is the plan without the nodes that do not run.
+func (p clusterPlan) runningNodes() clusterPlan {
+	p.Nodes = slices.DeleteFunc(slices.Clone(p.Nodes), func(n plannedNode) bool { return n.PID == 0 })
 	return p
 }
 
-// share divides what one node would take for itself among the nodes of this machine, unless the user has said how much each may take.
-func (p Plan) share() Plan {
-	if os.Getenv(memoryLimitName) != "" || os.Getenv(dataLimitName) != "" {
+// withMemoryShare divides what one node would take for itself among the nodes of this machine, unless the user has said how much each may take.
+func (p clusterPlan) withMemoryShare() clusterPlan {
+	if os.Getenv(memoryLimitVariable) != "" || os.Getenv(dataLimitVariable) != "" {
 		return p
 	}
 	if limit, err := host.MemoryLimit(); err == nil {

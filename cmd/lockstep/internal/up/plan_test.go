@@ -13,35 +13,35 @@ import (
 
 // Three nodes that each took half of the machine's memory for data would take more than it has.
 func TestTheNodesShareTheMemory(t *testing.T) {
-	p, err := newPlan(newMemory(Wish{}), "/data")
+	p, err := newPlan(newManifest(overrides{}), "/data")
 	require.NoError(t, err)
 	require.NotContains(t, p.serveArgs(p.Nodes[0]), "--memory-limit")
 	limit, err := host.MemoryLimit()
 	require.NoError(t, err)
-	shared := p.share()
+	shared := p.withMemoryShare()
 	require.Equal(t, limit/3, shared.MemoryLimit)
 	require.Contains(t, shared.serveArgs(p.Nodes[0]), "--memory-limit")
 
-	t.Setenv(dataLimitName, "1GiB")
-	require.Zero(t, p.share().MemoryLimit, "the user has chosen")
+	t.Setenv(dataLimitVariable, "1GiB")
+	require.Zero(t, p.withMemoryShare().MemoryLimit, "the user has chosen")
 }
 
 func TestPlanGivesEachNodeItsPorts(t *testing.T) {
-	p, err := newPlan(newMemory(Wish{}), "/data")
+	p, err := newPlan(newManifest(overrides{}), "/data")
 	require.NoError(t, err)
 	require.Len(t, p.Nodes, 3)
-	require.Equal(t, Node{ID: 1, HTTP: "127.0.0.1:8081", GRPC: "127.0.0.1:9081", Peer: "127.0.0.1:16801", Admin: "127.0.0.1:16901", Dir: "/data/node-1"}, p.Nodes[0])
+	require.Equal(t, plannedNode{ID: 1, HTTP: "127.0.0.1:8081", GRPC: "127.0.0.1:9081", Peer: "127.0.0.1:16801", Admin: "127.0.0.1:16901", Dir: "/data/node-1"}, p.Nodes[0])
 	require.Equal(t, "127.0.0.1:16903", p.Nodes[2].Admin)
 }
 
 func TestPlanRefusesPortsThatOverlap(t *testing.T) {
-	_, err := newPlan(newMemory(Wish{Ports: Ports{HTTP: 9080}}), "/data")
+	_, err := newPlan(newManifest(overrides{Ports: ports{HTTP: 9080}}), "/data")
 	require.Equal(t, exit.Usage, exit.CodeOf(err))
 	require.ErrorContains(t, err, "port 9081 would serve both gRPC of node 1 and HTTP of node 2")
-	_, err = newPlan(newMemory(Wish{Ports: Ports{Admin: 65535}}), "/data")
+	_, err = newPlan(newManifest(overrides{Ports: ports{Admin: 65535}}), "/data")
 	require.ErrorContains(t, err, "port 65536 (admin of node 2) does not exist")
 	for _, nodes := range []int{-1, 10} {
-		_, err = newPlan(newMemory(Wish{Nodes: nodes}), "/data")
+		_, err = newPlan(newManifest(overrides{Nodes: nodes}), "/data")
 		require.Equal(t, exit.Usage, exit.CodeOf(err))
 	}
 }
@@ -54,15 +54,15 @@ func TestPlanTellsAPortInUse(t *testing.T) {
 	require.NoError(t, err)
 	taken, err := strconv.Atoi(port)
 	require.NoError(t, err)
-	p, err := newPlan(newMemory(Wish{Nodes: 1, Ports: Ports{HTTP: taken}}), "/data")
+	p, err := newPlan(newManifest(overrides{Nodes: 1, Ports: ports{HTTP: taken}}), "/data")
 	require.NoError(t, err)
-	err = p.checkPorts()
+	err = p.checkPortsFree()
 	require.Equal(t, exit.Unavailable, exit.CodeOf(err))
 	require.ErrorContains(t, err, "(HTTP of node 1) is in use; stop what uses it, or choose other ports with --http-port")
 }
 
 func TestServeArgsNameEveryPeer(t *testing.T) {
-	p, err := newPlan(newMemory(Wish{Nodes: 2}), "/data")
+	p, err := newPlan(newManifest(overrides{Nodes: 2}), "/data")
 	require.NoError(t, err)
 	args := p.serveArgs(p.Nodes[1])
 	require.Equal(t, "serve", args[0])
@@ -74,8 +74,8 @@ func TestServeArgsNameEveryPeer(t *testing.T) {
 func TestEtcdPortsGiveWayUnlessTheyWereChosen(t *testing.T) {
 	first, err := process.FreePorts(5 * etcdPortsStep)
 	require.NoError(t, err)
-	ports := Ports{HTTP: first, GRPC: first + 2, Peer: first + 4, Admin: first + 6}
-	p, err := newPlan(newMemory(Wish{Nodes: 2, Ports: ports}), "/data")
+	ports := ports{HTTP: first, GRPC: first + 2, Peer: first + 4, Admin: first + 6}
+	p, err := newPlan(newManifest(overrides{Nodes: 2, Ports: ports}), "/data")
 	require.NoError(t, err)
 	taken, err := net.Listen("tcp", process.Loopback(first+etcdPortsStep+1))
 	require.NoError(t, err)
@@ -90,7 +90,7 @@ func TestEtcdPortsGiveWayUnlessTheyWereChosen(t *testing.T) {
 	}
 
 	ports.Etcd = first + etcdPortsStep
-	p, err = newPlan(newMemory(Wish{Nodes: 2, Ports: ports}), "/data")
+	p, err = newPlan(newManifest(overrides{Nodes: 2, Ports: ports}), "/data")
 	require.NoError(t, err)
-	require.ErrorContains(t, p.checkPorts(), "--etcd-port")
+	require.ErrorContains(t, p.checkPortsFree(), "--etcd-port")
 }

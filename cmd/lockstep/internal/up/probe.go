@@ -17,14 +17,14 @@ const (
 	probeTimeout = time.Second
 )
 
-// answer is what a probe learned, and of whom.
-type answer struct {
+// probeResult is what a probe learned, and of whom.
+type probeResult struct {
 	id uint64
 	observation
 }
 
-// probe asks a node for its status until ctx ends.
-func probe(ctx context.Context, n Node, security []grpc.DialOption, answers chan<- answer) {
+// probeNode asks a node for its status until ctx ends.
+func probeNode(ctx context.Context, n plannedNode, security []grpc.DialOption, answers chan<- probeResult) {
 	conn, err := grpc.NewClient(n.GRPC, append(slices.Clip(security), // each probe adds to a list of its own
 		grpc.WithConnectParams(grpc.ConnectParams{Backoff: backoff.Config{BaseDelay: probeInterval, Multiplier: 1, MaxDelay: probeInterval}, MinConnectTimeout: probeTimeout}))...)
 	if err != nil {
@@ -35,7 +35,7 @@ func probe(ctx context.Context, n Node, security []grpc.DialOption, answers chan
 	tick := time.NewTicker(probeInterval)
 	defer tick.Stop()
 	for {
-		a := answer{id: n.ID, observation: ask(ctx, client)}
+		a := probeResult{id: n.ID, observation: fetchStatus(ctx, client)}
 		select {
 		case answers <- a:
 		case <-ctx.Done():
@@ -49,7 +49,7 @@ func probe(ctx context.Context, n Node, security []grpc.DialOption, answers chan
 	}
 }
 
-func ask(ctx context.Context, client kvpb.ClusterClient) observation {
+func fetchStatus(ctx context.Context, client kvpb.ClusterClient) observation {
 	ctx, cancel := context.WithTimeout(ctx, probeTimeout)
 	defer cancel()
 	s, err := client.Status(ctx, &kvpb.StatusRequest{})

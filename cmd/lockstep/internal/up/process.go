@@ -18,8 +18,8 @@ const nodeLogBytesMax = 64 << 20
 // logName is where a node's stdout and stderr go.
 func logName(dir string) string { return filepath.Join(dir, "node.log") }
 
-// start begins a node, which ends with us.
-func start(binary string, args, environ []string, dir string) (*process.Process, error) {
+// startNodeProcess begins a node, which ends with us.
+func startNodeProcess(binary string, args, environ []string, dir string) (*process.Process, error) {
 	log, err := openLog(dir)
 	if err != nil {
 		return nil, err
@@ -42,13 +42,13 @@ func openLog(dir string) (*process.Log, error) {
 	return process.OpenLog(name, fileMode)
 }
 
-// isFinal says that starting the node again would end the same way.
-func isFinal(e process.Ending) bool {
+// isPermanentFailure says that starting the node again would end the same way.
+func isPermanentFailure(e process.Ending) bool {
 	return e.Code == int(exit.Usage) || e.Code == int(exit.BadData)
 }
 
-// reasonOf says how a node ended, for people.
-func reasonOf(e process.Ending) string {
+// describeExit says how a node ended, for people.
+func describeExit(e process.Ending) string {
 	switch {
 	case e.Err != nil:
 		return e.Err.Error()

@@ -17,7 +17,7 @@ import (
 // A shell stands in for a node: its extra arguments (--exit-with-parent-fd 3) become $1 and $2.
 func startShell(t *testing.T, script string) *process.Process {
 	t.Helper()
-	p, err := start("/bin/sh", []string{"-c", script, "node"}, os.Environ(), t.TempDir())
+	p, err := startNodeProcess("/bin/sh", []string{"-c", script, "node"}, os.Environ(), t.TempDir())
 	require.NoError(t, err)
 	return p
 }
@@ -34,8 +34,8 @@ func TestEndings(t *testing.T) {
 		{"kill -9 $$", "killed by signal 9 (killed)", false},
 	} {
 		e := startShell(t, c.script).Ending()
-		require.Equal(t, c.reason, reasonOf(e))
-		require.Equal(t, c.final, isFinal(e))
+		require.Equal(t, c.reason, describeExit(e))
+		require.Equal(t, c.final, isPermanentFailure(e))
 	}
 }
 
@@ -66,7 +66,7 @@ func TestMain(m *testing.M) {
 }
 
 func holdUntilSignal(dir string) {
-	unlock, err := lock(dir)
+	unlock, err := lockDirectory(dir)
 	if err != nil {
 		os.Exit(3)
 	}
@@ -81,7 +81,7 @@ func startHolder(t *testing.T, dir string) *process.Process {
 	t.Helper()
 	binary, err := os.Executable()
 	require.NoError(t, err)
-	p, err := start(binary, nil, append(os.Environ(), holdVariable+"="+dir), t.TempDir())
+	p, err := startNodeProcess(binary, nil, append(os.Environ(), holdVariable+"="+dir), t.TempDir())
 	require.NoError(t, err)
 	require.Eventually(t, func() bool {
 		_, err := os.Stat(filepath.Join(dir, "held"))
@@ -92,28 +92,28 @@ func startHolder(t *testing.T, dir string) *process.Process {
 
 func TestTheLockTellsItsHolder(t *testing.T) {
 	dir := t.TempDir()
-	pid, err := holder(dir)
+	pid, err := lockHolder(dir)
 	require.NoError(t, err)
 	require.Zero(t, pid)
 
 	p := startHolder(t, dir)
-	pid, err = holder(dir)
+	pid, err = lockHolder(dir)
 	require.NoError(t, err)
 	require.Equal(t, p.PID, pid)
-	_, err = lock(dir)
+	_, err = lockDirectory(dir)
 	require.Equal(t, exit.Unavailable, exit.CodeOf(err))
 	require.ErrorContains(t, err, "(pid "+strconv.Itoa(pid)+")")
-	_, err = examine(dir, Wish{})
+	_, err = inspectDirectory(dir, overrides{})
 	require.Equal(t, exit.Unavailable, exit.CodeOf(err))
 
 	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
 	defer cancel()
-	stopped, err := Down(ctx, dir)
+	stopped, err := stopCluster(ctx, dir)
 	require.NoError(t, err)
 	require.Equal(t, pid, stopped)
 	require.Equal(t, syscall.SIGTERM, p.Ending().Signal)
 
-	stopped, err = Down(ctx, dir)
+	stopped, err = stopCluster(ctx, dir)
 	require.NoError(t, err)
 	require.Zero(t, stopped)
 }

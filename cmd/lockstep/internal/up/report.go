@@ -15,111 +15,111 @@ import (
 	"github.com/lockstepdb/lockstep/internal/lib/process"
 )
 
-// report is where the user sees what happens.
-type report interface {
-	// waiting is called now and then until ready.
-	waiting(forWhom []string)
-	ready(p Plan, leader uint64)
-	event(e Event)
+// reporter is where the user sees what happens.
+type reporter interface {
+	// printWaiting is called now and then until ready.
+	printWaiting(forWhom []string)
+	printReady(p clusterPlan, leader uint64)
+	printEvent(e event)
 }
 
-// jsonReport prints one line when ready and one for each event after that.
-type jsonReport struct {
-	out     io.Writer
-	started bool
-	early   []Event // before ready, which is to be the first line
+// jsonReporter prints one line when ready and one for each event after that.
+type jsonReporter struct {
+	out         io.Writer
+	started     bool
+	earlyEvents []event // before ready, which is to be the first line
 }
 
-func (r *jsonReport) waiting([]string) {}
+func (r *jsonReporter) printWaiting([]string) {}
 
-func (r *jsonReport) ready(p Plan, leader uint64) {
-	r.line(struct {
-		Nodes  []Node `json:"nodes"`
-		Leader uint64 `json:"leader"`
+func (r *jsonReporter) printReady(p clusterPlan, leader uint64) {
+	r.printLine(struct {
+		Nodes  []plannedNode `json:"nodes"`
+		Leader uint64        `json:"leader"`
 	}{p.Nodes, leader})
 	r.started = true
-	for _, e := range r.early {
-		r.line(e)
+	for _, e := range r.earlyEvents {
+		r.printLine(e)
 	}
-	r.early = nil
+	r.earlyEvents = nil
 }
 
 // earlyEventsMax bounds the events kept until the first line: a node that dies every two seconds is told often enough.
 const earlyEventsMax = 1000
 
-func (r *jsonReport) event(e Event) {
+func (r *jsonReporter) printEvent(e event) {
 	switch {
 	case r.started:
-		r.line(e)
-	case len(r.early) < earlyEventsMax:
-		r.early = append(r.early, e)
+		r.printLine(e)
+	case len(r.earlyEvents) < earlyEventsMax:
+		r.earlyEvents = append(r.earlyEvents, e)
 	}
 }
 
-func (r *jsonReport) line(v any) {
+func (r *jsonReporter) printLine(v any) {
 	_ = json.NewEncoder(r.out).Encode(v) // the cluster runs on without a reader
 }
 
-// textReport prints for people.
-type textReport struct {
-	out     io.Writer
-	restart bool
-	command string // how the user calls this binary
-	dots    bool   // a line of dots is open
-	waited  string
+// textReporter prints for people.
+type textReporter struct {
+	out        io.Writer
+	restart    bool
+	command    string // how the user calls this binary
+	dots       bool   // a line of dots is open
+	waitingFor string
 }
 
-func (r *textReport) waiting(forWhom []string) {
+func (r *textReporter) printWaiting(forWhom []string) {
 	who := strings.Join(forWhom, ", ")
-	if who != r.waited {
+	if who != r.waitingFor {
 		r.endDots()
 		fmt.Fprintf(r.out, "waiting for %s ", who)
-		r.waited, r.dots = who, true
+		r.waitingFor, r.dots = who, true
 	}
 	fmt.Fprint(r.out, ".")
 }
 
-func (r *textReport) endDots() {
+func (r *textReporter) endDots() {
 	if r.dots {
 		fmt.Fprintln(r.out)
 	}
 	r.dots = false
 }
 
-func (r *textReport) event(e Event) {
+func (r *textReporter) printEvent(e event) {
 	r.endDots()
-	r.waited = ""
-	fmt.Fprintf(r.out, "%s  %s\n", e.Time.Format("15:04:05"), e.sentence())
+	r.waitingFor = ""
+	fmt.Fprintf(r.out, "%s  %s\n", e.Time.Format("15:04:05"), e.describe())
 }
 
-func (e Event) sentence() string {
+func (e event) describe() string {
 	after := (time.Duration(e.AfterMillis) * time.Millisecond).Round(100 * time.Millisecond)
 	switch e.Kind {
-	case EventLeader:
+	case eventLeader:
 		return fmt.Sprintf("node %d leads (term %d)", e.Node, e.Term)
-	case EventNoLeader:
+	case eventNoLeader:
 		return "no leader: " + e.Reason
-	case EventStarted:
+	case eventStarted:
 		return fmt.Sprintf("node %d started again (pid %d)", e.Node, e.PID)
-	case EventDown:
+	case eventDown:
 		return fmt.Sprintf("node %d down (pid %d): %s", e.Node, e.PID, e.Reason)
-	case EventBack:
+	case eventBack:
 		return fmt.Sprintf("node %d back after %v", e.Node, after)
-	case EventNotReady:
+	case eventNotReady:
 		return fmt.Sprintf("node %d not ready: %s", e.Node, e.Reason)
-	case EventReady:
+	case eventReady:
 		return fmt.Sprintf("node %d ready again after %v", e.Node, after)
-	case EventGivenUp:
+	case eventGivenUp:
 		return fmt.Sprintf("node %d is not started again: %s", e.Node, e.Reason)
-	case EventStopping:
+	case eventStopping:
 		return "stopping all nodes"
-	case EventStopped:
+	case eventStopped:
 		return "stopped; the data stays"
 	}
 	return string(e.Kind)
 }
 
-func (r *textReport) ready(p Plan, _ uint64) {
+func (r *textReporter) printReady(p clusterPlan, _ uint64) {
 	r.endDots()
 	var b strings.Builder // one Write, so that it is never torn
 	fmt.Fprintf(&b, "\nLockstep cluster %s: %s, data in %s\n\n", p.Cluster, human.Count(len(p.Nodes), "node"), p.Dir)
@@ -133,24 +133,24 @@ func (r *textReport) ready(p Plan, _ uint64) {
 		fmt.Fprintf(t, "%d\t%s\t%s\t%s://%s\t%s\t%s\thttp://%s\t%s\t%s\n", n.ID, n.Role, pid, p.scheme(), n.HTTP, n.GRPC, n.Peer, n.Admin, logName(n.Dir), n.Etcd)
 	}
 	t.Flush()
-	b.WriteString(r.examples(p.running()))
+	b.WriteString(r.formatExamples(p.runningNodes()))
 	fmt.Fprint(r.out, b.String())
 }
 
-// DroppedLine is the line of JSON that replaces lines which were not read.
-func DroppedLine(dropped uint64) []byte {
-	line, _ := json.Marshal(Event{Time: time.Now(), Kind: EventDropped, Lines: dropped}) // an Event always has a JSON form
+// formatDroppedEvent is the line of JSON that replaces lines which were not read.
+func formatDroppedEvent(dropped uint64) []byte {
+	line, _ := json.Marshal(event{Time: time.Now(), Kind: eventDropped, Lines: dropped}) // an Event always has a JSON form
 	return append(line, '\n')
 }
 
-// examples are lines to copy; a test runs them as they stand.
-func (r *textReport) examples(p Plan) string {
+// formatExamples are lines to copy; a test runs them as they stand.
+func (r *textReporter) formatExamples(p clusterPlan) string {
 	first, last := p.Nodes[0], p.Nodes[len(p.Nodes)-1]
 	var b strings.Builder
 	fmt.Fprintf(&b, "\nTry:\n")
 	curl, grpcurl, ca := "", "-plaintext", ""
 	if p.TLS {
-		file := quote.Word(certs.CA(p.tlsDir()))
+		file := quote.Word(certs.CAFile(p.tlsDir()))
 		curl, grpcurl, ca = " --cacert "+file, "-cacert "+file, " --tls-ca "+file
 	}
 	fmt.Fprintf(&b, "  curl%s -X PUT --data-binary 'hello' %s://%s/v1/greeting\n", curl, p.scheme(), last.HTTP)
@@ -171,12 +171,12 @@ func (r *textReport) examples(p Plan) string {
 }
 
 // endpointFlag names the nodes when client commands would not find them by default.
-func endpointFlag(p Plan) string {
+func endpointFlag(p clusterPlan) string {
 	addresses := make([]string, len(p.Nodes))
 	for i, n := range p.Nodes {
 		addresses[i] = n.GRPC
 	}
-	if addresses[0] == process.Loopback(DefaultPorts.GRPC) {
+	if addresses[0] == process.Loopback(defaultPorts.GRPC) {
 		return ""
 	}
 	return " --endpoint " + strings.Join(addresses, ",")

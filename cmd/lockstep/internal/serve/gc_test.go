@@ -11,7 +11,7 @@ import (
 
 func TestGarbageIsBoundedByWhatLives(t *testing.T) {
 	for live, want := range map[uint64]uint64{0: 32, 4 << 20: 32, 32 << 20: 32, 80 << 20: 32, 1000 << 20: 400} {
-		garbage := max(live, 1<<20) * uint64(collectAt(live)) / 100 >> 20
+		garbage := max(live, 1<<20) * uint64(gcPercent(live)) / 100 >> 20
 		require.InDelta(t, want, garbage, 1, "MiB of garbage beside %d MiB", live>>20)
 	}
 }
@@ -23,11 +23,11 @@ func TestTheCollectorIsPaced(t *testing.T) {
 	defer func() { debug.SetGCPercent(percent); debug.SetMemoryLimit(limit) }()
 	once, cancel := context.WithCancel(context.Background())
 	cancel()
-	PaceCollector(once, host.Default())
+	TuneGC(once, host.Default())
 	require.Greater(t, debug.SetGCPercent(100), 100, "a small process may leave more garbage than it uses")
 	require.Less(t, debug.SetMemoryLimit(limit), limit)
 
 	t.Setenv("GOGC", "100")
-	PaceCollector(context.Background(), host.Default())
+	TuneGC(context.Background(), host.Default())
 	require.Equal(t, 100, debug.SetGCPercent(100), "who sets GOGC decides")
 }

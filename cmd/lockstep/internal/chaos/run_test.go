@@ -19,7 +19,7 @@ func TestTheCodeSaysHowARunEnded(t *testing.T) {
 		exit.Failure:   {Unchecked: []string{"the history is cut short"}, Failures: []string{"node 1 ended by itself"}},
 		exit.Threshold: {Faults: slow},
 	} {
-		s := Settings{RecoveryMax: 3 * time.Second}
-		require.Equal(t, want, exit.CodeOf(s.judge(&r, "reports")))
+		s := settings{RecoveryMax: 3 * time.Second}
+		require.Equal(t, want, exit.CodeOf(s.exitError(&r, "reports")))
 	}
 }

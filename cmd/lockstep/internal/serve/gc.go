@@ -19,26 +19,26 @@ const (
 )
 
 const (
-	paceInterval = time.Second
-	liveMetric   = "/gc/heap/live:bytes"
+	gcTuneInterval = time.Second
+	liveHeapMetric = "/gc/heap/live:bytes"
 )
 
-// PaceCollector keeps the garbage within its bounds until ctx ends, and has Go collect more eagerly near the memory limit. What the environment
+// TuneGC keeps the garbage within its bounds until ctx ends, and has Go collect more eagerly near the memory limit. What the environment
 // says (GOGC, GOMEMLIMIT) is left alone.
-func PaceCollector(ctx context.Context, c host.Config) {
+func TuneGC(ctx context.Context, c host.Config) {
 	if c, _, _ := c.WithinMemory(); c.MemoryLimit > 0 && os.Getenv("GOMEMLIMIT") == "" {
 		debug.SetMemoryLimit(int64(c.MemoryLimit) / 10 * 9)
 	}
 	if os.Getenv("GOGC") != "" {
 		return
 	}
-	tick := time.NewTicker(paceInterval)
+	tick := time.NewTicker(gcTuneInterval)
 	defer tick.Stop()
 	for set := 0; ; {
-		live := []metrics.Sample{{Name: liveMetric}}
+		live := []metrics.Sample{{Name: liveHeapMetric}}
 		metrics.Read(live)
 		// A change stops all goroutines for a moment: small ones are not worth it.
-		if wanted := collectAt(live[0].Value.Uint64()); wanted < set*9/10 || wanted > set*11/10 {
+		if wanted := gcPercent(live[0].Value.Uint64()); wanted < set*9/10 || wanted > set*11/10 {
 			debug.SetGCPercent(wanted)
 			set = wanted
 		}
@@ -50,8 +50,8 @@ func PaceCollector(ctx context.Context, c host.Config) {
 	}
 }
 
-// collectAt is how much may be allocated before the next collection, in percent of what lives.
-func collectAt(live uint64) (percent int) {
+// gcPercent is how much may be allocated before the next collection, in percent of what lives.
+func gcPercent(live uint64) (percent int) {
 	live = max(live, 1<<20)
 	return int(max(garbageMin*100/live, garbagePercent))
 }

@@ -16,12 +16,12 @@ import (
 	"github.com/spf13/cobra"
 )
 
-// simStudy gives a command that looks into one failing run its arguments and flags; run gets them checked.
-func simStudy(c *cobra.Command, check func() error, run func(*cobra.Command, Settings) error) *cobra.Command {
-	s := Settings{One: true}
+// configureAnalysisCommand gives a command that looks into one failing run its arguments and flags; run gets them checked.
+func configureAnalysisCommand(c *cobra.Command, check func() error, run func(*cobra.Command, settings) error) *cobra.Command {
+	s := settings{Single: true}
 	c.Args = cli.Args(0, 1)
 	c.RunE = func(c *cobra.Command, given []string) error {
-		if err := simStudySettings(c, &s, given); err != nil {
+		if err := completeAnalysisSettings(c, &s, given); err != nil {
 			return err
 		}
 		if err := check(); err != nil {
@@ -36,14 +36,14 @@ func simStudy(c *cobra.Command, check func() error, run func(*cobra.Command, Set
 	input.PathVar(f, &s.File, "plan", "", "the plan in this file (-: from stdin) instead of a seed's")
 	input.WordVar(f, &s.Profile, "profile", plan.Profiles[0], strings.Join(plan.Profiles, ", "))
 	f.IntVar(&s.Workers, "workers", 0, "processes that run candidates; 0: one per CPU")
-	input.PathVar(f, &s.Dir, "out", DirDefault, "directory for the results")
+	input.PathVar(f, &s.Dir, "out", defaultDir, "directory for the results")
 	input.PathVar(f, &s.JSON, "json", "", "write the result to a file, as JSON; -: to stdout, and the rest to stderr")
 	input.Optional(f, "json")
 	return c
 }
 
-// simStudySettings completes what the command line gives, and says what is wrong with it.
-func simStudySettings(c *cobra.Command, s *Settings, given []string) error {
+// completeAnalysisSettings completes what the command line gives, and says what is wrong with it.
+func completeAnalysisSettings(c *cobra.Command, s *settings, given []string) error {
 	s.Out, s.Errs, s.Command = c.OutOrStdout(), c.ErrOrStderr(), cli.ProgramName()+" sim"
 	changed := c.Flags().Changed
 	switch {
@@ -56,20 +56,20 @@ func simStudySettings(c *cobra.Command, s *Settings, given []string) error {
 	case s.Workers < 0:
 		return cli.Usagef(c, "--workers must not be negative")
 	}
-	simStandard(c, s)
+	assignStdio(c, s)
 	if len(given) > 0 {
 		var err error
-		if s.Seed, err = seedOf(c, given[0]); err != nil {
+		if s.Seed, err = parseSeed(c, given[0]); err != nil {
 			return err
 		}
 	}
 	if s.Workers == 0 {
 		s.Workers = runtime.GOMAXPROCS(0)
 	}
-	return knownProfile(c, s.Profile)
+	return validateProfile(c, s.Profile)
 }
 
-func seedOf(c *cobra.Command, text string) (uint64, error) {
+func parseSeed(c *cobra.Command, text string) (uint64, error) {
 	seed, err := input.Uint(text)
 	if err != nil {
 		return 0, cli.Usagef(c, "%q is not a seed: a number from 0 on", text)
@@ -77,11 +77,11 @@ func seedOf(c *cobra.Command, text string) (uint64, error) {
 	return seed, nil
 }
 
-// shrinkFor is how long candidates are tried when nothing else is said.
-const shrinkFor = 2 * time.Minute
+// defaultShrinkDuration is how long candidates are tried when nothing else is said.
+const defaultShrinkDuration = 2 * time.Minute
 
-func newSimShrink() *cobra.Command {
-	var o ShrinkSettings
+func newShrinkCommand() *cobra.Command {
+	var o shrinkSettings
 	c := &cobra.Command{
 		Use:   "shrink [SEED]",
 		Short: "Find the smallest plan that fails as a seed does",
@@ -92,7 +92,7 @@ Exit codes: 0 the plan is smaller, or --for or --tries are used up; 2 the seed d
 smallest plan so far is kept); 65 a plan can't be read.`,
 		Example: "  lockstep sim shrink 17\n  lockstep sim shrink --plan plan.yaml --for 10m",
 	}
-	c = simStudy(c, func() error {
+	c = configureAnalysisCommand(c, func() error {
 		switch {
 		case o.For <= 0:
 			return fmt.Errorf("--for %v is not above 0", o.For)
@@ -102,16 +102,16 @@ smallest plan so far is kept); 65 a plan can't be read.`,
 			return errors.New("--reseed must not be negative")
 		}
 		return nil
-	}, func(c *cobra.Command, s Settings) error { return Shrink(c.Context(), s, o) })
+	}, func(c *cobra.Command, s settings) error { return runShrink(c.Context(), s, o) })
 	f := c.Flags()
-	f.DurationVar(&o.For, "for", shrinkFor, "stop after this time")
+	f.DurationVar(&o.For, "for", defaultShrinkDuration, "stop after this time")
 	f.IntVar(&o.Tries, "tries", 0, "stop after this many candidates; 0: no limit")
 	f.IntVar(&o.Seeds, "reseed", 5, "once nothing else helps, also try candidates that pass with this many other seeds")
 	return c
 }
 
-func newSimLikelihood() *cobra.Command {
-	var o LikelihoodSettings
+func newLikelihoodCommand() *cobra.Command {
+	var o likelihoodSettings
 	c := &cobra.Command{
 		Use:   "likelihood [SEED]",
 		Short: "Find the moment at which a seed's failure became certain",
@@ -121,7 +121,7 @@ after it, it is certain. The share of failures is printed for each T, and writte
 Exit codes: 0 finished; 2 the seed does not fail, or the command was interrupted; 65 a plan can't be read.`,
 		Example: "  lockstep sim likelihood 17\n  lockstep sim likelihood --plan reports/sim/17-shrunk/plan.yaml --tries 100",
 	}
-	c = simStudy(c, func() error {
+	c = configureAnalysisCommand(c, func() error {
 		switch {
 		case o.Tries < 1 || o.Points < 1:
 			return errors.New("--tries and --points must be above 0")
@@ -129,7 +129,7 @@ Exit codes: 0 finished; 2 the seed does not fail, or the command was interrupted
 			return errors.New("--refine must not be negative")
 		}
 		return nil
-	}, func(c *cobra.Command, s Settings) error { return Likelihood(c.Context(), s, o) })
+	}, func(c *cobra.Command, s settings) error { return runLikelihood(c.Context(), s, o) })
 	f := c.Flags()
 	f.IntVar(&o.Tries, "tries", 20, "runs for each moment")
 	f.IntVar(&o.Points, "points", 24, "moments, evenly over the run")

@@ -36,7 +36,7 @@ func TestQuotesAndBlanksAroundEverySetting(t *testing.T) {
 func TestUpperCase(t *testing.T) {
 	t.Chdir(t.TempDir())
 	for _, s := range Settings() {
-		if s.kind != scalar || s.Key == "cluster" || s.Key == "data-dir" || slices.Contains(files, s.Key) || defaultPorts[s.Key] != "" || s.Type() == "string" && !slices.Contains(choices, s.Key) {
+		if s.kind != scalarKind || s.Key == "cluster" || s.Key == "data-dir" || slices.Contains(fileKeys, s.Key) || defaultPorts[s.Key] != "" || s.Type() == "string" && !slices.Contains(enumKeys, s.Key) {
 			continue
 		}
 		text := otherText(s)
@@ -69,8 +69,8 @@ func TestAListInOneLine(t *testing.T) {
 func TestPathsInEveryLayer(t *testing.T) {
 	t.Chdir(t.TempDir())
 	t.Setenv("HOME", "/home/ann")
-	for _, key := range append([]string{"data-dir"}, files...) {
-		s, ok := find(Settings(), key, byKey)
+	for _, key := range append([]string{"data-dir"}, fileKeys...) {
+		s, ok := findSetting(Settings(), key, byKey)
 		require.True(t, ok)
 		for _, load := range []func(path string) (Effective, error){
 			func(path string) (Effective, error) { return Load(nil, []string{s.Env + "=" + path}) },
@@ -80,7 +80,7 @@ func TestPathsInEveryLayer(t *testing.T) {
 		} {
 			e, err := load("~/x")
 			require.NoError(t, err)
-			require.Equal(t, "/home/ann/x", value(e.Config, key).String())
+			require.Equal(t, "/home/ann/x", fieldByKey(e.Config, key).String())
 			_, err = load("${HOME}/x")
 			require.ErrorContains(t, err, key+": variables are not replaced here")
 		}
@@ -91,13 +91,13 @@ func TestPathsInEveryLayer(t *testing.T) {
 
 func TestAddressesInEverySetting(t *testing.T) {
 	for key, port := range defaultPorts {
-		s, _ := find(Settings(), key, byKey)
+		s, _ := findSetting(Settings(), key, byKey)
 		for text, want := range map[string]string{
 			"127.0.0.1": "127.0.0.1:" + port, "http://127.0.0.1:5/": "127.0.0.1:5", " [::1]": "[::1]:" + port, "localhost:0": "localhost:0", ":5": ":5",
 		} {
 			e, err := Load(nil, []string{s.Env + "=" + text})
 			require.NoError(t, err, text)
-			require.Equal(t, want, value(e.Config, key).String(), text)
+			require.Equal(t, want, fieldByKey(e.Config, key).String(), text)
 		}
 		for _, text := range []string{"::1:9", "8081", "ftp://a:1", "a:http", "a b:1"} {
 			_, err := Load(nil, []string{s.Env + "=" + text})
@@ -147,11 +147,11 @@ func TestDirectoriesAndClustersThatWereTakenLiterally(t *testing.T) {
 	environ := []string{"LOCKSTEP_DATA_DIR=~/data", `LOCKSTEP_CLUSTER="prod"`}
 	e, err := Load(nil, environ)
 	require.NoError(t, err)
-	require.Equal(t, []string{"/home/ann/data", "prod", ""}, []string{e.Config.DataDir, e.Config.Cluster, e.Warning()})
+	require.Equal(t, []string{"/home/ann/data", "prod", ""}, []string{e.Config.DataDir, e.Config.Cluster, e.literalDataDirWarning()})
 
 	require.NoError(t, storage.Create(vfs.OS(), "~/data", storage.Identity{Cluster: `"prod"`, Node: 1, Instance: [16]byte{1}}))
 	e, err = Load(nil, environ)
 	require.NoError(t, err)
 	require.Equal(t, []string{"~/data", `"prod"`}, []string{e.Config.DataDir, e.Config.Cluster})
-	require.Contains(t, e.Warning(), "/~/data: move them")
+	require.Contains(t, e.literalDataDirWarning(), "/~/data: move them")
 }

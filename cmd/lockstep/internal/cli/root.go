@@ -15,8 +15,8 @@ func ApplyRules(root *cobra.Command) {
 	root.PersistentPreRunE = func(c *cobra.Command, _ []string) error {
 		return Usage(c, input.Finish(c.Flags(), c.ErrOrStderr()))
 	}
-	root.SetFlagErrorFunc(func(c *cobra.Command, err error) error { return Usage(c, plainError(err)) })
-	strict(root)
+	root.SetFlagErrorFunc(func(c *cobra.Command, err error) error { return Usage(c, simplifyFlagError(err)) })
+	makeBuiltinsStrict(root)
 	applyFlagRules(root)
 }
 
@@ -29,14 +29,14 @@ func applyFlagRules(c *cobra.Command) {
 	}
 }
 
-// strict makes cobra's own commands end with a usage error, as ours do, when they are asked for something unknown.
-func strict(root *cobra.Command) {
+// makeBuiltinsStrict makes cobra's own commands end with a usage error, as ours do, when they are asked for something unknown.
+func makeBuiltinsStrict(root *cobra.Command) {
 	root.InitDefaultHelpCmd()
 	root.InitDefaultCompletionCmd()
 	for _, c := range root.Commands() {
 		switch c.Name() {
 		case "help":
-			c.Run, c.RunE = nil, helpFor
+			c.Run, c.RunE = nil, runHelp
 		case "completion":
 			c.Args, c.Run, c.RunE = NoUnknownCommand, nil, ShowHelp
 			for _, shell := range c.Commands() {
@@ -46,8 +46,8 @@ func strict(root *cobra.Command) {
 	}
 }
 
-// helpFor shows the help of the command that the words name.
-func helpFor(help *cobra.Command, words []string) error {
+// runHelp shows the help of the command that the words name.
+func runHelp(help *cobra.Command, words []string) error {
 	c, rest, err := help.Root().Find(words)
 	if c == nil {
 		return Usage(help, err)
@@ -59,11 +59,11 @@ func helpFor(help *cobra.Command, words []string) error {
 	return c.Help()
 }
 
-// internals are the parts of a flag's error that only tell how it was parsed.
-var internals = regexp.MustCompile(`strconv\.\w+: parsing "[^"]*": |time: `)
+// parserDetails are the parts of a flag's error that only tell how it was parsed.
+var parserDetails = regexp.MustCompile(`strconv\.\w+: parsing "[^"]*": |time: `)
 
-func plainError(err error) error {
-	text := internals.ReplaceAllString(err.Error(), "")
+func simplifyFlagError(err error) error {
+	text := parserDetails.ReplaceAllString(err.Error(), "")
 	if strings.HasPrefix(text, "unknown shorthand flag") { // such as the value -1
 		text += ": write -- before arguments that begin with a dash"
 	}

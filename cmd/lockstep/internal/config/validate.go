@@ -23,16 +23,16 @@ func (e Effective) Validate() error {
 		return err
 	}
 	key, _, _ := strings.Cut(wrong.Field, "[")
-	return &Error{Place: e.Origins[key].Place, Reason: err.Error() + e.setsTLS(wrong)}
+	return &Error{Place: e.Origins[key].Place, Reason: err.Error() + e.tlsOriginHint(wrong)}
 }
 
-// setsTLS names where the other files of TLS come from when one is missing: variables that were exported for clients reach a node as well.
-func (e Effective) setsTLS(missing *host.ConfigError) (text string) {
-	if !slices.Contains(filesTLS, missing.Field) || missing.Value != "" {
+// tlsOriginHint names where the other files of TLS come from when one is missing: variables that were exported for clients reach a node as well.
+func (e Effective) tlsOriginHint(missing *host.ConfigError) (text string) {
+	if !slices.Contains(tlsFileKeys, missing.Field) || missing.Value != "" {
 		return ""
 	}
-	for _, key := range filesTLS {
-		if o := e.Origins[key]; o.Layer != Default && o.Layer != Flag && value(e.Config, key).String() != "" {
+	for _, key := range tlsFileKeys {
+		if o := e.Origins[key]; o.Layer != Default && o.Layer != Flag && fieldByKey(e.Config, key).String() != "" {
 			text += fmt.Sprintf("; %s sets %s: remove it if this node has no TLS", o.Place, key)
 		}
 	}

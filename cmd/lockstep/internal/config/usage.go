@@ -6,8 +6,8 @@ type Doc struct {
 	Range string // the values that are allowed; empty when the type says it all
 }
 
-// docs has an entry for every key; a test keeps it so. The ranges of numbers are host's: %s stands for one, and so does nothing.
-var docs = map[string]Doc{
+// settingDocs has an entry for every key; a test keeps it so. The ranges of numbers are host's: %s stands for one, and so does nothing.
+var settingDocs = map[string]Doc{
 	"cluster":  {"name of the cluster, the same on every node", "1..128 bytes"},
 	"node":     {"id of this node, as in peers", "from 1"},
 	"data-dir": {"directory of the log and the snapshots; only this node may ever use it", ""},

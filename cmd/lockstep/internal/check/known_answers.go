@@ -11,12 +11,12 @@ import (
 	"github.com/lockstepdb/lockstep/linearizability/verdict"
 )
 
-// answers checks the checker itself: files in a folder called bad must be violations of the kind that begins their names, all others
+// verifyKnownAnswers checks the checker itself: files in a folder called bad must be violations of the kind that begins their names, all others
 // must be linearizable.
-func (s *Settings) answers(all []checked) error {
+func (s *settings) verifyKnownAnswers(all []fileResult) error {
 	var wrong []error
 	for _, c := range all {
-		if err := answer(c); err != nil {
+		if err := verifyKnownAnswer(c); err != nil {
 			wrong = append(wrong, fmt.Errorf("%s: %w", c.name, err))
 		}
 	}
@@ -33,7 +33,7 @@ func (s *Settings) answers(all []checked) error {
 	return nil
 }
 
-func answer(c checked) error {
+func verifyKnownAnswer(c fileResult) error {
 	if c.err != nil {
 		return c.err
 	}
@@ -46,7 +46,7 @@ func answer(c checked) error {
 	if c.Result.Verdict != verdict.Violation {
 		return fmt.Errorf("%s, though it must be a violation", c.Result.Verdict)
 	}
-	kinds := kindsOf(c.Result)
+	kinds := violationKinds(c.Result)
 	name := filepath.Base(c.name)
 	if slices.ContainsFunc(kinds, func(k verdict.Kind) bool { return strings.HasPrefix(name, string(k)) }) {
 		return nil
@@ -54,7 +54,7 @@ func answer(c checked) error {
 	return fmt.Errorf("a violation, but not the one in its name: %v", kinds)
 }
 
-func kindsOf(r verdict.Result) []verdict.Kind {
+func violationKinds(r verdict.Result) []verdict.Kind {
 	var kinds []verdict.Kind
 	for _, c := range r.Contradictions {
 		kinds = append(kinds, c.Kind)

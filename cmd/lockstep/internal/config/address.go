@@ -14,17 +14,17 @@ import (
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/input"
 )
 
-// filesTLS are set together, or none of them.
-var filesTLS = []string{"tls.certificate", "tls.key", "tls.ca"}
+// tlsFileKeys are set together, or none of them.
+var tlsFileKeys = []string{"tls.certificate", "tls.key", "tls.ca"}
 
-// files are the settings that name a file.
-var files = append([]string{"server.access-file"}, filesTLS...)
+// fileKeys are the settings that name a file.
+var fileKeys = append([]string{"server.access-file"}, tlsFileKeys...)
 
 // defaultPorts are those of addresses that are given without one.
 var defaultPorts = map[string]string{"http-address": "8081", "grpc-address": "9081", "peer-address": "16801", "admin-address": "16901", "etcd-address": "2379"}
 
-// readAddress reads the address of a setting as people type it. host.Config validates an empty one.
-func readAddress(text, key string) (string, error) {
+// parseAddress reads the address of a setting as people type it. host.Config validates an empty one.
+func parseAddress(text, key string) (string, error) {
 	if text == "" {
 		return "", nil
 	}
@@ -32,13 +32,13 @@ func readAddress(text, key string) (string, error) {
 	return e.Address, err
 }
 
-// asksFor finds the schemes of addresses that say whether to speak TLS.
-var asksFor = regexp.MustCompile(`(?i)(?:^|[^a-z])(?:http|grpc)(s?)://`)
+// urlScheme finds the schemes of addresses that say whether to speak TLS.
+var urlScheme = regexp.MustCompile(`(?i)(?:^|[^a-z])(?:http|grpc)(s?)://`)
 
 // checkSchemes refuses addresses whose scheme contradicts the settings of TLS.
 func (e Effective) checkSchemes() error {
 	for _, s := range Settings() {
-		for _, asked := range asksFor.FindAllStringSubmatch(e.addresses[s.Key], -1) {
+		for _, asked := range urlScheme.FindAllStringSubmatch(e.addresses[s.Key], -1) {
 			wrong := func(reason string) error { return &Error{Place: e.Origins[s.Key].Place, Key: s.Key, Reason: reason} }
 			switch secured := asked[1] != ""; {
 			case secured && s.Key == "admin-address":
@@ -53,16 +53,16 @@ func (e Effective) checkSchemes() error {
 	return nil
 }
 
-// isNodes says that a directory is a node's.
-func isNodes(dir string) bool {
+// isNodeDir says that a directory is a node's.
+func isNodeDir(dir string) bool {
 	_, err := storage.Inspect(vfs.OS(), dir)
 	return !errors.Is(err, fs.ErrNotExist)
 }
 
-// nameAsMade reads the cluster's name. Earlier releases took quotes around it for a part of it: a directory that was made so keeps its name.
+// normalizeClusterName reads the cluster's name. Earlier releases took quotes around it for a part of it: a directory that was made so keeps its name.
 // So does one whose name is not UTF-8, which gRPC can't send and a new cluster must not have.
-func (e *Effective) nameAsMade() error {
-	name := input.Text(e.Config.Cluster)
+func (e *Effective) normalizeClusterName() error {
+	name := input.Unquote(e.Config.Cluster)
 	if name == e.Config.Cluster && utf8.ValidString(name) {
 		return nil
 	}
@@ -76,9 +76,9 @@ func (e *Effective) nameAsMade() error {
 	return nil
 }
 
-// Warning says that the data directory is one that an earlier release made by taking its name literally; empty otherwise.
-func (e Effective) Warning() string {
-	today, literal := input.Literal(e.Config.DataDir)
+// literalDataDirWarning says that the data directory is one that an earlier release made by taking its name literally; empty otherwise.
+func (e Effective) literalDataDirWarning() string {
+	today, literal := input.WasTakenLiterally(e.Config.DataDir)
 	if !literal {
 		return ""
 	}

@@ -10,20 +10,20 @@ import (
 
 // ChoiceVar defines a flag that takes one of a few words, in any case. Its default is empty.
 func ChoiceVar(flags *pflag.FlagSet, to *string, name string, words []string, usage string) {
-	flags.Var(choice{to, words}, name, usage)
+	flags.Var(choiceValue{to, words}, name, usage)
 }
 
-type choice struct {
+type choiceValue struct {
 	to    *string
 	words []string
 }
 
-func (c choice) String() string { return *c.to }
+func (c choiceValue) String() string { return *c.to }
 
-func (c choice) Type() string { return "string" }
+func (c choiceValue) Type() string { return "string" }
 
-func (c choice) Set(text string) error {
-	word := strings.ToLower(Text(text))
+func (c choiceValue) Set(text string) error {
+	word := strings.ToLower(Unquote(text))
 	if !slices.Contains(c.words, word) {
 		return fmt.Errorf("use one of %s", strings.Join(c.words, ", "))
 	}

@@ -12,8 +12,8 @@ const (
 	stateStopping = "STOPPING=1"
 )
 
-// notify tells systemd how the process is, if systemd wants to know: a unit of Type=notify counts as started then.
-func notify(state string, log *slog.Logger) {
+// notifySystemd tells systemd how the process is, if systemd wants to know: a unit of Type=notify counts as started then.
+func notifySystemd(state string, log *slog.Logger) {
 	name := os.Getenv("NOTIFY_SOCKET")
 	if name == "" {
 		return

@@ -14,12 +14,12 @@ import (
 	"github.com/lockstepdb/lockstep/linearizability/readers"
 )
 
-// inFolder are the names that a history has in the folder of its run.
-var inFolder = []string{"history.jsonl", "history.edn", "history.txt"}
+// historyFileNames are the names that a history has in the folder of its run.
+var historyFileNames = []string{"history.jsonl", "history.edn", "history.txt"}
 
-// read returns the history that an argument names.
-func (s *Settings) read(ctx context.Context, name string, p *meter) (*history.History, error) {
-	h, err := s.open(source{ctx, p}, name)
+// readHistory returns the history that an argument names.
+func (s *settings) readHistory(ctx context.Context, name string, p *progressMeter) (*history.History, error) {
+	h, err := s.readPath(readMonitor{ctx, p}, name)
 	if err != nil {
 		return nil, err
 	}
@@ -30,49 +30,49 @@ func (s *Settings) read(ctx context.Context, name string, p *meter) (*history.Hi
 	return h, nil
 }
 
-// guessFor returns the guess that is stored next to the history that an argument names, if the check can use one.
-func guessFor(name string, h *history.History) (map[int]uint64, error) {
+// readGuess returns the guess that is stored next to the history that an argument names, if the check can use one.
+func readGuess(name string, h *history.History) (map[int]uint64, error) {
 	if name == "-" || !h.Origin.Transactions {
 		return nil, nil
 	}
 	if at, err := os.Stat(name); err == nil && at.IsDir() {
-		name = filepath.Join(name, inFolder[0])
+		name = filepath.Join(name, historyFileNames[0])
 	}
 	guess, err := linearizability.ReadGuess(name, h)
 	return guess, exit.Wrap(exit.BadData, "remove the file to check without it", err)
 }
 
-func (s *Settings) open(from source, name string) (*history.History, error) {
+func (s *settings) readPath(from readMonitor, name string) (*history.History, error) {
 	if name == "-" {
-		return s.parse(from.of(s.In), "standard input")
+		return s.parse(from.wrap(s.In), "standard input")
 	}
 	at, err := os.Stat(name)
 	if err == nil && at.IsDir() {
-		return s.folder(from, name)
+		return s.readDir(from, name)
 	}
-	return s.file(from, name)
+	return s.readFile(from, name)
 }
 
-func (s *Settings) file(from source, name string) (*history.History, error) {
+func (s *settings) readFile(from readMonitor, name string) (*history.History, error) {
 	f, err := os.Open(name)
 	if err != nil {
 		return nil, exit.Wrap(exit.BadData, "", err)
 	}
 	defer f.Close()
-	return s.parse(from.of(f), name)
+	return s.parse(from.wrap(f), name)
 }
 
-func (s *Settings) parse(r io.Reader, name string) (*history.History, error) {
+func (s *settings) parse(r io.Reader, name string) (*history.History, error) {
 	h, err := readers.Read(r, readers.Options{Format: s.Format, Model: s.Model, File: name})
 	return h, exit.Wrap(exit.BadData, "", err)
 }
 
-// folder reads the history of a run that is kept in a folder.
-func (s *Settings) folder(from source, dir string) (*history.History, error) {
-	for _, name := range inFolder {
+// readDir reads the history of a run that is kept in a folder.
+func (s *settings) readDir(from readMonitor, dir string) (*history.History, error) {
+	for _, name := range historyFileNames {
 		file := filepath.Join(dir, name)
 		if _, err := os.Stat(file); err == nil {
-			return s.file(from, file)
+			return s.readFile(from, file)
 		}
 	}
 	clients, err := readers.EtcdRunFiles(os.DirFS(dir))
@@ -80,7 +80,7 @@ func (s *Settings) folder(from source, dir string) (*history.History, error) {
 		return nil, exit.Wrap(exit.BadData, "", err)
 	}
 	if len(clients) == 0 {
-		return nil, exit.New(exit.BadData, "name a file", "%s holds no history: none of %v, nor client-*/operations.json", dir, inFolder)
+		return nil, exit.New(exit.BadData, "name a file", "%s holds no history: none of %v, nor client-*/operations.json", dir, historyFileNames)
 	}
 	if s.Format != "auto" && s.Format != "etcd-robustness" {
 		return nil, exit.New(exit.BadData, "", "%s is a run of etcd's robustness tests, not %s", dir, s.Format)
@@ -92,30 +92,30 @@ func (s *Settings) folder(from source, dir string) (*history.History, error) {
 	return h, nil
 }
 
-// source is what files are read through: reading is counted, and ends when ctx does.
-type source struct {
-	ctx context.Context
-	p   *meter
+// readMonitor is what files are read through: reading is counted, and ends when ctx does.
+type readMonitor struct {
+	ctx   context.Context
+	meter *progressMeter
 }
 
-func (s source) of(r io.Reader) io.Reader { return &watched{s, r} }
+func (s readMonitor) wrap(r io.Reader) io.Reader { return &monitoredReader{s, r} }
 
-type watched struct {
-	source
+type monitoredReader struct {
+	readMonitor
 	r io.Reader
 }
 
-func (w *watched) Read(b []byte) (int, error) {
+func (w *monitoredReader) Read(b []byte) (int, error) {
 	if err := w.ctx.Err(); err != nil {
 		return 0, err
 	}
 	n, err := w.r.Read(b)
-	w.p.bytes(n)
+	w.meter.addBytes(n)
 	return n, err
 }
 
-// unreadable returns why a file can't be read, without its name where that is printed next to it.
-func unreadable(err error) string {
+// formatReadError returns why a file can't be read, without its name where that is printed next to it.
+func formatReadError(err error) string {
 	var bad *readers.Error
 	if !errors.As(err, &bad) {
 		return err.Error()

@@ -10,11 +10,11 @@ func TestPublicSettings(t *testing.T) {
 	e, err := Load(flagSet(t, "--tls-key", "/run/secrets/one.pem", "--tls-certificate", "one.pem", "--server-cors-origin", "https://me:pass@example.org,https://example.org"), []string{"LOCKSTEP_RAFT_TICK=77ms"})
 	require.NoError(t, err)
 	shown, from := map[string]string{}, map[string]string{}
-	for _, s := range e.Public() {
+	for _, s := range e.StatusPageSettings() {
 		shown[s.Key], from[s.Key] = s.Value, s.From
 	}
 	require.Len(t, shown, len(Settings()))
-	require.Equal(t, hidden, shown["tls.key"])
+	require.Equal(t, redactedText, shown["tls.key"])
 	require.Equal(t, "one.pem", shown["tls.certificate"])
 	require.NotContains(t, shown["server.cors-origins"], "pass")
 	require.Contains(t, shown["server.cors-origins"], "\nhttps://example.org")
@@ -28,6 +28,6 @@ func TestPublicSettings(t *testing.T) {
 // Settings that are yet to come are judged by their names.
 func TestConfidentialNames(t *testing.T) {
 	for name, want := range map[string]bool{"key": true, "headers": true, "api-key": true, "token": true, "client-secret": true, "passwords": true, "key-bytes-max": false, "keys-max": false, "monkey": false} {
-		require.Equal(t, want, confidential.MatchString(name), name)
+		require.Equal(t, want, secretKeyPattern.MatchString(name), name)
 	}
 }

@@ -10,42 +10,42 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// story drives a watch over three nodes with a clock of its own.
-type story struct {
+// monitorFixture drives a watch over three nodes with a clock of its own.
+type monitorFixture struct {
 	t   *testing.T
-	w   *watch
+	w   *monitor
 	now time.Time
 	got []string
 }
 
-func newStory(t *testing.T) *story {
-	p, err := newPlan(newMemory(Wish{}), "/data")
+func newMonitorFixture(t *testing.T) *monitorFixture {
+	p, err := newPlan(newManifest(overrides{}), "/data")
 	require.NoError(t, err)
 	now := time.Date(2026, 1, 1, 12, 0, 0, 0, time.UTC)
-	return &story{t: t, w: newWatch(p, now), now: now}
+	return &monitorFixture{t: t, w: newMonitor(p, now), now: now}
 }
 
-func (s *story) note(events ...Event) {
+func (s *monitorFixture) note(events ...event) {
 	for _, e := range events {
-		s.got = append(s.got, e.sentence())
+		s.got = append(s.got, e.describe())
 	}
 }
 
-func (s *story) says(id uint64, ready bool, leader, term uint64) {
-	s.note(s.w.observed(id, observation{ready: ready, leader: leader, term: term}, s.now)...)
+func (s *monitorFixture) says(id uint64, ready bool, leader, term uint64) {
+	s.note(s.w.recordObservation(id, observation{ready: ready, leader: leader, term: term}, s.now)...)
 }
 
-func (s *story) silent(id uint64) {
-	s.note(s.w.observed(id, observation{err: errors.New("refused")}, s.now)...)
+func (s *monitorFixture) silent(id uint64) {
+	s.note(s.w.recordObservation(id, observation{err: errors.New("refused")}, s.now)...)
 }
 
-func (s *story) expect(sentences ...string) {
+func (s *monitorFixture) expect(sentences ...string) {
 	s.t.Helper()
 	require.Equal(s.t, sentences, s.got)
 	s.got = nil
 }
 
-func (s *story) up() {
+func (s *monitorFixture) up() {
 	for id := uint64(1); id <= 3; id++ {
 		s.says(id, true, 2, 3)
 	}
@@ -53,30 +53,30 @@ func (s *story) up() {
 }
 
 func TestServingIsTheLeadersOwnWord(t *testing.T) {
-	s := newStory(t)
-	require.Zero(t, s.w.serving())
-	require.Len(t, s.w.waitedFor(), 3)
+	s := newMonitorFixture(t)
+	require.Zero(t, s.w.readyLeader())
+	require.Len(t, s.w.unreadyNodes(), 3)
 	s.says(1, true, 2, 3)
-	require.Zero(t, s.w.serving(), "only node 1 says so")
+	require.Zero(t, s.w.readyLeader(), "only node 1 says so")
 	s.says(2, false, 2, 3)
-	require.Zero(t, s.w.serving(), "the leader is not ready")
+	require.Zero(t, s.w.readyLeader(), "the leader is not ready")
 	s.says(2, true, 2, 3)
-	require.EqualValues(t, 2, s.w.serving())
-	require.Equal(t, []string{"node 3 (it does not answer)"}, s.w.waitedFor())
+	require.EqualValues(t, 2, s.w.readyLeader())
+	require.Equal(t, []string{"node 3 (it does not answer)"}, s.w.unreadyNodes())
 }
 
 func TestALeaderIsKilledAndComesBack(t *testing.T) {
-	s := newStory(t)
+	s := newMonitorFixture(t)
 	s.up()
-	s.note(s.w.ended(2, 11, "killed by signal 9 (killed)", s.now))
+	s.note(s.w.recordExit(2, 11, "killed by signal 9 (killed)", s.now))
 	s.says(2, true, 2, 3) // an answer that was on its way
-	require.Zero(t, s.w.serving())
+	require.Zero(t, s.w.readyLeader())
 	s.now = s.now.Add(time.Second)
 	s.says(1, true, 3, 4)
 	s.says(3, true, 3, 4)
 	s.expect("node 2 down (pid 11): killed by signal 9 (killed)", "node 3 leads (term 4)")
 	s.now = s.now.Add(time.Second)
-	s.note(s.w.started(2, 12, s.now))
+	s.note(s.w.recordStart(2, 12, s.now))
 	s.silent(2)
 	s.now = s.now.Add(time.Second)
 	s.says(2, true, 3, 4)
@@ -84,7 +84,7 @@ func TestALeaderIsKilledAndComesBack(t *testing.T) {
 }
 
 func TestAnOldTermIsNoNews(t *testing.T) {
-	s := newStory(t)
+	s := newMonitorFixture(t)
 	s.up()
 	s.says(1, true, 1, 2)
 	s.says(3, false, 0, 9)
@@ -92,19 +92,19 @@ func TestAnOldTermIsNoNews(t *testing.T) {
 }
 
 func TestAShortHiccupIsNoEvent(t *testing.T) {
-	s := newStory(t)
+	s := newMonitorFixture(t)
 	s.up()
 	s.silent(3)
-	s.now = s.now.Add(unreadyPatience / 2)
+	s.now = s.now.Add(unreadyThreshold / 2)
 	s.says(3, true, 2, 3)
 	s.expect()
 }
 
 func TestANodeThatStaysUnready(t *testing.T) {
-	s := newStory(t)
+	s := newMonitorFixture(t)
 	s.up()
 	s.silent(3)
-	s.now = s.now.Add(unreadyPatience)
+	s.now = s.now.Add(unreadyThreshold)
 	s.says(1, true, 2, 3)
 	s.silent(3)
 	s.silent(3)
@@ -114,12 +114,12 @@ func TestANodeThatStaysUnready(t *testing.T) {
 }
 
 func TestNoLeaderIsToldOnce(t *testing.T) {
-	s := newStory(t)
+	s := newMonitorFixture(t)
 	s.up()
-	s.note(s.w.ended(1, 10, "x", s.now), s.w.ended(2, 11, "x", s.now))
+	s.note(s.w.recordExit(1, 10, "x", s.now), s.w.recordExit(2, 11, "x", s.now))
 	s.got = nil
 	for range 3 {
-		s.now = s.now.Add(leaderlessPatience)
+		s.now = s.now.Add(leaderlessThreshold)
 		s.says(3, true, 0, 3)
 	}
 	s.expect("no leader: 1 of 3 nodes run, 2 are needed")
@@ -128,17 +128,17 @@ func TestNoLeaderIsToldOnce(t *testing.T) {
 }
 
 func TestReportForPeople(t *testing.T) {
-	p, err := newPlan(newMemory(Wish{}), "/data")
+	p, err := newPlan(newManifest(overrides{}), "/data")
 	require.NoError(t, err)
 	p.Nodes[0].PID, p.Nodes[0].Role = 4710, "follower"
 	p.Nodes[1].PID, p.Nodes[1].Role = 4711, "leader"
 	p.Nodes[2].Role = "down"
 	var out bytes.Buffer
-	r := &textReport{out: &out, restart: true, command: "bin/lockstep"}
-	r.waiting([]string{"node 1 (x)"})
-	r.waiting([]string{"node 1 (x)"})
-	r.ready(p, 2)
-	r.event(Event{Time: time.Date(2026, 1, 1, 12, 0, 0, 0, time.UTC), Kind: EventStopped})
+	r := &textReporter{out: &out, restart: true, command: "bin/lockstep"}
+	r.printWaiting([]string{"node 1 (x)"})
+	r.printWaiting([]string{"node 1 (x)"})
+	r.printReady(p, 2)
+	r.printEvent(event{Time: time.Date(2026, 1, 1, 12, 0, 0, 0, time.UTC), Kind: eventStopped})
 	text := out.String()
 	require.Contains(t, text, "waiting for node 1 (x) ..\n")
 	require.Regexp(t, `(?m)^2 +leader +4711 +http://127.0.0.1:8082 `, text)
@@ -151,13 +151,13 @@ func TestReportForPeople(t *testing.T) {
 }
 
 func TestReportForPrograms(t *testing.T) {
-	p, err := newPlan(newMemory(Wish{Nodes: 1}), "/data")
+	p, err := newPlan(newManifest(overrides{Nodes: 1}), "/data")
 	require.NoError(t, err)
 	p.Nodes[0].PID, p.Nodes[0].Role = 5, "leader"
 	var out bytes.Buffer
-	r := &jsonReport{out: &out}
-	r.event(Event{Kind: EventLeader, Node: 1, Term: 2})
-	r.ready(p, 1)
+	r := &jsonReporter{out: &out}
+	r.printEvent(event{Kind: eventLeader, Node: 1, Term: 2})
+	r.printReady(p, 1)
 	lines := strings.Split(out.String(), "\n")
 	require.Equal(t, `{"nodes":[{"id":1,"pid":5,"role":"leader","http":"127.0.0.1:8081","grpc":"127.0.0.1:9081","peer":"127.0.0.1:16801","admin":"127.0.0.1:16901","dir":"/data/node-1"}],"leader":1}`, lines[0])
 	require.Contains(t, lines[1], `"event":"leader"`)

@@ -1,0 +1,206 @@
+package up
+
+import (
+	"fmt"
+	"time"
+
+	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/cli"
+	"google.golang.org/grpc/codes"
+	"google.golang.org/grpc/status"
+)
+
+// eventKind says what happened, as the JSON lines name it.
+type eventKind string
+
+const (
+	eventLeader   eventKind = "leader"    // Node leads in Term
+	eventNoLeader eventKind = "no_leader" // no node has led for a while
+	eventStarted  eventKind = "started"   // Node was started again, as PID
+	eventDown     eventKind = "down"      // Node's process ended, for Reason
+	eventBack     eventKind = "back"      // Node serves again, AfterMillis after it went down
+	eventNotReady eventKind = "not_ready" // Node runs but has not been ready for a while, for Reason
+	eventReady    eventKind = "ready"     // Node is ready again
+	eventGivenUp  eventKind = "given_up"  // Node is not started again, for Reason
+	eventStopping eventKind = "stopping"  // all nodes were told to stop
+	eventStopped  eventKind = "stopped"   // all nodes have ended
+	eventDropped  eventKind = "dropped"   // Lines were not read and dropped
+)
+
+// event is one line that the user sees.
+type event struct {
+	Time        time.Time `json:"time"`
+	Kind        eventKind `json:"event"`
+	Node        uint64    `json:"node,omitempty"`
+	PID         int       `json:"pid,omitempty"`
+	Term        uint64    `json:"term,omitempty"`
+	Reason      string    `json:"reason,omitempty"`
+	AfterMillis int64     `json:"after_ms,omitempty"`
+	Lines       uint64    `json:"lines,omitempty"`
+}
+
+const (
+	// unreadyThreshold is how long a running node may be unready before that is an event: an election is none.
+	unreadyThreshold = 3 * time.Second
+	// leaderlessThreshold is the same for a cluster without a leader.
+	leaderlessThreshold = 3 * time.Second
+)
+
+// observation is what a node said of itself, or why it did not answer.
+type observation struct {
+	ready        bool
+	role         string
+	leader, term uint64
+	err          error
+}
+
+func (o observation) unreadyReason() string {
+	switch {
+	case status.Code(o.err) == codes.Unauthenticated:
+		return "it has an access list: set " + cli.TokenVariable
+	case o.err != nil:
+		return "it does not answer"
+	case o.leader == 0:
+		return "it knows no leader"
+	}
+	return "it is not caught up"
+}
+
+// monitor turns what happens to the nodes into events. It has no clock and no goroutine: the caller passes the time.
+type monitor struct {
+	nodes              map[uint64]*nodeState
+	leader, term       uint64
+	leaderSeenAt       time.Time // when a node last reported a leader
+	leaderlessReported bool      // and that was told
+}
+
+// nodeState is what is known of one node. down and unready are zero when they do not apply.
+type nodeState struct {
+	running         bool
+	last            observation
+	wasReady        bool      // it was ready at least once
+	downSince       time.Time // since when its process is gone or not back yet
+	unreadySince    time.Time // since when it is unready
+	unreadyReported bool      // unready was told
+}
+
+func newMonitor(p clusterPlan, now time.Time) *monitor {
+	w := &monitor{nodes: map[uint64]*nodeState{}, leaderSeenAt: now}
+	for _, n := range p.Nodes {
+		w.nodes[n.ID] = &nodeState{running: true, last: observation{err: fmt.Errorf("not asked yet")}}
+	}
+	return w
+}
+
+// recordStart notes that a node's process was started again.
+func (w *monitor) recordStart(id uint64, pid int, now time.Time) event {
+	n := w.nodes[id]
+	n.running, n.unreadySince, n.unreadyReported = true, time.Time{}, false
+	return event{Time: now, Kind: eventStarted, Node: id, PID: pid}
+}
+
+// recordExit notes that a node's process is gone.
+func (w *monitor) recordExit(id uint64, pid int, reason string, now time.Time) event {
+	n := w.nodes[id]
+	n.running, n.last = false, observation{err: fmt.Errorf("not running")}
+	n.unreadySince, n.unreadyReported = time.Time{}, false
+	if n.downSince.IsZero() {
+		n.downSince = now
+	}
+	return event{Time: now, Kind: eventDown, Node: id, PID: pid, Reason: reason}
+}
+
+// recordObservation takes a node's own view and returns what is new in it.
+func (w *monitor) recordObservation(id uint64, o observation, now time.Time) []event {
+	n := w.nodes[id]
+	if !n.running {
+		return nil // an answer from before its end
+	}
+	n.last = o
+	events := w.trackLeader(o, now)
+	if o.ready {
+		return append(events, n.markReady(id, now)...)
+	}
+	return append(events, n.markUnready(id, now)...)
+}
+
+// trackLeader follows the highest term in which a node knows a leader.
+func (w *monitor) trackLeader(o observation, now time.Time) []event {
+	if o.err == nil && o.leader != 0 && o.term >= w.term {
+		w.leaderSeenAt, w.leaderlessReported = now, false
+		if o.term > w.term {
+			w.leader, w.term = o.leader, o.term
+			return []event{{Time: now, Kind: eventLeader, Node: o.leader, Term: o.term}}
+		}
+	}
+	if !w.leaderlessReported && w.term != 0 && now.Sub(w.leaderSeenAt) >= leaderlessThreshold {
+		w.leaderlessReported = true
+		return []event{{Time: now, Kind: eventNoLeader, Reason: w.describeQuorum()}}
+	}
+	return nil
+}
+
+func (w *monitor) describeQuorum() string {
+	running := 0
+	for _, n := range w.nodes {
+		if n.running {
+			running++
+		}
+	}
+	return fmt.Sprintf("%d of %d nodes run, %d are needed", running, len(w.nodes), len(w.nodes)/2+1)
+}
+
+func (n *nodeState) markReady(id uint64, now time.Time) []event {
+	defer func() {
+		n.wasReady, n.downSince, n.unreadySince, n.unreadyReported = true, time.Time{}, time.Time{}, false
+	}()
+	switch {
+	case !n.downSince.IsZero():
+		return []event{{Time: now, Kind: eventBack, Node: id, AfterMillis: now.Sub(n.downSince).Milliseconds()}}
+	case n.unreadyReported:
+		return []event{{Time: now, Kind: eventReady, Node: id, AfterMillis: now.Sub(n.unreadySince).Milliseconds()}}
+	}
+	return nil
+}
+
+func (n *nodeState) markUnready(id uint64, now time.Time) []event {
+	if n.unreadySince.IsZero() {
+		n.unreadySince = now
+	}
+	if !n.wasReady || n.unreadyReported || now.Sub(n.unreadySince) < unreadyThreshold {
+		return nil
+	}
+	n.unreadyReported = true
+	return []event{{Time: now, Kind: eventNotReady, Node: id, Reason: n.last.unreadyReason()}}
+}
+
+// readyLeader returns the node that leads and is ready to serve by its own account, 0 if there is none.
+func (w *monitor) readyLeader() uint64 {
+	for id, n := range w.nodes {
+		if n.running && n.last.ready && n.last.leader == id && n.last.term == w.term {
+			return id
+		}
+	}
+	return 0
+}
+
+// role is what a node said of itself last.
+func (w *monitor) role(id uint64) string {
+	switch n := w.nodes[id]; {
+	case !n.running:
+		return "down"
+	case n.last.role != "":
+		return n.last.role
+	}
+	return "unknown"
+}
+
+// unreadyNodes lists the nodes that are not ready, in ascending order, and why.
+func (w *monitor) unreadyNodes() []string {
+	var list []string
+	for id := uint64(1); id <= uint64(len(w.nodes)); id++ {
+		if n := w.nodes[id]; n.running && !n.last.ready {
+			list = append(list, fmt.Sprintf("node %d (%s)", id, n.last.unreadyReason()))
+		}
+	}
+	return list
+}

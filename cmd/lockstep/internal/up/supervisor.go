@@ -1,0 +1,299 @@
+package up
+
+import (
+	"context"
+	"fmt"
+	"io"
+	"os"
+	"path/filepath"
+	"syscall"
+	"time"
+
+	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/exit"
+	"github.com/lockstepdb/lockstep/internal/lib/process"
+)
+
+const (
+	// restartDelay is how long a dead node stays down.
+	restartDelay = 2 * time.Second
+	// stopTimeoutMax bounds the graceful stop of all nodes; those that are left are killed.
+	stopTimeoutMax = 15 * time.Second
+	// waitingMessageDelay is when the user begins to see for whom Run waits.
+	waitingMessageDelay = 2 * time.Second
+	// stragglerTimeout is how long Run waits for the other nodes once a leader serves.
+	stragglerTimeout = 5 * time.Second
+)
+
+// options of Run.
+type options struct {
+	overrides
+	Dir       string
+	NoRestart bool
+	JSON      bool
+	Binary    string // the lockstep binary to run the nodes with
+	Command   string // how the user called it, for the examples
+	Out       io.Writer
+}
+
+// runCluster starts the cluster, follows it and stops it when ctx ends. It returns nil after a stop that was asked for.
+func runCluster(ctx context.Context, o options) error {
+	d, p, err := prepare(o)
+	if err != nil {
+		return err
+	}
+	if d.manifest.Ports.Etcd == 0 {
+		var release func()
+		if p, release, err = p.findEtcdPorts(defaultEtcdPort); err != nil {
+			return err
+		}
+		defer release()
+	}
+	unlock, err := d.claim()
+	if err != nil {
+		return err
+	}
+	defer unlock()
+	s := newSupervisor(o, d, p)
+	defer s.killAll()
+	if err := s.startAll(); err != nil {
+		return err
+	}
+	return s.supervise(ctx)
+}
+
+// prepare makes every check, and writes nothing.
+func prepare(o options) (d directory, p clusterPlan, err error) {
+	if o.Dir == "" {
+		return d, p, exit.New(exit.Usage, "name a directory with --dir", "no directory")
+	}
+	dir, err := filepath.Abs(o.Dir)
+	if err != nil {
+		return d, p, err
+	}
+	d, err = inspectDirectory(dir, o.overrides)
+	if err != nil {
+		return d, p, err
+	}
+	p, err = newPlan(d.manifest, dir)
+	if err != nil {
+		return d, p, err
+	}
+	p = p.withMemoryShare()
+	if err := checkIdentities(p); err != nil {
+		return d, p, err
+	}
+	for _, n := range p.Nodes {
+		if err := validateServeArgs(p.serveArgs(n)[1:]); err != nil {
+			return d, p, err
+		}
+	}
+	return d, p, p.checkPortsFree()
+}
+
+// supervisor owns the processes. Only the goroutine of Run touches its fields; the others send on the channels.
+type supervisor struct {
+	options      options
+	directory    directory
+	plan         clusterPlan
+	reporter     reporter
+	monitor      *monitor
+	processes    map[uint64]*process.Process
+	givenUp      map[uint64]bool // nodes that cannot run
+	probeResults chan probeResult
+	exits        chan nodeExit
+	restarts     chan uint64
+	isReady      bool
+	startedAt    time.Time
+	leaderSince  time.Time // since when a leader serves and Run waits for stragglers
+	lastDotAt    time.Time // when the last dot was printed
+	stopped      chan struct{}
+}
+
+type nodeExit struct {
+	id  uint64
+	pid int
+	process.Ending
+}
+
+func newSupervisor(o options, d directory, p clusterPlan) *supervisor {
+	now := time.Now()
+	s := &supervisor{
+		options: o, directory: d, plan: p, monitor: newMonitor(p, now), startedAt: now,
+		processes: map[uint64]*process.Process{}, givenUp: map[uint64]bool{},
+		probeResults: make(chan probeResult), exits: make(chan nodeExit), restarts: make(chan uint64),
+		stopped: make(chan struct{}),
+	}
+	s.reporter = &textReporter{out: o.Out, restart: !o.NoRestart, command: o.Command}
+	if o.JSON {
+		s.reporter = &jsonReporter{out: o.Out}
+	}
+	return s
+}
+
+func (s *supervisor) startAll() error {
+	for i := range s.plan.Nodes {
+		if err := s.start(&s.plan.Nodes[i]); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func (s *supervisor) start(n *plannedNode) error {
+	p, err := startNodeProcess(s.options.Binary, s.plan.serveArgs(*n), os.Environ(), n.Dir)
+	if err != nil {
+		return exit.Wrap(exit.Failure, "", fmt.Errorf("start node %d: %w", n.ID, err))
+	}
+	n.PID = p.PID
+	s.processes[n.ID] = p
+	id := n.ID
+	go func() {
+		e := nodeExit{id, p.PID, p.Ending()}
+		select {
+		case s.exits <- e:
+		case <-s.stopped:
+		}
+	}()
+	return nil
+}
+
+// supervise is the loop: it ends when ctx does, or when the cluster cannot come up.
+func (s *supervisor) supervise(ctx context.Context) error {
+	defer close(s.stopped)
+	probes, cancel := context.WithCancel(ctx)
+	defer cancel()
+	security, err := s.plan.dialOptions()
+	if err != nil {
+		return err
+	}
+	for _, n := range s.plan.Nodes {
+		go probeNode(probes, n, security, s.probeResults)
+	}
+	for {
+		var err error
+		select {
+		case <-ctx.Done():
+			s.stop()
+			return nil
+		case a := <-s.probeResults:
+			s.reportEvents(s.monitor.recordObservation(a.id, a.observation, time.Now())...)
+			err = s.announceIfReady(time.Now())
+		case e := <-s.exits:
+			err = s.handleExit(e)
+		case id := <-s.restarts:
+			err = s.restart(id)
+		}
+		if err != nil {
+			s.stop()
+			return err
+		}
+	}
+}
+
+func (s *supervisor) reportEvents(events ...event) {
+	for _, e := range events {
+		s.reporter.printEvent(e)
+	}
+}
+
+// announceIfReady announces the cluster once a leader serves and the others do, or had their time.
+func (s *supervisor) announceIfReady(now time.Time) error {
+	if s.isReady {
+		return nil
+	}
+	leader, waited := s.monitor.readyLeader(), s.monitor.unreadyNodes()
+	if leader != 0 && s.leaderSince.IsZero() {
+		s.leaderSince = now
+	}
+	if leader != 0 && (len(waited) == 0 || now.Sub(s.leaderSince) > stragglerTimeout) {
+		return s.announceReady(leader)
+	}
+	if now.Sub(s.startedAt) >= waitingMessageDelay && now.Sub(s.lastDotAt) >= time.Second && len(waited) > 0 {
+		s.lastDotAt = now
+		s.reporter.printWaiting(waited)
+	}
+	return nil
+}
+
+func (s *supervisor) announceReady(leader uint64) error {
+	s.isReady = true
+	for i := range s.plan.Nodes {
+		s.plan.Nodes[i].Role = s.monitor.role(s.plan.Nodes[i].ID)
+	}
+	s.reporter.printReady(s.plan, leader)
+	return s.directory.markFormed()
+}
+
+// handleExit plans the restart of a node. One that cannot run at all is left out as long as the others can serve without it.
+func (s *supervisor) handleExit(e nodeExit) error {
+	delete(s.processes, e.id)
+	s.node(e.id).PID = 0
+	reason := describeExit(e.Ending)
+	s.reportEvents(s.monitor.recordExit(e.id, e.pid, reason, time.Now()))
+	if isPermanentFailure(e.Ending) {
+		s.givenUp[e.id] = true
+	}
+	switch {
+	case isPermanentFailure(e.Ending) && !s.isReady && !s.canServe():
+		return exit.New(exit.Code(e.Code), "see "+logName(s.node(e.id).Dir), "node %d %s", e.id, reason)
+	case isPermanentFailure(e.Ending):
+		s.reportEvents(event{Time: time.Now(), Kind: eventGivenUp, Node: e.id, Reason: "see " + logName(s.node(e.id).Dir)})
+	case !s.options.NoRestart:
+		time.AfterFunc(restartDelay, func() {
+			select {
+			case s.restarts <- e.id:
+			case <-s.stopped:
+			}
+		})
+	}
+	return nil
+}
+
+// canServe says whether the nodes that are not given up are enough. A cluster that has never formed needs all of them.
+func (s *supervisor) canServe() bool {
+	all := len(s.plan.Nodes)
+	left := all - len(s.givenUp)
+	return left == all || s.directory.manifest.Formed && left > all/2
+}
+
+func (s *supervisor) node(id uint64) *plannedNode { return &s.plan.Nodes[id-1] }
+
+func (s *supervisor) restart(id uint64) error {
+	n := s.node(id)
+	if err := s.start(n); err != nil {
+		return err
+	}
+	s.reportEvents(s.monitor.recordStart(id, n.PID, time.Now()))
+	return nil
+}
+
+// stop asks all nodes to stop, waits within a bound, and kills the rest.
+func (s *supervisor) stop() {
+	s.reportEvents(event{Time: time.Now(), Kind: eventStopping})
+	s.signalAll(syscall.SIGTERM)
+	late := time.NewTimer(stopTimeoutMax)
+	defer late.Stop()
+	for len(s.processes) > 0 {
+		select {
+		case e := <-s.exits:
+			delete(s.processes, e.id)
+			if e.Code != 0 {
+				s.reportEvents(s.monitor.recordExit(e.id, e.pid, describeExit(e.Ending), time.Now()))
+			}
+		case <-s.probeResults:
+		case <-s.restarts:
+		case <-late.C:
+			s.signalAll(syscall.SIGKILL)
+		}
+	}
+	s.reportEvents(event{Time: time.Now(), Kind: eventStopped})
+}
+
+func (s *supervisor) signalAll(signal syscall.Signal) {
+	for _, p := range s.processes {
+		_ = p.Signal(signal) // it may have ended meanwhile
+	}
+}
+
+// killAll leaves no node behind when Run ends early.
+func (s *supervisor) killAll() { s.signalAll(syscall.SIGKILL) }
