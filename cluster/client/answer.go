@@ -11,10 +11,10 @@ import (
 	"google.golang.org/grpc/status"
 )
 
-// errorDomain is the domain of the ErrorInfo that tells a reason.
+// errorDomain is the domain of the ErrorInfo detail in which a node sends a failure's reason.
 const errorDomain = "lockstep"
 
-// answerOfResult returns what a pipelined result means.
+// answerOfResult converts the result of a pipelined operation into the policy's Answer.
 func answerOfResult(r *result) policy.Answer {
 	if codes.Code(r.code) == codes.OK {
 		return policy.Answer{Outcome: policy.Done, Session: r.session, Window: r.window}
@@ -22,7 +22,8 @@ func answerOfResult(r *result) policy.Answer {
 	return answerOf(codes.Code(r.code), r.reason)
 }
 
-// answerOf returns what a failure means, by its code and reason. What it does not know is an unknown outcome.
+// answerOf converts a failure's gRPC code and reason into the policy's Answer. A failure that the
+// client does not recognize has an unknown outcome.
 func answerOf(code codes.Code, reason kvpb.Reason) policy.Answer {
 	switch {
 	case code == codes.Aborted, reason == kvpb.Reason_REASON_OUTCOME_UNKNOWN, reason == kvpb.Reason_REASON_UNSPECIFIED:
@@ -30,7 +31,8 @@ func answerOf(code codes.Code, reason kvpb.Reason) policy.Answer {
 	case reason > 0 && reason < 128 && policy.Reason(reason).InAPI():
 		return policy.Answer{Outcome: policy.Refused, Reason: policy.Reason(reason)}
 	}
-	// A reason of a later version: the code still tells whether there was an effect.
+	// The reason is from a newer server. The gRPC code still shows whether the request had an
+	// effect.
 	switch code {
 	case codes.Unavailable, codes.ResourceExhausted, codes.InvalidArgument, codes.FailedPrecondition, codes.OutOfRange:
 		return policy.Answer{Outcome: policy.Refused, Reason: policy.ReasonUnsupported}
@@ -38,19 +40,21 @@ func answerOf(code codes.Code, reason kvpb.Reason) policy.Answer {
 	return policy.Answer{Outcome: policy.Unknown, Reason: policy.ReasonOutcomeUnknown}
 }
 
-// answerOfError returns what the error of a unary call means. sent says that it may have left: gRPC found a connection for it. The
-// result takes the message and the leader hint.
+// answerOfError converts the error of a unary call into the policy's Answer, and stores the error's
+// message and leader hint in r. sent is true if the request may have left the client, which is the
+// case once gRPC has found a connection for it.
 func answerOfError(err error, sent bool, r *result) policy.Answer {
 	st := status.Convert(err)
 	r.message = plainMessage(st.Message())
-	reason, told := kvpb.Reason_REASON_UNSPECIFIED, false
+	reason, hasReason := kvpb.Reason_REASON_UNSPECIFIED, false
 	var retryAfter int64
 	for _, detail := range st.Details() {
 		switch detail := detail.(type) {
 		case *errdetails.ErrorInfo:
 			if detail.Domain == errorDomain {
-				reason, told = reasonNamed(detail.Reason), true
-				r.oldestRevision, _ = strconv.ParseUint(detail.Metadata["oldest_revision"], 10, 64) // 0 without one
+				reason, hasReason = parseReason(detail.Reason), true
+				// 0 if absent
+				r.oldestRevision, _ = strconv.ParseUint(detail.Metadata["oldest_revision"], 10, 64)
 			}
 		case *errdetails.RetryInfo:
 			retryAfter = int64(detail.GetRetryDelay().AsDuration())
@@ -58,7 +62,7 @@ func answerOfError(err error, sent bool, r *result) policy.Answer {
 			r.leader = leaderHint{term: detail.Term, address: detail.GrpcAddress}
 		}
 	}
-	if !told {
+	if !hasReason {
 		return answerOfTransport(err, sent)
 	}
 	a := answerOf(st.Code(), reason)
@@ -66,7 +70,7 @@ func answerOfError(err error, sent bool, r *result) policy.Answer {
 	return a
 }
 
-// answerOfTransport returns what an error of gRPC's own means.
+// answerOfTransport converts an error that gRPC itself produced, without a reason from the node.
 func answerOfTransport(err error, sent bool) policy.Answer {
 	denied, _ := deniedBy(err)
 	switch {
@@ -78,7 +82,7 @@ func answerOfTransport(err error, sent bool) policy.Answer {
 	return policy.LostAnswer()
 }
 
-// What gRPC puts around the reason why there is no connection.
+// Prefixes with which gRPC wraps the cause of a failed connection.
 const (
 	wrappedLast    = "last connection error: "
 	wrappedError   = "connection error: desc = "
@@ -86,20 +90,22 @@ const (
 	wrappedPreface = "error reading server preface: "
 )
 
-// hungUp is what a node does whose first word has to be one of TLS, and often all that is seen of one that demands a certificate.
-const hungUp = "the node closed the connection during the handshake: it may require TLS or a client certificate, or this is not its gRPC port"
+// closedInHandshake explains a connection that the node closed at once. A node that expects TLS
+// does that to a plain-text client, and often so does a node that requires a client certificate.
+const closedInHandshake = "the node closed the connection during the handshake: it may require TLS or a client certificate, or this is not its gRPC port"
 
-// ErrorMessage is what an error of a gRPC call says, without what gRPC puts around the reason why there is no connection.
+// ErrorMessage returns the message of a gRPC error. For a failed connection it returns only the
+// cause, without the prefixes that gRPC adds.
 func ErrorMessage(err error) string { return plainMessage(status.Convert(err).Message()) }
 
-// plainMessage takes gRPC's wrapping off a message about a connection.
+// plainMessage removes gRPC's prefixes from a message about a failed connection.
 func plainMessage(message string) string {
 	_, rest, ok := strings.Cut(message, wrappedLast)
 	if !ok {
 		rest = message
 	}
-	if brokeEarly(rest) {
-		return hungUp
+	if isClosedInHandshake(rest) {
+		return closedInHandshake
 	}
 	quoted, ok := strings.CutPrefix(rest, wrappedError)
 	if !ok {
@@ -109,8 +115,8 @@ func plainMessage(message string) string {
 	if err != nil {
 		return message
 	}
-	if brokeEarly(plain) {
-		return hungUp
+	if isClosedInHandshake(plain) {
+		return closedInHandshake
 	}
 	if why, ok := strings.CutPrefix(plain, wrappedPreface); ok {
 		return why
@@ -118,22 +124,23 @@ func plainMessage(message string) string {
 	return strings.TrimPrefix(plain, wrappedDialing)
 }
 
-// brokeEarly says that a connection was closed by the other side while the client said its first words, or waited for an answer to them. Which of
-// these gRPC tells is a matter of time.
-func brokeEarly(message string) bool {
+// isClosedInHandshake reports whether the message says that the server closed the connection while
+// the client wrote its HTTP/2 preface or waited for the server's. Timing decides which of the two
+// gRPC reports.
+func isClosedInHandshake(message string) bool {
 	first := func(part string) bool { return strings.HasPrefix(message, part) }
 	last := func(part string) bool { return strings.HasSuffix(message, part) }
 	return (first(wrappedPreface) || first("transport: failed to write ") || first("write tcp ")) &&
 		(last("EOF") || last("connection reset by peer") || last("broken pipe"))
 }
 
-// reasonUnknownYet stands for a reason of a later version.
-const reasonUnknownYet = kvpb.Reason(-1)
+// reasonOfNewerServer represents any reason that this version of the client does not know.
+const reasonOfNewerServer = kvpb.Reason(-1)
 
-// reasonNamed is the reason of an ErrorInfo, which carries its name without the prefix.
-func reasonNamed(name string) kvpb.Reason {
+// parseReason converts the reason of an ErrorInfo, which is the enum's name without "REASON_".
+func parseReason(name string) kvpb.Reason {
 	if number, ok := kvpb.Reason_value["REASON_"+strings.TrimPrefix(name, "REASON_")]; ok {
 		return kvpb.Reason(number)
 	}
-	return reasonUnknownYet
+	return reasonOfNewerServer
 }

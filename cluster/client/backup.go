@@ -11,10 +11,12 @@ import (
 	"google.golang.org/grpc/status"
 )
 
-// Backup writes the state of a node to w, as a file that `lockstep restore` reads: of the node given by Node, or else of the first of
-// Config.Addresses that can. It holds every write that was acknowledged before the call; with
-// Stale what the node has applied so far, also without a leader. progress gets the bytes so far
-// and the file's size. What w received is usable only if the error is nil.
+// Backup writes the state of a node to w, as a file that `lockstep restore` reads. It uses the node
+// given by the option Node, or else the first of Config.Addresses that can serve a backup.
+//
+// The backup contains every write that was acknowledged before the call. With the option Stale it
+// contains what the node has applied so far, which also works without a leader. progress is called
+// with the bytes written and the total size. The output is usable only if the error is nil.
 func (c *Client) Backup(ctx context.Context, w io.Writer, progress func(done, of uint64), options ...ReadOption) error {
 	request, addresses := &kvpb.BackupRequest{}, c.config.Addresses
 	for _, o := range options {
@@ -34,7 +36,7 @@ func (c *Client) Backup(ctx context.Context, w io.Writer, progress func(done, of
 		}
 		refused.Attempts = i + 1
 		if last == nil || refused.Reason != policy.ReasonUnreachable {
-			last = refused // a node's response says more than a failed connection
+			last = refused // prefer a node's response to a failed connection
 		}
 		if d.done > 0 || refused.Reason.Next() != policy.Elsewhere || ctx.Err() != nil {
 			return refused
@@ -48,28 +50,29 @@ func (c *Client) Backup(ctx context.Context, w io.Writer, progress func(done, of
 
 // download is one attempt at a backup.
 type download struct {
-	client   *Client
-	to       io.Writer
-	progress func(done, of uint64)
-	done, of uint64
+	client      *Client
+	to          io.Writer
+	progress    func(done, of uint64)
+	done, total uint64
 }
 
-// run returns a *RefusedError for what came from the node or the way there, and the writer's own errors as they are.
+// run downloads the backup from one node. Errors of the node or the network are returned as a
+// *RefusedError, and errors of the writer unchanged.
 func (d *download) run(ctx context.Context, address string, q *kvpb.BackupRequest) error {
 	c := d.client
 	c.mu.Lock()
-	number, ok := c.nodeAt(address)
+	number, ok := c.nodeNumber(address)
 	c.mu.Unlock()
 	if !ok {
 		return &RefusedError{Operation: "backup", Reason: policy.ReasonInvalid, Node: address, Message: "the node given is not an address, or too many are known"}
 	}
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel() // ends the stream when the writer fails
-	stream, err := kvpb.NewClusterClient(c.nodeOf(number).conn).Backup(ctx, q)
+	stream, err := kvpb.NewClusterClient(c.nodeByNumber(number).conn).Backup(ctx, q)
 	for err == nil {
 		var r *kvpb.BackupResponse
 		if r, err = stream.Recv(); err == nil {
-			if err := d.take(r); err != nil {
+			if err := d.write(r); err != nil {
 				return err
 			}
 		}
@@ -85,13 +88,13 @@ func (d *download) run(ctx context.Context, address string, q *kvpb.BackupReques
 	return &RefusedError{Operation: "backup", Reason: a.Reason, Node: address, Message: refusal.message, Cause: ctx.Err()}
 }
 
-func (d *download) take(r *kvpb.BackupResponse) error {
+func (d *download) write(r *kvpb.BackupResponse) error {
 	d.client.reportResumed()
 	if _, err := d.to.Write(r.Data); err != nil {
 		return err
 	}
 	d.done += uint64(len(r.Data))
-	d.of = max(d.of, r.TotalBytes)
-	d.progress(d.done, d.of)
+	d.total = max(d.total, r.TotalBytes)
+	d.progress(d.done, d.total)
 	return nil
 }

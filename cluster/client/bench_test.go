@@ -14,8 +14,9 @@ import (
 	"google.golang.org/protobuf/encoding/protowire"
 )
 
-// echoCodec hands messages over as they are: the server below should cost little, since its work is counted as well.
-type echoCodec struct{ codec }
+// echoCodec hands messages over as they are: the server below should cost little, since its work is
+// counted as well.
+type echoCodec struct{ pipelineCodec }
 
 func (echoCodec) Marshal(v any) (mem.BufferSlice, error) {
 	return mem.BufferSlice{mem.SliceBuffer(*v.(*[]byte))}, nil
@@ -68,7 +69,8 @@ func echo(in []byte) (out []byte, err error) {
 	return out, err
 }
 
-// BenchmarkCall is the cost of the client, of gRPC on both sides, and of a server that does nothing.
+// BenchmarkCall is the cost of the client, of gRPC on both sides, and of a server that does
+// nothing.
 func BenchmarkCall(b *testing.B) {
 	address := echoServer(b)
 	for _, goroutines := range []int{1, 16, 256} {

@@ -11,60 +11,73 @@ import (
 	"google.golang.org/grpc/status"
 )
 
-// call is one call of a user on its way. The goroutine that made it owns it and does all that its decisions say; a
-// stream writes to it in deliver alone, under the stream's lock and only while the call is pending there. So a call
-// that is pending nowhere can be reused.
+// call is the state of one Get, Put or other request over all its attempts.
+//
+// The goroutine that made the request owns the call and carries out the policy's decisions. A
+// stream writes to the call only in deliver, under the stream's lock, and only while the call is
+// pending on that stream. A call that is pending on no stream can therefore be reused.
 type call struct {
 	op        policy.Operation
 	operation operation
-	// wake has one element: an attempt was answered (answered is set) or is overdue, or Ready returned the operation.
+	// wake has capacity 1. It is signalled when an attempt was answered (answered is then set),
+	// when an attempt is overdue, and when the policy's Ready has returned the operation.
 	wake  chan struct{}
 	timer *time.Timer
 
-	// Where the attempt is pending. Guarded by the stream's lock.
-	stream  *stream
-	id      uint64
-	carrier message // that holds it; its bytes may be looked at until they are handed to gRPC
-	offset  int     // where in it
-	until   int64   // when the stream wakes it without an answer
+	// The following fields locate the pending attempt. The stream's lock guards them.
+	stream *stream
+	id     uint64
+	// carrier is the message that holds the operation. Its bytes may be accessed until the message
+	// is handed to gRPC.
+	carrier message
+	offset  int // of the operation in carrier
+	// wakeAt is when the stream wakes the call even without an answer.
+	wakeAt int64
 
-	// answered is set behind answer and result; an earlier signal may still wake the goroutine before.
+	// answered is set after answer and result. The goroutine must check it after each wake-up,
+	// since a stale signal may wake the goroutine earlier.
 	answered atomic.Bool
 	answer   policy.Answer
 	result   result
 
-	// invoke makes an attempt as a call of its own, for what does not go by a stream.
+	// invoke makes an attempt as a separate gRPC call. It is nil for operations that use the
+	// pipeline.
 	invoke     invocation
-	requestKey string // under which it goes instead of the session; mostly empty
-	node       string // that the last attempt went to
-	speaker    string // the last node that said why not; one that could not be reached, if none did
-	message    string // what it said
-	spoken     bool   // speaker was reached
-	cause      error  // why the caller gave up
+	requestKey string // used instead of the session; usually empty
+	node       string // address of the last attempt
+	// failedNode is the last node that gave a reason for a failure. If no node did, it is a node
+	// that could not be reached.
+	failedNode        string
+	message           string // failedNode's message
+	failedNodeReached bool   // failedNode was reachable
+	cause             error  // the context's error, if the caller gave up
 }
 
-// settle sets what came of the attempt.
-func (c *call) settle(a policy.Answer, r result) {
+// setAnswer records the result of the current attempt.
+func (c *call) setAnswer(a policy.Answer, r result) {
 	c.answer, c.result = a, r
 	c.answered.Store(true)
 }
 
-// hear keeps what a node said of the attempt. That another one cannot be reached tells less than what any node said.
-func (c *call) hear() {
+// noteFailure remembers the failed attempt's node and message for the final error. A node's own
+// message is more useful than a connection error, so the latter never replaces the former.
+func (c *call) noteFailure() {
 	reached := c.answer.Reason != policy.ReasonUnreachable
 	silent := c.result.message == "" && !(reached && c.answer.Outcome == policy.Refused)
-	if c.answer.Outcome == policy.Done || silent || c.spoken && !reached {
+	if c.answer.Outcome == policy.Done || silent || c.failedNodeReached && !reached {
 		return
 	}
-	c.speaker, c.message, c.spoken = c.node, c.result.message, reached
+	c.failedNode, c.message, c.failedNodeReached = c.node, c.result.message, reached
 }
 
-// deliver sets what came of the attempt and wakes the call's goroutine. That may be awake already, by an earlier signal: once answered
-// is set it may release the call, so that only the channel is touched after that. A signal that comes late wakes the
-// call's next use for nothing.
+// deliver records the result of the attempt and wakes the call's goroutine.
+//
+// A stale signal may have woken that goroutine already, and it may release the call as soon as
+// answered is set. So deliver touches only the channel afterwards. A late signal causes one
+// spurious wake-up in the call's next use, which is harmless.
 func (c *call) deliver(a policy.Answer, r result) {
 	wake := c.wake
-	c.settle(a, r)
+	c.setAnswer(a, r)
 	select {
 	case wake <- struct{}{}:
 	default:
@@ -87,7 +100,7 @@ func newCall(kind policy.Kind) *call {
 	return c
 }
 
-// release gives a finished call back.
+// release returns a finished call to the pool.
 func (c *call) release() {
 	c.timer.Stop()
 	select {
@@ -99,7 +112,7 @@ func (c *call) release() {
 	calls.Put(c)
 }
 
-// signal wakes the call's goroutine, now or when it waits next.
+// signal wakes the call's goroutine, now or at its next wait.
 func (c *call) signal() {
 	select {
 	case c.wake <- struct{}{}:
@@ -107,8 +120,9 @@ func (c *call) signal() {
 	}
 }
 
-// do brings a call to its end. The last decision tells the outcome.
-func (c *Client) do(ctx context.Context, name string, one *call) policy.Decision {
+// retryLoop carries out the policy's decisions until the call is finished. It returns the last
+// decision, which has the outcome.
+func (c *Client) retryLoop(ctx context.Context, name string, one *call) policy.Decision {
 	d := c.start(ctx, one)
 	for d.Action != policy.Finish {
 		switch d.Action {
@@ -122,7 +136,8 @@ func (c *Client) do(ctx context.Context, name string, one *call) policy.Decision
 	return d
 }
 
-// start begins with the deadline: the context's, or the default from now.
+// start registers the call with the policy. The call's deadline is that of the context, or
+// Config.Timeout from now if the context has none.
 func (c *Client) start(ctx context.Context, one *call) policy.Decision {
 	now := c.now()
 	one.op.Deadline = now + int64(c.config.Timeout)
@@ -136,45 +151,47 @@ func (c *Client) start(ctx context.Context, one *call) policy.Decision {
 	random := rand.Uint64()
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	return c.decided(c.policy.Start(now, random, &one.op))
+	return c.wakeReady(c.policy.Start(now, random, &one.op))
 }
 
-// decided wakes the operations that can continue because of a decision. Under c.mu.
-func (c *Client) decided(d policy.Decision) policy.Decision {
+// wakeReady wakes the parked calls that the decision d has unblocked, and returns d. The caller
+// holds c.mu.
+func (c *Client) wakeReady(d policy.Decision) policy.Decision {
 	for op := c.policy.Ready(); op != nil; op = c.policy.Ready() {
 		op.Owner.(*call).signal()
 	}
 	return d
 }
 
-// attempt makes one attempt, waits for its answer, and tells it.
+// attempt makes one attempt, waits for the answer, and returns the policy's next decision.
 func (c *Client) attempt(ctx context.Context, one *call, d *policy.Decision) policy.Decision {
-	n := c.nodeOf(d.Node)
+	n := c.nodeByNumber(d.Node)
 	one.node = n.address
 	one.answered.Store(false)
 	if d.Probe {
 		n.startProbes()
 		defer n.stopProbes()
 	}
-	if invoke := c.invocation(one, d.Action); invoke != nil {
-		c.invokeOnce(ctx, invoke, n, one, d)
-	} else if unsent := c.exchange(ctx, n, one, d); !one.answered.Load() && ctx.Err() != nil {
-		return c.expired(ctx, one, unsent)
+	if invoke := c.unaryInvocation(one, d.Action); invoke != nil {
+		c.attemptUnary(ctx, invoke, n, one, d)
+	} else if unsent := c.attemptPipelined(ctx, n, one, d); !one.answered.Load() && ctx.Err() != nil {
+		return c.giveUp(ctx, one, unsent)
 	} else if unsent {
-		one.settle(policy.UnsentAnswer(), result{})
+		one.setAnswer(policy.UnsentAnswer(), result{})
 	}
 	if !one.answered.Load() {
-		one.settle(policy.LostAnswer(), result{})
+		one.setAnswer(policy.LostAnswer(), result{})
 	}
-	return c.answeredAt(ctx, one, d.Attempt)
+	return c.submitAnswer(ctx, one, d.Attempt)
 }
 
-// streamedBytesMax is the largest operation that every node takes on a stream. A message that is
-// too large for the node would end the stream, and leave the outcome of all its writes unknown.
+// streamedBytesMax is the largest operation that every node accepts on a pipeline. A message above
+// the node's limit would end the stream, and leave the outcome of all writes on it unknown.
 const streamedBytesMax = 3 << 20
 
-// invocation is how the attempt is made without a stream; nil by a stream.
-func (c *Client) invocation(one *call, action policy.Action) invocation {
+// unaryInvocation returns the function that makes the attempt as a separate gRPC call, or nil if
+// the attempt uses the pipeline.
+func (c *Client) unaryInvocation(one *call, action policy.Action) invocation {
 	switch {
 	case one.invoke != nil && action != policy.Open:
 		return one.invoke
@@ -186,32 +203,33 @@ func (c *Client) invocation(one *call, action policy.Action) invocation {
 	return nil
 }
 
-// invokeOnce bounds an invocation by the attempt's end.
-func (c *Client) invokeOnce(ctx context.Context, invoke invocation, n *node, one *call, d *policy.Decision) {
+// attemptUnary runs an invocation, and cancels it when the attempt times out.
+func (c *Client) attemptUnary(ctx context.Context, invoke invocation, n *node, one *call, d *policy.Decision) {
 	ctx, cancel := context.WithDeadline(ctx, c.origin.Add(time.Duration(one.op.Deadline)))
 	defer cancel()
 	if d.At < one.op.Deadline {
 		defer c.startWatchdog(d.At, func() int64 { return c.attemptEnd(one, n) }, cancel).stop()
 	}
-	if err := n.connected(ctx); err != nil {
-		one.settle(policy.UnsentAnswer(), result{message: status.Convert(err).Message()})
+	if err := n.awaitConnection(ctx); err != nil {
+		one.setAnswer(policy.UnsentAnswer(), result{message: status.Convert(err).Message()})
 		return
 	}
-	decision := *d // so that the caller's, on the way by streams, can stay on its stack
+	decision := *d // a copy, so that the pipeline's path does not allocate d
 	invoke(ctx, n, one, &decision)
 }
 
-// attemptEnd is when the call's attempt at a node is given up, as far as is known now.
+// attemptEnd returns when the current attempt times out, given the node's traffic so far.
 func (c *Client) attemptEnd(one *call, n *node) int64 {
-	traffic := n.observed()
+	traffic := n.currentTraffic()
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	return c.policy.AttemptEnd(&one.op, traffic)
 }
 
-// exchange makes an attempt by the node's stream. The call is settled, or else was waited for in vain: unsent then says
-// that nothing was sent, nor will be.
-func (c *Client) exchange(ctx context.Context, n *node, one *call, d *policy.Decision) (unsent bool) {
+// attemptPipelined makes an attempt on the node's pipeline. On return the call is answered, or the
+// wait has timed out or was cancelled. In the latter cases unsent is true if the operation was not
+// sent and never will be.
+func (c *Client) attemptPipelined(ctx context.Context, n *node, one *call, d *policy.Decision) (unsent bool) {
 	o := &one.operation
 	if d.Action == policy.Open {
 		open := operation{kind: operationOpen, nonce: d.Nonce[:]}
@@ -219,15 +237,15 @@ func (c *Client) exchange(ctx context.Context, n *node, one *call, d *policy.Dec
 	} else {
 		o.session, o.sequence, o.acknowledged = d.Session, d.Sequence, d.Acknowledged
 	}
-	one.until = d.At
+	one.wakeAt = d.At
 	if answer, ok := n.submit(one, o); !ok {
-		one.settle(answer, result{})
+		one.setAnswer(answer, result{})
 		return false
 	}
 	for !one.answered.Load() {
 		select {
 		case <-one.wake:
-			if one.answered.Load() || c.now() < one.until {
+			if one.answered.Load() || c.now() < one.wakeAt {
 				continue
 			}
 			end := c.attemptEnd(one, n)
@@ -242,7 +260,8 @@ func (c *Client) exchange(ctx context.Context, n *node, one *call, d *policy.Dec
 	return false
 }
 
-// pause waits for an instant (a Wait) or for a place (a Park), and continues.
+// pause waits for the backoff to pass (Wait) or for a free slot (Park), and returns the policy's
+// next decision.
 func (c *Client) pause(ctx context.Context, one *call, d *policy.Decision) policy.Decision {
 	at := d.At
 	if d.Action != policy.Wait {
@@ -253,16 +272,16 @@ func (c *Client) pause(ctx context.Context, one *call, d *policy.Decision) polic
 	case <-one.wake:
 	case <-one.timer.C:
 	case <-ctx.Done():
-		return c.expired(ctx, one, true)
+		return c.giveUp(ctx, one, true)
 	case <-c.closing:
-		return c.expired(ctx, one, true)
+		return c.giveUp(ctx, one, true)
 	}
 	now := c.now()
 	if now >= one.op.Deadline {
-		return c.expired(ctx, one, true)
+		return c.giveUp(ctx, one, true)
 	}
 	if d.Action == policy.Wait && now < at {
-		return *d // woken by a signal of an earlier time
+		return *d // a stale signal
 	}
 	return c.wake(now, one)
 }
@@ -273,43 +292,43 @@ func (c *Client) wake(now int64, one *call) policy.Decision {
 	defer c.mu.Unlock()
 	d := c.policy.Wake(now, random, &one.op)
 	if d.Action == policy.Nothing {
-		return policy.Decision{Action: policy.Park} // woken by a signal of an earlier time
+		return policy.Decision{Action: policy.Park} // a stale signal
 	}
-	return c.decided(d)
+	return c.wakeReady(d)
 }
 
-// expired ends a call whose caller gives up, or whose deadline has passed. unsent says that of the attempt under way, if
-// there is one, nothing was sent.
-func (c *Client) expired(ctx context.Context, one *call, unsent bool) policy.Decision {
+// giveUp finishes a call that was cancelled or has passed its deadline. unsent is true if no part
+// of the current attempt, if there is one, was sent.
+func (c *Client) giveUp(ctx context.Context, one *call, unsent bool) policy.Decision {
 	one.cause = ctx.Err()
 	now := c.now()
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	return c.decided(c.policy.Expired(now, &one.op, unsent))
+	return c.wakeReady(c.policy.Expired(now, &one.op, unsent))
 }
 
-// answeredAt tells the policy what came of an attempt.
-func (c *Client) answeredAt(ctx context.Context, one *call, attempt uint32) policy.Decision {
+// submitAnswer passes the attempt's answer to the policy and returns the next decision.
+func (c *Client) submitAnswer(ctx context.Context, one *call, attempt uint32) policy.Decision {
 	now, random := c.now(), rand.Uint64()
 	a := &one.answer
 	if a.Reason == policy.ReasonNoAnswer && (ctx.Err() != nil || now >= one.op.Deadline) {
-		return c.expired(ctx, one, false)
+		return c.giveUp(ctx, one, false)
 	}
-	one.hear()
+	one.noteFailure()
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	if hint := &one.result.leader; hint.address != "" {
-		a.Leader, a.Hinted = c.nodeAt(c.resolve(hint.address))
+		a.Leader, a.Hinted = c.nodeNumber(c.resolve(hint.address))
 		a.Term = hint.term
 	}
 	d := c.policy.Answered(now, random, &one.op, attempt, *a)
 	if err := ctx.Err(); err != nil && d.Action != policy.Finish {
 		one.cause = err
-		d = c.policy.Expired(now, &one.op, true) // the attempt that was decided on is not made
+		d = c.policy.Expired(now, &one.op, true) // the next attempt is not made
 	}
-	d = c.decided(d)
+	d = c.wakeReady(d)
 	if a.Outcome == policy.Done && !one.op.Pinned && c.policy.Locate(now) {
-		c.locate(c.nodes[c.policy.Target()])
+		c.locateLeader(c.nodes[c.policy.Target()])
 	}
 	return d
 }

@@ -18,8 +18,9 @@ func firstError[T any](all iter.Seq2[T, error]) error {
 	return nil
 }
 
-// Callers give up at about the moment of the response: sooner after a success, later after a failure. gRPC then ends a stream on a goroutine of its own,
-// and the race detector sees whatever that shares with the call.
+// Callers give up at about the moment of the response: sooner after a success, later after a
+// failure. gRPC then ends a stream on a goroutine of its own, and the race detector sees whatever
+// that shares with the call.
 func TestCancellationThatMeetsTheResponse(t *testing.T) {
 	const callers, attempts = 4, 200
 	_, c := watched(t, 1)

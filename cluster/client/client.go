@@ -14,32 +14,35 @@ import (
 	"github.com/lockstepdb/lockstep/kv/kvpb"
 )
 
-// closeTimeout bounds how long Close waits for the store to forget the session.
+// closeTimeout bounds how long Close waits for the store to close the session.
 const closeTimeout = time.Second
 
-// Client is a connection to a cluster, safe for concurrent use. Make one with New and keep it.
+// Client is a connection to a cluster. It is safe for concurrent use. Create one with New and share
+// it.
 type Client struct {
 	config Config
-	origin time.Time // of the policy's clock
-	// context ends with the client, and with it streams and questions. Calls have their own.
+	origin time.Time // zero of the policy's clock
+	// context is cancelled by Close. It ends the pipelines and background requests. Calls use their
+	// callers' contexts.
 	context context.Context
 	cancel  context.CancelFunc
 	closing chan struct{} // closed by Close
 	running sync.WaitGroup
 
-	keeper   keeper
-	watches  atomic.Int64 // streams of watches
-	retrying atomic.Bool  // an attempt has failed since the last call was done
+	keeper   leaseKeeper
+	watches  atomic.Int64 // number of open watch streams
+	retrying atomic.Bool  // an attempt has failed since the last successful call
 
-	mu      sync.Mutex
-	policy  *policy.Client
-	nodes   []*node // by the policy's numbers
+	mu     sync.Mutex
+	policy *policy.Client
+	nodes  []*node // indexed by the policy's node number
+	// numbers maps an address to its node number.
 	numbers map[string]int
 	closed  bool
 }
 
-// New returns a client of the cluster that the addresses belong to. It does not wait for a connection: that is made by the
-// first call. An error names the setting that does not fit.
+// New returns a client for the cluster at the configured addresses. It does not connect: the first
+// call does. An error names the invalid setting.
 func New(config Config) (*Client, error) {
 	config.applyDefaults()
 	if err := config.validate(); err != nil {
@@ -49,9 +52,9 @@ func New(config Config) (*Client, error) {
 	_, _ = rand.Read(identity[:]) // never fails
 	c := &Client{config: config, origin: time.Now(), closing: make(chan struct{}), numbers: map[string]int{}}
 	c.context, c.cancel = context.WithCancel(context.Background())
-	c.keeper.begin(c)
+	c.keeper.init(c)
 	for _, address := range config.Addresses {
-		if err := c.know(address); err != nil {
+		if err := c.addAddress(address); err != nil {
 			_ = c.Close()
 			return nil, err
 		}
@@ -65,8 +68,8 @@ func New(config Config) (*Client, error) {
 	return c, nil
 }
 
-// know makes a configured address known, once.
-func (c *Client) know(address string) error {
+// addAddress creates the node for a configured address, unless it exists already.
+func (c *Client) addAddress(address string) error {
 	if _, ok := c.numbers[address]; ok {
 		return nil
 	}
@@ -79,10 +82,11 @@ func (c *Client) know(address string) error {
 	return nil
 }
 
-// now is the policy's clock: monotonic nanoseconds since New.
+// now returns the time for the policy: monotonic nanoseconds since New.
 func (c *Client) now() int64 { return int64(time.Since(c.origin)) }
 
-// spawn runs f next to the calls; false when the client is closed. Close waits for it.
+// spawn runs f in a goroutine for which Close waits. It returns false, without running f, if the
+// client is closed.
 func (c *Client) spawn(f func()) bool {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -92,9 +96,12 @@ func (c *Client) spawn(f func()) bool {
 	return !c.closed
 }
 
-// Close ends the client. Calls under way end: as refused if they had no effect, otherwise as unknown. The session is
-// closed in the store if that works within a second; otherwise the store drops it when it needs the room. Close waits
-// for everything that the client started. A second Close does nothing.
+// Close shuts the client down. Calls in progress fail: as refused if they had no effect, otherwise
+// with an unknown outcome.
+//
+// Close tries for one second to close the session in the store. If that fails, the store evicts the
+// session when its session table is full. Close waits for all goroutines of the client. A second
+// Close does nothing.
 func (c *Client) Close() error {
 	c.mu.Lock()
 	if c.closed {
@@ -111,7 +118,7 @@ func (c *Client) Close() error {
 	c.mu.Unlock()
 	close(c.closing)
 	for _, n := range nodes {
-		n.end()
+		n.closeStream()
 	}
 	c.cancel()
 	c.running.Wait()
@@ -121,7 +128,8 @@ func (c *Client) Close() error {
 	return closeAll(nodes)
 }
 
-// closeSession is best effort.
+// closeSession asks the store to close a session. Errors are ignored, since the store evicts old
+// sessions by itself.
 func closeSession(n *node, session uint64) {
 	ctx, cancel := context.WithTimeout(context.Background(), closeTimeout)
 	defer cancel()
@@ -136,7 +144,8 @@ func closeAll(nodes []*node) error {
 	return errors.Join(all...)
 }
 
-// Get reads a key, linearizably unless Stale is given. An absent key is no error: Item.Found is false.
+// Get reads a key. The read is linearizable unless the option Stale is given. An absent key is not
+// an error: Item.Found is false.
 func (c *Client) Get(ctx context.Context, key []byte, options ...ReadOption) (Item, error) {
 	one := newCall(policy.Read)
 	defer one.release()
@@ -157,7 +166,7 @@ func (c *Client) Get(ctx context.Context, key []byte, options ...ReadOption) (It
 		ModRevision: r.modRevision, Version: r.version, Lease: r.lease}, nil
 }
 
-// Put writes a key. The key and value may be used again once it has returned.
+// Put writes a key. The caller may reuse key and value after Put has returned.
 func (c *Client) Put(ctx context.Context, key, value []byte, options ...WriteOption) (PutResult, error) {
 	one := newCall(policy.Write)
 	defer one.release()
@@ -170,7 +179,7 @@ func (c *Client) Put(ctx context.Context, key, value []byte, options ...WriteOpt
 		Version: r.version, Lease: r.lease}, nil
 }
 
-// Delete removes a key. Deleting an absent key is no error: DeleteResult.Existed is false.
+// Delete removes a key. Deleting an absent key is not an error: DeleteResult.Existed is false.
 func (c *Client) Delete(ctx context.Context, key []byte, options ...WriteOption) (DeleteResult, error) {
 	one := newCall(policy.Write)
 	defer one.release()
@@ -182,7 +191,8 @@ func (c *Client) Delete(ctx context.Context, key []byte, options ...WriteOption)
 	return DeleteResult{Existed: r.found, Revision: r.revision, ModRevision: r.modRevision}, nil
 }
 
-// write runs a write under its options.
+// write applies the options to a put or delete, runs it, and converts a failed condition into a
+// *ConditionError.
 func (c *Client) write(ctx context.Context, name string, one *call, options []WriteOption) error {
 	for _, o := range options {
 		switch o := o.(type) {
@@ -222,24 +232,25 @@ func (c *Client) write(ctx context.Context, name string, one *call, options []Wr
 	return nil
 }
 
-// pin sends a call to one node.
+// pin restricts all attempts of a call to the node at address.
 func (c *Client) pin(one *call, address string) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	one.op.Pinned, one.op.Node = true, -1 // which is refused, if the node cannot be known
-	if number, ok := c.nodeAt(address); ok {
+	one.op.Pinned, one.op.Node = true, -1 // the policy refuses node -1
+	if number, ok := c.nodeNumber(address); ok {
 		one.op.Node = number
 	}
 }
 
-// pinTo is pin for an address that may be empty: then any node will do.
-func (c *Client) pinTo(one *call, address string) {
+// pinIfSet calls pin unless address is empty, which means any node.
+func (c *Client) pinIfSet(one *call, address string) {
 	if address != "" {
 		c.pin(one, address)
 	}
 }
 
-// run brings a call to its end and tells what is not done as an error.
+// run executes a call with retries. It returns nil if the call was done, and otherwise a
+// *RefusedError or an *UnknownError.
 func (c *Client) run(ctx context.Context, name string, one *call) error {
 	size := len(one.operation.key) + len(one.operation.value)
 	if size > c.config.RequestBytesMax {
@@ -248,22 +259,22 @@ func (c *Client) run(ctx context.Context, name string, one *call) error {
 				"the cluster's limits are kv.key-bytes-max and kv.value-bytes-max", size, c.config.RequestBytesMax)}
 	}
 	one.op.Bytes += size
-	d := c.do(ctx, name, one)
+	d := c.retryLoop(ctx, name, one)
 	if d.Outcome == policy.Done {
 		return nil
 	}
 	return one.failure(name, &d)
 }
 
-// failure is the error for a call that is not done.
+// failure builds the error for a call that was refused or has an unknown outcome.
 func (c *call) failure(name string, d *policy.Decision) error {
 	cause := c.cause
 	if cause == nil && d.Late {
 		cause = context.DeadlineExceeded
 	}
 	node, message := c.node, c.message
-	if d.Outcome == policy.Refused && c.speaker != "" {
-		node = c.speaker
+	if d.Outcome == policy.Refused && c.failedNode != "" {
+		node = c.failedNode
 	}
 	if c.op.Pinned && c.op.Node < 0 {
 		message = "the node given is not an address, or too many are known"

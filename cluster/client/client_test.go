@@ -107,7 +107,7 @@ func TestFollowsLeaderHints(t *testing.T) {
 	})
 }
 
-// A node that forwards names nobody in its answers, and is asked who leads.
+// A node that forwards gives no leader hint, so the client asks it which node leads.
 func TestLeavesTheNodeThatForwards(t *testing.T) {
 	f := newFakeCluster(t, 3)
 	f.leader = 2
@@ -328,7 +328,8 @@ func TestCancelAndDeadline(t *testing.T) {
 	})
 }
 
-// refusal is how a call ends that is given time for what a test wants to see: more on a busy machine.
+// refusal is how a call ends that is given time for what a test wants to see: more on a busy
+// machine.
 func refusal(t *testing.T, call func(limit time.Duration) error, seen func(*RefusedError) bool) *RefusedError {
 	t.Helper()
 	for limit := 100 * time.Millisecond; ; limit *= 2 {
@@ -414,7 +415,7 @@ func TestNobodyThere(t *testing.T) {
 	})
 }
 
-// Two of three nodes are down: what the survivor says is told, and not that the others are down.
+// Two of three nodes are down: the error has the survivor's reason, not the failed connections.
 func TestWhatANodeSaidIsKept(t *testing.T) {
 	for _, survivor := range []int{0, 1, 2} {
 		bothModes(t, func(t *testing.T, mode func(*Config)) {
@@ -442,9 +443,9 @@ func TestWhatANodeSaidIsKept(t *testing.T) {
 func TestPlainMessages(t *testing.T) {
 	for message, want := range map[string]string{
 		`connection error: desc = "transport: Error while dialing: dial tcp 127.0.0.1:1: connect: connection refused"`: "dial tcp 127.0.0.1:1: connect: connection refused",
-		`latest balancer error: last connection error: connection error: desc = "error reading server preface: EOF"`:   hungUp,
-		`last connection error: write tcp 127.0.0.1:5->127.0.0.1:6: write: broken pipe`:                                hungUp,
-		`connection error: desc = "transport: failed to write client preface: write tcp: connection reset by peer"`:    hungUp,
+		`latest balancer error: last connection error: connection error: desc = "error reading server preface: EOF"`:   closedInHandshake,
+		`last connection error: write tcp 127.0.0.1:5->127.0.0.1:6: write: broken pipe`:                                closedInHandshake,
+		`connection error: desc = "transport: failed to write client preface: write tcp: connection reset by peer"`:    closedInHandshake,
 		`connection error: desc = "error reading server preface: remote error: tls: certificate required"`:             "remote error: tls: certificate required",
 		`connection error: desc = "error reading from server: EOF"`:                                                    "error reading from server: EOF",
 		`connection error: desc = "cut`:        `connection error: desc = "cut`,
@@ -459,7 +460,8 @@ func configured(mode func(*Config)) (c Config) {
 	return c
 }
 
-// A connection that nobody answers on must not hold operations up for longer than it may take to make.
+// A connection on which the node never responds must not delay operations by more than the time to
+// connect.
 func TestABlackHoleIsLeft(t *testing.T) {
 	bothModes(t, func(t *testing.T, mode func(*Config)) {
 		silent, err := net.Listen("tcp", "127.0.0.1:0") // accepts by its backlog, never speaks
@@ -475,7 +477,8 @@ func TestABlackHoleIsLeft(t *testing.T) {
 	})
 }
 
-// What waits in the queue for a connection has not left: giving up on it is a refusal, and it never leaves.
+// What waits in the queue for a connection has not left: giving up on it is a refusal, and it never
+// leaves.
 func TestWithdrawnBeforeItLeft(t *testing.T) {
 	f := newFakeCluster(t, 1)
 	gate, err := net.Listen("tcp", "127.0.0.1:0")
@@ -509,7 +512,7 @@ func TestWithdrawnBeforeItLeft(t *testing.T) {
 }
 
 func queuedOperations(c *Client) (n int) {
-	s := c.nodes[0].current()
+	s := c.nodes[0].currentStream()
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	for _, m := range s.queue {
@@ -519,7 +522,7 @@ func queuedOperations(c *Client) (n int) {
 }
 
 func pendingOperations(c *Client) int {
-	s := c.nodes[0].current()
+	s := c.nodes[0].currentStream()
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	return len(s.pending)
@@ -622,7 +625,7 @@ func TestClusterCalls(t *testing.T) {
 	require.ErrorIs(t, err, ErrUnknown, "a change whose answer is lost is not sent again")
 }
 
-// Close ends what is under way, truly told, and leaves nothing behind.
+// Close fails the calls in progress with their true outcomes, and leaves nothing running.
 func TestClose(t *testing.T) {
 	bothModes(t, func(t *testing.T, mode func(*Config)) {
 		before := goroutinesHere()

@@ -9,56 +9,59 @@ import (
 	"google.golang.org/grpc/peer"
 )
 
-// Status returns what a node knows about itself and its peers: the node given by Node, or else the first that responds.
+// Status returns what a node knows about itself and its peers. It asks the node given by the option
+// Node, or else the first node that responds.
 func (c *Client) Status(ctx context.Context, options ...Option) (*kvpb.StatusResponse, error) {
-	return ask(ctx, c, "status", policy.Read, options, func(ctx context.Context, n *node, p *peer.Peer) (*kvpb.StatusResponse, error) {
+	return callUnary(ctx, c, "status", policy.Read, options, func(ctx context.Context, n *node, p *peer.Peer) (*kvpb.StatusResponse, error) {
 		return kvpb.NewClusterClient(n.conn).Status(ctx, &kvpb.StatusRequest{}, grpc.Peer(p))
 	})
 }
 
 // Members returns the members and the leader, as known to the node that responds.
 func (c *Client) Members(ctx context.Context, options ...Option) (*kvpb.MembersResponse, error) {
-	return ask(ctx, c, "members", policy.Read, options, func(ctx context.Context, n *node, p *peer.Peer) (*kvpb.MembersResponse, error) {
+	return callUnary(ctx, c, "members", policy.Read, options, func(ctx context.Context, n *node, p *peer.Peer) (*kvpb.MembersResponse, error) {
 		return kvpb.NewClusterClient(n.conn).Members(ctx, &kvpb.MembersRequest{}, grpc.Peer(p))
 	})
 }
 
-// TransferLeader hands leadership to a node, to the best one if it is 0, and returns when another node leads. It is not
-// sent again when its answer is lost: it may then be unknown.
+// TransferLeader hands leadership to the node with the given id, or to the best candidate if the id
+// is 0. It returns when another node leads. The request is not repeated if its response is lost;
+// the outcome is then unknown.
 func (c *Client) TransferLeader(ctx context.Context, to uint64, options ...Option) (*kvpb.TransferLeaderResponse, error) {
 	request := &kvpb.TransferLeaderRequest{Node: to}
-	return ask(ctx, c, "leader transfer", policy.Write, options, func(ctx context.Context, n *node, p *peer.Peer) (*kvpb.TransferLeaderResponse, error) {
+	return callUnary(ctx, c, "leader transfer", policy.Write, options, func(ctx context.Context, n *node, p *peer.Peer) (*kvpb.TransferLeaderResponse, error) {
 		return kvpb.NewClusterClient(n.conn).TransferLeader(ctx, request, grpc.Peer(p))
 	})
 }
 
-// ChangeMember adds a learner, promotes it to a voter, or removes a member. It is not repeated when its response is
-// lost: the outcome is then unknown, and Members shows it.
+// ChangeMember adds a learner, promotes it to a voter, or removes a member. It is not repeated when
+// its response is lost: the outcome is then unknown, and Members shows it.
 func (c *Client) ChangeMember(ctx context.Context, change kvpb.MemberChange, member *kvpb.Member, options ...Option) (*kvpb.ChangeMemberResponse, error) {
 	request := &kvpb.ChangeMemberRequest{Change: change, Member: member}
-	return ask(ctx, c, "member change", policy.Write, options, func(ctx context.Context, n *node, p *peer.Peer) (*kvpb.ChangeMemberResponse, error) {
+	return callUnary(ctx, c, "member change", policy.Write, options, func(ctx context.Context, n *node, p *peer.Peer) (*kvpb.ChangeMemberResponse, error) {
 		return kvpb.NewClusterClient(n.conn).ChangeMember(ctx, request, grpc.Peer(p))
 	})
 }
 
-// ask brings a call that needs no session to its end, by the same rules as any other. A write is not repeated when its response is lost.
-func ask[R any](ctx context.Context, c *Client, name string, kind policy.Kind, options []Option,
+// callUnary executes a unary call that needs no session, with the usual retries. A write is not
+// repeated if its response is lost.
+func callUnary[R any](ctx context.Context, c *Client, name string, kind policy.Kind, options []Option,
 	invoke func(context.Context, *node, *peer.Peer) (*R, error)) (*R, error) {
 	one := newCall(kind)
 	defer one.release()
-	return askBy(ctx, c, name, one, options, invoke)
+	return runUnary(ctx, c, name, one, options, invoke)
 }
 
-// repeat is ask for a write that does no harm if it takes effect twice.
-func repeat[R any](ctx context.Context, c *Client, name string, options []Option,
+// callIdempotent is callUnary for a write that may safely take effect twice.
+func callIdempotent[R any](ctx context.Context, c *Client, name string, options []Option,
 	invoke func(context.Context, *node, *peer.Peer) (*R, error)) (*R, error) {
 	one := newCall(policy.Write)
 	defer one.release()
 	one.op.Repeatable = true
-	return askBy(ctx, c, name, one, options, invoke)
+	return runUnary(ctx, c, name, one, options, invoke)
 }
 
-func askBy[R any](ctx context.Context, c *Client, name string, one *call, options []Option,
+func runUnary[R any](ctx context.Context, c *Client, name string, one *call, options []Option,
 	invoke func(context.Context, *node, *peer.Peer) (*R, error)) (*R, error) {
 	one.op.Sessionless = true
 	for _, o := range options {
@@ -71,7 +74,7 @@ func askBy[R any](ctx context.Context, c *Client, name string, one *call, option
 		var p peer.Peer
 		var err error
 		r, err = invoke(ctx, n, &p)
-		one.conclude(err, &p)
+		one.finishUnary(err, &p)
 	}
 	if err := c.run(ctx, name, one); err != nil {
 		return nil, err

@@ -14,35 +14,44 @@ import (
 	"google.golang.org/grpc/resolver"
 )
 
-// Config of a Client. Only Addresses is required; zero values become the defaults.
+// Config configures a Client. Only Addresses is required; zero values select the defaults.
 type Config struct {
-	// Addresses are gRPC addresses of nodes, 1 to 64, each as host:port; the port may be left out if it is 9081. One that works is
-	// enough, since the others are learned from it; more of them let the client begin while some nodes are down. The first is tried
-	// first. Names are looked up again when a connection breaks.
+	// Addresses are the gRPC addresses of 1 to 64 nodes, each as host:port. The port may be omitted
+	// if it is 9081. One reachable node is enough, since it reports the leader's address. More
+	// addresses let the client start while some nodes are down. The first address is tried first.
+	// Names are resolved again when a connection breaks.
 	Addresses []string
-	// Resolve, when set, translates an address that the cluster reports (its nodes' configured gRPC address) into the one to
-	// connect to. It must be quick and safe for concurrent use. Use it when the nodes have other names here than among
-	// themselves. Addresses are not passed through it.
+	// Resolve, when set, translates an address that the cluster reports (a node's configured gRPC
+	// address) into the address to dial. Use it when the client knows the nodes by other names than
+	// they know each other. It must be quick and safe for concurrent use. It is not applied to
+	// Addresses.
 	Resolve func(address string) string
-	// TLS, when set, secures connections. nil: plain text.
+	// TLS, when set, secures the connections. With nil they are plain text.
 	TLS *tls.Config
-	// Token, when set, identifies the caller to nodes with an access list. Without TLS, others on the network can read it.
+	// Token, when set, identifies the caller to nodes with an access list. Without TLS, others on
+	// the network can read it.
 	Token string
 
 	// Timeout bounds a call whose context has no deadline. Default 10 s.
 	Timeout time.Duration
-	// AttemptTimeout is how long a node may take to answer before another one is tried. Default 2 s. Too short: slow nodes
-	// get the same operations again. Too long: a node that hangs is left late. A write without a session waits until
-	// its deadline instead, since it cannot be sent again. The time counts from when a large
-	// transfer last made progress, and doubles after each silent attempt if the node is alive.
+	// AttemptTimeout is how long a node may take to respond before the client tries another.
+	// Default 2 s. If it is too short, slow nodes receive the same operations again. If it is too
+	// long, the client stays with a hung node for longer.
+	//
+	// The time counts from when a large transfer last made progress, and doubles after each
+	// unanswered attempt if the node is alive. A write without a session waits until its deadline
+	// instead, since it cannot be sent again.
 	AttemptTimeout time.Duration
-	// ConnectTimeout is how long a call waits for a connection to a node before it tries another one. Default 500 ms. The connection is
-	// made all the same, for the next attempt, so that nodes far away are reached as well.
+	// ConnectTimeout is how long a call waits for a connection to a node before it tries another
+	// node. Default 500 ms. Connecting continues in the background for the next attempt, so distant
+	// nodes are reached as well.
 	ConnectTimeout time.Duration
-	// BackoffMin and BackoffMax bound the delay before nodes that were all tried are tried again: it is drawn evenly
-	// from 0 to BackoffMin, doubled each round, up to BackoffMax. Defaults 10 ms and 250 ms.
+	// BackoffMin and BackoffMax bound the delay after all nodes have been tried. The delay is drawn
+	// uniformly between 0 and a bound that starts at BackoffMin and doubles each round, up to
+	// BackoffMax. Defaults 10 ms and 250 ms.
 	BackoffMin, BackoffMax time.Duration
-	// AttemptsMax bounds the attempts of one call; those that open the session count. 0, the default: only the deadline does.
+	// AttemptsMax bounds the attempts of one call, including those that open the session. With 0,
+	// the default, only the deadline bounds them.
 	AttemptsMax int
 	// OnRetry, when set, is called for each failed attempt that is followed by another one, also
 	// of watches and keep-alives, which otherwise wait silently. In an outage that is many times a
@@ -51,19 +60,23 @@ type Config struct {
 	OnRetry  func(Retry)
 	OnResume func()
 
-	// DisableSessions makes writes go without a session: a write whose answer is lost is unknown, never sent again.
+	// DisableSessions sends writes without a session. A write whose response is lost then has an
+	// unknown outcome and is never sent again.
 	DisableSessions bool
-	// Unary sends each operation as a call of its own instead of through the node's one stream. It is slower.
+	// Unary sends each operation as a separate gRPC call instead of through the node's pipeline
+	// stream. That is slower.
 	Unary bool
-	// MaxInFlight is how many operations are under way at once, 1 or more. Default 4,096. Further calls wait for a
-	// place within their deadline, WaitingMax of them; default 65,536. Beyond that they are refused.
+	// MaxInFlight is how many operations may be in progress at once. Default 4,096. Up to
+	// WaitingMax further calls wait for a free slot until their deadline. Default 65,536. Calls
+	// beyond that are refused.
 	MaxInFlight, WaitingMax int
-	// RequestBytesMax bounds a key and its value together, before anything is sent. Default 1 MiB + 64 KiB. Raise it with the
-	// cluster's bounds. A message larger than the servers accept would break the stream for all operations on it.
+	// RequestBytesMax bounds the size of a key plus its value, and is checked before anything is
+	// sent. Default 1 MiB + 64 KiB. Raise it together with the cluster's limits. A message larger
+	// than the nodes accept would break the stream for all operations on it.
 	RequestBytesMax int
 
-	lookup    lookupHost    // nil: the machine's; tests have names of their own
-	clock     func() int64  // of leases; nil: the machine's
+	lookup    lookupHost    // nil: the system's resolver; tests replace it
+	clock     func() int64  // for leases; nil: the system's clock
 	watchHold time.Duration // 0: watchHoldMax
 }
 
@@ -109,8 +122,9 @@ func (c *Config) validate() error {
 	return nil
 }
 
-// ReadAddresses reads gRPC addresses as people type them, as New does: with blanks around them, without the port where it is 9081, or
-// with the scheme of a URL. Where that asks for TLS and secured is nil, the TLS returned trusts the authorities that this machine trusts.
+// ReadAddresses normalizes gRPC addresses as New does. It accepts surrounding blanks, a missing
+// port (9081) and a URL scheme. If a scheme asks for TLS and secured is nil, the returned
+// configuration trusts the system's certificate authorities.
 func ReadAddresses(typed []string, secured *tls.Config) ([]string, *tls.Config, error) {
 	addresses := make([]string, 0, len(typed))
 	security := endpoint.Unsaid
@@ -133,10 +147,11 @@ func ReadAddresses(typed []string, secured *tls.Config) ([]string, *tls.Config, 
 	return addresses, secured, nil
 }
 
-// defaultPort is that of a node's grpc-address.
+// defaultPort is the default port of a node's grpc-address.
 const defaultPort = "9081"
 
-// readAddress reads one address. A target of gRPC's with a scheme, such as unix:/run/node, is left to gRPC.
+// readAddress normalizes one address. A gRPC target with a registered scheme, such as
+// unix:/run/node, is returned unchanged.
 func readAddress(text string) (string, endpoint.Security, error) {
 	if scheme, _, found := strings.Cut(text, ":/"); found && resolver.Get(scheme) != nil {
 		return text, endpoint.Unsaid, nil
@@ -145,7 +160,7 @@ func readAddress(text string) (string, endpoint.Security, error) {
 	return e.Address, e.Security, err
 }
 
-// policy is what the settings mean to the decisions; nodes counts the addresses, each once.
+// policy returns the retry policy's configuration. nodes is the number of distinct addresses.
 func (c *Config) policy(nodes int, identity uint64) policy.Config {
 	return policy.Config{
 		Nodes: nodes, Sessions: !c.DisableSessions, Identity: identity,

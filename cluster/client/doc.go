@@ -1,28 +1,36 @@
 // Package client reads and writes the keys of a Lockstep cluster.
 //
-// Call [New] once and share the Client: it is safe for any number of goroutines. [Client.Get], [Client.Put] and [Client.Delete] are all that
-// most programs need; [IfAbsent], [IfExists] and [IfRevision] make a write conditional. [Client.Watch] reports changes, and [Client.Grant] creates
-// a lease that deletes keys when this program ends. Package recipes has locks and elections.
+// Call [New] once and share the Client: it is safe for any number of goroutines. [Client.Get],
+// [Client.Put] and [Client.Delete] are all that most programs need; [IfAbsent], [IfExists] and
+// [IfRevision] make a write conditional. [Client.Watch] reports changes, and [Client.Grant] creates
+// a lease, whose keys are deleted when the program stops renewing it. Package recipes has locks and
+// elections.
 //
 // # Calls
 //
-// The client finds the leader by itself and continues on another node when one fails. It retries a call until it is done, until a retry can't
-// help, or until the deadline: that of the context, or Config.Timeout without one. Operations of all goroutines for one node share one
-// stream, and those that wait are sent together.
+// The client finds the leader by itself and fails over to another node when one fails. It retries a
+// call until the call is done, until a retry can't help, or until the deadline. The deadline is
+// that of the context, or Config.Timeout if the context has none. Operations of all goroutines
+// share one pipeline stream per node, and are sent in batches. Package policy makes the retry
+// decisions.
 //
 // # Outcomes
 //
 // Every call ends in one of these ways:
 //
-//   - a nil error: it was done. This includes a Get of a key that does not exist; its Item has Found: false.
-//   - [*ConditionError]: the condition does not hold. Nothing was written. The error has the key's revisions.
-//   - [*RefusedError]: it had no effect and never will. It is safe to call again.
-//   - [*UnknownError]: the write took effect once, or not at all, or may do so later. Read before you write again.
+//   - a nil error: the call was done. This includes a Get of a key that does not exist; its Item
+//     has Found: false.
+//   - [*ConditionError]: the condition does not hold. Nothing was written. The error has the key's
+//     revisions.
+//   - [*RefusedError]: the call had no effect and never will. It is safe to call again.
+//   - [*UnknownError]: the write took effect once, or not at all, or may do so later. Read before
+//     you write again.
 //
 // Reads never have an unknown outcome.
 //
 // # Sessions
 //
-// By default the client opens a session on its first write. The store applies each write of a session once, so the client can repeat a write
-// whose response was lost. Without sessions (Config.DisableSessions) such a write has an unknown outcome at once.
+// By default the client opens a session on its first write. The store applies each write of a
+// session at most once, so the client can repeat a write whose response was lost. Without sessions
+// (Config.DisableSessions) such a write has an unknown outcome at once.
 package client

@@ -12,25 +12,28 @@ import (
 // Reason says why a call was refused, or what made its outcome unknown.
 type Reason = policy.Reason
 
-// What errors.Is finds in the three typed errors.
+// Sentinel errors for errors.Is. The first three match ConditionError, RefusedError and
+// UnknownError.
 var (
 	ErrCondition = errors.New("lockstep: condition failed")
 	ErrRefused   = errors.New("lockstep: refused, without effect")
 	ErrUnknown   = errors.New("lockstep: outcome unknown")
-	// ErrCompacted is found in a RefusedError for a revision that is no longer readable; it has the oldest one that is.
+	// ErrCompacted matches a RefusedError for a revision that is no longer readable. The error's
+	// OldestRevision is the oldest revision that is.
 	ErrCompacted = errors.New("lockstep: the revision is no longer readable")
-	// ErrOtherCluster is found in the RefusedError of a watch whose cluster was set up anew. The
+	// ErrOtherCluster matches the RefusedError of a watch whose cluster was set up anew. The
 	// revisions that the watch has reported mean nothing in the new cluster.
 	ErrOtherCluster = errors.New("lockstep: the watch began on another cluster")
 )
 
-// ConditionError says that a conditional write found the key in another state. Nothing was written, for sure. It is
-// ErrCondition to errors.Is.
+// ConditionError reports that a conditional write found the key in another state. Nothing was
+// written. It matches ErrCondition.
 type ConditionError struct {
 	Operation string // put or delete
 	Exists    bool   // the key exists
 	Revision  uint64 // of the store at which the condition was evaluated
-	// ModRevision is what the key has, 0 if it does not exist. Only Put sets CreateRevision and Version.
+	// ModRevision is the key's mod revision, or 0 if the key does not exist. Only Put sets
+	// CreateRevision and Version.
 	ModRevision, CreateRevision, Version uint64
 }
 
@@ -42,19 +45,22 @@ func (e *ConditionError) Error() string {
 		e.Operation, e.ModRevision, e.Revision)
 }
 
-// Is says that it is ErrCondition.
+// Is reports whether target is ErrCondition.
 func (e *ConditionError) Is(target error) bool { return target == ErrCondition }
 
-// RefusedError says that a call had no effect and never will have one: it may safely be made again. It is ErrRefused to
-// errors.Is; when the time ran out or the context ended it wraps context.DeadlineExceeded or context.Canceled.
+// RefusedError reports that a call had no effect and never will, so it may safely be repeated. It
+// matches ErrRefused. After a timeout or cancellation it wraps context.DeadlineExceeded or
+// context.Canceled.
 type RefusedError struct {
 	Operation string
 	Reason    Reason
-	Node      string // address of the node that said why, or else of the one that was asked last, if any
-	Message   string // what that node said
-	Attempts  int
-	Cause     error // why no further attempt was made, if it was for the context or the deadline
-	// OldestRevision is the oldest one that is readable, if the call was refused since its revision is not.
+	// Node is the address of the node that gave the reason, or else of the node that was tried
+	// last. It is empty if no node was tried.
+	Node     string
+	Message  string // the node's message
+	Attempts int
+	Cause    error // the context's error or the deadline, if that ended the retries
+	// OldestRevision is the oldest readable revision, if the call asked for a compacted one.
 	OldestRevision uint64
 }
 
@@ -62,7 +68,8 @@ func (e *RefusedError) Error() string {
 	return describe(e.Operation+" refused, nothing was changed", e.Reason, e.Node, e.Message, e.Attempts, e.Cause) + refusedAdvice(e.Reason)
 }
 
-// Is says that it is ErrRefused, and ErrCompacted or ErrOtherCluster if that is the reason.
+// Is reports whether target is ErrRefused, or is ErrCompacted or ErrOtherCluster and the reason is
+// the corresponding one.
 func (e *RefusedError) Is(target error) bool {
 	return target == ErrRefused || target == ErrCompacted && e.Reason == policy.ReasonCompacted ||
 		target == ErrOtherCluster && e.Reason == policy.ReasonOtherCluster
@@ -71,15 +78,16 @@ func (e *RefusedError) Is(target error) bool {
 // Unwrap returns Cause.
 func (e *RefusedError) Unwrap() error { return e.Cause }
 
-// UnknownError says that a write took effect once, or not at all, or may still do so. It is ErrUnknown to errors.Is; when
-// the time ran out or the context ended it wraps context.DeadlineExceeded or context.Canceled.
+// UnknownError reports that a write took effect once, or not at all, or may still do so. It matches
+// ErrUnknown. After a timeout or cancellation it wraps context.DeadlineExceeded or
+// context.Canceled.
 type UnknownError struct {
 	Operation string
-	Reason    Reason // what made it unknown first
-	Node      string // address of the node that was asked last
-	Message   string // what that node said
+	Reason    Reason // of the first attempt with an unknown outcome
+	Node      string // address of the node that was tried last
+	Message   string // the node's message
 	Attempts  int
-	Cause     error // why no further attempt was made, if it was for the context or the deadline
+	Cause     error // the context's error or the deadline, if that ended the retries
 }
 
 func (e *UnknownError) Error() string {
@@ -91,7 +99,7 @@ func (e *UnknownError) Error() string {
 	return describe(e.Operation+" has an unknown outcome", e.Reason, e.Node, e.Message, e.Attempts, e.Cause) + ": it may have taken effect; " + advice
 }
 
-// Is says that it is ErrUnknown.
+// Is reports whether target is ErrUnknown.
 func (e *UnknownError) Is(target error) bool { return target == ErrUnknown }
 
 // Unwrap returns Cause.
@@ -122,7 +130,7 @@ func describe(what string, reason Reason, node, message string, attempts int, ca
 	return b.String()
 }
 
-// refusedAdvice says what to do next.
+// refusedAdvice returns the end of an error message, which tells the user what to do next.
 func refusedAdvice(r Reason) string {
 	if advice := r.Definition().Advice; advice != "" {
 		return "; " + advice

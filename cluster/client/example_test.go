@@ -32,7 +32,8 @@ func Example() {
 	}
 }
 
-// A counter that many clients raise: read, write on condition that nobody else wrote, and start again if somebody did.
+// Many clients increment a counter: each reads it, writes on condition that no other client has
+// written, and starts again if one has.
 func ExampleIfRevision() {
 	c, err := client.New(client.Config{Addresses: []string{"127.0.0.1:9081"}})
 	if err != nil {

@@ -36,13 +36,14 @@ const (
 	noLeader          // refused without
 	overloaded        // refused
 	full              // refused
-	unknown           // not applied, told as unknown
-	unknownDone       // applied, told as unknown
+	unknown           // not applied, reported as unknown
+	unknownDone       // applied, reported as unknown
 )
 
-// fakeCluster is a few servers before one state machine: replication that never fails, on nodes that do.
+// fakeCluster is a few servers before one state machine: replication that never fails, on nodes
+// that do.
 type fakeCluster struct {
-	news  chan struct{} // closed with the next command; nil: nobody waits for it
+	news  chan struct{} // closed at the next command; nil without a waiter
 	t     testing.TB
 	nodes []*fakeNode
 
@@ -133,12 +134,14 @@ func (f *fakeCluster) item(key string) (kv.Item, bool) {
 
 func (n *fakeNode) start(t testing.TB, security credentials.TransportCredentials) {
 	var listener net.Listener
-	require.Eventually(t, func() (free bool) { // somebody else may have the port of a node that was killed, for a moment
+	// another process may briefly hold the port of a killed node
+	require.Eventually(t, func() (free bool) {
 		var err error
 		listener, err = net.Listen("tcp", n.address)
 		return err == nil
 	}, patience, time.Millisecond)
-	if address := listener.Addr().String(); address != n.address { // it stays the same over restarts
+	// it stays the same over restarts
+	if address := listener.Addr().String(); address != n.address {
 		n.address = address
 	}
 	n.server = grpc.NewServer(grpc.Creds(security))
@@ -153,7 +156,8 @@ func (n *fakeNode) kill() { n.server.Stop() }
 
 func (n *fakeNode) restart(t testing.TB) { n.start(t, insecure.NewCredentials()) }
 
-// handle brings an operation to its result; nil when there is none. broken: the stream ends behind it.
+// handle brings an operation to its result; nil when there is none. broken: the stream ends behind
+// it.
 func (n *fakeNode) handle(o *kvpb.Operation) (r *kvpb.OperationResult, broken bool) {
 	f := n.cluster
 	n.serves.Add(1)
@@ -380,7 +384,8 @@ func (f *fakeCluster) applyBatch(millis uint64, commands ...*kv.Command) []kv.Re
 	return results
 }
 
-// Range reads one page, and List pages of at most f.pageKeys. An operation of no kind stands for them in faults.
+// Range reads one page, and List pages of at most f.pageKeys. An operation of no kind stands for
+// them in faults.
 func (n *fakeNode) Range(_ context.Context, q *kvpb.RangeRequest) (*kvpb.RangeResponse, error) {
 	return n.page(q, q.Limit)
 }

@@ -14,7 +14,8 @@ import (
 	"google.golang.org/grpc/status"
 )
 
-// fakeWatches is what the nodes do with watches. Responses have two changes at most, so that transactions are divided.
+// fakeWatches is what the nodes do with watches. Responses have two changes at most, so that
+// transactions are divided.
 type fakeWatches struct {
 	mu     sync.Mutex
 	breaks int // each stream breaks after this many responses; 0: none does

@@ -104,7 +104,7 @@ func TestARenewalWithoutAResponseIsUnknown(t *testing.T) {
 	require.ErrorIs(t, err, ErrRefused, "nothing was sent")
 }
 
-// Nobody answers, and the holder knows in time all the same.
+// No node responds, and the holder still learns of the loss in time.
 func TestALeaseIsLostWithoutAnyResponse(t *testing.T) {
 	f, now := newFakeCluster(t, 1), new(atomic.Int64)
 	c, ctx := connect(t, f, func(c *Config) { c.clock = now.Load }), within(t, patience)
@@ -154,14 +154,14 @@ func TestALeaseThatTheStoreHasEndedIsLost(t *testing.T) {
 }
 
 // heldLeases gives a keeper that does not run so many leases of a minute, all granted at instant 0.
-func heldLeases(t *testing.T, f *fakeCluster, count int) (k *keeper, all []*Lease, now *atomic.Int64) {
+func heldLeases(t *testing.T, f *fakeCluster, count int) (k *leaseKeeper, all []*Lease, now *atomic.Int64) {
 	now = new(atomic.Int64)
 	c := connect(t, f, func(c *Config) { c.clock, c.AttemptTimeout = now.Load, patience })
 	for range count {
 		r, err := (&fakeLeases{node: f.nodes[0]}).apply(&kv.Command{Kind: kv.GrantLease, TTLMillis: 60_000})
 		require.NoError(t, err)
-		l := &Lease{client: c, id: r.Lease, ttl: time.Minute, lost: make(chan struct{}), keep: true}
-		l.rule.Renewed(0, 0, int64(l.ttl))
+		l := &Lease{client: c, id: r.Lease, ttl: time.Minute, lost: make(chan struct{}), keepAlive: true}
+		l.policy.Renewed(0, 0, int64(l.ttl))
 		c.keeper.schedule(l)
 		all = append(all, l)
 	}
@@ -170,13 +170,13 @@ func heldLeases(t *testing.T, f *fakeCluster, count int) (k *keeper, all []*Leas
 
 func TestALargeRoundTakesFewMessagesAndIsSpread(t *testing.T) {
 	f := newFakeCluster(t, 1)
-	k, all, now := heldLeases(t, f, keepRoundLeases+messageOperationsMax)
-	due, _, _ := k.look(now.Add(int64(19 * time.Second)))
+	k, all, now := heldLeases(t, f, keepAliveBatchLeases+messageOperationsMax)
+	due, _, _ := k.takeDue(now.Add(int64(19 * time.Second)))
 	require.Empty(t, due)
-	due, _, _ = k.look(now.Add(int64(2 * time.Second)))
+	due, _, _ = k.takeDue(now.Add(int64(2 * time.Second)))
 	require.Len(t, due, len(all))
 	f.keepAlives.with(func(l *keepAlives) { l.overloaded = 10 })
-	k.round(due)
+	k.renewBatch(due)
 	renewals := f.keepAlives.renewals()
 	for _, l := range all {
 		require.Equal(t, 1, renewals[l.id], "only those that were refused are sent again")
@@ -185,25 +185,25 @@ func TestALargeRoundTakesFewMessagesAndIsSpread(t *testing.T) {
 
 	var rounds []int
 	for now.Load() < int64(42*time.Second) {
-		if due, _, _ = k.look(now.Add(int64(keepInterval))); len(due) > 0 {
+		if due, _, _ = k.takeDue(now.Add(int64(keepAliveInterval))); len(due) > 0 {
 			rounds = append(rounds, len(due))
 		}
 	}
-	require.Equal(t, []int{messageOperationsMax, keepRoundLeases}, rounds)
-	lostAt := all[0].rule.LostAt()
-	_, wait, _ := k.look(lostAt - 1)
+	require.Equal(t, []int{messageOperationsMax, keepAliveBatchLeases}, rounds)
+	lostAt := all[0].policy.LostAt()
+	_, wait, _ := k.takeDue(lostAt - 1)
 	require.EqualValues(t, 1, wait, "the loss is not rounded")
-	_, _, more := k.look(lostAt)
+	_, _, more := k.takeDue(lostAt)
 	require.False(t, more)
-	require.Empty(t, k.agenda.byInstant)
+	require.Empty(t, k.queue.byTime)
 	require.True(t, isLost(all[0]))
 }
 
 func TestALateKeepAliveDoesNotChangeWhyALeaseIsLost(t *testing.T) {
 	k, all, now := heldLeases(t, newFakeCluster(t, 1), 1)
-	due, _, _ := k.look(now.Add(int64(21 * time.Second)))
-	k.end(all[0], ErrRefused)
-	k.round(due)
+	due, _, _ := k.takeDue(now.Add(int64(21 * time.Second)))
+	k.markLost(all[0], ErrRefused)
+	k.renewBatch(due)
 	require.ErrorIs(t, all[0].Err(), ErrRefused)
-	require.Empty(t, k.agenda.visits)
+	require.Empty(t, k.queue.buckets)
 }

@@ -19,29 +19,33 @@ import (
 )
 
 const (
-	// reconnectMin and reconnectMax bound the pause after a failed connection, during which the node fails at once. A node
-	// that comes back is found again within reconnectMax, under another address within lookupInterval more.
+	// reconnectMin and reconnectMax bound the backoff after a failed connection. During the
+	// backoff, calls to the node fail at once. A node that returns is found within reconnectMax,
+	// plus lookupInterval if its IP address has changed.
 	reconnectMin = 10 * time.Millisecond
 	reconnectMax = 100 * time.Millisecond
-	// acceptMin and connectMin are the least that a machine gets to accept a connection, and a node to have it ready: with TLS that takes
-	// three round trips. Calls do not wait that long, see Config.ConnectTimeout. An address that leads nowhere any more is given up after
-	// acceptMin, so that the name is looked up again.
+	// acceptMin is the least timeout for the TCP handshake. After it a dead IP address is given up,
+	// so that the name is resolved again. connectMin is the least timeout for the entire connection
+	// setup, which takes three round trips with TLS. Calls do not wait that long: see
+	// Config.ConnectTimeout.
 	acceptMin  = time.Second
 	connectMin = 5 * time.Second
-	// keepaliveTime is the silence after which a connection with operations on it is tested, keepaliveTimeout how long
-	// it then has to answer. 10 s is the least that gRPC allows.
+	// keepaliveTime is the silence after which gRPC pings a connection with open calls, and
+	// keepaliveTimeout is how long the node then has to respond. gRPC allows no less than 10 s.
 	keepaliveTime    = 10 * time.Second
 	keepaliveTimeout = 3 * time.Second
-	// unsentBytesMax is how much of an upload may be in the socket ahead of a keep-alive or ping.
+	// unsentBytesMax bounds the unsent bytes in the socket, so that a keep-alive or ping does not
+	// queue after a large upload.
 	unsentBytesMax = 64 << 10
-	// receiveBytesMax bounds a message from a node. A single value may be the larger part of it.
+	// receiveBytesMax bounds a message from a node. A single value may take most of that.
 	receiveBytesMax = 64 << 20
-	// With windows of a fixed size gRPC does not measure the link, which takes a ping and its answer after nearly every response.
+	// Fixed flow-control windows turn off gRPC's bandwidth estimation, which would cost a ping and
+	// its acknowledgement after nearly every response.
 	streamWindowBytes     = 4 << 20
 	connectionWindowBytes = 16 << 20
 )
 
-// node is one node's address, connection and stream.
+// node is the client's state for one cluster node: its address, connection and pipeline stream.
 type node struct {
 	client  *Client
 	address string
@@ -55,7 +59,7 @@ type node struct {
 
 func newNode(c *Client, address string) (*node, error) {
 	n := &node{client: c, address: address}
-	target, options := n.route()
+	target, options := n.dialTarget()
 	conn, err := grpc.NewClient(target, append(options,
 		grpc.WithConnectParams(grpc.ConnectParams{
 			Backoff:           backoff.Config{BaseDelay: reconnectMin, Multiplier: 1.6, Jitter: 0.2, MaxDelay: reconnectMax},
@@ -64,7 +68,7 @@ func newNode(c *Client, address string) (*node, error) {
 		grpc.WithKeepaliveParams(keepalive.ClientParameters{Time: keepaliveTime, Timeout: keepaliveTimeout}),
 		grpc.WithDefaultCallOptions(grpc.MaxCallRecvMsgSize(receiveBytesMax), grpc.MaxCallSendMsgSize(math.MaxInt32)),
 		grpc.WithStaticStreamWindowSize(streamWindowBytes), grpc.WithStaticConnWindowSize(connectionWindowBytes),
-		// Whether to send again is decided in one place, and not by what a name server says.
+		// Only package policy decides on retries: neither gRPC nor a service config from DNS may.
 		grpc.WithDisableRetry(),
 		grpc.WithDisableServiceConfig(),
 	)...)
@@ -75,15 +79,16 @@ func newNode(c *Client, address string) (*node, error) {
 	return n, nil
 }
 
-// route is how gRPC gets to an address: by a name that is looked up here, unless it is a target of gRPC's own.
-func (n *node) route() (target string, options []grpc.DialOption) {
+// dialTarget returns the gRPC target and dial options for the node. An address with a scheme is
+// left to gRPC. Any other uses dnsResolver and an observedConn.
+func (n *node) dialTarget() (target string, options []grpc.DialOption) {
 	c, address := &n.client.config, n.address
 	options = SecurityOptions(c.TLS, c.Token)
 	if strings.Contains(address, ":/") {
 		return address, options
 	}
 	dialer := net.Dialer{Timeout: max(acceptMin, c.ConnectTimeout)}
-	return lookupScheme + ":///" + address, append(options, grpc.WithResolvers(lookups{c.lookup}),
+	return lookupScheme + ":///" + address, append(options, grpc.WithResolvers(resolverBuilder{c.lookup}),
 		grpc.WithContextDialer(func(ctx context.Context, address string) (net.Conn, error) {
 			conn, err := socket.Dial(ctx, &dialer, address, keepaliveTimeout)
 			if err != nil {
@@ -94,9 +99,10 @@ func (n *node) route() (target string, options []grpc.DialOption) {
 		}))
 }
 
-// connected waits for the connection, for Config.ConnectTimeout at most; gRPC continues with it after that. Nil also stands for one that could
-// not be made: the next call on it says why.
-func (n *node) connected(ctx context.Context) error {
+// awaitConnection waits up to Config.ConnectTimeout for the connection; gRPC keeps connecting
+// afterwards. It also returns nil if connecting has failed, since the next call on the connection
+// reports the cause.
+func (n *node) awaitConnection(ctx context.Context) error {
 	state := n.conn.GetState()
 	if state == connectivity.Ready {
 		return nil
@@ -104,7 +110,7 @@ func (n *node) connected(ctx context.Context) error {
 	ctx, cancel := context.WithTimeout(ctx, n.client.config.ConnectTimeout)
 	defer cancel()
 	for ; state == connectivity.Idle || state == connectivity.Connecting; state = n.conn.GetState() {
-		n.conn.Connect() // does nothing while it connects
+		n.conn.Connect() // no effect while already connecting
 		if !n.conn.WaitForStateChange(ctx, state) {
 			return status.Errorf(codes.Unavailable, "no connection to %s within %v", n.address, n.client.config.ConnectTimeout)
 		}
@@ -112,10 +118,11 @@ func (n *node) connected(ctx context.Context) error {
 	return nil
 }
 
-// submit puts a call's operation on the node's stream. When it cannot, it returns the answer: nothing was sent.
+// submit queues a call's operation on the node's pipeline. If that fails, nothing was sent, and
+// submit returns the refusal and false.
 func (n *node) submit(one *call, o *operation) (policy.Answer, bool) {
-	for range 2 { // the stream may break between being taken and being used
-		s := n.current()
+	for range 2 { // the stream may fail just after currentStream
+		s := n.currentStream()
 		if s == nil {
 			return policy.UnsentAnswer(), false
 		}
@@ -129,8 +136,9 @@ func (n *node) submit(one *call, o *operation) (policy.Answer, bool) {
 	return policy.UnsentAnswer(), false
 }
 
-// current is the node's stream, a new one if need be; nil when the client is closed.
-func (n *node) current() *stream {
+// currentStream returns the node's pipeline stream, and opens one if there is none. It returns nil
+// if the client is closed.
+func (n *node) currentStream() *stream {
 	n.mu.Lock()
 	defer n.mu.Unlock()
 	if n.closed {
@@ -142,8 +150,8 @@ func (n *node) current() *stream {
 	return n.stream
 }
 
-// drop forgets a stream that failed.
-func (n *node) drop(s *stream) {
+// dropStream forgets a failed stream, so that the next operation opens a new one.
+func (n *node) dropStream(s *stream) {
 	n.mu.Lock()
 	defer n.mu.Unlock()
 	if n.stream == s {
@@ -151,8 +159,8 @@ func (n *node) drop(s *stream) {
 	}
 }
 
-// end ends the stream for good. What is pending on it fails.
-func (n *node) end() {
+// closeStream closes the pipeline permanently. Operations that are pending on it fail.
+func (n *node) closeStream() {
 	n.mu.Lock()
 	s := n.stream
 	n.closed, n.stream = true, nil

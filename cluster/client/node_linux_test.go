@@ -19,7 +19,7 @@ func TestAConnectionHasAUserTimeout(t *testing.T) {
 	require.NoError(t, err)
 	defer l.Close()
 	client := &Client{config: Config{lookup: net.DefaultResolver.LookupHost}}
-	target, options := (&node{client: client, address: l.Addr().String()}).route()
+	target, options := (&node{client: client, address: l.Addr().String()}).dialTarget()
 	conn, err := grpc.NewClient(target, append(options, grpc.WithKeepaliveParams(keepalive.ClientParameters{Time: keepaliveTime, Timeout: keepaliveTimeout}))...)
 	require.NoError(t, err)
 	defer conn.Close()

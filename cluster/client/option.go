@@ -6,7 +6,7 @@ import (
 	"github.com/lockstepdb/lockstep/kv/kvpb"
 )
 
-// Option goes with any call.
+// Option is an option that every call accepts.
 type Option interface {
 	ReadOption
 	WriteOption
@@ -14,25 +14,25 @@ type Option interface {
 	callOption()
 }
 
-// WatchOption goes with a Watch.
+// WatchOption is an option of Watch.
 type WatchOption interface{ watchOption() }
 
-// BoundOption goes with a Range, a List or a Watch.
+// BoundOption limits the keys of a Range, a List or a Watch.
 type BoundOption interface {
 	RangeOption
 	WatchOption
 }
 
-// RangeOption goes with a Range or a List.
+// RangeOption is an option of Range and List.
 type RangeOption interface{ rangeOption() }
 
-// ReadOption goes with a Get, a Range or a List.
+// ReadOption is an option of Get, Range and List.
 type ReadOption interface {
 	RangeOption
 	readOption()
 }
 
-// WriteOption goes with a Put or a Delete.
+// WriteOption is an option of Put and Delete.
 type WriteOption interface{ writeOption() }
 
 type nodeOption string
@@ -43,8 +43,9 @@ func (nodeOption) writeOption() {}
 func (nodeOption) watchOption() {}
 func (nodeOption) callOption()  {}
 
-// Node sends the call to one node and to no other, even when that node says who leads: it is refused instead. The
-// address is one of those that the client knows or can reach. Only a write's session may be opened elsewhere.
+// Node sends the call to the node at address and to no other. If that node redirects to the leader,
+// the call is refused. The address need not be in Config.Addresses. Only the request that opens the
+// client's session may go to another node.
 func Node(address string) Option { return nodeOption(address) }
 
 type consistencyOption kvpb.Consistency
@@ -52,12 +53,14 @@ type consistencyOption kvpb.Consistency
 func (consistencyOption) rangeOption() {}
 func (consistencyOption) readOption()  {}
 
-// Linearizable reads what every write that was acknowledged before the call left. This is the default.
+// Linearizable makes a read see every write that was acknowledged before the call. This is the
+// default.
 func Linearizable() ReadOption {
 	return consistencyOption(kvpb.Consistency_CONSISTENCY_LINEARIZABLE)
 }
 
-// Stale reads what the node that answers has applied so far, however old. It works without a leader.
+// Stale reads whatever the responding node has applied so far, however old. It works without a
+// leader.
 func Stale() ReadOption { return consistencyOption(kvpb.Consistency_CONSISTENCY_STALE) }
 
 type conditionOption struct {
@@ -72,13 +75,14 @@ type leaseOption uint64
 func (leaseOption) writeOption() {}
 func (leaseOption) putOption()   {}
 
-// PutOption goes with a Put or an OpPut.
+// PutOption is an option of Put and OpPut.
 type PutOption interface {
 	WriteOption
 	putOption()
 }
 
-// WithLease deletes the key when the lease ends, unless another Put comes first. Without it a Put takes the key out of any lease.
+// WithLease attaches the key to a lease, so that the key is deleted when the lease expires or is
+// revoked. A Put without this option detaches the key from its lease.
 func WithLease(id uint64) PutOption { return leaseOption(id) }
 
 type ttlOption time.Duration
@@ -101,8 +105,8 @@ func IfExists() WriteOption {
 	return conditionOption{condition: kvpb.Condition_CONDITION_MUST_EXIST}
 }
 
-// IfRevision lets the write take effect only if the key's mod revision is the given one: Item.ModRevision of the Get on
-// which the write is based.
+// IfRevision lets the write take effect only if the key has the given mod revision. Pass
+// Item.ModRevision of the Get on which the write is based.
 func IfRevision(revision uint64) WriteOption {
 	return conditionOption{condition: kvpb.Condition_CONDITION_REVISION_EQUALS, revision: revision}
 }
@@ -121,55 +125,69 @@ func From(key []byte) BoundOption { return fromOption(key) }
 // To leaves out this key and those after it.
 func To(key []byte) BoundOption { return toOption(key) }
 
-// keyOption makes the prefix of a watch the one key.
+// keyOption makes a watch treat its prefix as a single key.
 type keyOption struct{}
 
 func (keyOption) watchOption() {}
 
-// watchChange changes a field of the request.
-type watchChange func(*kvpb.WatchRequest)
+// watchRequestOption sets a field of the WatchRequest.
+type watchRequestOption func(*kvpb.WatchRequest)
 
-func (watchChange) watchOption() {}
+func (watchRequestOption) watchOption() {}
 
-// Since begins a watch with the changes of this revision, instead of those after the call. For what changed since a List or Get, give its Revision plus one.
+// Since starts a watch with the changes of the given revision, instead of those after the call. To
+// continue after a List or Get, pass its Revision plus one.
 func Since(revision uint64) WatchOption {
-	return watchChange(func(q *kvpb.WatchRequest) { q.Revision = revision })
+	return watchRequestOption(func(q *kvpb.WatchRequest) { q.Revision = revision })
 }
 
-// WithPrevious has each change say what the key had before.
-func WithPrevious() WatchOption { return watchChange(func(q *kvpb.WatchRequest) { q.Previous = true }) }
+// WithPrevious makes each change include the key's previous state.
+func WithPrevious() WatchOption {
+	return watchRequestOption(func(q *kvpb.WatchRequest) { q.Previous = true })
+}
 
 // PutsOnly leaves deletes out.
-func PutsOnly() WatchOption { return watchChange(func(q *kvpb.WatchRequest) { q.NoDeletes = true }) }
+func PutsOnly() WatchOption {
+	return watchRequestOption(func(q *kvpb.WatchRequest) { q.NoDeletes = true })
+}
 
 // DeletesOnly leaves puts out.
-func DeletesOnly() WatchOption { return watchChange(func(q *kvpb.WatchRequest) { q.NoPuts = true }) }
+func DeletesOnly() WatchOption {
+	return watchRequestOption(func(q *kvpb.WatchRequest) { q.NoPuts = true })
+}
 
-// changeOption changes a field of the request.
-type changeOption func(*kvpb.RangeRequest)
+// rangeRequestOption sets a field of the RangeRequest.
+type rangeRequestOption func(*kvpb.RangeRequest)
 
-func (changeOption) rangeOption() {}
+func (rangeRequestOption) rangeOption() {}
 
-// Limit returns n keys at most; 0: no limit.
+// Limit returns at most n keys. 0 means no limit.
 func Limit(n int) RangeOption {
-	return changeOption(func(q *kvpb.RangeRequest) { q.Limit = uint64(max(n, 0)) })
+	return rangeRequestOption(func(q *kvpb.RangeRequest) { q.Limit = uint64(max(n, 0)) })
 }
 
 // Reverse returns the last keys first.
-func Reverse() RangeOption { return changeOption(func(q *kvpb.RangeRequest) { q.Reverse = true }) }
-
-// KeysOnly leaves the values out.
-func KeysOnly() RangeOption { return changeOption(func(q *kvpb.RangeRequest) { q.KeysOnly = true }) }
-
-// CountOnly returns no keys: a Range then has only Page.Count.
-func CountOnly() RangeOption { return changeOption(func(q *kvpb.RangeRequest) { q.CountOnly = true }) }
-
-// AtRevision reads the keys as they were at a revision of the store. If it is no longer readable, the error is ErrCompacted.
-func AtRevision(revision uint64) RangeOption {
-	return changeOption(func(q *kvpb.RangeRequest) { q.Revision = revision })
+func Reverse() RangeOption {
+	return rangeRequestOption(func(q *kvpb.RangeRequest) { q.Reverse = true })
 }
 
-// pageOption continues after a key, at the revision at which it was read.
+// KeysOnly leaves the values out.
+func KeysOnly() RangeOption {
+	return rangeRequestOption(func(q *kvpb.RangeRequest) { q.KeysOnly = true })
+}
+
+// CountOnly returns no keys: a Range then has only Page.Count.
+func CountOnly() RangeOption {
+	return rangeRequestOption(func(q *kvpb.RangeRequest) { q.CountOnly = true })
+}
+
+// AtRevision reads the keys as they were at a revision of the store. If it is no longer readable,
+// the error is ErrCompacted.
+func AtRevision(revision uint64) RangeOption {
+	return rangeRequestOption(func(q *kvpb.RangeRequest) { q.Revision = revision })
+}
+
+// pageOption continues a range after a key, at the revision of the previous page.
 type pageOption struct {
 	after    []byte
 	revision uint64

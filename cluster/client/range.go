@@ -13,25 +13,28 @@ import (
 	"google.golang.org/grpc/peer"
 )
 
-// listHoldMax is how long a list keeps its stream while the caller works on a page. After that it reads on at the same revision, perhaps from another
-// node: a stream that is not read would be ended by the node, and its connection with it.
+// listHoldMax is how long a List keeps its stream open while the caller processes a page. After
+// that the List continues on a new stream at the same revision, perhaps from another node. The node
+// would end a stream that is not read.
 const listHoldMax = 10 * time.Second
 
-// KeyValue is a key with what it has. Found is always true, and Revision is the same for all keys of a list.
+// KeyValue is a key with its value and metadata. Found is always true, and Revision is the same for
+// all keys of a list.
 type KeyValue struct {
 	Key []byte
 	Item
 }
 
-// Page is a part of a range.
+// Page is one part of a range of keys.
 type Page struct {
 	Items    []KeyValue
 	Revision uint64 // of the store at which the range was read
-	Count    uint64 // keys in the range, whatever the limit
+	Count    uint64 // all keys in the range, regardless of the limit
 	More     bool   // there are keys after these: see Next
 }
 
-// Next has a Range return the page after this one, at the same revision. It is added to the options of the first page.
+// Next returns the option that makes Range read the following page, at the same revision. Add it to
+// the options of the first page.
 func (p *Page) Next() RangeOption {
 	if len(p.Items) == 0 {
 		return pageOption{revision: p.Revision}
@@ -39,19 +42,19 @@ func (p *Page) Next() RangeOption {
 	return pageOption{after: p.Items[len(p.Items)-1].Key, revision: p.Revision}
 }
 
-// Range reads one page of the keys that begin with prefix, in the order of their bytes; an empty prefix stands for all keys. A page has up to 1 MiB,
-// or as many keys as Limit says. List reads all of them.
+// Range reads one page of the keys that begin with prefix, in byte order. An empty prefix selects
+// all keys. A page has up to 1 MiB, or as many keys as Limit allows. Use List to read all pages.
 func (c *Client) Range(ctx context.Context, prefix []byte, options ...RangeOption) (Page, error) {
 	q, address := rangeRequest(prefix, options)
 	one := newCall(policy.Read)
 	defer one.release()
-	c.pinTo(one, address)
+	c.pinIfSet(one, address)
 	var r *kvpb.RangeResponse
 	one.invoke = func(ctx context.Context, n *node, one *call, _ *policy.Decision) {
 		var p peer.Peer
 		var err error
-		r, err = kvpb.NewKVClient(n.conn).Range(ctx, q, readsPages, grpc.Peer(&p))
-		one.conclude(err, &p)
+		r, err = kvpb.NewKVClient(n.conn).Range(ctx, q, withPageCodec, grpc.Peer(&p))
+		one.finishUnary(err, &p)
 	}
 	if err := c.run(ctx, "range", one); err != nil {
 		return Page{}, err
@@ -70,14 +73,15 @@ func pageOf(r *kvpb.RangeResponse) Page {
 	return page
 }
 
-// keyValueOf is a key as it was at a revision of the store.
+// keyValueOf converts a key that was read at the given revision.
 func keyValueOf(one *kvpb.KeyValue, revision uint64) KeyValue {
 	return KeyValue{one.GetKey(), Item{Found: true, Value: one.GetValue(), Revision: revision, CreateRevision: one.GetCreateRevision(),
 		ModRevision: one.GetModRevision(), Version: one.GetVersion(), Lease: one.GetLease()}}
 }
 
-// List reads the keys that begin with prefix, in the order of their bytes, all of them at one revision; an empty prefix stands for all keys. It holds
-// one page at a time, and continues on another node when one fails. An error is the last element: what came before it is right, and not complete.
+// List reads all keys that begin with prefix, in byte order and at one revision. An empty prefix
+// selects all keys. List holds one page in memory at a time, and fails over to another node when
+// one fails. An error ends the sequence; the items before it are correct but incomplete.
 //
 //	for item, err := range c.List(ctx, []byte("orders/")) {
 //		if err != nil {
@@ -86,11 +90,11 @@ func keyValueOf(one *kvpb.KeyValue, revision uint64) KeyValue {
 //		fmt.Printf("%s = %s\n", item.Key, item.Value)
 //	}
 //
-// Without a deadline of the context, Config.Timeout bounds the wait for each page. If others write so much meanwhile that the revision is no longer
-// readable, the error is ErrCompacted.
+// If the context has no deadline, Config.Timeout bounds the wait for each page. If the revision is
+// compacted during the list, the error is ErrCompacted.
 func (c *Client) List(ctx context.Context, prefix []byte, options ...RangeOption) iter.Seq2[KeyValue, error] {
 	return func(yield func(KeyValue, error) bool) {
-		l := &listing{client: c, cancel: func() {}}
+		l := &pager{client: c, cancel: func() {}}
 		l.request, l.address = rangeRequest(prefix, options)
 		defer func() { l.cancel() }()
 		for !l.ended {
@@ -111,31 +115,32 @@ func (c *Client) List(ctx context.Context, prefix []byte, options ...RangeOption
 	}
 }
 
-// listing is a List on its way. Its request is what was not received yet.
-type listing struct {
+// pager is the state of one List. Its request always describes the keys that were not received yet.
+type pager struct {
 	client  *Client
 	request *kvpb.RangeRequest
-	address string // of the one node to ask, if any
+	address string // the pinned node, or empty
 	stream  grpc.ServerStreamingClient[kvpb.RangeResponse]
-	node    *node              // that the stream comes from
+	node    *node              // serves the stream
 	cancel  context.CancelFunc // ends the stream
-	begun   bool               // there was a page
+	begun   bool               // a page was received
 	ended   bool
 }
 
-// next returns the next page. Whatever ends a stream early, the next one tells whether it is final.
-func (l *listing) next(ctx context.Context) (Page, error) {
+// next returns the next page. If the stream fails, next ignores the error and opens a new stream,
+// whose result shows whether the failure is permanent.
+func (l *pager) next(ctx context.Context) (Page, error) {
 	if l.stream != nil && ctx.Err() == nil {
 		r, err := l.receive(ctx)
 		if err == nil || errors.Is(err, io.EOF) {
-			return l.take(r), nil
+			return l.advance(r), nil
 		}
 		l.cancel()
 		l.stream = nil
 	}
 	one := newCall(policy.Read)
 	defer one.release()
-	l.client.pinTo(one, l.address)
+	l.client.pinIfSet(one, l.address)
 	var r *kvpb.RangeResponse
 	one.invoke = func(attempt context.Context, n *node, one *call, _ *policy.Decision) {
 		r = l.open(ctx, attempt, n, one)
@@ -143,16 +148,16 @@ func (l *listing) next(ctx context.Context) (Page, error) {
 	if err := l.client.run(ctx, "list", one); err != nil {
 		return Page{}, err
 	}
-	return l.take(r), nil
+	return l.advance(r), nil
 }
 
 // receive waits for the stream's next page until its connection has been silent for AttemptTimeout.
-func (l *listing) receive(ctx context.Context) (*kvpb.RangeResponse, error) {
+func (l *pager) receive(ctx context.Context) (*kvpb.RangeResponse, error) {
 	c := l.client
 	began, wait := c.now(), int64(c.config.AttemptTimeout)
 	_, bounded := ctx.Deadline()
 	defer c.startWatchdog(began+wait, func() int64 {
-		end := l.node.observed().SilentAt(began, wait)
+		end := l.node.currentTraffic().SilentAt(began, wait)
 		if !bounded {
 			end = min(end, began+int64(c.config.Timeout))
 		}
@@ -162,21 +167,23 @@ func (l *listing) receive(ctx context.Context) (*kvpb.RangeResponse, error) {
 }
 
 // open opens a stream and waits for its first page for as long as the attempt lasts.
-func (l *listing) open(ctx, attempt context.Context, n *node, one *call) *kvpb.RangeResponse {
+func (l *pager) open(ctx, attempt context.Context, n *node, one *call) *kvpb.RangeResponse {
 	ctx, l.cancel = context.WithCancel(ctx)
 	stop := context.AfterFunc(attempt, l.cancel)
 	var r *kvpb.RangeResponse
-	stream, err := kvpb.NewKVClient(n.conn).List(ctx, l.request, readsPages)
+	stream, err := kvpb.NewKVClient(n.conn).List(ctx, l.request, withPageCodec)
 	if err == nil {
 		r, err = stream.Recv()
 	}
 	if !stop() && err == nil {
-		err = context.DeadlineExceeded // the stream has ended with the attempt
+		err = context.DeadlineExceeded // the attempt's timeout has cancelled the stream
 	}
-	one.concludeSent(err, stream != nil)
+	one.finishAttempt(err, stream != nil)
 	if err != nil {
 		l.cancel()
-		if l.begun && one.answer.Reason == policy.ReasonFutureRevision { // it is behind the node that was read before; another one may not be
+		// This node lags behind the one that served the earlier pages. Another node may have the
+		// revision.
+		if l.begun && one.answer.Reason == policy.ReasonFutureRevision {
 			one.answer.Reason = policy.ReasonUnreachable
 		}
 		return nil
@@ -185,8 +192,9 @@ func (l *listing) open(ctx, attempt context.Context, n *node, one *call) *kvpb.R
 	return r
 }
 
-// take notes what was received; nil: nothing more comes.
-func (l *listing) take(r *kvpb.RangeResponse) Page {
+// advance moves the request past a received page and returns the page. A nil response ends the
+// list.
+func (l *pager) advance(r *kvpb.RangeResponse) Page {
 	if r == nil {
 		l.ended = true
 		return Page{}
@@ -205,7 +213,8 @@ func (l *listing) take(r *kvpb.RangeResponse) Page {
 	return page
 }
 
-// rangeRequest is what the arguments ask for. address is empty if any node may answer.
+// rangeRequest builds the request for a prefix and options. address is the pinned node, or empty if
+// any node may respond.
 func rangeRequest(prefix []byte, options []RangeOption) (q *kvpb.RangeRequest, address string) {
 	q = &kvpb.RangeRequest{}
 	var from, to []byte
@@ -222,7 +231,7 @@ func rangeRequest(prefix []byte, options []RangeOption) (q *kvpb.RangeRequest, a
 			to = o
 		case pageOption:
 			page = &o
-		case changeOption:
+		case rangeRequestOption:
 			o(q)
 		}
 	}

@@ -24,7 +24,8 @@ func queued(t *testing.T, c *client.Client, name string, n int) {
 	}, patience, time.Millisecond)
 }
 
-// Clients get the lock in the order in which they came, one at a time, each under a higher revision, and a release wakes one of them only.
+// Clients get the lock in the order in which they came, one at a time, each under a higher
+// revision, and a release wakes one of them only.
 func TestALockIsFair(t *testing.T) {
 	f := client.NewFake(t, 3)
 	c, ctx := f.Connect(t), client.Within(t, patience)
@@ -74,7 +75,8 @@ func assertNoError(t *testing.T, err error) bool {
 	return err == nil
 }
 
-// The holder does not respond any more: the next one has the lock when the lease ends, and what the first one still writes is refused.
+// The holder does not respond any more: the next one has the lock when the lease ends, and what the
+// first one still writes is refused.
 func TestALockEndsWithItsHolder(t *testing.T) {
 	f := client.NewFake(t, 1)
 	ctx := client.Within(t, patience)

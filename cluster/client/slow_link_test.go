@@ -131,7 +131,8 @@ func TestOneAttemptIsEnoughOnASlowLink(t *testing.T) {
 					require.NoError(t, err)
 				}
 				var err error
-				for try := 0; try == 0 || err != nil && ctx.Err() == nil; try++ { // a busy machine may stall a link
+				// a busy machine may stall a link
+				for try := 0; try == 0 || err != nil && ctx.Err() == nil; try++ {
 					c := connect(t, f, newSlowLink(t, f.nodes[0].address).through, func(c *Config) {
 						c.AttemptsMax, c.Unary = 1, strings.HasPrefix(name, "unary")
 					})

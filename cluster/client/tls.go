@@ -13,17 +13,21 @@ import (
 	"google.golang.org/grpc/credentials/insecure"
 )
 
-// TLSFiles name the PEM files by which a client and its nodes know each other. Their Config goes into Config.TLS.
+// TLSFiles names the PEM files with which a client and the nodes authenticate each other. Put the
+// result of its Config method into Config.TLS.
 type TLSFiles struct {
-	CA string // authorities that sign the nodes' certificates; empty: those that this machine trusts
-	// Certificate and Key are what the client shows when it is asked; empty: nothing. They are read at each connection, so that new files
-	// count without a new client.
+	// CA holds the authorities that sign the nodes' certificates. If it is empty, the system's
+	// authorities are trusted.
+	CA string
+	// Certificate and Key are the optional client certificate and its key. They are read for each
+	// new connection, so renewed files take effect without a new client.
 	Certificate, Key string
-	// ServerName is the name that the nodes' certificates hold; empty: the host of each node's address.
+	// ServerName is the name in the nodes' certificates. If it is empty, the host of each node's
+	// address is expected.
 	ServerName string
 }
 
-// Config reads the files. An error names the one that can't be used.
+// Config reads the files and returns the TLS configuration. An error names the unusable file.
 func (f TLSFiles) Config() (*tls.Config, error) {
 	c := &tls.Config{MinVersion: tls.VersionTLS12, ServerName: f.ServerName}
 	if f.CA != "" {
@@ -42,15 +46,16 @@ func (f TLSFiles) Config() (*tls.Config, error) {
 	case f.Certificate == "" || f.Key == "":
 		return nil, errors.New("client: a certificate and its key are given together")
 	}
-	if _, err := f.pair(); err != nil {
+	if _, err := f.loadKeyPair(); err != nil {
 		return nil, err
 	}
-	c.GetClientCertificate = func(*tls.CertificateRequestInfo) (*tls.Certificate, error) { return f.pair() }
+	c.GetClientCertificate = func(*tls.CertificateRequestInfo) (*tls.Certificate, error) { return f.loadKeyPair() }
 	return c, nil
 }
 
-// SecurityOptions connect a gRPC client of another making as Config.TLS and Config.Token do: directly, whatever HTTPS_PROXY says, since
-// proxies for the web rarely let gRPC through, and nodes are rarely behind them.
+// SecurityOptions returns the dial options that Config.TLS and Config.Token imply, for programs
+// that create their own gRPC client. The options ignore HTTPS_PROXY, since web proxies rarely pass
+// gRPC and nodes are rarely behind them.
 func SecurityOptions(secured *tls.Config, token string) []grpc.DialOption {
 	security := insecure.NewCredentials()
 	if secured != nil {
@@ -58,22 +63,22 @@ func SecurityOptions(secured *tls.Config, token string) []grpc.DialOption {
 	}
 	options := []grpc.DialOption{grpc.WithTransportCredentials(security), grpc.WithNoProxy()}
 	if token != "" {
-		options = append(options, grpc.WithPerRPCCredentials(bearer{"authorization": "Bearer " + token}))
+		options = append(options, grpc.WithPerRPCCredentials(bearerToken{"authorization": "Bearer " + token}))
 	}
 	return options
 }
 
-// bearer is the metadata of every call.
-type bearer map[string]string
+// bearerToken is a credentials.PerRPCCredentials that adds fixed metadata to every call.
+type bearerToken map[string]string
 
-func (b bearer) GetRequestMetadata(context.Context, ...string) (map[string]string, error) {
+func (b bearerToken) GetRequestMetadata(context.Context, ...string) (map[string]string, error) {
 	return b, nil
 }
 
-// RequireTransportSecurity leaves it to the nodes where plain text is allowed.
-func (bearer) RequireTransportSecurity() bool { return false }
+// RequireTransportSecurity returns false, because the nodes decide where plain text is allowed.
+func (bearerToken) RequireTransportSecurity() bool { return false }
 
-func (f TLSFiles) pair() (*tls.Certificate, error) {
+func (f TLSFiles) loadKeyPair() (*tls.Certificate, error) {
 	certificate, err := textfile.ReadFile(f.Certificate)
 	var key []byte
 	if err == nil {

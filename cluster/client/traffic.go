@@ -12,8 +12,8 @@ import (
 	"github.com/lockstepdb/lockstep/kv/kvpb"
 )
 
-// A connection moves bytes if transferBytesMin pass within transferWindow, which is 130 kbit/s.
-// Pings and progress reports stay far below that.
+// A transfer counts as making progress if transferBytesMin bytes pass within transferWindow, which
+// is 130 kbit/s. Pings and watch progress reports stay far below that.
 const (
 	transferBytesMin = 16 << 10
 	transferWindow   = time.Second
@@ -22,14 +22,15 @@ const (
 // traffic records what happens on the connections to one node; see policy.Traffic.
 type traffic struct {
 	heardAt, movedAt, probedAt atomic.Int64
-	upload                     atomic.Pointer[observedConn] // on which a write last had to wait
-	probers                    atomic.Int64                 // attempts in progress that want probes
-	probing                    atomic.Bool                  // a goroutine sends them
+	// the last connection whose write blocked
+	upload  atomic.Pointer[observedConn]
+	probers atomic.Int64 // attempts in progress that want probes
+	probing atomic.Bool  // a goroutine is sending probes
 }
 
-// observed returns the node's traffic up to now. On a very slow link writes come seconds apart,
-// so it also asks the kernel.
-func (n *node) observed() policy.Traffic {
+// currentTraffic returns the node's traffic up to now. On a very slow link writes are seconds
+// apart, so it also asks the kernel whether the socket is draining.
+func (n *node) currentTraffic() policy.Traffic {
 	t := &n.traffic
 	seen := policy.Traffic{ProbedAt: t.probedAt.Load(), MovedAt: t.movedAt.Load()}
 	if c := t.upload.Load(); c != nil {
@@ -40,7 +41,8 @@ func (n *node) observed() policy.Traffic {
 	return seen
 }
 
-// observedConn reports to its node's traffic. One goroutine at a time reads, and one writes.
+// observedConn is a connection that records its progress in its node's traffic. At most one
+// goroutine reads and one writes at a time.
 type observedConn struct {
 	net.Conn
 	node    *node
@@ -53,7 +55,7 @@ type transfer struct {
 	bytes int
 }
 
-// add reports whether the bytes complete another transferBytesMin in time.
+// add counts bytes, and reports whether they complete transferBytesMin within transferWindow.
 func (t *transfer) add(now int64, bytes int) (moved bool) {
 	if now-t.since > int64(transferWindow) {
 		*t = transfer{since: now}
@@ -77,8 +79,9 @@ func (c *observedConn) Read(b []byte) (int, error) {
 	return n, err
 }
 
-// Write does not take free room in the socket for progress. Either the bytes had to wait for the
-// link to carry earlier ones, or they waited for the node's window, which it then opened.
+// Write does not count bytes as progress merely because the socket buffer took them. They count
+// from now if the write had to block, since the link has then carried earlier bytes. Otherwise they
+// count only from when the node was last heard, which may have opened its flow-control window.
 func (c *observedConn) Write(b []byte) (int, error) {
 	n, err := socket.TryWrite(c.Conn, b)
 	waits := err == nil && n < len(b)
@@ -102,8 +105,8 @@ func (c *observedConn) Write(b []byte) (int, error) {
 // shortest attempt, that of a keep-alive.
 const probesPerAttempt = 8
 
-// startProbes has the node asked who leads, again and again until stopProbes. The first probe
-// follows after a pause, so that attempts that are answered soon cost none.
+// startProbes starts polling the node for its leader, until stopProbes is called. The first probe
+// follows after a pause, so that attempts with a quick answer cause none.
 func (n *node) startProbes() {
 	t, c := &n.traffic, n.client
 	t.probers.Add(1)
@@ -138,14 +141,14 @@ func (n *node) probe() {
 	}
 }
 
-// watchdog calls a function at an instant that may move further away meanwhile.
+// watchdog is a timer whose deadline can be postponed while it runs.
 type watchdog struct {
 	mu    sync.Mutex
-	timer *time.Timer // nil once it is stopped
+	timer *time.Timer // nil after stop
 }
 
-// startWatchdog asks end at the instant at, and again at each later one that end returns. Then it
-// calls expire. Neither is called after stop has returned.
+// startWatchdog calls end at the time at, and again at each later time that end returns. When end
+// returns a time that has passed, it calls expire. Neither is called after stop has returned.
 func (c *Client) startWatchdog(at int64, end func() int64, expire func()) *watchdog {
 	w := &watchdog{}
 	w.mu.Lock()

@@ -12,7 +12,7 @@ import (
 	"google.golang.org/protobuf/proto"
 )
 
-// Txn is a transaction in the making. Begin with Client.Txn and end with Commit:
+// Txn builds a transaction. Begin with Client.Txn and end with Commit:
 //
 //	r, err := c.Txn().
 //		If(client.Absent(owner)).
@@ -20,8 +20,10 @@ import (
 //		Else(client.OpGet(owner)).
 //		Commit(ctx)
 //
-// If all compares hold, or if there are none, the operations of Then take effect, otherwise those of Else: all of them under one revision, or none.
-// An operation sees the state before the transaction and the writes of the operations before it. No key may be written by two of them.
+// If all compares hold, or if there are none, the operations of Then take effect, and otherwise
+// those of Else. They take effect atomically, in one revision. An operation sees the state before
+// the transaction plus the writes of the operations before it. No two operations may write the same
+// key.
 type Txn struct {
 	client *Client
 	t      *kvpb.Transaction
@@ -42,13 +44,13 @@ func (t *Txn) If(compares ...Compare) *Txn {
 	return t
 }
 
-// Then adds operations for when the compares hold.
+// Then adds operations that run if all compares hold.
 func (t *Txn) Then(operations ...Op) *Txn {
 	t.t.Success = appendOps(t.t.Success, operations)
 	return t
 }
 
-// Else adds operations for when they don't.
+// Else adds operations that run if any compare fails.
 func (t *Txn) Else(operations ...Op) *Txn {
 	t.t.Failure = appendOps(t.t.Failure, operations)
 	return t
@@ -73,27 +75,29 @@ func Absent(key []byte) Compare { return Compare{c: &kvpb.Compare{Key: key}} }
 // Exists holds if the key exists.
 func Exists(key []byte) Compare { return CompareVersion(key, ">", 0) }
 
-// CompareValue holds if the key's value has the relation to the given one: =, !=, < or >. A key that does not exist has no value, so that it never holds.
+// CompareValue holds if the key's value has the relation (=, !=, < or >) to the given value. It
+// never holds for a key that does not exist.
 func CompareValue(key []byte, relation string, value []byte) Compare {
 	return compare(&kvpb.Compare{Key: key, Target: kvpb.CompareTarget_COMPARE_TARGET_VALUE, Value: value}, relation)
 }
 
-// CompareModRevision holds if the revision of the key's last write has the relation to the given one. It is 0 for a key that does not exist.
+// CompareModRevision holds if the key's mod revision has the relation to the given revision. A key
+// that does not exist has the mod revision 0.
 func CompareModRevision(key []byte, relation string, revision uint64) Compare {
 	return compare(&kvpb.Compare{Key: key, Target: kvpb.CompareTarget_COMPARE_TARGET_MOD_REVISION, Number: revision}, relation)
 }
 
-// CompareCreateRevision is the same for the revision that created the key.
+// CompareCreateRevision is like CompareModRevision, for the revision that created the key.
 func CompareCreateRevision(key []byte, relation string, revision uint64) Compare {
 	return compare(&kvpb.Compare{Key: key, Target: kvpb.CompareTarget_COMPARE_TARGET_CREATE_REVISION, Number: revision}, relation)
 }
 
-// CompareVersion is the same for the number of the key's writes since it was created.
+// CompareVersion is like CompareModRevision, for the number of writes since the key's creation.
 func CompareVersion(key []byte, relation string, version uint64) Compare {
 	return compare(&kvpb.Compare{Key: key, Target: kvpb.CompareTarget_COMPARE_TARGET_VERSION, Number: version}, relation)
 }
 
-// CompareLease is the same for the key's lease, which is 0 if it has none.
+// CompareLease is like CompareModRevision, for the id of the key's lease, or 0 if it has none.
 func CompareLease(key []byte, relation string, lease uint64) Compare {
 	return compare(&kvpb.Compare{Key: key, Target: kvpb.CompareTarget_COMPARE_TARGET_LEASE, Number: lease}, relation)
 }
@@ -112,7 +116,7 @@ func compare(c *kvpb.Compare, relation string) Compare {
 // Op is an operation of a transaction.
 type Op struct{ o *kvpb.TxnOperation }
 
-// OpPut writes a key. Its OpResult.Previous is what the key had before, if it existed.
+// OpPut writes a key. OpResult.Previous has the key's previous state, if it existed.
 func OpPut(key, value []byte, options ...PutOption) Op {
 	put := &kvpb.TxnPut{Key: key, Value: value, Previous: true}
 	for _, o := range options {
@@ -128,10 +132,11 @@ func OpDelete(key []byte) Op {
 	return Op{&kvpb.TxnOperation{Operation: &kvpb.TxnOperation_Delete{Delete: &kvpb.TxnDelete{Key: key}}}}
 }
 
-// OpDeletePrefix deletes all keys that begin with prefix; an empty one stands for all keys.
+// OpDeletePrefix deletes all keys that begin with prefix. An empty prefix selects all keys.
 func OpDeletePrefix(prefix []byte) Op { return OpDeleteRange(prefix, nil, nil) }
 
-// OpDeleteRange deletes the keys that begin with prefix, are not before from, and are before to. Those of the three that are empty don't limit it.
+// OpDeleteRange deletes the keys that begin with prefix and satisfy from <= key < to. An empty
+// argument sets no limit.
 func OpDeleteRange(prefix, from, to []byte) Op {
 	key, end := kvpb.Bounds(prefix, from, to)
 	return Op{&kvpb.TxnOperation{Operation: &kvpb.TxnOperation_Delete{Delete: &kvpb.TxnDelete{Key: key, RangeEnd: end}}}}
@@ -149,29 +154,32 @@ func OpList(prefix []byte, options ...RangeOption) Op {
 	return Op{&kvpb.TxnOperation{Operation: &kvpb.TxnOperation_Range{Range: q}}}
 }
 
-// TxnResult is what came of a transaction.
+// TxnResult is the result of a transaction.
 type TxnResult struct {
-	// Succeeded: the compares held, and the operations of Then took effect.
+	// Succeeded is true if the compares held, so that the operations of Then took effect.
 	Succeeded bool
-	// Revision of the store after the transaction, which takes none if it changes nothing.
+	// Revision is the store's revision after the transaction. A transaction that changes nothing
+	// does not advance it.
 	Revision uint64
 	// Changed is how many keys were written or deleted.
 	Changed uint64
 	// Results has one element for each operation that took effect.
 	Results []OpResult
-	// ReadsUnavailable: it took effect as stated, but some or all of what it read is missing in Results. It takes too much, or an earlier attempt was
-	// the one that took effect, and its reads can't be repeated.
+	// ReadsUnavailable is true if the transaction took effect as stated, but Results lacks some or
+	// all of its reads. Either the reads were too large, or an earlier attempt took effect and its
+	// reads can't be repeated.
 	ReadsUnavailable bool
 }
 
-// OpResult is what came of an operation.
+// OpResult is the result of one operation of a transaction.
 type OpResult struct {
 	Page               // of OpGet and OpList
 	Previous *KeyValue // of OpPut: nil if the key did not exist
 	Deleted  uint64    // of OpDelete, OpDeletePrefix and OpDeleteRange
 }
 
-// Commit applies the transaction. That the compares don't hold is no error. As any write it takes effect once, however often the client has to send it.
+// Commit applies the transaction. Failed compares are not an error. Like any write, the transaction
+// takes effect at most once, however often the client has to send it.
 func (t *Txn) Commit(ctx context.Context, options ...WriteOption) (TxnResult, error) {
 	if t.err != nil {
 		return TxnResult{}, &RefusedError{Operation: "transaction", Reason: policy.ReasonInvalid, Message: t.err.Error()}
@@ -194,7 +202,8 @@ func (t *Txn) Commit(ctx context.Context, options ...WriteOption) (TxnResult, er
 	return out, nil
 }
 
-// Transact applies a transaction in the protocol's form, for programs that have one. Others use Txn.
+// Transact applies a transaction that is given as a protobuf message. Most programs use Txn
+// instead.
 func (c *Client) Transact(ctx context.Context, t *kvpb.Transaction, options ...WriteOption) (*kvpb.TxnResponse, error) {
 	one := newCall(policy.Write)
 	defer one.release()
@@ -215,18 +224,19 @@ func (c *Client) Transact(ctx context.Context, t *kvpb.Transaction, options ...W
 				Message: "WithTTL is an option of Put; in a transaction, give OpPut a lease"}
 		}
 	}
-	if readsOnly(t) { // it may take effect twice, and a caller with the role read can't open a session
+	// A read-only transaction is safe to repeat, and the role "read" can't open a session.
+	if isReadOnly(t) {
 		one.op.Sessionless, one.op.Repeatable = true, true
 	}
-	t = proto.CloneOf(t) // an attempt may still be under way when the call has returned
+	t = proto.CloneOf(t) // an attempt may outlive the call
 	one.op.Bytes = proto.Size(t)
 	var r *kvpb.TxnResponse
 	one.invoke = func(ctx context.Context, n *node, one *call, d *policy.Decision) {
 		var p peer.Peer
 		var err error
-		r, err = kvpb.NewKVClient(n.conn).Txn(one.keyed(ctx), &kvpb.TxnRequest{Transaction: t, Session: d.Session, Sequence: d.Sequence,
+		r, err = kvpb.NewKVClient(n.conn).Txn(one.withRequestKey(ctx), &kvpb.TxnRequest{Transaction: t, Session: d.Session, Sequence: d.Sequence,
 			Acknowledged: d.Acknowledged}, grpc.Peer(&p))
-		one.conclude(err, &p)
+		one.finishUnary(err, &p)
 		one.refuseOversized(err, policy.ReasonTxnTooLarge)
 	}
 	if err := c.run(ctx, "transaction", one); err != nil {
@@ -235,35 +245,37 @@ func (c *Client) Transact(ctx context.Context, t *kvpb.Transaction, options ...W
 	return r, nil
 }
 
-// readsOnly says that no branch of a transaction writes.
-func readsOnly(t *kvpb.Transaction) bool {
+// isReadOnly reports whether no branch of the transaction writes.
+func isReadOnly(t *kvpb.Transaction) bool {
 	writes := func(o *kvpb.TxnOperation) bool {
-		return o.GetPut() != nil || o.GetDelete() != nil || o.GetTransaction() != nil && !readsOnly(o.GetTransaction())
+		return o.GetPut() != nil || o.GetDelete() != nil || o.GetTransaction() != nil && !isReadOnly(o.GetTransaction())
 	}
 	return !slices.ContainsFunc(t.GetSuccess(), writes) && !slices.ContainsFunc(t.GetFailure(), writes)
 }
 
-// Compact makes revisions below one unreadable, and gives their memory back; 0 stands for the newest. It returns the oldest readable revision.
+// Compact makes the revisions before the given one unreadable and frees their memory. 0 means the
+// newest revision. It returns the oldest readable revision.
 func (c *Client) Compact(ctx context.Context, revision uint64, options ...Option) (oldest uint64, err error) {
-	r, err := ask(ctx, c, "compaction", policy.Write, options, func(ctx context.Context, n *node, p *peer.Peer) (*kvpb.CompactResponse, error) {
+	r, err := callUnary(ctx, c, "compaction", policy.Write, options, func(ctx context.Context, n *node, p *peer.Peer) (*kvpb.CompactResponse, error) {
 		return kvpb.NewKVClient(n.conn).Compact(ctx, &kvpb.CompactRequest{Revision: revision}, grpc.Peer(p))
 	})
 	return r.GetOldestRevision(), err
 }
 
-// Limits returns the limits that are part of the store's state: on its history, on transactions and on request keys.
+// Limits returns the replicated limits on the history, on transactions and on request keys.
 func (c *Client) Limits(ctx context.Context, options ...Option) (*kvpb.Limits, error) {
 	return c.limits(ctx, policy.Read, nil, options)
 }
 
-// SetLimits changes those limits that are set, on all nodes at once, and returns all of them.
+// SetLimits changes the limits that are set in change, on all nodes at once, and returns all
+// limits.
 func (c *Client) SetLimits(ctx context.Context, change *kvpb.Limits, options ...Option) (*kvpb.Limits, error) {
 	return c.limits(ctx, policy.Write, change, options)
 }
 
 func (c *Client) limits(ctx context.Context, kind policy.Kind, change *kvpb.Limits, options []Option) (*kvpb.Limits, error) {
-	q := &kvpb.LimitsRequest{Change: proto.CloneOf(change)} // an attempt may still be under way when the call has returned
-	r, err := ask(ctx, c, "limits", kind, options, func(ctx context.Context, n *node, p *peer.Peer) (*kvpb.LimitsResponse, error) {
+	q := &kvpb.LimitsRequest{Change: proto.CloneOf(change)} // an attempt may outlive the call
+	r, err := callUnary(ctx, c, "limits", kind, options, func(ctx context.Context, n *node, p *peer.Peer) (*kvpb.LimitsResponse, error) {
 		return kvpb.NewKVClient(n.conn).Limits(ctx, q, grpc.Peer(p))
 	})
 	return r.GetLimits(), err

@@ -9,7 +9,8 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// A transaction whose response is lost is sent again, and takes effect once: by the session's numbers, or by a key of its own.
+// A transaction whose response is lost is sent again, and takes effect once: by the session's
+// numbers, or by a key of its own.
 func TestATransactionTakesEffectOnce(t *testing.T) {
 	for name, options := range map[string][]WriteOption{"session": nil, "request key": {RequestKey("5f0c")}} {
 		t.Run(name, func(t *testing.T) {

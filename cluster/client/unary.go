@@ -18,20 +18,21 @@ const (
 	operationOpen   = kvpb.OperationKind_OPERATION_KIND_OPEN_SESSION
 )
 
-// conclude sets the answer of a unary attempt. gRPC tells the peer of a call only when it had a connection for it, so
-// that without one nothing was sent.
-func (c *call) conclude(err error, p *peer.Peer) { c.concludeSent(err, p.Addr != nil) }
+// finishUnary sets the answer of a unary attempt. gRPC fills in the peer only if it had a
+// connection for the call, so without a peer nothing was sent.
+func (c *call) finishUnary(err error, p *peer.Peer) { c.finishAttempt(err, p.Addr != nil) }
 
-// concludeSent is conclude for a stream, which may have sent something once it is open. Streams must not use grpc.Peer: when their context ends,
-// gRPC writes the peer from another goroutine.
-func (c *call) concludeSent(err error, sent bool) {
+// finishAttempt sets the answer of an attempt; sent is true if the request may have been sent.
+// Streaming calls use it directly, with sent true once the stream is open. They must not use
+// grpc.Peer, because gRPC writes the peer from another goroutine when their context ends.
+func (c *call) finishAttempt(err error, sent bool) {
 	if err != nil {
 		var r result
 		a := answerOfError(err, sent, &r)
-		c.settle(a, r)
+		c.setAnswer(a, r)
 		return
 	}
-	c.settle(policy.Answer{Outcome: policy.Done, Session: c.result.session, Window: c.result.window}, c.result)
+	c.setAnswer(policy.Answer{Outcome: policy.Done, Session: c.result.session, Window: c.result.window}, c.result)
 }
 
 // invokeOpen opens a session by a unary call.
@@ -39,14 +40,14 @@ func invokeOpen(ctx context.Context, n *node, one *call, d *policy.Decision) {
 	var p peer.Peer
 	opened, err := kvpb.NewKVClient(n.conn).OpenSession(ctx, &kvpb.OpenSessionRequest{Nonce: d.Nonce[:]}, grpc.Peer(&p))
 	one.result = result{session: opened.GetSession(), window: opened.GetWindow()}
-	one.conclude(err, &p)
+	one.finishUnary(err, &p)
 }
 
 // invokeOperation makes an attempt at a get, put or delete by a unary call.
 func invokeOperation(ctx context.Context, n *node, one *call, d *policy.Decision) {
 	var p peer.Peer
 	var err error
-	ctx = one.keyed(ctx)
+	ctx = one.withRequestKey(ctx)
 	switch one.operation.kind {
 	case operationPut:
 		one.result, err = invokePut(ctx, n, &one.operation, d, &p)
@@ -55,12 +56,13 @@ func invokeOperation(ctx context.Context, n *node, one *call, d *policy.Decision
 	default:
 		one.result, err = invokeGet(ctx, n, &one.operation, &p)
 	}
-	if one.conclude(err, &p); one.op.Bytes > streamedBytesMax {
+	if one.finishUnary(err, &p); one.op.Bytes > streamedBytesMax {
 		one.refuseOversized(err, policy.ReasonInvalid)
 	}
 }
 
-// refuseOversized recognizes gRPC's own refusal of a message that is larger than the node takes.
+// refuseOversized turns gRPC's own rejection of an oversized message into a refusal. The node has
+// not processed such a message.
 func (c *call) refuseOversized(err error, reason policy.Reason) {
 	if status.Code(err) == codes.ResourceExhausted && c.answer.Outcome == policy.Unknown {
 		c.answer = policy.Answer{Outcome: policy.Refused, Reason: reason}

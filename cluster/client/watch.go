@@ -12,34 +12,38 @@ import (
 	"google.golang.org/grpc"
 )
 
-// watchHoldMax is how long a watch keeps its stream while the caller works on a change. After that it continues from the same place with a new stream:
-// one that is not read fills the buffers on its way, and the node would end it.
+// watchHoldMax is how long a watch keeps its stream open while the caller processes a change. After
+// that the watch resumes from the same position on a new stream. A stream that is not read fills
+// the buffers on its path, and the node would end it.
 const watchHoldMax = 10 * time.Second
 
-// watchesMax bounds the watches of a client. They share a connection with its other calls, and by default a node takes 1,024 streams on one: beyond that
-// everything would wait.
+// watchesMax bounds the watches of a client. They share a connection with the client's other calls,
+// and by default a node accepts 1,024 streams per connection. Beyond that all calls would block.
 const watchesMax = 1000
 
-// Change is what a revision did to a key.
+// Change is the put or delete of one key in one revision.
 type Change struct {
-	// KeyValue is what the key has since. Of a deleted key it is only the Key and the ModRevision of the delete.
+	// KeyValue is the key's state after the change. For a delete only Key and ModRevision are set.
 	KeyValue
 	Deleted bool
-	// Previous is what the key had before, with the option WithPrevious; nil if it did not exist.
+	// Previous is the key's state before the change, with the option WithPrevious. It is nil if the
+	// key did not exist.
 	Previous *KeyValue
 }
 
-// WatchBatch is a part of what changed. Its changes are in the order in which they took effect.
+// WatchBatch is a group of changes, in the order in which they took effect.
 type WatchBatch struct {
-	// Revision up to which everything was delivered, with this batch. With More it is the revision before that of the last changes.
-	// While a watch waits for a future revision, it is the store's revision.
+	// Revision is the revision up to which all changes were delivered, including this batch. If
+	// More is set, it is the revision before that of the last change. While a watch waits for a
+	// future revision, it is the store's revision.
 	Revision uint64
 	Changes  []Change
 	More     bool // the last change's revision continues in the next batch
 }
 
-// Watch reports changes of the keys that begin with prefix, each once and in the order in which they took effect; an empty prefix stands for all keys.
-// It returns when the watch is in place: every write that is acknowledged after that is reported.
+// Watch reports the changes of the keys that begin with prefix, each once and in the order in which
+// they took effect. An empty prefix selects all keys. Watch returns when the watch is established:
+// every write that is acknowledged after that is reported.
 //
 //	for change, err := range c.Watch(ctx, []byte("orders/")) {
 //		if err != nil {
@@ -48,17 +52,20 @@ type WatchBatch struct {
 //		fmt.Printf("%s = %s\n", change.Key, change.Value)
 //	}
 //
-// When a node fails, the watch continues on another one. It ends with the context, whose error is the last element. Other errors end it, too: if the
-// caller is so slow, or Since names a revision so old, that changes are no longer in the store's history, the error is ErrCompacted. Then read the
-// keys again, and watch from the revision after that of the list:
+// When a node fails, the watch resumes on another one. Any error ends the sequence, including the
+// context's. The error is ErrCompacted if changes have left the store's history before they were
+// delivered, because the caller is too slow or Since names an old revision. Then read the keys
+// again, and watch from the revision after that of the list:
 //
 //	page, err := c.Range(ctx, prefix)
 //	changes := c.Watch(ctx, prefix, client.Since(page.Revision+1))
 //
-// If the cluster was set up anew meanwhile, the error is ErrOtherCluster. The watch must begin
-// within Config.Timeout; after that it outlasts any outage, which Config.OnRetry reports.
+// If the cluster was set up anew meanwhile, the error is ErrOtherCluster. The watch must be
+// established within Config.Timeout; after that it outlasts any outage, which Config.OnRetry
+// reports.
 //
-// A slow caller holds up nothing and takes no more memory than a fast one. Use the sequence in one goroutine; a second loop continues after the first.
+// A slow caller delays no other call and needs no more memory than a fast one. Use the sequence in
+// one goroutine. A second loop over it continues where the first stopped.
 func (c *Client) Watch(ctx context.Context, prefix []byte, options ...WatchOption) iter.Seq2[Change, error] {
 	batches := c.WatchBatches(ctx, prefix, options...)
 	var rest []Change
@@ -94,12 +101,13 @@ func (c *Client) WatchKey(ctx context.Context, key []byte, options ...WatchOptio
 	return c.Watch(ctx, key, append(options[:len(options):len(options)], keyOption{})...)
 }
 
-// WatchBatches is Watch for programs that must know which changes belong together, or how far they are: all changes of a revision are in one batch, or in
-// several of which all but the last have More. Some batches have no changes and only say how far the watch is. The first one comes at once.
+// WatchBatches is Watch for programs that need revision boundaries or progress reports. All changes
+// of a revision are in one batch, or in several of which all but the last have More set. Some
+// batches have no changes and only report progress. The first batch arrives at once.
 func (c *Client) WatchBatches(ctx context.Context, prefix []byte, options ...WatchOption) iter.Seq2[WatchBatch, error] {
-	w := &watching{client: c, cancel: func() {}}
+	w := &watcher{client: c, cancel: func() {}}
 	w.request, w.address = watchRequest(prefix, options)
-	w.rule = policy.NewWatch(w.request.Revision)
+	w.position = policy.NewWatch(w.request.Revision)
 	var first *kvpb.WatchResponse
 	var err error = &RefusedError{Operation: "watch", Reason: policy.ReasonTooMany,
 		Message: fmt.Sprintf("a client has at most %d watches at a time: watch a range instead of many keys, or make another client", watchesMax)}
@@ -129,22 +137,26 @@ func (c *Client) WatchBatches(ctx context.Context, prefix []byte, options ...Wat
 	}
 }
 
-// watching is a watch on its way.
-type watching struct {
-	client  *Client
-	request *kvpb.WatchRequest
-	address string // of the one node to ask, if any
-	rule    policy.Watch
-	stream  grpc.ServerStreamingClient[kvpb.WatchResponse] // nil: none
-	node    int                                            // that it comes from
-	context context.Context                                // the stream's
-	cancel  context.CancelFunc                             // ends it, also when nothing failed: the next one continues
-	hold    *time.Timer                                    // ends it when the caller takes too long
-	numbers []uint64                                       // for reuse
+// watcher is the state of one watch, over all its streams.
+type watcher struct {
+	client   *Client
+	request  *kvpb.WatchRequest
+	address  string // the pinned node, or empty
+	position policy.Watch
+	stream   grpc.ServerStreamingClient[kvpb.WatchResponse] // nil between streams
+	// number of the node that serves the stream
+	node    int
+	context context.Context // the stream's
+	// ends the stream; the next stream resumes the watch
+	cancel context.CancelFunc
+	// ends the stream if the caller takes too long
+	hold      *time.Timer
+	revisions []uint64 // scratch space for take
 }
 
-// next returns what comes next, from another node if need be, for as long as the context lasts.
-func (w *watching) next(ctx context.Context) (*kvpb.WatchResponse, error) {
+// next returns the next response. It reopens the stream, on another node if necessary, until the
+// context ends.
+func (w *watcher) next(ctx context.Context) (*kvpb.WatchResponse, error) {
 	for {
 		if w.stream == nil {
 			r, err := w.open(ctx)
@@ -161,10 +173,10 @@ func (w *watching) next(ctx context.Context) (*kvpb.WatchResponse, error) {
 			}
 			w.stream = nil
 			if w.context.Err() != nil && ctx.Err() == nil {
-				continue // the caller was slow, or is in another loop
+				continue // the hold timer or the end of an earlier loop closed the stream
 			}
 			w.cancel()
-			if err := w.broken(ctx, err); err != nil {
+			if err := w.handleStreamError(ctx, err); err != nil {
 				return nil, err
 			}
 		}
@@ -174,8 +186,9 @@ func (w *watching) next(ctx context.Context) (*kvpb.WatchResponse, error) {
 	}
 }
 
-// broken returns an error if no other stream can continue.
-func (w *watching) broken(ctx context.Context, err error) error {
+// handleStreamError returns an error if the watch can't be resumed. Otherwise it makes the next
+// stream use another node.
+func (w *watcher) handleStreamError(ctx context.Context, err error) error {
 	var said result
 	a := answerOfError(err, true, &said)
 	c := w.client
@@ -184,7 +197,7 @@ func (w *watching) broken(ctx context.Context, err error) error {
 	defer c.mu.Unlock()
 	switch {
 	case ctx.Err() != nil:
-		return ended(ctx)
+		return watchContextError(ctx)
 	case a.Outcome == policy.Refused && a.Reason.Next() == policy.Stop:
 		return &RefusedError{Operation: "watch", Reason: a.Reason, Node: c.nodes[w.node].address, Message: said.message, OldestRevision: said.oldestRevision}
 	}
@@ -192,58 +205,58 @@ func (w *watching) broken(ctx context.Context, err error) error {
 	return nil
 }
 
-func ended(ctx context.Context) error {
+func watchContextError(ctx context.Context) error {
 	return fmt.Errorf("lockstep: the watch has ended with its context: %w", context.Cause(ctx))
 }
 
 // pause waits before the next stream.
-func (w *watching) pause(ctx context.Context) error {
+func (w *watcher) pause(ctx context.Context) error {
 	config := &w.client.config
 	select {
-	case <-time.After(time.Duration(w.rule.Ended(rand.Uint64(), int64(config.BackoffMin), int64(config.BackoffMax)))):
+	case <-time.After(time.Duration(w.position.Ended(rand.Uint64(), int64(config.BackoffMin), int64(config.BackoffMax)))):
 		return nil
 	case <-ctx.Done():
-		return ended(ctx)
+		return watchContextError(ctx)
 	}
 }
 
 // open begins a stream and returns its first response, within Config.Timeout.
-func (w *watching) open(ctx context.Context) (r *kvpb.WatchResponse, err error) {
+func (w *watcher) open(ctx context.Context) (r *kvpb.WatchResponse, err error) {
 	one := newCall(policy.Read)
 	defer one.release()
 	one.op.Urgent = true
-	w.client.pinTo(one, w.address)
+	w.client.pinIfSet(one, w.address)
 	one.invoke = func(attempt context.Context, n *node, one *call, d *policy.Decision) {
 		w.node = d.Node
-		r = w.begin(ctx, attempt, n, one)
+		r = w.attemptOpen(ctx, attempt, n, one)
 	}
 	limited, cancel := context.WithTimeout(ctx, w.client.config.Timeout)
 	defer cancel()
 	if err := w.client.run(limited, "watch", one); err != nil {
 		if ctx.Err() != nil {
-			return nil, ended(ctx)
+			return nil, watchContextError(ctx)
 		}
 		return nil, err
 	}
 	return r, nil
 }
 
-// begin is one attempt at open.
-func (w *watching) begin(ctx, attempt context.Context, n *node, one *call) *kvpb.WatchResponse {
+// attemptOpen makes one attempt to open the stream on a node.
+func (w *watcher) attemptOpen(ctx, attempt context.Context, n *node, one *call) *kvpb.WatchResponse {
 	w.context, w.cancel = context.WithCancel(ctx)
 	stop := context.AfterFunc(attempt, w.cancel)
 	w.client.watches.Add(1)
 	context.AfterFunc(w.context, func() { w.client.watches.Add(-1) })
-	w.request.Revision = w.rule.Begin()
+	w.request.Revision = w.position.Begin()
 	var r *kvpb.WatchResponse
 	stream, err := kvpb.NewKVClient(n.conn).Watch(w.context, w.request)
 	if err == nil {
 		r, err = stream.Recv()
 	}
 	if !stop() && err == nil {
-		err = context.DeadlineExceeded // the stream has ended with the attempt
+		err = context.DeadlineExceeded // the attempt's timeout has cancelled the stream
 	}
-	one.concludeSent(err, stream != nil)
+	one.finishAttempt(err, stream != nil)
 	if err != nil {
 		w.cancel()
 		return nil
@@ -252,17 +265,17 @@ func (w *watching) begin(ctx, attempt context.Context, n *node, one *call) *kvpb
 	return r
 }
 
-// take notes what was received, and returns what is new in it.
-func (w *watching) take(r *kvpb.WatchResponse) WatchBatch {
+// take records a response, and returns its changes that were not delivered before.
+func (w *watcher) take(r *kvpb.WatchResponse) WatchBatch {
 	// Earlier releases send no instance, and report a future revision if they were asked for one.
 	if q := w.request; q.Instance != "" || r.Revision >= q.Revision {
 		q.SeenRevision = max(q.SeenRevision, r.Revision)
 	}
-	w.numbers = w.numbers[:0]
+	w.revisions = w.revisions[:0]
 	for _, one := range r.Changes {
-		w.numbers = append(w.numbers, one.GetItem().GetModRevision())
+		w.revisions = append(w.revisions, one.GetItem().GetModRevision())
 	}
-	fresh := r.Changes[w.rule.Take(policy.Batch{Revision: r.Revision, More: r.More, Revisions: w.numbers}):]
+	fresh := r.Changes[w.position.Take(policy.Batch{Revision: r.Revision, More: r.More, Revisions: w.revisions}):]
 	b := WatchBatch{Revision: r.Revision, More: r.More}
 	if len(fresh) > 0 {
 		b.Changes = make([]Change, len(fresh))
@@ -279,9 +292,11 @@ func (w *watching) take(r *kvpb.WatchResponse) WatchBatch {
 	return b
 }
 
-// watchRequest is what the arguments ask for. address is empty if any node may serve it.
+// watchRequest builds the request for a prefix and options. address is the pinned node, or empty if
+// any node may serve the watch.
 func watchRequest(prefix []byte, options []WatchOption) (q *kvpb.WatchRequest, address string) {
-	q = &kvpb.WatchRequest{Progress: true} // so that a watch of quiet keys can continue from a revision that is still in the history
+	// Progress reports let a watch of quiet keys resume from a revision that is not compacted.
+	q = &kvpb.WatchRequest{Progress: true}
 	var from, to []byte
 	single := false
 	for _, o := range options {
@@ -294,7 +309,7 @@ func watchRequest(prefix []byte, options []WatchOption) (q *kvpb.WatchRequest, a
 			to = o
 		case keyOption:
 			single = true
-		case watchChange:
+		case watchRequestOption:
 			o(q)
 		}
 	}

@@ -19,7 +19,7 @@ func watched(t *testing.T, nodes int, change ...func(*Config)) (*fakeCluster, *C
 	return f, connect(t, f, change...)
 }
 
-// A write right after Watch returned is reported, although nobody has read from the sequence yet.
+// A write right after Watch has returned is reported, although the sequence was not read yet.
 func TestAWatchIsInPlaceWhenItReturns(t *testing.T) {
 	_, c := watched(t, 3)
 	ctx := within(t, patience)
@@ -48,8 +48,8 @@ func TestAWatchIsInPlaceWhenItReturns(t *testing.T) {
 	require.Equal(t, []string{"a/1 2 false -", "a/1 4 false 1", "a/2 5 false -", "a/1 6 true 2"}, seen)
 }
 
-// Streams break after a few responses, also in the middle of a revision, and nodes end: nothing is lost or repeated. A caller may leave a loop and come
-// back.
+// Streams break after a few responses, also in the middle of a revision, and nodes end: nothing is
+// lost or repeated. A caller may leave a loop and come back.
 func TestAWatchContinuesWithoutLossOrRepetition(t *testing.T) {
 	f, c := watched(t, 3)
 	ctx := within(t, patience)

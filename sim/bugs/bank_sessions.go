@@ -87,16 +87,16 @@ func (m *Machine) ExpireSession() {
 		{
 			Name:  "refusal-after-unknown",
 			Title: "a client reports a write as refused when its last attempt was, though an earlier one may have had an effect",
-			Edits: []Edit{{"cluster/client/policy/answer.go", `		op.refuse(a.Reason)
-`, `		op.unknown = false
-		op.refuse(a.Reason)
+			Edits: []Edit{{"cluster/client/policy/answer.go", `		op.markRefused(a.Reason)
+`, `		op.isUnknown = false
+		op.markRefused(a.Reason)
 `}},
 		},
 		{
 			Name:  "unknown-sent-again",
 			Title: "a client without a session sends a write again whose outcome it does not know",
-			Edits: []Edit{{"cluster/client/policy/answer.go", `	case a.unknown() && op.unsafeToLose() && op.sequence == 0 && !op.Repeatable:
-`, `	case a.unknown() && op.unsafeToLose() && op.sequence == 0 && !op.Repeatable && a.Reason != ReasonNoAnswer:
+			Edits: []Edit{{"cluster/client/policy/answer.go", `	case a.isUnknown() && op.mayWrite() && op.sequence == 0 && !op.Repeatable:
+`, `	case a.isUnknown() && op.mayWrite() && op.sequence == 0 && !op.Repeatable && a.Reason != ReasonNoAnswer:
 `}},
 		},
 		{

@@ -1,7 +1,8 @@
-// Package endpoint reads addresses of servers as people type them.
+// Package endpoint parses server addresses as people type them.
 //
-// Parse takes what has one meaning: host:port, also with blanks or quotes around it, with a slash at its end, behind the scheme of a URL, and without
-// the port where there is a default. Split takes a list of them. What could mean two things is an error that says how to write it.
+// Parse accepts every unambiguous form of host:port: with surrounding blanks or quotes, with a
+// trailing slash, after a URL scheme, and without the port if there is a default. Split separates a
+// list of addresses. Ambiguous input is an error that shows the right form.
 package endpoint
 
 import (
@@ -15,33 +16,34 @@ import (
 	"unicode/utf8"
 )
 
-// Security is what an address says about TLS.
+// Security states whether an address's URL scheme asks for TLS.
 type Security uint8
 
-// By their schemes.
+// The values of Security, by URL scheme.
 const (
-	Unsaid    Security = iota // none
+	Unsaid    Security = iota // no scheme
 	PlainText                 // http and grpc
 	TLS                       // https and grpcs
 )
 
-// schemes that say no more than how to connect.
+// schemes are the accepted URL schemes. They select only whether TLS is used.
 var schemes = map[string]Security{"http": PlainText, "grpc": PlainText, "https": TLS, "grpcs": TLS}
 
-// Endpoint is an address that was read.
+// Endpoint is a parsed address.
 type Endpoint struct {
 	Address  string // host:port
 	Security Security
 }
 
-// Parse reads one address. Without a port it gets defaultPort; if that is empty, the port is required.
+// Parse parses one address. An address without a port gets defaultPort. If defaultPort is empty,
+// the port is required.
 func Parse(text, defaultPort string) (Endpoint, error) { return parse(text, defaultPort, 1) }
 
-// ParseListen reads an address to listen on: its port may be 0, for any that is free.
+// ParseListen is Parse for an address to listen on, whose port may be 0 to select any free port.
 func ParseListen(text, defaultPort string) (Endpoint, error) { return parse(text, defaultPort, 0) }
 
 func parse(text, defaultPort string, lowest uint64) (Endpoint, error) {
-	address := strings.TrimFunc(text, surrounds)
+	address := strings.TrimFunc(text, isPadding)
 	var e Endpoint
 	if scheme, rest, found := strings.Cut(address, "://"); found {
 		if e.Security = schemes[strings.ToLower(scheme)]; e.Security == Unsaid {
@@ -54,7 +56,7 @@ func parse(text, defaultPort string, lowest uint64) (Endpoint, error) {
 	if err != nil {
 		host, port = strings.TrimSuffix(strings.TrimPrefix(address, "["), "]"), defaultPort
 		_, number := strconv.Atoi(host)
-		if host == "" || port == "" || number == nil || host == address && strings.Contains(address, ":") && !isBare(address) {
+		if host == "" || port == "" || number == nil || host == address && strings.Contains(address, ":") && !isBareIPv6(address) {
 			return Endpoint{}, errors.New("write it like host:port, such as 127.0.0.1:9081 or [::1]:9081")
 		}
 	}
@@ -68,8 +70,9 @@ func parse(text, defaultPort string, lowest uint64) (Endpoint, error) {
 	return e, nil
 }
 
-// isBare says that a text is an IPv6 address without brackets, and can't be a shorter one with a port: ::1 is, and ::1:9081 could be both.
-func isBare(text string) bool {
+// isBareIPv6 reports whether text is an IPv6 address without brackets that can't also be read as a
+// shorter address with a port. That holds for ::1, but not for ::1:9081.
+func isBareIPv6(text string) bool {
 	if _, err := netip.ParseAddr(text); err != nil {
 		return false
 	}
@@ -79,17 +82,19 @@ func isBare(text string) bool {
 	return notShorter != nil || notPort != nil
 }
 
-// Split reads a list, by commas and blanks. Empty parts are dropped, since nothing can be meant by them.
+// Split splits a list of addresses at commas and blanks, and drops empty parts.
 func Split(list string) []string {
-	return strings.FieldsFunc(list, func(r rune) bool { return r == ',' || surrounds(r) })
+	return strings.FieldsFunc(list, func(r rune) bool { return r == ',' || isPadding(r) })
 }
 
-// surrounds says that a character is no part of an address but may be around it: blanks, and the quotes that `docker --env-file` keeps.
-func surrounds(r rune) bool {
+// isPadding reports whether r may surround an address: a blank, or a quote such as `docker
+// --env-file` leaves in values.
+func isPadding(r rune) bool {
 	return unicode.IsSpace(r) || strings.ContainsRune(`"'“”„‘’`, r)
 }
 
-// isHost leaves it to name servers which names exist. An empty host is this machine.
+// isHost reports whether host is an IP address or could be a name. It does not check that the name
+// exists. An empty host means this machine.
 func isHost(host string) bool {
 	if !utf8.ValidString(host) {
 		return false
@@ -98,5 +103,5 @@ func isHost(host string) bool {
 		_, err := netip.ParseAddr(host)
 		return err == nil
 	}
-	return !strings.ContainsFunc(host, func(r rune) bool { return surrounds(r) || strings.ContainsRune("/\\?#@,;=[]", r) })
+	return !strings.ContainsFunc(host, func(r rune) bool { return isPadding(r) || strings.ContainsRune("/\\?#@,;=[]", r) })
 }

@@ -1,32 +1,38 @@
 package policy
 
-// Action says what the caller does next about an operation.
+// Action is what the caller must do next for an operation.
 type Action uint8
 
 const (
-	// Nothing: what was told changed nothing, for example an answer to an attempt that is over.
+	// Nothing means that the event changed nothing, for example a late answer to an earlier
+	// attempt.
 	Nothing Action = iota
-	// Send the operation to Node, under Session, Sequence and Acknowledged, and call Answered with Attempt. When no
-	// answer came by At, or by the later instant that AttemptEnd returns then, call Answered with
-	// LostAnswer (or Expired, if the operation's deadline has passed).
+	// Send asks the caller to send the operation to Node, with Session, Sequence and Acknowledged,
+	// and to call Answered with Attempt. If no answer has arrived by At, or by the later time that
+	// AttemptEnd returns then, call Answered with LostAnswer. Call Expired instead if the
+	// operation's deadline has passed.
 	Send
-	// Open is like Send, but what is sent is a request to open a session under Nonce. Tell its Session and Window.
+	// Open is like Send, but the request opens a session with Nonce. The Answer must have the new
+	// Session and its Window.
 	Open
-	// Wait until At, then call Wake.
+	// Wait asks the caller to wait until At, and then to call Wake.
 	Wait
-	// Park until Ready returns the operation, then call Wake; or call Expired when its deadline passes.
+	// Park asks the caller to wait until Ready returns the operation, and then to call Wake. Call
+	// Expired if the deadline passes first.
 	Park
-	// Finish: tell the Outcome and its Reason.
+	// Finish ends the operation. The caller reports Outcome and Reason to its user.
 	Finish
 )
 
-// Decision is what to do next. Fields count as their Action says.
+// Decision is the policy's instruction for an operation. The documentation of each Action says
+// which fields apply.
 type Decision struct {
 	Action  Action
 	Node    int
-	Attempt uint32 // of Finish: how many attempts were made
+	Attempt uint32 // with Finish: the number of attempts made
 	At      int64  // 0: never
-	// Probe: during the attempt, ask the node repeatedly who leads, for Traffic.ProbedAt.
+	// Probe asks the caller to poll the node for its leader during the attempt, and to report the
+	// responses in Traffic.ProbedAt.
 	Probe bool
 
 	Session, Sequence, Acknowledged uint64
@@ -34,6 +40,7 @@ type Decision struct {
 
 	Outcome Outcome
 	Reason  Reason
-	// Late: the operation ended for want of time, Reason tells what stood in its way until then.
+	// Late is true if the operation ran out of time. Reason is then the obstacle until the
+	// deadline.
 	Late bool
 }

@@ -20,7 +20,8 @@ func TestALeaseIsLostOneTTLAfterTheLastAcknowledgedKeepAliveWasSent(t *testing.T
 	require.EqualValues(t, 700+1500, l.LostAt(), "what was lost stays lost")
 }
 
-// No holder believes in a lease that the store has ended, as long as the store's clock is not faster by more than was allowed for.
+// No holder believes in a lease that the store has ended, as long as the store's clock is not
+// faster by more than was allowed for.
 func TestNoHolderOutlivesItsLease(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		const ttl = 16_000

@@ -1,101 +1,120 @@
 package policy
 
-// Kind says what an operation risks when it is sent twice.
+// Kind distinguishes operations by whether sending them twice can do harm.
 type Kind uint8
 
 const (
-	// Read changes nothing: it may always be sent again, and its outcome is never Unknown.
+	// Read changes nothing, so it may always be sent again, and its outcome is never Unknown.
 	Read Kind = iota + 1
 	// Write changes the store.
 	Write
 )
 
-// Operation is one call of a client's user, over all its attempts. The caller sets the exported fields before Start
-// and owns the value; the rest is the policy's.
+// Operation is one request of the client's user, over all its attempts. The caller owns the value
+// and sets the exported fields before Start. The other fields belong to the policy.
 type Operation struct {
 	Kind Kind
-	// Sessionless makes a write go without a session, although the client has sessions.
+	// Sessionless sends a write without a session even though the client uses sessions.
 	Sessionless bool
-	// Repeatable: a write without a session may be sent again all the same, since the store knows it by a key of its own.
+	// Repeatable allows a write without a session to be sent again, because it is idempotent or the
+	// store deduplicates it by a request key.
 	Repeatable bool
-	// Urgent: it does not wait for one of Config.InFlightMax places. For what keeps others alive, of which there is little.
+	// Urgent exempts the operation from Config.InFlightMax. It is meant for the few requests, such
+	// as keep-alives, that must not queue after others.
 	Urgent bool
-	// Pinned sends every attempt to Node, except those that open the session. Leader hints are not followed, and a
-	// refusal because the node does not lead is final.
+	// Pinned sends every attempt to Node, except those that open the session. Leader hints are not
+	// followed, and a "not leader" refusal is final.
 	Pinned bool
 	Node   int
-	// Deadline is when the operation is given up, in the nanoseconds of now; 0 for never.
+	// Deadline is when the operation is given up, on the clock that the caller passes as now. 0
+	// means never.
 	Deadline int64
-	// Bytes is about the size of the request.
+	// Bytes is the approximate size of the request.
 	Bytes int
-	// AttemptTime replaces that of the Config, unless it is 0.
+	// AttemptTime overrides Config.AttemptTime unless it is 0.
 	AttemptTime int64
-	// Owner is the caller's: a way back from an Operation that Ready returned.
+	// Owner is free for the caller's use, for example to find its own state when Ready returns the
+	// operation.
 	Owner any
 
 	state    state
-	admitted bool // it holds one of Config.InFlightMax places
-	opening  bool // its attempts open the session; the write itself was not sent under a new number yet
-	renewed  bool // it has met an expired session before
-	unknown  bool // an attempt at the write itself ended as unknown: from now on the operation is never Refused
-	lost     Reason
-	reason   Reason // of the last attempt that was refused, by a node if one did
-	// session and sequence are fixed from the first attempt under them; they change only when no attempt was unknown.
+	admitted bool // holds one of the Config.InFlightMax slots
+	// opening is true while the operation's attempts open the session. The write itself has not
+	// been sent under the new session yet.
+	opening bool
+	renewed bool // has already met an expired session
+	// unknown is true once an attempt at the write itself had an unknown outcome. From then on the
+	// operation can never be Refused.
+	unknown bool
+	// unknownReason is the reason of the first such attempt.
+	unknownReason Reason
+	// reason is that of the last refused attempt. A node's own reason is preferred to a failed
+	// connection.
+	reason Reason
+	// session and sequence identify the write to the store. They change only if no attempt so far
+	// had an unknown outcome.
 	session, sequence uint64
 	attempt           uint32 // number of the last attempt, from 1
-	since             uint32 // attempts from this one on have the present session and sequence, or open the session
-	at                int    // node of the last attempt
-	sentAt            int64
-	tried             uint64 // nodes tried since the last delay, one bit each
-	round             uint8  // delays so far
-	silences          uint8  // attempts that had their time and got no answer; <= doublingsMax
+	// firstAttempt is the first attempt that used the current session and sequence number, or that
+	// opened the session.
+	firstAttempt uint32
+	lastNode     int // node of the last attempt
+	sentAt       int64
+	tried        uint64 // bit set of the nodes tried since the last backoff
+	round        uint8  // number of backoffs so far
+	timeouts     uint8  // attempts that timed out without an answer; <= doublingsMax
 
 	list           *queue
 	previous, next *Operation
 }
 
+// state is the stage of an Operation's lifecycle.
 type state uint8
 
 const (
 	stateIdle     state = iota
-	stateParked         // in Client.waiting or Client.numbers
-	stateReady          // taken from there by Ready; Wake comes next
-	stateSent           // an attempt is under way
-	stateWaiting        // for the instant of a Wait
-	stateFinished       // told
+	stateParked         // queued in Client.waiting or Client.needSequence
+	stateReady          // returned by Ready; Wake comes next
+	stateSent           // an attempt is in progress
+	stateWaiting        // backing off
+	stateFinished       // the outcome was returned
 )
 
-// begin clears what an earlier use of the value left.
-func (op *Operation) begin() {
+// reset clears the policy's fields, so that the value can be reused.
+func (op *Operation) reset() {
 	*op = Operation{
 		Kind: op.Kind, Sessionless: op.Sessionless, Repeatable: op.Repeatable, Urgent: op.Urgent, Pinned: op.Pinned, Node: op.Node,
 		Deadline: op.Deadline, Bytes: op.Bytes, AttemptTime: op.AttemptTime, Owner: op.Owner,
 	}
 }
 
-func (op *Operation) done() bool { return op.state == stateIdle || op.state == stateFinished }
+func (op *Operation) isFinished() bool { return op.state == stateIdle || op.state == stateFinished }
 
-// unsafeToLose says that an attempt under way may change the store by the write itself.
-func (op *Operation) unsafeToLose() bool { return op.Kind == Write && !op.opening }
+// mayWrite reports whether the current attempt can change the store's keys, so that losing its
+// answer makes the outcome unknown. An attempt that only opens the session can't.
+func (op *Operation) mayWrite() bool { return op.Kind == Write && !op.opening }
 
-// pinned says that the next attempt goes to Node. A session is everyone's, so it is opened wherever that works best.
-func (op *Operation) pinned() bool { return op.Pinned && !op.opening }
+// isPinned reports whether the next attempt must go to Node. All operations share the session, so
+// an attempt that opens it goes to the usual target.
+func (op *Operation) isPinned() bool { return op.Pinned && !op.opening }
 
-// lose notes that an attempt at the write has an unknown outcome. The first reason is kept: it is the one to look into.
-func (op *Operation) lose(reason Reason) {
+// markUnknown records that an attempt at the write has an unknown outcome. The first reason is
+// kept, since it is the one to investigate.
+func (op *Operation) markUnknown(reason Reason) {
 	if !op.unknown {
-		op.unknown, op.lost = true, reason
+		op.unknown, op.unknownReason = true, reason
 	}
 }
 
-// refuse notes that an attempt had no effect. What a node said is kept before that another one could not be reached: it tells more.
-func (op *Operation) refuse(reason Reason) {
+// markRefused records that an attempt had no effect. A node's own reason is more useful than a
+// failed connection, so the latter never replaces the former.
+func (op *Operation) markRefused(reason Reason) {
 	if op.reason == ReasonNone || reason != ReasonUnreachable {
 		op.reason = reason
 	}
 }
 
-// reasonOr is the reason of the last refusal, or another if there was none.
+// reasonOr returns the reason of the last refusal, or other if there was none.
 func (op *Operation) reasonOr(other Reason) Reason {
 	if op.reason == ReasonNone {
 		return other
@@ -103,5 +122,5 @@ func (op *Operation) reasonOr(other Reason) Reason {
 	return op.reason
 }
 
-// wasTried says that the node was tried since the last delay.
+// wasTried reports whether the node was tried since the last backoff.
 func (op *Operation) wasTried(node int) bool { return op.tried&(1<<node) != 0 }

@@ -1,39 +1,44 @@
-// Package policy decides for a client of Lockstep what to do next: which node to try, when to try again, under which
-// session and sequence number, when to stop, and how the outcome is to be told. It does nothing itself.
+// Package policy is the retry logic of a Lockstep client, as a pure state machine. It decides which
+// node to try, when to try again, which session and sequence number to use, when to stop, and which
+// outcome to report. It does no I/O.
 //
-// Begin with [New], then for each operation call [Client.Start] and do what the [Decision] says. Tell what came of it
-// by [Client.Answered], [Client.Wake] or [Client.Expired] until a Decision says [Finish]. After every call that may end
-// an operation, drain [Client.Ready].
+// Begin with [New]. For each operation call [Client.Start] and do what the [Decision] says. Report
+// each event with [Client.Answered], [Client.Wake] or [Client.Expired] until a Decision says
+// [Finish]. After every call that may end an operation, drain [Client.Ready].
 //
 // # Model
 //
-// A [Client] is a plain value that many operations share. It has no clock (now is passed in, in nanoseconds of any
-// monotonic clock), no randomness (a random number is passed in with each call that may need one), no goroutine and no
-// connection. The same calls give the same decisions, so the real client and the simulated one run this very code.
-// It is not safe for concurrent use: the caller holds a lock around it.
+// A [Client] is a plain value that many operations share. It has no clock (now is passed in, in
+// nanoseconds of any monotonic clock), no randomness (a random number is passed to each call that
+// may need one), no goroutine and no connection. The same calls give the same decisions, so the
+// real client and the simulated one run the same code. A Client is not safe for concurrent use: the
+// caller holds a lock around it.
 //
-// An operation makes attempts, one after another. An attempt ends as done, refused (it had no effect and never will)
-// or unknown (it may have had one, or may have one later). A write that belongs to a session may be sent again after
-// an unknown attempt, because the store takes it once; a write without a session may not. Reads may always be sent
-// again.
+// An operation makes attempts, one after another. An attempt ends as done, refused (it had no
+// effect and never will) or unknown (it may have had an effect, or may have one later). A write
+// that belongs to a session may be sent again after an unknown attempt, because the store
+// deduplicates it. A write without a session may not. Reads may always be sent again.
 //
 // # Guarantees
 //
-//   - [Done]: the store evaluated the operation, a write of a session exactly once.
-//   - [Refused]: no attempt had an effect, and none will have. One unknown attempt, however long ago, rules this
-//     outcome out: a later refusal speaks for itself alone.
+//   - [Done]: the store evaluated the operation; a write of a session exactly once.
+//   - [Refused]: no attempt had an effect, and none will. A single unknown attempt rules this
+//     outcome out, because a later refusal says nothing about the earlier attempt.
 //   - [Unknown]: a write took effect once or not at all.
 //
-// They hold as long as a connection delivers each message at most once, and a node that sends a session's write on more
-// than once by itself tells a refusal of the later ones as unknown.
+// The guarantees rest on two assumptions. A connection delivers each message at most once. A node
+// that forwards a session's write more than once reports a refusal of a later copy as unknown.
 //
 // # Sequence numbers
 //
-// Each write takes the next number of the session and keeps it until it is finished. Every message carries the floor,
-// the lowest number that is not finished. A number that was given up as unknown counts as finished: the next message
-// fences it, so that a late arrival of it is refused by the store. This is the only right choice. Holding the floor
-// back would stop the client after a window of lost writes, and it would leave the lost write able to take effect at
-// any time; with the fence its outcome is fixed, though not known here. No number is used for a second operation.
+// Each write takes the session's next sequence number and keeps it until the write is finished. No
+// number is used for a second operation. Every message carries the floor, which is the lowest
+// number that is not finished.
+//
+// A write that was given up as unknown counts as finished. The next message then fences it: the
+// store refuses the write if it arrives late. Holding the floor back instead would block the client
+// after a window of lost writes, and would let the lost write take effect at any later time. With
+// the fence its outcome is fixed, although the client does not know it.
 package policy
 
 import "fmt"
@@ -41,42 +46,51 @@ import "fmt"
 // NodesMax bounds how many nodes a Client knows.
 const NodesMax = 64
 
-// WindowMax bounds how many sequence numbers of a session are outstanding, whatever window the store grants.
+// WindowMax bounds the outstanding sequence numbers of a session, even if the store grants a larger
+// window.
 const WindowMax = 4096
 
-// NonceBytes is the length of the nonce under which a session is opened.
+// NonceBytes is the length of the nonce that makes opening a session idempotent.
 const NonceBytes = 16
 
-// holdoffNanos is for how long a node that failed is not gone back to merely because a working one names it as leader.
-// It doubles with each failure in a row, holdoffDoublings times at most: the leader's address may be out of reach from
-// here for good, while a node that forwards is not.
+// holdoffNanos is how long the client avoids a failed node although a working node names it as the
+// leader. The time doubles with each consecutive failure, at most holdoffDoublings times. The
+// leader may be permanently unreachable from this client while a follower that forwards is
+// reachable.
 const (
 	holdoffNanos     = 1_000_000_000
 	holdoffDoublings = 6
 )
 
-// locateNanos is how often the target is asked who leads.
+// locateNanos is the interval at which the target is asked which node leads.
 const locateNanos = 5_000_000_000
 
-// Config of a Client. Times are in nanoseconds.
+// Config configures a Client. Times are in nanoseconds.
 type Config struct {
-	// Nodes is how many nodes are known at first, 1..NodesMax. They are numbered from 0, the first to be tried.
+	// Nodes is the initial number of nodes, 1..NodesMax. They are numbered from 0, and node 0 is
+	// tried first.
 	Nodes int
-	// Sessions makes writes exactly-once. Without them an unknown write is never sent again.
+	// Sessions makes writes exactly-once. Without sessions a write with an unknown outcome is never
+	// sent again.
 	Sessions bool
-	// Identity makes up half of the nonces of sessions. Draw it at random for each Client.
+	// Identity is the first half of every session nonce. Draw it at random for each Client.
 	Identity uint64
-	// BackoffMin and BackoffMax bound the delay before nodes that have all been tried are tried again: it is drawn
-	// evenly from 0 to BackoffMin, doubled each round, up to BackoffMax. 0 < BackoffMin <= BackoffMax.
+	// BackoffMin and BackoffMax bound the delay after all nodes have been tried. The delay is drawn
+	// uniformly between 0 and a bound that starts at BackoffMin and doubles each round, up to
+	// BackoffMax. 0 < BackoffMin <= BackoffMax.
 	BackoffMin, BackoffMax int64
-	// AttemptTime is how long one attempt waits for its answer before another node is tried. Above 0. A write without
-	// a session waits until its deadline instead, since it cannot be sent again. See AttemptEnd.
+	// AttemptTime is how long an attempt waits for its answer before another node is tried. It must
+	// be above 0. A write without a session waits until its deadline instead, since it cannot be
+	// sent again. See AttemptEnd.
 	AttemptTime int64
-	// AttemptsMax bounds the attempts of one operation, those that open its session included. 0: only the deadline does.
+	// AttemptsMax bounds the attempts of one operation, including those that open its session. With
+	// 0 only the deadline bounds them.
 	AttemptsMax int
-	// InFlightMax is how many operations are under way at once, at least 1. Further ones wait their turn.
+	// InFlightMax is how many operations may be in progress at once, at least 1. Further operations
+	// are parked.
 	InFlightMax int
-	// WaitingMax is how many may wait their turn, at least 0. Further ones are refused.
+	// WaitingMax is how many operations may be parked for a slot, at least 0. Further operations
+	// are refused.
 	WaitingMax int
 }
 
@@ -98,24 +112,28 @@ func (c *Config) validate() error {
 	return nil
 }
 
-// Client is what all operations of one client share.
+// Client is the state that all operations of one client share: the target node, the session and the
+// queues of parked operations.
 type Client struct {
 	config  Config
 	target  target
 	session session
 	nonce   nonce
-	// opener is the operation that opens the session. At most one does; nil when a session is open.
+	// opener is the one operation that is opening the session, or nil.
 	opener *Operation
-	// running counts the operations that have started and are neither finished nor in waiting: <= config.InFlightMax, but for urgent ones.
+	// running counts the operations that hold a slot. Only urgent operations can raise it above
+	// config.InFlightMax.
 	running int
-	waiting queue // for one of InFlightMax places
-	numbers queue // for a session, or for a number within its window; these are running
-	closed  bool
-	// promptSentAt is when the last attempt was sent that each node answered promptly.
+	waiting queue // parked for a slot
+	// needSequence holds the operations that have a slot and are parked for the session to open, or
+	// for a sequence number within its window.
+	needSequence queue
+	closed       bool
+	// promptSentAt has, for each node, when the last promptly answered attempt was sent.
 	promptSentAt [NodesMax]int64
 }
 
-// New returns a client that has sent nothing yet, or an error that names the setting that does not fit.
+// New returns a client that has sent nothing yet, or an error that names the invalid setting.
 func New(config Config) (*Client, error) {
 	if err := config.validate(); err != nil {
 		return nil, err
@@ -123,7 +141,7 @@ func New(config Config) (*Client, error) {
 	return &Client{config: config, target: target{nodes: config.Nodes}}, nil
 }
 
-// AddNode makes one more node known and returns its number; false when NodesMax are known.
+// AddNode adds a node and returns its number. It returns false if NodesMax nodes are known.
 func (c *Client) AddNode() (int, bool) {
 	if c.target.nodes == NodesMax {
 		return 0, false
@@ -132,19 +150,19 @@ func (c *Client) AddNode() (int, bool) {
 	return c.target.nodes - 1, true
 }
 
-// Target is the node that the next attempt would go to.
+// Target returns the node to which the next attempt would go.
 func (c *Client) Target() int { return c.target.node }
 
-// Session is the id of the open session, 0 if there is none.
+// Session returns the id of the open session, or 0 if there is none.
 func (c *Client) Session() uint64 { return c.session.id }
 
-// Running is how many operations are under way, those that wait for a place not counted.
+// Running returns the number of operations in progress, without those that wait for a slot.
 func (c *Client) Running() int { return c.running }
 
-// Start begins an operation whose fields the caller has set. The operation stays the caller's, at a constant address,
-// and must not be started again before it is finished.
+// Start begins an operation whose exported fields the caller has set. The policy keeps the pointer,
+// so the operation must not be moved, or started again, before it is finished.
 func (c *Client) Start(now int64, random uint64, op *Operation) Decision {
-	op.begin()
+	op.reset()
 	switch {
 	case c.closed:
 		return c.stop(op, ReasonClosed)
@@ -160,14 +178,14 @@ func (c *Client) Start(now int64, random uint64, op *Operation) Decision {
 	return park(&c.waiting, op)
 }
 
-// Ready returns an operation that was parked and may continue now: call Wake for it. Nil when there is none. Its place, or
-// its number, is taken for it already, so that nobody overtakes it.
+// Ready returns a parked operation that may now continue, or nil if there is none. Call Wake for
+// it. Its slot or sequence number is already reserved, so no later operation can overtake it.
 func (c *Client) Ready() *Operation {
 	if c.closed {
 		return nil
 	}
-	if op := c.numbers.first; op != nil && c.assign(op) {
-		c.numbers.remove(op)
+	if op := c.needSequence.first; op != nil && c.assignSequence(op) {
+		c.needSequence.remove(op)
 		op.state = stateReady
 		return op
 	}
@@ -181,7 +199,7 @@ func (c *Client) Ready() *Operation {
 	return nil
 }
 
-// Wake continues with an operation that Ready returned, or whose Wait is over.
+// Wake continues an operation that Ready has returned, or whose Wait is over.
 func (c *Client) Wake(now int64, random uint64, op *Operation) Decision {
 	if op.state != stateReady && op.state != stateWaiting {
 		return Decision{}
@@ -189,57 +207,59 @@ func (c *Client) Wake(now int64, random uint64, op *Operation) Decision {
 	return c.proceed(now, random, op)
 }
 
-// Expired ends an operation whose caller does not wait any longer. A write with an attempt under way is Unknown, unless
-// unsent says that nothing of that attempt was sent and nothing will be. A node that was waited for long enough is left,
-// so that callers who are all more impatient than AttemptTime do not stay with one that hangs.
+// Expired finishes an operation whose caller has stopped waiting. A write with an attempt in
+// progress is Unknown, unless unsent says that no part of the attempt was sent or will be.
+//
+// If the attempt has waited long enough, the target moves to another node. Otherwise a client whose
+// deadlines are all shorter than AttemptTime would stay with a hung node.
 func (c *Client) Expired(now int64, op *Operation, unsent bool) Decision {
-	if op.done() {
+	if op.isFinished() {
 		return Decision{}
 	}
 	if op.state == stateSent {
-		if op.unsafeToLose() && !unsent {
-			op.lose(ReasonNoAnswer)
+		if op.mayWrite() && !unsent {
+			op.markUnknown(ReasonNoAnswer)
 		}
-		if !op.pinned() && c.patient(now, op) {
-			c.target.blame(now, op.at)
+		if !op.isPinned() && c.hasWaitedLong(now, op) {
+			c.target.markFailed(now, op.lastNode)
 		}
 	}
 	if c.closed {
 		return c.stop(op, ReasonClosed)
 	}
-	return c.late(op)
+	return c.stopLate(op)
 }
 
-// patient says that the node which has the operation was waited for long enough to go to another one.
-func (c *Client) patient(now int64, op *Operation) bool {
+// hasWaitedLong reports whether the current attempt has waited long enough to suspect its node.
+func (c *Client) hasWaitedLong(now int64, op *Operation) bool {
 	return now-op.sentAt >= c.config.AttemptTime/4
 }
 
-// Close refuses every later operation. It returns the session to be closed in the store, 0 if none is open. Operations
-// under way are ended by Expired.
+// Close makes the client refuse all later operations. It returns the session that the caller should
+// close in the store, or 0 if none is open. Call Expired for operations in progress.
 func (c *Client) Close() (session uint64) {
 	session = c.session.id
-	c.session = session0
+	c.session = noSession
 	c.closed = true
 	return session
 }
 
-// proceed makes the next attempt of an operation that has its place.
+// proceed makes the next attempt of an operation that holds a slot.
 func (c *Client) proceed(now int64, random uint64, op *Operation) Decision {
 	if c.closed {
 		return c.stop(op, ReasonClosed)
 	}
 	if op.Deadline != 0 && now >= op.Deadline {
-		return c.late(op)
+		return c.stopLate(op)
 	}
-	if !c.wantsNumber(op) {
+	if !c.needsSequence(op) {
 		return c.send(now, op)
 	}
 	if op.sequence != 0 && op.unknown {
 		return c.stop(op, ReasonSessionExpired)
 	}
-	if !c.assign(op) {
-		return park(&c.numbers, op)
+	if !c.assignSequence(op) {
+		return park(&c.needSequence, op)
 	}
 	if op.opening && !c.nonce.drawn {
 		c.nonce.draw(c.config.Identity, random)
@@ -247,21 +267,22 @@ func (c *Client) proceed(now int64, random uint64, op *Operation) Decision {
 	return c.send(now, op)
 }
 
-// wantsNumber says that the operation needs a sequence number of the session that is open now, and has none.
-func (c *Client) wantsNumber(op *Operation) bool {
-	if !c.sessioned(op) {
+// needsSequence reports whether the operation still needs a sequence number of the current session.
+func (c *Client) needsSequence(op *Operation) bool {
+	if !c.usesSession(op) {
 		return false
 	}
 	return op.sequence == 0 || op.session != c.session.id
 }
 
-// sessioned says that the operation is a write that goes by a session.
-func (c *Client) sessioned(op *Operation) bool {
+// usesSession reports whether the operation is a write that belongs to a session.
+func (c *Client) usesSession(op *Operation) bool {
 	return op.Kind == Write && c.config.Sessions && !op.Sessionless
 }
 
-// assign gives the operation a sequence number, or the task of opening the session; false when it has to wait.
-func (c *Client) assign(op *Operation) bool {
+// assignSequence gives the operation a sequence number, or makes it the opener if no session is
+// open. It returns false if the operation has to wait.
+func (c *Client) assignSequence(op *Operation) bool {
 	if op.opening {
 		return true
 	}
@@ -271,7 +292,7 @@ func (c *Client) assign(op *Operation) bool {
 			return false
 		}
 		c.opener, op.opening = op, true
-		op.since = op.attempt + 1
+		op.firstAttempt = op.attempt + 1
 		return true
 	}
 	sequence, ok := c.session.take()
@@ -279,21 +300,21 @@ func (c *Client) assign(op *Operation) bool {
 		return false
 	}
 	op.session, op.sequence = c.session.id, sequence
-	op.since = op.attempt + 1
+	op.firstAttempt = op.attempt + 1
 	return true
 }
 
-// send makes an attempt at the target, or at the node that the operation is pinned to.
+// send starts an attempt at the target, or at the node to which the operation is pinned.
 func (c *Client) send(now int64, op *Operation) Decision {
 	op.attempt++
 	op.state = stateSent
 	op.sentAt = now
-	op.at = c.target.node
-	if op.pinned() {
-		op.at = op.Node
+	op.lastNode = c.target.node
+	if op.isPinned() {
+		op.lastNode = op.Node
 	}
-	op.tried |= 1 << op.at
-	d := Decision{Action: Send, Node: op.at, Attempt: op.attempt, At: c.AttemptEnd(op, Traffic{}),
+	op.tried |= 1 << op.lastNode
+	d := Decision{Action: Send, Node: op.lastNode, Attempt: op.attempt, At: c.AttemptEnd(op, Traffic{}),
 		Probe: op.doublings() > 0}
 	switch {
 	case op.opening:
@@ -305,23 +326,24 @@ func (c *Client) send(now int64, op *Operation) Decision {
 	return d
 }
 
-// late ends an operation whose time is over, or leaves no room for another attempt.
-func (c *Client) late(op *Operation) Decision {
+// stopLate finishes an operation whose deadline has passed, or would pass during the backoff.
+func (c *Client) stopLate(op *Operation) Decision {
 	d := c.stop(op, op.reasonOr(ReasonDeadline))
 	d.Late = true
 	return d
 }
 
-// stop ends an operation that is not done.
+// stop finishes an operation as Refused, or as Unknown if one of its attempts may have had an
+// effect.
 func (c *Client) stop(op *Operation, reason Reason) Decision {
 	outcome := Refused
 	if op.unknown && op.Kind == Write {
-		outcome, reason = Unknown, op.lost
+		outcome, reason = Unknown, op.unknownReason
 	}
 	return c.finish(op, Decision{Action: Finish, Outcome: outcome, Reason: reason})
 }
 
-// finish takes the operation out of everything and lets its number go.
+// finish releases the operation's queue position, slot and sequence number.
 func (c *Client) finish(op *Operation, d Decision) Decision {
 	if op.list != nil {
 		op.list.remove(op)

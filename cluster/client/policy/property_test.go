@@ -17,8 +17,8 @@ type modelSession struct {
 	results map[uint64]int // sequence number to result
 }
 
-// modelStore is a store with exactly-once sessions, as dumb as can be. Each write appends its name to a log; a result is
-// the place in that log.
+// modelStore is a store with exactly-once sessions, as dumb as can be. Each write appends its name
+// to a log; a result is the place in that log.
 type modelStore struct {
 	window   uint64
 	log      []string
@@ -94,7 +94,8 @@ func (s *modelStore) write(d Decision, name string) (Answer, int) {
 	return Answer{Outcome: Done}, len(s.log)
 }
 
-// world is a client, a store, and a network between them that loses, delays and reorders, but never duplicates.
+// world is a client, a store, and a network between them that loses, delays and reorders, but never
+// duplicates.
 type world struct {
 	t        *rapid.T
 	client   *Client
@@ -211,7 +212,8 @@ func (w *world) answered(t *rapid.T) {
 	}
 }
 
-// lose tells the client that an attempt has no answer. Its message may still arrive, and so may its answer.
+// lose tells the client that an attempt has no answer. Its message may still arrive, and so may its
+// answer.
 func (w *world) lose(t *rapid.T) {
 	r := w.choose(t)
 	w.follow(r, w.client.Answered(w.now, w.random(), &r.op, r.op.attempt, LostAnswer()), 0)
@@ -222,7 +224,8 @@ func (w *world) expire(t *rapid.T) {
 	w.follow(r, w.client.Expired(w.now, &r.op, w.withdraw(t, r)), 0)
 }
 
-// withdraw takes back the last attempt's message, if that is still on its way, and says whether it did.
+// withdraw takes back the last attempt's message, if that is still on its way, and says whether it
+// did.
 func (w *world) withdraw(t *rapid.T, r *run) bool {
 	if rapid.Bool().Draw(t, "withdraw") {
 		for i, e := range w.requests {
@@ -303,7 +306,8 @@ func (w *world) check(t *rapid.T) {
 	require.LessOrEqual(t, w.client.running, w.client.config.InFlightMax)
 }
 
-// TestOutcomesAreTrue: done is exactly once, refused is never, not even later, unknown is at most once.
+// TestOutcomesAreTrue: done is exactly once, refused is never, not even later, unknown is at most
+// once.
 func TestOutcomesAreTrue(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		w := newWorld(t)
@@ -315,13 +319,13 @@ func TestOutcomesAreTrue(t *testing.T) {
 		w.settle()
 		w.check(t)
 		require.Zero(t, w.client.running, "places are given back")
-		require.Zero(t, w.client.waiting.length+w.client.numbers.length, "nobody is left parked")
+		require.Zero(t, w.client.waiting.length+w.client.needSequence.length, "nobody is left parked")
 		require.Nil(t, w.client.opener)
 		require.Equal(t, w.client.session.next, w.client.session.floor, "numbers are given back")
 	})
 }
 
-// TestEverythingEndsWhenTheNetworkIsWell: with faults over, every operation that goes on becomes done.
+// Once the faults are over, every operation that is still in progress is done.
 func TestEverythingEndsWhenTheNetworkIsWell(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		w := newWorld(t)
@@ -338,7 +342,7 @@ func TestEverythingEndsWhenTheNetworkIsWell(t *testing.T) {
 	})
 }
 
-// heal delivers everything until nothing moves. Attempts whose messages were lost are told so.
+// heal delivers all messages until none is left. Attempts whose messages were lost time out.
 func (w *world) heal() {
 	for range 20 * (len(w.runs) + 1) {
 		for len(w.requests)+len(w.answers) > 0 {

@@ -1,13 +1,13 @@
 package policy
 
-// queue is a list of parked operations, first come first. It is linked through the operations, so that one whose
-// caller gives up leaves at once, and parking allocates nothing.
+// queue is a FIFO list of parked operations. The links are in the operations, so that a cancelled
+// operation is removed in constant time and parking allocates nothing.
 type queue struct {
 	first, last *Operation
 	length      int
 }
 
-// park puts the operation last.
+// park appends the operation to the queue.
 func park(q *queue, op *Operation) Decision {
 	op.state = stateParked
 	op.list, op.previous, op.next = q, q.last, nil

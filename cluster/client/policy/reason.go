@@ -2,13 +2,13 @@ package policy
 
 import "github.com/lockstepdb/lockstep/cluster/outcome"
 
-// Outcome is one of three; none of them is ever reported instead of another.
+// Outcome is Done, Refused or Unknown. The client never reports one of them instead of another.
 type Outcome = outcome.Outcome
 
 const (
-	Done    = outcome.Done    // the store evaluated it; a condition that failed is an evaluation, too
-	Refused = outcome.Refused // it had no effect and never will
-	Unknown = outcome.Unknown // it may or may not have taken effect, or may still
+	Done    = outcome.Done    // the store evaluated the operation, even if its condition failed
+	Refused = outcome.Refused // the operation had no effect and never will
+	Unknown = outcome.Unknown // the operation may or may not have taken effect, or may still
 )
 
 // Reason says why an attempt, or an operation, is not done. Package outcome explains the reasons.
@@ -49,7 +49,7 @@ const (
 	ReasonKeyNotFound          = outcome.ReasonKeyNotFound
 	ReasonOtherCluster         = outcome.ReasonOtherCluster
 
-	// Those that arise at the client.
+	// Reasons that the client itself produces.
 	ReasonUnreachable = outcome.ReasonUnreachable
 	ReasonNoAnswer    = outcome.ReasonNoAnswer
 	ReasonTooMany     = outcome.ReasonTooMany
@@ -58,8 +58,8 @@ const (
 	ReasonDamaged     = outcome.ReasonDamaged
 )
 
-// Stop is what Reason.Next returns if trying again would end the same.
+// Stop is the result of Reason.Next if a retry would fail in the same way.
 const Stop = outcome.Stop
 
-// Elsewhere is what Reason.Next returns if another node may succeed.
+// Elsewhere is the result of Reason.Next if another node may succeed.
 const Elsewhere = outcome.Elsewhere

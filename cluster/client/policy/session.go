@@ -2,26 +2,28 @@ package policy
 
 import "encoding/binary"
 
-// session is the numbering of an open session; its id is 0 when none is open.
+// session tracks the sequence numbers of the open session. Its id is 0 if no session is open.
 type session struct {
 	id     uint64
 	window uint64
-	// floor <= next <= floor+window. Numbers from floor up to next are outstanding or finished; floor itself is
-	// outstanding, or equals next. The store takes a number n as long as n < floor+window.
+	// Invariant: floor <= next <= floor+window. The numbers from floor up to next, exclusive, are
+	// outstanding or finished. floor itself is outstanding, or equals next. The store accepts a
+	// number n if n < floor+window.
 	floor, next uint64
-	finished    []bool // finished[n%window], of the numbers from floor up to next
+	finished    []bool // indexed by n%window, for floor <= n < next
 }
 
-// session0 is no session.
-var session0 session
+// noSession is the state in which no session is open.
+var noSession session
 
-// newSession numbers from 1. A window of 0 would stop the client for good: it counts as 1.
+// newSession returns a session whose first sequence number is 1. A window of 0 would block the
+// client permanently, so it is raised to 1.
 func newSession(id, window uint64) session {
 	window = min(max(window, 1), WindowMax)
 	return session{id: id, window: window, floor: 1, next: 1, finished: make([]bool, window)}
 }
 
-// take returns the next number; false when the window is full.
+// take returns the next sequence number, or false if the window is full.
 func (s *session) take() (uint64, bool) {
 	if s.next >= s.floor+s.window {
 		return 0, false
@@ -32,7 +34,7 @@ func (s *session) take() (uint64, bool) {
 	return n, true
 }
 
-// finish lets a number go, and the floor rise over all that are finished.
+// finish marks a sequence number as finished, and advances the floor past all finished numbers.
 func (s *session) finish(n uint64) {
 	s.finished[n%s.window] = true
 	for s.floor < s.next && s.finished[s.floor%s.window] {
@@ -40,7 +42,8 @@ func (s *session) finish(n uint64) {
 	}
 }
 
-// nonce stays the same until the store tells the session that was opened under it, so that retries open one.
+// nonce identifies a request to open a session. It stays the same until the store has returned the
+// session, so that retries do not open further sessions.
 type nonce struct {
 	drawn bool
 	bytes [NonceBytes]byte

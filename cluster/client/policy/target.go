@@ -1,54 +1,61 @@
 package policy
 
-// target is the node that all operations go to: the leader, as far as it is known, or else the next in turn.
+// target selects the node that receives all operations: the leader if it is known, and otherwise
+// the next node in round-robin order.
 type target struct {
 	nodes int
 	node  int
-	// turn is the node that was last chosen in turn. It is kept apart from node, so that a node which names a dead
-	// leader again and again cannot keep the others from being tried.
-	turn int
-	term uint64 // the highest term that a hint told
-	// until holds for each node that failed the instant up to which it is gone to only when there is no other way.
-	until    [NodesMax]int64
-	failures [NodesMax]uint8 // in a row
-	locateAt int64           // when Locate next says yes
+	// roundRobin is the node that was last chosen in round-robin order. It is separate from node,
+	// so that repeated hints to a dead leader can't keep the other nodes from being tried.
+	roundRobin int
+	term       uint64 // the highest term of any leader hint
+	// avoidUntil has, for each failed node, the time until which the client uses it only if it has
+	// no choice.
+	avoidUntil [NodesMax]int64
+	failures   [NodesMax]uint8 // consecutive failures of each node
+	locateAt   int64           // when Locate next returns true
 }
 
-// hint follows a leader hint and says whether it did. One of an older term is out of date. A hint that came with a
-// result is a way to save a hop, so a node that failed lately is not worth it; a refusal leaves no other way.
-func (t *target) hint(now int64, node int, term uint64, done bool) bool {
+// followHint makes the hinted leader the target, and reports whether it did. A hint from an older
+// term is stale. A hint on a successful response (done) only saves a hop, so it is not followed to
+// a node that failed recently. After a refusal the client has no other choice.
+func (t *target) followHint(now int64, node int, term uint64, done bool) bool {
 	if node < 0 || node >= t.nodes || term != 0 && term < t.term {
 		return false
 	}
 	t.term = max(t.term, term)
-	if done && now < t.until[node] {
+	if done && now < t.avoidUntil[node] {
 		return false
 	}
 	t.node = node
 	return true
 }
 
-// confirm notes that a node answers.
-func (t *target) confirm(node int) { t.failures[node] = 0 }
+// markAlive records that a node has responded.
+func (t *target) markAlive(node int) { t.failures[node] = 0 }
 
-// blame moves on from a node that failed, unless another operation's failure has done so already.
-func (t *target) blame(now int64, node int) {
-	t.until[node] = now + holdoffNanos<<t.failures[node]
+// markFailed records a node's failure and moves the target to the next node, unless the failure of
+// another operation has moved the target already.
+func (t *target) markFailed(now int64, node int) {
+	t.avoidUntil[node] = now + holdoffNanos<<t.failures[node]
 	t.failures[node] = min(t.failures[node]+1, holdoffDoublings)
 	if t.node != node || t.nodes == 1 {
 		return
 	}
-	t.turn = (t.turn + 1) % t.nodes
-	if t.turn == node {
-		t.turn = (t.turn + 1) % t.nodes
+	t.roundRobin = (t.roundRobin + 1) % t.nodes
+	if t.roundRobin == node {
+		t.roundRobin = (t.roundRobin + 1) % t.nodes
 	}
-	t.node = t.turn
+	t.node = t.roundRobin
 	t.locateAt = now
 }
 
-// Locate says that the target should be asked, next to the operations, which node leads: call Located with the answer. A node
-// that forwards to the leader serves well and names nobody, so that it would be used permanently. It says so at
-// once when the target was chosen in turn, later every few seconds, and only after an operation was done.
+// Locate reports whether the caller should now ask the target, in the background, which node leads,
+// and call Located with the response. A follower that forwards writes gives no leader hint, so the
+// client would otherwise stay with it permanently.
+//
+// Call Locate after an operation was done. It returns true at once after a round-robin change of
+// the target, and then every few seconds.
 func (c *Client) Locate(now int64) bool {
 	if now < c.target.locateAt || c.closed {
 		return false
@@ -57,5 +64,5 @@ func (c *Client) Locate(now int64) bool {
 	return true
 }
 
-// Located takes the target's word for who leads.
-func (c *Client) Located(now int64, leader int) { c.target.hint(now, leader, 0, true) }
+// Located records the leader that the target has named.
+func (c *Client) Located(now int64, leader int) { c.target.followHint(now, leader, 0, true) }

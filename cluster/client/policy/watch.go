@@ -1,42 +1,47 @@
 package policy
 
-// Watch decides what a client's watch asks for when it has to begin a new stream, and which changes of an answer are new: each is delivered once, in
-// order, whatever node the next stream comes from.
+// Watch tracks the position of a client's watch across streams, so that each change is delivered
+// exactly once and in order, whichever node serves the next stream.
 //
-// Ask for the revision that Begin returns. Drop as many changes of each batch as Take returns, and deliver the others. When the stream ends, call Ended.
+// Ask each new stream for the revision that Begin returns. For each batch, drop as many leading
+// changes as Take returns, and deliver the rest. When the stream ends, call Ended.
 //
-// A change of many keys under one revision comes in several batches. If the stream breaks between them, the revision is asked for again, and what was
-// delivered of it is counted off: its changes have the same order on every node. Holding them back until the revision is complete would take memory
-// without a bound.
+// A revision that changes many keys arrives in several batches. If the stream breaks between them,
+// the revision is requested again and the changes already delivered are skipped by count. That
+// works because a revision's changes have the same order on every node. Buffering them until the
+// revision is complete would need unbounded memory.
 type Watch struct {
-	next      uint64 // first revision that was not delivered completely; 0: not known before the first batch
-	delivered uint64 // how many of its changes were
-	seen      uint64 // how many of its changes came by this stream
-	fruitless uint8  // streams in a row that brought nothing new
+	// next is the first revision that was not delivered completely. It is 0 until the first batch
+	// if the watch started at the current revision.
+	next        uint64
+	delivered   uint64 // changes of revision next that were delivered
+	seen        uint64 // changes of revision next received on the current stream
+	idleStreams uint8  // consecutive streams without progress
 }
 
-// NewWatch begins at a revision; 0: at the next one.
+// NewWatch returns a watch that starts at the given revision. 0 means the store's next revision.
 func NewWatch(from uint64) Watch { return Watch{next: from} }
 
-// Next is the first revision that was not delivered completely; 0: not known yet.
+// Next returns the first revision that was not delivered completely, or 0 if that is not known yet.
 func (w *Watch) Next() uint64 { return w.next }
 
-// Begin returns the revision to ask a new stream for; 0: the next one.
+// Begin returns the revision to request from a new stream. 0 means the store's next revision.
 func (w *Watch) Begin() uint64 {
 	w.seen = 0
 	return w.next
 }
 
-// Batch is what Take needs to know of an answer.
+// Batch is the part of a watch response that Take needs.
 type Batch struct {
-	// Revision up to which everything was sent, except with More: then its changes continue in the next batch.
+	// Revision is the revision up to which all changes were sent. If More is set, the changes of
+	// this revision continue in the next batch.
 	Revision uint64
 	More     bool
-	// Revisions of the changes, in their order.
+	// Revisions has the revision of each change, in order.
 	Revisions []uint64
 }
 
-// Take returns how many of the batch's first changes were delivered before.
+// Take records a batch, and returns how many of its leading changes were delivered before.
 func (w *Watch) Take(b Batch) (old int) {
 	before := *w
 	for _, revision := range b.Revisions {
@@ -44,7 +49,7 @@ func (w *Watch) Take(b Batch) (old int) {
 			w.next, w.delivered, w.seen = revision, 0, 0
 		}
 		if revision < w.next {
-			continue // not asked for: the caller is to see it
+			continue // older than requested: deliver it, so that the fault shows
 		}
 		if w.seen++; w.seen <= w.delivered {
 			old++
@@ -56,25 +61,27 @@ func (w *Watch) Take(b Batch) (old int) {
 		w.next, w.delivered, w.seen = b.Revision+1, 0, 0
 	}
 	if w.next != before.next || w.delivered != before.delivered {
-		w.fruitless = 0
+		w.idleStreams = 0
 	}
 	return old
 }
 
-// Ended returns how long to wait before the next stream, in nanoseconds: not at all after one that brought something, and after others for up to a bound
-// that doubles from least to most (full jitter).
+// Ended returns the delay before the next stream, in nanoseconds. There is no delay after a stream
+// that made progress. After other streams the delay is random, up to a bound that doubles from
+// least to most (full jitter).
 func (w *Watch) Ended(random uint64, least, most int64) int64 {
-	w.fruitless++
-	if w.fruitless == 1 {
+	w.idleStreams++
+	if w.idleStreams == 1 {
 		return 0
 	}
-	w.fruitless = min(w.fruitless, 62)
+	w.idleStreams = min(w.idleStreams, 62)
 	bound := most
-	if doublings := w.fruitless - 2; least <= bound>>doublings {
+	if doublings := w.idleStreams - 2; least <= bound>>doublings {
 		bound = least << doublings
 	}
 	return int64(random % uint64(bound+1))
 }
 
-// Left notes that a stream from a node has ended for a reason of the node's, so that the next one is asked of another.
-func (c *Client) Left(now int64, node int) { c.target.blame(now, node) }
+// Left records that a watch stream has failed because of its node, so that the next stream is
+// opened on another node.
+func (c *Client) Left(now int64, node int) { c.target.markFailed(now, node) }

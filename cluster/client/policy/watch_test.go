@@ -10,10 +10,12 @@ import (
 // change is one of a revision's.
 type change struct{ revision, number uint64 }
 
-// Whatever the batches are and wherever streams break, each change from the first revision on is delivered once, in order.
+// Whatever the batches are and wherever streams break, each change from the first revision on is
+// delivered once, in order.
 func TestAWatchLosesAndRepeatsNothing(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
-		sizes := rapid.SliceOfN(rapid.IntRange(0, 4), 1, 12).Draw(t, "changes of each revision") // 0: of other keys
+		// 0: of other keys
+		sizes := rapid.SliceOfN(rapid.IntRange(0, 4), 1, 12).Draw(t, "changes of each revision")
 		var all []change
 		for i, n := range sizes {
 			for k := range n {

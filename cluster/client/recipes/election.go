@@ -8,16 +8,18 @@ import (
 	"github.com/lockstepdb/lockstep/cluster/client"
 )
 
-// Leadership is a won election. Release resigns.
+// Leadership is held by the winner of an election. Release resigns.
 type Leadership struct{ Held }
 
-// Campaign waits until this client leads. Options.Value is what the others read of it, such as its address.
+// Campaign waits until this client is the leader. Other clients can read Options.Value, which may
+// hold the leader's address, for example.
 func Campaign(ctx context.Context, c *client.Client, name string, o Options) (Leadership, error) {
 	h, err := Lock(ctx, c, name, o)
 	return Leadership{h}, err
 }
 
-// Announce changes the leader's value. It fails with client.ErrLeaseLost if this client does not lead any more.
+// Announce changes the leader's value. It fails with client.ErrLeaseLost if this client does not
+// lead any more.
 func (l Leadership) Announce(ctx context.Context, value []byte) error {
 	r, err := l.client.Txn().If(l.Holds()).Then(client.OpPut(l.key, value, client.WithLease(l.lease.ID()))).Commit(ctx)
 	if err == nil && !r.Succeeded {
@@ -26,37 +28,38 @@ func (l Leadership) Announce(ctx context.Context, value []byte) error {
 	return err
 }
 
-// Leader reads who leads, or who holds the lock with the name. Its Value is Options.Value; Found is false if there is none.
+// Leader returns the key of the current leader, or of the holder of the lock with that name. Its
+// Value is Options.Value. Found is false if there is no leader.
 func Leader(ctx context.Context, c *client.Client, name string) (client.KeyValue, error) {
 	var first client.KeyValue
-	for one, err := range c.List(ctx, queueOf(name)) {
+	for one, err := range c.List(ctx, queuePrefix(name)) {
 		if err != nil {
 			return client.KeyValue{}, err
 		}
-		if isPlace(queueOf(name), &one) && (!first.Found || one.CreateRevision < first.CreateRevision) {
+		if isQueueEntry(queuePrefix(name), &one) && (!first.Found || one.CreateRevision < first.CreateRevision) {
 			first = one
 		}
 	}
 	return first, nil
 }
 
-// Observe reports who leads, now and after each change, as Leader does; one who led for a moment only may be left out. It ends with the context, whose
-// error is the last element.
+// Observe reports the current leader as Leader does, and then each change. A leader that held
+// office only briefly may be skipped. The sequence ends with the context's error.
 func Observe(ctx context.Context, c *client.Client, name string) iter.Seq2[client.KeyValue, error] {
 	return func(yield func(client.KeyValue, error) bool) {
 		ctx, cancel := context.WithCancel(ctx)
 		defer cancel()
-		candidates, err := Follow(ctx, c, queueOf(name))
+		candidates, err := Follow(ctx, c, queuePrefix(name))
 		if err != nil {
 			yield(client.KeyValue{}, err)
 			return
 		}
 		var last client.KeyValue
-		for told := false; ; told = true {
+		for reported := false; ; reported = true {
 			changed := candidates.Changed()
 			var first client.KeyValue
 			for one := range candidates.All() {
-				if isPlace(queueOf(name), &one) && (!first.Found || one.CreateRevision < first.CreateRevision) {
+				if isQueueEntry(queuePrefix(name), &one) && (!first.Found || one.CreateRevision < first.CreateRevision) {
 					first = one
 				}
 			}
@@ -64,7 +67,7 @@ func Observe(ctx context.Context, c *client.Client, name string) iter.Seq2[clien
 				yield(client.KeyValue{}, err)
 				return
 			}
-			if !told || first.Found != last.Found || first.ModRevision != last.ModRevision || !bytes.Equal(first.Key, last.Key) {
+			if !reported || first.Found != last.Found || first.ModRevision != last.ModRevision || !bytes.Equal(first.Key, last.Key) {
 				if last = first; !yield(first, nil) {
 					return
 				}

@@ -11,8 +11,10 @@ import (
 	"github.com/lockstepdb/lockstep/cluster/client"
 )
 
-// Copy has the keys of a prefix in memory, and follows their changes. Reads take no request, and may be a little old: Revision says how old, and Wait
-// waits for a revision. Each revision of the store becomes visible as one. It is safe for concurrent use; nothing that it returns may be changed.
+// Copy is an in-memory cache of the keys with a prefix, which a watch keeps up to date. Reads need
+// no request and may be slightly stale: Revision returns the copy's revision, and Wait waits for a
+// given one. The changes of a revision become visible atomically. A Copy is safe for concurrent
+// use. Callers must not modify what it returns.
 type Copy struct {
 	client *client.Client
 	prefix []byte
@@ -20,7 +22,7 @@ type Copy struct {
 	mu       sync.RWMutex
 	keys     map[string]client.KeyValue
 	revision uint64
-	changed  chan struct{} // closed at the next change of anything here
+	changed  chan struct{} // closed and replaced at each update
 	err      error
 }
 
@@ -42,7 +44,7 @@ func (f *Copy) Get(key []byte) client.Item {
 	return f.keys[string(key)].Item
 }
 
-// All returns all keys as they are now, in the order of their bytes.
+// All returns a snapshot of all keys, in byte order.
 func (f *Copy) All() iter.Seq[client.KeyValue] {
 	f.mu.RLock()
 	all := slices.Collect(maps.Values(f.keys))
@@ -51,28 +53,30 @@ func (f *Copy) All() iter.Seq[client.KeyValue] {
 	return slices.Values(all)
 }
 
-// Revision is that of the store which the copy shows.
+// Revision returns the store revision that the copy reflects.
 func (f *Copy) Revision() uint64 {
 	f.mu.RLock()
 	defer f.mu.RUnlock()
 	return f.revision
 }
 
-// Changed is closed when the copy changes next, or ends. Call it before you read, so that you miss nothing.
+// Changed returns a channel that is closed when the copy next changes or stops. Call it before you
+// read, so that you miss no change.
 func (f *Copy) Changed() <-chan struct{} {
 	f.mu.RLock()
 	defer f.mu.RUnlock()
 	return f.changed
 }
 
-// Err says why the copy does not follow any more; nil: it does.
+// Err returns why the copy has stopped following the store, or nil if it still follows.
 func (f *Copy) Err() error {
 	f.mu.RLock()
 	defer f.mu.RUnlock()
 	return f.err
 }
 
-// Wait returns when the copy shows a revision, such as that of a Put, or a later one. A revision that changed other keys only may take some seconds.
+// Wait returns when the copy has reached a revision, such as that of a Put. For a revision that
+// changed only other keys this may take some seconds.
 func (f *Copy) Wait(ctx context.Context, revision uint64) error {
 	for {
 		changed := f.Changed()
@@ -112,7 +116,7 @@ func (f *Copy) load(ctx context.Context) error {
 	}
 }
 
-// read replaces everything by what the store has now.
+// read replaces the copy's contents with the store's current keys.
 func (f *Copy) read(ctx context.Context) error {
 	keys := map[string]client.KeyValue{}
 	page, err := f.client.Range(ctx, f.prefix)
@@ -132,9 +136,9 @@ func (f *Copy) read(ctx context.Context) error {
 	return nil
 }
 
-// follow applies changes, those of a revision together.
+// follow watches the prefix and applies the changes of each revision atomically.
 func (f *Copy) follow(ctx context.Context) error {
-	var gathered []client.Change // of a revision that is not complete
+	var gathered []client.Change // of a revision that is not complete yet
 	for batch, err := range f.client.WatchBatches(ctx, f.prefix, client.Since(f.Revision()+1)) {
 		if err != nil {
 			return err

@@ -8,10 +8,10 @@ import (
 	"github.com/lockstepdb/lockstep/cluster/client"
 )
 
-// ErrHeld is found in the error of TryLock if another client has the lock.
+// ErrHeld matches the error of TryLock if another client holds the lock.
 var ErrHeld = errors.New("lockstep: the lock is held")
 
-// HeldError says who has the lock.
+// HeldError reports that another client holds the lock, and which one.
 type HeldError struct {
 	Name   string
 	Holder client.KeyValue // its Value is Options.Value
@@ -25,7 +25,7 @@ func (e *HeldError) Error() string {
 	return fmt.Sprintf("lockstep: the lock %q is held %s", e.Name, by)
 }
 
-// Is says that it is ErrHeld.
+// Is reports whether target is ErrHeld.
 func (e *HeldError) Is(target error) bool { return target == ErrHeld }
 
 // Lock waits for the lock with a name, as long as the context lasts, and returns when this client
@@ -45,7 +45,7 @@ func Lock(ctx context.Context, c *client.Client, name string, o Options) (Held, 
 		err := w.wait(requests)
 		switch {
 		case err == nil:
-			return Held{w.place}, nil
+			return Held{w.entry}, nil
 		case ctx.Err() != nil:
 			return Held{}, fmt.Errorf("%w (%w)", w.giveUp(err), contextError(ctx))
 		case !isTemporary(err):
@@ -60,14 +60,14 @@ func Lock(ctx context.Context, c *client.Client, name string, o Options) (Held, 
 // TryLock takes the lock if it is free, and returns a *HeldError if it is not. It does not wait for
 // the end of an outage.
 func TryLock(ctx context.Context, c *client.Client, name string, o Options) (Held, error) {
-	p, err := newPlace(ctx, c, name, o)
+	p, err := newQueueEntry(ctx, c, name, o)
 	if err != nil {
 		return Held{}, err
 	}
 	var before *client.KeyValue
 	l, err := p.join(ctx, o.Value)
 	if err == nil {
-		before, err = p.before(l)
+		before, err = p.predecessor(l)
 	}
 	if err == nil && before == nil {
 		return Held{p}, nil
@@ -76,6 +76,6 @@ func TryLock(ctx context.Context, c *client.Client, name string, o Options) (Hel
 	if err != nil {
 		return Held{}, err
 	}
-	holder, _ := Leader(ctx, c, name) // the lock was held, whether or not its holder can be read
+	holder, _ := Leader(ctx, c, name) // the error stands even if the holder is unreadable
 	return Held{}, &HeldError{name, holder}
 }

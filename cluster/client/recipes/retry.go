@@ -10,7 +10,7 @@ import (
 	"github.com/lockstepdb/lockstep/cluster/client/policy"
 )
 
-// retryDelay passes between a temporary error and the next attempt.
+// retryDelay is the pause between a temporary error and the next attempt.
 const retryDelay = 250 * time.Millisecond
 
 // isTemporary reports whether a recipe that begins again, with a new lease or at the newest

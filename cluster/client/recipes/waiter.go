@@ -14,24 +14,24 @@ type waiter struct {
 	name    string
 	options Options
 
-	place   *place // nil before the first grant
-	queued  bool   // the place is in the queue, as far as is known
-	waited  bool   // Options.Waiting was called
-	failure error  // why the last attempt failed; nil while the client waits in the queue
+	entry   *queueEntry // nil before the first grant
+	queued  bool        // the entry is believed to be in the queue
+	waited  bool        // Options.Waiting was called
+	failure error       // why the last attempt failed; nil while the client waits in the queue
 }
 
-// wait returns nil when the client's place is the first one. After an error it can be called again,
-// and keeps the place if that still exists.
+// wait returns nil when the client's entry is first in the queue. After an error it can be called
+// again, and keeps the entry if that still exists.
 func (w *waiter) wait(parent context.Context) error {
 	l, err := w.enter(parent)
 	if err != nil {
 		return err
 	}
-	p := w.place
+	p := w.entry
 	ctx, cancel := p.lease.Context(parent)
 	defer cancel()
 	for {
-		before, err := p.before(l)
+		before, err := p.predecessor(l)
 		if err != nil {
 			return err
 		}
@@ -43,7 +43,7 @@ func (w *waiter) wait(parent context.Context) error {
 			err = p.waitFor(ctx, before.Key, l.revision)
 		}
 		if err == nil {
-			l, err = p.look(ctx)
+			l, err = p.readQueue(ctx)
 		}
 		if err != nil {
 			return cmp.Or(p.lease.Err(), err)
@@ -51,24 +51,24 @@ func (w *waiter) wait(parent context.Context) error {
 	}
 }
 
-// enter reads the queue, and takes a place in it if the client has none.
-func (w *waiter) enter(ctx context.Context) (l line, err error) {
+// enter reads the queue, and joins it if the client has no entry.
+func (w *waiter) enter(ctx context.Context) (l queueSnapshot, err error) {
 	if w.queued {
-		if err := w.place.lease.Err(); err != nil {
+		if err := w.entry.lease.Err(); err != nil {
 			return l, err
 		}
-		return w.place.look(ctx)
+		return w.entry.readQueue(ctx)
 	}
-	if w.place != nil {
-		// No lease expires without a leader, so the old place may still be in the queue.
-		if err := w.place.lease.Revoke(ctx); err != nil {
+	if w.entry != nil {
+		// No lease expires while the cluster has no leader, so the old entry may still be queued.
+		if err := w.entry.lease.Revoke(ctx); err != nil {
 			return l, err
 		}
 	}
-	if w.place, err = newPlace(ctx, w.client, w.name, w.options); err != nil {
+	if w.entry, err = newQueueEntry(ctx, w.client, w.name, w.options); err != nil {
 		return l, err
 	}
-	l, err = w.place.join(ctx, w.options.Value)
+	l, err = w.entry.join(ctx, w.options.Value)
 	w.queued = err == nil
 	return l, err
 }
@@ -103,9 +103,9 @@ func (w *waiter) setFailure(err error) {
 // the attempt that was interrupted.
 func (w *waiter) giveUp(last error) error {
 	var unavailable error
-	if w.place != nil {
+	if w.entry != nil {
 		// A watch does not report an outage, so this request may be the first to meet it.
-		unavailable = w.place.abandon()
+		unavailable = w.entry.abandon()
 	}
 	switch {
 	case w.failure != nil && !errors.Is(w.failure, client.ErrLeaseLost):
@@ -118,10 +118,11 @@ func (w *waiter) giveUp(last error) error {
 	return last
 }
 
-// currentHolder names the holder, who may have changed since the client began to wait.
+// currentHolder returns a *HeldError with the current holder, which may have changed since the
+// client began to wait.
 func (w *waiter) currentHolder() error {
 	ctx, cancel := context.WithTimeout(context.Background(), abandonTimeout)
 	defer cancel()
-	holder, _ := Leader(ctx, w.client, w.name) // without it the error says "another client"
+	holder, _ := Leader(ctx, w.client, w.name) // without a holder the error says "another client"
 	return &HeldError{w.name, holder}
 }

@@ -24,7 +24,7 @@ func TestOperationsAreProtobuf(t *testing.T) {
 				acknowledged: number.Draw(t, "acknowledged"), nonce: bytes.Draw(t, "nonce")[:0]}
 			before := len(encoded)
 			encoded = o.appendTo(encoded, id)
-			require.LessOrEqual(t, len(encoded)-before, len(o.key)+len(o.value)+operationSlack)
+			require.LessOrEqual(t, len(encoded)-before, len(o.key)+len(o.value)+operationOverheadMax)
 			want.Operations = append(want.Operations, &kvpb.Operation{Id: id, Kind: o.kind, Condition: o.condition, Consistency: o.consistency,
 				ConditionRevision: o.conditionRevision, Key: o.key, Value: o.value, Session: o.session, Sequence: o.sequence,
 				Acknowledged: o.acknowledged, Nonce: o.nonce})
@@ -43,7 +43,7 @@ func TestOperationSlackHolds(t *testing.T) {
 	most := ^uint64(0)
 	o := operation{kind: 5, condition: 3, consistency: 1, conditionRevision: most, session: most, sequence: most, acknowledged: most,
 		nonce: make([]byte, policy.NonceBytes), key: make([]byte, 1<<10), value: make([]byte, 1<<21)}
-	require.LessOrEqual(t, len(o.appendTo(nil, most)), len(o.key)+len(o.value)+operationSlack)
+	require.LessOrEqual(t, len(o.appendTo(nil, most)), len(o.key)+len(o.value)+operationOverheadMax)
 }
 
 func TestResultsAreProtobuf(t *testing.T) {
@@ -82,7 +82,8 @@ func FuzzDecodeResults(f *testing.F) {
 		got, err := decodeResults(data, nil)
 		want := &kvpb.PipelineResponse{}
 		if proto.Unmarshal(data, want) != nil {
-			return // it is stricter: about text that is no UTF-8, about a known field of another type
+			// it is stricter: about text that is no UTF-8, about a known field of another type
+			return
 		}
 		require.NoError(t, err)
 		for i, r := range want.Results {
@@ -100,12 +101,12 @@ func TestReasonsAreThoseOfTheAPI(t *testing.T) {
 		}
 		require.NotEqual(t, "undefined", policy.Reason(number).String(), name)
 		require.True(t, policy.Reason(number).InAPI(), name)
-		require.Equal(t, kvpb.Reason(number), reasonNamed(name[len("REASON_"):]))
+		require.Equal(t, kvpb.Reason(number), parseReason(name[len("REASON_"):]))
 	}
 	require.EqualValues(t, kvpb.Reason_REASON_PERMISSION_DENIED, policy.ReasonPermissionDenied)
 	require.EqualValues(t, kvpb.Reason_REASON_SESSION_EXPIRED, policy.ReasonSessionExpired)
 	require.EqualValues(t, kvpb.Reason_REASON_OUTCOME_UNKNOWN, policy.ReasonOutcomeUnknown)
-	require.Equal(t, reasonUnknownYet, reasonNamed("OF_A_LATER_VERSION"))
+	require.Equal(t, reasonOfNewerServer, parseReason("OF_A_LATER_VERSION"))
 }
 
 // What is not known for sure to be without effect is unknown.
@@ -122,7 +123,7 @@ func TestAnswersAreCareful(t *testing.T) {
 		{codes.Unavailable, kvpb.Reason_REASON_UNSPECIFIED, policy.Unknown},
 		{codes.Internal, 99, policy.Unknown},
 		{codes.ResourceExhausted, 99, policy.Refused},
-		{codes.FailedPrecondition, reasonUnknownYet, policy.Refused},
+		{codes.FailedPrecondition, reasonOfNewerServer, policy.Refused},
 	} {
 		require.Equal(t, c.want, answerOf(c.code, c.reason).Outcome, "%v %v", c.code, c.reason)
 	}

@@ -32,7 +32,8 @@ func (c *Client) reportAttempt(name string, one *call, next *policy.Decision) {
 		}
 	case a.Outcome != policy.Done && !(a.Reason == policy.ReasonNotLeader && a.Hinted):
 		r := Retry{name, a.Reason, one.node, one.result.message}
-		if r.Message == context.Canceled.Error() { // that is only how the client left a silent node
+		// The client itself has cancelled the attempt on a silent node. That message would mislead.
+		if r.Message == context.Canceled.Error() {
 			r.Message = ""
 		}
 		c.reportRetry(r)

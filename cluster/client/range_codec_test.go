@@ -22,7 +22,8 @@ func pageWith(items, valueBytes int) *kvpb.RangeResponse {
 	return r
 }
 
-// What the quick decoder reads is what the usual one reads, and what it does not know it leaves to that one.
+// What the quick decoder reads is what the usual one reads, and what it does not know it leaves to
+// that one.
 func TestPagesAreDecodedAsUsual(t *testing.T) {
 	odd := pageWith(2, 10)
 	odd.Items[0].Key, odd.Items[1].Value = []byte{}, nil
@@ -46,7 +47,7 @@ func TestPagesAreDecodedAsUsual(t *testing.T) {
 	require.Error(t, c.Unmarshal(mem.BufferSlice{mem.SliceBuffer([]byte{18, 200})}, &got))
 }
 
-// A field that the decoder was not told of would make all pages slow.
+// A field that the fast decoder does not know would make all pages slow.
 func TestThePageDecoderKnowsAllFields(t *testing.T) {
 	require.Equal(t, 4, (&kvpb.RangeResponse{}).ProtoReflect().Descriptor().Fields().Len())
 	require.Equal(t, 6, (&kvpb.KeyValue{}).ProtoReflect().Descriptor().Fields().Len())

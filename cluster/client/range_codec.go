@@ -10,17 +10,18 @@ import (
 	protobuf "google.golang.org/protobuf/proto"
 )
 
-// pageCodec is gRPC's own for protobuf, except for pages of keys. The usual decoder makes three allocations for each key, and so costs a client as much as
-// the page costs the node.
+// pageCodec is gRPC's protobuf codec with a faster decoder for RangeResponse. The generated decoder
+// allocates three times per key, which makes a page as expensive for the client as for the node.
 type pageCodec struct{ encoding.CodecV2 }
 
-// readsPages is for calls that are answered with pages.
-var readsPages = grpc.ForceCodecV2(pageCodec{encoding.GetCodecV2(proto.Name)})
+// withPageCodec is the call option for calls that return a RangeResponse.
+var withPageCodec = grpc.ForceCodecV2(pageCodec{encoding.GetCodecV2(proto.Name)})
 
-// textBytes is how much the keys and values share at most that lie in the same memory: a caller that keeps one of them keeps that much.
-const textBytes = 4 << 10
+// arenaBytes bounds an allocation that several keys and values share. A caller that retains one of
+// them keeps that much memory alive.
+const arenaBytes = 4 << 10
 
-// Unmarshal decodes a message.
+// Unmarshal implements encoding.CodecV2.
 func (c pageCodec) Unmarshal(data mem.BufferSlice, v any) error {
 	r, ok := v.(*kvpb.RangeResponse)
 	if !ok {
@@ -32,10 +33,11 @@ func (c pageCodec) Unmarshal(data mem.BufferSlice, v any) error {
 	if decodePage(b, r) {
 		return nil
 	}
-	return protobuf.Unmarshal(b, r) // which resets it first
+	return protobuf.Unmarshal(b, r) // resets r first
 }
 
-// decodePage returns false if there is anything that it does not know, such as a field of a later version.
+// decodePage decodes a RangeResponse. It returns false for anything unexpected, such as a field of
+// a newer version; the caller then falls back to the generated decoder.
 func decodePage(b []byte, r *kvpb.RangeResponse) bool {
 	protobuf.Reset(r)
 	items := 0
@@ -49,7 +51,7 @@ func decodePage(b []byte, r *kvpb.RangeResponse) bool {
 		}
 		rest = rest[n:]
 	}
-	all, t := make([]kvpb.KeyValue, items), texts{expected: len(b)}
+	all, t := make([]kvpb.KeyValue, items), arena{expected: len(b)}
 	r.Items = make([]*kvpb.KeyValue, 0, items)
 	return eachField(b, func(name protowire.Number, number uint64, bytes []byte) bool {
 		switch {
@@ -70,13 +72,13 @@ func decodePage(b []byte, r *kvpb.RangeResponse) bool {
 	})
 }
 
-// texts copies keys and values into memory that they share.
-type texts struct {
-	room     []byte
-	expected int // bytes of all that is still to come, or more
+// arena copies small keys and values into shared allocations.
+type arena struct {
+	free     []byte
+	expected int // upper bound of the bytes still to be copied
 }
 
-func (t *texts) decode(b []byte, item *kvpb.KeyValue) bool {
+func (t *arena) decode(b []byte, item *kvpb.KeyValue) bool {
 	return eachField(b, func(name protowire.Number, number uint64, bytes []byte) bool {
 		switch {
 		case name == 1 && bytes != nil:
@@ -98,22 +100,24 @@ func (t *texts) decode(b []byte, item *kvpb.KeyValue) bool {
 	})
 }
 
-func (t *texts) copy(text []byte) []byte {
+func (t *arena) copy(text []byte) []byte {
 	n := len(text)
-	if n > textBytes/4 {
+	if n > arenaBytes/4 {
 		return append([]byte(nil), text...)
 	}
-	if n > len(t.room) {
-		t.room = make([]byte, max(n, min(textBytes, t.expected)))
+	if n > len(t.free) {
+		t.free = make([]byte, max(n, min(arenaBytes, t.expected)))
 	}
 	t.expected -= n
-	own := t.room[:n:n]
-	t.room = t.room[n:]
+	own := t.free[:n:n]
+	t.free = t.free[n:]
 	copy(own, text)
 	return own
 }
 
-// eachField visits the fields of a message: numbers, and bytes that are not nil. It returns false for others, and when visit does.
+// eachField calls visit for each field of a protobuf message. bytes is nil for a varint, and not
+// nil for a length-delimited field. eachField returns false for malformed input, for any other wire
+// type, and if visit returns false.
 func eachField(b []byte, visit func(name protowire.Number, number uint64, bytes []byte) bool) bool {
 	for len(b) > 0 {
 		name, kind, n := protowire.ConsumeTag(b)

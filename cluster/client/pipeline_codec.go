@@ -8,11 +8,12 @@ import (
 	"google.golang.org/protobuf/encoding/protowire"
 )
 
-// The pipeline's messages are written and read here field by field, without reflection: a caller's operation goes
-// straight into the message that is being gathered, and a result straight into the caller's place. Nothing of a caller's
-// memory is needed any more once its call has returned. Field numbers are those of kv.proto.
+// This file encodes and decodes the pipeline's messages field by field, without reflection. An
+// operation is copied straight into the outgoing message, so the client needs none of the caller's
+// memory after the call has returned. The field numbers are those of kv.proto.
 
-// operation is kvpb.Operation without its own memory.
+// operation mirrors kvpb.Operation, but refers to the caller's key and value instead of copying
+// them.
 type operation struct {
 	kind                            kvpb.OperationKind
 	condition                       kvpb.Condition
@@ -22,11 +23,11 @@ type operation struct {
 	session, sequence, acknowledged uint64
 	nonce                           []byte
 	lease                           uint64
-	ttlMillis                       uint64 // of a put that goes by TTL.Put, never by a stream
+	ttlMillis                       uint64 // for a put through TTL.Put; never pipelined
 }
 
-// operationSlack bounds what an encoded operation takes besides its key and value, in bytes.
-const operationSlack = 128
+// operationOverheadMax bounds the bytes of an encoded operation apart from its key and value.
+const operationOverheadMax = 128
 
 func (o *operation) size(id uint64) int {
 	n := sizeVarint(1, id) + sizeVarint(2, uint64(o.kind)) + sizeBytes(3, o.key) + sizeBytes(4, o.value)
@@ -81,13 +82,13 @@ func appendBytes(b []byte, field protowire.Number, v []byte) []byte {
 	return protowire.AppendBytes(protowire.AppendTag(b, field, protowire.BytesType), v)
 }
 
-// leaderHint is kvpb.LeaderHint as far as the client uses it.
+// leaderHint has the fields of kvpb.LeaderHint that the client uses.
 type leaderHint struct {
 	term    uint64
 	address string
 }
 
-// result is kvpb.OperationResult.
+// result mirrors kvpb.OperationResult. Unary calls store their responses in it, too.
 type result struct {
 	id                                   uint64
 	code                                 uint32
@@ -100,10 +101,11 @@ type result struct {
 	createRevision, modRevision, version uint64
 	session, window                      uint64
 	lease, ttlMillis                     uint64
-	oldestRevision                       uint64 // of errors of unary calls
+	oldestRevision                       uint64 // only from errors of unary calls
 }
 
-// field is one field of a message: number holds a varint's value, bytes those of a message, string or bytes field.
+// field is one field of a protobuf message. number has the value of a varint field, and bytes that
+// of a length-delimited field.
 type field struct {
 	name   protowire.Number
 	number uint64
@@ -142,7 +144,7 @@ func fields(b []byte, visit func(field) error) error {
 	return nil
 }
 
-// decodeResults appends the results of an encoded PipelineResponse, with memory of their own.
+// decodeResults appends the results of an encoded PipelineResponse. They do not refer to b.
 func decodeResults(b []byte, results []result) ([]result, error) {
 	err := fields(b, func(f field) error {
 		if f.name != 1 {
@@ -206,13 +208,14 @@ func (h *leaderHint) decode(b []byte) error {
 	})
 }
 
-// codec carries messages that are encoded already: *message out, *response in.
-type codec struct{}
+// pipelineCodec is the gRPC codec of the pipeline. It sends a *message, which is encoded already,
+// and receives into a *response.
+type pipelineCodec struct{}
 
-// response holds one received message's results, for reuse.
+// response holds the results of one received message. Its slice is reused for the next message.
 type response struct{ results []result }
 
-func (codec) Marshal(v any) (mem.BufferSlice, error) {
+func (pipelineCodec) Marshal(v any) (mem.BufferSlice, error) {
 	m, ok := v.(*message)
 	if !ok {
 		return nil, fmt.Errorf("client: cannot send a %T", v)
@@ -220,12 +223,12 @@ func (codec) Marshal(v any) (mem.BufferSlice, error) {
 	return mem.BufferSlice{mem.NewBuffer(m.bytes, messagePool{})}, nil
 }
 
-func (codec) Unmarshal(data mem.BufferSlice, v any) error {
+func (pipelineCodec) Unmarshal(data mem.BufferSlice, v any) error {
 	r, ok := v.(*response)
 	if !ok {
 		return fmt.Errorf("client: cannot receive a %T", v)
 	}
-	clear(r.results) // lets go of the values
+	clear(r.results) // lets the old values be collected
 	whole := data.MaterializeToBuffer(mem.DefaultBufferPool())
 	defer whole.Free()
 	var err error
@@ -233,5 +236,5 @@ func (codec) Unmarshal(data mem.BufferSlice, v any) error {
 	return err
 }
 
-// Name is that of the ordinary protobuf codec, which the server uses.
-func (codec) Name() string { return "proto" }
+// Name returns the name of the standard protobuf codec, since the wire format is the same.
+func (pipelineCodec) Name() string { return "proto" }

@@ -11,21 +11,23 @@ import (
 	"google.golang.org/grpc"
 )
 
-// renewal is the keep-alives of some leases, over all attempts. They travel on a Pipeline stream of their own: many share a message, and none waits
-// after the client's large values.
-type renewal struct {
+// keepAliveBatch is the keep-alives of several leases, over all attempts. They use a Pipeline
+// stream of their own, so that many share a message and none queues after the client's large
+// values.
+type keepAliveBatch struct {
 	client  *Client
 	leases  []uint64
-	decided []bool // by place in leases
-	// done gets the results that decide, once for each lease. Their ids are places in leases. sent is when the attempt began.
+	decided []bool // by index in leases
+	// done receives the final results, one for each lease. A result's id is an index in leases.
+	// sent is when the attempt began.
 	done func(sent int64, node string, results []result)
 }
 
-// renew sends keep-alives until each lease is renewed or known not to exist. The error says why some are neither.
-// left is how long the first of them lasts.
+// renew sends keep-alives until each lease is renewed or known not to exist. Otherwise it returns
+// an error. left is the time until the first of the leases is lost.
 func (c *Client) renew(ctx context.Context, leases []uint64, left time.Duration,
 	done func(sent int64, node string, results []result)) error {
-	r := &renewal{client: c, leases: leases, decided: make([]bool, len(leases)), done: done}
+	r := &keepAliveBatch{client: c, leases: leases, decided: make([]bool, len(leases)), done: done}
 	one := newCall(policy.Write)
 	defer one.release()
 	one.op.Sessionless, one.op.Repeatable, one.op.Urgent = true, true, true
@@ -34,7 +36,7 @@ func (c *Client) renew(ctx context.Context, leases []uint64, left time.Duration,
 	return c.run(ctx, "keep-alive", one)
 }
 
-// keepAliveError is why a result that decides did not renew its lease; nil: it did.
+// keepAliveError returns why a final result did not renew its lease, or nil if it did.
 func (r *result) keepAliveError(node string) error {
 	if r.code == 0 {
 		return nil
@@ -42,33 +44,34 @@ func (r *result) keepAliveError(node string) error {
 	return &RefusedError{Operation: "keep-alive", Reason: policy.ReasonLeaseNotFound, Node: node, Message: r.message}
 }
 
-var renewalResponses = sync.Pool{New: func() any { return new(response) }}
+var keepAliveResponses = sync.Pool{New: func() any { return new(response) }}
 
-func (r *renewal) attempt(ctx context.Context, n *node, one *call, _ *policy.Decision) {
+func (r *keepAliveBatch) attempt(ctx context.Context, n *node, one *call, _ *policy.Decision) {
 	var sender sync.WaitGroup
 	defer sender.Wait()
 	ctx, cancel := context.WithCancel(ctx) // ends the stream
 	defer cancel()
-	stream, err := n.conn.NewStream(ctx, &kvpb.KV_ServiceDesc.Streams[0], kvpb.KV_Pipeline_FullMethodName, grpc.ForceCodecV2(codec{}))
+	stream, err := n.conn.NewStream(ctx, &kvpb.KV_ServiceDesc.Streams[0], kvpb.KV_Pipeline_FullMethodName, grpc.ForceCodecV2(pipelineCodec{}))
 	if err != nil {
-		one.concludeSent(err, false)
+		one.finishAttempt(err, false)
 		return
 	}
 	messages, open := r.encode()
 	sent := r.client.keeper.now()
-	sender.Go(func() { // while results are received: a node stops reading from a client that does not take them
+	// Send while receiving: a node stops reading from a client that does not read its results.
+	sender.Go(func() {
 		for i := range messages {
 			if stream.SendMsg(&messages[i]) != nil {
-				return // RecvMsg says why
+				return // RecvMsg returns the cause
 			}
 		}
 	})
-	received := renewalResponses.Get().(*response)
-	defer renewalResponses.Put(received)
+	received := keepAliveResponses.Get().(*response)
+	defer keepAliveResponses.Put(received)
 	var failed result
 	for answered := slices.Clone(r.decided); open > 0; {
 		if err := stream.RecvMsg(received); err != nil {
-			one.concludeSent(err, true)
+			one.finishAttempt(err, true)
 			return
 		}
 		decisive := received.results[:0]
@@ -88,20 +91,21 @@ func (r *renewal) attempt(ctx context.Context, n *node, one *call, _ *policy.Dec
 		}
 		r.done(sent, n.address, decisive)
 	}
-	one.settle(answerOfResult(&failed), failed)
+	one.setAnswer(answerOfResult(&failed), failed)
 }
 
-// encode returns the keep-alives of the leases that are not decided, and their number.
-func (r *renewal) encode() (messages []message, count int) {
-	for place, id := range r.leases {
-		if r.decided[place] {
+// encode returns the messages with the keep-alives of the undecided leases, and the number of those
+// leases.
+func (r *keepAliveBatch) encode() (messages []message, count int) {
+	for index, id := range r.leases {
+		if r.decided[index] {
 			continue
 		}
 		if count%messageOperationsMax == 0 {
 			messages = append(messages, message{bytes: messageBuffers.Get().(*[]byte)})
 		}
 		m, o := &messages[len(messages)-1], operation{kind: kvpb.OperationKind_OPERATION_KIND_KEEP_ALIVE, lease: id}
-		*m.bytes = o.appendTo(*m.bytes, uint64(place))
+		*m.bytes = o.appendTo(*m.bytes, uint64(index))
 		count++
 	}
 	return messages, count

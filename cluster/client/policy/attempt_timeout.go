@@ -2,18 +2,18 @@ package policy
 
 import "math"
 
-// doublingsMax bounds how often the time of an operation's attempts is doubled.
+// doublingsMax bounds how often an operation's attempt timeout is doubled.
 const doublingsMax = 5
 
-// largeBytesMin is the size from which a request is large: it takes 2 s at 1 Mbit/s.
+// largeBytesMin is the size from which a request counts as large. It takes 2 s at 1 Mbit/s.
 const largeBytesMin = 256 << 10
 
-// An answer is prompt if it takes this fraction of Config.AttemptTime at most: 62 ms by default,
-// which is less than it waits on a link that a large transfer fills for seconds.
+// An answer is prompt if it takes at most Config.AttemptTime/promptFraction, which is 62 ms by
+// default. On a link that a large transfer fills for seconds, an answer takes longer than that.
 const promptFraction = 32
 
-// Traffic is what a client has observed on its connection to one node. It distinguishes a slow
-// link or a slow cluster from a node that is dead or frozen. Instants are 0 for never.
+// Traffic is what a client has observed on its connection to one node. It distinguishes a slow link
+// or a slow cluster from a node that is dead or frozen. A time of 0 means never.
 type Traffic struct {
 	// ProbedAt is when the node last answered a probe, and knew a leader.
 	ProbedAt int64
@@ -22,7 +22,8 @@ type Traffic struct {
 	MovedAt int64
 }
 
-// SilentAt is when a wait that began at since has seen no progress for the given time.
+// SilentAt returns when a wait that began at since will have seen no progress for the duration
+// wait.
 func (t Traffic) SilentAt(since, wait int64) int64 { return max(since, t.MovedAt) + wait }
 
 // AttemptEnd returns when the operation's attempt is given up, given the traffic of its node.
@@ -35,11 +36,11 @@ func (t Traffic) SilentAt(since, wait int64) int64 { return max(since, t.MovedAt
 //     may have to cross two links between nodes. That lasts only while the node answers probes,
 //     so a frozen node is left as soon on a late attempt as on the first.
 func (c *Client) AttemptEnd(op *Operation, t Traffic) int64 {
-	if op.unsafeToLose() && op.sequence == 0 && !op.Repeatable {
+	if op.mayWrite() && op.sequence == 0 && !op.Repeatable {
 		return op.Deadline
 	}
 	wait := c.attemptTime(op)
-	if c.promptSentAt[op.at] >= op.sentAt+wait/2 {
+	if c.promptSentAt[op.lastNode] >= op.sentAt+wait/2 {
 		t.MovedAt = 0
 	}
 	end := t.SilentAt(op.sentAt, wait)
@@ -52,12 +53,12 @@ func (c *Client) AttemptEnd(op *Operation, t Traffic) int64 {
 	return end
 }
 
-// doublings is how often the time of the present attempt may double.
+// doublings returns how often the current attempt's timeout may double.
 func (op *Operation) doublings() uint8 {
 	if op.Bytes >= largeBytesMin && !op.opening {
-		return min(op.silences+2, doublingsMax)
+		return min(op.timeouts+2, doublingsMax)
 	}
-	return op.silences
+	return op.timeouts
 }
 
 func (c *Client) attemptTime(op *Operation) int64 {
@@ -67,18 +68,19 @@ func (c *Client) attemptTime(op *Operation) int64 {
 	return c.config.AttemptTime
 }
 
-// noteDuration notes an attempt that had its time and got no answer, or got a prompt one.
+// noteDuration records an attempt that timed out without an answer, or that got a prompt one.
 func (c *Client) noteDuration(now int64, op *Operation, a *Answer) {
 	switch took := now - op.sentAt; {
 	case a.Reason == ReasonNoAnswer && took >= c.attemptTime(op):
-		op.silences = min(op.silences+1, doublingsMax)
+		op.timeouts = min(op.timeouts+1, doublingsMax)
 	case a.Outcome == Done && took <= c.config.AttemptTime/promptFraction:
-		c.promptSentAt[op.at] = op.sentAt
+		c.promptSentAt[op.lastNode] = op.sentAt
 	}
 }
 
-// KeepAliveAttemptTime is the Operation.AttemptTime for the keep-alive of a lease that has the
-// given time left. It leaves time for two more nodes, or one frozen node would cost a short lease.
+// KeepAliveAttemptTime returns the Operation.AttemptTime for the keep-alive of a lease that has the
+// given time left. It leaves time to try two more nodes; otherwise one frozen node would cost a
+// short lease.
 func KeepAliveAttemptTime(left, usual int64) int64 {
 	return min(max(left/3, usual/4), usual)
 }

@@ -17,8 +17,9 @@ import (
 	"google.golang.org/grpc/credentials"
 )
 
-// farLink is an address at which a server is reached with a round trip that light needs to the other side of the earth and back, and more.
-// The kernel accepts at once; what the round trip of a TCP handshake takes is waited for before the first bytes go on.
+// farLink is an address at which a server is reached with a round trip that light needs to the
+// other side of the earth and back, and more. The kernel accepts at once; what the round trip of a
+// TCP handshake takes is waited for before the first bytes go on.
 func farLink(t *testing.T, server string, roundTrip time.Duration) string {
 	l, err := net.Listen("tcp", "127.0.0.1:0")
 	require.NoError(t, err)
@@ -121,7 +122,8 @@ func (n *names) point(ips ...string) {
 	n.ips = ips
 }
 
-// A node that is replaced comes back under another address of its name, as pods do. gRPC's own resolver would ask after half a minute.
+// A node that is replaced comes back under another address of its name, as pods do. gRPC's own
+// resolver would ask after half a minute.
 func TestANodeIsFoundUnderItsNewAddress(t *testing.T) {
 	bothModes(t, func(t *testing.T, mode func(*Config)) {
 		f := newFakeCluster(t, 1)
@@ -131,7 +133,8 @@ func TestANodeIsFoundUnderItsNewAddress(t *testing.T) {
 		c := connect(t, f, mode, func(c *Config) { c.Addresses, c.lookup = []string{"node.example:" + port}, dns.lookup })
 		_, err = c.Put(within(t, patience), []byte("k"), nil)
 		require.NoError(t, err)
-		for _, next := range []string{"127.0.0.2", "127.0.0.3"} { // the second one within the time that a single lookup would be kept
+		// the second one within the time that a single lookup would be kept
+		for _, next := range []string{"127.0.0.2", "127.0.0.3"} {
 			f.nodes[0].kill()
 			dns.point() // for a moment it has none
 			f.nodes[0].address = net.JoinHostPort(next, port)
@@ -160,7 +163,8 @@ func TestANameWithoutAnAddressIsReported(t *testing.T) {
 	})
 }
 
-// A name may stand for all nodes. One of them that accepts connections and says nothing must not hide the others.
+// A name may stand for all nodes. One of them that accepts connections and says nothing must not
+// hide the others.
 func TestOneAddressOfANameHangs(t *testing.T) {
 	f := newFakeCluster(t, 1)
 	host, port, err := net.SplitHostPort(f.nodes[0].address)
@@ -174,7 +178,7 @@ func TestOneAddressOfANameHangs(t *testing.T) {
 	require.NoError(t, err)
 }
 
-// Go reads HTTPS_PROXY once in the life of a process, so the test runs in another one.
+// Go reads HTTPS_PROXY once per process, so the test runs in a child process.
 func TestNoProxyIsAsked(t *testing.T) {
 	const again = "TEST_NO_PROXY_IS_ASKED"
 	if os.Getenv(again) == "" {

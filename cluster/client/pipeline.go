@@ -13,16 +13,18 @@ import (
 	"google.golang.org/grpc/status"
 )
 
-// queueBytesMax bounds what a stream holds that was not handed to gRPC yet. Beyond it operations are refused.
+// queueBytesMax bounds the bytes that a stream has queued but not yet handed to gRPC. Operations
+// beyond that are refused.
 const queueBytesMax = 64 << 20
 
-// stream is one Pipeline stream. Callers encode their operations into its queue; run sends what has queued, one message
-// after the other; receive delivers results. It fails once, as a whole, and is not used again.
+// stream is one Pipeline stream to a node. Callers encode their operations into its queue, run
+// sends the queued messages in order, and receive delivers the results. A stream that has failed is
+// not used again.
 type stream struct {
 	node   *node
 	ctx    context.Context
 	cancel context.CancelFunc
-	wake   chan struct{} // one element: something queued, or the stream failed
+	wake   chan struct{} // capacity 1; signalled on a new operation or a failure
 
 	mu      sync.Mutex
 	pending map[uint64]*call // by id
@@ -30,12 +32,15 @@ type stream struct {
 	queue   []message
 	spare   []message // an empty queue, swapped with queue
 	queued  int       // bytes in queue
-	count   uint64    // messages begun
-	handed  uint64    // messages handed to gRPC: those up to this number may have been sent
-	heard   bool      // something was received
-	failed  bool
-	alarm   *time.Timer // one for all pending calls, which is much cheaper than one for each
-	alarmAt int64       // 0: it is not set
+	count   uint64    // number of the last message begun
+	// handed is the number of the last message handed to gRPC. Messages up to it may have been
+	// sent.
+	handed   uint64
+	received bool // the node has sent a response
+	failed   bool
+	// timer serves all pending calls, which is much cheaper than a timer for each.
+	timer   *time.Timer
+	timerAt int64 // 0 if the timer is not set
 }
 
 func newStream(n *node) *stream {
@@ -46,19 +51,20 @@ func newStream(n *node) *stream {
 	return s
 }
 
-type submission uint8
+// submitResult is the result of stream.submit.
+type submitResult uint8
 
 const (
-	submitted submission = iota
+	submitted submitResult = iota
 	queueFull
 	streamFailed
 )
 
-// submit encodes an operation into the message that gathers.
-func (s *stream) submit(one *call, o *operation) submission {
+// submit encodes an operation into the last queued message, and registers the call as pending.
+func (s *stream) submit(one *call, o *operation) submitResult {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	size := len(o.key) + len(o.value) + operationSlack
+	size := len(o.key) + len(o.value) + operationOverheadMax
 	switch {
 	case s.failed:
 		return streamFailed
@@ -66,61 +72,61 @@ func (s *stream) submit(one *call, o *operation) submission {
 		return queueFull
 	}
 	s.lastID++
-	m := s.gathering(size)
+	m := s.messageFor(size)
 	before := len(*m.bytes)
 	*m.bytes = o.appendTo(*m.bytes, s.lastID)
 	m.operations++
 	s.queued += len(*m.bytes) - before
 	one.stream, one.id, one.carrier, one.offset = s, s.lastID, *m, before
 	s.pending[s.lastID] = one
-	s.setAlarm(one.until)
+	s.setTimer(one.wakeAt)
 	s.signal()
 	return submitted
 }
 
-// setAlarm has wakeOverdue called at an instant, at the latest. Under s.mu.
-func (s *stream) setAlarm(at int64) {
-	if s.alarmAt != 0 && s.alarmAt <= at {
+// setTimer ensures that wakeOverdue is called no later than at. The caller holds s.mu.
+func (s *stream) setTimer(at int64) {
+	if s.timerAt != 0 && s.timerAt <= at {
 		return
 	}
-	s.alarmAt = at
-	if after := time.Duration(at - s.node.client.now()); s.alarm == nil {
-		s.alarm = time.AfterFunc(after, s.wakeOverdue)
+	s.timerAt = at
+	if after := time.Duration(at - s.node.client.now()); s.timer == nil {
+		s.timer = time.AfterFunc(after, s.wakeOverdue)
 	} else {
-		s.alarm.Reset(after)
+		s.timer.Reset(after)
 	}
 }
 
-// extend has a pending call woken at a later instant.
+// extend postpones the time at which a pending call is woken without an answer.
 func (s *stream) extend(one *call, until int64) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	one.until = until
+	one.wakeAt = until
 	if !s.failed {
-		s.setAlarm(until)
+		s.setTimer(until)
 	}
 }
 
-// alarmIntervalMin bounds how often wakeOverdue goes through all calls while a node answers none.
-const alarmIntervalMin = 2 * time.Millisecond
+// timerIntervalMin bounds how often wakeOverdue scans all pending calls while a node is silent.
+const timerIntervalMin = 2 * time.Millisecond
 
-// wakeOverdue wakes the calls whose attempts have ended without an answer.
+// wakeOverdue wakes the calls whose attempts have timed out.
 func (s *stream) wakeOverdue() {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	s.alarmAt = 0
+	s.timerAt = 0
 	now := s.node.client.now()
 	for _, one := range s.pending {
-		if one.until <= now {
+		if one.wakeAt <= now {
 			one.signal()
 		} else {
-			s.setAlarm(max(one.until, now+int64(alarmIntervalMin)))
+			s.setTimer(max(one.wakeAt, now+int64(timerIntervalMin)))
 		}
 	}
 }
 
-// gathering is the message that an operation of at most size bytes goes into.
-func (s *stream) gathering(size int) *message {
+// messageFor returns the last queued message if an operation of size bytes fits, or else a new one.
+func (s *stream) messageFor(size int) *message {
 	if n := len(s.queue); n > 0 && s.queue[n-1].fits(size) {
 		return &s.queue[n-1]
 	}
@@ -136,7 +142,8 @@ func (s *stream) signal() {
 	}
 }
 
-// run opens the stream and sends until it fails. What arrives before it is open waits in the queue.
+// run opens the stream and sends messages until the stream fails. Operations that are submitted
+// before the stream is open wait in the queue.
 func (s *stream) run() {
 	defer s.node.client.running.Done()
 	defer s.cancel()
@@ -149,23 +156,25 @@ func (s *stream) run() {
 	go s.receive(wire)
 	for s.sendQueued(wire) {
 		<-s.wake
-		// Callers that were woken by the same message as the one that queued first get to queue theirs, too. With nobody
-		// else to run this costs next to nothing; many operations in one message save much on both sides.
+		// Yield, so that other callers that the same response has woken can queue their operations
+		// too. Batching saves much CPU on both sides, and yielding is nearly free if nothing else
+		// can run.
 		runtime.Gosched()
 	}
 }
 
-// open waits for the connection, as long as calls do.
+// open waits up to Config.ConnectTimeout for the connection, and opens the gRPC stream.
 func (s *stream) open() (grpc.ClientStream, error) {
-	if err := s.node.connected(s.ctx); err != nil {
+	if err := s.node.awaitConnection(s.ctx); err != nil {
 		return nil, err
 	}
-	late := time.AfterFunc(s.node.client.config.ConnectTimeout, s.cancel) // it may have broken since
+	// if the connection broke again
+	late := time.AfterFunc(s.node.client.config.ConnectTimeout, s.cancel)
 	defer late.Stop()
-	return s.node.conn.NewStream(s.ctx, &kvpb.KV_ServiceDesc.Streams[0], kvpb.KV_Pipeline_FullMethodName, grpc.ForceCodecV2(codec{}))
+	return s.node.conn.NewStream(s.ctx, &kvpb.KV_ServiceDesc.Streams[0], kvpb.KV_Pipeline_FullMethodName, grpc.ForceCodecV2(pipelineCodec{}))
 }
 
-// sendQueued sends what has queued by now; false when the stream has failed.
+// sendQueued sends the messages queued so far. It returns false if the stream has failed.
 func (s *stream) sendQueued(wire grpc.ClientStream) bool {
 	s.mu.Lock()
 	queue := s.queue
@@ -174,10 +183,10 @@ func (s *stream) sendQueued(wire grpc.ClientStream) bool {
 	failed := s.failed
 	s.mu.Unlock()
 	for i := range queue {
-		if failed || !s.hand(queue[i].number) {
+		if failed || !s.markHanded(queue[i].number) {
 			return false
 		}
-		// An error is the receiver's to tell: gRPC gives it the status of the whole stream.
+		// receive reports the error, because gRPC returns the stream's status only from RecvMsg.
 		if wire.SendMsg(&queue[i]) != nil {
 			return false
 		}
@@ -189,8 +198,9 @@ func (s *stream) sendQueued(wire grpc.ClientStream) bool {
 	return !failed
 }
 
-// hand notes that from now on the message may have been sent; false when the stream has failed.
-func (s *stream) hand(number uint64) bool {
+// markHanded records that from now on the message may have been sent. It returns false if the
+// stream has failed.
+func (s *stream) markHanded(number uint64) bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.handed = number
@@ -213,7 +223,7 @@ func (s *stream) receive(wire grpc.ClientStream) {
 func (s *stream) deliver(results []result) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	s.heard = true
+	s.received = true
 	for i := range results {
 		r := &results[i]
 		one, ok := s.pending[r.id]
@@ -225,8 +235,8 @@ func (s *stream) deliver(results []result) {
 	}
 }
 
-// withdraw ends waiting for a call. If its operation has not left yet, it is turned into a field that the servers skip,
-// and unsent is true. A call that was settled in the meantime stays so.
+// withdraw stops waiting for a call's result. If the operation was not handed to gRPC yet, withdraw
+// cancels it in its message and returns true. A call that was answered meanwhile keeps its answer.
 func (s *stream) withdraw(one *call) (unsent bool) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -237,26 +247,27 @@ func (s *stream) withdraw(one *call) (unsent bool) {
 	if one.carrier.number <= s.handed {
 		return false
 	}
-	one.carrier.void(one.offset)
+	one.carrier.cancelOperation(one.offset)
 	return true
 }
 
-// fail ends the stream and answers what is pending: what was handed to gRPC is lost, the rest was not sent.
+// fail ends the stream and answers all pending calls. Operations that were handed to gRPC have an
+// unknown outcome, and the others were not sent.
 func (s *stream) fail(err error) {
 	s.cancel()
-	s.node.drop(s)
+	s.node.dropStream(s)
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.failed = true
-	if s.alarm != nil {
-		s.alarm.Stop()
+	if s.timer != nil {
+		s.timer.Stop()
 	}
 	denied, message := deniedBy(err)
 	for id, one := range s.pending {
 		delete(s.pending, id)
 		a := policy.LostAnswer()
 		switch {
-		case denied != policy.ReasonNone && !s.heard:
+		case denied != policy.ReasonNone && !s.received:
 			a = policy.Answer{Outcome: policy.Refused, Reason: denied}
 		case one.carrier.number > s.handed:
 			a = policy.UnsentAnswer()
@@ -267,7 +278,8 @@ func (s *stream) fail(err error) {
 	s.signal()
 }
 
-// deniedBy says why a call was turned away before it was looked at, ReasonNone if it was not, and the error's text.
+// deniedBy returns the reason if the node rejected the call before processing it, or else
+// ReasonNone. It also returns the error's message.
 func deniedBy(err error) (policy.Reason, string) {
 	st := status.Convert(err)
 	switch st.Code() {

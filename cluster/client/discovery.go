@@ -7,25 +7,25 @@ import (
 	"github.com/lockstepdb/lockstep/kv/kvpb"
 )
 
-// locateTimeout bounds the question who leads.
+// locateTimeout bounds the request of locateLeader.
 const locateTimeout = time.Second
 
-// nodeOf is the node with a number of the policy's.
-func (c *Client) nodeOf(number int) *node {
+// nodeByNumber returns the node that the policy knows by the given number.
+func (c *Client) nodeByNumber(number int) *node {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	return c.nodes[number]
 }
 
-// nodeAt is the number of the node at an address, which becomes known if it was not; false when no more can be known.
-// Under c.mu.
-func (c *Client) nodeAt(text string) (int, bool) {
+// nodeNumber returns the policy's number for an address, and adds the node if it is new. It returns
+// false if the address is invalid or no more nodes can be added. The caller holds c.mu.
+func (c *Client) nodeNumber(text string) (int, bool) {
 	if number, ok := c.numbers[text]; ok {
 		return number, true
 	}
 	address, _, err := readAddress(text)
 	if err != nil {
-		return 0, false // no such address: the hint is of no use
+		return 0, false // an invalid leader hint is ignored
 	}
 	if number, ok := c.numbers[address]; ok || c.closed {
 		return number, ok
@@ -44,7 +44,7 @@ func (c *Client) nodeAt(text string) (int, bool) {
 	return number, true
 }
 
-// resolve turns an address that the cluster told into the one to connect to.
+// resolve translates an address that the cluster reported into the address to dial.
 func (c *Client) resolve(address string) string {
 	if c.config.Resolve == nil {
 		return address
@@ -52,9 +52,10 @@ func (c *Client) resolve(address string) string {
 	return c.config.Resolve(address)
 }
 
-// locate asks a node which one leads, next to the operations. Otherwise a follower that forwards would be used permanently.
-// Under c.mu.
-func (c *Client) locate(n *node) {
+// locateLeader asks a node in the background which node leads. Without it the client would stay
+// with a follower permanently, since a follower forwards writes instead of refusing them. The
+// caller holds c.mu.
+func (c *Client) locateLeader(n *node) {
 	if c.closed {
 		return
 	}
@@ -65,20 +66,20 @@ func (c *Client) locate(n *node) {
 		defer cancel()
 		members, err := kvpb.NewClusterClient(n.conn).Members(ctx, &kvpb.MembersRequest{})
 		if err != nil {
-			return // the operations will find out whether the node is of use
+			return // regular calls will notice if the node has failed
 		}
-		c.located(members)
+		c.noteLeader(members)
 	}()
 }
 
-func (c *Client) located(members *kvpb.MembersResponse) {
+func (c *Client) noteLeader(members *kvpb.MembersResponse) {
 	for _, m := range members.Members {
 		if m.Node != members.Leader || m.GrpcAddress == "" {
 			continue
 		}
 		address, now := c.resolve(m.GrpcAddress), c.now()
 		c.mu.Lock()
-		if leader, ok := c.nodeAt(address); ok && !c.closed {
+		if leader, ok := c.nodeNumber(address); ok && !c.closed {
 			c.policy.Located(now, leader)
 		}
 		c.mu.Unlock()

@@ -139,7 +139,7 @@ func (s *story) answer(t *testing.T, d *datadriven.TestData) string {
 	return s.told(name, s.client.Answered(s.now, s.random, op, attempt, a))
 }
 
-// told prints a decision, and those of the operations that may go on because of it.
+// told prints a decision, and those of the operations that it has unblocked.
 func (s *story) told(name string, d Decision) string {
 	var b strings.Builder
 	fmt.Fprintf(&b, "%s: %s\n", name, printed(d))

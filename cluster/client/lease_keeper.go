@@ -1,0 +1,251 @@
+package client
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"math"
+	"sync"
+	"time"
+
+	"github.com/lockstepdb/lockstep/internal/lib/boottime"
+)
+
+const (
+	// keepAliveInterval is the granularity of keep-alives: all that are due within one interval are
+	// sent as one batch. Very short TTLs use a shorter interval.
+	keepAliveInterval = 40 * time.Millisecond
+	// keepAliveBatchLeases is the size to which large batches are split over time.
+	keepAliveBatchLeases = 2048
+	// suspendInterval is the longest sleep of the leaseKeeper. Go's timers stop while the machine
+	// is suspended, so this bounds how late a lost lease is noticed after a resume.
+	suspendInterval = 250 * time.Millisecond
+	// After a keep-alive has failed on all its attempts, the next one waits for TTL/retryDivisor.
+	retryDivisor = 10
+	// A keep-alive may be sent up to TTL/spreadDivisor early, in order to split a large batch.
+	spreadDivisor = 6
+)
+
+// leaseKeeper sends the keep-alives of a client's leases, and declares a lease lost when none was
+// acknowledged in time. Its goroutine runs only while there are leases that are not lost.
+type leaseKeeper struct {
+	client *Client
+	clock  func() int64 // includes the time of a suspend
+
+	mu      sync.Mutex
+	queue   leaseQueue // all leases that are not lost
+	wakeAt  int64      // when run wakes next
+	running bool
+	changed chan struct{} // wakes run; capacity 1
+}
+
+func (k *leaseKeeper) init(c *Client) {
+	k.client, k.clock = c, c.config.clock
+	k.changed = make(chan struct{}, 1)
+}
+
+// now returns nanoseconds since an arbitrary origin, including the time of a suspend.
+func (k *leaseKeeper) now() int64 { return k.clock() }
+
+// clockWithSuspend returns a clock that keeps running while the machine is suspended. It falls back
+// to Go's monotonic clock if the system has no such clock.
+func clockWithSuspend() func() int64 {
+	origin := time.Now()
+	if _, err := boottime.Nanos(); err != nil {
+		return func() int64 { return int64(time.Since(origin)) }
+	}
+	return func() int64 {
+		now, _ := boottime.Nanos() // cannot fail after it has worked once
+		return now
+	}
+}
+
+func (k *leaseKeeper) add(l *Lease) {
+	k.mu.Lock()
+	defer k.mu.Unlock()
+	k.schedule(l)
+	k.wake()
+}
+
+func (k *leaseKeeper) startKeepAlive(l *Lease) {
+	k.mu.Lock()
+	defer k.mu.Unlock()
+	l.keepAlive = true
+	k.schedule(l)
+	k.wake()
+}
+
+// schedule queues a lease for its next keep-alive, or for the time at which it is lost if that is
+// earlier. The caller holds k.mu.
+func (k *leaseKeeper) schedule(l *Lease) {
+	if l.isLost {
+		return
+	}
+	at := l.policy.LostAt()
+	if l.keepAlive && !l.renewing {
+		due, step := max(l.policy.RenewAt()-int64(l.early), l.retryAt), int64(min(keepAliveInterval, l.ttl/retryDivisor+1))
+		at = min(at, due-due%step+step)
+	}
+	k.queue.set(l, at)
+}
+
+// wake starts run if it is not running, or wakes run if a lease is due before run's next wake-up.
+// The caller holds k.mu.
+func (k *leaseKeeper) wake() {
+	switch l, at := k.queue.first(); {
+	case l == nil:
+	case !k.running:
+		if k.running = k.client.spawn(k.run); !k.running {
+			k.markAllLost()
+		}
+	case at < k.wakeAt:
+		select {
+		case k.changed <- struct{}{}:
+		default:
+		}
+	}
+}
+
+// markLost declares a lease lost and stops its keep-alives.
+func (k *leaseKeeper) markLost(l *Lease, reason error) {
+	k.mu.Lock()
+	defer k.mu.Unlock()
+	k.markLostLocked(l, reason)
+}
+
+// markLostLocked is markLost for a caller that holds k.mu.
+func (k *leaseKeeper) markLostLocked(l *Lease, reason error) {
+	if l.isLost {
+		return
+	}
+	l.isLost, l.reason = true, reason
+	k.queue.remove(l)
+	close(l.lost)
+}
+
+func (k *leaseKeeper) timeLeft(l *Lease) time.Duration {
+	now := k.now()
+	k.mu.Lock()
+	defer k.mu.Unlock()
+	if l.isLost {
+		return 0
+	}
+	return max(0, time.Duration(l.policy.LostAt()-now))
+}
+
+func (k *leaseKeeper) err(l *Lease) error {
+	k.mu.Lock()
+	defer k.mu.Unlock()
+	if !l.isLost {
+		return nil
+	}
+	return fmt.Errorf("%w: %w", ErrLeaseLost, l.reason)
+}
+
+// run sends keep-alives and declares leases lost when their time has come. It returns when no lease
+// is left or the client is closed.
+func (k *leaseKeeper) run() {
+	timer := time.NewTimer(0)
+	defer timer.Stop()
+	for {
+		select {
+		case <-timer.C:
+		case <-k.changed:
+		case <-k.client.closing:
+			k.mu.Lock()
+			defer k.mu.Unlock()
+			k.running = false
+			k.markAllLost()
+			return
+		}
+		due, wait, more := k.takeDue(k.now())
+		if !more {
+			return
+		}
+		if len(due) > 0 {
+			k.client.running.Go(func() { k.renewBatch(due) })
+		}
+		timer.Reset(wait)
+	}
+}
+
+// takeDue declares overdue leases lost, and returns the leases to renew now and the time until the
+// next wake-up. more is false if no lease is left.
+func (k *leaseKeeper) takeDue(now int64) (due []*Lease, wait time.Duration, more bool) {
+	k.mu.Lock()
+	defer k.mu.Unlock()
+	l, at := k.queue.first()
+	for ; l != nil && at <= now; l, at = k.queue.first() {
+		if now >= l.policy.LostAt() {
+			k.markLostLocked(l, l.lossReason())
+			continue
+		}
+		// Spread a large batch over several intervals. Otherwise all leases that became due during
+		// an outage would stay in one batch permanently, and delay other requests each time.
+		l.early = min(time.Duration(len(due)/keepAliveBatchLeases)*keepAliveInterval, l.ttl/spreadDivisor)
+		l.renewing = true
+		k.schedule(l)
+		due = append(due, l)
+	}
+	k.running, k.wakeAt = l != nil, min(at, now+int64(suspendInterval))
+	return due, time.Duration(k.wakeAt - now), k.running
+}
+
+func (l *Lease) lossReason() error {
+	switch {
+	case l.reason != nil:
+		return fmt.Errorf("no keep-alive was acknowledged in time: %w", l.reason)
+	case l.keepAlive:
+		return errors.New("no keep-alive was acknowledged in time")
+	}
+	return errors.New("its time has passed")
+}
+
+// markAllLost declares all leases lost, because the client is closed and sends no keep-alives. In
+// the store the leases remain until they expire. The caller holds k.mu.
+func (k *leaseKeeper) markAllLost() {
+	for l, _ := k.queue.first(); l != nil; l, _ = k.queue.first() {
+		k.markLostLocked(l, errors.New("the client was closed"))
+	}
+}
+
+// renewBatch sends the keep-alives of several leases together. It retries until the last of the
+// leases would be lost.
+func (k *leaseKeeper) renewBatch(due []*Lease) {
+	ids, first, last := make([]uint64, len(due)), int64(math.MaxInt64), int64(0)
+	k.mu.Lock()
+	for i, l := range due {
+		ids[i], first, last = l.id, min(first, l.policy.LostAt()), max(last, l.policy.LostAt())
+	}
+	k.mu.Unlock()
+	ctx, cancel := context.WithTimeout(k.client.context, time.Duration(last-k.now()))
+	defer cancel()
+	err := k.client.renew(ctx, ids, time.Duration(first-k.now()), func(sent int64, node string, results []result) {
+		k.mu.Lock()
+		defer k.mu.Unlock()
+		now := k.now()
+		for i := range results {
+			r := &results[i]
+			l := due[r.id]
+			due[r.id] = nil
+			if err := r.keepAliveError(node); err != nil {
+				k.markLostLocked(l, err)
+			} else if !l.isLost {
+				l.renewing, l.reason = false, nil
+				l.policy.Renewed(now, sent, int64(r.ttlMillis)*int64(time.Millisecond))
+				k.schedule(l)
+			}
+		}
+		k.wake()
+	})
+	k.mu.Lock()
+	defer k.mu.Unlock()
+	now := k.now()
+	for _, l := range due {
+		if l != nil && !l.isLost {
+			l.renewing, l.retryAt, l.reason = false, now+int64(l.ttl/retryDivisor), err
+			k.schedule(l)
+		}
+	}
+	k.wake()
+}

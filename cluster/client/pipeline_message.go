@@ -1,0 +1,63 @@
+package client
+
+import (
+	"sync"
+
+	"google.golang.org/protobuf/encoding/protowire"
+)
+
+const (
+	// messageBytesMax is the size at which a batch of operations is full. A larger operation gets a
+	// message of its own.
+	messageBytesMax = 1 << 20
+	// messageOperationsMax bounds the number of operations in a message.
+	messageOperationsMax = 1024
+	// messageBytesLeast is the initial capacity of a message's buffer. gRPC does not return much
+	// smaller buffers to their pool.
+	messageBytesLeast = 4 << 10
+	// messageBytesKept is the largest buffer that is kept for reuse.
+	messageBytesKept = 128 << 10
+)
+
+// message is an encoded PipelineRequest. Operations are appended to it until it is handed to gRPC,
+// which returns the buffer to the pool after sending.
+type message struct {
+	number     uint64 // position in the stream, from 1
+	bytes      *[]byte
+	operations int
+}
+
+// fits reports whether another operation of n bytes fits into the message.
+func (m *message) fits(n int) bool {
+	return m.operations < messageOperationsMax && (m.operations == 0 || len(*m.bytes)+n <= messageBytesMax)
+}
+
+// cancelOperation overwrites the tag of the operation at offset with that of a reserved field, so
+// that the server skips the operation. Both tags are one byte long.
+func (m *message) cancelOperation(offset int) {
+	(*m.bytes)[offset] = byte(protowire.EncodeTag(skippedField, protowire.BytesType))
+}
+
+// skippedField is the field number that PipelineRequest reserves for cancelled operations.
+const skippedField = 15
+
+var messageBuffers = sync.Pool{New: func() any {
+	b := make([]byte, 0, messageBytesLeast)
+	return &b
+}}
+
+// messagePool adapts messageBuffers to mem.BufferPool. gRPC calls only Put.
+type messagePool struct{}
+
+func (messagePool) Get(length int) *[]byte {
+	b := make([]byte, length)
+	return &b
+}
+
+func (messagePool) Put(b *[]byte) {
+	if cap(*b) > messageBytesKept || cap(*b) < messageBytesLeast {
+		return
+	}
+	*b = (*b)[:0]
+	messageBuffers.Put(b)
+}

@@ -1,0 +1,176 @@
+package recipes
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"strconv"
+	"time"
+
+	"github.com/lockstepdb/lockstep/cluster/client"
+)
+
+// defaultTTL is long enough to survive a Raft election, or a short pause of the holder.
+const defaultTTL = 10 * time.Second
+
+// Options configures Lock, TryLock and Campaign. Zero values select the defaults.
+type Options struct {
+	// TTL is the longest time that other clients wait after the holder has crashed. Default 10 s.
+	// With a shorter TTL the lock is lost more easily when the holder, its machine or the network
+	// is slow.
+	TTL time.Duration
+	// Value is stored in the client's key, so that people and programs can see who holds the lock
+	// and who waits.
+	Value []byte
+	// Waiting, when set, is called once if the client has to wait. It gets the holder's key.
+	Waiting func(holder client.KeyValue)
+	// Retrying, when set, is called with each error after which the client continues to wait: the
+	// cluster is unavailable, or the client has lost its place in the queue (ErrLeaseLost). It is
+	// called with nil when the client is in the queue again and has to wait there.
+	Retrying func(err error)
+}
+
+// queueEntry is one client's key and lease in the queue of a lock or election.
+type queueEntry struct {
+	client   *client.Client
+	lease    *client.Lease
+	queue    []byte // the prefix of all keys of the queue
+	key      []byte
+	revision uint64 // the key's create revision, which orders the queue
+}
+
+// queueSnapshot holds the keys under a queue's prefix as they were at one revision.
+type queueSnapshot struct {
+	entries  []client.KeyValue
+	revision uint64
+}
+
+func queuePrefix(name string) []byte { return append([]byte(name), '/') }
+
+// isQueueEntry reports whether a key under a queue's prefix belongs to the queue. Such a key is
+// named after its own lease, in hexadecimal, which etcd's clients write without leading zeros.
+// Other keys are ignored, because a client could wait for them permanently.
+func isQueueEntry(queue []byte, one *client.KeyValue) bool {
+	name := string(one.Key[len(queue):])
+	return one.Lease != 0 &&
+		(name == fmt.Sprintf("%016x", one.Lease) || name == strconv.FormatUint(one.Lease, 16))
+}
+
+// newQueueEntry grants the lease for an entry that has not joined the queue yet.
+func newQueueEntry(ctx context.Context, c *client.Client, name string, o Options) (*queueEntry, error) {
+	if name == "" {
+		return nil, errors.New("recipes: the name is empty: give one that all clients share")
+	}
+	lease, err := c.Grant(ctx, cmp.Or(o.TTL, defaultTTL))
+	if err != nil {
+		return nil, err
+	}
+	lease.KeepAlive()
+	key := fmt.Appendf(queuePrefix(name), "%016x", lease.ID())
+	return &queueEntry{client: c, lease: lease, queue: queuePrefix(name), key: key}, nil
+}
+
+// join enters the queue at its end. After an error the key may exist.
+func (p *queueEntry) join(ctx context.Context, value []byte) (queueSnapshot, error) {
+	r, err := p.client.Txn().Then(
+		client.OpPut(p.key, value, client.WithLease(p.lease.ID())),
+		client.OpList(p.queue, client.KeysOnly()),
+	).Commit(ctx)
+	if err != nil {
+		return queueSnapshot{}, err
+	}
+	p.revision = r.Revision
+	if r.ReadsUnavailable || r.Results[1].More {
+		return p.readQueue(ctx)
+	}
+	return queueSnapshot{r.Results[1].Items, r.Revision}, nil
+}
+
+// abandonTimeout bounds how long abandon waits. If that is too short, the entry disappears when its
+// lease expires.
+const abandonTimeout = time.Second
+
+// abandon leaves the queue by revoking the entry's lease. It works even if the caller's context has
+// ended.
+func (p *queueEntry) abandon() error {
+	ctx, cancel := context.WithTimeout(context.Background(), abandonTimeout)
+	defer cancel()
+	return p.lease.Revoke(ctx)
+}
+
+// readQueue lists the keys of the queue.
+func (p *queueEntry) readQueue(ctx context.Context) (l queueSnapshot, err error) {
+	for item, err := range p.client.List(ctx, p.queue, client.KeysOnly()) {
+		if err != nil {
+			return queueSnapshot{}, err
+		}
+		l.entries, l.revision = append(l.entries, item), item.Revision
+	}
+	return l, nil
+}
+
+// predecessor returns the entry before p in the snapshot, or nil if p is the first. It returns an
+// error if p itself is no longer in the queue.
+func (p *queueEntry) predecessor(l queueSnapshot) (*client.KeyValue, error) {
+	var last *client.KeyValue
+	present := false
+	for i := range l.entries {
+		switch one := &l.entries[i]; {
+		case !isQueueEntry(p.queue, one):
+		case one.CreateRevision == p.revision && string(one.Key) == string(p.key):
+			present = true
+		case one.CreateRevision < p.revision && (last == nil || last.CreateRevision < one.CreateRevision):
+			last = one
+		}
+	}
+	if !present {
+		return nil, fmt.Errorf("%w: the key %q was deleted or replaced", client.ErrLeaseLost, p.key)
+	}
+	return last, nil
+}
+
+// waitFor returns when a key has changed since a revision, or may have. A put counts, too: it may
+// have removed the key's lease.
+func (p *queueEntry) waitFor(ctx context.Context, key []byte, revision uint64) error {
+	for _, err := range p.client.WatchKey(ctx, key, client.Since(revision+1)) {
+		if errors.Is(err, client.ErrCompacted) || errors.Is(err, client.ErrOtherCluster) {
+			return nil
+		}
+		return err
+	}
+	return nil
+}
+
+// Held represents a held lock or a won election, until it is lost or released.
+type Held struct{ *queueEntry }
+
+// Revision returns a fencing token, which is higher than that of every earlier holder. Send it with
+// each request to the protected resource. The resource should refuse a request whose token is lower
+// than the highest it has seen.
+func (h Held) Revision() uint64 { return h.revision }
+
+// Holds returns a compare for transactions on the same cluster. With it a transaction takes effect
+// only while the lock is held.
+//
+//	c.Txn().If(lock.Holds()).Then(client.OpPut(key, value)).Commit(ctx)
+func (h Held) Holds() client.Compare { return client.CompareLease(h.key, "=", h.lease.ID()) }
+
+// Key returns the holder's key in the queue.
+func (h Held) Key() []byte { return h.key }
+
+// Lost returns a channel that is closed when the lock must be considered lost. See client.Lease.
+func (h Held) Lost() <-chan struct{} { return h.lease.Lost() }
+
+// Err returns why the lock is lost, or nil if it is still held.
+func (h Held) Err() error { return h.lease.Err() }
+
+// Context returns a context for work under the lock. It is cancelled when the lock is lost.
+func (h Held) Context(parent context.Context) (context.Context, context.CancelFunc) {
+	return h.lease.Context(parent)
+}
+
+// Release releases the lock to the next client. It takes no context, so that cancelled work can
+// release the lock as well; the client's Config.Timeout bounds it. If Release fails, the lock
+// expires after its TTL.
+func (h Held) Release() error { return h.lease.Revoke(context.Background()) }
