@@ -13,13 +13,14 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// pausing has a node stand still for longer than any test lasts: a paused process takes no signal but SIGKILL and sees no closed pipe.
+// pausing has a node stand still for longer than any test lasts: a paused process takes no signal
+// but SIGKILL and sees no closed pipe.
 const pausing = `{version: 1, profile: chaos, nodes: 3, safety: 300s, faults: [{at: 0s, for: 300s, do: pause, node: follower}]}`
 
 // harness is a `lockstep chaos` that runs.
 type harness struct {
 	*exec.Cmd
-	runs string // the folder for all runs
+	runs string // the directory for all runs
 	out  bytes.Buffer
 }
 
@@ -44,7 +45,7 @@ func startChaos(t *testing.T) *harness {
 
 // processesOf finds processes by what their command lines name.
 func processesOf(dir string) []string {
-	out, _ := exec.Command("pgrep", "-f", dir).Output() // it ends with 1 when there is none
+	out, _ := exec.Command("pgrep", "-f", dir).Output() // exits with code 1 if there is none
 	var all []string
 	for _, pid := range bytes.Fields(out) {
 		all = append(all, string(pid))
@@ -54,7 +55,8 @@ func processesOf(dir string) []string {
 
 // stopped says that a process stands still.
 func stopped(pid string) bool {
-	out, _ := exec.Command("ps", "-o", "stat=", "-p", pid).Output() // it ends with 1 when there is none
+	// ps exits with code 1 if the process is gone.
+	out, _ := exec.Command("ps", "-o", "stat=", "-p", pid).Output()
 	return bytes.HasPrefix(out, []byte("T"))
 }
 
@@ -75,7 +77,7 @@ func TestChaosThatIsInterruptedLeavesNothing(t *testing.T) {
 	require.NoFileExists(t, filepath.Join(h.runs, "last", "running.json"))
 }
 
-// Nobody can clean up after SIGKILL but the kernel, and the next run.
+// After SIGKILL only the kernel and the next run can clean up.
 func TestChaosThatIsKilledLeavesNoProcess(t *testing.T) {
 	h := startChaos(t)
 	killed, err := filepath.EvalSymlinks(filepath.Join(h.runs, "last"))
@@ -87,7 +89,7 @@ func TestChaosThatIsKilledLeavesNoProcess(t *testing.T) {
 	}
 	require.DirExists(t, filepath.Join(killed, "data"))
 
-	// One client meets nobody, which is no pass either.
+	// A single client has no concurrent operations, so the run proves nothing and must not pass.
 	out, errs, code := lockstep(t, "chaos", "--for", "1s", "--faults", "none", "--clients", "1", "--rate", "100", "--out", h.runs)
 	require.Equal(t, 2, code, errs)
 	require.Contains(t, out, "not checked\n  no two operations on one key overlapped")

@@ -16,13 +16,15 @@ import (
 
 const (
 	composeImage = "lockstep-e2e"
-	// composeImages has the services run an image of the test's own, and not take the place of the user's.
+	// composeImages has the services run an image of the test's own, and not take the place of the
+	// user's.
 	composeImages = `services:
   lockstep-1: {image: ` + composeImage + `}
   lockstep-2: {image: ` + composeImage + `}
   lockstep-3: {image: ` + composeImage + `}
 `
-	// composeSettings leave out the monitoring, whose images have to be pulled. The name of the project is here, as a reader of the documents has it.
+	// composeSettings leave out the monitoring, whose images have to be pulled. The name of the
+	// project is here, as a reader of the documents has it.
 	composeSettings = `COMPOSE_PROFILES=
 COMPOSE_FILE=compose.yaml:images.yaml
 COMPOSE_PROJECT_NAME=lockstep-e2e
@@ -42,7 +44,7 @@ func composeCommand() (command, why string) {
 	return "", "compose is not installed; install it (Debian: docker-compose) to run compose.yaml"
 }
 
-// composition is the committed compose.yaml in a folder of its own.
+// composition is the committed compose.yaml in a directory of its own.
 type composition struct {
 	*testing.T
 	command, dir string
@@ -70,7 +72,7 @@ func newComposition(t *testing.T) *composition {
 	return c
 }
 
-// root is the folder of the repository.
+// root returns the repository's directory.
 func root(t *testing.T) string {
 	dir, err := filepath.Abs("../..")
 	require.NoError(t, err)

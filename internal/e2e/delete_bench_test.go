@@ -15,7 +15,8 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// BenchmarkLargeDelete deletes a million keys by one command on three nodes, and reports the slowest put and linearizable gets of that time.
+// BenchmarkLargeDelete deletes a million keys by one command on three nodes, and reports the
+// slowest put and linearizable gets of that time.
 func BenchmarkLargeDelete(b *testing.B) {
 	ctx, other := b.Context(), []byte("other")
 	cluster, err := testcluster.Start(ctx, testcluster.Options{Binary: binary, Dir: filepath.Join(b.TempDir(), "data"), Nodes: 3, Env: steady})

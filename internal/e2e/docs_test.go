@@ -22,14 +22,16 @@ import (
 type example struct{ command, says string }
 
 var (
-	// commandForm is an indented line that a reader copies; commentForm is what stands behind or below it.
+	// commandForm is an indented line that a reader copies; commentForm is what stands behind or
+	// below it.
 	commandForm = regexp.MustCompile(`^    ((?:curl|grpcurl|bin/lockstep) .*)$`)
 	commentForm = regexp.MustCompile(`^(.*?) +# (.*)$`)
 	inlineForm  = regexp.MustCompile("`(curl [^`]*https?://[^`]*)`")
 	statusForm  = regexp.MustCompile(`\b[1-5]\d\d\b`)
 )
 
-// examples are the commands of a text in their order. A line that begins with # belongs to the command above it.
+// examples are the commands of a text in their order. A line that begins with # belongs to the
+// command above it.
 func examples(text string) []example {
 	var all []example
 	for _, line := range strings.Split(text, "\n") {
@@ -54,7 +56,8 @@ func TestExamplesAreFound(t *testing.T) {
 		examples("text\n    curl -i http://a     # 201, b\nsay `curl -d debug http://c` or `make`\n    bin/lockstep status\n    # 404\n    make up\n"))
 }
 
-// reader follows the documents: it copies their commands, with its own cluster's addresses and with the numbers that it was given.
+// reader follows the documents: it copies their commands, with its own cluster's addresses and with
+// the numbers that it was given.
 type reader struct {
 	nodes   []testcluster.Node // those that the documents call 1, 2 and so on
 	path    string             // of the programs
@@ -88,7 +91,8 @@ func newReader(t *testing.T, c *testcluster.Cluster) *reader {
 	return &reader{nodes: c.Nodes(), path: dir, numbers: map[string]string{}, env: []string{"LOCKSTEP_ENDPOINTS=" + endpoints(c)}}
 }
 
-// mine replaces the addresses of a cluster with default ports, and the numbers that the documents made up.
+// mine replaces the addresses of a cluster with default ports, and the numbers that the documents
+// made up.
 func (r *reader) mine(command string) string {
 	var pairs []string
 	for i, n := range r.nodes {
@@ -99,7 +103,8 @@ func (r *reader) mine(command string) string {
 	for theirs, ours := range r.numbers {
 		pairs = append(pairs, theirs, ours)
 	}
-	return strings.NewReplacer(pairs...).Replace(command) // in one pass: an address of ours may look like one of theirs
+	// in one pass: an address of ours may look like one of theirs
+	return strings.NewReplacer(pairs...).Replace(command)
 }
 
 func (r *reader) run(t *testing.T, e example) {
@@ -111,7 +116,7 @@ func (r *reader) run(t *testing.T, e example) {
 		}
 	}
 	if strings.Contains(e.says, "until Ctrl-C") {
-		r.glance(t, command)
+		r.runUntilFirstLine(t, command)
 		return
 	}
 	var out, errs bytes.Buffer
@@ -121,13 +126,14 @@ func (r *reader) run(t *testing.T, e example) {
 	what := command + "\n" + out.String() + errs.String()
 	require.NoError(t, err, what)
 	if strings.HasPrefix(command, "curl") {
-		judge(t, e, errs.String(), what)
+		checkStatus(t, e, errs.String(), what)
 	}
 	r.learn(e.says, out.String())
 }
 
-// glance runs a command that goes on until Ctrl-C, up to the first line that it prints.
-func (r *reader) glance(t *testing.T, command string) {
+// runUntilFirstLine runs a command that continues until Ctrl-C, up to the first line that it
+// prints.
+func (r *reader) runUntilFirstLine(t *testing.T, command string) {
 	t.Helper()
 	ctx, stop := context.WithCancel(within(t))
 	defer stop()
@@ -150,8 +156,9 @@ func (r *reader) shell(ctx context.Context, command string) *exec.Cmd {
 	return c
 }
 
-// judge compares the status with those that the document names, or asks for success when it names none.
-func judge(t *testing.T, e example, errs, what string) {
+// checkStatus compares the status with those that the document names. If the document names none,
+// the command must succeed.
+func checkStatus(t *testing.T, e example, errs, what string) {
 	t.Helper()
 	_, status, found := strings.Cut(errs, "status=")
 	require.True(t, found, what)
@@ -247,7 +254,7 @@ func TestTheCommandForMovingWorks(t *testing.T) {
 // blockForm is a code block with its language.
 var blockForm = regexp.MustCompile("(?ms)^```(sh|python)\n(.*?)^```")
 
-// What a reader writes down to have another store judged works, too: the page takes Lockstep for one.
+// The documented commands for checking another store work, with Lockstep as that store.
 func TestTheCommandsForOtherStoresWork(t *testing.T) {
 	long(t)
 	if _, err := exec.LookPath("python3"); err != nil {

@@ -1,5 +1,6 @@
-// Package e2e tests the real binary as users run it: what `lockstep up` promises, the command line against a running
-// cluster, and what the processes ask of the operating system. The big story of kills and restarts is in internal/devtools/story.
+// Package e2e tests the real binary as users run it: what `lockstep up` promises, the command line
+// against a running cluster, and what the processes ask of the operating system. The big story of
+// kills and restarts is in internal/devtools/crashtest.
 package e2e
 
 import (
@@ -22,10 +23,11 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// patience is how long a test waits for what has to happen; it is no measurement.
-const patience = 3 * time.Minute
+// waitTimeout is how long a test waits for what has to happen; it is no measurement.
+const waitTimeout = 3 * time.Minute
 
-// steady has followers wait longer for a leader that a busy machine does not run: what a test has found out of it stays true.
+// steady has followers wait longer for a leader that a busy machine does not run: what a test has
+// found out of it stays true.
 var steady = []string{"LOCKSTEP_RAFT_ELECTION_TICKS=40"}
 
 var binary string
@@ -46,7 +48,7 @@ func TestMain(m *testing.M) {
 }
 
 func within(t *testing.T) context.Context {
-	ctx, cancel := context.WithTimeout(t.Context(), patience)
+	ctx, cancel := context.WithTimeout(t.Context(), waitTimeout)
 	t.Cleanup(cancel)
 	return ctx
 }
@@ -103,7 +105,7 @@ func alive(pid int) bool { return syscall.Kill(pid, 0) == nil }
 
 func eventually(t *testing.T, what string, holds func() bool) {
 	t.Helper()
-	require.Eventually(t, holds, patience, 20*time.Millisecond, what)
+	require.Eventually(t, holds, waitTimeout, 20*time.Millisecond, what)
 }
 
 // The command line against a running cluster, values of any bytes included.
@@ -186,7 +188,7 @@ func TestStatus(t *testing.T) {
 	require.Contains(t, []int{2, 69}, code, errs)
 }
 
-// A node that dies is told, restarted and told again; --no-restart leaves it.
+// `up` reports a dead node, restarts it and reports that too. With --no-restart it stays down.
 func TestUpRestartsADeadNode(t *testing.T) {
 	c := start(t, testcluster.Options{Nodes: 3})
 	victim := c.Leader()%3 + 1
@@ -300,7 +302,8 @@ func TestUpFindsItsDataAgain(t *testing.T) {
 	}
 }
 
-// A node that comes back without its directory would break promises that it gave: it is refused, and its log says what to do.
+// A node that comes back without its directory would break promises that it gave: it is refused,
+// and its log says what to do.
 func TestAWipedNodeIsRefused(t *testing.T) {
 	c := start(t, testcluster.Options{Nodes: 3})
 	victim := c.Nodes()[c.Leader()%3]
@@ -333,8 +336,8 @@ func TestAWipedNodeIsRefused(t *testing.T) {
 	}
 }
 
-// What the configuration file says has to happen: the store that this project follows ignored the data directory and the listen
-// host without a word.
+// What the configuration file says has to happen: the store that this project follows ignored the
+// data directory and the listen host without a word.
 func TestTheConfigurationFileTakesEffect(t *testing.T) {
 	long(t)
 	ports, err := testcluster.FreePorts(1)

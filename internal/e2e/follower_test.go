@@ -13,7 +13,8 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// securedReader follows the documents with a cluster that speaks TLS and has an access list, and knows only one node of it, which does not lead.
+// securedReader follows the documents with a cluster that speaks TLS and has an access list, and
+// knows only one node of it, which does not lead.
 func securedReader(t *testing.T) *reader {
 	t.Helper()
 	long(t)
@@ -86,7 +87,8 @@ var (
 	declares = regexp.MustCompile(`(?m)^(\w+), err := .*[^{]$`)
 )
 
-// goProgram is what a reader makes of the blocks: the first one connects, and the others are statements with the client.
+// goProgram is what a reader makes of the blocks: the first one connects, and the others are
+// statements with the client.
 const goProgram = `package main
 
 import (
@@ -139,7 +141,8 @@ func (r *reader) goClient(t *testing.T) {
 	r.program(t, "", filepath.Join(dir, "example"))
 }
 
-// securedPython gives a program of the documents, which speaks plain text, a connection with TLS and a token.
+// securedPython gives a program of the documents, which speaks plain text, a connection with TLS
+// and a token.
 const securedPython = `
 import http.client, os, ssl, sys
 class Secured(http.client.HTTPSConnection):

@@ -39,7 +39,8 @@ func lockShell(t *testing.T, c *testcluster.Cluster, wrapper string, args ...str
 	shell := exec.CommandContext(within(t), "bash", append([]string{"--norc"}, args...)...)
 	shell.Dir = t.TempDir()
 	for name, text := range lockScripts {
-		syscall.ForkLock.RLock() // a child with the file open for writing would keep it from running
+		// a child with the file open for writing would keep it from running
+		syscall.ForkLock.RLock()
 		err := os.WriteFile(filepath.Join(shell.Dir, name), []byte(text+"\n"), 0o700)
 		syscall.ForkLock.RUnlock()
 		require.NoError(t, err)
@@ -64,7 +65,7 @@ func (p scriptProbe) run(t *testing.T, c *testcluster.Cluster, wrapper string) {
 	shell.SysProcAttr = &syscall.SysProcAttr{Setsid: true}
 	shell.Cancel = func() error { return syscall.Kill(-shell.Process.Pid, syscall.SIGKILL) }
 	var errs strings.Builder
-	shell.Stderr, shell.WaitDelay = &errs, patience
+	shell.Stderr, shell.WaitDelay = &errs, waitTimeout
 	out, _ := shell.Output() // the probes print the codes that matter
 	require.Equal(t, p.want, strings.Join(strings.Fields(string(out)), " "), errs.String())
 }

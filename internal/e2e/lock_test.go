@@ -62,7 +62,7 @@ func exists(file string) func() bool {
 	return func() bool { _, err := os.Stat(file); return err == nil }
 }
 
-// The command's own life: its code, its environment, signals, and a lock that is not free.
+// This covers the command's exit code, environment and signals, and a lock that is not free.
 func TestACommandRunsUnderALock(t *testing.T) {
 	c := start(t, testcluster.Options{Nodes: 3, Env: steady})
 	env, dir := []string{"LOCKSTEP_ENDPOINTS=" + endpoints(c)}, t.TempDir()

@@ -20,8 +20,9 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// A query that parses may still find nothing, for want of a label or of the metric itself. So a real Prometheus is asked everything
-// that the dashboard and the alerts ask, about a real cluster that has something to do.
+// A query that parses may still find nothing, for want of a label or of the metric itself. So a
+// real Prometheus is asked everything that the dashboard and the alerts ask, about a real cluster
+// that has something to do.
 func TestDashboardAndAlertsFindTheirData(t *testing.T) {
 	long(t)
 	program, err := exec.LookPath("prometheus")
@@ -38,7 +39,7 @@ func TestDashboardAndAlertsFindTheirData(t *testing.T) {
 		queries[alert] = query
 	}
 	require.Greater(t, len(queries), 40)
-	for deadline := time.Now().Add(patience); ; time.Sleep(time.Second) {
+	for deadline := time.Now().Add(waitTimeout); ; time.Sleep(time.Second) {
 		missing := p.missing(queries)
 		if len(missing) == 0 {
 			return
@@ -75,7 +76,8 @@ func keepBusy(t *testing.T, c *testcluster.Cluster) {
 // prometheus is a server on loopback, by its address.
 type prometheus string
 
-// startPrometheus runs it with the configuration of compose.yaml, but for addresses and intervals.
+// startPrometheus runs Prometheus with the configuration of compose.yaml, except for addresses and
+// intervals.
 func startPrometheus(t *testing.T, program string, c *testcluster.Cluster) prometheus {
 	const folder = "../../deploy/prometheus/"
 	text, err := os.ReadFile(folder + "prometheus.yml")
@@ -152,7 +154,8 @@ var comparison = regexp.MustCompile(`(?s)^(.+) (?:==|>|<) [0-9.]+$`)
 // rule is an alert as the API tells it.
 type rule struct{ Name, Query, Health string }
 
-// alertQueries waits until all rules are evaluated, and returns the left side of each: of a healthy cluster the whole finds nothing.
+// alertQueries waits until all rules are evaluated, and returns the left side of each: of a healthy
+// cluster the whole finds nothing.
 func (p prometheus) alertQueries(t *testing.T) map[string]string {
 	var answer struct {
 		Data struct{ Groups []struct{ Rules []rule } }

@@ -34,7 +34,7 @@ func TestOperationsHaveNoOtherCommands(t *testing.T) {
 	require.Greater(t, shown, 10)
 }
 
-// site is a cluster whose operator follows docs/operations.md, with a folder for each machine.
+// site is a cluster whose operator follows docs/operations.md, with a directory for each machine.
 type site struct {
 	*testing.T
 	c         *testcluster.Cluster
@@ -100,7 +100,8 @@ func (s *site) follow(title string, nodes ...int) {
 	}
 }
 
-// do runs a command until it succeeds, as an operator would who is told to try again. A node runs until the test ends.
+// do repeats a command until it succeeds, as an operator would when an error says to try again. A
+// node runs until the test ends.
 func (s *site) do(m *reader, command string) {
 	s.Helper()
 	if strings.HasPrefix(command, "bin/lockstep serve") {
@@ -109,7 +110,7 @@ func (s *site) do(m *reader, command string) {
 		s.running = append(s.running, node)
 		return
 	}
-	for deadline := time.Now().Add(patience); ; time.Sleep(100 * time.Millisecond) {
+	for deadline := time.Now().Add(waitTimeout); ; time.Sleep(100 * time.Millisecond) {
 		var errs bytes.Buffer
 		c := m.shell(within(s.T), m.mine(command))
 		c.Stderr = &errs
@@ -131,7 +132,8 @@ func (s *site) stop() {
 	s.running = nil
 }
 
-// One cluster's life by the page: it is looked at, saved, loses a disk, loses its majority, and is restored.
+// This follows docs/operations.md: a cluster is inspected, backed up, loses a disk, loses its
+// majority, and is restored.
 func TestOperations(t *testing.T) {
 	c := start(t, testcluster.Options{Nodes: 3, Args: []string{"--no-restart"}})
 	s := newSite(t, c)

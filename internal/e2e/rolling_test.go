@@ -65,7 +65,7 @@ func (m *member) awaitReady() {
 	eventually(m.t, m.http+" is ready", func() bool { return m.get("/readyz") == http.StatusOK })
 }
 
-// rollingCluster has logs so short that whoever was away needs a snapshot.
+// rollingCluster has logs so short that a node that was down needs a snapshot.
 func rollingCluster(t *testing.T) (members []*member) {
 	long(t)
 	free, err := testcluster.FreePorts(3)
@@ -142,8 +142,9 @@ func (w *writers) run(ctx context.Context, count int, next func() (key int, ok b
 	return &work
 }
 
-// A rolling restart asks nothing but /readyz, and goes on at once when it says yes. A node that says so has everything that was acknowledged before it
-// was started: otherwise the next node to stop would take the quorum with it until this one has caught up.
+// A rolling restart checks only /readyz, and continues as soon as that succeeds. A ready node must
+// have everything that was acknowledged before it started. Otherwise stopping the next node would
+// lose the quorum until this one has caught up.
 func TestRollingRestart(t *testing.T) {
 	members := rollingCluster(t)
 	c, err := client.New(client.Config{Addresses: []string{members[0].grpcs, members[1].grpcs, members[2].grpcs}})

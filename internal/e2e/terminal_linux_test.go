@@ -53,7 +53,7 @@ func (m *terminal) send(text string) {
 // expect reads until a text has been printed.
 func (m *terminal) expect(text string) {
 	m.t.Helper()
-	require.NoError(m.t, m.file.SetReadDeadline(time.Now().Add(patience)))
+	require.NoError(m.t, m.file.SetReadDeadline(time.Now().Add(waitTimeout)))
 	for buffer := make([]byte, 4096); ; {
 		if _, after, found := strings.Cut(m.unread, text); found {
 			m.unread = after

@@ -139,7 +139,8 @@ func TestAllReleasesShareACluster(t *testing.T) {
 				m.stop(3)
 				m.run(3, binary, append(tls(3), "LOCKSTEP_PEER_TRANSPORT="+transport)...)
 				m.put(3, "k", "all")
-				for down, release := range map[int]string{1: first, 2: second} { // the other two must talk
+				// the other two must talk
+				for down, release := range map[int]string{1: first, 2: second} {
 					m.stop(down)
 					value := fmt.Sprint(transport, down)
 					m.put(3, "k", value)
@@ -166,7 +167,7 @@ func (l *load) transact(t *testing.T, m *mixed) {
 				{Kind: history.Put, Key: fmt.Sprint("key-", n%4), Value: value},
 				{Kind: history.Put, Key: fmt.Sprint("key-", (n+1)%4), Value: value},
 			}}}
-			ctx, cancel := context.WithTimeout(context.Background(), patience)
+			ctx, cancel := context.WithTimeout(context.Background(), waitTimeout)
 			call := l.recorder.Invoke(o)
 			result, _ := c.(driver.Transactor).Transact(ctx, o, 0) // the result has the outcome
 			_ = l.recorder.Return(call, result)                    // History returns its errors
@@ -187,7 +188,7 @@ func startLeases(t *testing.T, m *mixed) *leases {
 	require.NoError(t, err)
 	t.Cleanup(func() { _ = c.Close() })
 	l := &leases{client: c}
-	l.kept, err = c.Grant(within(t), patience)
+	l.kept, err = c.Grant(within(t), waitTimeout)
 	require.NoError(t, err)
 	l.kept.KeepAlive()
 	_, err = c.Put(within(t), []byte("kept"), nil, client.WithLease(l.kept.ID()))

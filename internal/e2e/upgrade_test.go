@@ -20,7 +20,8 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// firstRelease is the last commit before the store kept versions and had transactions. Clusters of it must be upgraded without a pause.
+// firstRelease is the last commit before the store kept versions and had transactions. Clusters of
+// it must be upgraded without a pause.
 const firstRelease = "dab7e6b07db07c40861f6fe3dcdf8b9c0bbb087e"
 
 // releases are the binaries of earlier commits that were built so far. Tests take turns.
@@ -55,7 +56,8 @@ func buildRelease(t *testing.T, commit string) string {
 	return old
 }
 
-// load is clients that write and read a few keys until they are told to stop, and the history of what they saw.
+// load is a set of clients that write and read a few keys until they are stopped, and their
+// history.
 type load struct {
 	recorder *linearizability.Recorder
 	client   *client.Client
@@ -82,16 +84,17 @@ func startLoad(t *testing.T, addresses ...string) *load {
 					o.Kind, o.Value = history.Get, history.Value{}
 				}
 				l.do(&o)
-				time.Sleep(5 * time.Millisecond) // a light load: its history is checked on the same machine
+				// a light load: its history is checked on the same machine
+				time.Sleep(5 * time.Millisecond)
 			}
 		})
 	}
 	return l
 }
 
-// do carries out an operation and records what came of it.
+// do runs an operation and records its result.
 func (l *load) do(o *history.Operation) {
-	ctx, cancel := context.WithTimeout(context.Background(), patience)
+	ctx, cancel := context.WithTimeout(context.Background(), waitTimeout)
 	defer cancel()
 	call := l.recorder.Invoke(*o)
 	result := history.Operation{Outcome: history.Done}
@@ -155,7 +158,8 @@ func (m *mixed) replace(id int, binary string, env ...string) {
 	})
 }
 
-// A cluster of the first release is upgraded node by node while clients write and read. Until the first transaction each node can go back.
+// A cluster of the first release is upgraded node by node while clients write and read. Until the
+// first transaction each node can go back.
 func TestUpgradeFromTheFirstReleaseUnderLoad(t *testing.T) {
 	long(t)
 	old := buildRelease(t, firstRelease)

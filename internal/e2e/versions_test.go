@@ -17,8 +17,9 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// nextRelease builds this source as the next release: it writes nothing new yet, and applies one version more of the log's commands. With farRelease
-// in its environment it no longer applies those of today.
+// nextRelease builds this source as the next release: it writes nothing new yet, and applies one
+// version more of the log's commands. With farRelease in its environment it no longer applies those
+// of today.
 var nextRelease = sync.OnceValues(func() (string, error) {
 	dir, err := os.MkdirTemp(filepath.Dir(binary), "next")
 	if err != nil {
@@ -108,7 +109,8 @@ func (m *mixed) has(key, value string, nodes ...int) {
 	}
 }
 
-// An upgrade goes node by node, and back: the newer release writes nothing that the older one can't apply.
+// An upgrade goes node by node, and back: the newer release writes nothing that the older one can't
+// apply.
 func TestReleasesNextToEachOtherShareACluster(t *testing.T) {
 	long(t)
 	next, err := nextRelease()
@@ -134,7 +136,8 @@ func TestReleasesNextToEachOtherShareACluster(t *testing.T) {
 	m.has("c", "3", 1, 2, 3)
 }
 
-// A release that has nothing in common with the others does not take part, whether it comes with an empty directory or with theirs.
+// A release that has nothing in common with the others does not take part, whether it comes with an
+// empty directory or with theirs.
 func TestReleasesTooFarApartRefuseEachOther(t *testing.T) {
 	long(t)
 	next, err := nextRelease()

@@ -10,7 +10,8 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// A watch begins on a new cluster, and outlives the node that serves it: each write is reported once, in order.
+// A watch begins on a new cluster, and outlives the node that serves it: each write is reported
+// once, in order.
 func TestAWatchOutlivesTheLeader(t *testing.T) {
 	c := start(t, testcluster.Options{Nodes: 3})
 	cl, err := client.New(client.Config{Addresses: strings.Split(endpoints(c), ",")})

@@ -18,7 +18,8 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// walk calls f for every file of the repository with the ending, nested modules and what was built left out.
+// walk calls f for every file of the repository with the ending, nested modules and what was built
+// left out.
 func walk(t *testing.T, ending string, f func(name, text string)) {
 	t.Helper()
 	require.NoError(t, filepath.WalkDir(".", func(name string, d fs.DirEntry, err error) error {
@@ -162,7 +163,7 @@ func anchor(heading string) string {
 	}, heading)
 }
 
-// Whoever is woken by an alert finds its remedy.
+// Each alert links to the section of the operations guide that says what to do.
 func TestAlertsLeadToTheirRemedy(t *testing.T) {
 	text, err := os.ReadFile("deploy/prometheus/rules.yml")
 	require.NoError(t, err)

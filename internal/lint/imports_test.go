@@ -22,18 +22,19 @@ const module = "github.com/lockstepdb/lockstep"
 // pkg is a package's production code, or that of its tests, as far as the rules need it.
 type pkg struct {
 	dir     string // relative to the root, with slashes
-	imports []place
+	imports []importAt
 	files   map[string]*ast.File
 }
 
-// place is something and where it was found.
-type place struct {
+// importAt is an import path and the position of the import.
+type importAt struct {
 	name string
 	pos  string
 }
 
-// source is every package of the module by its folder, without its tests.
-func source(t *testing.T) map[string]*pkg {
+// loadPackages parses every package of the module, without its tests, and returns them by
+// directory.
+func loadPackages(t *testing.T) map[string]*pkg {
 	t.Helper()
 	all := map[string]*pkg{}
 	fset := token.NewFileSet()
@@ -77,28 +78,29 @@ func addFile(all map[string]*pkg, fset *token.FileSet, name string, f *ast.File)
 	p.files[name] = f
 	for _, spec := range f.Imports {
 		imported, _ := strconv.Unquote(spec.Path.Value)
-		p.imports = append(p.imports, place{imported, fset.Position(spec.Pos()).String()})
+		p.imports = append(p.imports, importAt{imported, fset.Position(spec.Pos()).String()})
 	}
 }
 
-// own returns the folder of a package of this module.
-func own(imported string) (dir string, ok bool) {
+// ownDir returns the directory of a package of this module.
+func ownDir(imported string) (dir string, ok bool) {
 	if imported == module {
 		return ".", true
 	}
 	return strings.CutPrefix(imported, module+"/")
 }
 
-// within says that dir is the folder or below it.
-func within(dir, folder string) bool {
-	return dir == folder || strings.HasPrefix(dir, folder+"/")
+// within reports whether dir is parent or below it.
+func within(dir, parent string) bool {
+	return dir == parent || strings.HasPrefix(dir, parent+"/")
 }
 
-// arrow says which packages of this module a folder may import, its own subfolders included only if they are named.
-type arrow struct {
-	folder string
-	tree   bool     // the rule holds for everything below the folder, too
-	may    []string // folders; a name that ends in /... includes what is below
+// importRule lists the packages of this module that a directory may import. Its own subdirectories
+// must be listed, too.
+type importRule struct {
+	dir  string
+	tree bool     // the rule also holds for all subdirectories
+	may  []string // directories; "/..." includes their subdirectories
 }
 
 // belowTheAPIs is what package service and both API packages of the server may import. httpapi and
@@ -108,8 +110,9 @@ var belowTheAPIs = []string{
 	"cluster/server/access", "cluster/server/internal/admission", "cluster/server/statuspage", "kv", "kv/kvpb",
 }
 
-// arrows is the design's list. A folder without an entry fails the test, so that a new one gets a rule.
-var arrows = []arrow{
+// importRules are the design's layers. A directory without a rule fails the test, so that a new
+// package gets one.
+var importRules = []importRule{
 	{"kv", false, []string{"kv/kvpb"}},
 	{"kv/kvpb", true, nil},
 	{"kv/form", true, []string{"internal/lib/ids", "internal/lib/textfile", "kv/kvpb"}},
@@ -153,12 +156,12 @@ var arrows = []arrow{
 	{"deploy", true, []string{"deploy/..."}},
 }
 
-// ruleFor returns the most specific rule for a folder.
-func ruleFor(dir string) (arrow, bool) {
-	best, found := arrow{}, false
-	for _, a := range arrows {
-		if a.folder == dir || a.tree && within(dir, a.folder) {
-			if !found || len(a.folder) > len(best.folder) {
+// ruleFor returns the most specific rule for a directory.
+func ruleFor(dir string) (importRule, bool) {
+	best, found := importRule{}, false
+	for _, a := range importRules {
+		if a.dir == dir || a.tree && within(dir, a.dir) {
+			if !found || len(a.dir) > len(best.dir) {
 				best, found = a, true
 			}
 		}
@@ -166,7 +169,7 @@ func ruleFor(dir string) (arrow, bool) {
 	return best, found
 }
 
-func (a arrow) allows(dir string) bool {
+func (a importRule) allows(dir string) bool {
 	for _, may := range a.may {
 		if tree, ok := strings.CutSuffix(may, "/..."); ok && within(dir, tree) || may == dir {
 			return true
@@ -175,32 +178,34 @@ func (a arrow) allows(dir string) bool {
 	return false
 }
 
-func TestArrows(t *testing.T) {
-	for _, p := range sorted(source(t)) {
+func TestImports(t *testing.T) {
+	for _, p := range sorted(loadPackages(t)) {
 		rule, ok := ruleFor(p.dir)
 		if !ok {
-			t.Errorf("%s has no rule in arrows: add one that follows the design", p.dir)
+			t.Errorf("%s has no rule in importRules: add one that follows the design", p.dir)
 			continue
 		}
 		for _, i := range p.imports {
-			if dir, ok := own(i.name); ok && !rule.allows(dir) {
+			if dir, ok := ownDir(i.name); ok && !rule.allows(dir) {
 				t.Errorf("%s: %s may not import %s", i.pos, p.dir, dir)
 			}
 		}
 	}
 }
 
-// The named rules below follow from arrows as it stands. They stay, so that a careless edit of the table fails.
+// The named rules below follow from importRules. They are repeated, so that a careless edit of the
+// table fails.
 
 func TestOnlyCmdImportsSimChaosAndBench(t *testing.T) {
-	for _, p := range sorted(source(t)) {
+	for _, p := range sorted(loadPackages(t)) {
 		for _, i := range p.imports {
-			dir, ok := own(i.name)
+			dir, ok := ownDir(i.name)
 			if !ok || within(p.dir, "cmd") {
 				continue
 			}
 			for _, top := range []string{"sim", "chaos", "bench"} {
-				// The fault language is a leaf, and a command that plants bugs is no part of the harness.
+				// The fault language is a leaf, and a command that plants bugs is no part of the
+				// harness.
 				shared := within(dir, "sim/plan") && within(p.dir, "chaos") || dir == "sim/bugs" && p.dir == "chaos/canary"
 				if within(dir, top) && !within(p.dir, top) && !shared {
 					t.Errorf("%s: only cmd may import %s", i.pos, dir)
@@ -214,9 +219,9 @@ func TestOnlyCmdImportsSimChaosAndBench(t *testing.T) {
 }
 
 func TestSimNeverImportsTheRealDriver(t *testing.T) {
-	for _, p := range sorted(source(t)) {
+	for _, p := range sorted(loadPackages(t)) {
 		for _, i := range p.imports {
-			dir, _ := own(i.name)
+			dir, _ := ownDir(i.name)
 			if within(p.dir, "sim") && (within(dir, "cluster/host") || within(dir, "cluster/transport") || within(dir, "cluster/server")) {
 				t.Errorf("%s: the simulator is its own driver and may not import %s", i.pos, dir)
 			}
@@ -227,7 +232,8 @@ func TestSimNeverImportsTheRealDriver(t *testing.T) {
 // pure are the packages whose results depend on their inputs alone.
 var pure = []string{"kv", "internal/lib/wire", "cluster", "cluster/replica", "cluster/watch", "cluster/client/policy", "cluster/storage", "sim/plan"}
 
-// forbidden are imports that bring a clock, the outside world, cancellation, randomness or a log into a pure package.
+// forbidden are imports that bring a clock, the outside world, cancellation, randomness or a log
+// into a pure package.
 var forbidden = []string{"os", "net", "time", "context", "math/rand", "math/rand/v2", "crypto/rand", "log", "log/slog", "testing", "hash/maphash"}
 
 // allowed are the imports of other modules' packages that the core may have.
@@ -237,7 +243,7 @@ var allowed = map[string][]string{
 }
 
 func TestTheCoreIsPure(t *testing.T) {
-	packages := source(t)
+	packages := loadPackages(t)
 	for _, dir := range pure {
 		p := packages[dir]
 		if p == nil { // later issues bring sim/plan
@@ -253,10 +259,10 @@ func TestTheCoreIsPure(t *testing.T) {
 }
 
 func TestTheCoreDependsOnFewModules(t *testing.T) {
-	packages := source(t)
+	packages := loadPackages(t)
 	for dir, modules := range allowed {
 		for _, i := range packages[dir].imports {
-			if _, isOwn := own(i.name); isOwn || !strings.Contains(strings.SplitN(i.name, "/", 2)[0], ".") {
+			if _, isOwn := ownDir(i.name); isOwn || !strings.Contains(strings.SplitN(i.name, "/", 2)[0], ".") {
 				continue
 			}
 			if !slices.ContainsFunc(modules, func(m string) bool { return within(i.name, m) }) && !within(i.name, "google.golang.org/protobuf") {
@@ -268,7 +274,7 @@ func TestTheCoreDependsOnFewModules(t *testing.T) {
 
 // A goroutine's schedule cannot be reproduced, nor can a select's choice.
 func TestTheCoreStartsNoGoroutine(t *testing.T) {
-	packages := source(t)
+	packages := loadPackages(t)
 	for _, dir := range pure {
 		p := packages[dir]
 		if p == nil {
@@ -288,10 +294,10 @@ func TestTheCoreStartsNoGoroutine(t *testing.T) {
 	}
 }
 
-// raft draws its election jitter from crypto/rand.Reader, which the simulator replaces. Nothing that serves may: TLS and
-// instance ids need real randomness.
+// raft draws its election jitter from crypto/rand.Reader, which the simulator replaces. Nothing
+// that serves may: TLS and instance ids need real randomness.
 func TestOnlyTheSimulatorReplacesRandomness(t *testing.T) {
-	for _, p := range sorted(source(t)) {
+	for _, p := range sorted(loadPackages(t)) {
 		if within(p.dir, "sim") {
 			continue
 		}
@@ -354,7 +360,7 @@ func TestTheRulesFindWhatTheyForbid(t *testing.T) {
 	require.True(t, ok)
 	require.False(t, rule.allows("cluster/host"))
 	require.True(t, rule.allows("cluster"))
-	_, ok = ruleFor("newfolder")
+	_, ok = ruleFor("newpackage")
 	require.False(t, ok)
 
 	f, err := parser.ParseFile(token.NewFileSet(), "x.go", "package x\nimport r \"crypto/rand\"\nfunc f() { r.Reader = nil; g(&r.Reader); _ = r.Reader }", 0)

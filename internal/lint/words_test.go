@@ -15,8 +15,8 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// oddWords are what pages and messages said for the field's own words: report, run, check, continue, next to, after, directory, CPU.
-// Only those are here that have no other use in them.
+// oddWords are what pages and messages said for the field's own words: report, run, check,
+// continue, next to, after, directory, CPU. Only those are here that have no other use in them.
 var oddWords = regexp.MustCompile(`(?i)\b(judge[sd]?|judging|nobody|somebody|anybody|everybody|goes on|in place of|beside|came of|come[s]? to|for ever|but for|folders?|ends with \d+)\b`)
 
 // What users read, in pages, help and messages, has one word for one thing.
@@ -48,7 +48,8 @@ func messages(t *testing.T, path string) {
 	f, err := parser.ParseFile(files, path, nil, parser.SkipObjectResolution)
 	require.NoError(t, err)
 	ast.Inspect(f, func(n ast.Node) bool {
-		if l, ok := n.(*ast.BasicLit); ok && l.Kind == token.STRING && strings.Contains(l.Value, " ") { // a path or a name is none
+		// a path or a name is none
+		if l, ok := n.(*ast.BasicLit); ok && l.Kind == token.STRING && strings.Contains(l.Value, " ") {
 			assert.Empty(t, oddWords.FindString(l.Value), "%s: %s", files.Position(l.Pos()), l.Value)
 		}
 		return true

@@ -38,11 +38,11 @@ type envelope struct {
 
 // run is one operation and what became of it.
 type run struct {
-	name    string
-	op      Operation
-	told    bool
-	outcome Outcome
-	result  int
+	name     string
+	op       Operation
+	reported bool
+	outcome  Outcome
+	result   int
 }
 
 func (s *modelStore) evaluate(e *envelope) (Answer, int) {
@@ -137,8 +137,8 @@ func (w *world) obey(r *run, d Decision, result int) {
 	case Send, Open:
 		w.requests = append(w.requests, &envelope{run: r, attempt: d.Attempt, decision: d})
 	case Finish:
-		require.False(w.t, r.told, "%s is told twice", r.name)
-		r.told, r.outcome, r.result = true, d.Outcome, result
+		require.False(w.t, r.reported, "%s is told twice", r.name)
+		r.reported, r.outcome, r.result = true, d.Outcome, result
 	}
 }
 
@@ -171,7 +171,7 @@ func (w *world) evaluate(e *envelope) {
 	e.answer, e.result = w.store.evaluate(e)
 	switch e.answer.Reason {
 	case ReasonSequenceAcknowledged:
-		if !e.run.told {
+		if !e.run.reported {
 			w.impossible = append(w.impossible, e.run.name+" was acknowledged while it was under way")
 		}
 	case ReasonSequenceReused, ReasonSequenceOutOfWindow:
@@ -291,7 +291,7 @@ func (w *world) check(t *rapid.T) {
 			}
 		}
 		require.LessOrEqual(t, applied, 1, "%s took effect more than once", r.name)
-		if !r.told || r.op.Kind == Read {
+		if !r.reported || r.op.Kind == Read {
 			require.NotEqual(t, Unknown, r.outcome, "a read is unknown")
 			continue
 		}
@@ -336,7 +336,7 @@ func TestEverythingEndsWhenTheNetworkIsWell(t *testing.T) {
 		})
 		w.heal()
 		for _, r := range w.runs {
-			require.True(t, r.told, "%s is not told: state %d", r.name, r.op.state)
+			require.True(t, r.reported, "%s is not told: state %d", r.name, r.op.state)
 		}
 		w.check(t)
 	})

@@ -45,10 +45,10 @@ func (s *story) command(t *testing.T, d *datadriven.TestData) string {
 		return s.answer(t, d)
 	case "wake":
 		name := d.CmdArgs[0].Key
-		return s.told(name, s.client.Wake(s.now, s.random, s.operations[name]))
+		return s.reported(name, s.client.Wake(s.now, s.random, s.operations[name]))
 	case "expire":
 		name := d.CmdArgs[0].Key
-		return s.told(name, s.client.Expired(s.now, s.operations[name], d.HasArg("unsent")))
+		return s.reported(name, s.client.Expired(s.now, s.operations[name], d.HasArg("unsent")))
 	case "add-node":
 		n, ok := s.client.AddNode()
 		return fmt.Sprintf("node %d %v\n", n, ok)
@@ -101,7 +101,7 @@ func (s *story) start(t *testing.T, d *datadriven.TestData) string {
 	}
 	name := d.CmdArgs[0].Key
 	s.operations[name] = op
-	return s.told(name, s.client.Start(s.now, s.random, op))
+	return s.reported(name, s.client.Start(s.now, s.random, op))
 }
 
 func (s *story) answer(t *testing.T, d *datadriven.TestData) string {
@@ -136,11 +136,11 @@ func (s *story) answer(t *testing.T, d *datadriven.TestData) string {
 			t.Fatalf("%s: unknown argument %s", d.Pos, arg.Key)
 		}
 	}
-	return s.told(name, s.client.Answered(s.now, s.random, op, attempt, a))
+	return s.reported(name, s.client.Answered(s.now, s.random, op, attempt, a))
 }
 
-// told prints a decision, and those of the operations that it has unblocked.
-func (s *story) told(name string, d Decision) string {
+// reported prints a decision, and those of the operations that it has unblocked.
+func (s *story) reported(name string, d Decision) string {
 	var b strings.Builder
 	fmt.Fprintf(&b, "%s: %s\n", name, printed(d))
 	for op := s.client.Ready(); op != nil; op = s.client.Ready() {

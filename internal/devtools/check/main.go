@@ -54,7 +54,7 @@ func run(out io.Writer) (passed bool, err error) {
 	return len(o.problems()) == 0, nil
 }
 
-// history is what is used here of docs/format/check-report.md.
+// history has the fields of docs/format/check-report.md that this command uses.
 type history struct {
 	Verdict, Reason, Seed string
 	Operations, Checked   int
@@ -78,7 +78,8 @@ func (h *history) why() string {
 	return cmp.Or(sentence, reason)
 }
 
-// check runs `lockstep check`. failure is its message if its exit code is not 0.
+// check runs `lockstep check` and parses its report. failure is its error message if it exits with
+// a code other than 0.
 func check(args ...string) (histories []history, failure string, err error) {
 	var stdout, stderr bytes.Buffer
 	c := exec.Command(binary, append([]string{"check", "--json"}, args...)...)
@@ -98,7 +99,7 @@ func check(args ...string) (histories []history, failure string, err error) {
 func checkRun(kind string) (ownRun, error) {
 	r := ownRun{Kind: kind}
 	page, junit := filepath.Join(outDir, kind+".html"), filepath.Join(outDir, kind+".xml")
-	for _, old := range []string{page, junit} { // those of an earlier run would mislead
+	for _, old := range []string{page, junit} { // an earlier run's reports would mislead
 		if err := os.Remove(old); err != nil && !errors.Is(err, fs.ErrNotExist) {
 			return r, err
 		}

@@ -13,7 +13,7 @@ import (
 	"github.com/lockstepdb/lockstep/internal/lib/page"
 )
 
-// Bounds of an explanation in the terminal. The reports have all of it.
+// Bounds of an explanation in the terminal. The HTML reports have the complete text.
 const (
 	whyLinesMax   = 3
 	whyColumnsMax = 90
@@ -35,17 +35,17 @@ type overview struct {
 // ownRun is the verdict on the last run of the simulator or of chaos.
 type ownRun struct {
 	Kind    string // "sim" or "chaos"
-	Verdict string // empty: there is no run
+	Verdict string // empty if there was no run
 	Failed  bool
 	Counts  string
-	Why     string // of a verdict that is not linearizable
-	Page    string // in outDir; empty: the history could not be read
+	Why     string // explains any verdict except "linearizable"
+	Page    string // in outDir; empty if the history is unreadable
 }
 
-// examples is the result of testing the checker.
+// examples is the result of testing the checker on the histories with known verdicts.
 type examples struct {
 	Bad, Good int
-	Failure   string // empty: all answers are right
+	Failure   string // empty if all verdicts are right
 }
 
 // Summary states the result in one line.

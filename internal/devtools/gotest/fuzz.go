@@ -18,9 +18,10 @@ import (
 )
 
 const (
-	// fuzzTimeMin is the least time for one target: below it the workers have hardly started.
+	// fuzzTimeMin is the least time for one target. In less the workers would hardly have started.
 	fuzzTimeMin = 2 * time.Second
-	// fuzzWorkers is how many run at once; more would make a small machine's other tests time out.
+	// fuzzWorkers is the number of parallel workers. More would make other tests time out on a
+	// small machine.
 	fuzzWorkers = 2
 )
 
@@ -29,15 +30,17 @@ type target struct {
 	dir, name string
 }
 
-// fuzzing says how long to fuzz, and what to do with finds.
-type fuzzing struct {
+// fuzzOptions are the total time for fuzzing, and whether failing inputs are printed instead of
+// stored.
+type fuzzOptions struct {
 	budget  time.Duration
 	printed bool
 }
 
-// fuzzAll gives every target of the module an equal share of the budget; if that would be too little, some of them, which chance picks. A find is a
-// failed test; the input that shows it is in the package's testdata/fuzz, where later tests run it, or printed.
-func (r *record) fuzzAll(f fuzzing) error {
+// fuzzAll gives every fuzz target of the module an equal share of the budget. If the shares would
+// be too short, it fuzzes a random subset. A failing input counts as a failed test. It is printed,
+// or stays in the package's testdata/fuzz, where later tests run it.
+func (r *recorder) fuzzAll(f fuzzOptions) error {
 	targets, err := fuzzTargets(".")
 	if err != nil || len(targets) == 0 {
 		return err
@@ -54,20 +57,20 @@ func (r *record) fuzzAll(f fuzzing) error {
 	return nil
 }
 
-func (r *record) fuzz(t target, share time.Duration, printed bool) {
+func (r *recorder) fuzz(t target, share time.Duration, printed bool) {
 	c := exec.Command("go", "test", "-run", "^$", "-fuzz", "^"+t.name+"$", "-fuzztime", share.String(),
 		"-parallel", fmt.Sprint(fuzzWorkers), "./"+filepath.ToSlash(t.dir))
 	out, err := c.CombinedOutput()
-	if err != nil && endedByItsOwnClock(string(out)) {
+	if err != nil && isSpuriousDeadline(string(out)) {
 		fmt.Fprintf(r.out, "%s ran its whole time; that go calls this a failure is https://go.dev/issue/75804\n", t.name)
 		err = nil
 	}
 	if err != nil {
 		r.failed++
-		found := failure{key: key{filepath.ToSlash(t.dir), t.name + " (fuzzing)"}, again: again(strings.Split(string(out), "\n"))}
+		found := failure{key: key{filepath.ToSlash(t.dir), t.name + " (fuzzing)"}, rerun: rerunLines(strings.Split(string(out), "\n"))}
 		fmt.Fprintf(r.out, "%s\n", out)
-		if file := written.FindSubmatch(out); file != nil && printed {
-			found.again = r.takeInput(t, string(file[1]))
+		if file := failingInputPath.FindSubmatch(out); file != nil && printed {
+			found.rerun = r.takeInput(t, string(file[1]))
 		}
 		r.failures = append(r.failures, found)
 		return
@@ -76,11 +79,12 @@ func (r *record) fuzz(t target, share time.Duration, printed bool) {
 	fmt.Fprintf(r.out, "ok  \tfuzz %s %s%s\n", filepath.ToSlash(t.dir), t.name, executions(string(out)))
 }
 
-// written finds the file of an input, below the package's folder.
-var written = regexp.MustCompile(`Failing input written to (\S+)`)
+// failingInputPath matches the path of a failing input, relative to the package's directory.
+var failingInputPath = regexp.MustCompile(`Failing input written to (\S+)`)
 
-// takeInput removes a file, and says how to have it again elsewhere.
-func (r *record) takeInput(t target, name string) []string {
+// takeInput deletes the file of a failing input, and returns shell commands that recreate and run
+// it.
+func (r *recorder) takeInput(t target, name string) []string {
 	file := filepath.Join(t.dir, filepath.FromSlash(name))
 	text, err := os.ReadFile(file)
 	if err == nil {
@@ -95,10 +99,10 @@ func (r *record) takeInput(t target, name string) []string {
 	}
 }
 
-// endedByItsOwnClock recognizes https://go.dev/issue/75804 (mended in Go 1.27): at the end of -fuzztime the coordinator may
-// take its own deadline for a failure. It then says nothing but the context's error, and no input was found; whatever else
-// is said is a find.
-func endedByItsOwnClock(out string) bool {
+// isSpuriousDeadline recognizes https://go.dev/issue/75804 (fixed in Go 1.27): at the end of
+// -fuzztime the coordinator may report its own deadline as a failure. The output then has only the
+// context's error and no failing input. Any other output is a real failure.
+func isSpuriousDeadline(out string) bool {
 	_, failure, ok := strings.Cut(out, "--- FAIL: ")
 	if !ok || strings.Contains(out, "Failing input written") {
 		return false
@@ -107,7 +111,7 @@ func endedByItsOwnClock(out string) bool {
 	return len(lines) > 2 && strings.TrimSpace(lines[1]) == "context deadline exceeded" && lines[2] == "FAIL"
 }
 
-// executions finds the last count that the fuzzer printed.
+// executions returns the last number of executions that the fuzzer printed.
 func executions(out string) string {
 	last := ""
 	for line := range strings.Lines(out) {
@@ -138,7 +142,7 @@ func fuzzTargets(root string) ([]target, error) {
 	return targets, err
 }
 
-// eachTestFile visits the files of tests below root.
+// eachTestFile calls visit for each test file below root.
 func eachTestFile(root string, visit func(name string) error) error {
 	return filepath.WalkDir(root, func(name string, d fs.DirEntry, err error) error {
 		if err != nil {

@@ -12,7 +12,7 @@ import (
 
 func TestOnlyGosOwnDeadlineIsForgiven(t *testing.T) {
 	const head = "fuzz: elapsed: 3s, execs: 527 (0/sec), new interesting: 2 (total: 13)\n--- FAIL: FuzzFile (3.04s)\n"
-	require.True(t, endedByItsOwnClock(head+"    context deadline exceeded\nFAIL\nexit status 1\nFAIL\tconfig\t3.062s\n"))
+	require.True(t, isSpuriousDeadline(head+"    context deadline exceeded\nFAIL\nexit status 1\nFAIL\tconfig\t3.062s\n"))
 
 	for name, out := range map[string]string{
 		"a find":              head + "    --- FAIL: FuzzFile (0.00s)\n        file_test.go:12: context deadline exceeded\n    \n    Failing input written to testdata/fuzz/FuzzFile/8a\nFAIL\n",
@@ -21,7 +21,7 @@ func TestOnlyGosOwnDeadlineIsForgiven(t *testing.T) {
 		"it does not build":   "FAIL\tconfig [build failed]\n",
 		"nothing":             "",
 	} {
-		require.False(t, endedByItsOwnClock(out), name)
+		require.False(t, isSpuriousDeadline(out), name)
 	}
 }
 
@@ -32,9 +32,9 @@ func TestAFindIsPrintedAndRemoved(t *testing.T) {
 	file := filepath.Join(dir, name)
 	require.NoError(t, os.MkdirAll(filepath.Dir(file), 0o755))
 	require.NoError(t, os.WriteFile(file, []byte(input), 0o644))
-	found := written.FindStringSubmatch("    \n    Failing input written to " + name + "\n    To re-run:\n")
+	found := failingInputPath.FindStringSubmatch("    \n    Failing input written to " + name + "\n    To re-run:\n")
 	require.Len(t, found, 2)
-	again := newRecord(io.Discard).takeInput(target{dir, "FuzzFile"}, found[1])
+	again := newRecorder(io.Discard).takeInput(target{dir, "FuzzFile"}, found[1])
 	require.Len(t, again, 2)
 	require.NoFileExists(t, file)
 	out, err := exec.Command("sh", "-c", again[0]).CombinedOutput()

@@ -1,9 +1,10 @@
-// Command gotest runs `go test` for the Makefile. It adds four things to it: the race detector wherever it works, short
-// runs of every fuzz target, a list of what was skipped and how to enable it, and one closing line that a script can read:
+// Command gotest runs `go test` for the Makefile. It adds the race detector wherever that works,
+// short runs of every fuzz target, a list of the skipped tests with how to enable them, and a last
+// line that a script can parse:
 //
 //	N passed, N failed, N skipped
 //
-// It needs nothing but the Go toolchain. Arguments after the flags go to `go test` as they are.
+// It needs only the Go toolchain. Arguments after the flags are passed to `go test` unchanged.
 package main
 
 import (
@@ -21,19 +22,19 @@ func main() {
 	flag.Parse()
 	args := flag.Args()
 	if *drawn {
-		all, err := drawnTests(".")
+		all, err := findSeededTests(".")
 		if err != nil {
 			fmt.Fprintln(os.Stderr, "error:", err)
 			os.Exit(1)
 		}
-		os.Setenv("FRESH_SEEDS", "1") // for package seeds
-		args = append(args, freshArgs(all)...)
+		os.Setenv("FRESH_SEEDS", "1") // read by package seeds
+		args = append(args, seededTestArgs(all)...)
 	}
-	os.Exit(run(*race, fuzzing{*fuzz, *printed}, *only, args))
+	os.Exit(run(*race, fuzzOptions{*fuzz, *printed}, *only, args))
 }
 
-func run(race string, f fuzzing, only bool, args []string) int {
-	r := newRecord(os.Stdout)
+func run(race string, f fuzzOptions, only bool, args []string) int {
+	r := newRecorder(os.Stdout)
 	var problems []error
 	if f.budget > 0 {
 		problems = append(problems, r.fuzzAll(f))

@@ -7,12 +7,12 @@ import (
 	"strings"
 )
 
-// slowest are the packages whose tests take longest, most of it waiting for real processes. They start first, so that the others
-// run meanwhile.
-var slowest = []string{"internal/e2e", "cluster/host", "chaos/run", "linearizability", "cmd/lockstep", "internal/devtools/story", "cluster/server", "sim", "chaos/canary"}
+// slowest are the packages whose tests take longest, mostly waiting for real processes. They start
+// first, so that the other packages run meanwhile.
+var slowest = []string{"internal/e2e", "cluster/host", "chaos/run", "linearizability", "cmd/lockstep", "internal/devtools/crashtest", "cluster/server", "sim", "chaos/canary"}
 
-// sequential are packages that calculate in one goroutine, in their tests, too. The race detector has nothing to find there, and
-// makes them ten times slower. A test keeps the list true.
+// sequential are the packages that use a single goroutine, in their tests too. The race detector
+// would find nothing there and make them ten times slower. A test verifies the list.
 var sequential = []string{
 	"internal/lint", "bench/machine", "bench/report", "bench/statistics", "bench/usage", "bench/workload", "chaos/report", "chaos/strace",
 	"cluster", "cluster/client/endpoint", "cluster/client/policy", "cluster/outcome", "cluster/replica", "cluster/server/access",
@@ -23,20 +23,23 @@ var sequential = []string{
 	"sim", "sim/likelihood", "sim/plan", "sim/shrink", "sim/timeline", "sim/trace",
 }
 
-// calculating are tests that calculate for long in one goroutine, in packages whose other tests need the race detector. They run without it.
-var calculating = map[string][]string{
+// cpuBoundTests are long single-goroutine tests in packages whose other tests need the race
+// detector. They run without it.
+var cpuBoundTests = map[string][]string{
 	"linearizability":        {"TestComparisonTable", "TestPorcupineJepsenLogs", "TestPorcupineKeyValueLogs", "TestTiersAgreeWithPorcupine"},
 	"linearizability/search": {"TestLongHistoryTakesLinearTimeAndMemory", "TestSearchAgreesWithExhaustiveSearch"},
 }
 
-// waiting is how many packages are tested at once beyond the number of processors: real processes and browsers are mostly waited for.
-const waiting = 2
+// extraParallelism is how many more packages are tested at once than there are CPUs. Many tests
+// mostly wait for real processes and browsers.
+const extraParallelism = 2
 
-// commands are packages whose tests mostly run their own binary, as nodes, simulators and load generators. What runs there concurrently is tested
-// with the race detector in the packages that it comes from, and here by `make search`: it takes five times as long.
-var commands = []string{"cmd/lockstep", "internal/e2e", "internal/devtools/story", "sim/fleet"}
+// commands are the packages whose tests mostly run their own binary as nodes, simulators and load
+// generators. The race detector makes them five times slower, so only `make search` uses it here.
+// The concurrent code in those binaries is tested with it in its own packages.
+var commands = []string{"cmd/lockstep", "internal/e2e", "internal/devtools/crashtest", "sim/fleet"}
 
-// listPackages resolves patterns like ./... and puts the slowest first.
+// listPackages expands patterns such as ./... and sorts the slowest packages first.
 func listPackages(patterns []string) ([]string, error) {
 	out, err := exec.Command("go", append([]string{"list"}, patterns...)...).Output()
 	if err != nil {
@@ -57,8 +60,8 @@ func rank(pkg string) int {
 	return len(slowest)
 }
 
-// divide separates the packages that are tested with the race detector from those that are not.
-func divide(all []string) (raced, plain []string) {
+// splitByRace separates the packages that are tested with the race detector from the others.
+func splitByRace(all []string) (raced, plain []string) {
 	for _, pkg := range all {
 		if slices.Contains(sequential, short(pkg)) || slices.Contains(commands, short(pkg)) {
 			plain = append(plain, pkg)
@@ -69,18 +72,19 @@ func divide(all []string) (raced, plain []string) {
 	return raced, plain
 }
 
-// calculatingOf returns the tests that calculate, as a pattern, and their packages among those that are tested with the race detector.
-func calculatingOf(raced []string) (pattern string, pkgs []string) {
+// cpuBoundOf returns a -run pattern for the cpuBoundTests of the given packages, and the packages
+// that have such tests.
+func cpuBoundOf(raced []string) (pattern string, pkgs []string) {
 	var names []string
 	for _, pkg := range raced {
-		if tests := calculating[short(pkg)]; len(tests) > 0 {
+		if tests := cpuBoundTests[short(pkg)]; len(tests) > 0 {
 			names, pkgs = append(names, tests...), append(pkgs, pkg)
 		}
 	}
 	return "^(" + strings.Join(names, "|") + ")$", pkgs
 }
 
-// splitArgs separates the flags of `go test` from the patterns of packages behind them.
+// splitArgs separates the flags of `go test` from the package patterns after them.
 func splitArgs(args []string) (flags, patterns []string) {
 	at := slices.IndexFunc(args, func(arg string) bool { return strings.HasPrefix(arg, ".") })
 	if at < 0 {

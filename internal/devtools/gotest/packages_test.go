@@ -33,7 +33,7 @@ func TestSequentialPackagesStartNoGoroutines(t *testing.T) {
 
 // A test that is skipped with the race detector and found nowhere without it would never run.
 func TestCalculatingTestsExist(t *testing.T) {
-	for pkg, tests := range calculating {
+	for pkg, tests := range cpuBoundTests {
 		found := map[string]bool{}
 		require.NoError(t, eachTestFile(filepath.Join("../../..", pkg), func(name string) error {
 			f, err := parser.ParseFile(token.NewFileSet(), name, nil, parser.SkipObjectResolution)
@@ -48,7 +48,7 @@ func TestCalculatingTestsExist(t *testing.T) {
 			require.True(t, found[test], "%s has no %s", pkg, test)
 		}
 	}
-	pattern, pkgs := calculatingOf([]string{module + "/kv", module + "/linearizability/search"})
+	pattern, pkgs := cpuBoundOf([]string{module + "/kv", module + "/linearizability/search"})
 	require.Equal(t, "^(TestLongHistoryTakesLinearTimeAndMemory|TestSearchAgreesWithExhaustiveSearch)$", pattern)
 	require.Equal(t, []string{module + "/linearizability/search"}, pkgs)
 }
@@ -73,7 +73,7 @@ func TestPackages(t *testing.T) {
 	require.NoError(t, err)
 	const module = "github.com/lockstepdb/lockstep/"
 	require.Equal(t, []string{module + "cluster/host", module + "kv", module + "sim/plan"}, all, "the slowest begin")
-	concurrent, calculating := divide(all)
+	concurrent, calculating := splitByRace(all)
 	require.Equal(t, []string{module + "cluster/host", module + "kv"}, concurrent)
 	require.Equal(t, []string{module + "sim/plan"}, calculating)
 }

@@ -9,7 +9,8 @@ import (
 	"strings"
 )
 
-// useRace says whether to pass -race. It finds out by building something: a compiler may be there and not work.
+// useRace reports whether to pass -race. It tries a build, since a C compiler may be installed and
+// still not work.
 func useRace(mode string) bool {
 	switch mode {
 	case "on":
@@ -27,8 +28,8 @@ func useRace(mode string) bool {
 	return true
 }
 
-// tryRace returns why the race detector does not work, or nothing. cgo is left as it is set where the toolchain can do without, and set where
-// it can't.
+// tryRace returns why the race detector does not work, or "" if it works. It overrides
+// CGO_ENABLED=0 only if the toolchain needs cgo for the race detector.
 func tryRace() string {
 	reason := buildWithRace()
 	if before := os.Getenv("CGO_ENABLED"); reason != "" && before == "0" {
@@ -38,7 +39,8 @@ func tryRace() string {
 	return reason
 }
 
-// raceEnv is what building with the race detector needs beyond the environment. raceArgs take it back for the tests, which build binaries, too.
+// raceEnv is the additional environment for builds with the race detector. raceArgs undo it for the
+// test processes, which build binaries themselves.
 var raceEnv, raceArgs []string
 
 func buildWithRace() string {
@@ -56,19 +58,20 @@ func buildWithRace() string {
 	return ""
 }
 
-// racingFramesMax bounds the frames of one access in the summary.
+// racingFramesMax bounds the stack frames that the summary shows for each racing access.
 const racingFramesMax = 4
 
 var racingAccess = regexp.MustCompile(`^((?:Previous )?(?i:(?:atomic )?(?:read|write))) at 0x`)
 
-// racingAccesses shortens the first report of a data race to one line for each access. A race may never show again, and often only the end of a log is kept.
+// racingAccesses shortens the first data race report to one line for each access, for the summary.
+// A race may never recur, and often only the end of a CI log is kept.
 func racingAccesses(output []string) (lines []string) {
 	for i := 0; i < len(output) && len(lines) < 2; i++ {
 		access := racingAccess.FindStringSubmatch(output[i])
 		if access == nil {
 			continue
 		}
-		var places []string // a frame is a line with the function and one with its place
+		var places []string // a frame has two lines: the function, then file:line
 		for ; i+2 < len(output) && strings.HasPrefix(output[i+1], "  ") && len(places) < racingFramesMax; i += 2 {
 			place, _, _ := strings.Cut(strings.TrimSpace(output[i+2]), " +0x")
 			places = append(places, strings.TrimPrefix(place, module+"/"))

@@ -20,28 +20,29 @@ import (
 
 const (
 	keyPath = "/v1/"
-	// redirectsMax is how often one request follows a redirect.
+	// redirectsMax bounds the redirects that one request follows.
 	redirectsMax = 10
-	// responseBytesMax bounds what is read of a response.
+	// responseBytesMax bounds how much of a response body is read.
 	responseBytesMax = 4 << 20
 )
 
-// HTTP uses any store that keeps its keys under /v1/. It sends each request once.
+// HTTP is a client for any store that serves its keys under /v1/. It never retries.
 type HTTP struct {
 	Dialect   Dialect
 	Transport http.RoundTripper
-	// Stay says that redirects are not followed. They are returned as refusals.
+	// Stay turns off following redirects. A redirect is then returned as a refusal.
 	Stay bool
 }
 
-// Response is what a node answered.
+// Response is the result of HTTP.Do.
 type Response struct {
 	Answer
-	Status int    // 0: there was no response
+	Status int    // 0 if there was no response
 	Host   string // the node that was asked last, after all redirects
 }
 
-// Do sends a request to a host, and to the ones that this one redirects to. header is added to it, and may be nil.
+// Do sends a request to a host and follows its redirects. header is added to the request, and may
+// be nil.
 func (h *HTTP) Do(ctx context.Context, host string, r *Request, header http.Header) Response {
 	target := "http://" + host + keyPath + url.PathEscape(string(r.Key))
 	if r.Stale {
@@ -53,7 +54,7 @@ func (h *HTTP) Do(ctx context.Context, host string, r *Request, header http.Head
 		return Response{Answer: Answer{Outcome: history.Refused, Err: err}, Host: host}
 	}
 	for range redirectsMax {
-		request, err := r.http(ctx, target, header)
+		request, err := r.toHTTP(ctx, target, header)
 		if err != nil {
 			return refused(err)
 		}
@@ -61,9 +62,9 @@ func (h *HTTP) Do(ctx context.Context, host string, r *Request, header http.Head
 		connected.Store(false)
 		response, body, err := h.exchange(request)
 		if err != nil {
-			return Response{Answer: Answer{Outcome: sent(connected.Load(), err), Err: err}, Host: host}
+			return Response{Answer: Answer{Outcome: transportOutcome(connected.Load(), err), Err: err}, Host: host}
 		}
-		if h.Stay || !redirects(response.StatusCode, r.Kind) {
+		if h.Stay || !isRedirect(response.StatusCode, r.Kind) {
 			return Response{h.Dialect.Read(r.Kind, r.Condition.Kind != history.Always, response, body), response.StatusCode, host}
 		}
 		to, err := request.URL.Parse(response.Header.Get("Location"))
@@ -75,8 +76,8 @@ func (h *HTTP) Do(ctx context.Context, host string, r *Request, header http.Head
 	return refused(errors.New("too many redirects"))
 }
 
-// redirects says whether a status asks for the same request elsewhere.
-func redirects(status int, kind history.Kind) bool {
+// isRedirect reports whether a status asks the client to send the same request to another URL.
+func isRedirect(status int, kind history.Kind) bool {
 	switch status {
 	case http.StatusTemporaryRedirect, http.StatusPermanentRedirect:
 		return true
@@ -86,7 +87,7 @@ func redirects(status int, kind history.Kind) bool {
 	return false
 }
 
-// exchange sends a request once and reads the whole response.
+// exchange sends a request once and reads the complete response.
 func (h *HTTP) exchange(r *http.Request) (*http.Response, []byte, error) {
 	response, err := h.Transport.RoundTrip(r)
 	if err != nil {
@@ -97,8 +98,9 @@ func (h *HTTP) exchange(r *http.Request) (*http.Response, []byte, error) {
 	return response, body, err
 }
 
-// sent says what an error of the transport means: only a request that never had a connection certainly had no effect.
-func sent(connected bool, err error) history.Outcome {
+// transportOutcome returns the outcome for a transport error. Only a request that never had a
+// connection certainly had no effect.
+func transportOutcome(connected bool, err error) history.Outcome {
 	var op *net.OpError
 	if !connected || errors.As(err, &op) && op.Op == "dial" || errors.Is(err, syscall.ECONNREFUSED) {
 		return history.Refused
@@ -106,8 +108,8 @@ func sent(connected bool, err error) history.Outcome {
 	return history.Unknown
 }
 
-// http is the request as HTTP has it.
-func (r *Request) http(ctx context.Context, target string, header http.Header) (*http.Request, error) {
+// toHTTP builds the HTTP request for an operation.
+func (r *Request) toHTTP(ctx context.Context, target string, header http.Header) (*http.Request, error) {
 	var body io.Reader
 	if r.Kind == history.Put {
 		body = bytes.NewReader(r.Value)

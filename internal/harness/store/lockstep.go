@@ -9,10 +9,10 @@ import (
 	"github.com/lockstepdb/lockstep/linearizability/history"
 )
 
-// Lockstep asks by the Go client.
+// Lockstep runs operations through Lockstep's Go client.
 type Lockstep struct{ *client.Client }
 
-// Do carries out an operation.
+// Do runs one operation.
 func (l Lockstep) Do(ctx context.Context, r *Request) Answer {
 	switch r.Kind {
 	case history.Get:
@@ -20,10 +20,10 @@ func (l Lockstep) Do(ctx context.Context, r *Request) Answer {
 		return Answered(Answer{Found: item.Found, Value: item.Value, Revision: item.Revision, KeyRevision: item.ModRevision}, err)
 	case history.Put:
 		w, err := l.Put(ctx, r.Key, r.Value, r.writeOptions()...)
-		return Answered(Answer{Existed: whether(w.Existed), Revision: w.Revision}, err)
+		return Answered(Answer{Existed: existedOf(w.Existed), Revision: w.Revision}, err)
 	case history.Delete:
 		w, err := l.Delete(ctx, r.Key, r.writeOptions()...)
-		return Answered(Answer{Existed: whether(w.Existed), Revision: w.Revision}, err)
+		return Answered(Answer{Existed: existedOf(w.Existed), Revision: w.Revision}, err)
 	}
 	return Answer{Outcome: history.Refused, Err: fmt.Errorf("no client call for kind %d", r.Kind)}
 }
@@ -53,14 +53,15 @@ func (r *Request) writeOptions() (options []client.WriteOption) {
 	return options
 }
 
-func whether(existed bool) history.Existed {
+func existedOf(existed bool) history.Existed {
 	if existed {
 		return history.Yes
 	}
 	return history.No
 }
 
-// Answered tells the three ways in which a call can fail apart. Any other error leaves the outcome open.
+// Answered completes an answer with the outcome that the Go client's error implies. An error that
+// is neither a failed condition nor a refusal leaves the outcome unknown.
 func Answered(a Answer, err error) Answer {
 	var condition *client.ConditionError
 	switch {

@@ -1,7 +1,8 @@
-// Package store is how the tools that use stores, chaos and bench, ask them and read what comes back.
+// Package store sends operations to a store under test, and interprets the responses as outcomes
+// for a history. The drivers of chaos and bench share it.
 //
-// Lockstep asks by the Go client, and HTTP any store that has an HTTP API. Dialect says what its responses mean. What differs
-// between the tools, such as when an operation is tried again, is theirs.
+// Lockstep uses the Go client. HTTP works with any store that has an HTTP API, whose features a
+// Dialect describes. Retries are left to the callers, since chaos and bench need different ones.
 package store
 
 import "github.com/lockstepdb/lockstep/linearizability/history"
@@ -12,24 +13,24 @@ type Request struct {
 	Key, Value []byte
 	Condition  history.Condition
 	Stale      bool
-	Node       string // the address of the node to ask, and no other; empty: any
+	Node       string // the only node to use; empty for any
 }
 
-// Answer is what a client learned of an operation.
+// Answer is the result of an operation as the client saw it.
 type Answer struct {
 	Outcome history.Outcome
-	// Found and Value are what a Get found. The value is valid until the client's next operation. After a condition that failed,
-	// not Found says that the key is absent.
+	// Found and Value are the result of a Get. Value is valid until the client's next operation.
+	// After a failed condition, Found is false if the key is absent.
 	Found bool
 	Value []byte
-	// Existed, Revision and KeyRevision are as in history.Operation, where the store tells them.
+	// Existed, Revision and KeyRevision are as in history.Operation, if the store reports them.
 	Existed               history.Existed
 	Revision, KeyRevision uint64
-	// Err says why there is no result.
+	// Err is the reason why there is no result.
 	Err error
 }
 
-// Result is the answer to an operation of a kind as a history has it.
+// Result converts the answer to an operation of the given kind into the form of a history.
 func (a *Answer) Result(kind history.Kind) history.Operation {
 	r := history.Operation{Outcome: a.Outcome}
 	if a.Outcome != history.Done && a.Outcome != history.ConditionFailed {
@@ -38,7 +39,8 @@ func (a *Answer) Result(kind history.Kind) history.Operation {
 	r.Revision = a.Revision
 	switch {
 	case a.Outcome == history.ConditionFailed:
-		r.KeyRevision, r.HasObserved = a.KeyRevision, !a.Found // the value is not told, but its absence is
+		// A failed condition does not return the value, but does show that the key is absent.
+		r.KeyRevision, r.HasObserved = a.KeyRevision, !a.Found
 	case kind != history.Get:
 		r.Existed = a.Existed
 	case a.Found:

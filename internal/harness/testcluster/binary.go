@@ -1,8 +1,8 @@
-// Package testcluster drives real lockstep processes for the tests and scripts of this folder.
+// Package testcluster runs a cluster of real lockstep processes for end-to-end tests and tools.
 //
-// Build the binary once, then Start a cluster in a directory of its own: it runs `lockstep up --json` and follows its
-// events. Node processes are killed by the pids that `up` reports, and only those. Everything listens on loopback, on
-// ports that were free a moment ago, and ends with Close.
+// Build the binary once, then Start a cluster in a directory of its own. Start runs `lockstep up
+// --json` and follows its events. Nodes are killed only by the pids that `up` reports. Everything
+// listens on free loopback ports, and stops with Close.
 package testcluster
 
 import (
@@ -30,15 +30,15 @@ func Build(dir string) (string, error) {
 	return binary, nil
 }
 
-// Ports are the first ports of a cluster, as the flags of `lockstep up` take them.
+// Ports are the first node's ports, as the flags of `lockstep up` take them.
 type Ports struct{ HTTP, GRPC, Peer, Admin int }
 
-// Args are the flags.
+// Args returns the flags that select the ports.
 func (p Ports) Args() []string {
 	return []string{"--http-port", strconv.Itoa(p.HTTP), "--grpc-port", strconv.Itoa(p.GRPC), "--peer-port", strconv.Itoa(p.Peer), "--admin-port", strconv.Itoa(p.Admin)}
 }
 
-// FreePorts finds ports for so many nodes.
+// FreePorts finds free ports for the given number of nodes.
 func FreePorts(nodes int) (Ports, error) {
 	first, err := process.FreePorts(4 * nodes)
 	return Ports{first, first + nodes, first + 2*nodes, first + 3*nodes}, err

@@ -17,12 +17,12 @@ import (
 	"github.com/lockstepdb/lockstep/internal/lib/process"
 )
 
-// Options of Start.
+// Options configures Start.
 type Options struct {
 	Binary string
 	Dir    string
 	Nodes  int
-	Ports  Ports    // zero: free ones
+	Ports  Ports    // the zero value selects free ports
 	Env    []string // added to the environment
 	Args   []string // added to the command line of `up`
 	// Timeout bounds the time until the cluster is ready; 0 is 60 s.
@@ -55,15 +55,15 @@ type Cluster struct {
 	Dir     string
 	Ports   Ports
 	process *process.Process
-	errs    tail
-	ready   chan struct{} // closed when all nodes were told
+	errs    tailBuffer
+	ready   chan struct{} // closed when `up` has listed the nodes
 
-	mu     sync.Mutex
-	line   []byte // the beginning of one that up is writing
-	nodes  []Node
-	leader uint64
-	events []Event
-	news   chan struct{} // closed and replaced at every event
+	mu      sync.Mutex
+	line    []byte // incomplete last line of the output
+	nodes   []Node
+	leader  uint64
+	events  []Event
+	changed chan struct{} // closed and replaced at every event
 }
 
 // Start runs `up` and waits until it is ready.
@@ -78,14 +78,15 @@ func Start(ctx context.Context, o Options) (*Cluster, error) {
 		}
 		o.Ports = p
 		c, err := start(ctx, o)
-		if err == nil || ctx.Err() != nil || !strings.Contains(err.Error(), "is in use; stop what uses it") { // what was free a moment ago may be taken
+		// Another process may have taken a port since it was found free. Then try again.
+		if err == nil || ctx.Err() != nil || !strings.Contains(err.Error(), "is in use; stop what uses it") {
 			return c, err
 		}
 	}
 }
 
 func start(ctx context.Context, o Options) (*Cluster, error) {
-	c := &Cluster{Dir: o.Dir, Ports: o.Ports, ready: make(chan struct{}), news: make(chan struct{})}
+	c := &Cluster{Dir: o.Dir, Ports: o.Ports, ready: make(chan struct{}), changed: make(chan struct{})}
 	args := append([]string{"up", "--json", "--dir", o.Dir, "--nodes", strconv.Itoa(o.Nodes)}, o.Ports.Args()...)
 	up := exec.Command(o.Binary, append(args, o.Args...)...)
 	up.Env, up.Stdout, up.Stderr = append(os.Environ(), o.Env...), (*output)(c), &c.errs
@@ -113,7 +114,8 @@ func (c *Cluster) awaitReady(ctx context.Context, timeout time.Duration) error {
 	}
 }
 
-// output takes what up writes to stdout: a line about all nodes, and then one for each event.
+// output is the io.Writer for the stdout of `up`, which prints one line about all nodes and then
+// one line for each event.
 type output Cluster
 
 func (o *output) Write(b []byte) (int, error) {
@@ -126,13 +128,13 @@ func (o *output) Write(b []byte) (int, error) {
 		if !ended {
 			return len(b), nil
 		}
-		c.read(line)
+		c.parseLine(line)
 		c.line = rest
 	}
 }
 
-// read takes a line. mu is held.
-func (c *Cluster) read(line []byte) {
+// parseLine records one line of output. The caller holds c.mu.
+func (c *Cluster) parseLine(line []byte) {
 	if c.nodes == nil {
 		var first struct {
 			Nodes  []Node `json:"nodes"`
@@ -155,36 +157,36 @@ func (c *Cluster) read(line []byte) {
 		c.nodes[e.Node-1].PID = e.PID
 	}
 	c.events = append(c.events, e)
-	close(c.news)
-	c.news = make(chan struct{})
+	close(c.changed)
+	c.changed = make(chan struct{})
 }
 
-// Nodes are the nodes with their present pids.
+// Nodes returns the nodes with their current pids.
 func (c *Cluster) Nodes() []Node {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	return append([]Node(nil), c.nodes...)
 }
 
-// Leader is the node that led last, as far as up has told.
+// Leader returns the leader that `up` reported last.
 func (c *Cluster) Leader() uint64 {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	return c.leader
 }
 
-// Mark is a place among the events, for Await.
+// Mark returns the current position in the list of events, for Await.
 func (c *Cluster) Mark() int {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	return len(c.events)
 }
 
-// Await waits for an event after mark that fits.
+// Await waits for an event after mark for which fits returns true.
 func (c *Cluster) Await(ctx context.Context, mark int, fits func(Event) bool) (Event, error) {
 	for {
 		c.mu.Lock()
-		news, events := c.news, c.events[mark:]
+		news, events := c.changed, c.events[mark:]
 		c.mu.Unlock()
 		for _, e := range events {
 			if fits(e) {
@@ -207,18 +209,18 @@ func (c *Cluster) Kill(id uint64) error { return c.Signal(id, syscall.SIGKILL) }
 // Signal sends a signal to a node, by the pid that up reported last.
 func (c *Cluster) Signal(id uint64, s syscall.Signal) error {
 	pid := c.Nodes()[id-1].PID
-	if pid == 0 { // which would be this process's own group
+	if pid == 0 { // pid 0 would signal this process's own group
 		return fmt.Errorf("node %d does not run", id)
 	}
 	return syscall.Kill(pid, s)
 }
 
-// PID is that of `up` itself.
+// PID returns the pid of `up` itself.
 func (c *Cluster) PID() int { return c.process.PID }
 
-// Stop ends `up` gracefully and returns its exit code.
+// Stop shuts `up` down gracefully and returns its exit code.
 func (c *Cluster) Stop(ctx context.Context) (int, error) {
-	_ = c.process.Signal(syscall.SIGTERM) // it may have ended already
+	_ = c.process.Signal(syscall.SIGTERM) // fails if it has exited already
 	select {
 	case <-c.process.Ended():
 		return c.process.Ending().Code, nil
@@ -227,13 +229,13 @@ func (c *Cluster) Stop(ctx context.Context) (int, error) {
 	}
 }
 
-// KillUp ends `up` itself by SIGKILL and waits until it is gone.
+// KillUp sends SIGKILL to `up` itself and waits until it has exited.
 func (c *Cluster) KillUp() {
-	_ = c.process.Signal(syscall.SIGKILL) // it may have ended already
+	_ = c.process.Signal(syscall.SIGKILL) // fails if it has exited already
 	<-c.process.Ended()
 }
 
-// Close leaves nothing behind: a graceful stop if that works soon, SIGKILL otherwise.
+// Close stops all processes: gracefully if that works within 30 s, and otherwise with SIGKILL.
 func (c *Cluster) Close() {
 	ctx, cancel := context.WithTimeout(context.Background(), 30*time.Second)
 	defer cancel()
@@ -242,19 +244,19 @@ func (c *Cluster) Close() {
 	}
 }
 
-// Errors is the end of what `up` wrote to stderr.
+// Errors returns the last part of what `up` wrote to stderr.
 func (c *Cluster) Errors() string { return c.errs.String() }
 
 // tailBytesMax bounds what is kept of stderr.
 const tailBytesMax = 16 << 10
 
-// tail keeps the end of what is written to it.
-type tail struct {
+// tailBuffer keeps the last tailBytesMax bytes that are written to it.
+type tailBuffer struct {
 	mu   sync.Mutex
 	text []byte
 }
 
-func (t *tail) Write(b []byte) (int, error) {
+func (t *tailBuffer) Write(b []byte) (int, error) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	t.text = append(t.text, b...)
@@ -264,7 +266,7 @@ func (t *tail) Write(b []byte) (int, error) {
 	return len(b), nil
 }
 
-func (t *tail) String() string {
+func (t *tailBuffer) String() string {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	return strings.TrimSpace(string(t.text))

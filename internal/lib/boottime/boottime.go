@@ -1,3 +1,4 @@
-// Package boottime reads the clock that counts the time in which the machine is suspended. Go's monotonic clock does not, so that a program which
-// compares it with another machine's time would believe in what ended meanwhile.
+// Package boottime reads a monotonic clock that keeps running while the machine is suspended. Go's
+// monotonic clock stops during a suspend, so a resumed process would still trust a lease that has
+// expired on other machines.
 package boottime

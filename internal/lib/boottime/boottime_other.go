@@ -4,5 +4,6 @@ package boottime
 
 import "errors"
 
-// Nanos has no such clock here: nodes run on Linux and macOS only, and clients fall back on Go's.
+// Nanos always fails on this platform. Nodes run only on Linux and macOS, and clients fall back to
+// Go's clock.
 func Nanos() (int64, error) { return 0, errors.ErrUnsupported }

@@ -1,6 +1,6 @@
-// Package chart writes what charts in SVG have in common: texts, lines of a grid, and curves.
+// Package chart has the SVG elements that all charts share: labels, grid lines and curves.
 //
-// Each chart has units of its own and places things by them; package page has the colours.
+// Each chart computes its own coordinates. Package page defines the colours.
 package chart
 
 import (
@@ -10,24 +10,24 @@ import (
 	"strings"
 )
 
-// Drawing is the inside of an SVG in the making.
+// Drawing accumulates the contents of an SVG element.
 type Drawing struct{ strings.Builder }
 
-// Text writes a text; anchor is "start", "middle" or "end".
+// Text draws a label. anchor is "start", "middle" or "end".
 func (d *Drawing) Text(class string, x, y float64, anchor, text string) {
 	fmt.Fprintf(d, `<text class="%s" x="%.1f" y="%.1f" text-anchor="%s">%s</text>`, class, x, y, anchor, html.EscapeString(text))
 }
 
-// Grid draws a line of the grid.
+// Grid draws a grid line.
 func (d *Drawing) Grid(x1, y1, x2, y2 float64) {
 	fmt.Fprintf(d, `<line class="grid" x1="%.1f" x2="%.1f" y1="%.1f" y2="%.1f"/>`, x1, x2, y1, y2)
 }
 
-// Point is where a curve goes through. One whose Y is not a number interrupts it.
+// Point is a point of a curve. A point whose Y is NaN makes a gap in the curve.
 type Point struct{ X, Y float64 }
 
-// Path is the "d" of a curve. alone follows a point between two gaps, which would else not be seen: "h0" makes it a dot if lines have
-// round ends.
+// Path returns the "d" attribute of a curve. alone is appended after an isolated point, which would
+// otherwise be invisible: "h0" draws a dot if lines have round caps.
 func Path(points []Point, alone string) string {
 	var b strings.Builder
 	pen := "M"
@@ -45,7 +45,7 @@ func Path(points []Point, alone string) string {
 	return b.String()
 }
 
-// Round goes up to the next 1, 2 or 5 and zeros: the end of a scale, or the distance of its marks.
+// Round rounds up to 1, 2 or 5 times a power of ten, for the end or the tick interval of an axis.
 func Round(v float64) float64 {
 	power := math.Pow(10, math.Floor(math.Log10(v)))
 	for _, m := range []float64{1, 2, 5} {

@@ -1,4 +1,4 @@
-// Package human writes numbers, durations and foreign text for people, on terminals and pages.
+// Package human formats numbers, durations and untrusted text for terminals and pages.
 package human
 
 import (
@@ -8,8 +8,8 @@ import (
 	"unicode"
 )
 
-// Clean returns text from outside, such as a file's name, as one line of valid UTF-8 without characters that control a terminal or
-// turn the direction of what follows.
+// Clean returns untrusted text, such as a file name, as one line of valid UTF-8. It replaces
+// control characters, which could drive a terminal, and bidirectional overrides.
 func Clean(s string) string {
 	return strings.Map(func(r rune) rune {
 		if unicode.IsControl(r) || unicode.Is(unicode.Bidi_Control, r) {
@@ -32,7 +32,7 @@ func Thousands[N int | int64 | uint64](n N) string {
 	return sign + s
 }
 
-// Count writes a number with a noun whose plural ends in s: "1 key", "1,024 keys".
+// Count formats a number with a noun whose plural ends in s: "1 key", "1,024 keys".
 func Count(n int, noun string) string {
 	if n != 1 {
 		noun += "s"
@@ -40,7 +40,7 @@ func Count(n int, noun string) string {
 	return Thousands(n) + " " + noun
 }
 
-// Span writes a duration with three digits or so.
+// Span formats a duration with about three significant digits.
 func Span(d time.Duration) string {
 	for _, step := range []struct{ from, digit time.Duration }{{10 * time.Second, 100 * time.Millisecond}, {time.Second, 10 * time.Millisecond},
 		{100 * time.Millisecond, time.Millisecond}, {10 * time.Millisecond, 100 * time.Microsecond}, {time.Millisecond, 10 * time.Microsecond}, {10 * time.Microsecond, time.Microsecond}} {

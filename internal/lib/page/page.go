@@ -1,13 +1,13 @@
-// Package page is what the HTML pages of Lockstep have in common: one palette for light and dark, the rules that every page
-// begins with, the texts and elements that their scripts make, and a frame that keeps each page to itself.
+// Package page is the common frame of Lockstep's HTML pages: a light and a dark palette, base
+// styles, shared scripts, and a content security policy.
 //
-// A page is one file. It loads nothing, but for one that a server renews, because its content security policy forbids it, and the policy allows no style and no
-// script but the page's own, by their hashes. That holds without a word in the page's template: it begins with {{template "head"}}
-// and, if it has scripts, ends with <script>{{script}}</script>. frame.html names what else a template may use.
+// A page is a single self-contained file. Its policy allows only the page's own style and script,
+// by their hashes, and forbids all network requests unless Source.AsksItself is set. A template
+// gets all that by beginning with {{template "head"}} and, if it has scripts, ending with
+// <script>{{script}}</script>. frame.html lists the other templates that a page may use.
 //
-// A page that is read from top to bottom adds Document to its style. One that fills the window does not.
-//
-// Package pagetest opens pages in a browser.
+// A page that scrolls from top to bottom adds Document to its style. A page that fills the window
+// does not. Package pagetest opens pages in a browser.
 package page
 
 import (
@@ -22,7 +22,7 @@ import (
 	"sync"
 )
 
-// Document is the style of a page that is read from top to bottom: bar, verdict, facts, commands and tables.
+// Document is the style for a scrolling page: top bar, verdict, facts, commands and tables.
 //
 //go:embed document.css
 var Document string
@@ -37,30 +37,33 @@ var (
 	//go:embed *.js
 	scripts embed.FS
 
-	// shared are the scripts that come before a page's own.
+	// shared are the scripts that precede every page's own scripts.
 	shared = []string{"element", "number", "palette", "tip", "copy"}
 )
 
-// Source is what one kind of page is made of.
+// Source has the template, style and scripts of one kind of page.
 type Source struct {
-	// HTML is a template of html/template, with what frame.html defines.
+	// HTML is an html/template, which may use the templates that frame.html defines.
 	HTML string
-	// Style follows the palette and the rules for all pages, so that it may change them.
+	// Style is CSS that follows the palette and the base styles, so it may override them.
 	Style string
 	// Scripts holds the files page/NAME.js for each name in Parts.
 	Scripts fs.FS
-	// Parts are joined in this order, behind the scripts that all pages share, and have one scope. They may await. Without any
-	// the page has no script, and its policy allows none.
+	// Parts names the page's scripts. They are concatenated in this order after the shared scripts,
+	// have one scope, and may use await. Without Parts the page has no script, and its policy
+	// allows none.
 	Parts []string
-	// AsksItself lets the scripts ask the server that the page came from. Without it a page can reach nothing.
+	// AsksItself lets the scripts send requests to the server that served the page. Without it the
+	// page can make no request.
 	AsksItself bool
 }
 
-// Page is a kind of page.
+// Page renders pages of one kind.
 type Page struct{ template func() *template.Template }
 
-// New makes a kind of page. Its template is parsed when the first page is written, since most commands write none. That panics if the template can't be
-// parsed or a script is missing: both were built in.
+// New returns the Page for a source. The template is parsed at the first Write, since most commands
+// write no page. That Write panics if the template is invalid or a script is missing, since both
+// are embedded in the binary.
 func New(s Source) *Page { return &Page{sync.OnceValue(s.parse)} }
 
 func (s Source) parse() *template.Template {
@@ -80,7 +83,8 @@ func (s Source) parse() *template.Template {
 	return template.Must(template.Must(t.Parse(frame)).Parse(s.HTML))
 }
 
-// Write writes a page that shows a view, which is what its template calls the dot. It is made in memory before the first byte is written.
+// Write executes the template with view as its data. It renders into memory first, so a template
+// error writes nothing.
 func (p *Page) Write(w io.Writer, view any) error {
 	var b bytes.Buffer
 	if err := p.template().Execute(&b, view); err != nil {
@@ -102,19 +106,20 @@ func (s Source) script() string {
 	for _, part := range s.Parts {
 		b.WriteString(read(s.Scripts, "page/"+part+".js"))
 	}
-	b.WriteString("})().finally(() => { document.body.dataset.ready = \"yes\"; });\n") // for those who drive the page
+	// browser tests wait for this
+	b.WriteString("})().finally(() => { document.body.dataset.ready = \"yes\"; });\n")
 	return b.String()
 }
 
 func read(files fs.FS, name string) string {
 	text, err := fs.ReadFile(files, name)
 	if err != nil {
-		panic(err) // a list names a file that was not built in
+		panic(err) // a listed script is not embedded
 	}
 	return string(text)
 }
 
-// hashOf names an inline style or script in a content security policy.
+// hashOf returns the hash by which a content security policy allows an inline style or script.
 func hashOf(text string) string {
 	sum := sha256.Sum256([]byte(text))
 	return "'sha256-" + base64.StdEncoding.EncodeToString(sum[:]) + "'"

@@ -12,7 +12,8 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// Text stands out from its ground by the ratio that WCAG 2.2 asks for (1.4.3: 4.5 for text, 1.4.11: 3 for shapes), in both schemes.
+// Text stands out from its ground by the ratio that WCAG 2.2 asks for (1.4.3: 4.5 for text, 1.4.11:
+// 3 for shapes), in both schemes.
 func TestContrast(t *testing.T) {
 	schemes := strings.SplitN(palette, "prefers-color-scheme: dark", 2)
 	require.Len(t, schemes, 2)

@@ -1,10 +1,11 @@
 package page
 
-// Standing is what a page says at first sight. It chooses the colours of the verdict and, because colours alone don't reach everybody,
-// the shape of its icon: <section class="verdict" data-standing="{{.Standing}}"> and {{template "icon" .Standing}}.
+// Standing is the overall result that a page shows at its top. It selects the verdict's colours
+// and, for colour-blind readers, the shape of its icon. Templates use it as <section
+// class="verdict" data-standing="{{.Standing}}"> and {{template "icon" .Standing}}.
 type Standing string
 
-// The standings. Nothing stands for a page on which nothing was checked.
+// The results. Open means undecided, and Nothing means that nothing was checked.
 const (
 	Good    Standing = "good"
 	Bad     Standing = "bad"

@@ -7,14 +7,15 @@ import (
 	"strings"
 )
 
-// lastLineBytesMax bounds what is read of the end of a log.
+// lastLineBytesMax bounds how much of the end of a log lastLine reads.
 const lastLineBytesMax = 4096
 
-// Log is a file to which processes append what they print. As a command's Stdout and Stderr, its File is written by the process
-// itself, and the Log through this one, which a limit on the process's files does not silence.
+// Log is a file to which child processes append their output. If its File is a command's Stdout and
+// Stderr, the child writes to the file directly. If the Log itself is, the output passes through
+// the parent, so that a file size limit on the child does not cut it off.
 type Log struct {
 	*os.File
-	from int64 // where the output of the present process begins
+	from int64 // offset at which the current process's output begins
 }
 
 // OpenLog opens a log, and creates it if there is none.
@@ -27,7 +28,7 @@ func OpenLog(name string, mode fs.FileMode) (*Log, error) {
 	return &Log{f, from}, err
 }
 
-// lastLine is empty when nothing was printed.
+// lastLine returns the last line that the process printed, or "" if it printed nothing.
 func (l *Log) lastLine() string {
 	if l == nil {
 		return ""

@@ -2,6 +2,6 @@ package process
 
 import "syscall"
 
-// dieWithParent has the kernel kill the child when we end. SIGKILL, because a paused child would not take another signal;
-// a node that is killed loses nothing.
+// dieWithParent makes the kernel kill the child when this process exits. It uses SIGKILL because a
+// paused child would not handle another signal, and a killed node loses no data.
 func dieWithParent(a *syscall.SysProcAttr) { a.Pdeathsig = syscall.SIGKILL }

@@ -4,5 +4,6 @@ package process
 
 import "syscall"
 
-// dieWithParent has nothing to ask of this kernel: the child watches the pipe.
+// dieWithParent does nothing, since only Linux has a parent-death signal. The child watches
+// ParentFD instead.
 func dieWithParent(*syscall.SysProcAttr) {}

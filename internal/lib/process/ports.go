@@ -11,30 +11,34 @@ import (
 )
 
 const (
-	// portsLowest and portsHighest lie below what systems hand out to outgoing connections, so that a node finds its port free
-	// when it starts again.
+	// portsLowest and portsHighest are below the ephemeral range, so that no outgoing connection
+	// takes the port of a node while it restarts.
 	portsLowest  = 12000
 	portsHighest = 32000
-	// claimOffset is from a port to the UDP port that claims it. The one of the same number stays free: `lockstep up` uses it as a lock.
+	// claimOffset is added to a TCP port to get the UDP port that reserves it. The UDP port with
+	// the same number stays free, because `lockstep up` uses it as a lock.
 	claimOffset = portsHighest - portsLowest
-	// claimsMax bounds the descriptors of claims. The oldest claim ends first.
+	// claimsMax bounds the sockets that reserve ports. The oldest reservation is released first.
 	claimsMax = 512
 )
 
-// ports hands out TCP ports for servers that listen later, and again after a restart. In between a port looks free, so it is claimed by a UDP socket:
-// other processes see that, it is in no server's way, and it ends with this process.
-type ports struct {
+// portAllocator hands out TCP ports for servers that start listening later, and again after a
+// restart. In between such a port looks free, so the allocator reserves it by binding a UDP socket.
+// Other processes see that socket, it does not hinder the server, and it is closed when this
+// process exits.
+type portAllocator struct {
 	mu     sync.Mutex
-	next   int // from portsLowest
+	next   int // relative to portsLowest
 	claims []io.Closer
 }
 
-var ownPorts = ports{next: os.Getpid() * 64}
+var ownPorts = portAllocator{next: os.Getpid() * 64}
 
-// FreePorts finds so many free ports in a row on loopback, and returns the first. No other call gets them, in this process or in another.
+// FreePorts reserves count consecutive free ports on loopback, and returns the first. No other call
+// gets them, in this process or in another.
 func FreePorts(count int) (first int, err error) { return ownPorts.take(count) }
 
-func (p *ports) take(count int) (first int, err error) {
+func (p *portAllocator) take(count int) (first int, err error) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	row := 0
@@ -53,7 +57,7 @@ func (p *ports) take(count int) (first int, err error) {
 	return 0, errors.Join(errors.New("no free ports found"), err)
 }
 
-func (p *ports) claim(port int) error {
+func (p *portAllocator) claim(port int) error {
 	claim, err := net.ListenPacket("udp4", Loopback(port+claimOffset))
 	if err != nil {
 		return err
@@ -69,7 +73,8 @@ func (p *ports) claim(port int) error {
 	return nil
 }
 
-// tryBind fails if a TCP port is in use on any address. It does not listen, and no child is forked meanwhile, which would hold the port until its exec.
+// tryBind fails if a TCP port is in use on any address. It does not listen. It blocks forks
+// meanwhile, since a forked child would hold the port until its exec.
 func tryBind(port int) error {
 	syscall.ForkLock.RLock()
 	defer syscall.ForkLock.RUnlock()
@@ -81,5 +86,5 @@ func tryBind(port int) error {
 	return syscall.Bind(socket, &syscall.SockaddrInet4{Port: port})
 }
 
-// Loopback is the address of a port on this machine alone.
+// Loopback returns the loopback address with the given port.
 func Loopback(port int) string { return net.JoinHostPort("127.0.0.1", strconv.Itoa(port)) }

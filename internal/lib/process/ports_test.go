@@ -10,8 +10,8 @@ import (
 func TestTwoProcessesGetDifferentPorts(t *testing.T) {
 	first, err := FreePorts(3)
 	require.NoError(t, err)
-	other := ports{next: first - portsLowest}
-	for _, p := range []*ports{&other, &ownPorts} {
+	other := portAllocator{next: first - portsLowest}
+	for _, p := range []*portAllocator{&other, &ownPorts} {
 		next, err := p.take(1)
 		require.NoError(t, err)
 		require.NotContains(t, []int{first, first + 1, first + 2}, next)
@@ -28,7 +28,7 @@ func TestAClaimedPortCanBeListenedOn(t *testing.T) {
 }
 
 func TestARowOfPortsDoesNotWrapAround(t *testing.T) {
-	p := ports{next: portsHighest - portsLowest - 2}
+	p := portAllocator{next: portsHighest - portsLowest - 2}
 	first, err := p.take(4)
 	require.NoError(t, err)
 	require.GreaterOrEqual(t, first, portsLowest)

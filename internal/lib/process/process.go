@@ -1,7 +1,9 @@
-// Package process starts programs that end with the one that starts them: nodes and stores, for `lockstep up`, the harnesses and tests.
+// Package process starts child processes that exit with their parent, such as the nodes of
+// `lockstep up`, the harnesses and the tests.
 //
-// Start begins a process in a group of its own, so that a Ctrl-C in the terminal reaches only its parent. On Linux the kernel kills
-// it when the parent ends, however that ends. Everywhere it can watch descriptor ParentFD, whose other end only the parent holds.
+// Start puts the child in its own process group, so that Ctrl-C in the terminal reaches only the
+// parent. On Linux the kernel kills the child when the parent exits for any reason. On all systems
+// the child can watch descriptor ParentFD, a pipe whose other end only the parent holds.
 package process
 
 import (
@@ -12,28 +14,30 @@ import (
 	"syscall"
 )
 
-// ParentFD is the descriptor, in a process that was started, that reaches its end when the parent ends.
+// ParentFD is the descriptor on which a child process reads EOF when its parent has exited.
 const ParentFD = 3
 
-// Process is one that was started. It is safe for concurrent use.
+// Process is a started child process. It is safe for concurrent use.
 type Process struct {
 	PID    int
-	alive  *os.File // our end of the pipe
+	alive  *os.File // the parent's end of the ParentFD pipe
 	ended  chan struct{}
-	ending Ending // readable when ended is closed
+	ending Ending // valid once ended is closed
 }
 
-// Ending is how a process ended.
+// Ending describes how a process exited.
 type Ending struct {
 	Code     int            // -1 after a signal
-	Signal   syscall.Signal // that ended it; 0: none
-	LastLine string         // of its log: where a process that failed says why
-	Err      error          // the rest is not known, for this reason
+	Signal   syscall.Signal // the fatal signal, or 0
+	LastLine string         // of the log, which usually says why the process failed
+	Err      error          // why the exit status is unknown, or nil
 }
 
-// Start starts a command, which has no ExtraFiles. The log, which may be nil, is closed when the process has ended; the command's
-// Stdout and Stderr are the caller's to set. run calls the function that it is given, on a thread that lasts: the kernel kills the
-// process when the thread ends that started it. OnThread does.
+// Start starts a command, which must have no ExtraFiles. The log may be nil, and is closed when the
+// process has exited. The caller sets the command's Stdout and Stderr.
+//
+// run must call its argument on an OS thread that outlives the child, as OnThread does, because
+// Linux kills the child when the thread that started it exits.
 func Start(c *exec.Cmd, log *Log, run func(f func() error) error) (*Process, error) {
 	theirs, ours, err := os.Pipe()
 	if err != nil {
@@ -59,7 +63,8 @@ func (p *Process) wait(c *exec.Cmd, log *Log) {
 	defer log.close()
 	err := c.Wait()
 	p.alive.Close()
-	_ = syscall.Kill(-p.PID, syscall.SIGKILL) // what a script has started and not waited for; most groups are gone
+	// Kill what a script has left running in the process group. Usually the group is gone.
+	_ = syscall.Kill(-p.PID, syscall.SIGKILL)
 	p.ending = Ending{Code: c.ProcessState.ExitCode(), LastLine: log.lastLine()}
 	if status, ok := c.ProcessState.Sys().(syscall.WaitStatus); ok && status.Signaled() {
 		p.ending.Signal = status.Signal()
@@ -69,16 +74,16 @@ func (p *Process) wait(c *exec.Cmd, log *Log) {
 	}
 }
 
-// Ended is closed when the process has ended.
+// Ended returns a channel that is closed when the process has exited.
 func (p *Process) Ended() <-chan struct{} { return p.ended }
 
-// Ending waits until the process has ended and returns how.
+// Ending waits for the process to exit and returns its exit status.
 func (p *Process) Ending() Ending {
 	<-p.ended
 	return p.ending
 }
 
-// Signal sends a signal to the process and all that it has started in its group.
+// Signal sends a signal to the process and to everything else in its process group.
 func (p *Process) Signal(s syscall.Signal) error {
 	select {
 	case <-p.ended:

@@ -6,12 +6,12 @@ import (
 	"sync"
 )
 
-// ErrClosed is returned for work that comes after Close.
+// ErrClosed is returned by Run after Close.
 var ErrClosed = errors.New("the thread has ended")
 
-// Thread is an operating-system thread that is kept: some of what the kernel does for a process holds for the thread that asked for
-// it, such as a network namespace, and the promise to kill a child when its parent dies. It is safe for concurrent use; functions
-// run one after the other.
+// Thread is a dedicated OS thread. Some kernel state belongs to a thread and not to its process,
+// such as the network namespace and the parent-death signal of children. A Thread is safe for
+// concurrent use, and runs one function at a time.
 type Thread struct {
 	work  chan func()
 	ended chan struct{} // closed by Close
@@ -25,7 +25,8 @@ func NewThread() *Thread {
 	return t
 }
 
-// run stays locked to its thread, which so ends with it and is not given to other goroutines.
+// run never unlocks its OS thread, so the thread exits with run and is not reused for other
+// goroutines.
 func (t *Thread) run() {
 	runtime.LockOSThread()
 	for {
@@ -38,7 +39,7 @@ func (t *Thread) run() {
 	}
 }
 
-// Run calls f on the thread and returns what it returns.
+// Run calls f on the thread and returns its result.
 func (t *Thread) Run(f func() error) error {
 	done := make(chan error, 1)
 	select {
@@ -49,10 +50,10 @@ func (t *Thread) Run(f func() error) error {
 	}
 }
 
-// Close ends the thread, and with it what lasts as long as it.
+// Close ends the thread. On Linux that kills the children that were started on it.
 func (t *Thread) Close() { t.once.Do(func() { close(t.ended) }) }
 
-var lasting = sync.OnceValue(NewThread)
+var permanentThread = sync.OnceValue(NewThread)
 
-// OnThread calls f on a thread that lives as long as this process.
-func OnThread(f func() error) error { return lasting().Run(f) }
+// OnThread calls f on a thread that exists until this process exits.
+func OnThread(f func() error) error { return permanentThread().Run(f) }

@@ -12,7 +12,8 @@ func TestWorkIsDoneUntilTheEnd(t *testing.T) {
 	one, sum := NewThread(), 0
 	var callers sync.WaitGroup
 	for range 50 {
-		callers.Go(func() { _ = one.Run(func() error { sum++; return nil }) }) // no lock: one after the other
+		// no lock: one after the other
+		callers.Go(func() { _ = one.Run(func() error { sum++; return nil }) })
 	}
 	callers.Wait()
 	require.Equal(t, 50, sum)

@@ -1,8 +1,11 @@
-// Package socket makes small reads and writes of TCP connections cheap, and offers a write that never waits.
+// Package socket makes small reads and writes on TCP connections cheap, and offers a non-blocking
+// write.
 //
-// Go's sockets do not block, but package net announces each system call to the scheduler as one that might. That wakes the runtime's monitor thread,
-// which then polls every 20 µs and hands the caller's goroutines to another thread. A node that exchanges small messages spends a tenth of its CPU time
-// so. Waiting for a socket, deadlines and closing remain package net's.
+// Go's sockets are non-blocking, but package net still notifies the scheduler that each system call
+// might block. That wakes the runtime's monitor thread (sysmon), which then polls every 20 µs and
+// hands the caller's goroutines to another thread. This costs a node that exchanges small messages
+// a tenth of its CPU time, so this package makes raw system calls instead. Package net still
+// handles waiting, deadlines and closing.
 package socket
 
 import (
@@ -14,10 +17,12 @@ import (
 	"syscall"
 )
 
-// smallBytesMax bounds a call that is not announced: the garbage collector can't stop the program before it returns.
+// smallBytesMax bounds the size of a raw system call, because the garbage collector can't stop the
+// world until the call returns.
 const smallBytesMax = 64 << 10
 
-// Wrap returns a connection that behaves as c does, and owns it. One that is not TCP is returned as it is.
+// Wrap returns a connection that behaves like c but uses raw system calls, and takes ownership of
+// c. A connection that is not TCP is returned unchanged.
 func Wrap(c net.Conn) net.Conn {
 	tcp, ok := c.(*net.TCPConn)
 	if !ok || !hasSystemCalls {
@@ -33,7 +38,8 @@ func Wrap(c net.Conn) net.Conn {
 	return s
 }
 
-// TryWrite writes as much of b as c takes without waiting, which is nothing unless c comes from Wrap. No Write of c may be in progress.
+// TryWrite writes as much of b as c accepts without blocking. It writes nothing unless c comes from
+// Wrap. No Write on c may be in progress.
 func TryWrite(c net.Conn, b []byte) (int, error) {
 	if t, ok := c.(interface{ TryWrite([]byte) (int, error) }); ok {
 		return t.TryWrite(b)
@@ -47,7 +53,7 @@ type conn struct {
 	in, out direction
 }
 
-// direction holds the arguments and results of a system call, so that none needs an allocation.
+// direction holds the arguments and results of a read or write, so that the call does not allocate.
 type direction struct {
 	sync.Mutex
 	attempt func(fd uintptr) (done bool)
@@ -56,7 +62,7 @@ type direction struct {
 	err     error
 }
 
-// call returns false if the socket is not ready.
+// call makes the system call, and returns false if the socket is not ready.
 func (d *direction) call(transfer func(fd int, b []byte) (int, error), fd uintptr) bool {
 	for {
 		switch n, err := transfer(int(fd), d.b); err {
@@ -96,7 +102,7 @@ func (c *conn) Write(b []byte) (n int, err error) {
 	return n + rest, err
 }
 
-// TryWrite is what the function of this name calls.
+// TryWrite implements the package's function TryWrite.
 func (c *conn) TryWrite(b []byte) (n int, err error) {
 	c.out.Lock()
 	defer c.out.Unlock()
@@ -111,7 +117,8 @@ func (c *conn) tryWrite(b []byte) (int, error) {
 	return c.result("write", &c.out, c.raw.Write(c.out.attempt))
 }
 
-// result ends a call with the error that package net would return: net/http and gRPC look into it.
+// result returns the result of a system call, with the error type that package net would return.
+// net/http and gRPC inspect that type.
 func (c *conn) result(op string, d *direction, waitErr error) (int, error) {
 	n, err := d.n, os.NewSyscallError(op, d.err)
 	d.b, d.n, d.err = nil, 0, nil

@@ -2,7 +2,8 @@
 
 package socket
 
-// Only package net can use a socket here, so Wrap changes nothing. Programs on Windows import this package through the client.
+// Raw system calls are unavailable on this platform, so Wrap changes nothing. The file exists
+// because the Go client imports this package on Windows too.
 var read, write func(fd int, b []byte) (int, error)
 
 const hasSystemCalls = false

@@ -6,7 +6,8 @@ import "syscall"
 
 const hasSystemCalls = true
 
-// Only Linux keeps the numbers of its system calls, and the race detector has to see what a socket orders.
+// These functions use package syscall instead of raw calls. Only Linux has stable system call
+// numbers, and the race detector must see the ordering that a socket creates.
 
 func read(fd int, b []byte) (int, error)  { return syscall.Read(fd, b) }
 func write(fd int, b []byte) (int, error) { return syscall.Write(fd, b) }

@@ -7,7 +7,8 @@ import (
 )
 
 func limitUnsent(fd, bytes int) {
-	_ = unix.SetsockoptInt(fd, unix.IPPROTO_TCP, unix.TCP_NOTSENT_LOWAT, bytes) // it works without
+	// the limit is optional
+	_ = unix.SetsockoptInt(fd, unix.IPPROTO_TCP, unix.TCP_NOTSENT_LOWAT, bytes)
 }
 
 func draining(fd int) (ago time.Duration, ok bool) {
@@ -15,6 +16,7 @@ func draining(fd int) (ago time.Duration, ok bool) {
 	if err != nil || info.Notsent_bytes == 0 {
 		return 0, false
 	}
-	// A full receiver acknowledges but takes no data; a lost one gets data again and is silent.
+	// Progress needs both. A receiver with a full buffer acknowledges but takes no data, and a dead
+	// one gets retransmissions but does not acknowledge.
 	return time.Duration(max(info.Last_data_sent, info.Last_ack_recv)) * time.Millisecond, true
 }

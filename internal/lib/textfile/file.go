@@ -19,12 +19,14 @@ func ReadFile(name string) ([]byte, error) {
 	return text, nil
 }
 
-// EncodeLike returns text in the encoding of file, so that it can be appended to that.
+// EncodeLike returns text in the encoding of the given file contents, so that it can be appended to
+// the file.
 func EncodeLike(file []byte, text string) []byte {
 	order, _, err := detect(file)
 	if err != nil || order == nil {
 		return []byte(text)
 	}
-	encoded, _ := binary.Append(nil, order, utf16.Encode([]rune(text))) // fails for other types only
+	// fails for other types only
+	encoded, _ := binary.Append(nil, order, utf16.Encode([]rune(text)))
 	return encoded
 }

@@ -1,4 +1,4 @@
-// Package wait waits, unless there is no reason to any more.
+// Package wait provides a sleep that a context can cancel.
 package wait
 
 import (
@@ -6,7 +6,7 @@ import (
 	"time"
 )
 
-// For waits so long, and returns false if the context has ended or ends meanwhile.
+// For sleeps for d. It returns false if the context has ended or ends meanwhile.
 func For(ctx context.Context, d time.Duration) bool {
 	if d <= 0 {
 		return ctx.Err() == nil

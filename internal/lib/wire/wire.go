@@ -1,11 +1,12 @@
-// Package wire encodes and decodes what nodes send each other and keep: sequences of
+// Package wire has the primitives of the binary formats that nodes exchange and store:
 //
-//	number  unsigned varint in its shortest form (protobuf.dev/programming-guides/encoding, base-128 varints)
+//	number  unsigned base-128 varint, as in protobuf, in its shortest form
 //	bytes   number of bytes, then the bytes
 //	list    number of elements, then the elements
 //
-// A Reader accepts only the one encoding of a value that is written here, so that what decodes encodes back byte for byte. Whatever
-// length the input declares, no more is allocated than its own size justifies.
+// A Reader accepts only the canonical encoding of each value, so whatever decodes also encodes back
+// byte for byte. It allocates no more than the input's size justifies, whatever lengths the input
+// declares.
 package wire
 
 import (
@@ -36,7 +37,7 @@ func AppendNumbers(dst []byte, list []uint64) []byte {
 	return dst
 }
 
-// Error says where the input stops making sense.
+// Error reports where and why the input is malformed.
 type Error struct {
 	Offset int // in bytes
 	Reason string
@@ -44,7 +45,8 @@ type Error struct {
 
 func (e *Error) Error() string { return fmt.Sprintf("at byte %d: %s", e.Offset, e.Reason) }
 
-// Reader reads an encoding. After the first error there is nothing left to read, and every read returns zero.
+// Reader decodes values from a byte slice. After the first error every read returns zero, so a
+// caller can check once, with End.
 type Reader struct {
 	rest []byte
 	size int
@@ -54,7 +56,7 @@ type Reader struct {
 // Read returns a Reader of b.
 func Read(b []byte) Reader { return Reader{rest: b, size: len(b)} }
 
-// Fail makes this the reader's error, unless it has one.
+// Fail records an error at the current offset, unless the reader has one already.
 func (r *Reader) Fail(reason string) {
 	if r.err == nil {
 		r.err = &Error{r.size - len(r.rest), reason}
@@ -62,13 +64,13 @@ func (r *Reader) Fail(reason string) {
 	r.rest = nil
 }
 
-// Failed says whether there was an error.
+// Failed reports whether an error has occurred.
 func (r *Reader) Failed() bool { return r.err != nil }
 
-// Rest is what was not read yet.
+// Rest returns the unread bytes.
 func (r *Reader) Rest() []byte { return r.rest }
 
-// Number reads a number. Most have one byte, and are read without a call.
+// Number reads a number. The common one-byte case needs no function call.
 func (r *Reader) Number() uint64 {
 	if b := r.rest; len(b) > 0 && b[0] < 0x80 {
 		r.rest = b[1:]
@@ -91,7 +93,7 @@ func (r *Reader) longNumber() uint64 {
 	return v
 }
 
-// Bounded reads a number up to a bound.
+// Bounded reads a number, and fails if it exceeds bound. what names the value in the error.
 func (r *Reader) Bounded(what string, bound uint64) uint64 {
 	v := r.Number()
 	if v > bound {
@@ -104,7 +106,7 @@ func (r *Reader) Bounded(what string, bound uint64) uint64 {
 // Bool reads what AppendBool writes.
 func (r *Reader) Bool() bool { return r.Bounded("boolean", 1) == 1 }
 
-// Bytes reads what AppendBytes writes. They alias the input; nil when there are none.
+// Bytes reads what AppendBytes writes. The result aliases the input, and is nil if it is empty.
 func (r *Reader) Bytes() []byte {
 	n := r.Number()
 	if n > uint64(len(r.rest)) {
@@ -126,7 +128,7 @@ func (r *Reader) Byte() byte {
 	return b[0]
 }
 
-// Fill reads as many bytes as dst has.
+// Fill reads exactly len(dst) bytes into dst.
 func (r *Reader) Fill(dst []byte) {
 	if len(r.rest) < len(dst) {
 		r.Fail("cut off")
@@ -135,7 +137,8 @@ func (r *Reader) Fill(dst []byte) {
 	r.rest = r.rest[copy(dst, r.rest):]
 }
 
-// Count reads the length of a list whose elements take at least elementBytes each, so that a false one allocates little.
+// Count reads the length of a list whose elements take at least elementBytes each. It fails if the
+// input is too short for that, so a corrupt length can't cause a large allocation.
 func (r *Reader) Count(elementBytes int) int {
 	n := r.Number()
 	if n > uint64(len(r.rest)/elementBytes) {
@@ -145,7 +148,7 @@ func (r *Reader) Count(elementBytes int) int {
 	return int(n)
 }
 
-// Numbers reads a list of numbers; nil when it is empty.
+// Numbers reads a list of numbers. An empty list is nil.
 func (r *Reader) Numbers() []uint64 {
 	n := r.Count(1)
 	if n == 0 {
@@ -158,7 +161,7 @@ func (r *Reader) Numbers() []uint64 {
 	return list
 }
 
-// End returns the first error, or nil. Bytes that are left over are one.
+// End returns the first error, or nil. Unread bytes are an error.
 func (r *Reader) End() *Error {
 	if left := len(r.rest); left > 0 {
 		r.Fail(fmt.Sprintf("%d bytes left over", left))

@@ -7,12 +7,14 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// FuzzReader reads any input as each of the forms: what is accepted is what the writer writes, and nothing is larger than the input.
+// FuzzReader reads any input as each of the forms: what is accepted is what the writer writes, and
+// nothing is larger than the input.
 func FuzzReader(f *testing.F) {
 	f.Add(AppendBool(AppendNumbers(AppendBytes(binary.AppendUvarint(nil, 300), "text"), []uint64{1, 1 << 63}), true))
-	f.Add([]byte{0x80, 0})                                              // not the shortest form
-	f.Add([]byte{0, 0xff, 0xff, 0xff, 0xff, 0x0f})                      // more bytes than there are
-	f.Add([]byte{0, 0, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 0x7f}) // a longer list than there are bytes
+	f.Add([]byte{0x80, 0})                         // not the shortest form
+	f.Add([]byte{0, 0xff, 0xff, 0xff, 0xff, 0x0f}) // more bytes than there are
+	// a longer list than there are bytes
+	f.Add([]byte{0, 0, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 0x7f})
 	f.Fuzz(func(t *testing.T, in []byte) {
 		r := Read(in)
 		number, text, list, yes := r.Number(), r.Bytes(), r.Numbers(), r.Bool()

@@ -8,8 +8,8 @@ import (
 	"testing"
 )
 
-// Address returns host:port on loopback where nobody listens. The port belongs to the test until its end, so that no other
-// process is reached there by mistake.
+// Address returns a loopback host:port that refuses connections. The port stays bound until the
+// test ends, so that the test can't reach another process by mistake.
 func Address(t testing.TB) string {
 	t.Helper()
 	address, free, err := Bind()
@@ -20,9 +20,9 @@ func Address(t testing.TB) string {
 	return address
 }
 
-// Bind takes such a port until free is called.
+// Bind binds a loopback port without listening on it, until free is called.
 func Bind() (address string, free func(), err error) {
-	syscall.ForkLock.RLock() // no child may keep the port
+	syscall.ForkLock.RLock() // so that no forked child inherits the socket
 	socket, err := syscall.Socket(syscall.AF_INET, syscall.SOCK_STREAM, 0)
 	if err == nil {
 		syscall.CloseOnExec(socket)

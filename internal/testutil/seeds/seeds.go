@@ -1,7 +1,9 @@
-// Package seeds decides where tests begin that draw their inputs: at the same seeds each time, so that whether a change lands is no matter of
-// chance. With FRESH_SEEDS=1, as `make search` has it, they begin anywhere, and say where if they fail.
+// Package seeds fixes the seeds of randomized tests, so that chance does not decide whether CI
+// passes. With FRESH_SEEDS=1, which `make search` sets, the tests use random seeds and print them
+// on failure.
 //
-// Tests that use rapid import it for its effect alone; a flag still overrides it: go test ./kv -rapid.seed 7.
+// Tests that use rapid import this package for its side effect. A flag still overrides the seed: go
+// test ./kv -rapid.seed 7.
 package seeds
 
 import (
@@ -16,13 +18,14 @@ import (
 
 func init() {
 	if f := flag.Lookup("rapid.seed"); f != nil && !fresh() {
-		f.Value.Set("1") // a number can't be refused
+		f.Value.Set("1") // a valid number cannot fail
 	}
 }
 
 func fresh() bool { return os.Getenv("FRESH_SEEDS") != "" }
 
-// First returns the usual seed, a fresh one, or FIRST_SEED. The test's output says how to have it again.
+// First returns a test's first seed: FIRST_SEED if that is set, a random seed with FRESH_SEEDS, and
+// otherwise usual. It logs the command that repeats the test with that seed.
 func First(t testing.TB, usual uint64) uint64 {
 	t.Helper()
 	first := usual

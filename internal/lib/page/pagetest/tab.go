@@ -1,7 +1,8 @@
-// Package pagetest opens the pages of Lockstep in a real browser, for their tests.
+// Package pagetest opens Lockstep's pages in a real browser, for their tests.
 //
-// Start skips the test where no browser is installed. Open shows a page, and fails its test if the page says anything on the
-// console, throws, or asks for any other file. With LOCKSTEP_PAGE_SHOTS=DIR a picture of each page is kept as it was left.
+// Start skips the test if no browser is installed. Open shows a page, and fails the test if the
+// page writes to the console, throws an exception, or requests any other file. With
+// LOCKSTEP_PAGE_SHOTS=DIR a screenshot of each page is saved at the end of its test.
 package pagetest
 
 import (
@@ -25,22 +26,22 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// browserVariable names the browser to use, and shotsVariable a folder for pictures.
+// The environment variables that name the browser and the directory for screenshots.
 const (
 	browserVariable = "LOCKSTEP_CHROMIUM"
 	shotsVariable   = "LOCKSTEP_PAGE_SHOTS"
 )
 
-// patience ends a browser that hangs.
-const patience = 10 * time.Minute
+// browserTimeout is the time after which a hung browser is killed.
+const browserTimeout = 10 * time.Minute
 
-// Screen is what a page is opened on.
+// Screen is the viewport size and colour scheme in which a page is opened.
 type Screen struct {
 	Width, Height int64
 	Dark          bool
 }
 
-// Laptop is the smallest screen on which a page must show what matters without scrolling.
+// Laptop is the smallest screen on which a page must show its essentials without scrolling.
 var Laptop = Screen{1280, 800, false}
 
 func (s Screen) scheme() string {
@@ -53,28 +54,29 @@ func (s Screen) scheme() string {
 // String returns "1280x800-light".
 func (s Screen) String() string { return fmt.Sprintf("%dx%d-%s", s.Width, s.Height, s.scheme()) }
 
-// Tab shows one page after the other.
+// Tab is a browser tab that shows one page at a time.
 type Tab struct {
-	T   *testing.T // whose page is shown
+	T   *testing.T // the test that opened the current page
 	ctx context.Context
 
 	mu       sync.Mutex
 	at       string   // the address of the page
-	problems []string // what the page should not have done
+	problems []string // console output, exceptions and foreign requests
 }
 
-// Start returns a tab of a browser that ends with the test.
+// Start launches a browser that exits with the test, and returns its tab.
 func Start(t *testing.T) *Tab {
 	path := browser(t)
 	profile, err := os.MkdirTemp("", "lockstep-page-")
 	require.NoError(t, err)
-	ctx, cancel := context.WithTimeout(context.Background(), patience)
+	ctx, cancel := context.WithTimeout(context.Background(), browserTimeout)
 	options := append(chromedp.DefaultExecAllocatorOptions[:], chromedp.ExecPath(path), chromedp.NoSandbox, chromedp.DisableGPU, chromedp.UserDataDir(profile))
 	allocator, _ := chromedp.NewExecAllocator(ctx, options...)
 	b := &Tab{T: t, at: "about:blank"}
-	b.ctx, _ = chromedp.NewContext(allocator, chromedp.WithListener(b.watch), chromedp.WithErrorf(func(string, ...any) {})) // newer browsers send what it does not know
+	// Errors are ignored, because newer browsers send events that chromedp does not know.
+	b.ctx, _ = chromedp.NewContext(allocator, chromedp.WithListener(b.recordProblem), chromedp.WithErrorf(func(string, ...any) {}))
 	t.Cleanup(func() {
-		_ = chromedp.Cancel(b.ctx) // waits for its end
+		_ = chromedp.Cancel(b.ctx) // waits for the browser to exit
 		cancel()
 		_ = os.RemoveAll(profile)
 	})
@@ -96,8 +98,9 @@ func browser(t *testing.T) string {
 	return ""
 }
 
-// Open writes a page to a file and opens it, with a fragment such as "#at=20s" behind its address. It returns when the page's scripts
-// have run. When the test ends the page must have been quiet and have loaded nothing.
+// Open writes a page to a file and opens it, with a URL fragment such as "#at=20s". It returns when
+// the page's scripts have run. The test fails at its end if the page has logged an error or made a
+// request.
 func (b *Tab) Open(t *testing.T, page []byte, s Screen, fragment string) {
 	t.Helper()
 	file := filepath.Join(t.TempDir(), "page.html")
@@ -105,17 +108,18 @@ func (b *Tab) Open(t *testing.T, page []byte, s Screen, fragment string) {
 	b.Visit(t, (&url.URL{Scheme: "file", Path: file}).String(), s, fragment)
 }
 
-// Visit opens the page that a server has at an address, as Open does. The page may ask for that address again, and for no other.
+// Visit is Open for a page that a server serves at address. The page may request that address
+// again, but no other.
 func (b *Tab) Visit(t *testing.T, address string, s Screen, fragment string) {
 	t.Helper()
-	b.quiet(t)
+	b.requireNoProblems(t)
 	b.T = t
 	b.mu.Lock()
 	b.at = address
 	b.mu.Unlock()
 	t.Cleanup(func() {
-		b.shoot(s)
-		b.quiet(t)
+		b.saveScreenshot(s)
+		b.requireNoProblems(t)
 	})
 	b.Run(chromedp.EmulateViewport(s.Width, s.Height),
 		call(emulation.SetEmulatedMedia, emulation.SetEmulatedMediaParams{Features: []*emulation.MediaFeature{{Name: "prefers-color-scheme", Value: s.scheme()}}}),
@@ -124,8 +128,8 @@ func (b *Tab) Visit(t *testing.T, address string, s Screen, fragment string) {
 		if (!isReady()) await new Promise(go => { new MutationObserver(() => isReady() && go()).observe(document.body, {attributes: true}); if (isReady()) go(); })`)
 }
 
-// quiet fails if the page did what it should not, and forgets it.
-func (b *Tab) quiet(t *testing.T) {
+// requireNoProblems fails the test if the page has had problems, and clears them.
+func (b *Tab) requireNoProblems(t *testing.T) {
 	t.Helper()
 	b.mu.Lock()
 	defer b.mu.Unlock()
@@ -134,7 +138,8 @@ func (b *Tab) quiet(t *testing.T) {
 	require.Empty(t, problems)
 }
 
-// Forgive forgets what the page should not have done, where it had no choice. It fails unless each of it contains a text.
+// Forgive clears the page's problems where they are expected. It fails the test unless each of them
+// contains text.
 func (b *Tab) Forgive(text string) {
 	b.T.Helper()
 	b.mu.Lock()
@@ -145,8 +150,8 @@ func (b *Tab) Forgive(text string) {
 	b.problems = nil
 }
 
-// watch notes what is said on the console, exceptions, and every request but that for the page itself.
-func (b *Tab) watch(event any) {
+// recordProblem records console output, exceptions, and every request except for the page itself.
+func (b *Tab) recordProblem(event any) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	problem := ""
@@ -167,8 +172,8 @@ func (b *Tab) watch(event any) {
 	}
 }
 
-// shoot keeps a picture if pictures are asked for.
-func (b *Tab) shoot(s Screen) {
+// saveScreenshot saves a screenshot if shotsVariable is set.
+func (b *Tab) saveScreenshot(s Screen) {
 	dir := os.Getenv(shotsVariable)
 	if dir == "" || b.ctx.Err() != nil {
 		return
@@ -179,7 +184,7 @@ func (b *Tab) shoot(s Screen) {
 	require.NoError(b.T, os.WriteFile(filepath.Join(dir, name+"-"+s.String()+".png"), picture, 0o600))
 }
 
-// call is a command of the browser's protocol as an action.
+// call wraps a DevTools protocol command as an action.
 func call[P, R any](c cdp.Command[P, R], params P) chromedp.Action[chromedp.Void] {
 	return chromedp.Func(func(ctx context.Context, t *chromedp.Target) error {
 		_, err := cdp.Call(ctx, t, c, params)

@@ -7,13 +7,13 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// Run carries out actions of chromedp.
+// Run runs chromedp actions.
 func (b *Tab) Run(actions ...chromedp.Action[chromedp.Void]) {
 	b.T.Helper()
 	require.NoError(b.T, chromedp.Do(b.ctx, actions...))
 }
 
-// evaluate returns the value of an expression, that of a promise when it is kept.
+// evaluate returns the value of a JavaScript expression. It waits for a promise to resolve.
 func evaluate[T any](b *Tab, expression string) T {
 	b.T.Helper()
 	value, err := chromedp.Run(b.ctx, chromedp.Evaluate[T](expression, chromedp.EvalAwaitPromise))
@@ -33,32 +33,33 @@ func (b *Tab) Text(expression string) string {
 	return evaluate[string](b, "String("+expression+")")
 }
 
-// Yes says whether an expression is true, in the sense of the page's language.
+// Yes reports whether a JavaScript expression is truthy.
 func (b *Tab) Yes(expression string) bool {
 	b.T.Helper()
 	return evaluate[bool](b, "Boolean("+expression+")")
 }
 
-// Frame carries out a statement and waits until what it changed is drawn. It returns the milliseconds that this took.
+// Frame runs a JavaScript statement and waits until its changes are painted. It returns the
+// milliseconds that this took.
 func (b *Tab) Frame(statement string) (milliseconds float64) {
 	b.T.Helper()
 	return evaluate[float64](b, `(async () => { const start = performance.now(); `+statement+`; await new Promise(done => requestAnimationFrame(() => requestAnimationFrame(done))); return performance.now() - start; })()`)
 }
 
-// Choose sets a control and tells the page, as a user's choice does.
+// Choose sets the value of a form control and fires the event that a user's choice would.
 func (b *Tab) Choose(selector, value string) {
 	b.T.Helper()
 	b.Frame(fmt.Sprintf(`const node = document.querySelector(%q); node.value = %q; node.dispatchEvent(new Event(node.type === "search" ? "input" : "change", {bubbles: true}))`, selector, value))
 }
 
-// Click clicks an element with the mouse, scrolled into view.
+// Click scrolls an element into view and clicks it.
 func (b *Tab) Click(selector string) {
 	b.T.Helper()
 	b.Run(chromedp.ScrollIntoView(chromedp.CSS(selector)), chromedp.Click(chromedp.CSS(selector)))
 	b.Frame("")
 }
 
-// ClickIn clicks a point inside of an element, counted from its upper left corner.
+// ClickIn clicks a point in an element, relative to its upper left corner.
 func (b *Tab) ClickIn(selector string, x, y float64) {
 	b.T.Helper()
 	box := fmt.Sprintf("document.querySelector(%q).getBoundingClientRect()", selector)
@@ -66,7 +67,7 @@ func (b *Tab) ClickIn(selector string, x, y float64) {
 	b.Frame("")
 }
 
-// Press gives an element the focus and presses keys.
+// Press focuses an element and presses keys.
 func (b *Tab) Press(selector string, keys ...string) {
 	b.T.Helper()
 	b.Run(chromedp.Focus(chromedp.CSS(selector)))
@@ -76,13 +77,13 @@ func (b *Tab) Press(selector string, keys ...string) {
 	b.Frame("")
 }
 
-// FitsAcross fails if the page scrolls sideways.
+// FitsAcross fails the test if the page scrolls horizontally.
 func (b *Tab) FitsAcross() {
 	b.T.Helper()
 	require.LessOrEqual(b.T, b.Number("document.scrollingElement.scrollWidth"), b.Number("document.documentElement.clientWidth"), "the page scrolls sideways")
 }
 
-// IsOnFirstScreen fails if an element is not there to be seen before anything is scrolled.
+// IsOnFirstScreen fails the test unless an element is completely visible without scrolling.
 func (b *Tab) IsOnFirstScreen(selector string) {
 	b.T.Helper()
 	box := fmt.Sprintf("document.querySelector(%q).getBoundingClientRect()", selector)
@@ -93,7 +94,8 @@ func (b *Tab) IsOnFirstScreen(selector string) {
 	require.LessOrEqual(b.T, b.Number(box+".right"), b.Number("innerWidth"), selector)
 }
 
-// Overlaps names the labels of each chart that cover each other, or leave it; charts are what a selector finds.
+// Overlaps lists the labels that overlap each other or stick out of their chart, in the charts that
+// the selector matches.
 func (b *Tab) Overlaps(charts string) string {
 	b.T.Helper()
 	return b.Text(fmt.Sprintf(`[...document.querySelectorAll(%q)].flatMap(node => {

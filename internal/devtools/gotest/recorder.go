@@ -27,27 +27,28 @@ type event struct {
 	Key, Value string // of an attribute, see testing.T.Attr
 }
 
-// key is a test, or a package when the name is empty.
+// key identifies a test, or a package if test is empty.
 type key struct{ pkg, test string }
 
-// outputLinesMax bounds what is kept of one test's output; the newest lines stay.
+// outputLinesMax bounds the output that is kept for one test. The newest lines stay.
 const outputLinesMax = 2000
 
-// record counts results and prints what `go test` would.
-type record struct {
-	mu                      sync.Mutex // of all below: tests with and without the race detector run at the same time
+// recorder counts test results, and prints what `go test` would print.
+type recorder struct {
+	// mu guards the fields below, since the runs with and without the race detector are concurrent.
+	mu                      sync.Mutex
 	out                     io.Writer
 	output                  map[key][]string
 	passed, failed, skipped int
 	failures                []failure
 	skips                   []skip
-	broken                  bool // something failed that is not a test
+	broken                  bool // something other than a test has failed
 }
 
-// failure is a test that failed, and the lines of its output that say how to run it again or where it raced.
+// failure is a failed test, with the output lines that show how to rerun it or where it raced.
 type failure struct {
 	key
-	again []string
+	rerun []string
 }
 
 type skip struct {
@@ -55,16 +56,18 @@ type skip struct {
 	reason string
 }
 
-func newRecord(out io.Writer) *record {
-	return &record{out: out, output: map[key][]string{}}
+func newRecorder(out io.Writer) *recorder {
+	return &recorder{out: out, output: map[key][]string{}}
 }
 
-// testAll runs the tests. With "auto" the race detector is used where it has something to find, with "on" everywhere.
-func (r *record) testAll(race string, args []string) error {
-	// Without the tables for debuggers linking takes two thirds of the time, for every package. `make lint` vets, and more thoroughly.
+// testAll runs the tests. With race "auto" it uses the race detector only for concurrent packages,
+// and with "on" for all.
+func (r *recorder) testAll(race string, args []string) error {
+	// Linking without debug information takes two thirds of the time. Vet is off because `make
+	// lint` runs it, and more thoroughly.
 	args = append([]string{"-ldflags=-w", "-vet=off"}, args...)
 	flags, patterns := splitArgs(args)
-	atOnce := (runtime.GOMAXPROCS(0) + waiting + 1) / 2
+	atOnce := (runtime.GOMAXPROCS(0) + extraParallelism + 1) / 2
 	if race != "auto" || len(patterns) == 0 {
 		args = append([]string{"-p", fmt.Sprint(2 * atOnce)}, args...)
 		if race == "on" {
@@ -76,17 +79,17 @@ func (r *record) testAll(race string, args []string) error {
 	if err != nil {
 		return err
 	}
-	raced, plain := divide(all)
+	raced, plain := splitByRace(all)
 	if len(raced) == 0 || len(plain) == 0 {
 		atOnce *= 2
 	}
 	flags = append([]string{"-p", fmt.Sprint(atOnce)}, flags...)
-	// Both at once: what one of them waits for, the other can use.
+	// Run both groups at once, so that one can use the CPU while the other waits.
 	var (
 		group    sync.WaitGroup
 		problems [2]error
 	)
-	calculate, calculators := calculatingOf(raced)
+	calculate, calculators := cpuBoundOf(raced)
 	if slices.Contains(flags, "-run") || slices.Contains(flags, "-skip") {
 		calculators = nil // the caller chooses the tests
 	}
@@ -109,8 +112,8 @@ func (r *record) testAll(race string, args []string) error {
 	return errors.Join(problems[:]...)
 }
 
-// test runs `go test -json` and follows it.
-func (r *record) test(args []string) error {
+// test runs `go test -json` and records its events.
+func (r *recorder) test(args []string) error {
 	c := exec.Command("go", append([]string{"test", "-json"}, args...)...)
 	c.Stderr = os.Stderr
 	pipe, err := c.StdoutPipe()
@@ -133,8 +136,8 @@ func (r *record) test(args []string) error {
 	return nil
 }
 
-// follow takes the events to their end, and says whether one of them was a failure.
-func (r *record) follow(in io.Reader) (failed bool) {
+// follow records events until the input ends, and reports whether any of them was a failure.
+func (r *recorder) follow(in io.Reader) (failed bool) {
 	lines := bufio.NewReader(in)
 	for {
 		line, err := lines.ReadBytes('\n')
@@ -142,10 +145,10 @@ func (r *record) follow(in io.Reader) (failed bool) {
 		if len(line) > 0 {
 			r.mu.Lock()
 			if json.Unmarshal(line, &e) == nil && e.Action != "" {
-				r.take(e)
+				r.handleEvent(e)
 				failed = failed || e.Action == "fail" || e.Action == "build-fail"
 			} else {
-				fmt.Fprint(r.out, string(line)) // not of test2json: show it as it is
+				fmt.Fprint(r.out, string(line)) // not JSON: print it unchanged
 			}
 			r.mu.Unlock()
 		}
@@ -155,11 +158,11 @@ func (r *record) follow(in io.Reader) (failed bool) {
 	}
 }
 
-func (r *record) take(e event) {
+func (r *recorder) handleEvent(e event) {
 	k := key{e.Package, e.Test}
 	switch e.Action {
 	case "output":
-		r.keep(k, e.Output)
+		r.appendOutput(k, e.Output)
 	case "attr":
 		fmt.Fprintf(r.out, "  %s %s %s: %s\n", short(e.Package), e.Test, e.Key, e.Value)
 	case "build-output":
@@ -176,14 +179,14 @@ func (r *record) take(e event) {
 	}
 }
 
-func (r *record) keep(k key, line string) {
+func (r *recorder) appendOutput(k key, line string) {
 	if lines := r.output[k]; len(lines) >= outputLinesMax {
 		r.output[k] = append(lines[:0:0], lines[len(lines)/2:]...)
 	}
 	r.output[k] = append(r.output[k], line)
 }
 
-func (r *record) endTest(k key, e event) {
+func (r *recorder) endTest(k key, e event) {
 	switch e.Action {
 	case "pass":
 		r.passed++
@@ -192,19 +195,20 @@ func (r *record) endTest(k key, e event) {
 		r.skips = append(r.skips, skip{k, reasonOf(r.output[k])})
 	case "fail":
 		r.failed++
-		r.failures = append(r.failures, failure{k, append(again(r.output[k]), racingAccesses(r.output[k])...)})
+		r.failures = append(r.failures, failure{k, append(rerunLines(r.output[k]), racingAccesses(r.output[k])...)})
 		fmt.Fprint(r.out, strings.Join(r.output[k], ""))
 	}
 }
 
 // endPackage prints the package's own line: ok, FAIL or no test files.
-func (r *record) endPackage(k key, e event) {
+func (r *recorder) endPackage(k key, e event) {
 	switch e.Action {
 	case "fail":
 		fmt.Fprint(r.out, strings.Join(r.output[k], ""))
 		r.broken = true
 		if !slices.ContainsFunc(r.failures, func(f failure) bool { return f.pkg == k.pkg }) {
-			r.failures = append(r.failures, failure{key: key{k.pkg, "(the package itself)"}}) // it does not build, or ended outside of a test
+			// The package does not build, or its test binary failed outside of a test.
+			r.failures = append(r.failures, failure{key: key{k.pkg, "(the package itself)"}})
 		}
 	case "skip":
 		fmt.Fprintf(r.out, "?   \t%s\t[no test files]\n", k.pkg)
@@ -218,7 +222,7 @@ var (
 	position = regexp.MustCompile(`^\s*\S+\.go:\d+:\s*`)
 )
 
-// reasonOf is what t.Skip was given.
+// reasonOf extracts the message of t.Skip from a test's output.
 func reasonOf(output []string) string {
 	var words []string
 	for _, line := range output {
@@ -235,16 +239,17 @@ func reasonOf(output []string) string {
 	return strings.Join(words, " ")
 }
 
-// againMax bounds how many of a test's lines are repeated at the end.
-const againMax = 3
+// rerunLinesMax bounds how many lines of a failed test's output are repeated in the summary.
+const rerunLinesMax = 3
 
-// repeatable finds what rapid, the simulator, the fuzzer and package seeds say of that.
-var repeatable = regexp.MustCompile(`-rapid\.seed=|replay: |go test -run`)
+// rerunHint matches the lines in which rapid, the simulator, the fuzzer and package seeds say how
+// to reproduce a failure.
+var rerunHint = regexp.MustCompile(`-rapid\.seed=|replay: |go test -run`)
 
-func again(output []string) (lines []string) {
+func rerunLines(output []string) (lines []string) {
 	for _, line := range output {
 		line = strings.TrimSpace(position.ReplaceAllString(line, ""))
-		if len(lines) < againMax && repeatable.MatchString(line) && !slices.Contains(lines, line) {
+		if len(lines) < rerunLinesMax && rerunHint.MatchString(line) && !slices.Contains(lines, line) {
 			lines = append(lines, line)
 		}
 	}
@@ -252,7 +257,7 @@ func again(output []string) (lines []string) {
 }
 
 // close prints the summary and returns the exit code.
-func (r *record) close() int {
+func (r *recorder) close() int {
 	if len(r.skips) > 0 {
 		fmt.Fprintln(r.out, "\nSkipped, and what would enable it:")
 		for _, s := range r.skips {
@@ -263,13 +268,13 @@ func (r *record) close() int {
 		fmt.Fprintln(r.out, "\nFailed:")
 		for _, f := range r.failures {
 			fmt.Fprintf(r.out, "  %s %s\n", short(f.pkg), f.test)
-			for _, line := range f.again {
+			for _, line := range f.rerun {
 				fmt.Fprintf(r.out, "    %s\n", line)
 			}
 		}
 	}
 	if r.broken && r.failed == 0 {
-		r.failed++ // a package that does not build has no test to count
+		r.failed++ // a package that does not build has no failed test
 	}
 	fmt.Fprintf(r.out, "\n%d passed, %d failed, %d skipped\n", r.passed, r.failed, r.skipped)
 	if r.failed > 0 {

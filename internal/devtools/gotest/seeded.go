@@ -10,27 +10,28 @@ import (
 	"strings"
 )
 
-// drawn are the tests of a folder that draw their inputs.
-type drawn struct {
+// seededPackage lists the randomized tests of one directory.
+type seededPackage struct {
 	dir   string
 	tests []string
 }
 
-// drawnTests finds the tests that begin at the seeds of package seeds: those of packages that import it, and there the ones that use rapid or
-// ask for a seed, themselves or through other functions of the tests.
-func drawnTests(root string) (all []drawn, err error) {
-	folders := map[string][]*ast.File{}
+// findSeededTests finds the randomized tests below root whose seeds package seeds controls. These
+// are the tests that call rapid.Check or seeds.First, directly or through other test functions, in
+// packages that import seeds.
+func findSeededTests(root string) (all []seededPackage, err error) {
+	byDir := map[string][]*ast.File{}
 	err = eachTestFile(root, func(name string) error {
 		f, err := parser.ParseFile(token.NewFileSet(), name, nil, parser.SkipObjectResolution)
-		folders[filepath.Dir(name)] = append(folders[filepath.Dir(name)], f)
+		byDir[filepath.Dir(name)] = append(byDir[filepath.Dir(name)], f)
 		return err
 	})
-	for dir, files := range folders {
-		if tests := drawing(files); len(tests) > 0 && slices.ContainsFunc(files, importsSeeds) {
-			all = append(all, drawn{filepath.ToSlash(dir), tests})
+	for dir, files := range byDir {
+		if tests := seededTestsIn(files); len(tests) > 0 && slices.ContainsFunc(files, importsSeeds) {
+			all = append(all, seededPackage{filepath.ToSlash(dir), tests})
 		}
 	}
-	slices.SortFunc(all, func(a, b drawn) int { return strings.Compare(a.dir, b.dir) })
+	slices.SortFunc(all, func(a, b seededPackage) int { return strings.Compare(a.dir, b.dir) })
 	return all, err
 }
 
@@ -40,14 +41,14 @@ func importsSeeds(f *ast.File) bool {
 	})
 }
 
-// drawing returns the tests among the functions that draw.
-func drawing(files []*ast.File) (tests []string) {
+// seededTestsIn returns the names of the randomized tests in the files of one package.
+func seededTestsIn(files []*ast.File) (tests []string) {
 	draws := map[string]bool{}
 	for before := -1; before < len(draws); {
 		before = len(draws)
 		for _, f := range files {
 			for _, d := range f.Decls {
-				if fn, ok := d.(*ast.FuncDecl); ok && fn.Body != nil && uses(fn.Body, draws) {
+				if fn, ok := d.(*ast.FuncDecl); ok && fn.Body != nil && callsSeeded(fn.Body, draws) {
 					draws[fn.Name.Name] = true
 				}
 			}
@@ -62,8 +63,8 @@ func drawing(files []*ast.File) (tests []string) {
 	return tests
 }
 
-// uses says whether code calls a function that draws.
-func uses(body ast.Node, draws map[string]bool) (found bool) {
+// callsSeeded reports whether body calls rapid.Check, seeds.First or one of the functions in draws.
+func callsSeeded(body ast.Node, draws map[string]bool) (found bool) {
 	ast.Inspect(body, func(n ast.Node) bool {
 		call, ok := n.(*ast.CallExpr)
 		if !ok {
@@ -81,8 +82,8 @@ func uses(body ast.Node, draws map[string]bool) (found bool) {
 	return found
 }
 
-// freshArgs are what `go test` needs to run those tests only.
-func freshArgs(all []drawn) (args []string) {
+// seededTestArgs returns the arguments that make `go test` run only the given tests.
+func seededTestArgs(all []seededPackage) (args []string) {
 	var names, dirs []string
 	for _, d := range all {
 		names, dirs = append(names, d.tests...), append(dirs, "./"+d.dir)

@@ -12,7 +12,7 @@ var binary string
 
 func TestMain(m *testing.M) {
 	os.Exit(func() int {
-		dir, err := os.MkdirTemp("", "lockstep-story")
+		dir, err := os.MkdirTemp("", "lockstep-crashtest")
 		if err == nil {
 			defer os.RemoveAll(dir)
 			binary, err = testcluster.Build(dir)
@@ -25,7 +25,7 @@ func TestMain(m *testing.M) {
 	}())
 }
 
-// output sends the story's lines to the test's log.
+// output sends the run's output to the test's log.
 type output struct{ t *testing.T }
 
 func (o output) Write(b []byte) (int, error) {
@@ -46,19 +46,19 @@ func TestStory(t *testing.T) {
 			if testing.Short() && c.nodes != 1 {
 				t.Skip("it takes half a minute; run without -short (make test)")
 			}
-			s := story{nodes: c.nodes, keys: c.keys, clients: c.clients, binary: binary, dir: t.TempDir(), out: output{t}}
-			require.NoError(t, s.tell(t.Context()))
+			s := crashTest{nodes: c.nodes, keys: c.keys, clients: c.clients, binary: binary, dir: t.TempDir(), out: output{t}}
+			require.NoError(t, s.run(t.Context()))
 		})
 	}
 }
 
 // The judgment must be able to fail.
 func TestJudge(t *testing.T) {
-	w := writes{acknowledged: "a", possible: []string{"b"}}
-	require.NoError(t, w.judge(1, "a", true))
-	require.NoError(t, w.judge(1, "b", true))
-	require.ErrorContains(t, w.judge(1, "", false), "is lost")
-	require.ErrorContains(t, w.judge(1, "c", true), "no client wrote")
-	require.NoError(t, writes{}.judge(1, "", false))
-	require.ErrorContains(t, writes{}.judge(1, "", true), "no client wrote")
+	w := keyWrites{acknowledged: "a", possible: []string{"b"}}
+	require.NoError(t, w.check(1, "a", true))
+	require.NoError(t, w.check(1, "b", true))
+	require.ErrorContains(t, w.check(1, "", false), "is lost")
+	require.ErrorContains(t, w.check(1, "c", true), "no client wrote")
+	require.NoError(t, keyWrites{}.check(1, "", false))
+	require.ErrorContains(t, keyWrites{}.check(1, "", true), "no client wrote")
 }

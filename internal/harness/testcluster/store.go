@@ -14,13 +14,13 @@ import (
 	"google.golang.org/grpc/status"
 )
 
-// Outcome of a write, as the API promises it.
+// Outcome is the outcome of a write, as the API reports it.
 type Outcome = history.Outcome
 
 const (
 	Done    = history.Done
-	Refused = history.Refused // it had no effect and never will
-	Unknown = history.Unknown // it may or may not have one
+	Refused = history.Refused // the write had no effect and never will
+	Unknown = history.Unknown // the write may or may not take effect
 )
 
 // Store reads and writes keys through one node.
@@ -31,7 +31,7 @@ type Store interface {
 	Close()
 }
 
-// HTTP is a Store over the HTTP API of one node.
+// HTTP returns a Store that uses the HTTP API of one node.
 func HTTP(address string) Store {
 	t := &http.Transport{MaxIdleConnsPerHost: 64, MaxConnsPerHost: 64}
 	return &httpStore{address: address, transport: t, http: store.HTTP{Dialect: store.Dialect{Refusals: true}, Transport: t}}
@@ -55,7 +55,7 @@ func (s *httpStore) Get(ctx context.Context, key string) (string, bool, error) {
 
 func (s *httpStore) Close() { s.transport.CloseIdleConnections() }
 
-// GRPC is a Store over the unary gRPC API of one node.
+// GRPC returns a Store that uses the unary gRPC API of one node.
 func GRPC(address string) (Store, error) {
 	conn, err := grpc.NewClient(address, grpc.WithTransportCredentials(insecure.NewCredentials()))
 	if err != nil {
@@ -77,8 +77,9 @@ func (s *grpcStore) Put(ctx context.Context, key, value string) (Outcome, error)
 	return grpcOutcome(err), err
 }
 
-// grpcOutcome trusts UNAVAILABLE and RESOURCE_EXHAUSTED only from the node itself, which adds an ErrorInfo: grpc-go says
-// UNAVAILABLE also for a connection that broke after sending.
+// grpcOutcome takes UNAVAILABLE and RESOURCE_EXHAUSTED for refusals only if they come from the
+// node, which adds an ErrorInfo. grpc-go also returns UNAVAILABLE for a connection that broke after
+// the request was sent.
 func grpcOutcome(err error) Outcome {
 	s := status.Convert(err)
 	ours := false

@@ -8,10 +8,10 @@ import (
 )
 
 func TestTestsThatDrawAreFound(t *testing.T) {
-	all, err := drawnTests("../../..")
+	all, err := findSeededTests("../../..")
 	require.NoError(t, err)
 	tests := func(dir string) []string {
-		i := slices.IndexFunc(all, func(d drawn) bool { return d.dir == "../../../"+dir })
+		i := slices.IndexFunc(all, func(d seededPackage) bool { return d.dir == "../../../"+dir })
 		require.NotEqual(t, -1, i, dir)
 		return all[i].tests
 	}
@@ -21,6 +21,6 @@ func TestTestsThatDrawAreFound(t *testing.T) {
 		"TestEventsInAnyOrderLeaveNothingCounted",
 		"TestUploadsThatKeepSendingComplete",
 	}, tests("cluster/server/internal/admission"))
-	args := freshArgs([]drawn{{"a", []string{"TestX", "TestB"}}, {"b", []string{"TestB"}}})
+	args := seededTestArgs([]seededPackage{{"a", []string{"TestX", "TestB"}}, {"b", []string{"TestB"}}})
 	require.Equal(t, []string{"-run", "^(TestB|TestX)$", "./a", "./b", "-rapid.nofailfile"}, args)
 }

@@ -15,18 +15,18 @@ import (
 )
 
 const (
-	// storyTimeoutMax bounds the whole story.
-	storyTimeoutMax = 5 * time.Minute
-	// writeTimeout is a client's patience with one write.
+	// runTimeout bounds the entire run.
+	runTimeout = 5 * time.Minute
+	// writeTimeout bounds one attempt at a write.
 	writeTimeout = 4 * time.Second
-	// retryDelay is what a client waits after an attempt that did not succeed.
+	// retryDelay is the pause after a failed attempt.
 	retryDelay = 20 * time.Millisecond
-	// readers is how many keys are read at the same time through one node.
+	// readers is the number of concurrent reads through one node.
 	readers = 16
 )
 
-// story is one run.
-type story struct {
+// crashTest is the state of one run.
+type crashTest struct {
 	nodes, keys, clients int
 	binary, dir          string
 	out                  io.Writer
@@ -34,20 +34,25 @@ type story struct {
 	acknowledged atomic.Int64
 	unknown      atomic.Int64
 	refused      atomic.Int64
-	writes       []writes      // by key
-	leaderBack   chan struct{} // closed when the killed leader serves again: the second half is written only then
+	writes       []keyWrites // by key
+	// leaderBack is closed when the killed leader serves again. The second half of the keys waits
+	// for it.
+	leaderBack chan struct{}
 }
 
-// writes is what happened to one key. Only its client touches it while clients run.
-type writes struct {
-	acknowledged string   // the newest acknowledged value; empty for none
-	possible     []string // values of unknown outcome: each may be there instead, also late
+// keyWrites records the writes of one key. While the clients run, only the key's own client uses
+// it.
+type keyWrites struct {
+	acknowledged string // the newest acknowledged value; empty for none
+	// possible are the values with an unknown outcome. Any of them may replace the acknowledged
+	// one, even late.
+	possible []string
 }
 
-func (s *story) tell(ctx context.Context) error {
-	ctx, cancel := context.WithTimeout(ctx, storyTimeoutMax)
+func (s *crashTest) run(ctx context.Context) error {
+	ctx, cancel := context.WithTimeout(ctx, runTimeout)
 	defer cancel()
-	s.writes, s.leaderBack = make([]writes, s.keys), make(chan struct{})
+	s.writes, s.leaderBack = make([]keyWrites, s.keys), make(chan struct{})
 	o := testcluster.Options{Binary: s.binary, Dir: filepath.Join(s.dir, "data"), Nodes: s.nodes}
 	c, err := testcluster.Start(ctx, o)
 	if err != nil {
@@ -72,8 +77,9 @@ func (s *story) tell(ctx context.Context) error {
 	return s.readThroughAll(ctx, c)
 }
 
-// writeAndKill runs the clients to their end, and kills the leader after a quarter of the keys and all nodes after three.
-func (s *story) writeAndKill(ctx context.Context, c *testcluster.Cluster) error {
+// writeAndKill runs the clients until all keys are written. It kills the leader after a quarter of
+// the keys, and all nodes after three quarters.
+func (s *crashTest) writeAndKill(ctx context.Context, c *testcluster.Cluster) error {
 	ctx, cancel := context.WithCancelCause(ctx)
 	defer cancel(nil)
 	var clients sync.WaitGroup
@@ -93,7 +99,7 @@ func (s *story) writeAndKill(ctx context.Context, c *testcluster.Cluster) error 
 	return context.Cause(ctx)
 }
 
-func (s *story) kill(ctx context.Context, c *testcluster.Cluster) error {
+func (s *crashTest) kill(ctx context.Context, c *testcluster.Cluster) error {
 	if err := s.await(ctx, int64(s.keys)/4); err != nil {
 		return err
 	}
@@ -124,8 +130,8 @@ func (s *story) kill(ctx context.Context, c *testcluster.Cluster) error {
 	return nil
 }
 
-// await returns once so many writes are acknowledged.
-func (s *story) await(ctx context.Context, count int64) error {
+// await returns when count writes have been acknowledged.
+func (s *crashTest) await(ctx context.Context, count int64) error {
 	tick := time.NewTicker(2 * time.Millisecond)
 	defer tick.Stop()
 	for s.acknowledged.Load() < count {
@@ -138,8 +144,9 @@ func (s *story) await(ctx context.Context, count int64) error {
 	return nil
 }
 
-// client writes its share of the keys through all nodes in turn, by HTTP if its number is even and by gRPC if it is odd.
-func (s *story) client(ctx context.Context, c *testcluster.Cluster, number int) error {
+// client writes its share of the keys through all nodes in turn. Even-numbered clients use HTTP,
+// and the others gRPC.
+func (s *crashTest) client(ctx context.Context, c *testcluster.Cluster, number int) error {
 	stores, err := s.open(c, number)
 	if err != nil {
 		return err
@@ -160,7 +167,7 @@ func (s *story) client(ctx context.Context, c *testcluster.Cluster, number int) 
 	return nil
 }
 
-func (s *story) open(c *testcluster.Cluster, number int) ([]testcluster.Store, error) {
+func (s *crashTest) open(c *testcluster.Cluster, number int) ([]testcluster.Store, error) {
 	var stores []testcluster.Store
 	for _, n := range c.Nodes() {
 		if number%2 == 0 {
@@ -183,11 +190,12 @@ func closeAll(stores []testcluster.Store) {
 	}
 }
 
-func key(k int) string { return fmt.Sprintf("story/%06d", k) }
+func key(k int) string { return fmt.Sprintf("crashtest/%06d", k) }
 
-// write tries until an attempt is acknowledged, or the story's time is over: how many attempts fit into the time that killed nodes need to come
-// back says nothing of the store. Each attempt writes a value of its own and goes to the next node.
-func (s *story) write(ctx context.Context, stores []testcluster.Store, k int) error {
+// write retries until an attempt is acknowledged or the run times out. It has no limit on attempts,
+// since their number depends only on how quickly killed nodes restart. Each attempt writes a
+// distinct value and goes to the next node.
+func (s *crashTest) write(ctx context.Context, stores []testcluster.Store, k int) error {
 	w := &s.writes[k]
 	for attempt := 0; ; attempt++ {
 		value := fmt.Sprintf("value %d of key %d", attempt, k)
@@ -215,8 +223,9 @@ func put(ctx context.Context, store testcluster.Store, key, value string) (testc
 	return store.Put(ctx, key, value)
 }
 
-// readThroughAll compares every key, read through every node, with what happened to it.
-func (s *story) readThroughAll(ctx context.Context, c *testcluster.Cluster) error {
+// readThroughAll reads every key through every node, and checks the values against the recorded
+// writes.
+func (s *crashTest) readThroughAll(ctx context.Context, c *testcluster.Cluster) error {
 	begun := time.Now()
 	var group sync.WaitGroup
 	failures := make(chan error, 2*len(c.Nodes()))
@@ -247,7 +256,7 @@ func (s *story) readThroughAll(ctx context.Context, c *testcluster.Cluster) erro
 	return errors.Join(all...)
 }
 
-func (s *story) readAll(ctx context.Context, store testcluster.Store) error {
+func (s *crashTest) readAll(ctx context.Context, store testcluster.Store) error {
 	var (
 		group sync.WaitGroup
 		once  sync.Once
@@ -267,12 +276,13 @@ func (s *story) readAll(ctx context.Context, store testcluster.Store) error {
 	return errors.Join(first, ctx.Err())
 }
 
-// readOne tries again after an error, since a node may just be looking for its leader; never after an answer.
-func (s *story) readOne(ctx context.Context, store testcluster.Store, k int) error {
+// readOne reads and checks one key. It retries after an error, since a node may not know its leader
+// yet, but never after a response.
+func (s *crashTest) readOne(ctx context.Context, store testcluster.Store, k int) error {
 	for {
 		value, found, err := store.Get(ctx, key(k))
 		if err == nil {
-			return s.writes[k].judge(k, value, found)
+			return s.writes[k].check(k, value, found)
 		}
 		if !wait.For(ctx, retryDelay) {
 			return fmt.Errorf("key %d can't be read: %w", k, errors.Join(err, ctx.Err()))
@@ -280,8 +290,8 @@ func (s *story) readOne(ctx context.Context, store testcluster.Store, k int) err
 	}
 }
 
-// judge says whether a value that was read can be explained.
-func (w writes) judge(k int, value string, found bool) error {
+// check returns an error unless the recorded writes explain the value that was read.
+func (w keyWrites) check(k int, value string, found bool) error {
 	if !found {
 		if w.acknowledged != "" {
 			return fmt.Errorf("key %d is lost: %q was acknowledged", k, w.acknowledged)

@@ -26,7 +26,7 @@ const stream = `{"Action":"start","Package":"p"}
 
 func TestRecord(t *testing.T) {
 	var out bytes.Buffer
-	r := newRecord(&out)
+	r := newRecorder(&out)
 	r.follow(strings.NewReader(stream))
 	require.Equal(t, 1, r.close())
 	require.Contains(t, out.String(), "a_test.go:3: broken")
@@ -39,7 +39,7 @@ func TestRecord(t *testing.T) {
 
 func TestABuildFailureIsAFailure(t *testing.T) {
 	var out bytes.Buffer
-	r := newRecord(&out)
+	r := newRecorder(&out)
 	r.follow(strings.NewReader(`{"ImportPath":"p","Action":"build-output","Output":"p/x.go:1:1: bad\n"}
 {"ImportPath":"p","Action":"build-fail"}
 {"Package":"p","Action":"fail","FailedBuild":"p"}
@@ -51,7 +51,7 @@ func TestABuildFailureIsAFailure(t *testing.T) {
 
 func TestNothingFailed(t *testing.T) {
 	var out bytes.Buffer
-	r := newRecord(&out)
+	r := newRecorder(&out)
 	r.follow(strings.NewReader(`{"Action":"pass","Package":"p","Test":"TestC","Elapsed":0}` + "\n"))
 	require.Equal(t, 0, r.close())
 	require.Contains(t, out.String(), "1 passed, 0 failed, 0 skipped")
