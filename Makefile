@@ -21,7 +21,7 @@ PROTOS    := kv/kvpb bench/driver/kvstorepb
 PLATFORMS := linux/amd64 linux/arm64 darwin/arm64
 
 .DEFAULT_GOAL := help
-.PHONY: help up down build image binary run lint fmt test test-quick cover fuzz generate verify clean tools check search sim sim-bugs chaos soak chaos-canary peers k6 bench bench-etcd bench-clientv3 bench-steps bench-compare bench-validate deploy-check failover etcd-compat kube kube-bench kube-storage kube-runner kube-apiserver vuln generated cross no-replace
+.PHONY: help up down build image binary run lint fmt test test-quick cover fuzz generate verify clean tools check search sim sim-bugs chaos soak chaos-canary peers k6 bench bench-etcd bench-clientv3 bench-steps bench-compare bench-validate deploy-check failover etcd-compat kube kube-bench kube-storage kube-runner kube-apiserver vuln generated cross no-replace api-compat
 
 help: ## list the targets
 	@awk -F ':[^#]*## ' '/^[a-z][a-z0-9-]*:[^#]*## / { printf "  %-15s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
@@ -168,7 +168,7 @@ generate: tools ## write the generated code and files again
 	$(GO) run ./cmd/lockstep config example > deploy/lockstep.example.yaml.new
 	mv deploy/lockstep.example.yaml.new deploy/lockstep.example.yaml
 
-verify: lint generated cross no-replace ## run all checks except the tests: lint, generated code, platforms, import arrows, docs
+verify: lint generated cross no-replace api-compat ## run all checks except the tests: lint, generated code, platforms, exported names, imports, docs
 	$(GO) test -count=1 ./internal/lint
 
 generated: tools ## verify that the generated code is up to date
@@ -190,6 +190,9 @@ cross: tools ## type-check the code and its tests for every platform, and build 
 
 no-replace: ## verify that go.mod replaces no module, so that `go install` works
 	@if grep -nE '^[[:space:]]*replace|^replace' go.mod; then echo "go.mod must not replace modules"; exit 1; fi
+
+api-compat: ## verify with apidiff that Go programs written for the released commits still compile
+	cd tools && $(GO) test -count=1 -v ./apicompat
 
 tools: ## build the pinned development tools into bin/tools
 	@mkdir -p $(TOOLS)

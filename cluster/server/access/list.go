@@ -25,8 +25,10 @@ type List struct {
 	file    string
 	current atomic.Pointer[table]
 
-	mu       sync.Mutex
-	reviewed []func()
+	mu sync.Mutex
+	// onLoad calls all functions that were given to OnLoad, or is nil. It is a pointer so that
+	// List stays comparable.
+	onLoad *func()
 }
 
 // table is one reading of the file. It never changes.
@@ -80,8 +82,8 @@ func (l *List) Load() error {
 	l.current.Store(t)
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	for _, review := range l.reviewed {
-		review()
+	if l.onLoad != nil {
+		(*l.onLoad)()
 	}
 	return nil
 }
@@ -90,7 +92,13 @@ func (l *List) Load() error {
 func (l *List) OnLoad(review func()) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	l.reviewed = append(l.reviewed, review)
+	earlier := l.onLoad
+	l.onLoad = new(func() {
+		if earlier != nil {
+			(*earlier)()
+		}
+		review()
+	})
 }
 
 func read(file string) (*table, error) {

@@ -59,12 +59,15 @@ type Source struct {
 }
 
 // Page renders pages of one kind.
-type Page struct{ template func() *template.Template }
+type Page struct {
+	// template is a pointer so that Page, which a public package aliases, stays comparable.
+	template *func() *template.Template
+}
 
 // New returns the Page for a source. The template is parsed at the first Write, since most commands
 // write no page. That Write panics if the template is invalid or a script is missing, since both
 // are embedded in the binary.
-func New(s Source) *Page { return &Page{sync.OnceValue(s.parse)} }
+func New(s Source) *Page { return &Page{new(sync.OnceValue(s.parse))} }
 
 func (s Source) parse() *template.Template {
 	style, script := palette+elements+s.Style, s.script()
@@ -87,7 +90,7 @@ func (s Source) parse() *template.Template {
 // error writes nothing.
 func (p *Page) Write(w io.Writer, view any) error {
 	var b bytes.Buffer
-	if err := p.template().Execute(&b, view); err != nil {
+	if err := (*p.template)().Execute(&b, view); err != nil {
 		return err
 	}
 	_, err := w.Write(b.Bytes())
