@@ -26,8 +26,9 @@ import (
 
 var table = flag.Bool("table", false, "have TestComparisonTable print the whole table, which takes minutes")
 
-// million is a million operations over a thousand keys by a hundred clients, of which one in a hundred has no outcome. Writes
-// are puts of distinct values, some of them conditional, and deletes where revisions tell them apart.
+// million is a million operations over a thousand keys by a hundred clients, of which one in a
+// hundred has no outcome. Writes are puts of distinct values, some of them conditional, and deletes
+// where revisions tell them apart.
 func million(revisions history.Revisions) generate.Shape {
 	shape := generate.Shape{
 		Operations: 1_000_000, Keys: 1000, Clients: 100, Gets: 5, Puts: 4, Creates: 0.2, CompareValues: 1,
@@ -39,9 +40,9 @@ func million(revisions history.Revisions) generate.Shape {
 	return shape
 }
 
-// BenchmarkMillion measures the two fast tiers through Check, on one core: s/history by the clock on the wall, cpu-s/history
-// by the processor's time, which is the fair one on a busy machine. MiB is the most memory that the process has had, the
-// history included.
+// BenchmarkMillion measures the two fast tiers through Check, on one core: s/history by the clock
+// on the wall, cpu-s/history by the processor's time, which is the fair one on a busy machine. MiB
+// is the most memory that the process has had, the history included.
 func BenchmarkMillion(b *testing.B) {
 	for _, c := range []struct {
 		tier      verdict.Tier
@@ -91,8 +92,8 @@ func processorTime() time.Duration {
 // resetPeak makes the kernel forget how much memory the process has had.
 func resetPeak() { _ = os.WriteFile("/proc/self/clear_refs", []byte("5"), 0) }
 
-// peak returns the most memory, in bytes, that the process has had. Where the kernel does not tell it is what the Go runtime
-// holds now.
+// peak returns the most memory, in bytes, that the process has had. Where the kernel does not tell
+// it is what the Go runtime holds now.
 func peak() uint64 {
 	status, err := os.ReadFile("/proc/self/status")
 	if err == nil {
@@ -129,14 +130,16 @@ func BenchmarkCrowd(b *testing.B) {
 	}
 }
 
-// The comparison's limits: how much of the processor's time a history may take, and how many histories make a cell.
+// The comparison's limits: how much of the processor's time a history may take, and how many
+// histories make a cell.
 const (
 	comparisonLimit     = 10 * time.Second
 	comparisonHistories = 5
 )
 
-// TestComparisonTable prints how long Check takes beside porcupine alone, as docs/linearizability.md shows it. Without
-// -table only the rows in which both are quick are made, for the agreement of the two.
+// TestComparisonTable prints how long Check takes beside porcupine alone, as
+// docs/linearizability.md shows it. Without -table only the rows in which both are quick are made,
+// for the agreement of the two.
 func TestComparisonTable(t *testing.T) {
 	clientCounts, unknowns := []int{2, 4}, []float64{0, 0.01}
 	if *table {
@@ -167,8 +170,9 @@ func TestComparisonTable(t *testing.T) {
 	}
 }
 
-// compare returns the median times of both checkers on the same histories, by the processor's clock, which other work on the
-// machine disturbs least, and asks that they agree where both finish.
+// compare returns the median times of both checkers on the same histories, by the processor's
+// clock, which other work on the machine disturbs least, and asks that they agree where both
+// finish.
 func compare(t *testing.T, shape generate.Shape, broken bool) (ours, theirs string) {
 	t.Helper()
 	var a, b []time.Duration

@@ -1,13 +1,24 @@
-// Package linearizability checks whether the results that clients got from a store could have come from one copy that does one operation
-// at a time, each between its call and its return (Herlihy and Wing, "Linearizability: A Correctness Condition for Concurrent
-// Objects", 1990).
+// Package linearizability checks whether a history of client operations is linearizable: whether a
+// single copy of the store, executing each operation atomically at some point between its
+// invocation and its return, could have produced all results (Herlihy and Wing, "Linearizability: A
+// Correctness Condition for Concurrent Objects", 1990).
 //
-// Record with a Recorder, or read a file with package readers; then Check. Three tiers decide, the cheapest first: the
-// replay of the order that revisions suggest (package witness), atomicity zones (package zones), and a search for an order
-// (package search).
+// Record a history with a [Recorder], or read a file with package readers; then call [Check]. Check
+// partitions the history by key and tries up to three algorithms ("tiers") on each key, the
+// cheapest first:
 //
-// A verdict is never a guess: what a budget or a cancelled context leaves open is Undecided. Without Options.Time the same
-// history gets the same result, however many workers there are.
+//   - package witness verifies the order that the store's revisions suggest;
+//   - package zones decides in O(n log n) when written values are unique;
+//   - package search searches for a linearization, as Knossos and porcupine do.
+//
+// Histories with transactions or ranges are not partitioned. Package versions checks those in the
+// native format, and model.Store those from etcd's robustness tests (transactions.go). Histories of
+// locks are always searched (lock.go). Package model has the sequential specifications, package
+// explain reduces a violation to a minimal counterexample, and package report writes the result.
+//
+// A verdict is never a guess: if the budget runs out or the context is cancelled, the verdict is
+// Undecided. Without Options.Time the same history always gets the same result, for any number of
+// workers.
 package linearizability
 
 import (
@@ -24,41 +35,49 @@ import (
 	"github.com/lockstepdb/lockstep/linearizability/witness"
 )
 
-// stepsDefault bounds the search of one key: some seconds, and some hundred megabytes at worst.
+// stepsDefault bounds the search of one key. That many steps take a few seconds, and a few hundred
+// megabytes at worst.
 const stepsDefault int64 = 5_000_000
 
-// nothingToCheck is verdict.Result.Reason for a history that holds no result at all.
+// nothingToCheck is verdict.Result.Reason for a history in which no operation has a result.
 const nothingToCheck = "no operation of this history has a result that could be checked"
 
-// Options say how much a check may cost. The zero Options are the defaults.
+// Options configures Check. The zero value has the defaults.
 type Options struct {
-	// Steps bounds the search of one key, in steps of the model. 0: stepsDefault. Negative: no bound.
+	// Steps bounds the search of one key, in steps of the model. 0: stepsDefault. Negative: no
+	// bound.
 	Steps int64
-	// Time bounds the search over the whole history by the wall clock. 0: no bound, and then verdicts repeat exactly.
+	// Time bounds the search of the entire history by the wall clock. 0: no bound, and then
+	// verdicts are reproducible.
 	Time time.Duration
-	// Workers is how many keys are checked at once, at most. 0: one per CPU.
+	// Workers is the maximum number of keys that are checked concurrently. 0: one per CPU.
 	Workers int
-	// Certificates fills in KeyResult.Order, and KeyResult.Partial where a search found a violation.
+	// Certificates fills in KeyResult.Order, and KeyResult.Partial where a search found a
+	// violation.
 	Certificates bool
-	// Tiers are those that may decide; empty: all. The witness tier checks a contract on revisions.
+	// Tiers lists the tiers that may decide; empty: all. The revision contract (history.Contract)
+	// is checked only if the witness tier is among them.
 	Tiers []verdict.Tier
-	// Guess says at which revisions writes of unknown outcome took effect, by their place in History.Operations, if the caller knows more than
-	// the clients did. In histories with operations on several keys it spares the search, if it explains every result. It can't change a verdict otherwise.
+	// Guess maps writes of unknown outcome, by index in History.Operations, to the revisions at
+	// which they took effect. It is for a caller that knows more than the clients did, such as the
+	// simulator. In a history with multi-key operations, a guess that explains every result saves
+	// the search. A wrong guess is ignored, so it can't change a verdict.
 	Guess map[int]uint64
-	// Progress is called, from one goroutine at a time, with the number of decided keys and of all keys.
+	// Progress is called, from one goroutine at a time, with the number of decided keys and of all
+	// keys.
 	Progress func(done, total int)
 }
 
-// Check checks a history, which must be complete and sorted (history.History.Sort). It does not change it. When ctx is
-// cancelled it returns soon, with the remaining keys undecided.
+// Check checks whether h is linearizable. h must be complete and sorted (history.History.Sort), and
+// is not modified. If ctx is cancelled, Check returns soon, with the remaining keys undecided.
 func Check(ctx context.Context, h *history.History, o Options) verdict.Result {
 	c := newChecker(ctx, h, o)
 	result := verdict.Result{Verdict: verdict.Linearizable, Operations: len(h.Operations)}
-	if c.contract && c.may(verdict.Witness) && !c.several {
-		result.Contradictions = c.attribute(witness.Contract(h))
+	if c.contract && c.tierEnabled(verdict.Witness) && !c.multiKey {
+		result.Contradictions = c.assignViolations(witness.Contract(h))
 	}
 	parts := partitions(h)
-	result.Keys = c.keys(parts)
+	result.Keys = c.checkPartitions(parts)
 	result.Unchecked = c.countUnchecked(parts, result.Keys)
 	for i := range result.Keys {
 		result.Verdict = result.Verdict.Worse(result.Keys[i].Verdict)
@@ -74,22 +93,24 @@ func Check(ctx context.Context, h *history.History, o Options) verdict.Result {
 	return result
 }
 
-// checker is one run of Check. Its fields do not change once the workers run.
+// checker holds the state of one call of Check. Its fields do not change once the workers run.
 type checker struct {
-	ctx      context.Context
-	h        *history.History
-	o        Options
+	ctx context.Context
+	h   *history.History
+	o   Options
+	// revisions are part of the results: see history.Contract
 	contract bool
-	several  bool // there are operations on several keys next to those on one
-	locks    bool // the history is about locks
+	multiKey bool // the history has multi-key operations: see isMultiKey
+	locks    bool // the history has operations on locks
 	deadline time.Time
 	memory   *search.Memory
-	breaches map[string]*verdict.Contradiction // by key
+	// violations has the first violation of the revision contract on each key.
+	violations map[string]*verdict.Contradiction
 }
 
 func newChecker(ctx context.Context, h *history.History, o Options) *checker {
 	c := &checker{ctx: ctx, h: h, o: o, locks: slices.ContainsFunc(h.Operations, func(o history.Operation) bool { return o.Kind.Locks() })}
-	c.contract, c.several = h.Origin.Revisions == history.Contract && !c.locks, severalKeys(h) && !c.locks
+	c.contract, c.multiKey = h.Origin.Revisions == history.Contract && !c.locks, isMultiKey(h) && !c.locks
 	if o.Steps == 0 {
 		c.o.Steps = stepsDefault
 	}
@@ -103,29 +124,30 @@ func newChecker(ctx context.Context, h *history.History, o Options) *checker {
 	return c
 }
 
-// may says whether a tier may decide.
-func (c *checker) may(t verdict.Tier) bool {
+// tierEnabled reports whether Options.Tiers allows t to decide.
+func (c *checker) tierEnabled(t verdict.Tier) bool {
 	return len(c.o.Tiers) == 0 || slices.Contains(c.o.Tiers, t)
 }
 
-// attribute keeps, for each key, the first breach among its operations, and returns those that concern several keys.
-func (c *checker) attribute(breaches []verdict.Contradiction) []verdict.Contradiction {
-	c.breaches = map[string]*verdict.Contradiction{}
+// assignViolations stores the first violation of the revision contract on each key in c.violations,
+// and returns the violations that involve several keys.
+func (c *checker) assignViolations(breaches []verdict.Contradiction) []verdict.Contradiction {
+	c.violations = map[string]*verdict.Contradiction{}
 	var general []verdict.Contradiction
 	for i := range breaches {
-		key, ok := c.sharedKey(breaches[i].Operations)
+		key, ok := c.commonKey(breaches[i].Operations)
 		switch {
 		case !ok:
 			general = append(general, breaches[i])
-		case c.breaches[key] == nil:
-			c.breaches[key] = &breaches[i]
+		case c.violations[key] == nil:
+			c.violations[key] = &breaches[i]
 		}
 	}
 	return general
 }
 
-// sharedKey returns the key of operations that all have one.
-func (c *checker) sharedKey(operations []int32) (string, bool) {
+// commonKey returns the key of the operations, if they all have the same.
+func (c *checker) commonKey(operations []int32) (string, bool) {
 	if len(operations) == 0 {
 		return "", false
 	}
@@ -138,9 +160,9 @@ func (c *checker) sharedKey(operations []int32) (string, bool) {
 	return key, true
 }
 
-// keys checks every partition. Each worker holds the prepared operations of one key at a time; which worker took which key
-// leaves no trace in the results.
-func (c *checker) keys(parts []history.Partition) []verdict.KeyResult {
+// checkPartitions checks all partitions concurrently. Each worker holds the prepared operations of
+// only one key at a time. The results do not depend on which worker took which key.
+func (c *checker) checkPartitions(parts []history.Partition) []verdict.KeyResult {
 	results := make([]verdict.KeyResult, len(parts))
 	var next atomic.Int64
 	var lock sync.Mutex
@@ -151,7 +173,7 @@ func (c *checker) keys(parts []history.Partition) []verdict.KeyResult {
 			if i >= len(parts) {
 				return
 			}
-			results[i] = c.key(parts[i])
+			results[i] = c.checkPartition(parts[i])
 			if c.o.Progress != nil {
 				lock.Lock()
 				done++

@@ -24,9 +24,10 @@ import (
 	"github.com/lockstepdb/lockstep/linearizability/zones"
 )
 
-// plain is porcupine alone, with the specification as it is and nothing left out: the measure for what the tiers say. An
-// operation of unknown outcome may be placed after all results without effect; the state counts them for that. limit is in
-// time of the processor, 0 for none; past it the answer is porcupine.Unknown.
+// plain is porcupine alone, with the specification as it is and nothing left out: the measure for
+// what the tiers say. An operation of unknown outcome may be placed after all results without
+// effect; the state counts them for that. limit is in time of the processor, 0 for none; past it
+// the answer is porcupine.Unknown.
 func plain(spec model.Key, ops []model.Op, limit time.Duration) porcupine.CheckResult {
 	type state struct {
 		model.State
@@ -85,7 +86,8 @@ func smallShape(r *rand.Rand) generate.Shape {
 	}
 }
 
-// histories is how many random histories a test tries: LOCKSTEP_CHECK_HISTORIES, or what suits an ordinary run.
+// histories is how many random histories a test tries: LOCKSTEP_CHECK_HISTORIES, or what suits an
+// ordinary run.
 func histories(t *testing.T, usual int) int {
 	if n, err := strconv.Atoi(os.Getenv("LOCKSTEP_CHECK_HISTORIES")); err == nil {
 		return n
@@ -115,7 +117,8 @@ func indices(h *history.History) []int32 {
 	return all
 }
 
-// TestTiersAgreeWithPorcupine compares each tier alone with porcupine alone on small random histories.
+// TestTiersAgreeWithPorcupine compares each tier alone with porcupine alone on small random
+// histories.
 func TestTiersAgreeWithPorcupine(t *testing.T) {
 	const seed = 11
 	total := histories(t, 60_000)
@@ -206,7 +209,8 @@ func TestHundredOperationsOfTwentyClientsAreDecided(t *testing.T) {
 	}
 }
 
-// crowd is a hundred operations by twenty clients that all talk at once, on one key, with distinct values.
+// crowd is a hundred operations by twenty clients that all talk at once, on one key, with distinct
+// values.
 func crowd(unknown float64) generate.Shape {
 	return generate.Shape{Operations: 100, Clients: 20, Gets: 1, Puts: 1, Distinct: true, Unknown: unknown, Lost: 0.5}
 }

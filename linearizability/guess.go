@@ -10,7 +10,8 @@ import (
 	"github.com/lockstepdb/lockstep/linearizability/history"
 )
 
-// guessSuffix makes the name of a history's file into that of its Options.Guess: a JSON object of revisions, by the line of the write's invocation.
+// guessSuffix is appended to the name of a history file to name the file with its Options.Guess.
+// That file is a JSON object that maps the line of each write's invocation to its revision.
 const guessSuffix = ".guess"
 
 // WriteGuess stores an Options.Guess next to the file that h was read from.
@@ -26,7 +27,7 @@ func WriteGuess(file string, h *history.History, guess map[int]uint64) error {
 	return os.WriteFile(file+guessSuffix, append(text, '\n'), 0o644)
 }
 
-// ReadGuess returns what WriteGuess stored; nil if there is nothing.
+// ReadGuess returns the guess that WriteGuess stored for file, or nil if there is none.
 func ReadGuess(file string, h *history.History) (map[int]uint64, error) {
 	text, err := os.ReadFile(file + guessSuffix)
 	if errors.Is(err, fs.ErrNotExist) {

@@ -10,8 +10,8 @@ import (
 	"github.com/lockstepdb/lockstep/linearizability/verdict"
 )
 
-// lock decides one lock.
-func (k *keyCheck) lock(part history.Partition) {
+// checkLock checks the operations on one lock against model.Lock, by search.
+func (k *keyCheck) checkLock(part history.Partition) {
 	for _, i := range part.Operations {
 		o := &k.h.Operations[i]
 		if !o.Kind.Locks() {
@@ -23,9 +23,9 @@ func (k *keyCheck) lock(part history.Partition) {
 		}
 	}
 	k.result.Operations = k.countChecked(part)
-	if !k.may(verdict.Search) {
-		k.tried = append(k.tried, "locks need the tier search")
-		k.noTier()
+	if !k.tierEnabled(verdict.Search) {
+		k.tierFailures = append(k.tierFailures, "locks need the tier search")
+		k.reportNoTier()
 		return
 	}
 	k.replay = func(order []int32) error { return model.Lock{}.Replay(k.p.Ops, order) }
@@ -38,13 +38,15 @@ func (k *keyCheck) lock(part history.Partition) {
 		k.result.Verdict, k.result.Tier = verdict.Violation, verdict.Search
 		k.result.Contradiction = k.explainLock()
 	default:
-		k.result.Reason = k.undecided(found, false)
+		k.result.Reason = k.undecidedReason(found, false)
 	}
 }
 
-// explainLock finds the first result that no order of what happened until then explains, and what it contradicts in an order of the rest.
+// explainLock explains a violation on a lock. By bisection it finds the shortest prefix of the
+// history that is not linearizable, and then describes how the last result of that prefix conflicts
+// with a linearization of the earlier ones.
 func (k *keyCheck) explainLock() *verdict.Contradiction {
-	var returns []int32 // operations with a result, in its order
+	var returns []int32 // operations of known outcome, by time of return
 	for i := range k.p.Ops {
 		if k.p.Ops[i].Outcome != history.Unknown {
 			returns = append(returns, int32(i))
@@ -52,16 +54,16 @@ func (k *keyCheck) explainLock() *verdict.Contradiction {
 	}
 	slices.SortFunc(returns, func(a, b int32) int { return compareReturns(k.p.Ops, a, b) })
 	var order []int32
-	low, high := 0, len(returns) // the first low results have an order, the first high have none
+	low, high := 0, len(returns) // the first low results are linearizable, the first high are not
 	for high-low > 1 {
 		middle := (low + high) / 2
-		if found, ok := k.until(returns[:middle]); ok {
+		if found, ok := k.linearizePrefix(returns[:middle]); ok {
 			low, order = middle, found
 		} else {
 			high = middle
 		}
 	}
-	return k.clash(returns[low], order)
+	return k.describeLockConflict(returns[low], order)
 }
 
 func compareReturns(ops []model.Op, a, b int32) int {
@@ -71,8 +73,10 @@ func compareReturns(ops []model.Op, a, b int32) int {
 	return int(a - b)
 }
 
-// until looks for an order of the first results alone, as if the others had not returned yet. It is false also where that takes too long.
-func (k *keyCheck) until(returned []int32) ([]int32, bool) {
+// linearizePrefix searches for a linearization of the history up to the return of the last
+// operation in returned. Operations that are pending at that time count as unknown. It also returns
+// false if the search exceeds its budget.
+func (k *keyCheck) linearizePrefix(returned []int32) ([]int32, bool) {
 	now := k.p.Ops[returned[len(returned)-1]].Return
 	ops, index := make([]model.Op, 0, len(k.p.Ops)), make([]int32, 0, len(k.p.Ops))
 	known := make([]bool, len(k.p.Ops))
@@ -98,10 +102,11 @@ func (k *keyCheck) until(returned []int32) ([]int32, bool) {
 	return found.Order, found.Verdict == verdict.Linearizable
 }
 
-// clash says what a result contradicts, given an order of everything that had returned before it.
-func (k *keyCheck) clash(x int32, order []int32) *verdict.Contradiction {
+// describeLockConflict describes why operation x is illegal, given a linearization of everything
+// that returned before x did.
+func (k *keyCheck) describeLockConflict(x int32, order []int32) *verdict.Contradiction {
 	o := &k.p.Ops[x]
-	first := 0 // place in the order from which on x could be
+	first := 0 // the earliest position of x that real-time order allows
 	for at, i := range order {
 		if k.p.Ops[i].Return < o.Invoke {
 			first = at + 1
@@ -113,7 +118,9 @@ func (k *keyCheck) clash(x int32, order []int32) *verdict.Contradiction {
 		if i == x || at >= first && (holder >= 0 || o.Kind == history.Release) {
 			break
 		}
-		if holder = -1; p.Kind == history.Acquire { // the first one to hold it from then on, if nobody did before
+		// Find the holder at position first or, if the lock is free there, the next client to
+		// acquire it.
+		if holder = -1; p.Kind == history.Acquire {
 			holder = i
 			if p.Revision != 0 && (highest < 0 || p.Revision > k.p.Ops[highest].Revision) {
 				highest = i
@@ -131,14 +138,14 @@ func (k *keyCheck) clash(x int32, order []int32) *verdict.Contradiction {
 	case o.Kind == history.Release:
 		why.Kind, why.Sentence = verdict.WrongRelease, fmt.Sprintf("%s released %s, which it did not hold", who, name)
 		if other = holder; other >= 0 {
-			why.Sentence += fmt.Sprintf(": %s did. (If anyone may release it, check with --model mutex)", k.holder(other))
+			why.Sentence += fmt.Sprintf(": %s did. (If anyone may release it, check with --model mutex)", k.clientName(other))
 		}
 	case o.Revision != 0 && highest >= 0 && k.p.Ops[highest].Revision >= o.Revision:
 		other = highest
-		why.Kind, why.Sentence = verdict.FenceBackwards, fmt.Sprintf("%s acquired %s with fence %d, after %s got %d", who, name, o.Revision, k.holder(other), k.p.Ops[other].Revision)
+		why.Kind, why.Sentence = verdict.FenceBackwards, fmt.Sprintf("%s acquired %s with fence %d, after %s got %d", who, name, o.Revision, k.clientName(other), k.p.Ops[other].Revision)
 	case holder >= 0:
 		other = holder
-		why.Kind, why.Sentence = verdict.TwoHolders, fmt.Sprintf("%s acquired %s while %s held it", who, name, k.holder(other))
+		why.Kind, why.Sentence = verdict.TwoHolders, fmt.Sprintf("%s acquired %s while %s held it", who, name, k.clientName(other))
 	default:
 		why.Sentence = fmt.Sprintf("no order explains that %s acquired %s", who, name)
 	}
@@ -150,5 +157,5 @@ func (k *keyCheck) clash(x int32, order []int32) *verdict.Contradiction {
 	return why
 }
 
-// holder names who acquired a lock.
-func (k *keyCheck) holder(i int32) string { return k.h.ClientName(k.p.Ops[i].Client) }
+// clientName returns the name of the client of k.p.Ops[i].
+func (k *keyCheck) clientName(i int32) string { return k.h.ClientName(k.p.Ops[i].Client) }

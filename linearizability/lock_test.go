@@ -16,11 +16,14 @@ import (
 	"github.com/lockstepdb/lockstep/linearizability/verdict"
 )
 
-// held is a lock as porcupine gets it: another model than the checker's, written from Knossos' definition of a mutex and that of a fenced one.
+// held is a lock as porcupine gets it: another model than the checker's, written from Knossos'
+// definition of a mutex and that of a fenced one.
 type held struct {
 	by    string // empty: it is free
 	fence uint64
-	left  int // results that have no place yet: what has none may also take effect after all of them, or never
+	// results that have no place yet: what has none may also take effect after all of them, or
+	// never
+	left int
 }
 
 func porcupineAccepts(operations []history.Operation) bool {

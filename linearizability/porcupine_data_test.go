@@ -18,8 +18,8 @@ import (
 	"github.com/lockstepdb/lockstep/linearizability/verdict"
 )
 
-// jepsenLinearizable are the logs that porcupine's tests accept, of etcd_000 to etcd_102. They reject all others but etcd_095,
-// in which etcd did not start.
+// jepsenLinearizable are the logs that porcupine's tests accept, of etcd_000 to etcd_102. They
+// reject all others but etcd_095, in which etcd did not start.
 var jepsenLinearizable = []int{2, 5, 7, 18, 25, 31, 38, 45, 48, 49, 51, 53, 56, 67, 75, 76, 80, 87, 92, 98, 100, 101, 102}
 
 // porcupineData returns the folder of porcupine's test data, which its module brings along.

@@ -11,82 +11,90 @@ import (
 )
 
 const (
-	// recorderFlushEvery is how long an event waits for its way to the file, unless RecorderOptions says otherwise.
+	// recorderFlushEvery is the default of RecorderOptions.FlushEvery.
 	recorderFlushEvery = 100 * time.Millisecond
-	// recorderBufferBytes is how much waits in memory at most, unless RecorderOptions says otherwise.
+	// recorderBufferBytes is the default of RecorderOptions.BufferBytes.
 	recorderBufferBytes = 1 << 20
 )
 
-// ErrRecorderClosed is the answer to events after Close. They were not recorded.
+// ErrRecorderClosed is returned for events after Close. They are not recorded.
 var ErrRecorderClosed = errors.New("the recorder is closed")
 
-// RecorderOptions say what is recorded, and how it gets to the file. The zero RecorderOptions are the defaults.
+// RecorderOptions configures a Recorder. The zero value has the defaults.
 type RecorderOptions struct {
-	// Origin goes into the file's header: store, command, seed, what revisions are worth, what keys hold at first.
-	// Started is filled in if it is empty.
+	// Origin is written to the file's header: store, command, seed, guarantees of revisions, and
+	// the initial value of keys. Started is filled in if it is empty.
 	Origin history.Origin
-	// FlushEvery is how long an event stays in memory before it is written, about. 0: 100 ms. A program that is killed
-	// loses the events of about this time; what it loses is always the end.
+	// FlushEvery is about how long an event stays in memory before it is written. 0: 100 ms. A
+	// program that is killed loses about this much of the end of the history, and never anything
+	// before.
 	FlushEvery time.Duration
-	// BufferBytes bounds what waits to be written, apart from one more event; another such buffer is being written
-	// meanwhile. When both are full callers wait. 0: 1 MiB.
+	// BufferBytes bounds the buffer of unwritten events; one event may exceed it. A second such
+	// buffer is written meanwhile. When both are full, callers block. 0: 1 MiB.
 	BufferBytes int
-	// Keep keeps the operations in memory, too, for History. That is about 200 bytes for each, and their keys and values,
-	// without a bound.
+	// Keep also keeps the operations in memory, for Recorder.History. Each takes about 200 bytes
+	// plus its key and value, without a bound.
 	Keep bool
 }
 
-// Recorder records what clients ask of a store and what it returns. It is safe for concurrent use.
+// Recorder records a history: the invocations and returns of client operations. It is safe for
+// concurrent use.
 //
-// Call Invoke before a request and Return after it. The times are monotonic and from one clock. They are taken within Invoke and
-// Return, so that the recorded interval contains the real one. All events are in one order, in which times never fall and
-// which is that of the file: what a file holds when the program dies is the beginning of the run. No effect is in it without
-// the invocation that caused it, since that came before, and an operation that lacks its return counts as unknown. So the
-// file can be checked like any other. This holds within one recorder, not over the files of several.
+// Call Invoke before sending a request and Return after receiving the response. Both read one
+// monotonic clock, so the recorded interval contains the real one. Events are written in a single
+// order in which time never decreases, so if the program dies, the file holds a prefix of the run.
+// Such a prefix can be checked like any other history: it shows no effect without the invocation
+// that caused it, which came earlier, and an operation without a return counts as unknown. This
+// holds for one recorder, not across the files of several.
 //
-// Nothing is synced to the disk: the events survive a crash of the program, not of the machine. The first error, of
-// the writer or of a caller who breaks the rules, ends the recording and stays: Return, Flush, Err and Close return it. From
-// then on no call waits for anything.
+// The recorder never calls fsync: events survive a crash of the program, but not of the machine.
+// The first error, whether of the writer or of a caller that breaks the rules, ends the recording
+// permanently. Return, Flush, Err and Close return that error, and no call blocks from then on.
 type Recorder struct {
 	w           io.Writer
 	bufferBytes int
 	start       time.Time
-	wake        chan struct{} // holds one token: there is something to write
+	wake        chan struct{} // capacity 1: signals that there is something to write
 	closing     chan struct{}
-	done        chan struct{} // the last write is over
+	done        chan struct{} // closed after the last write
 
-	mu      sync.Mutex
-	changed sync.Cond // buf has room again, written has grown, or there is an error
-	// buf is filled by callers while the goroutine writes the other buffer. len(buf) < bufferBytes before an event is added.
+	mu           sync.Mutex
+	stateChanged sync.Cond // buf has space again, written has grown, or err is set
+	// Callers append to buf while writeLoop writes the other buffer. len(buf) < bufferBytes before
+	// an event is added.
 	buf, spare        []byte
 	appended, written uint64 // bytes; written <= appended
 	lines             int32
 	calls             openCalls
 	marks             uint64 // number of the last mark
-	open              map[Span]struct{}
-	leader            Span // in open, or 0
+	openSpans         map[Span]struct{}
+	leader            Span // in openSpans, or 0
 	named             map[int32]struct{}
-	kept              *history.Builder
-	err               error
-	closed            bool
-	failed            bool // the writer failed: nothing more goes to it
-	transactions      bool // the header allows for them
+	// nil unless RecorderOptions.Keep is set
+	builder      *history.Builder
+	err          error
+	closed       bool
+	writeFailed  bool // the writer failed, so nothing more is written
+	transactions bool // the header allows multi-key operations
 }
 
-// Call is an operation that was invoked. It belongs to its recorder.
+// Call identifies an operation that was invoked. It is valid only for the Recorder that returned
+// it.
 type Call struct {
-	id        uint64 // from 1; 0: not recorded
-	slot      int32
-	kind      history.Kind
-	condition history.ConditionKind
-	asked     *history.Transaction
+	id          uint64 // from 1; 0: not recorded
+	slot        int32
+	kind        history.Kind
+	condition   history.ConditionKind
+	transaction *history.Transaction
 }
 
-// Span is a fault that lasts. It belongs to its recorder.
+// Span identifies a fault that has begun and not ended. It is valid only for the Recorder that
+// returned it.
 type Span uint64
 
-// NewRecorder starts a recording. The header is written before it returns. The writer is used by one goroutine at a time, and
-// not closed. A nil writer records for History alone, and sets Keep.
+// NewRecorder starts a recording, and writes the header before it returns. The recorder uses w from
+// one goroutine at a time and does not close it. A nil writer implies Keep: the recording is then
+// available only from Recorder.History.
 func NewRecorder(w io.Writer, o RecorderOptions) (*Recorder, error) {
 	if o.FlushEvery < 0 || o.BufferBytes < 0 {
 		return nil, fmt.Errorf("recorder: flush every %v, buffer of %d bytes: neither can be negative", o.FlushEvery, o.BufferBytes)
@@ -104,15 +112,15 @@ func NewRecorder(w io.Writer, o RecorderOptions) (*Recorder, error) {
 	r := &Recorder{
 		w: w, bufferBytes: o.BufferBytes, start: start, lines: 1,
 		wake: make(chan struct{}, 1), closing: make(chan struct{}), done: make(chan struct{}),
-		open: map[Span]struct{}{}, named: map[int32]struct{}{}, transactions: o.Origin.Transactions,
+		openSpans: map[Span]struct{}{}, named: map[int32]struct{}{}, transactions: o.Origin.Transactions,
 	}
-	r.changed.L = &r.mu
+	r.stateChanged.L = &r.mu
 	if w == nil {
 		r.w = io.Discard
 	}
 	if o.Keep || w == nil {
 		o.Origin.Format = "lockstep"
-		r.kept = history.NewBuilder(o.Origin)
+		r.builder = history.NewBuilder(o.Origin)
 	}
 	header, err := history.AppendHeader(nil, &o.Origin)
 	if err == nil {
@@ -121,17 +129,17 @@ func NewRecorder(w io.Writer, o RecorderOptions) (*Recorder, error) {
 	if err != nil {
 		return nil, fmt.Errorf("recorder: header: %w", err)
 	}
-	go r.spill(o.FlushEvery)
+	go r.writeLoop(o.FlushEvery)
 	return r, nil
 }
 
-// Invoke records that a client asks for an operation, before it does: Client, Kind, Stale, Key, Value, Condition and Transaction
-// count. Operations on several keys need Origin.Transactions.
-// The call must be given to Return once. An operation whose client died needs no Return.
+// Invoke records the invocation of an operation; call it before sending the request. It reads the
+// fields Client, Kind, Stale, Key, Value, Condition and Transaction. Multi-key operations need
+// Origin.Transactions. Pass the result to Return once, unless the client died.
 func (r *Recorder) Invoke(o history.Operation) Call {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	if r.ready() != nil {
+	if r.waitForSpace() != nil {
 		return Call{}
 	}
 	if o.Kind == history.Transact && !r.transactions {
@@ -140,22 +148,23 @@ func (r *Recorder) Invoke(o history.Operation) Call {
 	}
 	at := r.now()
 	id := r.calls.last + 1
-	if !r.took(history.AppendInvoke(r.buf, id, &o, at)) {
+	if !r.acceptEvent(history.AppendInvoke(r.buf, id, &o, at)) {
 		return Call{}
 	}
-	if r.kept != nil {
+	if r.builder != nil {
 		o.Line = r.lines
-		r.keep(r.kept.Invoke(id, &o, at))
+		r.failOnError(r.builder.Invoke(id, &o, at))
 	}
-	return Call{id: id, slot: r.calls.begin(), kind: o.Kind, condition: o.Condition.Kind, asked: o.Transaction}
+	return Call{id: id, slot: r.calls.begin(), kind: o.Kind, condition: o.Condition.Kind, transaction: o.Transaction}
 }
 
-// Return records the response, after the client got it: Outcome, Observed, HasObserved, Existed, Revision, KeyRevision and the
-// answer in Transaction count. Unknown is for a client that stops waiting without an answer.
+// Return records the result of an operation; call it after receiving the response. It reads the
+// fields Outcome, Observed, HasObserved, Existed, Revision, KeyRevision and the result in
+// Transaction. The outcome is Unknown if the client stopped waiting without a response.
 func (r *Recorder) Return(c Call, result history.Operation) error {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	if err := r.ready(); err != nil {
+	if err := r.waitForSpace(); err != nil {
 		return err
 	}
 	at := r.now()
@@ -163,20 +172,20 @@ func (r *Recorder) Return(c Call, result history.Operation) error {
 		return r.fail(fmt.Errorf("recorder: a return of operation %d, which is not under way", c.id))
 	}
 	result.Kind, result.Condition.Kind = c.kind, c.condition
-	if c.asked != nil && result.Transaction != nil {
-		result.Transaction = c.asked.Answer(result.Transaction)
+	if c.transaction != nil && result.Transaction != nil {
+		result.Transaction = c.transaction.Answer(result.Transaction)
 	}
-	if r.took(history.AppendReturn(r.buf, c.id, &result, at)) && r.kept != nil {
-		r.keep(r.kept.Return(c.id, &result, at))
+	if r.acceptEvent(history.AppendReturn(r.buf, c.id, &result, at)) && r.builder != nil {
+		r.failOnError(r.builder.Return(c.id, &result, at))
 	}
 	return r.err
 }
 
-// Name records what reports call a client. Each can be named once.
+// Name records the name by which reports refer to a client. Each client can be named once.
 func (r *Recorder) Name(client int32, name string) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	if r.ready() != nil {
+	if r.waitForSpace() != nil {
 		return
 	}
 	if _, there := r.named[client]; there {
@@ -184,91 +193,98 @@ func (r *Recorder) Name(client int32, name string) {
 		return
 	}
 	r.named[client] = struct{}{}
-	if r.took(history.AppendName(r.buf, client, name)) && r.kept != nil {
-		r.keep(r.kept.Name(client, name))
+	if r.acceptEvent(history.AppendName(r.buf, client, name)) && r.builder != nil {
+		r.failOnError(r.builder.Name(client, name))
 	}
 }
 
-// Fault records that something is done to the store from now on, until End. Node is empty if it concerns all.
+// Fault records the start of an injected fault, which lasts until End. node is empty if the fault
+// affects all nodes.
 func (r *Recorder) Fault(node, text string) Span {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	if r.ready() != nil {
+	if r.waitForSpace() != nil {
 		return 0
 	}
-	return r.begin(history.Mark{Kind: history.Fault, Node: node, Text: text})
+	return r.beginSpan(history.Mark{Kind: history.Fault, Node: node, Text: text})
 }
 
-// End records that a fault is over. Each can end once; one that does not lasts until the end of the run.
+// End records that a fault is over. Each fault can end once; without End it lasts until the end of
+// the run.
 func (r *Recorder) End(s Span) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	if r.ready() == nil {
-		r.end(s)
+	if r.waitForSpace() == nil {
+		r.endSpan(s)
 	}
 }
 
-// Leader records that a node leads from now on, and that the one before does no more. An empty node: nobody is known to lead.
+// Leader records that node is the leader from now on, and that the previous leader no longer is. An
+// empty node means that no leader is known.
 func (r *Recorder) Leader(node string) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	// Both events at once: while one waited for room another call could end the same leader.
-	if r.ready() != nil {
+	// Wait once for both events. Waiting between them would release mu, and another call could then
+	// end the same leader's span.
+	if r.waitForSpace() != nil {
 		return
 	}
-	r.end(r.leader)
+	r.endSpan(r.leader)
 	r.leader = 0
 	if node != "" && r.err == nil {
-		r.leader = r.begin(history.Mark{Kind: history.Leader, Node: node})
+		r.leader = r.beginSpan(history.Mark{Kind: history.Leader, Node: node})
 	}
 }
 
-// Note records anything else worth a line in a report. Node is empty if it concerns all.
+// Note records any other event that a report should show. node is empty if the note is about all
+// nodes.
 func (r *Recorder) Note(node, text string) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	if r.ready() != nil {
+	if r.waitForSpace() != nil {
 		return
 	}
 	at := r.now()
 	m := history.Mark{Kind: history.Note, Node: node, Text: text, From: at, To: at}
-	if r.took(history.AppendMark(r.buf, 0, &m)) && r.kept != nil {
-		r.keep(r.kept.Mark(0, m))
+	if r.acceptEvent(history.AppendMark(r.buf, 0, &m)) && r.builder != nil {
+		r.failOnError(r.builder.Mark(0, m))
 	}
 }
 
-// begin records a mark that lasts. mu is held, and the recorder is ready.
-func (r *Recorder) begin(m history.Mark) Span {
+// beginSpan records the start of a mark. The caller holds mu and has called waitForSpace.
+func (r *Recorder) beginSpan(m history.Mark) Span {
 	m.From, m.To = r.now(), history.Forever
 	r.marks++
-	r.open[Span(r.marks)] = struct{}{}
-	if r.took(history.AppendMark(r.buf, r.marks, &m)) && r.kept != nil {
-		r.keep(r.kept.Mark(r.marks, m))
+	r.openSpans[Span(r.marks)] = struct{}{}
+	if r.acceptEvent(history.AppendMark(r.buf, r.marks, &m)) && r.builder != nil {
+		r.failOnError(r.builder.Mark(r.marks, m))
 	}
 	return Span(r.marks)
 }
 
-// end records the end of a mark; 0 is none. mu is held, and the recorder is ready.
-func (r *Recorder) end(s Span) {
+// endSpan records the end of a mark, unless s is 0. The caller holds mu and has called
+// waitForSpace.
+func (r *Recorder) endSpan(s Span) {
 	if s == 0 {
 		return
 	}
-	if _, there := r.open[s]; !there {
+	if _, there := r.openSpans[s]; !there {
 		_ = r.fail(fmt.Errorf("recorder: the end of span %d, which is over or never began", s))
 		return
 	}
-	delete(r.open, s)
+	delete(r.openSpans, s)
 	at := r.now()
-	if r.took(history.AppendEnd(r.buf, uint64(s), at)) && r.kept != nil {
-		r.keep(r.kept.End(uint64(s), at))
+	if r.acceptEvent(history.AppendEnd(r.buf, uint64(s), at)) && r.builder != nil {
+		r.failOnError(r.builder.End(uint64(s), at))
 	}
 }
 
-// ready waits until there is room for an event, or tells why there will be none. mu is held, and not while it waits: all
-// that an event says of the recorder must be read afterwards.
-func (r *Recorder) ready() error {
+// waitForSpace blocks until the buffer has space for an event, or returns the error that ended the
+// recording. The caller holds mu. Waiting releases mu, so the caller must read the recorder's state
+// only afterwards.
+func (r *Recorder) waitForSpace() error {
 	for r.err == nil && !r.closed && len(r.buf) >= r.bufferBytes {
-		r.changed.Wait()
+		r.stateChanged.Wait()
 	}
 	if r.err == nil && r.closed {
 		return ErrRecorderClosed
@@ -276,12 +292,13 @@ func (r *Recorder) ready() error {
 	return r.err
 }
 
-// now returns the nanoseconds since the start. With mu held from here until the event is appended, the order of the file is
-// that of the times.
+// now returns the nanoseconds since the start. The caller holds mu until it has appended the event,
+// so that the file is ordered by time.
 func (r *Recorder) now() int64 { return int64(time.Since(r.start)) }
 
-// took takes the buffer with an event added, or the reason why it was not.
-func (r *Recorder) took(buf []byte, err error) bool {
+// acceptEvent takes the results of an encoder such as history.AppendInvoke. It adopts the extended
+// buffer, or fails the recording and returns false.
+func (r *Recorder) acceptEvent(buf []byte, err error) bool {
 	if err != nil {
 		_ = r.fail(fmt.Errorf("recorder: %w", err))
 		return false
@@ -290,37 +307,37 @@ func (r *Recorder) took(buf []byte, err error) bool {
 	r.lines++
 	r.buf = buf
 	if len(buf) >= r.bufferBytes/2 {
-		r.poke()
+		r.wakeWriter()
 	}
 	return true
 }
 
-// poke sees to it that what is in buf is written soon.
-func (r *Recorder) poke() {
+// wakeWriter makes writeLoop write the buffer soon.
+func (r *Recorder) wakeWriter() {
 	select {
 	case r.wake <- struct{}{}:
-	default: // it will be anyway
+	default: // a signal is pending already
 	}
 }
 
-// keep takes the builder's word on an event that the encoder had nothing against.
-func (r *Recorder) keep(err error) {
+// failOnError ends the recording if the builder rejects an event that the encoder accepted.
+func (r *Recorder) failOnError(err error) {
 	if err != nil {
 		_ = r.fail(fmt.Errorf("recorder: %w", err))
 	}
 }
 
-// fail ends the recording. mu is held.
+// fail ends the recording, and returns its first error. The caller holds mu.
 func (r *Recorder) fail(err error) error {
 	if r.err == nil {
 		r.err = err
 	}
-	r.changed.Broadcast()
+	r.stateChanged.Broadcast()
 	return r.err
 }
 
-// spill writes what callers recorded, now and then and when they ask for it, until Close.
-func (r *Recorder) spill(every time.Duration) {
+// writeLoop writes the buffer periodically and whenever it is woken, until Close.
+func (r *Recorder) writeLoop(every time.Duration) {
 	defer close(r.done)
 	ticker := time.NewTicker(every)
 	defer ticker.Stop()
@@ -329,15 +346,16 @@ func (r *Recorder) spill(every time.Duration) {
 		case <-ticker.C:
 		case <-r.wake:
 		case <-r.closing:
-			r.write()
+			r.writeBuffer()
 			return
 		}
-		r.write()
+		r.writeBuffer()
 	}
 }
 
-// write writes buf, while callers fill the other one. Only spill calls it.
-func (r *Recorder) write() {
+// writeBuffer swaps the buffers and writes the filled one without holding mu. Only writeLoop calls
+// it.
+func (r *Recorder) writeBuffer() {
 	r.mu.Lock()
 	full := r.buf
 	if len(full) == 0 {
@@ -345,8 +363,8 @@ func (r *Recorder) write() {
 		return
 	}
 	r.buf, r.spare = r.spare[:0], nil
-	r.changed.Broadcast()
-	failed := r.failed
+	r.stateChanged.Broadcast()
+	failed := r.writeFailed
 	r.mu.Unlock()
 
 	var err error
@@ -357,58 +375,58 @@ func (r *Recorder) write() {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	r.written += uint64(len(full))
-	if cap(full) <= 2*r.bufferBytes { // else a single event blew it up
+	if cap(full) <= 2*r.bufferBytes { // drop a buffer that one huge event enlarged
 		r.spare = full[:0]
 	}
 	if err != nil {
-		r.failed = true
+		r.writeFailed = true
 		_ = r.fail(fmt.Errorf("recorder: %w", err))
 	}
-	r.changed.Broadcast()
+	r.stateChanged.Broadcast()
 }
 
-// Flush waits until everything that was recorded before is written.
+// Flush blocks until all events recorded so far are written.
 func (r *Recorder) Flush() error {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	until := r.appended
-	for r.written < until && !r.failed {
-		r.poke()
-		r.changed.Wait()
+	for r.written < until && !r.writeFailed {
+		r.wakeWriter()
+		r.stateChanged.Wait()
 	}
 	return r.err
 }
 
-// Err returns the error that ended the recording, nil while there is none.
+// Err returns the error that ended the recording, or nil.
 func (r *Recorder) Err() error {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	return r.err
 }
 
-// Close writes what is left and ends the recording. Operations without a return have an unknown outcome. It returns the first
-// error of the recording, also when it is called again.
+// Close writes the remaining events and ends the recording. Operations without a return have an
+// unknown outcome. Close returns the first error of the recording, also when it is called again.
 func (r *Recorder) Close() error {
 	r.mu.Lock()
 	if !r.closed {
 		r.closed = true
 		close(r.closing)
-		r.changed.Broadcast()
+		r.stateChanged.Broadcast()
 	}
 	r.mu.Unlock()
 	<-r.done
 	return r.Err()
 }
 
-// openCalls are the operations under way. A call takes a slot and gives it back, so that there are as many as operations
-// were under way at once.
+// openCalls tracks the pending operations. Each takes a slot and frees it when it returns, so the
+// number of slots is the peak number of concurrent operations.
 type openCalls struct {
 	last  uint64   // id of the last operation
 	slots []uint64 // ids; 0 is free
 	free  []int32
 }
 
-// begin gives the next operation a slot. Its id is then last.
+// begin assigns the next id, c.last, and returns a slot for it.
 func (c *openCalls) begin() int32 {
 	c.last++
 	if n := len(c.free); n > 0 {
@@ -421,7 +439,7 @@ func (c *openCalls) begin() int32 {
 	return int32(len(c.slots) - 1)
 }
 
-// end frees the slot of a call that is under way.
+// end frees the slot of a call. It returns false if the call is not pending.
 func (c *openCalls) end(call Call) bool {
 	if call.id == 0 || int(call.slot) >= len(c.slots) || c.slots[call.slot] != call.id {
 		return false
@@ -431,12 +449,13 @@ func (c *openCalls) end(call Call) bool {
 	return true
 }
 
-// History returns what was recorded so far, as Read would return it from the file. It needs RecorderOptions.Keep.
+// History returns the history so far, as history.Read would return it from the file. It needs
+// RecorderOptions.Keep.
 func (r *Recorder) History() (*history.History, error) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	if r.kept == nil {
+	if r.builder == nil {
 		return nil, errors.New("recorder: the operations were not kept: RecorderOptions.Keep asks for it")
 	}
-	return r.kept.History(), r.err
+	return r.builder.History(), r.err
 }

@@ -56,8 +56,9 @@ func (c *cell) work(r *Recorder, client int32, more func(i int) bool) {
 	}
 }
 
-// requireRun says that a history may have come from a cell: revisions and values fit, and time does not run backwards. With
-// one key and every write numbered, that is linearizability, decided without the checker. It returns the number of returns.
+// requireRun says that a history may have come from a cell: revisions and values fit, and time does
+// not run backwards. With one key and every write numbered, that is linearizability, decided
+// without the checker. It returns the number of returns.
 func requireRun(t *testing.T, h *history.History) (returned int) {
 	t.Helper()
 	require.Equal(t, history.Contract, h.Origin.Revisions)
@@ -94,7 +95,8 @@ func requireRun(t *testing.T, h *history.History) (returned int) {
 	return returned
 }
 
-// requireRevisionsInRealTime: no operation has a smaller revision than one that had returned before it was invoked.
+// requireRevisionsInRealTime: no operation has a smaller revision than one that had returned before
+// it was invoked.
 func requireRevisionsInRealTime(t *testing.T, h *history.History) {
 	t.Helper()
 	byReturn := make([]*history.Operation, 0, len(h.Operations))
@@ -312,7 +314,8 @@ func TestEventsAreWrittenWithinTheInterval(t *testing.T) {
 	})
 }
 
-// A slow disk makes callers wait, and the memory stays bounded; then all goes on and nothing is lost.
+// A slow disk makes callers wait, and the memory stays bounded; then all goes on and nothing is
+// lost.
 func TestASlowDiskMakesCallersWait(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		var g gate
@@ -393,7 +396,8 @@ func TestAnErrorFreesThoseWhoWait(t *testing.T) {
 	})
 }
 
-// A disk that fails ends the recording. Everyone is told, nobody waits, and nothing is written behind the gap.
+// A disk that fails ends the recording. Everyone is told, nobody waits, and nothing is written
+// behind the gap.
 func TestAFailingDisk(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		var g gate
@@ -507,7 +511,8 @@ func TestBigAndSmallEventsAtOnce(t *testing.T) {
 	require.Equal(t, slices.Repeat([]int{rounds}, clients), next)
 }
 
-// A caller who breaks the rules ends the recording with an error; what was recorded before is in the file, and right.
+// A caller who breaks the rules ends the recording with an error; what was recorded before is in
+// the file, and right.
 func TestMisuseEndsTheRecording(t *testing.T) {
 	put := history.Operation{Kind: history.Put, Key: "a", Value: history.Of("x")}
 	done := history.Operation{Outcome: history.Done}
@@ -568,8 +573,8 @@ func TestARecorderThatCanNotStart(t *testing.T) {
 // victim is set to a file for the process that TestWhatAKilledProgramLeaves starts.
 const victim = "LOCKSTEP_TEST_RECORDER_FILE"
 
-// A program that is killed in the middle leaves a file that reads, and that is the beginning of a run: nobody in it observed
-// what nobody in it asked for.
+// A program that is killed in the middle leaves a file that reads, and that is the beginning of a
+// run: nobody in it observed what nobody in it asked for.
 func TestWhatAKilledProgramLeaves(t *testing.T) {
 	if name := os.Getenv(victim); name != "" {
 		recordForever(t, name)
@@ -623,7 +628,8 @@ func recordForever(t *testing.T, name string) {
 	})
 }
 
-// Operations on several keys need a header that allows for them. The result is recorded with the steps that it answers.
+// Operations on several keys need a header that allows for them. The result is recorded with the
+// steps that it answers.
 func TestRecorderKeepsTransactions(t *testing.T) {
 	read := history.Operation{Client: 1, Kind: history.Transact, Key: history.SeveralKeys, Transaction: &history.Transaction{
 		Kind: history.Steps, Then: []history.Step{{Kind: history.Get, Key: "a", End: "b"}}}}

@@ -11,8 +11,9 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// Histories on which revisions once misled the check, each with its right verdict at the beginning of its name. What is undecided there
-// has an order and must not be accused: which write had the revision that a condition asks for is not told.
+// Histories on which revisions once misled the check, each with its right verdict at the beginning
+// of its name. What is undecided there has an order and must not be accused: which write had the
+// revision that a condition asks for is not told.
 func TestRevisionsThatMisled(t *testing.T) {
 	files, err := filepath.Glob("testdata/revisions/*.jsonl")
 	require.NoError(t, err)

@@ -118,7 +118,8 @@ func prepare(h *history.History) (model.Key, model.Prepared, error) {
 	return spec, p, err
 }
 
-// linearizable tries all orders: the oracle of the tests. It takes nothing from the code under test.
+// linearizable tries all orders: the oracle of the tests. It takes nothing from the code under
+// test.
 func linearizable(spec model.Key, ops []model.Op) bool {
 	var try func(state model.State, used uint32) bool
 	try = func(state model.State, used uint32) bool {

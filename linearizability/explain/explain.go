@@ -1,45 +1,60 @@
-// Package explain says why a key is not linearizable: it finds a smallest set of operations that contradict each other, and
-// says in one sentence how.
+// Package explain turns a violation on one key into a minimal counterexample: it finds a smallest
+// set of operations that contradict each other, names the anomaly, and describes it in one
+// sentence.
 //
-// Key is all there is to call.
+// Call [Key]. reduce.go finds the set, using the small checker in sweep.go, and classify.go matches
+// the set against the known anomalies, most of which have a file of their own.
 //
 // # What a contradiction is
 //
-// Leaving a write out of a history makes up phantom reads, so a set of operations is judged together with the rest of the
-// key in its weakest form. Of an operation outside the set only what it may have written counts: its value may appear any
-// number of times or never, without regard to its condition, from the invocation of the first to the return of the last
-// write of that value outside the set. What it returned is forgotten. A set contradicts itself if no order explains its
-// results even so.
+// Simply removing a write from a history would turn the reads of its value into phantom reads. So a
+// set of operations is checked together with a weakened form of the key's other operations. Of an
+// operation outside the set, the result is ignored, and only the value that it may have written
+// counts. That value may appear any number of times or never, regardless of the write's condition,
+// between the first invocation and the last return of the writes of that value outside the set. A
+// set is contradictory if it has no linearization even with these "free writes".
 //
-// Every linearization of the key is one of that weaker history: take the set's operations in their order, and let each other
-// write appear where it stood. So a contradiction of the set is one of the key. And since a larger set is only harder to
-// satisfy, a set from which no single operation can be left out is minimal.
+// Every linearization of the key yields one of the weakened history: keep the operations of the set
+// in their order, and let every other write take effect at its old position. So if the set is
+// contradictory, the key is not linearizable. A larger set only adds constraints, so a set from
+// which no single operation can be removed is minimal.
 //
-// The operations returned are such a set, together with those that the sentence names besides: who wrote the value, and for
-// SplitBrain the results that alternate.
+// The returned operations are such a set, plus the others that the sentence mentions: the write of
+// a value and, for SplitBrain, the results that alternate.
 //
-// # Kinds
+// # Anomalies
 //
-// A result is what an operation says of the key: the value that a get returned, that a failed condition met, or that a
-// condition which held had to meet. A value is replaced when every write of it had returned, or one result had shown it if
-// it was written once, before another write or result of another value was invoked.
+// An operation observes a value if it is a get that returned the value, a write whose condition
+// failed and that reports the value, or a write whose condition held and required the value. A
+// value is overwritten once a write or an observation of another value is invoked after all writes
+// of the value have returned. For a value that was written only once, it is enough that an
+// observation of it has returned.
 //
-//   - Phantom: a result shows a value that nobody wrote, or that no writes together make in whatever order.
-//   - RefusedRead: it shows a value that cannot be had without a write that was refused or whose condition failed. A delete
-//     that was refused is such a write of the absent key.
-//   - FutureRead: it was returned before anybody asked to write its value.
-//   - DoubleCompareAndSet: two conditional writes succeeded on one predecessor, which was written once or not between them.
-//     One of them, or both, may have got no answer, if a result shows what it wrote.
-//   - ResurrectedDelete: a result shows a value, or that there is one, although after its last write and before the operation
-//     was invoked a delete was acknowledged, or a result showed the key deleted.
-//   - LostUpdate: a write was acknowledged, and either a later conditional write succeeded on the value before it, or two
-//     later results or more miss it, and nobody in the whole history ever saw it. A lost append needs one such result only.
-//   - SplitBrain: results alternate between two values (old, new, old after the new one was there), or two clients saw two
-//     values in opposite orders, or at once when nobody wrote either any more, or ignore each other's acknowledged writes.
-//   - StaleRead: a result shows a value that had been replaced before the operation was invoked, and none of the above.
-//   - RevisionMismatch: a result names a revision of its value under which nobody wrote it. Only under a contract.
-//   - Unorderable: anything else, such as a value that shows two appends in the opposite of their order. The sentence lists the
-//     operations, which precede which, and who wrote what they show.
+//   - Phantom: an operation observed a value that no client wrote, and that no concatenation of
+//     writes produces.
+//   - RefusedRead: an operation observed a value that requires a write that was refused or whose
+//     condition failed. A refused delete counts as a write of the absent value.
+//   - FutureRead: an operation observed a value and returned before any write of that value was
+//     invoked.
+//   - DoubleCompareAndSet: two conditional writes succeeded on the same value, which was written
+//     only once or not between them. One or both may have an unknown outcome, if a result shows
+//     what they wrote.
+//   - ResurrectedDelete: an operation observed a value, or that the key was present, although a
+//     delete was acknowledged or observed after the last write of the value and before the
+//     operation was invoked.
+//   - LostUpdate: a write was acknowledged, and then either a conditional write succeeded on the
+//     previous value, or at least two results miss the write and no operation in the history
+//     observed it. For an append one such result is enough.
+//   - SplitBrain: results alternate between two values (old, new, and old again); or two clients
+//     observed two values in opposite orders, or concurrently after all their writes had returned;
+//     or two clients ignore each other's acknowledged writes.
+//   - StaleRead: an operation observed a value that had been overwritten before the operation was
+//     invoked, and none of the above applies.
+//   - RevisionMismatch: a result reports its value with a revision at which that value was not
+//     written. This needs a revision contract.
+//   - Unorderable: anything else, such as a value that contains two appends in the opposite of
+//     their real-time order. The sentence lists the operations, their real-time order, and the
+//     writes of the values that they observed.
 package explain
 
 import (
@@ -50,31 +65,33 @@ import (
 	"github.com/lockstepdb/lockstep/linearizability/verdict"
 )
 
-// Key explains a violation of one key. p is the whole key; conflict is a set of indices into p.Ops that a tier found to
-// contradict each other, or nil if it only knows that the key does. h gives the names, and the refused operations that
-// p leaves out.
+// Key explains a violation on one key. p has all operations of the key. conflict is a set of
+// indices into p.Ops that a tier found contradictory, or nil if the tier only knows that the key is
+// not linearizable. h provides the names of clients, and the refused operations that p omits.
 //
-// The work is bounded by stepsMax and does not depend on the clock: when the bound is met, the smallest set found so far is
-// returned. Of a key that is no violation Key says that nothing was found, by the kind Unorderable. If spec has a contract on
-// revisions, a contradiction that holds without it is preferred, because it convinces without knowing the contract.
+// The work is bounded by stepsMax and does not depend on the clock. At the bound, Key returns the
+// smallest set found so far. If the key is in fact linearizable, Key returns an Unorderable
+// contradiction that says that no set was found. If spec has a revision contract, Key prefers a
+// contradiction that holds without the contract, because it convinces a reader who does not know
+// the contract.
 func Key(h *history.History, spec model.Key, p model.Prepared, conflict []int32) verdict.Contradiction {
-	conflict = known(conflict, len(p.Ops))
+	conflict = validIndices(conflict, len(p.Ops))
 	plain := spec
 	plain.Contract = false
-	k := newKey(h, plain, p)
-	set, ok := k.contradiction(conflict)
+	k := newExplainer(h, plain, p)
+	set, ok := k.findMinimalSet(conflict)
 	if !ok && spec.Contract {
-		k = newKey(h, spec, p)
-		set, ok = k.contradiction(conflict)
+		k = newExplainer(h, spec, p)
+		set, ok = k.findMinimalSet(conflict)
 	}
 	if !ok {
-		return k.unexplained(conflict)
+		return k.explainUnreduced(conflict)
 	}
-	return k.clearly(set)
+	return k.classifyUnambiguously(set)
 }
 
-// known returns the conflict in order, without what is not there.
-func known(conflict []int32, n int) []int32 {
+// validIndices returns the indices in conflict that are in [0, n), sorted and without duplicates.
+func validIndices(conflict []int32, n int) []int32 {
 	var set []int32
 	for _, i := range conflict {
 		if i >= 0 && int(i) < n {

@@ -12,7 +12,8 @@ import (
 	"github.com/lockstepdb/lockstep/linearizability/verdict"
 )
 
-// long makes a history of one key without a fault, by clients that overlap. Of values distinct values; 0: all distinct.
+// long makes a history of one key without a fault, by clients that overlap. Of values distinct
+// values; 0: all distinct.
 func long(n, clients, values int, unknownPercent int, seed uint64) *history.History {
 	r := rand.New(rand.NewPCG(seed, 1))
 	h := &history.History{}
@@ -41,7 +42,8 @@ func long(n, clients, values int, unknownPercent int, seed uint64) *history.Hist
 	return h
 }
 
-// staleAt makes a read in the middle return what was long overwritten: a value of which there is one write, near the start.
+// staleAt makes a read in the middle return what was long overwritten: a value of which there is
+// one write, near the start.
 func staleAt(h *history.History) {
 	old := put(90, -20, -10, "first")
 	old.Key = "k"
@@ -93,19 +95,20 @@ func TestBoundIsMet(t *testing.T) {
 	}
 	spec, p, err := prepare(h)
 	require.NoError(t, err)
-	k := newKey(h, spec, p)
+	k := newExplainer(h, spec, p)
 	got, _ := k.decide(everything(70), false, stepsMax)
 	require.Equal(t, undecided, got)
 
 	k.steps = 0
-	require.False(t, k.fails([]int32{0}))
-	c := k.unexplained(nil)
+	require.False(t, k.isContradictory([]int32{0}))
+	c := k.explainUnreduced(nil)
 	require.Equal(t, verdict.Unorderable, c.Kind)
 	require.Len(t, c.Operations, 70)
 	require.Contains(t, c.Sentence, "70 operations")
 }
 
-// A conflict that a tier gives is the place to start, even if it leaves the writers out, and a wrong one does no harm.
+// A conflict that a tier gives is the place to start, even if it leaves the writers out, and a
+// wrong one does no harm.
 func TestConflictIsAStart(t *testing.T) {
 	bad := keyOf("k", put(1, 0, 1, "v1"), put(2, 2, 3, "v2"), get(4, 4, 5, "v1"), put(5, 6, 7, "v5"), get(3, 8, 9, "v2"))
 	spec, p, err := prepare(bad)
@@ -195,6 +198,6 @@ func TestLensKeepsOddValuesApart(t *testing.T) {
 	h := keyOf("", put(1, 0, 1, "v1"), get(3, 4, 5, "\x00"))
 	spec, p, err := prepare(h)
 	require.NoError(t, err)
-	got, _ := newKey(h, spec, p).decide(everything(2), false, stepsMax)
+	got, _ := newExplainer(h, spec, p).decide(everything(2), false, stepsMax)
 	require.Equal(t, impossible, got)
 }

@@ -9,14 +9,16 @@ import (
 	"github.com/lockstepdb/lockstep/linearizability/verdict"
 )
 
-// who returns the client of an operation.
-func (k *key) who(i int32) string { return k.h.ClientName(k.ops[i].Client) }
+// clientName returns the name of the client of operation i.
+func (k *explainer) clientName(i int32) string { return k.h.ClientName(k.ops[i].Client) }
 
-// asked names an operation: "get by client 3".
-func (k *key) asked(i int32) string { return k.call(i) + " by " + k.who(i) }
+// describeCall returns an operation's request: "put v7 if it equals v3".
+func (k *explainer) describeOperation(i int32) string {
+	return k.describeCall(i) + " by " + k.clientName(i)
+}
 
-// call returns what was asked.
-func (k *key) call(i int32) string {
+// describeCall returns what was asked.
+func (k *explainer) describeCall(i int32) string {
 	o := k.ops[i]
 	if o.Kind != history.Put && o.Kind != history.Append && o.Kind != history.Delete {
 		return o.Call()
@@ -31,84 +33,86 @@ func (k *key) call(i int32) string {
 	return text + o.Condition.String()
 }
 
-// describeResult returns an operation with its result, for a sentence: "get by client 3 returned v7".
-func (k *key) describeResult(i int32) string {
+// describeResult returns an operation with its result, for a sentence: "get by client 3 returned
+// v7".
+func (k *explainer) describeResult(i int32) string {
 	o := k.ops[i]
 	switch {
 	case o.Outcome == history.Unknown:
-		return k.asked(i) + " got no answer"
+		return k.describeOperation(i) + " got no answer"
 	case o.Outcome == history.Refused:
-		return k.asked(i) + " was refused"
+		return k.describeOperation(i) + " was refused"
 	case o.Outcome == history.ConditionFailed && o.HasObserved:
-		return k.asked(i) + " failed and met " + k.text(o.Observed)
+		return k.describeOperation(i) + " failed and met " + k.text(o.Observed)
 	case o.Outcome == history.ConditionFailed:
-		return k.asked(i) + " failed"
+		return k.describeOperation(i) + " failed"
 	case o.Kind == history.Get:
-		return k.asked(i) + " returned " + k.text(o.Observed)
+		return k.describeOperation(i) + " returned " + k.text(o.Observed)
 	case o.Existed == history.No:
-		return k.asked(i) + " found no value"
+		return k.describeOperation(i) + " found no value"
 	case o.Existed == history.Yes:
-		return k.asked(i) + " found a value"
+		return k.describeOperation(i) + " found a value"
 	case o.Condition.Kind == history.Always:
-		return k.asked(i) + " was acknowledged"
+		return k.describeOperation(i) + " was acknowledged"
 	}
-	return k.asked(i) + " succeeded"
+	return k.describeOperation(i) + " succeeded"
 }
 
-// describeResultOn returns an operation with its result so that the sentence ends in the value that it met.
-func (k *key) describeResultOn(i int32, v history.Value) string {
+// describeResultOn is describeResult in a form that ends with v, the value that the operation
+// observed.
+func (k *explainer) describeResultOn(i int32, v history.Value) string {
 	o := k.ops[i]
 	if o.Outcome == history.Done && o.Kind != history.Get && o.Existed != history.No {
 		if v.Present {
-			return k.asked(i) + " succeeded on " + k.text(v)
+			return k.describeOperation(i) + " succeeded on " + k.text(v)
 		}
-		return k.asked(i) + " succeeded on an absent key"
+		return k.describeOperation(i) + " succeeded on an absent key"
 	}
 	if o.Outcome == history.ConditionFailed && !o.HasObserved {
-		return k.asked(i) + " failed and so met " + k.text(v)
+		return k.describeOperation(i) + " failed and so met " + k.text(v)
 	}
 	return k.describeResult(i)
 }
 
 // describeLaterResult is describeResultOn with a remark that the operation was invoked later.
-func (k *key) describeLaterResult(i int32, v history.Value) string {
-	asked := k.asked(i)
+func (k *explainer) describeLaterResult(i int32, v history.Value) string {
+	asked := k.describeOperation(i)
 	return asked + ", asked later," + strings.TrimPrefix(k.describeResultOn(i, v), asked)
 }
 
 // describeEffect returns a write or a read as a clause: "client 1 put v8", "client 2 read v8".
-func (k *key) describeEffect(i int32) string {
+func (k *explainer) describeEffect(i int32) string {
 	o := k.ops[i]
 	switch o.Kind {
 	case history.Put:
 		if o.Writes() {
-			return k.who(i) + " put " + k.text(o.Value)
+			return k.clientName(i) + " put " + k.text(o.Value)
 		}
 	case history.Delete:
 		if o.Writes() {
-			return k.who(i) + " deleted it"
+			return k.clientName(i) + " deleted it"
 		}
 	case history.Append:
 		if o.Writes() {
-			return k.who(i) + " appended " + k.text(o.Value)
+			return k.clientName(i) + " appended " + k.text(o.Value)
 		}
 	case history.Get:
-		return k.who(i) + " read " + k.text(o.Observed)
+		return k.clientName(i) + " read " + k.text(o.Observed)
 	}
-	if v, ok := k.met(i); ok {
-		return k.who(i) + " met " + k.text(v)
+	if v, ok := k.observedValue(i); ok {
+		return k.clientName(i) + " met " + k.text(v)
 	}
-	return k.asked(i)
+	return k.describeOperation(i)
 }
 
 // describeEarlierEffect is describeEffect in the past perfect: "client 1 had put v8".
-func (k *key) describeEarlierEffect(i int32) string {
-	who := k.who(i)
+func (k *explainer) describeEarlierEffect(i int32) string {
+	who := k.clientName(i)
 	return who + " had" + strings.TrimPrefix(k.describeEffect(i), who)
 }
 
-// describeOrigin says in brackets where a value comes from: " (put by client 1)".
-func (k *key) describeOrigin(v history.Value, from origin) string {
+// describeOrigin names the source of a value in parentheses: " (put by client 1)".
+func (k *explainer) describeOrigin(v history.Value, from origin) string {
 	if from.last < 0 {
 		if from.initial && k.spec.Initial.Present {
 			return " (there from the start)"
@@ -123,11 +127,13 @@ func (k *key) describeOrigin(v history.Value, from origin) string {
 	if o.Kind == history.Append && o.Value != v {
 		last = k.text(o.Value) + " " + last
 	}
-	return " (" + last + what + " by " + k.who(from.last) + ")"
+	return " (" + last + what + " by " + k.clientName(from.last) + ")"
 }
 
-// finding makes a contradiction of a sentence and its operations. Operations below 0 are left out.
-func (k *key) finding(kind verdict.Kind, sentence string, set ...int32) *verdict.Contradiction {
+// newContradiction returns a contradiction with the given sentence and operations. It ignores
+// negative indices, sorts the operations by invocation, and translates them to indices into the
+// history.
+func (k *explainer) newContradiction(kind verdict.Kind, sentence string, set ...int32) *verdict.Contradiction {
 	set = slices.DeleteFunc(slices.Clone(set), func(i int32) bool { return i < 0 })
 	slices.Sort(set)
 	set = slices.Compact(set)
@@ -139,8 +145,8 @@ func (k *key) finding(kind verdict.Kind, sentence string, set ...int32) *verdict
 	return &verdict.Contradiction{Kind: kind, Operations: operations, Sentence: k.describeKey() + sentence}
 }
 
-// describeKey names the key.
-func (k *key) describeKey() string {
+// describeKey returns the start of every sentence: "on key a, ".
+func (k *explainer) describeKey() string {
 	if len(k.ops) == 0 || k.ops[0].Key == "" {
 		return ""
 	}

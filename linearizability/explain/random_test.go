@@ -32,7 +32,8 @@ var shapes = []shape{
 	{name: "contract", operations: 9, clients: 4, values: 3, conditions: true, deletes: true, revisions: history.Contract},
 }
 
-// generate makes a linearizable history: operations take effect in their order at the middle of their times.
+// generate makes a linearizable history: operations take effect in their order at the middle of
+// their times.
 func (s shape) generate(r *rand.Rand) *history.History {
 	h := &history.History{Origin: history.Origin{Revisions: s.revisions}}
 	n := 2 + r.IntN(s.operations-1)
@@ -220,11 +221,12 @@ func count(t *testing.T, full int) int {
 	return full
 }
 
-// A sweep over all operations decides as all orders do, and one over some of them never rejects what they accept.
+// A sweep over all operations decides as all orders do, and one over some of them never rejects
+// what they accept.
 func TestSweepAgreesWithAllOrders(t *testing.T) {
 	each(t, count(t, 800), func(t *testing.T, r *rand.Rand, h *history.History, spec model.Key, p model.Prepared) {
 		want := linearizable(spec, p.Ops)
-		k := newKey(h, spec, p)
+		k := newExplainer(h, spec, p)
 		all := everything(len(p.Ops))
 		got, _ := k.decide(all, false, stepsMax)
 		require.Equal(t, want, got == possible, "all orders say %v, the sweep %v", want, got)
@@ -233,11 +235,11 @@ func TestSweepAgreesWithAllOrders(t *testing.T) {
 		}
 		for range 4 {
 			set := slices.DeleteFunc(slices.Clone(all), func(int32) bool { return r.IntN(3) == 0 })
-			fails := k.fails(set)
+			fails := k.isContradictory(set)
 			if want {
 				require.False(t, fails, "%v of a linearizable history", set)
 			}
-			if smaller := slices.DeleteFunc(slices.Clone(set), func(int32) bool { return r.IntN(3) == 0 }); k.fails(smaller) {
+			if smaller := slices.DeleteFunc(slices.Clone(set), func(int32) bool { return r.IntN(3) == 0 }); k.isContradictory(smaller) {
 				require.True(t, fails, "%v fails, but %v does not", smaller, set)
 			}
 		}
@@ -252,7 +254,8 @@ func everything(n int) []int32 {
 	return all
 }
 
-// What Key returns contradicts itself, is minimal and small, and the sentence names all its clients.
+// What Key returns contradicts itself, is minimal and small, and the sentence names all its
+// clients.
 func TestExplanations(t *testing.T) {
 	kinds := map[string]int{}
 	each(t, count(t, 800), func(t *testing.T, r *rand.Rand, h *history.History, spec model.Key, p model.Prepared) {
@@ -286,15 +289,15 @@ func TestExplanations(t *testing.T) {
 func minimalSet(t *testing.T, h *history.History, spec model.Key, p model.Prepared) {
 	plain := spec
 	plain.Contract = false
-	k := newKey(h, plain, p)
-	set, ok := k.contradiction(nil)
+	k := newExplainer(h, plain, p)
+	set, ok := k.findMinimalSet(nil)
 	if !ok {
-		k = newKey(h, spec, p)
-		set, ok = k.contradiction(nil)
+		k = newExplainer(h, spec, p)
+		set, ok = k.findMinimalSet(nil)
 	}
 	require.True(t, ok)
-	require.True(t, k.fails(set))
+	require.True(t, k.isContradictory(set))
 	for n := range set {
-		require.False(t, k.fails(slices.Concat(set[:n], set[n+1:])), "%v without number %d", set, n)
+		require.False(t, k.isContradictory(slices.Concat(set[:n], set[n+1:])), "%v without number %d", set, n)
 	}
 }

@@ -13,69 +13,76 @@ import (
 const (
 	// stepsMax bounds the explanation of one key, in steps of the model: about a second.
 	stepsMax = 4_000_000
-	// wholeStepsMax bounds one sweep over the whole key.
+	// wholeStepsMax bounds one sweep over all operations of the key.
 	wholeStepsMax = 1_500_000
-	// setStepsMax bounds one sweep over a set that is to be made smaller.
+	// setStepsMax bounds one sweep over a candidate set.
 	setStepsMax = 60_000
-	// windowStepsEach is added to that for each operation of a window.
+	// windowStepsEach is added to setStepsMax for each operation of a window: see findWindow.
 	windowStepsEach = 40
-	// searchStepsMax bounds one search over the beginning of a key.
+	// searchStepsMax bounds one search over a prefix of the key's history.
 	searchStepsMax = 200_000
-	// searchOperationsMax is the longest key that is searched, a dozen times.
+	// searchOperationsMax is the most operations for which findSetBySearch runs. Its bisection then
+	// takes about a dozen searches.
 	searchOperationsMax = 4_000
-	// exactOperationsMax is the largest set of which all subsets are tried, the smallest first.
+	// exactOperationsMax is the size of the largest set whose subsets are all tried, the smallest
+	// first.
 	exactOperationsMax = 28
-	// exactStepsMax bounds that.
+	// exactStepsMax bounds that enumeration of subsets.
 	exactStepsMax = 800_000
 )
 
-// key is a key to be explained.
-type key struct {
-	h       *history.History
-	spec    model.Key
-	ops     []model.Op
-	index   []int32
-	sources sources
-	steps   int64 // left of stepsMax
-	// cut is where the key becomes impossible: writes that were under way then may have taken effect or not, if so with their
-	// result, and later operations do not count. Forever, if it is not known.
+// explainer holds the state of the explanation of one key. Operations are identified by their index
+// in ops.
+type explainer struct {
+	h    *history.History
+	spec model.Key
+	ops  []model.Op
+	// maps indices of ops to indices of h.Operations
+	index  []int32
+	writes writeIndex
+	steps  int64 // how many of stepsMax remain
+	// cut is the time at which the history stops being linearizable, or Forever if that is not
+	// known. Later operations are ignored. A write that is pending at the cut may or may not have
+	// taken effect; if it has, its result counts.
 	cut int64
-	// culprit is the operation that returned there, or -1.
+	// culprit is the operation that returned at the cut, or -1.
 	culprit int32
-	texts   map[history.Value]string // of values that would look like others
+	texts   map[history.Value]string // replaces the texts of values that would print alike
 }
 
-func newKey(h *history.History, spec model.Key, p model.Prepared) *key {
-	return &key{
-		h: h, spec: spec, ops: p.Ops, index: p.Index, sources: newSources(p.Ops),
+func newExplainer(h *history.History, spec model.Key, p model.Prepared) *explainer {
+	return &explainer{
+		h: h, spec: spec, ops: p.Ops, index: p.Index, writes: newWriteIndex(p.Ops),
 		steps: stepsMax, cut: history.Forever, culprit: -1,
 	}
 }
 
-// contradiction returns a minimal set that contradicts itself.
-func (k *key) contradiction(conflict []int32) ([]int32, bool) {
+// findMinimalSet returns a minimal contradictory set. It starts from the tier's conflict if that is
+// contradictory, and otherwise from the first set that a sweep, the zones or a search finds.
+func (k *explainer) findMinimalSet(conflict []int32) ([]int32, bool) {
 	for _, set := range [][]int32{conflict, k.withWriters(conflict)} {
-		if len(set) > 0 && k.fails(set) {
-			return k.smallest(set), true
+		if len(set) > 0 && k.isContradictory(set) {
+			return k.minimize(set), true
 		}
 	}
-	if k.locate() {
-		if set, ok := k.window(); ok {
-			return k.smallest(set), true
+	if k.findCut() {
+		if set, ok := k.findWindow(); ok {
+			return k.minimize(set), true
 		}
 	}
-	if set := k.zoneConflict(); len(set) > 0 && k.fails(set) {
-		return k.smallest(set), true
+	if set := k.zoneConflict(); len(set) > 0 && k.isContradictory(set) {
+		return k.minimize(set), true
 	}
-	return k.searched()
+	return k.findSetBySearch()
 }
 
-// withWriters returns the set together with all writes of the values that it shows, if that is not too many.
-func (k *key) withWriters(set []int32) []int32 {
+// withWriters returns the set together with the writes of the values that it observes, up to a
+// limit.
+func (k *explainer) withWriters(set []int32) []int32 {
 	all := slices.Clone(set)
 	for _, i := range set {
-		if v, ok := k.met(i); ok && len(all) < exactOperationsMax {
-			w := k.sources.of(v).byInvoke
+		if v, ok := k.observedValue(i); ok && len(all) < exactOperationsMax {
+			w := k.writes.of(v).byInvoke
 			all = append(all, w[:min(len(w), exactOperationsMax)]...)
 		}
 	}
@@ -83,26 +90,28 @@ func (k *key) withWriters(set []int32) []int32 {
 	return slices.Compact(all)
 }
 
-// fails says that the set contradicts itself. False means possible or not known.
-func (k *key) fails(set []int32) bool {
+// isContradictory reports whether the set is known to be contradictory. It returns false if the set
+// has a linearization, or if the budget ran out.
+func (k *explainer) isContradictory(set []int32) bool {
 	got, _ := k.decide(set, false, setStepsMax)
 	return got == impossible
 }
 
-// decide sweeps over a set. With loose, members of unknown outcome count as free effects.
-func (k *key) decide(set []int32, loose bool, budget int64) (answer, int32) {
+// decide sweeps over a set, and if the set is impossible also returns the operation at whose return
+// that shows. With loose, operations of unknown outcome in the set are treated as free writes.
+func (k *explainer) decide(set []int32, loose bool, budget int64) (answer, int32) {
 	if k.steps <= 0 {
 		return undecided, -1
 	}
 	budget = min(budget, k.steps)
 	left := budget - int64(len(set))/4
-	members, at, l := k.members(set, loose)
+	members, at, l := k.sweepOperations(set, loose)
 	outside := set
 	if loose {
 		outside = at
 	}
-	s := sweep{spec: k.spec, lens: l, steps: &left}
-	got, i := s.run(members, k.frees(outside, l))
+	s := sweep{spec: k.spec, projection: l, steps: &left}
+	got, i := s.run(members, k.freeWrites(outside, l))
 	k.steps -= budget - left
 	if got != impossible {
 		return got, -1
@@ -110,19 +119,20 @@ func (k *key) decide(set []int32, loose bool, budget int64) (answer, int32) {
 	return impossible, at[i]
 }
 
-// members returns the operations of a set as a sweep takes them, with their indices, and the lens for them.
-func (k *key) members(set []int32, loose bool) ([]member, []int32, *lens) {
-	l := newLens(k.spec.Contract, k.sources.appends)
-	members := make([]member, 0, len(set))
+// sweepOperations returns the operations of a set in the form that a sweep takes, their indices,
+// and their projection.
+func (k *explainer) sweepOperations(set []int32, loose bool) ([]sweepOperation, []int32, *projection) {
+	l := newProjection(k.spec.Contract, k.writes.appends)
+	members := make([]sweepOperation, 0, len(set))
 	at := make([]int32, 0, len(set))
 	for _, i := range set {
-		m := member{op: k.ops[i]}
-		m.once = end(m.op) > k.cut || m.op.Outcome == history.Unknown
-		if m.op.Invoke > k.cut || m.once && (loose || !m.op.Writes()) {
+		m := sweepOperation{op: k.ops[i]}
+		m.optional = returnTime(m.op) > k.cut || m.op.Outcome == history.Unknown
+		if m.op.Invoke > k.cut || m.optional && (loose || !m.op.Writes()) {
 			continue
 		}
-		until := end(m.op)
-		if m.once {
+		until := returnTime(m.op)
+		if m.optional {
 			until = history.Forever
 		}
 		l.add(m.op, until)
@@ -130,23 +140,23 @@ func (k *key) members(set []int32, loose bool) ([]member, []int32, *lens) {
 	}
 	l.finish()
 	for j := range members {
-		if m := &members[j]; m.once {
-			m.until = l.matters(m.op)
+		if m := &members[j]; m.optional {
+			m.until = l.relevantUntil(m.op)
 		}
 	}
 	return members, at, l
 }
 
-// relaxed returns a write as if its outcome were unknown.
-func relaxed(o model.Op) model.Op {
+// asUnknown returns a copy of a write whose outcome is unknown.
+func asUnknown(o model.Op) model.Op {
 	c := *o.Operation
 	c.Outcome, c.Return, c.Existed = history.Unknown, history.Forever, history.NotSaid
 	o.Operation = &c
 	return o
 }
 
-// locate finds the moment at which the key becomes impossible.
-func (k *key) locate() bool {
+// findCut sweeps over all operations to set k.cut and k.culprit, and reports whether it succeeded.
+func (k *explainer) findCut() bool {
 	all := make([]int32, len(k.ops))
 	for i := range all {
 		all[i] = int32(i)
@@ -154,7 +164,7 @@ func (k *key) locate() bool {
 	for _, loose := range []bool{false, true} {
 		switch got, culprit := k.decide(all, loose, wholeStepsMax); got {
 		case impossible:
-			k.culprit, k.cut = culprit, end(k.ops[culprit])
+			k.culprit, k.cut = culprit, returnTime(k.ops[culprit])
 			return true
 		case possible:
 			return false
@@ -163,13 +173,14 @@ func (k *key) locate() bool {
 	return false
 }
 
-// window returns a set that contradicts itself: the operations that returned last before the cut, as few as twice a power of
-// two, together with what was under way then.
-func (k *key) window() ([]int32, bool) {
-	before := k.returned()
+// findWindow returns a contradictory set that consists of the last n operations that returned up to
+// the cut and, if necessary, the writes that were pending then. It doubles n until the set is
+// contradictory.
+func (k *explainer) findWindow() ([]int32, bool) {
+	before := k.returnedBeforeCut()
 	var under []int32
 	for i, o := range k.ops {
-		if o.Writes() && o.Invoke <= k.cut && end(o) > k.cut {
+		if o.Writes() && o.Invoke <= k.cut && returnTime(o) > k.cut {
 			under = append(under, int32(i))
 		}
 	}
@@ -191,11 +202,12 @@ func (k *key) window() ([]int32, bool) {
 	}
 }
 
-// returned returns the operations that had returned at the cut, by return; the culprit is the last.
-func (k *key) returned() []int32 {
+// returnedBeforeCut returns the operations that had returned at the cut, sorted by return, with the
+// culprit last.
+func (k *explainer) returnedBeforeCut() []int32 {
 	var before []int32
 	for i, o := range k.ops {
-		if end(o) <= k.cut && o.Outcome != history.Unknown {
+		if returnTime(o) <= k.cut && o.Outcome != history.Unknown {
 			before = append(before, int32(i))
 		}
 	}
@@ -203,9 +215,9 @@ func (k *key) returned() []int32 {
 		switch {
 		case a == b:
 			return 0
-		case a == k.culprit || end(k.ops[a]) > end(k.ops[b]):
+		case a == k.culprit || returnTime(k.ops[a]) > returnTime(k.ops[b]):
 			return 1
-		case b == k.culprit || end(k.ops[a]) < end(k.ops[b]):
+		case b == k.culprit || returnTime(k.ops[a]) < returnTime(k.ops[b]):
 			return -1
 		}
 		return int(a - b)
@@ -213,26 +225,26 @@ func (k *key) returned() []int32 {
 	return before
 }
 
-// zoneConflict asks the zones for a set, where they apply.
-func (k *key) zoneConflict() []int32 {
+// zoneConflict returns the conflict that package zones finds, if that tier applies.
+func (k *explainer) zoneConflict() []int32 {
 	r := zones.Check(k.spec, k.ops, false)
 	if !r.Applies || r.Linearizable {
 		return nil
 	}
-	return known(r.Conflict, len(k.ops))
+	return validIndices(r.Conflict, len(k.ops))
 }
 
-// searched is for keys with too much going on at once for a sweep: it cuts the key where a search finds it impossible, and
-// leaves out what it can. The set may stay large.
-func (k *key) searched() ([]int32, bool) {
+// findSetBySearch is the fallback for keys with too much concurrency for a sweep. It finds the cut
+// by bisection with package search, and then removes what it can. The set may remain large.
+func (k *explainer) findSetBySearch() ([]int32, bool) {
 	if len(k.ops) > searchOperationsMax {
 		return nil, false
 	}
-	ends := k.returned()
+	ends := k.returnedBeforeCut()
 	low, high := 0, len(ends)
 	for low < high {
 		middle := (low + high) / 2
-		ops, _ := k.until(end(k.ops[ends[middle]]))
+		ops, _ := k.prefixUntil(returnTime(k.ops[ends[middle]]))
 		if search.Check(k.spec, ops, search.Budget{Steps: searchStepsMax}, false).Verdict == verdict.Violation {
 			high = middle
 		} else {
@@ -242,33 +254,35 @@ func (k *key) searched() ([]int32, bool) {
 	if low == len(ends) {
 		return nil, false
 	}
-	k.culprit, k.cut = ends[low], end(k.ops[ends[low]])
-	if set, ok := k.window(); ok {
-		return k.smallest(set), true
+	k.culprit, k.cut = ends[low], returnTime(k.ops[ends[low]])
+	if set, ok := k.findWindow(); ok {
+		return k.minimize(set), true
 	}
-	_, set := k.until(k.cut)
+	_, set := k.prefixUntil(k.cut)
 	return set, true
 }
 
-// until returns the key as far as it went at a time.
-func (k *key) until(cut int64) ([]model.Op, []int32) {
+// prefixUntil returns the key's history up to a time, and the indices of its operations. Writes
+// that are pending then become unknown, and pending reads are dropped.
+func (k *explainer) prefixUntil(cut int64) ([]model.Op, []int32) {
 	var ops []model.Op
 	var at []int32
 	for i, o := range k.ops {
-		late := end(o) > cut
+		late := returnTime(o) > cut
 		if o.Invoke > cut || late && !o.Writes() {
 			continue
 		}
 		if late {
-			o = relaxed(o)
+			o = asUnknown(o)
 		}
 		ops, at = append(ops, o), append(at, int32(i))
 	}
 	return ops, at
 }
 
-// smallest returns a minimal subset of a set that contradicts itself, and one of the fewest operations if the set is small.
-func (k *key) smallest(set []int32) []int32 {
+// minimize returns a minimal contradictory subset of a contradictory set. For a small set it
+// returns a subset with the fewest operations.
+func (k *explainer) minimize(set []int32) []int32 {
 	if len(set) > exactOperationsMax {
 		set = k.shrink(set)
 	}
@@ -277,7 +291,7 @@ func (k *key) smallest(set []int32) []int32 {
 	}
 	reserve := k.steps - exactStepsMax
 	for size := 1; size < len(set); size++ {
-		if found := k.ofSize(k.preferred(set), size, reserve); found != nil {
+		if found := k.findSubsetOfSize(k.sortByPreference(set), size, reserve); found != nil {
 			return found
 		}
 		if k.steps <= reserve {
@@ -287,14 +301,15 @@ func (k *key) smallest(set []int32) []int32 {
 	return k.shrink(set)
 }
 
-// preferred orders a set for being tried: acknowledged writes first, because they explain best.
-func (k *key) preferred(set []int32) []int32 {
+// sortByPreference orders a set by rank for the enumeration of subsets: the culprit first, then
+// acknowledged writes, which make the clearest explanations.
+func (k *explainer) sortByPreference(set []int32) []int32 {
 	order := slices.Clone(set)
 	slices.SortStableFunc(order, func(a, b int32) int { return k.rank(a) - k.rank(b) })
 	return order
 }
 
-func (k *key) rank(i int32) int {
+func (k *explainer) rank(i int32) int {
 	switch o := k.ops[i]; {
 	case i == k.culprit:
 		return 0
@@ -306,8 +321,9 @@ func (k *key) rank(i int32) int {
 	return 2
 }
 
-// ofSize returns the first subset of a size that contradicts itself, in lexical order of the preference.
-func (k *key) ofSize(order []int32, size int, reserve int64) []int32 {
+// findSubsetOfSize returns the lexicographically first contradictory subset of order that has the
+// given size. It gives up when only reserve steps remain.
+func (k *explainer) findSubsetOfSize(order []int32, size int, reserve int64) []int32 {
 	pick := make([]int, size)
 	for i := range pick {
 		pick[i] = i
@@ -315,24 +331,25 @@ func (k *key) ofSize(order []int32, size int, reserve int64) []int32 {
 	set := make([]int32, size)
 	for k.steps > reserve {
 		if k.culprit >= 0 && order[0] == k.culprit && pick[0] != 0 {
-			return nil // without the operation that returned at the cut nothing is impossible yet
+			return nil // every contradictory subset contains the culprit
 		}
 		for i, at := range pick {
 			set[i] = order[at]
 		}
 		slices.Sort(set)
-		if k.steps -= 8; k.fails(set) {
+		if k.steps -= 8; k.isContradictory(set) {
 			return set
 		}
-		if !next(pick, len(order)) {
+		if !nextCombination(pick, len(order)) {
 			return nil
 		}
 	}
 	return nil
 }
 
-// next moves to the next combination of n in lexical order.
-func next(pick []int, n int) bool {
+// nextCombination advances pick to the lexicographically next combination of indices below n. It
+// returns false after the last.
+func nextCombination(pick []int, n int) bool {
 	for i := len(pick) - 1; i >= 0; i-- {
 		if pick[i] < n-len(pick)+i {
 			pick[i]++
@@ -345,15 +362,16 @@ func next(pick []int, n int) bool {
 	return false
 }
 
-// shrink returns a minimal subset by delta debugging: Zeller and Hildebrandt, "Simplifying and Isolating Failure-Inducing
-// Input" (2002), figure 5, with complements only. When the steps end it returns what it has.
-func (k *key) shrink(set []int32) []int32 {
+// shrink returns a minimal subset by delta debugging: Zeller and Hildebrandt, "Simplifying and
+// Isolating Failure-Inducing Input" (2002), figure 5, with complements only. If the steps run out,
+// it returns the smallest set so far.
+func (k *explainer) shrink(set []int32) []int32 {
 	for parts := 2; len(set) > 1 && k.steps > 0; {
 		size := (len(set) + parts - 1) / parts
 		smaller := []int32(nil)
 		for from := 0; from < len(set) && smaller == nil; from += size {
 			rest := slices.Concat(set[:from], set[min(from+size, len(set)):])
-			if k.fails(rest) {
+			if k.isContradictory(rest) {
 				smaller = rest
 			}
 		}

@@ -9,7 +9,7 @@ import (
 	"github.com/lockstepdb/lockstep/linearizability/model"
 )
 
-// answer is what a sweep finds out.
+// answer is the result of a sweep: whether a set of operations has a linearization.
 type answer uint8
 
 const (
@@ -18,76 +18,83 @@ const (
 	impossible
 )
 
-// pendingMax bounds how many operations of a set may be under way at once; a set with more is undecided.
+// pendingMax bounds how many operations of a set may be pending at once. A set with more is
+// undecided.
 const pendingMax = 64
 
-// sweep decides a set of operations by going through its invocations and returns in order of time, with all states that the
-// key may be in and, for each, which of the pending operations have taken effect. An operation takes effect at the latest
-// when it returns: this is the just-in-time linearization of Lowe, "Testing for linearizability" (2017), section 4, done
-// breadth first, so that the moment at which no state is left is where the set becomes impossible.
+// sweep checks a set of operations by processing its invocations and returns in the order of time.
+// It maintains all possible configurations: a state of the key, and which of the pending operations
+// have taken effect. An operation takes effect at the latest when it returns.
+//
+// This is the just-in-time linearization of Lowe, "Testing for linearizability" (2017), section 4,
+// done breadth first. So the time at which no configuration remains is exactly where the history
+// stops being linearizable.
 type sweep struct {
-	spec      model.Key
-	lens      *lens
-	slots     [pendingMax]model.Op
-	pending   uint64 // slots in use
-	observers uint64 // slots whose operation changes nothing
-	free      []free // those that may appear now
-	configs   []config
-	spare     []config
-	stack     []config
-	visited   map[config]struct{}
-	steps     *int64 // left
+	spec       model.Key
+	projection *projection
+	slots      [pendingMax]model.Op
+	pending    uint64      // slots in use
+	reads      uint64      // slots whose operation changes nothing
+	free       []freeWrite // the free writes that may happen at the current time
+	configs    []config
+	spare      []config
+	stack      []config
+	visited    map[config]struct{}
+	steps      *int64 // the remaining budget
 }
 
-// config is one way in which the key may have come to where the sweep is.
+// config is one possible configuration at the sweep's current time.
 type config struct {
 	state   model.State
 	applied uint64 // pending slots that have taken effect
 }
 
-// event is something that a sweep does at a time, in the order of the phases: operations that touch are concurrent, and what
-// stops to matter with the last return still matters to it.
+// event is one step of a sweep. Events at the same time are ordered by phase, so that operations
+// whose intervals touch are concurrent, and an operation that retires at the time of a return can
+// still affect that return.
 type event struct {
 	at    int64
 	phase phase
-	op    int32 // of the set, or an index of a free effect
+	op    int32 // index of an operation or, for appears and disappears, of a free write
 }
 
 type phase uint8
 
 const (
 	invokes    phase = iota
-	appears          // a free effect begins
-	disappears       // a free effect ends
+	appears          // a free write becomes possible
+	disappears       // a free write stops being possible
 	returns
-	retires // an operation of unknown outcome matters no more
+	retires // an optional operation can no longer affect any result
 )
 
-// member is an operation of the set as a sweep takes it.
-type member struct {
-	op    model.Op
-	once  bool // may take effect once or never
+// sweepOperation is an operation of the set, with the sweep's bookkeeping.
+type sweepOperation struct {
+	op       model.Op
+	optional bool // the operation may take effect once or never
+	// when an optional operation retires
 	until int64
 	slot  int8
 }
 
-// run returns whether the set is possible, and if not the index of the member that completes the contradiction.
-func (s *sweep) run(members []member, frees []free) (answer, int) {
+// run reports whether the set has a linearization. If not, it also returns the index of the
+// operation whose return completes the contradiction.
+func (s *sweep) run(members []sweepOperation, frees []freeWrite) (answer, int) {
 	s.visited = map[config]struct{}{}
-	s.configs = append(s.configs[:0], config{state: s.lens.see(s.spec.Start())})
+	s.configs = append(s.configs[:0], config{state: s.projection.project(s.spec.Start())})
 	for _, e := range schedule(members, frees) {
 		switch e.phase {
 		case appears:
 			s.free = append(s.free, frees[e.op])
 		case disappears:
 			s.expand(-1)
-			s.free = slices.DeleteFunc(s.free, func(f free) bool { return f == frees[e.op] })
+			s.free = slices.DeleteFunc(s.free, func(f freeWrite) bool { return f == frees[e.op] })
 		case invokes:
 			if !s.admit(&members[e.op]) {
 				return undecided, 0
 			}
 		case retires, returns:
-			s.leave(&members[e.op])
+			s.complete(&members[e.op])
 			if len(s.configs) == 0 && *s.steps > 0 {
 				return impossible, int(e.op)
 			}
@@ -100,20 +107,20 @@ func (s *sweep) run(members []member, frees []free) (answer, int) {
 }
 
 // schedule returns the events up to the last return, in order.
-func schedule(members []member, frees []free) []event {
+func schedule(members []sweepOperation, frees []freeWrite) []event {
 	events := make([]event, 0, 2*(len(members)+len(frees)))
 	last := never
 	for i, m := range members {
-		if m.once && m.until < m.op.Invoke {
+		if m.optional && m.until < m.op.Invoke {
 			continue
 		}
 		events = append(events, event{at: m.op.Invoke, phase: invokes, op: int32(i)})
-		if m.once {
+		if m.optional {
 			events = append(events, event{at: m.until, phase: retires, op: int32(i)})
 			continue
 		}
-		events = append(events, event{at: end(m.op), phase: returns, op: int32(i)})
-		last = max(last, end(m.op))
+		events = append(events, event{at: returnTime(m.op), phase: returns, op: int32(i)})
+		last = max(last, returnTime(m.op))
 	}
 	for i, f := range frees {
 		events = append(events, event{at: f.from, phase: appears, op: int32(i)}, event{at: f.until, phase: disappears, op: int32(i)})
@@ -129,8 +136,8 @@ func schedule(members []member, frees []free) []event {
 	return nil
 }
 
-// admit gives an invoked operation a slot.
-func (s *sweep) admit(m *member) bool {
+// admit gives an invoked operation a slot. It returns false if none is free.
+func (s *sweep) admit(m *sweepOperation) bool {
 	slot := bits.TrailingZeros64(^s.pending)
 	if slot >= pendingMax {
 		return false
@@ -138,24 +145,25 @@ func (s *sweep) admit(m *member) bool {
 	m.slot = int8(slot)
 	s.slots[slot] = m.op
 	s.pending |= 1 << slot
-	if !m.once && !m.op.Writes() && !s.spec.Contract {
-		s.observers |= 1 << slot
+	if !m.optional && !m.op.Writes() && !s.spec.Contract {
+		s.reads |= 1 << slot
 		for i := range s.configs {
-			s.configs[i] = s.settle(s.configs[i])
+			s.configs[i] = s.applyReads(s.configs[i])
 		}
 	}
 	return true
 }
 
-// leave ends an operation: one that returned must have taken effect.
-func (s *sweep) leave(m *member) {
+// complete frees an operation's slot. Unless the operation is optional, only the configurations in
+// which it has taken effect remain.
+func (s *sweep) complete(m *sweepOperation) {
 	bit := uint64(1) << m.slot
-	if !m.once {
+	if !m.optional {
 		s.expand(int(m.slot))
 	}
 	s.pending &^= bit
-	s.observers &^= bit
-	s.forget()
+	s.reads &^= bit
+	s.clearVisited()
 	kept := s.configs[:0]
 	for _, c := range s.configs {
 		c.applied &^= bit
@@ -167,8 +175,9 @@ func (s *sweep) leave(m *member) {
 	s.configs = kept
 }
 
-// forget empties visited. A map that grew large once would be slow to clear for ever.
-func (s *sweep) forget() {
+// clearVisited empties s.visited. It replaces a large map, which would otherwise be slow to clear
+// every time.
+func (s *sweep) clearVisited() {
 	const large = 1024
 	if len(s.visited) > large {
 		s.visited = map[config]struct{}{}
@@ -176,14 +185,15 @@ func (s *sweep) forget() {
 	clear(s.visited)
 }
 
-// expand lets pending operations and free effects happen in all ways. With a slot, what remains is where its operation has
-// taken effect, and nothing happens after that; without (-1), all that can be reached remains.
+// expand applies pending operations and free writes in all possible orders. If target is a slot, it
+// keeps the configurations in which that operation has just taken effect, and does not go beyond
+// them. If target is -1, it keeps all reachable configurations.
 func (s *sweep) expand(target int) {
 	var bit uint64
 	if target >= 0 {
 		bit = 1 << target
 	}
-	s.forget()
+	s.clearVisited()
 	out := s.spare[:0]
 	s.stack = s.stack[:0]
 	reach := func(c config) {
@@ -204,13 +214,14 @@ func (s *sweep) expand(target int) {
 	for len(s.stack) > 0 && *s.steps > 0 {
 		c := s.stack[len(s.stack)-1]
 		s.stack = s.stack[:len(s.stack)-1]
-		s.branch(c, reach)
+		s.visitSuccessors(c, reach)
 	}
 	s.spare, s.configs = s.configs, out
 }
 
-// branch calls reach with everything that may happen next.
-func (s *sweep) branch(c config, reach func(config)) {
+// visitSuccessors calls reach with each configuration that one operation or free write leads to
+// from c.
+func (s *sweep) visitSuccessors(c config, reach func(config)) {
 	for rest := s.pending &^ c.applied; rest != 0; rest &= rest - 1 {
 		slot := bits.TrailingZeros64(rest)
 		*s.steps--
@@ -218,19 +229,20 @@ func (s *sweep) branch(c config, reach func(config)) {
 		if !ok || s.slots[slot].Outcome == history.Unknown && next == c.state {
 			continue
 		}
-		reach(s.settle(config{s.lens.see(next), c.applied | 1<<slot}))
+		reach(s.applyReads(config{s.projection.project(next), c.applied | 1<<slot}))
 	}
 	for _, f := range s.free {
 		*s.steps--
 		if next, ok := f.apply(s.spec, c.state); ok {
-			reach(s.settle(config{s.lens.see(next), c.applied}))
+			reach(s.applyReads(config{s.projection.project(next), c.applied}))
 		}
 	}
 }
 
-// settle lets all pending operations that change nothing and fit the state take effect: earlier is never worse.
-func (s *sweep) settle(c config) config {
-	for rest := s.observers &^ c.applied; rest != 0; rest &= rest - 1 {
+// applyReads applies all pending operations that change nothing and are legal in c's state.
+// Linearizing a read early never rules out a later choice.
+func (s *sweep) applyReads(c config) config {
+	for rest := s.reads &^ c.applied; rest != 0; rest &= rest - 1 {
 		slot := bits.TrailingZeros64(rest)
 		*s.steps--
 		if _, ok := s.spec.Step(c.state, s.slots[slot]); ok {
@@ -240,9 +252,9 @@ func (s *sweep) settle(c config) config {
 	return c
 }
 
-// apply returns the state after a free effect. Under a contract one with a revision appears once, and one without moves no
-// newest revision.
-func (f free) apply(spec model.Key, s model.State) (model.State, bool) {
+// apply returns the state after a free write. Under a contract, a free write with a revision can
+// happen only once, and one without does not advance State.Seen.
+func (f freeWrite) apply(spec model.Key, s model.State) (model.State, bool) {
 	if spec.Contract && f.wrote != 0 {
 		if f.wrote <= s.Seen {
 			return s, false

@@ -12,8 +12,8 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// reportCPU reports the processor time of one of n iterations beside the wall clock's, which also counts what other processes
-// take. Call it before the loop, and its result behind it.
+// reportCPU reports the processor time of one of n iterations beside the wall clock's, which also
+// counts what other processes take. Call it before the loop, and its result behind it.
 func reportCPU(b *testing.B) (report func(n int)) {
 	now := func() int64 {
 		var t unix.Timespec
@@ -26,7 +26,8 @@ func reportCPU(b *testing.B) (report func(n int)) {
 	return func(n int) { b.ReportMetric(float64(now()-start)/float64(n), "cpu-ns/op") }
 }
 
-// manyOperations returns a run of n operations by 20 clients on 1,000 keys, half of them reads, 1% of unknown outcome.
+// manyOperations returns a run of n operations by 20 clients on 1,000 keys, half of them reads, 1%
+// of unknown outcome.
 func manyOperations(n int) *History {
 	rng := rand.New(rand.NewPCG(1, 2))
 	h := &History{Origin: Origin{Store: "lockstep", Revisions: Contract, Seed: 1, HasSeed: true}}

@@ -6,33 +6,35 @@ import (
 	"slices"
 )
 
-// Builder makes a history of events, as a Writer makes a file of them. The events may come in any order in which an
-// operation's invocation precedes its return. It is not safe for concurrent use.
+// Builder builds a History in memory from the same events that a Writer writes to a file. Events
+// may arrive in any order, as long as each operation's invocation precedes its return. A Builder is
+// not safe for concurrent use.
 type Builder struct {
 	origin  Origin
 	marks   []Mark
 	clients map[int32]string
-	// chunks hold the operations, all but the last one builderChunk of them: a slice that grew would copy each operation
-	// several times.
+	// chunks hold the operations, builderChunk in each chunk except the last. A single growing
+	// slice would copy each operation several times.
 	chunks [][]Operation
 	count  int
-	// Operations are numbered first, first+1, ... in most histories: then number and index go together and dense counts
-	// them. From the first one that is not on, numbers are in sparse.
+	// In most histories the ids are first, first+1, and so on, so that an id gives the index
+	// directly. dense counts those operations. From the first id that breaks the sequence on,
+	// sparse maps ids to indices.
 	first    uint64
 	dense    int
 	sparse   map[uint64]int32
 	returned []uint64         // a bit for each operation
-	begun    map[uint64]int32 // marks with a number, as indices into marks
+	markByID map[uint64]int32 // maps the id of a mark to its index in marks
 }
 
-// builderChunk is how many operations a builder keeps together.
+// builderChunk is the number of operations in a chunk.
 const builderChunk = 1 << 14
 
-// NewBuilder starts a history.
+// NewBuilder returns a Builder for an empty history.
 func NewBuilder(o Origin) *Builder { return &Builder{origin: o} }
 
-// Invoke adds an operation: the fields of o that its call has, and Line. The number is any that no operation had before.
-// The error is a *RecordError, and then nothing was added.
+// Invoke adds the invocation of an operation: the request fields of o, and Line. id must be unique
+// among the operations. On error, which is a *RecordError, nothing is added.
 func (b *Builder) Invoke(id uint64, o *Operation, at int64) error {
 	if err := checkCall(o); err != nil {
 		return err
@@ -40,7 +42,7 @@ func (b *Builder) Invoke(id uint64, o *Operation, at int64) error {
 	if err := checkTime(at); err != nil {
 		return err
 	}
-	if err := b.number(id, b.count); err != nil {
+	if err := b.registerID(id, b.count); err != nil {
 		return err
 	}
 	b.add(Operation{
@@ -56,7 +58,7 @@ func (b *Builder) add(o Operation) {
 	}
 	switch {
 	case b.count == 0:
-		b.chunks = append(b.chunks, nil) // grows, since most histories are short
+		b.chunks = append(b.chunks, nil) // the first chunk grows: most histories are short
 	case b.count%builderChunk == 0:
 		b.chunks = append(b.chunks, make([]Operation, 0, builderChunk))
 	}
@@ -65,13 +67,13 @@ func (b *Builder) add(o Operation) {
 	b.count++
 }
 
-// at returns the operation that was added as the i-th, from 0.
+// at returns the i-th operation that was added, from 0.
 func (b *Builder) at(i int) *Operation { return &b.chunks[i/builderChunk][i%builderChunk] }
 
-// number remembers which operation has a number.
-func (b *Builder) number(id uint64, i int) error {
+// registerID records that the operation with this id has index i.
+func (b *Builder) registerID(id uint64, i int) error {
 	if _, there := b.find(id); there {
-		return misfit("two operations have the id %d", id)
+		return recordErrorf("two operations have the id %d", id)
 	}
 	if i == 0 {
 		b.first = id
@@ -87,6 +89,7 @@ func (b *Builder) number(id uint64, i int) error {
 	return nil
 }
 
+// find returns the index of the operation with this id.
 func (b *Builder) find(id uint64) (int, bool) {
 	if id-b.first < uint64(b.dense) {
 		return int(id - b.first), true
@@ -95,22 +98,22 @@ func (b *Builder) find(id uint64) (int, bool) {
 	return int(i), ok
 }
 
-// Return adds the result of an operation: the fields of o that its result has. An operation without one has an unknown
-// outcome. The error is a *RecordError, and then nothing was added.
+// Return adds the return of an operation: the result fields of o. An operation that never gets a
+// return has an unknown outcome. On error, which is a *RecordError, nothing is added.
 func (b *Builder) Return(id uint64, o *Operation, at int64) error {
 	i, ok := b.find(id)
 	if !ok {
-		return misfit("operation %d returns and was not invoked", id)
+		return recordErrorf("operation %d returns and was not invoked", id)
 	}
 	if b.returned[i/64]&(1<<(i%64)) != 0 {
-		return misfit("operation %d returns twice", id)
+		return recordErrorf("operation %d returns twice", id)
 	}
 	if err := checkTime(at); err != nil {
 		return err
 	}
 	done := *b.at(i)
 	if at < done.Invoke {
-		return misfit("operation %d returns at %d, before it was invoked at %d", id, at, done.Invoke)
+		return recordErrorf("operation %d returns at %d, before it was invoked at %d", id, at, done.Invoke)
 	}
 	done.Outcome, done.Existed, done.Observed, done.HasObserved = o.Outcome, o.Existed, o.Observed, o.HasObserved
 	done.Revision, done.KeyRevision = o.Revision, o.KeyRevision
@@ -123,56 +126,56 @@ func (b *Builder) Return(id uint64, o *Operation, at int64) error {
 	if done.Outcome != Unknown {
 		done.Return = at
 	}
-	// Of a get it is clear that it observed something, so that only one form is ever seen.
+	// A get always observes a value, so normalize HasObserved to false for it.
 	done.HasObserved = done.HasObserved && done.Kind != Get
 	*b.at(i) = done
 	b.returned[i/64] |= 1 << (i % 64)
 	return nil
 }
 
-// Mark adds a mark. One that is to be ended later has To = Forever and a number that no mark had before; 0 is no number.
-// The error is a *RecordError, and then nothing was added.
+// Mark adds a mark. A mark that End will end later has To = Forever and an id that is unique among
+// the marks; 0 means no id. On error, which is a *RecordError, nothing is added.
 func (b *Builder) Mark(id uint64, m Mark) error {
 	if err := checkMark(id, &m); err != nil {
 		return err
 	}
 	if id != 0 {
-		if _, there := b.begun[id]; there {
-			return misfit("two marks have the number %d", id)
+		if _, there := b.markByID[id]; there {
+			return recordErrorf("two marks have the number %d", id)
 		}
-		if b.begun == nil {
-			b.begun = map[uint64]int32{}
+		if b.markByID == nil {
+			b.markByID = map[uint64]int32{}
 		}
-		b.begun[id] = int32(len(b.marks))
+		b.markByID[id] = int32(len(b.marks))
 	}
 	b.marks = append(b.marks, m)
 	return nil
 }
 
-// End ends a mark. The error is a *RecordError, and then nothing was changed.
+// End ends the mark with this id. On error, which is a *RecordError, nothing is changed.
 func (b *Builder) End(id uint64, at int64) error {
-	i, ok := b.begun[id]
+	i, ok := b.markByID[id]
 	if !ok {
-		return misfit("mark %d ends and was not begun", id)
+		return recordErrorf("mark %d ends and was not begun", id)
 	}
 	if err := checkTime(at); err != nil {
 		return err
 	}
 	m := &b.marks[i]
 	if m.To != Forever {
-		return misfit("mark %d ends twice", id)
+		return recordErrorf("mark %d ends twice", id)
 	}
 	if at < m.From {
-		return misfit("mark %d ends at %d, before it begins at %d", id, at, m.From)
+		return recordErrorf("mark %d ends at %d, before it begins at %d", id, at, m.From)
 	}
 	m.To = at
 	return nil
 }
 
-// Name names a client. The error is a *RecordError, and then nothing was changed.
+// Name names a client. On error, which is a *RecordError, nothing is changed.
 func (b *Builder) Name(client int32, name string) error {
 	if _, there := b.clients[client]; there {
-		return misfit("client %d is named twice", client)
+		return recordErrorf("client %d is named twice", client)
 	}
 	if b.clients == nil {
 		b.clients = map[int32]string{}
@@ -181,12 +184,13 @@ func (b *Builder) Name(client int32, name string) error {
 	return nil
 }
 
-// History returns what was added so far, in order. It shares nothing with the builder, to which more may be added.
+// History returns the sorted history so far. The result is a copy, so the builder can still be
+// used.
 func (b *Builder) History() *History {
 	h := &History{
 		Origin: b.origin, Operations: slices.Concat(b.chunks...), Marks: slices.Clone(b.marks), Clients: maps.Clone(b.clients),
 	}
-	// What a recorder wrote is sorted, and moving operations is dear.
+	// Recorded histories are usually sorted already, and moving operations is expensive.
 	byTime := func(o, p Operation) int { return cmp.Compare(o.Invoke, p.Invoke) }
 	if !slices.IsSortedFunc(h.Operations, byTime) {
 		slices.SortStableFunc(h.Operations, byTime)

@@ -9,7 +9,7 @@ import (
 // textBytesMax bounds a key or value in a description.
 const textBytesMax = 40
 
-// ClientName returns what reports call a client: "client 3", or its name.
+// ClientName returns the name of a client in reports: its recorded name, or "client 3".
 func (h *History) ClientName(client int32) string {
 	if name, ok := h.Clients[client]; ok {
 		return name
@@ -17,7 +17,7 @@ func (h *History) ClientName(client int32) string {
 	return "client " + strconv.Itoa(int(client))
 }
 
-// String returns the value as descriptions show it: bare if it reads well, quoted if not, cut if long, "absent" if absent.
+// String formats the value for descriptions as [Text] does, or as "absent".
 func (v Value) String() string {
 	if !v.Present {
 		return "absent"
@@ -25,7 +25,8 @@ func (v Value) String() string {
 	return Text(v.Data)
 }
 
-// Text returns a key or a value as descriptions show it.
+// Text formats a key or a value for descriptions. It quotes text that is empty, ambiguous or not
+// printable ASCII, and truncates long text.
 func Text(s string) string {
 	cut := len(s) > textBytesMax
 	if cut {
@@ -58,7 +59,7 @@ func (c Condition) String() string {
 	return ""
 }
 
-// Call returns what was asked: "get", "put v7 if it equals v3".
+// Call describes the request: "get", "put v7 if it equals v3".
 func (o *Operation) Call() string {
 	switch o.Kind {
 	case Get:
@@ -84,7 +85,7 @@ func (o *Operation) Call() string {
 	return fmt.Sprintf("operation of kind %d", o.Kind)
 }
 
-// KeyedCall returns what was asked, with the key: "get a", "put a=v7 if absent", "append x to a".
+// KeyedCall describes the request with its key: "get a", "put a=v7 if absent", "append x to a".
 func (o *Operation) KeyedCall() string {
 	key := Text(o.Key)
 	switch o.Kind {
@@ -100,7 +101,8 @@ func (o *Operation) KeyedCall() string {
 	return o.Call()
 }
 
-// Call returns what an operation of the history asked for, with its key where others concern several keys.
+// Call describes the request of an operation. It includes the key if the history may have multi-key
+// operations.
 func (h *History) Call(o *Operation) string {
 	if h.Origin.Transactions {
 		return o.KeyedCall()
@@ -108,7 +110,7 @@ func (h *History) Call(o *Operation) string {
 	return o.Call()
 }
 
-// Result returns what came back: "v7", "done", "refused", "unknown", "condition failed: it was v2".
+// Result describes the result: "v7", "done", "refused", "unknown", "condition failed: it was v2".
 func (o *Operation) Result() string {
 	switch o.Outcome {
 	case Unknown:

@@ -59,9 +59,9 @@ func TestThePageHasEveryField(t *testing.T) {
 	text, err := os.ReadFile(page)
 	require.NoError(t, err)
 	_, table, _ := bytes.Cut(text, []byte("## Fields"))
-	holds := map[shape]string{
-		wordShape: "(`\"|time)", textShape: `text \|`, valueShape: `text or null \|`, signedShape: `number.*may be negative`,
-		unsignedShape: `number`, truthShape: `true or false \|`, listShape: `list of`,
+	holds := map[valueType]string{
+		enumType: "(`\"|time)", textType: `text \|`, nullableType: `text or null \|`, signedType: `number.*may be negative`,
+		unsignedType: `number`, boolType: `true or false \|`, listType: `list of`,
 	}
 	for f := range fieldsCount {
 		if f == fieldEvent {
@@ -70,16 +70,16 @@ func TestThePageHasEveryField(t *testing.T) {
 		row := regexp.MustCompile("(?m)^\\| `" + fields[f].name + "` \\| .*$").Find(table)
 		require.Regexp(t, "^[^|]*\\|[^|]*\\| "+holds[fields[f].shape], string(row), fields[f].name)
 	}
-	for name, form := range map[string]lineForm{
-		"header": headerForm, "`invoke`": invokeForm, "`return`": returnForm,
-		"`invoke` of a `txn`": txnForm, "`invoke` of a `compact`": compactForm, "`return` of these": txnReturnForm, "`end`": endForm, "`client`": clientForm,
-		"`fault`": markForm, "`leader`": markForm, "`note`": markForm,
+	for name, form := range map[string]lineSchema{
+		"header": headerSchema, "`invoke`": invokeSchema, "`return`": returnSchema,
+		"`invoke` of a `txn`": txnSchema, "`invoke` of a `compact`": compactSchema, "`return` of these": txnReturnSchema, "`end`": endSchema, "`client`": clientSchema,
+		"`fault`": markSchema, "`leader`": markSchema, "`note`": markSchema,
 	} {
 		row := regexp.MustCompile("(?m)^\\| " + name + " \\|(.*)$").FindStringSubmatch(string(text))
 		require.NotNil(t, row, name)
 		var required, optional fieldSet
 		for _, m := range regexp.MustCompile("(\\*\\*)?`([a-z_]+)`").FindAllStringSubmatch(row[1], -1) {
-			found, ok := names.find([]byte(m[2]))
+			found, ok := fieldsByName.find([]byte(m[2]))
 			require.True(t, ok, m[2])
 			if m[1] != "" {
 				required |= setOf(found.field)
@@ -94,17 +94,17 @@ func TestThePageHasEveryField(t *testing.T) {
 
 func TestEveryFieldIsFoundByItsName(t *testing.T) {
 	for f := range fieldsCount {
-		n, ok := names.find([]byte(fields[f].name))
+		n, ok := fieldsByName.find([]byte(fields[f].name))
 		require.True(t, ok)
 		require.Equal(t, f, n.field)
 		require.False(t, n.base64)
-		n, ok = names.find([]byte(fields[f].name + "64"))
-		packed := fields[f].shape == textShape || fields[f].shape == valueShape
+		n, ok = fieldsByName.find([]byte(fields[f].name + "64"))
+		packed := fields[f].shape == textType || fields[f].shape == nullableType
 		require.Equal(t, packed, ok, fields[f].name)
 		require.True(t, !ok || n.base64 && n.field == f)
 	}
 	for _, name := range []string{"", "Key", "keys", "key6", "key6464", "at64"} {
-		_, ok := names.find([]byte(name))
+		_, ok := fieldsByName.find([]byte(name))
 		require.False(t, ok, name)
 	}
 }

@@ -1,7 +1,10 @@
-// Package history holds what clients saw of a store: operations with their times and outcomes, and what happened to the
-// store meanwhile. It is the plain data that recorders write and checkers read.
+// Package history defines a history: the operations that clients performed on a store, with their
+// invocation and return times and their results, and the faults that were injected meanwhile. It is
+// the plain data that recorders write and checkers read.
 //
-// Start with History and Operation. Read and Write are the native format, which docs/format/history.md draws.
+// Start with [History] and [Operation]; [Transaction] adds multi-key operations. [Read] and [Write]
+// implement the native file format, one JSON object per line, which docs/format/history.md
+// specifies. [Writer] and [Builder] take one event at a time.
 package history
 
 import "sort"
@@ -9,77 +12,82 @@ import "sort"
 // History is a recorded run.
 type History struct {
 	Origin     Origin
-	Operations []Operation // by Invoke, then by the order of recording
-	Marks      []Mark      // by From
-	// Clients names clients where the record does; a client without a name is called by its number.
+	Operations []Operation // sorted by Invoke, then in the order of recording
+	Marks      []Mark      // sorted by From
+	// Clients has the names of clients, if the recording has any. Reports refer to other clients by
+	// number.
 	Clients map[int32]string
 }
 
-// Origin is where a history comes from and what its store promises.
+// Origin describes where a history comes from and what its store guarantees.
 type Origin struct {
 	Format  string // the reader's name: "lockstep", "jepsen-edn", ...
-	File    string // as it was given; "-" for standard input
+	File    string // as the user gave it; "-" for standard input
 	Store   string // the store's name, if known
-	Command string // the command that made or reproduces the run, if known
+	Command string // the command that produced or reproduces the run, if known
 	Seed    uint64 // meaningful if HasSeed
 	HasSeed bool
-	// Started is the wall-clock time of the run's start in RFC 3339, for people; no checker reads it.
+	// Started is the wall-clock time of the run's start in RFC 3339. It is only for reports.
 	Started string
 	// Revisions says how far the revisions in the results can be trusted.
 	Revisions Revisions
 	// Initial is what every key holds before the first operation. The zero Value is absent.
 	Initial Value
-	// Transactions says that the history may have operations on several keys (Transact), next to those on one key, with the
-	// rules of docs/format/history.md. A file that has them is of version 2.
+	// Transactions is true if the history may mix multi-key operations (Transact) with single-key
+	// ones, by the rules of docs/format/history.md. Such a file has version 2.
 	Transactions bool
-	// Untimed says that the record has no clock: the times are places in it, and only their order counts.
+	// Untimed is true if the recording has no clock. Times are then positions in the recording, and
+	// only their order is meaningful.
 	Untimed bool
-	// Torn says that the file ended in the middle of a record, as it does when the recorder was killed: what precedes is
-	// complete.
+	// Torn is true if the file ended in the middle of a record, as it does when the recorder was
+	// killed. All earlier records are intact.
 	Torn bool
 }
 
-// Revisions is what a store promises of the revisions in its results.
+// Revisions is what a store guarantees about the revisions in its results.
 type Revisions uint8
 
 const (
-	// NoRevisions: results carry none.
+	// NoRevisions: results have no revisions.
 	NoRevisions Revisions = iota
-	// Hints: they suggest an order, which counts only when all of it is verified.
+	// Hints: revisions suggest an order, which the checker accepts only after verifying it
+	// completely.
 	Hints
-	// Contract: they are part of the result. Each write that took effect has one of its own over all keys, they grow in
-	// real time, and the key revision of a read is that of the write that it read. A breach is a violation.
+	// Contract: revisions are part of the result and are checked. Each write that took effect has a
+	// revision that is unique across all keys, revisions increase in real-time order, and a read's
+	// key revision is that of the write that it observed. Breaking any of these rules is a
+	// violation.
 	Contract
 )
 
-// MarkKind is what a mark shows.
+// MarkKind is the type of a Mark.
 type MarkKind uint8
 
 const (
-	// Fault is something that was done to the store, from From to To.
+	// Fault is an injected fault (an action of the nemesis) that lasts from From to To.
 	Fault MarkKind = iota + 1
-	// Leader is a span in which Node led, as far as the recorder knew.
+	// Leader is an interval in which Node was the leader, as far as the recorder knew.
 	Leader
-	// Note is anything else worth a line.
+	// Note is any other event that a report should show.
 	Note
 )
 
-// Mark is a span of time that a report draws behind the operations. No checker reads it.
+// Mark is an annotated interval of time that reports draw with the operations. Checkers ignore it.
 type Mark struct {
 	Kind     MarkKind
-	Node     string // whom it concerns; empty for all
+	Node     string // the affected node; empty for all
 	From, To int64  // nanoseconds as in Operation; To is Forever while it lasts
 	Text     string
 }
 
-// Sort brings operations and marks into the order that History promises.
+// Sort sorts operations and marks into the order that History documents.
 func (h *History) Sort() {
 	sort.SliceStable(h.Operations, func(i, j int) bool { return h.Operations[i].Invoke < h.Operations[j].Invoke })
 	sort.SliceStable(h.Marks, func(i, j int) bool { return h.Marks[i].From < h.Marks[j].From })
 }
 
-// Partitions groups the operations by key, as indices into Operations in their order. Keys come sorted. Linearizability is
-// local: a history is linearizable exactly when each partition is (Herlihy and Wing 1990, theorem 1).
+// Partitions groups the operations by key, sorted by key. Linearizability is a local property: a
+// history is linearizable if and only if each partition is (Herlihy and Wing 1990, theorem 1).
 func (h *History) Partitions() []Partition {
 	byKey := map[string]int{}
 	var parts []Partition
@@ -97,7 +105,7 @@ func (h *History) Partitions() []Partition {
 	return parts
 }
 
-// Partition is one key's operations.
+// Partition holds the operations on one key.
 type Partition struct {
 	Key        string
 	Operations []int32 // indices into History.Operations, ascending

@@ -5,7 +5,7 @@ import (
 	"strconv"
 )
 
-// Kind is what an operation asks for.
+// Kind is the type of an operation.
 type Kind uint8
 
 const (
@@ -15,40 +15,43 @@ const (
 	Put
 	// Delete makes the key absent.
 	Delete
-	// Append writes the key's value followed by another; an absent key counts as the empty value.
+	// Append appends to the key's value. An absent key counts as the empty value.
 	Append
-	// Transact is an operation on several keys: see Operation.Transaction.
+	// Transact is a multi-key operation: see Operation.Transaction.
 	Transact
-	// Acquire takes the lock that Key names. Value is its owner, absent if that is not told, and the result's Revision the fencing number, 0 if there is
-	// none. The native format has neither this nor Release.
+	// Acquire acquires the lock named Key. Value is the owner, or absent if it is not reported. The
+	// result's Revision is the fencing token, or 0 if there is none. The native format supports
+	// neither Acquire nor Release.
 	Acquire
-	// Release gives up the lock that Key names and the owner Value holds.
+	// Release releases the lock named Key, which the owner Value holds.
 	Release
 )
 
-// ProcessOwner is the owner of a lock that has no other name than its client.
+// ProcessOwner returns the lock owner for a client (a Jepsen process) in a history that does not
+// name owners.
 func ProcessOwner(client int32) Value { return Of("process " + strconv.Itoa(int(client))) }
 
-// Locks says that the operation is about a lock.
+// Locks reports whether k is an operation on a lock.
 func (k Kind) Locks() bool { return k == Acquire || k == Release }
 
-// ConditionKind is what must hold of the key for a write to take effect.
+// ConditionKind is the type of condition under which a write takes effect.
 type ConditionKind uint8
 
 const (
 	// Always sets no condition.
 	Always ConditionKind = iota
-	// MustNotExist holds of an absent key.
+	// MustNotExist holds if the key is absent.
 	MustNotExist
-	// MustExist holds of a present key.
+	// MustExist holds if the key is present.
 	MustExist
-	// ValueEquals holds when the key's value is Condition.Value, absent included: a compare-and-set.
+	// ValueEquals holds if the key's value is Condition.Value, which may be absent: a
+	// compare-and-set.
 	ValueEquals
-	// RevisionEquals holds when the key's mod revision is Condition.Revision; 0 stands for an absent key.
+	// RevisionEquals holds if the key's mod revision is Condition.Revision; 0 means an absent key.
 	RevisionEquals
 )
 
-// Value is what a key holds: nothing, or a string of bytes.
+// Value is the value of a key: absent, or a string of bytes.
 type Value struct {
 	Present bool
 	Data    string
@@ -67,26 +70,28 @@ type Condition struct {
 	Revision uint64 // of RevisionEquals
 }
 
-// Outcome is what a client knows of an operation when it stops waiting for it.
+// Outcome is what a client knows about an operation when it stops waiting.
 type Outcome uint8
 
 const (
-	// Unknown: the operation may have taken effect, may still do, or never will. It has no result.
+	// Unknown: the operation may have taken effect, may take effect later, or may never. It has no
+	// result. This is Jepsen's :info.
 	Unknown Outcome = iota
-	// Done: it took effect, and its result is part of the history.
+	// Done: the operation took effect, and its result is checked. This is Jepsen's :ok.
 	Done
-	// ConditionFailed: it was evaluated, its condition did not hold, and it changed nothing. That is a result, which must
-	// fit the order like a read.
+	// ConditionFailed: the operation was evaluated, its condition did not hold, and it changed
+	// nothing. This result is checked like that of a read.
 	ConditionFailed
-	// Refused: it had no effect and never will, and says nothing about the key.
+	// Refused: the operation had no effect and never will, and reveals nothing about the key. This
+	// is Jepsen's :fail.
 	Refused
 )
 
-// Existed is whether a write found the key, where its result says so.
+// Existed is whether a write found the key present, if its result reports that.
 type Existed uint8
 
 const (
-	// NotSaid: the result does not say.
+	// NotSaid: the result does not report it.
 	NotSaid Existed = iota
 	// No: the key was absent.
 	No
@@ -97,33 +102,38 @@ const (
 // Forever is the return time of an operation that has none.
 const Forever int64 = math.MaxInt64
 
-// Operation is one call by one client. It is plain data, and does not change after the history is complete.
+// Operation is one request by one client, with its result. It is plain data, and does not change
+// once the history is complete.
 //
-// Times are nanoseconds from any origin that the whole history shares. Invoke is taken before the request leaves and
-// Return after the answer came, so that the operation took effect, if at all, in the closed interval between them: two
-// operations that touch at one instant are concurrent. Unknown operations have Return = Forever.
+// Times are nanoseconds from an arbitrary origin that the entire history shares. Invoke is measured
+// before the request is sent and Return after the response arrives. So the operation took effect,
+// if at all, within that closed interval, and two operations whose intervals touch are concurrent.
+// An operation of unknown outcome has Return = Forever.
 type Operation struct {
 	Client  int32
-	Line    int32 // line of its invocation in the file that it was read from, from 1; 0 if none
+	Line    int32 // line of the invocation in the source file, from 1; 0 if none
 	Kind    Kind
 	Outcome Outcome
-	Existed Existed // of Put and Delete: Done only
-	// Stale marks a read that the client allowed to be old. It must return what the key held at some moment before it
-	// returned, and is not part of the linearizable order.
+	Existed Existed // only for a Put or Delete that is Done
+	// Stale marks a read that the client allowed to be stale. It must return a value that the key
+	// held at some time before the read returned, and is not part of the linearization.
 	Stale bool
 
 	Key       string
 	Value     Value // what Put writes (never absent), or what Append adds
 	Condition Condition
 
-	// Observed is what a Get returned. When HasObserved is set on a failed condition it is the value that was met.
+	// Observed is the value that a Get returned. For a failed condition with HasObserved, it is the
+	// value that the write found.
 	Observed    Value
 	HasObserved bool
 
-	// Revision is the store's revision at which the operation was evaluated: for a write that took effect its own, for
-	// every other result the newest that it saw. 0: the result carries none.
+	// Revision is the store's revision at which the operation was evaluated: the revision that a
+	// write created, and otherwise the newest revision that the operation saw. 0: the result has
+	// none.
 	Revision uint64
-	// KeyRevision is the mod revision of the key as a Get or a failed condition met it; 0: absent, or unknown.
+	// KeyRevision is the mod revision of the key that a Get or a failed condition observed. 0: the
+	// key was absent, or the result has none.
 	KeyRevision uint64
 
 	Invoke, Return int64
@@ -132,10 +142,10 @@ type Operation struct {
 	Transaction *Transaction
 }
 
-// SeveralKeys is Operation.Key of a Transact as Read returns it.
+// SeveralKeys is the Operation.Key that Read gives to a Transact.
 const SeveralKeys = "all keys"
 
-// Writes says that the operation changed the key, or may have.
+// Writes reports whether the operation changed the key, or may have.
 func (o *Operation) Writes() bool {
 	switch {
 	case o.Kind == Get || o.Outcome == Refused || o.Outcome == ConditionFailed:
@@ -148,8 +158,8 @@ func (o *Operation) Writes() bool {
 	return true
 }
 
-// Constrains says that the operation's result, or its possible effect, is part of what a checker must order: refused
-// operations, reads without a result and stale reads are not.
+// Constrains reports whether a linearization must account for the operation's result or possible
+// effect. That is false for refused operations, gets without a result, and stale reads.
 func (o *Operation) Constrains() bool {
 	switch {
 	case o.Outcome == Refused || o.Stale:

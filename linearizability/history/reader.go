@@ -12,27 +12,28 @@ import (
 )
 
 const (
-	// readBufferBytes is how much Read asks for at once.
+	// readBufferBytes is the size of Read's buffer.
 	readBufferBytes = 64 << 10
-	// internedMax bounds how many strings an interner knows at a time.
+	// internedMax bounds the number of strings in an interner.
 	internedMax = 1 << 16
 )
 
-// Read reads a complete file in the native format. It skips nothing but blank lines: a line, a field or a value that the format does not have
-// is a *FormatError. Only the last line may be unfinished, as after a crash of its writer: then Origin.Torn is set.
-// Other errors are those of r.
+// Read reads an entire file in the native format. It skips only blank lines: an unknown event,
+// field or value is a *FormatError. Only the last line may be truncated, as after a crash of the
+// writer; Origin.Torn is then set. Other errors come from r.
 //
-// It takes about 250 bytes of memory for an operation, and its value. Equal keys share their bytes.
+// The history takes about 250 bytes of memory for each operation, plus its value. Equal keys share
+// their bytes.
 func Read(r io.Reader) (*History, error) {
 	d := decoder{in: bufio.NewReaderSize(r, readBufferBytes), builder: NewBuilder(Origin{})}
 	d.scanner.keys, d.scanner.allValues = &d.keys, &d.values
 	for {
-		err := d.next()
+		err := d.decodeNextLine()
 		if err == io.EOF {
 			break
 		}
 		if err != nil {
-			return nil, d.placed(err)
+			return nil, d.withLine(err)
 		}
 	}
 	if d.builder.origin.Format == "" {
@@ -46,7 +47,7 @@ func Read(r io.Reader) (*History, error) {
 // decoder reads lines into a builder.
 type decoder struct {
 	in           *bufio.Reader
-	long         []byte // a line that the buffer does not hold
+	long         []byte // holds a line that is longer than the buffer
 	lines        int
 	unterminated bool // the current line is the last, and has no newline
 	torn         bool // the last line ends in the middle of a record
@@ -55,21 +56,22 @@ type decoder struct {
 	builder      *Builder
 }
 
-// placed adds the line to an error that lies in the line.
-func (d *decoder) placed(err error) error {
+// withLine converts an error about the current line into a *FormatError. It returns I/O errors
+// unchanged.
+func (d *decoder) withLine(err error) error {
 	var wrong *RecordError
 	switch {
 	case errors.As(err, &wrong):
 		return &FormatError{d.lines, wrong.Reason}
-	case err == errCut:
+	case err == errTruncated:
 		return &FormatError{d.lines, err.Error()}
 	}
 	return err
 }
 
-// next reads a line and adds what it says.
-func (d *decoder) next() error {
-	line, err := d.line()
+// decodeNextLine reads one line and passes its contents to the builder.
+func (d *decoder) decodeNextLine() error {
+	line, err := d.readLine()
 	if err != nil {
 		return err
 	}
@@ -78,19 +80,19 @@ func (d *decoder) next() error {
 	}
 	err = d.scanner.scan(line)
 	if d.builder.origin.Format == "" {
-		err = d.header(line, err)
+		err = d.decodeHeader(line, err)
 	} else if err == nil {
-		err = d.event()
+		err = d.decodeEvent()
 	}
-	if err == errCut && d.unterminated {
+	if err == errTruncated && d.unterminated {
 		d.torn = true
-		return nil // and io.EOF follows
+		return nil // the next call returns io.EOF
 	}
 	return err
 }
 
-// line returns the next line, valid until the one after it.
-func (d *decoder) line() ([]byte, error) {
+// readLine returns the next line, which is valid until the next call.
+func (d *decoder) readLine() ([]byte, error) {
 	part, err := d.in.ReadSlice('\n')
 	d.long = d.long[:0]
 	for err == bufio.ErrBufferFull && len(d.long)+len(part) <= LineBytesMax {
@@ -107,7 +109,7 @@ func (d *decoder) line() ([]byte, error) {
 	d.lines++
 	switch {
 	case len(part) > LineBytesMax || err == bufio.ErrBufferFull:
-		return nil, misfit("the line has more than %d bytes", LineBytesMax)
+		return nil, recordErrorf("the line has more than %d bytes", LineBytesMax)
 	case err == io.EOF:
 		d.unterminated = true
 	case err != nil:
@@ -116,44 +118,45 @@ func (d *decoder) line() ([]byte, error) {
 	return part, nil
 }
 
-// fits says whether the line has all the fields that its form requires and no others.
-func (s *scanner) fits(what string, form lineForm) error {
-	if missing := form.required &^ s.there; missing != 0 {
-		return misfit("%s without %s", what, missing)
+// checkSchema checks that the line has all required fields and no unexpected ones.
+func (s *scanner) checkSchema(what string, form lineSchema) error {
+	if missing := form.required &^ s.present; missing != 0 {
+		return recordErrorf("%s without %s", what, missing)
 	}
-	if extra := s.there &^ (form.required | form.optional); extra != 0 {
-		return misfit("%s with %s, which does not belong there", what, extra)
+	if extra := s.present &^ (form.required | form.optional); extra != 0 {
+		return recordErrorf("%s with %s, which does not belong there", what, extra)
 	}
 	return nil
 }
 
-// header takes the first line, of which scan said err.
-func (d *decoder) header(line []byte, err error) error {
+// decodeHeader decodes the first line. err is the scanner's error for that line.
+func (d *decoder) decodeHeader(line []byte, err error) error {
 	s := &d.scanner
 	if v := newerVersion(line); v != "" {
-		return misfit("version %s of %s is newer than %d, the newest that this program reads", v, FormatName, FormatVersion)
+		return recordErrorf("version %s of %s is newer than %d, the newest that this program reads", v, FormatName, FormatVersion)
 	}
 	switch {
 	case err != nil:
 		return err
-	case !s.there.has(fieldFormat):
-		return misfit("this is no %s file: its first line must be the header, with format and version", FormatName)
+	case !s.present.has(fieldFormat):
+		return recordErrorf("this is no %s file: its first line must be the header, with format and version", FormatName)
 	case string(s.values[fieldFormat].text) != FormatName:
-		return misfit("the format %s is not %s", Text(string(s.values[fieldFormat].text)), FormatName)
+		return recordErrorf("the format %s is not %s", Text(string(s.values[fieldFormat].text)), FormatName)
 	}
-	if err := s.fits("a header", headerForm); err != nil {
+	if err := s.checkSchema("a header", headerSchema); err != nil {
 		return err
 	}
 	if v := s.values[fieldVersion].number; v < 1 || v > FormatVersion {
-		return misfit("version %d of %s does not exist", v, FormatName)
+		return recordErrorf("version %d of %s does not exist", v, FormatName)
 	}
 	if unit := s.values[fieldUnit].text; string(unit) != timeUnit {
-		return misfit("the unit %s: times must be in %s", Text(string(unit)), timeUnit)
+		return recordErrorf("the unit %s: times must be in %s", Text(string(unit)), timeUnit)
 	}
-	return d.origin()
+	return d.decodeOrigin()
 }
 
-// newerVersion returns the version of a header that is too new to be understood, even if the rest of it is not either.
+// newerVersion returns the version in a header if it is newer than FormatVersion, and otherwise "".
+// It uses encoding/json, because a newer header may have fields that the scanner rejects.
 func newerVersion(line []byte) string {
 	var h struct {
 		Format  string
@@ -168,119 +171,119 @@ func newerVersion(line []byte) string {
 	return h.Version.String()
 }
 
-// origin takes the header's fields.
-func (d *decoder) origin() error {
+// decodeOrigin copies the header's fields to the builder.
+func (d *decoder) decodeOrigin() error {
 	s := &d.scanner
 	o := Origin{
 		Format: "lockstep", Store: s.string(fieldStore), Command: s.string(fieldCommand), Started: s.string(fieldStarted),
-		HasSeed: s.there.has(fieldSeed), Initial: s.valueOf(fieldInitial), Transactions: s.values[fieldVersion].number > 1,
+		HasSeed: s.present.has(fieldSeed), Initial: s.valueOf(fieldInitial), Transactions: s.values[fieldVersion].number > 1,
 	}
 	if o.HasSeed {
 		o.Seed = s.values[fieldSeed].number
 	}
-	if s.there.has(fieldRevisions) {
-		r, err := s.word(fieldRevisions, revisionsNames[:])
+	if s.present.has(fieldRevisions) {
+		r, err := s.enumValue(fieldRevisions, revisionsNames[:])
 		if err != nil {
 			return err
 		}
 		o.Revisions = Revisions(r)
 	}
-	if s.there.has(fieldStarted) {
+	if s.present.has(fieldStarted) {
 		if _, err := time.Parse(time.RFC3339, o.Started); err != nil {
-			return misfit("started: %s is no time in RFC 3339", Text(o.Started))
+			return recordErrorf("started: %s is no time in RFC 3339", Text(o.Started))
 		}
 	}
 	d.builder.origin = o
 	return nil
 }
 
-// string returns a field's text, empty if it is not there.
+// string returns the text of a field, or "" if the line lacks the field.
 func (s *scanner) string(f field) string {
-	if !s.there.has(f) {
+	if !s.present.has(f) {
 		return ""
 	}
 	return string(s.values[f].text)
 }
 
-// valueOf returns a field's value, absent if it is not there.
+// valueOf returns the value of a field, or Absent if it is null or the line lacks the field.
 func (s *scanner) valueOf(f field) Value {
-	if !s.there.has(f) || s.values[f].null {
+	if !s.present.has(f) || s.values[f].null {
 		return Absent
 	}
 	return Of(string(s.values[f].text))
 }
 
-// word returns which of the names a field holds.
-func (s *scanner) word(f field, names []string) (int, error) {
+// enumValue returns the index of a field's text in names.
+func (s *scanner) enumValue(f field, names []string) (int, error) {
 	for i, name := range names {
 		if name != "" && name == string(s.values[f].text) {
 			return i, nil
 		}
 	}
 	known := strings.TrimPrefix(strings.Join(names, ", "), ", ")
-	return 0, misfit("%s: unknown %s, known are %s", fields[f].name, Text(string(s.values[f].text)), known)
+	return 0, recordErrorf("%s: unknown %s, known are %s", fields[f].name, Text(string(s.values[f].text)), known)
 }
 
-// event takes a line behind the header.
-func (d *decoder) event() error {
+// decodeEvent decodes a line after the header.
+func (d *decoder) decodeEvent() error {
 	s := &d.scanner
-	if !s.there.has(fieldEvent) {
-		return misfit("a line without event")
+	if !s.present.has(fieldEvent) {
+		return recordErrorf("a line without event")
 	}
 	switch event := string(s.values[fieldEvent].text); event {
 	case "invoke":
-		return d.invoke()
+		return d.decodeInvoke()
 	case "return":
-		return d.returns()
+		return d.decodeReturn()
 	case "fault", "leader", "note":
-		return d.mark(event)
+		return d.decodeMark(event)
 	case "end":
-		return d.end()
+		return d.decodeEnd()
 	case "client":
-		return d.name()
+		return d.decodeClientName()
 	default:
-		return misfit("unknown event %s", Text(event))
+		return recordErrorf("unknown event %s", Text(event))
 	}
 }
 
-func (d *decoder) invoke() error {
+func (d *decoder) decodeInvoke() error {
 	s := &d.scanner
-	if kind := string(s.values[fieldKind].text); s.there.has(fieldKind) && (kind == kindNames[Transact] || kind == compactName) {
-		return d.invokeSeveral(kind)
+	if kind := string(s.values[fieldKind].text); s.present.has(fieldKind) && (kind == kindNames[Transact] || kind == compactName) {
+		return d.decodeTxnInvoke(kind)
 	}
-	if err := s.fits("an invoke", invokeForm); err != nil {
+	if err := s.checkSchema("an invoke", invokeSchema); err != nil {
 		return err
 	}
 	client, err := s.client()
 	if err != nil {
 		return err
 	}
-	kind, err := s.word(fieldKind, kindNames[:])
+	kind, err := s.enumValue(fieldKind, kindNames[:])
 	if err != nil {
 		return err
 	}
-	condition, err := d.condition()
+	condition, err := d.decodeCondition()
 	if err != nil {
 		return err
 	}
 	o := Operation{
 		Client: client, Line: int32(min(d.lines, math.MaxInt32)), Kind: Kind(kind), Condition: condition,
-		Key: d.keys.intern(s.values[fieldKey].text), Value: d.value(fieldValue),
-		Stale: s.there.has(fieldStale) && s.values[fieldStale].truth,
+		Key: d.keys.intern(s.values[fieldKey].text), Value: d.internedValue(fieldValue),
+		Stale: s.present.has(fieldStale) && s.values[fieldStale].boolean,
 	}
 	return d.builder.Invoke(s.values[fieldID].number, &o, int64(s.values[fieldAt].number))
 }
 
-// invokeSeveral takes the call of an operation on several keys.
-func (d *decoder) invokeSeveral(kind string) error {
-	s, form := &d.scanner, txnForm
+// decodeTxnInvoke decodes the invocation of a multi-key operation.
+func (d *decoder) decodeTxnInvoke(kind string) error {
+	s, form := &d.scanner, txnSchema
 	if kind == compactName {
-		form = compactForm
+		form = compactSchema
 	}
 	if !d.builder.origin.Transactions {
-		return misfit("a %s in a file of version 1, which has operations on one key only", kind)
+		return recordErrorf("a %s in a file of version 1, which has operations on one key only", kind)
 	}
-	if err := s.fits("an invoke of a "+kind, form); err != nil {
+	if err := s.checkSchema("an invoke of a "+kind, form); err != nil {
 		return err
 	}
 	client, err := s.client()
@@ -289,7 +292,7 @@ func (d *decoder) invokeSeveral(kind string) error {
 	}
 	o := Operation{
 		Client: client, Line: int32(min(d.lines, math.MaxInt32)), Kind: Transact, Key: SeveralKeys, Transaction: s.transaction(kind),
-		Stale: s.there.has(fieldStale) && s.values[fieldStale].truth,
+		Stale: s.present.has(fieldStale) && s.values[fieldStale].boolean,
 	}
 	return d.builder.Invoke(s.values[fieldID].number, &o, int64(s.values[fieldAt].number))
 }
@@ -297,112 +300,113 @@ func (d *decoder) invokeSeveral(kind string) error {
 func (s *scanner) client() (int32, error) {
 	n := int64(s.values[fieldClient].number)
 	if int64(int32(n)) != n {
-		return 0, misfit("client: %d does not fit into 32 bits with its sign", n)
+		return 0, recordErrorf("client: %d does not fit into 32 bits with its sign", n)
 	}
 	return int32(n), nil
 }
 
-// value returns a field's value like valueOf; equal values share their bytes.
-func (d *decoder) value(f field) Value {
+// internedValue is like scanner.valueOf, but equal values share their bytes.
+func (d *decoder) internedValue(f field) Value {
 	s := &d.scanner
-	if !s.there.has(f) || s.values[f].null {
+	if !s.present.has(f) || s.values[f].null {
 		return Absent
 	}
 	return Of(d.values.intern(s.values[f].text))
 }
 
-func (d *decoder) condition() (c Condition, err error) {
+func (d *decoder) decodeCondition() (c Condition, err error) {
 	s := &d.scanner
-	there := s.there & setOf(fieldIfExists, fieldIfValue, fieldIfRevision)
+	there := s.present & setOf(fieldIfExists, fieldIfValue, fieldIfRevision)
 	switch there {
 	case 0:
 	case setOf(fieldIfExists):
 		c.Kind = MustNotExist
-		if s.values[fieldIfExists].truth {
+		if s.values[fieldIfExists].boolean {
 			c.Kind = MustExist
 		}
 	case setOf(fieldIfValue):
-		c = Condition{Kind: ValueEquals, Value: d.value(fieldIfValue)}
+		c = Condition{Kind: ValueEquals, Value: d.internedValue(fieldIfValue)}
 	case setOf(fieldIfRevision):
 		c = Condition{Kind: RevisionEquals, Revision: s.values[fieldIfRevision].number}
 	default:
-		return c, misfit("several conditions: %s", there)
+		return c, recordErrorf("several conditions: %s", there)
 	}
 	return c, nil
 }
 
-func (d *decoder) returns() error {
-	s, form := &d.scanner, returnForm
+func (d *decoder) decodeReturn() error {
+	s, form := &d.scanner, returnSchema
 	var asked *Operation
-	if i, ok := d.builder.find(s.values[fieldID].number); ok && s.there.has(fieldID) {
+	if i, ok := d.builder.find(s.values[fieldID].number); ok && s.present.has(fieldID) {
 		if asked = d.builder.at(i); asked.Kind == Transact {
-			form = txnReturnForm
+			form = txnReturnSchema
 		}
 	}
-	if err := s.fits("a return", form); err != nil {
+	if err := s.checkSchema("a return", form); err != nil {
 		return err
 	}
 	o, err := s.result()
 	if err != nil {
 		return err
 	}
-	o.Observed = d.value(fieldObserved)
+	o.Observed = d.internedValue(fieldObserved)
 	id := s.values[fieldID].number
 	switch {
 	case asked == nil || o.Outcome != Done:
 	case asked.Kind == Get && !o.HasObserved:
 		return errUnobserved
 	case asked.Kind == Transact:
-		if o.Transaction, err = s.answer(asked.Transaction); err != nil {
+		if o.Transaction, err = s.txnResult(asked.Transaction); err != nil {
 			return err
 		}
 	}
 	return d.builder.Return(id, &o, int64(s.values[fieldAt].number))
 }
 
-var errUnobserved = misfit("a get that is done without observed: null means an absent key")
+var errUnobserved = recordErrorf("a get that is done without observed: null means an absent key")
 
-// result returns the fields that a return has, but for the value that was observed.
+// result returns the result fields of a return line, except Observed and Transaction.
 func (s *scanner) result() (o Operation, err error) {
-	outcome, err := s.word(fieldOutcome, outcomeNames[:])
+	outcome, err := s.enumValue(fieldOutcome, outcomeNames[:])
 	if err != nil {
 		return o, err
 	}
-	o = Operation{Outcome: Outcome(outcome), HasObserved: s.there.has(fieldObserved)}
-	if s.there.has(fieldRevision) {
+	o = Operation{Outcome: Outcome(outcome), HasObserved: s.present.has(fieldObserved)}
+	if s.present.has(fieldRevision) {
 		o.Revision = s.values[fieldRevision].number
 	}
-	if s.there.has(fieldKeyRevision) {
+	if s.present.has(fieldKeyRevision) {
 		o.KeyRevision = s.values[fieldKeyRevision].number
 	}
-	if s.there.has(fieldExisted) {
+	if s.present.has(fieldExisted) {
 		o.Existed = No
-		if s.values[fieldExisted].truth {
+		if s.values[fieldExisted].boolean {
 			o.Existed = Yes
 		}
 	}
 	return o, nil
 }
 
-// ParseReturn reads a line as AppendReturn writes it, where there is no file around it: `event` and `at` may be missing. call
-// finds the operation that was invoked under a number. What is returned has the fields of a result alone, and fits the call.
+// ParseReturn parses a single line as AppendReturn writes it, outside a file. The fields "event"
+// and "at" are optional. call looks up the pending operation with an id. The returned operation has
+// only result fields, which have been validated against that invocation.
 func ParseReturn(line []byte, call func(id uint64) (Operation, bool)) (id uint64, result Operation, err error) {
 	var s scanner
 	if err := s.scan(line); err != nil {
 		return 0, result, err
 	}
 	called, ok := Operation{}, false
-	if id = s.values[fieldID].number; s.there.has(fieldID) {
-		if called, ok = call(id); !ok { // before its form, which depends on the call
-			return id, result, misfit("operation %d returns and is not under way", id)
+	if id = s.values[fieldID].number; s.present.has(fieldID) {
+		if called, ok = call(id); !ok { // look up the call first: the schema depends on it
+			return id, result, recordErrorf("operation %d returns and is not under way", id)
 		}
 	}
-	form := returnForm
+	form := returnSchema
 	if called.Kind == Transact {
-		form = txnReturnForm
+		form = txnReturnSchema
 	}
-	form = lineForm{form.required &^ setOf(fieldEvent, fieldAt), form.optional | setOf(fieldEvent, fieldAt)}
-	if err := s.fits("a return", form); err != nil {
+	form = lineSchema{form.required &^ setOf(fieldEvent, fieldAt), form.optional | setOf(fieldEvent, fieldAt)}
+	if err := s.checkSchema("a return", form); err != nil {
 		return 0, result, err
 	}
 	if result, err = s.result(); err != nil {
@@ -413,7 +417,7 @@ func ParseReturn(line []byte, call func(id uint64) (Operation, bool)) (id uint64
 		return id, result, errUnobserved
 	}
 	if called.Kind == Transact && result.Outcome == Done {
-		if result.Transaction, err = s.answer(called.Transaction); err != nil {
+		if result.Transaction, err = s.txnResult(called.Transaction); err != nil {
 			return id, result, err
 		}
 	}
@@ -423,43 +427,43 @@ func ParseReturn(line []byte, call func(id uint64) (Operation, bool)) (id uint64
 	return id, result, checkResult(&whole)
 }
 
-func (d *decoder) mark(event string) error {
+func (d *decoder) decodeMark(event string) error {
 	s := &d.scanner
-	if err := s.fits("a "+event, markForm); err != nil {
+	if err := s.checkSchema("a "+event, markSchema); err != nil {
 		return err
 	}
-	kind, err := s.word(fieldEvent, markNames[:])
+	kind, err := s.enumValue(fieldEvent, markNames[:])
 	if err != nil {
 		return err
 	}
 	m := Mark{Kind: MarkKind(kind), From: int64(s.values[fieldAt].number), To: Forever, Node: s.string(fieldNode), Text: s.string(fieldText)}
-	if s.there.has(fieldTo) {
+	if s.present.has(fieldTo) {
 		m.To = int64(s.values[fieldTo].number)
 		if err := checkTime(m.To); err != nil {
 			return err
 		}
 	}
 	id := uint64(0)
-	if s.there.has(fieldMark) {
+	if s.present.has(fieldMark) {
 		id = s.values[fieldMark].number
 		if id == 0 {
-			return misfit("the mark 0: they are numbered from 1")
+			return recordErrorf("the mark 0: they are numbered from 1")
 		}
 	}
 	return d.builder.Mark(id, m)
 }
 
-func (d *decoder) end() error {
+func (d *decoder) decodeEnd() error {
 	s := &d.scanner
-	if err := s.fits("an end", endForm); err != nil {
+	if err := s.checkSchema("an end", endSchema); err != nil {
 		return err
 	}
 	return d.builder.End(s.values[fieldMark].number, int64(s.values[fieldAt].number))
 }
 
-func (d *decoder) name() error {
+func (d *decoder) decodeClientName() error {
 	s := &d.scanner
-	if err := s.fits("a client", clientForm); err != nil {
+	if err := s.checkSchema("a client", clientSchema); err != nil {
 		return err
 	}
 	client, err := s.client()
@@ -469,8 +473,8 @@ func (d *decoder) name() error {
 	return d.builder.Name(client, s.string(fieldName))
 }
 
-// interner lets equal strings share their bytes. It forgets all that it knows when that gets too much, so that a file in
-// which no two are equal costs little more.
+// interner makes equal strings share their bytes. It clears its table when that is full, so that a
+// file without repeated strings costs little extra.
 type interner struct{ known map[string]string }
 
 func (n *interner) intern(text []byte) string {

@@ -13,7 +13,8 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// FuzzRead: no input makes Read panic; an error names a line; what parses writes, and reads back as the same history.
+// FuzzRead: no input makes Read panic; an error names a line; what parses writes, and reads back as
+// the same history.
 func FuzzRead(f *testing.F) {
 	f.Add([]byte(example(f)))
 	for _, w := range wrong {
@@ -54,31 +55,31 @@ func FuzzScan(f *testing.F) {
 		require.NoError(t, json.Unmarshal(line, &theirs), "%q", line)
 		require.NotEmpty(t, theirs)
 		for name, raw := range theirs {
-			n, ok := names.find([]byte(name))
+			n, ok := fieldsByName.find([]byte(name))
 			require.True(t, ok, name)
-			require.True(t, s.there.has(n.field), name)
-			s.there &^= setOf(n.field)
+			require.True(t, s.present.has(n.field), name)
+			s.present &^= setOf(n.field)
 			equalField(t, n, raw, s.values[n.field])
 		}
-		require.Zero(t, s.there, "fields that encoding/json does not find")
+		require.Zero(t, s.present, "fields that encoding/json does not find")
 	})
 }
 
-func equalField(t *testing.T, n *named, raw json.RawMessage, got scanned) {
+func equalField(t *testing.T, n *nameEntry, raw json.RawMessage, got scannedValue) {
 	switch fields[n.field].shape {
-	case unsignedShape:
+	case unsignedType:
 		var want uint64
 		require.NoError(t, json.Unmarshal(raw, &want))
 		require.Equal(t, want, got.number)
-	case signedShape:
+	case signedType:
 		var want int64
 		require.NoError(t, json.Unmarshal(raw, &want))
 		require.Equal(t, want, int64(got.number))
-	case truthShape:
+	case boolType:
 		var want *bool
 		require.NoError(t, json.Unmarshal(raw, &want))
-		require.Equal(t, *want, got.truth)
-	case listShape: // what it holds is the matter of TestRoundTrip
+		require.Equal(t, *want, got.boolean)
+	case listType: // what it holds is the matter of TestRoundTrip
 		var want []map[string]json.RawMessage
 		require.NoError(t, json.Unmarshal(raw, &want))
 	default:

@@ -10,49 +10,52 @@ import (
 	"unicode/utf8"
 )
 
-// scanned is the value of one field.
-type scanned struct {
-	// text is a string without its escapes, or the bytes that base64 stood for. It is valid until the next line.
-	text   []byte
-	number uint64 // of a signed shape: in two's complement
-	truth  bool
-	null   bool
+// scannedValue is the value of one field of the current line.
+type scannedValue struct {
+	// text is the unescaped string, or the decoded base64. It is valid until the next line is
+	// scanned.
+	text    []byte
+	number  uint64 // in two's complement for signedType
+	boolean bool
+	null    bool
 }
 
-// scanner takes a line apart: one flat JSON object with the fields of the format, each at most once and of its shape. It
-// stands in for encoding/json, which is several times slower, takes the last of two equal fields, matches names without
-// regard to case and mends broken strings.
+// scanner parses one line: a JSON object with fields of the format, each at most once and of the
+// right type. It replaces encoding/json, which is several times slower, accepts duplicate fields,
+// matches names case-insensitively and silently repairs invalid strings.
 type scanner struct {
 	line    []byte
 	at      int
-	there   fieldSet
-	values  [fieldsCount]scanned
-	scratch []byte // texts that do not stand in the line as they are
-	lists   several
-	// keys and allValues share the strings of lists; nil: nothing does.
+	present fieldSet
+	values  [fieldsCount]scannedValue
+	scratch []byte // holds unescaped and decoded strings
+	lists   txnLists
+	// keys and allValues intern the strings within lists. If they are nil, strings are copied.
 	keys, allValues *interner
 }
 
-// errCut means that the line ends where more must follow, as the last one does when its writer was killed.
-var errCut = errors.New("the line ends in the middle of an object")
+// errTruncated means that the line ends prematurely, as the last line does if the writer was
+// killed.
+var errTruncated = errors.New("the line ends in the middle of an object")
 
-// named is a field as a line names it.
-type named struct {
+// nameEntry maps a JSON name to a field.
+type nameEntry struct {
 	name   string
 	field  field
 	base64 bool
 }
 
-// nameTable finds a field by its name, by hash and then linear probing. A map does the same in three times the time, a
-// dozen times for each operation.
-type nameTable [128]named
+// nameTable is a hash table of field names with linear probing. A Go map takes three times as long,
+// and each operation needs about a dozen lookups.
+type nameTable [128]nameEntry
 
-// names has all fields; those that may hold any bytes are there a second time, with a name that ends in 64.
-var names = func() (t nameTable) {
+// fieldsByName has all fields. Those that can hold arbitrary bytes have a second entry, whose name
+// has the suffix 64.
+var fieldsByName = func() (t nameTable) {
 	for f := range fieldsCount {
-		t.add(named{name: fields[f].name, field: f})
-		if s := fields[f].shape; s == textShape || s == valueShape {
-			t.add(named{name: fields[f].name + "64", field: f, base64: true})
+		t.add(nameEntry{name: fields[f].name, field: f})
+		if s := fields[f].shape; s == textType || s == nullableType {
+			t.add(nameEntry{name: fields[f].name + "64", field: f, base64: true})
 		}
 	}
 	return t
@@ -65,7 +68,7 @@ func nameHash(name []byte) uint {
 	return uint(len(name))*29 + uint(name[0])*5 + uint(name[len(name)-1])
 }
 
-func (t *nameTable) add(n named) {
+func (t *nameTable) add(n nameEntry) {
 	i := nameHash([]byte(n.name)) % uint(len(t))
 	for t[i].name != "" {
 		i = (i + 1) % uint(len(t))
@@ -73,7 +76,7 @@ func (t *nameTable) add(n named) {
 	t[i] = n
 }
 
-func (t *nameTable) find(name []byte) (*named, bool) {
+func (t *nameTable) find(name []byte) (*nameEntry, bool) {
 	for i := nameHash(name) % uint(len(t)); t[i].name != ""; i = (i + 1) % uint(len(t)) {
 		if t[i].name == string(name) {
 			return &t[i], true
@@ -82,14 +85,15 @@ func (t *nameTable) find(name []byte) (*named, bool) {
 	return nil, false
 }
 
-// scan takes a line apart. The error is errCut or a *RecordError; what was scanned until then stays.
+// scan parses a line. The error is errTruncated or a *RecordError; the fields before the error
+// remain available.
 func (s *scanner) scan(line []byte) error {
-	s.line, s.at, s.there, s.scratch = line, 0, 0, s.scratch[:0]
+	s.line, s.at, s.present, s.scratch = line, 0, 0, s.scratch[:0]
 	if err := s.expect('{'); err != nil {
 		return err
 	}
 	for {
-		if err := s.member(); err != nil {
+		if err := s.scanMember(); err != nil {
 			return err
 		}
 		c, err := s.next()
@@ -99,22 +103,22 @@ func (s *scanner) scan(line []byte) error {
 		switch c {
 		case ',':
 		case '}':
-			return s.end()
+			return s.expectEnd()
 		default:
-			return misfit("byte %d: %q where a comma or a brace belongs", s.at, c)
+			return recordErrorf("byte %d: %q where a comma or a brace belongs", s.at, c)
 		}
 	}
 }
 
-// end says that nothing follows the object.
-func (s *scanner) end() error {
+// expectEnd checks that only white space follows the object.
+func (s *scanner) expectEnd() error {
 	if c, err := s.next(); err == nil {
-		return misfit("byte %d: %q after the object", s.at, c)
+		return recordErrorf("byte %d: %q after the object", s.at, c)
 	}
 	return nil
 }
 
-// next returns the next byte that is no space.
+// next returns the next byte that is not white space.
 func (s *scanner) next() (byte, error) {
 	for s.at < len(s.line) {
 		c := s.line[s.at]
@@ -123,45 +127,45 @@ func (s *scanner) next() (byte, error) {
 			return c, nil
 		}
 	}
-	return 0, errCut
+	return 0, errTruncated
 }
 
 func (s *scanner) expect(want byte) error {
 	c, err := s.next()
 	if err == nil && c != want {
-		return misfit("byte %d: %q where %q belongs: each line is a JSON object", s.at, c, want)
+		return recordErrorf("byte %d: %q where %q belongs: each line is a JSON object", s.at, c, want)
 	}
 	return err
 }
 
-// member scans a name and its value.
-func (s *scanner) member() error {
+// scanMember scans a field's name and its value.
+func (s *scanner) scanMember() error {
 	if err := s.expect('"'); err != nil {
 		return err
 	}
-	name, err := s.text()
+	name, err := s.scanString()
 	if err != nil {
 		return err
 	}
-	n, known := names.find(name)
+	n, known := fieldsByName.find(name)
 	if !known {
-		return misfit("unknown field %s", Text(string(name)))
+		return recordErrorf("unknown field %s", Text(string(name)))
 	}
-	if s.there.has(n.field) {
-		return misfit("the field %s is there twice", name)
+	if s.present.has(n.field) {
+		return recordErrorf("the field %s is there twice", name)
 	}
 	if err := s.expect(':'); err != nil {
 		return err
 	}
-	if err := s.value(n); err != nil {
+	if err := s.scanValue(n); err != nil {
 		return err
 	}
-	s.there |= setOf(n.field)
+	s.present |= setOf(n.field)
 	return nil
 }
 
-// value scans the value of a field.
-func (s *scanner) value(n *named) error {
+// scanValue scans the value of a field.
+func (s *scanner) scanValue(n *nameEntry) error {
 	c, err := s.next()
 	if err != nil {
 		return err
@@ -169,34 +173,34 @@ func (s *scanner) value(n *named) error {
 	v := &s.values[n.field]
 	v.null = false
 	switch kind := fields[n.field].shape; {
-	case kind == unsignedShape:
-		err = s.unsigned(v, c)
-	case kind == signedShape:
-		err = s.signed(v, c)
-	case kind == truthShape:
-		v.truth = c == 't'
-		err = s.literal(c, "true", "false")
-	case kind == listShape:
-		err = s.list(n.field, c)
-	case kind == valueShape && c == 'n' && !n.base64:
+	case kind == unsignedType:
+		err = s.scanUnsigned(v, c)
+	case kind == signedType:
+		err = s.scanSigned(v, c)
+	case kind == boolType:
+		v.boolean = c == 't'
+		err = s.scanLiteral(c, "true", "false")
+	case kind == listType:
+		err = s.scanList(n.field, c)
+	case kind == nullableType && c == 'n' && !n.base64:
 		v.null = true
-		err = s.literal(c, "null")
+		err = s.scanLiteral(c, "null")
 	case c != '"':
-		err = misfit("%q where a string belongs", c)
+		err = recordErrorf("%q where a string belongs", c)
 	default:
-		v.text, err = s.text()
+		v.text, err = s.scanString()
 		if err == nil && n.base64 {
-			v.text, err = s.unpack(v.text)
+			v.text, err = s.decodeBase64(v.text)
 		}
 	}
 	if wrong, ok := err.(*RecordError); ok {
-		return misfit("%s: %s", fields[n.field].name, wrong.Reason)
+		return recordErrorf("%s: %s", fields[n.field].name, wrong.Reason)
 	}
 	return err
 }
 
-// literal scans the rest of one of the words, whose first byte is c.
-func (s *scanner) literal(c byte, words ...string) error {
+// scanLiteral scans the rest of one of the words. c is the first byte, which was already consumed.
+func (s *scanner) scanLiteral(c byte, words ...string) error {
 	for _, word := range words {
 		if c != word[0] {
 			continue
@@ -207,17 +211,17 @@ func (s *scanner) literal(c byte, words ...string) error {
 		}
 		s.at += n
 		if n < len(word)-1 {
-			return errCut
+			return errTruncated
 		}
 		return nil
 	}
-	return misfit("%q where %s belongs", c, strings.Join(words, " or "))
+	return recordErrorf("%q where %s belongs", c, strings.Join(words, " or "))
 }
 
-// unsigned scans a number whose first byte is c.
-func (s *scanner) unsigned(v *scanned, c byte) error {
+// scanUnsigned scans an unsigned integer whose first byte, c, was already consumed.
+func (s *scanner) scanUnsigned(v *scannedValue, c byte) error {
 	if c < '0' || c > '9' {
-		return misfit("%q instead of an integer from 0", c)
+		return recordErrorf("%q instead of an integer from 0", c)
 	}
 	n, first := uint64(c-'0'), s.at
 	for ; s.at < len(s.line); s.at++ {
@@ -227,45 +231,45 @@ func (s *scanner) unsigned(v *scanned, c byte) error {
 		}
 		digit := uint64(c - '0')
 		if n > (math.MaxUint64-digit)/10 {
-			return misfit("a number above %d", uint64(math.MaxUint64))
+			return recordErrorf("a number above %d", uint64(math.MaxUint64))
 		}
 		n = 10*n + digit
 	}
 	if s.at == len(s.line) {
-		return errCut
+		return errTruncated
 	}
 	switch c := s.line[s.at]; {
 	case s.line[first-1] == '0' && s.at > first:
-		return misfit("a number with a zero in front")
+		return recordErrorf("a number with a zero in front")
 	case c == '.' || c == 'e' || c == 'E':
-		return misfit("a number with a fraction or an exponent instead of an integer")
+		return recordErrorf("a number with a fraction or an exponent instead of an integer")
 	}
 	v.number = n
 	return nil
 }
 
-// signed scans a number whose first byte is c.
-func (s *scanner) signed(v *scanned, c byte) error {
+// scanSigned scans a signed integer whose first byte, c, was already consumed.
+func (s *scanner) scanSigned(v *scannedValue, c byte) error {
 	limit, sign := uint64(math.MaxInt64), uint64(1)
 	if c == '-' {
 		if s.at == len(s.line) {
-			return errCut
+			return errTruncated
 		}
 		c, limit, sign = s.line[s.at], 1<<63, math.MaxUint64
 		s.at++
 	}
-	if err := s.unsigned(v, c); err != nil {
+	if err := s.scanUnsigned(v, c); err != nil {
 		return err
 	}
 	if v.number > limit {
-		return misfit("a number that does not fit into 64 bits with its sign")
+		return recordErrorf("a number that does not fit into 64 bits with its sign")
 	}
 	v.number *= sign
 	return nil
 }
 
-// text scans a string behind its first quote.
-func (s *scanner) text() ([]byte, error) {
+// scanString scans a string after its opening quote.
+func (s *scanner) scanString() ([]byte, error) {
 	start := s.at
 	var escaped, wide, control bool
 	for i := start; i < len(s.line); i++ {
@@ -274,7 +278,7 @@ func (s *scanner) text() ([]byte, error) {
 			s.at = i + 1
 			raw := s.line[start:i]
 			if control || wide && !utf8.Valid(raw) {
-				return nil, notText(control)
+				return nil, invalidStringError(control)
 			}
 			if escaped {
 				return s.unescape(raw)
@@ -290,18 +294,19 @@ func (s *scanner) text() ([]byte, error) {
 			wide = true
 		}
 	}
-	return nil, errCut
+	return nil, errTruncated
 }
 
-// notText says why a string is none. Replacing the wrong bytes, as is usual elsewhere, would make another value of it.
-func notText(control bool) error {
+// invalidStringError returns the error for a string with control characters or invalid UTF-8.
+// Replacing the invalid bytes, as other parsers do, would change the value.
+func invalidStringError(control bool) error {
 	if control {
-		return misfit("a control character in a string, which must be escaped")
+		return recordErrorf("a control character in a string, which must be escaped")
 	}
-	return misfit("a string that is not UTF-8: such bytes belong in base64, into a field whose name ends in 64")
+	return recordErrorf("a string that is not UTF-8: such bytes belong in base64, into a field whose name ends in 64")
 }
 
-// unescape returns what a string with escapes stands for.
+// unescape decodes the escape sequences of a string into s.scratch.
 func (s *scanner) unescape(raw []byte) ([]byte, error) {
 	from := len(s.scratch)
 	for len(raw) > 0 {
@@ -311,7 +316,7 @@ func (s *scanner) unescape(raw []byte) ([]byte, error) {
 			break
 		}
 		s.scratch = append(s.scratch, raw[:i]...)
-		n, err := s.escape(raw[i+1:])
+		n, err := s.unescapeOne(raw[i+1:])
 		if err != nil {
 			return nil, err
 		}
@@ -320,15 +325,16 @@ func (s *scanner) unescape(raw []byte) ([]byte, error) {
 	return s.scratch[from:], nil
 }
 
-// escape appends what one escape stands for and returns how many bytes follow its backslash.
-func (s *scanner) escape(raw []byte) (int, error) {
+// unescapeOne appends the meaning of one escape sequence, and returns how many bytes it has after
+// the backslash.
+func (s *scanner) unescapeOne(raw []byte) (int, error) {
 	if i := bytes.IndexByte([]byte(`"\/bfnrt`), raw[0]); i >= 0 {
 		s.scratch = append(s.scratch, "\"\\/\b\f\n\r\t"[i])
 		return 1, nil
 	}
 	first, ok := hex4(raw)
 	if !ok {
-		return 0, misfit("the unknown escape \\%c", raw[0])
+		return 0, recordErrorf("the unknown escape \\%c", raw[0])
 	}
 	n := 5
 	if utf16.IsSurrogate(first) {
@@ -338,7 +344,7 @@ func (s *scanner) escape(raw []byte) (int, error) {
 		}
 		first = utf16.DecodeRune(first, second)
 		if !ok || first == utf8.RuneError {
-			return 0, misfit("half a surrogate pair: such bytes belong in base64, into a field whose name ends in 64")
+			return 0, recordErrorf("half a surrogate pair: such bytes belong in base64, into a field whose name ends in 64")
 		}
 		n += 6
 	}
@@ -367,12 +373,12 @@ func hex4(raw []byte) (r rune, ok bool) {
 	return r, true
 }
 
-// unpack decodes base64: the standard alphabet, padded, nothing in between.
-func (s *scanner) unpack(text []byte) ([]byte, error) {
+// decodeBase64 decodes strict base64: the standard alphabet, with padding and without line breaks.
+func (s *scanner) decodeBase64(text []byte) ([]byte, error) {
 	from := len(s.scratch)
 	out, err := base64.StdEncoding.Strict().AppendDecode(s.scratch, text)
 	if err != nil || bytes.ContainsAny(text, "\r\n") {
-		return nil, misfit("a string that is not base64 in the standard alphabet with its padding")
+		return nil, recordErrorf("a string that is not base64 in the standard alphabet with its padding")
 	}
 	s.scratch = out
 	return out[from:], nil

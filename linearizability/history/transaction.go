@@ -5,24 +5,25 @@ import (
 	"strings"
 )
 
-// TransactionKind is what a Transaction asks for.
+// TransactionKind is the type of a Transaction.
 type TransactionKind uint8
 
 const (
-	// Steps compares, then runs one of two lists of steps, all at one moment. Without comparisons it always runs Then, so a
-	// plain range, put or delete is a transaction of one step.
+	// Steps evaluates comparisons and then runs one of two lists of steps, atomically. Without
+	// comparisons it always runs Then, so a plain range, put or delete is a transaction of one
+	// step.
 	Steps TransactionKind = iota + 1
 	// GrantLease creates the lease Transaction.Lease.
 	GrantLease
 	// RevokeLease removes the lease Transaction.Lease and deletes every key that is attached to it.
 	RevokeLease
-	// Compact gives up the revisions before Transaction.Revision: they can't be read any more.
+	// Compact discards the revisions before Transaction.Revision, which then can't be read.
 	Compact
 	// Defragment reorganizes the store's file. It has no effect that a client could see.
 	Defragment
 )
 
-// Target is what a comparison looks at.
+// Target is the attribute of a key that a comparison examines.
 type Target uint8
 
 const (
@@ -38,10 +39,10 @@ const (
 	KeyLease
 )
 
-// Relation is how a comparison compares.
+// Relation is the operator of a comparison.
 type Relation uint8
 
-// The relations: what is found stands on the left.
+// The relations. The key's attribute is the left operand.
 const (
 	Equal Relation = iota + 1
 	NotEqual
@@ -49,8 +50,8 @@ const (
 	Greater
 )
 
-// Compare is one comparison. All those of a transaction must hold for Then to run. With End it must hold for all keys from Key
-// on and before End; if there are none, it compares with an absent key.
+// Compare is one comparison of a transaction. Then runs only if all comparisons hold. With End, the
+// comparison must hold for all keys in [Key, End); an empty range is compared like an absent key.
 type Compare struct {
 	Key, End string
 	Target   Target
@@ -59,24 +60,24 @@ type Compare struct {
 	Value    string // for KeyValue
 }
 
-// AllKeys as Step.End makes a range reach to the last key.
+// AllKeys as Step.End makes a range extend to the last key.
 const AllKeys = "\x00"
 
-// Step is one read or write of a transaction, or a transaction inside it.
+// Step is one read or write of a transaction, or a nested transaction.
 type Step struct {
 	Kind Kind // Get, Put, Delete or Transact
 
-	// Key is the key. With End, of Get and Delete, the step concerns all keys from Key on and before End.
+	// Key is the key. A Get or Delete with End applies to all keys in [Key, End).
 	Key, End string
 	// Limit bounds how many pairs a Get returns, the smallest keys first; 0: all.
 	Limit int64
-	// Revision is the old revision that a Get asks for; 0: the current one.
+	// Revision is the past revision that a Get reads; 0: the current one.
 	Revision int64
-	// CountOnly is a Get that returns no pairs, and KeysOnly one whose pairs have no values.
+	// With CountOnly a Get returns no pairs, and with KeysOnly its pairs have no values.
 	CountOnly, KeysOnly bool
-	// Reverse is a Get that returns the last keys first.
+	// Reverse makes a Get return keys in descending order.
 	Reverse bool
-	// Previous is a Put or Delete that returns the pairs that it replaced or deleted.
+	// Previous makes a Put or Delete return the pairs that it replaced or deleted.
 	Previous bool
 	// Value is what a Put writes.
 	Value string
@@ -86,49 +87,51 @@ type Step struct {
 	Nested *Nested
 }
 
-// Nested is a transaction inside another one. Its comparisons see the state before the outermost one.
+// Nested is a transaction inside another transaction. Its comparisons see the state before the
+// outermost transaction.
 type Nested struct {
 	Compares   []Compare
 	Then, Else []Step
 }
 
-// Pair is a key as a Get returned it.
+// Pair is a key-value pair in a result.
 type Pair struct {
 	Key, Value string // no value if the Get was for KeysOnly
-	Revision   int64  // its mod revision; 0: not told
-	Version    int64  // 0: not told
-	Creation   int64  // its create revision; 0: not told
+	Revision   int64  // the mod revision; 0: not reported
+	Version    int64  // 0: not reported
+	Creation   int64  // the create revision; 0: not reported
 }
 
-// NotCounted as StepResult.Count says that the result does not tell the number of keys.
+// NotCounted as StepResult.Count means that the result does not report the number of keys.
 const NotCounted = -1
 
-// StepResult is what came back for a step.
+// StepResult is the result of a step.
 type StepResult struct {
 	Pairs   []Pair // of Get, and of a Put or Delete with Step.Previous
-	Count   int64  // of Get: how many keys there are in the range, limit or not; or NotCounted
-	More    bool   // of Get: there are more keys in the range than pairs
+	Count   int64  // of Get: the keys in the range, ignoring Limit; or NotCounted
+	More    bool   // of Get: the range has more keys than Pairs
 	Deleted int64  // of Delete
 	// Succeeded and Results are those of a Transact.
 	Succeeded bool
 	Results   []StepResult
 }
 
-// Failure is a definite answer that says why nothing was done.
+// Failure is a definite error with which the store rejected a transaction. It is checked like any
+// other result.
 type Failure uint8
 
 const (
-	// NoFailure: the transaction was carried out.
+	// NoFailure: the transaction was executed.
 	NoFailure Failure = iota
-	// Compacted: the revision that it asks for has been compacted.
+	// Compacted: the requested revision has been compacted.
 	Compacted
-	// FutureRevision: the revision that it asks for has not been written yet.
+	// FutureRevision: the requested revision has not been written yet.
 	FutureRevision
 )
 
-// Transaction is an operation on several keys at once, with its result. It is plain data in the terms of etcd, whose
-// operations are a superset of those of most stores with transactions. The revision at which the store evaluated it is
-// Operation.Revision.
+// Transaction is an atomic multi-key operation, with its result. It is plain data in the terms of
+// etcd, whose operations are a superset of those of most transactional stores. Operation.Revision
+// is the revision at which the store evaluated it.
 type Transaction struct {
 	Kind     TransactionKind
 	Compares []Compare // of Steps
@@ -137,15 +140,16 @@ type Transaction struct {
 	Lease    int64     // of GrantLease and RevokeLease; 0: the client does not know it
 	Revision int64     // of Compact
 
-	// Answered says that the result below is known. An operation that is Done without an answer is known, from elsewhere,
-	// to have been carried out.
+	// Answered is true if the result below is known. An operation that is Done but not Answered is
+	// known from another source, such as the store's log, to have been executed.
 	Answered  bool
 	Failure   Failure
-	Oldest    int64        // of Compacted: the oldest revision that can be read; 0: not told
+	Oldest    int64        // of Compacted: the oldest readable revision; 0: not reported
 	Succeeded bool         // of Steps: Then ran
 	Results   []StepResult // of Steps: one for each step that ran
-	// ReadsUnavailable says that what the transaction read is not told, as in the answer to a repeated request. Results is
-	// then empty, or tells the branches and the numbers of deleted keys alone.
+	// ReadsUnavailable is true if the result omits what the transaction read, as in the response to
+	// a retried request. Results is then empty, or has only the branches taken and the numbers of
+	// deleted keys.
 	ReadsUnavailable bool
 }
 
@@ -157,8 +161,8 @@ func (t *Transaction) Ran() []Step {
 	return t.Else
 }
 
-// MayWrite says that the transaction could change what a later one returns. One that could not constrains nothing while
-// its outcome is unknown.
+// MayWrite reports whether the transaction could change the result of a later one. If it could not,
+// and its outcome is unknown, it constrains nothing.
 func (t *Transaction) MayWrite() bool {
 	switch t.Kind {
 	case Defragment:
@@ -166,23 +170,23 @@ func (t *Transaction) MayWrite() bool {
 	case GrantLease:
 		return t.Lease != 0
 	case Steps:
-		return writes(t.Then) || writes(t.Else)
+		return anyStepWrites(t.Then) || anyStepWrites(t.Else)
 	}
 	return true
 }
 
-// writes says that a step may write.
-func writes(steps []Step) bool {
+// anyStepWrites reports whether any of the steps, including nested ones, may write.
+func anyStepWrites(steps []Step) bool {
 	for i := range steps {
 		n := steps[i].Nested
-		if n == nil && steps[i].Kind != Get || n != nil && (writes(n.Then) || writes(n.Else)) {
+		if n == nil && steps[i].Kind != Get || n != nil && (anyStepWrites(n.Then) || anyStepWrites(n.Else)) {
 			return true
 		}
 	}
 	return false
 }
 
-// Call returns what was asked, for people: "txn: if /a is at revision 7: put /a=5 else get /a".
+// Call describes the request: "txn: if /a is at revision 7: put /a=5 else get /a".
 func (t *Transaction) Call() string {
 	switch t.Kind {
 	case GrantLease:
@@ -200,23 +204,23 @@ func (t *Transaction) Call() string {
 	if len(t.Compares) == 0 && len(t.Then) == 1 && len(t.Else) == 0 {
 		return t.Then[0].String()
 	}
-	return "txn: " + clauses(t.Compares, t.Then, t.Else)
+	return "txn: " + describeBranches(t.Compares, t.Then, t.Else)
 }
 
-// clauses returns comparisons and both lists.
-func clauses(compares []Compare, then, otherwise []Step) string {
-	text := list(then)
+// describeBranches describes the comparisons and both branches of a transaction.
+func describeBranches(compares []Compare, then, otherwise []Step) string {
+	text := joinDescriptions(then)
 	if len(compares) > 0 {
-		text = "if " + list(compares) + ": " + text
+		text = "if " + joinDescriptions(compares) + ": " + text
 	}
 	if len(otherwise) > 0 {
-		text += " else " + list(otherwise)
+		text += " else " + joinDescriptions(otherwise)
 	}
 	return text
 }
 
-// list joins descriptions.
-func list[T fmt.Stringer](items []T) string {
+// joinDescriptions joins the descriptions of items by commas.
+func joinDescriptions[T fmt.Stringer](items []T) string {
 	if len(items) == 0 {
 		return "nothing"
 	}
@@ -231,7 +235,7 @@ func list[T fmt.Stringer](items []T) string {
 func (c Compare) String() string {
 	key := Text(c.Key)
 	if c.End != "" {
-		key = "each of " + keys(c.Key, c.End)
+		key = "each of " + describeRange(c.Key, c.End)
 	}
 	switch {
 	case c.Relation == Equal && c.Number == 0 && (c.Target == ModRevision || c.Target == CreateRevision || c.Target == Version):
@@ -266,7 +270,8 @@ func (r Relation) String() string {
 	return fmt.Sprintf("relation %d", uint8(r))
 }
 
-// String returns the step: "get /a", "range /a to /b, at most 10, at revision 7", "put /a=5 with lease 3", "delete /a".
+// String returns the step: "get /a", "range /a to /b, at most 10, at revision 7", "put /a=5 with
+// lease 3", "delete /a".
 func (s Step) String() string {
 	switch s.Kind {
 	case Put:
@@ -276,12 +281,12 @@ func (s Step) String() string {
 		}
 		return text
 	case Delete:
-		return "delete " + keys(s.Key, s.End)
+		return "delete " + describeRange(s.Key, s.End)
 	case Transact:
 		if s.Nested == nil {
 			return "txn"
 		}
-		return "(" + clauses(s.Nested.Compares, s.Nested.Then, s.Nested.Else) + ")"
+		return "(" + describeBranches(s.Nested.Compares, s.Nested.Then, s.Nested.Else) + ")"
 	}
 	verb := "get "
 	if s.CountOnly {
@@ -289,7 +294,7 @@ func (s Step) String() string {
 	} else if s.End != "" {
 		verb = "range "
 	}
-	text := verb + keys(s.Key, s.End)
+	text := verb + describeRange(s.Key, s.End)
 	if s.KeysOnly {
 		text += ", keys only,"
 	}
@@ -305,8 +310,8 @@ func (s Step) String() string {
 	return strings.TrimSuffix(text, ",")
 }
 
-// keys returns the keys that a step or comparison concerns.
-func keys(key, end string) string {
+// describeRange describes the key or range of a step or comparison.
+func describeRange(key, end string) string {
 	switch end {
 	case "":
 		return Text(key)
@@ -328,7 +333,8 @@ func PrefixEnd(prefix string) string {
 	return AllKeys
 }
 
-// Result returns what came back, for people: "done", "/a=5 at revision 7", "condition failed: /a=5 at revision 7".
+// Result describes the result: "done", "/a=5 at revision 7", "condition failed: /a=5 at revision
+// 7".
 func (t *Transaction) Result() string {
 	switch {
 	case !t.Answered:
@@ -342,7 +348,7 @@ func (t *Transaction) Result() string {
 	case t.Kind != Steps:
 		return "done"
 	}
-	results := describe(t.Ran(), t.Results)
+	results := describeResults(t.Ran(), t.Results)
 	if t.ReadsUnavailable {
 		results = strings.TrimPrefix(results+", reads unavailable", "done, ")
 	}
@@ -355,8 +361,8 @@ func (t *Transaction) Result() string {
 	return "condition failed: " + results
 }
 
-// describe joins what the steps returned; writes that say nothing are left out.
-func describe(ran []Step, results []StepResult) string {
+// describeResults joins the results of steps. It omits puts that returned nothing.
+func describeResults(ran []Step, results []StepResult) string {
 	var texts []string
 	for i, r := range results {
 		if i >= len(ran) {
@@ -375,7 +381,7 @@ func describe(ran []Step, results []StepResult) string {
 // pairsShownMax bounds how many pairs of a result a description spells out.
 const pairsShownMax = 3
 
-// describe returns a step's result, empty if it says nothing.
+// describe returns the result of a step, or "" for a put that returned nothing.
 func (r StepResult) describe(s Step) string {
 	switch s.Kind {
 	case Put:
@@ -386,7 +392,7 @@ func (r StepResult) describe(s Step) string {
 	case Delete:
 		return fmt.Sprintf("%d deleted", r.Deleted)
 	case Transact:
-		return r.nested(s.Nested)
+		return r.describeNested(s.Nested)
 	}
 	if s.CountOnly {
 		return fmt.Sprintf("%d keys", r.Count)
@@ -412,8 +418,8 @@ func (r StepResult) describe(s Step) string {
 	return strings.Join(texts, ", ")
 }
 
-// nested returns the result of a transaction inside another one.
-func (r StepResult) nested(n *Nested) string {
+// describeNested returns the result of a nested transaction.
+func (r StepResult) describeNested(n *Nested) string {
 	if n == nil {
 		return ""
 	}
@@ -424,7 +430,7 @@ func (r StepResult) nested(n *Nested) string {
 			text = "condition failed: "
 		}
 	}
-	return "(" + text + describe(ran, r.Results) + ")"
+	return "(" + text + describeResults(ran, r.Results) + ")"
 }
 
 // String returns the pair: "/a=5 at revision 7".

@@ -11,11 +11,12 @@ import (
 	"unicode/utf8"
 )
 
-// writerBufferBytes is how much a Writer gathers before it writes.
+// writerBufferBytes is how much a Writer buffers before it writes.
 const writerBufferBytes = 64 << 10
 
-// AppendHeader appends the first line of a file. It and its siblings append one line with its newline, or return dst as it
-// was and a *RecordError. Apart from dst they allocate nothing.
+// AppendHeader appends the first line of a file. Like the other Append functions it appends one
+// line including the newline, or returns dst unchanged and a *RecordError. They allocate nothing
+// except to grow dst.
 func AppendHeader(dst []byte, o *Origin) ([]byte, error) {
 	if err := checkOrigin(o); err != nil {
 		return dst, err
@@ -42,11 +43,11 @@ func AppendHeader(dst []byte, o *Origin) ([]byte, error) {
 	if o.Initial.Present {
 		line = appendText(line, "initial", o.Initial.Data)
 	}
-	return ended(dst, line)
+	return endLine(dst, line)
 }
 
-// AppendInvoke appends the invocation of an operation: the fields of o that its call has. No other operation of the file may
-// have the number id. A Transact needs a header with Origin.Transactions.
+// AppendInvoke appends the invocation of an operation: the request fields of o. id must be unique
+// among the operations of the file. A Transact needs a header with Origin.Transactions.
 func AppendInvoke(dst []byte, id uint64, o *Operation, at int64) ([]byte, error) {
 	if err := checkCall(o); err != nil {
 		return dst, err
@@ -74,7 +75,7 @@ func AppendInvoke(dst []byte, id uint64, o *Operation, at int64) ([]byte, error)
 	if o.Stale {
 		line = append(line, `,"stale":true`...)
 	}
-	return ended(dst, line)
+	return endLine(dst, line)
 }
 
 func appendCondition(line []byte, c *Condition) []byte {
@@ -91,8 +92,9 @@ func appendCondition(line []byte, c *Condition) []byte {
 	return line
 }
 
-// AppendReturn appends the return of an operation: the fields of o that its result has. Kind, Condition and the steps of a
-// transaction are read, too, and must be those of the call. Of an operation of unknown outcome, at is when the client stopped waiting.
+// AppendReturn appends the return of an operation: the result fields of o. It also reads Kind,
+// Condition and the steps of a transaction, which must be those of the invocation. For an unknown
+// outcome, at is the time at which the client stopped waiting.
 func AppendReturn(dst []byte, id uint64, o *Operation, at int64) ([]byte, error) {
 	if o.Kind == 0 || int(o.Kind) >= len(kindNames) {
 		return dst, checkCall(o)
@@ -122,13 +124,13 @@ func AppendReturn(dst []byte, id uint64, o *Operation, at int64) ([]byte, error)
 		line = append(line, `,"existed":true`...)
 	}
 	if o.Kind == Transact && o.Outcome == Done {
-		line = appendAnswer(line, o.Transaction)
+		line = appendTxnResult(line, o.Transaction)
 	}
-	return ended(dst, line)
+	return endLine(dst, line)
 }
 
-// AppendMark appends a mark. One that a later AppendEnd ends has To = Forever and a number that no other mark of the file
-// has; 0 is no number.
+// AppendMark appends a mark. A mark that AppendEnd will end later has To = Forever and an id that
+// is unique among the marks of the file; 0 means no id.
 func AppendMark(dst []byte, id uint64, m *Mark) ([]byte, error) {
 	if err := checkMark(id, m); err != nil {
 		return dst, err
@@ -149,32 +151,32 @@ func AppendMark(dst []byte, id uint64, m *Mark) ([]byte, error) {
 	if m.Text != "" {
 		line = appendText(line, "text", m.Text)
 	}
-	return ended(dst, line)
+	return endLine(dst, line)
 }
 
 // AppendEnd appends the end of a mark.
 func AppendEnd(dst []byte, id uint64, at int64) ([]byte, error) {
 	if id == 0 {
-		return dst, misfit("mark 0 ends: 0 is no number")
+		return dst, recordErrorf("mark 0 ends: 0 is no number")
 	}
 	if err := checkTime(at); err != nil {
 		return dst, err
 	}
 	line := appendUnsigned(dst, `{"event":"end","mark":`, id)
-	return ended(dst, appendSigned(line, `,"at":`, at))
+	return endLine(dst, appendSigned(line, `,"at":`, at))
 }
 
 // AppendName appends a client's name. Each client can be named once.
 func AppendName(dst []byte, client int32, name string) ([]byte, error) {
 	line := appendSigned(dst, `{"event":"client","client":`, int64(client))
-	return ended(dst, appendText(line, "name", name))
+	return endLine(dst, appendText(line, "name", name))
 }
 
-// ended closes a line that began where dst ends.
-func ended(dst, line []byte) ([]byte, error) {
+// endLine terminates the line that begins at len(dst), and checks its length.
+func endLine(dst, line []byte) ([]byte, error) {
 	line = append(line, '}', '\n')
 	if n := len(line) - len(dst); n > LineBytesMax {
-		return dst, misfit("a line of %d bytes, and %d is the most", n, LineBytesMax)
+		return dst, recordErrorf("a line of %d bytes, and %d is the most", n, LineBytesMax)
 	}
 	return line, nil
 }
@@ -204,7 +206,8 @@ func appendValue(line []byte, name string, v Value) []byte {
 	return append(line, `":null`...)
 }
 
-// appendText appends a field with a string, or with its bytes in base64 if it is not valid UTF-8, which JSON can't hold.
+// appendText appends a string field. Text that is not valid UTF-8, which JSON can't represent, is
+// written in base64.
 func appendText(line []byte, name, text string) []byte {
 	return appendField(append(line, ','), name, text)
 }
@@ -221,7 +224,8 @@ func appendField(line []byte, name, text string) []byte {
 	return append(appendEscaped(line, text), '"')
 }
 
-// base64Append encodes in pieces, since the library takes bytes and a conversion of the whole would allocate.
+// base64Append encodes text in pieces, because the library takes a []byte and converting the entire
+// string would allocate.
 func base64Append(line []byte, text string) []byte {
 	var piece [3 * 64]byte // a multiple of 3, so that only the last piece is padded
 	for len(text) > 0 {
@@ -232,7 +236,8 @@ func base64Append(line []byte, text string) []byte {
 	return line
 }
 
-// appendEscaped appends valid UTF-8 as JSON wants it within quotes. It escapes what must be and nothing else.
+// appendEscaped appends valid UTF-8 as the contents of a JSON string. It escapes only what JSON
+// requires.
 func appendEscaped(line []byte, text string) []byte {
 	const digits = "0123456789abcdef"
 	plain := 0
@@ -257,9 +262,10 @@ func appendEscaped(line []byte, text string) []byte {
 	return append(line, text[plain:]...)
 }
 
-// Writer writes a file event by event. It gathers lines and writes them when there are enough, or by Flush. It is not safe
-// for concurrent use; linearizability.Recorder is. The first error stays: every later call returns it and writes nothing.
-// It checks each event for itself, and not that numbers are used once: Read does.
+// Writer writes a history file event by event. It buffers lines until the buffer is full or Flush
+// is called. Errors are sticky: after the first, every call returns it and writes nothing. Writer
+// validates each event in isolation; only Read checks that ids are unique. It is not safe for
+// concurrent use, but linearizability.Recorder is.
 type Writer struct {
 	w            io.Writer
 	buf          []byte
@@ -276,12 +282,12 @@ func NewWriter(w io.Writer, o Origin) (*Writer, error) {
 // Invoke writes the invocation of an operation: see AppendInvoke.
 func (w *Writer) Invoke(id uint64, o *Operation, at int64) error {
 	if w.err == nil && o.Kind == Transact && !w.transactions {
-		w.err = errUndeclared
+		w.err = errTxnInVersion1
 	}
 	if w.err == nil {
 		w.buf, w.err = AppendInvoke(w.buf, id, o, at)
 	}
-	return w.spill()
+	return w.flushIfFull()
 }
 
 // Return writes the return of an operation: see AppendReturn.
@@ -289,7 +295,7 @@ func (w *Writer) Return(id uint64, o *Operation, at int64) error {
 	if w.err == nil {
 		w.buf, w.err = AppendReturn(w.buf, id, o, at)
 	}
-	return w.spill()
+	return w.flushIfFull()
 }
 
 // Mark writes a mark: see AppendMark.
@@ -297,15 +303,15 @@ func (w *Writer) Mark(id uint64, m Mark) error {
 	if w.err == nil {
 		w.buf, w.err = AppendMark(w.buf, id, &m)
 	}
-	return w.spill()
+	return w.flushIfFull()
 }
 
-// End writes the end of a mark that was written with a number.
+// End writes the end of a mark that was written with an id.
 func (w *Writer) End(id uint64, at int64) error {
 	if w.err == nil {
 		w.buf, w.err = AppendEnd(w.buf, id, at)
 	}
-	return w.spill()
+	return w.flushIfFull()
 }
 
 // Name writes a client's name.
@@ -313,17 +319,17 @@ func (w *Writer) Name(client int32, name string) error {
 	if w.err == nil {
 		w.buf, w.err = AppendName(w.buf, client, name)
 	}
-	return w.spill()
+	return w.flushIfFull()
 }
 
-func (w *Writer) spill() error {
+func (w *Writer) flushIfFull() error {
 	if w.err != nil || len(w.buf) < writerBufferBytes {
 		return w.err
 	}
 	return w.Flush()
 }
 
-// Flush writes what was gathered.
+// Flush writes the buffered lines.
 func (w *Writer) Flush() error {
 	if w.err == nil && len(w.buf) > 0 {
 		_, w.err = w.w.Write(w.buf)
@@ -332,9 +338,10 @@ func (w *Writer) Flush() error {
 	return w.err
 }
 
-// Write writes a complete history: the names of clients, then the events by time. Of an operation of unknown outcome there is
-// only the invocation. Transactions are refused, as is everything else that breaks what History and Operation say of
-// themselves: the error then wraps a *RecordError.
+// Write writes a complete history: the names of clients, then the events in the order of time. For
+// an operation of unknown outcome it writes only the invocation. If the history breaks a rule of
+// History or Operation, or has a transaction without Origin.Transactions, the error wraps a
+// *RecordError.
 func Write(w io.Writer, h *History) error {
 	out, err := NewWriter(w, h.Origin)
 	if err != nil {
@@ -345,30 +352,30 @@ func Write(w io.Writer, h *History) error {
 			return fmt.Errorf("name of client %d: %w", client, err)
 		}
 	}
-	e := events{h: h, out: out}
+	e := eventMerger{h: h, out: out}
 	for i := range h.Operations {
-		if err := e.invoke(i); err != nil {
+		if err := e.writeInvoke(i); err != nil {
 			return err
 		}
 	}
-	if err := e.until(Forever); err != nil {
+	if err := e.writeUntil(Forever); err != nil {
 		return err
 	}
 	return out.Flush()
 }
 
-// events brings the events of a history into the order of their times. It is a heap of the operations that have yet to
-// return, the next one first.
-type events struct {
+// eventMerger merges the invocations, returns and marks of a history in the order of time. It is a
+// heap of the pending operations, ordered by return.
+type eventMerger struct {
 	h       *History
 	out     *Writer
 	pending []int32 // indices into h.Operations
-	marks   int     // written so far
+	marks   int     // the number of marks written so far
 }
 
-func (e *events) Len() int { return len(e.pending) }
+func (e *eventMerger) Len() int { return len(e.pending) }
 
-func (e *events) Less(i, j int) bool {
+func (e *eventMerger) Less(i, j int) bool {
 	a, b := e.pending[i], e.pending[j]
 	if x, y := e.h.Operations[a].Return, e.h.Operations[b].Return; x != y {
 		return x < y
@@ -376,20 +383,21 @@ func (e *events) Less(i, j int) bool {
 	return a < b
 }
 
-func (e *events) Swap(i, j int) { e.pending[i], e.pending[j] = e.pending[j], e.pending[i] }
-func (e *events) Push(i any)    { e.pending = append(e.pending, i.(int32)) }
+func (e *eventMerger) Swap(i, j int) { e.pending[i], e.pending[j] = e.pending[j], e.pending[i] }
+func (e *eventMerger) Push(i any)    { e.pending = append(e.pending, i.(int32)) }
 
-func (e *events) Pop() any {
+func (e *eventMerger) Pop() any {
 	last := e.pending[len(e.pending)-1]
 	e.pending = e.pending[:len(e.pending)-1]
 	return last
 }
 
-// invoke writes the invocation of operation i after all that precedes it. Operations that touch overlap, so that an
-// invocation comes before the returns at the same time.
-func (e *events) invoke(i int) error {
+// writeInvoke writes all events that precede the invocation of operation i, and then that
+// invocation. Operations whose intervals touch are concurrent, so an invocation comes before the
+// returns at the same time.
+func (e *eventMerger) writeInvoke(i int) error {
 	o := &e.h.Operations[i]
-	if err := e.until(o.Invoke); err != nil {
+	if err := e.writeUntil(o.Invoke); err != nil {
 		return err
 	}
 	if err := e.check(o); err != nil {
@@ -404,14 +412,14 @@ func (e *events) invoke(i int) error {
 	return nil
 }
 
-func (e *events) check(o *Operation) error {
+func (e *eventMerger) check(o *Operation) error {
 	switch {
 	case o.Outcome == Unknown && o.Return != Forever:
-		return misfit("an unknown outcome with a return at %d", o.Return)
+		return recordErrorf("an unknown outcome with a return at %d", o.Return)
 	case o.Outcome != Unknown && o.Return == Forever:
-		return misfit("an outcome without a return")
+		return recordErrorf("an outcome without a return")
 	case o.Return < o.Invoke:
-		return misfit("a return at %d, before the invocation at %d", o.Return, o.Invoke)
+		return recordErrorf("a return at %d, before the invocation at %d", o.Return, o.Invoke)
 	case o.Kind == Transact:
 		if err := checkTransaction(o); err != nil {
 			return err
@@ -420,8 +428,8 @@ func (e *events) check(o *Operation) error {
 	return checkResult(o)
 }
 
-// until writes the returns before a time and the marks that begin no later.
-func (e *events) until(at int64) error {
+// writeUntil writes the returns before a time, and the marks that begin at or before it.
+func (e *eventMerger) writeUntil(at int64) error {
 	for {
 		more, returns := e.marks < len(e.h.Marks) && e.h.Marks[e.marks].From <= at, e.Len() > 0
 		switch {

@@ -419,7 +419,8 @@ func TestWriterAndBuilderAgree(t *testing.T) {
 	})
 }
 
-// A builder goes on after History, and what it gave stays as it was. More than a chunk of operations keep their order.
+// A builder goes on after History, and what it gave stays as it was. More than a chunk of
+// operations keep their order.
 func TestBuilderOfManyOperations(t *testing.T) {
 	const n = 2*builderChunk + 100
 	b := NewBuilder(Origin{})

@@ -1,32 +1,41 @@
-// Package model says what a key may do: the sequential specification that all tiers share.
+// Package model has the sequential specifications ("models", in Knossos and porcupine) that all
+// tiers of the checker share: [Key] for one key, [Store] for an entire store with etcd's
+// transactions, and [Lock] for a lock.
 //
-// Key.Step is the whole of it for one key. Prepare turns a partition of a history into the operations that Step takes, and
-// Replay verifies an order of them in full, which is how an accepted order becomes a proof.
+// Each has a Step method, which applies one operation to a state and reports whether its result is
+// legal there, and a Replay method, which verifies a complete linearization and so turns an order
+// that a tier found into a proof. [Prepare] and [PrepareStore] convert a partition of a history
+// into the operations that Step takes.
 package model
 
 import "github.com/lockstepdb/lockstep/linearizability/history"
 
-// Key is the specification of one key.
+// Key is the model of one key: a register with get, put, delete, append and conditional writes.
 type Key struct {
 	// Initial is what the key holds before the first operation.
 	Initial history.Value
-	// Contract makes revisions part of the result: see history.Contract. Otherwise they only decide conditions on revisions.
+	// Contract makes revisions part of each result: see history.Contract. Otherwise they are used
+	// only to evaluate conditions on revisions.
 	Contract bool
 }
 
-// State is what a key holds between two operations. States are comparable.
+// State is the state of a key between two operations. States are comparable.
 type State struct {
 	Value history.Value
-	// Revision is the mod revision of a present value, 0 if it is not told or the key is absent.
+	// Revision is the mod revision of a present value. It is 0 if the revision is not known or the
+	// key is absent.
 	Revision uint64
-	// Seen is the newest store revision known so far; only a contract keeps it.
+	// Seen is the newest revision of the store that is known so far. It is maintained only under a
+	// contract.
 	Seen uint64
-	// Low and High bound the revision of a present value whose revision is not told (contract only; High 0: no bound).
+	// Low and High bound the revision of a present value whose revision is not known. They are
+	// maintained only under a contract, and High is 0 if there is no upper bound.
 	Low, High uint64
 }
 
-// Op is an operation together with the revision that it wrote: its own if it is done, and that which somebody read if its
-// outcome is unknown. 0: not told.
+// Op is an operation together with the revision that it wrote. Wrote comes from the operation's own
+// result or, if the outcome is unknown, from a result that observed the write. It is 0 if it is not
+// known.
 type Op struct {
 	*history.Operation
 	Wrote uint64
@@ -35,23 +44,25 @@ type Op struct {
 // Start returns the state before the first operation.
 func (k Key) Start() State { return State{Value: k.Initial} }
 
-// Step applies an operation and says whether its result fits the state. The operation must constrain (see
-// history.Operation.Constrains). An operation of unknown outcome always fits: where its condition does not hold it has no
-// effect, and one that never took effect fits after all others.
+// Step applies an operation and reports whether its result is legal in the state. The operation
+// must satisfy history.Operation.Constrains. An operation of unknown outcome has no result to
+// check: where its condition is false it has no effect, and if it never took effect it can be
+// linearized after all others. Only a contract can make it illegal, through a revision in o.Wrote.
 func (k Key) Step(s State, o Op) (State, bool) {
 	switch {
 	case o.Outcome == history.Unknown:
-		return k.perhaps(s, o)
+		return k.stepUnknown(s, o)
 	case o.Kind == history.Get || o.Outcome == history.ConditionFailed:
-		return k.observe(s, o)
+		return k.stepRead(s, o)
 	}
-	return k.write(s, o)
+	return k.stepWrite(s, o)
 }
 
-// perhaps applies an operation of unknown outcome.
-func (k Key) perhaps(s State, o Op) (State, bool) {
-	if !holds(s, o.Condition) || o.Kind == history.Delete && !s.Value.Present {
-		// Somebody read what it wrote, so it did take effect, and not here.
+// stepUnknown applies an operation of unknown outcome.
+func (k Key) stepUnknown(s State, o Op) (State, bool) {
+	if !conditionHolds(s, o.Condition) || o.Kind == history.Delete && !s.Value.Present {
+		// If a result observed this write's revision, the write took effect, so it can't be
+		// linearized where it has none.
 		return s, !k.Contract || o.Wrote == 0
 	}
 	if k.Contract {
@@ -60,29 +71,30 @@ func (k Key) perhaps(s State, o Op) (State, bool) {
 		}
 		low := s.Seen + 1
 		s.Seen = max(s.Seen+1, o.Wrote)
-		s = effect(s, o)
+		s = applyWrite(s, o)
 		s.Low, s.High = 0, 0
 		if s.Value.Present && s.Revision == 0 {
 			s.Low = low
 		}
 		return s, true
 	}
-	return effect(s, o), true
+	return applyWrite(s, o), true
 }
 
-// observe checks a read or a failed condition.
-func (k Key) observe(s State, o Op) (State, bool) {
+// stepRead checks a get, or a write whose condition failed.
+func (k Key) stepRead(s State, o Op) (State, bool) {
 	if o.Kind == history.Get && o.Observed != s.Value {
 		return s, false
 	}
-	if o.Outcome == history.ConditionFailed && (holds(s, o.Condition) || o.HasObserved && o.Observed != s.Value) {
+	if o.Outcome == history.ConditionFailed && (conditionHolds(s, o.Condition) || o.HasObserved && o.Observed != s.Value) {
 		return s, false
 	}
-	return k.sees(s, o)
+	return k.checkReadRevisions(s, o)
 }
 
-// sees checks the revisions of a result that changed nothing.
-func (k Key) sees(s State, o Op) (State, bool) {
+// checkReadRevisions checks the revisions in the result of an operation that changed nothing, and
+// narrows the state's bounds with them.
+func (k Key) checkReadRevisions(s State, o Op) (State, bool) {
 	if !k.Contract {
 		return s, true
 	}
@@ -103,7 +115,7 @@ func (k Key) sees(s State, o Op) (State, bool) {
 		}
 		if s.Revision != 0 {
 			s.Low, s.High = 0, 0
-			if o.Outcome == history.ConditionFailed && holds(s, o.Condition) {
+			if o.Outcome == history.ConditionFailed && conditionHolds(s, o.Condition) {
 				return s, false
 			}
 		}
@@ -115,16 +127,16 @@ func (k Key) sees(s State, o Op) (State, bool) {
 	return s, true
 }
 
-// write checks and applies a write that is done.
-func (k Key) write(s State, o Op) (State, bool) {
-	if !holds(s, o.Condition) {
+// stepWrite checks and applies an acknowledged write.
+func (k Key) stepWrite(s State, o Op) (State, bool) {
+	if !conditionHolds(s, o.Condition) {
 		return s, false
 	}
 	if o.Existed == history.Yes && !s.Value.Present || o.Existed == history.No && s.Value.Present {
 		return s, false
 	}
 	if o.Kind == history.Delete && !s.Value.Present {
-		return k.sees(s, o)
+		return k.checkReadRevisions(s, o)
 	}
 	if k.Contract && o.Revision != 0 {
 		if o.Revision <= s.Seen {
@@ -137,18 +149,18 @@ func (k Key) write(s State, o Op) (State, bool) {
 		if o.Revision == 0 {
 			s.Seen++
 		}
-		s = effect(s, o)
+		s = applyWrite(s, o)
 		s.Low, s.High = 0, 0
 		if s.Value.Present && s.Revision == 0 {
 			s.Low = low
 		}
 		return s, true
 	}
-	return effect(s, o), true
+	return applyWrite(s, o), true
 }
 
-// effect returns the state after a write.
-func effect(s State, o Op) State {
+// applyWrite returns the state after a write.
+func applyWrite(s State, o Op) State {
 	s.Revision = o.Wrote
 	switch o.Kind {
 	case history.Put:
@@ -161,9 +173,9 @@ func effect(s State, o Op) State {
 	return s
 }
 
-// holds says whether a condition holds. A present value whose revision is not told equals no revision: nobody met
-// it, see Prepared.Guess.
-func holds(s State, c history.Condition) bool {
+// conditionHolds reports whether a condition holds in a state. A present value whose revision is
+// not known matches no revision, on the assumption that no client learned it: see Prepared.Guess.
+func conditionHolds(s State, c history.Condition) bool {
 	switch c.Kind {
 	case history.MustNotExist:
 		return !s.Value.Present

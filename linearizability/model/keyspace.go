@@ -7,7 +7,7 @@ type entry struct {
 	key, value string
 	mod        int64 // revision of the last write
 	create     int64 // revision of the write that made it present
-	version    int64 // writes since then
+	version    int64 // number of writes since then
 	lease      int64 // 0: none
 }
 
@@ -20,8 +20,8 @@ func (e *entry) hash() uint64 {
 	return hashWord(h, xxhash.Sum64String(e.key))
 }
 
-// hashWord mixes a word into a hash: the finalizer of splitmix64 (Steele, Lea and Flood, "Fast Splittable Pseudorandom
-// Number Generators", 2014) over their sum.
+// hashWord mixes a word into a hash: the finalizer of splitmix64 (Steele, Lea and Flood, "Fast
+// Splittable Pseudorandom Number Generators", 2014) over their sum.
 func hashWord(h, word uint64) uint64 {
 	h = h*0x9e3779b97f4a7c15 + word
 	h ^= h >> 30
@@ -31,10 +31,13 @@ func hashWord(h, word uint64) uint64 {
 	return h ^ h>>31
 }
 
-// keyspace is an immutable sorted map of entries. A search keeps many states that differ in few keys, so a write copies
-// only a path: a treap (Seidel and Aragon, "Randomized Search Trees", 1996) whose priorities are hashes of the keys. Its
-// shape then follows from its keys alone, so that equal maps are equal trees, and comparing two versions of a map stops
-// where they share a subtree. A sorted slice would copy every key for each write.
+// keyspace is a persistent (immutable) sorted map of entries. The search keeps many states that
+// differ in few keys, so a write copies only one path of the tree; a sorted slice would copy every
+// key.
+//
+// The tree is a treap (Seidel and Aragon, "Randomized Search Trees", 1996) whose priorities are
+// hashes of the keys. Its shape therefore depends only on its keys: equal maps are equal trees, and
+// the comparison of two versions stops at each shared subtree.
 //
 // The nil keyspace is empty.
 type keyspace struct {
@@ -42,24 +45,24 @@ type keyspace struct {
 	priority    uint64
 	left, right *keyspace
 	size        int
-	digest      uint64 // of the set of entries; the sum over them, so that it does not depend on the shape
+	digest      uint64 // sum of the entries' hashes, so independent of the shape
 }
 
-// node returns a keyspace of an entry and two subtrees.
-func node(e entry, priority uint64, left, right *keyspace) *keyspace {
+// newNode returns a tree with e at its root.
+func newNode(e entry, priority uint64, left, right *keyspace) *keyspace {
 	return &keyspace{
 		entry: e, priority: priority, left: left, right: right,
 		size:   1 + left.len() + right.len(),
-		digest: e.hash() + left.sum() + right.sum(),
+		digest: e.hash() + left.hash() + right.hash(),
 	}
 }
 
-// with returns the keyspace with other subtrees.
-func (k *keyspace) with(left, right *keyspace) *keyspace {
+// withChildren returns a copy of the root with other subtrees.
+func (k *keyspace) withChildren(left, right *keyspace) *keyspace {
 	n := *k
 	n.left, n.right = left, right
 	n.size = 1 + left.len() + right.len()
-	n.digest = k.digest - k.left.sum() - k.right.sum() + left.sum() + right.sum()
+	n.digest = k.digest - k.left.hash() - k.right.hash() + left.hash() + right.hash()
 	return &n
 }
 
@@ -71,8 +74,8 @@ func (k *keyspace) len() int {
 	return k.size
 }
 
-// sum returns the hash of all entries.
-func (k *keyspace) sum() uint64 {
+// hash returns the hash of all entries.
+func (k *keyspace) hash() uint64 {
 	if k == nil {
 		return 0
 	}
@@ -103,59 +106,60 @@ func (k *keyspace) put(e entry) *keyspace {
 func (k *keyspace) insert(e entry, priority uint64) *keyspace {
 	switch {
 	case k == nil:
-		return node(e, priority, nil, nil)
+		return newNode(e, priority, nil, nil)
 	case e.key == k.entry.key:
-		return node(e, priority, k.left, k.right)
-	case before(priority, e.key, k):
+		return newNode(e, priority, k.left, k.right)
+	case hasHigherPriority(priority, e.key, k):
 		left, right := k.split(e.key)
-		return node(e, priority, left, right)
+		return newNode(e, priority, left, right)
 	case e.key < k.entry.key:
-		return k.with(k.left.insert(e, priority), k.right)
+		return k.withChildren(k.left.insert(e, priority), k.right)
 	}
-	return k.with(k.left, k.right.insert(e, priority))
+	return k.withChildren(k.left, k.right.insert(e, priority))
 }
 
-// before says that a key belongs above a node. Keys of one priority are ordered, which keeps the shape unique. A key that
-// the tree holds already is met on the way down before any node that it belongs above.
-func before(priority uint64, key string, k *keyspace) bool {
+// hasHigherPriority reports whether a key belongs above the node k. Ties are broken by key, which
+// keeps the shape unique. If the tree contains the key already, a descent reaches it before any
+// node that it belongs above.
+func hasHigherPriority(priority uint64, key string, k *keyspace) bool {
 	return priority > k.priority || priority == k.priority && key < k.entry.key
 }
 
-// split returns the keys before a key that it does not hold, and those after it.
+// split returns the entries before key and the entries after it. The tree must not contain key.
 func (k *keyspace) split(key string) (left, right *keyspace) {
 	if k == nil {
 		return nil, nil
 	}
 	if key < k.entry.key {
 		left, right = k.left.split(key)
-		return left, k.with(right, k.right)
+		return left, k.withChildren(right, k.right)
 	}
 	left, right = k.right.split(key)
-	return k.with(k.left, left), right
+	return k.withChildren(k.left, left), right
 }
 
-// remove returns the keyspace without a key that it holds.
+// remove returns the keyspace without key, which it must contain.
 func (k *keyspace) remove(key string) *keyspace {
 	switch {
 	case key < k.entry.key:
-		return k.with(k.left.remove(key), k.right)
+		return k.withChildren(k.left.remove(key), k.right)
 	case key > k.entry.key:
-		return k.with(k.left, k.right.remove(key))
+		return k.withChildren(k.left, k.right.remove(key))
 	}
 	return join(k.left, k.right)
 }
 
-// join returns the union of two keyspaces, all keys of the first being before those of the second.
+// join returns the union of two keyspaces. All keys in left must sort before all keys in right.
 func join(left, right *keyspace) *keyspace {
 	switch {
 	case left == nil:
 		return right
 	case right == nil:
 		return left
-	case before(left.priority, left.entry.key, right):
-		return left.with(left.left, join(left.right, right))
+	case hasHigherPriority(left.priority, left.entry.key, right):
+		return left.withChildren(left.left, join(left.right, right))
 	}
-	return right.with(join(left, right.left), right.right)
+	return right.withChildren(join(left, right.left), right.right)
 }
 
 // equal compares two keyspaces.
@@ -169,7 +173,8 @@ func (k *keyspace) equal(other *keyspace) bool {
 	return k.left.equal(other.left) && k.right.equal(other.right)
 }
 
-// visit calls f with the entries from start on and before end, in order, until it returns false. An empty end is none.
+// visit calls f with the entries in [start, end), in order, until f returns false. An empty end
+// means no upper bound.
 func (k *keyspace) visit(start, end string, f func(*entry) bool) bool {
 	if k == nil {
 		return true
@@ -186,7 +191,7 @@ func (k *keyspace) visit(start, end string, f func(*entry) bool) bool {
 	return k.right.visit(start, end, f)
 }
 
-// rank returns how many keys are before a key.
+// rank returns how many keys sort before key.
 func (k *keyspace) rank(key string) int {
 	n := 0
 	for k != nil {
@@ -200,7 +205,7 @@ func (k *keyspace) rank(key string) int {
 	return n
 }
 
-// count returns how many keys there are from start on and before end. An empty end is none.
+// count returns the number of keys in [start, end). An empty end means no upper bound.
 func (k *keyspace) count(start, end string) int {
 	to := k.len()
 	if end != "" {

@@ -60,7 +60,7 @@ func requireSame(t *testing.T, mirror map[string]entry, k *keyspace) {
 		built = built.put(e)
 	}
 	require.True(t, k.equal(built), "the shape depends on the order of writes")
-	require.Equal(t, built.sum(), k.sum())
+	require.Equal(t, built.hash(), k.hash())
 }
 
 // TestKeyspaceTellsApart compares maps that differ in one field each.
@@ -77,7 +77,7 @@ func TestKeyspaceTellsApart(t *testing.T) {
 		{key: "a", value: "1", mod: 2, create: 2, version: 1},
 	} {
 		require.False(t, k.equal(empty.put(other)), "%+v", other)
-		require.NotEqual(t, k.sum(), empty.put(other).sum(), "%+v", other)
+		require.NotEqual(t, k.hash(), empty.put(other).hash(), "%+v", other)
 	}
 	require.False(t, k.equal(nil))
 	require.False(t, empty.equal(k))

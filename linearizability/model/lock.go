@@ -2,15 +2,16 @@ package model
 
 import "github.com/lockstepdb/lockstep/linearizability/history"
 
-// Lock is the specification of a lock: one owner at a time holds it, only the owner releases it, and each acquisition has a higher fencing number than
-// all before it. What is not told of owners and numbers is not checked.
+// Lock is the model of a fenced mutex: at most one owner holds it, only the owner can release it,
+// and each acquisition has a higher fencing token than all earlier ones. Owners and tokens that a
+// history does not report are not checked.
 type Lock struct{}
 
-// LockState is a lock between two operations. States are comparable.
+// LockState is the state of a lock between two operations. States are comparable.
 type LockState struct {
 	Held  bool
-	Owner history.Value // of a lock that is held; absent if it is not told
-	Fence uint64        // the highest so far
+	Owner history.Value // absent if the lock is free or its owner is not reported
+	Fence uint64        // the highest fencing token so far
 }
 
 // String returns the state for messages.
@@ -24,7 +25,8 @@ func (s LockState) String() string {
 	return "held by " + s.Owner.String()
 }
 
-// Step applies an operation and says whether its result fits the state. One of unknown outcome always fits: where it can't have its effect it has none.
+// Step applies an operation and reports whether its result is legal in the state. An operation of
+// unknown outcome is always legal: where it can't succeed, it has no effect.
 func (Lock) Step(s LockState, o Op) (LockState, bool) {
 	next, fits := s, false
 	if o.Kind == history.Acquire {

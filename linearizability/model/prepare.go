@@ -2,18 +2,21 @@ package model
 
 import "github.com/lockstepdb/lockstep/linearizability/history"
 
-// Prepared is a partition ready for checking.
+// Prepared is a partition of a history in the form that the tiers take.
 type Prepared struct {
 	Ops []Op
-	// Index leads back: Ops[i] is History.Operations[Index[i]].
+	// Index maps back to the history: Ops[i] is History.Operations[Index[i]].
 	Index []int32
-	// Guess is set when several operations may have written a revision that somebody met or that a condition asks for, so that one of them
-	// was chosen, or none: an order that is found is a proof all the same, but that none is found proves nothing. It says which revision.
+	// Guess is set if several operations may have written a revision that a result observed or a
+	// condition compares with, so that Prepare had to choose one of them, or none. A linearization
+	// is then still a proof, but the lack of one proves nothing. Guess is a message that names the
+	// revision.
 	Guess string
 }
 
-// Prepare selects the operations of a partition that constrain, and finds out the revisions of writes of unknown outcome that
-// somebody met. The error is always nil; PrepareStore has some.
+// Prepare selects the operations of a partition that satisfy history.Operation.Constrains, and
+// infers the revisions of those writes of unknown outcome that some result observed. The error is
+// always nil; it is there to match PrepareStore.
 func Prepare(h *history.History, indices []int32) (Prepared, error) {
 	p := Prepared{Ops: make([]Op, 0, len(indices)), Index: make([]int32, 0, len(indices))}
 	unknown, asks := false, false
@@ -32,10 +35,10 @@ func Prepare(h *history.History, indices []int32) (Prepared, error) {
 		p.Index = append(p.Index, i)
 	}
 	if unknown && h.Origin.Revisions != history.NoRevisions {
-		p.resolve(h.Origin.Initial)
+		p.inferRevisions(h.Origin.Initial)
 	}
 	if asks {
-		p.doubt(h.Origin.Initial)
+		p.flagAmbiguousConditions(h.Origin.Initial)
 	}
 	return p, nil
 }

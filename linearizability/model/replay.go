@@ -6,14 +6,19 @@ import (
 	"github.com/lockstepdb/lockstep/linearizability/history"
 )
 
-// Replay verifies that an order is a linearization: it holds every operation once, except that operations of unknown outcome
-// may be left out, no operation comes before one that had returned before it was invoked, and every result fits the state.
-// order holds indices into ops. It runs in O(n) and trusts nothing about how the order came to be.
+// Replay verifies that order, a list of indices into ops, is a linearization:
+//
+//   - it contains every operation exactly once, except that it may omit those of unknown outcome;
+//   - it respects real-time order: an operation that returned before another was invoked comes
+//     first;
+//   - every result is legal in the model.
+//
+// Replay takes O(n) time and makes no assumption about how the order was found.
 func (k Key) Replay(ops []Op, order []int32) error {
 	return replay(k.Start(), k.Step, func(s State) string { return "the state " + s.Value.String() }, ops, order)
 }
 
-// replay does it for any specification; describe says what a state is.
+// replay implements Replay for any model. describe formats a state for the error.
 func replay[S any](state S, step func(S, Op) (S, bool), describe func(S) string, ops []Op, order []int32) error {
 	used := make([]bool, len(ops))
 	latest, latestAt := int64(-1<<63), int32(-1)

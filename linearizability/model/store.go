@@ -8,43 +8,51 @@ import (
 	"github.com/lockstepdb/lockstep/linearizability/history"
 )
 
-// Store is the specification of a whole store with transactions, ranges, leases and one revision over all keys: that of
-// etcd, from what its API promises. It judges a partition of Transact operations, which Key can't.
+// Store is the model of an entire store with transactions, ranges, leases and one revision counter
+// for all keys, as etcd's API specifies them. It checks a partition of Transact operations, which
+// Key can't.
 //
-// The store starts empty at revision 1. Whatever changes keys makes the next revision, without gaps, and every result tells
-// the revision at which it was evaluated; that is part of the result, as it is for etcd's own checker. Leases live until
-// they are revoked: a lease that expires during the run deletes keys without an operation that says so, and then the history
-// does not fit. Compact makes older revisions unreadable; Defragment does nothing.
+// The store starts empty at revision 1. Every change of keys creates the next revision, without
+// gaps. Every result reports the revision at which it was evaluated, and that revision is checked,
+// as in etcd's own checker. Leases last until they are revoked: if one expires during the run, it
+// deletes keys without an operation, and the history is reported as a violation. Compact makes
+// older revisions unreadable, and Defragment does nothing.
 //
-// To search, use StoreFor(ops) with Start, Step, StoreState.Hash and StoreState.Equal as the model's functions over states
-// of type StoreState and inputs of type Op, in one partition. As with Key, an operation of unknown outcome always fits, and
-// one that never took effect fits after all others. Try Witness first: it decides nearly every real history.
+// Try Witness first: it decides nearly every real history. For a search, use StoreFor(ops) with
+// Start, Step, StoreState.Hash and StoreState.Equal as the model's functions, with states of type
+// StoreState and inputs of type Op, in one partition. An operation of unknown outcome is always
+// legal, and if it never took effect it can be linearized after all others.
 type Store struct {
-	// asked holds the old revisions that some operation reads, ascending. States remember these and no others.
-	asked []int64
+	// readRevisions holds the past revisions that some operation reads, ascending. States keep
+	// snapshots of only these.
+	readRevisions []int64
 }
 
-// StoreState is what a store holds between two operations. It is immutable. The zero StoreState is none: see Store.Start.
+// StoreState is the state of a store between two operations. It is immutable. The zero value is not
+// valid: use Store.Start.
 type StoreState struct {
-	revision  int64
-	compacted int64 // the oldest revision that can be read; -1 before the first compaction, as revision 0 can be compacted to
+	revision int64
+	// compacted is the oldest readable revision. It is -1 before the first compaction, because a
+	// compaction to revision 0 is valid.
+	compacted int64
 	keys      *keyspace
 	leases    *keyspace // keyed by leaseKey
-	past      *past
+	snapshots *snapshot
 }
 
-// past holds the keys at an old revision that somebody asks for.
-type past struct {
+// snapshot holds the keys at a past revision that some operation reads. Snapshots form a list, the
+// newest first.
+type snapshot struct {
 	revision int64
 	keys     *keyspace
-	older    *past
+	older    *snapshot
 	digest   uint64
 }
 
 // revisionFirst is the revision of an empty store.
 const revisionFirst = 1
 
-// StoreFor returns the specification for the operations of a history. All of them must be Transact.
+// StoreFor returns the model for the operations of a history, which must all be of kind Transact.
 func StoreFor(ops []Op) Store {
 	var asked []int64
 	for _, o := range ops {
@@ -57,11 +65,11 @@ func StoreFor(ops []Op) Store {
 		}
 	}
 	slices.Sort(asked)
-	return Store{asked: slices.Compact(asked)}
+	return Store{readRevisions: slices.Compact(asked)}
 }
 
-// PrepareStore selects the operations of a partition that constrain: not the refused, nor reads of unknown outcome. It fails
-// if one of them is no Transact.
+// PrepareStore selects the operations of a partition that constrain a linearization: all except
+// refused ones and reads of unknown outcome. It fails if an operation is not of kind Transact.
 func PrepareStore(h *history.History, indices []int32) (Prepared, error) {
 	p := Prepared{Ops: make([]Op, 0, len(indices)), Index: make([]int32, 0, len(indices))}
 	for _, i := range indices {
@@ -87,27 +95,27 @@ func (s StoreState) Revision() int64 { return s.revision }
 // Hash returns a hash of the state.
 func (s StoreState) Hash() uint64 {
 	h := hashWord(uint64(s.revision), uint64(s.compacted))
-	h = hashWord(h, s.keys.sum())
-	h = hashWord(h, s.leases.sum())
-	return hashWord(h, s.past.sum())
+	h = hashWord(h, s.keys.hash())
+	h = hashWord(h, s.leases.hash())
+	return hashWord(h, s.snapshots.hash())
 }
 
-// Equal says that two states hold the same.
+// Equal reports whether two states are equal.
 func (s StoreState) Equal(other StoreState) bool {
 	return s.revision == other.revision && s.compacted == other.compacted &&
-		s.keys.equal(other.keys) && s.leases.equal(other.leases) && s.past.equal(other.past)
+		s.keys.equal(other.keys) && s.leases.equal(other.leases) && s.snapshots.equal(other.snapshots)
 }
 
-// sum returns a hash of the old revisions.
-func (p *past) sum() uint64 {
+// hash returns a hash of the list of snapshots.
+func (p *snapshot) hash() uint64 {
 	if p == nil {
 		return 0
 	}
 	return p.digest
 }
 
-// equal compares two lists of old revisions.
-func (p *past) equal(other *past) bool {
+// equal compares two lists of snapshots.
+func (p *snapshot) equal(other *snapshot) bool {
 	for p != other {
 		if p == nil || other == nil || p.digest != other.digest || p.revision != other.revision || !p.keys.equal(other.keys) {
 			return false
@@ -117,38 +125,40 @@ func (p *past) equal(other *past) bool {
 	return true
 }
 
-// leaseKey returns the key of a lease among leases.
+// leaseKey returns the key of a lease in StoreState.leases.
 func leaseKey(lease int64) string {
 	return string(binary.BigEndian.AppendUint64(nil, uint64(lease)))
 }
 
-// hasLease says that a lease lives.
+// hasLease reports whether a lease exists.
 func (s *StoreState) hasLease(lease int64) bool {
 	_, ok := s.leases.get(leaseKey(lease))
 	return ok
 }
 
-// Step applies a transaction and says whether its result fits the state. The operation must constrain. One of unknown
-// outcome always fits: where it would have been refused it has no effect.
+// Step applies a transaction and reports whether its result is legal in the state. The operation
+// must satisfy history.Operation.Constrains. A transaction of unknown outcome is always legal:
+// where the store would refuse it, it has no effect.
 func (m Store) Step(s StoreState, o Op) (StoreState, bool) {
 	t := o.Transaction
 	if o.Outcome == history.Unknown {
-		next, _ := m.carryOut(s, t, false)
+		next, _ := m.execute(s, t, false)
 		return next, true
 	}
-	next, ok := m.carryOut(s, t, t.Answered)
+	next, ok := m.execute(s, t, t.Answered)
 	if !ok {
 		return s, false
 	}
 	return next, o.Revision == 0 || t.Kind == history.Compact || t.Kind == history.Defragment || o.Revision == uint64(next.revision)
 }
 
-// carryOut returns the state after a transaction. With check it fails where the answer is another than the store would
-// give; without, the transaction has the effect that it has, and where it would have been refused none.
-func (m Store) carryOut(s StoreState, t *history.Transaction, check bool) (StoreState, bool) {
+// execute returns the state after a transaction. With check, it fails if the recorded result
+// differs from the model's. Without check, it ignores the result, and a transaction that the store
+// would refuse has no effect.
+func (m Store) execute(s StoreState, t *history.Transaction, check bool) (StoreState, bool) {
 	switch t.Kind {
 	case history.Steps:
-		return m.steps(s, t, check)
+		return m.executeSteps(s, t, check)
 	case history.GrantLease:
 		return s.grant(t, check)
 	case history.RevokeLease:
@@ -159,7 +169,8 @@ func (m Store) carryOut(s StoreState, t *history.Transaction, check bool) (Store
 	return s, true
 }
 
-// grant adds a lease. A client without the lease's id can't have used it.
+// grant creates a lease. It ignores a lease whose id the client did not learn, since no operation
+// can use that lease.
 func (s StoreState) grant(t *history.Transaction, check bool) (StoreState, bool) {
 	if t.Lease == 0 {
 		return s, true
@@ -171,7 +182,7 @@ func (s StoreState) grant(t *history.Transaction, check bool) (StoreState, bool)
 	return s, true
 }
 
-// revoke removes a lease and its keys, under one revision.
+// revoke removes a lease and deletes its keys, all at one revision.
 func (m Store) revoke(s StoreState, t *history.Transaction, check bool) (StoreState, bool) {
 	if !s.hasLease(t.Lease) {
 		return s, !check
@@ -187,20 +198,21 @@ func (m Store) revoke(s StoreState, t *history.Transaction, check bool) (StoreSt
 	if s.keys == keys {
 		return s, true
 	}
-	return m.written(s, keys), true
+	return m.advanceRevision(s, keys), true
 }
 
-// written returns a state whose keys have just changed with the revision that this makes. before are the keys until then.
-func (m Store) written(s StoreState, before *keyspace) StoreState {
-	if _, ok := slices.BinarySearch(m.asked, s.revision); ok {
-		digest := hashWord(hashWord(s.past.sum(), uint64(s.revision)), before.sum())
-		s.past = &past{revision: s.revision, keys: before, older: s.past, digest: digest}
+// advanceRevision increments the revision of a state whose keys have just changed. It keeps before,
+// the previous keys, as a snapshot if some operation reads that revision.
+func (m Store) advanceRevision(s StoreState, before *keyspace) StoreState {
+	if _, ok := slices.BinarySearch(m.readRevisions, s.revision); ok {
+		digest := hashWord(hashWord(s.snapshots.hash(), uint64(s.revision)), before.hash())
+		s.snapshots = &snapshot{revision: s.revision, keys: before, older: s.snapshots, digest: digest}
 	}
 	s.revision++
 	return s
 }
 
-// compact makes revisions unreadable.
+// compact makes the revisions before t.Revision unreadable.
 func (s StoreState) compact(t *history.Transaction, check bool) (StoreState, bool) {
 	failure := history.NoFailure
 	switch {
@@ -218,8 +230,8 @@ func (s StoreState) compact(t *history.Transaction, check bool) (StoreState, boo
 	return s, true
 }
 
-// steps compares and runs.
-func (m Store) steps(s StoreState, t *history.Transaction, check bool) (StoreState, bool) {
+// executeSteps evaluates a transaction's comparisons and runs the branch that they select.
+func (m Store) executeSteps(s StoreState, t *history.Transaction, check bool) (StoreState, bool) {
 	ran := t.Else
 	succeeded := s.compare(t.Compares)
 	if succeeded {
@@ -231,7 +243,7 @@ func (m Store) steps(s StoreState, t *history.Transaction, check bool) (StoreSta
 	if check && (succeeded != t.Succeeded || len(ran) != len(t.Results)) {
 		return s, false
 	}
-	r := running{StoreState: s, before: s.keys, check: check}
+	r := txnExecution{StoreState: s, before: s.keys, check: check}
 	for i := range ran {
 		var result *history.StepResult
 		if check {
@@ -244,10 +256,10 @@ func (m Store) steps(s StoreState, t *history.Transaction, check bool) (StoreSta
 	if !r.changed {
 		return s, true
 	}
-	return m.written(r.StoreState, s.keys), true
+	return m.advanceRevision(r.StoreState, s.keys), true
 }
 
-// compare says whether all comparisons hold.
+// compare reports whether all comparisons hold.
 func (s *StoreState) compare(compares []history.Compare) bool {
 	for i := range compares {
 		e, present := s.keys.get(compares[i].Key)
@@ -258,7 +270,8 @@ func (s *StoreState) compare(compares []history.Compare) bool {
 	return true
 }
 
-// compareHolds says whether one comparison holds of a key; e is the zero entry of an absent one.
+// compareHolds reports whether one comparison holds for a key. For an absent key e is the zero
+// entry.
 func compareHolds(c *history.Compare, e *entry, present bool) bool {
 	switch c.Target {
 	case history.KeyValue:
@@ -275,7 +288,7 @@ func compareHolds(c *history.Compare, e *entry, present bool) bool {
 	panic(fmt.Sprintf("comparison with %s", c.Target))
 }
 
-// related says whether two operands stand in a relation.
+// related reports whether a and b are in the relation r.
 func related[T int64 | string](r history.Relation, a, b T) bool {
 	switch r {
 	case history.Equal:
@@ -290,7 +303,7 @@ func related[T int64 | string](r history.Relation, a, b T) bool {
 	panic(fmt.Sprintf("comparison by %s", r))
 }
 
-// failure returns why the store would refuse to run steps.
+// failure returns the error with which the store would refuse the steps, or NoFailure.
 func (s *StoreState) failure(steps []history.Step) history.Failure {
 	for i := range steps {
 		switch revision := steps[i].Revision; {
@@ -304,35 +317,36 @@ func (s *StoreState) failure(steps []history.Step) history.Failure {
 	return history.NoFailure
 }
 
-// running is a transaction that is being run. Its steps see what those before them wrote.
-type running struct {
+// txnExecution is a transaction in progress. Each step sees the writes of the earlier steps.
+type txnExecution struct {
 	StoreState
-	before  *keyspace // the keys when it began
+	before  *keyspace // the keys when the transaction began
 	check   bool
 	changed bool
 }
 
-// step runs a step and says whether the store accepts it and, if result is not nil, answers so.
-func (r *running) step(s *history.Step, result *history.StepResult) bool {
+// step runs one step. It reports whether the store accepts the step and, unless result is nil,
+// would return that result.
+func (r *txnExecution) step(s *history.Step, result *history.StepResult) bool {
 	switch s.Kind {
 	case history.Put:
-		return r.put(s) && (result == nil || result.Deleted == 0 && readNothing(result))
+		return r.put(s) && (result == nil || result.Deleted == 0 && hasNoPairs(result))
 	case history.Delete:
 		deleted := r.delete(s)
-		return result == nil || result.Deleted == deleted && readNothing(result)
+		return result == nil || result.Deleted == deleted && hasNoPairs(result)
 	}
-	keys, ok := r.at(s.Revision)
+	keys, ok := r.keysAt(s.Revision)
 	if !ok || result == nil {
 		return ok
 	}
-	return result.Deleted == 0 && answers(keys, s, result)
+	return result.Deleted == 0 && matchesRead(keys, s, result)
 }
 
-// readNothing says that a result shows no keys.
-func readNothing(r *history.StepResult) bool { return len(r.Pairs) == 0 && r.Count == 0 }
+// hasNoPairs reports whether a result shows no keys.
+func hasNoPairs(r *history.StepResult) bool { return len(r.Pairs) == 0 && r.Count == 0 }
 
-// put writes a key. It fails if the lease does not live.
-func (r *running) put(s *history.Step) bool {
+// put writes a key. It fails if the step's lease does not exist.
+func (r *txnExecution) put(s *history.Step) bool {
 	if s.Lease != 0 && !r.hasLease(s.Lease) {
 		return false
 	}
@@ -349,7 +363,7 @@ func (r *running) put(s *history.Step) bool {
 }
 
 // delete removes keys and returns how many there were.
-func (r *running) delete(s *history.Step) int64 {
+func (r *txnExecution) delete(s *history.Step) int64 {
 	n := int64(0)
 	r.keys.visit(s.Key, rangeEnd(s), func(e *entry) bool {
 		r.keys = r.keys.remove(e.key)
@@ -360,7 +374,7 @@ func (r *running) delete(s *history.Step) int64 {
 	return n
 }
 
-// rangeEnd returns where a step's keys end as keyspace means it.
+// rangeEnd returns the exclusive end of a step's keys, in the form that keyspace.visit takes.
 func rangeEnd(s *history.Step) string {
 	switch s.End {
 	case "":
@@ -371,8 +385,9 @@ func rangeEnd(s *history.Step) string {
 	return s.End
 }
 
-// at returns the keys at a revision; 0 or less asks for the current one. It fails if they can't be read.
-func (r *running) at(revision int64) (*keyspace, bool) {
+// keysAt returns the keys at a revision; 0 or less means the current one. It fails if the revision
+// is compacted or in the future.
+func (r *txnExecution) keysAt(revision int64) (*keyspace, bool) {
 	switch {
 	case revision <= 0:
 		return r.keys, true
@@ -383,7 +398,7 @@ func (r *running) at(revision int64) (*keyspace, bool) {
 	case revision < revisionFirst:
 		return nil, true
 	}
-	for p := r.past; p != nil; p = p.older {
+	for p := r.snapshots; p != nil; p = p.older {
 		if p.revision == revision {
 			return p.keys, true
 		}
@@ -391,17 +406,17 @@ func (r *running) at(revision int64) (*keyspace, bool) {
 	panic(fmt.Sprintf("revision %d is not among those that the store was made for: %v", revision, r.revisions()))
 }
 
-// revisions returns the old revisions that a state remembers.
+// revisions returns the revisions of the state's snapshots.
 func (s *StoreState) revisions() []int64 {
 	var all []int64
-	for p := s.past; p != nil; p = p.older {
+	for p := s.snapshots; p != nil; p = p.older {
 		all = append(all, p.revision)
 	}
 	return all
 }
 
-// answers says whether a read of keys returns a result.
-func answers(keys *keyspace, s *history.Step, result *history.StepResult) bool {
+// matchesRead reports whether result is what the read s returns on keys.
+func matchesRead(keys *keyspace, s *history.Step, result *history.StepResult) bool {
 	end := rangeEnd(s)
 	count := int64(keys.count(s.Key, end))
 	expected := count
@@ -419,15 +434,15 @@ func answers(keys *keyspace, s *history.Step, result *history.StepResult) bool {
 		if i == len(result.Pairs) {
 			return false
 		}
-		ok = e.is(&result.Pairs[i])
+		ok = e.matches(&result.Pairs[i])
 		i++
 		return ok
 	})
 	return ok
 }
 
-// is says whether a pair shows the entry.
-func (e *entry) is(p *history.Pair) bool {
+// matches reports whether a returned pair agrees with the entry.
+func (e *entry) matches(p *history.Pair) bool {
 	return e.key == p.Key && e.value == p.Value && (p.Revision == 0 || p.Revision == e.mod) && (p.Version == 0 || p.Version == e.version)
 }
 

@@ -10,8 +10,8 @@ import (
 	"github.com/lockstepdb/lockstep/linearizability/history"
 )
 
-// naiveStore is the oracle: a second store, written from the API's promises without regard for cost, which keeps every
-// version of everything in Go maps.
+// naiveStore is the oracle: a second store, written from the API's promises without regard for
+// cost, which keeps every version of everything in Go maps.
 type naiveStore struct {
 	revision  int64
 	compacted int64
@@ -34,7 +34,8 @@ func (n *naiveStore) clone() *naiveStore {
 	return &naiveStore{revision: n.revision, compacted: n.compacted, versions: slices.Clone(n.versions), leases: maps.Clone(n.leases)}
 }
 
-// naiveAnswer is what the oracle answers. Refused means an error that the client can't tell from an unknown outcome.
+// naiveAnswer is what the oracle answers. Refused means an error that the client can't tell from an
+// unknown outcome.
 type naiveAnswer struct {
 	refused   bool
 	failure   history.Failure

@@ -12,7 +12,8 @@ import (
 	"github.com/lockstepdb/lockstep/linearizability/history"
 )
 
-// simulation makes histories: each operation takes effect in the oracle at a hidden moment within its interval.
+// simulation makes histories: each operation takes effect in the oracle at a hidden moment within
+// its interval.
 type simulation struct {
 	*rand.Rand
 	keys    int
@@ -20,7 +21,8 @@ type simulation struct {
 	unknown int  // of 100 operations that write, so many have an unknown outcome
 	unique  bool // no value is written twice
 	leases  bool // leases, compaction and old revisions are used
-	fresh   bool // as in a real run, no lease is granted twice, nor used before its grant has returned
+	// as in a real run, no lease is granted twice, nor used before its grant has returned
+	fresh bool
 
 	store   *naiveStore
 	value   int
@@ -47,7 +49,7 @@ func (s *simulation) history(n int) []Op {
 	return ops
 }
 
-// carryOut takes an operation through the oracle.
+// execute takes an operation through the oracle.
 func (s *simulation) carryOut(o *history.Operation) {
 	t := o.Transaction
 	if t.Kind == history.GrantLease && s.fresh {
@@ -184,7 +186,8 @@ func (s *simulation) compare() history.Compare {
 	return c
 }
 
-// mutate changes one answer, or moves one operation in time, and returns whether it found something to change.
+// mutate changes one answer, or moves one operation in time, and returns whether it found something
+// to change.
 func (s *simulation) mutate(ops []Op) bool {
 	o := ops[s.IntN(len(ops))].Operation
 	t := o.Transaction
@@ -253,7 +256,8 @@ func search(ops []Op) bool {
 	}, input)
 }
 
-// TestStoreAgreesWithBruteForce checks small histories, true and mutated, against the oracle over all orders.
+// TestStoreAgreesWithBruteForce checks small histories, true and mutated, against the oracle over
+// all orders.
 func TestStoreAgreesWithBruteForce(t *testing.T) {
 	rounds := 4000
 	if testing.Short() {
@@ -285,7 +289,8 @@ func TestStoreAgreesWithBruteForce(t *testing.T) {
 	require.Greater(t, witnessed*100, accepted*95, "the witness decides too little")
 }
 
-// TestWitnessDecidesRuns checks histories of a real run's size. What is left undecided goes to the search, which is no error.
+// TestWitnessDecidesRuns checks histories of a real run's size. What is left undecided goes to the
+// search, which is no error.
 func TestWitnessDecidesRuns(t *testing.T) {
 	for _, c := range []struct {
 		name    string
@@ -316,7 +321,8 @@ func TestWitnessDecidesRuns(t *testing.T) {
 	}
 }
 
-// TestWitnessRejects checks that a long history with one wrong answer has no witness, wherever that stands.
+// TestWitnessRejects checks that a long history with one wrong answer has no witness, wherever that
+// stands.
 func TestWitnessRejects(t *testing.T) {
 	rejected := 0
 	for seed := range 60 {
@@ -449,16 +455,16 @@ func BenchmarkStoreWitness(b *testing.B) {
 func TestStoreStatesDiffer(t *testing.T) {
 	var keys, other *keyspace
 	keys, other = keys.put(entry{key: "a", mod: 2}), other.put(entry{key: "a", mod: 3})
-	state := StoreState{revision: 3, compacted: -1, keys: keys, leases: other, past: &past{revision: 2, keys: keys}}
+	state := StoreState{revision: 3, compacted: -1, keys: keys, leases: other, snapshots: &snapshot{revision: 2, keys: keys}}
 	require.True(t, state.Equal(state))
 	for name, change := range map[string]func(*StoreState){
 		"revision":   func(s *StoreState) { s.revision++ },
 		"compaction": func(s *StoreState) { s.compacted++ },
 		"keys":       func(s *StoreState) { s.keys = other },
 		"leases":     func(s *StoreState) { s.leases = nil },
-		"no past":    func(s *StoreState) { s.past = nil },
-		"other past": func(s *StoreState) { s.past = &past{revision: 2, keys: other} },
-		"older past": func(s *StoreState) { s.past = &past{revision: 1, keys: keys} },
+		"no past":    func(s *StoreState) { s.snapshots = nil },
+		"other past": func(s *StoreState) { s.snapshots = &snapshot{revision: 2, keys: other} },
+		"older past": func(s *StoreState) { s.snapshots = &snapshot{revision: 1, keys: keys} },
 	} {
 		changed := state
 		change(&changed)
@@ -467,7 +473,8 @@ func TestStoreStatesDiffer(t *testing.T) {
 	}
 }
 
-// TestRefusedTransactionHasNoEffect checks an unknown outcome whose second step the store must have refused.
+// TestRefusedTransactionHasNoEffect checks an unknown outcome whose second step the store must have
+// refused.
 func TestRefusedTransactionHasNoEffect(t *testing.T) {
 	o := Op{Operation: &history.Operation{Kind: history.Transact, Transaction: &history.Transaction{
 		Kind: history.Steps, Then: []history.Step{{Kind: history.Put, Key: "a", Value: "1"}, {Kind: history.Put, Key: "b", Value: "1", Lease: 9}},
@@ -478,8 +485,8 @@ func TestRefusedTransactionHasNoEffect(t *testing.T) {
 	require.True(t, next.Equal(store.Start()))
 }
 
-// TestWitnessOrdersCompactions checks concurrent compactions, of which the one to the older revision must come first, and
-// before the read that the newer one made impossible.
+// TestWitnessOrdersCompactions checks concurrent compactions, of which the one to the older
+// revision must come first, and before the read that the newer one made impossible.
 func TestWitnessOrdersCompactions(t *testing.T) {
 	var ops []Op
 	add := func(invoke, back int64, revision uint64, x history.Transaction) {

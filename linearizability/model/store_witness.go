@@ -8,20 +8,25 @@ import (
 	"github.com/lockstepdb/lockstep/linearizability/history"
 )
 
-// Witness orders a store's operations by the revisions in their results and verifies the order in full. ok means that the
-// order, as indices into ops, is a linearization; false decides nothing.
+// Witness is the witness tier for a Store: it orders the operations by the revisions in their
+// results, and verifies that order by a complete replay. If ok is true, order is a linearization,
+// as indices into ops. If ok is false, nothing is proved.
 //
-// Revisions have no gaps, so each was made by exactly one operation. Where no answer claims a revision, an operation of
-// unknown outcome made it: Witness tries those that results speak for first, and goes back on a choice when a later result
-// contradicts it. Behind the write of a revision come the results that were evaluated at it, by invocation, which never
-// contradicts real time; results without a revision come as late as real time and compactions let them. With a known writer
-// for every revision it takes O(n log n); the number of steps is bounded in any case.
+// Revisions have no gaps, so exactly one operation created each. If no result claims a revision, an
+// operation of unknown outcome created it. Witness first tries the candidates that other results
+// support, and backtracks if a later result contradicts the choice. The write of each revision is
+// followed by the results evaluated at that revision, sorted by invocation, which respects
+// real-time order. Results without a revision come as late as real-time order and compactions
+// allow.
+//
+// If the writer of every revision is known, Witness takes O(n log n) time. The number of steps is
+// bounded in any case.
 func (m Store) Witness(ops []Op) (order []int32, ok bool) {
 	w := witness{store: m, ops: ops}
-	if !w.sort() {
+	if !w.classify() {
 		return nil, false
 	}
-	w.observe()
+	w.collectObservations()
 	order, ok = w.search()
 	if !ok || m.Replay(ops, order) != nil {
 		return nil, false
@@ -30,79 +35,88 @@ func (m Store) Witness(ops []Op) (order []int32, ok bool) {
 }
 
 const (
-	// witnessStepsEach and witnessStepsMin bound the steps that Witness takes: so many for each operation, and so many more.
+	// Witness takes at most witnessStepsEach steps for each operation, plus witnessStepsMin.
 	witnessStepsEach = 64
 	witnessStepsMin  = 1 << 16
 )
 
-// witness is the search for an order by revisions.
+// witness holds the operations of a Store, indexed by revision.
 type witness struct {
 	store Store
 	ops   []Op
 	last  int64 // the newest revision in a result
 
-	writer map[int64]int32   // the operation whose answer says that it made a revision
-	group  map[int64][]int32 // the other results at a revision, by invocation
-	maybe  map[int64][]int32 // those of a group that may have made its revision: the answer does not say
-	timed  []timed           // operations without a revision that are known to have been carried out, by due
-	pool   []int32           // writes that may have made any revision or none, by invocation
+	writer  map[int64]int32   // the operation whose result shows that it created a revision
+	readsAt map[int64][]int32 // the other results at a revision, by invocation
+	// maybeWriters holds those of readsAt that may have created the revision: their results do not
+	// show whether they changed keys.
+	maybeWriters map[int64][]int32
+	// timed holds the executed operations that have no revision, sorted by deadline.
+	timed []timedOperation
+	// unplacedWrites holds the writes that may have created any revision or none, sorted by
+	// invocation.
+	unplacedWrites []int32
 
-	seen  map[int64][]history.Pair // what results showed as written at a revision
-	shown map[shownPair]int64      // at which revision results showed a value
-	quiet map[string][]span        // when a key was not written, ascending and disjoint
+	// writtenAt holds the pairs that results show as written at a revision without a known writer.
+	writtenAt  map[int64][]history.Pair
+	revisionOf map[shownPair]int64 // the mod revision that results show for a value
+	// unchanged holds the revisions at which a key is known not to have been written, as ascending,
+	// disjoint spans.
+	unchanged map[string][]span
 }
 
-// timed is an operation that has no place by revision, and the time until which it must have one.
-type timed struct {
+// timedOperation is an operation without a revision, and the time by which it must be linearized.
+type timedOperation struct {
 	operation int32
-	due       int64
-	compacts  int64 // the revision, if it is a compaction that succeeded; noCompaction otherwise
+	deadline  int64
+	compacts  int64 // the revision of a successful compaction, or noCompaction
 }
 
-// noCompaction is less than what can be compacted to.
+// noCompaction is less than every valid revision of a compaction.
 const noCompaction = -1
 
 // shownPair is a key with a value.
 type shownPair struct{ key, value string }
 
-// span is the revisions after one and up to another.
+// span is the interval of revisions (after, to].
 type span struct{ after, to int64 }
 
-// sort tells the operations apart. It fails if two of them claim a revision.
-func (w *witness) sort() bool {
-	w.writer, w.group, w.maybe = map[int64]int32{}, map[int64][]int32{}, map[int64][]int32{}
+// classify distributes the operations over the witness's indexes. It fails if two operations claim
+// the same revision.
+func (w *witness) classify() bool {
+	w.writer, w.readsAt, w.maybeWriters = map[int64]int32{}, map[int64][]int32{}, map[int64][]int32{}
 	for n := range w.ops {
 		i, o := int32(n), w.ops[n]
 		revision := int64(o.Revision)
 		switch {
 		case o.Outcome == history.Unknown:
-			w.pool = append(w.pool, i)
+			w.unplacedWrites = append(w.unplacedWrites, i)
 			continue
 		case revision == 0 || o.Transaction.Kind == history.Compact || o.Transaction.Kind == history.Defragment:
-			w.timed = append(w.timed, timed{operation: i, due: o.Return, compacts: compacts(o.Transaction)})
+			w.timed = append(w.timed, timedOperation{operation: i, deadline: o.Return, compacts: compactedRevision(o.Transaction)})
 			if !o.Transaction.Answered {
-				w.pool = append(w.pool, i)
+				w.unplacedWrites = append(w.unplacedWrites, i)
 			}
 			continue
-		case wrote(o.Transaction):
+		case changedKeys(o.Transaction):
 			if _, taken := w.writer[revision]; taken {
 				return false
 			}
 			w.writer[revision] = i
 		default:
-			w.group[revision] = append(w.group[revision], i)
+			w.readsAt[revision] = append(w.readsAt[revision], i)
 			if !o.Transaction.Answered || o.Transaction.Kind == history.RevokeLease {
-				w.maybe[revision] = append(w.maybe[revision], i)
+				w.maybeWriters[revision] = append(w.maybeWriters[revision], i)
 			}
 		}
 		w.last = max(w.last, revision)
 	}
-	w.byTime()
+	w.sortByTime()
 	return true
 }
 
-// wrote says that an answer tells that keys were changed.
-func wrote(t *history.Transaction) bool {
+// changedKeys reports whether a transaction's result shows that it changed keys.
+func changedKeys(t *history.Transaction) bool {
 	if t.Kind != history.Steps || !t.Answered || t.Failure != history.NoFailure {
 		return false
 	}
@@ -115,19 +129,19 @@ func wrote(t *history.Transaction) bool {
 	return false
 }
 
-// byTime sorts the lists. Operations come by invocation already if ops do.
-func (w *witness) byTime() {
+// sortByTime sorts the indexes: timed by deadline, and readsAt and unplacedWrites by invocation.
+func (w *witness) sortByTime() {
 	invoke := func(a, b int32) int { return cmp.Compare(w.ops[a].Invoke, w.ops[b].Invoke) }
-	for _, list := range w.group {
+	for _, list := range w.readsAt {
 		slices.SortStableFunc(list, invoke)
 	}
-	slices.SortStableFunc(w.pool, invoke)
-	w.hurry()
-	slices.SortStableFunc(w.timed, func(a, b timed) int {
-		if a.due != b.due || a.compacts == b.compacts {
-			return cmp.Compare(a.due, b.due)
+	slices.SortStableFunc(w.unplacedWrites, invoke)
+	w.tightenCompactionDeadlines()
+	slices.SortStableFunc(w.timed, func(a, b timedOperation) int {
+		if a.deadline != b.deadline || a.compacts == b.compacts {
+			return cmp.Compare(a.deadline, b.deadline)
 		}
-		// What was refused because of a compaction comes behind it.
+		// An operation that was refused because of a compaction comes after the compaction.
 		if a.compacts == noCompaction || b.compacts == noCompaction {
 			return cmp.Compare(b.compacts, a.compacts)
 		}
@@ -135,43 +149,46 @@ func (w *witness) byTime() {
 	})
 }
 
-// compacts returns the revision of a compaction that succeeded.
-func compacts(t *history.Transaction) int64 {
+// compactedRevision returns the revision of a successful compaction, and noCompaction for any other
+// transaction.
+func compactedRevision(t *history.Transaction) int64 {
 	if t.Kind != history.Compact || !t.Answered || t.Failure != history.NoFailure {
 		return noCompaction
 	}
 	return t.Revision
 }
 
-// hurry brings compactions forward: before those to newer revisions, and before what was refused because of them.
-func (w *witness) hurry() {
-	var done []*timed
+// tightenCompactionDeadlines moves the deadline of each compaction earlier, so that it precedes the
+// compactions to newer revisions and the operations that were refused because of it.
+func (w *witness) tightenCompactionDeadlines() {
+	var done []*timedOperation
 	for i := range w.timed {
 		if w.timed[i].compacts != noCompaction {
 			done = append(done, &w.timed[i])
 		}
 	}
-	slices.SortStableFunc(done, func(a, b *timed) int { return cmp.Compare(a.compacts, b.compacts) })
+	slices.SortStableFunc(done, func(a, b *timedOperation) int { return cmp.Compare(a.compacts, b.compacts) })
 	for _, x := range w.timed {
 		t := w.ops[x.operation].Transaction
-		if t.Failure != history.Compacted || refusedBy(t) <= noCompaction {
+		if t.Failure != history.Compacted || refusingCompaction(t) <= noCompaction {
 			continue
 		}
-		i, _ := slices.BinarySearchFunc(done, refusedBy(t), func(d *timed, r int64) int { return cmp.Compare(d.compacts, r) })
-		for i < len(done) && w.ops[done[i].operation].Invoke > x.due {
+		i, _ := slices.BinarySearchFunc(done, refusingCompaction(t), func(d *timedOperation, r int64) int { return cmp.Compare(d.compacts, r) })
+		for i < len(done) && w.ops[done[i].operation].Invoke > x.deadline {
 			i++
 		}
 		if i < len(done) {
-			done[i].due = min(done[i].due, x.due)
+			done[i].deadline = min(done[i].deadline, x.deadline)
 		}
 	}
 	for i := len(done) - 2; i >= 0; i-- {
-		done[i].due = min(done[i].due, done[i+1].due)
+		done[i].deadline = min(done[i].deadline, done[i+1].deadline)
 	}
 }
 
-// refusedBy returns the smallest revision whose compaction makes a store refuse a transaction.
-func refusedBy(t *history.Transaction) int64 {
+// refusingCompaction returns the smallest revision such that a compaction to it makes the store
+// refuse t.
+func refusingCompaction(t *history.Transaction) int64 {
 	if t.Kind == history.Compact {
 		return t.Revision
 	}
@@ -186,10 +203,10 @@ func refusedBy(t *history.Transaction) int64 {
 	return min(oldest, math.MaxInt64-1) + 1
 }
 
-// observe collects what results show of writes that have no answer.
-func (w *witness) observe() {
-	w.seen, w.shown, w.quiet = map[int64][]history.Pair{}, map[shownPair]int64{}, map[string][]span{}
-	if len(w.pool) == 0 && len(w.maybe) == 0 {
+// collectObservations collects what reads show about the writes whose results are unknown.
+func (w *witness) collectObservations() {
+	w.writtenAt, w.revisionOf, w.unchanged = map[int64][]history.Pair{}, map[shownPair]int64{}, map[string][]span{}
+	if len(w.unplacedWrites) == 0 && len(w.maybeWriters) == 0 {
 		return
 	}
 	for _, o := range w.ops {
@@ -205,32 +222,32 @@ func (w *witness) observe() {
 			if step.Revision > 0 {
 				at = min(at, step.Revision)
 			}
-			w.show(t.Results[i].Pairs, at)
+			w.addObservation(t.Results[i].Pairs, at)
 		}
 	}
-	for key, spans := range w.quiet {
-		w.quiet[key] = disjoint(spans)
+	for key, spans := range w.unchanged {
+		w.unchanged[key] = mergeSpans(spans)
 	}
 }
 
-// show notes pairs that were there at a revision.
-func (w *witness) show(pairs []history.Pair, at int64) {
+// addObservation records that the store held pairs at the revision at.
+func (w *witness) addObservation(pairs []history.Pair, at int64) {
 	for _, p := range pairs {
 		if p.Revision == 0 {
 			continue
 		}
-		w.shown[shownPair{p.Key, p.Value}] = p.Revision
+		w.revisionOf[shownPair{p.Key, p.Value}] = p.Revision
 		if p.Revision < at {
-			w.quiet[p.Key] = append(w.quiet[p.Key], span{p.Revision, at})
+			w.unchanged[p.Key] = append(w.unchanged[p.Key], span{p.Revision, at})
 		}
-		if _, known := w.writer[p.Revision]; !known && !slices.Contains(w.seen[p.Revision], p) {
-			w.seen[p.Revision] = append(w.seen[p.Revision], p)
+		if _, known := w.writer[p.Revision]; !known && !slices.Contains(w.writtenAt[p.Revision], p) {
+			w.writtenAt[p.Revision] = append(w.writtenAt[p.Revision], p)
 		}
 	}
 }
 
-// disjoint sorts and merges spans.
-func disjoint(spans []span) []span {
+// mergeSpans sorts spans and merges those that overlap.
+func mergeSpans(spans []span) []span {
 	slices.SortFunc(spans, func(a, b span) int { return cmp.Compare(a.after, b.after) })
 	merged := spans[:1]
 	for _, s := range spans[1:] {
@@ -243,42 +260,42 @@ func disjoint(spans []span) []span {
 	return merged
 }
 
-// isQuiet says that results show that a key was not written at a revision.
-func (w *witness) isQuiet(key string, revision int64) bool {
-	spans := w.quiet[key]
+// isUnchangedAt reports whether results show that a key was not written at a revision.
+func (w *witness) isUnchangedAt(key string, revision int64) bool {
+	spans := w.unchanged[key]
 	i, _ := slices.BinarySearchFunc(spans, revision, func(s span, r int64) int { return cmp.Compare(s.to, r) })
 	return i < len(spans) && spans[i].after < revision
 }
 
-// position is how far an order got.
+// position is a point in a partialOrder to which the search can backtrack.
 type position struct {
-	state  StoreState
-	latest int64 // the latest invocation so far
-	placed int   // how many operations
-	late   int   // how many of those without a revision
+	state       StoreState
+	latest      int64 // the latest invocation so far
+	placed      int   // the number of operations placed
+	timedPlaced int   // the number of entries of witness.timed placed
 }
 
-// choice is a revision with the operations that may have made it.
+// choice is a choice point of the search: the operations that may have created the next revision.
 type choice struct {
 	from       position
 	candidates []int32
 	next       int // the candidate to try next
 }
 
-// trail is an order in the making.
-type trail struct {
+// partialOrder is the linearization that the witness has built so far.
+type partialOrder struct {
 	*witness
 	position
 	order []int32
 	used  []bool
-	steps int // that are left
+	steps int // the remaining budget
 }
 
 // search builds the order revision by revision.
 func (w *witness) search() ([]int32, bool) {
-	t := &trail{witness: w, used: make([]bool, len(w.ops)), steps: witnessStepsEach*len(w.ops) + witnessStepsMin}
+	t := &partialOrder{witness: w, used: make([]bool, len(w.ops)), steps: witnessStepsEach*len(w.ops) + witnessStepsMin}
 	t.position = position{state: w.store.Start(), latest: -1 << 63}
-	if !t.placeGroup(revisionFirst) {
+	if !t.placeReads(revisionFirst) {
 		return nil, false
 	}
 	var choices []choice
@@ -295,25 +312,26 @@ func (w *witness) search() ([]int32, bool) {
 	}
 }
 
-// advance takes the newest choice that has a candidate left that fits.
-func (t *trail) advance(choices []choice) []choice {
+// advance places the next legal candidate of the newest choice, and backtracks to older choices if
+// there is none. It returns the choices that remain.
+func (t *partialOrder) advance(choices []choice) []choice {
 	for len(choices) > 0 {
 		c := &choices[len(choices)-1]
 		for c.next < len(c.candidates) && t.steps > 0 {
-			t.back(c.from)
+			t.backtrack(c.from)
 			c.next++
-			if t.make(c.candidates[c.next-1], c.from.state.revision+1) {
+			if t.placeWriter(c.candidates[c.next-1], c.from.state.revision+1) {
 				return choices
 			}
 		}
-		t.back(c.from)
+		t.backtrack(c.from)
 		choices = choices[:len(choices)-1]
 	}
 	return choices
 }
 
-// back undoes everything after a position.
-func (t *trail) back(to position) {
+// backtrack undoes everything after a position.
+func (t *partialOrder) backtrack(to position) {
 	for _, i := range t.order[to.placed:] {
 		t.used[i] = false
 	}
@@ -321,18 +339,19 @@ func (t *trail) back(to position) {
 	t.position = to
 }
 
-// candidates returns who may have made a revision, those first that no result shows at another one.
-func (t *trail) candidates(revision int64) []int32 {
+// candidates returns the operations that may have created a revision. Those whose values a result
+// shows at another revision come last.
+func (t *partialOrder) candidates(revision int64) []int32 {
 	if i, ok := t.writer[revision]; ok {
 		return []int32{i}
 	}
-	fit := slices.Clone(t.maybe[revision])
+	fit := slices.Clone(t.maybeWriters[revision])
 	var elsewhere []int32
-	for _, i := range t.pool {
+	for _, i := range t.unplacedWrites {
 		if t.used[i] {
 			continue
 		}
-		written, quiet := t.shows(i, revision)
+		written, quiet := t.evidenceAgainst(i, revision)
 		switch {
 		case quiet:
 		case written:
@@ -344,9 +363,10 @@ func (t *trail) candidates(revision int64) []int32 {
 	return append(fit, elsewhere...)
 }
 
-// shows says whether results show what an operation writes as written at another revision, and whether they show that a key
-// that it certainly would have written was not written at this one.
-func (t *trail) shows(i int32, revision int64) (elsewhere, quiet bool) {
+// evidenceAgainst checks whether operation i can have created a revision. elsewhere is true if a
+// result shows one of its values at another revision. quiet is true if a key that it would
+// certainly have written is known to be unchanged at this revision.
+func (t *partialOrder) evidenceAgainst(i int32, revision int64) (elsewhere, quiet bool) {
 	tx := t.ops[i].Transaction
 	certain := len(tx.Compares) == 0
 	for _, steps := range [][]history.Step{tx.Then, tx.Else} {
@@ -354,10 +374,10 @@ func (t *trail) shows(i int32, revision int64) (elsewhere, quiet bool) {
 			if s.Kind != history.Put {
 				continue
 			}
-			if at, ok := t.shown[shownPair{s.Key, s.Value}]; ok && at != revision {
+			if at, ok := t.revisionOf[shownPair{s.Key, s.Value}]; ok && at != revision {
 				elsewhere = true
 			}
-			if certain && t.isQuiet(s.Key, revision) {
+			if certain && t.isUnchangedAt(s.Key, revision) {
 				quiet = true
 			}
 		}
@@ -365,22 +385,23 @@ func (t *trail) shows(i int32, revision int64) (elsewhere, quiet bool) {
 	return elsewhere, quiet
 }
 
-// make places the write of a revision and the results at it.
-func (t *trail) make(i int32, revision int64) bool {
+// placeWriter places operation i as the write of a revision, followed by the results at that
+// revision.
+func (t *partialOrder) placeWriter(i int32, revision int64) bool {
 	if !t.place(i) || t.state.revision != revision {
 		return false
 	}
-	for _, p := range t.seen[revision] {
-		if e, ok := t.state.keys.get(p.Key); !ok || !e.is(&p) {
+	for _, p := range t.writtenAt[revision] {
+		if e, ok := t.state.keys.get(p.Key); !ok || !e.matches(&p) {
 			return false
 		}
 	}
-	return t.placeGroup(revision)
+	return t.placeReads(revision)
 }
 
-// placeGroup places the results at a revision.
-func (t *trail) placeGroup(revision int64) bool {
-	for _, i := range t.group[revision] {
+// placeReads places the results that were evaluated at a revision.
+func (t *partialOrder) placeReads(revision int64) bool {
+	for _, i := range t.readsAt[revision] {
 		if !t.used[i] && !t.place(i) {
 			return false
 		}
@@ -388,30 +409,30 @@ func (t *trail) placeGroup(revision int64) bool {
 	return true
 }
 
-// place puts an operation next, behind those without a revision that precede it.
-func (t *trail) place(i int32) bool {
-	for t.late < len(t.timed) && t.timed[t.late].due < t.ops[i].Invoke {
+// place appends operation i, after the timed operations that must precede it.
+func (t *partialOrder) place(i int32) bool {
+	for t.timedPlaced < len(t.timed) && t.timed[t.timedPlaced].deadline < t.ops[i].Invoke {
 		if !t.placeTimed() {
 			return false
 		}
 	}
-	return t.put(i)
+	return t.push(i)
 }
 
-// placeTimed puts the next operation without a revision next. If it changes keys, it has made a revision and stands there
-// already.
-func (t *trail) placeTimed() bool {
-	i := t.timed[t.late].operation
-	t.late++
+// placeTimed appends the next timed operation. That operation must not change keys: if it does, it
+// created a revision and has been placed as its writer.
+func (t *partialOrder) placeTimed() bool {
+	i := t.timed[t.timedPlaced].operation
+	t.timedPlaced++
 	if t.used[i] {
 		return true
 	}
 	revision := t.state.revision
-	return t.put(i) && t.state.revision == revision
+	return t.push(i) && t.state.revision == revision
 }
 
-// put puts an operation next.
-func (t *trail) put(i int32) bool {
+// push appends operation i, if real-time order and the model allow it.
+func (t *partialOrder) push(i int32) bool {
 	o := t.ops[i]
 	t.steps--
 	if o.Return < t.latest {
@@ -428,10 +449,10 @@ func (t *trail) put(i int32) bool {
 	return true
 }
 
-// finish places what is left when no result tells a newer revision.
-func (t *trail) finish() bool {
-	for ; t.late < len(t.timed); t.late++ {
-		if i := t.timed[t.late].operation; !t.used[i] && !t.put(i) {
+// finish places the remaining timed operations, after the last revision that a result reports.
+func (t *partialOrder) finish() bool {
+	for ; t.timedPlaced < len(t.timed); t.timedPlaced++ {
+		if i := t.timed[t.timedPlaced].operation; !t.used[i] && !t.push(i) {
 			return false
 		}
 	}

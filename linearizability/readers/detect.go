@@ -23,15 +23,19 @@ var maelstromErrors = [...]string{
 	":error :net-timeout",
 }
 
-// detect tells the format by what the file begins with, "" if it can't:
+// detect recognizes the format by the beginning of the file. It returns "" if none of these
+// matches:
 //
 //   - a process and the type of an operation: jepsen-txt
 //   - the words INFO and jepsen.util, or any text with a time-stamped line of Jepsen: jepsen-log
-//   - a JSON object with a member that names the native format, or an event of the native format: lockstep
-//   - a JSON object with one of the members of an operation of etcd's robustness tests: etcd-robustness
-//   - a map of EDN with :key, :process and :type: porcupine-kv
-//   - a map of EDN with :process and :type, alone, tagged, or first in a vector or list: maelstrom if one of Maelstrom's
-//     errors stands in the first 64 KiB, and otherwise jepsen-edn, which reads the same histories
+//   - a JSON object with a member that names the native format, or an event of the native format:
+//     lockstep
+//   - a JSON object with one of the members of an operation of etcd's robustness tests:
+//     etcd-robustness
+//   - an EDN map with :key, :process and :type: porcupine-kv
+//   - an EDN map with :process and :type, alone, tagged, or first in a vector or list: maelstrom if
+//     one of Maelstrom's errors appears in the first 64 KiB, and otherwise jepsen-edn, which reads
+//     the same histories
 func detect(r *bufio.Reader) (string, error) {
 	head, err := r.Peek(detectBytes)
 	if err != nil && !errors.Is(err, io.EOF) {
@@ -60,7 +64,7 @@ func detect(r *bufio.Reader) (string, error) {
 	return format, nil
 }
 
-// detectJSON looks at the names of the first object's members.
+// detectJSON recognizes a JSON format by the member names of the first object.
 func detectJSON(head []byte) string {
 	d := json.NewDecoder(bytes.NewReader(head))
 	if _, err := d.Token(); err != nil {
@@ -89,7 +93,7 @@ func detectJSON(head []byte) string {
 	return found
 }
 
-// The members that tell the native format: that of its header, and that of every other line.
+// The members that identify the native format: one in its header, and one in every other line.
 const (
 	formatMember = "format"
 	eventMember  = "event"
@@ -98,7 +102,7 @@ const (
 // nativeEvents are the events of the native format.
 var nativeEvents = []string{"invoke", "return", "fault", "leader", "note", "end", "client"}
 
-// isEvent says whether a value names one of them.
+// isEvent reports whether a JSON value is one of nativeEvents.
 func isEvent(value json.RawMessage) bool {
 	var name string
 	return json.Unmarshal(value, &name) == nil && slices.Contains(nativeEvents, name)
@@ -107,9 +111,9 @@ func isEvent(value json.RawMessage) bool {
 // etcdMembers are members of an operation in etcd's operations.json.
 var etcdMembers = []json.Token{"ClientId", "Input", "Call", "Output", "Return"}
 
-// detectEDN looks at the first form.
+// detectEDN recognizes an EDN format by the first record.
 func detectEDN(head []byte) string {
-	in := records{s: newScanner(bufio.NewReader(bytes.NewReader(head)), 1)}
+	in := recordReader{s: newScanner(bufio.NewReader(bytes.NewReader(head)), 1)}
 	f, err := in.next()
 	if err != nil {
 		return ""
@@ -117,8 +121,8 @@ func detectEDN(head []byte) string {
 	if f.kind == kindTagged && isRecordTag(f.text) {
 		f = f.items[0]
 	}
-	var r fields
-	if f.kind != kindDictionary || r.take(&f) != nil || r.process == nil || r.phase == nil {
+	var r recordFields
+	if f.kind != kindMap || r.collect(&f) != nil || r.process == nil || r.phase == nil {
 		return ""
 	}
 	if r.key != nil {
@@ -132,7 +136,7 @@ func detectEDN(head []byte) string {
 	return "jepsen-edn"
 }
 
-// readDetected reads a file of any format.
+// readDetected detects the format of a file and reads it.
 func readDetected(r *bufio.Reader, o Options) (*history.History, error) {
 	format, err := detect(r)
 	if err != nil {
@@ -142,7 +146,7 @@ func readDetected(r *bufio.Reader, o Options) (*history.History, error) {
 		if empty, err := isBlank(r); empty || err != nil {
 			return nil, cmp.Or(err, failAt(0, "the file is empty"))
 		}
-		if line := foreignByte(r); line > 0 {
+		if line := lineOfInvalidUTF8(r); line > 0 {
 			return nil, failAt(line, "a byte that is not UTF-8")
 		}
 		return nil, failAt(0, "no known format begins like this: name one of %s; of a Jepsen run, pass history.edn",
@@ -151,8 +155,8 @@ func readDetected(r *bufio.Reader, o Options) (*history.History, error) {
 	return formats[format](r, o)
 }
 
-// foreignByte returns the line of the first byte that is not UTF-8 in what detect looks at; 0 if there is none.
-func foreignByte(r *bufio.Reader) int {
+// lineOfInvalidUTF8 returns the line of the first invalid UTF-8 within the first detectBytes, or 0.
+func lineOfInvalidUTF8(r *bufio.Reader) int {
 	head, _ := r.Peek(detectBytes)
 	for at := 0; at < len(head); {
 		c, size := utf8.DecodeRune(head[at:])
@@ -164,7 +168,7 @@ func foreignByte(r *bufio.Reader) int {
 	return 0
 }
 
-// isBlank reads to the first byte that is no blank, and says whether there is none.
+// isBlank consumes white space, and reports whether the input has nothing else.
 func isBlank(r *bufio.Reader) (bool, error) {
 	for {
 		b, err := r.ReadByte()

@@ -9,7 +9,8 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// The examples of docs/format/foreign-histories.md are read, are linearizable, and are told by detection.
+// The examples of docs/format/foreign-histories.md are read, are linearizable, and are told by
+// detection.
 func TestDocumentedExamples(t *testing.T) {
 	text, err := os.ReadFile("../../docs/format/foreign-histories.md")
 	require.NoError(t, err)

@@ -12,28 +12,30 @@ import (
 )
 
 const (
-	// formBytesMax bounds one record: what is longer is not a record of an operation, but a file of another kind.
+	// formBytesMax bounds one record. Anything longer is not an operation, but a file of another
+	// kind.
 	formBytesMax = 4 << 20
-	// nestingMax bounds how deep collections lie in each other, and with it the stack.
+	// nestingMax bounds the nesting of collections, and so the depth of the stack.
 	nestingMax = 100
-	// internedMax bounds the table of words that are kept once.
+	// internedMax bounds the table of interned words.
 	internedMax = 4096
 )
 
-// kind is what a form is.
+// kind is the type of a form.
 type kind uint8
 
 const (
-	kindAtom     kind = iota // nil, booleans, numbers, characters, symbols: told apart by their text
-	kindText                 // a string
-	kindKeyword              // its name is the text without the colon
-	kindSequence             // a vector or a list, which are equal in EDN when their items are
+	kindAtom     kind = iota // nil, booleans, numbers, characters and symbols
+	kindString               // a string
+	kindKeyword              // text is the name without the colon
+	kindSequence             // a vector or a list; EDN compares them alike
 	kindSet
-	kindDictionary // items are key, value, key, value
-	kindTagged     // text is the tag, the one item what it tags
+	kindMap    // items are key, value, key, value
+	kindTagged // text is the tag, and items[0] the tagged form
 )
 
-// form is one value of EDN (extensible data notation, the edn-format specification), as Clojure prints it.
+// form is one value of EDN (extensible data notation, the edn-format specification), as Clojure
+// prints it.
 type form struct {
 	kind  kind
 	line  int
@@ -41,7 +43,7 @@ type form struct {
 	items []form
 }
 
-// isNil says that the form is nil.
+// isNil reports whether the form is nil.
 func (f *form) isNil() bool { return f.kind == kindAtom && f.text == "nil" }
 
 // pair returns the items of a sequence of two.
@@ -52,20 +54,20 @@ func (f *form) pair() (first, second *form, ok bool) {
 	return &f.items[0], &f.items[1], true
 }
 
-// eof stands for the end of the input among runes.
+// eof is the value of scanner.ch at the end of the input.
 const eof rune = -1
 
-// scanner reads forms one after another and knows the line of each, which the module olympos.io/encoding/edn does not tell.
-// The tests have that module for an oracle.
+// scanner parses EDN forms one after another. Unlike the module olympos.io/encoding/edn, it reports
+// the line of each form. The tests use that module as an oracle.
 type scanner struct {
 	r    *bufio.Reader
-	ch   rune // the rune under the reader, or eof
+	ch   rune // the current rune, or eof
 	line int  // of ch
 	used int  // bytes read since the form began
 	err  error
 
-	token    []byte // of the word or string under way
-	pending  []form // items of the collections under way
+	token    []byte // the word or string being scanned
+	pending  []form // the items of the collections being scanned
 	interned map[string]string
 }
 
@@ -82,7 +84,7 @@ func (s *scanner) reset(r *bufio.Reader, line int) {
 	s.advance()
 }
 
-// advance goes to the next rune. After an error, which it keeps, there are none.
+// advance moves to the next rune. After an error, which it stores in s.err, every rune is eof.
 func (s *scanner) advance() {
 	if s.ch == '\n' {
 		s.line++
@@ -108,7 +110,7 @@ func (s *scanner) advance() {
 	}
 }
 
-// fail returns an error at the line under the reader.
+// fail returns an error at the current line.
 func (s *scanner) fail(format string, args ...any) error { return failAt(s.line, format, args...) }
 
 // failAt returns an error at a line.
@@ -116,8 +118,8 @@ func failAt(line int, format string, args ...any) error {
 	return &Error{Line: line, Reason: fmt.Sprintf(format, args...)}
 }
 
-// skip passes over what separates forms.
-func (s *scanner) skip() {
+// skipSpace skips white space, commas and comments.
+func (s *scanner) skipSpace() {
 	for {
 		switch {
 		case s.ch == ';':
@@ -132,9 +134,10 @@ func (s *scanner) skip() {
 	}
 }
 
-// next reads a form. ok is false where there is none: at the end, before a closing bracket, and after a discarded form.
+// next parses a form. ok is false if there is none: at the end of the input, before a closing
+// bracket, and after a discarded form (#_).
 func (s *scanner) next(depth int) (f form, ok bool, err error) {
-	s.skip()
+	s.skipSpace()
 	f.line = s.line
 	if depth > nestingMax {
 		return f, false, s.fail("collections nested more than %d deep", nestingMax)
@@ -143,20 +146,20 @@ func (s *scanner) next(depth int) (f form, ok bool, err error) {
 	case eof, ')', ']', '}':
 		return f, false, s.err
 	case '(':
-		return s.collect(f, kindSequence, ')', depth)
+		return s.scanCollection(f, kindSequence, ')', depth)
 	case '[':
-		return s.collect(f, kindSequence, ']', depth)
+		return s.scanCollection(f, kindSequence, ']', depth)
 	case '{':
-		return s.collect(f, kindDictionary, '}', depth)
+		return s.scanCollection(f, kindMap, '}', depth)
 	case '"':
-		f.kind = kindText
-		f.text, err = s.str()
+		f.kind = kindString
+		f.text, err = s.scanString()
 	case '\\':
-		f.text, err = s.char()
+		f.text, err = s.scanChar()
 	case '#':
-		return s.dispatch(f, depth)
+		return s.scanDispatch(f, depth)
 	default:
-		err = s.word(&f)
+		err = s.scanWord(&f)
 	}
 	if err == nil {
 		err = s.err
@@ -164,8 +167,8 @@ func (s *scanner) next(depth int) (f form, ok bool, err error) {
 	return f, err == nil, err
 }
 
-// collect reads what is between brackets.
-func (s *scanner) collect(f form, k kind, closing rune, depth int) (form, bool, error) {
+// scanCollection parses the items between a pair of brackets.
+func (s *scanner) scanCollection(f form, k kind, closing rune, depth int) (form, bool, error) {
 	f.kind = k
 	base := len(s.pending)
 	defer func() { s.pending = s.pending[:base] }()
@@ -179,12 +182,12 @@ func (s *scanner) collect(f form, k kind, closing rune, depth int) (form, bool, 
 			s.pending = append(s.pending, item)
 			continue
 		}
-		s.skip()
+		s.skipSpace()
 		switch s.ch {
 		case closing:
 			s.advance()
 			f.items = slices.Clone(s.pending[base:])
-			err := s.whole(&f)
+			err := s.checkCollection(&f)
 			return f, err == nil, err
 		case ')', ']', '}':
 			return f, false, s.fail("%q closes what line %d opened with another bracket", s.ch, f.line)
@@ -197,99 +200,104 @@ func (s *scanner) collect(f form, k kind, closing rune, depth int) (form, bool, 
 	}
 }
 
-// whole checks a collection that was read to its end.
-func (s *scanner) whole(f *form) error {
+// checkCollection validates a map or set after its closing bracket.
+func (s *scanner) checkCollection(f *form) error {
 	if s.err != nil {
 		return s.err
 	}
 	switch f.kind {
-	case kindDictionary:
+	case kindMap:
 		if len(f.items)%2 != 0 {
 			return failAt(f.line, "a map with a key that has no value")
 		}
-		return distinct(f.items, 2)
+		return checkDistinct(f.items, 2)
 	case kindSet:
-		return distinct(f.items, 1)
+		return checkDistinct(f.items, 1)
 	}
 	return nil
 }
 
-// fewMax bounds how many items are compared each with each, which is faster than a table for the keywords of a record.
-const fewMax = 16
+// pairwiseMax is the most items that checkDistinct compares pairwise. For the few keywords of a
+// record that is faster than a map.
+const pairwiseMax = 16
 
-// distinct checks that every step-th item is another one.
-func distinct(items []form, step int) error {
-	if len(items) > fewMax*step || !allWords(items, step) {
-		return distinctByText(items, step)
+// checkDistinct checks that items 0, step, 2*step and so on are distinct.
+func checkDistinct(items []form, step int) error {
+	if len(items) > pairwiseMax*step || !allScalars(items, step) {
+		return checkDistinctByText(items, step)
 	}
 	for i := step; i < len(items); i += step {
 		for j := 0; j < i; j += step {
 			if items[i].text == items[j].text && items[i].kind == items[j].kind {
-				return twice(&items[i])
+				return duplicateError(&items[i])
 			}
 		}
 	}
 	return nil
 }
 
-// allWords says that none of every step-th item has items of its own, so that kind and text are all of it.
-func allWords(items []form, step int) bool {
+// allScalars reports whether items 0, step, 2*step and so on have no items of their own, so that
+// kind and text identify them.
+func allScalars(items []form, step int) bool {
 	for i := 0; i < len(items); i += step {
 		switch items[i].kind {
-		case kindSequence, kindSet, kindDictionary, kindTagged:
+		case kindSequence, kindSet, kindMap, kindTagged:
 			return false
 		}
 	}
 	return true
 }
 
-// distinctByText is distinct for many items or deep ones.
-func distinctByText(items []form, step int) error {
+// checkDistinctByText is checkDistinct for many items, or nested ones.
+func checkDistinctByText(items []form, step int) error {
 	seen := make(map[string]bool, len(items)/step)
 	for i := 0; i < len(items); i += step {
 		key := items[i].canonical()
 		if seen[key] {
-			return twice(&items[i])
+			return duplicateError(&items[i])
 		}
 		seen[key] = true
 	}
 	return nil
 }
 
-func twice(f *form) error { return failAt(f.line, "%s is there twice", short(f.canonical())) }
+func duplicateError(f *form) error {
+	return failAt(f.line, "%s is there twice", quoteShort(f.canonical()))
+}
 
-// dispatch reads what begins with a hash: a set, a discarded form, a symbolic number or a tag and its form.
-func (s *scanner) dispatch(f form, depth int) (form, bool, error) {
+// scanDispatch parses a form that begins with #: a set, a discarded form, a symbolic value or a
+// tagged form.
+func (s *scanner) scanDispatch(f form, depth int) (form, bool, error) {
 	s.advance()
 	switch {
 	case s.ch == '{':
-		return s.collect(f, kindSet, '}', depth)
+		return s.scanCollection(f, kindSet, '}', depth)
 	case s.ch == '_':
 		s.advance()
-		if _, err := s.operand(depth, "#_"); err != nil {
+		if _, err := s.scanRequired(depth, "#_"); err != nil {
 			return f, false, err
 		}
 		return f, false, nil
 	case s.ch == '#':
-		return s.symbolic(f)
+		return s.scanSymbolicValue(f)
 	case !startsWord(s.ch) && s.ch != ':':
-		return f, false, s.fail("# before %s", printed(s.ch))
+		return f, false, s.fail("# before %s", describeRune(s.ch))
 	}
 	f.kind = kindTagged
-	f.text = s.chars()
-	item, err := s.operand(depth, "the tag #"+f.text)
+	f.text = s.scanToken()
+	item, err := s.scanRequired(depth, "the tag #"+f.text)
 	f.items = []form{item}
 	return f, err == nil, err
 }
 
-// operand reads the form that must follow.
-func (s *scanner) operand(depth int, after string) (form, error) {
+// scanRequired parses a form that must be present. after names what precedes it, for the error.
+func (s *scanner) scanRequired(depth int, after string) (form, error) {
 	for {
 		item, ok, err := s.next(depth + 1)
 		if err != nil || ok {
 			return item, err
 		}
-		s.skip()
+		s.skipSpace()
 		switch s.ch {
 		case eof, ')', ']', '}':
 			return item, s.fail("no form after %s", after)
@@ -297,46 +305,46 @@ func (s *scanner) operand(depth int, after string) (form, error) {
 	}
 }
 
-// symbolic reads ##Inf, ##-Inf or ##NaN.
-func (s *scanner) symbolic(f form) (form, bool, error) {
+// scanSymbolicValue parses ##Inf, ##-Inf or ##NaN.
+func (s *scanner) scanSymbolicValue(f form) (form, bool, error) {
 	s.advance()
-	switch name := s.chars(); name {
+	switch name := s.scanToken(); name {
 	case "Inf", "-Inf", "NaN":
 		f.text = "##" + name
 		return f, s.err == nil, s.err
 	default:
-		return f, false, s.fail("##%s is no number", short(name))
+		return f, false, s.fail("##%s is no number", quoteShort(name))
 	}
 }
 
-// word reads a keyword, a symbol or a number.
-func (s *scanner) word(f *form) error {
+// scanWord parses a keyword, a symbol or a number.
+func (s *scanner) scanWord(f *form) error {
 	if s.ch == ':' {
 		f.kind = kindKeyword
 		s.advance()
-		f.text = s.chars()
+		f.text = s.scanToken()
 		if strings.Trim(f.text, ":") == "" {
 			return s.fail("a keyword without a name")
 		}
 		return nil
 	}
 	if !startsWord(s.ch) {
-		return s.fail("%s where a form was expected", printed(s.ch))
+		return s.fail("%s where a form was expected", describeRune(s.ch))
 	}
-	f.text = s.chars()
+	f.text = s.scanToken()
 	if !startsNumber(f.text) {
 		return nil
 	}
 	number, ok := canonicalNumber(f.text)
 	if !ok {
-		return s.fail("%s is no number", short(f.text))
+		return s.fail("%s is no number", quoteShort(f.text))
 	}
 	f.text = number
 	return nil
 }
 
-// chars reads the characters of a word.
-func (s *scanner) chars() string {
+// scanToken consumes the characters of a word and returns them.
+func (s *scanner) scanToken() string {
 	s.token = s.token[:0]
 	for continuesWord(s.ch) {
 		s.token = utf8.AppendRune(s.token, s.ch)
@@ -345,8 +353,8 @@ func (s *scanner) chars() string {
 	return s.intern()
 }
 
-// intern returns the token as a string, the same one for the same word as long as the table has room. Numbers are left out:
-// times and indices would fill it.
+// intern returns the token as a string, which equal words share until the table is full. Numbers
+// are not interned, because times and indices would fill the table.
 func (s *scanner) intern() string {
 	if len(s.token) == 0 || s.token[0] <= '9' || len(s.token) > 32 {
 		return string(s.token)
@@ -382,8 +390,8 @@ func startsNumber(word string) bool {
 	return word[0] >= '0' && word[0] <= '9'
 }
 
-// printed returns a rune for a message.
-func printed(r rune) string {
+// describeRune formats a rune for an error message.
+func describeRune(r rune) string {
 	if r == eof {
 		return "the end of the file"
 	}

@@ -21,7 +21,7 @@ func canonicalOf(input string) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	if s.skip(); !ok || s.ch != eof {
+	if s.skipSpace(); !ok || s.ch != eof {
 		return "", fmt.Errorf("%q is not one form", input)
 	}
 	return f.canonical(), nil
@@ -65,7 +65,7 @@ func TestCanonical(t *testing.T) {
 
 // Lines count from where they begin, also within strings, comments and after every kind of form.
 func TestLines(t *testing.T) {
-	in := records{s: newScanner(bufio.NewReader(strings.NewReader("1\n\"a\n\nb\" :k\n; c\n\n#_ x {:a\n\n 1}\n\\newline\n#t\n\n[2]")), 1)}
+	in := recordReader{s: newScanner(bufio.NewReader(strings.NewReader("1\n\"a\n\nb\" :k\n; c\n\n#_ x {:a\n\n 1}\n\\newline\n#t\n\n[2]")), 1)}
 	for _, want := range []int{1, 2, 4, 7, 10, 11} {
 		f, err := in.next()
 		require.NoError(t, err)
@@ -93,8 +93,9 @@ func value() *rapid.Generator[any] {
 		}).AsAny())
 }
 
-// What the module edn writes, this package reads; what is canonical means the same to the module as what was read; it is
-// its own canonical text; and it is equal for two values exactly when they are.
+// What the module edn writes, this package reads; what is canonical means the same to the module as
+// what was read; it is its own canonical text; and it is equal for two values exactly when they
+// are.
 func TestCanonicalAgreesWithModule(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		a, b := value().Draw(t, "a"), value().Draw(t, "b")

@@ -19,12 +19,12 @@ import (
 // etcdFormat is the format's name.
 const etcdFormat = "etcd-robustness"
 
-// etcdGroup is the key of operations that concern several keys.
+// etcdGroup is the Operation.Key of multi-key operations.
 const etcdGroup = "all keys"
 
-// EtcdRunFiles returns the names of the operation files of a run of etcd's robustness tests: client-N/operations.json by N.
-// What the clients watched (watch.json) and the servers' data are not read. It is empty, without an error, if fsys holds no
-// run.
+// EtcdRunFiles returns the operation files of a run of etcd's robustness tests:
+// client-N/operations.json, sorted by N. It ignores the clients' watch events (watch.json) and the
+// servers' data. If fsys has no run, the result is empty and there is no error.
 func EtcdRunFiles(fsys fs.FS) ([]string, error) {
 	names, err := fs.Glob(fsys, "client-*/operations.json")
 	if err != nil {
@@ -41,9 +41,10 @@ func EtcdRunFiles(fsys fs.FS) ([]string, error) {
 	return names, nil
 }
 
-// ReadEtcdRun reads the named operation files of one run as one history. A client keeps its number if no other file has it,
-// and is called after its file's directory. Operation.Line counts in the operation's own file. The error is an *Error for bad
-// data, with the name of the file that holds it, and otherwise that of fsys.
+// ReadEtcdRun reads the named operation files of one run as one history. A client keeps its number
+// unless an earlier file uses it, and is named after its file's directory. Operation.Line refers to
+// the operation's own file. Invalid data yields an *Error with the name of its file; other errors
+// come from fsys.
 func ReadEtcdRun(fsys fs.FS, names []string) (*history.History, error) {
 	run := newEtcdRun()
 	for _, name := range names {
@@ -51,7 +52,7 @@ func ReadEtcdRun(fsys fs.FS, names []string) (*history.History, error) {
 		if err != nil {
 			return nil, err
 		}
-		if err := run.add(name, data, clientLabel(name)); err != nil {
+		if err := run.addFile(name, data, clientLabel(name)); err != nil {
 			return nil, err
 		}
 	}
@@ -71,7 +72,7 @@ func readFile(fsys fs.FS, name string) ([]byte, error) {
 	return text, err
 }
 
-// clientLabel returns the name of the directory that a file lies in, if it has one.
+// clientLabel returns the name of the directory that contains a file, or "".
 func clientLabel(name string) string {
 	if dir := path.Base(path.Dir(name)); dir != "." && dir != "/" {
 		return dir
@@ -79,34 +80,38 @@ func clientLabel(name string) string {
 	return ""
 }
 
-// readEtcd reads one operation file of etcd's robustness tests: JSON objects one after another. A run has several files, one
-// for each client, which say little when they are judged apart: see ReadEtcdRun.
+// readEtcd reads one operation file of etcd's robustness tests: a sequence of JSON objects. A run
+// has one such file for each client, and checking them separately proves little: see ReadEtcdRun.
 //
-// If each request concerns one key and history.Operation can express it, the operations are gets, puts and deletes. Their
-// revisions are then a contract: etcd makes one revision for each request that changes keys, and here that is one key; the
-// header of every other answer shows the store's newest revision as it was evaluated, which is linearizable like the rest;
-// and what a get shows is the revision of the put that it returns. Otherwise all operations are transactions over all keys,
-// which model.Store judges with all their revisions; Origin.Revisions then says Hints, as one revision may change many keys.
+// If every request accesses one key and history.Operation can express it, the operations become
+// gets, puts and deletes. Their revisions then satisfy history.Contract: etcd creates one revision
+// for each request that changes keys, which here is one key; the header of every other response has
+// the store's revision at the time of evaluation, which is linearizable like the rest of the
+// result; and a get reports the revision of the put that it returns.
 //
-// A client error means an unknown outcome, even where the error's text sounds definite: clients retry.
+// Otherwise all operations become transactions, which model.Store checks together with their
+// revisions. Origin.Revisions is then Hints, because one revision may change many keys.
+//
+// A client's error means an unknown outcome even if its text sounds definite, because clients
+// retry.
 func readEtcd(r io.Reader, o Options) (*history.History, error) {
 	data, err := io.ReadAll(r)
 	if err != nil {
 		return nil, err
 	}
 	run := newEtcdRun()
-	if err := run.add(o.File, data, ""); err != nil {
+	if err := run.addFile(o.File, data, ""); err != nil {
 		return nil, err
 	}
 	return run.history(o.File, o.Model)
 }
 
-// etcdRun is a run as it is being read.
+// etcdRun accumulates the operations of a run's files.
 type etcdRun struct {
 	operations []history.Operation // all Transact
 	files      []string            // of operations
 	names      map[int32]string
-	taken      map[int32]string // the file that a client's number belongs to
+	taken      map[int32]string // maps each client number in use to its file
 	next       int32            // the smallest number that may be free
 }
 
@@ -114,8 +119,8 @@ func newEtcdRun() *etcdRun {
 	return &etcdRun{names: map[int32]string{}, taken: map[int32]string{}}
 }
 
-// add reads a file.
-func (run *etcdRun) add(file string, data []byte, label string) error {
+// addFile parses the operations in one file. label names the file's clients.
+func (run *etcdRun) addFile(file string, data []byte, label string) error {
 	renamed := map[int32]int32{}
 	decoder := json.NewDecoder(bytes.NewReader(data))
 	decoder.DisallowUnknownFields()
@@ -135,7 +140,7 @@ func (run *etcdRun) add(file string, data []byte, label string) error {
 			return &Error{File: file, Line: line, Reason: err.Error()}
 		}
 		operation.Line = int32(line)
-		operation.Client = run.client(file, label, operation.Client, renamed)
+		operation.Client = run.clientNumber(file, label, operation.Client, renamed)
 		run.operations = append(run.operations, operation)
 		run.files = append(run.files, file)
 		end := int(decoder.InputOffset())
@@ -144,8 +149,9 @@ func (run *etcdRun) add(file string, data []byte, label string) error {
 	}
 }
 
-// client returns the number for a client of a file, and names it.
-func (run *etcdRun) client(file, label string, number int32, renamed map[int32]int32) int32 {
+// clientNumber maps a client's number in a file to a number that is unique in the run, and names
+// the client.
+func (run *etcdRun) clientNumber(file, label string, number int32, renamed map[int32]int32) int32 {
 	if known, ok := renamed[number]; ok {
 		return known
 	}
@@ -176,7 +182,7 @@ func (run *etcdRun) history(file, model string) (*history.History, error) {
 	}
 	h := &history.History{Operations: run.operations, Clients: run.names}
 	h.Origin = history.Origin{Format: etcdFormat, File: file, Store: "etcd", Revisions: history.Hints}
-	if operations, marks, ok := run.plain(); ok {
+	if operations, marks, ok := run.toSingleKey(); ok {
 		h.Operations, h.Marks = operations, marks
 		h.Origin.Revisions = history.Contract
 	}
@@ -184,8 +190,9 @@ func (run *etcdRun) history(file, model string) (*history.History, error) {
 	return h, nil
 }
 
-// plain returns the operations as ones on single keys, if all can be. Defragmenting concerns no key and becomes a mark.
-func (run *etcdRun) plain() ([]history.Operation, []history.Mark, bool) {
+// toSingleKey converts the run's operations to single-key operations, if that is possible for all
+// of them. A defragmentation accesses no key and becomes a mark.
+func (run *etcdRun) toSingleKey() ([]history.Operation, []history.Mark, bool) {
 	var operations []history.Operation
 	var marks []history.Mark
 	for _, o := range run.operations {
@@ -193,19 +200,20 @@ func (run *etcdRun) plain() ([]history.Operation, []history.Mark, bool) {
 			marks = append(marks, history.Mark{Kind: history.Note, From: o.Invoke, To: o.Return, Text: "defragment, " + o.Result()})
 			continue
 		}
-		plain, ok := etcdPlain(o)
+		plain, ok := toSingleKey(o)
 		if !ok {
 			return nil, nil, false
 		}
 		operations = append(operations, plain)
 	}
-	return operations, marks, len(operations) > 0 && toldConditions(operations)
+	return operations, marks, len(operations) > 0 && allConditionsReported(operations)
 }
 
-// toldConditions says that every revision that a condition asks for was made by a write whose answer tells it. Otherwise a
-// write of unknown outcome may have made it, which a client can learn from what no operation shows, such as a watch; then only
-// the order of all writes of all keys tells whether the condition holds.
-func toldConditions(operations []history.Operation) bool {
+// allConditionsReported reports whether every revision that a condition compares with is in the
+// result of an acknowledged write. If not, a write of unknown outcome may have created the
+// revision, and a client may have learned it outside the history, for example from a watch. Only
+// the order of all writes on all keys then determines whether the condition holds.
+func allConditionsReported(operations []history.Operation) bool {
 	told := map[uint64]bool{0: true}
 	for i := range operations {
 		if o := &operations[i]; o.Outcome == history.Done && o.Writes() {
@@ -220,7 +228,7 @@ func toldConditions(operations []history.Operation) bool {
 	return true
 }
 
-// jsonReason says what is wrong with a record that is no JSON of the expected shape.
+// jsonReason describes why a record is not JSON of the expected shape.
 func jsonReason(err error) string {
 	var shape *json.UnmarshalTypeError
 	switch {

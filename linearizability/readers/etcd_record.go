@@ -10,18 +10,18 @@ import (
 	"github.com/lockstepdb/lockstep/linearizability/history"
 )
 
-// The shapes of an operations.json of etcd's robustness tests. The tests' code has changed over the years, and so have its
-// files; the fields of all years that were found stand here side by side. Any other field is refused.
-// Those that only some years or some requests have are not written when they are empty.
+// The types in this file mirror operations.json of etcd's robustness tests. That format has changed
+// over the years, so the types have the fields of all versions that were found; any other field is
+// an error. Fields that only some versions or requests have are omitted when they are empty.
 
-// etcdRecord is one operation as porcupine holds it.
+// etcdRecord is one operation: a porcupine.Operation in JSON.
 type etcdRecord struct {
 	ClientID *int64 `json:"ClientId"`
 	Input    *etcdRequest
 	Call     *int64
 	Output   *etcdResponse
 	Return   *int64
-	// Metadata is for porcupine's pictures; no checker reads it.
+	// Metadata is for porcupine's visualization, and is ignored.
 	Metadata json.RawMessage `json:",omitzero"`
 }
 
@@ -39,7 +39,7 @@ type etcdLease struct{ LeaseID int64 }
 
 type etcdCompact struct{ Revision int64 }
 
-// etcdRange is a range; Key and WithPrefix stand in older files for Start and End.
+// etcdRange is a range request. Older files have Key and WithPrefix instead of Start and End.
 type etcdRange struct {
 	Start, End string
 	Limit      int64
@@ -54,8 +54,9 @@ type etcdTxn struct {
 	OperationsOnFailure []etcdOperation
 }
 
-// etcdCondition compares for equality: with the version if there is one, otherwise with the mod revision. ExpectedValue
-// stands in the oldest files, where an empty one asks for an absent key.
+// etcdCondition is a comparison for equality: with the version if that is set, and otherwise with
+// the mod revision. The oldest files have ExpectedValue, where an empty value requires an absent
+// key.
 type etcdCondition struct {
 	Key              string
 	ExpectedRevision int64
@@ -63,7 +64,8 @@ type etcdCondition struct {
 	ExpectedValue    *etcdValue `json:",omitzero"`
 }
 
-// etcdOperation is a step; the fields after Delete stand in older files for those in Range, Put and Delete.
+// etcdOperation is a step of a transaction. Older files have the fields after Delete instead of
+// Range, Put and Delete.
 type etcdOperation struct {
 	Type   string
 	Range  etcdRange            `json:",omitzero"`
@@ -89,8 +91,8 @@ type etcdValue struct {
 	Hash  uint32
 }
 
-// etcdValueBytesMax bounds the values that stand in a file as they are. Those of this length or longer are hashed, though
-// not in every place: requests within a transaction hold them in full.
+// etcdValueBytesMax is the length from which a file has the hash of a value instead of the value.
+// Requests within a transaction are an exception: they have the value in full.
 const etcdValueBytesMax = 20
 
 func etcdValueOf(value string) etcdValue {
@@ -102,7 +104,8 @@ func etcdValueOf(value string) etcdValue {
 	return etcdValue{Hash: h.Sum32()}
 }
 
-// text returns the value, a long one as a text that no short value equals.
+// text returns the value. For a long value it returns a text with the hash, which can't equal any
+// short value.
 func (v etcdValue) text() string {
 	if v.Hash == 0 {
 		v = etcdValueOf(v.Value)
@@ -113,9 +116,10 @@ func (v etcdValue) text() string {
 	return fmt.Sprintf("long value with hash %08x", v.Hash)
 }
 
-// etcdResponse is what came back. One of Txn to Compact answers; ClientError is a definite refusal; Error says that the client
-// knows nothing, as Err does in the oldest files. Persisted, and in older files PartialResponse and ResultUnknown, say that
-// the request is known to have been carried out, but not what it returned.
+// etcdResponse is a response. One of the fields from Txn to Compact has the result, or ClientError
+// has a definite error. Error (Err in the oldest files) means an unknown outcome. Persisted
+// (PartialResponse or ResultUnknown in older files) means that the request is known to have been
+// executed, but its result is not known.
 type etcdResponse struct {
 	Txn         *etcdTxnResponse   `json:",omitzero"`
 	Range       *etcdRangeResponse `json:",omitzero"`
@@ -172,14 +176,15 @@ func (r *etcdRecord) operation() (history.Operation, error) {
 		return o, err
 	}
 	o.Client, o.Transaction = int32(*r.ClientID), t
-	if err := r.Output.answer(r.Input, &o); err != nil {
+	if err := r.Output.copyOutcome(r.Input, &o); err != nil {
 		return o, err
 	}
-	return o, r.times(&o)
+	return o, r.copyTimes(&o)
 }
 
-// times takes over the times. The file's return time of an operation without a result is made up.
-func (r *etcdRecord) times(o *history.Operation) error {
+// copyTimes copies the times to o. It ignores the return time of an operation of unknown outcome,
+// which etcd's tests invent.
+func (r *etcdRecord) copyTimes(o *history.Operation) error {
 	o.Invoke, o.Return = *r.Call, *r.Return
 	switch {
 	case o.Outcome == history.Unknown, !o.Transaction.Answered && o.Return < o.Invoke:
@@ -190,7 +195,7 @@ func (r *etcdRecord) times(o *history.Operation) error {
 	return nil
 }
 
-// transaction returns what a request asks for.
+// transaction converts a request to a Transaction.
 func (r *etcdRequest) transaction() (*history.Transaction, error) {
 	missing := fmt.Errorf("a request of type %q without its part", r.Type)
 	switch r.Type {
@@ -226,7 +231,7 @@ func (r *etcdRequest) transaction() (*history.Transaction, error) {
 	return nil, fmt.Errorf("a request of unknown type %q", r.Type)
 }
 
-// step returns a range as a step.
+// step converts a range request to a Step.
 func (r *etcdRange) step() (history.Step, error) {
 	s := history.Step{Kind: history.Get, Key: r.Start, End: r.End, Limit: r.Limit, Revision: max(0, r.Revision)}
 	if r.Key == "" && !r.WithPrefix {
@@ -240,12 +245,12 @@ func (r *etcdRange) step() (history.Step, error) {
 		s.End = history.PrefixEnd(r.Key)
 	}
 	if s.Key == "" {
-		s.Key = history.AllKeys // the smallest key there can be
+		s.Key = history.AllKeys // the smallest possible key
 	}
 	return s, nil
 }
 
-// transaction returns comparisons and steps.
+// transaction converts a txn request to a Transaction.
 func (x *etcdTxn) transaction() (*history.Transaction, error) {
 	t := &history.Transaction{Kind: history.Steps}
 	for i := range x.Conditions {
@@ -263,7 +268,7 @@ func (x *etcdTxn) transaction() (*history.Transaction, error) {
 	return t, err
 }
 
-// compare returns a condition as a comparison.
+// compare converts a condition to a Compare.
 func (c *etcdCondition) compare() (history.Compare, error) {
 	compare := history.Compare{Key: c.Key, Relation: history.Equal}
 	switch {
@@ -281,7 +286,7 @@ func (c *etcdCondition) compare() (history.Compare, error) {
 	return compare, nil
 }
 
-// etcdSteps returns operations as steps.
+// etcdSteps converts the operations of a branch to Steps.
 func etcdSteps(operations []etcdOperation) ([]history.Step, error) {
 	var steps []history.Step
 	for i := range operations {
@@ -294,7 +299,7 @@ func etcdSteps(operations []etcdOperation) ([]history.Step, error) {
 	return steps, nil
 }
 
-// step returns an operation as a step.
+// step converts an operation to a Step.
 func (o *etcdOperation) step() (history.Step, error) {
 	switch o.Type {
 	case "range-operation":
@@ -314,26 +319,26 @@ func (o *etcdOperation) step() (history.Step, error) {
 	return history.Step{}, fmt.Errorf("an operation of unknown type %q in a transaction", o.Type)
 }
 
-// answer takes over outcome, result and revision.
-func (r *etcdResponse) answer(request *etcdRequest, o *history.Operation) error {
+// copyOutcome copies outcome, result and revision to o.
+func (r *etcdResponse) copyOutcome(request *etcdRequest, o *history.Operation) error {
 	revision := r.Revision
 	switch {
 	case r.Persisted:
 		revision = r.PersistedRevision
 		o.Outcome = history.Done
 	case r.Error != "" || len(r.Err) > 0 && string(r.Err) != "null":
-		return nil // unknown, and whatever else the response holds is no result
+		return nil // unknown outcome: ignore the other fields
 	case r.PartialResponse || r.ResultUnknown:
 		o.Outcome = history.Done
 	default:
 		o.Outcome = history.Done
 		o.Transaction.Answered = true
-		if err := r.result(request, o.Transaction); err != nil {
+		if err := r.copyResult(request, o.Transaction); err != nil {
 			return err
 		}
 	}
 	if o.Transaction.Kind == history.Compact || o.Transaction.Kind == history.Defragment {
-		revision = 0 // of the node that answered, in no order with others
+		revision = 0 // local to the responding node, so not linearizable
 	}
 	if revision < 0 {
 		return fmt.Errorf("a response with revision %d", revision)
@@ -342,10 +347,10 @@ func (r *etcdResponse) answer(request *etcdRequest, o *history.Operation) error 
 	return nil
 }
 
-// result takes over what an answered request returned.
-func (r *etcdResponse) result(request *etcdRequest, t *history.Transaction) error {
+// copyResult copies the result of an answered request to t.
+func (r *etcdResponse) copyResult(request *etcdRequest, t *history.Transaction) error {
 	if r.ClientError != "" {
-		return r.failure(t)
+		return r.copyFailure(t)
 	}
 	var there bool
 	switch request.Type {
@@ -356,7 +361,7 @@ func (r *etcdResponse) result(request *etcdRequest, t *history.Transaction) erro
 		}
 	case "txn":
 		if there = r.Txn != nil; there {
-			r.Txn.result(t)
+			r.Txn.copyResult(t)
 		}
 	case "leaseGrant":
 		if there = r.LeaseGrant != nil; there && t.Lease == 0 {
@@ -378,8 +383,8 @@ func (r *etcdResponse) result(request *etcdRequest, t *history.Transaction) erro
 	return nil
 }
 
-// failure takes over a definite refusal.
-func (r *etcdResponse) failure(t *history.Transaction) error {
+// copyFailure copies a definite error to t.
+func (r *etcdResponse) copyFailure(t *history.Transaction) error {
 	switch {
 	case strings.Contains(r.ClientError, "has been compacted"):
 		t.Failure = history.Compacted
@@ -391,15 +396,14 @@ func (r *etcdResponse) failure(t *history.Transaction) error {
 	return nil
 }
 
-// result takes over what a transaction returned.
-func (x *etcdTxnResponse) result(t *history.Transaction) {
+// copyResult copies the result of a txn request to t.
+func (x *etcdTxnResponse) copyResult(t *history.Transaction) {
 	t.Succeeded = !x.Failure
 	for _, r := range x.Results {
 		t.Results = append(t.Results, history.StepResult{Pairs: etcdPairs(r.KVs), Count: r.Count, Deleted: r.Deleted})
 	}
 }
 
-// etcdPairs returns pairs.
 func etcdPairs(kvs []etcdPair) []history.Pair {
 	var pairs []history.Pair
 	for _, kv := range kvs {

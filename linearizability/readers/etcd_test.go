@@ -140,8 +140,8 @@ const etcdLine = `{"ClientId":1,"Input":{"Type":"txn","Txn":{"Conditions":[{"Key
 	`"OperationsOnSuccess":[{"Type":"put-operation","Put":{"Key":"a","Value":{"Value":"1"}}}],"OperationsOnFailure":[]}},` +
 	`"Call":10,"Output":{"Txn":{"Failure":false,"Results":[{}]},"Revision":2,"Error":""},"Return":20}`
 
-// TestEtcdConditionMadeByOthers checks that a condition on a revision that no answer claims is left to the store's model: here a
-// client learned from elsewhere that the lost put had made revision 2.
+// TestEtcdConditionMadeByOthers checks that a condition on a revision that no answer claims is left
+// to the store's model: here a client learned from elsewhere that the lost put had made revision 2.
 func TestEtcdConditionMadeByOthers(t *testing.T) {
 	lost := strings.Replace(etcdLine, `"Error":""`, `"Error":"timeout"`, 1)
 	next := strings.NewReplacer(`"ExpectedRevision":0`, `"ExpectedRevision":2`, `"Revision":2,`, `"Revision":3,`, `"Call":10`, `"Call":30`, `"Return":20`, `"Return":40`).Replace(etcdLine)
@@ -248,7 +248,8 @@ func FuzzEtcd(f *testing.F) {
 	})
 }
 
-// TestEtcdWhatIsPlain checks that a request is only taken for one on a single key if that says the same.
+// TestEtcdWhatIsPlain checks that a request is only taken for one on a single key if that says the
+// same.
 func TestEtcdWhatIsPlain(t *testing.T) {
 	get := func(fields string) string {
 		return `{"ClientId":1,"Input":{"Type":"range","Range":{"Start":"a"` + fields + `}},"Call":10,"Output":{"Range":{"KVs":[],"Count":0},"Revision":2},"Return":20}`

@@ -16,12 +16,14 @@ import (
 
 var errNotInEtcdFormat = errors.New("etcd's format can't express it")
 
-// WriteEtcdRun is the inverse of ReadEtcdRun: it writes client-N/operations.json below dir. The history must have all writes to a new store, with
-// etcd's revisions. persisted has the revisions of writes without a response that are known from elsewhere, by their place in the history: etcd's
-// tests add those, too.
+// WriteEtcdRun is the inverse of ReadEtcdRun: it writes client-N/operations.json below dir. The
+// history must contain every write since the store was created, with etcd's revisions. persisted
+// maps writes of unknown outcome, by index in the history, to revisions that are known from another
+// source; etcd's tests add those, too.
 //
-// It leaves out what changed nothing and has no form there: refused operations, and reads that are stale, without a result, reversed, or for keys or
-// counts only. A write that the format lacks is an error, since no revision may be missing.
+// WriteEtcdRun omits operations that changed nothing and that the format can't express: refused
+// operations, and reads that are stale, have no result, are reversed, or return only keys or
+// counts. A write that the format can't express is an error, because no revision may be missing.
 func WriteEtcdRun(dir string, h *history.History, persisted map[int]uint64) error {
 	byClient := map[int32][]int{}
 	w := etcdWriter{h: h, persisted: persisted}
@@ -45,8 +47,10 @@ func WriteEtcdRun(dir string, h *history.History, persisted map[int]uint64) erro
 type etcdWriter struct {
 	h         *history.History
 	persisted map[int]uint64
-	end       int64 // after everything: the return time of operations that have none
-	stream    int64 // the ClientId. One has one operation at a time, so that it changes after each that does not return
+	end       int64 // later than all events; the return time for unknown outcomes
+	// stream is the current ClientId. A client has at most one pending operation, so the id changes
+	// after each unknown outcome.
+	stream int64
 }
 
 func (w *etcdWriter) write(dir string, operations []int) error {
@@ -84,7 +88,7 @@ func (w *etcdWriter) write(dir string, operations []int) error {
 	return errors.Join(out.Flush(), f.Close())
 }
 
-// asTransaction returns an operation on one key as etcd's clients send it.
+// asTransaction converts a single-key operation to the transaction that etcd's clients send for it.
 func asTransaction(o *history.Operation) *history.Transaction {
 	if o.Kind == history.Transact {
 		return o.Transaction
@@ -108,7 +112,8 @@ func asTransaction(o *history.Operation) *history.Transaction {
 		t.Else = []history.Step{{Kind: history.Get, Key: o.Key}}
 	}
 	switch o.Condition.Kind {
-	case history.MustExist: // the format compares for equality only: "unless it is absent"
+	case history.MustExist:
+		// The format compares only for equality, so test for absence and swap the branches.
 		t.Then, t.Else, t.Succeeded = t.Else, t.Then, !t.Succeeded
 	case history.ValueEquals:
 		t.Compares[0].Target = history.KeyValue
@@ -119,7 +124,8 @@ func asTransaction(o *history.Operation) *history.Transaction {
 func etcdRequestOf(t *history.Transaction) (*etcdRequest, error) {
 	then, thenErr := etcdOperationsOf(t.Then)
 	otherwise, elseErr := etcdOperationsOf(t.Else)
-	// A failure needs the compaction that caused it, and a store that compacts by itself records none.
+	// A failure can't be written: it needs the compaction that caused it, and a store that compacts
+	// automatically records none.
 	if thenErr != nil || elseErr != nil || t.Kind != history.Steps || t.Failure != history.NoFailure || t.ReadsUnavailable {
 		return nil, errNotInEtcdFormat
 	}
@@ -161,7 +167,8 @@ func etcdResponseOf(o *history.Operation, t *history.Transaction, request *etcdR
 	}
 	results := make([]etcdResult, len(t.Ran()))
 	for i, r := range t.Results[:min(len(t.Results), len(results))] {
-		if results[i].Deleted = r.Deleted; t.Ran()[i].Kind != history.Get { // the format has no previous values
+		// the format has no previous values
+		if results[i].Deleted = r.Deleted; t.Ran()[i].Kind != history.Get {
 			continue
 		}
 		results[i].Count = r.Count

@@ -11,8 +11,8 @@ import (
 	"github.com/lockstepdb/lockstep/linearizability/history"
 )
 
-// fuzzRead reads anything as one format. It must not panic, an error must have a line of the file, and a history must keep
-// what package history promises.
+// fuzzRead reads anything as one format. It must not panic, an error must have a line of the file,
+// and a history must keep what package history promises.
 func fuzzRead(f *testing.F, format string) {
 	for name, data := range examples(f) {
 		if strings.HasPrefix(filepath.Base(name), format) || format == "auto" {

@@ -9,71 +9,76 @@ import (
 	"github.com/lockstepdb/lockstep/linearizability/history"
 )
 
-// registerKey is what the only key of a history without keys is called.
+// registerKey is the key of all operations in a history of a single register.
 const registerKey = "register"
 
-// shape is where the key of an operation stands.
-type shape uint8
+// valueLayout is whether the :value of a history's events includes a key.
+type valueLayout uint8
 
 const (
-	undecided shape = iota
-	single          // there is one register, and :value is the argument
-	keyed           // :value is [key argument], as jepsen.independent has it
+	undecided valueLayout = iota
+	single                // there is one register, and :value is the argument
+	keyed                 // :value is [key argument], as in jepsen.independent
 )
 
-// heldMax bounds how many events wait for one that shows the shape. After nothing but writes of pairs, the pairs are keys
-// with values: a register of pairs that nobody reads is less likely.
-const heldMax = 10_000
+// bufferedMax bounds how many events are buffered until one reveals the layout. If that many events
+// are all writes of pairs, the pairs are taken as [key value], since a register of pairs that is
+// never read is less likely.
+const bufferedMax = 10_000
 
-// jepsen makes a history of Jepsen's events on registers: reads, writes and compare-and-sets.
+// jepsenReader builds a history from Jepsen's events on registers (reads, writes and
+// compare-and-sets) or on locks. It maps the type of a completion to an outcome as follows.
 //
-// How an outcome is taken. :ok took effect. :info is unknown: it may take effect at any later time, and so may what never
-// completes. Jepsen gives the thread a new process then; a process that goes on all the same does no harm. :fail did not
-// happen and says nothing, which is how Jepsen's own checker (knossos) and with it Maelstrom's take it: they drop such
-// operations. So a compare-and-set that fails is refused, although the reason may be that the value was another one. The
-// logs of porcupine's tests differ there: see readLog.
-type jepsen struct {
+//   - :ok is Done.
+//   - :info is Unknown: the operation may take effect at any later time. So is an invocation that
+//     never completes. Jepsen then gives the thread a new process, but a process that continues
+//     anyway does no harm.
+//   - :fail is Refused: the operation did not happen and reveals nothing. Knossos, and therefore
+//     Maelstrom, drops such operations, too. So a failed compare-and-set is Refused even if the
+//     cause was a different value. The logs in porcupine's tests are an exception: see readLog.
+type jepsenReader struct {
 	untimed bool // see history.Origin.Untimed
 	journal
 	nemesis nemesis
 
-	format    string
-	reference int // the line that decided the shape
-	shape     shape
-	held      []event // what came before the shape was known
-	rules     rules
-	locks     *locks // nil: the history is about registers
+	format     string
+	layoutLine int // the line that determined the layout
+	layout     valueLayout
+	buffered   []event // events that arrived before the layout was known
+	rules      failRules
+	locks      *locks // nil: the history is about registers
 }
 
-// rules say how :fail is taken.
-type rules uint8
+// failRules selects how :fail is interpreted, which depends on the format.
+type failRules uint8
 
 const (
-	jepsenRules rules = iota
+	jepsenRules failRules = iota
 	maelstromRules
 	logRules
 )
 
-func newJepsen(format string, r rules) *jepsen {
-	return &jepsen{format: format, rules: r, journal: newJournal(), nemesis: nemesis{lasting: map[string]int{}}}
+func newJepsenReader(format string, r failRules) *jepsenReader {
+	return &jepsenReader{format: format, rules: r, journal: newJournal(), nemesis: nemesis{openFaults: map[string]int{}}}
 }
 
 // readJepsen reads a history.edn.
 func readJepsen(r *bufio.Reader, o Options) (*history.History, error) {
-	return newJepsen("jepsen-edn", jepsenRules).readAll(r, o)
+	return newJepsenReader("jepsen-edn", jepsenRules).readAll(r, o)
 }
 
-// readMaelstrom reads the history.edn of Maelstrom's lin-kv. Its clients complete an operation with :fail if the error is
-// definite, and reads with any error, and otherwise with :info; its values are [key argument]. A read that fails since the
-// key does not exist is refused, as for Maelstrom's own checker.
+// readMaelstrom reads the history.edn of Maelstrom's lin-kv workload, whose values are [key
+// argument]. Its clients complete an operation with :fail if the error is definite or the operation
+// is a read, and otherwise with :info. A read that fails because the key does not exist is Refused,
+// as in Maelstrom's own checker.
 func readMaelstrom(r *bufio.Reader, o Options) (*history.History, error) {
-	j := newJepsen("maelstrom", maelstromRules)
-	j.shape = keyed
+	j := newJepsenReader("maelstrom", maelstromRules)
+	j.layout = keyed
 	return j.readAll(r, o)
 }
 
-func (j *jepsen) readAll(r *bufio.Reader, o Options) (*history.History, error) {
-	in, c := records{s: newScanner(r, 1)}, clock{}
+func (j *jepsenReader) readAll(r *bufio.Reader, o Options) (*history.History, error) {
+	in, c := recordReader{s: newScanner(r, 1)}, clock{}
 	for {
 		f, err := in.next()
 		if errors.Is(err, io.EOF) {
@@ -83,9 +88,9 @@ func (j *jepsen) readAll(r *bufio.Reader, o Options) (*history.History, error) {
 		if err != nil {
 			return nil, err
 		}
-		e, err := c.read(&f)
+		e, err := c.parseEvent(&f)
 		if err == nil {
-			err = j.take(&e)
+			err = j.addEvent(&e)
 		}
 		if err != nil {
 			return nil, err
@@ -93,13 +98,13 @@ func (j *jepsen) readAll(r *bufio.Reader, o Options) (*history.History, error) {
 	}
 }
 
-// finish returns the history.
-func (j *jepsen) finish(o Options) (*history.History, error) {
+// finish processes any buffered events and returns the history.
+func (j *jepsenReader) finish(o Options) (*history.History, error) {
 	if j.locks != nil {
-		j.own()
+		j.assignProcessOwners()
 	}
-	if j.shape == undecided && len(j.held) > 0 {
-		if err := j.decide(keyed, j.held[0].line); err != nil {
+	if j.layout == undecided && len(j.buffered) > 0 {
+		if err := j.setLayout(keyed, j.buffered[0].line); err != nil {
 			return nil, err
 		}
 	}
@@ -115,8 +120,8 @@ func (j *jepsen) finish(o Options) (*history.History, error) {
 	return h, nil
 }
 
-// take takes the next event.
-func (j *jepsen) take(e *event) error {
+// addEvent processes the next event.
+func (j *jepsenReader) addEvent(e *event) error {
 	if e.line > math.MaxInt32 {
 		return failAt(0, "more than %d lines", math.MaxInt32)
 	}
@@ -125,44 +130,45 @@ func (j *jepsen) take(e *event) error {
 		if !e.value.isNil() {
 			value = e.value.canonical()
 		}
-		j.nemesis.note(e.f, value, e.at)
+		j.nemesis.addEvent(e.f, value, e.at)
 		return nil
 	}
 	if e.f == "acquire" || e.f == "release" || j.locks != nil {
-		return j.lock(e)
+		return j.addLockEvent(e)
 	}
-	if err := e.register(); err != nil {
+	if err := e.checkRegisterOperation(); err != nil {
 		return err
 	}
-	if j.shape != undecided {
+	if j.layout != undecided {
 		return j.apply(e)
 	}
-	if s := e.shape(); s != undecided {
-		if err := j.decide(s, e.line); err != nil {
+	if s := e.layout(); s != undecided {
+		if err := j.setLayout(s, e.line); err != nil {
 			return err
 		}
 		return j.apply(e)
 	}
-	if j.held = append(j.held, *e); len(j.held) == heldMax {
-		return j.decide(keyed, e.line)
+	if j.buffered = append(j.buffered, *e); len(j.buffered) == bufferedMax {
+		return j.setLayout(keyed, e.line)
 	}
 	return nil
 }
 
-// decide sets the shape and takes what was held back.
-func (j *jepsen) decide(s shape, line int) error {
-	j.shape, j.reference = s, line
-	for i := range j.held {
-		if err := j.apply(&j.held[i]); err != nil {
+// setLayout sets the layout, and processes the buffered events.
+func (j *jepsenReader) setLayout(s valueLayout, line int) error {
+	j.layout, j.layoutLine = s, line
+	for i := range j.buffered {
+		if err := j.apply(&j.buffered[i]); err != nil {
 			return err
 		}
 	}
-	j.held = nil
+	j.buffered = nil
 	return nil
 }
 
-// shape says what an event shows of the shape of the history. A write of a pair shows nothing: it may be a key and a value.
-func (e *event) shape() shape {
+// layout returns the layout that an event reveals, or undecided. A write of a pair reveals nothing:
+// the pair may be [key value], or the value of a single register.
+func (e *event) layout() valueLayout {
 	first, second, isPair := e.value.pair()
 	switch {
 	case isTuple(&e.value):
@@ -177,13 +183,13 @@ func (e *event) shape() shape {
 	case !isPair:
 		return single
 	case e.f == "cas":
-		return shapeOfCas(first, second)
+		return layoutOfCAS(first, second)
 	}
 	return undecided
 }
 
-// shapeOfCas tells [key [old new]] from [old new].
-func shapeOfCas(first, second *form) shape {
+// layoutOfCAS distinguishes [key [old new]] from [old new].
+func layoutOfCAS(first, second *form) valueLayout {
 	if _, _, nested := second.pair(); !nested {
 		return single
 	}
@@ -193,7 +199,7 @@ func shapeOfCas(first, second *form) shape {
 	return undecided
 }
 
-// isTuple says whether a value is tagged as a key and a value.
+// isTuple reports whether a form is a pair with a tag that marks it as a key and a value.
 func isTuple(f *form) bool {
 	if f.kind != kindTagged {
 		return false
@@ -204,10 +210,10 @@ func isTuple(f *form) bool {
 }
 
 // split returns key and argument of an event.
-func (j *jepsen) split(e *event) (string, *form, error) {
-	if j.shape == single {
+func (j *jepsenReader) split(e *event) (string, *form, error) {
+	if j.layout == single {
 		if isTuple(&e.value) {
-			return "", nil, j.misshapen(e, "a value with a key", "had none")
+			return "", nil, j.layoutError(e, "a value with a key", "had none")
 		}
 		return registerKey, &e.value, nil
 	}
@@ -217,22 +223,22 @@ func (j *jepsen) split(e *event) (string, *form, error) {
 	}
 	key, argument, isPair := v.pair()
 	if !isPair {
-		return "", nil, j.misshapen(e, "a value that is not [key argument]", "was")
+		return "", nil, j.layoutError(e, "a value that is not [key argument]", "was")
 	}
 	return key.canonical(), argument, nil
 }
 
-func (j *jepsen) misshapen(e *event, this, that string) error {
-	if j.reference == 0 {
-		return failAt(e.line, ":%s with %s: %s", e.f, this, short(e.value.canonical()))
+func (j *jepsenReader) layoutError(e *event, this, that string) error {
+	if j.layoutLine == 0 {
+		return failAt(e.line, ":%s with %s: %s", e.f, this, quoteShort(e.value.canonical()))
 	}
-	return failAt(e.line, ":%s with %s, %s, but that in line %d %s", e.f, this, short(e.value.canonical()), j.reference, that)
+	return failAt(e.line, ":%s with %s, %s, but that in line %d %s", e.f, this, quoteShort(e.value.canonical()), j.layoutLine, that)
 }
 
-// apply takes an event of a client in a history of known shape.
-func (j *jepsen) apply(e *event) error {
+// apply processes the event of a client, once the layout is known.
+func (j *jepsenReader) apply(e *event) error {
 	if e.phase == phaseInvoke {
-		o, err := j.call(e)
+		o, err := j.parseInvocation(e)
 		if err != nil {
 			return err
 		}
@@ -242,21 +248,21 @@ func (j *jepsen) apply(e *event) error {
 	if err != nil {
 		return err
 	}
-	if !names(o, e.f) {
+	if !matchesFunction(o, e.f) {
 		return failAt(e.line, "process %d completes :%s, but invoked %s in line %d", e.process, e.f, o.Call(), o.Line)
 	}
 	switch e.phase {
 	case phaseOk:
-		return j.done(o, e)
+		return j.completeOK(o, e)
 	case phaseFail:
-		return j.failed(o, e)
+		return j.completeFail(o, e)
 	}
-	settle(o, history.Unknown, e.at)
+	setOutcome(o, history.Unknown, e.at)
 	return nil
 }
 
-// names says whether a function is that of an operation.
-func names(o *history.Operation, f string) bool {
+// matchesFunction reports whether f is the :f of the operation o.
+func matchesFunction(o *history.Operation, f string) bool {
 	switch f {
 	case "read":
 		return o.Kind == history.Get
@@ -266,8 +272,8 @@ func names(o *history.Operation, f string) bool {
 	return o.Kind == history.Put && o.Condition.Kind == history.ValueEquals
 }
 
-// call returns the operation that an invocation asks for.
-func (j *jepsen) call(e *event) (history.Operation, error) {
+// parseInvocation returns the operation that an event invokes.
+func (j *jepsenReader) parseInvocation(e *event) (history.Operation, error) {
 	o := history.Operation{Kind: history.Put}
 	key, argument, err := j.split(e)
 	if err != nil {
@@ -276,22 +282,22 @@ func (j *jepsen) call(e *event) (history.Operation, error) {
 	o.Key = key
 	switch e.f {
 	case "read":
-		o.Kind = history.Get // whatever value it has: Knossos fills in what the read will return
+		o.Kind = history.Get // ignore the value: Knossos fills in the read's result
 		return o, nil
 	case "write":
-		o.Value, err = e.written(argument)
+		o.Value, err = e.writtenValue(argument)
 		return o, err
 	}
 	expected, replacement, isPair := argument.pair()
 	if !isPair {
-		return o, failAt(e.line, ":cas with %s, where [old new] was expected", short(argument.canonical()))
+		return o, failAt(e.line, ":cas with %s, where [old new] was expected", quoteShort(argument.canonical()))
 	}
 	o.Condition = history.Condition{Kind: history.ValueEquals, Value: valueOf(expected)}
-	o.Value, err = e.written(replacement)
+	o.Value, err = e.writtenValue(replacement)
 	return o, err
 }
 
-// valueOf returns what a form stands for: nil is an absent key.
+// valueOf converts a form to a value. nil is an absent key.
 func valueOf(f *form) history.Value {
 	if f.isNil() {
 		return history.Absent
@@ -299,21 +305,21 @@ func valueOf(f *form) history.Value {
 	return history.Of(f.canonical())
 }
 
-// written returns the value that an operation writes.
-func (e *event) written(f *form) (history.Value, error) {
+// writtenValue converts a form to the value of a write, which must not be nil.
+func (e *event) writtenValue(f *form) (history.Value, error) {
 	if f.isNil() {
 		return history.Absent, failAt(e.line, ":%s of nil, which means a key that does not exist", e.f)
 	}
 	return valueOf(f), nil
 }
 
-// done takes a completion that says :ok.
-func (j *jepsen) done(o *history.Operation, e *event) error {
+// completeOK processes a completion of type :ok.
+func (j *jepsenReader) completeOK(o *history.Operation, e *event) error {
 	if o.Kind != history.Get {
-		if err := j.same(o, e); err != nil {
+		if err := j.checkRepeatsInvocation(o, e); err != nil {
 			return err
 		}
-		settle(o, history.Done, e.at)
+		setOutcome(o, history.Done, e.at)
 		return nil
 	}
 	key, argument, err := j.split(e)
@@ -321,59 +327,61 @@ func (j *jepsen) done(o *history.Operation, e *event) error {
 		return err
 	}
 	if key != o.Key {
-		return failAt(e.line, "process %d completes an operation on key %s, but invoked one on %s in line %d", e.process, short(key), short(o.Key), o.Line)
+		return failAt(e.line, "process %d completes an operation on key %s, but invoked one on %s in line %d", e.process, quoteShort(key), quoteShort(o.Key), o.Line)
 	}
 	o.Observed = valueOf(argument)
-	settle(o, history.Done, e.at)
+	setOutcome(o, history.Done, e.at)
 	return nil
 }
 
-// same checks that a completion repeats what was invoked. One without a value may leave it out.
-func (j *jepsen) same(o *history.Operation, e *event) error {
+// checkRepeatsInvocation checks that a completion has the same :value as its invocation, or nil.
+func (j *jepsenReader) checkRepeatsInvocation(o *history.Operation, e *event) error {
 	if e.value.isNil() {
 		return nil
 	}
-	again, err := j.call(e)
+	again, err := j.parseInvocation(e)
 	if err != nil {
 		return err
 	}
 	if again.Key != o.Key || again.Value != o.Value || again.Condition != o.Condition {
 		return failAt(e.line, "process %d completes :%s with %s, but invoked %s on %s in line %d",
-			e.process, e.f, short(e.value.canonical()), o.Call(), short(o.Key), o.Line)
+			e.process, e.f, quoteShort(e.value.canonical()), o.Call(), quoteShort(o.Key), o.Line)
 	}
 	return nil
 }
 
-// failed takes a completion that says :fail.
-func (j *jepsen) failed(o *history.Operation, e *event) error {
+// completeFail processes a completion of type :fail.
+func (j *jepsenReader) completeFail(o *history.Operation, e *event) error {
 	switch {
 	case j.rules == logRules && o.Kind == history.Get:
-		settle(o, history.Unknown, e.at)
+		setOutcome(o, history.Unknown, e.at)
 		return nil
 	case o.Kind != history.Get && j.timedOut(e):
 		return failAt(e.line, ":%s failed by a timeout, which leaves unknown whether it took effect: :info was expected", e.f)
 	case j.rules == logRules && o.Condition.Kind == history.ValueEquals:
-		settle(o, history.ConditionFailed, e.at)
-		return j.same(o, e)
+		setOutcome(o, history.ConditionFailed, e.at)
+		return j.checkRepeatsInvocation(o, e)
 	}
-	settle(o, history.Refused, e.at)
+	setOutcome(o, history.Refused, e.at)
 	return nil
 }
 
-// timedOut says whether an event that says :fail gives a reason that contradicts it. Logs have the reason for a value.
-func (j *jepsen) timedOut(e *event) bool {
+// timedOut reports whether an event of type :fail has an indefinite error, which contradicts its
+// type. In logs the error takes the place of the value.
+func (j *jepsenReader) timedOut(e *event) bool {
 	switch j.rules {
 	case logRules:
-		return e.value.kind == kindKeyword && indefinite(&e.value)
+		return e.value.kind == kindKeyword && isIndefinite(&e.value)
 	case maelstromRules:
-		return indefinite(&e.err)
+		return isIndefinite(&e.err)
 	}
 	return false
 }
 
-// indefinite says whether an error leaves open what happened: a keyword, or a vector that begins with one, or with the
-// number that Maelstrom gives to timeouts (0) and crashes (13).
-func indefinite(err *form) bool {
+// isIndefinite reports whether an error leaves the outcome unknown. Such an error is one of a few
+// keywords, or a vector that begins with such a keyword or with Maelstrom's code for a timeout (0)
+// or a crash (13).
+func isIndefinite(err *form) bool {
 	if err.kind == kindSequence && len(err.items) > 0 {
 		err = &err.items[0]
 		if err.kind == kindAtom && (err.text == "0" || err.text == "13") {
@@ -390,7 +398,7 @@ func indefinite(err *form) bool {
 	return false
 }
 
-// workloads names the tests whose operations people may take for those of a register.
+// workloads maps the :f of unsupported workloads to their names, for error messages.
 var workloads = map[string]string{
 	"txn": "transactions (list-append, rw-register)", "append": "list-append", "r": "rw-register", "w": "rw-register",
 	"add": "sets and counters", "inc": "counters", "dec": "counters", "transfer": "bank",
@@ -399,8 +407,8 @@ var workloads = map[string]string{
 	"get": "the porcupine-kv format", "put": "the porcupine-kv format",
 }
 
-// register checks that an event is about a register.
-func (e *event) register() error {
+// checkRegisterOperation checks that an event is a read, write or compare-and-set.
+func (e *event) checkRegisterOperation() error {
 	switch e.f {
 	case "read", "write", "cas":
 		return nil

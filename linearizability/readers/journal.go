@@ -2,10 +2,10 @@ package readers
 
 import "github.com/lockstepdb/lockstep/linearizability/history"
 
-// journal makes operations of invocations and completions.
+// journal pairs the invocations and completions of processes into operations.
 type journal struct {
 	operations []history.Operation
-	open       map[int32]int // process to the operation that it waits for, as an index
+	open       map[int32]int // maps a process to the index of its pending operation
 	keys       map[string]string
 }
 
@@ -13,20 +13,20 @@ func newJournal() journal {
 	return journal{open: map[int32]int{}, keys: map[string]string{}}
 }
 
-// invoke adds an operation, unknown until it completes.
+// invoke adds an operation, whose outcome is unknown until it completes.
 func (j *journal) invoke(e *event, o history.Operation) error {
 	if i, busy := j.open[e.process]; busy {
 		return failAt(e.line, "process %d invokes :%s while what it invoked in line %d has not completed", e.process, e.f, j.operations[i].Line)
 	}
 	o.Client, o.Line, o.Invoke = e.process, int32(e.line), e.at
 	o.Outcome, o.Return = history.Unknown, history.Forever
-	o.Key = j.key(o.Key)
+	o.Key = j.internKey(o.Key)
 	j.open[e.process] = len(j.operations)
 	j.operations = append(j.operations, o)
 	return nil
 }
 
-// complete returns the operation that an event completes. The journal keeps it.
+// complete returns the pending operation of the event's process, for the caller to fill in.
 func (j *journal) complete(e *event) (*history.Operation, error) {
 	i, busy := j.open[e.process]
 	if !busy {
@@ -36,8 +36,8 @@ func (j *journal) complete(e *event) (*history.Operation, error) {
 	return &j.operations[i], nil
 }
 
-// key returns the one copy of a key.
-func (j *journal) key(key string) string {
+// internKey returns the shared copy of a key.
+func (j *journal) internKey(key string) string {
 	if known, ok := j.keys[key]; ok {
 		return known
 	}
@@ -45,8 +45,8 @@ func (j *journal) key(key string) string {
 	return key
 }
 
-// settle gives an operation its outcome.
-func settle(o *history.Operation, outcome history.Outcome, at int64) {
+// setOutcome sets the outcome and return time of an operation.
+func setOutcome(o *history.Operation, outcome history.Outcome, at int64) {
 	o.Outcome, o.Return = outcome, at
 	if outcome == history.Unknown {
 		o.Return = history.Forever

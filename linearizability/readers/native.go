@@ -27,7 +27,8 @@ func readNative(r *bufio.Reader, o Options) (*history.History, error) {
 	return h, nil
 }
 
-// checkHeader says so if the first line is an event: a recording of which the beginning was cut off.
+// checkHeader returns a helpful error if the first line is an event, which means that the beginning
+// of the recording is missing.
 func checkHeader(r *bufio.Reader) error {
 	head, err := r.Peek(detectBytes)
 	if err != nil && !errors.Is(err, io.EOF) {

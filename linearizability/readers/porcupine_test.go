@@ -27,7 +27,8 @@ func porcupineDir(t *testing.T) string {
 	return dir
 }
 
-// stated returns the verdicts that porcupine's tests state: the arguments of the calls of a function, by the first one.
+// stated returns the verdicts that porcupine's tests state: the arguments of the calls of a
+// function, by the first one.
 func stated(t *testing.T, dir, form string) map[string]bool {
 	t.Helper()
 	text, err := os.ReadFile(filepath.Join(dir, "porcupine_test.go"))

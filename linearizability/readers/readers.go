@@ -1,10 +1,16 @@
-// Package readers reads histories, in the native format and in those of other tools.
+// Package readers reads histories in the native format and in the formats of Jepsen, Maelstrom,
+// porcupine and etcd's robustness tests.
 //
-// Read is all there is to call. Its result says what clients knew, and no more: what a client learned nothing of is unknown,
-// and what certainly did not happen is refused. Each format has its own way of saying so, which the reader's comment and
-// docs/format/foreign-histories.md tell.
+// Call [Read], or [ReadEtcdRun] for the directory of an etcd run. The history states what clients
+// knew, and no more: an operation about which the client learned nothing is Unknown, and one that
+// certainly did not happen is Refused. Each format expresses this differently, as the comment of
+// its reader and docs/format/foreign-histories.md describe.
 //
-// Nothing is skipped silently. What a reader does not know ends it with an *Error that has the line and the reason.
+// Nothing is skipped silently. Input that a reader does not understand is an [*Error] with the line
+// and the reason.
+//
+// The files edn*.go parse EDN, the files jepsen*.go and etcd*.go handle the formats of those tools,
+// and detect.go recognizes a file's format.
 package readers
 
 import (
@@ -19,11 +25,12 @@ import (
 	"github.com/lockstepdb/lockstep/linearizability/history"
 )
 
-// Options say how to read.
+// Options configures Read.
 type Options struct {
 	// Format is one of Formats, or "auto".
 	Format string
-	// Model is one of Models, or "" for what the format implies. An operation that the model lacks is an error.
+	// Model is one of Models, or "" for what the format implies. An operation that the model lacks
+	// is an error.
 	Model string
 	// File is the name for messages.
 	File string
@@ -32,7 +39,8 @@ type Options struct {
 // Formats lists the names of the formats.
 var Formats = []string{"lockstep", "jepsen-edn", "jepsen-log", "porcupine-kv", "etcd-robustness", "maelstrom", "jepsen-txt"}
 
-// formats are the readers, by name. They read all of the input, and their errors lack the file.
+// formats maps the name of each format to its reader. A reader consumes all of its input, and may
+// leave Error.File empty.
 var formats = map[string]func(*bufio.Reader, Options) (*history.History, error){
 	"lockstep":        readNative,
 	"jepsen-edn":      readJepsen,
@@ -43,10 +51,10 @@ var formats = map[string]func(*bufio.Reader, Options) (*history.History, error){
 	"jepsen-txt":      readHistoryText,
 }
 
-// Error is input that can't be read. Nothing is skipped silently: what a reader does not know is an Error.
+// Error reports input that is invalid or not supported.
 type Error struct {
 	File   string
-	Line   int // from 1; 0 if it concerns the whole file
+	Line   int // from 1; 0 if the error is about the entire file
 	Reason string
 }
 
@@ -58,17 +66,17 @@ func (e *Error) Error() string {
 	return fmt.Sprintf("%s:%d: %s", e.File, e.Line, e.Reason)
 }
 
-// readBufferBytes is how much is read at once; detect looks at no more.
+// readBufferBytes is the size of the input buffer. It must be at least detectBytes.
 const readBufferBytes = 256 << 10
 
-// blanks separate records and mean nothing.
+// blanks is the white space between records.
 const blanks = " \t\r\n"
 
-// Read reads a whole history. The error is an *Error for bad data, and otherwise that of the reader.
+// Read reads an entire history. Invalid data yields an *Error; other errors come from r.
 func Read(r io.Reader, o Options) (*history.History, error) {
 	h, err := read(r, o)
 	if err == nil && o.Model != "" {
-		err = hold(h, o.Model)
+		err = checkModel(h, o.Model)
 	}
 	if encoding, ok := errors.AsType[*textfile.Error](err); ok {
 		err = failAt(encoding.Line, "%s", encoding.Reason)
@@ -85,12 +93,12 @@ func Read(r io.Reader, o Options) (*history.History, error) {
 
 func read(in io.Reader, o Options) (*history.History, error) {
 	if o.Model != "" && models[o.Model] == nil {
-		return nil, hold(nil, o.Model)
+		return nil, checkModel(nil, o.Model)
 	}
 	r := bufio.NewReaderSize(textfile.NewReader(in), readBufferBytes)
 	reader, known := formats[o.Format]
 	if !known && o.Format != "auto" {
-		return nil, failAt(0, "no format is called %s: name one of auto, %s", short(o.Format), strings.Join(Formats, ", "))
+		return nil, failAt(0, "no format is called %s: name one of auto, %s", quoteShort(o.Format), strings.Join(Formats, ", "))
 	}
 	head, err := r.Peek(detectBytes)
 	switch {

@@ -23,7 +23,8 @@ import (
 	"github.com/lockstepdb/lockstep/linearizability/model"
 )
 
-// judge says whether a history is linearizable, by porcupine and the sequential specification alone.
+// judge says whether a history is linearizable, by porcupine and the sequential specification
+// alone.
 func judge(t testing.TB, h *history.History) bool {
 	t.Helper()
 	key := model.Key{Initial: h.Origin.Initial, Contract: h.Origin.Revisions == history.Contract}
@@ -102,8 +103,8 @@ func read1(format, input string) (*history.History, error) {
 	return Read(strings.NewReader(input), Options{Format: format, File: "h"})
 }
 
-// Each example is read alike by name and by detection, from a slow reader and with Windows' line ends, and is linearizable
-// or not as its directory says.
+// Each example is read alike by name and by detection, from a slow reader and with Windows' line
+// ends, and is linearizable or not as its directory says.
 func TestExamples(t *testing.T) {
 	seen := map[string]map[string]int{"ok": {}, "bad": {}}
 	for name, data := range examples(t) {
@@ -354,15 +355,15 @@ func TestErrorsOfTheReader(t *testing.T) {
 
 func TestManyWritesOfPairs(t *testing.T) {
 	var b strings.Builder
-	for i := range heldMax {
+	for i := range bufferedMax {
 		fmt.Fprintf(&b, "{:process 0, :type :invoke, :f :write, :value [%d %d]} {:process 0, :type :ok, :f :write, :value [%d %d]}\n", i%7, i, i%7, i)
 	}
 	h, err := read1("jepsen-edn", b.String())
 	require.NoError(t, err)
-	require.Len(t, h.Operations, heldMax)
+	require.Len(t, h.Operations, bufferedMax)
 	require.Len(t, h.Partitions(), 7)
 	_, err = read1("jepsen-edn", b.String()+"{:process 0, :type :invoke, :f :read}")
-	require.EqualError(t, err, fmt.Sprintf("h:%d: :read with a value that is not [key argument], nil, but that in line %d was", heldMax+1, heldMax/2))
+	require.EqualError(t, err, fmt.Sprintf("h:%d: :read with a value that is not [key argument], nil, but that in line %d was", bufferedMax+1, bufferedMax/2))
 }
 
 func TestTimesStayClearOfForever(t *testing.T) {

@@ -113,7 +113,8 @@ func pageDetails(t *testing.T, b tab) {
 
 func pageTimelineDetails(t *testing.T, b tab) {
 	b.open(t, violated(smallRun), pagetest.Laptop)
-	b.Frame(`[...document.querySelectorAll(".legend button")].at(-1).click()`) // show on the whole timeline
+	// show on the whole timeline
+	b.Frame(`[...document.querySelectorAll(".legend button")].at(-1).click()`)
 	require.Contains(t, b.Text(status), "matching operations of")
 	b.Press(canvas, kb.ArrowRight)
 	first := b.Text(`document.querySelector("#details h3").textContent`)

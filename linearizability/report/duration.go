@@ -11,14 +11,15 @@ import (
 	"github.com/lockstepdb/lockstep/linearizability/history"
 )
 
-// clock writes times relative to the start of a history, all in one unit and with as many decimals as it takes to compare them:
-// the last digit is a tenth of the smallest difference, or finer.
-type clock struct {
+// timeFormat formats a set of times relative to the start of a history. It uses one unit for all,
+// and enough decimals to compare them: the last digit is at most a tenth of the smallest
+// difference.
+type timeFormat struct {
 	start    int64
 	unit     string
 	per      int64 // nanoseconds in a unit
 	decimals int
-	untimed  bool // the times are places in a record
+	untimed  bool // times are positions in the recording
 }
 
 var units = []struct {
@@ -26,13 +27,13 @@ var units = []struct {
 	per  int64
 }{{"ns", 1}, {"µs", 1_000}, {"ms", 1_000_000}}
 
-// largestInUnit is the number from which on the next larger unit reads better.
+// largestInUnit is the value from which the next larger unit is used.
 const largestInUnit = 10_000
 
-// clockFor returns the clock for the times of operations.
-func clockFor(start int64, untimed bool, ops []*history.Operation) clock {
+// timeFormatFor returns the format for the times of ops.
+func timeFormatFor(start int64, untimed bool, ops []*history.Operation) timeFormat {
 	if untimed {
-		return clock{start: start, per: 1, untimed: true}
+		return timeFormat{start: start, per: 1, untimed: true}
 	}
 	var times []int64
 	largest := int64(0)
@@ -45,23 +46,23 @@ func clockFor(start int64, untimed bool, ops []*history.Operation) clock {
 	for _, t := range times {
 		largest = max(largest, t, -t)
 	}
-	c := clock{start: start, unit: units[0].name, per: 1}
+	c := timeFormat{start: start, unit: units[0].name, per: 1}
 	for _, u := range units[1:] {
 		if largest >= c.per*largestInUnit {
 			c.unit, c.per = u.name, u.per
 		}
 	}
-	for least := difference(times); c.decimals < c.decimalsMax() && c.last() > least/10; {
+	for least := smallestGap(times); c.decimals < c.decimalsMax() && c.resolution() > least/10; {
 		c.decimals++
 	}
 	return c
 }
 
-// decimalsMax is how many decimals show the last nanosecond.
-func (c clock) decimalsMax() int { return len(strconv.FormatInt(c.per, 10)) - 1 }
+// decimalsMax returns the number of decimals that shows single nanoseconds.
+func (c timeFormat) decimalsMax() int { return len(strconv.FormatInt(c.per, 10)) - 1 }
 
-// last returns what the last digit is worth, in nanoseconds.
-func (c clock) last() int64 {
+// resolution returns the value of the last digit, in nanoseconds.
+func (c timeFormat) resolution() int64 {
 	last := c.per
 	for range c.decimals {
 		last /= 10
@@ -69,8 +70,8 @@ func (c clock) last() int64 {
 	return last
 }
 
-// difference returns the smallest difference of two of the times that is not 0.
-func difference(times []int64) int64 {
+// smallestGap returns the smallest positive difference between two of the times.
+func smallestGap(times []int64) int64 {
 	sorted := slices.Clone(times)
 	slices.Sort(sorted)
 	least := int64(math.MaxInt64)
@@ -82,8 +83,9 @@ func difference(times []int64) int64 {
 	return least
 }
 
-// number returns a relative time without its unit. It cuts rather than rounds, so that the order of times is kept.
-func (c clock) number(t int64) string {
+// number formats a relative time without its unit. It truncates instead of rounding, which
+// preserves the order of times.
+func (c timeFormat) number(t int64) string {
 	sign := ""
 	whole, rest := t/c.per, t%c.per
 	if t < 0 {
@@ -96,8 +98,8 @@ func (c clock) number(t int64) string {
 	return text
 }
 
-// text returns a time with its unit, or a place as "#4"; "never" for one that did not come.
-func (c clock) text(t int64) string {
+// text formats a time with its unit, a position as "#4", and Forever as "never".
+func (c timeFormat) text(t int64) string {
 	switch {
 	case t == history.Forever:
 		return "never"
@@ -107,7 +109,7 @@ func (c clock) text(t int64) string {
 	return c.number(since(t, c.start)) + " " + c.unit
 }
 
-// since returns t - start, held within the range of an int64.
+// since returns t - start, saturated to the range of an int64.
 func since(t, start int64) int64 {
 	d := t - start
 	switch {
@@ -119,8 +121,9 @@ func since(t, start int64) int64 {
 	return d
 }
 
-// took returns how long something took, to three digits: "812 ns", "12.3 ms", "4 min 10 s"; 0 was not measured.
-func took(nanoseconds int64) string {
+// formatDuration formats a duration with three digits: "812 ns", "12.3 ms", "4 min 10 s". 0 means
+// that it was not measured.
+func formatDuration(nanoseconds int64) string {
 	if nanoseconds <= 0 {
 		return "not measured"
 	}

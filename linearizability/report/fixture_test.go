@@ -11,7 +11,8 @@ import (
 
 const fixtureSeed = 20261
 
-// run makes a made-up run: clients that put, get and delete one after the other on some keys, with outcomes of all kinds.
+// run makes a made-up run: clients that put, get and delete one after the other on some keys, with
+// outcomes of all kinds.
 type run struct {
 	clients, keys, operations int
 	// binary gives keys and values that no document can hold as they are.
@@ -88,7 +89,8 @@ func (r run) value(i int) string {
 	return fmt.Sprintf("v%d", i)
 }
 
-// stale plants a stale read: a write, one that overwrites it, and a get that returns the first one. It returns their indices.
+// stale plants a stale read: a write, one that overwrites it, and a get that returns the first one.
+// It returns their indices.
 func stale(h *history.History, key string) []int32 {
 	start := h.Operations[0].Invoke
 	span := h.Operations[len(h.Operations)-1].Invoke - start
@@ -98,7 +100,8 @@ func stale(h *history.History, key string) []int32 {
 		{Client: 2, Line: 9002, Kind: history.Put, Outcome: history.Done, Key: key, Value: history.Of("v8"), Revision: 90_002, Invoke: at + 1_800_000, Return: at + 3_104_201},
 		{Client: 3, Line: 9003, Kind: history.Get, Outcome: history.Done, Key: key, Observed: history.Of("v7"), Revision: 90_002, KeyRevision: 90_001, Invoke: at + 3_950_020, Return: at + 5_020_999},
 	}
-	h.Operations = slices.DeleteFunc(h.Operations, func(o history.Operation) bool { // a client does one thing after the other
+	// a client does one thing after the other
+	h.Operations = slices.DeleteFunc(h.Operations, func(o history.Operation) bool {
 		return slices.ContainsFunc(ops, func(x history.Operation) bool {
 			return x.Client == o.Client && o.Invoke <= x.Return && (o.Return >= x.Invoke && o.Return != history.Forever || o.Invoke >= x.Invoke)
 		})
@@ -116,7 +119,8 @@ func stale(h *history.History, key string) []int32 {
 
 const staleSentence = "Get by client 3 returned v7, which client 2 had overwritten with v8 before client 3 asked"
 
-// judged gives every key a made-up verdict: linearizable, the first ones with a violation or undecided as asked.
+// judged gives every key a made-up verdict: linearizable, the first ones with a violation or
+// undecided as asked.
 func judged(h *history.History) Checked {
 	c := Checked{History: h, Command: "lockstep check --html report.html runs/split-17.jsonl", Nanoseconds: 12_345_678}
 	c.Result = verdict.Result{Verdict: verdict.Linearizable, Operations: len(h.Operations), Unchecked: map[string]int{}}
@@ -182,8 +186,8 @@ func partials(h *history.History, key string) [][]int32 {
 	return [][]int32{all[:len(all)/4], all[:len(all)/2]}
 }
 
-// stuck is a history of three operations on one key: two puts and a get of what the second one overwrote. placed is how far an
-// order comes, next what does not fit behind it.
+// stuck is a history of three operations on one key: two puts and a get of what the second one
+// overwrote. placed is how far an order comes, next what does not fit behind it.
 func stuck() (h *history.History, placed []int32, next int32) {
 	h = &history.History{Origin: history.Origin{Format: "lockstep", File: "stuck.jsonl"}, Operations: []history.Operation{
 		{Client: 1, Line: 2, Kind: history.Put, Outcome: history.Done, Key: "x", Value: history.Of("v1"), Invoke: 1_000, Return: 500_000},

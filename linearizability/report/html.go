@@ -27,7 +27,7 @@ func HTML(w io.Writer, c Checked) error {
 		return err
 	}
 	v, d := viewOf(c)
-	data, err := json.Marshal(d) // escapes <, > and &, so that no value can end the element that holds it
+	data, err := json.Marshal(d) // escapes <, > and &, so no value can close the script element
 	if err != nil {
 		return err
 	}

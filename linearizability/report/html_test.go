@@ -34,7 +34,7 @@ func has(t *testing.T, page, want string) {
 }
 
 // embedded returns the record that a page holds.
-func embedded(t require.TestingT, page string) (r record) {
+func embedded(t require.TestingT, page string) (r pageData) {
 	_, rest, ok := strings.Cut(page, `<script type="application/json" id="record">`)
 	require.True(t, ok)
 	text, _, _ := strings.Cut(rest, "</script>")
@@ -57,8 +57,8 @@ func TestPageSaysWhy(t *testing.T) {
 	has(t, htmlOf(t, verdicts()["undecided"]), "1 of 12 keys was not decided. This is not a pass.")
 }
 
-// The pages of a simulated life name its moments alike, so this one does not count from the first invocation. A history that is not from a
-// file has no lines.
+// The pages of a simulated life name its moments alike, so this one does not count from the first
+// invocation. A history that is not from a file has no lines.
 func TestASimulatedLife(t *testing.T) {
 	h, placed, next := stuck()
 	page := htmlOf(t, verdict1(h, placed, next))
@@ -112,7 +112,7 @@ func TestPageHoldsAnyBytes(t *testing.T) {
 		require.True(t, utf8.ValidString(page))
 		require.Equal(t, want, shape(page))
 		r := embedded(t, page)
-		require.Equal(t, name(c.Result.Keys[0].Key, textBytesMax), r.Keys[0].Name)
+		require.Equal(t, displayName(c.Result.Keys[0].Key, textBytesMax), r.Keys[0].Name)
 	})
 }
 
@@ -167,7 +167,7 @@ func TestPageSaysWhatItLeavesOut(t *testing.T) {
 		}
 	}
 	require.Equal(t, operationsMax, held)
-	p := recordOf(c, violationsOf(c))
+	p := pageDataOf(c, violationsOf(c))
 	require.Len(t, p.notes, 1, "said once")
 	m := regexp.MustCompile(`^This page holds 20,000 of ([\d,]+) operations, by all 8 clients: all ([\d,]+) on keys with a violation, all ([\d,]+) on undecided keys, ` +
 		`([\d,]+) of ([\d,]+) on the other keys\. The others are in the file only\.$`).FindStringSubmatch(p.notes[0])
@@ -200,7 +200,7 @@ func TestSampleIsNotPeriodic(t *testing.T) {
 	}
 	h.Operations[77_777].Client = 400
 	c := judged(h)
-	r := recordOf(c, nil)
+	r := pageDataOf(c, nil)
 	require.Equal(t, []string{"This page holds 20,000 of 100,000 operations, by all 21 clients. The others are in the file only."}, r.notes)
 	require.Len(t, r.Ops.Index, operationsMax)
 	held, kinds := map[int32]int{}, map[int32]int{}
@@ -215,12 +215,12 @@ func TestSampleIsNotPeriodic(t *testing.T) {
 		}
 	}
 	require.InDelta(t, operationsMax/2, kinds[1], 300)
-	require.Equal(t, r.Ops.Index, recordOf(c, nil).Ops.Index, "the same page each time")
+	require.Equal(t, r.Ops.Index, pageDataOf(c, nil).Ops.Index, "the same page each time")
 
 	for i := range h.Operations {
 		h.Operations[i].Client = int32(i / 2)
 	}
-	r = recordOf(c, nil)
+	r = pageDataOf(c, nil)
 	require.Len(t, r.Ops.Index, operationsMax)
 	require.Regexp(t, `^This page holds 20,000 of 100,000 operations, by 1\d,\d{3} of 50,000 clients\. `, r.notes[0])
 }
@@ -337,7 +337,7 @@ func TestWindow(t *testing.T) {
 	require.LessOrEqual(t, len(clients), 3+windowClientsMax)
 	within := 0
 	for i := range h.Operations {
-		if w.touches(&h.Operations[i]) {
+		if w.overlaps(&h.Operations[i]) {
 			within++
 		}
 	}
@@ -347,21 +347,21 @@ func TestWindow(t *testing.T) {
 
 func TestPartialOrderSaysWhatIsStuck(t *testing.T) {
 	h, placed, next := stuck()
-	o := partial(h, []int32{0, 1, 2}, placed)
+	o := describePartialOrder(h, []int32{0, 1, 2}, placed)
 	require.Equal(t, "v2", o.State)
 	require.Equal(t, 3, o.Total)
 	require.Equal(t, []blocked{{next, false}}, o.Blocked)
 
-	o = partial(h, []int32{0, 1, 2}, []int32{0})
+	o = describePartialOrder(h, []int32{0, 1, 2}, []int32{0})
 	require.Equal(t, "v1", o.State)
 	require.Equal(t, []blocked{{1, true}}, o.Blocked, "the get has to wait for the second put")
 
-	o = partial(h, []int32{0, 1, 2}, []int32{2})
+	o = describePartialOrder(h, []int32{0, 1, 2}, []int32{2})
 	require.Empty(t, o.State, "what is no order gets no state")
 	require.Empty(t, o.Blocked)
 
 	h.Operations[1].Outcome, h.Operations[1].Return = history.Unknown, history.Forever
-	o = partial(h, []int32{0, 1, 2}, []int32{0})
+	o = describePartialOrder(h, []int32{0, 1, 2}, []int32{0})
 	require.Equal(t, []blocked{{2, true}}, o.Blocked, "an unknown put need not come")
 }
 
@@ -373,13 +373,13 @@ func TestOrdersAreBounded(t *testing.T) {
 	}
 	k.Partial = append(k.Partial, placed)
 	places := placesMax
-	list, left := orders(h, &k, []int32{0, 1, 2}, &places)
+	list, left := ordersOf(h, &k, []int32{0, 1, 2}, &places)
 	require.Len(t, list, ordersMax)
 	require.Equal(t, 4, left)
 	require.Equal(t, placed, list[0].Operations, "the longest first")
 	require.Equal(t, placesMax-ordersMax-1, places)
 	places = 1
-	list, left = orders(h, &k, []int32{0, 1, 2}, &places)
+	list, left = ordersOf(h, &k, []int32{0, 1, 2}, &places)
 	require.Empty(t, list)
 	require.Equal(t, ordersMax+4, left)
 }
@@ -394,7 +394,7 @@ func TestTimesKeepTheirOrder(t *testing.T) {
 			}
 			ops = append(ops, &history.Operation{Invoke: start + d, Return: history.Forever})
 		}
-		c := clockFor(start, false, ops)
+		c := timeFormatFor(start, false, ops)
 		for _, a := range ops {
 			for _, b := range ops {
 				x, y := c.text(a.Invoke), c.text(b.Invoke)
@@ -413,11 +413,11 @@ func value(t require.TestingT, text string) float64 {
 
 func TestTexts(t *testing.T) {
 	for nanoseconds, want := range map[int64]string{0: "not measured", 812: "812 ns", 12_345: "12.3 µs", 999_600: "1 ms", 2_000_000_000: "2 s", 59_990_000_000: "60 s", 250_000_000_000: "4 min 10 s"} {
-		require.Equal(t, want, took(nanoseconds))
+		require.Equal(t, want, formatDuration(nanoseconds))
 	}
-	require.Equal(t, "plain", name("plain", 0))
-	require.Equal(t, `""`, name("", 0))
-	require.Equal(t, "abc… (6 bytes)", name("abcdef", 3))
+	require.Equal(t, "plain", displayName("plain", 0))
+	require.Equal(t, `""`, displayName("", 0))
+	require.Equal(t, "abc… (6 bytes)", displayName("abcdef", 3))
 	require.Equal(t, "Why not? Yes.", sentence("why not? Yes"))
 	require.Equal(t, int64(math.MaxInt64), since(math.MaxInt64, -5))
 	require.Equal(t, int64(math.MinInt64), since(math.MinInt64+3, 5))

@@ -10,10 +10,12 @@ import (
 	"github.com/lockstepdb/lockstep/linearizability/verdict"
 )
 
-// Schema names the version of the JSON document. Fields may be added under it; none is removed or changes its meaning.
+// Schema names the version of the JSON document. Within a version, fields may be added, but none is
+// removed or changes its meaning.
 const Schema = "lockstep-check/1"
 
-// JSON writes the verdicts on all histories; docs/format/check-report.md draws it.
+// JSON writes the results for all histories as one document, which docs/format/check-report.md
+// specifies.
 func JSON(w io.Writer, all []Checked) error {
 	if err := validateAll(all); err != nil {
 		return err
@@ -38,11 +40,12 @@ type document struct {
 }
 
 type historyReport struct {
-	File           string                `json:"file"`
-	Format         string                `json:"format,omitempty"`
-	Store          string                `json:"store,omitempty"`
-	Run            string                `json:"run,omitempty"`
-	Seed           string                `json:"seed,omitempty"` // a string: it may exceed what a double holds
+	File   string `json:"file"`
+	Format string `json:"format,omitempty"`
+	Store  string `json:"store,omitempty"`
+	Run    string `json:"run,omitempty"`
+	// a string, because a double can't hold every seed
+	Seed           string                `json:"seed,omitempty"`
 	Started        string                `json:"started,omitempty"`
 	Revisions      string                `json:"revisions"`
 	Torn           bool                  `json:"torn"`
@@ -93,7 +96,8 @@ type contradictionReport struct {
 	Operations []operationReport `json:"operations"`
 }
 
-// operationReport is an operation in the words of docs/format/history.md, with its place and its description.
+// operationReport is an operation with the field names of docs/format/history.md, plus its index
+// and descriptions.
 type operationReport struct {
 	Index       int32   `json:"index"`
 	Line        int32   `json:"line,omitempty"`
@@ -175,7 +179,7 @@ func operationOf(h *history.History, i int32) operationReport {
 	if o.Kind == history.Put || o.Kind == history.Append {
 		r.Value, r.Value64 = textOf(o.Value.Data)
 	}
-	if observes(o) {
+	if observesValue(o) {
 		r.Observed, r.Observed64 = valueOf(o.Observed)
 	}
 	if o.Existed != history.NotSaid {
@@ -198,14 +202,14 @@ func (r *operationReport) condition(c history.Condition) {
 	}
 }
 
-// observes says that the result of an operation tells what the key held.
-func observes(o *history.Operation) bool {
+// observesValue reports whether the result of an operation has the value that the key held.
+func observesValue(o *history.Operation) bool {
 	return o.Kind == history.Get && o.Outcome == history.Done || o.Outcome == history.ConditionFailed && o.HasObserved
 }
 
 func is(b bool) *bool { return &b }
 
-// valueOf returns a value for one of two fields: null for an absent one, or else as textOf does.
+// valueOf is like textOf for a Value. An absent value becomes null.
 func valueOf(v history.Value) (text any, bytes []byte) {
 	if !v.Present {
 		return json.RawMessage("null"), nil
@@ -216,7 +220,8 @@ func valueOf(v history.Value) (text any, bytes []byte) {
 	return v.Data, nil
 }
 
-// textOf returns bytes as text if they are UTF-8, and as bytes, which JSON writes in base64, if not.
+// textOf returns s for one of two JSON fields: as text if it is valid UTF-8, and otherwise as
+// bytes, which JSON encodes in base64.
 func textOf(s string) (*string, []byte) {
 	if utf8.ValidString(s) {
 		return &s, nil

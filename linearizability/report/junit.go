@@ -13,8 +13,9 @@ import (
 	"github.com/lockstepdb/lockstep/linearizability/verdict"
 )
 
-// The elements and attributes that Jenkins, GitLab, GitHub actions and Azure Pipelines have in common. A case has no time:
-// keys are not timed one by one, and a zero would be a claim.
+// The JUnit elements and attributes that Jenkins, GitLab, GitHub Actions and Azure Pipelines all
+// support. A test case has no time, because keys are not timed individually and 0 would be
+// misleading.
 type (
 	junitSuites struct {
 		XMLName xml.Name `xml:"testsuites"`
@@ -53,9 +54,9 @@ type (
 	}
 )
 
-// JUnit writes a test suite for each history with a test case for each key. A violation is a failure. An undecided key is an
-// error: build servers count skipped cases among those that are well, and an undecided key is not known to be. Only a key
-// without anything to check is skipped.
+// JUnit writes a test suite for each history, with a test case for each key. A violation is a
+// failure. An undecided key is an error and is not skipped, because build servers count skipped
+// cases as passed. Only a key with nothing to check is skipped.
 func JUnit(w io.Writer, all []Checked) error {
 	if err := validateAll(all); err != nil {
 		return err
@@ -84,12 +85,12 @@ func JUnit(w io.Writer, all []Checked) error {
 func junitSuiteOf(c Checked) junitSuite {
 	s := junitSuite{Name: human.Clean(c.file()), Properties: junitProperties(c)}
 	s.Time = seconds(c.Nanoseconds)
-	s.Cases = append(s.Cases, junitWhole(c)...)
-	groups := groupsOf(c.History)
+	s.Cases = append(s.Cases, junitHistoryCases(c)...)
+	groups := groupLabelsOf(c.History)
 	for i := range c.Result.Keys {
 		x := junitKey(c, groups, &c.Result.Keys[i])
 		if groups[c.Result.Keys[i].Key] && len(s.Cases) > 0 && s.Cases[0].Name == x.Name {
-			x.Name += " (transactions)" // the case of the whole history has the name
+			x.Name += " (transactions)" // the case for the entire history has this name
 		}
 		s.Cases = append(s.Cases, x)
 	}
@@ -99,9 +100,9 @@ func junitSuiteOf(c Checked) junitSuite {
 	return s
 }
 
-// junitWhole returns the cases that concern no single key. There is one whenever the keys alone would look better than the
-// history is.
-func junitWhole(c Checked) []junitCase {
+// junitHistoryCases returns the test cases that are about no single key. There is at least one
+// whenever the history's verdict is worse than those of its keys.
+func junitHistoryCases(c Checked) []junitCase {
 	var cases []junitCase
 	for i, x := range c.Result.Contradictions {
 		cases = append(cases, junitCase{
@@ -130,14 +131,14 @@ func junitWhole(c Checked) []junitCase {
 	return append(cases, x)
 }
 
-func junitKey(c Checked, groups groups, k *verdict.KeyResult) junitCase {
-	x := junitCase{Name: groups.name(k.Key, 0), Class: human.Clean(c.file())}
+func junitKey(c Checked, groups groupLabels, k *verdict.KeyResult) junitCase {
+	x := junitCase{Name: groups.displayName(k.Key, 0), Class: human.Clean(c.file())}
 	switch {
 	case k.Verdict == verdict.Violation:
 		x.Failure = junitFailure(c, k.Contradiction)
 	case k.Verdict == verdict.Undecided:
 		x.Error = &junitDetail{Type: k.Verdict.String(), Message: human.Clean(undecidedReason(k))}
-	case idle(k):
+	case hasNothingToCheck(k):
 		x.Skipped = &junitDetail{Message: "none of its operations has a result that an order must explain"}
 	}
 	return x
@@ -149,15 +150,15 @@ func junitFailure(c Checked, x *verdict.Contradiction) *junitDetail {
 	}
 	var text strings.Builder
 	text.WriteString("\n")
-	groups := groupsOf(c.History)
+	groups := groupLabelsOf(c.History)
 	for n, i := range x.Operations {
 		o := &c.History.Operations[i]
-		key := "key " + name(o.Key, 0)
+		key := "key " + displayName(o.Key, 0)
 		if groups[o.Key] {
-			key = groups.name(o.Key, 0)
+			key = groups.displayName(o.Key, 0)
 		}
 		fmt.Fprintf(&text, "%d. %s: %s: %s, invoked at %s, %s%s\n", n+1, human.Clean(c.History.ClientName(o.Client)), key,
-			human.Clean(c.History.Call(o)+" → "+o.Result()), c.instant(o.Invoke), c.returned(o), inLine(o))
+			human.Clean(c.History.Call(o)+" → "+o.Result()), c.formatTime(o.Invoke), c.describeReturn(o), describeLine(o))
 	}
 	if c.Command != "" {
 		fmt.Fprintf(&text, "again: %s\n", human.Clean(c.Command))
@@ -165,22 +166,22 @@ func junitFailure(c Checked, x *verdict.Contradiction) *junitDetail {
 	return &junitDetail{Type: string(x.Kind), Message: human.Clean(x.Sentence), Text: text.String()}
 }
 
-// instant returns a time of the history, or a place in a record without a clock.
-func (c Checked) instant(t int64) string {
+// formatTime formats a time of the history, or a position in an untimed history.
+func (c Checked) formatTime(t int64) string {
 	if c.History.Origin.Untimed {
 		return fmt.Sprintf("#%d", t)
 	}
 	return fmt.Sprintf("%d ns", t)
 }
 
-func (c Checked) returned(o *history.Operation) string {
+func (c Checked) describeReturn(o *history.Operation) string {
 	if o.Return == history.Forever {
 		return "never returned"
 	}
-	return "returned at " + c.instant(o.Return)
+	return "returned at " + c.formatTime(o.Return)
 }
 
-func inLine(o *history.Operation) string {
+func describeLine(o *history.Operation) string {
 	if o.Line == 0 {
 		return ""
 	}
@@ -234,7 +235,7 @@ func (x junitCase) totals() junitTotals {
 
 func seconds(nanoseconds int64) string { return fmt.Sprintf("%.6f", float64(nanoseconds)/1e9) }
 
-// unexplained stands where a violation comes without a contradiction.
+// unexplained is the sentence for a violation that has no contradiction.
 const unexplained = "no order explains the results of this key, and no smaller set of operations was found that contradicts itself"
 
 // undecidedReason returns the reason of an undecided key, never empty.
@@ -245,7 +246,7 @@ func undecidedReason(k *verdict.KeyResult) string {
 	return k.Reason
 }
 
-// unchecked counts the operations that constrain nothing for one reason.
+// unchecked counts the operations that the check skipped for one reason.
 type unchecked struct {
 	Reason     string `json:"reason"`
 	Operations int    `json:"operations"`

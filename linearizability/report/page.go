@@ -12,7 +12,8 @@ import (
 	"github.com/lockstepdb/lockstep/linearizability/verdict"
 )
 
-// view is what the template shows without any script: the verdict and the violations.
+// view is the input of the HTML template. It has what the page shows without JavaScript: the
+// verdict and the violations.
 type view struct {
 	File     string
 	Format   string
@@ -36,28 +37,28 @@ type view struct {
 	Data template.JS
 }
 
-// fact is a figure with its name.
+// fact is a labelled figure in the page's header.
 type fact struct {
 	Name, Value, Hint string
 	Code              bool
-	Counts            []fact // in place of a value
+	Counts            []fact // instead of Value
 }
 
-// command is a line to copy.
+// command is a command line that the user can copy.
 type command struct{ Name, Text string }
 
 // card shows a violation.
 type card struct {
 	Number    int
-	Key       string // empty if it concerns no single key
+	Key       string // empty if the violation is about no single key
 	Whole     bool
-	Group     bool // Key names all keys of transactions
+	Group     bool // Key is a label for all keys of transactions
 	Kind      string
 	Tier      string
 	Sentence  string
 	Rows      []row
-	Revisions bool // some row has one
-	Lines     bool // likewise
+	Revisions bool // some row has a revision
+	Lines     bool // some row has a line number
 	Left      string
 }
 
@@ -70,13 +71,13 @@ type row struct {
 	Revision                  string
 }
 
-// violation is a contradiction with the key that it concerns, nil for the whole history.
+// violation is a contradiction and its key, which is nil if it is about the entire history.
 type violation struct {
 	key *verdict.KeyResult
 	x   *verdict.Contradiction
 }
 
-// violationsOf lists all violations: those of the whole history, then by key.
+// violationsOf lists all violations: those of the entire history, then those of each key.
 func violationsOf(c Checked) []violation {
 	var list []violation
 	for i := range c.Result.Contradictions {
@@ -96,11 +97,11 @@ func violationsOf(c Checked) []violation {
 	return list
 }
 
-// viewOf returns what the page shows and the embedded record that its script draws.
-func viewOf(c Checked) (view, record) {
+// viewOf returns the input of the template, and the data that the page embeds for its script.
+func viewOf(c Checked) (view, pageData) {
 	violations := violationsOf(c)
 	drawn := violations[:min(len(violations), cardsMax)]
-	r := recordOf(c, drawn)
+	r := pageDataOf(c, drawn)
 	p := view{
 		File: human.Clean(c.file()), Format: human.Clean(c.History.Origin.Format), Facts: facts(c), Notes: r.notes, Warnings: warnings(c), Undecided: undecidedOf(c),
 		Drawable: len(c.History.Operations) > 0, HasKeys: len(c.Result.Keys) > 0,
@@ -108,7 +109,7 @@ func viewOf(c Checked) (view, record) {
 	p.Standing, p.Word, p.Lead = headline(c)
 	p.Commands = commands(c)
 	start := startOf(c.History)
-	p.Untimed, p.Simulated = c.History.Origin.Untimed, simulated(c.History)
+	p.Untimed, p.Simulated = c.History.Origin.Untimed, isSimulated(c.History)
 	for i, v := range drawn {
 		p.Cards = append(p.Cards, cardOf(c, i+1, v, start, r.Cards[i].Left))
 	}
@@ -119,17 +120,17 @@ func viewOf(c Checked) (view, record) {
 	return p, r
 }
 
-// undecidedKeys are the keys that one reason keeps undecided.
+// undecidedKeys describes the keys that are undecided for the same reason.
 type undecidedKeys struct{ Count, Reason, Keys string }
 
-// Bounds of what the head of a page says about undecided keys; the table of keys has them all.
+// Limits on what the page's header says about undecided keys. The table of keys lists them all.
 const (
 	reasonsMax = 4
 	namesMax   = 5
 )
 
 func undecidedOf(c Checked) []undecidedKeys {
-	names, groups := map[string][]string{}, groupsOf(c.History)
+	names, groups := map[string][]string{}, groupLabelsOf(c.History)
 	var reasons []string
 	for i := range c.Result.Keys {
 		k := &c.Result.Keys[i]
@@ -140,7 +141,7 @@ func undecidedOf(c Checked) []undecidedKeys {
 		if names[reason] == nil {
 			reasons = append(reasons, reason)
 		}
-		names[reason] = append(names[reason], groups.name(k.Key, 40))
+		names[reason] = append(names[reason], groups.displayName(k.Key, 40))
 	}
 	var list []undecidedKeys
 	for i, reason := range reasons {
@@ -157,7 +158,7 @@ func undecidedOf(c Checked) []undecidedKeys {
 	return list
 }
 
-// headline returns the verdict as a standing, a word and a sentence.
+// headline returns the verdict as a status, a word and a sentence.
 func headline(c Checked) (standing page.Standing, word, lead string) {
 	n := c.counts()
 	switch v := c.verdict(); {
@@ -186,7 +187,7 @@ func violationLead(c Checked, n counts) string {
 		parts = append(parts, fmt.Sprintf("The results break a promise over all keys in %s.", plural(whole, "place")))
 	}
 	if open := n.verdicts[verdict.Undecided]; open > 0 {
-		parts = append(parts, fmt.Sprintf("%s not decided.", was(open)))
+		parts = append(parts, fmt.Sprintf("%s not decided.", keysWere(open)))
 	}
 	if len(parts) == 0 {
 		return sentence(c.reason())
@@ -209,15 +210,15 @@ func undecidedLead(c Checked, n counts) string {
 	return strings.Join(parts, " ")
 }
 
-// was returns "1 key was", "2 keys were".
-func was(n int) string {
+// keysWere returns "1 key was" or "2 keys were".
+func keysWere(n int) string {
 	if n == 1 {
 		return "1 key was"
 	}
 	return plural(n, "key") + " were"
 }
 
-// sentence makes a clause a sentence.
+// sentence capitalizes a clause and ends it with a period.
 func sentence(s string) string {
 	s = human.Clean(s)
 	if s == "" {
@@ -236,8 +237,8 @@ func facts(c Checked) []fact {
 	o := c.History.Origin
 	list := []fact{{Name: "Operations", Value: human.Thousands(c.Result.Operations)}, checkedFact(c)}
 	list = append(list, fact{Name: "Keys", Value: human.Thousands(c.counts().keys)})
-	list = append(list, fact{Name: "Decided by", Counts: tiers(c)})
-	list = append(list, fact{Name: "Took", Value: took(c.Nanoseconds)})
+	list = append(list, fact{Name: "Decided by", Counts: tierCounts(c)})
+	list = append(list, fact{Name: "Took", Value: formatDuration(c.Nanoseconds)})
 	if steps := c.counts().steps; steps > 0 {
 		list = append(list, fact{Name: "Search steps", Value: human.Thousands(steps)})
 	}
@@ -252,7 +253,7 @@ func facts(c Checked) []fact {
 	return list
 }
 
-// checkedFact counts what was checked and names what was not, and why.
+// checkedFact counts the checked operations. Its hint lists the unchecked ones by reason.
 func checkedFact(c Checked) fact {
 	f := fact{Name: "Checked", Value: human.Thousands(c.Result.Checked)}
 	var reasons []string
@@ -265,8 +266,8 @@ func checkedFact(c Checked) fact {
 	return f
 }
 
-// tiers counts the keys by who decided them.
-func tiers(c Checked) []fact {
+// tierCounts counts the keys by the tier that decided them.
+func tierCounts(c Checked) []fact {
 	n := c.counts()
 	var list []fact
 	for _, t := range []verdict.Tier{verdict.Witness, verdict.Zones, verdict.Search, verdict.NoTier} {
@@ -315,7 +316,7 @@ func commands(c Checked) []command {
 	return list
 }
 
-// warnings are what a reader has to know before trusting the verdict.
+// warnings returns what a reader must know before trusting the verdict.
 func warnings(c Checked) []string {
 	var list []string
 	if c.History.Origin.Untimed {
@@ -331,20 +332,20 @@ func warnings(c Checked) []string {
 }
 
 func cardOf(c Checked, number int, v violation, start int64, left int) card {
-	groups := groupsOf(c.History)
+	groups := groupLabelsOf(c.History)
 	x := card{Number: number, Kind: strings.ReplaceAll(string(v.x.Kind), "-", " "), Sentence: sentence(v.x.Sentence), Whole: v.key == nil}
 	if v.key != nil {
-		x.Key, x.Tier = groups.name(v.key.Key, textBytesMax), v.key.Tier.String()
+		x.Key, x.Tier = groups.displayName(v.key.Key, textBytesMax), v.key.Tier.String()
 		x.Group = groups[v.key.Key]
 	}
 	var ops []*history.Operation
 	for _, i := range v.x.Operations {
 		ops = append(ops, &c.History.Operations[i])
 	}
-	times := clockFor(start, c.History.Origin.Untimed, ops)
+	times := timeFormatFor(start, c.History.Origin.Untimed, ops)
 	for n, o := range ops {
 		r := row{
-			Badge: n + 1, Index: v.x.Operations[n], Client: human.Clean(c.History.ClientName(o.Client)), Key: groups.name(o.Key, 40), Call: human.Clean(c.History.Call(o)),
+			Badge: n + 1, Index: v.x.Operations[n], Client: human.Clean(c.History.ClientName(o.Client)), Key: groups.displayName(o.Key, 40), Call: human.Clean(c.History.Call(o)),
 			Result: human.Clean(o.Result()), Invoke: times.text(o.Invoke), Return: times.text(o.Return), Revision: revisionText(o),
 		}
 		if o.Line > 0 {
@@ -359,28 +360,31 @@ func cardOf(c Checked, number int, v violation, start int64, left int) card {
 	return x
 }
 
-// revisionText returns the revision at which an operation was evaluated, and that of the key as it was met.
+// revisionText formats the revision at which an operation was evaluated, and the key revision that
+// it observed.
 func revisionText(o *history.Operation) string {
-	switch key := digits(o.KeyRevision); {
+	switch key := revisionDigits(o.KeyRevision); {
 	case key == "" || o.KeyRevision == o.Revision:
-		return digits(o.Revision)
+		return revisionDigits(o.Revision)
 	case o.Revision == 0:
 		return "key " + key
 	default:
-		return digits(o.Revision) + ", key " + key
+		return revisionDigits(o.Revision) + ", key " + key
 	}
 }
 
-// simulated says that the times are those of a simulated life: it follows from a seed, and nobody's clock says when it was lived.
-func simulated(h *history.History) bool {
+// isSimulated reports whether a history comes from the simulator: it has a seed, but no wall-clock
+// start time.
+func isSimulated(h *history.History) bool {
 	o := &h.Origin
 	return o.Store == "lockstep" && o.HasSeed && o.Started == ""
 }
 
-// startOf is the time that the page calls 0: the first invocation. Places in a record stay what they are, and so do the times of a
-// simulation, by which other pages name the same moments.
+// startOf returns the time that the page shows as 0: usually the first invocation. Positions in an
+// untimed history are not shifted. Neither are simulated times, so that they match the simulator's
+// own pages.
 func startOf(h *history.History) int64 {
-	if len(h.Operations) == 0 || h.Origin.Untimed || simulated(h) {
+	if len(h.Operations) == 0 || h.Origin.Untimed || isSimulated(h) {
 		return 0
 	}
 	start := h.Operations[0].Invoke

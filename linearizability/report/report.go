@@ -1,11 +1,15 @@
-// Package report writes what a check found: HTML as a page for people, JSON for programs, JUnit for build servers.
+// Package report writes the result of a check: [HTML] as an interactive page, [JSON] for programs,
+// and [JUnit] for build servers.
 //
-// All three say the same of the same Checked. The page shows one history; the documents hold any number of them.
+// All three present the same [Checked]. A page shows one history; the other two formats hold any
+// number. The files page*.go prepare the page, and the directory page has its template, style and
+// scripts.
 //
-// Nothing is shown as better than it is: the verdict of a history is the gravest of what the result says of it and of its
-// keys, and a history in which nothing was checked never counts as passed. Keys, values and names are arbitrary bytes: they
-// arrive in every document as text that reads back, and none of them can become markup, script or a broken document. What a
-// page leaves out for its size it counts and names.
+// A report never looks better than the result: a history's verdict is the most severe of its own
+// and those of its keys, and a history in which nothing was checked never passes. Keys, values and
+// names are arbitrary bytes. Every format escapes them, so that they remain readable and can't
+// become markup or script, or break the document. If a page omits something to limit its size, it
+// says what and how much.
 package report
 
 import (
@@ -17,7 +21,7 @@ import (
 	"github.com/lockstepdb/lockstep/linearizability/verdict"
 )
 
-// Checked is one history with its verdict. It is only read.
+// Checked is a history with the result of its check. The reports do not modify it.
 type Checked struct {
 	History *history.History
 	Result  verdict.Result
@@ -25,12 +29,12 @@ type Checked struct {
 	Command string
 	// Nanoseconds that the check took.
 	Nanoseconds int64
-	// Unread says why there is no history: the file could not be read, or the check ended before it came to it. History is
-	// then empty but for Origin.File. Empty: it was read.
+	// Unread is set if there is no history, and says why: the file could not be read, or the check
+	// ended before reaching it. History is then empty except for Origin.File.
 	Unread string
 }
 
-// Error is a result that does not belong to its history. Nothing was written.
+// Error reports a result that does not match its history. Nothing was written.
 type Error struct {
 	File   string
 	Reason string
@@ -39,7 +43,7 @@ type Error struct {
 // Error returns file and reason.
 func (e *Error) Error() string { return e.File + ": " + e.Reason }
 
-// file returns the name that reports give the history.
+// file returns the history's name in reports.
 func (c Checked) file() string {
 	switch c.History.Origin.File {
 	case "", "-":
@@ -48,7 +52,7 @@ func (c Checked) file() string {
 	return c.History.Origin.File
 }
 
-// validate refuses results that name operations which the history does not have.
+// validate rejects a result that refers to operations that the history does not have.
 func (c Checked) validate() error {
 	if c.History == nil {
 		return &Error{File: "report", Reason: "there is no history to report on"}
@@ -91,7 +95,8 @@ func validateAll(all []Checked) error {
 	return nil
 }
 
-// verdict returns the gravest verdict that the result states anywhere. A history in which nothing was checked is undecided.
+// verdict returns the most severe verdict anywhere in the result. A history in which nothing was
+// checked is undecided.
 func (c Checked) verdict() verdict.Verdict {
 	v := c.Result.Verdict
 	for i := range c.Result.Keys {
@@ -106,7 +111,8 @@ func (c Checked) verdict() verdict.Verdict {
 	return v
 }
 
-// reason says why the history as a whole is not decided; empty if it is, or if its keys say so.
+// reason returns why the entire history is undecided. It returns "" if the history is decided, or
+// if only individual keys are undecided.
 func (c Checked) reason() string {
 	switch {
 	case c.Unread != "":
@@ -121,7 +127,7 @@ func (c Checked) reason() string {
 	return ""
 }
 
-// counts are the keys of a history by verdict and by the tier that decided. Each adds up to keys.
+// counts has the numbers of keys by verdict and by deciding tier. Each array sums to keys.
 type counts struct {
 	keys     int
 	verdicts [verdict.Violation + 1]int
@@ -145,18 +151,22 @@ func (c Checked) counts() counts {
 // keysPerResult returns how many keys an entry of Result.Keys covers. Keys that transactions tie
 // together have one entry, and share its verdict.
 func (c Checked) keysPerResult() int {
-	if len(c.Result.Keys) == 1 && groupsOf(c.History)[c.Result.Keys[0].Key] {
+	if len(c.Result.Keys) == 1 && groupLabelsOf(c.History)[c.Result.Keys[0].Key] {
 		return c.History.KeyCount()
 	}
 	return 1
 }
 
-// idle says that a key has no operation that an order must explain, so that its verdict means nothing.
-func idle(k *verdict.KeyResult) bool { return k.Verdict == verdict.Linearizable && k.Operations == 0 }
+// hasNothingToCheck says that a key has no operation that an order must explain, so that its
+// verdict means nothing.
+func hasNothingToCheck(k *verdict.KeyResult) bool {
+	return k.Verdict == verdict.Linearizable && k.Operations == 0
+}
 
-// name returns bytes as text that is valid everywhere: whole if it reads well, quoted as in Go if not, and cut behind limit
-// bytes (0: never). Other bytes have another name unless they are cut.
-func name(s string, limit int) string {
+// displayName converts arbitrary bytes to text that is valid in every format. It quotes them as Go
+// does unless they are printable ASCII, and truncates them after limit bytes (0: no limit).
+// Different bytes have different names unless they are truncated.
+func displayName(s string, limit int) string {
 	cut := limit > 0 && len(s) > limit
 	length := len(s)
 	if cut {
@@ -171,11 +181,12 @@ func name(s string, limit int) string {
 	return s
 }
 
-// groups are the labels that stand for all keys of transactions: no keys of the store, and so not written like keys.
-type groups map[string]bool
+// groupLabels is the set of Operation.Key values of transactions. They are labels for a group of
+// keys and not keys of the store, so they are not quoted.
+type groupLabels map[string]bool
 
-func groupsOf(h *history.History) groups {
-	g := groups{}
+func groupLabelsOf(h *history.History) groupLabels {
+	g := groupLabels{}
 	for i := range h.Operations {
 		if h.Operations[i].Kind == history.Transact {
 			g[h.Operations[i].Key] = true
@@ -184,12 +195,12 @@ func groupsOf(h *history.History) groups {
 	return g
 }
 
-// name returns a key as the function of that name does, and a label as it is.
-func (g groups) name(key string, limit int) string {
+// displayName formats a label as it is, and any other key like the function displayName.
+func (g groupLabels) displayName(key string, limit int) string {
 	if g[key] {
 		return human.Clean(key)
 	}
-	return name(key, limit)
+	return displayName(key, limit)
 }
 
 // plural returns "1 key", "2 keys", "1,000 keys".

@@ -10,22 +10,23 @@ import (
 	"github.com/lockstepdb/lockstep/linearizability/verdict"
 )
 
-// lockState is a lock, and whether an operation of unknown outcome has just acquired it. Nothing may show that this one was released again by another such
-// operation, so the order without both is as good.
+// lockState is the state of a lock, and whether the last operation was an acquire of unknown
+// outcome. The search never follows such an acquire directly by a release of unknown outcome: no
+// result can observe the pair, so the order without both is equivalent.
 type lockState struct {
 	model.LockState
-	secret bool
+	acquiredByUnknown bool
 }
 
-// lockSpecification is that of a lock.
+// lockSpecification adapts model.Lock to the search.
 type lockSpecification struct{ model.Lock }
 
 func (lockSpecification) Start() lockState          { return lockState{} }
 func (lockSpecification) equal(a, b lockState) bool { return a == b }
-func (lockSpecification) idle(before, after lockState) bool {
+func (lockSpecification) isNoOp(before, after lockState) bool {
 	return before.LockState == after.LockState
 }
-func (lockSpecification) study(c *call) { c.needs = true }
+func (lockSpecification) annotate(c *call) { c.readsState = true }
 
 func (lockSpecification) hash(s lockState) uint64 {
 	h := xxhash.Sum64String(s.Owner.Data) ^ s.Fence*0x9e3779b97f4a7c15
@@ -37,20 +38,21 @@ func (lockSpecification) hash(s lockState) uint64 {
 
 func (l lockSpecification) step(s lockState, c *call) (lockState, bool) {
 	next, ok := l.Step(s.LockState, *c.op)
-	if s.secret && c.unknown && !next.Held {
+	if s.acquiredByUnknown && c.unknown && !next.Held {
 		return s, false
 	}
 	return lockState{next, c.unknown && next.Held}, ok
 }
 
-// CheckLock decides one lock, whose operations must all constrain. A result that is linearizable has its order.
+// CheckLock decides whether the operations on one lock are linearizable. All of them must satisfy
+// history.Operation.Constrains. A linearizable result always has its Order.
 func CheckLock(ops []model.Op, budget Budget) Result {
 	kept := make([]int32, len(ops))
 	for i := range kept {
 		kept[i] = int32(i)
 	}
-	m := newMachine[lockState](lockSpecification{}, ops, kept, budget)
-	m.queue()
+	m := newSearcher[lockState](lockSpecification{}, ops, kept, budget)
+	m.orderEqualUnknowns()
 	end := m.run(nil)
 	result := Result{Steps: m.steps, End: m.end}
 	switch {
@@ -65,18 +67,19 @@ func CheckLock(ops []model.Op, budget Budget) Result {
 	return result
 }
 
-// queue lets each operation of unknown outcome wait for the equal ones that were invoked before it: in an order that has the later one alone, the earlier
-// one can take its place, since neither ever returned.
-func (m *machine[S]) queue() {
+// orderEqualUnknowns makes each operation of unknown outcome wait for the equal operations that
+// were invoked before it. This symmetry reduction is safe: in an order that has only the later
+// operation, the earlier one can replace it, since neither ever returned.
+func (m *searcher[S]) orderEqualUnknowns() {
 	type ask struct {
 		kind  history.Kind
 		owner history.Value
 	}
 	last := map[ask]int32{}
-	for _, e := range m.line[rings:] {
+	for _, e := range m.timeline[rings:] {
 		if c := &m.calls[e.call]; c.unknown && !e.returns {
 			key := ask{c.op.Kind, c.op.Value}
-			c.behind = last[key]
+			c.predecessor = last[key]
 			last[key] = c.number + 1
 		}
 	}

@@ -2,24 +2,27 @@ package search
 
 import "time"
 
-// bytesMax bounds what one search remembers: a set of operations and a state for each place that it has been to.
+// bytesMax bounds the cache of one search, which has a set of operations and a state for each
+// visited configuration.
 const bytesMax = 512 << 20
 
-// Memory is what several searches at a time share. Each may take a small part; to go on from there up to bytesMax it waits for
-// its turn, which one has at a time. So all of them take at most half as much again as one, and who waits for whom decides
-// nothing about a verdict.
+// Memory bounds the total memory of concurrent searches. Each search may use a small share freely.
+// To grow beyond that, up to bytesMax, it must wait for a token that only one search holds at a
+// time. So all searches together use at most 1.5 times bytesMax, and the order in which they get
+// the token does not affect any verdict.
 type Memory struct {
-	part int64
-	turn chan struct{}
+	shareBytes int64
+	token      chan struct{}
 }
 
-// NewMemory returns the memory of at most so many searches at a time.
+// NewMemory returns a Memory for at most the given number of concurrent searches.
 func NewMemory(searches int) *Memory {
-	return &Memory{part: bytesMax / 2 / int64(max(searches, 1)), turn: make(chan struct{}, 1)}
+	return &Memory{shareBytes: bytesMax / 2 / int64(max(searches, 1)), token: make(chan struct{}, 1)}
 }
 
-// wait waits for the turn of a search, and says why there will be none.
-func (m *Memory) wait(budget Budget) End {
+// acquire waits for the token. It returns Finished when it has the token, and otherwise the reason
+// why the search must end.
+func (m *Memory) acquire(budget Budget) End {
 	var late <-chan time.Time
 	if !budget.Deadline.IsZero() {
 		timer := time.NewTimer(time.Until(budget.Deadline))
@@ -27,7 +30,7 @@ func (m *Memory) wait(budget Budget) End {
 		late = timer.C
 	}
 	select {
-	case m.turn <- struct{}{}:
+	case m.token <- struct{}{}:
 		return Finished
 	case <-late:
 		return DeadlinePassed
@@ -36,5 +39,5 @@ func (m *Memory) wait(budget Budget) End {
 	}
 }
 
-// done gives the turn to the next.
-func (m *Memory) done() { <-m.turn }
+// release passes the token to the next search.
+func (m *Memory) release() { <-m.token }

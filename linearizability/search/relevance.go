@@ -10,26 +10,31 @@ import (
 // never is before every time.
 const never int64 = math.MinInt64
 
-// demand is what the operations of a key could notice of a write, and until when: the latest return of an operation that
-// would fit directly behind it only because of it.
-type demand struct {
-	value    map[history.Value]int64 // the key holds this
-	revision map[uint64]int64        // the key is at this revision, not 0
-	presence int64                   // it is present, whatever it holds
-	change   int64                   // it is not what it was: only the failure of a condition tells
-	anything bool                    // appends: what is there becomes part of other values
+// observers summarizes which effects of a write the operations of a key could observe, and until
+// when. Each time is the latest return of an operation that needs that effect in order to be legal
+// directly after the write.
+type observers struct {
+	value    map[history.Value]int64 // the key holds this value
+	revision map[uint64]int64        // the key has this revision, which is not 0
+	presence int64                   // the key is present, with any value
+	change   int64                   // the key changed, as a failed condition shows
+	anything bool                    // there are appends, so every value may become part of another
 }
 
-// relevant returns the operations, as indices, without those of unknown outcome that nothing could have noticed.
+// relevantOperations returns the indices of all operations except those of unknown outcome that no
+// operation could have observed.
 //
-// It keeps every result, and an operation of unknown outcome if an operation that is kept, and that had not returned when it
-// was invoked, could tell its effect. To leave out the rest loses no verdict. Take an order that explains all results and
-// in which some of the others have an effect, and of these the last. The next operation that has an effect, and those
-// before it, had not returned when it was invoked, and are kept or have no effect. None of them is a result that the effect
-// was needed for, so each fits without it, and the first that writes leaves the same behind: the order without it is
-// legal, too. And an operation of unknown outcome may always be left out.
-func relevant(ops []model.Op) []int32 {
-	d := demand{value: map[history.Value]int64{}, revision: map[uint64]int64{}, presence: never, change: never}
+// It keeps every operation of known outcome. It keeps an operation of unknown outcome if a kept
+// operation could observe its effect and had not returned when it was invoked.
+//
+// Dropping the rest never changes the verdict. Take a linearization in which some dropped
+// operations have an effect, and let w be the last of them. Consider the operations after w, up to
+// and including the next one that has an effect. None of them had returned when w was invoked, and
+// each is either kept or has no effect. Since w was dropped, none of them needs w's effect. So each
+// is legal without w, and the first that writes leaves the same state: the order without w is
+// legal, too. Finally, a linearization may always omit an operation of unknown outcome.
+func relevantOperations(ops []model.Op) []int32 {
+	d := observers{value: map[history.Value]int64{}, revision: map[uint64]int64{}, presence: never, change: never}
 	var open []int32
 	kept := make([]bool, len(ops))
 	for i := range ops {
@@ -40,12 +45,13 @@ func relevant(ops []model.Op) []int32 {
 		kept[i] = true
 		d.add(&ops[i])
 	}
-	// Each round keeps an operation or is the last; chains of conditional writes of unknown outcome are short.
+	// Iterate to a fixed point. Every round except the last keeps another operation, and chains of
+	// conditional writes of unknown outcome are short.
 	for again := len(open) > 0; again; {
 		again = false
 		rest := open[:0]
 		for _, i := range open {
-			if !d.notices(&ops[i]) {
+			if !d.canObserve(&ops[i]) {
 				rest = append(rest, i)
 				continue
 			}
@@ -63,21 +69,21 @@ func relevant(ops []model.Op) []int32 {
 	return order
 }
 
-// add takes note of what an operation could notice.
-func (d *demand) add(op *model.Op) {
+// add records what op could observe.
+func (d *observers) add(op *model.Op) {
 	if op.Kind == history.Append {
 		d.anything = true
 	}
 	if op.Kind == history.Get {
-		d.hold(op.Observed, op.Return)
+		d.addValue(op.Observed, op.Return)
 		return
 	}
-	// A contract lets a delete tell the revision of what it found.
+	// Under a contract, a delete may report the revision of the value that it found.
 	if op.Existed == history.Yes || op.Kind == history.Delete && op.KeyRevision != 0 {
 		d.presence = max(d.presence, op.Return)
 	}
 	if op.Existed == history.No {
-		d.hold(history.Absent, op.Return)
+		d.addValue(history.Absent, op.Return)
 	}
 	if op.Outcome == history.ConditionFailed {
 		d.addFailed(op)
@@ -85,14 +91,14 @@ func (d *demand) add(op *model.Op) {
 	}
 	switch op.Condition.Kind {
 	case history.MustNotExist:
-		d.hold(history.Absent, op.Return)
+		d.addValue(history.Absent, op.Return)
 	case history.MustExist:
 		d.presence = max(d.presence, op.Return)
 	case history.ValueEquals:
-		d.hold(op.Condition.Value, op.Return)
+		d.addValue(op.Condition.Value, op.Return)
 	case history.RevisionEquals:
 		if op.Condition.Revision == 0 {
-			d.hold(history.Absent, op.Return)
+			d.addValue(history.Absent, op.Return)
 			return
 		}
 		if at, ok := d.revision[op.Condition.Revision]; !ok || op.Return > at {
@@ -101,13 +107,13 @@ func (d *demand) add(op *model.Op) {
 	}
 }
 
-// addFailed takes note of what a failed condition could notice.
-func (d *demand) addFailed(op *model.Op) {
+// addFailed records what a write whose condition failed could observe.
+func (d *observers) addFailed(op *model.Op) {
 	switch {
 	case op.HasObserved:
-		d.hold(op.Observed, op.Return)
+		d.addValue(op.Observed, op.Return)
 	case op.Condition.Kind == history.MustExist:
-		d.hold(history.Absent, op.Return)
+		d.addValue(history.Absent, op.Return)
 	case op.Condition.Kind == history.MustNotExist:
 		d.presence = max(d.presence, op.Return)
 	default:
@@ -115,14 +121,14 @@ func (d *demand) addFailed(op *model.Op) {
 	}
 }
 
-func (d *demand) hold(v history.Value, until int64) {
+func (d *observers) addValue(v history.Value, until int64) {
 	if at, ok := d.value[v]; !ok || until > at {
 		d.value[v] = until
 	}
 }
 
-// notices says whether an operation that is kept could tell that op took effect.
-func (d *demand) notices(op *model.Op) bool {
+// canObserve reports whether a kept operation could observe that op took effect.
+func (d *observers) canObserve(op *model.Op) bool {
 	if d.anything || op.Invoke <= d.change {
 		return true
 	}
@@ -142,9 +148,10 @@ func (d *demand) notices(op *model.Op) bool {
 	return ok && op.Invoke <= until
 }
 
-// impossible says that a result tells of a value that no operation can have left behind in time: a violation which a search
-// would find only after it had tried every order of what came before.
-func impossible(spec model.Key, ops []model.Op) bool {
+// readsUnwrittenValue reports whether an operation observed a value that no write can have written
+// before it returned. The search would find this violation only after trying every order of the
+// earlier operations.
+func readsUnwrittenValue(spec model.Key, ops []model.Op) bool {
 	earliest := map[history.Value]int64{spec.Initial: never}
 	leave := func(v history.Value, from int64) {
 		if at, ok := earliest[v]; !ok || from < at {
@@ -155,7 +162,7 @@ func impossible(spec model.Key, ops []model.Op) bool {
 		op := &ops[i]
 		switch {
 		case op.Kind == history.Append:
-			return false // values are made of several operations
+			return false // a value may be composed of several writes
 		case !op.Writes():
 		case op.Kind == history.Put:
 			leave(op.Value, op.Invoke)
@@ -175,7 +182,7 @@ func impossible(spec model.Key, ops []model.Op) bool {
 	return false
 }
 
-// valueBefore returns the value that a result says the key held.
+// valueBefore returns the value that the key held directly before op, if op's result reports it.
 func valueBefore(op *model.Op) (history.Value, bool) {
 	switch {
 	case op.Outcome == history.Unknown:

@@ -1,14 +1,24 @@
-// Package search is the third tier: a search for an order, for every key that no faster tier decides.
+// Package search is the third tier of the checker: a backtracking search for a linearization, like
+// those of Knossos and porcupine, for every key that no faster tier decides.
 //
-// Check is all of it. The problem is NP-complete (Gibbons and Korach, "Testing Shared Memories", 1997), so the search takes
-// a budget, and running out of it means Undecided: no verdict comes from what was not looked at. Three things keep the
-// search small, each with its proof where it stands: operations of unknown outcome that nothing could have noticed are left
-// out (relevance.go), reads that any order can take along are left out (companion.go), and an operation of unknown outcome
-// takes effect only where the next operation can notice it (machine.go). What it remembers grows with the number of operations
-// that are in progress at a time, not with the length of the history (members.go).
+// Call [Check] for a key, [CheckStore] for transactions, or [CheckLock] for a lock. The problem is
+// NP-complete (Gibbons and Korach, "Testing Shared Memories", 1997), so the search takes a budget.
+// If the budget runs out, the verdict is Undecided: it never depends on orders that were not
+// explored.
 //
-// An accepted order is replayed in full by model.Key.Replay before it is believed, whoever asked for it. A violation is confirmed by porcupine, where
-// that is possible soon (confirm.go).
+// Three reductions keep the search small. Each is proved where it is implemented:
+//
+//   - Operations of unknown outcome that no operation could observe are dropped (relevance.go).
+//   - Reads that fit into every linearization of the rest are set aside (redundant_reads.go).
+//   - An operation of unknown outcome takes effect only where the next operation can observe it
+//     (searcher.go).
+//
+// The size of a cached configuration grows with the number of concurrent operations, not with the
+// length of the history (bitset.go).
+//
+// Every linearization found is verified by a complete replay against the model, even if the caller
+// does not ask for the order. Check confirms a violation with porcupine if that is cheap
+// (porcupine.go).
 package search
 
 import (
@@ -23,83 +33,88 @@ import (
 // partialsMax bounds Result.Partial: a report shows no more.
 const partialsMax = 16
 
-// partialWorkMax bounds the cost of the collection of partial orders, in steps times operations. Beyond it only the
-// longest order that the search met is reported.
+// partialWorkMax bounds the cost of collecting partial linearizations, in steps times operations.
+// Beyond it only the longest one is reported.
 const partialWorkMax = 200_000_000
 
-// Budget bounds a search. Whichever bound is met first makes the key undecided, never a pass or a violation.
+// Budget bounds a search. Reaching any bound makes the verdict Undecided, never a pass or a
+// violation.
 type Budget struct {
-	// Steps of the model. 0: no bound.
+	// Steps is the maximum number of steps of the model. 0: no bound.
 	Steps int64
-	// Deadline in wall-clock time; zero: none. A simulator leaves it out, so that its verdicts repeat.
+	// Deadline is in wall-clock time; zero: none. The simulator sets none, so that its verdicts are
+	// reproducible.
 	Deadline time.Time
 	// Stop ends the search when it is closed; nil: never.
 	Stop <-chan struct{}
-	// Memory is shared with other searches at the same time; nil: there are none.
+	// Memory is shared with concurrent searches; nil if there are none.
 	Memory *Memory
 }
 
-// End is why a search ended without a verdict.
+// End is the reason why a search ended.
 type End uint8
 
 const (
-	// Finished: it did not; there is a verdict.
+	// Finished: the search reached a verdict.
 	Finished End = iota
-	// StepsSpent: it took Budget.Steps.
+	// StepsSpent: the search took Budget.Steps steps.
 	StepsSpent
-	// DeadlinePassed: it ran until Budget.Deadline.
+	// DeadlinePassed: the search ran until Budget.Deadline.
 	DeadlinePassed
-	// MemorySpent: what it had to remember outgrew the memory that a search may take, which is no part of Budget.
+	// MemorySpent: the cache exceeded the fixed memory limit of a search, which Budget can't raise.
 	MemorySpent
 	// Stopped: Budget.Stop was closed.
 	Stopped
 )
 
-// Result is what Check found.
+// Result is the result of a search.
 type Result struct {
 	Verdict verdict.Verdict
 	// End says why the verdict is Undecided.
 	End End
-	// Steps that the search took; it repeats exactly unless a deadline or a stop ended it.
+	// Steps counts the steps of the model. It is reproducible unless a deadline or a stop ended the
+	// search.
 	Steps int64
-	// Order is a linearization as indices into ops, if the verdict is Linearizable and it was asked for.
+	// Order is a linearization as indices into ops, if the verdict is Linearizable and it was asked
+	// for.
 	Order []int32
-	// Partial holds the longest partial orders, as indices into ops, if the verdict is Violation and they were asked for:
-	// longest first, at most partialsMax.
+	// Partial holds the longest partial linearizations, as indices into ops, if the verdict is
+	// Violation and orders were asked for: the longest first, at most partialsMax.
 	Partial [][]int32
 }
 
-// Check decides one key. ops must all constrain, as model.Prepare leaves them; Check does not change them.
+// Check decides whether the operations on one key are linearizable. ops must come from
+// model.Prepare, and are not modified. With orders, Check fills in Result.Order or Result.Partial.
 func Check(spec model.Key, ops []model.Op, budget Budget, orders bool) Result {
-	if impossible(spec, ops) {
+	if readsUnwrittenValue(spec, ops) {
 		return Result{Verdict: verdict.Violation}
 	}
-	kept := relevant(ops)
-	kept, hosts := companions(spec, ops, kept)
-	result := run(newMachine[model.State](newKeySpecification(spec, ops, kept), ops, kept, budget), hosts, orders)
-	if result.Verdict == verdict.Violation && ordered(spec, ops) {
+	kept := relevantOperations(ops)
+	kept, hosts := splitRedundantReads(spec, ops, kept)
+	result := run(newSearcher[model.State](newKeySpecification(spec, ops, kept), ops, kept, budget), hosts, orders)
+	if result.Verdict == verdict.Violation && porcupineAccepts(spec, ops) {
 		panic(fmt.Sprintf("search finds no order of %d operations, and porcupine does", len(ops)))
 	}
 	return result
 }
 
-// CheckStore decides a partition of transactions. ops must be as model.PrepareStore leaves them.
+// CheckStore is Check for a partition of transactions. ops must come from model.PrepareStore.
 func CheckStore(ops []model.Op, budget Budget, orders bool) Result {
 	kept := make([]int32, len(ops))
 	for i := range kept {
 		kept[i] = int32(i)
 	}
-	return run(newMachine[model.StoreState](storeSpecification{model.StoreFor(ops)}, ops, kept, budget), nil, orders)
+	return run(newSearcher[model.StoreState](storeSpecification{model.StoreFor(ops)}, ops, kept, budget), nil, orders)
 }
 
-// run searches.
-func run[S any](m *machine[S], hosts []host, orders bool) Result {
+// run runs a search, verifies the linearization that it finds, and builds the Result.
+func run[S any](m *searcher[S], hosts []attachedRead, orders bool) Result {
 	end := m.run(nil)
 	result := Result{Steps: m.steps, End: m.end}
 	switch {
 	case end != nil:
 		result.Verdict = verdict.Linearizable
-		order := expand(m.order(end), hosts)
+		order := reinsertReads(m.order(end), hosts)
 		if err := m.spec.Replay(m.ops, order); err != nil {
 			panic(fmt.Sprintf("search accepted an order of %d of %d operations that is none: %v", len(order), len(m.ops), err))
 		}
@@ -109,26 +124,27 @@ func run[S any](m *machine[S], hosts []host, orders bool) Result {
 	case m.end == Finished:
 		result.Verdict = verdict.Violation
 		if orders {
-			result.Partial = partials(m, hosts)
+			result.Partial = longestPartialOrders(m, hosts)
 		}
 	}
 	return result
 }
 
-// partials returns the longest partial orders of a search that found none: for each operation the first of the longest that it
-// has a place in. They are collected in a run of its own, which takes the same steps again and costs up to one operation's
-// work for each; where that is too much, or the time is up, the longest order that the first run met stands alone.
-func partials[S any](m *machine[S], hosts []host) [][]int32 {
-	longest := [][]int32{expand(m.order(m.deepest), hosts)}
+// longestPartialOrders returns, for each operation, the first of the longest partial linearizations
+// that contain it, as porcupine's visualization shows them. Collecting them takes a second search
+// with the same steps, each of which may visit every operation. If that is too expensive, or the
+// deadline passes, the result is only the longest order of the first search.
+func longestPartialOrders[S any](m *searcher[S], hosts []attachedRead) [][]int32 {
+	longest := [][]int32{reinsertReads(m.order(m.deepest), hosts)}
 	if m.steps*int64(len(m.calls)) > partialWorkMax {
 		return longest
 	}
-	m.seen = nil // two runs at a time would take twice the memory
-	again := newMachine(m.spec, m.ops, m.kept, m.budget)
-	ends := make([]*place[S], len(again.line)) // by the event of the operation
-	again.run(func(end *place[S]) {
-		for p := end; p.from != nil; p = p.from {
-			if e := p.by.event; ends[e] == nil || end.depth > ends[e].depth {
+	m.cache = nil // two caches at once would take twice the memory
+	again := newSearcher(m.spec, m.ops, m.kept, m.budget)
+	ends := make([]*config[S], len(again.timeline)) // indexed by the operation's invocation event
+	again.run(func(end *config[S]) {
+		for p := end; p.parent != nil; p = p.parent {
+			if e := p.call.event; ends[e] == nil || end.depth > ends[e].depth {
 				ends[e] = end
 			}
 		}
@@ -137,11 +153,11 @@ func partials[S any](m *machine[S], hosts []host) [][]int32 {
 		return longest
 	}
 	var found [][]int32
-	taken := map[*place[S]]bool{nil: true}
+	taken := map[*config[S]]bool{nil: true}
 	for _, end := range ends {
 		if !taken[end] {
 			taken[end] = true
-			found = append(found, expand(again.order(end), hosts))
+			found = append(found, reinsertReads(again.order(end), hosts))
 		}
 	}
 	slices.SortFunc(found, func(a, b []int32) int {

@@ -18,7 +18,8 @@ import (
 	"github.com/lockstepdb/lockstep/linearizability/verdict"
 )
 
-// exhaustive decides by trying every order: the meaning of the specification, without any of the search's shortcuts.
+// exhaustive decides by trying every order: the meaning of the specification, without any of the
+// search's shortcuts.
 func exhaustive(spec model.Key, ops []model.Op) bool {
 	used := make([]bool, len(ops))
 	left := 0
@@ -204,8 +205,8 @@ func TestUnknownWriteMayTakeEffectLateOrNever(t *testing.T) {
 	require.Equal(t, verdict.Violation, Check(model.Key{}, twice, Budget{}, false).Verdict)
 }
 
-// A contract gives an unknown write the revision that a read told of its value, which may still be that of another write: one
-// from before the recording began.
+// A contract gives an unknown write the revision that a read told of its value, which may still be
+// that of another write: one from before the recording began.
 func TestUnknownWriteIsNotForcedToTakeEffectByItsRevision(t *testing.T) {
 	read := operation(2, history.Get, "a", 10, 20)
 	read.Revision, read.KeyRevision = 10, 7
@@ -242,7 +243,7 @@ func TestRelevantLeavesOutWhatNothingCouldNotice(t *testing.T) {
 		{"a chain ends in nothing", []history.Operation{put("a", 0), swap, get("c", 10, 20)}, []int32{2}},
 		{"appends make values of values", []history.Operation{put("a", 0), operation(1, history.Append, "b", 0, 10)}, []int32{0, 1}},
 	} {
-		require.Equal(t, c.kept, relevant(prepared(c.ops...)), c.name)
+		require.Equal(t, c.kept, relevantOperations(prepared(c.ops...)), c.name)
 	}
 }
 
@@ -255,16 +256,17 @@ func TestCompanionsGoWithTheirHosts(t *testing.T) {
 		operation(5, history.Get, "b", 0, 50),  // another value
 		operation(6, history.Put, "a", 0, 50),  // a write is none
 	)
-	kept, hosts := companions(model.Key{}, ops, []int32{0, 1, 2, 3, 4, 5})
+	kept, hosts := splitRedundantReads(model.Key{}, ops, []int32{0, 1, 2, 3, 4, 5})
 	require.Equal(t, []int32{0, 3, 4, 5}, kept)
-	require.Equal(t, []host{{of: 0, read: 1}, {of: 0, read: 2}}, hosts)
-	require.Equal(t, []int32{5, 0, 1, 2, 3}, expand([]int32{5, 0, 3}, hosts))
-	kept, hosts = companions(model.Key{Contract: true}, ops, []int32{0, 1, 2})
+	require.Equal(t, []attachedRead{{anchor: 0, read: 1}, {anchor: 0, read: 2}}, hosts)
+	require.Equal(t, []int32{5, 0, 1, 2, 3}, reinsertReads([]int32{5, 0, 3}, hosts))
+	kept, hosts = splitRedundantReads(model.Key{Contract: true}, ops, []int32{0, 1, 2})
 	require.Equal(t, []int32{0, 1, 2}, kept)
 	require.Empty(t, hosts)
 }
 
-// A condition that failed on the very value that it asks for fits nowhere, though its interval contains that value's write.
+// A condition that failed on the very value that it asks for fits nowhere, though its interval
+// contains that value's write.
 func TestFailureOnTheValueAskedForIsAViolation(t *testing.T) {
 	failed := operation(2, history.Put, "b", 0, 30)
 	failed.Outcome, failed.Condition = history.ConditionFailed, history.Condition{Kind: history.ValueEquals, Value: history.Of("a")}
@@ -283,15 +285,15 @@ func TestEqualityOfPlaces(t *testing.T) {
 	state := func(value history.Value, revision, seen uint64) model.State {
 		return model.State{Value: value, Revision: revision, Seen: seen}
 	}
-	m := newMachine[model.State](newKeySpecification(model.Key{}, ops, nil), ops, []int32{0, 1, 2, 3}, Budget{})
+	m := newSearcher[model.State](newKeySpecification(model.Key{}, ops, nil), ops, []int32{0, 1, 2, 3}, Budget{})
 	visit := func(call int, s model.State) bool {
-		p := m.place(m.deepest, &m.calls[call], s)
-		p.from = &place[model.State]{}
+		p := m.newConfig(m.deepest, &m.calls[call], s)
+		p.parent = &config[model.State]{}
 		fresh := m.visit(p)
 		if fresh {
-			m.set(p.by).remove(p.by.number)
+			m.setOf(p.call).remove(p.call.number)
 		}
-		m.deepest = &place[model.State]{}
+		m.deepest = &config[model.State]{}
 		require.Equal(t, [2]uint64{}, [2]uint64{m.known.words[0], m.unknown.words[0]})
 		return fresh
 	}
@@ -311,7 +313,7 @@ func TestMembers(t *testing.T) {
 	r := rand.New(rand.NewPCG(7, 1))
 	for range 20 {
 		const size = 300
-		set, want := newMembers(size), map[int32]bool{}
+		set, want := newBitset(size), map[int32]bool{}
 		for range 600 {
 			i := int32(r.IntN(size))
 			if r.IntN(3) > 0 {
@@ -325,7 +327,7 @@ func TestMembers(t *testing.T) {
 				set.add(i)
 				want[i] = true
 			}
-			fresh := newMembers(size)
+			fresh := newBitset(size)
 			for i := range want {
 				fresh.add(i)
 			}
@@ -334,8 +336,9 @@ func TestMembers(t *testing.T) {
 	}
 }
 
-// hard returns operations that no order explains, and that a search takes long to give up on: concurrent compare-and-sets
-// from each of some values to each other, which all succeeded, and some of them twice, so that no path takes all.
+// hard returns operations that no order explains, and that a search takes long to give up on:
+// concurrent compare-and-sets from each of some values to each other, which all succeeded, and some
+// of them twice, so that no path takes all.
 func hard(values int) []model.Op {
 	var all []history.Operation
 	swap := func(from, to int) {
@@ -394,20 +397,21 @@ func TestDeadlineAndStopAreNeverAVerdict(t *testing.T) {
 
 func TestMemoryIsBounded(t *testing.T) {
 	ops, kept := hard(2), []int32{0, 1, 2, 3}
-	m := newMachine[model.State](newKeySpecification(fromA, ops, kept), ops, kept, Budget{})
+	m := newSearcher[model.State](newKeySpecification(fromA, ops, kept), ops, kept, Budget{})
 	require.NotNil(t, m.step(m.deepest, &m.calls[0]))
 	m.bytes = bytesMax + 1
 	require.Nil(t, m.step(m.deepest, &m.calls[0]))
 	require.Equal(t, MemorySpent, m.end)
 }
 
-// Searches that share a memory take turns once they have outgrown their part, and find the same as alone.
+// Searches that share a memory take turns once they have outgrown their part, and find the same as
+// alone.
 func TestMemoryIsShared(t *testing.T) {
 	ops := hard(4)
 	budget := Budget{Steps: 20_000}
 	alone := Check(fromA, ops, budget, true)
 	budget.Memory = NewMemory(4)
-	budget.Memory.part = 10_000
+	budget.Memory.shareBytes = 10_000
 	var all sync.WaitGroup
 	results := make([]Result, 4)
 	for i := range results {
@@ -417,9 +421,9 @@ func TestMemoryIsShared(t *testing.T) {
 	for _, result := range results {
 		require.Equal(t, alone, result)
 	}
-	require.Empty(t, budget.Memory.turn)
+	require.Empty(t, budget.Memory.token)
 
-	budget.Memory.turn <- struct{}{} // somebody who never ends
+	budget.Memory.token <- struct{}{} // somebody who never ends
 	stop := make(chan struct{})
 	close(stop)
 	waiting := budget
@@ -430,8 +434,8 @@ func TestMemoryIsShared(t *testing.T) {
 	require.Equal(t, DeadlinePassed, Check(fromA, ops, waiting, true).End)
 }
 
-// What the search of an easy key takes grows with its length and no faster: steps, and bytes. That there is no order for the
-// last result is found as cheaply.
+// What the search of an easy key takes grows with its length and no faster: steps, and bytes. That
+// there is no order for the last result is found as cheaply.
 func TestLongHistoryTakesLinearTimeAndMemory(t *testing.T) {
 	for _, c := range []struct {
 		name         string
@@ -441,10 +445,10 @@ func TestLongHistoryTakesLinearTimeAndMemory(t *testing.T) {
 	}{{"one client", 1, 0, 1, 300}, {"three clients", 3, 0, 2, 400}, {"unknown outcomes", 1, 0.0005, 2, 300}} {
 		for _, operations := range []int{10_000, 100_000} {
 			h := generate.History(1, generate.Shape{Operations: operations, Clients: c.clients, Overlap: 0.5, Unknown: c.unknown, Gets: 1, Puts: 1})
-			search := func() *machine[model.State] {
+			search := func() *searcher[model.State] {
 				spec, p, _ := wholeKey(t, h)
-				kept := relevant(p.Ops)
-				return newMachine[model.State](newKeySpecification(spec, p.Ops, kept), p.Ops, kept, Budget{})
+				kept := relevantOperations(p.Ops)
+				return newSearcher[model.State](newKeySpecification(spec, p.Ops, kept), p.Ops, kept, Budget{})
 			}
 			m := search()
 			require.NotNil(t, m.run(nil), c.name)

@@ -7,31 +7,33 @@ import (
 	"github.com/lockstepdb/lockstep/linearizability/model"
 )
 
-// specification is a sequential specification as the search needs it.
+// specification is a sequential specification (a model), with the hooks that the search needs for
+// pruning.
 type specification[S any] interface {
 	Start() S
 	Replay(ops []model.Op, order []int32) error
 
-	// step applies an operation and says whether it fits. It may leave out of the state what no operation can tell.
+	// step applies an operation and reports whether it is legal. It may drop parts of the state
+	// that no operation can observe.
 	step(state S, c *call) (S, bool)
 	equal(a, b S) bool
 	hash(state S) uint64
-	// idle says that an operation of unknown outcome, which leads from before to after, had no effect worth a place in the
-	// order: without it everything that could follow still can.
-	idle(before, after S) bool
-	// study fills in what the specification knows of an operation beforehand.
-	study(c *call)
+	// isNoOp reports whether an operation of unknown outcome that leads from before to after can be
+	// omitted: everything that is legal after it is also legal without it.
+	isNoOp(before, after S) bool
+	// annotate fills in the fields of c that depend on the model, before the search starts.
+	annotate(c *call)
 }
 
-// keySpecification is that of one key.
+// keySpecification adapts model.Key to the search.
 type keySpecification struct {
 	model.Key
-	horizon horizon
-	dead    map[int32]bool // see deadEnds
+	observed       observedValues
+	mustBeObserved map[int32]bool // see writesThatMustBeObserved
 }
 
 func newKeySpecification(spec model.Key, ops []model.Op, kept []int32) *keySpecification {
-	return &keySpecification{Key: spec, horizon: newHorizon(ops, kept), dead: deadEnds(ops, kept)}
+	return &keySpecification{Key: spec, observed: newObservedValues(ops, kept), mustBeObserved: writesThatMustBeObserved(ops, kept)}
 }
 
 func (k *keySpecification) equal(a, b model.State) bool { return a == b }
@@ -45,22 +47,23 @@ func (k *keySpecification) hash(s model.State) uint64 {
 	return (h^s.Revision*odd)*odd ^ s.Seen*odd
 }
 
-// idle ignores the newest revision known, which only refuses more as it grows.
-func (k *keySpecification) idle(before, after model.State) bool {
+// isNoOp ignores State.Seen, because a larger value only makes fewer operations legal.
+func (k *keySpecification) isNoOp(before, after model.State) bool {
 	return before.Value == after.Value && before.Revision == after.Revision && before.Low == after.Low && before.High == after.High
 }
 
-func (k *keySpecification) study(c *call) {
-	c.needs = k.needs(c.op)
-	c.dead = k.dead[c.index]
+func (k *keySpecification) annotate(c *call) {
+	c.readsState = k.readsState(c.op)
+	c.mustBeObserved = k.mustBeObserved[c.index]
 	if c.op.Kind == history.Put && c.op.Writes() {
-		c.nameless = !k.horizon.tells(c.op.Value, c.op.Invoke)
+		c.unobserved = !k.observed.isObservable(c.op.Value, c.op.Invoke)
 	}
 }
 
-// needs is false of a write without condition that does not tell what it found. Under a contract a delete's revision depends
-// on whether it found the key.
-func (k *keySpecification) needs(op *model.Op) bool {
+// readsState is false only for a blind write: one without a condition that does not report what it
+// found. Under a contract a delete is never blind, because its revision depends on whether it found
+// the key.
+func (k *keySpecification) readsState(op *model.Op) bool {
 	switch {
 	case op.Kind == history.Get || op.Kind == history.Append:
 		return true
@@ -75,12 +78,12 @@ func (k *keySpecification) step(s model.State, c *call) (model.State, bool) {
 	if !ok {
 		return s, false
 	}
-	if !k.Contract && !k.horizon.revisions {
+	if !k.Contract && !k.observed.revisions {
 		next.Revision = 0
 	}
-	nameless := c.nameless
+	nameless := c.unobserved
 	if c.op.Kind == history.Append && c.op.Writes() {
-		nameless = !k.horizon.tells(next.Value, c.op.Invoke)
+		nameless = !k.observed.isObservable(next.Value, c.op.Invoke)
 	}
 	if !nameless {
 		return next, true
@@ -88,18 +91,18 @@ func (k *keySpecification) step(s model.State, c *call) (model.State, bool) {
 	if c.op.Outcome == history.Unknown && next == s {
 		return s, true // its condition did not hold
 	}
-	next.Value = k.horizon.nameless
-	return next, !c.dead
+	next.Value = k.observed.unobserved
+	return next, !c.mustBeObserved
 }
 
-// storeSpecification is that of a store with transactions. Its revisions have no gaps, so that every operation notices
-// whether another one took effect.
+// storeSpecification adapts model.Store to the search. Its revisions have no gaps, so every
+// operation observes whether any other took effect.
 type storeSpecification struct{ model.Store }
 
-func (storeSpecification) equal(a, b model.StoreState) bool         { return a.Equal(b) }
-func (storeSpecification) hash(s model.StoreState) uint64           { return s.Hash() }
-func (storeSpecification) idle(before, after model.StoreState) bool { return before.Equal(after) }
-func (storeSpecification) study(c *call)                            { c.needs = true }
+func (storeSpecification) equal(a, b model.StoreState) bool           { return a.Equal(b) }
+func (storeSpecification) hash(s model.StoreState) uint64             { return s.Hash() }
+func (storeSpecification) isNoOp(before, after model.StoreState) bool { return before.Equal(after) }
+func (storeSpecification) annotate(c *call)                           { c.readsState = true }
 
 func (m storeSpecification) step(s model.StoreState, c *call) (model.StoreState, bool) {
 	return m.Step(s, *c.op)

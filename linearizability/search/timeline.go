@@ -4,14 +4,14 @@ import "slices"
 
 // event is the invocation or the return of a call.
 type event struct {
-	call       int32
-	back       int32 // of an invocation: the event of its return, 0 if it never returns
-	returns    bool
-	unknown    bool // of a call of unknown outcome
-	next, last int32
+	call        int32
+	returnEvent int32 // for an invocation, its return event; 0 if there is none
+	returns     bool
+	unknown     bool // the call's outcome is unknown
+	next, prev  int32
 }
 
-// The first events stand for the beginning and the end of the rings.
+// The first events of a timeline are the sentinels of its three circular lists ("rings").
 const (
 	knownRing int32 = iota
 	unknownRing
@@ -19,11 +19,13 @@ const (
 	rings
 )
 
-// timeline holds the events of all calls by time. Those of calls that have no place in the order yet form three rings: the
-// invocations of calls of known and of unknown outcome, and the returns.
+// timeline holds the events of all calls, sorted by time. The events of calls that are not yet
+// linearized are linked in three rings: invocations of known outcome, invocations of unknown
+// outcome, and returns.
 type timeline []event
 
-// newTimeline puts the events in order. At equal times invocations come before returns: operations that touch are concurrent.
+// newTimeline sorts and links the events. At equal times invocations come before returns, so
+// operations whose intervals touch are concurrent.
 func newTimeline(calls []call) timeline {
 	type moment struct {
 		at      int64
@@ -49,29 +51,30 @@ func newTimeline(calls []call) timeline {
 	})
 	line := make(timeline, rings, len(moments)+int(rings))
 	for ring := range rings {
-		line[ring] = event{next: ring, last: ring, unknown: ring == unknownRing}
+		line[ring] = event{next: ring, prev: ring, unknown: ring == unknownRing}
 	}
 	for _, m := range moments {
 		at, ring := int32(len(line)), knownRing
 		c := &calls[m.call]
 		switch {
 		case m.returns:
-			ring, line[c.event].back = returnRing, at
+			ring, line[c.event].returnEvent = returnRing, at
 		case c.unknown:
 			ring, c.event = unknownRing, at
 		default:
 			c.event = at
 		}
-		line = append(line, event{call: m.call, returns: m.returns, unknown: c.unknown, next: ring, last: line[ring].last})
-		line.in(at)
+		line = append(line, event{call: m.call, returns: m.returns, unknown: c.unknown, next: ring, prev: line[ring].prev})
+		line.relink(at)
 	}
 	return line
 }
 
-// after returns the invocation to try after another one, or after knownRing as the first of all; 0 if there is none. Only
-// calls that were invoked before any of the others returned can be next. Those of unknown outcome come last: most have no
-// effect that is needed here, and in a long history there are many.
-func (t timeline) after(invocation int32) int32 {
+// nextCandidate returns the invocation to try after the given one, or 0 if there is none. Pass
+// knownRing to get the first. A call is a candidate only if it was invoked before the earliest
+// remaining return. Calls of unknown outcome come last, because a long history has many of them and
+// most are not needed.
+func (t timeline) nextCandidate(invocation int32) int32 {
 	next, end := t[invocation].next, t[returnRing].next
 	if next < rings || next > end {
 		if t[invocation].unknown {
@@ -85,21 +88,21 @@ func (t timeline) after(invocation int32) int32 {
 	return next
 }
 
-// take takes out the events of a call that gets its place.
-func (t timeline) take(invocation int32) {
-	t.out(invocation)
-	if back := t[invocation].back; back != 0 {
-		t.out(back)
+// lift unlinks the events of a call when it is linearized.
+func (t timeline) lift(invocation int32) {
+	t.unlink(invocation)
+	if back := t[invocation].returnEvent; back != 0 {
+		t.unlink(back)
 	}
 }
 
-// restore undoes the latest take that is not undone yet.
-func (t timeline) restore(invocation int32) {
-	if back := t[invocation].back; back != 0 {
-		t.in(back)
+// unlift undoes the most recent lift that is not yet undone.
+func (t timeline) unlift(invocation int32) {
+	if back := t[invocation].returnEvent; back != 0 {
+		t.relink(back)
 	}
-	t.in(invocation)
+	t.relink(invocation)
 }
 
-func (t timeline) out(i int32) { t[t[i].last].next, t[t[i].next].last = t[i].next, t[i].last }
-func (t timeline) in(i int32)  { t[t[i].last].next, t[t[i].next].last = i, i }
+func (t timeline) unlink(i int32) { t[t[i].prev].next, t[t[i].next].prev = t[i].next, t[i].prev }
+func (t timeline) relink(i int32) { t[t[i].prev].next, t[t[i].next].prev = i, i }

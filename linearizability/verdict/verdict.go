@@ -1,19 +1,19 @@
-// Package verdict has the result of a check: the verdict, the tier that decided it and, for a violation, which operations contradict
-// each other and why.
+// Package verdict defines the result of a linearizability check: the verdict, the tier that decided
+// it and, for a violation, which operations contradict each other and why. Start with [Result].
 package verdict
 
 import "fmt"
 
-// Verdict is the answer to the question whether a history is linearizable. The zero Verdict is Undecided, so that nothing
-// passes by being forgotten.
+// Verdict states whether a history is linearizable. The zero value is Undecided, so that a verdict
+// that was never set does not count as a pass.
 type Verdict uint8
 
 const (
-	// Undecided: the budget ended first, or the history can't be checked.
+	// Undecided: the budget ran out, or the history can't be checked.
 	Undecided Verdict = iota
-	// Linearizable: an order exists that explains every result.
+	// Linearizable: a linearization exists.
 	Linearizable
-	// Violation: no order does.
+	// Violation: no linearization exists.
 	Violation
 )
 
@@ -28,7 +28,7 @@ func (v Verdict) String() string {
 	return "undecided"
 }
 
-// Worse returns the graver of two verdicts: a violation before undecided before linearizable.
+// Worse returns the more severe of two verdicts: Violation, then Undecided, then Linearizable.
 func (v Verdict) Worse(other Verdict) Verdict {
 	rank := [...]int{Undecided: 1, Linearizable: 0, Violation: 2}
 	if rank[other] > rank[v] {
@@ -37,10 +37,10 @@ func (v Verdict) Worse(other Verdict) Verdict {
 	return v
 }
 
-// MarshalText writes the name.
+// MarshalText returns the verdict's name.
 func (v Verdict) MarshalText() ([]byte, error) { return []byte(v.String()), nil }
 
-// UnmarshalText reads the name.
+// UnmarshalText parses a verdict's name.
 func (v *Verdict) UnmarshalText(text []byte) error {
 	for _, known := range []Verdict{Undecided, Linearizable, Violation} {
 		if known.String() == string(text) {
@@ -51,86 +51,112 @@ func (v *Verdict) UnmarshalText(text []byte) error {
 	return fmt.Errorf("unknown verdict %q", text)
 }
 
-// Tier is the method that decided.
+// Tier identifies the algorithm that decided a verdict.
 type Tier uint8
 
 const (
-	// NoTier decided: the key is undecided, or has nothing to check.
+	// NoTier: the key is undecided, or has nothing to check.
 	NoTier Tier = iota
-	// Witness is the replay of the order that revisions suggest.
+	// Witness verifies the order that the store's revisions suggest (package witness).
 	Witness
-	// Zones is the algorithm of atomicity zones.
+	// Zones is Gibbons and Korach's algorithm for unique values (package zones).
 	Zones
-	// Search is a search for an order.
+	// Search is the backtracking search for a linearization (package search).
 	Search
 )
 
 // String returns the tier's name.
 func (t Tier) String() string { return [...]string{"none", "witness", "zones", "search"}[t] }
 
-// MarshalText writes the name.
+// MarshalText returns the tier's name.
 func (t Tier) MarshalText() ([]byte, error) { return []byte(t.String()), nil }
 
-// Kind names the shape of a contradiction.
+// Kind classifies a contradiction by the anomaly that it shows.
 type Kind string
 
-// The kinds. Any other contradiction is Unorderable.
+// The kinds of anomalies on single keys. Any other contradiction is Unorderable.
 const (
-	StaleRead           Kind = "stale-read"             // a read returned what had been overwritten before it was asked
-	FutureRead          Kind = "future-read"            // a read returned what was written only after it returned
-	Phantom             Kind = "phantom-value"          // a read returned what no client wrote
-	RefusedRead         Kind = "read-of-refused-write"  // a read returned what only a refused write wrote
-	LostUpdate          Kind = "lost-update"            // a write was acknowledged, and later results ignore it
-	DoubleCompareAndSet Kind = "double-compare-and-set" // two conditional writes succeeded on one predecessor
-	ResurrectedDelete   Kind = "resurrected-delete"     // a deleted value came back
-	SplitBrain          Kind = "split-brain"            // results alternate between two versions of the truth
-	RevisionReused      Kind = "revision-reused"        // two writes have one revision
-	RevisionBackwards   Kind = "revision-backwards"     // a later operation has an older revision
-	RevisionMismatch    Kind = "revision-mismatch"      // a read's revision is not that of the write that it read
-	StaleReadImpossible Kind = "impossible-stale-read"  // a stale read returned what the key never held so far
-	Unorderable         Kind = "unorderable"            // no order explains these results
+	// StaleRead: a read returned a value that was overwritten before the read was invoked.
+	StaleRead Kind = "stale-read"
+	// FutureRead: a read returned a value whose write was invoked after the read returned.
+	FutureRead Kind = "future-read"
+	// Phantom: a read returned a value that no client wrote.
+	Phantom Kind = "phantom-value"
+	// RefusedRead: a read returned a value that only a refused write wrote (an aborted read).
+	RefusedRead Kind = "read-of-refused-write"
+	// LostUpdate: a write was acknowledged, and later results ignore it.
+	LostUpdate Kind = "lost-update"
+	// DoubleCompareAndSet: two conditional writes succeeded on the same version of a key.
+	DoubleCompareAndSet Kind = "double-compare-and-set"
+	// ResurrectedDelete: a deleted value reappeared.
+	ResurrectedDelete Kind = "resurrected-delete"
+	// SplitBrain: results show two diverging states of the store.
+	SplitBrain Kind = "split-brain"
+	// RevisionReused: two writes have the same revision.
+	RevisionReused Kind = "revision-reused"
+	// RevisionBackwards: an operation has an older revision than one that precedes it in real time.
+	RevisionBackwards Kind = "revision-backwards"
+	// RevisionMismatch: a read reports another revision than that of the write that it observed.
+	RevisionMismatch Kind = "revision-mismatch"
+	// StaleReadImpossible: a stale read returned a value that the key had never held by then.
+	StaleReadImpossible Kind = "impossible-stale-read"
+	// Unorderable: no linearization explains these results.
+	Unorderable Kind = "unorderable"
 )
 
-// The kinds that only operations on several keys have.
+// The kinds of anomalies of multi-key operations.
 const (
-	TornRange     Kind = "torn-range"     // a range shows keys at different revisions
-	MovedPage     Kind = "moved-page"     // a read of an old revision shows another one
-	WrongRange    Kind = "wrong-range"    // a range returned keys that it was not asked for, twice, or out of order
-	WrongCount    Kind = "wrong-count"    // a number of keys is not that of the keys
-	WrongBranch   Kind = "wrong-branch"   // a transaction took the branch that its comparisons do not lead to
-	CompactedRead Kind = "compacted-read" // a revision was read after it had been compacted
+	// TornRange: a range read shows keys at different revisions.
+	TornRange Kind = "torn-range"
+	// MovedPage: a read at a past revision shows the state of another revision.
+	MovedPage Kind = "moved-page"
+	// WrongRange: a range read returned keys outside the range, twice, or out of order.
+	WrongRange Kind = "wrong-range"
+	// WrongCount: a result reports a wrong number of keys.
+	WrongCount Kind = "wrong-count"
+	// WrongBranch: a transaction took the branch that its comparisons do not lead to.
+	WrongBranch Kind = "wrong-branch"
+	// CompactedRead: a revision was read after it had been compacted.
+	CompactedRead Kind = "compacted-read"
 )
 
-// The kinds that only locks have.
+// The kinds of anomalies of locks.
 const (
-	TwoHolders     Kind = "two-holders"          // a lock was acquired while another client held it
-	WrongRelease   Kind = "release-without-hold" // a lock was released by a client that did not hold it
-	FenceBackwards Kind = "fence-backwards"      // an acquisition has no higher fencing number than an earlier one
+	// TwoHolders: a lock was acquired while another client held it.
+	TwoHolders Kind = "two-holders"
+	// WrongRelease: a lock was released by a client that did not hold it.
+	WrongRelease Kind = "release-without-hold"
+	// FenceBackwards: an acquisition's fencing token is not higher than an earlier one.
+	FenceBackwards Kind = "fence-backwards"
 )
 
-// Contradiction is a set of operations that no order explains, as small as it was found. Where it rests on revisions (see
-// history.Contract) the set holds those that the sentence speaks of; that no other write can have a revision is shown by the rest.
+// Contradiction is a counterexample: the smallest set of operations found that has no
+// linearization. If it relies on revisions (see history.Contract), the set holds only the
+// operations that Sentence mentions; the rest of the history shows that no other write can have
+// those revisions.
 type Contradiction struct {
 	Kind Kind `json:"kind"`
 	// Operations are indices into History.Operations, by time of invocation.
 	Operations []int32 `json:"operations"`
-	// Sentence says in one sentence, with clients and values, why they contradict each other.
+	// Sentence explains the contradiction in one sentence that names clients and values.
 	Sentence string `json:"sentence"`
 }
 
 // KeyResult is the verdict on one key.
 type KeyResult struct {
 	Key        string
-	Operations int // its share of Result.Checked
+	Operations int // the key's share of Result.Checked
 	Verdict    Verdict
 	Tier       Tier
 	// Reason says why a key is undecided, and what to do next.
 	Reason string
 	// Contradiction is set for a violation.
 	Contradiction *Contradiction
-	// Order is a linearization as indices into History.Operations, if certificates were asked for and one exists.
+	// Order is a linearization as indices into History.Operations, if certificates were asked for
+	// and one exists.
 	Order []int32
-	// Partial holds the longest partial orders that the search found for a violation, as indices into History.Operations.
+	// Partial holds the longest partial linearizations that the search found for a violation, as
+	// indices into History.Operations.
 	Partial [][]int32
 	// Steps counts the model steps of the search.
 	Steps int64
@@ -142,13 +168,14 @@ type Result struct {
 	// Keys is sorted by key. Transactions tie all keys together, and then there is one entry for
 	// all of them; History.KeyCount counts the keys.
 	Keys []KeyResult
-	// Contradictions are violations that concern no single key, such as a revision given twice over all keys.
+	// Contradictions are the violations that involve several keys, such as one revision assigned to
+	// writes of two keys.
 	Contradictions []Contradiction
-	// Operations counts all. Checked counts those that an order must explain, and the stale reads
-	// that are verified by their revisions.
+	// Operations counts all operations. Checked counts those that a linearization must contain, and
+	// the stale reads that are verified by their revisions.
 	Operations, Checked int
 	// Unchecked counts, by reason, all other operations.
 	Unchecked map[string]int
-	// Reason says why nothing could be checked, if so.
+	// Reason is set if nothing could be checked, and says why.
 	Reason string
 }

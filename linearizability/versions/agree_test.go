@@ -137,7 +137,8 @@ func (d *drawing) operation() history.Operation {
 	return o
 }
 
-// draw returns a history of a correct store. Operations take effect in the order in which they are drawn, and overlap.
+// draw returns a history of a correct store. Operations take effect in the order in which they are
+// drawn, and overlap.
 func draw(seed uint64, size, unknown int) *history.History {
 	d := &drawing{Rand: rand.New(rand.NewPCG(seed, 7)), keys: 2 + int(seed%3), unknown: unknown, now: newNaive()}
 	d.now.revision = 1 // 0 in a result means that it is not told
@@ -148,7 +149,8 @@ func draw(seed uint64, size, unknown int) *history.History {
 		at += 10
 		o.Invoke, o.Return = at-d.Int64N(30), at+d.Int64N(30)
 		lost := d.IntN(100) < unknown
-		if lost && d.IntN(2) == 0 { // it has no effect, or a late one, which is that of a later operation
+		// it has no effect, or a late one, which is that of a later operation
+		if lost && d.IntN(2) == 0 {
 			o.Return = history.Forever
 			h.Operations = append(h.Operations, o)
 			continue
@@ -186,7 +188,7 @@ func forget(d *drawing, o *history.Operation) {
 		t.Results, t.ReadsUnavailable = nil, true
 		return
 	}
-	shown(o.Transaction.Ran(), o.Transaction.Results, func(_ *history.Step, p *history.Pair) {
+	forEachPair(o.Transaction.Ran(), o.Transaction.Results, func(_ *history.Step, p *history.Pair) {
 		p.Version = 0
 		if d.IntN(2) == 0 {
 			p.Creation = 0
@@ -219,7 +221,7 @@ func plant(r *rand.Rand, h *history.History) {
 		}
 		t := o.Transaction
 		old := false // a store can't read the revision that it is about to write
-		steps(t.Ran(), func(s *history.Step) { old = old || s.Revision > 0 })
+		forEachStep(t.Ran(), func(s *history.Step) { old = old || s.Revision > 0 })
 		switch r.IntN(5) {
 		case 0:
 			if old && t.MayWrite() {
@@ -277,7 +279,8 @@ func newestOf(h *history.History) uint64 {
 	return newest
 }
 
-// Porcupine, with a model of its own, says the same of random histories, right ones and changed ones.
+// Porcupine, with a model of its own, says the same of random histories, right ones and changed
+// ones.
 func TestAgreesWithPorcupine(t *testing.T) {
 	counts := map[string]int{}
 	for seed := range uint64(*histories) {
@@ -315,7 +318,8 @@ func lines(h *history.History) []string {
 	return all
 }
 
-// Whoever knows where writes of unknown outcome took effect spares the search. A guess that does not fit changes nothing.
+// Whoever knows where writes of unknown outcome took effect spares the search. A guess that does
+// not fit changes nothing.
 func TestGuesses(t *testing.T) {
 	put := func(value string) history.Operation {
 		return history.Operation{Kind: history.Put, Key: "k", Value: history.Of(value), Return: history.Forever}

@@ -1,12 +1,17 @@
-// Package versions checks histories over many keys by revision.
+// Package versions checks histories with multi-key operations (transactions, ranges and reads of
+// past revisions) against a multi-version store. Call [Check].
 //
-// A store that promises revisions (history.Contract) has ordered its writes itself. So there is nothing to search for: the
-// writes are replayed in the order of their revisions, and each result is compared with the state at its revision. Real time adds that
-// no result is older than one that had returned before. That takes a time about proportional to the history.
+// A store with a revision contract (history.Contract) reports the order of its writes, so there is
+// no order to search for. The checker replays the writes in the order of their revisions, and
+// compares each result with the state at the result's revision (replay.go, evaluate.go). Real-time
+// order adds one rule: no result may be older than a result that returned before it was invoked
+// (invariants.go). This takes roughly linear time.
 //
-// What remains open are writes whose outcome is unknown. Where a result shows a revision that no known write has, one of them
-// made it. Where a key is missing that should be there, one of them deleted it, at a revision that is left. The few that fit several
-// places are tried one after the other, within a budget.
+// Only the writes of unknown outcome are not ordered by their results (unknown_writes.go). If a
+// result shows a revision that no known write has, one of them created that revision. If a result
+// lacks a key that should exist, one of them deleted the key, at a revision that is still free. The
+// few writes that fit at several revisions are placed by a backtracking search, within a budget
+// (search.go).
 package versions
 
 import (
@@ -20,10 +25,10 @@ import (
 	"github.com/lockstepdb/lockstep/linearizability/verdict"
 )
 
-// Result is what Check found.
+// Result is the result of Check.
 type Result struct {
 	Verdict verdict.Verdict
-	// Searched says that the revisions alone did not decide.
+	// Searched is true if the revisions alone did not decide, so that a search was needed.
 	Searched bool
 	// End says why the verdict is Undecided.
 	End   search.End
@@ -34,111 +39,116 @@ type Result struct {
 	Order []int32
 }
 
-// Check decides a history with a contract on revisions. Results without a revision are left out.
+// Check decides whether a history with a revision contract is linearizable. It ignores results
+// without a revision.
 func Check(h *history.History, budget search.Budget) Result { return CheckGuess(h, budget, nil) }
 
-// CheckGuess is Check for whoever knows more than the clients did: at which revisions writes of unknown outcome took effect, by their place in the
-// history. If the results fit that, there is nothing to search for. If they don't, it does not count.
+// CheckGuess is Check for a caller that knows more than the clients did. guess maps writes of
+// unknown outcome, by index in the history, to the revisions at which they took effect. If all
+// results are consistent with the guess, no search is needed. Otherwise the guess is ignored.
 func CheckGuess(h *history.History, budget search.Budget, guess map[int]uint64) Result {
-	c := prepared(h, budget)
-	if len(guess) > 0 && c.fits(guess) {
-		r := Result{Verdict: verdict.Linearizable, Steps: c.steps, Order: c.order()}
-		c.prove()
+	c := newChecker(h, budget)
+	if len(guess) > 0 && c.guessFits(guess) {
+		r := Result{Verdict: verdict.Linearizable, Steps: c.steps, Order: c.linearization()}
+		c.verifyPlacement()
 		return r
 	}
 	if len(guess) > 0 {
-		c = prepared(h, budget)
+		c = newChecker(h, budget)
 	}
-	if why := c.breach(); why != nil {
+	if why := c.checkInvariants(); why != nil {
 		return Result{Verdict: verdict.Violation, Contradiction: why}
 	}
-	bad, certain := c.mend()
-	r := Result{Searched: c.steps > int64(len(c.events)+len(c.open)+len(c.claims))}
+	bad, certain := c.replayWithRepairs()
+	r := Result{Searched: c.steps > int64(len(c.events)+len(c.unknown)+len(c.claims))}
 	switch {
-	case bad == nil || c.over:
+	case bad == nil || c.exhausted:
 	case certain:
 		r.Contradiction = c.explain(bad)
 	default:
 		r.Searched = true
 		r.Contradiction = c.explain(bad)
-		c.blind, c.guesses = true, nil
+		c.ignoreClaims, c.guesses = true, nil
 		c.rewind(0)
-		if c.exhaust(0) {
+		if c.searchExhaustively(0) {
 			bad, r.Contradiction = nil, nil
 		}
 	}
 	r.Steps = c.steps
 	switch {
-	case c.over:
-		r.End, r.Contradiction = c.spent(), nil
+	case c.exhausted:
+		r.End, r.Contradiction = c.budgetEnd(), nil
 	case bad != nil:
 		r.Verdict = verdict.Violation
 	default:
-		r.Verdict, r.Order = verdict.Linearizable, c.order()
+		r.Verdict, r.Order = verdict.Linearizable, c.linearization()
 		if len(c.placed) > 0 {
-			c.prove()
+			c.verifyPlacement()
 		}
 	}
 	return r
 }
 
-// Fits says whether every result fits a guess as CheckGuess takes it. An empty one says that no write of unknown outcome took effect.
+// Fits reports whether all results are consistent with a guess (see CheckGuess). An empty guess
+// means that no write of unknown outcome took effect.
 func Fits(h *history.History, guess map[int]uint64) bool {
-	return prepared(h, search.Budget{}).fits(guess)
+	return newChecker(h, search.Budget{}).guessFits(guess)
 }
 
-// Misfit returns the first result that does not fit a guess; nil: it Fits.
+// Misfit returns the first result that is inconsistent with a guess, or nil if the guess [Fits].
 func Misfit(h *history.History, guess map[int]uint64) *verdict.Contradiction {
-	c := prepared(h, search.Budget{})
-	if !c.assume(guess) {
+	c := newChecker(h, search.Budget{})
+	if !c.applyGuess(guess) {
 		return c.contradiction(verdict.RevisionReused, "two writes of unknown outcome are given the same revision")
 	}
-	if why := c.breach(); why != nil {
+	if why := c.checkInvariants(); why != nil {
 		return why
 	}
-	bad := c.run()
+	bad := c.replay()
 	if bad == nil {
 		return nil
 	}
-	kind, sentence, others := c.sentence(bad)
+	kind, sentence, others := c.describeConflict(bad)
 	return c.contradiction(kind, sentence, append(others, bad.op)...)
 }
 
-// fits says whether every result fits a guess.
-func (c *checker) fits(guess map[int]uint64) bool {
-	return c.assume(guess) && c.breach() == nil && c.run() == nil && !c.over
+// guessFits reports whether all results are consistent with a guess.
+func (c *checker) guessFits(guess map[int]uint64) bool {
+	return c.applyGuess(guess) && c.checkInvariants() == nil && c.replay() == nil && !c.exhausted
 }
 
-// assume lets the open writes take effect where a guess has them, and nowhere else. It says whether they can.
-func (c *checker) assume(guess map[int]uint64) bool {
-	for i := range c.open {
-		if at := guess[int(c.open[i].op)]; at > c.open[i].floor && at < math.MaxInt64 {
+// applyGuess lets the unknown writes take effect at the revisions in guess, and nowhere else. It
+// returns false if two of them have the same revision.
+func (c *checker) applyGuess(guess map[int]uint64) bool {
+	for i := range c.unknown {
+		if at := guess[int(c.unknown[i].op)]; at > c.unknown[i].floor && at < math.MaxInt64 {
 			c.guesses = append(c.guesses, placement{int32(i), at})
 		}
 	}
-	slices.SortFunc(c.guesses, func(a, b placement) int { return cmp.Compare(a.slot, b.slot) })
+	slices.SortFunc(c.guesses, func(a, b placement) int { return cmp.Compare(a.revision, b.revision) })
 	for i := 1; i < len(c.guesses); i++ {
-		if c.guesses[i].slot == c.guesses[i-1].slot {
-			return false // a revision has one write
+		if c.guesses[i].revision == c.guesses[i-1].revision {
+			return false
 		}
 	}
-	c.blind = true
+	c.ignoreClaims = true
 	return true
 }
 
-// prove replays the history once more from the start, with the open writes where they were put. The search went back and forth;
-// this does not.
-func (c *checker) prove() {
-	again := prepared(c.h, search.Budget{})
-	again.blind, again.guesses = true, slices.Clone(c.placed)
-	slices.SortFunc(again.guesses, func(a, b placement) int { return cmp.Compare(a.slot, b.slot) })
-	if bad := again.run(); bad != nil {
+// verifyPlacement replays the history once more on a new checker, with the unknown writes where the
+// search placed them, and panics if that fails. This replay never backtracks, so it does not rely
+// on the undo logic.
+func (c *checker) verifyPlacement() {
+	again := newChecker(c.h, search.Budget{})
+	again.ignoreClaims, again.guesses = true, slices.Clone(c.placed)
+	slices.SortFunc(again.guesses, func(a, b placement) int { return cmp.Compare(a.revision, b.revision) })
+	if bad := again.replay(); bad != nil {
 		panic(fmt.Sprintf("an order of %d operations was found that is none: %s", len(c.events), again.explain(bad).Sentence))
 	}
 }
 
-// order returns the order in which the operations took effect.
-func (c *checker) order() []int32 {
+// linearization returns the operations in the order in which they took effect.
+func (c *checker) linearization() []int32 {
 	type place struct {
 		at uint64
 		op int32
@@ -146,14 +156,14 @@ func (c *checker) order() []int32 {
 	places := make([]place, 0, len(c.events)+len(c.placed))
 	done := make([]bool, len(c.h.Operations))
 	for _, p := range c.placed {
-		places = append(places, place{position(p.slot, false), c.open[p.open].op})
+		places = append(places, place{position(p.revision, false), c.unknown[p.write].op})
 	}
 	for i := range c.events {
 		v := &c.events[i]
 		switch {
-		case v.op == none || v.asked != nil && (done[v.op] || !onlyOld(&c.h.Operations[v.op])):
+		case v.op == none || v.step != nil && (done[v.op] || !isHistoricalRead(&c.h.Operations[v.op])):
 			continue
-		case v.asked != nil: // it takes effect whenever it is asked
+		case v.step != nil: // a historical read is linearized at its invocation
 			done[v.op] = true
 			places = append(places, place{position(c.floors[v.op].revision, true), v.op})
 		default:

@@ -6,72 +6,77 @@ import (
 	"github.com/lockstepdb/lockstep/linearizability/history"
 )
 
-// reason is how a result differs from the state.
+// reason is the way in which a result differs from the replayed state.
 type reason uint8
 
 const (
-	shownAbsent    reason = iota + 1 // it shows a key that does not exist
-	shownOther                       // it shows another version of the key
-	shownNumbers                     // it shows the right version with a wrong create revision or version number
-	missing                          // it lacks a key that exists
-	miscounted                       // it counts, or says that there are more, as the state does not
-	wrongBranch                      // the comparisons lead to the other branch
-	wrongCondition                   // the condition of a write on one key held, or failed, against the state
-	wrongExisted                     // a write says that its key existed, or not, against the state
-	wrongDeleted                     // it deleted another number of keys
-	shared                           // it wrote under a revision that another write has
-	unwritten                        // it shows a write at a revision that no operation can have made
+	returnedAbsentKey    reason = iota + 1 // the result shows a key that does not exist
+	returnedOtherVersion                   // the result shows another version of the key
+	wrongMetadata                          // the create revision or the version number is wrong
+	missingKey                             // the result lacks a key that exists
+	wrongCount                             // the count or the flag More is wrong
+	wrongBranch                            // the comparisons select the other branch
+	wrongCondition                         // a single-key condition has the opposite outcome
+	wrongExisted                           // a write misreports whether its key existed
+	wrongDeleted                           // the number of deleted keys is wrong
+	sharedRevision                         // the operation wrote at another write's revision
+	noWriter                               // no operation can have written the reported revision
 )
 
-// conflict is a result that does not fit the state.
+// conflict is a result that is inconsistent with the replayed state.
 type conflict struct {
 	reason
 	op int32
 	at uint64 // the revision of the state
-	// lo to hi are the keys that the result and the state disagree on, mostly one.
+	// [lo, hi) are the keys on which the result and the state disagree, usually just one.
 	lo, hi int32
-	found  entry        // what the state has of the key lo
-	pair   history.Pair // what the result shows of it, if it shows it
+	found  entry        // the state's entry for the key lo
+	pair   history.Pair // the result's pair for that key, if it has one
 	step   *history.Step
 	result *history.StepResult
-	// compares are those that decided otherwise.
+	// compares are the comparisons whose outcome differs from the result.
 	compares []*history.Compare
-	told     int64 // a number in the result
-	real     int64 // and that of the state
-	// low and high bound the revisions at which another write would mend it.
+	// reported is the count in the result, or -1 for a wrong More. For noWriter it is 1 if the
+	// result shows no value.
+	reported int64
+	actual   int64 // the count in the state
+	// An additional write can fix the conflict only at a revision in (low, high].
 	low, high uint64
-	want      want
+	fix       fix
 }
 
-// want is what another write would have to do to mend a conflict.
-type want uint8
+// fix is the kind of additional write that could resolve a conflict.
+type fix uint8
 
 const (
-	anything want = iota
-	nothing       // no write can mend it
+	anyWrite fix = iota
+	noFix        // no write can resolve it
 	aDelete
 	aPut
 )
 
-// sight is the newest revision at which a result showed a version of a key.
-type sight struct{ mod, at uint64 }
+// observation records that a result showed the version mod of a key at the revision at.
+type observation struct{ mod, at uint64 }
 
-// evaluation is one operation that is being compared with the state. Its writes are made under the revision at.
+// evaluation executes one operation on the state at the revision at, and compares the outcome with
+// the recorded result. Its methods return false after a conflict.
 type evaluation struct {
 	*checker
-	op     int32
-	at     uint64
-	writes bool // the operation is the write of its revision, or may be
-	may    bool // nobody knows yet
-	wrote  bool
-	// unavailable says that the answer may lack what was read.
+	op          int32
+	at          uint64
+	writes      bool // the operation is, or may be, the write of its revision
+	maybeWrites bool // its result does not show whether it is
+	wrote       bool
+	// unavailable is true if the result may lack what was read: see Transaction.ReadsUnavailable.
 	unavailable bool
-	// free is for an operation without a result: it has the effect that it has.
-	free bool
-	bad  *conflict
+	// noResult is true if there is no result to compare with, so that the operation is only
+	// executed.
+	noResult bool
+	bad      *conflict
 }
 
-// fail notes the first conflict and returns false.
+// fail records the first conflict, with the revisions at which another write could fix it, and
+// returns false.
 func (e *evaluation) fail(c conflict) bool {
 	if e.bad == nil {
 		c.op, c.at = e.op, e.at
@@ -84,43 +89,44 @@ func (e *evaluation) fail(c conflict) bool {
 		bounded := c.high != 0
 		if !bounded {
 			c.high = e.at
-			if e.writes && !e.may {
+			if e.writes && !e.maybeWrites {
 				c.high--
 			}
 		}
 		if !bounded && c.low == 0 && c.hi == c.lo+1 {
 			c.low = c.found.mod
-			if t := e.told[c.lo]; c.found.present && t.mod == c.found.mod {
+			if t := e.lastSeen[c.lo]; c.found.present && t.mod == c.found.mod {
 				c.low = max(c.low, min(t.at, c.high))
-			} else if gone := e.gone[c.lo]; !c.found.present && gone <= c.high {
+			} else if gone := e.lastAbsent[c.lo]; !c.found.present && gone <= c.high {
 				c.low = max(c.low, gone)
 			}
 		}
-		if c.want == aDelete && c.hi == c.lo+1 && c.reason != shownNumbers {
-			e.gone[c.lo] = max(e.gone[c.lo], c.high)
+		if c.fix == aDelete && c.hi == c.lo+1 && c.reason != wrongMetadata {
+			e.lastAbsent[c.lo] = max(e.lastAbsent[c.lo], c.high)
 		}
 		e.bad = &c
 	}
 	return false
 }
 
-// event compares a result with the state, and makes its writes.
+// evaluate compares the result of an event with the state, and applies its writes. It returns the
+// conflict, or nil.
 func (c *checker) evaluate(v *event) *conflict {
 	o := &c.h.Operations[v.op]
-	e := evaluation{checker: c, op: v.op, at: v.at, writes: !v.reads || v.may && c.written != v.at && c.floors[v.op].revision < v.at, may: v.may}
+	e := evaluation{checker: c, op: v.op, at: v.at, writes: !v.reads || v.maybeWrites && c.written != v.at && c.floors[v.op].revision < v.at, maybeWrites: v.maybeWrites}
 	before := len(c.space.undo)
 	switch {
-	case v.asked != nil:
+	case v.step != nil:
 		e.unavailable = o.Transaction.ReadsUnavailable
-		e.get(v.asked, v.told)
+		e.checkRead(v.step, v.result)
 	case o.Kind == history.Transact:
 		e.unavailable = o.Transaction.ReadsUnavailable
-		e.transact(o.Transaction)
+		e.executeTransaction(o.Transaction)
 	default:
-		e.single(o)
+		e.executeSingleKey(o)
 	}
 	if e.bad != nil {
-		c.space.back(before) // what is in the way is looked for in the state that it met
+		c.space.rollBack(before) // the repair needs the state before the operation
 		return e.bad
 	}
 	if e.wrote {
@@ -129,14 +135,15 @@ func (c *checker) evaluate(v *event) *conflict {
 	return nil
 }
 
-// happen makes the writes of an operation without a result at a revision, and says whether there were any.
-func (c *checker) happen(op int32, at uint64) bool {
+// executeUnknown applies an operation of unknown outcome at a revision, and reports whether it
+// changed any key.
+func (c *checker) executeUnknown(op int32, at uint64) bool {
 	o := &c.h.Operations[op]
-	e := evaluation{checker: c, op: op, at: at, writes: true, free: true}
+	e := evaluation{checker: c, op: op, at: at, writes: true, noResult: true}
 	if o.Kind == history.Transact {
-		e.transact(o.Transaction)
+		e.executeTransaction(o.Transaction)
 	} else {
-		e.single(o)
+		e.executeSingleKey(o)
 	}
 	if e.wrote {
 		c.written = at
@@ -144,31 +151,31 @@ func (c *checker) happen(op int32, at uint64) bool {
 	return e.wrote
 }
 
-// single carries out an operation on one key.
-func (e *evaluation) single(o *history.Operation) bool {
+// executeSingleKey executes an operation on one key.
+func (e *evaluation) executeSingleKey(o *history.Operation) bool {
 	key := e.space.numbers[o.Key]
 	found := &e.space.entries[key]
 	if o.Kind == history.Get || o.Outcome == history.ConditionFailed {
-		if o.Outcome == history.ConditionFailed && holds(found, &o.Condition) {
+		if o.Outcome == history.ConditionFailed && conditionHolds(found, &o.Condition) {
 			return e.fail(conflict{reason: wrongCondition, lo: key})
 		}
 		if o.Kind == history.Get || o.HasObserved {
-			return e.sees(key, o.Observed, o.KeyRevision)
+			return e.checkValue(key, o.Observed, o.KeyRevision)
 		}
 		if o.KeyRevision != 0 && (!found.present || found.mod != o.KeyRevision) {
-			return e.fail(conflict{reason: shownOther, lo: key, pair: history.Pair{Key: o.Key, Revision: int64(o.KeyRevision)}, want: mends(found, o.KeyRevision)})
+			return e.fail(conflict{reason: returnedOtherVersion, lo: key, pair: history.Pair{Key: o.Key, Revision: int64(o.KeyRevision)}, fix: fixForVersion(found, o.KeyRevision)})
 		}
 		return true
 	}
-	if !holds(found, &o.Condition) {
-		return e.free || e.fail(conflict{reason: wrongCondition, lo: key})
+	if !conditionHolds(found, &o.Condition) {
+		return e.noResult || e.fail(conflict{reason: wrongCondition, lo: key})
 	}
-	if !e.free && (o.Existed == history.Yes && !found.present || (o.Existed == history.No || !e.writes) && found.present) {
+	if !e.noResult && (o.Existed == history.Yes && !found.present || (o.Existed == history.No || !e.writes) && found.present) {
 		w := aDelete
 		if !found.present {
 			w = aPut
 		}
-		return e.fail(conflict{reason: wrongExisted, lo: key, want: w})
+		return e.fail(conflict{reason: wrongExisted, lo: key, fix: w})
 	}
 	switch o.Kind {
 	case history.Delete:
@@ -183,37 +190,40 @@ func (e *evaluation) single(o *history.Operation) bool {
 	return true
 }
 
-// sees compares what a key held with what a result on one key shows.
-func (e *evaluation) sees(key int32, v history.Value, mod uint64) bool {
+// checkValue compares the value and mod revision that a single-key operation observed with the
+// state.
+func (e *evaluation) checkValue(key int32, v history.Value, mod uint64) bool {
 	found := &e.space.entries[key]
 	pair := history.Pair{Key: e.space.names[key], Value: v.Data, Revision: int64(mod)}
 	switch {
 	case !v.Present && found.present:
-		return e.fail(conflict{reason: missing, lo: key, want: aDelete})
+		return e.fail(conflict{reason: missingKey, lo: key, fix: aDelete})
 	case !v.Present:
-		e.gone[key] = max(e.gone[key], e.at)
+		e.lastAbsent[key] = max(e.lastAbsent[key], e.at)
 		return true
 	}
-	return e.fits(key, &pair, false)
+	return e.checkPair(key, &pair, false)
 }
 
-// mends returns what would make a key be at a revision: what is older can't come back, and what is newer would have been placed.
-func mends(found *entry, mod uint64) want {
+// fixForVersion returns the write that could make a key match a pair with the revision mod. If the
+// pair reports a revision there is none: an older version can't return, and a newer one would
+// already have been placed as a claim.
+func fixForVersion(found *entry, mod uint64) fix {
 	if mod == 0 {
 		return aPut
 	}
-	return nothing
+	return noFix
 }
 
-// fits compares a pair with the state.
-func (e *evaluation) fits(key int32, p *history.Pair, keyOnly bool) bool {
+// checkPair compares a returned pair with the state.
+func (e *evaluation) checkPair(key int32, p *history.Pair, keyOnly bool) bool {
 	found := &e.space.entries[key]
 	mod := uint64(p.Revision)
 	switch {
 	case !found.present:
-		return e.fail(conflict{reason: shownAbsent, lo: key, pair: *p, want: mends(found, mod)})
+		return e.fail(conflict{reason: returnedAbsentKey, lo: key, pair: *p, fix: fixForVersion(found, mod)})
 	case mod != 0 && mod != found.mod || !keyOnly && p.Value != found.value:
-		return e.fail(conflict{reason: shownOther, lo: key, pair: *p, want: mends(found, mod)})
+		return e.fail(conflict{reason: returnedOtherVersion, lo: key, pair: *p, fix: fixForVersion(found, mod)})
 	case p.Creation != 0 && uint64(p.Creation) != found.create || p.Version != 0 && uint64(p.Version) != found.version:
 		w, low := aPut, found.create
 		switch created := uint64(p.Creation); {
@@ -222,15 +232,15 @@ func (e *evaluation) fits(key int32, p *history.Pair, keyOnly bool) bool {
 		case created > 0 && created < found.create:
 			low = created - 1 // the write that created the key is missing, too
 		}
-		return e.fail(conflict{reason: shownNumbers, lo: key, pair: *p, want: w, low: low, high: found.mod - 1})
+		return e.fail(conflict{reason: wrongMetadata, lo: key, pair: *p, fix: w, low: low, high: found.mod - 1})
 	}
-	if mod != 0 && (e.told[key].mod != mod || e.told[key].at < e.at) {
-		e.told[key] = sight{mod, e.at}
+	if mod != 0 && (e.lastSeen[key].mod != mod || e.lastSeen[key].at < e.at) {
+		e.lastSeen[key] = observation{mod, e.at}
 	}
 	return true
 }
 
-func holds(found *entry, c *history.Condition) bool {
+func conditionHolds(found *entry, c *history.Condition) bool {
 	switch c.Kind {
 	case history.MustNotExist:
 		return !found.present
@@ -259,10 +269,11 @@ func (e *evaluation) remove(key int32) {
 	e.wrote = true
 }
 
-// transact carries out a transaction. All comparisons, those of nested ones included, see the state before it.
-func (e *evaluation) transact(t *history.Transaction) bool {
+// executeTransaction executes a transaction. All comparisons, including nested ones, see the state
+// before the transaction.
+func (e *evaluation) executeTransaction(t *history.Transaction) bool {
 	path := make([]bool, 0, 4)
-	if !e.choose(t.Compares, t.Then, t.Else, t.Succeeded, t.Results, &path) {
+	if !e.chooseBranches(t.Compares, t.Then, t.Else, t.Succeeded, t.Results, &path) {
 		return false
 	}
 	ran := t.Else
@@ -270,22 +281,23 @@ func (e *evaluation) transact(t *history.Transaction) bool {
 		ran = t.Then
 	}
 	path = path[1:]
-	return e.run(ran, t.Results, &path)
+	return e.executeSteps(ran, t.Results, &path)
 }
 
-// choose evaluates comparisons and appends to path which branches are taken, the outermost first.
-func (e *evaluation) choose(compares []history.Compare, then, otherwise []history.Step, succeeded bool, results []history.StepResult, path *[]bool) bool {
+// chooseBranches evaluates comparisons and appends their outcomes to path, the outer transaction
+// before its nested ones.
+func (e *evaluation) chooseBranches(compares []history.Compare, then, otherwise []history.Step, succeeded bool, results []history.StepResult, path *[]bool) bool {
 	holds := true
 	for i := range compares {
 		if holds = e.compare(&compares[i]); !holds {
-			if !e.free && succeeded {
+			if !e.noResult && succeeded {
 				lo, hi := e.space.span(compares[i].Key, compares[i].End)
 				return e.fail(conflict{reason: wrongBranch, lo: lo, hi: hi, compares: []*history.Compare{&compares[i]}})
 			}
 			break
 		}
 	}
-	if !e.free && holds != succeeded {
+	if !e.noResult && holds != succeeded {
 		c := conflict{reason: wrongBranch, lo: math.MaxInt32}
 		for i := range compares {
 			lo, hi := e.space.span(compares[i].Key, compares[i].End)
@@ -293,7 +305,7 @@ func (e *evaluation) choose(compares []history.Compare, then, otherwise []histor
 			c.compares = append(c.compares, &compares[i])
 		}
 		if len(compares) == 0 {
-			c.lo, c.want = 0, nothing
+			c.lo, c.fix = 0, noFix
 		}
 		return e.fail(c)
 	}
@@ -308,10 +320,10 @@ func (e *evaluation) choose(compares []history.Compare, then, otherwise []histor
 			if i < len(results) {
 				inner = results[i]
 			}
-			told := e.free
-			e.free = e.free || i >= len(results)
-			ok := e.choose(n.Compares, n.Then, n.Else, inner.Succeeded, inner.Results, path)
-			if e.free = told; !ok {
+			told := e.noResult
+			e.noResult = e.noResult || i >= len(results)
+			ok := e.chooseBranches(n.Compares, n.Then, n.Else, inner.Succeeded, inner.Results, path)
+			if e.noResult = told; !ok {
 				return false
 			}
 		}
@@ -319,7 +331,7 @@ func (e *evaluation) choose(compares []history.Compare, then, otherwise []histor
 	return true
 }
 
-// compare says whether a comparison holds.
+// compare reports whether a comparison holds.
 func (e *evaluation) compare(c *history.Compare) bool {
 	lo, hi := e.space.span(c.Key, c.End)
 	if c.End == "" {
@@ -362,22 +374,22 @@ func related[T uint64 | string](r history.Relation, a, b T) bool {
 	return a > b
 }
 
-// run carries out steps.
-func (e *evaluation) run(ran []history.Step, results []history.StepResult, path *[]bool) bool {
+// executeSteps executes the steps of one branch. Nested transactions take their branches from path.
+func (e *evaluation) executeSteps(ran []history.Step, results []history.StepResult, path *[]bool) bool {
 	for i := range ran {
 		s := &ran[i]
 		var told *history.StepResult
-		if i < len(results) && !e.free {
+		if i < len(results) && !e.noResult {
 			told = &results[i]
 		}
 		ok := true
 		switch s.Kind {
 		case history.Put:
-			if !e.free && !e.writes {
-				return e.fail(conflict{reason: shared, hi: int32(len(e.space.names)), step: s})
+			if !e.noResult && !e.writes {
+				return e.fail(conflict{reason: sharedRevision, hi: int32(len(e.space.names)), step: s})
 			}
 			key := e.space.numbers[s.Key]
-			ok = e.replaced(s, told, key, key+1)
+			ok = e.checkPrevious(s, told, key, key+1)
 			e.put(key, s.Value)
 		case history.Delete:
 			ok = e.delete(s, told)
@@ -388,9 +400,9 @@ func (e *evaluation) run(ran []history.Step, results []history.StepResult, path 
 			if told != nil {
 				inner = told.Results
 			}
-			ok = e.run(branch(s.Nested, taken), inner, path)
+			ok = e.executeSteps(branch(s.Nested, taken), inner, path)
 		default:
-			ok = s.Revision > 0 || e.get(s, told)
+			ok = s.Revision > 0 || e.checkRead(s, told)
 		}
 		if !ok {
 			return false
@@ -399,26 +411,26 @@ func (e *evaluation) run(ran []history.Step, results []history.StepResult, path 
 	return true
 }
 
-// replaced compares the pairs that a write returned with those that it replaces.
-func (e *evaluation) replaced(s *history.Step, told *history.StepResult, lo, hi int32) bool {
+// checkPrevious compares the previous pairs that a write returned with the pairs that it replaces.
+func (e *evaluation) checkPrevious(s *history.Step, told *history.StepResult, lo, hi int32) bool {
 	if told == nil || !s.Previous || e.unavailable && len(told.Pairs) == 0 {
 		return true
 	}
-	return e.pairs(s, told, lo, hi)
+	return e.checkPairs(s, told, lo, hi)
 }
 
 func (e *evaluation) delete(s *history.Step, told *history.StepResult) bool {
 	lo, hi := e.space.span(s.Key, s.End)
-	if !e.replaced(s, told, lo, hi) {
+	if !e.checkPrevious(s, told, lo, hi) {
 		return false
 	}
 	if n := e.space.count(lo, hi); told != nil && told.Deleted != n || !e.writes && n > 0 {
-		x := conflict{reason: wrongDeleted, lo: lo, hi: hi, step: s, result: told, real: n, want: aDelete}
+		x := conflict{reason: wrongDeleted, lo: lo, hi: hi, step: s, result: told, actual: n, fix: aDelete}
 		if told != nil {
-			x.told = told.Deleted
+			x.reported = told.Deleted
 		}
-		if n < x.told {
-			x.want = aPut
+		if n < x.reported {
+			x.fix = aPut
 		}
 		return e.fail(x)
 	}
@@ -428,13 +440,13 @@ func (e *evaluation) delete(s *history.Step, told *history.StepResult) bool {
 	return true
 }
 
-// get compares what a read returned with the state.
-func (e *evaluation) get(s *history.Step, told *history.StepResult) bool {
+// checkRead compares the result of a read with the state.
+func (e *evaluation) checkRead(s *history.Step, told *history.StepResult) bool {
 	if told == nil || e.unavailable && len(told.Pairs) == 0 && told.Count == history.NotCounted {
 		return true
 	}
 	lo, hi := e.space.span(s.Key, s.End)
-	if !s.CountOnly && !e.pairs(s, told, lo, hi) {
+	if !s.CountOnly && !e.checkPairs(s, told, lo, hi) {
 		return false
 	}
 	n := e.space.count(lo, hi)
@@ -443,13 +455,13 @@ func (e *evaluation) get(s *history.Step, told *history.StepResult) bool {
 		if n < told.Count {
 			w = aPut
 		}
-		return e.fail(conflict{reason: miscounted, lo: lo, hi: hi, step: s, result: told, told: told.Count, real: n, want: w})
+		return e.fail(conflict{reason: wrongCount, lo: lo, hi: hi, step: s, result: told, reported: told.Count, actual: n, fix: w})
 	}
 	return true
 }
 
-// pairs compares the pairs of a range with the state.
-func (e *evaluation) pairs(s *history.Step, told *history.StepResult, lo, hi int32) bool {
+// checkPairs compares the pairs of a range with the state.
+func (e *evaluation) checkPairs(s *history.Step, told *history.StepResult, lo, hi int32) bool {
 	at := e.space.next(lo, hi)
 	if s.Reverse {
 		at = e.space.previous(hi, lo)
@@ -461,9 +473,9 @@ func (e *evaluation) pairs(s *history.Step, told *history.StepResult, lo, hi int
 			if skipped := at >= lo && at < hi && (at < key) != s.Reverse; skipped {
 				key = at
 			}
-			return e.differs(s, told, key, p)
+			return e.failOnKey(s, told, key, p)
 		}
-		if !e.fits(at, p, s.KeysOnly) {
+		if !e.checkPair(at, p, s.KeysOnly) {
 			e.bad.step, e.bad.result = s, told
 			return false
 		}
@@ -476,12 +488,13 @@ func (e *evaluation) pairs(s *history.Step, told *history.StepResult, lo, hi int
 	more := at >= lo && at < hi
 	full := s.Limit > 0 && int64(len(told.Pairs)) == s.Limit
 	switch {
-	case more && !full && (!told.More || len(told.Pairs) == 0): // a page may end early, but not before its first key
-		return e.differs(s, told, at, nil)
+	case more && !full && (!told.More || len(told.Pairs) == 0):
+		// a page may end early, but not before its first key
+		return e.failOnKey(s, told, at, nil)
 	case more != told.More && s.Kind == history.Get:
-		c := conflict{reason: miscounted, lo: lo, hi: hi, step: s, result: told, told: -1, want: aPut}
+		c := conflict{reason: wrongCount, lo: lo, hi: hi, step: s, result: told, reported: -1, fix: aPut}
 		if more {
-			c.lo, c.hi, c.want = at, at+1, aDelete
+			c.lo, c.hi, c.fix = at, at+1, aDelete
 			if s.Reverse {
 				c.lo, c.hi = lo, at+1
 			} else {
@@ -493,10 +506,11 @@ func (e *evaluation) pairs(s *history.Step, told *history.StepResult, lo, hi int
 	return true
 }
 
-// differs notes a key that is either in the result or in the state. p is the pair that the result has there.
-func (e *evaluation) differs(s *history.Step, told *history.StepResult, key int32, p *history.Pair) bool {
+// failOnKey records a conflict on a key that is in only one of the result and the state. p is the
+// result's pair at that position.
+func (e *evaluation) failOnKey(s *history.Step, told *history.StepResult, key int32, p *history.Pair) bool {
 	if e.space.entries[key].present {
-		return e.fail(conflict{reason: missing, lo: key, step: s, result: told, want: aDelete})
+		return e.fail(conflict{reason: missingKey, lo: key, step: s, result: told, fix: aDelete})
 	}
-	return e.fail(conflict{reason: shownAbsent, lo: key, pair: *p, step: s, result: told, want: mends(&e.space.entries[key], uint64(p.Revision))})
+	return e.fail(conflict{reason: returnedAbsentKey, lo: key, pair: *p, step: s, result: told, fix: fixForVersion(&e.space.entries[key], uint64(p.Revision))})
 }

@@ -29,7 +29,8 @@ func TestTheExampleOfThePage(t *testing.T) {
 	require.Equal(t, example[1], text(t, h), "it is what the writer writes")
 }
 
-// long returns a history of many clients on many keys, some of whose operations have no outcome, and takes no time that grows faster than it.
+// long returns a history of many clients on many keys, some of whose operations have no outcome,
+// and takes no time that grows faster than it.
 func long(size, keys, unknown int) *history.History {
 	r := rand.New(rand.NewPCG(uint64(size), 3))
 	h := &history.History{Origin: history.Origin{Revisions: history.Contract, Transactions: true}}
@@ -120,7 +121,8 @@ func long(size, keys, unknown int) *history.History {
 	return h
 }
 
-// A long history with a few hundred writes of unknown outcome is decided without a search that grows with it.
+// A long history with a few hundred writes of unknown outcome is decided without a search that
+// grows with it.
 func TestLongHistories(t *testing.T) {
 	for _, keys := range []int{20, 1000} {
 		h := long(50_000, keys, 10)
@@ -133,7 +135,8 @@ func TestLongHistories(t *testing.T) {
 	}
 }
 
-// Runs of the simulator in which half of the writes have no outcome, so that conditions of some hold only after others.
+// Runs of the simulator in which half of the writes have no outcome, so that conditions of some
+// hold only after others.
 func TestRunsWithManyUnknownOutcomes(t *testing.T) {
 	for _, name := range []string{"unknown-19", "unknown-55", "unknown-8363"} {
 		file, err := os.Open("testdata/" + name + ".jsonl")

@@ -11,7 +11,8 @@ import (
 	"github.com/lockstepdb/lockstep/linearizability/history"
 )
 
-// naive is a store as a map that is copied for each write. It shares nothing with the package but the types of histories.
+// naive is a store as a map that is copied for each write. It shares nothing with the package but
+// the types of histories.
 type naive struct {
 	revision uint64 // the newest that anything said
 	keys     map[string]history.Pair
@@ -147,7 +148,8 @@ func (n naive) run(start, keys map[string]history.Pair, steps []history.Step, re
 	return results, wrote
 }
 
-// do carries out an operation as the write of a revision and returns what it answers; wrote says that it changed something.
+// do carries out an operation as the write of a revision and returns what it answers; wrote says
+// that it changed something.
 func (n naive) do(o *history.Operation, revision uint64) (next naive, answer history.Operation, wrote bool) {
 	answer = *o
 	answer.Outcome = history.Done
@@ -248,7 +250,8 @@ func resultsSay(told, real []history.StepResult, unavailable bool) bool {
 	return true
 }
 
-// bySearch decides a history by porcupine. newest is the last revision that an operation of unknown outcome may have had.
+// bySearch decides a history by porcupine. newest is the last revision that an operation of unknown
+// outcome may have had.
 func bySearch(h *history.History, newest uint64) bool {
 	var all []porcupine.Operation
 	for i := range h.Operations {

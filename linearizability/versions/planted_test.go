@@ -12,7 +12,8 @@ import (
 	"github.com/lockstepdb/lockstep/linearizability/verdict"
 )
 
-// planted are errors of a store. Each changes one operation so that its result is certainly wrong, or says that it can't.
+// planted are errors of a store. Each changes one operation so that its result is certainly wrong,
+// or says that it can't.
 var planted = map[string]struct {
 	kinds []verdict.Kind
 	plant func(h *history.History, i int) bool
@@ -147,7 +148,8 @@ func seenLater(h *history.History, i int, p *history.Pair) bool {
 	})
 }
 
-// Whatever the writes of unknown outcome did, one wrong result among thousands is found, and called what it is.
+// Whatever the writes of unknown outcome did, one wrong result among thousands is found, and called
+// what it is.
 func TestPlantedErrors(t *testing.T) {
 	for name, p := range planted {
 		for seed := range uint64(12) {

@@ -8,19 +8,22 @@ import (
 	"github.com/lockstepdb/lockstep/linearizability/history"
 )
 
-// event is a result that is compared with the state at its revision. Writes come before what saw them.
+// event is a result to compare with the state at the revision at. Events are sorted by position.
 type event struct {
 	at    uint64
 	op    int32
-	reads bool // it has not certainly written
-	// may says that it is the write of its revision, unless another one is.
-	may bool
-	// asked and told are a read of an old revision, which is an event of its own at that revision. nil: the whole operation.
-	asked *history.Step
-	told  *history.StepResult
+	reads bool // the operation is not known to have written
+	// maybeWrites is true if the operation is the write of its revision unless another operation
+	// is.
+	maybeWrites bool
+	// step and result are set for a read of a past revision, which is a separate event at that
+	// revision. If they are nil, the event is the entire operation.
+	step   *history.Step
+	result *history.StepResult
 }
 
-// position orders events and writes of unknown outcome: the write of a revision, then what was read at it.
+// position is the sort key of events and unknown writes: the write of a revision comes before the
+// reads at that revision.
 func (e *event) position() uint64 { return position(e.at, e.reads) }
 
 func position(revision uint64, reads bool) uint64 {
@@ -30,20 +33,23 @@ func position(revision uint64, reads bool) uint64 {
 	return 2 * revision
 }
 
-// floor is the newest revision in a result that had returned before an operation was invoked, and whose it was.
+// floor is the newest revision among the results that returned before an operation was invoked, and
+// the operation with that result. Real-time order makes it a lower bound of the operation's
+// revision.
 type floor struct {
 	revision uint64
 	by       int32
 }
 
-// open is a write whose revision no result tells: it may have taken effect at any free revision above its floor, or never.
-type open struct {
-	op    int32
-	floor uint64
-	slot  uint64 // where it is placed; 0: nowhere
+// unknownWrite is a write whose revision no result of its own reports, usually because its outcome
+// is unknown. It may have taken effect at any free revision above its floor, or never.
+type unknownWrite struct {
+	op       int32
+	floor    uint64
+	revision uint64 // where it is placed; 0: nowhere
 }
 
-// change is whether a write changed something, as far as its own result tells.
+// change is whether an operation changed any key, as far as its own result shows.
 type change uint8
 
 const (
@@ -52,7 +58,7 @@ const (
 	certainly
 )
 
-func changed(o *history.Operation) change {
+func changeOf(o *history.Operation) change {
 	switch {
 	case o.Outcome != history.Done || o.Kind == history.Get:
 		return never
@@ -62,13 +68,13 @@ func changed(o *history.Operation) change {
 		if o.Transaction.Kind != history.Steps || o.Transaction.Failure != history.NoFailure {
 			return never
 		}
-		return changedBy(o.Transaction.Ran(), o.Transaction.Results)
+		return changeOfSteps(o.Transaction.Ran(), o.Transaction.Results)
 	case o.Existed == history.Yes:
 		return certainly
 	case o.Existed == history.No:
 		return never
 	}
-	switch c := o.Condition; c.Kind { // one that held says what there was
+	switch c := o.Condition; c.Kind { // a delete's condition shows whether the key existed
 	case history.Always:
 		return perhaps
 	case history.MustExist:
@@ -85,7 +91,7 @@ func changed(o *history.Operation) change {
 	return never
 }
 
-func changedBy(ran []history.Step, results []history.StepResult) change {
+func changeOfSteps(ran []history.Step, results []history.StepResult) change {
 	most := never
 	for i := range ran {
 		s := &ran[i]
@@ -99,7 +105,7 @@ func changedBy(ran []history.Step, results []history.StepResult) change {
 				most = perhaps
 			}
 		case s.Kind == history.Transact:
-			most = max(most, changedBy(branch(s.Nested, results[i].Succeeded), results[i].Results))
+			most = max(most, changeOfSteps(branch(s.Nested, results[i].Succeeded), results[i].Results))
 		case results[i].Deleted > 0:
 			return certainly
 		}
@@ -107,6 +113,7 @@ func changedBy(ran []history.Step, results []history.StepResult) change {
 	return most
 }
 
+// branch returns the steps that a nested transaction ran.
 func branch(n *history.Nested, succeeded bool) []history.Step {
 	if succeeded {
 		return n.Then
@@ -119,18 +126,20 @@ func mayWrite(steps []history.Step) bool {
 	return t.MayWrite()
 }
 
-// steps calls f with every step of a transaction, those of nested ones included, whichever branch they are in.
-func steps(list []history.Step, f func(*history.Step)) {
+// forEachStep calls f with every step in list, and with the steps in both branches of nested
+// transactions.
+func forEachStep(list []history.Step, f func(*history.Step)) {
 	for i := range list {
 		f(&list[i])
 		if n := list[i].Nested; n != nil {
-			steps(n.Then, f)
-			steps(n.Else, f)
+			forEachStep(n.Then, f)
+			forEachStep(n.Else, f)
 		}
 	}
 }
 
-func compares(t *history.Transaction, f func(*history.Compare)) {
+// forEachCompare calls f with every comparison of t, including those of nested transactions.
+func forEachCompare(t *history.Transaction, f func(*history.Compare)) {
 	visit := func(list []history.Compare) {
 		for i := range list {
 			f(&list[i])
@@ -142,34 +151,35 @@ func compares(t *history.Transaction, f func(*history.Compare)) {
 			visit(s.Nested.Compares)
 		}
 	}
-	steps(t.Then, nested)
-	steps(t.Else, nested)
+	forEachStep(t.Then, nested)
+	forEachStep(t.Else, nested)
 }
 
-// taken calls f with every step that ran and has a result, but for nested transactions, whose steps have their own.
-func taken(ran []history.Step, results []history.StepResult, f func(*history.Step, *history.StepResult)) {
+// forEachResult calls f with every step that ran and its result. For a nested transaction it visits
+// the nested steps instead.
+func forEachResult(ran []history.Step, results []history.StepResult, f func(*history.Step, *history.StepResult)) {
 	for i := range min(len(ran), len(results)) {
 		if n := ran[i].Nested; n != nil {
-			taken(branch(n, results[i].Succeeded), results[i].Results, f)
+			forEachResult(branch(n, results[i].Succeeded), results[i].Results, f)
 			continue
 		}
 		f(&ran[i], &results[i])
 	}
 }
 
-// shown calls f with every pair that an answer shows, and the step that it answers.
-func shown(ran []history.Step, results []history.StepResult, f func(*history.Step, *history.Pair)) {
-	taken(ran, results, func(s *history.Step, r *history.StepResult) {
+// forEachPair calls f with every returned pair and the step that returned it.
+func forEachPair(ran []history.Step, results []history.StepResult, f func(*history.Step, *history.Pair)) {
+	forEachResult(ran, results, func(s *history.Step, r *history.StepResult) {
 		for i := range r.Pairs {
 			f(s, &r.Pairs[i])
 		}
 	})
 }
 
-// prepare sorts the operations into events and open writes, and finds the floors.
+// prepare computes the floors, and divides the operations into events and unknown writes.
 func (c *checker) prepare() {
 	ops := c.h.Operations
-	c.floors = floors(ops)
+	c.floors = computeFloors(ops)
 	for i := range ops {
 		o := &ops[i]
 		switch {
@@ -177,43 +187,43 @@ func (c *checker) prepare() {
 			continue
 		case o.Kind == history.Transact && o.Transaction.Kind != history.Steps:
 			continue
-		case o.Outcome == history.Unknown || o.Revision == 0 && changed(o) != never:
+		case o.Outcome == history.Unknown || o.Revision == 0 && changeOf(o) != never:
 			if o.Kind != history.Get && (o.Kind != history.Transact || o.Transaction.MayWrite()) {
-				c.open = append(c.open, open{op: int32(i), floor: c.floors[i].revision})
+				c.unknown = append(c.unknown, unknownWrite{op: int32(i), floor: c.floors[i].revision})
 			}
 			continue
 		}
 		if o.Kind == history.Transact {
-			taken(o.Transaction.Ran(), o.Transaction.Results, func(s *history.Step, r *history.StepResult) {
+			forEachResult(o.Transaction.Ran(), o.Transaction.Results, func(s *history.Step, r *history.StepResult) {
 				if s.Kind == history.Get && s.Revision > 0 {
-					c.events = append(c.events, event{at: uint64(s.Revision), op: int32(i), reads: true, asked: s, told: r})
+					c.events = append(c.events, event{at: uint64(s.Revision), op: int32(i), reads: true, step: s, result: r})
 				}
 			})
-			if onlyOld(o) {
+			if isHistoricalRead(o) {
 				continue
 			}
 		}
 		if o.Revision != 0 {
-			c.events = append(c.events, event{at: o.Revision, op: int32(i), reads: changed(o) != certainly, may: changed(o) == perhaps})
+			c.events = append(c.events, event{at: o.Revision, op: int32(i), reads: changeOf(o) != certainly, maybeWrites: changeOf(o) == perhaps})
 		}
 	}
 	slices.SortFunc(c.events, func(a, b event) int {
-		return cmp.Or(cmp.Compare(a.position(), b.position()), cmp.Compare(bit(!a.may), bit(!b.may)), cmp.Compare(ops[a.op].Invoke, ops[b.op].Invoke), cmp.Compare(a.op, b.op))
+		return cmp.Or(cmp.Compare(a.position(), b.position()), cmp.Compare(bit(!a.maybeWrites), bit(!b.maybeWrites)), cmp.Compare(ops[a.op].Invoke, ops[b.op].Invoke), cmp.Compare(a.op, b.op))
 	})
-	c.space = newSpace(c.names(), len(c.open) > 0)
-	c.told, c.gone = make([]sight, len(c.space.names)), make([]uint64, len(c.space.names))
+	c.space = newKeyspace(c.allKeys(), len(c.unknown) > 0)
+	c.lastSeen, c.lastAbsent = make([]observation, len(c.space.names)), make([]uint64, len(c.space.names))
 }
 
-// onlyOld says that an operation is nothing but a read of an old revision, whose result does not tell the newest one. It may take
-// effect at any time.
-func onlyOld(o *history.Operation) bool {
+// isHistoricalRead reports whether an operation is only a read of a past revision, and its result
+// does not report a newer one. Such a read may be linearized at any time.
+func isHistoricalRead(o *history.Operation) bool {
 	t := o.Transaction
 	return t.Kind == history.Steps && t.Failure == history.NoFailure && len(t.Compares) == 0 && len(t.Then) == 1 &&
 		t.Then[0].Kind == history.Get && t.Then[0].Revision > 0 && o.Revision <= uint64(t.Then[0].Revision)
 }
 
-// names returns all keys that the history names, each once.
-func (c *checker) names() []string {
+// allKeys returns the distinct keys that the history mentions.
+func (c *checker) allKeys() []string {
 	known := map[string]struct{}{}
 	add := func(key string) { known[key] = struct{}{} }
 	for i := range c.h.Operations {
@@ -223,36 +233,37 @@ func (c *checker) names() []string {
 			continue
 		}
 		t := o.Transaction
-		compares(t, func(x *history.Compare) { add(x.Key) })
+		forEachCompare(t, func(x *history.Compare) { add(x.Key) })
 		step := func(s *history.Step) {
 			if s.Nested == nil {
 				add(s.Key)
 			}
 		}
-		steps(t.Then, step)
-		steps(t.Else, step)
-		shown(t.Ran(), t.Results, func(_ *history.Step, p *history.Pair) { add(p.Key) })
+		forEachStep(t.Then, step)
+		forEachStep(t.Else, step)
+		forEachPair(t.Ran(), t.Results, func(_ *history.Step, p *history.Pair) { add(p.Key) })
 	}
 	return slices.Collect(maps.Keys(known))
 }
 
-// revision returns the newest revision that a result shows to exist.
-func revision(o *history.Operation) uint64 {
+// provenRevision returns the newest revision that o's result proves to exist, or 0.
+func provenRevision(o *history.Operation) uint64 {
 	if o.Outcome != history.Done && o.Outcome != history.ConditionFailed {
 		return 0
 	}
-	if o.Kind == history.Transact && onlyOld(o) {
+	if o.Kind == history.Transact && isHistoricalRead(o) {
 		return uint64(o.Transaction.Then[0].Revision)
 	}
 	return o.Revision
 }
 
-// floors sweeps over time: results by their return, operations by their invocation.
-func floors(ops []history.Operation) []floor {
+// computeFloors returns the floor of each operation. It merges the results, sorted by return, with
+// the operations, sorted by invocation.
+func computeFloors(ops []history.Operation) []floor {
 	calls, returns := make([]int32, 0, len(ops)), make([]int32, 0, len(ops))
 	for i := range ops {
 		calls = append(calls, int32(i))
-		if revision(&ops[i]) != 0 {
+		if provenRevision(&ops[i]) != 0 {
 			returns = append(returns, int32(i))
 		}
 	}
@@ -261,7 +272,7 @@ func floors(ops []history.Operation) []floor {
 	all, newest := make([]floor, len(ops)), floor{by: none}
 	for _, i := range calls {
 		for ; len(returns) > 0 && ops[returns[0]].Return < ops[i].Invoke; returns = returns[1:] {
-			if r := revision(&ops[returns[0]]); r > newest.revision {
+			if r := provenRevision(&ops[returns[0]]); r > newest.revision {
 				newest = floor{r, returns[0]}
 			}
 		}

@@ -14,44 +14,52 @@ type checker struct {
 	h      *history.History
 	budget search.Budget
 
+	// by index in h.Operations
 	floors []floor
-	events []event // the last one is none: all open writes have taken effect before it
-	open   []open
-	opens  openIndex
-	claims []claim   // sorted by revision
-	taken  revisions // that the known writes have
-	maybe  revisions // of operations that do not say whether they changed anything
-	space  *space
-	told   []sight // by key
-	// gone is the newest revision at which a result showed that a key did not exist. Ranges count only where that was news.
-	gone []uint64
+	// events ends with a sentinel whose op is none, so that every unknown write has an event after
+	// it.
+	events       []event
+	unknown      []unknownWrite
+	unknownByKey unknownIndex
+	claims       []claim     // sorted by revision
+	taken        revisionSet // the revisions of the known writes
+	// maybeTaken has the revisions of the operations that do not report whether they changed
+	// anything.
+	maybeTaken revisionSet
+	space      *keyspace
+	lastSeen   []observation // by key
+	// lastAbsent is, for each key, the newest revision at which a result showed the key absent. A
+	// range updates it only if the absence caused a conflict.
+	lastAbsent []uint64
 
-	next    int         // the event that comes next
-	written uint64      // the last revision that was written, if known
-	marks   []mark      // where each event began
-	placed  []placement // the open writes that have taken effect, in this order
-	guesses []placement // those that a search put at a revision, sorted by slot
-	// blind says that claims are left to the search.
-	blind bool
+	next        int          // index of the next event to replay
+	written     uint64       // the last revision that was written, if known
+	checkpoints []checkpoint // by event
+	placed      []placement  // the unknown writes that have taken effect, in that order
+	guesses     []placement  // the placements that the search chose, sorted by revision
+	// ignoreClaims makes the replay place only guesses, and leave the claims to the search.
+	ignoreClaims bool
 
-	steps int64
-	over  bool // the budget is spent
+	steps     int64
+	exhausted bool // the budget is spent
 }
 
-// mark is how long space.undo and checker.placed were before an event and the open writes that precede it.
-type mark struct{ undo, placed int32 }
+// checkpoint holds the lengths of keyspace.undo and checker.placed before an event and the unknown
+// writes that directly precede it.
+type checkpoint struct{ undo, placed int32 }
 
-// stepsBetweenClocks is how many steps pass between two looks at the budget.
+// stepsBetweenClocks is the number of steps between two checks of the budget.
 const stepsBetweenClocks = 1024
 
-// run replays from the next event on until a result does not fit. It returns nil when all do, or the budget is spent.
-func (c *checker) run() *conflict {
+// replay replays the events from c.next on, and returns the first conflict. It returns nil if there
+// is none, or if the budget is spent.
+func (c *checker) replay() *conflict {
 	for ; c.next < len(c.events); c.next++ {
 		if c.space.undoable {
-			c.marks[c.next] = mark{int32(len(c.space.undo)), int32(len(c.placed))}
+			c.checkpoints[c.next] = checkpoint{int32(len(c.space.undo)), int32(len(c.placed))}
 		}
 		v := &c.events[c.next]
-		if bad := c.fill(v.position()); bad != nil {
+		if bad := c.placeWritesBefore(v.position()); bad != nil {
 			return bad
 		}
 		if v.op == none {
@@ -60,30 +68,32 @@ func (c *checker) run() *conflict {
 		if bad := c.evaluate(v); bad != nil {
 			return bad
 		}
-		if c.step(); c.over {
+		if c.countStep(); c.exhausted {
 			return nil
 		}
 	}
 	return nil
 }
 
-// step counts a step, and looks at the budget now and then.
-func (c *checker) step() {
+// countStep counts a step, and periodically checks the budget.
+func (c *checker) countStep() {
 	c.steps++
 	if c.steps%stepsBetweenClocks == 0 {
-		// The first replay costs what reading the history does. The budget is for what comes after it.
-		c.over = c.over || c.spent() != search.Finished
+		// The first replay costs no more than reading the history, so budgetEnd counts only the
+		// steps beyond it.
+		c.exhausted = c.exhausted || c.budgetEnd() != search.Finished
 	}
 }
 
-// spend counts work that is no replay: an attempt may end at the event where the one before it did.
-func (c *checker) spend(steps int64) {
+// countSteps counts work outside the replay, and checks the budget. It is needed because a repair
+// may fail at the same event as the previous one, without replaying anything.
+func (c *checker) countSteps(steps int64) {
 	c.steps += steps
-	c.over = c.over || c.spent() != search.Finished
+	c.exhausted = c.exhausted || c.budgetEnd() != search.Finished
 }
 
-// spent says which part of the budget is.
-func (c *checker) spent() search.End {
+// budgetEnd returns which limit of the budget is reached, or Finished if none is.
+func (c *checker) budgetEnd() search.End {
 	select {
 	case <-c.budget.Stop:
 		return search.Stopped
@@ -98,9 +108,10 @@ func (c *checker) spent() search.End {
 	return search.Finished
 }
 
-// fill lets the open writes take effect whose place is between the last event and a position.
-func (c *checker) fill(until uint64) *conflict {
-	if len(c.open) == 0 {
+// placeWritesBefore applies the unknown writes that claims and guesses put between the previous
+// event and the position until.
+func (c *checker) placeWritesBefore(until uint64) *conflict {
+	if len(c.unknown) == 0 {
 		return nil
 	}
 	from := uint64(0)
@@ -108,19 +119,19 @@ func (c *checker) fill(until uint64) *conflict {
 		from = c.events[c.next-1].position()
 	}
 	claims := c.claims[sort.Search(len(c.claims), func(i int) bool { return position(c.claims[i].revision, false) > from }):]
-	guesses := c.guesses[sort.Search(len(c.guesses), func(i int) bool { return position(c.guesses[i].slot, false) > from }):]
-	if c.blind {
+	guesses := c.guesses[sort.Search(len(c.guesses), func(i int) bool { return position(c.guesses[i].revision, false) > from }):]
+	if c.ignoreClaims {
 		claims = nil
 	}
 	for {
 		claimed := len(claims) > 0 && position(claims[0].revision, false) < until
-		guessed := len(guesses) > 0 && position(guesses[0].slot, false) < until
+		guessed := len(guesses) > 0 && position(guesses[0].revision, false) < until
 		switch {
 		case !claimed && !guessed:
 			return nil
-		case guessed && (!claimed || guesses[0].slot < claims[0].revision):
-			if c.open[guesses[0].open].slot == 0 {
-				c.attempt(guesses[0].open, guesses[0].slot, nil)
+		case guessed && (!claimed || guesses[0].revision < claims[0].revision):
+			if c.unknown[guesses[0].write].revision == 0 {
+				c.tryPlace(guesses[0].write, guesses[0].revision, nil)
 			}
 			guesses = guesses[1:]
 		default:
@@ -128,46 +139,47 @@ func (c *checker) fill(until uint64) *conflict {
 			for n < len(claims) && claims[n].revision == claims[0].revision {
 				n++
 			}
-			if bad := c.pin(claims[:n]); bad != nil {
+			if bad := c.placeClaimed(claims[:n]); bad != nil {
 				return bad
 			}
 			claims = claims[n:]
 		}
-		c.step()
+		c.countStep()
 	}
 }
 
-// rewind undoes everything from a revision on. It must not be later than the last conflict.
+// rewind undoes everything from a revision on. The revision must not be later than the last
+// conflict.
 func (c *checker) rewind(revision uint64) {
 	at := position(revision, false)
 	c.next = sort.Search(min(c.next, len(c.events)-1), func(i int) bool { return c.events[i].position() >= at })
-	m := c.marks[c.next]
-	c.space.back(int(m.undo))
+	m := c.checkpoints[c.next]
+	c.space.rollBack(int(m.undo))
 	for _, p := range c.placed[m.placed:] {
-		c.open[p.open].slot = 0
+		c.unknown[p.write].revision = 0
 	}
 	c.placed = c.placed[:m.placed]
 	c.written = 0
 }
 
-// prepared returns a checker before its first event.
-func prepared(h *history.History, budget search.Budget) *checker {
+// newChecker returns a checker that is about to replay its first event.
+func newChecker(h *history.History, budget search.Budget) *checker {
 	c := &checker{h: h, budget: budget}
 	c.prepare()
 	var taken, maybe []uint64
 	for i := range c.events {
 		if v := &c.events[i]; !v.reads {
 			taken = append(taken, v.at)
-		} else if v.may {
+		} else if v.maybeWrites {
 			maybe = append(maybe, v.at)
 		}
 	}
-	c.taken, c.maybe = newRevisions(taken), newRevisions(maybe)
-	c.index()
-	c.collect()
+	c.taken, c.maybeTaken = newRevisionSet(taken), newRevisionSet(maybe)
+	c.indexUnknownWrites()
+	c.collectClaims()
 	c.events = append(c.events, event{at: math.MaxInt64, op: none, reads: true})
 	if c.space.undoable {
-		c.marks = make([]mark, len(c.events))
+		c.checkpoints = make([]checkpoint, len(c.events))
 	}
 	return c
 }

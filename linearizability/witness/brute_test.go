@@ -7,7 +7,8 @@ import (
 	"github.com/lockstepdb/lockstep/linearizability/model"
 )
 
-// brute tries all orders of all operations over all keys by the shared model, with one count of revisions for all keys.
+// brute tries all orders of all operations over all keys by the shared model, with one count of
+// revisions for all keys.
 type brute struct {
 	spec   model.Key
 	ops    []model.Op

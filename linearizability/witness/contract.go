@@ -8,75 +8,82 @@ import (
 	"github.com/lockstepdb/lockstep/linearizability/verdict"
 )
 
-// Contract judges what a store promises of its revisions over all keys: see history.Contract. It returns the breaches, each
-// as small as it can be, at most breachesMax of them, in the order of the operations that complete them. A store that
-// promises nothing breaks nothing.
+// Contract checks the guarantees that a store gives for its revisions across all keys: see
+// history.Contract. It returns at most violationsMax violations, each as small as possible, in the
+// order in which they were completed. For a history without a contract it returns nil.
 //
-// A breach is certain: operations of unknown outcome get every freedom that they have. Each may have had any one revision
-// that no known write has and that is newer than every result returned before it was invoked, or none. What is no breach may
-// still have no order: of one key the tiers tell. Over several keys that is not looked for: two writes of unknown outcome on two keys
-// that only one revision is left for, or a delete that does not say whether it changed anything, may pass.
+// Contract is sound: it allows each operation of unknown outcome to have had no revision, or any
+// one revision that no known write has and that is newer than every result that returned before the
+// operation was invoked.
+//
+// Contract is not complete. Within one key, the tiers find the remaining violations. Across keys
+// some are not looked for: two writes of unknown outcome on two keys for which only one revision is
+// free may pass, and so may a delete that does not report whether it changed anything.
 func Contract(h *history.History) []verdict.Contradiction {
 	if h.Origin.Revisions != history.Contract {
 		return nil
 	}
-	l := newLedger(h)
-	l.unique()
+	l := newContractChecker(h)
+	l.checkUniqueRevisions()
 	for _, part := range h.Partitions() {
-		l.judge(part)
+		l.checkKey(part)
 	}
-	l.oneKeyEach()
-	return l.breaches.contradictions()
+	l.checkOneKeyPerRevision()
+	return l.violations.contradictions()
 }
 
-// ledger is what is known of the revisions over all keys.
-type ledger struct {
+// contractChecker holds what is known about the revisions across all keys.
+type contractChecker struct {
 	*history.History
-	// floors holds for each operation the newest revision in a result that had returned before it was invoked.
+	// floors holds the floor of each operation.
 	floors []floor
-	// grants are the revisions of the writes that took effect for certain, ascending and without repetition.
-	grants []grant
-	// claims are the revisions that a result named and no grant has.
+	// writes are the writes that certainly took effect, by ascending revision. After
+	// checkUniqueRevisions there is one for each revision.
+	writes []knownWrite
+	// claims are the revisions that results observed and that none of writes has.
 	claims []claim
-	breaches
+	violations
 }
 
-// floor is a revision and the operation whose result had it; by is none if there was no result.
+// floor is the newest revision among the results that returned before an operation was invoked.
+// Real-time order makes it a lower bound of the operation's revision. by is the operation with that
+// result, or none.
 type floor struct {
 	revision uint64
 	by       int32
 }
 
-// grant is a revision that a write was given.
-type grant struct {
+// knownWrite is a write that certainly took effect, with its revision.
+type knownWrite struct {
 	revision uint64
 	op       int32
 }
 
-// none stands for no operation.
+// none is the index of no operation.
 const none int32 = -1
 
-func newLedger(h *history.History) *ledger {
-	l := &ledger{History: h, breaches: breaches{history: h}}
-	l.findFloors()
+func newContractChecker(h *history.History) *contractChecker {
+	l := &contractChecker{History: h, violations: violations{history: h}}
+	l.computeFloors()
 	for i := range h.Operations {
-		if o := &h.Operations[i]; o.Revision != 0 && changed(o) == certainly {
-			l.grants = append(l.grants, grant{o.Revision, int32(i)})
+		if o := &h.Operations[i]; o.Revision != 0 && changeOf(o) == certainly {
+			l.writes = append(l.writes, knownWrite{o.Revision, int32(i)})
 		}
 	}
-	slices.SortFunc(l.grants, func(a, b grant) int {
+	slices.SortFunc(l.writes, func(a, b knownWrite) int {
 		return cmp.Or(cmp.Compare(a.revision, b.revision), cmp.Compare(a.op, b.op))
 	})
 	return l
 }
 
-// findFloors sweeps over time: results by their return, operations by their invocation.
-func (l *ledger) findFloors() {
+// computeFloors fills in l.floors. It merges the results, sorted by return, with the operations,
+// sorted by invocation.
+func (l *contractChecker) computeFloors() {
 	ops := l.Operations
 	calls, returns := make([]moment, len(ops)), make([]moment, 0, len(ops))
 	for i := range ops {
 		calls[i] = moment{ops[i].Invoke, int32(i)}
-		if result(&ops[i]) && ops[i].Revision != 0 {
+		if hasResult(&ops[i]) && ops[i].Revision != 0 {
 			returns = append(returns, moment{ops[i].Return, int32(i)})
 		}
 	}
@@ -101,69 +108,71 @@ type moment struct {
 	op int32
 }
 
-func compareMoments(a, b moment) int { return order(a.at, b.at, a.op, b.op) }
+func compareMoments(a, b moment) int { return compareTimes(a.at, b.at, a.op, b.op) }
 
-// unique finds revisions that were given twice, and keeps the first of each.
-func (l *ledger) unique() {
-	kept := l.grants[:0]
-	for _, g := range l.grants {
+// checkUniqueRevisions reports revisions that two writes have, and keeps only the first write of
+// each.
+func (l *contractChecker) checkUniqueRevisions() {
+	kept := l.writes[:0]
+	for _, g := range l.writes {
 		if n := len(kept); n > 0 && kept[n-1].revision == g.revision {
 			first := kept[n-1].op
 			kind := verdict.RevisionReused
 			if l.Operations[first].Client != l.Operations[g.op].Client {
 				kind = verdict.SplitBrain
 			}
-			l.report(kind, g.op, l.twice(first, g.op), first)
+			l.report(kind, g.op, l.describeReusedRevision(first, g.op), first)
 			continue
 		}
 		kept = append(kept, g)
 	}
-	l.grants = kept
+	l.writes = kept
 }
 
-// granted returns the write that has a revision for certain, or none.
-func (l *ledger) granted(revision uint64) int32 {
-	n, ok := l.search(revision)
+// writerOf returns the known write with a revision, or none.
+func (l *contractChecker) writerOf(revision uint64) int32 {
+	n, ok := l.findWrite(revision)
 	if !ok {
 		return none
 	}
-	return l.grants[n].op
+	return l.writes[n].op
 }
 
-func (l *ledger) search(revision uint64) (int, bool) {
-	return slices.BinarySearchFunc(l.grants, revision, func(g grant, r uint64) int { return cmp.Compare(g.revision, r) })
+func (l *contractChecker) findWrite(revision uint64) (int, bool) {
+	return slices.BinarySearchFunc(l.writes, revision, func(g knownWrite, r uint64) int { return cmp.Compare(g.revision, r) })
 }
 
-// free says whether there is a revision above low, up to high, that no known write has.
-func (l *ledger) free(low, high uint64) bool {
+// hasFreeRevision reports whether some revision in (low, high] belongs to no known write.
+func (l *contractChecker) hasFreeRevision(low, high uint64) bool {
 	if low >= high {
 		return false
 	}
-	from, has := l.search(low)
+	from, has := l.findWrite(low)
 	if has {
 		from++
 	}
-	to, has := l.search(high)
+	to, has := l.findWrite(high)
 	if has {
 		to++
 	}
 	return uint64(to-from) < high-low
 }
 
-// oneKeyEach finds revisions that results of two keys name, though one write has one key.
-func (l *ledger) oneKeyEach() {
+// checkOneKeyPerRevision reports revisions that results observed on two different keys. Each write
+// changes only one key.
+func (l *contractChecker) checkOneKeyPerRevision() {
 	slices.SortFunc(l.claims, func(a, b claim) int {
 		return cmp.Or(cmp.Compare(a.revision, b.revision), cmp.Compare(a.by, b.by))
 	})
 	for n := 1; n < len(l.claims); n++ {
 		a, b := l.claims[n-1], l.claims[n]
 		if a.revision == b.revision && l.Operations[a.by].Key != l.Operations[b.by].Key {
-			l.report(verdict.SplitBrain, b.by, l.twoKeys(a.by, b.by, a.revision), a.by)
+			l.report(verdict.SplitBrain, b.by, l.describeTwoKeys(a.by, b.by, a.revision), a.by)
 		}
 	}
 }
 
-// change is whether a write that is done changed the key.
+// change is whether an operation changed its key.
 type change uint8
 
 const (
@@ -172,8 +181,9 @@ const (
 	certainly
 )
 
-// changed says whether an operation changed its key, as far as its own result tells. Unknown operations are never known to.
-func changed(o *history.Operation) change {
+// changeOf returns whether o changed its key, as far as its own result shows. For an unknown
+// outcome it returns never.
+func changeOf(o *history.Operation) change {
 	switch {
 	case o.Outcome != history.Done:
 		return never
@@ -184,7 +194,7 @@ func changed(o *history.Operation) change {
 	case o.Existed == history.Yes:
 		return certainly
 	}
-	switch present, told := presupposes(o.Condition); {
+	switch present, told := impliedPresence(o.Condition); {
 	case !told:
 		return perhaps
 	case present:
@@ -193,8 +203,9 @@ func changed(o *history.Operation) change {
 	return never
 }
 
-// presupposes says whether a condition that held tells of the key's presence, and what it tells.
-func presupposes(c history.Condition) (present, told bool) {
+// impliedPresence returns whether the key is present if the condition holds. told is false if the
+// condition implies neither.
+func impliedPresence(c history.Condition) (present, told bool) {
 	switch c.Kind {
 	case history.MustExist:
 		return true, true
@@ -208,18 +219,19 @@ func presupposes(c history.Condition) (present, told bool) {
 	return false, false
 }
 
-// result says whether an operation has a result that tells of the store; stale reads do.
-func result(o *history.Operation) bool {
+// hasResult reports whether a single-key operation has a result that shows the store's state. That
+// includes stale reads.
+func hasResult(o *history.Operation) bool {
 	return (o.Outcome == history.Done || o.Outcome == history.ConditionFailed) && o.Kind != history.Transact
 }
 
-// hidden says whether an operation may have written at a revision that its result does not tell.
-func hidden(o *history.Operation) bool {
+// isUnknownWrite reports whether o may have written at a revision that its result does not report.
+func isUnknownWrite(o *history.Operation) bool {
 	switch {
 	case o.Kind != history.Put && o.Kind != history.Delete && o.Kind != history.Append:
 		return false
 	case o.Outcome == history.Unknown:
 		return true
 	}
-	return o.Revision == 0 && changed(o) != never
+	return o.Revision == 0 && changeOf(o) != never
 }

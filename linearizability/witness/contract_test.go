@@ -13,7 +13,8 @@ import (
 	"github.com/lockstepdb/lockstep/linearizability/verdict"
 )
 
-// histories scales the random tests. The tests' seeds are fixed, so that a larger number extends the same series.
+// histories scales the random tests. The tests' seeds are fixed, so that a larger number extends
+// the same series.
 var histories = flag.Float64("histories", 1, "how many times the usual number of random histories to try")
 
 func scaled(n int) int {
@@ -66,8 +67,9 @@ func smallLoad(r *rand.Rand, seed uint64) load {
 	return l
 }
 
-// TestContractAccusesOnlyTheImpossible mutates small histories and asks two searches through all orders about each that is
-// accused: the oracle, which knows the whole contract, and the shared model, which sees less: see modelled.
+// TestContractAccusesOnlyTheImpossible mutates small histories and asks two searches through all
+// orders about each that is accused: the oracle, which knows the whole contract, and the shared
+// model, which sees less: see modelled.
 func TestContractAccusesOnlyTheImpossible(t *testing.T) {
 	r := rand.New(rand.NewPCG(3, 4))
 	accused, impossible := 0, 0
@@ -97,8 +99,9 @@ func TestContractAccusesOnlyTheImpossible(t *testing.T) {
 	require.Greater(t, accused, impossible*6/10)
 }
 
-// modelled says whether the model sees the breach, too: each result has a revision, Prepare knows the revision of each put,
-// and each key revision is one of those. To the model, a value whose revision is not told may have any.
+// modelled says whether the model sees the breach, too: each result has a revision, Prepare knows
+// the revision of each put, and each key revision is one of those. To the model, a value whose
+// revision is not told may have any.
 func modelled(h *history.History, c verdict.Contradiction) bool {
 	if c.Kind == verdict.RevisionMismatch || h.Origin.Initial.Present {
 		return false
@@ -114,7 +117,7 @@ func modelled(h *history.History, c verdict.Contradiction) bool {
 		}
 	}
 	for i := range h.Operations {
-		if o := &h.Operations[i]; result(o) && (o.Revision == 0 || o.Stale || !known[o.KeyRevision]) {
+		if o := &h.Operations[i]; hasResult(o) && (o.Revision == 0 || o.Stale || !known[o.KeyRevision]) {
 			return false
 		}
 	}
@@ -127,7 +130,7 @@ func TestContractBoundsItsBreaches(t *testing.T) {
 		b.add(int32(n%7), get("ghost", uint64(n+1), uint64(n+1)))
 	}
 	got := Contract(&b.h)
-	require.Len(t, got, breachesMax)
+	require.Len(t, got, violationsMax)
 	for n, c := range got {
 		require.Equal(t, []int32{int32(n)}, c.Operations, "the first come first")
 	}

@@ -6,9 +6,9 @@ import (
 	"github.com/lockstepdb/lockstep/linearizability/history"
 )
 
-// oracle is a second implementation of the contract that is too dumb to be wrong: it tries all orders of all operations over
-// all keys, and all revisions for writes whose results tell none. Stale reads take part as reads that may be as old as they
-// like.
+// oracle is a second implementation of the contract that is too dumb to be wrong: it tries all
+// orders of all operations over all keys, and all revisions for writes whose results tell none.
+// Stale reads take part as reads that may be as old as they like.
 type oracle struct {
 	ops     []history.Operation
 	initial history.Value
@@ -42,7 +42,7 @@ func possible(h *history.History) bool {
 			op.Revision, op.KeyRevision, op.Existed = 0, 0, history.NotSaid
 		}
 		o.ops = append(o.ops, op)
-		if op.Revision != 0 && changed(&op) == certainly {
+		if op.Revision != 0 && changeOf(&op) == certainly {
 			o.first = min(o.first, op.Revision)
 		}
 		o.newest = max(o.newest, op.Revision, op.KeyRevision, op.Condition.Revision)
@@ -124,7 +124,8 @@ func (o *oracle) apply(op history.Operation, was held) bool {
 	return o.write(op, was)
 }
 
-// is says whether the key may have a mod revision. That of the initial state is any, below all revisions of the run.
+// is says whether the key may have a mod revision. That of the initial state is any, below all
+// revisions of the run.
 func (h held) is(revision uint64) bool { return h.value.Present && (!h.written || h.mod == revision) }
 
 // old says whether the initial state may have had a revision, and remembers that it had.
@@ -133,12 +134,13 @@ func (o *oracle) old(revision uint64) bool {
 	return revision < o.first
 }
 
-// holds says whether a condition holds. It is open if that depends on the revision of the initial state.
+// holds says whether a condition holds. It is open if that depends on the revision of the initial
+// state.
 func (h held) holds(c history.Condition) (holds, open bool) {
 	if c.Kind == history.RevisionEquals && c.Revision != 0 && h.value.Present && !h.written {
 		return false, true
 	}
-	return meets(c, version{value: h.value, mod: h.mod}), false
+	return meets(c, storedVersion{value: h.value, mod: h.mod}), false
 }
 
 func (o *oracle) see(revision uint64) bool {

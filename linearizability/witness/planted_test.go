@@ -11,7 +11,8 @@ import (
 	"github.com/lockstepdb/lockstep/linearizability/verdict"
 )
 
-// site is a correct history in which a breach is planted. Its revisions are all even, so that odd ones are free.
+// site is a correct history in which a breach is planted. Its revisions are all even, so that odd
+// ones are free.
 type site struct {
 	*history.History
 	r *rand.Rand
@@ -44,7 +45,7 @@ func (s site) pick(want func(o *history.Operation) bool) int32 {
 func (s site) writes(key string) []*history.Operation {
 	var all []*history.Operation
 	for i := range s.Operations {
-		if o := &s.Operations[i]; o.Key == key && o.Revision != 0 && changed(o) == certainly {
+		if o := &s.Operations[i]; o.Key == key && o.Revision != 0 && changeOf(o) == certainly {
 			all = append(all, o)
 		}
 	}
@@ -54,11 +55,11 @@ func (s site) writes(key string) []*history.Operation {
 
 // unknown says whether a key has writes of unknown outcome.
 func (s site) unknown(key string) bool {
-	return slices.ContainsFunc(s.Operations, func(o history.Operation) bool { return o.Key == key && hidden(&o) })
+	return slices.ContainsFunc(s.Operations, func(o history.Operation) bool { return o.Key == key && isUnknownWrite(&o) })
 }
 
-// previous returns a put and the write that replaced it, both done and the key's only ones in between, such that the test
-// accepts them.
+// previous returns a put and the write that replaced it, both done and the key's only ones in
+// between, such that the test accepts them.
 func (s site) previous(key string, want func(put, after *history.Operation) bool) (put, after *history.Operation) {
 	if s.unknown(key) {
 		return nil, nil
@@ -92,7 +93,8 @@ func (s site) old(o *history.Operation, want func(put, after *history.Operation)
 	return true
 }
 
-// planted are breaches: each function plants one and returns the operation that commits it, or none.
+// planted are breaches: each function plants one and returns the operation that commits it, or
+// none.
 var planted = []struct {
 	name  string
 	kind  verdict.Kind
@@ -106,19 +108,19 @@ var planted = []struct {
 	}},
 	{"one revision has two values", verdict.SplitBrain, func(s site) int32 {
 		i := s.pick(func(o *history.Operation) bool {
-			return reads(o) && o.KeyRevision != 0 && newLedger(s.History).granted(o.KeyRevision) == none
+			return reads(o) && o.KeyRevision != 0 && newContractChecker(s.History).writerOf(o.KeyRevision) == none
 		})
 		return s.again(i, func(o *history.Operation) { o.Observed = history.Of("another") })
 	}},
 	{"one revision has two keys", verdict.SplitBrain, func(s site) int32 {
 		i := s.pick(func(o *history.Operation) bool {
-			return reads(o) && o.KeyRevision != 0 && newLedger(s.History).granted(o.KeyRevision) == none
+			return reads(o) && o.KeyRevision != 0 && newContractChecker(s.History).writerOf(o.KeyRevision) == none
 		})
 		s.Operations = append(s.Operations, history.Operation{Kind: history.Put, Key: "other", Value: history.Of("w"), Return: history.Forever})
 		return s.again(i, func(o *history.Operation) { o.Key, o.Observed = "other", history.Of("w") })
 	}},
 	{"an absent key's revision goes back", verdict.RevisionBackwards, func(s site) int32 {
-		floors := newLedger(s.History).floors
+		floors := newContractChecker(s.History).floors
 		for i := range s.Operations {
 			o := &s.Operations[i]
 			if reads(o) && len(s.writes(o.Key)) > 0 && floors[i].revision > 2 {
@@ -129,7 +131,7 @@ var planted = []struct {
 		return none
 	}},
 	{"a write's revision goes back", verdict.RevisionBackwards, func(s site) int32 {
-		floors := newLedger(s.History).floors
+		floors := newContractChecker(s.History).floors
 		return s.change(func(o *history.Operation) bool {
 			i := slices.IndexFunc(s.Operations, func(p history.Operation) bool { return p.Invoke == o.Invoke && p.Client == o.Client })
 			if o.Kind != history.Put || o.Outcome != history.Done || floors[i].revision < 20 {
@@ -233,8 +235,8 @@ var planted = []struct {
 	}},
 	{"a read names a write of another key", verdict.RevisionMismatch, func(s site) int32 {
 		return s.change(func(o *history.Operation) bool {
-			l := newLedger(s.History)
-			if g := l.granted(o.KeyRevision + 2); reads(o) && o.KeyRevision != 0 && o.Revision > o.KeyRevision && g != none && s.Operations[g].Key != o.Key {
+			l := newContractChecker(s.History)
+			if g := l.writerOf(o.KeyRevision + 2); reads(o) && o.KeyRevision != 0 && o.Revision > o.KeyRevision && g != none && s.Operations[g].Key != o.Key {
 				o.KeyRevision += 2
 				return true
 			}
@@ -258,7 +260,7 @@ var planted = []struct {
 	}},
 	{"one unknown write is read under two revisions", verdict.Phantom, func(s site) int32 {
 		i := s.pick(func(o *history.Operation) bool {
-			return reads(o) && o.KeyRevision != 0 && newLedger(s.History).granted(o.KeyRevision) == none
+			return reads(o) && o.KeyRevision != 0 && newContractChecker(s.History).writerOf(o.KeyRevision) == none
 		})
 		return s.again(i, func(o *history.Operation) { o.KeyRevision++; o.Revision++ })
 	}},
@@ -331,7 +333,7 @@ func (s site) again(i int32, do func(o *history.Operation)) int32 {
 
 // sameRevision gives one write the revision of another.
 func (s site) sameRevision(want func(a, b *history.Operation) bool) int32 {
-	wrote := func(o *history.Operation) bool { return o.Revision != 0 && changed(o) == certainly }
+	wrote := func(o *history.Operation) bool { return o.Revision != 0 && changeOf(o) == certainly }
 	return s.change(func(b *history.Operation) bool {
 		if !wrote(b) {
 			return false
@@ -357,7 +359,8 @@ func (s site) before(o *history.Operation) *history.Operation {
 	return last
 }
 
-// rivalled makes a failed condition hold at a free revision, if the key's newest write succeeded on the same condition.
+// rivalled makes a failed condition hold at a free revision, if the key's newest write succeeded on
+// the same condition.
 func (s site) rivalled(o *history.Operation) bool {
 	o.Revision++
 	before := s.before(o)

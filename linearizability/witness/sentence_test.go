@@ -11,7 +11,8 @@ import (
 	"github.com/lockstepdb/lockstep/linearizability/verdict"
 )
 
-// builder writes small histories: each operation takes from its number times ten to five later, unless changed.
+// builder writes small histories: each operation takes from its number times ten to five later,
+// unless changed.
 type builder struct{ h history.History }
 
 func contract() *builder {

@@ -9,14 +9,15 @@ import (
 	"github.com/lockstepdb/lockstep/linearizability/history"
 )
 
-// load is a run of a correct store: one copy with revisions over all keys, used by clients whose operations take effect at
-// hidden moments. Rates are in percent of the operations.
+// load is a run of a correct store: one copy with revisions over all keys, used by clients whose
+// operations take effect at hidden moments. Rates are in percent of the operations.
 type load struct {
-	seed               uint64
-	clients, keys      int
-	operations         int
-	ticks              int64 // the longest operation
-	lateTicks          int64 // how long after its call an operation of unknown outcome may still take effect
+	seed          uint64
+	clients, keys int
+	operations    int
+	ticks         int64 // the longest operation
+	// how long after its call an operation of unknown outcome may still take effect
+	lateTicks          int64
 	unknown, refused   int
 	stale, conditional int
 	rich               bool // also appends and compare-and-set by value, which Lockstep lacks
@@ -40,17 +41,17 @@ type store struct {
 }
 
 // record is a key: its versions, oldest first.
-type record struct{ versions []version }
+type record struct{ versions []storedVersion }
 
-type version struct {
+type storedVersion struct {
 	value    history.Value
 	revision uint64 // at which it came
 	mod      uint64 // 0 if absent
 }
 
-func (r *record) now() version { return r.versions[len(r.versions)-1] }
+func (r *record) now() storedVersion { return r.versions[len(r.versions)-1] }
 
-func (r *record) at(revision uint64) version {
+func (r *record) at(revision uint64) storedVersion {
 	for _, v := range slices.Backward(r.versions) {
 		if v.revision <= revision {
 			return v
@@ -86,7 +87,7 @@ func (l load) run() *history.History {
 	s := &store{load: l, random: rand.New(rand.NewPCG(l.seed, 1)), revision: l.base}
 	s.keys = make([]record, l.keys)
 	for k := range s.keys {
-		s.keys[k].versions = []version{{value: l.initial}}
+		s.keys[k].versions = []storedVersion{{value: l.initial}}
 	}
 	for c := range l.clients {
 		s.clients = append(s.clients, map[int]uint64{})
@@ -215,7 +216,7 @@ func (s *store) effect(i int) {
 	}
 }
 
-func meets(c history.Condition, was version) bool {
+func meets(c history.Condition, was storedVersion) bool {
 	switch c.Kind {
 	case history.MustNotExist:
 		return !was.value.Present
@@ -229,11 +230,11 @@ func meets(c history.Condition, was version) bool {
 	return true
 }
 
-func (s *store) read(o *history.Operation, v version, revision uint64) {
+func (s *store) read(o *history.Operation, v storedVersion, revision uint64) {
 	o.Observed, o.HasObserved, o.Revision, o.KeyRevision = v.value, true, revision, v.mod
 }
 
-func (s *store) fail(o *history.Operation, was version) {
+func (s *store) fail(o *history.Operation, was storedVersion) {
 	if o.Outcome == history.Unknown {
 		return
 	}
@@ -244,12 +245,12 @@ func (s *store) fail(o *history.Operation, was version) {
 	}
 }
 
-func (s *store) write(o *history.Operation, r *record, was version) {
+func (s *store) write(o *history.Operation, r *record, was storedVersion) {
 	o.Existed = history.No
 	if was.value.Present {
 		o.Existed = history.Yes
 	}
-	now := version{}
+	now := storedVersion{}
 	switch o.Kind {
 	case history.Put:
 		now.value = o.Value

@@ -1,18 +1,24 @@
-// Package witness is the first tier: where results carry revisions it orders the operations by them and verifies the order.
+// Package witness is the first tier of the checker. If results carry revisions, the store has in
+// effect supplied a witness: a candidate linearization. This package sorts the operations by
+// revision and verifies that order.
 //
-// Start with Key, which decides one key or nothing, and with Contract for a store that promises its revisions.
+// [Key] either proves one key linearizable or decides nothing (witness.go, replay.go). [Contract]
+// checks the guarantees of a store's revisions across all keys (the other files).
 //
-// # Model
+// # Method
 //
-// A revision is a hint. A write stands at the revision that it was given. A result that changed nothing stands behind the
-// newest write that it can have seen. Operations of unknown outcome stand where somebody read what they wrote; one that
-// nobody is known to have read is used only where a result does not fit without it.
+// Key treats revisions as hints. A write is placed at its revision. An operation that changed
+// nothing is placed after the newest write that it can have seen. A write of unknown outcome is
+// placed at the revision at which a result observed it. If no result is known to have observed it,
+// it is used only where a result is illegal without it.
 //
 // # Guarantees
 //
-// Key verifies what it returns in full, as model.Key.Replay does: values, conditions and real time. Its yes is a proof and
-// its no says nothing. Contract accuses only if no correct store could have given these results, whatever the operations of
-// unknown outcome did; it does not find every breach. Both take O(n log n) time for n operations.
+// Key verifies the order that it returns completely, as model.Key.Replay does: values, conditions
+// and real-time order. So success is a proof, while failure proves nothing. Contract reports a
+// violation only if no correct store could have produced the results, whatever the operations of
+// unknown outcome did; it does not find every violation. Both take O(n log n) time for n
+// operations.
 package witness
 
 import (
@@ -22,15 +28,15 @@ import (
 	"github.com/lockstepdb/lockstep/linearizability/model"
 )
 
-// Key orders one key's operations by their revisions and verifies the order. ok means that the order, as indices into ops, is
-// a linearization; false decides nothing.
+// Key orders the operations on one key by their revisions and verifies that order. If ok is true,
+// order is a linearization, as indices into ops. If ok is false, nothing is proved.
 func Key(spec model.Key, ops []model.Op) (order []int32, ok bool) {
 	for _, by := range []rule{byRevision, byWrite} {
-		p, ok := by.arrange(ops)
+		p, ok := by.buildPlan(ops)
 		if !ok {
 			return nil, false
 		}
-		w := walk{spec: spec, ops: ops, plan: p, state: spec.Start(), latest: -1 << 63, probes: probesEach * (len(ops) + 1)}
+		w := replayer{spec: spec, ops: ops, plan: p, state: spec.Start(), latest: -1 << 63, probes: probesEach * (len(ops) + 1)}
 		if w.run() {
 			return w.order, true
 		}
@@ -38,71 +44,80 @@ func Key(spec model.Key, ops []model.Op) (order []int32, ok bool) {
 	return nil, false
 }
 
-// rule is how hints become places.
+// rule is a way to derive an order from revisions.
 type rule uint8
 
 const (
-	// byRevision trusts the store's revision of each result: results between two writes stand by it.
+	// byRevision orders the results between two writes by the store's revision in each result.
 	byRevision rule = iota
-	// byWrite uses it only to find the write that a result saw: results between two writes stand by time of invocation, which
-	// never contradicts real time among them. Results without any revision have no place.
+	// byWrite uses revisions only to find the write that a result observed. It orders the results
+	// between two writes by invocation, which respects real-time order among them. Results without
+	// any revision get no slot.
 	byWrite
 )
 
-// place is where an operation stands: by rank, then by doubt, then by invocation, then by index.
-type place struct {
-	rank   uint64 // twice the revision, and one more for what comes behind the write of that revision
+// slot is the position of an operation in a plan. Slots are sorted by rank, maybeNoOp, invocation
+// and index.
+type slot struct {
+	rank   uint64 // twice the revision, plus 1 for results that follow that revision's write
 	invoke int64
 	op     int32
-	doubt  bool // a delete that does not tell whether it found anything: the revision may be that of another write
+	// maybeNoOp marks a delete that does not report whether it found the key. Its revision may then
+	// be that of another write.
+	maybeNoOp bool
 }
 
-// plan is an order before it is verified.
+// plan is a candidate order that is not yet verified.
 type plan struct {
-	places []place
-	loose  []int32 // results without a place, by time of invocation
-	spare  []int32 // operations of unknown outcome that nobody is known to have read, the most particular first
+	slots    []slot
+	floating []int32 // results without a slot, sorted by invocation
+	// unobserved holds the operations of unknown outcome that no result is known to have observed,
+	// by descending specificity.
+	unobserved []int32
 }
 
 // revisionMax is the largest revision that a rank can hold.
 const revisionMax = 1<<63 - 1
 
-// arrange gives the operations their places. It fails if a write that is done has no revision.
-func (r rule) arrange(ops []model.Op) (plan, bool) {
-	p := plan{places: make([]place, 0, len(ops))}
+// buildPlan assigns slots to the operations. It fails on a transaction, on a revision above
+// revisionMax, and on an acknowledged write without a revision.
+func (r rule) buildPlan(ops []model.Op) (plan, bool) {
+	p := plan{slots: make([]slot, 0, len(ops))}
 	for i, o := range ops {
 		at := int32(i)
-		revision, behind, fixed := r.stands(o)
+		revision, behind, fixed := r.positionOf(o)
 		switch {
 		case o.Kind == history.Transact || revision > revisionMax:
 			return plan{}, false
 		case fixed:
-			p.places = append(p.places, place{revision<<1 | behind, o.Invoke, at, changed(o.Operation) == perhaps})
+			p.slots = append(p.slots, slot{revision<<1 | behind, o.Invoke, at, changeOf(o.Operation) == perhaps})
 		case o.Outcome == history.Unknown:
-			p.spare = append(p.spare, at)
-		case changed(o.Operation) == certainly:
+			p.unobserved = append(p.unobserved, at)
+		case changeOf(o.Operation) == certainly:
 			return plan{}, false
 		default:
-			p.loose = append(p.loose, at)
+			p.floating = append(p.floating, at)
 		}
 	}
-	slices.SortFunc(p.places, comparePlaces)
+	slices.SortFunc(p.slots, compareSlots)
 	if r == byWrite {
-		p.gather()
+		p.groupByWrite()
 	}
-	slices.SortStableFunc(p.spare, func(a, b int32) int { return particular(ops[b]) - particular(ops[a]) })
-	slices.SortFunc(p.loose, func(a, b int32) int { return order(ops[a].Invoke, ops[b].Invoke, a, b) })
+	slices.SortStableFunc(p.unobserved, func(a, b int32) int { return specificity(ops[b]) - specificity(ops[a]) })
+	slices.SortFunc(p.floating, func(a, b int32) int { return compareTimes(ops[a].Invoke, ops[b].Invoke, a, b) })
 	return p, true
 }
 
-// stands returns an operation's revision, and 1 for behind if it stands behind the write of that revision.
-func (r rule) stands(o model.Op) (revision, behind uint64, fixed bool) {
+// positionOf returns the revision by which an operation is ordered. behind is 1 if the operation
+// follows the write of that revision, and 0 if it is that write. fixed is false if the operation
+// gets no slot.
+func (r rule) positionOf(o model.Op) (revision, behind uint64, fixed bool) {
 	switch {
 	case o.Outcome == history.Unknown:
 		return o.Wrote, 0, o.Wrote != 0
-	case changed(o.Operation) == certainly:
+	case changeOf(o.Operation) == certainly:
 		return o.Wrote, 0, o.Wrote != 0
-	case changed(o.Operation) == perhaps && o.Wrote != 0:
+	case changeOf(o.Operation) == perhaps && o.Wrote != 0:
 		return o.Wrote, 0, true
 	case r == byWrite && o.KeyRevision != 0:
 		return o.KeyRevision, 1, true
@@ -111,12 +126,13 @@ func (r rule) stands(o model.Op) (revision, behind uint64, fixed bool) {
 	case o.KeyRevision != 0:
 		return o.KeyRevision, 1, true
 	}
-	return 0, 1, r == byRevision // no write had happened, if revisions count from 1
+	return 0, 1, r == byRevision // before all writes, if revisions count from 1
 }
 
-// particular ranks operations of unknown outcome by how few states they can take effect in: those that fit everywhere are kept
-// for places where nothing else fits.
-func particular(o model.Op) int {
+// specificity ranks an operation of unknown outcome by how few states it can take effect in.
+// Specific operations are used first, which saves the unconditional ones for positions where
+// nothing else works.
+func specificity(o model.Op) int {
 	switch o.Condition.Kind {
 	case history.Always:
 		return 0
@@ -126,37 +142,38 @@ func particular(o model.Op) int {
 	return 2
 }
 
-// gather moves each result to the rank of the write before it, and sorts them there by invocation.
-func (p *plan) gather() {
+// groupByWrite gives all results between two writes the same rank, so that they are sorted by
+// invocation.
+func (p *plan) groupByWrite() {
 	rank := uint64(1)
-	for i := range p.places {
-		if p.places[i].rank&1 == 0 {
-			rank = p.places[i].rank | 1
+	for i := range p.slots {
+		if p.slots[i].rank&1 == 0 {
+			rank = p.slots[i].rank | 1
 		} else {
-			p.places[i].rank = rank
+			p.slots[i].rank = rank
 		}
 	}
-	slices.SortFunc(p.places, comparePlaces)
+	slices.SortFunc(p.slots, compareSlots)
 }
 
-func comparePlaces(a, b place) int {
+func compareSlots(a, b slot) int {
 	if a.rank != b.rank {
 		if a.rank < b.rank {
 			return -1
 		}
 		return 1
 	}
-	if a.doubt != b.doubt {
-		if b.doubt {
+	if a.maybeNoOp != b.maybeNoOp {
+		if b.maybeNoOp {
 			return -1
 		}
 		return 1
 	}
-	return order(a.invoke, b.invoke, a.op, b.op)
+	return compareTimes(a.invoke, b.invoke, a.op, b.op)
 }
 
-// order compares times, then indices.
-func order(a, b int64, i, j int32) int {
+// compareTimes compares the times a and b, and then the indices i and j.
+func compareTimes(a, b int64, i, j int32) int {
 	switch {
 	case a < b:
 		return -1

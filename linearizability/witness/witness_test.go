@@ -158,14 +158,15 @@ func TestKeyGivesUpInTime(t *testing.T) {
 	for i := range b.h.Operations {
 		ops = append(ops, model.Op{Operation: &b.h.Operations[i], Wrote: b.h.Operations[i].Revision})
 	}
-	p, ok := byRevision.arrange(ops)
+	p, ok := byRevision.buildPlan(ops)
 	require.True(t, ok)
-	w := walk{ops: ops, plan: p, state: model.State{}, latest: -1, probes: 100}
+	w := replayer{ops: ops, plan: p, state: model.State{}, latest: -1, probes: 100}
 	require.False(t, w.run())
 	require.Equal(t, -1, w.probes, "it stops when the probes are used up")
 }
 
-// One of two deletes at one revision made it, and the other found nothing: only one of them says which, and not the one that began first.
+// One of two deletes at one revision made it, and the other found nothing: only one of them says
+// which, and not the one that began first.
 func TestADeleteThatSaysMoreGoesFirst(t *testing.T) {
 	h, err := history.Read(strings.NewReader(`{"format":"lockstep-history","version":1,"unit":"ns","revisions":"contract"}
 {"event":"invoke","id":1,"at":1,"client":1,"kind":"put","key":"k","value":"v"}

@@ -8,20 +8,23 @@ import (
 	"github.com/lockstepdb/lockstep/linearizability/history"
 )
 
-// absences are the clusters in which the key is absent: the initial one, perhaps, and one of each delete. Their values can't
-// be told apart, so a result that says "absent" tells its cluster only when there is but one that it can be.
+// absences indexes the clusters in which the key is absent ("sources"): one for each delete, and
+// the initial cluster if the key starts absent. They all have the same value, so a result that
+// reports "absent" identifies its cluster only if a single source is early enough.
 type absences struct {
 	sources []int32 // clusters, by the invocation of their writers
-	invoked []int64 // when, in the same order
-	// revised are the sources whose revision is known, by revision; revisions are those.
-	revised   []int32
-	revisions []uint64
+	invoked []int64 // the invocation times of sources
+	// byRevision holds the sources whose revision is known, sorted by it, and revisions holds those
+	// revisions.
+	byRevision []int32
+	revisions  []uint64
 }
 
 func (a *absences) add(c int32) { a.sources = append(a.sources, c) }
 
-// sort takes in the initial cluster and orders the sources.
-func (a *absences) sort(k *key) {
+// sortSources adds the initial cluster if the key starts absent, and sorts the sources by
+// invocation.
+func (a *absences) sortSources(k *key) {
 	if k.clusters[initial].absent {
 		a.sources = append(a.sources, initial)
 	}
@@ -39,31 +42,32 @@ func (a *absences) sort(k *key) {
 	}
 }
 
-// before counts the sources that an operation which returned at ret may have seen.
-func (a *absences) before(ret int64) int {
+// countBefore returns how many sources an operation that returned at ret may have observed.
+func (a *absences) countBefore(ret int64) int {
 	return sort.Search(len(a.invoked), func(i int) bool { return a.invoked[i] > ret })
 }
 
 // lookBackMax bounds how many sources are considered for a guess, so that guessing stays linear.
 const lookBackMax = 32
 
-// likely picks one of the sources that an operation may have seen: if by revision the newest that it tells, else the last
-// asked for. A conditional write that succeeded has an absence to itself, so that it passes over those that are taken, and
-// deletes of unknown outcome come last.
-func (a *absences) likely(k *key, i int32, by preference) int32 {
+// guessSource picks the source that operation i most likely observed. With byRevision that is the
+// newest source up to the operation's revision; otherwise it is the source that was invoked last.
+// Only one successful conditional write can follow a source, so such a write skips sources that are
+// taken, and uses a delete of unknown outcome as a last resort.
+func (a *absences) guessSource(k *key, i int32, by preference) int32 {
 	if by == byRevision {
-		if c := a.newest(k, i); c != none {
+		if c := a.newestSource(k, i); c != none {
 			return c
 		}
 	}
-	from := a.before(k.entries[i].ret) - 1
-	if k.entries[i].makes == none {
+	from := a.countBefore(k.entries[i].ret) - 1
+	if k.entries[i].writes == none {
 		return a.sources[from]
 	}
 	doubtful := a.sources[from]
 	for at := from; at >= 0 && at > from-lookBackMax; at-- {
 		c := a.sources[at]
-		if k.clusters[c].after != none {
+		if k.clusters[c].next != none {
 			continue
 		}
 		if writer := k.clusters[c].writer; writer == none || !k.entries[writer].unknown {
@@ -74,21 +78,22 @@ func (a *absences) likely(k *key, i int32, by preference) int32 {
 	return doubtful
 }
 
-// newest returns the source of the newest revision that an operation may have seen, or none if it tells no revision.
-func (a *absences) newest(k *key, i int32) int32 {
+// newestSource returns the source with the highest revision that operation i may have observed, or
+// none if revisions do not identify one.
+func (a *absences) newestSource(k *key, i int32) int32 {
 	o := &k.ops[i]
 	seen := o.Revision
-	if k.entries[i].makes != none && o.Wrote != 0 {
+	if k.entries[i].writes != none && o.Wrote != 0 {
 		seen = o.Wrote - 1
 	}
 	if seen == 0 {
 		return none
 	}
-	if a.revised == nil {
+	if a.byRevision == nil {
 		a.indexRevisions(k)
 	}
 	if n := sort.Search(len(a.revisions), func(i int) bool { return a.revisions[i] > seen }); n > 0 {
-		return a.revised[n-1]
+		return a.byRevision[n-1]
 	}
 	return none
 }
@@ -102,11 +107,11 @@ func (a *absences) indexRevisions(k *key) {
 	}
 	for _, c := range a.sources {
 		if c == initial || wrote(c) != 0 && k.ops[k.clusters[c].writer].Outcome == history.Done {
-			a.revised = append(a.revised, c)
+			a.byRevision = append(a.byRevision, c)
 		}
 	}
-	slices.SortStableFunc(a.revised, func(x, y int32) int { return cmp.Compare(wrote(x), wrote(y)) })
-	for _, c := range a.revised {
+	slices.SortStableFunc(a.byRevision, func(x, y int32) int { return cmp.Compare(wrote(x), wrote(y)) })
+	for _, c := range a.byRevision {
 		a.revisions = append(a.revisions, wrote(c))
 	}
 }

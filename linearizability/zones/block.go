@@ -5,15 +5,16 @@ import (
 	"slices"
 )
 
-// block is a chain of clusters that must follow each other directly, from its first cluster to its last. Its zone runs from
-// its smallest return f to its largest invocation s.
+// block is a chain of clusters that must follow each other directly, from first to last. Its zone
+// runs from its earliest return f to its latest invocation s.
 type block struct {
 	f, s        int64
 	first, last int32
 }
 
-// chain forms the blocks. It returns a conflict if a chain contradicts itself.
-func (k *key) chain() []int32 {
+// buildBlocks chains the clusters into blocks. It returns a conflict if a chain violates real-time
+// order or is a cycle.
+func (k *key) buildBlocks() []int32 {
 	k.blocks = append(k.blocks[:0], block{})
 	counted, chained := 0, 0
 	for c := range k.clusters {
@@ -21,10 +22,10 @@ func (k *key) chain() []int32 {
 			continue
 		}
 		counted++
-		if k.clusters[c].before != none {
+		if k.clusters[c].prev != none {
 			continue
 		}
-		b, length, conflict := k.follow(int32(c))
+		b, length, conflict := k.buildBlock(int32(c))
 		if conflict != nil {
 			return conflict
 		}
@@ -36,18 +37,18 @@ func (k *key) chain() []int32 {
 		}
 	}
 	if chained < counted {
-		return k.circle()
+		return k.cycleConflict()
 	}
 	return nil
 }
 
-// follow forms the block that begins with a cluster, and counts its clusters.
-func (k *key) follow(first int32) (b block, length int, conflict []int32) {
+// buildBlock builds the block that begins with the cluster first, and counts its clusters.
+func (k *key) buildBlock(first int32) (b block, length int, conflict []int32) {
 	b = block{f: latest, s: earliest, first: first}
-	for c := first; c != none; c = k.clusters[c].after {
+	for c := first; c != none; c = k.clusters[c].next {
 		this := &k.clusters[c]
 		if this.f < b.s {
-			return b, 0, k.backwards(first)
+			return b, 0, k.chainConflict(first)
 		}
 		b.f, b.s, b.last = min(b.f, this.f), max(b.s, this.s), c
 		length++
@@ -55,11 +56,12 @@ func (k *key) follow(first int32) (b block, length int, conflict []int32) {
 	return b, length, nil
 }
 
-// circle returns a chain without a beginning: writes of which each found the value of the one before.
-func (k *key) circle() []int32 {
+// cycleConflict returns a cycle of conditional writes, each of which found the value of the
+// previous one.
+func (k *key) cycleConflict() []int32 {
 	reached := make([]bool, len(k.clusters))
 	for _, b := range k.blocks {
-		for c := b.first; c != none; c = k.clusters[c].after {
+		for c := b.first; c != none; c = k.clusters[c].next {
 			reached[c] = true
 		}
 	}
@@ -67,30 +69,32 @@ func (k *key) circle() []int32 {
 	for reached[at] || k.clusters[at].first == none {
 		at++
 	}
-	conflict := k.path(k.clusters[at].writer)
-	for c := k.clusters[at].after; c != at; c = k.clusters[c].after {
+	conflict := k.observerChain(k.clusters[at].writer)
+	for c := k.clusters[at].next; c != at; c = k.clusters[c].next {
 		conflict = append(conflict, k.clusters[c].writer)
 	}
 	return conflict
 }
 
-// cross looks for two blocks that each must precede the other, and sorts the blocks by f. The initial block precedes all.
+// findBlockConflict sorts the blocks by f and looks for two that must each precede the other. The
+// initial block precedes all others.
 //
-// Going by f, it is enough to compare each block with the one of largest s before it: if an earlier block A conflicts with
-// B, and M is the one with the largest s, then either M is A or A and M conflict, and were found.
-func (k *key) cross() []int32 {
+// In the order of f it is enough to compare each block B with the earlier block M of largest s.
+// Suppose that some earlier block A conflicts with B. Then either M is A, or A and M conflict, and
+// that was found before.
+func (k *key) findBlockConflict() []int32 {
 	others := k.blocks[1:]
 	slices.SortFunc(others, func(x, y block) int { return cmp.Or(cmp.Compare(x.f, y.f), cmp.Compare(x.first, y.first)) })
 	if len(others) == 0 {
 		return nil
 	}
 	if others[0].f < k.blocks[0].s {
-		return k.against(k.blocks[0], others[0])
+		return k.blockConflict(k.blocks[0], others[0])
 	}
 	most := others[0]
 	for _, b := range others[1:] {
 		if b.f < most.s && most.f < b.s {
-			return k.against(most, b)
+			return k.blockConflict(most, b)
 		}
 		if b.s > most.s {
 			most = b

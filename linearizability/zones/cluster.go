@@ -1,28 +1,29 @@
 package zones
 
-// cluster is a write with the operations that read it.
+// cluster is a write together with the operations that observed its value.
 type cluster struct {
 	writer int32 // the operation; none for the initial value
-	// before and after are the clusters that a conditional write chains to this one, or none.
-	before, after int32
-	// because is the operation that observed the value of a writer of unknown outcome and so made it count.
-	because int32
-	// f is the smallest return and s the largest invocation in the cluster, first and last are the operations they are of;
-	// none as long as the cluster has no operation that counts.
+	// prev and next are the neighbouring clusters in a chain of conditional writes, or none.
+	prev, next int32
+	// observer is set if the writer's outcome is unknown: it is the operation that observed the
+	// value, and so caused the writer to be included.
+	observer int32
+	// f is the earliest return and s the latest invocation in the cluster. first and last are the
+	// operations with these times, or none while no operation of the cluster is included.
 	f, s        int64
 	first, last int32
 
-	absent bool // the key is absent in it
-	needs  bool // the writer must find the key present
-	twice  bool // another write attempts the same value
+	absent       bool // the key is absent in this cluster
+	needsPresent bool // the writer must find the key present
+	duplicate    bool // another write attempts the same value
 }
 
 func newCluster(writer int32, absent bool) cluster {
-	return cluster{writer: writer, before: none, after: none, because: none, f: latest, s: earliest, first: none, last: none, absent: absent}
+	return cluster{writer: writer, prev: none, next: none, observer: none, f: latest, s: earliest, first: none, last: none, absent: absent}
 }
 
-// stretch takes an operation into the cluster.
-func (c *cluster) stretch(i int32, e *entry) {
+// extendZone adds operation i to the cluster's zone.
+func (c *cluster) extendZone(i int32, e *entry) {
 	if c.first == none || e.ret < c.f {
 		c.f, c.first = e.ret, i
 	}
@@ -31,16 +32,16 @@ func (c *cluster) stretch(i int32, e *entry) {
 	}
 }
 
-// settle puts the operations that count into their clusters, the clusters into blocks, and looks for blocks that each must
-// precede the other. It returns a conflict, or nil if there is none. What can't be told it leaves out: what remains demands
-// less, so that a conflict is one all the same.
-func (k *key) settle() []int32 {
+// findConflict adds the included operations to their clusters, chains the clusters into blocks, and
+// looks for two blocks that must each precede the other. It returns a conflict, or nil. Ambiguous
+// observations are left out. That only removes constraints, so any conflict is real.
+func (k *key) findConflict() []int32 {
 	if k.contradiction != nil {
 		return k.contradiction
 	}
 	for i := range k.entries {
 		if e := &k.entries[i]; !e.unknown {
-			if conflict := k.admit(int32(i), e); conflict != nil {
+			if conflict := k.include(int32(i), e); conflict != nil {
 				return conflict
 			}
 		}
@@ -48,72 +49,75 @@ func (k *key) settle() []int32 {
 	for len(k.queue) > 0 {
 		i := k.queue[len(k.queue)-1]
 		k.queue = k.queue[:len(k.queue)-1]
-		if conflict := k.admit(i, &k.entries[i]); conflict != nil {
+		if conflict := k.include(i, &k.entries[i]); conflict != nil {
 			return conflict
 		}
 	}
-	if conflict := k.chain(); conflict != nil {
+	if conflict := k.buildBlocks(); conflict != nil {
 		return conflict
 	}
-	return k.cross()
+	return k.findBlockConflict()
 }
 
-// admit counts an operation, and the writer that it observed.
-func (k *key) admit(i int32, e *entry) []int32 {
-	if e.makes != none {
-		k.clusters[e.makes].stretch(i, e)
-		k.needy = k.needy || k.clusters[e.makes].needs
+// include adds operation i to the check, and with it the write that i observed. It returns a
+// conflict, or nil.
+func (k *key) include(i int32, e *entry) []int32 {
+	if e.writes != none {
+		k.clusters[e.writes].extendZone(i, e)
+		k.needsSchedule = k.needsSchedule || k.clusters[e.writes].needsPresent
 	}
-	switch e.sees {
+	switch e.reads {
 	case none:
 		return nil
 	case impossible:
-		return k.path(i)
+		return k.observerChain(i)
 	case guessed:
 		k.guessed = true
 		return nil
-	case twice, unrevised, untold:
-		k.unplaced = whyUnplaced[e.sees]
+	case duplicateValue, unknownRevision, unreported:
+		k.unsupported = whyUnsupported[e.reads]
 		return nil
 	}
 	return k.observe(i, e)
 }
 
-// observe takes in that an operation saw a cluster.
+// observe records that operation i observed the cluster e.reads. It returns a conflict, or nil.
 func (k *key) observe(i int32, e *entry) []int32 {
-	c := &k.clusters[e.sees]
-	if c.writer != none && c.because == none && k.entries[c.writer].unknown {
-		c.because = i
+	c := &k.clusters[e.reads]
+	if c.writer != none && c.observer == none && k.entries[c.writer].unknown {
+		c.observer = i
 		k.queue = append(k.queue, c.writer)
 	}
-	if e.makes != none {
-		return k.link(e.sees, e.makes)
+	if e.writes != none {
+		return k.link(e.reads, e.writes)
 	}
-	c.stretch(i, e)
+	c.extendZone(i, e)
 	if c.writer != none && e.ret < k.entries[c.writer].invoke {
 		return []int32{i, c.writer}
 	}
 	return nil
 }
 
-// link chains a conditional write's cluster behind the one that it found.
+// link chains the cluster of a conditional write after the cluster whose value the write found. It
+// returns a conflict if another write follows that cluster already.
 func (k *key) link(before, after int32) []int32 {
-	if rival := k.clusters[before].after; rival != none {
-		conflict := append(k.path(k.clusters[rival].writer), k.path(k.clusters[after].writer)...)
+	if rival := k.clusters[before].next; rival != none {
+		conflict := append(k.observerChain(k.clusters[rival].writer), k.observerChain(k.clusters[after].writer)...)
 		if writer := k.clusters[before].writer; writer != none {
 			conflict = append(conflict, writer)
 		}
 		return conflict
 	}
-	k.clusters[before].after, k.clusters[after].before = after, before
+	k.clusters[before].next, k.clusters[after].prev = after, before
 	return nil
 }
 
-// path returns an operation and, if its outcome is unknown, the observations because of which it counts.
-func (k *key) path(i int32) []int32 {
+// observerChain returns operation i and, if its outcome is unknown, the chain of observers that
+// caused it to be included.
+func (k *key) observerChain(i int32) []int32 {
 	path := []int32{i}
 	for k.entries[i].unknown {
-		i = k.clusters[k.entries[i].makes].because
+		i = k.clusters[k.entries[i].writes].observer
 		path = append(path, i)
 	}
 	return path

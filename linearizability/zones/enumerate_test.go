@@ -11,19 +11,21 @@ import (
 
 // The enumeration is complete for its alphabet, up to renaming:
 //
-// A verdict depends on the times only through the relation "a returned before b was invoked", which is an interval order. Each
-// interval order of n operations has exactly one representation by closed intervals [l, r] of integers 0 <= l <= r < m in which
-// every integer below m is somebody's l and somebody's r (Greenough 1976; Fishburn 1985). orders lists these: all
-// multisets of n such intervals, for every m up to n. Their number is known (Bousquet-Mélou and others 2010): 1, 2, 5, 15, 53,
-// which the test verifies. In this form the intervals touch wherever they can, so ties are part of it. Each history is also
-// checked in the form in which no two times are equal.
+// A verdict depends on the times only through the relation "a returned before b was invoked", which
+// is an interval order. Each interval order of n operations has exactly one representation by
+// closed intervals [l, r] of integers 0 <= l <= r < m in which every integer below m is somebody's
+// l and somebody's r (Greenough 1976; Fishburn 1985). orders lists these: all multisets of n such
+// intervals, for every m up to n. Their number is known (Bousquet-Mélou and others 2010): 1, 2, 5,
+// 15, 53, which the test verifies. In this form the intervals touch wherever they can, so ties are
+// part of it. Each history is also checked in the form in which no two times are equal.
 //
-// An operation of unknown outcome precedes nothing, so that it is one with r = m-1; its return is then Forever.
+// An operation of unknown outcome precedes nothing, so that it is one with r = m-1; its return is
+// then Forever.
 //
-// Values only matter by who wrote them. Operation i writes value i, so that distinct values are the premise, and a result or
-// condition refers to the initial value, to a writer or to nobody. Operations with equal intervals are exchangeable, so
-// that it is enough to have their kinds in ascending order. Clients do not matter, so that histories of any number of them
-// are covered.
+// Values only matter by who wrote them. Operation i writes value i, so that distinct values are the
+// premise, and a result or condition refers to the initial value, to a writer or to nobody.
+// Operations with equal intervals are exchangeable, so that it is enough to have their kinds in
+// ascending order. Clients do not matter, so that histories of any number of them are covered.
 
 // interval is an operation's time in the canonical form.
 type interval struct{ l, r int }
@@ -69,7 +71,8 @@ type deed struct {
 	name   string
 	puts   bool // it writes a value
 	refers bool // it has a value to refer to
-	// make fills in the operation; ref is the value that it refers to and revision the one that this was written at.
+	// make fills in the operation; ref is the value that it refers to and revision the one that
+	// this was written at.
 	make func(o *history.Operation, ref history.Value, revision uint64)
 }
 
@@ -321,8 +324,9 @@ func TestOrdersAreTheKnownNumber(t *testing.T) {
 	}
 }
 
-// TestAllSmallHistories compares every small history with the oracle. LOCKSTEP_CHECK_OPERATIONS sets the largest number of
-// operations with the basic alphabet; those with deletes have one less, those with everything two less.
+// TestAllSmallHistories compares every small history with the oracle. LOCKSTEP_CHECK_OPERATIONS
+// sets the largest number of operations with the basic alphabet; those with deletes have one less,
+// those with everything two less.
 func TestAllSmallHistories(t *testing.T) {
 	size := 4
 	if testing.Short() || slowdown > 1 {

@@ -8,13 +8,15 @@ import (
 	"github.com/lockstepdb/lockstep/linearizability/model"
 )
 
-// fuzzBytes is how many bytes make an operation, and fuzzOperationsMax how many operations are decoded.
+// fuzzBytes is how many bytes make an operation, and fuzzOperationsMax how many operations are
+// decoded.
 const (
 	fuzzBytes         = 6
 	fuzzOperationsMax = 9
 )
 
-// decode makes a history of any bytes. Everything that the model takes can arise, also what no store would return.
+// decode makes a history of any bytes. Everything that the model takes can arise, also what no
+// store would return.
 func decode(b []byte) (model.Key, []model.Op) {
 	var spec model.Key
 	if len(b) > 0 {
@@ -65,10 +67,12 @@ func decodeOperation(i int, b []byte) model.Op {
 }
 
 func FuzzCheck(f *testing.F) {
-	f.Add([]byte{0, 1, 0, 0, 0, 1, 0, 0, 0, 0, 2, 1, 0})                     // put 0, get 0
-	f.Add([]byte{0, 1, 0, 0, 0, 1, 0, 1, 0, 0, 2, 1, 0, 0, 0, 0, 4, 1, 0})   // stale read
-	f.Add([]byte{2, 1, 3, 0, 0, 1, 0, 1, 3, 0, 2, 1, 0})                     // two compare-and-sets of the initial value
-	f.Add([]byte{0, 1, 0, 0, 0, 1, 0, 3 + 32, 0, 0, 2, 1, 0, 0, 0, 0, 4, 1}) // a deleted value comes back
+	f.Add([]byte{0, 1, 0, 0, 0, 1, 0, 0, 0, 0, 2, 1, 0})                   // put 0, get 0
+	f.Add([]byte{0, 1, 0, 0, 0, 1, 0, 1, 0, 0, 2, 1, 0, 0, 0, 0, 4, 1, 0}) // stale read
+	// two compare-and-sets of the initial value
+	f.Add([]byte{2, 1, 3, 0, 0, 1, 0, 1, 3, 0, 2, 1, 0})
+	// a deleted value comes back
+	f.Add([]byte{0, 1, 0, 0, 0, 1, 0, 3 + 32, 0, 0, 2, 1, 0, 0, 0, 0, 4, 1})
 	f.Fuzz(func(t *testing.T, b []byte) {
 		spec, ops := decode(b)
 		(&oracle{}).mustJudge(t, spec, ops)

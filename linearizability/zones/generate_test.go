@@ -21,7 +21,8 @@ type mix struct {
 	spread       int // how many operations an operation overlaps in each direction, at most
 }
 
-// register is a register whose operations take effect one after the other: what it makes is linearizable.
+// register is a register whose operations take effect one after the other: what it makes is
+// linearizable.
 type register struct {
 	mix      mix
 	random   *rand.Rand
@@ -198,8 +199,9 @@ func damage(random *rand.Rand, operations []history.Operation) (twice bool) {
 	return twice
 }
 
-// prepare returns a history's only key. guessed says that a revision was guessed, so that a rejection proves nothing of the
-// history; of the operations as they were prepared it is one all the same.
+// prepare returns a history's only key. guessed says that a revision was guessed, so that a
+// rejection proves nothing of the history; of the operations as they were prepared it is one all
+// the same.
 func prepare(h *history.History) (spec model.Key, ops []model.Op, guessed bool, err error) {
 	h.Sort()
 	all := make([]int32, len(h.Operations))

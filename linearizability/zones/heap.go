@@ -1,6 +1,6 @@
 package zones
 
-// heap is a binary heap of blocks: the one of smallest rank comes first, of equal ranks the smaller.
+// heap is a binary min-heap of block indices, ordered by rank and then by index.
 type heap []int32
 
 func less(x, y int32, ranks []uint64) bool {

@@ -9,78 +9,85 @@ import (
 	"github.com/lockstepdb/lockstep/linearizability/model"
 )
 
-// The reasons for which a key is none for this tier.
+// The reasons why this tier does not apply to a key.
 const (
 	whyTransaction = "a transaction spans several keys"
 	whyAppend      = "appends write values that depend on the order"
 	whyMalformed   = "an operation's times, value or outcome are not well formed"
-	whyTwice       = "a value that was observed was attempted twice"
+	whyDuplicate   = "a value that was observed was attempted twice"
 	whyRevision    = "a condition asks for a revision that no single known write has"
-	whyUntold      = "a failed condition does not report the value"
+	whyUnreported  = "a failed condition does not report the value"
 	whyGuess       = "several deletes could have made an absence that was observed"
 	whyReplay      = "the order found does not fit the revisions or the deletes"
 )
 
-// What entry.sees holds if it is no cluster.
+// The values of entry.reads that are not clusters.
 const (
-	none       int32 = -1 - iota
-	impossible       // no state of the key fits
-	guessed          // one of several clusters: it is in key.guesses
-	twice            // a value that was attempted twice
-	unrevised        // the write of a revision that no single known write has
-	untold           // something that the result does not tell
+	none            int32 = -1 - iota
+	impossible            // no state of the key is consistent with the result
+	guessed               // one of several clusters: see key.guesses
+	duplicateValue        // a value that several writes attempted
+	unknownRevision       // a revision that no single known write has
+	unreported            // the result does not report what it found
 )
 
-// whyUnplaced says why an operation that sees such a thing can't be put into an order.
-var whyUnplaced = map[int32]string{twice: whyTwice, unrevised: whyRevision, untold: whyUntold}
+// whyUnsupported maps the values of entry.reads that prevent ordering an operation to Result.Why.
+var whyUnsupported = map[int32]string{duplicateValue: whyDuplicate, unknownRevision: whyRevision, unreported: whyUnreported}
 
 // initial is the cluster of the initial value. Its writer is imaginary and precedes everything.
 const initial int32 = 0
 
-// entry is an operation, as far as this tier needs it.
+// entry is what this tier needs to know about an operation.
 type entry struct {
 	invoke, ret int64
-	// sees is the cluster whose value the operation found, or one of the constants above.
-	sees int32
-	// makes is the cluster that the operation writes, or none if it is a read.
-	makes int32
-	// unknown operations count only when their value was observed.
+	// reads is the cluster whose value the operation observed, or one of the constants above.
+	reads int32
+	// writes is the cluster that the operation creates, or none if it writes nothing.
+	writes int32
+	// unknown marks an unknown outcome. Such an operation is included only if its value was
+	// observed.
 	unknown bool
-	// dropped operations constrain nothing.
+	// dropped marks an operation of unknown outcome that can have no effect.
 	dropped bool
 }
 
-// key is one key being decided.
+// key holds the state of the check of one key.
 type key struct {
 	spec     model.Key
 	ops      []model.Op
 	entries  []entry
 	clusters []cluster
-	blocks   []block // the initial cluster's first, then by f
+	blocks   []block // the initial block, then the others by f
 
-	byValue    map[string]int32 // the cluster of a present value; the first if there are two
-	byRevision map[uint64]int32 // the cluster of a put by its revision, none if there are two; nil until needed
+	byValue map[string]int32 // the cluster of each value; the first if there are several
+	// byRevision maps the revision of a put to its cluster, or to none if two puts have that
+	// revision. It is built on first use.
+	byRevision map[uint64]int32
 	absences   absences
 
-	queue []int32 // writers of unknown outcome that were observed, still to be admitted
+	queue []int32 // observed writes of unknown outcome that are not yet included
 
-	// contradiction is a conflict that was found on reading.
+	// contradiction is a conflict that newKey already found.
 	contradiction []int32
-	// guesses are the observations that could not be told, with a likely cluster, or none for one of the absences.
+	// guesses are the ambiguous observations, each with a likely cluster, or with none if it
+	// observed an absence.
 	guesses []observation
-	// guessed says that settle left out what an operation that counts observed.
+	// guessed is true if findConflict left out the ambiguous observation of an included operation.
 	guessed bool
-	// needy says that an operation that counts must find the key present.
-	needy bool
-	// unplaced says why settle left out an operation that counts altogether, so that the key can't be accepted.
-	unplaced string
+	// needsSchedule is true if an included write must find the key present: see "Presence" in the
+	// package comment.
+	needsSchedule bool
+	// unsupported is the reason why findConflict ignored what an included operation observed. If it
+	// is set, the key can be rejected but not accepted.
+	unsupported string
 }
 
-// observation is an operation with the cluster that it may have seen.
+// observation is an operation and the cluster that it may have observed.
 type observation struct{ op, cluster int32 }
 
-// read makes out who wrote what and who saw what. It returns the reason if the key is none for this tier.
-func read(spec model.Key, ops []model.Op) (*key, string) {
+// newKey determines which cluster each operation writes and which it reads. If this tier does not
+// apply, it returns the reason instead.
+func newKey(spec model.Key, ops []model.Op) (*key, string) {
 	k := &key{spec: spec, ops: ops, entries: make([]entry, len(ops)), byValue: make(map[string]int32, len(ops)/2)}
 	k.clusters = make([]cluster, 1, len(ops)/2+1)
 	k.clusters[initial] = newCluster(none, !spec.Initial.Present)
@@ -88,22 +95,23 @@ func read(spec model.Key, ops []model.Op) (*key, string) {
 		k.byValue[spec.Initial.Data] = initial
 	}
 	for i := range ops {
-		if why := k.enter(int32(i)); why != "" {
+		if why := k.addOperation(int32(i)); why != "" {
 			return nil, why
 		}
 	}
-	k.absences.sort(k)
+	k.absences.sortSources(k)
 	for i := range ops {
-		k.look(int32(i))
+		k.resolveRead(int32(i))
 	}
 	return k, ""
 }
 
-// enter takes in an operation's times and what it writes.
-func (k *key) enter(i int32) string {
+// addOperation records the times of operation i and creates the cluster that it writes. It returns
+// the reason if this tier does not apply.
+func (k *key) addOperation(i int32) string {
 	o, e := &k.ops[i], &k.entries[i]
-	*e = entry{invoke: o.Invoke, ret: o.Return, sees: none, makes: none, unknown: o.Outcome == history.Unknown}
-	if why := unfit(o); why != "" {
+	*e = entry{invoke: o.Invoke, ret: o.Return, reads: none, writes: none, unknown: o.Outcome == history.Unknown}
+	if why := whyNotApplicable(o); why != "" {
 		return why
 	}
 	if o.Outcome == history.ConditionFailed || o.Kind == history.Get {
@@ -111,26 +119,27 @@ func (k *key) enter(i int32) string {
 		return ""
 	}
 	if o.Kind == history.Put {
-		e.makes = k.add(i, false)
+		e.writes = k.addCluster(i, false)
 		if first, ok := k.byValue[o.Value.Data]; ok {
-			k.clusters[first].twice = true
+			k.clusters[first].duplicate = true
 		} else {
-			k.byValue[o.Value.Data] = e.makes
+			k.byValue[o.Value.Data] = e.writes
 		}
 		return ""
 	}
-	// A delete that found nothing reads an absence, and an unknown one that could only find nothing has no effect.
-	if wantOf(o).kind == wantAbsent {
+	// A delete that found nothing is a read of an absence. If a delete of unknown outcome requires
+	// an absent key, it has no effect either way.
+	if preconditionOf(o).kind == wantAbsent {
 		e.dropped = e.unknown
 		return ""
 	}
-	e.makes = k.add(i, true)
-	k.absences.add(e.makes)
+	e.writes = k.addCluster(i, true)
+	k.absences.add(e.writes)
 	return ""
 }
 
-// unfit says why an operation keeps a key from this tier.
-func unfit(o *model.Op) string {
+// whyNotApplicable returns the reason why this tier can't handle an operation, or "".
+func whyNotApplicable(o *model.Op) string {
 	reads := o.Kind == history.Get || o.Outcome == history.ConditionFailed
 	switch {
 	case o.Kind == history.Transact:
@@ -147,85 +156,86 @@ func unfit(o *model.Op) string {
 	return ""
 }
 
-// add makes a cluster.
-func (k *key) add(writer int32, absent bool) int32 {
+// addCluster adds a cluster and returns its index.
+func (k *key) addCluster(writer int32, absent bool) int32 {
 	k.clusters = append(k.clusters, newCluster(writer, absent))
 	return int32(len(k.clusters) - 1)
 }
 
-// look finds out which cluster an operation saw.
-func (k *key) look(i int32) {
+// resolveRead determines which cluster operation i observed.
+func (k *key) resolveRead(i int32) {
 	e := &k.entries[i]
 	if e.dropped {
 		return
 	}
-	switch w := wantOf(&k.ops[i]); w.kind {
+	switch w := preconditionOf(&k.ops[i]); w.kind {
 	case wantNever:
-		e.sees = impossible
+		e.reads = impossible
 	case wantValue:
-		k.lookValue(i, w.value)
+		k.resolveValue(i, w.value)
 	case wantAbsent:
-		k.lookAbsent(i)
+		k.resolveAbsent(i)
 	case wantPresent:
-		// Vacuous if the key never is absent.
+		// The requirement is trivially met if the key is never absent.
 		if len(k.absences.sources) > 0 {
-			k.clusters[e.makes].needs = true
+			k.clusters[e.writes].needsPresent = true
 		}
 	case wantRevision:
-		if e.sees = k.written(w.revision); e.sees == none {
-			e.sees = unrevised
+		if e.reads = k.clusterOfRevision(w.revision); e.reads == none {
+			e.reads = unknownRevision
 		}
 	case wantHinted:
-		e.sees = untold
-		if c := k.written(w.revision); c != none {
-			k.suppose(i, c)
+		e.reads = unreported
+		if c := k.clusterOfRevision(w.revision); c != none {
+			k.addGuess(i, c)
 		}
-	case wantUntold:
-		e.sees = untold
+	case wantUnreported:
+		e.reads = unreported
 	}
 }
 
-// lookValue finds the cluster of a value.
-func (k *key) lookValue(i int32, value string) {
+// resolveValue is resolveRead for an operation that observed a value.
+func (k *key) resolveValue(i int32, value string) {
 	e, o := &k.entries[i], &k.ops[i]
 	c, ok := k.byValue[value]
 	switch {
 	case !ok:
-		e.sees = impossible
+		e.reads = impossible
 		return
-	case k.clusters[c].twice:
-		e.sees = twice
+	case k.clusters[c].duplicate:
+		e.reads = duplicateValue
 		return
 	}
-	e.sees = c
-	// A condition on a revision failed although the value that it met was written at that revision.
+	e.reads = c
+	// It is a contradiction if a condition on a revision failed although the observed value was
+	// written at exactly that revision.
 	if writer := k.clusters[c].writer; writer >= 0 && o.Outcome == history.ConditionFailed && k.contradiction == nil &&
 		o.Condition.Kind == history.RevisionEquals && o.Condition.Revision != 0 && o.Condition.Revision == k.ops[writer].Wrote {
 		k.contradiction = []int32{i, writer}
 	}
 }
 
-// suppose keeps a cluster that an operation is likely to have seen.
-func (k *key) suppose(i, c int32) {
-	k.entries[i].sees = guessed
+// addGuess marks the observation of operation i as ambiguous, with c as its likely cluster.
+func (k *key) addGuess(i, c int32) {
+	k.entries[i].reads = guessed
 	k.guesses = append(k.guesses, observation{i, c})
 }
 
-// lookAbsent finds the absence that an operation saw: the only one, or a likely one.
-func (k *key) lookAbsent(i int32) {
+// resolveAbsent is resolveRead for an operation that found the key absent.
+func (k *key) resolveAbsent(i int32) {
 	e := &k.entries[i]
-	switch sources := k.absences.before(e.ret); {
+	switch sources := k.absences.countBefore(e.ret); {
 	case sources == 0:
-		e.sees = impossible
+		e.reads = impossible
 	case sources == 1:
-		e.sees = k.absences.sources[0]
+		e.reads = k.absences.sources[0]
 	default:
-		k.suppose(i, none)
+		k.addGuess(i, none)
 	}
 }
 
-// written returns the cluster of the put with this revision, or none if it is not known.
-func (k *key) written(revision uint64) int32 {
+// clusterOfRevision returns the cluster of the put with this revision, or none if it is not known.
+func (k *key) clusterOfRevision(revision uint64) int32 {
 	if k.byRevision == nil {
 		k.indexRevisions()
 	}
@@ -238,7 +248,7 @@ func (k *key) written(revision uint64) int32 {
 func (k *key) indexRevisions() {
 	k.byRevision = map[uint64]int32{}
 	for i := range k.ops {
-		o, c := &k.ops[i], k.entries[i].makes
+		o, c := &k.ops[i], k.entries[i].writes
 		if o.Kind != history.Put || c == none || o.Wrote == 0 {
 			continue
 		}
@@ -249,13 +259,14 @@ func (k *key) indexRevisions() {
 	}
 }
 
-// guess takes likely clusters for the ones that could not be told, and forgets what was settled without them. The latest
-// come first, so that each finds the absences after it taken.
-func (k *key) guess(by preference) {
+// applyGuesses resets the clusters and assigns each ambiguous observation to its likely cluster. It
+// visits the observations from the latest return backwards, so that later writes have already taken
+// the later absences.
+func (k *key) applyGuesses(by preference) {
 	for i := range k.clusters {
 		c := &k.clusters[i]
 		fresh := newCluster(c.writer, c.absent)
-		fresh.twice, fresh.needs = c.twice, c.needs
+		fresh.duplicate, fresh.needsPresent = c.duplicate, c.needsPresent
 		*c = fresh
 	}
 	slices.SortStableFunc(k.guesses, func(x, y observation) int {
@@ -264,15 +275,16 @@ func (k *key) guess(by preference) {
 	for _, g := range k.guesses {
 		e, c := &k.entries[g.op], g.cluster
 		if c == none {
-			c = k.absences.likely(k, g.op, by)
+			c = k.absences.guessSource(k, g.op, by)
 		}
-		e.sees = c
-		if e.makes != none {
-			k.clusters[c].after = e.makes
+		e.reads = c
+		if e.writes != none {
+			k.clusters[c].next = e.writes
 		}
 	}
 	for _, g := range k.guesses {
-		k.clusters[k.entries[g.op].sees].after = none // only a mark so far
+		// was set above only to mark the cluster as taken
+		k.clusters[k.entries[g.op].reads].next = none
 	}
 }
 

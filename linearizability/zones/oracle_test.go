@@ -11,13 +11,15 @@ import (
 	"github.com/lockstepdb/lockstep/linearizability/model"
 )
 
-// oracle is the dumb second implementation: it tries all orders by the model. It knows nothing of values, clusters or zones.
+// oracle is the dumb second implementation: it tries all orders by the model. It knows nothing of
+// values, clusters or zones.
 type oracle struct {
 	spec     model.Key
 	ops      []model.Op
 	definite uint32
-	before   [32]uint32 // what must have been placed before an operation: all that returned before it was invoked
-	tried    map[searched]struct{}
+	// what must have been placed before an operation: all that returned before it was invoked
+	before [32]uint32
+	tried  map[searched]struct{}
 }
 
 // searched is where a search has been.
@@ -26,7 +28,8 @@ type searched struct {
 	state  model.State
 }
 
-// linearizable says whether some order of all operations, except for any of unknown outcome, fits the model.
+// linearizable says whether some order of all operations, except for any of unknown outcome, fits
+// the model.
 func (o *oracle) linearizable(spec model.Key, ops []model.Op) bool {
 	o.spec, o.ops, o.definite = spec, ops, 0
 	for i := range ops {
@@ -70,8 +73,8 @@ func (o *oracle) from(placed uint32, state model.State) bool {
 	return false
 }
 
-// judge compares Check's result with the oracle and verifies what it returns as proof: the order by replay, the conflict by
-// the oracle. It returns what is wrong, or "".
+// judge compares Check's result with the oracle and verifies what it returns as proof: the order by
+// replay, the conflict by the oracle. It returns what is wrong, or "".
 func (o *oracle) judge(spec model.Key, ops []model.Op, r Result) string {
 	plain := spec
 	plain.Contract = false
@@ -96,8 +99,9 @@ func (o *oracle) judge(spec model.Key, ops []model.Op, r Result) string {
 	return o.contradictory(plain, ops, r.Conflict)
 }
 
-// contradictory verifies that no order explains a conflict, whichever of the other writes took effect: they are kept, with an
-// unknown outcome. If the conflict is about presence, other puts did take effect, whatever they found.
+// contradictory verifies that no order explains a conflict, whichever of the other writes took
+// effect: they are kept, with an unknown outcome. If the conflict is about presence, other puts did
+// take effect, whatever they found.
 func (o *oracle) contradictory(spec model.Key, ops []model.Op, conflict []int32) string {
 	if len(conflict) == 0 || !slices.IsSorted(conflict) {
 		return "no conflict, or not in order"
@@ -114,10 +118,11 @@ func (o *oracle) contradictory(spec model.Key, ops []model.Op, conflict []int32)
 
 // needy says that some operation of a conflict must find the key present.
 func needy(ops []model.Op, conflict []int32) bool {
-	return slices.ContainsFunc(conflict, func(i int32) bool { return wantOf(&ops[i]).kind == wantPresent })
+	return slices.ContainsFunc(conflict, func(i int32) bool { return preconditionOf(&ops[i]).kind == wantPresent })
 }
 
-// around returns a conflict among the other writes, of unknown outcome; or only the deletes of them are.
+// around returns a conflict among the other writes, of unknown outcome; or only the deletes of them
+// are.
 func around(ops []model.Op, conflict []int32, puts bool) []model.Op {
 	var rest []model.Op
 	for i, op := range ops {
@@ -139,7 +144,8 @@ func around(ops []model.Op, conflict []int32, puts bool) []model.Op {
 	return rest
 }
 
-// alone returns a conflict without the other writes, except for those whose values it mentions: these may have taken effect.
+// alone returns a conflict without the other writes, except for those whose values it mentions:
+// these may have taken effect.
 func alone(ops []model.Op, conflict []int32) []model.Op {
 	mentioned := map[history.Value]bool{}
 	for _, i := range conflict {
@@ -159,8 +165,9 @@ func alone(ops []model.Op, conflict []int32) []model.Op {
 	return rest
 }
 
-// plain says that a history has reads and unconditional writes only, which say nothing of what they found. Of writes that did find
-// the key a conflict may need any number: each could have been what another found.
+// plain says that a history has reads and unconditional writes only, which say nothing of what they
+// found. Of writes that did find the key a conflict may need any number: each could have been what
+// another found.
 func plain(ops []model.Op) bool {
 	for _, o := range ops {
 		if o.Kind != history.Get && (o.Kind != history.Put || o.Condition.Kind != history.Always) || o.Outcome == history.ConditionFailed ||

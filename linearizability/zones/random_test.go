@@ -28,7 +28,8 @@ var mixes = []mix{
 // tally counts verdicts.
 type tally struct{ histories, decided, accepted, sound, soundDecided int }
 
-// TestRandomHistories compares random histories, most of them damaged, with the oracle. LOCKSTEP_CHECK_HISTORIES sets how many.
+// TestRandomHistories compares random histories, most of them damaged, with the oracle.
+// LOCKSTEP_CHECK_HISTORIES sets how many.
 func TestRandomHistories(t *testing.T) {
 	histories := 200_000 / slowdown
 	if testing.Short() {

@@ -9,36 +9,37 @@ import (
 	"github.com/lockstepdb/lockstep/linearizability/model"
 )
 
-// shrinkStepsMax bounds the work of leaving out single operations, in operations looked at.
+// shrinkStepsMax bounds the work of removing single operations, in operations visited.
 const shrinkStepsMax = 20_000_000
 
-// shrink returns a small conflict of a key whose blocks can be ordered, but not so that all writes that must find the key
-// present do. No two of its blocks contradict each other, so it is found by leaving operations out: the shortest time in
-// which it arises, then single operations.
+// shrink returns a small conflict for a key whose schedule failed: the blocks can be ordered, but
+// not so that every write that needs a present key finds one. No pair of blocks shows such a
+// conflict. So shrink bisects for the shortest time window that still conflicts, and then removes
+// single operations.
 func (k *key) shrink() []int32 {
-	s := newShrinking(k)
+	s := newShrinker(k)
 	by := s.definite
-	end := sort.Search(len(by), func(n int) bool { return s.contradict(by[:n]) })
-	begin := sort.Search(end, func(n int) bool { return !s.contradict(by[n:end]) }) - 1
+	end := sort.Search(len(by), func(n int) bool { return s.isConflict(by[:n]) })
+	begin := sort.Search(end, func(n int) bool { return !s.isConflict(by[n:end]) }) - 1
 	if begin < 0 {
 		return by
 	}
 	core := slices.Clone(by[begin:end])
 	for i := len(core) - 1; i >= 0 && s.steps < shrinkStepsMax; i-- {
-		if rest := slices.Delete(slices.Clone(core), i, i+1); s.contradict(rest) {
+		if rest := slices.Delete(slices.Clone(core), i, i+1); s.isConflict(rest) {
 			core = rest
 		}
 	}
 	return k.withWriters(core)
 }
 
-// withWriters adds the writes of the values and revisions that a conflict's operations mention: their times are part of the
-// contradiction. So are those of what these mention, and so on: a write that is missing could have taken effect at any time, and
-// then explain what a delete found.
+// withWriters adds to a conflict the writes of all values and revisions that it mentions,
+// transitively. Their times are part of the contradiction: a write that is left out could have
+// taken effect at any time, and so explain what a delete found.
 func (k *key) withWriters(conflict []int32) []int32 {
 	writers := map[history.Value][]int32{}
 	for i := range k.ops {
-		if o := &k.ops[i]; o.Kind == history.Put && k.entries[i].makes != none {
+		if o := &k.ops[i]; o.Kind == history.Put && k.entries[i].writes != none {
 			writers[o.Value] = append(writers[o.Value], int32(i))
 		}
 	}
@@ -47,7 +48,7 @@ func (k *key) withWriters(conflict []int32) []int32 {
 		added[i] = true
 	}
 	for at := 0; at < len(all); at++ {
-		for _, w := range k.mentions(all[at], writers) {
+		for _, w := range k.mentionedWrites(all[at], writers) {
 			if !added[w] {
 				added[w], all = true, append(all, w)
 			}
@@ -56,8 +57,8 @@ func (k *key) withWriters(conflict []int32) []int32 {
 	return all
 }
 
-// mentions returns the writes of what an operation observed or asked for.
-func (k *key) mentions(i int32, writers map[history.Value][]int32) []int32 {
+// mentionedWrites returns the writes of the values that operation i observed or compared with.
+func (k *key) mentionedWrites(i int32, writers map[history.Value][]int32) []int32 {
 	var mentioned []int32
 	o := &k.ops[i]
 	if o.Kind == history.Get || o.HasObserved {
@@ -66,35 +67,36 @@ func (k *key) mentions(i int32, writers map[history.Value][]int32) []int32 {
 	if o.Condition.Kind == history.ValueEquals {
 		mentioned = append(mentioned, writers[o.Condition.Value]...)
 	}
-	if c := k.entries[i].sees; c >= 0 && k.clusters[c].writer != none {
+	if c := k.entries[i].reads; c >= 0 && k.clusters[c].writer != none {
 		mentioned = append(mentioned, k.clusters[c].writer)
 	}
 	return mentioned
 }
 
-// shrinking is a key whose operations are left out in part.
+// shrinker tests whether a subset of a key's operations still conflicts.
 //
-// What remains of an operation that is left out asks for less: of a delete, that it may have taken effect; of a put, that it
-// took effect, whatever it found; of a read nothing. Were such a put allowed not to take effect, or at any time, then all puts
-// of the past could explain what deletes found, and none could be left out.
-type shrinking struct {
+// An operation outside the subset is weakened: a delete may or may not have taken effect, a put
+// took effect without any condition, and a read is removed. A put keeps its outcome and its times.
+// Otherwise every earlier put could explain what a delete found, and no put could be left out of
+// the subset.
+type shrinker struct {
 	key      *key
 	definite []int32             // the operations of known outcome, by return
-	remains  []history.Operation // what remains of each operation that is left out
+	weakened []history.Operation // the weakened form of each operation
 	kept     []bool
 	ops      []model.Op
-	steps    int // operations looked at
+	steps    int // operations visited
 }
 
-func newShrinking(k *key) *shrinking {
-	s := &shrinking{key: k, remains: make([]history.Operation, len(k.ops)), kept: make([]bool, len(k.ops))}
+func newShrinker(k *key) *shrinker {
+	s := &shrinker{key: k, weakened: make([]history.Operation, len(k.ops)), kept: make([]bool, len(k.ops))}
 	for i := range k.ops {
-		s.remains[i] = *k.ops[i].Operation
+		s.weakened[i] = *k.ops[i].Operation
 		if k.entries[i].unknown {
 			continue
 		}
 		s.definite = append(s.definite, int32(i))
-		o := &s.remains[i]
+		o := &s.weakened[i]
 		o.Existed = history.NotSaid
 		if o.Kind == history.Put {
 			o.Condition = history.Condition{}
@@ -106,8 +108,9 @@ func newShrinking(k *key) *shrinking {
 	return s
 }
 
-// contradict says whether no order explains the kept operations and what remains of the others.
-func (s *shrinking) contradict(kept []int32) bool {
+// isConflict reports whether the kept operations, together with the weakened others, have no
+// linearization.
+func (s *shrinker) isConflict(kept []int32) bool {
 	clear(s.kept)
 	for _, i := range kept {
 		s.kept[i] = true
@@ -115,14 +118,14 @@ func (s *shrinking) contradict(kept []int32) bool {
 	s.ops = s.ops[:0]
 	for i, o := range s.key.ops {
 		if !s.kept[i] {
-			if s.key.entries[i].makes == none {
+			if s.key.entries[i].writes == none {
 				continue
 			}
-			o.Operation = &s.remains[i]
+			o.Operation = &s.weakened[i]
 		}
 		s.ops = append(s.ops, o)
 	}
 	s.steps += len(s.key.ops)
-	k, why := read(s.key.spec, s.ops)
-	return why == "" && (k.settle() != nil || k.needy && k.order(byZone) == nil)
+	k, why := newKey(s.key.spec, s.ops)
+	return why == "" && (k.findConflict() != nil || k.needsSchedule && k.linearize(byZone) == nil)
 }

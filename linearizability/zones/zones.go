@@ -6,58 +6,61 @@ import (
 	"github.com/lockstepdb/lockstep/linearizability/model"
 )
 
-// Result is what Check found.
+// Result is the result of Check.
 type Result struct {
-	// Applies is false if the key is none for this tier; Why says why.
+	// Applies is false if this tier can't decide the key. Why then has the reason.
 	Applies bool
 	Why     string
-	// Linearizable holds if Applies does.
+	// Linearizable is the verdict, if Applies is true.
 	Linearizable bool
 	// Order is a linearization, as indices into ops, if one exists and it was asked for.
 	Order []int32
-	// Conflict is a small set of operations, as indices into ops, ascending, that no order explains: not even if every other
-	// write may or may not have taken effect. Where puts and deletes can be ordered, only not so that each that found the key
-	// present did, it is those whose results can't all be explained, given that the other puts took effect when they say.
+	// Conflict is a small set of operations, as ascending indices into ops, that has no
+	// linearization even if every other write may or may not have taken effect. The exception is a
+	// conflict of presence (see the package comment), which assumes that the other puts took effect
+	// as their results report.
 	Conflict []int32
 }
 
-// Check decides one key in O(n log n) for n operations. With certify, an accepted key's Order is filled in. It keeps nothing
-// of ops and does not change them.
+// Check decides whether the operations on one key are linearizable, in O(n log n) for n operations.
+// With certify, it fills in Order for a linearizable key. It neither modifies nor retains ops.
 func Check(spec model.Key, ops []model.Op, certify bool) Result {
-	k, why := read(spec, ops)
+	k, why := newKey(spec, ops)
 	if why != "" {
 		return Result{Why: why}
 	}
-	if conflict := k.settle(); conflict != nil {
+	if conflict := k.findConflict(); conflict != nil {
 		return violation(conflict)
 	}
 	var order []int32
-	if k.needy || certify && k.exact() {
-		if order = k.order(byZone); order == nil {
+	if k.needsSchedule || certify && k.isExact() {
+		if order = k.linearize(byZone); order == nil {
 			return violation(k.shrink())
 		}
 	}
 	switch {
-	case k.unplaced != "":
-		return Result{Why: k.unplaced}
-	case !k.exact():
-		return k.verify(certify)
+	case k.unsupported != "":
+		return Result{Why: k.unsupported}
+	case !k.isExact():
+		return k.guessAndReplay(certify)
 	}
 	return accepted(order, certify)
 }
 
-// exact says that no constraint was left out, so that settled zones are all there is to it.
-func (k *key) exact() bool { return !k.guessed && k.unplaced == "" && !k.spec.Contract }
+// isExact reports whether findConflict considered every constraint, so that the lack of a conflict
+// between zones is conclusive.
+func (k *key) isExact() bool { return !k.guessed && k.unsupported == "" && !k.spec.Contract }
 
-// verify accepts a key of which some constraints were left out so far: they guide an order, and its replay judges it. An
-// order that fails proves nothing.
-func (k *key) verify(certify bool) Result {
+// guessAndReplay tries to accept a key of which findConflict ignored some constraints. It guesses
+// the ambiguous observations, builds an order, and replays it against the model. A failed replay
+// proves nothing, so the tier then does not apply.
+func (k *key) guessAndReplay(certify bool) Result {
 	for _, by := range [...]preference{byRevision, byZone} {
-		k.guess(by)
-		if k.settle() != nil {
+		k.applyGuesses(by)
+		if k.findConflict() != nil {
 			continue
 		}
-		if order := k.order(by); order != nil && k.spec.Replay(k.ops, order) == nil {
+		if order := k.linearize(by); order != nil && k.spec.Replay(k.ops, order) == nil {
 			return accepted(order, certify)
 		}
 	}
@@ -75,7 +78,7 @@ func accepted(order []int32, certify bool) Result {
 	return r
 }
 
-// violation returns the verdict on a conflict, whose operations it sorts.
+// violation returns the Result for a conflict, whose operations it sorts.
 func violation(conflict []int32) Result {
 	slices.Sort(conflict)
 	return Result{Applies: true, Conflict: slices.Compact(conflict)}

@@ -126,8 +126,8 @@ func TestUnfit(t *testing.T) {
 	}{
 		{whyAppend, []history.Operation{appended}},
 		{whyTransaction, []history.Operation{op(0, 1, history.Transact, "")}},
-		{whyTwice, []history.Operation{putOf(0, 1, "a"), unknown(putOf(0, 1, "a")), getOf(2, 3, "a")}},
-		{whyUntold, []history.Operation{putOf(0, 1, "a"), silent}},
+		{whyDuplicate, []history.Operation{putOf(0, 1, "a"), unknown(putOf(0, 1, "a")), getOf(2, 3, "a")}},
+		{whyUnreported, []history.Operation{putOf(0, 1, "a"), silent}},
 		{whyRevision, []history.Operation{putOf(0, 1, "a"), revised}},
 		{whyMalformed, []history.Operation{noReturn}},
 		{whyMalformed, []history.Operation{backwards}},
@@ -169,8 +169,8 @@ func TestConflictsOfPresenceStaySmall(t *testing.T) {
 	require.Contains(t, r.Conflict, int32(602))
 }
 
-// TestConflictsOfPresenceHaveTheirWriters has contradictions that end when a value which they only mention, in a condition that
-// failed, may have been written at any time.
+// TestConflictsOfPresenceHaveTheirWriters has contradictions that end when a value which they only
+// mention, in a condition that failed, may have been written at any time.
 func TestConflictsOfPresenceHaveTheirWriters(t *testing.T) {
 	failed := func(invoke, ret int64, expected, met string) history.Operation {
 		o := deleteOf(invoke, ret)
@@ -230,7 +230,8 @@ func silentDelete(invoke, ret int64, value string) history.Operation {
 	return o
 }
 
-// TestFailedIfPresentReadsAnAbsence: the result does not say what was met, but there is only one thing that it can have been.
+// TestFailedIfPresentReadsAnAbsence: the result does not say what was met, but there is only one
+// thing that it can have been.
 func TestFailedIfPresentReadsAnAbsence(t *testing.T) {
 	o := putOf(2, 3, "b")
 	o.Condition.Kind, o.Outcome = history.MustExist, history.ConditionFailed

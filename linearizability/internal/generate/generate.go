@@ -1,10 +1,11 @@
-// Package generate makes histories from seeds, for tests and benchmarks.
+// Package generate produces random histories from seeds, for tests and benchmarks.
 //
-// History simulates a linearizable store: every operation gets a hidden point between its invocation and its return, and the
-// operations are applied to one copy in the order of their points. What it returns is therefore linearizable, and under a
-// contract its revisions are sound. Mutate plants one fault in a copy, after which the history may be linearizable or not.
+// [History] simulates a linearizable store: it gives every operation a hidden linearization point
+// between its invocation and its return, and applies the operations to a single copy in that order.
+// So its result is linearizable, and its revisions satisfy the contract. [Mutate] injects one fault
+// into a copy of a history, which may or may not remain linearizable.
 //
-// The same seed and shape give the same history.
+// The same seed and shape always give the same history.
 package generate
 
 import (
@@ -19,54 +20,62 @@ import (
 // durationMean is how long an operation takes on average, in nanoseconds.
 const durationMean = 1000
 
-// lateDurations is how many durations later a late write of unknown outcome takes effect on average.
+// lateDurations is the mean delay of a late write of unknown outcome, in multiples of durationMean.
 const lateDurations = 20
 
-// Shape says what a history looks like. Shares are from 0 to 1. Weights count against each other; a weight of 0 leaves that
-// kind out, and if all are 0 it is half gets, half puts.
+// Shape configures a generated history. Shares range from 0 to 1. Weights are relative to each
+// other: a weight of 0 omits that kind of operation, and if all are 0, half are gets and half are
+// puts.
 type Shape struct {
 	Operations int
 	Keys       int // 0: 1
 	Clients    int // 0: 1
-	// Overlap is the share of its time that a client waits for an answer, so that about Clients*Overlap operations run at
-	// any time. 0: 1.
+	// Overlap is the share of its time that a client has an operation pending, so that about
+	// Clients*Overlap operations are concurrent. 0: 1.
 	Overlap float64
 
-	Gets, Puts, Deletes, Appends                      float64 // weights
-	Creates, Updates, CompareValues, CompareRevisions float64 // weights: puts if absent, if present, if equal, if at a revision
+	Gets, Puts, Deletes, Appends float64 // weights
+	// weights: puts if absent, if present, if equal, if at a revision
+	Creates, Updates, CompareValues, CompareRevisions float64
 	CompareDeletes                                    float64 // weight: deletes if equal
 	Stale                                             float64 // share of gets
 	Unknown, Refused                                  float64 // shares of operations
-	Lost                                              float64 // share of unknown operations that never take effect
-	Late                                              float64 // share of the other unknown ones that take effect long after
-	Blind                                             float64 // share of failed conditions that do not tell what they met
-	Existed                                           float64 // share of puts and deletes that tell whether the key was there
-	Revisions                                         history.Revisions
-	Distinct                                          bool  // no value is attempted twice; otherwise one of Values
-	Values                                            int   // 0: 5
-	Grain                                             int64 // times are multiples of it, in nanoseconds, so that many are equal; 0: 1
+	// share of unknown operations that never take effect
+	Lost float64
+	// share of the other unknown ones that take effect long after
+	Late float64
+	// share of failed conditions that do not report the value found
+	Blind float64
+	// share of puts and deletes that report whether the key existed
+	Existed   float64
+	Revisions history.Revisions
+	// no value is attempted twice; otherwise one of Values
+	Distinct bool
+	Values   int // 0: 5
+	// times are multiples of it, in nanoseconds, so that many are equal; 0: 1
+	Grain int64
 }
 
-// interval is when an operation runs and when it takes effect.
+// interval holds the times of an operation: its invocation, linearization point and return.
 type interval struct {
-	invoke, point, back int64
-	client              int32
-	unknown, lost       bool
+	invoke, point, ret int64
+	client             int32
+	unknown, lost      bool
 }
 
-// key is what the store knows of one key.
+// key is the state of one key in the simulated store.
 type key struct {
-	name        string
-	value       history.Value
-	revision    uint64
-	oldValue    history.Value // before the last change
-	oldRevision uint64
-	oldStore    uint64
-	told        uint64 // the newest revision of the key that a result told
-	toldBefore  uint64
+	name           string
+	value          history.Value
+	revision       uint64
+	oldValue       history.Value // before the last change
+	oldRevision    uint64
+	oldStore       uint64
+	reported       uint64 // the newest revision of the key that a result reported
+	reportedBefore uint64
 }
 
-// store is the simulated copy.
+// store is the simulated store.
 type store struct {
 	shape    Shape
 	random   *rand.Rand
@@ -76,7 +85,7 @@ type store struct {
 	kinds    [9]float64 // running sums of the weights
 }
 
-// The kinds of operations, as places in store.kinds.
+// The kinds of operations, as indices into store.kinds.
 const (
 	get = iota
 	put
@@ -134,8 +143,9 @@ func newStore(seed uint64, shape Shape) *store {
 	return s
 }
 
-// plan decides when operations run, ordered by invocation. Each client runs one after the other; one that is left without an
-// answer goes on under another number, as a client does that gives up a session.
+// plan chooses the times of all operations, sorted by invocation. Each client runs one operation at
+// a time. After an unknown outcome it continues under a new number, like a crashed process in
+// Jepsen.
 func (s *store) plan() []interval {
 	clients := int32(s.shape.Clients)
 	plan := make([]interval, 0, s.shape.Operations)
@@ -148,17 +158,17 @@ func (s *store) plan() []interval {
 		number, now := c, int64(s.random.Float64()*durationMean)
 		for range share {
 			i := interval{invoke: now, client: number}
-			i.back = now + int64(s.random.ExpFloat64()*durationMean)
-			i.point = now + int64(s.random.Float64()*float64(i.back-now))
-			now = i.back + 1 + int64(s.random.ExpFloat64()*pause)
+			i.ret = now + int64(s.random.ExpFloat64()*durationMean)
+			i.point = now + int64(s.random.Float64()*float64(i.ret-now))
+			now = i.ret + 1 + int64(s.random.ExpFloat64()*pause)
 			if s.random.Float64() < s.shape.Unknown {
 				number += clients
-				s.forget(&i)
+				s.makeUnknown(&i)
 			}
 			grain := s.shape.Grain
 			i.invoke -= i.invoke % grain
-			if i.back != history.Forever {
-				i.back -= i.back % grain
+			if i.ret != history.Forever {
+				i.ret -= i.ret % grain
 			}
 			plan = append(plan, i)
 		}
@@ -172,16 +182,16 @@ func (s *store) plan() []interval {
 	return plan
 }
 
-// forget makes the outcome unknown.
-func (s *store) forget(i *interval) {
-	i.unknown, i.back = true, history.Forever
+// makeUnknown gives an operation an unknown outcome.
+func (s *store) makeUnknown(i *interval) {
+	i.unknown, i.ret = true, history.Forever
 	i.lost = s.random.Float64() < s.shape.Lost
 	if s.random.Float64() < s.shape.Late {
 		i.point += int64(s.random.ExpFloat64() * lateDurations * durationMean)
 	}
 }
 
-// byPoint returns the intervals, as indices, in the order in which they take effect.
+// byPoint returns the indices of the intervals, sorted by linearization point.
 func byPoint(plan []interval) []int32 {
 	order := make([]int32, len(plan))
 	for i := range order {
@@ -199,26 +209,26 @@ func byPoint(plan []interval) []int32 {
 // operate chooses an operation, applies it and fills in its result.
 func (s *store) operate(o *history.Operation, i interval) {
 	k := &s.keys[s.random.IntN(len(s.keys))]
-	*o = history.Operation{Client: i.client, Key: k.name, Invoke: i.invoke, Return: i.back, Outcome: history.Done}
-	s.ask(o, k)
+	*o = history.Operation{Client: i.client, Key: k.name, Invoke: i.invoke, Return: i.ret, Outcome: history.Done}
+	s.chooseRequest(o, k)
 	refused := s.random.Float64() < s.shape.Refused
 	switch {
 	case i.unknown:
 		o.Outcome = history.Unknown
-		if !i.lost && holds(k, o.Condition) {
+		if !i.lost && conditionHolds(k, o.Condition) {
 			s.apply(o, k)
 		}
 	case refused:
 		o.Outcome = history.Refused
 	case o.Kind == history.Get && s.random.Float64() < s.shape.Stale:
-		s.readOld(o, k)
+		s.readStale(o, k)
 	default:
-		s.answer(o, k)
+		s.execute(o, k)
 	}
 }
 
-// ask chooses what to ask for.
-func (s *store) ask(o *history.Operation, k *key) {
+// chooseRequest fills in a random request.
+func (s *store) chooseRequest(o *history.Operation, k *key) {
 	pick := s.random.Float64() * s.kinds[len(s.kinds)-1]
 	kind := 0
 	for kind < len(s.kinds)-1 && pick >= s.kinds[kind] {
@@ -237,12 +247,12 @@ func (s *store) ask(o *history.Operation, k *key) {
 	case update:
 		o.Condition.Kind = history.MustExist
 	case compareValue, compareDelete:
-		o.Condition = history.Condition{Kind: history.ValueEquals, Value: s.guess(k)}
+		o.Condition = history.Condition{Kind: history.ValueEquals, Value: s.expectedValue(k)}
 	case compareRevision:
 		// Clients know no other revisions than those in results.
-		o.Condition = history.Condition{Kind: history.RevisionEquals, Revision: k.told}
+		o.Condition = history.Condition{Kind: history.RevisionEquals, Revision: k.reported}
 		if s.random.Float64() < 0.3 {
-			o.Condition.Revision = k.toldBefore
+			o.Condition.Revision = k.reportedBefore
 		}
 	}
 }
@@ -255,8 +265,8 @@ func (s *store) newValue() history.Value {
 	return history.Of("v" + strconv.Itoa(s.random.IntN(s.shape.Values)))
 }
 
-// guess returns what a compare-and-set expects: mostly what is there.
-func (s *store) guess(k *key) history.Value {
+// expectedValue returns the value that a compare-and-set expects: usually the current one.
+func (s *store) expectedValue(k *key) history.Value {
 	switch pick := s.random.Float64(); {
 	case pick < 0.6:
 		return k.value
@@ -266,19 +276,19 @@ func (s *store) guess(k *key) history.Value {
 	return s.newValue()
 }
 
-// answer applies an operation and tells its result.
-func (s *store) answer(o *history.Operation, k *key) {
+// execute applies an operation and fills in its result.
+func (s *store) execute(o *history.Operation, k *key) {
 	revisions := s.shape.Revisions != history.NoRevisions
 	switch {
 	case o.Kind == history.Get:
 		o.Observed, o.HasObserved = k.value, true
-	case !holds(k, o.Condition):
+	case !conditionHolds(k, o.Condition):
 		o.Outcome = history.ConditionFailed
 		if s.random.Float64() >= s.shape.Blind {
 			o.Observed, o.HasObserved = k.value, true
 		}
 	default:
-		// A store whose deletes have revisions says whether they deleted anything.
+		// A store that has revisions always reports whether a delete deleted anything.
 		if s.random.Float64() < s.shape.Existed || revisions && o.Kind == history.Delete {
 			o.Existed = existed(o, k)
 		}
@@ -291,8 +301,8 @@ func (s *store) answer(o *history.Operation, k *key) {
 	if o.HasObserved {
 		o.KeyRevision = k.revision
 	}
-	if (o.HasObserved || o.Writes()) && k.told != k.revision {
-		k.told, k.toldBefore = k.revision, k.told
+	if (o.HasObserved || o.Writes()) && k.reported != k.revision {
+		k.reported, k.reportedBefore = k.revision, k.reported
 	}
 }
 
@@ -306,8 +316,8 @@ func existed(o *history.Operation, k *key) history.Existed {
 	return history.No
 }
 
-// readOld answers a stale read by what the key held before its last change, or holds.
-func (s *store) readOld(o *history.Operation, k *key) {
+// readStale answers a stale read with the key's current or previous value.
+func (s *store) readStale(o *history.Operation, k *key) {
 	o.Stale, o.HasObserved = true, true
 	now := s.random.Float64() < 0.5
 	o.Observed = k.oldValue
@@ -323,7 +333,7 @@ func (s *store) readOld(o *history.Operation, k *key) {
 	}
 }
 
-// apply changes the key, if the operation does.
+// apply applies a write to the key. Gets, and deletes of an absent key, change nothing.
 func (s *store) apply(o *history.Operation, k *key) {
 	if o.Kind == history.Get || o.Kind == history.Delete && !k.value.Present {
 		return
@@ -341,7 +351,7 @@ func (s *store) apply(o *history.Operation, k *key) {
 	}
 }
 
-func holds(k *key, c history.Condition) bool {
+func conditionHolds(k *key, c history.Condition) bool {
 	switch c.Kind {
 	case history.MustNotExist:
 		return !k.value.Present

@@ -6,17 +6,19 @@ import (
 	"github.com/lockstepdb/lockstep/linearizability/history"
 )
 
-// triesMax bounds how often Mutate looks for an operation that its fault fits.
+// triesMax bounds how often Mutate looks for an operation to which its fault applies.
 const triesMax = 64
 
-// mutation is a history on the way to a fault.
+// mutation holds the operations into which Mutate injects a fault. Each fault is a method that
+// reports whether it changed the history.
 type mutation struct {
 	random *rand.Rand
 	all    []history.Operation
 }
 
-// Mutate returns a copy of a history with one fault: a changed read, two results exchanged, an operation moved in time, or
-// an outcome changed. The copy may still be linearizable. h stays as it is.
+// Mutate returns a copy of a history with one fault: a changed read, two exchanged results, an
+// operation moved in time, or a changed outcome. The copy may still be linearizable. h is not
+// modified.
 func Mutate(seed uint64, h *history.History) *history.History {
 	mutated := *h
 	mutated.Operations = append([]history.Operation(nil), h.Operations...)
@@ -24,7 +26,7 @@ func Mutate(seed uint64, h *history.History) *history.History {
 	faults := [...]func(*history.Operation) bool{m.changeRead, m.changeRead, m.exchange, m.move, m.move, m.changeOutcome, m.changeExisted}
 	fault := faults[m.random.IntN(len(faults))]
 	for try := 0; try < triesMax && len(m.all) > 0; try++ {
-		if fault(m.any()) {
+		if fault(m.randomOperation()) {
 			break
 		}
 	}
@@ -32,19 +34,20 @@ func Mutate(seed uint64, h *history.History) *history.History {
 	return &mutated
 }
 
-func (m *mutation) any() *history.Operation { return &m.all[m.random.IntN(len(m.all))] }
+func (m *mutation) randomOperation() *history.Operation { return &m.all[m.random.IntN(len(m.all))] }
 
 // partner returns another operation on the same key, or nil.
 func (m *mutation) partner(o *history.Operation) *history.Operation {
 	for range triesMax {
-		if other := m.any(); other != o && other.Key == o.Key {
+		if other := m.randomOperation(); other != o && other.Key == o.Key {
 			return other
 		}
 	}
 	return nil
 }
 
-// changeRead makes a read return another value: one that was written or read elsewhere, none, or one from nowhere.
+// changeRead makes a read return another value: one that was written or read elsewhere, absent, or
+// one that was never written.
 func (m *mutation) changeRead(o *history.Operation) bool {
 	if !o.HasObserved {
 		return false
@@ -75,7 +78,7 @@ func (m *mutation) exchange(o *history.Operation) bool {
 	return o.Observed != other.Observed
 }
 
-// move runs an operation at another time, or in no time.
+// move shifts an operation in time, and sometimes shrinks it to an instant.
 func (m *mutation) move(o *history.Operation) bool {
 	if o.Outcome == history.Refused {
 		return false
@@ -92,7 +95,7 @@ func (m *mutation) move(o *history.Operation) bool {
 	return by != 0
 }
 
-// changeOutcome makes a client believe in another outcome than there was.
+// changeOutcome reports a wrong outcome to the client of a write.
 func (m *mutation) changeOutcome(o *history.Operation) bool {
 	switch {
 	case o.Kind == history.Get:
@@ -110,7 +113,7 @@ func (m *mutation) changeOutcome(o *history.Operation) bool {
 	return true
 }
 
-// changeExisted lets a write claim that it found the key the other way.
+// changeExisted inverts what a write reports about whether the key existed.
 func (m *mutation) changeExisted(o *history.Operation) bool {
 	switch o.Existed {
 	case history.Yes:

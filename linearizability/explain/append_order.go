@@ -1,0 +1,179 @@
+package explain
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/lockstepdb/lockstep/linearizability/history"
+	"github.com/lockstepdb/lockstep/linearizability/verdict"
+)
+
+// decomposeStepsMax bounds the search for the writes that make up one value.
+const decomposeStepsMax = 100_000
+
+// component is one of the writes whose data, concatenated, make up an observed value.
+type component struct {
+	effect  effect
+	refused *refusedWrites // set if only refused writes have this effect
+}
+
+// decomposition is a backtracking search that splits a value into a put or the initial value,
+// followed by appends. It uses each write at most once, and ignores real-time order.
+type decomposition struct {
+	k       *explainer
+	data    string
+	refused map[effect]*refusedWrites
+	// how many writes of each effect are still available
+	unused        map[effect]int
+	putLengths    []int // ascending
+	appendLengths []int // ascending
+	parts         []component
+	steps         int
+}
+
+// decompose returns writes whose concatenation is data, in that order, ignoring their times. The
+// refused writes in allowed may be used, too, but not x, the operation that observed the value. The
+// answer is undecided if the search reached its bound.
+func (k *explainer) decompose(x int32, data string, allowed []*refusedWrites) ([]component, answer) {
+	a := decomposition{k: k, data: data, refused: map[effect]*refusedWrites{}, unused: map[effect]int{}, steps: decomposeStepsMax}
+	for e, w := range k.writes.byEffect {
+		a.unused[e] = len(w.byInvoke)
+	}
+	if k.ops[x].Writes() {
+		a.unused[effectOf(k.ops[x])]--
+	}
+	for _, r := range allowed {
+		a.refused[r.effect] = r
+		a.unused[r.effect] += len(r.writes)
+	}
+	for e := range a.unused {
+		switch {
+		case e.kind == history.Put:
+			a.putLengths = append(a.putLengths, len(e.value))
+		case e.kind == history.Append && e.value != "":
+			a.appendLengths = append(a.appendLengths, len(e.value))
+		}
+	}
+	for _, lengths := range []*[]int{&a.putLengths, &a.appendLengths} {
+		slices.Sort(*lengths)
+		*lengths = slices.Compact(*lengths)
+	}
+	switch found := a.matchStart(); {
+	case found:
+		return a.parts, possible
+	case a.steps <= 0:
+		return nil, undecided
+	}
+	return nil, impossible
+}
+
+// matchStart tries each possible start of the value: an absent key, the initial value, or a put.
+func (a *decomposition) matchStart() bool {
+	if empty := (effect{history.Append, ""}); a.data == "" && a.unused[empty] > 0 {
+		a.parts = append(a.parts, a.componentOf(empty))
+		return true
+	}
+	initial := a.k.spec.Initial
+	if (!initial.Present || a.unused[effect{kind: history.Delete}] > 0) && a.matchAppends(0) {
+		return true
+	}
+	if initial.Present && strings.HasPrefix(a.data, initial.Data) && a.matchAppends(len(initial.Data)) {
+		return true
+	}
+	for _, n := range a.putLengths {
+		if n <= len(a.data) && a.tryWrite(effect{history.Put, a.data[:n]}, n) {
+			return true
+		}
+	}
+	return false
+}
+
+// matchAppends tries to make up data[at:] of appends.
+func (a *decomposition) matchAppends(at int) bool {
+	if at == len(a.data) {
+		return len(a.parts) > 0
+	}
+	for _, n := range a.appendLengths {
+		if at+n > len(a.data) {
+			break
+		}
+		if a.tryWrite(effect{history.Append, a.data[at : at+n]}, at+n) {
+			return true
+		}
+	}
+	return false
+}
+
+// tryWrite tries a write with effect e as the next component, which ends at offset next.
+func (a *decomposition) tryWrite(e effect, next int) bool {
+	const stepBytes = 64
+	if a.steps -= 1 + len(e.value)/stepBytes; a.steps <= 0 || a.unused[e] <= 0 {
+		return false
+	}
+	a.unused[e]--
+	a.parts = append(a.parts, a.componentOf(e))
+	if a.matchAppends(next) {
+		return true
+	}
+	a.parts = a.parts[:len(a.parts)-1]
+	a.unused[e]++
+	return false
+}
+
+func (a *decomposition) componentOf(e effect) component {
+	if a.k.writes.byEffect[e] == nil {
+		return component{e, a.refused[e]}
+	}
+	return component{effect: e}
+}
+
+// explainAppendOrder explains a value that consists of data that was written, but in an order, or
+// at a time, that is impossible. said describes the result of x.
+func (k *explainer) explainAppendOrder(x int32, v history.Value, said string) *verdict.Contradiction {
+	parts, found := k.decompose(x, v.Data, nil)
+	if found == undecided {
+		return k.newContradiction(verdict.Unorderable, said+", which nothing that happened to the key until then can explain", x)
+	}
+	for _, p := range parts {
+		if first := firstOutside(k.writes.byEffect[p.effect].byInvoke, []int32{x}, nil); k.precedes(x, first) {
+			return k.newContradiction(verdict.FutureRead, fmt.Sprintf("%s before %s", said, k.describeInvocation(first)), x, first)
+		}
+	}
+	for j := range parts {
+		for i := j - 1; i >= 0; i-- {
+			if c := k.explainReversedWrites(x, said, parts[i].effect, parts[j].effect); c != nil {
+				return c
+			}
+		}
+	}
+	if found == possible {
+		return k.newContradiction(verdict.Unorderable, said+", which nothing that happened to the key until then can explain", x)
+	}
+	return nil
+}
+
+// describeInvocation describes the invocation of a write: "client 2 asked to append b".
+func (k *explainer) describeInvocation(i int32) string {
+	return fmt.Sprintf("%s asked to %s %s", k.clientName(i), verb(k.ops[i].Kind), k.text(k.ops[i].Value))
+}
+
+// explainReversedWrites explains a value that contains two writes in the opposite of their
+// real-time order.
+func (k *explainer) explainReversedWrites(x int32, said string, shownFirst, shownLater effect) *verdict.Contradiction {
+	later, earlier := k.writes.byEffect[shownFirst], k.writes.byEffect[shownLater]
+	first, last := firstOutside(later.byInvoke, []int32{x}, nil), firstOutside(earlier.byReturn, []int32{x}, nil)
+	if !k.precedes(last, first) {
+		return nil
+	}
+	had, asked := k.describeEarlierEffect(last), k.describeInvocation(first)
+	if len(earlier.byInvoke) > 1 {
+		had = strings.Replace(had, " had ", " had last ", 1)
+	}
+	if len(later.byInvoke) > 1 {
+		asked = strings.Replace(asked, " asked to ", " first asked to ", 1)
+	}
+	sentence := fmt.Sprintf("%s, which shows %s before %s, although %s before %s",
+		said, k.text(history.Of(shownFirst.value)), k.text(history.Of(shownLater.value)), had, asked)
+	return k.newContradiction(verdict.Unorderable, sentence, last, first, x)
+}

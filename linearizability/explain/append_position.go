@@ -1,0 +1,99 @@
+package explain
+
+import (
+	"fmt"
+	"strings"
+
+	"github.com/lockstepdb/lockstep/linearizability/history"
+	"github.com/lockstepdb/lockstep/linearizability/verdict"
+)
+
+// explainAppend explains two results by an append whose data is unique. Either the data follows
+// different prefixes in the two values, or one result lacks the data although the append had
+// returned before.
+func (k *explainer) explainAppend(set []int32) *verdict.Contradiction {
+	x, y, two := k.twoResults(set)
+	if !two || !k.writes.appends {
+		return nil
+	}
+	v, ok := k.observedValue(x)
+	u, same := k.observedValue(y)
+	if !ok || !same || u == v || !v.Present || !u.Present {
+		return nil
+	}
+	if len(v.Data) < len(u.Data) {
+		x, y, v, u = y, x, u, v
+	}
+	if k.precedes(x, y) && strings.HasPrefix(v.Data, u.Data) {
+		return k.newContradiction(verdict.StaleRead, fmt.Sprintf("%s, although %s before %s asked, which continues it", k.describeResultOn(y, u), k.describeEarlierEffect(x), k.clientName(y)), x, y)
+	}
+	for i := range k.ops {
+		c := int32(i)
+		at, once := k.appendedAt(c, v.Data)
+		if !once {
+			continue
+		}
+		switch other := strings.Index(u.Data, k.ops[c].Value.Data); {
+		case other >= 0 && v.Data[:at] != u.Data[:other]:
+			return k.explainMisplacedAppend(c, x, y, v.Data[:at], u.Data[:other])
+		case other < 0 && v.Data[:at] == u.Data && k.isAcknowledged(c) && k.precedes(c, y):
+			return k.newContradiction(verdict.StaleRead, fmt.Sprintf("%s, which lacks %s, although %s before %s asked, and %s shows it right after",
+				k.describeResultOn(y, u), k.text(k.ops[c].Value), k.describeEarlierEffect(c), k.clientName(y), k.describeOperation(x)), c, x, y)
+		}
+	}
+	return nil
+}
+
+// twoResults returns the two operations of a set that observed a value, if all others are appends
+// that observed none.
+func (k *explainer) twoResults(set []int32) (x, y int32, two bool) {
+	var results []int32
+	for _, i := range set {
+		if _, ok := k.observedValue(i); ok {
+			results = append(results, i)
+		} else if k.ops[i].Kind != history.Append {
+			return 0, 0, false
+		}
+	}
+	if len(results) != 2 {
+		return 0, 0, false
+	}
+	return results[0], results[1], true
+}
+
+// appendedAt returns the offset in data of what the append c added. once is true if it occurs
+// exactly once, and no other write can have put it there.
+func (k *explainer) appendedAt(c int32, data string) (at int, once bool) {
+	o := k.ops[c]
+	if o.Kind != history.Append || o.Value.Data == "" {
+		return 0, false
+	}
+	at = strings.Index(data, o.Value.Data)
+	if at < 0 || strings.Contains(data[at+1:], o.Value.Data) || k.spec.Initial.Present && strings.Contains(k.spec.Initial.Data, o.Value.Data) {
+		return 0, false
+	}
+	for i := range k.ops {
+		if w := k.ops[i]; int32(i) != c && w.Kind != history.Get && strings.Contains(w.Value.Data, o.Value.Data) {
+			return 0, false
+		}
+	}
+	return at, true
+}
+
+// explainMisplacedAppend explains that the data of the append c follows the prefix a in the result
+// of x, but the prefix b in the result of y.
+func (k *explainer) explainMisplacedAppend(c, x, y int32, a, b string) *verdict.Contradiction {
+	behind := func(s string) string {
+		if s == "" {
+			return "at the beginning"
+		}
+		const shown = 24
+		if len(s) > shown {
+			s = s[len(s)-shown:]
+			return "after …" + k.text(history.Of(s))
+		}
+		return "behind " + k.text(history.Of(s))
+	}
+	return k.newContradiction(verdict.SplitBrain, fmt.Sprintf("%s, which %s appended once, is %s in the result of %s, but %s in that of %s",
+		k.text(k.ops[c].Value), k.clientName(c), behind(a), k.describeOperation(x), behind(b), k.describeOperation(y)), c, x, y)
+}

@@ -1,0 +1,212 @@
+package explain
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/lockstepdb/lockstep/linearizability/history"
+	"github.com/lockstepdb/lockstep/linearizability/model"
+)
+
+// effect is what a write does to the key.
+type effect struct {
+	kind  history.Kind
+	value string
+}
+
+func effectOf(o model.Op) effect {
+	if o.Kind == history.Delete {
+		return effect{kind: history.Delete}
+	}
+	return effect{o.Kind, o.Value.Data}
+}
+
+// writers lists a set of writes in two orders.
+type writers struct {
+	byInvoke []int32 // the earliest invocation first
+	byReturn []int32 // the latest return first
+}
+
+// writeIndex indexes all writes on a key.
+type writeIndex struct {
+	byEffect      map[effect]*writers
+	byRevision    map[uint64][]int32 // one write each, unless the store is broken
+	effects       []effect           // in the order of first invocation
+	puts          writers
+	appends       bool
+	appendLengths []int // the distinct lengths of appended data, ascending
+}
+
+func newWriteIndex(ops []model.Op) writeIndex {
+	s := writeIndex{byEffect: map[effect]*writers{}, byRevision: map[uint64][]int32{}}
+	for i, o := range ops {
+		if !o.Writes() {
+			continue
+		}
+		e := effectOf(o)
+		w := s.byEffect[e]
+		if w == nil {
+			w = &writers{}
+			s.byEffect[e] = w
+			s.effects = append(s.effects, e)
+		}
+		w.byInvoke = append(w.byInvoke, int32(i))
+		if e.kind == history.Put {
+			s.puts.byInvoke = append(s.puts.byInvoke, int32(i))
+		}
+		if e.kind == history.Append {
+			s.appends, s.appendLengths = true, append(s.appendLengths, len(e.value))
+		}
+		if o.Wrote != 0 {
+			s.byRevision[o.Wrote] = append(s.byRevision[o.Wrote], int32(i))
+		}
+	}
+	slices.Sort(s.appendLengths)
+	s.appendLengths = slices.Compact(s.appendLengths)
+	s.puts.sort(ops)
+	for _, e := range s.effects {
+		s.byEffect[e].sort(ops)
+	}
+	return s
+}
+
+func (w *writers) sort(ops []model.Op) {
+	slices.SortStableFunc(w.byInvoke, func(a, b int32) int { return cmp.Compare(ops[a].Invoke, ops[b].Invoke) })
+	w.byReturn = slices.Clone(w.byInvoke)
+	slices.SortStableFunc(w.byReturn, func(a, b int32) int { return cmp.Compare(returnTime(ops[b]), returnTime(ops[a])) })
+}
+
+// of returns the writes of a value: its puts if it is present, and the deletes if it is absent.
+func (s *writeIndex) of(v history.Value) writers {
+	e := effect{kind: history.Delete}
+	if v.Present {
+		e = effect{history.Put, v.Data}
+	}
+	if w := s.byEffect[e]; w != nil {
+		return *w
+	}
+	return writers{}
+}
+
+// producersOf returns the writes that can leave v, sorted by invocation: the writes of v, and the
+// appends of a suffix of v.
+func (s *writeIndex) producersOf(ops []model.Op, v history.Value) []int32 {
+	found := s.of(v).byInvoke
+	if !s.appends || !v.Present {
+		return found
+	}
+	found = slices.Clone(found)
+	for _, n := range s.appendLengths {
+		if n > len(v.Data) || n == 0 && v.Data != "" {
+			continue
+		}
+		if w := s.byEffect[effect{history.Append, v.Data[len(v.Data)-n:]}]; w != nil {
+			found = append(found, w.byInvoke...)
+		}
+	}
+	slices.SortFunc(found, func(a, b int32) int { return cmp.Or(cmp.Compare(ops[a].Invoke, ops[b].Invoke), cmp.Compare(a, b)) })
+	return found
+}
+
+// returnTime returns when an operation returned, or Forever if its outcome is unknown.
+func returnTime(o model.Op) int64 {
+	if o.Outcome == history.Unknown {
+		return history.Forever
+	}
+	return max(o.Return, o.Invoke)
+}
+
+// freeWrite is the weakened form of writes outside the set: an effect that may happen any number of
+// times between from and until.
+type freeWrite struct {
+	effect
+	wrote       uint64
+	from, until int64
+}
+
+// freeWrites returns the free writes for the set kept. It omits the effects whose values the
+// projection does not distinguish, unless an operation observes the key's presence.
+func (k *explainer) freeWrites(kept []int32, l *projection) []freeWrite {
+	var all []freeWrite
+	add := func(f freeWrite, w writers, skip func(int32) bool) {
+		first, last := firstOutside(w.byInvoke, kept, skip), firstOutside(w.byReturn, kept, skip)
+		if first >= 0 {
+			f.from, f.until = k.ops[first].Invoke, returnTime(k.ops[last])
+			all = append(all, f)
+		}
+	}
+	told := func(i int32) bool { return l.revisionUntil(k.ops[i].Wrote) != never }
+	for _, e := range k.distinguishedEffects(l) {
+		add(freeWrite{effect: e, wrote: k.freeRevision(l)}, *k.writes.byEffect[e], told)
+	}
+	if l.presence != never {
+		blurred := func(i int32) bool { return told(i) || l.distinguishes(history.Of(k.ops[i].Value.Data)) }
+		add(freeWrite{effect: effect{history.Put, l.other.Data}, wrote: k.freeRevision(l)}, k.writes.puts, blurred)
+	}
+	for _, r := range sortedKeys(l.revisions) {
+		for _, i := range k.writes.byRevision[r] {
+			add(freeWrite{effect: effectOf(k.ops[i]), wrote: r}, writers{[]int32{i}, []int32{i}}, nil)
+		}
+	}
+	return all
+}
+
+// freeRevision returns the revision for a free write whose revision is not distinguished. Under a
+// contract that is 0, so that the write does not advance State.Seen, which is the weaker
+// constraint.
+func (k *explainer) freeRevision(l *projection) uint64 {
+	if l.contract || len(l.revisions) == 0 {
+		return 0
+	}
+	return otherRevision
+}
+
+// distinguishedEffects returns the effects that the projection distinguishes, in a deterministic
+// order.
+func (k *explainer) distinguishedEffects(l *projection) []effect {
+	var found []effect
+	if k.writes.appends {
+		for _, e := range k.writes.effects {
+			if e.kind != history.Put || l.distinguishes(history.Of(e.value)) {
+				found = append(found, e)
+			}
+		}
+		return found
+	}
+	for v := range l.values {
+		e := effect{kind: history.Delete}
+		if v.Present {
+			e = effect{history.Put, v.Data}
+		}
+		if k.writes.byEffect[e] != nil {
+			found = append(found, e)
+		}
+	}
+	if gone := (effect{kind: history.Delete}); l.presence != never && l.valueUntil(history.Absent) == never && k.writes.byEffect[gone] != nil {
+		found = append(found, gone)
+	}
+	slices.SortFunc(found, func(a, b effect) int {
+		return cmp.Or(cmp.Compare(a.kind, b.kind), cmp.Compare(a.value, b.value))
+	})
+	return found
+}
+
+func sortedKeys(m map[uint64]int64) []uint64 {
+	keys := make([]uint64, 0, len(m))
+	for k := range m {
+		keys = append(keys, k)
+	}
+	slices.Sort(keys)
+	return keys
+}
+
+// firstOutside returns the first operation of list that is neither in the sorted set kept nor
+// skipped, or -1.
+func firstOutside(list, kept []int32, skip func(int32) bool) int32 {
+	for _, i := range list {
+		if _, in := slices.BinarySearch(kept, i); !in && (skip == nil || !skip(i)) {
+			return i
+		}
+	}
+	return -1
+}

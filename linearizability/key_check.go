@@ -1,0 +1,252 @@
+package linearizability
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/lockstepdb/lockstep/linearizability/explain"
+	"github.com/lockstepdb/lockstep/linearizability/history"
+	"github.com/lockstepdb/lockstep/linearizability/model"
+	"github.com/lockstepdb/lockstep/linearizability/search"
+	"github.com/lockstepdb/lockstep/linearizability/verdict"
+	"github.com/lockstepdb/lockstep/linearizability/witness"
+	"github.com/lockstepdb/lockstep/linearizability/zones"
+)
+
+// witnessFailed is the entry in keyCheck.tierFailures when the order of the revisions is not a
+// linearization.
+const witnessFailed = "witness: the order of the revisions explains not every result"
+
+// keyCheck holds the state of the check of one partition while the tiers are tried in turn.
+type keyCheck struct {
+	*checker
+	spec   model.Key
+	p      model.Prepared
+	result verdict.KeyResult
+	// replay verifies that an order of p.Ops is a linearization.
+	replay func(order []int32) error
+	// tierFailures has, for each tier that could not decide, the reason.
+	tierFailures []string
+}
+
+// checkPartition checks one partition with the checker that suits its operations.
+func (c *checker) checkPartition(part history.Partition) verdict.KeyResult {
+	k := keyCheck{checker: c, spec: model.Key{Initial: c.h.Origin.Initial, Contract: c.contract}}
+	k.result.Key = part.Key
+	if c.ctx.Err() != nil {
+		k.result.Reason = "the check was cancelled before this key"
+		return k.result
+	}
+	if c.multiKey {
+		k.result.Operations = c.countChecked(part)
+		k.checkMultiKey()
+		return k.result
+	}
+	if c.locks {
+		k.checkLock(part)
+		return k.result
+	}
+	prepare, tiers := model.Prepare, k.runTiers
+	if c.hasTransactions(part) {
+		prepare, tiers = model.PrepareStore, k.runStoreTiers
+	}
+	var err error
+	k.p, err = prepare(c.h, part.Operations)
+	if err == nil {
+		k.result.Operations = c.countChecked(part)
+	}
+	switch breach := c.violations[part.Key]; {
+	case breach != nil:
+		k.result.Verdict, k.result.Tier, k.result.Contradiction = verdict.Violation, verdict.Witness, breach
+		return k.result
+	case err != nil:
+		k.result.Reason = err.Error()
+	case len(k.p.Ops) == 0:
+		k.result.Verdict = verdict.Linearizable
+	default:
+		tiers()
+	}
+	if k.result.Verdict != verdict.Violation {
+		k.checkStaleReads(part.Operations)
+	}
+	return k.result
+}
+
+// hasTransactions reports whether a partition contains a Transact operation.
+func (c *checker) hasTransactions(part history.Partition) bool {
+	return slices.ContainsFunc(part.Operations, func(i int32) bool { return c.h.Operations[i].Kind == history.Transact })
+}
+
+// runTiers tries the enabled tiers, the cheapest first, until one decides.
+func (k *keyCheck) runTiers() {
+	k.replay = func(order []int32) error { return k.spec.Replay(k.p.Ops, order) }
+	switch {
+	case k.tierEnabled(verdict.Witness) && k.tryWitness():
+	case k.tierEnabled(verdict.Zones) && k.tryZones():
+	case k.tierEnabled(verdict.Search) && k.trySearch():
+	case k.result.Reason == "":
+		k.reportNoTier()
+	}
+}
+
+// reportNoTier records that none of the enabled tiers could decide.
+func (k *keyCheck) reportNoTier() {
+	k.result.Reason = "none of the tiers that may decide could: " + strings.Join(k.tierFailures, "; ")
+}
+
+// budget returns the limits of a search.
+func (k *keyCheck) budget() search.Budget {
+	return search.Budget{Steps: max(k.o.Steps, 0), Deadline: k.deadline, Stop: k.ctx.Done(), Memory: k.memory}
+}
+
+// tryWitness runs the witness tier and reports whether it found a linearization.
+func (k *keyCheck) tryWitness() bool {
+	if k.h.Origin.Revisions == history.NoRevisions {
+		k.tierFailures = append(k.tierFailures, "witness: results carry no revisions")
+		return false
+	}
+	order, ok := witness.Key(k.spec, k.p.Ops)
+	if !ok {
+		k.tierFailures = append(k.tierFailures, witnessFailed)
+		return false
+	}
+	k.accept(verdict.Witness, order)
+	return true
+}
+
+// tryZones runs the zones tier and reports whether it decided.
+func (k *keyCheck) tryZones() bool {
+	found := zones.Check(k.spec, k.p.Ops, k.o.Certificates)
+	switch {
+	case !found.Applies:
+		k.tierFailures = append(k.tierFailures, "zones: "+found.Why)
+		return false
+	case found.Linearizable:
+		k.accept(verdict.Zones, found.Order)
+	default:
+		k.reject(verdict.Zones, found.Conflict)
+	}
+	return true
+}
+
+// trySearch runs the search and reports whether it finished within its budget. If not, the result's
+// Reason has advice for the user.
+func (k *keyCheck) trySearch() bool {
+	found := search.Check(k.spec, k.p.Ops, k.budget(), k.o.Certificates)
+	k.result.Steps = found.Steps
+	switch found.Verdict {
+	case verdict.Linearizable:
+		k.accept(verdict.Search, found.Order)
+	case verdict.Violation:
+		if k.reject(verdict.Search, nil) {
+			k.recordPartialOrders(found.Partial)
+		}
+	default:
+		k.result.Reason = k.undecidedReason(found, true)
+		return false
+	}
+	return true
+}
+
+// undecidedReason explains why a search ended without a verdict, and what the user can do about it.
+// zones is true if the zones tier supports this kind of operations.
+func (k *keyCheck) undecidedReason(found search.Result, zones bool) string {
+	if found.End == search.Stopped {
+		return fmt.Sprintf("the check was cancelled after %d steps of the search", found.Steps)
+	}
+	reason := fmt.Sprintf("the search of %d operations took its %d steps", k.result.Operations, found.Steps)
+	switch found.End {
+	case search.DeadlinePassed:
+		reason = fmt.Sprintf("the time was up after %d steps of the search", found.Steps)
+	case search.MemorySpent:
+		reason = fmt.Sprintf("the search of %d operations took its memory after %d steps", k.result.Operations, found.Steps)
+	}
+	advice := k.advice(found.End, zones)
+	if len(k.tierFailures) > 0 {
+		advice += " (" + strings.Join(k.tierFailures, "; ") + ")"
+	}
+	return reason + ": " + advice
+}
+
+// advice lists the remedies that can help a search that ended for the given reason, and no others.
+func (k *keyCheck) advice(end search.End, zones bool) string {
+	var all []string
+	if k.locks {
+		if end == search.MemorySpent {
+			return "record a shorter run"
+		}
+		return "raise --budget"
+	}
+	if end != search.MemorySpent {
+		all = append(all, "raise --budget")
+	}
+	if !k.tierEnabled(verdict.Witness) || zones && !k.tierEnabled(verdict.Zones) {
+		all = append(all, "allow all --tiers")
+	}
+	if k.h.Origin.Revisions == history.NoRevisions {
+		all = append(all, "record revisions")
+	}
+	if zones {
+		all = append(all, "write each value only once")
+	}
+	if end == search.MemorySpent {
+		all = append(all, "record a shorter run")
+	}
+	switch last := len(all) - 1; last {
+	case 0:
+		return all[0]
+	case 1:
+		return all[0] + " or " + all[1]
+	default:
+		return strings.Join(all[:last], ", ") + ", or " + all[last]
+	}
+}
+
+// accept records that the key is linearizable. If the caller asked for certificates, accept replays
+// the order once more before returning it.
+func (k *keyCheck) accept(tier verdict.Tier, order []int32) {
+	k.result.Verdict, k.result.Tier = verdict.Linearizable, tier
+	if !k.o.Certificates {
+		return
+	}
+	if err := k.replay(order); err != nil {
+		panic(fmt.Sprintf("tier %s accepted key %q of %d operations by an order of %d that is none: %v",
+			tier, k.result.Key, len(k.p.Ops), len(order), err))
+	}
+	k.result.Order = historyIndices(k.p, order)
+}
+
+// reject records a violation, with an explanation. If model.Prepare had to guess which write has a
+// revision, the lack of a linearization proves nothing: reject then leaves the key undecided and
+// returns false.
+func (k *keyCheck) reject(tier verdict.Tier, conflict []int32) bool {
+	if k.p.Guess != "" {
+		k.result.Reason = k.p.Guess
+		return false
+	}
+	k.result.Verdict, k.result.Tier = verdict.Violation, tier
+	why := explain.Key(k.h, k.spec, k.p, conflict)
+	k.result.Contradiction = &why
+	return true
+}
+
+// recordPartialOrders stores the longest partial linearizations, if the caller asked for
+// certificates.
+func (k *keyCheck) recordPartialOrders(partials [][]int32) {
+	if !k.o.Certificates {
+		return
+	}
+	for _, order := range partials {
+		k.result.Partial = append(k.result.Partial, historyIndices(k.p, order))
+	}
+}
+
+// historyIndices translates indices into p.Ops to indices into History.Operations.
+func historyIndices(p model.Prepared, order []int32) []int32 {
+	led := make([]int32, len(order))
+	for i, at := range order {
+		led[i] = p.Index[at]
+	}
+	return led
+}

@@ -1,0 +1,145 @@
+package linearizability
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	"github.com/lockstepdb/lockstep/linearizability/history"
+	"github.com/lockstepdb/lockstep/linearizability/model"
+	"github.com/lockstepdb/lockstep/linearizability/verdict"
+)
+
+// missedWrite is a transaction whose result has an older revision than an operation that returned
+// before the transaction was invoked. That alone is a violation, because revisions only grow, both
+// for the store and for each key.
+type missedWrite struct {
+	result, missed int32 // indices into the prepared operations
+}
+
+// newestRevisions tracks the operations with the highest revisions among those that have returned:
+// for the store, and for each written key.
+type newestRevisions struct {
+	overall int32 // -1: none
+	byKey   map[string]int32
+}
+
+// firstMissedWrite returns the missedWrite whose transaction was invoked first, if there is any.
+func firstMissedWrite(ops []model.Op) (missedWrite, bool) {
+	var done, asked []int32
+	for i := range ops {
+		if reportsRevision(&ops[i]) {
+			done, asked = append(done, int32(i)), append(asked, int32(i))
+		}
+	}
+	slices.SortStableFunc(done, func(a, b int32) int { return cmp.Compare(ops[a].Return, ops[b].Return) })
+	slices.SortStableFunc(asked, func(a, b int32) int { return cmp.Compare(ops[a].Invoke, ops[b].Invoke) })
+	seen := newestRevisions{overall: -1, byKey: map[string]int32{}}
+	for _, i := range asked {
+		for ; len(done) > 0 && ops[done[0]].Return < ops[i].Invoke; done = done[1:] {
+			seen.add(ops, done[0])
+		}
+		if m, ok := seen.missedBy(ops, i); ok {
+			return m, true
+		}
+	}
+	return missedWrite{}, false
+}
+
+// reportsRevision reports whether an operation has a result with the revision at which it was
+// evaluated.
+func reportsRevision(o *model.Op) bool {
+	t := o.Transaction
+	return o.Outcome != history.Unknown && t.Answered && t.Failure == history.NoFailure && t.Kind == history.Steps && o.Revision != 0
+}
+
+func (n *newestRevisions) add(ops []model.Op, i int32) {
+	if n.overall < 0 || ops[i].Revision > ops[n.overall].Revision {
+		n.overall = i
+	}
+	for _, key := range writtenKeys(&ops[i]) {
+		if j, there := n.byKey[key]; !there || ops[i].Revision > ops[j].Revision {
+			n.byKey[key] = i
+		}
+	}
+}
+
+// missedBy returns a completed operation that is newer than the result of ops[i]. It prefers a
+// write of a key that ops[i] read, which makes a clearer explanation than the store's revision.
+func (n *newestRevisions) missedBy(ops []model.Op, i int32) (missedWrite, bool) {
+	o := &ops[i]
+	for _, p := range readPairs(o) {
+		if w, there := n.byKey[p.Key]; there && p.Revision != 0 && uint64(p.Revision) < ops[w].Revision {
+			return missedWrite{i, w}, true
+		}
+	}
+	if n.overall < 0 || ops[n.overall].Revision <= o.Revision {
+		return missedWrite{}, false
+	}
+	m := missedWrite{i, n.overall}
+	// The newest revision may come from a read. Prefer a write, which shows what was missed.
+	for w := range ops {
+		x := &ops[w]
+		if !reportsRevision(x) || x.Return >= o.Invoke || x.Revision <= o.Revision || len(writtenKeys(x)) == 0 {
+			continue
+		}
+		best := &ops[m.missed]
+		if len(writtenKeys(best)) == 0 || x.Revision < best.Revision {
+			m.missed = int32(w)
+		}
+	}
+	return m, true
+}
+
+// writtenKeys returns the keys that an operation certainly wrote. A range delete is represented by
+// its start key.
+func writtenKeys(o *model.Op) []string {
+	var keys []string
+	for i, s := range o.Transaction.Ran() {
+		if s.Kind == history.Put || s.Kind == history.Delete && i < len(o.Transaction.Results) && o.Transaction.Results[i].Deleted > 0 {
+			keys = append(keys, s.Key)
+		}
+	}
+	return keys
+}
+
+// readPairs returns the key-value pairs that an operation read at the current revision.
+func readPairs(o *model.Op) []history.Pair {
+	var pairs []history.Pair
+	for i, s := range o.Transaction.Ran() {
+		if s.Kind == history.Get && s.Revision == 0 && i < len(o.Transaction.Results) {
+			pairs = append(pairs, o.Transaction.Results[i].Pairs...)
+		}
+	}
+	return pairs
+}
+
+// explainMissedWrite describes m as a contradiction.
+func (k *keyCheck) explainMissedWrite(m missedWrite) verdict.Contradiction {
+	o, w := &k.p.Ops[m.result], &k.p.Ops[m.missed]
+	why := verdict.Contradiction{Kind: verdict.RevisionBackwards, Operations: []int32{k.p.Index[m.result], k.p.Index[m.missed]}}
+	slices.Sort(why.Operations)
+	asked, by := k.h.ClientName(o.Client), k.h.ClientName(w.Client)
+	if len(writtenKeys(w)) == 0 {
+		why.Sentence = fmt.Sprintf("%s, but %s by %s had shown revision %d before %s asked", k.describeResult(o), w.Call(), by, w.Revision, asked)
+		return why
+	}
+	if len(writtenKeys(o)) == 0 {
+		why.Kind = verdict.StaleRead
+	}
+	why.Sentence = fmt.Sprintf("%s, which misses %s by %s (revision %d), done before %s asked", k.describeResult(o), w.Call(), by, w.Revision, asked)
+	return why
+}
+
+// describeResult returns an operation with its result: "get a by client 1 (revision 3) returned a=2
+// at revision 2".
+func (k *keyCheck) describeResult(o *model.Op) string {
+	text := o.Call() + " by " + k.h.ClientName(o.Client)
+	if o.Revision != 0 {
+		text += fmt.Sprintf(" (revision %d)", o.Revision)
+	}
+	if result := o.Result(); result != "done" {
+		return text + " returned " + result
+	}
+	return text + " was done"
+}

@@ -1,0 +1,116 @@
+package report
+
+import (
+	"slices"
+
+	"github.com/lockstepdb/lockstep/linearizability/history"
+	"github.com/lockstepdb/lockstep/linearizability/model"
+	"github.com/lockstepdb/lockstep/linearizability/verdict"
+)
+
+// Limits on the linearizations in a page.
+const (
+	// ordersMax is how many partial orders of one key a page holds; the longest come first.
+	ordersMax = 12
+	// placesMax bounds the total length of all orders in a page.
+	placesMax = 200_000
+	// blockedMax bounds order.Blocked.
+	blockedMax = 20
+)
+
+// order is a complete or partial linearization of the operations on one key.
+type order struct {
+	Operations []int32 `json:"ops"`
+	// Total is the number of operations to linearize, including those of unknown outcome.
+	Total int  `json:"total"`
+	Whole bool `json:"whole,omitempty"`
+	// State is the key's value after the last operation.
+	State string `json:"state,omitempty"`
+	// Blocked lists the operations that real-time order allows next. One of them would have to
+	// follow.
+	Blocked []blocked `json:"blocked,omitempty"`
+	// BlockedMore counts those that exceed blockedMax.
+	BlockedMore int `json:"more,omitempty"`
+}
+
+// blocked is a candidate for the next operation of a partial linearization.
+type blocked struct {
+	Operation int32 `json:"op"`
+	// Fits is true if the operation is legal in the state, although it leads to no longer
+	// linearization.
+	Fits bool `json:"fits"`
+}
+
+// ordersOf returns as many of a key's orders as fit into *places, the remainder of placesMax, and
+// how many do not fit.
+func ordersOf(h *history.History, k *verdict.KeyResult, indices []int32, places *int) (list []order, left int) {
+	all := slices.Clone(k.Partial)
+	slices.SortStableFunc(all, func(a, b []int32) int { return len(b) - len(a) })
+	if len(k.Order) > 0 {
+		all = append([][]int32{k.Order}, all...)
+	}
+	for i, x := range all {
+		if len(list) == ordersMax || len(x) > *places {
+			return list, len(all) - i
+		}
+		*places -= len(x)
+		if i == 0 && len(k.Order) > 0 {
+			list = append(list, order{Operations: x, Total: len(x), Whole: true})
+			continue
+		}
+		list = append(list, describePartialOrder(h, indices, x))
+	}
+	return list, 0
+}
+
+// describePartialOrder replays a partial linearization to find its final state and the operations
+// that could not follow it.
+func describePartialOrder(h *history.History, indices, placed []int32) order {
+	spec := model.Key{Initial: h.Origin.Initial, Contract: h.Origin.Revisions == history.Contract}
+	result := order{Operations: placed}
+	prepared, err := model.Prepare(h, indices)
+	result.Total = len(prepared.Ops)
+	if err != nil {
+		return result
+	}
+	at := make(map[int32]int, len(prepared.Index))
+	for i, index := range prepared.Index {
+		at[index] = i
+	}
+	state := spec.Start()
+	for _, index := range placed {
+		i, ok := at[index]
+		if !ok {
+			return result
+		}
+		next, ok := spec.Step(state, prepared.Ops[i])
+		if !ok {
+			return result // the order belongs to another model: omit the details
+		}
+		state = next
+		delete(at, index)
+	}
+	result.State = state.Value.String()
+	result.findBlocked(spec, state, prepared, at)
+	return result
+}
+
+// findBlocked fills in r.Blocked with the remaining operations that no other remaining operation
+// precedes in real time.
+func (r *order) findBlocked(spec model.Key, state model.State, p model.Prepared, rest map[int32]int) {
+	first := history.Forever
+	for _, i := range rest {
+		first = min(first, p.Ops[i].Return)
+	}
+	for i, index := range p.Index {
+		if _, ok := rest[index]; !ok || p.Ops[i].Outcome == history.Unknown || p.Ops[i].Invoke > first {
+			continue
+		}
+		if len(r.Blocked) == blockedMax {
+			r.BlockedMore++
+			continue
+		}
+		_, fits := spec.Step(state, p.Ops[i])
+		r.Blocked = append(r.Blocked, blocked{index, fits})
+	}
+}

@@ -1,0 +1,216 @@
+package versions
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	"github.com/lockstepdb/lockstep/linearizability/history"
+	"github.com/lockstepdb/lockstep/linearizability/verdict"
+)
+
+// checkInvariants finds the violations that need no replay, because no state could explain them: a
+// result that does not match its request, two writes with the same revision, a revision that goes
+// backwards in real time, and a read of a compacted revision.
+func (c *checker) checkInvariants() *verdict.Contradiction {
+	for i := range c.h.Operations {
+		if o := &c.h.Operations[i]; o.Kind == history.Transact && o.Outcome == history.Done {
+			if why := c.checkRangeShape(int32(i), o.Transaction.Ran(), o.Transaction.Results); why != nil {
+				return why
+			}
+		}
+	}
+	for i := 1; i < len(c.events); i++ {
+		a, b := &c.events[i-1], &c.events[i]
+		if a.reads || b.reads || a.at != b.at {
+			continue
+		}
+		kind := verdict.RevisionReused
+		if c.h.Operations[a.op].Client != c.h.Operations[b.op].Client {
+			kind = verdict.SplitBrain
+		}
+		return c.contradiction(kind, fmt.Sprintf("%s by %s and %s by %s both took effect at revision %d, which one write alone can have",
+			c.describeCall(a.op), c.clientName(a.op), c.describeCall(b.op), c.clientName(b.op), a.at), a.op, b.op)
+	}
+	if why := c.checkRealTimeOrder(); why != nil {
+		return why
+	}
+	return c.checkCompactions()
+}
+
+// checkRangeShape finds a range read that returned keys outside its range, twice, out of order, or
+// beyond its limit.
+func (c *checker) checkRangeShape(op int32, ran []history.Step, results []history.StepResult) *verdict.Contradiction {
+	for i := range min(len(ran), len(results)) {
+		s, r := &ran[i], &results[i]
+		if s.Nested != nil {
+			if why := c.checkRangeShape(op, branch(s.Nested, r.Succeeded), r.Results); why != nil {
+				return why
+			}
+			continue
+		}
+		wrong := ""
+		lo, hi := c.space.span(s.Key, s.End)
+		for j := range r.Pairs {
+			key := c.space.numbers[r.Pairs[j].Key]
+			name := history.Text(r.Pairs[j].Key)
+			switch {
+			case key < lo || key >= hi:
+				wrong = fmt.Sprintf("returned %s, which is outside of what was asked for", name)
+			case j > 0 && r.Pairs[j-1].Key == r.Pairs[j].Key:
+				wrong = fmt.Sprintf("returned %s twice", name)
+			case j > 0 && (r.Pairs[j-1].Key > r.Pairs[j].Key) != s.Reverse:
+				wrong = fmt.Sprintf("returned %s after %s, which is not the order of keys", name, history.Text(r.Pairs[j-1].Key))
+			default:
+				continue
+			}
+			break
+		}
+		if wrong == "" && s.Limit > 0 && int64(len(r.Pairs)) > s.Limit {
+			wrong = fmt.Sprintf("returned %d keys", len(r.Pairs))
+		}
+		if wrong == "" && s.CountOnly && len(r.Pairs) > 0 {
+			wrong = "returned keys, and only their number was asked for"
+		}
+		if wrong != "" {
+			return c.contradiction(verdict.WrongRange, c.describeOperation(op)+" "+wrong, op)
+		}
+	}
+	return nil
+}
+
+// missedMax bounds how many later events checkRealTimeOrder examines to find a write that a stale
+// result missed.
+const missedMax = 1000
+
+// checkRealTimeOrder finds the first operation whose revision is older than that of an operation
+// that precedes it in real time. A write must even have a newer revision.
+func (c *checker) checkRealTimeOrder() *verdict.Contradiction {
+	first := -1
+	for i := range c.events {
+		v := &c.events[i]
+		if v.op == none || v.step != nil {
+			continue
+		}
+		o, f := &c.h.Operations[v.op], c.floors[v.op]
+		if o.Stale || f.by == none || v.at > f.revision || v.at == f.revision && v.reads {
+			continue
+		}
+		if first < 0 || o.Invoke < c.h.Operations[c.events[first].op].Invoke {
+			first = i
+		}
+	}
+	if first < 0 {
+		return nil
+	}
+	v := &c.events[first]
+	o, f := &c.h.Operations[v.op], c.floors[v.op]
+	if v.reads {
+		missed := none
+		for i := first + 1; i < len(c.events) && i < first+missedMax; i++ {
+			w := &c.events[i]
+			if w.op == none || w.reads || c.h.Operations[w.op].Return >= o.Invoke {
+				continue
+			}
+			if missed == none || c.readsKeyOf(v.op, w.op) {
+				missed = w.op
+			}
+			if c.readsKeyOf(v.op, w.op) {
+				break
+			}
+		}
+		if missed != none {
+			return c.contradiction(verdict.StaleRead, fmt.Sprintf("%s misses %s, done before %s asked",
+				c.describeResult(v.op), c.describeWrite(missed, c.h.Operations[missed].Revision), c.clientName(v.op)), v.op, missed)
+		}
+	}
+	return c.contradiction(verdict.RevisionBackwards, fmt.Sprintf("%s was done after %s had shown revision %d", c.describeOperation(v.op), c.describeOperation(f.by), f.revision), v.op, f.by)
+}
+
+// describeResult describes an operation and its result, as the subject of a sentence.
+func (c *checker) describeResult(i int32) string {
+	o := &c.h.Operations[i]
+	text := o.Result()
+	if o.Kind == history.Get || o.Kind == history.Transact && text != "done" {
+		return fmt.Sprintf("%s returned %s, which", c.describeOperation(i), truncate(text))
+	}
+	return c.describeOperation(i)
+}
+
+// readsKeyOf reports whether the operation read accesses a key that the operation write may have
+// written.
+func (c *checker) readsKeyOf(read, write int32) bool {
+	found := false
+	looks := func(lo, hi int32) {
+		c.forEachWrite(write, func(a possibleWrite) { found = found || a.lo < hi && lo < a.hi })
+	}
+	o := &c.h.Operations[read]
+	if o.Kind != history.Transact {
+		key := c.space.numbers[o.Key]
+		looks(key, key+1)
+		return found
+	}
+	forEachCompare(o.Transaction, func(x *history.Compare) { looks(c.space.span(x.Key, x.End)) })
+	forEachStep(o.Transaction.Ran(), func(s *history.Step) {
+		if s.Nested == nil {
+			looks(c.space.span(s.Key, s.End))
+		}
+	})
+	return found
+}
+
+// checkCompactions finds a read of a revision that had been compacted before the read was invoked,
+// and a "future revision" error for a revision that already existed.
+func (c *checker) checkCompactions() *verdict.Contradiction {
+	ops := c.h.Operations
+	var calls, returns []int32
+	for i := range ops {
+		if o := &ops[i]; o.Kind == history.Transact && o.Outcome == history.Done {
+			if oldestReadable(o) > 0 {
+				returns = append(returns, int32(i))
+			}
+			calls = append(calls, int32(i))
+		}
+	}
+	slices.SortStableFunc(returns, func(a, b int32) int { return cmp.Compare(ops[a].Return, ops[b].Return) })
+	slices.SortStableFunc(calls, func(a, b int32) int { return cmp.Compare(ops[a].Invoke, ops[b].Invoke) })
+	limit, by := int64(0), none
+	for _, i := range calls {
+		o := &ops[i]
+		for ; len(returns) > 0 && ops[returns[0]].Return < o.Invoke; returns = returns[1:] {
+			if r := oldestReadable(&ops[returns[0]]); r > limit {
+				limit, by = r, returns[0]
+			}
+		}
+		t, lowest, highest := o.Transaction, int64(0), int64(0)
+		if t.Failure == history.NoFailure {
+			forEachResult(t.Ran(), t.Results, func(s *history.Step, _ *history.StepResult) {
+				if s.Revision > 0 && (lowest == 0 || s.Revision < lowest) {
+					lowest = s.Revision
+				}
+			})
+		} else {
+			forEachStep(append(slices.Clone(t.Then), t.Else...), func(s *history.Step) { highest = max(highest, s.Revision) })
+		}
+		switch {
+		case o.Stale:
+		case lowest > 0 && lowest < limit:
+			return c.contradiction(verdict.CompactedRead, fmt.Sprintf("%s read revision %d, but %s by %s had shown that revision %d was the oldest",
+				c.describeOperation(i), lowest, c.describeCall(by), c.clientName(by), limit), i, by)
+		case t.Failure == history.FutureRevision && highest > 0 && uint64(highest) <= c.floors[i].revision:
+			return c.contradiction(verdict.RevisionBackwards, fmt.Sprintf("%s was refused since revision %d had not been written, but %s had shown revision %d before",
+				c.describeOperation(i), highest, c.describeOperation(c.floors[i].by), c.floors[i].revision), i, c.floors[i].by)
+		}
+	}
+	return nil
+}
+
+// oldestReadable returns the oldest revision that can be read after o, as far as o's result shows;
+// 0 if it does not.
+func oldestReadable(o *history.Operation) int64 {
+	t := o.Transaction
+	if t.Kind == history.Compact && t.Failure == history.NoFailure {
+		return t.Revision
+	}
+	return t.Oldest
+}

@@ -1,0 +1,307 @@
+package witness
+
+import (
+	"github.com/lockstepdb/lockstep/linearizability/history"
+	"github.com/lockstepdb/lockstep/linearizability/verdict"
+)
+
+// preconditionKind is what a result requires of the key's state.
+type preconditionKind uint8
+
+const (
+	anything preconditionKind = iota
+	isAbsent
+	isPresent
+	atRevision    // the key was written at precondition.revision
+	notAtRevision // the key was written at another revision, or is absent
+	equals        // the key holds precondition.value, which is present
+	differs       // the key does not hold precondition.value, which is present
+)
+
+// precondition is what the result of op requires of the key's newest version up to the revision at.
+type precondition struct {
+	op       int32
+	at       uint64
+	kind     preconditionKind
+	revision uint64
+	value    history.Value
+	// revealedBy is the operation whose result shows op's revision, if op's outcome is unknown.
+	// Otherwise it is none.
+	revealedBy int32
+}
+
+// isMetBy reports whether a version may meet the precondition. The value that an append leaves is
+// not known, so it may match or differ.
+func (d precondition) isMetBy(p version) bool {
+	switch d.kind {
+	case atRevision:
+		return p.revision == d.revision
+	case isAbsent:
+		return !p.present
+	case isPresent:
+		return p.present
+	case equals:
+		return p.present && (!p.hasValue || p.value == d.value)
+	case differs:
+		return !p.present || !p.hasValue || p.value != d.value
+	case notAtRevision:
+		return !p.present || p.revision != d.revision
+	}
+	return true
+}
+
+// checkResult checks what operation i reports about its key against the known versions.
+func (t *keyHistory) checkResult(i int32) {
+	o := &t.Operations[i]
+	if !hasResult(o) || o.Revision == 0 {
+		return
+	}
+	switch {
+	case o.Kind == history.Get:
+		t.checkPrecondition(t.withObservation(precondition{op: i, at: o.Revision, revealedBy: none}, o))
+	case o.Outcome == history.ConditionFailed:
+		d := precondition{op: i, at: o.Revision, revealedBy: none}
+		if o.KeyRevision != 0 || o.HasObserved {
+			d = t.withObservation(d, o)
+		} else {
+			d = d.withFalseCondition(o.Condition)
+		}
+		t.checkPrecondition(d)
+	default:
+		t.checkWrite(precondition{op: i, at: o.Revision, revealedBy: none}, o)
+	}
+}
+
+// checkWrite checks the state that an acknowledged write found. If the write changed the key, that
+// is the state at the preceding revision.
+func (t *keyHistory) checkWrite(d precondition, o *history.Operation) {
+	switch changeOf(o) {
+	case perhaps:
+		return // such a delete is legal in any state
+	case certainly:
+		d.at--
+	}
+	t.checkPrecondition(d.withTrueCondition(o.Condition))
+	switch o.Existed {
+	case history.Yes:
+		d.kind = isPresent
+	case history.No:
+		d.kind = isAbsent
+	default:
+		return
+	}
+	t.checkPrecondition(d)
+}
+
+// withObservation completes d from the value or revision that o observed.
+func (t *keyHistory) withObservation(d precondition, o *history.Operation) precondition {
+	switch {
+	case o.KeyRevision != 0:
+		d.kind, d.revision = atRevision, o.KeyRevision
+	case o.Observed.Present:
+		d.kind, d.value = equals, o.Observed
+	default:
+		d.kind = isAbsent
+	}
+	return d
+}
+
+// withTrueCondition completes d from a condition that held.
+func (d precondition) withTrueCondition(c history.Condition) precondition {
+	there, told := impliedPresence(c)
+	switch {
+	case !told:
+	case !there:
+		d.kind = isAbsent
+	case c.Kind == history.MustExist:
+		d.kind = isPresent
+	case c.Kind == history.ValueEquals:
+		d.kind, d.value = equals, c.Value
+	case c.Kind == history.RevisionEquals:
+		d.kind, d.revision = atRevision, c.Revision
+	}
+	return d
+}
+
+// withFalseCondition completes d from a condition that failed.
+func (d precondition) withFalseCondition(c history.Condition) precondition {
+	there, told := impliedPresence(c)
+	switch {
+	case !told:
+	case !there:
+		d.kind = isPresent
+	case c.Kind == history.MustExist:
+		d.kind = isAbsent
+	case c.Kind == history.ValueEquals:
+		d.kind, d.value = differs, c.Value
+	case c.Kind == history.RevisionEquals:
+		d.kind, d.revision = notAtRevision, c.Revision
+	}
+	return d
+}
+
+// checkClaimedWrites checks the conditions of the writes of unknown outcome whose revision another
+// result reveals.
+func (t *keyHistory) checkClaimedWrites() {
+	for n := range t.versions {
+		p := &t.versions[n]
+		if p.writer == none || t.isReported(p.writer) {
+			continue
+		}
+		o := &t.Operations[p.writer]
+		if o.Condition.Kind == history.RevisionEquals && o.Condition.Revision >= p.revision {
+			continue // left to the tiers
+		}
+		t.checkPrecondition(precondition{op: p.writer, at: p.revision - 1, revealedBy: p.by}.withTrueCondition(o.Condition))
+	}
+}
+
+// checkPrecondition reports a violation if the newest known version does not meet d, and no write
+// of unknown revision can have followed that version.
+func (t *keyHistory) checkPrecondition(d precondition) {
+	if d.kind == anything || t.isReported(d.op) {
+		return
+	}
+	p := t.versionAt(d.at)
+	if d.isMetBy(p) {
+		return
+	}
+	low := max(p.revision, p.seen)
+	if d.kind == atRevision {
+		if p.revision < d.revision {
+			return // the observed revision was rejected, or has no version
+		}
+		t.reportOverwritten(d, t.versions[t.find(d.revision)+1])
+		return
+	}
+	if low < d.at && t.unknownWriteMayMeet(d, low) {
+		return
+	}
+	t.reportMismatch(d, p)
+}
+
+// unknownWriteMayMeet reports whether a write of unknown revision may have met d at a revision in
+// (low, d.at].
+func (t *keyHistory) unknownWriteMayMeet(d precondition, low uint64) bool {
+	may := func(above uint64, ok bool) bool { return ok && t.hasFreeRevision(max(low, above), d.at) }
+	switch d.kind {
+	case isAbsent:
+		return may(t.unknown.deletes.lowestFloor())
+	case isPresent:
+		return may(t.unknown.puts.lowestFloor()) || may(t.unknown.appends.lowestFloor())
+	case equals:
+		return may(t.lowestFloorOf(d.value)) || may(t.unknown.appends.lowestFloor())
+	}
+	return may(t.unknown.deletes.lowestFloor()) || may(t.unknown.puts.lowestFloor()) || may(t.unknown.appends.lowestFloor())
+}
+
+// reportOverwritten reports an operation that observed a version after the next version, p, had
+// replaced it.
+func (t *keyHistory) reportOverwritten(d precondition, p version) {
+	o, writer := &t.Operations[d.op], &t.Operations[p.by]
+	kind := verdict.StaleRead
+	switch {
+	case o.Stale:
+		kind = verdict.StaleReadImpossible
+	case o.Kind != history.Get && o.Outcome != history.ConditionFailed:
+		kind = verdict.LostUpdate
+		if !p.inferred && writer.Condition == o.Condition {
+			kind = verdict.DoubleCompareAndSet
+		}
+	case !p.present:
+		kind = verdict.ResurrectedDelete
+	}
+	t.report(kind, d.op, t.describeOverwritten(d, p, kind), t.evidence(d, p)...)
+}
+
+// reportMismatch reports an operation that is inconsistent with p, the newest version of its key.
+func (t *keyHistory) reportMismatch(d precondition, p version) {
+	o := &t.Operations[d.op]
+	reads := o.Kind == history.Get || o.Outcome == history.ConditionFailed
+	kind := verdict.Unorderable
+	switch {
+	case o.Stale:
+		kind = verdict.StaleReadImpossible
+	case !p.present && p.by == none && (d.kind == isPresent || d.kind == equals):
+		kind = verdict.Phantom
+	case !p.present && (d.kind == isPresent || d.kind == equals):
+		kind = verdict.ResurrectedDelete
+	case !reads && p.by != none && t.isDoubleCAS(d.op, p):
+		kind = verdict.DoubleCompareAndSet
+	case d.kind == isAbsent && p.by != none:
+		kind = verdict.LostUpdate
+	case d.kind == equals && p.by != none && !reads:
+		kind = verdict.LostUpdate
+	case d.kind == equals && p.by != none && t.heldRecently(d.value, p.revision):
+		kind = verdict.StaleRead
+	}
+	t.report(kind, d.op, t.describeMismatch(d, p, kind), t.evidence(d, p)...)
+}
+
+// isDoubleCAS reports whether op and the write of p both succeeded on the same condition.
+func (t *keyHistory) isDoubleCAS(op int32, p version) bool {
+	a, b := t.Operations[op].Condition, t.Operations[p.by].Condition
+	return !p.inferred && a.Kind != history.Always && a == b
+}
+
+// neighboursMax bounds how many versions are examined to classify one violation, so that checking a
+// thoroughly broken store is as fast as checking a correct one.
+const neighboursMax = 1000
+
+// heldRecently reports whether v is the initial value, or the value of one of the last versions
+// before a revision.
+func (t *keyHistory) heldRecently(v history.Value, before uint64) bool {
+	past := t.versions[:t.find(before)]
+	for _, p := range past[max(0, len(past)-neighboursMax):] {
+		if p.hasValue && p.value == v {
+			return true
+		}
+	}
+	return t.Origin.Initial == v
+}
+
+// evidence returns the operations, other than d.op, that show that d is not met.
+func (t *keyHistory) evidence(d precondition, p version) []int32 {
+	ops := []int32{p.by, p.writer, d.revealedBy}
+	if d.kind != atRevision && p.seen > p.revision && p.seen >= d.at {
+		ops = append(ops, p.seenBy)
+	}
+	return ops
+}
+
+// checkRealTimeOrder reports operation i if its revision is older than its floor, or if it is a
+// write and its revision equals its floor.
+func (t *keyHistory) checkRealTimeOrder(i int32) {
+	o, above := &t.Operations[i], t.floors[i]
+	if !hasResult(o) || o.Stale || o.Revision == 0 || above.by == none || t.isReported(i) {
+		return
+	}
+	if o.Revision > above.revision || o.Revision == above.revision && changeOf(o) != certainly {
+		return
+	}
+	if o.Kind == history.Get || o.Outcome == history.ConditionFailed {
+		if p, ok := t.firstMissedWrite(o); ok {
+			kind := verdict.StaleRead
+			if !p.present && o.Observed.Present {
+				kind = verdict.ResurrectedDelete
+			}
+			t.report(kind, i, t.describeMissedWrite(i, p), p.by)
+			return
+		}
+	}
+	if !t.markBlamed(above.by) {
+		t.report(verdict.RevisionBackwards, i, t.describeBackwards(i, above.by), above.by)
+	}
+}
+
+// firstMissedWrite returns the first version of the key that is newer than o's revision although
+// its write returned before o was invoked.
+func (t *keyHistory) firstMissedWrite(o *history.Operation) (version, bool) {
+	later := t.versions[t.find(o.Revision)+1:]
+	for _, p := range later[:min(len(later), neighboursMax)] {
+		if !p.inferred && !p.maybeNoOp && t.Operations[p.by].Return < o.Invoke {
+			return p, true
+		}
+	}
+	return version{}, false
+}

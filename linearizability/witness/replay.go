@@ -1,0 +1,149 @@
+package witness
+
+import (
+	"slices"
+
+	"github.com/lockstepdb/lockstep/linearizability/history"
+	"github.com/lockstepdb/lockstep/linearizability/model"
+)
+
+// probesEach, times the number of operations, bounds how often a replayer tries to insert an
+// operation that has no slot.
+const probesEach = 16
+
+// replayer verifies a plan slot by slot against the model, and inserts the operations without a
+// slot where they are legal.
+type replayer struct {
+	spec model.Key
+	ops  []model.Op
+	plan
+
+	order []int32
+	state model.State
+	// the latest invocation in order; no later operation may return before it
+	latest         int64
+	earliestReturn []int64 // caches deadline for each slot; built on first use
+	probes         int     // the remaining budget of insertions to try
+}
+
+// run verifies the plan. If it returns true, w.order is a linearization.
+func (w *replayer) run() bool {
+	w.order = make([]int32, 0, len(w.slots)+len(w.floating))
+	for at := range w.slots {
+		if len(w.floating) != 0 && !w.appendFloating(at) {
+			return false
+		}
+		if !w.appendSlot(at) {
+			return false
+		}
+	}
+	return len(w.floating) == 0 || w.appendFloating(len(w.slots)) && len(w.floating) == 0
+}
+
+// appendSlot appends the operation of a slot. If that is illegal, it tries again after an
+// unobserved write of unknown outcome.
+func (w *replayer) appendSlot(at int) bool {
+	i := w.slots[at].op
+	if !w.state.Value.Present && changeOf(w.ops[i].Operation) == perhaps {
+		w.addFloating(i) // the delete found nothing, so the revision is another write's
+		return true
+	}
+	if w.step(i) {
+		return true
+	}
+	if w.appendAfterUnknown(at) {
+		return true
+	}
+	// A write of unknown outcome may have had no effect. If a later result depends on it, that
+	// result fails.
+	o := w.ops[i]
+	if o.Outcome == history.Unknown && o.Wrote != 0 {
+		return true
+	}
+	return false
+}
+
+// addFloating moves an operation to the floating ones.
+func (w *replayer) addFloating(i int32) {
+	n, _ := slices.BinarySearchFunc(w.floating, i, func(a, b int32) int { return compareTimes(w.ops[a].Invoke, w.ops[b].Invoke, a, b) })
+	w.floating = slices.Insert(w.floating, n, i)
+}
+
+// step appends an operation if real-time order and the model allow it. A write of unknown outcome
+// is appended only if it takes effect.
+func (w *replayer) step(i int32) bool {
+	o := w.ops[i]
+	if o.Return < w.latest {
+		return false
+	}
+	next, ok := w.spec.Step(w.state, o)
+	if !ok || o.Outcome == history.Unknown && !hasEffect(w.state, next, o) {
+		return false
+	}
+	w.state = next
+	w.latest = max(w.latest, o.Invoke)
+	w.order = append(w.order, i)
+	return true
+}
+
+// hasEffect reports whether a write of unknown outcome took effect: it changed the state, or it is
+// an unconditional put of the current value.
+func hasEffect(before, after model.State, o model.Op) bool {
+	return before != after || o.Kind == history.Put && before.Value == o.Value && o.Condition.Kind == history.Always
+}
+
+// appendAfterUnknown looks for an unobserved operation of unknown outcome after which the slot's
+// operation is legal, and appends both. That operation must have been invoked before any operation
+// of this or a later slot returned.
+func (w *replayer) appendAfterUnknown(at int) bool {
+	deadline := w.deadline(at)
+	state, latest, length := w.state, w.latest, len(w.order)
+	for n, u := range w.unobserved {
+		if w.probes--; w.probes < 0 {
+			return false
+		}
+		if w.ops[u].Invoke > deadline {
+			continue
+		}
+		if w.step(u) && w.step(w.slots[at].op) {
+			w.unobserved = append(w.unobserved[:n], w.unobserved[n+1:]...)
+			return true
+		}
+		w.state, w.latest, w.order = state, latest, w.order[:length]
+	}
+	return false
+}
+
+// appendFloating appends the floating operations that are legal before the slot at, and that no
+// remaining slot precedes in real time. It fails if the probes are used up.
+func (w *replayer) appendFloating(at int) bool {
+	deadline, kept := w.deadline(at), w.floating[:0]
+	for n, i := range w.floating {
+		o := w.ops[i]
+		if o.Invoke > deadline {
+			kept = append(kept, w.floating[n:]...)
+			break
+		}
+		if w.probes--; w.probes < 0 {
+			return false
+		}
+		if !w.step(i) {
+			kept = append(kept, i)
+			deadline = min(deadline, o.Return)
+		}
+	}
+	w.floating = kept
+	return true
+}
+
+// deadline returns the earliest return among the slots from at on.
+func (w *replayer) deadline(at int) int64 {
+	if w.earliestReturn == nil {
+		w.earliestReturn = make([]int64, len(w.slots)+1)
+		w.earliestReturn[len(w.slots)] = history.Forever
+		for n := len(w.slots) - 1; n >= 0; n-- {
+			w.earliestReturn[n] = min(w.earliestReturn[n+1], w.ops[w.slots[n].op].Return)
+		}
+	}
+	return w.earliestReturn[at]
+}

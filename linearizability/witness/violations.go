@@ -1,0 +1,93 @@
+package witness
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/lockstepdb/lockstep/linearizability/history"
+	"github.com/lockstepdb/lockstep/linearizability/verdict"
+)
+
+// violationsMax bounds the violations that Contract returns. A broken store violates its contract
+// thousands of times, and the first hundred are enough to see how.
+const violationsMax = 100
+
+// violations collects violations of the contract, at most one for each offending operation.
+type violations struct {
+	history  *history.History
+	found    []violation
+	reported map[int32]bool
+	blamed   map[int32]bool
+}
+
+// violation is a contradiction, the offending operation, and the time at which the last operation
+// of the contradiction returned (or was invoked, if it never returned).
+type violation struct {
+	completedAt int64
+	op          int32
+	verdict.Contradiction
+}
+
+// report adds a violation by op, unless op has one already. others are the operations that
+// contradict op; none and duplicates among them are ignored.
+func (b *violations) report(kind verdict.Kind, op int32, sentence string, others ...int32) {
+	if b.isReported(op) {
+		return
+	}
+	b.suppress(op)
+	ops := append([]int32{op}, others...)
+	ops = slices.DeleteFunc(ops, func(i int32) bool { return i == none })
+	slices.Sort(ops)
+	ops = slices.Compact(ops)
+	one := violation{op: op, Contradiction: verdict.Contradiction{Kind: kind, Operations: ops, Sentence: sentence}}
+	for _, i := range ops {
+		o := &b.history.Operations[i]
+		if one.completedAt = max(one.completedAt, o.Invoke); o.Return != history.Forever {
+			one.completedAt = max(one.completedAt, o.Return)
+		}
+	}
+	b.found = append(b.found, one)
+	if len(b.found) >= 8*violationsMax {
+		b.truncate()
+	}
+}
+
+// truncate keeps the violationsMax violations that were completed first.
+func (b *violations) truncate() {
+	slices.SortFunc(b.found, func(x, y violation) int {
+		return cmp.Or(cmp.Compare(x.completedAt, y.completedAt), cmp.Compare(x.op, y.op))
+	})
+	b.found = b.found[:min(len(b.found), violationsMax)]
+}
+
+// isReported reports whether a violation by op was reported or suppressed.
+func (b *violations) isReported(op int32) bool { return b.reported[op] }
+
+// suppress prevents further reports about op, because another report covers it.
+func (b *violations) suppress(op int32) {
+	if b.reported == nil {
+		b.reported = map[int32]bool{}
+	}
+	b.reported[op] = true
+}
+
+// markBlamed marks op as the source of a revision that a later operation fell below, and reports
+// whether it was marked already. One revision that is wrongly too high makes all later ones look
+// stale, and a single report is enough.
+func (b *violations) markBlamed(op int32) bool {
+	if b.blamed == nil {
+		b.blamed = map[int32]bool{}
+	}
+	was := b.blamed[op]
+	b.blamed[op] = true
+	return was
+}
+
+func (b *violations) contradictions() []verdict.Contradiction {
+	b.truncate()
+	var all []verdict.Contradiction
+	for _, one := range b.found {
+		all = append(all, one.Contradiction)
+	}
+	return all
+}

@@ -1,0 +1,253 @@
+package zones
+
+import (
+	"cmp"
+	"slices"
+)
+
+// preference is the rule that chooses among ready blocks.
+type preference uint8
+
+const (
+	// byZone is the greedy rule of the package comment: by kind of block, then by smallest f.
+	byZone preference = iota
+	// byRevision takes the block with the oldest revision, as a revision contract requires.
+	byRevision
+)
+
+// linearize returns a linearization of a key in which findConflict found nothing: the initial
+// block, then the others in an order that their zones allow. With byZone it returns nil only if no
+// order lets every write that needs a present key find one.
+func (k *key) linearize(by preference) []int32 {
+	s := &schedule{key: k, by: by, readers: k.readersByCluster(by), unobserved: k.unobservedPuts()}
+	s.order = make([]int32, 0, len(k.ops))
+	s.placed, s.queued = make([]bool, len(k.blocks)), make([]bool, len(k.blocks))
+	s.rankBlocks()
+	if !s.run() {
+		return nil
+	}
+	return s.order
+}
+
+// schedule places the blocks one after another.
+//
+// A block is ready when no other remaining block must precede it. The choice among ready blocks
+// matters only because some writes must find the key present. The package comment proves, under
+// "Presence", that the greedy choice is safe.
+type schedule struct {
+	key     *key
+	by      preference
+	readers clusterLists
+	order   []int32
+	absent  bool // the key is absent after the blocks placed so far
+
+	byS            []int32 // blocks, sorted by s
+	released       int     // how many of byS have been queued
+	first, second  int     // the remaining blocks with the two smallest f
+	placed, queued []bool  // by block
+	ranks          []uint64
+	ready          [4]heap // by blockKind
+
+	unobserved []int32 // see key.unobservedPuts
+}
+
+// blockKind classifies a block by the state that it needs and the state that it leaves.
+type blockKind uint8
+
+const (
+	puts    blockKind = iota // needs nothing, leaves a value
+	clears                   // needs nothing, leaves the key absent
+	updates                  // needs a value, leaves a value
+	deletes                  // needs a value, leaves the key absent
+)
+
+func (k *key) kindOf(b block) blockKind {
+	var n blockKind
+	if k.clusters[b.last].absent {
+		n |= clears
+	}
+	if k.clusters[b.first].needsPresent {
+		n |= updates
+	}
+	return n
+}
+
+// rankBlocks computes each block's priority in the ready heaps, and sorts byS.
+func (s *schedule) rankBlocks() {
+	k := s.key
+	s.ranks = make([]uint64, len(k.blocks))
+	s.byS = make([]int32, 0, len(k.blocks))
+	for i, b := range k.blocks {
+		s.ranks[i] = uint64(i) // blocks are sorted by f
+		if s.by == byRevision {
+			s.ranks[i] = s.oldestRevision(b)
+		}
+		if i > 0 {
+			s.byS = append(s.byS, int32(i))
+		}
+	}
+	slices.SortFunc(s.byS, func(x, y int32) int {
+		return cmp.Or(cmp.Compare(k.blocks[x].s, k.blocks[y].s), cmp.Compare(x, y))
+	})
+}
+
+// oldestRevision returns the oldest revision in a block, or the largest uint64 if it has none.
+func (s *schedule) oldestRevision(b block) uint64 {
+	oldest := uint64(1<<64 - 1)
+	for c := b.first; c != none; c = s.key.clusters[c].next {
+		if w := s.key.clusters[c].writer; w != none && s.key.ops[w].Wrote != 0 {
+			oldest = min(oldest, s.key.ops[w].Wrote)
+		}
+		for _, r := range s.readers.of(c) {
+			if told := s.key.ops[r].Revision; told != 0 {
+				oldest = min(oldest, told)
+			}
+		}
+	}
+	return oldest
+}
+
+// run places all blocks, and reports whether that was possible.
+func (s *schedule) run() bool {
+	s.place(0)
+	s.first, s.second = 1, 2
+	for remaining := len(s.key.blocks) - 1; remaining > 0; {
+		s.enqueueReady()
+		if b := s.popReady(); b >= 0 {
+			if s.absent && s.key.clusters[s.key.blocks[b].first].needsPresent {
+				// only with byRevision; if there is no such put, the replay fails
+				s.placeUnobserved()
+			}
+			s.place(b)
+			remaining--
+		} else if !s.placeUnobserved() {
+			return false
+		}
+	}
+	return true
+}
+
+// enqueueReady queues the blocks that have become ready.
+func (s *schedule) enqueueReady() {
+	blocks := s.key.blocks
+	for s.placed[s.first] {
+		s.first++
+	}
+	s.second = max(s.second, s.first+1)
+	for s.second < len(blocks) && s.placed[s.second] {
+		s.second++
+	}
+	for s.released < len(s.byS) && blocks[s.byS[s.released]].s <= blocks[s.first].f {
+		s.enqueue(s.byS[s.released])
+		s.released++
+	}
+	if s.second == len(blocks) || blocks[s.first].s <= blocks[s.second].f {
+		s.enqueue(int32(s.first))
+	}
+}
+
+func (s *schedule) enqueue(b int32) {
+	if s.queued[b] {
+		return
+	}
+	s.queued[b] = true
+	n := puts
+	if s.by == byZone {
+		n = s.key.kindOf(s.key.blocks[b])
+	}
+	s.ready[n].push(b, s.ranks)
+}
+
+// popReady removes and returns the ready block to place next, or -1 if none can be placed.
+func (s *schedule) popReady() int32 {
+	wanted := [...]blockKind{updates, deletes, clears, puts}
+	from := wanted[:]
+	if s.absent && s.by == byZone {
+		from = wanted[2:]
+	}
+	for _, n := range from {
+		if len(s.ready[n]) > 0 {
+			return s.ready[n].pop(s.ranks)
+		}
+	}
+	return -1
+}
+
+// placeUnobserved places an unobserved put of unknown outcome, to make the key present for the next
+// block. It returns false if none was invoked early enough.
+func (s *schedule) placeUnobserved() bool {
+	if len(s.unobserved) == 0 || s.key.entries[s.unobserved[0]].invoke > s.key.blocks[s.first].f {
+		return false
+	}
+	s.order = append(s.order, s.unobserved[0])
+	s.unobserved, s.absent = s.unobserved[1:], false
+	return true
+}
+
+// place appends a block's operations to the order: each writer, then its readers.
+func (s *schedule) place(b int32) {
+	s.placed[b] = true
+	k := s.key
+	for c := k.blocks[b].first; c != none; c = k.clusters[c].next {
+		if w := k.clusters[c].writer; w != none {
+			s.order = append(s.order, w)
+		}
+		s.order = append(s.order, s.readers.of(c)...)
+	}
+	s.absent = k.clusters[k.blocks[b].last].absent
+}
+
+// unobservedPuts returns the puts of unknown outcome that no operation observed and that can take
+// effect on an absent key, sorted by invocation.
+func (k *key) unobservedPuts() []int32 {
+	var spares []int32
+	for i := range k.entries {
+		e := &k.entries[i]
+		if !e.unknown || e.writes == none || k.clusters[e.writes].first != none || k.clusters[e.writes].absent {
+			continue
+		}
+		if kind := preconditionOf(&k.ops[i]).kind; kind == wantNothing || kind == wantAbsent {
+			spares = append(spares, int32(i))
+		}
+	}
+	slices.SortStableFunc(spares, func(x, y int32) int { return cmp.Compare(k.entries[x].invoke, k.entries[y].invoke) })
+	return spares
+}
+
+// clusterLists holds a list of operations for each cluster: of(c) is list[ends[c]:ends[c+1]].
+type clusterLists struct {
+	list, ends []int32
+}
+
+func (g clusterLists) of(c int32) []int32 { return g.list[g.ends[c]:g.ends[c+1]] }
+
+// readersByCluster lists the readers of each cluster by invocation or, with byRevision, by revision
+// and then invocation.
+func (k *key) readersByCluster(by preference) clusterLists {
+	g := clusterLists{ends: make([]int32, len(k.clusters)+2)}
+	reads := func(e *entry) bool { return e.writes == none && e.reads >= 0 }
+	for i := range k.entries {
+		if e := &k.entries[i]; reads(e) {
+			g.ends[e.reads+2]++
+		}
+	}
+	for c := range k.clusters {
+		g.ends[c+2] += g.ends[c+1]
+	}
+	g.list = make([]int32, g.ends[len(g.ends)-1])
+	for i := range k.entries {
+		if e := &k.entries[i]; reads(e) {
+			g.list[g.ends[e.reads+1]] = int32(i)
+			g.ends[e.reads+1]++
+		}
+	}
+	for c := range k.clusters {
+		slices.SortStableFunc(g.of(int32(c)), func(x, y int32) int {
+			if by == byRevision && k.ops[x].Revision != k.ops[y].Revision {
+				return cmp.Compare(k.ops[x].Revision, k.ops[y].Revision)
+			}
+			return cmp.Compare(k.entries[x].invoke, k.entries[y].invoke)
+		})
+	}
+	return g
+}
