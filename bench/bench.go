@@ -1,8 +1,14 @@
-// Package bench measures stores: how many operations they do, how long each takes, and what they take from the machine for it.
+// Package bench measures the throughput and latency of key-value stores, and the CPU, memory and
+// disk that they use.
 //
-// Connect makes a Subject of a Store that runs, Preload fills it, and Run gives one Result. Sweep looks for the highest rate that
-// holds a service level, and Compare runs several subjects in turns. What is asked for is said by package workload, when and by how many by a
-// Model, which package load carries out. Stores are started by others: package bench knows where they listen and which processes they are.
+// Connect turns a running Store into a Subject, Preload fills it with keys, and Subject.Run
+// measures one Result. Sweep searches for the highest rate that meets a service level, and Compare
+// runs several subjects in interleaved rounds. Package workload decides which operations are sent.
+// A Model decides when they are sent, by an open or a closed model, and package load generates that
+// load. This package starts no store: it only needs the nodes' addresses and process IDs.
+//
+// The other benchmarks are methods of Subject: failover and restart times (failover.go,
+// restart.go), watch delivery (watchers.go), leases (leases.go) and memory (memory.go).
 package bench
 
 import (
@@ -15,42 +21,47 @@ import (
 	"github.com/lockstepdb/lockstep/linearizability/history"
 )
 
-// Store is one that runs.
+// Store is a running store that is to be measured.
 type Store interface {
-	// Addresses are where its nodes listen for clients.
+	// Addresses returns the addresses at which the nodes serve clients.
 	Addresses() []driver.Address
-	// Processes are those of its nodes on this machine; none if they are elsewhere.
+	// Processes returns the nodes' process IDs, or none if the nodes run on other machines.
 	Processes() []int
-	// Leader is the number of the node that leads, from 1; 0: none does, or it is not known.
+	// Leader returns the leader's node number, from 1, or 0 if there is no known leader.
 	Leader(ctx context.Context) int
-	// Syncs is how often its nodes have synced their logs, together; false: it does not say.
+	// Syncs returns the total number of log fsyncs of all nodes, or false if the store does not
+	// report it.
 	Syncs(ctx context.Context) (float64, bool)
 }
 
-// Model is when clients begin operations.
+// Model describes when the load generator starts operations: at a set rate (open model), or by a
+// fixed number of workers (closed model).
 type Model struct {
-	// Stages make an open model: operations begin at these rates, whatever the store does. None: a closed one.
+	// Stages select the open model: operations start at these rates, however slow the store is.
+	// Without stages the model is closed.
 	Stages   []load.Stage
 	Arrivals load.Arrivals
-	// InFlight bounds what is under way in the open model.
+	// InFlight is the maximum number of outstanding iterations in the open model.
 	InFlight int
-	// Workers of the closed model do one operation after the other, For so long.
+	// Workers is the concurrency of the closed model, and For its duration. Each worker sends one
+	// operation at a time.
 	Workers int
 	For     time.Duration
-	// Warmup comes first and does not count. An open model begins with the first stage's rate then.
+	// Warmup precedes the measurement and is not counted. The open model warms up at the first
+	// stage's initial rate.
 	Warmup time.Duration
 	Seed   uint64
-	// Departure has the leader leave meanwhile.
+	// Departure optionally kills or stops the leader during the run.
 	Departure Failover
 }
 
-// Rate makes an open model with one rate out of another model.
+// Rate returns a copy of m that is an open model with a constant rate, for the duration m.For.
 func (m Model) Rate(rate float64) Model {
 	m.Stages = []load.Stage{{From: rate, To: rate, For: m.For}}
 	return m
 }
 
-// Length is how long a run is measured.
+// Length returns the duration of the measurement, without the warm-up.
 func (m *Model) Length() time.Duration {
 	if len(m.Stages) == 0 {
 		return m.For
@@ -62,25 +73,27 @@ func (m *Model) Length() time.Duration {
 type Result struct {
 	*load.Result
 	Began time.Time
-	// Leaders are the changes of leader that were seen, the one at the start left out.
+	// Leaders are the leader changes that were observed. The initial leader is not included.
 	Leaders []LeaderChange
-	// Faults are what was done to the nodes, and Outage is the longest time without an acknowledged write since the first of them; 0: there
-	// was none.
+	// Faults are the faults that were injected. Outage is the longest time without an acknowledged
+	// write since the first fault, or 0 if there was no fault.
 	Faults []Fault
 	Outage time.Duration
-	// Servers and Generator are what the processes of the store took, and this one, without the warm-up. nil: not known.
+	// Servers and Generator are the resources that the store's processes and this process used
+	// after the warm-up. Each is nil if unknown.
 	Servers, Generator *usage.Usage
-	// Syncs of the servers' logs; negative: not known.
+	// Syncs is the number of log fsyncs on all servers, or negative if unknown.
 	Syncs float64
 }
 
-// LeaderChange is a moment at which another node than before was seen to lead.
+// LeaderChange records that a different node was observed as leader. At counts from the start of
+// the run.
 type LeaderChange struct {
 	At   time.Duration
 	Node int
 }
 
-// Ended is how many operations the run counts, however they ended.
+// Ended returns the number of measured operations, with any outcome.
 func (r *Result) Ended() int {
 	return r.Count(history.Done) + r.Count(history.Refused) + r.Count(history.Unknown)
 }

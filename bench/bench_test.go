@@ -21,15 +21,15 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// within is a store that runs in this process.
-type within struct{ address string }
+// fakeStore is a store that runs in this process.
+type fakeStore struct{ address string }
 
-func (w within) Addresses() []driver.Address {
+func (w fakeStore) Addresses() []driver.Address {
 	return []driver.Address{{HTTP: w.address, GRPC: w.address}}
 }
-func (w within) Processes() []int           { return []int{os.Getpid()} }
-func (w within) Leader(context.Context) int { return 1 }
-func (w within) Syncs(context.Context) (float64, bool) {
+func (w fakeStore) Processes() []int           { return []int{os.Getpid()} }
+func (w fakeStore) Leader(context.Context) int { return 1 }
+func (w fakeStore) Syncs(context.Context) (float64, bool) {
 	return 0, false
 }
 
@@ -44,7 +44,7 @@ func subject(t *testing.T, name, protocol string, pace echo.Pace) *Subject {
 	t.Cleanup(stop)
 	d, err := driver.Named(name)
 	require.NoError(t, err)
-	s, err := Connect(t.Context(), Options{Name: name, Driver: d, Store: within{l.Addr().String()}, Connections: 2, Timeout: time.Minute, Workload: small})
+	s, err := Connect(t.Context(), Options{Name: name, Driver: d, Store: fakeStore{l.Addr().String()}, Connections: 2, Timeout: time.Minute, Workload: small})
 	require.NoError(t, err)
 	t.Cleanup(func() { require.NoError(t, s.Close()) })
 	return s
@@ -77,8 +77,9 @@ func TestCompareRealServers(t *testing.T) {
 	require.NoError(t, err, "a ramp is its own warm-up")
 }
 
-// The same as load.TestAStallIsSeen, with a real server, sockets and clocks: half a second in which nobody is answered, in each two.
-// On a busy machine the closed model does too few operations for a p99.9, so the latencies are counted from the longest one.
+// This repeats load.TestAStallIsSeen with a real server, sockets and clocks. The server stalls for
+// half a second in every two. On a busy machine the closed model does too few operations for a
+// p99.9, so the latencies are counted from the longest one.
 func TestAStallOfARealServerIsSeen(t *testing.T) {
 	const stall = 500 * time.Millisecond
 	s := subject(t, "noop-http", "http", echo.Pace{Stall: stall, Every: 2 * time.Second})
@@ -100,9 +101,9 @@ func TestAStallOfARealServerIsSeen(t *testing.T) {
 }
 
 func TestTurns(t *testing.T) {
-	require.Equal(t, []int{0, 1, 2}, turns(3, 0))
-	require.Equal(t, []int{2, 1, 0}, turns(3, 1))
-	require.Equal(t, []int{0, 1, 2}, turns(3, 2))
+	require.Equal(t, []int{0, 1, 2}, roundOrder(3, 0))
+	require.Equal(t, []int{2, 1, 0}, roundOrder(3, 1))
+	require.Equal(t, []int{0, 1, 2}, roundOrder(3, 2))
 }
 
 func TestHighest(t *testing.T) {
@@ -117,39 +118,39 @@ func TestHighest(t *testing.T) {
 	}
 	for _, limit := range []float64{70, 900, 1000, 7200, 123_456} {
 		tried := 0
-		got, atLeast, err := highest(1000, below(limit, Missed, &tried))
+		got, atLeast, err := searchMaxRate(1000, below(limit, Missed, &tried))
 		require.NoError(t, err)
 		require.False(t, atLeast)
 		require.LessOrEqual(t, got, limit)
-		require.Greater(t, got*sweepClose, limit)
+		require.Greater(t, got*sweepPrecision, limit)
 		require.Less(t, tried, 20)
 
 		tried = 0
-		got, atLeast, err = highest(1000, below(limit, Undecided, &tried))
+		got, atLeast, err = searchMaxRate(1000, below(limit, Undecided, &tried))
 		require.NoError(t, err)
 		require.True(t, atLeast, "nobody knows what the store does above")
 		require.LessOrEqual(t, got, limit)
 		require.Greater(t, 2*got, limit, "it ends there")
 	}
-	got, _, err := highest(1000, below(0, Missed, new(int)))
+	got, _, err := searchMaxRate(1000, below(0, Missed, new(int)))
 	require.NoError(t, err)
 	require.Zero(t, got)
 	broken := errors.New("broken")
-	_, _, err = highest(1000, func(float64) (Standard, error) { return Missed, broken })
+	_, _, err = searchMaxRate(1000, func(float64) (Standard, error) { return Missed, broken })
 	require.ErrorIs(t, err, broken)
 }
 
-// memory is a store in memory, which may lie.
-type memory struct {
+// memoryClient is a store in memory, which may lie.
+type memoryClient struct {
 	mu    sync.Mutex
 	keys  map[string]string
 	stale bool // reads do not see writes
 	slow  time.Duration
 }
 
-func (m *memory) Close() error { return nil }
+func (m *memoryClient) Close() error { return nil }
 
-func (m *memory) Do(_ context.Context, o *workload.Operation) load.Answer {
+func (m *memoryClient) Do(_ context.Context, o *workload.Operation) load.Answer {
 	time.Sleep(m.slow)
 	m.mu.Lock()
 	defer m.mu.Unlock()
@@ -165,35 +166,37 @@ func (m *memory) Do(_ context.Context, o *workload.Operation) load.Answer {
 	return a
 }
 
-func subjectIn(t *testing.T, m *memory, mix string, r *linearizability.Recorder) *Subject {
+func subjectIn(t *testing.T, m *memoryClient, mix string, r *linearizability.Recorder) *Subject {
 	o := small
 	o.Mix = mix
 	w, err := workload.New(o)
 	require.NoError(t, err)
-	s := &Subject{Options: Options{Name: "memory", Workload: o, Store: within{}}, workload: w, clients: []load.Client{m}}
+	s := &Subject{Options: Options{Name: "memory", Workload: o, Store: fakeStore{}}, workload: w, clients: []load.Client{m}}
 	if r != nil {
-		s.clients = []load.Client{tap{m, r}}
+		s.clients = []load.Client{recordingClient{m, r}}
 	}
 	return s
 }
 
-// thinking is a client that waits a moment before it asks again: in virtual time it would ask at the instant of the last answer, which has no order.
-type thinking struct{ load.Client }
+// delayedClient is a client that waits a moment before it asks again: in virtual time it would ask
+// at the instant of the last answer, which has no order.
+type delayedClient struct{ load.Client }
 
-func (c thinking) Do(ctx context.Context, o *workload.Operation) load.Answer {
+func (c delayedClient) Do(ctx context.Context, o *workload.Operation) load.Answer {
 	defer time.Sleep(time.Microsecond)
 	return c.Client.Do(ctx, o)
 }
 
-// What is recorded can be judged, the keys that were there before included; and a store that lies is caught.
+// The recorded history, including the preload, can be checked, and a store that returns wrong
+// values is caught.
 func TestTheHistoryIsJudged(t *testing.T) {
 	for stale, want := range map[bool]verdict.Verdict{false: verdict.Linearizable, true: verdict.Violation} {
 		synctest.Test(t, func(t *testing.T) {
 			var file bytes.Buffer
 			r, err := linearizability.NewRecorder(&file, linearizability.RecorderOptions{})
 			require.NoError(t, err)
-			s := subjectIn(t, &memory{keys: map[string]string{}, stale: stale, slow: 100 * time.Microsecond}, "mixed", r)
-			s.clients[0] = thinking{s.clients[0]}
+			s := subjectIn(t, &memoryClient{keys: map[string]string{}, stale: stale, slow: 100 * time.Microsecond}, "mixed", r)
+			s.clients[0] = delayedClient{s.clients[0]}
 			require.NoError(t, s.Preload(t.Context(), func(int, int) {}))
 			_, err = s.Run(t.Context(), Model{Workers: 4, For: 20 * time.Millisecond}, nil)
 			require.NoError(t, err)
@@ -205,13 +208,13 @@ func TestTheHistoryIsJudged(t *testing.T) {
 	}
 }
 
-// elections is a store whose leader changes, and which does not always answer.
-type elections struct {
-	within
+// changingLeaderStore is a store whose leader changes, and which does not always answer.
+type changingLeaderStore struct {
+	fakeStore
 	leaders []int
 }
 
-func (e *elections) Leader(context.Context) int {
+func (e *changingLeaderStore) Leader(context.Context) int {
 	now := e.leaders[0]
 	if len(e.leaders) > 1 {
 		e.leaders = e.leaders[1:]
@@ -221,33 +224,35 @@ func (e *elections) Leader(context.Context) int {
 
 func TestLeaderChanges(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		s := subjectIn(t, &memory{keys: map[string]string{}, slow: 20 * time.Millisecond}, "put", nil)
-		s.Store = &elections{leaders: []int{0, 2, 2, 0, 2, 3, 0, 1}}
+		s := subjectIn(t, &memoryClient{keys: map[string]string{}, slow: 20 * time.Millisecond}, "put", nil)
+		s.Store = &changingLeaderStore{leaders: []int{0, 2, 2, 0, 2, 3, 0, 1}}
 		r, err := s.Run(t.Context(), Model{Workers: 1, For: 3 * time.Second}, nil)
 		require.NoError(t, err)
-		require.Equal(t, []LeaderChange{{5 * leaderEvery, 3}, {7 * leaderEvery, 1}}, r.Leaders)
+		require.Equal(t, []LeaderChange{{5 * leaderPollInterval, 3}, {7 * leaderPollInterval, 1}}, r.Leaders)
 	})
 }
 
-// counting is a store that syncs each millisecond, and takes its time to say so when the warm-up is over.
-type counting struct {
-	within
+// syncCountingStore is a store that syncs each millisecond, and takes its time to say so when the
+// warm-up is over.
+type syncCountingStore struct {
+	fakeStore
 	began time.Time
 	asked int
 }
 
-func (c *counting) Syncs(context.Context) (float64, bool) {
+func (c *syncCountingStore) Syncs(context.Context) (float64, bool) {
 	if c.asked++; c.asked == 2 {
 		time.Sleep(time.Second)
 	}
 	return float64(time.Since(c.began).Milliseconds()), true
 }
 
-// What a busy store is late to tell of the warm-up's end is not newer than what it tells of the run's.
+// What a busy store is late to tell of the warm-up's end is not newer than what it tells of the
+// run's.
 func TestWhatIsTakenIsNeverNegative(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		s := subjectIn(t, &memory{keys: map[string]string{}, slow: time.Millisecond}, "put", nil)
-		s.Store = &counting{began: time.Now()}
+		s := subjectIn(t, &memoryClient{keys: map[string]string{}, slow: time.Millisecond}, "put", nil)
+		s.Store = &syncCountingStore{began: time.Now()}
 		r, err := s.Run(t.Context(), Model{Workers: 1, Warmup: 100 * time.Millisecond, For: 100 * time.Millisecond}, nil)
 		require.NoError(t, err)
 		require.GreaterOrEqual(t, r.Syncs, 0.)

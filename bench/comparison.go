@@ -9,21 +9,24 @@ import (
 )
 
 const (
-	// RoundsMin is how many rounds a comparison needs. benchstat wants six figures for an interval, and an even number has each subject run
-	// as often early in its round as late.
+	// RoundsMin is the minimum number of rounds of a comparison. benchstat needs six samples for a
+	// confidence interval, and with an even number each subject runs equally often early and late
+	// in a round.
 	RoundsMin = 6
-	// Significant is the probability below which a difference is not taken for chance.
+	// Significant is the p-value below which a difference counts as statistically significant.
 	Significant = .05
 )
 
-// Summary is a subject with its runs.
+// Summary holds the results of all runs of one subject.
 type Summary struct {
 	Name string
 	Runs []*Result
 }
 
-// Compare runs the subjects in turns, in one order and then in the opposite one, so that a machine that becomes slower or faster
-// meanwhile favours none. All see the same operations at the same moments in a round. progress receives which run is next; it may be nil.
+// Compare runs every subject once per round, and reverses their order after each round, so that a
+// drift in the machine's speed favours no subject. Within a round all subjects get the same seed,
+// and thus the same operations on the same schedule. progress, which may be nil, receives the
+// progress of the current run.
 func Compare(ctx context.Context, subjects []*Subject, m Model, rounds int, progress func(round int, s *Subject, p load.Progress)) ([]Summary, error) {
 	all := make([]Summary, len(subjects))
 	for i, s := range subjects {
@@ -32,7 +35,7 @@ func Compare(ctx context.Context, subjects []*Subject, m Model, rounds int, prog
 	for round := range rounds {
 		now := m
 		now.Seed += uint64(round)
-		for _, i := range turns(len(subjects), round) {
+		for _, i := range roundOrder(len(subjects), round) {
 			r, err := subjects[i].Run(ctx, now, func(p load.Progress) {
 				if progress != nil {
 					progress(round, subjects[i], p)
@@ -47,8 +50,8 @@ func Compare(ctx context.Context, subjects []*Subject, m Model, rounds int, prog
 	return all, nil
 }
 
-// turns is the order of a round: ABC, CBA, ABC, ...
-func turns(subjects, round int) []int {
+// roundOrder returns the order of the subjects in a round: ABC, CBA, ABC, and so on.
+func roundOrder(subjects, round int) []int {
 	var order []int
 	for i := range subjects {
 		order = append(order, i)
@@ -59,25 +62,26 @@ func turns(subjects, round int) []int {
 	return order
 }
 
-// Cell is one figure of one subject over all of its runs.
+// Cell summarizes one figure of one subject over all of the subject's runs.
 type Cell struct {
-	Values []float64 // of runs that tell it
+	Values []float64 // one for each run that measured the figure
 	Median float64
-	Spread float64 // half the distance between the quartiles, as a share of the median
-	// Ratio is the median over that of the first subject; 0: there is none. P is how often chance alone would make them differ as much.
+	Spread float64 // half the interquartile range, relative to the median
+	// Ratio is the median divided by the first subject's median, or 0 if that is undefined. P is
+	// the p-value of the difference, by the Mann-Whitney U test.
 	Ratio, P float64
 }
 
-// Row is a figure of all subjects.
+// Row holds one figure, with a cell for each subject.
 type Row struct {
 	Figure Figure
 	Cells  []Cell
 }
 
-// Table sums up standings: a row for each figure that some run tells.
-func Table(all []Summary) []Row { return table(Figures, all) }
+// Table returns a row for each figure that at least one run measured.
+func Table(all []Summary) []Row { return buildTable(Figures, all) }
 
-func table(figures []Figure, all []Summary) []Row {
+func buildTable(figures []Figure, all []Summary) []Row {
 	var rows []Row
 	for _, f := range figures {
 		row := RowOf(f, all)
@@ -88,17 +92,17 @@ func table(figures []Figure, all []Summary) []Row {
 	return rows
 }
 
-// RowOf holds the subjects against each other by one figure.
+// RowOf compares the subjects by one figure.
 func RowOf(f Figure, all []Summary) Row {
 	row := Row{Figure: f}
 	for _, s := range all {
-		row.Cells = append(row.Cells, cellOf(f, s.Runs))
+		row.Cells = append(row.Cells, summarizeRuns(f, s.Runs))
 	}
-	row.compare()
+	row.compareWithFirst()
 	return row
 }
 
-func cellOf(f Figure, runs []*Result) (c Cell) {
+func summarizeRuns(f Figure, runs []*Result) (c Cell) {
 	for _, r := range runs {
 		if v, ok := f.Of(r); ok {
 			c.Values = append(c.Values, v)
@@ -108,8 +112,8 @@ func cellOf(f Figure, runs []*Result) (c Cell) {
 	return c
 }
 
-// compare holds every cell against the first.
-func (r *Row) compare() {
+// compareWithFirst sets Ratio and P of every cell, with the first cell as the baseline.
+func (r *Row) compareWithFirst() {
 	first := r.Cells[0]
 	for i := range r.Cells {
 		c := &r.Cells[i]
@@ -120,5 +124,5 @@ func (r *Row) compare() {
 	}
 }
 
-// Differs says that the figure differs from the first subject's by more than chance.
+// Differs reports whether the difference from the first subject is statistically significant.
 func (c *Cell) Differs() bool { return c.P < Significant }

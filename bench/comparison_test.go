@@ -12,15 +12,15 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// listing is a client that writes down what it is asked for, and into which store.
-type listing struct {
+// callLogClient is a client that writes down what it is asked for, and into which store.
+type callLogClient struct {
 	load.Client
 	asked  []string
 	values map[string]bool
 	twice  int
 }
 
-func (l *listing) Do(ctx context.Context, o *workload.Operation) load.Answer {
+func (l *callLogClient) Do(ctx context.Context, o *workload.Operation) load.Answer {
 	l.asked = append(l.asked, string('0'+byte(o.Kind))+string(o.Key))
 	if o.Kind == history.Put {
 		if l.values[string(o.Value)] {
@@ -31,18 +31,18 @@ func (l *listing) Do(ctx context.Context, o *workload.Operation) load.Answer {
 	return l.Client.Do(ctx, o)
 }
 
-// All subjects of a comparison are asked for the same, whether or not they share a store and whoever has filled it, and no value is
-// written twice.
+// All subjects of a comparison get the same operations, whether or not they share a store and
+// whichever subject preloaded it. No value is written twice.
 func TestSubjectsAreAskedForTheSame(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		values := map[string]bool{}
 		var all []*Subject
-		var lists []*listing
+		var lists []*callLogClient
 		for i, store := range []string{"one", "one", "two"} {
-			o := Options{Name: store, Store: within{store}, Workload: small, Beside: all}
-			w, err := o.load()
+			o := Options{Name: store, Store: fakeStore{store}, Workload: small, Beside: all}
+			w, err := o.selectWorkload()
 			require.NoError(t, err)
-			l := &listing{Client: &memory{keys: map[string]string{}, slow: time.Millisecond}, values: values}
+			l := &callLogClient{Client: &memoryClient{keys: map[string]string{}, slow: time.Millisecond}, values: values}
 			s := &Subject{Options: o, workload: w, clients: []load.Client{l}}
 			if i != 1 {
 				s.workload.Source(0, 0) // as who fills the store does

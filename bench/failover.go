@@ -15,50 +15,54 @@ import (
 )
 
 const (
-	// backAfter is how long a node that has left stays away. The others have a leader by then.
-	backAfter = 2 * time.Second
-	// refusedPause is how long a client waits after an operation without a result. Clients that ask again at once keep the nodes from
-	// electing a leader.
-	refusedPause = 5 * time.Millisecond
+	// restartDelay is how long the former leader stays down. The other nodes have elected a leader
+	// by then.
+	restartDelay = 2 * time.Second
+	// failureBackoff is how long a client waits after a failed operation. Immediate retries would
+	// load the nodes enough to delay the election.
+	failureBackoff = 5 * time.Millisecond
 )
 
-// Cluster is a store whose nodes can be ended and started again.
+// Cluster is a Store whose nodes can be killed, stopped and restarted.
 type Cluster interface {
 	Store
-	// Nodes is how many there are; 0: none that can be ended from here. They are numbered from 1.
+	// Nodes returns the number of nodes, which are numbered from 1. It returns 0 if this process
+	// does not control them.
 	Nodes() int
-	// Kill ends a node at once, Stop gracefully. Both return when it has ended.
+	// Kill terminates a node immediately, and Stop shuts it down gracefully. Both return when the
+	// process has exited.
 	Kill(node int) error
 	Stop(node int) error
 	Start(node int) error
-	// Await returns when all nodes serve and one leads.
+	// Await returns when all nodes serve and there is a leader.
 	Await(ctx context.Context) error
 }
 
-// Way is how a node leaves.
+// Way is how the leader is taken down: killed, or stopped gracefully.
 type Way string
 
 const (
-	Killed  Way = "killed" // as by kill -9
+	Killed  Way = "killed" // as by SIGKILL
 	Stopped Way = "stopped"
 )
 
-// Failover has the leader leave during a run. It comes back a moment later.
+// Failover takes the leader down during a run. The node is restarted two seconds later.
 type Failover struct {
-	Way Way // empty: it stays
+	Way Way // empty for no failover
 	// At counts from the end of the warm-up.
 	At time.Duration
 }
 
-// Fault is something that was done to a node. At counts from the start of the run.
+// Fault is an action that was taken on a node. At counts from the start of the run.
 type Fault struct {
 	At   time.Duration
 	Node int
 	What string
 }
 
-// clusterOf says why nothing can be done to a subject's nodes, if so.
-func (s *Subject) clusterOf() (Cluster, error) {
+// controllableCluster returns the subject's store as a Cluster, or an error if this process does
+// not control its nodes.
+func (s *Subject) controllableCluster() (Cluster, error) {
 	c, ok := s.Store.(Cluster)
 	if !ok || c.Nodes() == 0 {
 		return nil, fmt.Errorf("%s runs elsewhere, or stores nothing: its nodes can't be ended from here", s.Name)
@@ -66,132 +70,132 @@ func (s *Subject) clusterOf() (Cluster, error) {
 	return c, nil
 }
 
-// departure is one that is carried out.
-type departure struct {
+// failoverInjector executes a Failover and measures the resulting outage.
+type failoverInjector struct {
 	Failover
 	cluster  Cluster
 	recorder *linearizability.Recorder // may be nil
-	silence  silence
+	outage   outageMeter
 	faults   []Fault
 	err      error
 }
 
-// departure prepares one; nil if no node is to leave.
-func (s *Subject) departure(d Failover) (*departure, error) {
-	if d.Way == "" {
+// newFailoverInjector returns nil if f asks for no failover.
+func (s *Subject) newFailoverInjector(f Failover) (*failoverInjector, error) {
+	if f.Way == "" {
 		return nil, nil
 	}
-	c, err := s.clusterOf()
-	return &departure{Failover: d, cluster: c, recorder: s.Recorder}, err
+	c, err := s.controllableCluster()
+	return &failoverInjector{Failover: f, cluster: c, recorder: s.Recorder}, err
 }
 
-// listen has clients listen for silence.
-func (d *departure) listen(all []load.Client) []load.Client {
-	var listening []load.Client
+// wrapClients returns clients that report their acknowledged writes to the outage meter.
+func (f *failoverInjector) wrapClients(all []load.Client) []load.Client {
+	var wrapped []load.Client
 	for _, c := range all {
-		listening = append(listening, listener{c, &d.silence})
+		wrapped = append(wrapped, outageClient{c, &f.outage})
 	}
-	return listening
+	return wrapped
 }
 
-// run waits for the moment, and has the leader leave and come back.
-func (d *departure) run(ctx context.Context, began time.Time, warmup time.Duration) {
-	if !wait.For(ctx, warmup+d.At) {
+// run waits until the failover is due, takes the leader down, and restarts it.
+func (f *failoverInjector) run(ctx context.Context, began time.Time, warmup time.Duration) {
+	if !wait.For(ctx, warmup+f.At) {
 		return
 	}
-	leader := d.cluster.Leader(ctx)
-	for leader == 0 && wait.For(ctx, leaderEvery) { // busy nodes do not always say
-		leader = d.cluster.Leader(ctx)
+	leader := f.cluster.Leader(ctx)
+	for leader == 0 && wait.For(ctx, leaderPollInterval) { // busy nodes may not respond in time
+		leader = f.cluster.Leader(ctx)
 	}
 	if leader == 0 {
-		d.err = errors.New("no leader could be stopped: no node reports that it leads")
+		f.err = errors.New("no leader could be stopped: no node reports that it leads")
 		return
 	}
-	if d.recorder != nil {
-		span := d.recorder.Fault(nodeName(leader), string(d.Way))
-		defer d.recorder.End(span)
+	if f.recorder != nil {
+		span := f.recorder.Fault(nodeName(leader), string(f.Way))
+		defer f.recorder.End(span)
 	}
-	d.silence.begin()
-	d.faults = append(d.faults, Fault{time.Since(began), leader, string(d.Way)})
-	leave := d.cluster.Kill
-	if d.Way == Stopped {
-		leave = d.cluster.Stop
+	f.outage.reset()
+	f.faults = append(f.faults, Fault{time.Since(began), leader, string(f.Way)})
+	takeDown := f.cluster.Kill
+	if f.Way == Stopped {
+		takeDown = f.cluster.Stop
 	}
-	if d.err = leave(leader); d.err != nil {
+	if f.err = takeDown(leader); f.err != nil {
 		return
 	}
-	wait.For(ctx, backAfter) // also when the run ends meanwhile, it comes back
-	d.faults = append(d.faults, Fault{time.Since(began), leader, "started"})
-	d.err = d.cluster.Start(leader)
+	wait.For(ctx, restartDelay) // the node is restarted even if the run is over
+	f.faults = append(f.faults, Fault{time.Since(began), leader, "started"})
+	f.err = f.cluster.Start(leader)
 }
 
-// silence is the longest time without an acknowledged write.
-type silence struct {
+// outageMeter measures the longest time without an acknowledged write.
+type outageMeter struct {
 	mu      sync.Mutex
-	last    time.Time // of the newest acknowledgement
+	lastAck time.Time // time of the latest acknowledged write
 	longest time.Duration
-	end     time.Time // when the clients stop sending; zero: not known
+	end     time.Time // when the clients stop sending; zero if unknown
 }
 
-// endAt sets the end of the load, or moves it earlier. The time after it does not count: no new
+// setEnd sets the end of the load, or moves it earlier. The time after it does not count: no new
 // write is sent then, so one slow write would look like an outage.
-func (s *silence) endAt(end time.Time) {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	if s.end.IsZero() || end.Before(s.end) {
-		s.end = end
+func (m *outageMeter) setEnd(end time.Time) {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	if m.end.IsZero() || end.Before(m.end) {
+		m.end = end
 	}
 }
 
-// now returns the current time, but at most the end of the load. mu is held.
-func (s *silence) now() time.Time {
-	if now := time.Now(); s.end.IsZero() || now.Before(s.end) {
+// now returns the current time, but at most the end of the load. The caller holds mu.
+func (m *outageMeter) now() time.Time {
+	if now := time.Now(); m.end.IsZero() || now.Before(m.end) {
 		return now
 	}
-	return s.end
+	return m.end
 }
 
-// begin forgets what was before.
-func (s *silence) begin() {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	s.longest = 0
+// reset discards the gaps that were measured so far.
+func (m *outageMeter) reset() {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	m.longest = 0
 }
 
-func (s *silence) acknowledged() {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	now := s.now()
-	if !s.last.IsZero() {
-		s.longest = max(s.longest, now.Sub(s.last))
+func (m *outageMeter) recordAck() {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	now := m.now()
+	if !m.lastAck.IsZero() {
+		m.longest = max(m.longest, now.Sub(m.lastAck))
 	}
-	s.last = now
+	m.lastAck = now
 }
 
-// result returns the longest silence, including one that lasts to the end of the load. It returns
-// 0 if nothing was ever acknowledged.
-func (s *silence) result() time.Duration {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	if s.last.IsZero() {
+// longestOutage returns the longest gap, including one that lasts to the end of the load. It
+// returns 0 if no write was ever acknowledged.
+func (m *outageMeter) longestOutage() time.Duration {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	if m.lastAck.IsZero() {
 		return 0
 	}
-	return max(s.longest, s.now().Sub(s.last))
+	return max(m.longest, m.now().Sub(m.lastAck))
 }
 
-// listener is a client that listens for silence, and does not ask again at once.
-type listener struct {
+// outageClient reports acknowledged writes to an outageMeter, and backs off after a failure.
+type outageClient struct {
 	load.Client
-	silence *silence
+	outage *outageMeter
 }
 
-func (l listener) Do(ctx context.Context, o *workload.Operation) load.Answer {
-	a := l.Client.Do(ctx, o)
+func (c outageClient) Do(ctx context.Context, o *workload.Operation) load.Answer {
+	a := c.Client.Do(ctx, o)
 	switch {
 	case a.Outcome != history.Done:
-		wait.For(ctx, refusedPause)
+		wait.For(ctx, failureBackoff)
 	case !workload.Reads(o.Kind):
-		l.silence.acknowledged()
+		c.outage.recordAck()
 	}
 	return a
 }

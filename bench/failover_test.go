@@ -20,22 +20,22 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// electing is a cluster that takes nothing for a while after its leader has left.
-type electing struct {
-	within
-	memory
+// fakeElectingCluster is a cluster that takes nothing for a while after its leader has left.
+type fakeElectingCluster struct {
+	fakeStore
+	memoryClient
 	leader  atomic.Int64
 	takes   time.Duration
 	goneAt  time.Time
 	started []int
 }
 
-func (e *electing) Leader(context.Context) int  { return int(e.leader.Load()) }
-func (e *electing) Nodes() int                  { return 3 }
-func (e *electing) Await(context.Context) error { return nil }
-func (e *electing) Stop(int) error              { return errors.New("it does not want to") }
+func (e *fakeElectingCluster) Leader(context.Context) int  { return int(e.leader.Load()) }
+func (e *fakeElectingCluster) Nodes() int                  { return 3 }
+func (e *fakeElectingCluster) Await(context.Context) error { return nil }
+func (e *fakeElectingCluster) Stop(int) error              { return errors.New("it does not want to") }
 
-func (e *electing) Kill(node int) error {
+func (e *fakeElectingCluster) Kill(node int) error {
 	e.mu.Lock()
 	defer e.mu.Unlock()
 	e.goneAt = time.Now()
@@ -43,29 +43,30 @@ func (e *electing) Kill(node int) error {
 	return nil
 }
 
-func (e *electing) Start(node int) error {
+func (e *fakeElectingCluster) Start(node int) error {
 	e.started = append(e.started, node)
 	return nil
 }
 
-func (e *electing) Do(ctx context.Context, o *workload.Operation) load.Answer {
+func (e *fakeElectingCluster) Do(ctx context.Context, o *workload.Operation) load.Answer {
 	e.mu.Lock()
 	gone := !e.goneAt.IsZero() && time.Since(e.goneAt) < e.takes
 	e.mu.Unlock()
 	if gone {
 		return load.Answer{Outcome: history.Refused, Err: errors.New("no leader")}
 	}
-	return e.memory.Do(ctx, o)
+	return e.memoryClient.Do(ctx, o)
 }
 
-// TestOutages: the time between two acknowledged writes is found, whoever leads, also if it lasts until the end.
+// TestOutages verifies that the gap between two acknowledged writes is measured with any node as
+// leader, even if the gap lasts until the end.
 func TestOutages(t *testing.T) {
 	for takes, want := range map[time.Duration]time.Duration{700 * time.Millisecond: 700 * time.Millisecond, time.Hour: 4 * time.Second} {
 		synctest.Test(t, func(t *testing.T) {
 			var file bytes.Buffer
 			r, err := linearizability.NewRecorder(&file, linearizability.RecorderOptions{})
 			require.NoError(t, err)
-			e := &electing{takes: takes, memory: memory{keys: map[string]string{}, slow: time.Millisecond}}
+			e := &fakeElectingCluster{takes: takes, memoryClient: memoryClient{keys: map[string]string{}, slow: time.Millisecond}}
 			e.leader.Store(2)
 			s := subjectIn(t, nil, "put", nil)
 			s.Store, s.Recorder, s.clients = e, r, []load.Client{e}
@@ -83,10 +84,10 @@ func TestOutages(t *testing.T) {
 	}
 }
 
-// Without a fault there is no outage, however long nobody wrote.
+// Without a fault there is no outage, however long no write was sent.
 func TestNobodyLeavesAfterTheEnd(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		e := &electing{memory: memory{keys: map[string]string{}, slow: 300 * time.Millisecond}}
+		e := &fakeElectingCluster{memoryClient: memoryClient{keys: map[string]string{}, slow: 300 * time.Millisecond}}
 		e.leader.Store(2)
 		s := subjectIn(t, nil, "put", nil)
 		s.Store, s.clients = e, []load.Client{e}
@@ -98,36 +99,37 @@ func TestNobodyLeavesAfterTheEnd(t *testing.T) {
 }
 
 func TestOnlyOwnNodesCanLeave(t *testing.T) {
-	s := subjectIn(t, &memory{keys: map[string]string{}}, "put", nil)
+	s := subjectIn(t, &memoryClient{keys: map[string]string{}}, "put", nil)
 	_, err := s.Run(t.Context(), Model{Workers: 1, For: time.Second, Departure: Failover{Way: Killed}}, nil)
 	require.ErrorContains(t, err, "its nodes can't be ended from here")
 }
 
-// reborn is a server that listens only a while after it was started.
-type reborn struct {
-	within
+// fakeRestartingCluster is a server that listens only a while after it was started.
+type fakeRestartingCluster struct {
+	fakeStore
 	stop context.CancelFunc
 	gone chan error
 }
 
-const rebirth = 300 * time.Millisecond
+const restartTime = 300 * time.Millisecond
 
-func (r *reborn) Nodes() int                  { return 1 }
-func (r *reborn) Await(context.Context) error { return nil }
-func (r *reborn) Stop(int) error              { return r.Kill(1) }
+func (r *fakeRestartingCluster) Nodes() int                  { return 1 }
+func (r *fakeRestartingCluster) Await(context.Context) error { return nil }
+func (r *fakeRestartingCluster) Stop(int) error              { return r.Kill(1) }
 
-func (r *reborn) Kill(int) error {
+func (r *fakeRestartingCluster) Kill(int) error {
 	r.stop()
 	return <-r.gone
 }
 
-func (r *reborn) Start(int) error {
+func (r *fakeRestartingCluster) Start(int) error {
 	ctx, stop := context.WithCancel(context.Background())
 	r.stop, r.gone = stop, make(chan error, 1)
 	go func() {
-		time.Sleep(rebirth)
+		time.Sleep(restartTime)
 		l, err := net.Listen("tcp", r.address)
-		for end := time.Now().Add(time.Minute); err != nil && time.Now().Before(end); time.Sleep(time.Millisecond) { // somebody else may have the port for a moment
+		// Another process may briefly hold the port.
+		for end := time.Now().Add(time.Minute); err != nil && time.Now().Before(end); time.Sleep(time.Millisecond) {
 			l, err = net.Listen("tcp", r.address)
 		}
 		if err == nil {
@@ -138,11 +140,12 @@ func (r *reborn) Start(int) error {
 	return nil
 }
 
-// A client that came while nobody listened waits for a second before it tries again. That is not the store's time.
+// A client that connects before the store listens backs off for a second. That must not count as
+// the store's restart time.
 func TestRestarts(t *testing.T) {
 	port, err := process.FreePorts(1)
 	require.NoError(t, err)
-	r := &reborn{within: within{process.Loopback(port)}}
+	r := &fakeRestartingCluster{fakeStore: fakeStore{process.Loopback(port)}}
 	require.NoError(t, r.Start(1))
 	d, err := driver.Named("noop-grpc")
 	require.NoError(t, err)
@@ -152,10 +155,11 @@ func TestRestarts(t *testing.T) {
 	quick := func() bool {
 		all, err := s.Restarts(t.Context(), 1, nil)
 		require.NoError(t, err)
-		require.GreaterOrEqual(t, all[0], rebirth)
-		return all[0] < rebirth+700*time.Millisecond
+		require.GreaterOrEqual(t, all[0], restartTime)
+		return all[0] < restartTime+700*time.Millisecond
 	}
-	for end := time.Now().Add(time.Minute); !quick(); { // a busy machine delays some, and such a wait would delay all
+	// a busy machine delays some, and such a wait would delay all
+	for end := time.Now().Add(time.Minute); !quick(); {
 		require.True(t, time.Now().Before(end), "each read waited")
 	}
 	require.NoError(t, r.Kill(1))

@@ -6,18 +6,19 @@ import (
 	"github.com/lockstepdb/lockstep/bench/load"
 )
 
-// Figure is a number that each run gives, by which subjects are compared.
+// Figure is a metric of a run, such as the throughput or a latency percentile, by which subjects
+// are compared.
 type Figure struct {
 	Name string
-	// Unit as Go's benchmark format has it. Times are in ns.
+	// Unit is the unit in Go's benchmark format. Times are in nanoseconds.
 	Unit string
-	// Higher says that more is better.
+	// Higher is true if higher values are better.
 	Higher bool
-	// Of returns the number; false: the run does not tell it.
+	// Of returns the figure's value, or false if the run did not measure it.
 	Of func(*Result) (float64, bool)
 }
 
-// Figures are all of them.
+// Figures lists the figures that are reported for every run.
 var Figures = []Figure{
 	{"throughput", "ops/s", true, func(r *Result) (float64, bool) { return r.Rate(), true }},
 	{"p50", "p50-ns/op", false, quantile(.5)},
@@ -57,8 +58,9 @@ var Figures = []Figure{
 	}},
 }
 
-// Primary is the figure by which subjects are compared: the others explain it. In the closed model it is the throughput. In the open one all
-// subjects are asked for the same rate, so it is how long clients wait, and what fails or is dropped waits longest.
+// Primary returns the figure that decides a comparison; the others only explain it. In the closed
+// model it is the throughput. In the open model all subjects get the same rate, so it is the p99
+// latency, in which failed and dropped operations count as infinitely slow.
 func Primary(m *Model) Figure {
 	if len(m.Stages) == 0 {
 		return Figures[0]
@@ -77,6 +79,7 @@ func latency(of func(load.Latencies) time.Duration) func(*Result) (float64, bool
 	}
 }
 
+// perOperation divides sum by the number of operations. It returns false if there were none.
 func (r *Result) perOperation(sum float64) (float64, bool) {
 	n := r.Ended()
 	return sum / float64(max(n, 1)), n > 0

@@ -12,27 +12,33 @@ import (
 	"github.com/lockstepdb/lockstep/linearizability/history"
 )
 
-// leasedKeys is where the numbers of keys begin that have a lease.
-const leasedKeys = 1 << 41
+// leasedKeysBase is the number of the first key that has a lease. It is far above the workload's
+// keys.
+const leasedKeysBase = 1 << 41
 
-// expiryRest is how long after their TTL all leases must have ended.
-const expiryRest = 5 * time.Second
+// expiryGrace is how long the measurement continues after the TTL. All leases must have expired by
+// then.
+const expiryGrace = 5 * time.Second
 
-// Leased is what live leases cost others, and their end.
+// Leased is the result of the lease benchmark: how keep-alives and mass expiry affect other
+// clients.
 type Leased struct {
-	// Alone and Beside are operations a second before and after there were leases, and while they were renewed.
+	// Alone holds the throughput of each round without leases, before and after. Beside holds that
+	// of each round during which leases were renewed.
 	Alone, Beside []float64
-	// Lost is how many leases ended although they were renewed.
+	// Lost is the number of leases that expired although they were being renewed.
 	Lost int
-	// Rate is at how many operations a second Expiry was measured: how long those took that ended while the leases did.
+	// Rate is the operations per second of the open model during which the leases expired. Expiry
+	// holds the latencies of the operations that completed while they did.
 	Rate   float64
 	Expiry load.Latencies
-	// BeforeExpiry is how long they took at that rate before the first lease ended.
+	// BeforeExpiry holds the latencies at the same rate before the first lease expired.
 	BeforeExpiry load.Latencies
 }
 
-// Leases measures a closed model so many rounds long before there are leases, while they are renewed, and after they expired together, which it measures
-// by half of the rate.
+// Leases measures the closed model m for the given number of rounds in each of three phases: before
+// any leases exist, while they are renewed, and after they have expired. It measures the latency
+// during their simultaneous expiry by an open model at half of the first phase's throughput.
 func (s *Subject) Leases(ctx context.Context, m Model, leases int, ttl time.Duration, rounds int, granted func(int), progress func(what string, p load.Progress)) (l Leased, err error) {
 	h, ok := s.opened[0].(driver.Holder)
 	if !ok {
@@ -41,7 +47,7 @@ func (s *Subject) Leases(ctx context.Context, m Model, leases int, ttl time.Dura
 	writer := s.workload.Writer(0)
 	keys := make([][]byte, leases)
 	for i := range keys {
-		keys[i] = slices.Clone(writer.Write(workload.Step{Kind: history.Get, Key: leasedKeys + uint64(i)}).Key)
+		keys[i] = slices.Clone(writer.Write(workload.Step{Kind: history.Get, Key: leasedKeysBase + uint64(i)}).Key)
 	}
 	measure := func(what string, to *[]float64) error {
 		for range rounds {
@@ -53,8 +59,8 @@ func (s *Subject) Leases(ctx context.Context, m Model, leases int, ttl time.Dura
 		}
 		return nil
 	}
-	// An earlier release keeps a history from its first lease on. The rounds without leases must
-	// pay for that, too.
+	// An earlier release starts keeping an MVCC history with its first lease. One lease is granted
+	// first, so that the rounds without leases pay for that history too.
 	first, drop := context.WithCancel(ctx)
 	_, err = h.Hold(first, ttl, keys[:min(1, leases)], func(int) {})
 	drop()
@@ -79,7 +85,7 @@ func (s *Subject) Leases(ctx context.Context, m Model, leases int, ttl time.Dura
 		l.Rate += one / float64(2*len(l.Alone))
 	}
 	ending := m
-	ending.For, ending.Warmup = ttl+expiryRest, 0
+	ending.For, ending.Warmup = ttl+expiryGrace, 0
 	ending = ending.Rate(l.Rate)
 	r, err := s.Run(ctx, ending, func(p load.Progress) { progress("leases expire", p) })
 	if err != nil {
@@ -87,10 +93,11 @@ func (s *Subject) Leases(ctx context.Context, m Model, leases int, ttl time.Dura
 	}
 	for i := range r.Seconds {
 		switch {
-		case i < int(ttl.Seconds()*2/3): // each was renewed within the last third of its TTL
+		case i < int(ttl.Seconds()*2/3): // each lease was renewed within the last third of its TTL
 			l.BeforeExpiry.Merge(r.Seconds[i].Latencies)
 		case i <= int(ttl.Seconds()) || r.Seconds[i].Latencies.Quantile(.99) > l.Expiry.Quantile(.99):
-			// Later seconds count against a store that is still busy. Calm ones would dilute the tail.
+			// A second after the TTL counts only if the store is still slow. Fast seconds would
+			// dilute the tail.
 			l.Expiry.Merge(r.Seconds[i].Latencies)
 		}
 	}

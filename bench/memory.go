@@ -11,16 +11,17 @@ import (
 	"github.com/lockstepdb/lockstep/internal/lib/wait"
 )
 
-// Memory is what the nodes of a store have resident at a moment.
+// Memory is the resident memory of each node at one time.
 type Memory struct {
-	After time.Duration // since the clients began to write
+	After time.Duration // since the start of the load
 	Nodes []int64       // bytes
 }
 
-// Memories looks at the memory of a store that was just filled, and then so many times more while clients use it as m says.
+// Memories samples the nodes' memory once before the load, right after the preload, and then the
+// given number of times, evenly spaced, during a run of m.
 func (s *Subject) Memories(ctx context.Context, m Model, times int, progress func(load.Progress)) (all []Memory, err error) {
 	began := time.Now()
-	first, err := s.memory(0)
+	first, err := s.sampleMemory(0)
 	if err != nil {
 		return nil, err
 	}
@@ -32,7 +33,7 @@ func (s *Subject) Memories(ctx context.Context, m Model, times int, progress fun
 	look.Go(func() {
 		for i := 1; i <= times && failed == nil && wait.For(looking, time.Until(began.Add(m.For*time.Duration(i)/time.Duration(times)))); i++ {
 			var one Memory
-			if one, failed = s.memory(time.Since(began)); failed == nil {
+			if one, failed = s.sampleMemory(time.Since(began)); failed == nil {
 				all = append(all, one)
 			}
 		}
@@ -49,7 +50,7 @@ func (s *Subject) Memories(ctx context.Context, m Model, times int, progress fun
 	return all, err
 }
 
-func (s *Subject) memory(after time.Duration) (Memory, error) {
+func (s *Subject) sampleMemory(after time.Duration) (Memory, error) {
 	m := Memory{After: after}
 	pids := s.Store.Processes()
 	if len(pids) == 0 {

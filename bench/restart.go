@@ -15,19 +15,21 @@ import (
 )
 
 const (
-	// outageRate is how many writes a second begin while the leader leaves. They do not wait for each other: workers that all wait for a
-	// node that is gone would not notice that another one serves.
+	// outageRate is the writes per second during a failover. The model is open, because the workers
+	// of a closed model could all be blocked on the dead node while another node already serves.
 	outageRate = 500
-	// firstReadEvery is how often another client comes after a restart, firstReadTimeout how long each tries.
-	firstReadEvery   = 20 * time.Millisecond
-	firstReadTimeout = 2 * time.Second
-	// awaitTimeout bounds how long a cluster takes until it is whole again.
-	awaitTimeout = 2 * time.Minute
+	// After a restart a new client tries to read every firstReadInterval, each for up to
+	// firstReadTimeout.
+	firstReadInterval = 20 * time.Millisecond
+	firstReadTimeout  = 2 * time.Second
+	// recoveryTimeout bounds the wait until a cluster serves again.
+	recoveryTimeout = 2 * time.Minute
 )
 
-// Outages has the leader leave under load, so many times, and returns for each the longest time without an acknowledged write.
-// Each round takes length; the leader is there for a fifth of it. told may be nil.
-func (s *Subject) Outages(ctx context.Context, length time.Duration, way Way, rounds int, told func(round int, outage time.Duration)) (all []time.Duration, err error) {
+// Outages takes the leader down under load, once per round, and returns each round's longest time
+// without an acknowledged write. A round lasts for length, and the failover comes after a fifth of
+// it. report receives each round's result, and may be nil.
+func (s *Subject) Outages(ctx context.Context, length time.Duration, way Way, rounds int, report func(round int, outage time.Duration)) (all []time.Duration, err error) {
 	writes := int(outageRate * length.Seconds())
 	m := Model{For: length, InFlight: writes, Arrivals: load.Even, Departure: Failover{Way: way, At: length / 5}}.Rate(outageRate)
 	for round := range rounds {
@@ -36,48 +38,49 @@ func (s *Subject) Outages(ctx context.Context, length time.Duration, way Way, ro
 			return all, err
 		}
 		all = append(all, r.Outage)
-		if told != nil {
-			told(round, r.Outage)
+		if report != nil {
+			report(round, r.Outage)
 		}
-		if err := s.whole(ctx); err != nil {
+		if err := s.awaitRecovery(ctx); err != nil {
 			return all, err
 		}
 	}
 	return all, nil
 }
 
-// whole waits until all nodes serve again.
-func (s *Subject) whole(ctx context.Context) error {
-	c, err := s.clusterOf()
+// awaitRecovery waits until all nodes serve again.
+func (s *Subject) awaitRecovery(ctx context.Context) error {
+	c, err := s.controllableCluster()
 	if err != nil {
 		return err
 	}
-	ctx, cancel := context.WithTimeout(ctx, awaitTimeout)
+	ctx, cancel := context.WithTimeout(ctx, recoveryTimeout)
 	defer cancel()
 	return c.Await(ctx)
 }
 
-// Restarts kills all nodes of a store that was filled, starts them together, and returns for each round the time from the start until
-// a key was read by a client that had not been there before.
-func (s *Subject) Restarts(ctx context.Context, rounds int, told func(round int, took time.Duration)) (all []time.Duration, err error) {
+// Restarts measures the cold start of a preloaded store. Each round kills all nodes, starts them
+// together, and measures the time from that start until a new client has read a key. report
+// receives each round's result, and may be nil.
+func (s *Subject) Restarts(ctx context.Context, rounds int, report func(round int, took time.Duration)) (all []time.Duration, err error) {
 	for round := range rounds {
-		took, err := s.restart(ctx)
+		took, err := s.measureRestart(ctx)
 		if err != nil {
 			return all, err
 		}
 		all = append(all, took)
-		if told != nil {
-			told(round, took)
+		if report != nil {
+			report(round, took)
 		}
-		if err := s.whole(ctx); err != nil {
+		if err := s.awaitRecovery(ctx); err != nil {
 			return all, err
 		}
 	}
 	return all, nil
 }
 
-func (s *Subject) restart(ctx context.Context) (time.Duration, error) {
-	c, err := s.clusterOf()
+func (s *Subject) measureRestart(ctx context.Context) (time.Duration, error) {
+	c, err := s.controllableCluster()
 	if err != nil {
 		return 0, err
 	}
@@ -92,15 +95,16 @@ func (s *Subject) restart(ctx context.Context) (time.Duration, error) {
 			return 0, err
 		}
 	}
-	if err := s.firstRead(ctx); err != nil {
+	if err := s.awaitFirstRead(ctx); err != nil {
 		return 0, fmt.Errorf("%s: nothing could be read after a restart: %w", s.Name, err)
 	}
 	return time.Since(began), nil
 }
 
-// firstRead returns when the first client could read. Clients that came too early wait before they try again, so there are always new ones.
-func (s *Subject) firstRead(ctx context.Context) error {
-	ctx, cancel := context.WithTimeout(ctx, awaitTimeout)
+// awaitFirstRead returns as soon as any client has read a key. It keeps starting new clients,
+// because the reconnect backoff of one that came too early would inflate the result.
+func (s *Subject) awaitFirstRead(ctx context.Context) error {
+	ctx, cancel := context.WithTimeout(ctx, recoveryTimeout)
 	var reading sync.WaitGroup
 	defer reading.Wait()
 	defer cancel()
@@ -115,13 +119,13 @@ func (s *Subject) firstRead(ctx context.Context) error {
 			}
 			select {
 			case done <- struct{}{}:
-			default: // another one was first
+			default: // another client was first
 			}
 		})
 		select {
 		case <-done:
 			return nil
-		case <-time.After(firstReadEvery):
+		case <-time.After(firstReadInterval):
 		case <-ctx.Done():
 			if err := last.Load(); err != nil {
 				return *err
@@ -131,7 +135,7 @@ func (s *Subject) firstRead(ctx context.Context) error {
 	}
 }
 
-// readOnce has a new client read the first key.
+// readOnce reads the first key with a new client.
 func (s *Subject) readOnce(ctx context.Context) error {
 	clients, err := s.Driver.Open(s.Store.Addresses(), 1, firstReadTimeout)
 	if err != nil {

@@ -17,37 +17,39 @@ import (
 )
 
 const (
-	// preloadWorkers write the keys that are there before a run.
+	// preloadWorkers is the number of concurrent writers in Preload.
 	preloadWorkers = 256
-	// preloadTries is how often a key is tried, preloadPause how long a worker waits in between.
-	preloadTries = 20
-	preloadPause = 100 * time.Millisecond
-	// answerPause is how long a store that does not answer yet is left alone.
-	answerPause = 50 * time.Millisecond
-	// preloadClients is the number of the first of them in a history. Those of the load begin at 1.
-	preloadClients = load.InFlightMax + 1
+	// Preload tries each key up to preloadAttemptsMax times, with preloadPause between the
+	// attempts.
+	preloadAttemptsMax = 20
+	preloadPause       = 100 * time.Millisecond
+	// pollInterval is the time between polls while waiting for the store.
+	pollInterval = 50 * time.Millisecond
+	// firstPreloadClient is the client number of Preload's first writer in a history. The load
+	// generator's workers use the numbers from 1 up to it.
+	firstPreloadClient = load.InFlightMax + 1
 )
 
-// Options of Connect.
+// Options configures Connect.
 type Options struct {
 	Name   string
 	Driver *driver.Driver
 	Store  Store
-	// Connections are shared by all that is under way.
+	// Connections is the number of clients, which all concurrent operations share.
 	Connections int
 	// Timeout bounds each operation.
 	Timeout  time.Duration
 	Workload workload.Options
-	// Beside are subjects that are measured with this one, with the same workload. All are asked for the same, but no two write the same
-	// value, and those of one store share its keys.
+	// Beside lists the subjects that are already connected for the same comparison. All get the
+	// same workload, but no two write the same value. Subjects of the same store share their keys.
 	Beside []*Subject
-	// Nap is load.Nap, where time is real.
+	// Nap is load.Nap in real time, and nil in simulated time.
 	Nap func(time.Duration)
-	// Recorder gets every operation, for a check of the history. It may be nil.
+	// Recorder records every operation for a linearizability check. It may be nil.
 	Recorder *linearizability.Recorder
 }
 
-// Subject is a store with a way to use it.
+// Subject is a store under test, together with the connected clients of one driver.
 type Subject struct {
 	Options
 	workload *workload.Workload
@@ -55,9 +57,9 @@ type Subject struct {
 	clients  []load.Client
 }
 
-// Connect connects to a store, and waits until it answers.
+// Connect connects to a store and waits until it responds.
 func Connect(ctx context.Context, o Options) (*Subject, error) {
-	w, err := o.load()
+	w, err := o.selectWorkload()
 	if err != nil {
 		return nil, err
 	}
@@ -67,19 +69,20 @@ func Connect(ctx context.Context, o Options) (*Subject, error) {
 	}
 	for _, c := range s.opened {
 		if o.Recorder != nil {
-			s.clients = append(s.clients, tap{c, o.Recorder})
+			s.clients = append(s.clients, recordingClient{c, o.Recorder})
 		} else {
 			s.clients = append(s.clients, c)
 		}
 	}
-	if err := s.awaitAnswer(ctx); err != nil {
+	if err := s.awaitResponsive(ctx); err != nil {
 		return nil, errors.Join(fmt.Errorf("%s: %w", o.Name, err), s.Close())
 	}
 	return s, nil
 }
 
-// load is what clients ask for.
-func (o *Options) load() (*workload.Workload, error) {
+// selectWorkload returns the workload for a new subject. It shares state with the subjects in
+// Beside, as that field describes.
+func (o *Options) selectWorkload() (*workload.Workload, error) {
 	for _, s := range o.Beside {
 		if s.Store == o.Store {
 			return s.workload, nil
@@ -91,12 +94,12 @@ func (o *Options) load() (*workload.Workload, error) {
 	return workload.New(o.Workload)
 }
 
-// awaitAnswer has every connection read something.
-func (s *Subject) awaitAnswer(ctx context.Context) error {
+// awaitResponsive waits until a read has succeeded on every connection.
+func (s *Subject) awaitResponsive(ctx context.Context) error {
 	o := s.workload.Writer(0).Write(workload.Step{Kind: history.Get})
 	for _, c := range s.opened {
 		for a := c.Do(ctx, &o); a.Outcome != history.Done; a = c.Do(ctx, &o) {
-			if !wait.For(ctx, answerPause) {
+			if !wait.For(ctx, pollInterval) {
 				return fmt.Errorf("it does not answer: %w", errors.Join(a.Err, ctx.Err()))
 			}
 		}
@@ -104,13 +107,14 @@ func (s *Subject) awaitAnswer(ctx context.Context) error {
 	return nil
 }
 
-// Close ends the connections.
+// Close closes the connections.
 func (s *Subject) Close() error { return driver.Close(s.opened) }
 
-// Steps is how many operations an iteration of the workload has on average.
+// Steps returns the average number of operations per iteration of the workload.
 func (s *Subject) Steps() float64 { return s.workload.Mix().Steps() }
 
-// Preload writes the keys that the workload takes for granted. Subjects of one store need it once.
+// Preload writes the keys that the workload expects to exist. It is needed once per store, even if
+// several subjects share the store.
 func (s *Subject) Preload(ctx context.Context, progress func(done, of int)) error {
 	keys := s.Workload.Keys
 	ctx, cancel := context.WithCancelCause(ctx)
@@ -118,31 +122,31 @@ func (s *Subject) Preload(ctx context.Context, progress func(done, of int)) erro
 	var next, done atomic.Int64
 	var writing sync.WaitGroup
 	for i := range min(preloadWorkers, keys) {
-		source, writer := s.workload.Source(0, i), s.workload.Writer(int32(preloadClients+i))
+		source, writer := s.workload.Source(0, i), s.workload.Writer(int32(firstPreloadClient+i))
 		client := s.clients[i%len(s.clients)]
 		writing.Go(func() {
 			for key := next.Add(1) - 1; key < int64(keys) && ctx.Err() == nil; key = next.Add(1) - 1 {
 				o := writer.Write(source.Put(uint64(key)))
-				if err := write(ctx, client, &o); err != nil {
+				if err := writeWithRetry(ctx, client, &o); err != nil {
 					cancel(fmt.Errorf("%s: the keys could not be written: %w", s.Name, err))
 				}
 				done.Add(1)
 			}
 		})
 	}
-	told := make(chan struct{})
+	reported := make(chan struct{})
 	go func() {
-		defer close(told)
-		tellPreload(ctx, &done, keys, progress)
+		defer close(reported)
+		reportPreload(ctx, &done, keys, progress)
 	}()
 	writing.Wait()
 	err := context.Cause(ctx)
 	cancel(nil)
-	<-told
+	<-reported
 	return err
 }
 
-func tellPreload(ctx context.Context, done *atomic.Int64, of int, progress func(done, of int)) {
+func reportPreload(ctx context.Context, done *atomic.Int64, of int, progress func(done, of int)) {
 	t := time.NewTicker(preloadPause)
 	defer t.Stop()
 	for {
@@ -155,10 +159,11 @@ func tellPreload(ctx context.Context, done *atomic.Int64, of int, progress func(
 	}
 }
 
-// write tries until the key is written: to write it twice does no harm.
-func write(ctx context.Context, c load.Client, o *workload.Operation) error {
+// writeWithRetry retries a put until it succeeds. A duplicate is harmless, since it writes the same
+// value.
+func writeWithRetry(ctx context.Context, c load.Client, o *workload.Operation) error {
 	var last error
-	for range preloadTries {
+	for range preloadAttemptsMax {
 		a := c.Do(ctx, o)
 		if a.Outcome == history.Done {
 			return nil
@@ -168,42 +173,43 @@ func write(ctx context.Context, c load.Client, o *workload.Operation) error {
 			return ctx.Err()
 		}
 	}
-	return fmt.Errorf("a key was tried %d times: %v", preloadTries, last)
+	return fmt.Errorf("a key was tried %d times: %v", preloadAttemptsMax, last)
 }
 
-// Run has clients use the store, and measures.
+// Run generates the load of m and returns the measurements. progress may be nil.
 func (s *Subject) Run(ctx context.Context, m Model, progress func(load.Progress)) (*Result, error) {
 	o := load.Options{Clients: s.clients, Workload: s.workload, Seed: m.Seed, Warmup: m.Warmup, InFlight: m.InFlight, Workers: m.Workers, For: m.For, Progress: progress, Nap: s.Nap}
 	if len(m.Stages) > 0 {
-		if err := s.schedule(&o, m); err != nil {
+		if err := s.setSchedule(&o, m); err != nil {
 			return nil, err
 		}
 	}
-	d, err := s.departure(m.Departure)
+	failover, err := s.newFailoverInjector(m.Departure)
 	if err != nil {
 		return nil, err
 	}
-	if d != nil {
-		o.Clients = d.listen(o.Clients)
+	if failover != nil {
+		o.Clients = failover.wrapClients(o.Clients)
 	}
-	w := watch(s.Store, s.Recorder, o.Warmup, d)
-	if d != nil {
-		d.silence.endAt(time.Now().Add(o.Length()))
-		defer context.AfterFunc(ctx, func() { d.silence.endAt(time.Now()) })()
+	monitor := startMonitor(s.Store, s.Recorder, o.Warmup, failover)
+	if failover != nil {
+		failover.outage.setEnd(time.Now().Add(o.Length()))
+		defer context.AfterFunc(ctx, func() { failover.outage.setEnd(time.Now()) })()
 	}
 	measured, err := load.Run(ctx, o)
-	r, failed := w.end()
+	r, failed := monitor.finish()
 	if len(r.Faults) > 0 {
-		r.Outage = d.silence.result()
+		r.Outage = failover.outage.longestOutage()
 	}
 	r.Result = measured
 	return r, errors.Join(err, failed)
 }
 
-func (s *Subject) schedule(o *load.Options, m Model) (err error) {
+// setSchedule sets the open model's schedule in o, with a warm-up stage in front.
+func (s *Subject) setSchedule(o *load.Options, m Model) (err error) {
 	stages, first := m.Stages, m.Stages[0]
 	if first.From == 0 {
-		o.Warmup = 0 // a rate that grows from nothing is one
+		o.Warmup = 0 // a ramp from zero is its own warm-up
 	} else if m.Warmup > 0 {
 		stages = append([]load.Stage{{From: first.From, To: first.From, For: m.Warmup}}, stages...)
 	}

@@ -8,14 +8,16 @@ import (
 )
 
 const (
-	// sweepClose ends a sweep: the highest rate that holds is within so much of one that does not.
-	sweepClose = 1.05
-	// sweepSteps bounds it.
-	sweepSteps = 30
-	// SweepLeast is the lowest rate that a sweep tries. Lower ones take too long for a p99.
+	// sweepPrecision stops a sweep when the lowest failing rate is within this factor of the
+	// highest passing one.
+	sweepPrecision = 1.05
+	// sweepStepsMax limits the number of rates that a sweep tries.
+	sweepStepsMax = 30
+	// SweepLeast is the lowest rate that a sweep tries. Lower rates take too long to yield a p99.
 	SweepLeast = 50
-	// sweepOperations is how many operations each rate has at least: where it has fewer in the time that was asked for, it runs longer.
-	sweepOperations = 1200
+	// sweepOperationsMin is the minimum number of operations at each rate. A run at a low rate is
+	// extended to reach it.
+	sweepOperationsMin = 1200
 )
 
 // Step is one run of a sweep.
@@ -25,22 +27,24 @@ type Step struct {
 	Judgement
 }
 
-// Found is the outcome of a sweep.
+// Found is the result of a sweep.
 type Found struct {
-	// Rate is the highest that holds the level; 0: none does.
+	// Rate is the highest rate that met the level, or 0 if none did.
 	Rate float64
-	// AtLeast says that the store may hold more: the generator could not ask for it in time.
+	// AtLeast is true if Rate is only a lower bound, because the load generator could not keep up
+	// with a higher rate.
 	AtLeast bool
 	Steps   []Step
 }
 
-// Sweep looks for the highest rate that holds a level. It doubles the rate until one fails, and halves the distance from then on. A rate
-// that misses the level is tried again before it is believed: a moment in which the machine was busy ends no sweep. progress and told
-// may be nil.
-func Sweep(ctx context.Context, s *Subject, m Model, from float64, l Level, progress func(rate float64, p load.Progress), told func(Step)) (f Found, err error) {
+// Sweep searches for the highest rate that meets a service level. It doubles the rate, starting at
+// from, until a rate fails, and then bisects. A failing rate is run a second time, so that a brief
+// disturbance of the machine does not end the search. report receives each step. progress and
+// report may be nil.
+func Sweep(ctx context.Context, s *Subject, m Model, from float64, l Level, progress func(rate float64, p load.Progress), report func(Step)) (f Found, err error) {
 	try := func(rate float64) (Standard, error) {
 		now := m
-		now.For = max(m.For, time.Duration(sweepOperations/rate*float64(time.Second)))
+		now.For = max(m.For, time.Duration(sweepOperationsMin/rate*float64(time.Second)))
 		r, err := s.Run(ctx, now.Rate(rate), func(p load.Progress) {
 			if progress != nil {
 				progress(rate, p)
@@ -51,12 +55,12 @@ func Sweep(ctx context.Context, s *Subject, m Model, from float64, l Level, prog
 		}
 		one := Step{rate, r, l.Judge(r)}
 		f.Steps = append(f.Steps, one)
-		if told != nil {
-			told(one)
+		if report != nil {
+			report(one)
 		}
 		return one.Standard, nil
 	}
-	f.Rate, f.AtLeast, err = highest(from, func(rate float64) (Standard, error) {
+	f.Rate, f.AtLeast, err = searchMaxRate(from, func(rate float64) (Standard, error) {
 		if got, err := try(rate); err != nil || got == Held {
 			return got, err
 		}
@@ -65,11 +69,11 @@ func Sweep(ctx context.Context, s *Subject, m Model, from float64, l Level, prog
 	return f, err
 }
 
-// highest finds the highest rate that holds, for a store on which all lower ones do, too. It ends above a rate that holds where it can't be
-// told whether more would.
-func highest(from float64, try func(rate float64) (Standard, error)) (good float64, atLeast bool, err error) {
+// searchMaxRate returns the highest rate for which try returns Held, assuming that all lower rates
+// pass too. It stops early, with atLeast set, if a rate above a passing one is Undecided.
+func searchMaxRate(from float64, try func(rate float64) (Standard, error)) (good float64, atLeast bool, err error) {
 	bad := 0.
-	for rate, n := from, 0; n < sweepSteps && rate >= SweepLeast; n++ {
+	for rate, n := from, 0; n < sweepStepsMax && rate >= SweepLeast; n++ {
 		got, err := try(rate)
 		if err != nil {
 			return good, false, err
@@ -84,7 +88,7 @@ func highest(from float64, try func(rate float64) (Standard, error)) (good float
 			rate = 2 * good
 		case good == 0:
 			rate = bad / 2
-		case atLeast || bad/good <= sweepClose:
+		case atLeast || bad/good <= sweepPrecision:
 			return good, atLeast, nil
 		default:
 			rate = (good + bad) / 2

@@ -17,16 +17,16 @@ import (
 )
 
 const (
-	// unwatchedKeys is where the numbers of keys begin that are watched and never written.
-	unwatchedKeys = 1 << 40
-	// deliveryTimeout bounds how long a change may take to its watchers.
+	// idleKeysBase is the number of the first key that is watched but never written.
+	idleKeysBase = 1 << 40
+	// deliveryTimeout bounds the time for a write to reach its watchers.
 	deliveryTimeout = 30 * time.Second
-	// serialBytes are those of a value that no other one has.
+	// serialBytes is the length of the unique serial number at the start of each value.
 	serialBytes = 16
 )
 
-// watch opens watches. done ends them.
-func (s *Subject) watch(ctx context.Context, ranges []driver.Range, seen func(watch int, value []byte)) (done func() error, err error) {
+// openWatches opens one watch per range. done closes them and returns their first error.
+func (s *Subject) openWatches(ctx context.Context, ranges []driver.Range, seen func(watch int, value []byte)) (done func() error, err error) {
 	w, ok := s.opened[0].(driver.Watcher)
 	if !ok {
 		return nil, fmt.Errorf("%s: %s has no watches", s.Name, s.Driver.Name)
@@ -43,21 +43,23 @@ func (s *Subject) watch(ctx context.Context, ranges []driver.Range, seen func(wa
 	}, nil
 }
 
-// meeting brings together when writes were acknowledged and when their watcher saw them.
-type meeting struct {
+// deliveryTracker measures the watch latency: it matches the acknowledgement of each write with its
+// watch event, by the value's serial number.
+type deliveryTracker struct {
 	mu     sync.Mutex
-	acked  map[uint64]time.Time // and not seen
-	seen   map[uint64]struct{}  // and not acknowledged
+	acked  map[uint64]time.Time // acknowledged, but not yet delivered
+	seen   map[uint64]struct{}  // delivered, but not yet acknowledged
 	delays load.Latencies
 }
 
-// serialOf is what only one value has.
+// serialOf returns the unique serial number at the start of a value.
 func serialOf(value []byte) uint64 {
-	n, _ := strconv.ParseUint(string(value[:min(len(value), serialBytes)]), 16, 64) // another client's value meets no acknowledgement
+	// A foreign value matches no acknowledgement.
+	n, _ := strconv.ParseUint(string(value[:min(len(value), serialBytes)]), 16, 64)
 	return n
 }
 
-func (m *meeting) acknowledged(value []byte) {
+func (m *deliveryTracker) recordAck(value []byte) {
 	now, serial := time.Now(), serialOf(value)
 	m.mu.Lock()
 	defer m.mu.Unlock()
@@ -69,7 +71,7 @@ func (m *meeting) acknowledged(value []byte) {
 	m.acked[serial] = now
 }
 
-func (m *meeting) saw(_ int, value []byte) {
+func (m *deliveryTracker) recordEvent(_ int, value []byte) {
 	now, serial := time.Now(), serialOf(value)
 	m.mu.Lock()
 	defer m.mu.Unlock()
@@ -82,61 +84,65 @@ func (m *meeting) saw(_ int, value []byte) {
 	m.delays.Add(now.Sub(at))
 }
 
-// missing is how many writes their watcher has not seen yet.
-func (m *meeting) missing() int {
+// undelivered returns the number of acknowledged writes that the watcher has not received yet.
+func (m *deliveryTracker) undelivered() int {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	return len(m.acked)
 }
 
-// announcer tells a meeting which writes were acknowledged.
-type announcer struct {
+// ackReportingClient reports each acknowledged put to a deliveryTracker.
+type ackReportingClient struct {
 	load.Client
-	meeting *meeting
+	tracker *deliveryTracker
 }
 
-func (a announcer) Do(ctx context.Context, o *workload.Operation) load.Answer {
+func (a ackReportingClient) Do(ctx context.Context, o *workload.Operation) load.Answer {
 	answer := a.Client.Do(ctx, o)
 	if o.Kind == history.Put && answer.Outcome == history.Done {
-		a.meeting.acknowledged(o.Value)
+		a.tracker.recordAck(o.Value)
 	}
 	return answer
 }
 
-// Delays are the times from the acknowledgement of each write until a watcher of all keys has it. One that sees it before the client knows counts as 0.
+// Delays measures the watch latency under the load m: the time from the acknowledgement of each
+// write until a watcher of all keys receives it. An event that arrives before the acknowledgement
+// counts as 0.
 func (s *Subject) Delays(ctx context.Context, m Model, progress func(load.Progress)) (load.Latencies, error) {
 	all := s.workload.Writer(0).Write(workload.Step{Kind: workload.DeleteRange, Count: s.Workload.Keys})
-	meets := &meeting{acked: map[uint64]time.Time{}, seen: map[uint64]struct{}{}}
-	done, err := s.watch(ctx, []driver.Range{{Key: all.Key, End: all.End}}, meets.saw)
+	tracker := &deliveryTracker{acked: map[uint64]time.Time{}, seen: map[uint64]struct{}{}}
+	done, err := s.openWatches(ctx, []driver.Range{{Key: all.Key, End: all.End}}, tracker.recordEvent)
 	if err != nil {
 		return load.Latencies{}, err
 	}
-	announcing := *s
-	announcing.clients = nil
+	reporting := *s
+	reporting.clients = nil
 	for _, c := range s.clients {
-		announcing.clients = append(announcing.clients, announcer{c, meets})
+		reporting.clients = append(reporting.clients, ackReportingClient{c, tracker})
 	}
-	_, err = announcing.Run(ctx, m, progress)
-	for end := time.Now().Add(deliveryTimeout); err == nil && meets.missing() > 0; {
-		if !wait.For(ctx, answerPause) || time.Now().After(end) {
-			err = fmt.Errorf("%s: %d writes did not reach their watcher within %v", s.Name, meets.missing(), deliveryTimeout)
+	_, err = reporting.Run(ctx, m, progress)
+	for end := time.Now().Add(deliveryTimeout); err == nil && tracker.undelivered() > 0; {
+		if !wait.For(ctx, pollInterval) || time.Now().After(end) {
+			err = fmt.Errorf("%s: %d writes did not reach their watcher within %v", s.Name, tracker.undelivered(), deliveryTimeout)
 		}
 	}
 	if failed := done(); err == nil {
 		err = failed
 	}
-	meets.mu.Lock()
-	defer meets.mu.Unlock()
-	return meets.delays, err
+	tracker.mu.Lock()
+	defer tracker.mu.Unlock()
+	return tracker.delays, err
 }
 
-// Spreads has so many watchers of one key, writes it a few times, and returns the times from each acknowledgement until the last of them has the change.
+// Spreads measures the fan-out of watch events. It opens the given number of watches on one key,
+// and writes the key once per round. It returns the time from each acknowledgement until the last
+// watcher has the event.
 func (s *Subject) Spreads(ctx context.Context, watchers, rounds int) (all []time.Duration, err error) {
 	source, writer := s.workload.Source(0, 0), s.workload.Writer(0)
 	key := slices.Clone(writer.Write(workload.Step{Kind: history.Get}).Key)
 	var left atomic.Int64
 	last := make(chan time.Time, 1)
-	done, err := s.watch(ctx, slices.Repeat([]driver.Range{{Key: key}}, watchers), func(int, []byte) {
+	done, err := s.openWatches(ctx, slices.Repeat([]driver.Range{{Key: key}}, watchers), func(int, []byte) {
 		if left.Add(-1) == 0 {
 			last <- time.Now()
 		}
@@ -170,12 +176,14 @@ func (s *Subject) Spreads(ctx context.Context, watchers, rounds int) (all []time
 	return all, err
 }
 
-// Beside measures the load alone and beside so many watchers of other keys, in turns: alone, beside, beside, alone. It returns the operations per second.
-func (s *Subject) Beside(ctx context.Context, m Model, watchers, rounds int, progress func(round int, p load.Progress)) (alone, beside []float64, err error) {
+// Beside measures what idle watches cost other clients. It returns the throughput of the load
+// without watches (alone), and with the given number of watches on keys that are never written
+// (watched). The runs are interleaved: alone, watched, watched, alone.
+func (s *Subject) Beside(ctx context.Context, m Model, watchers, rounds int, progress func(round int, p load.Progress)) (alone, watched []float64, err error) {
 	writer := s.workload.Writer(0)
 	ranges := make([]driver.Range, watchers)
 	for i := range ranges {
-		ranges[i].Key = slices.Clone(writer.Write(workload.Step{Kind: history.Get, Key: unwatchedKeys + uint64(i)}).Key)
+		ranges[i].Key = slices.Clone(writer.Write(workload.Step{Kind: history.Get, Key: idleKeysBase + uint64(i)}).Key)
 	}
 	measure := func(round int, to *[]float64) error {
 		r, err := s.Run(ctx, m, func(p load.Progress) { progress(round, p) })
@@ -186,14 +194,14 @@ func (s *Subject) Beside(ctx context.Context, m Model, watchers, rounds int, pro
 	}
 	for round := 0; round < rounds; round += 2 {
 		if err := measure(round, &alone); err != nil {
-			return alone, beside, err
+			return alone, watched, err
 		}
-		done, err := s.watch(ctx, ranges, func(int, []byte) {})
+		done, err := s.openWatches(ctx, ranges, func(int, []byte) {})
 		if err != nil {
-			return alone, beside, err
+			return alone, watched, err
 		}
 		for next := round; next < min(round+2, rounds) && err == nil; next++ {
-			err = measure(next, &beside)
+			err = measure(next, &watched)
 		}
 		if failed := done(); err == nil {
 			err = failed
@@ -202,8 +210,8 @@ func (s *Subject) Beside(ctx context.Context, m Model, watchers, rounds int, pro
 			err = measure(round+1, &alone)
 		}
 		if err != nil {
-			return alone, beside, err
+			return alone, watched, err
 		}
 	}
-	return alone, beside, nil
+	return alone, watched, nil
 }

@@ -15,10 +15,10 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// observed is a store that tells its watchers of a write some time after it has acknowledged it, one after the other. Each watcher and each lease slows
-// writes.
-type observed struct {
-	memory
+// watchableClient is a store that tells its watchers of a write some time after it has acknowledged
+// it, one after the other. Each watcher and each lease slows writes.
+type watchableClient struct {
+	memoryClient
 	after   time.Duration // from the acknowledgement
 	between time.Duration // from one watcher to the next
 	slower  time.Duration // a write takes it for each watcher and lease
@@ -29,12 +29,12 @@ type observed struct {
 	leases  int
 }
 
-func (o *observed) Do(ctx context.Context, q *workload.Operation) load.Answer {
+func (o *watchableClient) Do(ctx context.Context, q *workload.Operation) load.Answer {
 	o.mu.Lock()
 	slower := o.slower * time.Duration(len(o.watches)+o.leases)
 	o.mu.Unlock()
 	time.Sleep(slower)
-	a := o.memory.Do(ctx, q)
+	a := o.memoryClient.Do(ctx, q)
 	if q.Kind != history.Put {
 		return a
 	}
@@ -54,7 +54,7 @@ func (o *observed) Do(ctx context.Context, q *workload.Operation) load.Answer {
 	return a
 }
 
-func (o *observed) Watch(ctx context.Context, ranges []driver.Range, seen func(int, []byte)) (func() error, error) {
+func (o *watchableClient) Watch(ctx context.Context, ranges []driver.Range, seen func(int, []byte)) (func() error, error) {
 	o.mu.Lock()
 	defer o.mu.Unlock()
 	o.watches, o.seen = ranges, seen
@@ -67,7 +67,7 @@ func (o *observed) Watch(ctx context.Context, ranges []driver.Range, seen func(i
 	}, nil
 }
 
-func (o *observed) Hold(ctx context.Context, _ time.Duration, keys [][]byte, held func(int)) (func() int, error) {
+func (o *watchableClient) Hold(ctx context.Context, _ time.Duration, keys [][]byte, held func(int)) (func() int, error) {
 	o.mu.Lock()
 	defer o.mu.Unlock()
 	o.leases = len(keys)
@@ -80,7 +80,7 @@ func (o *observed) Hold(ctx context.Context, _ time.Duration, keys [][]byte, hel
 	return func() int { return 0 }, nil
 }
 
-func watchedBy(t *testing.T, o *observed) *Subject {
+func watchedBy(t *testing.T, o *watchableClient) *Subject {
 	o.keys = map[string]string{}
 	s := subjectIn(t, nil, "put", nil)
 	s.clients, s.opened = []load.Client{o}, []driver.Client{o}
@@ -89,7 +89,7 @@ func watchedBy(t *testing.T, o *observed) *Subject {
 
 func TestWhatWatchersWaitFor(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		s := watchedBy(t, &observed{after: 3 * time.Millisecond, between: time.Millisecond})
+		s := watchedBy(t, &watchableClient{after: 3 * time.Millisecond, between: time.Millisecond})
 		delays, err := s.Delays(t.Context(), Model{For: time.Second, InFlight: 10, Arrivals: load.Even}.Rate(100), nil)
 		require.NoError(t, err)
 		require.Equal(t, 100, delays.Count())
@@ -105,7 +105,7 @@ func TestWhatWatchersWaitFor(t *testing.T) {
 func TestWhatWatchersAndLeasesCost(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		m := Model{For: time.Second, Workers: 1, InFlight: 10, Arrivals: load.Even}
-		s := watchedBy(t, &observed{memory: memory{slow: 10 * time.Millisecond}, slower: time.Millisecond})
+		s := watchedBy(t, &watchableClient{memoryClient: memoryClient{slow: 10 * time.Millisecond}, slower: time.Millisecond})
 		alone, beside, err := s.Beside(t.Context(), m, 10, 3, func(int, load.Progress) {})
 		require.NoError(t, err)
 		require.InDeltaSlice(t, []float64{100, 100, 100}, alone, 1)

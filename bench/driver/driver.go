@@ -1,7 +1,8 @@
-// Package driver speaks with the stores that are measured.
+// Package driver has the clients that connect the load generator to the stores under test.
 //
-// Drivers lists what there is; Open connects. A client here tries each operation once, apart from looking for the leader, so that
-// what is measured is the store: only Lockstep's own client tries again, as it does for its users.
+// Drivers lists them, Named finds one, and Driver.Open connects. Apart from searching for the
+// leader, a client does not retry, so that the benchmark measures the store and not a retry policy.
+// The exception is Lockstep's Go client, which retries as it does for its users.
 package driver
 
 import (
@@ -14,28 +15,29 @@ import (
 	"github.com/lockstepdb/lockstep/bench/load"
 )
 
-// Server is what a driver needs to have on the other side.
+// Server is the kind of server that a driver connects to.
 type Server string
 
 const (
-	// Lockstep is a cluster of Lockstep.
+	// Lockstep is a Lockstep cluster.
 	Lockstep Server = "lockstep"
-	// LockstepEtcd is one that is reached at its addresses for etcd's API.
+	// LockstepEtcd is a Lockstep cluster that is reached through etcd's API.
 	LockstepEtcd Server = "lockstep-etcd"
-	// GRPCEcho, HTTPEcho and TCPEcho are the servers of package echo.
+	// GRPCEcho, HTTPEcho and TCPEcho are the no-op servers of package echo.
 	GRPCEcho Server = "grpc-echo"
 	HTTPEcho Server = "http-echo"
 	TCPEcho  Server = "tcp-echo"
-	// Etcd is a cluster of etcd.
+	// Etcd is an etcd cluster.
 	Etcd Server = "etcd"
-	// Foreign is another project's store: its user says how it is started, or where it runs.
+	// Foreign is a third-party store. The user supplies its start command or its addresses.
 	Foreign Server = "foreign"
 )
 
-// Address is where a node of a store listens for clients. A store with one address has it in both.
+// Address is where a node serves clients. A store with a single address sets both fields to it.
 type Address struct{ HTTP, GRPC string }
 
-// Stores says that the server keeps what it is given. The others are there to measure the machine.
+// Stores reports whether the server stores data. The echo servers do not: they only measure the
+// limits of the machine.
 func (s Server) Stores() bool { return s != GRPCEcho && s != HTTPEcho && s != TCPEcho }
 
 // Client is a connection to a store.
@@ -44,18 +46,18 @@ type Client interface {
 	Close() error
 }
 
-// Driver is a way to use a store.
+// Driver describes one client protocol for one kind of server.
 type Driver struct {
 	Name, Text string
 	Server     Server
-	// Revisions says that its answers tell them, as docs/api.md describes.
+	// Revisions is true if responses carry revisions, as docs/api.md describes them.
 	Revisions bool
-	// Several says that it carries out operations on several keys.
+	// Several is true if the driver supports multi-key operations: ranges and transactions.
 	Several bool
 	open    func(nodes []Address, timeout time.Duration) (Client, error)
 }
 
-// Drivers are all of them.
+// Drivers lists all built-in drivers.
 var Drivers = []Driver{
 	{"lockstep-grpc", "Lockstep's Go client, one gRPC call an operation", Lockstep, true, true, openUnary},
 	{"lockstep-stream", "Lockstep's Go client by the pipelined stream", Lockstep, true, true, openStream},
@@ -71,12 +73,12 @@ var Drivers = []Driver{
 	{"tcp-echo", "a TCP server that sends back what it gets: the ceiling for everything", TCPEcho, false, false, openTCP},
 }
 
-// Custom is a driver whose client is in another module.
+// Custom returns a driver for a client that is implemented outside this package.
 func Custom(name string, open func(nodes []Address, timeout time.Duration) (Client, error)) *Driver {
 	return &Driver{Name: name, Server: Foreign, open: open}
 }
 
-// Names are those of all drivers.
+// Names returns the names of all built-in drivers.
 func Names() []string {
 	var names []string
 	for _, d := range Drivers {
@@ -85,7 +87,7 @@ func Names() []string {
 	return names
 }
 
-// Named finds a driver.
+// Named returns the built-in driver with the given name.
 func Named(name string) (*Driver, error) {
 	at := slices.Index(Names(), name)
 	if at < 0 {
@@ -94,7 +96,7 @@ func Named(name string) (*Driver, error) {
 	return &Drivers[at], nil
 }
 
-// Open connects so many times. Each operation may take as long as timeout.
+// Open creates the given number of clients. timeout bounds each of their operations.
 func (d *Driver) Open(nodes []Address, connections int, timeout time.Duration) ([]Client, error) {
 	if len(nodes) == 0 {
 		return nil, errors.New("no address of the store is known")
@@ -110,7 +112,7 @@ func (d *Driver) Open(nodes []Address, connections int, timeout time.Duration) (
 	return all, nil
 }
 
-// Close closes clients.
+// Close closes all clients and joins their errors.
 func Close(all []Client) error {
 	var errs []error
 	for _, c := range all {

@@ -21,8 +21,8 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// patience is how long an operation may take. A busy machine takes its time.
-const patience = time.Minute
+// testTimeout is how long an operation may take. A busy machine takes its time.
+const testTimeout = time.Minute
 
 func open(t *testing.T, name string, addresses ...string) driver.Client {
 	t.Helper()
@@ -32,7 +32,7 @@ func open(t *testing.T, name string, addresses ...string) driver.Client {
 	for _, a := range addresses {
 		nodes = append(nodes, driver.Address{HTTP: a, GRPC: a})
 	}
-	all, err := d.Open(nodes, 1, patience)
+	all, err := d.Open(nodes, 1, testTimeout)
 	require.NoError(t, err)
 	t.Cleanup(func() { driver.Close(all) })
 	return all[0]
@@ -83,7 +83,8 @@ func TestEchoes(t *testing.T) {
 	}
 }
 
-// What is under way on a connection leaves room in the receiver's window, and all of it goes out in the end.
+// What is under way on a connection leaves room in the receiver's window, and all of it goes out in
+// the end.
 func TestABoundOnWhatIsUnderWay(t *testing.T) {
 	l, err := net.Listen("tcp", "127.0.0.1:0")
 	require.NoError(t, err)
@@ -115,7 +116,8 @@ func TestABoundOnWhatIsUnderWay(t *testing.T) {
 	}
 }
 
-// A server that is gone is told apart from one that may have done something.
+// A request to a server that is down is refused. One that may have been executed has an unknown
+// outcome.
 func TestAServerThatIsGone(t *testing.T) {
 	l, err := net.Listen("tcp", "127.0.0.1:0")
 	require.NoError(t, err)

@@ -17,9 +17,9 @@ import (
 	"google.golang.org/grpc/status"
 )
 
-// etcd makes the calls that etcd's own client makes, and like that one goes round all nodes: those that do not lead forward writes, and ask the leader before
-// they read.
-type etcd struct {
+// etcdClient makes the same gRPC calls as etcd's clientv3, and likewise balances them over all
+// nodes round-robin. Followers forward writes to the leader, and use ReadIndex for reads.
+type etcdClient struct {
 	timeout     time.Duration
 	connections []*grpc.ClientConn
 	next        atomic.Uint32
@@ -27,19 +27,20 @@ type etcd struct {
 
 func openEtcd(nodes []Address, timeout time.Duration) (Client, error) {
 	connections, err := dial(nodes)
-	return &etcd{timeout: timeout, connections: connections}, err
+	return &etcdClient{timeout: timeout, connections: connections}, err
 }
 
-func (e *etcd) Close() error { return hangUp(e.connections) }
+func (e *etcdClient) Close() error { return closeConns(e.connections) }
 
-// Do makes one call.
-func (e *etcd) Do(ctx context.Context, o *workload.Operation) load.Answer {
+// Do sends the operation to the next node, without retries.
+func (e *etcdClient) Do(ctx context.Context, o *workload.Operation) load.Answer {
 	ctx, cancel := context.WithTimeout(ctx, e.timeout)
 	defer cancel()
-	return e.ask(ctx, e.connections[int(e.next.Add(1))%len(e.connections)], o)
+	return e.doOn(ctx, e.connections[int(e.next.Add(1))%len(e.connections)], o)
 }
 
-func (e *etcd) ask(ctx context.Context, node *grpc.ClientConn, o *workload.Operation) load.Answer {
+// doOn sends the operation to the given node and classifies the outcome.
+func (e *etcdClient) doOn(ctx context.Context, node *grpc.ClientConn, o *workload.Operation) load.Answer {
 	var p peer.Peer
 	a, err := e.call(ctx, etcdpb.NewKVClient(node), o, grpc.Peer(&p))
 	if err != nil {
@@ -49,7 +50,7 @@ func (e *etcd) ask(ctx context.Context, node *grpc.ClientConn, o *workload.Opera
 	return a
 }
 
-func (e *etcd) call(ctx context.Context, c etcdpb.KVClient, o *workload.Operation, option grpc.CallOption) (a load.Answer, err error) {
+func (e *etcdClient) call(ctx context.Context, c etcdpb.KVClient, o *workload.Operation, option grpc.CallOption) (a load.Answer, err error) {
 	switch o.Kind {
 	case history.Get:
 		r, err := c.Range(ctx, &etcdpb.RangeRequest{Key: o.Key}, option)

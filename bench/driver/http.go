@@ -11,10 +11,11 @@ import (
 	"github.com/lockstepdb/lockstep/linearizability/history"
 )
 
-// httpClient uses any store with PUT, GET and DELETE of /v1/KEY. Where a redirect leads, the next operations go at once.
+// httpClient works with any store that serves PUT, GET and DELETE on /v1/KEY. After a redirect it
+// sends later operations directly to the redirect's target.
 type httpClient struct {
 	store   store.HTTP
-	conns   *httpConns
+	conns   *connPool
 	timeout time.Duration
 	hosts   []string
 	host    atomic.Pointer[string]
@@ -30,7 +31,7 @@ func openLockstepHTTP(nodes []Address, timeout time.Duration) (Client, error) {
 }
 
 func newHTTP(nodes []Address, timeout time.Duration, revisions bool) *httpClient {
-	conns := &httpConns{timeout: timeout}
+	conns := &connPool{timeout: timeout}
 	h := &httpClient{timeout: timeout, conns: conns, store: store.HTTP{Dialect: store.Dialect{Revisions: revisions}, Transport: conns}}
 	for _, n := range nodes {
 		h.hosts = append(h.hosts, n.HTTP)
@@ -44,14 +45,14 @@ func (h *httpClient) Close() error {
 	return nil
 }
 
-// Do sends the operation to the node that answered last.
+// Do sends the operation to the node that responded last.
 func (h *httpClient) Do(ctx context.Context, o *workload.Operation) load.Answer {
 	ctx, cancel := context.WithTimeout(ctx, h.timeout)
 	defer cancel()
 	host := h.host.Load()
 	r := h.store.Do(ctx, *host, &store.Request{Kind: o.Kind, Key: o.Key, Value: o.Value}, nil)
 	switch {
-	case r.Outcome != history.Done: // another node, unless another worker has seen to that
+	case r.Outcome != history.Done: // switch nodes, unless another worker already has
 		h.host.CompareAndSwap(host, &h.hosts[int(h.next.Add(1))%len(h.hosts)])
 	case r.Host != *host:
 		h.host.CompareAndSwap(host, &r.Host)

@@ -19,39 +19,41 @@ import (
 	"google.golang.org/grpc/status"
 )
 
-// kvstore uses the service kv_store_v1.KVStore. It stays with the node that answers.
-type kvstore struct {
+// kvstoreClient uses the gRPC service kv_store_v1.KVStore. It keeps using one node until a call to
+// that node fails.
+type kvstoreClient struct {
 	timeout     time.Duration
 	connections []*grpc.ClientConn
-	at          atomic.Uint32 // grows when a node is left
+	current     atomic.Uint32 // index of the node, modulo their number
 }
 
 func openKVStore(nodes []Address, timeout time.Duration) (Client, error) {
-	// As the Go client does it, or the server that does nothing would be no ceiling for it.
+	// These settings match Lockstep's Go client. Otherwise the no-op server would not be an upper
+	// bound for that client.
 	connections, err := dial(nodes, grpc.WithStaticStreamWindowSize(4<<20), grpc.WithStaticConnWindowSize(16<<20),
 		grpc.WithContextDialer(func(ctx context.Context, address string) (net.Conn, error) {
 			c, err := new(net.Dialer).DialContext(ctx, "tcp", address)
 			return socket.Wrap(c), err
 		}))
-	return &kvstore{timeout: timeout, connections: connections}, err
+	return &kvstoreClient{timeout: timeout, connections: connections}, err
 }
 
-func (k *kvstore) Close() error { return hangUp(k.connections) }
+func (k *kvstoreClient) Close() error { return closeConns(k.connections) }
 
-// dial makes a connection for each node, which is opened by the first call.
+// dial creates a connection for each node. gRPC connects lazily, on the first call.
 func dial(nodes []Address, options ...grpc.DialOption) (all []*grpc.ClientConn, err error) {
 	options = append(options, grpc.WithTransportCredentials(insecure.NewCredentials()), grpc.WithDisableRetry(), grpc.WithDisableServiceConfig())
 	for _, n := range nodes {
 		c, err := grpc.NewClient(n.GRPC, options...)
 		if err != nil {
-			return nil, errors.Join(err, hangUp(all))
+			return nil, errors.Join(err, closeConns(all))
 		}
 		all = append(all, c)
 	}
 	return all, nil
 }
 
-func hangUp(all []*grpc.ClientConn) error {
+func closeConns(all []*grpc.ClientConn) error {
 	var errs []error
 	for _, c := range all {
 		errs = append(errs, c.Close())
@@ -59,24 +61,24 @@ func hangUp(all []*grpc.ClientConn) error {
 	return errors.Join(errs...)
 }
 
-// Do makes one call.
-func (k *kvstore) Do(ctx context.Context, o *workload.Operation) load.Answer {
+// Do sends the operation to the current node, without retries.
+func (k *kvstoreClient) Do(ctx context.Context, o *workload.Operation) load.Answer {
 	ctx, cancel := context.WithTimeout(ctx, k.timeout)
 	defer cancel()
-	at := k.at.Load()
+	at := k.current.Load()
 	var p peer.Peer
-	a, err := call(ctx, kvstorepb.NewKVStoreClient(k.connections[int(at)%len(k.connections)]), o, grpc.Peer(&p))
+	a, err := callKVStore(ctx, kvstorepb.NewKVStoreClient(k.connections[int(at)%len(k.connections)]), o, grpc.Peer(&p))
 	switch {
 	case err == nil, status.Code(err) == codes.NotFound && o.Kind != history.Put:
 		a.Outcome = history.Done
 		return a
 	case status.Code(err) != codes.InvalidArgument:
-		k.at.CompareAndSwap(at, at+1) // it may not lead, or not live
+		k.current.CompareAndSwap(at, at+1) // the node may be down, or not the leader
 	}
 	return load.Answer{Outcome: outcomeOf(err, p.Addr != nil), Err: err}
 }
 
-func call(ctx context.Context, c kvstorepb.KVStoreClient, o *workload.Operation, option grpc.CallOption) (load.Answer, error) {
+func callKVStore(ctx context.Context, c kvstorepb.KVStoreClient, o *workload.Operation, option grpc.CallOption) (load.Answer, error) {
 	switch o.Kind {
 	case history.Get:
 		r, err := c.Get(ctx, &kvstorepb.GetReq{Key: string(o.Key)}, option)
@@ -89,7 +91,9 @@ func call(ctx context.Context, c kvstorepb.KVStoreClient, o *workload.Operation,
 	return load.Answer{}, err
 }
 
-// outcomeOf returns what an error says of the outcome. gRPC names a call's peer only if it had a connection for it: without one nothing was sent.
+// outcomeOf classifies a failed gRPC call as refused or unknown. connected says whether gRPC
+// reported a peer for the call. It does so only if it had a connection, and without one nothing was
+// sent.
 func outcomeOf(err error, connected bool) history.Outcome {
 	switch status.Code(err) {
 	case codes.InvalidArgument, codes.FailedPrecondition, codes.Unimplemented, codes.PermissionDenied, codes.Unauthenticated:

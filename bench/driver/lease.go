@@ -13,23 +13,25 @@ import (
 	etcdpb "go.etcd.io/etcd/api/v3/etcdserverpb"
 )
 
-// Holder is a client that can hold leases.
+// Holder is a client that supports leases.
 type Holder interface {
-	// Hold grants a lease for each key, puts the key with it, and renews it each third of its TTL until the context ends: then the leases expire with
-	// their keys. It returns when all keys are there; lost is how many leases could not be kept since.
+	// Hold grants one lease per key, attaches the key to it, and renews each lease every third of
+	// its TTL until ctx is done. The leases then expire, and their keys are deleted. Hold returns
+	// when all keys exist, and reports its progress to held. lost returns how many leases have
+	// expired in spite of the renewals.
 	Hold(ctx context.Context, ttl time.Duration, keys [][]byte, held func(leases int)) (lost func() int, err error)
 }
 
-// grantingMax is how many leases are granted at a time.
-const grantingMax = 256
+// concurrentGrantsMax limits the number of concurrent lease grants.
+const concurrentGrantsMax = 256
 
-// grantAll calls grant for each key, several at a time, until one fails.
+// grantAll calls grant concurrently for each key's index, and stops at the first error.
 func grantAll(ctx context.Context, keys [][]byte, held func(int), grant func(i int) error) error {
 	ctx, cancel := context.WithCancelCause(ctx)
 	defer cancel(nil)
 	var granting sync.WaitGroup
 	var next, done atomic.Int64
-	for range min(grantingMax, len(keys)) {
+	for range min(concurrentGrantsMax, len(keys)) {
 		granting.Go(func() {
 			for i := int(next.Add(1)) - 1; i < len(keys) && ctx.Err() == nil; i = int(next.Add(1)) - 1 {
 				if err := grant(i); err != nil {
@@ -43,13 +45,14 @@ func grantAll(ctx context.Context, keys [][]byte, held func(int), grant func(i i
 	return context.Cause(ctx)
 }
 
-// Hold has a client of its own, which renews leases by itself.
-func (l lockstep) Hold(ctx context.Context, ttl time.Duration, keys [][]byte, held func(leases int)) (lost func() int, err error) {
+// Hold uses a separate client, whose keep-alives run in the background.
+func (l lockstepClient) Hold(ctx context.Context, ttl time.Duration, keys [][]byte, held func(leases int)) (lost func() int, err error) {
 	holder, err := client.New(l.config)
 	if err != nil {
 		return nil, err
 	}
-	context.AfterFunc(ctx, func() { _ = holder.Close() }) // what it may fail at is to close its session, which expires
+	// At worst the session stays open until it expires.
+	context.AfterFunc(ctx, func() { _ = holder.Close() })
 	leases := make([]*client.Lease, len(keys))
 	err = grantAll(ctx, keys, held, func(i int) (err error) {
 		if leases[i], err = holder.Grant(ctx, ttl); err == nil {
@@ -68,17 +71,17 @@ func (l lockstep) Hold(ctx context.Context, ttl time.Duration, keys [][]byte, he
 	}, err
 }
 
-// Hold has a stream to each node for the keep-alives of its share of the leases.
-func (e *etcd) Hold(ctx context.Context, ttl time.Duration, keys [][]byte, held func(leases int)) (lost func() int, err error) {
+// Hold spreads the leases over the nodes, with one keep-alive stream per node.
+func (e *etcdClient) Hold(ctx context.Context, ttl time.Duration, keys [][]byte, held func(leases int)) (lost func() int, err error) {
 	var gone atomic.Int64
-	keepers := make([]*etcdKeeper, len(e.connections))
+	keepers := make([]*etcdLeaseRenewer, len(e.connections))
 	for i, connection := range e.connections {
 		stream, err := etcdpb.NewLeaseClient(connection).LeaseKeepAlive(ctx)
 		if err != nil {
 			return nil, err
 		}
-		keepers[i] = &etcdKeeper{every: ttl / 3}
-		go keepers[i].send(ctx, stream)
+		keepers[i] = &etcdLeaseRenewer{interval: ttl / 3}
+		go keepers[i].sendKeepAlives(ctx, stream)
 		go func() {
 			for {
 				r, err := stream.Recv()
@@ -107,11 +110,11 @@ func (e *etcd) Hold(ctx context.Context, ttl time.Duration, keys [][]byte, held 
 	return func() int { return int(gone.Load()) }, err
 }
 
-// etcdKeeper renews leases in the order in which they are due, which is that of the queue.
-type etcdKeeper struct {
-	every time.Duration
-	mu    sync.Mutex
-	queue []etcdLease
+// etcdLeaseRenewer sends the keep-alives of one stream. Its queue is ordered by due time.
+type etcdLeaseRenewer struct {
+	interval time.Duration
+	mu       sync.Mutex
+	queue    []etcdLease
 }
 
 type etcdLease struct {
@@ -119,33 +122,34 @@ type etcdLease struct {
 	due time.Time
 }
 
-func (k *etcdKeeper) add(id int64) {
+func (k *etcdLeaseRenewer) add(id int64) {
 	k.mu.Lock()
 	defer k.mu.Unlock()
-	k.queue = append(k.queue, etcdLease{id, time.Now().Add(k.every)})
+	k.queue = append(k.queue, etcdLease{id, time.Now().Add(k.interval)})
 }
 
-// keepPause is the least time between two rounds of keep-alives: that of Lockstep's client.
-const keepPause = 40 * time.Millisecond
+// keepAliveTick is the minimum time between two batches of keep-alives. It is the same as in
+// Lockstep's client.
+const keepAliveTick = 40 * time.Millisecond
 
-func (k *etcdKeeper) send(ctx context.Context, stream etcdpb.Lease_LeaseKeepAliveClient) {
-	for wait.For(ctx, keepPause) {
-		for _, id := range k.take(time.Now()) {
+func (k *etcdLeaseRenewer) sendKeepAlives(ctx context.Context, stream etcdpb.Lease_LeaseKeepAliveClient) {
+	for wait.For(ctx, keepAliveTick) {
+		for _, id := range k.takeDue(time.Now()) {
 			if stream.Send(&etcdpb.LeaseKeepAliveRequest{ID: id}) != nil {
-				return // the store shows that they expire
+				return // the leases expire, which the store's figures show
 			}
 		}
 	}
 }
 
-// take returns the leases that are due, and puts them behind all others.
-func (k *etcdKeeper) take(now time.Time) (due []int64) {
+// takeDue returns the leases that are due, and requeues them for their next renewal.
+func (k *etcdLeaseRenewer) takeDue(now time.Time) (due []int64) {
 	k.mu.Lock()
 	defer k.mu.Unlock()
 	for len(k.queue) > 0 && !k.queue[0].due.After(now) {
 		one := k.queue[0]
 		due = append(due, one.id)
-		k.queue = append(k.queue[1:], etcdLease{one.id, now.Add(k.every)})
+		k.queue = append(k.queue[1:], etcdLease{one.id, now.Add(k.interval)})
 	}
 	return due
 }

@@ -13,8 +13,8 @@ import (
 	"github.com/lockstepdb/lockstep/linearizability/history"
 )
 
-// lockstep is the Go client, with sessions as it has them by default.
-type lockstep struct {
+// lockstepClient wraps Lockstep's Go client, with its default of sessions enabled.
+type lockstepClient struct {
 	store.Lockstep
 	config client.Config
 }
@@ -31,22 +31,23 @@ func openLockstep(nodes []Address, c client.Config) (Client, error) {
 	for _, n := range nodes {
 		c.Addresses = append(c.Addresses, n.GRPC)
 	}
-	// The generator bounds what is under way.
+	// The load generator already limits the operations in flight, so the client must not.
 	c.MaxInFlight = load.InFlightMax
 	under, err := client.New(c)
 	if err != nil {
 		return nil, err
 	}
-	return lockstep{store.Lockstep{Client: under}, c}, nil
+	return lockstepClient{store.Lockstep{Client: under}, c}, nil
 }
 
-// Do calls the client.
-func (l lockstep) Do(ctx context.Context, o *workload.Operation) (a load.Answer) {
+// Do executes the operation. A list continues over as many pages as its count needs.
+func (l lockstepClient) Do(ctx context.Context, o *workload.Operation) (a load.Answer) {
 	switch o.Kind {
 	case workload.List, workload.NextPage:
 		page, err := l.Range(ctx, nil, client.From(o.Key), client.To(o.End), client.Limit(o.Count), client.AtRevision(o.Revision))
 		left := o.Count - len(page.Items)
-		for ; err == nil && left > 0 && page.More; left -= len(page.Items) { // a page has at most 1 MiB
+		// A page holds at most 1 MiB, so a list may need several.
+		for ; err == nil && left > 0 && page.More; left -= len(page.Items) {
 			page, err = l.Range(ctx, nil, client.From(o.Key), client.To(o.End), client.Limit(left), page.Next())
 		}
 		a.Found, a.Revision = left == 0, page.Revision
@@ -63,7 +64,7 @@ func (l lockstep) Do(ctx context.Context, o *workload.Operation) (a load.Answer)
 		}
 		r, err := t.Commit(ctx)
 		a.Revision = r.Revision
-		return decided(store.Answered(a, err), r.Succeeded)
+		return requireSucceeded(store.Answered(a, err), r.Succeeded)
 	case workload.DeleteRange:
 		one := &kvpb.TxnOperation{Operation: &kvpb.TxnOperation_Delete{Delete: &kvpb.TxnDelete{Key: o.Key, RangeEnd: o.End}}}
 		r, err := l.Transact(ctx, &kvpb.Transaction{Success: []*kvpb.TxnOperation{one}})
@@ -73,8 +74,9 @@ func (l lockstep) Do(ctx context.Context, o *workload.Operation) (a load.Answer)
 	return l.Lockstep.Do(ctx, &store.Request{Kind: o.Kind, Key: o.Key, Value: o.Value})
 }
 
-// decided turns a transaction that took the other branch, which has nothing to do here, into a failure.
-func decided(a load.Answer, succeeded bool) load.Answer {
+// requireSucceeded turns a transaction whose comparison failed into a refusal. The workload's
+// transactions have an empty else branch, so such a transaction did no work.
+func requireSucceeded(a load.Answer, succeeded bool) load.Answer {
 	if a.Outcome == history.Done && !succeeded {
 		return load.Answer{Outcome: history.Refused, Err: errors.New("a transaction did not find what it expects")}
 	}

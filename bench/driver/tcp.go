@@ -16,27 +16,32 @@ import (
 )
 
 const (
-	// tcpBufferBytes is the size of buffers for reading.
+	// tcpBufferBytes is the size of the read buffer.
 	tcpBufferBytes = 64 << 10
-	// underBytes is how much is on its way besides the largest frame. What fills the receiver's window waits for a timer of the kernel's now and then,
-	// while the server has nothing to read.
-	underBytes = 512 << 10
+	// windowBytes limits the bytes in flight, in addition to the largest frame. A sender that fills
+	// the receiver's TCP window occasionally stalls on a kernel timer while the server has nothing
+	// to read.
+	windowBytes = 512 << 10
 )
 
-// tcp sends each operation as a frame, the length of key and value in four bytes and then both, and waits until it comes back. What
-// gathers while one write continues is the next write, and no more is under way than fits into the windows of a connection.
-type tcp struct {
+// tcpClient measures a raw TCP echo server. It sends each operation as a frame (a 4-byte length,
+// the key, the value) and waits for the echo. Frames that queue up during one write are batched
+// into the next. The bytes in flight are limited so that they fit into the connection's TCP
+// windows.
+type tcpClient struct {
 	conn    net.Conn
 	timeout time.Duration
-	wake    chan struct{} // holds one token: there is something to write
+	wake    chan struct{} // capacity 1; signals that queue has data
 
 	mu      sync.Mutex
 	queue   []byte
-	waiting []chan error // in the order of the frames
-	err     error        // why there will be no answers
-	under   int          // bytes that were written and did not come back in a whole frame, up to largest + underBytes
-	largest int          // frame, in bytes
-	back    sync.Cond    // something came back, or nothing will
+	waiting []chan error // one per unanswered frame, in order
+	err     error        // set when the connection has failed
+	// inFlightBytes were written and not yet echoed as a complete frame. The limit is largestFrame
+	// + windowBytes.
+	inFlightBytes int
+	largestFrame  int       // in bytes
+	windowOpened  sync.Cond // signaled after an echo or a failure
 }
 
 func openTCP(nodes []Address, timeout time.Duration) (Client, error) {
@@ -44,27 +49,27 @@ func openTCP(nodes []Address, timeout time.Duration) (Client, error) {
 	if err != nil {
 		return nil, err
 	}
-	t := &tcp{conn: conn, timeout: timeout, wake: make(chan struct{}, 1)}
-	t.back.L = &t.mu
-	go t.write()
-	go t.read()
+	t := &tcpClient{conn: conn, timeout: timeout, wake: make(chan struct{}, 1)}
+	t.windowOpened.L = &t.mu
+	go t.writeLoop()
+	go t.readLoop()
 	return t, nil
 }
 
-// Close ends both goroutines: the reader sees the end of the connection and tells the writer.
-func (t *tcp) Close() error { return t.conn.Close() }
+// Close stops both goroutines: readLoop sees the closed connection and wakes writeLoop.
+func (t *tcpClient) Close() error { return t.conn.Close() }
 
-var answers = sync.Pool{New: func() any { return make(chan error, 1) }}
+var replyChannels = sync.Pool{New: func() any { return make(chan error, 1) }}
 
-// Do sends a frame.
-func (t *tcp) Do(ctx context.Context, o *workload.Operation) load.Answer {
-	answer := answers.Get().(chan error)
+// Do sends a frame and waits for its echo.
+func (t *tcpClient) Do(ctx context.Context, o *workload.Operation) load.Answer {
+	answer := replyChannels.Get().(chan error)
 	if err := t.send(o, answer); err != nil {
 		return load.Answer{Outcome: history.Refused, Err: err}
 	}
 	select {
 	case err := <-answer:
-		answers.Put(answer)
+		replyChannels.Put(answer)
 		if err != nil {
 			return load.Answer{Outcome: history.Unknown, Err: err}
 		}
@@ -74,28 +79,28 @@ func (t *tcp) Do(ctx context.Context, o *workload.Operation) load.Answer {
 	}
 }
 
-func (t *tcp) send(o *workload.Operation, answer chan error) error {
+func (t *tcpClient) send(o *workload.Operation, answer chan error) error {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	if t.err != nil {
 		return t.err
 	}
-	t.largest = max(t.largest, lengthBytes+len(o.Key)+len(o.Value))
+	t.largestFrame = max(t.largestFrame, lengthBytes+len(o.Key)+len(o.Value))
 	t.queue = binary.BigEndian.AppendUint32(t.queue, uint32(len(o.Key)+len(o.Value)))
 	t.queue = append(append(t.queue, o.Key...), o.Value...)
 	t.waiting = append(t.waiting, answer)
-	t.poke()
+	t.wakeWriter()
 	return nil
 }
 
-func (t *tcp) poke() {
+func (t *tcpClient) wakeWriter() {
 	select {
 	case t.wake <- struct{}{}:
 	default:
 	}
 }
 
-func (t *tcp) write() {
+func (t *tcpClient) writeLoop() {
 	var buffer []byte
 	for range t.wake {
 		t.mu.Lock()
@@ -103,31 +108,34 @@ func (t *tcp) write() {
 		failed := t.err != nil
 		t.mu.Unlock()
 		for left := buffer; len(left) > 0 && !failed; {
-			n := t.room(len(left))
-			_ = t.conn.SetWriteDeadline(time.Now().Add(t.timeout)) // the connection may be closed: so the write fails
+			n := t.reserveWindow(len(left))
+			// If the connection is closed, the write fails too.
+			_ = t.conn.SetWriteDeadline(time.Now().Add(t.timeout))
 			_, err := t.conn.Write(left[:n])
 			left, failed = left[n:], err != nil
 		}
 		if failed {
-			t.conn.Close() // which the reader notices
+			t.conn.Close() // readLoop then fails the waiting operations
 			return
 		}
 	}
 }
 
-// room waits until some of so many bytes may be written, and counts them as under way.
-func (t *tcp) room(wanted int) int {
+// reserveWindow waits until at least one of the wanted bytes may be written. It returns how many
+// may, and counts those as in flight.
+func (t *tcpClient) reserveWindow(wanted int) int {
 	t.mu.Lock()
 	defer t.mu.Unlock()
-	for t.err == nil && t.under >= t.largest+underBytes {
-		t.back.Wait()
+	for t.err == nil && t.inFlightBytes >= t.largestFrame+windowBytes {
+		t.windowOpened.Wait()
 	}
-	n := min(wanted, max(t.largest+underBytes-t.under, 1)) // one byte finds out that the connection is closed
-	t.under += n
+	// After a failure, writing one byte returns the error.
+	n := min(wanted, max(t.largestFrame+windowBytes-t.inFlightBytes, 1))
+	t.inFlightBytes += n
 	return n
 }
 
-func (t *tcp) read() {
+func (t *tcpClient) readLoop() {
 	in := bufio.NewReaderSize(t.conn, tcpBufferBytes)
 	for {
 		n, err := skipFrame(in)
@@ -143,17 +151,17 @@ func (t *tcp) read() {
 		}
 		answer := t.waiting[0]
 		t.waiting = t.waiting[1:]
-		t.under -= n
-		t.back.Signal()
+		t.inFlightBytes -= n
+		t.windowOpened.Signal()
 		t.mu.Unlock()
 		answer <- nil
 	}
 }
 
-// lengthBytes is the size of a frame's length.
+// lengthBytes is the size of a frame's length prefix.
 const lengthBytes = 4
 
-// skipFrame returns how long the frame was, its length included.
+// skipFrame discards one frame and returns its size, including the length prefix.
 func skipFrame(in *bufio.Reader) (int, error) {
 	var length [lengthBytes]byte
 	if _, err := io.ReadFull(in, length[:]); err != nil {
@@ -163,7 +171,7 @@ func skipFrame(in *bufio.Reader) (int, error) {
 	return lengthBytes + n, err
 }
 
-func (t *tcp) fail(err error) {
+func (t *tcpClient) fail(err error) {
 	t.conn.Close()
 	t.mu.Lock()
 	defer t.mu.Unlock()
@@ -172,6 +180,6 @@ func (t *tcp) fail(err error) {
 		answer <- err
 	}
 	t.waiting = nil
-	t.back.Signal()
-	t.poke()
+	t.windowOpened.Signal()
+	t.wakeWriter()
 }

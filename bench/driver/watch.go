@@ -12,28 +12,32 @@ import (
 	"go.etcd.io/etcd/api/v3/mvccpb"
 )
 
-// Range is what a watch is for: the keys from Key up to End, or without End one key.
+// Range selects the keys of a watch: from Key up to End, exclusive, or only Key if End is empty.
 type Range struct{ Key, End []byte }
 
 // Watcher is a client that can watch keys.
 type Watcher interface {
-	// Watch returns when a watch of each range is in place. They last until the context ends, and until then seen is told the value of each put with the
-	// number of the watch that got it, by several goroutines. wait returns when all have ended, with what went wrong.
+	// Watch opens one watch per range and returns when all are established. They last until ctx is
+	// done. seen receives the value of each put and the index of the watch that delivered it, and
+	// is called from several goroutines. wait blocks until all watches have stopped, and returns
+	// the first error.
 	Watch(ctx context.Context, ranges []Range, seen func(watch int, value []byte)) (wait func() error, err error)
 }
 
 const (
-	// openingMax is how many watches are opened at a time.
-	openingMax = 64
-	// clientWatchesMax is how many a client has, since nodes bound the streams of a connection. Many watchers are many processes.
+	// concurrentOpensMax limits how many watches are being opened at once.
+	concurrentOpensMax = 64
+	// clientWatchesMax limits the watches per client, because nodes limit the streams per
+	// connection. In practice, many watchers are many processes.
 	clientWatchesMax = 500
 )
 
-// Watch uses one stream for each watch, as the Go client does, and a client for some hundred of them.
-func (l lockstep) Watch(ctx context.Context, ranges []Range, seen func(watch int, value []byte)) (func() error, error) {
-	watches := &watches{}
+// Watch uses one stream per watch, as the Go client does, and one client per clientWatchesMax
+// watches.
+func (l lockstepClient) Watch(ctx context.Context, ranges []Range, seen func(watch int, value []byte)) (func() error, error) {
+	watches := &watchGroup{}
 	var opening sync.WaitGroup
-	room := make(chan struct{}, openingMax)
+	semaphore := make(chan struct{}, concurrentOpensMax)
 	var c *client.Client
 	for i, r := range ranges {
 		if i%clientWatchesMax == 0 {
@@ -41,11 +45,12 @@ func (l lockstep) Watch(ctx context.Context, ranges []Range, seen func(watch int
 			if err != nil {
 				return watches.wait, err
 			}
-			context.AfterFunc(ctx, func() { _ = next.Close() }) // it only reads
+			// The client only reads, so nothing can be lost.
+			context.AfterFunc(ctx, func() { _ = next.Close() })
 			c = next
 		}
 		c := c
-		room <- struct{}{}
+		semaphore <- struct{}{}
 		opening.Add(1)
 		watches.running.Go(func() {
 			var changes iter.Seq2[client.Change, error]
@@ -54,7 +59,7 @@ func (l lockstep) Watch(ctx context.Context, ranges []Range, seen func(watch int
 			} else {
 				changes = c.WatchKey(ctx, r.Key)
 			}
-			<-room
+			<-semaphore
 			opening.Done()
 			for change, err := range changes {
 				if err != nil {
@@ -68,18 +73,18 @@ func (l lockstep) Watch(ctx context.Context, ranges []Range, seen func(watch int
 		})
 	}
 	opening.Wait()
-	return watches.wait, watches.failed()
+	return watches.wait, watches.firstError()
 }
 
-// watches are those of one call.
-type watches struct {
+// watchGroup tracks the goroutines of one call to Watch.
+type watchGroup struct {
 	running sync.WaitGroup
 	mu      sync.Mutex
-	err     error // the first one
+	err     error // the first error
 }
 
-// fail notes why a watch ended, unless it was to end.
-func (w *watches) fail(ctx context.Context, err error) {
+// fail records why a watch stopped, unless it was canceled through ctx.
+func (w *watchGroup) fail(ctx context.Context, err error) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	if ctx.Err() == nil && w.err == nil {
@@ -87,20 +92,21 @@ func (w *watches) fail(ctx context.Context, err error) {
 	}
 }
 
-func (w *watches) failed() error {
+func (w *watchGroup) firstError() error {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	return w.err
 }
 
-func (w *watches) wait() error {
+func (w *watchGroup) wait() error {
 	w.running.Wait()
-	return w.failed()
+	return w.firstError()
 }
 
-// Watch uses one stream to each node for all watches, as etcd's own client has one for those of a context.
-func (e *etcd) Watch(ctx context.Context, ranges []Range, seen func(watch int, value []byte)) (func() error, error) {
-	watches, created := &watches{}, make(chan bool, len(ranges)+len(e.connections))
+// Watch multiplexes the watches on one stream per node, as etcd's clientv3 does for the watches of
+// one context.
+func (e *etcdClient) Watch(ctx context.Context, ranges []Range, seen func(watch int, value []byte)) (func() error, error) {
+	watches, created := &watchGroup{}, make(chan bool, len(ranges)+len(e.connections))
 	for node, connection := range e.connections {
 		stream, err := etcdpb.NewWatchClient(connection).Watch(ctx)
 		if err != nil {
@@ -110,7 +116,7 @@ func (e *etcd) Watch(ctx context.Context, ranges []Range, seen func(watch int, v
 			for i := node; i < len(ranges); i += len(e.connections) {
 				q := &etcdpb.WatchCreateRequest{Key: ranges[i].Key, RangeEnd: ranges[i].End, WatchId: int64(i) + 1}
 				if err := stream.Send(&etcdpb.WatchRequest{RequestUnion: &etcdpb.WatchRequest_CreateRequest{CreateRequest: q}}); err != nil {
-					return // the receiver learns why
+					return // Recv reports the error
 				}
 			}
 		})
@@ -138,7 +144,7 @@ func (e *etcd) Watch(ctx context.Context, ranges []Range, seen func(watch int, v
 	}
 	for range ranges {
 		if !<-created {
-			return watches.wait, watches.failed()
+			return watches.wait, watches.firstError()
 		}
 	}
 	return watches.wait, nil

@@ -1,5 +1,6 @@
-// Package echo has the servers that do nothing: what a client gets from them is the most that this machine can do with this
-// protocol and this generator. With a Pace they are slow in a known way, and show what a generator makes of that.
+// Package echo provides no-op servers for gRPC, HTTP and TCP. Their throughput is an upper bound
+// for any store with the same machine, protocol and load generator. With a Pace they have a known
+// latency, which validates the load generator's measurements.
 package echo
 
 import (
@@ -15,17 +16,18 @@ import (
 	"google.golang.org/grpc"
 )
 
-// Protocols are those that Serve knows.
+// Protocols lists the protocols that Serve accepts.
 var Protocols = []string{"grpc", "http", "tcp"}
 
 const (
-	// ValueBytesMax is the largest value that reads may get.
+	// ValueBytesMax is the largest value that a read can return.
 	ValueBytesMax = 1 << 20
-	// copyBytes is how much is sent back at once.
+	// copyBytes is the size of the TCP server's echo buffer.
 	copyBytes = 64 << 10
 )
 
-// The gRPC connections are as those of a node of Lockstep, which would have a higher ceiling otherwise.
+// The gRPC settings match those of a Lockstep node. With the defaults, Lockstep could outperform
+// the server that is meant to be its upper bound.
 const (
 	grpcBufferBytes           = 64 << 10
 	grpcStreamWindowBytes     = 1 << 20
@@ -33,9 +35,10 @@ const (
 	grpcWorkers               = 256
 )
 
-// Serve answers until ctx ends. Reads get a value of valueBytes; over tcp everybody gets back what he sent.
+// Serve serves requests until ctx is done. Reads return a value of valueBytes bytes. The tcp
+// protocol echoes the bytes that it receives.
 func Serve(ctx context.Context, protocol string, l net.Listener, valueBytes int, pace Pace) error {
-	if err := pace.check(); err != nil {
+	if err := pace.validate(); err != nil {
 		return err
 	}
 	if valueBytes < 0 || valueBytes > ValueBytesMax {
@@ -43,7 +46,7 @@ func Serve(ctx context.Context, protocol string, l net.Listener, valueBytes int,
 	}
 	value := strings.Repeat("x", valueBytes)
 	p := &pacer{pace, time.Now()}
-	l = listener{l}
+	l = wrappingListener{l}
 	switch protocol {
 	case "grpc":
 		return serveGRPC(ctx, l, value, p)
@@ -55,10 +58,10 @@ func Serve(ctx context.Context, protocol string, l net.Listener, valueBytes int,
 	return fmt.Errorf("unknown protocol %q: use %s", protocol, strings.Join(Protocols, " or "))
 }
 
-// listener gives out connections as a node's does.
-type listener struct{ net.Listener }
+// wrappingListener wraps accepted connections with socket.Wrap, as a Lockstep node does.
+type wrappingListener struct{ net.Listener }
 
-func (l listener) Accept() (net.Conn, error) {
+func (l wrappingListener) Accept() (net.Conn, error) {
 	c, err := l.Listener.Accept()
 	return socket.Wrap(c), err
 }
@@ -66,7 +69,7 @@ func (l listener) Accept() (net.Conn, error) {
 func serveGRPC(ctx context.Context, l net.Listener, value string, p *pacer) error {
 	s := grpc.NewServer(grpc.WriteBufferSize(grpcBufferBytes), grpc.ReadBufferSize(grpcBufferBytes), grpc.StaticStreamWindowSize(grpcStreamWindowBytes),
 		grpc.StaticConnWindowSize(grpcConnectionWindowBytes), grpc.NumStreamWorkers(grpcWorkers))
-	kvstorepb.RegisterKVStoreServer(s, &noop{value: value, pacer: p})
+	kvstorepb.RegisterKVStoreServer(s, &noopServer{value: value, pacer: p})
 	defer context.AfterFunc(ctx, s.Stop)()
 	if err := s.Serve(l); err != nil && ctx.Err() == nil {
 		return err
@@ -74,25 +77,25 @@ func serveGRPC(ctx context.Context, l net.Listener, value string, p *pacer) erro
 	return nil
 }
 
-// noop stores nothing.
-type noop struct {
+// noopServer implements the KVStore service without storing anything.
+type noopServer struct {
 	kvstorepb.UnimplementedKVStoreServer
 	value string
 	pacer *pacer
 }
 
-func (n *noop) Get(_ context.Context, r *kvstorepb.GetReq) (*kvstorepb.GetResp, error) {
-	n.pacer.await()
+func (n *noopServer) Get(_ context.Context, r *kvstorepb.GetReq) (*kvstorepb.GetResp, error) {
+	n.pacer.sleep()
 	return &kvstorepb.GetResp{Entry: &kvstorepb.Entry{Key: r.Key, Value: n.value}}, nil
 }
 
-func (n *noop) Put(context.Context, *kvstorepb.PutReq) (*kvstorepb.PutResp, error) {
-	n.pacer.await()
+func (n *noopServer) Put(context.Context, *kvstorepb.PutReq) (*kvstorepb.PutResp, error) {
+	n.pacer.sleep()
 	return &kvstorepb.PutResp{}, nil
 }
 
-func (n *noop) Delete(context.Context, *kvstorepb.DeleteReq) (*kvstorepb.DeleteResp, error) {
-	n.pacer.await()
+func (n *noopServer) Delete(context.Context, *kvstorepb.DeleteReq) (*kvstorepb.DeleteResp, error) {
+	n.pacer.sleep()
 	return &kvstorepb.DeleteResp{}, nil
 }
 
@@ -106,12 +109,13 @@ func serveTCP(ctx context.Context, l net.Listener, p *pacer) error {
 		if err != nil {
 			return err
 		}
-		go sendBack(ctx, conn, p)
+		go echoBytes(ctx, conn, p)
 	}
 }
 
-// sendBack has the bytes pass through this process, as a server would. io.Copy would leave them in the kernel.
-func sendBack(ctx context.Context, conn net.Conn, p *pacer) {
+// echoBytes copies the bytes through user space, as a real server would. io.Copy would splice them
+// within the kernel.
+func echoBytes(ctx context.Context, conn net.Conn, p *pacer) {
 	defer conn.Close()
 	defer context.AfterFunc(ctx, func() { conn.Close() })()
 	buffer := make([]byte, copyBytes)
@@ -120,7 +124,7 @@ func sendBack(ctx context.Context, conn net.Conn, p *pacer) {
 		if err != nil {
 			return
 		}
-		p.await()
+		p.sleep()
 		if _, err := conn.Write(buffer[:n]); err != nil {
 			return
 		}

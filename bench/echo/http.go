@@ -8,13 +8,13 @@ import (
 	"net/http"
 )
 
-// serveHTTP answers PUT, GET and DELETE of any path as a store would that has every key.
+// serveHTTP responds to PUT, GET and DELETE on any path as if every key existed.
 func serveHTTP(ctx context.Context, l net.Listener, value string, p *pacer) error {
 	s := &http.Server{Handler: http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		_, err := io.Copy(io.Discard, r.Body)
-		p.await()
+		p.sleep()
 		switch {
-		case err != nil: // the client is gone
+		case err != nil: // the client has disconnected
 		case r.Method == http.MethodGet:
 			_, _ = io.WriteString(w, value)
 		default:

@@ -5,24 +5,24 @@ import (
 	"time"
 )
 
-// Pace is how long a server keeps its clients waiting, so that a generator can be held against something known. The zero Pace
-// does not.
+// Pace adds a known latency to a server, against which a load generator can be validated. The zero
+// Pace adds none.
 type Pace struct {
-	// Delay comes before each answer.
+	// Delay is added to every response.
 	Delay time.Duration
-	// Nobody is answered during the Stall at the end of each Every.
+	// The server sends no response during the last Stall of each period of length Every.
 	Stall, Every time.Duration
 }
 
-func (p Pace) check() error {
+func (p Pace) validate() error {
 	if p.Delay < 0 || p.Stall < 0 || p.Stall > 0 && p.Stall >= p.Every {
 		return errors.New("a delay and a stall are not negative, and stalls are further apart than they are long")
 	}
 	return nil
 }
 
-// wait is how long who asks at a moment waits for the answer. Moments count from the server's start.
-func (p Pace) wait(at time.Duration) time.Duration {
+// delayAt returns the latency of a request that arrives at the given time since the server's start.
+func (p Pace) delayAt(at time.Duration) time.Duration {
 	end := at + p.Delay
 	if p.Stall > 0 {
 		if left := p.Every - end%p.Every; left < p.Stall {
@@ -32,14 +32,14 @@ func (p Pace) wait(at time.Duration) time.Duration {
 	return end - at
 }
 
-// pacer keeps the pace of a server that runs.
+// pacer applies a Pace to a running server.
 type pacer struct {
 	Pace
 	began time.Time
 }
 
-func (p *pacer) await() {
-	if d := p.wait(time.Since(p.began)); d > 0 {
+func (p *pacer) sleep() {
+	if d := p.delayAt(time.Since(p.began)); d > 0 {
 		time.Sleep(d)
 	}
 }

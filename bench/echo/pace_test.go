@@ -9,17 +9,18 @@ import (
 
 func TestPace(t *testing.T) {
 	p := Pace{Delay: 10 * time.Millisecond, Stall: 200 * time.Millisecond, Every: time.Second}
-	require.NoError(t, p.check())
+	require.NoError(t, p.validate())
 	for at, want := range map[time.Duration]time.Duration{
-		0:                       p.Delay,
-		700 * time.Millisecond:  p.Delay,
-		795 * time.Millisecond:  205 * time.Millisecond, // it would have been answered during the stall
+		0:                      p.Delay,
+		700 * time.Millisecond: p.Delay,
+		// it would have been answered during the stall
+		795 * time.Millisecond:  205 * time.Millisecond,
 		900 * time.Millisecond:  100 * time.Millisecond,
 		1990 * time.Millisecond: p.Delay, // the stall is over as its delay is
 	} {
-		require.Equal(t, want, p.wait(at), at)
+		require.Equal(t, want, p.delayAt(at), at)
 	}
-	require.Zero(t, Pace{}.wait(time.Hour))
-	require.Error(t, Pace{Stall: time.Second, Every: time.Second}.check())
-	require.Error(t, Pace{Delay: -1}.check())
+	require.Zero(t, Pace{}.delayAt(time.Hour))
+	require.Error(t, Pace{Stall: time.Second, Every: time.Second}.validate())
+	require.Error(t, Pace{Delay: -1}.validate())
 }

@@ -1,4 +1,5 @@
-// What `lockstep bench --workload mixed` asks for: put, get and delete a key of one's own, in a row.
+// The workload of `lockstep bench --workload mixed`: each iteration puts, gets and deletes a new
+// key.
 import http from 'k6/http';
 import exec from 'k6/execution';
 import { check, fail } from 'k6';
@@ -9,7 +10,7 @@ const value = text(Number(__ENV.VALUE_BYTES || 256));
 
 export const stepsOfIteration = 3;
 
-// text is one that no store can compress much, the same in every run.
+// text returns text that compresses poorly, and is the same in every run.
 function text(bytes) {
   const letters = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_';
   let all = '';
@@ -20,7 +21,8 @@ function text(bytes) {
   return all;
 }
 
-// thresholds are what a run must hold. They also have the summary tell the operations apart.
+// thresholds returns the limits that a run must meet. They also make k6's summary list each kind of
+// operation separately.
 export function thresholds() {
   const p99 = `p(99)<${__ENV.P99 || 50}`;
   return {
@@ -33,7 +35,8 @@ export function thresholds() {
   };
 }
 
-// setup finds the node that leads, so that no request of the run is redirected, and a prefix that no other run has.
+// setup finds the leader, so that no request of the run is redirected, and picks a unique key
+// prefix.
 export function setup() {
   const prefix = `k6-${Date.now().toString(36)}-`;
   const answer = http.put(`http://${address}/v1/${prefix}leader`, 'x', { redirects: 0 });
@@ -46,7 +49,7 @@ export function setup() {
   return { base, prefix };
 }
 
-// iterate is one iteration, of three operations.
+// iterate runs one iteration: a put, a get and a delete.
 export function iterate({ base, prefix }) {
   const number = String(exec.scenario.iterationInTest);
   const url = `${base}/v1/${prefix}${number.padStart(keyBytes - prefix.length, '0')}`;

@@ -1,4 +1,4 @@
-// A rate that grows until a threshold breaks, and ends the run there:
+// A rate that ramps up until a threshold is crossed, which aborts the run:
 //
 //   k6 run -e ADDRESS=127.0.0.1:8081 -e RATE=20000 -e FOR=60s -e P99=20 bench/k6/ramping.js
 import { iterate, setup, stepsOfIteration, thresholds } from './iteration.js';

@@ -17,9 +17,10 @@ import (
 	"github.com/lockstepdb/lockstep/internal/lib/process"
 )
 
-// apiServer is a kube-apiserver without kubelets and controllers, and a client that may do everything.
+// apiServer is a kube-apiserver process without kubelets or controllers, together with a client
+// that has admin rights.
 type apiServer struct {
-	program
+	serverProcess
 	client
 }
 
@@ -42,19 +43,21 @@ func startAPIServer(ctx context.Context, o options, c *cluster, flags ...string)
 	); err != nil {
 		return nil, err
 	}
-	s.program = program{path: filepath.Join(o.bin, "kube", "kube-apiserver"), log: dir + ".log", args: append([]string{
+	s.serverProcess = serverProcess{path: filepath.Join(o.bin, "kube", "kube-apiserver"), log: dir + ".log", args: append([]string{
 		"--etcd-servers", strings.Join(c.urls(), ","),
 		"--bind-address", "127.0.0.1", "--secure-port", strconv.Itoa(port), "--cert-dir", dir,
-		"--advertise-address", "127.0.0.1", "--endpoint-reconciler-type", "none", // the reconciler refuses loopback
+		// The endpoint reconciler rejects loopback addresses.
+		"--advertise-address", "127.0.0.1", "--endpoint-reconciler-type", "none",
 		"--token-auth-file", tokenFile, "--authorization-mode", "RBAC", "--service-cluster-ip-range", "10.0.0.0/24",
 		"--service-account-issuer", s.url, "--service-account-key-file", keyFile, "--service-account-signing-key-file", keyFile,
 	}, flags...)}
-	progress("starting kube-apiserver on %d nodes of %s", len(c.nodes), o.store)
+	logProgress("starting kube-apiserver on %d nodes of %s", len(c.nodes), o.store)
 	if err := s.start(); err != nil {
 		return nil, err
 	}
-	err = s.await(ctx, func(ctx context.Context) error {
-		certificate, err := os.ReadFile(filepath.Join(dir, "apiserver.crt")) // which the server writes as it starts
+	err = s.awaitReady(ctx, func(ctx context.Context) error {
+		// The server generates its certificate at startup.
+		certificate, err := os.ReadFile(filepath.Join(dir, "apiserver.crt"))
 		if err != nil {
 			return err
 		}
@@ -62,7 +65,7 @@ func startAPIServer(ctx context.Context, o options, c *cluster, flags ...string)
 		roots.AppendCertsFromPEM(certificate)
 		s.http.CloseIdleConnections()
 		s.http.Transport = &http.Transport{TLSClientConfig: &tls.Config{RootCAs: roots}, MaxIdleConnsPerHost: 2 * o.workers, DisableCompression: true}
-		return s.ready(ctx)
+		return s.checkReady(ctx)
 	})
 	if err != nil {
 		return nil, errors.Join(err, s.kill())
@@ -70,17 +73,17 @@ func startAPIServer(ctx context.Context, o options, c *cluster, flags ...string)
 	return s, nil
 }
 
-func (s *apiServer) ready(ctx context.Context) error {
+func (s *apiServer) checkReady(ctx context.Context) error {
 	if err := s.call(ctx, http.MethodGet, "/readyz", nil, nil); err != nil {
 		return err
 	}
 	return s.call(ctx, http.MethodGet, namespacePath, nil, nil)
 }
 
-// restart has the server lose its caches.
+// restart kills and restarts the server, which empties its watch caches.
 func (s *apiServer) restart(ctx context.Context) error {
 	if err := errors.Join(s.kill(), s.start()); err != nil {
 		return err
 	}
-	return s.await(ctx, s.ready)
+	return s.awaitReady(ctx, s.checkReady)
 }

@@ -16,13 +16,13 @@ import (
 
 const errorBytesMax = 1 << 10
 
-// client speaks JSON to an API server.
+// client is a minimal JSON client for the Kubernetes API.
 type client struct {
 	url, token string
 	http       http.Client
 }
 
-// statusError is a response other than success, or the last event of a watch.
+// statusError is an HTTP error response, or the ERROR event that terminates a watch.
 type statusError struct {
 	Code    int    `json:"code"`
 	Message string `json:"message"`
@@ -30,7 +30,7 @@ type statusError struct {
 
 func (e *statusError) Error() string { return fmt.Sprintf("status %d: %s", e.Code, e.Message) }
 
-// statusOf is 0 for an error that is no response.
+// statusOf returns the HTTP status of err, or 0 if err is not a statusError.
 func statusOf(err error) int {
 	if e, ok := errors.AsType[*statusError](err); ok {
 		return e.Code
@@ -38,7 +38,8 @@ func statusOf(err error) int {
 	return 0
 }
 
-// retry calls f until it succeeds or is refused permanently. If it was repeated, an earlier attempt may have taken effect.
+// retry calls f until it succeeds, fails with a permanent 4xx status, or retryTimeout has passed.
+// If repeated is true, an earlier attempt may have taken effect.
 func retry(ctx context.Context, f func() error) (repeated bool, err error) {
 	for deadline := time.Now().Add(retryTimeout); ; repeated = true {
 		err = f()
@@ -70,11 +71,13 @@ func (c *client) open(ctx context.Context, method, path string, in any) (io.Read
 		return response.Body, nil
 	}
 	defer response.Body.Close()
-	text, _ := io.ReadAll(io.LimitReader(response.Body, errorBytesMax)) // the status is enough
+	// Best effort: the status code is enough.
+	text, _ := io.ReadAll(io.LimitReader(response.Body, errorBytesMax))
 	return nil, &statusError{response.StatusCode, string(bytes.TrimSpace(text))}
 }
 
-// call sends one request. in and out may be nil.
+// call sends one request, with in as its JSON body, and decodes the response into out. in and out
+// may be nil.
 func (c *client) call(ctx context.Context, method, path string, in, out any) error {
 	body, err := c.open(ctx, method, path, in)
 	if err != nil {
@@ -99,7 +102,8 @@ func (c *client) list(ctx context.Context, r resource) (list, error) {
 		_, err := retry(ctx, func() error {
 			return c.call(ctx, http.MethodGet, r.path()+"?limit=500&continue="+url.QueryEscape(next), nil, &page)
 		})
-		if statusOf(err) == http.StatusGone && next != "" { // compacted since the first page
+		// The first page's version was compacted: start over.
+		if statusOf(err) == http.StatusGone && next != "" {
 			next = ""
 			continue
 		}
@@ -119,7 +123,7 @@ func (c *client) list(ctx context.Context, r resource) (list, error) {
 	}
 }
 
-// watch delivers the events after a version, until the stream breaks.
+// watch calls deliver for each event after the given resourceVersion, until the stream breaks.
 func (c *client) watch(ctx context.Context, r resource, after int64, deliver func(event)) error {
 	body, err := c.open(ctx, http.MethodGet, fmt.Sprintf("%s?watch=true&allowWatchBookmarks=true&resourceVersion=%d", r.path(), after), nil)
 	if err != nil {

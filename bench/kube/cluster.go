@@ -15,13 +15,13 @@ import (
 	"github.com/lockstepdb/lockstep/internal/lib/process"
 )
 
-// The stores.
+// The values of --store.
 const (
 	lockstep = "lockstep"
 	etcd     = "etcd"
 )
 
-// The ports of a node, in a row.
+// The offsets of a node's consecutive ports.
 const (
 	etcdPort = iota
 	peerPort
@@ -31,13 +31,13 @@ const (
 	portsPerNode
 )
 
-// cluster is the nodes of a store on loopback.
+// cluster is a cluster of Lockstep or etcd on loopback.
 type cluster struct {
-	nodes     []*program
+	nodes     []*serverProcess
 	firstPort int
 }
 
-// startCluster starts nodes with their defaults and the given flags, and waits until they serve.
+// startCluster starts nodes with default settings and the given flags, and waits until they serve.
 func startCluster(ctx context.Context, o options, flags ...string) (*cluster, error) {
 	first, err := process.FreePorts(o.nodes * portsPerNode)
 	if err != nil {
@@ -46,7 +46,7 @@ func startCluster(ctx context.Context, o options, flags ...string) (*cluster, er
 	c := &cluster{firstPort: first}
 	for i := range o.nodes {
 		dir := filepath.Join(o.dir, fmt.Sprintf("%s-%d", o.store, i+1))
-		p := &program{path: filepath.Join(o.bin, "lockstep"), args: c.lockstepArgs(i, o.nodes), log: dir + ".log"}
+		p := &serverProcess{path: filepath.Join(o.bin, "lockstep"), args: c.lockstepArgs(i, o.nodes), log: dir + ".log"}
 		if o.store == etcd {
 			p.path, p.args = filepath.Join(o.bin, "peers", "etcd"), c.etcdArgs(i, o.nodes)
 		}
@@ -86,7 +86,7 @@ func (c *cluster) etcdArgs(node, of int) []string {
 		"--listen-peer-urls", peer, "--initial-advertise-peer-urls", peer, "--initial-cluster", strings.Join(peers, ",")}
 }
 
-// urls are where etcd's clients connect.
+// urls returns the nodes' endpoints for etcd's API.
 func (c *cluster) urls() (urls []string) {
 	for i := range c.nodes {
 		urls = append(urls, "http://"+c.address(i, etcdPort))
@@ -94,12 +94,13 @@ func (c *cluster) urls() (urls []string) {
 	return urls
 }
 
-// awaitLeader waits until every node serves linearizable reads and one leads, and returns its index.
+// awaitLeader waits until every node serves linearizable reads and there is a leader. It returns
+// the leader's index.
 func (c *cluster) awaitLeader(ctx context.Context) (int, error) {
 	leader := -1
 	for leader < 0 {
 		for i, p := range c.nodes {
-			err := p.await(ctx, func(ctx context.Context) error {
+			err := p.awaitReady(ctx, func(ctx context.Context) error {
 				leads, err := probe(ctx, c.address(i, etcdPort))
 				if leads {
 					leader = i
@@ -114,7 +115,8 @@ func (c *cluster) awaitLeader(ctx context.Context) (int, error) {
 	return leader, nil
 }
 
-// probe reads from a node. It uses a new connection, since an old one would back off after a kill.
+// probe does a linearizable read on a node and reports whether the node is the leader. It dials a
+// new connection, because an old one would be in reconnect backoff after a kill.
 func probe(ctx context.Context, address string) (leads bool, err error) {
 	conn, err := grpc.NewClient(address, grpc.WithTransportCredentials(insecure.NewCredentials()), grpc.WithNoProxy())
 	if err != nil {

@@ -16,10 +16,12 @@ import (
 const (
 	valueBytes = 1 << 10
 	listPause  = 2 * time.Second
-	// keepEvery says which objects are not deleted. It is odd, so that they are of both resources.
+	// keepEvery makes every ninth object survive its round. It is odd, so that the survivors are of
+	// both resources.
 	keepEvery = 9
 )
 
+// faultsResult is the output of the command "faults".
 type faultsResult struct {
 	Store         string    `json:"store"`
 	Seconds       float64   `json:"seconds"`
@@ -28,11 +30,12 @@ type faultsResult struct {
 	ClusterKills  int64     `json:"cluster_kills"`
 	Retried       int64     `json:"retried_writes"`
 	Resources     []verdict `json:"resources"`
-	Contradiction string    `json:"contradiction,omitempty"` // it stopped the run
+	Contradiction string    `json:"contradiction,omitempty"` // the error that stopped the run
 }
 
 func runFaults(ctx context.Context, o options) (_ result, err error) {
-	// Frequent snapshots and a short log, so that nodes restart from snapshots and receive them.
+	// Frequent snapshots and a short log make nodes restart from snapshots and receive them from
+	// the leader.
 	flags := []string{"--raft-snapshot-entries", "500", "--raft-tail-entries", "50"}
 	if o.store == etcd {
 		flags = []string{"--snapshot-count", "500", "--snapshot-catchup-entries", "50"}
@@ -58,12 +61,12 @@ func runFaults(ctx context.Context, o options) (_ result, err error) {
 		recorders = append(recorders, r)
 	}
 	var n nemesis
-	err = record(ctx, o, c, &n, recorders)
+	err = runWorkload(ctx, o, c, &n, recorders)
 	out := &faultsResult{Store: o.store, LeaderKills: n.leaders.Load(), FollowerKills: n.followers.Load(), ClusterKills: n.clusters.Load()}
 	for _, r := range recorders {
 		out.Retried += r.retried.Load()
 	}
-	defer func() { out.Seconds = time.Since(began).Seconds() }()
+	defer func() { out.Seconds = time.Since(startTime).Seconds() }()
 	if errors.Is(err, errContradiction) {
 		out.Contradiction = err.Error()
 		return out, nil
@@ -72,7 +75,7 @@ func runFaults(ctx context.Context, o options) (_ result, err error) {
 		return nil, err
 	}
 
-	progress("restarting kube-apiserver, so that the last lists come from the store")
+	logProgress("restarting kube-apiserver, so that the last lists come from the store")
 	if err := api.restart(ctx); err != nil {
 		return nil, err
 	}
@@ -85,8 +88,8 @@ func runFaults(ctx context.Context, o options) (_ result, err error) {
 	return out, nil
 }
 
-// record runs writers, watchers, listers and the nemesis. The first error stops all of them.
-func record(ctx context.Context, o options, c *cluster, n *nemesis, recorders []*recorder) error {
+// runWorkload runs writers, watchers, listers and the nemesis. The first error stops all of them.
+func runWorkload(ctx context.Context, o options, c *cluster, n *nemesis, recorders []*recorder) error {
 	var background sync.WaitGroup
 	defer background.Wait()
 	ctx, stop := context.WithCancelCause(ctx)
@@ -110,7 +113,7 @@ func record(ctx context.Context, o options, c *cluster, n *nemesis, recorders []
 
 	end := time.Now().Add(o.duration)
 	for round := 1; ctx.Err() == nil && (time.Now().Before(end) || n.clusters.Load() == 0); round++ {
-		progress("round %d: creating, updating and deleting %d objects", round, o.objects)
+		logProgress("round %d: creating, updating and deleting %d objects", round, o.objects)
 		for _, kind := range []eventKind{added, modified, deleted} {
 			var next atomic.Int64
 			var writers sync.WaitGroup

@@ -1,6 +1,8 @@
-// Command kube runs Kubernetes on Lockstep and on etcd; docs/kubernetes.md describes the runs.
+// Command kube runs Kubernetes' API server and storage tests on Lockstep and on etcd.
+// docs/kubernetes.md describes its commands.
 //
-// It imports nothing of Kubernetes, which takes a quarter of an hour to compile. The module in ./kubernetes pins the programs that it starts.
+// It imports no Kubernetes package, because those take a quarter of an hour to compile. The module
+// in ./kubernetes pins the versions of the programs that it starts.
 package main
 
 import (
@@ -25,10 +27,11 @@ const help = `Usage: kube COMMAND [flags]
 Pass --help to a command for its flags. Exit codes: 0 passed, 1 a check failed, 2 the run could not be completed.
 `
 
+// options holds the flags of all commands.
 type options struct {
 	bin, dir, store, run       string
 	json                       bool
-	objects, workers, turns    int
+	objects, workers, rounds   int
 	nodes                      int
 	duration, progressInterval time.Duration
 }
@@ -56,8 +59,8 @@ func main() {
 	}
 }
 
-func parse(name string, args []string) (c command, o options, err error) {
-	o = options{store: lockstep, nodes: 3, objects: 2000, workers: 32, turns: 5, duration: time.Minute}
+func parseFlags(name string, args []string) (c command, o options, err error) {
+	o = options{store: lockstep, nodes: 3, objects: 2000, workers: 32, rounds: 5, duration: time.Minute}
 	flags := flag.NewFlagSet("kube "+name, flag.ExitOnError)
 	flags.StringVar(&o.bin, "bin", "bin", "directory with lockstep, peers/etcd and kube/")
 	flags.StringVar(&o.dir, "dir", os.TempDir(), "where a directory for data and logs is made; it is kept if the run fails")
@@ -72,7 +75,7 @@ func parse(name string, args []string) (c command, o options, err error) {
 	case "rate":
 		c = runRate
 		flags.IntVar(&o.workers, "workers", o.workers, "concurrent writers")
-		flags.IntVar(&o.turns, "turns", o.turns, "turns of each store, after one to warm up")
+		flags.IntVar(&o.rounds, "turns", o.rounds, "turns of each store, after one to warm up")
 		flags.DurationVar(&o.duration, "for", 5*time.Second, "length of a turn")
 	case "storage":
 		c = runStorage
@@ -91,14 +94,14 @@ func parse(name string, args []string) (c command, o options, err error) {
 		err = fmt.Errorf("unexpected argument %q; --help lists the flags", flags.Arg(0))
 	case o.store != lockstep && o.store != etcd:
 		err = errors.New("--store must be lockstep or etcd")
-	case min(o.objects, o.workers, o.turns, o.nodes) < 1 || o.duration <= 0:
+	case min(o.objects, o.workers, o.rounds, o.nodes) < 1 || o.duration <= 0:
 		err = errors.New("counts and --for must be above 0")
 	}
 	return c, o, err
 }
 
 func run(name string, args []string) (passed bool, err error) {
-	c, o, err := parse(name, args)
+	c, o, err := parseFlags(name, args)
 	if err != nil {
 		return false, err
 	}
@@ -116,14 +119,14 @@ func run(name string, args []string) (passed bool, err error) {
 		fmt.Print(r)
 	}
 	if err != nil || r != nil && !r.passed() {
-		progress("logs and data are in %s", o.dir)
+		logProgress("logs and data are in %s", o.dir)
 		return false, err
 	}
 	return true, os.RemoveAll(o.dir)
 }
 
-var began = time.Now()
+var startTime = time.Now()
 
-func progress(format string, args ...any) {
-	fmt.Fprintf(os.Stderr, "%4.0f s  %s\n", time.Since(began).Seconds(), fmt.Sprintf(format, args...))
+func logProgress(format string, args ...any) {
+	fmt.Fprintf(os.Stderr, "%4.0f s  %s\n", time.Since(startTime).Seconds(), fmt.Sprintf(format, args...))
 }

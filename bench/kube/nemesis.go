@@ -13,26 +13,27 @@ const (
 	downTime = 2 * time.Second
 )
 
-// nemesis kills and restarts nodes: the leader, a follower, the leader, all of them, and so on.
+// nemesis kills and restarts nodes in a cycle: the leader, a follower, the leader, all nodes. Its
+// fields count the kills.
 type nemesis struct {
 	leaders, followers, clusters atomic.Int64
 }
 
-// run returns when the context ends, with all nodes started.
+// run injects faults until ctx is done. All nodes are running again when it returns nil.
 func (n *nemesis) run(ctx context.Context, c *cluster) error {
 	for turn := 0; wait.For(ctx, upTime); turn++ {
 		leader, err := c.awaitLeader(context.WithoutCancel(ctx))
 		if err != nil {
 			return err
 		}
-		victims, count, what := []*program{c.nodes[leader]}, &n.leaders, "the leader"
+		victims, count, what := []*serverProcess{c.nodes[leader]}, &n.leaders, "the leader"
 		switch turn % 4 {
 		case 1:
-			victims, count, what = []*program{c.nodes[(leader+1)%len(c.nodes)]}, &n.followers, "a follower"
+			victims, count, what = []*serverProcess{c.nodes[(leader+1)%len(c.nodes)]}, &n.followers, "a follower"
 		case 3:
 			victims, count, what = c.nodes, &n.clusters, "all nodes"
 		}
-		progress("killing %s", what)
+		logProgress("killing %s", what)
 		for _, p := range victims {
 			if err := p.kill(); err != nil {
 				return err

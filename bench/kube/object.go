@@ -7,15 +7,16 @@ import (
 
 const namespacePath = "/api/v1/namespaces/default"
 
-// resource is a kind of object.
+// resource is a Kubernetes resource type.
 type resource struct {
 	name          string
-	cached        bool // by the API server; otherwise each list and watch is the store's own
+	cached        bool // by the API server; if not, lists and watches go to the store
 	valueBytesMax int
 }
 
 var (
-	// Kubernetes limits a ConfigMap, but leaves the limit of a PodTemplate to the store: 1.5 MiB for the request.
+	// Kubernetes limits a ConfigMap to 1 MiB. A PodTemplate is limited only by the store, to a
+	// request of 1.5 MiB.
 	configMaps   = resource{"configmaps", true, 1 << 20}
 	podTemplates = resource{"podtemplates", false, 1536<<10 - 4<<10}
 )

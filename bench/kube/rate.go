@@ -15,17 +15,19 @@ import (
 	"github.com/lockstepdb/lockstep/bench/usage"
 )
 
+// rateResult is the output of the command "rate".
 type rateResult struct {
-	Machine machine.Machine `json:"machine"`
-	Workers int             `json:"workers"`
-	Stores  []*subject      `json:"stores"`
-	Ratio   float64         `json:"ratio"` // of the medians, Lockstep's to etcd's
-	P       float64         `json:"p"`
-	Seconds float64         `json:"seconds"`
+	Machine machine.Machine  `json:"machine"`
+	Workers int              `json:"workers"`
+	Stores  []*measuredStore `json:"stores"`
+	Ratio   float64          `json:"ratio"` // Lockstep's median divided by etcd's
+	P       float64          `json:"p"`
+	Seconds float64          `json:"seconds"`
 }
 
-// subject is a store under its own API server, with a figure for each turn. CPU times are missing where the system does not report them.
-type subject struct {
+// measuredStore is a store with its own API server, and its measurements, one per round. The CPU
+// times are empty if the operating system does not report them.
+type measuredStore struct {
 	Store     string    `json:"store"`
 	Rates     []float64 `json:"objects_per_second"`
 	StoreCPU  []float64 `json:"store_cpu_us_per_object,omitempty"`
@@ -37,7 +39,7 @@ type subject struct {
 }
 
 func runRate(ctx context.Context, o options) (_ result, err error) {
-	out := &rateResult{Workers: o.workers, Stores: []*subject{{Store: lockstep}, {Store: etcd}}}
+	out := &rateResult{Workers: o.workers, Stores: []*measuredStore{{Store: lockstep}, {Store: etcd}}}
 	if out.Machine, err = machine.Describe(o.dir); err != nil {
 		return nil, err
 	}
@@ -51,28 +53,28 @@ func runRate(ctx context.Context, o options) (_ result, err error) {
 			return nil, err
 		}
 		defer func() { err = errors.Join(err, s.api.kill()) }()
-		if _, err := s.create(ctx, o); err != nil { // warms up
+		if _, err := s.createObjects(ctx, o); err != nil { // warm-up
 			return nil, err
 		}
 	}
-	for turn := range o.turns {
+	for turn := range o.rounds {
 		for i := range out.Stores {
-			s := out.Stores[(turn+i)%len(out.Stores)] // neither is always first
+			s := out.Stores[(turn+i)%len(out.Stores)] // alternate which store runs first
 			if err := s.measure(ctx, o); err != nil {
 				return nil, err
 			}
-			progress("turn %d of %d: %s, %.0f objects/s", turn+1, o.turns, s.Store, s.Rates[turn])
+			logProgress("turn %d of %d: %s, %.0f objects/s", turn+1, o.rounds, s.Store, s.Rates[turn])
 		}
 	}
 	ours, theirs := out.Stores[0].Rates, out.Stores[1].Rates
 	out.Ratio, out.P = statistics.Median(ours)/statistics.Median(theirs), statistics.MannWhitney(ours, theirs)
-	out.Seconds = time.Since(began).Seconds()
+	out.Seconds = time.Since(startTime).Seconds()
 	return out, nil
 }
 
-func (s *subject) measure(ctx context.Context, o options) error {
-	store, server, start := cpuTimer(s.cluster.nodes...), cpuTimer(&s.api.program), time.Now()
-	count, err := s.create(ctx, o)
+func (s *measuredStore) measure(ctx context.Context, o options) error {
+	store, server, start := cpuTimer(s.cluster.nodes...), cpuTimer(&s.api.serverProcess), time.Now()
+	count, err := s.createObjects(ctx, o)
 	if err != nil {
 		return err
 	}
@@ -85,8 +87,9 @@ func (s *subject) measure(ctx context.Context, o options) error {
 	return nil
 }
 
-// cpuTimer returns a function that reports the CPU time of the programs from now on.
-func cpuTimer(programs ...*program) func() (used time.Duration, known bool) {
+// cpuTimer returns a function that reports the CPU time that the processes have used since this
+// call.
+func cpuTimer(programs ...*serverProcess) func() (used time.Duration, known bool) {
 	var pids []int
 	for _, p := range programs {
 		pids = append(pids, p.process.PID)
@@ -98,8 +101,9 @@ func cpuTimer(programs ...*program) func() (used time.Duration, known bool) {
 	}
 }
 
-// create has each worker create one ConfigMap after the other for a turn. Any failure stops the measurement.
-func (s *subject) create(ctx context.Context, o options) (count int64, err error) {
+// createObjects runs one round of a closed model in which the workers create ConfigMaps. Any
+// failure stops the measurement.
+func (s *measuredStore) createObjects(ctx context.Context, o options) (count int64, err error) {
 	ctx, stop := context.WithCancelCause(ctx)
 	defer stop(nil)
 	before, end := s.created.Load(), time.Now().Add(o.duration)
@@ -118,7 +122,7 @@ func (s *subject) create(ctx context.Context, o options) (count int64, err error
 	return s.created.Load() - before, context.Cause(ctx)
 }
 
-// passed is always true: a measurement has no bound.
+// passed is always true, because this measurement has no threshold.
 func (*rateResult) passed() bool { return true }
 
 func (r *rateResult) String() string {

@@ -13,13 +13,15 @@ import (
 	"github.com/lockstepdb/lockstep/internal/lib/wait"
 )
 
-// errContradiction is a response that no correct store results in, since each object has one writer.
+// errContradiction marks a response that no correct store can send, given that each object has a
+// single writer.
 var errContradiction = errors.New("the response contradicts earlier ones")
 
-// recorder sends requests about one resource and records their history. It is safe for concurrent use, with one write to an object at a time.
+// recorder sends requests for one resource and records their history. It is safe for concurrent
+// use, provided that the writes to each object are sequential.
 type recorder struct {
 	api      *client
-	position atomic.Int64 // of the watch
+	position atomic.Int64 // the version that the watch has reached
 	retried  atomic.Int64 // writes that took more than one attempt
 
 	mu sync.Mutex
@@ -27,14 +29,15 @@ type recorder struct {
 	acknowledged int64
 }
 
-// randomValue is new each time, so that the content of an object identifies the write.
+// randomValue returns a unique value, so that an object's content identifies the write.
 func randomValue(bytes int) string {
 	text := rand.Text()
 	return strings.Repeat(text, bytes/len(text)+1)[:bytes]
 }
 
-// write creates, updates or deletes an object, and leaves no outcome unknown. The request is conditional on the object's version, so of
-// its attempts only one can take effect; if a later one conflicts, a read returns the version that the earlier one got.
+// write creates, updates or deletes an object, and always determines the outcome. The request is
+// conditional on the object's version, so at most one attempt takes effect. If a retry gets a
+// conflict, a read returns the version that the earlier attempt created.
 func (r *recorder) write(ctx context.Context, kind eventKind, name string, valueBytes int) error {
 	var before state
 	r.mu.Lock()
@@ -99,7 +102,8 @@ func (r *recorder) list(ctx context.Context) error {
 	return nil
 }
 
-// watch does what an informer does, until the context ends: it resumes after its last event, and lists if that is refused.
+// watch behaves like a Kubernetes informer until ctx is done: it resumes after its last event, and
+// relists if the server refuses that.
 func (r *recorder) watch(ctx context.Context) error {
 	record := func(e event) {
 		r.mu.Lock()
@@ -109,7 +113,7 @@ func (r *recorder) watch(ctx context.Context) error {
 	}
 	for {
 		if err := r.api.watch(ctx, r.resource, r.position.Load(), record); statusOf(err) == http.StatusGone {
-			progress("the watch of %s continues from a list: %v", r.name, err)
+			logProgress("the watch of %s continues from a list: %v", r.name, err)
 			l, err := r.api.list(ctx, r.resource)
 			if err != nil {
 				return err
@@ -122,9 +126,11 @@ func (r *recorder) watch(ctx context.Context) error {
 	}
 }
 
-// drain waits until the watch has passed all writes. If it never does, verify reports what is missing.
+// drain waits until the watch has caught up with all writes. After a timeout it returns nil, and
+// history.verify reports the missing events.
 func (r *recorder) drain(ctx context.Context) error {
-	if err := r.write(ctx, added, "last", valueBytes); err != nil { // deletes don't state their versions
+	// Deletes have no known version, so a final create marks the end.
+	if err := r.write(ctx, added, "last", valueBytes); err != nil {
 		return err
 	}
 	ctx, cancel := context.WithTimeout(ctx, retryTimeout)

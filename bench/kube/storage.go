@@ -19,19 +19,20 @@ import (
 	"time"
 )
 
-// outcomes are PASS, FAIL or SKIP by the name of a test or subtest.
+// outcomes maps the name of a test or subtest to PASS, FAIL or SKIP.
 type outcomes map[string]string
 
+// storageResult is the output of the command "storage".
 type storageResult struct {
-	Tests        tally    `json:"tests"`
-	WithSubtests tally    `json:"with_subtests"`
-	Failed       []string `json:"failed"`        // pass with etcd; with Lockstep they fail, are skipped or were not reached
-	NotWithEtcd  []string `json:"not_with_etcd"` // fail or are skipped with etcd
-	Seconds      float64  `json:"seconds"`
+	Tests        passCount `json:"tests"`
+	WithSubtests passCount `json:"with_subtests"`
+	Failed       []string  `json:"failed"`        // pass with etcd, but not with Lockstep
+	NotWithEtcd  []string  `json:"not_with_etcd"` // fail or are skipped with etcd
+	Seconds      float64   `json:"seconds"`
 }
 
-// tally counts the tests that pass with etcd, and those of them that pass with Lockstep.
-type tally struct {
+// passCount counts the tests that pass with etcd, and how many of those also pass with Lockstep.
+type passCount struct {
 	Etcd     int `json:"etcd"`
 	Lockstep int `json:"lockstep"`
 }
@@ -39,22 +40,23 @@ type tally struct {
 func runStorage(ctx context.Context, o options) (result, error) {
 	var ours, theirs outcomes
 	var errOurs, errTheirs error
-	var both sync.WaitGroup // the tests mostly wait
+	var both sync.WaitGroup // in parallel, since the tests mostly sleep
 	both.Go(func() { ours, errOurs = runTests(ctx, o, lockstep, o.nodes) })
 	both.Go(func() { theirs, errTheirs = runTests(ctx, o, etcd, 1) })
 	both.Wait()
 	if err := errors.Join(errOurs, errTheirs); err != nil {
 		return nil, err
 	}
-	out := compare(ours, theirs)
+	out := compareOutcomes(ours, theirs)
 	if out.WithSubtests.Etcd == 0 {
 		return nil, errors.New("no test passed with etcd; check --run and etcd.log")
 	}
-	out.Seconds = time.Since(began).Seconds()
+	out.Seconds = time.Since(startTime).Seconds()
 	return out, nil
 }
 
-// runTests runs the test binary, in which ./etcdshim calls this program's serve for each cluster.
+// runTests runs Kubernetes' test binary. For each cluster that a test needs, ./etcdshim runs this
+// program's command "serve".
 func runTests(ctx context.Context, o options, store string, nodes int) (outcomes, error) {
 	self, err := os.Executable()
 	if err != nil {
@@ -78,7 +80,7 @@ func runTests(ctx context.Context, o options, store string, nodes int) (outcomes
 	if err := c.Start(); err != nil {
 		return nil, fmt.Errorf("%w; make kube-storage builds the tests", err)
 	}
-	found, complete := readOutcomes(io.TeeReader(stdout, log), func(name, outcome string) { progress("%-8s %s %s", store, outcome, name) })
+	found, complete := readOutcomes(io.TeeReader(stdout, log), func(name, outcome string) { logProgress("%-8s %s %s", store, outcome, name) })
 	if err := c.Wait(); !complete {
 		return nil, fmt.Errorf("the tests with %s stopped early (%v), see %s", store, err, log.Name())
 	}
@@ -87,7 +89,8 @@ func runTests(ctx context.Context, o options, store string, nodes int) (outcomes
 
 var outcomeLine = regexp.MustCompile(`^ *--- (PASS|FAIL|SKIP): (\S+) \(`)
 
-// readOutcomes reads the output of -test.v, and reports each top-level test as it comes. complete is false after a panic or a timeout.
+// readOutcomes parses the output of -test.v, and calls report for each top-level test as it
+// finishes. complete is false if a panic or a timeout cut the output short.
 func readOutcomes(r io.Reader, report func(name, outcome string)) (found outcomes, complete bool) {
 	found = outcomes{}
 	for lines := bufio.NewReader(r); ; {
@@ -105,7 +108,7 @@ func readOutcomes(r io.Reader, report func(name, outcome string)) (found outcome
 	}
 }
 
-func compare(ours, theirs outcomes) *storageResult {
+func compareOutcomes(ours, theirs outcomes) *storageResult {
 	r := &storageResult{Failed: []string{}, NotWithEtcd: []string{}}
 	for _, name := range slices.Sorted(maps.Keys(theirs)) {
 		if theirs[name] != "PASS" {
@@ -143,7 +146,8 @@ func (r *storageResult) String() string {
 
 // runServe starts the cluster of one test, prints its URLs, and kills it when stdin is closed.
 func runServe(ctx context.Context, o options) (result, error) {
-	flags := []string{"--storage-segment-bytes", "4MiB"} // each of some hundred nodes preallocates its own
+	// Segments are small, because hundreds of nodes each preallocate one.
+	flags := []string{"--storage-segment-bytes", "4MiB"}
 	if o.store == etcd {
 		flags = []string{"--watch-progress-notify-interval", o.progressInterval.String()}
 	}
@@ -154,7 +158,7 @@ func runServe(ctx context.Context, o options) (result, error) {
 	ctx, stop := context.WithCancel(ctx)
 	go func() {
 		defer stop()
-		_, _ = io.Copy(io.Discard, os.Stdin) // an error means the same as its end
+		_, _ = io.Copy(io.Discard, os.Stdin) // an error is treated like EOF
 	}()
 	if err = json.NewEncoder(os.Stdout).Encode(c.urls()); err == nil {
 		<-ctx.Done()

@@ -20,8 +20,8 @@ func TestOnlyAPassCountsAsOne(t *testing.T) {
 	ours, complete := readOutcomes(strings.NewReader(output+"FAIL\n"), ignore)
 	require.True(t, complete)
 
-	r := compare(ours, outcomes{"TestA": "PASS", "TestA/skipped": "PASS", "TestB": "PASS", "TestB/part": "PASS", "TestB/unreached": "PASS", "TestC": "FAIL"})
-	require.Equal(t, &storageResult{Tests: tally{Etcd: 2, Lockstep: 1}, WithSubtests: tally{Etcd: 5, Lockstep: 2},
+	r := compareOutcomes(ours, outcomes{"TestA": "PASS", "TestA/skipped": "PASS", "TestB": "PASS", "TestB/part": "PASS", "TestB/unreached": "PASS", "TestC": "FAIL"})
+	require.Equal(t, &storageResult{Tests: passCount{Etcd: 2, Lockstep: 1}, WithSubtests: passCount{Etcd: 5, Lockstep: 2},
 		Failed: []string{"TestA/skipped", "TestB", "TestB/unreached"}, NotWithEtcd: []string{"TestC"}}, r)
 	require.False(t, r.passed())
 }

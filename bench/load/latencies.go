@@ -7,30 +7,32 @@ import (
 )
 
 const (
-	// latencyUnit is the resolution of latencies, latencyMax the longest that is told apart from longer ones.
+	// latencyUnit is the resolution of the histograms. Latencies above latencyMax are recorded as
+	// latencyMax.
 	latencyUnit = time.Microsecond
 	latencyMax  = 100 * time.Second
-	// digits and secondDigits are the decimal digits that are kept of a latency: for a run, and for each second of it.
-	digits, secondDigits = 3, 2
+	// digits is the number of significant digits in a run's histograms, and perSecondDigits in
+	// those of each second.
+	digits, perSecondDigits = 3, 2
 )
 
-// Latencies are how long operations took. The zero Latencies are none.
+// Latencies is an HdrHistogram of latencies. The zero value is an empty histogram.
 type Latencies struct{ histogram *hdrhistogram.Histogram }
 
 func newLatencies(digits int) Latencies {
 	return Latencies{hdrhistogram.New(1, int64(latencyMax/latencyUnit), digits)}
 }
 
-// Add counts an operation.
+// Add records one latency.
 func (l *Latencies) Add(d time.Duration) {
 	if l.histogram == nil {
 		*l = newLatencies(digits)
 	}
 	v := min(max(int64((d+latencyUnit/2)/latencyUnit), 0), int64(latencyMax/latencyUnit))
-	_ = l.histogram.RecordValue(v) // it is within the bounds
+	_ = l.histogram.RecordValue(v) // v is within the histogram's range
 }
 
-// Merge adds those of others.
+// Merge adds all latencies of o.
 func (l *Latencies) Merge(o Latencies) {
 	if o.histogram == nil {
 		return
@@ -41,7 +43,7 @@ func (l *Latencies) Merge(o Latencies) {
 	l.histogram.Merge(o.histogram)
 }
 
-// Count is how many there are.
+// Count returns the number of recorded latencies.
 func (l Latencies) Count() int {
 	if l.histogram == nil {
 		return 0
@@ -49,7 +51,7 @@ func (l Latencies) Count() int {
 	return int(l.histogram.TotalCount())
 }
 
-// Quantile is what a share of the operations took at most; 0 if there are none.
+// Quantile returns the latency at a quantile from 0 to 1, or 0 if the histogram is empty.
 func (l Latencies) Quantile(share float64) time.Duration {
 	if l.Count() == 0 {
 		return 0
@@ -57,7 +59,7 @@ func (l Latencies) Quantile(share float64) time.Duration {
 	return time.Duration(l.histogram.ValueAtPercentile(share*100)) * latencyUnit
 }
 
-// Max is the longest.
+// Max returns the highest latency, or 0 if the histogram is empty.
 func (l Latencies) Max() time.Duration {
 	if l.Count() == 0 {
 		return 0
@@ -65,7 +67,7 @@ func (l Latencies) Max() time.Duration {
 	return time.Duration(l.histogram.Max()) * latencyUnit
 }
 
-// Mean of all.
+// Mean returns the mean latency, or 0 if the histogram is empty.
 func (l Latencies) Mean() time.Duration {
 	if l.Count() == 0 {
 		return 0

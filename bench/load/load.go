@@ -1,11 +1,14 @@
-// Package load has clients use a store, and measures how long they wait.
+// Package load is the load generator: it sends operations to a store and records their latency.
 //
-// Begin with Run. With a Schedule the model is open: operations begin when they are due, whether or not earlier ones have been
-// answered, as they do where many people use a store who do not know of each other. Latency counts from the moment at which an operation
-// was due, so that a store that stalls is charged for all who waited; the time from the actual sending is kept apart. Without a
-// Schedule the model is closed: a number of workers each begin an operation when their last one has ended. That finds the
-// highest throughput, and hides stalls, because no client asks while none is answered (Tene's "coordinated omission"; Schroeder et al.,
-// "Open Versus Closed: A Cautionary Tale", NSDI 2006).
+// Start with Run. With a Schedule it uses the open model: each operation starts at its intended
+// time, whether or not earlier ones have completed, as with many independent users. Latency is
+// measured from that intended time, as in wrk2, so a stall is charged for every operation that it
+// delayed. The time from the actual send is recorded separately.
+//
+// Without a Schedule it uses the closed model: each of a fixed number of workers starts an
+// operation when its previous one has completed. That finds the maximum throughput, but hides
+// stalls, because no operation is sent during one. Tene calls this coordinated omission. See also
+// Schroeder et al., "Open Versus Closed: A Cautionary Tale", NSDI 2006.
 package load
 
 import (
@@ -19,57 +22,61 @@ import (
 )
 
 const (
-	// InFlightMax is the highest bound on iterations under way.
+	// InFlightMax is the largest allowed value of Options.InFlight and Options.Workers.
 	InFlightMax = 100_000
-	// LengthMax bounds a run: each second of it is kept.
+	// LengthMax limits the length of a run, because statistics are kept for each second.
 	LengthMax = time.Hour
-	// napMax is the longest time that Options.Nap sleeps: nothing interrupts it.
+	// napMax is the longest sleep that is passed to Options.Nap, which cannot be canceled.
 	napMax = 2 * time.Millisecond
-	// progressEvery is how often Options.Progress is told.
-	progressEvery = 500 * time.Millisecond
+	// progressInterval is the time between calls of Options.Progress.
+	progressInterval = 500 * time.Millisecond
 )
 
-// Answer is what a client learned of an operation.
+// Answer is the result of an operation, as the client saw it.
 type Answer = store.Answer
 
-// Client carries out operations for any number of goroutines. It bounds the time that each may take.
+// Client executes operations. It is safe for concurrent use, and applies a timeout to each
+// operation.
 type Client interface {
 	Do(ctx context.Context, o *workload.Operation) Answer
 }
 
-// Options of Run.
+// Options configures Run.
 type Options struct {
-	// Clients are shared evenly among workers.
+	// Clients are assigned to the workers round-robin.
 	Clients  []Client
 	Workload *workload.Workload
 	Seed     uint64
-	// Warmup is how long the run continues before anything counts.
+	// Warmup is the initial part of the run, which is not measured.
 	Warmup time.Duration
 
-	// Schedule makes the model open; nil: closed. Up to InFlight iterations are under way, and those beyond it are dropped.
+	// Schedule selects the open model, and nil the closed model. In the open model at most InFlight
+	// iterations are outstanding, and further ones are dropped.
 	Schedule *Schedule
 	InFlight int
-	// Nap waits for the next iteration when that is due soon; nil: timers do, as in simulated time.
+	// Nap is a precise sleep for the last moments before an iteration is due. If it is nil, only
+	// timers are used, which suits simulated time.
 	Nap func(time.Duration)
 
-	// Workers and For, the length without the warm-up, are those of the closed model.
+	// Workers is the concurrency of the closed model, and For its duration without the warm-up.
 	Workers int
 	For     time.Duration
 
-	// Progress is told now and then how it goes, by one goroutine. It may be nil.
+	// Progress is called periodically, from one goroutine. It may be nil.
 	Progress func(Progress)
 }
 
-// Progress is how a run goes.
+// Progress is the state of a run in progress.
 type Progress struct {
-	After   time.Duration // since the start, the warm-up included
+	After time.Duration // time since the start, including the warm-up
+	// Of is the total length of the run.
 	Of      time.Duration
-	Rate    int // operations that were done in the last full second
-	Failed  int // of all
+	Rate    int // successful operations in the last full second
+	Failed  int // since the start
 	Dropped int
 }
 
-// Length is how long clients begin operations, the warm-up included.
+// Length returns how long operations are started, including the warm-up.
 func (o *Options) Length() time.Duration {
 	if o.Schedule != nil {
 		return o.Schedule.Length()
@@ -77,7 +84,7 @@ func (o *Options) Length() time.Duration {
 	return o.Warmup + o.For
 }
 
-func (o *Options) check() error {
+func (o *Options) validate() error {
 	switch {
 	case len(o.Clients) == 0 || o.Workload == nil:
 		return errors.New("load: no client or no workload")
@@ -93,22 +100,22 @@ func (o *Options) check() error {
 	return nil
 }
 
-// Run has the clients work until the load is over and everything under way was answered. When ctx ends it is cut short, and what was
-// measured is returned with the context's error.
+// Run generates the load and waits for all outstanding operations. If ctx is done first, Run
+// returns the partial result together with the context's error.
 func Run(ctx context.Context, o Options) (*Result, error) {
-	if err := o.check(); err != nil {
+	if err := o.validate(); err != nil {
 		return nil, err
 	}
 	r := &runner{o: o, start: time.Now()}
-	r.tally = newTally(o.Warmup, o.Length())
-	told, stop := context.WithCancel(context.Background())
-	r.telling.Go(func() { r.tell(told) })
+	r.collector = newCollector(o.Warmup, o.Length())
+	reporting, stop := context.WithCancel(context.Background())
+	r.reporter.Go(func() { r.reportProgress(reporting) })
 	if o.Schedule != nil {
-		r.open(ctx)
+		r.runOpenModel(ctx)
 	} else {
-		r.closed(ctx)
+		r.runClosedModel(ctx)
 	}
 	stop()
-	r.telling.Wait()
-	return r.tally.result(), ctx.Err()
+	r.reporter.Wait()
+	return r.collector.result(), ctx.Err()
 }

@@ -39,12 +39,14 @@ func TestEvenSchedules(t *testing.T) {
 	require.Equal(t, ms(0, 100, 200, 300, 400), times(t, "30:500ms", Even, 3))
 	// The rate grows from 0 to 10 a second in a second: 5t² are due until t.
 	require.Equal(t, ms(0, 1000*math.Sqrt(.2), 1000*math.Sqrt(.4), 1000*math.Sqrt(.6), 1000*math.Sqrt(.8)), times(t, "0-10:1s", Even, 1))
-	// What is left of one stage counts in the next: half an operation, and a quarter of a second for the other half.
+	// What is left of one stage counts in the next: half an operation, and a quarter of a second
+	// for the other half.
 	require.Equal(t, ms(0, 100, 200, 500, 1000), times(t, "10:250ms,2:1s", Even, 1))
 	require.Len(t, times(t, "10-0:1s", Even, 1), 5)
 }
 
-// Poisson arrivals are as many as even ones on average, and their distances vary as much as they are long.
+// Poisson arrivals are as many as even ones on average, and their distances vary as much as they
+// are long.
 func TestPoissonSchedules(t *testing.T) {
 	all := times(t, "1000:20s", Poisson, 1)
 	require.Equal(t, all, times(t, "1000:20s", Poisson, 1), "the same seed")
@@ -71,7 +73,7 @@ func TestWhatIsNoSchedule(t *testing.T) {
 // stallEnd is no moment at which an operation is due, so that nothing here depends on who is first.
 const stallEnd = 2995 * time.Millisecond
 
-// stalling answers after a millisecond, but nobody from second 2 until stallEnd.
+// stalling responds after a millisecond, except for a stall from second 2 until stallEnd.
 type stalling struct {
 	began time.Time
 	under atomic.Int64
@@ -94,8 +96,9 @@ func keys(t testing.TB, mix string) *workload.Workload {
 	return w
 }
 
-// A store that stands still for a second shows in the open model: a tenth of all operations were due meanwhile. The closed
-// model asks nobody meanwhile, and has one bad latency for each worker.
+// A stall of one second shows in the open model, because a tenth of all operations are due during
+// it. The closed model sends nothing during the stall, and records only one high latency per
+// worker.
 func TestAStallIsSeen(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		stages := []Stage{{100, 100, 10 * time.Second}}
@@ -182,7 +185,8 @@ func (l *late) Do(context.Context, *workload.Operation) Answer {
 	return Answer{Outcome: history.Done}
 }
 
-// The rate is what was done while clients began operations, over this time: one late answer does not make it a fortieth.
+// The rate is what was done while clients began operations, over this time: one late answer does
+// not make it a fortieth.
 func TestOneLateAnswerLeavesTheRate(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		r, err := Run(t.Context(), Options{Clients: []Client{&late{}}, Workload: keys(t, "put"), Workers: 11, For: time.Second})
@@ -194,7 +198,7 @@ func TestOneLateAnswerLeavesTheRate(t *testing.T) {
 	})
 }
 
-// What went wrong in the warm-up is not told of the run.
+// Errors during the warm-up are not reported in the result.
 func TestErrorsOfTheWarmup(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		r, err := Run(t.Context(), Options{Clients: []Client{&steady{took: 10 * time.Millisecond}}, Workload: keys(t, "put"), Workers: 1, For: time.Second, Warmup: time.Second})
@@ -218,21 +222,22 @@ func TestARunThatIsCutShort(t *testing.T) {
 	})
 }
 
-// A generator that can't keep up says so. One that is a little late beside a store that stands still does not.
+// A generator that cannot keep up reports that it is overloaded. One whose lag is small compared
+// with the store's stall does not.
 func TestAnOverloadedGenerator(t *testing.T) {
-	stall := newTally(0, time.Second)
+	stall := newCollector(0, time.Second)
 	for i := range 100 {
 		took := 4 * time.Millisecond
 		if i%10 == 0 {
 			took = time.Second
 		}
-		stall.add(stall.shard(1), &sample{kind: history.Get, outcome: history.Done, due: 0, sent: 3 * time.Millisecond, ended: took, measured: true, first: true})
+		stall.record(stall.shard(1), &sample{kind: history.Get, outcome: history.Done, due: 0, sent: 3 * time.Millisecond, ended: took, measured: true, first: true})
 	}
 	require.False(t, stall.result().Overloaded())
 
-	one := newTally(0, time.Second)
+	one := newCollector(0, time.Second)
 	for range 100 {
-		one.add(one.shard(1), &sample{kind: history.Get, outcome: history.Done, due: 0, sent: 9 * time.Millisecond, ended: 10 * time.Millisecond, measured: true, first: true})
+		one.record(one.shard(1), &sample{kind: history.Get, outcome: history.Done, due: 0, sent: 9 * time.Millisecond, ended: 10 * time.Millisecond, measured: true, first: true})
 	}
 	r := one.result()
 	require.True(t, r.Overloaded())
@@ -251,7 +256,7 @@ func TestLatenciesMerge(t *testing.T) {
 		}
 		part.Add(time.Duration(i+1) * time.Millisecond)
 	}
-	a.Add(time.Hour) // counted as the longest that is told apart
+	a.Add(time.Hour) // recorded as latencyMax
 	sum.Merge(a)
 	sum.Merge(b)
 	sum.Merge(Latencies{})
@@ -288,14 +293,15 @@ func (instant) Do(context.Context, *workload.Operation) Answer {
 	return Answer{Outcome: history.Done, Found: true}
 }
 
-// BenchmarkOperation is what the generator takes for an operation, without a client: to draw it, to write its bytes, and to count it.
+// BenchmarkOperation is what the generator takes for an operation, without a client: to draw it, to
+// write its bytes, and to count it.
 func BenchmarkOperation(b *testing.B) {
 	for _, mix := range []string{"put", "b"} {
 		b.Run("workload="+mix, func(b *testing.B) {
-			r := &runner{o: Options{Clients: []Client{instant{}}, Workload: keys(b, mix)}, start: time.Now(), tally: newTally(0, time.Second)}
+			r := &runner{o: Options{Clients: []Client{instant{}}, Workload: keys(b, mix)}, start: time.Now(), collector: newCollector(0, time.Second)}
 			w, source := r.newWorker(1), r.o.Workload.Source(1, 0)
 			for b.Loop() {
-				w.do(b.Context(), r.now(), source.Next())
+				w.runIteration(b.Context(), r.now(), source.Next())
 			}
 		})
 	}

@@ -6,9 +6,10 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// Nap sleeps to within some ten microseconds. A timer of Go is up to a millisecond late in a process that has nothing else to do, since
-// epoll counts in milliseconds: of 200 µs it made 1.07 ms in the median, and Nap 0.28 ms. It may end early.
+// Nap sleeps with a precision of some tens of microseconds, but may return early. A Go timer fires
+// up to a millisecond late in an idle process, because epoll counts in milliseconds. For a sleep of
+// 200 µs the measured median was 1.07 ms with a timer and 0.28 ms with Nap.
 func Nap(d time.Duration) {
 	t := unix.NsecToTimespec(int64(d))
-	_ = unix.Nanosleep(&t, nil) // a signal ends it, and the caller looks at the clock
+	_ = unix.Nanosleep(&t, nil) // a signal may interrupt it; the caller checks the clock
 }

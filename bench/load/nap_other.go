@@ -4,5 +4,5 @@ package load
 
 import "time"
 
-// Nap sleeps for a short time.
+// Nap sleeps for d. Only Linux has a version that is more precise than time.Sleep.
 func Nap(d time.Duration) { time.Sleep(d) }

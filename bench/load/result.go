@@ -7,48 +7,54 @@ import (
 	"github.com/lockstepdb/lockstep/linearizability/history"
 )
 
-// Result is what a run measured, the warm-up left out.
+// Result is what a run measured after its warm-up.
 type Result struct {
-	// Operations has one entry for each kind and outcome that there was.
+	// Operations has one entry for each combination of kind and outcome that occurred.
 	Operations []Operations
-	// Length is the time from the end of the warm-up until no more operations began, and Within how many were done within it, whenever
-	// they were due. One late answer does not change the rate of all others.
+	// Length is the measurement window: from the end of the warm-up until operations stop being
+	// started. Within counts the operations that succeeded within the window, whenever they were
+	// due. So one late response does not lower the throughput.
 	Length time.Duration
 	Within int
-	// Dropped operations were due and not begun, because too many were under way. Absent are reads that found nothing.
+	// Dropped counts the operations that were due but not sent, because too many were in flight.
+	// Absent counts the reads that found nothing.
 	Dropped, Absent int
-	// Lag is how late the generator was. It is part of the latencies, and no fault of the store's.
+	// Lag is the load generator's delay between the intended and the actual send time. It is
+	// included in the latencies, although the store did not cause it.
 	Lag Latencies
-	// Seconds are all of the run, the warm-up included, by the moment at which operations ended.
+	// Seconds has an entry for each second of the run, including the warm-up. An operation counts
+	// in the second in which it completed.
 	Seconds []Second
 	Warmup  time.Duration
-	// Errors are reasons for operations without a result, with how often they were told.
+	// Errors counts the failed operations by error message. Only the first few distinct messages
+	// are kept.
 	Errors map[string]int
 }
 
-// Operations are those of a kind and outcome.
+// Operations holds the latencies of the operations of one kind and outcome.
 type Operations struct {
 	Kind    history.Kind
 	Outcome history.Outcome
-	// Latencies count from the moment at which an operation was due, Sent from its sending. They are the same in the closed model.
+	// Latencies are measured from the intended send time, which corrects for coordinated omission.
+	// Sent is measured from the actual send time. In the closed model both are the same.
 	Latencies, Sent Latencies
 }
 
-// result sums everything up.
-func (t *tally) result() *Result {
-	r := &Result{Warmup: t.warmup, Errors: map[string]int{}, Length: t.length - t.warmup}
+// result merges all shards.
+func (c *collector) result() *Result {
+	r := &Result{Warmup: c.warmup, Errors: map[string]int{}, Length: c.length - c.warmup}
 	var done, sent [kinds][outcomes]Latencies
-	t.all(func(s *shard) {
+	c.forEachShard(func(s *shard) {
 		for k := range kinds {
 			for o := range outcomes {
-				done[k][o].Merge(s.done[k][o])
-				sent[k][o].Merge(s.sent[k][o])
+				done[k][o].Merge(s.latency[k][o])
+				sent[k][o].Merge(s.serviceTime[k][o])
 			}
 		}
 		r.Lag.Merge(s.lag)
 		r.Dropped += s.dropped
 		r.Absent += s.absent
-		r.Within += s.within
+		r.Within += s.doneInWindow
 		r.addSeconds(s.seconds)
 		for text, n := range s.errors {
 			r.Errors[text] += n
@@ -77,7 +83,7 @@ func (r *Result) addSeconds(seconds []Second) {
 	}
 }
 
-// Of sums up the operations of a kind that were done; kind 0: of all kinds.
+// Of returns the latencies of the successful operations of one kind, or of all kinds if kind is 0.
 func (r *Result) Of(kind history.Kind) (latencies, sent Latencies) {
 	for _, o := range r.Operations {
 		if o.Outcome == history.Done && (kind == 0 || o.Kind == kind) {
@@ -88,7 +94,7 @@ func (r *Result) Of(kind history.Kind) (latencies, sent Latencies) {
 	return latencies, sent
 }
 
-// Count is how many operations ended so.
+// Count returns the number of operations with the given outcome.
 func (r *Result) Count(outcome history.Outcome) int {
 	n := 0
 	for _, o := range r.Operations {
@@ -99,10 +105,11 @@ func (r *Result) Count(outcome history.Outcome) int {
 	return n
 }
 
-// Rate is how many operations were done a second.
+// Rate returns the throughput, in successful operations per second.
 func (r *Result) Rate() float64 { return float64(r.Within) / r.Length.Seconds() }
 
-// Failures is the share of operations without a result among those that were begun.
+// Failures returns the fraction of the sent operations that were refused or have an unknown
+// outcome.
 func (r *Result) Failures() float64 {
 	failed := r.Count(history.Refused) + r.Count(history.Unknown)
 	if failed == 0 {
@@ -111,11 +118,12 @@ func (r *Result) Failures() float64 {
 	return float64(failed) / float64(failed+r.Count(history.Done))
 }
 
-// Never is longer than any bound on latency.
+// Never is an infinite latency.
 const Never time.Duration = math.MaxInt64
 
-// Waited is how long a share of all operations took at most that were due. Those without a result and those that were dropped are the
-// slowest: a store that refuses most of what it is asked is not fast. Never: too few were done.
+// Waited returns the latency at a quantile of all operations that were due. Failed and dropped
+// operations count as the slowest, so that a store cannot look fast by refusing requests. Waited
+// returns Never if the quantile falls among those.
 func (r *Result) Waited(share float64) time.Duration {
 	latencies, _ := r.Of(0)
 	done := latencies.Count()
@@ -126,8 +134,8 @@ func (r *Result) Waited(share float64) time.Duration {
 	return Never
 }
 
-// Overloaded says that the generator was so late that the latencies tell of it, and not of the store: the p99 of its lag is more than half
-// of theirs, and more than a timer may be late.
+// Overloaded reports whether the latencies mostly measure the load generator instead of the store.
+// That is so if the p99 of its lag exceeds both lagMax and half of the p99 latency.
 func (r *Result) Overloaded() bool {
 	latencies, _ := r.Of(0)
 	late := r.Lag.Quantile(.99)

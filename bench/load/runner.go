@@ -13,51 +13,52 @@ import (
 
 // runner is a run in progress.
 type runner struct {
-	o       Options
-	start   time.Time
-	tally   *tally
-	working sync.WaitGroup
-	telling sync.WaitGroup
-	// inFlight counts the iterations that were handed to workers and are not over.
+	o         Options
+	start     time.Time
+	collector *collector
+	workers   sync.WaitGroup
+	reporter  sync.WaitGroup
+	// inFlight counts the iterations that were handed to workers and have not completed.
 	inFlight atomic.Int64
 }
 
 func (r *runner) now() time.Duration { return time.Since(r.start) }
 
-// job is an iteration that was due at a moment.
+// job is an iteration with its intended start time.
 type job struct {
 	due       time.Duration
 	iteration workload.Iteration
 }
 
-// open begins what the schedule says. All is drawn by this goroutine, also what is dropped, so that a seed asks for the same at the
-// same moments, however the store does.
-func (r *runner) open(ctx context.Context) {
+// runOpenModel starts iterations according to the schedule. This goroutine generates every
+// iteration, even those that it drops, so a seed gives the same operations at the same times
+// however the store performs.
+func (r *runner) runOpenModel(ctx context.Context) {
 	source := r.o.Workload.Source(r.o.Seed, 0)
-	jobs := make(chan job, r.o.InFlight) // never full: inFlight is bounded
+	jobs := make(chan job, r.o.InFlight) // never full, because inFlight is bounded
 	workers := 0
 	for {
 		due, ok := r.o.Schedule.Next()
-		if !ok || !r.await(ctx, due) {
+		if !ok || !r.sleepUntil(ctx, due) {
 			break
 		}
 		j := job{due, source.Next()}
 		if r.inFlight.Load() >= int64(r.o.InFlight) {
-			r.tally.drop(due, j.iteration.Count)
+			r.collector.recordDrop(due, j.iteration.Count)
 			continue
 		}
-		if r.inFlight.Add(1) > int64(workers) { // no worker is free
+		if r.inFlight.Add(1) > int64(workers) { // all workers are busy
 			workers++
-			r.working.Go(r.newWorker(workers).serve(ctx, jobs))
+			r.workers.Go(r.newWorker(workers).loop(ctx, jobs))
 		}
 		jobs <- j
 	}
 	close(jobs)
-	r.working.Wait()
+	r.workers.Wait()
 }
 
-// await waits until an iteration is due; false when the context has ended.
-func (r *runner) await(ctx context.Context, due time.Duration) bool {
+// sleepUntil waits until the given time since the start. It returns false if ctx is done.
+func (r *runner) sleepUntil(ctx context.Context, due time.Duration) bool {
 	for r.o.Nap != nil {
 		left := due - r.now()
 		if left <= 0 {
@@ -72,21 +73,21 @@ func (r *runner) await(ctx context.Context, due time.Duration) bool {
 	return wait.For(ctx, due-r.now())
 }
 
-// closed has each worker begin when it is free.
-func (r *runner) closed(ctx context.Context) {
+// runClosedModel has each worker start an iteration as soon as its previous one has completed.
+func (r *runner) runClosedModel(ctx context.Context) {
 	end := r.o.Length()
 	for i := range r.o.Workers {
 		source, w := r.o.Workload.Source(r.o.Seed, i), r.newWorker(i+1)
-		r.working.Go(func() {
+		r.workers.Go(func() {
 			for now := r.now(); now < end && ctx.Err() == nil; now = r.now() {
-				w.do(ctx, now, source.Next())
+				w.runIteration(ctx, now, source.Next())
 			}
 		})
 	}
-	r.working.Wait()
+	r.workers.Wait()
 }
 
-// worker does one operation at a time.
+// worker executes one operation at a time.
 type worker struct {
 	runner *runner
 	client Client
@@ -95,22 +96,23 @@ type worker struct {
 }
 
 func (r *runner) newWorker(number int) *worker {
-	return &worker{runner: r, client: r.o.Clients[number%len(r.o.Clients)], writer: r.o.Workload.Writer(int32(number)), shard: r.tally.shard(number)}
+	return &worker{runner: r, client: r.o.Clients[number%len(r.o.Clients)], writer: r.o.Workload.Writer(int32(number)), shard: r.collector.shard(number)}
 }
 
-func (w *worker) serve(ctx context.Context, jobs <-chan job) func() {
+func (w *worker) loop(ctx context.Context, jobs <-chan job) func() {
 	return func() {
 		for j := range jobs {
-			w.do(ctx, j.due, j.iteration)
+			w.runIteration(ctx, j.due, j.iteration)
 			w.runner.inFlight.Add(-1)
 		}
 	}
 }
 
-// do carries out an iteration. A step after the first is due when the one before has ended.
-func (w *worker) do(ctx context.Context, due time.Duration, i workload.Iteration) {
+// runIteration executes the steps of an iteration in order. Each step after the first is due when
+// the previous one has completed.
+func (w *worker) runIteration(ctx context.Context, due time.Duration, i workload.Iteration) {
 	measured, asked := due >= w.runner.o.Warmup, w.runner.o.Workload
-	revision := uint64(0) // of the last step
+	revision := uint64(0) // returned by the previous step
 	for n, step := range i.Steps[:i.Count] {
 		step = asked.Begin(step)
 		o := w.writer.Write(step)
@@ -123,16 +125,16 @@ func (w *worker) do(ctx context.Context, due time.Duration, i workload.Iteration
 		asked.End(step, a.Outcome == history.Done)
 		revision = a.Revision
 		s.absent = workload.Reads(step.Kind) && a.Outcome == history.Done && !a.Found
-		w.runner.tally.add(w.shard, &s)
+		w.runner.collector.record(w.shard, &s)
 		due = s.ended
 	}
 }
 
-// tell tells how it goes.
-func (r *runner) tell(ctx context.Context) {
-	for r.o.Progress != nil && wait.For(ctx, progressEvery) {
+// reportProgress calls Options.Progress periodically until ctx is done.
+func (r *runner) reportProgress(ctx context.Context) {
+	for r.o.Progress != nil && wait.For(ctx, progressInterval) {
 		now := r.now()
-		p := r.tally.progress(now)
+		p := r.collector.progress(now)
 		p.After, p.Of = now, r.o.Length()
 		r.o.Progress(p)
 	}

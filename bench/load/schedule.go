@@ -10,38 +10,42 @@ import (
 	"time"
 )
 
-// RateMax is the highest rate, in operations a second.
+// RateMax is the highest allowed rate, in operations per second.
 const RateMax = 10_000_000
 
-// Stage is a part of an open run, in which the rate goes evenly from one value to another. Rates are operations a second.
+// Stage is a part of an open-model run during which the rate changes linearly from From to To, in
+// operations per second.
 type Stage struct {
 	From, To float64
 	For      time.Duration
 }
 
-// Arrivals is how operations are spread over a stage.
+// Arrivals is the arrival process: how the start times of iterations are distributed.
 type Arrivals string
 
 const (
-	// Even: at equal distances.
+	// Even spaces arrivals at equal intervals, as wrk2 does.
 	Even Arrivals = "even"
-	// Poisson: independently of each other, as requests of many people come. They gather now and then.
+	// Poisson makes arrivals independent of each other, like those of many users. They occasionally
+	// come in bursts.
 	Poisson Arrivals = "poisson"
 )
 
-// Schedule says when each iteration is due. It follows from its stages and seed alone, and not from what a store does.
+// Schedule yields the intended start time of each iteration. The times depend only on the stages
+// and the seed, never on the store.
 type Schedule struct {
-	stages   []Stage
-	arrivals Arrivals
-	steps    float64
-	random   *rand.Rand
+	stages            []Stage
+	arrivals          Arrivals
+	stepsPerIteration float64
+	random            *rand.Rand
 
-	stage  int
-	begins time.Duration // of the stage
-	next   float64       // iterations from the stage's start to the next one
+	stage      int
+	stageStart time.Duration // since the start of the run
+	next       float64       // position of the next arrival in the stage, in iterations
 }
 
-// NewSchedule makes the schedule of a seed. An iteration has so many operations on average as steps says.
+// NewSchedule returns the schedule for a seed. steps is the average number of operations per
+// iteration.
 func NewSchedule(stages []Stage, arrivals Arrivals, steps float64, seed uint64) (*Schedule, error) {
 	if len(stages) == 0 {
 		return nil, errors.New("a schedule needs a stage")
@@ -57,17 +61,17 @@ func NewSchedule(stages []Stage, arrivals Arrivals, steps float64, seed uint64) 
 	if steps < 1 {
 		return nil, fmt.Errorf("an iteration of %v operations", steps)
 	}
-	s := &Schedule{stages: stages, arrivals: arrivals, steps: steps, random: rand.New(rand.NewPCG(seed, 0x5ced))}
+	s := &Schedule{stages: stages, arrivals: arrivals, stepsPerIteration: steps, random: rand.New(rand.NewPCG(seed, 0x5ced))}
 	if arrivals == Poisson {
 		s.next = s.random.ExpFloat64()
 	}
 	return s, nil
 }
 
-// Length of all stages.
+// Length returns the total duration of the schedule.
 func (s *Schedule) Length() time.Duration { return LengthOf(s.stages) }
 
-// LengthOf is how long stages are together.
+// LengthOf returns the total duration of the stages.
 func LengthOf(stages []Stage) time.Duration {
 	sum := time.Duration(0)
 	for _, one := range stages {
@@ -76,37 +80,40 @@ func LengthOf(stages []Stage) time.Duration {
 	return sum
 }
 
-// Next returns when the next iteration is due, since the start; false at the end.
+// Next returns when the next iteration is due, as the time since the start. It returns false at the
+// end of the schedule.
 //
-// The stage's rate is summed up over time, and an iteration is due whenever the sum has grown by one, or for Poisson arrivals by an
-// exponentially distributed amount. So one rule covers constant and changing rates.
+// The rate is integrated over time, and an iteration is due whenever the integral has grown by one
+// iteration, or for Poisson arrivals by an exponentially distributed amount. This one rule covers
+// both constant and changing rates.
 func (s *Schedule) Next() (time.Duration, bool) {
 	for ; s.stage < len(s.stages); s.stage++ {
 		now := s.stages[s.stage]
-		if total := now.sum() / s.steps; s.next >= total {
+		if total := now.operationCount() / s.stepsPerIteration; s.next >= total {
 			s.next -= total
-			s.begins += now.For
+			s.stageStart += now.For
 			continue
 		}
-		due := s.begins + now.at(s.next*s.steps)
-		s.next += s.gap()
+		due := s.stageStart + now.timeOfOperation(s.next*s.stepsPerIteration)
+		s.next += s.nextGap()
 		return due, true
 	}
 	return 0, false
 }
 
-func (s *Schedule) gap() float64 {
+func (s *Schedule) nextGap() float64 {
 	if s.arrivals == Poisson {
 		return s.random.ExpFloat64()
 	}
 	return 1
 }
 
-// sum is how many operations the stage has.
-func (s Stage) sum() float64 { return (s.From + s.To) / 2 * s.For.Seconds() }
+// operationCount returns the expected number of operations in the stage.
+func (s Stage) operationCount() float64 { return (s.From + s.To) / 2 * s.For.Seconds() }
 
-// at is when so many operations were due. It solves From*t + slope*t*t/2 = n, in the form that stays exact for small slopes.
-func (s Stage) at(n float64) time.Duration {
+// timeOfOperation returns the time in the stage at which n operations have been due. It solves
+// From*t + slope*t*t/2 = n, in the form that is numerically stable for small slopes.
+func (s Stage) timeOfOperation(n float64) time.Duration {
 	if n == 0 {
 		return 0
 	}
@@ -115,7 +122,7 @@ func (s Stage) at(n float64) time.Duration {
 	return min(s.For, time.Duration(math.Round(2*n/(s.From+root)*1e9)))
 }
 
-// String writes a stage as ParseStages reads it.
+// String formats a stage in the syntax of ParseStages.
 func (s Stage) String() string {
 	if s.From == s.To {
 		return fmt.Sprintf("%g:%v", s.To, s.For)
@@ -123,7 +130,8 @@ func (s Stage) String() string {
 	return fmt.Sprintf("%g-%g:%v", s.From, s.To, s.For)
 }
 
-// ParseStages reads stages with commas between them: RATE:TIME, or FROM-TO:TIME for a rate that changes.
+// ParseStages parses a comma-separated list of stages. Each is RATE:TIME, or FROM-TO:TIME for a
+// ramp.
 func ParseStages(text string) ([]Stage, error) {
 	var stages []Stage
 	for _, word := range strings.Split(text, ",") {

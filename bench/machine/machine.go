@@ -1,5 +1,6 @@
-// Package machine describes where a benchmark ran. Figures of two machines, or of one that was busy and one that was not, can't be
-// compared: so each report says which one it was.
+// Package machine describes the machine on which a benchmark ran. Every report includes the
+// description, because results from different machines, or from a busy and an idle one, are not
+// comparable.
 package machine
 
 import (
@@ -16,12 +17,13 @@ import (
 )
 
 const (
-	// probes is how many writes are synced to find out what a sync costs, each of probeBytes.
-	probes     = 40
+	// The fsync latency is measured with syncProbes writes of probeBytes each.
+	syncProbes = 40
 	probeBytes = 4096
 )
 
-// Machine is what is known. What the system does not tell is empty or 0.
+// Machine describes hardware, operating system and load. A field that the system does not report is
+// zero.
 type Machine struct {
 	System     string  `json:"system"` // operating system and architecture
 	Kernel     string  `json:"kernel"`
@@ -29,35 +31,36 @@ type Machine struct {
 	Processors int     `json:"processors"`
 	Memory     int64   `json:"memory_bytes"`
 	Go         string  `json:"go"`
-	Load       float64 `json:"load_before"` // how many processes wanted to run in the minute before
-	// Sync is the median time to append 4 KiB to a file and sync it, in the folder that the stores use.
+	Load       float64 `json:"load_before"` // the one-minute load average before the run
+	// Sync is the median time to append 4 KiB to a file and fsync it, in the directory that the
+	// stores use.
 	Sync time.Duration `json:"sync_ns"`
 }
 
-// Describe looks at this machine, and at the disk below a folder that exists.
+// Describe describes this machine. It measures the fsync latency in dir, which must exist.
 func Describe(dir string) (Machine, error) {
 	m := Machine{System: runtime.GOOS + "/" + runtime.GOARCH, Processors: runtime.NumCPU(), Go: runtime.Version(),
-		Kernel: firstLine("/proc/sys/kernel/osrelease"), CPU: field("/proc/cpuinfo", "model name")}
-	kilobytes, _, _ := strings.Cut(field("/proc/meminfo", "MemTotal"), " ")
+		Kernel: firstLine("/proc/sys/kernel/osrelease"), CPU: readField("/proc/cpuinfo", "model name")}
+	kilobytes, _, _ := strings.Cut(readField("/proc/meminfo", "MemTotal"), " ")
 	if n, err := strconv.ParseInt(kilobytes, 10, 64); err == nil {
 		m.Memory = n << 10
 	}
 	minute, _, _ := strings.Cut(firstLine("/proc/loadavg"), " ")
-	m.Load, _ = strconv.ParseFloat(minute, 64) // 0: not told
+	m.Load, _ = strconv.ParseFloat(minute, 64) // 0 if unknown
 	var err error
-	m.Sync, err = syncTime(dir)
+	m.Sync, err = measureFsync(dir)
 	return m, err
 }
 
-// firstLine of a file; empty if it can't be read.
+// firstLine returns the first line of a file, or "" if the file cannot be read.
 func firstLine(name string) string {
 	text, _ := os.ReadFile(name)
 	line, _, _ := strings.Cut(string(text), "\n")
 	return line
 }
 
-// field finds the first line "name: value" of a file.
-func field(file, name string) string {
+// readField returns the value of the first line of the form "name: value" in a file.
+func readField(file, name string) string {
 	text, _ := os.ReadFile(file)
 	for line := range strings.Lines(string(text)) {
 		key, value, ok := strings.Cut(line, ":")
@@ -68,8 +71,9 @@ func field(file, name string) string {
 	return ""
 }
 
-// syncTime writes as a log does.
-func syncTime(dir string) (median time.Duration, err error) {
+// measureFsync returns the median latency of appending and syncing a block, as a write-ahead log
+// does.
+func measureFsync(dir string) (median time.Duration, err error) {
 	f, err := os.Create(filepath.Join(dir, "sync-probe"))
 	if err != nil {
 		return 0, err
@@ -77,7 +81,7 @@ func syncTime(dir string) (median time.Duration, err error) {
 	defer func() { err = errors.Join(err, f.Close(), os.Remove(f.Name())) }()
 	var times []float64
 	block := slices.Repeat([]byte("lockstep"), probeBytes/8)
-	for range probes {
+	for range syncProbes {
 		began := time.Now()
 		if _, err := f.Write(block); err != nil {
 			return 0, err

@@ -12,7 +12,8 @@ import (
 func TestPageInABrowser(t *testing.T) {
 	b := pagetest.Start(t)
 	r := example(t)
-	for i, name := range []string{"lockstep-stream", "lockstep-http", "etcd", "noop-grpc", "tcp-echo"} { // as many as `make bench` has
+	// as many as `make bench` has
+	for i, name := range []string{"lockstep-stream", "lockstep-http", "etcd", "noop-grpc", "tcp-echo"} {
 		r.Standings = append(r.Standings, bench.Summary{Name: name, Runs: r.Standings[i%2].Runs})
 	}
 	shows(t, b, r)

@@ -12,12 +12,13 @@ import (
 	"github.com/lockstepdb/lockstep/linearizability/history"
 )
 
-// GoBench writes a line for each run in the format of Go's benchmarks, for benchstat: `benchstat -col /store FILE` compares the
-// subjects, and `benchstat OLD NEW` two files. Runs that were asked for something else are not compared: the lines before the figures say what that was.
+// GoBench writes one line per run in Go's benchmark format, for benchstat. `benchstat -col /store
+// FILE` compares the subjects, and `benchstat OLD NEW` two files. The configuration lines at the
+// top keep benchstat from comparing runs with different parameters.
 func (r *Report) GoBench(w io.Writer) error {
 	var b bytes.Buffer
 	fmt.Fprintf(&b, "goos: %s\ngoarch: %s\ncpu: %s\npkg: github.com/lockstepdb/lockstep/bench\n", runtime.GOOS, runtime.GOARCH, r.Machine.CPU)
-	shape := r.shape()
+	shape := r.parameters()
 	fmt.Fprintf(&b, "keys: %d\ndistribution: %s\nkey-bytes: %d\nvalue-bytes: %d\nconnections: %d\nnodes: %d\n", shape.Keys, shape.Distribution, shape.KeyBytes, shape.ValueBytes,
 		shape.Connections, shape.Nodes)
 	for _, f := range bench.Figures {
@@ -32,7 +33,7 @@ func (r *Report) GoBench(w io.Writer) error {
 	for _, s := range r.Standings {
 		for _, one := range s.Runs {
 			all, _ := one.Of(0)
-			fmt.Fprintf(&b, "BenchmarkStore/workload=%s/model=%s/store=%s %d %d ns/op", r.Workload.Options().Mix, word(r.Model), word(s.Name), max(1, one.Count(history.Done)), all.Mean())
+			fmt.Fprintf(&b, "BenchmarkStore/workload=%s/model=%s/store=%s %d %d ns/op", r.Workload.Options().Mix, benchmarkNamePart(r.Model), benchmarkNamePart(s.Name), max(1, one.Count(history.Done)), all.Mean())
 			for _, f := range figures {
 				if v, ok := f.Of(one); ok {
 					fmt.Fprintf(&b, " %s %s", strconv.FormatFloat(v, 'f', -1, 64), f.Unit)
@@ -45,8 +46,9 @@ func (r *Report) GoBench(w io.Writer) error {
 	return err
 }
 
-// word writes a model or a name without what would end it in a benchmark's name.
-func word(v any) string {
+// benchmarkNamePart formats a model or a subject's name for use in a benchmark's name. It replaces
+// the characters that are separators there.
+func benchmarkNamePart(v any) string {
 	text := fmt.Sprint(v)
 	if m, ok := v.(bench.Model); ok {
 		text = fmt.Sprintf("workers:%d", m.Workers)

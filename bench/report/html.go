@@ -23,7 +23,7 @@ var (
 	pages = page.New(page.Source{HTML: pageHTML, Style: page.Document + pageCSS})
 )
 
-// view is what the template shows.
+// view is the data of the HTML template.
 type view struct {
 	Title, Lead, Began, Command string
 	Standing                    page.Standing
@@ -33,13 +33,13 @@ type view struct {
 	Subjects                    []legend
 	Rows                        []row
 	Rounds                      int
-	Lines                       []line // of a single run
-	Primary                     string // the figure that counts
+	Lines                       []line // only for a report of a single run
+	Primary                     string // name of the figure that decides a comparison
 }
 
 type fact struct{ Name, Value string }
 
-// line is a Line for people.
+// line is a Line formatted for display.
 type line struct{ Name, Outcome, Count, Rate, P50, P90, P99, P999, Max string }
 
 type legend struct {
@@ -49,17 +49,17 @@ type legend struct {
 
 type row struct {
 	Name  string
-	Cells []shown
+	Cells []displayCell
 }
 
-// shown is a cell for people.
-type shown struct {
+// displayCell is a bench.Cell formatted for display.
+type displayCell struct {
 	Median, Spread, Ratio string
-	// Better and Worse mark what differs from the first subject by more than chance.
+	// Better and Worse mark a statistically significant difference from the first subject.
 	Better, Worse bool
 }
 
-// HTML writes the page. It is one file that loads nothing and runs no script.
+// HTML writes the report as a self-contained page without scripts.
 func (r *Report) HTML(w io.Writer) error {
 	v := view{Title: r.title(), Lead: r.Load() + "; " + Arrival(r.Model) + ".", Standing: page.Nothing, Began: r.Began.Format("2006-01-02 15:04:05"), Command: r.Command,
 		Facts: r.facts(), Warnings: r.Warnings(), Latency: latencyChart(r.Standings), Rate: rateChart(r.Standings), Tail: tailChart(r.Standings), Rounds: len(r.Standings[0].Runs),
@@ -73,10 +73,11 @@ func (r *Report) HTML(w io.Writer) error {
 	return pages.Write(w, v)
 }
 
-// isSingle says that there is but one run.
+// isSingle reports whether the report has only one run of one subject.
 func (r *Report) isSingle() bool { return len(r.Standings) == 1 && len(r.Standings[0].Runs) == 1 }
 
-// rows are how fast the subjects were, with each kind of operation, and then the costs; a single run's lines tell the speed.
+// rows returns the rows of the page's table: throughput and latency, latency by kind of operation,
+// and resource usage. A single run gets only the resource usage, because its Lines show the rest.
 func (r *Report) rows() []bench.Row {
 	costs := Costs(r.Standings)
 	if r.isSingle() {
@@ -98,7 +99,8 @@ func (r *Report) lines() (all []line) {
 	return all
 }
 
-// title is about the first subject: the others are there to be held against it, and some of them store nothing.
+// title returns the page's title, which is about the first subject. The others serve as
+// comparisons, and may be no-op servers.
 func (r *Report) title() string {
 	throughput := bench.Table(r.Standings)[0].Cells[0].Median
 	return fmt.Sprintf("%s: %s operations/s", r.Standings[0].Name, human.Thousands(int(math.Round(throughput))))
@@ -124,10 +126,10 @@ func rowOf(r bench.Row) row {
 	out := row{Name: r.Figure.Name}
 	for i, c := range r.Cells {
 		if len(c.Values) == 0 {
-			out.Cells = append(out.Cells, shown{Median: "unknown"})
+			out.Cells = append(out.Cells, displayCell{Median: "unknown"})
 			continue
 		}
-		s := shown{Median: Amount(r.Figure, c.Median), Spread: Spread(c)}
+		s := displayCell{Median: Amount(r.Figure, c.Median), Spread: Spread(c)}
 		if i > 0 && c.Ratio > 0 {
 			s.Ratio = Ratio(c)
 			s.Better = c.Differs() && c.Ratio > 1 == r.Figure.Higher
@@ -138,7 +140,7 @@ func rowOf(r bench.Row) row {
 	return out
 }
 
-// Spread writes how far the runs of a cell lie apart; empty: there was but one.
+// Spread formats a cell's spread as a percentage, or returns "" if it has fewer than two runs.
 func Spread(c bench.Cell) string {
 	if len(c.Values) < 2 {
 		return ""
@@ -146,7 +148,8 @@ func Spread(c bench.Cell) string {
 	return fmt.Sprintf("±%.0f%%", 100*c.Spread)
 }
 
-// Ratio writes how a cell stands to the first subject: with a ~ where the difference may be chance.
+// Ratio formats a cell's ratio to the first subject. A leading ~ marks a difference that is not
+// statistically significant.
 func Ratio(c bench.Cell) string {
 	text := fmt.Sprintf("%.2f×", c.Ratio)
 	if !c.Differs() {
@@ -155,7 +158,8 @@ func Ratio(c bench.Cell) string {
 	return text
 }
 
-// Warnings say what makes figures less worth than they look.
+// Warnings returns the reasons to distrust the results, such as a busy machine or an overloaded
+// load generator.
 func (r *Report) Warnings() []string {
 	var list []string
 	if r.Cut != "" {

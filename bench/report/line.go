@@ -7,14 +7,16 @@ import (
 	"github.com/lockstepdb/lockstep/bench/load"
 )
 
-// Line is a part of what a run measured.
+// Line is one row of the latency table of a single run.
 type Line struct {
 	Name, Outcome string
 	Latencies     load.Latencies
-	Rate          float64 // a second
+	Rate          float64 // operations per second
 }
 
-// Lines are a run's operations by kind and outcome, then all that were done, and in the open model which part of their latency is the generator's.
+// Lines returns a line for each kind and outcome of operation, and then one for all successful
+// operations. In the open model two more lines split the latency into the time from the actual send
+// and the load generator's lag.
 func Lines(r *bench.Result, m *bench.Model) (lines []Line) {
 	each := func(l load.Latencies) float64 { return float64(l.Count()) / r.Length.Seconds() }
 	for _, o := range r.Operations {
@@ -28,10 +30,10 @@ func Lines(r *bench.Result, m *bench.Model) (lines []Line) {
 	return lines
 }
 
-// speeds are the figures that Lines tell as well.
-var speeds = []string{"throughput", "p50", "p90", "p99", "p99.9", "max"}
+// speedFigures names the figures that Lines also shows.
+var speedFigures = []string{"throughput", "p50", "p90", "p99", "p99.9", "max"}
 
-// Costs are the other figures: what the operations took from the machine.
+// Costs returns the rows of resource usage: CPU, memory, disk writes and fsyncs.
 func Costs(all []bench.Summary) []bench.Row {
-	return slices.DeleteFunc(bench.Table(all), func(r bench.Row) bool { return slices.Contains(speeds, r.Figure.Name) })
+	return slices.DeleteFunc(bench.Table(all), func(r bench.Row) bool { return slices.Contains(speedFigures, r.Figure.Name) })
 }

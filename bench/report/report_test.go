@@ -82,8 +82,8 @@ func TestAChartOfNothingSaysWhy(t *testing.T) {
 }
 
 func TestAPointThatStandsAlone(t *testing.T) {
-	var p plane
-	p.curve(0, "a", []chart.Point{{X: 0, Y: 0}, {X: .5, Y: .5}, {Y: math.NaN()}, {X: 1, Y: 1}})
+	var p plot
+	p.drawCurve(0, "a", []chart.Point{{X: 0, Y: 0}, {X: .5, Y: .5}, {Y: math.NaN()}, {X: 1, Y: 1}})
 	require.Equal(t, 1, strings.Count(p.String(), "m-5 0h10"))
 }
 
@@ -101,7 +101,7 @@ func TestReports(t *testing.T) {
 
 	b.Reset()
 	require.NoError(t, r.JSON(&b))
-	var s summary
+	var s jsonReport
 	require.NoError(t, json.Unmarshal(b.Bytes(), &s))
 	require.Len(t, s.Subjects, 2)
 	require.InEpsilon(t, 4, s.Table["ops/s"][1].Ratio, .01)
@@ -121,7 +121,7 @@ func TestReports(t *testing.T) {
 		require.Contains(t, l, " ops/s")
 	}
 	require.Contains(t, b.String(), "\nkeys: 1000\ndistribution: zipfian\nkey-bytes: 32\nvalue-bytes: 256\nconnections: 2\nnodes: 3\n")
-	require.Equal(t, shape{1000, "zipfian", 32, 256, 2, 3}, s.shape)
+	require.Equal(t, parameters{1000, "zipfian", 32, 256, 2, 3}, s.parameters)
 	require.True(t, strings.HasPrefix(lines[0], "BenchmarkStore/workload=a/model=workers:4/store=slow 15"), lines[0])
 }
 

@@ -6,26 +6,29 @@ import (
 	"slices"
 )
 
-// exactMax is up to how many values, of both sets, the distribution of U is counted out. It takes them 15 MB at most.
+// exactMax is the largest total number of values for which the exact distribution of U is computed.
+// That takes at most 15 MB.
 const exactMax = 100
 
-// MannWhitney returns the probability that two sets of figures differ as much as these or more if both came from one source: the
-// two-sided p-value of the U test (Mann and Whitney 1947). Below 0.05 a difference is commonly called significant. It is exact,
-// also with ties, for up to 100 values, since a handful of runs is far from the normal distribution that larger tests
-// lean on. Without values on both sides it is 1.
+// MannWhitney returns the two-sided p-value of the U test (Mann and Whitney 1947): the probability
+// that two samples from the same distribution differ at least as much as a and b. A value below
+// 0.05 is commonly called significant. For up to 100 values the result is exact, even with ties,
+// because the normal approximation is poor for a handful of runs. If a or b is empty, the result
+// is 1.
 func MannWhitney(a, b []float64) float64 {
 	if len(a) == 0 || len(b) == 0 {
 		return 1
 	}
-	ranks, sum := rank(a, b)
+	ranks, sum := rankValues(a, b)
 	if len(ranks) > exactMax {
-		return approximate(ranks, sum, len(a))
+		return approximatePValue(ranks, sum, len(a))
 	}
-	return exact(ranks, sum, len(a))
+	return exactPValue(ranks, sum, len(a))
 }
 
-// rank returns the rank of every value of both sets, doubled so that the middle ranks of ties are whole, and the sum of those of a.
-func rank(a, b []float64) (ranks []int, sumOfA int) {
+// rankValues returns the ranks of all values of both samples, and the sum of a's ranks. Ranks are
+// doubled, so that the mid-ranks of ties are integers.
+func rankValues(a, b []float64) (ranks []int, sumOfA int) {
 	type value struct {
 		v   float64
 		ofA bool
@@ -54,14 +57,15 @@ func rank(a, b []float64) (ranks []int, sumOfA int) {
 	return ranks, sumOfA
 }
 
-// exact counts the ways to choose the ranks of a set of n, by their sum. Under chance all choices are alike, and the answer is the share of
-// those whose sum is at least as far from the middle.
-func exact(ranks []int, sum, n int) float64 {
+// exactPValue counts the subsets of n ranks by their rank sum. Under the null hypothesis all
+// subsets are equally likely, so the p-value is the fraction whose sum is at least as far from the
+// mean as the observed sum.
+func exactPValue(ranks []int, sum, n int) float64 {
 	total := 0
 	for _, r := range ranks {
 		total += r
 	}
-	ways := make([][]float64, n+1) // by how many were chosen, then by their sum
+	ways := make([][]float64, n+1) // indexed by subset size, then by rank sum
 	for i := range ways {
 		ways[i] = make([]float64, total+1)
 	}
@@ -73,7 +77,7 @@ func exact(ranks []int, sum, n int) float64 {
 			}
 		}
 	}
-	// The middle is n/len(ranks) of the total; both sides are multiplied so that all stays whole.
+	// The mean is total*n/len(ranks). Distances are multiplied by len(ranks) to stay integers.
 	off := func(s int) int { return max(s*len(ranks)-total*n, total*n-s*len(ranks)) }
 	all, far := 0., 0.
 	for s, w := range ways[n] {
@@ -85,11 +89,11 @@ func exact(ranks []int, sum, n int) float64 {
 	return far / all
 }
 
-// approximate uses the normal distribution, corrected for ties and continuity.
-func approximate(ranks []int, sum, n int) float64 {
+// approximatePValue uses the normal approximation, corrected for ties and continuity.
+func approximatePValue(ranks []int, sum, n int) float64 {
 	total := float64(len(ranks))
 	mean := float64(n) * (total + 1) / 2
-	squares := 0. // of the ranks' distances from their mean: ties make it smaller
+	squares := 0. // sum of the ranks' squared deviations, which ties reduce
 	for _, r := range ranks {
 		d := float64(r)/2 - (total+1)/2
 		squares += d * d

@@ -1,8 +1,8 @@
-// Package statistics compares figures of repeated runs.
+// Package statistics summarizes and compares the results of repeated benchmark runs.
 //
-// A benchmark is run several times for each contestant, and each run gives one figure. Median and Spread sum them up; MannWhitney says
-// whether two sets of figures differ by more than chance. Nothing here assumes that figures are normally distributed: those of
-// benchmarks are not.
+// Each run of a subject yields one value. Median and Spread summarize those values, and MannWhitney
+// tests whether two subjects differ significantly. All three are non-parametric, because benchmark
+// results are not normally distributed.
 package statistics
 
 import (
@@ -10,10 +10,12 @@ import (
 	"slices"
 )
 
-// Median is the middle value, or the mean of the two in the middle; 0 for none.
+// Median returns the middle value, or the mean of the two middle values. It returns 0 for no
+// values.
 func Median(values []float64) float64 { return quantile(values, .5) }
 
-// Spread is half the distance between the quartiles as a share of the median: how far a typical run is off.
+// Spread returns half the interquartile range, relative to the median. That is how far a typical
+// run deviates.
 func Spread(values []float64) float64 {
 	median := Median(values)
 	if median == 0 {
@@ -22,7 +24,7 @@ func Spread(values []float64) float64 {
 	return (quantile(values, .75) - quantile(values, .25)) / 2 / math.Abs(median)
 }
 
-// quantile interpolates between the two nearest values.
+// quantile returns a quantile from 0 to 1, interpolating linearly between the two nearest values.
 func quantile(values []float64, share float64) float64 {
 	if len(values) == 0 {
 		return 0

@@ -26,10 +26,12 @@ func TestMannWhitney(t *testing.T) {
 		{[]float64{1, 2, 3, 4}, []float64{5, 6, 7, 8}, 2. / 70},
 		{[]float64{10, 9, 8, 7, 6}, []float64{1, 2, 3, 4, 5}, 2. / 252},
 		{[]float64{1, 2, 3, 4, 6}, []float64{5, 7, 8, 9, 10}, 4. / 252}, // U = 1
-		{[]float64{1, 2, 3, 5, 6}, []float64{4, 7, 8, 9, 10}, 8. / 252}, // U = 2: 1+1+2 ways on each side
+		// U = 2: 1+1+2 ways on each side
+		{[]float64{1, 2, 3, 5, 6}, []float64{4, 7, 8, 9, 10}, 8. / 252},
 		{[]float64{1, 4}, []float64{2, 3}, 1},
 		{[]float64{1, 1, 1}, []float64{1, 1, 1}, 1},
-		{[]float64{1, 1, 2}, []float64{2, 3, 3}, 4. / 20}, // ties: the sums 1.5+1.5+3.5, in two ways, and their mirrors
+		// ties: the sums 1.5+1.5+3.5, in two ways, and their mirrors
+		{[]float64{1, 1, 2}, []float64{2, 3, 3}, 4. / 20},
 		{nil, []float64{1}, 1},
 	} {
 		require.InDelta(t, c.want, MannWhitney(c.a, c.b), 1e-12, "%v %v", c.a, c.b)
@@ -44,8 +46,8 @@ func TestTheApproximation(t *testing.T) {
 	for range 45 {
 		a, b = append(a, float64(r.IntN(50))), append(b, float64(r.IntN(50)+8))
 	}
-	ranks, sum := rank(a, b)
-	require.InDelta(t, exact(ranks, sum, len(a)), approximate(ranks, sum, len(a)), .002)
+	ranks, sum := rankValues(a, b)
+	require.InDelta(t, exactPValue(ranks, sum, len(a)), approximatePValue(ranks, sum, len(a)), .002)
 	require.Less(t, MannWhitney(a, b), .05)
-	require.Equal(t, 1., approximate([]int{4, 4, 4}, 4, 1))
+	require.Equal(t, 1., approximatePValue([]int{4, 4, 4}, 4, 1))
 }

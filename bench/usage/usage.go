@@ -1,5 +1,5 @@
-// Package usage measures what processes take from the machine. It reads /proc, and so knows nothing on systems other than Linux: what
-// is not known is said to be so, and not 0.
+// Package usage measures the CPU time, memory and disk writes of processes. It reads /proc, so on
+// systems other than Linux it returns an error instead of a misleading 0.
 package usage
 
 import (
@@ -14,17 +14,18 @@ import (
 	"time"
 )
 
-// tick is the unit of times in /proc: Linux shows them in hundredths of a second on every architecture that Go has.
-const tick = 10 * time.Millisecond
+// clockTick is the unit of times in /proc (USER_HZ). It is 10 ms on every Linux architecture that
+// Go supports.
+const clockTick = 10 * time.Millisecond
 
-// Usage is what processes have taken until a moment.
+// Usage is the resource usage of processes up to one point in time.
 type Usage struct {
 	CPU     time.Duration
-	Memory  int64 // resident bytes at this moment
-	Written int64 // bytes that went to disks, or will; -1: not known
+	Memory  int64 // current resident set size, in bytes
+	Written int64 // bytes written to storage, including pending writeback; -1 if unknown
 }
 
-// Sub is what was taken since an earlier moment. Memory stays what it is.
+// Sub returns the usage since an earlier sample. Memory is not cumulative, and keeps u's value.
 func (u Usage) Sub(before Usage) Usage {
 	u.CPU -= before.CPU
 	if u.Written < 0 || before.Written < 0 {
@@ -35,33 +36,34 @@ func (u Usage) Sub(before Usage) Usage {
 	return u
 }
 
-// Of sums up processes.
-func Of(pids ...int) (Usage, error) { return total(pids, false) }
+// Of returns the total usage of the given processes.
+func Of(pids ...int) (Usage, error) { return sumProcesses(pids, false) }
 
-// OfGroups sums up process groups by their leaders. A store may be started by a script that stays, and do its work in processes of its own;
-// those that have ended count as long as a process of the group waited for them. A leader need not have a group.
+// OfGroups returns the total usage of the given processes and of the process groups that they lead,
+// if any. That covers a store that is started by a script and works in child processes. The CPU
+// time of an exited child is included if a process of the group has waited for it.
 func OfGroups(leaders ...int) (Usage, error) {
-	sum, err := total(leaders, true)
+	sum, err := sumProcesses(leaders, true)
 	if err != nil {
 		return sum, err
 	}
 	names, err := filepath.Glob("/proc/[0-9]*/stat")
 	for _, name := range names {
-		text, _ := os.ReadFile(name) // empty: it has ended meanwhile
+		text, _ := os.ReadFile(name) // empty if the process has just exited
 		s, err := parseStat(string(text))
 		if err != nil || !slices.Contains(leaders, s.group) || slices.Contains(leaders, s.pid) {
 			continue
 		}
-		if one, err := of(s.pid, true); err == nil {
+		if one, err := readProcess(s.pid, true); err == nil {
 			sum = sum.add(one)
 		}
 	}
 	return sum, err
 }
 
-func total(pids []int, waited bool) (sum Usage, err error) {
+func sumProcesses(pids []int, waited bool) (sum Usage, err error) {
 	for _, pid := range pids {
-		one, err := of(pid, waited)
+		one, err := readProcess(pid, waited)
 		if err != nil {
 			return Usage{}, fmt.Errorf("what process %d takes is not known: %w", pid, err)
 		}
@@ -81,7 +83,7 @@ func (u Usage) add(o Usage) Usage {
 	return u
 }
 
-func of(pid int, waited bool) (u Usage, err error) {
+func readProcess(pid int, waited bool) (u Usage, err error) {
 	dir := fmt.Sprintf("/proc/%d/", pid)
 	text, err := os.ReadFile(dir + "stat")
 	if err != nil {
@@ -93,40 +95,41 @@ func of(pid int, waited bool) (u Usage, err error) {
 	}
 	u = Usage{CPU: s.cpu, Memory: s.memory, Written: -1}
 	if waited {
-		u.CPU += s.waited
+		u.CPU += s.childrenCPU
 	}
-	if io, err := os.ReadFile(dir + "io"); err == nil { // only its owner may read it
+	if io, err := os.ReadFile(dir + "io"); err == nil { // readable only by the process's owner
 		u.Written = parseWritten(io)
 	}
 	return u, nil
 }
 
-// stat is what is used of a line of /proc/PID/stat.
-type stat struct {
-	pid, group  int
-	cpu, waited time.Duration // its own, and that of its children that have ended and were waited for
-	memory      int64
+// procStat holds the fields of /proc/PID/stat that this package uses.
+type procStat struct {
+	pid, group       int
+	cpu, childrenCPU time.Duration // childrenCPU covers exited children that were waited for
+	memory           int64
 }
 
-// parseStat reads the line. The name, in parentheses, may hold anything; behind it field 3 comes first.
-func parseStat(line string) (s stat, err error) {
+// parseStat parses /proc/PID/stat. The command name, in parentheses, may contain any character, so
+// fields are counted from the last ")", which is followed by field 3.
+func parseStat(line string) (s procStat, err error) {
 	fields := strings.Fields(line[strings.LastIndexByte(line, ')')+1:])
 	pid, _, _ := strings.Cut(line, " ")
 	if len(fields) < 22 {
 		return s, errors.New("/proc has another format")
 	}
 	var n [6]int64
-	for i, field := range []int{5, 14, 15, 16, 17, 24} { // group, times in user mode and in the kernel, those of children, resident pages
+	for i, field := range []int{5, 14, 15, 16, 17, 24} { // pgrp, utime, stime, cutime, cstime, rss
 		if n[i], err = strconv.ParseInt(fields[field-3], 10, 64); err != nil {
 			return s, err
 		}
 	}
-	s = stat{group: int(n[0]), cpu: time.Duration(n[1]+n[2]) * tick, waited: time.Duration(n[3]+n[4]) * tick, memory: n[5] * int64(os.Getpagesize())}
+	s = procStat{group: int(n[0]), cpu: time.Duration(n[1]+n[2]) * clockTick, childrenCPU: time.Duration(n[3]+n[4]) * clockTick, memory: n[5] * int64(os.Getpagesize())}
 	s.pid, err = strconv.Atoi(pid)
 	return s, err
 }
 
-// parseWritten reads /proc/PID/io.
+// parseWritten returns write_bytes from the content of /proc/PID/io, or -1.
 func parseWritten(text []byte) int64 {
 	for line := range bytes.Lines(text) {
 		if value, ok := bytes.CutPrefix(line, []byte("write_bytes: ")); ok {

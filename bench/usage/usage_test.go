@@ -13,7 +13,7 @@ import (
 func TestReadingProc(t *testing.T) {
 	s, err := parseStat("43 (a) name (x) S 1 42 42 0 -1 4194560 100 0 0 0 150 50 70 30 20 0 8 0 999 1000000 300 18446744073709551615 1 1 0")
 	require.NoError(t, err)
-	require.Equal(t, stat{pid: 43, group: 42, cpu: 2 * time.Second, waited: time.Second, memory: 300 * int64(os.Getpagesize())}, s)
+	require.Equal(t, procStat{pid: 43, group: 42, cpu: 2 * time.Second, childrenCPU: time.Second, memory: 300 * int64(os.Getpagesize())}, s)
 	_, err = parseStat("42 (a) S 1")
 	require.Error(t, err)
 	require.EqualValues(t, 4096, parseWritten([]byte("rchar: 5\nwrite_bytes: 4096\ncancelled_write_bytes: 7\n")))

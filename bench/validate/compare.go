@@ -11,20 +11,21 @@ import (
 )
 
 var (
-	kinds  = []string{"put", "get", "delete"}
-	shares = []string{"p50", "p90", "p99"}
-	// weighed are the shares by which the tools are held against each other, by their index.
-	weighed = []int{0, 2}
+	kinds       = []string{"put", "get", "delete"}
+	percentiles = []string{"p50", "p90", "p99"}
+	// comparedPercentiles are the indexes into percentiles on which the tools must agree.
+	comparedPercentiles = []int{0, 2}
 )
 
-// compare has both tools use a server in turns, prints how they stand to each other, and returns how far apart they are.
+// compare runs `lockstep bench` and k6 alternately against a server, prints their results, and
+// returns their largest relative deviation.
 func (s *settings) compare(ctx context.Context, what, address string) (apart float64, err error) {
 	fmt.Printf("%s: put, get, delete at %d operations/s, %d runs of %v each, medians\n\n", what, s.rate, s.rounds, s.length)
-	var native, k6 []measured
+	var native, k6 []measurement
 	for round := range s.rounds {
 		turns := []func() error{
-			func() error { return collect(&native, func() (measured, error) { return s.mixed(ctx, address) }) },
-			func() error { return collect(&k6, func() (measured, error) { return s.runK6(ctx, address) }) },
+			func() error { return collect(&native, func() (measurement, error) { return s.runMixed(ctx, address) }) },
+			func() error { return collect(&k6, func() (measurement, error) { return s.runK6(ctx, address) }) },
 		}
 		if round%2 == 1 {
 			slices.Reverse(turns)
@@ -35,47 +36,48 @@ func (s *settings) compare(ctx context.Context, what, address string) (apart flo
 			}
 		}
 	}
-	table(native, k6)
-	apart = distance(native, k6)
+	printTable(native, k6)
+	apart = maxDeviation(native, k6)
 	fmt.Printf("medians and p99 are up to %.0f%% apart\n\n", 100*apart)
 	return apart, nil
 }
 
-func collect(all *[]measured, run func() (measured, error)) error {
+func collect(all *[]measurement, run func() (measurement, error)) error {
 	m, err := run()
 	*all = append(*all, m)
 	return err
 }
 
-// table prints the medians of both tools and their ratio.
-func table(native, k6 []measured) {
+// printTable prints the medians of both tools and their ratio.
+func printTable(native, k6 []measurement) {
 	t := tabwriter.NewWriter(os.Stdout, 0, 0, 2, ' ', tabwriter.AlignRight)
 	defer t.Flush()
 	fmt.Fprintln(t, "\tlockstep bench\tk6\tk6 to lockstep\t")
 	for _, kind := range kinds {
-		for i, share := range shares {
+		for i, share := range percentiles {
 			a, b := median(native, latency(kind, i)), median(k6, latency(kind, i))
-			fmt.Fprintf(t, "%s %s\t%v\t%v\t%.2f×\t\n", kind, share, span(a), span(b), b/a)
+			fmt.Fprintf(t, "%s %s\t%v\t%v\t%.2f×\t\n", kind, share, roundDuration(a), roundDuration(b), b/a)
 		}
 	}
-	done := func(m measured) float64 { return m.rate }
+	done := func(m measurement) float64 { return m.rate }
 	fmt.Fprintf(t, "operations/s\t%.0f\t%.0f\t%.2f×\t\n", median(native, done), median(k6, done), median(k6, done)/median(native, done))
-	cpu := func(m measured) float64 { return float64(m.cpu) }
-	fmt.Fprintf(t, "tool's CPU per operation\t%v\t%v\t%.1f×\t\n", span(median(native, cpu)), span(median(k6, cpu)), median(k6, cpu)/median(native, cpu))
+	cpu := func(m measurement) float64 { return float64(m.cpu) }
+	fmt.Fprintf(t, "tool's CPU per operation\t%v\t%v\t%.1f×\t\n", roundDuration(median(native, cpu)), roundDuration(median(k6, cpu)), median(k6, cpu)/median(native, cpu))
 }
 
-// distance is the greatest one between the tools, as a share of what `lockstep bench` measured.
-func distance(native, k6 []measured) (apart float64) {
+// maxDeviation returns the largest difference between the tools' latencies, relative to those of
+// `lockstep bench`.
+func maxDeviation(native, k6 []measurement) (apart float64) {
 	for _, kind := range kinds {
-		for _, i := range weighed {
+		for _, i := range comparedPercentiles {
 			apart = max(apart, math.Abs(median(k6, latency(kind, i))/median(native, latency(kind, i))-1))
 		}
 	}
 	return apart
 }
 
-func latency(kind string, share int) func(measured) float64 {
-	return func(m measured) float64 {
+func latency(kind string, share int) func(measurement) float64 {
+	return func(m measurement) float64 {
 		if all := m.latencies[kind]; share < len(all) {
 			return float64(all[share])
 		}
@@ -83,10 +85,10 @@ func latency(kind string, share int) func(measured) float64 {
 	}
 }
 
-func span(ns float64) time.Duration { return time.Duration(ns).Round(time.Microsecond) }
+func roundDuration(ns float64) time.Duration { return time.Duration(ns).Round(time.Microsecond) }
 
-// median of what the runs of a tool say.
-func median(all []measured, of func(measured) float64) float64 {
+// median returns the median of one value over the runs of a tool.
+func median(all []measurement, of func(measurement) float64) float64 {
 	var values []float64
 	for _, m := range all {
 		values = append(values, of(m))

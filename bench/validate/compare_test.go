@@ -17,13 +17,13 @@ func TestTheDistanceOfTheTools(t *testing.T) {
 	require.NoError(t, err)
 	require.InEpsilon(t, 581.3, k6.rate, .001)
 	require.Equal(t, 12500*time.Microsecond, k6.latencies["put"][0])
-	require.Zero(t, distance([]measured{k6}, []measured{k6}))
+	require.Zero(t, maxDeviation([]measurement{k6}, []measurement{k6}))
 
 	slower, err := parseK6([]byte(summary))
 	require.NoError(t, err)
 	slower.latencies["get"][2] = 201 * time.Millisecond
-	require.InEpsilon(t, .5, distance([]measured{k6}, []measured{slower}), .001)
-	require.InEpsilon(t, .25, distance([]measured{k6}, []measured{k6, slower}), .001, "the median of two runs")
+	require.InEpsilon(t, .5, maxDeviation([]measurement{k6}, []measurement{slower}), .001)
+	require.InEpsilon(t, .25, maxDeviation([]measurement{k6}, []measurement{k6, slower}), .001, "the median of two runs")
 
 	_, err = parseK6([]byte(`{"metrics":{}}`))
 	require.ErrorContains(t, err, "has no rate of http_reqs")

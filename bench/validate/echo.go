@@ -14,23 +14,24 @@ import (
 )
 
 const (
-	// listenTimeout bounds how long the server takes to listen, listenPause lies between two looks.
+	// listenTimeout bounds the wait for the server to listen, and listenPause is the polling
+	// interval.
 	listenTimeout = 10 * time.Second
 	listenPause   = 20 * time.Millisecond
 )
 
-// echo is a server that does nothing, at a pace that is known.
-type echo struct {
+// echoServer is a process of `lockstep bench echo`: a no-op server with a known latency.
+type echoServer struct {
 	address string
 	command *exec.Cmd
 }
 
-func startEcho(ctx context.Context, binary string, pace ...string) (*echo, error) {
+func startEcho(ctx context.Context, binary string, pace ...string) (*echoServer, error) {
 	ports, err := testcluster.FreePorts(1)
 	if err != nil {
 		return nil, err
 	}
-	e := &echo{address: net.JoinHostPort("127.0.0.1", strconv.Itoa(ports.HTTP))}
+	e := &echoServer{address: net.JoinHostPort("127.0.0.1", strconv.Itoa(ports.HTTP))}
 	e.command = exec.CommandContext(ctx, binary, append([]string{"bench", "echo", "http", "--address", e.address}, pace...)...)
 	e.command.Stderr = os.Stderr
 	if err := e.command.Start(); err != nil {
@@ -45,7 +46,7 @@ func startEcho(ctx context.Context, binary string, pace ...string) (*echo, error
 	return nil, fmt.Errorf("the server at %s did not listen in time", e.address)
 }
 
-func (e *echo) stop() {
-	_ = e.command.Process.Signal(syscall.SIGTERM) // it may have ended
+func (e *echoServer) stop() {
+	_ = e.command.Process.Signal(syscall.SIGTERM) // it may have exited already
 	_ = e.command.Wait()
 }

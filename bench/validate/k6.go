@@ -12,20 +12,20 @@ import (
 	"time"
 )
 
-// scenario is the one that asks for the same as mixed.
+// scenario is the k6 script that sends the same requests as runMixed.
 const scenario = "bench/k6/constant.js"
 
-// crossed is k6's exit code for a run that went well but for a threshold.
-const crossed = 99
+// k6ThresholdExitCode is k6's exit code for a run that completed, but crossed a threshold.
+const k6ThresholdExitCode = 99
 
-// runK6 runs k6. It measures a request from its sending until it was answered.
-func (s *settings) runK6(ctx context.Context, address string) (m measured, err error) {
+// runK6 runs k6, which measures latency from the actual send time.
+func (s *settings) runK6(ctx context.Context, address string) (m measurement, err error) {
 	summary := filepath.Join(s.dir, "k6.json")
 	c := exec.CommandContext(ctx, s.k6, "run", "--quiet", "--no-usage-report", "--summary-export", summary,
 		"-e", "ADDRESS="+address, "-e", "RATE="+strconv.Itoa(s.rate), "-e", "FOR="+s.length.String(), scenario)
 	out, err := c.CombinedOutput()
 	var ended *exec.ExitError
-	if errors.As(err, &ended) && ended.ExitCode() == crossed {
+	if errors.As(err, &ended) && ended.ExitCode() == k6ThresholdExitCode {
 		fmt.Println("mind: a threshold of k6 was crossed, as its latency or a dropped iteration; the machine is busy")
 		err = nil
 	}
@@ -43,8 +43,8 @@ func (s *settings) runK6(ctx context.Context, address string) (m measured, err e
 	return m, nil
 }
 
-// parseK6 reads a summary. Its times are in milliseconds.
-func parseK6(text []byte) (m measured, err error) {
+// parseK6 parses k6's summary export, whose times are in milliseconds.
+func parseK6(text []byte) (m measurement, err error) {
 	var summary struct {
 		Metrics map[string]map[string]json.RawMessage
 	}

@@ -1,11 +1,15 @@
-// Command bench-validate holds the load generator of `lockstep bench` against what is known.
+// Command bench-validate validates the load generator of `lockstep bench`, against k6 and against
+// servers with a known latency.
 //
 //	go run ./bench/validate -binary bin/lockstep -k6 bin/k6
 //
-// First k6 and `lockstep bench` use one server in turns, at the same rate with the same requests: a server that takes 5 ms for each
-// answer, and then a cluster of Lockstep. Both should measure the same, and what each takes of the processor is told. Then a server stands still now
-// and then: the open model must show it, and the closed one, as is its nature, does not. It ends with 3 when that is not so, or when the tools are
-// further apart than was asked for.
+// First k6 and `lockstep bench` alternately send the same requests at the same rate: to a server
+// that delays each response by 5 ms, and then to a Lockstep cluster. Both tools should measure the
+// same latencies. Their CPU usage is reported too.
+//
+// Then a server stalls periodically. The open model must show the stalls, which the closed model
+// hides through coordinated omission. The command exits with code 3 if the open model misses them,
+// or if the tools differ by more than -apart-max.
 package main
 
 import (
@@ -22,22 +26,22 @@ import (
 )
 
 const (
-	// delay is how long the known server takes for an answer.
+	// delay is the latency of the no-op server.
 	delay = 5 * time.Millisecond
-	// exitThreshold is the code for a result beyond its bound.
+	// exitThreshold is the exit code for a failed validation.
 	exitThreshold = 3
-	// exitUsage is the code for a wrong command line.
+	// exitUsage is the exit code for an invalid command line.
 	exitUsage = 64
 )
 
-// settings are what the command line says.
+// settings holds the command-line flags.
 type settings struct {
-	binary, k6 string
-	rate       int
-	length     time.Duration
-	rounds     int
-	apartMax   float64
-	dir        string // for what the tools write
+	binary, k6   string
+	rate         int
+	length       time.Duration
+	rounds       int
+	deviationMax float64
+	dir          string // temporary directory for the tools' output
 }
 
 func main() {
@@ -47,10 +51,10 @@ func main() {
 	flag.IntVar(&s.rate, "rate", 900, "operations a second")
 	flag.DurationVar(&s.length, "for", 8*time.Second, "length of each run, 5s or more")
 	flag.IntVar(&s.rounds, "rounds", 4, "runs of each tool against each server")
-	flag.Float64Var(&s.apartMax, "apart-max", 0, "exit with code 3 if medians or p99 of the known server differ by more than this share; 0: no limit")
+	flag.Float64Var(&s.deviationMax, "apart-max", 0, "exit with code 3 if medians or p99 of the known server differ by more than this share; 0: no limit")
 	flag.Parse()
-	if s.length < stallEvery || s.rounds < 1 || s.rate < 1 {
-		fmt.Fprintf(os.Stderr, "bench-validate: -for is %v or more, since a server stalls that often; -rounds and -rate are above 0\n", stallEvery)
+	if s.length < stallInterval || s.rounds < 1 || s.rate < 1 {
+		fmt.Fprintf(os.Stderr, "bench-validate: -for is %v or more, since a server stalls that often; -rounds and -rate are above 0\n", stallInterval)
 		os.Exit(exitUsage)
 	}
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
@@ -76,12 +80,13 @@ func (s *settings) run(ctx context.Context) (held bool, err error) {
 	} else if held, err = s.compareAll(ctx); err != nil {
 		return false, err
 	}
-	seen, err := s.stall(ctx)
+	seen, err := s.checkCoordinatedOmission(ctx)
 	return held && seen, err
 }
 
-// compareAll has both tools use both servers. What must come out is known of the first one only: with the other the tools themselves take
-// processors from the store.
+// compareAll compares the tools on the no-op server and on a Lockstep cluster. Only the first
+// comparison can fail, because in the second each tool takes a different amount of CPU away from
+// the store.
 func (s *settings) compareAll(ctx context.Context) (held bool, err error) {
 	known, err := startEcho(ctx, s.binary, "--delay", delay.String())
 	if err != nil {
@@ -98,5 +103,5 @@ func (s *settings) compareAll(ctx context.Context) (held bool, err error) {
 	}
 	defer c.Close()
 	_, err = s.compare(ctx, "Lockstep, three nodes", c.Nodes()[c.Leader()-1].HTTP)
-	return s.apartMax == 0 || apart <= s.apartMax, err
+	return s.deviationMax == 0 || apart <= s.deviationMax, err
 }

@@ -2,21 +2,22 @@ package workload
 
 import "math/rand/v2"
 
-// Distribution is how often each key is asked for.
+// Distribution is the distribution from which keys are chosen. The names are those of YCSB.
 type Distribution string
 
 const (
-	// Uniform: all alike.
+	// Uniform chooses all keys equally often.
 	Uniform Distribution = "uniform"
-	// Zipfian: few are asked for often, and they lie scattered. The most popular key gets 3.8% of all. New keys are not among them.
+	// Zipfian favours a few keys, which are scattered over the key space. The most popular key gets
+	// 3.8% of the operations. Keys that are inserted during the run are never chosen.
 	Zipfian Distribution = "zipfian"
-	// Latest: the newest are the most popular.
+	// Latest favours the most recently inserted keys.
 	Latest Distribution = "latest"
-	// Hotspot: four of five operations go to a fifth of the keys, as by default in YCSB.
+	// Hotspot sends 80% of the operations to 20% of the keys, as YCSB does by default.
 	Hotspot Distribution = "hotspot"
 )
 
-// Distributions are all of them.
+// Distributions lists all distributions.
 var Distributions = []Distribution{Uniform, Zipfian, Latest, Hotspot}
 
 const (
@@ -24,7 +25,8 @@ const (
 	hotKeys       = .2
 )
 
-// zipfian is what the distribution needs of one, ready made: sources copy it.
+// zipfian returns the precomputed generator that the distribution needs, if any. Each Source gets a
+// copy.
 func (d Distribution) zipfian(keys int) zipfian {
 	switch d {
 	case Zipfian:
@@ -35,9 +37,9 @@ func (d Distribution) zipfian(keys int) zipfian {
 	return zipfian{}
 }
 
-// choose draws one of the keys that are written.
-func (s *Source) choose() uint64 {
-	n := s.workload.inserts.there.Load()
+// chooseKey returns the number of an existing key, according to the distribution.
+func (s *Source) chooseKey() uint64 {
+	n := s.workload.inserts.written.Load()
 	switch s.workload.o.Distribution {
 	case Zipfian:
 		return scramble(s.zipfian.rank(s.random.Float64())) % uint64(s.workload.o.Keys)

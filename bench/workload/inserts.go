@@ -5,28 +5,30 @@ import (
 	"sync/atomic"
 )
 
-// inserts numbers new keys, and knows which are written. YCSB's AcknowledgedCounterGenerator does the same, but counts an insert that has
-// failed as well; here the next one takes its key, so that no client reads what was never written.
+// insertCounter assigns numbers to new keys and tracks which of them have been written. It is like
+// YCSB's AcknowledgedCounterGenerator, which however also counts failed inserts. Here the next
+// insert reuses the key of a failed one, so that no client reads a key that was never written.
 //
-// Both collections hold at most what was inserted while the oldest insert was under way, which its client bounds.
-type inserts struct {
-	// there is how many keys are written without a gap: readers choose among them.
-	there atomic.Uint64
+// failed and outOfOrder hold at most the inserts that ran during the oldest outstanding one, which
+// the client's timeout bounds.
+type insertCounter struct {
+	// written is the number below which all keys exist. Reads choose among those keys.
+	written atomic.Uint64
 
-	mu     sync.Mutex
-	next   uint64              // the first key that was never given out
-	failed []uint64            // keys to give out again
-	ahead  map[uint64]struct{} // keys that are written, above one that is not
+	mu         sync.Mutex
+	next       uint64              // the lowest key that was never assigned
+	failed     []uint64            // keys to assign again
+	outOfOrder map[uint64]struct{} // written keys above a gap
 }
 
-// from says how many keys there are at first.
-func (n *inserts) from(keys int) {
+// init sets the number of preloaded keys.
+func (n *insertCounter) init(keys int) {
 	n.next = uint64(keys)
-	n.there.Store(n.next)
+	n.written.Store(n.next)
 }
 
-// begin returns a new key.
-func (n *inserts) begin() uint64 {
+// begin returns the key for a new insert.
+func (n *insertCounter) begin() uint64 {
 	n.mu.Lock()
 	defer n.mu.Unlock()
 	if last := len(n.failed) - 1; last >= 0 {
@@ -38,23 +40,23 @@ func (n *inserts) begin() uint64 {
 	return n.next - 1
 }
 
-// end reports whether it was written.
-func (n *inserts) end(key uint64, written bool) {
+// end records whether the insert of key succeeded.
+func (n *insertCounter) end(key uint64, written bool) {
 	n.mu.Lock()
 	defer n.mu.Unlock()
 	if !written {
 		n.failed = append(n.failed, key)
 		return
 	}
-	if n.ahead == nil {
-		n.ahead = map[uint64]struct{}{}
+	if n.outOfOrder == nil {
+		n.outOfOrder = map[uint64]struct{}{}
 	}
-	n.ahead[key] = struct{}{}
-	for next := n.there.Load(); ; next++ {
-		if _, written := n.ahead[next]; !written {
+	n.outOfOrder[key] = struct{}{}
+	for next := n.written.Load(); ; next++ {
+		if _, written := n.outOfOrder[next]; !written {
 			return
 		}
-		delete(n.ahead, next)
-		n.there.Store(next + 1)
+		delete(n.outOfOrder, next)
+		n.written.Store(next + 1)
 	}
 }

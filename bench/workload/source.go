@@ -6,28 +6,30 @@ import (
 	"github.com/lockstepdb/lockstep/linearizability/history"
 )
 
-// Source draws the iterations of one goroutine.
+// Source generates random iterations. It is not safe for concurrent use, so each goroutine has its
+// own.
 type Source struct {
 	workload *Workload
 	random   *rand.Rand
 	zipfian  zipfian
-	// serial numbers the values of this source: the source's own number above sourceShift, a count below.
+	// serial makes values unique. Its bits from sourceShift up identify the source, and the lower
+	// bits are a counter.
 	serial uint64
 }
 
-// sourceShift leaves each source 68 billion values, and room for 268 million sources.
+// sourceShift allows 68 billion values per source, and 268 million sources.
 const sourceShift = 36
 
-// cycleKeys is where the numbers of the keys of cycles begin.
-const cycleKeys = 1 << 36
+// cycleKeysBase is the number of the first temporary key, which its own iteration puts and deletes.
+const cycleKeysBase = 1 << 36
 
-// Source makes another source. What it draws follows from the seed and its number among the goroutines of a run, whatever was made before.
-// Only its values are its own.
+// Source returns a new source. Its operations and keys depend only on seed and on number, the index
+// of its goroutine in the run. Its values differ from those of every other source.
 func (w *Workload) Source(seed uint64, number int) *Source {
 	return &Source{workload: w, random: rand.New(rand.NewPCG(seed, uint64(number))), zipfian: w.zipfian, serial: w.sources.Add(1) << sourceShift}
 }
 
-// Next draws an iteration.
+// Next returns a random iteration, according to the shares of the mix.
 func (s *Source) Next() (i Iteration) {
 	m := &s.workload.mix
 	share := s.random.Float64()
@@ -42,7 +44,7 @@ func (s *Source) Next() (i Iteration) {
 		}
 		share -= part.share
 	}
-	switch { // what rounding left of the shares goes to the first of them
+	switch { // the cycle's share, and any remainder from rounding
 	case m.Cycle > 0:
 		s.cycle(&i)
 	case m.Several():
@@ -53,8 +55,8 @@ func (s *Source) Next() (i Iteration) {
 	return i
 }
 
-func (s *Source) read(i *Iteration)   { i.add(Step{Kind: history.Get, Key: s.choose()}) }
-func (s *Source) update(i *Iteration) { i.add(s.Put(s.choose())) }
+func (s *Source) read(i *Iteration)   { i.add(Step{Kind: history.Get, Key: s.chooseKey()}) }
+func (s *Source) update(i *Iteration) { i.add(s.Put(s.chooseKey())) }
 
 func (s *Source) insert(i *Iteration) {
 	step := s.Put(0)
@@ -63,21 +65,21 @@ func (s *Source) insert(i *Iteration) {
 }
 
 func (s *Source) modify(i *Iteration) {
-	key := s.choose()
+	key := s.chooseKey()
 	i.add(Step{Kind: history.Get, Key: key})
 	i.add(s.Put(key))
 }
 
 func (s *Source) cycle(i *Iteration) {
-	key := cycleKeys + s.workload.cycled.Add(1)
+	key := cycleKeysBase + s.workload.cycled.Add(1)
 	i.add(s.Put(key))
 	i.add(Step{Kind: history.Get, Key: key})
 	i.add(Step{Kind: history.Delete, Key: key})
 }
 
-// row chooses the first of so many keys in a row that are written.
-func (s *Source) row(keys int) uint64 {
-	return min(s.choose(), s.workload.inserts.there.Load()-uint64(keys))
+// chooseKeyRange returns the first of the given number of consecutive existing keys.
+func (s *Source) chooseKeyRange(keys int) uint64 {
+	return min(s.chooseKey(), s.workload.inserts.written.Load()-uint64(keys))
 }
 
 func (s *Source) list(i *Iteration) {
@@ -86,12 +88,12 @@ func (s *Source) list(i *Iteration) {
 	if m.Varied {
 		keys = 1 + s.random.IntN(keys)
 	}
-	i.add(Step{Kind: List, Key: s.row(keys), Count: keys})
+	i.add(Step{Kind: List, Key: s.chooseKeyRange(keys), Count: keys})
 }
 
 func (s *Source) pages(i *Iteration) {
 	keys := s.workload.mix.Span
-	first := s.row(StepsMax * keys)
+	first := s.chooseKeyRange(StepsMax * keys)
 	i.add(Step{Kind: List, Key: first, Count: keys})
 	for i.Count < StepsMax {
 		first += uint64(keys)
@@ -101,26 +103,26 @@ func (s *Source) pages(i *Iteration) {
 
 func (s *Source) txn(i *Iteration) {
 	keys := s.workload.mix.Span
-	i.add(s.puts(s.row(keys), keys))
+	i.add(s.txnStep(s.chooseKeyRange(keys), keys))
 }
 
 func (s *Source) clear(i *Iteration) {
 	keys := s.workload.mix.Span
-	first := cycleKeys + s.workload.cycled.Add(uint64(keys)) - uint64(keys)
-	fill := s.puts(first, keys)
+	first := cycleKeysBase + s.workload.cycled.Add(uint64(keys)) - uint64(keys)
+	fill := s.txnStep(first, keys)
 	fill.New = true
 	i.add(fill)
 	i.add(Step{Kind: DeleteRange, Key: first, Count: keys})
 }
 
-// puts returns a transaction that writes keys in a row with values that no other step has.
-func (s *Source) puts(first uint64, keys int) Step {
+// txnStep returns a transaction that puts unique values on consecutive keys.
+func (s *Source) txnStep(first uint64, keys int) Step {
 	step := Step{Kind: Txn, Key: first, Count: keys, Serial: s.serial + 1}
 	s.serial += uint64(keys)
 	return step
 }
 
-// Put returns a step that writes a key with a value that no other step has.
+// Put returns a step that puts a unique value on a key.
 func (s *Source) Put(key uint64) Step {
 	s.serial++
 	return Step{Kind: history.Put, Key: key, Serial: s.serial}

@@ -1,8 +1,9 @@
-// Package workload says what the clients of a benchmark ask for.
+// Package workload generates the operations of a benchmark, including YCSB's core workloads.
 //
-// Begin with New: a Workload is a mix of operations over a set of keys. Each goroutine that draws has a Source of its own, and
-// the same seed draws the same operations. What is drawn is an Iteration, one or more steps that one client does in a row; Writer
-// turns a step into an Operation with the bytes of its key and value.
+// Start with New: a Workload is a mix of operations over a set of keys. Each goroutine generates
+// from its own Source, and the same seed gives the same operations. A Source yields an Iteration,
+// which is one or more steps that a client executes in order. A Writer turns a step into an
+// Operation with the bytes of its key and value.
 package workload
 
 import (
@@ -16,87 +17,90 @@ import (
 )
 
 const (
-	// StepsMax is how many steps an iteration has at most.
+	// StepsMax is the maximum number of steps in an iteration.
 	StepsMax = 3
-	// KeyBytesMin and ValueBytesMin leave room for what makes keys and values unique.
+	// KeyBytesMin and ValueBytesMin are long enough for the numbers that make keys and values
+	// unique.
 	KeyBytesMin, ValueBytesMin = 20, 16
-	// KeyBytesMax and ValueBytesMax are what every store here takes.
+	// KeyBytesMax and ValueBytesMax are sizes that every supported store accepts.
 	KeyBytesMax, ValueBytesMax = 1024, 1 << 20
-	// KeysMax bounds the preloaded keys.
+	// KeysMax limits the number of preloaded keys.
 	KeysMax = 100_000_000
 )
 
-// Kinds of operations on several keys, beside those on one that histories have.
+// The kinds of multi-key operations. They extend the single-key kinds of package history.
 const (
-	// List reads a range of keys, and NextPage the one after it, at the same revision.
+	// List reads a range of keys. NextPage reads the following range, at the same revision.
 	List = history.Transact + 1 + iota
 	NextPage
-	// Txn writes several keys if the first one exists, or does not.
+	// Txn puts several keys, on a condition on the existence of the first key.
 	Txn
 	// DeleteRange deletes a range of keys.
 	DeleteRange
 )
 
-// Kinds are all that workloads have.
+// Kinds lists all kinds of operations that workloads use.
 var Kinds = []history.Kind{history.Get, history.Put, history.Delete, List, NextPage, Txn, DeleteRange}
 
-// Reads says that a kind of operation changes nothing.
+// Reads reports whether a kind of operation is read-only.
 func Reads(kind history.Kind) bool { return kind == history.Get || kind == List || kind == NextPage }
 
-// Operation is one request.
+// Operation is one request to a store.
 type Operation struct {
 	Kind  history.Kind // one of Kinds
-	Key   []byte       // the first one
+	Key   []byte       // the key, or the first key of a range
 	Value []byte       // of a Put
-	// End is the key after the last one of a range that has Count keys.
+	// End is the exclusive end of a range of Count keys.
 	End   []byte
 	Count int
-	// Revision is that of the store at which a NextPage is read.
+	// Revision is the store revision at which a NextPage reads.
 	Revision uint64
-	// Puts of a Txn. It takes effect if the first of their keys exists, or with New if it does not.
+	// Puts are the writes of a Txn. The transaction requires that their first key exists, or, if
+	// New is set, that it does not.
 	Puts []KeyValue
 	New  bool
-	// Client tells apart who asks. Each client does one operation at a time.
+	// Client identifies the sender in a history. Each client executes one operation at a time.
 	Client int32
 }
 
-// KeyValue is a key that is written.
+// KeyValue is one put of a transaction.
 type KeyValue struct{ Key, Value []byte }
 
-// Step is an operation without its bytes.
+// Step is an operation in compact form: it has numbers instead of the bytes of keys and values.
 type Step struct {
 	Kind   history.Kind
-	Key    uint64 // the first one
-	Count  int    // how many keys there are; 0: one
-	Serial uint64 // of a Put or Txn: makes its values unique
-	New    bool   // of a Txn: its keys do not exist
-	// Insert says that the key is a new one. Workload.Begin chooses it.
+	Key    uint64 // the number of the first key
+	Count  int    // number of keys; 0 for a single-key operation
+	Serial uint64 // for a Put or Txn: makes the values unique
+	New    bool   // for a Txn: the keys must not exist
+	// Insert is true for a put of a new key, which Workload.Begin chooses.
 	Insert bool
 }
 
-// Iteration is what one client does in a row.
+// Iteration is a sequence of Count steps that one client executes in order.
 type Iteration struct {
 	Steps [StepsMax]Step
 	Count int
 }
 
-// Mix is how often each kind of iteration is drawn. The shares add up to 1.
+// Mix gives the probability of each kind of iteration. The probabilities add up to 1.
 type Mix struct {
 	Name, Text string
-	// Read gets a key, Update puts one that may be there, Insert puts a new one, Modify gets a key and then puts it, Cycle puts a
-	// new key, gets it and deletes it.
+	// Read gets a key. Update puts an existing key, and Insert a new one. Modify gets a key and
+	// then puts it. Cycle puts a new key, gets it and deletes it.
 	Read, Update, Insert, Modify, Cycle float64
-	// List reads a range, Pages three that follow each other, Txn compares a key and writes several, and Clear writes several new ones in a
-	// transaction and deletes their range. Each has Span keys; with Varied a List has from 1 to Span.
+	// List reads a range, and Pages three consecutive ranges. Txn compares a key and puts several.
+	// Clear puts several new keys in a transaction and then deletes their range. Each range or
+	// transaction has Span keys. If Varied is set, a List has from 1 to Span keys.
 	List, Pages, Txn, Clear float64
 	Span                    int
 	Varied                  bool
-	// Keys is how keys are chosen, unless a run says otherwise.
+	// Keys is the default distribution of keys.
 	Keys Distribution
 }
 
-// Mixes are those that have a name. The letters are the core workloads of YCSB (Cooper et al., "Benchmarking Cloud Serving Systems
-// with YCSB", 2010).
+// Mixes lists the named mixes. Those named by a letter are the core workloads of YCSB (Cooper et
+// al., "Benchmarking Cloud Serving Systems with YCSB", 2010).
 var Mixes = []Mix{
 	{Name: "put", Text: "writes only", Update: 1, Keys: Uniform},
 	{Name: "get", Text: "reads only", Read: 1, Keys: Uniform},
@@ -114,7 +118,7 @@ var Mixes = []Mix{
 	{Name: "clear", Text: "100 new keys in a transaction, then their range deleted", Clear: 1, Span: 100, Keys: Uniform},
 }
 
-// MixNames are their names.
+// MixNames returns the names of all mixes.
 func MixNames() []string {
 	var names []string
 	for _, m := range Mixes {
@@ -123,19 +127,19 @@ func MixNames() []string {
 	return names
 }
 
-// Steps is how many operations an iteration has on average.
+// Steps returns the average number of operations per iteration.
 func (m *Mix) Steps() float64 {
 	return m.Read + m.Update + m.Insert + 2*m.Modify + 3*m.Cycle + m.List + 3*m.Pages + m.Txn + 2*m.Clear
 }
 
-// Writes says that the mix changes the store.
+// Writes reports whether the mix has any writes.
 func (m *Mix) Writes() bool { return m.Read+m.List+m.Pages < 1 }
 
-// Several says that it has operations on several keys, which not every store has.
+// Several reports whether the mix has multi-key operations, which not every store supports.
 func (m *Mix) Several() bool { return m.Span > 0 }
 
-// least is how many keys must be there.
-func (m *Mix) least() int {
+// keysMin returns the number of preloaded keys that the mix needs.
+func (m *Mix) keysMin() int {
 	switch {
 	case m.Pages > 0:
 		return 3 * m.Span
@@ -145,33 +149,35 @@ func (m *Mix) least() int {
 	return 1
 }
 
-// Options of New.
+// Options configures New.
 type Options struct {
-	// Mix is a name in Mixes.
+	// Mix is the name of an entry of Mixes.
 	Mix string
-	// Distribution is how keys are chosen; empty: as the mix has it.
+	// Distribution is the distribution of keys. If it is empty, the mix's default applies.
 	Distribution Distribution
-	// Keys are there before the run: the caller sees to it, with Source.Put.
+	// Keys is the number of keys that exist before the run. The caller preloads them, using
+	// Source.Put.
 	Keys int
-	// Prefix is what keys begin with, up to 8 bytes. Runs with the same one share their keys.
+	// Prefix is the prefix of all keys, of up to 8 bytes. Runs with the same prefix share their
+	// keys.
 	Prefix               string
 	KeyBytes, ValueBytes int
 }
 
-// Workload is a mix over a set of keys. It is safe for concurrent use.
+// Workload is a mix of operations over a set of keys. It is safe for concurrent use.
 type Workload struct {
 	o       Options
 	mix     Mix
-	zipfian zipfian // over the keys that are there at first
-	inserts inserts
-	// cycled counts the keys of cycles, which are gone in the end. They have numbers of their own.
+	zipfian zipfian // over the preloaded keys
+	inserts insertCounter
+	// cycled counts the temporary keys of Cycle and Clear, which are numbered from cycleKeysBase.
 	cycled atomic.Uint64
-	// sources counts those of this workload and of all that Another has made.
+	// sources counts the sources of this workload and of its copies from Another.
 	sources *atomic.Uint64
 	filler  []byte
 }
 
-// New makes a workload.
+// New validates o and returns a workload.
 func New(o Options) (*Workload, error) {
 	at := slices.Index(MixNames(), o.Mix)
 	if at < 0 {
@@ -181,29 +187,30 @@ func New(o Options) (*Workload, error) {
 	if o.Distribution == "" {
 		w.o.Distribution = w.mix.Keys
 	}
-	if err := w.check(); err != nil {
+	if err := w.validate(); err != nil {
 		return nil, err
 	}
-	w.inserts.from(o.Keys)
+	w.inserts.init(o.Keys)
 	w.zipfian = w.o.Distribution.zipfian(o.Keys)
-	w.filler = filler(o.ValueBytes)
+	w.filler = newFiller(o.ValueBytes)
 	return w, nil
 }
 
-// Another is the same workload for another store. Its keys are counted anew, and no value is written by both.
+// Another returns a copy of the workload for another store. The copy tracks inserted keys
+// separately, and never generates the same value as w.
 func (w *Workload) Another() *Workload {
 	a := &Workload{o: w.o, mix: w.mix, zipfian: w.zipfian, sources: w.sources, filler: w.filler}
-	a.inserts.from(w.o.Keys)
+	a.inserts.init(w.o.Keys)
 	return a
 }
 
-func (w *Workload) check() error {
+func (w *Workload) validate() error {
 	o := &w.o
 	switch {
 	case !slices.Contains(Distributions, o.Distribution):
 		return fmt.Errorf("unknown distribution %q: use one of %v", o.Distribution, Distributions)
-	case o.Keys < w.mix.least() && o.Keys > 0:
-		return fmt.Errorf("%d keys are too few for the workload %s: it takes %d or more", o.Keys, o.Mix, w.mix.least())
+	case o.Keys < w.mix.keysMin() && o.Keys > 0:
+		return fmt.Errorf("%d keys are too few for the workload %s: it takes %d or more", o.Keys, o.Mix, w.mix.keysMin())
 	case o.Keys < 1 || o.Keys > KeysMax:
 		return fmt.Errorf("%d keys are not from 1 to %d", o.Keys, KeysMax)
 	case o.KeyBytes < KeyBytesMin || o.KeyBytes > KeyBytesMax:
@@ -216,8 +223,8 @@ func (w *Workload) check() error {
 	return nil
 }
 
-// Begin is called before a step is carried out, and End after it. An insert gets its key when it begins, so that no key is lost with
-// steps that are drawn and then dropped, and others read it once it is written.
+// Begin must be called before a step is executed, and End afterwards. An insert gets its key only
+// here, so that a step that is generated and then dropped leaves no gap in the keys.
 func (w *Workload) Begin(s Step) Step {
 	if s.Insert {
 		s.Key = w.inserts.begin()
@@ -225,15 +232,16 @@ func (w *Workload) Begin(s Step) Step {
 	return s
 }
 
-// End tells whether a step that Begin has returned was done.
+// End records whether a step from Begin succeeded. After a successful insert, reads may choose the
+// new key.
 func (w *Workload) End(s Step, done bool) {
 	if s.Insert {
 		w.inserts.end(s.Key, done)
 	}
 }
 
-// Mix that was asked for.
+// Mix returns the workload's mix.
 func (w *Workload) Mix() *Mix { return &w.mix }
 
-// Options as they were given, with the distribution filled in.
+// Options returns the options of New, with the default distribution filled in.
 func (w *Workload) Options() Options { return w.o }

@@ -11,7 +11,7 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-func made(t *testing.T, o Options) *Workload {
+func newWorkload(t *testing.T, o Options) *Workload {
 	t.Helper()
 	if o.KeyBytes == 0 {
 		o.KeyBytes, o.ValueBytes = 32, 256
@@ -21,8 +21,8 @@ func made(t *testing.T, o Options) *Workload {
 	return w
 }
 
-// Draws ranks from exact zipfian probabilities and holds Gray's method against them: the first two ranks are exact, and so is,
-// within a tenth, the share of every larger group.
+// Draws ranks from exact zipfian probabilities and holds Gray's method against them: the first two
+// ranks are exact, and so is, within a tenth, the share of every larger group.
 func TestZipfianFrequencies(t *testing.T) {
 	const items, draws = 1000, 200_000
 	sum := zeta(0, items, 0)
@@ -48,14 +48,16 @@ func TestZipfianFrequencies(t *testing.T) {
 // Zeta of 10 billion is a constant in the code: the sum's known approximation gives it, too.
 func TestTheZetaConstant(t *testing.T) {
 	const exact = 1_000_000
-	tail := (math.Pow(scrambledItems, 1-theta) - math.Pow(exact, 1-theta)) / (1 - theta) // integral of the rest
+	// integral of the rest
+	tail := (math.Pow(scrambledItems, 1-theta) - math.Pow(exact, 1-theta)) / (1 - theta)
 	require.InDelta(t, scrambledZeta, zeta(0, exact, 0)+tail, 1e-6)
 }
 
-// The most popular keys are where YCSB's hash puts them, with their share of a zipfian distribution.
+// The most popular keys are where YCSB's hash puts them, with their share of a zipfian
+// distribution.
 func TestScrambledZipfian(t *testing.T) {
 	const keys, draws = 100_000, 300_000
-	s := made(t, Options{Mix: "c", Keys: keys}).Source(3, 0)
+	s := newWorkload(t, Options{Mix: "c", Keys: keys}).Source(3, 0)
 	counts := map[uint64]int{}
 	for range draws {
 		counts[s.Next().Steps[0].Key]++
@@ -69,7 +71,7 @@ func TestScrambledZipfian(t *testing.T) {
 }
 
 func TestLatestFollowsInserts(t *testing.T) {
-	w := made(t, Options{Mix: "d", Keys: 1000})
+	w := newWorkload(t, Options{Mix: "d", Keys: 1000})
 	s := w.Source(3, 0)
 	newest, reads, there := 0, 0, uint64(1000)
 	for range 50_000 {
@@ -90,9 +92,9 @@ func TestLatestFollowsInserts(t *testing.T) {
 	require.InEpsilon(t, 1/zeta(0, 2250, 0), float64(newest)/float64(reads), .15)
 }
 
-// Inserts that are under way, were never begun or have failed are nobody's newest keys.
+// Reads never choose the key of an insert that is outstanding, was never begun, or has failed.
 func TestOnlyWrittenKeysAreRead(t *testing.T) {
-	w := made(t, Options{Mix: "d", Keys: 1000})
+	w := newWorkload(t, Options{Mix: "d", Keys: 1000})
 	s := w.Source(3, 0)
 	insert := func() Step {
 		for {
@@ -126,7 +128,7 @@ func TestOnlyWrittenKeysAreRead(t *testing.T) {
 
 // Popular keys stay the same ones while others are added.
 func TestZipfianKeysStay(t *testing.T) {
-	w := made(t, Options{Mix: "d", Distribution: Zipfian, Keys: 1000})
+	w := newWorkload(t, Options{Mix: "d", Distribution: Zipfian, Keys: 1000})
 	s := w.Source(3, 0)
 	most := func() (key uint64) {
 		counts := map[uint64]int{}
@@ -145,7 +147,7 @@ func TestZipfianKeysStay(t *testing.T) {
 }
 
 func TestHotspot(t *testing.T) {
-	s := made(t, Options{Mix: "get", Distribution: Hotspot, Keys: 1000}).Source(1, 0)
+	s := newWorkload(t, Options{Mix: "get", Distribution: Hotspot, Keys: 1000}).Source(1, 0)
 	hot := 0
 	for range 100_000 {
 		if s.Next().Steps[0].Key < 200 {
@@ -154,7 +156,7 @@ func TestHotspot(t *testing.T) {
 	}
 	require.InEpsilon(t, .8, float64(hot)/100_000, .01)
 	for _, few := range []int{1, 2} { // no key too many
-		s := made(t, Options{Mix: "get", Distribution: Hotspot, Keys: few}).Source(1, 0)
+		s := newWorkload(t, Options{Mix: "get", Distribution: Hotspot, Keys: few}).Source(1, 0)
 		for range 100 {
 			require.Less(t, s.Next().Steps[0].Key, uint64(few))
 		}
@@ -164,7 +166,7 @@ func TestHotspot(t *testing.T) {
 func TestMixes(t *testing.T) {
 	for _, m := range Mixes {
 		require.InDelta(t, 1, m.Read+m.Update+m.Insert+m.Modify+m.Cycle+m.List+m.Pages+m.Txn+m.Clear, 1e-9, m.Name)
-		s := made(t, Options{Mix: m.Name, Keys: 10_000}).Source(1, 0)
+		s := newWorkload(t, Options{Mix: m.Name, Keys: 10_000}).Source(1, 0)
 		steps := 0
 		for range 20_000 {
 			steps += s.Next().Count
@@ -174,7 +176,7 @@ func TestMixes(t *testing.T) {
 }
 
 func TestACycle(t *testing.T) {
-	w := made(t, Options{Mix: "mixed", Keys: 10, Prefix: "p-"})
+	w := newWorkload(t, Options{Mix: "mixed", Keys: 10, Prefix: "p-"})
 	i := w.Source(1, 0).Next()
 	require.Equal(t, 3, i.Count)
 	require.Equal(t, []history.Kind{history.Put, history.Get, history.Delete}, []history.Kind{i.Steps[0].Kind, i.Steps[1].Kind, i.Steps[2].Kind})
@@ -190,10 +192,11 @@ func TestACycle(t *testing.T) {
 	require.NotEqual(t, key, string(writer.Write(w.Source(1, 0).Next().Steps[0]).Key))
 }
 
-// Ranges lie within what is there, pages follow each other, and what a transaction writes its range deletes.
+// Ranges lie within what is there, pages follow each other, and what a transaction writes its range
+// deletes.
 func TestOperationsOnSeveralKeys(t *testing.T) {
 	steps := func(mix string, keys int, each func(w *Writer, i Iteration)) {
-		w := made(t, Options{Mix: mix, Keys: keys, Prefix: "p-"})
+		w := newWorkload(t, Options{Mix: mix, Keys: keys, Prefix: "p-"})
 		s, writer := w.Source(1, 0), w.Writer(4)
 		for range 1000 {
 			each(writer, s.Next())
@@ -244,9 +247,10 @@ func TestOperationsOnSeveralKeys(t *testing.T) {
 	require.ErrorContains(t, err, "takes 1000 or more")
 }
 
-// The same seed draws the same, whatever was drawn before and for whichever store, and no two values are the same.
+// The same seed draws the same, whatever was drawn before and for whichever store, and no two
+// values are the same.
 func TestSources(t *testing.T) {
-	w := made(t, Options{Mix: "a", Keys: 100})
+	w := newWorkload(t, Options{Mix: "a", Keys: 100})
 	seen := map[uint64]bool{}
 	draw := func(w *Workload, seed uint64) (all []Step) {
 		for number := range 2 {

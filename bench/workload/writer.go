@@ -10,13 +10,14 @@ import (
 const (
 	prefixBytesMax = 8
 	serialDigits   = 16
-	// fillerSpare is how much longer the filler is than a value, so that values begin at different places in it.
+	// fillerSpare is how much longer the filler is than a value, so that values can start at
+	// different offsets in it.
 	fillerSpare = 4096
 	letters     = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_"
 )
 
-// filler is text that no store can compress much, the same in every run.
-func filler(bytes int) []byte {
+// newFiller returns random text that compresses poorly. It is the same in every run.
+func newFiller(bytes int) []byte {
 	r := rand.New(rand.NewPCG(1, 2))
 	text := make([]byte, bytes+fillerSpare)
 	for i := range text {
@@ -25,7 +26,7 @@ func filler(bytes int) []byte {
 	return text
 }
 
-// Writer writes the bytes of operations into buffers of its own. One operation of it is valid at a time.
+// Writer formats steps as operations. It reuses its buffers, so only its latest operation is valid.
 type Writer struct {
 	workload *Workload
 	key      []byte
@@ -35,7 +36,7 @@ type Writer struct {
 	client   int32
 }
 
-// Writer makes a writer for a client.
+// Writer returns a Writer for the client with the given number.
 func (w *Workload) Writer(client int32) *Writer {
 	writer := &Writer{workload: w, key: make([]byte, w.o.KeyBytes), end: make([]byte, w.o.KeyBytes), value: make([]byte, w.o.ValueBytes), client: client}
 	if w.mix.Txn+w.mix.Clear > 0 {
@@ -46,39 +47,40 @@ func (w *Workload) Writer(client int32) *Writer {
 	return writer
 }
 
-// Write returns the operation of a step. It is valid until the next call. Keys are a prefix and a number with leading zeros; values
-// begin with their serial in hexadecimal. Both are text, for stores that take nothing else.
+// Write returns the operation for a step, which is valid until the next call. A key is the prefix
+// and a zero-padded number. A value is its serial number in hexadecimal, followed by filler. Both
+// are text, because some stores accept nothing else.
 func (w *Writer) Write(s Step) Operation {
-	w.name(w.key, s.Key)
+	w.formatKey(w.key, s.Key)
 	o := Operation{Kind: s.Kind, Key: w.key, Client: w.client, Count: s.Count}
 	switch s.Kind {
 	case history.Put:
-		w.fill(w.value, s.Serial)
+		w.formatValue(w.value, s.Serial)
 		o.Value = w.value
 	case List, NextPage, DeleteRange:
-		w.name(w.end, s.Key+uint64(s.Count))
+		w.formatKey(w.end, s.Key+uint64(s.Count))
 		o.End = w.end
 	case Txn:
 		o.Puts, o.New = w.puts[:s.Count], s.New
 		for i, put := range o.Puts {
-			w.name(put.Key, s.Key+uint64(i))
-			w.fill(put.Value, s.Serial+uint64(i))
+			w.formatKey(put.Key, s.Key+uint64(i))
+			w.formatValue(put.Value, s.Serial+uint64(i))
 		}
 	}
 	return o
 }
 
-func (w *Writer) name(key []byte, n uint64) {
-	number(key[copy(key, w.workload.o.Prefix):], n, 10)
+func (w *Writer) formatKey(key []byte, n uint64) {
+	formatPadded(key[copy(key, w.workload.o.Prefix):], n, 10)
 }
 
-func (w *Writer) fill(value []byte, serial uint64) {
-	number(value[:serialDigits], serial, 16)
+func (w *Writer) formatValue(value []byte, serial uint64) {
+	formatPadded(value[:serialDigits], serial, 16)
 	copy(value[serialDigits:], w.workload.filler[serial%fillerSpare:])
 }
 
-// number writes a number to the end of a field, behind zeros.
-func number(field []byte, n uint64, base int) {
+// formatPadded writes n right-aligned into field, padded with zeros.
+func formatPadded(field []byte, n uint64, base int) {
 	var digits [20]byte
 	text := strconv.AppendUint(digits[:0], n, base)
 	zeros := len(field) - len(text)

@@ -2,20 +2,22 @@ package workload
 
 import "math"
 
-// theta is the skew that YCSB's workloads have.
+// theta is the skew of the Zipf distribution in YCSB's workloads.
 const theta = .99
 
-// Scrambled zipfian as YCSB has it (ScrambledZipfianGenerator): a rank among 10 billion, whatever the number of keys, is hashed to one of
-// the keys that were there at first. So popular keys are scattered, and stay the same ones when keys are added. The zeta of so many is a
-// constant, as there.
+// The constants of YCSB's ScrambledZipfianGenerator. It draws a rank among 10 billion items,
+// whatever the number of keys, and hashes the rank to one of the preloaded keys. Popular keys are
+// thus scattered, and stay popular when keys are added. As in YCSB, zeta is precomputed for that
+// number of items.
 const (
 	scrambledItems = 1e10
 	scrambledZeta  = 26.46902820178302
 )
 
-// zipfian draws ranks from 0, of which the k-th is drawn in proportion to 1/(k+1)^theta. Ranks 0 and 1 have their exact share, the
-// others follow a continuous curve. The method is that of Gray et al., "Quickly Generating Billion-Record Synthetic Databases",
-// SIGMOD 1994, which YCSB uses, too. math/rand has a Zipf only for exponents above 1.
+// zipfian generates ranks from 0, where the probability of rank k is proportional to 1/(k+1)^theta.
+// Ranks 0 and 1 get their exact probability, and the others a continuous approximation. The method
+// is from Gray et al., "Quickly Generating Billion-Record Synthetic Databases", SIGMOD 1994, and
+// YCSB uses it too. The Zipf of math/rand supports only exponents above 1.
 type zipfian struct {
 	items float64
 	zeta  float64 // the sum of all 1/k^theta
@@ -28,7 +30,7 @@ func newZipfian(items, zetaOfItems float64) zipfian {
 	return z
 }
 
-// zeta adds the terms of the items from..to-1 to a sum.
+// zeta returns sum plus the terms 1/(i+1)^theta for i from from to to-1.
 func zeta(from, to int, sum float64) float64 {
 	for i := from; i < to; i++ {
 		sum += 1 / math.Pow(float64(i+1), theta)
@@ -36,26 +38,27 @@ func zeta(from, to int, sum float64) float64 {
 	return sum
 }
 
-// rank turns an even number from 0 to below 1 into a rank.
-func (z *zipfian) rank(even float64) uint64 {
-	share := even * z.zeta
+// rank maps a uniform random number in [0, 1) to a rank.
+func (z *zipfian) rank(uniform float64) uint64 {
+	share := uniform * z.zeta
 	switch {
 	case share < 1 || z.items < 2:
 		return 0
 	case share < 1+math.Pow(.5, theta) || z.items < 3:
 		return 1
 	}
-	return uint64(min(z.items-1, z.items*math.Pow(z.eta*even-z.eta+1, 1/(1-theta))))
+	return uint64(min(z.items-1, z.items*math.Pow(z.eta*uniform-z.eta+1, 1/(1-theta))))
 }
 
-// grow makes room for items that were added.
+// grow extends the distribution to a larger number of items.
 func (z *zipfian) grow(items uint64) {
 	if before := int(z.items); int(items) > before {
 		*z = newZipfian(float64(items), zeta(before, int(items), z.zeta))
 	}
 }
 
-// scramble is the hash that YCSB scatters ranks with: FNV-1a over the eight bytes, the lowest first, without its sign.
+// scramble is YCSB's hash for scattering ranks: the absolute value of FNV-1a over the rank's eight
+// bytes in little-endian order.
 func scramble(rank uint64) uint64 {
 	hash := uint64(0xcbf29ce484222325)
 	for range 8 {

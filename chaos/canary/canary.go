@@ -10,35 +10,37 @@ import (
 	"github.com/lockstepdb/lockstep/sim/bugs"
 )
 
-// canary is a bug and the way to look for it.
+// canary is a planted bug, together with the test that must detect it.
 type canary struct {
-	bug string // a name of package sim/bugs
-	// says is part of the sentence that is to be found: a run that accuses the store of something else has not caught the bug.
-	says string
-	look look
+	bug string // a bug's name in package sim/bugs
+	// wantFinding is a substring of the expected finding. A run that reports some other violation
+	// has not caught the bug.
+	wantFinding string
+	detect      detector
 }
 
-// look has a binary show itself once, in a new folder below dir. It finds sentences that say what did not hold, none if all did. An error says
-// that nothing was shown; it is strace.ErrUnavailable where nothing can be.
-type look func(ctx context.Context, binary, dir string, seed uint64) (findings []string, err error)
+// detector tests a binary once, in a new directory below dir. It returns a sentence for each
+// violation, or none if the binary passed. An error means that the test was inconclusive. It wraps
+// strace.ErrUnavailable if the test cannot run on this machine.
+type detector func(ctx context.Context, binary, dir string, seed uint64) (findings []string, err error)
 
-// canaries are in the order in which they are told. The faults are kinds that each run draws from by default; here fewer of them, so
-// that a short run meets those that the bug needs.
+// canaries returns all canaries, in the order of the report. Each uses a subset of the default
+// faults, so that a short run injects the ones that expose its bug.
 func canaries() []canary {
 	const history = "the history is not linearizable"
 	return []canary{
-		{"leader-reads-locally", history, chaos("pause,isolate", 20*time.Second)},
-		{"snapshot-not-restored", history, chaos("kill,stop", 20*time.Second)},
-		{"retry-applied-twice", history, chaos("crash,reset", 20*time.Second)},
-		{"acknowledged-before-written", history, chaos("crash-all", 10*time.Second)},
-		{"future-watch-gets-old-changes", "watches: ", chaos("crash,reset", 10*time.Second)},
-		{"time-counted-twice", "ended early", chaos("stop,pause", 20*time.Second)},
-		{"sync-does-nothing", "fdatasync", trace},
+		{"leader-reads-locally", history, chaosDetector("pause,isolate", 20*time.Second)},
+		{"snapshot-not-restored", history, chaosDetector("kill,stop", 20*time.Second)},
+		{"retry-applied-twice", history, chaosDetector("crash,reset", 20*time.Second)},
+		{"acknowledged-before-written", history, chaosDetector("crash-all", 10*time.Second)},
+		{"future-watch-gets-old-changes", "watches: ", chaosDetector("crash,reset", 10*time.Second)},
+		{"time-counted-twice", "ended early", chaosDetector("stop,pause", 20*time.Second)},
+		{"sync-does-nothing", "fdatasync", detectByStrace},
 	}
 }
 
-// find returns the canaries of some bugs; all of them if there is no name.
-func find(names []string) ([]canary, error) {
+// selectCanaries returns the canaries of the named bugs, or all canaries if names is empty.
+func selectCanaries(names []string) ([]canary, error) {
 	all := canaries()
 	if len(names) == 0 {
 		return all, nil
@@ -51,16 +53,18 @@ func find(names []string) ([]canary, error) {
 	return slices.DeleteFunc(all, func(c canary) bool { return !slices.Contains(names, c.bug) }), nil
 }
 
-// planted looks the bug up.
-func (c *canary) planted() bugs.Bug {
+// plantedBug returns the canary's bug from package sim/bugs.
+func (c *canary) plantedBug() bugs.Bug {
 	all := slices.Concat(bugs.Bank(), bugs.HostBugs())
-	return all[slices.IndexFunc(all, func(b bugs.Bug) bool { return b.Name == c.bug })] // a test keeps the names
+	// A test checks that all names exist.
+	return all[slices.IndexFunc(all, func(b bugs.Bug) bool { return b.Name == c.bug })]
 }
 
-// proof finds the sentence that is about the bug.
-func (c *canary) proof(findings []string) (text string, ok bool) {
+// matchFinding returns the finding that the bug should cause. If there is none, it describes the
+// first finding and returns false.
+func (c *canary) matchFinding(findings []string) (text string, ok bool) {
 	for _, text := range findings {
-		if strings.Contains(text, c.says) {
+		if strings.Contains(text, c.wantFinding) {
 			return text, true
 		}
 	}

@@ -13,33 +13,36 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// One canary sings in every test run: if the harness misses an acknowledged write that was lost, nothing that it says can be trusted.
+// One canary sings in every test run: if the harness misses an acknowledged write that was lost,
+// nothing that it says can be trusted.
 func TestALostWriteIsCaught(t *testing.T) {
 	if testing.Short() {
 		t.Skip("it builds a binary and runs a cluster of real processes: left out by -short")
 	}
-	some, err := find([]string{"acknowledged-before-written"})
+	some, err := selectCanaries([]string{"acknowledged-before-written"})
 	require.NoError(t, err)
 	c := &some[0]
-	binary, err := build(t.Context(), c.planted(), t.TempDir())
+	binary, err := build(t.Context(), c.plantedBug(), t.TempDir())
 	require.NoError(t, err)
-	h := hunt{limit: 6 * time.Minute, seed: 2, out: t.TempDir()} // seed 2 draws three crashes, seed 1 two
-	r := row{}
+	// seed 2 draws three crashes, seed 1 two
+	h := searcher{limit: 6 * time.Minute, seed: 2, out: t.TempDir()}
+	r := outcome{}
 	h.search(t.Context(), c, binary, &r)
-	require.True(t, r.caught, r.by)
-	t.Logf("caught after %v under seed %d: %s", r.after.Round(time.Second), r.seed, r.by)
+	require.True(t, r.caught, r.finding)
+	t.Logf("caught after %v under seed %d: %s", r.after.Round(time.Second), r.seed, r.finding)
 }
 
 func TestEveryCanaryHasABug(t *testing.T) {
 	for _, c := range canaries() {
-		require.NotEmpty(t, c.planted().Edits, c.bug)
+		require.NotEmpty(t, c.plantedBug().Edits, c.bug)
 	}
-	_, err := find([]string{"no-such-bug"})
+	_, err := selectCanaries([]string{"no-such-bug"})
 	require.ErrorContains(t, err, "no-such-bug")
 }
 
-// finds is a look that has an answer ready for each run, an error or findings; the last one is for good, and lasts if it is nil.
-func finds(answers ...any) look {
+// finds is a look that has an answer ready for each run, an error or findings; the last one is for
+// good, and lasts if it is nil.
+func finds(answers ...any) detector {
 	return func(ctx context.Context, _, _ string, seed uint64) ([]string, error) {
 		switch a := answers[min(int(seed), len(answers))-1].(type) {
 		case error:
@@ -57,18 +60,18 @@ func finds(answers ...any) look {
 func TestSearch(t *testing.T) {
 	for _, c := range []struct {
 		name string
-		look look
-		want row
+		look detector
+		want outcome
 	}{
-		{"found by the fourth run", finds(nil, errors.New("busy"), []string{"node 1 ended"}, []string{"node 1 ended", "stale"}), row{caught: true, seed: 4, by: "stale"}},
-		{"accused of something else", finds([]string{"node 1 ended"}, nil), row{seed: 3, by: "accused of something else: node 1 ended"}},
-		{"hidden", finds(nil, nil), row{seed: 3, by: "all held"}},
-		{"too slow", finds(nil), row{seed: 2, by: "no run ended in time"}},
-		{"nothing can be shown", finds(errors.New("broken")), row{seed: 1 + errorsMax, by: "broken"}},
-		{"not run", finds(strace.ErrUnavailable), row{seed: 1, by: "no run ended in time", notRun: strace.ErrUnavailable.Error()}},
+		{"found by the fourth run", finds(nil, errors.New("busy"), []string{"node 1 ended"}, []string{"node 1 ended", "stale"}), outcome{caught: true, seed: 4, finding: "stale"}},
+		{"accused of something else", finds([]string{"node 1 ended"}, nil), outcome{seed: 3, finding: "accused of something else: node 1 ended"}},
+		{"hidden", finds(nil, nil), outcome{seed: 3, finding: "all held"}},
+		{"too slow", finds(nil), outcome{seed: 2, finding: "no run ended in time"}},
+		{"nothing can be shown", finds(errors.New("broken")), outcome{seed: 1 + errorsMax, finding: "broken"}},
+		{"not run", finds(strace.ErrUnavailable), outcome{seed: 1, finding: "no run ended in time", notRun: strace.ErrUnavailable.Error()}},
 	} {
-		synctest.Test(t, func(t *testing.T) { // where no time goes by while a run is judged
-			h, got := hunt{limit: time.Minute, seed: 1}, row{}
+		synctest.Test(t, func(t *testing.T) { // no time passes there while a run is checked
+			h, got := searcher{limit: time.Minute, seed: 1}, outcome{}
 			h.search(t.Context(), &canary{"x", "stale", c.look}, "", &got)
 			got.after = 0
 			require.Equal(t, c.want, got, c.name)
@@ -78,20 +81,20 @@ func TestSearch(t *testing.T) {
 
 // What was not run is no success, a miss is worse, and so is a healthy binary that is accused.
 func TestTheCodeSaysWhatCame(t *testing.T) {
-	caught, missed := row{caught: true, healthy: healthyPassed}, row{by: "all held"}
-	accused, notRun := row{caught: true, healthy: "accused: stale"}, row{notRun: "no strace"}
+	caught, missed := outcome{caught: true, healthy: healthyPassed}, outcome{finding: "all held"}
+	accused, notRun := outcome{caught: true, healthy: "accused: stale"}, outcome{notRun: "no strace"}
 	for _, c := range []struct {
-		rows []row
+		rows []outcome
 		want int
 	}{
-		{[]row{caught, caught}, 0}, {[]row{caught, missed}, failed}, {[]row{accused, caught}, failed}, {[]row{notRun, caught}, undecided}, {[]row{notRun, missed}, failed},
+		{[]outcome{caught, caught}, 0}, {[]outcome{caught, missed}, exitFailed}, {[]outcome{accused, caught}, exitFailed}, {[]outcome{notRun, caught}, exitUndecided}, {[]outcome{notRun, missed}, exitFailed},
 	} {
-		code, err := codeOf(c.rows)
+		code, err := exitCode(c.rows)
 		require.Equal(t, c.want, code)
 		require.Equal(t, c.want != 0, err != nil)
 	}
 	var out strings.Builder
-	require.NoError(t, table(&out, []row{caught, missed, accused, notRun}))
+	require.NoError(t, printTable(&out, []outcome{caught, missed, accused, notRun}))
 	for _, word := range []string{"yes", "NO", "accused", "not run", "no strace"} {
 		require.Contains(t, out.String(), word)
 	}
@@ -111,7 +114,7 @@ func TestVerdict(t *testing.T) {
 		{`{"failures": [], "unchecked": []}`, 0, "exit status 1", ended},
 		{"", 0, "did not end", ended},
 	} {
-		findings, err := verdict([]byte(c.summary), c.ended)
+		findings, err := parseFindings([]byte(c.summary), c.ended)
 		require.Len(t, findings, c.findings)
 		if c.err == "" {
 			require.NoError(t, err)
@@ -124,7 +127,7 @@ func TestVerdict(t *testing.T) {
 // Without strace the trace says so, and what to do.
 func TestTheTraceNeedsStrace(t *testing.T) {
 	t.Setenv("PATH", t.TempDir())
-	_, err := trace(t.Context(), os.DevNull, t.TempDir(), 1)
+	_, err := detectByStrace(t.Context(), os.DevNull, t.TempDir(), 1)
 	require.ErrorIs(t, err, strace.ErrUnavailable)
 	require.ErrorContains(t, err, "install strace")
 }

@@ -1,9 +1,10 @@
-// Command canary shows that the chaos harness has power: it builds binaries of lockstep with planted bugs, has the harness look at
-// each, and demands that each is caught in time. Then the healthy binary must pass under the same faults: a harness that reports violations of
-// everybody proves nothing.
+// Command canary verifies that the chaos harness detects real bugs. It builds lockstep binaries
+// with planted bugs, and requires the harness to catch each within a time limit. The healthy binary
+// must then pass under the same faults, because a harness that fails every binary proves nothing.
 //
-// Run it in the module's folder: `make chaos-canary`, or `go run ./chaos/canary acknowledged-before-written`. It ends with 0 if all
-// bugs were caught and the healthy binary passed, with 1 if not, and with 2 if it could not look for some of them.
+// Run it in the module's root: `make chaos-canary`, or `go run ./chaos/canary
+// acknowledged-before-written`. It exits with code 0 if all bugs were caught and the healthy binary
+// passed, with 1 otherwise, and with 2 if some tests cannot run on this machine.
 package main
 
 import (
@@ -19,8 +20,8 @@ import (
 )
 
 const (
-	failed    = 1
-	undecided = 2
+	exitFailed    = 1
+	exitUndecided = 2
 )
 
 func main() {
@@ -34,38 +35,39 @@ func main() {
 }
 
 func run(ctx context.Context) (code int, err error) {
-	h := hunt{}
-	flag.DurationVar(&h.limit, "limit", 5*time.Minute, "how long a bug may stay hidden")
-	flag.Uint64Var(&h.seed, "seed", 1, "the first seed that faults are drawn from")
-	flag.StringVar(&h.out, "out", filepath.Join("reports", "chaos-canary"), "directory for the results")
+	s := searcher{}
+	flag.DurationVar(&s.limit, "limit", 5*time.Minute, "how long a bug may stay hidden")
+	flag.Uint64Var(&s.seed, "seed", 1, "the first seed that faults are drawn from")
+	flag.StringVar(&s.out, "out", filepath.Join("reports", "chaos-canary"), "directory for the results")
 	flag.Parse()
-	canaries, err := find(flag.Args())
+	canaries, err := selectCanaries(flag.Args())
 	if err != nil {
-		return failed, err
+		return exitFailed, err
 	}
-	rows, err := h.all(ctx, canaries)
+	rows, err := s.searchAll(ctx, canaries)
 	if err != nil {
-		return failed, err
+		return exitFailed, err
 	}
-	if err := table(os.Stdout, rows); err != nil {
-		return failed, err
+	if err := printTable(os.Stdout, rows); err != nil {
+		return exitFailed, err
 	}
-	return codeOf(rows)
+	return exitCode(rows)
 }
 
-// codeOf says how the command ends; a miss counts before what was not run.
-func codeOf(rows []row) (int, error) {
+// exitCode returns the command's exit code. A missed bug takes precedence over a test that was not
+// run.
+func exitCode(rows []outcome) (int, error) {
 	code, err := 0, error(nil)
 	for i := range rows {
 		switch r := &rows[i]; {
 		case r.notRun != "":
 			if code == 0 {
-				code, err = undecided, fmt.Errorf("%s was not run: %s", r.bug, r.notRun)
+				code, err = exitUndecided, fmt.Errorf("%s was not run: %s", r.bug, r.notRun)
 			}
 		case !r.caught:
-			return failed, errors.New("not every bug was caught")
+			return exitFailed, errors.New("not every bug was caught")
 		case r.healthy != healthyPassed:
-			return failed, errors.New("the healthy binary did not pass")
+			return exitFailed, errors.New("the healthy binary did not pass")
 		}
 	}
 	return code, err

@@ -20,68 +20,75 @@ import (
 )
 
 const (
-	// stopTimeout bounds a graceful stop; the node is killed then. It is longer than a node's own bound.
+	// stopTimeout bounds a graceful stop, after which the node is killed. It is longer than a
+	// node's own shutdown timeout.
 	stopTimeout = 15 * time.Second
-	// askTimeout bounds a question to one node: one that stands still does not answer, and one on a busy machine takes its time.
-	askTimeout = time.Second
-	// pollPause is how long a wait for a state sleeps between two looks.
-	pollPause = 50 * time.Millisecond
+	// stateTimeout bounds a query for one node's state. A paused node never responds, and a node on
+	// a busy machine responds slowly.
+	stateTimeout = time.Second
+	// pollInterval is the time between the polls of Await.
+	pollInterval = 50 * time.Millisecond
 )
 
-// Options of Start.
+// Options configures Start.
 type Options struct {
 	Driver driver.Driver
 	Nodes  int
-	// Dir is the run's folder: it gets data, the nodes' logs, and the note of what runs.
+	// Dir is the run's directory. It holds the nodes' data and logs, and the cleanup manifest.
 	Dir string
-	// Memory gives each node's data a file system of its own in memory, of so many bytes, which can be filled. It needs
-	// root. 0: none.
+	// Memory, if not 0, puts each node's data on its own tmpfs of that many bytes, which a fault
+	// can fill. That needs root.
 	Memory int64
-	// Links connect the nodes; the cluster closes them. nil: proxies on loopback.
+	// Links connect the nodes, and are closed with the cluster. The default is TCP proxies on
+	// loopback.
 	Links Links
-	// Targets are client addresses of nodes that run already, instead of all of the above but Driver. They get proxies for
-	// clients, and nothing can be done between them, and to their processes only by Containers.
+	// Targets are the client addresses of nodes that are already running. If they are set, the
+	// fields above are ignored, except Driver. The nodes get proxies for client traffic. No fault
+	// can be injected between them, and process faults need Containers.
 	Targets []string
-	// Containers are the names of those in which the Targets run, in the same order, for the command docker; none: they can't be touched.
+	// Containers are the names of the Docker containers of the Targets, in the same order. Without
+	// them the targets cannot be killed or paused.
 	Containers []string
-	// Ended is told how a process ended that was not asked to, on a goroutine of its own that Shut waits for. It may be nil.
+	// Ended is called when a node's process exits unexpectedly. It runs on its own goroutine, for
+	// which Shut waits. It may be nil.
 	Ended func(c *Cluster, slot int, e Ending)
 }
 
-// Cluster is a set of running nodes. Its methods are safe for concurrent use; two that concern one node should not run at once.
+// Cluster is a set of running nodes. Its methods are safe for concurrent use, but two calls for the
+// same node should not overlap.
 type Cluster struct {
-	o       Options
-	links   Links
-	follows sync.WaitGroup // of the goroutines that follow processes
+	o            Options
+	links        Links
+	exitMonitors sync.WaitGroup // counts the goroutines in monitorExit
 
-	mu     sync.Mutex
-	nodes  []*node
-	left   left
-	lastID uint64
-	closed bool
+	mu       sync.Mutex
+	nodes    []*node
+	manifest cleanupManifest
+	lastID   uint64
+	closed   bool
 }
 
-// node is a slot. Its fields are guarded by Cluster.mu.
+// node is the state of one slot. Its fields are guarded by Cluster.mu.
 type node struct {
-	place   driver.Place
-	process *process.Process // nil before the first start
-	ours    bool             // its end was asked for
-	paused  bool
-	starts  int
+	place        driver.Place
+	process      *process.Process // nil before the first start
+	exitExpected bool             // an exit is not reported to Options.Ended
+	paused       bool
+	starts       int
 }
 
-// Start makes directories, connects the nodes, and starts them. It does not wait until they serve.
+// Start creates the directories and links and starts the nodes. It does not wait until they serve.
 func Start(o Options) (*Cluster, error) {
-	c := &Cluster{o: o, links: o.Links, left: left{Harness: markOf(os.Getpid())}}
+	c := &Cluster{o: o, links: o.Links, manifest: cleanupManifest{Harness: newProcessID(os.Getpid())}}
 	if len(o.Targets) > 0 {
 		c.o.Nodes, c.o.Memory = len(o.Targets), 0
-		if err := containers(o.Containers).revive(); err != nil {
+		if err := containers(o.Containers).ensureRunning(); err != nil {
 			return nil, err
 		}
-		return c, c.reach()
+		return c, c.proxyTargets()
 	}
 	if c.links == nil {
-		c.links = newProxied(c.identify)
+		c.links = newProxiedLinks(c.identifyNode)
 	}
 	if err := c.prepare(); err != nil {
 		return nil, errors.Join(err, c.Close())
@@ -94,10 +101,11 @@ func Start(o Options) (*Cluster, error) {
 	return c, nil
 }
 
-// prepare makes what the nodes need, and notes it before it is made.
+// prepare assigns the nodes' addresses and creates their directories and mounts. It writes the
+// cleanup manifest first, so that nothing is leaked if the harness dies in between.
 func (c *Cluster) prepare() error {
 	data := filepath.Join(c.o.Dir, "data")
-	c.left.Dirs = []string{data}
+	c.manifest.Dirs = []string{data}
 	for slot := 1; slot <= c.o.Nodes; slot++ {
 		n, err := c.newNode(slot, filepath.Join(data, fmt.Sprintf("node-%d", slot)))
 		if err != nil {
@@ -105,7 +113,7 @@ func (c *Cluster) prepare() error {
 		}
 		c.nodes = append(c.nodes, n)
 		if c.o.Memory > 0 {
-			c.left.Mounts = append(c.left.Mounts, mount{Dir: filepath.Dir(n.place.Dir)})
+			c.manifest.Mounts = append(c.manifest.Mounts, mount{Dir: filepath.Dir(n.place.Dir)})
 		}
 	}
 	c.lastID = uint64(c.o.Nodes)
@@ -116,7 +124,7 @@ func (c *Cluster) prepare() error {
 	if err := os.MkdirAll(c.o.Dir, 0o755); err != nil {
 		return err
 	}
-	if err := c.left.write(c.o.Dir); err != nil {
+	if err := c.manifest.write(c.o.Dir); err != nil {
 		return err
 	}
 	for _, n := range c.nodes {
@@ -128,9 +136,9 @@ func (c *Cluster) prepare() error {
 	return nil
 }
 
-// reach puts proxies in front of nodes that run already.
-func (c *Cluster) reach() error {
-	links := newProxied(c.identify)
+// proxyTargets puts proxies in front of Options.Targets.
+func (c *Cluster) proxyTargets() error {
+	links := newProxiedLinks(c.identifyNode)
 	c.links = links
 	for i, target := range c.o.Targets {
 		public, err := links.Add(i+1, target, false)
@@ -143,17 +151,18 @@ func (c *Cluster) reach() error {
 	return nil
 }
 
-// Foreign says that the nodes ran before the harness came.
+// Foreign reports whether the nodes were started outside the harness.
 func (c *Cluster) Foreign() bool { return len(c.o.Targets) > 0 }
 
-// Contained says that the nodes run in containers, which can be killed, paused, stopped and started.
+// Contained reports whether the nodes run in containers, which the harness can kill, pause, stop
+// and start.
 func (c *Cluster) Contained() bool { return len(c.o.Containers) > 0 }
 
 func (c *Cluster) makeDir(dir string) error {
 	if err := os.MkdirAll(dir, 0o755); err != nil || c.o.Memory == 0 {
 		return err
 	}
-	return mountMemory(dir, c.o.Memory)
+	return mountTmpfs(dir, c.o.Memory)
 }
 
 func (c *Cluster) newNode(slot int, dir string) (*node, error) {
@@ -161,8 +170,9 @@ func (c *Cluster) newNode(slot int, dir string) (*node, error) {
 	return n, c.links.Place(&n.place)
 }
 
-// identify tells whose connection it is, for the proxies.
-func (c *Cluster) identify(local, remote net.Addr) (int, bool) {
+// identifyNode returns the slot of the node that opened a connection. It is the proxies'
+// proxy.Identify.
+func (c *Cluster) identifyNode(local, remote net.Addr) (int, bool) {
 	var pids []int
 	slots := map[int]int{}
 	c.mu.Lock()
@@ -177,21 +187,22 @@ func (c *Cluster) identify(local, remote net.Addr) (int, bool) {
 	return slot, ok
 }
 
-// Network is what lies between the nodes.
+// Network returns the network between the nodes, for injecting faults.
 func (c *Cluster) Network() network.Network { return c.links }
 
-// Unidentified counts the connections between nodes that were reset because their owner was not known: proxies have to know.
+// Unidentified returns the number of peer connections that the proxies reset because they could not
+// identify the connecting node.
 func (c *Cluster) Unidentified() int {
-	if l, ok := c.links.(*proxied); ok {
+	if l, ok := c.links.(*proxiedLinks); ok {
 		return l.Network.Unidentified()
 	}
 	return 0
 }
 
-// Nodes is how many there are.
+// Nodes returns the number of nodes.
 func (c *Cluster) Nodes() int { return c.o.Nodes }
 
-// Addresses are those that clients connect to; slot i's are at index i-1.
+// Addresses returns the addresses to which clients connect. Those of slot i are at index i-1.
 func (c *Cluster) Addresses() []driver.Addresses {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -202,42 +213,42 @@ func (c *Cluster) Addresses() []driver.Addresses {
 	return all
 }
 
-// Place returns where a node runs.
+// Place returns a node's ID, addresses and directory.
 func (c *Cluster) Place(slot int) driver.Place {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	return c.nodes[slot-1].place
 }
 
-// Log is the file that holds what a node's processes printed.
+// Log returns the path of the file with the output of all of a node's processes.
 func (c *Cluster) Log(slot int) string {
 	return filepath.Join(c.o.Dir, fmt.Sprintf("node-%d.log", slot))
 }
 
-// PID is that of a node that runs, 0 otherwise.
+// PID returns a node's process ID, or 0 if the node is not running.
 func (c *Cluster) PID(slot int) int {
-	if p := c.running(slot); p != nil {
+	if p := c.runningProcess(slot); p != nil {
 		return p.PID
 	}
 	return 0
 }
 
-// Starts counts how often a node was started.
+// Starts returns how often a node has been started.
 func (c *Cluster) Starts(slot int) int {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	return c.nodes[slot-1].starts
 }
 
-// Paused says that a node stands still.
+// Paused reports whether a node is paused.
 func (c *Cluster) Paused(slot int) bool {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	return c.nodes[slot-1].paused
 }
 
-// running returns a node's process while it runs.
-func (c *Cluster) running(slot int) *process.Process {
+// runningProcess returns a node's process, or nil if the node is not running.
+func (c *Cluster) runningProcess(slot int) *process.Process {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	p := c.nodes[slot-1].process
@@ -252,17 +263,19 @@ func (c *Cluster) running(slot int) *process.Process {
 	}
 }
 
-// StartNode starts a node unless it runs, or the cluster is shut.
+// StartNode starts a node. It does nothing if the node is running or the cluster has been shut
+// down.
 func (c *Cluster) StartNode(slot int) error {
 	if c.Contained() {
-		_, err := containers(c.o.Containers).docker(slot, "start") // does nothing to one that runs
+		// Starting a running container does nothing.
+		_, err := containers(c.o.Containers).docker(slot, "start")
 		return err
 	}
-	if c.running(slot) != nil || c.isClosed() || c.Foreign() {
+	if c.runningProcess(slot) != nil || c.isClosed() || c.Foreign() {
 		return nil
 	}
-	line, environ := c.o.Driver.Command(c.refreshed(slot))
-	p, err := start(line, append(environ, c.left.Harness.entry()), c.Log(slot), func(f func() error) error { return c.links.Run(slot, f) })
+	line, environ := c.o.Driver.Command(c.refreshPlace(slot))
+	p, err := startProcess(line, append(environ, c.manifest.Harness.environEntry()), c.Log(slot), func(f func() error) error { return c.links.Run(slot, f) })
 	if err != nil {
 		return err
 	}
@@ -272,10 +285,10 @@ func (c *Cluster) StartNode(slot int) error {
 		return errors.Join(p.Signal(syscall.SIGKILL), errors.New("the cluster is closed"))
 	}
 	n := c.nodes[slot-1]
-	n.process, n.ours, n.paused = p, false, false
+	n.process, n.exitExpected, n.paused = p, false, false
 	n.starts++
-	c.follows.Go(func() { c.follow(n, p) }) // under mu: not after Shut has begun to wait
-	err = c.note()
+	c.exitMonitors.Go(func() { c.monitorExit(n, p) }) // under mu, so that it precedes Shut's Wait
+	err = c.saveManifest()
 	c.mu.Unlock()
 	return err
 }
@@ -286,56 +299,59 @@ func (c *Cluster) isClosed() bool {
 	return c.closed
 }
 
-// refreshed returns where a node is to run. Who joined is told of the members as they are now: others may have been replaced since.
-func (c *Cluster) refreshed(slot int) driver.Place {
+// refreshPlace returns a node's Place for its next start. A node that joined gets the current
+// members as its peers, because some may have been replaced in the meantime.
+func (c *Cluster) refreshPlace(slot int) driver.Place {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	n := c.nodes[slot-1]
 	if n.place.Join {
-		n.place.Founders = c.others(n)
+		n.place.Founders = c.peersOf(n)
 	}
 	return n.place
 }
 
-// note writes down which processes run. mu is held.
-func (c *Cluster) note() error {
-	c.left.Processes = c.left.Processes[:0]
+// saveManifest writes the current processes to the cleanup manifest. The caller holds mu.
+func (c *Cluster) saveManifest() error {
+	c.manifest.Processes = c.manifest.Processes[:0]
 	for _, n := range c.nodes {
 		if n.process != nil {
-			c.left.Processes = append(c.left.Processes, markOf(n.process.PID))
+			c.manifest.Processes = append(c.manifest.Processes, newProcessID(n.process.PID))
 		}
 	}
-	return c.left.write(c.o.Dir)
+	return c.manifest.write(c.o.Dir)
 }
 
-// follow reports an exit that was not asked for.
-func (c *Cluster) follow(n *node, p *process.Process) {
+// monitorExit waits for a process to exit, and calls Options.Ended if the exit was unexpected.
+func (c *Cluster) monitorExit(n *node, p *process.Process) {
 	<-p.Ended()
 	c.mu.Lock()
-	asked := n.ours || n.process != p || c.closed
+	asked := n.exitExpected || n.process != p || c.closed
 	c.mu.Unlock()
 	if !asked && c.o.Ended != nil {
-		c.o.Ended(c, n.place.Slot, endingOf(p))
+		c.o.Ended(c, n.place.Slot, awaitEnding(p))
 	}
 }
 
-// signal sends a signal to a node that runs.
-func (c *Cluster) signal(slot int, s syscall.Signal, ours bool) (*process.Process, error) {
-	p := c.running(slot)
+// signal sends a signal to a running node. exitExpected marks the node's exit as intended.
+func (c *Cluster) signal(slot int, s syscall.Signal, exitExpected bool) (*process.Process, error) {
+	p := c.runningProcess(slot)
 	if p == nil {
 		return nil, fmt.Errorf("node %d does not run", slot)
 	}
 	c.mu.Lock()
 	n := c.nodes[slot-1]
-	n.ours = n.ours || ours
+	n.exitExpected = n.exitExpected || exitExpected
 	c.mu.Unlock()
 	return p, p.Signal(s)
 }
 
-// Kill ends a node at once, and waits until it has ended. One that does not run is left so.
+// Kill sends SIGKILL to a node and waits until it has exited. It does nothing if the node is not
+// running.
 func (c *Cluster) Kill(slot int) {
 	if c.Contained() {
-		_, _ = containers(c.o.Containers).docker(slot, "kill") // fails if it does not run
+		// The command fails if the container is not running, which is fine.
+		_, _ = containers(c.o.Containers).docker(slot, "kill")
 		return
 	}
 	if p, err := c.signal(slot, syscall.SIGKILL, true); err == nil {
@@ -344,7 +360,8 @@ func (c *Cluster) Kill(slot int) {
 	}
 }
 
-// Stop ends a node gracefully and returns how it ended; one that takes too long is killed, which is an error.
+// Stop sends SIGTERM to a node and returns how it exited. A node that exceeds stopTimeout is
+// killed, and Stop returns an error.
 func (c *Cluster) Stop(slot int) (Ending, error) {
 	if c.Contained() {
 		return containers(c.o.Containers).stop(slot)
@@ -355,19 +372,21 @@ func (c *Cluster) Stop(slot int) (Ending, error) {
 	}
 	select {
 	case <-p.Ended():
-		return endingOf(p), nil
+		return awaitEnding(p), nil
 	case <-time.After(stopTimeout):
 		c.Kill(slot)
-		return endingOf(p), fmt.Errorf("node %d did not stop within %v", slot, stopTimeout)
+		return awaitEnding(p), fmt.Errorf("node %d did not stop within %v", slot, stopTimeout)
 	}
 }
 
-// Reboot has a node that was killed come back as from the start of a machine.
+// Reboot resets the state that a machine's reboot would reset, for a node that has been killed. See
+// Links.Reboot.
 func (c *Cluster) Reboot(slot int) error { return c.links.Reboot(slot) }
 
-// ShiftClocks moves the monotonic and boot clocks of a node from its next start on, and returns by how much: see timens.Shift.
+// ShiftClocks shifts a node's monotonic and boot clocks, starting with its next process. It returns
+// the actual shift; see timens.Shift.
 func (c *Cluster) ShiftClocks(slot int, by time.Duration) (moved time.Duration, err error) {
-	if _, oneThread := c.links.(direct); oneThread || c.Foreign() {
+	if _, oneThread := c.links.(directLinks); oneThread || c.Foreign() {
 		return 0, driver.ErrUnsupported
 	}
 	if err := timens.Available(); err != nil {
@@ -380,7 +399,7 @@ func (c *Cluster) ShiftClocks(slot int, by time.Duration) (moved time.Duration, 
 	return moved, err
 }
 
-// Pause has a node stand still until Resume.
+// Pause suspends a node, as by SIGSTOP, until Resume.
 func (c *Cluster) Pause(slot int) (err error) {
 	if c.Contained() {
 		_, err = containers(c.o.Containers).docker(slot, "pause")
@@ -393,7 +412,7 @@ func (c *Cluster) Pause(slot int) (err error) {
 	return err
 }
 
-// Resume ends a pause.
+// Resume continues a paused node.
 func (c *Cluster) Resume(slot int) error {
 	c.setPaused(slot, false)
 	if c.Contained() {
@@ -410,60 +429,63 @@ func (c *Cluster) setPaused(slot int, paused bool) {
 	c.nodes[slot-1].paused = paused
 }
 
-// LimitFiles bounds the size of files that a running node writes, so that its writes beyond fail; -1 lifts the bound.
+// LimitFiles sets a running node's RLIMIT_FSIZE, so that writes beyond that file offset fail. A
+// value of -1 removes the limit.
 func (c *Cluster) LimitFiles(slot int, bytes int64) error {
-	p := c.running(slot)
+	p := c.runningProcess(slot)
 	if p == nil {
 		return fmt.Errorf("node %d does not run", slot)
 	}
-	return limitFiles(p.PID, uint64(bytes)) // -1 is the largest number, which means no bound
+	return limitFileSize(p.PID, uint64(bytes)) // -1 converts to RLIM_INFINITY
 }
 
-// AwaitEnd waits until a node has ended and returns how.
+// AwaitEnd waits until a node has exited, and returns how it did.
 func (c *Cluster) AwaitEnd(ctx context.Context, slot int) (Ending, error) {
 	c.mu.Lock()
 	p := c.nodes[slot-1].process
 	c.mu.Unlock()
 	select {
 	case <-p.Ended():
-		return endingOf(p), nil
+		return awaitEnding(p), nil
 	case <-ctx.Done():
 		return Ending{}, fmt.Errorf("node %d still runs: %w", slot, ctx.Err())
 	}
 }
 
-// Expect says whether a node may end by itself, until it is started again.
+// Expect sets whether a node is allowed to exit by itself. The permission lasts until the node's
+// next start.
 func (c *Cluster) Expect(slot int, may bool) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	c.nodes[slot-1].ours = may
+	c.nodes[slot-1].exitExpected = may
 }
 
-// Wipe removes the directory of a node that does not run.
+// Wipe deletes the data directory of a node that is not running.
 func (c *Cluster) Wipe(slot int) error {
-	if c.running(slot) != nil {
+	if c.runningProcess(slot) != nil {
 		return fmt.Errorf("node %d runs", slot)
 	}
 	return os.RemoveAll(c.Place(slot).Dir)
 }
 
-// ballastName is the file that fills a node's file system, next to its directory.
+// ballastName is the file that fills a node's file system. It is next to the data directory.
 const ballastName = "ballast"
 
-// Fill leaves so many bytes of room on a node's own file system; Empty takes the ballast away.
+// Fill fills a node's tmpfs with a ballast file, until only the given number of bytes is free.
 func (c *Cluster) Fill(slot int, leave int64) error {
 	if c.o.Memory == 0 {
 		return driver.ErrUnsupported
 	}
-	return fill(filepath.Join(filepath.Dir(c.Place(slot).Dir), ballastName), leave)
+	return fillDisk(filepath.Join(filepath.Dir(c.Place(slot).Dir), ballastName), leave)
 }
 
-// Empty undoes Fill.
+// Empty removes the ballast file of Fill.
 func (c *Cluster) Empty(slot int) error {
 	return os.Remove(filepath.Join(filepath.Dir(c.Place(slot).Dir), ballastName))
 }
 
-// Flip changes a byte in the directory of a node that does not run. It undoes itself when it is done again.
+// Flip inverts the bits of one byte in a file of a node that is not running. A second call restores
+// the byte.
 func (c *Cluster) Flip(s driver.Spot) error {
 	f, err := os.OpenFile(s.File, os.O_RDWR, 0)
 	if err != nil {
@@ -479,7 +501,8 @@ func (c *Cluster) Flip(s driver.Spot) error {
 	return errors.Join(err, f.Sync())
 }
 
-// Renew gives the slot of a node that does not run an id that was never used and an empty directory: it will join.
+// Renew prepares the slot of a stopped node for a replacement. It assigns an unused node ID, wipes
+// the directory, and marks the node as joining.
 func (c *Cluster) Renew(slot int) (driver.Place, error) {
 	if err := c.Wipe(slot); err != nil {
 		return driver.Place{}, err
@@ -489,12 +512,12 @@ func (c *Cluster) Renew(slot int) (driver.Place, error) {
 	c.lastID++
 	n := c.nodes[slot-1]
 	n.place.ID, n.place.Join = c.lastID, true
-	n.place.Founders = c.others(n)
+	n.place.Founders = c.peersOf(n)
 	return n.place, nil
 }
 
-// others are whom a node that joins is to find. mu is held.
-func (c *Cluster) others(n *node) []driver.Founder {
+// peersOf returns all nodes except n, as the peers for n to join. The caller holds mu.
+func (c *Cluster) peersOf(n *node) []driver.Founder {
 	var all []driver.Founder
 	for _, other := range c.nodes {
 		if other != n {
@@ -504,20 +527,21 @@ func (c *Cluster) others(n *node) []driver.Founder {
 	return all
 }
 
-// State asks a node.
+// State queries one node's state.
 func (c *Cluster) State(ctx context.Context, slot int) (driver.State, error) {
-	ctx, cancel := context.WithTimeout(ctx, askTimeout)
+	ctx, cancel := context.WithTimeout(ctx, stateTimeout)
 	defer cancel()
 	return c.o.Driver.State(ctx, c.Place(slot))
 }
 
-// States asks all nodes at once; those that do not answer are missing.
+// States queries all nodes concurrently, and returns their states by slot. Nodes that do not
+// respond are omitted.
 func (c *Cluster) States(ctx context.Context) map[int]driver.State {
 	var mu sync.Mutex
 	all := map[int]driver.State{}
 	var asking sync.WaitGroup
 	for slot := 1; slot <= c.o.Nodes; slot++ {
-		if !c.Foreign() && (c.Paused(slot) || c.running(slot) == nil) {
+		if !c.Foreign() && (c.Paused(slot) || c.runningProcess(slot) == nil) {
 			continue
 		}
 		asking.Go(func() {
@@ -532,7 +556,8 @@ func (c *Cluster) States(ctx context.Context) map[int]driver.State {
 	return all
 }
 
-// LeaderOf is the slot that leads in the highest term; 0: none, or several, as far as the store reports.
+// LeaderOf returns the slot of the leader with the highest term. It returns 0 if no node claims
+// leadership, or several do in that term.
 func LeaderOf(all map[int]driver.State) int {
 	leader, term := 0, uint64(0)
 	for slot, s := range all {
@@ -546,9 +571,10 @@ func LeaderOf(all map[int]driver.State) int {
 	return leader
 }
 
-// Await waits until all nodes are as they should be.
+// Await polls the nodes' states until fits returns true or ctx is done. what names the condition in
+// the error.
 func (c *Cluster) Await(ctx context.Context, what string, fits func(map[int]driver.State) bool) error {
-	var seen map[int]driver.State // while there was time to answer
+	var seen map[int]driver.State // from the last poll that ctx did not cut short
 	for {
 		all := c.States(ctx)
 		if fits(all) {
@@ -557,7 +583,7 @@ func (c *Cluster) Await(ctx context.Context, what string, fits func(map[int]driv
 		if ctx.Err() == nil {
 			seen = all
 		}
-		if !wait.For(ctx, pollPause) {
+		if !wait.For(ctx, pollInterval) {
 			leads := "no leader"
 			if leader := LeaderOf(seen); leader > 0 {
 				leads = fmt.Sprintf("node %d leads", leader)
@@ -567,7 +593,7 @@ func (c *Cluster) Await(ctx context.Context, what string, fits func(map[int]driv
 	}
 }
 
-// AllReady says that every node serves and one leads.
+// AllReady reports whether every node serves and there is a leader.
 func (c *Cluster) AllReady(all map[int]driver.State) bool {
 	leads := false
 	for slot := 1; slot <= c.o.Nodes; slot++ {
@@ -579,11 +605,12 @@ func (c *Cluster) AllReady(all map[int]driver.State) bool {
 	return leads
 }
 
-// Shut ends all processes and the network, and leaves the data; containers run on. Nodes are stopped gracefully if the store claims to be orderly:
-// others may wait long for peers that stop as well.
+// Shut stops all processes and closes the network, but keeps the data. Containers are left running.
+// Nodes are stopped gracefully only if the store claims Orderly, because other stores may wait a
+// long time for peers that are also stopping.
 func (c *Cluster) Shut() error {
 	if c.Contained() {
-		return errors.Join(containers(c.o.Containers).revive(), c.links.Close())
+		return errors.Join(containers(c.o.Containers).ensureRunning(), c.links.Close())
 	}
 	c.mu.Lock()
 	c.closed = true
@@ -596,15 +623,16 @@ func (c *Cluster) Shut() error {
 				c.Kill(n.place.Slot)
 				return
 			}
-			_, _ = c.Stop(n.place.Slot) // a node that does not run is stopped
+			_, _ = c.Stop(n.place.Slot) // fails if the node is already down
 		})
 	}
 	stopping.Wait()
-	c.follows.Wait()
-	return c.links.Close() // twice does no harm
+	c.exitMonitors.Wait()
+	return c.links.Close() // idempotent
 }
 
-// Close ends everything and removes what Start made, the run's own files apart.
+// Close calls Shut and removes the data and mounts that Start created. The logs and the run's other
+// files remain.
 func (c *Cluster) Close() error {
 	err := c.Shut()
 	if c.Foreign() {
@@ -612,22 +640,22 @@ func (c *Cluster) Close() error {
 	}
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	c.left.Processes = nil
-	_, cleaned := c.left.clean(c.o.Dir)
+	c.manifest.Processes = nil
+	_, cleaned := c.manifest.clean(c.o.Dir)
 	if err = errors.Join(err, cleaned); err != nil {
 		return err
 	}
-	if err := os.Remove(filepath.Join(c.o.Dir, leftName)); err != nil && !errors.Is(err, os.ErrNotExist) {
+	if err := os.Remove(filepath.Join(c.o.Dir, manifestName)); err != nil && !errors.Is(err, os.ErrNotExist) {
 		return err
 	}
 	return nil
 }
 
-// Keep leaves the data in place when Close comes, as evidence.
+// Keep makes Close keep the nodes' data, for debugging. It has no effect on data in a tmpfs.
 func (c *Cluster) Keep() {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	if len(c.left.Mounts) == 0 {
-		c.left.Dirs = nil
+	if len(c.manifest.Mounts) == 0 {
+		c.manifest.Dirs = nil
 	}
 }

@@ -8,10 +8,11 @@ import (
 	"strings"
 )
 
-// containers are the nodes of a cluster that a container engine runs, by its command. Slot i's name is at index i-1.
+// containers holds the names of the nodes' containers, which are controlled through the docker
+// command. The name of slot i is at index i-1.
 type containers []string
 
-// docker runs one command on a node's container and returns what it printed.
+// docker runs a docker command on a node's container and returns its output.
 func (c containers) docker(slot int, args ...string) (string, error) {
 	out, err := exec.Command("docker", append(args, c[slot-1])...).CombinedOutput()
 	text := strings.TrimSpace(string(out))
@@ -21,8 +22,9 @@ func (c containers) docker(slot int, args ...string) (string, error) {
 	return text, nil
 }
 
-// revive has all containers run, whatever was done to them, also by a run that was killed.
-func (c containers) revive() error {
+// ensureRunning unpauses or starts each container that is not running. That also repairs what a
+// killed run left behind.
+func (c containers) ensureRunning() error {
 	var err error
 	for i := range c {
 		state, e := c.docker(i+1, "inspect", "--format", "{{.State.Status}}")
@@ -38,7 +40,7 @@ func (c containers) revive() error {
 	return err
 }
 
-// stop ends a node gracefully and returns how it ended.
+// stop stops a container gracefully and returns how its node exited.
 func (c containers) stop(slot int) (Ending, error) {
 	if _, err := c.docker(slot, "stop", "--time", strconv.Itoa(int(stopTimeout.Seconds()))); err != nil {
 		return Ending{}, err

@@ -6,23 +6,23 @@ import (
 	"github.com/lockstepdb/lockstep/internal/lib/process"
 )
 
-// direct are links with nothing in between, for those who measure.
-type direct struct{}
+// directLinks connects the nodes over loopback without proxies, for benchmarks.
+type directLinks struct{}
 
-// Direct returns links on loopback that have no faults, and cost nothing.
-func Direct() Links { return direct{} }
+// Direct returns links on loopback that add no overhead and support no faults.
+func Direct() Links { return directLinks{} }
 
-// Place finds ports.
-func (direct) Place(p *driver.Place) error {
-	if err := bind(p); err != nil {
+// Place assigns free ports, which clients and peers use directly.
+func (directLinks) Place(p *driver.Place) error {
+	if err := assignPorts(p); err != nil {
 		return err
 	}
 	p.Public = p.Listen
 	return nil
 }
 
-// bind finds the ports that a node listens on.
-func bind(p *driver.Place) error {
+// assignPorts picks free loopback ports for all of a node's listeners.
+func assignPorts(p *driver.Place) error {
 	for _, a := range []*string{&p.Listen.HTTP, &p.Listen.GRPC, &p.Listen.Etcd, &p.Listen.Peer, &p.Admin} {
 		var err error
 		if *a, err = FreeAddress(); err != nil {
@@ -32,21 +32,21 @@ func bind(p *driver.Place) error {
 	return nil
 }
 
-func (direct) Run(_ int, f func() error) error { return process.OnThread(f) }
+func (directLinks) Run(_ int, f func() error) error { return process.OnThread(f) }
 
-func (direct) Reboot(int) error { return nil }
+func (directLinks) Reboot(int) error { return nil }
 
-// Can says that no fault can be made here.
-func (direct) Can(network.Condition) error { return driver.ErrUnsupported }
+// Can returns an error for every condition.
+func (directLinks) Can(network.Condition) error { return driver.ErrUnsupported }
 
-// Set takes clear weather only.
-func (direct) Set(w network.Weather) error {
+// Set accepts only a network without faults.
+func (directLinks) Set(w network.Weather) error {
 	if len(w) > 0 {
 		return driver.ErrUnsupported
 	}
 	return nil
 }
 
-func (direct) Reset(int) error { return driver.ErrUnsupported }
+func (directLinks) Reset(int) error { return driver.ErrUnsupported }
 
-func (direct) Close() error { return nil }
+func (directLinks) Close() error { return nil }

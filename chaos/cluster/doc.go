@@ -1,12 +1,15 @@
-// Package cluster runs real processes of a store on this machine: it starts, kills, stops, pauses and damages them.
+// Package cluster runs a store's real processes on this machine, and can kill, stop, pause and
+// restart them and damage their data.
 //
-// Start makes the cluster: for each node a process group of its own, a log file, ports that were free a moment ago, and
-// proxies in front of them. Each method that does something to a node names its slot, from 1. Close ends everything.
+// Start creates the cluster. Each node gets its own process group, a log file, free ports, and
+// proxies in front of those ports. Methods identify a node by its slot, from 1, which stays the
+// same when the node is replaced. Close stops and removes everything.
 //
-// # Nothing is left behind
+// # Cleanup
 //
-// On Linux the kernel kills the nodes when the harness dies, and all nodes end when the pipe that they were given is closed.
-// A node that is paused can't notice that on other systems, and mounts remain anywhere: so each run notes in
-// its folder what it started, with the start times of processes, and Sweep ends what an earlier run left. A
-// process that has taken over such a number is told by its start time, and is not touched.
+// On Linux the kernel kills the nodes when the harness dies. On all systems a Lockstep node exits
+// when the pipe from the harness is closed. But a paused node cannot notice that on other systems,
+// and mounts survive everywhere. So each run keeps a manifest of what it started in its directory
+// (cleanup.go), and Sweep cleans up after earlier runs. The manifest has the start time of each
+// process, so an unrelated process that reuses a process ID is never killed.
 package cluster

@@ -7,33 +7,38 @@ import (
 	"github.com/lockstepdb/lockstep/internal/lib/process"
 )
 
-// Links are how nodes and their clients are connected.
+// Links is the network that connects the nodes and their clients, and decides where the nodes'
+// processes run.
 type Links interface {
 	network.Network
-	// Place finds the addresses of the node in a slot, and writes them into its place. It is called once for each.
+	// Place assigns the addresses of the node in p.Slot and stores them in p. It is called once per
+	// slot.
 	Place(p *driver.Place) error
-	// Run calls f where the processes of the node in a slot are to be started: on a thread that lives until Close, since the
-	// kernel kills them when it ends.
+	// Run calls f on the OS thread that must start the node's processes. That thread exists until
+	// Close, because the kernel kills the processes when it exits.
 	Run(slot int, f func() error) error
-	// Reboot is called while a node is down, and has it come back as from the start of a machine, as far as the links know machines.
+	// Reboot is called while a node is down. It resets whatever state of the node's machine the
+	// links simulate, such as connections and clocks.
 	Reboot(slot int) error
 }
 
-// proxied are the links that need no privileges: all nodes on loopback, and proxies in front of them.
-type proxied struct {
+// proxiedLinks runs all nodes on loopback, with TCP proxies in front of them. It needs no
+// privileges.
+type proxiedLinks struct {
 	*proxy.Network
-	// threads start the nodes, by slot: a process has the clocks of the thread that started it. Only Place writes it, before any node runs.
+	// threads holds the OS thread that starts each slot's processes, because a process inherits its
+	// time namespace from that thread. Only Place writes the map, before any node runs.
 	threads map[int]*process.Thread
 }
 
-func newProxied(who proxy.Identify) *proxied {
-	return &proxied{proxy.New(who), map[int]*process.Thread{}}
+func newProxiedLinks(identify proxy.Identify) *proxiedLinks {
+	return &proxiedLinks{proxy.New(identify), map[int]*process.Thread{}}
 }
 
-// Place finds ports, and puts proxies in front of those that others use.
-func (l *proxied) Place(p *driver.Place) error {
+// Place assigns free ports, and puts a proxy in front of each except the admin port.
+func (l *proxiedLinks) Place(p *driver.Place) error {
 	l.threads[p.Slot] = process.NewThread()
-	if err := bind(p); err != nil {
+	if err := assignPorts(p); err != nil {
 		return err
 	}
 	for _, a := range []struct {
@@ -50,15 +55,16 @@ func (l *proxied) Place(p *driver.Place) error {
 	return nil
 }
 
-func (l *proxied) Run(slot int, f func() error) error { return l.threads[slot].Run(f) }
+func (l *proxiedLinks) Run(slot int, f func() error) error { return l.threads[slot].Run(f) }
 
-// Close ends the proxies and the threads.
-func (l *proxied) Close() error {
+// Close stops the proxies and the threads.
+func (l *proxiedLinks) Close() error {
 	for _, t := range l.threads {
 		t.Close()
 	}
 	return l.Network.Close()
 }
 
-// Reboot has nothing to do: the proxies reset what the node's peers still hold on to.
-func (l *proxied) Reboot(int) error { return nil }
+// Reboot does nothing, because the proxies already reset the connections that the node's peers
+// still hold.
+func (l *proxiedLinks) Reboot(int) error { return nil }

@@ -2,7 +2,7 @@ package cluster
 
 import "github.com/lockstepdb/lockstep/internal/lib/process"
 
-// FreeAddress finds a free address on loopback.
+// FreeAddress returns a loopback address with a free port.
 func FreeAddress() (string, error) {
 	port, err := process.FreePorts(1)
 	return process.Loopback(port), err

@@ -10,21 +10,22 @@ import (
 )
 
 const (
-	// reasonBytesMax bounds what is told of the end of a log: some logs put whole stacks into a line.
+	// reasonBytesMax limits how much of a log's last line is quoted. Some stores log an entire
+	// stack trace on one line.
 	reasonBytesMax = 400
-	// outputDelay is how long the end of a process's output is waited for once the process has ended.
+	// outputDelay bounds the wait for a process's remaining output after it has exited.
 	outputDelay = 2 * time.Second
 )
 
-// Ending is how a process ended.
+// Ending describes how a process exited.
 type Ending struct {
-	Code   int            // -1 after a signal
-	Signal syscall.Signal // that ended it; 0: none
+	Code   int            // -1 if it was killed by a signal
+	Signal syscall.Signal // 0 if it exited by itself
 	Reason string
 }
 
-// start begins a process with its output appended to a log.
-func start(line, environ []string, name string, run func(f func() error) error) (*process.Process, error) {
+// startProcess starts a command line, and appends its output to the log file with the given name.
+func startProcess(line, environ []string, name string, run func(f func() error) error) (*process.Process, error) {
 	log, err := process.OpenLog(name, 0o644)
 	if err != nil {
 		return nil, err
@@ -34,8 +35,8 @@ func start(line, environ []string, name string, run func(f func() error) error) 
 	return process.Start(c, log, run)
 }
 
-// endingOf waits until a process has ended.
-func endingOf(p *process.Process) Ending {
+// awaitEnding waits until a process has exited, and returns how it did.
+func awaitEnding(p *process.Process) Ending {
 	e := p.Ending()
 	reason := fmt.Sprintf("exited with code %d: %s", e.Code, e.LastLine[:min(len(e.LastLine), reasonBytesMax)])
 	switch {

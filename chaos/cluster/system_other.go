@@ -10,7 +10,8 @@ import (
 	"github.com/lockstepdb/lockstep/chaos/driver"
 )
 
-// startTime tells two processes with one number apart; empty if there is no such process.
+// startTime returns a process's start time, which distinguishes processes with the same PID. It
+// returns "" if the process does not exist.
 func startTime(pid int) string {
 	out, err := exec.Command("ps", "-o", "lstart=", "-p", strconv.Itoa(pid)).Output()
 	if err != nil {
@@ -19,13 +20,14 @@ func startTime(pid int) string {
 	return strings.TrimSpace(string(out))
 }
 
-// hasMember is not known here, where scripts outlive the harness as their stores do.
-func hasMember(int, string) bool { return false }
+// groupHasEnviron is not needed on these systems. A start script outlives the harness here, as its
+// children do, so the group's leader can be found.
+func groupHasEnviron(int, string) bool { return false }
 
-func limitFiles(int, uint64) error { return driver.ErrUnsupported }
+func limitFileSize(int, uint64) error { return driver.ErrUnsupported }
 
-func mountMemory(string, int64) error { return driver.ErrUnsupported }
+func mountTmpfs(string, int64) error { return driver.ErrUnsupported }
 
 func unmount(string) error { return driver.ErrUnsupported }
 
-func fill(string, int64) error { return driver.ErrUnsupported }
+func fillDisk(string, int64) error { return driver.ErrUnsupported }

@@ -12,19 +12,21 @@ import (
 	"github.com/lockstepdb/lockstep/cluster/client"
 )
 
-// ownPrefix begins the keys of this package. The history has no operation on them.
+// ownPrefix is the prefix of the keys that this package writes. The workload's history has no
+// operations on them.
 const ownPrefix = "coordination/"
 
 var hashSeed = maphash.MakeSeed()
 
-// item is the state of a key; the zero item is an absent key. Values are hashed, since a long run keeps millions of them.
+// item is the state of a key; the zero item is an absent key. The value is stored as a hash,
+// because a long run keeps millions of items.
 type item struct{ value, created, modified, version uint64 }
 
 func itemOf(kv *client.KeyValue) item {
 	return item{maphash.Bytes(hashSeed, kv.Value), kv.CreateRevision, kv.ModRevision, kv.Version}
 }
 
-// digest is 0 for an absent key.
+// digest returns a hash of the item, or 0 for an absent key.
 func (i item) digest() uint64 {
 	if i == (item{}) {
 		return 0
@@ -32,24 +34,24 @@ func (i item) digest() uint64 {
 	return maphash.Comparable(hashSeed, i)
 }
 
-// event is one change of a key.
+// event is a watch event: one change of a key.
 type event struct {
 	key      string
 	revision uint64
 	item     item
-	previous uint64 // digest of the item before, if the watcher asked for it
+	previous uint64 // digest of the previous item, if the watch requested it
 }
 
-func (e event) deletes() bool { return e.item == item{} }
+func (e event) isDelete() bool { return e.item == item{} }
 
 func (e event) String() string {
-	if e.deletes() {
+	if e.isDelete() {
 		return fmt.Sprintf("the delete of %s at revision %d", e.key, e.revision)
 	}
 	return fmt.Sprintf("the put of %s at revision %d", e.key, e.revision)
 }
 
-// batch is a client.WatchBatch.
+// batch is the compact form of a client.WatchBatch.
 type batch struct {
 	revision uint64
 	events   []event
@@ -72,9 +74,10 @@ func batchOf(from client.WatchBatch) batch {
 	return b
 }
 
-// follows checks what a batch shows by itself, after everything up to a revision was reported as delivered.
-func (b *batch) follows(complete uint64) error {
-	if b.more { // only a revision above 1 MiB may be divided, and no client here writes one
+// checkOrder verifies that the batch's events are in revision order, later than revision complete,
+// and not later than the batch's own revision.
+func (b *batch) checkOrder(complete uint64) error {
+	if b.more { // only a revision above 1 MiB may be split, and no client here writes one
 		return fmt.Errorf("got revision %d split over several batches", b.revision+1)
 	}
 	for i, e := range b.events {
@@ -90,28 +93,30 @@ func (b *batch) follows(complete uint64) error {
 	return nil
 }
 
-// deletion is the end of one of this package's keys, which are not written again after it.
+// deletion records at which revision a key under ownPrefix was deleted, and when the watcher saw
+// that. Such keys are never written again.
 type deletion struct {
 	revision uint64
 	seen     time.Duration
 }
 
-// changeLog is every change of the store, as one watcher of all keys delivered it.
+// changeLog holds every change to the store, as delivered by one watch on all keys.
 type changeLog struct {
 	mu       sync.Mutex
-	events   []event // only appended to, so that a slice of it can be read without mu
-	complete uint64  // the events have every revision from 1 to this one
+	events   []event // append-only, so a slice of it can be read without mu
+	complete uint64  // events covers all revisions from 1 to this one
 	deleted  map[string]deletion
 }
 
-// add appends a batch that arrived at a time, unless it can't be the next one.
+// add appends a batch that arrived at the time now. It returns an error if the batch is out of
+// order or skips a revision.
 func (c *changeLog) add(b batch, now time.Duration) error {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	if err := b.follows(c.complete); err != nil {
+	if err := b.checkOrder(c.complete); err != nil {
 		return err
 	}
-	last := c.complete // each revision changes a key, so this watcher sees all of them
+	last := c.complete // every revision changes a key, so none may be missing
 	for _, e := range b.events {
 		if e.revision > last+1 {
 			return fmt.Errorf("got %v, but nothing of revision %d", e, last+1)
@@ -122,7 +127,7 @@ func (c *changeLog) add(b batch, now time.Duration) error {
 		return fmt.Errorf("got progress to revision %d, but nothing of revision %d", b.revision, last+1)
 	}
 	for _, e := range b.events {
-		if e.deletes() && strings.HasPrefix(e.key, ownPrefix) {
+		if e.isDelete() && strings.HasPrefix(e.key, ownPrefix) {
 			c.deleted[e.key] = deletion{e.revision, now}
 		}
 	}
@@ -136,15 +141,16 @@ func (c *changeLog) revision() uint64 {
 	return c.complete
 }
 
-// since returns the events from a revision on.
+// since returns the events at or after a revision.
 func (c *changeLog) since(revision uint64) []event {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	return c.events[sort.Search(len(c.events), func(i int) bool { return c.events[i].revision >= revision }):]
 }
 
-// compacted says that a watch has ended because the history really lacks the revision that it needs next.
-func compacted(err error, next uint64) bool {
+// isCompacted reports whether a watch failed with a legitimate compaction error: the store's
+// history really lacks next, the revision that the watch needs.
+func isCompacted(err error, next uint64) bool {
 	var refused *client.RefusedError
 	return errors.Is(err, client.ErrCompacted) && errors.As(err, &refused) && refused.OldestRevision >= next
 }

@@ -1,14 +1,20 @@
-// Package coordination runs watchers, leases and locks against a Lockstep cluster, next to the clients of package workload, and verifies what they saw.
+// Package coordination is the chaos workload for watches, leases and locks, with its checkers. It
+// runs against a Lockstep cluster, alongside the clients of package workload.
 //
-// Call Start before the first write, Load.Finish after the last one, and Load.Check with the history of the other clients.
+// Call Start before the first write, Load.Finish after the last one, and then Load.Check with the
+// other clients' history.
 //
-// One watcher follows all keys for the whole run. What it delivers is the change log, and the other checks build on it:
+// One watch follows all keys for the entire run. Its events form the change log, on which the other
+// checks build:
 //
-//   - The log must be exactly what the recorded writes did, revision by revision (replay.go).
-//   - Every other watcher must deliver its part of the log (watch.go).
-//   - The log shows when the keys of a lease were deleted (lease.go), and who held a lock at each fenced write (lock.go).
+//   - The log must match the recorded writes exactly, revision by revision (replay.go).
+//   - Every other watch must deliver its subset of the log (watch.go).
+//   - The log shows when a lease's keys were deleted (lease.go), and which client held a lock
+//     at each fenced write (lock.go).
 //
-// A starved machine can hide a violation, but can't make one up. What must not happen early is measured from before a request was sent until after its
-// effect was seen. What must not happen late is measured in the time during which a leader provably committed writes (uptime.go). The one
-// exception is the timeout of Load.Finish, within which watchers must catch up with a healed cluster.
+// An overloaded machine can hide a violation, but cannot cause a false one. For an event that must
+// not happen early, time is measured from before the request was sent until after the effect was
+// seen. For an event that must not happen late, only the time counts in which a leader provably
+// committed writes (uptime.go). The one exception is the timeout of Load.Finish, within which
+// watches must catch up with the healed cluster.
 package coordination

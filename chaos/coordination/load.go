@@ -16,37 +16,40 @@ import (
 )
 
 const (
-	// So many clients of each sort work at once.
+	// The numbers of concurrent clients of each kind.
 	watchers       = 6
 	leaseHolders   = 6
 	locks          = 2
 	clientsPerLock = 3
 
-	// callTimeout bounds one call of a client, openTimeout the start of the change log.
+	// callTimeout bounds each call of a client, and openTimeout the opening of the change log's
+	// watch.
 	callTimeout = 3 * time.Second
 	openTimeout = time.Minute
-	// pollPause is the time between two looks at something that is waited for, and between two attempts.
-	pollPause = 100 * time.Millisecond
+	// pollInterval is the time between polls, and between the rounds of a worker.
+	pollInterval = 100 * time.Millisecond
 )
 
-// Options of Start.
+// Options configures Start.
 type Options struct {
-	// Addresses are the gRPC addresses of a cluster that was never written to.
+	// Addresses are the gRPC addresses of a cluster that has never been written to.
 	Addresses []string
 	Seed      uint64
-	// EtcdAPI says that the other clients use etcd's API, whose revisions are higher by one. Only watchers run then: etcd's history format allows no
-	// revision that its clients did not make.
+	// EtcdAPI is true if the other clients use etcd's API, whose revisions are higher by one. Only
+	// the watches run then, because etcd's history format allows no revisions that its own clients
+	// did not create.
 	EtcdAPI bool
 }
 
-// Load is the watchers, lease holders and lock holders at work.
+// Load is the running watchers, lease holders and lock holders.
 type Load struct {
 	o       Options
 	now     func() time.Duration
 	log     changeLog
 	clients []*client.Client
 
-	// Rounds begin until working ends. Watchers may catch up until running ends, which it also does with the change log.
+	// Workers start new rounds until working is canceled. Watches may catch up until running is
+	// canceled, which also happens if the change log's watch fails.
 	working, running         context.Context
 	stopWorking, stopRunning context.CancelFunc
 	workers, logger          sync.WaitGroup
@@ -55,15 +58,16 @@ type Load struct {
 	report Report
 	probes []probe
 	leases []lease
-	holds  []hold
-	open   map[*watch]struct{} // watchers that are not verified yet
-	final  bool                // the log has every acknowledged write
+	holds  []lockHold
+	open   map[*watch]struct{} // watches that have not been verified yet
+	final  bool                // the change log has every acknowledged write
 
-	healed time.Duration        // when Finish began
-	served [locks]time.Duration // by lock: when the latest request that got it was made
+	healed time.Duration // when Finish was called
+	// lastAcquireRequest holds, for each lock, when its latest successful acquire was requested.
+	lastAcquireRequest [locks]time.Duration
 }
 
-// Start returns once the change log is being recorded. The load ends with Finish.
+// Start starts the change log and then the workers. Finish stops them.
 func Start(ctx context.Context, o Options) (*Load, error) {
 	l := &Load{o: o, now: newClock(), log: changeLog{deleted: map[string]deletion{}}, open: map[*watch]struct{}{}}
 	l.running, l.stopRunning = context.WithCancel(ctx)
@@ -80,29 +84,31 @@ func Start(ctx context.Context, o Options) (*Load, error) {
 	logging, watching, retrying, once := l.clients[0], l.clients[1], l.clients[2], l.clients[3]
 	batches := logging.WatchBatches(l.running, nil, client.WithPrevious())
 	l.logger.Go(func() { l.recordLog(batches) })
-	l.repeat("watcher", watchers, func(r *round) { l.runWatch(r, watching) })
+	l.startWorkers("watcher", watchers, func(r *round) { l.runWatch(r, watching) })
 	if o.EtcdAPI {
 		return l, nil
 	}
 	l.workers.Go(func() { l.probeLeaders(retrying) })
-	l.repeat("lease", leaseHolders, func(r *round) { l.runLease(r, retrying, once) })
-	l.repeat("lock", locks*clientsPerLock, func(r *round) { l.runHold(r, retrying) })
+	l.startWorkers("lease", leaseHolders, func(r *round) { l.runLease(r, retrying, once) })
+	l.startWorkers("lock", locks*clientsPerLock, func(r *round) { l.runLockHolder(r, retrying) })
 	return l, nil
 }
 
-// newClock counts the time in which the machine is suspended, as leases do.
+// newClock returns a clock that, like the store's clock for leases, keeps running while the machine
+// is suspended.
 func newClock() func() time.Duration {
 	origin, err := boottime.Nanos()
 	if began := time.Now(); err != nil {
 		return func() time.Duration { return time.Since(began) }
 	}
 	return func() time.Duration {
-		now, _ := boottime.Nanos() // it worked before
+		now, _ := boottime.Nanos() // the first call succeeded
 		return time.Duration(now - origin)
 	}
 }
 
-// round is one watch, lease or lock of a worker.
+// round is one iteration of a worker, with one watch, lease or lock. It carries the worker's random
+// stream.
 type round struct {
 	*plan.Stream
 	worker, number int
@@ -114,44 +120,45 @@ func (r *round) duration(least, most time.Duration) time.Duration {
 
 func pick[T any](r *round, of ...T) T { return of[r.Below(len(of))] }
 
-// repeat starts workers that do one round after the other.
-func (l *Load) repeat(name string, workers int, do func(*round)) {
+// startWorkers starts workers that each call do repeatedly. name seeds their random streams.
+func (l *Load) startWorkers(name string, workers int, do func(*round)) {
 	for i := range workers {
 		l.workers.Go(func() {
-			for r := (&round{Stream: plan.NewStream(l.o.Seed, name, uint64(i)), worker: i}); wait.For(l.working, pollPause); r.number++ {
+			for r := (&round{Stream: plan.NewStream(l.o.Seed, name, uint64(i)), worker: i}); wait.For(l.working, pollInterval); r.number++ {
 				do(r)
 			}
 		})
 	}
 }
 
-func (l *Load) locked(f func()) {
+func (l *Load) withLock(f func()) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	f()
 }
 
-// until waits for a condition; false: ctx ended first.
-func until(ctx context.Context, holds func() bool) bool {
+// pollUntil polls a condition until it holds. It returns false if ctx is done first.
+func pollUntil(ctx context.Context, holds func() bool) bool {
 	for !holds() {
-		if !wait.For(ctx, pollPause) {
+		if !wait.For(ctx, pollInterval) {
 			return false
 		}
 	}
 	return true
 }
 
-// Finish ends the load, once the cluster is healed and the other clients have stopped. It gives a short run the time to see a lease expire and each lock
-// taken anew, and watchers the time to catch up, each up to timeout.
+// Finish stops the load. Call it after the cluster has healed and the other clients have stopped.
+// It first waits until a lease has expired and each lock has been acquired again, which a short run
+// needs, and then until the watches have caught up. Each wait is bounded by timeout.
 func (l *Load) Finish(timeout time.Duration) {
 	defer l.stop()
-	l.locked(func() { l.healed = l.now() })
+	l.withLock(func() { l.healed = l.now() })
 	ctx, cancel := context.WithTimeout(l.running, timeout)
 	defer cancel()
-	until(ctx, func() bool {
+	pollUntil(ctx, func() bool {
 		l.mu.Lock()
 		defer l.mu.Unlock()
-		return l.o.EtcdAPI || l.report.Locks.Accepted > 0 && l.locksLive() && slices.ContainsFunc(l.leases, func(s lease) bool { return s.expired() })
+		return l.o.EtcdAPI || l.report.Locks.Accepted > 0 && l.locksAreLive() && slices.ContainsFunc(l.leases, func(s lease) bool { return s.hasExpired() })
 	})
 	l.stopWorking()
 
@@ -167,12 +174,12 @@ func (l *Load) Finish(timeout time.Duration) {
 	case <-ctx.Done():
 	}
 	var last client.Item
-	read := until(ctx, func() bool {
+	read := pollUntil(ctx, func() bool {
 		var err error
 		last, err = l.clients[0].Get(ctx, []byte(probeKey))
 		return err == nil
 	})
-	final := read && until(ctx, func() bool { return l.log.revision() >= last.Revision })
+	final := read && pollUntil(ctx, func() bool { return l.log.revision() >= last.Revision })
 
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -180,10 +187,10 @@ func (l *Load) Finish(timeout time.Duration) {
 		return
 	}
 	for w := range l.open {
-		l.report.Watches.add(fmt.Errorf("%v is still at revision %d and the watcher of all keys at %d, %v after the load", w, w.reached.Load(), l.log.revision(), timeout))
+		l.report.Watches.addViolation(fmt.Errorf("%v is still at revision %d and the watcher of all keys at %d, %v after the load", w, w.reached.Load(), l.log.revision(), timeout))
 	}
 	if read {
-		l.report.Watches.add(fmt.Errorf("the watcher of all keys is still at revision %d of %d, %v after the load", l.log.revision(), last.Revision, timeout))
+		l.report.Watches.addViolation(fmt.Errorf("the watcher of all keys is still at revision %d of %d, %v after the load", l.log.revision(), last.Revision, timeout))
 	}
 }
 
@@ -192,12 +199,12 @@ func (l *Load) stop() {
 	l.workers.Wait()
 	l.logger.Wait()
 	for _, c := range l.clients {
-		_ = c.Close() // all results are recorded
+		_ = c.Close() // all results are already recorded
 	}
 }
 
-// Check verifies what was recorded, after Finish. It also returns the revisions at which writes of unknown outcome took effect, as
-// linearizability.Options.Guess takes them.
+// Check runs all checkers, after Finish. It also returns the revisions at which writes of unknown
+// outcome took effect, in the form of linearizability.Options.Guess.
 func (l *Load) Check(h *history.History) (Report, map[int]uint64) {
 	r := l.report
 	offset := uint64(0)
@@ -210,21 +217,21 @@ func (l *Load) Check(h *history.History) (Report, map[int]uint64) {
 		err = p.checkResults()
 		r.Watches.Mismatch = err != nil
 	}
-	r.Watches.add(err)
+	r.Watches.addViolation(err)
 	r.Watches.Writes = p.compared
 	r.Leases.check(l.leases, l.log.deleted, uptimeOf(l.probes))
 	r.Locks.check(l.holds, &l.log)
 
 	all := []*Findings{&r.Watches.Findings, &r.Leases.Findings, &r.Locks.Findings}
 	for _, f := range all {
-		f.require(l.final, "the watcher of all keys did not reach the end of the run")
+		f.requireEvidence(l.final, "the watcher of all keys did not reach the end of the run")
 	}
-	r.Watches.require(r.Watches.Writes > 0, "no recorded write was watched")
-	r.Leases.require(r.Leases.Expired > 0, "no lease expired")
-	r.Locks.require(r.Locks.Accepted > 0, "no holder of a lock wrote")
-	r.Locks.require(l.locksLive(), "a lock could not be taken after healing: it is stuck, or the machine is too busy")
+	r.Watches.requireEvidence(r.Watches.Writes > 0, "no recorded write was watched")
+	r.Leases.requireEvidence(r.Leases.Expired > 0, "no lease expired")
+	r.Locks.requireEvidence(r.Locks.Accepted > 0, "no holder of a lock wrote")
+	r.Locks.requireEvidence(l.locksAreLive(), "a lock could not be taken after healing: it is stuck, or the machine is too busy")
 	for _, f := range all {
-		f.conclude()
+		f.setVerdict()
 	}
 	if l.o.EtcdAPI {
 		skipped := Skipped("their writes would be missing in the history in etcd's format")

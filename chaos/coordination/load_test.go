@@ -16,11 +16,11 @@ func TestARunThatSawNothingDoesNotPass(t *testing.T) {
 
 func TestEachLockMustBeTakenAfterHealing(t *testing.T) {
 	l := &Load{final: true, healed: 2, report: Report{Locks: Locks{Accepted: 1}}}
-	l.served[0], l.served[1] = 3, 1
+	l.lastAcquireRequest[0], l.lastAcquireRequest[1] = 3, 1
 	r, _ := l.Check(&history.History{})
 	require.Equal(t, NotChecked, r.Locks.Verdict)
 	require.Contains(t, r.Locks.Reason, "after healing")
-	l.served[1] = 3
+	l.lastAcquireRequest[1] = 3
 	r, _ = l.Check(&history.History{})
 	require.Equal(t, Passed, r.Locks.Verdict)
 }

@@ -20,23 +20,24 @@ import (
 
 const (
 	lockPrefix = ownPrefix + "lock/"
-	// guardedSuffix makes a lock's name into the key that its holders write.
+	// guardedSuffix is appended to a lock's name to form the key that the lock protects.
 	guardedSuffix = "-guarded"
 	lockTTL       = 2 * time.Second
-	// staleWritesMax bounds the writes of a holder whose keep-alives have stopped: enough for several TTLs.
+	// staleWritesMax limits the writes of a holder whose keep-alives have stopped. It is enough to
+	// span several TTLs.
 	staleWritesMax = 100
 )
 
-// hold is one time that a client got a lock.
-type hold struct {
-	worker          int
-	lock, key       string
-	fence           uint64
-	asked, acquired time.Duration
-	writes          []fencedWrite
+// lockHold is one acquisition of a lock, with the writes made under it. fence is its fencing token.
+type lockHold struct {
+	worker              int
+	lock, key           string
+	fence               uint64
+	requested, acquired time.Duration
+	writes              []fencedWrite
 }
 
-// fencedWrite is a put on condition that the lock is still held.
+// fencedWrite is a put that is conditional on the client still holding the lock.
 type fencedWrite struct {
 	value    string // unique
 	sent     time.Duration
@@ -44,9 +45,10 @@ type fencedWrite struct {
 	revision uint64
 }
 
-// runHold takes a lock, writes under its fence and releases it. Some holders stop their keep-alives instead and continue to write, as a process does that
-// was paused, until the fence rejects them.
-func (l *Load) runHold(r *round, c *client.Client) {
+// runLockHolder acquires a lock, does fenced writes, and releases the lock. Some holders instead
+// stop their keep-alives and keep writing, like a process after a long pause, until the fence
+// rejects a write.
+func (l *Load) runLockHolder(r *round, c *client.Client) {
 	ctx, holder, writes := l.working, c, 1+r.Below(4)
 	stalls := r.Below(8) == 0
 	if stalls {
@@ -55,17 +57,17 @@ func (l *Load) runHold(r *round, c *client.Client) {
 			return
 		}
 	}
-	h := hold{worker: r.worker, lock: fmt.Sprint(lockPrefix, r.worker%locks), asked: l.now()}
+	h := lockHold{worker: r.worker, lock: fmt.Sprint(lockPrefix, r.worker%locks), requested: l.now()}
 	held, err := recipes.Lock(ctx, holder, h.lock, recipes.Options{TTL: lockTTL})
 	h.acquired = l.now()
 	if stalls {
-		_ = holder.Close() // revokes nothing
+		_ = holder.Close() // stops the keep-alives without revoking the lease
 		writes = staleWritesMax
 	}
 	if err != nil {
 		return
 	}
-	l.locked(func() { l.served[r.worker%locks] = max(l.served[r.worker%locks], h.asked) })
+	l.withLock(func() { l.lastAcquireRequest[r.worker%locks] = max(l.lastAcquireRequest[r.worker%locks], h.requested) })
 	h.key, h.fence = string(held.Key()), held.Revision()
 	for i := range writes {
 		w := fencedWrite{value: fmt.Sprintf("%d-%d-%d", r.worker, r.number, i), sent: l.now()}
@@ -77,41 +79,45 @@ func (l *Load) runHold(r *round, c *client.Client) {
 			w.outcome = history.Unknown
 		case result.Succeeded:
 			w.outcome, w.revision = history.Done, result.Revision
-			l.locked(func() { l.report.Locks.Accepted++ })
+			l.withLock(func() { l.report.Locks.Accepted++ })
 		default:
 			w.outcome = history.ConditionFailed
-			l.locked(func() { l.report.Locks.Rejected++ })
+			l.withLock(func() { l.report.Locks.Rejected++ })
 		}
 		h.writes = append(h.writes, w)
-		if w.outcome == history.ConditionFailed || !wait.For(ctx, r.duration(0, 2*pollPause)) {
+		if w.outcome == history.ConditionFailed || !wait.For(ctx, r.duration(0, 2*pollInterval)) {
 			break
 		}
 	}
 	if !stalls && l.running.Err() == nil {
-		_ = held.Release() // otherwise its lease ends it
+		_ = held.Release() // if this fails, the lease's expiry releases the lock
 	}
-	l.locked(func() { l.holds = append(l.holds, h) })
+	l.withLock(func() { l.holds = append(l.holds, h) })
 }
 
-// locksLive says that each lock went to a client that asked for it after healing.
-func (l *Load) locksLive() bool { return slices.Min(l.served[:]) > l.healed }
+// locksAreLive reports whether each lock was acquired by a client that requested it after the
+// cluster had healed.
+func (l *Load) locksAreLive() bool { return slices.Min(l.lastAcquireRequest[:]) > l.healed }
 
-func (r *Locks) check(holds []hold, log *changeLog) {
+// check verifies the fenced writes, and the locks' history against the linearizability checker's
+// lock model.
+func (r *Locks) check(holds []lockHold, log *changeLog) {
 	r.Acquired = len(holds)
-	r.add(verifyFence(holds, log))
+	r.addViolation(verifyFence(holds, log))
 	for _, k := range linearizability.Check(context.Background(), lockHistory(holds, log.deleted), linearizability.Options{}).Keys {
 		if k.Contradiction != nil {
-			r.add(errors.New(k.Contradiction.Sentence))
+			r.addViolation(errors.New(k.Contradiction.Sentence))
 		}
-		r.require(k.Verdict == verdict.Linearizable, "the check of the lock model is undecided: "+k.Reason)
+		r.requireEvidence(k.Verdict == verdict.Linearizable, "the check of the lock model is undecided: "+k.Reason)
 	}
 }
 
-// verifyFence follows each lock's queue through the log. A write may pass the fence only while its client's key is the oldest one, and the log must
-// agree with the outcome that the client got.
-func verifyFence(holds []hold, log *changeLog) error {
+// verifyFence reconstructs each lock's queue of waiters from the change log. A fenced write may
+// succeed only while its client's key is first in the queue, and the log must agree with the
+// outcome that the client saw.
+func verifyFence(holds []lockHold, log *changeLog) error {
 	type attempt struct {
-		*hold
+		*lockHold
 		fencedWrite
 	}
 	pending := map[uint64]attempt{} // by the hash of the value
@@ -127,7 +133,7 @@ func verifyFence(holds []hold, log *changeLog) error {
 		}
 		lock, guarded := strings.CutSuffix(e.key, guardedSuffix)
 		if !guarded {
-			if lock = path.Dir(e.key); e.deletes() {
+			if lock = path.Dir(e.key); e.isDelete() {
 				queues[lock] = slices.DeleteFunc(queues[lock], func(q event) bool { return q.key == e.key })
 			} else {
 				queues[lock] = append(queues[lock], e)
@@ -153,12 +159,14 @@ func verifyFence(holds []hold, log *changeLog) error {
 	return nil
 }
 
-// lockHistory is for the checker's lock model. A lock that ends with its lease has no call that releases it. So each release is the interval in which
-// the lock provably ended: after the holder's last accepted write was sent, and before the delete of its key was seen.
-func lockHistory(holds []hold, deleted map[string]deletion) *history.History {
+// lockHistory builds a history for the checker's lock model. A lock that is lost through lease
+// expiry has no release call. So every release is given the interval in which the lock was provably
+// released: after the holder's last successful write was sent, and before the delete of its key was
+// seen.
+func lockHistory(holds []lockHold, deleted map[string]deletion) *history.History {
 	all := &history.History{}
 	for _, h := range holds {
-		release := history.Operation{Client: int32(h.worker), Kind: history.Release, Key: h.lock, Value: history.Of(h.key), Invoke: int64(h.asked), Return: history.Forever}
+		release := history.Operation{Client: int32(h.worker), Kind: history.Release, Key: h.lock, Value: history.Of(h.key), Invoke: int64(h.requested), Return: history.Forever}
 		acquire := release
 		acquire.Kind, acquire.Outcome, acquire.Revision, acquire.Return = history.Acquire, history.Done, h.fence, int64(h.acquired)
 		for _, w := range h.writes {

@@ -31,11 +31,11 @@ func TestALockHasOneHolder(t *testing.T) {
 		"acquired too soon":    {inTime, history.Done, 3, 15, "held it"},
 	} {
 		var r Locks
-		r.check([]hold{
-			{worker: 1, lock: lock, key: first.key, fence: 1, asked: 1, acquired: 10, writes: []fencedWrite{{"v", 20, c.outcome, c.revision}}},
-			{worker: 2, lock: lock, key: second.key, fence: 2, asked: 11, acquired: c.acquired},
+		r.check([]lockHold{
+			{worker: 1, lock: lock, key: first.key, fence: 1, requested: 1, acquired: 10, writes: []fencedWrite{{"v", 20, c.outcome, c.revision}}},
+			{worker: 2, lock: lock, key: second.key, fence: 2, requested: 11, acquired: c.acquired},
 		}, logOf(t, append([]event{first, second}, c.events...)...))
-		if r.conclude(); c.want == "" {
+		if r.setVerdict(); c.want == "" {
 			require.Equal(t, Findings{Verdict: Passed}, r.Findings, name)
 			continue
 		}

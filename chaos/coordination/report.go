@@ -6,17 +6,17 @@ import (
 	"github.com/lockstepdb/lockstep/internal/lib/human"
 )
 
-// violationsMax bounds the violations that one check reports: one fault tends to cause many.
+// violationsMax limits the violations that one check reports, because one bug tends to cause many.
 const violationsMax = 5
 
-// Report is what the checks found.
+// Report holds the results of the three checks.
 type Report struct {
 	Watches Watches `json:"watches"`
 	Leases  Leases  `json:"leases"`
 	Locks   Locks   `json:"locks"`
 }
 
-// Findings are the outcome of one check.
+// Findings is the result of one check.
 type Findings struct {
 	// Verdict is "passed", "failed", "not checked" or "not run". Reason explains the last two.
 	Verdict    string   `json:"verdict"`
@@ -24,7 +24,7 @@ type Findings struct {
 	Violations []string `json:"violations,omitempty"`
 }
 
-// The verdicts.
+// The values of Findings.Verdict.
 const (
 	Passed     = "passed"
 	Failed     = "failed"
@@ -32,19 +32,20 @@ const (
 	NotRun     = "not run"
 )
 
-// Watches counts what watchers delivered.
+// Watches is the result of the watch check, with counts of what the watches delivered.
 type Watches struct {
 	Findings
 	Watchers  int `json:"watchers"`
 	Events    int `json:"events"`
 	Progress  int `json:"progress_reports"`
 	Compacted int `json:"compacted"`
-	Writes    int `json:"writes_compared"` // revisions of the log that a recorded write explains
-	// Mismatch says that a client's result contradicts the changes that were watched, which is one of the violations.
+	Writes    int `json:"writes_compared"` // revisions that were matched with a recorded write
+	// Mismatch is true if one of the violations is that a client's result contradicts the watched
+	// changes.
 	Mismatch bool `json:"mismatch,omitempty"`
 }
 
-// Leases counts leases and how they ended.
+// Leases is the result of the lease check, with counts of the leases.
 type Leases struct {
 	Findings
 	Granted    int `json:"granted"`
@@ -53,7 +54,7 @@ type Leases struct {
 	Revoked    int `json:"revoked"`
 }
 
-// Locks counts holders and their writes.
+// Locks is the result of the lock check, with counts of acquisitions and fenced writes.
 type Locks struct {
 	Findings
 	Acquired int `json:"acquired"`
@@ -61,19 +62,20 @@ type Locks struct {
 	Rejected int `json:"fenced_writes_rejected"`
 }
 
-// Skipped is the report of a run without watchers, leases and locks.
+// Skipped returns the report of a run without watches, leases and locks.
 func Skipped(reason string) Report {
 	f := Findings{Verdict: NotRun, Reason: reason}
 	return Report{Watches{Findings: f}, Leases{Findings: f}, Locks{Findings: f}}
 }
 
-// Row is one check for people.
+// Row is the result of one check, formatted for display.
 type Row struct {
 	Findings
 	Name, Detail string
 }
 
-// Rows lists the checks, each with its counts or with the reason why it has none.
+// Rows returns a row per check. Its detail is the check's counts, or the reason why the check has
+// no verdict.
 func (r *Report) Rows() []Row {
 	n := human.Thousands[int]
 	rows := []Row{
@@ -92,21 +94,22 @@ func (r *Report) Rows() []Row {
 	return rows
 }
 
-// add notes a violation, if there is one.
-func (f *Findings) add(violation error) {
+// addViolation records violation, unless it is nil.
+func (f *Findings) addViolation(violation error) {
 	if violation != nil && len(f.Violations) < violationsMax {
 		f.Violations = append(f.Violations, violation.Error())
 	}
 }
 
-// require leaves the check open unless something was shown.
-func (f *Findings) require(shown bool, otherwise string) {
+// requireEvidence makes the verdict "not checked", with the given reason, unless shown is true.
+// That prevents a vacuous pass.
+func (f *Findings) requireEvidence(shown bool, otherwise string) {
 	if !shown && f.Reason == "" {
 		f.Reason = otherwise
 	}
 }
 
-func (f *Findings) conclude() {
+func (f *Findings) setVerdict() {
 	switch {
 	case len(f.Violations) > 0:
 		f.Verdict, f.Reason = Failed, ""

@@ -9,23 +9,25 @@ import (
 )
 
 const (
-	// probeKey never exists, so that its delete goes through the log and takes no revision.
-	probeKey   = ownPrefix + "probe"
-	probePause = 250 * time.Millisecond
-	// batchTimeMax is the most that one batch adds to the time of leases (docs/format/command.md).
+	// probeKey never exists, so deleting it goes through the Raft log without creating a revision.
+	probeKey      = ownPrefix + "probe"
+	probeInterval = 250 * time.Millisecond
+	// batchTimeMax is the most by which one batch advances the store's clock for leases. See
+	// docs/format/command.md.
 	batchTimeMax = 2 * time.Second
 )
 
-// probe is a write that the leader of a term proposed between two times.
+// probe is a write that the leader of term proposed between the times sent and acked.
 type probe struct {
 	term        uint64
 	sent, acked time.Duration
 }
 
-// probeLeaders writes at the node that leads. If it leads in the same term before and after, the write is of that term.
+// probeLeaders periodically writes through the leader. If the node is leader in the same term
+// before and after the write, the write belongs to that term.
 func (l *Load) probeLeaders(c *client.Client) {
-	term := uint64(0) // in which the node was last seen to lead; 0: none
-	for node := 0; wait.For(l.working, probePause); {
+	term := uint64(0) // in which the node was last seen as leader; 0 if it was not
+	for node := 0; wait.For(l.working, probeInterval); {
 		at := client.Node(l.o.Addresses[node])
 		ctx, cancel := context.WithTimeout(l.working, batchTimeMax/2)
 		p := probe{term: term, sent: l.now()}
@@ -38,13 +40,14 @@ func (l *Load) probeLeaders(c *client.Client) {
 			continue
 		}
 		if term = s.GetTerm(); failed == nil && term == p.term {
-			l.locked(func() { l.probes = append(l.probes, p) })
+			l.withLock(func() { l.probes = append(l.probes, p) })
 		}
 	}
 }
 
-// uptime is the time that provably counted for leases. The store drops time between leaders, and when a leader is held up between two batches. So it
-// consists of runs of probes of one term that are close to each other.
+// uptime is the time that provably counted towards the TTL of leases. The store does not count the
+// time between leaders, nor long gaps between two batches of one leader. So uptime consists of runs
+// of closely spaced probes within one term.
 type uptime [][]probe
 
 func uptimeOf(probes []probe) uptime {
@@ -58,7 +61,8 @@ func uptimeOf(probes []probe) uptime {
 	return u
 }
 
-// between is how much time the store has counted at least, by batches that were proposed and committed between two times.
+// between returns a lower bound on the time that the store counted through batches that were
+// proposed and committed between from and to.
 func (u uptime) between(from, to time.Duration) (sum time.Duration) {
 	for _, run := range u {
 		for len(run) > 0 && run[0].sent < from {

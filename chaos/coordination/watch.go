@@ -16,18 +16,20 @@ import (
 )
 
 const (
-	// watchTimeMax bounds how long a watcher runs before it is verified and forgotten. Most meet a few faults in that time.
+	// watchTimeMax limits how long a watch runs before it is verified and discarded. Most watches
+	// experience a few faults in that time.
 	watchTimeMax = 20 * time.Second
-	// A watcher begins up to so many revisions before the newest one, or after it.
+	// These limit how far before or after the current revision a watch starts.
 	pastRevisionsMax   = 10_000
 	futureRevisionsMax = 200
 )
 
-// recordLog is the watcher of all keys. Without it nothing can be verified, so its end stops the load.
+// recordLog consumes the watch on all keys and builds the change log. Nothing can be verified
+// without the log, so the load stops when this watch fails.
 func (l *Load) recordLog(batches iter.Seq2[client.WatchBatch, error]) {
 	defer l.stopRunning()
 	counts := &l.report.Watches
-	l.locked(func() { counts.Watchers++ })
+	l.withLock(func() { counts.Watchers++ })
 	for from, err := range batches {
 		b := batchOf(from)
 		switch {
@@ -35,34 +37,34 @@ func (l *Load) recordLog(batches iter.Seq2[client.WatchBatch, error]) {
 			err = l.log.add(b, l.now())
 		case l.running.Err() != nil:
 			return
-		case compacted(err, l.log.revision()+1):
-			l.locked(func() { counts.Reason = "the watcher of all keys fell behind the store's history: lower --rate" })
+		case isCompacted(err, l.log.revision()+1):
+			l.withLock(func() { counts.Reason = "the watcher of all keys fell behind the store's history: lower --rate" })
 			return
 		default:
 			err = fmt.Errorf("ended after revision %d: %w", l.log.revision(), err)
 		}
 		if err != nil {
-			l.locked(func() { counts.add(fmt.Errorf("the watcher of all keys %w", err)) })
+			l.withLock(func() { counts.addViolation(fmt.Errorf("the watcher of all keys %w", err)) })
 			return
 		}
-		l.locked(func() { counts.count(b) })
+		l.withLock(func() { counts.countBatch(b) })
 	}
 }
 
-func (w *Watches) count(b batch) {
+func (w *Watches) countBatch(b batch) {
 	if w.Events += len(b.events); len(b.events) == 0 {
 		w.Progress++
 	}
 }
 
-// watch is what a watcher asked for, and what it got.
+// watch holds the parameters of a watch and the batches that it delivered.
 type watch struct {
 	prefix            string
-	since             uint64 // 0: from now on
+	since             uint64 // start revision; 0 for the current one
 	previous          bool
 	noPuts, noDeletes bool
-	node              string // empty: any, and another one after a failure
-	known             uint64 // a revision that existed before the watch began
+	node              string // pins the watch to a node; if empty, the client fails over
+	known             uint64 // a revision that existed before the watch was opened
 
 	batches []batch
 	reached atomic.Uint64 // the highest revision of the batches
@@ -75,12 +77,12 @@ func (w *watch) String() string {
 	return fmt.Sprintf("a watcher of %q from revision %d", w.prefix, w.since)
 }
 
-func (l *Load) drawWatch(r *round) *watch {
+func (l *Load) randomWatch(r *round) *watch {
 	w := &watch{prefix: pick(r, "", "hot-", "hot-00", "key-", "key-001", "pair-", ownPrefix), previous: r.Below(2) == 0, known: l.log.revision()}
 	w.since = pick(r, 0, w.known+1-min(w.known, uint64(r.Below(pastRevisionsMax))), w.known+1+uint64(r.Below(futureRevisionsMax)))
 	filter := r.Below(8)
 	w.noPuts, w.noDeletes = filter == 0, filter == 1
-	if r.Below(3) == 0 { // left to itself, a client keeps all its watches on one node
+	if r.Below(3) == 0 { // by default a client keeps all of its watches on one node
 		w.node = pick(r, l.o.Addresses...)
 	}
 	return w
@@ -100,19 +102,20 @@ func (w *watch) options() []client.WatchOption {
 	return options
 }
 
-func (w *watch) wants(e event) bool {
-	return strings.HasPrefix(e.key, w.prefix) && (e.deletes() && !w.noDeletes || !e.deletes() && !w.noPuts)
+func (w *watch) matches(e event) bool {
+	return strings.HasPrefix(e.key, w.prefix) && (e.isDelete() && !w.noDeletes || !e.isDelete() && !w.noPuts)
 }
 
-// runWatch watches for a while and verifies what came.
+// runWatch runs a random watch for a random time, and verifies its events.
 func (l *Load) runWatch(r *round, c *client.Client) {
-	w, length := l.drawWatch(r), r.duration(time.Second, watchTimeMax)
-	l.locked(func() { l.open[w] = struct{}{} })
-	defer l.locked(func() { delete(l.open, w) })
+	w, length := l.randomWatch(r), r.duration(time.Second, watchTimeMax)
+	l.withLock(func() { l.open[w] = struct{}{} })
+	defer l.withLock(func() { delete(l.open, w) })
 
 	ctx, cancel := context.WithCancel(l.running)
 	var timer sync.WaitGroup
-	timer.Go(func() { // a watcher that has fallen silent must not pass: it ends only when it has what the log has by then
+	// A stalled watch must not pass, so it is canceled only after it has caught up with the log.
+	timer.Go(func() {
 		defer cancel()
 		select {
 		case <-time.After(length):
@@ -120,8 +123,8 @@ func (l *Load) runWatch(r *round, c *client.Client) {
 		case <-ctx.Done():
 		}
 		for _, e := range slices.Backward(l.log.since(w.since)) {
-			if w.wants(e) {
-				until(ctx, func() bool { return w.reached.Load() >= e.revision })
+			if w.matches(e) {
+				pollUntil(ctx, func() bool { return w.reached.Load() >= e.revision })
 				return
 			}
 		}
@@ -139,12 +142,12 @@ func (l *Load) runWatch(r *round, c *client.Client) {
 	}
 	cancel()
 	timer.Wait()
-	if len(w.batches) == 0 && !permanent(ended) { // no node served it
+	if len(w.batches) == 0 && !isPermanent(ended) { // no node served the watch
 		return
 	}
 
 	reached := w.reached.Load()
-	if reached >= w.since && !until(l.running, func() bool { return l.log.revision() >= reached }) {
+	if reached >= w.since && !pollUntil(l.running, func() bool { return l.log.revision() >= reached }) {
 		return
 	}
 	err := w.verify(&l.log, ended)
@@ -153,16 +156,17 @@ func (l *Load) runWatch(r *round, c *client.Client) {
 	counts := &l.report.Watches
 	counts.Watchers++
 	for _, b := range w.batches {
-		counts.count(b)
+		counts.countBatch(b)
 	}
 	if err != nil {
-		counts.add(fmt.Errorf("%v %w", w, err))
+		counts.addViolation(fmt.Errorf("%v %w", w, err))
 	} else if errors.Is(ended, client.ErrCompacted) {
 		counts.Compacted++
 	}
 }
 
-// verify compares the batches with a log that has all their revisions. ended is the error that the watch ended with by itself, if any.
+// verify compares the watch's batches with a change log that covers all their revisions. ended is
+// the error with which the watch failed, if any.
 func (w *watch) verify(log *changeLog, ended error) error {
 	complete := max(w.since, 1) - 1
 	if w.since == 0 && len(w.batches) > 0 {
@@ -176,37 +180,37 @@ func (w *watch) verify(log *changeLog, ended error) error {
 	}
 	rest := log.since(complete + 1)
 	for _, b := range w.batches {
-		if err := b.follows(complete); err != nil {
+		if err := b.checkOrder(complete); err != nil {
 			return err
 		}
 		var want []event
 		for complete = max(complete, b.revision); len(rest) > 0 && rest[0].revision <= complete; rest = rest[1:] {
-			if e := rest[0]; w.wants(e) {
+			if e := rest[0]; w.matches(e) {
 				if !w.previous {
 					e.previous = 0
 				}
 				want = append(want, e)
 			}
 		}
-		if err := difference(b.events, want); err != nil {
+		if err := firstDifference(b.events, want); err != nil {
 			return fmt.Errorf("%w, in the batch up to revision %d", err, b.revision)
 		}
 	}
-	// A watcher that is tied to a node may end with it.
-	if ended != nil && !compacted(ended, complete+1) && (w.node == "" || permanent(ended)) {
+	// A watch that is pinned to a node may fail when that node does.
+	if ended != nil && !isCompacted(ended, complete+1) && (w.node == "" || isPermanent(ended)) {
 		return fmt.Errorf("ended after revision %d: %w", complete, ended)
 	}
 	return nil
 }
 
-// permanent says that a watch was refused for a reason that no other attempt or node changes.
-func permanent(err error) bool {
+// isPermanent reports whether a watch was refused for a reason that no retry on any node can fix.
+func isPermanent(err error) bool {
 	var refused *client.RefusedError
 	return errors.As(err, &refused) && refused.Cause == nil && refused.Reason.Next() == policy.Stop
 }
 
-// difference describes the first one.
-func difference(got, want []event) error {
+// firstDifference returns an error that describes the first difference between got and want.
+func firstDifference(got, want []event) error {
 	for i, e := range want {
 		switch {
 		case i == len(got):

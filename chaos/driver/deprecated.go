@@ -7,9 +7,9 @@ import (
 	"github.com/lockstepdb/lockstep/internal/lib/wait"
 )
 
-// Pause waits, and returns the context's error if that ends before.
+// Pause sleeps for d, and returns the context's error if ctx is done first.
 //
-// Deprecated: nothing in this module uses it.
+// Deprecated: Nothing in this module uses it.
 func Pause(ctx context.Context, d time.Duration) error {
 	if wait.For(ctx, d) {
 		return nil

@@ -1,9 +1,10 @@
-// Package driver says what the harness needs to know of a store: how a node is started, what a client can ask, and what the
-// store promises.
+// Package driver defines what the chaos harness needs from a store under test: how to start a node,
+// how to send operations, and which guarantees to check. It corresponds to Jepsen's DB and Client.
 //
-// Driver is what each store has. Meter, Replacer and Corrupter are parts that it may have in addition; faults that need a part that is
-// missing are reported as not run. Package native is Lockstep's own driver; kvhttp speaks HTTP with any store, and program
-// lets a program speak for one, in any language.
+// Every store implements Driver. Meter, Replacer and Corrupter are optional; a fault that needs a
+// missing one is reported as not run. Package native is the driver for Lockstep. Package kvhttp
+// drives any store with a simple HTTP API, and package program drives any store through an external
+// program in any language.
 package driver
 
 import (
@@ -13,61 +14,71 @@ import (
 	"github.com/lockstepdb/lockstep/linearizability/history"
 )
 
-// ErrUnsupported says that a part is missing on this system.
+// ErrUnsupported means that a feature is not available on this system.
 var ErrUnsupported = errors.New("not supported here")
 
-// ErrBroken says that the driver itself has failed: what it was asked says nothing of the store.
+// ErrBroken means that the driver itself failed, so the result says nothing about the store.
 var ErrBroken = errors.New("the driver failed")
 
-// Addresses are those of one node, each host:port. A store with one address for clients has it in HTTP, whatever it speaks.
+// Addresses are one node's addresses, each as host:port. A store with a single client address uses
+// HTTP for it, whatever its protocol.
 type Addresses struct {
 	HTTP, GRPC, Peer string
-	// Own is what the node itself calls HTTP, where the harness could not tell it otherwise. Empty: the same.
+	// Own is the HTTP address that the node advertises in redirects, if the harness did not
+	// configure the node. Empty means the same as HTTP.
 	Own string
 	// Etcd is for a store that serves etcd's API next to its own.
 	Etcd string
 }
 
-// Place is where a node runs. Slots are numbered from 1 and stay; the id changes when a node is replaced.
+// Place describes where and as which member a node runs. A slot is a position in the cluster,
+// from 1. It stays the same when its node is replaced, whereas the ID changes.
 type Place struct {
 	Slot   int
 	ID     uint64
-	Listen Addresses // what the process binds
-	Public Addresses // what everybody else connects to, be it a proxy
-	Admin  string    // reached directly
+	Listen Addresses // the addresses that the process binds
+	Public Addresses // the addresses for clients and peers, which may be proxies
+	Admin  string    // never proxied
 	Dir    string
-	// Founders are the founding nodes by their public addresses, this one too. Join says that the node is none of them.
+	// Founders are the initial members, including this node. If Join is set, this node joins an
+	// existing cluster, and Founders are the other members.
 	Founders []Founder
 	Join     bool
 }
 
-// Founder is a founding node.
+// Founder is an initial member of the cluster.
 type Founder struct {
 	ID     uint64
 	Public Addresses
 }
 
-// Claims are what a store promises. Clients ask for nothing else, and the history is checked by them.
+// Claims are the features and guarantees of a store. The workload uses only those features, and the
+// history is checked against those guarantees.
 type Claims struct {
 	Store      string
 	Revisions  history.Revisions
-	Conditions bool // conditional writes; those on revisions only where results tell them
-	Stale      bool // reads that may be old
-	// Transactions: ranges and changes of several keys at once, by the clients that are a Transactor.
+	Conditions bool // conditional writes; on revisions only if results carry revisions
+	Stale      bool // stale reads
+	// Transactions means range reads and multi-key transactions, through clients that implement
+	// Transactor.
 	Transactions bool
-	// ExactlyOnce: a write takes effect once however often it is sent. Without it a Client never sends one again that may have
-	// taken effect, and its outcome is unknown.
+	// ExactlyOnce means that a write takes effect at most once, however often it is sent. Without
+	// it, a Client never retries a write that may have taken effect, and reports its outcome as
+	// unknown.
 	ExactlyOnce bool
-	// Orderly: a node that is asked to stop ends with 0, and one whose disk fails says so and does not panic.
+	// Orderly means that a node exits with code 0 on SIGTERM, and reports a disk failure without
+	// panicking.
 	Orderly bool
-	// EtcdAPI: clients use Lockstep through etcd's API, and the history is written in etcd's format, too. So transactions have only what that has:
-	// comparisons of mod revisions for equality, no nesting, no deletes of ranges.
+	// EtcdAPI means that the clients use Lockstep through etcd's API, and that the history is also
+	// written in etcd's format. Transactions are then limited to what that format supports:
+	// equality comparisons of mod revisions, no nesting, and no range deletes.
 	EtcdAPI bool
-	// Coordination: Lockstep's Go client can use watches, leases and locks at the gRPC addresses.
+	// Coordination means that Lockstep's Go client can use watches, leases and locks at the gRPC
+	// addresses.
 	Coordination bool
 }
 
-// String lists them.
+// String returns the store's name and its main claims.
 func (c Claims) String() string {
 	text := c.Store
 	for _, part := range []struct {
@@ -83,11 +94,11 @@ func (c Claims) String() string {
 	return text
 }
 
-// State is what a node says of itself. What a store does not tell is zero.
+// State is a node's status, as the node reports it. Fields that a store does not report are zero.
 type State struct {
-	Leads    bool // or takes writes as a leader does, for all that can be seen
+	Leads    bool // is the leader, or accepts writes as a leader would
 	Term     uint64
-	Leader   uint64 // id; 0: it knows none
+	Leader   uint64 // node ID; 0 if the node knows no leader
 	Ready    bool
 	Commit   uint64
 	Applied  uint64
@@ -95,67 +106,72 @@ type State struct {
 	Instance string
 }
 
-// Member is a member as a node knows it.
+// Member is a cluster member, as seen by one node.
 type Member struct {
 	ID      uint64
 	Learner bool
 }
 
-// Driver is a store. It is safe for concurrent use.
+// Driver adapts a store to the harness. It is safe for concurrent use.
 type Driver interface {
 	Claims() Claims
-	// Command is the command line of a node, the binary first, and what is added to its environment.
+	// Command returns the command line that starts a node, beginning with the binary, and the
+	// node's environment.
 	Command(p Place) (line, environ []string)
-	// State asks a node for its state, past the proxies.
+	// State queries a node's state directly, bypassing the proxies.
 	State(ctx context.Context, p Place) (State, error)
-	// Ways are the public ways in, by name.
+	// Ways returns the names of the store's client protocols.
 	Ways() []string
-	// Open makes a client that uses a way. The address at index i is that of slot i+1.
+	// Open returns a client that uses one of the Ways. The addresses of slot i+1 are at index i.
 	Open(way string, all []Addresses) (Client, error)
-	// Alarms are texts that no line of a node's log may have, whatever was done to the node.
+	// Alarms returns strings that must never appear in a node's log, whatever faults are injected.
 	Alarms() []string
 }
 
-// Meter is a store with metrics.
+// Meter is implemented by the driver of a store that exports metrics.
 type Meter interface {
-	// Metrics reads a node's metrics, on its admin address: values by series.
+	// Metrics scrapes a node's admin address, and returns the value of each series.
 	Metrics(ctx context.Context, p Place) (map[string]float64, error)
 }
 
-// Replacer is a store that does not let a node back in that has lost its data, and takes another one in its place.
+// Replacer is implemented by the driver of a store that rejects a node that has lost its data, and
+// supports replacing it with a new member.
 type Replacer interface {
-	// Leave removes a node from the membership, and Enter adds the one that runs at p and makes it a voter. They keep trying
-	// until ctx ends.
+	// Leave removes a member. Enter adds the node that runs at p and makes it a voter. Both retry
+	// until ctx is done.
 	Leave(ctx context.Context, id uint64, all []Addresses) error
 	Enter(ctx context.Context, p Place, all []Addresses) error
-	// Refusals are the exit codes that a node ends with when it refuses its directory or is refused by the others.
+	// Refusals returns the exit codes of a node that rejects its data directory or is rejected by
+	// the cluster.
 	Refusals() []int
 }
 
-// Corrupter is a store that notices when its files change while a node is down.
+// Corrupter is implemented by the driver of a store that must detect corruption of a stopped node's
+// files.
 type Corrupter interface {
 	Replacer
-	// Rot picks a byte to be damaged in a stopped node's directory, of its log or of a snapshot; how chooses among them.
+	// Rot picks a byte to corrupt in a stopped node's directory. what is "log" or "snapshot", and
+	// how returns a random number below n.
 	Rot(dir, what string, how func(n int) int) (Spot, error)
 }
 
-// Spot is a byte of a file.
+// Spot is the position of a byte in a file.
 type Spot struct {
 	File   string
 	Offset int64
 }
 
-// Client is a connection to the store, safe for concurrent use.
+// Client is a connection to the store. It is safe for concurrent use.
 type Client interface {
-	// Do carries out a Get, Put or Delete and returns what is known of its result, as linearizability.Recorder.Return takes it. at
-	// is the slot of the node to ask, and no other; 0: any. How long it may take is said by ctx. The error says why there is no
-	// result.
+	// Do executes a Get, Put or Delete, and returns its result in the form that
+	// linearizability.Recorder.Return takes. at pins the operation to a slot; 0 allows any node.
+	// ctx carries the timeout. The error explains a refused or unknown outcome.
 	Do(ctx context.Context, o history.Operation, at int) (history.Operation, error)
 	Close() error
 }
 
-// Transactor is a Client that also reads ranges and changes several keys at once.
+// Transactor is a Client that also supports range reads and multi-key transactions.
 type Transactor interface {
-	// Transact carries out a history.Transact, as Do carries out the others.
+	// Transact is like Client.Do, for an operation of the kind history.Transact.
 	Transact(ctx context.Context, o history.Operation, at int) (history.Operation, error)
 }

@@ -10,9 +10,10 @@ import (
 	"github.com/lockstepdb/lockstep/sim/plan"
 )
 
-func shiftsClocks(k plan.Kind) bool { return k == ClockAhead || k == ClockBack }
+func isClockFault(k plan.Kind) bool { return k == ClockAhead || k == ClockBack }
 
-// shiftClocks kills a node and starts it with other clocks. It keeps them, so that the nodes' clocks differ more and more.
+// shiftClocks kills a node and restarts it with shifted clocks. The shift is never healed, so the
+// skew between the nodes accumulates.
 func (j *Injector) shiftClocks(ctx context.Context, i *Injected, slot int) error {
 	by := i.Fault.By
 	if i.Fault.Do == ClockBack {

@@ -11,26 +11,28 @@ import (
 	"go.yaml.in/yaml/v3"
 )
 
-// Profile is what a plan of this package says instead of one of the simulator's profiles.
+// Profile is the value of the field "profile" in this package's plans. It distinguishes them from
+// the simulator's plans.
 const Profile = "chaos"
 
-// Plan is a run. Its fields are those of plan.Plan that mean something to real processes.
+// Plan is the schedule of faults for one run. It has those fields of plan.Plan that apply to real
+// processes.
 type Plan struct {
 	Version int           `yaml:"version"`
 	Seed    uint64        `yaml:"seed"`
 	Profile string        `yaml:"profile"`
 	Nodes   int           `yaml:"nodes"`
-	Safety  plan.Duration `yaml:"safety"` // how long faults may happen
+	Safety  plan.Duration `yaml:"safety"` // length of the phase with faults
 	Node    Node          `yaml:"node,omitempty"`
 	Faults  []Fault       `yaml:"faults"`
 }
 
-// Node holds the options of every node.
+// Node holds the options that apply to all nodes.
 type Node struct {
 	LeaseReads bool `yaml:"lease_reads,omitempty"`
 }
 
-// Encode writes the plan as a file.
+// Encode formats a plan as YAML.
 func Encode(p *Plan) ([]byte, error) {
 	var n yaml.Node
 	if err := n.Encode(p); err != nil {
@@ -53,8 +55,8 @@ func Encode(p *Plan) ([]byte, error) {
 	return b.Bytes(), nil
 }
 
-// Decode reads a file of this package, in which unknown fields are errors, or a plan of the simulator's, of which the rest does
-// not count.
+// Decode parses and validates a plan. In a plan of this package, unknown fields are errors. In a
+// plan of the simulator, the fields that do not apply to real processes are ignored.
 func Decode(text []byte) (*Plan, error) {
 	var head struct {
 		Profile string `yaml:"profile"`
@@ -76,7 +78,7 @@ func Decode(text []byte) (*Plan, error) {
 	return p, p.Validate()
 }
 
-// Validate names the first thing that is out of bounds.
+// Validate returns an error for the first invalid field of the plan.
 func (p *Plan) Validate() error {
 	switch {
 	case p.Version != plan.Version:
@@ -96,7 +98,8 @@ func (p *Plan) Validate() error {
 	return nil
 }
 
-// validate says what is wrong with a fault. Kinds that can't be carried out here are in order if the simulator knows them.
+// validate returns an error if the fault is invalid. Kinds that only the simulator supports are
+// valid; the Injector reports them as not run.
 func (f *Fault) validate(p *Plan) error {
 	if f.At < 0 || f.For < 0 || f.At > plan.DurationMax || f.For > plan.DurationMax {
 		return fmt.Errorf("at %v for %v", f.At, f.For)
@@ -140,11 +143,11 @@ func (f *Fault) validate(p *Plan) error {
 	if f.How != "" && f.How != Drop && f.How != Refuse {
 		return fmt.Errorf("how %q: use %s or %s", f.How, Drop, Refuse)
 	}
-	return f.target(p)
+	return f.validateTarget(p)
 }
 
-// target checks whom the fault concerns, where one node is named. A spare of the simulator's does not exist here.
-func (f *Fault) target(p *Plan) error {
+// validateTarget checks the fault's target node. The simulator's spare nodes do not exist here.
+func (f *Fault) validateTarget(p *Plan) error {
 	if n := f.Node.Node(); n < 0 || n > plan.NodesMax {
 		return fmt.Errorf("node %d", n)
 	}
@@ -162,8 +165,8 @@ func (f *Fault) target(p *Plan) error {
 	return nil
 }
 
-// Sim returns a plan for the simulator with the faults that it knows, and how many others there are. Its clients' operations are
-// drawn from the seed.
+// Sim converts the plan to one for the simulator, whose client operations are generated from the
+// seed. It omits the faults that the simulator does not support, and returns their number.
 func (p *Plan) Sim() (*plan.Plan, int, error) {
 	s, err := plan.Draw(p.Seed, "production")
 	if err != nil {
@@ -174,7 +177,7 @@ func (p *Plan) Sim() (*plan.Plan, int, error) {
 	s.Node.LeaseReads = p.Node.LeaseReads
 	s.Operations = slices.DeleteFunc(s.Operations, func(o plan.Operation) bool { return o.Node > p.Nodes })
 	for i := range s.Operations {
-		// As many operations, over the time that this plan takes.
+		// Keep the number of operations, and scale their times to this plan's length.
 		s.Operations[i].At = plan.Duration(float64(s.Operations[i].At) / float64(drawn) * float64(p.Safety))
 	}
 	left := 0
@@ -184,7 +187,8 @@ func (p *Plan) Sim() (*plan.Plan, int, error) {
 		}
 		alone := *s
 		alone.Operations, alone.Faults = nil, []plan.Fault{f.Fault}
-		if alone.Validate() != nil { // it is of another kind, or of the same name and has other fields
+		// Validation fails if the simulator lacks the kind, or defines it with other fields.
+		if alone.Validate() != nil {
 			left++
 			continue
 		}

@@ -15,7 +15,8 @@ func shape(t *rapid.T) Shape {
 		For: plan.Duration(rapid.Int64Range(1, 90).Draw(t, "for")) * second}
 }
 
-// What is drawn is valid, is the same each time, ends in time, and says the same when it is read back.
+// What is drawn is valid, is the same each time, ends in time, and says the same when it is read
+// back.
 func TestDrawnPlansRoundTrip(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		s := shape(t)
@@ -149,18 +150,18 @@ func links(w network.Weather) map[[2]int]bool {
 
 func TestWhatIsCut(t *testing.T) {
 	fault := func(f plan.Fault) *Fault { return &Fault{Fault: f} }
-	require.Equal(t, map[[2]int]bool{{1, 2}: true, {2, 1}: true, {2, 3}: true, {3, 2}: true}, links(weatherOf(fault(plan.Fault{Do: plan.Isolate}), 2, 3)))
-	require.Equal(t, map[[2]int]bool{{2, 1}: true, {2, 3}: true}, links(weatherOf(fault(plan.Fault{Do: plan.OneWay}), 2, 3)))
-	require.Equal(t, map[[2]int]bool{{2, 3}: true}, links(weatherOf(fault(plan.Fault{Do: plan.OneWay, Peer: "3"}), 2, 3)))
-	require.Equal(t, map[[2]int]bool{{0, 2}: true, {2, 0}: true}, links(weatherOf(fault(plan.Fault{Do: plan.ClientCut}), 2, 3)))
-	halves := links(weatherOf(fault(plan.Fault{Do: plan.Partition, Groups: [][]int{{1, 2}, {3, 4}}}), 0, 5))
+	require.Equal(t, map[[2]int]bool{{1, 2}: true, {2, 1}: true, {2, 3}: true, {3, 2}: true}, links(networkConditions(fault(plan.Fault{Do: plan.Isolate}), 2, 3)))
+	require.Equal(t, map[[2]int]bool{{2, 1}: true, {2, 3}: true}, links(networkConditions(fault(plan.Fault{Do: plan.OneWay}), 2, 3)))
+	require.Equal(t, map[[2]int]bool{{2, 3}: true}, links(networkConditions(fault(plan.Fault{Do: plan.OneWay, Peer: "3"}), 2, 3)))
+	require.Equal(t, map[[2]int]bool{{0, 2}: true, {2, 0}: true}, links(networkConditions(fault(plan.Fault{Do: plan.ClientCut}), 2, 3)))
+	halves := links(networkConditions(fault(plan.Fault{Do: plan.Partition, Groups: [][]int{{1, 2}, {3, 4}}}), 0, 5))
 	require.False(t, halves[[2]int{1, 2}])
 	require.True(t, halves[[2]int{2, 3}] && halves[[2]int{3, 2}])
 	require.True(t, halves[[2]int{5, 1}] && halves[[2]int{4, 5}], "a node in no group is alone")
 
 	refuse := fault(plan.Fault{Do: plan.Isolate})
 	refuse.How = Refuse
-	w := weatherOf(refuse, 1, 3)
+	w := networkConditions(refuse, 1, 3)
 	require.Empty(t, links(w))
 	require.True(t, w[network.Link{From: 2, To: 1}].Refuse)
 }
@@ -168,7 +169,7 @@ func TestWhatIsCut(t *testing.T) {
 func TestWhatIsLost(t *testing.T) {
 	lost := func(f plan.Fault, slot int) (all []network.Link) {
 		f.Do, f.PPM = plan.Lose, 5
-		for l, c := range weatherOf(&Fault{Fault: f}, slot, 3) {
+		for l, c := range networkConditions(&Fault{Fault: f}, slot, 3) {
 			require.Equal(t, network.Condition{LosePPM: 5}, c)
 			all = append(all, l)
 		}
@@ -179,11 +180,12 @@ func TestWhatIsLost(t *testing.T) {
 	require.Equal(t, []network.Link{{From: 2, To: 3}}, lost(plan.Fault{Node: "2", Peer: "3"}, 2))
 }
 
-// In a ring everybody hears two neighbours, and of three nodes the middle one hears both.
+// In a ring each node reaches two neighbours. Of three nodes, only the middle one reaches both
+// others.
 func TestRings(t *testing.T) {
-	require.Equal(t, map[[2]int]bool{{1, 3}: true, {3, 1}: true}, links(weatherOf(&Fault{Fault: plan.Fault{Do: plan.Ring}}, 0, 3)))
+	require.Equal(t, map[[2]int]bool{{1, 3}: true, {3, 1}: true}, links(networkConditions(&Fault{Fault: plan.Fault{Do: plan.Ring}}, 0, 3)))
 	for n := 4; n <= plan.NodesMax; n++ {
-		cut := links(weatherOf(&Fault{Fault: plan.Fault{Do: plan.Ring}}, 0, n))
+		cut := links(networkConditions(&Fault{Fault: plan.Fault{Do: plan.Ring}}, 0, n))
 		for a := 1; a <= n; a++ {
 			heard := 0
 			for b := 1; b <= n; b++ {

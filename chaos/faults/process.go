@@ -15,19 +15,19 @@ import (
 )
 
 const (
-	// refuseTimeout is how long a node that must not be let in is watched, and how long one that was damaged may take to end or
-	// to serve.
+	// refuseTimeout is how long a node with lost or corrupted data is observed. Within it, a
+	// corrupted node must exit or serve, and a wiped node must not serve.
 	refuseTimeout = 10 * time.Second
-	// replaceTimeout bounds the way from a node that can't continue to another one in its place.
+	// replaceTimeout bounds the replacement of a node that has lost its data.
 	replaceTimeout = 60 * time.Second
-	// rollTimeout bounds how long one node of a rolling restart may take to serve again.
-	rollTimeout = 20 * time.Second
-	// answerTimeout bounds the wait for a node that is to be stopped.
-	answerTimeout = 10 * time.Second
-	lookPause     = 50 * time.Millisecond
+	// rollingRestartTimeout bounds how long each node of a rolling restart may take to serve again.
+	rollingRestartTimeout = 20 * time.Second
+	// stopReadyTimeout bounds the wait for a node to respond before it is stopped.
+	stopReadyTimeout = 10 * time.Second
+	pollInterval     = 50 * time.Millisecond
 )
 
-// startAll starts nodes again. It continues when one can't be started.
+// startAll restarts the given nodes. It continues after an error.
 func (j *Injector) startAll(slots []int) error {
 	var err error
 	for _, slot := range slots {
@@ -36,7 +36,8 @@ func (j *Injector) startAll(slots []int) error {
 	return err
 }
 
-// crash kills all at once: of nodes that went one after the other, the last one would still write what the first ones lost.
+// crash kills all targets concurrently, and restarts them later. If they were killed one by one,
+// the last would have time to write what the first had lost, which would hide the loss.
 func (j *Injector) crash(ctx context.Context, i *Injected) error {
 	var killing sync.WaitGroup
 	for _, slot := range i.Slots {
@@ -47,7 +48,8 @@ func (j *Injector) crash(ctx context.Context, i *Injected) error {
 	return j.startAll(i.Slots)
 }
 
-func (j *Injector) storm(ctx context.Context, i *Injected, slot int) error {
+// crashLoop kills and restarts a node once per period.
+func (j *Injector) crashLoop(ctx context.Context, i *Injected, slot int) error {
 	c := j.o.Cluster
 	for end := j.o.Now() + time.Duration(i.Fault.For); j.o.Now() < end && ctx.Err() == nil; {
 		c.Kill(slot)
@@ -59,15 +61,16 @@ func (j *Injector) storm(ctx context.Context, i *Injected, slot int) error {
 	return nil
 }
 
-// reboot cuts a node off before it is killed: the end of a process is told to its peers, that of a machine is not.
+// reboot simulates a power loss. It cuts the node's links before the kill, because peers are
+// notified of a process's exit, but not of a machine's failure.
 func (j *Injector) reboot(ctx context.Context, i *Injected, slot int) error {
-	err := j.set(i, j.weatherOf(i))
+	err := j.setConditions(i, j.networkConditions(i))
 	j.o.Cluster.Kill(slot)
 	wait.For(ctx, time.Duration(i.Fault.For))
 	if e := j.o.Cluster.Reboot(slot); e != nil {
 		i.Note = "not all of it is new: " + e.Error()
 	}
-	return errors.Join(err, j.set(i, nil), j.o.Cluster.StartNode(slot))
+	return errors.Join(err, j.setConditions(i, nil), j.o.Cluster.StartNode(slot))
 }
 
 func (j *Injector) pause(ctx context.Context, i *Injected) (err error) {
@@ -81,26 +84,27 @@ func (j *Injector) pause(ctx context.Context, i *Injected) (err error) {
 	return nil
 }
 
-// stopNode stops a node gracefully: it must end in time, and with 0 if the store claims to; others may leave it to the signal. One that was
-// started a moment ago may answer first: until it listens to signals, SIGTERM ends it as it ends any process.
+// stopNode stops a node gracefully. The node must exit in time, with code 0 if the store claims
+// Orderly; other stores may also die from the signal. stopNode first waits until the node responds,
+// because a newly started process has not yet installed its handler for SIGTERM.
 func (j *Injector) stopNode(ctx context.Context, slot int) error {
-	wait, cancel := context.WithTimeout(ctx, answerTimeout)
+	wait, cancel := context.WithTimeout(ctx, stopReadyTimeout)
 	defer cancel()
-	alone := j.alone()
+	alone := j.trackOverlap()
 	err := j.o.Cluster.Await(wait, fmt.Sprintf("node %d before its stop", slot), func(all map[int]driver.State) bool {
 		_, answers := all[slot]
 		return answers
 	})
 	if err != nil {
-		return j.unlessAlone(ctx, alone, err)
+		return j.blameStoreIfNoOverlap(ctx, alone, err)
 	}
 	e, err := j.o.Cluster.Stop(slot)
 	if err != nil {
-		return broken("%v", err)
+		return violationf("%v", err)
 	}
 	bySignal := e.Signal == syscall.SIGTERM && !j.o.Driver.Claims().Orderly
 	if e.Code != 0 && !bySignal {
-		return broken("node %d was asked to stop and %s", slot, e.Reason)
+		return violationf("node %d was asked to stop and %s", slot, e.Reason)
 	}
 	return nil
 }
@@ -111,7 +115,7 @@ func (j *Injector) stop(ctx context.Context, i *Injected, slot int) error {
 	return errors.Join(err, j.o.Cluster.StartNode(slot))
 }
 
-func (j *Injector) rolling(ctx context.Context, i *Injected) error {
+func (j *Injector) rollingRestart(ctx context.Context, i *Injected) error {
 	for _, slot := range i.Slots {
 		if ctx.Err() != nil {
 			return nil
@@ -120,7 +124,7 @@ func (j *Injector) rolling(ctx context.Context, i *Injected) error {
 		if err != nil {
 			return err
 		}
-		wait, cancel := context.WithTimeout(ctx, rollTimeout)
+		wait, cancel := context.WithTimeout(ctx, rollingRestartTimeout)
 		err = j.o.Cluster.Await(wait, fmt.Sprintf("node %d after its restart", slot), j.o.Cluster.AllReady)
 		cancel()
 		switch {
@@ -129,13 +133,14 @@ func (j *Injector) rolling(ctx context.Context, i *Injected) error {
 			i.Note = "another fault was in the way: " + err.Error()
 			return nil
 		default:
-			return broken("%v", err)
+			return violationf("%v", err)
 		}
 	}
 	return nil
 }
 
-// wipe takes a node's directory away. Under its old id it must be refused: it has forgotten its votes.
+// wipe deletes a node's data and restarts the node. The cluster must reject it under its old ID,
+// because it has forgotten its votes. The node is then replaced.
 func (j *Injector) wipe(ctx context.Context, i *Injected, slot int) error {
 	c := j.o.Cluster
 	c.Kill(slot)
@@ -143,28 +148,29 @@ func (j *Injector) wipe(ctx context.Context, i *Injected, slot int) error {
 		return err
 	}
 	c.Expect(slot, true)
-	ended, e, err := j.endsOrServes(ctx, slot)
+	ended, e, err := j.awaitExitOrReady(ctx, slot)
 	switch {
 	case ctx.Err() != nil:
 		return nil
-	case ended && !j.refused(e):
-		return broken("node %d came back without its directory and %s", slot, e.Reason)
+	case ended && !j.isRefusalExit(e):
+		return violationf("node %d came back without its directory and %s", slot, e.Reason)
 	case !ended && err == nil:
-		return broken("node %d came back without its directory and serves under its old id", slot)
+		return violationf("node %d came back without its directory and serves under its old id", slot)
 	}
 	i.Note = "refused under its old id; replaced"
 	if !ended {
 		i.Note = "not let in under its old id; replaced"
 	}
-	return j.replace(ctx, slot)
+	return j.replaceNode(ctx, slot)
 }
 
-func (j *Injector) refused(e cluster.Ending) bool {
-	return slices.Contains(j.o.Driver.(driver.Replacer).Refusals(), e.Code) // lacks has seen to it
+func (j *Injector) isRefusalExit(e cluster.Ending) bool {
+	// unsupportedReason has checked that the driver is a Replacer.
+	return slices.Contains(j.o.Driver.(driver.Replacer).Refusals(), e.Code)
 }
 
-// replace gives a slot to a new member.
-func (j *Injector) replace(ctx context.Context, slot int) error {
+// replaceNode removes the member in a slot from the cluster, and adds a new member in that slot.
+func (j *Injector) replaceNode(ctx context.Context, slot int) error {
 	c := j.o.Cluster
 	c.Kill(slot)
 	old := c.Place(slot)
@@ -172,51 +178,53 @@ func (j *Injector) replace(ctx context.Context, slot int) error {
 	if err != nil {
 		return err
 	}
-	// Also when the run ends: a cluster that lacks a node would not be what is verified.
+	// The replacement continues even if the run is over, because the final checks need a complete
+	// cluster.
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), replaceTimeout)
 	defer cancel()
 	others := slices.Delete(c.Addresses(), slot-1, slot)
-	store := j.o.Driver.(driver.Replacer) // lacks has seen to it
+	store := j.o.Driver.(driver.Replacer) // unsupportedReason has checked the type
 	if err := store.Leave(ctx, old.ID, others); err != nil {
-		return broken("the lost node can't be removed: %v", err)
+		return violationf("the lost node can't be removed: %v", err)
 	}
 	if err := c.StartNode(slot); err != nil {
 		return err
 	}
 	if err := store.Enter(ctx, p, others); err != nil {
-		return broken("no new node can replace the lost one: %v", err)
+		return violationf("no new node can replace the lost one: %v", err)
 	}
 	if err := c.Await(ctx, "the new node", c.AllReady); err != nil {
-		return broken("%v", err)
+		return violationf("%v", err)
 	}
 	return nil
 }
 
-// damage lets one fault at a time take a node's data, and only from a cluster in which all others have theirs: without the data of
-// a majority no store could continue.
-func (j *Injector) damage(do func(context.Context) error) action {
+// guardDataLoss wraps an action that destroys a node's data. It admits one such action at a time,
+// and only while all nodes serve, because no store survives the loss of a majority's data.
+func (j *Injector) guardDataLoss(do func(context.Context) error) action {
 	return func(ctx context.Context) error {
 		select {
-		case j.damaging <- struct{}{}:
+		case j.dataLossToken <- struct{}{}:
 		case <-ctx.Done():
 			return nil
 		}
-		defer func() { <-j.damaging }()
+		defer func() { <-j.dataLossToken }()
 		wait, cancel := context.WithTimeout(ctx, replaceTimeout)
 		defer cancel()
-		alone := j.alone()
+		alone := j.trackOverlap()
 		if err := j.o.Cluster.Await(wait, "all nodes", j.o.Cluster.AllReady); err != nil {
-			return j.unlessAlone(ctx, alone, fmt.Errorf("not all nodes served before it: %w", err))
+			return j.blameStoreIfNoOverlap(ctx, alone, fmt.Errorf("not all nodes served before it: %w", err))
 		}
 		return do(ctx)
 	}
 }
 
-// rot changes a byte while a node is down. It must refuse its directory, or recover and serve.
-func (j *Injector) rot(ctx context.Context, i *Injected, slot int) error {
+// corruptFile flips a byte in a file of a killed node. After the restart, the node must either
+// reject its directory or recover and serve.
+func (j *Injector) corruptFile(ctx context.Context, i *Injected, slot int) error {
 	c := j.o.Cluster
 	c.Kill(slot)
-	spot, err := j.o.Driver.(driver.Corrupter).Rot(c.Place(slot).Dir, i.Fault.Op, j.below)
+	spot, err := j.o.Driver.(driver.Corrupter).Rot(c.Place(slot).Dir, i.Fault.Op, j.randomBelow)
 	if err == nil {
 		err = c.Flip(spot)
 	}
@@ -224,29 +232,29 @@ func (j *Injector) rot(ctx context.Context, i *Injected, slot int) error {
 		return errors.Join(err, e)
 	}
 	c.Expect(slot, true)
-	ended, e, err := j.endsOrServes(ctx, slot)
+	ended, e, err := j.awaitExitOrReady(ctx, slot)
 	switch {
 	case ctx.Err() != nil && err != nil:
 		return nil
 	case err != nil:
-		return broken("node %d neither serves nor refuses after byte %d of %s changed: %v", slot, spot.Offset, spot.File, err)
+		return violationf("node %d neither serves nor refuses after byte %d of %s changed: %v", slot, spot.Offset, spot.File, err)
 	case !ended:
 		i.Note = "recovered"
 		c.Expect(slot, false)
 		return nil
-	case !j.refused(e):
-		return broken("node %d met a changed byte at %d of %s and %s", slot, spot.Offset, spot.File, e.Reason)
+	case !j.isRefusalExit(e):
+		return violationf("node %d met a changed byte at %d of %s and %s", slot, spot.Offset, spot.File, e.Reason)
 	}
 	i.Note = "refused its directory; replaced"
-	return j.replace(ctx, slot)
+	return j.replaceNode(ctx, slot)
 }
 
-// endsOrServes waits until a node has ended or serves.
-func (j *Injector) endsOrServes(ctx context.Context, slot int) (ended bool, e cluster.Ending, err error) {
+// awaitExitOrReady waits up to refuseTimeout until a node has exited or serves.
+func (j *Injector) awaitExitOrReady(ctx context.Context, slot int) (ended bool, e cluster.Ending, err error) {
 	ctx, cancel := context.WithTimeout(ctx, refuseTimeout)
 	defer cancel()
 	for {
-		look, done := context.WithTimeout(ctx, lookPause)
+		look, done := context.WithTimeout(ctx, pollInterval)
 		e, err := j.o.Cluster.AwaitEnd(look, slot)
 		done()
 		if err == nil {
@@ -261,13 +269,14 @@ func (j *Injector) endsOrServes(ctx context.Context, slot int) (ended bool, e cl
 	}
 }
 
-// disk has a node's writes fail. A node whose write failed must end, and say so; it is then started again.
-func (j *Injector) disk(ctx context.Context, i *Injected, slot int) error {
-	j.o.Cluster.Expect(slot, true) // before: the node may end while its disk is being filled
-	heal, err := j.spoil(i, slot)
+// injectDiskFault makes a node's writes fail. A node whose write fails may exit, but must not panic
+// or crash if the store claims Orderly. It is then restarted.
+func (j *Injector) injectDiskFault(ctx context.Context, i *Injected, slot int) error {
+	j.o.Cluster.Expect(slot, true) // first, since the node may exit while its disk is being filled
+	heal, err := j.failWrites(i, slot)
 	if err != nil {
 		j.o.Cluster.Expect(slot, false)
-		err = errors.Join(err, j.o.Cluster.StartNode(slot)) // it may have ended all the same
+		err = errors.Join(err, j.o.Cluster.StartNode(slot)) // it may have exited nevertheless
 	}
 	if errors.Is(err, driver.ErrUnsupported) {
 		remedy := ", or Linux to limit files"
@@ -281,25 +290,27 @@ func (j *Injector) disk(ctx context.Context, i *Injected, slot int) error {
 	}
 	wait.For(ctx, time.Duration(i.Fault.For))
 	err = heal()
-	ended, e, _ := j.endsOrServes(context.WithoutCancel(ctx), slot) // neither shows as a cluster that does not recover
+	// A node that neither exits nor serves fails the later check for recovery.
+	ended, e, _ := j.awaitExitOrReady(context.WithoutCancel(ctx), slot)
 	if !ended {
 		j.o.Cluster.Expect(slot, false)
 		i.Note = "went on"
-		return errors.Join(err, j.o.Cluster.StartNode(slot)) // it may have ended just now
+		return errors.Join(err, j.o.Cluster.StartNode(slot)) // it may have just exited
 	}
 	i.Note = e.Reason
 	if (e.Code == 2 || e.Code < 0) && j.o.Driver.Claims().Orderly {
-		return broken("node %d met a disk error and %s", slot, e.Reason)
+		return violationf("node %d met a disk error and %s", slot, e.Reason)
 	}
 	return j.o.Cluster.StartNode(slot)
 }
 
-// spoil makes writes fail and returns what ends it.
-func (j *Injector) spoil(i *Injected, slot int) (heal func() error, err error) {
+// failWrites makes a node's writes fail, by filling its disk or limiting its file size. It returns
+// the function that heals the fault.
+func (j *Injector) failWrites(i *Injected, slot int) (heal func() error, err error) {
 	c := j.o.Cluster
 	lift := func() error {
 		if c.PID(slot) == 0 {
-			return nil // the bound went with the process
+			return nil // the limit applied only to the exited process
 		}
 		return c.LimitFiles(slot, -1)
 	}

@@ -1,20 +1,24 @@
-// Package netns is a network.Network made of the kernel's own: each node lives in a network namespace, so that it meets what TCP
-// really does when packets are lost.
+// Package netns implements network.Network with Linux network namespaces. Each node runs in its own
+// namespace, so it experiences TCP's real behaviour under packet loss.
 //
-// Enter has the process begin again in a namespace of its own; New makes the network from there, Place adds a node to it, and Run
-// starts the node's processes in its namespace. It needs root, Linux, iproute2 and nftables.
+// Enter re-executes the process in a new namespace. New then creates the network, Place adds a node
+// to it, and Run starts the node's processes in the node's namespace. The package needs root,
+// Linux, iproute2 and nftables.
 //
 //	harness  198.18.0.2 ─── c0 ┐
 //	node 1   198.18.1.2 ─── c1 ┤ router
 //	node 2   198.18.2.2 ─── c2 ┘
 //
-// A namespace in the middle routes between all others, and is the only place where faults are made: rules of nftables for what is lost
-// or reset, queues for what is late. A bridge would do with fewer addresses, but nftables can't reset connections on it everywhere.
+// A router namespace connects all others, and is the only place where faults are injected. nftables
+// rules drop packets and reset connections, and tc's queueing disciplines delay and throttle them.
+// A bridge would need fewer addresses, but nftables cannot reset connections on a bridge on every
+// kernel.
 //
-// # Nothing is left behind
+// # Cleanup
 //
-// No namespace has a name: each lives as long as a thread of this process, or a process of the node, is in it. When the harness is
-// killed the kernel kills the nodes and removes everything. The namespace that the harness was started in is never changed.
+// The namespaces have no names, so each exists only as long as a thread of this process or a node's
+// process is in it. If the harness is killed, the kernel kills the nodes and removes everything.
+// The namespace in which the harness was started is never modified.
 package netns
 
 const (
@@ -23,5 +27,5 @@ const (
 	httpPort  = 7001
 	grpcPort  = 7002
 	peerPort  = 7003
-	adminPort = 7004 // no fault concerns it: the harness watches through it
+	adminPort = 7004 // exempt from faults, since the harness observes nodes through it
 )

@@ -9,13 +9,15 @@ import (
 	"syscall"
 )
 
-// variable tells the process that begins again which namespace is its own, by the name that the kernel gives it.
-const variable = "LOCKSTEP_CHAOS_NAMESPACE"
+// namespaceVariable passes the kernel's name for the new namespace to the re-executed process,
+// which thereby knows that it is in its own namespace.
+const namespaceVariable = "LOCKSTEP_CHAOS_NAMESPACE"
 
-// Enter replaces the process by itself, with the same arguments, in a fresh network namespace; so it returns only if that fails. In the
-// new process it returns nil. It is to be called before anything else is done.
+// Enter re-executes the process with the same arguments in a new network namespace, and returns an
+// error only if that fails. In the re-executed process it returns nil. Call it before doing
+// anything else.
 func Enter() error {
-	if name, err := current(); err == nil && os.Getenv(variable) == name {
+	if name, err := currentNamespace(); err == nil && os.Getenv(namespaceVariable) == name {
 		return nil
 	}
 	for tool, pack := range map[string]string{"ip": "iproute2", "tc": "iproute2", "ss": "iproute2", "nft": "nftables"} {
@@ -23,19 +25,19 @@ func Enter() error {
 			return fmt.Errorf("network namespaces need root, Linux and %s: %w", pack, err)
 		}
 	}
-	runtime.LockOSThread() // what exec keeps is the namespace of the thread that calls it
+	runtime.LockOSThread() // exec keeps the namespace of the calling thread
 	defer runtime.UnlockOSThread()
 	if err := unshare(); err != nil {
 		return fmt.Errorf("network namespaces need root and Linux: %w", err)
 	}
-	name, err := current()
+	name, err := currentNamespace()
 	if err != nil {
 		return err
 	}
-	return again(append(os.Environ(), variable+"="+name))
+	return reexec(append(os.Environ(), namespaceVariable+"="+name))
 }
 
-func again(environ []string) error {
+func reexec(environ []string) error {
 	self, err := os.Executable()
 	if err != nil {
 		return err
@@ -43,5 +45,5 @@ func again(environ []string) error {
 	return errors.Join(errors.New("can't begin again in a network namespace"), syscall.Exec(self, os.Args, environ))
 }
 
-// current is what the kernel calls the network namespace of the calling thread.
-func current() (string, error) { return os.Readlink("/proc/thread-self/ns/net") }
+// currentNamespace returns the kernel's name for the calling thread's network namespace.
+func currentNamespace() (string, error) { return os.Readlink("/proc/thread-self/ns/net") }

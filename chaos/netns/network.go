@@ -15,26 +15,28 @@ import (
 	"github.com/lockstepdb/lockstep/internal/lib/process"
 )
 
-// Network is the namespaces of a cluster, and the router between them. It is safe for concurrent use.
+// Network consists of the nodes' namespaces and the router between them. It is safe for concurrent
+// use.
 type Network struct {
 	router *process.Thread
-	// noRate and noDelay say why the kernel can't bound a rate, and can't delay packets; nil: it can.
-	noRate, noDelay error
+	// rateUnsupported and delayUnsupported are set if the kernel cannot throttle or cannot delay
+	// packets.
+	rateUnsupported, delayUnsupported error
 
-	mu     sync.Mutex // held while the network changes
-	linked bool       // the harness is connected
+	mu     sync.Mutex // held while the network is reconfigured
+	linked bool       // the harness is connected to the router
 	nodes  map[int]*process.Thread
-	queues map[int]string // what tc was told of each interface
+	qdiscs map[int]string // by node: the tc commands applied to its router interface
 }
 
 var _ network.Network = (*Network)(nil)
 
-// New makes a router and connects the harness to it. Enter comes before it.
+// New creates the router and connects the harness to it. Enter must have been called.
 func New() (*Network, error) {
-	if name, err := current(); err != nil || os.Getenv(variable) != name {
+	if name, err := currentNamespace(); err != nil || os.Getenv(namespaceVariable) != name {
 		return nil, errors.Join(errors.New("the harness has no network namespace of its own"), err)
 	}
-	n := &Network{router: process.NewThread(), nodes: map[int]*process.Thread{}, queues: map[int]string{}}
+	n := &Network{router: process.NewThread(), nodes: map[int]*process.Thread{}, qdiscs: map[int]string{}}
 	if err := n.prepare(); err != nil {
 		return nil, errors.Join(err, n.Close())
 	}
@@ -42,7 +44,7 @@ func New() (*Network, error) {
 }
 
 func (n *Network) prepare() error {
-	if err := n.router.Run(n.route); err != nil {
+	if err := n.router.Run(n.setUpRouter); err != nil {
 		return err
 	}
 	here := func(f func() error) error { return f() }
@@ -53,19 +55,21 @@ func (n *Network) prepare() error {
 	return n.Set(nil)
 }
 
-// route makes the calling thread's namespace the router's, and finds out what its queues can do.
-func (n *Network) route() error {
+// setUpRouter creates the router's namespace on the calling thread, and probes which queueing
+// disciplines the kernel supports.
+func (n *Network) setUpRouter() error {
 	if err := unshare(); err != nil {
 		return err
 	}
 	try := func(queue string) error {
-		return tool("qdisc add dev lo root "+queue+"\nqdisc del dev lo root\n", "tc", "-batch", "-")
+		return runTool("qdisc add dev lo root "+queue+"\nqdisc del dev lo root\n", "tc", "-batch", "-")
 	}
-	n.noRate, n.noDelay = try("htb"), try("netem delay 1ms")
+	n.rateUnsupported, n.delayUnsupported = try("htb"), try("netem delay 1ms")
 	return os.WriteFile("/proc/sys/net/ipv4/ip_forward", []byte("1"), 0)
 }
 
-// connect joins a namespace to the router: the one of the threads on which run calls its function.
+// connect links a namespace to the router by a veth pair. run must call its argument on a thread in
+// that namespace.
 func (n *Network) connect(node int, run func(func() error) error) error {
 	var there *os.File
 	err := run(func() (err error) {
@@ -77,24 +81,26 @@ func (n *Network) connect(node int, run func(func() error) error) error {
 	}
 	defer there.Close()
 	router, own := fmt.Sprintf("198.18.%d.1", node), address(node)
-	// Packets leave one by one: a loss concerns one of them, and not the 64 KiB that the kernel would pass on at once.
+	// Segmentation offload is disabled, so that a drop loses one packet instead of a batch of 64
+	// KiB.
 	err = n.router.Run(func() error {
-		return tool(fmt.Sprintf("link add %[1]s type veth peer name eth0 netns /proc/%[2]d/fd/%[3]d\naddr add %[4]s/24 dev %[1]s\nlink set %[1]s up\n",
-			port(node), os.Getpid(), there.Fd(), router), "ip", "-batch", "-")
+		return runTool(fmt.Sprintf("link add %[1]s type veth peer name eth0 netns /proc/%[2]d/fd/%[3]d\naddr add %[4]s/24 dev %[1]s\nlink set %[1]s up\n",
+			routerInterface(node), os.Getpid(), there.Fd(), router), "ip", "-batch", "-")
 	})
 	if err != nil {
 		return err
 	}
 	return run(func() error {
-		return tool(fmt.Sprintf("link set lo up\nlink set eth0 gso_max_segs 1\naddr add %s/24 dev eth0\nlink set eth0 up\nroute add default via %s\n", own, router),
+		return runTool(fmt.Sprintf("link set lo up\nlink set eth0 gso_max_segs 1\naddr add %s/24 dev eth0\nlink set eth0 up\nroute add default via %s\n", own, router),
 			"ip", "-batch", "-")
 	})
 }
 
-// address is that of a node, or of the harness.
+// address returns the IP address of a node, or of the harness for network.Clients.
 func address(node int) string { return fmt.Sprintf("198.18.%d.2", node) }
 
-// Place makes a node's namespace, which stays until Close, and says where the node listens there. Nothing stands between it and others.
+// Place creates a node's namespace, which exists until Close, and stores the node's addresses in p.
+// There are no proxies, so the public addresses are those that it binds.
 func (n *Network) Place(p *driver.Place) error {
 	n.mu.Lock()
 	defer n.mu.Unlock()
@@ -109,7 +115,7 @@ func (n *Network) Place(p *driver.Place) error {
 	return n.connect(p.Slot, t.Run)
 }
 
-// Run calls f in a node's namespace, on a thread that lives until Close.
+// Run calls f in a node's namespace, on a thread that exists until Close.
 func (n *Network) Run(slot int, f func() error) error {
 	n.mu.Lock()
 	t := n.nodes[slot]
@@ -117,68 +123,70 @@ func (n *Network) Run(slot int, f func() error) error {
 	return t.Run(f)
 }
 
-// Can says what this kernel lacks.
+// Can returns an error if the kernel lacks a queueing discipline that c needs.
 func (n *Network) Can(c network.Condition) error {
 	switch {
-	case shaped(c) && n.noRate != nil:
-		return fmt.Errorf("this kernel can't shape traffic (sch_htb): %w", n.noRate)
-	case late(c) && n.noDelay != nil:
-		return fmt.Errorf("this kernel can't delay packets (sch_netem): %w", n.noDelay)
+	case needsShaping(c) && n.rateUnsupported != nil:
+		return fmt.Errorf("this kernel can't shape traffic (sch_htb): %w", n.rateUnsupported)
+	case hasDelay(c) && n.delayUnsupported != nil:
+		return fmt.Errorf("this kernel can't delay packets (sch_netem): %w", n.delayUnsupported)
 	}
 	return nil
 }
 
-// Set replaces the weather.
+// Set replaces the conditions of all links.
 func (n *Network) Set(w network.Weather) error {
 	n.mu.Lock()
 	defer n.mu.Unlock()
 	return n.router.Run(func() error {
-		if err := n.queue(w); err != nil {
+		if err := n.applyQdiscs(w); err != nil {
 			return err
 		}
-		return tool(rules(w), "nft", "-f", "-")
+		return runTool(nftRuleset(w), "nft", "-f", "-")
 	})
 }
 
-// queue gives the router's interfaces the queues that they need. What waits in one that is replaced is lost.
-func (n *Network) queue(w network.Weather) error {
+// applyQdiscs updates the queueing disciplines of the router's interfaces. Packets that are queued
+// in a replaced one are lost.
+func (n *Network) applyQdiscs(w network.Weather) error {
 	text, now := "", map[int]string{}
 	for node := range len(n.nodes) + 1 {
-		now[node] = queues(w, node)
-		if now[node] == n.queues[node] {
+		now[node] = tcCommands(w, node)
+		if now[node] == n.qdiscs[node] {
 			continue
 		}
-		if n.queues[node] != "" {
-			text += fmt.Sprintf("qdisc del dev %s root\n", port(node))
+		if n.qdiscs[node] != "" {
+			text += fmt.Sprintf("qdisc del dev %s root\n", routerInterface(node))
 		}
 		text += now[node]
 	}
 	if text == "" {
 		return nil
 	}
-	n.queues = now
-	return tool(text, "tc", "-batch", "-")
+	n.qdiscs = now
+	return runTool(text, "tc", "-batch", "-")
 }
 
-// Reset breaks a node's connections, as an administrator would.
+// Reset kills a node's TCP connections with ss --kill, except those of its admin port.
 func (n *Network) Reset(node int) error {
 	return n.Run(node, func() error {
-		return tool("", "ss", "--kill", "--tcp", "state", "connected", "sport", "!=", fmt.Sprintf(":%d", adminPort))
+		return runTool("", "ss", "--kill", "--tcp", "state", "connected", "sport", "!=", fmt.Sprintf(":%d", adminPort))
 	})
 }
 
-// Reboot makes what a node left behind in the kernel go: its connections, and the clocks that count from the machine's start.
+// Reboot clears the kernel state that a node would lose in a reboot: its connections, and the
+// clocks that count from boot.
 func (n *Network) Reboot(node int) error {
 	return errors.Join(n.Reset(node), n.Run(node, restartClocks))
 }
 
-// Close removes everything but the harness's namespace, and kills what runs there.
+// Close removes the namespaces of the router and the nodes, and thereby kills the nodes' processes.
 func (n *Network) Close() error {
 	n.mu.Lock()
 	defer n.mu.Unlock()
 	var err error
-	if n.linked { // the kernel would do it, too, a moment after the router has gone
-		n.linked, err = false, tool("", "ip", "link", "del", "eth0")
+	if n.linked { // the kernel would remove the interface too, but only after a delay
+		n.linked, err = false, runTool("", "ip", "link", "del", "eth0")
 	}
 	for _, t := range n.nodes {
 		t.Close()
@@ -187,8 +195,8 @@ func (n *Network) Close() error {
 	return err
 }
 
-// tool runs a program in the calling thread's namespace.
-func tool(input string, line ...string) error {
+// runTool runs a program in the calling thread's namespace, with input as its stdin.
+func runTool(input string, line ...string) error {
 	c := exec.Command(line[0], line[1:]...)
 	c.Stdin = strings.NewReader(input)
 	if out, err := c.CombinedOutput(); err != nil {

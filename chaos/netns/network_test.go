@@ -26,23 +26,23 @@ func TestMain(m *testing.M) {
 	os.Exit(m.Run())
 }
 
-const patience = time.Minute
+const testTimeout = time.Minute
 
-// rig is a network of two nodes; one of them serves.
-type rig struct {
+// fixture is a network of two nodes; one of them serves.
+type fixture struct {
 	t       *testing.T
 	network *Network
 	server  net.Listener
 }
 
-func start(t *testing.T) *rig {
+func start(t *testing.T) *fixture {
 	if missing != nil {
 		t.Skipf("no real network to break: %v", missing)
 	}
 	n, err := New()
 	require.NoError(t, err)
 	t.Cleanup(func() { require.NoError(t, n.Close()) })
-	r := &rig{t: t, network: n}
+	r := &fixture{t: t, network: n}
 	place := driver.Place{Slot: 2}
 	require.NoError(t, n.Place(&driver.Place{Slot: 1}))
 	require.NoError(t, n.Place(&place))
@@ -55,7 +55,7 @@ func start(t *testing.T) *rig {
 }
 
 // dial connects to node 2's server, from node 1 or as a client.
-func (r *rig) dial(from int, limit time.Duration) (c net.Conn, err error) {
+func (r *fixture) dial(from int, limit time.Duration) (c net.Conn, err error) {
 	connect := func() error {
 		c, err = net.DialTimeout("tcp", r.server.Addr().String(), limit)
 		return err
@@ -69,8 +69,8 @@ func (r *rig) dial(from int, limit time.Duration) (c net.Conn, err error) {
 }
 
 // pair is both ends of a connection.
-func (r *rig) pair(from int) (near, far net.Conn) {
-	near, err := r.dial(from, patience)
+func (r *fixture) pair(from int) (near, far net.Conn) {
+	near, err := r.dial(from, testTimeout)
 	require.NoError(r.t, err)
 	far, err = r.server.Accept()
 	require.NoError(r.t, err)
@@ -78,15 +78,15 @@ func (r *rig) pair(from int) (near, far net.Conn) {
 	return near, far
 }
 
-func (r *rig) set(w network.Weather) { require.NoError(r.t, r.network.Set(w)) }
+func (r *fixture) set(w network.Weather) { require.NoError(r.t, r.network.Set(w)) }
 
-func (r *rig) send(c net.Conn, text string) {
+func (r *fixture) send(c net.Conn, text string) {
 	_, err := io.WriteString(c, text)
 	require.NoError(r.t, err)
 }
 
-// hears reads as much as a text, within a time.
-func hears(c net.Conn, text string, limit time.Duration) error {
+// expectReceive reads as much as a text, within a time.
+func expectReceive(c net.Conn, text string, limit time.Duration) error {
 	_ = c.SetReadDeadline(time.Now().Add(limit)) // fails only where the read does
 	got := make([]byte, len(text))
 	if _, err := io.ReadFull(c, got); err != nil {
@@ -110,33 +110,34 @@ func isTimeout(err error) bool {
 
 const moment = 300 * time.Millisecond
 
-// Nothing passes a cut in its direction, and what was said meanwhile arrives afterwards: the connection survives.
+// Nothing passes a cut in its direction, and what was said meanwhile arrives afterwards: the
+// connection survives.
 func TestAConnectionSurvivesACut(t *testing.T) {
 	r := start(t)
 	near, far := r.pair(1)
 	r.send(near, "before")
-	require.NoError(t, hears(far, "before", patience))
+	require.NoError(t, expectReceive(far, "before", testTimeout))
 	r.set(network.Weather{up: {Cut: true}})
 	r.send(near, "meanwhile")
-	require.ErrorIs(t, hears(far, "meanwhile", moment), os.ErrDeadlineExceeded)
+	require.ErrorIs(t, expectReceive(far, "meanwhile", moment), os.ErrDeadlineExceeded)
 	_, err := r.dial(1, moment)
 	require.True(t, isTimeout(err), "nobody answers a new connection: %v", err)
 	client, served := r.pair(network.Clients)
 	r.send(client, "clients reach it")
-	require.NoError(t, hears(served, "clients reach it", patience))
+	require.NoError(t, expectReceive(served, "clients reach it", testTimeout))
 	r.set(nil)
-	require.NoError(t, hears(far, "meanwhile", patience))
+	require.NoError(t, expectReceive(far, "meanwhile", testTimeout))
 }
 
 func TestRefusedConnectionsAreReset(t *testing.T) {
 	r := start(t)
 	near, far := r.pair(1)
 	r.set(network.Weather{up: {Refuse: true}})
-	_, err := r.dial(1, patience)
+	_, err := r.dial(1, testTimeout)
 	require.ErrorIs(t, err, syscall.ECONNREFUSED)
 	r.send(near, "anybody there?")
-	require.ErrorIs(t, hears(near, "yes", patience), syscall.ECONNRESET)
-	require.ErrorIs(t, hears(far, "anybody there?", moment), os.ErrDeadlineExceeded, "it was not told")
+	require.ErrorIs(t, expectReceive(near, "yes", testTimeout), syscall.ECONNRESET)
+	require.ErrorIs(t, expectReceive(far, "anybody there?", moment), os.ErrDeadlineExceeded, "it was not told")
 	r.set(nil)
 	r.pair(1)
 }
@@ -147,11 +148,11 @@ func TestHalfOpenConnections(t *testing.T) {
 	near, far := r.pair(1)
 	r.set(network.Weather{up: {HalfOpen: true}, down: {HalfOpen: true}})
 	r.send(far, "anybody there?")
-	require.ErrorIs(t, hears(far, "yes", patience), syscall.ECONNRESET)
-	require.ErrorIs(t, hears(near, "anybody there?", moment), os.ErrDeadlineExceeded)
+	require.ErrorIs(t, expectReceive(far, "yes", testTimeout), syscall.ECONNRESET)
+	require.ErrorIs(t, expectReceive(near, "anybody there?", moment), os.ErrDeadlineExceeded)
 	r.set(nil)
 	r.send(near, "still here")
-	require.ErrorIs(t, hears(near, "so am I", patience), syscall.ECONNRESET)
+	require.ErrorIs(t, expectReceive(near, "so am I", testTimeout), syscall.ECONNRESET)
 }
 
 func TestResetTellsBothSides(t *testing.T) {
@@ -159,14 +160,14 @@ func TestResetTellsBothSides(t *testing.T) {
 	near, far := r.pair(1)
 	client, served := r.pair(network.Clients)
 	require.NoError(t, r.network.Reset(1))
-	require.ErrorIs(t, hears(near, "x", patience), syscall.ECONNABORTED)
-	require.ErrorIs(t, hears(far, "x", patience), syscall.ECONNRESET)
+	require.ErrorIs(t, expectReceive(near, "x", testTimeout), syscall.ECONNABORTED)
+	require.ErrorIs(t, expectReceive(far, "x", testTimeout), syscall.ECONNRESET)
 	r.send(client, "another node's")
-	require.NoError(t, hears(served, "another node's", patience))
+	require.NoError(t, expectReceive(served, "another node's", testTimeout))
 	r.pair(1)
 }
 
-// Datagrams show what is lost, since nobody sends them again.
+// Datagrams reveal packet loss, because they are not retransmitted.
 func TestAShareOfPacketsIsLost(t *testing.T) {
 	const sent = 200
 	r := start(t)
@@ -196,13 +197,13 @@ func TestTheEndIsToldLate(t *testing.T) {
 	near, far := r.pair(1)
 	r.set(network.Weather{up: {CloseDelay: time.Second}})
 	require.NoError(t, near.Close())
-	require.ErrorIs(t, hears(far, "x", moment), os.ErrDeadlineExceeded)
+	require.ErrorIs(t, expectReceive(far, "x", moment), os.ErrDeadlineExceeded)
 	r.set(nil)
-	require.ErrorIs(t, hears(far, "x", patience), io.EOF)
+	require.ErrorIs(t, expectReceive(far, "x", testTimeout), io.EOF)
 }
 
 // can skips where the kernel lacks something.
-func (r *rig) can(c network.Condition) {
+func (r *fixture) can(c network.Condition) {
 	if err := r.network.Can(c); err != nil {
 		r.t.Skip(err)
 	}
@@ -217,12 +218,13 @@ func TestARateIsBounded(t *testing.T) {
 	text := strings.Repeat("x", 60_000)
 	began := time.Now()
 	r.send(near, text)
-	require.NoError(t, hears(far, text, patience))
+	require.NoError(t, expectReceive(far, text, testTimeout))
 	require.Greater(t, time.Since(began), moment)
 	r.set(nil)
-	text = strings.Repeat("x", 2*int(patience.Seconds())*slow.BytesPerSecond) // at that rate it would arrive too late
+	// at that rate it would arrive too late
+	text = strings.Repeat("x", 2*int(testTimeout.Seconds())*slow.BytesPerSecond)
 	go r.send(near, text)
-	require.NoError(t, hears(far, text, patience))
+	require.NoError(t, expectReceive(far, text, testTimeout))
 }
 
 func TestPacketsAreDelayed(t *testing.T) {
@@ -233,21 +235,22 @@ func TestPacketsAreDelayed(t *testing.T) {
 	r.set(network.Weather{up: late})
 	began := time.Now()
 	r.send(near, "hello")
-	require.NoError(t, hears(far, "hello", patience))
+	require.NoError(t, expectReceive(far, "hello", testTimeout))
 	require.GreaterOrEqual(t, time.Since(began), moment)
 }
 
-// Peers of a machine that lost power hear nothing, and are reset once it is back; its clocks count from its start.
+// Peers of a machine that lost power hear nothing, and are reset once it is back; its clocks count
+// from its start.
 func TestAMachineStartsAgain(t *testing.T) {
 	r := start(t)
 	near, far := r.pair(1)
 	r.set(network.Weather{up: {Cut: true}, down: {Cut: true}})
 	require.NoError(t, r.network.Reboot(1))
-	require.Error(t, hears(near, "x", patience))
-	require.ErrorIs(t, hears(far, "x", moment), os.ErrDeadlineExceeded)
+	require.Error(t, expectReceive(near, "x", testTimeout))
+	require.ErrorIs(t, expectReceive(far, "x", moment), os.ErrDeadlineExceeded)
 	r.set(nil)
 	r.send(far, "still there?")
-	require.ErrorIs(t, hears(far, "yes", patience), syscall.ECONNRESET)
+	require.ErrorIs(t, expectReceive(far, "yes", testTimeout), syscall.ECONNRESET)
 
 	var uptime float64
 	require.NoError(t, r.network.Run(1, func() error {
@@ -258,5 +261,5 @@ func TestAMachineStartsAgain(t *testing.T) {
 		_, err = fmt.Sscan(string(out), &uptime)
 		return err
 	}))
-	require.Less(t, uptime, patience.Seconds())
+	require.Less(t, uptime, testTimeout.Seconds())
 }

@@ -7,11 +7,11 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// unshare gives the calling thread a network namespace of its own.
+// unshare moves the calling thread to a new network namespace.
 func unshare() error { return os.NewSyscallError("unshare", unix.Unshare(unix.CLONE_NEWNET)) }
 
-// restartClocks has the clocks that count from the machine's start begin now for processes that the calling thread starts, by a time
-// namespace.
+// restartClocks creates a time namespace in which the monotonic and boot clocks restart near 0. It
+// applies to the processes that the calling thread starts.
 func restartClocks() error {
 	var monotonic, boot unix.Timespec
 	if err := unix.ClockGettime(unix.CLOCK_MONOTONIC, &monotonic); err != nil {
@@ -23,6 +23,6 @@ func restartClocks() error {
 	if err := unix.Unshare(unix.CLONE_NEWTIME); err != nil {
 		return fmt.Errorf("this kernel has no time namespaces: %w", err)
 	}
-	// The file is that of the thread, which /proc/thread-self lacks.
+	// The path uses the thread ID, because /proc/thread-self lacks this file.
 	return os.WriteFile(fmt.Sprintf("/proc/%d/timens_offsets", unix.Gettid()), fmt.Appendf(nil, "monotonic %d 0\nboottime %d 0\n", -monotonic.Sec, -boot.Sec), 0)
 }

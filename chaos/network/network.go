@@ -1,7 +1,8 @@
-// Package network says what can be done to the links between real processes, and not how.
+// Package network defines the faults that can be injected into the links between real processes.
 //
-// Begin with Network: package proxy implements it by TCP proxies on loopback, which need no privileges, and package netns by the
-// kernel's own network. A Condition says what one direction of a link is like; the zero Condition is a network without faults.
+// Start with the interface Network. Package proxy implements it with TCP proxies on loopback, which
+// need no privileges, and package netns with the kernel's network namespaces. A Condition describes
+// the faults on one direction of a link, and a Weather maps links to their conditions.
 package network
 
 import (
@@ -9,40 +10,44 @@ import (
 	"time"
 )
 
-// Clients is the number that stands for all clients in a Link. Nodes are numbered from 1.
+// Clients is the endpoint of a Link that represents all clients. Nodes are numbered from 1.
 const Clients = 0
 
-// Link is one direction: what From says to To, whichever side connected.
+// Link is one direction of traffic: what From sends to To, whichever side opened the connection.
 type Link struct{ From, To int }
 
-// Back is the other direction.
+// Back returns the opposite direction.
 func (l Link) Back() Link { return Link{From: l.To, To: l.From} }
 
-// Condition is what a direction is like. Proxies carry the bytes of whole connections, which can't be lost one by one; the kernel carries
-// packets, and what TCP makes of their loss is up to it.
+// Condition describes the faults on one Link. The zero Condition is a healthy link. Proxies operate
+// on TCP streams, from which single bytes cannot be lost. The kernel operates on packets, and TCP
+// deals with their loss.
 type Condition struct {
-	// Cut: nothing passes, also not the end of a connection. Connections that had something to say meanwhile are reset by proxies when
-	// the cut ends: what was lost stays lost. The kernel sends it again.
+	// Cut blocks everything, including the close of a connection. When the cut heals, proxies reset
+	// each connection that had data to send, so that data is lost. With the kernel, TCP retransmits
+	// it.
 	Cut bool
-	// Hold: nothing passes until Hold ends, and then all of it arrives.
+	// Hold blocks everything, and delivers all of it when the link heals.
 	Hold bool
-	// Refuse: connections are reset, old ones and new ones.
+	// Refuse resets both existing and new connections.
 	Refuse bool
-	// HalfOpen: the side that was connected to is told that the connection has ended, and the other side is not. New
-	// connections lead nowhere.
+	// HalfOpen closes connections for the accepting side only, without notifying the connecting
+	// side. New connections hang.
 	HalfOpen bool
-	// LosePPM is how many packets of a million are lost.
+	// LosePPM is the packet loss, in parts per million.
 	LosePPM int
-	// Delay is how much longer bytes take, plus an even share of Jitter. Proxies do not reorder them.
+	// Delay is the added latency. Jitter adds a further uniformly random latency up to its value.
+	// Proxies never reorder bytes.
 	Delay, Jitter time.Duration
-	// BytesPerSecond bounds each connection of a proxy, and in the kernel all of the direction. 0: no bound.
+	// BytesPerSecond throttles each connection in a proxy, or the entire link in the kernel. 0
+	// means no limit.
 	BytesPerSecond int
-	// CloseDelay is how much later one side learns that the other one has closed the connection. The kernel tells it when the
-	// condition ends.
+	// CloseDelay delays the notification that the other side has closed the connection. The kernel
+	// delays it until the link heals.
 	CloseDelay time.Duration
 }
 
-// Either returns what a direction is like under both conditions at once.
+// Either returns the combined effect of two conditions on one link.
 func Either(c, o Condition) Condition {
 	c.Cut, c.Hold = c.Cut || o.Cut, c.Hold || o.Hold
 	c.Refuse, c.HalfOpen = c.Refuse || o.Refuse, c.HalfOpen || o.HalfOpen
@@ -55,19 +60,19 @@ func Either(c, o Condition) Condition {
 	return c
 }
 
-// Weather is the condition of each direction that is not clear.
+// Weather is the state of the network: the Condition of each link that has a fault.
 type Weather map[Link]Condition
 
-// Add worsens a direction.
+// Add adds a condition to one direction of a link.
 func (w Weather) Add(l Link, c Condition) { w[l] = Either(w[l], c) }
 
-// Both worsens a link in both directions.
+// Both adds a condition to both directions between a and b.
 func (w Weather) Both(a, b int, c Condition) {
 	w.Add(Link{a, b}, c)
 	w.Add(Link{b, a}, c)
 }
 
-// Over returns the weather under several faults at once.
+// Over returns the combined conditions of several concurrent faults.
 func Over(all ...Weather) Weather {
 	sum := Weather{}
 	for _, w := range all {
@@ -78,14 +83,15 @@ func Over(all ...Weather) Weather {
 	return sum
 }
 
-// Network is what lies between the nodes, and between them and their clients. It is safe for concurrent use.
+// Network connects the nodes with each other and with their clients, and injects faults. It is safe
+// for concurrent use.
 type Network interface {
-	// Can says why directions can't be like this here; nil: they can.
+	// Can returns an error if this network cannot produce the condition.
 	Can(Condition) error
-	// Set replaces the weather. Directions that it does not name are clear.
+	// Set replaces the conditions of all links. Links that are not in the map are healed.
 	Set(Weather) error
-	// Reset breaks all connections to and from a node, once. Both sides are told.
+	// Reset resets all current connections to and from a node. Both sides see the reset.
 	Reset(node int) error
-	// Close ends everything.
+	// Close closes all connections and releases the network's resources.
 	Close() error
 }

@@ -12,51 +12,53 @@ import (
 	"github.com/lockstepdb/lockstep/chaos/network"
 )
 
-// connection is one that came in at near, and its continuation at far. up is the gate from near to far, down the other one.
+// connection is a proxied TCP connection: client is the accepted socket, and server the socket to
+// the proxy's target. up is the gate from client to server, and down the gate back.
 type connection struct {
-	link     network.Link // of up
+	link     network.Link // the direction of up
 	up, down *gate
-	lossy    atomic.Bool // something was to pass while a direction was cut
-	halved   atomic.Bool // far was reset alone: near hears nothing of it until the fault ends
+	lostData atomic.Bool // data was due while a direction was cut
+	halfOpen atomic.Bool // only server was reset; client learns of it when the fault heals
 
-	done chan struct{} // closed by reset, or when both directions have ended
+	done chan struct{} // closed by reset, or when both directions have finished
 	once sync.Once
 
-	mu        sync.Mutex
-	near, far *net.TCPConn // far is nil before it is connected
+	mu             sync.Mutex
+	client, server *net.TCPConn // server is nil until it is connected
 }
 
-// run connects, and carries both directions until they have ended.
+// run connects to the target, and forwards both directions until they have finished.
 func (c *connection) run(target string) {
 	defer c.reset()
-	if !c.admitted() {
+	if !c.awaitAdmission() {
 		return
 	}
 	far, err := (&net.Dialer{Timeout: dialTimeout}).Dial("tcp", target)
 	if err != nil {
 		return
 	}
-	if !c.connected(far.(*net.TCPConn)) {
+	if !c.setServer(far.(*net.TCPConn)) {
 		return
 	}
 	var pumps sync.WaitGroup
-	pumps.Go(func() { c.watch(c.up) })
-	pumps.Go(func() { c.watch(c.down) })
+	pumps.Go(func() { c.enforceCondition(c.up) })
+	pumps.Go(func() { c.enforceCondition(c.down) })
 	var ways sync.WaitGroup
-	ways.Go(func() { c.carry(c.near, c.far, c.up) })
-	ways.Go(func() { c.carry(c.far, c.near, c.down) })
+	ways.Go(func() { c.forward(c.client, c.server, c.up) })
+	ways.Go(func() { c.forward(c.server, c.client, c.down) })
 	ways.Wait()
 	c.reset()
 	pumps.Wait()
 }
 
-// admitted waits until the connection may be made, which takes both directions. One that was to lead nowhere ends with the
-// condition: its client has to begin again.
-func (c *connection) admitted() bool {
+// awaitAdmission waits until both directions allow a new connection, and returns false if the
+// connection must be reset. One that was opened during HalfOpen is reset when that fault heals, so
+// its client must reconnect.
+func (c *connection) awaitAdmission() bool {
 	nowhere := false
 	for {
-		up, upChanged := c.up.now()
-		down, downChanged := c.down.now()
+		up, upChanged := c.up.current()
+		down, downChanged := c.down.current()
 		both := network.Either(up, down)
 		switch {
 		case both.Refuse, nowhere && !both.HalfOpen:
@@ -74,7 +76,9 @@ func (c *connection) admitted() bool {
 	}
 }
 
-func (c *connection) connected(far *net.TCPConn) bool {
+// setServer stores the socket to the target. It aborts the socket and returns false if the
+// connection has been reset in the meantime.
+func (c *connection) setServer(far *net.TCPConn) bool {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	select {
@@ -83,36 +87,39 @@ func (c *connection) connected(far *net.TCPConn) bool {
 		return false
 	default:
 	}
-	c.far = far
+	c.server = far
 	return true
 }
 
-// reset ends the connection; both sides are told at once.
+// reset aborts the connection, so that both sides immediately get a TCP reset.
 func (c *connection) reset() {
 	c.once.Do(func() {
 		c.mu.Lock()
 		defer c.mu.Unlock()
 		close(c.done)
-		abort(c.near)
-		if c.far != nil {
-			abort(c.far)
+		abort(c.client)
+		if c.server != nil {
+			abort(c.server)
 		}
 	})
 }
 
-// watch ends the connection when its direction's condition says so.
-func (c *connection) watch(g *gate) {
+// enforceCondition watches one direction's condition, and resets or half-closes the connection when
+// the condition requires it.
+func (c *connection) enforceCondition(g *gate) {
 	halved := false
 	for {
-		now, changed := g.now()
+		now, changed := g.current()
 		switch {
 		case now.Refuse, halved && !now.HalfOpen:
 			c.reset()
 		case now.HalfOpen && g == c.up && !halved:
 			halved = true
-			c.halved.Store(true) // first: the other direction meets the reset, perhaps before its own condition is there
-			abort(c.far)
-		case !now.Cut && c.lossy.Load() && c.clear():
+			// The flag is set first, because the other direction may see the reset before its own
+			// condition changes.
+			c.halfOpen.Store(true)
+			abort(c.server)
+		case !now.Cut && c.lostData.Load() && c.isUncut():
 			c.reset()
 		}
 		select {
@@ -123,22 +130,23 @@ func (c *connection) watch(g *gate) {
 	}
 }
 
-// clear says that neither direction is cut.
-func (c *connection) clear() bool {
-	up, _ := c.up.now()
-	down, _ := c.down.now()
+// isUncut reports whether neither direction is cut.
+func (c *connection) isUncut() bool {
+	up, _ := c.up.current()
+	down, _ := c.down.current()
 	return !up.Cut && !down.Cut
 }
 
-// chunk is bytes on their way, or the end of a direction.
+// chunk is a piece of data in transit, or the end of a direction.
 type chunk struct {
 	bytes []byte
 	due   time.Time
-	end   error // io.EOF: an orderly end; any other: a reset
+	end   error // io.EOF for an orderly close; any other error for a reset
 }
 
-// carry moves bytes from one side to the other until the direction has ended.
-func (c *connection) carry(from, to *net.TCPConn, g *gate) {
+// forward copies one direction of the connection, subject to its gate, until that direction has
+// finished.
+func (c *connection) forward(from, to *net.TCPConn, g *gate) {
 	queue := make(chan chunk, chunksMax)
 	var reading sync.WaitGroup
 	reading.Go(func() { c.read(from, g, queue) })
@@ -150,14 +158,14 @@ func (c *connection) carry(from, to *net.TCPConn, g *gate) {
 	reading.Wait()
 }
 
-// read queues what arrives; the queue is closed behind the end.
+// read queues incoming data with its delivery time. It closes the queue after the final chunk.
 func (c *connection) read(from *net.TCPConn, g *gate, queue chan<- chunk) {
 	defer close(queue)
-	var last time.Time // bytes do not overtake each other
+	var last time.Time // keeps jitter from reordering chunks
 	for {
 		buffer := make([]byte, chunkBytes)
 		n, err := from.Read(buffer)
-		now, _ := g.now()
+		now, _ := g.current()
 		due := time.Now().Add(now.Delay)
 		if now.Jitter > 0 {
 			due = due.Add(rand.N(now.Jitter))
@@ -166,17 +174,17 @@ func (c *connection) read(from *net.TCPConn, g *gate, queue chan<- chunk) {
 			due = last
 		}
 		last = due
-		if n > 0 && !c.queue(queue, chunk{bytes: buffer[:n], due: due}) {
+		if n > 0 && !c.enqueue(queue, chunk{bytes: buffer[:n], due: due}) {
 			return
 		}
 		if err != nil {
-			c.queue(queue, chunk{end: err, due: due.Add(now.CloseDelay)})
+			c.enqueue(queue, chunk{end: err, due: due.Add(now.CloseDelay)})
 			return
 		}
 	}
 }
 
-func (c *connection) queue(queue chan<- chunk, one chunk) bool {
+func (c *connection) enqueue(queue chan<- chunk, one chunk) bool {
 	select {
 	case queue <- one:
 		return true
@@ -185,14 +193,15 @@ func (c *connection) queue(queue chan<- chunk, one chunk) bool {
 	}
 }
 
-// deliver passes a chunk on when it may pass; false ends the direction.
+// deliver writes a chunk once it is due and the gate is open. It returns false if the direction has
+// finished.
 func (c *connection) deliver(one chunk, to *net.TCPConn, g *gate) bool {
-	if !c.wait(time.Until(one.due)) || !c.pass(g) {
+	if !c.sleep(time.Until(one.due)) || !c.awaitOpenGate(g) {
 		return false
 	}
 	if one.end != nil {
-		if c.half(g) {
-			<-c.done // the side that was not told is left alone until the fault ends
+		if c.isHalfOpen(g) {
+			<-c.done // do not notify the other side until the fault heals
 			return false
 		}
 		if !errors.Is(one.end, io.EOF) || to.CloseWrite() != nil {
@@ -200,12 +209,12 @@ func (c *connection) deliver(one chunk, to *net.TCPConn, g *gate) bool {
 		}
 		return false
 	}
-	now, _ := g.now()
-	if now.BytesPerSecond > 0 && !c.wait(time.Duration(len(one.bytes))*time.Second/time.Duration(now.BytesPerSecond)) {
+	now, _ := g.current()
+	if now.BytesPerSecond > 0 && !c.sleep(time.Duration(len(one.bytes))*time.Second/time.Duration(now.BytesPerSecond)) {
 		return false
 	}
 	if _, err := to.Write(one.bytes); err != nil {
-		if c.half(g) {
+		if c.isHalfOpen(g) {
 			<-c.done
 			return false
 		}
@@ -215,21 +224,22 @@ func (c *connection) deliver(one chunk, to *net.TCPConn, g *gate) bool {
 	return true
 }
 
-// half says that an end is to be kept from the other side, for now.
-func (c *connection) half(g *gate) bool {
-	now, _ := g.now()
-	return now.HalfOpen || c.halved.Load()
+// isHalfOpen reports whether a close must currently be hidden from the other side.
+func (c *connection) isHalfOpen(g *gate) bool {
+	now, _ := g.current()
+	return now.HalfOpen || c.halfOpen.Load()
 }
 
-// pass waits while the direction is cut or held; false: the connection has ended.
-func (c *connection) pass(g *gate) bool {
+// awaitOpenGate waits while the direction is cut or held. It returns false if the connection has
+// been reset, or is about to be because it lost data.
+func (c *connection) awaitOpenGate(g *gate) bool {
 	for {
-		now, changed := g.now()
+		now, changed := g.current()
 		if !now.Cut && !now.Hold {
-			return !c.lossy.Load() || !c.clear()
+			return !c.lostData.Load() || !c.isUncut()
 		}
 		if now.Cut {
-			c.lossy.Store(true)
+			c.lostData.Store(true)
 		}
 		select {
 		case <-changed:
@@ -239,7 +249,7 @@ func (c *connection) pass(g *gate) bool {
 	}
 }
 
-func (c *connection) wait(d time.Duration) bool {
+func (c *connection) sleep(d time.Duration) bool {
 	if d <= 0 {
 		return true
 	}

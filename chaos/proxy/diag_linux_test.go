@@ -20,7 +20,7 @@ func TestTheLookupAgreesWithTheTable(t *testing.T) {
 		t.Skip("this kernel has no sock_diag for TCP")
 	}
 	listed, found := "", false
-	for try := 0; try < ownerTries && !found; try++ {
+	for try := 0; try < ownerAttemptsMax && !found; try++ {
 		listed, found = tableInode(c.LocalAddr(), c.RemoteAddr())
 	}
 	require.Equal(t, listed, fmt.Sprint(inode))

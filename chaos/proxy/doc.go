@@ -1,16 +1,20 @@
-// Package proxy is a network.Network of TCP proxies on loopback, one for each address of a node.
+// Package proxy implements network.Network with TCP proxies on loopback, one for each address of a
+// node.
 //
-// New makes an empty Network; Add puts a proxy in front of an address and returns the one to connect to instead. A
-// connection has two directions, each with a reader, a bounded queue and a writer that asks its gate whether and when bytes
-// may pass. Who connects is told by Identify, since all peers of a node connect to one address, as they would without
-// proxies: founding nodes must be given the same addresses.
+// New returns an empty Network. Add puts a proxy in front of an address and returns the proxy's
+// address. Each direction of a connection has a reader, a bounded queue and a writer. The writer
+// consults the link's gate, which holds the current faults.
+//
+// All peers of a node connect to the same proxy, because the initial members must be configured
+// with identical addresses. So the proxy finds out which node is connecting through an Identify
+// function, such as one based on Owner.
 package proxy
 
 const (
-	// chunkBytes is how much is read at once, and chunksMax how many chunks wait in one direction of a connection; the reader
-	// waits when there are more, so that a direction that is held back fills the sender's own buffers.
+	// chunkBytes is the size of a read, and chunksMax the capacity of a direction's queue. The
+	// reader blocks on a full queue, so a blocked direction applies backpressure to the sender.
 	chunkBytes = 16 << 10
 	chunksMax  = 32
-	// connectionsMax bounds the open connections of one proxy; more are reset.
+	// connectionsMax limits the open connections of one proxy. Further ones are reset.
 	connectionsMax = 4096
 )

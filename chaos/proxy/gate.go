@@ -6,29 +6,29 @@ import (
 	"github.com/lockstepdb/lockstep/chaos/network"
 )
 
-// gate is one direction's present condition.
+// gate holds the current condition of one link, and notifies connections when it changes.
 type gate struct {
-	mu      sync.Mutex
-	c       network.Condition
-	changed chan struct{} // closed when c changes
+	mu        sync.Mutex
+	condition network.Condition
+	changed   chan struct{} // closed and replaced when condition changes
 }
 
-func newGate(c network.Condition) *gate { return &gate{c: c, changed: make(chan struct{})} }
+func newGate(c network.Condition) *gate { return &gate{condition: c, changed: make(chan struct{})} }
 
-// now returns the condition, and a channel that is closed when it is no longer this one.
-func (g *gate) now() (network.Condition, <-chan struct{}) {
+// current returns the condition, and a channel that is closed when the condition changes.
+func (g *gate) current() (network.Condition, <-chan struct{}) {
 	g.mu.Lock()
 	defer g.mu.Unlock()
-	return g.c, g.changed
+	return g.condition, g.changed
 }
 
 func (g *gate) set(c network.Condition) {
 	g.mu.Lock()
 	defer g.mu.Unlock()
-	if g.c == c {
+	if g.condition == c {
 		return
 	}
-	g.c = c
+	g.condition = c
 	close(g.changed)
 	g.changed = make(chan struct{})
 }

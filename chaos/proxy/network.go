@@ -9,32 +9,32 @@ import (
 	"github.com/lockstepdb/lockstep/chaos/network"
 )
 
-// Identify returns the number of the node that a connection comes from, by its two addresses as the connecting side sees
-// them, and false if it is none.
+// Identify returns the number of the node that opened a connection, or false if no node did. The
+// addresses are given as the connecting side sees them.
 type Identify func(local, remote net.Addr) (int, bool)
 
-// Network is all proxies of a cluster.
+// Network is the set of all proxies of a cluster.
 type Network struct {
 	identify Identify
 
-	mu      sync.Mutex
-	weather network.Weather
-	gates   map[network.Link]*gate
-	proxies []*proxy
-	closed  bool
-	unknown int
+	mu           sync.Mutex
+	conditions   network.Weather
+	gates        map[network.Link]*gate
+	proxies      []*proxy
+	closed       bool
+	unidentified int
 }
 
 var _ network.Network = (*Network)(nil)
 
-// New returns a network without addresses. identify is asked for connections between nodes; it may be slow and must be safe
-// for concurrent use.
+// New returns a network without proxies. identify is called for each connection between nodes. It
+// may be slow, and must be safe for concurrent use.
 func New(identify Identify) *Network {
 	return &Network{identify: identify, gates: map[network.Link]*gate{}}
 }
 
-// Add puts a proxy in front of target, an address of node, and returns the proxy's own. peers says that other nodes connect
-// there, and not clients.
+// Add puts a proxy in front of target, an address of node, and returns the proxy's address. peers
+// is true if other nodes connect to it, and false if clients do.
 func (n *Network) Add(node int, target string, peers bool) (string, error) {
 	l, err := net.Listen("tcp", "127.0.0.1:0")
 	if err != nil {
@@ -53,19 +53,19 @@ func (n *Network) Add(node int, target string, peers bool) (string, error) {
 	return l.Addr().String(), nil
 }
 
-// gate returns that of a direction.
+// gate returns the gate of a link, and creates it if necessary.
 func (n *Network) gate(l network.Link) *gate {
 	n.mu.Lock()
 	defer n.mu.Unlock()
 	g := n.gates[l]
 	if g == nil {
-		g = newGate(n.weather[l])
+		g = newGate(n.conditions[l])
 		n.gates[l] = g
 	}
 	return g
 }
 
-// Can says that all is possible but the loss of packets.
+// Can returns an error for packet loss, the only condition that proxies do not support.
 func (n *Network) Can(c network.Condition) error {
 	if c.LosePPM > 0 {
 		return errors.New("proxies have no packets to lose: take --network namespaces")
@@ -73,21 +73,21 @@ func (n *Network) Can(c network.Condition) error {
 	return nil
 }
 
-// Set replaces the weather.
+// Set replaces the conditions of all links.
 func (n *Network) Set(w network.Weather) error {
 	n.mu.Lock()
 	defer n.mu.Unlock()
-	n.weather = network.Over(w) // a copy: the caller may continue with its own
+	n.conditions = network.Over(w) // a copy, so that the caller may modify w
 	for l, g := range n.gates {
-		g.set(n.weather[l])
+		g.set(n.conditions[l])
 	}
 	return nil
 }
 
-// Reset breaks the connections of a node.
+// Reset resets all current connections to and from a node.
 func (n *Network) Reset(node int) error {
-	for _, p := range n.all() {
-		p.each(func(c *connection) {
+	for _, p := range n.allProxies() {
+		p.forEachConnection(func(c *connection) {
 			if c.link.From == node || c.link.To == node {
 				c.reset()
 			}
@@ -96,35 +96,36 @@ func (n *Network) Reset(node int) error {
 	return nil
 }
 
-// Connections counts those that are open.
+// Connections returns the number of open connections.
 func (n *Network) Connections() int {
 	count := 0
-	for _, p := range n.all() {
-		p.each(func(*connection) { count++ })
+	for _, p := range n.allProxies() {
+		p.forEachConnection(func(*connection) { count++ })
 	}
 	return count
 }
 
-// Unidentified counts the connections between nodes of which it could not be told who made them. They were reset.
+// Unidentified returns the number of peer connections that were reset because the connecting node
+// could not be identified.
 func (n *Network) Unidentified() int {
 	n.mu.Lock()
 	defer n.mu.Unlock()
-	return n.unknown
+	return n.unidentified
 }
 
-func (n *Network) all() []*proxy {
+func (n *Network) allProxies() []*proxy {
 	n.mu.Lock()
 	defer n.mu.Unlock()
 	return n.proxies
 }
 
-// Close ends all proxies and waits for them.
+// Close stops all proxies and waits for their goroutines.
 func (n *Network) Close() error {
 	n.mu.Lock()
 	n.closed = true
 	n.mu.Unlock()
 	var errs []error
-	for _, p := range n.all() {
+	for _, p := range n.allProxies() {
 		errs = append(errs, p.close())
 	}
 	return errors.Join(errs...)

@@ -14,18 +14,19 @@ import (
 )
 
 const (
-	// ownerTries and ownerPause bound how long an owner is looked for: a socket shows up in /proc at once, but reading a table
-	// that changes may miss an entry.
-	ownerTries = 5
-	ownerPause = 2 * time.Millisecond
+	// Owner makes several attempts. A socket appears in /proc immediately, but a read of a table
+	// that is changing can miss an entry.
+	ownerAttemptsMax = 5
+	ownerPause       = 2 * time.Millisecond
 )
 
-// Owner tells which of some processes holds the connection with these addresses, as its side sees them; 0: none of them.
+// Owner returns which of pids holds the TCP connection with the given addresses, as the holder sees
+// them. It returns 0 if none does.
 func Owner(local, remote net.Addr, pids []int) int {
-	for range ownerTries {
+	for range ownerAttemptsMax {
 		if inode, ok := inodeOf(local, remote); ok {
 			for _, pid := range pids {
-				if holds(pid, "socket:["+inode+"]") {
+				if hasDescriptor(pid, "socket:["+inode+"]") {
 					return pid
 				}
 			}
@@ -35,13 +36,15 @@ func Owner(local, remote net.Addr, pids []int) int {
 	return 0
 }
 
-// diagWorks says that diagInode has found a connection before.
+// diagWorks is set once diagInode has found a connection, which proves that the kernel has
+// sock_diag.
 var diagWorks atomic.Bool
 
-// inodeOf finds a connection's socket. It reads the table only where it must: that takes some 10 ms of CPU. On a busy machine nodes then give up and
-// connect again faster than they are identified, and never find each other.
+// inodeOf returns the socket inode of a connection. It reads /proc/net/tcp only if sock_diag is
+// unavailable, because that costs about 10 ms of CPU. On a busy machine, nodes would then time out
+// and reconnect faster than they are identified, and never connect.
 func inodeOf(local, remote net.Addr) (string, bool) {
-	from, _ := netip.ParseAddrPort(local.String()) // otherwise nothing is found
+	from, _ := netip.ParseAddrPort(local.String()) // an invalid address matches no socket
 	to, _ := netip.ParseAddrPort(remote.String())
 	if inode := diagInode(from, to); inode != 0 || diagWorks.Load() {
 		diagWorks.Store(true)
@@ -50,7 +53,7 @@ func inodeOf(local, remote net.Addr) (string, bool) {
 	return tableInode(local, remote)
 }
 
-// tableInode finds a connection in the kernel's table.
+// tableInode returns the socket inode of a connection from /proc/net/tcp.
 func tableInode(local, remote net.Addr) (string, bool) {
 	f, err := os.Open("/proc/net/tcp")
 	if err != nil {
@@ -60,7 +63,7 @@ func tableInode(local, remote net.Addr) (string, bool) {
 	want := tableAddress(local) + " " + tableAddress(remote) + " "
 	lines := bufio.NewScanner(f)
 	for lines.Scan() {
-		// sl: local remote state queues timer retransmits uid timeout inode
+		// The columns are: sl: local remote state queues timer retransmits uid timeout inode
 		_, rest, ok := strings.Cut(lines.Text(), ": ")
 		if !ok || !strings.HasPrefix(rest, want) {
 			continue
@@ -72,8 +75,8 @@ func tableInode(local, remote net.Addr) (string, bool) {
 	return "", false
 }
 
-// tableAddress writes an address as the table does: the bytes of the IPv4 address in the machine's order, which is little
-// endian on all that Go and this program run on, and the port.
+// tableAddress formats an address as /proc/net/tcp does: the IPv4 address in host byte order, and
+// the port, both in hex. All supported platforms are little-endian.
 func tableAddress(a net.Addr) string {
 	p, err := netip.ParseAddrPort(a.String())
 	if err != nil {
@@ -84,8 +87,8 @@ func tableAddress(a net.Addr) string {
 	return fmt.Sprintf("%s:%04X", strings.ToUpper(hex.EncodeToString(ip[:])), p.Port())
 }
 
-// holds says whether a process has a descriptor for it.
-func holds(pid int, what string) bool {
+// hasDescriptor reports whether a process has a file descriptor whose link in /proc is what.
+func hasDescriptor(pid int, what string) bool {
 	dir := fmt.Sprintf("/proc/%d/fd", pid)
 	entries, err := os.ReadDir(dir)
 	if err != nil {

@@ -9,13 +9,14 @@ import (
 )
 
 const (
-	// dialTimeout bounds the connection to the node behind a proxy, which is on this machine.
+	// dialTimeout bounds the connection to the proxy's target, which is on this machine.
 	dialTimeout = 2 * time.Second
-	// acceptPause is how long a proxy waits after a failed accept, which is mostly a want of descriptors.
+	// acceptPause is the wait after a failed accept, whose usual cause is a lack of file
+	// descriptors.
 	acceptPause = 20 * time.Millisecond
 )
 
-// proxy listens instead of one address of one node.
+// proxy listens on a port and forwards connections to one address of one node.
 type proxy struct {
 	network  *Network
 	node     int
@@ -51,39 +52,40 @@ func (p *proxy) accept() {
 	}
 }
 
-// serve carries one connection until it has ended.
+// serve forwards one accepted connection until it is closed.
 func (p *proxy) serve(near *net.TCPConn) {
 	defer p.running.Done()
-	from, ok := p.from(near)
+	from, ok := p.identifySource(near)
 	if !ok {
 		abort(near)
 		return
 	}
 	link := network.Link{From: from, To: p.node}
-	c := &connection{link: link, up: p.network.gate(link), down: p.network.gate(link.Back()), near: near, done: make(chan struct{})}
-	if !p.enter(c) {
+	c := &connection{link: link, up: p.network.gate(link), down: p.network.gate(link.Back()), client: near, done: make(chan struct{})}
+	if !p.track(c) {
 		abort(near)
 		return
 	}
-	defer p.leave(c)
+	defer p.untrack(c)
 	c.run(p.target)
 }
 
-// from tells who connected.
-func (p *proxy) from(c net.Conn) (int, bool) {
+// identifySource returns the node that opened a connection, or network.Clients on a client port.
+func (p *proxy) identifySource(c net.Conn) (int, bool) {
 	if !p.peers {
 		return network.Clients, true
 	}
 	node, ok := p.network.identify(c.RemoteAddr(), c.LocalAddr())
 	if !ok {
 		p.network.mu.Lock()
-		p.network.unknown++
+		p.network.unidentified++
 		p.network.mu.Unlock()
 	}
 	return node, ok
 }
 
-func (p *proxy) enter(c *connection) bool {
+// track registers a connection. It returns false if the proxy is closed or full.
+func (p *proxy) track(c *connection) bool {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	if p.closed || len(p.open) >= connectionsMax {
@@ -93,13 +95,13 @@ func (p *proxy) enter(c *connection) bool {
 	return true
 }
 
-func (p *proxy) leave(c *connection) {
+func (p *proxy) untrack(c *connection) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	delete(p.open, c)
 }
 
-func (p *proxy) each(do func(*connection)) {
+func (p *proxy) forEachConnection(do func(*connection)) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	for c := range p.open {
@@ -117,13 +119,13 @@ func (p *proxy) close() error {
 	}
 	close(p.done)
 	err := p.listener.Close()
-	p.each((*connection).reset)
+	p.forEachConnection((*connection).reset)
 	p.running.Wait()
 	return err
 }
 
-// abort closes a connection so that its other end gets a reset.
+// abort closes a connection so that its other end gets a TCP reset.
 func abort(c *net.TCPConn) {
-	_ = c.SetLinger(0) // fails only on a connection that is gone
+	_ = c.SetLinger(0) // fails only if the connection is already closed
 	c.Close()
 }

@@ -16,10 +16,10 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-const patience = time.Minute
+const testTimeout = time.Minute
 
-// rig is a server behind a proxy. Node 1 connects to node 2's server.
-type rig struct {
+// fixture is a server behind a proxy. Node 1 connects to node 2's server.
+type fixture struct {
 	t       *testing.T
 	network *Network
 	address string
@@ -31,11 +31,11 @@ var (
 	down = network.Link{From: 2, To: 1}
 )
 
-func start(t *testing.T) *rig {
+func start(t *testing.T) *fixture {
 	return startWith(t, func(net.Addr, net.Addr) (int, bool) { return 1, true })
 }
 
-func startWith(t *testing.T, identify Identify) *rig {
+func startWith(t *testing.T, identify Identify) *fixture {
 	server, err := net.Listen("tcp", "127.0.0.1:0")
 	require.NoError(t, err)
 	n := New(identify)
@@ -45,88 +45,89 @@ func startWith(t *testing.T, identify Identify) *rig {
 		require.NoError(t, n.Close())
 		server.Close()
 	})
-	return &rig{t, n, address, server}
+	return &fixture{t, n, address, server}
 }
 
 // dial connects through the proxy.
-func (r *rig) dial() *end {
+func (r *fixture) dial() *endpoint {
 	c, err := net.Dial("tcp", r.address)
 	require.NoError(r.t, err)
 	return r.end(c)
 }
 
-// turnedAway connects, and is reset, be it at once or a moment later.
-func (r *rig) turnedAway() {
+// expectRefused connects, and is reset, be it at once or a moment later.
+func (r *fixture) expectRefused() {
 	c, err := net.Dial("tcp", r.address)
 	if err != nil {
 		require.ErrorIs(r.t, err, syscall.ECONNRESET)
 		return
 	}
-	r.end(c).hearsEnd(syscall.ECONNRESET)
+	r.end(c).expectClose(syscall.ECONNRESET)
 }
 
 // accept takes the connection that arrives at the server.
-func (r *rig) accept() *end {
-	require.NoError(r.t, r.server.(*net.TCPListener).SetDeadline(time.Now().Add(patience)))
+func (r *fixture) accept() *endpoint {
+	require.NoError(r.t, r.server.(*net.TCPListener).SetDeadline(time.Now().Add(testTimeout)))
 	c, err := r.server.Accept()
 	require.NoError(r.t, err)
 	return r.end(c)
 }
 
-// nobody says that no connection has arrived.
-func (r *rig) nobody() {
+// expectNoConnection says that no connection has arrived.
+func (r *fixture) expectNoConnection() {
 	require.NoError(r.t, r.server.(*net.TCPListener).SetDeadline(time.Now().Add(50*time.Millisecond)))
 	_, err := r.server.Accept()
 	require.ErrorIs(r.t, err, os.ErrDeadlineExceeded)
 }
 
 // pair is a connection's two ends, after a line went each way.
-func (r *rig) pair() (client, server *end) {
+func (r *fixture) pair() (client, server *endpoint) {
 	client = r.dial()
-	client.say("hello")
+	client.send("hello")
 	server = r.accept()
-	server.hears("hello")
-	server.say("welcome")
-	client.hears("welcome")
+	server.expect("hello")
+	server.send("welcome")
+	client.expect("welcome")
 	return client, server
 }
 
-// end is one side of a connection.
-type end struct {
+// endpoint is one side of a connection.
+type endpoint struct {
 	t *testing.T
 	*net.TCPConn
 	lines *bufio.Reader
 }
 
-func (r *rig) end(c net.Conn) *end {
+func (r *fixture) end(c net.Conn) *endpoint {
 	r.t.Cleanup(func() { c.Close() })
-	return &end{r.t, c.(*net.TCPConn), bufio.NewReader(c)}
+	return &endpoint{r.t, c.(*net.TCPConn), bufio.NewReader(c)}
 }
 
-func (e *end) say(text string) {
+func (e *endpoint) send(text string) {
 	_, err := e.Write([]byte(text + "\n"))
 	require.NoError(e.t, err)
 }
 
-func (e *end) hears(text string) {
+func (e *endpoint) expect(text string) {
 	e.t.Helper()
-	require.NoError(e.t, e.SetReadDeadline(time.Now().Add(patience)))
+	require.NoError(e.t, e.SetReadDeadline(time.Now().Add(testTimeout)))
 	line, err := e.lines.ReadString('\n')
 	require.NoError(e.t, err)
 	require.Equal(e.t, text, strings.TrimSpace(line))
 }
 
-// hearsNothing looks for a moment: what may not arrive could only be missed here, never be made up.
-func (e *end) hearsNothing() {
+// expectNothing looks for a moment: what may not arrive could only be missed here, never be made
+// up.
+func (e *endpoint) expectNothing() {
 	e.t.Helper()
 	require.NoError(e.t, e.SetReadDeadline(time.Now().Add(50*time.Millisecond)))
 	_, err := e.lines.ReadByte()
 	require.ErrorIs(e.t, err, os.ErrDeadlineExceeded)
 }
 
-func (e *end) hearsEnd(want error) {
+func (e *endpoint) expectClose(want error) {
 	e.t.Helper()
-	require.NoError(e.t, e.SetReadDeadline(time.Now().Add(patience)))
+	require.NoError(e.t, e.SetReadDeadline(time.Now().Add(testTimeout)))
 	_, err := io.Copy(io.Discard, e.lines)
 	if want == io.EOF {
 		require.NoError(e.t, err)
@@ -135,48 +136,48 @@ func (e *end) hearsEnd(want error) {
 	require.ErrorIs(e.t, err, want)
 }
 
-// loses waits until what was said into a cut has met it.
-func (r *rig) loses() {
+// expectLoss waits until what was said into a cut has met it.
+func (r *fixture) expectLoss() {
 	p := r.network.proxies[0]
 	require.Eventually(r.t, func() bool {
 		p.mu.Lock()
 		defer p.mu.Unlock()
 		for c := range p.open {
-			if c.lossy.Load() {
+			if c.lostData.Load() {
 				return true
 			}
 		}
 		return false
-	}, patience, time.Millisecond)
+	}, testTimeout, time.Millisecond)
 }
 
 func TestBytesPassBothWays(t *testing.T) {
 	r := start(t)
 	client, server := r.pair()
 	big := strings.Repeat("x", 4<<20)
-	go client.say(big)
-	server.hears(big)
+	go client.send(big)
+	server.expect(big)
 	require.NoError(t, client.CloseWrite())
-	server.hearsEnd(io.EOF)
-	server.say("after the other's end")
-	client.hears("after the other's end")
+	server.expectClose(io.EOF)
+	server.send("after the other's end")
+	client.expect("after the other's end")
 }
 
 func TestAResetIsPassedOn(t *testing.T) {
 	r := start(t)
 	client, server := r.pair()
 	abort(server.TCPConn)
-	client.hearsEnd(syscall.ECONNRESET)
+	client.expectClose(syscall.ECONNRESET)
 
 	client, server = r.pair()
 	r.network.Reset(2)
-	client.hearsEnd(syscall.ECONNRESET)
-	server.hearsEnd(syscall.ECONNRESET)
+	client.expectClose(syscall.ECONNRESET)
+	server.expectClose(syscall.ECONNRESET)
 	r.network.Reset(3)
 	client, server = r.pair()
 	r.network.Reset(3)
-	client.say("still there")
-	server.hears("still there")
+	client.send("still there")
+	server.expect("still there")
 }
 
 func TestACutLosesWhatWasUnderWay(t *testing.T) {
@@ -185,16 +186,16 @@ func TestACutLosesWhatWasUnderWay(t *testing.T) {
 	w := network.Weather{}
 	w.Both(1, 2, network.Condition{Cut: true})
 	r.network.Set(w)
-	client.say("lost")
-	r.loses()
-	server.hearsNothing()
+	client.send("lost")
+	r.expectLoss()
+	server.expectNothing()
 	late := r.dial()
-	late.say("waits")
-	r.nobody()
+	late.send("waits")
+	r.expectNoConnection()
 	r.network.Set(nil)
-	client.hearsEnd(syscall.ECONNRESET)
-	server.hearsEnd(syscall.ECONNRESET)
-	r.accept().hears("waits")
+	client.expectClose(syscall.ECONNRESET)
+	server.expectClose(syscall.ECONNRESET)
+	r.accept().expect("waits")
 }
 
 // A connection that had nothing to say notices nothing.
@@ -205,35 +206,35 @@ func TestACutLeavesSilentConnections(t *testing.T) {
 	w.Both(1, 2, network.Condition{Cut: true})
 	r.network.Set(w)
 	r.network.Set(network.Weather{})
-	client.say("back")
-	server.hears("back")
+	client.send("back")
+	server.expect("back")
 }
 
 func TestAOneWayCut(t *testing.T) {
 	r := start(t)
 	client, server := r.pair()
 	r.network.Set(network.Weather{down: {Cut: true}})
-	client.say("passes")
-	server.hears("passes")
-	server.say("lost")
-	r.loses()
-	client.hearsNothing()
+	client.send("passes")
+	server.expect("passes")
+	server.send("lost")
+	r.expectLoss()
+	client.expectNothing()
 	r.network.Set(nil)
-	client.hearsEnd(syscall.ECONNRESET)
+	client.expectClose(syscall.ECONNRESET)
 }
 
 func TestWhatIsHeldArrivesInTheEnd(t *testing.T) {
 	r := start(t)
 	client, server := r.pair()
 	r.network.Set(network.Weather{up: {Hold: true}})
-	client.say("one")
-	client.say("two")
-	server.hearsNothing()
+	client.send("one")
+	client.send("two")
+	server.expectNothing()
 	r.network.Set(nil)
-	server.hears("one")
-	server.hears("two")
-	server.say("fine")
-	client.hears("fine")
+	server.expect("one")
+	server.expect("two")
+	server.send("fine")
+	client.expect("fine")
 }
 
 // A direction that is held back takes a bounded amount, and the sender has to wait.
@@ -251,9 +252,9 @@ func TestRefusedConnections(t *testing.T) {
 	r := start(t)
 	client, server := r.pair()
 	r.network.Set(network.Weather{up: {Refuse: true}})
-	client.hearsEnd(syscall.ECONNRESET)
-	server.hearsEnd(syscall.ECONNRESET)
-	r.turnedAway()
+	client.expectClose(syscall.ECONNRESET)
+	server.expectClose(syscall.ECONNRESET)
+	r.expectRefused()
 	r.network.Set(nil)
 	r.pair()
 }
@@ -264,28 +265,29 @@ func TestHalfOpenConnections(t *testing.T) {
 	w := network.Weather{}
 	w.Both(1, 2, network.Condition{HalfOpen: true})
 	r.network.Set(w)
-	server.hearsEnd(syscall.ECONNRESET)
-	client.say("into the void")
-	client.hearsNothing()
+	server.expectClose(syscall.ECONNRESET)
+	client.send("into the void")
+	client.expectNothing()
 	nowhere := r.dial()
-	nowhere.say("anybody?")
-	r.nobody()
+	nowhere.send("anybody?")
+	r.expectNoConnection()
 	r.network.Set(nil)
-	client.hearsEnd(syscall.ECONNRESET)
-	nowhere.hearsEnd(syscall.ECONNRESET)
+	client.expectClose(syscall.ECONNRESET)
+	nowhere.expectClose(syscall.ECONNRESET)
 	r.pair()
 }
 
-// A new condition reaches one direction after the other. Until it reaches the second one, the client must not notice the reset either.
+// A new condition reaches one direction after the other. Until it reaches the second one, the
+// client must not notice the reset either.
 func TestAHalfOpenConnectionIsKeptByItsFirstDirectionAlone(t *testing.T) {
 	r := start(t)
 	client, server := r.pair()
 	r.network.Set(network.Weather{up: {HalfOpen: true}})
-	server.hearsEnd(syscall.ECONNRESET)
-	client.say("into the void")
-	client.hearsNothing()
+	server.expectClose(syscall.ECONNRESET)
+	client.send("into the void")
+	client.expectNothing()
 	r.network.Set(nil)
-	client.hearsEnd(syscall.ECONNRESET)
+	client.expectClose(syscall.ECONNRESET)
 }
 
 // These only bound from below: nothing arrives early.
@@ -295,29 +297,29 @@ func TestSlowLinks(t *testing.T) {
 	const delay = 60 * time.Millisecond
 	r.network.Set(network.Weather{up: {Delay: delay, Jitter: delay}})
 	began := time.Now()
-	client.say("one")
-	client.say("two")
-	server.hears("one")
+	client.send("one")
+	client.send("two")
+	server.expect("one")
 	require.GreaterOrEqual(t, time.Since(began), delay)
-	server.hears("two")
+	server.expect("two")
 
 	r.network.Set(network.Weather{up: {BytesPerSecond: 50_000}})
 	began = time.Now()
-	client.say(strings.Repeat("x", 5_000))
-	server.hears(strings.Repeat("x", 5_000))
+	client.send(strings.Repeat("x", 5_000))
+	server.expect(strings.Repeat("x", 5_000))
 	require.GreaterOrEqual(t, time.Since(began), 90*time.Millisecond)
 
 	r.network.Set(network.Weather{up: {CloseDelay: delay}})
 	began = time.Now()
 	require.NoError(t, client.Close())
-	server.hearsEnd(io.EOF)
+	server.expectClose(io.EOF)
 	require.GreaterOrEqual(t, time.Since(began), delay)
 }
 
 func TestANodeThatIsDownRefuses(t *testing.T) {
 	r := start(t)
 	require.NoError(t, r.server.Close())
-	r.turnedAway()
+	r.expectRefused()
 }
 
 func TestClientsAndNodesAreToldApart(t *testing.T) {
@@ -328,13 +330,13 @@ func TestClientsAndNodesAreToldApart(t *testing.T) {
 	c, err := net.Dial("tcp", public)
 	require.NoError(t, err)
 	client := r.end(c)
-	client.say("hello")
-	r.accept().hears("hello")
+	client.send("hello")
+	r.accept().expect("hello")
 }
 
 func TestUnknownCallersAreReset(t *testing.T) {
 	r := startWith(t, func(net.Addr, net.Addr) (int, bool) { return 0, false })
-	r.turnedAway()
+	r.expectRefused()
 	require.Equal(t, 1, r.network.Unidentified())
 }
 
@@ -372,7 +374,7 @@ func TestCloseEndsEverything(t *testing.T) {
 	require.Zero(t, n.Connections())
 	_, err = n.Add(3, server.Addr().String(), true)
 	require.ErrorContains(t, err, "closed")
-	require.Eventually(t, func() bool { return runtime.NumGoroutine() <= before+1 }, patience, time.Millisecond)
+	require.Eventually(t, func() bool { return runtime.NumGoroutine() <= before+1 }, testTimeout, time.Millisecond)
 	_, err = net.Dial("tcp", address)
 	require.True(t, errors.Is(err, syscall.ECONNREFUSED))
 }

@@ -1,7 +1,8 @@
-// Package report writes one page about a chaos run: throughput and latency over time, the faults as bands, who led, the
-// windows without an acknowledged write, and tables of all of it.
+// Package report writes the HTML page of a chaos run. The page plots throughput, latency, faults,
+// leaders and write outages over time, and has tables with the details.
 //
-// The page is one file. It loads nothing and runs no script: its content security policy forbids both.
+// The page is a single file without external resources or scripts. Its content security policy
+// forbids both.
 package report
 
 import (
@@ -31,10 +32,10 @@ var (
 	pages = page.New(page.Source{HTML: pageHTML, Style: page.Document + pageCSS})
 )
 
-// faultsMax bounds the rows of faults.
+// faultsMax limits the number of faults on the page.
 const faultsMax = 2000
 
-// view is what the template shows.
+// view is the data of the HTML template.
 type view struct {
 	Standing                             page.Standing
 	Verdict, Title, Lead, Began, Command string
@@ -71,22 +72,22 @@ type nodeRow struct {
 	Log    string
 }
 
-// HTML writes the page.
+// HTML writes the page for a run's result.
 func HTML(w io.Writer, r *run.Result) error { return pages.Write(w, viewOf(r)) }
 
-// standings are how the page shows a verdict.
-var standings = map[run.Verdict]page.Standing{run.Passed: page.Good, run.Failed: page.Bad, run.NotChecked: page.Open}
+// verdictStyles maps each verdict to its colour and icon on the page.
+var verdictStyles = map[run.Verdict]page.Standing{run.Passed: page.Good, run.Failed: page.Bad, run.NotChecked: page.Open}
 
 func viewOf(r *run.Result) view {
 	p := view{
-		Standing: standings[r.Verdict()], Verdict: r.Verdict().String(), Began: r.Began.Format("2006-01-02 15:04:05"), Command: r.Options.Command, Seed: r.Options.Plan.Seed, Failures: r.Failures, Unchecked: r.Unchecked,
+		Standing: verdictStyles[r.Verdict()], Verdict: r.Verdict().String(), Began: r.Began.Format("2006-01-02 15:04:05"), Command: r.Options.Command, Seed: r.Options.Plan.Seed, Failures: r.Failures, Unchecked: r.Unchecked,
 		Facts: factsOf(r), Checks: r.Checks(), Chart: timeline(r), Operations: operationsOf(r), Nodes: nodesOf(r),
 		Legend: []legend{{"done", "acknowledged/s"}, {"open", "refused or unknown/s"}, {"p50", "median"}, {"p99", "p99"}, {"fault", "a fault"}, {"none", "no acknowledged write"}},
 	}
 	p.Title = strings.ToUpper(p.Verdict[:1]) + p.Verdict[1:]
 	p.Lead = fmt.Sprintf("%s of %s on %s, under %s. The history is %s.",
 		human.Count(r.Load.Total.All(), "operation"), human.Count(r.Options.Clients, "client"),
-		human.Count(r.Options.Plan.Nodes, "node"), human.Count(injected(r), "fault"), r.Check.Verdict)
+		human.Count(r.Options.Plan.Nodes, "node"), human.Count(countInjected(r), "fault"), r.Check.Verdict)
 	for _, i := range r.Faults[:min(len(r.Faults), faultsMax)] {
 		p.Faults = append(p.Faults, rowOf(r, i))
 	}
@@ -94,7 +95,7 @@ func viewOf(r *run.Result) view {
 	return p
 }
 
-func injected(r *run.Result) int {
+func countInjected(r *run.Result) int {
 	n := 0
 	for _, k := range r.Kinds() {
 		n += k.Injected
@@ -106,13 +107,13 @@ func factsOf(r *run.Result) []fact {
 	l := &r.Load.Total.Latencies
 	facts := []fact{
 		{"outside of faults", human.Thousands(int(r.Calm())) + " acknowledged/s"},
-		{"median, p99, p99.9", fmt.Sprintf("%s, %s, %s", span(l.Quantile(.5)), span(l.Quantile(.99)), span(l.Quantile(.999)))},
-		{"longest window without a write", span(r.Load.Longest.Length()) + " at " + seconds(r.Load.Longest.From)},
-		{"longest recovery", span(r.WorstRecovery())},
+		{"median, p99, p99.9", fmt.Sprintf("%s, %s, %s", formatDuration(l.Quantile(.5)), formatDuration(l.Quantile(.99)), formatDuration(l.Quantile(.999)))},
+		{"longest window without a write", formatDuration(r.Load.Longest.Length()) + " at " + formatSeconds(r.Load.Longest.From)},
+		{"longest recovery", formatDuration(r.WorstRecovery())},
 		{"contended", human.Thousands(r.Contended) + " operations"},
 		{"read back", human.Thousands(r.KeysRead) + " reads"},
 		{"checked", fmt.Sprintf("%s of %s operations on %s keys in %s", human.Thousands(r.Check.Checked),
-			human.Thousands(r.Check.Operations), human.Thousands(r.KeysChecked()), span(r.CheckTook))},
+			human.Thousands(r.Check.Operations), human.Thousands(r.KeysChecked()), formatDuration(r.CheckTook))},
 		{"store", r.Options.Driver.Claims().String()},
 	}
 	if r.Options.Plan.Node.LeaseReads && r.Options.Driver.Claims().Store == "lockstep" && len(r.Options.Targets) == 0 {
@@ -122,7 +123,7 @@ func factsOf(r *run.Result) []fact {
 }
 
 func rowOf(r *run.Result, i *faults.Injected) faultRow {
-	row := faultRow{At: seconds(r.FaultsAt + i.From), For: span(i.To - i.From), Text: i.Text(), Remark: i.Note, Bad: i.Err != nil}
+	row := faultRow{At: formatSeconds(r.FaultsAt + i.From), For: formatDuration(i.To - i.From), Text: i.Text(), Remark: i.Note, Bad: i.Err != nil}
 	for _, slot := range i.Slots {
 		row.Nodes += fmt.Sprintf("n%d ", slot)
 	}
@@ -130,7 +131,7 @@ func rowOf(r *run.Result, i *faults.Injected) faultRow {
 	case i.NotRun != "":
 		row.For, row.Remark = "", "not run: "+i.NotRun
 	case i.Judged:
-		row.Recovery = span(i.Recovery)
+		row.Recovery = formatDuration(i.Recovery)
 	default:
 		row.Recovery = "not measured"
 	}
@@ -158,7 +159,7 @@ func nodesOf(r *run.Result) []nodeRow {
 	var rows []nodeRow
 	for slot := 1; slot <= r.Options.Plan.Nodes; slot++ {
 		n := nodeRow{Name: fmt.Sprintf("n%d", slot)}
-		if len(r.Options.Targets) == 0 { // who started the others has their logs
+		if len(r.Options.Targets) == 0 { // the harness has no logs of nodes that it did not start
 			n.Log = fmt.Sprintf("node-%d.log", slot)
 		}
 		var u run.Usage
@@ -168,7 +169,7 @@ func nodesOf(r *run.Result) []nodeRow {
 			}
 		}
 		for _, name := range []string{"go_goroutines", "process_open_fds"} {
-			n.Values = append(n.Values, count(u.Before, name), count(u.Last, name))
+			n.Values = append(n.Values, formatMetric(u.Before, name), formatMetric(u.Last, name))
 		}
 		n.Values = append(n.Values, mebibytes(u.Before["process_resident_memory_bytes"]), mebibytes(u.Last["process_resident_memory_bytes"]), mebibytes(u.Most["process_resident_memory_bytes"]))
 		rows = append(rows, n)
@@ -176,7 +177,7 @@ func nodesOf(r *run.Result) []nodeRow {
 	return rows
 }
 
-func count(values map[string]float64, name string) string {
+func formatMetric(values map[string]float64, name string) string {
 	if v, ok := values[name]; ok {
 		return human.Thousands(int(v))
 	}
@@ -190,10 +191,10 @@ func mebibytes(bytes float64) string {
 	return fmt.Sprintf("%.0f MiB", bytes/(1<<20))
 }
 
-func seconds(d time.Duration) string { return fmt.Sprintf("%.2f s", d.Seconds()) }
+func formatSeconds(d time.Duration) string { return fmt.Sprintf("%.2f s", d.Seconds()) }
 
-// span writes a duration with three digits or so.
-func span(d time.Duration) string {
+// formatDuration formats a duration with about three significant digits.
+func formatDuration(d time.Duration) string {
 	switch {
 	case d >= time.Second:
 		return d.Round(10 * time.Millisecond).String()

@@ -6,7 +6,7 @@ import (
 	"github.com/lockstepdb/lockstep/chaos/coordination"
 )
 
-// startCoordination starts watchers, leases and locks, or notes why there are none.
+// startCoordination starts the workload of watches, leases and locks, or records why it is skipped.
 func (r *run) startCoordination(ctx context.Context) (err error) {
 	switch {
 	case !r.o.Coordination:
@@ -29,7 +29,7 @@ func (r *run) finishCoordination() {
 	}
 }
 
-// concludeCoordination makes their findings those of the run.
+// concludeCoordination adds the findings about watches, leases and locks to the run's result.
 func (r *run) concludeCoordination() {
 	for _, row := range r.result.Coordination.Rows() {
 		for _, v := range row.Violations {

@@ -1,7 +1,10 @@
-// Package run is one chaos run: it starts a cluster, has clients use it while faults happen, heals it, reads everything back,
-// and checks the history.
+// Package run executes one chaos test, in the manner of Jepsen. It starts a cluster, runs a
+// workload while the nemesis injects faults, heals the cluster, does final reads, and checks the
+// history for linearizability.
 //
-// Run does all of it and returns a Result, whose Verdict is the answer. What it finds goes into a folder of its own.
+// Run does all of that and returns a Result with a Verdict. The history, logs and metrics go into
+// the run's directory. run.go has the phases, monitor.go the tracking of leaders and metrics,
+// check.go the analysis, and leaks.go the detection of resource leaks.
 package run
 
 import (
@@ -19,89 +22,92 @@ import (
 const (
 	// formTimeout bounds the time until a new cluster serves.
 	formTimeout = 60 * time.Second
-	// healTimeout bounds the recovery after each fault, and at the end that of all nodes.
+	// healTimeout bounds the recovery after each fault, and the recovery of all nodes at the end.
 	healTimeout = 30 * time.Second
-	// settle is how long the load continues after the last fault.
-	settle = 2 * time.Second
-	// verifyTimeout bounds the reads of all keys at the end.
+	// settleTime is how long the workload continues after the last fault.
+	settleTime = 2 * time.Second
+	// verifyTimeout bounds the final reads.
 	verifyTimeout = 60 * time.Second
-	// restartPause is how long a node that ended by itself stays down.
+	// restartPause is how long a node stays down after an unexpected exit.
 	restartPause = time.Second
-	// lookPause is how often a recovery is looked for.
-	lookPause = 20 * time.Millisecond
-	// sampleEvery is how often the nodes' metrics are read, leaderEvery how often it is asked who leads.
-	sampleEvery = time.Second
-	leaderEvery = 200 * time.Millisecond
-	// failuresMax bounds what is told of failures: a node that can't run ends again and again.
+	// pollInterval is the time between checks for recovery.
+	pollInterval = 20 * time.Millisecond
+	// sampleInterval is the time between scrapes of the nodes' metrics, and leaderPollInterval that
+	// between queries for the leader.
+	sampleInterval     = time.Second
+	leaderPollInterval = 200 * time.Millisecond
+	// failuresMax limits the reported failures, because a node that cannot start exits repeatedly.
 	failuresMax = 100
-	// quiet is how long a cluster without load is left alone before its descriptors and goroutines are counted.
-	quiet = time.Second
+	// idleTime is how long the cluster is idle before its file descriptors and goroutines are
+	// counted.
+	idleTime = time.Second
 )
 
-// Options of Run.
+// Options configures Run.
 type Options struct {
 	Driver driver.Driver
 	Plan   *faults.Plan
-	// Dir is the folder for what is found; it is made.
+	// Dir is the run's output directory, which Run creates.
 	Dir string
-	// Command repeats the run; it goes into the history.
+	// Command is the command line that reproduces the run. It is recorded in the history.
 	Command string
-	// Load.
+	// Clients, Rate, Hot and Spread are as in workload.Options.
 	Clients, Rate, Hot, Spread int
-	// Coordination adds watchers, leases and locks, if the driver claims them.
+	// Coordination adds the workload of watches, leases and locks, if the driver claims them.
 	Coordination bool
 	// Links connect the nodes, as in cluster.Options.
 	Links cluster.Links
 	// Memory, FullAt and Reserve are as in cluster.Options and faults.Options.
 	Memory, FullAt, Reserve int64
-	// Targets are client addresses of a cluster that runs already, instead of one that is started: as in cluster.Options.
+	// Targets and Containers describe a cluster that is already running, as in cluster.Options.
 	Targets, Containers []string
-	// Progress is told how the run goes, a few times a second, by one goroutine at a time. It may be nil.
+	// Progress is called a few times per second, never concurrently. It may be nil.
 	Progress func(Progress)
 }
 
-// Progress is how a run goes.
+// Progress is the state of a run in progress.
 type Progress struct {
 	Phase     string
-	After     time.Duration // since faults may happen
+	After     time.Duration // time since the start of the plan
 	Of        time.Duration
 	Counts    workload.Counts // of the last second
-	Median    time.Duration   // likewise
+	Median    time.Duration   // latency in the last second
 	Total     int
 	Faults    int
 	Active    []string
 	Leader    int
-	LastWrite time.Duration // how long ago
+	LastWrite time.Duration // time since the last acknowledged write
 }
 
-// Span is a time during which a node led; 0: none, as far as was seen.
+// Span is a period during which Node was the leader.
 type Span struct {
 	Node     int
 	From, To time.Duration
 }
 
-// Sample is what the nodes' metrics said at a time, by slot.
+// Sample holds the nodes' metrics at one time, by slot.
 type Sample struct {
 	At    time.Duration
 	Nodes map[int]map[string]float64
 }
 
-// Usage is what a node held before the load began and after it had ended, and the most at any time, over all its processes.
+// Usage holds a node's resource metrics before the workload, after it, and at their peak over all
+// of the node's processes.
 type Usage struct {
 	Slot               int
 	Before, Last, Most map[string]float64
 	Restarted          bool
 }
 
-// Verdict is how a run ended.
+// Verdict is the overall outcome of a run.
 type Verdict uint8
 
 const (
-	// NotChecked: nothing was shown.
+	// NotChecked means that the run was inconclusive.
 	NotChecked Verdict = iota
-	// Passed: everything that was promised held.
+	// Passed means that all claimed guarantees held.
 	Passed
-	// Failed: something did not.
+	// Failed means that a guarantee was violated.
 	Failed
 )
 
@@ -117,27 +123,27 @@ type Result struct {
 	Leaders []Span
 	Samples []Sample
 	Usage   []Usage
-	// LivesJudged is how many processes lived long enough to tell whether they hold more and more.
+	// LivesJudged is the number of processes that ran long enough to be checked for resource leaks.
 	LivesJudged int
-	FaultsAt    time.Duration // when faults might begin, since the start of the load
-	HealedAt    time.Duration // when the last one was over
-	Length      time.Duration // of the load
+	FaultsAt    time.Duration // start of the plan, since the start of the workload
+	HealedAt    time.Duration // end of the plan, when all faults were healed
+	Length      time.Duration // of the workload
 
 	History   *history.History
 	Check     verdict.Result
 	CheckTook time.Duration
-	Contended int // operations that overlapped another one on their key
-	KeysRead  int // at the end, in all ways
+	Contended int // operations that overlapped another operation on their key
+	KeysRead  int // number of final reads
 
 	Coordination coordination.Report
-	EtcdCheck    *verdict.Result // of the history in etcd's format; nil: there is none
+	EtcdCheck    *verdict.Result // check of the history in etcd's format; nil if there is none
 
-	// Failures say what did not hold, Unchecked why nothing was shown.
+	// Failures describes the violations. Unchecked gives the reasons why the run was inconclusive.
 	Failures  []string
 	Unchecked []string
 }
 
-// Verdict is the answer: a failure counts before what was not checked.
+// Verdict returns the run's verdict. A failure takes precedence over an inconclusive check.
 func (r *Result) Verdict() Verdict {
 	switch {
 	case len(r.Failures) > 0:

@@ -10,17 +10,19 @@ import (
 	"github.com/lockstepdb/lockstep/linearizability/verdict"
 )
 
-// EtcdName is the directory with the history in the format of etcd's robustness tests, in a run's directory.
+// EtcdName is the subdirectory of a run that holds the history in the format of etcd's robustness
+// tests.
 const EtcdName = "etcd-robustness"
 
-// checkAsEtcd writes the history in etcd's format and checks what is read back. That is by etcd's model, in which revisions have no gaps.
+// checkAsEtcd writes the history in etcd's format, reads it back, and checks it against etcd's
+// model, in which revisions have no gaps.
 func (r *run) checkAsEtcd(persisted map[int]uint64) error {
 	dir := filepath.Join(r.o.Dir, EtcdName)
 	if err := readers.WriteEtcdRun(dir, r.result.History, persisted); err != nil {
 		return err
 	}
 	names, err := readers.EtcdRunFiles(os.DirFS(dir))
-	if err != nil || len(names) == 0 { // an empty history is reported already
+	if err != nil || len(names) == 0 { // an empty history has already been reported
 		return err
 	}
 	h, err := readers.ReadEtcdRun(os.DirFS(dir), names)
@@ -32,7 +34,7 @@ func (r *run) checkAsEtcd(persisted map[int]uint64) error {
 	case verdict.Violation:
 		r.fail("the history in etcd's format is not linearizable: %s", firstSentence(&checked))
 	case verdict.Undecided:
-		r.result.Unchecked = append(r.result.Unchecked, "the check of the history in etcd's format is undecided: "+undecided(&checked))
+		r.result.Unchecked = append(r.result.Unchecked, "the check of the history in etcd's format is undecided: "+undecidedReason(&checked))
 	}
 	return nil
 }

@@ -16,7 +16,8 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// namespaced is the whole command, since it begins again in a network namespace: faults of a plan, in the kernel's own network.
+// namespaced is the whole command, since it begins again in a network namespace: faults of a plan,
+// in the kernel's own network.
 type namespaced struct {
 	*exec.Cmd
 	out, errs bytes.Buffer
@@ -40,7 +41,8 @@ func inNamespaces(t *testing.T, p *faults.Plan) *namespaced {
 	return n
 }
 
-// skipIfImpossible leaves the test out where the system has no such network, with the reason that the command gave.
+// skipIfImpossible leaves the test out where the system has no such network, with the reason that
+// the command gave.
 func (n *namespaced) skipIfImpossible(t *testing.T) {
 	if n.ProcessState != nil && n.ProcessState.ExitCode() == 64 && strings.Contains(n.errs.String(), "network namespaces need") {
 		t.Skip(strings.TrimSpace(n.errs.String()))
@@ -66,7 +68,8 @@ func TestARunInNetworkNamespaces(t *testing.T) {
 	}
 }
 
-// networks are the network namespaces that a process's threads are in, as the kernel names them; of all processes for "[0-9]*".
+// networks are the network namespaces that a process's threads are in, as the kernel names them; of
+// all processes for "[0-9]*".
 func networks(t *testing.T, pid string) map[string]bool {
 	links, err := filepath.Glob("/proc/" + pid + "/task/[0-9]*/ns/net")
 	require.NoError(t, err)

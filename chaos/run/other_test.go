@@ -83,7 +83,8 @@ func TestAStoreWithStaleReadsIsCaught(t *testing.T) {
 	require.Contains(t, r.Failures[0], "not linearizable")
 }
 
-// A cluster that runs already is used and judged, and nothing is done to its processes. The run's keys are gone afterwards.
+// A cluster that is already running is used and checked, and its processes are left alone. The
+// run's keys are deleted afterwards.
 func TestAClusterThatRunsAlready(t *testing.T) {
 	o := other(t)
 	var addresses []string
@@ -135,7 +136,8 @@ func etcdDriver(t *testing.T) *program.Store {
 	return d
 }
 
-// The leader dies while its responses are delayed, so that forwarded writes have an unknown outcome and still take effect. clientv3 must not repeat them.
+// The leader dies while its responses are delayed, so that forwarded writes have an unknown outcome
+// and still take effect. clientv3 must not repeat them.
 func TestLockstepThroughEtcdsAPI(t *testing.T) {
 	clients := etcdDriver(t)
 	o := real(t)

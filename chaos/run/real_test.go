@@ -65,8 +65,8 @@ func list(length time.Duration, all ...faults.Fault) *faults.Plan {
 	return p
 }
 
-// A healthy store passes under a fault of each group, and everything that a run leaves is there, and nothing else. This is the short run that
-// guards every change; `make soak` is the long one.
+// A healthy store passes under a fault of each group, and everything that a run leaves is there,
+// and nothing else. This is the short run that guards every change; `make soak` is the long one.
 func TestARealRun(t *testing.T) {
 	o := real(t)
 	fault := func(do plan.Kind, node plan.Target) faults.Fault {
@@ -125,8 +125,8 @@ func TestARealRun(t *testing.T) {
 	require.Len(t, r.History.Marks, len(r.Leaders)+len(all)-1)
 }
 
-// A graceful stop that waited for the end of a crash comes when the node has just been started: SIGTERM must not meet a process that does not
-// listen yet, which would accuse a healthy store.
+// A graceful stop that waited for the end of a crash comes when the node has just been started:
+// SIGTERM must not meet a process that does not listen yet, which would accuse a healthy store.
 func TestAStopRightAfterACrash(t *testing.T) {
 	o := real(t)
 	o.Plan = list(listGap)
@@ -159,7 +159,7 @@ func TestARunThatIsCutShort(t *testing.T) {
 	require.Equal(t, NotChecked, r.Verdict(), "%v", r.Failures)
 	require.Contains(t, r.Unchecked, "the run was cut short")
 	require.NoDirExists(t, filepath.Join(o.Dir, "data"))
-	out, _ := exec.Command("pgrep", "-f", o.Dir).Output() // it ends with 1 when there is none
+	out, _ := exec.Command("pgrep", "-f", o.Dir).Output() // exit code 1 means no match
 	require.Empty(t, string(out))
 }
 

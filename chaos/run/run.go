@@ -18,13 +18,13 @@ import (
 	"github.com/lockstepdb/lockstep/linearizability/history"
 )
 
-// HistoryName is the history's file in a run's folder.
+// HistoryName is the name of the history file in a run's directory.
 const HistoryName = "history.jsonl"
 
-// Run does a whole run. When ctx ends it is cut short: everything is stopped, and what was recorded is checked. An error is
-// one of the harness: nothing can be said of the store then.
+// Run executes a chaos test. If ctx is done, it stops early and checks what was recorded. An error
+// is a failure of the harness, and says nothing about the store.
 func Run(ctx context.Context, o Options) (*Result, error) {
-	r := &run{o: o, result: &Result{Options: o, Began: time.Now()}, timeline: workload.NewTimeline(), lives: newLives()}
+	r := &run{o: o, result: &Result{Options: o, Began: time.Now()}, timeline: workload.NewTimeline(), leakDetector: newLeakDetector()}
 	r.result.Coordination = coordination.Skipped("the cluster did not serve")
 	if err := os.MkdirAll(o.Dir, 0o755); err != nil {
 		return nil, err
@@ -40,19 +40,19 @@ func Run(ctx context.Context, o Options) (*Result, error) {
 	if err != nil {
 		return nil, err
 	}
-	err = r.live(ctx)
+	err = r.runCluster(ctx)
 	err = errors.Join(err, r.recorder.Close(), file.Close())
 	if err == nil {
 		if ctx.Err() != nil {
 			r.result.Unchecked = append(r.result.Unchecked, "the run was cut short")
 		}
-		err = r.judge()
+		err = r.analyze()
 	}
-	return r.result, errors.Join(err, r.leave(err))
+	return r.result, errors.Join(err, r.cleanUp(err))
 }
 
-// leave removes what the run needed. The nodes' data stays when something failed.
-func (r *run) leave(failed error) error {
+// cleanUp releases the cluster's resources. The nodes' data is kept if the run failed.
+func (r *run) cleanUp(failed error) error {
 	if r.cluster == nil {
 		return nil
 	}
@@ -62,26 +62,26 @@ func (r *run) leave(failed error) error {
 	return r.cluster.Close()
 }
 
-// run is one in progress.
+// run is a chaos test in progress.
 type run struct {
-	o        Options
-	result   *Result
-	recorder *linearizability.Recorder
-	timeline *workload.Timeline
-	cluster  *cluster.Cluster
-	load     *workload.Load
-	injector *faults.Injector
-	watching sync.WaitGroup
-	lives    *lives     // of watching
-	telling  sync.Mutex // held while Options.Progress is told
+	o            Options
+	result       *Result
+	recorder     *linearizability.Recorder
+	timeline     *workload.Timeline
+	cluster      *cluster.Cluster
+	load         *workload.Load
+	injector     *faults.Injector
+	monitors     sync.WaitGroup
+	leakDetector *leakDetector // used by sampleMetrics, and after that has returned
+	progressMu   sync.Mutex    // serializes the calls of Options.Progress
 
-	coordination *coordination.Load // nil: none
+	coordination *coordination.Load // nil if that workload is skipped
 
 	mu     sync.Mutex
 	phase  string
 	leader int
 	spans  map[*faults.Injected]linearizability.Span
-	began  time.Duration // when faults might begin
+	began  time.Duration // start of the plan, on the timeline
 }
 
 func (r *run) fail(format string, args ...any) {
@@ -96,13 +96,13 @@ func (r *run) setPhase(name string) {
 	r.mu.Lock()
 	r.phase = name
 	r.mu.Unlock()
-	r.progress()
+	r.reportProgress()
 }
 
-// live is all of the run in which processes exist.
-func (r *run) live(ctx context.Context) (err error) {
+// runCluster starts the cluster, runs the workload against it, and stops it.
+func (r *run) runCluster(ctx context.Context) (err error) {
 	r.setPhase("starting")
-	r.cluster, err = cluster.Start(cluster.Options{Driver: r.o.Driver, Nodes: r.o.Plan.Nodes, Dir: r.o.Dir, Memory: r.o.Memory, Links: r.o.Links, Targets: r.o.Targets, Containers: r.o.Containers, Ended: r.ended})
+	r.cluster, err = cluster.Start(cluster.Options{Driver: r.o.Driver, Nodes: r.o.Plan.Nodes, Dir: r.o.Dir, Memory: r.o.Memory, Links: r.o.Links, Targets: r.o.Targets, Containers: r.o.Containers, Ended: r.handleUnexpectedExit})
 	if err != nil {
 		return err
 	}
@@ -116,12 +116,12 @@ func (r *run) live(ctx context.Context) (err error) {
 		if ctx.Err() != nil {
 			return nil
 		}
-		return fmt.Errorf("%w; %s%s", err, r.firstFailure(), r.whyUnformed())
+		return fmt.Errorf("%w; %s%s", err, r.firstFailure(), r.startupHint())
 	}
-	return r.work(ctx)
+	return r.runWorkload(ctx)
 }
 
-// firstFailure is what went wrong first, if anything was noticed.
+// firstFailure returns the first recorded failure followed by "; ", or "" if there is none.
 func (r *run) firstFailure() string {
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -131,8 +131,8 @@ func (r *run) firstFailure() string {
 	return r.result.Failures[0] + "; "
 }
 
-// whyUnformed says where to look when a cluster does not serve.
-func (r *run) whyUnformed() string {
+// startupHint returns advice for a cluster that did not start serving.
+func (r *run) startupHint() string {
 	switch n := r.cluster.Unidentified(); {
 	case r.cluster.Foreign():
 		return "do these addresses take clients?"
@@ -143,55 +143,58 @@ func (r *run) whyUnformed() string {
 	return "see the nodes' logs in " + r.o.Dir
 }
 
-// work is the load, the faults, and what is looked at afterwards.
-func (r *run) work(ctx context.Context) (err error) {
-	before := r.usage(ctx)
+// runWorkload runs the workload and the nemesis, and then the final reads and the leak check.
+func (r *run) runWorkload(ctx context.Context) (err error) {
+	before := r.scrapeUsage(ctx)
 	watch, stop := context.WithCancel(context.Background())
-	defer r.watching.Wait()
+	defer r.monitors.Wait()
 	defer stop()
 	if err := r.startCoordination(ctx); err != nil {
 		return err
 	}
-	r.timeline = workload.NewTimeline() // what the cluster took to form is no window without a write
+	// The timeline restarts here, so that the cluster's start-up does not count as an outage.
+	r.timeline = workload.NewTimeline()
 	r.load, err = workload.Start(workload.Options{Driver: r.o.Driver, Addresses: r.cluster.Addresses(), Recorder: r.recorder, Timeline: r.timeline,
-		Seed: r.o.Plan.Seed, Clients: r.o.Clients, Rate: r.o.Rate, Hot: r.o.Hot, Spread: r.o.Spread, Prefix: r.prefix()})
+		Seed: r.o.Plan.Seed, Clients: r.o.Clients, Rate: r.o.Rate, Hot: r.o.Hot, Spread: r.o.Spread, Prefix: r.keyPrefix()})
 	if err != nil {
 		r.finishCoordination()
 		return err
 	}
-	r.watching.Go(func() { r.watchLeader(watch) })
-	r.watching.Go(func() { r.sample(watch) })
-	r.inject(ctx)
+	r.monitors.Go(func() { r.watchLeader(watch) })
+	r.monitors.Go(func() { r.sampleMetrics(watch) })
+	r.runNemesis(ctx)
 	r.setPhase("healing")
-	r.heal(ctx)
-	r.result.Length = r.timeline.Now() // without the wait for the last operations
+	r.awaitHealed(ctx)
+	r.result.Length = r.timeline.Now() // excludes the wait for outstanding operations
 	r.load.Stop()
 	r.result.Load = r.timeline.Summary()
 	r.finishCoordination()
 	if ctx.Err() == nil {
-		r.verify(ctx)
+		r.finalReads(ctx)
 		stop()
-		r.watching.Wait()
-		r.leaks(ctx, before)
+		r.monitors.Wait()
+		r.checkLeaks(ctx, before)
 	}
 	return nil
 }
 
-// prefix keeps the keys of a run apart from what a cluster that ran before may hold: the history begins with none of them there.
-func (r *run) prefix() string {
+// keyPrefix returns a unique key prefix for a cluster that was already running. It may hold data,
+// and the checker assumes that all keys are initially absent.
+func (r *run) keyPrefix() string {
 	if !r.cluster.Foreign() {
 		return ""
 	}
 	return fmt.Sprintf("chaos-%x-", r.result.Began.UnixNano())
 }
 
-// inject carries out the plan; it takes as long as the plan says, also if the last fault is over before.
-func (r *run) inject(ctx context.Context) {
+// runNemesis injects the plan's faults. It takes the plan's full length, even if the last fault is
+// healed earlier.
+func (r *run) runNemesis(ctx context.Context) {
 	r.mu.Lock()
 	r.began = r.timeline.Now()
 	r.spans = map[*faults.Injected]linearizability.Span{}
 	r.injector = faults.NewInjector(faults.Options{Plan: r.o.Plan, Cluster: r.cluster, Driver: r.o.Driver, Die: r.load.Die,
-		FullAt: r.o.FullAt, Reserve: r.o.Reserve, Begun: r.begun, Ended: r.endSpan, Recovered: r.recovered,
+		FullAt: r.o.FullAt, Reserve: r.o.Reserve, Begun: r.beginSpan, Ended: r.endSpan, Recovered: r.awaitRecovery,
 		Now: func() time.Duration { return r.timeline.Now() - r.began }})
 	r.result.FaultsAt = r.began
 	r.mu.Unlock()
@@ -209,8 +212,8 @@ func (r *run) inject(ctx context.Context) {
 
 func nodeName(slot int) string { return fmt.Sprintf("n%d", slot) }
 
-// begun and over draw a fault into the history.
-func (r *run) begun(i *faults.Injected) {
+// beginSpan records the start of a fault in the history, and endSpan its end.
+func (r *run) beginSpan(i *faults.Injected) {
 	node := ""
 	if len(i.Slots) == 1 {
 		node = nodeName(i.Slots[0])
@@ -228,8 +231,9 @@ func (r *run) endSpan(i *faults.Injected) {
 	r.recorder.End(s)
 }
 
-// recovered waits until a write was acknowledged after healed and all nodes serve.
-func (r *run) recovered(ctx context.Context, healed time.Duration) (time.Duration, error) {
+// awaitRecovery waits until a write has been acknowledged after the time healed and all nodes
+// serve. It implements faults.Options.Recovered.
+func (r *run) awaitRecovery(ctx context.Context, healed time.Duration) (time.Duration, error) {
 	limit, cancel := context.WithTimeout(ctx, healTimeout)
 	defer cancel()
 	wrote := time.Duration(0)
@@ -240,25 +244,25 @@ func (r *run) recovered(ctx context.Context, healed time.Duration) (time.Duratio
 		if wrote > 0 && r.cluster.AllReady(r.cluster.States(limit)) {
 			return max(wrote, r.timeline.Now()-r.began), nil
 		}
-		if !wait.For(limit, lookPause) {
+		if !wait.For(limit, pollInterval) {
 			return r.timeline.Now() - r.began, fmt.Errorf("no recovery within %v", healTimeout)
 		}
 		if r.injector.Active() > 0 {
-			return 0, nil // not checked
+			return 0, nil // another fault has begun, so the recovery is not measured
 		}
 	}
 }
 
-// ended is told of a process that ended by itself. That is a failure, and it is started again.
-func (r *run) ended(c *cluster.Cluster, slot int, e cluster.Ending) {
+// handleUnexpectedExit records a node's unexpected exit as a failure, and restarts the node.
+func (r *run) handleUnexpectedExit(c *cluster.Cluster, slot int, e cluster.Ending) {
 	r.fail("node %d ended by itself: %s", slot, e.Reason)
 	r.recorder.Note(nodeName(slot), "ended by itself: "+e.Reason)
 	time.Sleep(restartPause)
-	_ = c.StartNode(slot) // if it can't be, the cluster does not recover, and that is told
+	_ = c.StartNode(slot) // a failed start is reported as a failure to recover
 }
 
-// heal waits until the cluster is complete, and has the load continue for a moment.
-func (r *run) heal(ctx context.Context) {
+// awaitHealed waits until all nodes serve, and then lets the workload run for settleTime.
+func (r *run) awaitHealed(ctx context.Context) {
 	if ctx.Err() != nil {
 		return
 	}
@@ -267,15 +271,15 @@ func (r *run) heal(ctx context.Context) {
 	if err := r.cluster.Await(limit, "after the last fault", r.cluster.AllReady); err != nil && ctx.Err() == nil {
 		r.fail("%v", err)
 	}
-	wait.For(ctx, settle)
+	wait.For(ctx, settleTime)
 }
 
-// verify reads everything back.
-func (r *run) verify(ctx context.Context) {
+// finalReads waits until all nodes have applied the same index, and then reads every key.
+func (r *run) finalReads(ctx context.Context) {
 	r.setPhase("verifying")
 	limit, cancel := context.WithTimeout(ctx, verifyTimeout)
 	defer cancel()
-	err := r.cluster.Await(limit, "all nodes at one index", r.converged)
+	err := r.cluster.Await(limit, "all nodes at one index", r.isConverged)
 	if err != nil && ctx.Err() == nil {
 		r.fail("%v", err)
 	}

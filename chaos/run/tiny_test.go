@@ -15,8 +15,9 @@ import (
 	"time"
 )
 
-// tiny is a store for the tests of other people's stores: TestMain runs it when TINY is set. Node 1 has all keys, and the others
-// redirect to it. With TINY=stale, node 1 reads from a copy that it takes now and then.
+// tiny is a store for the tests of other people's stores: TestMain runs it when TINY is set. Node 1
+// has all keys, and the others redirect to it. With TINY=stale, node 1 reads from a copy that it
+// takes now and then.
 type tiny struct {
 	mu   sync.Mutex
 	keys map[string]string

@@ -1,7 +1,9 @@
-// Package strace follows the system calls of real nodes, and says whether what they acknowledge is durable. A kill can't show
-// that: what a process has written survives it in the page cache, synced or not.
+// Package strace traces the system calls of real nodes, to verify that every acknowledged write was
+// fsynced on a majority. Killing a process cannot test that, because its writes survive in the page
+// cache whether or not they were synced.
 //
-// Start with Available, then Run, which starts a cluster below strace (Linux), has a client write, and checks the traces.
+// Call Available first, and then Run. Run starts a cluster under strace, which needs Linux, does
+// some writes, and checks the traces.
 package strace
 
 import (
@@ -12,10 +14,11 @@ import (
 	"strings"
 )
 
-// ErrUnavailable says that nothing can be traced here. The error that wraps it tells the remedy.
+// ErrUnavailable means that strace cannot be used on this machine. The error that wraps it explains
+// the remedy.
 var ErrUnavailable = errors.New("system calls can't be traced")
 
-// Available returns nil where Run can do its work.
+// Available returns nil if strace is installed and permitted to trace.
 func Available() error {
 	if _, err := exec.LookPath("strace"); err != nil {
 		return fmt.Errorf("%w: install strace (it exists for Linux only)", ErrUnavailable)

@@ -15,57 +15,66 @@ import (
 
 const (
 	nodes = 3
-	// keys is how many writes are followed. Each is told apart by its key, which stands in the log as it is.
+	// keys is the number of traced writes. Each is recognized by its key, which appears verbatim in
+	// the log.
 	keys = 25
-	// formTimeout bounds the time until a traced cluster serves, writeTimeout that of one write.
+	// formTimeout bounds the time until the traced cluster serves, and writeTimeout bounds each
+	// write.
 	formTimeout  = 60 * time.Second
 	writeTimeout = 20 * time.Second
 )
 
-// steady has followers wait longer for their leader: strace holds every node up, and an election would leave a write of unknown outcome.
-var steady = []string{"--raft-election-ticks", "40"}
+// slowElectionFlags lengthens the election timeout. strace slows every node down, and an election
+// could leave a write with an unknown outcome.
+var slowElectionFlags = []string{"--raft-election-ticks", "40"}
 
-// Run has real nodes of a binary write below strace, in a folder that is made, and checks what they did: of each write, on a majority of the
-// nodes the write of its entry to the log, then an fdatasync of that file that began after it and returned 0, and only then the
-// answer to the client. Its finding is a sentence about the first write of which that is not so, and empty if it is so for all.
+// Run traces a cluster of the given binary in dir, which it creates. For each write it requires
+// this order on a majority of the nodes: the entry is written to the log, an fdatasync of that file
+// then starts and returns 0, and only then is the client's response sent. finding describes the
+// first write that violates the order, and is empty if none does.
 func Run(ctx context.Context, binary, dir string) (finding string, err error) {
 	if err := Available(); err != nil {
 		return "", err
 	}
-	if err := write(ctx, native.New(binary, "traced", steady), dir); err != nil {
+	if err := runWrites(ctx, native.New(binary, "traced", slowElectionFlags), dir); err != nil {
 		return "", err
 	}
 	var traces []trace
 	for slot := 1; slot <= nodes; slot++ {
-		t, err := readTrace(prefix(dir, slot))
+		t, err := readTrace(tracePrefix(dir, slot))
 		if err != nil {
 			return "", err
 		}
 		traces = append(traces, t)
 	}
-	return judge(traces)
+	return checkDurability(traces)
 }
 
-// prefix begins the names of a node's traces, of which there is one for each thread.
-func prefix(dir string, slot int) string { return filepath.Join(dir, fmt.Sprintf("trace-%d", slot)) }
+// tracePrefix returns the path prefix of a node's trace files, of which there is one per thread.
+func tracePrefix(dir string, slot int) string {
+	return filepath.Join(dir, fmt.Sprintf("trace-%d", slot))
+}
 
-// traced starts its nodes below strace.
-type traced struct {
+// tracedDriver is a driver that starts its nodes under strace.
+type tracedDriver struct {
 	*native.Native
 	dir string
 }
 
-// Command puts strace in front. By -D the node stays our child, with the number that we know it by; strace ends
-// after it, and is waited for since it shares the output. By -ff no line is torn in two by another thread's.
-func (t traced) Command(p driver.Place) (line, environ []string) {
+// Command prefixes the node's command line with strace. With -D the node remains the harness's
+// child, with the PID that the harness knows. strace exits after the node, and is waited for
+// because it shares the node's output. With -ff each thread gets its own file, so that lines are
+// not interleaved.
+func (t tracedDriver) Command(p driver.Place) (line, environ []string) {
 	line, environ = t.Native.Command(p)
-	return append([]string{"strace", "-D", "-ff", "-ttt", "-T", "-s", "4096", "-o", prefix(t.dir, p.Slot),
+	return append([]string{"strace", "-D", "-ff", "-ttt", "-T", "-s", "4096", "-o", tracePrefix(t.dir, p.Slot),
 		"-e", "trace=write,pwrite64,pwritev,fdatasync,fsync,sendto,sendmsg,writev"}, line...), environ
 }
 
-// write starts a cluster, writes one key after the other, and stops it, so that the traces are whole.
-func write(ctx context.Context, n *native.Native, dir string) (err error) {
-	c, err := cluster.Start(cluster.Options{Driver: traced{n, dir}, Nodes: nodes, Dir: dir})
+// runWrites starts a cluster, writes the keys sequentially, and stops the cluster, so that the
+// traces are complete.
+func runWrites(ctx context.Context, n *native.Native, dir string) (err error) {
+	c, err := cluster.Start(cluster.Options{Driver: tracedDriver{n, dir}, Nodes: nodes, Dir: dir})
 	if err != nil {
 		return err
 	}
@@ -90,7 +99,8 @@ func write(ctx context.Context, n *native.Native, dir string) (err error) {
 
 func key(k int) string { return fmt.Sprintf("traced-key-%04d", k) }
 
-// put writes a key for the first time. An unknown outcome would leave its answer out of the trace.
+// put creates a key. It fails on an unknown outcome, because the trace would then lack the
+// response.
 func put(ctx context.Context, c driver.Client, key string) error {
 	ctx, cancel := context.WithTimeout(ctx, writeTimeout)
 	defer cancel()

@@ -10,35 +10,36 @@ import (
 	"strings"
 )
 
-// lineBytesMax bounds a line of a trace; strace cuts strings at 4,096 bytes, each of them written with up to 4.
+// lineBytesMax limits the length of a trace line. strace truncates strings at 4,096 bytes, and
+// escapes each byte with up to 4 characters.
 const lineBytesMax = 1 << 20
 
-// call is one system call. Times are microseconds since the epoch.
-type call struct {
+// systemCall is one line of a trace. Times are in microseconds since the epoch.
+type systemCall struct {
 	name       string
 	fd         int
 	begin, end int64
 	result     string
-	keys       []string // the traced keys in its data: a node that is behind writes several entries at once
-	answer     bool     // it sends the HTTP answer 201
+	keys       []string // the traced keys in its data; a lagging node writes several at once
+	isAck      bool     // it sends an HTTP response with the status 201
 }
 
-// trace is what counts of a node's calls.
+// trace holds the relevant system calls of one node.
 type trace struct {
-	writes  map[string][]call // pwrite64 and the like, by the key in their data
-	syncs   []call
-	answers []call
+	writes map[string][]systemCall // pwrite64 and similar calls, by the keys in their data
+	syncs  []systemCall
+	acks   []systemCall
 }
 
 var (
-	lineForm = regexp.MustCompile(`^(\d+)\.(\d{6}) (\w+)\((\d+)[,)](.*)$`)
-	tailForm = regexp.MustCompile(` = (-?\w+).*<(\d+)\.(\d{6})>$`)
-	keyForm  = regexp.MustCompile(`traced-key-\d{4}`)
+	linePattern   = regexp.MustCompile(`^(\d+)\.(\d{6}) (\w+)\((\d+)[,)](.*)$`)
+	resultPattern = regexp.MustCompile(` = (-?\w+).*<(\d+)\.(\d{6})>$`)
+	keyPattern    = regexp.MustCompile(`traced-key-\d{4}`)
 )
 
-// readTrace reads all files whose names begin with a prefix.
+// readTrace reads all of a node's trace files, whose names start with prefix.
 func readTrace(prefix string) (trace, error) {
-	t := trace{writes: map[string][]call{}}
+	t := trace{writes: map[string][]systemCall{}}
 	names, err := filepath.Glob(prefix + ".*")
 	if err == nil && len(names) == 0 {
 		err = fmt.Errorf("strace has left no %s.*", prefix)
@@ -67,12 +68,12 @@ func (t *trace) read(name string) error {
 	return lines.Err()
 }
 
-func (t *trace) add(c call) {
+func (t *trace) add(c systemCall) {
 	switch {
 	case c.name == "fdatasync" || c.name == "fsync":
 		t.syncs = append(t.syncs, c)
-	case c.answer:
-		t.answers = append(t.answers, c)
+	case c.isAck:
+		t.acks = append(t.acks, c)
 	case strings.HasPrefix(c.name, "pwrite"):
 		for _, key := range c.keys {
 			t.writes[key] = append(t.writes[key], c)
@@ -80,33 +81,33 @@ func (t *trace) add(c call) {
 	}
 }
 
-// parseCall reads a line like: 1700000000.123456 fdatasync(9) = 0 <0.000321>
-func parseCall(line string) (call, bool) {
-	head := lineForm.FindStringSubmatch(line)
-	tail := tailForm.FindStringSubmatch(line)
+// parseCall parses a line such as: 1700000000.123456 fdatasync(9) = 0 <0.000321>
+func parseCall(line string) (systemCall, bool) {
+	head := linePattern.FindStringSubmatch(line)
+	tail := resultPattern.FindStringSubmatch(line)
 	if head == nil || tail == nil {
-		return call{}, false
+		return systemCall{}, false
 	}
 	fd, err := strconv.Atoi(head[4])
 	if err != nil {
-		return call{}, false
+		return systemCall{}, false
 	}
 	begin := micros(head[1], head[2])
-	return call{
+	return systemCall{
 		name: head[3], fd: fd, begin: begin, end: begin + micros(tail[2], tail[3]), result: tail[1],
-		keys: keyForm.FindAllString(head[5], -1), answer: strings.Contains(head[5], `"HTTP/1.1 201 `),
+		keys: keyPattern.FindAllString(head[5], -1), isAck: strings.Contains(head[5], `"HTTP/1.1 201 `),
 	}, true
 }
 
 func micros(seconds, fraction string) int64 {
-	s, _ := strconv.ParseInt(seconds, 10, 64) // digits, by the expression
+	s, _ := strconv.ParseInt(seconds, 10, 64) // the pattern matches only digits
 	f, _ := strconv.ParseInt(fraction, 10, 64)
 	return s*1_000_000 + f
 }
 
-// synced is when the key's entry was durable on the node: the end of the first good sync of the file that began after the
-// write had ended. 0: never.
-func (t *trace) synced(key string) int64 {
+// durableAt returns when a key's entry became durable on the node, or 0 if it never did. That is
+// the end of the first successful sync of the file that started after the write had finished.
+func (t *trace) durableAt(key string) int64 {
 	best := int64(0)
 	for _, w := range t.writes[key] {
 		for _, s := range t.syncs {

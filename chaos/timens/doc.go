@@ -1,5 +1,7 @@
-// Package timens shifts the monotonic and boot clocks of child processes, by Linux time namespaces. The machine's clocks and those of the caller stay.
+// Package timens shifts the monotonic and boot clocks of child processes, using Linux time
+// namespaces. The clocks of the machine and of the caller are unaffected.
 //
-// The kernel fixes a namespace's offsets when the first process enters it, and has none for the wall clock. So clocks can differ between processes and
-// between the starts of one program, but can't jump or drift while it runs.
+// The kernel freezes a namespace's offsets when the first process enters it, and has no offset for
+// the wall clock. So clocks can differ between processes and between restarts of a program, but
+// cannot jump or drift while it runs.
 package timens

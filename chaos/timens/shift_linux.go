@@ -12,10 +12,11 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// Available says why clocks can't be shifted here; nil: they can.
+// Available returns an error if clocks cannot be shifted on this machine.
 func Available() error { return available() }
 
-// available tries it on a thread of its own: a thread can't undo Shift, and on some kernels it can't start a process afterwards.
+// available tries a shift on a temporary thread, because a thread cannot undo Shift, and on some
+// kernels cannot start a process afterwards.
 var available = sync.OnceValue(func() error {
 	t := process.NewThread()
 	defer t.Close()
@@ -23,7 +24,8 @@ var available = sync.OnceValue(func() error {
 		if _, err := Shift(time.Hour); err != nil {
 			return err
 		}
-		own, _ := os.Readlink("/proc/thread-self/ns/time_for_children") // empty differs, too
+		// After an error, the comparison below fails.
+		own, _ := os.Readlink("/proc/thread-self/ns/time_for_children")
 		child, err := exec.Command("readlink", "-n", "/proc/self/ns/time").Output()
 		if err == nil && string(child) != own {
 			err = errors.New("a new process does not enter the namespace")
@@ -36,13 +38,16 @@ var available = sync.OnceValue(func() error {
 	return nil
 })
 
-// Shift moves the clocks of the processes that the calling thread starts from now on, in addition to earlier shifts, and returns by how much: whole
-// seconds, and less than was asked for if a clock would be negative. The caller is locked to a thread that ends with it.
+// Shift shifts the clocks of all processes that the calling thread starts from now on, in addition
+// to earlier shifts. It returns the actual shift, which is in whole seconds, and is smaller than
+// requested if a clock would become negative. The calling goroutine must be locked to its thread
+// for the rest of the thread's lifetime.
 func Shift(by time.Duration) (time.Duration, error) {
 	if err := unix.Unshare(unix.CLONE_NEWTIME); err != nil {
 		return 0, os.NewSyscallError("unshare", err)
 	}
-	name := fmt.Sprintf("/proc/%d/timens_offsets", unix.Gettid()) // /proc/thread-self lacks it
+	// The path uses the thread ID, because /proc/thread-self lacks this file.
+	name := fmt.Sprintf("/proc/%d/timens_offsets", unix.Gettid())
 	text, err := os.ReadFile(name)
 	if err != nil {
 		return 0, err

@@ -7,8 +7,8 @@ import (
 	"time"
 )
 
-// Available says why clocks can't be shifted here.
+// Available returns an error, because only Linux has time namespaces.
 func Available() error { return errors.New("shifting clocks needs Linux") }
 
-// Shift fails.
+// Shift returns the error of Available.
 func Shift(time.Duration) (time.Duration, error) { return 0, Available() }

@@ -1,21 +1,23 @@
-// Package workload uses a store as many clients do at once, and records what they were told.
+// Package workload is the key-value workload of a chaos test. It runs concurrent clients against a
+// store and records their history.
 //
-// Start begins a Load and Stop ends it; Verify then reads every key that was touched. Operations go through every public
-// way in that the driver has, on a few hot keys and on many others. Every value that is written is unique, so that a read
-// tells which write it saw. The history goes to a linearizability.Recorder as it happens; what is kept in memory is a
-// Timeline of counts and latencies, and the names of the keys.
+// Start starts a Load, and Stop stops it. Verify then does the final reads of every key that may
+// have been written. The clients use every protocol that the driver offers, on a few hot keys and
+// on many others. Each written value is unique, so a read identifies the write that it saw. The
+// history is streamed to a linearizability.Recorder. Only the names of the keys and a Timeline of
+// counts and latencies stay in memory.
 package workload
 
 import "time"
 
 const (
-	// operationTimeout is how long a client waits for an operation.
+	// operationTimeout is how long a client waits for the result of an operation.
 	operationTimeout = 3 * time.Second
-	// workersPerConnection share one driver.Client.
+	// workersPerConnection is the number of workers that share one driver.Client.
 	workersPerConnection = 4
-	// seenMax bounds the revisions that a worker remembers, for conditional writes.
+	// seenMax limits the number of keys whose revision a worker remembers for conditional writes.
 	seenMax = 256
-	// verifyWorkers read at once at the end, verifyTimeout bounds one of their attempts.
+	// verifyWorkers is the concurrency of the final reads, and verifyTimeout bounds each attempt.
 	verifyWorkers = 16
 	verifyTimeout = 5 * time.Second
 )

@@ -14,22 +14,23 @@ import (
 	"github.com/lockstepdb/lockstep/linearizability/history"
 )
 
-// Options of Start.
+// Options configures Start.
 type Options struct {
 	Driver    driver.Driver
 	Addresses []driver.Addresses
 	Recorder  *linearizability.Recorder
 	Timeline  *Timeline
 	Seed      uint64
-	// Clients work at once, and Rate is how many operations they begin in a second, all together. A client that has to wait for
-	// an answer does not catch up.
+	// Clients is the number of concurrent clients, and Rate their total operations per second. A
+	// client that is delayed by a slow response does not catch up afterwards.
 	Clients, Rate int
-	// Hot and Spread are how many keys there are of each sort, and Prefix is what all their names begin with.
+	// Hot is the number of heavily contended keys, and Spread the number of other keys. Prefix is
+	// the prefix of all keys.
 	Hot, Spread int
 	Prefix      string
 }
 
-// Load is clients at work.
+// Load is a running workload.
 type Load struct {
 	o           Options
 	ctx         context.Context
@@ -37,22 +38,23 @@ type Load struct {
 	connections []*connection
 	working     sync.WaitGroup
 
-	mu      sync.Mutex
-	keys    map[string]struct{} // that a write was tried on
-	trouble error               // the first one
+	mu         sync.Mutex
+	keys       map[string]struct{} // the keys on which a write was attempted
+	firstError error               // see Trouble
 }
 
-// connection is a driver.Client that several workers share, and that can die.
+// connection is a driver.Client that several workers share. Load.Die replaces it, to simulate a
+// client's crash.
 type connection struct {
 	way string
 
 	mu     sync.Mutex
 	client driver.Client
-	ctx    context.Context // ends with the client
+	ctx    context.Context // canceled when client is replaced or the load stops
 	cancel context.CancelFunc
 }
 
-// Start begins the load. It ends with Stop.
+// Start starts the workload, which runs until Stop.
 func Start(o Options) (*Load, error) {
 	l := &Load{o: o, keys: map[string]struct{}{}}
 	l.ctx, l.cancel = context.WithCancel(context.Background())
@@ -68,10 +70,10 @@ func Start(o Options) (*Load, error) {
 	}
 	for i := range o.Clients {
 		w := &worker{load: l, connection: l.connections[i%count],
-			drawer: newDrawer(o.Seed, int32(i+1), len(o.Addresses), o.Hot, o.Spread, o.Driver.Claims())}
+			generator: newGenerator(o.Seed, int32(i+1), len(o.Addresses), o.Hot, o.Spread, o.Driver.Claims())}
 		w.prefix = o.Prefix
 		_, transactor := w.connection.client.(driver.Transactor)
-		w.several = transactor && o.Driver.Claims().Transactions
+		w.multiKey = transactor && o.Driver.Claims().Transactions
 		o.Recorder.Name(int32(i+1), fmt.Sprintf("%s-%d", w.connection.way, i+1))
 		l.working.Go(w.run)
 	}
@@ -90,18 +92,19 @@ func (l *Load) open(c *connection) error {
 	return nil
 }
 
-// Stop ends the load: no operation begins, those under way are waited for.
+// Stop stops invoking operations, and waits for the outstanding ones.
 func (l *Load) Stop() {
 	l.cancel()
 	l.o.Timeline.stopSending()
 	l.working.Wait()
 	for _, c := range l.connections {
-		_ = c.client.Close() // what it was good for is over
+		_ = c.client.Close() // all results are already recorded
 	}
 	l.o.Timeline.seal()
 }
 
-// Die has a client forget all that it asked for; a new one takes its place. Numbers are those of workers.
+// Die simulates the crash of a client. It abandons all outstanding operations on the connection of
+// the worker with the given number, from 1, and opens a new connection.
 func (l *Load) Die(number int) error {
 	c := l.connections[(number-1)%len(l.connections)]
 	c.mu.Lock()
@@ -114,7 +117,7 @@ func (l *Load) Die(number int) error {
 	return old.Close()
 }
 
-// Keys are those that a write was tried on, sorted.
+// Keys returns the sorted keys on which a write was attempted.
 func (l *Load) Keys() []string {
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -126,37 +129,38 @@ func (l *Load) Keys() []string {
 	return keys
 }
 
-func (l *Load) touch(key string) {
+func (l *Load) trackKey(key string) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	l.keys[key] = struct{}{}
 }
 
-// note keeps the first error, or that of a driver that broke. The outcomes say all that counts; this says why, where none was a
-// success.
-func (l *Load) note(err error) {
+// recordError keeps the first error, but prefers one that wraps driver.ErrBroken. The verdict
+// depends only on outcomes; the error serves to explain a run in which no write succeeded.
+func (l *Load) recordError(err error) {
 	if err == nil {
 		return
 	}
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	if l.trouble == nil || errors.Is(err, driver.ErrBroken) && !errors.Is(l.trouble, driver.ErrBroken) {
-		l.trouble = err
+	if l.firstError == nil || errors.Is(err, driver.ErrBroken) && !errors.Is(l.firstError, driver.ErrBroken) {
+		l.firstError = err
 	}
 }
 
-// Trouble is the first error that a client met, one that wraps driver.ErrBroken before any other.
+// Trouble returns the first error of any client. An error that wraps driver.ErrBroken takes
+// precedence.
 func (l *Load) Trouble() error {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	return l.trouble
+	return l.firstError
 }
 
-// worker is one client of the history: it does one operation at a time.
+// worker is one logical client of the history. It has one outstanding operation at a time.
 type worker struct {
 	load       *Load
 	connection *connection
-	*drawer
+	*generator
 }
 
 func (w *worker) run() {
@@ -174,18 +178,18 @@ func (w *worker) run() {
 	}
 }
 
-// do carries out one operation and records it. One that is under way when the load stops is waited for.
+// do invokes one operation and records it. Stopping the load does not cancel it.
 func (w *worker) do(o operation) {
-	for _, key := range o.written() {
-		w.load.touch(key)
+	for _, key := range o.writtenKeys() {
+		w.load.trackKey(key)
 	}
 	w.connection.mu.Lock()
-	client, life := w.connection.client, w.connection.ctx
+	client, clientCtx := w.connection.client, w.connection.ctx
 	w.connection.mu.Unlock()
-	// The end of the load is not the client's death.
+	// Only a client's crash cancels the operation, and not the end of the load.
 	ctx, cancel := context.WithTimeout(context.Background(), operationTimeout)
 	defer cancel()
-	defer context.AfterFunc(life, func() {
+	defer context.AfterFunc(clientCtx, func() {
 		if w.load.ctx.Err() == nil {
 			cancel()
 		}
@@ -200,8 +204,8 @@ func (w *worker) do(o operation) {
 		do = client.(driver.Transactor).Transact
 	}
 	r, err := do(ctx, o.Operation, o.at)
-	w.load.note(err)
-	_ = w.load.o.Recorder.Return(call, r) // its error stays, and ends the run
+	w.load.recordError(err)
+	_ = w.load.o.Recorder.Return(call, r) // the recorder's error is sticky, and fails the run later
 	w.load.o.Timeline.observe(o.kind, w.connection.way, o.Writes(), r.Outcome, time.Since(began))
-	w.learn(&o, &r)
+	w.observe(&o, &r)
 }

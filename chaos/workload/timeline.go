@@ -8,32 +8,33 @@ import (
 	"github.com/lockstepdb/lockstep/linearizability/history"
 )
 
-// Step is the width of a bucket.
+// Step is the duration of one Bucket.
 const Step = 250 * time.Millisecond
 
 const (
-	// latencyLeast is the upper bound of the first class of latencies; each next bound is latencyGrowth times the one before.
-	latencyLeast  = 50 * time.Microsecond
+	// latencyMin is the upper bound of the histogram's first bin. Each further bound is
+	// latencyGrowth times the previous one.
+	latencyMin    = 50 * time.Microsecond
 	latencyGrowth = 1.25
 	latencyCount  = 64 // up to a minute
-	// gapLeast is the shortest window without an acknowledged write that is kept.
-	gapLeast = 250 * time.Millisecond
-	// gapsMax bounds how many are kept; the longest is kept in any case.
+	// gapMin is the shortest Gap that is recorded.
+	gapMin = 250 * time.Millisecond
+	// gapsMax limits the number of recorded gaps. The longest gap is always kept.
 	gapsMax = 10_000
 )
 
-// Latencies counts operations by classes of their time.
+// Latencies is a histogram of latencies, with exponentially growing bins.
 type Latencies [latencyCount]uint32
 
 func (l *Latencies) add(d time.Duration) {
 	i := 0
-	if d > latencyLeast {
-		i = int(math.Ceil(math.Log(float64(d)/float64(latencyLeast)) / math.Log(latencyGrowth)))
+	if d > latencyMin {
+		i = int(math.Ceil(math.Log(float64(d)/float64(latencyMin)) / math.Log(latencyGrowth)))
 	}
 	l[min(i, latencyCount-1)]++
 }
 
-// Quantile returns an upper bound of the time that a share of the operations took; 0 if there are none.
+// Quantile returns an upper bound on the latency at the quantile q, or 0 if the histogram is empty.
 func (l *Latencies) Quantile(q float64) time.Duration {
 	total := 0
 	for _, n := range l {
@@ -45,19 +46,20 @@ func (l *Latencies) Quantile(q float64) time.Duration {
 	left := int(math.Ceil(q * float64(total)))
 	for i, n := range l {
 		if left -= int(n); left <= 0 {
-			return time.Duration(float64(latencyLeast) * math.Pow(latencyGrowth, float64(i)))
+			return time.Duration(float64(latencyMin) * math.Pow(latencyGrowth, float64(i)))
 		}
 	}
-	return time.Duration(float64(latencyLeast) * math.Pow(latencyGrowth, latencyCount-1))
+	return time.Duration(float64(latencyMin) * math.Pow(latencyGrowth, latencyCount-1))
 }
 
-// Counts are operations by outcome.
+// Counts holds the number of operations with each outcome.
 type Counts struct{ Done, ConditionFailed, Refused, Unknown int }
 
-// Acknowledged are those with a result.
+// Acknowledged returns the number of operations that the store executed, including those whose
+// condition failed.
 func (c Counts) Acknowledged() int { return c.Done + c.ConditionFailed }
 
-// All are all of them.
+// All returns the total number of operations.
 func (c Counts) All() int { return c.Acknowledged() + c.Refused + c.Unknown }
 
 func (c *Counts) add(o history.Outcome) {
@@ -73,20 +75,23 @@ func (c *Counts) add(o history.Outcome) {
 	}
 }
 
-// Bucket is what ended within one Step. Latencies are of acknowledged operations.
+// Bucket summarizes the operations that completed within one Step. Latencies covers only the
+// acknowledged ones.
 type Bucket struct {
 	Counts
 	Latencies Latencies
 }
 
-// Gap is a window without an acknowledged write, in time since the start. It lies between the
-// first write that a client sent and the moment when clients stopped sending.
+// Gap is a write outage: a period without an acknowledged write, as times since the start. Gaps
+// count only between the first write that a client sent and the moment when the clients stopped
+// sending.
 type Gap struct{ From, To time.Duration }
 
-// Length of the window.
+// Length returns the duration of the gap.
 func (g Gap) Length() time.Duration { return g.To - g.From }
 
-// Timeline is how a load went. It is safe for concurrent use.
+// Timeline records a workload's throughput, latency and write outages over time. It is safe for
+// concurrent use.
 type Timeline struct {
 	start time.Time
 
@@ -99,20 +104,21 @@ type Timeline struct {
 	longest   Gap
 	sealed    bool
 
-	// Gaps are measured from started until stopped. The open one began at gapFrom.
+	// Gaps are measured only while started is set and stopped is not. The current gap began at
+	// gapFrom.
 	started, stopped bool
 	gapFrom          time.Duration
 }
 
-// NewTimeline begins one now.
+// NewTimeline returns a timeline that starts now.
 func NewTimeline() *Timeline {
 	return &Timeline{start: time.Now(), byKind: map[string]Counts{}, byWay: map[string]Counts{}}
 }
 
-// Now is the time since the start.
+// Now returns the time since the timeline's start.
 func (t *Timeline) Now() time.Duration { return time.Since(t.start) }
 
-// observe counts an operation that has ended now.
+// observe counts an operation that has just completed.
 func (t *Timeline) observe(kind, way string, write bool, o history.Outcome, took time.Duration) {
 	now := t.Now()
 	t.mu.Lock()
@@ -125,24 +131,24 @@ func (t *Timeline) observe(kind, way string, write bool, o history.Outcome, took
 	}
 	b := &t.buckets[now/Step]
 	b.add(o)
-	tally(t.byKind, kind, o)
-	tally(t.byWay, way, o)
+	countOutcome(t.byKind, kind, o)
+	countOutcome(t.byWay, way, o)
 	if o != history.Done && o != history.ConditionFailed {
 		return
 	}
 	b.Latencies.add(took)
 	if write && o == history.Done {
-		t.wrote(now)
+		t.recordWrite(now)
 	}
 }
 
-func tally(counts map[string]Counts, name string, o history.Outcome) {
+func countOutcome(counts map[string]Counts, name string, o history.Outcome) {
 	c := counts[name]
 	c.add(o)
 	counts[name] = c
 }
 
-// sendingWrite notes that a client is about to send a write. The first one opens the first gap.
+// sendingWrite records that a client is about to send a write. The first call opens the first gap.
 func (t *Timeline) sendingWrite() {
 	t.mu.Lock()
 	defer t.mu.Unlock()
@@ -151,8 +157,8 @@ func (t *Timeline) sendingWrite() {
 	}
 }
 
-// stopSending closes the last gap. The time that the remaining operations take says nothing about
-// the store's availability, since no new write is sent in it.
+// stopSending closes the last gap. The time that the outstanding operations take says nothing about
+// the store's availability, because no new write is sent during it.
 func (t *Timeline) stopSending() {
 	t.mu.Lock()
 	defer t.mu.Unlock()
@@ -160,13 +166,13 @@ func (t *Timeline) stopSending() {
 	t.stopped = true
 }
 
-// wrote notes an acknowledged write. mu is held.
-func (t *Timeline) wrote(now time.Duration) {
+// recordWrite records an acknowledged write. The caller holds mu.
+func (t *Timeline) recordWrite(now time.Duration) {
 	t.lastWrite = max(now, t.lastWrite)
 	t.closeGap(now)
 }
 
-// closeGap ends the open gap and opens the next. mu is held.
+// closeGap closes the current gap and opens the next. The caller holds mu.
 func (t *Timeline) closeGap(now time.Duration) {
 	if !t.started || t.stopped {
 		return
@@ -176,26 +182,26 @@ func (t *Timeline) closeGap(now time.Duration) {
 	if g.Length() > t.longest.Length() {
 		t.longest = g
 	}
-	if g.Length() >= gapLeast && len(t.gaps) < gapsMax {
+	if g.Length() >= gapMin && len(t.gaps) < gapsMax {
 		t.gaps = append(t.gaps, g)
 	}
 }
 
-// seal ends the timeline: what comes later does not count.
+// seal makes the timeline ignore all further operations.
 func (t *Timeline) seal() {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	t.sealed = true
 }
 
-// LastWrite is when a write was acknowledged last; 0: never.
+// LastWrite returns the time of the last acknowledged write, or 0 if there was none.
 func (t *Timeline) LastWrite() time.Duration {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	return t.lastWrite
 }
 
-// Since sums up what ended in the last so many full buckets.
+// Since returns the sum of the given number of latest full buckets, and their total duration.
 func (t *Timeline) Since(buckets int) (sum Bucket, over time.Duration) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
@@ -218,7 +224,7 @@ func (b *Bucket) Merge(o *Bucket) {
 	}
 }
 
-// Summary is a copy of all that a timeline holds.
+// Summary is a snapshot of a Timeline.
 type Summary struct {
 	Buckets []Bucket
 	ByKind  map[string]Counts
@@ -228,7 +234,7 @@ type Summary struct {
 	Total   Bucket
 }
 
-// Summary copies it.
+// Summary returns a copy of the timeline's data.
 func (t *Timeline) Summary() Summary {
 	t.mu.Lock()
 	defer t.mu.Unlock()

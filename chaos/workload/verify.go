@@ -10,11 +10,14 @@ import (
 	"github.com/lockstepdb/lockstep/linearizability/history"
 )
 
-// verifierFirst is the number of the first client that reads at the end.
-const verifierFirst = 10_001
+// firstVerifierClient is the client number, in the history, of the first client for the final
+// reads.
+const firstVerifierClient = 10_001
 
-// Verify reads every key that a write was tried on: linearizably, and then on every node as far as that has applied. All of it
-// is recorded. It returns once each key was read, or the error of the first that could not be until ctx ended.
+// Verify does the final reads, and records them in the history. It reads every key on which a write
+// was attempted: once linearizably and, if the store claims stale reads, once from each node's
+// local state. It returns the number of reads, and an error if a key could not be read before ctx
+// was done.
 func (l *Load) Verify(ctx context.Context) (read int, err error) {
 	keys := l.Keys()
 	clients := make([]driver.Client, 0, len(l.o.Driver.Ways()))
@@ -44,7 +47,7 @@ func (l *Load) Verify(ctx context.Context) (read int, err error) {
 				if at >= reads || failed {
 					return
 				}
-				e := l.read(ctx, clients[i%len(clients)], int32(verifierFirst+i), keys[at%len(keys)], at/len(keys))
+				e := l.finalRead(ctx, clients[i%len(clients)], int32(firstVerifierClient+i), keys[at%len(keys)], at/len(keys))
 				mu.Lock()
 				if e == nil {
 					read++
@@ -59,8 +62,9 @@ func (l *Load) Verify(ctx context.Context) (read int, err error) {
 	return read, err
 }
 
-// read reads a key until it has an answer: linearizably from any node if slot is 0, and otherwise what that one has.
-func (l *Load) read(ctx context.Context, c driver.Client, client int32, key string, slot int) error {
+// finalRead retries a read until it succeeds. The read is linearizable if slot is 0, and otherwise
+// a stale read from that node.
+func (l *Load) finalRead(ctx context.Context, c driver.Client, client int32, key string, slot int) error {
 	o := history.Operation{Client: client, Kind: history.Get, Key: key, Stale: slot > 0}
 	for {
 		attempt, cancel := context.WithTimeout(ctx, verifyTimeout)
@@ -79,7 +83,8 @@ func (l *Load) read(ctx context.Context, c driver.Client, client int32, key stri
 	}
 }
 
-// Clean deletes every key that a write was tried on, as far as the store lets it. None of it is recorded.
+// Clean deletes every key on which a write was attempted, on a best-effort basis. The deletes are
+// not recorded.
 func (l *Load) Clean(ctx context.Context) {
 	c, err := l.o.Driver.Open(l.o.Driver.Ways()[0], l.o.Addresses)
 	if err != nil {
@@ -92,7 +97,8 @@ func (l *Load) Clean(ctx context.Context) {
 		deleting.Go(func() {
 			for at := i; at < len(keys) && ctx.Err() == nil; at += verifyWorkers {
 				attempt, cancel := context.WithTimeout(ctx, verifyTimeout)
-				_, _ = c.Do(attempt, history.Operation{Kind: history.Delete, Key: keys[at]}, 0) // a key that stays does no harm
+				// A leftover key is harmless.
+				_, _ = c.Do(attempt, history.Operation{Kind: history.Delete, Key: keys[at]}, 0)
 				cancel()
 			}
 		})

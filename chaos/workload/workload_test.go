@@ -15,8 +15,8 @@ var everything = driver.Claims{Conditions: true, Stale: true}
 
 // The same seed draws the same operations, and no value is written twice.
 func TestOperationsAreDrawnFromTheSeed(t *testing.T) {
-	a, b := newDrawer(1, 2, 3, 5, 50, everything), newDrawer(1, 2, 3, 5, 50, everything)
-	other := newDrawer(1, 3, 3, 5, 50, everything)
+	a, b := newGenerator(1, 2, 3, 5, 50, everything), newGenerator(1, 2, 3, 5, 50, everything)
+	other := newGenerator(1, 3, 3, 5, 50, everything)
 	values, kinds, keys := map[string]bool{}, map[string]bool{}, map[string]bool{}
 	for range 5000 {
 		o := a.next()
@@ -27,13 +27,13 @@ func TestOperationsAreDrawnFromTheSeed(t *testing.T) {
 			values[v.Data] = true
 		}
 	}
-	require.Len(t, kinds, len(shares))
+	require.Len(t, kinds, len(actionWeights))
 	require.Len(t, keys, 55)
 }
 
 // A store is asked for nothing that it does not claim.
 func TestClaimsAreKeptTo(t *testing.T) {
-	d := newDrawer(1, 1, 3, 5, 50, driver.Claims{})
+	d := newGenerator(1, 1, 3, 5, 50, driver.Claims{})
 	for range 2000 {
 		o := d.next()
 		require.False(t, o.Stale)
@@ -43,18 +43,18 @@ func TestClaimsAreKeptTo(t *testing.T) {
 
 // A conditional write is based on what the client saw last.
 func TestConditionsUseWhatWasSeen(t *testing.T) {
-	d := newDrawer(1, 1, 3, 1, 1, everything)
+	d := newGenerator(1, 1, 3, 1, 1, everything)
 	get := operation{Operation: history.Operation{Kind: history.Get, Key: "hot-00"}}
-	d.learn(&get, &history.Operation{Outcome: history.Done, KeyRevision: 7})
+	d.observe(&get, &history.Operation{Outcome: history.Done, KeyRevision: 7})
 	require.Equal(t, history.Condition{Kind: history.RevisionEquals, Revision: 7}, d.condition("swap", "hot-00"))
-	d.learn(&get, &history.Operation{Outcome: history.Unknown})
+	d.observe(&get, &history.Operation{Outcome: history.Unknown})
 	require.Equal(t, uint64(7), d.seen["hot-00"])
 	put := operation{Operation: history.Operation{Kind: history.Put, Key: "hot-00"}}
-	d.learn(&put, &history.Operation{Outcome: history.Done, Revision: 9})
+	d.observe(&put, &history.Operation{Outcome: history.Done, Revision: 9})
 	require.Equal(t, uint64(9), d.seen["hot-00"])
 	require.Equal(t, history.Condition{Kind: history.MustExist}, d.condition("swap", "never seen"))
 	for i := range 2 * seenMax {
-		d.learn(&operation{Operation: history.Operation{Kind: history.Get, Key: string(rune('a' + i))}}, &history.Operation{Outcome: history.Done})
+		d.observe(&operation{Operation: history.Operation{Kind: history.Get, Key: string(rune('a' + i))}}, &history.Operation{Outcome: history.Done})
 	}
 	require.Len(t, d.seen, seenMax)
 	require.Len(t, d.seenList, seenMax)
@@ -80,9 +80,9 @@ func TestGaps(t *testing.T) {
 	line := NewTimeline()
 	line.started = true
 	line.mu.Lock()
-	line.wrote(100 * time.Millisecond)
-	line.wrote(time.Second)
-	line.wrote(1100 * time.Millisecond)
+	line.recordWrite(100 * time.Millisecond)
+	line.recordWrite(time.Second)
+	line.recordWrite(1100 * time.Millisecond)
 	line.mu.Unlock()
 	line.observe("get", "grpc", false, history.Done, time.Millisecond)
 	line.observe("put", "grpc", true, history.Unknown, time.Millisecond)
@@ -139,7 +139,7 @@ func TestGapsAtTheStartAndEndOfTheLoad(t *testing.T) {
 			line.seal()
 			s := line.Summary()
 			require.Equal(t, c.want, s.Gaps, name)
-			require.Equal(t, c.want != nil, s.Longest.Length() >= gapLeast, name)
+			require.Equal(t, c.want != nil, s.Longest.Length() >= gapMin, name)
 		})
 	}
 }
@@ -148,8 +148,8 @@ func TestGapsAtTheStartAndEndOfTheLoad(t *testing.T) {
 func TestPagesOfRanges(t *testing.T) {
 	claims := everything
 	claims.Transactions = true
-	d := newDrawer(1, 1, 3, 5, 50, claims)
-	d.several, d.prefix = true, "p/"
+	d := newGenerator(1, 1, 3, 5, 50, claims)
+	d.multiKey, d.prefix = true, "p/"
 	ranges, pages := 0, 0
 	for range 20_000 {
 		o := d.next()
@@ -165,7 +165,7 @@ func TestPagesOfRanges(t *testing.T) {
 		}
 		r := history.Operation{Outcome: history.Done, Revision: 7, Transaction: &history.Transaction{Answered: true,
 			Results: []history.StepResult{{Pairs: []history.Pair{{Key: "p/hot-x"}}, More: true}}}}
-		d.learn(&o, &r)
+		d.observe(&o, &r)
 	}
 	require.InDelta(t, 20_000*rangePercent/100, ranges, 200)
 	require.Greater(t, pages, ranges/2)

@@ -1,4 +1,4 @@
 #!/bin/sh
-# Stops the node when the package is removed, and not when it is upgraded. Data and settings stay.
+# Stops the node when the package is removed, but not when it is upgraded. Data and settings remain.
 set -e
 if [ "$1" = remove ] && [ -d /run/systemd/system ]; then systemctl disable --now lockstep; fi

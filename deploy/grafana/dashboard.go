@@ -2,20 +2,21 @@ package main
 
 import "strings"
 
-// The parts of Grafana's dashboard format that are used here. Its own SDK would bring some dozens of modules for them.
+// These types cover the parts of Grafana's dashboard format that are used here. Grafana's SDK would
+// add dozens of modules.
 
 type dashboard struct {
-	UID           string        `json:"uid"`
-	Title         string        `json:"title"`
-	Description   string        `json:"description"`
-	Tags          []string      `json:"tags"`
-	SchemaVersion int           `json:"schemaVersion"`
-	Editable      bool          `json:"editable"`
-	GraphTooltip  int           `json:"graphTooltip"` // 1: the crosshair is shared
-	Refresh       string        `json:"refresh"`
-	Time          timeRange     `json:"time"`
-	Templating    templating    `json:"templating"`
-	Panels        []grafanaPane `json:"panels"`
+	UID           string         `json:"uid"`
+	Title         string         `json:"title"`
+	Description   string         `json:"description"`
+	Tags          []string       `json:"tags"`
+	SchemaVersion int            `json:"schemaVersion"`
+	Editable      bool           `json:"editable"`
+	GraphTooltip  int            `json:"graphTooltip"` // 1 shares the crosshair between panels
+	Refresh       string         `json:"refresh"`
+	Time          timeRange      `json:"time"`
+	Templating    templating     `json:"templating"`
+	Panels        []grafanaPanel `json:"panels"`
 }
 
 type timeRange struct {
@@ -34,7 +35,7 @@ type variable struct {
 	Datasource *datasource `json:"datasource,omitempty"`
 	Query      any         `json:"query"`
 	Definition string      `json:"definition,omitempty"`
-	Refresh    int         `json:"refresh"` // 2: when the time range changes
+	Refresh    int         `json:"refresh"` // 2 refreshes when the time range changes
 	Sort       int         `json:"sort,omitempty"`
 	Multi      bool        `json:"multi"`
 	IncludeAll bool        `json:"includeAll"`
@@ -47,21 +48,21 @@ type datasource struct {
 	UID  string `json:"uid"`
 }
 
-var chosen = &datasource{"prometheus", "${datasource}"}
+var selectedDatasource = &datasource{"prometheus", "${datasource}"}
 
-type grafanaPane struct {
+type grafanaPanel struct {
 	ID          int          `json:"id"`
 	Type        string       `json:"type"`
 	Title       string       `json:"title"`
 	Description string       `json:"description,omitempty"`
 	Datasource  *datasource  `json:"datasource,omitempty"`
-	GridPos     place        `json:"gridPos"`
+	GridPos     gridPosition `json:"gridPos"`
 	FieldConfig *fieldConfig `json:"fieldConfig,omitempty"`
 	Options     any          `json:"options,omitempty"`
 	Targets     []target     `json:"targets,omitempty"`
 }
 
-type place struct {
+type gridPosition struct {
 	H int `json:"h"`
 	W int `json:"w"`
 	X int `json:"x"`
@@ -96,7 +97,7 @@ func newDashboard(rows []row) dashboard {
 	}
 	y := 0
 	for _, r := range rows {
-		d.add(grafanaPane{Type: "row", Title: r.title, GridPos: place{1, gridWidth, 0, y}})
+		d.add(grafanaPanel{Type: "row", Title: r.title, GridPos: gridPosition{1, gridWidth, 0, y}})
 		y = d.addRow(r, y+1)
 	}
 	return d
@@ -104,7 +105,7 @@ func newDashboard(rows []row) dashboard {
 
 func variables() []variable {
 	labels := func(name, label, query string) variable {
-		return variable{Name: name, Label: label, Type: "query", Datasource: chosen, Query: map[string]string{"query": query, "refId": name},
+		return variable{Name: name, Label: label, Type: "query", Datasource: selectedDatasource, Query: map[string]string{"query": query, "refId": name},
 			Definition: query, Refresh: 2, Sort: 1}
 	}
 	instance := labels("instance", "Node", `label_values(lockstep_build_info{job="$job"}, instance)`)
@@ -117,28 +118,28 @@ func variables() []variable {
 	}
 }
 
-func (d *dashboard) add(p grafanaPane) {
+func (d *dashboard) add(p grafanaPanel) {
 	p.ID = len(d.Panels) + 1
 	d.Panels = append(d.Panels, p)
 }
 
-// addRow puts the row's panels side by side from y on, and returns where the next row begins.
+// addRow lays out the row's panels in a grid that starts at y, and returns the y of the next row.
 func (d *dashboard) addRow(r row, y int) int {
 	across, height := panelsInRow, panelHeight
-	if r.numbers {
+	if r.stats {
 		across, height = len(r.panels), statHeight
 	}
 	width := gridWidth / across
 	for i, p := range r.panels {
-		pane := p.pane(r.numbers)
-		pane.GridPos = place{height, width, i % across * width, y + i/across*height}
+		pane := p.toGrafana(r.stats)
+		pane.GridPos = gridPosition{height, width, i % across * width, y + i/across*height}
 		d.add(pane)
 	}
 	return y + (len(r.panels)+across-1)/across*height
 }
 
-func (p panel) pane(number bool) grafanaPane {
-	g := grafanaPane{Type: "timeseries", Title: p.title, Description: p.meaning, Datasource: chosen,
+func (p panel) toGrafana(number bool) grafanaPanel {
+	g := grafanaPanel{Type: "timeseries", Title: p.title, Description: p.description, Datasource: selectedDatasource,
 		FieldConfig: &fieldConfig{map[string]any{"unit": p.unit, "min": 0, "custom": map[string]any{"lineWidth": 1, "fillOpacity": 8, "showPoints": "never"}}, []any{}},
 		Options: map[string]any{
 			"legend":  map[string]any{"displayMode": "list", "placement": "bottom", "showLegend": true},
@@ -150,12 +151,13 @@ func (p panel) pane(number bool) grafanaPane {
 		g.Options = map[string]any{"graphMode": "area", "colorMode": "none", "reduceOptions": map[string]any{"calcs": []string{"lastNotNull"}}}
 	}
 	for i, q := range p.queries {
-		g.Targets = append(g.Targets, target{string(rune('A' + i)), chosen, q.expanded(), q.legend})
+		g.Targets = append(g.Targets, target{string(rune('A' + i)), selectedDatasource, q.expand(), q.legend})
 	}
 	return g
 }
 
-// expanded writes out what all queries share: @ in braces chooses the nodes, and in brackets the time that a rate is taken over.
-func (q query) expanded() string {
+// expand replaces the two abbreviations in a query: {@ becomes the label selector for the selected
+// nodes, and [@] the rate interval.
+func (q query) expand() string {
 	return strings.NewReplacer("{@", `{job="$job",instance=~"$instance"`, "[@]", "[$__rate_interval]").Replace(q.expr)
 }

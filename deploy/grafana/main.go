@@ -1,4 +1,5 @@
-// Command grafana writes the dashboard. Change the panels in panels.go and run `make generate`; the file is not made by hand.
+// Command grafana generates the Grafana dashboard. To change the dashboard, edit panels.go and run
+// `make generate`; do not edit the JSON file.
 package main
 
 import (
@@ -24,10 +25,10 @@ func main() {
 func encode(d dashboard) []byte {
 	var text bytes.Buffer
 	e := json.NewEncoder(&text)
-	e.SetEscapeHTML(false) // queries have > and <
+	e.SetEscapeHTML(false) // queries contain > and <
 	e.SetIndent("", " ")
 	if err := e.Encode(d); err != nil {
-		panic(err) // structs of strings and numbers
+		panic(err) // cannot happen for structs of strings and numbers
 	}
 	return text.Bytes()
 }

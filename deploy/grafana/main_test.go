@@ -20,7 +20,8 @@ var (
 	parts      = regexp.MustCompile(`_(bucket|sum|count)$`)
 )
 
-// Queries and alerts name metrics that exist. Whether they find anything is asked of a real Prometheus in internal/e2e.
+// Queries and alerts name metrics that exist. Whether they find anything is asked of a real
+// Prometheus in internal/e2e.
 func TestQueriesNameMetricsThatExist(t *testing.T) {
 	docs, err := os.ReadFile("../../docs/metrics.md")
 	require.NoError(t, err)

@@ -3,20 +3,21 @@ package main
 import "fmt"
 
 type row struct {
-	title   string
-	numbers bool // single numbers in place of graphs
-	panels  []panel
+	title  string
+	stats  bool // show single numbers instead of graphs
+	panels []panel
 }
 
 type panel struct {
 	title, unit string
-	meaning     string // shown with the title
+	description string // shown as the title's tooltip
 	queries     []query
 }
 
 type query struct{ expr, legend string }
 
-// quantiles asks for the usual ones of a histogram over all chosen nodes.
+// quantiles returns queries for p50, p99 and p99.9 of a histogram, aggregated over the selected
+// nodes.
 func quantiles(histogram string) []query {
 	var out []query
 	for _, q := range []struct{ value, name string }{{"0.5", "p50"}, {"0.99", "p99"}, {"0.999", "p99.9"}} {
@@ -25,15 +26,15 @@ func quantiles(histogram string) []query {
 	return out
 }
 
-// slowest asks each node for a high quantile of a histogram.
-func slowest(histogram string) []query {
+// p99ByInstance returns a query for each node's p99 of a histogram.
+func p99ByInstance(histogram string) []query {
 	return []query{{"histogram_quantile(0.99, sum by (instance, le) (rate(" + histogram + "_bucket{@}[@])))", "{{instance}}"}}
 }
 
-func each(expr string) []query { return []query{{expr, "{{instance}}"}} }
+func byInstance(expr string) []query { return []query{{expr, "{{instance}}"}} }
 
 var rows = []row{
-	{title: "Cluster", numbers: true, panels: []panel{
+	{title: "Cluster", stats: true, panels: []panel{
 		{"Leader", "none", "Id of the node that leads; 0 for none.", []query{{"max(lockstep_raft_leader{@})", ""}}},
 		{"Nodes ready", "none", "Nodes that know a leader and have applied what was committed.", []query{{"sum(lockstep_ready{@})", ""}}},
 		{"Operations", "ops", "", []query{{"sum(rate(lockstep_requests_total{@}[@]))", ""}}},
@@ -62,10 +63,10 @@ var rows = []row{
 		}},
 	}},
 	{title: "Raft", panels: []panel{
-		{"Leader", "none", "1 while the node leads.", each("lockstep_raft_is_leader{@}")},
-		{"Term", "none", "A term that rises without a new leader: elections fail.", each("lockstep_raft_term{@}")},
-		{"Elections", "none", "Leaders that a node saw elected.", each("increase(lockstep_raft_leader_changes_total{@}[@])")},
-		{"Committed, not applied", "short", "Entries that a node knows to be committed and has not applied yet.", each("lockstep_raft_commit_index{@} - lockstep_raft_applied_index{@}")},
+		{"Leader", "none", "1 while the node leads.", byInstance("lockstep_raft_is_leader{@}")},
+		{"Term", "none", "A term that rises without a new leader: elections fail.", byInstance("lockstep_raft_term{@}")},
+		{"Elections", "none", "Leaders that a node saw elected.", byInstance("increase(lockstep_raft_leader_changes_total{@}[@])")},
+		{"Committed, not applied", "short", "Entries that a node knows to be committed and has not applied yet.", byInstance("lockstep_raft_commit_index{@} - lockstep_raft_applied_index{@}")},
 		{"Followers behind the leader", "short", "Entries; beyond raft.tail-entries a follower gets a snapshot.", []query{{"max by (peer) (lockstep_raft_peer_lag_entries{@})", "node {{peer}}"}}},
 		{"Followers by state", "none", "replicate is the normal one.", []query{{"sum by (state) (lockstep_raft_peer_state{@})", "{{state}}"}}},
 		{"Entries committed", "ops", "Many writes share one entry.", []query{{"max(rate(lockstep_raft_commit_index{@}[@]))", "entries"}}},
@@ -76,11 +77,11 @@ var rows = []row{
 		}},
 	}},
 	{title: "Log and disk", panels: []panel{
-		{"Sync, p99", "s", "Every write waits for the syncs of a majority.", slowest("lockstep_log_sync_duration_seconds")},
-		{"Written to the log", "Bps", "", each("rate(lockstep_log_written_bytes_total{@}[@])")},
-		{"Entries in one write", "short", "The mean: what queues during a sync goes into the next one.", each("rate(lockstep_log_append_entries_sum{@}[@]) / rate(lockstep_log_append_entries_count{@}[@])")},
-		{"Size of the log", "bytes", "", each("lockstep_log_bytes{@}")},
-		{"Segments", "short", "", each("lockstep_log_segments{@}")},
+		{"Sync, p99", "s", "Every write waits for the syncs of a majority.", p99ByInstance("lockstep_log_sync_duration_seconds")},
+		{"Written to the log", "Bps", "", byInstance("rate(lockstep_log_written_bytes_total{@}[@])")},
+		{"Entries in one write", "short", "The mean: what queues during a sync goes into the next one.", byInstance("rate(lockstep_log_append_entries_sum{@}[@]) / rate(lockstep_log_append_entries_count{@}[@])")},
+		{"Size of the log", "bytes", "", byInstance("lockstep_log_bytes{@}")},
+		{"Segments", "short", "", byInstance("lockstep_log_segments{@}")},
 		{"Free disk", "bytes", "Below the reserve writes are refused.", []query{
 			{"lockstep_disk_free_bytes{@}", "{{instance}}"},
 			{"max(lockstep_disk_reserve_bytes{@})", "reserve"},
@@ -88,7 +89,7 @@ var rows = []row{
 	}},
 	{title: "Snapshots", panels: []panel{
 		{"Snapshots written", "none", "", []query{{"sum by (instance, result) (increase(lockstep_snapshots_total{@}[@]))", "{{instance}} {{result}}"}}},
-		{"Newest snapshot", "bytes", "", each("lockstep_snapshot_file_bytes{@}")},
+		{"Newest snapshot", "bytes", "", byInstance("lockstep_snapshot_file_bytes{@}")},
 		{"Snapshots between nodes", "none", "", []query{{"sum by (direction, result) (increase(lockstep_snapshot_transfers_total{@}[@]))", "{{direction}} {{result}}"}}},
 	}},
 	{title: "Store, sessions and overload", panels: []panel{
@@ -100,31 +101,31 @@ var rows = []row{
 			{"max(lockstep_kv_request_keys{@})", "remembered"},
 			{"max(lockstep_kv_request_keys_limit{@})", "limit"},
 		}},
-		{"Version of the data", "none", "After it has risen, an upgrade can't be reverted to a release that does not know it.", each("lockstep_kv_data_version{@}")},
-		{"Keys read by lists", "ops", "", each("rate(lockstep_range_keys_total{@}[@])")},
+		{"Version of the data", "none", "After it has risen, an upgrade can't be reverted to a release that does not know it.", byInstance("lockstep_kv_data_version{@}")},
+		{"Keys read by lists", "ops", "", byInstance("rate(lockstep_range_keys_total{@}[@])")},
 		{"Sessions", "short", "", []query{{"max(lockstep_kv_sessions{@})", "sessions"}, {"max(increase(lockstep_kv_sessions_evicted_total{@}[@]))", "evicted"}}},
-		{"Waiting for an answer", "short", "At server.pending-max requests are refused as overload.", each("lockstep_pending_requests{@}")},
+		{"Waiting for an answer", "short", "At server.pending-max requests are refused as overload.", byInstance("lockstep_pending_requests{@}")},
 	}},
 	{title: "History, watches and leases", panels: []panel{
-		{"Readable revisions", "short", "Lists and reads at older ones are refused as compacted. See lockstep kv limits.", each("lockstep_kv_revision{@} - lockstep_kv_oldest_revision{@}")},
+		{"Readable revisions", "short", "Lists and reads at older ones are refused as compacted. See lockstep kv limits.", byInstance("lockstep_kv_revision{@} - lockstep_kv_oldest_revision{@}")},
 		{"History", "bytes", "At the limit the oldest revisions are compacted before their time. lockstep kv limits changes it.", []query{
 			{"max(lockstep_kv_history_bytes{@})", "history"},
 			{"max(lockstep_kv_history_limit_bytes{@})", "limit"},
 		}},
 		{"Refused as compacted", "ops", "Requests for a revision that has left the history.", []query{{`sum(rate(lockstep_request_failures_total{@,reason="compacted"}[@]))`, "compacted"}}},
-		{"Watches", "short", "", each("lockstep_watchers{@}")},
-		{"Changes sent to watchers", "ops", "", each("rate(lockstep_watch_changes_total{@}[@])")},
-		{"Slowest watcher", "short", "Revisions by which its client is behind. One that is behind by all readable revisions ends as compacted.", each("lockstep_watch_lag_revisions{@}")},
+		{"Watches", "short", "", byInstance("lockstep_watchers{@}")},
+		{"Changes sent to watchers", "ops", "", byInstance("rate(lockstep_watch_changes_total{@}[@])")},
+		{"Slowest watcher", "short", "Revisions by which its client is behind. One that is behind by all readable revisions ends as compacted.", byInstance("lockstep_watch_lag_revisions{@}")},
 		{"Leases", "short", "At lockstep_kv_leases_limit new ones are refused. lockstep kv limits changes it.", []query{{"max(lockstep_kv_leases{@})", "leases"}}},
 		{"Requests for leases", "ops", "A stream of etcd's keep-alives counts as one request.", []query{{`sum by (method) (rate(lockstep_requests_total{@,method=~"grant_lease|keep_alive|revoke_lease"}[@]))`, "{{method}}"}}},
 		{"Leases expired", "ops", "Their holders stopped renewing them, or could not reach the cluster.", []query{{"max(rate(lockstep_kv_leases_expired_total{@}[@]))", "expired"}}},
 	}},
 	{title: "Process", panels: []panel{
-		{"Processor", "none", "Cores in use.", each("rate(process_cpu_seconds_total{@}[@])")},
+		{"Processor", "none", "Cores in use.", byInstance("rate(process_cpu_seconds_total{@}[@])")},
 		{"Memory", "bytes", "", []query{{"process_resident_memory_bytes{@}", "{{instance}} resident"}, {"go_memstats_heap_inuse_bytes{@}", "{{instance}} heap"}}},
-		{"Longest pause for garbage", "s", "", each("max by (instance) (go_gc_duration_seconds{@})")},
-		{"Goroutines", "short", "", each("go_goroutines{@}")},
-		{"Open files", "short", "", each("process_open_fds{@}")},
-		{"Step of the node, p99", "s", "Without disk and network: what one core has to do between two looks at its queue.", slowest("lockstep_loop_step_duration_seconds")},
+		{"Longest pause for garbage", "s", "", byInstance("max by (instance) (go_gc_duration_seconds{@})")},
+		{"Goroutines", "short", "", byInstance("go_goroutines{@}")},
+		{"Open files", "short", "", byInstance("process_open_fds{@}")},
+		{"Step of the node, p99", "s", "Without disk and network: what one core has to do between two looks at its queue.", p99ByInstance("lockstep_loop_step_duration_seconds")},
 	}},
 }

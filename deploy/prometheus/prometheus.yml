@@ -1,5 +1,6 @@
-# Prometheus for compose.yaml. Elsewhere: the same job with your own targets, which are the nodes' admin addresses. The alerts and
-# the dashboard want a job whose name begins with lockstep.
+# The Prometheus configuration for compose.yaml. Elsewhere, use the same job with your nodes' admin
+# addresses as its targets. The alerts and the dashboard need a job name that starts with
+# "lockstep".
 global:
   scrape_interval: 5s
   evaluation_interval: 15s

@@ -1,6 +1,7 @@
-# Alerts for Lockstep. Each expression ends with a comparison with a number, so that a test can ask a real cluster for what is before it.
-# A job is one cluster: two clusters in one job hide each other's troubles.
-# Every alert is explained, with its remedy, in docs/operations.md.
+# Alerts for Lockstep. docs/operations.md explains each alert and its remedy. Each job must be one
+# cluster, because two clusters in one job would mask each other's problems. The last part of each
+# expression is a comparison with a number, so that a test can evaluate the rest against a real
+# cluster.
 groups:
   - name: lockstep
     rules:
@@ -14,7 +15,7 @@ groups:
           runbook_url: https://github.com/lockstepdb/lockstep/blob/main/docs/operations.md#lockstepnodedown
 
       - alert: LockstepNoLeader
-        # The metrics of a node that can't be scraped disappear; what Prometheus knows of the node itself, `up`, stays.
+        # A node that cannot be scraped has no metrics. Only Prometheus' own series `up` remains.
         expr: >-
           (sum by (namespace, job) (lockstep_raft_is_leader)
           or 0 * count by (namespace, job) (last_over_time(up{job=~"lockstep.*"}[1h]))) == 0

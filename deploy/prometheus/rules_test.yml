@@ -238,7 +238,7 @@ tests:
               description: It continues with what it read before. When it is started again, it needs the new files and fails.
               runbook_url: https://github.com/lockstepdb/lockstep/blob/main/docs/operations.md#lockstepreloadfailed
 
-  # The metrics of a node that ended are no longer there: only `up` is, with 0.
+  # A node that has exited has no metrics. Only `up` remains, with the value 0.
   - name: all nodes end
     interval: 15s
     input_series:

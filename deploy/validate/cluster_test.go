@@ -15,7 +15,8 @@ import (
 	"k8s.io/apimachinery/pkg/labels"
 )
 
-// checkCluster judges what every way to install a cluster must bring. Each expectation stands for something that fails without it.
+// checkCluster verifies what every way to install a cluster must provide. Without any one of these
+// properties, something fails.
 func checkCluster(t *testing.T, all objects, name string, nodes, joined int) {
 	t.Helper()
 	set := get[*apps.StatefulSet](t, all, "StatefulSet "+name)
@@ -55,7 +56,7 @@ func checkSelector(t *testing.T, s *meta.LabelSelector, pods labels.Set) {
 	require.True(t, !selector.Empty() && selector.Matches(pods), selector.String())
 }
 
-// checkSet judges a StatefulSet by itself.
+// checkSet verifies a StatefulSet in isolation.
 func checkSet(t *testing.T, set *apps.StatefulSet) {
 	t.Helper()
 	spec := &set.Spec.Template.Spec
@@ -111,7 +112,7 @@ func variable(set *apps.StatefulSet, name string) string {
 	return ""
 }
 
-// checkNetwork wants the peers' and the admin port closed to everybody else.
+// checkNetwork verifies that the peer and admin ports are closed to other pods.
 func checkNetwork(t *testing.T, n *networking.NetworkPolicy, set *apps.StatefulSet) {
 	t.Helper()
 	checkSelector(t, &n.Spec.PodSelector, set.Spec.Template.Labels)

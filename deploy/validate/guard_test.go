@@ -54,7 +54,8 @@ func (r running) upgrade(t *testing.T, values map[string]any) error {
 	return err
 }
 
-// `helm upgrade --set` forgets the values that were set before, which would end nodes and their TLS.
+// `helm upgrade --set` forgets the values that were set before, which would end nodes and their
+// TLS.
 func TestAnUpgradeThatEndsNodesIsConfirmed(t *testing.T) {
 	type values = map[string]any
 	secured := values{"insecure": true, "tls.certificate": "/secrets/certificates/tls.crt"}
@@ -93,12 +94,14 @@ settings: {tls.certificate: /secrets/certificates/tls.crt}
 	require.NoError(t, running{}.upgrade(t, values{}), "nothing runs yet")
 }
 
-// A StatefulSet restarts its highest pod, also when a lower one is down: with three nodes that would stop the cluster.
+// A StatefulSet restarts its highest pod, also when a lower one is down: with three nodes that
+// would stop the cluster.
 func TestNoNodeIsRestartedWhileAnotherIsDown(t *testing.T) {
 	type values = map[string]any
 	set := get[*apps.StatefulSet](t, helm(t, "my", "settings: {raft.snapshot-entries: 2000000}"), "StatefulSet my")
 	same := values{"raft.snapshot-entries": 2000000}
-	for ready, refused := range []bool{false, true, true, false} { // without a ready pod there is nothing to lose
+	// without a ready pod there is nothing to lose
+	for ready, refused := range []bool{false, true, true, false} {
 		set.Status.ReadyReplicas = int32(ready)
 		for name, test := range map[string]struct {
 			values   values

@@ -108,7 +108,8 @@ replaced: {2: 1000002}
 	checkJoined(t, all, set, "2=1000002")
 }
 
-// Which nodes joined must not be in the template: a change of that restarts all nodes, the highest first, even while another is down.
+// Which nodes joined must not be in the template: a change of that restarts all nodes, the highest
+// first, even while another is down.
 func TestReplacingANodeRestartsNoOther(t *testing.T) {
 	template := func(values string) core.PodTemplateSpec {
 		return get[*apps.StatefulSet](t, helm(t, "my", values), "StatefulSet my").Spec.Template

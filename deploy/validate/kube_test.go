@@ -23,13 +23,18 @@ import (
 	policy "k8s.io/api/policy/v1"
 )
 
-// kube simulates the parts of Kubernetes that start and stop a cluster's pods, around real processes. Each rule is that of Kubernetes' source:
+// kube simulates the parts of Kubernetes that start and stop a cluster's pods, around real
+// processes. Each rule is that of Kubernetes' source:
 //
-//   - the StatefulSet controller, with pods that are managed in parallel: updateStatefulSet in pkg/controller/statefulset/stateful_set_control.go
-//   - the disruption budget: pkg/controller/disruption/disruption.go, and Create in pkg/registry/core/pod/storage/eviction.go
-//   - the kubelet starts a container again when it ends, with the ConfigMaps of that moment, and runs preStop before it asks it to end
+//   - the StatefulSet controller, with pods that are managed in parallel: updateStatefulSet in
+//     pkg/controller/statefulset/stateful_set_control.go
+//   - the disruption budget: pkg/controller/disruption/disruption.go, and Create in
+//     pkg/registry/core/pod/storage/eviction.go
+//   - the kubelet starts a container again when it ends, with the ConfigMaps of that moment, and
+//     runs preStop before it asks it to end
 //
-// A pod has an address of its own on loopback in place of its name. Every pod is on a machine of its own.
+// Each pod has its own loopback address instead of its DNS name, and counts as being on its own
+// machine.
 type kube struct {
 	t            *testing.T
 	binary, dir  string
@@ -162,7 +167,8 @@ func (k *kube) reconcile() {
 	if condemned {
 		return
 	}
-	// The highest outdated pod ends, whatever the state of those below it. Above it all must be ready.
+	// The highest outdated pod ends, whatever the state of those below it. Above it all must be
+	// ready.
 	for n := last; n >= first; n-- {
 		p := k.pods[n]
 		if p.revision != k.revision && !p.terminating {
@@ -237,7 +243,8 @@ func (k *kube) volume(n int) string { return filepath.Join(k.dir, fmt.Sprintf("d
 
 func (k *kube) address(n int) string { return fmt.Sprint(k.network, n) }
 
-// local replaces what only exists in a pod: names of pods, and its own loopback, interfaces and volume.
+// local replaces what only exists in a pod: names of pods, and its own loopback, interfaces and
+// volume.
 func (k *kube) local(n int, text string) string {
 	text = regexp.MustCompile(`[\w-]+-(\d+)\.[\w-]+-peers\.[\w-]+\.svc`).ReplaceAllString(text, k.network+"$1")
 	return strings.NewReplacer("127.0.0.1:", k.address(n)+":", "0.0.0.0:", k.address(n)+":", "=/data", "="+k.volume(n)).Replace(text)
@@ -313,7 +320,8 @@ func (k *kube) settled() bool {
 
 var errBudget = errors.New("the eviction would violate the pods' disruption budget")
 
-// evict is what `kubectl drain` asks for each pod of a machine, again and again while the budget refuses it.
+// evict is what `kubectl drain` asks for each pod of a machine, again and again while the budget
+// refuses it.
 func (k *kube) evict(n int) error {
 	k.mu.Lock()
 	defer k.mu.Unlock()

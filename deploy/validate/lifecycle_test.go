@@ -92,7 +92,8 @@ func (o *operator) do(words []string, comment string) {
 	}
 	switch {
 	case strings.HasPrefix(step, "upgrade --set "):
-		err := o.helm(strings.Replace(words[2], "v0.2.0", fmt.Sprint("v0.2.", o.revision), 1)) // another one each time
+		// another one each time
+		err := o.helm(strings.Replace(words[2], "v0.2.0", fmt.Sprint("v0.2.", o.revision), 1))
 		if strings.HasPrefix(comment, "refused") {
 			require.Error(o.t, err)
 			o.number = regexp.MustCompile(`--set confirm=(\d+)`).FindStringSubmatch(err.Error())[1]
@@ -145,16 +146,18 @@ func (o *operator) do(words []string, comment string) {
 	}
 }
 
-// writer writes new keys through the service for clients, one after the other, each until it is done.
+// writer writes new keys through the service for clients, one after the other, each until it is
+// done.
 type writer struct {
 	kube   *kube
 	client http.Client
 	stop   context.CancelFunc
 	done   sync.WaitGroup
 
-	mu              sync.Mutex
-	written         int
-	failed, longest map[string]int // by what was done at the time: attempts that failed, and milliseconds of the slowest write
+	mu      sync.Mutex
+	written int
+	// by what was done at the time: attempts that failed, and milliseconds of the slowest write
+	failed, longest map[string]int
 	during          string
 }
 
@@ -233,7 +236,8 @@ func TestTheStepsOfThePage(t *testing.T) {
 		w.mu.Unlock()
 		do()
 		o.eventually(what+": all pods are ready", o.settled)
-		for deadline := time.Now().Add(patience); ; time.Sleep(10 * time.Millisecond) { // a write that begins now is done
+		// a write that begins now is done
+		for deadline := time.Now().Add(patience); ; time.Sleep(10 * time.Millisecond) {
 			w.mu.Lock()
 			now, failed, longest := w.written, w.failed[what], w.longest[what]
 			w.mu.Unlock()

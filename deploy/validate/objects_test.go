@@ -1,7 +1,9 @@
-// Package validate judges the Kubernetes manifests and the Helm chart offline: they are rendered by the libraries of kustomize and
-// Helm, and decoded into Kubernetes' own Go types, in which a field that does not exist is an error.
+// Package validate checks the Kubernetes manifests and the Helm chart offline: they are rendered by
+// the libraries of kustomize and Helm, and decoded into Kubernetes' own Go types, in which a field
+// that does not exist is an error.
 //
-// It is a module of its own, so that what Lockstep's users build knows nothing of Kubernetes. `make deploy-check` runs it.
+// It is a separate module, so that Lockstep itself does not depend on Kubernetes' packages. `make
+// deploy-check` runs it.
 package validate
 
 import (

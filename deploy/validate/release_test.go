@@ -15,7 +15,8 @@ import (
 	"sigs.k8s.io/yaml"
 )
 
-// recipe is what .goreleaser.yaml says about Debian's package; goreleaser gives it to the same library.
+// recipe is what .goreleaser.yaml says about Debian's package; goreleaser gives it to the same
+// library.
 type recipe struct {
 	Builds []struct {
 		Main    string   `json:"main"`

@@ -1,13 +1,15 @@
-// Command protogen writes the Go code of the proto files of one folder, without an installed protoc.
+// Command protogen generates the Go code for the proto files of one directory, without needing
+// protoc.
 //
 //	protogen -in kv/kvpb -out kv/kvpb -plugins bin/tools
 //
-// It compiles every *.proto of the folder named by -in and hands the result to the two pinned generators, protoc-gen-go
-// and protoc-gen-go-grpc, that -plugins holds. What they return is written to -out. The same inputs always give the
-// same bytes, so that `make verify` can compare; the compiler's version in the generated headers reads "(unknown)",
-// because no protoc took part.
+// It compiles every *.proto in the directory -in, passes the result to the pinned generators
+// protoc-gen-go and protoc-gen-go-grpc in the directory -plugins, and writes their output to -out.
+// The output is reproducible, so that `make verify` can compare it. The generated headers give the
+// compiler's version as "(unknown)", because protoc is not involved.
 //
-// In their descriptors the files are called lockstep/FOLDER/NAME: a program can't have two of one name, and etcd's API has a kv.proto, too.
+// The descriptors name the files lockstep/DIRECTORY/NAME. Protobuf's global registry rejects two
+// files with the same name, and etcd's API also has a kv.proto.
 package main
 
 import (
@@ -57,7 +59,8 @@ func generate(in, out, plugins string) error {
 	return nil
 }
 
-// compile returns the request for the generators: all files of the folder, after those that they import.
+// compile returns the request for the generators. It lists all files of the directory, each after
+// the files that it imports.
 func compile(in string) (*pluginpb.CodeGeneratorRequest, error) {
 	paths, err := filepath.Glob(filepath.Join(in, "*.proto"))
 	if err != nil {
@@ -88,7 +91,8 @@ func compile(in string) (*pluginpb.CodeGeneratorRequest, error) {
 	return request, nil
 }
 
-// rename gives the files that are generated names of their own in a program.
+// rename prefixes the names of the files to generate, to make them unique in protobuf's global
+// registry.
 func rename(request *pluginpb.CodeGeneratorRequest, folder string) {
 	own := map[string]bool{}
 	for i, name := range request.FileToGenerate {
@@ -118,7 +122,8 @@ func appendAfterImports(dst []*descriptorpb.FileDescriptorProto, f protoreflect.
 	return append(dst, protodesc.ToFileDescriptorProto(f))
 }
 
-// run speaks the plugin protocol: the request on stdin, the response on stdout.
+// run runs a generator by protoc's plugin protocol, with the request on stdin and the response on
+// stdout, and writes its files to out.
 func run(plugin string, request *pluginpb.CodeGeneratorRequest, out string) error {
 	in, err := proto.Marshal(request)
 	if err != nil {

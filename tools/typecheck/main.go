@@ -1,5 +1,6 @@
-// Command typecheck type-checks the packages that it is given, with their tests and all that they import, for the platform that GOOS and GOARCH name.
-// It finds what does not build there in a tenth of the time that compiling takes.
+// Command typecheck type-checks the given packages, with their tests and dependencies, for the
+// platform in GOOS and GOARCH. It finds code that does not build on that platform in a tenth of the
+// time that compiling takes.
 package main
 
 import (
@@ -14,7 +15,7 @@ import (
 )
 
 func main() {
-	debug.SetGCPercent(300) // almost all that it reads is needed until the end
+	debug.SetGCPercent(300) // collecting is pointless: almost all data stays live until the end
 	all, err := packages.Load(&packages.Config{Tests: true, Mode: packages.NeedName | packages.NeedImports | packages.NeedDeps | packages.NeedFiles |
 		packages.NeedCompiledGoFiles | packages.NeedSyntax | packages.NeedTypes | packages.NeedTypesSizes, ParseFile: parse}, os.Args[1:]...)
 	if err != nil {
@@ -26,7 +27,7 @@ func main() {
 	}
 }
 
-// parse leaves out what types do not depend on.
+// parse skips comments and object resolution, which type checking does not need.
 func parse(set *token.FileSet, name string, source []byte) (*ast.File, error) {
 	return parser.ParseFile(set, name, source, parser.AllErrors|parser.SkipObjectResolution)
 }

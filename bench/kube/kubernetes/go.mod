@@ -142,7 +142,7 @@ require (
 	sigs.k8s.io/yaml v1.6.0 // indirect
 )
 
-// Kubernetes' own go.mod points these to folders that its published module lacks.
+// Kubernetes' own go.mod replaces these modules with directories that its published module lacks.
 replace (
 	k8s.io/api => k8s.io/api v0.37.3
 	k8s.io/apiextensions-apiserver => k8s.io/apiextensions-apiserver v0.37.3
@@ -179,5 +179,6 @@ replace (
 	k8s.io/streaming => k8s.io/streaming v0.37.3
 )
 
-// The storage tests start a cluster of processes where they would embed etcd. kube-apiserver does not import this module.
+// This makes the storage tests start a cluster of processes instead of an embedded etcd.
+// kube-apiserver does not import this module.
 replace go.etcd.io/etcd/server/v3 => ../etcdshim

@@ -1,8 +1,9 @@
-// Command driver-etcd speaks for etcd, through its Go client, in the protocol of docs/chaos-other-stores.md. `lockstep chaos
-// --driver etcd` starts it, and so does `--driver lockstep-etcd`, for Lockstep's nodes.
+// Command driver-etcd is the chaos harness's client for etcd's API. It uses etcd's clientv3 and
+// speaks the protocol of docs/chaos-other-stores.md. `lockstep chaos` starts it for `--driver
+// etcd`, and for `--driver lockstep-etcd` against Lockstep's nodes.
 //
-// It shares no code with Lockstep: with the main module in its build, etcd would be built with Lockstep's versions of raft and gRPC,
-// and would not be the etcd that others run.
+// It shares no code with Lockstep. With the main module in its build, etcd would be built with
+// Lockstep's versions of raft and gRPC, and would differ from the etcd that others run.
 package main
 
 import (
@@ -17,15 +18,16 @@ import (
 )
 
 const (
-	// answerTimeout bounds an operation. The harness has stopped waiting by then.
-	answerTimeout = 5 * time.Second
-	// underMax bounds the operations that are under way; more wait in the pipe.
-	underMax = 256
-	// lineBytesMax bounds a line, as in the format of histories.
+	// requestTimeout bounds an operation. The harness times out earlier.
+	requestTimeout = 5 * time.Second
+	// inFlightMax limits the concurrent operations. Further requests wait in the pipe.
+	inFlightMax = 256
+	// lineBytesMax limits the length of a line, as the history format does.
 	lineBytesMax = 32 << 20
 )
 
-// startCommand runs a node. Snapshots are frequent, so that a short run meets them; all that has to do with time is as by default.
+// startCommand starts an etcd node. Snapshots are frequent, so that even a short run exercises
+// them. All timeouts keep their defaults.
 const startCommand = `exec %q --name "$NODE" --data-dir "$DIR" --log-level warn \
 	--listen-client-urls "http://$LISTEN" --advertise-client-urls "http://$ADDRESS" \
 	--listen-peer-urls "http://$PEER_LISTEN" --initial-advertise-peer-urls "http://$PEER_ADDRESS" \
@@ -38,13 +40,13 @@ func main() {
 	}
 }
 
-// run introduces the store and answers what is asked until the input ends.
+// run prints the introduction line and then serves requests until stdin is closed.
 func run(addresses []string) error {
 	self, err := os.Executable()
 	if err != nil {
 		return err
 	}
-	out := &answers{to: json.NewEncoder(os.Stdout)}
+	out := &responseWriter{to: json.NewEncoder(os.Stdout)}
 	err = out.write(map[string]any{"store": "etcd", "revisions": true, "conditions": true, "stale": true, "status": true,
 		"start": fmt.Sprintf(startCommand, filepath.Join(filepath.Dir(self), "etcd"))})
 	if err != nil || len(addresses) == 0 {
@@ -56,30 +58,30 @@ func run(addresses []string) error {
 	}
 	lines := bufio.NewScanner(os.Stdin)
 	lines.Buffer(nil, lineBytesMax)
-	under := make(chan struct{}, underMax)
+	under := make(chan struct{}, inFlightMax)
 	for lines.Scan() {
-		q := &question{}
+		q := &request{}
 		if err := json.Unmarshal(lines.Bytes(), q); err != nil {
 			return fmt.Errorf("%.200q: %w", lines.Bytes(), err)
 		}
 		under <- struct{}{}
 		go func() {
 			defer func() { <-under }()
-			ctx, cancel := context.WithTimeout(context.Background(), answerTimeout)
+			ctx, cancel := context.WithTimeout(context.Background(), requestTimeout)
 			defer cancel()
-			_ = out.write(s.answer(ctx, q)) // the reader is gone: the input ends as well
+			_ = out.write(s.handle(ctx, q)) // if the harness has exited, stdin closes too
 		}()
 	}
 	return lines.Err()
 }
 
-// answers writes one line at a time.
-type answers struct {
+// responseWriter serializes concurrent writes of JSON lines.
+type responseWriter struct {
 	mu sync.Mutex
 	to *json.Encoder
 }
 
-func (a *answers) write(line map[string]any) error {
+func (a *responseWriter) write(line map[string]any) error {
 	a.mu.Lock()
 	defer a.mu.Unlock()
 	return a.to.Encode(line)

@@ -16,24 +16,25 @@ import (
 	"google.golang.org/grpc/status"
 )
 
-// probeKey is read to find out whether a node serves.
+// probeKey is the key that a readiness check reads.
 const probeKey = "lockstep-chaos-probe"
 
-// reconnect has clients find a node soon that is back; gRPC's own pauses grow to two minutes.
+// reconnect makes clients find a restarted node quickly. gRPC's default backoff grows to two
+// minutes.
 var reconnect = grpc.ConnectParams{MinConnectTimeout: time.Second,
 	Backoff: backoff.Config{BaseDelay: 50 * time.Millisecond, Multiplier: 1.5, Jitter: .2, MaxDelay: 300 * time.Millisecond}}
 
-// store is a cluster: one client for all nodes, and one for each.
+// store holds the clients of a cluster: one that balances over all nodes, and one per node.
 type store struct {
-	any       *clientv3.Client
-	each      []*clientv3.Client
+	balanced  *clientv3.Client
+	perNode   []*clientv3.Client
 	addresses []string
 }
 
 func connect(addresses []string) (*store, error) {
 	s := &store{addresses: addresses}
 	var err error
-	if s.any, err = open(addresses...); err != nil {
+	if s.balanced, err = open(addresses...); err != nil {
 		return nil, err
 	}
 	for _, a := range addresses {
@@ -41,7 +42,7 @@ func connect(addresses []string) (*store, error) {
 		if err != nil {
 			return nil, err
 		}
-		s.each = append(s.each, c)
+		s.perNode = append(s.perNode, c)
 	}
 	return s, nil
 }
@@ -52,12 +53,12 @@ func open(addresses ...string) (*clientv3.Client, error) {
 
 func (s *store) client(node int) *clientv3.Client {
 	if node == 0 {
-		return s.any
+		return s.balanced
 	}
-	return s.each[node-1]
+	return s.perNode[node-1]
 }
 
-func (s *store) answer(ctx context.Context, q *question) map[string]any {
+func (s *store) handle(ctx context.Context, q *request) map[string]any {
 	a, err := map[string]any{}, error(nil)
 	switch {
 	case q.Event == "status":
@@ -78,22 +79,23 @@ func (s *store) answer(ctx context.Context, q *question) map[string]any {
 	return a
 }
 
-// outcomeOf tells errors after which a write has no effect for sure from all others. The client itself sends a write again
-// only if it never left.
+// outcomeOf returns "refused" for errors after which a write definitely has no effect, and
+// "unknown" for all others. clientv3 retries a write only if it was never sent.
 func outcomeOf(err error) string {
 	code := status.Code(err)
 	var known rpctypes.EtcdError
 	if errors.As(err, &known) {
 		code = known.Code()
 	}
-	neverSent := strings.Contains(err.Error(), "Error while dialing") // what gRPC says when there is no connection
+	// This is gRPC's message when it has no connection.
+	neverSent := strings.Contains(err.Error(), "Error while dialing")
 	if neverSent || code == codes.InvalidArgument || code == codes.ResourceExhausted {
 		return "refused"
 	}
 	return "unknown"
 }
 
-func (s *store) get(ctx context.Context, q *question) (map[string]any, error) {
+func (s *store) get(ctx context.Context, q *request) (map[string]any, error) {
 	var options []clientv3.OpOption
 	if q.Stale {
 		options = append(options, clientv3.WithSerializable())
@@ -102,22 +104,23 @@ func (s *store) get(ctx context.Context, q *question) (map[string]any, error) {
 	if err != nil {
 		return nil, err
 	}
-	return found((*pb.RangeResponse)(r), r.Header.Revision), nil
+	return readResult((*pb.RangeResponse)(r), r.Header.Revision), nil
 }
 
-// found is what a read says of its key.
-func found(r *pb.RangeResponse, revision int64) map[string]any {
+// readResult returns the response for a read of one key.
+func readResult(r *pb.RangeResponse, revision int64) map[string]any {
 	a := map[string]any{"outcome": "done", "revision": revision, "observed": nil}
 	for _, kv := range r.Kvs {
 		delete(a, "observed")
-		observe(a, kv.Value)
+		setObserved(a, kv.Value)
 		a["key_revision"] = kv.ModRevision
 	}
 	return a
 }
 
-// write is a transaction if it has a condition; where that fails, the key is read at the same moment.
-func (s *store) write(ctx context.Context, q *question) (map[string]any, error) {
+// write executes a put or a delete. A conditional write becomes a transaction whose else branch
+// reads the key, so that a failed condition reports the value that it saw.
+func (s *store) write(ctx context.Context, q *request) (map[string]any, error) {
 	op := clientv3.OpPut(q.key(), q.value(), clientv3.WithPrevKV())
 	if q.Kind == "delete" {
 		op = clientv3.OpDelete(q.key())
@@ -128,9 +131,9 @@ func (s *store) write(ctx context.Context, q *question) (map[string]any, error) 
 		case err != nil:
 			return nil, err
 		case q.Kind == "put":
-			return written(r.Put().Header.Revision, r.Put().PrevKv != nil), nil
+			return writeResult(r.Put().Header.Revision, r.Put().PrevKv != nil), nil
 		}
-		return written(r.Del().Header.Revision, r.Del().Deleted > 0), nil
+		return writeResult(r.Del().Header.Revision, r.Del().Deleted > 0), nil
 	}
 	r, err := s.client(q.Node).Txn(ctx).If(condition(q)).Then(op).Else(clientv3.OpGet(q.key())).Commit()
 	if err != nil {
@@ -139,21 +142,22 @@ func (s *store) write(ctx context.Context, q *question) (map[string]any, error) 
 	first := r.Responses[0]
 	switch {
 	case !r.Succeeded:
-		a := found(first.GetResponseRange(), r.Header.Revision)
+		a := readResult(first.GetResponseRange(), r.Header.Revision)
 		a["outcome"] = "condition-failed"
 		return a, nil
 	case q.Kind == "put":
-		return written(r.Header.Revision, first.GetResponsePut().PrevKv != nil), nil
+		return writeResult(r.Header.Revision, first.GetResponsePut().PrevKv != nil), nil
 	}
-	return written(r.Header.Revision, first.GetResponseDeleteRange().Deleted > 0), nil
+	return writeResult(r.Header.Revision, first.GetResponseDeleteRange().Deleted > 0), nil
 }
 
-func written(revision int64, existed bool) map[string]any {
+func writeResult(revision int64, existed bool) map[string]any {
 	return map[string]any{"outcome": "done", "revision": revision, "existed": existed}
 }
 
-// condition compares revisions; that of an absent key is 0.
-func condition(q *question) clientv3.Cmp {
+// condition expresses a write's condition as a comparison of the mod revision, which is 0 for an
+// absent key.
+func condition(q *request) clientv3.Cmp {
 	revision := clientv3.ModRevision(q.key())
 	switch {
 	case q.IfRevision != nil:
@@ -164,8 +168,8 @@ func condition(q *question) clientv3.Cmp {
 	return clientv3.Compare(revision, "=", 0)
 }
 
-// status asks a node how it is. It is ready when it answers a linearizable read.
-func (s *store) status(ctx context.Context, q *question) map[string]any {
+// status returns a node's Raft status. A node is ready if it serves a linearizable read.
+func (s *store) status(ctx context.Context, q *request) map[string]any {
 	a := map[string]any{"event": "status", "id": q.ID}
 	c := s.client(max(q.Node, 1))
 	r, err := c.Status(ctx, s.addresses[max(q.Node, 1)-1])

@@ -10,13 +10,13 @@ import (
 	clientv3 "go.etcd.io/etcd/client/v3"
 )
 
-// compare is one of a key's mod revision.
+// compare is a transaction's comparison of a key's mod revision.
 type compare struct {
 	Key, Is string
 	Number  int64
 }
 
-// step is a put, or a get of a key or range.
+// step is an operation in a transaction: a put, or a get of a key or range.
 type step struct {
 	Kind, Key, End, Value string
 	Limit, Revision       int64
@@ -49,7 +49,7 @@ func opsOf(steps []step, stale bool) []clientv3.Op {
 }
 
 // transact sends a single get as a Range, and everything else as a Txn.
-func (s *store) transact(ctx context.Context, q *question) (map[string]any, error) {
+func (s *store) transact(ctx context.Context, q *request) (map[string]any, error) {
 	then := opsOf(q.Then, q.Stale)
 	if len(q.If) == 0 && len(then) == 1 && then[0].IsGet() {
 		r, err := s.client(q.Node).Do(ctx, then[0])
@@ -59,7 +59,7 @@ func (s *store) transact(ctx context.Context, q *question) (map[string]any, erro
 		case err != nil:
 			return nil, err
 		}
-		return transacted(r.Get().Header.Revision, true, []any{rangeResult((*pb.RangeResponse)(r.Get()))}), nil
+		return txnResult(r.Get().Header.Revision, true, []any{rangeResult((*pb.RangeResponse)(r.Get()))}), nil
 	}
 	var compares []clientv3.Cmp
 	for _, c := range q.If {
@@ -79,10 +79,10 @@ func (s *store) transact(ctx context.Context, q *question) (map[string]any, erro
 		}
 		results = append(results, result)
 	}
-	return transacted(r.Header.Revision, r.Succeeded, results), nil
+	return txnResult(r.Header.Revision, r.Succeeded, results), nil
 }
 
-func transacted(revision int64, succeeded bool, results []any) map[string]any {
+func txnResult(revision int64, succeeded bool, results []any) map[string]any {
 	return map[string]any{"outcome": "done", "revision": revision, "succeeded": succeeded, "results": results}
 }
 

@@ -17,51 +17,53 @@ import (
 
 const progressInterval = 10 * time.Second
 
-// comparison is one run of random requests. It compares responses, the codes and texts of errors, and the events of watches, except what can't be equal: ids of
-// clusters and members, terms, hashes, and the time that leases have left. Requests depend on the seed and on etcd's answers alone, so a seed repeats a run.
+// comparison is a differential test: it sends the same random requests to etcd and to Lockstep. It
+// compares responses, error codes and messages, and watch events. It ignores what must differ:
+// cluster and member IDs, terms, hashes, and the remaining TTL of leases. The requests depend only
+// on the seed and on etcd's replies, so a seed reproduces a run.
 type comparison struct {
-	pair
-	at, watched  *node // of Lockstep: where requests go now, and where the watches are
-	route        *rand.Rand
-	theirs, ours *watches
-	next         *requests
-	before       []proto.Message // the last requests
-	kinds        map[string]*kind
+	clusterPair
+	current, watchNode *node // Lockstep's nodes for requests and for watches
+	route              *rand.Rand
+	theirs, ours       *watchStream
+	generator          *generator
+	recent             []proto.Message // the latest requests, printed with a difference
+	methods            map[string]*methodStats
 
 	shown                     int
 	sent, events, differences int
 }
 
-// kind counts the requests of a method.
-type kind struct{ sent, refused, different int }
+// methodStats counts the requests of one gRPC method.
+type methodStats struct{ sent, refused, different int }
 
-func runRequests(ctx context.Context, o *options, p pair, t *table) (err error) {
+func runRequests(ctx context.Context, o *options, p clusterPair, t *table) (err error) {
 	nodes := len(p.lockstep.nodes)
-	c := &comparison{pair: p, at: p.lockstep.nodes[0], watched: p.lockstep.follower(ctx), route: rand.New(rand.NewPCG(o.seed, 0)),
-		next: newRequests(o.seed, uint64(nodes)), shown: o.shown, kinds: map[string]*kind{}}
-	if c.theirs, err = newWatches(ctx, p.etcd.nodes[0], false); err != nil {
+	c := &comparison{clusterPair: p, current: p.lockstep.nodes[0], watchNode: p.lockstep.follower(ctx), route: rand.New(rand.NewPCG(o.seed, 0)),
+		generator: newGenerator(o.seed, uint64(nodes)), shown: o.shown, methods: map[string]*methodStats{}}
+	if c.theirs, err = newWatchStream(ctx, p.etcd.nodes[0], false); err != nil {
 		return err
 	}
-	if c.ours, err = newWatches(ctx, c.watched, true); err != nil {
+	if c.ours, err = newWatchStream(ctx, c.watchNode, true); err != nil {
 		return err
 	}
 	began, printed := time.Now(), time.Now()
-	for (time.Since(began) < o.lasts && (o.requests == 0 || c.sent < o.requests) || len(c.next.queue) > 0) && c.differences < o.differences {
+	for (time.Since(began) < o.duration && (o.requests == 0 || c.sent < o.requests) || len(c.generator.queue) > 0) && c.differences < o.differences {
 		if err := c.step(ctx); err != nil {
 			return err
 		}
-		if time.Since(printed) > max(progressInterval, o.lasts/100) {
+		if time.Since(printed) > max(progressInterval, o.duration/100) {
 			printed = time.Now()
 			fmt.Printf("  %v: %d requests\n", time.Since(began).Round(time.Second), c.sent)
 		}
 	}
 	if c.differences < o.differences {
-		c.settle(ctx)
+		c.compareEvents(ctx)
 	}
 	w := tabwriter.NewWriter(os.Stdout, 0, 0, 2, ' ', tabwriter.AlignRight)
 	fmt.Fprintln(w, "request\tsent\trefused\tdifferent\t")
-	for _, name := range slices.Sorted(maps.Keys(c.kinds)) {
-		k, differs := c.kinds[name], error(nil)
+	for _, name := range slices.Sorted(maps.Keys(c.methods)) {
+		k, differs := c.methods[name], error(nil)
 		fmt.Fprintf(w, "%s\t%d\t%d\t%d\t\n", name, k.sent, k.refused, k.different)
 		if k.different > 0 {
 			differs = errors.New("answers differ")
@@ -73,31 +75,31 @@ func runRequests(ctx context.Context, o *options, p pair, t *table) (err error) 
 	return nil
 }
 
-// step sends one request to both.
+// step sends the next request to both stores and compares the replies.
 func (c *comparison) step(ctx context.Context) error {
-	q := c.next.request()
-	if q.settles {
-		c.settle(ctx)
+	q := c.generator.request()
+	if q.compareEventsFirst {
+		c.compareEvents(ctx)
 	}
-	c.before = append(c.before, q.message)
-	c.before = c.before[max(0, len(c.before)-c.shown):]
-	ctx, cancel := context.WithTimeout(ctx, answerTimeout)
+	c.recent = append(c.recent, q.message)
+	c.recent = c.recent[max(0, len(c.recent)-c.shown):]
+	ctx, cancel := context.WithTimeout(ctx, replyTimeout)
 	defer cancel()
-	ours := make(chan answer, 1)
-	go func() { ours <- c.askLockstep(ctx, q.message) }()
-	a, b := ask(ctx, c.etcd.nodes[0], c.theirs, q.message), <-ours
+	ours := make(chan reply, 1)
+	go func() { ours <- c.sendToLockstep(ctx, q.message) }()
+	a, b := send(ctx, c.etcd.nodes[0], c.theirs, q.message), <-ours
 	if a.lost {
 		return fmt.Errorf("etcd does not answer: %s", a)
 	}
-	c.next.learn(q.message, a)
-	k := c.of(nameOf(q.message))
+	c.generator.observe(q.message, a)
+	k := c.statsOf(methodName(q.message))
 	c.sent++
 	k.sent++
 	if a.refused {
 		k.refused++
 	}
 	if a.failure != b.failure || !proto.Equal(a.response, b.response) {
-		c.differ(k, a.String(), b.String())
+		c.reportDifference(k, a.String(), b.String())
 	}
 	if b.lost {
 		return fmt.Errorf("a node of Lockstep does not answer\n%s", c.lockstep.logs())
@@ -105,56 +107,60 @@ func (c *comparison) step(ctx context.Context) error {
 	return nil
 }
 
-// askLockstep changes the node now and then. The next one catches up first: as in etcd, only writes through the same node are visible to serializable reads at once.
-func (c *comparison) askLockstep(ctx context.Context, message proto.Message) answer {
-	before := c.at
+// sendToLockstep sends a request to Lockstep, and occasionally switches nodes. The new node must
+// catch up first because, as in etcd, a serializable read is only guaranteed to see writes that
+// went through the same node.
+func (c *comparison) sendToLockstep(ctx context.Context, message proto.Message) reply {
+	before := c.current
 	if _, watches := message.(*pb.WatchRequest); watches {
-		c.at = c.watched
+		c.current = c.watchNode
 	} else if c.route.IntN(10) == 0 {
-		c.at = c.lockstep.nodes[c.route.IntN(len(c.lockstep.nodes))]
+		c.current = c.lockstep.nodes[c.route.IntN(len(c.lockstep.nodes))]
 	}
-	if c.at != before {
-		if err := c.at.sync(ctx); err != nil {
-			return answer{failure: err.Error(), lost: true}
+	if c.current != before {
+		if err := c.current.sync(ctx); err != nil {
+			return reply{failure: err.Error(), lost: true}
 		}
 	}
-	return ask(ctx, c.at, c.ours, message)
+	return send(ctx, c.current, c.ours, message)
 }
 
-func (c *comparison) of(name string) *kind {
-	if c.kinds[name] == nil {
-		c.kinds[name] = &kind{}
+func (c *comparison) statsOf(name string) *methodStats {
+	if c.methods[name] == nil {
+		c.methods[name] = &methodStats{}
 	}
-	return c.kinds[name]
+	return c.methods[name]
 }
 
-// settle compares the events that both have sent when they report progress. Where etcd reports none, it waits for them.
-func (c *comparison) settle(ctx context.Context) {
-	ctx, cancel := context.WithTimeout(ctx, answerTimeout)
+// compareEvents compares the watch events of both stores, after both have reported progress up to
+// the current revision. If etcd would send no progress notification, it waits for the events
+// instead.
+func (c *comparison) compareEvents(ctx context.Context) {
+	ctx, cancel := context.WithTimeout(ctx, replyTimeout)
 	defer cancel()
-	k, reports := c.of("WatchProgress"), c.next.allStarted()
+	k, reports := c.statsOf("WatchProgress"), c.generator.allStarted()
 	k.sent++
 	if reports {
-		if err := errors.Join(c.watched.sync(ctx), c.theirs.awaitProgress(ctx, c.next.revision), c.ours.awaitProgress(ctx, c.next.revision)); err != nil {
-			c.differ(k, fmt.Sprint("progress at ", c.next.revision), err.Error())
+		if err := errors.Join(c.watchNode.sync(ctx), c.theirs.awaitProgress(ctx, c.generator.revision), c.ours.awaitProgress(ctx, c.generator.revision)); err != nil {
+			c.reportDifference(k, fmt.Sprint("progress at ", c.generator.revision), err.Error())
 		}
 	} else {
 		k.refused++
-		c.ours.requestProgress() // a response that sets a watch back counts as an event
-		time.Sleep(quiet)
+		c.ours.requestProgress() // a response that moves a watch backwards is recorded as an event
+		time.Sleep(etcdWatchSyncTime)
 	}
-	events, a, b := settled(ctx, c.theirs, c.ours, reports)
+	events, a, b := awaitEqualEvents(ctx, c.theirs, c.ours, reports)
 	if c.events += events; a != b {
-		c.differ(c.of("Watch"), a, b)
+		c.reportDifference(c.statsOf("Watch"), a, b)
 	}
 }
 
-func (c *comparison) differ(k *kind, etcd, lockstep string) {
+func (c *comparison) reportDifference(k *methodStats, etcd, lockstep string) {
 	c.differences++
 	k.different++
 	fmt.Printf("\ndifference %d, after these requests:\n", c.differences)
-	for i, q := range c.before {
-		fmt.Printf("  %6d %s %.1500s\n", c.sent-len(c.before)+i+1, nameOf(q), fmt.Sprint(q))
+	for i, q := range c.recent {
+		fmt.Printf("  %6d %s %.1500s\n", c.sent-len(c.recent)+i+1, methodName(q), fmt.Sprint(q))
 	}
 	fmt.Printf("  etcd:     %.3000s\n  Lockstep: %.3000s\n", etcd, lockstep)
 }

@@ -17,7 +17,7 @@ import (
 
 const commandTimeout = 2 * time.Minute
 
-// Results of commands. The first two are run against etcd as well.
+// The expected results of commands. Commands with one of the first two are also run against etcd.
 const (
 	same    = "same output as etcd"
 	works   = "works as with etcd"
@@ -27,7 +27,8 @@ const (
 	notRun  = "not run: a benchmark of a minute, or no request"
 )
 
-// command is a shell script that uses a command of etcdctl, and a pattern for its output. A script that ends with `wait` is ended when the pattern has matched.
+// command is a shell script that tests a command of etcdctl, with a regular expression for its
+// output. A script whose last word is `wait` is killed as soon as the output matches.
 type command struct{ name, result, script, want string }
 
 const (
@@ -35,7 +36,7 @@ const (
 	retry = `retry() { until "$@"; do sleep 0.3; done; }; `
 )
 
-// commands run in this order on the same servers.
+// commands run in this order on the same servers, and depend on each other's writes.
 var commands = append([]command{
 	{"put", same, `etcdctl put a 1; etcdctl put a 2 --prev-kv; echo 3 | etcdctl put b; etcdctl put b --ignore-value; etcdctl put b 4 --ignore-lease; etcdctl put c 0 --lease 7`, `a\n1\n.*lease not found`},
 	{"get", same, `for o in '' --hex --rev=2 --print-value-only --consistency=s c --prefix '--from-key --keys-only' 'c --limit=1 --order=DESCEND --sort-by=MODIFY' 'c --stream' \
@@ -80,7 +81,7 @@ var commands = append([]command{
 func refusals(group, advice string, subcommands ...string) (all []command) {
 	for _, sub := range subcommands {
 		name := group
-		if group == "auth" { // its third one works
+		if group == "auth" { // listed by subcommand, because "auth status" works
 			name += " " + sub
 		}
 		all = append(all, command{name, refused, "echo p | etcdctl " + group + " " + sub, advice})
@@ -88,18 +89,18 @@ func refusals(group, advice string, subcommands ...string) (all []command) {
 	return all
 }
 
-func runCommands(ctx context.Context, o *options, p pair, t *table) error {
+func runCommands(ctx context.Context, o *options, p clusterPair, t *table) error {
 	etcdctl, err := filepath.Abs(o.etcdctl)
 	lockstep, other := filepath.Abs(o.lockstep)
 	if err := errors.Join(err, other); err != nil {
 		return err
 	}
-	environ := func(c *cluster) []string { // none of the user's, which may name other servers
+	environ := func(c *cluster) []string { // not inherited: the user's may name other servers
 		return []string{"PATH=" + os.Getenv("PATH"), "CTL=" + etcdctl, "LOCKSTEP=" + lockstep, "ETCDCTL_ENDPOINTS=" + c.follower(ctx).address,
 			"ETCDCTL_COMMAND_TIMEOUT=30s", "ETCDCTL_DIAL_TIMEOUT=30s", "ALL=" + strings.Join(c.addresses(), ","), fmt.Sprint("NODES=", len(c.nodes))}
 	}
 	theirs, ours := environ(p.etcd), environ(p.lockstep)
-	if err := errors.Join(p.lockstep.planLockstep("--join"), p.lockstep.start(o.lockstep)); err != nil {
+	if err := errors.Join(p.lockstep.addLockstepNode("--join"), p.lockstep.start(o.lockstep)); err != nil {
 		return err
 	}
 	ours = append(ours, "JOINER="+p.lockstep.nodes[3].peer)
@@ -119,7 +120,7 @@ func runCommands(ctx context.Context, o *options, p pair, t *table) error {
 	return nil
 }
 
-// run returns the output, without the client's log.
+// run runs the script and returns its output, without etcdctl's log lines.
 func (c command) run(ctx context.Context, at *cluster, environ []string) (output string, err error) {
 	ctx, cancel := context.WithTimeout(ctx, commandTimeout)
 	defer cancel()
@@ -143,7 +144,7 @@ func (c command) run(ctx context.Context, at *cluster, environ []string) (output
 			break
 		}
 	}
-	_ = shell.Wait() // the output decides
+	_ = shell.Wait() // only the output counts, not the exit code
 	if !want.MatchString(output) {
 		err = fmt.Errorf("with %s, `%s` does not match:\n%s", at.name, c.want, output)
 	}

@@ -13,8 +13,8 @@ import (
 	"go.etcd.io/etcd/api/v3/version"
 )
 
-// examplesLeftOut are those that are not run, and why.
-var examplesLeftOut = [][2]string{
+// skippedExamples lists patterns for the examples that are not run, each with the reason.
+var skippedExamples = [][2]string{
 	{"Auth", "there are no users and roles"},
 	{"Cluster_member(Add|Update)", "a node runs before it is added, and reports a new address itself"},
 	{"Config_withTLS", "it needs certificates at fixed paths"},
@@ -22,7 +22,7 @@ var examplesLeftOut = [][2]string{
 	{"Watcher_watchWithProgressNotify", "it expects a notification within a second"},
 }
 
-// examplesSetup replaces the file with which the examples start a cluster of etcd.
+// examplesSetup replaces the file with which the examples would start their own etcd cluster.
 const examplesSetup = `package %s
 
 import "time"
@@ -34,17 +34,18 @@ func exampleEndpoints() []string { return %#v }
 func forUnitTestsRunInMockedContext(_, run func()) { run() }
 `
 
-// runExamples runs the examples of clientv3's documentation from their module. They state their own output, so etcd is not asked.
-func runExamples(ctx context.Context, o *options, p pair, t *table) error {
+// runExamples runs the examples of clientv3's documentation against Lockstep, from their published
+// module. They declare their expected output, so no etcd is needed for comparison.
+func runExamples(ctx context.Context, o *options, p clusterPair, t *table) error {
 	download := exec.CommandContext(ctx, "go", "mod", "download", "-json", "go.etcd.io/etcd/tests/v3@v"+version.Version)
-	download.Dir = p.lockstep.dir // outside of any module, whose go.sum would change
+	download.Dir = p.lockstep.dir // outside any module, so that no go.sum changes
 	out, err := download.Output()
 	var module struct{ Dir string }
 	if err := errors.Join(err, json.Unmarshal(out, &module)); err != nil {
 		return fmt.Errorf("downloading the examples: %w\n%s", err, out)
 	}
 	skip := "^$"
-	for _, e := range examplesLeftOut {
+	for _, e := range skippedExamples {
 		fmt.Printf("  not run: %s: %s\n", e[0], e[1])
 		skip += "|^Example" + e[0]
 	}
@@ -68,7 +69,8 @@ func runExamples(ctx context.Context, o *options, p pair, t *table) error {
 	return nil
 }
 
-// linkExamples makes a package of the examples in a directory and a file that sets them up.
+// linkExamples builds a package in the directory to, from symbolic links to the examples in from
+// and a file with the content setup.
 func linkExamples(from, to string, setup []byte) (files []string, err error) {
 	files = []string{filepath.Join(to, "setup_test.go")}
 	examples, err := filepath.Glob(filepath.Join(from, "example*_test.go"))

@@ -1,9 +1,12 @@
-// Command etcd-compare checks Lockstep's etcd API against a real etcd, with servers that it starts on loopback.
+// Command etcd-compare checks Lockstep's etcd API against a real etcd, with servers that it starts
+// on loopback.
 //
-// It runs each command of etcdctl and the recipes of clientv3, and then sends the same random requests to etcd and to one node of Lockstep, and to three.
-// It prints the table that docs/etcd.md holds, and exits with code 1 after a difference.
+// It runs each command of etcdctl and the recipes of clientv3. Then it sends the same random
+// requests to etcd and to Lockstep, first with one node and then with three. It prints the table of
+// docs/etcd.md, and exits with code 1 if it finds a difference.
 //
-// These checks share no code with Lockstep, as their neighbour driver-etcd. With --only speed it measures instead, by package bench.
+// Like driver-etcd, these checks share no client code with Lockstep. With --only speed it runs a
+// benchmark instead, using package bench.
 package main
 
 import (
@@ -22,15 +25,15 @@ type options struct {
 	etcd, etcdctl, lockstep, docs string
 	module, only                  string
 	seed                          uint64
-	lasts, turn                   time.Duration
+	duration, turn                time.Duration
 	requests, differences, shown  int
 }
 
-// part is a part of the comparison, with servers of its own.
+// part is a group of checks that gets its own pair of clusters.
 type part struct {
 	name  string
 	nodes int
-	run   func(context.Context, *options, pair, *table) error
+	run   func(context.Context, *options, clusterPair, *table) error
 }
 
 var parts = []part{{"etcdctl", 3, runCommands}, {"recipes", 3, runRecipes}, {"one", 1, runRequests}, {"three", 3, runRequests}}
@@ -44,7 +47,7 @@ func main() {
 	flag.StringVar(&o.module, "module", "bench/peers", "the Go module in which clientv3's examples are built")
 	flag.StringVar(&o.only, "only", "", "run one part: etcdctl, recipes, random requests to one or three nodes, or examples or speed, which run in no other way")
 	flag.Uint64Var(&o.seed, "seed", 1, "what the random requests are made from")
-	flag.DurationVar(&o.lasts, "for", 30*time.Second, "how long to send them to one node, and to three")
+	flag.DurationVar(&o.duration, "for", 30*time.Second, "how long to send them to one node, and to three")
 	flag.DurationVar(&o.turn, "turn", 1500*time.Millisecond, "with --only speed: how long a store is measured at a time")
 	flag.IntVar(&o.requests, "requests", 0, "stop after this many; 0 is no bound")
 	flag.IntVar(&o.differences, "differences", 1, "stop after this many differences; those after the first may follow from it")
@@ -61,10 +64,10 @@ func main() {
 
 func run(ctx context.Context, o *options) error {
 	if o.only == "speed" {
-		return withPair(ctx, o, 3, func(p pair) error { return runSpeed(ctx, o, p) })
+		return withPair(ctx, o, 3, func(p clusterPair) error { return runSpeed(ctx, o, p) })
 	}
 	chosen := slices.DeleteFunc(slices.Clone(parts), func(p part) bool { return o.only != "" && o.only != p.name })
-	if o.only == "examples" { // not among the others, since it downloads and compiles
+	if o.only == "examples" { // only on request, since it downloads and compiles a module
 		chosen = []part{{o.only, 3, runExamples}}
 	}
 	if len(chosen) == 0 {
@@ -73,7 +76,7 @@ func run(ctx context.Context, o *options) error {
 	var t table
 	for _, part := range chosen {
 		fmt.Printf("running part %q\n", part.name)
-		if err := withPair(ctx, o, part.nodes, func(p pair) error { return part.run(ctx, o, p, &t) }); err != nil {
+		if err := withPair(ctx, o, part.nodes, func(p clusterPair) error { return part.run(ctx, o, p, &t) }); err != nil {
 			return err
 		}
 	}

@@ -17,29 +17,31 @@ import (
 	"go.etcd.io/etcd/client/v3/naming/endpoints"
 )
 
-// recipes are what programs build with clientv3. Each must have its result with etcd and with Lockstep.
+// recipes are common usage patterns of clientv3. Each must return the wanted result with both etcd
+// and Lockstep.
 var recipes = []struct {
 	name string
-	run  func(program) []any
+	run  func(recipeRunner) []any
 	want string
 }{
-	{"mutex", program.mutex, "[30 mutex: Locked by another session]"},
-	{"election", program.election, "[first proclaimed second election: no leader]"},
-	{"STM", program.stm, "[90 -90]"},
-	{"expiry of a session", program.expiry, "[true -1]"},
-	{"keep-alives", program.keepAlive, "[1]"},
-	{"queue", program.queue, "[0 1 2]"},
-	{"read-write lock", program.readWriteLock, "[30]"},
-	{"leasing", program.leasing, "[old new]"},
-	{"namespace", program.namespace, "[1]"},
-	{"naming", program.naming, "[somewhere true]"},
-	{"Sync", program.syncEndpoints, "[true]"},
-	{"fragments", program.fragments, "[4 4]"},
-	{"progress during writes", program.progress, "[true 100]"},
+	{"mutex", recipeRunner.mutex, "[30 mutex: Locked by another session]"},
+	{"election", recipeRunner.election, "[first proclaimed second election: no leader]"},
+	{"STM", recipeRunner.stm, "[90 -90]"},
+	{"expiry of a session", recipeRunner.expiry, "[true -1]"},
+	{"keep-alives", recipeRunner.keepAlive, "[1]"},
+	{"queue", recipeRunner.queue, "[0 1 2]"},
+	{"read-write lock", recipeRunner.readWriteLock, "[30]"},
+	{"leasing", recipeRunner.leasing, "[old new]"},
+	{"namespace", recipeRunner.namespace, "[1]"},
+	{"naming", recipeRunner.naming, "[somewhere true]"},
+	{"Sync", recipeRunner.syncEndpoints, "[true]"},
+	{"fragments", recipeRunner.fragments, "[4 4]"},
+	{"progress during writes", recipeRunner.progress, "[true 100]"},
 }
 
-// program has a client for each node, and panics with the first error.
-type program struct {
+// recipeRunner runs recipes against one cluster, with a client per node. Its methods panic on the
+// first error.
+type recipeRunner struct {
 	ctx context.Context
 	*cluster
 }
@@ -55,7 +57,7 @@ func check(err error) {
 	}
 }
 
-func caught(f func()) (err error) {
+func catchPanic(f func()) (err error) {
 	defer func() {
 		if v := recover(); v != nil {
 			err = fmt.Errorf("%v", v)
@@ -65,16 +67,16 @@ func caught(f func()) (err error) {
 	return nil
 }
 
-func runRecipes(ctx context.Context, _ *options, p pair, t *table) error {
+func runRecipes(ctx context.Context, _ *options, p clusterPair, t *table) error {
 	ctx, cancel := context.WithTimeout(ctx, 5*time.Minute)
 	defer cancel()
 	errs := make([][2]error, len(recipes))
-	var all sync.WaitGroup // they use different keys, and some mostly wait
+	var all sync.WaitGroup // concurrently: they use different keys, and some mostly sleep
 	for i, r := range recipes {
 		for j, c := range []*cluster{p.etcd, p.lockstep} {
 			all.Go(func() {
 				var got string
-				if err := caught(func() { got = fmt.Sprint(r.run(program{ctx, c})) }); err != nil || got != r.want {
+				if err := catchPanic(func() { got = fmt.Sprint(r.run(recipeRunner{ctx, c})) }); err != nil || got != r.want {
 					errs[i][j] = errors.Join(fmt.Errorf("with %s the result is %q, not %q", c.name, got, r.want), err)
 				}
 			})
@@ -84,7 +86,7 @@ func runRecipes(ctx context.Context, _ *options, p pair, t *table) error {
 	go func() { all.Wait(); close(done) }()
 	select {
 	case <-done:
-	case <-ctx.Done(): // some take no context
+	case <-ctx.Done(): // some of clientv3's recipes cannot be canceled
 		return fmt.Errorf("the recipes have not finished: %w", ctx.Err())
 	}
 	for i, r := range recipes {
@@ -93,42 +95,43 @@ func runRecipes(ctx context.Context, _ *options, p pair, t *table) error {
 	return nil
 }
 
-func (p program) client(i int) *clientv3.Client { return p.nodes[i%len(p.nodes)].client }
+func (p recipeRunner) client(i int) *clientv3.Client { return p.nodes[i%len(p.nodes)].client }
 
-func (p program) session(i int) *concurrency.Session {
+func (p recipeRunner) session(i int) *concurrency.Session {
 	return must(concurrency.NewSession(p.client(i)))
 }
 
-// together runs work three times at once.
-func together(work func(i int)) {
+// runConcurrently calls work on three goroutines, and panics if any of the calls does.
+func runConcurrently(work func(i int)) {
 	var errs [3]error
 	var all sync.WaitGroup
 	for i := range errs {
-		all.Go(func() { errs[i] = caught(func() { work(i) }) })
+		all.Go(func() { errs[i] = catchPanic(func() { work(i) }) })
 	}
 	all.Wait()
 	check(errors.Join(errs[:]...))
 }
 
-func (p program) get(c clientv3.KV, key string) string {
+func (p recipeRunner) get(c clientv3.KV, key string) string {
 	if found := must(c.Get(p.ctx, key)).Kvs; len(found) > 0 {
 		return string(found[0].Value)
 	}
 	return ""
 }
 
-func plus(number string, n int) string {
+func addDecimal(number string, n int) string {
 	was, _ := strconv.Atoi(number) // 0 for a key that does not exist
 	return strconv.Itoa(was + n)
 }
 
-// increment loses updates unless it has a lock.
-func (p program) increment(i int, key string) {
-	must(p.client(i).Put(p.ctx, key, plus(p.get(p.client(i), key), 1)))
+// increment does an unprotected read-modify-write, which loses updates unless the caller holds a
+// lock.
+func (p recipeRunner) increment(i int, key string) {
+	must(p.client(i).Put(p.ctx, key, addDecimal(p.get(p.client(i), key), 1)))
 }
 
-func (p program) mutex() []any {
-	together(func(i int) {
+func (p recipeRunner) mutex() []any {
+	runConcurrently(func(i int) {
 		m := concurrency.NewMutex(p.session(i), "mutex")
 		for range 10 {
 			check(m.Lock(p.ctx))
@@ -140,8 +143,8 @@ func (p program) mutex() []any {
 	return []any{p.get(p.client(0), "guarded"), concurrency.NewMutex(p.session(1), "mutex").TryLock(p.ctx)}
 }
 
-func (p program) readWriteLock() []any {
-	together(func(i int) {
+func (p recipeRunner) readWriteLock() []any {
+	runConcurrently(func(i int) {
 		m := recipe.NewRWMutex(p.session(i), "rw")
 		for range 10 {
 			check(errors.Join(m.RLock(), m.RUnlock(), m.Lock()))
@@ -152,7 +155,7 @@ func (p program) readWriteLock() []any {
 	return []any{p.get(p.client(0), "written")}
 }
 
-func (p program) election() (seen []any) {
+func (p recipeRunner) election() (seen []any) {
 	first, second := concurrency.NewElection(p.session(0), "election"), concurrency.NewElection(p.session(1), "election")
 	leaders := concurrency.NewElection(p.session(2), "election").Observe(p.ctx)
 	observe := func(err error) {
@@ -170,13 +173,13 @@ func (p program) election() (seen []any) {
 	return append(seen, err)
 }
 
-func (p program) stm() []any {
+func (p recipeRunner) stm() []any {
 	for _, level := range []concurrency.Isolation{concurrency.SerializableSnapshot, concurrency.Serializable, concurrency.RepeatableReads} {
-		together(func(i int) {
+		runConcurrently(func(i int) {
 			for range 10 {
 				must(concurrency.NewSTM(p.client(i), func(s concurrency.STM) error {
-					s.Put("credit", plus(s.Get("credit"), 1))
-					s.Put("debit", plus(s.Get("debit"), -1))
+					s.Put("credit", addDecimal(s.Get("credit"), 1))
+					s.Put("debit", addDecimal(s.Get("debit"), -1))
 					return nil
 				}, concurrency.WithIsolation(level), concurrency.WithAbortContext(p.ctx)))
 			}
@@ -185,10 +188,11 @@ func (p program) stm() []any {
 	return []any{p.get(p.client(0), "credit"), p.get(p.client(0), "debit")}
 }
 
-// shortSeconds is a time to live that is waited for, and still long enough for a busy machine.
+// shortSeconds is a TTL short enough to wait for, and long enough for keep-alives on a busy
+// machine.
 const shortSeconds = 6
 
-func (p program) expiry() []any {
+func (p recipeRunner) expiry() []any {
 	began := time.Now()
 	holder := must(concurrency.NewSession(p.client(0), concurrency.WithTTL(shortSeconds)))
 	check(concurrency.NewMutex(holder, "orphaned").Lock(p.ctx))
@@ -197,14 +201,14 @@ func (p program) expiry() []any {
 	return []any{time.Since(began) >= shortSeconds*time.Second, must(p.client(2).TimeToLive(p.ctx, holder.Lease())).TTL}
 }
 
-func (p program) keepAlive() []any {
+func (p recipeRunner) keepAlive() []any {
 	s := must(concurrency.NewSession(p.client(1), concurrency.WithTTL(shortSeconds)))
 	must(p.client(0).Put(p.ctx, "kept", "1", clientv3.WithLease(s.Lease())))
 	time.Sleep((shortSeconds + 2) * time.Second)
 	return []any{p.get(p.client(2), "kept")}
 }
 
-func (p program) queue() (taken []any) {
+func (p recipeRunner) queue() (taken []any) {
 	for i := range 3 {
 		check(recipe.NewQueue(p.client(i), "queue").Enqueue(strconv.Itoa(i)))
 	}
@@ -214,7 +218,7 @@ func (p program) queue() (taken []any) {
 	return taken
 }
 
-func (p program) leasing() (seen []any) {
+func (p recipeRunner) leasing() (seen []any) {
 	var caches [2]clientv3.KV
 	for i := range caches {
 		cache, stop, err := leasing.NewKV(p.client(i), "leasing/")
@@ -229,13 +233,13 @@ func (p program) leasing() (seen []any) {
 	return seen
 }
 
-func (p program) namespace() []any {
+func (p recipeRunner) namespace() []any {
 	inner := namespace.NewKV(p.client(0), "namespace/")
 	must(inner.Put(p.ctx, "k", "1"))
 	return []any{must(inner.Delete(p.ctx, "", clientv3.WithFromKey())).Deleted}
 }
 
-func (p program) naming() []any {
+func (p recipeRunner) naming() []any {
 	updates := must(must(endpoints.NewManager(p.client(0), "service")).NewWatchChannel(p.ctx))
 	s := p.session(1)
 	check(must(endpoints.NewManager(p.client(1), "service")).AddEndpoint(p.ctx, "service/1", endpoints.Endpoint{Addr: "somewhere"}, clientv3.WithLease(s.Lease())))
@@ -244,15 +248,16 @@ func (p program) naming() []any {
 	return []any{added[0].Endpoint.Addr, (<-updates)[0].Op == endpoints.Delete}
 }
 
-func (p program) syncEndpoints() []any {
+func (p recipeRunner) syncEndpoints() []any {
 	c := must(connect(p.nodes[0].address))
 	defer c.Close()
 	check(c.Sync(p.ctx))
 	return []any{strings.Join(c.Endpoints(), ",") == "http://"+strings.Join(p.addresses(), ",http://")}
 }
 
-// fragments has two watches of one stream get a revision that is larger than any message which their client takes.
-func (p program) fragments() []any {
+// fragments makes two watches on one stream receive a revision that exceeds their client's maximum
+// message size.
+func (p recipeRunner) fragments() []any {
 	c := must(clientv3.New(clientv3.Config{Endpoints: p.addresses(), MaxCallRecvMsgSize: 5 << 19}))
 	defer c.Close()
 	for i := range 4 {
@@ -264,8 +269,9 @@ func (p program) fragments() []any {
 	return []any{len((<-a).Events), len((<-b).Events)}
 }
 
-// progress waits for a notification, and then checks that requested ones are in order with the events.
-func (p program) progress() []any {
+// progress waits for a periodic progress notification. It then checks that requested notifications
+// are correctly ordered with the events.
+func (p recipeRunner) progress() []any {
 	w := clientv3.NewWatcher(p.client(1))
 	defer w.Close()
 	quiet := <-w.Watch(p.ctx, "quiet", clientv3.WithProgressNotify())

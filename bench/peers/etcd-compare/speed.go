@@ -15,8 +15,9 @@ import (
 	"github.com/lockstepdb/lockstep/linearizability/history"
 )
 
-// runSpeed measures both stores in turns, as `lockstep bench compare` does, but through clientv3. It prints each row once it has it.
-func runSpeed(ctx context.Context, o *options, p pair) error {
+// runSpeed benchmarks both stores in interleaved rounds, as `lockstep bench compare` does, but
+// through clientv3. It prints each row of the table as soon as it is measured.
+func runSpeed(ctx context.Context, o *options, p clusterPair) error {
 	fmt.Printf("medians of %d turns of %s; Lockstep, then etcd; ~ marks a ratio that may be chance\n\n", bench.RoundsMin, o.turn)
 	fmt.Println("| workload | clients | operations per second | ratio | p99, ms | servers' CPU, µs | clients' CPU, µs |\n|---|---|---|---|---|---|---|")
 	for i, mix := range []string{"get", "put", "txn"} {
@@ -27,10 +28,10 @@ func runSpeed(ctx context.Context, o *options, p pair) error {
 	return nil
 }
 
-func measure(ctx context.Context, o *options, p pair, mix string, preload bool) error {
+func measure(ctx context.Context, o *options, p clusterPair, mix string, preload bool) error {
 	var subjects []*bench.Subject
 	for _, c := range []*cluster{p.etcd, p.lockstep} {
-		s, err := bench.Connect(ctx, bench.Options{Name: c.name, Driver: driver.Custom("clientv3", openClient), Store: measured{c}, Connections: 1,
+		s, err := bench.Connect(ctx, bench.Options{Name: c.name, Driver: driver.Custom("clientv3", openClient), Store: benchStore{c}, Connections: 1,
 			Timeout: 5 * time.Second, Beside: subjects, Workload: workload.Options{Mix: mix, Keys: 20_000, KeyBytes: 32, ValueBytes: 256}})
 		if err != nil {
 			return err
@@ -54,12 +55,12 @@ func measure(ctx context.Context, o *options, p pair, mix string, preload bool) 
 				}
 			}
 		}
-		fmt.Printf("| %s | %d | %s |\n", mix, clients, figures(all))
+		fmt.Printf("| %s | %d | %s |\n", mix, clients, formatFigures(all))
 	}
 	return nil
 }
 
-func figures(all []bench.Summary) string {
+func formatFigures(all []bench.Summary) string {
 	cells := map[string][]bench.Cell{}
 	for _, f := range bench.Figures {
 		cells[f.Unit] = bench.RowOf(f, all).Cells
@@ -74,27 +75,27 @@ func figures(all []bench.Summary) string {
 	return fmt.Sprintf("%s | %.2f%s | %s | %s | %s", both("ops/s", 1), rate.Ratio, chance, both("p99-ns/op", 1e6), both("server-cpu-ns/op", 1e3), both("generator-cpu-ns/op", 1e3))
 }
 
-// measured is a cluster as a bench.Store.
-type measured struct{ *cluster }
+// benchStore adapts a cluster to bench.Store.
+type benchStore struct{ *cluster }
 
-func (measured) Leader(context.Context) int            { return 0 }
-func (measured) Syncs(context.Context) (float64, bool) { return 0, false }
+func (benchStore) Leader(context.Context) int            { return 0 }
+func (benchStore) Syncs(context.Context) (float64, bool) { return 0, false }
 
-func (m measured) Addresses() (all []driver.Address) {
+func (m benchStore) Addresses() (all []driver.Address) {
 	for _, n := range m.nodes {
 		all = append(all, driver.Address{GRPC: n.address})
 	}
 	return all
 }
 
-func (m measured) Processes() (all []int) {
+func (m benchStore) Processes() (all []int) {
 	for _, n := range m.nodes {
 		all = append(all, n.command.Process.Pid)
 	}
 	return all
 }
 
-// loadClient is a clientv3 with its defaults, which knows all nodes.
+// loadClient is a clientv3 client with default settings and the endpoints of all nodes.
 type loadClient struct {
 	*clientv3.Client
 	timeout time.Duration

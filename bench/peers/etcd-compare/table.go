@@ -6,7 +6,7 @@ import (
 	"strings"
 )
 
-// table has one row for all checks of a client that had the same result.
+// table is the compatibility table. Checks with the same client and result share a row.
 type table struct {
 	rows     []row
 	failures int
@@ -17,7 +17,7 @@ type row struct {
 	names          []string
 }
 
-// add records a check, which had the result unless there is an error.
+// add records a check with the given result, or as failed if err is not nil.
 func (t *table) add(client, name, result string, err error) {
 	if err != nil {
 		fmt.Printf("%s, %s: %v\n", client, name, err)
@@ -33,7 +33,7 @@ func (t *table) add(client, name, result string, err error) {
 	}
 }
 
-// String is Markdown.
+// String formats the table as Markdown.
 func (t *table) String() string {
 	var b strings.Builder
 	b.WriteString("| client | what | result |\n|---|---|---|\n")

@@ -13,46 +13,48 @@ import (
 	"go.etcd.io/etcd/api/v3/mvccpb"
 )
 
-// quiet is how long etcd may take until it looks after watches that begin in the past; it does so every tenth of a second.
-const quiet = 250 * time.Millisecond
+// etcdWatchSyncTime is how long etcd may take to serve watches that start in the past. Its loop for
+// unsynced watchers runs every 100 ms.
+const etcdWatchSyncTime = 250 * time.Millisecond
 
-// watches are all on one stream. Events are kept until they are compared: how many come in one message is up to the server.
-type watches struct {
+// watchStream is one gRPC stream with all watches on a store. It buffers events until they are
+// compared, because each server batches them into messages differently.
+type watchStream struct {
 	stream   pb.Watch_WatchClient
 	lockstep bool
-	answers  chan *pb.WatchResponse // to requests that create or cancel
+	replies  chan *pb.WatchResponse // to create and cancel requests
 
 	mu        sync.Mutex
 	creating  *pb.WatchCreateRequest
 	open      map[int64]*watch
 	events    map[int64][]string
-	progress  int64   // the last that was reported for all
-	compacted []int64 // watches that ended so
-	failed    error   // valid once answers is closed
+	progress  int64   // revision of the last progress notification for the stream
+	compacted []int64 // IDs of etcd's watches that a compaction canceled
+	failed    error   // valid once replies is closed
 }
 
 type watch struct {
-	request *pb.WatchCreateRequest
-	through int64 // its client would resume after this revision
+	request     *pb.WatchCreateRequest
+	resumeAfter int64 // a client would resume the watch after this revision
 }
 
-func newWatches(ctx context.Context, at *node, lockstep bool) (*watches, error) {
-	stream, err := pb.NewWatchClient(at.plain).Watch(ctx)
+func newWatchStream(ctx context.Context, at *node, lockstep bool) (*watchStream, error) {
+	stream, err := pb.NewWatchClient(at.conn).Watch(ctx)
 	if err != nil {
 		return nil, err
 	}
-	w := &watches{stream: stream, lockstep: lockstep, answers: make(chan *pb.WatchResponse, 16), open: map[int64]*watch{}, events: map[int64][]string{}}
+	w := &watchStream{stream: stream, lockstep: lockstep, replies: make(chan *pb.WatchResponse, 16), open: map[int64]*watch{}, events: map[int64][]string{}}
 	go func() {
 		for w.failed == nil {
 			w.failed = w.receive()
 		}
-		close(w.answers)
+		close(w.replies)
 	}()
 	return w, nil
 }
 
-// receive takes a response with all its fragments.
-func (w *watches) receive() error {
+// receive reads and handles one response, with all of its fragments.
+func (w *watchStream) receive() error {
 	r, err := w.stream.Recv()
 	fragmented := r.GetFragment()
 	for last := r; err == nil && last.Fragment; r.Events = append(r.Events, last.GetEvents()...) {
@@ -74,16 +76,16 @@ func (w *watches) receive() error {
 		if !r.Canceled {
 			w.open[id] = &watch{w.creating, revision}
 		}
-		w.answers <- r
+		w.replies <- r
 	case r.CompactRevision != 0:
 		if !w.lockstep {
 			w.compacted = append(w.compacted, id)
 		}
-		w.note(id, "compacted at %d, canceled %t %q, header %d", r.CompactRevision, r.Canceled, r.CancelReason, revision)
+		w.record(id, "compacted at %d, canceled %t %q, header %d", r.CompactRevision, r.Canceled, r.CancelReason, revision)
 		delete(w.open, id)
 	case r.Canceled:
 		delete(w.open, id)
-		w.answers <- r
+		w.replies <- r
 	case id == -1:
 		w.progress = revision
 		for id := range w.open {
@@ -95,29 +97,30 @@ func (w *watches) receive() error {
 		last := r.Events[len(r.Events)-1].Kv.ModRevision
 		w.advance(id, r.Events[0].Kv.ModRevision, last)
 		if one := w.open[id]; revision < last || fragmented && one != nil && !one.request.Fragment {
-			w.note(id, "events up to %d with header %d, fragments %t", last, revision, fragmented)
+			w.record(id, "events up to %d with header %d, fragments %t", last, revision, fragmented)
 		}
 		for _, e := range r.Events {
-			w.note(id, "%v %s, before %s", e.Type, describe(e.Kv), describe(e.PrevKv))
+			w.record(id, "%v %s, before %s", e.Type, describe(e.Kv), describe(e.PrevKv))
 		}
 	}
 	return nil
 }
 
-func (w *watches) note(id int64, format string, args ...any) {
+func (w *watchStream) record(id int64, format string, args ...any) {
 	w.events[id] = append(w.events[id], fmt.Sprintf(format, args...))
 }
 
-// advance checks that a response of Lockstep divides no revision and does not set its watch back.
-func (w *watches) advance(id, first, last int64) {
+// advance checks that a response of Lockstep neither splits a revision nor moves its watch
+// backwards. A violation is recorded as an event, and so shows as a difference from etcd.
+func (w *watchStream) advance(id, first, last int64) {
 	switch one := w.open[id]; {
 	case !w.lockstep:
 	case one == nil:
-		w.note(id, "a response for a watch that is not open")
-	case first <= one.through:
-		w.note(id, "a response that continues at %d, after one up to %d", first, one.through)
+		w.record(id, "a response for a watch that is not open")
+	case first <= one.resumeAfter:
+		w.record(id, "a response that continues at %d, after one up to %d", first, one.resumeAfter)
 	default:
-		one.through = last
+		one.resumeAfter = last
 	}
 }
 
@@ -128,14 +131,14 @@ func describe(k *mvccpb.KeyValue) string {
 	return fmt.Sprintf("%q=%.24q (CRC %x) create %d mod %d version %d lease %d", k.Key, k.Value, crc32.ChecksumIEEE(k.Value), k.CreateRevision, k.ModRevision, k.Version, k.Lease)
 }
 
-// ask creates or cancels a watch.
-func (w *watches) ask(ctx context.Context, q *pb.WatchRequest) (*pb.WatchResponse, error) {
+// request creates or cancels a watch, and waits for the server's reply.
+func (w *watchStream) request(ctx context.Context, q *pb.WatchRequest) (*pb.WatchResponse, error) {
 	w.mu.Lock()
 	w.creating = q.GetCreateRequest()
 	w.mu.Unlock()
 	_ = w.stream.Send(q) // receive gets the error
 	select {
-	case r := <-w.answers:
+	case r := <-w.replies:
 		if r == nil {
 			return nil, w.failed
 		}
@@ -145,12 +148,15 @@ func (w *watches) ask(ctx context.Context, q *pb.WatchRequest) (*pb.WatchRespons
 	}
 }
 
-func (w *watches) requestProgress() {
-	_ = w.stream.Send(&pb.WatchRequest{RequestUnion: &pb.WatchRequest_ProgressRequest{ProgressRequest: &pb.WatchProgressRequest{}}}) // receive gets the error
+func (w *watchStream) requestProgress() {
+	// A failure is reported by receive.
+	_ = w.stream.Send(&pb.WatchRequest{RequestUnion: &pb.WatchRequest_ProgressRequest{ProgressRequest: &pb.WatchProgressRequest{}}})
 }
 
-// awaitProgress asks Lockstep once. etcd drops the request while a watch catches up, or was compacted and not canceled.
-func (w *watches) awaitProgress(ctx context.Context, revision int64) error {
+// awaitProgress waits for a progress notification at the given revision. Lockstep must answer a
+// single request. etcd is asked repeatedly, because it drops the request while a watch is catching
+// up, or is compacted but not yet canceled.
+func (w *watchStream) awaitProgress(ctx context.Context, revision int64) error {
 	w.mu.Lock()
 	w.progress = 0
 	w.mu.Unlock()
@@ -164,7 +170,7 @@ func (w *watches) awaitProgress(ctx context.Context, revision int64) error {
 		w.compacted = nil
 		w.mu.Unlock()
 		for _, id := range compacted {
-			if _, err := w.ask(ctx, cancelRequest(id)); err != nil {
+			if _, err := w.request(ctx, cancelRequest(id)); err != nil {
 				return err
 			}
 		}
@@ -175,8 +181,8 @@ func (w *watches) awaitProgress(ctx context.Context, revision int64) error {
 	return fmt.Errorf("no such progress (from Lockstep: %t)", w.lockstep)
 }
 
-// take moves the events so far.
-func (w *watches) take(into map[int64][]string) {
+// drainEvents moves the buffered events to into.
+func (w *watchStream) drainEvents(into map[int64][]string) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	for id, events := range w.events {
@@ -185,14 +191,16 @@ func (w *watches) take(into map[int64][]string) {
 	clear(w.events)
 }
 
-// settled waits until the events of both are the same. If Lockstep has reported progress, none of its own may follow. Different texts are the first difference.
-func settled(ctx context.Context, etcd, lockstep *watches, complete bool) (events int, ofEtcd, ofLockstep string) {
+// awaitEqualEvents waits until both stores have delivered the same events, or ctx is done. If
+// complete is set, Lockstep has reported progress, so its later events do not count. ofEtcd and
+// ofLockstep describe the first difference, and are equal if there is none.
+func awaitEqualEvents(ctx context.Context, etcd, lockstep *watchStream, complete bool) (events int, ofEtcd, ofLockstep string) {
 	a, b := map[int64][]string{}, map[int64][]string{}
-	for lockstep.take(b); ; time.Sleep(quiet / 10) {
-		if etcd.take(a); !complete {
-			lockstep.take(b)
+	for lockstep.drainEvents(b); ; time.Sleep(etcdWatchSyncTime / 10) {
+		if etcd.drainEvents(a); !complete {
+			lockstep.drainEvents(b)
 		}
-		if ofEtcd, ofLockstep = apart(a, b); ofEtcd == ofLockstep || ctx.Err() != nil {
+		if ofEtcd, ofLockstep = firstDifference(a, b); ofEtcd == ofLockstep || ctx.Err() != nil {
 			break
 		}
 	}
@@ -202,13 +210,14 @@ func settled(ctx context.Context, etcd, lockstep *watches, complete bool) (event
 	return events, ofEtcd, ofLockstep
 }
 
-// apart returns the first event of each that is not the same.
-func apart(a, b map[int64][]string) (ofA, ofB string) {
+// firstDifference describes the first position at which the events of a watch differ between a and
+// b.
+func firstDifference(a, b map[int64][]string) (ofA, ofB string) {
 	ids := slices.Concat(slices.Collect(maps.Keys(a)), slices.Collect(maps.Keys(b)))
 	slices.Sort(ids)
 	for _, id := range slices.Compact(ids) {
 		for i := range max(len(a[id]), len(b[id])) {
-			if ofA, ofB := at(a[id], i), at(b[id], i); ofA != ofB {
+			if ofA, ofB := eventAt(a[id], i), eventAt(b[id], i); ofA != ofB {
 				place := fmt.Sprintf("watch %d, event %d since the last comparison: ", id, i)
 				return place + ofA, place + ofB
 			}
@@ -217,7 +226,7 @@ func apart(a, b map[int64][]string) (ofA, ofB string) {
 	return "", ""
 }
 
-func at(events []string, i int) string {
+func eventAt(events []string, i int) string {
 	if i < len(events) {
 		return events[i]
 	}

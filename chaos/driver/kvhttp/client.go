@@ -20,46 +20,49 @@ import (
 )
 
 const (
-	httpPause = 20 * time.Millisecond
-	// httpAttempt bounds one attempt, so that a node that hangs does not use up the whole time.
-	httpAttempt = 1500 * time.Millisecond
-	httpIdleMax = 64
+	retryPause = 20 * time.Millisecond
+	// attemptTimeout bounds one attempt, so that a hung node does not use up the operation's
+	// timeout.
+	attemptTimeout = 1500 * time.Millisecond
+	idleConnsMax   = 64
 )
 
-// httpClient uses the API, and knows nothing else of the store. Redirects are followed.
+// httpClient is a driver.Client that uses only the store's public HTTP API. It follows redirects.
 type httpClient struct {
 	store     store.HTTP
 	transport *http.Transport
 	all       []driver.Addresses
-	next      atomic.Int64 // where operations begin
+	next      atomic.Int64 // round-robin counter for an operation's first node
 
 	sessions bool
 	mu       sync.Mutex
-	session  *session // nil: none is open
+	session  *session // nil if no session is open
 }
 
-// session is one that the store keeps. Its fields but id and window are guarded by the client's mu.
+// session is a client session, within which the store deduplicates retried writes. Except for id
+// and window, its fields are guarded by httpClient.mu.
 type session struct {
 	id       string
 	window   int
-	sequence uint64          // the last number that was used
-	under    map[uint64]bool // numbers under way
+	sequence uint64          // the last sequence number that was used
+	inFlight map[uint64]bool // sequence numbers of the outstanding writes
 }
 
-// ticket is a number of a session. The zero ticket is none.
-type ticket struct {
+// sequenceNumber identifies a write within a session. The zero value means no session.
+type sequenceNumber struct {
 	session *session
 	number  uint64
 }
 
 func newHTTP(d Dialect, all []driver.Addresses, sessions bool) *httpClient {
-	t := &http.Transport{MaxIdleConnsPerHost: httpIdleMax, IdleConnTimeout: 30 * time.Second, DialContext: dialer(all)}
+	t := &http.Transport{MaxIdleConnsPerHost: idleConnsMax, IdleConnTimeout: 30 * time.Second, DialContext: dialer(all)}
 	return &httpClient{store: store.HTTP{Dialect: d, Transport: t}, transport: t, all: all, sessions: sessions}
 }
 
-// dialer connects to the address that stands for a node, also where a redirect names the node's own.
+// dialer returns a dial function that maps a node's own address, as named by a redirect, to the
+// node's proxy.
 func dialer(all []driver.Addresses) func(ctx context.Context, network, address string) (net.Conn, error) {
-	d := &net.Dialer{Timeout: httpAttempt}
+	d := &net.Dialer{Timeout: attemptTimeout}
 	return func(ctx context.Context, network, address string) (net.Conn, error) {
 		for _, a := range all {
 			if a.Own != "" && a.Own == address {
@@ -76,17 +79,18 @@ func (h *httpClient) Close() error {
 	return nil
 }
 
-// Do tries until the operation is done, the time is over, or its outcome is unknown and may not be tried again.
+// Do retries the operation until it has a result or ctx is done. A write that may have taken effect
+// is retried only within a session; otherwise its outcome is unknown.
 func (h *httpClient) Do(ctx context.Context, o history.Operation, at int) (history.Operation, error) {
-	var t ticket
+	var t sequenceNumber
 	if h.sessions && o.Kind != history.Get {
 		var err error
-		if t, err = h.begin(ctx); err != nil {
+		if t, err = h.acquireSequence(ctx); err != nil {
 			return history.Operation{Outcome: history.Refused}, err
 		}
-		defer h.end(t)
+		defer h.releaseSequence(t)
 	}
-	open := false // an earlier attempt may have taken effect
+	indeterminate := false // an earlier attempt may have taken effect
 	for i := int(h.next.Add(1)); ; i++ {
 		slot := at
 		if slot == 0 {
@@ -96,16 +100,16 @@ func (h *httpClient) Do(ctx context.Context, o history.Operation, at int) (histo
 		switch {
 		case err == nil:
 			return r, nil
-		case final && !open:
+		case final && !indeterminate:
 			return history.Operation{Outcome: history.Refused}, err
 		case final:
 			return history.Operation{Outcome: history.Unknown}, err
 		case r.Outcome == history.Unknown && o.Kind != history.Get:
-			open = true
+			indeterminate = true
 		}
-		late := !wait.For(ctx, httpPause)
+		late := !wait.For(ctx, retryPause)
 		switch {
-		case open && (late || t.session == nil):
+		case indeterminate && (late || t.session == nil):
 			return history.Operation{Outcome: history.Unknown}, err
 		case late:
 			return history.Operation{Outcome: history.Refused}, err
@@ -113,27 +117,28 @@ func (h *httpClient) Do(ctx context.Context, o history.Operation, at int) (histo
 	}
 }
 
-// attempt sends the operation once. Only a nil error is a result; final says that another attempt would fare no better, as when
-// the session is not known.
-func (h *httpClient) attempt(ctx context.Context, o history.Operation, address string, t ticket) (r history.Operation, final bool, err error) {
-	ctx, cancel := context.WithTimeout(ctx, httpAttempt)
+// attempt sends the operation once. r is a definite result only if err is nil. final means that a
+// retry would fail too, for example because the session has expired.
+func (h *httpClient) attempt(ctx context.Context, o history.Operation, address string, t sequenceNumber) (r history.Operation, final bool, err error) {
+	ctx, cancel := context.WithTimeout(ctx, attemptTimeout)
 	defer cancel()
-	a := h.store.Do(ctx, address, &store.Request{Kind: o.Kind, Key: []byte(o.Key), Value: []byte(o.Value.Data), Condition: o.Condition, Stale: o.Stale}, h.header(t))
+	a := h.store.Do(ctx, address, &store.Request{Kind: o.Kind, Key: []byte(o.Key), Value: []byte(o.Value.Data), Condition: o.Condition, Stale: o.Stale}, h.sessionHeader(t))
 	if a.Status == http.StatusGone {
-		h.forget(t.session)
+		h.dropSession(t.session)
 	}
 	return a.Result(o.Kind), a.Status/100 == 4 && a.Status != http.StatusTooManyRequests, a.Err
 }
 
-// header names the session, the number, and which numbers are done with.
-func (h *httpClient) header(t ticket) http.Header {
+// sessionHeader returns the headers with the session, the sequence number, and the lowest sequence
+// number that is still outstanding.
+func (h *httpClient) sessionHeader(t sequenceNumber) http.Header {
 	if t.session == nil {
 		return nil
 	}
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	done := t.number
-	for n := range t.session.under {
+	for n := range t.session.inFlight {
 		done = min(done, n)
 	}
 	return http.Header{
@@ -143,46 +148,48 @@ func (h *httpClient) header(t ticket) http.Header {
 	}
 }
 
-// begin takes the next number, and opens a session if there is none. It waits while half of the window is under way.
-func (h *httpClient) begin(ctx context.Context) (ticket, error) {
+// acquireSequence returns the next sequence number, and opens a session if necessary. It waits
+// while half of the session's window is outstanding.
+func (h *httpClient) acquireSequence(ctx context.Context) (sequenceNumber, error) {
 	for {
-		t, ok := h.take()
+		t, ok := h.tryAcquireSequence()
 		if ok {
 			return t, nil
 		}
 		if t.session == nil {
-			if err := h.open(ctx); err != nil {
-				return ticket{}, err
+			if err := h.openSession(ctx); err != nil {
+				return sequenceNumber{}, err
 			}
 			continue
 		}
-		if !wait.For(ctx, httpPause) {
-			return ticket{}, ctx.Err()
+		if !wait.For(ctx, retryPause) {
+			return sequenceNumber{}, ctx.Err()
 		}
 	}
 }
 
-// take takes a number if there is a session with room.
-func (h *httpClient) take() (ticket, bool) {
+// tryAcquireSequence returns the next sequence number, if there is a session with fewer than half
+// of its window outstanding.
+func (h *httpClient) tryAcquireSequence() (sequenceNumber, bool) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	s := h.session
-	if s == nil || len(s.under) >= s.window/2 {
-		return ticket{session: s}, false
+	if s == nil || len(s.inFlight) >= s.window/2 {
+		return sequenceNumber{session: s}, false
 	}
 	s.sequence++
-	s.under[s.sequence] = true
-	return ticket{session: s, number: s.sequence}, true
+	s.inFlight[s.sequence] = true
+	return sequenceNumber{session: s, number: s.sequence}, true
 }
 
-func (h *httpClient) end(t ticket) {
+func (h *httpClient) releaseSequence(t sequenceNumber) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
-	delete(t.session.under, t.number)
+	delete(t.session.inFlight, t.number)
 }
 
-// forget drops a session that the store does not know any more.
-func (h *httpClient) forget(s *session) {
+// dropSession discards a session that the store has forgotten.
+func (h *httpClient) dropSession(s *session) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	if h.session == s {
@@ -190,28 +197,28 @@ func (h *httpClient) forget(s *session) {
 	}
 }
 
-// open opens a session, under one nonce on all attempts.
-func (h *httpClient) open(ctx context.Context) error {
+// openSession opens a session. All attempts use the same nonce, so that the store opens only one.
+func (h *httpClient) openSession(ctx context.Context) error {
 	var nonce [16]byte
 	_, _ = rand.Read(nonce[:]) // never fails
 	for i := int(h.next.Add(1)); ; i++ {
-		s, err := h.tryOpen(ctx, h.all[i%len(h.all)].HTTP, hex.EncodeToString(nonce[:]))
+		s, err := h.tryOpenSession(ctx, h.all[i%len(h.all)].HTTP, hex.EncodeToString(nonce[:]))
 		if err == nil {
 			h.mu.Lock()
 			defer h.mu.Unlock()
-			if h.session == nil { // no other call was faster
+			if h.session == nil { // another call may have opened one first
 				h.session = s
 			}
 			return nil
 		}
-		if !wait.For(ctx, httpPause) {
+		if !wait.For(ctx, retryPause) {
 			return err
 		}
 	}
 }
 
-func (h *httpClient) tryOpen(ctx context.Context, address, nonce string) (*session, error) {
-	ctx, cancel := context.WithTimeout(ctx, httpAttempt)
+func (h *httpClient) tryOpenSession(ctx context.Context, address, nonce string) (*session, error) {
+	ctx, cancel := context.WithTimeout(ctx, attemptTimeout)
 	defer cancel()
 	r, err := http.NewRequestWithContext(ctx, http.MethodPost, "http://"+address+"/sessions", http.NoBody)
 	if err != nil {
@@ -233,5 +240,5 @@ func (h *httpClient) tryOpen(ctx context.Context, address, nonce string) (*sessi
 	if err := json.NewDecoder(answer.Body).Decode(&opened); err != nil {
 		return nil, err
 	}
-	return &session{id: opened.Session, window: opened.Window, under: map[uint64]bool{}}, nil
+	return &session{id: opened.Session, window: opened.Window, inFlight: map[uint64]bool{}}, nil
 }

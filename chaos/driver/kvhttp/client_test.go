@@ -16,7 +16,7 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// server answers with a list of statuses, the last one for ever, and remembers what it was asked.
+// server responds with a list of statuses, repeats the last one, and records the requests.
 type server struct {
 	mu       sync.Mutex
 	statuses []int
@@ -114,7 +114,8 @@ func TestConditionsAreHeaders(t *testing.T) {
 	require.Equal(t, "stale", s.asked[len(s.asked)-1].URL.Query().Get("consistency"))
 }
 
-// What was refused is tried again; what may have taken effect only within a session, under the same number.
+// What was refused is tried again; what may have taken effect only within a session, under the same
+// number.
 func TestWhatIsTriedAgain(t *testing.T) {
 	s := serve(t, 503, 429, 201)
 	require.Equal(t, history.Done, do(t, s.client(t, false), write).Outcome)
@@ -189,13 +190,15 @@ func TestADialectIsKeptTo(t *testing.T) {
 	require.Equal(t, done, ask(plain, 404, remove))
 	require.Equal(t, history.Operation{Outcome: history.Done, Existed: history.No}, ask(all, 201, write))
 	require.Equal(t, history.Operation{Outcome: history.ConditionFailed}, ask(all, 412, guarded))
-	for status, want := range map[int][2]history.Outcome{ // without and with the promise that 503 means no effect
+	// without and with the promise that 503 means no effect
+	for status, want := range map[int][2]history.Outcome{
 		400: {history.Refused, history.Refused}, 404: {history.Refused, history.Refused}, 412: {history.Refused, history.Refused},
 		202: {history.Unknown, history.Unknown}, 500: {history.Unknown, history.Unknown}, 502: {history.Unknown, history.Unknown},
 		503: {history.Unknown, history.Refused},
 	} {
 		promised := history.Unknown
-		for end := time.Now().Add(time.Minute); time.Now().Before(end); { // an attempt that the deadline cuts off is rightly unknown
+		// an attempt that the deadline cuts off is rightly unknown
+		for end := time.Now().Add(time.Minute); time.Now().Before(end); {
 			if promised = ask(all, status, write).Outcome; promised == want[1] {
 				break
 			}
@@ -204,7 +207,8 @@ func TestADialectIsKeptTo(t *testing.T) {
 	}
 }
 
-// A redirect names the address that a node knows of itself; what stands in front of it is not gone around.
+// A redirect names the address that a node knows of itself; what stands in front of it is not gone
+// around.
 func TestRedirectsDoNotGoAroundProxies(t *testing.T) {
 	leader, follower := serve(t, 201), serve(t, 307)
 	own := closed.Address(t)

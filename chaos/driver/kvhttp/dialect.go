@@ -8,14 +8,14 @@ import (
 	"github.com/lockstepdb/lockstep/internal/harness/store"
 )
 
-// Dialect is what a store promises beyond the statuses that every one has. The zero Dialect is a store that keeps values and
-// tells nothing else. What is promised here is checked, or relied upon: a claim that does not hold shows as a violation.
+// Dialect lists a store's guarantees beyond the basic status codes. The zero Dialect only stores
+// values. The harness checks or relies on each guarantee, so a false claim shows up as a violation.
 type Dialect = store.Dialect
 
-// Lockstep has all of it.
+// Lockstep is the dialect with all guarantees.
 var Lockstep = Dialect{Conditions: true, Created: true, Refusals: true, Revisions: true, Stale: true, Sessions: true}
 
-// claims are what other stores may have.
+// claims are the guarantees that a user can claim for another store.
 var claims = []struct {
 	name string
 	set  func(*Dialect)
@@ -25,7 +25,7 @@ var claims = []struct {
 	{"refusals", func(d *Dialect) { d.Refusals = true }},
 }
 
-// ClaimNames are the words that Parse knows.
+// ClaimNames returns the names that Parse accepts.
 func ClaimNames() []string {
 	var names []string
 	for _, c := range claims {
@@ -34,7 +34,7 @@ func ClaimNames() []string {
 	return names
 }
 
-// Parse reads claims with commas between them; none are in order.
+// Parse parses a comma-separated list of claims, which may be empty.
 func Parse(list string) (d Dialect, err error) {
 	for _, word := range strings.FieldsFunc(list, func(r rune) bool { return r == ',' || r == ' ' }) {
 		at := slices.Index(ClaimNames(), word)

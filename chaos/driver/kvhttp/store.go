@@ -1,8 +1,9 @@
-// Package kvhttp drives any store that keeps its keys under /v1/ by HTTP: PUT answers 200, 201 or 204, GET 200 or 404, DELETE
-// 200, 204 or 404, and 307 leads to the node that can answer.
+// Package kvhttp drives any store that serves its keys under /v1/ over HTTP. PUT must respond with
+// 200, 201 or 204, GET with 200 or 404, and DELETE with 200, 204 or 404. A 307 redirects to a node
+// that can serve the request.
 //
-// New makes a driver of a start command and a Dialect, which says what else the store promises. Lockstep's is one of them, and
-// package native uses the same client.
+// New builds a driver from a start command and a Dialect, which lists the store's further
+// guarantees. Lockstep's HTTP API is one such dialect, and package native reuses the client.
 package kvhttp
 
 import (
@@ -15,16 +16,16 @@ import (
 	"github.com/lockstepdb/lockstep/linearizability/history"
 )
 
-// The ways in.
+// The client protocols; see driver.Driver.Ways.
 const (
-	Way        = "http"         // with redirects
-	SessionWay = "http-session" // writes are sent again when their answer is lost
+	Way        = "http"         // follows redirects
+	SessionWay = "http-session" // also retries writes whose response was lost
 )
 
-// probeKey is written and read to find out how a node is. No client of the history uses it.
+// probeKey is read and written to probe a node's state. The workload never uses it.
 const probeKey = "lockstep-chaos-probe"
 
-// Store is a store as a driver.
+// Store is the driver.Driver for an HTTP store.
 type Store struct {
 	name    string
 	dialect Dialect
@@ -34,12 +35,13 @@ type Store struct {
 
 var _ driver.Driver = (*Store)(nil)
 
-// New returns a driver. start is the command that runs a node; empty if the harness starts none.
+// New returns a driver. start is the command that starts a node, and is empty if the nodes are
+// already running.
 func New(name string, d Dialect, start shell.Command) *Store {
 	return &Store{name: name, dialect: d, start: start, probe: store.HTTP{Transport: &http.Transport{DisableKeepAlives: true}, Stay: true}}
 }
 
-// Claims follow from the dialect.
+// Claims returns the claims that follow from the dialect.
 func (s *Store) Claims() driver.Claims {
 	c := driver.Claims{Store: s.name, Conditions: s.dialect.Conditions, Stale: s.dialect.Stale, ExactlyOnce: s.dialect.Sessions}
 	if s.dialect.Revisions {
@@ -48,10 +50,10 @@ func (s *Store) Claims() driver.Claims {
 	return c
 }
 
-// Command runs the start command.
+// Command returns the start command, with its environment.
 func (s *Store) Command(p driver.Place) (line, environ []string) { return s.start.Line(p) }
 
-// Ways are by HTTP.
+// Ways returns Way, and also SessionWay if the dialect has sessions.
 func (s *Store) Ways() []string {
 	if s.dialect.Sessions {
 		return []string{Way, SessionWay}
@@ -59,27 +61,28 @@ func (s *Store) Ways() []string {
 	return []string{Way}
 }
 
-// Open makes a client.
+// Open returns a client for Way or SessionWay.
 func (s *Store) Open(way string, all []driver.Addresses) (driver.Client, error) {
 	return Open(s.dialect, all, way == SessionWay), nil
 }
 
-// Open makes a client of a store that speaks a dialect, with or without a session.
+// Open returns a client for a store with the given dialect, with or without a session.
 func Open(d Dialect, all []driver.Addresses, session bool) driver.Client {
 	return newHTTP(d, all, session)
 }
 
-// Alarms: other people's logs say what they like.
+// Alarms returns nil, because nothing is known about another store's log.
 func (s *Store) Alarms() []string { return nil }
 
-// State is found out by trying: a node is ready if it answers a read, be it by a redirect, and leads if it takes a write. Where
-// all nodes take writes none can be named the leader.
+// State probes a node. The node is ready if it serves or redirects both a read and a write, and
+// counts as leader if it accepts the write itself. If all nodes accept writes, cluster.LeaderOf
+// finds no leader.
 func (s *Store) State(ctx context.Context, p driver.Place) (driver.State, error) {
-	read, err := s.try(ctx, history.Get, p)
+	read, err := s.probeStatus(ctx, history.Get, p)
 	if err != nil || read != http.StatusOK && read != http.StatusNotFound && read != http.StatusTemporaryRedirect {
 		return driver.State{}, err
 	}
-	wrote, err := s.try(ctx, history.Put, p)
+	wrote, err := s.probeStatus(ctx, history.Put, p)
 	if err != nil {
 		return driver.State{}, err
 	}
@@ -90,8 +93,8 @@ func (s *Store) State(ctx context.Context, p driver.Place) (driver.State, error)
 	return state, nil
 }
 
-// try asks one node for the status of its response.
-func (s *Store) try(ctx context.Context, kind history.Kind, p driver.Place) (status int, err error) {
+// probeStatus sends one request to a node and returns the HTTP status.
+func (s *Store) probeStatus(ctx context.Context, kind history.Kind, p driver.Place) (status int, err error) {
 	r := s.probe.Do(ctx, p.Listen.HTTP, &store.Request{Kind: kind, Key: []byte(probeKey), Value: []byte("x")}, nil)
 	if r.Status == 0 {
 		return 0, r.Err

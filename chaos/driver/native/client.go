@@ -12,19 +12,19 @@ import (
 	"github.com/lockstepdb/lockstep/linearizability/history"
 )
 
-// The ways in.
+// The client protocols; see driver.Driver.Ways.
 const (
-	Unary       = "grpc"        // one call an operation
+	Unary       = "grpc"        // one gRPC call per operation
 	Stream      = "stream"      // the pipelined stream
-	Sessionless = "sessionless" // the stream, without sessions: what is unknown stays unknown
-	HTTP        = kvhttp.Way    // with redirects
+	Sessionless = "sessionless" // the stream without sessions, so writes are not retried
+	HTTP        = kvhttp.Way    // follows redirects
 	HTTPSession = kvhttp.SessionWay
 )
 
-// Ways are all of them.
+// Ways returns all of Lockstep's native client protocols.
 func (n *Native) Ways() []string { return []string{Unary, Stream, Sessionless, HTTP, HTTPSession} }
 
-// Open makes a client.
+// Open returns a client for one of the Ways.
 func (n *Native) Open(way string, all []driver.Addresses) (driver.Client, error) {
 	c := client.Config{}
 	for _, a := range all {
@@ -48,13 +48,13 @@ func (n *Native) Open(way string, all []driver.Addresses) (driver.Client, error)
 	return &grpcClient{store.Lockstep{Client: under}, c.Addresses}, nil
 }
 
-// grpcClient is the Go client.
+// grpcClient adapts Lockstep's Go client to driver.Client and driver.Transactor.
 type grpcClient struct {
 	store.Lockstep
 	addresses []string
 }
 
-// Do calls the client.
+// Do executes a single-key operation.
 func (g *grpcClient) Do(ctx context.Context, o history.Operation, at int) (history.Operation, error) {
 	r := store.Request{Kind: o.Kind, Key: []byte(o.Key), Value: []byte(o.Value.Data), Condition: o.Condition, Stale: o.Stale}
 	if at > 0 {
@@ -64,7 +64,7 @@ func (g *grpcClient) Do(ctx context.Context, o history.Operation, at int) (histo
 	return a.Result(o.Kind), a.Err
 }
 
-// Transact calls the client. A transaction of one Get is a read of a range.
+// Transact executes a transaction. One that consists of a single Get is sent as a range read.
 func (g *grpcClient) Transact(ctx context.Context, o history.Operation, at int) (history.Operation, error) {
 	t := o.Transaction
 	if len(t.Compares)+len(t.Else) > 0 || len(t.Then) != 1 || t.Then[0].Kind != history.Get {

@@ -2,14 +2,16 @@ package native
 
 import "github.com/lockstepdb/lockstep/chaos/driver"
 
-// Etcd is Lockstep with clients that use etcd's API. Nodes are started, observed and replaced as by Native.
+// Etcd is the driver for Lockstep with clients that use etcd's API. It starts, observes and
+// replaces nodes as Native does.
 type Etcd struct {
 	*Native
-	// Clients is a driver for etcd whose clients are Transactors. It starts no node here.
+	// Clients is a driver for etcd whose clients implement driver.Transactor. Only its clients and
+	// claims are used.
 	Clients driver.Driver
 }
 
-// Claims are what etcd's clients can rely on.
+// Claims returns the guarantees that Lockstep gives to etcd's clients.
 func (e Etcd) Claims() driver.Claims {
 	c := e.Clients.Claims()
 	c.Store, c.Orderly = e.Native.Claims().Store, true
@@ -17,16 +19,16 @@ func (e Etcd) Claims() driver.Claims {
 	return c
 }
 
-// Command adds the address for etcd's API.
+// Command returns Native's command line, with the address for etcd's API added.
 func (e Etcd) Command(p driver.Place) (line, environ []string) {
 	line, environ = e.Native.Command(p)
 	return append(line, "--etcd-address", p.Listen.Etcd), environ
 }
 
-// Ways are those of the clients.
+// Ways returns the protocols of Clients.
 func (e Etcd) Ways() []string { return e.Clients.Ways() }
 
-// Open makes a client that knows only the addresses for etcd's API.
+// Open returns a client that knows only the addresses for etcd's API.
 func (e Etcd) Open(way string, all []driver.Addresses) (driver.Client, error) {
 	var etcd []driver.Addresses
 	for _, a := range all {

@@ -1,4 +1,5 @@
-// Package native drives Lockstep itself: the built binary, run by `lockstep serve`.
+// Package native is the chaos driver for Lockstep. It runs each node as `lockstep serve` from a
+// built binary. Start with New; Etcd is a variant whose clients use etcd's API.
 package native
 
 import (
@@ -26,37 +27,39 @@ import (
 )
 
 const (
-	// answerBytesMax bounds what is read of a node's answer.
-	answerBytesMax = 4 << 20
-	// changePause is how long Leave and Enter wait before they try again.
+	// responseBytesMax limits how much of an admin response is read.
+	responseBytesMax = 4 << 20
+	// changePause is the time between the attempts of Leave and Enter.
 	changePause = 200 * time.Millisecond
-	// changeTimeout bounds one attempt of theirs.
+	// changeTimeout bounds one attempt at a membership change.
 	changeTimeout = 2 * time.Second
 )
 
-// MixedTransports sets nodes with odd ids to direct links, and the others to gRPC. Three nodes then
-// have direct links, links that fall back to gRPC, and links that begin with it.
+// MixedTransports gives nodes with odd IDs the peer transport "direct", and the others "grpc".
+// Three nodes then have direct links, links that fall back to gRPC, and links that start with gRPC.
 const MixedTransports = "mixed"
 
-// Native is Lockstep as a driver.
+// Native is the driver.Driver for Lockstep.
 type Native struct {
-	// DataBytesShared is divided among the nodes as their kv.data-bytes-max, since each one's
-	// history grows into what its data leaves of that; 0: each sizes itself by the whole machine.
+	// DataBytesShared is divided among the nodes as their kv.data-bytes-max, because each node's
+	// MVCC history grows into whatever its data leaves of that limit. If it is 0, each node sizes
+	// itself for the entire machine.
 	DataBytesShared int64
 
 	Binary  string
 	Cluster string
 	// Flags are added to the command line of every node, such as "--raft-lease-reads".
 	Flags []string
-	// PeerTransport is that setting of all nodes, or MixedTransports. Empty: the binary's default.
+	// PeerTransport is the --peer-transport of all nodes, or MixedTransports. If it is empty, the
+	// binary's default applies.
 	PeerTransport string
 
 	admin http.Client
 }
 
 var (
-	_ driver.Driver = (*Native)(nil)
-	_ driver.Meter  = (*Native)(nil)
+	_ driver.Driver    = (*Native)(nil)
+	_ driver.Meter     = (*Native)(nil)
 	_ driver.Corrupter = (*Native)(nil)
 )
 
@@ -65,21 +68,22 @@ func New(binary, cluster string, flags []string) *Native {
 	return &Native{Binary: binary, Cluster: cluster, Flags: flags, admin: http.Client{Transport: &http.Transport{DisableKeepAlives: true}}}
 }
 
-// Claims says what docs/api.md says.
+// Claims returns the guarantees of docs/api.md.
 func (n *Native) Claims() driver.Claims {
 	return driver.Claims{Store: "lockstep", Revisions: history.Contract, Conditions: true, Stale: true, ExactlyOnce: true, Orderly: true, Transactions: true,
 		Coordination: true}
 }
 
-// Command returns the command line of `lockstep serve`. LOCKSTEP_ variables of the harness do not reach the nodes.
+// Command returns the command line of `lockstep serve`. The harness's own LOCKSTEP_ environment
+// variables are not passed on.
 func (n *Native) Command(p driver.Place) (line, environ []string) {
 	line = []string{n.Binary, "serve", "--cluster", n.Cluster, "--node", strconv.FormatUint(p.ID, 10), "--data-dir", p.Dir,
 		"--join=" + strconv.FormatBool(p.Join), "--http-address", p.Listen.HTTP, "--grpc-address", p.Listen.GRPC,
 		"--peer-address", p.Listen.Peer, "--admin-address", p.Admin, "--exit-with-parent-fd", "3"}
-	if !loopback(p.Listen.HTTP) { // a node must be told that such a network is trusted
+	if !isLoopback(p.Listen.HTTP) { // beyond loopback, a node needs this flag to run without TLS
 		line = append(line, "--insecure")
 	}
-	if p.ID%2 == 1 { // the others forward: clients meet both
+	if p.ID%2 == 1 { // the other nodes forward writes, so clients exercise both modes
 		line = append(line, "--server-writes", "auto")
 	}
 	switch n.PeerTransport {
@@ -97,28 +101,29 @@ func (n *Native) Command(p driver.Place) (line, environ []string) {
 			environ = append(environ, v)
 		}
 	}
-	if n.DataBytesShared > 0 { // earlier releases know this setting, and not memory-limit
+	if n.DataBytesShared > 0 { // earlier releases have this setting, but not memory-limit
 		share := n.DataBytesShared / int64(max(1, len(p.Founders)))
 		environ = append(environ, fmt.Sprint("LOCKSTEP_KV_DATA_BYTES_MAX=", share))
 	}
 	return append(line, n.Flags...), environ
 }
 
-func loopback(address string) bool {
+func isLoopback(address string) bool {
 	a, err := netip.ParseAddrPort(address)
 	return err == nil && a.Addr().IsLoopback()
 }
 
-// Refusals is the code for bad data.
+// Refusals returns Lockstep's exit code for bad data.
 func (n *Native) Refusals() []int { return []int{65} }
 
-// Alarms are a bug's traces in a log. (A panic that is not recovered begins a line with "panic: ".)
+// Alarms returns the log messages that indicate a bug. An unrecovered panic prints a line that
+// starts with "panic: ".
 func (n *Native) Alarms() []string {
 	return []string{"panic in a request handler", "panic: ", "fatal error: ", "DATA RACE", "too_many_pings"}
 }
 
-// ask reads an admin page.
-func (n *Native) ask(ctx context.Context, p driver.Place, path string) ([]byte, error) {
+// getAdmin fetches a path from a node's admin address.
+func (n *Native) getAdmin(ctx context.Context, p driver.Place, path string) ([]byte, error) {
 	r, err := http.NewRequestWithContext(ctx, http.MethodGet, "http://"+p.Admin+path, nil)
 	if err != nil {
 		return nil, err
@@ -131,12 +136,12 @@ func (n *Native) ask(ctx context.Context, p driver.Place, path string) ([]byte, 
 	if answer.StatusCode != http.StatusOK {
 		return nil, fmt.Errorf("%s%s: %s", p.Admin, path, answer.Status)
 	}
-	return io.ReadAll(io.LimitReader(answer.Body, answerBytesMax))
+	return io.ReadAll(io.LimitReader(answer.Body, responseBytesMax))
 }
 
-// State reads /raft.
+// State reads the node's state from the admin route /raft.
 func (n *Native) State(ctx context.Context, p driver.Place) (driver.State, error) {
-	body, err := n.ask(ctx, p, "/raft")
+	body, err := n.getAdmin(ctx, p, "/raft")
 	if err != nil {
 		return driver.State{}, err
 	}
@@ -162,15 +167,15 @@ func (n *Native) State(ctx context.Context, p driver.Place) (driver.State, error
 	return s, nil
 }
 
-// Metrics reads /metrics.
+// Metrics scrapes /metrics, and omits histogram buckets.
 func (n *Native) Metrics(ctx context.Context, p driver.Place) (map[string]float64, error) {
-	body, err := n.ask(ctx, p, "/metrics")
+	body, err := n.getAdmin(ctx, p, "/metrics")
 	if err != nil {
 		return nil, err
 	}
 	values := map[string]float64{}
 	lines := bufio.NewScanner(bytes.NewReader(body))
-	lines.Buffer(nil, answerBytesMax)
+	lines.Buffer(nil, responseBytesMax)
 	for lines.Scan() {
 		line := lines.Text()
 		at := strings.LastIndexByte(line, ' ')
@@ -186,29 +191,30 @@ func (n *Native) Metrics(ctx context.Context, p driver.Place) (map[string]float6
 
 // Leave removes a member.
 func (n *Native) Leave(ctx context.Context, id uint64, all []driver.Addresses) error {
-	return n.change(ctx, all, kvpb.MemberChange_MEMBER_CHANGE_REMOVE, &kvpb.Member{Node: id}, func(m *kvpb.MembersResponse) bool {
-		return part(m, id) == absent
+	return n.changeMembership(ctx, all, kvpb.MemberChange_MEMBER_CHANGE_REMOVE, &kvpb.Member{Node: id}, func(m *kvpb.MembersResponse) bool {
+		return membershipOf(m, id) == absent
 	})
 }
 
 // Enter adds the node at p as a learner and promotes it.
 func (n *Native) Enter(ctx context.Context, p driver.Place, all []driver.Addresses) error {
-	instance, err := n.instance(ctx, p)
+	instance, err := n.readInstanceID(ctx, p)
 	if err != nil {
 		return err
 	}
 	m := &kvpb.Member{Node: p.ID, Instance: instance, PeerAddress: p.Public.Peer, HttpAddress: p.Public.HTTP, GrpcAddress: p.Public.GRPC, Learner: true}
-	err = n.change(ctx, all, kvpb.MemberChange_MEMBER_CHANGE_ADD_LEARNER, m, func(m *kvpb.MembersResponse) bool { return part(m, p.ID) != absent })
+	err = n.changeMembership(ctx, all, kvpb.MemberChange_MEMBER_CHANGE_ADD_LEARNER, m, func(m *kvpb.MembersResponse) bool { return membershipOf(m, p.ID) != absent })
 	if err != nil {
 		return err
 	}
-	return n.change(ctx, all, kvpb.MemberChange_MEMBER_CHANGE_PROMOTE, &kvpb.Member{Node: p.ID}, func(m *kvpb.MembersResponse) bool {
-		return part(m, p.ID) == voter
+	return n.changeMembership(ctx, all, kvpb.MemberChange_MEMBER_CHANGE_PROMOTE, &kvpb.Member{Node: p.ID}, func(m *kvpb.MembersResponse) bool {
+		return membershipOf(m, p.ID) == voter
 	})
 }
 
-// instance reads the instance of a directory from its IDENTITY, which appears soon after a node was started.
-func (n *Native) instance(ctx context.Context, p driver.Place) ([]byte, error) {
+// readInstanceID reads the instance ID from the file IDENTITY in a node's directory. It waits for
+// the file, which the node writes shortly after its start.
+func (n *Native) readInstanceID(ctx context.Context, p driver.Place) ([]byte, error) {
 	for {
 		text, err := os.ReadFile(filepath.Join(p.Dir, "IDENTITY"))
 		for _, line := range strings.Split(string(text), "\n") {
@@ -233,7 +239,7 @@ const (
 	voter
 )
 
-func part(m *kvpb.MembersResponse, id uint64) membership {
+func membershipOf(m *kvpb.MembersResponse, id uint64) membership {
 	for _, one := range m.GetMembers() {
 		if one.GetNode() == id {
 			if one.GetLearner() {
@@ -245,8 +251,8 @@ func part(m *kvpb.MembersResponse, id uint64) membership {
 	return absent
 }
 
-// change asks for a membership change until the members are as it wants them.
-func (n *Native) change(ctx context.Context, all []driver.Addresses, what kvpb.MemberChange, m *kvpb.Member, isDone func(*kvpb.MembersResponse) bool) error {
+// changeMembership repeats a membership change until isDone accepts the leader's list of members.
+func (n *Native) changeMembership(ctx context.Context, all []driver.Addresses, what kvpb.MemberChange, m *kvpb.Member, isDone func(*kvpb.MembersResponse) bool) error {
 	var addresses []string
 	for _, a := range all {
 		addresses = append(addresses, a.GRPC)
@@ -260,7 +266,7 @@ func (n *Native) change(ctx context.Context, all []driver.Addresses, what kvpb.M
 	for {
 		attempt, cancel := context.WithTimeout(ctx, changeTimeout)
 		_, last = c.ChangeMember(attempt, what, m)
-		// A node that answers may be behind: only the leader's word counts.
+		// A follower's list may be stale, so only the leader's counts.
 		members, err := leaderMembers(attempt, c, addresses)
 		cancel()
 		if err == nil && isDone(members) {
@@ -272,7 +278,7 @@ func (n *Native) change(ctx context.Context, all []driver.Addresses, what kvpb.M
 	}
 }
 
-// leaderMembers asks the node that says that it leads.
+// leaderMembers returns the list of members from the node that reports being the leader.
 func leaderMembers(ctx context.Context, c *client.Client, addresses []string) (*kvpb.MembersResponse, error) {
 	var last error
 	for _, a := range addresses {

@@ -9,7 +9,7 @@ import (
 	"github.com/lockstepdb/lockstep/linearizability/history"
 )
 
-// transact has the client apply a transaction.
+// transact sends a transaction and converts its result for the history.
 func (g *grpcClient) transact(ctx context.Context, t *history.Transaction, at int) (history.Operation, error) {
 	var options []client.WriteOption
 	if at > 0 {
@@ -26,7 +26,7 @@ func (g *grpcClient) transact(ctx context.Context, t *history.Transaction, at in
 		Answered: true, Succeeded: r.Succeeded, ReadsUnavailable: r.ReadsUnavailable, Results: resultsOf(r.Results)}}, nil
 }
 
-// requestOf returns a transaction as the protocol has it.
+// requestOf converts a transaction of the history to its protobuf form.
 func requestOf(compares []history.Compare, then, otherwise []history.Step) *kvpb.Transaction {
 	targets := map[history.Target]kvpb.CompareTarget{history.KeyValue: kvpb.CompareTarget_COMPARE_TARGET_VALUE, history.Version: kvpb.CompareTarget_COMPARE_TARGET_VERSION,
 		history.ModRevision: kvpb.CompareTarget_COMPARE_TARGET_MOD_REVISION, history.CreateRevision: kvpb.CompareTarget_COMPARE_TARGET_CREATE_REVISION}
@@ -79,10 +79,10 @@ func resultsOf(results []*kvpb.TxnResult) []history.StepResult {
 			one.Succeeded, one.Results = r.Transaction.GetSucceeded(), resultsOf(r.Transaction.GetResults())
 		case *kvpb.TxnResult_Range:
 			one = history.StepResult{Pairs: pairsOf(r.Range.GetItems()), Count: int64(r.Range.GetCount()), More: r.Range.GetMore()}
-			if r.Range.GetRevision() == 0 { // unavailable
+			if r.Range.GetRevision() == 0 { // the read's result is unavailable
 				one.Count = history.NotCounted
 			}
-		default: // a read that is unavailable
+		default: // a read whose result is unavailable
 			one.Count = history.NotCounted
 		}
 		all = append(all, one)

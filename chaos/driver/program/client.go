@@ -18,48 +18,49 @@ import (
 	"github.com/lockstepdb/lockstep/linearizability/history"
 )
 
-// closeDelay is how long a program may take to end once its input or its output has ended.
+// closeDelay is how long a program may take to exit after its stdin or stdout is closed.
 const closeDelay = time.Second
 
 var errClosed = errors.New("the client is closed")
 
-// client is a running program.
+// client is a driver.Client that forwards operations to a running process of the program.
 type client struct {
-	command *exec.Cmd
-	in      *os.File
-	watches bool          // it asks how a node is, and nothing else
-	ended   chan struct{} // closed when it has ended; err is set then
+	command    *exec.Cmd
+	in         *os.File
+	statusOnly bool          // used only for status requests
+	exited     chan struct{} // closed when the process has exited and err is set
 
 	writing sync.Mutex // held while a line is written
 
-	mu     sync.Mutex
-	last   uint64
-	under  map[uint64]call
-	closed bool
-	err    error
+	mu       sync.Mutex
+	lastID   uint64
+	inFlight map[uint64]call
+	closed   bool
+	err      error
 }
 
-// call is an operation or a question under way.
+// call is an outstanding operation or status request.
 type call struct {
 	history.Operation
-	answer chan answer // has room for the one answer
+	response chan response // capacity 1, so the sender never blocks
 }
 
-type answer struct {
+type response struct {
 	result history.Operation
 	state  driver.State
 }
 
-// start runs the program for some nodes.
-func start(path string, addresses []string, watches bool) (*client, error) {
+// startClient starts the program with the nodes' addresses as its arguments.
+func startClient(path string, addresses []string, watches bool) (*client, error) {
 	theirs, ours, err := os.Pipe()
 	if err != nil {
 		return nil, err
 	}
 	defer theirs.Close()
-	c := &client{command: exec.Command(path, addresses...), in: ours, watches: watches, ended: make(chan struct{}), under: map[uint64]call{}}
+	c := &client{command: exec.Command(path, addresses...), in: ours, statusOnly: watches, exited: make(chan struct{}), inFlight: map[uint64]call{}}
 	c.command.Stdin, c.command.Stderr = theirs, os.Stderr
-	c.command.SysProcAttr = &syscall.SysProcAttr{Setpgid: true} // Ctrl-C is for the harness, which has operations to end
+	// Ctrl-C must reach only the harness, which still has operations to complete
+	c.command.SysProcAttr = &syscall.SysProcAttr{Setpgid: true}
 	out, err := c.command.StdoutPipe()
 	if err == nil {
 		err = c.command.Start()
@@ -68,23 +69,24 @@ func start(path string, addresses []string, watches bool) (*client, error) {
 		ours.Close()
 		return nil, fmt.Errorf("driver: %w", err)
 	}
-	go c.read(out)
+	go c.readLoop(out)
 	return c, nil
 }
 
-// read takes answers until the program ends, or writes what can't be understood.
-func (c *client) read(out io.Reader) {
+// readLoop handles responses until the program exits or writes an invalid line.
+func (c *client) readLoop(out io.Reader) {
 	lines := bufio.NewScanner(out)
 	lines.Buffer(nil, history.LineBytesMax)
-	lines.Scan() // what it promises, which New has read already
+	lines.Scan() // skip the introduction, which New has already read
 	var err error
 	for err == nil && lines.Scan() {
-		err = c.take(lines.Bytes())
+		err = c.handleResponse(lines.Bytes())
 	}
 	if err = errors.Join(err, lines.Err()); err != nil {
-		_ = c.command.Process.Kill() // it may have ended already
+		_ = c.command.Process.Kill() // it may have exited already
 	}
-	late := time.AfterFunc(closeDelay, func() { _ = c.command.Process.Kill() }) // without output it is of no use
+	// A program that has closed its stdout is useless, so it must exit soon.
+	late := time.AfterFunc(closeDelay, func() { _ = c.command.Process.Kill() })
 	defer late.Stop()
 	if failed := c.command.Wait(); err == nil {
 		err = failed
@@ -95,31 +97,32 @@ func (c *client) read(out io.Reader) {
 	if c.closed {
 		c.err = errClosed
 	}
-	close(c.ended)
+	close(c.exited)
 }
 
-// take hands an answer to who waits for it. One that comes too late is dropped.
-func (c *client) take(line []byte) error {
-	if c.watches {
-		return c.takeStatus(line)
+// handleResponse passes a response to the call that waits for it. A response to a call that has
+// timed out is dropped.
+func (c *client) handleResponse(line []byte) error {
+	if c.statusOnly {
+		return c.handleStatus(line)
 	}
 	var asked call
 	ok := false
 	id, result, err := history.ParseReturn(line, func(id uint64) (history.Operation, bool) {
-		asked, ok = c.end(id)
+		asked, ok = c.unregister(id)
 		return asked.Operation, ok
 	})
 	switch {
-	case !ok && c.hasAsked(id):
+	case !ok && c.wasIssued(id):
 		return nil
 	case err != nil:
 		return fmt.Errorf("%.200q: %w", line, err)
 	}
-	asked.answer <- answer{result: result}
+	asked.response <- response{result: result}
 	return nil
 }
 
-func (c *client) takeStatus(line []byte) error {
+func (c *client) handleStatus(line []byte) error {
 	var s struct {
 		ID, Term, Commit, Applied uint64
 		Ready, Leads              bool
@@ -127,40 +130,40 @@ func (c *client) takeStatus(line []byte) error {
 	if err := json.Unmarshal(line, &s); err != nil {
 		return fmt.Errorf("%.200q: %w", line, err)
 	}
-	if asked, ok := c.end(s.ID); ok {
-		asked.answer <- answer{state: driver.State{Ready: s.Ready, Leads: s.Leads, Term: s.Term, Commit: s.Commit, Applied: s.Applied}}
+	if asked, ok := c.unregister(s.ID); ok {
+		asked.response <- response{state: driver.State{Ready: s.Ready, Leads: s.Leads, Term: s.Term, Commit: s.Commit, Applied: s.Applied}}
 	}
 	return nil
 }
 
-// hasAsked says whether a number was used, be it long ago.
-func (c *client) hasAsked(id uint64) bool {
+// wasIssued reports whether any call, even a finished one, had this ID.
+func (c *client) wasIssued(id uint64) bool {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	return id > 0 && id <= c.last
+	return id > 0 && id <= c.lastID
 }
 
-func (c *client) begin(o history.Operation) (uint64, call) {
+func (c *client) register(o history.Operation) (uint64, call) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	c.last++
-	asked := call{o, make(chan answer, 1)}
-	c.under[c.last] = asked
-	return c.last, asked
+	c.lastID++
+	asked := call{o, make(chan response, 1)}
+	c.inFlight[c.lastID] = asked
+	return c.lastID, asked
 }
 
-func (c *client) end(id uint64) (call, bool) {
+func (c *client) unregister(id uint64) (call, bool) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	asked, ok := c.under[id]
-	delete(c.under, id)
+	asked, ok := c.inFlight[id]
+	delete(c.inFlight, id)
 	return asked, ok
 }
 
-// Do sends an operation as a line of a history, with the node to ask.
+// Do sends an operation as a line in the history format, extended by the node to use.
 func (c *client) Do(ctx context.Context, o history.Operation, at int) (history.Operation, error) {
-	id, asked := c.begin(o)
-	defer c.end(id)
+	id, asked := c.register(o)
+	defer c.unregister(id)
 	line, err := history.AppendInvoke(nil, id, &o, 0)
 	if err != nil {
 		return history.Operation{Outcome: history.Refused}, err
@@ -169,7 +172,8 @@ func (c *client) Do(ctx context.Context, o history.Operation, at int) (history.O
 		line = append(strconv.AppendInt(append(line[:len(line)-len("}\n")], `,"node":`...), int64(at), 10), "}\n"...)
 	}
 	if err := c.write(ctx, line); err != nil {
-		return history.Operation{Outcome: history.Refused}, err // half a line is no operation
+		// The program cannot execute an incomplete line.
+		return history.Operation{Outcome: history.Refused}, err
 	}
 	a, err := c.await(ctx, asked)
 	if err != nil {
@@ -181,15 +185,16 @@ func (c *client) Do(ctx context.Context, o history.Operation, at int) (history.O
 	return a.result, err
 }
 
-// Transact sends a transaction like any other operation. Only the driver for etcd gets some, from native.Etcd.
+// Transact sends a transaction like any other operation. Only the program for etcd receives
+// transactions, through native.Etcd.
 func (c *client) Transact(ctx context.Context, o history.Operation, at int) (history.Operation, error) {
 	return c.Do(ctx, o, at)
 }
 
-// status asks how the only node is.
+// status requests the state of the only node that this client knows.
 func (c *client) status(ctx context.Context) (driver.State, error) {
-	id, asked := c.begin(history.Operation{})
-	defer c.end(id)
+	id, asked := c.register(history.Operation{})
+	defer c.unregister(id)
 	if err := c.write(ctx, fmt.Appendf(nil, "{\"event\":\"status\",\"id\":%d,\"node\":1}\n", id)); err != nil {
 		return driver.State{}, err
 	}
@@ -197,16 +202,17 @@ func (c *client) status(ctx context.Context) (driver.State, error) {
 	return a.state, err
 }
 
-// write sends a whole line. A program that does not read for so long that the line is cut off is of no use any more.
+// write sends one line. If the deadline cuts the line short, the stream is corrupt, and the program
+// is killed.
 func (c *client) write(ctx context.Context, line []byte) error {
 	c.writing.Lock()
 	defer c.writing.Unlock()
 	if deadline, ok := ctx.Deadline(); ok {
-		_ = c.in.SetWriteDeadline(deadline) // pipes have them
+		_ = c.in.SetWriteDeadline(deadline) // pipes support deadlines
 	}
 	n, err := c.in.Write(line)
 	if err != nil && n > 0 {
-		_ = c.command.Process.Kill() // read notices
+		_ = c.command.Process.Kill() // readLoop then fails the outstanding calls
 	}
 	switch {
 	case errors.Is(err, os.ErrClosed):
@@ -217,30 +223,30 @@ func (c *client) write(ctx context.Context, line []byte) error {
 	return err
 }
 
-func (c *client) await(ctx context.Context, asked call) (answer, error) {
+func (c *client) await(ctx context.Context, asked call) (response, error) {
 	select {
-	case a := <-asked.answer:
+	case a := <-asked.response:
 		return a, nil
 	case <-ctx.Done():
-		return answer{}, ctx.Err()
-	case <-c.ended:
+		return response{}, ctx.Err()
+	case <-c.exited:
 		c.mu.Lock()
 		defer c.mu.Unlock()
-		return answer{}, c.err
+		return response{}, c.err
 	}
 }
 
-// Close ends the program.
+// Close closes the program's stdin, and kills the program if it does not exit in time.
 func (c *client) Close() error {
 	c.mu.Lock()
 	c.closed = true
 	c.mu.Unlock()
 	err := c.in.Close()
 	select {
-	case <-c.ended:
+	case <-c.exited:
 	case <-time.After(closeDelay):
-		_ = c.command.Process.Kill() // it may have ended just now
-		<-c.ended
+		_ = c.command.Process.Kill() // it may have just exited
+		<-c.exited
 	}
 	return err
 }

@@ -156,9 +156,10 @@ func TestStates(t *testing.T) {
 	require.Equal(t, driver.State{Ready: true, Leads: true, Term: 3, Commit: 9, Applied: 8}, s)
 }
 
-// The result of a transaction has other fields than that of a put. One that came too late was taken for nonsense, and ended the program.
+// The result of a transaction has other fields than that of a put. One that came too late was taken
+// for nonsense, and ended the program.
 func TestALateResultOfATransactionIsDropped(t *testing.T) {
-	c := &client{last: 1}
-	require.NoError(t, c.take([]byte(`{"id":1,"outcome":"done","revision":2,"succeeded":true,"results":[{}]}`)))
-	require.Error(t, c.take([]byte(`{"id":2,"outcome":"done"}`)))
+	c := &client{lastID: 1}
+	require.NoError(t, c.handleResponse([]byte(`{"id":1,"outcome":"done","revision":2,"succeeded":true,"results":[{}]}`)))
+	require.Error(t, c.handleResponse([]byte(`{"id":2,"outcome":"done"}`)))
 }

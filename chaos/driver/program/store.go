@@ -1,8 +1,9 @@
-// Package program drives a store through a program that speaks for it, in any language: docs/chaos-other-stores.md has the
-// protocol.
+// Package program drives a store through an external client program, which can be written in any
+// language. docs/chaos-other-stores.md describes the protocol.
 //
-// New asks the program what it promises. Each client of the harness is then a process of its own, which reads operations and
-// writes their outcomes as the lines of a history.
+// New runs the program once to learn the store's guarantees. Each client of the harness is then a
+// separate process of the program, which reads operations and writes their outcomes as lines in the
+// history format.
 package program
 
 import (
@@ -20,42 +21,45 @@ import (
 )
 
 const (
-	// introduceTimeout bounds how long a program takes to say what it promises.
+	// introduceTimeout bounds the time that a program takes to print its Introduction.
 	introduceTimeout = time.Minute // an interpreter starts slowly on a busy machine
-	// probeKey is read to find out whether a node serves, where the program can't tell.
+	// probeKey is read to check whether a node serves, if the program does not support status
+	// requests.
 	probeKey = "lockstep-chaos-probe"
 )
 
-// Introduction is the first line that a program writes.
+// Introduction is the first line that a program writes. It declares the store's name and
+// guarantees.
 type Introduction struct {
 	Store       string `json:"store"`
 	Revisions   bool   `json:"revisions"`
 	Conditions  bool   `json:"conditions"`
 	Stale       bool   `json:"stale"`
 	ExactlyOnce bool   `json:"exactly_once"`
-	Status      bool   `json:"status"` // it answers questions about nodes
-	Start       string `json:"start"`  // the start command, unless the user gives one
+	Status      bool   `json:"status"` // the program supports status requests
+	Start       string `json:"start"`  // the default start command, which the user can override
 }
 
-// Store is a store as a driver. Close ends the programs that watch its nodes.
+// Store is the driver.Driver for a program. Close stops the processes that State has started.
 type Store struct {
-	path  string
-	says  Introduction
-	start shell.Command
+	path         string
+	introduction Introduction
+	start        shell.Command
 
-	mu     sync.Mutex
-	watch  map[string]*client // by the address of the node
-	closed bool
+	mu            sync.Mutex
+	statusClients map[string]*client // by node address
+	closed        bool
 }
 
 var _ driver.Driver = (*Store)(nil)
 
-// New runs a program to hear what it promises. start overrides the program's own start command.
+// New runs the program at path to read its Introduction. start, if not empty, overrides the
+// program's start command.
 func New(path, start string) (*Store, error) {
-	s := &Store{path: path, start: shell.Command(start), watch: map[string]*client{}}
+	s := &Store{path: path, start: shell.Command(start), statusClients: map[string]*client{}}
 	ctx, cancel := context.WithTimeout(context.Background(), introduceTimeout)
 	defer cancel()
-	out, err := exec.CommandContext(ctx, path).Output() // with its input at the end
+	out, err := exec.CommandContext(ctx, path).Output() // stdin is empty, so the program exits
 	var failed *exec.ExitError
 	if errors.As(err, &failed) {
 		err = fmt.Errorf("%w: %s", err, failed.Stderr)
@@ -63,52 +67,54 @@ func New(path, start string) (*Store, error) {
 	if err != nil {
 		return nil, fmt.Errorf("driver %s: %w", path, err)
 	}
-	if err := json.Unmarshal(out, &s.says); err != nil || s.says.Store == "" {
+	if err := json.Unmarshal(out, &s.introduction); err != nil || s.introduction.Store == "" {
 		return nil, fmt.Errorf("driver %s: without arguments it must print one line, {\"store\":NAME, ...}, and not %.100q", path, out)
 	}
 	if start == "" {
-		s.start = shell.Command(s.says.Start)
+		s.start = shell.Command(s.introduction.Start)
 	}
 	return s, nil
 }
 
-// Starts says whether there is a command that starts nodes.
+// Starts reports whether there is a command to start nodes.
 func (s *Store) Starts() bool { return s.start != "" }
 
-// Claims are what the program said.
+// Claims returns the guarantees from the program's Introduction.
 func (s *Store) Claims() driver.Claims {
-	c := driver.Claims{Store: s.says.Store, Conditions: s.says.Conditions, Stale: s.says.Stale, ExactlyOnce: s.says.ExactlyOnce}
-	if s.says.Revisions {
+	c := driver.Claims{Store: s.introduction.Store, Conditions: s.introduction.Conditions, Stale: s.introduction.Stale, ExactlyOnce: s.introduction.ExactlyOnce}
+	if s.introduction.Revisions {
 		c.Revisions = history.Contract
 	}
 	return c
 }
 
-// Command runs the start command.
+// Command returns the start command, with its environment.
 func (s *Store) Command(p driver.Place) (line, environ []string) { return s.start.Line(p) }
 
-// Ways is the program.
-func (s *Store) Ways() []string { return []string{s.says.Store} }
+// Ways returns a single protocol, which is named after the store.
+func (s *Store) Ways() []string { return []string{s.introduction.Store} }
 
-// Open starts the program as a client.
+// Open starts a process of the program as a client.
 func (s *Store) Open(_ string, all []driver.Addresses) (driver.Client, error) {
 	var addresses []string
 	for _, a := range all {
 		addresses = append(addresses, a.HTTP)
 	}
-	return start(s.path, addresses, false)
+	return startClient(s.path, addresses, false)
 }
 
-// Alarms: other people's logs say what they like.
+// Alarms returns nil, because nothing is known about another store's log.
 func (s *Store) Alarms() []string { return nil }
 
-// State asks a program that knows this node alone. One that can't tell reads a key: who leads is not known then.
+// State queries a process of the program that knows only this node. If the program does not support
+// status requests, State reads a key instead. Every node that serves then counts as leader, so the
+// actual leader is unknown.
 func (s *Store) State(ctx context.Context, p driver.Place) (driver.State, error) {
-	c, err := s.watcher(p.Listen.HTTP)
+	c, err := s.statusClient(p.Listen.HTTP)
 	if err != nil {
 		return driver.State{}, err
 	}
-	if s.says.Status {
+	if s.introduction.Status {
 		return c.status(ctx)
 	}
 	if _, err := c.Do(ctx, history.Operation{Kind: history.Get, Key: probeKey}, 1); err != nil {
@@ -117,29 +123,29 @@ func (s *Store) State(ctx context.Context, p driver.Place) (driver.State, error)
 	return driver.State{Ready: true, Leads: true, Term: 1}, nil
 }
 
-func (s *Store) watcher(address string) (*client, error) {
+func (s *Store) statusClient(address string) (*client, error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if c := s.watch[address]; c != nil || s.closed {
+	if c := s.statusClients[address]; c != nil || s.closed {
 		if s.closed {
 			return nil, errClosed
 		}
 		return c, nil
 	}
-	c, err := start(s.path, []string{address}, s.says.Status)
+	c, err := startClient(s.path, []string{address}, s.introduction.Status)
 	if err == nil {
-		s.watch[address] = c
+		s.statusClients[address] = c
 	}
 	return c, err
 }
 
-// Close ends what State has started.
+// Close stops the processes that State has started.
 func (s *Store) Close() error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.closed = true
 	var errs []error
-	for _, c := range s.watch {
+	for _, c := range s.statusClients {
 		errs = append(errs, c.Close())
 	}
 	return errors.Join(errs...)

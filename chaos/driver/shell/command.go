@@ -1,4 +1,4 @@
-// Package shell starts nodes of any store by a command that its user writes.
+// Package shell starts the nodes of any store with a shell command that the user supplies.
 package shell
 
 import (
@@ -11,11 +11,12 @@ import (
 	"github.com/lockstepdb/lockstep/chaos/driver"
 )
 
-// Command is a line for sh, which finds in its environment where the node is to run: see Variables.
+// Command is a command line for sh. It gets the node's addresses and directory from the
+// environment; see Variables.
 type Command string
 
-// Variables are what a command is told, with what they mean. Those of the other nodes are there one by one as well, as ADDRESS_2 and
-// PEER_ADDRESS_2.
+// Variables lists the environment variables that a Command gets, with their meanings. Each node's
+// addresses are also available separately, such as ADDRESS_2 and PEER_ADDRESS_2.
 var Variables = [][2]string{
 	{"NODE", "the node's number, from 1"},
 	{"DIR", "its directory, which is there and empty at first, and stays over restarts"},
@@ -27,12 +28,13 @@ var Variables = [][2]string{
 	{"PEERS", "every node's PEER_ADDRESS, likewise"},
 }
 
-// ownExec finds a command that sees to it by itself that the store takes the shell's place.
+// ownExec matches a command that already uses exec to replace the shell with the store.
 var ownExec = regexp.MustCompile(`\bexec\s`)
 
-// Line returns the command line for a node, and its environment. The store must become the process that was started: that one is
-// sent the signals, and by its sockets the network knows the node. So the command gets an exec unless it has one; env lets it begin with
-// variables of its own.
+// Line returns the command line and environment for a node. The store must replace the shell's
+// process, because that process receives the signals, and the proxies identify the node by its
+// sockets. So a command without exec is prefixed with "exec env"; env lets the command start with
+// variable assignments.
 func (c Command) Line(p driver.Place) (line, environ []string) {
 	script := string(c)
 	if !ownExec.MatchString(script) {

@@ -12,7 +12,8 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// run starts a command as a cluster does, and returns what it printed and the number of the process.
+// run starts a command as a cluster does, and returns what it printed and the number of the
+// process.
 func run(t *testing.T, c Command, p driver.Place) (string, int) {
 	line, environ := c.Line(p)
 	child := exec.Command(line[0], line[1:]...)

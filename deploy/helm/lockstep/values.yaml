@@ -1,29 +1,32 @@
-# The chart with these values is what deploy/kubernetes/base holds. A test compares the two.
+# With these values the chart renders the same objects as deploy/kubernetes/base. A test checks
+# that.
 
-# Nodes that found the cluster: 1, 3 or 5. Nodes that are added later count in joined.
+# The number of initial members: 1, 3 or 5. Nodes that are added later are counted in joined.
 nodes: 3
 
-# Nodes that joined later; docs/deployment.md shows how each is added.
+# The number of nodes that joined later. docs/deployment.md shows how to add one.
 joined: 0
 
-# New ids of nodes that were replaced, by the number of their pod: {2: 102} if node 102 runs in place of node 2. See docs/deployment.md.
+# The new IDs of replaced nodes, by pod ordinal: {2: 102} means that node 102 has replaced node 2.
+# See docs/deployment.md.
 replaced: {}
 
-# The chart refuses an upgrade that would end nodes or their TLS, or restart nodes while another is down. The refusal names the number that confirms it, for that one upgrade.
+# The chart refuses an upgrade that would remove nodes, disable their TLS, or restart nodes while
+# another is down. Its error message gives the number to set here to confirm that one upgrade.
 confirm: 0
 
 image:
   repository: lockstep
-  tag: "" # the chart's appVersion
+  tag: "" # defaults to the chart's appVersion
   pullPolicy: IfNotPresent
   pullSecrets: [] # names
 
-# Settings of every node by the keys that `lockstep config example` explains, such as raft.tick: 20ms.
-# cluster, node, join and peers are the chart's own.
+# Settings for all nodes, with the keys of `lockstep config example`, such as raft.tick: 20ms. The
+# chart itself sets cluster, node, join and peers.
 settings:
-  insecure: true # plain text: the network is trusted, and limited by networkPolicy
-  # Without the following, every pod may read and write all keys. With them, insecure concerns the
-  # admin address alone, and secrets must have "certificates".
+  insecure: true # no TLS: the network is trusted, and restricted by networkPolicy
+  # Without the following settings, every pod may read and write all keys. With them, insecure
+  # applies only to the admin address, and secrets must list "certificates".
   # tls.certificate: /secrets/certificates/tls.crt
   # tls.key: /secrets/certificates/tls.key
   # tls.ca: /secrets/certificates/ca.crt
@@ -34,14 +37,14 @@ secrets: []
 
 storage:
   size: 10Gi
-  class: "" # the cluster's default
+  class: "" # defaults to the cluster's default storage class
 
-# Half of the memory limit is for data, see kv.data-bytes-max.
+# Half of the memory limit is available for data; see kv.data-bytes-max.
 resources:
   requests: {cpu: 500m, memory: 1Gi}
   limits: {memory: 1Gi}
 
-# preferred, or required: two nodes never share a machine.
+# Pod anti-affinity: "preferred", or "required" so that two nodes never share a machine.
 antiAffinity: preferred
 nodeSelector: {}
 tolerations: []
@@ -49,13 +52,13 @@ podAnnotations: {}
 
 networkPolicy:
   enabled: true
-  monitoringNamespace: monitoring # whence Prometheus may come
+  monitoringNamespace: monitoring # the namespace from which Prometheus may connect
 
 # For the Prometheus operator.
 serviceMonitor:
   enabled: false
   interval: 15s
-  labels: {} # that your Prometheus selects by
+  labels: {} # the labels by which your Prometheus selects these objects
 prometheusRule:
   enabled: false
   labels: {}

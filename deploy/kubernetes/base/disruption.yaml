@@ -1,4 +1,4 @@
-# Nodes are drained one by one, so that a majority stays.
+# Only one node may be evicted at a time, so that a majority remains.
 apiVersion: policy/v1
 kind: PodDisruptionBudget
 metadata:

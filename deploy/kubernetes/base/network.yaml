@@ -1,4 +1,5 @@
-# Clients may come from anywhere in the cluster, peers from the other nodes alone, and Prometheus from the namespace monitoring.
+# Clients may connect from anywhere in the Kubernetes cluster, peers only from the other nodes, and
+# Prometheus only from the namespace "monitoring".
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:

@@ -1,4 +1,4 @@
-# Where clients connect: any node that is ready.
+# The service for clients. It routes to any node that is ready.
 apiVersion: v1
 kind: Service
 metadata:
@@ -10,7 +10,8 @@ spec:
     - {name: http, port: 8081, targetPort: http}
     - {name: grpc, port: 9081, targetPort: grpc}
 ---
-# Gives every node a name of its own, for the other nodes, for clients that are sent to the leader, and for Prometheus.
+# A headless service that gives each node its own DNS name, for peers, for clients that are
+# redirected to the leader, and for Prometheus.
 apiVersion: v1
 kind: Service
 metadata:
@@ -18,7 +19,8 @@ metadata:
   labels: {app.kubernetes.io/name: lockstep, app.kubernetes.io/instance: lockstep, app.kubernetes.io/component: peers}
 spec:
   clusterIP: None
-  publishNotReadyAddresses: true # nodes become ready only once they have found each other
+  # Nodes must resolve each other before they can become ready.
+  publishNotReadyAddresses: true
   selector: {app.kubernetes.io/name: lockstep, app.kubernetes.io/instance: lockstep}
   ports:
     - {name: http, port: 8081, targetPort: http}

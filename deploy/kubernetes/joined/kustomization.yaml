@@ -1,4 +1,5 @@
-# The base and a node that joined later, lockstep-4. An overlay names it in place of the base; docs/deployment.md shows how the node is added.
+# The base plus lockstep-4, a node that joined later. An overlay uses this instead of the base.
+# docs/deployment.md shows how to add the node.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 resources: [../base, nodes.yaml]

@@ -1,4 +1,5 @@
-# The ids of nodes that joined, by the number of their pod; 2=102 if node 102 runs in place of node 2. A pod reads it when it starts.
+# The IDs of the nodes that joined after the bootstrap, by pod ordinal: 2=102 means that node 102
+# has replaced node 2. A pod reads this when it starts.
 apiVersion: v1
 kind: ConfigMap
 metadata:

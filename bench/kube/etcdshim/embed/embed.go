@@ -1,6 +1,8 @@
-// Package embed has the names by which Kubernetes' storage tests start an etcd in their own process, and starts a cluster of real
-// processes instead. So the tests compile from their module as published. Patching their setup would need a copy of that module:
-// go build -overlay does not reach into the module cache.
+// Package embed replaces etcd's package of the same name. Kubernetes' storage tests use that
+// package to start an etcd within their process; this one starts a cluster of real processes
+// instead. The tests can thus be compiled unchanged from their published module. Patching their
+// setup would need a copy of that module, because go build -overlay does not apply to the module
+// cache.
 package embed
 
 import (
@@ -15,12 +17,13 @@ import (
 	"time"
 )
 
-// Config is what the tests set.
+// Config has the fields of etcd's embed.Config that the tests set.
 type Config struct {
 	Dir                         string
 	WatchProgressNotifyInterval time.Duration
 
-	// The rest is ignored: the cluster finds its own ports, logs to files and always syncs.
+	// The remaining fields are ignored: the cluster picks its own ports, logs to files and always
+	// calls fsync.
 	Name, InitialCluster                  string
 	ListenPeerUrls, AdvertisePeerUrls     []url.URL
 	ListenClientUrls, AdvertiseClientUrls []url.URL
@@ -33,13 +36,14 @@ func NewConfig() *Config                             { return &Config{} }
 func NewZapLoggerBuilder(any) any                    { return nil }
 func (*Config) InitialClusterFromName(string) string { return "" }
 
+// plainText stands in for etcd's TLSInfo, with TLS disabled.
 type plainText struct{}
 
 func (plainText) ClientConfig() (*tls.Config, error) { return nil, nil }
 
 // Etcd is a running cluster.
 type Etcd struct {
-	Server *Etcd // itself
+	Server *Etcd // points to this Etcd, whose methods replace the server's
 
 	command *exec.Cmd
 	stdin   io.Closer
@@ -47,7 +51,8 @@ type Etcd struct {
 	errs    chan error
 }
 
-// StartEtcd runs the command in KUBE_STORE_COMMAND, a JSON list, and waits until it prints the URLs of its nodes.
+// StartEtcd runs the command in KUBE_STORE_COMMAND, a JSON array, and waits until the command
+// prints the URLs of its nodes.
 func StartEtcd(c *Config) (*Etcd, error) {
 	var args []string
 	if json.Unmarshal([]byte(os.Getenv("KUBE_STORE_COMMAND")), &args) != nil || len(args) == 0 {
@@ -72,7 +77,8 @@ func StartEtcd(c *Config) (*Etcd, error) {
 	return e, nil
 }
 
-// Close stops the cluster. It panics if a node crashed: the test may be over before it reads Err.
+// Close stops the cluster. It panics if a node crashed, because the test may finish without reading
+// Err.
 func (e *Etcd) Close() {
 	defer close(e.errs)
 	e.Stop()
@@ -86,7 +92,7 @@ func (e *Etcd) Err() <-chan error    { return e.errs }
 func (e *Etcd) Cluster() *Etcd       { return e }
 func (e *Etcd) ClientURLs() []string { return e.urls }
 
-// ReadyNotify is closed already, since StartEtcd has waited.
+// ReadyNotify returns a closed channel, because StartEtcd has already waited for the cluster.
 func (*Etcd) ReadyNotify() <-chan struct{} {
 	ready := make(chan struct{})
 	close(ready)

@@ -1,7 +1,9 @@
 {{/*
-Stops an upgrade that would end nodes, their TLS, or the majority, unless it is confirmed. Mostly that is an upgrade with --set and without
---reset-then-reuse-values, which forgets all values that were set before. The confirmation is the number of the release's revision, so that it counts
-for one upgrade. `lookup` finds nothing in `helm template`, and nothing is guarded there.
+Fails an upgrade that would remove nodes, disable their TLS, or lose the quorum, unless it is
+confirmed. The usual cause is an upgrade with --set but without --reset-then-reuse-values, which
+discards all values that were set before. The confirmation is the release's revision number, so it
+is valid for one upgrade only. The guard does nothing in `helm template`, where `lookup` finds no
+objects.
 */}}
 {{- define "lockstep.guard" -}}
 {{- $name := include "lockstep.name" . -}}

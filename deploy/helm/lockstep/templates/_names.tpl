@@ -1,4 +1,4 @@
-{{/* The release's name, and with it that of every object. */}}
+{{/* The release's name, from which every object's name is derived. */}}
 {{- define "lockstep.name" -}}
 {{ .Release.Name | trunc 40 | trimSuffix "-" }}
 {{- end }}
@@ -9,7 +9,7 @@ app.kubernetes.io/name: lockstep
 app.kubernetes.io/instance: {{ include "lockstep.name" . }}
 {{- end }}
 
-{{/* The founding nodes, as LOCKSTEP_PEERS has them. */}}
+{{/* The initial members, in the format of LOCKSTEP_PEERS. */}}
 {{- define "lockstep.peers" -}}
 {{- $name := include "lockstep.name" . -}}
 {{- $peers := list -}}
@@ -20,22 +20,23 @@ app.kubernetes.io/instance: {{ include "lockstep.name" . }}
 {{- join "; " $peers -}}
 {{- end }}
 
-{{/* Prometheus' job: lockstep-RELEASE, or lockstep for the release of that name. */}}
+{{/* The Prometheus job: lockstep-RELEASE, or just lockstep for a release of that name. */}}
 {{- define "lockstep.job" -}}
 {{ eq (include "lockstep.name" .) "lockstep" | ternary "lockstep" (printf "lockstep-%s" (include "lockstep.name" .)) }}
 {{- end }}
 
-{{/* A value as text. Helm reads numbers of a file as floating-point ones, which are printed like 2e+06 from a million on. */}}
+{{/* A value as a string. Helm parses numbers in a values file as floats, which would print as 2e+06
+from a million up. */}}
 {{- define "lockstep.text" -}}
 {{- if kindIs "float64" . }}{{ toJson . }}{{ else if kindIs "slice" . }}{{ join "," . }}{{ else }}{{ toString . }}{{ end -}}
 {{- end }}
 
-{{/* How many pods there are. */}}
+{{/* The number of pods. */}}
 {{- define "lockstep.replicas" -}}
 {{ add (int .Values.nodes) (int .Values.joined) }}
 {{- end }}
 
-{{/* The ids of nodes that joined, as LOCKSTEP_JOINED has them: 2=102,4=4. */}}
+{{/* The IDs of the nodes that joined later, in the format of LOCKSTEP_JOINED: 2=102,4=4. */}}
 {{- define "lockstep.joined" -}}
 {{- $replaced := .Values.replaced | default dict -}}
 {{- $last := include "lockstep.replicas" . | int -}}
@@ -57,7 +58,7 @@ app.kubernetes.io/instance: {{ include "lockstep.name" . }}
 {{ .Values.image.repository }}:{{ include "lockstep.text" .Values.image.tag | default .Chart.AppVersion }}
 {{- end }}
 
-{{/* The variables of a node. */}}
+{{/* A node's environment variables. */}}
 {{- define "lockstep.env" -}}
 - name: POD_NAMESPACE
   valueFrom: {fieldRef: {fieldPath: metadata.namespace}}
@@ -65,7 +66,8 @@ app.kubernetes.io/instance: {{ include "lockstep.name" . }}
   valueFrom: {fieldRef: {fieldPath: "metadata.labels['apps.kubernetes.io/pod-index']"}}
 - name: LOCKSTEP_CLUSTER
   value: {{ include "lockstep.name" . }}
-- name: LOCKSTEP_TOKEN # for preStop, which asks the node like any client; needed with an access list
+# The preStop hook calls the node as a client, so with an access list it needs a token.
+- name: LOCKSTEP_TOKEN
   valueFrom: {secretKeyRef: {name: {{ include "lockstep.name" . }}-token, key: token, optional: true}}
 {{- range $key, $value := $.Values.settings }}
 - name: LOCKSTEP_{{ $key | upper | replace "." "_" | replace "-" "_" }}
@@ -73,6 +75,7 @@ app.kubernetes.io/instance: {{ include "lockstep.name" . }}
 {{- end }}
 - name: LOCKSTEP_PEERS
   value: {{ include "lockstep.peers" $ | quote }}
-- name: LOCKSTEP_JOINED # not in this template, since a change of that restarts all nodes
+# The value comes from a ConfigMap, because a change to the pod template would restart all nodes.
+- name: LOCKSTEP_JOINED
   valueFrom: {configMapKeyRef: {name: {{ include "lockstep.name" . }}-nodes, key: joined, optional: true}}
 {{- end }}

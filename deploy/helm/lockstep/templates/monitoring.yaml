@@ -15,7 +15,8 @@ spec:
   endpoints:
     - port: admin
       interval: {{ .Values.serviceMonitor.interval }}
-      relabelings: # a job for each release, since alerts take a job for one cluster
+      # Each release gets its own job, because the alerts treat a job as one cluster.
+      relabelings:
         - {targetLabel: job, replacement: {{ include "lockstep.job" . }}}
 {{- end }}
 {{- if .Values.prometheusRule.enabled }}

@@ -1,5 +1,6 @@
 {{- if .Values.networkPolicy.enabled }}
-# Clients may come from anywhere in the cluster, peers from the other nodes alone, and Prometheus from its namespace.
+# Clients may connect from anywhere in the Kubernetes cluster, peers only from the other nodes, and
+# Prometheus only from its namespace.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:

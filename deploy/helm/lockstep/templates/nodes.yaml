@@ -1,5 +1,6 @@
 {{- with include "lockstep.joined" . }}
-# The ids of nodes that joined, by the number of their pod. A pod reads it when it starts.
+# The IDs of the nodes that joined after the bootstrap, by pod ordinal. A pod reads this when it
+# starts.
 apiVersion: v1
 kind: ConfigMap
 metadata:

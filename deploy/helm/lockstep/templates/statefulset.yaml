@@ -6,13 +6,15 @@ metadata:
   name: {{ $name }}
   labels:
     {{- include "lockstep.labels" $ | nindent 4 }}
-    app.kubernetes.io/component: founding # a StatefulSet's selector can't be changed
+    # The label "founding" is on all pods, because a StatefulSet's selector is immutable.
+    app.kubernetes.io/component: founding
 spec:
-  # One set for all nodes, those that joined as well: a StatefulSet restarts its pods one by one, two sets do so at the same time.
+  # All nodes are in one StatefulSet, including those that joined later. A StatefulSet restarts its
+  # pods one at a time, but two would restart pods concurrently.
   replicas: {{ include "lockstep.replicas" . }}
-  ordinals: {start: 1} # so that a pod's index is its node's id
+  ordinals: {start: 1} # a pod's ordinal is its node's ID
   serviceName: {{ $name }}-peers
-  podManagementPolicy: Parallel # founding nodes wait for each other
+  podManagementPolicy: Parallel # the initial members wait for each other
   selector:
     matchLabels:
       {{- include "lockstep.labels" $ | nindent 6 }}
@@ -26,7 +28,8 @@ spec:
       annotations: {{- toYaml . | nindent 8 }}
       {{- end }}
     spec:
-      enableServiceLinks: false # variables like LOCKSTEP_PORT are no settings
+      # Service links would add variables such as LOCKSTEP_PORT, which are not valid settings.
+      enableServiceLinks: false
       automountServiceAccountToken: false
       terminationGracePeriodSeconds: 40
       securityContext:
@@ -73,13 +76,16 @@ spec:
             - {name: grpc, containerPort: 9081}
             - {name: peer, containerPort: 16801}
             - {name: admin, containerPort: 16901}
-          # The node's own command asks, and not the kubelet: it has the node's settings, and so speaks TLS and shows a certificate where the node wants that.
-          startupProbe: # a long log takes time to be read
+          # The probes run `lockstep healthcheck` instead of the kubelet's HTTP probe. The command
+          # has the node's settings, so it uses TLS and presents a certificate if the node requires
+          # that.
+          startupProbe: # replaying a long log takes time
             exec: {command: [/lockstep, healthcheck, --live]}
             periodSeconds: 5
             timeoutSeconds: 5
             failureThreshold: 120
-          livenessProbe: # asks nothing of the node: losing the majority restarts nobody
+          # Liveness ignores the Raft state, so that a loss of quorum restarts no pod.
+          livenessProbe:
             exec: {command: [/lockstep, healthcheck, --live]}
             periodSeconds: 10
             timeoutSeconds: 5

@@ -1,4 +1,5 @@
-# For kind, minikube and the like: little memory and disk. Load the image first: kind load docker-image lockstep
+# For kind, minikube and similar clusters, with little memory and disk. Load the image first: kind
+# load docker-image lockstep
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 namespace: lockstep

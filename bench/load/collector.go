@@ -1,0 +1,156 @@
+package load
+
+import (
+	"runtime"
+	"sync"
+	"time"
+
+	"github.com/lockstepdb/lockstep/bench/workload"
+	"github.com/lockstepdb/lockstep/linearizability/history"
+)
+
+const (
+	kinds    = int(workload.DeleteRange) + 1
+	outcomes = int(history.Refused) + 1
+	// errorsMax limits the distinct error messages that a shard keeps.
+	errorsMax = 5
+)
+
+// sample is one completed operation. Its times count from the start of the run.
+type sample struct {
+	kind             history.Kind
+	outcome          history.Outcome
+	err              error
+	due, sent, ended time.Duration
+	measured         bool // its iteration was due after the warm-up
+	first            bool // first step of its iteration, so sent-due is the generator's lag
+	absent           bool // a read that found nothing
+}
+
+// collector accumulates the samples of a run. It is sharded, so that workers rarely contend for a
+// lock.
+type collector struct {
+	warmup time.Duration
+	length time.Duration // including the warm-up
+	shards []shard
+	drops  shard // used by the goroutine that schedules iterations
+}
+
+// shard holds the samples of a subset of the workers.
+type shard struct {
+	mu           sync.Mutex
+	latency      [kinds][outcomes]Latencies // from the intended send time
+	serviceTime  [kinds][outcomes]Latencies // from the actual send time
+	lag          Latencies                  // actual minus intended send time
+	seconds      []Second
+	doneInWindow int // see Result.Within
+	absent       int
+	dropped      int
+	errors       map[string]int
+	_            [64]byte // padding against false sharing
+}
+
+// Second counts the operations that completed or were dropped within one second of a run.
+type Second struct {
+	Done, Failed, Dropped int
+	Latencies             Latencies // of the successful operations
+}
+
+func newCollector(warmup, length time.Duration) *collector {
+	return &collector{warmup: warmup, length: length, shards: make([]shard, 2*runtime.GOMAXPROCS(0))}
+}
+
+func (c *collector) shard(worker int) *shard { return &c.shards[worker%len(c.shards)] }
+
+func (c *collector) recordDrop(due time.Duration, steps int) {
+	s := &c.drops
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.second(due).Dropped += steps
+	if due >= c.warmup {
+		s.dropped += steps
+	}
+}
+
+// second returns the entry for the given time, and creates it if necessary. The caller holds mu.
+func (s *shard) second(at time.Duration) *Second {
+	i := int(at / time.Second)
+	for len(s.seconds) <= i {
+		s.seconds = append(s.seconds, Second{})
+	}
+	return &s.seconds[i]
+}
+
+// record adds a sample to a shard.
+func (c *collector) record(s *shard, one *sample) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	now := s.second(one.ended)
+	if one.outcome == history.Done {
+		now.Done++
+		if now.Latencies.histogram == nil {
+			now.Latencies = newLatencies(perSecondDigits)
+		}
+		now.Latencies.Add(one.ended - one.due)
+		if one.ended >= c.warmup && one.ended < c.length {
+			s.doneInWindow++
+		}
+	} else {
+		now.Failed++
+	}
+	if !one.measured {
+		return
+	}
+	if one.outcome != history.Done {
+		s.recordError(one.err)
+	}
+	s.latency[one.kind][one.outcome].Add(one.ended - one.due)
+	s.serviceTime[one.kind][one.outcome].Add(one.ended - one.sent)
+	if one.first {
+		s.lag.Add(one.sent - one.due)
+	}
+	if one.absent {
+		s.absent++
+	}
+}
+
+// recordError counts an error by its message. The caller holds mu.
+func (s *shard) recordError(err error) {
+	text := "no reason given"
+	if err != nil {
+		text = err.Error()
+	}
+	if s.errors == nil {
+		s.errors = map[string]int{}
+	}
+	if _, known := s.errors[text]; known || len(s.errors) < errorsMax {
+		s.errors[text]++
+	}
+}
+
+// forEachShard calls visit for every shard, with the shard's lock held.
+func (c *collector) forEachShard(visit func(*shard)) {
+	for i := range c.shards {
+		s := &c.shards[i]
+		s.mu.Lock()
+		visit(s)
+		s.mu.Unlock()
+	}
+	c.drops.mu.Lock()
+	defer c.drops.mu.Unlock()
+	visit(&c.drops)
+}
+
+func (c *collector) progress(now time.Duration) (p Progress) {
+	full := int(now/time.Second) - 1
+	c.forEachShard(func(s *shard) {
+		for i := range s.seconds {
+			p.Failed += s.seconds[i].Failed
+			p.Dropped += s.seconds[i].Dropped
+			if i == full {
+				p.Rate += s.seconds[i].Done
+			}
+		}
+	})
+	return p
+}

@@ -1,0 +1,108 @@
+package bench
+
+import (
+	"fmt"
+	"time"
+
+	"github.com/lockstepdb/lockstep/bench/load"
+	"github.com/lockstepdb/lockstep/bench/workload"
+	"github.com/lockstepdb/lockstep/linearizability/history"
+)
+
+// kindSamplesMin is the number of operations that a kind needs for its own p99 to be checked.
+const kindSamplesMin = 300
+
+// Level is a service level objective (SLO) for latency and failures.
+type Level struct {
+	// P99 is the limit on the 99th percentile of latency, for each kind of operation.
+	P99 time.Duration
+	// Failures is the limit on the fraction of operations that are refused or have an unknown
+	// outcome.
+	Failures float64
+}
+
+// Standard is the verdict on whether a run met a Level.
+type Standard string
+
+const (
+	Held   Standard = "held"
+	Missed Standard = "missed"
+	// Undecided means that the latency missed the level when measured from the intended send time,
+	// and met it when measured from the actual one. The load generator was late, so the store may
+	// sustain this rate.
+	Undecided Standard = "undecided"
+)
+
+// Judgement is the result of checking a run against a Level.
+type Judgement struct {
+	Standard Standard
+	// Why explains why the level was not met. It is empty if it was.
+	Why string
+	// Latencies are those of the kind of operation with the highest p99.
+	Latencies load.Latencies
+}
+
+// Judge checks a run against the level.
+func (l Level) Judge(r *Result) Judgement {
+	due, sent := slowestKindLatencies(r)
+	j := Judgement{Standard: Held, Latencies: due}
+	if j.Why = l.violation(r, due.Quantile(.99)); j.Why == "" {
+		return j
+	}
+	j.Standard = Missed
+	if l.isGeneratorLimited(r, sent) {
+		j.Standard = Undecided
+		j.Why = fmt.Sprintf("undecided: %s, but %v from the sending: the generator was late", j.Why, roundLatency(sent.Quantile(.99)))
+	}
+	return j
+}
+
+// violation describes how the run missed the level, or returns "" if it met the level.
+func (l Level) violation(r *Result, p99 time.Duration) string {
+	switch {
+	case r.Count(history.Done) == 0:
+		return "nothing was done"
+	case r.Failures() > l.Failures:
+		return fmt.Sprintf("%.2f%% failed", 100*r.Failures())
+	case r.Dropped > 0:
+		return fmt.Sprintf("%d operations were dropped, p99 was %v", r.Dropped, roundLatency(p99))
+	case p99 > l.P99:
+		return fmt.Sprintf("p99 was %v", roundLatency(p99))
+	}
+	return ""
+}
+
+// isGeneratorLimited reports whether the store met the level for the operations that it was sent.
+// Dropped operations count against the store, unless the generator's lag exceeded the store's
+// latency.
+func (l Level) isGeneratorLimited(r *Result, sent load.Latencies) bool {
+	p99 := sent.Quantile(.99)
+	return sent.Count() > 0 && r.Failures() <= l.Failures && p99 <= l.P99 && (r.Dropped == 0 || r.Lag.Quantile(.99) > p99)
+}
+
+// slowestKindLatencies returns the latencies with the highest p99 of any kind of operation,
+// measured from the intended send time (due) and from the actual one (sent).
+//
+// A p99 over all kinds could hide a stall through coordinated omission: each later step of an
+// iteration is due only when the previous step has completed, so only the first step records the
+// wait. Every mix has a kind that occurs only as a first step.
+func slowestKindLatencies(r *Result) (due, sent load.Latencies) {
+	due, sent = r.Of(0)
+	for _, kind := range workload.Kinds {
+		ofDue, ofSent := r.Of(kind)
+		if ofDue.Count() < kindSamplesMin {
+			continue
+		}
+		due, sent = withHigherP99(due, ofDue), withHigherP99(sent, ofSent)
+	}
+	return due, sent
+}
+
+func withHigherP99(a, b load.Latencies) load.Latencies {
+	if b.Quantile(.99) > a.Quantile(.99) {
+		return b
+	}
+	return a
+}
+
+func roundLatency(d time.Duration) time.Duration { return d.Round(100 * time.Microsecond) }

@@ -1,0 +1,143 @@
+package faults
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/lockstepdb/lockstep/sim/plan"
+)
+
+// The kinds of faults that exist only for real processes, and not in the simulator. The comments
+// name the fields of Fault that apply, in addition to At and For.
+const (
+	// Minority kills the largest minority of the nodes at once.
+	Minority plan.Kind = "crash-minority"
+	// Reboot simulates a power loss of Node: its peers are not notified, and its connections are
+	// forgotten.
+	Reboot plan.Kind = "reboot"
+	// Stop stops Node gracefully, and restarts it after For.
+	Stop plan.Kind = "stop"
+	// Rolling restarts one node after another, as in an upgrade.
+	Rolling plan.Kind = "rolling"
+	// Jitter adds a random delay of up to Latency to all traffic to and from Node.
+	Jitter plan.Kind = "jitter"
+	// Bandwidth throttles the connections of Node to BytesPerSecond.
+	Bandwidth plan.Kind = "bandwidth"
+	// Reset resets the connections of Node once per Period.
+	Reset plan.Kind = "reset"
+	// HalfOpen closes the connections of Node for one side only, and makes new ones hang.
+	HalfOpen plan.Kind = "half-open"
+	// SlowClose delays by Latency the notification that a connection of Node has closed.
+	SlowClose plan.Kind = "slow-close"
+	// Wipe deletes the data of Node. The cluster must reject the node, which is then replaced.
+	Wipe plan.Kind = "wipe"
+	// Rot corrupts a byte of the log or the snapshot of Node, as Op selects, while the node is
+	// down.
+	Rot plan.Kind = "rot"
+	// ClockAhead kills Node, and restarts it with its monotonic and boot clocks ahead by By.
+	ClockAhead plan.Kind = "clock-ahead"
+	// ClockBack is like ClockAhead, but sets the clocks back, as far as they stay positive.
+	ClockBack plan.Kind = "clock-back"
+	// LongPause pauses Node. Draw makes it last longer than the TTL of any lease.
+	LongPause plan.Kind = "long-pause"
+	// PauseAll pauses all nodes. Each sees all clocks jump ahead, and no other node has taken over.
+	PauseAll plan.Kind = "pause-all"
+)
+
+// Fault extends the simulator's fault with fields for real processes.
+type Fault struct {
+	plan.Fault `yaml:",inline"`
+	// How says what happens to connections over a cut link. With Drop, the default, nothing passes,
+	// and data that was in flight is lost when the link heals. With Refuse, existing connections
+	// are reset and new ones are refused.
+	How            string `yaml:"how,omitempty"`
+	BytesPerSecond int    `yaml:"bytes_per_second,omitempty"`
+	// By is the size of a clock shift. It may exceed the length of the plan.
+	By time.Duration `yaml:"by,omitempty"`
+}
+
+// The values of Fault.How.
+const (
+	Drop   = "drop"
+	Refuse = "refuse"
+)
+
+// Group is a name for several kinds of faults, for use in --faults.
+type Group struct {
+	Name  string
+	Kinds []plan.Kind
+}
+
+// Groups lists all groups. Together they contain every kind of fault that the Injector supports.
+var Groups = []Group{
+	{"kill", []plan.Kind{plan.Crash, Minority, plan.CrashAll, plan.Storm, Reboot}},
+	{"pause", []plan.Kind{plan.Pause}},
+	{"stop", []plan.Kind{Stop, Rolling}},
+	{"partition", []plan.Kind{plan.Partition, plan.Isolate, plan.OneWay, plan.Ring, plan.Flap}},
+	{"loss", []plan.Kind{plan.Lose}},
+	{"slow", []plan.Kind{plan.Slow, plan.Clog, Jitter, Bandwidth}},
+	{"connection", []plan.Kind{plan.ClientCut, plan.ClientDies, Reset, HalfOpen, SlowClose}},
+	{"disk", []plan.Kind{plan.DiskError, plan.DiskFull, plan.DiskLow}},
+	{"wipe", []plan.Kind{Wipe}},
+	{"rot", []plan.Kind{Rot}},
+	{"clock", []plan.Kind{ClockAhead, ClockBack, LongPause, PauseAll}},
+}
+
+// Kinds returns every kind of fault that the Injector supports.
+func Kinds() []plan.Kind {
+	var all []plan.Kind
+	for _, g := range Groups {
+		all = append(all, g.Kinds...)
+	}
+	return all
+}
+
+// Streams returns the kinds of faults that work on TCP streams, without access to packets. Proxies
+// support only those.
+func Streams() []plan.Kind {
+	return slices.DeleteFunc(Kinds(), func(k plan.Kind) bool { return k == plan.Lose })
+}
+
+// Parse parses a comma-separated list of groups and kinds. "all" means the kinds in the parameter
+// all, and "none" means no faults. A leading minus excludes kinds, as in "all,-disk".
+func Parse(list string, all []plan.Kind) ([]plan.Kind, error) {
+	chosen := map[plan.Kind]bool{}
+	for i, word := range strings.Split(list, ",") {
+		name, away := strings.CutPrefix(strings.TrimSpace(word), "-")
+		kinds, err := kindsNamed(name, all)
+		if err != nil {
+			return nil, err
+		}
+		if away && i == 0 {
+			for _, k := range all {
+				chosen[k] = true
+			}
+		}
+		for _, k := range kinds {
+			chosen[k] = !away
+		}
+	}
+	return slices.DeleteFunc(Kinds(), func(k plan.Kind) bool { return !chosen[k] }), nil
+}
+
+func kindsNamed(name string, all []plan.Kind) ([]plan.Kind, error) {
+	switch name {
+	case "all":
+		return all, nil
+	case "none":
+		return nil, nil
+	}
+	var names []string
+	for _, g := range Groups {
+		if g.Name == name {
+			return g.Kinds, nil
+		}
+		names = append(names, g.Name)
+	}
+	if slices.Contains(Kinds(), plan.Kind(name)) {
+		return []plan.Kind{plan.Kind(name)}, nil
+	}
+	return nil, fmt.Errorf("unknown fault %q: use all, none, %s, or a kind as in plans", name, strings.Join(names, ", "))
+}

@@ -1,0 +1,240 @@
+package run
+
+import (
+	"bufio"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/lockstepdb/lockstep/chaos/coordination"
+	"github.com/lockstepdb/lockstep/chaos/driver"
+	"github.com/lockstepdb/lockstep/internal/lib/human"
+	"github.com/lockstepdb/lockstep/linearizability"
+	"github.com/lockstepdb/lockstep/linearizability/history"
+	"github.com/lockstepdb/lockstep/linearizability/verdict"
+)
+
+// analyze checks the history and the nodes' logs. An interrupted run is checked too, because any
+// violation in it is real.
+func (r *run) analyze() error {
+	if err := r.checkHistory(); err != nil {
+		return err
+	}
+	// The harness has no logs of nodes that it did not start.
+	for slot := 1; slot <= r.o.Plan.Nodes && len(r.o.Targets) == 0; slot++ {
+		if err := r.checkLog(slot); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// checkHistory reads the history back from its file and runs the checkers on it.
+func (r *run) checkHistory() error {
+	r.setPhase("checking")
+	began := time.Now()
+	h, err := readHistory(r.o.Dir)
+	if err != nil {
+		return err
+	}
+	res := r.result
+	res.History = h
+	var guess map[int]uint64
+	if r.coordination != nil {
+		res.Coordination, guess = r.coordination.Check(h)
+		if err := linearizability.WriteGuess(filepath.Join(r.o.Dir, HistoryName), h, guess); err != nil {
+			return err
+		}
+	}
+	res.Check = linearizability.Check(context.Background(), h, linearizability.Options{Guess: guess})
+	res.CheckTook = time.Since(began)
+	res.Contended = countContended(h)
+	r.conclude()
+	r.concludeCoordination()
+	if r.o.Driver.Claims().EtcdAPI {
+		return r.checkAsEtcd(guess)
+	}
+	return nil
+}
+
+const (
+	// alarmsMax limits the reported log lines per node, and alarmBytesMax the length of each.
+	alarmsMax     = 3
+	alarmBytesMax = 400
+)
+
+// checkLog fails the run if a node's log contains one of the driver's Alarms.
+func (r *run) checkLog(slot int) error {
+	f, err := os.Open(r.cluster.Log(slot))
+	if err != nil {
+		return err
+	}
+	defer f.Close()
+	found := 0
+	lines := bufio.NewReader(f)
+	for {
+		line, err := lines.ReadString('\n')
+		isAlarm := func(text string) bool { return strings.Contains(line, text) }
+		if slices.ContainsFunc(r.o.Driver.Alarms(), isAlarm) && found < alarmsMax {
+			found++
+			r.fail("node %d logged: %s", slot, strings.TrimSpace(line[:min(len(line), alarmBytesMax)]))
+		}
+		if errors.Is(err, io.EOF) {
+			return nil
+		}
+		if err != nil {
+			return err
+		}
+	}
+}
+
+func readHistory(dir string) (*history.History, error) {
+	f, err := os.Open(filepath.Join(dir, HistoryName))
+	if err != nil {
+		return nil, err
+	}
+	defer f.Close()
+	h, err := history.Read(f)
+	if err != nil {
+		return nil, fmt.Errorf("%s: %w", f.Name(), err)
+	}
+	h.Origin.File = HistoryName
+	return h, nil
+}
+
+// conclude records the checker's verdict. It also marks the run as inconclusive if it tested too
+// little, for example if no write succeeded or no fault was injected.
+func (r *run) conclude() {
+	res := r.result
+	unchecked := func(format string, args ...any) { res.Unchecked = append(res.Unchecked, fmt.Sprintf(format, args...)) }
+	switch res.Check.Verdict {
+	case verdict.Violation:
+		res.Failures = append(res.Failures, "the history is not linearizable: "+firstSentence(&res.Check))
+	case verdict.Undecided:
+		unchecked("the check of the history is undecided: %s", undecidedReason(&res.Check))
+	}
+	if r.load != nil && errors.Is(r.load.Trouble(), driver.ErrBroken) {
+		unchecked("%v", r.load.Trouble())
+	}
+	written := false
+	for i := range res.History.Operations {
+		o := &res.History.Operations[i]
+		written = written || o.Writes() && o.Outcome == history.Done
+	}
+	switch {
+	case len(res.History.Operations) == 0:
+		unchecked("the history is empty")
+	case !written:
+		unchecked("no write was acknowledged%s", r.clientErrorSuffix())
+	case res.Contended == 0:
+		unchecked("no two operations on one key overlapped")
+	}
+	if res.History.Origin.Torn {
+		unchecked("the history is cut short")
+	}
+	if len(r.o.Plan.Faults) > 0 && r.countInjected() == 0 {
+		unchecked("none of the %d faults was carried out", len(r.o.Plan.Faults))
+	}
+}
+
+// clientErrorSuffix returns ": " and the first error of any client, or "" if there was none.
+func (r *run) clientErrorSuffix() string {
+	if r.load == nil || r.load.Trouble() == nil {
+		return ""
+	}
+	return ": " + r.load.Trouble().Error()
+}
+
+// countInjected returns the number of faults that were actually injected.
+func (r *run) countInjected() int {
+	n := 0
+	for _, i := range r.result.Faults {
+		if i.NotRun == "" {
+			n++
+		}
+	}
+	return n
+}
+
+func firstSentence(v *verdict.Result) string {
+	for _, x := range v.Contradictions {
+		return x.Sentence
+	}
+	for _, k := range v.Keys {
+		if k.Contradiction != nil {
+			return fmt.Sprintf("on key %s, %s", k.Key, k.Contradiction.Sentence)
+		}
+	}
+	return "see the report"
+}
+
+func undecidedReason(v *verdict.Result) string {
+	if v.Reason != "" {
+		return v.Reason
+	}
+	for _, k := range v.Keys {
+		if k.Verdict == verdict.Undecided {
+			return fmt.Sprintf("key %s: %s", k.Key, k.Reason)
+		}
+	}
+	return "no reason was given"
+}
+
+// countContended returns the number of operations that overlapped another client's operation on the
+// same key, where at least one of the two may write.
+func countContended(h *history.History) int {
+	count := 0
+	for _, p := range h.Partitions() {
+		var last, lastWrite *history.Operation // the operation and the write that returned last
+		for _, at := range p.Operations {
+			o := &h.Operations[at]
+			if !o.Constrains() {
+				continue
+			}
+			if overlaps(lastWrite, o) || o.Writes() && overlaps(last, o) {
+				count++
+			}
+			if o.Return == history.Forever {
+				continue // it would mask all later operations as the latest
+			}
+			if last == nil || o.Return > last.Return {
+				last = o
+			}
+			if o.Writes() && (lastWrite == nil || o.Return > lastWrite.Return) {
+				lastWrite = o
+			}
+		}
+	}
+	return count
+}
+
+// overlaps reports whether o was invoked while another client's operation, before, was outstanding.
+// An operation of unknown outcome is ignored: it stays outstanding permanently, which is no
+// evidence of contention.
+func overlaps(before, o *history.Operation) bool {
+	return before != nil && before.Client != o.Client && before.Return > o.Invoke && before.Return != history.Forever
+}
+
+// Checks returns the results of the checks other than that of the main history.
+func (r *Result) Checks() []coordination.Row {
+	rows := r.Coordination.Rows()
+	if c := r.EtcdCheck; c != nil {
+		rows = append(rows, coordination.Row{Name: "etcd's format", Findings: coordination.Findings{Verdict: c.Verdict.String()},
+			Detail: human.Thousands(c.Checked) + " operations in " + EtcdName + "/"})
+	}
+	return rows
+}
+
+// KeysChecked returns the number of keys in the history, counted as in the checker's report.
+func (r *Result) KeysChecked() int {
+	if r.History == nil {
+		return len(r.Check.Keys)
+	}
+	return r.History.KeyCount()
+}

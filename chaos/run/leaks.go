@@ -1,0 +1,99 @@
+package run
+
+import (
+	"fmt"
+	"slices"
+	"time"
+)
+
+// startTimeMetric is the metric that distinguishes successive processes of a node.
+const startTimeMetric = "process_start_time_seconds"
+
+// leakMetrics lists the resources that are checked for leaks. Under a constant load, each may grow
+// by at most growthMax.
+var leakMetrics = []leakMetric{
+	{"go_goroutines", "goroutines", leakMax},
+	{"process_open_fds", "descriptors", leakMax},
+	{"process_resident_memory_bytes", "bytes of memory", 128 << 20},
+}
+
+type leakMetric struct {
+	series, title string
+	growthMax     float64
+}
+
+// leakWarmup is the time that a process gets to reach its steady state. leakWindowMin is how long
+// it must run after that to be checked.
+const (
+	leakWarmup    = 10 * time.Second
+	leakWindowMin = 60 * time.Second
+)
+
+// leakDetector finds processes whose use of a resource keeps growing under a constant load.
+type leakDetector struct {
+	bySlot   map[int]*processSamples
+	peak     map[int]map[string]float64 // by slot and metric, over all of the slot's processes
+	findings []string                   // one sentence per leak
+	Judged   int                        // number of processes that ran long enough to be checked
+}
+
+// processSamples holds the samples of one process of a node.
+type processSamples struct {
+	started float64
+	from    time.Duration
+	at      []time.Duration
+	values  map[string][]float64
+}
+
+func newLeakDetector() *leakDetector {
+	return &leakDetector{bySlot: map[int]*processSamples{}, peak: map[int]map[string]float64{}}
+}
+
+// add records a sample. If a node has restarted, its previous process is checked.
+func (l *leakDetector) add(s Sample) {
+	for slot, values := range s.Nodes {
+		proc := l.bySlot[slot]
+		if proc == nil || proc.started != values[startTimeMetric] {
+			l.checkProcess(slot)
+			proc = &processSamples{started: values[startTimeMetric], from: s.At, values: map[string][]float64{}}
+			l.bySlot[slot] = proc
+		}
+		proc.at = append(proc.at, s.At)
+		if l.peak[slot] == nil {
+			l.peak[slot] = map[string]float64{}
+		}
+		for _, m := range leakMetrics {
+			proc.values[m.series] = append(proc.values[m.series], values[m.series])
+			l.peak[slot][m.series] = max(l.peak[slot][m.series], values[m.series])
+		}
+	}
+}
+
+// checkProcess checks a node's latest process for leaks and discards its samples. It compares the
+// medians of the first and the last quarter of the samples after the warm-up.
+func (l *leakDetector) checkProcess(slot int) {
+	proc := l.bySlot[slot]
+	if proc == nil {
+		return
+	}
+	delete(l.bySlot, slot)
+	warm, _ := slices.BinarySearch(proc.at, proc.from+leakWarmup)
+	quarter := (len(proc.at) - warm) / 4
+	if quarter == 0 || proc.at[len(proc.at)-1]-proc.at[warm] < leakWindowMin {
+		return
+	}
+	l.Judged++
+	for _, m := range leakMetrics {
+		values := proc.values[m.series]
+		first, last := median(values[warm:warm+quarter]), median(values[len(values)-quarter:])
+		if last > first+m.growthMax {
+			l.findings = append(l.findings, fmt.Sprintf("node %d held %.0f %s some time after its start at %.0f s, and %.0f at %.0f s", slot, first, m.title,
+				proc.from.Seconds(), last, proc.at[len(proc.at)-1].Seconds()))
+		}
+	}
+}
+
+func median(values []float64) float64 {
+	sorted := slices.Sorted(slices.Values(values))
+	return sorted[len(sorted)/2]
+}

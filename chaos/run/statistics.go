@@ -1,0 +1,93 @@
+package run
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+	"time"
+
+	"github.com/lockstepdb/lockstep/chaos/workload"
+)
+
+// Kind summarizes the faults of one kind.
+type Kind struct {
+	Kind     string `json:"kind"`
+	Injected int    `json:"injected"`
+	NotRun   int    `json:"not_run"`
+	Why      string `json:"why,omitempty"` // why some were not run
+	// Judged is the number of faults whose recovery time was measured.
+	Judged int           `json:"judged"`
+	Worst  time.Duration `json:"worst_recovery_ns"`
+}
+
+// Kinds summarizes the faults by kind, with the most frequently injected kind first.
+func (r *Result) Kinds() []Kind {
+	byKind := map[string]*Kind{}
+	for _, i := range r.Faults {
+		k := byKind[string(i.Fault.Do)]
+		if k == nil {
+			k = &Kind{Kind: string(i.Fault.Do)}
+			byKind[k.Kind] = k
+		}
+		if i.NotRun != "" {
+			k.NotRun, k.Why = k.NotRun+1, i.NotRun
+			continue
+		}
+		k.Injected++
+		if i.Judged {
+			k.Judged, k.Worst = k.Judged+1, max(k.Worst, i.Recovery)
+		}
+	}
+	all := []Kind{}
+	for _, name := range slices.Sorted(maps.Keys(byKind)) {
+		all = append(all, *byKind[name])
+	}
+	slices.SortStableFunc(all, func(a, b Kind) int { return cmp.Compare(b.Injected, a.Injected) })
+	return all
+}
+
+// WorstRecovery returns the longest recovery time. A recovery that the next fault interrupted
+// counts with its lower bound.
+func (r *Result) WorstRecovery() time.Duration {
+	worst := time.Duration(0)
+	for _, i := range r.Faults {
+		worst = max(worst, i.Recovery, i.AtLeast)
+	}
+	return worst
+}
+
+// assumedRecovery is the recovery time that Calm assumes for a fault whose recovery was not
+// measured.
+const assumedRecovery = time.Second
+
+// Calm returns the acknowledged operations per second while no fault was active and the cluster had
+// recovered.
+func (r *Result) Calm() float64 {
+	done, steps := 0, 0
+	for k, b := range r.Load.Buckets {
+		from := time.Duration(k) * workload.Step
+		// The first bucket includes the clients' start-up, and the last one is incomplete.
+		if k == 0 || from+workload.Step > r.Length || r.overlapsFault(from, from+workload.Step) {
+			continue
+		}
+		done, steps = done+b.Acknowledged(), steps+1
+	}
+	if steps == 0 {
+		return 0
+	}
+	return float64(done) / (float64(steps) * workload.Step.Seconds())
+}
+
+// overlapsFault reports whether a period overlaps a fault or the recovery from it.
+func (r *Result) overlapsFault(from, to time.Duration) bool {
+	for _, i := range r.Faults {
+		end := i.To + assumedRecovery
+		if i.Judged {
+			end = i.To + max(i.Recovery, workload.Step)
+		}
+		if i.NotRun == "" && r.FaultsAt+i.From < to && from < r.FaultsAt+end {
+			return true
+		}
+	}
+	return false
+}

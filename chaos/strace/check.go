@@ -1,0 +1,44 @@
+package strace
+
+import (
+	"fmt"
+	"slices"
+)
+
+// clockSlack, in microseconds, allows for strace rounding both the start and the duration of a
+// call.
+const clockSlack = 2
+
+// checkDurability verifies that a majority had synced each write before it was acknowledged. The
+// writes were sequential, and no other request gets the status 201, so the k-th 201 of any node
+// acknowledges the k-th key.
+func checkDurability(traces []trace) (finding string, err error) {
+	answered := ackTimes(traces)
+	if len(answered) != keys {
+		return "", fmt.Errorf("the traces show %d responses to %d writes: no conclusion is possible", len(answered), keys)
+	}
+	for k, at := range answered {
+		durable := 0
+		for i := range traces {
+			if synced := traces[i].durableAt(key(k)); synced != 0 && synced <= at+clockSlack {
+				durable++
+			}
+		}
+		if durable <= len(traces)/2 {
+			return fmt.Sprintf("write %d of %d was acknowledged when no more than %d of %d nodes had completed an fdatasync of it", k+1, keys, durable, len(traces)), nil
+		}
+	}
+	return "", nil
+}
+
+// ackTimes returns the times of all responses with the status 201, in order.
+func ackTimes(traces []trace) []int64 {
+	var times []int64
+	for i := range traces {
+		for _, a := range traces[i].acks {
+			times = append(times, a.begin)
+		}
+	}
+	slices.Sort(times)
+	return times
+}
