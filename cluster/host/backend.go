@@ -13,21 +13,24 @@ import (
 
 var _ server.Backend = (*Host)(nil)
 
-// Submit hands requests to the node; see server.Backend.
+// Submit passes requests to the node; see server.Backend.
 func (h *Host) Submit(requests ...*server.Request) { h.queue.submit(requests) }
 
-// Machine is the serving state machine; released until Run has recovered it, and while a received snapshot is installed.
+// Machine returns the state machine that serves reads. The machine is in the released state until
+// Run has recovered it, and while a received snapshot is being installed.
 func (h *Host) Machine() *kv.Machine { return h.machine.Load() }
 
-// Status is at most a tick old, and follows a change of role or membership at once.
+// Status returns the node's status. It is at most a tick old, and shows a change of role or
+// membership immediately.
 func (h *Host) Status() cluster.Status { return *h.status.Load() }
 
-// Stopping is closed when a graceful stop begins.
+// Stopping returns a channel that is closed when a graceful stop begins.
 func (h *Host) Stopping() <-chan struct{} { return h.stopping }
 
-// Transfer hands leadership over, to 0 for the best voter, and returns when another node leads. *cluster.Rejection says why it did not.
+// Transfer transfers leadership to the node to, or to the best voter if to is 0. It returns once
+// the new leader is known. On failure the error is a *cluster.Rejection.
 func (h *Host) Transfer(ctx context.Context, to uint64) error {
-	r, err := h.await(ctx, replica.Request{Kind: replica.Transfer, Peer: to})
+	r, err := h.submitAndWait(ctx, replica.Request{Kind: replica.Transfer, Peer: to})
 	if err != nil {
 		return err
 	}
@@ -35,38 +38,43 @@ func (h *Host) Transfer(ctx context.Context, to uint64) error {
 	return nil
 }
 
-// awaitStatus returns when this node has heard of what another one has done, or ctx ends: whoever asked for it looks at the status next.
-func (h *Host) awaitStatus(ctx context.Context, tells func(*cluster.Status) bool) {
+// awaitStatus waits until this node's status satisfies condition, or ctx or the host ends. The
+// leader may have executed a request before this node learns of it, and the client is likely to
+// read the status next.
+func (h *Host) awaitStatus(ctx context.Context, condition func(*cluster.Status) bool) {
 	poll := time.NewTicker(statusPollInterval)
 	defer poll.Stop()
-	for !tells(h.status.Load()) {
+	for !condition(h.status.Load()) {
 		select {
 		case <-ctx.Done():
 			return
-		case <-h.life.Done():
+		case <-h.ctx.Done():
 			return
 		case <-poll.C:
 		}
 	}
 }
 
-// ChangeMember changes the membership.
+// ChangeMember changes the membership, and waits until this node's status shows the change.
 func (h *Host) ChangeMember(ctx context.Context, change cluster.MemberChange) error {
-	_, err := h.await(ctx, replica.Request{Kind: replica.ChangeMember, Change: &change})
-	if err == nil && change.Member.ID != h.config.Node { // a node may never hear of its own removal
-		h.awaitStatus(ctx, func(s *cluster.Status) bool { return made(&s.Membership, change) })
+	_, err := h.submitAndWait(ctx, replica.Request{Kind: replica.ChangeMember, Change: &change})
+	// Do not wait for a change to this node itself: it may never learn of its own removal.
+	if err == nil && change.Member.ID != h.config.Node {
+		h.awaitStatus(ctx, func(s *cluster.Status) bool { return reflectsChange(&s.Membership, change) })
 	}
 	return err
 }
 
-// made says that a membership is from after a change. Later ones do not undo it: ids are not used again.
-func made(m *cluster.Membership, change cluster.MemberChange) bool {
+// reflectsChange reports whether the membership includes the change. The result stays true after
+// later changes, because ids are never reused.
+func reflectsChange(m *cluster.Membership, change cluster.MemberChange) bool {
 	member, found := m.Find(change.Member.ID)
 	return slices.Contains(m.Removed, change.Member.ID) || change.Kind != cluster.Remove && found && (change.Kind != cluster.Promote || !member.Learner)
 }
 
-// await gives a request to the loop and waits for its answer or the caller's end, after which the outcome is not known.
-func (h *Host) await(ctx context.Context, q replica.Request) (cluster.Reply, error) {
+// submitAndWait passes a request to the event loop and waits for the reply. If ctx ends first, the
+// outcome is unknown.
+func (h *Host) submitAndWait(ctx context.Context, q replica.Request) (cluster.Reply, error) {
 	if deadline, ok := ctx.Deadline(); ok {
 		q.Deadline = h.clock.nanos(deadline)
 	}

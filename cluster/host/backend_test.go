@@ -9,7 +9,8 @@ import (
 	"github.com/lockstepdb/lockstep/cluster"
 )
 
-// Nobody can tell what will become of a change that nobody waits for any more: it may still be made.
+// A caller that stops waiting for a membership change gets an unknown outcome, since the change may
+// still be made.
 func TestWhoStopsWaitingLearnsNoOutcome(t *testing.T) {
 	g := newGroup(t, 2, nil).start()
 	m := g.leader()

@@ -13,71 +13,77 @@ import (
 	"github.com/lockstepdb/lockstep/kv"
 )
 
-// backup is a file that is being read for one: its own, or a snapshot (see backupUnwritten).
-type backup struct {
+// backupReader reads the file that is sent as a backup. That is a temporary file written for this
+// backup, or a snapshot (see openSnapshotAsBackup).
+type backupReader struct {
 	*storage.SnapshotReader
-	host  *Host
-	ended func()
+	host    *Host
+	onClose func()
 }
 
-func (b backup) Next() ([]byte, error) {
+func (b backupReader) Next() ([]byte, error) {
 	chunk, err := b.SnapshotReader.Next()
-	b.host.snapshotUnreadable(b.Mark().Index, err)
+	b.host.replaceIfUnreadable(b.Mark().Index, err)
 	return chunk, err
 }
 
-func (b backup) Close() error {
-	b.ended()
+func (b backupReader) Close() error {
+	b.onClose()
 	return b.SnapshotReader.Close()
 }
 
-func (h *Host) backupEnded() { h.queue.put((*replica.Inbox).BackupEnded) }
+// endBackup notifies the replica that the backup is over.
+func (h *Host) endBackup() { h.queue.update((*replica.Inbox).BackupEnded) }
 
-// backupOwner is given the frozen state for a backup. Its save is the host's current one from then.
-type backupOwner struct {
+// backupRequest is the owner of a backup's replica.Request, and receives the frozen state. From
+// then on its save is the host's lastSave.
+type backupRequest struct {
 	answer chan replica.Response
-	save   save
+	save   saveJob
 }
 
-// Backup writes the state at index or later to a file, without the history, and opens that. The
-// caller closes it. Sending from memory would keep the machine frozen while a slow client reads.
+// Backup writes the state at index or later to a file, without the history, and opens that file.
+// The caller must close the result. Sending directly from memory would keep the state machine
+// frozen for as long as a slow client reads.
 func (h *Host) Backup(ctx context.Context, index uint64) (server.Backup, error) {
-	owner := &backupOwner{make(chan replica.Response, 1), save{done: make(chan struct{})}}
+	owner := &backupRequest{make(chan replica.Response, 1), saveJob{done: make(chan struct{})}}
 	if reason := h.queue.admit(replica.Request{Kind: replica.Backup, Index: index, Owner: owner}); reason != cluster.ReasonNone {
 		return nil, &cluster.Rejection{Outcome: cluster.Refused, Reason: reason}
 	}
 	defer context.AfterFunc(ctx, func() {
-		owner.save.given.Store(true)
-		h.queue.put(func(i *replica.Inbox) { i.GiveUp(owner) })
+		owner.save.aborted.Store(true)
+		h.queue.update(func(i *replica.Inbox) { i.GiveUp(owner) })
 	})()
 	var file *storage.SnapshotReader
 	var err error
 	if r := <-owner.answer; r.Backup == nil {
 		err = &cluster.Rejection{Outcome: r.Reply.Outcome, Reason: r.Reply.Reason}
 	} else {
-		file, err = h.writeBackup(r.Snapshot, r.Backup, &owner.save.given)
+		file, err = h.writeBackup(r.Snapshot, r.Backup, &owner.save.aborted)
 		close(owner.save.done)
-		h.queue.push(cluster.Event{Kind: cluster.EventBackupWritten})
-		if err != nil && !errors.Is(err, errGivenUp) {
-			file, err = h.backupUnwritten(index, err)
+		h.queue.pushEvent(cluster.Event{Kind: cluster.EventBackupWritten})
+		if err != nil && !errors.Is(err, errSaveAborted) {
+			file, err = h.openSnapshotAsBackup(index, err)
 		}
 	}
 	if err == nil {
 		h.log.Info("backup begins", "index", file.Mark().Index, "bytes", file.Bytes())
-		return backup{file, h, sync.OnceFunc(h.backupEnded)}, nil
+		return backupReader{file, h, sync.OnceFunc(h.endBackup)}, nil
 	}
-	h.backupEnded()
+	h.endBackup()
 	switch {
 	case ctx.Err() != nil:
 		return nil, context.Cause(ctx)
-	case errors.Is(err, errGivenUp): // for a received snapshot, whose state will do
+	case errors.Is(err, errSaveAborted):
+		// A received snapshot has replaced the state, so back up the new state.
 		return h.Backup(ctx, index)
 	}
 	return nil, err
 }
 
+// writeBackup writes a frozen state to a temporary file and opens the file for reading.
 func (h *Host) writeBackup(
-	mark cluster.SnapshotMark, s *kv.Snapshot, givenUp *atomic.Bool,
+	mark cluster.SnapshotMark, s *kv.Snapshot, aborted *atomic.Bool,
 ) (*storage.SnapshotReader, error) {
 	if err := h.store.MakeRoom(s.Bytes()); err != nil {
 		return nil, err
@@ -86,25 +92,26 @@ func (h *Host) writeBackup(
 	if err != nil {
 		return nil, err
 	}
-	if _, err := h.writeChunks(w.Write, s, givenUp); err != nil {
+	if _, err := h.writeChunks(w.Write, s, aborted); err != nil {
 		w.Abort()
 		return nil, err
 	}
 	return w.Finish()
 }
 
-// backupUnwritten opens the newest snapshot instead, if that is recent enough. It has the history,
-// but needs no room, and a node with a full disk may be the one to be rescued.
-func (h *Host) backupUnwritten(index uint64, why error) (*storage.SnapshotReader, error) {
-	if h.life.Err() != nil {
+// openSnapshotAsBackup is the fallback after writing a backup has failed with the error why. It
+// opens the newest snapshot if that is at index or later. A snapshot includes the history, but
+// needs no disk space, and a node with a full disk may be the one whose data must be rescued.
+func (h *Host) openSnapshotAsBackup(index uint64, why error) (*storage.SnapshotReader, error) {
+	if h.ctx.Err() != nil {
 		return nil, &cluster.Rejection{Outcome: cluster.Refused, Reason: cluster.ReasonStopping}
 	}
 	h.log.Error("backup not written", "error", why.Error())
-	h.checkStore()
+	h.failIfStoreFailed()
 	newest := h.store.Stats().SnapshotIndex
 	if newest >= max(index, 1) {
 		file, err := h.store.OpenBackedUp(cluster.SnapshotMark{})
-		if h.snapshotUnreadable(newest, err); err == nil {
+		if h.replaceIfUnreadable(newest, err); err == nil {
 			return file, nil
 		}
 	}

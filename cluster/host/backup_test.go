@@ -60,8 +60,8 @@ func (m *member) write(c kv.Command) kv.Result {
 	return r.Result
 }
 
-// All that a cluster held is in the one that is made from its backup: keys, revisions and versions, and what sessions remember, so that a
-// write that is sent again there does not take effect twice.
+// All that a cluster held is in the one that is made from its backup: keys, revisions and versions,
+// and what sessions remember, so that a write that is sent again there does not take effect twice.
 func TestANewClusterFromABackup(t *testing.T) {
 	noLeaks(t)
 	old := newGroup(t, 3, nil).start()
@@ -157,7 +157,8 @@ func TestANodeJoinsARestoredCluster(t *testing.T) {
 	require.Equal(t, "v", value)
 }
 
-// Whoever was a client of one cluster can't harm the next one of the same backup: no revision or session is given in both.
+// A client of one restored cluster can't harm the next cluster from the same backup: the two share
+// no revision or session.
 func TestClustersOfOneBackupShareNoRevisionsOrSessions(t *testing.T) {
 	old := newGroup(t, 1, nil).start()
 	old.leader().mustPut("k", "saved")
@@ -301,7 +302,7 @@ func TestBackupsThatCannotBe(t *testing.T) {
 	require.Equal(t, cluster.ReasonNoLeader, refused(forming, 0))
 
 	g := newGroup(t, 1, nil)
-	disk := &crowdedFS{FS: vfs.OS()}
+	disk := &fullSnapshotFS{FS: vfs.OS()}
 	g.members[0].deps.FS = disk
 	m := g.start().leader()
 	m.mustPut("k", "v")
@@ -310,13 +311,13 @@ func TestBackupsThatCannotBe(t *testing.T) {
 	m.mustPut("k", "w")
 }
 
-// crowdedFS has no room for snapshots while it is full.
-type crowdedFS struct {
+// fullSnapshotFS has no room for snapshots while it is full.
+type fullSnapshotFS struct {
 	vfs.FS
 	full atomic.Bool
 }
 
-func (c *crowdedFS) Create(name string) (vfs.File, error) {
+func (c *fullSnapshotFS) Create(name string) (vfs.File, error) {
 	if c.full.Load() && strings.Contains(name, "/snapshots/") {
 		return nil, syscall.ENOSPC
 	}

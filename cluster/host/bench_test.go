@@ -12,8 +12,9 @@ import (
 	"github.com/lockstepdb/lockstep/kv"
 )
 
-// BenchmarkWrite measures one write of 16-byte keys and 256-byte values through the driver, with real disks and sockets of this
-// machine, by nodes and concurrent clients; each client waits for its answer.
+// BenchmarkWrite measures one write of 16-byte keys and 256-byte values through the driver, with
+// real disks and sockets of this machine, by nodes and concurrent clients; each client waits for
+// its answer.
 func BenchmarkWrite(b *testing.B) {
 	for _, nodes := range []int{1, 3} {
 		for _, clients := range []int{1, 64, 1024} {
@@ -48,8 +49,8 @@ func benchmarkWrite(b *testing.B, nodes, clients int) {
 	b.ReportMetric(float64(b.N)/b.Elapsed().Seconds(), "writes/s")
 }
 
-// BenchmarkGap measures how long no write is acknowledged while the leader goes, with the default timings and 16 clients that
-// write through another node and try again after 2 ms.
+// BenchmarkGap measures how long no write is acknowledged while the leader goes, with the default
+// timings and 16 clients that write through another node and try again after 2 ms.
 func BenchmarkGap(b *testing.B) {
 	b.Run("stop", func(b *testing.B) { benchmarkGap(b, (*member).stop) })
 	b.Run("kill", func(b *testing.B) { benchmarkGap(b, (*member).kill) })
@@ -66,7 +67,8 @@ func benchmarkGap(b *testing.B, end func(*member)) {
 	b.ReportMetric(float64(worst.Milliseconds()), "ms/worst")
 }
 
-// gapWhile ends the leader under load, starts it again, and returns the longest time without an acknowledged write.
+// gapWhile ends the leader under load, starts it again, and returns the longest time without an
+// acknowledged write.
 func gapWhile(g *group, end func(*member)) time.Duration {
 	lead, through := g.leader(), g.follower()
 	stop := make(chan struct{})

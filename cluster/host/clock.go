@@ -5,28 +5,32 @@ import (
 	"time"
 )
 
-// clock is the host's time in nanoseconds from its start on. It is monotonic and, unlike Go's, counts the time in which the machine is
-// suspended: a leader must not believe in a lease that ended meanwhile.
+// clock is the host's monotonic clock, in nanoseconds since its start. Unlike Go's monotonic clock
+// it includes the time for which the machine was suspended, because a leader must not rely on a
+// leader lease that expired during a suspend.
 //
-// Go reads its own clock without a system call, which takes some 50 ns, and the other one with a call, which takes up to a few µs. So
-// requests read the first one, and add what refresh found.
+// Reading Go's clock takes about 50 ns. Reading the boot time clock, which includes suspends, takes
+// a system call of up to a few µs. So requests read Go's clock and add the suspended time that
+// refresh last measured.
 type clock struct {
-	origin    time.Time
-	system    func() (int64, error) // counts suspend, from any origin
-	began     int64                 // of system, at origin
-	suspended atomic.Int64          // up to the last refresh
+	origin     time.Time
+	bootTime   func() (int64, error) // includes suspends; its origin is arbitrary
+	bootOrigin int64                 // the value of bootTime at origin
+	suspended  atomic.Int64          // total nanoseconds up to the last refresh
 }
 
-// suspendMin is the shortest suspend that counts. What is shorter may be the time between the readings of the two clocks.
+// suspendMin is the shortest suspend that is detected. A smaller difference may just be the delay
+// between reading the two clocks.
 const suspendMin = time.Millisecond
 
-// newClock fails if the system does not let the process read a clock that counts suspend. What it returns then is Go's clock.
+// newClock starts a clock. If the system clock can't be read, it returns the error together with a
+// clock that ignores suspends.
 func newClock(system func() (int64, error)) (c *clock, err error) {
-	c = &clock{system: system, origin: time.Now()}
-	// A pause between the two readings would look like a suspend: a second try has none.
+	c = &clock{bootTime: system, origin: time.Now()}
+	// A pause between the two readings would look like a suspend, so retry after one.
 	for range 3 {
 		before := time.Now()
-		if c.began, err = system(); err != nil {
+		if c.bootOrigin, err = system(); err != nil {
 			return c, err
 		}
 		if c.origin = time.Now(); c.origin.Sub(before) < suspendMin {
@@ -36,10 +40,10 @@ func newClock(system func() (int64, error)) (c *clock, err error) {
 	return c, nil
 }
 
-// now spares the reading of the wall clock that time.Now would make.
+// now returns the current time. Unlike time.Now, it does not read the wall clock.
 func (c *clock) now() int64 { return int64(time.Since(c.origin)) + c.suspended.Load() }
 
-// nanos is a time on this clock.
+// nanos converts t to a time on this clock.
 func (c *clock) nanos(t time.Time) int64 { return int64(t.Sub(c.origin)) + c.suspended.Load() }
 
 // time is the inverse of nanos.
@@ -47,16 +51,17 @@ func (c *clock) time(nanos int64) time.Time {
 	return c.origin.Add(time.Duration(nanos - c.suspended.Load()))
 }
 
-// refresh returns for how long the machine was suspended since the last call. Only turns call it, one at a time.
+// refresh measures and returns how long the machine was suspended since the last call. Only the
+// event loop calls it.
 func (c *clock) refresh() time.Duration {
-	// This order: a pause between the two readings makes a suspend look shorter, never longer.
-	system, err := c.system()
+	// In this order, a pause between the two readings makes a suspend look shorter, never longer.
+	system, err := c.bootTime()
 	awake := time.Since(c.origin)
 	if err != nil {
 		return 0
 	}
 	before := c.suspended.Load()
-	slept := time.Duration(system-c.began-before) - awake
+	slept := time.Duration(system-c.bootOrigin-before) - awake
 	if slept < suspendMin {
 		return 0
 	}

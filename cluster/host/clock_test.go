@@ -26,7 +26,8 @@ func TestTheClockCountsSuspend(t *testing.T) {
 	require.InDelta(t, time.Hour, c.refresh(), float64(time.Minute))
 	require.GreaterOrEqual(t, c.now()-before, int64(time.Hour-time.Minute))
 	require.Less(t, c.refresh(), time.Minute, "a suspend counts once")
-	require.Zero(t, c.time(c.nanos(deadline)).Sub(deadline)) // by the monotonic clock: the wall clock may be corrected meanwhile
+	// by the monotonic clock: the wall clock may be corrected meanwhile
+	require.Zero(t, c.time(c.nanos(deadline)).Sub(deadline))
 }
 
 // A keep-alive may come before the next tick.

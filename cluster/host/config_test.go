@@ -32,7 +32,8 @@ func TestANodeStartsAtTheEndsOfAllRanges(t *testing.T) {
 			for _, s := range config.Bounds(&m.config) {
 				set(&m.config, s.Field, end(s))
 			}
-			m.config.Storage.SegmentBytes = min(m.config.Storage.SegmentBytes, 64<<20) // it takes as much disk
+			// it takes as much disk
+			m.config.Storage.SegmentBytes = min(m.config.Storage.SegmentBytes, 64<<20)
 			m.start()
 			eventually(t, "it recovers", func() bool { return len(m.ran) > 0 || strings.Contains(m.logs.String(), "msg=recovered") })
 			m.host.Abort()

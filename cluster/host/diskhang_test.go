@@ -44,7 +44,8 @@ func (h hangingFile) SyncData() error {
 	return h.File.SyncData()
 }
 
-// hangingGroup gives each node a disk that can hang. When the test ends, what hung continues, so the directory is removed only after that.
+// hangingGroup gives each node a disk that can hang. When the test ends, what hung continues, so
+// the directory is removed only after that.
 func hangingGroup(t *testing.T, nodes int) (*group, map[uint64]*sync.RWMutex) {
 	g := newGroup(t, nodes, nil)
 	gates := g.withHangingDisks()
@@ -63,8 +64,8 @@ func (g *group) withHangingDisks() map[uint64]*sync.RWMutex {
 	return gates
 }
 
-// submitted gives a put that nobody waits for.
-func (m *member) submitted() <-chan cluster.Reply {
+// submitAsync submits a put without waiting for it.
+func (m *member) submitAsync() <-chan cluster.Reply {
 	reply := make(chan cluster.Reply, 1)
 	m.host.Submit(&server.Request{Kind: server.Write, Command: kv.Command{Kind: kv.Put, Key: []byte("k"), Value: []byte("late")},
 		Done: func(r *server.Request) { reply <- r.Reply }})
@@ -88,7 +89,7 @@ func TestAnotherNodeLeadsWhenTheDiskHangs(t *testing.T) {
 	old := g.leader()
 	old.mustPut("k", "before")
 	gates[old.id].Lock()
-	old.submitted()
+	old.submitAsync()
 	var lead *member
 	eventually(t, "another node leads", func() bool {
 		for _, m := range g.members {
@@ -117,7 +118,7 @@ func TestAFailureEndsTheNodeThoughTheDiskHangs(t *testing.T) {
 	m.mustPut("k", "v")
 	gates[m.id].Lock()
 	defer gates[m.id].Unlock()
-	reply := m.submitted()
+	reply := m.submitAsync()
 	eventually(t, "a write is in progress", func() bool { return m.host.Status().AppendNanos > 0 })
 	m.host.fail(errDisk) // as a snapshot does that can't be written
 	require.Equal(t, cluster.Unknown, (<-reply).Outcome)

@@ -1,72 +1,104 @@
-// Package host drives one replica.Replica on a real machine: a directory, sockets, clocks and goroutines.
+// Package host runs a node in production: it connects one replica.Replica to a data directory,
+// sockets, clocks and goroutines.
 //
-// Use Open with a Config (see Default and Config.Validate), then Run until it returns; Stop ends it gracefully. A Host is what
-// package server needs as its Backend, and what package transport needs as its Handler.
+// Call Open with a Config (see Default), and then Run. Stop ends Run gracefully. A Host is the
+// Backend of package server, and provides the Handler of package transport.
 //
 // # Model
 //
-// The loop owns the replica, which decides what becomes of each request. Whatever happens elsewhere is put into its inbox, behind a
-// mutex, and the loop is woken through a channel of capacity one; it takes all that is there, so that any number of requests costs one
-// wake-up and no channel operation each. A goroutine that brings peers' messages, a finished write or a tick makes the loop's turn itself if no
-// other one is in progress. What the replica asks for is carried out by others:
+// An event loop (loop.go) owns the replica, which makes all decisions about requests. A turn is one
+// iteration of that loop. Other goroutines put requests and events into the replica's inbox under a
+// mutex (queue.go), and wake the loop through a channel of capacity one. A turn takes the entire
+// inbox, so a batch of any size costs one wake-up, and no channel operation for each request. A
+// goroutine that delivers peers' messages, a finished write or a tick runs the turn itself if none
+// is in progress.
 //
-//	writer     one goroutine: everything that queued while the last write was made is the next one, with one sync; it also
-//	           compacts the log
-//	transport  peers' streams (package transport)
-//	ticker     marks the queue as due; a mark that was not taken yet absorbs the next
-//	snapshots  a goroutine for each: one file being written of the frozen state, some being sent, one being received
-//	watches    one goroutine: what was applied goes to those who watch it (package watch)
-//	disk       prepares and drops segments of the log, and measures free disk
+// Other goroutines carry out the replica's effects:
 //
-// # Start
+//   - The log writer (log_writer.go) does group commit: all appends that were queued during the
+//     previous write share one write and one fsync.
+//   - The disk worker (disk_worker.go) preallocates log segments, compacts the log, and measures
+//     the free disk space.
+//   - The transport (package transport, transport_handler.go) runs the streams to and from peers.
+//   - The ticker marks a tick as due. Ticks that the loop has not taken yet merge into one.
+//   - Each snapshot has a goroutine (snapshot.go). At any time one may be written, several sent,
+//     and one received.
+//   - The watch dispatcher (watch.go) sends applied changes to watchers.
 //
-//  1. The sockets are bound: a port in use is an error before anything is touched.
-//  2. The directory is inspected. One of another cluster or node is refused by name; an absent one is made with a random instance.
-//  3. The directory is locked, and the servers answer: alive, not ready, writes refused.
-//  4. A founding node forms the cluster with the others (below). A directory that is formed, or that joins, skips this.
-//  5. The log is read, an unsynced tail is cut, a new epoch is made durable.
-//  6. The state machine is built from the newest snapshot; the entries behind it are applied by the node's first steps.
-//  7. The loop starts.
+// The configuration is defined in internal/config, and options.go translates it for the other
+// packages.
+//
+// # Startup
+//
+//  1. The sockets are bound, so that a port in use is an error before the directory is touched.
+//  2. The data directory is inspected. A directory of another cluster or node is refused. A missing
+//     one is created, with a random instance.
+//  3. The directory is locked and the servers start. The node is alive but not ready, and refuses
+//     writes.
+//  4. A founding node forms the cluster with the others (see below). A node that has done so
+//     before, or that joins, skips this step.
+//  5. The log is read, an unsynced tail is truncated, and a new epoch is made durable.
+//  6. The state machine is built from the newest snapshot. The node applies the later entries in
+//     its first steps.
+//  7. The event loop starts.
 //
 // # Formation
 //
-// A vote is a promise that a node must remember. A node that lost its directory has forgotten its promises, and must not
-// vote under its old id; but it looks just like a node that starts for the first time. So each directory has a random
-// instance, and:
+// Raft requires a node to remember its votes. A node that has lost its data directory must
+// therefore not vote under its old id, but it looks exactly like a node that starts for the first
+// time. To distinguish the two, each directory has a random id, its instance. The founding nodes,
+// which are those in the initial configuration, bootstrap the cluster as follows (formation.go):
 //
-//   - On a handshake between founding nodes each records the other's instance durably before it answers (storage.Store.Meet).
-//     The first instance seen for an id is kept; another one is refused.
-//   - Each Hello tells the instances that its sender has recorded so far.
-//   - A node is formed once it holds the instances of all founding nodes and every other one has told it that it holds the same ones.
-//     It then records the founding membership (storage.Store.Form). Before that it neither campaigns nor votes: there is no node yet.
+//   - In a handshake between founding nodes, each durably records the other's instance before it
+//     answers (storage.Store.Meet). The first instance seen for a node id is final, and any other
+//     is refused.
+//   - Each Hello lists the instances that its sender has recorded so far.
+//   - A node is formed once it has recorded the instances of all founding nodes, and each other
+//     founding node has reported the same list. It then records the founding membership
+//     (storage.Store.Form). Until then it neither campaigns nor votes, since its Raft node does not
+//     exist yet.
 //
-// If any node ever voted, it was formed; so all founding nodes had recorded its instance durably; so all refuse it when it comes back
-// with another one. Nodes that formed agree on all instances, since each saw that all others held what it holds, and nothing
-// recorded ever changes. A node whose directory is lost before the cluster formed is refused as well: then nothing was ever
-// served, and all founding directories can be cleared. A cluster of one forms at once.
+// This is safe: a node that ever voted was formed, so all founding nodes had durably recorded its
+// instance, so all refuse it if it returns with another one. Formed nodes agree on all instances,
+// since each saw that all others had recorded the same list, and records never change. A node that
+// loses its directory before the cluster has formed is refused as well. In that case nothing was
+// ever served, so the operator can clear the directories of all founding nodes. A cluster of one
+// node forms immediately.
 //
 // # Guarantees
 //
-//   - The loop never waits for a disk or a socket.
-//   - Every request is answered once; on a stop or a fatal error those that reached the node are Unknown (reads: Refused), others Refused.
-//   - A write or sync error, and a Fatal effect, end Run with the reason. A panic ends the process: nothing recovers it.
-//   - All queues are bounded; see bounds.go and Config.
+//   - The event loop never waits for a disk or a socket.
+//   - Every request is answered once. On a stop or a fatal error, writes that have reached the node
+//     are Unknown, and all other requests are Refused.
+//   - A failed write or fsync, or a Fatal effect, ends Run with that error. A panic is never
+//     recovered, so the process exits.
+//   - All queues are bounded; see limits.go and Config.
 //
 // # Outside the simulator
 //
-// Package sim runs the same replica, node and log, and asks the same replica.Admission, DiskPolicy and SnapshotReceiver. No branch here decides what becomes of a request.
-// What a client hears still depends on the following, which the simulator does not run:
+// Package sim runs the same replica, node and log, and uses the same replica.Admission, DiskPolicy
+// and SnapshotReceiver. No code in this package decides the result of a request. What a client sees
+// also depends on the following behaviour, which the simulator does not run. Each item names a test
+// that covers it.
 //
-//	clock.go                 for how long the machine was suspended                              TestTheClockCountsSuspend
-//	backend.go               who stops waiting hears that the outcome is unknown                 TestWhoStopsWaitingLearnsNoOutcome
-//	watch.go                 where a watch begins, and that it ends with the node                TestWatchersThroughFailures
-//	server, watches.go       a watch ends with its caller's access                               TestWatchesEndWithAccess
-//	server, lease_access.go  who may see, renew, attach to and revoke a lease                    TestUsingALeaseNeedsAccessToItsKeys
-//	server, room.go          which large responses and events wait, and which client is cut off  TestABorrowerIsEvictedOnlyForOthers
-//	server, unsent.go        when a dropped response stops counting against its client           TestAResetReleasesTheAnswersOfItsStream
-//	server, http_ttl.go      a PUT with a ttl is a grant and a put                               TestPutWithTTL
-//	server, authorize.go     who may do what                                                     TestWhoMayDoWhatOnAPipeline
-//	server, rates.go         how many operations a client may send                               TestRateOfOneCaller
-//	server, turns.go         which large requests arrive at the same time                        TestUploadsThatKeepSendingComplete
-//	server, pipeline.go      how many operations of a stream are under way                       TestPipelineBackpressure
+// In this package:
+//
+//   - The clock includes suspends of the machine: TestTheClockCountsSuspend.
+//   - A caller that stops waiting gets an unknown outcome: TestWhoStopsWaitingLearnsNoOutcome.
+//   - A watch starts at the right revision, and ends with the node: TestWatchersThroughFailures.
+//
+// In package server:
+//
+//   - Each operation is authorized: TestWhoMayDoWhatOnAPipeline.
+//   - A watch ends when its client loses access: TestWatchesEndWithAccess.
+//   - Reading, renewing, attaching to and revoking a lease need access to its keys:
+//     TestUsingALeaseNeedsAccessToItsKeys.
+//   - A PUT with a ttl is a lease grant and a put: TestPutWithTTL.
+//   - Each client's operations are rate-limited: TestRateOfOneCaller.
+//   - Large responses and events wait for memory, and a slow client may be disconnected:
+//     TestABorrowerIsEvictedOnlyForOthers.
+//   - A dropped response stops counting against its client:
+//     TestAResetReleasesTheAnswersOfItsStream.
+//   - Concurrent large uploads are bounded: TestUploadsThatKeepSendingComplete.
+//   - The operations in flight on a stream are bounded: TestPipelineBackpressure.
 package host

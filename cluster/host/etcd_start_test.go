@@ -13,7 +13,8 @@ import (
 	"google.golang.org/grpc/credentials/insecure"
 )
 
-// Found by `make kube`: a node that restarted got its share of kube-apiserver's writes and watches, and refused them with "no leader".
+// Found by `make kube`: a node that restarted got its share of kube-apiserver's writes and watches,
+// and refused them with "no leader".
 func TestEtcdClientsDoNotUseANodeThatStarts(t *testing.T) {
 	g := newGroup(t, 3, func(*Config) {}).withEtcd()
 	first := g.members[0]

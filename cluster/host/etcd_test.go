@@ -30,7 +30,8 @@ import (
 	"github.com/lockstepdb/lockstep/cluster/storage/vfs"
 )
 
-// withEtcd has the nodes serve etcd's API. They know only their ports, as if they listened on all interfaces.
+// withEtcd has the nodes serve etcd's API. They know only their ports, as if they listened on all
+// interfaces.
 func (g *group) withEtcd() *group {
 	for _, m := range g.members {
 		var err error
@@ -143,7 +144,8 @@ func TestEtcdClientsOfAFollower(t *testing.T) {
 	t.Run("all nodes know the client URL of one that joined", func(t *testing.T) {
 		eventually(t, "it is added", func() bool {
 			_, err := c.MemberAdd(ctx, &pb.MemberAddRequest{PeerURLs: []string{"http://" + joiner.config.PeerAddress}, IsLearner: true})
-			return err == nil || errors.Is(err, rpctypes.ErrGRPCPeerURLExist) // by an attempt with an unknown outcome
+			// by an attempt with an unknown outcome
+			return err == nil || errors.Is(err, rpctypes.ErrGRPCPeerURLExist)
 		})
 		var want []string
 		for _, m := range g.members {
@@ -332,11 +334,13 @@ func TestEtcdClientsAndTheAccessList(t *testing.T) {
 	require.ErrorContains(t, errorOf(c.UserList(as("root"), &pb.AuthUserListRequest{})), "access list")
 }
 
-// clientv3 opens a stream again after UNAVAILABLE, and gives up its watches after any other refusal.
+// clientv3 opens a stream again after UNAVAILABLE, and gives up its watches after any other
+// refusal.
 func TestEtcdWatchesAboveTheRateAreNotLost(t *testing.T) {
 	c := newGroup(t, 1, func(c *Config) { c.Server.RateMax, c.Server.RateBurst = 50, 1 }).withEtcd().start().leader().etcd()
 	create := func(stream pb.Watch_WatchClient) error {
-		_ = stream.Send(&pb.WatchRequest{RequestUnion: &pb.WatchRequest_CreateRequest{CreateRequest: &pb.WatchCreateRequest{Key: []byte("k")}}}) // Recv has the error
+		// Recv has the error
+		_ = stream.Send(&pb.WatchRequest{RequestUnion: &pb.WatchRequest_CreateRequest{CreateRequest: &pb.WatchCreateRequest{Key: []byte("k")}}})
 		r, err := stream.Recv()
 		require.Empty(t, r.GetCancelReason())
 		return err

@@ -15,15 +15,16 @@ import (
 	"github.com/lockstepdb/lockstep/kv"
 )
 
-// brittleFS fails syncs once it is told to, or those of the directory of snapshots, and can say that the disk is full.
-type brittleFS struct {
+// faultyFS fails on demand the syncs of files or of the snapshot directory, and can report a full
+// disk.
+type faultyFS struct {
 	vfs.FS
 	broken    *atomic.Bool
 	snapshots *atomic.Bool
 	full      *atomic.Bool
 }
 
-func (b brittleFS) SyncDir(dir string) error {
+func (b faultyFS) SyncDir(dir string) error {
 	if b.snapshots.Load() && path.Base(dir) == "snapshots" {
 		return errDisk
 	}
@@ -32,46 +33,47 @@ func (b brittleFS) SyncDir(dir string) error {
 
 var errDisk = errors.New("input/output error")
 
-func (b brittleFS) Create(name string) (vfs.File, error) { return b.wrap(b.FS.Create(name)) }
-func (b brittleFS) OpenReadWrite(name string) (vfs.File, error) {
+func (b faultyFS) Create(name string) (vfs.File, error) { return b.wrap(b.FS.Create(name)) }
+func (b faultyFS) OpenReadWrite(name string) (vfs.File, error) {
 	return b.wrap(b.FS.OpenReadWrite(name))
 }
 
-func (b brittleFS) wrap(f vfs.File, err error) (vfs.File, error) {
+func (b faultyFS) wrap(f vfs.File, err error) (vfs.File, error) {
 	if err != nil {
 		return nil, err
 	}
-	return brittleFile{f, b.broken}, nil
+	return faultyFile{f, b.broken}, nil
 }
 
-func (b brittleFS) FreeBytes(dir string) (int64, error) {
+func (b faultyFS) FreeBytes(dir string) (int64, error) {
 	if b.full.Load() {
 		return 1000, nil
 	}
 	return 1 << 40, nil
 }
 
-type brittleFile struct {
+type faultyFile struct {
 	vfs.File
 	broken *atomic.Bool
 }
 
-func (b brittleFile) SyncData() error {
+func (b faultyFile) SyncData() error {
 	if b.broken.Load() {
 		return errDisk
 	}
 	return b.File.SyncData()
 }
 
-func newBrittle() brittleFS {
-	return brittleFS{FS: vfs.OS(), broken: new(atomic.Bool), snapshots: new(atomic.Bool), full: new(atomic.Bool)}
+func newFaultyFS() faultyFS {
+	return faultyFS{FS: vfs.OS(), broken: new(atomic.Bool), snapshots: new(atomic.Bool), full: new(atomic.Bool)}
 }
 
-// A sync that fails is the end of the process: what waits is unknown, nothing is tried again, and Run tells the reason.
+// A sync that fails is the end of the process: what waits is unknown, nothing is tried again, and
+// Run tells the reason.
 func TestASyncErrorEndsTheNode(t *testing.T) {
 	noLeaks(t)
 	g := newGroup(t, 1, nil)
-	disk := newBrittle()
+	disk := newFaultyFS()
 	m := g.members[0]
 	m.deps.FS = disk
 	g.start()
@@ -98,12 +100,13 @@ func TestASyncErrorEndsTheNode(t *testing.T) {
 	require.Equal(t, "v", value)
 }
 
-// Found by the simulator: a node whose disk failed while it wrote a snapshot lived on for as long as it had nothing to append. One
-// that was behind had nothing to append for good, since it could not take the snapshot that it needed.
+// Found by the simulator: a node whose disk failed while it wrote a snapshot lived on for as long
+// as it had nothing to append. One that was behind had nothing to append for good, since it could
+// not take the snapshot that it needed.
 func TestADiskErrorInASnapshotEndsTheNode(t *testing.T) {
 	noLeaks(t)
 	g := newGroup(t, 1, func(c *Config) { c.Raft.SnapshotEntries = 100 })
-	disk := newBrittle()
+	disk := newFaultyFS()
 	m := g.members[0]
 	m.deps.FS = disk
 	g.start()
@@ -117,11 +120,12 @@ func TestADiskErrorInASnapshotEndsTheNode(t *testing.T) {
 	require.ErrorIs(t, m.ended(), errDisk)
 }
 
-// Below the reserve writes are refused before anything is lost; reads go on, and writes as well once there is room.
+// Below the reserve writes are refused before anything is lost; reads go on, and writes as well
+// once there is room.
 func TestAFullDiskRefusesWrites(t *testing.T) {
 	noLeaks(t)
 	g := newGroup(t, 1, nil)
-	disk := newBrittle()
+	disk := newFaultyFS()
 	g.members[0].deps.FS = disk
 	m := g.start().leader()
 	m.mustPut("k", "v")
@@ -141,11 +145,11 @@ func TestAFullDiskRefusesWrites(t *testing.T) {
 	require.Equal(t, "x", value)
 }
 
-type recorded struct {
+type eventRecorder struct {
 	steps, events, ticksMissing int
 }
 
-func (r *recorded) Record(events []cluster.Event) {
+func (r *eventRecorder) Record(events []cluster.Event) {
 	r.steps++
 	r.events += len(events)
 	if events[0].Kind != cluster.EventTick {
@@ -156,7 +160,7 @@ func (r *recorded) Record(events []cluster.Event) {
 // Each Step begins with the time, which was read after the last of its requests had arrived.
 func TestEveryStepBeginsWithTheTime(t *testing.T) {
 	g := newGroup(t, 1, nil)
-	r := &recorded{}
+	r := &eventRecorder{}
 	g.members[0].deps.Recorder = r
 	m := g.start().leader()
 	m.fill("k", 20_000, 10)

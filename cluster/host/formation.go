@@ -13,24 +13,28 @@ import (
 	"github.com/lockstepdb/lockstep/kv"
 )
 
-// formation makes a founding node sure that every founding node has recorded every other one. The package comment says why.
+// formation bootstraps a new cluster: it waits until every founding node has recorded the instance
+// of every other one. The package comment explains why.
 type formation struct {
 	host *Host
 	id   *identity
 
-	mu        sync.Mutex
-	sure      map[uint64]bool          // nodes that told that they hold what this one holds, all of it
-	errors    map[uint64]string        // why not yet
-	metCounts map[uint64]int           // how many instances each node said to hold
-	retries   map[uint64]chan struct{} // the keys never change
-	version   uint64                   // the newest that all sure nodes apply; constant once all are sure
+	mu sync.Mutex
+	// confirmed holds the nodes that reported the same complete list of instances as this node.
+	confirmed map[uint64]bool
+	errors    map[uint64]string        // why each other node is not confirmed yet
+	metCounts map[uint64]int           // how many instances each node last reported
+	retries   map[uint64]chan struct{} // wakes each node's meetFounder; the map never changes
+	// version is the newest version of commands that all confirmed nodes support. It is constant
+	// once all are confirmed.
+	version uint64
 
-	fatal chan error // has room for one
+	fatal chan error // capacity 1
 }
 
-// newFormation prepares kicks for every other founding node.
+// newFormation returns a formation with a retry channel for each other founding node.
 func newFormation(h *Host) *formation {
-	f := &formation{host: h, id: h.identity, version: kv.BatchVersion, sure: map[uint64]bool{},
+	f := &formation{host: h, id: h.identity, version: kv.BatchVersion, confirmed: map[uint64]bool{},
 		errors: map[uint64]string{}, metCounts: map[uint64]int{}, retries: map[uint64]chan struct{}{}, fatal: make(chan error, 1)}
 	for _, p := range h.identity.founders {
 		if p.Node != h.identity.own.Node {
@@ -40,7 +44,7 @@ func newFormation(h *Host) *formation {
 	return f
 }
 
-// run returns once the cluster is formed, as far as this node is concerned, durably.
+// run returns once this node has durably recorded that the cluster is formed.
 func (f *formation) run(ctx context.Context) error {
 	if f.id.formed {
 		return nil
@@ -54,13 +58,15 @@ func (f *formation) run(ctx context.Context) error {
 	defer cancel()
 	for _, p := range f.id.founders {
 		if p.Node != f.id.own.Node {
-			meeting.Go(func() { f.meet(ctx, p) })
+			meeting.Go(func() { f.meetFounder(ctx, p) })
 		}
 	}
 	if err := f.wait(ctx); err != nil {
 		return err
 	}
-	if f.id.own.Restored == "" { // restoring a backup is the way back to an earlier release
+	// A restored cluster keeps the version of its backup, because restoring a backup is the way to
+	// downgrade to an earlier release.
+	if f.id.own.Restored == "" {
 		if err := f.host.store.SetFoundingVersion(kv.BatchVersion); err != nil {
 			return err
 		}
@@ -71,7 +77,7 @@ func (f *formation) run(ctx context.Context) error {
 	return f.id.form()
 }
 
-// wait logs whom it waits for until all are sure.
+// wait returns once all other founding nodes are confirmed, and periodically logs the missing ones.
 func (f *formation) wait(ctx context.Context) error {
 	progress := time.NewTicker(progressInterval)
 	defer progress.Stop()
@@ -84,28 +90,28 @@ func (f *formation) wait(ctx context.Context) error {
 		case err := <-f.fatal:
 			return err
 		case <-progress.C:
-			f.host.log.Info("waiting for founding nodes", "for", f.missing())
+			f.host.log.Info("waiting for founding nodes", "for", f.describeMissing())
 		case <-check.C:
-			if f.complete() {
+			if f.isComplete() {
 				return nil
 			}
 		}
 	}
 }
 
-func (f *formation) complete() bool {
+func (f *formation) isComplete() bool {
 	f.mu.Lock()
 	defer f.mu.Unlock()
-	return len(f.sure) == len(f.retries)
+	return len(f.confirmed) == len(f.retries)
 }
 
-// missing says whom this node waits for and why.
-func (f *formation) missing() string {
+// describeMissing lists the unconfirmed nodes, each with the reason.
+func (f *formation) describeMissing() string {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	var out []string
 	for id := range f.retries {
-		if !f.sure[id] {
+		if !f.confirmed[id] {
 			out = append(out, fmt.Sprintf("node %d (%s)", id, f.errors[id]))
 		}
 	}
@@ -113,11 +119,12 @@ func (f *formation) missing() string {
 	return strings.Join(out, "; ")
 }
 
-// meet shakes hands with one founding node until it is sure of it.
-func (f *formation) meet(ctx context.Context, p Peer) {
+// meetFounder repeats the handshake with one founding node, with backoff, until that node is
+// confirmed.
+func (f *formation) meetFounder(ctx context.Context, p Peer) {
 	for wait := meetIntervalMin; ; wait = min(2*wait, meetIntervalMax) {
 		hello, err := f.host.transport.Meet(ctx, p.Node, p.Peer)
-		if f.judge(p.Node, hello, err) {
+		if f.recordHandshake(p.Node, hello, err) {
 			return
 		}
 		select {
@@ -130,18 +137,19 @@ func (f *formation) meet(ctx context.Context, p Peer) {
 	}
 }
 
-// judge notes how a handshake came out; true ends it.
-func (f *formation) judge(node uint64, hello transport.Hello, err error) bool {
+// recordHandshake records the result of a handshake. It returns true if no retry is needed: the
+// node is confirmed, or has permanently refused this node.
+func (f *formation) recordHandshake(node uint64, hello transport.Hello, err error) bool {
 	if r := (*transport.Refusal)(nil); errors.As(err, &r) && r.Node == f.id.own.Node && (r.Code == transport.RefusedInstance || r.Code == transport.RefusedRemoved) {
-		f.lost(r)
+		f.abort(r)
 		return true
 	}
-	agreed := err == nil && f.id.agrees(hello)
+	agreed := err == nil && f.id.agreesWith(hello)
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	switch {
 	case agreed:
-		f.sure[node] = true
+		f.confirmed[node] = true
 		f.version = min(f.version, hello.Commands.Newest)
 	case err != nil:
 		f.errors[node] = err.Error()
@@ -151,16 +159,18 @@ func (f *formation) judge(node uint64, hello transport.Hello, err error) bool {
 	return agreed
 }
 
-// lost ends the formation: this node's directory replaced another one that the others remember, or its id was removed.
-func (f *formation) lost(r *transport.Refusal) {
+// abort fails the formation, because the other nodes know an earlier instance of this node or have
+// removed its id.
+func (f *formation) abort(r *transport.Refusal) {
 	select {
 	case f.fatal <- r:
 	default:
 	}
 }
 
-// retryNow makes the next handshake with a node happen at once when it has learned something since the last one. Not at every
-// handshake: two nodes would make each other retry for as long as they wait for a third.
+// retryNow ends the backoff for the sender of h if that node has recorded more instances since its
+// last handshake. Retrying after every handshake would make two nodes trigger each other for as
+// long as they wait for a third.
 func (f *formation) retryNow(h transport.Hello) {
 	f.mu.Lock()
 	news := f.metCounts[h.Node] != len(h.Met)
@@ -174,30 +184,32 @@ func (f *formation) retryNow(h transport.Hello) {
 	}
 }
 
-// meetSelf records this node among the founding ones, so that tables can be compared as they are.
+// meetSelf records this node's own instance, so that the lists of all founding nodes can be
+// compared directly.
 func (i *identity) meetSelf() error {
 	i.mu.Lock()
 	defer i.mu.Unlock()
-	if err := i.registry.Meet(i.own.Node, i.own.Instance); err != nil {
+	if err := i.store.Meet(i.own.Node, i.own.Instance); err != nil {
 		return err
 	}
 	i.readMet()
 	return nil
 }
 
-// agrees says that a peer holds all founding nodes' instances, the same ones as this node.
-func (i *identity) agrees(h transport.Hello) bool {
+// agreesWith reports whether this node and the peer have recorded the same instances for all
+// founding nodes.
+func (i *identity) agreesWith(h transport.Hello) bool {
 	i.mu.Lock()
 	defer i.mu.Unlock()
 	return len(i.met) == len(i.founders) && slices.Equal(i.met, h.Met)
 }
 
-// form records the founding membership.
+// form durably records the founding membership.
 func (i *identity) form() error {
 	i.mu.Lock()
 	defer i.mu.Unlock()
 	m := membershipOf(i.founders, i.met)
-	if err := i.registry.Form(m); err != nil {
+	if err := i.store.Form(m); err != nil {
 		return err
 	}
 	i.formed, i.membership = true, m

@@ -39,7 +39,8 @@ func TestNothingFailsWhileLeadershipMoves(t *testing.T) {
 	ctx, cancel := context.WithTimeout(context.Background(), patience)
 	defer cancel()
 	for i := range 9 {
-		_ = at.host.Transfer(ctx, uint64(i%3)+1) // a busy machine may not manage it in time: then nothing moves
+		// a busy machine may not manage it in time: then nothing moves
+		_ = at.host.Transfer(ctx, uint64(i%3)+1)
 	}
 	moving.Store(false)
 	wait.Wait()

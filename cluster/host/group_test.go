@@ -112,7 +112,9 @@ func testConfig(m *member, peers []Peer) Config {
 	c.PeerAddress, c.AdminAddress = m.sockets.Peer.Addr().String(), m.sockets.Admin.Addr().String()
 	c.Raft.Tick = Duration(20 * time.Millisecond)
 	if len(peers) > 1 {
-		c.Raft.ElectionTicks = 50 // a leader that a busy machine does not run for a moment stays one: tests go on with whom they found
+		// a leader that a busy machine does not run for a moment stays one: tests go on with whom
+		// they found
+		c.Raft.ElectionTicks = 50
 	}
 	c.Storage.SegmentBytes, c.Storage.DiskReserve = 4<<20, 1<<20
 	c.KV.DataBytesMax = 1 << 30
@@ -147,7 +149,8 @@ func (m *member) start() {
 	m.t.Helper()
 	var h *Host
 	var err error
-	eventually(m.t, "its ports are free", func() bool { // while it was down another process may have got one of them, for a moment
+	// while it was down another process may have got one of them, for a moment
+	eventually(m.t, "its ports are free", func() bool {
 		h, err = m.open()
 		return !errors.Is(err, syscall.EADDRINUSE)
 	})
@@ -241,7 +244,8 @@ func (m *member) put(key, value string) cluster.Reply {
 	return m.submit(&server.Request{Kind: server.Write, Command: kv.Command{Kind: kv.Put, Key: []byte(key), Value: []byte(value)}})
 }
 
-// mustPut writes, again until it is acknowledged: on a busy machine another node may be elected meanwhile.
+// mustPut writes, again until it is acknowledged: on a busy machine another node may be elected
+// meanwhile.
 func (m *member) mustPut(key, value string) {
 	m.t.Helper()
 	eventually(m.t, "a write is done", func() bool { return m.put(key, value).Outcome == cluster.Done })
@@ -264,7 +268,8 @@ func (m *member) fill(prefix string, n, size int) {
 	for i := range left {
 		left[i] = i
 	}
-	eventually(m.t, "all are written", func() bool { // on a busy machine another node may be elected meanwhile
+	// on a busy machine another node may be elected meanwhile
+	eventually(m.t, "all are written", func() bool {
 		left = m.attempt(prefix, left, size)
 		return len(left) == 0
 	})

@@ -26,22 +26,24 @@ import (
 	"github.com/lockstepdb/lockstep/kv"
 )
 
-// Dependencies are what a Host takes from outside. Zero values are fine.
+// Dependencies holds what a program can inject into a Host. Every field is optional.
 type Dependencies struct {
 	Logger   *slog.Logger   // nil: nothing is logged
-	LogLevel *slog.LevelVar // what the admin address changes; nil: it can't
-	// Registry takes all metrics and is shown at the admin address; nil: a new one.
+	LogLevel *slog.LevelVar // changed through the admin address; nil: not changeable
+	// Registry receives all metrics, and is served at the admin address. The default is a new
+	// registry.
 	Registry *prometheus.Registry
 	FS       vfs.FS // nil: the operating system's
-	// Listeners replace those that the configured addresses would give. The Host owns them.
+	// Listeners are used instead of binding the configured addresses. The Host takes ownership of
+	// them.
 	Listeners Listeners
 	Recorder  Recorder
 	Version   string // of the binary
-	// Settings are what the status page shows of the configuration; without secrets.
+	// Settings is the configuration as the status page shows it. It must contain no secrets.
 	Settings []statuspage.Setting
 }
 
-// Listeners are a node's sockets.
+// Listeners holds a node's listening sockets.
 type Listeners struct{ HTTP, GRPC, Peer, Admin, Etcd net.Listener }
 
 // Host is one running node.
@@ -49,12 +51,12 @@ type Host struct {
 	config      Config
 	log         *slog.Logger
 	clock       *clock
-	clockErr    error // why the clock does not count suspend
+	clockErr    error // set if the clock can't detect suspends
 	fs          vfs.FS
 	listeners   Listeners
 	recorder    Recorder
 	security    security
-	descriptors descriptors
+	descriptors descriptorBudget
 	memoryBytes uint64 // the budget for data plus history
 
 	store     *storage.Store
@@ -63,28 +65,28 @@ type Host struct {
 	transport *transport.Transport
 	server    *server.Server
 	queue     *queue
-	writer    *writer
-	disk      *disk
+	writer    *logWriter
+	disk      *diskWorker
 	metrics   *metrics
-	tracer    *tracing.Tracer // nil: off
-	stages    *stages         // nil: off
-	watches   *watches
+	tracer    *tracing.Tracer // nil without tracing
+	stages    *stageTracker   // nil without tracing
+	watches   *watchDispatcher
 
 	machine atomic.Pointer[kv.Machine]
 	status  atomic.Pointer[cluster.Status]
-	running atomic.Bool // the loop turns
+	running atomic.Bool // the event loop has started
 
 	refusals *refusalLog
 
-	acquaintances acquaintances
+	peerDirectory peerDirectory
 
-	connecting sync.Mutex // orders connect's calls
-	save       *save      // the last one; the loop's
-	installs   sync.Mutex // held while a received snapshot is installed
-	incoming   incoming
+	updatePeersMu sync.Mutex // serializes updatePeers
+	lastSave      *saveJob   // only the event loop uses it
+	installMu     sync.Mutex // held while a received snapshot is installed
+	snapshotSlot  snapshotSlot
 
-	life     context.Context // ends when everything is to stop at once
-	end      context.CancelCauseFunc
+	ctx      context.Context // cancelled to stop all goroutines immediately
+	cancel   context.CancelCauseFunc
 	stopOnce sync.Once
 	stopping chan struct{} // closed when a graceful stop begins
 	done     chan struct{} // closed when Run has returned
@@ -92,13 +94,14 @@ type Host struct {
 	work     sync.WaitGroup
 }
 
-// errStopped ends life without an error.
+// errStopped is the cause with which Host.ctx is cancelled in a normal stop.
 var errStopped = errors.New("stopped")
 
-// ErrAborted is what Run returns after Abort.
+// ErrAborted is returned by Run after Abort.
 var ErrAborted = errors.New("host: aborted")
 
-// Open binds the sockets and opens the directory. When it fails nothing was changed, but for a directory that may have been made.
+// Open validates c, binds the sockets, and opens the data directory, which it creates if needed. If
+// Open fails, it has changed nothing except that it may have created the directory.
 func Open(c Config, d Dependencies) (*Host, error) {
 	if err := c.Validate(); err != nil {
 		return nil, err
@@ -134,7 +137,8 @@ func Open(c Config, d Dependencies) (*Host, error) {
 	return h, nil
 }
 
-func open(c Config, d Dependencies, secured security, files descriptors, listeners Listeners) (*Host, error) {
+// open is the part of Open that needs the bound sockets.
+func open(c Config, d Dependencies, secured security, files descriptorBudget, listeners Listeners) (*Host, error) {
 	h := newHost(c, d, listeners)
 	if h.clockErr != nil && c.Raft.LeaseReads {
 		return nil, fmt.Errorf("raft.lease-reads needs a clock that counts suspend: %w", h.clockErr)
@@ -145,14 +149,14 @@ func open(c Config, d Dependencies, secured security, files descriptors, listene
 		return nil, err
 	}
 	h.store, h.memoryBytes = store, memoryBudget(&h.config, store.Capacity())
-	if err := h.assemble(d, created); err != nil {
+	if err := h.initComponents(d, created); err != nil {
 		h.flushTraces()
 		return nil, errors.Join(err, store.Close())
 	}
 	return h, nil
 }
 
-// newHost makes what needs no directory.
+// newHost creates the parts of a Host that need no data directory.
 func newHost(c Config, d Dependencies, listeners Listeners) *Host {
 	h := &Host{
 		config: c, log: d.Logger, fs: d.FS, listeners: listeners, recorder: d.Recorder,
@@ -166,31 +170,31 @@ func newHost(c Config, d Dependencies, listeners Listeners) *Host {
 		h.fs = vfs.OS()
 	}
 	h.clock, h.clockErr = newClock(boottime.Nanos)
-	h.life, h.end = context.WithCancelCause(context.Background())
+	h.ctx, h.cancel = context.WithCancelCause(context.Background())
 	h.queue = newQueue(c.Server.PendingMax)
-	h.watches = newWatches(c.Server.WatchersMax)
+	h.watches = newWatchDispatcher(c.Server.WatchersMax)
 	h.metrics = newMetrics(h)
 	h.refusals = &refusalLog{host: h, peers: map[uint64]*loglimit.Limiter{}}
 	return h
 }
 
-// assemble connects the parts.
-func (h *Host) assemble(d Dependencies, created bool) error {
+// initComponents creates the components that depend on the open store.
+func (h *Host) initComponents(d Dependencies, created bool) error {
 	machine, err := kv.New(machineOptions(&h.config))
 	if err != nil {
 		return err
 	}
-	machine.Release() // until there is a state, nobody may take it for an empty one
+	machine.Release() // so that it is not mistaken for an empty store before recovery
 	h.machine.Store(machine)
 	id := h.store.Identity()
 	h.status.Store(&cluster.Status{Cluster: id.Cluster, ID: id.Node, DataBytesMax: int64(h.config.KV.DataBytesMax)})
 	h.identity = newIdentity(h.store, h.config.Peers)
-	h.identity.leases = leaderLeaseTiming(&h.config)
+	h.identity.leaseTiming = leaderLeaseTiming(&h.config)
 	h.formation = newFormation(h)
-	h.transport = transport.New(transport.Options{Node: id.Node, Handler: peers{h}, Logger: h.log, Keyring: h.security.keyring,
+	h.transport = transport.New(transport.Options{Node: id.Node, Handler: transportHandler{h}, Logger: h.log, Keyring: h.security.keyring,
 		Protocol: transport.Protocol(h.config.PeerTransport)})
-	h.writer, h.disk = newWriter(h, h.store), newDisk(h, h.store)
-	if err := h.trace(d.Version); err != nil {
+	h.writer, h.disk = newLogWriter(h, h.store), newDiskWorker(h, h.store)
+	if err := h.startTracing(d.Version); err != nil {
 		return err
 	}
 	registry := d.Registry
@@ -207,7 +211,7 @@ func (h *Host) assemble(d Dependencies, created bool) error {
 	return err
 }
 
-// listen binds what is not given.
+// listen binds each configured address for which no listener is given.
 func listen(c *Config, given Listeners) (Listeners, error) {
 	l := given
 	for _, s := range []struct {
@@ -239,7 +243,8 @@ func (l Listeners) close() {
 	}
 }
 
-// Addresses are where the node listens, as host:port; Admin is empty when there is none.
+// Addresses returns the addresses on which the node listens, as host:port. admin is empty if there
+// is no admin address.
 func (h *Host) Addresses() (http, grpc, peer, admin string) {
 	if h.listeners.Admin != nil {
 		admin = h.listeners.Admin.Addr().String()
@@ -247,14 +252,18 @@ func (h *Host) Addresses() (http, grpc, peer, admin string) {
 	return h.listeners.HTTP.Addr().String(), h.listeners.GRPC.Addr().String(), h.listeners.Peer.Addr().String(), admin
 }
 
-// Identity is the directory's; its instance is what a membership change that adds this node must name.
+// Identity returns the data directory's identity. The membership change that adds this node must
+// name its instance.
 func (h *Host) Identity() storage.Identity { return h.store.Identity() }
 
-// Now is the host's monotonic clock in nanoseconds, from Open on. It counts the time in which the machine is suspended.
+// Now returns the host's monotonic time, in nanoseconds since Open. It includes the time for which
+// the machine was suspended.
 func (h *Host) Now() int64 { return h.clock.now() }
 
-// Run serves until ctx ends or Stop is called, and then stops gracefully, within the configured bound; or until something fails, and then returns the
-// reason. It is called once. When it returns nothing of the host runs any more, except what waits for a disk that hangs.
+// Run serves until ctx ends or Stop is called, and then stops gracefully within
+// server.stop-timeout. If a component fails, Run stops and returns that error. It must be called
+// once. When it returns, all goroutines of the host have exited, except any that wait for a hanging
+// disk.
 func (h *Host) Run(ctx context.Context) error {
 	if h.started.Swap(true) {
 		return errors.New("host: Run was called before")
@@ -265,11 +274,11 @@ func (h *Host) Run(ctx context.Context) error {
 	return errors.Join(err, h.close())
 }
 
-// serve brings the node up and waits for its end.
+// serve starts the servers and the node, and blocks until the node stops or fails.
 func (h *Host) serve() error {
-	h.work.Go(func() { h.follow(h.life) })
+	h.work.Go(func() { h.runReloader(h.ctx) })
 	h.work.Go(func() {
-		if err := h.transport.Serve(server.LimitConnections(h.listeners.Peer, h.descriptors.peers, h.metrics.peerConnections, h.metrics.peersTurnedAway)); err != nil {
+		if err := h.transport.Serve(server.LimitConnections(h.listeners.Peer, h.descriptors.peers, h.metrics.peerConnections, h.metrics.peersRefused)); err != nil {
 			h.fail(fmt.Errorf("peer-address: %w", err))
 		}
 	})
@@ -282,9 +291,9 @@ func (h *Host) serve() error {
 	}
 	h.log.Info("open files are limited", "limit", h.descriptors.limit, "http-connections-max", h.descriptors.clients,
 		"grpc-connections-max", h.descriptors.clients, "peer-connections-max", h.descriptors.peers, "admin-connections-max", h.descriptors.admin)
-	if err := h.bringUp(); err != nil {
-		if (stopped(h.stopping) || h.life.Err() != nil) && errors.Is(err, context.Canceled) {
-			return nil // close tells the cause
+	if err := h.startNode(); err != nil {
+		if (isClosed(h.stopping) || h.ctx.Err() != nil) && errors.Is(err, context.Canceled) {
+			return nil // Host.close returns the cause
 		}
 		return err
 	}
@@ -294,12 +303,12 @@ func (h *Host) serve() error {
 		return nil
 	case err := <-h.server.Failed():
 		return err
-	case <-h.life.Done():
-		return nil // close tells the cause
+	case <-h.ctx.Done():
+		return nil // Host.close returns the cause
 	}
 }
 
-func stopped(c <-chan struct{}) bool {
+func isClosed(c <-chan struct{}) bool {
 	select {
 	case <-c:
 		return true
@@ -308,9 +317,9 @@ func stopped(c <-chan struct{}) bool {
 	}
 }
 
-// bringUp forms the cluster, recovers and starts the loop.
-func (h *Host) bringUp() error {
-	forming, cancel := context.WithCancel(h.life)
+// startNode forms the cluster, recovers the node, and starts the event loop and its workers.
+func (h *Host) startNode() error {
+	forming, cancel := context.WithCancel(h.ctx)
 	defer cancel()
 	h.work.Go(func() {
 		select {
@@ -322,7 +331,8 @@ func (h *Host) bringUp() error {
 	if err := h.formation.run(forming); err != nil {
 		return err
 	}
-	// A stop does not wait for a long recovery, or for a disk that hangs.
+	// Recover on another goroutine, so that a stop does not wait for a long recovery or a hanging
+	// disk.
 	var node *cluster.Node
 	recovered := make(chan error, 1)
 	h.work.Go(func() {
@@ -340,27 +350,27 @@ func (h *Host) bringUp() error {
 	}
 	election := 2 * int64(h.config.Raft.Tick) * int64(h.config.Raft.ElectionTicks)
 	l := &loop{host: h, replica: replica.New(replica.Config{Node: h.config.Node, ElectionNanos: election}, node), recorder: h.recorder}
-	l.patience.ElectionNanos = election
-	l.publish(h.Now(), true)
-	h.watches.serve(h.Machine())
+	l.unready.ElectionNanos = election
+	l.publishStatus(h.Now(), true)
+	h.watches.setMachine(h.Machine())
 	h.queue.open(l.tryTurn)
 	h.running.Store(true)
-	h.work.Go(func() { h.writer.run(h.life) })
-	h.work.Go(func() { l.run(h.life) })
-	h.work.Go(func() { h.watches.run(h.life, h.stopping) })
-	h.work.Go(func() { h.disk.run(h.life) })
-	h.work.Go(h.tick)
-	h.connect()
+	h.work.Go(func() { h.writer.run(h.ctx) })
+	h.work.Go(func() { l.run(h.ctx) })
+	h.work.Go(func() { h.watches.run(h.ctx, h.stopping) })
+	h.work.Go(func() { h.disk.run(h.ctx) })
+	h.work.Go(h.runTicker)
+	h.updatePeers()
 	return nil
 }
 
-// tick marks time as due until life ends.
-func (h *Host) tick() {
+// runTicker delivers Raft's ticks until the host stops.
+func (h *Host) runTicker() {
 	ticker := time.NewTicker(time.Duration(h.config.Raft.Tick))
 	defer ticker.Stop()
 	for {
 		select {
-		case <-h.life.Done():
+		case <-h.ctx.Done():
 			return
 		case <-ticker.C:
 			h.queue.tick()
@@ -368,21 +378,22 @@ func (h *Host) tick() {
 	}
 }
 
-// drain is the graceful part of a stop: nothing new is accepted, leadership is handed over, what is in flight gets its answer.
+// drain is the graceful part of a stop: it refuses new requests, transfers leadership, and waits
+// until the requests in flight are answered.
 func (h *Host) drain() {
-	ctx, cancel := context.WithTimeout(h.life, time.Duration(h.config.Server.StopTimeout))
+	ctx, cancel := context.WithTimeout(h.ctx, time.Duration(h.config.Server.StopTimeout))
 	defer cancel()
 	h.log.Info("stopping")
-	handedOver := h.handedOver
+	handedOver := h.logHandover
 	var serving sync.WaitGroup
 	serving.Go(func() {
 		if err := h.server.Stop(ctx); err != nil {
 			h.log.Warn("connections were cut", "error", err.Error())
 		}
 	})
-	h.queue.put(func(i *replica.Inbox) { i.Stop(h.Now(), &handedOver) })
+	h.queue.update(func(i *replica.Inbox) { i.Stop(h.Now(), &handedOver) })
 	serving.Wait()
-	for h.queue.waiting() > 0 && ctx.Err() == nil {
+	for h.queue.unanswered() > 0 && ctx.Err() == nil {
 		select {
 		case <-ctx.Done():
 		case <-time.After(drainInterval):
@@ -390,41 +401,44 @@ func (h *Host) drain() {
 	}
 }
 
-// handedOver logs what became of this node's leadership.
-func (h *Host) handedOver(r cluster.Reply) {
+// logHandover logs the result of the leader transfer during a graceful stop.
+func (h *Host) logHandover(r cluster.Reply) {
 	switch {
 	case r.Outcome == cluster.Done:
 		h.log.Info("leadership transferred", "leader", r.Leader)
-	case r.Reason == cluster.ReasonNotLeader, r.Reason == cluster.ReasonNoLeader, r.Reason == cluster.ReasonMembership: // it did not lead, or is alone
+	case r.Reason == cluster.ReasonNotLeader, r.Reason == cluster.ReasonNoLeader, r.Reason == cluster.ReasonMembership:
+		// This node was not the leader, or there is no other voter.
 	default:
 		h.log.Warn("leadership was not transferred", "error", (&cluster.Rejection{Outcome: r.Outcome, Reason: r.Reason}).Error())
 	}
 }
 
-// close ends everything and returns the reason of the end; nil for a stop. It does not wait for a disk that hangs: the process can only be
-// replaced once it has ended. What the disk still owes was not acknowledged.
+// close stops everything and returns the error that ended the host, or nil after a normal stop. It
+// gives up on a hanging disk after closeTimeout, because the process can only be replaced once it
+// has exited. That is safe, since writes that the disk has not finished were not acknowledged.
 func (h *Host) close() error {
-	h.end(errStopped)
+	h.cancel(errStopped)
 	closed := make(chan error, 1)
-	go func() { closed <- h.release() }()
+	go func() { closed <- h.waitAndClose() }()
 	var err error
 	select {
 	case err = <-closed:
 	case <-time.After(closeTimeout):
 		err = fmt.Errorf("the disk of %s has not answered for %v; the node ends without waiting for it", h.config.DataDir, closeTimeout)
 	}
-	if cause := context.Cause(h.life); !errors.Is(cause, errStopped) {
+	if cause := context.Cause(h.ctx); !errors.Is(cause, errStopped) {
 		return errors.Join(cause, err)
 	}
 	h.log.Info("stopped")
 	return err
 }
 
-// release waits for everything that runs and closes what is open.
-func (h *Host) release() error {
+// waitAndClose stops the servers, waits for all goroutines, and closes the listeners and the store.
+func (h *Host) waitAndClose() error {
 	stop, cancel := context.WithCancel(context.Background())
 	cancel()
-	_ = h.server.Stop(stop) // cuts what is left; it was told already if that was not expected
+	// Close the remaining connections. If a graceful stop timed out, drain has already logged that.
+	_ = h.server.Stop(stop)
 	h.transport.Close()
 	h.work.Wait()
 	h.flushTraces()
@@ -432,15 +446,16 @@ func (h *Host) release() error {
 	return h.store.Close()
 }
 
-// fail ends the host with the reason; the first one counts.
+// fail logs err and stops the host. Run returns the first such error.
 func (h *Host) fail(err error) {
 	h.log.Error("node failed", "error", err.Error())
-	h.end(err)
+	h.cancel(err)
 }
 
 func (h *Host) beginStop() { h.stopOnce.Do(func() { close(h.stopping) }) }
 
-// Stop begins a graceful stop and waits until Run has returned. When ctx ends first, the host is aborted and ctx's error returned.
+// Stop begins a graceful stop and waits until Run has returned. If ctx ends first, Stop aborts the
+// host and returns ctx's error.
 func (h *Host) Stop(ctx context.Context) error {
 	h.beginStop()
 	if !h.started.Swap(true) {
@@ -456,10 +471,11 @@ func (h *Host) Stop(ctx context.Context) error {
 	}
 }
 
-// Abort ends Run at once, as a crash would but for what the operating system holds: no leadership is handed over and nobody
-// gets more than an unknown outcome. It waits until Run has returned.
+// Abort ends Run immediately and waits until it has returned. This is like a crash of the process:
+// leadership is not transferred, pending writes get an unknown outcome, and the page cache
+// survives.
 func (h *Host) Abort() {
-	h.end(ErrAborted)
+	h.cancel(ErrAborted)
 	if !h.started.Swap(true) {
 		defer close(h.done)
 		_ = h.close()

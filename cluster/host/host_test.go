@@ -64,7 +64,8 @@ func TestThreeNodesServeAndKeep(t *testing.T) {
 	}
 }
 
-// Everything committed is back after all nodes were killed behind a snapshot: it is restored before a node serves.
+// Everything committed is back after all nodes were killed behind a snapshot: it is restored before
+// a node serves.
 func TestAllNodesKilledBehindASnapshot(t *testing.T) {
 	noLeaks(t)
 	g := newGroup(t, 3, func(c *Config) {
@@ -130,7 +131,8 @@ func TestTransferOnAnyNode(t *testing.T) {
 	require.Equal(t, cluster.ReasonMembership, r.Reason)
 }
 
-// A follower that is behind by more than any single message catches up from the log, and leads nobody astray meanwhile.
+// A follower that lags by more than any single message catches up from the log, and does not
+// disturb the cluster meanwhile.
 func TestAFollowerBehindByALargeLogCatchesUp(t *testing.T) {
 	noLeaks(t)
 	g := newGroup(t, 3, func(c *Config) { c.Raft.TailBytes, c.Raft.TailEntries = 256<<20, 1_000_000 }).start()
@@ -160,7 +162,7 @@ func TestAFollowerBehindTheLogGetsASnapshot(t *testing.T) {
 	late.get("k000000")
 	eventually(t, "it has everything", func() bool { return late.host.Machine().Stats().Keys == 10_000 })
 	require.True(t, contains(late, "snapshot received"))
-	eventually(t, "the sender knows", func() bool { // whoever leads by now
+	eventually(t, "the sender knows", func() bool { // the leader may have changed
 		return slices.ContainsFunc(g.members, func(m *member) bool { return contains(m, "snapshot sent") })
 	})
 	lead.fill("m", 100, 1000)
@@ -212,7 +214,8 @@ func TestAWipedNodeIsRefused(t *testing.T) {
 	require.Contains(t, refusalText(t, err), remedy)
 	lead := g.leader()
 	eventually(t, "the leader says so", func() bool {
-		if !contains(lead, "refused", remedy) { // the node has heard it from another one, and was gone before it met the leader
+		// the node has heard it from another one, and was gone before it met the leader
+		if !contains(lead, "refused", remedy) {
 			wiped.start()
 			require.Error(t, wiped.ended())
 		}
@@ -222,7 +225,8 @@ func TestAWipedNodeIsRefused(t *testing.T) {
 	lead.mustPut("k", "2")
 }
 
-// One of two survivors is wiped as well: the two that lost everything can't form a cluster with the one that did not.
+// One of two survivors is wiped as well: the two that lost everything can't form a cluster with the
+// one that did not.
 func TestTwoWipedNodesDoNotFormAnotherCluster(t *testing.T) {
 	g := newGroup(t, 3, nil).start()
 	g.leader().mustPut("k", "v")
@@ -285,7 +289,7 @@ func TestANodeJoinsAndLeaves(t *testing.T) {
 	require.True(t, found)
 	require.NoError(t, lead.host.ChangeMember(ctx, cluster.MemberChange{Kind: cluster.Remove, Member: cluster.Member{ID: 4}}))
 	eventually(t, "it is gone", func() bool { return len(lead.host.Status().Membership.Members) == 3 })
-	for range 2 { // when it is told so, and whenever it is started again
+	for range 2 { // when it learns of its removal, and after each restart
 		var refusal *transport.Refusal
 		require.ErrorAs(t, joiner.ended(), &refusal)
 		require.Equal(t, transport.RefusedRemoved, refusal.Code)
@@ -297,7 +301,8 @@ func TestANodeJoinsAndLeaves(t *testing.T) {
 	lead.mustPut("after", "it")
 }
 
-// Whoever has changed the members is shown them as they are now, also by a follower, which hears of it from the leader.
+// After a membership change, the client sees the new members, even on a follower that learns of the
+// change from the leader.
 func TestAChangeOfMembersIsTold(t *testing.T) {
 	asked := newGroup(t, 3, nil).start().follower().host
 	ctx, cancel := context.WithTimeout(context.Background(), patience)
@@ -312,7 +317,8 @@ func TestAChangeOfMembersIsTold(t *testing.T) {
 	}
 }
 
-// TestALeaderOfTwoIsRemoved: the one that is left needs nobody, also when it crashes before it writes anything else.
+// After the leader of two nodes is removed, the remaining node needs no other, even if it crashes
+// before it writes anything else.
 func TestALeaderOfTwoIsRemoved(t *testing.T) {
 	noLeaks(t)
 	g := newGroup(t, 2, nil).start()
@@ -322,7 +328,8 @@ func TestALeaderOfTwoIsRemoved(t *testing.T) {
 	ctx, cancel := context.WithTimeout(context.Background(), patience)
 	defer cancel()
 	change := cluster.MemberChange{Kind: cluster.Remove, Member: cluster.Member{ID: lead.host.Status().ID}}
-	eventually(t, "it is removed", func() bool { // refused until the next leader has applied an entry of its own
+	// refused until the next leader has applied an entry of its own
+	eventually(t, "it is removed", func() bool {
 		return lead.host.ChangeMember(ctx, change) == nil || len(rest.host.Status().Membership.Members) == 1
 	})
 	rest.kill()
@@ -334,8 +341,7 @@ func TestALeaderOfTwoIsRemoved(t *testing.T) {
 	require.Equal(t, "v", value)
 }
 
-// TestANodeFollowsALeaderThatItDoesNotKnowYet: node 3 is away while node 4 is added, and
-// everybody else whom it knows goes.
+// Node 3 is away while node 4 is added, and all other nodes that it knows leave.
 func TestANodeFollowsALeaderThatItDoesNotKnowYet(t *testing.T) {
 	noLeaks(t)
 	g := newGroup(t, 4, nil)
@@ -361,7 +367,8 @@ func TestANodeFollowsALeaderThatItDoesNotKnowYet(t *testing.T) {
 		return lead.host.ChangeMember(ctx, cluster.MemberChange{Kind: cluster.Promote, Member: cluster.Member{ID: 4}}) == nil
 	})
 	eventually(t, "it leads", func() bool { return lead.host.Transfer(ctx, 4) == nil })
-	eventually(t, "node 1 is removed", func() bool { // refused until the new leader has applied an entry of its own
+	// refused until the new leader has applied an entry of its own
+	eventually(t, "node 1 is removed", func() bool {
 		return joiner.host.ChangeMember(ctx, cluster.MemberChange{Kind: cluster.Remove, Member: cluster.Member{ID: 1}}) == nil
 	})
 	joiner.mustPut("from", "joiner")
@@ -428,7 +435,7 @@ func TestTwoProcessesOnOneDirectory(t *testing.T) {
 	g.leader().mustPut("k", "v")
 }
 
-// A port in use is told before a directory is made.
+// A port in use is reported before a directory is created.
 func TestAPortInUseTouchesNothing(t *testing.T) {
 	g := newGroup(t, 2, nil)
 	m := g.members[0]
@@ -453,9 +460,9 @@ func TestRequestsBeyondTheBoundAreRefused(t *testing.T) {
 	require.Equal(t, []*server.Request{requests[2]}, refused)
 	require.Equal(t, cluster.Reply{Outcome: cluster.Refused, Reason: cluster.ReasonOverloaded}, requests[2].Reply)
 	require.Len(t, q.take(replica.Batch{}, 0).Requests, 2)
-	require.Equal(t, 2, q.waiting())
+	require.Equal(t, 2, q.unanswered())
 	q.take(replica.Batch{}, 2)
-	require.Zero(t, q.waiting())
+	require.Zero(t, q.unanswered())
 }
 
 // Every request is answered, and truthfully, however the node ends.

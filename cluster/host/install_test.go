@@ -34,15 +34,17 @@ func (w watchedFS) Open(name string) (vfs.File, error) {
 	return w.FS.Open(name)
 }
 
-// A node near the data limit has no memory for two states. When it begins to build the one of a received snapshot, the old one is garbage, and
-// a read is refused instead of being answered from what is there so far.
+// A node near the data limit has no memory for two states. When it begins to build the one of a
+// received snapshot, the old one is garbage, and a read is refused instead of being answered from
+// what is there so far.
 func TestTheOldStateIsReleasedBeforeTheNewOneIsBuilt(t *testing.T) {
 	noLeaks(t)
 	g := newGroup(t, 3, func(c *Config) { c.Raft.TailBytes, c.Raft.TailEntries = 64<<10, 10 }).start()
 	late := g.follower()
 	g.leader().mustPut("old", strings.Repeat("v", 1000))
 	late.get("old")
-	g.leader().mustPut("k000000", "first") // with its append the follower's log says that the one before is committed
+	// with its append the follower's log says that the one before is committed
+	g.leader().mustPut("k000000", "first")
 	late.get("k000000")
 	late.kill()
 	g.leader().fill("k", 1000, 1000)

@@ -107,7 +107,8 @@ func TestAKeepAliveFailsOnceItsLeaderIsLost(t *testing.T) {
 			}
 			network.isolated.Store(cut)
 			etcd, httpStatus := asked.keepAlive(lease)
-			if asked == cut || etcd != codes.OK { // on a slow machine a follower may know the next leader
+			// on a slow machine a follower may know the next leader
+			if asked == cut || etcd != codes.OK {
 				require.Equal(t, codes.Unavailable, etcd)
 			}
 			if asked == cut || httpStatus != http.StatusOK {

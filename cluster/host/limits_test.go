@@ -14,7 +14,8 @@ import (
 	"github.com/lockstepdb/lockstep/kv/kvpb"
 )
 
-// The limits in the state are those of all nodes, whichever was asked to change them, and outlast a restart.
+// The limits in the state are those of all nodes, whichever was asked to change them, and outlast a
+// restart.
 func TestLimitsAreShared(t *testing.T) {
 	g := newGroup(t, 3, func(c *Config) { c.KV.RequestKeysMax = 5 }).upgraded().start()
 	g.leader()

@@ -16,67 +16,74 @@ import (
 	"github.com/lockstepdb/lockstep/kv"
 )
 
-// Recorder gets the batches given to Node.Step, before each Step. Events are only valid within the call.
+// Recorder receives each batch of events before it is passed to Node.Step. The events are valid
+// only during the call.
 type Recorder interface {
 	Record(events []cluster.Event)
 }
 
-// loop drives the replica. Everything here runs with turning held, and nothing here decides what becomes of a request.
+// loop is the node's event loop. It steps the replica, and carries out the effects as a
+// replica.Driver. It makes no decisions about requests. turnMu is held during every turn and guards
+// the fields.
 type loop struct {
 	host     *Host
 	replica  *replica.Replica
 	recorder Recorder
 
-	turning  sync.Mutex
-	answered int // requests that were answered since the last turn began
-	batch    replica.Batch
-	statusAt int64 // when the published status was made
-	hangs    bool  // the disk hangs, as the published status says
-	role     cluster.Role
-	patience watch.UnreadyTimeout
+	turnMu    sync.Mutex
+	answered  int // requests answered since the last turn began
+	batch     replica.Batch
+	statusAt  int64 // when the status was last published; 0 forces a new one
+	diskHangs bool  // DiskHangs of the last published status
+	role      cluster.Role
+	unready   watch.UnreadyTimeout
 }
 
 var _ replica.Driver = (*loop)(nil)
 
-// run turns until ctx ends, and then answers whoever waits.
+// run runs turns until ctx ends, and then answers all pending requests.
 func (l *loop) run(ctx context.Context) {
 	for ctx.Err() == nil {
 		select {
 		case <-ctx.Done():
 		case <-l.host.queue.wake:
 			l.host.queue.gather(runtime.Gosched)
-			l.turning.Lock()
+			l.turnMu.Lock()
 			l.turn()
 			more := l.replica.More()
-			l.turning.Unlock()
+			l.turnMu.Unlock()
 			if more {
-				runtime.Gosched() // or those whom the turn has woken wait until the loop is preempted
+				// Yield, or the goroutines that the turn has woken would wait until the loop is
+				// preempted.
+				runtime.Gosched()
 			}
 		}
 	}
-	l.turning.Lock()
-	defer l.turning.Unlock()
+	l.turnMu.Lock()
+	defer l.turnMu.Unlock()
 	l.abandon()
 }
 
-// tryTurn makes a turn on the caller's goroutine, unless one is in progress.
+// tryTurn runs a turn on the caller's goroutine. It returns false if another turn is in progress.
 func (l *loop) tryTurn() bool {
-	if !l.turning.TryLock() {
+	if !l.turnMu.TryLock() {
 		return false
 	}
-	defer l.turning.Unlock()
+	defer l.turnMu.Unlock()
 	l.turn()
 	return true
 }
 
-// turn takes what is waiting through the replica.
+// turn is one iteration of the event loop: it takes the inbox, steps the replica, and carries out
+// the effects.
 func (l *loop) turn() {
-	if l.host.life.Err() != nil {
+	if l.host.ctx.Err() != nil {
 		return
 	}
 	l.batch = l.host.queue.take(l.batch, l.answered)
 	l.answered = 0
-	now, wall := l.readClocks(l.batch.Tick) // after take: later than the arrival of every request in the batch
+	// Read the time after take, so that it is later than the arrival of every request in the batch.
+	now, wall := l.readClocks(l.batch.Tick)
 	l.replica.Turn(now, wall, &l.batch)
 	for events := l.replica.Next(); events != nil; events = l.replica.Next() {
 		if l.recorder != nil {
@@ -86,19 +93,20 @@ func (l *loop) turn() {
 		effects := l.replica.Step()
 		l.host.metrics.stepDuration.Observe(time.Since(began).Seconds())
 		if s := l.host.stages; s != nil {
-			s.stepped(&effects.Node, l.replica.Node().Marks().Commit, began)
+			s.onStep(&effects.Node, l.replica.Node().Marks().Commit, began)
 		}
 		effects.CarryOut(l)
 	}
-	l.host.watches.applied(l.replica.Node().Machine())
-	l.publish(now, l.batch.Tick)
+	l.host.watches.onApplied(l.replica.Node().Machine())
+	l.publishStatus(now, l.batch.Tick)
 	if l.replica.More() {
 		l.host.queue.signal()
 	}
 }
 
-// readClocks takes the time of a turn. A leader must know in each one whether the machine was suspended: for lease reads, and so that
-// the suspend is not charged to a lease that was renewed after it. For others once a tick is enough.
+// readClocks returns the monotonic and the wall time for a turn. A leader checks for a suspend of
+// the machine in every turn: its leader lease depends on that, and the suspend must not be charged
+// to a key's lease that was renewed afterwards. Other nodes check once a tick.
 func (l *loop) readClocks(tick bool) (now, wall int64) {
 	h := l.host
 	if tick || l.role.State == cluster.Leader {
@@ -110,41 +118,41 @@ func (l *loop) readClocks(tick bool) (now, wall int64) {
 	return h.clock.nanos(t), t.UnixNano()
 }
 
-// Release lets the file of a received snapshot go.
+// Release ends the hold on the file of a received snapshot.
 func (l *loop) Release(mark cluster.SnapshotMark) { l.host.store.Release(mark) }
 
-// Serve has reads made from another machine.
+// Serve switches reads and watches to another state machine.
 func (l *loop) Serve(m *kv.Machine) {
 	l.host.machine.Store(m)
-	l.host.watches.serve(m)
+	l.host.watches.setMachine(m)
 }
 
-// Install builds the machine of a received snapshot.
+// Install starts building the state machine from a received snapshot.
 func (l *loop) Install(mark cluster.SnapshotMark) { l.host.installSnapshot(mark) }
 
-// Append hands appends to the writer.
+// Append queues appends for the log writer, and requests a compaction if compact is not 0.
 func (l *loop) Append(appends []cluster.Append, compact uint64) {
-	l.host.writer.push(appends, compact)
+	l.host.writer.enqueue(appends, compact)
 }
 
-// Send hands messages to the transport.
+// Send passes Raft messages to the transport.
 func (l *loop) Send(messages []*raftpb.Message) { l.host.transport.Send(messages) }
 
-// SendSnapshot streams a snapshot.
+// SendSnapshot starts streaming a snapshot to a follower.
 func (l *loop) SendSnapshot(m *raftpb.Message) { l.host.sendSnapshot(m) }
 
-// Save writes a snapshot.
+// Save starts writing a snapshot to disk.
 func (l *loop) Save(s *kv.Snapshot) { l.host.saveSnapshot(s) }
 
-// Fail ends the host.
+// Fail stops the host with err.
 func (l *loop) Fail(err error) { l.host.fail(err) }
 
-// callKinds are the transport's names of what a request asks for.
+// callKinds maps the replica's kinds of requests to the transport's.
 var callKinds = [...]transport.CallKind{
 	replica.Write: transport.CallWrite, replica.ChangeMember: transport.CallChangeMember, replica.Transfer: transport.CallTransfer,
 }
 
-// Forward sends a request to the node that leads.
+// Forward sends a request to the leader.
 func (l *loop) Forward(f *replica.Forward) {
 	r := &f.Request
 	c := &transport.Call{ID: f.ID, Kind: callKinds[r.Kind], Timeout: time.Duration(f.Timeout), Command: r.Command, Peer: r.Peer}
@@ -158,13 +166,14 @@ func (l *loop) Forward(f *replica.Forward) {
 	l.host.transport.Forward(f.To, c)
 }
 
-// Withdraw takes a forwarded request back, if it has not left.
+// Withdraw cancels a forwarded request if it was not sent yet, and reports the result to the
+// replica.
 func (l *loop) Withdraw(w replica.Withdrawal) {
 	unsent := l.host.transport.Withdraw(w.To, w.ID)
-	l.host.queue.put(func(i *replica.Inbox) { i.Withdrawn(w, unsent) })
+	l.host.queue.update(func(i *replica.Inbox) { i.Withdrawn(w, unsent) })
 }
 
-// OnRole reports a change of leader.
+// OnRole logs and counts a change of leader.
 func (l *loop) OnRole(r cluster.Role) {
 	before := l.role
 	l.role = r
@@ -181,15 +190,15 @@ func (l *loop) OnRole(r cluster.Role) {
 	}
 }
 
-// OnMembers connects to the members as they are now.
+// OnMembers updates the transport's peers after a membership change.
 func (l *loop) OnMembers(m *cluster.Membership) {
 	l.host.identity.setMembership(*m)
-	l.host.connect()
+	l.host.updatePeers()
 	l.statusAt = 0
 	l.host.log.Info("membership changed", "members", len(m.Members), "removed", len(m.Removed))
 }
 
-// Respond answers the caller.
+// Respond delivers a response to the request's owner.
 func (l *loop) Respond(r *replica.Response) {
 	l.answered++
 	l.host.metrics.observeResponse(r, l.host.Now())
@@ -202,35 +211,37 @@ func (l *loop) Respond(r *replica.Response) {
 		owner.Done(owner)
 	case *func(cluster.Reply):
 		(*owner)(r.Reply)
-	case *backupOwner:
+	case *backupRequest:
 		if r.Backup != nil {
-			l.host.save = &owner.save
+			l.host.lastSave = &owner.save
 		}
 		owner.answer <- *r
 	}
 }
 
-// publish makes a status for everyone else: at ticks, after changes, and often while the node is not ready.
-func (l *loop) publish(now int64, tick bool) {
+// publishStatus updates the status that other goroutines read: on each tick, after a change of role
+// or membership, and otherwise at most every statusInterval. It also cancels all watches if the
+// node has been unready for too long.
+func (l *loop) publishStatus(now int64, tick bool) {
 	if !tick && l.statusAt != 0 && now-l.statusAt < int64(statusInterval) {
 		return
 	}
 	l.statusAt = now
 	s := l.replica.Node().Status()
 	s.Cluster = l.host.config.Cluster
-	l.host.identity.overlay(&s.Membership, l.host.transport.Moved())
+	l.host.identity.overrideAddresses(&s.Membership, l.host.transport.Moved())
 	l.host.status.Store(&s)
-	if l.patience.Over(now, s.Ready) {
-		l.host.watches.leave()
+	if l.unready.Over(now, s.Ready) {
+		l.host.watches.cancelAllUnready()
 	}
-	if s.DiskHangs != l.hangs {
-		l.hangs = s.DiskHangs
-		l.reportDisk(&s)
+	if s.DiskHangs != l.diskHangs {
+		l.diskHangs = s.DiskHangs
+		l.logDiskHang(&s)
 	}
 }
 
-// reportDisk logs that the disk hangs, or no longer does.
-func (l *loop) reportDisk(s *cluster.Status) {
+// logDiskHang logs that the disk has started or stopped hanging.
+func (l *loop) logDiskHang(s *cluster.Status) {
 	if !s.DiskHangs {
 		l.host.log.Info("the disk answers again", "dir", l.host.config.DataDir)
 		return
@@ -239,7 +250,7 @@ func (l *loop) reportDisk(s *cluster.Status) {
 		"for", time.Duration(s.AppendNanos))
 }
 
-// abandon answers all requests that are still open.
+// abandon closes the queue and answers all pending requests, when the host stops.
 func (l *loop) abandon() {
 	rest := l.host.queue.close(cluster.ReasonStopping)
 	responses := l.replica.Abandon(&rest)

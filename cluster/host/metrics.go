@@ -12,68 +12,71 @@ import (
 	"github.com/lockstepdb/lockstep/cluster/replica"
 )
 
-// Buckets. Seconds go from a fast disk's sync to an election; bytes and counts by fours.
+// Histogram buckets. Durations range from a fast disk's fsync to an election. Bytes and counts grow
+// by a factor of four.
 var (
 	secondsBuckets = prometheus.ExponentialBuckets(50e-6, 2, 18) // 50 us to 6.5 s
 	bytesBuckets   = prometheus.ExponentialBuckets(256, 4, 10)   // 256 B to 64 MiB
 	countBuckets   = prometheus.ExponentialBuckets(1, 4, 8)      // 1 to 16,384
 )
 
-// metrics are what the driver counts as things happen; what it can look up when asked is in gauges.
+// metrics holds the counters and histograms that are updated as events happen. The metrics that are
+// read at scrape time are in pollingCollector.
 type metrics struct {
 	host *Host
 
 	stepDuration                               prometheus.Histogram
 	writeDuration, readDuration                prometheus.Histogram
-	replies                                    *prometheus.CounterVec
+	rejections                                 *prometheus.CounterVec
 	proposals, reads, forwarded, leaderChanges prometheus.Counter
 
 	appendEntries, appendBytes, appendDuration, syncDuration prometheus.Histogram
 	snapshotDuration, snapshotBytes                          prometheus.Histogram
 	snapshots, transfers                                     *prometheus.CounterVec
 	peerConnections                                          prometheus.Gauge
-	peersTurnedAway                                          prometheus.Counter
+	peersRefused                                             prometheus.Counter
 
-	// rejected are the children of replies by outcome and reason, looked up once.
-	rejected [4][32]prometheus.Counter
+	// rejectionCache holds the children of rejections by outcome and reason, which avoids a lookup
+	// by labels for each request.
+	rejectionCache [4][32]prometheus.Counter
 }
 
-func histogram(name, help string, buckets []float64) prometheus.Histogram {
+func newHistogram(name, help string, buckets []float64) prometheus.Histogram {
 	return prometheus.NewHistogram(prometheus.HistogramOpts{Namespace: "lockstep", Name: name, Help: help, Buckets: buckets})
 }
 
-func counter(name, help string) prometheus.Counter {
+func newCounter(name, help string) prometheus.Counter {
 	return prometheus.NewCounter(prometheus.CounterOpts{Namespace: "lockstep", Name: name, Help: help})
 }
 
-func counters(name, help string, labels ...string) *prometheus.CounterVec {
+func newCounterVec(name, help string, labels ...string) *prometheus.CounterVec {
 	return prometheus.NewCounterVec(prometheus.CounterOpts{Namespace: "lockstep", Name: name, Help: help}, labels)
 }
 
 func newMetrics(h *Host) *metrics {
 	m := &metrics{
 		host:          h,
-		stepDuration:  histogram("loop_step_duration_seconds", "Time of one step of the node, without disk and network.", secondsBuckets),
-		writeDuration: histogram("write_duration_seconds", "Time from a write's arrival at the node to its result.", secondsBuckets),
-		readDuration:  histogram("read_duration_seconds", "Time from a linearizable read's arrival at the node to its release.", secondsBuckets),
-		replies:       counters("rejections_total", "Requests that were not done (refused, unknown).", "outcome", "reason"),
-		proposals:     counter("proposals_total", "Writes that arrived at the node, forwarded ones included."),
-		reads:         counter("reads_total", "Linearizable reads that arrived at the node."),
-		forwarded:     counter("forwarded_total", "Requests forwarded to the leader."),
-		leaderChanges: counter("raft_leader_changes_total", "Leaders that this node has seen elected."),
+		stepDuration:  newHistogram("loop_step_duration_seconds", "Time of one step of the node, without disk and network.", secondsBuckets),
+		writeDuration: newHistogram("write_duration_seconds", "Time from a write's arrival at the node to its result.", secondsBuckets),
+		readDuration:  newHistogram("read_duration_seconds", "Time from a linearizable read's arrival at the node to its release.", secondsBuckets),
+		rejections:    newCounterVec("rejections_total", "Requests that were not done (refused, unknown).", "outcome", "reason"),
+		proposals:     newCounter("proposals_total", "Writes that arrived at the node, forwarded ones included."),
+		reads:         newCounter("reads_total", "Linearizable reads that arrived at the node."),
+		forwarded:     newCounter("forwarded_total", "Requests forwarded to the leader."),
+		leaderChanges: newCounter("raft_leader_changes_total", "Leaders that this node has seen elected."),
 
-		appendEntries:  histogram("log_append_entries", "Entries written to the log at once.", countBuckets),
-		appendBytes:    histogram("log_append_bytes", "Bytes of entries written to the log at once.", bytesBuckets),
-		appendDuration: histogram("log_append_duration_seconds", "Time of one write to the log, sync included.", secondsBuckets),
-		syncDuration:   histogram("log_sync_duration_seconds", "Time of one sync of the log.", secondsBuckets),
+		appendEntries:  newHistogram("log_append_entries", "Entries written to the log at once.", countBuckets),
+		appendBytes:    newHistogram("log_append_bytes", "Bytes of entries written to the log at once.", bytesBuckets),
+		appendDuration: newHistogram("log_append_duration_seconds", "Time of one write to the log, sync included.", secondsBuckets),
+		syncDuration:   newHistogram("log_sync_duration_seconds", "Time of one sync of the log.", secondsBuckets),
 
-		snapshotDuration: histogram("snapshot_duration_seconds", "Time to write a snapshot while serving.", prometheus.ExponentialBuckets(1e-3, 4, 10)),
-		snapshotBytes:    histogram("snapshot_bytes", "Size of a snapshot.", prometheus.ExponentialBuckets(4096, 8, 9)),
-		snapshots:        counters("snapshots_total", "Snapshots written (ok, failed).", "result"),
-		transfers:        counters("snapshot_transfers_total", "Snapshots received from and sent to peers (in, out; ok, failed).", "direction", "result"),
+		snapshotDuration: newHistogram("snapshot_duration_seconds", "Time to write a snapshot while serving.", prometheus.ExponentialBuckets(1e-3, 4, 10)),
+		snapshotBytes:    newHistogram("snapshot_bytes", "Size of a snapshot.", prometheus.ExponentialBuckets(4096, 8, 9)),
+		snapshots:        newCounterVec("snapshots_total", "Snapshots written (ok, failed).", "result"),
+		transfers:        newCounterVec("snapshot_transfers_total", "Snapshots received from and sent to peers (in, out; ok, failed).", "direction", "result"),
 	}
 	m.peerConnections = prometheus.NewGauge(prometheus.GaugeOpts{Namespace: "lockstep", Name: "peer_connections", Help: "Open connections at the peers' address."})
-	m.peersTurnedAway = counter("peer_connections_refused_total", "Connections at the peers' address refused because too many were open.")
+	m.peersRefused = newCounter("peer_connections_refused_total", "Connections at the peers' address refused because too many were open.")
 	for _, result := range []string{"ok", "failed"} {
 		m.snapshots.WithLabelValues(result)
 		m.transfers.WithLabelValues("in", result)
@@ -82,12 +85,12 @@ func newMetrics(h *Host) *metrics {
 	return m
 }
 
-// register puts everything into the registry, Go's and the process's own metrics included.
+// register registers all metrics, including those of the Go runtime and the process.
 func (m *metrics) register(r prometheus.Registerer, version string) error {
 	for _, c := range []prometheus.Collector{
-		m.stepDuration, m.writeDuration, m.readDuration, m.replies, m.proposals, m.reads, m.forwarded, m.leaderChanges,
-		m.appendEntries, m.appendBytes, m.appendDuration, m.syncDuration, m.snapshotDuration, m.snapshotBytes, m.snapshots, m.transfers, m.peerConnections, m.peersTurnedAway,
-		newGauges(m.host), buildMetric(version), collectors.NewGoCollector(), collectors.NewProcessCollector(collectors.ProcessCollectorOpts{}),
+		m.stepDuration, m.writeDuration, m.readDuration, m.rejections, m.proposals, m.reads, m.forwarded, m.leaderChanges,
+		m.appendEntries, m.appendBytes, m.appendDuration, m.syncDuration, m.snapshotDuration, m.snapshotBytes, m.snapshots, m.transfers, m.peerConnections, m.peersRefused,
+		newPollingCollector(m.host), buildMetric(version), collectors.NewGoCollector(), collectors.NewProcessCollector(collectors.ProcessCollectorOpts{}),
 	} {
 		if err := r.Register(c); err != nil {
 			return err
@@ -132,7 +135,7 @@ func (m *metrics) observeAppend(appends []cluster.Append, nanos int64) {
 	}
 }
 
-// observeResponse is called on the loop alone.
+// observeResponse counts a response and its latency. Only the event loop may call it.
 func (m *metrics) observeResponse(r *replica.Response, now int64) {
 	count, duration := m.proposals, m.writeDuration
 	if r.Kind == replica.Read {
@@ -145,25 +148,27 @@ func (m *metrics) observeResponse(r *replica.Response, now int64) {
 			duration.Observe(seconds(now - r.Began))
 		}
 	}
-	if !done && r.Kind != replica.HandOver && r.Kind != replica.Backup { // a node that stops asks for the first itself; the other changes and reads no key
-		m.reject(&r.Reply)
+	// A handover is the stopping node's own request, and a backup is no read or write of keys, so
+	// neither counts as a rejection.
+	if !done && r.Kind != replica.HandOver && r.Kind != replica.Backup {
+		m.countRejection(&r.Reply)
 	}
 }
 
-func (m *metrics) reject(r *cluster.Reply) {
+func (m *metrics) countRejection(r *cluster.Reply) {
 	o, reason := int(r.Outcome), int(r.Reason)
-	if o >= len(m.rejected) || reason >= len(m.rejected[o]) {
-		m.replies.WithLabelValues(r.Outcome.String(), r.Reason.Label()).Inc()
+	if o >= len(m.rejectionCache) || reason >= len(m.rejectionCache[o]) {
+		m.rejections.WithLabelValues(r.Outcome.String(), r.Reason.Label()).Inc()
 		return
 	}
-	c := &m.rejected[o][reason]
+	c := &m.rejectionCache[o][reason]
 	if *c == nil {
-		*c = m.replies.WithLabelValues(r.Outcome.String(), r.Reason.Label())
+		*c = m.rejections.WithLabelValues(r.Outcome.String(), r.Reason.Label())
 	}
 	(*c).Inc()
 }
 
-// failureName says why a request was not done; empty: it was.
+// failureName returns a reply's outcome and reason for a trace, or "" if the request succeeded.
 func failureName(r *cluster.Reply) string {
 	if r.Outcome == cluster.Done {
 		return ""
@@ -171,7 +176,7 @@ func failureName(r *cluster.Reply) string {
 	return r.Outcome.String() + ": " + r.Reason.Label()
 }
 
-func result(err error) string {
+func resultLabel(err error) string {
 	if err != nil {
 		return "failed"
 	}
@@ -179,7 +184,7 @@ func result(err error) string {
 }
 
 func (m *metrics) observeSnapshot(err error, bytes int64, took time.Duration) {
-	m.snapshots.WithLabelValues(result(err)).Inc()
+	m.snapshots.WithLabelValues(resultLabel(err)).Inc()
 	if err == nil {
 		m.snapshotDuration.Observe(took.Seconds())
 		m.snapshotBytes.Observe(float64(bytes))
@@ -187,5 +192,5 @@ func (m *metrics) observeSnapshot(err error, bytes int64, took time.Duration) {
 }
 
 func (m *metrics) observeTransfer(direction string, err error) {
-	m.transfers.WithLabelValues(direction, result(err)).Inc()
+	m.transfers.WithLabelValues(direction, resultLabel(err)).Inc()
 }

@@ -26,9 +26,11 @@ func (m *member) move() {
 func TestANodeThatMovedIsFound(t *testing.T) {
 	g := newGroup(t, 3, nil).start()
 	g.leader().mustPut("before", "it")
-	for _, m := range g.members[1:] { // one after the other: the second one finds the first where it is now
+	// one after the other: the second one finds the first where it is now
+	for _, m := range g.members[1:] {
 		m.move()
-		for _, other := range g.members { // as in a file that is written for all: those that start later know of it
+		// as in a file that is written for all: those that start later know of it
+		for _, other := range g.members {
 			other.config.Peers = m.config.Peers
 		}
 		m.start()
@@ -45,7 +47,8 @@ func TestANodeThatMovedIsFound(t *testing.T) {
 	moved.mustPut("after", "it")
 }
 
-// A new member whose address was mistyped when it was added is found if its own settings have the right one.
+// A new member whose address was mistyped when it was added is found if its own settings have the
+// right one.
 func TestAMistypedMemberIsFound(t *testing.T) {
 	g := newGroup(t, 4, nil)
 	joiner := g.members[3]

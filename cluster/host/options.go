@@ -14,7 +14,7 @@ import (
 	"github.com/lockstepdb/lockstep/kv"
 )
 
-// completePeers fills in what follows from the rest.
+// completePeers sorts a copy of c.Peers by id. An empty list becomes a cluster of just this node.
 func completePeers(c *Config) {
 	if len(c.Peers) == 0 {
 		c.Peers = []Peer{{Node: c.Node, Peer: c.PeerAddress, HTTP: c.HTTPAddress, GRPC: c.GRPCAddress}}
@@ -23,26 +23,27 @@ func completePeers(c *Config) {
 	slices.SortFunc(c.Peers, func(a, b Peer) int { return int(int64(a.Node) - int64(b.Node)) })
 }
 
-// nodeConfig is the node's part of the configuration.
+// nodeConfig returns the configuration of the cluster.Node.
 func (h *Host) nodeConfig(epoch uint64) cluster.Config {
 	c := &h.config
 	tick := int64(c.Raft.Tick)
 	return cluster.Config{
 		ID: c.Node, Epoch: epoch,
 		TickNanos: tick, ElectionTicks: c.Raft.ElectionTicks, HeartbeatTicks: c.Raft.HeartbeatTicks,
-		// Deadlines of requests are the host's; the node's own bound is behind them.
+		// The host enforces the deadlines of requests. The node's own timeout is a later backstop.
 		RequestTicks:    int(2*int64(c.Server.RequestTimeout)/tick) + 1,
 		PendingMax:      c.Server.PendingMax,
 		SnapshotEntries: c.Raft.SnapshotEntries, SnapshotBytes: uint64(c.Raft.SnapshotBytes),
 		TailEntries: c.Raft.TailEntries, TailBytes: uint64(c.Raft.TailBytes),
 		DataBytesMax: int64(c.KV.DataBytesMax),
 		LeaseReads:   c.Raft.LeaseReads, LeaseDriftNanos: int64(c.Raft.LeaseDrift),
-		Logger:  raftLog{h.log},
+		Logger:  raftLogger{h.log},
 		Machine: machineOptions(c), Limits: clusterLimits(c),
 		MemoryBytes: h.memoryBytes, MemoryLimit: uint64(c.MemoryLimit),
 	}
 }
 
+// machineOptions returns the options of the state machine.
 func machineOptions(c *Config) kv.Options {
 	return kv.Options{
 		Shards: c.KV.Shards, KeyBytesMax: c.KV.KeyBytesMax, ValueBytesMax: int(c.KV.ValueBytesMax),
@@ -51,7 +52,8 @@ func machineOptions(c *Config) kv.Options {
 	}
 }
 
-// clusterLimits are those with which the cluster's state begins to have any.
+// clusterLimits returns the limits that this node proposes if it is the leader when the cluster
+// first needs them.
 func clusterLimits(c *Config) kv.Limits {
 	l := kv.Limits{
 		HistoryBytes: uint64(c.KV.HistoryBytes), HistoryMillis: uint64(time.Duration(c.KV.HistoryTime).Milliseconds()), TxnOperations: uint64(c.KV.TxnOperationsMax),
@@ -65,26 +67,31 @@ func clusterLimits(c *Config) kv.Limits {
 	return l
 }
 
-// memoryBudget is the node's budget for data plus history, if it has so many bytes of disk.
+// memoryBudget returns the node's budget for data plus history, in bytes. disk is the capacity of
+// the disk.
 func memoryBudget(c *Config, disk int64) uint64 {
 	data := c.KV.DataBytesMax
 	if c.MemoryLimit > 0 {
-		// An operator may allow more data, but the history does not grow into that.
+		// An operator may allow more data than half of the memory, but that does not enlarge the
+		// budget.
 		data = min(data, c.MemoryLimit/2)
 	}
-	// The disk holds the history in two snapshots, in one that is being written, and in the log.
+	// The disk must hold the history four times: in two snapshots, in a third that is being
+	// written, and in the log.
 	return uint64(min(data+c.KV.HistoryBytes, Size(disk/4)))
 }
 
-// fixedSettings are those that decide what commands come to, as the store takes them: what behaves the same is the same text. All nodes must
-// have the same ones, for good.
+// fixedSettings returns the settings that affect the results of commands, as text. Defaults are
+// filled in, so that equivalent configurations give the same text. All nodes must have the same
+// settings, permanently.
 func fixedSettings(c *Config) string {
 	o := machineOptions(c).WithDefaults()
 	return fmt.Sprintf("kv.key-bytes-max=%d kv.value-bytes-max=%d kv.sessions-max=%d kv.session-window=%d",
 		o.KeyBytesMax, o.ValueBytesMax, o.SessionsMax, o.SessionWindow)
 }
 
-// leaderLeaseTiming is the timing that lease reads rely on, empty without them.
+// leaderLeaseTiming returns the settings that the leader lease relies on, as text, or "" without
+// lease reads.
 func leaderLeaseTiming(c *Config) string {
 	if !c.Raft.LeaseReads {
 		return ""
@@ -96,7 +103,7 @@ func (h *Host) serverOptions(d Dependencies, registry *prometheus.Registry) serv
 	c := &h.config
 	return server.Options{
 		Backend: h, Logger: h.log, LogLevel: d.LogLevel, Registerer: registry, Gatherer: registry, Tracer: h.tracer,
-		Cluster: c.Cluster, Version: d.Version, TLS: h.security.forClients(), Access: h.security.access,
+		Cluster: c.Cluster, Version: d.Version, TLS: h.security.clientTLSConfig(), Access: h.security.access,
 		RequestTimeout: time.Duration(c.Server.RequestTimeout), Writes: c.Server.Writes, FollowerReads: c.Server.FollowerReads,
 		CORSOrigins: c.Server.CORSOrigins, ConnectionsMax: h.descriptors.clients, AdminConnectionsMax: h.descriptors.admin, StreamsMax: c.Server.StreamsMax,
 		RateMax: c.Server.RateMax, RateBurst: c.Server.RateBurst, ReadHeaderTimeout: time.Duration(c.Server.HeaderTimeout),
@@ -104,12 +111,12 @@ func (h *Host) serverOptions(d Dependencies, registry *prometheus.Registry) serv
 		KeyBytesMax: c.KV.KeyBytesMax, ValueBytesMax: int(c.KV.ValueBytesMax), SessionWindow: c.KV.SessionWindow, Limits: clusterLimits(c),
 		PendingMax: c.Server.PendingMax, DiskReserveBytes: int64(c.Storage.DiskReserve),
 		MemoryLimit:    int64(c.MemoryLimit),
-		AdminAddresses: adminAddresses(c), EtcdAddresses: h.etcdAddresses(), Acquaintances: &h.acquaintances, AdminNames: adminHostNames(c), Settings: d.Settings,
+		AdminAddresses: adminAddresses(c), EtcdAddresses: h.etcdAddresses(), Acquaintances: &h.peerDirectory, AdminNames: adminHostNames(c), Settings: d.Settings,
 		Warnings: config.SecurityWarnings(c),
 	}
 }
 
-// adminAddresses are those that the configuration tells.
+// adminAddresses returns the configured admin address of each node that has one.
 func adminAddresses(c *Config) map[uint64]string {
 	known := map[uint64]string{}
 	for _, p := range c.Peers {
@@ -120,11 +127,14 @@ func adminAddresses(c *Config) map[uint64]string {
 	return known
 }
 
-// etcdAddresses are those that the configuration tells.
+// etcdAddresses returns the nodes' addresses for etcd's clients, as far as the configuration and
+// this node's listener give them.
 func (h *Host) etcdAddresses() map[uint64]string {
 	c, known := &h.config, map[uint64]string{}
 	if l := h.listeners.Etcd; l != nil {
-		name, _, _ := net.SplitHostPort(c.EtcdAddress) // a name stays one: certificates have it
+		// Keep the configured host name instead of the bound IP address, since certificates contain
+		// the name.
+		name, _, _ := net.SplitHostPort(c.EtcdAddress)
 		_, port, _ := net.SplitHostPort(l.Addr().String())
 		known[c.Node] = net.JoinHostPort(name, port)
 	}
@@ -136,7 +146,7 @@ func (h *Host) etcdAddresses() map[uint64]string {
 	return known
 }
 
-// adminHostNames are the host names that the configuration gives to admin addresses.
+// adminHostNames returns the host names in all configured admin addresses.
 func adminHostNames(c *Config) (names []string) {
 	addresses := []string{c.AdminAddress}
 	for _, p := range c.Peers {

@@ -12,7 +12,8 @@ import (
 	"github.com/lockstepdb/lockstep/kv"
 )
 
-// kvBounds are the ends of each setting of the store: what a node opens with, and the nearest values beyond.
+// kvBounds are the ends of each setting of the store: what a node opens with, and the nearest
+// values beyond.
 var kvBounds = []struct {
 	key      string
 	set      func(*KVConfig, float64)
@@ -29,7 +30,8 @@ var kvBounds = []struct {
 	{"kv.rebuild-deletes-min", func(k *KVConfig, v float64) { k.RebuildDeletesMin = int(v) }, []float64{0, 1 << 30}, []float64{-1, 1<<30 + 1}},
 }
 
-// What passes validation opens, and what does not leaves no directory behind: its settings would be fixed for good.
+// What passes validation opens, and what does not leaves no directory behind: its settings would be
+// fixed for good.
 func TestTheStoreTakesWhatValidationLetsThrough(t *testing.T) {
 	tried := map[string]bool{}
 	for _, b := range kvBounds {

@@ -11,13 +11,13 @@ import (
 	"github.com/lockstepdb/lockstep/cluster/server"
 )
 
-// queue is the replica's inbox, for all goroutines.
+// queue wraps the replica's inbox for concurrent use, and wakes the event loop.
 type queue struct {
-	wake chan struct{} // has room for one
+	wake chan struct{} // capacity 1
 
 	mu      sync.Mutex
 	inbox   replica.Inbox
-	tryTurn func() bool // of the loop; nil until it runs
+	tryTurn func() bool // loop.tryTurn; nil until the loop runs
 }
 
 func newQueue(pendingMax int) *queue {
@@ -31,7 +31,7 @@ func (q *queue) signal() {
 	}
 }
 
-// open lets requests and events in.
+// open makes the queue accept requests and events.
 func (q *queue) open(tryTurn func() bool) {
 	q.mu.Lock()
 	q.tryTurn = tryTurn
@@ -39,15 +39,15 @@ func (q *queue) open(tryTurn func() bool) {
 	q.mu.Unlock()
 }
 
-// close refuses all further requests with the reason and returns what was waiting.
+// close makes the queue refuse all further requests with reason, and returns what was waiting.
 func (q *queue) close(reason cluster.Reason) replica.Batch {
 	q.mu.Lock()
 	defer q.mu.Unlock()
 	return q.inbox.Close(reason)
 }
 
-// requestOf is a client's request as the replica takes it.
-func requestOf(r *server.Request) replica.Request {
+// toReplicaRequest converts a client's request for the replica.
+func toReplicaRequest(r *server.Request) replica.Request {
 	q := replica.Request{Kind: replica.Write, Stays: r.NoForward, Get: r.Get, Command: &r.Command, Deadline: r.DeadlineNanos, Owner: r}
 	if r.Kind == server.Read {
 		q.Kind, q.Stays, q.Command = replica.Read, false, nil
@@ -55,13 +55,13 @@ func requestOf(r *server.Request) replica.Request {
 	return q
 }
 
-// submit takes requests in, or answers those that are refused at once.
+// submit queues requests. It answers those that the inbox refuses immediately.
 func (q *queue) submit(requests []*server.Request) {
 	n, reason := 0, cluster.ReasonNone
 	q.mu.Lock()
 	for ; n < len(requests); n++ {
-		if reason = q.inbox.Admit(requestOf(requests[n])); reason != cluster.ReasonNone {
-			break // and so would be those that follow
+		if reason = q.inbox.Admit(toReplicaRequest(requests[n])); reason != cluster.ReasonNone {
+			break // the following requests would be refused too
 		}
 	}
 	q.mu.Unlock()
@@ -77,7 +77,8 @@ func (q *queue) submit(requests []*server.Request) {
 	}
 }
 
-// call takes in a request of which done is called once, from the loop or from here. It must not block.
+// call queues a request. done is called once with the reply, by the event loop or by call itself,
+// and must not block.
 func (q *queue) call(r replica.Request, done func(cluster.Reply)) {
 	r.Owner = &done
 	if reason := q.admit(r); reason != cluster.ReasonNone {
@@ -85,7 +86,7 @@ func (q *queue) call(r replica.Request, done func(cluster.Reply)) {
 	}
 }
 
-// admit takes a request in, or says why it is refused.
+// admit queues a request, or returns the reason for refusing it.
 func (q *queue) admit(r replica.Request) cluster.Reason {
 	q.mu.Lock()
 	reason := q.inbox.Admit(r)
@@ -96,17 +97,19 @@ func (q *queue) admit(r replica.Request) cluster.Reason {
 	return reason
 }
 
-// put has the inbox take something in, and wakes the loop.
-func (q *queue) put(put func(*replica.Inbox)) {
+// update runs put on the inbox and wakes the event loop.
+func (q *queue) update(put func(*replica.Inbox)) {
 	q.mu.Lock()
 	put(&q.inbox)
 	q.mu.Unlock()
 	q.signal()
 }
 
-// deliver is put for a goroutine that holds no lock and would sleep next. It makes the turn itself if it can: waking the loop wakes a thread, which
-// costs more than a small turn. Requests that wait are left to the loop, which is gathering them.
-func (q *queue) deliver(put func(*replica.Inbox)) {
+// updateAndTurn is like update, but runs the turn on the caller's goroutine if it can, because
+// waking the loop's thread costs more than a small turn. The caller must hold no lock, and should
+// be about to sleep. If client requests are waiting, the turn is left to the loop, which is
+// batching them in gather.
+func (q *queue) updateAndTurn(put func(*replica.Inbox)) {
 	q.mu.Lock()
 	put(&q.inbox)
 	tryTurn, requests := q.tryTurn, q.inbox.Requests()
@@ -116,29 +119,29 @@ func (q *queue) deliver(put func(*replica.Inbox)) {
 	}
 }
 
-// push takes an event in; it is lost when the loop does not run.
-func (q *queue) push(e cluster.Event) { q.put(func(i *replica.Inbox) { i.Event(e) }) }
+// pushEvent queues an event. The event is dropped if the event loop is not running.
+func (q *queue) pushEvent(e cluster.Event) { q.update(func(i *replica.Inbox) { i.Event(e) }) }
 
-// receive takes raft messages in.
+// receive queues Raft messages from a peer.
 func (q *queue) receive(messages []*raftpb.Message) {
-	q.deliver(func(i *replica.Inbox) {
+	q.updateAndTurn(func(i *replica.Inbox) {
 		for _, m := range messages {
 			i.Receive(m)
 		}
 	})
 }
 
-// answer takes in replies to forwarded requests.
+// answer queues the replies to forwarded requests.
 func (q *queue) answer(replies []cluster.Reply) {
-	q.put(func(i *replica.Inbox) {
+	q.update(func(i *replica.Inbox) {
 		for _, r := range replies {
 			i.Answer(r)
 		}
 	})
 }
 
-// tick marks time as due. Unlike deliver it makes the turn even if requests wait, since the loop
-// may not be scheduled for a while on a busy node, and heartbeats must leave.
+// tick marks a tick as due. Unlike updateAndTurn it runs the turn even if requests are waiting,
+// because on a busy node the loop may not be scheduled for a while, and heartbeats must be sent.
 func (q *queue) tick() {
 	q.mu.Lock()
 	q.inbox.Tick()
@@ -149,15 +152,17 @@ func (q *queue) tick() {
 	}
 }
 
-// gather lets callers who are ready to run put their requests in, too, as long as more come: answers wake many callers at once, and the first
-// of their next requests would otherwise take an entry, two messages and three syncs for itself. With nobody else to run it costs next to nothing.
+// gather batches requests: it yields to other goroutines for as long as they add requests to the
+// inbox. Responses wake many clients at once, and the first of their next requests would otherwise
+// cost an entry, two messages and three fsyncs by itself. If no other goroutine is runnable, gather
+// costs almost nothing.
 //
-// It yields for at most gatherTimeMax and one more time slice. When all CPUs have work, each yield
-// lasts a time slice, in which another request always comes.
+// It yields for at most gatherTimeMax plus one time slice. That bound is needed when all CPUs are
+// busy: each yield then lasts a time slice, in which another request always arrives.
 func (q *queue) gather(yield func()) {
 	for n, began := 0, time.Now(); ; {
-		now := look(q, (*replica.Inbox).Requests)
-		if now <= n || now >= gatheredMax || n > 0 && time.Since(began) >= gatherTimeMax {
+		now := readInbox(q, (*replica.Inbox).Requests)
+		if now <= n || now >= gatherRequestsMax || n > 0 && time.Since(began) >= gatherTimeMax {
 			return
 		}
 		n = now
@@ -165,22 +170,24 @@ func (q *queue) gather(yield func()) {
 	}
 }
 
-// take gives what is waiting for the batch of the last turn, and counts requests that were answered since.
+// take empties the inbox into a batch, reusing the memory of spare. answered is the number of
+// requests that were answered since the last take.
 func (q *queue) take(spare replica.Batch, answered int) replica.Batch {
 	q.mu.Lock()
 	defer q.mu.Unlock()
 	return q.inbox.Take(spare, answered)
 }
 
-// look reads a number of the inbox.
-func look[T any](q *queue, number func(*replica.Inbox) T) T {
+// readInbox reads a value from the inbox under the queue's lock.
+func readInbox[T any](q *queue, number func(*replica.Inbox) T) T {
 	q.mu.Lock()
 	defer q.mu.Unlock()
 	return number(&q.inbox)
 }
 
-// waiting is the number of requests without an answer.
-func (q *queue) waiting() int { return look(q, (*replica.Inbox).Unanswered) }
+// unanswered returns the number of admitted requests without a response.
+func (q *queue) unanswered() int { return readInbox(q, (*replica.Inbox).Unanswered) }
 
-// overflow is the number of received messages that were dropped for want of room.
-func (q *queue) overflow() uint64 { return look(q, (*replica.Inbox).Dropped) }
+// droppedMessages returns the number of received messages that were dropped because the inbox was
+// full.
+func (q *queue) droppedMessages() uint64 { return readInbox(q, (*replica.Inbox).Dropped) }

@@ -18,12 +18,13 @@ import (
 	"github.com/lockstepdb/lockstep/kv"
 )
 
-// DirectoryError says that a data directory is not this node's.
+// DirectoryError reports that a data directory belongs to another node or cluster, or was created
+// with another value of join.
 type DirectoryError struct {
 	Dir              string
-	Cluster          string // the directory's
+	Cluster          string // from the directory, like Node and Joined
 	Node             uint64
-	WantedCluster    string // the configuration's
+	WantedCluster    string // from the configuration, like WantedNode and WantJoin
 	WantedNode       uint64
 	Joined, WantJoin bool
 }
@@ -36,7 +37,8 @@ func (e *DirectoryError) Error() string {
 		e.Dir, e.Node, e.Cluster, e.WantedNode, e.WantedCluster)
 }
 
-// SettingsError says that a directory was made under other settings of those that decide what commands come to.
+// SettingsError reports that a data directory was created with other values of the settings that
+// affect the results of commands.
 type SettingsError struct{ Dir, Made, Configured string }
 
 func (e *SettingsError) Error() string {
@@ -44,7 +46,8 @@ func (e *SettingsError) Error() string {
 		"since replaying the log must give the same state; restore the original values", e.Dir, e.Made, e.Configured)
 }
 
-// openStore opens the node's directory and makes it first if it is absent. A directory of another node is not touched.
+// openStore opens the node's data directory, and creates it first if needed. It does not touch a
+// directory of another node.
 func openStore(fsys vfs.FS, c *Config) (s *storage.Store, created bool, err error) {
 	id, err := storage.Inspect(fsys, c.DataDir)
 	switch {
@@ -66,12 +69,13 @@ func openStore(fsys vfs.FS, c *Config) (s *storage.Store, created bool, err erro
 		TailBytes: int64(c.Raft.TailBytes),
 	}
 	if o.TailBytes == 0 {
-		// A start holds these next to the store and to all entries after the snapshot.
+		// During startup the tail is in memory together with the state machine and all entries
+		// after the snapshot, so limit it to a fraction of the data limit.
 		const dataPart = 16
 		o.TailBytes = min(storage.Options{}.WithDefaults().TailBytes, int64(c.KV.DataBytesMax)/dataPart)
 	}
 	if c.Storage.DiskReserve == 0 {
-		o.DiskReserveBytes = -1 // none; for the store 0 is the default
+		o.DiskReserveBytes = -1 // no reserve; to the store, 0 means the default
 	}
 	s, err = storage.Open(fsys, c.DataDir, o)
 	if err != nil {
@@ -88,7 +92,7 @@ func createStore(fsys vfs.FS, c *Config) error {
 	return storage.Create(fsys, c.DataDir, id)
 }
 
-// newDirectoryIdentity draws one for a directory that is to be made.
+// newDirectoryIdentity returns the identity for a new data directory, with a random instance.
 func newDirectoryIdentity(c *Config) (storage.Identity, error) {
 	id := storage.Identity{Cluster: c.Cluster, Node: c.Node, Join: c.Join, Settings: fixedSettings(c)}
 	_, err := rand.Read(id.Instance[:])
@@ -100,7 +104,7 @@ func (h *Host) recover() (*cluster.Node, error) {
 	began := time.Now()
 	read, err := h.store.Recover()
 	if err != nil {
-		return nil, h.adviseRecovery(fmt.Errorf("recovering %s: %w", h.config.DataDir, err))
+		return nil, h.withRecoveryAdvice(fmt.Errorf("recovering %s: %w", h.config.DataDir, err))
 	}
 	r := cluster.Recovered{HardState: read.HardState, Snapshot: read.Snapshot, Entries: read.Entries, Restarted: read.Restarted}
 	if err := h.recoverMachine(&r); err != nil {
@@ -124,8 +128,9 @@ func (h *Host) recover() (*cluster.Node, error) {
 	return cluster.New(c, r)
 }
 
-// adviseRecovery adds what an operator does about a log that no longer holds what it held.
-func (h *Host) adviseRecovery(err error) error {
+// withRecoveryAdvice adds instructions for the operator to an error about a corrupt or incomplete
+// log.
+func (h *Host) withRecoveryAdvice(err error) error {
 	var damage *storage.CorruptionError
 	var gap *storage.SnapshotError
 	if !errors.As(err, &damage) && !errors.As(err, &gap) {
@@ -135,7 +140,8 @@ func (h *Host) adviseRecovery(err error) error {
 		"then add a new node with a new id and an empty directory. If the cluster has no other node, restore a backup", err, h.config.Node)
 }
 
-// recoverMachine restores the snapshot's state, or founds an empty one.
+// recoverMachine loads the state machine and membership from the snapshot, or creates an empty
+// state if there is no snapshot.
 func (h *Host) recoverMachine(r *cluster.Recovered) (err error) {
 	if r.Snapshot.Index == 0 {
 		h.bootstrap(r)
@@ -143,17 +149,18 @@ func (h *Host) recoverMachine(r *cluster.Recovered) (err error) {
 		return err
 	}
 	var meta kv.Meta
-	if r.Machine, meta, err = h.restore(r.Snapshot); err != nil {
+	if r.Machine, meta, err = h.loadSnapshot(r.Snapshot); err != nil {
 		return err
 	}
 	r.Membership, r.ConfState, err = cluster.DecodeMembership(meta.Cluster)
-	if err == nil && len(r.Membership.Members) == 0 { // of a backup, see Restore
+	// The snapshot of a restored backup has no members; see Restore.
+	if err == nil && len(r.Membership.Members) == 0 {
 		h.bootstrap(r)
 	}
 	return err
 }
 
-// bootstrap gives a node the founding membership; none on one that joins.
+// bootstrap sets the founding membership, which is empty on a joining node.
 func (h *Host) bootstrap(r *cluster.Recovered) {
 	r.Membership = h.store.Identity().Founding
 	r.ConfState = &raftpb.ConfState{}
@@ -162,28 +169,30 @@ func (h *Host) bootstrap(r *cluster.Recovered) {
 	}
 }
 
-// raftLog passes raft's own lines on at debug level. A broken invariant panics, as raft expects of its logger.
-type raftLog struct{ log *slog.Logger }
+// raftLogger adapts slog to the raft library. It logs the library's errors as warnings, and all
+// other lines at debug level. Fatal and Panic both panic, since the library expects them not to
+// return.
+type raftLogger struct{ log *slog.Logger }
 
-var _ raft.Logger = raftLog{}
+var _ raft.Logger = raftLogger{}
 
-func (l raftLog) Debug(v ...any)            { l.log.Debug("raft", "text", fmt.Sprint(v...)) }
-func (l raftLog) Debugf(f string, v ...any) { l.debugf(f, v) }
-func (l raftLog) Info(v ...any)             { l.log.Debug("raft", "text", fmt.Sprint(v...)) }
-func (l raftLog) Infof(f string, v ...any)  { l.debugf(f, v) }
+func (l raftLogger) Debug(v ...any)            { l.log.Debug("raft", "text", fmt.Sprint(v...)) }
+func (l raftLogger) Debugf(f string, v ...any) { l.debugf(f, v) }
+func (l raftLogger) Info(v ...any)             { l.log.Debug("raft", "text", fmt.Sprint(v...)) }
+func (l raftLogger) Infof(f string, v ...any)  { l.debugf(f, v) }
 
-func (l raftLog) Warning(v ...any)            { l.log.Debug("raft", "text", fmt.Sprint(v...)) }
-func (l raftLog) Warningf(f string, v ...any) { l.debugf(f, v) }
-func (l raftLog) Error(v ...any)              { l.log.Warn("raft", "text", fmt.Sprint(v...)) }
-func (l raftLog) Errorf(f string, v ...any)   { l.log.Warn("raft", "text", fmt.Sprintf(f, v...)) }
+func (l raftLogger) Warning(v ...any)            { l.log.Debug("raft", "text", fmt.Sprint(v...)) }
+func (l raftLogger) Warningf(f string, v ...any) { l.debugf(f, v) }
+func (l raftLogger) Error(v ...any)              { l.log.Warn("raft", "text", fmt.Sprint(v...)) }
+func (l raftLogger) Errorf(f string, v ...any)   { l.log.Warn("raft", "text", fmt.Sprintf(f, v...)) }
 
-func (l raftLog) Fatal(v ...any)            { panic("raft: " + fmt.Sprint(v...)) }
-func (l raftLog) Fatalf(f string, v ...any) { panic("raft: " + fmt.Sprintf(f, v...)) }
-func (l raftLog) Panic(v ...any)            { panic("raft: " + fmt.Sprint(v...)) }
-func (l raftLog) Panicf(f string, v ...any) { panic("raft: " + fmt.Sprintf(f, v...)) }
+func (l raftLogger) Fatal(v ...any)            { panic("raft: " + fmt.Sprint(v...)) }
+func (l raftLogger) Fatalf(f string, v ...any) { panic("raft: " + fmt.Sprintf(f, v...)) }
+func (l raftLogger) Panic(v ...any)            { panic("raft: " + fmt.Sprint(v...)) }
+func (l raftLogger) Panicf(f string, v ...any) { panic("raft: " + fmt.Sprintf(f, v...)) }
 
-// debugf spares the formatting when nobody listens.
-func (l raftLog) debugf(f string, v []any) {
+// debugf formats the line only if debug logging is enabled.
+func (l raftLogger) debugf(f string, v []any) {
 	if l.log.Enabled(context.Background(), slog.LevelDebug) {
 		l.log.Debug("raft", "text", fmt.Sprintf(f, v...))
 	}

@@ -23,8 +23,8 @@ import (
 	"github.com/lockstepdb/lockstep/kv/kvpb"
 )
 
-// crowd is many clients at once, each with one write under way.
-type crowd struct {
+// loadGenerator is many clients at once, each with one write under way.
+type loadGenerator struct {
 	clients, writes int // writes of each
 	value           []byte
 
@@ -34,7 +34,7 @@ type crowd struct {
 }
 
 // run lets every client make its writes on its node and returns when all are answered.
-func (c *crowd) run(members []*member) {
+func (c *loadGenerator) run(members []*member) {
 	var all sync.WaitGroup
 	for i := range c.clients {
 		all.Go(func() { c.client(members[i%len(members)], i) })
@@ -42,7 +42,7 @@ func (c *crowd) run(members []*member) {
 	all.Wait()
 }
 
-func (c *crowd) client(m *member, number int) {
+func (c *loadGenerator) client(m *member, number int) {
 	for i := range c.writes {
 		key := fmt.Appendf(nil, "crowd-%04d-%04d", number, i)
 		r := m.submitWithin(&server.Request{Kind: server.Write, Command: kv.Command{Kind: kv.Put, Key: key, Value: c.value}}, patience)
@@ -57,7 +57,8 @@ func (c *crowd) client(m *member, number int) {
 	}
 }
 
-// A thousand clients at once, while snapshots of a large map are written, do not keep heartbeats from being sent: the leader stays.
+// A thousand clients at once, while snapshots of a large map are written, do not keep heartbeats
+// from being sent: the leader stays.
 func TestACrowdAndSnapshotsDoNotChangeTheLeader(t *testing.T) {
 	noLeaks(t)
 	keys, writes := 50_000, 24
@@ -75,7 +76,7 @@ func TestACrowdAndSnapshotsDoNotChangeTheLeader(t *testing.T) {
 	}
 	before := lead.host.Status().Role
 	snapshots := strings.Count(lead.logs.String(), "snapshot written")
-	c := crowd{clients: 1024, writes: writes, value: bytes.Repeat([]byte("x"), 256)}
+	c := loadGenerator{clients: 1024, writes: writes, value: bytes.Repeat([]byte("x"), 256)}
 	c.run(g.members)
 	require.Empty(t, c.wanton, "neither done nor refused as overload")
 	require.Positive(t, c.done)
@@ -90,7 +91,8 @@ func TestACrowdAndSnapshotsDoNotChangeTheLeader(t *testing.T) {
 	require.Len(t, value, 500)
 }
 
-// pipes is a listener within the process. What waits for it waits for nothing outside, as virtual time wants.
+// pipes is a listener within the process. What waits for it waits for nothing outside, as virtual
+// time wants.
 type pipes struct {
 	connections chan net.Conn
 	closed      chan struct{}
@@ -126,11 +128,13 @@ func (p *pipes) dial(ctx context.Context, _ string) (net.Conn, error) {
 	return nil, io.ErrClosedPipe
 }
 
-// A write of a client that is alone waits for no timer between its request and its answer: the clock here is virtual and goes on
-// only while everything waits, so that it would show the shortest of delays, and shows no work however slow the machine.
+// A write of a single client waits for no timer between its request and its response. The clock
+// here is virtual and advances only while all goroutines wait, so it shows even the shortest delay,
+// and no CPU time however slow the machine.
 func TestAWriteWaitsForNoTimer(t *testing.T) {
 	dir := t.TempDir() + "/data"
-	// The server pools its calls, and those from here have timers of the virtual clock, which nothing else may touch: two collections empty a pool.
+	// The server pools its calls, and those from here have timers of the virtual clock, which
+	// nothing else may touch: two collections empty a pool.
 	defer runtime.GC()
 	defer runtime.GC()
 	synctest.Test(t, func(t *testing.T) {
@@ -163,7 +167,8 @@ func TestAWriteWaitsForNoTimer(t *testing.T) {
 				began := time.Now()
 				one(fmt.Sprint("k", i))
 				require.Equal(t, began, time.Now(), "a write %s waited for a timer", name)
-				<-time.After(time.Duration(i) * 1700 * time.Microsecond) // so that writes begin anywhere between two ticks
+				// so that writes begin anywhere between two ticks
+				<-time.After(time.Duration(i) * 1700 * time.Microsecond)
 			}
 		}
 	})

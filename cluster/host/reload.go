@@ -8,66 +8,69 @@ import (
 	"time"
 )
 
-// watched are files that are read again when they change.
-type watched struct {
-	what  string // for the log
-	files []string
-	load  func() error
+// fileWatcher polls a set of files, and reloads them when they change.
+type fileWatcher struct {
+	description string // for the log
+	files       []string
+	load        func() error
 
-	seen, taken []stamp     // of the files: at the last look, and when they were last read
-	failed      atomic.Bool // what was read last can't be used, and what was read before is
+	lastSeen, lastLoaded []fileStamp // the files' stamps at the last poll and at the last load
+	failed               atomic.Bool // the last load failed, so older contents are in use
 }
 
-// stamp tells a file from its next version.
-type stamp struct {
+// fileStamp identifies a version of a file by its size and modification time.
+type fileStamp struct {
 	size     int64
 	modified time.Time
 }
 
-// newWatched is made before the files are read for the first time, so that no change is missed; load is set behind that.
-func newWatched(what string, files ...string) *watched {
-	w := &watched{what: what, files: files}
-	w.taken = w.stamps()
-	w.seen = w.taken
+// newFileWatcher must be called before the files are first read, so that no change is missed. The
+// caller then sets load.
+func newFileWatcher(what string, files ...string) *fileWatcher {
+	w := &fileWatcher{description: what, files: files}
+	w.lastLoaded = w.stamps()
+	w.lastSeen = w.lastLoaded
 	return w
 }
 
-// stamps are zero for what can't be seen; reading tells why.
-func (w *watched) stamps() []stamp {
-	all := make([]stamp, len(w.files))
+// stamps returns the files' current stamps. A file that can't be examined has a zero stamp; load
+// reports the error.
+func (w *fileWatcher) stamps() []fileStamp {
+	all := make([]fileStamp, len(w.files))
 	for i, file := range w.files {
 		if s, err := os.Stat(file); err == nil {
-			all[i] = stamp{s.Size(), s.ModTime()}
+			all[i] = fileStamp{s.Size(), s.ModTime()}
 		}
 	}
 	return all
 }
 
-// look reads the files if they have changed and then stood still from one look to the next, since a certificate and its key are not
-// replaced at the same moment.
-func (w *watched) look() (read bool, err error) {
+// poll reloads the files if they have changed and then stayed the same for one interval. It waits
+// because a certificate and its key are not replaced at the same moment.
+func (w *fileWatcher) poll() (read bool, err error) {
 	now := w.stamps()
-	still := slices.Equal(now, w.seen)
-	w.seen = now
-	if !still || slices.Equal(now, w.taken) {
+	still := slices.Equal(now, w.lastSeen)
+	w.lastSeen = now
+	if !still || slices.Equal(now, w.lastLoaded) {
 		return false, nil
 	}
-	w.taken = now
+	w.lastLoaded = now
 	err = w.load()
 	w.failed.Store(err != nil)
 	return true, err
 }
 
-// follow looks at all watched files until ctx ends.
-func (h *Host) follow(ctx context.Context) {
-	if len(h.security.watched) == 0 {
+// runReloader reloads the certificate and the access file when they change, and warns before the
+// certificate expires. It runs until ctx ends.
+func (h *Host) runReloader(ctx context.Context) {
+	if len(h.security.watchers) == 0 {
 		return
 	}
 	ticker := time.NewTicker(reloadInterval)
 	defer ticker.Stop()
-	var last reminder
+	var last certExpiryWarning
 	for {
-		if k := h.security.keyring; k != nil && last.due(k.Begins(), k.Expires(), time.Now()) {
+		if k := h.security.keyring; k != nil && last.shouldWarn(k.Begins(), k.Expires(), time.Now()) {
 			h.log.Warn("the certificate expires: replace its files, which needs no restart", "expires", k.Expires(), "file", h.config.TLS.Certificate)
 		}
 		select {
@@ -75,12 +78,12 @@ func (h *Host) follow(ctx context.Context) {
 			return
 		case <-ticker.C:
 		}
-		for _, w := range h.security.watched {
-			switch read, err := w.look(); {
+		for _, w := range h.security.watchers {
+			switch read, err := w.poll(); {
 			case err != nil:
-				h.log.Error(w.what+" can't be used, what it held before stays in use", "error", err.Error())
+				h.log.Error(w.description+" can't be used, what it held before stays in use", "error", err.Error())
 			case read:
-				h.log.Info(w.what + " read again")
+				h.log.Info(w.description + " read again")
 			}
 		}
 	}

@@ -13,23 +13,25 @@ import (
 	"github.com/lockstepdb/lockstep/kv"
 )
 
-// Progress is told how many bytes of a backup were read or written so far, and of how many.
+// Progress is called with the number of bytes of a backup that were processed so far, and their
+// total. phase is "read" or "written".
 type Progress func(phase string, done, of int64)
 
-// Content is what a backup holds.
+// Content summarizes the contents of a backup.
 type Content struct {
 	Index, Revision uint64
 	Keys, Sessions  int
 	DataBytes       int64
-	LongestKey      int    // bytes
-	Version         uint64 // of the state
+	LongestKey      int    // in bytes
+	Version         uint64 // of the replicated state
 }
 
-// Warning says that nodes with these settings will refuse puts, since the backup's data reach their limit; empty if not.
+// Warning returns a message if the backup's data reaches the data limit of config, so that the node
+// would refuse puts. Otherwise it returns "".
 func (c Content) Warning(config Config) string {
 	config, _, err := config.WithinMemory()
 	if err != nil {
-		return "" // a node says so when it starts
+		return "" // the node reports this error at startup
 	}
 	most := config.KV.DataBytesMax
 	if c.DataBytes < int64(most) {
@@ -38,17 +40,17 @@ func (c Content) Warning(config Config) string {
 	return fmt.Sprintf("the backup has %d bytes of data, and kv.data-bytes-max is %v: puts will be refused until keys are deleted or the limit is raised", c.DataBytes, most)
 }
 
-// ErrDirectoryUsed refuses to restore into a directory that is a node's.
+// ErrDirectoryUsed is returned by Restore for a directory that already belongs to a node.
 var ErrDirectoryUsed = errors.New("it is a node's already: name another data directory, or move this one away")
 
-// AgainError refuses to restore a backup so often that revisions grow too large for JSON clients.
+// AgainError reports that Restore's argument again would make revisions too large for JSON clients.
 type AgainError struct{ Again, Most uint64 }
 
 func (e *AgainError) Error() string {
 	return fmt.Sprintf("--again %d makes revisions too large for JSON clients: use at most %d for this backup", e.Again, e.Most)
 }
 
-// ReadBackup reads a whole backup and checks all of it. Nothing is changed.
+// ReadBackup reads and verifies an entire backup, and changes nothing.
 func ReadBackup(c Config, fsys vfs.FS, file string, progress Progress) (Content, error) {
 	m, _, err := readBackup(&c, fsys, file, progress)
 	if err != nil {
@@ -63,7 +65,7 @@ func contentOf(m *kv.Machine) Content {
 		Version: m.Version()}
 }
 
-// checkKeys refuses a backup with a key that requests could not name.
+// checkKeys refuses a backup that has a key longer than requests may contain.
 func checkKeys(m *kv.Machine) error {
 	if longest, most := m.LongestKey(), m.Bounds().KeyBytesMax; longest > most {
 		return &ConfigError{Field: "kv.key-bytes-max", Value: most, Text: fmt.Sprintf("the backup has a key of %d bytes, which could be neither read nor deleted: set it to %d or more, the same on every node", longest, longest)}
@@ -71,9 +73,12 @@ func checkKeys(m *kv.Machine) error {
 	return nil
 }
 
-// Restore makes the data directory of a founding node with the state of a backup. All founding nodes are made so, from the same file, which they
-// make sure of when they meet; then the cluster starts as a new one does. again tells apart the clusters that are made from backups of one: how many
-// there were before.
+// Restore creates the data directory of a founding node from a backup. All founding nodes must be
+// restored from the same file, which they verify in their handshakes. The cluster then starts like
+// a new one.
+//
+// again is the number of clusters that were restored earlier from backups of the same cluster. It
+// gives each restored cluster its own range of revisions.
 func Restore(c Config, fsys vfs.FS, file string, again uint64, progress Progress) (Content, error) {
 	if c.Join {
 		return Content{}, &ConfigError{Field: "join", Value: c.Join, Text: "restore the founding nodes; one that joins gets its state from them"}
@@ -127,7 +132,8 @@ func readBackup(c *Config, fsys vfs.FS, file string, progress Progress) (*kv.Mac
 	return m, meta, nil
 }
 
-// writeState writes a machine without members: those of the old cluster are none of the new one's, whose members are known when they have met.
+// writeState writes m as a snapshot with an empty membership. The old cluster's members do not
+// belong to the new cluster, whose members are known only after formation.
 func writeState(w *storage.SnapshotWriter, m *kv.Machine, mark cluster.SnapshotMark, progress Progress) error {
 	s := m.Freeze(kv.Meta{Index: mark.Index, Term: mark.Term, Cluster: cluster.AppendMembership(nil, cluster.Membership{}, &raftpb.ConfState{})})
 	defer m.Thaw()

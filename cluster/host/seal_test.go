@@ -14,7 +14,8 @@ import (
 	"github.com/lockstepdb/lockstep/cluster/storage/vfs"
 )
 
-// A bit of the last acknowledged write flips while the node is down. It must not start without that write.
+// A bit of the last acknowledged write flips while the node is down. It must not start without that
+// write.
 func TestDamageToTheLastWriteIsNoticed(t *testing.T) {
 	for what, end := range map[string]func(*member){
 		"after a graceful stop": (*member).stop,
@@ -27,7 +28,7 @@ func TestDamageToTheLastWriteIsNoticed(t *testing.T) {
 			m := newGroup(t, 1, nil).start().leader()
 			m.mustPut("k", "the last acknowledged write")
 			end(m)
-			rot(t, m.dir, "the last acknowledged write")
+			corruptFile(t, m.dir, "the last acknowledged write")
 			m.start()
 			err := m.ended()
 			var damage *storage.CorruptionError
@@ -46,8 +47,8 @@ func (m *member) sealed() bool {
 	return regexp.MustCompile(`(?m)append bytes 48 .*\n  end `).MatchString(text.String())
 }
 
-// rot flips a bit of a text in the newest segment of a log.
-func rot(t *testing.T, dir, text string) {
+// corruptFile flips a bit of a text in the newest segment of a log.
+func corruptFile(t *testing.T, dir, text string) {
 	t.Helper()
 	names, err := filepath.Glob(filepath.Join(dir, "log", "*.seg"))
 	require.NoError(t, err)

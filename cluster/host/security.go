@@ -10,45 +10,46 @@ import (
 	"github.com/lockstepdb/lockstep/cluster/server/access"
 )
 
-// security is who may connect and what they may do, from files that are followed.
+// security holds the node's TLS keyring and access list, and the watchers that reload them.
 type security struct {
-	keyring *certificate.Keyring // nil: plain text
-	access  *access.List         // nil: everybody may do everything
-	watched []*watched
+	keyring  *certificate.Keyring // nil: plain text
+	access   *access.List         // nil: every client may do everything
+	watchers []*fileWatcher
 }
 
-// openSecurity reads what the configuration names. An error is a *ConfigError.
+// openSecurity reads the configured certificate and access file. Any error is a *ConfigError.
 func openSecurity(c *Config) (s security, err error) {
-	w := newWatched("certificate", c.TLS.Certificate, c.TLS.Key, c.TLS.CA)
+	w := newFileWatcher("certificate", c.TLS.Certificate, c.TLS.Key, c.TLS.CA)
 	if s.keyring, err = config.OpenKeyring(c); err != nil {
 		return s, err
 	}
 	if s.keyring != nil {
 		w.load = s.keyring.Load
-		s.watched = append(s.watched, w)
+		s.watchers = append(s.watchers, w)
 	}
 	file := c.Server.AccessFile
 	if file == "" {
 		return s, nil
 	}
-	w = newWatched("access file", file)
+	w = newFileWatcher("access file", file)
 	if s.access, err = access.Open(file); err != nil {
 		return s, &ConfigError{Field: "server.access-file", Value: file, Text: errors.Unwrap(err).Error()}
 	}
 	w.load = s.access.Load
-	s.watched = append(s.watched, w)
+	s.watchers = append(s.watchers, w)
 	return s, nil
 }
 
-// forClients is what the addresses for clients speak; nil for plain text.
-func (s *security) forClients() *tls.Config {
+// clientTLSConfig returns the TLS configuration of the listeners for clients, or nil for plain
+// text.
+func (s *security) clientTLSConfig() *tls.Config {
 	if s.keyring == nil {
 		return nil
 	}
 	return s.keyring.ForClients()
 }
 
-// expiry of the certificate, in seconds since 1970; 0 without TLS.
+// expiry returns when the certificate expires, in seconds since 1970, or 0 without TLS.
 func (s *security) expiry() float64 {
 	if s.keyring == nil {
 		return 0
@@ -56,9 +57,9 @@ func (s *security) expiry() float64 {
 	return float64(s.keyring.Expires().UnixNano()) / float64(time.Second)
 }
 
-// reloadFailed says that something is used that is older than its files.
+// reloadFailed reports whether a changed certificate or access file could not be loaded.
 func (s *security) reloadFailed() bool {
-	for _, w := range s.watched {
+	for _, w := range s.watchers {
 		if w.failed.Load() {
 			return true
 		}

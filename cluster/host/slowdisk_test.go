@@ -42,8 +42,8 @@ func (f slowFile) Sync() error {
 	return f.File.Sync()
 }
 
-// BenchmarkSlowDisk puts while segments begin and end all the time, and each sync takes 10 ms longer. No put should take much longer
-// than the median, which is one sync.
+// BenchmarkSlowDisk puts while segments begin and end all the time, and each sync takes 10 ms
+// longer. No put should take much longer than the median, which is one sync.
 func BenchmarkSlowDisk(b *testing.B) {
 	g := newGroup(b, 1, func(c *Config) {
 		c.Storage.SegmentBytes, c.Storage.SnapshotsKept = 1<<20, 1

@@ -16,51 +16,54 @@ import (
 	"github.com/lockstepdb/lockstep/kv"
 )
 
-// save is a snapshot or a backup that is being written, or the last one that was.
-type save struct {
-	given atomic.Bool // up
-	done  chan struct{}
+// saveJob tracks the goroutine that writes a snapshot or backup from the frozen state machine.
+type saveJob struct {
+	aborted atomic.Bool
+	done    chan struct{}
 }
 
-// giveUp ends the save and returns when nothing reads the frozen state any more.
-func (s *save) giveUp() {
-	s.given.Store(true)
+// abort stops the job, and waits until it has stopped reading the frozen state.
+func (s *saveJob) abort() {
+	s.aborted.Store(true)
 	<-s.done
 }
 
-var errGivenUp = errors.New("the snapshot was given up for a received one")
+var errSaveAborted = errors.New("the snapshot was given up for a received one")
 
-// saveSnapshot writes the frozen state to a file on a goroutine of its own; the node asks for one at a time. Called from the loop.
+// saveSnapshot writes the frozen state to a snapshot file on a new goroutine. The event loop calls
+// it, for one snapshot at a time.
 func (h *Host) saveSnapshot(s *kv.Snapshot) {
-	job := &save{done: make(chan struct{})}
-	h.save = job
+	job := &saveJob{done: make(chan struct{})}
+	h.lastSave = job
 	h.work.Go(func() {
 		defer close(job.done)
 		meta, began := s.Meta(), time.Now()
 		mark := cluster.SnapshotMark{Index: meta.Index, Term: meta.Term}
 		size := replica.SnapshotBytes(h.Machine())
-		bytes, err := h.writeSnapshot(mark, s, size, &job.given)
-		if h.life.Err() != nil {
+		bytes, err := h.writeSnapshot(mark, s, size, &job.aborted)
+		if h.ctx.Err() != nil {
 			return
 		}
-		if errors.Is(err, errGivenUp) {
-			h.queue.push(cluster.Event{Kind: cluster.EventSnapshotSaved, Failed: true})
+		if errors.Is(err, errSaveAborted) {
+			h.queue.pushEvent(cluster.Event{Kind: cluster.EventSnapshotSaved, Failed: true})
 			return
 		}
 		h.metrics.observeSnapshot(err, bytes, time.Since(began))
 		if err != nil {
 			h.log.Error("snapshot not written", "index", mark.Index, "error", err.Error())
-			h.checkStore()
-			h.queue.push(cluster.Event{Kind: cluster.EventSnapshotSaved, Failed: true})
-			h.disk.unsaved(err, max(bytes, size)) // last: the node must hear of the failure first
+			h.failIfStoreFailed()
+			h.queue.pushEvent(cluster.Event{Kind: cluster.EventSnapshotSaved, Failed: true})
+			// This comes last, because the node must learn of the failure before the disk policy's
+			// reaction.
+			h.disk.onSnapshotFailed(err, max(bytes, size))
 			return
 		}
 		h.log.Info("snapshot written", "index", mark.Index, "bytes", bytes, "took", time.Since(began).Round(time.Millisecond))
-		h.queue.push(cluster.Event{Kind: cluster.EventSnapshotSaved, Index: mark.Index})
+		h.queue.pushEvent(cluster.Event{Kind: cluster.EventSnapshotSaved, Index: mark.Index})
 	})
 }
 
-func (h *Host) writeSnapshot(mark cluster.SnapshotMark, s *kv.Snapshot, size int64, givenUp *atomic.Bool) (bytes int64, err error) {
+func (h *Host) writeSnapshot(mark cluster.SnapshotMark, s *kv.Snapshot, size int64, aborted *atomic.Bool) (bytes int64, err error) {
 	if err := h.store.MakeRoom(size); err != nil {
 		return 0, err
 	}
@@ -68,24 +71,24 @@ func (h *Host) writeSnapshot(mark cluster.SnapshotMark, s *kv.Snapshot, size int
 	if err != nil {
 		return 0, err
 	}
-	if bytes, err = h.writeChunks(w.Write, s, givenUp); err != nil {
+	if bytes, err = h.writeChunks(w.Write, s, aborted); err != nil {
 		w.Abort()
 		return bytes, err
 	}
 	return bytes, w.Commit()
 }
 
-// writeChunks writes all of a frozen state, unless it is given up or the host ends.
+// writeChunks writes all chunks of a frozen state, unless the job is aborted or the host stops.
 func (h *Host) writeChunks(
-	write func([]byte) error, s *kv.Snapshot, givenUp *atomic.Bool,
+	write func([]byte) error, s *kv.Snapshot, aborted *atomic.Bool,
 ) (bytes int64, err error) {
 	var buffer []byte
 	for done := false; !done && err == nil; {
-		if err := h.life.Err(); err != nil {
+		if err := h.ctx.Err(); err != nil {
 			return bytes, err
 		}
-		if givenUp.Load() {
-			return bytes, errGivenUp
+		if aborted.Load() {
+			return bytes, errSaveAborted
 		}
 		buffer, done = s.Next(buffer[:0])
 		bytes += int64(len(buffer))
@@ -94,16 +97,16 @@ func (h *Host) writeChunks(
 	return bytes, err
 }
 
-// checkStore ends the process if the store has failed. A node that waits for a snapshot appends nothing, and would live on
-// without ever being able to take one.
-func (h *Host) checkStore() {
+// failIfStoreFailed stops the host if the store has failed. Otherwise a node that waits for a
+// snapshot, and so appends nothing, would keep running without ever being able to store one.
+func (h *Host) failIfStoreFailed() {
 	if err := h.store.Err(); err != nil {
 		h.fail(fmt.Errorf("writing a snapshot: %w", err))
 	}
 }
 
-// progress logs about a transfer now and then.
-type progress struct {
+// transferProgress periodically logs the progress of a snapshot transfer.
+type transferProgress struct {
 	host         *Host
 	text         string
 	peer, index  uint64
@@ -111,12 +114,12 @@ type progress struct {
 	began, last  time.Time
 }
 
-func (h *Host) newProgress(text string, peer, index uint64, total int64) *progress {
+func (h *Host) newTransferProgress(text string, peer, index uint64, total int64) *transferProgress {
 	now := time.Now()
-	return &progress{host: h, text: text, peer: peer, index: index, total: total, began: now, last: now}
+	return &transferProgress{host: h, text: text, peer: peer, index: index, total: total, began: now, last: now}
 }
 
-func (p *progress) add(n int) {
+func (p *transferProgress) add(n int) {
 	p.bytes += int64(n)
 	if now := time.Now(); now.Sub(p.last) >= progressInterval {
 		p.last = now
@@ -124,13 +127,14 @@ func (p *progress) add(n int) {
 	}
 }
 
-// sendSnapshot streams the snapshot of a MsgSnap to its peer on a goroutine of its own, and tells the replica how it went. Called from the loop.
+// sendSnapshot streams the snapshot of a MsgSnap to its recipient on a new goroutine, and reports
+// the result to the replica. The event loop calls it.
 func (h *Host) sendSnapshot(m *raftpb.Message) {
 	h.work.Go(func() {
 		header := transport.SnapshotHeader{Message: m}
 		began := time.Now()
 		bytes, err := h.streamSnapshot(header)
-		if h.life.Err() != nil {
+		if h.ctx.Err() != nil {
 			return
 		}
 		h.metrics.observeTransfer("out", err)
@@ -139,31 +143,32 @@ func (h *Host) sendSnapshot(m *raftpb.Message) {
 		} else {
 			h.log.Info("snapshot sent", "peer", m.GetTo(), "index", header.Mark().Index, "bytes", bytes, "took", time.Since(began).Round(time.Millisecond))
 		}
-		h.queue.push(cluster.Event{Kind: cluster.EventSnapshotSent, Peer: m.GetTo(), Failed: err != nil})
+		h.queue.pushEvent(cluster.Event{Kind: cluster.EventSnapshotSent, Peer: m.GetTo(), Failed: err != nil})
 	})
 }
 
-// snapshotUnreadable has the node write a new snapshot if this one's file can't be read. err is what opening or reading it returned.
-func (h *Host) snapshotUnreadable(index uint64, err error) {
-	if !storage.Unreadable(err) || h.life.Err() != nil {
+// replaceIfUnreadable makes the node write a new snapshot if err, from opening or reading the
+// snapshot at index, shows that its file is unusable.
+func (h *Host) replaceIfUnreadable(index uint64, err error) {
+	if !storage.Unreadable(err) || h.ctx.Err() != nil {
 		return
 	}
 	h.log.Error("snapshot can't be read; a new one will replace it", "index", index, "error", err.Error())
-	h.queue.push(cluster.Event{Kind: cluster.EventSnapshotUnreadable, Index: index})
+	h.queue.pushEvent(cluster.Event{Kind: cluster.EventSnapshotUnreadable, Index: index})
 }
 
 func (h *Host) streamSnapshot(header transport.SnapshotHeader) (bytes int64, err error) {
 	r, err := h.store.OpenSnapshot(header.Mark())
 	if err != nil {
-		h.snapshotUnreadable(header.Mark().Index, err)
+		h.replaceIfUnreadable(header.Mark().Index, err)
 		return 0, err
 	}
 	defer r.Close()
 	header.Bytes = r.Bytes()
-	p := h.newProgress("sending a snapshot", header.Message.GetTo(), header.Mark().Index, r.Bytes())
-	err = h.transport.SendSnapshot(h.life, header, func() ([]byte, error) {
+	p := h.newTransferProgress("sending a snapshot", header.Message.GetTo(), header.Mark().Index, r.Bytes())
+	err = h.transport.SendSnapshot(h.ctx, header, func() ([]byte, error) {
 		chunk, err := r.Next()
-		h.snapshotUnreadable(header.Mark().Index, err)
+		h.replaceIfUnreadable(header.Mark().Index, err)
 		p.add(len(chunk))
 		return chunk, err
 	})
@@ -173,9 +178,10 @@ func (h *Host) streamSnapshot(header transport.SnapshotHeader) (bytes int64, err
 // errTransferBusy refuses a second snapshot while one is being received.
 var errTransferBusy = errors.New("another snapshot is being received")
 
-// Snapshot receives a snapshot into a file, checks it, and gives its message to the node. The machine is built once the node asks for it.
-func (p peers) Snapshot(in *transport.SnapshotReceiver) error {
-	end, ok := p.incoming.begin(in.Message.GetTerm(), in.Cancel)
+// Snapshot receives a snapshot into a file, verifies it, and passes its MsgSnap to the node. The
+// state machine is built later, if Raft accepts the snapshot.
+func (p transportHandler) Snapshot(in *transport.SnapshotReceiver) error {
+	end, ok := p.snapshotSlot.acquire(in.Message.GetTerm(), in.Cancel)
 	if !ok {
 		return errTransferBusy
 	}
@@ -188,33 +194,34 @@ func (p peers) Snapshot(in *transport.SnapshotReceiver) error {
 	p.metrics.observeTransfer("in", err)
 	if err != nil {
 		p.log.Warn("snapshot not received", "peer", in.From, "index", in.Mark().Index, "error", err.Error())
-		p.checkStore()
+		p.failIfStoreFailed()
 		return err
 	}
 	if !p.store.Hold(in.Mark()) {
-		return errTransferBusy // the log is slow: those that came before wait for it
+		return errTransferBusy // earlier snapshots are still waiting for a slow log
 	}
 	p.log.Info("snapshot received", "peer", in.From, "index", in.Mark().Index, "bytes", bytes, "took", time.Since(began).Round(time.Millisecond))
-	p.queue.push(cluster.Event{Kind: cluster.EventReceive, Message: in.Message, Staged: staged})
+	p.queue.pushEvent(cluster.Event{Kind: cluster.EventReceive, Message: in.Message, Staged: staged})
 	return nil
 }
 
+// receiveSnapshot verifies an incoming snapshot while writing it to a durable file.
 func (h *Host) receiveSnapshot(in *transport.SnapshotReceiver) (*cluster.Staged, int64, error) {
 	w, err := h.store.CreateSnapshot(in.Mark())
 	if err != nil {
 		return nil, 0, err
 	}
-	p := h.newProgress("receiving a snapshot", in.From, in.Mark().Index, in.Bytes)
+	p := h.newTransferProgress("receiving a snapshot", in.From, in.Mark().Index, in.Bytes)
 	meta, err := cluster.CheckSnapshot(machineOptions(&h.config), func() ([]byte, error) {
 		chunk, err := in.Next()
 		if err == nil {
-			err = errors.Join(h.life.Err(), w.Write(chunk))
+			err = errors.Join(h.ctx.Err(), w.Write(chunk))
 			p.add(len(chunk))
 		}
 		return chunk, err
 	})
 	if err == nil {
-		err = matches(meta, in.Mark())
+		err = checkSnapshotMeta(meta, in.Mark())
 	}
 	if err != nil {
 		w.Abort()
@@ -226,36 +233,38 @@ func (h *Host) receiveSnapshot(in *transport.SnapshotReceiver) (*cluster.Staged,
 	return &cluster.Staged{Meta: meta}, p.bytes, nil
 }
 
-// installSnapshot releases the old state and then builds the one of an accepted snapshot: there may not be memory for both. Called from the loop.
+// installSnapshot replaces the state machine with that of an accepted snapshot, on a new goroutine.
+// It releases the old state first, since there may not be enough memory for both. The event loop
+// calls it.
 func (h *Host) installSnapshot(mark cluster.SnapshotMark) {
-	old, saving := h.machine.Load(), h.save
-	h.incoming.install(mark)
+	old, saving := h.machine.Load(), h.lastSave
+	h.snapshotSlot.setAccepted(mark)
 	h.work.Go(func() {
-		h.installs.Lock()
-		defer h.installs.Unlock()
-		if !h.incoming.installs(mark) {
+		h.installMu.Lock()
+		defer h.installMu.Unlock()
+		if !h.snapshotSlot.shouldInstall(mark) {
 			return
 		}
 		began := time.Now()
 		if saving != nil {
-			saving.giveUp()
+			saving.abort()
 		}
 		old.Release()
-		runtime.GC() // or the garbage would be kept while as much is allocated anew
-		machine, meta, err := h.restore(mark)
+		runtime.GC() // free the old state before as much is allocated again
+		machine, meta, err := h.loadSnapshot(mark)
 		switch {
-		case h.life.Err() != nil || !h.incoming.installs(mark):
+		case h.ctx.Err() != nil || !h.snapshotSlot.shouldInstall(mark):
 		case err != nil:
 			h.fail(fmt.Errorf("installing a received snapshot: %w", err))
 		default:
 			h.log.Info("snapshot installed", "index", mark.Index, "keys", machine.Stats().Keys, "took", time.Since(began).Round(time.Millisecond))
-			h.queue.push(cluster.Event{Kind: cluster.EventSnapshotInstalled, Staged: &cluster.Staged{Machine: machine, Meta: meta}})
+			h.queue.pushEvent(cluster.Event{Kind: cluster.EventSnapshotInstalled, Staged: &cluster.Staged{Machine: machine, Meta: meta}})
 		}
 	})
 }
 
-// restore builds a machine from a snapshot file.
-func (h *Host) restore(mark cluster.SnapshotMark) (*kv.Machine, kv.Meta, error) {
+// loadSnapshot builds a state machine from a snapshot file.
+func (h *Host) loadSnapshot(mark cluster.SnapshotMark) (*kv.Machine, kv.Meta, error) {
 	r, err := h.store.OpenSnapshot(mark)
 	if err != nil {
 		return nil, kv.Meta{}, err
@@ -265,10 +274,11 @@ func (h *Host) restore(mark cluster.SnapshotMark) (*kv.Machine, kv.Meta, error) 
 	if err != nil {
 		return nil, kv.Meta{}, fmt.Errorf("the snapshot at %d: %w", mark.Index, err)
 	}
-	return machine, meta, matches(meta, mark)
+	return machine, meta, checkSnapshotMeta(meta, mark)
 }
 
-func matches(meta kv.Meta, mark cluster.SnapshotMark) error {
+// checkSnapshotMeta verifies that a snapshot's contents have the index and term of mark.
+func checkSnapshotMeta(meta kv.Meta, mark cluster.SnapshotMark) error {
 	if meta.Index != mark.Index || meta.Term != mark.Term {
 		return fmt.Errorf("the snapshot for index %d term %d holds index %d term %d", mark.Index, mark.Term, meta.Index, meta.Term)
 	}

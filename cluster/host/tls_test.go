@@ -30,8 +30,8 @@ func withTLS(f *certificatetest.Folder) func(*Config) {
 	}
 }
 
-// gauged is a gauge without labels, as a scrape would find it.
-func gauged(t *testing.T, r *prometheus.Registry, name string) float64 {
+// scrapeGauge is a gauge without labels, as a scrape would find it.
+func scrapeGauge(t *testing.T, r *prometheus.Registry, name string) float64 {
 	all, err := r.Gather()
 	require.NoError(t, err)
 	for _, f := range all {
@@ -43,7 +43,8 @@ func gauged(t *testing.T, r *prometheus.Registry, name string) float64 {
 	return 0
 }
 
-// A cluster forms and serves by TLS alone, and a node takes up a new certificate while a connection lives.
+// A cluster forms and serves with TLS only, and a node loads a new certificate while a connection
+// is open.
 func TestAClusterSpeaksTLS(t *testing.T) {
 	noLeaks(t)
 	f := certificatetest.New(t)
@@ -73,21 +74,22 @@ func TestAClusterSpeaksTLS(t *testing.T) {
 	}
 	alive()
 	first := expiry()
-	require.Equal(t, float64(first.Unix()), gauged(t, m.registry, "lockstep_tls_certificate_expiry_timestamp_seconds"))
+	require.Equal(t, float64(first.Unix()), scrapeGauge(t, m.registry, "lockstep_tls_certificate_expiry_timestamp_seconds"))
 
 	require.NoError(t, os.WriteFile(m.config.TLS.Certificate, []byte("half a fi"), 0o600))
-	eventually(t, "the broken file is told", func() bool { return gauged(t, m.registry, "lockstep_reload_failed") == 1 })
+	eventually(t, "the broken file is told", func() bool { return scrapeGauge(t, m.registry, "lockstep_reload_failed") == 1 })
 	require.Contains(t, m.logs.String(), "certificate can't be used, what it held before stays in use")
 	require.Equal(t, first, expiry())
 
 	issued, err := f.Node("test", m.id, certificatetest.Hosts, 2*time.Hour)
 	f.Write("node-1", issued, err)
 	eventually(t, "the new certificate is used", func() bool { return expiry().After(first) })
-	require.Zero(t, gauged(t, m.registry, "lockstep_reload_failed"))
+	require.Zero(t, scrapeGauge(t, m.registry, "lockstep_reload_failed"))
 	alive()
 
 	require.NotContains(t, m.logs.String(), "the certificate expires")
-	issued, err = f.Node("test", m.id, certificatetest.Hosts, 2*time.Minute) // the last third of a life that began 5 minutes ago
+	// This certificate is in the last third of its validity, which began 5 minutes ago.
+	issued, err = f.Node("test", m.id, certificatetest.Hosts, 2*time.Minute)
 	f.Write("node-1", issued, err)
 	eventually(t, "the log says that it expires", func() bool { return strings.Contains(m.logs.String(), "the certificate expires") })
 }
@@ -130,12 +132,12 @@ func TestWatchedFiles(t *testing.T) {
 	file := filepath.Join(t.TempDir(), "f")
 	write := func(text string) { require.NoError(t, os.WriteFile(file, []byte(text), 0o600)) }
 	write("a")
-	w := newWatched("file", file)
+	w := newFileWatcher("file", file)
 	loads, broken := 0, error(nil)
 	w.load = func() error { loads++; return broken }
 	look := func(times int) (err error) {
 		for range times {
-			_, e := w.look()
+			_, e := w.poll()
 			err = errors.Join(err, e)
 		}
 		return err

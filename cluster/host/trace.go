@@ -9,8 +9,8 @@ import (
 	"github.com/lockstepdb/lockstep/cluster/tracing"
 )
 
-// trace turns tracing on, if it is to be on.
-func (h *Host) trace(version string) error {
+// startTracing creates the tracer if tracing is enabled.
+func (h *Host) startTracing(version string) error {
 	c := &h.config
 	if !c.Tracing.Enabled {
 		return nil
@@ -21,16 +21,17 @@ func (h *Host) trace(version string) error {
 		return &ConfigError{Field: "tracing.enabled", Value: true, Text: err.Error()}
 	}
 	if t != nil {
-		h.tracer, h.stages = t, &stages{clock: h.clock}
+		h.tracer, h.stages = t, &stageTracker{clock: h.clock}
 	}
 	return nil
 }
 
-// flushTraces sends what is left, within traceFlushMax; after Abort nothing.
+// flushTraces exports the remaining spans, for at most traceFlushMax. After Abort it exports
+// nothing.
 func (h *Host) flushTraces() {
 	ctx, cancel := context.WithTimeout(context.Background(), traceFlushMax)
 	defer cancel()
-	if errors.Is(context.Cause(h.life), ErrAborted) {
+	if errors.Is(context.Cause(h.ctx), ErrAborted) {
 		cancel()
 	}
 	if err := h.tracer.Close(ctx); err != nil {
@@ -38,9 +39,9 @@ func (h *Host) flushTraces() {
 	}
 }
 
-func traceGauge() gauge {
-	return gauge{name: "trace_spans_total", help: "Spans of traced requests (exported, failed, dropped).", kind: prometheus.CounterValue,
-		labels: []string{"result"}, read: func(r *reading) []sample {
+func traceGauge() polledMetric {
+	return polledMetric{name: "trace_spans_total", help: "Spans of traced requests (exported, failed, dropped).", kind: prometheus.CounterValue,
+		labels: []string{"result"}, read: func(r *scrape) []sample {
 			exported, failed, dropped := r.host.tracer.Spans()
 			return []sample{{float64(exported), []string{"exported"}}, {float64(failed), []string{"failed"}}, {float64(dropped), []string{"dropped"}}}
 		}}

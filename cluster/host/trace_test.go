@@ -149,7 +149,8 @@ const (
 	secret       = "neither-key-nor-value"
 )
 
-// One trace shows a write on both nodes that had it: the follower that a client put to, and the leader.
+// One trace shows a write on both nodes that had it: the follower that a client put to, and the
+// leader.
 func TestATraceShowsAWriteOnItsWay(t *testing.T) {
 	noLeaks(t)
 	r := newReceiver(t)
@@ -189,7 +190,8 @@ func TestATraceShowsAWriteOnItsWay(t *testing.T) {
 	require.LessOrEqual(t, stages["apply"].EndTimeUnixNano, stages["write"].EndTimeUnixNano)
 }
 
-// gRPC carries the same headers as metadata. A caller that samples nothing is followed in that, and so is the configured share of none.
+// gRPC carries the same headers as metadata. A caller that samples nothing is followed in that, and
+// so is the configured share of none.
 func TestTheCallerDecidesWhatIsTraced(t *testing.T) {
 	noLeaks(t)
 	r := newReceiver(t)
@@ -257,7 +259,8 @@ func TestARefusalByTheQueueIsTold(t *testing.T) {
 	require.Equal(t, "refused: no_leader", r.roots()[0].Status.Message)
 }
 
-// A collector that takes nothing costs spans, which are counted, and neither requests nor a stop, though the exporter would wait for it.
+// A collector that takes nothing costs spans, which are counted, and neither requests nor a stop,
+// though the exporter would wait for it.
 func TestACollectorThatHangsHoldsNobodyUp(t *testing.T) {
 	noLeaks(t)
 	t.Setenv("OTEL_BSP_MAX_QUEUE_SIZE", "20")
@@ -283,16 +286,16 @@ func TestACollectorThatHangsHoldsNobodyUp(t *testing.T) {
 func TestTimeline(t *testing.T) {
 	var line timeline
 	at := func(s int) time.Time { return time.Unix(int64(s), 0) }
-	require.Zero(t, line.when(1))
-	line.reach(3, at(1))
-	line.reach(7, at(2))
-	require.Equal(t, []time.Time{at(1), at(1), at(2), at(2), {}}, []time.Time{line.when(1), line.when(3), line.when(4), line.when(7), line.when(8)})
-	line.reach(5, at(3)) // another leader's entry took the place
-	require.Equal(t, []time.Time{at(1), at(3), {}}, []time.Time{line.when(3), line.when(4), line.when(7)})
+	require.Zero(t, line.timeOf(1))
+	line.add(3, at(1))
+	line.add(7, at(2))
+	require.Equal(t, []time.Time{at(1), at(1), at(2), at(2), {}}, []time.Time{line.timeOf(1), line.timeOf(3), line.timeOf(4), line.timeOf(7), line.timeOf(8)})
+	line.add(5, at(3)) // another leader's entry took the place
+	require.Equal(t, []time.Time{at(1), at(3), {}}, []time.Time{line.timeOf(3), line.timeOf(4), line.timeOf(7)})
 	for i := range 2 * marksMax {
-		line.reach(uint64(10+i), at(i))
+		line.add(uint64(10+i), at(i))
 		require.LessOrEqual(t, len(line.marks), marksMax)
 	}
-	require.Zero(t, line.when(3), "it is forgotten")
-	require.Equal(t, at(2*marksMax-1), line.when(uint64(10+2*marksMax-1)))
+	require.Zero(t, line.timeOf(3), "it is forgotten")
+	require.Equal(t, at(2*marksMax-1), line.timeOf(uint64(10+2*marksMax-1)))
 }

@@ -14,7 +14,7 @@ import (
 	"github.com/lockstepdb/lockstep/cluster/storage/vfs"
 )
 
-// unreadableFS fails to open snapshots for reading while it is told to.
+// unreadableFS fails on demand to open snapshots for reading.
 type unreadableFS struct {
 	vfs.FS
 	fails *atomic.Bool
@@ -31,13 +31,13 @@ func (u unreadableFS) Open(name string) (vfs.File, error) {
 func (m *member) snapshot() {
 	index := m.host.Machine().Applied()
 	eventually(m.t, "a snapshot is written", func() bool {
-		m.host.queue.push(cluster.Event{Kind: cluster.EventSnapshotWanted, Index: index})
+		m.host.queue.pushEvent(cluster.Event{Kind: cluster.EventSnapshotWanted, Index: index})
 		return m.host.store.Stats().SnapshotIndex >= index
 	})
 }
 
-// A snapshot that can't be read where it is sent from is replaced. The follower that needs it gets the new one, though nothing is written
-// meanwhile.
+// A snapshot that can't be read where it is sent from is replaced. The follower that needs it gets
+// the new one, though nothing is written meanwhile.
 func TestASnapshotThatCannotBeSentIsReplaced(t *testing.T) {
 	for name, damage := range map[string]func(t *testing.T, file string, fails *atomic.Bool){
 		"one bit": func(t *testing.T, file string, _ *atomic.Bool) {
@@ -64,7 +64,7 @@ func TestASnapshotThatCannotBeSentIsReplaced(t *testing.T) {
 			late.kill()
 			g.leader().fill("k", 1000, 1000)
 			var files []string
-			for _, m := range g.members { // whoever leads later
+			for _, m := range g.members { // any of them may be the leader later
 				if m == late {
 					continue
 				}
@@ -96,7 +96,7 @@ func TestASnapshotThatCannotBeSentIsReplaced(t *testing.T) {
 // On a full disk a backup is the newest snapshot. If that is damaged it fails, and is replaced.
 func TestABackupOfADamagedSnapshotHasItReplaced(t *testing.T) {
 	noLeaks(t)
-	g, disk := newGroup(t, 1, nil), &crowdedFS{FS: vfs.OS()}
+	g, disk := newGroup(t, 1, nil), &fullSnapshotFS{FS: vfs.OS()}
 	g.members[0].deps.FS = disk
 	m := g.start().leader()
 	m.mustPut("k", "v")

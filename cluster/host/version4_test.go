@@ -141,7 +141,8 @@ func TestWatchesResumeAfterAQuietTime(t *testing.T) {
 		m.config.EtcdAddress = "127.0.0.1:0" // for the restart
 		status, _ := m.request(t, "PUT", "/limits", limits)
 		require.Equal(t, 200, status)
-		_, err := m.etcd().LeaseGrant(ctx, &pb.LeaseGrantRequest{TTL: 3600}) // so that log time passes
+		// so that log time passes
+		_, err := m.etcd().LeaseGrant(ctx, &pb.LeaseGrantRequest{TTL: 3600})
 		require.NoError(t, err)
 		for range 3 { // etcd's revisions 2 to 4
 			m.mustPut("other", "v")

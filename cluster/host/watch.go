@@ -14,33 +14,36 @@ import (
 	"github.com/lockstepdb/lockstep/kv"
 )
 
-// watches drives the hub. A goroutine of its own takes the hub's steps, so that no write waits for a watcher; it reads the machine beside the loop.
-type watches struct {
-	wake     chan struct{} // has room for one
-	some     atomic.Bool   // there are watchers: the loop need not wake anyone otherwise
-	revision uint64        // for which the loop last woke the goroutine; the loop's
+// watchDispatcher drives the watch.Hub, which matches applied changes to watchers. It has its own
+// goroutine, so that no write waits for a watcher, and reads the state machine concurrently with
+// the event loop.
+type watchDispatcher struct {
+	wake        chan struct{} // capacity 1
+	hasWatchers atomic.Bool   // without watchers the event loop need not wake the dispatcher
+	revision    uint64        // the last revision that onApplied saw; only the event loop uses it
 
 	mu       sync.Mutex
 	hub      *watch.Hub
 	watchers map[uint64]*watcher
-	last     uint64 // number of the last watcher
-	stopped  bool   // there are no watches any more
+	lastID   uint64 // id of the newest watcher
+	stopped  bool   // the node is stopping and refuses new watches
 }
 
-func newWatches(max int) *watches {
-	return &watches{wake: make(chan struct{}, 1), hub: watch.New(watch.Options{WatchersMax: max}), watchers: map[uint64]*watcher{}}
+func newWatchDispatcher(max int) *watchDispatcher {
+	return &watchDispatcher{wake: make(chan struct{}, 1), hub: watch.New(watch.Options{WatchersMax: max}), watchers: map[uint64]*watcher{}}
 }
 
-// leave ends all watches, since the node has lost touch with the cluster.
-func (w *watches) leave() {
-	if w.some.Load() {
-		w.end(false)
+// cancelAllUnready cancels all watches because the node has lost contact with the cluster.
+func (w *watchDispatcher) cancelAllUnready() {
+	if w.hasWatchers.Load() {
+		w.cancelAll(false)
 	}
 }
 
-// end ends all watches; another node continues them. Each watcher hears of it by its own channel: a thousand that wait for one channel together hold each
-// other up whenever they get something.
-func (w *watches) end(stopped bool) {
+// cancelAll ends all watches, which their clients can resume on another node. It closes each
+// watcher's own channel. A shared channel would be simpler, but a thousand goroutines that select
+// on it would contend for its lock on every event.
+func (w *watchDispatcher) cancelAll(stopped bool) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	w.stopped = w.stopped || stopped
@@ -50,46 +53,48 @@ func (w *watches) end(stopped bool) {
 		close(one.batches)
 	}
 	clear(w.watchers)
-	w.some.Store(false)
+	w.hasWatchers.Store(false)
 }
 
-func (w *watches) signal() {
+func (w *watchDispatcher) signal() {
 	select {
 	case w.wake <- struct{}{}:
 	default:
 	}
 }
 
-// applied is called by the loop after each turn.
-func (w *watches) applied(m *kv.Machine) {
+// onApplied wakes the dispatcher if the revision has changed. The event loop calls it after each
+// turn.
+func (w *watchDispatcher) onApplied(m *kv.Machine) {
 	if _, revision := m.NextChanges(); revision != w.revision {
 		w.revision = revision
-		if w.some.Load() {
+		if w.hasWatchers.Load() {
 			w.signal()
 		}
 	}
 }
 
-// serve has changes read from another machine.
-func (w *watches) serve(m *kv.Machine) {
+// setMachine makes the hub read changes from another state machine.
+func (w *watchDispatcher) setMachine(m *kv.Machine) {
 	w.mu.Lock()
 	w.hub.Serve(m)
 	w.mu.Unlock()
 	w.signal()
 }
 
-// run ends all watches when stopping is closed or ctx ends.
-func (w *watches) run(ctx context.Context, stopping <-chan struct{}) {
-	defer w.end(true)
-	reminder := time.NewTicker(watch.ProgressNanos)
-	defer reminder.Stop()
+// run dispatches changes and progress notifications. It ends all watches when stopping is closed or
+// ctx ends.
+func (w *watchDispatcher) run(ctx context.Context, stopping <-chan struct{}) {
+	defer w.cancelAll(true)
+	progress := time.NewTicker(watch.ProgressNanos)
+	defer progress.Stop()
 	for {
 		select {
 		case <-ctx.Done():
 			return
 		case <-stopping:
 			return
-		case <-reminder.C:
+		case <-progress.C:
 			w.mu.Lock()
 			w.hub.Remind()
 			w.mu.Unlock()
@@ -100,35 +105,38 @@ func (w *watches) run(ctx context.Context, stopping <-chan struct{}) {
 	}
 }
 
-func (w *watches) step() (more bool) {
+// step runs one step of the hub, and delivers the resulting batches.
+func (w *watchDispatcher) step() (more bool) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	sends, more := w.hub.Step()
 	for _, s := range sends {
-		w.watchers[s.Watcher].batches <- s.Batch // it has room: the watcher said that it takes one
+		// This never blocks, because the hub sends only to a watcher that is ready.
+		w.watchers[s.Watcher].batches <- s.Batch
 	}
 	return more
 }
 
-// watcher is a watch of a client.
+// watcher is one client's watch. It implements server.Watcher.
 type watcher struct {
-	watches *watches
-	id      uint64
-	batches chan *watch.Batch // closed when the watch must continue on another node
-	stopped bool              // because this one stops; valid once batches is closed
-	next    uint64            // the first revision that Next has not returned completely
-	taken   bool              // the last batch was returned, and the hub does not know it
+	dispatcher *watchDispatcher
+	id         uint64
+	batches    chan *watch.Batch // closed when the watch must resume on another node
+	stopped    bool              // this node is stopping; valid once batches is closed
+	next       uint64            // the first revision that Next has not completely returned
+	needsReady bool              // Next has returned a batch and has not called Hub.Ready yet
 }
 
-// Watch begins a watch; see server.Backend.
+// Watch starts a watch; see server.Backend.
 func (h *Host) Watch(ctx context.Context, r watch.Request) (server.Watcher, error) {
 	if c := watch.Enabling(h.Machine()); c != nil {
-		if err := h.beforeWatch(ctx, replica.Request{Kind: replica.Write, Command: c}); err != nil {
+		if err := h.submitForWatch(ctx, replica.Request{Kind: replica.Write, Command: c}); err != nil {
 			return nil, err
 		}
 	}
-	// Also for a watch from a revision: this node may not have applied yet what begins the history.
-	if err := h.beforeWatch(ctx, replica.Request{Kind: replica.Read}); err != nil {
+	// Even a watch from a given revision needs a linearizable read first: this node may not yet
+	// have applied the command that enables the history.
+	if err := h.submitForWatch(ctx, replica.Request{Kind: replica.Read}); err != nil {
 		return nil, err
 	}
 	if err := h.checkResume(ctx, r.Resume); err != nil {
@@ -143,18 +151,19 @@ func (h *Host) Watch(ctx context.Context, r watch.Request) (server.Watcher, erro
 	if w.stopped {
 		return nil, &watch.StoppedError{From: r.From}
 	}
-	w.last++
-	if err := w.hub.Subscribe(w.last, r); err != nil {
+	w.lastID++
+	if err := w.hub.Subscribe(w.lastID, r); err != nil {
 		return nil, err
 	}
-	begun := &watcher{watches: w, id: w.last, batches: make(chan *watch.Batch, 1), next: r.From}
+	begun := &watcher{dispatcher: w, id: w.lastID, batches: make(chan *watch.Batch, 1), next: r.From}
 	w.watchers[begun.id] = begun
-	w.some.Store(true)
+	w.hasWatchers.Store(true)
 	w.signal()
 	return begun, nil
 }
 
-// checkResume refuses a watch that began on another cluster. It follows a linearizable read.
+// checkResume refuses to resume a watch that began on another cluster. The caller must have done a
+// linearizable read.
 func (h *Host) checkResume(ctx context.Context, r watch.Resume) error {
 	check := func() error {
 		membership := &h.status.Load().Membership
@@ -167,16 +176,18 @@ func (h *Host) checkResume(ctx context.Context, r watch.Resume) error {
 	if check() == nil {
 		return nil
 	}
-	// The loop publishes the membership after it has answered the reads of the same turn.
-	if err := h.beforeWatch(ctx, replica.Request{Kind: replica.Read}); err != nil {
+	// The published membership may be stale, because a turn publishes it after answering its reads.
+	// After another read it is current.
+	if err := h.submitForWatch(ctx, replica.Request{Kind: replica.Read}); err != nil {
 		return err
 	}
 	return check()
 }
 
-// beforeWatch does what a watch needs first. If that fails there is no watch, whatever became of it.
-func (h *Host) beforeWatch(ctx context.Context, q replica.Request) error {
-	_, err := h.await(ctx, q)
+// submitForWatch runs a request that must precede a watch. A failure is always reported as Refused,
+// since no watch exists, whatever the request's own outcome.
+func (h *Host) submitForWatch(ctx context.Context, q replica.Request) error {
+	_, err := h.submitAndWait(ctx, q)
 	var rejection *cluster.Rejection
 	if errors.As(err, &rejection) {
 		rejection.Outcome = cluster.Refused
@@ -185,9 +196,9 @@ func (h *Host) beforeWatch(ctx context.Context, q replica.Request) error {
 }
 
 func (w *watcher) Next(ctx context.Context) (*watch.Batch, error) {
-	if w.taken {
-		w.taken = false
-		w.watches.tell(func(h *watch.Hub) bool { return h.Ready(w.id) })
+	if w.needsReady {
+		w.needsReady = false
+		w.dispatcher.updateHub(func(h *watch.Hub) bool { return h.Ready(w.id) })
 	}
 	var b *watch.Batch
 	select {
@@ -203,28 +214,28 @@ func (w *watcher) Next(ctx context.Context) (*watch.Batch, error) {
 	case b.Compacted != 0:
 		return nil, &kv.CompactedError{Requested: w.next - 1, Oldest: b.Compacted}
 	}
-	w.next, w.taken = b.Revision+1, true
+	w.next, w.needsReady = b.Revision+1, true
 	return b, nil
 }
 
 func (w *watcher) Progress() {
-	w.watches.tell(func(h *watch.Hub) bool {
+	w.dispatcher.updateHub(func(h *watch.Hub) bool {
 		h.Ask(w.id)
 		return true
 	})
 }
 
 func (w *watcher) Close() {
-	w.watches.tell(func(h *watch.Hub) bool {
+	w.dispatcher.updateHub(func(h *watch.Hub) bool {
 		h.Cancel(w.id)
-		delete(w.watches.watchers, w.id)
-		w.watches.some.Store(h.Len() > 0)
+		delete(w.dispatcher.watchers, w.id)
+		w.dispatcher.hasWatchers.Store(h.Len() > 0)
 		return false
 	})
 }
 
-// tell has the hub take something in, after which there may be steps to do.
-func (w *watches) tell(what func(*watch.Hub) (step bool)) {
+// updateHub runs what on the hub under the lock, and wakes the dispatcher if what returns true.
+func (w *watchDispatcher) updateHub(what func(*watch.Hub) (step bool)) {
 	w.mu.Lock()
 	step := what(w.hub)
 	w.mu.Unlock()

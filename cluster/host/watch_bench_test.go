@@ -16,7 +16,8 @@ import (
 	"github.com/lockstepdb/lockstep/kv"
 )
 
-// BenchmarkWriteBesideWatchers is about what watchers of other keys cost: half of them watch a key, half a range.
+// BenchmarkWriteBesideWatchers is about what watchers of other keys cost: half of them watch a key,
+// half a range.
 func BenchmarkWriteBesideWatchers(b *testing.B) {
 	for _, watchers := range []int{0, 10_000} {
 		b.Run(fmt.Sprintf("watchers=%d", watchers), func(b *testing.B) {
@@ -56,14 +57,16 @@ func BenchmarkWriteBesideWatchers(b *testing.B) {
 	}
 }
 
-// cpuTime is what this process has used: unlike the time of the clock it says little about what else the machine does.
+// cpuTime is what this process has used: unlike the time of the clock it says little about what
+// else the machine does.
 func cpuTime(b *testing.B) time.Duration {
 	var u syscall.Rusage
 	require.NoError(b, syscall.Getrusage(syscall.RUSAGE_SELF, &u))
 	return time.Duration(u.Utime.Nano() + u.Stime.Nano())
 }
 
-// BenchmarkWatchers reports how long after a write's acknowledgement each of its watchers has it, and all of them.
+// BenchmarkWatchers reports how long after a write's acknowledgement each of its watchers has it,
+// and all of them.
 func BenchmarkWatchers(b *testing.B) {
 	for _, watchers := range []int{1, 1000} {
 		b.Run(fmt.Sprintf("watchers=%d", watchers), func(b *testing.B) {

@@ -45,7 +45,8 @@ func nextChanges(t testing.TB, w server.Watcher, n int) (texts []string, revisio
 	return texts, revision
 }
 
-// Every node tells of every write, also one that has just been acknowledged by another; and a watch continues on another node.
+// Every node tells of every write, also one that has just been acknowledged by another; and a watch
+// continues on another node.
 func TestWatchersOfAllNodes(t *testing.T) {
 	noLeaks(t)
 	g := newGroup(t, 3, nil).start()
@@ -159,7 +160,8 @@ func TestWatchersLeaveANodeWithoutALeader(t *testing.T) {
 	}
 }
 
-// Watchers on all nodes, which are killed and started again meanwhile, each get every write once and in order: they continue on any node.
+// Watchers on all nodes, which are killed and started again meanwhile, each get every write once
+// and in order: they continue on any node.
 func TestWatchersThroughFailures(t *testing.T) {
 	noLeaks(t)
 	g := newGroup(t, 3, func(c *Config) {
@@ -217,7 +219,8 @@ func TestWatchersThroughFailures(t *testing.T) {
 		mu.Lock()
 		late.kill()
 		mu.Unlock()
-		g.leader().fill(fmt.Sprint(round), writes/3, 400) // more than the log keeps: it gets a snapshot
+		// more than the log keeps: it gets a snapshot
+		g.leader().fill(fmt.Sprint(round), writes/3, 400)
 		mu.Lock()
 		late.start()
 		mu.Unlock()

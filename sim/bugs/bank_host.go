@@ -7,10 +7,10 @@ func HostBugs() []Bug {
 		{
 			Name:  "snapshot-not-restored",
 			Title: "a node that starts takes over a snapshot's index without its contents",
-			Edits: []Edit{{"cluster/host/recover.go", `	if r.Machine, meta, err = h.restore(r.Snapshot); err != nil {
+			Edits: []Edit{{"cluster/host/recover.go", `	if r.Machine, meta, err = h.loadSnapshot(r.Snapshot); err != nil {
 		return err
 	}
-`, `	if _, meta, err = h.restore(r.Snapshot); err != nil {
+`, `	if _, meta, err = h.loadSnapshot(r.Snapshot); err != nil {
 		return err
 	}
 	if r.Machine, err = kv.New(machineOptions(&h.config)); err != nil {
@@ -25,19 +25,19 @@ func HostBugs() []Bug {
 			Name:  "acknowledged-before-written",
 			Title: "entries are reported as persisted 50 ms before they are written",
 			Edits: []Edit{
-				{"cluster/host/writer.go", `	began := w.host.Now()
+				{"cluster/host/log_writer.go", `	began := w.host.Now()
 `, `	began := w.host.Now()
-	w.host.queue.push(cluster.Event{Kind: cluster.EventPersisted, ID: appends[len(appends)-1].ID})
+	w.host.queue.pushEvent(cluster.Event{Kind: cluster.EventPersisted, ID: appends[len(appends)-1].ID})
 	time.Sleep(50 * time.Millisecond)
 `},
-				{"cluster/host/writer.go", `	w.host.disk.appended()
+				{"cluster/host/log_writer.go", `	w.host.disk.onAppend()
 	persisted := cluster.Event{Kind: cluster.EventPersisted, ID: appends[len(appends)-1].ID}
 	if len(w.wake) > 0 { // the next write must not wait for a turn
-		w.host.queue.push(persisted)
+		w.host.queue.pushEvent(persisted)
 	} else {
-		w.host.queue.deliver(func(i *replica.Inbox) { i.Event(persisted) })
+		w.host.queue.updateAndTurn(func(i *replica.Inbox) { i.Event(persisted) })
 	}
-`, `	w.host.disk.appended()
+`, `	w.host.disk.onAppend()
 `},
 			},
 		},

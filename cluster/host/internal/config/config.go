@@ -12,31 +12,39 @@ import (
 	"github.com/lockstepdb/lockstep/kv"
 )
 
-// Config of one real node. The command line fills it from flags, environment, file and defaults; names are those of the
-// YAML file, durations are written like 50ms, sizes like 64MiB. Default has the defaults, and Range what a number may be.
+// Config is the configuration of one node. The command line fills it from flags, environment
+// variables, the YAML file and the defaults. The koanf tags are the keys in that file, where
+// durations are written like 50ms and sizes like 64MiB. Default returns the defaults, and Range the
+// bounds of a number.
 type Config struct {
-	Cluster  string `koanf:"cluster"`  // the cluster's name, 1 to 128 bytes; the same on every node; default lockstep
-	Node     uint64 `koanf:"node"`     // this node's id, from 1
-	DataDir  string `koanf:"data-dir"` // required
-	Join     bool   `koanf:"join"`     // join a running cluster instead of founding one
-	Insecure bool   `koanf:"insecure"` // allow plain text on other than loopback addresses; with TLS that is the admin address alone
-	// MemoryLimit is what this node may use; 0: the machine's memory or the control group's limit,
-	// whichever is smaller. Several defaults follow from it: see WithinMemory.
+	// Cluster is the cluster's name, of 1 to 128 bytes and the same on every node. The default is
+	// "lockstep".
+	Cluster string `koanf:"cluster"`
+	Node    uint64 `koanf:"node"`     // this node's id, from 1
+	DataDir string `koanf:"data-dir"` // required
+	Join    bool   `koanf:"join"`     // join a running cluster instead of founding one
+	// Insecure allows plain text on addresses other than loopback. With TLS it matters only for the
+	// admin address, which is always plain text.
+	Insecure bool `koanf:"insecure"`
+	// MemoryLimit is how much memory this node may use. 0 means the smaller of the machine's memory
+	// and the cgroup's limit. Several defaults depend on it; see WithinMemory.
 	MemoryLimit Size `koanf:"memory-limit"`
 
-	HTTPAddress  string `koanf:"http-address"`  // listen addresses, host:port; default 127.0.0.1:8081
-	GRPCAddress  string `koanf:"grpc-address"`  // 127.0.0.1:9081
-	PeerAddress  string `koanf:"peer-address"`  // 127.0.0.1:16801
-	AdminAddress string `koanf:"admin-address"` // 127.0.0.1:16901; empty: none
-	EtcdAddress  string `koanf:"etcd-address"`  // where etcd's clients connect; default none
+	// The addresses to listen on, as host:port. The admin and etcd addresses may be empty.
+	HTTPAddress  string `koanf:"http-address"`  // default 127.0.0.1:8081
+	GRPCAddress  string `koanf:"grpc-address"`  // default 127.0.0.1:9081
+	PeerAddress  string `koanf:"peer-address"`  // default 127.0.0.1:16801
+	AdminAddress string `koanf:"admin-address"` // default 127.0.0.1:16901
+	EtcdAddress  string `koanf:"etcd-address"`  // for etcd's clients; default none
 
-	// PeerTransport carries the messages between nodes: grpc (the default), or direct, which takes
-	// less CPU time. A link is direct only if both of its nodes choose that.
+	// PeerTransport is the protocol between nodes: "grpc" (the default), or "direct", which takes
+	// less CPU time. A link is direct only if both of its nodes are configured for it.
 	PeerTransport string `koanf:"peer-transport"`
 
-	// Peers are all founding nodes, this one too, with the addresses that others are to use; the same list on every founding
-	// node. A node that joins lists the nodes that it is to find. Empty: a cluster of one. Later on these addresses take
-	// precedence over those of the membership.
+	// Peers lists all founding nodes, including this one, with the addresses that others use to
+	// reach them. Every founding node must have the same list, and an empty list means a cluster of
+	// one. A joining node lists the nodes that it should contact. Later these addresses take
+	// precedence over those in the membership.
 	Peers []Peer `koanf:"peers"`
 
 	TLS     TLSConfig     `koanf:"tls"`
@@ -48,113 +56,156 @@ type Config struct {
 	Tracing TracingConfig `koanf:"tracing"`
 }
 
-// Peer is a node as the others reach it.
+// Peer holds the addresses at which other nodes and clients reach a node.
 type Peer struct {
 	Node uint64 `koanf:"node"`
 	Peer string `koanf:"peer"` // host:port
-	HTTP string `koanf:"http"` // host:port, told to clients
-	GRPC string `koanf:"grpc"` // host:port, told to clients
-	// Admin is host:port, where status pages lead to. It stays out of the membership, since clients have no business there.
+	HTTP string `koanf:"http"` // host:port, advertised to clients
+	GRPC string `koanf:"grpc"` // host:port, advertised to clients
+	// Admin is the host:port to which status pages link. It is not stored in the membership, since
+	// it is not meant for clients.
 	Admin string `koanf:"admin"`
-	// Etcd is host:port, told to etcd's clients. It stays out of the membership as well.
+	// Etcd is the host:port that is advertised to etcd's clients. It is not stored in the
+	// membership either.
 	Etcd string `koanf:"etcd"`
 }
 
-// TLSConfig secures the addresses for clients and peers, all of them or none. Its files are read again when they change.
+// TLSConfig enables TLS on all addresses for clients and peers, or on none. The files are reloaded
+// when they change.
 type TLSConfig struct {
-	Certificate string `koanf:"certificate"` // PEM file; it must speak for this node, see package certificate; empty: plain text
-	Key         string `koanf:"key"`         // PEM file
-	CA          string `koanf:"ca"`          // PEM file: who may sign the certificates of nodes and clients
-	// ClientCertificates: optional (one that is shown is verified; the default), required, or none (nobody is asked for one). Peers always show theirs.
+	// Certificate is a PEM file whose certificate names this node; see package certificate. If it
+	// is empty, the node uses plain text.
+	Certificate string `koanf:"certificate"`
+	Key         string `koanf:"key"` // PEM file
+	CA          string `koanf:"ca"`  // PEM file: the CAs of nodes and clients
+	// ClientCertificates is "optional" (the default: a certificate is verified if a client presents
+	// one), "required", or "none" (clients are not asked for one). Peers always present theirs.
 	ClientCertificates string `koanf:"client-certificates"`
-	VersionMin         string `koanf:"version-min"` // 1.3; or 1.2 for old clients
+	VersionMin         string `koanf:"version-min"` // "1.3" (default), or "1.2" for old clients
 }
 
+// LogConfig configures the node's diagnostic log.
 type LogConfig struct {
 	Level  string `koanf:"level"`  // debug, info, warn, error; default info
 	Format string `koanf:"format"` // text or json; default text
 }
 
-// RaftConfig is about time and the log's length. All nodes should agree on tick, election-ticks and lease-reads.
+// RaftConfig holds Raft's timing, and the thresholds for snapshots and log compaction. All nodes
+// should have the same tick, election-ticks and lease-reads.
 type RaftConfig struct {
-	Tick           Duration `koanf:"tick"` // too short: elections because of scheduling delays
-	ElectionTicks  int      `koanf:"election-ticks"`
-	HeartbeatTicks int      `koanf:"heartbeat-ticks"`
-	// LeaseReads: a leader answers linearizable reads by its clock while its lease lasts; default false. It trusts that no two clocks
-	// drift apart by more than LeaseDrift within an election timeout.
+	// Tick is the unit of Raft's timeouts. If it is too short, scheduling delays cause elections.
+	Tick Duration `koanf:"tick"`
+	// ElectionTicks is the election timeout: a follower campaigns after one to two times this many
+	// ticks without a leader.
+	ElectionTicks int `koanf:"election-ticks"`
+	// HeartbeatTicks is the interval between the leader's heartbeats.
+	HeartbeatTicks int `koanf:"heartbeat-ticks"`
+	// LeaseReads lets the leader answer linearizable reads without asking a quorum while its leader
+	// lease lasts; default false. It assumes that no two clocks drift apart by more than LeaseDrift
+	// within an election timeout.
 	LeaseReads bool     `koanf:"lease-reads"`
 	LeaseDrift Duration `koanf:"lease-drift"` // 0: an eighth of the election timeout
-	// The next four follow the size of the store if they are 0: see cluster.Config.
-	SnapshotEntries uint64 `koanf:"snapshot-entries"` // entries applied that start the next snapshot
-	SnapshotBytes   Size   `koanf:"snapshot-bytes"`   // the same by bytes of entries
-	TailEntries     uint64 `koanf:"tail-entries"`     // entries kept for slow followers; those behind it get a snapshot
-	TailBytes       Size   `koanf:"tail-bytes"`       // the same by bytes, in memory
+	// SnapshotEntries and SnapshotBytes start a snapshot once that many entries, or bytes of
+	// entries, were applied since the last one. 0 selects a value that grows with the store; see
+	// cluster.Config.
+	SnapshotEntries uint64 `koanf:"snapshot-entries"`
+	SnapshotBytes   Size   `koanf:"snapshot-bytes"`
+	// TailEntries and TailBytes bound the entries that are kept in memory after a snapshot, for
+	// slow followers. A follower that lags further gets a snapshot. 0 selects a value that grows
+	// with the store.
+	TailEntries uint64 `koanf:"tail-entries"`
+	TailBytes   Size   `koanf:"tail-bytes"`
 }
 
+// StorageConfig configures the data directory; see storage.Options.
 type StorageConfig struct {
 	SegmentBytes  Size `koanf:"segment-bytes"`
-	DiskReserve   Size `koanf:"disk-reserve"` // below this much free disk puts are refused
+	DiskReserve   Size `koanf:"disk-reserve"` // puts are refused below this much free disk
 	SnapshotsKept int  `koanf:"snapshots-kept"`
 }
 
-// KVConfig is about the store. Keys, values and sessions are judged by these bounds when a command is applied: all nodes must agree on
-// them (and on sessions-max and session-window).
+// KVConfig configures the state machine. The limits on keys, values and sessions are checked when a
+// command is applied, so all nodes must have the same key-bytes-max, value-bytes-max, sessions-max
+// and session-window.
 type KVConfig struct {
 	Shards        int  `koanf:"shards"` // a power of two
 	KeyBytesMax   int  `koanf:"key-bytes-max"`
 	ValueBytesMax Size `koanf:"value-bytes-max"`
-	// DataBytesMax bounds keys and values, with a fixed cost for each key: puts above it are refused as full. 0: half of
-	// the memory limit. The other half is for what a store needs beside its
-	// data: the maps' spare room, the log's tail, a snapshot in the making, and garbage that is not collected yet.
+	// DataBytesMax bounds the size of all keys and values, plus a fixed overhead for each key.
+	// Above it, puts are refused as full. 0 means half of the memory limit. The other half is for
+	// the maps' spare capacity, the log's tail, a snapshot in progress, and uncollected garbage.
 	DataBytesMax  Size `koanf:"data-bytes-max"`
 	SessionsMax   int  `koanf:"sessions-max"`
 	SessionWindow int  `koanf:"session-window"`
-	// The limits of a cluster's history, transactions, request keys and leases. The node that leads when they are first needed puts its own into the log; from
-	// then on they are the cluster's.
+	// The fields from HistoryBytes to LeaseTimeMin are the initial limits of the cluster's MVCC
+	// history, transactions, request keys and leases. The node that is the leader when they are
+	// first needed writes its own values to the log, and from then on those apply to the entire
+	// cluster.
 	HistoryBytes Size     `koanf:"history-bytes"`
 	HistoryTime  Duration `koanf:"history-time"`
-	// HistoryFixed makes the two limits above the only ones, as before version 4. Otherwise the
-	// newest HistoryBytes never end by age, and the history grows into spare memory. Another value
-	// than the default in either of them implies it.
-	HistoryFixed         bool     `koanf:"history-fixed"`
-	TxnOperationsMax     int      `koanf:"txn-operations-max"`
-	RequestKeysMax       int      `koanf:"request-keys-max"`
-	RequestKeyTime       Duration `koanf:"request-key-time"`
-	LeasesMax            int      `koanf:"leases-max"`
-	LeaseTimeMin         Duration `koanf:"lease-time-min"`
-	RebuildSparseRatio   float64  `koanf:"rebuild-sparse-ratio"`   // 0: the store's default
-	RebuildOperationsMin int      `koanf:"rebuild-operations-min"` // 0: the store's default
-	RebuildDeletesMin    int      `koanf:"rebuild-deletes-min"`    // 0: the store's default
+	// HistoryFixed makes HistoryBytes and HistoryTime the only limits of the history, as before
+	// version 4 of the state. Otherwise the newest HistoryBytes are never compacted because of
+	// their age, and the history may grow into spare memory. WithinMemory sets it if HistoryBytes
+	// is not the default, or HistoryTime is below the default.
+	HistoryFixed     bool     `koanf:"history-fixed"`
+	TxnOperationsMax int      `koanf:"txn-operations-max"`
+	RequestKeysMax   int      `koanf:"request-keys-max"`
+	RequestKeyTime   Duration `koanf:"request-key-time"`
+	LeasesMax        int      `koanf:"leases-max"`
+	LeaseTimeMin     Duration `koanf:"lease-time-min"`
+	// The Rebuild fields set when a sparse shard is rebuilt to free memory. 0 selects the default
+	// of kv.Options.
+	RebuildSparseRatio   float64 `koanf:"rebuild-sparse-ratio"`
+	RebuildOperationsMin int     `koanf:"rebuild-operations-min"`
+	RebuildDeletesMin    int     `koanf:"rebuild-deletes-min"`
 }
 
+// ServerConfig configures the servers for clients.
 type ServerConfig struct {
 	RequestTimeout Duration `koanf:"request-timeout"`
-	PendingMax     int      `koanf:"pending-max"`    // requests without an answer, those of other nodes included; above it: overloaded
-	Writes         string   `koanf:"writes"`         // on a follower: forward (the default), auto (gRPC forwards, HTTP redirects), redirect
-	FollowerReads  bool     `koanf:"follower-reads"` // true: followers answer linearizable reads themselves
-	CORSOrigins    []string `koanf:"cors-origins"`   // none
-	AccessFile     string   `koanf:"access-file"`    // who may do what, see package access; read again when it changes; empty: everybody may do everything
-	StopTimeout    Duration `koanf:"stop-timeout"`   // bound of a graceful stop
+	// PendingMax bounds the unanswered requests, including forwarded ones. Further requests are
+	// refused as overloaded.
+	PendingMax int `koanf:"pending-max"`
+	// Writes sets what a follower does with a write: "forward" (the default), "redirect", or
+	// "auto", which forwards for gRPC and redirects for HTTP.
+	Writes string `koanf:"writes"`
+	// FollowerReads lets followers answer linearizable reads themselves; default true.
+	FollowerReads bool `koanf:"follower-reads"`
+	// CORSOrigins are the web origins from which browsers may call; default none.
+	CORSOrigins []string `koanf:"cors-origins"`
+	// AccessFile is the path of the access list (see package access), which is reloaded when it
+	// changes. Without one, every client may do everything.
+	AccessFile string `koanf:"access-file"`
+	// StopTimeout bounds a graceful stop.
+	StopTimeout Duration `koanf:"stop-timeout"`
 
-	// What one client, or many together, may take. The other bounds follow from these and from the sizes of keys and values: see server.Options.
-	ConnectionsMax int      `koanf:"connections-max"` // on HTTP and gRPC each; above it they are closed at once
-	StreamsMax     int      `koanf:"streams-max"`     // concurrent calls of a gRPC connection
-	WatchersMax    int      `koanf:"watchers-max"`    // watches of this node at a time
-	RateMax        int      `koanf:"rate-max"`        // operations a second of one client; 0: no bound
-	RateBurst      int      `koanf:"rate-burst"`      // how many of those may come at once; 0: rate-max
-	HeaderTimeout  Duration `koanf:"header-timeout"`
-	BodyTimeout    Duration `koanf:"body-timeout"` // for a body to arrive and an answer to be taken
-	IdleTimeout    Duration `koanf:"idle-timeout"`
+	// The remaining fields limit what clients may use. Further limits are derived from them and
+	// from the sizes of keys and values; see server.Options.
+	ConnectionsMax int `koanf:"connections-max"` // for each listener for clients
+	StreamsMax     int `koanf:"streams-max"`     // concurrent calls on a gRPC connection
+	WatchersMax    int `koanf:"watchers-max"`    // concurrent watches on this node
+	// RateMax limits the operations per second of each client. 0 means no limit.
+	RateMax       int      `koanf:"rate-max"`
+	RateBurst     int      `koanf:"rate-burst"` // operations at once; 0: rate-max
+	HeaderTimeout Duration `koanf:"header-timeout"`
+	BodyTimeout   Duration `koanf:"body-timeout"` // to receive a body or send a response
+	IdleTimeout   Duration `koanf:"idle-timeout"`
 }
 
-// TracingConfig sends traces to a collector, by OpenTelemetry's protocol over gRPC. The variables OTEL_* complete it, see docs/tracing.md.
+// TracingConfig configures the export of traces to a collector, with OTLP over gRPC. The OTEL_*
+// environment variables also apply; see docs/tracing.md.
 type TracingConfig struct {
-	Enabled     bool    `koanf:"enabled"`      // default false
-	Endpoint    string  `koanf:"endpoint"`     // http://host:port, or https; empty: OTEL_EXPORTER_OTLP_ENDPOINT, or http://127.0.0.1:4317
-	SampleRatio float64 `koanf:"sample-ratio"` // 0 to 1: of the requests that come without a trace. Too much of it: spans are dropped
+	Enabled bool `koanf:"enabled"` // default false
+	// Endpoint is the collector, as http://host:port or https://host:port. If it is empty,
+	// OTEL_EXPORTER_OTLP_ENDPOINT applies, or else http://127.0.0.1:4317.
+	Endpoint string `koanf:"endpoint"`
+	// SampleRatio is the fraction of requests without a trace context that are traced, from 0 to 1.
+	// If it is too high, spans are dropped.
+	SampleRatio float64 `koanf:"sample-ratio"`
 }
 
-// Default is a Config with every default; Node and DataDir are left to the caller. What a setting passes on to a package has that package's default.
+// Default returns a Config with every default. The caller must set Node and DataDir. A setting that
+// is passed on to another package has that package's default.
 func Default() Config {
 	node, disk, store, api := cluster.Config{}.WithDefaults(), storage.Options{}.WithDefaults(), kv.Options{}.WithDefaults(), server.Options{}.WithDefaults()
 	limits := kv.FoundingLimits()

@@ -15,7 +15,7 @@ func valid() Config {
 	return c
 }
 
-// secured names files that nobody reads before Open.
+// secured names files that need not exist, since only Open reads them.
 var secured = TLSConfig{Certificate: "node.pem", Key: "node-key.pem", CA: "ca.pem", ClientCertificates: "optional", VersionMin: "1.3"}
 
 func TestTheDefaultIsValid(t *testing.T) {

@@ -10,24 +10,26 @@ import (
 	"strings"
 )
 
-// memoryLimitMin is what an empty node takes.
+// memoryLimitMin is the memory that an empty node needs.
 const memoryLimitMin = 32 << 20
 
-// MemoryLimit is what this process may use, in bytes: the smaller of the machine's memory and the limits of its control groups.
+// MemoryLimit returns how many bytes this process may use: the smallest of the machine's memory and
+// the limits of its cgroups.
 func MemoryLimit() (bytes int64, err error) {
 	bytes, _, err = memoryLimit()
 	return bytes, err
 }
 
-// WithinMemory returns the configuration with the defaults that depend on the node's memory, and
-// says by key how it derived each one that it changed.
+// WithinMemory returns the configuration with the defaults that depend on the node's memory filled
+// in. The map explains, for each key that was changed, how its value was derived.
 //
-// Data takes up to half of the memory, and the history of a full store a sixteenth. The rest is for
-// the log's tail, requests, and garbage that is not collected yet.
+// Data may take half of the memory, and the history of a full store a sixteenth. The rest is for
+// the log's tail, requests, and uncollected garbage.
 func (c Config) WithinMemory() (Config, map[string]string, error) {
 	defaults, why := Default(), map[string]string{}
 	derived := c.MemoryLimit > 0 && c.KV.HistoryBytes == min(defaults.KV.HistoryBytes, c.MemoryLimit/16)
-	chosen := c.KV.HistoryBytes != defaults.KV.HistoryBytes && !derived // not by an earlier call
+	// The operator chose the value, unless it is the default or an earlier call derived it.
+	chosen := c.KV.HistoryBytes != defaults.KV.HistoryBytes && !derived
 	if !c.KV.HistoryFixed && (chosen || c.KV.HistoryTime < defaults.KV.HistoryTime) {
 		c.KV.HistoryFixed, why["kv.history-fixed"] = true, "kv.history-bytes or kv.history-time is set"
 	}
@@ -51,8 +53,7 @@ func (c Config) WithinMemory() (Config, map[string]string, error) {
 	return c, why, nil
 }
 
-// memoryLimit is what this process may use, in bytes, and where that is said: the smaller of the machine's memory and the
-// limits of the process's control groups.
+// memoryLimit is MemoryLimit, and also returns the source of the limit.
 func memoryLimit() (bytes int64, source string, err error) {
 	root := os.DirFS("/")
 	total, err := machineMemory(root)
@@ -63,7 +64,8 @@ func memoryLimit() (bytes int64, source string, err error) {
 	return bytes, source, nil
 }
 
-// smallestLimit reads /proc and /sys of a root. Control groups that can't be read limit nothing.
+// smallestLimit returns the smallest of total and the cgroup limits, which it reads from proc and
+// sys below root. It ignores cgroups that can't be read.
 func smallestLimit(root fs.FS, total int64) (bytes int64, source string) {
 	bytes, source = total, "the machine's memory"
 	for _, name := range cgroupLimitFiles(root) {
@@ -74,8 +76,9 @@ func smallestLimit(root fs.FS, total int64) (bytes int64, source string) {
 	return bytes, source
 }
 
-// cgroupLimitFiles are the files that may limit this process: of its own group and all above it, for version 2 and 1. Inside a
-// container the group's path is often that of the host, and only the mount's root is there.
+// cgroupLimitFiles returns the files that may limit this process's memory: those of its cgroup and
+// all ancestors, for cgroup v2 and v1. The ancestors also matter in a container, where the cgroup's
+// path is often the host's and only the mount's root exists.
 func cgroupLimitFiles(root fs.FS) []string {
 	b, err := fs.ReadFile(root, "proc/self/cgroup")
 	if err != nil {
@@ -89,15 +92,16 @@ func cgroupLimitFiles(root fs.FS) []string {
 		}
 		switch {
 		case parts[1] == "":
-			names = append(names, upwards("sys/fs/cgroup", parts[2], "memory.max")...)
+			names = append(names, ancestorFiles("sys/fs/cgroup", parts[2], "memory.max")...)
 		case strings.Contains(","+parts[1]+",", ",memory,"):
-			names = append(names, upwards("sys/fs/cgroup/memory", parts[2], "memory.limit_in_bytes")...)
+			names = append(names, ancestorFiles("sys/fs/cgroup/memory", parts[2], "memory.limit_in_bytes")...)
 		}
 	}
 	return names
 }
 
-func upwards(mount, group, file string) (names []string) {
+// ancestorFiles returns the path of file in the cgroup's directory and in each directory above it.
+func ancestorFiles(mount, group, file string) (names []string) {
 	for dir := path.Clean("/" + group); ; dir = path.Dir(dir) {
 		names = append(names, path.Join(mount, dir, file))
 		if dir == "/" {
@@ -106,7 +110,8 @@ func upwards(mount, group, file string) (names []string) {
 	}
 }
 
-// readLimit reads a limit; ok is false for none ("max", or a number beyond any machine).
+// readLimit reads a cgroup's limit. ok is false if the file is missing or holds no positive int64,
+// such as "max".
 func readLimit(root fs.FS, name string) (limit int64, ok bool) {
 	b, err := fs.ReadFile(root, name)
 	if err != nil {
@@ -116,7 +121,7 @@ func readLimit(root fs.FS, name string) (limit int64, ok bool) {
 	return limit, err == nil && limit > 0
 }
 
-// procMemory reads MemTotal of /proc/meminfo.
+// procMemory returns MemTotal from /proc/meminfo, in bytes.
 func procMemory(root fs.FS) (int64, error) {
 	f, err := root.Open("proc/meminfo")
 	if err != nil {

@@ -7,15 +7,15 @@ import (
 	"github.com/lockstepdb/lockstep/cluster/certificate"
 )
 
-// clientCertificates and tlsVersions are the values of two settings.
+// clientCertificates and tlsVersions map the values of tls.client-certificates and tls.version-min.
 var (
 	clientCertificates = map[string]tls.ClientAuthType{
 		"none": tls.NoClientCert, "optional": tls.VerifyClientCertIfGiven, "required": tls.RequireAndVerifyClientCert}
 	tlsVersions = map[string]uint16{"1.2": tls.VersionTLS12, "1.3": tls.VersionTLS13}
 )
 
-// on says that the addresses for clients and peers speak TLS.
-func (t *TLSConfig) on() bool { return t.Certificate != "" }
+// enabled reports whether the addresses for clients and peers use TLS.
+func (t *TLSConfig) enabled() bool { return t.Certificate != "" }
 
 func (c *Config) validateTLS() error {
 	t := &c.TLS
@@ -34,8 +34,9 @@ func (c *Config) validateTLS() error {
 	return nil
 }
 
-// ExpiredError is a setting that names a certificate of the right kind at the wrong time: a node can start once the files are replaced, or the
-// clock is right, without another setting. It is a *ConfigError, too.
+// ExpiredError reports that the configured certificate has expired or is not valid yet, but is
+// otherwise correct. The node can start without a change of settings once the files are replaced or
+// the clock is corrected. It wraps a *ConfigError.
 type ExpiredError struct{ Setting *ConfigError }
 
 func (e *ExpiredError) Error() string { return e.Setting.Error() }
@@ -45,7 +46,7 @@ func (e *ExpiredError) Unwrap() error { return e.Setting }
 // OpenKeyring reads the certificate, its key and the authorities. It returns nil without TLS.
 func OpenKeyring(c *Config) (*certificate.Keyring, error) {
 	t := &c.TLS
-	if !t.on() {
+	if !t.enabled() {
 		return nil, nil
 	}
 	k, err := certificate.Open(certificate.Settings{
@@ -63,8 +64,9 @@ func OpenKeyring(c *Config) (*certificate.Keyring, error) {
 	return k, err
 }
 
-// ToSelf is how a probe on the node's machine connects to the addresses for clients: it shows the node's own certificate, and wants to see one of the
-// same node. nil is plain text; an error is a *ConfigError.
+// ToSelf returns the TLS configuration with which a health probe on the node's machine connects to
+// the node's addresses for clients. The probe presents the node's own certificate, and requires a
+// certificate of the same node. The result is nil without TLS. Any error is a *ConfigError.
 func (c *Config) ToSelf() (*tls.Config, error) {
 	if err := c.validateTLS(); err != nil {
 		return nil, err
@@ -76,12 +78,12 @@ func (c *Config) ToSelf() (*tls.Config, error) {
 	return k.ToNode(c.Node), nil
 }
 
-// SecurityWarnings reports a node that looks protected and is not. etcd requires clients'
-// certificates as soon as it has an authority for them, so its operators expect the same here.
+// SecurityWarnings returns a warning if the node uses TLS but lets any client in. etcd requires
+// client certificates as soon as it has a CA for them, so its operators expect the same here.
 func SecurityWarnings(c *Config) []string {
 	checksClients := c.TLS.ClientCertificates == "required" || c.Server.AccessFile != ""
-	exposed := c.EtcdAddress != "" || !loopback(c.HTTPAddress) || !loopback(c.GRPCAddress)
-	if !c.TLS.on() || checksClients || !exposed {
+	exposed := c.EtcdAddress != "" || !isLoopback(c.HTTPAddress) || !isLoopback(c.GRPCAddress)
+	if !c.TLS.enabled() || checksClients || !exposed {
 		return nil
 	}
 	return []string{"TLS is on, but a client without a certificate may read and write all keys. " +

@@ -8,21 +8,23 @@ import (
 	"time"
 )
 
-// Duration is a time.Duration that reads and writes itself like 50ms.
+// Duration is a time.Duration whose text form is like 50ms.
 type Duration time.Duration
 
 func (d Duration) String() string { return time.Duration(d).String() }
 
-// MarshalText writes it like 50ms.
+// MarshalText formats the duration like 50ms.
 func (d Duration) MarshalText() ([]byte, error) { return []byte(d.String()), nil }
 
-// beforeUnit and afterUnit are the blanks in a duration that can't part two numbers.
+// beforeUnit and afterUnit match the spaces around a unit, which can be removed without joining two
+// numbers.
 var (
 	beforeUnit = regexp.MustCompile(`([0-9.])\s+([a-z\x{b5}\x{3bc}])`)
 	afterUnit  = regexp.MustCompile(`([a-z])\s+([0-9.])`)
 )
 
-// UnmarshalText reads what time.ParseDuration reads, in upper case as well and with blanks around its units.
+// UnmarshalText accepts what time.ParseDuration accepts, and also upper case and spaces around
+// units.
 func (d *Duration) UnmarshalText(b []byte) error {
 	text := beforeUnit.ReplaceAllString(strings.ToLower(strings.TrimSpace(string(b))), "$1$2")
 	v, err := time.ParseDuration(afterUnit.ReplaceAllString(text, "$1$2"))
@@ -33,7 +35,7 @@ func (d *Duration) UnmarshalText(b []byte) error {
 	return nil
 }
 
-// Size is a number of bytes that reads and writes itself like 64MiB (powers of 1,024) or a plain number.
+// Size is a number of bytes whose text form is a plain number or like 64MiB (powers of 1,024).
 type Size int64
 
 var sizeUnits = []struct {
@@ -41,7 +43,7 @@ var sizeUnits = []struct {
 	bytes int64
 }{{"TiB", 1 << 40}, {"GiB", 1 << 30}, {"MiB", 1 << 20}, {"KiB", 1 << 10}, {"B", 1}}
 
-// String writes it in the largest unit that leaves no fraction.
+// String formats the size in the largest unit that leaves no fraction.
 func (s Size) String() string {
 	for _, u := range sizeUnits {
 		if u.bytes > 1 && s != 0 && int64(s)%u.bytes == 0 {
@@ -51,10 +53,11 @@ func (s Size) String() string {
 	return strconv.FormatInt(int64(s), 10)
 }
 
-// MarshalText writes it like String.
+// MarshalText formats the size like String.
 func (s Size) MarshalText() ([]byte, error) { return []byte(s.String()), nil }
 
-// UnmarshalText reads a whole number, alone or with one of the units B, KiB, MiB, GiB, TiB in any case.
+// UnmarshalText accepts an integer, optionally followed by B, KiB, MiB, GiB or TiB in upper or
+// lower case.
 func (s *Size) UnmarshalText(b []byte) error {
 	text, unit := strings.TrimSpace(string(b)), int64(1)
 	for _, u := range sizeUnits {

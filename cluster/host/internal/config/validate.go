@@ -11,7 +11,8 @@ import (
 	"github.com/lockstepdb/lockstep/kv"
 )
 
-// ConfigError names the field that is wrong, by its name in the file, its value, and what to do.
+// ConfigError reports an invalid setting: its key in the YAML file, its value, and how to correct
+// it.
 type ConfigError struct {
 	Field string
 	Value any
@@ -22,8 +23,8 @@ func (e *ConfigError) Error() string {
 	return fmt.Sprintf("%s is %q: %s", e.Field, fmt.Sprint(e.Value), e.Text)
 }
 
-// Validate checks the whole configuration and returns the first *ConfigError. A Config that passes can be opened as far as can be told
-// without touching the machine.
+// Validate checks the entire configuration and returns the first *ConfigError. It checks everything
+// that can be checked without accessing files or sockets.
 func (c *Config) Validate() error {
 	for _, check := range []func() error{
 		c.validateIdentity, c.validateTLS, c.validateAddresses, c.validatePeers, c.validateLog, c.validateNumbers, c.validateServer, c.validateTracing,
@@ -62,13 +63,13 @@ func (c *Config) validateAddresses() error {
 		if err := checkAddress(a.field, a.address); err != nil {
 			return err
 		}
-		if c.Insecure || loopback(a.address) {
+		if c.Insecure || isLoopback(a.address) {
 			continue
 		}
 		if a.field == "admin-address" {
 			return &ConfigError{a.field, a.address, "this is not a loopback address, and traffic is plain text there, with TLS too: bind to 127.0.0.1, or set insecure if the network is trusted"}
 		}
-		if !c.TLS.on() {
+		if !c.TLS.enabled() {
 			return &ConfigError{a.field, a.address, "this is not a loopback address and traffic is plain text: bind to 127.0.0.1, set tls.certificate, or set insecure if the network is trusted"}
 		}
 	}
@@ -86,8 +87,8 @@ func checkAddress(field, address string) error {
 	return nil
 }
 
-// loopback says that a listen address can't be reached from other machines.
-func loopback(address string) bool {
+// isLoopback reports whether a listen address is reachable only from this machine.
+func isLoopback(address string) bool {
 	host, _, err := net.SplitHostPort(address)
 	if err != nil {
 		return false
@@ -96,12 +97,14 @@ func loopback(address string) bool {
 	return host == "localhost" || ip != nil && ip.IsLoopback()
 }
 
-// peersMax bounds founding nodes: more voters than that make every write slower and nothing safer.
+// peersMax bounds the number of founding nodes. More voters would make every write slower, and
+// nothing safer.
 const peersMax = 64
 
 func (c *Config) validatePeers() error {
 	switch transport.Protocol(c.PeerTransport) {
-	case transport.GRPC, transport.Direct, "": // empty: a Config from before this setting
+	case transport.GRPC, transport.Direct, "":
+		// The empty value comes from programs that were written before this setting existed.
 	default:
 		return &ConfigError{"peer-transport", c.PeerTransport, "one of grpc, direct"}
 	}
@@ -148,10 +151,10 @@ func (c *Config) validateLog() error {
 	return nil
 }
 
-// validateNumbers checks each number against its range, and what several of them mean together.
+// validateNumbers checks each number against its range, and then the constraints between settings.
 func (c *Config) validateNumbers() error {
 	for _, s := range Bounds(c) {
-		if s.outside {
+		if s.violated {
 			return &ConfigError{s.Field, s.value, fmt.Sprintf("it must be from %v to %v", s.Lowest, s.Highest)}
 		}
 	}
@@ -163,7 +166,7 @@ func (c *Config) validateNumbers() error {
 		return &ConfigError{"memory-limit", c.MemoryLimit, "a node needs at least 32MiB; is the unit missing?"}
 	case c.KV.Shards&(c.KV.Shards-1) != 0:
 		return &ConfigError{"kv.shards", c.KV.Shards, "it must be a power of two"}
-	case !(ratio >= 0 && ratio <= kv.RebuildSparseRatioLimit): // NaN, too
+	case !(ratio >= 0 && ratio <= kv.RebuildSparseRatioLimit): // also rejects NaN
 		return &ConfigError{"kv.rebuild-sparse-ratio", ratio, fmt.Sprintf("it must be from 0 (the default) to %v", kv.RebuildSparseRatioLimit)}
 	}
 	return nil
@@ -185,7 +188,7 @@ func (c *Config) validateServer() error {
 
 func (c *Config) validateTracing() error {
 	t := &c.Tracing
-	if !(t.SampleRatio >= 0 && t.SampleRatio <= 1) { // NaN, too
+	if !(t.SampleRatio >= 0 && t.SampleRatio <= 1) { // also rejects NaN
 		return &ConfigError{"tracing.sample-ratio", t.SampleRatio, "it must be from 0 to 1"}
 	}
 	if t.Endpoint == "" {

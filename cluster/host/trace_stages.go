@@ -9,9 +9,10 @@ import (
 	"github.com/lockstepdb/lockstep/cluster/tracing"
 )
 
-// stages remembers when entries of the log were handed to the disk, durable there, and known to be committed. A traced write finds its own
-// moments by its entry's index: nothing is kept for each request, and the node needs no clock.
-type stages struct {
+// stageTracker records when log entries were passed to the disk, became durable, and were known to
+// be committed. A traced write looks up its own times by its entry's index, so nothing is stored
+// for each request and the node needs no clock.
+type stageTracker struct {
 	clock *clock
 
 	mu                           sync.Mutex
@@ -19,29 +20,30 @@ type stages struct {
 	commit                       uint64
 }
 
-// stepped takes in what a step of the node, which began at a time, did to the log.
-func (s *stages) stepped(e *cluster.Effects, commit uint64, began time.Time) {
+// onStep records the appends and the commit index after a step of the node. began is the start of
+// the step.
+func (s *stageTracker) onStep(e *cluster.Effects, commit uint64, began time.Time) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if commit > s.commit {
 		s.commit = commit
-		s.committed.reach(commit, began) // what the step was given told of it
+		s.committed.add(commit, began) // the step's input already implied the commit
 	}
 	if last := lastIndex(e.Appends); last > 0 {
-		s.appended.reach(last, time.Now())
+		s.appended.add(last, time.Now())
 	}
 }
 
-// persisted takes in that appends are durable.
-func (s *stages) persisted(appends []cluster.Append) {
+// onPersisted records that appends are durable.
+func (s *stageTracker) onPersisted(appends []cluster.Append) {
 	if last := lastIndex(appends); last > 0 {
 		s.mu.Lock()
-		s.durable.reach(last, time.Now())
+		s.durable.add(last, time.Now())
 		s.mu.Unlock()
 	}
 }
 
-// lastIndex is that of the last entry; 0: there is none.
+// lastIndex returns the index of the last entry in appends, or 0 if there is none.
 func lastIndex(appends []cluster.Append) uint64 {
 	for i := len(appends) - 1; i >= 0; i-- {
 		if n := len(appends[i].Entries); n > 0 {
@@ -51,11 +53,11 @@ func lastIndex(appends []cluster.Append) uint64 {
 	return 0
 }
 
-// finish ends a traced request. It runs on the loop.
-func (s *stages) finish(t *tracing.Request, r *replica.Response) {
+// finish completes the trace of a request with its stages. The event loop calls it.
+func (s *stageTracker) finish(t *tracing.Request, r *replica.Response) {
 	now, taken := time.Now(), s.clock.time(r.Began)
 	if r.Began == 0 {
-		taken = now // it was still waiting when the loop ended
+		taken = now // the request was still queued when the loop stopped
 	}
 	list := []tracing.Stage{{Name: "queue", Begin: t.Began(), End: taken}}
 	switch {
@@ -63,15 +65,16 @@ func (s *stages) finish(t *tracing.Request, r *replica.Response) {
 	case r.Kind == replica.Read:
 		list = append(list, tracing.Stage{Name: "read index", Begin: taken, End: now})
 	default:
-		list = s.ofWrite(t.Began(), r.Reply.Index, now)
+		list = s.writeStages(t.Began(), r.Reply.Index, now)
 	}
 	t.Finish(failureName(&r.Reply), list...)
 }
 
-// ofWrite are the stages of a write whose entry is at index. Append and replicate begin together: the leader's disk and its peers work side by side.
-func (s *stages) ofWrite(began time.Time, index uint64, now time.Time) []tracing.Stage {
+// writeStages returns the stages of a write whose entry has the given index. "append" and
+// "replicate" begin together, because the leader writes to its disk in parallel with its followers.
+func (s *stageTracker) writeStages(began time.Time, index uint64, now time.Time) []tracing.Stage {
 	s.mu.Lock()
-	appended, durable, committed := s.appended.when(index), s.durable.when(index), s.committed.when(index)
+	appended, durable, committed := s.appended.timeOf(index), s.durable.timeOf(index), s.committed.timeOf(index)
 	s.mu.Unlock()
 	if appended.IsZero() || durable.IsZero() || committed.IsZero() {
 		return nil

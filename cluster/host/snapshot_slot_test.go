@@ -8,23 +8,23 @@ import (
 
 // The disk of a leader may hang while it sends a snapshot. Its successor does not wait for that.
 func TestTheSnapshotOfALaterLeaderTakesThePlace(t *testing.T) {
-	var i incoming
+	var i snapshotSlot
 	cancelled := make(chan struct{}, 2)
-	end, ok := i.begin(5, func() { cancelled <- struct{}{} })
+	end, ok := i.acquire(5, func() { cancelled <- struct{}{} })
 	require.True(t, ok)
 	for _, term := range []uint64{4, 5} {
-		_, ok = i.begin(term, nil)
+		_, ok = i.acquire(term, nil)
 		require.False(t, ok)
 	}
 	require.Empty(t, cancelled)
-	_, ok = i.begin(6, nil)
+	_, ok = i.acquire(6, nil)
 	require.False(t, ok, "the first one does not end: it is this node's disk that hangs")
 	go func() {
 		<-cancelled
 		<-cancelled
 		end()
 	}()
-	end, ok = i.begin(6, nil)
+	end, ok = i.acquire(6, nil)
 	require.True(t, ok)
 	end()
 }

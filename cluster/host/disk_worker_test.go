@@ -119,7 +119,8 @@ func TestDeletesFreeDisk(t *testing.T) {
 	}
 }
 
-// A snapshot that had no room delays none that fits once keys are deleted. The ticks are so long that the node's wait after a failure would outlast the test.
+// A snapshot that had no room delays none that fits once keys are deleted. The ticks are so long
+// that the node's wait after a failure would outlast the test.
 func TestDeletesFreeDiskAfterARefusedSnapshot(t *testing.T) {
 	g := newGroup(t, 1, func(c *Config) {
 		c.Raft.Tick, c.Raft.ElectionTicks = Duration(patience/150), 3

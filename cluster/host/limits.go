@@ -1,0 +1,27 @@
+package host
+
+import "time"
+
+// Limits and intervals that are not configurable.
+const (
+	// gatherRequestsMax is the batch size at which queue.gather stops waiting for more requests.
+	gatherRequestsMax = 1024
+	gatherTimeMax     = 500 * time.Microsecond // the longest wait for more requests
+
+	// meetIntervalMin and meetIntervalMax bound the backoff between handshakes with a founding node
+	// that is not ready.
+	meetIntervalMin  = 50 * time.Millisecond
+	meetIntervalMax  = 500 * time.Millisecond
+	progressInterval = 2 * time.Second // between log lines about the progress of a slow operation
+	// reloadInterval is how often the certificate and access files are checked. A change takes
+	// effect after one to two intervals.
+	reloadInterval = 2 * time.Second
+	statusInterval = 25 * time.Millisecond
+	drainInterval  = 2 * time.Millisecond
+	traceFlushMax  = time.Second // for exporting the last traces at shutdown
+	// closeTimeout is how long a stopping node waits for its goroutines. Only a hanging disk takes
+	// longer.
+	closeTimeout = 10 * time.Second
+	// statusPollInterval is how often awaitStatus checks the status.
+	statusPollInterval = 2 * time.Millisecond
+)

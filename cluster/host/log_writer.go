@@ -1,0 +1,114 @@
+package host
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"sync"
+	"time"
+
+	"github.com/lockstepdb/lockstep/cluster"
+	"github.com/lockstepdb/lockstep/cluster/replica"
+)
+
+// logStore is the part of storage.Store that the logWriter uses.
+type logStore interface {
+	Append(appends []cluster.Append) (low bool, err error)
+	Seal() error
+}
+
+// logWriter makes appends durable on its own goroutine, with group commit: the appends that are
+// queued during one write and fsync form the next batch.
+type logWriter struct {
+	store logStore
+	host  *Host
+	wake  chan struct{} // capacity 1
+
+	mu sync.Mutex
+	// appends is the next batch. cluster.Config.AppendsInflightMax bounds it, apart from small
+	// appends.
+	appends []cluster.Append
+}
+
+func newLogWriter(h *Host, s logStore) *logWriter {
+	return &logWriter{store: s, host: h, wake: make(chan struct{}, 1)}
+}
+
+// enqueue queues appends for the next group commit, and does not retain the slice. If compact is
+// not 0, it also requests a compaction of the log up to that index.
+func (w *logWriter) enqueue(appends []cluster.Append, compact uint64) {
+	if compact > 0 {
+		w.host.disk.requestCompaction(compact)
+	}
+	w.mu.Lock()
+	w.appends = append(w.appends, appends...)
+	w.mu.Unlock()
+	select {
+	case w.wake <- struct{}{}:
+	default:
+	}
+}
+
+// run writes batches until ctx ends or a write fails. It seals the log on a graceful stop, and
+// after replica.SealNanos without a write.
+func (w *logWriter) run(ctx context.Context) {
+	quiet := time.NewTimer(replica.SealNanos)
+	defer quiet.Stop()
+	var spare []cluster.Append
+	for {
+		select {
+		case <-ctx.Done():
+			if errors.Is(context.Cause(ctx), errStopped) {
+				w.seal()
+			}
+			return
+		case <-quiet.C:
+			w.seal()
+			continue
+		case <-w.wake:
+		}
+		w.mu.Lock()
+		appends := w.appends
+		w.appends = spare[:0]
+		w.mu.Unlock()
+		if err := w.groupCommit(appends); err != nil {
+			w.host.fail(err)
+			return
+		}
+		clear(appends)
+		spare = appends
+		quiet.Reset(replica.SealNanos)
+	}
+}
+
+// seal makes corruption of the last write distinguishable from a torn write; see
+// storage.Store.Seal.
+func (w *logWriter) seal() {
+	if err := w.store.Seal(); err != nil {
+		w.host.fail(fmt.Errorf("sealing the log: %w", err))
+	}
+}
+
+// groupCommit writes a batch of appends with one write and at most one fsync (see
+// storage.Store.Append), and then reports to the node that they are persisted.
+func (w *logWriter) groupCommit(appends []cluster.Append) error {
+	if len(appends) == 0 {
+		return nil
+	}
+	began := w.host.Now()
+	if _, err := w.store.Append(appends); err != nil {
+		return fmt.Errorf("writing the log: %w", err)
+	}
+	if s := w.host.stages; s != nil {
+		s.onPersisted(appends)
+	}
+	w.host.metrics.observeAppend(appends, w.host.Now()-began)
+	w.host.disk.onAppend()
+	persisted := cluster.Event{Kind: cluster.EventPersisted, ID: appends[len(appends)-1].ID}
+	if len(w.wake) > 0 { // the next write must not wait for a turn
+		w.host.queue.pushEvent(persisted)
+	} else {
+		w.host.queue.updateAndTurn(func(i *replica.Inbox) { i.Event(persisted) })
+	}
+	return nil
+}

@@ -1,0 +1,75 @@
+package host
+
+import (
+	"slices"
+	"sync"
+	"time"
+
+	"github.com/lockstepdb/lockstep/cluster"
+	"github.com/lockstepdb/lockstep/cluster/transport"
+)
+
+const (
+	// peerEntriesMax bounds the members and the applicants, each. The entry with the oldest
+	// handshake is evicted first.
+	peerEntriesMax = 4 * cluster.MembersMax
+	// applicantSilenceMax is how long after its last handshake an applicant is still reported. A
+	// running applicant connects every second.
+	applicantSilenceMax = 10 * time.Second
+)
+
+// peerDirectory implements server.PeerDirectory: it keeps the addresses from other nodes'
+// handshakes that etcd's API needs. An applicant is a node that was refused because it is not a
+// member yet. The addresses are not stored in the membership, which would need a new format; every
+// member learns them anyway, since all members connect to each other.
+type peerDirectory struct {
+	mu                  sync.Mutex
+	members, applicants []peerEntry // ordered by last handshake, newest last
+}
+
+// peerEntry is what one node advertised in its last handshake.
+type peerEntry struct {
+	cluster.Member
+	etcd     string
+	lastSeen time.Time
+}
+
+// record stores the handshake of a member or, if member is false, of an applicant.
+func (a *peerDirectory) record(h *transport.Hello, member bool) {
+	if max(len(h.Address), len(h.HTTP), len(h.GRPC), len(h.Etcd)) > cluster.AddressBytesMax {
+		return
+	}
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	list := &a.applicants
+	if member {
+		list = &a.members
+	}
+	others := slices.DeleteFunc(*list, func(known peerEntry) bool { return known.ID == h.Node })
+	*list = append(others[max(0, len(others)+1-peerEntriesMax):],
+		peerEntry{cluster.Member{ID: h.Node, Instance: h.Instance, Peer: h.Address, HTTP: h.HTTP, GRPC: h.GRPC}, h.Etcd, time.Now()})
+}
+
+// EtcdAddress returns the address that a member advertised for etcd's clients, or "".
+func (a *peerDirectory) EtcdAddress(node uint64) string {
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	for _, known := range a.members {
+		if known.ID == node {
+			return known.etcd
+		}
+	}
+	return ""
+}
+
+// Applicant returns the node that recently tried to connect from peerAddress and is not a member.
+func (a *peerDirectory) Applicant(peerAddress string) (cluster.Member, bool) {
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	for _, known := range slices.Backward(a.applicants) {
+		if known.Peer == peerAddress && known.HTTP != "" && known.GRPC != "" && time.Since(known.lastSeen) < applicantSilenceMax {
+			return known.Member, true
+		}
+	}
+	return cluster.Member{}, false
+}

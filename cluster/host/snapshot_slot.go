@@ -1,0 +1,67 @@
+package host
+
+import (
+	"sync"
+	"time"
+
+	"github.com/lockstepdb/lockstep/cluster"
+	"github.com/lockstepdb/lockstep/cluster/replica"
+)
+
+// snapshotSlot lets the node receive only one snapshot at a time. It makes replica.SnapshotReceiver
+// safe for concurrent use and carries out its decisions.
+type snapshotSlot struct {
+	mu       sync.Mutex
+	policy   replica.SnapshotReceiver
+	cancel   func()
+	released chan struct{} // closed when the current transfer releases the slot
+}
+
+// acquire takes the slot for a snapshot from the leader of term, until end is called. A transfer
+// from an earlier leader is cancelled first. cancel must end the caller's own transfer soon, in
+// case a later leader needs the slot. ok is false if another transfer keeps the slot.
+func (i *snapshotSlot) acquire(term uint64, cancel func()) (end func(), ok bool) {
+	timeout := time.After(replica.ResendNanos)
+	for {
+		i.mu.Lock()
+		place := i.policy.Receive(term)
+		if place == replica.Taken {
+			i.cancel, i.released = cancel, make(chan struct{})
+		}
+		stop, ended := i.cancel, i.released
+		i.mu.Unlock()
+		switch place {
+		case replica.Taken:
+			return i.release, true
+		case replica.Busy:
+			return nil, false
+		}
+		stop()
+		select {
+		case <-ended:
+		case <-timeout: // the cancelled transfer is stuck, so this node's disk hangs
+			return nil, false
+		}
+	}
+}
+
+func (i *snapshotSlot) release() {
+	i.mu.Lock()
+	defer i.mu.Unlock()
+	i.policy.Received()
+	close(i.released)
+}
+
+// setAccepted records the snapshot that Raft has accepted.
+func (i *snapshotSlot) setAccepted(mark cluster.SnapshotMark) {
+	i.mu.Lock()
+	defer i.mu.Unlock()
+	i.policy.Install(mark)
+}
+
+// shouldInstall reports whether mark is still the most recently accepted snapshot.
+func (i *snapshotSlot) shouldInstall(mark cluster.SnapshotMark) bool {
+	i.mu.Lock()
+	defer i.mu.Unlock()
+	return i.policy.Installs(mark)
+}

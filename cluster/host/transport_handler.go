@@ -1,0 +1,158 @@
+package host
+
+import (
+	"errors"
+	"sync"
+	"time"
+
+	"go.etcd.io/raft/v3/raftpb"
+
+	"github.com/lockstepdb/lockstep/cluster"
+	"github.com/lockstepdb/lockstep/cluster/loglimit"
+	"github.com/lockstepdb/lockstep/cluster/replica"
+	"github.com/lockstepdb/lockstep/cluster/server"
+	"github.com/lockstepdb/lockstep/cluster/transport"
+)
+
+// transportHandler implements transport.Handler for a Host.
+type transportHandler struct{ *Host }
+
+var _ transport.Handler = transportHandler{}
+
+// Hello returns this node's handshake message.
+func (p transportHandler) Hello(target uint64) transport.Hello {
+	h := p.identity.hello(target)
+	h.Etcd, h.MemoryBytes = p.etcdAddresses()[p.config.Node], p.memoryBytes
+	if m := p.Machine(); m != nil {
+		// This refuses, with a clear error, any release that can't apply what is already in the
+		// log.
+		h.Commands.Oldest = m.Version()
+	}
+	return h
+}
+
+// Verify decides whether to accept a peer, and records it during formation. It passes an accepted
+// peer's memory budget and version to the node.
+func (p transportHandler) Verify(h transport.Hello) error {
+	err := p.identity.verify(h)
+	if r := (*transport.Refusal)(nil); errors.As(err, &r) {
+		p.refusals.log(r)
+		if r.Code == transport.RefusedUnknown {
+			p.peerDirectory.record(&h, false)
+		}
+	}
+	if err == nil {
+		p.peerDirectory.record(&h, true)
+		p.formation.retryNow(h)
+		p.queue.pushEvent(cluster.Event{Kind: cluster.EventMemberMemory, Peer: h.Node, Index: h.MemoryBytes})
+		p.queue.pushEvent(cluster.Event{Kind: cluster.EventMemberVersion, Peer: h.Node, Index: h.Commands.Newest})
+		if p.identity.takeGuestsChanged() {
+			// Not on this goroutine: updatePeers may close a link that is waiting for this call to
+			// return.
+			p.work.Go(p.updatePeers)
+		}
+	}
+	return err
+}
+
+// Refused stops this node if a peer has permanently refused it, in two cases. A node without a
+// membership is refused for its instance: it has lost its directory. Or the node was removed, which
+// is final since ids are never reused.
+func (p transportHandler) Refused(peer uint64, r *transport.Refusal) {
+	if r.Node != p.config.Node {
+		return
+	}
+	lost := r.Code == transport.RefusedInstance && len(p.Status().Membership.Members) == 0
+	if lost || r.Code == transport.RefusedRemoved {
+		p.fail(r)
+	}
+}
+
+func (p transportHandler) Receive(_ uint64, messages []*raftpb.Message) { p.queue.receive(messages) }
+
+func (p transportHandler) Unreachable(peer uint64) {
+	p.queue.pushEvent(cluster.Event{Kind: cluster.EventUnreachable, Peer: peer})
+}
+
+// Ended reports to the node that a peer's process has exited.
+func (p transportHandler) Ended(peer uint64) {
+	p.queue.pushEvent(cluster.Event{Kind: cluster.EventUnreachable, Peer: peer, Failed: true})
+}
+
+func (p transportHandler) Answered(replies []cluster.Reply) { p.queue.answer(replies) }
+
+// forwardedRequest is a request that another node has forwarded to this one.
+type forwardedRequest struct {
+	request server.Request
+	id      uint64
+	answers *transport.Answers
+}
+
+func (f *forwardedRequest) answer(r cluster.Reply) {
+	r.ID = f.id
+	f.answers.Answer(r)
+}
+
+// forwardedDone is the Done callback of a forwarded write.
+func forwardedDone(r *server.Request) { r.Caller.(*forwardedRequest).answer(r.Reply) }
+
+// requestKinds maps the transport's kinds of calls to the replica's kinds of requests.
+var requestKinds = [...]replica.Kind{
+	transport.CallWrite: replica.Write, transport.CallChangeMember: replica.ChangeMember, transport.CallTransfer: replica.Transfer,
+}
+
+// Forwarded submits the requests that another node has forwarded.
+func (p transportHandler) Forwarded(_ uint64, calls []transport.Call, answers *transport.Answers) {
+	requests := make([]*server.Request, 0, len(calls))
+	for i := range calls {
+		c := &calls[i]
+		f := &forwardedRequest{id: c.ID, answers: answers}
+		r := replica.Request{Kind: requestKinds[c.Kind], Change: &c.Change, Peer: c.Peer}.Received(p.Now(), int64(c.Timeout))
+		if c.Kind != transport.CallWrite {
+			p.queue.call(r, f.answer)
+			continue
+		}
+		f.request = server.Request{Kind: server.Write, Command: *c.Command, DeadlineNanos: r.Deadline, NoForward: r.Stays, Done: forwardedDone, Caller: f,
+			Trace: p.tracer.Forwarded(c.Trace.Parent, c.Trace.State)}
+		requests = append(requests, &f.request)
+	}
+	p.queue.submit(requests)
+}
+
+// refusalLog rate-limits the log lines about refused peers, separately for each peer. A node that
+// is not a member connects again every second.
+type refusalLog struct {
+	host *Host
+
+	mu    sync.Mutex
+	peers map[uint64]*loglimit.Limiter
+}
+
+// refusalsMax bounds the number of peers in a refusalLog.
+const refusalsMax = 1024
+
+// refusalEvery is the interval at which the same refusal is logged again.
+const refusalEvery = 30 * time.Second
+
+func (l *refusalLog) log(r *transport.Refusal) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	limit := l.peers[r.Node]
+	if limit == nil {
+		if len(l.peers) >= refusalsMax {
+			clear(l.peers)
+		}
+		limit = &loglimit.Limiter{Every: refusalEvery}
+		l.peers[r.Node] = limit
+	}
+	if _, ok := limit.Admit(time.Now(), r.Text); ok {
+		l.host.log.Error("refused a peer", "peer", r.Node, "error", r.Error())
+	}
+}
+
+// updatePeers passes the current addresses of all peers to the transport.
+func (h *Host) updatePeers() {
+	h.updatePeersMu.Lock()
+	defer h.updatePeersMu.Unlock()
+	h.transport.SetPeers(h.identity.addresses())
+}
