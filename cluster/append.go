@@ -7,32 +7,35 @@ import (
 	"go.etcd.io/raft/v3/raftpb"
 )
 
-// pendingAppend is an append that is not durable yet, and the messages that must wait for it.
+// pendingAppend is a log write that is not durable yet, with the messages that must wait for it.
 type pendingAppend struct {
 	id        uint64
 	hardState HardState
 	entries   []*raftpb.Entry
 	snapshot  *raftpb.Snapshot
-	staged    *Staged // of snapshot
+	staged    *Staged // the received state that belongs to snapshot
 	responses []*raftpb.Message
-	lost      bool // see onCommitBeyondLog
+	lost      bool // see stopForLostEntries
 }
 
-// appendQueue holds the appends that the driver has, oldest first. Their number is bounded by raft's own limits: a
-// leader stops proposing at Config.AppendsInflightMax, a follower is bounded by its leader's InflightMax.
+// appendQueue holds the appends that the driver is writing, oldest first. Its length is bounded
+// indirectly: a leader stops proposing at Config.AppendsInflightMax, and a follower is limited by
+// its leader's InflightMax.
 type appendQueue struct {
 	pending     []pendingAppend
-	since       uint64 // in ticks: when pending[0] became the oldest one, which is when the disk had nothing before it left to do
+	since       uint64 // tick at which pending[0] became the oldest pending append
 	lastID      uint64
-	withEntries int // of pending
-	snapshots   int // of pending
-	// written is the hard state as the last Append carried it. Its Commit may be lower than raft's: a commit index alone is not
-	// written, since the leader sends it again. ensureCommitDurable is the exception.
+	withEntries int // number of pending appends that have entries
+	snapshots   int // number of pending appends that have a snapshot
+	// written is the hard state of the last Append. Its Commit may be lower than raft's: a new
+	// commit index alone causes no write, because the leader sends it again. ensureCommitDurable is
+	// the exception.
 	written HardState
 }
 
-// onStorageAppend turns raft's MsgStorageAppend into an Append. A message that needs no write (only responses, or a commit
-// index) makes none: its responses wait for the appends before it, as raft demands, or leave at once.
+// onStorageAppend turns raft's MsgStorageAppend into an Append. A message that holds only responses
+// or a commit index needs no write. Its responses still wait for all earlier appends, as raft
+// requires.
 func (n *Node) onStorageAppend(m *raftpb.Message) {
 	p := pendingAppend{entries: m.GetEntries(), responses: m.GetResponses()}
 	hs := n.appends.written
@@ -54,8 +57,11 @@ func (n *Node) onStorageAppend(m *raftpb.Message) {
 	n.startAppend(p)
 }
 
-// ensureCommitDurable says whether this node will know after a crash that an entry is committed. If not, it writes the commit index. A change of members is
-// applied only after that. Otherwise the node that is left of two voters could forget the removal, and would wait for the other's vote permanently.
+// ensureCommitDurable reports whether the durable commit index has reached index, so that the node
+// will know after a crash that the entry is committed. If not, it starts to write the commit index.
+//
+// A membership change is applied only after that. Otherwise the last of two voters could forget the
+// other's removal in a crash, and wait for its vote permanently.
 func (n *Node) ensureCommitDurable(index uint64) bool {
 	if n.appends.written.Commit < index {
 		hs := n.appends.written
@@ -65,7 +71,7 @@ func (n *Node) ensureCommitDurable(index uint64) bool {
 	return n.log.hardState.Commit >= index
 }
 
-// startAppend has an append written.
+// startAppend queues an append, and emits it as an effect for the driver to write.
 func (n *Node) startAppend(p pendingAppend) {
 	n.appends.lastID++
 	p.id = n.appends.lastID
@@ -85,7 +91,7 @@ func (n *Node) startAppend(p pendingAppend) {
 	n.effects.Appends = append(n.effects.Appends, out)
 }
 
-// respondAfterAppends lets responses go once every append so far is durable.
+// respondAfterAppends sends the responses once all appends so far are durable.
 func (n *Node) respondAfterAppends(responses []*raftpb.Message) {
 	last := len(n.appends.pending) - 1
 	switch {
@@ -116,7 +122,8 @@ func (n *Node) onPersisted(id uint64) {
 	n.appends.pending = n.appends.pending[:rest]
 }
 
-// finishAppend brings the in-memory tail in step with the disk first, since raft reads it as soon as it has the responses.
+// finishAppend handles a durable append. It updates the log cache before it delivers the responses,
+// because raft reads the cache as soon as it has them.
 func (n *Node) finishAppend(p *pendingAppend) {
 	if p.lost {
 		n.fail(n.lostEntries)
@@ -134,7 +141,7 @@ func (n *Node) finishAppend(p *pendingAppend) {
 	n.deliver(p.responses)
 }
 
-// deliver sends messages on: the node's own to raft, others' to the driver.
+// deliver routes messages: those addressed to this node go to raft, and the others to the driver.
 func (n *Node) deliver(messages []*raftpb.Message) {
 	for _, m := range messages {
 		if m.GetTo() == n.config.ID {
@@ -148,7 +155,8 @@ func (n *Node) deliver(messages []*raftpb.Message) {
 	}
 }
 
-// lastAppended is the index of the last entry that was given to the disk, by itself or in a snapshot.
+// lastAppended returns the highest index that was handed to the disk, as an entry or in a snapshot,
+// whether or not it is durable.
 func (n *Node) lastAppended() uint64 {
 	last := n.log.last()
 	for _, p := range n.appends.pending {

@@ -7,39 +7,41 @@ import (
 	"go.etcd.io/raft/v3/raftpb"
 )
 
-// applyQueue holds committed entries in order. Raft bounds them by Config.ApplyBytesMax until they are acknowledged.
+// applyQueue holds the committed entries that wait to be applied, in order. Raft limits them to
+// Config.ApplyBytesMax until they are reported as applied.
 type applyQueue struct {
 	messages   []*raftpb.Message // MsgStorageApply, oldest first
-	next       int               // entries of messages[0] that are applied
+	next       int               // number of applied entries in messages[0]
 	work       uint64            // done in this Step, as Config.ApplyBytesMax counts it
-	term       uint64            // of the last entry applied
-	ackedIndex uint64            // index up to which raft knows that entries are applied; at most machine.Applied
-	blocked    bool              // the next entry waits for the disk: see ensureCommitDurable, applyNext
-	paused     bool              // a part of the next entry is applied: it is more work than one Step may do
-	id         kv.BatchID        // of the last entry, with its results
-	results    []kv.Result       // reused
+	term       uint64            // of the last applied entry
+	ackedIndex uint64            // last index reported to raft as applied; <= machine.Applied
+	blocked    bool              // the next entry waits for the disk; see applyNext
+	paused     bool              // the next entry is partly applied: it needs several Steps
+	id         kv.BatchID        // of the last applied entry
+	results    []kv.Result       // of the last applied entry; the array is reused
 }
 
 func (q *applyQueue) push(m *raftpb.Message) { q.messages = append(q.messages, m) }
 
-// endStep has the current Step apply nothing more.
+// endStep uses up the current Step's budget, so that it applies nothing more.
 func (q *applyQueue) endStep(c *Config) { q.work = max(q.work, c.ApplyBytesMax) }
 
-// hasWork says whether there is more to apply now.
+// hasWork reports whether entries can be applied now.
 func (q *applyQueue) hasWork() bool { return len(q.messages) > 0 && !q.blocked }
 
-// applyNext applies what is left of the oldest message, up to the bound of a Step. It returns true when it reported something to raft, which
-// may have more ready then.
+// applyNext applies the rest of the oldest message, within the Step's budget. It returns true if it
+// reported something to raft, which may then have a new Ready.
 func (n *Node) applyNext() bool {
 	q := &n.applies
-	// Raft has the members of a snapshot as soon as it accepts it. An earlier change of members would be applied to them twice.
+	// Raft adopts a snapshot's membership as soon as it accepts the snapshot. An earlier membership
+	// change that was applied now would take effect twice.
 	q.blocked = n.appends.snapshots > 0 || n.isInstalling()
 	if !q.hasWork() {
 		return false
 	}
 	m := q.messages[0]
 	entries := m.GetEntries()
-	changed := false // the members: raft may have stepped down, or committed more
+	changed := false // membership changed: raft may have stepped down, or committed more
 	for q.next < len(entries) {
 		if q.work >= n.config.ApplyBytesMax || n.failed != nil {
 			return changed
@@ -71,7 +73,8 @@ func (n *Node) popApply() {
 	n.deliver(m.GetResponses())
 }
 
-// applyCommands applies a batch of commands, or as much of it as this Step may. It returns whether the batch is complete.
+// applyCommands applies an entry's batch of commands, within the Step's budget. It reports whether
+// the entry is complete.
 func (n *Node) applyCommands(e *raftpb.Entry) (done bool) {
 	q := &n.applies
 	n.assertNextIndex(e)
@@ -85,8 +88,9 @@ func (n *Node) applyCommands(e *raftpb.Entry) (done bool) {
 	done, id, results := n.machine.Continue(int((n.config.ApplyBytesMax - q.work) / kv.KeyWork))
 	q.id, q.results = id, results
 	q.work += n.machine.Work() - before
-	// An entry that has paused ends the Step, also when it is complete. A snapshot can begin only
-	// between two entries, and the Steps of a busy node would otherwise all end within one.
+	// An entry that has paused ends the Step even if it completes now. A snapshot can start only
+	// between two entries, and every Step of a busy node would otherwise end in the middle of an
+	// entry.
 	if q.paused || !done {
 		q.endStep(&n.config)
 	}
@@ -100,7 +104,8 @@ func (n *Node) assertNextIndex(e *raftpb.Entry) {
 	}
 }
 
-// finishEntry follows one committed entry, whose commands are applied.
+// finishEntry does the rest of applying an entry, after its commands: it updates the counters,
+// replies to the proposals, and applies a membership change.
 func (n *Node) finishEntry(e *raftpb.Entry) {
 	n.applies.term = e.GetTerm()
 	if n.role.State == Leader && e.GetTerm() == n.term {
@@ -119,7 +124,8 @@ func (n *Node) finishEntry(e *raftpb.Entry) {
 	n.settleSuperseded(e.GetTerm())
 }
 
-// replyToBatch answers the commands of the last entry that this start of this node proposed.
+// replyToBatch replies to the commands of the last applied entry, if this node proposed it in the
+// current epoch.
 func (n *Node) replyToBatch(index uint64) {
 	id, results := n.applies.id, n.applies.results
 	if id == (kv.BatchID{}) && len(results) > 0 {

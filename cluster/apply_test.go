@@ -8,7 +8,8 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// A range of many keys is deleted over several Steps. Until the last one ranges have its keys, and no snapshot begins.
+// A range of many keys is deleted over several Steps. Until the last one ranges have its keys, and
+// no snapshot begins.
 func TestALargeDeleteTakesSeveralSteps(t *testing.T) {
 	node := soloNode(t)
 	node.config.VersionMax, node.config.ApplyBytesMax, node.config.SnapshotEntries = 2, 100*kv.KeyWork, 1

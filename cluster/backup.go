@@ -5,17 +5,18 @@ import (
 	"go.etcd.io/raft/v3/raftpb"
 )
 
-// backupState holds the state of backups. A backup omits the history, so it can't be one of the node's
-// snapshots: a node that restarted from it would have another floor than its peers.
+// backupState tracks the backup that is requested or being written. A backup omits the history, so
+// it cannot serve as one of the node's snapshots: a node that restarted from it would have another
+// compacted revision than its peers.
 type backupState struct {
-	wanted     bool        // in this Step
+	wanted     bool        // an EventBackup arrived in this Step
 	id         uint64      // of the EventBackup
-	machine    *kv.Machine // that is frozen for one; nil: none is being written
-	frozenLast bool        // the last freeze was for a backup
+	machine    *kv.Machine // the machine that is frozen for a backup, or nil
+	frozenLast bool        // the last freeze was for a backup, not a snapshot
 }
 
-// startBackupOrSnapshot starts a backup or a snapshot. The machine is frozen for one at a time; if both are
-// wanted they take turns, so that neither starves.
+// startBackupOrSnapshot starts a backup or a snapshot, if one is due. The machine can be frozen for
+// only one at a time. If both are due they alternate, so that neither starves.
 func (n *Node) startBackupOrSnapshot() {
 	if !n.backups.frozenLast {
 		n.startBackup()
@@ -27,7 +28,8 @@ func (n *Node) startBackupOrSnapshot() {
 	n.backups.wanted = false
 }
 
-// canFreeze says whether the machine is at an index, and free for a snapshot or a backup.
+// canFreeze reports whether the machine is between two entries, and not in use for a snapshot or a
+// backup.
 func (n *Node) canFreeze() bool {
 	return n.snapshots.saving == nil && n.backups.machine == nil && !n.isInstalling() &&
 		!n.machine.Frozen() && !n.applies.paused && n.failed == nil
@@ -38,7 +40,7 @@ func (n *Node) startBackup() {
 	if !b.wanted || !n.canFreeze() {
 		return
 	}
-	// A restored cluster has members of its own.
+	// A backup has no members, because a restored cluster gets new ones.
 	members := AppendMembership(nil, Membership{}, &raftpb.ConfState{})
 	meta := kv.Meta{Index: n.machine.Applied(), Term: n.applies.term, Cluster: members}
 	n.effects.Backup, n.effects.BackupID = n.machine.FreezeWithoutHistory(meta), b.id
@@ -46,7 +48,8 @@ func (n *Node) startBackup() {
 }
 
 func (n *Node) onBackupWritten() {
-	if n.backups.machine == n.machine && !n.isInstalling() { // otherwise it was released
+	// otherwise the frozen machine was released
+	if n.backups.machine == n.machine && !n.isInstalling() {
 		n.machine.Thaw()
 	}
 	n.backups.machine = nil

@@ -7,7 +7,7 @@ import (
 )
 
 func TestBackupsAndSnapshotsTakeTurns(t *testing.T) {
-	s := newScene(t, 1, func(c *Config) { c.SnapshotEntries = 1000 })
+	s := newScenario(t, 1, func(c *Config) { c.SnapshotEntries = 1000 })
 	s.campaign(1)
 	s.put(1, 1, "v")
 	s.everyone()

@@ -9,8 +9,8 @@ import (
 	"go.etcd.io/raft/v3/raftpb"
 )
 
-// BenchmarkStep measures the node of a cluster of one: commands in, an entry, persisted, applied, replies out. It is the work
-// of the node alone, without disk or network.
+// BenchmarkStep measures the node of a cluster of one: commands in, an entry, persisted, applied,
+// replies out. It is the work of the node alone, without disk or network.
 func BenchmarkStep(b *testing.B) {
 	for _, batch := range []int{1, 16, 256} {
 		b.Run(fmt.Sprintf("commands=%d/value=256", batch), func(b *testing.B) {

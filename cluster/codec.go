@@ -6,7 +6,8 @@ import (
 	"github.com/lockstepdb/lockstep/internal/lib/wire"
 )
 
-// DecodeError says where bytes of a peer message, a recording or a membership stop making sense.
+// DecodeError reports a malformed peer message, recording or membership, with the offset of the
+// problem.
 type DecodeError struct {
 	What   string // message, event, membership, ...
 	Offset int    // in bytes
@@ -17,12 +18,12 @@ func (e *DecodeError) Error() string {
 	return fmt.Sprintf("cluster: malformed %s at byte %d: %s", e.What, e.Offset, e.Reason)
 }
 
-// decoder reads this package's encodings, which package wire describes the parts of.
+// decoder reads this package's encodings, which are built from the primitives of package wire.
 type decoder struct{ wire.Reader }
 
 func decode(b []byte) *decoder { return &decoder{wire.Read(b)} }
 
-// end returns the first error; bytes that are left over are one.
+// end returns the first decoding error. Trailing bytes are an error, too.
 func (d *decoder) end(what string) error {
 	if err := d.End(); err != nil {
 		return &DecodeError{what, err.Offset, err.Reason}

@@ -8,98 +8,121 @@ import (
 	"go.etcd.io/raft/v3"
 )
 
-// Config of a Node. A zero field takes its default. Ticks are counted in TickNanos.
+// Config configures a Node. A zero field takes its default. Fields named Ticks count intervals of
+// TickNanos.
 type Config struct {
-	ID    uint64 // this node, not 0
-	Epoch uint64 // of this start, not 0: durable before the node is created, and never used by an earlier start
+	ID uint64 // this node's id; not 0
+	// Epoch identifies this start of the node. It must not be 0, must be durable before the node is
+	// created, and must differ from that of every earlier start.
+	Epoch uint64
 
-	// TickNanos is the time of one tick; default 50 ms. Too short a tick makes elections out of scheduling delays.
+	// TickNanos is the duration of a tick; default 50 ms. If it is too short, scheduling delays
+	// cause elections.
 	TickNanos int64
-	// ElectionTicks: a follower campaigns after this many to twice as many ticks without a leader. Default 10, at least
-	// 3 and more than HeartbeatTicks. The same on every node.
+	// ElectionTicks is the election timeout: a follower campaigns after one to two times this many
+	// ticks without a leader. Default 10; at least 3, and more than HeartbeatTicks. It must be the
+	// same on every node.
 	ElectionTicks int
-	// HeartbeatTicks between a leader's heartbeats; default 1.
+	// HeartbeatTicks is the interval between a leader's heartbeats; default 1.
 	HeartbeatTicks int
-	// RequestTicks until a request without an answer expires: a proposal as Unknown, a read as Refused. Default 200.
+	// RequestTicks is the timeout of a request. An expired read or queued proposal is Refused, and
+	// a proposal that is in the log is Unknown. Default 200.
 	RequestTicks int
-	// ReadRetryTicks until an unanswered read round is started again under a new context; default 4. An answer to the earlier one still counts.
+	// ReadRetryTicks is the time after which an unanswered ReadIndex round is retried with a new
+	// context; default 4. A late response to the earlier round is still used.
 	ReadRetryTicks int
 
-	// EntryBytesMax and EntryCommandsMax bound what is batched into one entry; a single command always fits.
-	// Defaults 1 MiB + 64 KiB and 4,096.
+	// EntryBytesMax and EntryCommandsMax bound what is batched into one entry; a single command
+	// always fits. Defaults 1 MiB + 64 KiB and 4,096.
 	EntryBytesMax    int
 	EntryCommandsMax int
-	// MessageBytesMax bounds the entries of one append message; default 1 MiB. A single entry always fits.
+	// MessageBytesMax bounds the entries of one append message; default 1 MiB. A single entry
+	// always fits.
 	MessageBytesMax uint64
-	// InflightMax and InflightBytesMax bound unanswered append messages to one peer; defaults 64 and 16 MiB.
-	// Too many defeat batching on a fast network.
+	// InflightMax and InflightBytesMax bound the unacknowledged append messages to one peer;
+	// defaults 64 and 16 MiB. High values defeat batching on a fast network.
 	InflightMax      int
 	InflightBytesMax uint64
-	// UncommittedBytesMax bounds a leader's uncommitted entries; proposals above it are refused. Default 64 MiB.
+	// UncommittedBytesMax bounds a leader's uncommitted entries; proposals above it are refused.
+	// Default 64 MiB.
 	UncommittedBytesMax uint64
 	// ApplyBytesMax bounds what one Step applies; default 2 MiB. It counts the bytes of entries and
 	// the machine's work (kv.Machine.Work), in which a key that is written is about 4 KiB.
 	ApplyBytesMax uint64
-	// PendingMax bounds proposals without an answer, and apart from them reads; default 65,536 each.
+	// PendingMax bounds the proposals without a reply and, separately, the reads; default 65,536
+	// each.
 	PendingMax int
-	// PendingBytesMax bounds the memory of the commands that wait for their entry; default 64 MiB.
+	// PendingBytesMax bounds the memory of the commands that wait to be batched into an entry;
+	// default 64 MiB.
 	PendingBytesMax int
-	// AppendsInflightMax: proposals wait for the next batch while this many batches are not applied, or not durable here; default 2.
-	// Few make large batches, which cost less; many answer sooner where the network is slow.
+	// AppendsInflightMax controls batching (group commit): new proposals wait while this many
+	// batches are not applied, or not durable on this node; default 2. A low value gives larger and
+	// cheaper batches, and a high value lower latency on a slow network.
 	AppendsInflightMax int
 
-	// A snapshot starts when this many entries, or bytes of entries, were applied since the last one.
-	// Zero is 1,000,000 or 256 MiB (a quarter of DataBytesMax if that is less, but 32 MiB), and
-	// then also waits until the log since the last snapshot is half as large as the next one.
+	// SnapshotEntries and SnapshotBytes start a snapshot once this many entries, or bytes of
+	// entries, were applied since the last one. The defaults are 1,000,000 and 256 MiB (or a
+	// quarter of DataBytesMax if that is less, but at least 32 MiB). With a default, the node also
+	// waits until the log since the last snapshot is half as large as the new snapshot would be.
 	SnapshotEntries uint64
 	SnapshotBytes   uint64
-	// SnapshotRetryTicks until a snapshot that could not be written is tried again, at most: the pause begins with ElectionTicks and doubles each
-	// time. Default 200.
+	// SnapshotRetryTicks is the longest wait before a failed snapshot is retried; default 200. The
+	// wait starts at ElectionTicks and doubles with each failure.
 	SnapshotRetryTicks int
-	// TailEntries and TailBytes bound the applied entries that are kept in memory for followers that are behind; what is
-	// older reaches them by snapshot. The tighter one counts. Beside little data, whose snapshot is
-	// small, as little as an eighth of TailBytes is kept. While a follower needs a snapshot, and
-	// until it has caught up, eight times as much may be kept, or a quarter of data and history.
-	// Zero is 10,000 or 64 MiB, and grows with data and history: see log_retention.go.
+	// TailEntries and TailBytes bound the applied entries that are kept in memory for lagging
+	// followers; a follower that needs older ones gets a snapshot. The tighter bound applies. A
+	// small store, whose snapshot is cheap, keeps as little as an eighth of TailBytes. From the
+	// time that a follower needs a snapshot until it has caught up, the node may keep eight times
+	// the bounds, or a quarter of the size of data plus history. The defaults are 10,000 and 64
+	// MiB, and grow with data and history; see log_retention.go.
 	TailEntries uint64
 	TailBytes   uint64
-	// MaintainSteps bounds the item moves of the machine's background work in one Step; default 256.
+	// MaintainSteps bounds the machine's background work in one Step (see kv.Machine.Maintain);
+	// default 256.
 	MaintainSteps int
 
-	// DataBytesMax: puts are refused before kv.Machine.DataBytes would exceed it; 0 for no limit. May differ by node:
-	// only the current leader's value counts.
+	// DataBytesMax is the storage quota: puts are refused before kv.Machine.DataBytes would exceed
+	// it. 0 means no limit. It may differ between nodes, and only the current leader's value
+	// applies.
 	DataBytesMax int64
 
-	// LeaseReads lets a leader answer reads without a round while its lease lasts. Off by default, since it trusts clocks:
-	// no two nodes' clocks may drift apart by more than LeaseDriftNanos within an election timeout (default an eighth of it).
-	// All nodes must agree on it: it makes a restarted node refuse its vote for one election timeout.
+	// LeaseReads lets a leader serve linearizable reads without a ReadIndex round while it holds a
+	// leader lease. It is off by default because it trusts clocks: no two nodes' clocks may drift
+	// apart by more than LeaseDriftNanos within an election timeout (default: an eighth of that
+	// timeout). All nodes must have the same setting, because it also makes a restarted node
+	// withhold its vote for one election timeout.
 	LeaseReads      bool
 	LeaseDriftNanos int64
 
-	// Logger receives raft's own log lines; nil for none. It decides nothing.
+	// Logger receives raft's log lines; nil discards them. It does not affect behavior.
 	Logger raft.Logger
 
+	// Machine holds the options of the state machine.
 	Machine kv.Options
-	// VersionMax is the newest version of the log's commands (kv.BatchVersion) that this node has the cluster switch to; default kv.BatchVersion.
+	// VersionMax is the newest batch version to which this node lets the cluster upgrade; default
+	// kv.BatchVersion.
 	VersionMax uint64
-	// Limits are those that the state begins with when the cluster switches to version 2 of the log's commands; from then on they are the state's.
+	// Limits are the initial replicated limits, which the cluster adopts when it upgrades to state
+	// version 2. After that the limits in the state apply.
 	Limits kv.Limits
-	// FoundingVersion is the version that the cluster switches to by itself, once all members apply
-	// it; 0: none. It is set on the nodes that founded the cluster empty, at each of their starts.
+	// FoundingVersion is the state version to which the cluster upgrades by itself, once all
+	// members support it; 0: none. It is set at every start of the nodes that bootstrapped the
+	// cluster empty.
 	FoundingVersion uint64
-	// FoundersVersion is the newest version that all founders applied when the cluster formed;
-	// 0: not known.
+	// FoundersVersion is the newest version that all founding nodes supported when the cluster
+	// formed; 0: not known.
 	FoundersVersion uint64
 	// MemoryBytes is this node's budget for data plus history; 0: not known. The leader puts the
 	// smallest one of all members into the state (kv.Limits.MemoryBytes).
 	MemoryBytes uint64
-	// MemoryLimit is what the node's process may use; 0: not known. Near it, snapshots begin
-	// sooner, and puts pause (see memory_pressure.go).
+	// MemoryLimit is the memory that the node's process may use; 0: not known. Near the limit,
+	// snapshots start sooner and puts pause; see memory_pressure.go.
 	MemoryLimit uint64
 }
 
-// WithDefaults returns c with zero fields replaced by their defaults. Those of snapshots and of the
-// tail stay zero, since their defaults follow the size of the store.
+// WithDefaults returns c with zero fields replaced by their defaults. SnapshotEntries,
+// SnapshotBytes, TailEntries and TailBytes stay zero, because their defaults depend on the size of
+// the store.
 func (c Config) WithDefaults() Config {
 	c.TickNanos = cmp.Or(c.TickNanos, 50e6)
 	c.ElectionTicks = cmp.Or(c.ElectionTicks, 10)
@@ -127,7 +150,7 @@ func (c Config) WithDefaults() Config {
 	return c
 }
 
-// validate names the first field that is out of bounds.
+// validate returns an error for the first field that is out of bounds.
 func (c *Config) validate() error {
 	switch {
 	case c.ID == 0:
@@ -146,7 +169,7 @@ func (c *Config) validate() error {
 	return c.validateBounds()
 }
 
-// validateBounds refuses what a conversion to an unsigned bound would turn into no bound at all.
+// validateBounds rejects negative bounds, which a conversion to unsigned would make unlimited.
 func (c *Config) validateBounds() error {
 	for _, bound := range []struct {
 		name  string
@@ -167,7 +190,7 @@ func (c *Config) validateBounds() error {
 	return nil
 }
 
-// raftConfig is raft's view of c.
+// raftConfig translates c into raft's configuration.
 func (c *Config) raftConfig(storage raft.Storage, applied uint64) *raft.Config {
 	return &raft.Config{
 		ID:                        c.ID,

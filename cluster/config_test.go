@@ -34,7 +34,8 @@ func TestNewRefusesAMachineOfAnotherIndex(t *testing.T) {
 	require.ErrorContains(t, err, "does not hold the snapshot at 3")
 }
 
-// TestLeaseIsShorterThanAnyElection: a follower refuses its vote for ElectionTicks ticks, the first two of which may come early.
+// TestLeaseIsShorterThanAnyElection: a follower refuses its vote for ElectionTicks ticks, the first
+// two of which may come early.
 func TestLeaseIsShorterThanAnyElection(t *testing.T) {
 	c := Config{ID: 1, Epoch: 1, LeaseReads: true}.WithDefaults()
 	require.Positive(t, c.leaderLeaseNanos())

@@ -9,20 +9,23 @@ import (
 	"google.golang.org/protobuf/proto"
 )
 
-// A disk may hang: an append is neither done nor failed. Raft does not notice, since heartbeats need no disk. But a leader applies only what is
-// stable on its own disk, so it answers no write. The other voters do without it, if they are enough: it hands leadership over, and does
-// not campaign until its disk has answered.
+// A disk may hang, so that an append neither completes nor fails. Raft does not notice, because
+// heartbeats need no disk. But a leader applies only entries that are durable on its own disk, so
+// it would acknowledge no write. If the other voters form a quorum without it, such a leader
+// transfers leadership, and does not campaign until its disk responds.
 
 const (
-	// hangElections is how many election timeouts an append may take before the disk counts as one that hangs. A disk that is slow but answers
-	// sooner changes nothing.
+	// hangElections is the number of election timeouts after which a pending append counts as hung.
+	// A slow disk that responds sooner has no effect on leadership.
 	hangElections = 3
-	// hangOffersMax bounds the voters to which a leader whose disk hangs offers leadership. Each offer takes up to an election timeout, and a voter that
-	// does not accept may have a disk that hangs too. After the last offer the leader steps down, and the others elect.
+	// hangOffersMax bounds the leader transfers that a leader with a hung disk attempts. Each takes
+	// up to an election timeout, and a voter that does not take over may have a hung disk too.
+	// After the last attempt the leader steps down, and the others hold an election.
 	hangOffersMax = 2
 )
 
-// appendTicks is for how long the append in progress has been, in ticks; 0 if there is none.
+// appendTicks returns for how many ticks the oldest append has been in progress, or 0 if there is
+// none.
 func (n *Node) appendTicks() uint64 {
 	if len(n.appends.pending) == 0 {
 		return 0
@@ -30,13 +33,15 @@ func (n *Node) appendTicks() uint64 {
 	return n.clock.ticks - n.appends.since
 }
 
-// isDiskHung reports whether the disk has owed an answer for too long.
+// isDiskHung reports whether an append has been in progress for hangElections election timeouts.
 func (n *Node) isDiskHung() bool {
 	return n.appendTicks() >= hangElections*uint64(n.config.ElectionTicks)
 }
 
-// probeDisk writes what the disk has already, if this node leads, has had nothing to write for a while, and sends a snapshot. Followers would wait for that
-// without end if the disk hangs, and if they are needed for each commit, no other write would ever show it.
+// probeDisk rewrites the unchanged hard state if this node is a leader that has been idle for an
+// election timeout and is sending a snapshot. If the disk hangs, the followers would wait for that
+// snapshot indefinitely. And if every commit needs those followers, no other write would reveal the
+// hang.
 func (n *Node) probeDisk() {
 	if !n.isLeader() || len(n.appends.pending) > 0 || n.clock.ticks-n.appends.since < uint64(n.config.ElectionTicks) {
 		return
@@ -50,8 +55,10 @@ func (n *Node) probeDisk() {
 	}
 }
 
-// resignIfDiskHangs ends this node's leadership if its disk hangs and the other voters can write without it. Otherwise it keeps leading, since
-// reads still work. When it steps down, the next leader decides about pending proposals. This node can't apply them, so their callers get an unknown outcome at once.
+// resignIfDiskHangs gives up leadership if this node's disk hangs and the other voters can commit
+// without it. Otherwise the node stays leader, because reads still work. After it steps down, the
+// next leader decides the fate of its pending proposals. This node cannot apply them, so it reports
+// them as Unknown at once.
 func (n *Node) resignIfDiskHangs() {
 	if !n.isDiskHung() {
 		n.offered = n.offered[:0]
@@ -66,7 +73,9 @@ func (n *Node) resignIfDiskHangs() {
 	to, quorate := n.pickHealthyVoter()
 	switch {
 	case !quorate && n.mustWithholdEntries(n.term):
-		n.stepDown() // no voter can show a working disk, and reads wait for those entries, too
+		// No voter can prove that its disk works, because the entries are withheld, and reads wait
+		// for those entries too.
+		n.stepDown()
 	case !quorate:
 	case to != 0 && len(n.offered) < hangOffersMax:
 		n.offered = append(n.offered, to)
@@ -76,13 +85,17 @@ func (n *Node) resignIfDiskHangs() {
 	}
 }
 
-// pickHealthyVoter returns the first voter that could lead now and was not offered leadership before (0: none), and whether the voters
-// with working disks are a quorum without this node. A disk works if its voter has acknowledged this whole log, which was sent to all voters when this
-// node's own append began. A voter that needs a snapshot can't acknowledge it, and counts as one with a working disk: this node can't write a snapshot for it.
+// pickHealthyVoter returns the first voter that could take over now and was not tried before, or 0.
+// quorate reports whether the other voters with working disks form a quorum.
+//
+// A voter's disk works if the voter has acknowledged this node's entire log, which was sent to all
+// voters when the hung append began. A voter that needs a snapshot cannot acknowledge it, and is
+// presumed healthy, because this node cannot write a snapshot for it.
 func (n *Node) pickHealthyVoter() (to uint64, quorate bool) {
 	last, voters, healthy := n.lastIndex(), 0, 0
 	first, _ := n.log.FirstIndex()
-	n.raw.WithProgress(func(id uint64, kind raft.ProgressType, pr tracker.Progress) { // in the order of ids
+	// in the order of ids
+	n.raw.WithProgress(func(id uint64, kind raft.ProgressType, pr tracker.Progress) {
 		if kind == raft.ProgressTypeLearner {
 			return
 		}
@@ -99,7 +112,7 @@ func (n *Node) pickHealthyVoter() (to uint64, quorate bool) {
 	return to, 2*healthy > voters
 }
 
-// lastIndex is that of a leader's last entry, durable or not.
+// lastIndex returns the index of a leader's last entry, durable or not.
 func (n *Node) lastIndex() uint64 {
 	for i := len(n.appends.pending) - 1; i >= 0; i-- {
 		if e := n.appends.pending[i].entries; len(e) > 0 {
@@ -109,16 +122,18 @@ func (n *Node) lastIndex() uint64 {
 	return n.log.last()
 }
 
-// stepDown makes a leader a follower without a leader, in the same term. Raft has no call for that, but steps down when no quorum has answered since
-// its last check. Of two checks in a row, the first one clears the answers.
+// stepDown turns a leader into a follower without a leader, in the same term. Raft has no call for
+// that, but it steps down when no quorum has responded since its last quorum check. So this runs
+// two checks in a row: the first one clears the record of responses.
 func (n *Node) stepDown() {
 	for range 2 {
 		n.stepRaft(&raftpb.Message{Type: raftpb.MsgCheckQuorum.Enum(), From: new(uint64(raft.LocalAppendThread))})
 	}
 }
 
-// addUniqueResponses adds the responses that say something new. A leader asks a node whose disk hangs again with every heartbeat: the answers would pile up
-// for as long as that lasts.
+// addUniqueResponses adds only those responses that the append does not hold yet. A leader probes a
+// follower with a hung disk after every heartbeat, so duplicates would pile up for as long as the
+// hang lasts.
 func (p *pendingAppend) addUniqueResponses(responses []*raftpb.Message) {
 	for _, m := range responses {
 		if !slices.ContainsFunc(p.responses, func(earlier *raftpb.Message) bool { return proto.Equal(m, earlier) }) {

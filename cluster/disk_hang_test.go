@@ -8,17 +8,18 @@ import (
 	"go.etcd.io/raft/v3/raftpb"
 )
 
-// hangScene has time pass for all nodes alike, while some of their disks hang and some messages are lost.
-type hangScene struct {
-	*scene
+// hangScenario has time pass for all nodes alike, while some of their disks hang and some messages
+// are lost.
+type hangScenario struct {
+	*scenario
 	hangs   map[uint64]bool // nodes whose disks hang
 	lost    func(*raftpb.Message) bool
 	request uint64
 }
 
-// newHangScene has node 1 lead, and one write done.
-func newHangScene(t *testing.T, nodes int) *hangScene {
-	s := &hangScene{scene: newScene(t, nodes, func(c *Config) { c.RequestTicks, c.TailEntries = 100, 5 }), hangs: map[uint64]bool{}, request: 1}
+// newHangScenario has node 1 lead, and one write done.
+func newHangScenario(t *testing.T, nodes int) *hangScenario {
+	s := &hangScenario{scenario: newScenario(t, nodes, func(c *Config) { c.RequestTicks, c.TailEntries = 100, 5 }), hangs: map[uint64]bool{}, request: 1}
 	s.campaign(1)
 	s.put(1, 1, "before")
 	s.everyone()
@@ -26,8 +27,9 @@ func newHangScene(t *testing.T, nodes int) *hangScene {
 	return s
 }
 
-// pass has ticks go by, on one node after the other, so that no two campaign at once. Messages take no time.
-func (s *hangScene) pass(ticks int) {
+// pass has ticks go by, on one node after the other, so that no two campaign at once. Messages take
+// no time.
+func (s *hangScenario) pass(ticks int) {
 	for range ticks {
 		for _, id := range s.ids() {
 			s.tickOnce(id)
@@ -37,7 +39,7 @@ func (s *hangScene) pass(ticks int) {
 }
 
 // exchange delivers and persists until nothing moves.
-func (s *hangScene) exchange() {
+func (s *hangScenario) exchange() {
 	for moved := true; moved; {
 		moved = false
 		for _, id := range s.ids() {
@@ -66,19 +68,20 @@ func (s *hangScene) exchange() {
 }
 
 // write gives a put to a node and returns the number of the request.
-func (s *hangScene) write(node uint64) uint64 {
+func (s *hangScenario) write(node uint64) uint64 {
 	s.request++
 	s.put(node, s.request, fmt.Sprint(s.request))
 	s.exchange()
 	return s.request
 }
 
-func (s *hangScene) state(node uint64) State { return s.nodes[node].node.role.State }
+func (s *hangScenario) state(node uint64) State { return s.nodes[node].node.role.State }
 
 // leader is who leads as a node knows it.
-func (s *hangScene) leader(node uint64) uint64 { return s.nodes[node].node.role.Leader }
+func (s *hangScenario) leader(node uint64) uint64 { return s.nodes[node].node.role.Leader }
 
-// hangTicks is when a disk of testConfig counts as one that hangs. A tick later its node acts at the latest: raft forgets now and then who answered.
+// hangTicks is when a disk of testConfig counts as one that hangs. A tick later its node acts at
+// the latest: raft forgets now and then who answered.
 const hangTicks = hangElections * electionTicks
 
 const electionTicks = 5 // of testConfig
@@ -100,7 +103,7 @@ func TestALeaderWhoseDiskHangsIsReplaced(t *testing.T) {
 		}},
 	} {
 		t.Run(name, func(t *testing.T) {
-			s := newHangScene(t, c.nodes)
+			s := newHangScenario(t, c.nodes)
 			s.lost = c.lost
 			s.hangs[1] = true
 			for _, id := range c.hangs {
@@ -131,10 +134,10 @@ func TestALeaderWhoseDiskHangsIsReplaced(t *testing.T) {
 	}
 }
 
-// Found by the simulator: one of two followers needs a snapshot, and the leader's disk hangs before that is written. It was taken for a node whose
-// disk hangs as well.
+// Found by the simulator: one of two followers needs a snapshot, and the leader's disk hangs before
+// that is written. It was taken for a node whose disk hangs as well.
 func TestADiskHangsWhileAFollowerNeedsASnapshot(t *testing.T) {
-	s := newHangScene(t, 3)
+	s := newHangScenario(t, 3)
 	s.lost = func(m *raftpb.Message) bool { return m.GetTo() == 3 }
 	for range 20 {
 		require.Equal(t, Done, s.replies[s.write(1)].Outcome)
@@ -161,7 +164,7 @@ func TestALeaderWhoseDiskHangsStaysWithoutOthers(t *testing.T) {
 		"two other disks of five hang": {nodes: 5, hangs: []uint64{2, 3}},
 	} {
 		t.Run(name, func(t *testing.T) {
-			s := newHangScene(t, c.nodes)
+			s := newHangScenario(t, c.nodes)
 			for _, id := range append(c.hangs, 1) {
 				s.hangs[id] = true
 			}
@@ -184,7 +187,7 @@ func TestALeaderWhoseDiskHangsStaysWithoutOthers(t *testing.T) {
 
 // Each append takes almost as long as a disk may, and the second one waits for the first.
 func TestALeaderWithASlowDiskStays(t *testing.T) {
-	s := newHangScene(t, 3)
+	s := newHangScenario(t, 3)
 	s.hangs[1] = true
 	for range 10 {
 		writes := []uint64{s.write(1), s.write(1)}
@@ -201,7 +204,7 @@ func TestALeaderWithASlowDiskStays(t *testing.T) {
 
 // Neither by itself nor when it is asked to: it could not even write its own vote.
 func TestANodeWhoseDiskHangsDoesNotCampaign(t *testing.T) {
-	s := newHangScene(t, 3)
+	s := newHangScenario(t, 3)
 	s.hangs[3] = true
 	s.write(1)
 	s.pass(hangTicks)
@@ -228,7 +231,7 @@ func TestANodeWhoseDiskHangsDoesNotCampaign(t *testing.T) {
 
 // However long a disk hangs, what waits for it has a bound.
 func TestAnswersThatWaitForTheDiskDoNotPileUp(t *testing.T) {
-	s := newHangScene(t, 3)
+	s := newHangScenario(t, 3)
 	s.hangs[3] = true
 	s.write(1)
 	waiting := func() (n int) {
@@ -250,7 +253,7 @@ func TestAnswersThatWaitForTheDiskDoNotPileUp(t *testing.T) {
 
 // A change of members is on its way when the disk hangs: the next leader completes it.
 func TestADiskHangsWhileMembersChange(t *testing.T) {
-	s := newHangScene(t, 4)
+	s := newHangScenario(t, 4)
 	s.hangs[1] = true
 	s.step(1, Event{Kind: EventChangeMember, ID: 50, Change: &MemberChange{Kind: Remove, Member: Member{ID: 4}}})
 	s.pass(hangTicks + 10)
@@ -266,7 +269,7 @@ func TestADiskHangsWhileMembersChange(t *testing.T) {
 
 // The disk hangs while leadership is being transferred to a node that does not take it.
 func TestADiskHangsDuringATransfer(t *testing.T) {
-	s := newHangScene(t, 3)
+	s := newHangScenario(t, 3)
 	s.lost = func(m *raftpb.Message) bool { return m.GetType() == raftpb.MsgTimeoutNow && m.GetTo() == 3 }
 	s.hangs[1] = true
 	s.write(1)

@@ -1,32 +1,58 @@
-// Package cluster is one member of a replicated store as a pure value: events in, effects out.
+// Package cluster implements one member of a Lockstep cluster as a deterministic state machine:
+// events go in, and effects come out.
 //
-// Start with New and Step. A driver (package host in production, package sim in the simulator) turns what happens
-// outside into events, and carries out the effects:
+// Start with New and Node.Step. A driver (package host in production, package sim in the simulator)
+// turns I/O and the passage of time into events, and carries out the effects:
 //
 //	node, err := cluster.New(config, recovered)
 //	for events := range queue {
 //		effects := node.Step(events...)
-//		// write effects.Appends to the log, in order; report EventPersisted once they are durable
-//		// send effects.Messages; hand out effects.Replies; and so on
+//		// write effects.Appends to the log, in order; report EventPersisted once durable
+//		// send effects.Messages; deliver effects.Replies; and so on
 //	}
 //
 // # Model
 //
-// A Node joins raft (go.etcd.io/raft/v3 with asynchronous storage writes) and the state machine (kv.Machine). It does
-// no I/O, reads no clock, starts no goroutine and draws no randomness but raft's election jitter, which raft takes
-// from crypto/rand.Reader. The same state and the same events give the same effects.
+// A Node combines Raft (go.etcd.io/raft/v3 with asynchronous storage writes) and the key-value
+// state machine (kv.Machine, "the machine"). It does no I/O, reads no clock and starts no
+// goroutine. Its only randomness is the election jitter, which raft takes from crypto/rand.Reader.
+// The same state and the same events always give the same effects.
 //
-// Three queues lie inside. Proposals wait until they are put into an entry together, and then until that entry is
-// applied. Reads wait for a ReadIndex round (or a lease), and then until its index is applied. Appends wait for the
-// disk, and hold the messages that must not leave before they are durable.
+// A Node has three main queues. Proposals wait to be batched into a log entry, and then for that
+// entry to be applied. Reads wait for a ReadIndex round or a valid leader lease, and then for their
+// index to be applied. Appends wait for the disk, and hold the messages that must not be sent
+// before the append is durable.
+//
+// Each start of a node has its own epoch (Config.Epoch), which distinguishes its requests from
+// those of earlier starts. A "lease" is a time to live for keys (see package kv); the lease for
+// local reads is always called the leader lease.
 //
 // # Guarantees
 //
-//   - A vote, a request for votes, an append response and the leader's own acknowledgement leave the node only after the write that they
-//     promise, and every write before it, was reported durable (Ongaro's thesis, section 3.8).
-//   - A request is answered once. Done and Refused are facts; whatever cannot be proven is Unknown.
+//   - A vote, a vote request, an append response and the leader's own acknowledgement take effect
+//     only after the write that they promise, and every earlier write, was reported durable
+//     (Ongaro's thesis, section 3.8).
+//   - Every request gets exactly one reply. Done and Refused are certain; any outcome that cannot
+//     be proven is Unknown.
 //   - A proposal is matched to its entry by the id inside the entry, never by a log index.
-//   - A read is released only when the machine holds every write that was acknowledged before the read was received
-//     (thesis, section 6.4), in a cluster of one as well, and never before the leader applied an entry of its own term.
-//   - Every queue has a bound with a name in Config. At a bound a request is refused before it has any effect.
+//   - A read is released only when the machine holds every write that was acknowledged before the
+//     read was received (thesis, section 6.4). That also holds in a cluster of one node. A leader
+//     releases no read before it has applied an entry of its own term.
+//   - Every queue has a named bound in Config. At the bound a request is refused before it has any
+//     effect.
+//
+// # Files
+//
+//	node, event, effects, config, status   the Node and its interface
+//	proposal, append, apply                the path of a write
+//	read, leader_lease, readiness          linearizable reads
+//	tick, log_time                         timers, and the replicated clock that expires leases
+//	log_cache, log_retention               the log entries that are held in memory
+//	snapshot*, backup, recovered           saving, sending and installing snapshots; startup
+//	membership*, peer_admission            changes of members
+//	leader_transfer, fast_failover         changes of leader
+//	leader_commands, upgrade               commands that the leader proposes by itself
+//	disk_hang, lost_entries                disks that hang or lose synced data
+//	memory_pressure, large_delete, probe   backpressure
+//	message*, codec, reason                peer messages and the reasons for refusals
 package cluster

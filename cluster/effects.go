@@ -5,57 +5,70 @@ import (
 	"go.etcd.io/raft/v3/raftpb"
 )
 
-// Effects is what the driver does after a Step. Slices are valid until the next Step. What they point to belongs to the driver,
-// except entries, which never change.
+// Effects lists what the driver must do after a Step. The slices are valid until the next Step. The
+// values that they point to belong to the driver, except for log entries, which are shared and
+// immutable.
 type Effects struct {
-	// Appends go to the log in order. They may be written while the node is stepped on.
+	// Appends must be written to the log in order. The driver may call Step again while they are
+	// being written.
 	Appends []Append
-	// Messages may leave now, in any order relative to Appends. Each message belongs to the driver.
-	// A MsgSnap carries no data: the driver streams the snapshot file of its index to the peer first.
+	// Messages may be sent at once, without waiting for Appends. A MsgSnap carries no data: the
+	// driver first streams the snapshot file of its index to the peer.
 	Messages []*raftpb.Message
-	// Replies answer requests, each exactly once. A read that is Done may now be read from the machine.
+	// Replies answer requests, each exactly once. For a read that is Done, the driver may now read
+	// from the machine.
 	Replies []Reply
-	// Snapshot, when not nil, asks for the frozen state to be written to a file; EventSnapshotSaved answers it.
+	// Snapshot, if not nil, is a frozen state to write to a file. The driver reports the result
+	// with EventSnapshotSaved.
 	Snapshot *kv.Snapshot
-	// Backup, when not nil, is the frozen state without its history, for the EventBackup with
-	// BackupID. It must not become a snapshot of the node. EventBackupWritten answers it.
+	// Backup, if not nil, is the frozen state without its history, for the EventBackup with
+	// BackupID. It must not be saved as a snapshot of the node. The driver reports the end with
+	// EventBackupWritten.
 	Backup   *kv.Snapshot
 	BackupID uint64
 	// Compact, when above 0, allows the log to drop all entries up to and including this index.
 	Compact uint64
-	// Install, when its Index is not zero, asks for the machine of this snapshot, whose mark is durable. The old machine is the driver's now: it ends
-	// a snapshot that is being saved from it, releases it, and then builds the new one (EventSnapshotInstalled). A later Install replaces an earlier one.
+	// Install, if its Index is not zero, asks the driver to build the machine of a received
+	// snapshot whose mark is durable. The old machine now belongs to the driver, which aborts any
+	// snapshot that is being saved from it, releases it, builds the new one, and reports
+	// EventSnapshotInstalled. A later Install replaces an earlier one.
 	Install SnapshotMark
 	// Machine is set when the state machine was replaced by a received snapshot's.
 	Machine *kv.Machine
-	// Members is set when the membership changed: whom to connect to.
+	// Members is set when the membership changed, so that the driver can update its peer
+	// connections.
 	Members *Membership
 	// Role is set when leader, term or role changed.
 	Role *Role
-	// More asks for another Step soon, also without events: a bound on the work of one Step was reached.
+	// More asks for another Step soon, even without events, because this Step reached a bound on
+	// its work.
 	More bool
-	// Fatal says that the node cannot continue: the driver stops at once and shows the error.
+	// Fatal means that the node cannot continue. The driver must stop at once and report the error.
 	Fatal error
 }
 
-// Append is one write to the log. The driver makes it durable and reports EventPersisted with its ID.
+// Append is one write to the log. The driver makes it durable and reports EventPersisted with its
+// ID.
 type Append struct {
 	ID uint64
 	// HardState is to be written when its Term is not zero.
 	HardState HardState
 	// Entries follow the log's last entry, or replace its tail from the first one's index on.
 	Entries []*raftpb.Entry
-	// Snapshot, when Index is not zero: the log now starts behind this snapshot (whose file is durable already), and every
-	// earlier entry and every entry after it is void. Entries of the same Append come after it.
+	// Snapshot, if its Index is not zero, is a received snapshot whose file is already durable. The
+	// log restarts after it, and all existing entries are discarded, both before and after its
+	// index. The Entries of the same Append follow the snapshot.
 	Snapshot SnapshotMark
-	// Sync says that the write must be durable before EventPersisted. Otherwise it may be lost in a crash.
+	// Sync requires an fsync before EventPersisted. Without it the write may be lost in a crash.
 	Sync bool
-	// Lost says that the log ends before HardState.Commit, since acknowledged entries are gone (see LostEntriesError). The hard state is written
-	// all the same: every later recovery refuses the log because of it.
+	// Lost means that the log ends before HardState.Commit, because acknowledged entries are gone
+	// (see LostEntriesError). The hard state must be written anyway, so that every later recovery
+	// rejects the log.
 	Lost bool
 }
 
-// Takes says that the node accepted a received snapshot in this Step: its mark is among the Appends.
+// Takes reports whether the node accepted a received snapshot in this Step, so that its mark is
+// among the Appends.
 func (e *Effects) Takes(s *Staged) bool {
 	for i := range e.Appends {
 		if e.Appends[i].Snapshot == (SnapshotMark{Index: s.Meta.Index, Term: s.Meta.Term}) {
@@ -65,34 +78,38 @@ func (e *Effects) Takes(s *Staged) bool {
 	return false
 }
 
-// HardState is raft's, as a value.
+// HardState is raftpb.HardState as a plain value.
 type HardState struct{ Term, Vote, Commit uint64 }
 
-// SnapshotMark names a snapshot.
+// SnapshotMark identifies a snapshot by the index and term of its last entry.
 type SnapshotMark struct{ Index, Term uint64 }
 
-// Reply answers a request.
+// Reply is the node's answer to a request.
 type Reply struct {
 	ID      uint64
 	Outcome Outcome
 	Reason  Reason
-	Leader  uint64    // 0 when not known
-	Index   uint64    // of a read that is Done: the index that is applied at least; of a proposal: its entry's
-	Result  kv.Result // of a proposal that is Done
-	// Txn has what a transaction read and replaced; nil: this node does not know it, or it was no transaction.
+	Leader  uint64 // 0 when not known
+	// Index is, for a read that is Done, an index up to which the machine has applied the log. For
+	// a proposal it is the index of its entry.
+	Index  uint64
+	Result kv.Result // of a proposal that is Done
+	// Txn holds what a transaction read and replaced. It is nil for other commands, and if this
+	// node does not have the response.
 	Txn *kv.TxnResponse
-	// Behind names the members that must run a later release before the request can be taken (ReasonMembersBehind).
+	// Behind lists, with ReasonMembersBehind, the members that must be upgraded before the request
+	// can be accepted.
 	Behind []uint64
 }
 
-// Role is who leads, as this node knows it.
+// Role is a node's Raft state and term, and the leader that it knows.
 type Role struct {
 	State  State
 	Term   uint64
 	Leader uint64 // 0: none known
 }
 
-// State is the node's part in its term.
+// State is a node's Raft state: follower, candidate, leader and so on.
 type State uint8
 
 const (

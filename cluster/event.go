@@ -5,28 +5,50 @@ import (
 	"go.etcd.io/raft/v3/raftpb"
 )
 
-// EventKind says what happened. Numbers are part of the stable encoding and never change.
+// EventKind identifies an event. The numbers are part of the stable encoding and never change. Each
+// kind's comment starts with the fields of Event that it uses.
 type EventKind uint8
 
 const (
-	EventTick               EventKind = iota + 1 // Now, Wall: time passed
-	EventReceive                                 // Message (and Staged for a MsgSnap): a peer's message arrived
-	EventPersisted                               // ID: the append, and all before it, is durable
-	EventPropose                                 // ID, Command
-	EventRead                                    // ID: a linearizable read
-	EventChangeMember                            // ID, Change
-	EventTransfer                                // ID, Peer: hand leadership to the peer, 0 for the best voter
-	EventSnapshotSaved                           // Index: the snapshot file of that index is durable; 0 with Failed: it could not be written
-	EventSnapshotSent                            // Peer, Failed: a transfer to the peer ended
-	EventUnreachable                             // Peer: a message to the peer was dropped; Failed: because its process has ended
-	EventDiskReserve                             // Failed: free disk fell below the reserve; not Failed: it is above again
-	EventCancel                                  // ID: no caller waits for the request any more (its caller's deadline passed)
-	EventSnapshotWanted                          // Index: a snapshot of that index or a later one is wanted. The driver asks again until there is one. Failed: the last one had no room on the disk, and this one has
-	EventSnapshotUnreadable                      // Index: the snapshot file of that index can't be read any more: it is damaged, gone, or the disk fails
-	EventSnapshotInstalled                       // Staged: the machine that Effects.Install asked for
-	EventMemberVersion                           // Peer has said that it applies commands up to version Index (kv.BatchVersion)
-	EventGet                                     // ID: a linearizable read that calls nothing but kv.Machine.Get, and so need not wait for a large delete
-	// EventBackup (ID) asks for Effects.Backup in this Step. The driver asks until it gets one.
+	EventTick EventKind = iota + 1 // Now, Wall: time passed
+	// Message (and Staged for a MsgSnap): a peer's message arrived
+	EventReceive
+	EventPersisted    // ID: the append, and all before it, is durable
+	EventPropose      // ID, Command: a write
+	EventRead         // ID: a linearizable read
+	EventChangeMember // ID, Change: a membership change
+	// EventTransfer (ID, Peer) transfers leadership to the peer, or to the best voter if Peer is 0.
+	EventTransfer
+	// EventSnapshotSaved (Index) says that the snapshot file of that index is durable. If it could
+	// not be written, Failed is set and Index is 0.
+	EventSnapshotSaved
+	EventSnapshotSent // Peer, Failed: sending a snapshot to the peer has ended
+	// EventUnreachable (Peer) says that a message to the peer was dropped. Failed means that the
+	// peer's process has exited.
+	EventUnreachable
+	// EventDiskReserve says that free disk space fell below the reserve (Failed), or is above it
+	// again (not Failed).
+	EventDiskReserve
+	// EventCancel (ID) says that no caller waits for the request any more, because its deadline has
+	// passed.
+	EventCancel
+	// EventSnapshotWanted (Index) asks for a snapshot at that index or a later one. The driver
+	// repeats it until there is one. Failed means that the last attempt ran out of disk space, and
+	// that there is enough now.
+	EventSnapshotWanted
+	// EventSnapshotUnreadable (Index) says that the snapshot file of that index is damaged or
+	// missing, or that the disk fails to read it.
+	EventSnapshotUnreadable
+	// EventSnapshotInstalled (Staged) delivers the machine that Effects.Install asked for.
+	EventSnapshotInstalled
+	// EventMemberVersion says that Peer has reported Index as the newest batch version that it
+	// supports.
+	EventMemberVersion
+	// EventGet (ID) is a linearizable read that will call only kv.Machine.Get, and therefore need
+	// not wait for a large delete.
+	EventGet
+	// EventBackup (ID) asks for Effects.Backup in this Step. The driver repeats it until it gets
+	// one.
 	EventBackup
 	// EventBackupWritten says that the driver no longer reads Effects.Backup, complete or not.
 	EventBackupWritten
@@ -34,24 +56,31 @@ const (
 	EventMemberMemory
 )
 
-// Event is something that happened outside of the node. It is a plain value: which fields count is said beside its kind.
+// Event is an input to Node.Step. Its Kind determines which other fields are used.
 type Event struct {
-	Kind    EventKind
-	Failed  bool
-	ID      uint64 // of a request: chosen by the driver, unique among those it has not had an answer to; of an append: Append.ID
-	Now     int64  // nanoseconds of a monotonic clock that counts suspend, from any origin. Read after the last request of the batch was received.
-	Wall    int64  // nanoseconds of the wall clock, read together with Now; 0: not known. Only leases look at it.
+	Kind   EventKind
+	Failed bool
+	// ID identifies a request or an append (Append.ID). The driver chooses a request's id, which
+	// must be unique among the requests that have no reply yet.
+	ID uint64
+	// Now is the time in nanoseconds, from any origin, on a monotonic clock that includes suspend.
+	// It must be read after the Step's last request was received.
+	Now int64
+	// Wall is the wall clock in nanoseconds, read together with Now; 0: not known. Only the leader
+	// lease uses it.
+	Wall    int64
 	Peer    uint64
 	Index   uint64
 	Command *kv.Command     // owned by the node until the request's Reply
 	Message *raftpb.Message // owned by the node from now on
-	Staged  *Staged         // of a MsgSnap, or the machine that was built
+	Staged  *Staged         // the snapshot of a MsgSnap, or the installed machine
 	Change  *MemberChange
 }
 
-// Staged is a received snapshot whose file is durable and was checked. Once raft has accepted it and its mark is durable, the node asks for its
-// machine (Effects.Install), so that there is never memory needed for two. A driver that has built the machine already passes it along, and the node
-// swaps it in at once.
+// Staged is a received snapshot whose file is durable and verified. Machine is usually nil: the
+// node asks for it with Effects.Install only after raft has accepted the snapshot and its mark is
+// durable, so that two machines never need memory at once. If the driver has already built the
+// machine, it passes it along, and the node swaps it in immediately.
 type Staged struct {
 	Machine *kv.Machine
 	Meta    kv.Meta

@@ -7,7 +7,7 @@ import (
 	"github.com/lockstepdb/lockstep/kv"
 )
 
-// Flags of an encoded event: which of its parts follow.
+// These flags say which optional parts follow in an encoded event.
 const (
 	eventFailed = 1 << iota
 	eventCommand
@@ -15,12 +15,15 @@ const (
 	eventStaged
 	eventChange
 	eventWall
-	eventBatch    // the command needs version 2 of the log's commands: it is encoded as a batch without an id
+	eventBatch    // the command is encoded as a batch; see needsBatchEncoding
 	eventFlagsAll = 1<<iota - 1
 )
 
-// AppendEvent encodes an event for recordings: number kind, flags, id, now, peer, index; then the parts that the flags name. Of a
-// staged machine only the meta is encoded: a recording keeps the snapshot itself beside the events.
+// AppendEvent encodes an event for a recording: kind, flags, id, now, peer and index as varints,
+// then the parts that the flags announce. For a staged snapshot only the Meta is encoded; a
+// recording must store the snapshot separately.
+//
+// Deprecated: Nothing in Lockstep records events. The simulator replays a run from its seed.
 func AppendEvent(dst []byte, e *Event) []byte {
 	for _, v := range [...]uint64{uint64(e.Kind), eventFlags(e), e.ID, uint64(e.Now), e.Peer, e.Index} {
 		dst = binary.AppendUvarint(dst, v)
@@ -65,7 +68,10 @@ func eventFlags(e *Event) (flags uint64) {
 	return flags
 }
 
-// DecodeEvent is its inverse; a staged part has no machine. Parts alias b. The error is a *DecodeError.
+// DecodeEvent is the inverse of AppendEvent, except that Staged has no machine. The result aliases
+// b. The error is a *DecodeError.
+//
+// Deprecated: Nothing in Lockstep records events. The simulator replays a run from its seed.
 func DecodeEvent(b []byte) (Event, error) {
 	d := decode(b)
 	e := Event{Kind: EventKind(d.Bounded("event kind", uint64(EventMemberMemory)))}
@@ -99,7 +105,8 @@ func DecodeEvent(b []byte) (Event, error) {
 	return e, nil
 }
 
-// appendCommand encodes a command on its own: a batch (kv.AppendBatch) has an id that it does not have yet.
+// appendCommand encodes a single command of batch version 1. It does not use kv.AppendBatch,
+// because the command has no batch id yet.
 func appendCommand(dst []byte, c *kv.Command) []byte {
 	for _, v := range [...]uint64{
 		uint64(c.Kind), uint64(c.Condition), c.ConditionRevision, c.Session, c.Sequence, c.Acknowledged,
@@ -111,7 +118,9 @@ func appendCommand(dst []byte, c *kv.Command) []byte {
 	return append(dst, c.Nonce[:]...)
 }
 
-// needsBatchEncoding says whether a command is encoded as a batch. One that no batch can hold is not: events hold what clients ask for, valid or not.
+// needsBatchEncoding reports whether a command is encoded as a batch without an id, because it has
+// fields beyond batch version 1. A command that no batch can hold is not: events carry what clients
+// send, valid or not.
 func needsBatchEncoding(c *kv.Command) bool {
 	return c.BatchVersion() > 1 && c.Kind <= kv.SetMemory && c.Condition <= kv.RevisionEquals
 }

@@ -2,12 +2,16 @@ package cluster
 
 import "slices"
 
-// campaignStaggerTicks lie between the campaigns of two successors, so that they do not split the vote.
+// campaignStaggerTicks separates the campaigns of two followers, so that they do not split the
+// vote.
 const campaignStaggerTicks = 2
 
-// onPeerExited handles the end of a peer's process, which a closed port shows. If that peer led, its followers don't wait for the election timeout. They
-// forget the leader, since a follower with a leader gives no vote (raft's check-quorum), and campaign one after the other, in the order of their ids.
-// A false report costs at most an election. With lease reads nothing happens: the followers have promised to wait.
+// onPeerExited handles the exit of a peer's process, which the driver detects by its closed port.
+// If that peer was the leader, its followers do not wait for the election timeout. They forget the
+// leader, because with raft's check-quorum a follower that has a leader grants no vote. Then they
+// campaign one after the other, in the order of their ids. A false report costs at most one
+// election. With LeaseReads this does nothing, because the followers have promised to wait for the
+// leader lease.
 func (n *Node) onPeerExited(peer uint64) {
 	voters := n.conf.GetVoters()
 	if n.config.LeaseReads || n.role.State != Follower || n.role.Leader != peer || !slices.Contains(voters, n.config.ID) {
@@ -23,7 +27,8 @@ func (n *Node) onPeerExited(peer uint64) {
 	n.campaignAt = n.clock.ticks + 1 + campaignStaggerTicks*before
 }
 
-// campaignIfDue campaigns when it is this node's turn and no node leads yet.
+// campaignIfDue starts the campaign that onPeerExited has scheduled, unless a leader is known by
+// then.
 func (n *Node) campaignIfDue() {
 	if n.campaignAt == 0 || n.clock.ticks < n.campaignAt {
 		return

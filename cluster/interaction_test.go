@@ -18,8 +18,8 @@ import (
 	"google.golang.org/protobuf/proto"
 )
 
-// TestMain takes the jitter out of raft's elections: every node campaigns after ElectionTicks, so that a story decides by
-// its ticks who does.
+// TestMain takes the jitter out of raft's elections: every node campaigns after ElectionTicks, so
+// that a story decides by its ticks who does.
 func TestMain(m *testing.M) {
 	rand.Reader = zeros{}
 	os.Exit(m.Run())
@@ -29,13 +29,14 @@ type zeros struct{}
 
 func (zeros) Read(b []byte) (int, error) { clear(b); return len(b), nil }
 
-// TestStories runs the golden traces: one story a file. With -rewrite the traces are written anew; read what changed.
+// TestStories runs the golden traces: one story a file. With -rewrite the traces are written anew;
+// read what changed.
 func TestStories(t *testing.T) {
 	datadriven.Walk(t, "testdata", func(t *testing.T, path string) {
 		if !strings.HasSuffix(path, ".txt") {
 			return
 		}
-		s := &stage{t: t, check: t, nodes: map[uint64]*actor{}}
+		s := &interactionEnv{t: t, check: t, nodes: map[uint64]*testNode{}}
 		datadriven.RunTest(t, path, func(t *testing.T, d *datadriven.TestData) string {
 			s.out.Reset()
 			s.run(d)
@@ -47,21 +48,22 @@ func TestStories(t *testing.T) {
 	})
 }
 
-// stage is a hand-driven world: nothing happens unless the story says so.
-type stage struct {
+// interactionEnv is a hand-driven world: nothing happens unless the story says so.
+type interactionEnv struct {
 	t       *testing.T       // of a story
 	check   require.TestingT // of a story or of a random run
-	nodes   map[uint64]*actor
+	nodes   map[uint64]*testNode
 	network []*raftpb.Message // in the order in which they were sent
 	out     bytes.Buffer
 	quiet   bool
 	onReply func(node uint64, r *Reply) // for random runs
-	// later, for random runs, says that events wait for the next Step, or that More is left undone for now.
+	// later, for random runs, says that events wait for the next Step, or that More is left undone
+	// for now.
 	later func() bool
 }
 
-// actor is a node with its disk.
-type actor struct {
+// testNode is a node with its disk.
+type testNode struct {
 	node     *Node
 	config   Config
 	now      int64
@@ -86,7 +88,7 @@ type disk struct {
 }
 
 // run dispatches one directive.
-func (s *stage) run(d *datadriven.TestData) {
+func (s *interactionEnv) run(d *datadriven.TestData) {
 	for _, handler := range []struct {
 		name string
 		run  func(*datadriven.TestData)
@@ -120,7 +122,7 @@ func testMembers(ids ...uint64) []Member {
 	return members
 }
 
-func (s *stage) cluster(d *datadriven.TestData) {
+func (s *interactionEnv) cluster(d *datadriven.TestData) {
 	var count int
 	d.ScanArgs(s.t, "nodes", &count)
 	var ids []uint64
@@ -129,13 +131,13 @@ func (s *stage) cluster(d *datadriven.TestData) {
 	}
 	founding, conf := Founding(testMembers(ids...))
 	for _, id := range ids {
-		s.nodes[id] = &actor{config: s.config(d, id), disk: disk{founding: founding, conf: conf, files: map[SnapshotMark][][]byte{}}}
+		s.nodes[id] = &testNode{config: s.config(d, id), disk: disk{founding: founding, conf: conf, files: map[SnapshotMark][][]byte{}}}
 		s.start(id)
 	}
 }
 
 // config applies a directive's options.
-func (s *stage) config(d *datadriven.TestData, id uint64) Config {
+func (s *interactionEnv) config(d *datadriven.TestData, id uint64) Config {
 	c := testConfig(id)
 	for _, arg := range d.CmdArgs {
 		if len(arg.Vals) == 0 {
@@ -161,21 +163,21 @@ func (s *stage) config(d *datadriven.TestData, id uint64) Config {
 }
 
 // ended tells a node that a peer's process has ended.
-func (s *stage) ended(d *datadriven.TestData) {
+func (s *interactionEnv) ended(d *datadriven.TestData) {
 	var peer uint64
 	d.ScanArgs(s.t, "peer", &peer)
 	s.step(s.id(d), Event{Kind: EventUnreachable, Peer: peer, Failed: true})
 }
 
 // join makes a node that is no member yet.
-func (s *stage) join(d *datadriven.TestData) {
+func (s *interactionEnv) join(d *datadriven.TestData) {
 	id := s.id(d)
-	s.nodes[id] = &actor{config: s.config(d, id), disk: disk{files: map[SnapshotMark][][]byte{}}}
+	s.nodes[id] = &testNode{config: s.config(d, id), disk: disk{files: map[SnapshotMark][][]byte{}}}
 	s.start(id)
 }
 
 // start makes a node from its disk.
-func (s *stage) start(id uint64) {
+func (s *interactionEnv) start(id uint64) {
 	a := s.nodes[id]
 	a.disk.epoch++
 	a.config.Epoch = a.disk.epoch
@@ -213,8 +215,8 @@ func (d *disk) load(t require.TestingT, mark SnapshotMark, o kv.Options) (*kv.Ma
 	return machine, meta
 }
 
-// step steps a node and prints what came of it.
-func (s *stage) step(id uint64, events ...Event) {
+// step steps a node and prints the effects.
+func (s *interactionEnv) step(id uint64, events ...Event) {
 	a := s.nodes[id]
 	if a.crashed {
 		return
@@ -235,7 +237,7 @@ func (s *stage) step(id uint64, events ...Event) {
 	}
 }
 
-func (s *stage) carryOut(id uint64, e *Effects) {
+func (s *interactionEnv) carryOut(id uint64, e *Effects) {
 	a := s.nodes[id]
 	if e.Role != nil {
 		s.printf("%d: %v of term %d, leader %d\n", id, e.Role.State, e.Role.Term, e.Role.Leader)
@@ -276,14 +278,14 @@ func (s *stage) carryOut(id uint64, e *Effects) {
 	}
 }
 
-func (s *stage) printf(format string, args ...any) {
+func (s *interactionEnv) printf(format string, args ...any) {
 	if !s.quiet {
 		fmt.Fprintf(&s.out, format, args...)
 	}
 }
 
 // id is the directive's first bare argument.
-func (s *stage) id(d *datadriven.TestData) uint64 {
+func (s *interactionEnv) id(d *datadriven.TestData) uint64 {
 	for _, arg := range d.CmdArgs {
 		if id, err := strconv.ParseUint(arg.Key, 10, 64); err == nil {
 			return id
@@ -293,7 +295,7 @@ func (s *stage) id(d *datadriven.TestData) uint64 {
 	return 0
 }
 
-func (s *stage) ids() []uint64 {
+func (s *interactionEnv) ids() []uint64 {
 	var ids []uint64
 	for id := range s.nodes {
 		ids = append(ids, id)
@@ -303,7 +305,7 @@ func (s *stage) ids() []uint64 {
 }
 
 // tick ID [n=N]: N ticks, one by one.
-func (s *stage) tick(d *datadriven.TestData) {
+func (s *interactionEnv) tick(d *datadriven.TestData) {
 	id, count := s.id(d), 1
 	d.MaybeScanArgs(s.t, "n", &count)
 	for range count {
@@ -311,14 +313,15 @@ func (s *stage) tick(d *datadriven.TestData) {
 	}
 }
 
-func (s *stage) tickOnce(id uint64) {
+func (s *interactionEnv) tickOnce(id uint64) {
 	a := s.nodes[id]
 	a.now += a.config.TickNanos
 	s.step(id, Event{Kind: EventTick, Now: a.now})
 }
 
-// installSnapshot builds the machine that a node wants. One that was being saved from the old machine is given up.
-func (s *stage) installSnapshot(id uint64) {
+// installSnapshot builds the machine that a node wants. One that was being saved from the old
+// machine is given up.
+func (s *interactionEnv) installSnapshot(id uint64) {
 	a := s.nodes[id]
 	if a.install.Index == 0 || a.crashed {
 		return
@@ -333,7 +336,7 @@ func (s *stage) installSnapshot(id uint64) {
 }
 
 // match says whether a message is one that the directive means: from=, to=, type=.
-func (s *stage) match(d *datadriven.TestData, m *raftpb.Message) bool {
+func (s *interactionEnv) match(d *datadriven.TestData, m *raftpb.Message) bool {
 	var from, to uint64
 	var kind string
 	d.MaybeScanArgs(s.t, "from", &from)
@@ -343,7 +346,7 @@ func (s *stage) match(d *datadriven.TestData, m *raftpb.Message) bool {
 }
 
 // take removes the messages that the directive means from the network.
-func (s *stage) take(d *datadriven.TestData) []*raftpb.Message {
+func (s *interactionEnv) take(d *datadriven.TestData) []*raftpb.Message {
 	var taken, kept []*raftpb.Message
 	for _, m := range s.network {
 		if s.match(d, m) {
@@ -356,8 +359,9 @@ func (s *stage) take(d *datadriven.TestData) []*raftpb.Message {
 	return taken
 }
 
-// deliver [from=] [to=] [type=] [keep]: each message as a decoded copy; keep leaves the original for a late duplicate.
-func (s *stage) deliver(d *datadriven.TestData) {
+// deliver [from=] [to=] [type=] [keep]: each message as a decoded copy; keep leaves the original
+// for a late duplicate.
+func (s *interactionEnv) deliver(d *datadriven.TestData) {
 	messages := s.take(d)
 	if d.HasArg("keep") {
 		s.network = append(s.network, messages...)
@@ -367,7 +371,7 @@ func (s *stage) deliver(d *datadriven.TestData) {
 	}
 }
 
-func (s *stage) deliverOne(m *raftpb.Message) {
+func (s *interactionEnv) deliverOne(m *raftpb.Message) {
 	to := s.nodes[m.GetTo()]
 	if to == nil || to.crashed {
 		return
@@ -386,21 +390,21 @@ func (s *stage) deliverOne(m *raftpb.Message) {
 }
 
 // drop [from=] [to=] [type=]: messages are lost.
-func (s *stage) drop(d *datadriven.TestData) {
+func (s *interactionEnv) drop(d *datadriven.TestData) {
 	for _, m := range s.take(d) {
 		s.printf("lost %s\n", describeMessage(m))
 	}
 }
 
 // persist ID [n=N]: the first N appends (default all) are durable.
-func (s *stage) persist(d *datadriven.TestData) {
+func (s *interactionEnv) persist(d *datadriven.TestData) {
 	id := s.id(d)
 	count := len(s.nodes[id].appends)
 	d.MaybeScanArgs(s.t, "n", &count)
 	s.persistFirst(id, count)
 }
 
-func (s *stage) persistFirst(id uint64, count int) {
+func (s *interactionEnv) persistFirst(id uint64, count int) {
 	a := s.nodes[id]
 	if count == 0 || a.crashed {
 		return
@@ -432,15 +436,16 @@ func (d *disk) write(a *Append) {
 	}
 }
 
-// stabilize [IDs] [quiet]: delivers and persists among the named nodes (default all) until nothing moves.
-func (s *stage) stabilize(d *datadriven.TestData) {
+// stabilize [IDs] [quiet]: delivers and persists among the named nodes (default all) until nothing
+// moves.
+func (s *interactionEnv) stabilize(d *datadriven.TestData) {
 	s.quiet = d.HasArg("quiet")
 	s.settle(s.among(d, 1))
 	s.quiet = false
 }
 
 // among is the nodes that the directive names, or all when it names fewer than least.
-func (s *stage) among(d *datadriven.TestData, least int) map[uint64]bool {
+func (s *interactionEnv) among(d *datadriven.TestData, least int) map[uint64]bool {
 	among := map[uint64]bool{}
 	for _, arg := range d.CmdArgs {
 		if id, err := strconv.ParseUint(arg.Key, 10, 64); err == nil {
@@ -456,7 +461,7 @@ func (s *stage) among(d *datadriven.TestData, least int) map[uint64]bool {
 	return among
 }
 
-func (s *stage) settle(among map[uint64]bool) {
+func (s *interactionEnv) settle(among map[uint64]bool) {
 	for moved := true; moved; {
 		moved = false
 		for _, id := range s.ids() {
@@ -485,8 +490,9 @@ func (s *stage) settle(among map[uint64]bool) {
 	}
 }
 
-// elect ID [with PEER...]: ticks a node until it campaigns, and settles among all or the named ones, without a word.
-func (s *stage) elect(d *datadriven.TestData) {
+// elect ID [with PEER...]: ticks a node until it campaigns, and settles among all or the named
+// ones, without a word.
+func (s *interactionEnv) elect(d *datadriven.TestData) {
 	id := s.id(d)
 	s.quiet = true
 	for range s.nodes[id].config.ElectionTicks {
@@ -498,7 +504,7 @@ func (s *stage) elect(d *datadriven.TestData) {
 }
 
 // propose ID put|delete KEY... as input lines "ID: put k v".
-func (s *stage) propose(d *datadriven.TestData) {
+func (s *interactionEnv) propose(d *datadriven.TestData) {
 	id := s.id(d)
 	var events []Event
 	for _, line := range strings.Split(strings.TrimSpace(d.Input), "\n") {
@@ -524,7 +530,7 @@ func parseCommand(t *testing.T, line string) *kv.Command {
 }
 
 // read ID req=R [stale-clock]: the batch carries the time as it is, unless stale-clock.
-func (s *stage) read(d *datadriven.TestData) {
+func (s *interactionEnv) read(d *datadriven.TestData) {
 	id := s.id(d)
 	var request uint64
 	d.ScanArgs(s.t, "req", &request)
@@ -536,7 +542,7 @@ func (s *stage) read(d *datadriven.TestData) {
 }
 
 // get ID KEY reads the machine.
-func (s *stage) get(d *datadriven.TestData) {
+func (s *interactionEnv) get(d *datadriven.TestData) {
 	key := d.CmdArgs[1].Key
 	item, revision, found := s.nodes[s.id(d)].node.Machine().Get([]byte(key))
 	if !found {
@@ -546,14 +552,14 @@ func (s *stage) get(d *datadriven.TestData) {
 	s.printf("%s = %s at revision %d (mod %d)\n", key, item.Value, revision, item.ModRevision)
 }
 
-func (s *stage) crash(d *datadriven.TestData) {
+func (s *interactionEnv) crash(d *datadriven.TestData) {
 	a := s.nodes[s.id(d)]
 	a.crashed, a.appends, a.snapshot = true, nil, nil
 }
 
-func (s *stage) restart(d *datadriven.TestData) { s.start(s.id(d)) }
+func (s *interactionEnv) restart(d *datadriven.TestData) { s.start(s.id(d)) }
 
-func (s *stage) transfer(d *datadriven.TestData) {
+func (s *interactionEnv) transfer(d *datadriven.TestData) {
 	var request, to uint64
 	d.ScanArgs(s.t, "req", &request)
 	d.MaybeScanArgs(s.t, "to", &to)
@@ -561,7 +567,7 @@ func (s *stage) transfer(d *datadriven.TestData) {
 }
 
 // save ID [failed]: the wanted snapshot is written to a file.
-func (s *stage) save(d *datadriven.TestData) {
+func (s *interactionEnv) save(d *datadriven.TestData) {
 	id := s.id(d)
 	a := s.nodes[id]
 	require.NotNil(s.t, a.snapshot, "%s: no snapshot is wanted", d.Pos)
@@ -573,7 +579,7 @@ func (s *stage) save(d *datadriven.TestData) {
 	s.saveSnapshot(id)
 }
 
-func (s *stage) saveSnapshot(id uint64) {
+func (s *interactionEnv) saveSnapshot(id uint64) {
 	a := s.nodes[id]
 	meta := a.snapshot.Meta()
 	var chunks [][]byte
@@ -601,19 +607,19 @@ func (d *disk) reach(mark SnapshotMark) {
 }
 
 // backup ID index=INDEX: a snapshot of the index or a later one is wanted.
-func (s *stage) backup(d *datadriven.TestData) {
+func (s *interactionEnv) backup(d *datadriven.TestData) {
 	var index uint64
 	d.ScanArgs(s.t, "index", &index)
 	s.step(s.id(d), Event{Kind: EventSnapshotWanted, Index: index})
 }
 
-func (s *stage) sent(d *datadriven.TestData) {
+func (s *interactionEnv) sent(d *datadriven.TestData) {
 	var peer uint64
 	d.ScanArgs(s.t, "peer", &peer)
 	s.step(s.id(d), Event{Kind: EventSnapshotSent, Peer: peer, Failed: d.HasArg("failed")})
 }
 
-func (s *stage) change(d *datadriven.TestData) {
+func (s *interactionEnv) change(d *datadriven.TestData) {
 	var request uint64
 	var change MemberChange
 	d.ScanArgs(s.t, "req", &request)
@@ -627,25 +633,25 @@ func (s *stage) change(d *datadriven.TestData) {
 	s.step(s.id(d), Event{Kind: EventChangeMember, ID: request, Change: &change})
 }
 
-func (s *stage) diskReserve(d *datadriven.TestData) {
+func (s *interactionEnv) diskReserve(d *datadriven.TestData) {
 	s.step(s.id(d), Event{Kind: EventDiskReserve, Failed: d.HasArg("low")})
 }
 
-func (s *stage) cancel(d *datadriven.TestData) {
+func (s *interactionEnv) cancel(d *datadriven.TestData) {
 	var request uint64
 	d.ScanArgs(s.t, "req", &request)
 	s.step(s.id(d), Event{Kind: EventCancel, ID: request})
 }
 
 // hold ID for=TICKS: time passes while the node is not stepped.
-func (s *stage) hold(d *datadriven.TestData) {
+func (s *interactionEnv) hold(d *datadriven.TestData) {
 	var ticks int64
 	d.ScanArgs(s.t, "for", &ticks)
 	a := s.nodes[s.id(d)]
 	a.now += ticks * a.config.TickNanos
 }
 
-func (s *stage) status(d *datadriven.TestData) {
+func (s *interactionEnv) status(d *datadriven.TestData) {
 	for _, id := range s.ids() {
 		if a := s.nodes[id]; a.crashed {
 			s.printf("%d: crashed\n", id)
@@ -657,7 +663,7 @@ func (s *stage) status(d *datadriven.TestData) {
 	}
 }
 
-func (s *stage) showNetwork(*datadriven.TestData) {
+func (s *interactionEnv) showNetwork(*datadriven.TestData) {
 	for _, m := range s.network {
 		s.printf("%s\n", describeMessage(m))
 	}

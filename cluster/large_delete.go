@@ -2,13 +2,16 @@ package cluster
 
 import "github.com/lockstepdb/lockstep/kv"
 
-// A leader lets nothing follow a large delete in the log until it has applied it. Later writes would wait for the delete anyway, but once they are
-// committed, gets must wait for them, too: see kv.Machine.AppliedForGets. A wrong guess here costs time and nothing else.
+// After a large range delete, a leader proposes nothing until it has applied that delete. Later
+// writes would have to wait for the delete anyway. But once they were committed, gets would have to
+// wait for them too; see kv.Machine.AppliedForGets. A wrong estimate here affects only latency,
+// never correctness.
 
-// isLargeDelete says whether a command is likely to delete more keys than a Step does.
+// isLargeDelete reports whether a command is likely to delete more keys than one Step can.
 func (n *Node) isLargeDelete(c *kv.Command) bool {
 	return c.Kind == kv.Transaction && n.machine.KeysToDelete(c.Txn) > max(1, n.config.ApplyBytesMax/kv.KeyWork)
 }
 
-// largeDeletePending says whether this leader has proposed such a command, and not applied it yet.
+// largeDeletePending reports whether this leader has proposed a large delete and not applied it
+// yet.
 func (n *Node) largeDeletePending() bool { return n.proposals.largeDelete.term == n.term }

@@ -5,10 +5,12 @@ import (
 	"go.etcd.io/raft/v3/raftpb"
 )
 
-// diskLowHistoryBytes is how much history is not worth a compaction when the disk is low.
+// diskLowHistoryBytes is the history size up to which a compaction is not worthwhile when disk
+// space is low.
 const diskLowHistoryBytes = 256 << 10
 
-// nextLeaderCommand returns the command that the leader proposes without a client; nil: there is none.
+// nextLeaderCommand returns the command that the leader should propose without a client's request,
+// or nil: the upgrade of a new cluster, a new memory budget, or a compaction that frees disk space.
 func (n *Node) nextLeaderCommand() *kv.Command {
 	m := n.machine
 	switch {
@@ -20,15 +22,17 @@ func (n *Node) nextLeaderCommand() *kv.Command {
 		return &kv.Command{Kind: kv.SetMemory, Limits: &kv.Limits{MemoryBytes: n.smallestMemory()}}
 	case n.diskLow && m.HistoryBytes() > diskLowHistoryBytes &&
 		(m.Limits().HistorySpareBytes > 0 || m.Compacted() == m.Revision()-1):
-		// Puts are refused until a smaller snapshot frees the disk. Deleted values would stay in
-		// every snapshot if the history does not end by age, or if it is the newest revision.
+		// Puts are refused until a smaller snapshot frees disk space. Without a compaction, deleted
+		// values would stay in every snapshot if the history does not expire by age, or if they
+		// belong to the newest revision.
 		return &kv.Command{Kind: kv.Compact, Revision: m.Revision()}
 	}
 	return nil
 }
 
-// smallestMemory is the budget for data plus history that the state should have. While a member has
-// not reported its own, the budget does not rise: that member may be the smallest.
+// smallestMemory returns the smallest budget for data plus history among the members. While a
+// member has not reported its budget, the result does not rise, because that member may be the
+// smallest.
 func (n *Node) smallestMemory() (smallest uint64) {
 	for i := range n.members.Members {
 		bytes := n.memberMemory[n.members.Members[i].ID]
@@ -42,8 +46,9 @@ func (n *Node) smallestMemory() (smallest uint64) {
 	return smallest
 }
 
-// proposeLeaderCommand proposes the leader's own command, and says whether it did. These go before clients'
-// commands, one at a time. They wait for a change of members, whose member has not reported yet.
+// proposeLeaderCommand proposes the result of nextLeaderCommand, and reports whether it did. These
+// commands precede those of clients, and only one is in flight at a time. They wait for a pending
+// membership change, because its new member has not reported its version and memory yet.
 func (n *Node) proposeLeaderCommand() bool {
 	p := &n.proposals
 	if n.role.State != Leader || n.applies.term != n.term || n.failed != nil ||
@@ -62,7 +67,8 @@ func (n *Node) proposeLeaderCommand() bool {
 	}
 	p.leaderCommandTerm = n.term
 	if n.machine.Version() == 1 {
-		n.logTime.loggedUntil = n.clock.now // what passed before the switch must not be counted after it
+		// Time that passed before the upgrade must not count as log time after it.
+		n.logTime.loggedUntil = n.clock.now
 	}
 	return true
 }

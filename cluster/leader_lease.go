@@ -2,40 +2,53 @@ package cluster
 
 import "go.etcd.io/raft/v3/raftpb"
 
-// leaderLease lets a leader answer reads by its own clock. It is our own, and stricter than raft's ReadOnlyLeaseBased, which
-// ends only when check-quorum notices, up to two election timeouts late.
+// leaderLease lets a leader serve linearizable reads by its own clock, without a ReadIndex round.
+// It is stricter than raft's ReadOnlyLeaseBased, which ends only when check-quorum notices a lost
+// quorum, up to two election timeouts late.
 //
-// Why it holds:
+// Why it is safe:
 //
-//   - A node that answered a heartbeat gives no vote for ElectionTicks ticks (voteHoldOff), and restarts its own election timer. Raft's check-quorum
-//     does almost the same. But a message of a higher term, such as a late refusal of a pre-vote, makes raft forget the leader, so the node counts itself.
-//   - At least ElectionTicks-2 whole ticks pass: the first tick may come at once, and the second early if the first was late.
-//   - A quorum answered heartbeats that were sent after the round began. So no other leader is elected within that time after the round's
-//     start, measured on the followers' clocks. LeaseDriftNanos is subtracted for how far those may run ahead of this one.
-//   - A follower that restarts forgets that it answered. With lease reads on it gives no vote for an election timeout (restartHoldOff).
-//   - A transfer skips the hold-off: there is no lease in a term in which one was tried. A conf change may move the quorum, and voids the lease.
+//   - A node that answered a heartbeat grants no vote for ElectionTicks ticks (voteHoldOff), and
+//     restarts its own election timer. Raft's check-quorum does almost the same. But a message of a
+//     higher term, such as a late rejection of a pre-vote, makes raft forget the leader, so the
+//     node counts these ticks itself.
+//   - Those ticks last at least ElectionTicks-2 full intervals: the first tick may come at once,
+//     and the second comes early if the first was late.
+//   - A quorum answered heartbeats that were sent after the ReadIndex round began. So no other
+//     leader is elected within that time after the round's start, measured on the followers'
+//     clocks. LeaseDriftNanos is subtracted to allow for those clocks running faster than the
+//     leader's.
+//   - A follower that restarts forgets that it answered. With LeaseReads it therefore grants no
+//     vote for an election timeout after a restart (restartHoldOff).
+//   - A leader transfer bypasses the hold-off, so there is no leader lease in a term in which a
+//     transfer was attempted. A membership change may move the quorum, so it invalidates the leader
+//     lease.
 //
-// Ticks and ElectionTicks must be the same on all nodes.
+// TickNanos and ElectionTicks must be the same on all nodes.
 //
-// The clock includes the time in which the machine is suspended. A paused virtual machine may lose that time. The node notices it when the wall clock
-// is corrected: it then has advanced by more than the monotonic one.
+// The monotonic clock includes the time in which the host is suspended, but a paused virtual
+// machine may lose that time. The node detects this when the wall clock is corrected, because the
+// wall clock has then advanced further than the monotonic one.
 type leaderLease struct {
-	until          int64  // the lease is valid before this time
-	clockFresh     bool   // a Tick event came with this Step: its time is later than the reads'
-	disabledTerm   uint64 // a transfer was tried in this term
+	until        int64  // the leader lease is valid before this time
+	clockFresh   bool   // this Step had an EventTick, whose time is later than its reads
+	disabledTerm uint64 // a leader transfer was attempted in this term
+	// grant no vote: the node has just restarted
 	restartHoldOff bool
-	voteHoldOff    uint64 // in ticks: no vote before, since a heartbeat was answered
+	voteHoldOff    uint64 // grant no vote before this tick: a heartbeat was answered
 
-	lastTick   clockReading // of the last Tick event
-	roundStart clockReading // when the last round began
-	leaseStart clockReading // when the round began that the lease rests on
-	driftMax   int64        // by how much the clocks may diverge since then
+	lastTick   clockReading // time of the last EventTick
+	roundStart clockReading // when the last ReadIndex round began
+	leaseStart clockReading // when the round began on which the leader lease rests
+	driftMax   int64        // how far the two clocks may diverge after leaseStart
 }
 
-// clockReading is a time on the monotonic clock and on the wall clock, in nanoseconds. wall is 0 where it is not known.
+// clockReading is one time on both the monotonic clock and the wall clock, in nanoseconds. wall is
+// 0 if it is not known.
 type clockReading struct{ now, wall int64 }
 
-// driftSince returns by how much more or less time has passed on the one clock than on the other since an earlier moment.
+// driftSince returns the absolute difference between the times that the two clocks have measured
+// since an earlier reading.
 func (m clockReading) driftSince(since clockReading) int64 {
 	if m.wall == 0 || since.wall == 0 {
 		return 0
@@ -44,18 +57,18 @@ func (m clockReading) driftSince(since clockReading) int64 {
 	return max(d, -d)
 }
 
-// leaderLeaseNanos is how long a lease lasts from the begin of its round.
+// leaderLeaseNanos returns how long a leader lease lasts, from the start of its ReadIndex round.
 func (c *Config) leaderLeaseNanos() int64 {
 	return int64(c.ElectionTicks-2)*c.TickNanos - c.LeaseDriftNanos
 }
 
-// isValid says whether reads that were received before now may be answered. Without a fresh time the answer is no: the
-// process may have been paused since the last one.
+// isValid reports whether reads that were received before now may be served locally. It is false
+// unless this Step has a fresh time, because the process may have been paused since the last one.
 func (l *leaderLease) isValid(now int64) bool {
 	return l.clockFresh && now < l.until && l.lastTick.driftSince(l.leaseStart) <= l.driftMax
 }
 
-// extend begins a lease at the begin of a confirmed round.
+// extend renews the leader lease from the start of a ReadIndex round that a quorum has confirmed.
 func (l *leaderLease) extend(start int64, c *Config, term uint64) {
 	if c.LeaseReads && l.disabledTerm != term {
 		l.until, l.leaseStart = max(l.until, start+c.leaderLeaseNanos()), l.roundStart
@@ -64,16 +77,18 @@ func (l *leaderLease) extend(start int64, c *Config, term uint64) {
 
 func (l *leaderLease) invalidate() { l.until = 0 }
 
-// disableForTerm voids the lease for the rest of the term.
+// disableForTerm invalidates the leader lease, and prevents a new one in this term.
 func (l *leaderLease) disableForTerm(term uint64) {
 	l.until = 0
 	l.disabledTerm = term
 }
 
-// campaignTransfer is the context of a vote request that comes from a transfer (raft's CampaignType of that name).
+// campaignTransfer is the context of a vote request caused by a leader transfer. It is raft's
+// CampaignType of the same name.
 const campaignTransfer = "CampaignTransfer"
 
-// mayVote says whether a request for a vote may be looked at.
+// mayVote reports whether a vote request may be passed to raft, or must be dropped to protect a
+// leader lease.
 func (l *leaderLease) mayVote(m *raftpb.Message, ticks uint64) bool {
 	if l.restartHoldOff {
 		return false
@@ -81,14 +96,14 @@ func (l *leaderLease) mayVote(m *raftpb.Message, ticks uint64) bool {
 	return ticks >= l.voteHoldOff || string(m.GetContext()) == campaignTransfer
 }
 
-// onHeartbeat starts the vote hold-off that another node's lease relies on.
+// onHeartbeat starts the vote hold-off on which the sender's leader lease relies.
 func (n *Node) onHeartbeat(m *raftpb.Message) {
 	if n.config.LeaseReads && m.GetTerm() >= n.term {
 		n.leaderLease.voteHoldOff = n.clock.ticks + uint64(n.config.ElectionTicks)
 	}
 }
 
-// onTick ends a restarted node's silence.
+// onTick ends the vote hold-off of a restarted node after one election timeout.
 func (l *leaderLease) onTick(ticks uint64, electionTicks int) {
 	if ticks >= uint64(electionTicks) {
 		l.restartHoldOff = false

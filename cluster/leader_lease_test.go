@@ -6,8 +6,8 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// TestALeaseEndsWhenTheClocksDiverge: a virtual machine was paused, and its monotonic clock with it. Others lead since. The wall clock was
-// corrected, which is the one sign that time has passed.
+// TestALeaseEndsWhenTheClocksDiverge: a virtual machine was paused, and its monotonic clock with
+// it. Others lead since. The wall clock was corrected, which is the one sign that time has passed.
 func TestALeaseEndsWhenTheClocksDiverge(t *testing.T) {
 	const wall = int64(1e18)
 	for name, c := range map[string]struct {
@@ -24,7 +24,7 @@ func TestALeaseEndsWhenTheClocksDiverge(t *testing.T) {
 		"only one reading is known": {0, wall, true},
 	} {
 		t.Run(name, func(t *testing.T) {
-			s := newScene(t, 3, func(c *Config) { c.LeaseReads = true })
+			s := newScenario(t, 3, func(c *Config) { c.LeaseReads = true })
 			s.campaign(1)
 			s.everyTick()
 			s.everyone()
@@ -44,7 +44,7 @@ func TestALeaseEndsWhenTheClocksDiverge(t *testing.T) {
 
 // The wall clock jumps between the begin of a round and its last answer.
 func TestARoundOfBeforeAPauseGivesNoLease(t *testing.T) {
-	s := newScene(t, 3, func(c *Config) { c.LeaseReads = true })
+	s := newScenario(t, 3, func(c *Config) { c.LeaseReads = true })
 	s.campaign(1)
 	s.everyTick()
 	s.everyone()

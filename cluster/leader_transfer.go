@@ -5,10 +5,10 @@ import (
 	"go.etcd.io/raft/v3/tracker"
 )
 
-// leaderTransfer is a leadership transfer that is not settled.
+// leaderTransfer is a transfer of leadership that is in progress.
 type leaderTransfer struct {
-	active   bool // leadership is offered to a voter, and nothing is proposed meanwhile
-	waiting  bool // for a voter that answers; not active then, and writes continue
+	active   bool // raft is transferring; nothing is proposed meanwhile
+	waiting  bool // no voter has responded yet; not active, and writes continue
 	cause    transferCause
 	id       uint64 // of the request; 0 for transferDiskHangs
 	to       uint64
@@ -20,11 +20,12 @@ type transferCause uint8
 
 const (
 	transferAsked     transferCause = iota
-	transferRemoval                 // asked for was this node's removal, which the next leader sees to
-	transferDiskHangs               // no request asked for it
+	transferRemoval                 // a request to remove this leader, which its successor must do
+	transferDiskHangs               // see resignIfDiskHangs; there is no request
 )
 
-// onTransfer hands leadership to a voter, 0 for the one that is furthest. Answered when another node leads.
+// onTransfer transfers leadership to a voter, or to the most up-to-date one if to is 0. The request
+// is Done once another node leads.
 func (n *Node) onTransfer(id, to uint64) {
 	if !n.isLeader() {
 		n.refuse(id, n.notLeaderReason())
@@ -41,21 +42,24 @@ func (n *Node) onTransfer(id, to uint64) {
 	n.transferLeadership(id, to, transferAsked)
 }
 
-// isLeader says whether this node leads for raft as well. Raft may know of a new leader since earlier in this Step, and would forward a transfer to it in
-// the transferee's name.
+// isLeader reports whether both n.role and raft say that this node leads. Raft may have learned of
+// a new leader earlier in this Step, and would forward a transfer to that leader in the
+// transferee's name.
 func (n *Node) isLeader() bool {
 	return n.role.State == Leader && n.raw.BasicStatus().RaftState == raft.StateLeader
 }
 
-// transferLeadership begins a transfer for a request. If no voter has answered yet, it waits: a new leader has no answers so far, and raft forgets
-// them after every election timeout. Voters that can be reached answer the next heartbeats.
+// transferLeadership starts a transfer for a request. If no voter is known to be active, the
+// transfer waits for the next heartbeat responses: a new leader has none yet, and raft resets its
+// record of them every election timeout.
 func (n *Node) transferLeadership(id, wanted uint64, cause transferCause) {
 	to, fits := n.pickTransferee(wanted)
 	switch {
 	case n.transfer.waiting:
 		n.refuse(id, ReasonTransferring)
 	case n.isPeerInstalling(wanted):
-		n.refuse(id, ReasonExpired) // it would not take it, and no write is accepted while it is asked
+		// The peer would not take over, and writes would be refused during the attempt.
+		n.refuse(id, ReasonExpired)
 	case to != 0:
 		n.beginTransfer(leaderTransfer{cause: cause, id: id, to: to})
 	case fits:
@@ -65,7 +69,7 @@ func (n *Node) transferLeadership(id, wanted uint64, cause transferCause) {
 	}
 }
 
-// beginTransfer has raft offer leadership to t.to.
+// beginTransfer makes raft transfer leadership to t.to.
 func (n *Node) beginTransfer(t leaderTransfer) {
 	n.leaderLease.disableForTerm(n.term)
 	t.active, t.deadline = true, n.clock.ticks+2*uint64(n.config.ElectionTicks)
@@ -73,7 +77,8 @@ func (n *Node) beginTransfer(t leaderTransfer) {
 	n.raw.TransferLeader(t.to)
 }
 
-// handleTimeoutNow gives raft the MsgTimeoutNow that came while a change of members waited to be applied. Raft would have ignored it then.
+// handleTimeoutNow passes raft the MsgTimeoutNow that arrived while a membership change was waiting
+// to be applied. Raft would have ignored it at that time.
 func (n *Node) handleTimeoutNow() {
 	if m := n.timeoutNow; m != nil && !n.applies.blocked {
 		n.timeoutNow = nil
@@ -82,8 +87,9 @@ func (n *Node) handleTimeoutNow() {
 	}
 }
 
-// pickTransferee is the voter to transfer to: the wanted one, or else the furthest of those that answer. It is 0 if there is none now; fits says
-// whether there may be one later.
+// pickTransferee returns the voter to transfer to: the wanted one or, if wanted is 0, the most
+// up-to-date active one. to is 0 if there is none now, and fits reports whether there may be one
+// later.
 func (n *Node) pickTransferee(wanted uint64) (to uint64, fits bool) {
 	match := uint64(0)
 	n.raw.WithProgress(func(id uint64, kind raft.ProgressType, pr tracker.Progress) {
@@ -91,7 +97,7 @@ func (n *Node) pickTransferee(wanted uint64) (to uint64, fits bool) {
 			return
 		}
 		fits = true
-		// Raft visits in the order of ids, so that equals are decided by the lowest.
+		// Raft visits peers in the order of their ids, so the lowest id wins a tie.
 		if wanted != 0 || pr.RecentActive && !n.isPeerInstalling(id) && (to == 0 || pr.Match > match) {
 			to, match = id, pr.Match
 		}
@@ -99,7 +105,7 @@ func (n *Node) pickTransferee(wanted uint64) (to uint64, fits bool) {
 	return to, fits
 }
 
-// settleTransfer answers a transfer once it is known how it came out.
+// settleTransfer ends a transfer, and replies to its request, once the outcome is known.
 func (n *Node) settleTransfer() {
 	t := &n.transfer
 	if !t.active && !t.waiting {
@@ -113,9 +119,9 @@ func (n *Node) settleTransfer() {
 		if n.beginWaitingTransfer() || n.clock.ticks < t.deadline {
 			return
 		}
-		r.Outcome, r.Reason = Refused, ReasonExpired // no voter was asked to lead
+		r.Outcome, r.Reason = Refused, ReasonExpired // the transfer never started
 	case n.role.State == Leader && n.raw.BasicStatus().LeadTransferee == 0:
-		// Raft gave it up after an election timeout; what it sent may still arrive.
+		// Raft gave up after an election timeout, but its MsgTimeoutNow may still arrive.
 		r.Outcome, r.Reason = Unknown, ReasonExpired
 	case n.clock.ticks >= t.deadline:
 		r.Outcome, r.Reason = Unknown, ReasonExpired
@@ -126,7 +132,7 @@ func (n *Node) settleTransfer() {
 	switch t.cause {
 	case transferDiskHangs:
 		return
-	case transferRemoval: // nothing was proposed
+	case transferRemoval: // the removal was not proposed
 		r.Reason = ReasonTransferring
 		if r.Outcome == Done {
 			r.Reason = ReasonNotLeader
@@ -136,8 +142,9 @@ func (n *Node) settleTransfer() {
 	n.reply(r)
 }
 
-// beginWaitingTransfer begins the transfer that waits, if a voter has answered. It is tried at each tick and not at the first answer: the first to answer may be
-// far behind, and the others answer within the same tick.
+// beginWaitingTransfer starts the waiting transfer if some voter has responded. It runs on each
+// tick instead of at the first response, because the first voter to respond may be far behind, and
+// the others respond within the same tick.
 func (n *Node) beginWaitingTransfer() bool {
 	if !n.isLeader() {
 		return false

@@ -9,8 +9,9 @@ import (
 	"go.etcd.io/raft/v3/tracker"
 )
 
-// elected has node 1 lead and nobody answer it yet: its first messages are on their way.
-func (s *scene) elected(t *testing.T) {
+// elected makes node 1 the leader, before any peer has responded to it: its first messages are on
+// their way.
+func (s *scenario) elected(t *testing.T) {
 	for range electionTicks {
 		s.tickOnce(1)
 	}
@@ -31,7 +32,7 @@ func (s *scene) elected(t *testing.T) {
 }
 
 // forgotten has node 1 lead, and raft forget who answered.
-func (s *scene) forgotten(t *testing.T) {
+func (s *scenario) forgotten(t *testing.T) {
 	s.campaign(1)
 	for range 3 * electionTicks {
 		s.tickOnce(1)
@@ -44,7 +45,7 @@ func (s *scene) forgotten(t *testing.T) {
 }
 
 // answering counts the voters that node 1 has heard from.
-func (s *scene) answering() (n int) {
+func (s *scenario) answering() (n int) {
 	s.nodes[1].node.raw.WithProgress(func(id uint64, kind raft.ProgressType, pr tracker.Progress) {
 		if id != 1 && kind != raft.ProgressTypeLearner && pr.RecentActive {
 			n++
@@ -53,26 +54,26 @@ func (s *scene) answering() (n int) {
 	return n
 }
 
-func (s *scene) transferFrom1(request uint64) {
+func (s *scenario) transferFrom1(request uint64) {
 	s.step(1, Event{Kind: EventTransfer, ID: request})
 }
 
-// A graceful stop may come at any time, also when the leader has heard from nobody yet.
+// A graceful stop may come at any time, also when the leader has heard from no peer yet.
 func TestATransferWaitsForAVoterThatAnswers(t *testing.T) {
 	for name, c := range map[string]struct {
 		nodes int
-		begin func(*scene, *testing.T)
+		begin func(*scenario, *testing.T)
 		down  []uint64
 	}{
-		"just elected":              {nodes: 3, begin: (*scene).elected},
-		"just elected, of two":      {nodes: 2, begin: (*scene).elected},
-		"just elected, one is down": {nodes: 3, begin: (*scene).elected, down: []uint64{2}},
-		"forgotten":                 {nodes: 3, begin: (*scene).forgotten},
-		"forgotten, of two":         {nodes: 2, begin: (*scene).forgotten},
-		"forgotten, one is down":    {nodes: 3, begin: (*scene).forgotten, down: []uint64{2}},
+		"just elected":              {nodes: 3, begin: (*scenario).elected},
+		"just elected, of two":      {nodes: 2, begin: (*scenario).elected},
+		"just elected, one is down": {nodes: 3, begin: (*scenario).elected, down: []uint64{2}},
+		"forgotten":                 {nodes: 3, begin: (*scenario).forgotten},
+		"forgotten, of two":         {nodes: 2, begin: (*scenario).forgotten},
+		"forgotten, one is down":    {nodes: 3, begin: (*scenario).forgotten, down: []uint64{2}},
 	} {
 		t.Run(name, func(t *testing.T) {
-			s := newScene(t, c.nodes, nil)
+			s := newScenario(t, c.nodes, nil)
 			c.begin(s, t)
 			for _, id := range c.down {
 				s.nodes[id].crashed = true
@@ -98,7 +99,7 @@ func TestATransferWaitsForAVoterThatAnswers(t *testing.T) {
 
 // The first one to answer may be far behind: leadership would stand still until it has caught up.
 func TestATransferThatWaitedGoesToTheFurthest(t *testing.T) {
-	s := newScene(t, 3, nil)
+	s := newScenario(t, 3, nil)
 	s.campaign(1)
 	s.nodes[2].crashed = true
 	s.put(1, 1, "a")
@@ -122,16 +123,16 @@ func TestATransferThatWaitedGoesToTheFurthest(t *testing.T) {
 func TestATransferThatNobodyCanTakeIsRefused(t *testing.T) {
 	for name, c := range map[string]struct {
 		nodes  int
-		begin  func(*scene, *testing.T)
+		begin  func(*scenario, *testing.T)
 		reason Reason
 		ticks  int // until the answer
 	}{
-		"alone":                    {nodes: 1, begin: (*scene).elected, reason: ReasonMembership},
-		"just elected and cut off": {nodes: 3, begin: (*scene).elected, reason: ReasonExpired, ticks: electionTicks},
-		"forgotten and cut off":    {nodes: 3, begin: (*scene).forgotten, reason: ReasonExpired, ticks: electionTicks},
+		"alone":                    {nodes: 1, begin: (*scenario).elected, reason: ReasonMembership},
+		"just elected and cut off": {nodes: 3, begin: (*scenario).elected, reason: ReasonExpired, ticks: electionTicks},
+		"forgotten and cut off":    {nodes: 3, begin: (*scenario).forgotten, reason: ReasonExpired, ticks: electionTicks},
 	} {
 		t.Run(name, func(t *testing.T) {
-			s := newScene(t, c.nodes, nil)
+			s := newScenario(t, c.nodes, nil)
 			c.begin(s, t)
 			s.transferFrom1(1)
 			for range c.ticks {
@@ -146,9 +147,9 @@ func TestATransferThatNobodyCanTakeIsRefused(t *testing.T) {
 	}
 }
 
-// Another node leads before anybody answered: that is what was asked for.
+// Another node leads before any peer responded: that is what was asked for.
 func TestATransferWaitsAndAnotherNodeIsElected(t *testing.T) {
-	s := newScene(t, 3, nil)
+	s := newScenario(t, 3, nil)
 	s.forgotten(t)
 	s.network = nil
 	s.transferFrom1(1)

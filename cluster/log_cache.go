@@ -7,23 +7,27 @@ import (
 	"go.etcd.io/raft/v3/raftpb"
 )
 
-// logCache is raft's Storage: the durable log's last entries in memory. It follows the disk (an entry enters when its append
-// was reported durable) and never reads it, so that a Step never waits for I/O.
+// logCache implements raft.Storage with the newest durable log entries, held in memory. An entry
+// enters the cache once its append is reported durable. The cache never reads the disk, so a Step
+// never waits for I/O.
 //
-// Invariant: entries[i] has index offset+1+i; offset is 0 or the index of an entry that is applied; offsetTerm is its term.
+// Invariant: entries[i] has index offset+1+i; offset is 0 or the index of an applied entry;
+// offsetTerm is its term.
 type logCache struct {
 	hardState HardState
-	confState *raftpb.ConfState // of the applied index at start; raft asks once
+	confState *raftpb.ConfState // at the applied index on startup; raft reads it once
 
 	offset, offsetTerm uint64
 	entries            []*raftpb.Entry
-	bytes              uint64 // of entries' data
+	bytes              uint64 // total size of the entries' data
 
-	// snapshot is the newest one whose file is durable here, zero for none. It may be older than offset: then there is none to send.
+	// snapshot is the newest snapshot whose file is durable on this node, or zero. If it is older
+	// than offset, it cannot be sent to a follower.
 	snapshot          SnapshotMark
 	snapshotConfState *raftpb.ConfState
-	confIndex         uint64 // of the last applied conf change
-	// snapshotWanted is set when raft found no snapshot to send, or the driver asked for a newer one.
+	confIndex         uint64 // index of the last applied membership change
+	// snapshotWanted is set when raft found no usable snapshot to send, or the driver asked for a
+	// newer one.
 	snapshotWanted bool
 }
 
@@ -47,8 +51,9 @@ func newLogCache(r *Recovered) (*logCache, error) {
 	return t, nil
 }
 
-// initOffset finds the tail's first entry. What lies at or below the snapshot is kept for followers that are a little behind: the first
-// of it becomes the offset, of which only the term counts.
+// initOffset sets offset and offsetTerm, and returns the recovered entries that follow offset.
+// Entries at or below the snapshot are kept for followers that lag slightly. The first of those
+// becomes the offset, of which only the term is kept.
 func (t *logCache) initOffset(r *Recovered) []*raftpb.Entry {
 	t.offset, t.offsetTerm = r.Snapshot.Index, r.Snapshot.Term
 	entries := r.Entries
@@ -68,7 +73,7 @@ func (t *logCache) initOffset(r *Recovered) []*raftpb.Entry {
 
 func (t *logCache) last() uint64 { return t.offset + uint64(len(t.entries)) }
 
-// append takes durable entries, which replace the tail from the first one's index on.
+// append adds durable entries. They replace any cached entries from the first one's index on.
 func (t *logCache) append(entries []*raftpb.Entry) {
 	if len(entries) == 0 {
 		return
@@ -87,18 +92,19 @@ func (t *logCache) append(entries []*raftpb.Entry) {
 	}
 }
 
-// resetTo begins anew behind a received snapshot.
+// resetTo empties the cache, so that it continues after a received snapshot.
 func (t *logCache) resetTo(mark SnapshotMark, cs *raftpb.ConfState) {
 	t.offset, t.offsetTerm, t.entries, t.bytes = mark.Index, mark.Term, nil, 0
 	t.snapshot, t.snapshotConfState, t.confIndex = mark, cs, mark.Index
 }
 
-// exceeds says whether more than entriesMax entries or bytesMax bytes are held.
+// exceeds reports whether the cache holds more than entriesMax entries or bytesMax bytes.
 func (t *logCache) exceeds(entriesMax, bytesMax uint64) bool {
 	return uint64(len(t.entries)) > entriesMax || t.bytes > bytesMax
 }
 
-// trim drops entries up to and including limit as long as more than entriesMax entries or bytesMax bytes are held.
+// trim drops the oldest entries while the cache exceeds entriesMax or bytesMax, but none above
+// index limit.
 func (t *logCache) trim(limit, entriesMax, bytesMax uint64) {
 	n := 0
 	for n < len(t.entries) && t.entries[n].GetIndex() <= limit &&
@@ -110,7 +116,7 @@ func (t *logCache) trim(limit, entriesMax, bytesMax uint64) {
 		return
 	}
 	t.offset, t.offsetTerm = t.entries[n-1].GetIndex(), t.entries[n-1].GetTerm()
-	clear(t.entries[:n]) // the array may live on for long; its entries need not
+	clear(t.entries[:n]) // the array may outlive these entries
 	t.entries = t.entries[n:]
 }
 
@@ -140,7 +146,7 @@ func (t *logCache) Entries(lo, hi, maxSize uint64) ([]*raftpb.Entry, error) {
 			break
 		}
 	}
-	// A copy: trim clears slots of the array while raft may still hold the slice.
+	// Return a copy, because trim clears slots of the array while raft may still hold the slice.
 	return append([]*raftpb.Entry(nil), entries...), nil
 }
 
@@ -166,8 +172,9 @@ func (t *logCache) LastIndex() (uint64, error) { return t.last(), nil }
 // FirstIndex implements raft.Storage.
 func (t *logCache) FirstIndex() (uint64, error) { return t.offset + 1, nil }
 
-// Snapshot implements raft.Storage: a mark without data, which the driver streams from the file. A snapshot from which
-// the tail does not continue, or that does not know the last conf change, is of no use to a follower; then a new one is wanted.
+// Snapshot implements raft.Storage. It returns only metadata; the driver streams the data from the
+// file. A follower cannot use a snapshot that is older than the cache's first entry, or that lacks
+// the last membership change. In those cases a new snapshot is requested.
 func (t *logCache) Snapshot() (*raftpb.Snapshot, error) {
 	if t.snapshot.Index == 0 || t.snapshot.Index < t.offset || t.snapshot.Index < t.confIndex {
 		t.snapshotWanted = true

@@ -2,29 +2,32 @@ package cluster
 
 import "cmp"
 
-// The tail is the applied entries that a node keeps in memory for followers that are behind. Its
-// alternative is a snapshot, so its bounds follow the size of the store: data plus history.
+// The tail is the applied entries that a node keeps in memory for lagging followers. The
+// alternative for such a follower is a snapshot, so the tail's bounds depend on the size of the
+// store: data plus history.
 const (
 	tailEntriesDefault = 10_000
 	tailBytesDefault   = 64 << 20
-	// The tail holds one part in tailStorePart of the store, between TailBytes and one part in
-	// smallTailPart of it: a small store's snapshot reaches a follower sooner than a long tail.
+	// The tail holds 1/tailStorePart of the store's size, but at most TailBytes and at least
+	// TailBytes/smallTailPart. A small store's snapshot reaches a follower sooner than a long tail
+	// does.
 	tailStorePart = 4
 	smallTailPart = 8
-	// Where no bound is set, the tail of a large store holds one part in largeTailPart of it.
+	// With the default bounds, the tail of a large store grows to 1/largeTailPart of its size.
 	largeTailPart = 8
-	// While a snapshot is being saved, and for laggards, the tail holds pinnedTailFactor times its
-	// bounds, or one part in tailStorePart of the store. A follower that needs even more needs
+	// While a snapshot is being saved, and for laggards, the tail may hold pinnedTailFactor times
+	// its bounds, or 1/tailStorePart of the store's size. A follower that needs even more gets
 	// another snapshot.
 	pinnedTailFactor = 8
-	// tailEntryBytes is the least that an entry counts for when the store bounds their number.
+	// tailEntryBytes is the assumed size of an entry when a bound on entries is derived from the
+	// store's size.
 	tailEntryBytes = 512
 )
 
-// tailBounds bound the log cache. The tighter one counts.
+// tailBounds limit the log cache. The tighter of the two bounds applies.
 type tailBounds struct{ entries, bytes uint64 }
 
-// tail returns the usual bounds, and those for entries that a snapshot or a laggard pins.
+// tail returns the usual bounds, and the wider ones for entries that a snapshot or a laggard pins.
 func (c *Config) tail(storeBytes uint64) (usual, pinned tailBounds) {
 	entries, bytes := cmp.Or(c.TailEntries, tailEntriesDefault), cmp.Or(c.TailBytes, tailBytesDefault)
 	part := storeBytes / tailStorePart
@@ -40,8 +43,8 @@ func (c *Config) tail(storeBytes uint64) (usual, pinned tailBounds) {
 	return usual, tailBounds{max(pinned.entries, part/tailEntryBytes), max(pinned.bytes, part)}
 }
 
-// fitMemory lowers a default for bytes of entries in memory on a small node. DataBytesMax, by
-// default half of the memory, is what the node knows of its size.
+// fitMemory lowers a default size of entries in memory on a small node. It estimates the node's
+// size from DataBytesMax, which by default is half of the memory.
 func (c *Config) fitMemory(bytes uint64) uint64 {
 	const bytesMin = 32 << 20
 	if c.DataBytesMax == 0 {
@@ -54,9 +57,9 @@ func (n *Node) tailBounds() (usual, pinned tailBounds) {
 	return n.config.tail(uint64(n.machine.DataBytes() + n.machine.HistoryBytes()))
 }
 
-// trimLogCache bounds the entries in memory. What is trimmed is applied, and on disk until a
-// snapshot covers it. Raft must know that it is applied: before it campaigns it looks through the
-// rest for conf changes.
+// trimLogCache bounds the entries in memory. A trimmed entry is applied, and stays on disk until a
+// snapshot covers it. Raft must also know that the entry is applied, because before it campaigns it
+// scans the unapplied entries for membership changes.
 func (n *Node) trimLogCache() {
 	usual, pinned := n.tailBounds()
 	if !n.log.exceeds(usual.entries, usual.bytes) {
@@ -71,8 +74,8 @@ func (n *Node) trimLogCache() {
 	n.log.trim(applied, pinned.entries, pinned.bytes)
 }
 
-// canAcceptEntries says whether there is room for more entries. While a snapshot is installed nothing
-// is applied, so nothing can be trimmed. The leader sends again what was dropped.
+// canAcceptEntries reports whether a follower has memory for more entries. While it installs a
+// snapshot it applies nothing, so it cannot trim its cache. The leader resends dropped entries.
 func (n *Node) canAcceptEntries() bool {
 	if !n.isInstalling() {
 		return !n.overMemoryLimit()

@@ -36,7 +36,7 @@ func TestTailBounds(t *testing.T) {
 
 // The snapshot of a store with little data and much history is large.
 func TestAFollowerCatchesUpFromTheTailNextToAHistory(t *testing.T) {
-	s := newScene(t, 3, func(c *Config) {
+	s := newScenario(t, 3, func(c *Config) {
 		c.TailEntries, c.TailBytes, c.SnapshotEntries, c.VersionMax = 1000, 80_000, 0, 2
 	})
 	s.campaign(1)

@@ -5,28 +5,31 @@ import (
 	"go.etcd.io/raft/v3/raftpb"
 )
 
-// logTime measures the time that this leader's batches add to the state (kv.Machine.LogTime). Intervals never overlap: a leader's first one begins
-// when it has applied an entry of its own term, and by then no entry of an earlier leader can follow. So log time never runs ahead of real time, but
-// for the drift of clocks.
+// logTime measures the intervals that this leader's batches add to the replicated clock
+// (kv.Machine.LogTime), by which leases expire. Intervals never overlap: a leader's first interval
+// begins when it has applied an entry of its own term, after which no entry of an earlier leader
+// can follow. So log time never runs ahead of real time, apart from clock drift.
 type logTime struct {
 	term        uint64
-	began       int64 // clock.now when this leader's first interval did
-	loggedUntil int64 // clock.now up to which time is in a batch that raft took
-	// expiryIndex is the applied index at which proposeLeaseExpiry last asked for a batch.
+	began       int64 // clock.now at the start of this leader's first interval
+	loggedUntil int64 // clock.now up to which time is included in proposed batches
+	// expiryIndex is the applied index at which proposeLeaseExpiry last tried to propose.
 	expiryIndex uint64
 }
 
 const nanosPerMilli = 1_000_000
 
-// begin starts a leader's time, at the first entry of its term that it applies.
+// begin starts measuring when a leader applies the first entry of its term.
 func (t *logTime) begin(term uint64, now int64) {
 	if t.term != term {
 		*t = logTime{term: term, began: now, loggedUntil: now}
 	}
 }
 
-// takeMillis returns the milliseconds for a batch that is proposed now. What a batch may not hold is lost, which only makes log time slower; fractions of a
-// millisecond are kept, or time would stand still when batches follow each other faster.
+// takeMillis returns the elapsed milliseconds for a batch that is proposed now. Time beyond
+// kv.ElapsedMillisMax is dropped, which only slows log time down. Fractions of a millisecond are
+// carried over; otherwise log time would stand still when batches are less than a millisecond
+// apart.
 func (t *logTime) takeMillis(now int64) (millis uint64) {
 	passed := max(0, now-t.loggedUntil) / nanosPerMilli
 	if passed > kv.ElapsedMillisMax {
@@ -37,8 +40,10 @@ func (t *logTime) takeMillis(now int64) (millis uint64) {
 	return uint64(passed)
 }
 
-// batchTime is how far an entry brings log time if commands stay queued behind it: not beyond their arrival, or a lease could end while its keep-alive
-// waits. That is still after the arrival of the entry's own keep-alives, so none of them is dated too early.
+// batchTime returns the time up to which an entry may advance log time, given the commands that
+// stay queued after it. It is no later than their arrival, because otherwise a lease could expire
+// while its keep-alive waits in the queue. It is still after the arrival of the entry's own
+// keep-alives, so none of those is dated too early.
 func (n *Node) batchTime(behind []queuedProposal) int64 {
 	if len(behind) > 0 {
 		return behind[0].arrived
@@ -46,20 +51,22 @@ func (n *Node) batchTime(behind []queuedProposal) int64 {
 	return n.clock.now
 }
 
-// logTimeNanos is how long a leader waits for a batch of clients to bring log time to what needs it: less than a batch may hold, so that none is lost.
+// logTimeNanos is how long a leader waits for a client's batch before it proposes an empty one to
+// advance log time. It is less than kv.ElapsedMillisMax, so that no time is dropped.
 const logTimeNanos = 1_000_000_000
 
-// logTimeNanosMin is the same for a leader that is new.
+// logTimeNanosMin is the shortest such wait, for a newly elected leader.
 const logTimeNanosMin = 100_000_000
 
-// isDue says whether time is to be put into the log now. What a leader has not put there when it is deposed is lost, so a new one waits no longer than it
-// has led. Otherwise no lease would end while leaders change every second.
+// isDue reports whether the elapsed time should be written to the log now. Time that a leader has
+// not written is lost when it is deposed, so a new leader waits no longer than it has been leading.
+// Otherwise no lease would expire while leaders change every second.
 func (t *logTime) isDue(now int64) bool {
 	return now-t.loggedUntil >= min(max(t.loggedUntil-t.began, logTimeNanosMin), logTimeNanos)
 }
 
-// proposeTimeIfDue proposes a batch without commands if leases or request keys wait for their end and nothing else brings time. Otherwise an idle cluster
-// would keep them for good.
+// proposeTimeIfDue proposes an empty batch if leases or request keys wait to expire and no other
+// batch has advanced log time recently. Otherwise they would never expire in an idle cluster.
 func (n *Node) proposeTimeIfDue() {
 	waits := n.machine.RequestKeys() > 0 || n.machine.LeaseCount() > 0
 	if waits && n.logTime.isDue(n.clock.now) || n.machine.LeasesDue() {
@@ -67,7 +74,9 @@ func (n *Node) proposeTimeIfDue() {
 	}
 }
 
-// proposeLeaseExpiry proposes the next batch at once if the last one has left leases to it: there is a bound on the keys that one deletes.
+// proposeLeaseExpiry proposes an empty batch at once if the last entry left expired leases behind,
+// because one entry deletes at most kv.LeaseEndKeysMax keys. The leases are removed when the batch
+// is applied, by expireLeases in package kv.
 func (n *Node) proposeLeaseExpiry() bool {
 	if applied := n.machine.Applied(); n.machine.LeasesDue() && n.logTime.expiryIndex != applied {
 		n.logTime.expiryIndex = applied
@@ -76,7 +85,8 @@ func (n *Node) proposeLeaseExpiry() bool {
 	return false
 }
 
-// proposeTime proposes a batch without commands, unless some are queued: they bring the time then.
+// proposeTime proposes a batch that has only log time, and reports whether it did. It does nothing
+// if commands are queued, because their batch will carry the time.
 func (n *Node) proposeTime() bool {
 	if n.role.State != Leader || n.logTime.term != n.term || n.applies.term != n.term || n.failed != nil ||
 		n.transfer.active || n.proposals.confChangeTerm == n.term && n.proposals.confChangeBlocks || len(n.proposals.queue) > 0 || !n.canPropose() {

@@ -8,7 +8,8 @@ import (
 	"pgregory.net/rapid"
 )
 
-// Log time never runs ahead of the leader's clock, loses nothing when batches follow each other fast, and starts anew with each term.
+// Log time never runs ahead of the leader's clock, loses nothing when batches follow each other
+// fast, and starts anew with each term.
 func TestLogTime(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		var l logTime
@@ -32,7 +33,8 @@ func TestLogTime(t *testing.T) {
 	})
 }
 
-// An idle cluster forgets its request keys, too, by about one entry a second, and is at rest after that.
+// An idle cluster forgets its request keys, too, by about one entry a second, and is at rest after
+// that.
 func TestTimePassesForRequestKeys(t *testing.T) {
 	node := soloNode(t)
 	node.config.VersionMax = 2

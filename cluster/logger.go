@@ -2,7 +2,8 @@ package cluster
 
 import "fmt"
 
-// discardLogger drops raft's log lines. A broken invariant still panics: raft relies on Panicf and Fatalf not to return.
+// discardLogger drops raft's log lines. It still panics on a broken invariant, because raft relies
+// on Panicf and Fatalf not returning.
 type discardLogger struct{}
 
 func (discardLogger) Debug(...any)            {}

@@ -9,13 +9,14 @@ import (
 	"google.golang.org/protobuf/proto"
 )
 
-// LostEntriesError says that a node's log lacks entries that the node had acknowledged: its disk lost data that was synced, or its directory is an
-// earlier copy. Such a node would help to elect a leader that lacks acknowledged writes, so it stops, and no later
-// start on the directory succeeds.
+// LostEntriesError reports that a node's log lacks entries that the node had acknowledged. Either
+// its disk lost synced data, or its directory was replaced by an older copy. Such a node could help
+// to elect a leader that lacks acknowledged writes. It therefore stops, and every later start from
+// the same directory fails.
 type LostEntriesError struct {
 	Node         uint64
-	Last         uint64 // index of the last entry that the log has as it was acknowledged, at most
-	Acknowledged uint64 // index up to which the node had acknowledged entries, at least
+	Last         uint64 // the log is intact at most up to this index
+	Acknowledged uint64 // the node had acknowledged at least this index
 }
 
 func (e *LostEntriesError) Error() string {
@@ -24,25 +25,30 @@ func (e *LostEntriesError) Error() string {
 		e.Node, e.Acknowledged, e.Last, e.Node)
 }
 
-// onCommitBeyondLog handles a heartbeat whose commit index lies beyond the log. A leader sends a follower no commit index above what that
-// follower acknowledged in this term, so entries are gone from this log. Other messages prove nothing: an append carries the leader's
-// commit index to a follower that is merely behind.
+// onCommitBeyondLog handles a heartbeat whose commit index is beyond the end of the log. A leader's
+// heartbeat never has a commit index above what the follower acknowledged in this term, so this log
+// has lost entries. Other messages prove nothing: an append carries the leader's commit index even
+// to a follower that is merely behind.
 //
-// There are two exceptions. A node without a membership joins with an empty directory. The heartbeat is meant for the instance that had its
-// id before and is being removed: peers that know the instance refuse the new one, those that have just removed it do not. And a later leader may
-// have sent the entries again: while they are being written the heartbeat is dropped, and afterwards believable handles it.
+// There are two exceptions. First, a node without a membership is joining with an empty directory.
+// The heartbeat is then meant for an earlier instance with the same id, which is being removed:
+// peers that still know that instance refuse the new one, but peers that have just removed it do
+// not. Second, a later leader may have sent the entries again. While they are being written the
+// heartbeat is dropped, and afterwards clampCommit handles it.
 //
-// The commit index is written to the log first. Recovery refuses a log that ends before it, in every version of this format, so that a
-// supervisor that restarts the node cannot make it vote again.
+// The commit index is written to the log before the node stops. Recovery rejects a log that ends
+// before its commit index, in every version of the format, so a supervisor that restarts the node
+// cannot make it vote again.
 func (n *Node) onCommitBeyondLog(commit uint64) {
-	n.drainReady() // raft may have taken entries earlier in this Step
+	n.drainReady() // raft may have accepted entries earlier in this Step
 	if len(n.members.Members) == 0 || n.lostEntries != nil || commit <= n.lastAppended() {
 		return
 	}
 	n.stopForLostEntries(&LostEntriesError{Node: n.config.ID, Last: n.log.last(), Acknowledged: commit}, commit)
 }
 
-// stopForLostEntries stops the node once a commit index that lies beyond its log is durable.
+// stopForLostEntries writes a commit index that is beyond the end of the log. The node fails once
+// that write is durable.
 func (n *Node) stopForLostEntries(err *LostEntriesError, beyond uint64) {
 	n.lostEntries = err
 	hs := n.appends.written
@@ -50,12 +56,14 @@ func (n *Node) stopForLostEntries(err *LostEntriesError, beyond uint64) {
 	n.startAppend(pendingAppend{hardState: hs, lost: true})
 }
 
-// ackTracker are what this process has acknowledged to the leader of a term. Raft takes a heartbeat's commit index for one that this log has as
-// the leader has it, since it was acknowledged. But if that was before a restart, and the disk then lost the last writes, entries that they had
-// replaced are back under the same indexes.
+// ackTracker records what this process has acknowledged to the leader of a term. Raft assumes that
+// the log matches the leader's up to a heartbeat's commit index, because the follower acknowledged
+// that index. But the acknowledgement may predate a restart in which the disk lost its last writes.
+// Older entries that those writes had replaced are then back at the same indexes.
 type ackTracker struct {
+	// the highest index acknowledged in term
 	term, index uint64
-	claimed     uint64 // highest commit index that a heartbeat named above index
+	claimed     uint64 // the highest commit index above index in any heartbeat
 }
 
 func (a *ackTracker) advanceTerm(term uint64) {
@@ -64,8 +72,9 @@ func (a *ackTracker) advanceTerm(term uint64) {
 	}
 }
 
-// clampCommit returns a heartbeat with the part of its commit index that this process has acknowledged. The answer asks the leader for an append, which
-// compares the logs: then the rest is known, or noteAcknowledgement finds the loss.
+// clampCommit lowers a heartbeat's commit index to what this process has acknowledged. The response
+// then asks the leader for an append, which compares the logs. That either confirms the remaining
+// entries, or lets noteAcknowledgement detect the loss.
 func (n *Node) clampCommit(m *raftpb.Message) *raftpb.Message {
 	a := &n.acks
 	a.advanceTerm(m.GetTerm())
@@ -78,14 +87,17 @@ func (n *Node) clampCommit(m *raftpb.Message) *raftpb.Message {
 	return m
 }
 
-// requestLogCheck marks an answer to a heartbeat that named more than this process has acknowledged. Raft takes no notice of the index.
+// requestLogCheck marks a heartbeat response if clampCommit has lowered the commit index. It uses
+// the Index field, which raft ignores in this message type.
 func (a *ackTracker) requestLogCheck(m *raftpb.Message) {
 	if m.GetTerm() == a.term && a.claimed > a.index {
 		m.Index = new(a.claimed)
 	}
 }
 
-// onLogCheckRequest has raft send a follower an append if the answer to a heartbeat asks for one, and nothing is on its way that compares the logs as well.
+// onLogCheckRequest makes raft send an append to a follower whose heartbeat response asks for one
+// (see requestLogCheck). It does nothing if an append is already in flight, because that compares
+// the logs too.
 func (n *Node) onLogCheckRequest(m *raftpb.Message) {
 	if m.GetIndex() == 0 || m.GetTerm() != n.term {
 		return
@@ -99,7 +111,9 @@ func (n *Node) onLogCheckRequest(m *raftpb.Message) {
 	}
 }
 
-// noteAcknowledgement sees each answer to an append. A leader never has other entries than this node acknowledged to it in the same term.
+// noteAcknowledgement inspects each append response that this node sends. Within a term, a leader's
+// log always contains what this node acknowledged to it. So rejecting an index that a heartbeat
+// claimed as acknowledged proves that entries were lost.
 func (n *Node) noteAcknowledgement(m *raftpb.Message) {
 	a := &n.acks
 	a.advanceTerm(m.GetTerm())
@@ -112,9 +126,10 @@ func (n *Node) noteAcknowledgement(m *raftpb.Message) {
 	}
 }
 
-// isRejectionOfMatch reports whether a peer rejects the append that follows its own acknowledgement. It has lost entries, or the answer is an
-// old one. Raft never goes back below an acknowledgement: given the answer, it would send the same entries again at once, and so on
-// without end. Without it, it waits for the peer's next answer to a heartbeat.
+// isRejectionOfMatch reports whether a follower rejects the append that directly follows its
+// acknowledged index. Either it has lost entries, or the response is stale. Raft never probes below
+// an acknowledged index, so it would resend the same entries at once, in an endless loop. The
+// caller drops the response instead, and raft waits for the follower's next heartbeat response.
 func (n *Node) isRejectionOfMatch(m *raftpb.Message) (rejects bool) {
 	if !m.GetReject() || m.GetTerm() != n.term {
 		return false

@@ -9,16 +9,16 @@ import (
 )
 
 // forget restarts a node without the last entry that its disk held.
-func (s *scene) forget(id uint64) {
+func (s *scenario) forget(id uint64) {
 	d := &s.nodes[id].disk
 	d.entries = d.entries[:len(d.entries)-1]
 	d.hardState.Commit = min(d.hardState.Commit, d.entries[len(d.entries)-1].GetIndex())
 	s.start(id)
 }
 
-// roundTrip persists everything, except on a node whose disk hangs (0: none), and delivers what is on the network now, once. It counts the
-// appends that node 1 sends to node 3.
-func (s *scene) roundTrip(hung uint64) (appends int) {
+// roundTrip persists everything, except on a node whose disk hangs (0: none), and delivers what is
+// on the network now, once. It counts the appends that node 1 sends to node 3.
+func (s *scenario) roundTrip(hung uint64) (appends int) {
 	for _, id := range s.ids() {
 		if id != hung {
 			s.persistFirst(id, len(s.nodes[id].appends))
@@ -35,9 +35,10 @@ func (s *scene) roundTrip(hung uint64) (appends int) {
 	return appends
 }
 
-// TestANodeThatLostAcknowledgedEntriesStops: such a node stayed, voted, and helped to elect a leader without an acknowledged write.
+// TestANodeThatLostAcknowledgedEntriesStops: such a node stayed, voted, and helped to elect a
+// leader without an acknowledged write.
 func TestANodeThatLostAcknowledgedEntriesStops(t *testing.T) {
-	s := newScene(t, 3, nil)
+	s := newScenario(t, 3, nil)
 	s.campaign(1)
 	s.put(1, 1, "old")
 	s.everyone()
@@ -72,14 +73,16 @@ func TestANodeThatLostAcknowledgedEntriesStops(t *testing.T) {
 	require.ErrorContains(t, lost, "`lockstep member remove 3`")
 }
 
-// TestLostEntriesAreNotSentWithoutEnd: a leader sent the same entries to a follower that had lost them as fast as the network allowed.
+// TestLostEntriesAreNotSentWithoutEnd: a leader sent the same entries to a follower that had lost
+// them as fast as the network allowed.
 func TestLostEntriesAreNotSentWithoutEnd(t *testing.T) {
 	for name, hung := range map[string]uint64{
 		"answers heartbeats": 1, // the lost entry is not committed, since the leader's disk hangs
-		"drops heartbeats":   0, // as nodes did before they took the loss for fatal, and as one does that has no membership
+		// as nodes did before they took the loss for fatal, and as one does that has no membership
+		"drops heartbeats": 0,
 	} {
 		t.Run(name, func(t *testing.T) {
-			s := newScene(t, 3, nil)
+			s := newScenario(t, 3, nil)
 			s.campaign(1)
 			for i := uint64(1); i <= 3; i++ {
 				s.put(1, i, "v")
@@ -116,12 +119,12 @@ func TestLostEntriesAreNotSentWithoutEnd(t *testing.T) {
 	}
 }
 
-// TestReplacedEntriesThatComeBackAreNotCommitted: a disk lost the last writes of a log, and with them the entries that had replaced others. A heartbeat
-// then named the old ones as committed.
+// TestReplacedEntriesThatComeBackAreNotCommitted: a disk lost the last writes of a log, and with
+// them the entries that had replaced others. A heartbeat then named the old ones as committed.
 func TestReplacedEntriesThatComeBackAreNotCommitted(t *testing.T) {
 	for name, lost := range map[string]bool{"lost": true, "intact": false} {
 		t.Run(name, func(t *testing.T) {
-			s := newScene(t, 3, nil)
+			s := newScenario(t, 3, nil)
 			s.campaign(1)
 			s.everyone()
 			before := s.nodes[3].node.Marks().Last
@@ -169,7 +172,7 @@ func TestReplacedEntriesThatComeBackAreNotCommitted(t *testing.T) {
 }
 
 func TestANodeContinuesWhileItsLostEntriesAreRestored(t *testing.T) {
-	s := newScene(t, 3, nil)
+	s := newScenario(t, 3, nil)
 	s.campaign(1)
 	for id := range uint64(2) {
 		s.put(1, id+1, "acknowledged")

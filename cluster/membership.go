@@ -14,42 +14,45 @@ import (
 	"google.golang.org/protobuf/proto"
 )
 
-// Instance is drawn at random when a node's directory is made. A node that lost its directory comes back with another
-// one and is refused under its old id, since the votes and entries that it promised to keep are gone.
+// Instance is a random id that is generated when a node's data directory is created. A node that
+// lost its directory returns with another Instance and is refused under its old node id, because
+// the votes and entries that it promised to keep are gone.
 type Instance [16]byte
 
-// Member is one node of the cluster as the replicated membership states it.
+// Member is one node in the replicated membership.
 type Member struct {
 	ID       uint64
 	Instance Instance
 	Learner  bool
-	// Addresses as host:port. Peer is where other nodes connect; HTTP and GRPC are what clients are told.
+	// Peer, HTTP and GRPC are host:port addresses. Other nodes connect to Peer, and clients to the
+	// other two.
 	Peer, HTTP, GRPC string
 }
 
-// Membership is who belongs to the cluster, by id in ascending order. It is part of every snapshot.
+// Membership lists the members of the cluster by ascending id. It is part of every snapshot.
 type Membership struct {
 	Members []Member
 	// Removed ids are never used again.
 	Removed []uint64
 }
 
-// A cluster is founded at this place of its log, on every founding node alike: its first real entry has the next index,
-// its first election the next term. So a node that joins later, whose log is empty, can never be served from the log
-// alone, which does not tell whom the cluster was founded by: it gets a snapshot, which does.
+// FoundingIndex and FoundingTerm are the log position at which every founding node bootstraps a
+// cluster. The first real entry has the next index, and the first election the next term. A node
+// that joins later with an empty log therefore cannot catch up from the log alone, which does not
+// record the founding members. It gets a snapshot, which does.
 const (
 	FoundingIndex = 1
 	FoundingTerm  = 1
 )
 
-// Founding is the membership that every founding node starts a cluster from.
+// Founding returns the initial membership with which every founding node bootstraps a cluster.
 func Founding(members []Member) (Membership, *raftpb.ConfState) {
 	m := Membership{Members: slices.Clone(members)}
 	sort.Slice(m.Members, func(i, j int) bool { return m.Members[i].ID < m.Members[j].ID })
 	return m, m.confState()
 }
 
-// confState is raft's form of the membership.
+// confState converts the membership to raft's representation.
 func (m *Membership) confState() *raftpb.ConfState {
 	cs := &raftpb.ConfState{AutoLeave: new(false)}
 	for _, member := range m.Members {
@@ -62,8 +65,9 @@ func (m *Membership) confState() *raftpb.ConfState {
 	return cs
 }
 
-// matches says whether a ConfState is the membership's. Raft panics on one that can't be, and a node that checks changes by other members than
-// raft has would hand it changes that can't be made.
+// matches reports whether the membership is well formed and cs describes the same voters and
+// learners. Raft panics on an impossible ConfState. And if the node validated changes against other
+// members than raft has, it could pass raft an impossible change.
 func (m *Membership) matches(cs *raftpb.ConfState) bool {
 	for i := range m.Members {
 		if m.Members[i].ID == 0 || i > 0 && m.Members[i].ID <= m.Members[i-1].ID {
@@ -73,7 +77,7 @@ func (m *Membership) matches(cs *raftpb.ConfState) bool {
 	return bytes.Equal(appendConfState(nil, m.confState()), appendConfState(nil, cs))
 }
 
-// Find returns the member of an id.
+// Find returns the member with the given id, and whether there is one.
 func (m *Membership) Find(id uint64) (Member, bool) {
 	for _, member := range m.Members {
 		if member.ID == id {
@@ -96,13 +100,13 @@ const (
 	Remove
 )
 
-// MemberChange is one change; Promote and Remove need only Member.ID.
+// MemberChange adds, promotes or removes one member. Promote and Remove need only Member.ID.
 type MemberChange struct {
 	Kind   ChangeKind
 	Member Member
 }
 
-// check says why a change does not fit, "" if it does.
+// check returns why a change cannot be applied to the membership, or "".
 func (m *Membership) check(c *MemberChange) string {
 	member, known := m.Find(c.Member.ID)
 	switch c.Kind {
@@ -144,12 +148,13 @@ func (m *Membership) checkAdd(c *MemberChange, known bool) string {
 // MembersMax bounds the members of a cluster.
 const MembersMax = 64
 
-// Full says why the cluster takes no more members, "" if it does. Removed ids count, too, since every snapshot names them.
+// Full returns why no member can be added, or "". Removed ids count against the limit too, because
+// every snapshot lists them.
 func (m *Membership) Full() string {
 	if len(m.Members) >= MembersMax {
 		return fmt.Sprintf("the cluster has %d members, at most %d", len(m.Members), MembersMax)
 	}
-	// Room for one with the longest fields; a promotion and a removal take none.
+	// Reserve space for a member with the longest fields. Promotions and removals need no more.
 	if size := len(m.encode(m.confState())) + memberBytesMax; size > kv.ClusterBytesMax {
 		return fmt.Sprintf("the cluster has removed %d members, more than it can remember with another one", len(m.Removed))
 	}
@@ -166,7 +171,7 @@ func (m *Membership) voters() int {
 	return n
 }
 
-// apply makes a change that fits.
+// apply applies a change that check has accepted.
 func (m *Membership) apply(c *MemberChange) {
 	at := sort.Search(len(m.Members), func(i int) bool { return m.Members[i].ID >= c.Member.ID })
 	switch c.Kind {
@@ -183,7 +188,8 @@ func (m *Membership) apply(c *MemberChange) {
 	}
 }
 
-// confChange is raft's form of the change; its context carries ours and the number of the request.
+// confChange converts the change to raft's representation. context holds the request's origin and
+// the encoded MemberChange.
 func (c *MemberChange) confChange(context []byte) *raftpb.ConfChangeV2 {
 	kind := raftpb.ConfChangeAddLearnerNode
 	switch c.Kind {
@@ -203,9 +209,12 @@ func (n *Node) isLearner(id uint64) bool {
 	return known && member.Learner
 }
 
-// onChangeMember proposes a change. One at a time: raft would turn a second one into an empty entry without a word. A leader that is to
-// go hands leadership over first, and leaves the change to the next one: were it to go by itself, the one voter that may be left would
-// need its vote to learn that the removal is committed.
+// onChangeMember proposes a membership change. It allows only one at a time, because raft would
+// silently replace a second one with an empty entry.
+//
+// A leader that is asked to remove itself transfers leadership instead, and leaves the change to
+// its successor. If it committed its own removal and only one voter remained, that voter would need
+// the old leader's vote to learn that the removal is committed.
 func (n *Node) onChangeMember(id uint64, c *MemberChange) {
 	p := &n.proposals
 	switch {
@@ -215,7 +224,7 @@ func (n *Node) onChangeMember(id uint64, c *MemberChange) {
 	case n.transfer.active:
 		n.refuse(id, ReasonTransferring)
 		return
-	case n.applies.term != n.term: // it has just been elected
+	case n.applies.term != n.term: // the leader has just been elected
 		n.refuse(id, ReasonNoLeader)
 		return
 	case p.confChangeTerm == n.term || len(p.queue)+p.open >= n.config.PendingMax:
@@ -242,7 +251,7 @@ func (n *Node) onChangeMember(id uint64, c *MemberChange) {
 	context = binary.AppendUvarint(context, p.next)
 	data, err := proto.MarshalOptions{Deterministic: true}.Marshal(c.confChange(AppendMemberChange(context, c)))
 	if err != nil {
-		panic(err) // no field of a ConfChangeV2 can fail
+		panic(err) // marshalling a ConfChangeV2 cannot fail
 	}
 	prop := &raftpb.Message{Type: raftpb.MsgProp.Enum(), From: new(n.config.ID), Entries: []*raftpb.Entry{
 		{Type: raftpb.EntryConfChangeV2.Enum(), Data: data},
@@ -252,7 +261,8 @@ func (n *Node) onChangeMember(id uint64, c *MemberChange) {
 		return
 	}
 	if prop.Entries[0].GetType() != raftpb.EntryConfChangeV2 {
-		// Raft has not been told yet that an earlier change is applied, and put an empty entry in this one's place.
+		// Raft does not know yet that an earlier change is applied, and has replaced this one with
+		// an empty entry.
 		n.refuse(id, ReasonOverloaded)
 		return
 	}
@@ -263,7 +273,8 @@ func (n *Node) onChangeMember(id uint64, c *MemberChange) {
 	p.open++
 }
 
-// isCaughtUp says whether a learner follows the log closely: as a voter it must not hold up a commit while it catches up.
+// isCaughtUp reports whether a learner follows the log closely enough to be promoted. A voter that
+// is still catching up would delay commits.
 func (n *Node) isCaughtUp(learner uint64) (ok bool) {
 	n.raw.WithProgress(func(id uint64, _ raft.ProgressType, pr tracker.Progress) {
 		if id == learner {
@@ -273,9 +284,10 @@ func (n *Node) isCaughtUp(learner uint64) (ok bool) {
 	return ok
 }
 
-// hasQuorumWithout says whether a quorum of the voters that are left without one answers. Removing one that works while others are down
-// would stop the cluster for good: nothing could be committed any more, not even a change of members. Raft forgets now and then who
-// answered, until the next heartbeat: then the answer may be no where yes would be right.
+// hasQuorumWithout reports whether a quorum of the remaining voters is responding. Removing a
+// healthy voter while others are down would stop the cluster permanently: nothing could be
+// committed, not even another membership change. Raft resets its record of active peers every
+// election timeout, so until the next heartbeat the result may be a false negative.
 func (n *Node) hasQuorumWithout(removed uint64) bool {
 	voters, active := 0, 0
 	n.raw.WithProgress(func(id uint64, kind raft.ProgressType, pr tracker.Progress) {
@@ -290,15 +302,22 @@ func (n *Node) hasQuorumWithout(removed uint64) bool {
 	return 2*active > voters || n.isLearner(removed)
 }
 
-// isRemovalFromEven says whether a change removes one of an even number of voters. If power is lost just then, the voters that are left may not know that the
-// removal is committed, and need the vote of the removed one. That one knows, never campaigns, and gives its vote to no shorter log: so it must not
-// get entries after its removal. After a removal from an odd number, a quorum of those that are left is also one of all.
+// isRemovalFromEven reports whether a change removes one of an even number of voters. No entry may
+// follow such a change until it is applied.
+//
+// After a power loss at that moment, the remaining voters may not know that the removal is
+// committed, and then need the removed voter's vote. The removed voter knows, so it never
+// campaigns, and it does not vote for a shorter log than its own. It must therefore not receive
+// entries after its removal. With an odd number of voters there is no problem, because a quorum of
+// the remaining voters is also a quorum of all.
 func (n *Node) isRemovalFromEven(c *MemberChange) bool {
 	return c.Kind == Remove && !n.isLearner(c.Member.ID) && n.members.voters()%2 == 0
 }
 
-// mustBeDurableFirst says whether an append waits until its entries are durable on this leader: those that begin its term, for one of an even number of
-// voters. It may be one whose removal this node forgot when it lost power, and which must not get entries after that: see isRemovalFromEven.
+// mustBeDurableFirst reports whether an append message must wait until its entries are durable on
+// this leader. That applies to the first entries of a term if the number of voters is even. The
+// recipient may be a voter whose removal this node forgot in a power loss, and which must not
+// receive later entries; see isRemovalFromEven.
 func (n *Node) mustBeDurableFirst(m *raftpb.Message) bool {
 	entries := len(m.GetEntries())
 	return m.GetType() == raftpb.MsgApp && entries > 0 && m.GetIndex()+uint64(entries) > n.log.last() && n.mustWithholdEntries(m.GetTerm())
@@ -308,7 +327,8 @@ func (n *Node) mustWithholdEntries(term uint64) bool {
 	return n.applies.term != term && n.members.voters()%2 == 0
 }
 
-// applyConfChange applies a committed change of the membership. One that does not fit any more changes nothing, on any node.
+// applyConfChange applies a committed membership change. A change that is not valid any more is a
+// no-op on every node.
 func (n *Node) applyConfChange(e *raftpb.Entry) {
 	if _, _, err := n.machine.Apply(e.GetIndex(), nil, nil); err != nil {
 		n.fail(err)
@@ -326,9 +346,10 @@ func (n *Node) applyConfChange(e *raftpb.Entry) {
 	}
 	n.proposals.confChangeTerm = 0
 	fits := n.members.check(&change) == ""
-	// Raft's part of an entry says the same as ours. It is not believed: raft panics on a change that can't be made.
+	// Rebuild raft's change from the MemberChange instead of trusting the copy in the entry,
+	// because raft panics on an impossible change.
 	cc = change.confChange(nil)
-	if !fits { // for raft, node 0 means that the change is void
+	if !fits { // raft treats a change of node 0 as a no-op
 		cc.Changes = []*raftpb.ConfChangeSingle{{Type: raftpb.ConfChangeUpdateNode.Enum(), NodeId: new(uint64(0))}}
 	}
 	n.conf = n.raw.ApplyConfChange(cc)
@@ -343,10 +364,11 @@ func (n *Node) applyConfChange(e *raftpb.Entry) {
 	n.settleChange(origin, fits)
 }
 
-// changeOrigin names the request behind a conf change.
+// changeOrigin identifies the request that caused a membership change.
 type changeOrigin struct{ node, epoch, sequence uint64 }
 
-// settleChange answers the request if it is this start's.
+// settleChange replies to the request for a membership change, if this node proposed it in the
+// current epoch.
 func (n *Node) settleChange(o changeOrigin, fits bool) {
 	p := &n.proposals
 	base := p.next - uint64(len(p.pending))

@@ -12,15 +12,15 @@ import (
 // membershipVersion is the first number of an encoded membership.
 const membershipVersion = 1
 
-// AppendMembership encodes a membership and the ConfState that goes with it, for kv.Meta.Cluster:
-// version, list of members (id, 16 bytes of instance, learner, three addresses), removed ids, ConfState.
+// AppendMembership encodes a membership and its ConfState for kv.Meta.Cluster: version, list of
+// members (id, 16 bytes of instance, learner, three addresses), removed ids, ConfState.
 func AppendMembership(dst []byte, m Membership, cs *raftpb.ConfState) []byte {
 	dst = binary.AppendUvarint(dst, membershipVersion)
 	dst = appendMembers(dst, &m)
 	return appendConfState(dst, cs)
 }
 
-// DecodeMembership is its inverse. The error is a *DecodeError.
+// DecodeMembership is the inverse of AppendMembership. The error is a *DecodeError.
 func DecodeMembership(b []byte) (Membership, *raftpb.ConfState, error) {
 	d := decode(b)
 	if v := d.Number(); !d.Failed() && v != membershipVersion {
@@ -42,8 +42,9 @@ func appendMembers(dst []byte, m *Membership) []byte {
 	return wire.AppendNumbers(dst, m.Removed)
 }
 
-// encode is the membership as a snapshot holds it. One that is too long for a snapshot loses the addresses that no host can have: earlier
-// versions accepted any, and then could not take a snapshot any more.
+// encode encodes the membership for a snapshot. If the result is too long, it drops the addresses
+// that exceed AddressBytesMax. Earlier releases accepted such addresses, which would prevent every
+// snapshot.
 func (m *Membership) encode(cs *raftpb.ConfState) []byte {
 	b := AppendMembership(nil, *m, cs)
 	if len(b) <= kv.ClusterBytesMax {
@@ -61,9 +62,10 @@ func (m *Membership) encode(cs *raftpb.ConfState) []byte {
 }
 
 const (
-	// memberBytesMin: id, instance, learner, three empty addresses.
+	// memberBytesMin is the smallest encoded member: id, instance, learner, three empty addresses.
 	memberBytesMin = 1 + 16 + 1 + 3
-	// memberBytesMax of one that is added: the same with the longest id and addresses, and the id in the ConfState.
+	// memberBytesMax is the most that a new member adds: the longest id and addresses, plus its id
+	// in the ConfState.
 	memberBytesMax = 10 + 16 + 1 + 3*(2+AddressBytesMax) + 10
 )
 
@@ -115,7 +117,7 @@ func (d *decoder) confState() *raftpb.ConfState {
 	}
 }
 
-// AppendMemberChange encodes a change: kind, then the member as a membership holds it.
+// AppendMemberChange encodes a change: its kind, then the member as in AppendMembership.
 func AppendMemberChange(dst []byte, c *MemberChange) []byte {
 	dst = append(dst, byte(c.Kind))
 	return appendMember(dst, &c.Member)
@@ -125,13 +127,15 @@ func (d *decoder) change() MemberChange {
 	return MemberChange{Kind: ChangeKind(d.Bounded("change", uint64(Remove))), Member: d.member()}
 }
 
-// DecodeMemberChange is its inverse. It takes kinds of later versions too: the node refuses them. The error is a *DecodeError.
+// DecodeMemberChange is the inverse of AppendMemberChange. It also accepts kinds from later
+// releases, which the node then refuses. The error is a *DecodeError.
 func DecodeMemberChange(b []byte) (MemberChange, error) {
 	d := decode(b)
 	c := MemberChange{Kind: ChangeKind(d.Bounded("change", math.MaxUint8)), Member: d.member()}
 	return c, d.end("change of a member")
 }
 
+// decodeChange decodes the context of a membership change in the log.
 func decodeChange(context []byte) (changeOrigin, MemberChange, error) {
 	d := decode(context)
 	o := changeOrigin{node: d.Number(), epoch: d.Number(), sequence: d.Number()}

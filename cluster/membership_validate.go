@@ -6,27 +6,30 @@ import (
 )
 
 const (
-	// AddressBytesMax bounds a member's address: the longest host name with its last dot (RFC 1035, section 2.3.4, less the
-	// bytes that only the wire has), a colon and a port.
+	// AddressBytesMax bounds a member's address: the longest host name with its trailing dot (RFC
+	// 1035, section 2.3.4, without the bytes that only the wire format has), a colon and a port.
 	AddressBytesMax = 254 + 1 + 5
-	// NodeIDMax bounds the id of a node that is added: peers take nothing from a higher one, and raft has uses of its own for the highest.
+	// NodeIDMax bounds the id of a new member. Peers drop messages from higher ids, and raft
+	// reserves the highest ids for itself.
 	NodeIDMax = indexMax
 )
 
-// MemberError says what of a change of members can't be taken, whatever the membership is.
+// MemberError reports a field of a MemberChange that is invalid regardless of the current
+// membership.
 type MemberError struct {
 	Field  string // "node id", "peer address", "HTTP address" or "gRPC address"
-	Value  string // at most valueShownMax bytes of it
+	Value  string // truncated to valueShownMax bytes
 	Reason string
 }
 
-// valueShownMax is how much of a value an error shows.
+// valueShownMax is how many bytes of a value an error message includes.
 const valueShownMax = 40
 
 func (e *MemberError) Error() string { return fmt.Sprintf("%s %q: %s", e.Field, e.Value, e.Reason) }
 
-// Validate checks what a change carries before it is proposed (*MemberError). A change in the log is never checked against it: what was once
-// accepted must come to the same when the log is replayed. An address may be empty, for a node that nobody connects to.
+// Validate checks a change before it is proposed, and returns a *MemberError. It is never applied
+// to changes in the log, because a change that an earlier release accepted must have the same
+// result on replay. An address may be empty if nothing connects to it.
 func (c *MemberChange) Validate() error {
 	if c.Kind == AddLearner && c.Member.ID > NodeIDMax {
 		return &MemberError{"node id", fmt.Sprint(c.Member.ID), fmt.Sprintf("at most %d", uint64(NodeIDMax))}
@@ -44,7 +47,8 @@ func (c *MemberChange) Validate() error {
 	return nil
 }
 
-// checkAddress says why an address is none, "" if it is one. It is not left to package net, which a node can't depend on.
+// checkAddress returns why address is not a valid host:port, or "". It does not use package net,
+// which this package must not import.
 func checkAddress(address string) string {
 	if len(address) > AddressBytesMax {
 		return fmt.Sprintf("%d bytes long, at most %d", len(address), AddressBytesMax)
@@ -73,7 +77,7 @@ func isPort(s string) bool {
 	return n > 0 && n <= 65535
 }
 
-// isHost accepts what Go's resolver looks up, and IPv6 addresses in brackets.
+// isHost accepts the names that Go's resolver accepts, and IPv6 addresses in brackets.
 func isHost(s string) bool {
 	extra := "-_."
 	if inner, ok := strings.CutPrefix(s, "["); ok {

@@ -26,7 +26,7 @@ func TestAddresses(t *testing.T) {
 
 // TestAChangeOfMembersIsBounded: whatever is proposed is in every snapshot from then on.
 func TestAChangeOfMembersIsBounded(t *testing.T) {
-	s := newScene(t, 1, nil)
+	s := newScenario(t, 1, nil)
 	s.campaign(1)
 	add := func(request uint64, m Member) Reply {
 		m.Instance = Instance{9}
@@ -54,7 +54,8 @@ func TestAChangeOfMembersIsBounded(t *testing.T) {
 	require.NotNil(t, s.nodes[1].snapshot)
 }
 
-// TestRemovedMembersAreBounded: ids of removed members are never forgotten, so there is room for so many only.
+// TestRemovedMembersAreBounded: ids of removed members are never forgotten, so there is room for so
+// many only.
 func TestRemovedMembersAreBounded(t *testing.T) {
 	m := Membership{Members: testMembers(1)}
 	for id := range uint64(14_400) {
@@ -73,9 +74,10 @@ func TestRemovedMembersAreBounded(t *testing.T) {
 	require.LessOrEqual(t, len(m.encode(m.confState())), kv.ClusterBytesMax)
 }
 
-// TestASnapshotOfTooManyRemovedMembers: an earlier version may have gone further. The node goes on without a snapshot.
+// TestASnapshotOfTooManyRemovedMembers: an earlier version may have gone further. The node
+// continues without a snapshot.
 func TestASnapshotOfTooManyRemovedMembers(t *testing.T) {
-	s := newScene(t, 1, nil)
+	s := newScenario(t, 1, nil)
 	s.campaign(1)
 	n := s.nodes[1].node
 	for id := range uint64(20_000) {

@@ -2,28 +2,29 @@ package cluster
 
 import "go.etcd.io/raft/v3/raftpb"
 
-// The limits on data and history bound what a node holds at rest. For a while it may hold much
-// more, if writes come faster than they are applied, than a snapshot is written, or than deleted
-// keys are freed. Each of these causes ends by itself, so puts pause until then:
+// The limits on data and history bound a node's memory in the steady state. It may temporarily need
+// much more, if writes arrive faster than they are applied, than a snapshot is written, or than
+// deleted keys are freed. Each of these causes passes by itself, so the cluster applies
+// backpressure to puts until then:
 //
-//   - A follower that is near its memory limit reports that in its responses to heartbeats.
-//   - A leader refuses puts as overloaded if it is near its own limit, or if the voters that have
-//     room are no quorum. Deletes and keep-alives are still committed.
-//   - A follower that the quorum does not need keeps getting puts. A little further on it drops
-//     all entries, and catches up later.
+//   - A follower that is near its memory limit reports that in its heartbeat responses.
+//   - A leader refuses puts as overloaded if it is near its own limit, or if the voters with enough
+//     memory are not a quorum. Deletes and keep-alives are still committed.
+//   - A follower that the quorum does not need keeps receiving puts. At a slightly higher threshold
+//     it drops all new entries, and catches up later.
 
-// memoryReports is what a leader has heard from its followers. Each number is the tick until which
-// a report counts.
+// memoryReports holds the memory status that followers have reported to this leader. Each value is
+// the tick at which a report expires.
 type memoryReports struct {
-	okUntil   map[uint64]uint64 // by follower; looked up, never walked
-	fullUntil uint64            // of any follower
+	okUntil   map[uint64]uint64 // followers with enough memory; never iterated
+	fullUntil uint64            // the last report of any follower near its limit
 }
 
 // nearMemoryLimit reports whether puts should pause for this node.
 func (n *Node) nearMemoryLimit() bool { return n.memoryFull(0) }
 
-// overMemoryLimit reports whether this node must take no more entries. The margin is for the puts
-// that the leader has admitted before it heard that the node is near its limit.
+// overMemoryLimit reports whether this node must accept no more entries. The margin is for the puts
+// that the leader admitted before it learned that the node is near its limit.
 func (n *Node) overMemoryLimit() bool { return n.memoryFull(n.config.MemoryLimit / 20) }
 
 func (n *Node) memoryFull(margin uint64) bool {
@@ -31,8 +32,8 @@ func (n *Node) memoryFull(margin uint64) bool {
 	if limit == 0 {
 		return false
 	}
-	// A fifth is for the program and garbage. The buffers are those of requests and entries on
-	// their way, and were measured.
+	// A fifth of the limit is reserved for the program and for garbage. buffers is the measured
+	// memory of requests and entries in flight.
 	most, buffers, noticeable := limit/5*4+margin, min(64<<20, limit/4), limit/32+margin
 	held, transient := n.machine.HeldBytes()
 	queued := uint64(n.proposals.queuedBytes)
@@ -46,15 +47,15 @@ func (n *Node) memoryFull(margin uint64) bool {
 		store+s.saving.logBytes+s.since.bytes+buffers/2 >= most
 }
 
-// reportMemory marks a response to a heartbeat if this node is near its memory limit. Raft reads
-// that field only in responses to appends.
+// reportMemory marks a heartbeat response if this node is near its memory limit. It uses
+// RejectHint, which raft reads only in append responses.
 func (n *Node) reportMemory(m *raftpb.Message) {
 	if !n.isInstalling() && n.nearMemoryLimit() {
 		m.RejectHint = new(uint64(1))
 	}
 }
 
-// noteMemory takes in a follower's response to a heartbeat.
+// noteMemory records the memory status in a follower's heartbeat response.
 func (n *Node) noteMemory(m *raftpb.Message) {
 	r, until := &n.memoryReports, n.clock.ticks+uint64(n.config.ElectionTicks)
 	switch {
@@ -69,7 +70,7 @@ func (n *Node) noteMemory(m *raftpb.Message) {
 	}
 }
 
-// mustPausePuts reports whether this leader refuses puts for lack of memory.
+// mustPausePuts reports whether this leader must refuse puts for lack of memory.
 func (n *Node) mustPausePuts() bool {
 	if n.nearMemoryLimit() {
 		return true

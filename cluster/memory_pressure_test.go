@@ -79,9 +79,9 @@ func TestAFullNodeQueuesLittle(t *testing.T) {
 	require.Equal(t, ReasonOverloaded, f.replies[puts[11].ID].Reason)
 }
 
-// newMemoryScene has three nodes of 1 MB, or of unknown size, whose snapshots are never saved.
-func newMemoryScene(t *testing.T, limited ...uint64) (s *scene, do func(kv.Command) Reply) {
-	s = newScene(t, 3, func(c *Config) {
+// newMemoryScenario has three nodes of 1 MB, or of unknown size, whose snapshots are never saved.
+func newMemoryScenario(t *testing.T, limited ...uint64) (s *scenario, do func(kv.Command) Reply) {
+	s = newScenario(t, 3, func(c *Config) {
 		c.SnapshotBytes, c.TailBytes, c.Limits = 100_000, 1, kv.DefaultLimits()
 		c.Limits.HistoryBytes = 1
 	})
@@ -109,7 +109,7 @@ var putOf20KB = kv.Command{Kind: kv.Put, Key: []byte("k"), Value: make([]byte, 2
 
 func TestKeepAlivesAndDeletesContinueWhilePutsPause(t *testing.T) {
 	for _, limited := range [][]uint64{{1, 2, 3}, {2, 3}} {
-		s, do := newMemoryScene(t, limited...)
+		s, do := newMemoryScenario(t, limited...)
 		for puts := 0; do(putOf20KB).Reason != ReasonOverloaded; puts++ {
 			require.Less(t, puts, 50)
 		}
@@ -127,7 +127,7 @@ func TestKeepAlivesAndDeletesContinueWhilePutsPause(t *testing.T) {
 }
 
 func TestAFullFollowerThatNoQuorumNeedsFallsBehind(t *testing.T) {
-	s, do := newMemoryScene(t, 3)
+	s, do := newMemoryScenario(t, 3)
 	for range 60 {
 		require.Equal(t, Done, do(putOf20KB).Outcome)
 	}

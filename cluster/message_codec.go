@@ -7,9 +7,9 @@ import (
 	"go.etcd.io/raft/v3/raftpb"
 )
 
-// A peer message, as AppendMessage writes it (docs/format/message.md):
+// AppendMessage encodes a peer message as follows; see also docs/format/message.md.
 //
-//	number  version, now 1
+//	number  version, 1
 //	number  type
 //	number  to, from, term, logTerm, index, commit, vote, rejectHint
 //	number  flags: 1 reject, 2 a snapshot follows
@@ -17,7 +17,7 @@ import (
 //	list    entries: term, index, type, data
 //	        if flag 2: index, term, ConfState (five lists as in a membership)
 //
-// Responses and a snapshot's data never travel in a message.
+// The Responses field and a snapshot's data are never encoded.
 
 const (
 	messageVersion  = 1
@@ -28,7 +28,7 @@ const (
 	entryTypeMax   = uint64(raftpb.EntryConfChangeV2)
 )
 
-// MessageSize is about the encoding's length, for buffers.
+// MessageSize returns the approximate length of a message's encoding, for sizing buffers.
 func MessageSize(m *raftpb.Message) int {
 	size := 64 + len(m.GetContext())
 	for _, e := range m.GetEntries() {
@@ -37,7 +37,7 @@ func MessageSize(m *raftpb.Message) int {
 	return size
 }
 
-// AppendMessage encodes a peer message without reflection. It reads the message only.
+// AppendMessage encodes a peer message without reflection. It does not modify the message.
 func AppendMessage(dst []byte, m *raftpb.Message) []byte {
 	for _, v := range [...]uint64{
 		messageVersion, uint64(m.GetType()), m.GetTo(), m.GetFrom(), m.GetTerm(), m.GetLogTerm(), m.GetIndex(),
@@ -66,8 +66,8 @@ func messageFlags(m *raftpb.Message) (flags uint64) {
 	return flags
 }
 
-// DecodeMessage decodes into a message of its own. Entries' data and the context alias b, which must not change afterwards.
-// The error is a *DecodeError.
+// DecodeMessage decodes a peer message. The entries' data and the context alias b, which must not
+// change afterwards. The error is a *DecodeError.
 func DecodeMessage(b []byte) (*raftpb.Message, error) {
 	d := decode(b)
 	m := d.message()
@@ -77,14 +77,14 @@ func DecodeMessage(b []byte) (*raftpb.Message, error) {
 	return m, nil
 }
 
-// decodedMessage keeps what most messages' fields point to beside the message: one allocation instead of eleven, of 256 bytes, which is a size that
-// Go's allocator has.
+// decodedMessage stores a message together with the numbers that its pointer fields refer to. That
+// takes one allocation instead of eleven, of 256 bytes, which is a size class of Go's allocator.
 type decodedMessage struct {
 	message raftpb.Message
 	numbers [7]uint64
 }
 
-// Decoded messages point to these, which never change: to their types, and to the vote of those that a peer sends.
+// All decoded messages share these immutable values for their Type and for a zero Vote.
 var (
 	noVote       uint64
 	messageTypes = func() (all [messageTypeMax + 1]raftpb.MessageType) {
@@ -137,7 +137,8 @@ func appendEntries(dst []byte, entries []*raftpb.Entry) []byte {
 	return dst
 }
 
-// decodedEntry keeps an entry's pointed-to fields beside it. Those of a message share one allocation, as their data do.
+// decodedEntry stores an entry together with the values that its pointer fields refer to. All
+// entries of a message share one allocation, as their data do.
 type decodedEntry struct {
 	entry       raftpb.Entry
 	term, index uint64
@@ -160,7 +161,7 @@ func (d *decoder) entries() []*raftpb.Entry {
 	return list
 }
 
-// embeddedMessage reads a message that has its length in front.
+// embeddedMessage reads a length-prefixed peer message.
 func (d *decoder) embeddedMessage() *raftpb.Message {
 	m := decode(d.Bytes())
 	out := m.message()

@@ -9,17 +9,18 @@ import (
 	"go.etcd.io/raft/v3/tracker"
 )
 
-// Node is one member of a cluster, as a pure value: events in, effects out. It is for one goroutine; only Machine may be
-// read by others.
+// Node is one member of a cluster, as a deterministic state machine: events go in, and effects come
+// out. It is not safe for concurrent use, but other goroutines may read from its Machine.
 type Node struct {
 	config  Config
 	raw     *raft.RawNode
 	log     *logCache
 	machine *kv.Machine
 	members Membership
-	conf    *raftpb.ConfState // of the applied index
+	conf    *raftpb.ConfState // as of the applied index
 
-	// What raft last told through a Ready. commit <= the last index; applied (machine.Applied) <= commit.
+	// These fields mirror raft's state as of the last Ready. Invariant: machine.Applied() <= commit
+	// <= the last index.
 	role               Role
 	term, vote, commit uint64
 
@@ -33,25 +34,26 @@ type Node struct {
 	snapshots      snapshotState
 	backups        backupState
 	transfer       leaderTransfer
-	offered        []uint64 // voters that were offered leadership since the disk hangs; at most hangOffersMax
+	offered        []uint64 // transfer targets tried since the disk hung
 	logTime        logTime
-	memberVersions map[uint64]uint64 // of commands, which other nodes have said to apply; looked up, never walked
-	memberMemory   map[uint64]uint64 // Config.MemoryBytes of other nodes; looked up, never walked
+	memberVersions map[uint64]uint64 // newest batch version of each peer; never iterated
+	memberMemory   map[uint64]uint64 // Config.MemoryBytes of each member; never iterated
 
-	timeoutNow *raftpb.Message // a MsgTimeoutNow that came while a change of members waited for the disk
-	campaignAt uint64          // in ticks: when to campaign after the leader's process ended; 0: never
+	timeoutNow *raftpb.Message // a MsgTimeoutNow that waits for a membership change
+	campaignAt uint64          // tick at which to campaign (see onPeerExited), or 0
 
 	memoryReports    memoryReports
 	diskLow          bool
-	gotHeartbeatResp bool              // an answer to a heartbeat, in this Step
-	lostEntries      *LostEntriesError // found, and fatal once that is durable
+	gotHeartbeatResp bool              // a heartbeat response arrived in this Step
+	lostEntries      *LostEntriesError // detected; fatal once it is recorded on disk
 	acks             ackTracker
-	failed           error // set once, with Effects.Fatal
+	failed           error // set once, and returned as Effects.Fatal
 	effects          Effects
 }
 
-// New returns a node that continues from what its driver recovered. Committed entries behind the snapshot are applied by
-// the first Steps. The error names what is wrong with the configuration or the recovered state.
+// New returns a node that continues from the state that its driver recovered. The first Steps apply
+// the committed entries after the snapshot. New returns an error if the configuration or the
+// recovered state is invalid.
 func New(c Config, r Recovered) (*Node, error) {
 	c = c.WithDefaults()
 	if err := c.validate(); err != nil {
@@ -89,8 +91,9 @@ func New(c Config, r Recovered) (*Node, error) {
 	return n, nil
 }
 
-// Step takes events in order and returns what is to be done about them. Its work is bounded: see Effects.More.
-// After Effects.Fatal every further Step returns the same error and nothing else.
+// Step processes the events in order, and returns the effects for the driver to carry out. Its work
+// is bounded; see Effects.More. After Effects.Fatal, every further Step returns only the same
+// error.
 func (n *Node) Step(events ...Event) Effects {
 	if n.failed != nil {
 		return Effects{Fatal: n.failed}
@@ -105,7 +108,8 @@ func (n *Node) Step(events ...Event) Effects {
 	}
 	n.processQueues()
 	if n.lostEntries != nil {
-		n.effects.Messages = n.effects.Messages[:0] // a vote or an acknowledgement would rest on entries that are gone
+		// A vote or an acknowledgement would rest on entries that are lost.
+		n.effects.Messages = n.effects.Messages[:0]
 	}
 	n.effects.Fatal = n.failed
 	return n.effects
@@ -160,13 +164,14 @@ func (n *Node) handle(e *Event) {
 	}
 }
 
-// processQueues brings raft and the node's queues to rest, within the bound on applied bytes.
+// processQueues does the work that the events have made possible: it handles raft's Readys,
+// proposes, starts and releases reads, and does maintenance, all within the Step's budget.
 func (n *Node) processQueues() {
 	n.cancelRequests()
 	n.drainReady()
 	n.handleTimeoutNow()
 	if n.proposeLeaderCommand() {
-		n.drainReady() // so that it counts among the appends in flight
+		n.drainReady() // so that the entry counts as an append in flight
 	}
 	proposed := n.propose() || n.proposeLeaseExpiry()
 	if n.startReads() || proposed {
@@ -182,7 +187,8 @@ func (n *Node) processQueues() {
 	}
 }
 
-// drainReady alternates between what raft has ready and applying it, until raft is at rest or the bound is reached.
+// drainReady alternates between handling raft's Ready and applying committed entries, until raft
+// has nothing more or the Step's budget is used up.
 func (n *Node) drainReady() {
 	for n.failed == nil {
 		if n.raw.HasReady() {
@@ -195,12 +201,15 @@ func (n *Node) drainReady() {
 	}
 }
 
-// onReady sorts one Ready into the queues. Entries and hard state are in the messages to the local append thread.
+// onReady distributes one Ready to the node's queues. With asynchronous storage writes, entries and
+// hard state arrive as MsgStorageAppend messages.
 func (n *Node) onReady(rd raft.Ready) {
 	var late []*raftpb.Message
 	for _, m := range rd.Messages {
 		switch {
-		case m.GetType() == raftpb.MsgStorageAppend: // not by the id that it is sent to, which an old log may have given to a member
+		case m.GetType() == raftpb.MsgStorageAppend:
+			// Match by type, not by recipient: in an old log a member may have the id of raft's
+			// local thread.
 			n.onStorageAppend(m)
 		case m.GetType() == raftpb.MsgStorageApply:
 			n.applies.push(m)
@@ -210,9 +219,10 @@ func (n *Node) onReady(rd raft.Ready) {
 			n.onOutgoing(m)
 		}
 	}
-	// Raft would let a candidate ask for votes while its own is being written, since it does not count that one before it is
-	// durable. But the others' votes may suffice: it would lead a term that it forgets in a crash, and could lead the same
-	// term again, with other entries under the same index and term.
+	// Delay vote requests until the candidate's own vote is durable. Raft would send them earlier,
+	// since it does not count its own vote before then. But the others' votes may suffice. The node
+	// could then lead a term, forget that term in a crash, and lead it again, with different
+	// entries at the same index and term.
 	n.respondAfterAppends(late)
 	if rd.SoftState != nil || n.term != n.role.Term {
 		n.onRole(rd.SoftState)
@@ -222,7 +232,7 @@ func (n *Node) onReady(rd raft.Ready) {
 	}
 }
 
-// onOutgoing passes a message on that may leave at once.
+// onOutgoing sends a message that need not wait for the disk. It may amend or drop the message.
 func (n *Node) onOutgoing(m *raftpb.Message) {
 	if m.GetType() == raftpb.MsgSnap {
 		n.noteLaggard(m.GetTo())
@@ -241,18 +251,22 @@ func (n *Node) onOutgoing(m *raftpb.Message) {
 	n.effects.Messages = append(n.effects.Messages, m)
 }
 
-// canLead says whether this node would answer writes if it led. If not, it does not campaign: its log may be the longest, but then the others wait
-// for it. It still votes.
+// canLead reports whether this node could serve writes as leader. If not, it still votes but does
+// not campaign: it may have the longest log and win, and the others would then wait for it.
 func (n *Node) canLead() bool { return !n.isDiskHung() && !n.isInstalling() }
 
-// canSkipCommitNotice says whether a message can be left out since it carries only a commit index. Entries are on their way to the peer then, and
-// the next message carries the index too. After an answer to a heartbeat the same message may be raft's question whether entries were lost: it is sent.
+// canSkipCommitNotice reports whether an append message can be dropped because it carries only a
+// commit index. Entries are then in flight to the peer, and a later message will carry the index
+// too. After a heartbeat response, the same message may be raft's check for lost entries, so it is
+// sent.
 func (n *Node) canSkipCommitNotice(m *raftpb.Message) (spared bool) {
 	if m.GetType() != raftpb.MsgApp || len(m.GetEntries()) > 0 || m.GetIndex() <= m.GetCommit() || n.gotHeartbeatResp {
 		return false
 	}
 	if n.proposals.confChangeTerm == n.term {
-		return false // who does not know that a member is gone would need its vote, if this leader ended now
+		// If this leader died now, a follower that missed the commit of a removal would need the
+		// removed member's vote.
+		return false
 	}
 	n.raw.WithProgress(func(id uint64, _ raft.ProgressType, pr tracker.Progress) {
 		spared = spared || id == m.GetTo() && pr.State == tracker.StateReplicate
@@ -260,7 +274,7 @@ func (n *Node) canSkipCommitNotice(m *raftpb.Message) (spared bool) {
 	return spared
 }
 
-// onRole follows a change of term, leader or state.
+// onRole updates n.role, and reacts to a change of term, leader or state.
 func (n *Node) onRole(soft *raft.SoftState) {
 	next := Role{State: n.role.State, Term: n.term, Leader: n.role.Leader}
 	if soft != nil {
@@ -276,7 +290,7 @@ func (n *Node) onRole(soft *raft.SoftState) {
 		return
 	}
 	if next.Term != n.role.Term {
-		n.campaignAt = 0 // another candidate has begun, and may have this node's vote
+		n.campaignAt = 0 // another candidate has started, and may have this node's vote
 	}
 	led := n.role.State == Leader
 	n.role = next
@@ -289,7 +303,8 @@ func (n *Node) onRole(soft *raft.SoftState) {
 	n.settleTransfer()
 }
 
-// onLostLeadership refuses what never got into an entry. What did stays pending: the next leader may commit it.
+// onLostLeadership refuses the proposals that are not in an entry yet. The others stay pending,
+// because the next leader may commit them.
 func (n *Node) onLostLeadership() {
 	n.refuseQueued(n.notLeaderReason())
 	n.snapshots.laggards, n.snapshots.installers = nil, nil
@@ -308,7 +323,8 @@ func stateOf(s raft.StateType) State {
 	}
 }
 
-// onReceive takes a peer's message. What no peer of this version would send is dropped, since raft panics on some of it.
+// onReceive handles a peer's message. It drops messages that no correct peer would send, because
+// raft panics on some of them.
 func (n *Node) onReceive(m *raftpb.Message, staged *Staged) {
 	if !isValidMessage(m, n.config.ID) || n.lostEntries != nil {
 		return
@@ -348,8 +364,9 @@ func (n *Node) onReceive(m *raftpb.Message, staged *Staged) {
 	}
 }
 
-// canAnswerReadIndex says whether raft may see a peer's question now. A follower would pass it on in the peer's name, and a
-// single voter would answer at once, also before it applied an entry of its own term. The peer asks again.
+// canAnswerReadIndex reports whether a peer's MsgReadIndex may be passed to raft. A follower would
+// forward it in the peer's name. A sole voter would answer at once, even before it has applied an
+// entry of its own term. In both cases the message is dropped, and the peer retries.
 func (n *Node) canAnswerReadIndex() bool {
 	status := n.raw.BasicStatus()
 	if status.RaftState != raft.StateLeader {
@@ -358,13 +375,13 @@ func (n *Node) canAnswerReadIndex() bool {
 	return len(n.conf.GetVoters()) > 1 || n.applies.term == status.HardState.GetTerm()
 }
 
-// stepRaft gives raft a message. The errors that Step knows (a proposal that was dropped, an answer from a node that
-// is no peer any more) are of no consequence for messages.
+// stepRaft passes a message to raft. It ignores raft's errors (a dropped proposal, a response from
+// a former peer), which do not matter for messages.
 func (n *Node) stepRaft(m *raftpb.Message) {
 	_ = n.raw.Step(m)
 }
 
-// fail stops the node for good.
+// fail stops the node permanently. The first error is kept.
 func (n *Node) fail(err error) {
 	if n.failed == nil {
 		n.failed = err
@@ -374,12 +391,12 @@ func (n *Node) fail(err error) {
 // reply answers a request.
 func (n *Node) reply(r Reply) { n.effects.Replies = append(n.effects.Replies, r) }
 
-// refuse answers that nothing happened and nothing will.
+// refuse replies that a request has had no effect and never will.
 func (n *Node) refuse(id uint64, reason Reason) {
 	n.reply(Reply{ID: id, Outcome: Refused, Reason: reason, Leader: n.role.Leader})
 }
 
-// notLeaderReason says why this node cannot propose.
+// notLeaderReason returns the reason for refusing a request that needs the leader.
 func (n *Node) notLeaderReason() Reason {
 	if n.role.Leader == 0 {
 		return ReasonNoLeader
@@ -387,10 +404,12 @@ func (n *Node) notLeaderReason() Reason {
 	return ReasonNotLeader
 }
 
-// Machine is the serving state machine, safe for concurrent readers. It changes with Effects.Machine.
+// Machine returns the current state machine, which is safe for concurrent readers. Effects.Machine
+// announces its replacement.
 func (n *Node) Machine() *kv.Machine { return n.machine }
 
-// reset keeps the slices' arrays: effects are valid until the next Step only.
+// reset empties the effects but keeps their arrays, which is why effects are valid only until the
+// next Step.
 func (e *Effects) reset() {
 	clear(e.Appends)
 	clear(e.Messages)

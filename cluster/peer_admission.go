@@ -2,28 +2,31 @@ package cluster
 
 import "slices"
 
-// Introduction is what a peer says of itself before anything is taken from it.
+// Introduction is the identity that a peer presents in its handshake, before any of its messages
+// are accepted.
 type Introduction struct {
 	Node     uint64
 	Instance Instance
-	// Target is the instance that the peer takes the listener for; zero when it does not know one.
+	// Target is the instance that the peer expects the listener to be, or zero if it does not know.
 	Target Instance
 }
 
-// PeerAdmission is the status of a peer that introduces itself.
+// PeerAdmission classifies a connecting peer, and so decides whether its messages are accepted.
 type PeerAdmission uint8
 
-// The standings. Nothing may be taken from any but a member and a guest.
+// Only the messages of a KnownPeer or a Guest may be accepted.
 const (
-	Stranger  PeerAdmission = iota // nothing is known of it
+	Stranger  PeerAdmission = iota // nothing is known about the peer
 	KnownPeer                      // a member
-	Guest                          // not a member as far as is known here; but it knows this instance, which it can have from a newer membership only
-	Mistaken                       // it looks for another instance: one that had this node's id once
-	Replaced                       // a member has its id, and is another instance: it has lost its directory
-	Expelled                       // it was removed, which is final
+	// Guest is not in this node's membership. But it knows this node's instance, which it can only
+	// have learned from a newer membership.
+	Guest
+	Mistaken // it expects an earlier instance with this node's id
+	Replaced // it has a member's id but another instance: it lost its directory
+	Expelled // it was removed from the cluster, which is final
 )
 
-// PeerAdmission returns what a peer is by the membership. own is the instance of this node.
+// PeerAdmission classifies a connecting peer by the membership. own is this node's instance.
 func (m *Membership) PeerAdmission(own Instance, peer Introduction) PeerAdmission {
 	known, member := m.Find(peer.Node)
 	switch {

@@ -10,7 +10,7 @@ import (
 
 // Heartbeats pass while an append is on a slow link, and each one has raft repeat its probe.
 func TestALargeEntryIsSentOnceToAFollowerThatReturns(t *testing.T) {
-	s := newScene(t, 3, nil)
+	s := newScenario(t, 3, nil)
 	s.campaign(1)
 	s.everyone()
 	s.put(1, 10, strings.Repeat("v", 2*probeBytesMax))

@@ -10,18 +10,20 @@ import (
 	"go.etcd.io/raft/v3/raftpb"
 )
 
-// queuedProposal waits to be put into an entry. Nothing of it has left the node.
+// queuedProposal is a command that waits to be batched into an entry. It has not left the node, so
+// it can still be refused.
 type queuedProposal struct {
 	id       uint64
 	command  *kv.Command
-	bytes    int // in an entry
+	bytes    int // encoded size
 	cost     kv.Cost
 	growth   int64  // see maxGrowth
 	deadline uint64 // in ticks
-	arrived  int64  // clock.now
+	arrived  int64  // clock.now on arrival
 }
 
-// pendingProposal is in an entry of this start, and not answered yet.
+// pendingProposal is a command that is in an entry of the current epoch, and waits for that entry
+// to be applied.
 type pendingProposal struct {
 	id       uint64
 	growth   int64 // see maxGrowth
@@ -29,36 +31,39 @@ type pendingProposal struct {
 	deadline uint64 // in ticks
 }
 
-// proposedBatch is one entry that this start proposed.
+// proposedBatch is one entry that this node proposed in the current epoch.
 type proposedBatch struct {
 	term        uint64
 	first, last uint64 // sequence numbers, inclusive
 }
 
-// proposalQueue holds the requests to change the store from their arrival to their answer.
+// proposalQueue holds write requests from their arrival to their reply.
 //
-// Invariants: pending[i] has the sequence number next-len(pending)+i; batches are in the order of their sequence numbers
-// and of their terms; deadlines never fall from one request to the next.
+// Invariants: pending[i] has the sequence number next-len(pending)+i; batches are ordered by
+// sequence number and by term; deadlines never decrease from one request to the next.
 type proposalQueue struct {
-	queue             []queuedProposal
-	queuedBytes       int // of memory
-	pending           []pendingProposal
-	next              uint64 // sequence number of the next command, from 1
-	batches           []proposedBatch
-	inflight          []uint64      // the last sequence number of each propose that is not settled; at most AppendsInflightMax
-	open              int           // pending without an answer
-	growth            int64         // what the data may grow by: the sum over what is queued or pending
-	confChangeTerm    uint64        // a conf change was proposed in this term and none was applied since
-	leaderCommandTerm uint64        // proposeLeaderCommand added an entry in this term that is not applied yet
+	queue       []queuedProposal
+	queuedBytes int // memory of the commands in queue
+	pending     []pendingProposal
+	next        uint64 // sequence number of the next command, from 1
+	batches     []proposedBatch
+	// inflight holds the last sequence number of each unsettled raft proposal. It has at most
+	// AppendsInflightMax elements.
+	inflight          []uint64
+	open              int           // number of pending proposals without a reply
+	growth            int64         // sum of maxGrowth over all queued and pending proposals
+	confChangeTerm    uint64        // term in which a membership change is pending, or 0
+	leaderCommandTerm uint64        // term in which a leader command is pending, or 0
 	deferLarge        bool          // the next Step applies nothing, and proposes a large command
-	confChangeBlocks  bool          // nothing is proposed behind that change: see isRemovalFromEven
-	largeDelete       proposedBatch // not applied yet, and its last command deletesMany; zero: none
-	canceled          []uint64
-	commands          []*kv.Command // reused
-	encoded           []byte        // the entries of one proposal; reused, since raft copies them
+	confChangeBlocks  bool          // nothing may follow that change; see isRemovalFromEven
+	largeDelete       proposedBatch // the pending entry that ends in a large delete, or zero
+	// ids of this Step's EventCancel
+	canceled []uint64
+	commands []*kv.Command // scratch space for encodeEntry
+	encoded  []byte        // buffer for one proposal's entries, which raft copies
 }
 
-// onPropose queues a command, or says why not.
+// onPropose queues a command, or refuses it.
 func (n *Node) onPropose(id uint64, c *kv.Command) {
 	q := queuedProposal{id: id, command: c, bytes: c.Size(), cost: c.Cost()}
 	q.growth, q.deadline, q.arrived = maxGrowth(&q), n.deadline(), n.clock.now
@@ -78,13 +83,15 @@ func (n *Node) onPropose(id uint64, c *kv.Command) {
 	}
 }
 
-// isLarge reports whether the command takes a Step to check, and another one to encode.
+// isLarge reports whether the command is so large that validating it and encoding it each take a
+// Step.
 func (q *queuedProposal) isLarge() bool { return q.cost.Work() > entryWorkMax }
 
-// memory is about what the command keeps allocated while it waits.
+// memory returns about how much memory the command holds while it is queued.
 func (q *queuedProposal) memory() int { return max(q.bytes, q.cost.Bytes) }
 
-// admit checks a command before it has any effect.
+// admit is admission control for a command, before it has any effect. It returns the reason to
+// refuse the command, or ReasonNone.
 func (n *Node) admit(c *kv.Command, growth int64) Reason {
 	p, bounds := &n.proposals, n.machine.Bounds()
 	switch {
@@ -95,7 +102,8 @@ func (n *Node) admit(c *kv.Command, growth int64) Reason {
 	case c.Validate(&bounds) != nil:
 		return ReasonInvalid
 	case c.Txn != nil && n.machine.Version() == 1 && c.Txn.Validate(&bounds, int(n.config.Limits.TxnOperations)) != nil:
-		return Reason(outcome.ReasonTxnTooLarge) // or it would switch the version, and be refused
+		// Otherwise the transaction would upgrade the state version and then be refused.
+		return Reason(outcome.ReasonTxnTooLarge)
 	case len(n.outdatedMembers(c.BatchVersion())) > 0:
 		return ReasonMembersBehind
 	case len(p.queue)+p.open >= QueueLimit(c, n.config.PendingMax) || p.queuedBytes >= QueueLimit(c, n.config.PendingBytesMax):
@@ -114,8 +122,8 @@ func (n *Node) admit(c *kv.Command, growth int64) Reason {
 	return ReasonNone
 }
 
-// sessionBytesMax bounds the results that sessions keep for retries: an eighth of what the data
-// may take. Without a bound, 8,192 small commands would allocate 235 MB.
+// sessionBytesMax bounds the results that sessions keep for retries to an eighth of DataBytesMax.
+// Without a bound, 8,192 small commands could allocate 235 MB.
 func (n *Node) sessionBytesMax() int64 {
 	const least = 16 << 20
 	if n.config.DataBytesMax == 0 {
@@ -124,8 +132,9 @@ func (n *Node) sessionBytesMax() int64 {
 	return max(n.config.DataBytesMax/8, least)
 }
 
-// QueueLimit is how much of a limit on requests counts for a command. A lease must not end because others write too much, so what keeps it alive, or ends it to
-// make room, has a quarter more.
+// QueueLimit returns the queue limit that applies to a command, given the general limit.
+// Keep-alives and revocations get a quarter more: a lease must not expire because other clients
+// write too much, and a revocation frees resources.
 func QueueLimit(c *kv.Command, limit int) int {
 	if c != nil && (c.Kind == kv.KeepAlive || c.Kind == kv.RevokeLease) {
 		return limit + limit/4
@@ -133,7 +142,8 @@ func QueueLimit(c *kv.Command, limit int) int {
 	return limit
 }
 
-// maxGrowth is what a command may add to kv.Machine.DataBytes at most: its size is above that of the keys and values that it puts.
+// maxGrowth returns an upper bound of what a command adds to kv.Machine.DataBytes. It uses the
+// encoded size, which exceeds that of the keys and values.
 func maxGrowth(q *queuedProposal) int64 {
 	switch {
 	case q.command.Kind == kv.GrantLease:
@@ -146,8 +156,9 @@ func maxGrowth(q *queuedProposal) int64 {
 
 func (n *Node) deadline() uint64 { return n.clock.ticks + uint64(n.config.RequestTicks) }
 
-// propose puts what is queued into entries and proposes these together, as long as the disk keeps up: what queues up
-// meanwhile is the next batch, which needs no timer. It says whether it proposed anything.
+// propose batches the queued commands into entries and proposes them together, unless too many
+// batches are in flight. Commands that queue up meanwhile form the next batch, so this group commit
+// needs no timer. It reports whether it proposed anything.
 func (n *Node) propose() bool {
 	p := &n.proposals
 	waited := p.deferLarge
@@ -156,8 +167,9 @@ func (n *Node) propose() bool {
 		return false
 	}
 	if n.applies.term != n.term {
-		// The log may hold this node's own removal, by an earlier leader. Once that is applied it steps down, and what it had added would
-		// keep a member without it from being elected: see onChangeMember.
+		// The log may hold this node's own removal, proposed by an earlier leader. The node steps
+		// down once it applies that entry, and entries that it had added would keep a member
+		// without them from being elected; see onChangeMember.
 		return false
 	}
 	if p.confChangeTerm == n.term && p.confChangeBlocks || !n.canPropose() || n.refuseUpgrades() || len(p.queue) == 0 {
@@ -188,7 +200,7 @@ func (n *Node) propose() bool {
 	return true
 }
 
-// canPropose says whether there is room for another batch in flight.
+// canPropose reports whether another batch may be in flight.
 func (n *Node) canPropose() bool {
 	p := &n.proposals
 	if n.largeDeletePending() {
@@ -202,7 +214,7 @@ func (n *Node) canPropose() bool {
 	return len(p.inflight) < n.config.AppendsInflightMax && n.appends.withEntries < n.config.AppendsInflightMax
 }
 
-// Bounds of an entry besides those of Config. A single command always fits.
+// These bound an entry, in addition to the bounds in Config. A single command always fits.
 const (
 	// entryWorkMax is the work of about 4,000 commands or operations of transactions. An entry is
 	// encoded in one Step, and decoded in one.
@@ -212,13 +224,13 @@ const (
 	entryRangesMax = 8
 )
 
-// entrySize is the part of the queue that goes into one entry.
+// entrySize measures the prefix of the queue that goes into one entry.
 type entrySize struct {
 	commands, bytes, work, ranges int
-	largeDelete                   bool // of the last command
+	largeDelete                   bool // the last command is a large delete
 }
 
-// nextEntry takes as many of the queued commands as fit into an entry.
+// nextEntry returns how many of the queued commands fit into one entry, with their size.
 func (n *Node) nextEntry(queue []queuedProposal) (e entrySize) {
 	for e.commands < min(len(queue), n.config.EntryCommandsMax) && !e.largeDelete {
 		q := &queue[e.commands]
@@ -238,7 +250,8 @@ func (n *Node) nextEntry(queue []queuedProposal) (e entrySize) {
 	return e
 }
 
-// encodeEntry numbers the commands and makes them pending. The entry has the log time up to until.
+// encodeEntry assigns sequence numbers to the commands, marks them as pending, and encodes them as
+// one entry. The entry advances log time up to until.
 func (n *Node) encodeEntry(queue []queuedProposal, bytes int, until int64) *raftpb.Entry {
 	p := &n.proposals
 	commands := p.commands[:0]
@@ -262,7 +275,7 @@ func (n *Node) encodeEntry(queue []queuedProposal, bytes int, until int64) *raft
 	p.encoded = slices.Grow(p.encoded, bytes+kv.BatchHeaderBytesMax)
 	if n.machine.Version() > 1 {
 		p.encoded = kv.AppendTimedBatch(p.encoded, id, n.logTime.takeMillis(until), commands)
-	} else { // it may begin with the switch to another version: what passed before it must not be counted after it
+	} else { // the entry may upgrade the state; earlier time must not count as log time
 		n.logTime.loggedUntil = n.clock.now
 		p.encoded = kv.AppendBatch(p.encoded, id, commands)
 	}
@@ -271,7 +284,8 @@ func (n *Node) encodeEntry(queue []queuedProposal, bytes int, until int64) *raft
 	return &raftpb.Entry{Type: raftpb.EntryNormal.Enum(), Data: slices.Clip(p.encoded[before:])}
 }
 
-// reuseEncodeBuffer keeps the room for the next proposal, unless this one was unusually large.
+// reuseEncodeBuffer keeps the encoding buffer for the next proposal, unless it has grown unusually
+// large.
 func (p *proposalQueue) reuseEncodeBuffer() {
 	p.encoded = p.encoded[:0]
 	if cap(p.encoded) > encodedKeptMax {
@@ -279,11 +293,12 @@ func (p *proposalQueue) reuseEncodeBuffer() {
 	}
 }
 
-// encodedKeptMax is more than a proposal takes with the default limits. To allocate such a buffer
-// anew would double the time of the Step.
+// encodedKeptMax is the largest buffer that is kept. It exceeds any proposal under the default
+// limits, because allocating such a buffer each time would double the duration of the Step.
 const encodedKeptMax = 6 << 20
 
-// submit gives raft the entries of the first taken queued commands, whose numbers begin with first: all or none, and it says which.
+// submit passes raft the proposal that holds the first taken commands of the queue, whose sequence
+// numbers start at first. Raft accepts all or none of them, and submit reports which.
 func (n *Node) submit(prop *raftpb.Message, taken int, first uint64) bool {
 	p := &n.proposals
 	err := n.raw.Step(prop)
@@ -293,12 +308,12 @@ func (n *Node) submit(prop *raftpb.Message, taken int, first uint64) bool {
 	if clear(p.queue[:taken]); taken == len(p.queue) {
 		p.queue = p.queue[:0]
 	} else {
-		p.queue = p.queue[taken:] // not moved to the front: there may be megabytes of them
+		p.queue = p.queue[taken:] // not copied to the front: the rest may be megabytes
 	}
 	if err == nil {
 		return true
 	}
-	// Raft dropped the proposal whole: too many uncommitted bytes.
+	// Raft dropped the entire proposal, because too many bytes are uncommitted.
 	for i := len(p.pending) - int(p.next-first); i < len(p.pending); i++ {
 		n.settle(i, Reply{Outcome: Refused, Reason: ReasonOverloaded, Leader: n.role.Leader})
 	}
@@ -306,7 +321,7 @@ func (n *Node) submit(prop *raftpb.Message, taken int, first uint64) bool {
 	return false
 }
 
-// settle answers pending[i], unless it was answered before.
+// settle replies to pending[i], unless it has had a reply.
 func (n *Node) settle(i int, r Reply) {
 	p := &n.proposals.pending[i]
 	if p.answered {
@@ -319,8 +334,8 @@ func (n *Node) settle(i int, r Reply) {
 	n.reply(r)
 }
 
-// settleDone answers the commands of the entry at index, which begins with the given sequence number. txns has what transactions read, for each
-// command, or is empty.
+// settleDone replies to the commands of the applied entry at index, whose first command has the
+// given sequence number. txns is empty, or holds the transaction response of each command.
 func (n *Node) settleDone(index, sequence uint64, results []kv.Result, txns []*kv.TxnResponse) {
 	p := &n.proposals
 	if sequence == p.largeDelete.first {
@@ -330,8 +345,8 @@ func (n *Node) settleDone(index, sequence uint64, results []kv.Result, txns []*k
 	for i := range results {
 		s := sequence + uint64(i)
 		if s >= p.next {
-			// Only a log of which a part was lost, or written by something else, has a number that this start never gave. The next start has an
-			// epoch of its own again.
+			// This epoch never assigned the sequence number, so part of the log was lost or another
+			// program wrote it. The next start gets a new epoch.
 			n.fail(fmt.Errorf("cluster: entry %d answers command %d of epoch %d, the next one is %d", index, s, n.config.Epoch, p.next))
 			return
 		}
@@ -346,8 +361,8 @@ func (n *Node) settleDone(index, sequence uint64, results []kv.Result, txns []*k
 	n.popSettled()
 }
 
-// settleSuperseded refuses the commands of entries of earlier terms than one that was just applied. Terms never fall along a
-// log, so an entry of an earlier term that was not applied by now is in no place where it could ever be.
+// settleSuperseded refuses the pending commands whose entries have an earlier term than an entry
+// that was just applied. Terms never decrease along a log, so those entries can never be committed.
 func (n *Node) settleSuperseded(term uint64) {
 	p := &n.proposals
 	base := p.next - uint64(len(p.pending))
@@ -365,7 +380,7 @@ func (n *Node) settleSuperseded(term uint64) {
 	}
 }
 
-// settleAllUnknown gives up on every pending command.
+// settleAllUnknown replies Unknown to every pending command.
 func (n *Node) settleAllUnknown(reason Reason) {
 	p := &n.proposals
 	for i := range p.pending {
@@ -375,7 +390,8 @@ func (n *Node) settleAllUnknown(reason Reason) {
 	n.popSettled()
 }
 
-// popSettled forgets answered commands at the front, and the entries that have no others.
+// popSettled drops the answered commands at the front of pending, and the batches that hold only
+// those.
 func (n *Node) popSettled() {
 	p := &n.proposals
 	done := 0
@@ -385,7 +401,7 @@ func (n *Node) popSettled() {
 	if done == 0 {
 		return
 	}
-	p.pending = p.pending[done:] // append copies what is left once the array is used up
+	p.pending = p.pending[done:] // append moves the rest once the array is used up
 	base := p.next - uint64(len(p.pending))
 	gone := 0
 	for gone < len(p.batches) && p.batches[gone].last < base {
@@ -394,12 +410,12 @@ func (n *Node) popSettled() {
 	p.batches = p.batches[gone:]
 }
 
-// refuseQueued refuses what never got into an entry.
+// refuseQueued refuses all commands that are not in an entry yet.
 func (n *Node) refuseQueued(reason Reason) {
 	n.dropQueued(reason, func(*queuedProposal) bool { return true })
 }
 
-// dropQueued refuses the queued commands that gone picks.
+// dropQueued refuses the queued commands for which gone returns true.
 func (n *Node) dropQueued(reason Reason, gone func(*queuedProposal) bool) {
 	p := &n.proposals
 	kept := p.queue[:0]
@@ -417,7 +433,8 @@ func (n *Node) dropQueued(reason Reason, gone func(*queuedProposal) bool) {
 	p.queue = kept
 }
 
-// expireProposals gives up on requests whose time has passed. Deadlines never fall along the queues.
+// expireProposals replies to the proposals whose deadline has passed. It relies on the order of
+// deadlines in the queues.
 func (n *Node) expireProposals() {
 	p := &n.proposals
 	if len(p.queue) > 0 && p.queue[0].deadline <= n.clock.ticks {
@@ -432,16 +449,18 @@ func (n *Node) expireProposals() {
 	n.popSettled()
 }
 
-// onCancel notes a request that no caller waits for; cancelRequests looks for all of a Step at once.
+// onCancel records a canceled request. cancelRequests then handles all cancellations of the Step in
+// one pass.
 func (n *Node) onCancel(id uint64) { n.proposals.canceled = append(n.proposals.canceled, id) }
 
-// cancelRequests answers canceled requests: refused if nothing of them left the node, unknown otherwise.
+// cancelRequests replies to the canceled requests: Unknown for a proposal that is in an entry, and
+// otherwise Refused.
 func (n *Node) cancelRequests() {
 	p := &n.proposals
 	if len(p.canceled) == 0 {
 		return
 	}
-	wanted := make(map[uint64]bool, len(p.canceled)) // looked up, never walked
+	wanted := make(map[uint64]bool, len(p.canceled)) // never iterated, for determinism
 	for _, id := range p.canceled {
 		wanted[id] = true
 	}

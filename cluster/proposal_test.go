@@ -8,7 +8,8 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// The node writes its next entries over the room of the last ones. Should raft ever keep what it is given, this fails.
+// The node writes its next entries over the room of the last ones. Should raft ever keep what it is
+// given, this fails.
 func TestRaftCopiesWhatIsProposed(t *testing.T) {
 	node := soloNode(t)
 	var entries [][]byte

@@ -9,14 +9,15 @@ import (
 	"pgregory.net/rapid"
 )
 
-// run is a random life of a small cluster and what must hold in it.
+// run is a randomized run of a small cluster, with its invariants.
 type run struct {
-	*stage
-	t        *rapid.T
-	ids      []uint64
-	nextID   uint64
-	puts     map[uint64]string // open proposals: the value, which nobody else writes
-	reads    map[uint64]uint64 // open reads: the highest acknowledged revision when they were received
+	*interactionEnv
+	t      *rapid.T
+	ids    []uint64
+	nextID uint64
+	puts   map[uint64]string // open proposals: the value, which is unique
+	// open reads: the highest acknowledged revision when they were received
+	reads    map[uint64]uint64
 	highest  uint64            // acknowledged revision
 	done     map[string]uint64 // acknowledged values: their revision
 	refused  map[string]bool
@@ -27,7 +28,7 @@ type run struct {
 
 func newRun(t *rapid.T) *run {
 	r := &run{
-		stage: &stage{check: t, nodes: map[uint64]*actor{}, quiet: true}, t: t, ids: []uint64{1, 2, 3},
+		interactionEnv: &interactionEnv{check: t, nodes: map[uint64]*testNode{}, quiet: true}, t: t, ids: []uint64{1, 2, 3},
 		puts: map[uint64]string{}, reads: map[uint64]uint64{}, done: map[string]uint64{}, refused: map[string]bool{},
 		answered: map[uint64]bool{}, leaders: map[uint64]uint64{}, hashes: map[uint64]uint64{},
 	}
@@ -44,7 +45,7 @@ func newRun(t *rapid.T) *run {
 		c := testConfig(id)
 		c.SnapshotEntries, c.TailEntries, c.LeaseReads = snapshotEntries, tail, lease
 		c.ApplyBytesMax = uint64(rapid.SampledFrom([]int{1, 200, 1 << 20}).Draw(t, "apply bytes"))
-		r.nodes[id] = &actor{config: c, disk: disk{founding: founding, conf: conf, files: map[SnapshotMark][][]byte{}}}
+		r.nodes[id] = &testNode{config: c, disk: disk{founding: founding, conf: conf, files: map[SnapshotMark][][]byte{}}}
 		r.start(id)
 	}
 	return r
@@ -143,7 +144,7 @@ func (r *run) Settle(*rapid.T) {
 	r.settle(among)
 }
 
-// Restart loses what was not durable; the answers of the life before never come.
+// Restart loses what was not durable; the previous incarnation never replies.
 func (r *run) Restart(*rapid.T) {
 	id := r.any()
 	now := r.nodes[id].now
@@ -251,7 +252,8 @@ func (r *run) converge(t *rapid.T) {
 	r.checkHistory(t)
 }
 
-// checkHistory replays the longest log there is: every acknowledged put must be in it at its revision, no refused one may be.
+// checkHistory replays the longest log there is: every acknowledged put must be in it at its
+// revision, no refused one may be.
 func (r *run) checkHistory(t *rapid.T) {
 	for _, id := range r.ids {
 		revisions := map[string]uint64{}
@@ -279,8 +281,8 @@ func (r *run) checkHistory(t *rapid.T) {
 	}
 }
 
-// TestRandomLives is a small simulation: messages are lost, doubled and reordered, nodes restart with what was durable, and
-// what was said to clients must stay true.
+// TestRandomLives is a small simulation: messages are lost, doubled and reordered, nodes restart
+// with what was durable, and what was said to clients must stay true.
 func TestRandomLives(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		r := newRun(t)
@@ -302,12 +304,12 @@ func (r *run) Change(t *rapid.T) {
 	r.step(r.any(), Event{Kind: EventChangeMember, ID: r.nextID, Change: &MemberChange{Kind: kind, Member: member}})
 }
 
-// TestRandomLivesWithChanges lets the membership change as well; node 4 joins. There may be no quorum in the end, so only what must
-// hold at all times is checked.
+// TestRandomLivesWithChanges lets the membership change as well; node 4 joins. There may be no
+// quorum in the end, so only what must hold at all times is checked.
 func TestRandomLivesWithChanges(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		r := newRun(t)
-		r.nodes[4] = &actor{config: r.nodes[1].config, disk: disk{files: map[SnapshotMark][][]byte{}}}
+		r.nodes[4] = &testNode{config: r.nodes[1].config, disk: disk{files: map[SnapshotMark][][]byte{}}}
 		r.nodes[4].config.ID = 4
 		r.ids = append(r.ids, 4)
 		r.start(4)

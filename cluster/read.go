@@ -6,42 +6,44 @@ import (
 	"go.etcd.io/raft/v3"
 )
 
-// waitingRead is a read without an index.
+// waitingRead is a linearizable read that has no read index yet.
 type waitingRead struct {
 	id         uint64
 	deadline   uint64 // in ticks
-	firstRound uint64 // number of the first round that was started for it; 0: none yet
+	firstRound uint64 // number of the first round that included the read, or 0
 	get        bool   // see EventGet
 }
 
-// readRound is one ReadIndex question to raft. It serves the reads that arrived before it was asked, and no others; none if the node
-// asks for its own readiness.
+// readRound is one ReadIndex request to raft. It serves only the reads that arrived before it
+// started. A round for the node's readiness check may have no reads.
 type readRound struct {
 	active bool
 	number uint64
 	term   uint64
-	start  int64  // clock.now when it was asked: a lease begins here
-	tick   uint64 // clock.ticks then
+	start  int64  // clock.now at its start, from which a leader lease counts
+	tick   uint64 // clock.ticks at its start
 	reads  []waitingRead
 }
 
-// indexedRead waits for its index to be applied.
+// indexedRead is a read that waits for its read index to be applied.
 type indexedRead struct {
 	waitingRead
 	index uint64
 }
 
-// readQueue holds linearizable reads from their arrival to their release. At most Config.PendingMax in all.
+// readQueue holds linearizable reads from their arrival to their release, at most Config.PendingMax
+// in total.
 type readQueue struct {
 	waiting []waitingRead
 	round   readRound
-	rounds  uint64 // started so far; makes contexts unique within an epoch
+	rounds  uint64 // number started so far; makes contexts unique within an epoch
 	ready   []indexedRead
 }
 
 func (r *readQueue) count() int { return len(r.waiting) + len(r.round.reads) + len(r.ready) }
 
-// onRead queues a linearizable read. Any member serves it: a follower asks its leader for the index.
+// onRead queues a linearizable read. Any member can serve it: a follower asks its leader for the
+// read index.
 func (n *Node) onRead(id uint64, get bool) {
 	switch {
 	case n.role.Leader == 0:
@@ -53,16 +55,18 @@ func (n *Node) onRead(id uint64, get bool) {
 	}
 }
 
-// startReads asks one question for all waiting reads and for the node's readiness, unless one is under way or a lease makes it
-// needless. It says whether it asked.
+// startReads starts one ReadIndex round for all waiting reads and the readiness check, unless a
+// round is in progress or the leader lease makes it unnecessary. It reports whether it started a
+// round.
 func (n *Node) startReads() bool {
 	r := &n.reads
 	if len(r.waiting) == 0 && !n.needsReadinessCheck() || n.role.Leader == 0 || n.failed != nil {
 		return false
 	}
 	if n.role.State == Leader {
-		// A new leader does not know yet what its predecessors committed: it must apply an entry of its own term first
-		// (thesis, section 6.4, step 1). Raft makes that exception to none but a cluster of one, where it asks nobody.
+		// A new leader does not know what its predecessors committed until it has applied an entry
+		// of its own term (thesis, section 6.4, step 1). Raft enforces that too, except in a
+		// cluster of one node, where it answers at once.
 		if n.applies.term != n.term {
 			return false
 		}
@@ -79,7 +83,7 @@ func (n *Node) startReads() bool {
 	return true
 }
 
-// startRound moves the waiting reads into a round under a context that was never used.
+// startRound moves the waiting reads into a new round with a unique context.
 func (n *Node) startRound() {
 	r := &n.reads
 	r.rounds++
@@ -100,7 +104,7 @@ func (n *Node) startRound() {
 
 const readContextBytes = 24
 
-// readContext names a round for good: node, epoch of its start, number within it.
+// readContext returns the globally unique context of a round: node id, epoch and round number.
 func (n *Node) readContext(number uint64) []byte {
 	b := make([]byte, 0, readContextBytes)
 	b = binary.BigEndian.AppendUint64(b, n.config.ID)
@@ -108,7 +112,7 @@ func (n *Node) readContext(number uint64) []byte {
 	return binary.BigEndian.AppendUint64(b, number)
 }
 
-// onReadState takes raft's answer to a round.
+// onReadState handles raft's response to a ReadIndex round.
 func (n *Node) onReadState(rs raft.ReadState) {
 	r := &n.reads
 	if !r.round.active || string(rs.RequestCtx) != string(n.readContext(r.round.number)) {
@@ -125,8 +129,8 @@ func (n *Node) onReadState(rs raft.ReadState) {
 	n.startReads()
 }
 
-// onLateReadState takes the answer to a round that was started again since. It serves the reads that the round was started for. For those that were
-// received since, its index may be too old.
+// onLateReadState handles the response to a round that was abandoned and retried. The index is
+// valid for the reads that had arrived when that round started, but may be too old for later ones.
 func (n *Node) onLateReadState(rs raft.ReadState) {
 	r := &n.reads
 	if len(rs.RequestCtx) != readContextBytes {
@@ -134,7 +138,7 @@ func (n *Node) onLateReadState(rs raft.ReadState) {
 	}
 	number := binary.BigEndian.Uint64(rs.RequestCtx[readContextBytes-8:])
 	if number > r.rounds || string(rs.RequestCtx) != string(n.readContext(number)) {
-		return // of an earlier start
+		return // the round is from an earlier epoch
 	}
 	answer := func(reads []waitingRead) []waitingRead {
 		kept := reads[:0]
@@ -153,14 +157,14 @@ func (n *Node) onLateReadState(rs raft.ReadState) {
 	}
 }
 
-// setReadIndex lets reads go once index is applied.
+// setReadIndex queues reads for release once index is applied.
 func (n *Node) setReadIndex(reads []waitingRead, index uint64) {
 	for _, w := range reads {
 		n.reads.ready = append(n.reads.ready, indexedRead{w, index})
 	}
 }
 
-// releaseReads answers the reads whose index is applied.
+// releaseReads replies to the reads whose read index is applied.
 func (n *Node) releaseReads() {
 	if n.isInstalling() {
 		return
@@ -181,7 +185,8 @@ func (n *Node) releaseReads() {
 	r.ready = kept
 }
 
-// restartReads gives up the round, whose answer may never come, and lets its reads wait for the next one. If the answer comes all the same, it counts.
+// restartReads abandons the current round, whose response may never come, and returns its reads to
+// the queue. If the response does arrive, onLateReadState uses it.
 func (n *Node) restartReads() {
 	r := &n.reads
 	if !r.round.active {
@@ -191,24 +196,25 @@ func (n *Node) restartReads() {
 	r.round = readRound{}
 }
 
-// retryReads starts a round again that was not answered in time.
+// retryReads abandons a round that got no response within Config.ReadRetryTicks, so that a new one
+// starts.
 func (n *Node) retryReads() {
 	if r := &n.reads.round; r.active && n.clock.ticks-r.tick >= uint64(n.config.ReadRetryTicks) {
 		n.restartReads()
 	}
 }
 
-// expireReads refuses reads whose time has passed.
+// expireReads refuses the reads whose deadline has passed.
 func (n *Node) expireReads() {
 	n.refuseReads(ReasonExpired, func(_, deadline uint64) bool { return deadline <= n.clock.ticks })
 }
 
-// cancelReads refuses reads that no caller waits for.
+// cancelReads refuses the reads that were canceled.
 func (n *Node) cancelReads(wanted map[uint64]bool) {
 	n.refuseReads(ReasonCanceled, func(id, _ uint64) bool { return wanted[id] })
 }
 
-// refuseReads refuses the reads that gone picks, wherever they are.
+// refuseReads refuses the reads, at any stage, for which gone returns true.
 func (n *Node) refuseReads(reason Reason, gone func(id, deadline uint64) bool) {
 	r := &n.reads
 	r.waiting = n.refuseWaiting(r.waiting, reason, gone)

@@ -1,31 +1,40 @@
 package cluster
 
-// readiness is how a node finds out whether it keeps up. Its own commit index cannot show that: a leader reports it only as far as the
-// follower's log reaches, so a node that has just returned looks up to date. A node that does not lead therefore asks its leader by
-// ReadIndex, as a linearizable read does, and measures how long it takes until the answer is applied here.
+// readiness determines whether a node keeps up with the cluster. The node's own commit index cannot
+// show that: a leader reports the commit index only as far as the follower's log reaches, so a node
+// that has just returned looks up to date. A follower or learner therefore runs a periodic
+// ReadIndex check, like a linearizable read, and measures how long it takes to apply the returned
+// index.
 //
-//	leader     ready once an entry of its own term is applied, while at most readyLagMax committed entries wait to be applied
-//	follower,  ready once an answer was applied within readyTimeoutElections, while another one is at least every
-//	learner    readyIntervalElections; both also need a known leader, and an applied entry of its term
+//   - A leader is ready once it has applied an entry of its own term, as long as at most
+//     readyLagMax committed entries wait to be applied.
+//   - A follower or learner is ready once a check has completed within readyTimeoutElections, as
+//     long as that repeats every readyIntervalElections. It must also know a leader, and have
+//     applied an entry of that leader's term.
 //
-// It follows that a single node is ready when it has elected itself. Without a quorum no question is answered, and soon no leader is known: no
-// node is ready. A node that installs a snapshot is not ready until it has caught up. Releases that don't ask themselves answer all the same.
+// So a single node is ready once it has elected itself. Without a quorum no check completes and
+// soon no leader is known, so no node is ready. A node that installs a snapshot is not ready until
+// it has caught up. Older releases, which run no such check, still answer those of other nodes.
 type readiness struct {
+	// a check is in progress; it has its read index
 	asked, answered bool
-	askedAt         uint64 // in ticks: when it asked first
-	round           uint64 // in which it did
-	index           uint64 // the answer
-	confirmed       bool
-	confirmedAt     uint64 // in ticks: when it asked the last question whose answer was applied in time
+	askedAt         uint64 // tick at which the current check began
+	round           uint64 // the first ReadIndex round of the current check
+	index           uint64 // the read index of the current check
+	// some check has completed in time
+	confirmed   bool
+	confirmedAt uint64 // tick at which the last such check began
 }
 
-// In election timeouts. A question costs two small messages and a round of heartbeats: a fraction of what an idle cluster sends anyway.
+// These are counted in election timeouts. A check costs two small messages and a round of
+// heartbeats, a fraction of what an idle cluster sends anyway.
 const (
 	readyTimeoutElections  = 2
 	readyIntervalElections = 4
 )
 
-// readyLagMax is how many committed entries a ready leader may have to apply, and how many a learner may lack that is promoted.
+// readyLagMax is the most committed entries that a ready leader may have left to apply, and that a
+// learner may lack when it is promoted.
 const readyLagMax = 1000
 
 func (r *readiness) beginCheck(ticks, round uint64) {
@@ -40,7 +49,8 @@ func (r *readiness) setIndex(index uint64) {
 	}
 }
 
-// needsReadinessCheck says whether this node has to begin a round though no read waits for one. A question whose round was given up is asked again.
+// needsReadinessCheck reports whether this node must start a ReadIndex round even if no read is
+// waiting. That includes retrying a check whose round was abandoned.
 func (n *Node) needsReadinessCheck() bool {
 	r := &n.readiness
 	if n.role.State == Leader {
@@ -52,7 +62,7 @@ func (n *Node) needsReadinessCheck() bool {
 	return !r.confirmed || n.clock.ticks-r.confirmedAt >= uint64(readyIntervalElections*n.config.ElectionTicks)
 }
 
-// confirmReady checks whether the answer is applied.
+// confirmReady completes the readiness check once its read index is applied.
 func (n *Node) confirmReady() {
 	r := &n.readiness
 	if !r.answered || n.isInstalling() || r.index > n.machine.Applied() {
@@ -64,7 +74,7 @@ func (n *Node) confirmReady() {
 	r.asked, r.answered = false, false
 }
 
-// isReady reports whether this node serves and keeps up.
+// isReady reports whether this node serves requests and keeps up; see readiness.
 func (n *Node) isReady() bool {
 	if n.failed != nil || n.isInstalling() || n.role.Leader == 0 || n.applies.term != n.term {
 		return false

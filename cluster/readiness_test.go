@@ -8,10 +8,10 @@ import (
 	"go.etcd.io/raft/v3/raftpb"
 )
 
-func (s *scene) ready(id uint64) bool { return s.nodes[id].node.Status().Ready }
+func (s *scenario) ready(id uint64) bool { return s.nodes[id].node.Status().Ready }
 
 // pass lets every named node's time pass, tick by tick, with all messages delivered among them.
-func (s *scene) pass(ticks int, ids ...uint64) {
+func (s *scenario) pass(ticks int, ids ...uint64) {
 	among := map[uint64]bool{}
 	for _, id := range ids {
 		among[id] = true
@@ -28,19 +28,19 @@ func (s *scene) pass(ticks int, ids ...uint64) {
 }
 
 func TestReadyAlone(t *testing.T) {
-	s := newScene(t, 1, nil)
+	s := newScenario(t, 1, nil)
 	s.settle(map[uint64]bool{1: true})
 	require.False(t, s.ready(1), "nothing leads")
 	s.campaign(1)
 	require.True(t, s.ready(1))
 }
 
-// TestReadyFollowsTheLeadersCommit: a node that comes back far behind is not ready before it has what the leader had committed when it asked. Its own
-// commit index looks current all the time.
+// TestReadyFollowsTheLeadersCommit: a node that comes back far behind is not ready before it has
+// what the leader had committed when it asked. Its own commit index looks current all the time.
 func TestReadyFollowsTheLeadersCommit(t *testing.T) {
 	for name, c := range map[string]struct{ tail uint64 }{"by entries": {10_000}, "by snapshot": {2}} {
 		t.Run(name, func(t *testing.T) {
-			s := newScene(t, 3, func(config *Config) { config.TailEntries, config.SnapshotEntries = c.tail, 20 })
+			s := newScenario(t, 3, func(config *Config) { config.TailEntries, config.SnapshotEntries = c.tail, 20 })
 			s.campaign(1)
 			require.True(t, s.ready(1) && s.ready(2) && s.ready(3))
 			s.nodes[3].crashed = true
@@ -81,7 +81,7 @@ func TestReadyFollowsTheLeadersCommit(t *testing.T) {
 
 // TestReadyEndsWhenANodeFallsBehind: heartbeats arrive, entries do not.
 func TestReadyEndsWhenANodeFallsBehind(t *testing.T) {
-	s := newScene(t, 3, nil)
+	s := newScenario(t, 3, nil)
 	s.campaign(1)
 	elections := s.nodes[1].config.ElectionTicks
 	for i := 0; s.ready(3); i++ {
@@ -107,9 +107,9 @@ func TestReadyEndsWhenANodeFallsBehind(t *testing.T) {
 }
 
 func TestReadyOfALearner(t *testing.T) {
-	s := newScene(t, 1, nil)
+	s := newScenario(t, 1, nil)
 	s.campaign(1)
-	s.nodes[2] = &actor{config: testConfig(2), disk: disk{files: map[SnapshotMark][][]byte{}}}
+	s.nodes[2] = &testNode{config: testConfig(2), disk: disk{files: map[SnapshotMark][][]byte{}}}
 	s.start(2)
 	require.False(t, s.ready(2), "nobody knows it")
 	s.step(1, Event{Kind: EventChangeMember, ID: 1, Change: &MemberChange{Kind: AddLearner, Member: testMembers(2)[0]}})
@@ -121,7 +121,7 @@ func TestReadyOfALearner(t *testing.T) {
 }
 
 func TestReadyNeedsAQuorum(t *testing.T) {
-	s := newScene(t, 3, nil)
+	s := newScenario(t, 3, nil)
 	s.campaign(1)
 	s.pass(2*s.nodes[1].config.ElectionTicks+1, 1)
 	require.False(t, s.ready(1), "a leader that nobody answers")
@@ -129,9 +129,10 @@ func TestReadyNeedsAQuorum(t *testing.T) {
 	require.False(t, s.ready(3), "a follower without a leader")
 }
 
-// TestReadyCostsLittle: an idle cluster stays ready, and its questions are few beside its heartbeats.
+// TestReadyCostsLittle: an idle cluster stays ready, and its checks are few compared with its
+// heartbeats.
 func TestReadyCostsLittle(t *testing.T) {
-	s := newScene(t, 3, nil)
+	s := newScenario(t, 3, nil)
 	s.campaign(1)
 	s.pass(1, 1, 2, 3)
 	elections, questions := 20, 0
@@ -152,7 +153,7 @@ func TestReadyCostsLittle(t *testing.T) {
 
 // TestReadySurvivesALostQuestion: it is asked again.
 func TestReadySurvivesALostQuestion(t *testing.T) {
-	s := newScene(t, 3, nil)
+	s := newScenario(t, 3, nil)
 	s.campaign(1)
 	for i := 0; len(s.pick(2, 1, raftpb.MsgReadIndex)) == 0; i++ {
 		require.Less(t, i, 100)
@@ -165,12 +166,13 @@ func TestReadySurvivesALostQuestion(t *testing.T) {
 	}
 }
 
-// TestReadsGoOnSoonAfterACut: what a follower says does not reach its leader for a while, though it hears it. It used to wait longer with each question
-// that was not answered, at last for 12.8 s: so long it was not ready, and answered no read, after all was well again.
+// TestReadsGoOnSoonAfterACut: what a follower says does not reach its leader for a while, though it
+// hears it. It used to wait longer with each question that was not answered, at last for 12.8 s: so
+// long it was not ready, and answered no read, after all was well again.
 func TestReadsGoOnSoonAfterACut(t *testing.T) {
 	for name, reads := range map[string]bool{"idle": false, "with reads": true} {
 		t.Run(name, func(t *testing.T) {
-			s := newHangScene(t, 3)
+			s := newHangScenario(t, 3)
 			s.pass(electionTicks)
 			require.True(t, s.ready(3))
 			s.lost = func(m *raftpb.Message) bool { return m.GetFrom() == 3 }
@@ -194,7 +196,7 @@ func TestReadsGoOnSoonAfterACut(t *testing.T) {
 
 // TestReadyWhereAnswersAreSlow: a round trip takes longer than ReadRetryTicks.
 func TestReadyWhereAnswersAreSlow(t *testing.T) {
-	s := newScene(t, 3, func(c *Config) { c.ReadRetryTicks, c.ElectionTicks, c.RequestTicks = 1, 10, 100 })
+	s := newScenario(t, 3, func(c *Config) { c.ReadRetryTicks, c.ElectionTicks, c.RequestTicks = 1, 10, 100 })
 	s.campaign(1)
 	const lag = 3 // ticks each way
 	var late [lag][]*raftpb.Message

@@ -7,49 +7,61 @@ import (
 	"github.com/lockstepdb/lockstep/kv"
 )
 
-// Outcome is one of three; none of them is ever reported instead of another.
+// Outcome is how a request ended: Done, Refused or Unknown. None is ever reported instead of
+// another.
 type Outcome = outcome.Outcome
 
 const (
-	Done    = outcome.Done    // it took effect, see Reply.Result; or the read may be made
+	Done    = outcome.Done    // it took effect (see Reply.Result), or the read may be served
 	Refused = outcome.Refused // it had no effect and never will
-	Unknown = outcome.Unknown // it may or may not have taken effect, or may still
+	Unknown = outcome.Unknown // it may have taken effect, or may still do so
 )
 
-// Reason says why an outcome is not Done, as nodes tell each other. It distinguishes more than clients need: Reply.Why is what they are told.
-// From 18 on the numbers are those of package outcome, so that a new reason is defined only there: Reason(outcome.ReasonPermissionDenied).
+// Reason is why an outcome is not Done, as nodes report it to each other. It makes finer
+// distinctions than clients need; Reply.Why translates it for them. From 18 on the numbers are
+// those of package outcome, so a new reason is defined only there, and converted:
+// Reason(outcome.ReasonPermissionDenied).
 type Reason uint8
 
 const (
-	ReasonNone            Reason = iota
-	ReasonNotLeader              // this node does not lead; Reply.Leader says who does
-	ReasonNoLeader               // no leader is known
-	ReasonOverloaded             // a queue is full
-	ReasonDataFull               // the limit on total data is reached
-	ReasonDiskFull               // the reserve of free disk is reached
-	ReasonInvalid                // the command does not fit the bounds
-	ReasonSuperseded             // another entry replaced this one's
-	ReasonTransferring           // leadership is being transferred; Reply.Leader says to whom
-	ReasonExpired                // no answer within Config.RequestTicks, or none can come since the disk hangs; unknown for a proposal, refused for a read, or a transfer that no node was asked to take
-	ReasonSnapshotSkipped        // a snapshot replaced the entries among which it may have been; unknown
-	ReasonMembership             // no such member, or the change does not fit
-	ReasonStopping               // the node is stopping
-	ReasonCanceled               // the caller gave up before it was proposed
-	ReasonBehind                 // the learner has not caught up; try again later
-	ReasonQuorum                 // without the member too few of the others would answer to continue; try again later
-	ReasonConnectionLost         // (drivers only) the connection to the node that proposed it broke; unknown
+	ReasonNone         Reason = iota
+	ReasonNotLeader           // this node is not the leader; see Reply.Leader
+	ReasonNoLeader            // no leader is known
+	ReasonOverloaded          // a queue is full
+	ReasonDataFull            // the limit on total data is reached
+	ReasonDiskFull            // free disk space is below the reserve
+	ReasonInvalid             // the command fails validation
+	ReasonSuperseded          // a new leader's entry replaced this one's
+	ReasonTransferring        // leadership is being transferred; see Reply.Leader
+	// ReasonExpired means that there was no result within Config.RequestTicks, or that none can
+	// come because the disk hangs. A proposal in the log is then Unknown. A read is Refused, and so
+	// is a leader transfer that was never started.
+	ReasonExpired
+	// ReasonSnapshotSkipped means that a received snapshot replaced entries that may have included
+	// the proposal. The outcome is Unknown.
+	ReasonSnapshotSkipped
+	ReasonMembership // no such member, or the change is not possible
+	ReasonStopping   // the node is stopping
+	ReasonCanceled   // the caller gave up before it was proposed
+	ReasonBehind     // the learner has not caught up; try again later
+	// ReasonQuorum means that the remaining responsive voters would be no quorum after a removal.
+	// Try again later.
+	ReasonQuorum
+	// ReasonConnectionLost means that the connection broke over which a request was forwarded. The
+	// outcome is Unknown. Only drivers report it.
+	ReasonConnectionLost
 
-	nodeReasonsEnd = 18 // the first whose number is that of package outcome
+	nodeReasonsEnd = 18 // the first number that is shared with package outcome
 
-	// ReasonMembersBehind: Reply.Behind names members that must run a later release first.
+	// ReasonMembersBehind means that the members in Reply.Behind must be upgraded first.
 	ReasonMembersBehind = Reason(outcome.ReasonMembersBehind)
 )
 
-// nodeReasons are the reasons with numbers of their own.
+// nodeReasons describes the reasons below nodeReasonsEnd.
 var nodeReasons = [nodeReasonsEnd]struct {
 	text   string
-	client outcome.Reason // what clients are told when a request was refused for it
-	label  string         // in metrics, unless it is client's
+	client outcome.Reason // reported to clients for a refusal
+	label  string         // in metrics; if empty, that of client
 }{
 	ReasonNone:            {"none", outcome.ReasonNone, "none"},
 	ReasonNotLeader:       {"this node does not lead", outcome.ReasonNotLeader, ""},
@@ -80,7 +92,7 @@ func (r Reason) String() string {
 	return fmt.Sprintf("reason %d", uint8(r))
 }
 
-// Label is the reason's name in metrics.
+// Label returns the reason's name in metrics.
 func (r Reason) Label() string {
 	switch {
 	case r < nodeReasonsEnd && nodeReasons[r].label != "":
@@ -91,8 +103,8 @@ func (r Reason) Label() string {
 	return fmt.Sprintf("reason_%d", uint8(r))
 }
 
-// ForClient is what clients are told when a request was refused for the reason. They take one that they can't know for a missing leader: another
-// attempt, at another node, may succeed.
+// ForClient returns the reason that is reported to clients for a refusal. A reason that the API
+// does not have becomes ReasonNoLeader, so that the client retries at another node.
 func (r Reason) ForClient() outcome.Reason {
 	told := outcome.Reason(r)
 	if r < nodeReasonsEnd {
@@ -104,7 +116,7 @@ func (r Reason) ForClient() outcome.Reason {
 	return told
 }
 
-// statusReasons are why the store did not evaluate a command that was applied.
+// statusReasons maps the status of an applied command to the reason that is reported to clients.
 var statusReasons = [...]outcome.Reason{
 	kv.OK:                   outcome.ReasonNone,
 	kv.ConditionFailed:      outcome.ReasonNone,
@@ -124,7 +136,8 @@ var statusReasons = [...]outcome.Reason{
 	kv.KeyNotFound:          outcome.ReasonKeyNotFound,
 }
 
-// Why says why the request was not done, as clients are told; ReasonNone for one that was.
+// Why returns the reason, as reported to clients, for which the request was not done, or
+// outcome.ReasonNone if it was done.
 func (r *Reply) Why() outcome.Reason {
 	switch {
 	case r.Outcome == Refused:

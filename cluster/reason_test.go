@@ -19,7 +19,8 @@ func TestReasonsKeepNumbersAndLabels(t *testing.T) {
 	require.Equal(t, Reason(16), ReasonConnectionLost)
 }
 
-// A reason that only package outcome defines needs nothing here; one of a later version sends the client to another node.
+// A reason that only package outcome defines needs nothing here; one of a later version sends the
+// client to another node.
 func TestReasonsForClients(t *testing.T) {
 	require.Equal(t, outcome.ReasonPermissionDenied, Reason(outcome.ReasonPermissionDenied).ForClient())
 	require.Equal(t, "permission denied", Reason(outcome.ReasonPermissionDenied).String())

@@ -8,8 +8,10 @@ import (
 	"go.etcd.io/raft/v3/raftpb"
 )
 
-// Record is what Effects were, without what only lives in memory, and without what replies say of transactions: for recordings, replays and golden
-// files.
+// Record is the serializable part of Effects, for recordings. It omits the frozen states, machines
+// and transaction responses.
+//
+// Deprecated: Nothing in Lockstep records effects. The simulator replays a run from its seed.
 type Record struct {
 	Appends  []Append
 	Messages []*raftpb.Message
@@ -23,7 +25,9 @@ type Record struct {
 	Fatal    string
 }
 
-// RecordOf copies effects into a record; entries and messages are shared.
+// RecordOf copies effects into a Record. Entries and messages are shared.
+//
+// Deprecated: See Record.
 func RecordOf(e *Effects) Record {
 	r := Record{
 		Appends: e.Appends, Messages: e.Messages, Replies: e.Replies, Compact: e.Compact, Members: e.Members, Role: e.Role, More: e.More,
@@ -48,8 +52,10 @@ const (
 	recordFlagsAll = 1<<iota - 1
 )
 
-// AppendRecord encodes a record: flags; the lists of appends, messages and replies; snapshot mark, compact, machine; the members and
-// the role where the flags name them; the error's text.
+// AppendRecord encodes a record: flags; the lists of appends, messages and replies; snapshot mark,
+// compact and machine; the members and the role if the flags announce them; the error's text.
+//
+// Deprecated: See Record.
 func AppendRecord(dst []byte, r *Record) []byte {
 	flags := uint64(0)
 	if r.Members != nil {
@@ -88,7 +94,9 @@ func AppendRecord(dst []byte, r *Record) []byte {
 	return wire.AppendBytes(dst, r.Fatal)
 }
 
-// DecodeRecord is its inverse. Parts alias b. The error is a *DecodeError.
+// DecodeRecord is the inverse of AppendRecord. The result aliases b. The error is a *DecodeError.
+//
+// Deprecated: See Record.
 func DecodeRecord(b []byte) (Record, error) {
 	d := decode(b)
 	var r Record
@@ -119,14 +127,15 @@ func DecodeRecord(b []byte) (Record, error) {
 	return r, nil
 }
 
-// The least bytes that an element of a list takes.
+// These are the smallest encoded sizes of the elements of a record's lists.
 const (
 	appendBytesMin  = 8
 	messageBytesMin = 14
 	replyBytesMin   = 13
 )
 
-// appendAppend: id, hard state (term, vote, commit), snapshot (index, term), flags (1 sync, 2 lost), entries as in a message.
+// appendAppend encodes an Append: id, hard state (term, vote, commit), snapshot (index, term),
+// flags (1 sync, 2 lost), and the entries as in a message.
 func appendAppend(dst []byte, a *Append) []byte {
 	for _, v := range [...]uint64{
 		a.ID, a.HardState.Term, a.HardState.Vote, a.HardState.Commit, a.Snapshot.Index, a.Snapshot.Term,
@@ -162,8 +171,8 @@ func (d *decoder) append() Append {
 	return a
 }
 
-// appendReply: id, outcome, reason, leader, index, then the result: status, existed, replayed, revision, create revision, mod
-// revision, version, session.
+// appendReply encodes a Reply: id, outcome, reason, leader and index, then the result's status,
+// existed, replayed, revision, create revision, mod revision, version and session.
 func appendReply(dst []byte, r *Reply) []byte {
 	for _, v := range [...]uint64{r.ID, uint64(r.Outcome), uint64(r.Reason), r.Leader, r.Index, uint64(r.Result.Status)} {
 		dst = binary.AppendUvarint(dst, v)

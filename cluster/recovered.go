@@ -7,24 +7,28 @@ import (
 	"go.etcd.io/raft/v3/raftpb"
 )
 
-// Recovered is what a node starts from: what its driver read from disk, or the founding state.
+// Recovered is the state from which a node starts: what its driver read from disk, or the state of
+// a new cluster.
 type Recovered struct {
 	HardState HardState
-	// Snapshot is the one whose state Machine holds; zero when there is none.
+	// Snapshot identifies the snapshot that Machine was restored from, or is zero.
 	Snapshot SnapshotMark
-	// Entries of the log, without a gap. They may begin at or below Snapshot.Index when the log keeps a tail behind it, and
-	// begin at Snapshot.Index+1 at the latest; without a snapshot at FoundingIndex+1. They are the node's from now on.
+	// Entries are the log's entries, without a gap. They begin at Snapshot.Index+1 at the latest,
+	// or earlier if the log has kept older entries. Without a snapshot they begin at
+	// FoundingIndex+1. The node takes ownership of them.
 	Entries []*raftpb.Entry
 	// Machine holds the snapshot's state, or is empty.
 	Machine *kv.Machine
-	// Membership and ConfState are those of the snapshot, or the founding ones, or empty on a node that joins.
+	// Membership and ConfState come from the snapshot or from Founding. They are empty on a node
+	// that joins a cluster.
 	Membership Membership
 	ConfState  *raftpb.ConfState
-	// Restarted says that the node has run before on this directory: with lease reads it keeps its vote to itself at first.
+	// Restarted is true if the node has run on this directory before. With Config.LeaseReads it
+	// then withholds its vote for an election timeout.
 	Restarted bool
 }
 
-// bootstrap turns the empty state of a founding node into the founding one.
+// bootstrap advances a founding node without a snapshot to FoundingIndex and FoundingTerm.
 func (r *Recovered) bootstrap() error {
 	if r.Snapshot.Index != 0 || len(r.Membership.Members) == 0 {
 		return nil
@@ -36,8 +40,8 @@ func (r *Recovered) bootstrap() error {
 	return err
 }
 
-// RestoreMachine builds a machine from a snapshot's chunks and tells the membership that the snapshot holds.
-// next returns io.EOF after the last chunk.
+// RestoreMachine builds a machine from a snapshot's chunks, and returns it with the snapshot's
+// Meta, which holds the membership. next returns io.EOF after the last chunk.
 func RestoreMachine(options kv.Options, next func() ([]byte, error)) (*kv.Machine, kv.Meta, error) {
 	restorer, err := kv.NewRestorer(options)
 	if err != nil {
@@ -46,7 +50,7 @@ func RestoreMachine(options kv.Options, next func() ([]byte, error)) (*kv.Machin
 	return restore(restorer, next)
 }
 
-// CheckSnapshot reads a snapshot's chunks as RestoreMachine does, and keeps none of them.
+// CheckSnapshot validates a snapshot's chunks like RestoreMachine, without building a machine.
 func CheckSnapshot(options kv.Options, next func() ([]byte, error)) (kv.Meta, error) {
 	checker, err := kv.NewChecker(options)
 	if err != nil {

@@ -10,14 +10,15 @@ import (
 	"pgregory.net/rapid"
 )
 
-// scene is a stage for stories that a golden trace tells badly, since messages are picked out one by one.
-type scene struct {
-	*stage
+// scenario is a stage for stories that a golden trace tells badly, since messages are picked out
+// one by one.
+type scenario struct {
+	*interactionEnv
 	replies map[uint64]Reply
 }
 
-func newScene(t *testing.T, nodes int, change func(*Config)) *scene {
-	s := &scene{stage: &stage{t: t, check: t, nodes: map[uint64]*actor{}, quiet: true}, replies: map[uint64]Reply{}}
+func newScenario(t *testing.T, nodes int, change func(*Config)) *scenario {
+	s := &scenario{interactionEnv: &interactionEnv{t: t, check: t, nodes: map[uint64]*testNode{}, quiet: true}, replies: map[uint64]Reply{}}
 	s.onReply = func(_ uint64, r *Reply) { s.replies[r.ID] = *r }
 	var ids []uint64
 	for id := uint64(1); id <= uint64(nodes); id++ {
@@ -29,14 +30,14 @@ func newScene(t *testing.T, nodes int, change func(*Config)) *scene {
 		if change != nil {
 			change(&c)
 		}
-		s.nodes[id] = &actor{config: c, disk: disk{founding: founding, conf: conf, files: map[SnapshotMark][][]byte{}}}
+		s.nodes[id] = &testNode{config: c, disk: disk{founding: founding, conf: conf, files: map[SnapshotMark][][]byte{}}}
 		s.start(id)
 	}
 	return s
 }
 
 // everyone settles among all nodes.
-func (s *scene) everyone() {
+func (s *scenario) everyone() {
 	all := map[uint64]bool{}
 	for id := range s.nodes {
 		all[id] = true
@@ -44,7 +45,7 @@ func (s *scene) everyone() {
 	s.settle(all)
 }
 
-func (s *scene) campaign(id uint64) {
+func (s *scenario) campaign(id uint64) {
 	for range s.nodes[id].config.ElectionTicks {
 		s.tickOnce(id)
 	}
@@ -52,16 +53,16 @@ func (s *scene) campaign(id uint64) {
 	require.Equal(s.t, Leader, s.nodes[id].node.role.State)
 }
 
-func (s *scene) put(node, request uint64, value string) {
+func (s *scenario) put(node, request uint64, value string) {
 	s.step(node, Event{Kind: EventPropose, ID: request, Command: &kv.Command{Kind: kv.Put, Key: []byte("k"), Value: []byte(value)}})
 }
 
-func (s *scene) readAt(node, request uint64) {
+func (s *scenario) readAt(node, request uint64) {
 	s.step(node, Event{Kind: EventRead, ID: request}, Event{Kind: EventTick, Now: s.nodes[node].now})
 }
 
 // pick takes messages off the network.
-func (s *scene) pick(from, to uint64, kind raftpb.MessageType) (picked []*raftpb.Message) {
+func (s *scenario) pick(from, to uint64, kind raftpb.MessageType) (picked []*raftpb.Message) {
 	var kept []*raftpb.Message
 	for _, m := range s.network {
 		if m.GetFrom() == from && m.GetTo() == to && m.GetType() == kind {
@@ -74,10 +75,11 @@ func (s *scene) pick(from, to uint64, kind raftpb.MessageType) (picked []*raftpb
 	return picked
 }
 
-// TestLeaseOutlivesAForgottenLeader: a late refusal of a pre-vote, in a higher term, makes raft forget the leader whose heartbeat it
-// has just answered. Its vote must be kept all the same, or another leader is elected within the first one's lease.
+// TestLeaseOutlivesAForgottenLeader: a late refusal of a pre-vote, in a higher term, makes raft
+// forget the leader whose heartbeat it has just answered. Its vote must be kept all the same, or
+// another leader is elected within the first one's lease.
 func TestLeaseOutlivesAForgottenLeader(t *testing.T) {
-	s := newScene(t, 3, func(c *Config) { c.LeaseReads = true })
+	s := newScenario(t, 3, func(c *Config) { c.LeaseReads = true })
 	s.campaign(1)
 	s.everyTick()
 	s.everyone()
@@ -109,7 +111,7 @@ func TestLeaseOutlivesAForgottenLeader(t *testing.T) {
 	require.Equal(t, Done, s.replies[2].Outcome, "the lease still lasts")
 }
 
-func (s *scene) everyTick() {
+func (s *scenario) everyTick() {
 	for _, id := range s.ids() {
 		s.tickOnce(id)
 	}
@@ -118,12 +120,13 @@ func (s *scene) everyTick() {
 	}
 }
 
-// TestLearnerWaitsForTheLeadersTerm: raft answers a question at once where there is a single voter, also before that knows
-// its own term's beginning. A learner must not be told the commit index of before the restart.
+// TestLearnerWaitsForTheLeadersTerm: raft answers a question at once where there is a single voter,
+// also before that knows its own term's beginning. A learner must not get the commit index of
+// before the restart.
 func TestLearnerWaitsForTheLeadersTerm(t *testing.T) {
-	s := newScene(t, 1, nil)
+	s := newScenario(t, 1, nil)
 	s.campaign(1)
-	s.nodes[2] = &actor{config: testConfig(2), disk: disk{files: map[SnapshotMark][][]byte{}}}
+	s.nodes[2] = &testNode{config: testConfig(2), disk: disk{files: map[SnapshotMark][][]byte{}}}
 	s.start(2)
 	s.step(1, Event{Kind: EventChangeMember, ID: 100, Change: &MemberChange{Kind: AddLearner, Member: testMembers(2)[0]}})
 	for range 10 {
@@ -168,8 +171,9 @@ func TestLearnerWaitsForTheLeadersTerm(t *testing.T) {
 	require.Equal(t, "new", string(item.Value))
 }
 
-// TestCampaignWithABacklog: a node that restarts with many committed entries and a small tail campaigns before it has applied them. Raft
-// looks through what it does not know to be applied, so that must still be there.
+// TestCampaignWithABacklog: a node that restarts with many committed entries and a small tail
+// campaigns before it has applied them. Raft looks through what it does not know to be applied, so
+// that must still be there.
 func TestCampaignWithABacklog(t *testing.T) {
 	founding, conf := Founding(testMembers(1))
 	machine, err := kv.New(kv.Options{})
@@ -192,9 +196,10 @@ func TestCampaignWithABacklog(t *testing.T) {
 	require.LessOrEqual(t, len(node.log.entries), 10)
 }
 
-// TestNothingIsForwardedInAnothersName: raft lets a follower pass questions and transfers on as if the asker had sent them.
+// TestNothingIsForwardedInAnothersName: raft lets a follower pass questions and transfers on as if
+// the asker had sent them.
 func TestNothingIsForwardedInAnothersName(t *testing.T) {
-	s := newScene(t, 3, nil)
+	s := newScenario(t, 3, nil)
 	s.campaign(1)
 	s.step(2, Event{Kind: EventReceive, Message: &raftpb.Message{
 		Type: raftpb.MsgReadIndex.Enum(), From: new(uint64(3)), To: new(uint64(2)), Entries: []*raftpb.Entry{{Data: []byte("x")}},
@@ -209,17 +214,20 @@ func TestNothingIsForwardedInAnothersName(t *testing.T) {
 	require.Equal(t, Refused, s.replies[5].Outcome)
 }
 
-// TestImplausibleMessagesAreDropped gives a node what a faulty peer could send. It must go on, and its group as well.
+// TestImplausibleMessagesAreDropped gives a node what a faulty peer could send. It must go on, and
+// its group as well.
 func TestImplausibleMessagesAreDropped(t *testing.T) {
 	rapid.Check(t, func(rt *rapid.T) {
-		s := newScene(t, 3, nil)
+		s := newScenario(t, 3, nil)
 		s.campaign(uint64(rapid.IntRange(1, 2).Draw(rt, "leader")))
 		s.put(1, 1, "v")
 		s.everyone()
 		for range rapid.IntRange(1, 4).Draw(rt, "messages") {
 			m := drawFaulty(rt)
 			if isValidMessage(m, 1) && !harmless(m.GetType()) {
-				continue // a lie that fits the form can be told only by a node that breaks the protocol
+				// a well-formed but false message can come only from a node that breaks the
+				// protocol
+				continue
 			}
 			s.step(1, Event{Kind: EventReceive, Message: m})
 			s.persistFirst(1, len(s.nodes[1].appends))
@@ -254,9 +262,10 @@ func drawFaulty(t *rapid.T) *raftpb.Message {
 	return m
 }
 
-// TestStagedSnapshotMustBeTheMessages: raft takes term and configuration from the message, the node from the file.
+// TestStagedSnapshotMustBeTheMessages: raft takes term and configuration from the message, the node
+// from the file.
 func TestStagedSnapshotMustBeTheMessages(t *testing.T) {
-	s := newScene(t, 1, nil)
+	s := newScenario(t, 1, nil)
 	machine, err := kv.New(kv.Options{})
 	require.NoError(t, err)
 	_, _, err = machine.Apply(9, nil, nil)
@@ -279,11 +288,12 @@ func TestStagedSnapshotMustBeTheMessages(t *testing.T) {
 	require.False(t, n.stageSnapshot(message(9, 2, conf), nil))
 }
 
-// TestACandidateAsksOnlyWithADurableVote: found by the simulator. A candidate that asked for votes while its own was being
-// written led by the others' votes, lost power, came back in the term before, and could have led the same term once more with
-// other entries, which no follower can tell from the first ones.
+// TestACandidateAsksOnlyWithADurableVote: found by the simulator. A candidate that asked for votes
+// while its own was being written led by the others' votes, lost power, came back in the term
+// before, and could have led the same term once more with other entries, which no follower can tell
+// from the first ones.
 func TestACandidateAsksOnlyWithADurableVote(t *testing.T) {
-	s := newScene(t, 5, nil)
+	s := newScenario(t, 5, nil)
 	for s.nodes[1].node.role.State != PreCandidate {
 		s.tickOnce(1)
 	}
@@ -302,10 +312,10 @@ func TestACandidateAsksOnlyWithADurableVote(t *testing.T) {
 	require.Len(t, s.pick(1, 2, raftpb.MsgVote), 1)
 }
 
-// TestReadsOutlastSlowAnswers: where a round trip takes longer than ReadRetryTicks, each answer came to a round that had been given up,
-// and no read was ever answered, though writes were.
+// TestReadsOutlastSlowAnswers: where a round trip takes longer than ReadRetryTicks, each answer
+// came to a round that had been given up, and no read was ever answered, though writes were.
 func TestReadsOutlastSlowAnswers(t *testing.T) {
-	s := newScene(t, 3, func(c *Config) { c.ReadRetryTicks, c.ElectionTicks, c.RequestTicks = 1, 10, 100 })
+	s := newScenario(t, 3, func(c *Config) { c.ReadRetryTicks, c.ElectionTicks, c.RequestTicks = 1, 10, 100 })
 	s.campaign(1)
 	for node := uint64(1); node <= 3; node++ {
 		s.readAt(node, 10+node)
@@ -325,11 +335,12 @@ func TestReadsOutlastSlowAnswers(t *testing.T) {
 	}
 }
 
-// TestAHeartbeatForAnEarlierInstance: a node whose directory was lost came back with an empty one just when its id was removed. The last heartbeat
-// for what it had been reached it, and raft took its empty log for damaged.
+// TestAHeartbeatForAnEarlierInstance: a node whose directory was lost came back with an empty one
+// just when its id was removed. The last heartbeat for what it had been reached it, and raft took
+// its empty log for damaged.
 func TestAHeartbeatForAnEarlierInstance(t *testing.T) {
-	s := newScene(t, 1, nil)
-	s.nodes[2] = &actor{config: testConfig(2), disk: disk{files: map[SnapshotMark][][]byte{}}}
+	s := newScenario(t, 1, nil)
+	s.nodes[2] = &testNode{config: testConfig(2), disk: disk{files: map[SnapshotMark][][]byte{}}}
 	s.start(2)
 	s.step(2, Event{Kind: EventReceive, Message: &raftpb.Message{
 		Type: raftpb.MsgHeartbeat.Enum(), From: new(uint64(1)), To: new(uint64(2)), Term: new(uint64(2)), Commit: new(uint64(9))}})
@@ -338,10 +349,11 @@ func TestAHeartbeatForAnEarlierInstance(t *testing.T) {
 	require.Empty(t, s.network)
 }
 
-// TestNoOldChangeIsMadeToTheMembersOfASnapshot: found by the simulator. Raft has a snapshot's members as soon as it accepts it. A change of
-// members from before, which still waited to be applied, was made to them once more: a voter became a learner again, for this node alone.
+// TestNoOldChangeIsMadeToTheMembersOfASnapshot: found by the simulator. Raft has a snapshot's
+// members as soon as it accepts it. A change of members from before, which still waited to be
+// applied, was made to them once more: a voter became a learner again, for this node alone.
 func TestNoOldChangeIsMadeToTheMembersOfASnapshot(t *testing.T) {
-	s := newScene(t, 3, nil)
+	s := newScenario(t, 3, nil)
 	s.campaign(1)
 	s.step(1, Event{Kind: EventChangeMember, ID: 1, Change: &MemberChange{Kind: AddLearner, Member: testMembers(4)[0]}})
 	for _, m := range s.pick(1, 3, raftpb.MsgApp) {
@@ -365,18 +377,20 @@ func TestNoOldChangeIsMadeToTheMembersOfASnapshot(t *testing.T) {
 		Message: &raftpb.Message{Type: raftpb.MsgSnap.Enum(), From: new(uint64(1)), To: new(uint64(3)), Term: &term,
 			Snapshot: &raftpb.Snapshot{Metadata: &raftpb.SnapshotMetadata{Index: new(uint64(9)), Term: &term, ConfState: conf}}}})
 	id := s.nodes[3].appends[0].ID
-	s.step(3, Event{Kind: EventPersisted, ID: id}) // of what was asked first: the snapshot's mark is still being written
+	// of what was asked first: the snapshot's mark is still being written
+	s.step(3, Event{Kind: EventPersisted, ID: id})
 	require.Contains(t, s.nodes[3].node.raw.Status().Config.Voters.IDs(), uint64(4))
 	s.step(3, Event{Kind: EventPersisted, ID: id + 1})
 	require.EqualValues(t, 9, s.nodes[3].node.machine.Applied())
 	require.Contains(t, s.nodes[3].node.raw.Status().Config.Voters.IDs(), uint64(4))
 }
 
-// TestATransferThatWaitsKeepsARestartedNodesSilence: while a change of members waits for the disk, a transfer is kept for later. It must not get
-// around the rule that with leases on a restarted node does not campaign for an election timeout.
+// TestATransferThatWaitsKeepsARestartedNodesSilence: while a change of members waits for the disk,
+// a transfer is kept for later. It must not get around the rule that with leases on a restarted
+// node does not campaign for an election timeout.
 func TestATransferThatWaitsKeepsARestartedNodesSilence(t *testing.T) {
 	for _, silent := range []bool{false, true} {
-		s := newScene(t, 3, nil)
+		s := newScenario(t, 3, nil)
 		s.campaign(1)
 		n := s.nodes[2].node
 		n.applies.blocked, n.leaderLease.restartHoldOff = true, silent

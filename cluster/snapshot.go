@@ -9,20 +9,24 @@ import (
 	"go.etcd.io/raft/v3/raftpb"
 )
 
-// snapshotState holds the state of snapshots: one that is being saved, one that was received, the followers that need one.
+// snapshotState tracks the snapshot that is being saved, the one that is being received or
+// installed, and the followers that need one.
 type snapshotState struct {
-	saving        *snapshotSave
+	saving *snapshotSave
+	// what was applied since the last snapshot
 	since         snapshotTrigger
-	retryAt       uint64 // clock.ticks before which no save is tried; 0 for none
-	urgentRetryAt uint64 // the same for one that somebody waits for
-	failures      int    // saves in a row
-	replaceAt     uint64 // clock.ticks until which another file that can't be read is not replaced; 0 for none
+	retryAt       uint64 // tick before which no save is attempted, or 0
+	urgentRetryAt uint64 // the same, for a snapshot that a follower or the driver waits for
+	failures      int    // consecutive failed saves
+	replaceAt     uint64 // tick before which no further unreadable file is replaced, or 0
 	ticks         uint64
 	laggards      []laggard
-	// installers are the followers of this leader that install a snapshot, by what they last said.
+	// installers are the followers whose last heartbeat response said that they are installing a
+	// snapshot.
 	installers []uint64
-	staged     *Staged // of the MsgSnap that is being stepped
-	// install is the accepted snapshot whose machine is being built; zero for none. Until it is there nothing is applied and no read is answered.
+	staged     *Staged // belongs to the MsgSnap that raft is processing
+	// install is the accepted snapshot whose machine is being built, or zero. Until that machine
+	// arrives, no entry is applied and no read is released.
 	install SnapshotMark
 }
 
@@ -30,14 +34,15 @@ type snapshotState struct {
 type snapshotSave struct {
 	mark     SnapshotMark
 	conf     *raftpb.ConfState
-	machine  *kv.Machine // that is frozen: a received snapshot may have taken its place since
-	logBytes uint64      // of the entries since the snapshot before
+	machine  *kv.Machine // the frozen one; a received snapshot may have replaced it since
+	logBytes uint64      // size of the entries since the previous snapshot
 }
 
-// snapshotTrigger counts what was applied since the last snapshot.
+// snapshotTrigger counts the entries that were applied since the last snapshot, to decide when the
+// next one is due.
 type snapshotTrigger struct {
 	index, entries, bytes uint64
-	unsaved               bool // the last one failed, so the next one is due
+	unsaved               bool // the last save failed, so another is due
 }
 
 func newSnapshotTrigger(index uint64) snapshotTrigger { return snapshotTrigger{index: index} }
@@ -57,10 +62,12 @@ const (
 	appendOverheadBytes = 64
 )
 
-// isDue says whether enough was applied for the next snapshot, which would have stateBytes.
+// isDue reports whether enough was applied to take another snapshot, whose size would be
+// stateBytes.
 func (c *snapshotTrigger) isDue(config *Config, stateBytes uint64) bool {
 	logBytes := c.bytes + c.entries*appendOverheadBytes
-	// A restart holds the state and the log in memory, so an almost full store has a shorter log.
+	// A restart holds both the state and the log in memory, so an almost full store needs a shorter
+	// log.
 	crowded := config.MemoryLimit > 0 && stateBytes+logBytes >= config.MemoryLimit/3*2
 	worthwhile := logBytes*snapshotLogRatio >= stateBytes || crowded
 	byEntries, byBytes := c.entries >= config.SnapshotEntries, c.bytes >= config.SnapshotBytes
@@ -76,7 +83,8 @@ func (c *snapshotTrigger) isDue(config *Config, stateBytes uint64) bool {
 // onTick lets a failed save be tried again in time.
 func (s *snapshotState) onTick(ticks uint64, _ int) { s.ticks = ticks }
 
-// startSnapshot freezes the machine when enough was applied since the last snapshot, or a peer needs a newer one.
+// startSnapshot freezes the machine for a snapshot if enough was applied since the last one, or if
+// a follower or the driver needs a newer one.
 func (n *Node) startSnapshot() {
 	s := &n.snapshots
 	due, retry := s.since.isDue(&n.config, uint64(n.machine.SnapshotBytes())), s.retryAt
@@ -100,7 +108,7 @@ func (n *Node) startSnapshot() {
 	s.since = newSnapshotTrigger(applied)
 }
 
-// onSnapshotSaved ends a save.
+// onSnapshotSaved handles the end of a save. On success it allows the log to be compacted.
 func (n *Node) onSnapshotSaved(index uint64, failed bool) {
 	s := n.snapshots.saving
 	if s == nil || (!failed && index != s.mark.Index) {
@@ -110,7 +118,7 @@ func (n *Node) onSnapshotSaved(index uint64, failed bool) {
 	if s.machine == n.machine && !n.isInstalling() {
 		s.machine.Thaw()
 	} else if failed {
-		return // it was given up for a received one
+		return // the save was aborted for a received snapshot
 	}
 	if failed {
 		n.snapshots.backOff(n.snapshotBackoffTicks(), uint64(urgentRetryElections*n.config.ElectionTicks))
@@ -123,27 +131,30 @@ func (n *Node) onSnapshotSaved(index uint64, failed bool) {
 		n.log.snapshot, n.log.snapshotConfState = s.mark, s.conf
 		n.effects.Compact = s.mark.Index
 	}
-	n.log.snapshotWanted = false // raft asked again while this one was being saved; if it does not do, raft will ask once more
+	// Raft may have asked again during the save. If this snapshot is not recent enough, it will ask
+	// once more.
+	n.log.snapshotWanted = false
 }
 
-// urgentRetryElections is for how many elections at most a snapshot that somebody waits for is not tried again. A follower that needs one can't go on, and what
-// has kept the node from saving may be over.
+// urgentRetryElections bounds the backoff, in election timeouts, for a snapshot that a follower or
+// the driver waits for. The follower is stuck until then, and the cause of the failure may have
+// passed.
 const urgentRetryElections = 4
 
-// backOff puts off the next save, and one that somebody waits for by no more than neededMax.
+// backOff delays the next save by ticks, but an urgent one by at most neededMax.
 func (s *snapshotState) backOff(ticks, neededMax uint64) {
 	s.retryAt, s.urgentRetryAt = s.ticks+ticks, s.ticks+min(ticks, neededMax)
 }
 
-// snapshotBackoffTicks is the time from a failed save to the next attempt, in ticks. It starts short, since this node may soon lead followers that need a
-// snapshot, and doubles with each failure.
+// snapshotBackoffTicks returns the delay after a failed save. It starts short, because this node
+// may soon lead followers that need a snapshot, and doubles with each failure.
 func (n *Node) snapshotBackoffTicks() uint64 {
 	const doublingsMax = 16
 	return uint64(min(n.config.ElectionTicks<<min(n.snapshots.failures, doublingsMax), n.config.SnapshotRetryTicks))
 }
 
-// onSnapshotWanted starts a snapshot, unless there is one of that index. roomy says that the last save failed for lack of disk space and that there
-// is space now: then it does not wait for the next attempt.
+// onSnapshotWanted requests a snapshot, unless one at or after index exists. roomy means that the
+// last save ran out of disk space and that there is enough now, so the backoff is skipped.
 func (n *Node) onSnapshotWanted(index uint64, roomy bool) {
 	if index <= n.log.snapshot.Index {
 		return
@@ -154,12 +165,13 @@ func (n *Node) onSnapshotWanted(index uint64, roomy bool) {
 	}
 }
 
-// onSnapshotUnreadable replaces the newest snapshot if its file can't be read. Otherwise an idle cluster, which takes no new snapshot, would try to send
-// it again and again. If the disk can't read any file, this happens once every SnapshotRetryTicks.
+// onSnapshotUnreadable replaces the newest snapshot if its file cannot be read. Otherwise an idle
+// cluster, which takes no new snapshots, would keep trying to send it. If the disk cannot read any
+// file, this repeats once every SnapshotRetryTicks.
 func (n *Node) onSnapshotUnreadable(index uint64) {
 	s := &n.snapshots
 	if index == 0 || index != n.log.snapshot.Index {
-		return // there is a newer one
+		return // there is a newer snapshot
 	}
 	n.log.snapshot, n.log.snapshotWanted = SnapshotMark{}, true
 	s.retryAt = max(s.retryAt, s.replaceAt)
@@ -167,24 +179,26 @@ func (n *Node) onSnapshotUnreadable(index uint64) {
 	s.replaceAt = max(s.retryAt, n.clock.ticks) + uint64(n.config.SnapshotRetryTicks)
 }
 
-// stageSnapshot keeps a received snapshot until raft has checked its message.
+// stageSnapshot checks that a received snapshot matches its MsgSnap, and holds it until raft has
+// processed the message. It reports whether the message may be passed to raft.
 func (n *Node) stageSnapshot(m *raftpb.Message, staged *Staged) bool {
 	meta := m.GetSnapshot().GetMetadata()
 	if staged == nil || staged.Meta.Index != meta.GetIndex() || staged.Meta.Term != meta.GetTerm() ||
 		staged.Machine != nil && staged.Machine.Applied() != staged.Meta.Index {
 		return false
 	}
-	// Raft takes the configuration from the message, the node from the snapshot.
+	// Raft takes the membership from the message and the node takes it from the snapshot, so the
+	// two must agree.
 	members, conf, err := DecodeMembership(staged.Meta.Cluster)
 	if err != nil || !members.matches(conf) || !bytes.Equal(appendConfState(nil, conf), appendConfState(nil, meta.GetConfState())) {
 		return false
 	}
-	n.drainReady() // what an earlier MsgSnap of this Step left is taken before this one is stepped
+	n.drainReady() // first handle any earlier MsgSnap of this Step
 	n.snapshots.staged = staged
 	return true
 }
 
-// takeStaged is called when raft accepted the snapshot.
+// takeStaged returns the staged snapshot after raft has accepted it.
 func (n *Node) takeStaged(snapshot *raftpb.Snapshot) *Staged {
 	s := n.snapshots.staged
 	if s == nil || s.Meta.Index != snapshot.GetMetadata().GetIndex() {
@@ -194,10 +208,11 @@ func (n *Node) takeStaged(snapshot *raftpb.Snapshot) *Staged {
 	return s
 }
 
-// dropStaged forgets a snapshot that raft had no use for.
+// dropStaged discards a staged snapshot that raft did not accept.
 func (n *Node) dropStaged() { n.snapshots.staged = nil }
 
-// dropApplies forgets committed entries that the snapshot covers; raft still hears of each message.
+// dropApplies discards the committed entries that a received snapshot covers. It still reports them
+// to raft as applied.
 func (n *Node) dropApplies() {
 	for len(n.applies.messages) > 0 {
 		n.popApply()
@@ -205,7 +220,7 @@ func (n *Node) dropApplies() {
 	n.applies.blocked, n.applies.paused = false, false
 }
 
-// onSnapshotSent ends a transfer to a peer.
+// onSnapshotSent reports to raft that sending a snapshot to a peer has ended.
 func (n *Node) onSnapshotSent(peer uint64, failed bool) {
 	status := raft.SnapshotFinish
 	if failed {

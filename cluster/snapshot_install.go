@@ -8,17 +8,23 @@ import (
 	"go.etcd.io/raft/v3/raftpb"
 )
 
-// A received snapshot takes the place of the state in this order:
+// A received snapshot replaces the state in these steps:
 //
-//	file durable, checked -> raft accepts -> mark durable -> old machine released -> new one built -> entries after it applied
+//  1. Its file is made durable and verified.
+//  2. Raft accepts it.
+//  3. Its mark is made durable in the log.
+//  4. The old machine is released, and the new one is built.
+//  5. The entries after the snapshot are applied.
 //
-// Until the mark is durable the old state may still be needed, since a crash would recover to it. From then on a crash recovers to the new one. In
-// between the node acknowledges entries and votes, but it applies nothing, answers no read and does not campaign.
+// Until the mark is durable the old state is still needed, because a crash would recover to it.
+// After that a crash recovers to the snapshot. During step 4 the node acknowledges entries and
+// votes, but it applies nothing, serves no read and does not campaign.
 
-// isInstalling reports whether the machine of an accepted snapshot is being built. The old one is the driver's then.
+// isInstalling reports whether the machine of an accepted snapshot is being built. The old machine
+// then belongs to the driver.
 func (n *Node) isInstalling() bool { return n.snapshots.install.Index != 0 }
 
-// installSnapshot is called when a received snapshot's mark is durable.
+// installSnapshot switches to a received snapshot once its mark is durable.
 func (n *Node) installSnapshot(p *pendingAppend) {
 	members, conf, err := DecodeMembership(p.staged.Meta.Cluster)
 	if err != nil {
@@ -32,7 +38,7 @@ func (n *Node) installSnapshot(p *pendingAppend) {
 	n.applies.term, n.applies.ackedIndex = mark.Term, mark.Index
 	n.snapshots.since = newSnapshotTrigger(mark.Index)
 	n.leaderLease.invalidate()
-	// Some of them may be among the entries that the snapshot stands for.
+	// Pending proposals may be among the entries that the snapshot covers.
 	n.settleAllUnknown(ReasonSnapshotSkipped)
 	published := members.clone()
 	n.effects.Members, n.effects.Compact = &published, mark.Index
@@ -40,12 +46,13 @@ func (n *Node) installSnapshot(p *pendingAppend) {
 		n.swapMachine(p.staged.Machine)
 	} else {
 		n.snapshots.install, n.effects.Install = mark, mark
-		n.timeoutNow = nil // whoever offered leadership will have given up by the time the machine is there
+		n.timeoutNow = nil // the leader will have given up its transfer before the machine is built
 	}
 	n.onRole(nil)
 }
 
-// onSnapshotInstalled takes the machine that was asked for. One that a newer snapshot has replaced meanwhile is dropped.
+// onSnapshotInstalled adopts the machine that Effects.Install asked for. It ignores the machine if
+// a newer snapshot was accepted meanwhile.
 func (n *Node) onSnapshotInstalled(s *Staged) {
 	if s == nil || s.Machine == nil || !n.isInstalling() || s.Machine.Applied() != n.snapshots.install.Index {
 		return
@@ -59,8 +66,9 @@ func (n *Node) swapMachine(m *kv.Machine) {
 	m.AnswerTxns(n.config.ID, n.config.Epoch)
 }
 
-// noteInstaller learns from an answer to a heartbeat whether a follower installs a snapshot: then it is marked as a rejection, of which raft takes no
-// notice. The follower acknowledges entries like any other, but it can't lead, and may soon take no more of them.
+// noteInstaller records from a heartbeat response whether a follower is installing a snapshot. Such
+// a follower sets Reject, which raft ignores in this message type. It acknowledges entries like any
+// other follower, but it cannot become leader, and may soon stop accepting entries.
 func (n *Node) noteInstaller(m *raftpb.Message) {
 	if n.role.State != Leader || m.GetTerm() != n.term {
 		return
@@ -73,7 +81,7 @@ func (n *Node) noteInstaller(m *raftpb.Message) {
 	}
 }
 
-// isPeerInstalling reports whether a follower of this leader installs a snapshot.
+// isPeerInstalling reports whether a follower of this leader is installing a snapshot.
 func (n *Node) isPeerInstalling(peer uint64) bool {
 	return slices.Contains(n.snapshots.installers, peer)
 }

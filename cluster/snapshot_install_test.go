@@ -8,9 +8,10 @@ import (
 	"go.etcd.io/raft/v3/raftpb"
 )
 
-// newInstallScene has node 3 accept a snapshot from node 1, whose machine is not built before build is called.
-func newInstallScene(t *testing.T, change func(*Config)) *hangScene {
-	s := newHangScene(t, 3)
+// newInstallScenario has node 3 accept a snapshot from node 1, whose machine is not built before
+// build is called.
+func newInstallScenario(t *testing.T, change func(*Config)) *hangScenario {
+	s := newHangScenario(t, 3)
 	for _, id := range s.ids() {
 		change(&s.nodes[id].config)
 	}
@@ -31,16 +32,18 @@ func newInstallScene(t *testing.T, change func(*Config)) *hangScene {
 	return s
 }
 
-// TestANodeThatInstallsASnapshotDoesNotCampaign: it acknowledges entries, so that it could win; but as long as its state was being built, no write would
-// be answered, although another node could answer it.
+// TestANodeThatInstallsASnapshotDoesNotCampaign: it acknowledges entries, so that it could win; but
+// as long as its state was being built, no write would be answered, although another node could
+// answer it.
 func TestANodeThatInstallsASnapshotDoesNotCampaign(t *testing.T) {
-	s := newInstallScene(t, func(*Config) {})
+	s := newInstallScenario(t, func(*Config) {})
 	require.Equal(t, s.nodes[2].node.log.last(), s.nodes[3].node.log.last(), "it could win")
 	s.nodes[1].crashed = true
 	for range electionTicks {
 		s.tickOnce(2)
 	}
-	s.network = nil // node 2 knows that the leader is gone, but what it asks is lost: node 3 has the first word
+	// node 2 knows that the leader is gone, but what it asks is lost: node 3 has the first word
+	s.network = nil
 	for range 4 * electionTicks {
 		s.tickOnce(3)
 		s.exchange()
@@ -52,9 +55,10 @@ func TestANodeThatInstallsASnapshotDoesNotCampaign(t *testing.T) {
 	require.Equal(t, Done, s.replies[s.write(2)].Outcome)
 }
 
-// TestANodeLeadsOnceItsSnapshotIsInstalled: nobody else has all entries, so that the others wait for it.
+// TestANodeLeadsOnceItsSnapshotIsInstalled: no other node has all entries, so that the others wait
+// for it.
 func TestANodeLeadsOnceItsSnapshotIsInstalled(t *testing.T) {
-	s := newInstallScene(t, func(*Config) {})
+	s := newInstallScenario(t, func(*Config) {})
 	s.lost = func(m *raftpb.Message) bool { return m.GetTo() == 2 }
 	s.write(1)
 	s.nodes[1].crashed, s.lost = true, nil
@@ -66,10 +70,11 @@ func TestANodeLeadsOnceItsSnapshotIsInstalled(t *testing.T) {
 	require.Equal(t, Done, s.replies[s.write(3)].Outcome)
 }
 
-// TestANodeThatInstallsASnapshotTakesNoLeadership: neither at once nor when its state is built, which may be long after the offer. A leader that knows offers none,
-// since it accepts no write meanwhile.
+// TestANodeThatInstallsASnapshotTakesNoLeadership: neither at once nor when its state is built,
+// which may be long after the offer. A leader that knows offers none, since it accepts no write
+// meanwhile.
 func TestANodeThatInstallsASnapshotTakesNoLeadership(t *testing.T) {
-	s := newInstallScene(t, func(*Config) {})
+	s := newInstallScenario(t, func(*Config) {})
 	s.step(1, Event{Kind: EventTransfer, ID: 5000, Peer: 3})
 	require.Equal(t, Refused, s.replies[5000].Outcome)
 	require.Equal(t, Done, s.replies[s.write(1)].Outcome)
@@ -89,7 +94,7 @@ func TestANodeThatInstallsASnapshotTakesNoLeadership(t *testing.T) {
 // TestLeadershipGoesToANodeWithAState: node 2 installs a snapshot, and comes first otherwise.
 func TestLeadershipGoesToANodeWithAState(t *testing.T) {
 	for _, hangs := range []bool{false, true} {
-		s := newHangScene(t, 3)
+		s := newHangScenario(t, 3)
 		s.nodes[2].node.snapshots.install = SnapshotMark{Index: 1, Term: 1}
 		s.pass(2)
 		if s.hangs[1] = hangs; hangs {
@@ -103,9 +108,10 @@ func TestLeadershipGoesToANodeWithAState(t *testing.T) {
 	}
 }
 
-// TestEntriesAreKeptForANodeThatInstallsASnapshot: it takes no more of them at some point. If the leader dropped them, it would need the next snapshot.
+// TestEntriesAreKeptForANodeThatInstallsASnapshot: it takes no more of them at some point. If the
+// leader dropped them, it would need the next snapshot.
 func TestEntriesAreKeptForANodeThatInstallsASnapshot(t *testing.T) {
-	s := newInstallScene(t, func(*Config) {})
+	s := newInstallScenario(t, func(*Config) {})
 	n := s.nodes[3].node
 	_, pinned := n.tailBounds()
 	for range pinned.entries + 20 {
@@ -122,7 +128,8 @@ func TestEntriesAreKeptForANodeThatInstallsASnapshot(t *testing.T) {
 	require.Equal(t, s.nodes[1].node.Marks().Applied, n.Marks().Applied)
 }
 
-// TestTheTailIsBoundedWhileASnapshotIsInstalled: nothing is applied meanwhile, so nothing was trimmed, and the entries in memory grew with every write.
+// TestTheTailIsBoundedWhileASnapshotIsInstalled: nothing is applied meanwhile, so nothing was
+// trimmed, and the entries in memory grew with every write.
 func TestTheTailIsBoundedWhileASnapshotIsInstalled(t *testing.T) {
 	for name, c := range map[string]struct {
 		change func(*Config)
@@ -132,7 +139,7 @@ func TestTheTailIsBoundedWhileASnapshotIsInstalled(t *testing.T) {
 		"by bytes":   {change: func(c *Config) { c.TailEntries, c.TailBytes = 50, 1000 }, value: 500},
 	} {
 		t.Run(name, func(t *testing.T) {
-			s := newInstallScene(t, c.change)
+			s := newInstallScenario(t, c.change)
 			n := s.nodes[3].node
 			_, pinned := n.tailBounds()
 			entriesMax, bytesMax := int(pinned.entries), pinned.bytes

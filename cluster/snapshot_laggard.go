@@ -7,15 +7,16 @@ import (
 	"go.etcd.io/raft/v3/tracker"
 )
 
-// laggard is a follower that needs a snapshot, or was sent one and has not caught up since. The leader keeps the entries after that
-// snapshot in memory for it, however short its tail is otherwise. If they were dropped while the snapshot is written, sent and installed,
-// the follower would need the next one, and under a steady load it would never catch up.
+// laggard is a follower that needs a snapshot, or has received one and not caught up yet. The
+// leader keeps the entries after that snapshot in memory for it, beyond its usual retention. If
+// they were dropped while the snapshot is written, sent and installed, the follower would need
+// another snapshot, and under steady load would never catch up.
 type laggard struct {
 	peer uint64
-	seen uint64 // in ticks: when it was last active
+	seen uint64 // tick at which the follower was last active
 }
 
-// noteLaggard is called when a snapshot leaves for a peer.
+// noteLaggard records that a snapshot is being sent to peer.
 func (n *Node) noteLaggard(peer uint64) {
 	s := &n.snapshots
 	if !slices.ContainsFunc(s.laggards, func(l laggard) bool { return l.peer == peer }) {
@@ -23,8 +24,10 @@ func (n *Node) noteLaggard(peer uint64) {
 	}
 }
 
-// laggardTrimLimit returns the index after which the leader keeps entries for laggards, at most limit. A follower stops being a laggard when it has
-// everything that is applied here, or has not answered for an election timeout.
+// laggardTrimLimit updates the list of laggards, and returns the highest index, at most limit, up
+// to which the leader may trim its log cache without dropping entries that they need. A follower
+// stops being a laggard once it has all entries that the leader has applied, or after an election
+// timeout without a response.
 func (n *Node) laggardTrimLimit(limit uint64) uint64 {
 	if n.role.State != Leader {
 		return limit
@@ -35,7 +38,7 @@ func (n *Node) laggardTrimLimit(limit uint64) uint64 {
 		if id == n.config.ID {
 			return
 		}
-		has := pr.Next - 1 // of one that was sent a snapshot: that one's index
+		has := pr.Next - 1 // after a snapshot was sent, that snapshot's index
 		if pr.State == tracker.StateReplicate {
 			has = pr.Match
 		}
@@ -53,7 +56,8 @@ func (n *Node) laggardTrimLimit(limit uint64) uint64 {
 		}
 		laggards = append(laggards, l)
 		if has < offset {
-			has = n.log.snapshot.Index // raft sends it next, if the tail continues from it
+			// raft sends this snapshot next, if the cache continues from it
+			has = n.log.snapshot.Index
 		}
 		if has >= offset {
 			limit = min(limit, has)

@@ -7,11 +7,12 @@ import (
 	"go.etcd.io/raft/v3/raftpb"
 )
 
-// TestOneSnapshotIsEnough: writes continue while a follower gets its snapshot, more of them at each stage than the tail holds otherwise.
-// The follower catches up all the same, and needs no second snapshot.
+// TestOneSnapshotIsEnough: writes continue while a follower gets its snapshot, more of them at each
+// stage than the tail holds otherwise. The follower catches up all the same, and needs no second
+// snapshot.
 func TestOneSnapshotIsEnough(t *testing.T) {
 	const tail = 5
-	s := newScene(t, 3, func(config *Config) { config.TailEntries, config.SnapshotEntries = tail, 1000 })
+	s := newScenario(t, 3, func(config *Config) { config.TailEntries, config.SnapshotEntries = tail, 1000 })
 	s.campaign(1)
 	request := uint64(10)
 	load := func() {

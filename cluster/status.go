@@ -7,7 +7,7 @@ import (
 	"go.etcd.io/raft/v3/tracker"
 )
 
-// Status is a copy of what a node knows of itself.
+// Status is a copy of a node's state, for monitoring.
 type Status struct {
 	Cluster string
 	ID      uint64
@@ -17,20 +17,22 @@ type Status struct {
 	FirstIndex, LastIndex, Commit, Applied, Snapshot uint64
 
 	Membership Membership
-	Peers      []PeerStatus // of a leader, by id
-	Pending    int          // proposals without an answer
-	Reads      int          // reads without an answer
-	// Ready: a leader is known and the node keeps up with it, see readiness.
+	Peers      []PeerStatus // on a leader only; sorted by id
+	Pending    int          // proposals without a reply
+	Reads      int          // reads without a reply
+	// Ready is true if a leader is known and the node keeps up with it; see readiness.
 	Ready        bool
 	DataBytesMax int64
 	DiskLow      bool
-	// AppendNanos is for how long the append in progress has waited for the disk, 0 if there is none. DiskHangs: for so long that the node does not lead,
-	// unless the others can't do without it.
+	// AppendNanos is how long the oldest append has been waiting for the disk, or 0. DiskHangs is
+	// true if that is so long that the node avoids leadership, unless the other voters are no
+	// quorum without it.
 	AppendNanos int64
 	DiskHangs   bool
-	// LeaseUntil: until then, on the clock that Tick events carry, the leader answers reads without asking anybody; 0: it asks.
+	// LeaseUntil is the time, on the clock of EventTick, until which the leader lease lets this
+	// node serve reads locally; 0 if it has no leader lease.
 	LeaseUntil int64
-	// Founding: the cluster is new, and is about to switch to Config.FoundingVersion.
+	// Founding is true if the cluster is new and about to upgrade to Config.FoundingVersion.
 	Founding bool
 }
 
@@ -55,7 +57,7 @@ func (r *Rejection) Error() string {
 	return fmt.Sprintf("%v: %v", r.Outcome, r.Reason)
 }
 
-// Status is a copy; only the goroutine that steps the node may call it.
+// Status returns a copy of the node's state. Only the goroutine that calls Step may call it.
 func (n *Node) Status() Status {
 	first, _ := n.log.FirstIndex()
 	queues := n.Queues()
@@ -73,10 +75,11 @@ func (n *Node) Status() Status {
 	return s
 }
 
-// LeaseUntil is Status.LeaseUntil, and costs nothing; only the goroutine that steps the node may call it.
+// LeaseUntil returns the end of the leader lease, like Status.LeaseUntil but cheaply. Only the
+// goroutine that calls Step may call it.
 func (n *Node) LeaseUntil() int64 { return n.leaderLease.until }
 
-// peers tells a leader's view of the others, by id: raft visits them in that order.
+// peers returns a leader's view of its peers. Raft visits them in the order of their ids.
 func (n *Node) peers() (list []PeerStatus) {
 	n.raw.WithProgress(func(id uint64, kind raft.ProgressType, pr tracker.Progress) {
 		if id == n.config.ID {
@@ -104,24 +107,31 @@ func peerState(s tracker.StateType) string {
 // Marks are the numbers that show a node's progress.
 type Marks struct{ Term, Vote, Commit, Applied, Last uint64 }
 
-// Marks costs nothing, unlike Status; only the goroutine that steps the node may call it.
+// Marks returns the node's progress, more cheaply than Status. Only the goroutine that calls Step
+// may call it.
 func (n *Node) Marks() Marks {
 	return Marks{Term: n.term, Vote: n.vote, Commit: n.commit, Applied: n.machine.Applied(), Last: n.log.last()}
 }
 
-// Snapshot is the newest one of which this node has the file; zero for none. Only the goroutine that steps the node may call it.
+// Snapshot returns the newest snapshot whose file this node has, or zero. Only the goroutine that
+// calls Step may call it.
 func (n *Node) Snapshot() SnapshotMark { return n.log.snapshot }
 
-// Queues counts what a node holds. Each has a bound in Config.
+// Queues holds the lengths of a node's queues. Each field's comment names its bound in Config.
 type Queues struct {
-	Proposals int // changes without an answer; PendingMax
-	Reads     int // without an answer; PendingMax
-	Transfers int // of leadership, without an answer; 1
-	Appends   int // not reported durable; AppendsInflightMax of a leader, InflightMax of a follower, and one for each term or vote
-	Tail      int // entries in memory; TailEntries, except those not applied and what a snapshot pins
+	Proposals int // writes without a reply; PendingMax
+	Reads     int // reads without a reply; PendingMax
+	Transfers int // leader transfers without a reply; at most 1
+	// Appends counts the appends that are not durable yet: up to AppendsInflightMax on a leader and
+	// InflightMax on a follower, plus one for each new term or vote.
+	Appends int
+	// Tail counts the entries in memory: up to TailEntries, plus those that are not applied or that
+	// a snapshot pins.
+	Tail int
 }
 
-// Queues costs nothing, unlike Status; only the goroutine that steps the node may call it.
+// Queues returns the lengths of the node's queues, more cheaply than Status. Only the goroutine
+// that calls Step may call it.
 func (n *Node) Queues() Queues {
 	q := Queues{Proposals: n.proposals.open + len(n.proposals.queue), Reads: n.reads.count(), Appends: len(n.appends.pending), Tail: len(n.log.entries)}
 	if t := &n.transfer; t.waiting || t.active && t.cause != transferDiskHangs {

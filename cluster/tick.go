@@ -1,15 +1,17 @@
 package cluster
 
-// clock turns the monotonic time that Tick events carry into raft ticks.
+// clock converts the monotonic time of EventTick into raft ticks.
 type clock struct {
 	started bool
-	now     int64  // of the last Tick event
-	last    int64  // of the last tick, a multiple of TickNanos after the first
-	ticks   uint64 // ticks so far
+	now     int64 // of the last Tick event
+	// last is the time of the last tick, a multiple of TickNanos after the first.
+	last  int64
+	ticks uint64 // ticks so far
 }
 
-// advance says whether a tick is due. Ticks that were missed (a pause, a long Step) count as one: a follower that was
-// held up must not campaign because of its own absence, and a slow tick is always safe.
+// advance records the time, and reports whether a tick is due. Ticks that were missed during a
+// pause or a long Step count as one. A follower must not campaign just because it was paused
+// itself, and slow ticks are always safe.
 func (c *clock) advance(now, tickNanos int64) bool {
 	if !c.started {
 		c.started, c.now, c.last = true, now, now
@@ -25,7 +27,7 @@ func (c *clock) advance(now, tickNanos int64) bool {
 	return true
 }
 
-// onTick passes time.
+// onTick handles EventTick. If a tick is due, it ticks raft and runs all timers.
 func (n *Node) onTick(now, wall int64) {
 	n.leaderLease.clockFresh, n.leaderLease.lastTick = true, clockReading{now, wall}
 	if !n.clock.advance(now, n.config.TickNanos) {

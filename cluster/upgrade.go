@@ -6,12 +6,14 @@ import (
 	"github.com/lockstepdb/lockstep/kv"
 )
 
-// How a cluster begins to use a newer version of the log's commands (kv.BatchVersion), so that an upgrade can be reverted until a client needs
-// what is new: the first entry that needs a version begins with the command that switches the state to it. The leader proposes such an entry only
-// once every member, learners included, has said in a handshake that it applies that version. Nothing else is to be remembered: until the switch is
-// applied each such entry begins with one, and all but the first change nothing.
+// A cluster upgrades to a newer batch version (kv.BatchVersion) lazily, so that a new release can
+// be rolled back until a client uses a new feature. The first entry that needs the version begins
+// with a kv.Upgrade command. The leader proposes such an entry only after every member, learners
+// included, has reported in a handshake that it supports the version. The leader need not remember
+// that it proposed an upgrade: until one is applied, every such entry begins with one, and all
+// except the first are no-ops.
 
-// onMemberVersion notes which version of commands a peer applies.
+// onMemberVersion records the newest batch version that a peer supports.
 func (n *Node) onMemberVersion(peer, version uint64) {
 	if n.memberVersions == nil {
 		n.memberVersions = map[uint64]uint64{}
@@ -19,7 +21,8 @@ func (n *Node) onMemberVersion(peer, version uint64) {
 	n.memberVersions[peer] = version
 }
 
-// Applies is the newest version of the log's commands that a member has said to apply; 0: it has not said.
+// Applies returns the newest batch version that a member has reported to support, or 0 if it has
+// not reported.
 func (n *Node) Applies(member uint64) uint64 {
 	if member == n.config.ID {
 		return n.config.VersionMax
@@ -27,7 +30,8 @@ func (n *Node) Applies(member uint64) uint64 {
 	return n.memberVersions[member]
 }
 
-// outdatedMembers are the members for which a version is too new, or may be.
+// outdatedMembers returns the members that are not known to support a batch version. It returns nil
+// if the state already has that version.
 func (n *Node) outdatedMembers(version uint64) (members []uint64) {
 	if version <= n.machine.Version() {
 		return nil
@@ -40,8 +44,10 @@ func (n *Node) outdatedMembers(version uint64) (members []uint64) {
 	return members
 }
 
-// refuseUpgrades looks again at what would switch the version. It may have been queued before a learner was added that does not apply it: then it is refused.
-// It waits while a change of members is in the log and not applied, since the new member has not said yet what it applies.
+// refuseUpgrades rechecks the queued commands that would upgrade the state version. It refuses them
+// if a learner that does not support the version was added after they were queued. It returns true
+// if the queue must wait for a pending membership change, whose new member has not reported its
+// version yet.
 func (n *Node) refuseUpgrades() (waits bool) {
 	if n.machine.Version() == kv.BatchVersion || n.upgradeFor(n.proposals.queue) == nil {
 		return false
@@ -49,7 +55,7 @@ func (n *Node) refuseUpgrades() (waits bool) {
 	if n.proposals.confChangeTerm == n.term {
 		return true
 	}
-	var behind [][]uint64 // for each command that is refused
+	var behind [][]uint64 // for each refused command
 	answered := len(n.effects.Replies)
 	n.dropQueued(ReasonMembersBehind, func(q *queuedProposal) bool {
 		members := n.outdatedMembers(q.command.BatchVersion())
@@ -64,7 +70,8 @@ func (n *Node) refuseUpgrades() (waits bool) {
 	return false
 }
 
-// upgradeFor returns the command that an entry with these ones must begin with; nil: none.
+// upgradeFor returns the Upgrade command that must precede the given commands in their entry, or
+// nil.
 func (n *Node) upgradeFor(queue []queuedProposal) *kv.Command {
 	wanted := uint64(0)
 	for i := range queue {
@@ -76,8 +83,9 @@ func (n *Node) upgradeFor(queue []queuedProposal) *kv.Command {
 	return n.upgradeTo(wanted)
 }
 
-// upgradeTo returns the switch to a version. Only the founding of a cluster gives the history spare
-// memory by itself: nothing records whether an operator chose the limits that a state has.
+// upgradeTo returns the command that upgrades the state to a version. Only a new cluster gets
+// HistorySpareBytes automatically, because nothing records whether an operator chose the limits of
+// an existing state.
 func (n *Node) upgradeTo(version uint64) *kv.Command {
 	limits := n.config.Limits
 	limits.MemoryBytes = n.smallestMemory()
@@ -91,14 +99,15 @@ func (n *Node) upgradeTo(version uint64) *kv.Command {
 	return upgrade
 }
 
-// isFounding says whether the switch to Config.FoundingVersion is still to come, and possible.
+// isFounding reports whether the upgrade to Config.FoundingVersion is still pending, and possible.
 func (n *Node) isFounding() bool {
 	version := n.config.FoundingVersion
 	if n.machine.Version() >= version {
 		return false
 	}
-	// A leader that has restarted since the cluster formed may not have heard from a founder that
-	// is down. It relies on what the founders said then, so that the switch precedes every write.
+	// A leader that has restarted since the cluster formed may not have heard from a founding node
+	// that is down. It relies on the versions reported at that time, so that the upgrade precedes
+	// every write.
 	known := n.config.FoundersVersion >= version && n.machine.Revision() == 0
 	return !slices.ContainsFunc(n.outdatedMembers(version), func(id uint64) bool {
 		return !known || n.Applies(id) != 0

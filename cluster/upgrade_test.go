@@ -11,7 +11,8 @@ func aTxn() *kv.Command {
 	return &kv.Command{Kind: kv.Transaction, Txn: &kv.Txn{Then: []kv.Op{{Kind: kv.OpPut, Key: []byte("k"), Value: []byte("v")}}}}
 }
 
-// The first entry that needs version 2 switches the state to it; entries before it are written as the release before reads them.
+// The first entry that needs version 2 switches the state to it; entries before it are written as
+// the release before reads them.
 func TestTheFirstTransactionSwitchesTheVersion(t *testing.T) {
 	node := soloNode(t)
 	id := uint64(0)
@@ -55,7 +56,8 @@ func TestATransactionNamesTheMembersThatAreTooOld(t *testing.T) {
 	require.Empty(t, node.outdatedMembers(aTxn().BatchVersion()))
 }
 
-// A learner that is added while a transaction waits in the queue counts as well: its release may not know transactions.
+// A learner that is added while a transaction waits in the queue counts as well: its release may
+// not know transactions.
 func TestAnUpgradeLooksAgainAtTheMembers(t *testing.T) {
 	node := soloNode(t)
 	queue := func(id uint64) {

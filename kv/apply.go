@@ -5,26 +5,31 @@ import (
 	"math"
 )
 
-// applyState is the entry that is being applied.
+// applyState is the progress of the entry that is being applied.
 type applyState struct {
-	index       uint64 // 0 when there is none
+	index       uint64 // 0 if no entry is being applied
 	id          BatchID
-	commands    []Command // the room is kept for the next entry
-	next        int       // in commands
+	commands    []Command // the array is reused for the next entry
+	next        int       // index into commands
 	results     []Result
-	paused      bool   // the next command is one of which a part is applied
-	commandHash uint64 // hash of the command, if its outcome is to be kept
-	expiredKeys int    // keys of leases that ended by time
-	leasesDue   bool   // more of them are left for the next entry
+	paused      bool   // commands[next] is partly applied
+	commandHash uint64 // of the current command, if it can be retried
+	// expiredKeys counts the leases and keys that this entry has expired; see LeaseEndKeysMax.
+	expiredKeys int
+	leasesDue   bool // more expired leases are left for the next entry
 }
 
-// statusPaused is the status of a command that continues in the next step. Only Continue sees it.
+// statusPaused is the status of a command that continues in the next step. It never leaves
+// Continue.
 const statusPaused Status = math.MaxUint8
 
-// Apply applies the batch encoded in data as the entry at index, which must be above Applied (it panics otherwise).
-// Results are appended to results, one for each command. An empty data is an entry without commands.
-// An error means that data cannot be understood by this version (*VersionError) or is damaged (*DecodeError): nothing was
-// applied and the caller must stop, since the other nodes may have applied it. data is not kept.
+// Apply applies the batch encoded in data as the log entry at index, and appends one Result for
+// each command to results. It panics unless index is above Applied. Empty data is an entry without
+// commands. Apply does not keep data.
+//
+// An error means that the batch is from an unsupported version (*VersionError) or is damaged
+// (*DecodeError). Nothing was applied then, and the caller must stop, because other nodes may have
+// applied the entry.
 func (m *Machine) Apply(index uint64, data []byte, results []Result) (BatchID, []Result, error) {
 	if err := m.Begin(index, data, results); err != nil {
 		return BatchID{}, results, err
@@ -33,8 +38,9 @@ func (m *Machine) Apply(index uint64, data []byte, results []Result) (BatchID, [
 	return id, results, nil
 }
 
-// Begin is Apply for a writer that must not stop for long: Continue does it in steps, of which the last one makes it visible. Until the last one, data must
-// stay as it is, and the writer may call nothing else but Maintain.
+// Begin starts to apply an entry, like Apply, for a writer that must not block for long. Continue
+// does the work in bounded steps, and the last step makes the entry visible. Until then data must
+// not change, and the writer may call only Continue and Maintain.
 func (m *Machine) Begin(index uint64, data []byte, results []Result) error {
 	a := &m.entry
 	if applied := m.applied.Load(); index <= applied {
@@ -57,10 +63,11 @@ func (m *Machine) Begin(index uint64, data []byte, results []Result) error {
 	return nil
 }
 
-// Continue applies what Begin was given until it has done as much work as writing so many keys
-// takes, at 1 to 2 µs each (see Work). It pauses between two commands, or within a long one, and
-// always makes progress. With the last step it returns what Apply does. Writes of an unfinished
-// transaction are not visible yet, except as AppliedForGets says.
+// Continue applies more of the entry that was passed to Begin. It stops after about as much work as
+// writing the given number of keys takes, at 1 to 2 µs each (see Work). It pauses between two
+// commands or within a long one, and always makes progress. The last step returns done with the
+// results of Apply. The writes of an unfinished transaction are not visible, except as described at
+// AppliedForGets.
 func (m *Machine) Continue(keys int) (done bool, id BatchID, results []Result) {
 	a := &m.entry
 	m.meter.allow(keys)
@@ -104,7 +111,7 @@ func (m *Machine) Continue(keys int) (done bool, id BatchID, results []Result) {
 	return true, id, results
 }
 
-// continueCommand is the next step of a transaction, or of the end of a lease.
+// continueCommand runs the next step of a paused transaction or lease revocation.
 func (m *Machine) continueCommand(c *Command) Result {
 	if c.Kind == RevokeLease {
 		return m.continueRevoke()
@@ -114,13 +121,16 @@ func (m *Machine) continueCommand(c *Command) Result {
 	return r
 }
 
-// Applying says that a part of the entry after Applied is applied: the state is that of no index. Writer only.
+// Applying reports whether the entry after Applied is partly applied, so that the state matches no
+// log index. Writer only.
 func (m *Machine) Applying() bool { return m.entry.index != 0 }
 
-// scratchCommandsMax bounds the decoded commands that Apply keeps room for: 0.7 MB.
+// scratchCommandsMax bounds the buffer of decoded commands that is reused between entries, to 0.7
+// MB.
 const scratchCommandsMax = 4096
 
-// reuseCommands returns the room for the next batch, without what the commands refer to.
+// reuseCommands empties the buffer for the next batch, so that it keeps no keys or values alive. It
+// drops a buffer that is too large.
 func reuseCommands(commands []Command) []Command {
 	if cap(commands) > scratchCommandsMax {
 		return nil

@@ -2,7 +2,8 @@ package kv
 
 import "encoding/binary"
 
-// apply does one command, whose key has this hash. It never fails: whatever is wrong with the command becomes its status.
+// apply applies one command; hash is the hash of its key. It never fails: an invalid command gets a
+// status that says so.
 func (m *Machine) apply(c *Command, hash uint64) Result {
 	switch {
 	case m.version < BatchVersion && c.BatchVersion() > m.version && c.Kind != Upgrade:
@@ -38,6 +39,7 @@ func (m *Machine) apply(c *Command, hash uint64) Result {
 	}
 }
 
+// result returns a Result with the given status and the store's current revision.
 func (m *Machine) result(status Status) Result {
 	return Result{Status: status, Revision: m.revision.Load()}
 }
@@ -59,8 +61,9 @@ func (m *Machine) closeSession(c *Command) Result {
 	return m.result(OK)
 }
 
-// writeInSession does a write once, however often it is sent. The order of the checks is part of the format: first the
-// use of the session counts, then the floor rises, then the number is judged.
+// writeInSession applies a write at most once, however often the client sends it. The order of the
+// steps is part of the log format: the session is marked as used, then its floor rises, and then
+// the sequence number is checked.
 func (m *Machine) writeInSession(c *Command, hash uint64) Result {
 	entry, ok := m.sessions.byID[c.Session]
 	if !ok {
@@ -69,7 +72,8 @@ func (m *Machine) writeInSession(c *Command, hash uint64) Result {
 	m.sessions.touch(entry)
 	s := &m.sessions.entries[entry]
 	window := uint64(m.options.SessionWindow)
-	// By as much as it says: a node refuses many a write before it gets here, and each of them took a number.
+	// The floor may jump by any amount. A node refuses many writes before they reach the log, and
+	// each of those has used up a sequence number.
 	s.floor = max(s.floor, c.Acknowledged)
 	switch {
 	case c.Sequence < s.floor:
@@ -94,7 +98,7 @@ func (m *Machine) writeOnce(s *session, c *Command, hash uint64) Result {
 	return r
 }
 
-// replay answers a retry with the outcome of the earlier attempt.
+// replay answers a retry with the stored outcome of the earlier attempt.
 func (m *Machine) replay(c *Command, known *outcome) Result {
 	m.replayed++
 	if c.Kind == Transaction && m.responses.wanted {
@@ -107,7 +111,7 @@ func (m *Machine) replay(c *Command, known *outcome) Result {
 	return r
 }
 
-// recordOutcome keeps the outcome of a command for a retry.
+// recordOutcome stores a command's result under its session or request key, for retries.
 func (m *Machine) recordOutcome(c *Command, r *Result) {
 	if !r.evaluated() || r.Replayed {
 		return
@@ -121,12 +125,15 @@ func (m *Machine) recordOutcome(c *Command, r *Result) {
 	}
 }
 
-// evaluated says that a write took effect, or did not by its own condition: what a retry gets as well.
+// evaluated reports whether a write took effect or failed its own condition. Only these results are
+// stored for retries.
 func (r *Result) evaluated() bool { return r.Status == OK || r.Status == ConditionFailed }
 
-// commandHash tells a command from another one under the same number. It is kept in snapshots, so it never changes:
-// xxhash of kind, condition, condition revision, key length (all little-endian), key and value. A transaction's value is its encoding. If a put says
-// something about leases, 128 is added to the condition, and its CommandLease comes before the key.
+// commandHash distinguishes a retry from another command with the same sequence number or request
+// key. Snapshots store the hash, so the algorithm must not change. It is the xxhash of kind,
+// condition, condition revision, key length (all little-endian), key and value. A transaction's
+// value is its encoding. If a put has lease fields, 128 is added to the condition, and its
+// CommandLease precedes the key.
 func (m *Machine) commandHash(c *Command) uint64 {
 	var head [18]byte
 	head[0], head[1] = byte(c.Kind), byte(c.Condition)
@@ -151,7 +158,7 @@ func (m *Machine) commandHash(c *Command) uint64 {
 	return m.digest.Sum64()
 }
 
-// write does a put, a delete or a transaction, under a revision of its own if it changes anything.
+// write applies a put, a delete or a transaction. It commits a new revision if any key changes.
 func (m *Machine) write(c *Command, hash uint64) Result {
 	if c.Kind == Transaction {
 		return m.applyTxn(c.Txn)
@@ -182,13 +189,13 @@ func (m *Machine) write(c *Command, hash uint64) Result {
 		r.Revision++
 		m.deleteKey(&at, r.Revision)
 	default:
-		return r // to delete what is not there is no change, and no error
+		return r // deleting an absent key is neither a change nor an error
 	}
 	m.commit(r.Revision)
 	return r
 }
 
-// holds says whether the command's condition is true of the key's version, nil for none.
+// holds reports whether the command's condition is true for old, which is nil for an absent key.
 func (c *Command) holds(old *version) bool {
 	switch c.Condition {
 	case MustNotExist:
@@ -202,7 +209,7 @@ func (c *Command) holds(old *version) bool {
 	}
 }
 
-// resultWithKey is a result with the key's numbers as they are.
+// resultWithKey returns a Result with the given status and the metadata of old, which may be nil.
 func (m *Machine) resultWithKey(status Status, old *version) Result {
 	r := m.result(status)
 	if old != nil {

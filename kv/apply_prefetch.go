@@ -6,19 +6,23 @@ import (
 	"github.com/cespare/xxhash/v2"
 )
 
-// prefetchCommands is how many commands are looked up ahead together; what they touch fits the first-level cache.
+// prefetchCommands is the number of commands that are prefetched together. The memory that they
+// touch fits into the L1 cache.
 const prefetchCommands = 64
 
-// prefetcher touches the memory that the next commands will need. In a large store a lookup is a chain of cache misses
-// (table, cell, version), each waiting for the one before. Walking many chains side by side, one link at a time, lets the
-// processor wait for them together. What it reads is a hint and decides nothing; only the hashes are used.
+// prefetcher loads the memory that upcoming commands will need into the CPU cache. In a large store
+// a lookup is a chain of dependent cache misses (hash table, cell, version). Following many chains
+// one link at a time lets the CPU overlap those misses. Only the key hashes are used afterwards;
+// the other values read never affect a result.
 type prefetcher struct {
 	hashes   [prefetchCommands]uint64
 	cells    [prefetchCommands]*cell
 	versions [prefetchCommands]*version
-	sink     uint64 // keeps the reads from being optimized away
+	sink     uint64 // keeps the compiler from removing the reads
 }
 
+// prefetch hashes the keys of up to prefetchCommands commands, and loads their hash buckets, cells
+// and versions.
 func (a *prefetcher) prefetch(s *store, commands []Command) {
 	if a.prefetchKeepAlives(&s.leases, commands) == len(commands) {
 		return
@@ -47,11 +51,11 @@ func (a *prefetcher) prefetch(s *store, commands []Command) {
 	}
 }
 
-// prefetchVersions touches versions that the index has found, and their places in the tables.
+// prefetchVersions loads versions that were found in the B-tree, and their hash buckets.
 func (a *prefetcher) prefetchVersions(s *store, versions []*version) {
 	for some := range slices.Chunk(versions, prefetchCommands) {
 		loadIntoCache(some)
-		var hashes [prefetchCommands]uint64 // those of a are still needed for the commands
+		var hashes [prefetchCommands]uint64 // a.hashes is still needed for the commands
 		for i, v := range some {
 			hashes[i] = xxhash.Sum64(v.key())
 		}
@@ -59,7 +63,8 @@ func (a *prefetcher) prefetchVersions(s *store, versions []*version) {
 	}
 }
 
-// prefetchBuckets reads where each probe begins. No branch depends on what it reads: one that is mispredicted would make the misses follow each other.
+// prefetchBuckets loads the first bucket of each hash's probe sequence. No branch depends on the
+// values read, because a misprediction would serialize the cache misses.
 func (a *prefetcher) prefetchBuckets(s *store, hashes []uint64) {
 	for _, hash := range hashes {
 		shard, tag := s.locate(hash)
@@ -69,7 +74,8 @@ func (a *prefetcher) prefetchBuckets(s *store, hashes []uint64) {
 	}
 }
 
-// prefetchKeepAlives touches the leases of the keep-alives among the commands, and counts these.
+// prefetchKeepAlives loads the leases that the keep-alive commands refer to, and returns the number
+// of those commands.
 func (a *prefetcher) prefetchKeepAlives(l *leaseTable, commands []Command) (count int) {
 	if len(l.records) == 0 {
 		return 0
@@ -87,10 +93,11 @@ func (a *prefetcher) prefetchKeepAlives(l *leaseTable, commands []Command) (coun
 	return count
 }
 
-// prefetchLeases is how many leases that end are looked up ahead together.
+// prefetchLeases is the number of expiring leases that are prefetched together.
 const prefetchLeases = 32
 
-// prefetchExpiring touches the leases that end next, and the first key of each. It returns their number.
+// prefetchExpiring loads the leases that expire next and the first key of each. It returns the
+// number of those leases.
 func (a *prefetcher) prefetchExpiring(s *store, millis uint64) int {
 	l := &s.leases
 	var room [prefetchLeases]leaseExpiry

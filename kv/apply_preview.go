@@ -5,7 +5,9 @@ import (
 	"slices"
 )
 
-// preview is the outcome of a delete that takes several steps, for gets. It is known from the first step on, and other nodes may have shown it already.
+// preview lets gets see the result of a large range delete while it is still being applied in
+// steps. The result is known from the first step on. Other nodes may already have returned it, so a
+// linearizable get would otherwise have to wait for the last step.
 type preview struct {
 	revision uint64
 	deleted  []keySpan
@@ -14,7 +16,8 @@ type preview struct {
 // previewLeasesMax bounds the work that beginPreview adds to a step, in keys.
 const previewLeasesMax = 256
 
-// beginPreview lets gets see the end of the running entry, if all that is left of it is a transaction that deletes and puts nothing.
+// beginPreview publishes a preview if all that is left of the current entry is a transaction
+// without puts, and no lease expires with the entry.
 func (m *Machine) beginPreview() {
 	a, t := &m.entry, &m.txn
 	if m.preview.Load() != nil || a.next != len(a.commands)-1 || a.commands[a.next].Kind != Transaction || t.changed == 0 {
@@ -39,16 +42,16 @@ func (m *Machine) beginPreview() {
 	m.preview.Store(p)
 }
 
-// endPreview is called once the entry is applied.
+// endPreview removes the preview once the entry is applied.
 func (m *Machine) endPreview() {
-	if m.preview.Load() != nil { // a store would take the cache line from readers
+	if m.preview.Load() != nil { // a needless store would invalidate the readers' cache line
 		m.preview.Store(nil)
 	}
 }
 
-// getPreviewed is get, but it sees a preview.
+// getPreviewed is like get, but takes the preview into account.
 func (m *Machine) getPreviewed(key []byte) (*version, uint64) {
-	p := m.preview.Load() // first, so that the get sees at least the revision before it
+	p := m.preview.Load() // first, so that get sees at least the revision before the preview's
 	v, revision := m.get(key)
 	if p == nil || revision >= p.revision {
 		return v, revision
@@ -61,7 +64,8 @@ func (m *Machine) getPreviewed(key []byte) (*version, uint64) {
 	return v, p.revision
 }
 
-// AppliedForGets is the index of the last entry that Get sees all of: Applied, or the entry after it while that deletes a large range. Writer only.
+// AppliedForGets returns the index of the last entry whose effects Get sees completely. That is
+// Applied, or the next entry while that one is deleting a large range. Writer only.
 func (m *Machine) AppliedForGets() uint64 {
 	if m.preview.Load() != nil {
 		return m.entry.index
@@ -69,8 +73,10 @@ func (m *Machine) AppliedForGets() uint64 {
 	return m.Applied()
 }
 
-// KeysToDelete is how many keys a transaction would delete in ranges if it were applied now, provided that gets would not wait for it and that this is
-// cheap to find out. So it is 0 for one that would put, has nested transactions, or compares a range. Writer only.
+// KeysToDelete returns how many keys a transaction would delete through range deletes if it were
+// applied now. It returns 0 if the transaction could not be previewed for gets, or if counting
+// would be expensive: that is, if it puts a key, has nested transactions, or compares a range.
+// Writer only.
 func (m *Machine) KeysToDelete(t *Txn) (keys uint64) {
 	deletesRange := func(op Op) bool { return op.Kind == OpDelete && len(op.End) > 0 }
 	if !slices.ContainsFunc(t.Then, deletesRange) && !slices.ContainsFunc(t.Else, deletesRange) ||

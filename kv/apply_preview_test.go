@@ -7,7 +7,8 @@ import (
 	"pgregory.net/rapid"
 )
 
-// Once AppliedForGets names an entry, gets return what they do after it, whatever else the entry holds.
+// Once AppliedForGets names an entry, gets return what they do after it, whatever else the entry
+// holds.
 func TestAPreviewIsTheOutcome(t *testing.T) {
 	previews := 0
 	rapid.Check(t, func(t *rapid.T) {

@@ -48,7 +48,8 @@ func newBenchWriter(tb testing.TB, o Options) *benchWriter {
 	return w
 }
 
-// encode makes a batch of up to benchBatch commands out of next, which says false when there are no more.
+// encode makes a batch of up to benchBatch commands out of next, which says false when there are no
+// more.
 func (w *benchWriter) encode(kind CommandKind, next func() (uint64, bool)) int {
 	n := 0
 	for ; n < benchBatch; n++ {
@@ -112,7 +113,8 @@ func heapAfterCollection() (live, inUse uint64) {
 	return s.HeapAlloc, s.HeapInuse
 }
 
-// BenchmarkApply counts one command as one operation: target 1 µs on one core. Encoding is not part of it.
+// BenchmarkApply counts one command as one operation: target 1 µs on one core. Encoding is not part
+// of it.
 func BenchmarkApply(b *testing.B) {
 	for _, keys := range []int{benchKeys / 10, benchKeys} {
 		b.Run(fmt.Sprintf("overwrite/keys=%d", keys), func(b *testing.B) {
@@ -235,7 +237,8 @@ func BenchmarkRange(b *testing.B) {
 	b.ReportMetric(float64((processTime()-start).Nanoseconds())/float64(b.N), "cpu-ns/op")
 }
 
-// BenchmarkMemory reports the live heap for each key beyond its key and value, and the longest batch of 64 inserts.
+// BenchmarkMemory reports the live heap for each key beyond its key and value, and the longest
+// batch of 64 inserts.
 func BenchmarkMemory(b *testing.B) {
 	for _, c := range []struct{ keys, keyBytes, valueBytes int }{
 		{benchKeys, 16, 16}, {benchKeys, benchKeyBytes, benchValueBytes}, {10 * benchKeys, benchKeyBytes, benchValueBytes},
@@ -260,8 +263,8 @@ func BenchmarkMemory(b *testing.B) {
 	}
 }
 
-// BenchmarkDeleteMost deletes 90% of 1,000,000 keys with maintenance in between and compares the live heap with a
-// fresh machine's that holds the rest: targets 1.5 and 5 ms.
+// BenchmarkDeleteMost deletes 90% of 1,000,000 keys with maintenance in between and compares the
+// live heap with a fresh machine's that holds the rest: targets 1.5 and 5 ms.
 func BenchmarkDeleteMost(b *testing.B) {
 	for range b.N {
 		before, inUseBefore := heapAfterCollection()
@@ -306,8 +309,8 @@ func (w *benchWriter) maintain(steps int) bool {
 	return more
 }
 
-// BenchmarkSnapshotStall measures every writer call while 1,000,000 keys and 4,096 sessions with full windows are
-// snapshotted on another goroutine: target 5 ms for the longest.
+// BenchmarkSnapshotStall measures every writer call while 1,000,000 keys and 4,096 sessions with
+// full windows are snapshotted on another goroutine: target 5 ms for the longest.
 func BenchmarkSnapshotStall(b *testing.B) {
 	w := newBenchWriter(b, Options{})
 	w.fill(benchKeys)
@@ -318,7 +321,7 @@ func BenchmarkSnapshotStall(b *testing.B) {
 		var s *Snapshot
 		w.observe(func() { s = w.m.Freeze(Meta{Index: w.index}) })
 		freeze := w.longest
-		bytes, kept := w.writeBeside(s)
+		bytes, kept := w.writeConcurrently(s)
 		w.observe(w.m.Thaw)
 		for w.maintain(256) {
 		}
@@ -329,8 +332,8 @@ func BenchmarkSnapshotStall(b *testing.B) {
 	}
 }
 
-// writeBeside overwrites, inserts and uses sessions until the snapshot is encoded.
-func (w *benchWriter) writeBeside(s *Snapshot) (bytes, kept int) {
+// writeConcurrently overwrites, inserts and uses sessions until the snapshot is encoded.
+func (w *benchWriter) writeConcurrently(s *Snapshot) (bytes, kept int) {
 	done := make(chan int)
 	go func() {
 		total := 0
@@ -430,7 +433,8 @@ func BenchmarkDecode(b *testing.B) {
 	b.ReportMetric(float64((processTime()-start).Nanoseconds())/float64(b.N), "cpu-ns/op")
 }
 
-// BenchmarkGrow is the one step of a table that is not bounded by a constant: doubling the index of one of 128 shards.
+// BenchmarkGrow is the one step of a table that is not bounded by a constant: doubling the index of
+// one of 128 shards.
 func BenchmarkGrow(b *testing.B) {
 	for _, keys := range []int{benchKeys, 10 * benchKeys} {
 		b.Run(fmt.Sprintf("keys=%d", keys), func(b *testing.B) {

@@ -6,13 +6,13 @@ import (
 	"math/bits"
 )
 
-// A batch is the protobuf message kvpb.Batch, in one canonical form: fields in the order of their numbers, none twice,
-// none with its default value, varints as short as can be. That is what protobuf's deterministic marshalling of the
-// generated type gives, byte for byte. It is written and read by hand, since reflection would cost more than applying
-// does; and it is read strictly, so that two nodes can never read the same bytes differently. docs/format/command.md
-// draws it.
+// A batch is the protobuf message kvpb.Batch in one canonical encoding: fields are in the order of
+// their numbers, no field appears twice, default values are omitted, and varints have minimal
+// length. Deterministic marshalling of the generated type gives the same bytes. The codec is
+// written by hand because reflection would cost more than applying the batch. Decoding is strict so
+// that two nodes can never interpret the same bytes differently. See docs/format/command.md.
 //
-// Batch and command fields, as tags (number << 3 | wire type):
+// These are the tags (number << 3 | wire type) of the fields of a batch and of a command.
 const (
 	wireVarint = 0
 	wireBytes  = 2
@@ -41,7 +41,8 @@ const (
 	tagStateVersion      = 15<<3 | wireVarint
 )
 
-// What a version of the format knows, by version. A batch is read as its version was when it was new.
+// These tables hold the highest field number or enum value of each batch version. A batch is
+// decoded by the rules of the version that it declares.
 var (
 	batchFields    = [...]uint64{0: 1, 1: 5, 2: 6, 3: 6, 4: 6}
 	commandFields  = [...]uint64{1: 9, 2: 13, 3: 15, 4: 15}
@@ -52,45 +53,52 @@ var (
 	compareTargets = [...]uint64{2: uint64(CompareValue), 3: uint64(CompareLease), 4: uint64(CompareLease)}
 )
 
-// BatchVersion is the newest version of the batch format that this code reads. AppendBatch writes the lowest one that
-// its commands need, so that nodes of the version before still understand what does not concern them. Version 2 came with
-// transactions, compaction, request keys and log time, version 3 with leases, version 4 with a
-// history that uses spare memory, longer keys, and puts with a time to live.
+// BatchVersion is the newest version of the batch format that this release decodes. AppendBatch
+// writes the lowest version that the commands need, so that older nodes understand every batch that
+// uses no new feature. Version 2 added transactions, compaction, request keys and log time. Version
+// 3 added leases. Version 4 added a history that uses spare memory, longer keys, and puts with a
+// time to live.
 //
-// How a version N+1 is switched on, so that an upgrade can be reverted until its users need it:
+// A version N+1 is enabled as follows, so that an upgrade can be rolled back until a client needs
+// the new version:
 //
-//  1. A release that applies N+1 still writes N, commands and snapshots, and refuses requests that would need N+1.
-//  2. Once every member, learners included, has reported in its handshake that it applies N+1, the leader proposes an
-//     entry that says "N+1 from here on". Applying it sets the version in the replicated state, which snapshots carry. From
-//     then on nodes report that version as the oldest that they apply, so that a node of the old release is refused.
-//  3. Where an existing command gives another result, that depends on the version in the state, never on the running release.
+//  1. A release that applies N+1 still writes commands and snapshots of version N, and refuses
+//     requests that would need N+1.
+//  2. Once every member, learners included, has reported in its handshake that it applies N+1, the
+//     leader proposes an Upgrade command. Applying it sets the version in the replicated state,
+//     which snapshots carry. From then on nodes report N+1 as the oldest version that they apply,
+//     so that a node of the old release is refused.
+//  3. If an existing command changes its result in N+1, the result depends on the version in the
+//     state, never on the running release.
 //  4. The release after next may drop version N.
 //
-// A member of the old release that starts between reporting and switching stops at the entry that it does not know. It has
-// lost nothing and continues after its upgrade.
+// A member that restarts with the old release between its report and the switch stops at the first
+// entry that it cannot decode. It has lost nothing, and continues once it is upgraded.
 const BatchVersion = 4
 
-// BatchVersionOldest is the oldest version that this code still applies as its writers did. Peers compare both in their handshake.
+// BatchVersionOldest is the oldest batch version that this release still applies with its original
+// semantics. Peers compare it and BatchVersion in their handshake.
 const BatchVersionOldest = 1
 
-// BatchHeaderBytesMax is an upper bound of what a batch takes beside its commands.
+// BatchHeaderBytesMax is the most that a batch takes in addition to its commands.
 const BatchHeaderBytesMax = 2 + 4*(1+binary.MaxVarintLen64)
 
-// ElapsedMillisMax is the most log time that one batch adds.
+// ElapsedMillisMax is the most log time that one batch may add.
 const ElapsedMillisMax = 2000
 
-// Batch is a decoded entry. Keys and values alias data.
+// Batch is a decoded log entry. Its keys and values alias the encoded bytes.
 type Batch struct {
 	Version  uint32
 	ID       BatchID
 	Commands []Command
-	// ElapsedMillis is the log time since the batch before, from version 2 on; see Machine.LogTime.
+	// ElapsedMillis is the log time since the previous batch, from version 2 on; see
+	// Machine.LogTime.
 	ElapsedMillis uint64
 }
 
-// AppendBatch appends the encoding of a batch: the protobuf message kvpb.Batch, written without reflection, in the lowest
-// version that its commands need. Commands must be valid (see Command.Validate); it panics when a kind or condition is unknown,
-// since such an entry would stop every node.
+// AppendBatch appends the commands, encoded as a kvpb.Batch of the lowest version that they need.
+// The commands must be valid (see Command.Validate). AppendBatch panics on an unknown kind or
+// condition, because such an entry would stop every node.
 func AppendBatch(dst []byte, id BatchID, commands []*Command) []byte {
 	return appendBatch(dst, lowestVersion(commands), id, 0, commands)
 }
@@ -103,8 +111,9 @@ func lowestVersion(commands []*Command) uint64 {
 	return version
 }
 
-// AppendTimedBatch is AppendBatch for a state of version 2 or later (Machine.Version): it writes at least version 2, with the log time since
-// the batch before, which is at most ElapsedMillisMax.
+// AppendTimedBatch is like AppendBatch, for a state of version 2 or later (see Machine.Version). It
+// writes at least version 2, and includes the log time since the previous batch, which must not
+// exceed ElapsedMillisMax.
 func AppendTimedBatch(dst []byte, id BatchID, elapsedMillis uint64, commands []*Command) []byte {
 	if elapsedMillis > ElapsedMillisMax {
 		panic(fmt.Sprintf("kv: encoding a batch with %d ms, more than %d", elapsedMillis, ElapsedMillisMax))
@@ -125,7 +134,7 @@ func appendBatch(dst []byte, version uint64, id BatchID, elapsedMillis uint64, c
 	return appendVarint(dst, tagElapsed, elapsedMillis)
 }
 
-// BatchVersion is the lowest version of a batch that can hold the command.
+// BatchVersion returns the lowest batch version that can encode the command.
 func (c *Command) BatchVersion() uint64 {
 	if c.Kind > RevokeLease || c.Version > 3 || c.KeyTTLMillis != 0 ||
 		c.Kind == SetLimits && c.Limits != nil && c.Limits.version() > 3 {
@@ -171,7 +180,7 @@ func (c *Command) append(dst []byte) []byte {
 	return appendVarint(dst, tagStateVersion, c.wireStateVersion())
 }
 
-// wireLimits leaves out of an upgrade the limits that its version does not have.
+// wireLimits returns the limits to encode. An Upgrade omits those that its target version lacks.
 func (c *Command) wireLimits() Limits {
 	if c.Kind == Upgrade {
 		return c.Limits.upTo(max(2, c.Version))
@@ -179,7 +188,7 @@ func (c *Command) wireLimits() Limits {
 	return *c.Limits
 }
 
-// wireStateVersion: an upgrade to version 2 names none.
+// wireStateVersion returns the state version to encode. An Upgrade to version 2 omits the field.
 func (c *Command) wireStateVersion() uint64 {
 	if c.Version == 2 {
 		return 0
@@ -187,7 +196,8 @@ func (c *Command) wireStateVersion() uint64 {
 	return c.Version
 }
 
-// hasNonce: an OpenSession always has one, also if it is all zeros.
+// hasNonce reports whether the nonce is encoded. An OpenSession always has one, even if all its
+// bytes are zero.
 func (c *Command) hasNonce() bool {
 	return c.Kind == OpenSession || c.Nonce != [NonceBytes]byte{}
 }
@@ -207,7 +217,7 @@ func appendBytes(dst []byte, tag byte, value []byte) []byte {
 	return append(dst, value...)
 }
 
-// Size is an upper bound of the bytes that the command takes in a batch; it is exact.
+// Size returns the exact number of bytes that the command takes in a batch.
 func (c *Command) Size() int {
 	body := c.bodyBytes()
 	return 1 + varintBytes(uint64(body)) + body
@@ -247,10 +257,11 @@ func bytesFieldSize(length int) int {
 	return 1 + varintBytes(uint64(length)) + length
 }
 
-// DecodeBatch is for tools and tests; Apply decodes in place. The errors are those of Apply.
+// DecodeBatch decodes a log entry for tools and tests; Apply decodes into a reused buffer instead.
+// It returns the same errors as Apply.
 func DecodeBatch(data []byte) (Batch, error) { return decodeBatch(data, nil) }
 
-// decodeBatch appends the commands to scratch.
+// decodeBatch decodes an entry, and appends its commands to scratch.
 func decodeBatch(data []byte, scratch []Command) (Batch, error) {
 	b := Batch{Commands: scratch}
 	w := wireReader{data: data}
@@ -295,7 +306,7 @@ func decodeBatch(data []byte, scratch []Command) (Batch, error) {
 	return b, nil
 }
 
-// command reads the next length bytes as a command.
+// command decodes the next length bytes into c.
 func (w *wireReader) command(length uint64, c *Command) {
 	if length > uint64(len(w.data)-w.at) {
 		w.fail("command longer than what is left")

@@ -236,7 +236,8 @@ func encode(dst []byte, b *Batch) []byte {
 	return appendBatch(dst, uint64(b.Version), b.ID, b.ElapsedMillis, pointers(b.Commands))
 }
 
-// Both ways: what this package writes is what protobuf writes, byte for byte, and each reads the other's.
+// Both ways: what this package writes is what protobuf writes, byte for byte, and each reads the
+// other's.
 func TestEncodingIsProtobuf(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		want := drawBatch(t)
@@ -416,8 +417,8 @@ func TestMalformedBatches(t *testing.T) {
 	require.Equal(t, OpenSession, b.Commands[0].Kind)
 }
 
-// FuzzDecodeBatch: what decodes encodes to the same bytes, protobuf agrees with what it says, and applying it neither
-// panics nor depends on the shards.
+// FuzzDecodeBatch: what decodes encodes to the same bytes, protobuf agrees with what it says, and
+// applying it neither panics nor depends on the shards.
 func FuzzDecodeBatch(f *testing.F) {
 	f.Add([]byte{8, 1})
 	f.Add(AppendBatch(nil, BatchID{1, 2, 3}, []*Command{put("k", "v").when(RevisionEquals, 7), remove("k"), open(9)}))

@@ -1,6 +1,7 @@
 package kv
 
-// What a command or an operation says about leases is a message of its own, kvpb.CommandLease, which is left out when it is empty. Its fields, as tags:
+// The lease fields of a command or an operation are a nested message, kvpb.CommandLease, which is
+// omitted if it is empty. These are its tags.
 const (
 	tagLeaseID        = 1<<3 | wireVarint
 	tagLeaseTTLMillis = 2<<3 | wireVarint
@@ -9,6 +10,7 @@ const (
 	tagLeaseKeyTTL    = 5<<3 | wireVarint
 )
 
+// commandLease is the decoded form of kvpb.CommandLease.
 type commandLease struct {
 	id, ttlMillis        uint64
 	keepValue, keepLease bool

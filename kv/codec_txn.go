@@ -6,8 +6,9 @@ import (
 	"math"
 )
 
-// Transactions and limits within a command, in the same canonical form as a batch (see codec_batch.go): the messages kvpb.CommandTxn and
-// kvpb.CommandLimits. Their fields, as tags:
+// A command's transaction and limits are the nested messages kvpb.CommandTxn and
+// kvpb.CommandLimits, in the canonical encoding of a batch (see codec_batch.go). These are their
+// tags.
 const (
 	tagTxnCompares = 1<<3 | wireBytes
 	tagTxnThen     = 2<<3 | wireBytes
@@ -49,7 +50,7 @@ const (
 	compareFields = 6
 )
 
-// nestedMessage is a message within a command.
+// nestedMessage is a protobuf message within a command.
 type nestedMessage interface {
 	bodyBytes() int
 	append(dst []byte) []byte
@@ -59,7 +60,8 @@ func appendMessage[M nestedMessage](dst []byte, tag byte, m M) []byte {
 	return m.append(binary.AppendUvarint(append(dst, tag), uint64(m.bodyBytes())))
 }
 
-// messageFieldSize is the size of a field with a message, which is written also if it is empty.
+// messageFieldSize returns the encoded size of a message field, which is written even if it is
+// empty.
 func messageFieldSize[M nestedMessage](m M) int {
 	body := m.bodyBytes()
 	return 1 + varintBytes(uint64(body)) + body
@@ -108,10 +110,10 @@ func (c *Compare) bodyBytes() int {
 		varintFieldSize(c.Number) + bytesFieldSize(len(c.Value))
 }
 
-// noRange stands for the range of an operation that has none.
+// noRange is the zero Range that keys returns for operations other than OpRange.
 var noRange Range
 
-// keys returns the bounds of an operation, and the range that it reads.
+// keys returns an operation's key and range end, and its Range, which is never nil.
 func (op *Op) keys() (key, end []byte, r *Range) {
 	if op.Kind == OpRange && op.Range != nil {
 		return op.Range.Key, op.Range.End, op.Range
@@ -171,7 +173,8 @@ func (l *Limits) bodyBytes() int {
 		varintFieldSize(l.ValueBytes) + varintFieldSize(l.HistorySpareBytes) + varintFieldSize(l.MemoryBytes)
 }
 
-// message reads a field with a message: field reads each field of it. repeated is the highest tag that may come again.
+// message decodes a nested message, and calls field for each of its tags. fields is the highest
+// known field number, and tags up to repeated may occur several times.
 func (w *wireReader) message(what string, fields, repeated uint64, field func(tag uint64)) {
 	length := w.varint()
 	if length > uint64(len(w.data)-w.at) {
@@ -195,7 +198,7 @@ func (w *wireReader) message(what string, fields, repeated uint64, field func(ta
 	}
 }
 
-// flag reads a true, since a false is absent.
+// flag reads a boolean field, which must be true because false is omitted.
 func (w *wireReader) flag() bool {
 	if w.nonzero() > 1 {
 		w.fail("a flag that is neither absent nor 1")
@@ -203,7 +206,7 @@ func (w *wireReader) flag() bool {
 	return w.err == nil
 }
 
-// size reads a number that fits an int.
+// size reads a nonzero number that must fit into an int.
 func (w *wireReader) size() int {
 	value := w.nonzero()
 	if value > math.MaxInt {
@@ -213,12 +216,14 @@ func (w *wireReader) size() int {
 	return int(value)
 }
 
-// txn reads a command's transaction. It holds at most as many operations, and as deeply nested, as any valid one.
+// txn decodes a command's transaction. It rejects more operations or deeper nesting than any valid
+// transaction has.
 func (w *wireReader) txn() *Txn {
 	r := txnReader{wireReader: w}
 	return r.txn()
 }
 
+// txnReader decodes a transaction, and tracks its depth and number of operations.
 type txnReader struct {
 	*wireReader
 	depth, operations int

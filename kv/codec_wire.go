@@ -2,7 +2,8 @@ package kv
 
 import "encoding/binary"
 
-// wireReader reads protobuf's wire format. After the first error it reads nothing but zeros.
+// wireReader decodes protobuf's wire format strictly. It keeps the first error, and returns only
+// zeros after it.
 type wireReader struct {
 	data    []byte
 	at      int
@@ -24,7 +25,7 @@ func (w *wireReader) failVersion(what string, got, known uint64) {
 	w.at = len(w.data)
 }
 
-// varint reads one that is as short as can be.
+// varint reads a varint, which must have minimal length.
 func (w *wireReader) varint() uint64 {
 	if w.at < len(w.data) && w.data[w.at] < 0x80 {
 		w.at++
@@ -43,7 +44,7 @@ func (w *wireReader) varint() uint64 {
 	return value
 }
 
-// nonzero reads a varint that is written only when it is not zero.
+// nonzero reads a varint field, which must not be zero because defaults are omitted.
 func (w *wireReader) nonzero() uint64 {
 	value := w.varint()
 	if value == 0 {
@@ -52,7 +53,8 @@ func (w *wireReader) nonzero() uint64 {
 	return value
 }
 
-// boundedVarint reads a number of which a higher one means a newer version.
+// boundedVarint reads a nonzero version or enum value. A value above highest comes from a newer
+// format, and results in a *VersionError.
 func (w *wireReader) boundedVarint(what string, highest uint64) uint64 {
 	value := w.nonzero()
 	if value > highest {
@@ -62,7 +64,7 @@ func (w *wireReader) boundedVarint(what string, highest uint64) uint64 {
 	return value
 }
 
-// bytes reads a field of bytes, which aliases the data.
+// bytes reads a non-empty bytes field. The result aliases the input.
 func (w *wireReader) bytes() []byte {
 	length := w.nonzero()
 	if length > uint64(len(w.data)-w.at) {
@@ -73,7 +75,7 @@ func (w *wireReader) bytes() []byte {
 	return w.data[w.at-int(length) : w.at : w.at]
 }
 
-// tag reads a field's tag. Tags rise; only repeated may come again.
+// tag reads a field's tag. Tags must ascend, and only the tag repeated may occur again.
 func (w *wireReader) tag(last *uint64, repeated uint64) uint64 {
 	tag := w.varint()
 	if w.err == nil && (tag < *last || tag == *last && tag != repeated) {
@@ -84,7 +86,8 @@ func (w *wireReader) tag(last *uint64, repeated uint64) uint64 {
 	return tag
 }
 
-// failUnknownTag judges a tag that is none of the known ones.
+// failUnknownTag records the error for an unexpected tag: a *VersionError if it is a valid tag with
+// a field number above highest, and otherwise a *DecodeError.
 func (w *wireReader) failUnknownTag(what string, tag, highest uint64) {
 	if w.err != nil {
 		return

@@ -5,7 +5,7 @@ import (
 	"math"
 )
 
-// CommandKind says what a command does. The numbers are those of kvpb.CommandKind and never change.
+// CommandKind identifies what a command does. The numbers match kvpb.CommandKind and never change.
 type CommandKind uint8
 
 const (
@@ -13,20 +13,20 @@ const (
 	Delete
 	OpenSession
 	CloseSession
-	// From version 2 of the state on; before, all but Upgrade get the status NeedsUpgrade.
+	// These kinds need state version 2. In version 1, all except Upgrade result in NeedsUpgrade.
 	Transaction
 	Compact
 	Upgrade
 	SetLimits
-	// From version 3 of the state on.
+	// These kinds need state version 3.
 	GrantLease
 	KeepAlive
 	RevokeLease
-	// From version 4 of the state on. SetMemory takes Limits, of which only MemoryBytes is set.
+	// SetMemory needs state version 4. It takes Limits with only MemoryBytes set.
 	SetMemory
 )
 
-// Condition says what must hold of the key for a write to take effect. The numbers are those of kvpb.Condition.
+// Condition is a precondition on the key of a Put or Delete. The numbers match kvpb.Condition.
 type Condition uint8
 
 const (
@@ -39,116 +39,132 @@ const (
 // NonceBytes is the length of the nonce of an OpenSession command.
 const NonceBytes = 16
 
-// RequestKeyBytesMax is the most that Command.RequestKey has.
+// RequestKeyBytesMax is the maximum length of Command.RequestKey.
 const RequestKeyBytesMax = 128
 
-// Command is one write, or one change of the session table or of the state's own settings. What it refers to is read, never kept or
-// changed. OpenSession takes a Nonce and nothing else; CloseSession takes Session and nothing else, but for Sequence and
-// Acknowledged, which it ignores. A Delete has no Value, and only an OpenSession has a Nonce. A Transaction takes Txn in place of Key,
-// Value and Condition. Compact takes Revision and nothing else, SetLimits takes Limits, Upgrade takes Limits and Version. GrantLease takes Lease and
-// TTLMillis, KeepAlive and RevokeLease take Lease and nothing else.
+// Command is one operation in the replicated log: a write, or a change of sessions, leases or
+// settings. The machine neither keeps nor modifies the memory that a command refers to.
+//
+// Each kind takes only some of the fields:
+//   - Put takes Key, Value and Condition, and the lease fields. Delete takes Key and Condition.
+//     Transaction takes Txn. All three may also have a session or a RequestKey.
+//   - OpenSession takes Nonce. CloseSession takes Session, and ignores Sequence and Acknowledged.
+//   - Compact takes Revision. SetLimits takes Limits. Upgrade takes Limits and Version.
+//   - GrantLease takes Lease and TTLMillis. KeepAlive and RevokeLease take Lease.
 type Command struct {
 	Kind              CommandKind
 	Condition         Condition
 	ConditionRevision uint64
 	Key               []byte
 	Value             []byte
-	// Session and Sequence are both zero or both set. Every number below Acknowledged is done with: its result may be
-	// forgotten and a request that arrives under it later is refused. It is at most Sequence, which is at most SequenceMax.
+	// Session and Sequence identify a write so that a retry takes effect only once. They are both
+	// zero or both set. The client has finished with all sequence numbers below Acknowledged: their
+	// results may be dropped, and later requests with such a number are refused. Acknowledged <=
+	// Sequence <= SequenceMax.
 	Session, Sequence, Acknowledged uint64
 	Nonce                           [NonceBytes]byte
-	// RequestKey makes a Put, Delete or Transaction without a session take effect once: a repeated request gets the first result.
-	// 1..RequestKeyBytesMax bytes, or none.
+	// RequestKey is an idempotency key for a Put, Delete or Transaction without a session: a
+	// repeated request gets the result of the first one. It is empty or has at most
+	// RequestKeyBytesMax bytes.
 	RequestKey []byte
 	Txn        *Txn
-	Revision   uint64 // of Compact: the oldest revision that stays readable
+	Revision   uint64 // for Compact: the oldest revision that stays readable
 	Limits     *Limits
-	Version    uint64 // of Upgrade: that of the state from now on, 2..BatchVersion; 0: 2
-	// Lease is what KeepAlive renews and RevokeLease ends, with all its keys. A Put attaches its key to it; with 0 the key belongs to no lease afterwards.
-	// GrantLease creates it; with 0 the store chooses an id. 1..LeaseIDMax.
-	Lease     uint64
-	TTLMillis uint64 // of GrantLease, 1..LeaseMillisMax. A shorter one than Limits.LeaseMillisMin is raised to that
-	// KeepValue makes a Put change the key's lease alone, KeepLease its value alone. The key must exist.
+	Version    uint64 // for Upgrade: the new state version, 2..BatchVersion; 0 means 2
+	// Lease is a lease id, at most LeaseIDMax. GrantLease creates the lease, and chooses an id if
+	// Lease is 0. KeepAlive renews it, and RevokeLease removes it with all its keys. A Put attaches
+	// its key to the lease, or detaches the key from any lease if Lease is 0.
+	Lease uint64
+	// TTLMillis is the time to live for GrantLease, 1..LeaseMillisMax. A value below
+	// Limits.LeaseMillisMin is raised to that minimum.
+	TTLMillis uint64
+	// KeepValue makes a Put change only the key's lease, and KeepLease only its value. With either
+	// one the key must exist.
 	KeepValue, KeepLease bool
 	// KeyTTLMillis makes a Put grant a private lease with this time to live, and attach its key.
 	// The lease is removed when the key is written again or deleted. From version 4 on.
 	KeyTTLMillis uint64
 }
 
-// SequenceMax leaves room for a window above the highest number.
+// SequenceMax is the highest sequence number. A full session window above it cannot overflow.
 const SequenceMax = math.MaxUint64 - SessionWindowLimit
 
-// BatchID names the commands of one entry: the node that proposed them, the epoch of its start, and the number of the
-// first within that epoch; the others follow. A pending request is found by it, never by a log index.
+// BatchID identifies the commands of one log entry: the node that proposed them, the epoch of that
+// node's start, and the sequence number of the first command within the epoch. The other commands
+// have the following numbers. A node finds a pending request by this id, never by log index.
 type BatchID struct {
 	Node, Epoch, Sequence uint64
 }
 
-// Status says how a command that was applied came out. "Nothing was done" is to be read as: to no key; the session
-// counts as used, and its floor has risen to Acknowledged, also when the number is refused. Only OK and ConditionFailed say that it was evaluated now or,
-// with Result.Replayed, at an earlier attempt.
+// Status is the result code of an applied command. Only OK and ConditionFailed mean that the
+// command was evaluated, now or (with Result.Replayed) at an earlier attempt. With any other status
+// the command changed no key. Its session still counts as used, and Command.Acknowledged still
+// takes effect, even if the sequence number is refused.
 type Status uint8
 
 const (
 	OK Status = iota
 	ConditionFailed
-	SessionExpired       // the session is not in the table; nothing was done
-	SequenceAcknowledged // the number is below the acknowledged floor; nothing was done
-	SequenceOutOfWindow  // the number is Options.SessionWindow or more above the floor; nothing was done
-	SequenceReused       // the number was used for another command; nothing was done
-	Invalid              // key or value out of bounds, or fields that do not fit together; nothing was done
-	NeedsUpgrade         // the state is of version 1, which does not have the command; nothing was done
-	RequestKeyReused     // the request key was used for another command; nothing was done
-	RequestKeysFull      // there are Limits.RequestKeys already, and none is forgotten early; nothing was done
-	Compacted            // a revision of the command is below Machine.Compacted; nothing was done
-	FutureRevision       // a revision of the command is above the store's; nothing was done
-	LeaseNotFound        // there is no such lease, or no longer; nothing was done
-	LeaseExists          // the id that a GrantLease asks for is in use, see Result.TTLMillis; nothing was done
-	LeasesFull           // there are Limits.Leases already, and none ends early; nothing was done
-	KeyNotFound          // the value or the lease of a key is to be kept that does not exist; nothing was done
+	SessionExpired       // the session is not in the table
+	SequenceAcknowledged // the sequence number is below an acknowledged one
+	SequenceOutOfWindow  // the number is Options.SessionWindow or more ahead
+	SequenceReused       // the sequence number was used for another command
+	Invalid              // a key or value is out of bounds, or fields conflict
+	NeedsUpgrade         // the state's version is too old for the command
+	RequestKeyReused     // the request key was used for another command
+	RequestKeysFull      // Limits.RequestKeys is reached; none is evicted early
+	Compacted            // a revision in the command is below Machine.Compacted
+	FutureRevision       // a revision in the command is above the store's
+	LeaseNotFound        // the lease never existed, expired or was revoked
+	LeaseExists          // GrantLease asked for an id in use; see Result.TTLMillis
+	LeasesFull           // Limits.Leases is reached; no lease is evicted early
+	KeyNotFound          // KeepValue or KeepLease is set, but the key is absent
 )
 
-// Result is what a command came to. It is a value without pointers, so that the session table can hold many.
+// Result is the result of applying one command. It contains no pointers, so that the session table
+// can hold many cheaply.
 type Result struct {
 	Status Status
-	// Existed: the key existed before.
+	// Existed is true if the key existed before the command.
 	Existed bool
-	// Replayed: the result is that of an earlier attempt under the same session and sequence.
+	// Replayed is true if the command was a retry, and this is the result of the earlier attempt.
 	Replayed bool
 	// Revision is the store's revision at which the command was evaluated, its own effect included.
 	Revision uint64
-	// Of the key after a put, or as it is when a condition failed (zero when absent). After a delete ModRevision and
-	// the others tell what the key had.
+	// CreateRevision, ModRevision and Version describe the key after a put, before a delete, or as
+	// it is if the condition failed. They are zero if the key is absent.
 	CreateRevision, ModRevision, Version uint64
-	// Session is set by OpenSession.
+	// Session is the id that OpenSession assigned.
 	Session uint64
-	// Branch and Changed are set by a Transaction. Bit 0 of Branch says whether its compares held, so that Then took effect; the bits above
-	// say it of the nested transactions that took effect, in the order of their operations (Txn.Outcome reads them). Changed is the
-	// number of keys that were written or deleted.
+	// Branch and Changed are set by a Transaction. Bit 0 of Branch is set if its compares held, so
+	// that Then took effect. The higher bits say the same of the nested transactions that were
+	// reached, in the order of their operations. Changed is the number of keys that were written or
+	// deleted.
 	Branch, Changed uint64
-	// Lease and TTLMillis are those of the lease that a GrantLease or KeepAlive is about. A RevokeLease sets Changed.
-	// A Put with KeyTTLMillis sets Lease alone.
+	// Lease and TTLMillis describe the lease of a GrantLease or KeepAlive. A Put with KeyTTLMillis
+	// sets only Lease, and a RevokeLease sets only Changed.
 	Lease, TTLMillis uint64
 }
 
-// Validate says why a command cannot be proposed (*InvalidError), nil if it can. Apply judges by the same rules, and
-// makes Invalid of what this refuses. Zero fields of o count as their defaults.
+// Validate returns an *InvalidError if the command must not be proposed. Apply checks the same
+// rules, and gives such a command the status Invalid. Zero fields of o take their defaults.
 func (c *Command) Validate(o *Options) error {
 	effective := o.WithDefaults()
 	switch why := c.check(&effective, TxnOperationsLimit); why {
 	case nil:
 		return nil
 	case invalidTxn:
-		return c.Txn.Validate(o, TxnOperationsLimit) // says more
+		return c.Txn.Validate(o, TxnOperationsLimit) // for a more detailed error
 	default:
 		return &InvalidError{why.field, why.explain(&effective)}
 	}
 }
 
-// validationError is a constant reason, so that Apply can judge without allocating.
+// validationError describes an invalid field. All values are preallocated, so that Apply validates
+// commands without allocating.
 type validationError struct{ field, reason string }
 
-// explain returns the reason, with the value and the setting of a limit that the options decide.
+// explain returns the reason. For a configurable limit it includes the limit's value and setting.
 func (f *validationError) explain(o *Options) string {
 	switch f {
 	case invalidKeyLong, invalidEndLong:
@@ -187,7 +203,7 @@ var (
 	invalidLimitsUse     = &validationError{"Limits", "set on a command that takes none"}
 )
 
-// check judges by the limit on operations of a transaction, too.
+// check validates the command. operationsMax is the limit on the operations of a transaction.
 func (c *Command) check(o *Options, operationsMax int) *validationError {
 	if why := c.checkNewerFields(); why != nil {
 		return why
@@ -220,7 +236,7 @@ func (c *Command) check(o *Options, operationsMax int) *validationError {
 	}
 }
 
-// checkNewerFields checks the fields that later versions than the first added.
+// checkNewerFields validates the fields that were added after batch version 1.
 func (c *Command) checkNewerFields() *validationError {
 	switch {
 	case len(c.RequestKey) > RequestKeyBytesMax:
@@ -243,6 +259,7 @@ func (c *Command) checkNewerFields() *validationError {
 	return c.checkLease()
 }
 
+// checkWrite validates a Put or a Delete.
 func (c *Command) checkWrite(o *Options) *validationError {
 	switch {
 	case len(c.Key) == 0:
@@ -265,6 +282,7 @@ func (c *Command) checkWrite(o *Options) *validationError {
 	return c.checkSequence()
 }
 
+// checkSequence validates Session, Sequence and Acknowledged.
 func (c *Command) checkSequence() *validationError {
 	switch {
 	case c.Session == 0 && (c.Sequence != 0 || c.Acknowledged != 0):
@@ -279,7 +297,7 @@ func (c *Command) checkSequence() *validationError {
 	return nil
 }
 
-// checkKeyless checks the fields of a command that is about no single key.
+// checkKeyless validates a command whose kind takes no Key.
 func (c *Command) checkKeyless() *validationError {
 	switch {
 	case len(c.Key) > 0:

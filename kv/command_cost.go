@@ -1,23 +1,24 @@
 package kv
 
-// Cost is what a command costs before it reaches the store, as far as that follows from the
-// command alone. Its size in the log says little about this: an operation of 7 bytes there takes
-// 128 in memory. What applying it costs depends on the state, and is metered (see Machine.Work).
+// Cost estimates the resources that a command needs before it reaches the store, from the command
+// alone. The encoded size is a poor measure: an operation of 7 bytes in the log takes 128 in
+// memory. The cost of applying a command depends on the state, and is metered instead (see
+// Machine.Work).
 type Cost struct {
 	// Operations is 1, plus a transaction's compares and operations, nested ones included.
 	Operations int
-	// Puts counts those of both branches.
+	// Puts is the number of puts, counting both branches of a transaction.
 	Puts int
-	// Bytes is about the memory of the decoded command.
+	// Bytes is the approximate memory of the decoded command.
 	Bytes int
 	// Ranges counts the operations whose response may hold any number of keys.
 	Ranges int
 }
 
-// operationBytes is about the memory of a decoded Op or Compare, without keys and values.
+// operationBytes is the approximate memory of a decoded Op or Compare, without keys and values.
 const operationBytes = 128
 
-// Cost takes time by the number of operations. The command need not be valid.
+// Cost returns the command's cost, in time linear in its operations. The command need not be valid.
 func (c *Command) Cost() Cost {
 	cost := Cost{Operations: 1, Puts: int(bit(c.Kind == Put)), Bytes: len(c.Key) + len(c.Value)}
 	cost.addTxn(c.Txn, 1)
@@ -48,5 +49,5 @@ func (cost *Cost) addTxn(t *Txn, depth int) {
 	}
 }
 
-// Work is what checking, encoding or decoding the command takes, in the unit of Machine.Work.
+// Work returns the effort to validate, encode or decode the command, in the unit of Machine.Work.
 func (cost Cost) Work() int { return cost.Operations*commandWork + cost.Bytes }

@@ -48,8 +48,9 @@ func anyRaceKey(random *rand.Rand) int {
 	return random.Intn(raceKeys)
 }
 
-// Many readers beside the writer, while it freezes, thaws and rebuilds, and beside a goroutine that encodes
-// the snapshots. What the readers saw is judged against the log of writes afterwards.
+// Many readers run concurrently with the writer, which freezes, thaws and rebuilds, and with a
+// goroutine that encodes the snapshots. What the readers saw is checked against the log of writes
+// afterwards.
 func TestReadersBesideTheWriter(t *testing.T) {
 	m := newMachine(t, Options{Shards: 4, RebuildOperationsMin: 20, RebuildDeletesMin: 10, RebuildSparseRatio: 0.9})
 	var stop atomic.Bool
@@ -67,7 +68,7 @@ func TestReadersBesideTheWriter(t *testing.T) {
 	total := 0
 	for i := range seen {
 		total += len(seen[i])
-		require.NoError(t, judgeReads(history, seen[i]), "reader %d", i)
+		require.NoError(t, checkReads(history, seen[i]), "reader %d", i)
 	}
 	require.Greater(t, total, 1000)
 }
@@ -89,7 +90,8 @@ func readUntil(m *Machine, seed int64, stop *atomic.Bool) []read {
 	return reads
 }
 
-// writeRacing writes and returns each key's changes, and how many snapshots were read whole meanwhile.
+// writeRacing writes and returns each key's changes, and how many snapshots were read whole
+// meanwhile.
 func writeRacing(t *testing.T, m *Machine) (history [raceKeys][]written, rounds int) {
 	random := rand.New(rand.NewSource(99))
 	var encoded chan [][]byte
@@ -148,9 +150,9 @@ func record(history *[raceKeys][]written, commands []*Command, results []Result)
 	}
 }
 
-// judgeReads checks that a reader's revisions never fall, and that each read is the key's last change at or below the
-// read's revision.
-func judgeReads(history [raceKeys][]written, reads []read) error {
+// checkReads checks that a reader's revisions never fall, and that each read is the key's last
+// change at or below the read's revision.
+func checkReads(history [raceKeys][]written, reads []read) error {
 	revision := uint64(0)
 	for i, r := range reads {
 		if r.revision < revision {
@@ -172,7 +174,7 @@ func judgeReads(history [raceKeys][]written, reads []read) error {
 	return nil
 }
 
-// The judge must be able to say no.
+// The check of the reads must be able to fail.
 func TestJudgeReadsFindsFaults(t *testing.T) {
 	var history [raceKeys][]written
 	history[1] = []written{
@@ -188,7 +190,7 @@ func TestJudgeReadsFindsFaults(t *testing.T) {
 		}
 		return r
 	}
-	require.NoError(t, judgeReads(history, []read{at(0, -1), at(2, -1), at(3, 0), at(4, 0), at(5, 1), at(8, 1), at(9, 2), at(99, 2)}))
+	require.NoError(t, checkReads(history, []read{at(0, -1), at(2, -1), at(3, 0), at(4, 0), at(5, 1), at(8, 1), at(9, 2), at(99, 2)}))
 	for name, reads := range map[string][]read{
 		"revision falls":            {at(4, 0), at(3, 0)},
 		"stale":                     {at(5, 0)},
@@ -197,6 +199,6 @@ func TestJudgeReadsFindsFaults(t *testing.T) {
 		"found though it is gone":   {at(9, 1)},
 		"value of another revision": {{key: 1, revision: 5, found: true, item: history[1][1].item, value: 30}},
 	} {
-		require.Error(t, judgeReads(history, reads), name)
+		require.Error(t, checkReads(history, reads), name)
 	}
 }

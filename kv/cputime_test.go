@@ -8,8 +8,8 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// processTime and threadTime are CPU time used so far. Benchmarks report it beside the wall clock's, which also counts
-// the time that other processes had the processor.
+// processTime and threadTime are CPU time used so far. Benchmarks report it next to the wall
+// clock's, which also counts the time that other processes had the CPU.
 func processTime() time.Duration { return cpuTime(unix.CLOCK_PROCESS_CPUTIME_ID) }
 func threadTime() time.Duration  { return cpuTime(unix.CLOCK_THREAD_CPUTIME_ID) }
 

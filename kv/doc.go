@@ -1,54 +1,64 @@
-// Package kv is the replicated state machine of a Lockstep group: a key-value store that keeps versions, with client
-// sessions and snapshots.
+// Package kv is Lockstep's replicated state machine: an in-memory MVCC key-value store with
+// transactions, leases, client sessions and snapshots.
 //
-// Start with New, give each committed entry to Machine.Apply in log order, and read with Machine.Get and Machine.Range from
-// any goroutine. Encode what is to be proposed with AppendBatch, after Command.Validate said yes. Freeze starts a
-// snapshot, Snapshot.Next encodes it, Thaw ends it; a Restorer makes a machine of it again. Call Maintain now and
-// then, in small steps, for as long as it says that there is more.
+// Create a Machine with New, pass each committed Raft entry to Machine.Apply in log order, and read
+// with Machine.Get and Machine.Range from any goroutine. To propose commands, check them with
+// Command.Validate and encode them with AppendBatch. To take a snapshot, call Machine.Freeze, then
+// Snapshot.Next until it is done, then Machine.Thaw; a Restorer turns the chunks back into a
+// Machine. Call Machine.Maintain regularly, and again for as long as it reports more work.
 //
 // # Model
 //
-// The state is a function of the applied entries alone: no clock, no randomness, no goroutine, no order of a map takes
-// part. It consists of the keys with their values and metadata, the revision, the session table with the order of
-// use, the counter of session ids and the index of the last entry; from version 2 on also of the history, the request keys, the log time and
-// the limits, and from version 3 on of the leases. How it is laid out in memory also depends on
-// readers, snapshots and maintenance, and nothing that a caller can see depends on that layout.
+// The state is a deterministic function of the applied entries: it does not depend on clocks,
+// randomness, goroutine scheduling or map order. It consists of the keys with their values and
+// metadata, the revision, the session table in its LRU order, the session id counter and the
+// applied index. State version 2 adds the history, request keys, log time and limits, and version 3
+// adds leases. The layout in memory also depends on readers, snapshots and maintenance, but no
+// result depends on that layout.
 //
-// A version is what a key was from one revision on, and never changes. Everything refers to versions, nothing copies them:
+// A version is the immutable state of one key from one revision on. All structures point to
+// versions and none copies them:
 //
 //	hash table --+
-//	             +--> cell of the key: newest version      history: {new version, replaced version}, ...
-//	index -------+
+//	             +--> cell: the key's newest version     history: {new, replaced version}, ...
+//	B-tree ------+
 //
-// One goroutine writes. It appends the write to the history, changes the cell, and stores the revision last: that makes all
-// writes under it visible at once. A reader takes the newest version at or below its revision. If a cell has a newer one, the
-// history has what it replaced. Gets find the cell in a hash table, ranges in an ordered index. Both change only when a key
-// appears or disappears.
+// A single goroutine, the writer, applies entries. Methods marked "Writer only" must be called from
+// it. The writer appends each write to the history, updates the key's cell, and stores the revision
+// last, which makes all writes of that revision visible at once. A reader needs the newest version
+// at or below its revision: if the cell holds a newer one, the reader follows the history back.
+// Gets find the cell through a hash table, and ranges through a B-tree. Both indexes change only
+// when a key is created or deleted.
 //
-//	mvcc_version.go            a key's state from one revision on, in one block of memory
-//	mvcc_cells.go              the place of each key, by number
-//	mvcc_hashtable.go, mvcc_shard.go    key to cell for gets
-//	mvcc_btree.go, mvcc_btree_view.go     the ordered index, and what a reader sees of it
-//	mvcc_history.go            the latest writes
-//	mvcc_store.go, range_read.go  put them together
-//	range_scan.go               a range that is being read
-//	apply_meter.go, command_cost.go     the work of a step, and of a command
-//	txn*.go               transactions
-//	apply_preview.go            what gets see of a large delete
-//	lease_table.go             leases and their keys
-//	machine_maintain.go, mvcc_defrag.go  giving memory back
-//	settings.go           limits, log time and the version of the state
+// The floor (etcd's compacted revision) is the oldest readable revision, and is part of the state.
+// In state version 1 it is always the newest revision. A write is trimmed from the history once the
+// floor has passed it and no range read needs it. A snapshot in progress does not delay trimming:
+// it saves one old version of each key that is overwritten before its scan gets there.
 //
-// The floor is the oldest revision that can be read, and part of the state (mvcc_compaction.go). In version 1 it is the newest revision.
-// A write leaves the history when the floor has passed it and no range is being read at a revision before it. A snapshot does not
-// hold it up: for each key that is written before the snapshot has read it, one old version is kept aside (snapshot_versions.go).
+// Log time is the replicated clock by which leases, request keys and the history expire. It is the
+// sum of the intervals that leaders have written into their batches; see Machine.LogTime.
 //
 // # Guarantees
 //
-// A batch is applied whole or, when it cannot be understood, not at all. A get or range sees the state of one revision. What a
-// read returned never changes. While a snapshot is read, it costs memory for the keys written meanwhile, at most one old
-// version for each, and 8 bytes for each deleted one. A snapshot is restored exactly, or refused whole.
+// A batch is applied completely or, if it cannot be decoded, not at all. A get or range sees the
+// state of exactly one revision, and the bytes that it returns never change. A snapshot in progress
+// costs at most one old version for each key written meanwhile, and 8 bytes for each deleted key. A
+// snapshot is either restored exactly or rejected completely.
 //
-// xxhash has no secret: who chooses keys freely can make them collide and slow one shard down. Keys of untrusted
-// parties need a layer above that bounds them.
+// The hash function, xxhash, has no secret seed. A client that chooses keys freely can make them
+// collide and slow one shard down, so a higher layer must limit the keys of untrusted clients.
+//
+// # Files
+//
+//	machine*   Machine, its options and statistics, background maintenance, the state hash
+//	command*   commands and results, their validation and cost
+//	apply*     applying an entry in bounded steps: dispatch, work metering, prefetching
+//	txn*       transactions: types, validation, compares, writes and reads
+//	range*     range reads
+//	mvcc_*     storage: versions, hash table, B-tree, history, compaction, changes for watches
+//	lease*     leases: queries, the table with its expiry heap, grant, revocation and expiry
+//	session*   deduplication of retries, by client session or by request key
+//	settings*  the replicated limits, log time and upgrades of the state version
+//	codec_*    the encoding of log entries
+//	snapshot*  the snapshot format, its writer and its restorer
 package kv

@@ -6,11 +6,14 @@ import (
 	"unicode"
 )
 
-// VersionError says that something was written by a newer version, or by one so old that it is not known any more. Going on would make this
-// node differ from the others, so the caller stops until another release runs it.
+// VersionError reports data that was written in a format newer, or older, than this release
+// supports. Skipping the data would make the node diverge from the others, so the caller must stop
+// until it runs another release.
 type VersionError struct {
-	What       string // what is not known: "batch version", "command kind", ...
-	Got, Known uint64 // its number, and the highest that this version knows, or the lowest if that is above
+	What string // what is unsupported: "batch version", "command kind", ...
+	// Got is the number that was found. Known is the highest supported number, or the lowest one if
+	// Got is too old.
+	Got, Known uint64
 }
 
 func (e *VersionError) Error() string {
@@ -20,7 +23,7 @@ func (e *VersionError) Error() string {
 	return fmt.Sprintf("kv: %s %d is newer than this version, which knows up to %d", e.What, e.Got, e.Known)
 }
 
-// DecodeError says that a batch is not one: damaged, or written by something else.
+// DecodeError reports a batch that is malformed: it is damaged, or another program wrote it.
 type DecodeError struct {
 	Offset int // in bytes from the start of the batch
 	Reason string
@@ -30,20 +33,21 @@ func (e *DecodeError) Error() string {
 	return fmt.Sprintf("kv: malformed batch at byte %d: %s", e.Offset, e.Reason)
 }
 
-// InvalidError says why a command cannot be proposed.
+// InvalidError reports why a command must not be proposed.
 type InvalidError struct {
-	Field  string // of Command
+	Field  string // the field's name in Command
 	Reason string
 }
 
-// Error names the field as the APIs do, since clients read it.
+// Error spells the field as the APIs do, because clients read the message.
 func (e *InvalidError) Error() string { return "invalid " + apiName(e.Field) + ": " + e.Reason }
 
-// apiNames replaces the fields that the APIs name otherwise.
+// apiNames maps Go field names to API names where the two differ in more than case.
 var apiNames = strings.NewReplacer("Limits.", "", "TxnOperations", "txn_operations",
 	"Txn", "transaction", "Then", "success", "Else", "failure", "End", "range_end", "TTL", "ttl")
 
-// apiName spells a path of fields as the APIs do: Then[0].KeepValue is success[0].keep_value.
+// apiName converts a path of Go fields to the APIs' spelling: Then[0].KeepValue becomes
+// success[0].keep_value.
 func apiName(field string) string {
 	var name []rune
 	for _, r := range apiNames.Replace(field) {
@@ -55,7 +59,7 @@ func apiName(field string) string {
 	return string(name)
 }
 
-// KeyTooLong describes a key beyond a limit, with the limit's value and its setting.
+// KeyTooLong returns the message for a key that exceeds limit. It names the limit and its setting.
 func KeyTooLong(limit int) string {
 	if limit >= KeyBytesLimit {
 		return fmt.Sprintf("longer than %d bytes (no setting raises this limit)", limit)
@@ -63,14 +67,15 @@ func KeyTooLong(limit int) string {
 	return fmt.Sprintf("longer than %d bytes (kv.key-bytes-max)", limit)
 }
 
-// ValueTooLong describes a value beyond a limit, with the limit's value and its setting.
+// ValueTooLong returns the message for a value that exceeds limit. It names the limit and its
+// setting.
 func ValueTooLong(limit int) string {
 	return fmt.Sprintf("longer than %d bytes (kv.value-bytes-max)", limit)
 }
 
 // OptionError names an option that is out of bounds.
 type OptionError struct {
-	Option string // of Options
+	Option string // the field's name in Options
 	Value  any
 	Bounds string
 }
@@ -79,7 +84,7 @@ func (e *OptionError) Error() string {
 	return fmt.Sprintf("kv: option %s is %v, want %s", e.Option, e.Value, e.Bounds)
 }
 
-// SnapshotError says why a snapshot is refused.
+// SnapshotError reports why a snapshot was rejected.
 type SnapshotError struct {
 	Chunk  uint64 // number of the chunk, from 0
 	Offset int64  // in bytes from the start of the snapshot, where the damage was noticed

@@ -6,19 +6,21 @@ import (
 	"slices"
 )
 
-// LeaseIDMax is the highest id of a lease: etcd's are signed.
+// LeaseIDMax is the highest lease id. etcd's ids are signed.
 const LeaseIDMax = math.MaxInt64
 
-// Lease is a time to live that keys can be attached to. When it ends, they are deleted, all under one revision.
+// Lease is a time to live that keys can be attached to. When the lease expires or is revoked, all
+// its keys are deleted at one revision.
 type Lease struct {
 	ID        uint64
-	TTLMillis uint64 // granted, and again with each KeepAlive
-	// RemainingMillis is the log time until it ends unless it is kept alive. At 0 it is about to end.
+	TTLMillis uint64 // as granted; each KeepAlive restarts it
+	// RemainingMillis is the log time until the lease expires, unless it is renewed. At 0 the
+	// expiry is imminent.
 	RemainingMillis uint64
-	Keys            int // attached to it
+	Keys            int // number of attached keys
 }
 
-// Lease returns a lease. Safe for concurrent use.
+// Lease returns the lease with the given id, and whether it exists. Safe for concurrent use.
 func (m *Machine) Lease(id uint64) (Lease, bool) {
 	l := &m.leases
 	l.mu.RLock()
@@ -32,9 +34,10 @@ func (m *Machine) Lease(id uint64) (Lease, bool) {
 	return Lease{ID: id, TTLMillis: t.ttlMillis, RemainingMillis: min(left, t.ttlMillis), Keys: l.keys[slot].count}, true
 }
 
-// LeaseKeys returns the keys of a lease in their order, from above one on (nil: from the first),
-// at most limit; 0: all of them. It reads them in pages, since the writer waits for each. So of
-// many keys, one that is attached or detached meanwhile may be missing. Safe for concurrent use.
+// LeaseKeys returns, in order, up to limit keys of a lease that sort above after. A nil after
+// starts at the first key, and a limit of 0 returns all. It reads in pages, because the writer
+// waits while a page is read. If the lease has many keys, a key that is attached or detached during
+// the call may therefore be missing. Safe for concurrent use.
 func (m *Machine) LeaseKeys(id uint64, after []byte, limit int) (keys [][]byte) {
 	if limit <= 0 {
 		limit = math.MaxInt
@@ -48,7 +51,7 @@ func (m *Machine) LeaseKeys(id uint64, after []byte, limit int) (keys [][]byte) 
 	}
 }
 
-// leaseKeysPage is how many keys of a lease are read under its lock.
+// leaseKeysPage is the number of keys that LeaseKeys reads while it holds the lease table's lock.
 const leaseKeysPage = 1024
 
 func (l *leaseTable) keysAfter(id uint64, after []byte, limit int) (keys [][]byte) {
@@ -59,7 +62,7 @@ func (l *leaseTable) keysAfter(id uint64, after []byte, limit int) (keys [][]byt
 		return nil
 	}
 	k, pages := l.keys[slot], l.cells.load()
-	k.expand() // a copy
+	k.expand() // modifies only the copy k
 	part, at := 0, 0
 	if after != nil {
 		part, at = k.search(pages, keyAfter(after))
@@ -74,7 +77,8 @@ func (l *leaseTable) keysAfter(id uint64, after []byte, limit int) (keys [][]byt
 	return keys
 }
 
-// LeaseBounds returns the first and the last key of a lease; nil: it has none. Safe for concurrent use.
+// LeaseBounds returns the first and the last key of a lease, or nil if it has no keys. Safe for
+// concurrent use.
 func (m *Machine) LeaseBounds(id uint64) (first, last []byte, found bool) {
 	l := &m.leases
 	l.mu.RLock()
@@ -87,10 +91,11 @@ func (m *Machine) LeaseBounds(id uint64) (first, last []byte, found bool) {
 	return pages.key(k.first()), pages.key(k.last()), true
 }
 
-// LeaseIDs returns the ids of leases in their order, from above one on, at most limit; 0: all of them. A lease that comes or ends meanwhile may be missing. It
-// looks at all leases, whatever the limit. Safe for concurrent use.
+// LeaseIDs returns, in order, up to limit lease ids that are greater than after. A limit of 0
+// returns all. A lease that is granted or removed during the call may be missing. The call visits
+// all leases, whatever the limit. Safe for concurrent use.
 func (m *Machine) LeaseIDs(after uint64, limit int) (ids []uint64) {
-	const some = 4096 // in one go, so that the writer does not wait for long
+	const some = 4096 // slots per lock acquisition, so that the writer never waits long
 	l := &m.leases
 	for from, more := 0, true; more; from += some {
 		l.mu.RLock()
@@ -104,20 +109,23 @@ func (m *Machine) LeaseIDs(after uint64, limit int) (ids []uint64) {
 		l.mu.RUnlock()
 	}
 	slices.Sort(ids)
-	ids = slices.Compact(ids) // one that ended and came again
+	ids = slices.Compact(ids) // a lease may have been removed and granted again
 	if limit > 0 && len(ids) > limit {
 		ids = slices.Clone(ids[:limit])
 	}
 	return ids
 }
 
-// LeaseCount is the number of leases. The leader must let log time pass while there are some. Safe for concurrent use.
+// LeaseCount returns the number of leases. While there are any, the leader must keep log time
+// advancing. Safe for concurrent use.
 func (m *Machine) LeaseCount() int { return int(m.published.leases.Load()) }
 
-// LeasesDue says that the last batch left leases whose time has come for the next ones: the leader should not wait with these. Safe for concurrent use.
+// LeasesDue reports whether the last batch left expired leases for later batches to remove. The
+// leader should then propose another batch at once. Safe for concurrent use.
 func (m *Machine) LeasesDue() bool { return m.published.leasesDue.Load() != 0 }
 
-// Expired is how many leases ended by time since the machine was made. Safe for concurrent use.
+// Expired returns the number of leases that have expired since the machine was created. Safe for
+// concurrent use.
 func (m *Machine) Expired() uint64 { return uint64(m.published.leasesExpired.Load()) }
 
 var (
@@ -134,7 +142,7 @@ var (
 	invalidKeep       = &validationError{"KeepValue", "set on a command other than a put, as is keep_lease"}
 )
 
-// needsLeases says whether a command takes version 3 of the state.
+// needsLeases reports whether the command needs at least state version 3.
 func (c *Command) needsLeases() bool {
 	return c.Kind > SetLimits || c.Lease != 0 || c.TTLMillis != 0 || c.KeepValue || c.KeepLease || c.Version > 2 ||
 		c.Kind == SetLimits && c.Limits != nil && c.Limits.version() > 2 || c.Txn != nil && c.Txn.needsLeases()
@@ -156,7 +164,7 @@ func (t *Txn) needsLeases() bool {
 	return false
 }
 
-// checkLease checks the fields about leases.
+// checkLease validates the command's lease fields, and its Version.
 func (c *Command) checkLease() *validationError {
 	switch {
 	case c.Version != 0 && (c.Kind != Upgrade || c.Version < 2 || c.Version > BatchVersion):
@@ -192,7 +200,7 @@ func (c *Command) checkLease() *validationError {
 	return nil
 }
 
-// checkPutLease checks what a put says about its key's lease.
+// checkPutLease validates the lease fields of a put.
 func checkPutLease(lease uint64, value []byte, keepValue, keepLease bool) *validationError {
 	switch {
 	case lease > LeaseIDMax:

@@ -2,11 +2,14 @@ package kv
 
 import "encoding/binary"
 
-// LeaseEndKeysMax is about how many keys an entry deletes because their leases end by time. A lease counts as one more than it has keys. At least one lease
-// ends, however many keys it has, since all of them are deleted under one revision; the others follow with the next entries.
+// LeaseEndKeysMax bounds the keys that one log entry deletes because their leases expired. Each
+// lease counts as its keys plus one. An entry always expires at least one lease, however large,
+// because all keys of a lease are deleted at one revision. The remaining leases expire with the
+// following entries.
 const LeaseEndKeysMax = 4096
 
-// revocation is a lease whose keys are being deleted, in steps if there are many.
+// revocation is the progress of removing a revoked or expired lease. Deleting its keys may take
+// several steps.
 type revocation struct {
 	active            bool
 	slot              uint32
@@ -28,7 +31,8 @@ func (m *Machine) grantLease(c *Command) Result {
 	return r
 }
 
-// addLease starts a lease's time and returns it as it was granted. It chooses the id if that is 0.
+// addLease grants a lease that starts at the current log time, and returns it. If t.id is 0, it
+// chooses an id.
 func (m *Machine) addLease(t leaseRecord) leaseRecord {
 	if t.id == 0 {
 		t.id = m.newLeaseID()
@@ -40,7 +44,9 @@ func (m *Machine) addLease(t leaseRecord) leaseRecord {
 	return t
 }
 
-// newLeaseID returns an unused id, which follows from the state and yet not from how many leases there were. The rule is part of the format.
+// newLeaseID returns an unused lease id. The id is a deterministic function of the state, but does
+// not reveal how many leases were granted. The algorithm is part of the log format and must not
+// change.
 func (m *Machine) newLeaseID() uint64 {
 	l := &m.leases
 	for {
@@ -91,7 +97,8 @@ func (m *Machine) beginRevocation(slot uint32) {
 	m.revocation = revocation{active: true, slot: slot, revision: m.revision.Load() + 1}
 }
 
-// stepRevocation deletes keys of the lease that ends until none is left or the meter is exhausted.
+// stepRevocation deletes keys of the lease that is being removed until none is left or the meter is
+// exhausted. After the last key it removes the lease and commits the revision.
 func (m *Machine) stepRevocation() (done bool) {
 	e := &m.revocation
 	for keys := &m.leases.keys[e.slot]; keys.count > 0; {
@@ -110,7 +117,9 @@ func (m *Machine) stepRevocation() (done bool) {
 	return true
 }
 
-// expireLeases ends those whose time has come, as many as an entry may, or as this step may.
+// expireLeases removes the leases whose expiry time log time has reached, and deletes their keys.
+// It runs at the end of every entry, and stops at LeaseEndKeysMax. It returns false if it had to
+// pause for the next step.
 func (m *Machine) expireLeases() (done bool) {
 	l, a := &m.leases, &m.entry
 	for touched := 0; ; {
@@ -144,7 +153,8 @@ func (m *Machine) expireLeases() (done bool) {
 	}
 }
 
-// checkAttach says whether a put may do to a key's lease what it wants. old is the key's version, nil for none.
+// checkAttach checks that a put's lease exists, and that its key exists if the put keeps the value
+// or the lease. old is the key's version, or nil.
 func (m *Machine) checkAttach(lease uint64, keeps bool, old *version) Status {
 	if keeps && old == nil {
 		return KeyNotFound
@@ -157,7 +167,8 @@ func (m *Machine) checkAttach(lease uint64, keeps bool, old *version) Status {
 	return OK
 }
 
-// putKey is putAt for a put that may keep the key's value or lease.
+// putKey writes a key for a client's command. It applies KeepValue and KeepLease, and removes the
+// private lease that the key leaves.
 func (m *Machine) putKey(at *keyLocation, key, value []byte, lease uint64, keepValue, keepLease bool, revision uint64) *version {
 	if keepValue {
 		value = at.newest.value()
@@ -171,7 +182,7 @@ func (m *Machine) putKey(at *keyLocation, key, value []byte, lease uint64, keepV
 	return now
 }
 
-// deleteKey deletes a key that exists, for a client's command.
+// deleteKey deletes an existing key for a client's command, and removes the key's private lease.
 func (m *Machine) deleteKey(at *keyLocation, revision uint64) {
 	old := at.live()
 	m.removeAt(at, revision)

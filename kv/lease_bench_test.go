@@ -15,7 +15,9 @@ func benchLeased(b *testing.B) *Machine {
 	for from := uint64(1); from <= benchLeases; from += 1000 {
 		var commands []*Command
 		for i := from; i < from+1000; i++ {
-			id := 1 + i*7919%benchLeases // as with ids that the store chooses, they end in another order than that of their keys and slots
+			// as with ids that the store chooses, they end in another order than that of their keys
+			// and slots
+			id := 1 + i*7919%benchLeases
 			commands = append(commands, grant(id, 10_000), leased("registration/"+strconv.FormatUint(i, 10), id))
 		}
 		applyTimed(b, m, 0, commands...)
@@ -23,7 +25,8 @@ func benchLeased(b *testing.B) *Machine {
 	return m
 }
 
-// BenchmarkKeepAlive keeps 100,000 leases alive in turn, 30,000 a second of log time, 100 in a batch. An operation is one lease.
+// BenchmarkKeepAlive keeps 100,000 leases alive in turn, 30,000 a second of log time, 100 in a
+// batch. An operation is one lease.
 func BenchmarkKeepAlive(b *testing.B) {
 	m := benchLeased(b)
 	batches := make([][]byte, benchLeases/100)
@@ -50,7 +53,8 @@ func BenchmarkKeepAlive(b *testing.B) {
 	}
 }
 
-// BenchmarkLeasesEnd ends 100,000 leases at once, in steps of 2,000 keys. An operation is all of them.
+// BenchmarkLeasesEnd ends 100,000 leases at once, in steps of 2,000 keys. An operation is all of
+// them.
 func BenchmarkLeasesEnd(b *testing.B) {
 	runtime.LockOSThread()
 	var longestStep, longestEntry, all time.Duration

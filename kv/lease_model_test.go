@@ -106,8 +106,9 @@ func drawLeaseCommand(t *rapid.T, leases []uint64) *Command {
 	}
 }
 
-// No lease ends before its last keep-alive and its time to live, in log time; each ends with the batch after; keys go with the lease of their last put; and a
-// machine that was restored from a snapshot, however often, comes to the same state.
+// No lease ends before its last keep-alive and its time to live, in log time; each ends with the
+// batch after; keys go with the lease of their last put; and a machine that was restored from a
+// snapshot, however often, reaches the same state.
 func TestLeasesAgainstModel(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		limits := DefaultLimits()

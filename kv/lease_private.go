@@ -1,10 +1,10 @@
 package kv
 
-// A private lease is one that a Put with KeyTTLMillis has granted for its key. It is removed when
-// the key leaves it, so that a key which is refreshed or deleted leaves no lease behind.
+// A private lease is one that a Put with KeyTTLMillis has granted for its own key. It is removed
+// when the key is detached from it, so that overwriting or deleting the key leaks no lease.
 //
 // Each such put grants a new lease instead of renewing the old one. Otherwise the writer of the
-// former value could keep the new value alive, or delete it by revoking the lease.
+// previous value could keep the new value alive, or delete it by revoking the lease.
 
 // KeyTTLVersion is the first version of the state that has Command.KeyTTLMillis.
 const KeyTTLVersion = 4
@@ -18,8 +18,9 @@ func (l *leaseTable) findPrivate(id uint64) (slot uint32, private bool) {
 	return slot, found && l.records[slot].private
 }
 
-// grantPrivateLease returns the lease for a put that replaces old, or 0 at the limit of leases. A
-// refresh also succeeds at the limit, since it removes a lease.
+// grantPrivateLease grants the lease for a put that replaces old, and returns its id, or 0 if
+// Limits.Leases is reached. A put that replaces a private lease succeeds even at the limit, because
+// it also removes a lease.
 func (m *Machine) grantPrivateLease(ttlMillis uint64, old *version) uint64 {
 	refresh := false
 	if old != nil {

@@ -6,42 +6,48 @@ import (
 	"sync"
 )
 
-// leaseTable are those of the state, with the keys that are attached to them. A lease has a slot for as long as it lives.
+// leaseTable holds all leases with their attached keys. A lease keeps the same slot until it is
+// removed.
 //
-// The queue finds the next one that ends. Keeping a lease alive doesn't touch it: an entry that turns out to be too early is put right when it is first.
-// So the first entry that is right is that of the lease which ends first, and of those that end together of the one with the lowest id: the order
-// depends on the state alone.
+// A min-heap, ordered by expiry time and id, finds the lease that expires next. A keep-alive does
+// not update the heap. Instead, fixHeap corrects an outdated entry when that entry reaches the top.
+// An up-to-date top entry therefore belongs to the lease that expires first, with ties going to the
+// lowest id. So the order of expiry depends only on the replicated state.
 type leaseTable struct {
 	cells *cellPool
 
-	mu        sync.RWMutex // the writer holds it to change something, not to read it
+	mu sync.RWMutex // the writer locks it to modify the table, but not to read it
+	// by lease id
 	slots     map[uint64]uint32
 	records   []leaseRecord // by slot
 	keys      []leaseKeys   // by slot
-	heapIndex []uint32      // in the queue, by slot
-	heap      []leaseExpiry // a heap, with heapArity below each entry
-	free      []uint32      // slots
+	heapIndex []uint32      // position in heap, by slot
+	heap      []leaseExpiry // each entry has heapArity children
+	free      []uint32      // unused slots
 
-	// The rest is the writer's alone.
-	seed       uint64 // of the ids that the store chooses
-	orphanKeys int    // keys of leases that are not there, which only a store that is being restored has
-	expired    uint64 // how many ended by time
+	// Only the writer uses the remaining fields.
+	seed       uint64 // for newLeaseID
+	orphanKeys int    // keys whose lease is missing; nonzero only during a restore
+	expired    uint64 // number of leases that have expired
 }
 
-// heapArity halves the levels of a binary heap: a renewed lease sinks through all of them, each a cache miss.
+// heapArity is 4, which halves the levels of a binary heap. A renewed lease sinks through all
+// levels, and each one is a cache miss.
 const heapArity = 4
 
-// leaseRecord is what a snapshot has of a lease. An id of 0 is a free slot.
+// leaseRecord is the state of a lease without its keys, as snapshots store it. An id of 0 marks a
+// free slot.
 type leaseRecord struct {
 	id, ttlMillis uint64
 	expiryMillis  uint64 // in log time
 	private       bool   // see lease_private.go
 }
 
-// leaseExpiry is an entry of the queue: the lease ends at that log time or later.
+// leaseExpiry is an entry of the heap. The lease expires at log time millis, or later if it was
+// renewed.
 type leaseExpiry struct {
 	millis uint64
-	id     uint64 // many end together, and looking it up would miss the cache
+	id     uint64 // breaks ties, which are common; a lookup would miss the cache
 	slot   uint32
 }
 
@@ -69,7 +75,7 @@ func (l *leaseTable) add(t leaseRecord) {
 	l.siftUp(len(l.heap) - 1)
 }
 
-// remove ends a lease that has no keys any more.
+// remove deletes a lease that has no keys left.
 func (l *leaseTable) remove(slot uint32) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -86,29 +92,30 @@ func (l *leaseTable) remove(slot uint32) {
 		l.free = append(l.free, slot)
 		return
 	}
-	l.clear() // a map never gives back what it once had room for
+	l.clear() // a Go map never shrinks
 }
 
 func (l *leaseTable) clear() {
 	l.slots, l.records, l.keys, l.heapIndex, l.heap, l.free = nil, nil, nil, nil, nil, nil
 }
 
-// release gives everything up. Readers find nothing from now on.
+// release drops all leases. Readers find none afterwards.
 func (l *leaseTable) release() {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	l.clear()
 }
 
-// renew lets a lease end at a later time.
+// renew postpones a lease's expiry. It leaves the heap to fixHeap.
 func (l *leaseTable) renew(slot uint32, endMillis uint64) {
 	l.mu.Lock()
 	l.records[slot].expiryMillis = endMillis
 	l.mu.Unlock()
 }
 
-// fixHeap moves renewed leases to their place in the queue, until its first entry is right or is
-// after a log time. It can pause, since all leases may have been granted and renewed together.
+// fixHeap moves renewed leases down the heap until the top entry is up to date or expires after
+// millis. It returns false if the meter made it pause, which is needed because all leases may have
+// been granted and renewed together.
 func (l *leaseTable) fixHeap(millis uint64, m *meter) (done bool) {
 	for len(l.heap) > 0 && l.heap[0].millis <= millis {
 		end := l.records[l.heap[0].slot].expiryMillis
@@ -125,7 +132,8 @@ func (l *leaseTable) fixHeap(millis uint64, m *meter) (done bool) {
 	return true
 }
 
-// nextExpired returns the lease that ends first, if its time has come. reorder must be done before.
+// nextExpired returns the lease that expires first, if it has expired at log time millis. fixHeap
+// must have finished before.
 func (l *leaseTable) nextExpired(millis uint64) (slot uint32, due bool) {
 	if len(l.heap) == 0 || l.heap[0].millis > millis {
 		return 0, false
@@ -133,9 +141,10 @@ func (l *leaseTable) nextExpired(millis uint64) (slot uint32, due bool) {
 	return l.heap[0].slot, true
 }
 
-// peekExpiring fills due with the first entries of the queue, up to a log time that the first one has reached. Their leases may have been renewed.
+// peekExpiring fills due, in order, with the first heap entries that expire at or before millis.
+// The top entry must be one of them. The leases may have been renewed since.
 func (l *leaseTable) peekExpiring(due []leaseExpiry, millis uint64) []leaseExpiry {
-	places := make([]int, 1, prefetchLeases*heapArity+1) // of the entries whose parents are taken, in their order
+	places := make([]int, 1, prefetchLeases*heapArity+1) // sorted children of the entries taken
 	for len(places) > 0 && len(due) < cap(due) {
 		first := heapArity*places[0] + 1
 		due, places = append(due, l.heap[places[0]]), places[1:]
@@ -194,7 +203,7 @@ func (l *leaseTable) siftDown(at int) int {
 	return at
 }
 
-// moveKey detaches a key from a lease and attaches it to another one; 0 is none.
+// moveKey detaches a key from one lease and attaches it to another. An id of 0 means no lease.
 func (l *leaseTable) moveKey(key []byte, number uint32, from, to uint64) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -215,11 +224,14 @@ func (l *leaseTable) moveKey(key []byte, number uint32, from, to uint64) {
 	}
 }
 
-// leaseKeys are the keys of one lease, as the numbers of their cells, in the order of the keys. They lie in parts, so that a lease can have very many.
+// leaseKeys is the set of keys attached to one lease, as cell numbers sorted by key. The numbers
+// are split into parts of at most leasePartMax, so that updates stay cheap for a lease with very
+// many keys.
 type leaseKeys struct {
 	parts [][]uint32 // none is empty
 	count int
-	// only is the key of a lease that has had no other, instead of parts: most are like that, and give the collector nothing to follow.
+	// only replaces parts for a lease that has had just one key. That is the common case, and it
+	// leaves the garbage collector no pointers to follow.
 	only uint32
 }
 
@@ -232,7 +244,8 @@ func (k *leaseKeys) expand() {
 	}
 }
 
-// search returns the place of the first key at or above a key. It may be behind the last one of a part.
+// search returns the position of the first key at or above key. at may equal the length of the
+// part.
 func (k *leaseKeys) search(p cellPages, key []byte) (part, at int) {
 	compare := func(number uint32, key []byte) int { return bytes.Compare(p.key(number), key) }
 	part, found := slices.BinarySearchFunc(k.parts, key, func(part []uint32, key []byte) int { return compare(part[0], key) })
@@ -255,7 +268,7 @@ func (k *leaseKeys) insert(p cellPages, key []byte, number uint32) {
 	if len(numbers) > leasePartMax {
 		half := leasePartMax / 2
 		if at == leasePartMax {
-			half = leasePartMax // keys that are written in their order fill their parts
+			half = leasePartMax // keys that arrive in ascending order leave full parts
 		}
 		k.parts[part] = numbers[:half]
 		k.parts = slices.Insert(k.parts, part+1, slices.Clone(numbers[half:]))
@@ -273,7 +286,7 @@ func (k *leaseKeys) remove(p cellPages, key []byte) {
 	}
 }
 
-// first returns the cell of the first key, 0 if there is none.
+// first returns the cell number of the first key, or 0 if there is none.
 func (k *leaseKeys) first() uint32 {
 	if len(k.parts) == 0 {
 		return k.only
@@ -281,7 +294,7 @@ func (k *leaseKeys) first() uint32 {
 	return k.parts[0][0]
 }
 
-// last is like first.
+// last returns the cell number of the last key, or 0 if there is none.
 func (k *leaseKeys) last() uint32 {
 	if len(k.parts) == 0 {
 		return k.only

@@ -151,7 +151,8 @@ func TestLeasesFull(t *testing.T) {
 	require.Empty(t, m.LeaseIDs(9, 0))
 }
 
-// One entry ends leases with a bounded number of keys. They end in the order of their times, whatever was kept alive between, and never in part.
+// One entry ends leases with a bounded number of keys. They end in the order of their times,
+// whatever was kept alive between, and never in part.
 func TestManyLeasesEndInSeveralEntries(t *testing.T) {
 	m := withLeases(t, DefaultLimits())
 	var commands []*Command
@@ -278,14 +279,15 @@ func TestSnapshotOfLeases(t *testing.T) {
 	require.Zero(t, m.LeaseCount())
 }
 
-// What versions 1 and 2 of the state come to, and how they are stored, is as it was before version 3.
+// The results and the encoding of state versions 1 and 2 are the same as in releases without
+// version 3.
 func TestOlderVersionsStayAsTheyWere(t *testing.T) {
 	for _, c := range []struct {
 		m               *Machine
 		state, snapshot uint64
 	}{
 		{sample(t, Options{}), 0xdf909d8615406827, 0xad5a158b63199d6f},
-		{samplePast(t), 0x1c6bd2b300e8d1dd, 0x1ada198e823eddf},
+		{sampleHistory(t), 0x1c6bd2b300e8d1dd, 0x1ada198e823eddf},
 	} {
 		require.Equal(t, c.state, c.m.StateHash())
 		require.Equal(t, c.snapshot, xxhash.Sum64(bytes.Join(snapshotOf(c.m, "members"), nil)))

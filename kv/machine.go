@@ -6,35 +6,37 @@ import (
 	"github.com/cespare/xxhash/v2"
 )
 
-// Item is a key's value and metadata. Value must not be changed; it stays valid and constant for as long as it is held.
-// It shares its memory with the key, and in a store that has shrunk with up to 32 KiB of others, which it keeps alive.
+// Item is a key's value and metadata. The caller must not modify Value, which stays valid and
+// constant for as long as it is held. Holding it keeps the key's memory alive too, and after
+// defragmentation a shared block of up to 32 KiB.
 type Item struct {
 	Value                                []byte
 	CreateRevision, ModRevision, Version uint64
-	Lease                                uint64 // that the key is attached to, 0 if it is to none
+	Lease                                uint64 // the lease that the key is attached to; 0 for none
 }
 
-// Machine is the replicated state machine. One goroutine writes (Apply, Freeze, Thaw, Maintain, and everything else
-// marked writer only); any number read at the same time (Get, Revision, DataBytes, Stats).
+// Machine is the replicated state machine. One goroutine, the writer, calls Apply, Freeze, Thaw,
+// Maintain and all other methods marked "Writer only". Any number of goroutines may concurrently
+// call the methods marked "Safe for concurrent use", such as Get and Range.
 type Machine struct {
 	store
 	preview atomic.Pointer[preview]
 
-	// The rest is the writer's alone.
+	// Only the writer changes the remaining fields.
 	applied    atomic.Uint64
 	sessions   sessionTable
-	prefetcher prefetcher    // scratch of Apply
-	digest     xxhash.Digest // scratch of commandHash
-	replayed   uint64        // commands answered from a session's results
+	prefetcher prefetcher    // scratch space for Apply
+	digest     xxhash.Digest // scratch space for commandHash
+	replayed   uint64        // number of retries answered with a stored result
 
 	settings
 	requests   requestKeys
-	txn        txnState // scratch of transactions
-	encoded    []byte   // scratch of commandHash
+	txn        txnState // the transaction that is being applied
+	encoded    []byte   // scratch space for commandHash
 	responses  txnResponses
 	entry      applyState
 	revocation revocation
-	bounds     Options // by which commands are checked: the options, as the state extends them
+	bounds     Options // validates commands: the options, as the state extends them
 
 	maintenance maintenanceState
 
@@ -42,7 +44,8 @@ type Machine struct {
 	released  atomic.Bool
 }
 
-// publishedStats is what Stats and DataBytes read beside the writer. It is stored once for each batch.
+// publishedStats holds the counters that other goroutines read through Stats, DataBytes and similar
+// methods. The writer updates them once for each batch.
 type publishedStats struct {
 	keys, dataBytes, sessions, keptVersions atomic.Int64
 	rebuilds, sessionsEvicted, replayed     atomic.Int64
@@ -66,8 +69,9 @@ func New(o Options) (*Machine, error) {
 // Options returns the options in effect, defaults included.
 func (m *Machine) Options() Options { return m.options }
 
-// Get reads a key. The revision is one at which it was as returned, also when it is not found, and never falls from one call to the next.
-// While a large range is deleted it may be one above Revision: see AppliedForGets. Safe for concurrent use.
+// Get reads a key. The result, including "not found", was the key's state at the returned revision,
+// and that revision never decreases between calls. During a large range delete it may be
+// Revision+1; see AppliedForGets. Safe for concurrent use.
 func (m *Machine) Get(key []byte) (item Item, revision uint64, found bool) {
 	v, revision := m.getPreviewed(key)
 	if v == nil {
@@ -76,33 +80,36 @@ func (m *Machine) Get(key []byte) (item Item, revision uint64, found bool) {
 	return v.item(), revision, true
 }
 
-// Applied is the index of the last entry applied. Safe for concurrent use.
+// Applied returns the index of the last applied entry. Safe for concurrent use.
 func (m *Machine) Applied() uint64 { return m.applied.Load() }
 
-// Revision counts the writes that changed the store. Safe for concurrent use.
+// Revision returns the store's revision, which increases with each command that changes a key. Safe
+// for concurrent use.
 func (m *Machine) Revision() uint64 { return m.revision.Load() }
 
-// DataBytes is the store's size as the limit on total data counts it: for each key its length, its value's length and
-// ItemOverheadBytes. A function of the state alone. Safe for concurrent use; it moves once for each batch.
+// DataBytes returns the size of the live data, as the data limit counts it: for each key, the
+// lengths of key and value plus ItemOverheadBytes. It depends only on the replicated state, and is
+// updated once for each batch. Safe for concurrent use.
 func (m *Machine) DataBytes() int64 { return m.published.dataBytes.Load() }
 
-// ItemOverheadBytes is what a key costs beside its key and value bytes, as DataBytes counts it.
+// ItemOverheadBytes is what DataBytes counts for each key in addition to its key and value bytes.
 const ItemOverheadBytes = 96
 
-// Stats for metrics. The counters that are not of the state (Rebuilds, SessionsEvicted, Replayed) start at zero with
-// each machine, also a restored one.
+// Stats holds counters for metrics. Rebuilds, SessionsEvicted and Replayed are not replicated
+// state: they start at zero in each machine, also in a restored one.
 type Stats struct {
 	Keys, Sessions  int
 	DataBytes       int64
 	Revision        uint64
-	Rebuilds        uint64 // shards rebuilt so far
-	Frozen          bool   // as Machine.Frozen
-	OverlayKeys     int    // old versions that are kept for the snapshot being read
+	Rebuilds        uint64 // hash table shards rebuilt so far
+	Frozen          bool   // see Machine.Frozen
+	OverlayKeys     int    // old versions saved for the snapshot in progress
 	SessionsEvicted uint64
-	Replayed        uint64 // commands answered from a session's results
+	Replayed        uint64 // retries answered with a stored result
 }
 
-// Stats is safe for concurrent use. Its fields are read one after the other, not at one moment.
+// Stats returns the current counters. They are read one by one, not as an atomic snapshot. Safe for
+// concurrent use.
 func (m *Machine) Stats() Stats {
 	return Stats{
 		Keys:            int(m.published.keys.Load()),
@@ -117,7 +124,7 @@ func (m *Machine) Stats() Stats {
 	}
 }
 
-// publish makes what the writer counted visible to Stats and DataBytes.
+// publish copies the writer's counters to the fields that other goroutines read.
 func (m *Machine) publish() {
 	m.settings.publish(m.requests.count())
 	p := &m.published
@@ -138,7 +145,7 @@ func (m *Machine) publish() {
 	storeIfChanged(&p.keptVersions, kept)
 }
 
-// storeIfChanged spares readers of the counter's cache line a store that changes nothing.
+// storeIfChanged skips a redundant store, which would invalidate the cache line for readers.
 func storeIfChanged(counter *atomic.Int64, value int64) {
 	if counter.Load() != value {
 		counter.Store(value)

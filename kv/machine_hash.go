@@ -6,24 +6,25 @@ import (
 	"github.com/cespare/xxhash/v2"
 )
 
-// StateHash is a digest of everything in the state: keys, values, metadata, revision, applied index, sessions with
-// their results and order of use, and the counter of session ids. Equal states have equal digests, however they are
-// laid out in memory. Its cost is that of reading everything: for tests, the simulator and
-// comparing nodes. Writer only.
+// StateHash returns a hash of the complete replicated state: keys, values, metadata, revision,
+// applied index, the sessions with their results and LRU order, the session id counter, settings,
+// leases and history. Equal states have equal hashes, whatever their layout in memory. It reads
+// everything, so it is meant for tests, the simulator and comparing nodes. Writer only.
 func (m *Machine) StateHash() uint64 { return new(StateHasher).Hash(m) }
 
-// StateHasher makes the StateHash of a machine again and again. It remembers the digests of what is in the history, since writes do not change.
+// StateHasher computes a machine's StateHash repeatedly at a lower cost. It caches the hashes of
+// the writes in the history, which are immutable.
 type StateHasher struct {
 	m       *Machine
 	history historyDigests
 }
 
-// Hash returns what m.StateHash does.
+// Hash returns the same value as m.StateHash.
 func (h *StateHasher) Hash(m *Machine) uint64 {
 	if h.m != m {
 		*h = StateHasher{m: m}
 	}
-	var sum uint64 // of the items' digests: a sum does not depend on the order
+	var sum uint64 // of the items' hashes, which makes their order irrelevant
 	var d digest
 	m.each(func(v *version) { sum += d.item(v) })
 	d.start()
@@ -67,13 +68,14 @@ func (d *digest) session(s *session) {
 	d.numbers(s.id, s.floor)
 	d.hash.Write(s.nonce[:])
 	s.outcomes(d.outcome)
-	d.numbers(0) // ends the outcomes: no sequence number is 0
+	d.numbers(0) // terminates the outcomes: no sequence number is 0
 }
 
 func (d *digest) outcome(o *outcome) {
 	d.numbers(o.sequence, o.command, o.revision, o.createRevision, o.modRevision, o.version, uint64(o.status), uint64(o.flags()))
 }
 
+// bit returns 1 for true and 0 for false.
 func bit(b bool) uint64 {
 	if b {
 		return 1

@@ -1,12 +1,12 @@
 package kv
 
-// Frozen says that a snapshot is being read. Writer only; others see Stats.
+// Frozen reports whether a snapshot is in progress. Writer only; other goroutines use Stats.
 func (m *Machine) Frozen() bool { return m.snapshot != nil }
 
-// maintenanceState is how things were after the last Maintain.
+// maintenanceState records the situation at the end of the last Maintain call.
 type maintenanceState struct {
-	work, writes uint64 // of the meter, and of the history
-	backlog      bool   // it left writes to be forgotten
+	work, writes uint64 // meter.used and history.end at that time
+	backlog      bool   // the call left writes to trim
 }
 
 // writeOverheadBytes is about what a write in the history takes besides the version that it
@@ -14,7 +14,7 @@ type maintenanceState struct {
 const writeOverheadBytes = 64
 
 // HeldBytes estimates the memory of all keys and old versions. transient is the part that will be
-// freed without further commands: by Maintain, or when the snapshot ends. Writer only.
+// freed without further commands, by Maintain or at the end of the snapshot. Writer only.
 func (m *Machine) HeldBytes() (all, transient uint64) {
 	old := m.retainedBytes - m.sharedBytes
 	all = uint64(m.dataBytes) + old + (m.history.end-m.history.begin)*writeOverheadBytes
@@ -24,15 +24,17 @@ func (m *Machine) HeldBytes() (all, transient uint64) {
 	return all + m.snapshotPinnedBytes, transient + m.snapshotPinnedBytes
 }
 
-// catchUpKeysMax bounds what one Maintain does beyond its steps: more than one Continue of a node.
+// catchUpKeysMax bounds the work, in keys, that one Maintain call adds to its steps in order to
+// catch up. It is more than a node applies in one Continue call.
 const catchUpKeysMax = 1024
 
-// Maintain does background work (forgetting old versions, rebuilding sparse shards, packing) of at most about so many steps and
-// says whether there is more to do at once. Call it now and then also if there is not. Writer only.
+// Maintain does about the given number of steps of background work: it trims the history, rebuilds
+// sparse hash table shards, and defragments memory. It reports whether more work is waiting. Call
+// it periodically even if it reported false. Writer only.
 //
-// A step costs about 0.2 to 2 µs. A rebuild costs an index for the shard's keys. Forgetting may
-// also take as much work as was done since the last call: otherwise a writer that is never idle
-// would replace versions faster than they are freed.
+// A step takes about 0.2 to 2 µs, and a rebuild allocates one shard's table. Trimming may also do
+// as much work as the writer did since the last call. Otherwise a writer that is never idle would
+// replace versions faster than they are freed.
 func (m *Machine) Maintain(steps int) (more bool) {
 	steps = max(steps, 1)
 	since := &m.maintenance
@@ -56,7 +58,7 @@ func (s *store) clearFreedCells(steps int) (more bool) {
 	return s.cells.clearFreed(oldest, steps)
 }
 
-// queueIfSparse remembers a shard that has become sparse, once.
+// queueIfSparse queues a shard for a rebuild if it has become sparse and is not queued yet.
 func (s *store) queueIfSparse(number int32) {
 	if shard := &s.shards[number]; !shard.queued && shard.isSparse(&s.options) {
 		shard.queued = true
@@ -64,7 +66,8 @@ func (s *store) queueIfSparse(number int32) {
 	}
 }
 
-// rebuildShard gives a shard that is still sparse a table of the right length, and says whether there was one.
+// rebuildShard shrinks the hash table of one queued shard that is still sparse. It reports whether
+// it found such a shard.
 func (m *Machine) rebuildShard() bool {
 	for len(m.sparseShards) > 0 {
 		number := m.sparseShards[len(m.sparseShards)-1]

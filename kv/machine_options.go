@@ -1,7 +1,8 @@
 package kv
 
-// Absolute bounds of the options. A snapshot is judged by these and not by the options, so that lowering an option
-// does not make older data unreadable.
+// These are the highest values that the options may have. A snapshot is validated against these
+// bounds instead of the configured options, so that lowering an option does not make existing data
+// unreadable.
 const (
 	ShardsLimit        = 1 << 16
 	KeyBytesLimit      = 1<<16 - 1
@@ -10,29 +11,34 @@ const (
 	SessionWindowLimit = 1 << 12
 	// RebuildMinLimit bounds RebuildOperationsMin and RebuildDeletesMin.
 	RebuildMinLimit = 1 << 30
-	// RebuildSparseRatioLimit bounds RebuildSparseRatio: a shard as good as full gains nothing from being rebuilt.
+	// RebuildSparseRatioLimit bounds RebuildSparseRatio. Rebuilding a nearly full shard gains
+	// nothing.
 	RebuildSparseRatioLimit = 0.9
 )
 
-// Options of a Machine. A zero field takes its default. All nodes of a cluster must use the same session limits and
-// the same key and value bounds, since these decide results: a node with others diverges.
+// Options configures a Machine. A zero field takes its default. All nodes of a cluster must have
+// the same session limits and the same key and value bounds: these affect results, so a node with
+// other values diverges.
 type Options struct {
-	// Shards is a power of two, 1..ShardsLimit; default 128. More shards make readers and the writer meet less and
-	// single steps shorter, and cost some hundred bytes each. May differ between nodes.
+	// Shards is the number of hash table shards: a power of two, 1..ShardsLimit; default 128. More
+	// shards reduce lock contention and the pause for growing a table, and cost a few hundred bytes
+	// each. May differ between nodes.
 	Shards int
 	// KeyBytesMax is 1..KeyBytesLimit; default 1,024. Longer keys are Invalid.
 	KeyBytesMax int
 	// ValueBytesMax is 1..ValueBytesLimit; default 1 MiB. Longer values are Invalid.
 	ValueBytesMax int
-	// SessionsMax is 1..SessionsLimit; default 4,096. Opening one more evicts the session that was used longest ago, by
-	// log order. See SessionBytesMax for what they may take.
+	// SessionsMax is 1..SessionsLimit; default 4,096. Opening one more session evicts the least
+	// recently used one, by log order. See SessionBytesMax for their memory.
 	SessionsMax int
-	// SessionWindow is 1..SessionWindowLimit; default 1,024: the outstanding sequence numbers of one session.
+	// SessionWindow is the most unacknowledged sequence numbers in one session:
+	// 1..SessionWindowLimit; default 1,024.
 	SessionWindow int
-	// A shard's table is rebuilt in the background when, since its last rebuild, it saw at least RebuildOperationsMin writes
-	// (default 512), of which at least RebuildDeletesMin deletes (default 256), and holds fewer keys than
-	// RebuildSparseRatio (above 0, at most 0.9, default 0.5) of the most that it held. Higher values give memory back
-	// sooner and copy more. May differ between nodes.
+	// A shard's hash table is rebuilt in the background when three conditions hold since its last
+	// rebuild. It saw at least RebuildOperationsMin writes (default 512). At least
+	// RebuildDeletesMin of them were deletes (default 256). And it holds fewer keys than
+	// RebuildSparseRatio (above 0, at most 0.9, default 0.5) times its peak. A higher ratio frees
+	// memory sooner and copies more. May differ between nodes.
 	RebuildSparseRatio   float64
 	RebuildOperationsMin int
 	RebuildDeletesMin    int
@@ -57,7 +63,8 @@ func defaultTo[T int | float64](field *T, value T) {
 	}
 }
 
-// Validate names the first option that is out of bounds (*OptionError). Zero fields count as their defaults.
+// Validate returns an *OptionError for the first option that is out of bounds. Zero fields take
+// their defaults.
 func (o Options) Validate() error {
 	o = o.WithDefaults()
 	for _, bound := range []struct {
@@ -86,8 +93,9 @@ func (o Options) Validate() error {
 	return nil
 }
 
-// SessionBytesMax is what the session table takes at most, in bytes, when every session keeps a full window of
-// results: 235 MB with the defaults. Sessions that pipeline less take less. A frozen snapshot may take as much again.
+// SessionBytesMax returns the worst-case memory of the session table, when every session keeps a
+// full window of results: 235 MB with the defaults. Sessions with fewer requests in flight take
+// less. A snapshot in progress may double the amount.
 func (o Options) SessionBytesMax() int {
 	o = o.WithDefaults()
 	return o.SessionsMax * (sessionBytes + ringLength(o.SessionWindow)*outcomeBytes)

@@ -1,8 +1,10 @@
 package kv
 
-// Release gives up the state, so that another one can be built where there is no memory for both. From now on Released reports true, Get finds
-// nothing, and the writer must not use the machine any more; Applied, Revision and Stats stay as they were. A snapshot that was frozen must not
-// be read any more either. Writer only, or whoever the writer has handed the machine to.
+// Release frees the state, so that a node without memory for two states can restore a snapshot.
+// Afterwards Released reports true and Get finds nothing, while Applied, Revision and Stats keep
+// their last values. The writer must not use the machine any more, and a frozen Snapshot must not
+// be read. Only the writer may call Release, or a goroutine to which the writer has handed the
+// machine.
 func (m *Machine) Release() {
 	m.released.Store(true)
 	m.store.release()
@@ -11,5 +13,6 @@ func (m *Machine) Release() {
 	m.revocation = revocation{}
 }
 
-// Released reports whether the state was given up. Ask after Get: if it reports false, Get read the complete state. Safe for concurrent use.
+// Released reports whether Release was called. Call it after Get: if it reports false, Get read
+// from the intact state. Safe for concurrent use.
 func (m *Machine) Released() bool { return m.released.Load() }

@@ -24,7 +24,8 @@ func TestReleaseGivesTheStateUp(t *testing.T) {
 	require.Equal(t, uint64(1), m.Applied())
 }
 
-// TestCheckerRefusesWhatARestorerRefuses: it takes the same snapshots, with every byte of one damaged in turn.
+// TestCheckerRefusesWhatARestorerRefuses: it takes the same snapshots, with every byte of one
+// damaged in turn.
 func TestCheckerRefusesWhatARestorerRefuses(t *testing.T) {
 	m, err := New(Options{Shards: 4})
 	require.NoError(t, err)

@@ -52,7 +52,7 @@ func open(nonce byte) *Command {
 
 func closing(session uint64) *Command { return &Command{Kind: CloseSession, Session: session} }
 
-// step is one command and what it must come to.
+// step is one command and its expected result.
 type step struct {
 	command *Command
 	want    Result

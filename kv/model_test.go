@@ -12,7 +12,8 @@ import (
 	"pgregory.net/rapid"
 )
 
-// oracle is the state machine again, written to be read: Go maps, no sharing of code with the real one.
+// oracle is the state machine again, written to be read: Go maps, no sharing of code with the real
+// one.
 type oracle struct {
 	options  Options
 	revision uint64
@@ -154,7 +155,8 @@ func (o *oracle) checkAgainst(t require.TestingT, m *Machine) {
 	dataBytes := int64(0)
 	for key, want := range o.keys {
 		item, revision, found := m.Get([]byte(key))
-		if !found || revision != o.revision || !equalItems(item, want) { // require.Equal is slow for so many
+		// require.Equal is slow for so many
+		if !found || revision != o.revision || !equalItems(item, want) {
 			require.Fail(t, "item differs", "%q at %d: got %v %+v at %d, want %+v", key, o.revision, found, item, revision, want)
 		}
 		dataBytes += int64(len(key)+len(o.keys[key].Value)) + ItemOverheadBytes
@@ -239,7 +241,8 @@ func drawCommand(t *rapid.T, o *oracle) *Command {
 	return c
 }
 
-// pair is two machines that get the same commands under other shards, batches, snapshots and maintenance.
+// pair is two machines that get the same commands under other shards, batches, snapshots and
+// maintenance.
 type pair struct {
 	oracle *oracle
 	a, b   *Machine
@@ -317,8 +320,8 @@ func (p *pair) check(t *rapid.T) {
 	require.Equal(t, p.a.StateHash(), p.b.StateHash())
 }
 
-// The state machine against the oracle, and against itself: the results and the state depend on the commands alone,
-// not on shards, batches, snapshots, restores or maintenance.
+// The state machine against the oracle, and against itself: the results and the state depend on the
+// commands alone, not on shards, batches, snapshots, restores or maintenance.
 func TestMachineAgainstOracle(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		p := &pair{oracle: newOracle(tightOptions(1))}
@@ -340,8 +343,8 @@ func TestMachineAgainstOracle(t *testing.T) {
 	})
 }
 
-// The same with more keys, so that tables grow, shrink and are rebuilt under overlays, and with a seed instead of
-// shrinking, which would be slow here.
+// The same with more keys, so that tables grow, shrink and are rebuilt under overlays, and with a
+// seed instead of shrinking, which would be slow here.
 func TestMachineAgainstOracleAtSize(t *testing.T) {
 	for seed := range int64(4) {
 		random := rand.New(rand.NewSource(seed))

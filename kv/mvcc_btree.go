@@ -8,59 +8,70 @@ import (
 	"sync"
 )
 
-// btree is the ordered index: a B-tree of the keys' cells. It changes only when a key appears or disappears.
+// btree is the ordered index: a copy-on-write B+ tree of cell numbers, sorted by key. It changes
+// only when a key is created or deleted.
 //
-// A leaf holds no keys but the number of each key's cell and eight bytes of the key, those after the part that all keys of the leaf have in common.
-// These decide nearly every comparison, so that a search reads few keys, and the collector reads no leaf.
+// A leaf stores no keys. For each key it holds the cell number and an abbreviation: the eight bytes
+// that follow the leaf's common prefix. The abbreviations decide nearly every comparison, so a
+// search reads few keys, and the garbage collector need not scan leaves.
 //
-// A reader opens a view: the tree as it is at that moment. From then on the writer copies what it changes, each node once for a view, so that
-// neither waits for the other.
+// A reader opens a view, which is the tree at that moment. From then on the writer copies a node
+// before it first modifies it, so that neither waits for the other.
 type btree struct {
 	cells *cellPool
 
-	mu         sync.Mutex // held by the writer for a change, by readers only to open and close a view
+	// held by the writer for a change, by readers only to open or close a view
+	mu         sync.Mutex
 	root       child
-	generation uint64 // of the nodes that are made now; each view begins a new one
+	generation uint64 // stamped on new nodes; opening a view increments it
+	// open views, the oldest first
 	views      []*view
-	historyEnd uint64 // number of writes in the history up to the last one that changed the tree
+	historyEnd uint64 // history.end after the last write that changed the tree
 }
 
 const (
-	leafKeys       = 62 // a leaf takes 768 bytes, which is a size class
+	leafKeys       = 62 // a leaf takes 768 bytes, a size class of Go's allocator
 	branchChildren = 64
-	// heightMax is never reached: that takes more keys than cells have numbers.
+	// heightMax is never reached: that would take more keys than there are cell numbers.
 	heightMax = 12
 )
 
+// leaf is a leaf node of the B-tree, with n keys.
 type leaf struct {
-	generation   uint64
-	tombstones   uint64 // a bit for each key that was deleted and is still in the history
-	n, prefixLen uint16 // skip is how many first bytes all keys have in common, as the separators around the leaf ensure
-	abbrevs      [leafKeys]uint64
-	cellIDs      [leafKeys]uint32
+	generation uint64
+	tombstones uint64 // a bit for each deleted key that is still in the history
+	// prefixLen is the length of a prefix that all keys of the leaf share, as its fences guarantee.
+	n, prefixLen uint16
+	// see abbreviate
+	abbrevs [leafKeys]uint64
+	cellIDs [leafKeys]uint32
 }
 
+// branch is an inner node of the B-tree, with n children.
 type branch struct {
 	generation uint64
 	n          int
-	separators [branchChildren]string // separators[i] is above all keys of children[i-1], and not above those of children[i]
+	// Invariant: all keys of children[i-1] < separators[i] <= all keys of children[i].
+	separators [branchChildren]string
 	children   [branchChildren]child
 }
 
-// child is a leaf or a branch, with the number of its keys, dead ones not included.
+// child points to either a leaf or a branch. keys counts the live keys below it, without
+// tombstones.
 type child struct {
 	leaf   *leaf
 	branch *branch
 	keys   int
 }
 
-// fences are the separators around a node: all its keys, present and future, are at or above lower and, if bounded, below upper.
+// fences are the separators on both sides of a node. All present and future keys of the node are at
+// or above lower and, if bounded is set, below upper.
 type fences struct {
 	lower, upper string
 	bounded      bool
 }
 
-// commonPrefixLen is how many first bytes everything between the fences has in common.
+// commonPrefixLen returns the length of the prefix that all keys between the fences share.
 func (f *fences) commonPrefixLen() int {
 	if !f.bounded {
 		return 0
@@ -78,7 +89,8 @@ func commonPrefix[A, B string | []byte](a A, b B) int {
 	return n
 }
 
-// abbreviate is the eight bytes after the first skip ones, so that the order of heads is that of keys, unless they are equal.
+// abbreviate returns the eight bytes of key after the first skip, padded with zeros. If two
+// abbreviations differ, they compare like their keys.
 func abbreviate(key []byte, skip uint16) uint64 {
 	if len(key) >= int(skip)+8 {
 		return binary.BigEndian.Uint64(key[skip:])
@@ -90,7 +102,7 @@ func abbreviate(key []byte, skip uint16) uint64 {
 	return binary.BigEndian.Uint64(room[:])
 }
 
-// search returns the place of the first key at or above a key.
+// search returns the position of the first key at or above key.
 func (l *leaf) search(p cellPages, key []byte) int {
 	head := abbreviate(key, l.prefixLen)
 	low, high := 0, int(l.n)
@@ -109,7 +121,8 @@ func (l *leaf) search(p cellPages, key []byte) int {
 	return low
 }
 
-// find returns the place of a key that is there.
+// find returns the position of a key that is in the leaf, given its cell number. It reads no other
+// key.
 func (l *leaf) find(key []byte, number uint32) int {
 	head := abbreviate(key, l.prefixLen)
 	low, high := 0, int(l.n)
@@ -145,7 +158,8 @@ func (l *leaf) remove(at int) {
 	l.n--
 }
 
-// setPrefixLen lets go of a longer common part than before, or of less, if that changes much. It reads all keys.
+// setPrefixLen recomputes the abbreviations for a new length of the common prefix. That reads all
+// keys, so it is skipped if the prefix has grown by fewer than four bytes.
 func (l *leaf) setPrefixLen(p cellPages, common int) {
 	if common >= int(l.prefixLen) && common < int(l.prefixLen)+4 {
 		return
@@ -156,7 +170,7 @@ func (l *leaf) setPrefixLen(p cellPages, common int) {
 	}
 }
 
-// search returns the child that a key belongs to, and narrows the fences to it.
+// search returns the index of the child that covers key, and narrows f to that child's fences.
 func (b *branch) search(key []byte, f *fences) int {
 	low, high := 1, b.n
 	for low < high {
@@ -204,7 +218,7 @@ func (c *child) isFull() bool {
 	return c.branch.n == branchChildren
 }
 
-// copyOnWrite makes sure that the node is in no view, by copying it if it is. Under the lock.
+// copyOnWrite replaces the node with a copy if an open view shares it. The caller holds o.mu.
 func (o *btree) copyOnWrite(c *child) {
 	shared := uint64(0)
 	if len(o.views) > 0 {
@@ -222,7 +236,7 @@ func (o *btree) copyOnWrite(c *child) {
 	}
 }
 
-// insert adds a key that is not there.
+// insert adds a key that is not in the tree.
 func (o *btree) insert(key []byte, number uint32) {
 	if o.root == (child{}) {
 		o.root.leaf = &leaf{generation: o.generation}
@@ -235,7 +249,7 @@ func (o *btree) insert(key []byte, number uint32) {
 	for o.copyOnWrite(c); c.branch != nil; o.copyOnWrite(c) {
 		b, outer := c.branch, f
 		at := b.search(key, &f)
-		if b.children[at].isFull() { // on the way down, so that there is room above when a node below is split
+		if b.children[at].isFull() { // split on the way down, so that a parent is never full
 			o.split(b, at, key, f)
 			f = outer
 			at = b.search(key, &f)
@@ -247,7 +261,7 @@ func (o *btree) insert(key []byte, number uint32) {
 	c.keys++
 }
 
-// split makes two of a full child, which lies between the fences.
+// split splits the full child b.children[at], whose fences are f, before key is inserted.
 func (o *btree) split(b *branch, at int, key []byte, f fences) {
 	left := &b.children[at]
 	o.copyOnWrite(left)
@@ -256,7 +270,7 @@ func (o *btree) split(b *branch, at int, key []byte, f fences) {
 	if l := left.leaf; l != nil {
 		pages, from := o.cells.load(), leafKeys/2
 		if last := pages.key(l.cellIDs[leafKeys-1]); bytes.Compare(last, key) < 0 {
-			// Keys that are written in their order fill their leaves.
+			// The key goes at the end. Keep the left leaf full, since keys often arrive in order.
 			from, separator = leafKeys, string(key[:commonPrefix(last, key)+1])
 		} else {
 			first := pages.key(l.cellIDs[from])
@@ -302,7 +316,7 @@ func (c *child) recount() {
 	}
 }
 
-// remove takes out a dead key.
+// remove removes a key that is marked as deleted.
 func (o *btree) remove(key []byte, number uint32) {
 	l := o.descend(key, 0)
 	l.remove(l.find(key, number))
@@ -311,18 +325,20 @@ func (o *btree) remove(key []byte, number uint32) {
 	}
 }
 
-// markDeleted marks a key as deleted, revive as there again.
+// markDeleted sets a key's tombstone bit.
 func (o *btree) markDeleted(key []byte, number uint32) {
 	l := o.descend(key, -1)
 	l.tombstones |= 1 << l.find(key, number)
 }
 
+// markLive clears a key's tombstone bit.
 func (o *btree) markLive(key []byte, number uint32) {
 	l := o.descend(key, 1)
 	l.tombstones &^= 1 << l.find(key, number)
 }
 
-// descend returns a key's leaf to be changed, counts the change on the way, and joins small nodes with their neighbours.
+// descend returns the key's leaf, ready to be modified. On the way down it adds change to the
+// counts of live keys, and merges small nodes with a neighbor.
 func (o *btree) descend(key []byte, change int) *leaf {
 	var f fences
 	c := &o.root
@@ -340,7 +356,8 @@ func (o *btree) descend(key []byte, change int) *leaf {
 	return c.leaf
 }
 
-// merge makes one of a child and a neighbour, if that leaves room in it.
+// merge merges b.children[at] with a neighbor if the result is at most three quarters full. It
+// reports whether it did.
 func (o *btree) merge(b *branch, at int, f fences) bool {
 	const most = branchChildren * 3 / 4
 	switch {

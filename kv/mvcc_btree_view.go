@@ -6,20 +6,22 @@ import (
 	"slices"
 )
 
-// view is the ordered index at one moment. The cells that it names are not used for other keys while it is open.
+// view is an immutable snapshot of the B-tree. While it is open, its cells are not reused for other
+// keys.
 type view struct {
 	pages          cellPages
 	root           child
 	generation     uint64
-	revision       uint64 // of the store at that moment
-	historyEnd     uint64 // number of the first write in the history that the tree does not know
-	pinnedRevision uint64 // what counted at this revision, and since, is kept
+	revision       uint64 // the store's revision when the view was opened
+	historyEnd     uint64 // number of the first write that the view does not reflect
+	pinnedRevision uint64 // the versions of this and later revisions are retained
 }
 
-// pinNothing is a view that keeps nothing of the history.
+// pinNothing is the pinned revision of a view that needs nothing from the history.
 const pinNothing = math.MaxUint64
 
-// openView returns a view to be read at a revision, 0 for the newest. Replaced versions that it needs are kept, as far as retainedBytesMax allows.
+// openView returns a view for reading at a revision, or at the newest one if revision is 0. Until
+// closeView, the history keeps the versions that the read needs, up to retainedBytesMax.
 func (s *store) openView(revision uint64) *view {
 	o := &s.btree
 	o.mu.Lock()
@@ -28,7 +30,8 @@ func (s *store) openView(revision uint64) *view {
 	if revision == 0 {
 		v.pinnedRevision = s.revision.Load()
 	}
-	// First this, then the revision: whoever replaces a version of that revision sees that it is needed.
+	// Publish the pin before loading the revision, so that the writer sees the pin when it replaces
+	// a version of that revision.
 	if v.pinnedRevision < s.pinnedRevision.Load() {
 		s.pinnedRevision.Store(v.pinnedRevision)
 	}
@@ -51,7 +54,7 @@ func (s *store) closeView(v *view) {
 	s.pinnedRevision.Store(needed)
 }
 
-// oldestView is the generation of the oldest view that is open.
+// oldestView returns the generation of the oldest open view, or math.MaxUint64 if there is none.
 func (o *btree) oldestView() uint64 {
 	if len(o.views) == 0 {
 		return math.MaxUint64
@@ -59,7 +62,7 @@ func (o *btree) oldestView() uint64 {
 	return o.views[0].generation
 }
 
-// count is how many living keys a range has, which must not be empty.
+// count returns the number of live keys in a span, which must not be empty.
 func (v *view) count(keys *keySpan, m *meter) uint64 {
 	count := v.root.keys
 	if keys.end != nil {
@@ -68,7 +71,7 @@ func (v *view) count(keys *keySpan, m *meter) uint64 {
 	return uint64(count - v.rank(keys.from, m))
 }
 
-// rank is how many living keys are below a key.
+// rank returns the number of live keys below key.
 func (v *view) rank(key []byte, m *meter) int {
 	m.chargeSearch(key)
 	below := 0
@@ -87,12 +90,12 @@ func (v *view) rank(key []byte, m *meter) int {
 	return below + at - bits.OnesCount64(c.leaf.tombstones&(1<<at-1))
 }
 
-// iterator goes through a view's keys in their order, or backwards. It starts with seek.
+// iterator visits the keys of a view in either direction. Position it with seek or seekEnd first.
 type iterator struct {
 	view        *view
-	skipDeleted bool // skips the keys that are deleted in the view, without a look at each
+	skipDeleted bool // skip the view's tombstones without visiting each
 	leaf        *leaf
-	at          int // in leaf, of the next key upwards; the next one downwards is before it
+	at          int // the iterator is between positions at-1 and at of leaf
 	height      int
 	path        [heightMax]struct {
 		branch *branch
@@ -100,7 +103,7 @@ type iterator struct {
 	}
 }
 
-// seek goes before the first key at or above a key.
+// seek positions the iterator before the first key at or above key.
 func (w *iterator) seek(key []byte, m *meter) {
 	m.chargeSearch(key)
 	w.height = 0
@@ -115,7 +118,7 @@ func (w *iterator) seek(key []byte, m *meter) {
 	}
 }
 
-// seekEnd goes behind the last key.
+// seekEnd positions the iterator after the last key.
 func (w *iterator) seekEnd() {
 	w.height = 0
 	w.descend(&w.view.root, true)
@@ -126,7 +129,7 @@ func (w *iterator) push(b *branch, at int) {
 	w.height++
 }
 
-// descend enters the first or last leaf below a node.
+// descend positions the iterator before the first key of a subtree, or after its last key.
 func (w *iterator) descend(c *child, last bool) {
 	for c.branch != nil {
 		at := 0
@@ -142,8 +145,8 @@ func (w *iterator) descend(c *child, last bool) {
 	}
 }
 
-// fetch appends the newest versions of the next keys, up to the capacity of the slice, and has the
-// CPU load them from memory side by side.
+// fetch appends the newest versions of the next keys, up to the capacity of the slice, and loads
+// them into the CPU cache together.
 func (w *iterator) fetch(versions []*version, reverse bool) []*version {
 	for len(versions) < cap(versions) {
 		var number uint32
@@ -161,7 +164,7 @@ func (w *iterator) fetch(versions []*version, reverse bool) []*version {
 	return versions
 }
 
-// next returns the cell of the next key, 0 behind the last one.
+// next returns the cell number of the next key, or 0 after the last key.
 func (w *iterator) next() uint32 {
 	for w.leaf != nil {
 		if w.skipDeleted {
@@ -191,7 +194,7 @@ func (w *iterator) next() uint32 {
 	return 0
 }
 
-// previous returns the cell of the key before, 0 before the first one.
+// previous returns the cell number of the previous key, or 0 before the first key.
 func (w *iterator) previous() uint32 {
 	for w.leaf != nil {
 		if w.skipDeleted {

@@ -2,27 +2,30 @@ package kv
 
 import "sync/atomic"
 
-// cell is the place of a key: its newest version, which may be that it was deleted. Hash table and ordered index name it by its number, so that an
-// overwrite changes this one pointer, and the garbage collector has to read neither of them.
+// cell points to the newest version of one key, which may be a tombstone. The hash table and the
+// B-tree refer to a cell by its number. An overwrite therefore changes only this pointer, and the
+// garbage collector need not scan the keys in either index.
 type cell = atomic.Pointer[version]
 
 const cellsPerPage = 512
 
-// cellPages are the cells by their numbers.
+// cellPages maps cell numbers to cells.
 type cellPages []*[cellsPerPage]cell
 
 func (p cellPages) at(number uint32) *cell { return &p[number/cellsPerPage][number%cellsPerPage] }
 
 func (p cellPages) key(number uint32) []byte { return p.at(number).Load().key() }
 
-// cellPool hands out cells by number, from 1. A page never moves, so that readers need no lock. Numbers have 32 bits: more keys would take 400 GB.
+// cellPool allocates cells by number, starting at 1. A page never moves, so readers need no lock.
+// 32-bit numbers suffice: more keys than that would take 400 GB.
 type cellPool struct {
 	pages atomic.Pointer[cellPages]
 	next  uint32 // the lowest number that was never used
 	free  freeList
 }
 
-// load returns all cells whose numbers the caller can have seen in the table or the index.
+// load returns the pages. They cover every cell number that the caller can have seen in the hash
+// table or the B-tree.
 func (c *cellPool) load() cellPages {
 	if p := c.pages.Load(); p != nil {
 		return *p
@@ -32,21 +35,23 @@ func (c *cellPool) load() cellPages {
 
 func (c *cellPool) at(number uint32) *cell { return c.load().at(number) }
 
-// allocate returns an unused number. A used one is given again only if no view from before it was freed is open: such a view may still read the cell.
+// allocate returns an unused cell number. It reuses a freed number only if all views that were open
+// when it was freed are closed, because those views may still read the cell.
 func (c *cellPool) allocate(oldestView uint64) uint32 {
 	if number := c.free.pop(oldestView); number != 0 {
 		return number
 	}
 	if p := c.load(); int(c.next) == len(p)*cellsPerPage {
-		p = append(p, new([cellsPerPage]cell)) // readers of the shorter slice don't see what is appended
+		p = append(p, new([cellsPerPage]cell)) // readers of the old slice don't see the new page
 		c.pages.Store(&p)
 	}
-	c.next = max(c.next, 1) // 0 is no cell
+	c.next = max(c.next, 1) // number 0 means no cell
 	c.next++
 	return c.next - 1
 }
 
-// clearFreed lets go of what freed cells still hold, so many of them.
+// clearFreed sets up to steps freed cells to nil, so that the garbage collector can free their
+// versions. It reports whether more may be left.
 func (c *cellPool) clearFreed(oldestView uint64, steps int) (more bool) {
 	for ; steps > 0; steps-- {
 		number := c.free.nextToClean(oldestView)
@@ -58,15 +63,17 @@ func (c *cellPool) clearFreed(oldestView uint64, steps int) (more bool) {
 	return true
 }
 
-// freeList holds freed numbers in the order in which they were freed, 4 bytes each.
+// freeList is a FIFO queue of freed cell numbers, at 4 bytes each.
 type freeList struct {
-	blocks  []*freeBlock // none but the first and the last is partly filled
-	cleaned int          // so many of the blocks are cleaned completely
+	blocks  []*freeBlock // only the first and the last may be partly filled
+	cleaned int          // number of leading blocks whose cells are all cleared
 }
 
+// freeBlock is one block of a freeList.
 type freeBlock struct {
-	from, cleaned, to int    // from <= cleaned <= to, if it is not behind the one that is being cleaned
-	generation        uint64 // of the last one
+	// numbers[from:to] are queued, and the cells of numbers[from:cleaned] are cleared.
+	from, cleaned, to int
+	generation        uint64 // B-tree generation in which the last number was freed
 	numbers           [1016]uint32
 }
 
@@ -81,7 +88,8 @@ func (q *freeList) push(number uint32, generation uint64) {
 	b.to++
 }
 
-// pop returns the number that was freed first, 0 if an open view may still read its cell.
+// pop returns the number that was freed first. It returns 0 if the list is empty or an open view
+// may still read that cell.
 func (q *freeList) pop(oldestView uint64) uint32 {
 	if len(q.blocks) == 0 || q.blocks[0].generation > oldestView {
 		return 0
@@ -98,7 +106,8 @@ func (q *freeList) pop(oldestView uint64) uint32 {
 	return number
 }
 
-// nextToClean returns each number once, unless it was taken before. 0: there is none, or a view may still read its cell.
+// nextToClean returns the next queued number whose cell is not cleared yet. It returns 0 if there
+// is none, or if an open view may still read that cell.
 func (q *freeList) nextToClean(oldestView uint64) uint32 {
 	for ; q.cleaned < len(q.blocks); q.cleaned++ {
 		b := q.blocks[q.cleaned]
@@ -110,7 +119,7 @@ func (q *freeList) nextToClean(oldestView uint64) uint32 {
 			return b.numbers[b.cleaned-1]
 		}
 		if b.to < len(b.numbers) {
-			return 0 // it gets more
+			return 0 // the block is still being filled
 		}
 	}
 	return 0

@@ -6,43 +6,50 @@ import (
 	"github.com/cespare/xxhash/v2"
 )
 
-// ErrReleased ends a ChangeReader whose machine was released: the machine that takes its place has the changes that follow.
+// ErrReleased is the error of a ChangeReader whose machine was released. The machine that replaces
+// it has the later changes.
 var ErrReleased = errors.New("kv: the machine was released")
 
-// Change is one write of a key, as watchers see it. It and what it refers to must not be changed: all watchers share it.
+// Change is one write to a key, as watchers see it. All watchers share it, so neither it nor its
+// slices may be modified.
 type Change struct {
-	KeyValue           // of a delete: Key and ModRevision alone
+	KeyValue           // for a delete, only Key and ModRevision are set
 	Deleted  bool      // the key was deleted
-	Previous *KeyValue // what the key was before; nil: it was not there
+	Previous *KeyValue // the key's previous state; nil if it did not exist
 }
 
-// ChangeReader goes through the changes of the history, in the order of their revisions and within one in the order in which they were made, which is
-// the same on every node. It reads beside the writer without a lock, and is for one goroutine at a time. A copy continues by itself.
+// ChangeReader iterates over the changes in the history, by revision and, within a revision, in the
+// order in which they were made. That order is the same on every node. A ChangeReader runs
+// concurrently with the writer and takes no lock, but only one goroutine may use it at a time. A
+// copy of a reader advances independently.
 //
 //	for r.Next() {
 //		use(r.Change())
 //	}
 //	return r.Err()
 //
-// Next returns false only between two revisions, or with an error. It may be called again later: there may be more.
+// Next returns false only between two revisions or on an error. It may be called again later to
+// read newer changes.
 type ChangeReader struct {
 	machine           *Machine
-	after             uint64   // the revision after which it began
-	next              uint64   // number of the next write in the history
-	end               uint64   // the number after the last write that is known to be complete
-	current, replaced *version // of the change that it is at
+	after             uint64   // the reader started after this revision
+	next              uint64   // history position of the next write
+	end               uint64   // history position after the last write known to be applied
+	current, replaced *version // the change that Next stopped at
 	err               error
 }
 
-// Changes reads what changed after a revision, which may be one that does not exist yet. It returns a *CompactedError if the store can't be read at that
-// revision any more, or ErrReleased. Safe for concurrent use.
+// Changes returns a reader of the changes after a revision, which may be a future one. The error is
+// a *CompactedError if that revision is below the floor, or ErrReleased. Safe for concurrent use.
 func (m *Machine) Changes(after uint64) (ChangeReader, error) { return m.changes(after, false) }
 
-// RetainedChanges is like Changes, but reaches back to OldestChange. Nodes with the same state may differ in that.
+// RetainedChanges is like Changes, but reaches back to OldestChange, which may differ between nodes
+// with the same state.
 func (m *Machine) RetainedChanges(after uint64) (ChangeReader, error) { return m.changes(after, true) }
 
-// OldestChange is the revision from which this node has all changes. That is Compacted, or the next one if that revision was very large or came by a
-// snapshot. Safe for concurrent use.
+// OldestChange returns the first revision of which this node has all changes. That is Compacted, or
+// Compacted+1 if the compacted revision was very large or arrived in a snapshot. Safe for
+// concurrent use.
 func (m *Machine) OldestChange() uint64 {
 	if floor := m.floor.Load(); floor != noHistory && m.incompleteFloor.Load() < floor {
 		return floor
@@ -53,7 +60,7 @@ func (m *Machine) OldestChange() uint64 {
 func (m *Machine) changes(after uint64, retained bool) (ChangeReader, error) {
 	r := ChangeReader{machine: m, after: after, end: m.history.applied.Load().end}
 	r.next = m.history.search(after, r.end)
-	// Only now: what was forgotten during the search was taken for older than it is.
+	// Check the floor after the search, which treats writes that were trimmed meanwhile as too old.
 	if m.Released() {
 		r.err = ErrReleased
 	} else if floor := m.compacted(); after < floor && (!retained || after+1 < m.OldestChange()) {
@@ -62,15 +69,15 @@ func (m *Machine) changes(after uint64, retained bool) (ChangeReader, error) {
 	return r, r.err
 }
 
-// CompactedByRequest is the revision of the last client's Compact that this machine has applied,
-// as opposed to a floor that the limits have raised. It is not part of the state: a machine that
-// was restored from a snapshot begins with 0. Safe for concurrent use.
+// CompactedByRequest returns the revision of the last Compact command from a client that this
+// machine has applied. It ignores automatic compaction by the history limits. The value is not part
+// of the state: a machine restored from a snapshot starts with 0. Safe for concurrent use.
 func (m *Machine) CompactedByRequest() uint64 { return m.requestedFloor.Load() }
 
-// RetainChanges keeps the changes after a revision in memory for ChangeReaders that are open, even
-// below the floor, until more than bytesMax were put after them. Deletes don't count, since what
-// they keep was in memory before. The writer never waits. Each call replaces the one before;
-// math.MaxUint64 retains nothing. Safe for concurrent use.
+// RetainChanges keeps the changes after a revision in memory for open ChangeReaders, even below the
+// floor, until more than bytesMax were put after them. Deletes don't count, because the versions
+// that they keep alive were in memory already. The writer never waits for a reader. Each call
+// replaces the previous one, and after = math.MaxUint64 retains nothing. Safe for concurrent use.
 func (m *Machine) RetainChanges(after, bytesMax uint64) {
 	m.watchBytesMax.Store(bytesMax)
 	m.watchRevision.Store(after)
@@ -84,17 +91,19 @@ func (v *version) putBytes() uint64 {
 	return uint64(v.dataBytes()) - v.reusedBytes()
 }
 
-// KeyVersionsMax is how many newer versions of a key KeyChanges walks through, to bound its time.
+// KeyVersionsMax is the most versions of a key that KeyChanges walks through. It bounds the
+// duration of the call.
 const KeyVersionsMax = 1024
 
-// KeyChanges finds the changes of one key from a revision on that is not above the floor. That is
-// possible if the key exists at the floor, and has not changed between the two revisions.
+// KeyChanges reads the changes of one key starting at revision from, which is at or below the
+// floor. That is possible if the key exists at the floor and did not change between from and the
+// floor.
 //
-// first is the key's put at exactly that revision, without Previous; nil if there was none. The
-// reader has all later changes of the key, among some of other keys. The error is a
+// first is the key's put at exactly revision from, without Previous, or nil if there was none. The
+// reader returns all later changes of the key, mixed with changes of other keys. The error is a
 // *CompactedError if a change may be missing, or ErrReleased. Safe for concurrent use.
 func (m *Machine) KeyChanges(key []byte, from uint64) (first *Change, r ChangeReader, _ error) {
-	r, _ = m.NextChanges() // before the lookup, so that it has every write that the lookup misses
+	r, _ = m.NextChanges() // before the lookup, so that r has all writes that it misses
 	r.after = max(r.after, from)
 	number, tag := m.locate(xxhash.Sum64(key))
 	shard := &m.shards[number]
@@ -109,7 +118,8 @@ func (m *Machine) KeyChanges(key []byte, from uint64) (first *Change, r ChangeRe
 	if next != 0 {
 		r, _ = m.Changes(next - 1)
 	}
-	// A restore skips revisions, under which a client may have seen changes that the backup lacks.
+	// Restoring a backup skips revisions. A client may have seen changes at those revisions that
+	// the backup lacks.
 	restored := floor-from > RestoreGap/2
 	switch {
 	case m.Released():
@@ -122,13 +132,15 @@ func (m *Machine) KeyChanges(key []byte, from uint64) (first *Change, r ChangeRe
 	return first, r, r.err
 }
 
-// NextChanges reads the changes after the revision that it returns, which is the newest one. Safe for concurrent use.
+// NextChanges returns the newest revision and a reader of the changes after it. Safe for concurrent
+// use.
 func (m *Machine) NextChanges() (r ChangeReader, revision uint64) {
 	c := m.history.applied.Load()
 	return ChangeReader{machine: m, after: c.revision, next: c.end, end: c.end}, c.revision
 }
 
-// search returns the number of the first write after a revision, end if there is none before it. Most readers are near the end.
+// search returns the position of the first write after a revision, or end if there is none. It
+// gallops backwards from end, because most readers are near the end.
 func (h *history) search(revision, end uint64) uint64 {
 	isAfter := func(number uint64) bool {
 		now, _ := h.load(number)
@@ -153,7 +165,8 @@ func (h *history) search(revision, end uint64) uint64 {
 	return high
 }
 
-// load returns a write and what it replaced, nil if it is forgotten. Safe for concurrent use for numbers below complete.
+// load returns the version that a write created and the one that it replaced, or nil if the write
+// was trimmed. Safe for concurrent use for the writes of applied entries.
 func (h *history) load(number uint64) (now, was *version) {
 	w := h.at(number)
 	if w == nil {
@@ -165,7 +178,7 @@ func (h *history) load(number uint64) (now, was *version) {
 	return now, was
 }
 
-// Next goes to the next change. It returns false if there is none yet, or Err says why not.
+// Next advances to the next change. It returns false if there is none yet, or on an error; see Err.
 func (r *ChangeReader) Next() bool {
 	h := &r.machine.history
 	for r.err == nil {
@@ -189,36 +202,38 @@ func (r *ChangeReader) Next() bool {
 	return false
 }
 
-// Err is a *CompactedError if the floor of the history has overtaken the reader, with the revision after which it began; or ErrReleased.
+// Err returns ErrReleased, or a *CompactedError if the floor has overtaken the reader. That error
+// holds the revision after which the reader started.
 func (r *ChangeReader) Err() error { return r.err }
 
-// Key is that of the change.
+// Key returns the key of the current change.
 func (r *ChangeReader) Key() []byte { return r.current.key() }
 
-// Revision is that of the change.
+// Revision returns the revision of the current change.
 func (r *ChangeReader) Revision() uint64 { return r.current.modRevision }
 
-// Deleted says that the change is a delete.
+// Deleted reports whether the current change is a delete.
 func (r *ChangeReader) Deleted() bool { return r.current.deleted() }
 
-// Last says that no change of the same revision follows.
+// Last reports whether the current change is the last one of its revision.
 func (r *ChangeReader) Last() bool {
 	if r.next == r.end {
 		return true
 	}
 	next, _ := r.machine.history.load(r.next)
-	return next != nil && next.modRevision != r.current.modRevision // if the next one is forgotten, Next says so
+	// if next was trimmed, Next reports it
+	return next != nil && next.modRevision != r.current.modRevision
 }
 
-// Before returns a reader whose next change is the one that this reader is at.
+// Before returns a copy of the reader whose Next yields the current change again.
 func (r *ChangeReader) Before() ChangeReader {
 	before := *r
-	before.current, before.replaced = nil, nil // a reader that waits keeps no value alive
+	before.current, before.replaced = nil, nil // an idle reader must keep no value alive
 	before.next--
 	return before
 }
 
-// Change returns the change.
+// Change returns the current change in a newly allocated Change.
 func (r *ChangeReader) Change() *Change {
 	if r.current.deleted() {
 		return &Change{KeyValue: KeyValue{Key: r.current.key(), Item: Item{ModRevision: r.current.modRevision}}, Deleted: true, Previous: r.previous()}

@@ -23,7 +23,8 @@ func newChangeLog(t require.TestingT) *changeLog {
 	return &changeLog{m: m, now: map[string]KeyValue{}}
 }
 
-// write makes a transaction that deletes everything below one key and puts others. It is applied in steps, during which nobody sees a part of it.
+// write makes a transaction that deletes everything below one key and puts others. It is applied in
+// steps, during which no reader sees a part of it.
 func (l *changeLog) write(t require.TestingT, below string, puts []string) {
 	revision, before := l.m.Revision()+1, len(l.list)
 	ops := []Op{}
@@ -213,7 +214,8 @@ func TestTheNewestRevisionStaysWhateverItsSize(t *testing.T) {
 	require.EqualValues(t, ItemOverheadBytes, m.retainedBytes, "the next write frees it")
 }
 
-// A reader beside the writer gets each revision completely and once, or is told that the floor has overtaken it.
+// A concurrent reader gets each revision completely and once, or learns that the floor has
+// overtaken it.
 func TestChangesBesideTheWriter(t *testing.T) {
 	limits := DefaultLimits()
 	limits.HistoryBytes = 100 << 10

@@ -5,30 +5,35 @@ import (
 	"slices"
 )
 
-// The floor is the oldest revision that can be read. It is part of the state: it rises by commands, and after each batch by limits that are state,
-// too, so that all nodes answer alike. When memory is freed is each node's own matter.
+// Compaction raises the floor, which is the oldest readable revision. The floor is replicated
+// state: it rises through Compact commands, and after each batch according to the replicated
+// history limits, so all nodes give the same responses. Each node decides by itself when to free
+// the memory below the floor; see store.trimHistory.
 
-// noHistory is the floor of a store of version 1: only the newest revision can be read.
+// noHistory is the floor in state version 1, where only the newest revision is readable.
 const noHistory = math.MaxUint64
 
-// historySegment is a part of the history, up to a revision. The floor rises by whole ones, so that there are few, whatever the number of writes.
+// historySegment summarizes consecutive revisions of the history for automatic compaction. The
+// floor rises by complete segments, so the bookkeeping stays small however many writes there are.
 type historySegment struct {
+	// the segment's last revision
 	revision                uint64
-	bytes                   uint64 // of what its writes replaced
-	firstMillis, lastMillis uint64 // log time of its first and last batch, in milliseconds
+	bytes                   uint64 // size of the versions that its writes replaced
+	firstMillis, lastMillis uint64 // log time of its first and its last batch
 }
 
-// segmentsMin is into how many stretches a full history is divided at least, by bytes and by time.
+// segmentsMin is the least number of segments in a history that has reached its size or age limit.
 const segmentsMin = 128
 
-// Compacted is the oldest revision that can be read. Safe for concurrent use.
+// Compacted returns the floor: the oldest readable revision. Safe for concurrent use.
 func (m *Machine) Compacted() uint64 { return m.compacted() }
 
-// HistoryBytes is the size of the history as Limits.HistoryBytes counts it. Safe for concurrent use.
+// HistoryBytes returns the size of the history, as Limits.HistoryBytes counts it. Safe for
+// concurrent use.
 func (m *Machine) HistoryBytes() int64 { return m.published.historyBytes.Load() }
 
-// HistoryMillis is the age, in log time, of the oldest write in the history. Safe for concurrent
-// use.
+// HistoryMillis returns the age, in log time, of the oldest write in the history. Safe for
+// concurrent use.
 func (m *Machine) HistoryMillis() uint64 { return uint64(m.published.historyMillis.Load()) }
 
 func (m *Machine) historyMillis() uint64 {
@@ -38,21 +43,23 @@ func (m *Machine) historyMillis() uint64 {
 	return m.logMillis - m.segments[0].firstMillis
 }
 
-// HistoryBytesMax is the size at which the history ends now. Safe for concurrent use.
+// HistoryBytesMax returns the size above which the history is compacted at present. Safe for
+// concurrent use.
 func (m *Machine) HistoryBytesMax() uint64 {
 	l := m.Limits()
 	return l.historyBytesMax(uint64(m.DataBytes()))
 }
 
-// historyBytesMax is the size at which the history ends next to so much data.
+// historyBytesMax returns the size limit of the history for a store with dataBytes of live data.
 func (l *Limits) historyBytesMax(dataBytes uint64) uint64 {
 	if l.HistorySpareBytes == 0 || l.HistoryBytes == 0 || l.MemoryBytes == 0 {
 		return l.HistoryBytes
 	}
-	// A snapshot keeps the history that it began with until it is written, and by then all of it
-	// may have been replaced. So the history gets half of what is unused.
+	// A snapshot pins the history that existed when it began, and the live history may be replaced
+	// completely before the snapshot is written. So the history gets half of the unused memory.
 	spare := min(l.HistorySpareBytes, (l.MemoryBytes-min(l.MemoryBytes, dataBytes))/2)
-	// A full store keeps a history, too. The limit may have been chosen on a larger machine.
+	// Even a full store keeps some history. HistoryBytes is capped, because it may have been chosen
+	// for a larger machine.
 	return max(spare, min(l.HistoryBytes, l.MemoryBytes/8))
 }
 
@@ -63,14 +70,17 @@ func (s *store) compacted() uint64 {
 	return s.revision.Load()
 }
 
-// floorBytesMax bounds what is kept of the floor's own revision: to delete many keys and then compact must free their memory.
+// floorBytesMax bounds the retained writes of the floor's own revision. Deleting many keys and then
+// compacting must free their memory.
 const floorBytesMax = 8 << 20
 
-// retainFloorWrites decides whether the writes of the floor's own revision stay, once all before them are forgotten. No read needs them, but etcd's clients
-// watch from that revision. They are not part of the state, and snapshots don't have them.
+// retainFloorWrites reports whether to keep the writes made at exactly the floor's revision, once
+// all earlier ones are trimmed. No read needs them, but etcd's clients may watch from the compacted
+// revision. These writes are not part of the state or of snapshots.
 func (s *store) retainFloorWrites() bool {
 	floor := s.floor.Load()
-	// Clients watch from the revision of their last read, so the newest stays whatever its size.
+	// Clients watch from the revision of their last read. So the newest revision is kept whatever
+	// its size, unless a client has compacted it.
 	newest := floor == s.revision.Load() && floor > s.requestedFloor.Load()
 	if !newest && s.retainedBytes > s.historyBytes+s.unsegmentedBytes+floorBytesMax {
 		s.incompleteFloor.Store(floor)
@@ -78,7 +88,7 @@ func (s *store) retainFloorWrites() bool {
 	return s.incompleteFloor.Load() < floor
 }
 
-// compact raises the floor to a revision that is committed. The first time it is the beginning of the history.
+// compact raises the floor to a committed revision. The first call starts the history.
 func (s *store) compact(revision uint64) {
 	if s.floor.Load() == noHistory {
 		s.unsegmentedBytes = 0
@@ -95,8 +105,9 @@ func (s *store) compact(revision uint64) {
 	s.segments = s.segments[done:]
 }
 
-// highestFloor is how far the floor rises without a Compact. From version 4 on that is below the
-// newest revision, because etcd's clients read and then watch from the revision of the response.
+// highestFloor returns how far automatic compaction may raise the floor. From state version 4 on it
+// stays below the newest revision, because etcd's clients read and then watch from the revision of
+// the response.
 func (m *Machine) highestFloor() uint64 {
 	revision := m.revision.Load()
 	if m.version >= 4 && revision > 0 {
@@ -105,8 +116,9 @@ func (m *Machine) highestFloor() uint64 {
 	return revision
 }
 
-// raiseFloor notes what a batch wrote at a log time, and raises the floor until the history is
-// within the limits. A history with a limit of zero is none.
+// raiseFloor is automatic compaction. It adds the batch that was applied at log time now to the
+// segments, and raises the floor until the history is within both limits. If either limit is zero,
+// no history is kept.
 func (m *Machine) raiseFloor(bytesMax, millisMax, now uint64) {
 	revision := m.revision.Load()
 	if bytesMax == 0 || millisMax == 0 {
@@ -114,8 +126,9 @@ func (m *Machine) raiseFloor(bytesMax, millisMax, now uint64) {
 		m.compact(revision)
 		return
 	}
-	m.extendSegments(revision, now, bytesMax/segmentsMin+1, millisMax/segmentsMin+1) // so that there are few even if time stands still
-	ageless := uint64(0)                                                             // bytes that don't end by age
+	// The bounds are never 0, so that the segments stay few even if log time stands still.
+	m.extendSegments(revision, now, bytesMax/segmentsMin+1, millisMax/segmentsMin+1)
+	ageless := uint64(0) // this many of the newest bytes never expire by age
 	if m.limits.HistorySpareBytes > 0 {
 		ageless = m.limits.HistoryBytes
 		m.mergeSegments()
@@ -133,15 +146,16 @@ func (m *Machine) raiseFloor(bytesMax, millisMax, now uint64) {
 	m.compact(min(floor, m.highestFloor()))
 }
 
-// mergeSegments bounds the stretches of a history that does not end by age, where a write every
-// few seconds adds one each time. It joins the two neighbors with the fewest bytes.
+// mergeSegments bounds the number of segments in a history that does not expire by age, where a
+// write every few seconds would add a segment each time. It merges the two adjacent segments with
+// the fewest bytes.
 func (s *store) mergeSegments() {
 	if len(s.segments) <= 2*segmentsMin {
 		return
 	}
 	pair := func(i int) uint64 { return s.segments[i].bytes + s.segments[i+1].bytes }
 	at := 0
-	for i := range len(s.segments) - 2 { // not the last one, which is still growing
+	for i := range len(s.segments) - 2 { // the last segment is still growing
 		if pair(i) < pair(at) {
 			at = i
 		}
@@ -150,11 +164,12 @@ func (s *store) mergeSegments() {
 	s.segments = slices.Delete(s.segments, at, at+1)
 }
 
-// extendSegments adds what was written since the last call to the last stretch, unless that is long enough.
+// extendSegments adds the writes since its last call to the last segment. It first starts a new
+// segment if the last one has reached bytesMax or millisMax.
 func (s *store) extendSegments(revision, now, bytesMax, millisMax uint64) {
 	last := len(s.segments) - 1
 	if newest := s.floor.Load(); last < 0 && revision == newest || last >= 0 && revision == s.segments[last].revision {
-		s.unsegmentedBytes = 0 // or nothing that is above the floor
+		s.unsegmentedBytes = 0 // nothing new was written above the floor
 		return
 	}
 	if last < 0 || len(s.segments) < segmentsMax && (s.segments[last].bytes >= bytesMax || now-s.segments[last].firstMillis >= millisMax) {

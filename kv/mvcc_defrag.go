@@ -1,37 +1,44 @@
 package kv
 
-// defragmenter gives memory back after most of the data was deleted. Go's collector moves nothing, so the few versions and leaves that are left keep most
-// spans of the heap in use. Copying each into an allocation of its own does not help: the allocator fills the holes of those same spans first. So one
-// pass over the index copies them into shared blocks.
+// defragmenter returns memory to the heap after most of the data was deleted. Go's garbage
+// collector does not move objects, so the few remaining versions and leaves keep most heap spans in
+// use. Copying each into an allocation of its own would not help, because the allocator first fills
+// the holes in those same spans. Instead, one pass over the B-tree packs them into shared blocks.
 //
-// A block is freed only as a whole. Therefore only a store that has shrunk to a fraction is packed, and what is packed is packed again when a part of it
-// has been replaced.
+// A block can only be freed as a unit. Therefore a store is packed only after it has shrunk to a
+// fraction of its peak, and packed versions are packed again once some of them have been replaced.
 type defragmenter struct {
-	peak            int64 // the store's largest size since all of it was packed
-	packed, garbage int64 // what the last pass packed, and how much of it is garbage; counted as DataBytes does
-	lowest          int64 // size since a pass became due
-	stableCalls     int   // calls of Maintain since the size was lowest
+	peak int64 // the store's largest size since the last full pass
+	// packed is the size of what the last pass packed, and garbage is the part of it that was
+	// replaced since. Both are counted like DataBytes.
+	packed, garbage int64
+	lowest          int64 // the store's smallest size since a pass became due
+	stableCalls     int   // Maintain calls since the size last fell
 
+	// a pass is in progress
 	active  bool
-	all     bool     // not only what is packed already
-	nextKey string   // the next leaf is that of this key
-	words   []uint64 // what is left of the current block
-	leaves  []leaf   // likewise
+	all     bool     // the pass packs all versions, not only packed ones
+	nextKey string   // the pass continues at this key's leaf
+	words   []uint64 // unused part of the current block of versions
+	leaves  []leaf   // unused part of the current block of leaves
 }
 
 const (
-	defragShrinkFactor  = 3       // the store is packed at a third of its peak
-	defragGarbageFactor = 4       // and again when a quarter of what was packed is garbage,
-	defragGainBytesMin  = 4 << 20 // if at least so much is to be gained
-	defragStableCalls   = 32      // and it has stopped shrinking: what is about to be deleted is not worth copying
+	defragShrinkFactor  = 3       // a full pass is due at a third of the peak size
+	defragGarbageFactor = 4       // repacking is due when a quarter of the packed bytes is garbage
+	defragGainBytesMin  = 4 << 20 // the least gain that justifies a pass
+	// defragStableCalls is for how many Maintain calls the store must have stopped shrinking. Data
+	// that is about to be deleted is not worth copying.
+	defragStableCalls = 32
 
-	packBlockBytes  = 32 << 10 // a span of its own
+	packBlockBytes  = 32 << 10 // fills one heap span
 	packBlockLeaves = 42
-	// packVersionBytesMax bounds key and value of what is packed. Larger versions share a span with few others.
+	// packVersionBytesMax is the largest key plus value that is packed. A larger version shares its
+	// span with few others anyway.
 	packVersionBytesMax = 4096
 )
 
-// beginIfDue begins a pass if it is time for one.
+// beginIfDue starts a pass if one is due for a store of the given size, and reports whether it did.
 func (p *defragmenter) beginIfDue(size int64) bool {
 	shrunk := size <= p.peak/defragShrinkFactor && p.peak-size >= defragGainBytesMin
 	if !shrunk && p.garbage < max(p.packed/defragGarbageFactor, defragGainBytesMin) || size < p.lowest {
@@ -48,10 +55,11 @@ func (p *defragmenter) beginIfDue(size int64) bool {
 	return true
 }
 
-// size is what the store holds, history included.
+// size returns the bytes of live data plus history.
 func (s *store) size() int64 { return s.dataBytes + int64(s.retainedBytes) }
 
-// defragment copies about so many keys, if a pass is due. Not while a snapshot is read, which would keep the originals.
+// defragment packs about the given number of keys, if a pass is due or in progress. It must not be
+// called during a snapshot, which would keep the originals alive.
 func (s *store) defragment(steps int) (more bool) {
 	p := &s.defrag
 	if !p.active && !p.beginIfDue(s.size()) {
@@ -63,7 +71,8 @@ func (s *store) defragment(steps int) (more bool) {
 		for _, number := range l.cellIDs[:l.n] {
 			cell := s.cells.at(number)
 			v := cell.Load()
-			// The history refers to versions above the floor: a copy would free nothing.
+			// Skip versions above the floor. The history points to them, so a copy would free
+			// nothing.
 			if (p.all || v.packed()) && !v.deleted() && v.modRevision <= s.compacted() && len(v.data()) <= packVersionBytesMax {
 				cell.Store(p.copy(v))
 			}
@@ -75,7 +84,8 @@ func (s *store) defragment(steps int) (more bool) {
 	return p.active
 }
 
-// defragLeaf moves the next leaf into a block and returns it. The last one ends the pass.
+// defragLeaf moves the pass's next leaf into a block and returns it. After the last leaf it ends
+// the pass.
 func (s *store) defragLeaf() *leaf {
 	p, o := &s.defrag, &s.btree
 	if len(p.leaves) == 0 {

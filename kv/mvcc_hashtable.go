@@ -1,21 +1,25 @@
 package kv
 
-// indexLengthMin is the length of a table's first index.
+// indexLengthMin is the initial number of buckets in a hashTable.
 const indexLengthMin = 8
 
-// hashTable finds the number of a key's cell by the key's hash: open addressing with linear probing and deletion by backward shift. There are no
-// pointers in it, so that the collector does not scan it and growth does not touch a key.
+// hashTable maps a key's hash to its cell number. It uses open addressing with linear probing and
+// backward-shift deletion. It contains no pointers and no keys, so the garbage collector does not
+// scan it, and growing it reads no key.
 //
-//	index entry, 0 = empty:  tag (32 bits) | number of the cell (32 bits)
+//	bucket, 0 if empty:  tag (32 bits) | cell number (32 bits)
 //
-// Go's map was not chosen since it would hold each key a second time. The one costly step is doubling the index. In 128 shards it takes about
-// 0.1 ms at 1,000,000 keys and 1 ms at 10,000,000 (BenchmarkGrow); more shards make it shorter.
+// Go's map would store each key a second time. The only costly operation is doubling the buckets.
+// With 128 shards that takes about 0.1 ms at 1,000,000 keys and 1 ms at 10,000,000 (BenchmarkGrow);
+// more shards make it shorter.
 type hashTable struct {
-	index []uint64 // length a power of two or zero; at most three quarters in use
+	// index holds the buckets. Its length is zero or a power of two, and it is at most three
+	// quarters full.
+	index []uint64
 	count int
 }
 
-// find returns the number of the key's cell and its newest version; 0 when it is not there.
+// find returns the key's cell number and newest version, or 0 and nil if the key has no cell.
 func (t *hashTable) find(c *cellPool, tag uint32, key []byte) (uint32, *version) {
 	if len(t.index) == 0 {
 		return 0, nil
@@ -35,7 +39,8 @@ func (t *hashTable) find(c *cellPool, tag uint32, key []byte) (uint32, *version)
 	}
 }
 
-// candidate returns the first cell with this tag, probably the key's; 0 when there is none.
+// candidate returns the first cell with the given tag, or 0. It compares no keys, so the result is
+// only good for prefetching.
 func (t *hashTable) candidate(tag uint32) uint32 {
 	if len(t.index) == 0 {
 		return 0
@@ -49,10 +54,11 @@ func (t *hashTable) candidate(tag uint32) uint32 {
 	return 0
 }
 
-// isFull says that one more key needs a longer index.
+// isFull reports whether the table must grow before the next insert.
 func (t *hashTable) isFull() bool { return (t.count+1)*4 > len(t.index)*3 }
 
-// resized returns an index for at least count keys, which the table's fit into. The table is not changed, so that no lock is needed yet.
+// resized returns new buckets that hold the table's entries and are sized for count keys. It does
+// not modify the table, so it needs no lock.
 func (t *hashTable) resized(count int) []uint64 {
 	length := indexLengthMin
 	for count*4 > length*3 {
@@ -75,14 +81,15 @@ func nextVacant(index []uint64, at, mask uint32) uint32 {
 	return at
 }
 
-// insert adds a key that is not there. There is room: see full.
+// insert adds a key that is not in the table. The table must not be full.
 func (t *hashTable) insert(tag, number uint32) {
 	mask := uint32(len(t.index) - 1)
 	t.index[nextVacant(t.index, tag&mask, mask)] = uint64(tag)<<32 | uint64(number)
 	t.count++
 }
 
-// remove takes a key out that is there, and shifts back those behind it that probed over it, so that no tombstones pile up.
+// remove deletes a key that is in the table. It shifts back the later entries that probed past it,
+// so the table needs no tombstones.
 func (t *hashTable) remove(tag, number uint32) {
 	want := uint64(tag)<<32 | uint64(number)
 	mask := uint32(len(t.index) - 1)

@@ -5,38 +5,45 @@ import (
 	"sync/atomic"
 )
 
-// history holds the latest writes in the order of the log, each with the version that it replaced. A version knows the number of its write, so that
-// a reader finds what counted before it in one step.
+// history is the MVCC undo log: the recent writes in log order, each with the version that it
+// replaced. Writes are numbered consecutively, and a version stores the number of the write that
+// created it. A reader therefore finds a version's predecessor in constant time.
 //
-// There is one writer. Readers follow it without a lock: a write is in place before anyone can see its version, and what was forgotten reads as nil.
+// There is one writer, and readers take no lock. A write is stored before its version becomes
+// visible, and a trimmed write reads as nil.
 type history struct {
 	blocks     atomic.Pointer[historyBlocks]
-	begin, end uint64 // numbers of the oldest write that is kept, and of the next one. The writer's
+	begin, end uint64 // writes [begin, end) are retained; writer only
 	applied    atomic.Pointer[appliedWrites]
 }
 
-// appliedWrites are those of the entries of the log that were applied completely.
+// appliedWrites marks the end of the writes of completely applied log entries, with the store's
+// revision at that point.
 type appliedWrites struct{ end, revision uint64 }
 
-// publish lets readers of changes see everything that was written. The revision is that of the last write, or later.
+// publish makes all writes so far visible to ChangeReaders. revision is at least that of the last
+// write.
 func (h *history) publish(revision uint64) {
 	if c := h.applied.Load(); c == nil || *c != (appliedWrites{h.end, revision}) {
 		h.applied.Store(&appliedWrites{h.end, revision})
 	}
 }
 
+// historyEntry is one write in the history.
 type historyEntry struct {
-	current  atomic.Pointer[version]
-	replaced atomic.Pointer[version] // absent if the key had no version, nil once the write is forgotten
+	current atomic.Pointer[version]
+	// replaced is neverExisted if the key had no version, and nil once the write is trimmed.
+	replaced atomic.Pointer[version]
 }
 
 const blockWrites = 512
 
-// historyBlocks is replaced, never changed, when the history moves on by a block.
+// historyBlocks is an immutable list of the history's blocks. The writer replaces the list when it
+// adds or drops a block.
 type historyBlocks struct {
-	first uint64 // number of the first write in them
+	first uint64 // number of the first write in list[0]
 	list  []*[blockWrites]historyEntry
-	// dropped counts the blocks before list that its array still refers to.
+	// dropped counts the blocks before list that its backing array still keeps alive.
 	dropped int
 }
 
@@ -52,23 +59,25 @@ func (h *history) append(now, was *version) {
 	h.end++
 }
 
-// extend adds a block, and drops those that hold forgotten writes only.
+// extend adds a block, and drops the blocks whose writes are all trimmed.
 func (h *history) extend(old *historyBlocks) *historyBlocks {
 	next := &historyBlocks{first: h.end - h.end%blockWrites}
 	if old != nil && h.begin < next.first {
 		skip := (h.begin - old.first) / blockWrites
 		next.first = old.first + skip*blockWrites
 		next.list, next.dropped = old.list[skip:], old.dropped+int(skip)
-		if next.dropped >= len(next.list) { // not each time: a long history has 40,000 blocks
+		if next.dropped >= len(next.list) { // amortizes the copy: there may be 40,000 blocks
 			next.list, next.dropped = slices.Clone(next.list), 0
 		}
 	}
-	next.list = append(next.list, new([blockWrites]historyEntry)) // readers of old see only their part
+	// readers of old don't see the new block
+	next.list = append(next.list, new([blockWrites]historyEntry))
 	h.blocks.Store(next)
 	return next
 }
 
-// at returns a write by its number, nil if it is forgotten together with its block. Safe for concurrent use for numbers of versions that were seen.
+// at returns the write with the given number, or nil if its block was dropped. Safe for concurrent
+// use if the number belongs to a version that the caller has seen.
 func (h *history) at(number uint64) *historyEntry {
 	blocks := h.blocks.Load()
 	if blocks == nil || number < blocks.first {
@@ -81,13 +90,15 @@ func (h *history) at(number uint64) *historyEntry {
 	return &blocks.list[at/blockWrites][at%blockWrites]
 }
 
-// predecessor returns what a version replaced, nil if that is forgotten. Safe for concurrent use.
+// predecessor returns the version that v replaced, or nil if that write was trimmed. Safe for
+// concurrent use.
 func (h *history) predecessor(v *version) *version {
 	blocks := h.blocks.Load()
 	if blocks == nil {
 		return nil
 	}
-	// The version has the number's lower half. It can't be mistaken: nobody asks about versions that are 4 billion writes old.
+	// A version stores only the low 32 bits of its write's number. That is unambiguous, because no
+	// caller asks about a version that is 4 billion writes old.
 	at := uint64(v.number() - uint32(blocks.first))
 	if at/blockWrites >= uint64(len(blocks.list)) {
 		return nil
@@ -95,7 +106,8 @@ func (h *history) predecessor(v *version) *version {
 	return blocks.list[at/blockWrites][at%blockWrites].replaced.Load()
 }
 
-// historyWindow are the writes of a history between two numbers. While a snapshot has them, they are not cleared when the history forgets them.
+// historyWindow is the part [begin, end) of the history. While a snapshot holds a window, trimming
+// does not clear the writes in it.
 type historyWindow struct {
 	blocks     *historyBlocks
 	begin, end uint64
@@ -110,13 +122,14 @@ func (p *historyWindow) at(number uint64) *historyEntry {
 	return &p.blocks.list[at/blockWrites][at%blockWrites]
 }
 
-// predecessor returns what a version replaced that is one of these writes.
+// predecessor returns the version that v replaced. The write of v must be in the window.
 func (p *historyWindow) predecessor(v *version) *version {
 	at := uint64(v.number() - uint32(p.blocks.first))
 	return p.blocks.list[at/blockWrites][at%blockWrites].replaced.Load()
 }
 
-// dropTrimmed clears what was forgotten while a snapshot needed it: the blocks that hold nothing else are dropped.
+// dropTrimmed frees the trimmed writes, including those that a snapshot had kept. It drops the
+// blocks that hold nothing else, and clears the rest.
 func (h *history) dropTrimmed() {
 	old := h.blocks.Load()
 	if old == nil {
@@ -132,7 +145,8 @@ func (h *history) dropTrimmed() {
 	h.blocks.Store(next)
 }
 
-// shrink drops the blocks of forgotten writes without waiting for further writes, if they are most of all. Not while a snapshot is read.
+// shrink drops the blocks of trimmed writes if those are the majority, instead of waiting for the
+// next extend. It must not be called during a snapshot.
 func (h *history) shrink() {
 	if b := h.blocks.Load(); b != nil && len(b.list) > 2 && h.begin-b.first > h.end-h.begin {
 		h.dropTrimmed()

@@ -12,8 +12,8 @@ import (
 	"pgregory.net/rapid"
 )
 
-// past is a store with a history beside the plain state at each of its revisions.
-type past struct {
+// historyFixture is a store with a history, together with the plain state at each of its revisions.
+type historyFixture struct {
 	m      *Machine
 	states []map[string]Item // by revision
 	floor  uint64
@@ -26,7 +26,7 @@ type past struct {
 	hash     uint64
 }
 
-func newPast(t require.TestingT) *past {
+func newHistoryFixture(t require.TestingT) *historyFixture {
 	o := tightOptions(2)
 	o.KeyBytesMax = 100
 	m, err := New(o)
@@ -34,13 +34,13 @@ func newPast(t require.TestingT) *past {
 	limits := DefaultLimits()
 	_, _, err = m.Apply(1, AppendBatch(nil, BatchID{}, []*Command{{Kind: Upgrade, Limits: &limits}}), nil)
 	require.NoError(t, err)
-	return &past{m: m, states: []map[string]Item{{}}}
+	return &historyFixture{m: m, states: []map[string]Item{{}}}
 }
 
-func (p *past) revision() uint64 { return uint64(len(p.states) - 1) }
+func (p *historyFixture) revision() uint64 { return uint64(len(p.states) - 1) }
 
 // write makes one transaction, which may write nothing.
-func (p *past) write(puts, removes []string) {
+func (p *historyFixture) write(puts, removes []string) {
 	state, revision := maps.Clone(p.states[p.revision()]), p.revision()+1
 	changed := false
 	for _, key := range removes {
@@ -65,7 +65,7 @@ func (p *past) write(puts, removes []string) {
 	}
 }
 
-func (p *past) check(t require.TestingT, r *Range) {
+func (p *historyFixture) check(t require.TestingT, r *Range) {
 	got, err := p.m.Range(r)
 	revision := r.Revision
 	if revision == 0 {
@@ -86,8 +86,9 @@ func (p *past) check(t require.TestingT, r *Range) {
 	}
 }
 
-// thaw ends the snapshot. If it is complete, it makes a machine that reads the same at each revision from the floor on.
-func (p *past) thaw(t *rapid.T) {
+// thaw ends the snapshot. If it is complete, it makes a machine that reads the same at each
+// revision from the floor on.
+func (p *historyFixture) thaw(t *rapid.T) {
 	if p.snapshot == nil {
 		return
 	}
@@ -100,7 +101,7 @@ func (p *past) thaw(t *rapid.T) {
 	require.NoError(t, err)
 	require.Equal(t, p.hash, restored.StateHash())
 	checkStore(t, &restored.store)
-	all := past{m: restored, states: p.states[:p.frozen+1]}
+	all := historyFixture{m: restored, states: p.states[:p.frozen+1]}
 	for revision := restored.Compacted(); revision <= p.frozen; revision++ {
 		if revision > 0 {
 			all.check(t, &Range{Key: []byte{0}, End: []byte{0}, Revision: revision})
@@ -111,10 +112,11 @@ func (p *past) thaw(t *rapid.T) {
 	}
 }
 
-// Every revision from the floor on reads as it was, whatever was compacted, forgotten, frozen and rebuilt since.
+// Every revision from the floor on reads as it was, whatever was compacted, forgotten, frozen and
+// rebuilt since.
 func TestHistoryAgainstStates(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
-		p := newPast(t)
+		p := newHistoryFixture(t)
 		key := rapid.SampledFrom([]string{"a", "b", "ba", "bb", "c", "ca", "cb", "d"})
 		t.Repeat(map[string]func(*rapid.T){
 			"write": func(t *rapid.T) {
@@ -160,9 +162,10 @@ func TestHistoryAgainstStates(t *testing.T) {
 	})
 }
 
-// The floor follows the limits: no write is kept that is too old or does not fit, and little is dropped that would.
+// The floor follows the limits: no write is kept that is too old or does not fit, and little is
+// dropped that would.
 func TestHistoryLimits(t *testing.T) {
-	p := newPast(t)
+	p := newHistoryFixture(t)
 	random := rand.New(rand.NewPCG(3, 4))
 	written := []uint64{0} // log time of each revision
 	for range 20_000 {
@@ -193,7 +196,8 @@ func TestHistoryLimits(t *testing.T) {
 	checkForgotten(t, &p.m.store)
 }
 
-// A range that is slower than everything it needs is overwritten gives up, and one without a revision begins again.
+// A range that is slower than everything it needs is overwritten gives up, and one without a
+// revision begins again.
 func TestSlowRangesAreCompacted(t *testing.T) {
 	m := newMachine(t, Options{})
 	applyAll(t, m, put("k", "v"))

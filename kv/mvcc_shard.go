@@ -2,12 +2,13 @@ package kv
 
 import "sync"
 
-// shard finds the keys whose hash picks it. Its 128 bytes are two cache lines, so that neighbours' locks do not share one.
+// shard is one part of the hash table, with its own lock. It is padded to 128 bytes, two cache
+// lines, to avoid false sharing between the locks of adjacent shards.
 type shard struct {
-	mu    sync.RWMutex // the writer holds it to change the table, not to read it
+	mu    sync.RWMutex // the writer locks it to modify the table, but not to read it
 	table hashTable
 
-	// The rest is the writer's alone.
+	// Only the writer uses the remaining fields.
 	operations, deletes int  // since the last rebuild
 	peak                int  // most keys at once since the last rebuild
 	queued              bool // waits for a rebuild
@@ -17,7 +18,8 @@ type shard struct {
 func (s *shard) insert(tag, number uint32) {
 	var index []uint64
 	if s.table.isFull() {
-		index = s.table.resized(s.table.count + 1) // before the lock, so that readers do not wait for it
+		// outside the lock, so that readers need not wait
+		index = s.table.resized(s.table.count + 1)
 	}
 	s.mu.Lock()
 	if index != nil {
@@ -34,7 +36,7 @@ func (s *shard) remove(tag, number uint32) {
 	s.mu.Unlock()
 }
 
-// isSparse says that a rebuild is due.
+// isSparse reports whether the shard has shrunk enough to be rebuilt; see Options.
 func (s *shard) isSparse(o *Options) bool {
 	return s.operations >= o.RebuildOperationsMin && s.deletes >= o.RebuildDeletesMin &&
 		float64(s.table.count) < o.RebuildSparseRatio*float64(s.peak)

@@ -8,12 +8,13 @@ import (
 	"github.com/cespare/xxhash/v2"
 )
 
-// store keeps the versions of all keys. One goroutine writes, under a revision that no reader knows yet; commit makes all of it visible at once. Any
-// number of goroutines read at the same time.
+// store is the MVCC storage of all keys. One goroutine writes at a revision that readers do not see
+// yet, and commit then makes all those writes visible at once. Any number of goroutines read
+// concurrently.
 //
-//	hash table of shards --+
-//	                       +--> cell: newest version --> history: what it replaced --> ...
-//	ordered index ---------+
+//	sharded hash table --+
+//	                     +--> cell: newest version --> history: its predecessor --> ...
+//	B-tree --------------+
 type store struct {
 	shards  []shard
 	mask    uint64
@@ -23,36 +24,40 @@ type store struct {
 	leases  leaseTable
 
 	revision       atomic.Uint64
-	pinnedRevision atomic.Uint64 // the lowest revision that a range is being read at; the highest number if there is none
-	lostRevision   atomic.Uint64 // ranges that are being read at a revision below this one were too slow
+	pinnedRevision atomic.Uint64 // lowest revision that a range read has pinned, or pinNothing
+	lostRevision   atomic.Uint64 // range reads below this revision were too slow, and must fail
 
-	floor atomic.Uint64 // the oldest revision that can be read, or noHistory
-	// incompleteFloor is the last floor whose own writes this node lacks, all or some; see retainFloorWrites. It is set before the first of them is forgotten.
+	floor atomic.Uint64 // the oldest readable revision, or noHistory
+	// incompleteFloor is the last floor of whose own revision this node lacks some or all writes;
+	// see retainFloorWrites. It is set before the first of those writes is trimmed.
 	incompleteFloor atomic.Uint64
 	// requestedFloor is the revision of the last Compact command; see CompactedByRequest.
 	requestedFloor atomic.Uint64
-	// Writes after the revision unread stay in memory, up to watchBytesMax; see RetainChanges.
+	// Writes after watchRevision stay in memory, up to watchBytesMax; see RetainChanges.
 	watchRevision, watchBytesMax atomic.Uint64
 
-	// The rest is the writer's alone.
-	keys, dataBytes     int64            // with the writes that are not committed
-	segments            []historySegment // of the history above the floor, the oldest first
-	historyBytes        uint64           // of the stretches
-	restoringRevision   uint64           // revision of the history that is being restored
-	unsegmentedBytes    uint64           // bytes of what was replaced since the last stretch was noted
-	retainedBytes       uint64           // bytes of everything in the history, with what is below the floor and not forgotten yet
-	sharedBytes         uint64           // the part of retained that takes no memory, since newer versions share it
-	snapshotPinnedBytes uint64           // bytes that the history has forgotten and the snapshot may still need
-	putBytes            uint64           // of the versions that puts in the history allocated
-	encodedBytes        uint64           // what the writes in the history add to a snapshot
-	snapshot            *Snapshot
-	sparseShards        []int32 // shards that wait for a rebuild
-	defrag              defragmenter
-	meter               meter
-	options             Options
+	// Only the writer uses the remaining fields.
+	keys, dataBytes   int64            // including uncommitted writes
+	segments          []historySegment // of the history above the floor, oldest first
+	historyBytes      uint64           // sum of the segments' bytes
+	restoringRevision uint64           // revision that restoreWrite is replaying
+	unsegmentedBytes  uint64           // bytes replaced since the last extendSegments
+	// size of the history, with untrimmed writes below the floor
+	retainedBytes       uint64
+	sharedBytes         uint64 // part of retainedBytes that newer versions share
+	snapshotPinnedBytes uint64 // trimmed bytes that the snapshot may still hold
+	putBytes            uint64 // bytes that the puts in the history allocated
+	encodedBytes        uint64 // what the history adds to a snapshot
+	// in progress, or nil
+	snapshot     *Snapshot
+	sparseShards []int32 // shards that wait for a rebuild
+	defrag       defragmenter
+	meter        meter
+	options      Options
 }
 
-// retainedBytesMax bounds what is kept for ranges that are being read. A range that is slower loses its revision and begins again.
+// retainedBytesMax bounds the history that is kept below the floor for range reads in progress. A
+// read that would need more fails, and is retried if it asked for the newest revision.
 const retainedBytesMax = 64 << 20
 
 func (s *store) init(o Options) {
@@ -67,20 +72,22 @@ func (s *store) init(o Options) {
 	s.history.publish(0)
 }
 
-// locate says which shard a key is in, and by which tag its table finds it: bits of the hash that do not overlap.
+// locate splits a key's hash into the shard number and the tag within that shard's table. The two
+// use disjoint bits.
 func (s *store) locate(hash uint64) (number int32, tag uint32) {
 	return int32(hash & s.mask), uint32(hash >> 32)
 }
 
-// keyLocation is where the writer found a key, or did not. It is valid until the next write.
+// keyLocation is the result of the writer's lookup of a key, found or not. It is valid until the
+// next write.
 type keyLocation struct {
 	shard  int32
 	tag    uint32
-	cellID uint32   // of its cell, 0 if there is none
-	newest *version // nil if there is no cell
+	cellID uint32   // 0 if the key has no cell
+	newest *version // may be a tombstone; nil if the key has no cell
 }
 
-// live is the key's version, nil if the key is not there.
+// live returns the key's version, or nil if the key is absent or deleted.
 func (at *keyLocation) live() *version {
 	if at.newest == nil || at.newest.deleted() {
 		return nil
@@ -88,7 +95,8 @@ func (at *keyLocation) live() *version {
 	return at.newest
 }
 
-// find looks a key up, with what the running transaction wrote. Writer only: without the lock, since nobody else changes a table.
+// find looks a key up, including the uncommitted writes of the current transaction. Writer only: it
+// takes no lock, because no other goroutine modifies the hash table.
 func (s *store) find(key []byte, hash uint64) keyLocation {
 	s.meter.charge(findWork + len(key))
 	at := keyLocation{}
@@ -97,18 +105,19 @@ func (s *store) find(key []byte, hash uint64) keyLocation {
 	return at
 }
 
-// each calls visit for every key as it is now, in their order. Writer only.
+// each calls visit for the newest version of every live key, in key order. Writer only.
 func (s *store) each(visit func(*version)) {
 	s.ascend(nil, nil, func(v *version) bool { visit(v); return true })
 }
 
-// ascend calls visit for the keys from one on and, unless end is nil, before another one, in their order and with what the running transaction wrote,
-// until it returns false. It must not write. Writer only.
+// ascend calls visit for the live keys in [from, end), in order, until visit returns false. A nil
+// end means no upper bound. It sees the uncommitted writes of the current transaction. visit must
+// not write. Writer only.
 func (s *store) ascend(from, end []byte, visit func(*version) bool) {
 	w := iterator{view: &view{pages: s.cells.load(), root: s.btree.root}, skipDeleted: true}
 	w.seek(from, &s.meter)
 	var room [prefetchKeys]*version
-	for most := 2; ; most = min(2*most, prefetchKeys) { // few at first: most ranges are short
+	for most := 2; ; most = min(2*most, prefetchKeys) { // start small: most ranges are short
 		some := w.fetch(room[:0:most], false)
 		for _, v := range some {
 			s.meter.charge(visitWork + v.keyBytes())
@@ -122,13 +131,15 @@ func (s *store) ascend(from, end []byte, visit func(*version) bool) {
 	}
 }
 
-// latest returns a key's newest version, with what the running transaction wrote; nil if the key is not there. Writer only.
+// latest returns a key's newest version, committed or not, or nil if the key is absent. Writer
+// only.
 func (s *store) latest(key []byte) *version {
 	at := s.find(key, xxhash.Sum64(key))
 	return at.live()
 }
 
-// putAt writes a key under a revision that is committed later, and attaches it to a lease, 0 for none.
+// putAt writes a key at a revision that the caller commits later, and attaches it to a lease (0 for
+// none).
 func (s *store) putAt(at *keyLocation, key, value []byte, lease, revision uint64) *version {
 	h := versionHeader{createRevision: revision, modRevision: revision, version: 1, number: uint32(s.history.end), lease: lease}
 	old, before := at.live(), uint64(0)
@@ -157,9 +168,9 @@ func (s *store) putAt(at *keyLocation, key, value []byte, lease, revision uint64
 	return now
 }
 
-// nextVersion makes the version that follows old, which is nil for a new key. It shares the memory
-// of old if the write keeps its value or deletes it: such a command is small, and must not
-// allocate by the size of what it names.
+// nextVersion creates the version that follows old, which is nil for a new key. It shares the
+// memory of old if the write keeps the value or deletes the key: such a command is small, and must
+// not allocate in proportion to the size of the item.
 func (s *store) nextVersion(h versionHeader, old *version, key, value []byte) *version {
 	s.meter.charge(versionWork)
 	if old != nil && len(key)+len(value) > sharedBytesMin && (h.deleted || old.hasValue(value)) {
@@ -169,7 +180,7 @@ func (s *store) nextVersion(h versionHeader, old *version, key, value []byte) *v
 	return newVersion(h, key, value)
 }
 
-// moveToLease detaches a key from a lease and attaches it to another one; 0 is none.
+// moveToLease detaches a key from one lease and attaches it to another. An id of 0 means no lease.
 func (s *store) moveToLease(at *keyLocation, key []byte, from, to uint64) {
 	if from != to {
 		s.leases.moveKey(key, at.cellID, from, to)
@@ -177,20 +188,21 @@ func (s *store) moveToLease(at *keyLocation, key []byte, from, to uint64) {
 	}
 }
 
-// restoreItem adds a key that is not there with all its numbers, for a store that is being restored.
+// restoreItem adds a new key with the given metadata to a store that is being restored.
 func (s *store) restoreItem(h versionHeader, key, value []byte) {
 	at := s.find(key, xxhash.Sum64(key))
 	v := newVersion(h, key, value)
 	s.keys++
 	s.dataBytes += v.dataBytes()
-	s.insert(&at, v) // without the lock, since nobody else has the store yet
+	s.insert(&at, v) // no lock is needed: the store has no readers yet
 	s.shards[at.shard].insert(at.tag, at.cellID)
 	if h.lease != 0 {
 		s.leases.moveKey(key, at.cellID, 0, h.lease)
 	}
 }
 
-// replace puts a version in the place of the one before. What counted until now can be found before it can be missed.
+// replace makes now the key's newest version. It saves the old version for the snapshot and in the
+// history first, so that a reader who sees the new version always finds the old one.
 func (s *store) replace(at *keyLocation, now *version) {
 	if s.snapshot != nil {
 		s.snapshot.versions.save(at.cellID, at.newest)
@@ -199,7 +211,7 @@ func (s *store) replace(at *keyLocation, now *version) {
 	s.cells.at(at.cellID).Store(now)
 }
 
-// appendHistory appends a write to the history.
+// appendHistory appends a write to the history, and updates the byte counts.
 func (s *store) appendHistory(now, was *version) {
 	s.history.append(now, was)
 	bytes := was.historyBytes()
@@ -210,6 +222,7 @@ func (s *store) appendHistory(now, was *version) {
 	s.encodedBytes += encodedBytes(now, was)
 }
 
+// create adds a key that has no cell yet.
 func (s *store) create(at *keyLocation, now *version) {
 	s.btree.mu.Lock()
 	s.appendHistory(now, neverExisted)
@@ -223,14 +236,14 @@ func (s *store) create(at *keyLocation, now *version) {
 	s.shards[at.shard].insert(at.tag, at.cellID)
 }
 
-// insert gives a version a cell in the index. Under the index' lock.
+// insert allocates a cell for v and adds it to the B-tree. The caller holds the B-tree's lock.
 func (s *store) insert(at *keyLocation, v *version) {
 	at.cellID = s.cells.allocate(s.btree.oldestView())
 	s.cells.at(at.cellID).Store(v)
 	s.btree.insert(v.key(), at.cellID)
 }
 
-// release gives everything up. Readers find nothing from now on.
+// release drops all data. Readers find nothing afterwards.
 func (s *store) release() {
 	for i := range s.shards {
 		shard := &s.shards[i]
@@ -247,7 +260,8 @@ func (s *store) release() {
 	s.snapshot, s.defrag = nil, defragmenter{}
 }
 
-// remove deletes a key under a revision that is committed later. It returns the version that it had, nil if there was none.
+// remove deletes a key at a revision that the caller commits later. It returns the deleted version,
+// or nil if the key was absent.
 func (s *store) remove(key []byte, revision uint64) (before *version) {
 	at := s.find(key, xxhash.Sum64(key))
 	if before = at.live(); before != nil {
@@ -256,7 +270,8 @@ func (s *store) remove(key []byte, revision uint64) (before *version) {
 	return before
 }
 
-// removeAt deletes a key that is there. Its cell stays, with a version that says so, until the history forgets it.
+// removeAt deletes an existing key. Its cell holds a tombstone until the delete is trimmed from the
+// history.
 func (s *store) removeAt(at *keyLocation, revision uint64) {
 	key, lease := at.newest.key(), at.newest.lease()
 	h := versionHeader{modRevision: revision, deleted: true, number: uint32(s.history.end)}
@@ -273,19 +288,21 @@ func (s *store) removeAt(at *keyLocation, revision uint64) {
 	s.moveToLease(at, key, lease, 0)
 }
 
-// commitTrimMax is how many writes a commit forgets at most. It is more than most commits write, so that the rest, after a large one, gets less and less;
-// Maintain forgets it sooner.
+// commitTrimMax is the most writes that a commit trims from the history. It is more than most
+// commits add, so the backlog after a large commit keeps shrinking. Maintain clears the backlog
+// sooner.
 const commitTrimMax = 16
 
-// commit makes everything visible that was written since the last one.
+// commit makes all writes since the previous commit visible to readers.
 func (s *store) commit(revision uint64) {
 	s.revision.Store(revision)
 	s.defrag.peak = max(s.defrag.peak, s.size())
 	s.trimHistory(commitTrimMax)
 }
 
-// trimHistory drops writes from the history that are not above the floor and that no range or watch needs, at most so many, and with a delete what was left of the
-// key. It returns whether there are more.
+// trimHistory frees up to the given number of the oldest writes. It stops at the first write that
+// is above the floor, or that a range read or a watcher still needs. Trimming a delete also purges
+// the key's tombstone. It reports whether more writes can be trimmed.
 func (s *store) trimHistory(writes int) (more bool) {
 	h := &s.history
 	for ; h.begin < h.end; writes-- {
@@ -330,7 +347,8 @@ func (s *store) trimHistory(writes int) (more bool) {
 	return false
 }
 
-// purgeTombstone takes a deleted key out of table and index, unless it was written again.
+// purgeTombstone removes a deleted key from the hash table and the B-tree, unless the key was
+// written again.
 func (s *store) purgeTombstone(deleted *version) {
 	key := deleted.key()
 	at := s.find(key, xxhash.Sum64(key))
@@ -344,11 +362,12 @@ func (s *store) purgeTombstone(deleted *version) {
 	s.cells.free.push(at.cellID, s.btree.generation)
 	oldest := s.btree.oldestView()
 	s.btree.mu.Unlock()
-	s.cells.clearFreed(oldest, 2) // more than one, so that it catches up after a view was closed
+	s.cells.clearFreed(oldest, 2) // more than one, to catch up after a view was closed
 	s.queueIfSparse(at.shard)
 }
 
-// get reads a key at the newest revision. The revision returned is one at which the key was what is returned.
+// get reads a key's newest committed version, or nil if the key is absent. It also returns a
+// revision at which that was the key's state.
 func (s *store) get(key []byte) (*version, uint64) {
 	number, tag := s.locate(xxhash.Sum64(key))
 	shard := &s.shards[number]
@@ -356,7 +375,7 @@ func (s *store) get(key []byte) (*version, uint64) {
 	shard.mu.RLock()
 	_, newest := shard.table.find(&s.cells, tag, key)
 	if newest == nil {
-		revision = s.revision.Load() // under the lock: nobody could add the key meanwhile
+		revision = s.revision.Load() // under the lock, so the writer cannot add the key meanwhile
 		shard.mu.RUnlock()
 		return nil, revision
 	}
@@ -364,11 +383,12 @@ func (s *store) get(key []byte) (*version, uint64) {
 	v := newest
 	for v.modRevision > revision {
 		if revision = s.revision.Load(); newest.modRevision <= revision {
-			v, revision = newest, newest.modRevision // not the later one: it may have been replaced since
+			// Don't return the store's revision: newest may have been replaced by then.
+			v, revision = newest, newest.modRevision
 			break
 		}
 		if v = s.history.predecessor(v); v == nil {
-			v = newest // its transaction was committed at this moment
+			v = newest // the write was just committed and trimmed
 		}
 	}
 	if v.deleted() {

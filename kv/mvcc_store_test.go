@@ -96,7 +96,8 @@ func checkNode(t require.TestingT, s *store, c *child, f fences) (cells, living 
 	return cells, living
 }
 
-// put writes a key under a revision that is committed later. It returns the version that it replaced, nil if there was none, and the new one.
+// put writes a key under a revision that is committed later. It returns the version that it
+// replaced, nil if there was none, and the new one.
 func (s *store) put(key, value []byte, revision uint64) (before, now *version) {
 	at := s.find(key, xxhash.Sum64(key))
 	return at.live(), s.putAt(&at, key, value, 0, revision)
@@ -145,7 +146,8 @@ func requireSameRange(t require.TestingT, want, got RangeResult, r *Range) {
 	}
 }
 
-// drawKey has keys that share long beginnings, are beginnings of each other, and hold the lowest and highest bytes.
+// drawKey has keys that share long beginnings, are beginnings of each other, and hold the lowest
+// and highest bytes.
 func drawKey(t *rapid.T, name string) []byte {
 	parts := []string{"", "\x00", "a", "b", "\xff", "abcdefgh", "abcdefghabcdefgh"}
 	var key string
@@ -179,7 +181,8 @@ func TestRangeAgainstMap(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		m, err := New(Options{Shards: 4, KeyBytesMax: 100})
 		require.NoError(t, err)
-		state, reader := newOracle(Options{KeyBytesMax: 100}), m.openView(0) // while one reads, deleted keys stay in the index
+		// while one reads, deleted keys stay in the index
+		state, reader := newOracle(Options{KeyBytesMax: 100}), m.openView(0)
 		for range rapid.IntRange(0, 12).Draw(t, "batches") {
 			var commands []*Command
 			for range rapid.IntRange(0, 40).Draw(t, "commands") {
@@ -215,7 +218,8 @@ func TestRangeAgainstMap(t *testing.T) {
 	})
 }
 
-// The index with enough keys for three levels, under views that are open while it grows, shrinks and grows again.
+// The index with enough keys for three levels, under views that are open while it grows, shrinks
+// and grows again.
 func TestOrderAtSize(t *testing.T) {
 	for name, key := range map[string]func(i int) string{
 		"rising":  func(i int) string { return fmt.Sprintf("user:%08d", i) },
@@ -299,7 +303,8 @@ func checkView(t *testing.T, s *store, v *view, state map[string]uint64) {
 	}
 }
 
-// Ranges, gets and snapshots beside transactions over several keys: each sees all of a transaction or nothing.
+// Ranges, gets and snapshots run during transactions over several keys: each sees all of a
+// transaction or nothing.
 func TestTransactionsAreSeenWhole(t *testing.T) {
 	m := newMachine(t, Options{Shards: 2})
 	const keys = 300

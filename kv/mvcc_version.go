@@ -2,18 +2,20 @@ package kv
 
 import "unsafe"
 
-// version is a key's state from one revision on: its value, or that it was deleted. It never changes after it was made, so that the table, the
-// history, snapshots and readers share it without a lock, and it is freed when the last of them lets go.
+// version is the state of one key from one revision on: a value, or a tombstone. It is immutable,
+// so the indexes, the history, snapshots and readers share it without a lock. The garbage collector
+// frees it after the last reference is gone.
 //
-// It is one block of memory without pointers, so that the garbage collector never reads it:
+// A version is one block of memory without pointers, which the garbage collector need not scan:
 //
-//	create u64 | mod u64 | version 48 bits, key length 16 | number 32 bits, flags 5, value length 27 | key | value
+//	create u64 | mod u64 | version 48 bits, key length 16 |
+//	write number 32 bits, flags 5, value length 27 | key | value
 //
-// If a flag says so, the key's lease follows, at the next place that is a multiple of 8.
+// If leasedFlag is set, the lease id follows at the next multiple of 8 bytes. A sharedVersion is
+// the exception: it has the same header, but points to the key and value of another version.
 //
-// The exception is a sharedVersion, which has the same head and points to another one's bytes.
-//
-// A Go struct with two slices would take three allocations and 88 bytes more. The package's unsafe code is in this file.
+// A Go struct with two slices would take three allocations and 88 more bytes. All unsafe code of
+// the package is in this file.
 type version struct {
 	createRevision, modRevision uint64
 	versionAndKey               uint64
@@ -24,32 +26,32 @@ const (
 	versionHeadBytes = 32
 	versionMax       = 1<<48 - 1 // a million writes a second to one key, for nine years
 
-	valueLengthBits = 27 // ValueBytesLimit fits
+	valueLengthBits = 27 // enough for ValueBytesLimit
 	deletedFlag     = 1 << valueLengthBits
 	leasedFlag      = 2 << valueLengthBits
-	packedFlag      = 4 << valueLengthBits // it shares its allocation, see packing
-	sharedFlag      = 8 << valueLengthBits // it is the head of a sharedVersion
+	packedFlag      = 4 << valueLengthBits // stored in a shared block; see defragmenter
+	sharedFlag      = 8 << valueLengthBits // the header of a sharedVersion
 )
 
-// sharedVersion is a version whose key and value are those of an earlier version of the same key.
-// A deletion uses only the key.
+// sharedVersion is a version that reuses the key and value of an earlier version of the same key. A
+// tombstone uses only the key.
 type sharedVersion struct {
 	version
-	owner   *version // never shared itself
+	owner   *version // holds the bytes; never a sharedVersion itself
 	leaseID uint64
 }
 
 // sharedBytesMin is the length of key and value up to which a copy is cheaper than a pointer.
 const sharedBytesMin = 64
 
-// neverExisted is what a key without any version has: it was deleted before everything.
+// neverExisted is the predecessor of a key's first version: a tombstone at revision 0.
 var neverExisted = &version{numberAndValue: deletedFlag}
 
-// versionHeader is what a version consists of besides key and value.
+// versionHeader is the unpacked metadata of a version.
 type versionHeader struct {
 	createRevision, modRevision, version uint64
 	deleted                              bool
-	number                               uint32 // of the write in the history, as far as it fits
+	number                               uint32 // low 32 bits of the write's number in the history
 	lease                                uint64 // 0: none
 }
 
@@ -60,10 +62,11 @@ func newVersion(h versionHeader, key, value []byte) *version {
 	return v
 }
 
-// allocateVersion leaves key and value to be written through data before anyone else sees the version.
+// allocateVersion allocates a version without filling in its key and value. The caller must write
+// them through data before it publishes the version.
 func allocateVersion(h versionHeader, keyBytes, valueBytes int) *version {
 	length := (versionHeadBytes + keyBytes + valueBytes + 7) / 8
-	words := make([]uint64, length+int(bit(h.lease != 0))) // words and not bytes, so that the numbers are aligned
+	words := make([]uint64, length+int(bit(h.lease != 0))) // as words, for alignment
 	v := (*version)(unsafe.Pointer(unsafe.SliceData(words)))
 	v.setHeader(h, keyBytes, valueBytes)
 	if h.lease != 0 {
@@ -72,7 +75,7 @@ func allocateVersion(h versionHeader, keyBytes, valueBytes int) *version {
 	return v
 }
 
-// share returns a version with another head that refers to the key and the value of v.
+// share returns a new version with header h that refers to the key and value of v.
 func (v *version) share(h versionHeader) *version {
 	s := &sharedVersion{owner: v.owner(), leaseID: h.lease}
 	valueBytes := v.valueBytes()
@@ -84,8 +87,9 @@ func (v *version) share(h versionHeader) *version {
 	return &s.version
 }
 
-// forHistory returns what the history keeps of v when a write replaces it. A deletion gives up the
-// memory that it shares, since historyBytes does not count it and no reader needs its key.
+// forHistory returns the version that the history stores when a write replaces v. For a tombstone
+// with shared memory that is a copy without it: historyBytes does not count that memory, and no
+// reader needs the tombstone's key.
 func (v *version) forHistory() *version {
 	if !v.deleted() || !v.shared() {
 		return v
@@ -117,7 +121,7 @@ func (v *version) owner() *version {
 	return v
 }
 
-// hasValue reports whether a slice is the version's own value, and not just equal to it.
+// hasValue reports whether value is the same memory as the version's value, not merely equal.
 func (v *version) hasValue(value []byte) bool {
 	return len(value) == v.valueBytes() && (len(value) == 0 || &value[0] == &v.value()[0])
 }
@@ -140,7 +144,7 @@ func (v *version) lease() uint64 {
 	return *(*uint64)(unsafe.Add(unsafe.Pointer(v), (versionHeadBytes+v.keyBytes()+v.valueBytes()+7)&^7))
 }
 
-// data is the key, then the value.
+// data returns the key followed by the value.
 func (v *version) data() []byte {
 	n := versionHeadBytes + v.keyBytes() + v.valueBytes()
 	return unsafe.Slice((*byte)(unsafe.Pointer(v.owner())), n)[versionHeadBytes:]
@@ -157,10 +161,10 @@ func (v *version) item() Item {
 	return Item{Value: v.value(), CreateRevision: v.createRevision, ModRevision: v.modRevision, Version: v.version(), Lease: v.lease()}
 }
 
-// dataBytes is what the limit on total data counts.
+// dataBytes returns the version's size, as Machine.DataBytes counts it.
 func (v *version) dataBytes() int64 { return int64(v.keyBytes()+v.valueBytes()) + ItemOverheadBytes }
 
-// reusedBytes is how much of the version before a put has not copied.
+// reusedBytes returns how many bytes a put shares with its predecessor instead of copying them.
 func (v *version) reusedBytes() uint64 {
 	if !v.shared() || v.deleted() {
 		return 0
@@ -168,8 +172,9 @@ func (v *version) reusedBytes() uint64 {
 	return uint64(v.keyBytes() + v.valueBytes())
 }
 
-// historyBytes is what the limit on the history counts for a write that replaced this version. A deletion counts as nothing, since it may be
-// forgotten by one node and not by another.
+// historyBytes returns what the history limit counts for a write that replaced this version. A
+// tombstone counts the same as a key that never existed, because one node may have purged it while
+// another has not.
 func (v *version) historyBytes() uint64 {
 	if v.deleted() {
 		return ItemOverheadBytes
@@ -177,12 +182,12 @@ func (v *version) historyBytes() uint64 {
 	return uint64(v.dataBytes())
 }
 
-// words is all the memory of a version that is not shared.
+// words returns the complete memory of a version that is not a sharedVersion.
 func (v *version) words() []uint64 {
 	return unsafe.Slice((*uint64)(unsafe.Pointer(v)), (versionHeadBytes+v.keyBytes()+v.valueBytes()+7)/8+int(bit(v.numberAndValue&leasedFlag != 0)))
 }
 
-// packInto copies the version into a part of a block, as long as its words.
+// packInto copies the version into room, a part of a shared block with the length of v.words().
 func (v *version) packInto(room []uint64) *version {
 	copy(room, v.words())
 	copied := (*version)(unsafe.Pointer(unsafe.SliceData(room)))

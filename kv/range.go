@@ -5,47 +5,51 @@ import (
 	"fmt"
 )
 
-// KeyValue is a key with its value and metadata. Key and Value are constant for as long as they are held, and must not be changed.
+// KeyValue is a key with its value and metadata. Key and Value are constant for as long as they are
+// held, and must not be changed.
 type KeyValue struct {
 	Key []byte
 	Item
 }
 
-// Range selects keys in their order (byte by byte) at one revision. What it selects follows etcd:
+// Range selects keys in byte order at one revision. Key and End have the same meaning as in etcd:
 //
 //	End        selects
-//	empty      Key alone
-//	"\x00"     Key and every key after it; with Key "\x00" all keys
-//	otherwise  the keys from Key up to End, without End; none if End is not above Key
+//	empty      only Key
+//	"\x00"     Key and every key after it; with Key "\x00", all keys
+//	otherwise  the keys from Key up to End, exclusive; none if End is not above Key
 //
-// PrefixEnd gives the End of all keys with a prefix.
+// PrefixEnd returns the End that selects all keys with a prefix.
 type Range struct {
 	Key, End []byte
-	// Revision is that at which to read; 0: the store's revision of now. Below the floor of the history, the oldest readable
-	// revision, it is a *CompactedError, above the store's revision a *FutureRevisionError.
+	// Revision is the revision to read at; 0 means the newest. A revision below the floor results
+	// in a *CompactedError, and one above the store's revision in a *FutureRevisionError.
 	Revision uint64
 	// Limit is the most items to return; 0: no limit.
 	Limit int
-	// BytesMax ends a result before its keys and values take more, but never before the first item; 0: no limit.
+	// BytesMax bounds the size of the returned keys and values, except that the first item is
+	// always returned; 0: no limit.
 	BytesMax int
-	// Reverse returns the last keys first. KeysOnly leaves the values out. CountOnly returns no items.
+	// Reverse returns the last keys first. KeysOnly leaves the values out. CountOnly returns no
+	// items.
 	Reverse, KeysOnly, CountOnly bool
 }
 
-// RangeResult is what a Range selected, all of it at one revision.
+// RangeResult holds the keys that a Range selected, all read at one revision.
 type RangeResult struct {
-	// Revision is that of the read. A next page at this revision continues the same state: its Key is the last key and "\x00",
-	// or with Reverse its End is the last key.
+	// Revision is the revision that was read. To get the next page of the same state, read at this
+	// revision with Key set to the last key plus "\x00", or with Reverse with End set to the last
+	// key.
 	Revision uint64
 	Items    []KeyValue
 	// Count is the number of keys in the range, whatever the limits.
 	Count uint64
-	// More says that a limit ended the items.
+	// More is true if a limit cut the items short.
 	More bool
 }
 
-// PrefixEnd returns the End of the range of all keys that begin with prefix. For an empty prefix that is every key from
-// the range's Key on, which then is "\x00".
+// PrefixEnd returns the End of the range of all keys that begin with prefix. For an empty prefix it
+// returns "\x00", which selects all keys if the range's Key is "\x00" too.
 func PrefixEnd(prefix []byte) []byte {
 	for i := len(prefix) - 1; i >= 0; i-- {
 		if prefix[i] < 0xff {
@@ -57,7 +61,8 @@ func PrefixEnd(prefix []byte) []byte {
 	return []byte{0}
 }
 
-// Validate says why a range cannot be read (*InvalidError), nil if it can. Zero fields of o count as their defaults.
+// Validate returns an *InvalidError if the range cannot be read. Zero fields of o take their
+// defaults.
 func (r *Range) Validate(o *Options) error {
 	effective := o.WithDefaults()
 	if why := r.check(&effective); why != nil {
@@ -82,7 +87,8 @@ func (r *Range) check(o *Options) *validationError {
 	return checkRangeBounds(r.Key, r.End, o)
 }
 
-// checkRangeBounds checks the bounds of a range. They may be one byte longer than a key, since a page starts right after the last one.
+// checkRangeBounds validates the start and end of a range. They may be one byte longer than a key,
+// because the next page starts at the last key plus "\x00".
 func checkRangeBounds(key, end []byte, o *Options) *validationError {
 	longest := o.KeyBytesMax
 	if len(end) > 0 {
@@ -99,7 +105,7 @@ func checkRangeBounds(key, end []byte, o *Options) *validationError {
 	return nil
 }
 
-// CompactedError says that a revision is no longer readable, since the history starts after it.
+// CompactedError reports a revision that is below the floor, and therefore not readable.
 type CompactedError struct {
 	Requested uint64
 	Oldest    uint64 // the oldest revision that is readable
@@ -109,7 +115,7 @@ func (e *CompactedError) Error() string {
 	return fmt.Sprintf("kv: revision %d is compacted: the oldest readable revision is %d", e.Requested, e.Oldest)
 }
 
-// FutureRevisionError says that the store has not reached a revision yet.
+// FutureRevisionError reports a revision that the store has not reached yet.
 type FutureRevisionError struct {
 	Requested uint64
 	Newest    uint64 // the store's revision

@@ -2,7 +2,7 @@ package kv
 
 import "bytes"
 
-// keySpan is the keys from one on and, unless end is nil, before another one.
+// keySpan is the half-open interval of keys [from, end). A nil end means no upper bound.
 type keySpan struct{ from, end []byte }
 
 func (r *Range) span() keySpan {
@@ -24,19 +24,21 @@ func (s *keySpan) isEmpty() bool { return s.end != nil && bytes.Compare(s.from, 
 
 func spanOf(key, end []byte) keySpan { return (&Range{Key: key, End: end}).span() }
 
-// overlaps says whether a key can be in both.
+// overlaps reports whether some key is in both spans.
 func (s *keySpan) overlaps(other keySpan) bool {
 	return !s.isEmpty() && !other.isEmpty() && (other.end == nil || bytes.Compare(s.from, other.end) < 0) && (s.end == nil || bytes.Compare(other.from, s.end) < 0)
 }
 
-// keyAfter returns the lowest key above a key.
+// keyAfter returns the smallest key that is greater than key.
 func keyAfter(key []byte) []byte { return append(key[:len(key):len(key)], 0) }
 
-// rangeTriesMax is how often a range without a revision begins again because what it reads was overwritten by more than retainedBytesMax meanwhile.
+// rangeTriesMax bounds the attempts of a range read at the newest revision. An attempt fails if
+// more than retainedBytesMax is overwritten while it runs.
 const rangeTriesMax = 5
 
-// Range reads a range of keys, all at one revision. The writer does not wait for it, nor it for the writer. Besides what Range.Validate refuses, it
-// returns a *CompactedError if the revision cannot be read any more, and a *FutureRevisionError if it does not exist yet. Safe for concurrent use.
+// Range reads a range of keys at one revision. It neither blocks the writer nor waits for it. It
+// returns the errors of Range.Validate, a *CompactedError if the revision is below the floor, or a
+// *FutureRevisionError if the revision does not exist yet. Safe for concurrent use.
 func (m *Machine) Range(r *Range) (RangeResult, error) {
 	bounds := m.Bounds()
 	if err := r.Validate(&bounds); err != nil {
@@ -60,12 +62,13 @@ func (m *Machine) rangeOnce(r *Range) (RangeResult, error) {
 	if revision > v.revision {
 		return RangeResult{}, &FutureRevisionError{Requested: revision, Newest: v.revision}
 	}
-	// After the view was opened: if the floor rises from now on, what counted at the revision is kept.
+	// Check the floor after opening the view, which pins the revision's versions if the floor rises
+	// later.
 	if floor := m.compacted(); revision < floor && r.Revision != 0 {
 		return RangeResult{}, &CompactedError{Requested: revision, Oldest: floor}
 	}
 	var c scan
-	work := unlimited() // a reader's work delays no step
+	work := unlimited() // a reader's work does not delay the writer's steps
 	c.begin(v, r, revision, &work)
 	c.run(&m.store, &work)
 	if m.lostRevision.Load() > revision {

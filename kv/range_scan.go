@@ -5,29 +5,32 @@ import (
 	"slices"
 )
 
-// scan reads a range of keys at one revision from a view. It can pause at any key or write, since
-// a transaction reads within the writer's step, and the cost of a range has no useful bound: an
-// older revision takes every write since then to be undone.
+// scan reads a range of keys at one revision from a view of the B-tree. It first counts the keys,
+// and then collects as many items as the range's limits allow.
 //
-// First it counts the keys, then it collects the items that the range's limits allow.
+// A scan can pause at any key or history entry. Transactions read within the writer's step, and the
+// cost of a range has no useful bound: counting at an older revision must undo every write since
+// then.
 type scan struct {
 	request Range
 	keys    keySpan
 	view    *view
 	result  RangeResult
 
-	undo     uint64 // the writes below this number are still to be undone for the count
+	undo     uint64 // the count must still undo the writes below this number
 	deletes  bool   // a key of the range was deleted after the revision
 	counted  bool
 	itemsMax int
-	bytes    int // of the items
+	bytes    int // size of the items so far
 	iter     iterator
-	// prefetched[next:fetched] are the next keys, each by a version that may be newer than the revision.
+	// prefetched[next:fetched] are versions of the next keys. They may be newer than the revision
+	// that is read.
 	prefetched    [prefetchKeys]*version
 	next, fetched int
 }
 
-// prefetchKeys is how many versions a range fetches from memory side by side, as Apply does.
+// prefetchKeys is the number of versions that a scan loads into the CPU cache together; see
+// prefetcher.
 const prefetchKeys = 32
 
 // begin starts the scan of a range. The view must stay open until run has returned true.
@@ -52,7 +55,8 @@ func (c *scan) run(s *store, m *meter) (done bool) {
 	return c.collect(s, m)
 }
 
-// undoChanges corrects the index's count by what was created and deleted since the revision.
+// undoChanges corrects the B-tree's key count for the keys that were created or deleted after the
+// revision that is read. It returns false if it had to pause.
 func (c *scan) undoChanges(h *history, m *meter) (done bool) {
 	for c.undo > 0 {
 		now, was := h.load(c.undo - 1)
@@ -75,7 +79,7 @@ func (c *scan) undoChanges(h *history, m *meter) (done bool) {
 	return true
 }
 
-// seek goes to the first key, and allocates the items.
+// seek positions the iterator at the first key, and allocates the items.
 func (c *scan) seek(m *meter) {
 	r := &c.request
 	c.itemsMax = int(c.result.Count)
@@ -83,14 +87,14 @@ func (c *scan) seek(m *meter) {
 		c.itemsMax = min(c.itemsMax, r.Limit)
 	}
 	capacity := c.itemsMax
-	if r.BytesMax > 0 { // it may end the result far earlier
+	if r.BytesMax > 0 { // BytesMax may end the result much earlier
 		capacity = min(capacity, 1024)
 	}
 	c.result.Items = make([]KeyValue, 0, capacity)
 	m.charge(capacity * itemWork)
 
-	// The head of a queue may follow a million deleted keys. They can be skipped without a look at
-	// each, unless one of them still existed at the revision.
+	// If the keys are used as a queue, a million tombstones may precede the first live key. The
+	// iterator can skip them without visiting each, unless one was still live at the revision.
 	c.iter = iterator{view: c.view, skipDeleted: !c.deletes}
 	switch {
 	case !r.Reverse:
@@ -109,7 +113,7 @@ func (c *scan) collect(s *store, m *meter) (done bool) {
 		m.charge(visitWork)
 		switch {
 		case v == nil:
-			return true // the history has lost it, which the caller notices
+			return true // the version was trimmed, which the caller detects
 		case v.modRevision > c.result.Revision:
 			c.prefetched[c.next] = s.history.predecessor(v)
 		case v.deleted():
@@ -146,7 +150,7 @@ func (c *scan) add(v *version, m *meter) bool {
 		return false
 	}
 	if n := len(c.result.Items); n == cap(c.result.Items) {
-		// Once, by the size of the items so far: append would copy them again and again.
+		// Grow once, extrapolating from the items so far. append would copy them repeatedly.
 		fit := float64(c.request.BytesMax) / float64(c.bytes) * float64(n) * 1.125
 		more := int(min(max(fit, 2*float64(n)), float64(c.itemsMax))) - n
 		c.result.Items = slices.Grow(c.result.Items, more)
@@ -156,13 +160,13 @@ func (c *scan) add(v *version, m *meter) bool {
 	return true
 }
 
-// loadIntoCache has the CPU wait for all of the versions together instead of one after the other.
+// loadIntoCache reads all versions in a tight loop, so that the CPU overlaps their cache misses.
 func loadIntoCache(versions []*version) {
 	sum := uint64(0)
 	for _, v := range versions {
 		sum |= v.modRevision
 	}
 	if sum == 0 {
-		runtime.KeepAlive(versions) // never: without this the compiler could leave the reads out
+		runtime.KeepAlive(versions) // never runs; keeps the compiler from removing the reads
 	}
 }

@@ -6,24 +6,26 @@ import (
 	"slices"
 )
 
-// outcome is the result of one sequence number, and what tells its command from another one.
+// outcome is the stored result of a command, from which a retry is answered. The command's hash
+// distinguishes a retry from another command with the same sequence number or request key.
 type outcome struct {
 	sequence                                       uint64
 	command                                        uint64 // hash of the command, see commandHash
 	revision, createRevision, modRevision, version uint64
 	status                                         Status // OK or ConditionFailed
 	existed                                        bool
-	// txn: it is a transaction's, whose Branch is in createRevision and Changed in modRevision.
+	// txn marks the outcome of a transaction. createRevision then holds Result.Branch, and
+	// modRevision holds Result.Changed.
 	txn bool
-	// leased: it is that of a put with a time to live, whose lease is in modRevision. The key's mod
-	// revision equals revision then.
+	// leased marks the outcome of a put with a time to live. modRevision then holds the lease id,
+	// and the key's mod revision equals revision.
 	leased bool
 }
 
-// flags is the byte that snapshots and digests have for an outcome's booleans.
+// flags encodes the outcome's booleans as one byte, for snapshots and hashes.
 func (o *outcome) flags() byte { return byte(bit(o.existed) | bit(o.txn)<<1 | bit(o.leased)<<2) }
 
-// setFlags is the inverse of flags. It returns false if no outcome has these flags.
+// setFlags is the inverse of flags. It returns false for an impossible combination.
 func (o *outcome) setFlags(flags byte) bool {
 	o.existed, o.txn, o.leased = flags&1 != 0, flags&2 != 0, flags&4 != 0
 	return flags <= 5
@@ -54,38 +56,43 @@ func (o *outcome) result() Result {
 	return r
 }
 
-// session is a client's: what it sent and may send again.
+// session holds the outcomes of one client's unacknowledged commands, so that a retry does not take
+// effect twice.
 type session struct {
-	id    uint64 // 0: the entry is free
+	id    uint64 // 0 marks a free entry
 	nonce [NonceBytes]byte
-	// floor is the lowest sequence number that may still be used, from 1. It never falls.
+	// floor is the lowest sequence number that is not acknowledged. It starts at 1 and never falls.
 	floor uint64
-	// ring holds the outcome of a sequence number at number mod length. Its length is a power of two, no more than the
-	// window needs; entries below floor or of another number count as empty, so that raising the floor is one store.
+	// ring holds each outcome at its sequence number modulo len(ring). The length is a power of
+	// two, and no more than the window needs. An element counts as empty if its number is below
+	// floor or is not the one looked up, so raising floor needs no cleanup.
 	ring []outcome
-	// ringCapture is the freeze after which ring became this session's own again.
+	// ringCapture is sessionTable.captures when ring was last copied or created. If the two differ,
+	// a snapshot may share the ring.
 	ringCapture uint64
-	// older and newer are entries in the order of use, -1 at the ends. A free entry's newer is the next free one.
+	// older and newer link the entries in LRU order, with -1 at both ends. In a free entry, newer
+	// is the next free one.
 	older, newer int32
-	// reserved is the length of ring, or what it may grow to by admitted commands; not state.
+	// reserved is the length that ring has, or may reach through admitted commands. It is not
+	// replicated state.
 	reserved int
 }
 
-// Sizes in memory, for Options.SessionBytesMax; a test holds them against the types.
+// These are sizes in memory, for Options.SessionBytesMax. A test compares them with the types.
 const (
 	outcomeBytes  = 56
 	sessionBytes  = 80 + 2*mapEntryBytes
-	mapEntryBytes = 56 // an entry of byID or byNonce, spare room included
+	mapEntryBytes = 56 // an entry of byID or byNonce, with the map's spare capacity
 
 	ringLengthMin = 4
 )
 
-// ringLength is the length of a ring that holds span numbers.
+// ringLength returns the length of a ring that holds span consecutive sequence numbers.
 func ringLength(span int) int {
 	return max(ringLengthMin, 1<<bits.Len(uint(span-1)))
 }
 
-// outcome returns what is known of a sequence number at or above the floor, nil if nothing.
+// outcome returns the stored outcome of a sequence number at or above the floor, or nil.
 func (s *session) outcome(sequence uint64) *outcome {
 	if len(s.ring) == 0 {
 		return nil
@@ -96,7 +103,7 @@ func (s *session) outcome(sequence uint64) *outcome {
 	return nil
 }
 
-// record keeps an outcome whose number is at or above the floor and within the window.
+// record stores an outcome whose sequence number is at or above the floor and within the window.
 func (s *session) record(o outcome) {
 	if length := ringLength(int(o.sequence - s.floor + 1)); length > len(s.ring) {
 		s.growRing(length)
@@ -114,7 +121,7 @@ func (s *session) growRing(length int) {
 	s.ring = ring
 }
 
-// outcomes calls visit for what is kept, by rising sequence number.
+// outcomes calls visit for each stored outcome, by ascending sequence number.
 func (s *session) outcomes(visit func(*outcome)) {
 	for span := range uint64(len(s.ring)) {
 		if o := s.outcome(s.floor + span); o != nil {
@@ -123,21 +130,21 @@ func (s *session) outcomes(visit func(*outcome)) {
 	}
 }
 
-// sessionTable is the session table. Entries are values in one slice, so that a freeze copies them in one sweep; the rings
-// they refer to are copied when they are first written after it.
+// sessionTable holds all sessions in LRU order. The entries are values in one slice, so a snapshot
+// copies them in one sweep. Their rings are copied on the first write after that.
 type sessionTable struct {
 	entries        []session
-	byID           map[uint64]int32 // looked up only, never ranged over
+	byID           map[uint64]int32 // never iterated, for determinism
 	byNonce        map[[NonceBytes]byte]int32
-	oldest, newest int32 // by use; -1 when there is none
-	free           int32 // -1 when there is none
+	oldest, newest int32 // ends of the LRU list; -1 if it is empty
+	free           int32 // first free entry; -1 if there is none
 	count          int
-	slots          int    // in all rings: no fewer than there are outcomes
-	reserved       int    // the sum over all sessions
-	lastID         uint64 // the last id given
-	captures       uint64 // how often the table was captured
+	slots          int    // total length of all rings, an upper bound of the outcomes
+	reserved       int    // sum of session.reserved
+	lastID         uint64 // the last session id assigned
+	captures       uint64 // number of capture calls so far
 	evicted        uint64
-	captured       bool // a capture is being read: rings of before it must not change
+	captured       bool // a snapshot is reading the rings of the last capture
 }
 
 func newSessions() sessionTable {
@@ -148,7 +155,8 @@ func newSessions() sessionTable {
 	}
 }
 
-// open returns the nonce's session, or a new one after evicting until there is room. replayed says that it was there.
+// open returns the session with the given nonce; replayed is true if it existed. Otherwise open
+// creates one, and evicts the least recently used sessions to stay within sessionsMax.
 func (t *sessionTable) open(nonce [NonceBytes]byte, sessionsMax int) (id uint64, replayed bool) {
 	if entry, ok := t.byNonce[nonce]; ok {
 		t.touch(entry)
@@ -163,7 +171,7 @@ func (t *sessionTable) open(nonce [NonceBytes]byte, sessionsMax int) (id uint64,
 	return t.lastID, false
 }
 
-// add appends a session as the one used last.
+// add inserts a session as the most recently used one.
 func (t *sessionTable) add(s session) int32 {
 	entry := t.free
 	if entry >= 0 {
@@ -195,7 +203,7 @@ func (t *sessionTable) close(entry int32) {
 	t.count--
 }
 
-// touch makes an entry the one used last.
+// touch marks an entry as the most recently used one.
 func (t *sessionTable) touch(entry int32) {
 	if t.newest != entry {
 		t.unlink(entry)
@@ -228,8 +236,8 @@ func (t *sessionTable) unlink(entry int32) {
 	}
 }
 
-// record keeps an outcome, and returns the bytes that it allocated for that. A ring that a capture
-// may be reading is copied first.
+// record stores an outcome in a session, and returns the bytes that it allocated. If a snapshot may
+// be reading the session's ring, it copies the ring first.
 func (t *sessionTable) record(s *session, o outcome) (allocated int) {
 	length := len(s.ring)
 	if t.captured && s.ringCapture != t.captures {
@@ -246,7 +254,7 @@ func (t *sessionTable) record(s *session, o outcome) (allocated int) {
 	return allocated
 }
 
-// sessionsCapture is the session table at one moment.
+// sessionsCapture is a copy of the session table at the start of a snapshot.
 type sessionsCapture struct {
 	entries []session
 	oldest  int32
@@ -254,17 +262,17 @@ type sessionsCapture struct {
 	lastID  uint64
 }
 
-// capture costs one copy of the entries: 80 bytes each, not of their results.
+// capture copies the entries for a snapshot, at 80 bytes each. It shares their rings.
 func (t *sessionTable) capture() sessionsCapture {
 	t.captures++
 	t.captured = true
 	return sessionsCapture{slices.Clone(t.entries), t.oldest, t.count, t.lastID}
 }
 
-// release says that the capture is not read any more.
+// release ends the sharing of rings with the last capture.
 func (t *sessionTable) release() { t.captured = false }
 
-// eachByAge calls visit from the session used longest ago to the one used last.
+// eachByAge calls visit for each session, from the least to the most recently used.
 func (t *sessionTable) eachByAge(visit func(*session)) {
 	for entry := t.oldest; entry >= 0; entry = t.entries[entry].newer {
 		visit(&t.entries[entry])

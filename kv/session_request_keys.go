@@ -1,17 +1,18 @@
 package kv
 
-// requestKeys remembers the outcomes of single requests by the keys that their clients gave them. Entries are in the order of the log, so that the
-// oldest are forgotten first, and never early: a full table refuses new keys instead.
+// requestKeys stores the outcomes of requests by their client-chosen idempotency keys. Entries are
+// in log order, so the oldest expire first. None is evicted early: a full table refuses new keys
+// instead.
 //
-// Entries lie in blocks and never change, so that a snapshot only copies the list of blocks.
+// Entries are immutable and stored in blocks, so a snapshot copies only the list of blocks.
 type requestKeys struct {
-	byKey      map[string]uint64 // number of the entry; looked up only, never ranged over
+	byKey      map[string]uint64 // entry number by key; never iterated, for determinism
 	blocks     []*[requestBlock]requestKeyEntry
-	begin, end uint64 // numbers of the oldest entry, and of the next one
-	keyBytes   uint64 // of all entries
+	begin, end uint64 // entries [begin, end) exist
+	keyBytes   uint64 // total length of all keys
 }
 
-// requestKeyEntry is a request key with its outcome.
+// requestKeyEntry is a request key with the outcome of its request.
 type requestKeyEntry struct {
 	key    string
 	millis uint64 // log time of the first request
@@ -20,13 +21,14 @@ type requestKeyEntry struct {
 
 const (
 	requestBlock = 256
-	// requestsExpireMin is how many entries a batch forgets at most, if they are due; more if it brings many commands.
+	// requestsExpireMin is how many expired entries any batch may remove. A batch with many
+	// commands may remove more.
 	requestsExpireMin = 1024
 )
 
 func (t *requestKeys) count() uint64 { return t.end - t.begin }
 
-// at returns an entry by its number, which is within begin and end.
+// at returns the entry with the given number, which must be in [begin, end).
 func (t *requestKeys) at(number uint64) *requestKeyEntry {
 	return &t.blocks[number/requestBlock-t.begin/requestBlock][number%requestBlock]
 }
@@ -51,7 +53,7 @@ func (t *requestKeys) add(r requestKeyEntry) {
 	t.keyBytes += uint64(len(r.key))
 }
 
-// expire forgets the entries that are old enough, at most so many.
+// expire removes up to most entries that are at least age old at log time now.
 func (t *requestKeys) expire(now, age uint64, most int) {
 	for ; most > 0 && t.begin < t.end; most-- {
 		r := t.at(t.begin)
@@ -66,7 +68,7 @@ func (t *requestKeys) expire(now, age uint64, most int) {
 		}
 	}
 	if t.begin == t.end {
-		t.byKey = nil // a map never gives back what it once had room for
+		t.byKey = nil // a Go map never shrinks
 	}
 }
 
@@ -80,7 +82,8 @@ func (t *requestKeys) digest(d *digest) {
 	}
 }
 
-// writeWithRequestKey does a write once for its request key.
+// writeWithRequestKey applies a write unless its request key is known. For a retry it returns the
+// stored result.
 func (m *Machine) writeWithRequestKey(c *Command, hash uint64) Result {
 	command := m.commandHash(c)
 	if known := m.requests.find(c.RequestKey); known != nil {

@@ -1,14 +1,14 @@
 package kv
 
-// ringLengthFree is how many results any session may keep without a reservation: 15 MB for the
-// default number of sessions.
+// ringLengthFree is how many results any session may keep without a reservation. That is 15 MB for
+// the default number of sessions.
 const ringLengthFree = 64
 
-// ReserveResult is for the node that proposes a command. It reports whether there is room to keep
-// the command's result in its session, if all sessions together may take bytesMax for results.
-// A session keeps as many results as its client has left unacknowledged, so a refused command
+// ReserveResult is admission control for the node that proposes a command. It reserves memory for
+// the command's result in its session, and reports false if the results of all sessions would
+// exceed bytesMax. A session keeps one result for each unacknowledged command, so a refused command
 // fits once the client has received its earlier responses. The reservation lasts as long as the
-// session, and decides no result. Writer only.
+// session, and affects no result. Writer only.
 func (m *Machine) ReserveResult(c *Command, bytesMax int64) bool {
 	if c.Session == 0 || c.Kind == CloseSession || c.Sequence-c.Acknowledged < ringLengthFree {
 		return true
@@ -16,7 +16,7 @@ func (m *Machine) ReserveResult(c *Command, bytesMax int64) bool {
 	t := &m.sessions
 	entry, open := t.byID[c.Session]
 	if !open {
-		// One that has expired keeps nothing. One that is still to be opened can't reserve yet.
+		// An expired session stores nothing. A session that is not opened yet cannot reserve.
 		return c.Session <= t.lastID
 	}
 	s := &t.entries[entry]
@@ -30,7 +30,7 @@ func (m *Machine) ReserveResult(c *Command, bytesMax int64) bool {
 	return true
 }
 
-// reserve notes that a session's ring has this length, or may get it.
+// reserve records that a session's ring has, or may grow to, the given length.
 func (t *sessionTable) reserve(s *session, length int) {
 	if length > s.reserved {
 		t.reserved += length - s.reserved

@@ -41,7 +41,8 @@ func TestSessionReplaysResults(t *testing.T) {
 		{remove("a").in(1, 4, 0), gone},
 		{put("a", "1").in(1, 1, 0), replayed(first("a", 1))},
 		{put("b", "1").in(1, 3, 0), replayed(first("b", 2))},
-		{put("a", "2").when(MustNotExist).in(1, 2, 0), replayed(exists)}, // it failed then, so it fails now
+		// it failed then, so it fails now
+		{put("a", "2").when(MustNotExist).in(1, 2, 0), replayed(exists)},
 		{remove("a").in(1, 4, 0), replayed(gone)},
 	})
 	_, revision, found := m.Get([]byte("a"))
@@ -57,12 +58,15 @@ func TestSessionFloor(t *testing.T) {
 		{put("b", "1").in(1, 6, 4), first("b", 2)}, // acknowledging and using in one command
 		{put("c", "1").in(1, 3, 0), Result{Status: SequenceAcknowledged, Revision: 2}},
 		{put("a", "1").in(1, 4, 0), replayed(first("a", 1))},
-		{put("a", "1").in(1, 4, 2), replayed(first("a", 1))},                           // the floor never falls
-		{put("d", "1").in(1, 99, 8), Result{Status: SequenceOutOfWindow, Revision: 2}}, // the floor rises to 8 all the same
+		// the floor never falls
+		{put("a", "1").in(1, 4, 2), replayed(first("a", 1))},
+		// the floor rises to 8 all the same
+		{put("d", "1").in(1, 99, 8), Result{Status: SequenceOutOfWindow, Revision: 2}},
 		{put("b", "1").in(1, 6, 0), Result{Status: SequenceAcknowledged, Revision: 2}},
 		{put("d", "1").in(1, 11, 8), first("d", 3)},
 		{put("e", "1").in(1, 12, 12), first("e", 4)},
-		{put("f", "1").in(1, 112, 112), first("f", 5)}, // a hundred writes in between were refused by a node and never got here
+		// a hundred writes in between were refused by a node and never got here
+		{put("f", "1").in(1, 112, 112), first("f", 5)},
 		{put("e", "1").in(1, 12, 0), Result{Status: SequenceAcknowledged, Revision: 5}},
 		{put("g", "1").in(1, SequenceMax, 0), Result{Status: SequenceOutOfWindow, Revision: 5}},
 		{put("g", "1").in(1, SequenceMax+1, 0), Result{Status: Invalid, Revision: 5}},
@@ -79,7 +83,8 @@ func TestSessionSequenceReused(t *testing.T) {
 	runSteps(t, m, []step{
 		{put("a", "2").when(RevisionEquals, 1).in(2, 1, 0), reused},
 		{put("b", "1").when(RevisionEquals, 1).in(2, 1, 0), reused},
-		{put("a1", "").when(RevisionEquals, 1).in(2, 1, 0), reused}, // the same bytes, cut elsewhere
+		// the same bytes, cut elsewhere
+		{put("a1", "").when(RevisionEquals, 1).in(2, 1, 0), reused},
 		{put("a", "1").when(RevisionEquals, 2).in(2, 1, 0), reused},
 		{put("a", "1").in(2, 1, 0), reused},
 		{remove("a").in(2, 1, 0), reused},
@@ -95,7 +100,8 @@ func TestSessionEviction(t *testing.T) {
 		{open(4), Result{Session: 4, Revision: 1}},
 		{put("a", "2").in(3, 1, 0), Result{Status: SessionExpired, Revision: 1}},
 		{put("a", "1").in(1, 1, 0), replayed(first("a", 1))},
-		{put("a", "9").in(2, 9999, 0), Result{Status: SequenceOutOfWindow, Revision: 1}}, // a refused number is a use, too
+		// a refused number is a use, too
+		{put("a", "9").in(2, 9999, 0), Result{Status: SequenceOutOfWindow, Revision: 1}},
 		{open(5), Result{Session: 5, Revision: 1}},
 		{put("a", "3").in(4, 1, 0), Result{Status: SessionExpired, Revision: 1}},
 		{open(3), Result{Session: 6, Revision: 1}}, // its nonce went with it
@@ -125,7 +131,8 @@ func TestSessionRingGrowsAsNeeded(t *testing.T) {
 	require.Len(t, s.ring, 128, "the window bounds it")
 }
 
-// A session's results at the time of Freeze are what the snapshot holds, whatever happens to the session meanwhile.
+// A session's results at the time of Freeze are what the snapshot holds, whatever happens to the
+// session meanwhile.
 func TestSessionsAreFrozen(t *testing.T) {
 	m := newMachine(t, Options{SessionsMax: 3})
 	applyAll(t, m, open(1), open(2), open(3))

@@ -2,23 +2,25 @@ package kv
 
 import "sync/atomic"
 
-// settings is replicated state besides keys and sessions. In version 1 there is none of it, and every field but version is zero.
+// settings holds the replicated state version, limits and log time. In state version 1 all fields
+// except version are zero.
 type settings struct {
-	version   uint64 // of the state: 1, or up to BatchVersion from an Upgrade on
+	version   uint64 // 1, or up to BatchVersion after an Upgrade
 	limits    Limits
 	logMillis uint64 // log time
 
+	// published holds copies that other goroutines may read.
 	published struct {
 		version, logMillis, requests atomic.Uint64
 		limits                       atomic.Pointer[Limits]
 	}
 }
 
-// Version is the version of the replicated state: 1 until an Upgrade was applied, then 2 to 4.
+// Version returns the version of the replicated state: 1 until an Upgrade is applied, then 2 to 4.
 // Safe for concurrent use.
 func (m *Machine) Version() uint64 { return max(1, m.settings.published.version.Load()) }
 
-// Limits are those in the state. They are zero in version 1. Safe for concurrent use.
+// Limits returns the replicated limits. They are zero in state version 1. Safe for concurrent use.
 func (m *Machine) Limits() Limits {
 	if l := m.settings.published.limits.Load(); l != nil {
 		return *l
@@ -26,7 +28,8 @@ func (m *Machine) Limits() Limits {
 	return Limits{}
 }
 
-// ValueBytesMax is the most that a value has: Options.ValueBytesMax, or more if the limits say so. Safe for concurrent use.
+// ValueBytesMax returns the maximum size of a value: the larger of Options.ValueBytesMax and
+// Limits.ValueBytes. Safe for concurrent use.
 func (m *Machine) ValueBytesMax() int {
 	return max(m.options.ValueBytesMax, int(m.Limits().ValueBytes))
 }
@@ -35,11 +38,12 @@ func (m *Machine) ValueBytesMax() int {
 // whatever Options.KeyBytesMax is.
 const LongKeysVersion = 4
 
-// Bounds are the options by which commands and ranges are checked: the state may allow longer keys
-// and values than Options do. Safe for concurrent use.
+// Bounds returns the options against which commands and ranges are validated. The state may allow
+// longer keys and values than the configured Options. Safe for concurrent use.
 func (m *Machine) Bounds() Options { return m.options.extendedBy(m.Version(), m.Limits().ValueBytes) }
 
-// extendedBy returns the options as a state of a version, with Limits.ValueBytes, extends them.
+// extendedBy returns the options with the larger bounds that a state version and Limits.ValueBytes
+// allow.
 func (o Options) extendedBy(version, valueBytes uint64) Options {
 	o.ValueBytesMax = max(o.ValueBytesMax, int(valueBytes))
 	if version >= LongKeysVersion {
@@ -48,12 +52,13 @@ func (o Options) extendedBy(version, valueBytes uint64) Options {
 	return o
 }
 
-// LogTime is the time in ms that the log has counted since the state has version 2. It stands still in version 1, and while no batch is
-// applied. It is never ahead of real time but for the drift of clocks. Safe for concurrent use.
+// LogTime returns the replicated clock: the milliseconds that batches have added since the state
+// reached version 2. It stands still in version 1, and while no batch is applied. Apart from clock
+// drift, it never runs faster than real time. Safe for concurrent use.
 func (m *Machine) LogTime() uint64 { return m.settings.published.logMillis.Load() }
 
-// RequestKeys is the number of request keys that are remembered. They are forgotten as log time passes, so the leader must let it pass while there
-// are some. Safe for concurrent use.
+// RequestKeys returns the number of stored request keys. They expire by log time, so the leader
+// must keep log time advancing while there are any. Safe for concurrent use.
 func (m *Machine) RequestKeys() int { return int(m.settings.published.requests.Load()) }
 
 // publish makes the settings visible to readers.
@@ -74,8 +79,9 @@ func (s *settings) publish(requests uint64) {
 	}
 }
 
-// upgrade switches to a later version, and takes the limits that the state does not have yet. Two
-// leaders may both have asked for it: the first one's limits count.
+// upgrade applies an Upgrade command: it switches to a later state version, and adopts the limits
+// that the new versions introduce. If two leaders proposed the same upgrade, the first one's limits
+// win.
 func (m *Machine) upgrade(version uint64, l *Limits) Result {
 	if m.version < 2 {
 		m.compact(m.revision.Load())
@@ -88,6 +94,7 @@ func (m *Machine) upgrade(version uint64, l *Limits) Result {
 	return m.result(OK)
 }
 
+// setLimits applies a SetLimits command.
 func (m *Machine) setLimits(l *Limits) {
 	before := m.limits
 	m.limits = *l
@@ -100,7 +107,7 @@ func (m *Machine) setLimits(l *Limits) {
 
 func (m *Machine) updateBounds() { m.bounds = m.options.extendedBy(m.version, m.limits.ValueBytes) }
 
-// compactTo is the command Compact.
+// compactTo applies a Compact command.
 func (m *Machine) compactTo(revision uint64) Result {
 	switch {
 	case revision > m.revision.Load():
@@ -108,14 +115,14 @@ func (m *Machine) compactTo(revision uint64) Result {
 	case revision < m.Compacted():
 		return m.result(Compacted)
 	}
-	if m.entry.id.Node != 0 { // the leader's own batches, which free its disk, have no id
+	if m.entry.id.Node != 0 { // from a client: a leader's compaction for disk space has no id
 		m.requestedFloor.Store(revision)
 	}
 	m.compact(revision)
 	return m.result(OK)
 }
 
-// advanceLogTime counts the time that a batch brings, and ends what is due.
+// advanceLogTime adds a batch's elapsed time to log time, and expires request keys.
 func (m *Machine) advanceLogTime(millis uint64, commands int) {
 	if m.version < 2 {
 		return
@@ -126,7 +133,8 @@ func (m *Machine) advanceLogTime(millis uint64, commands int) {
 	m.meter.charge(int(before-m.requests.count()) * findWork)
 }
 
-// digest adds the settings to a state's hash. Nothing is added in version 1.
+// settingsDigest adds the settings, request keys and leases to a state hash. It adds nothing in
+// state version 1.
 func (m *Machine) settingsDigest(d *digest) {
 	if m.version < 2 {
 		return

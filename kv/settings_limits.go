@@ -2,27 +2,30 @@ package kv
 
 import "fmt"
 
-// Limits decide results. From version 2 on they are part of the replicated state, so that every node decides alike: the entry that
-// switches to version 2 sets them, and a command changes them.
+// Limits are the bounds that affect the results of commands. From state version 2 on they are
+// replicated, so that every node computes the same results. An Upgrade command sets them first, and
+// SetLimits changes them.
 type Limits struct {
-	// HistoryBytes and HistoryMillis bound the history: it keeps the writes that are at most so old, in log time, as long as they take
-	// at most so many bytes. With zero in either there is none, and only the newest revision is readable.
+	// HistoryBytes and HistoryMillis bound the history by size and by age in log time; older
+	// revisions are compacted. If either is zero, no history is kept and only the newest revision
+	// is readable.
 	HistoryBytes, HistoryMillis uint64
 	// TxnOperations is the most compares and operations in a transaction, 1..TxnOperationsLimit.
 	TxnOperations uint64
-	// RequestKeys is the most request keys that are remembered at a time, 0..RequestKeysLimit, each for RequestKeyMillis of log time.
-	// When there are so many, new ones are refused.
+	// RequestKeys is the most request keys that are stored at a time, 0..RequestKeysLimit. Each is
+	// kept for RequestKeyMillis of log time. At the limit, new request keys are refused.
 	RequestKeys, RequestKeyMillis uint64
-	// Leases is the most leases at a time, 0..LeasesLimit. When there are so many, new ones are refused. LeaseMillisMin is the shortest time to live of one,
-	// 1..LeaseMillisMax.
+	// Leases is the most leases at a time, 0..LeasesLimit; further grants are refused.
+	// LeaseMillisMin is the shortest time to live of a lease, 1..LeaseMillisMax.
 	Leases, LeaseMillisMin uint64
-	// ValueBytes is the most that a value has, if that is above Options.ValueBytesMax; at most ValueBytesLimit. Like the two before, it is part of the state
-	// from version 3 on, and SetLimits leaves all three as they are if LeaseMillisMin is 0.
+	// ValueBytes is the maximum size of a value if it is above Options.ValueBytesMax, and is at
+	// most ValueBytesLimit. Like Leases and LeaseMillisMin it exists from state version 3 on.
+	// SetLimits leaves all three unchanged if LeaseMillisMin is 0.
 	ValueBytes uint64
 
 	// HistorySpareBytes lets the history grow beyond HistoryBytes, up to this size, in memory that
-	// the data leaves unused. Unless it is 0, the newest HistoryBytes never end by age. It exists
-	// from version 4 on, like MemoryBytes.
+	// the data leaves unused. Unless it is 0, the newest HistoryBytes never expire by age. It
+	// exists from state version 4 on, like MemoryBytes.
 	HistorySpareBytes uint64
 	// MemoryBytes is the budget for data plus history on the member with the least memory; 0: not
 	// known. The leader keeps it current with SetMemory, and SetLimits leaves it as it is.
@@ -32,7 +35,7 @@ type Limits struct {
 const (
 	// RequestKeysLimit bounds Limits.RequestKeys.
 	RequestKeysLimit = 1 << 24
-	// LimitMillisMax bounds the times of Limits: 10 years.
+	// LimitMillisMax bounds the durations in Limits: 10 years.
 	LimitMillisMax = 10 * 365 * 24 * 3600 * 1000
 	// LeasesLimit bounds Limits.Leases.
 	LeasesLimit = 1 << 22
@@ -40,9 +43,9 @@ const (
 	LeaseMillisMax = LimitMillisMax
 )
 
-// DefaultLimits are those of a cluster that was given no others: 64 MiB and 10 minutes of history, 1,024 operations, 131,072
-// request keys, each for 2 minutes, 262,144 leases of at least 1 second,
-// and values of up to 1.5 MiB. They need version 3 at most.
+// DefaultLimits returns the default limits: 64 MiB and 10 minutes of history, 1,024 operations in a
+// transaction, 131,072 request keys for 2 minutes each, 262,144 leases of at least 1 second, and
+// values of up to 1.5 MiB. State version 3 supports all of them.
 func DefaultLimits() Limits {
 	return Limits{
 		HistoryBytes: 64 << 20, HistoryMillis: 10 * 60 * 1000,
@@ -53,15 +56,17 @@ func DefaultLimits() Limits {
 	}
 }
 
-// FoundingLimits are those of a new cluster, which has version 4: DefaultLimits with a history that
-// may take 2 GiB of spare memory for 15 minutes. A kube-apiserver needs 10.
+// FoundingLimits returns the limits of a new cluster, which starts at state version 4. They are
+// DefaultLimits with a history that may use 2 GiB of spare memory and lasts 15 minutes. A
+// kube-apiserver needs 10 minutes.
 func FoundingLimits() Limits {
 	l := DefaultLimits()
 	l.HistorySpareBytes, l.HistoryMillis = 2<<30, 15*60*1000
 	return l
 }
 
-// Validate names the first limit that is out of bounds (*InvalidError). Zero is no default here: it means none.
+// Validate returns an *InvalidError for the first limit that is out of bounds. A zero limit means
+// zero, not a default.
 func (l *Limits) Validate() error {
 	if why := l.check(0); why != nil {
 		return &InvalidError{why.field, why.reason}
@@ -79,7 +84,7 @@ var (
 	invalidRequestKeyMillis = &validationError{"Limits.RequestKeyMillis", "above 10 years"}
 )
 
-// check judges limits of a state of a version, or of any if it is 0.
+// check validates the limits for a state of the given version, or of any version if that is 0.
 func (l *Limits) check(version uint64) *validationError {
 	switch {
 	case l.HistoryMillis > LimitMillisMax:
@@ -102,8 +107,9 @@ func (l *Limits) check(version uint64) *validationError {
 	return nil
 }
 
-// addedIn lists the limits that a version added. A limit that is added to version 4 later goes at the
-// end: its place is its number in commands and snapshots, and zero must mean the earlier behavior.
+// addedIn lists the limits that a state version introduced. A further limit for version 4 must go
+// at the end, because its position is its field number in commands and snapshots. Its zero value
+// must mean the earlier behavior.
 func (l *Limits) addedIn(version uint64) []*uint64 {
 	switch version {
 	case 2:
@@ -118,7 +124,7 @@ func (l *Limits) addedIn(version uint64) []*uint64 {
 	return nil
 }
 
-// copyAddedIn copies the limits that a version added.
+// copyAddedIn copies the limits that a state version introduced.
 func (l *Limits) copyAddedIn(from *Limits, version uint64) {
 	values := from.addedIn(version)
 	for i, limit := range l.addedIn(version) {
@@ -126,7 +132,7 @@ func (l *Limits) copyAddedIn(from *Limits, version uint64) {
 	}
 }
 
-// upTo returns the limits that a state of a version has; the others are zero.
+// upTo returns the limits that exist in a state version. The others are zero.
 func (l *Limits) upTo(version uint64) (known Limits) {
 	for v := uint64(2); v <= min(version, BatchVersion); v++ {
 		known.copyAddedIn(l, v)
@@ -134,7 +140,7 @@ func (l *Limits) upTo(version uint64) (known Limits) {
 	return known
 }
 
-// version is the lowest version that has all limits that are set.
+// version returns the lowest state version that has all nonzero limits.
 func (l *Limits) version() uint64 {
 	version := uint64(2)
 	for l.upTo(version) != *l {

@@ -119,7 +119,8 @@ func TestCompact(t *testing.T) {
 	require.EqualValues(t, 2, m.Compacted())
 }
 
-// What a snapshot keeps of the settings makes the same state again, also while the machine goes on.
+// What a snapshot keeps of the settings makes the same state again, also while the writer
+// continues.
 func TestSettingsSurviveASnapshot(t *testing.T) {
 	limits := DefaultLimits()
 	limits.RequestKeyMillis = 3000

@@ -9,24 +9,25 @@ import (
 	"github.com/cespare/xxhash/v2"
 )
 
-// Meta goes into a snapshot beside the machine's own state. Cluster is opaque here: the cluster's membership, at most
-// ClusterBytesMax.
+// Meta is the Raft metadata that a snapshot stores with the machine's state. Cluster holds the
+// encoded membership, which is opaque to this package and at most ClusterBytesMax long.
 type Meta struct {
 	Index, Term uint64
 	Cluster     []byte
 }
 
-// Freeze starts a snapshot of the state as it is now; Meta.Index must be Applied. Its cost does not depend on the number
-// of keys, but on that of the sessions: some 100 bytes are copied for each. One snapshot at a time: it panics when one is
-// frozen (see Frozen). It returns nil, and freezes nothing, if Meta.Cluster is longer than
-// ClusterBytesMax: what clients and administrators send must never end a node. Writer only.
+// Freeze starts a snapshot of the current state; meta.Index must equal Applied. Its cost does not
+// depend on the number of keys, but it copies about 100 bytes for each session. It panics if
+// another snapshot is in progress (see Frozen). If meta.Cluster is longer than ClusterBytesMax it
+// returns nil instead of panicking, because input from clients and operators must never crash a
+// node. Writer only.
 //
-// Writing goes on. Of each key that is written before the snapshot has read it, the version of now is kept until then. Nothing bounds that here but
-// the data limit.
+// The writer continues while the snapshot is read. If it overwrites a key that the snapshot has not
+// read yet, the old version is kept until then. Only the data limit bounds that memory.
 func (m *Machine) Freeze(meta Meta) *Snapshot { return m.freeze(meta, true) }
 
-// FreezeWithoutHistory is Freeze for a backup: the snapshot's floor is the newest revision. That is
-// another state than the machine's, so no node of the same cluster may continue from it.
+// FreezeWithoutHistory is like Freeze, for a backup: the snapshot's floor is the newest revision.
+// That state differs from the machine's, so no node of the same cluster may restart from it.
 func (m *Machine) FreezeWithoutHistory(meta Meta) *Snapshot { return m.freeze(meta, false) }
 
 func (m *Machine) freeze(meta Meta, withHistory bool) *Snapshot {
@@ -63,7 +64,8 @@ func (m *Machine) freeze(meta Meta, withHistory bool) *Snapshot {
 	return s
 }
 
-// Thaw ends the snapshot, finished or not. Its reader must not call Next any more. It panics when nothing is frozen. Writer only.
+// Thaw ends the snapshot, whether or not it was read completely. Next must not be called
+// afterwards. Thaw panics if no snapshot is in progress. Writer only.
 func (m *Machine) Thaw() {
 	if !m.Frozen() {
 		panic("kv: thaw without a freeze")
@@ -77,7 +79,8 @@ func (m *Machine) Thaw() {
 	m.publish()
 }
 
-// Snapshot encodes a frozen machine in chunks. One goroutine at a time calls Next, beside the machine's writer and readers.
+// Snapshot encodes a frozen state in chunks. One goroutine at a time calls Next, concurrently with
+// the machine's writer and readers.
 type Snapshot struct {
 	meta                      Meta
 	revision, keys, dataBytes uint64
@@ -88,30 +91,32 @@ type Snapshot struct {
 	settings                  settingsCapture // from version 2 on
 	leases                    leasesCapture   // from version 3 on
 	version                   uint32
-	estimate                  int64
-	thawed                    atomic.Bool
+	// see Bytes
+	estimate int64
+	thawed   atomic.Bool
 
-	// How far it is.
-	chunkKinds  []chunkKind // of the next chunk, and those after it; none after the last one
+	// The remaining fields track the progress of the encoding.
+	chunkKinds  []chunkKind // of the next chunk and later ones; empty after the last
 	chunks      uint64
 	bytes       uint64
 	hash        xxhash.Digest // of all bytes so far
 	nextSession int32
 	iter        iterator
-	nextCells   []uint32 // cells of the next keys, in room
+	nextCells   []uint32 // cells of the next keys; a slice of cellBuffer
 	cellBuffer  [prefetchKeys]uint32
-	next        *version // to be written, nil after the last one
-	nextWrite   uint64   // its number in the history
-	value       []byte   // what is left of a value that did not fit
+	next        *version // the next item to write; nil after the last
+	nextWrite   uint64   // history position of the next write to encode
+	value       []byte   // the rest of a value that did not fit into the last chunk
 	itemKeys    uint64
 	itemBytes   uint64
 }
 
-// Meta is what Freeze was given. Its Cluster must not be changed.
+// Meta returns the metadata that was passed to Freeze. The caller must not modify its Cluster.
 func (s *Snapshot) Meta() Meta { return s.meta }
 
-// Next appends the next chunk, at most ChunkBytesMax, to dst. done is true with the last one; it panics after that, and
-// after Thaw. The bytes depend on the state alone.
+// Next appends the next chunk, of at most ChunkBytesMax bytes, to dst. done is true for the last
+// chunk. Next panics if it is called after that, or after Thaw. The bytes depend only on the
+// replicated state.
 func (s *Snapshot) Next(dst []byte) (chunk []byte, done bool) {
 	if s.thawed.Load() {
 		panic("kv: snapshot read after thaw")
@@ -150,7 +155,7 @@ func (s *Snapshot) Next(dst []byte) (chunk []byte, done bool) {
 	return dst, len(s.chunkKinds) == 0
 }
 
-// hasMore says whether there is more for a chunk of a kind that may come several times, or not at all.
+// hasMore reports whether data is left for a chunk kind that may occur any number of times.
 func (s *Snapshot) hasMore(kind chunkKind) bool {
 	switch kind {
 	case sessionsChunk:
@@ -166,7 +171,8 @@ func (s *Snapshot) hasMore(kind chunkKind) bool {
 	}
 }
 
-// payloadBytes is about how many bytes the next payload takes, so that a small state needs little room.
+// payloadBytes estimates the size of the next payload, so that a small state needs only a small
+// buffer.
 func (s *Snapshot) payloadBytes(kind chunkKind) int {
 	switch kind {
 	case sessionsChunk:
@@ -174,14 +180,15 @@ func (s *Snapshot) payloadBytes(kind chunkKind) int {
 	case leasesChunk:
 		return min(ChunkBytes, len(s.leases.records)*leaseRecordBytes)
 	case itemsChunk:
-		// The overhead that is counted with a key is above what its head takes. A history may have had more.
+		// dataBytes counts more overhead for a key than an item's header takes. The items at the
+		// floor may exceed dataBytes, though.
 		return int(min(ChunkBytes, s.dataBytes-min(s.dataBytes, s.itemBytes)+uint64(len(s.value))))
 	default:
 		return len(s.meta.Cluster) + ChunkBytes/1024
 	}
 }
 
-// appendPayload appends the payload of a chunk, so that dst gets no longer than end.
+// appendPayload appends the payload of a chunk, keeping len(dst) at or below end.
 func (s *Snapshot) appendPayload(kind chunkKind, dst []byte, end int) []byte {
 	switch kind {
 	case headerChunk:
@@ -243,7 +250,7 @@ func appendSession(dst []byte, s *session, count int) []byte {
 	return dst
 }
 
-// advanceKey goes to the next key that was there when the machine was frozen, or at the floor of its history.
+// advanceKey sets s.next to the next key that existed at the snapshot's floor.
 func (s *Snapshot) advanceKey() {
 	s.next = nil
 	for s.next == nil {
@@ -255,7 +262,8 @@ func (s *Snapshot) advanceKey() {
 	}
 }
 
-// fetchCells finds the next keys, and has the processor fetch their versions from memory side by side. They are taken later, one by one.
+// fetchCells reads the next cell numbers from the B-tree, and prefetches their versions for
+// advanceKey. It returns false after the last key.
 func (s *Snapshot) fetchCells() bool {
 	var versions [prefetchKeys]*version
 	s.nextCells = s.cellBuffer[:0]
@@ -309,7 +317,7 @@ func appendItemHead(dst []byte, v *version) []byte {
 	return append(appendLease(dst, v), v.key()...)
 }
 
-// appendValue appends as much of the value as fits, and leaves nil when that was all.
+// appendValue appends as much of s.value as fits, and sets s.value to nil if nothing is left.
 func (s *Snapshot) appendValue(dst []byte, end int) []byte {
 	n := min(len(s.value), end-len(dst))
 	dst = append(dst, s.value[:n]...)

@@ -2,7 +2,8 @@ package kv
 
 import "encoding/binary"
 
-// cursor reads a chunk. The caller checks that there is enough.
+// cursor reads the fields of a snapshot chunk in order. The caller must check that enough bytes are
+// left before it reads a number.
 type cursor struct {
 	data []byte
 	at   int
@@ -10,7 +11,7 @@ type cursor struct {
 
 func (c *cursor) rest() []byte { return c.data[c.at:] }
 
-// take returns the next n bytes, nil when there are fewer; never nil otherwise.
+// take returns the next n bytes. The result is nil if and only if fewer are left.
 func (c *cursor) take(n int) []byte {
 	if n > len(c.data)-c.at {
 		return nil
@@ -30,7 +31,7 @@ func (c *cursor) outcome() outcome {
 	flags := c.take(2)
 	o.status = Status(flags[0])
 	if !o.setFlags(flags[1]) {
-		o.status = Invalid // no outcome has it: it will be refused
+		o.status = Invalid // no stored outcome has this status, so validation fails
 	}
 	return o
 }

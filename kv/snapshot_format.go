@@ -6,37 +6,43 @@ import (
 	"hash/crc32"
 )
 
-// A snapshot is a preamble and a row of chunks, drawn here and in docs/format/snapshot.md. All numbers are
-// little-endian. A chunk is what Snapshot.Next gives and Restorer.Add takes; the preamble belongs to the first one.
+// A snapshot is a preamble followed by chunks; see also docs/format/snapshot.md. All numbers are
+// little-endian. Snapshot.Next returns one chunk and Restorer.Add takes one. The preamble is part
+// of the first chunk.
 //
-//	preamble  magic "LOCKSNAP" | version u32 | CRC-32C of the 12 bytes before u32           16 bytes
-//	chunk     CRC-32C of the rest u32 | payload length u32 | number u64 | kind u32 | payload  20 bytes and the payload
+//	preamble  magic "LOCKSNAP" | version u32 | CRC-32C of the preceding 12 bytes u32
+//	chunk     CRC-32C of the rest u32 | payload length u32 | number u64 | kind u32 | payload
 //
 //	kind 1, header    index u64 | term u64 | revision u64 | keys u64 | data bytes u64 |
 //	                  last session id u64 | sessions u64 | cluster length u32 | cluster
-//	kind 2, sessions  whole sessions, the one used longest ago first:
+//	kind 2, sessions  complete sessions, the least recently used first:
 //	                  id u64 | nonce 16 bytes | floor u64 | results u32 |
-//	                  each: sequence u64 | command hash u64 | revision u64 | create u64 | mod u64 | version u64 |
-//	                        status u8 | existed u8
-//	kind 3, items     key length u32 | value length u32 | create u64 | mod u64 | version u64 | key | value
-//	                  lengths, metadata and key lie within one chunk; a value may go on in the next ones
-//	kind 4, trailer   keys u64 | data bytes u64 | chunks u64, this one included | bytes before this chunk u64 |
-//	                  xxhash of the bytes before this chunk u64
+//	                  each: sequence u64 | command hash u64 | revision u64 | create u64 |
+//	                        mod u64 | version u64 | status u8 | existed u8
+//	kind 3, items     key length u32 | value length u32 | create u64 | mod u64 | version u64 |
+//	                  key | value
+//	                  only the value may continue in the following chunks
+//	kind 4, trailer   keys u64 | data bytes u64 | chunks u64, including this one |
+//	                  bytes before this chunk u64 | xxhash of the bytes before this chunk u64
 //
-// One header, then sessions, then items, then one trailer. The preamble and the framing of a chunk stay the same in
-// all versions, so that a newer snapshot is told from a damaged one.
+// Version 1 has one header, then sessions, then items, then one trailer. The preamble and the chunk
+// framing are the same in all versions, so that a reader can tell a newer snapshot from a damaged
+// one.
 //
-// Version 2, for states of version 2, has after the sessions one chunk of kind 5, settings, any number of kind 6, request keys
-// (snapshot_settings.go), and one of kind 7, history. Its items are the keys at the floor of the history; after them come chunks of kind 8,
-// writes (snapshot_history.go). The header's keys and data bytes are still those of its revision, the trailer's are those of the items.
+// Version 2 adds, after the sessions, one settings chunk (kind 5), any number of request key chunks
+// (kind 6) and one history chunk (kind 7). Its items are the keys as of the floor, and are followed
+// by the writes above the floor (kind 8). The header's keys and data bytes describe the snapshot's
+// revision, while the trailer's describe the items. See snapshot_settings.go and
+// snapshot_history.go.
 //
-// Version 3, for states of version 3, has after the request keys chunks of kind 9, leases (snapshot_lease.go).
+// Version 3 adds lease chunks (kind 9) after the request keys; see snapshot_lease.go.
 //
-// Version 4 has the same chunks, and more limits in the settings (snapshot_settings.go).
+// Version 4 has the same chunks, with more limits in the settings.
 const (
 	snapshotMagic = "LOCKSNAP"
 
-	// SnapshotVersion is the newest version that Restorer reads. Snapshot writes the version of the state.
+	// SnapshotVersion is the newest snapshot version that a Restorer reads. A Snapshot is written
+	// in the version of its state.
 	SnapshotVersion = 4
 
 	preambleBytes   = 16
@@ -47,14 +53,15 @@ const (
 	itemHeadSize    = 2*4 + 3*8
 	trailerBytes    = 5 * 8
 
-	// ChunkBytes is the size that chunks aim at; ChunkBytesMax is the most that one has.
+	// ChunkBytes is the largest payload of a chunk. ChunkBytesMax adds the framing and the
+	// preamble.
 	ChunkBytes    = 256 << 10
 	ChunkBytesMax = ChunkBytes + preambleBytes + frameBytes
 
-	// ChunkPrefixBytes of a chunk are enough for ChunkLength.
+	// ChunkPrefixBytes is how many leading bytes of a chunk ChunkLength needs.
 	ChunkPrefixBytes = preambleBytes + 8
 
-	// ClusterBytesMax bounds Meta.Cluster, so that the header is one chunk.
+	// ClusterBytesMax bounds Meta.Cluster, so that the header fits into one chunk.
 	ClusterBytesMax = 128 << 10
 )
 
@@ -72,7 +79,7 @@ const (
 	leasesChunk
 )
 
-// chunkOrder has the kinds in the order in which they follow each other, by version.
+// chunkOrder lists the chunk kinds of each snapshot version in their required order.
 var chunkOrder = [SnapshotVersion + 1][]chunkKind{
 	1: {headerChunk, sessionsChunk, itemsChunk, trailerChunk},
 	2: {headerChunk, sessionsChunk, settingsChunk, requestsChunk, historyChunk, itemsChunk, writesChunk, trailerChunk},
@@ -80,7 +87,7 @@ var chunkOrder = [SnapshotVersion + 1][]chunkKind{
 	4: {headerChunk, sessionsChunk, settingsChunk, requestsChunk, leasesChunk, historyChunk, itemsChunk, writesChunk, trailerChunk},
 }
 
-// isSingle says whether there is exactly one chunk of a kind.
+// isSingle reports whether a snapshot has exactly one chunk of this kind.
 func (k chunkKind) isSingle() bool {
 	return k == headerChunk || k == trailerChunk || k == settingsChunk || k == historyChunk
 }
@@ -119,7 +126,8 @@ func appendPreamble(dst []byte, version uint32) []byte {
 	return binary.LittleEndian.AppendUint32(dst, crc32.Checksum(dst[start:], castagnoli))
 }
 
-// sealChunk fills in the frame of a chunk whose payload is in place behind frameBytes of room.
+// sealChunk writes the frame (checksum, length, number, kind) into the first frameBytes of a chunk
+// whose payload is already in place.
 func sealChunk(chunk []byte, number uint64, kind chunkKind) {
 	binary.LittleEndian.PutUint32(chunk[4:], uint32(len(chunk)-frameBytes))
 	binary.LittleEndian.PutUint64(chunk[8:], number)
@@ -127,8 +135,9 @@ func sealChunk(chunk []byte, number uint64, kind chunkKind) {
 	binary.LittleEndian.PutUint32(chunk, crc32.Checksum(chunk[4:], castagnoli))
 }
 
-// ChunkLength says how long the chunk with this number is, from its first ChunkPrefixBytes bytes or, if it is shorter,
-// from all that is left: for readers of chunks that lie one behind the other. The bytes are not checked beyond that.
+// ChunkLength returns the total length of the chunk with the given number, so that a reader can
+// split a stream of concatenated chunks. prefix holds the chunk's first ChunkPrefixBytes bytes, or
+// the rest of the stream if that is shorter. Only the length is validated.
 func ChunkLength(number uint64, prefix []byte) (int, error) {
 	skip := 0
 	if number == 0 {

@@ -10,40 +10,46 @@ import (
 	"github.com/cespare/xxhash/v2"
 )
 
-// A snapshot of version 2 holds the history: first the keys as they were at the floor, then every write above it, from which a reader makes the
-// newest state and what each write replaced.
+// From version 2 on, a snapshot includes the history. It holds the keys as of the floor, followed
+// by every write above the floor. The restorer replays those writes, which rebuilds both the newest
+// state and the version that each write replaced.
 //
-//	history  floor u64 | for each stretch, the oldest first: revision u64 | bytes u64 | log time of its first batch u64, of its last one u64
-//	writes   key length u32 | value length u32, the highest number for a delete | revision u64 | key | value
-//	         lengths, revision and key lie within one chunk; a value may go on in the next ones
+//	history  floor u64 | for each segment, the oldest first:
+//	         revision u64 | bytes u64 | log time of first batch u64 | log time of last batch u64
+//	writes   key length u32 | value length u32 (all ones for a delete) | revision u64 |
+//	         key | value
+//	         only the value may continue in the following chunks
 const (
 	segmentBytes   = 4 * 8
 	writeHeadBytes = 2*4 + 8
-	// segmentsMax is the most that a history has. With limits that stay the same there are fewer: see segmentsMin.
+	// segmentsMax is the most segments in a history. There are fewer unless the limits change; see
+	// segmentsMin.
 	segmentsMax = 8 * segmentsMin
 
 	deletedLength = math.MaxUint32
 )
 
-// historyCapture is what a snapshot needs of the history. The writes stay as they are until the snapshot ends.
+// historyCapture is the history at the start of a snapshot. Its writes stay in memory until the
+// snapshot ends.
 type historyCapture struct {
 	historyWindow
 	floor    uint64
 	segments []historySegment
 }
 
-// captureHistory costs a copy of the stretches.
+// captureHistory captures the history for a snapshot. It copies the segments, but no writes.
 func (s *store) captureHistory() historyCapture {
 	c := s.currentHistory()
 	c.segments = slices.Clone(c.segments)
 	return c
 }
 
-// currentHistory is valid until the next write.
+// currentHistory returns the history above the floor without copying. The result is valid until the
+// next write.
 func (s *store) currentHistory() historyCapture {
 	c := historyCapture{floor: s.floor.Load()}
 	if c.floor == noHistory {
-		return historyCapture{floor: s.revision.Load()} // nothing of the history is needed, and nothing is held
+		return historyCapture{floor: s.revision.Load()} // state version 1 has no history to pin
 	}
 	c.historyWindow, c.segments = s.history.window(), s.segments
 	forgotten := sort.Search(int(c.end-c.begin), func(i int) bool { return c.at(c.begin+uint64(i)).current.Load().modRevision > c.floor })
@@ -51,7 +57,8 @@ func (s *store) currentHistory() historyCapture {
 	return c
 }
 
-// atFloor returns what counted at the floor instead of a version of the snapshot's revision.
+// atFloor follows a version of the snapshot's revision back to the key's version at the floor. It
+// returns nil if the key did not exist there.
 func (c *historyCapture) atFloor(v *version) *version {
 	for v != nil && v.modRevision > c.floor {
 		v = c.predecessor(v)
@@ -83,7 +90,8 @@ func appendWriteHead(dst []byte, v *version) []byte {
 	return append(appendLease(dst, v), v.key()...)
 }
 
-// restoreHistory reads the section of that name and begins the history at its floor. It returns why it is refused, "" if it is not.
+// restoreHistory reads the history chunk and starts the history at its floor. It returns the reason
+// if the chunk is invalid, and otherwise "".
 func (s *store) restoreHistory(c *cursor, revision uint64) (why string) {
 	if n := len(c.rest()) - 8; n < 0 || n%segmentBytes != 0 || n/segmentBytes > segmentsMax {
 		return "history of another length"
@@ -108,7 +116,8 @@ func (s *store) restoreHistory(c *cursor, revision uint64) (why string) {
 	return ""
 }
 
-// restoreWrite does a write of the history. It returns why it is refused, "" if it is not.
+// restoreWrite replays one write of a snapshot's history. It returns the reason if the write is
+// invalid, and otherwise "".
 func (s *store) restoreWrite(key, value []byte, write *versionHeader) (why string) {
 	before, revision := s.latest(key), write.modRevision
 	switch {
@@ -125,7 +134,7 @@ func (s *store) restoreWrite(key, value []byte, write *versionHeader) (why strin
 		s.remove(key, revision)
 	} else {
 		if before != nil && bytes.Equal(value, before.value()) {
-			value = before.value() // shared again, or the restored store would be larger
+			value = before.value() // share it again, or the restored store would be larger
 		}
 		at := s.find(key, xxhash.Sum64(key))
 		s.putAt(&at, key, value, write.lease, revision)
@@ -133,15 +142,16 @@ func (s *store) restoreWrite(key, value []byte, write *versionHeader) (why strin
 	return ""
 }
 
-// commitRestored ends a revision of the history that is being restored.
+// commitRestored commits the revision whose writes restoreWrite has been replaying.
 func (s *store) commitRestored() {
 	if s.restoringRevision != 0 {
 		s.commit(s.restoringRevision)
-		s.restoringRevision, s.unsegmentedBytes = 0, 0 // it is counted by the stretches
+		// the restored segments already count these bytes
+		s.restoringRevision, s.unsegmentedBytes = 0, 0
 	}
 }
 
-// historyDigests holds the digest of each write of a history, with what it replaced.
+// historyDigests caches a hash of each write in the history and of the version that it replaced.
 type historyDigests struct {
 	begin uint64 // number of the first write
 	bytes []byte // writeDigestBytes for each
@@ -149,7 +159,8 @@ type historyDigests struct {
 
 const writeDigestBytes = 3 * 8
 
-// sum is a digest of the history: every write above the floor with what it replaced.
+// sum returns a hash of the history: the floor, the segments, and every write above the floor with
+// the version that it replaced.
 func (p *historyDigests) sum(s *store) uint64 {
 	past := s.currentHistory()
 	p.update(&past)
@@ -163,7 +174,7 @@ func (p *historyDigests) sum(s *store) uint64 {
 	return sum.hash.Sum64()
 }
 
-// update drops what the history has forgotten, and adds what was written since.
+// update drops the hashes of writes that have left the history, and adds those of new writes.
 func (p *historyDigests) update(past *historyCapture) {
 	known := p.begin + uint64(len(p.bytes)/writeDigestBytes)
 	if known < past.begin || p.begin > past.begin {
@@ -176,7 +187,7 @@ func (p *historyDigests) update(past *historyCapture) {
 		w := past.at(known)
 		now, was := w.current.Load(), w.replaced.Load()
 		replaced := uint64(0)
-		if !was.deleted() { // a deletion may be forgotten by one node and not by another
+		if !was.deleted() { // one node may have purged a tombstone that another still has
 			replaced = item.item(was)
 		}
 		for _, number := range [...]uint64{item.item(now), bit(now.deleted()), replaced} {

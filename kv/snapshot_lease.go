@@ -6,13 +6,16 @@ import (
 	"slices"
 )
 
-// In a snapshot of version 3 the settings end with what leases add to them, and the leases have a section of their own, after the request keys:
+// From snapshot version 3 on, the settings chunk has lease fields at its end, and lease chunks
+// follow the request keys:
 //
-//	settings  ... | most leases u64 | shortest time to live u64 | longest value u64 | seed of the ids u64 | number of leases in the snapshot u64
-//	leases    by rising id: id u64 | time to live in ms u64 | log time at which it ends u64
+//	settings  ... | most leases u64 | shortest time to live u64 | longest value u64 |
+//	          seed of the ids u64 | number of leases in the snapshot u64
+//	leases    by ascending id: id u64 | time to live in ms u64 | expiry in log time u64
 //
-// Which keys a lease has follows from the items and writes. Of one that has a lease, the key length has its highest bit set, and the lease's id is before the key.
-// From version 4 on, the time to live of a private lease has its highest bit set.
+// The keys of a lease follow from the items and writes. If an item or write has a lease, the
+// highest bit of its key length is set, and the lease id precedes the key. From version 4 on, the
+// highest bit of the time to live marks a private lease.
 const (
 	leaseSettingsBytes = 5 * 8
 	leaseRecordBytes   = 3 * 8
@@ -21,22 +24,23 @@ const (
 	privateTTL = 1 << 63
 )
 
-// flaggedTTL is the time to live as snapshots and digests have it.
+// flaggedTTL returns the time to live with the private flag, as snapshots and hashes encode it.
 func (t *leaseRecord) flaggedTTL() uint64 { return t.ttlMillis | bit(t.private)*privateTTL }
 
-// leasesCapture is what a snapshot needs of the leases.
+// leasesCapture is a copy of the leases at the start of a snapshot.
 type leasesCapture struct {
 	seed    uint64
 	count   int
-	records []leaseRecord // those that are not written yet; before sort also free slots
+	records []leaseRecord // not written yet; includes free slots until sort is called
 }
 
-// capture costs a copy of 32 bytes for each lease.
+// capture copies the lease records for a snapshot, at 32 bytes each.
 func (l *leaseTable) capture() leasesCapture {
 	return leasesCapture{l.seed, len(l.slots), slices.Clone(l.records)}
 }
 
-// sort puts the leases in their order. It is not the writer that does it.
+// sort orders the leases by id and drops the free slots. It runs on the snapshot's goroutine, so
+// that it does not delay the writer.
 func (c *leasesCapture) sort() {
 	slices.SortFunc(c.records, func(a, b leaseRecord) int { return cmp.Compare(a.id, b.id) })
 	c.records = c.records[len(c.records)-c.count:]
@@ -49,7 +53,7 @@ func (c *leasesCapture) appendSettings(dst []byte, l *Limits) []byte {
 	return dst
 }
 
-// appendLeases appends the next leases, so that dst gets no longer than end.
+// appendLeases appends the next leases, as long as len(dst) stays at or below end.
 func (c *leasesCapture) appendLeases(dst []byte, end int) []byte {
 	n := min(len(c.records), (end-len(dst))/leaseRecordBytes)
 	for _, t := range c.records[:n] {
@@ -61,7 +65,8 @@ func (c *leasesCapture) appendLeases(dst []byte, end int) []byte {
 	return dst
 }
 
-// restoreLeaseSettings reads what leases add to the settings, and says how many follow. It returns why it is refused, "" if it is not.
+// restoreLeaseSettings reads the lease fields of the settings chunk, and returns the number of
+// leases in the snapshot. why is not empty if the fields are invalid.
 func (m *Machine) restoreLeaseSettings(c *cursor) (leases uint64, why string) {
 	m.limits.Leases, m.limits.LeaseMillisMin, m.limits.ValueBytes, m.leases.seed = c.u64(), c.u64(), c.u64(), c.u64()
 	if leases = c.u64(); leases > LeasesLimit {
@@ -70,7 +75,8 @@ func (m *Machine) restoreLeaseSettings(c *cursor) (leases uint64, why string) {
 	return leases, ""
 }
 
-// restoreLease reads the next lease, whose id is above that of the one before. It returns why it is refused, "" if it is not.
+// restoreLease reads the next lease, whose id must be greater than before. why is not empty if the
+// lease is invalid.
 func (m *Machine) restoreLease(c *cursor, before uint64) (id uint64, why string) {
 	if len(c.rest()) < leaseRecordBytes {
 		return 0, "lease is cut off"
@@ -90,7 +96,7 @@ func (m *Machine) restoreLease(c *cursor, before uint64) (id uint64, why string)
 }
 
 func (l *leaseTable) digest(d *digest) {
-	var sum uint64 // of the leases' digests: a sum does not depend on the order
+	var sum uint64 // of the leases' hashes, which makes their order irrelevant
 	var one digest
 	for _, t := range l.records {
 		if t.id != 0 {
@@ -112,7 +118,8 @@ func appendLease(dst []byte, v *version) []byte {
 
 func (v *version) leaseAndKeyBytes() int { return v.keyBytes() + 8*int(bit(v.lease() != 0)) }
 
-// keyLength is the length of an item's or write's key, with a bit that says whether it has a lease.
+// keyLength returns the key length field of an item or write. Its highest bit is set if the key has
+// a lease.
 func keyLength(v *version) uint32 {
 	length := uint32(v.keyBytes())
 	if v.lease() != 0 {
@@ -121,7 +128,8 @@ func keyLength(v *version) uint32 {
 	return length
 }
 
-// lease reads the lease of an item or write whose key length says that there is one. ok is false if there can't be one like that.
+// lease reads the lease id of an item or write if the flag in keyLength announces one, and clears
+// the flag. ok is false if the id is truncated or out of range.
 func (c *cursor) lease(keyLength *uint32) (lease uint64, ok bool) {
 	if *keyLength&leasedKey == 0 {
 		return 0, true

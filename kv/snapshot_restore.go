@@ -10,8 +10,9 @@ import (
 	"github.com/cespare/xxhash/v2"
 )
 
-// Restorer builds a machine from a snapshot's chunks. One goroutine uses it. It needs the memory of the machine and one
-// value besides; what a chunk declares is never allocated before the bytes for it arrived.
+// Restorer builds a Machine from the chunks of a snapshot. It is not safe for concurrent use. It
+// needs memory for the machine plus one value, and never allocates for a declared length before the
+// bytes have arrived.
 type Restorer struct {
 	machine *Machine
 	meta    Meta
@@ -19,36 +20,39 @@ type Restorer struct {
 
 	header       snapshotHeader
 	version      uint32
-	lastKind     chunkKind // of the chunk before
+	lastKind     chunkKind // of the previous chunk
 	chunks       uint64
 	bytes        uint64
 	hash         xxhash.Digest // of all bytes so far
-	sessions     uint64        // restored so far
-	requestsLeft uint64        // request keys that are still to come
-	leasesLeft   uint64        // that are still to come
-	lastLeaseID  uint64        // the last one's id
-	lastRevision uint64        // revision of the last write of the history
-	items        uint64        // keys among the items, and what they take
-	itemData     uint64
-	checkOnly    bool // keeps no keys
+	sessions     uint64        // number restored so far
+	requestsLeft uint64        // request keys that are still expected
+	leasesLeft   uint64        // leases that are still expected
+	lastLeaseID  uint64        // leases must be in ascending order
+	lastRevision uint64        // of the last write of the history
+	items        uint64        // number of items so far
+	// their size, as DataBytes counts it
+	itemData  uint64
+	checkOnly bool // validate only, and keep no keys
 
-	// An item whose value goes on in the next chunk.
+	// The remaining fields hold an item or write whose value continues in the next chunk.
 	partial      versionHeader
-	partialKey   int // its length
+	partialKey   int // length of the key in partialData
 	partialData  []byte
 	missingBytes int
 }
 
-// countersMax is more than any log can count to. A counter that wrapped around would make a deleted key of a written one.
+// countersMax bounds the index, revision and session id in a snapshot. No real log gets that far,
+// and a counter that wrapped around would turn a written key into a deleted one.
 const countersMax = 1 << 62
 
-// snapshotHeader is what the first chunk promises.
+// snapshotHeader holds the counts that the header chunk declares.
 type snapshotHeader struct {
 	revision, keys, dataBytes, lastSession, sessions uint64
 }
 
-// NewRestorer returns a restorer of machines with these options, or an *OptionError. The shards may be other than the
-// writer's. Limits that are lower than what the snapshot holds are kept to from the next command on.
+// NewRestorer returns a Restorer for a machine with the given options, or an *OptionError. The
+// number of shards may differ from that of the snapshot's writer. If the snapshot exceeds a limit
+// in the options, the limit applies from the next command on.
 func NewRestorer(o Options) (*Restorer, error) {
 	m, err := New(o)
 	if err != nil {
@@ -59,8 +63,9 @@ func NewRestorer(o Options) (*Restorer, error) {
 	return r, nil
 }
 
-// NewChecker returns a restorer that keeps no keys: it checks a snapshot in little memory, and Finish returns its Meta and no machine. It does not
-// notice a key that is there twice, which only building the machine shows.
+// NewChecker returns a Restorer that only validates a snapshot, in little memory. It keeps no keys,
+// and its Finish returns the Meta and a nil machine. It cannot detect duplicate keys, which takes
+// building the machine.
 func NewChecker(o Options) (*Restorer, error) {
 	r, err := NewRestorer(o)
 	if err == nil {
@@ -69,8 +74,8 @@ func NewChecker(o Options) (*Restorer, error) {
 	return r, err
 }
 
-// Add takes the next chunk, in order. After an error (*SnapshotError, with the chunk's number and offset) the restorer is of no more use.
-// The chunk is not kept.
+// Add processes the next chunk, and does not keep it. An error is a *SnapshotError with the chunk's
+// number and the offset; the Restorer is unusable after it.
 func (r *Restorer) Add(chunk []byte) error {
 	if r.err != nil {
 		return r.err
@@ -87,7 +92,7 @@ func (r *Restorer) Add(chunk []byte) error {
 	return r.err
 }
 
-// errorAt is the error for the current chunk, at a place in it.
+// errorAt returns a *SnapshotError for an offset in the current chunk.
 func (r *Restorer) errorAt(at int, reason string, arguments ...any) error {
 	return &SnapshotError{Chunk: r.chunks, Offset: int64(r.bytes) + int64(at), Reason: fmt.Sprintf(reason, arguments...)}
 }
@@ -160,7 +165,7 @@ func (r *Restorer) readPreamble(c *cursor) error {
 	return nil
 }
 
-// readFrame checks a chunk's length, checksum and number and returns its kind.
+// readFrame checks a chunk's length, checksum and number, and returns its kind.
 func (r *Restorer) readFrame(c *cursor) (chunkKind, error) {
 	start := c.at
 	f := c.take(frameBytes)
@@ -182,7 +187,8 @@ func (r *Restorer) readFrame(c *cursor) (chunkKind, error) {
 	return chunkKind(binary.LittleEndian.Uint32(f[16:])), nil
 }
 
-// checkChunkOrder checks the order of kinds, and that none is left out of which there must be one.
+// checkChunkOrder checks that a chunk of this kind may come next, and that no mandatory chunk was
+// skipped.
 func (r *Restorer) checkChunkOrder(kind chunkKind) error {
 	order := chunkOrder[r.version]
 	at, last := slices.Index(order, kind), slices.Index(order, r.lastKind)
@@ -346,8 +352,8 @@ func (r *Restorer) addTrailer(c *cursor) error {
 	return nil
 }
 
-// Finish returns the machine, or an error when the snapshot is incomplete. Nothing of a damaged snapshot is ever returned.
-// The restorer is of no more use after it.
+// Finish returns the restored machine, or an error if the snapshot is incomplete or damaged. It
+// never returns a partial state. The Restorer is unusable afterwards.
 func (r *Restorer) Finish() (*Machine, Meta, error) {
 	if r.err == nil && r.lastKind != trailerChunk {
 		r.err = r.errorAt(0, "cut off: no trailer")

@@ -36,7 +36,8 @@ func TestSkipAhead(t *testing.T) {
 	}
 }
 
-// However many gaps are skipped at once, thousands of restores can follow before a double loses digits of the revision.
+// However many gaps are skipped at once, thousands of restores can follow before a double loses
+// digits of the revision.
 func TestGapsLeaveRoomForLaterRestores(t *testing.T) {
 	m := newMachine(t, Options{})
 	applyAll(t, m, put("k", "v"))

@@ -1,6 +1,6 @@
 package kv
 
-// addItems adds items, or the writes of the history.
+// addItems restores a chunk of items, or a chunk of the history's writes.
 func (r *Restorer) addItems(c *cursor, kind chunkKind) error {
 	if len(c.rest()) == 0 {
 		return r.errorAt(c.at, "empty %s chunk", kind)
@@ -52,7 +52,7 @@ func (r *Restorer) addWrite(c *cursor) error {
 	return r.readValue(c, write, key, int(valueBytes))
 }
 
-// continueValue takes more of a value that began in an earlier chunk.
+// continueValue reads more of a value that began in an earlier chunk.
 func (r *Restorer) continueValue(c *cursor) error {
 	more := c.take(min(r.missingBytes, len(c.rest())))
 	r.partialData = append(r.partialData, more...)
@@ -106,7 +106,8 @@ func (r *Restorer) checkItem(item *versionHeader) string {
 	return ""
 }
 
-// readValue stores the item if its value is all there; otherwise it waits for the next chunk.
+// readValue reads an item's value and inserts the item. If the value continues in the next chunk,
+// it buffers the item instead.
 func (r *Restorer) readValue(c *cursor, item versionHeader, key []byte, valueBytes int) error {
 	if valueBytes <= len(c.rest()) {
 		return r.insert(item, key, c.take(valueBytes))
@@ -138,7 +139,7 @@ func (r *Restorer) insert(item versionHeader, key, value []byte) error {
 	return nil
 }
 
-// floor is the revision that the items are of.
+// floor returns the revision at which the snapshot's items were read.
 func (r *Restorer) floor() uint64 {
 	if r.version == 1 {
 		return r.header.revision

@@ -5,33 +5,37 @@ import (
 	"slices"
 )
 
-// In a snapshot of version 2 the settings and the request keys follow as two sections of their own:
+// From snapshot version 2 on, the settings and the request keys have chunks of their own:
 //
-//	settings     log time u64 | history bytes u64 | history ms u64 | operations u64 | request keys u64 | request key ms u64 |
-//	             number of request keys in the snapshot u64
-//	request keys whole entries, the oldest first:
-//	             key length u8 | key | log time u64 | command hash u64 | revision u64 | create u64 | mod u64 | version u64 | status u8 | flags u8
+//	settings      log time u64 | history bytes u64 | history ms u64 | operations u64 |
+//	              request keys u64 | request key ms u64 | number of request keys that follow u64
+//	request keys  complete entries, the oldest first:
+//	              key length u8 | key | log time u64 | command hash u64 | revision u64 |
+//	              create u64 | mod u64 | version u64 | status u8 | flags u8
 //
-// The last fields are those of a session's result without its number (see snapshot_format.go). Flag 1: the key existed; 2: of a transaction, whose create
-// is its branch and whose mod is the number of changed keys.
+// The fields from the command hash on are those of a session's result (see snapshot_format.go).
+// Flag 1 means that the key existed. Flag 2 marks a transaction: create then holds its branch bits,
+// and mod the number of changed keys.
 //
-// In version 4 the settings end with the limits of that version that are not zero, by rising
-// number, so that further limits can be added without a new version:
+// In version 4 the settings end with the nonzero limits of that version, by ascending field number,
+// so that further limits can be added without a new version:
 //
-//	limit        number of its field in kvpb.CommandLimits u64 | value u64
+//	limit         field number in kvpb.CommandLimits u64 | value u64
 const (
 	settingsBytes        = 7 * 8
-	requestOverheadBytes = 1 + 8 + 5*8 + 2 // beside the key
+	requestOverheadBytes = 1 + 8 + 5*8 + 2 // of an entry, without its key
 )
 
-// settingsCapture is what a snapshot needs of the settings and the request keys. It may be read while the machine goes on.
+// settingsCapture holds the settings and request keys at the start of a snapshot. It may be read
+// while the writer continues.
 type settingsCapture struct {
 	logMillis uint64
 	limits    Limits
 	requests  requestKeys // those that are not written yet
 }
 
-// captureSettings costs a copy of the list of blocks, 32 bytes for 1,000 request keys.
+// captureSettings captures the settings for a snapshot. It copies the list of request key blocks:
+// 32 bytes for 1,000 keys.
 func (m *Machine) captureSettings() settingsCapture {
 	t := m.requests
 	return settingsCapture{m.logMillis, m.limits, requestKeys{blocks: slices.Clone(t.blocks), begin: t.begin, end: t.end}}
@@ -47,7 +51,7 @@ func (s *settingsCapture) appendSettings(dst []byte) []byte {
 	return dst
 }
 
-// appendNumbered appends the limits of version 4.
+// appendNumbered appends the nonzero limits of version 4, each with its field number.
 func (l *Limits) appendNumbered(dst []byte) []byte {
 	for i, limit := range l.addedIn(4) {
 		if *limit != 0 {
@@ -58,7 +62,7 @@ func (l *Limits) appendNumbered(dst []byte) []byte {
 	return dst
 }
 
-// restoreNumberedLimits reads the limits of version 4, which end the settings.
+// restoreNumberedLimits reads the limits of version 4 at the end of the settings chunk.
 func (r *Restorer) restoreNumberedLimits(c *cursor) error {
 	limits := r.machine.limits.addedIn(4)
 	for last := limitsFields[3]; len(c.rest()) >= 2*8; {
@@ -75,7 +79,8 @@ func (r *Restorer) restoreNumberedLimits(c *cursor) error {
 	return nil
 }
 
-// appendRequests appends the next request keys, so that dst gets no longer than end. None is left when s.requests.count() is 0.
+// appendRequests appends the next request keys, as long as len(dst) stays at or below end. All are
+// written once s.requests.count() is 0.
 func (s *settingsCapture) appendRequests(dst []byte, end int) []byte {
 	for t := &s.requests; t.count() > 0; {
 		r := t.at(t.begin)
@@ -92,7 +97,7 @@ func (s *settingsCapture) appendRequests(dst []byte, end int) []byte {
 	return dst
 }
 
-// appendOutcome leaves out the sequence number.
+// appendOutcome appends an outcome without its sequence number.
 func appendOutcome(dst []byte, o *outcome) []byte {
 	for _, number := range [...]uint64{o.command, o.revision, o.createRevision, o.modRevision, o.version} {
 		dst = binary.LittleEndian.AppendUint64(dst, number)
@@ -100,7 +105,8 @@ func appendOutcome(dst []byte, o *outcome) []byte {
 	return append(dst, byte(o.status), o.flags())
 }
 
-// restoreSettings reads the section of that name, and says how many request keys and leases follow. It returns why it is refused, "" if it is not.
+// restoreSettings reads the settings chunk, and returns how many request keys and leases follow.
+// why is not empty if the chunk is invalid.
 func (m *Machine) restoreSettings(c *cursor, version uint32) (requests, leases uint64, why string) {
 	fixed := settingsBytes + int(bit(version > 2))*leaseSettingsBytes
 	if len(c.rest()) < fixed || len(c.rest()) > fixed && version < 4 {
@@ -123,7 +129,8 @@ func (m *Machine) restoreSettings(c *cursor, version uint32) (requests, leases u
 	return requests, leases, ""
 }
 
-// restoreRequest reads the next request key. revision is the store's. It returns why it is refused, "" if it is not.
+// restoreRequest reads the next request key of a snapshot at the given revision. It returns the
+// reason if the entry is invalid, and otherwise "".
 func (m *Machine) restoreRequest(c *cursor, revision uint64) (why string) {
 	head := c.take(1)
 	if head == nil || len(c.rest()) < int(head[0])+requestOverheadBytes-1 {
@@ -150,7 +157,8 @@ func (m *Machine) restoreRequest(c *cursor, revision uint64) (why string) {
 	return ""
 }
 
-// check says why an outcome cannot be one of a store at a revision, "" if it can.
+// check returns the reason if a store with the given revision and state version cannot have
+// produced the outcome, and otherwise "".
 func (o *outcome) check(revision, version uint64) string {
 	switch r := o.result(); {
 	case o.status > ConditionFailed, o.txn && version == 1, o.leased && version < KeyTTLVersion:

@@ -17,8 +17,8 @@ func (m *Machine) snapshotBytes(withHistory bool) int64 {
 		int64(m.requests.count()*requestOverheadBytes+m.requests.keyBytes) +
 		int64(len(m.leases.slots)*leaseRecordBytes)
 	if withHistory {
-		// encodedBytes includes writes below the floor that are not forgotten yet, such as a large
-		// delete. No write takes more than twice what the history's limit counts for it.
+		// encodedBytes includes writes below the floor that are not trimmed yet, such as a large
+		// delete. No write encodes to more than twice what historyBytes counts for it.
 		bytes += int64(min(m.encodedBytes, 2*m.historyBytes))
 	}
 	return bytes + bytes/chunkFramingPart
@@ -26,12 +26,13 @@ func (m *Machine) snapshotBytes(withHistory bool) int64 {
 
 const (
 	leaseIDBytes = 8
-	// The frames around chunks, also those of a file, take less than one part in chunkFramingPart.
+	// The framing of chunks, including that of the snapshot file, adds less than
+	// 1/chunkFramingPart.
 	chunkFramingPart = 1024
 )
 
-// encodedBytes is what a write in the history adds to a snapshot of the newest keys: its own head,
-// and the version that it replaced.
+// encodedBytes returns what a write in the history adds to a snapshot of the newest keys: its own
+// header, and the version that it replaced.
 func encodedBytes(now, was *version) uint64 {
 	bytes := writeHeadBytes
 	if !was.deleted() {

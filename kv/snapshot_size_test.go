@@ -58,7 +58,7 @@ func TestTheEstimateOfASnapshot(t *testing.T) {
 }
 
 func TestASnapshotWithoutHistory(t *testing.T) {
-	m := samplePast(t)
+	m := sampleHistory(t)
 	want, _ := restore(t, snapshotOf(m, ""), Options{})
 	want.compact(want.Revision())
 	floor := m.Compacted()

@@ -66,8 +66,8 @@ func sample(tb testing.TB, o Options) *Machine {
 	return m
 }
 
-// samplePast is a machine of version 2 with everything in it that a snapshot can hold.
-func samplePast(tb testing.TB) *Machine {
+// sampleHistory is a machine of version 2 with everything in it that a snapshot can hold.
+func sampleHistory(tb testing.TB) *Machine {
 	m, limits := newMachine(tb, Options{Shards: 2}), DefaultLimits()
 	applyAll(tb, m, open(1), put("a", "1"), put("b", "2"), put("c", "3"))
 	apply := func(commands ...*Command) {
@@ -83,7 +83,7 @@ func samplePast(tb testing.TB) *Machine {
 }
 
 func TestSnapshotOfAHistory(t *testing.T) {
-	m := samplePast(t)
+	m := sampleHistory(t)
 	want := m.StateHash()
 	chunks := snapshotOf(m, "members")
 	require.Equal(t, want, m.StateHash())
@@ -135,7 +135,8 @@ func TestSnapshotBytesAreThoseOfTheHistory(t *testing.T) {
 	require.Equal(t, one, snapshotOf(restored, "x"), "restoring keeps the order of the keys")
 }
 
-// Values larger than a chunk are cut; every chunk is within its bound, and appended behind what is in dst.
+// Values larger than a chunk are cut; every chunk is within its bound, and appended behind what is
+// in dst.
 func TestSnapshotOfLargeValues(t *testing.T) {
 	m := newMachine(t, Options{Shards: 1, ValueBytesMax: 3 << 20, KeyBytesMax: KeyBytesLimit})
 	for i, size := range []int{3 << 20, 0, ChunkBytes - itemHeadSize - 2, ChunkBytes - itemHeadSize - 1, 1, ChunkBytes, 700_000} {
@@ -234,7 +235,7 @@ func requireRefused(t *testing.T, chunks [][]byte, message string, arguments ...
 
 func TestRestorerRefusesOtherOrders(t *testing.T) {
 	refusesOtherOrders(t, manyChunks(t))
-	refusesOtherOrders(t, snapshotOf(samplePast(t), "members"))
+	refusesOtherOrders(t, snapshotOf(sampleHistory(t), "members"))
 	refusesOtherOrders(t, snapshotOf(sampleLeases(t), "members"))
 }
 
@@ -279,7 +280,7 @@ func reseal(chunk []byte, number int) []byte {
 
 func TestRestorerRefusesEveryDamagedByte(t *testing.T) {
 	refusesEveryDamagedByte(t, snapshotOf(sample(t, Options{}), "members"))
-	refusesEveryDamagedByte(t, snapshotOf(samplePast(t), "members"))
+	refusesEveryDamagedByte(t, snapshotOf(sampleHistory(t), "members"))
 	refusesEveryDamagedByte(t, snapshotOf(sampleLeases(t), "members"))
 }
 
@@ -327,7 +328,8 @@ type impossible struct {
 // impossibleFields are for the snapshot of TestRestorerRefusesImpossibleFields.
 func impossibleFields() map[string]impossible {
 	header, sessions, items, trailer := preambleBytes+frameBytes, frameBytes, frameBytes, frameBytes
-	second := sessions + sessionHeadSize // the session used last is the second, and the first has no results
+	// the session used last is the second, and the first has no results
+	second := sessions + sessionHeadSize
 	u64 := func(value uint64) []byte { return binary.LittleEndian.AppendUint64(nil, value) }
 	u32 := func(value uint32) []byte { return binary.LittleEndian.AppendUint32(nil, value) }
 	return map[string]impossible{
@@ -438,13 +440,13 @@ func TestChunkLength(t *testing.T) {
 	require.Error(t, err)
 }
 
-// FuzzRestorer: the chunks are given right numbers and checksums, so that the fuzzer gets behind them. Whatever is
-// accepted is a machine whose own snapshot holds the same state.
+// FuzzRestorer: the chunks are given right numbers and checksums, so that the fuzzer gets behind
+// them. Whatever is accepted is a machine whose own snapshot holds the same state.
 func FuzzRestorer(f *testing.F) {
 	f.Add(bytes.Join(snapshotOf(newMachine(f, Options{}), ""), nil), true)
 	f.Add(bytes.Join(snapshotOf(sample(f, Options{Shards: 2}), "members"), nil), true)
 	f.Add(bytes.Join(snapshotOf(sample(f, Options{Shards: 2}), "members"), nil), false)
-	f.Add(bytes.Join(snapshotOf(samplePast(f), "members"), nil), true)
+	f.Add(bytes.Join(snapshotOf(sampleHistory(f), "members"), nil), true)
 	f.Add(bytes.Join(snapshotOf(sampleLeases(f), "members"), nil), true)
 	f.Fuzz(func(t *testing.T, data []byte, right bool) {
 		var chunks [][]byte
@@ -456,7 +458,7 @@ func FuzzRestorer(f *testing.F) {
 			chunks, data = append(chunks, bytes.Clone(data[:length])), data[length:]
 		}
 		if right {
-			makeRight(chunks)
+			fixChecksums(chunks)
 		}
 		m, meta, err := restoreAll(Options{Shards: 2}, chunks)
 		if err != nil {
@@ -472,13 +474,14 @@ func FuzzRestorer(f *testing.F) {
 	})
 }
 
-// Numbers that no writer makes, under right checksums: the snapshot is refused, or it is one of another state that can be written and restored again.
+// Numbers that no writer makes, under right checksums: the snapshot is refused, or it is one of
+// another state that can be written and restored again.
 func TestRestorerBearsForgedHistories(t *testing.T) {
-	bearsForged(t, snapshotOf(samplePast(t), ""), 20_000)
-	bearsForged(t, snapshotOf(sampleLeases(t), ""), 10_000)
+	survivesForged(t, snapshotOf(sampleHistory(t), ""), 20_000)
+	survivesForged(t, snapshotOf(sampleLeases(t), ""), 10_000)
 }
 
-func bearsForged(t *testing.T, good [][]byte, tries int) {
+func survivesForged(t *testing.T, good [][]byte, tries int) {
 	random := rand.New(rand.NewPCG(5, 6))
 	accepted := 0
 	for range tries {
@@ -496,7 +499,7 @@ func bearsForged(t *testing.T, good [][]byte, tries int) {
 		default:
 			copy(chunk[at:], bytes.Repeat([]byte{0xff}, 1+random.IntN(8)))
 		}
-		makeRight(chunks)
+		fixChecksums(chunks)
 		m, _, err := restoreAll(Options{Shards: 1}, chunks)
 		if err != nil {
 			continue
@@ -509,8 +512,9 @@ func bearsForged(t *testing.T, good [][]byte, tries int) {
 	require.Greater(t, accepted, 100)
 }
 
-// makeRight gives the chunks right numbers and checksums, and the trailer the right totals of bytes.
-func makeRight(chunks [][]byte) {
+// fixChecksums gives the chunks right numbers and checksums, and the trailer the right totals of
+// bytes.
+func fixChecksums(chunks [][]byte) {
 	var all []byte
 	for i, chunk := range chunks {
 		if i == len(chunks)-1 && len(chunk) == frameBytes+trailerBytes {

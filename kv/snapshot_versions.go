@@ -5,13 +5,16 @@ import (
 	"sync/atomic"
 )
 
-// snapshotVersions holds what the writer replaced while a snapshot is read: for each key the version that counted when it was frozen, until the walk has passed
-// the key. So a key that is written a thousand times meanwhile costs one old version.
+// snapshotVersions saves the old version of each key that is overwritten during a snapshot, until
+// the snapshot's scan has passed that key. Invariant: it holds at most one version per key, even if
+// the key is written a thousand times.
 type snapshotVersions struct {
-	revision  uint64
-	floor     uint64                               // of the history: what was deleted above it had a version there
-	pages     []atomic.Pointer[[cellsPerPage]cell] // by the number of the cell; a page is made when it is first needed
-	scannedTo atomic.Pointer[version]              // the key up to which the snapshot has read
+	// at which the snapshot was frozen
+	revision uint64
+	// a key that was deleted above the floor is still in the snapshot
+	floor     uint64
+	pages     []atomic.Pointer[[cellsPerPage]cell] // by cell number; allocated on first use
+	scannedTo atomic.Pointer[version]              // the last key that the scan has read
 	count     atomic.Int64
 }
 
@@ -19,7 +22,7 @@ func newSnapshotVersions(s *store, floor uint64) *snapshotVersions {
 	return &snapshotVersions{revision: s.revision.Load(), floor: floor, pages: make([]atomic.Pointer[[cellsPerPage]cell], len(s.cells.load()))}
 }
 
-// save is called by the writer before a cell gets another version.
+// save keeps old if the snapshot still needs it. The writer calls it before it overwrites the cell.
 func (k *snapshotVersions) save(number uint32, old *version) {
 	if old.modRevision > k.revision || old.deleted() && old.modRevision <= k.floor {
 		return
@@ -37,10 +40,11 @@ func (k *snapshotVersions) save(number uint32, old *version) {
 	k.count.Add(1)
 }
 
-// take returns a cell's version at the revision, which may be a deletion, nil if there was none, and keeps it no longer.
+// take returns the cell's version at the snapshot's revision, and drops the saved one. The result
+// may be a tombstone, and is nil if the key had no version then.
 func (k *snapshotVersions) take(p cellPages, number uint32) *version {
 	v := p.at(number).Load()
-	if v.modRevision > k.revision { // it was replaced, and before that it was kept
+	if v.modRevision > k.revision { // overwritten since the freeze, after save was called
 		v = nil
 		if page := k.pages[number/cellsPerPage].Load(); page != nil {
 			if v = page[number%cellsPerPage].Swap(nil); v != nil {

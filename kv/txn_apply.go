@@ -6,34 +6,35 @@ import (
 	"github.com/cespare/xxhash/v2"
 )
 
-// txnState applies a transaction in steps. First the compares decide which operations take effect
-// (txn_compare.go). Then these follow one after the other, under a revision that no reader sees
-// yet, and at last that revision is committed.
+// txnState is the progress of a transaction, which is applied in steps. First the compares select
+// the operations (txn_compare.go). Then the operations run in order, at a revision that no reader
+// sees yet. Finally that revision is committed.
 type txnState struct {
 	compares  compareProgress
 	branch    uint64 // as Result.Branch
-	listed    bool   // the compares are done, and ops has the operations of their branches
+	listed    bool   // the compares are done, and ops is filled
 	ops       []txnOp
-	next      int    // in ops
-	resumeKey []byte // where the delete of a range continues; nil: at its start
+	next      int    // index into ops
+	resumeKey []byte // where a paused range delete continues, or nil
 	revision  uint64 // of the writes
-	changed   uint64
+	// number of keys written or deleted
+	changed uint64
 
-	// What only the node that responds needs (txn_read.go).
+	// Only the node that responds to the client uses the remaining fields; see txn_read.go.
 	response   *TxnResponse // nil on other nodes
-	readBudget int          // for what it reads
-	scan       scan         // of the operation that has paused; without a view if there is none
-	replayed   Result       // if Replayed: the transaction is a retry, and is only read again
+	readBudget int          // bytes left of TxnReadBytesMax
+	scan       scan         // the paused range read, if its view is not nil
+	replayed   Result       // for a retry, the earlier result; only the reads are repeated
 }
 
-// txnOp is an operation that takes effect, other than a nested transaction, with its response if
-// that is asked for.
+// txnOp is a put, delete or range operation that the compares selected. response is nil unless this
+// node responds to the client.
 type txnOp struct {
 	*Op
 	response *OpResponse
 }
 
-// applyTxn applies a transaction, or as much of it as this step may.
+// applyTxn starts a transaction, and applies as much of it as the current step allows.
 func (m *Machine) applyTxn(t *Txn) Result {
 	m.txn.start(m.revision.Load()+1, m.responses.wanted)
 	return m.stepTxn(t)
@@ -73,8 +74,8 @@ func (m *Machine) stepTxn(t *Txn) Result {
 	return m.commitTxn()
 }
 
-// listOps collects the operations that take effect by r.branch, in their order, and allocates their
-// responses. bit counts the transactions that were passed.
+// listOps flattens the operations that r.branch selects into r.ops, in order, and allocates their
+// responses. bit is the position of t in r.branch, and advances with each nested transaction.
 func (r *txnState) listOps(t *Txn, response *TxnResponse, bit *uint) {
 	r.listed = true
 	ops, succeeded := t.branch(r.branch, bit)
@@ -100,7 +101,8 @@ func (r *txnState) listOps(t *Txn, response *TxnResponse, bit *uint) {
 	}
 }
 
-// checkOps refuses the transaction before its first write if one of its operations would fail.
+// checkOps returns the status with which the transaction must be refused, or OK. It runs before the
+// first write, so that nothing needs to be rolled back.
 func (m *Machine) checkOps() Status {
 	r := &m.txn
 	if r.compares.keys > TxnCompareKeysMax {
@@ -125,7 +127,8 @@ func (m *Machine) checkOps() Status {
 	return OK
 }
 
-// stepOp applies an operation. One with a range may pause, and continues with the next call.
+// stepOp applies one operation. An operation on a range may pause and return false; the next call
+// continues it.
 func (m *Machine) stepOp(op *txnOp) (done bool) {
 	r := &m.txn
 	switch {
@@ -148,7 +151,7 @@ func (m *Machine) stepOp(op *txnOp) (done bool) {
 	return true
 }
 
-// findForWrite finds a key that is about to be written.
+// findForWrite looks up a key that is about to be written, and counts the write for its shard.
 func (m *Machine) findForWrite(key []byte) keyLocation {
 	at := m.find(key, xxhash.Sum64(key))
 	m.shards[at.shard].operations++
@@ -203,7 +206,7 @@ func (m *Machine) removeRange(op *txnOp) (done bool) {
 	return true
 }
 
-// commitTxn makes the writes visible, all at once.
+// commitTxn makes all writes of the transaction visible at once, and returns its result.
 func (m *Machine) commitTxn() Result {
 	r := &m.txn
 	result := Result{Revision: r.revision - 1, Branch: r.branch, Changed: r.changed}
@@ -218,13 +221,14 @@ func (m *Machine) commitTxn() Result {
 	return result
 }
 
-// clearOps lets go of the command, which is not kept.
+// clearOps drops the references to the command, which the machine must not keep.
 func (r *txnState) clearOps() {
 	clear(r.ops)
 	r.ops = r.ops[:0]
 }
 
-// setRevision sets the revision of a response and of those within it. What was read under the revision of a write that did not take place has this one as well.
+// setRevision sets the final revision in a response and its nested responses. Ranges were read at
+// the revision reserved for the writes, so theirs is lowered if the transaction wrote nothing.
 func (t *TxnResponse) setRevision(revision uint64) {
 	if t == nil {
 		return

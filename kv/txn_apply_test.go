@@ -11,7 +11,8 @@ import (
 	"pgregory.net/rapid"
 )
 
-// txnModel is what transactions mean, written down as simply as possible: a map that is copied before each.
+// txnModel is what transactions mean, written down as simply as possible: a map that is copied
+// before each.
 type txnModel struct {
 	keys     map[string]Item
 	revision uint64
@@ -349,7 +350,8 @@ func TestARevisionThatCannotBeReadRefusesTheTransaction(t *testing.T) {
 	require.EqualValues(t, 3, m.TxnResponses()[0].Ops[1].Range.Items[0].Version)
 }
 
-// A batch gives the same in steps of any size, and nobody sees a transaction before it is complete.
+// A batch gives the same in steps of any size, and no reader sees a transaction before it is
+// complete.
 func TestABatchIsAppliedInSteps(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		whole, _ := upgraded(t, Options{}, DefaultLimits())

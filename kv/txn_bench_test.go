@@ -6,7 +6,8 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// BenchmarkDeleteRange deletes a million keys by one command, in steps: target at most 5 ms for the longest, and 3 s for all.
+// BenchmarkDeleteRange deletes a million keys by one command, in steps: target at most 5 ms for the
+// longest, and 3 s for all.
 func BenchmarkDeleteRange(b *testing.B) {
 	for range b.N {
 		b.StopTimer()

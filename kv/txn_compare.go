@@ -2,22 +2,23 @@ package kv
 
 import "bytes"
 
-// TxnCompareKeysMax is how many keys the compares of a transaction may look at in ranges. A
-// transaction that needs more is Invalid: no other write is applied until it is done.
+// TxnCompareKeysMax is the most keys that the range compares of one transaction may visit. A
+// transaction that needs more is Invalid, because all other writes wait until it is done.
 const TxnCompareKeysMax = 50_000
 
-// compareProgress is how far the compares of a transaction are evaluated. They can pause at any key,
-// since comparing the values of a range may read hundreds of MiB.
+// compareProgress is the position in the evaluation of a transaction's compares. The evaluation can
+// pause at any key, because comparing the values of a range may read hundreds of MiB.
 type compareProgress struct {
-	decided   uint   // transactions, nested ones included, whose bit in txnState.branch is known
-	next      int    // among the compares of the transaction that is not decided yet
-	resumeKey []byte // where that compare's range continues; nil: at its start
-	keys      int    // in ranges, that were looked at so far
+	decided   uint   // number of bits in txnState.branch that are known
+	next      int    // next compare of the first undecided transaction
+	resumeKey []byte // where that compare's range continues, or nil
+	keys      int    // keys that range compares have visited so far
 }
 
-// evaluateBranches evaluates the compares of a transaction and of the nested ones that take effect. All of
-// them see the state before the transaction. It returns false if it had to pause; the next call
-// follows the known branches to that place. bit counts the transactions that were passed.
+// evaluateBranches evaluates the compares of a transaction and of the nested transactions in the
+// selected branches. All of them see the state before the transaction. It returns false if it had
+// to pause; the next call follows the known branches back to that point. bit is the position of t
+// in txnState.branch.
 func (m *Machine) evaluateBranches(t *Txn, bit *uint) (done bool) {
 	r := &m.txn
 	if *bit == r.compares.decided {
@@ -40,7 +41,7 @@ func (m *Machine) evaluateBranches(t *Txn, bit *uint) (done bool) {
 	return true
 }
 
-// branch returns the operations that take effect by the next bit of a Result.Branch.
+// branch returns Then or Else, as selected by bit *next of a Result.Branch, and increments *next.
 func (t *Txn) branch(bits uint64, next *uint) (ops []Op, succeeded bool) {
 	succeeded = bits>>*next&1 == 1
 	if *next++; succeeded {
@@ -49,7 +50,8 @@ func (t *Txn) branch(bits uint64, next *uint) (ops []Op, succeeded bool) {
 	return t.Else, false
 }
 
-// evaluateCompares continues to evaluate compares, until one fails or the meter is exhausted.
+// evaluateCompares continues to evaluate compares until one fails, all hold, or the meter is
+// exhausted.
 func (m *Machine) evaluateCompares(compares []Compare, at *compareProgress) (holds, done bool) {
 	for first := at.next; at.next < len(compares); at.next++ {
 		if at.next > first && m.meter.exhausted() {
@@ -88,7 +90,8 @@ func (m *Machine) compareRange(c *Compare, at *compareProgress) (holds, done boo
 	return holds && (found || m.evaluateCompare(c, nil)), at.resumeKey == nil
 }
 
-// evaluateCompare reports whether a compare is true of a key's version, nil if the key is not there.
+// evaluateCompare reports whether a compare holds for a key's version, which is nil for an absent
+// key. It charges the meter.
 func (m *Machine) evaluateCompare(c *Compare, v *version) bool {
 	if c.Target == CompareValue && v != nil {
 		m.meter.charge(min(v.valueBytes(), len(c.Value)))
@@ -121,7 +124,8 @@ func (c *Compare) holds(v *version) bool {
 	return c.Relation.holds(0)
 }
 
-// holds takes the order of two values, as bytes.Compare gives it.
+// holds reports whether the relation holds, given the result of a three-way comparison such as
+// bytes.Compare.
 func (r Relation) holds(order int) bool {
 	switch r {
 	case Equal:

@@ -7,7 +7,8 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// What all nodes do in one go has a bound: compares that would look at more keys are refused, and change nothing.
+// What all nodes do in one go has a bound: compares that would look at more keys are refused, and
+// change nothing.
 func TestComparesLookAtABoundedNumberOfKeys(t *testing.T) {
 	m, err := New(Options{})
 	require.NoError(t, err)

@@ -8,12 +8,12 @@ import (
 )
 
 // checkOverlap checks that no key is put twice, or put and deleted, by operations that can take
-// effect together. That is etcd's rule, except that etcd overlooks some deletes: those from a key
-// on, and those in a nested transaction after the one that puts.
+// effect together. That is etcd's rule, except that etcd overlooks two kinds of deletes: those of
+// an open-ended range, and those in a nested transaction after the one that puts.
 //
-// Only keys that are put can conflict. They are sorted once, and what a branch may write is then
-// a set of their numbers. So long keys are compared as rarely in a deeply nested transaction as in
-// a flat one.
+// Only keys that are put can conflict. They are sorted once, and the writes of a branch are then a
+// bit set of their indexes. So a deeply nested transaction compares long keys no more often than a
+// flat one.
 func checkOverlap(t *Txn) *TxnError {
 	keys := appendPutKeys(make([][]byte, 0, 8), t)
 	if len(keys) == 0 {
@@ -42,13 +42,14 @@ func appendPutKeys(keys [][]byte, t *Txn) [][]byte {
 	return keys
 }
 
-// writeSet has a bit for each of the sorted keys: that it may be put, and that it may be deleted.
+// writeSet has two bits for each of the sorted keys: whether it may be put, and whether it may be
+// deleted.
 type writeSet []writeWord
 
 type writeWord struct{ puts, deletes uint64 }
 
-// add adds the writes of another operation to a word. It returns the number of a key that both
-// write, or -1.
+// add merges the writes of another operation into one word of the set. It returns the index of a
+// conflicting key, or -1.
 func (s writeSet) add(word int, w writeWord) (twice int) {
 	have := &s[word]
 	if both := w.puts&(have.puts|have.deletes) | w.deletes&have.puts; both != 0 {
@@ -58,7 +59,8 @@ func (s writeSet) add(word int, w writeWord) (twice int) {
 	return -1
 }
 
-// writesOfTxn returns what either branch may write, or the number of a key that one writes twice.
+// writesOfTxn returns the union of the writes of both branches. twice is the index of a key that
+// one branch writes twice, or -1.
 func writesOfTxn(t *Txn, keys [][]byte) (either writeSet, twice int) {
 	words := (len(keys) + 63) / 64
 	both := make(writeSet, 2*words)
@@ -66,14 +68,14 @@ func writesOfTxn(t *Txn, keys [][]byte) (either writeSet, twice int) {
 	if twice = max(either.addOps(t.Then, keys), other.addOps(t.Else, keys)); twice >= 0 {
 		return nil, twice
 	}
-	for i, w := range other { // only one of them takes effect
+	for i, w := range other { // the branches cannot conflict: only one takes effect
 		either[i].puts, either[i].deletes = either[i].puts|w.puts, either[i].deletes|w.deletes
 	}
 	return either, -1
 }
 
-// addOps adds the operations of a branch. It returns the number of a key that is written twice,
-// or -1.
+// addOps adds the operations of a branch. It returns the index of a key that is written twice, or
+// -1.
 func (s writeSet) addOps(ops []Op, keys [][]byte) (twice int) {
 	twice = -1
 	for i := 0; i < len(ops) && twice < 0; i++ {
@@ -97,7 +99,7 @@ func (s writeSet) addOps(ops []Op, keys [][]byte) (twice int) {
 	return twice
 }
 
-// deletedKeyRange returns the numbers of the sorted keys that a delete covers; end is exclusive.
+// deletedKeyRange returns the indexes [from, end) of the sorted keys that a delete covers.
 func deletedKeyRange(keys [][]byte, op *Op) (from, end int) {
 	from, found := slices.BinarySearchFunc(keys, op.Key, bytes.Compare)
 	switch {
@@ -110,5 +112,5 @@ func deletedKeyRange(keys [][]byte, op *Op) (from, end int) {
 	return from, end
 }
 
-// isOpenEnded reports whether a range with this End has every key from its first on.
+// isOpenEnded reports whether a range with this End has no upper bound.
 func isOpenEnded(end []byte) bool { return len(end) == 1 && end[0] == 0 }

@@ -5,9 +5,9 @@ package kv
 // changes is not affected.
 const TxnReadBytesMax = 4 << 20
 
-// readRange reads a range for the response, at a revision that may be the transaction's own and not
-// committed yet. If it had to pause, the next call with the same arguments continues. The result
-// is nil, and the response says so, if there is no room for it or the revision is compacted.
+// readRange reads a range for the response, at a revision that may be the transaction's own
+// uncommitted one. If it has to pause, the next call with the same arguments continues. If the read
+// budget is spent or the revision is compacted, it returns nil and sets ReadsUnavailable.
 func (m *Machine) readRange(asked *Range, revision uint64) (result *RangeResult, done bool) {
 	r := &m.txn
 	c := &r.scan
@@ -16,7 +16,7 @@ func (m *Machine) readRange(asked *Range, revision uint64) (result *RangeResult,
 			r.response.ReadsUnavailable = true
 			return nil, true
 		}
-		// The view keeps nothing of the history, since the floor does not rise within a command.
+		// The view need not pin the history, because the floor does not rise within a command.
 		bounded := r.limitToBudget(asked)
 		c.begin(m.openView(pinNothing), &bounded, revision, &m.meter)
 	}
@@ -29,7 +29,7 @@ func (m *Machine) readRange(asked *Range, revision uint64) (result *RangeResult,
 	return result, true
 }
 
-// limitToBudget returns a range that reads about as much as there is room for.
+// limitToBudget returns a copy of the range whose limits fit the remaining read budget.
 func (r *txnState) limitToBudget(asked *Range) Range {
 	bounded := *asked
 	most := max(r.readBudget/ItemOverheadBytes, 1)
@@ -42,12 +42,14 @@ func (r *txnState) limitToBudget(asked *Range) Range {
 	return bounded
 }
 
-// chargeBudget accounts for a result, and returns nil if it was the room that ended it.
+// chargeBudget subtracts a result from the read budget. It returns nil and sets ReadsUnavailable if
+// the budget, and not a limit of the client, cut the result short.
 func (r *txnState) chargeBudget(asked, bounded *Range, result RangeResult) *RangeResult {
 	for i := range result.Items {
 		r.readBudget -= len(result.Items[i].Key) + len(result.Items[i].Value) + ItemOverheadBytes
 	}
-	if r.readBudget < -TxnReadBytesMax/2 { // the first item is read whatever its size, and may be too much to be sent
+	// The first item is read whatever its size, and may be too large to send.
+	if r.readBudget < -TxnReadBytesMax/2 {
 		r.response.ReadsUnavailable = true
 		return nil
 	}
@@ -59,7 +61,8 @@ func (r *txnState) chargeBudget(asked, bounded *Range, result RangeResult) *Rang
 	return &result
 }
 
-// addPrevious gives the response what a write replaces, if it was asked for and there is room.
+// addPrevious adds the version that a write replaces to the response, if the client asked for it
+// and the read budget allows.
 func (r *txnState) addPrevious(op *txnOp, before *version) {
 	if r.response == nil || !op.PreviousValue || before == nil {
 		return
@@ -72,7 +75,8 @@ func (r *txnState) addPrevious(op *txnOp, before *version) {
 	op.response.Previous = append(op.response.Previous, KeyValue{before.key(), before.item()})
 }
 
-// replayTxn begins the response to a transaction that took effect at an earlier attempt.
+// replayTxn starts to build the response for a retry of a transaction that has already taken
+// effect. It writes nothing.
 func (m *Machine) replayTxn(t *Txn, earlier Result) Result {
 	r := &m.txn
 	r.start(earlier.Revision, true)
@@ -81,9 +85,9 @@ func (m *Machine) replayTxn(t *Txn, earlier Result) Result {
 	return m.stepTxn(t)
 }
 
-// replayOp reads again what an operation read at the earlier attempt, where that gives the same:
-// at the transaction's revision if no later operation wrote there, at the revision before if no
-// earlier one did.
+// replayOp repeats an operation's reads for a retry, if the history can reproduce them. It reads at
+// the transaction's revision if no later operation wrote to the range, or at the previous revision
+// if no earlier operation did.
 func (m *Machine) replayOp(op *txnOp) (done bool) {
 	r := &m.txn
 	changed, before, after := r.replayed.Changed > 0, r.ops[:r.next], r.ops[r.next+1:]
@@ -95,7 +99,7 @@ func (m *Machine) replayOp(op *txnOp) (done bool) {
 	case op.Kind == OpRange && (!changed || !m.mayWrite(after, key, end)):
 		op.response.Range, done = m.readRange(op.Range, r.revision)
 	case !changed || op.Kind == OpPut && !op.PreviousValue:
-		// It deleted nothing, or nothing was asked.
+		// There is nothing to read: no key was deleted, or the previous value was not requested.
 	case m.mayWrite(before, key, end):
 		r.response.ReadsUnavailable = true
 	case op.Kind == OpRange:
@@ -115,7 +119,7 @@ func (m *Machine) replayOp(op *txnOp) (done bool) {
 	return done
 }
 
-// mayWrite reports whether one of the operations may write in a range.
+// mayWrite reports whether any of the operations may write to the given range.
 func (m *Machine) mayWrite(ops []txnOp, key, end []byte) bool {
 	s := spanOf(key, end)
 	for i := range ops {

@@ -1,18 +1,23 @@
 package kv
 
-// txnResponses are the responses of transactions, with what they read. Only the node that proposed them needs these: they are neither part of the state nor
-// of a Result, and other nodes don't evaluate them.
+// txnResponses collects the responses of transactions, including the values that they read. Only
+// the node that proposed a transaction needs its response. Responses are therefore part of neither
+// the state nor a Result, and other nodes skip the reads.
 type txnResponses struct {
+	// the proposer whose batches get responses
 	node, epoch uint64
-	wanted      bool // of the batch being applied
+	wanted      bool // whether the current batch is from that proposer
 	list        []*TxnResponse
 }
 
-// AnswerTxns asks for the responses of the transactions that a node proposed in an epoch. Writer only.
+// AnswerTxns makes Apply compute responses for the transactions that the given node proposed in the
+// given epoch. Writer only.
 func (m *Machine) AnswerTxns(node, epoch uint64) { m.responses.node, m.responses.epoch = node, epoch }
 
-// TxnResponses has one entry for each command of the batch that was applied last, nil for all but transactions that took effect, now or at an earlier
-// attempt. It is empty unless AnswerTxns asked for the batch. It is valid until the next Apply, its responses beyond that. Writer only.
+// TxnResponses returns one element for each command of the last applied batch. An element is nil
+// unless its command is a transaction that took effect, in this batch or at an earlier attempt. The
+// slice is empty unless AnswerTxns selected the batch. It is valid until the next Apply; the
+// responses stay valid after that. Writer only.
 func (m *Machine) TxnResponses() []*TxnResponse { return m.responses.list }
 
 func (a *txnResponses) reset() {
@@ -24,7 +29,7 @@ func (a *txnResponses) begin(id BatchID) {
 	a.wanted = a.epoch != 0 && id.Node == a.node && id.Epoch == a.epoch
 }
 
-// collectResponse keeps the response of a command that was just applied.
+// collectResponse records the response of the command that was just applied.
 func (m *Machine) collectResponse(c *Command, result *Result) {
 	if !m.responses.wanted {
 		return

@@ -4,42 +4,47 @@ import (
 	"fmt"
 )
 
-// Bounds of a transaction that no limit in the state can raise.
+// These are fixed bounds of a transaction, which no setting raises.
 const (
 	// TxnOperationsLimit bounds Limits.TxnOperations.
 	TxnOperationsLimit = 1 << 12
-	// TxnDepthMax is how deep transactions nest, the outermost included.
+	// TxnDepthMax is the deepest nesting of transactions, counting the outermost one.
 	TxnDepthMax = 16
-	// TxnCountMax is the number of transactions in one command, the outermost included: each has a bit in Result.Branch.
+	// TxnCountMax is the most transactions in one command, counting the outermost one. Each needs a
+	// bit in Result.Branch.
 	TxnCountMax = 64
 )
 
-// TxnRule is a rule by which a transaction can be refused.
+// TxnRule identifies the rule that an invalid transaction violates.
 type TxnRule uint8
 
 const (
 	// TxnFields: a field is missing, unknown, out of bounds, or of another kind of operation.
 	TxnFields TxnRule = iota + 1
-	// TxnOperations: more compares and operations than Limits.TxnOperations, those of both branches and of nested transactions included.
+	// TxnOperations: more compares and operations than Limits.TxnOperations, those of both branches
+	// and of nested transactions included.
 	TxnOperations
 	// TxnDepth: nested deeper than TxnDepthMax.
 	TxnDepth
 	// TxnCount: more than TxnCountMax transactions.
 	TxnCount
-	// TxnKeyWrittenTwice: a key is put twice, or put and deleted, in operations that can take effect together.
+	// TxnKeyWrittenTwice: a key is put twice, or put and deleted, in operations that can take
+	// effect together.
 	TxnKeyWrittenTwice
 )
 
-// TxnError says why a transaction cannot be proposed. errors.As also finds an *InvalidError in it.
+// TxnError reports why a transaction must not be proposed. It unwraps to an *InvalidError.
 type TxnError struct {
-	Rule   TxnRule
-	At     string // the place, such as "Then[2].Txn.Compares[0].Key"; empty for the transaction itself
+	Rule TxnRule
+	// At is the path of the invalid field, such as "Then[2].Txn.Compares[0].Key". It is empty for
+	// the transaction itself.
+	At     string
 	Reason string
 }
 
 func (e *TxnError) Error() string { return e.asInvalid().Error() }
 
-// Place is At as the APIs spell it, such as "success[2].transaction.compares[0].key".
+// Place returns At as the APIs spell it, such as "success[2].transaction.compares[0].key".
 func (e *TxnError) Place() string { return apiName(e.At) }
 
 func (e *TxnError) Unwrap() error { return e.asInvalid() }
@@ -51,7 +56,7 @@ func (e *TxnError) asInvalid() *InvalidError {
 	return &InvalidError{"Txn." + e.At, e.Reason}
 }
 
-// prependPath adds where the transaction or operation lies in the one around it.
+// prependPath prefixes e.At with the position of the transaction or operation within its parent.
 func (e *TxnError) prependPath(place string) *TxnError {
 	if e.At != "" && e.At[0] != '[' {
 		place += "."
@@ -60,8 +65,8 @@ func (e *TxnError) prependPath(place string) *TxnError {
 	return e
 }
 
-// Validate says why a transaction cannot be proposed (*TxnError), nil if it can. operationsMax is Limits.TxnOperations of the
-// state. Zero fields of o count as their defaults.
+// Validate returns a *TxnError if the transaction must not be proposed. operationsMax is the
+// state's Limits.TxnOperations. Zero fields of o take their defaults.
 func (t *Txn) Validate(o *Options, operationsMax int) error {
 	effective := o.WithDefaults()
 	if err := t.check(&effective, operationsMax); err != nil {
@@ -70,7 +75,8 @@ func (t *Txn) Validate(o *Options, operationsMax int) error {
 	return nil
 }
 
-// check is Validate for Apply. It allocates for an error, or when there are many writes.
+// check is Validate for options whose defaults are filled in. It allocates only for an error, or to
+// check several writes for overlap.
 func (t *Txn) check(o *Options, operationsMax int) *TxnError {
 	c := txnValidator{options: o, operationsMax: min(operationsMax, TxnOperationsLimit)}
 	if err := c.checkTxn(t, 1); err != nil {
@@ -82,7 +88,8 @@ func (t *Txn) check(o *Options, operationsMax int) *TxnError {
 	return checkOverlap(t)
 }
 
-// txnValidator checks a transaction's fields and counts what it consists of.
+// txnValidator validates the fields of a transaction, and counts its operations, nested
+// transactions and writes.
 type txnValidator struct {
 	options          *Options
 	operationsMax    int
@@ -100,7 +107,7 @@ func (c *txnValidator) checkTxn(t *Txn, depth int) *TxnError {
 	if c.txns++; c.txns > TxnCountMax {
 		return &TxnError{TxnCount, "", fmt.Sprintf("more than %d transactions in one (no setting raises this limit)", TxnCountMax)}
 	}
-	// Before they are looked at, so that the work is bounded.
+	// Count the operations before validating them, so that the work is bounded.
 	if c.operations += len(t.Compares) + len(t.Then) + len(t.Else); c.operations > c.operationsMax {
 		return &TxnError{TxnOperations, "", fmt.Sprintf("more than %d compares and operations (kv.txn-operations-max), those of both branches and of nested transactions included", c.operationsMax)}
 	}

@@ -98,7 +98,8 @@ func TestAKeyIsWrittenOnce(t *testing.T) {
 	}
 }
 
-// The rule once more, as it is said: for each choice of branches, each pair of operations, each key.
+// The rule once more, as it is said: for each choice of branches, each pair of operations, each
+// key.
 func TestWrittenOnceIsTheRule(t *testing.T) {
 	keys := []string{"a", "b", "c", "d", "e"}
 	key := rapid.SampledFrom(keys)

@@ -1,17 +1,20 @@
-// Package outcome defines how a request can end, and every reason for which one is refused or its outcome is unknown. The node, both APIs, the
-// client, the metrics and the simulator take what they need from the table here.
+// Package outcome defines how a request can end, and every reason for a refusal or an unknown
+// outcome. The node, the HTTP and gRPC APIs, the client, the metrics and the simulator all use its
+// one table of reasons.
 //
-// To add a reason, add its constant and its row in reason.go, and its name and number to the enum Reason in kv/kvpb/kv.proto, which clients in other
-// languages read. Tests name what is missing.
+// To add a reason, add its constant and its table row to reason.go, and its name and number to the
+// enum Reason in kv/kvpb/kv.proto, which clients in other languages use. Tests report anything that
+// is missing.
 package outcome
 
-// Outcome is one of three; none of them is ever reported instead of another.
+// Outcome is how a request ended: Done, Refused or Unknown. None is ever reported instead of
+// another.
 type Outcome uint8
 
 const (
-	Done    Outcome = iota + 1 // it was evaluated; a condition that failed is an evaluation, too
+	Done    Outcome = iota + 1 // it was evaluated, even if its condition failed
 	Refused                    // it had no effect and never will
-	Unknown                    // it may or may not have taken effect, or may still
+	Unknown                    // it may have taken effect, or may still do so
 )
 
 var outcomeNames = [...]string{"none", "done", "refused", "unknown"}

@@ -7,7 +7,8 @@ import (
 	"google.golang.org/grpc/codes"
 )
 
-// Reason says why a request is not done, as a client sees it. Below 128 the numbers are those of the API's Reason.
+// Reason is why a request is not done, as a client sees it. The numbers below 128 are those of
+// kvpb.Reason.
 type Reason uint8
 
 const (
@@ -16,73 +17,75 @@ const (
 	ReasonNoLeader                    // no leader is known
 	ReasonOverloaded                  // a queue of the node is full
 	ReasonDataFull                    // the limit on total data is reached
-	ReasonDiskFull                    // the reserve of free disk is reached
-	ReasonInvalid                     // key, value or fields do not fit
+	ReasonDiskFull                    // free disk space is below the reserve
+	ReasonInvalid                     // a key, value or other field is invalid
 	ReasonSessionExpired              // the session is unknown to the store
-	ReasonSequenceAcknowledged        // the number was acknowledged before
-	ReasonSequenceOutOfWindow         // the number is too far ahead
-	ReasonSequenceReused              // the number was used for another command
+	ReasonSequenceAcknowledged        // the sequence number was acknowledged before
+	ReasonSequenceOutOfWindow         // the sequence number is too far ahead
+	ReasonSequenceReused              // the sequence number was used for another command
 	ReasonStopping                    // the node is stopping
-	ReasonSuperseded                  // another entry replaced this one's
+	ReasonSuperseded                  // a new leader's entry replaced this one's
 	ReasonOutcomeUnknown              // the node does not know the outcome
-	ReasonMembership                  // no such member, or the change does not fit
-	ReasonDeadline                    // the time ran out before anything reached the log
+	ReasonMembership                  // no such member, or the change is not possible
+	ReasonDeadline                    // the deadline passed before the request reached the log
 	ReasonLearnerBehind               // the learner that is to be promoted has not caught up
-	ReasonQuorumAtRisk                // without the member that is to be removed, too few of the others would answer
+	ReasonQuorumAtRisk                // the remaining responsive voters would be no quorum
 	ReasonUnauthenticated             // the node does not know the caller
-	ReasonPermissionDenied            // the caller may not do this
+	ReasonPermissionDenied            // the caller's role or prefix does not allow this
 	ReasonMembersBehind               // members run a release that is too old for the request
 	ReasonCompacted                   // the revision is no longer readable
 	ReasonFutureRevision              // the store has not reached the revision
-	ReasonResponseTooLarge            // a response may not be as large as was asked for
-	ReasonTxnTooLarge                 // a transaction has more compares and operations than it may
+	ReasonResponseTooLarge            // the requested response size is above the limit
+	ReasonTxnTooLarge                 // the transaction has too many compares and operations
 	ReasonRequestKeyReused            // the request key was used for another request
-	ReasonRequestKeysFull             // the store remembers as many request keys as it may
+	ReasonRequestKeysFull             // the limit on request keys is reached
 	ReasonLeaseNotFound               // there is no such lease
-	ReasonLeaseExists                 // a lease with the wanted number exists
-	ReasonLeasesFull                  // the store has as many leases as it may
-	ReasonWatchersFull                // the node has as many watchers as it may
-	ReasonKeyNotFound                 // a put is to keep the value or the lease of a key that does not exist
-	ReasonOtherCluster                // a watch resumes on a cluster other than the one it began on
+	ReasonLeaseExists                 // the requested lease id is in use
+	ReasonLeasesFull                  // the limit on leases is reached
+	ReasonWatchersFull                // the node's limit on watchers is reached
+	ReasonKeyNotFound                 // a put keeps the value or lease of an absent key
+	ReasonOtherCluster                // a watch is resumed on another cluster
 
-	ReasonsEnd // one above those of the API
+	ReasonsEnd // one above the API's highest reason
 )
 
-// Reasons that arise at the client.
+// These reasons arise in the client, and are not part of the API.
 const (
 	ReasonUnreachable Reason = iota + 128 // no connection: nothing was sent
-	ReasonNoAnswer                        // sent, and the connection broke or the time ran out
-	ReasonTooMany                         // too many operations wait at the client
+	ReasonNoAnswer                        // sent, but the connection broke or the deadline passed
+	ReasonTooMany                         // too many operations are queued in the client
 	ReasonClosed                          // the client is closed
 	ReasonUnsupported                     // the node does not offer the call
-	ReasonDamaged                         // the node's snapshot is damaged: there is no backup of it
+	ReasonDamaged                         // the node's snapshot is damaged, so the backup failed
 )
 
-// Next is what a client does after an attempt that was refused.
+// Next is what a client should do after a refusal.
 type Next uint8
 
 const (
 	Again     Next = iota
-	Elsewhere      // another node is the better one to ask
-	BackOff        // asking another node at once would only add to the load
-	Stop           // trying again would end the same
+	Elsewhere      // try another node
+	BackOff        // wait first: an immediate retry would only add load
+	Stop           // give up: a retry would fail in the same way
 )
 
-// Delays after which servers ask clients to try again.
+// These are the delays after which servers ask clients to retry.
 const (
-	Soon  = 100 * time.Millisecond // another attempt may find a shorter queue or the new leader
-	Later = 5 * time.Second        // an operator or a client must delete or add something first
+	Soon  = 100 * time.Millisecond // a retry may find a shorter queue or the new leader
+	Later = 5 * time.Second        // an operator or a client must act first
 )
 
-// Definition is what follows from a reason.
+// Definition describes how a reason is reported and handled.
 type Definition struct {
-	Name       string        // in errors of the client; with other separators also in the API, metrics and problem types
+	// Name appears in the client's errors and, with other separators, in the API, in metrics and in
+	// HTTP problem types.
+	Name       string
 	Next       Next          // for the client
-	Advice     string        // what the client's error says to do next
+	Advice     string        // the hint in the client's error message
 	Title      string        // the gRPC status message and the HTTP problem's title
 	Code       codes.Code    // of gRPC
 	Status     int           // of HTTP
-	RetryAfter time.Duration // when trying again is useful; 0: it is not
+	RetryAfter time.Duration // the suggested delay; 0 if a retry is useless
 }
 
 var definitions = [...]Definition{
@@ -161,7 +164,7 @@ var definitions = [...]Definition{
 	ReasonDamaged:     {Name: "damaged", Advice: "take the backup from another node"},
 }
 
-// Definition returns what follows from the reason; its Name is empty for a number that is none.
+// Definition returns the reason's row of the table. Its Name is empty for an undefined reason.
 func (r Reason) Definition() *Definition {
 	if int(r) < len(definitions) {
 		return &definitions[r]
@@ -176,11 +179,11 @@ func (r Reason) String() string {
 	return "undefined"
 }
 
-// Next is what a client does after an attempt that was refused for the reason.
+// Next returns what a client should do after a refusal for this reason.
 func (r Reason) Next() Next { return r.Definition().Next }
 
-// Label is the reason's name in metrics, and in capitals in the API.
+// Label returns the reason's name in metrics. The API uses the same name in capitals.
 func (r Reason) Label() string { return strings.ReplaceAll(r.String(), " ", "_") }
 
-// InAPI says that a node can answer with the reason.
+// InAPI reports whether a node can send the reason to a client.
 func (r Reason) InAPI() bool { return r > ReasonNone && r < ReasonsEnd }

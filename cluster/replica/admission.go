@@ -7,29 +7,31 @@ import (
 	"github.com/lockstepdb/lockstep/kv"
 )
 
-// Admission is what a client's request meets before the Inbox: whether it is valid, whether there is room for what it holds, and whether this node serves
-// it. It is safe for concurrent use.
+// Admission checks a client's request before it enters the Inbox: whether it is valid, whether its
+// memory fits the budget, and whether this node may serve it. It is safe for concurrent use.
 type Admission struct {
 	bounds        kv.Options
 	followerReads bool
 	bytes         Budget
-	longKeys      *func() bool // nil: never; a pointer keeps the exported type comparable
+	longKeys      *func() bool // see AllowLongKeys; a pointer keeps the type comparable
 }
 
-// NewAdmission judges by the bounds on keys and values. Requests without a response hold up to bytesMax. With followerReads any node makes linearizable
-// reads, and not the leader alone.
+// NewAdmission returns an Admission that validates keys and values against o. Requests without a
+// response may hold bytesMax in total. With followerReads, every node serves linearizable reads;
+// otherwise only the leader does.
 func NewAdmission(o kv.Options, bytesMax int64, followerReads bool) *Admission {
 	return &Admission{bounds: o.WithDefaults(), followerReads: followerReads, bytes: Budget{max: bytesMax}}
 }
 
-// What is said about operations that do not fit.
+// These are messages for invalid operations.
 const (
 	errCondition = "unknown condition"
 	errKeyEmpty  = "the key is empty"
 )
 
-// AllowLongKeys lets reads, compares and deletes name keys of up to kv.KeyBytesLimit whenever
-// allowed says that the store may hold such keys. Puts keep their bound. Call it before any use.
+// AllowLongKeys lets reads, compares and deletes use keys of up to kv.KeyBytesLimit whenever
+// allowed reports that the store may hold such keys. Puts keep the configured bound. Call it before
+// any other method.
 func (a *Admission) AllowLongKeys(allowed func() bool) { a.longKeys = &allowed }
 
 // widestBounds returns the bounds with the longest key that the store may hold.
@@ -41,7 +43,7 @@ func (a *Admission) widestBounds() kv.Options {
 	return o
 }
 
-// InvalidKey says what is wrong with a key that is read or deleted; empty: nothing.
+// InvalidKey returns why a key cannot be read or deleted, or "" if it is valid.
 func (a *Admission) InvalidKey(key []byte) string {
 	if len(key) == 0 {
 		return errKeyEmpty
@@ -54,8 +56,9 @@ func (a *Admission) InvalidKey(key []byte) string {
 	return ""
 }
 
-// InvalidCommand says what is wrong with a write; empty: nothing. condition is the number as it came. The state machine judges by the same rules; what a
-// client can get wrong most easily is said here in the API's words.
+// InvalidCommand returns why a write is invalid, or "" if it is valid. condition is the unconverted
+// number from the request. The state machine applies the same rules, but this method describes the
+// most common mistakes in the API's terms.
 func (a *Admission) InvalidCommand(c *kv.Command, condition uint32) string {
 	if detail := a.InvalidPuts(c); detail != "" {
 		return detail
@@ -77,8 +80,8 @@ func (a *Admission) InvalidCommand(c *kv.Command, condition uint32) string {
 	return ""
 }
 
-// InvalidPuts says that a command puts a key that is longer than the configured bound; empty: it
-// does not.
+// InvalidPuts returns a message if the command puts a key that is longer than the configured bound,
+// and otherwise "".
 func (a *Admission) InvalidPuts(c *kv.Command) string {
 	if most := a.bounds.KeyBytesMax; c.Kind == kv.Put && len(c.Key) > most || putsLongerKey(c.Txn, most) {
 		return "the key is " + kv.KeyTooLong(most)
@@ -100,7 +103,7 @@ func putsLongerKey(t *kv.Txn, keyBytes int) bool {
 	return false
 }
 
-// InvalidRange says what is wrong with a range; empty: nothing.
+// InvalidRange returns why a range is invalid, or "" if it is valid.
 func (a *Admission) InvalidRange(r *kv.Range) string {
 	if len(r.Key) == 0 {
 		return errKeyEmpty
@@ -111,8 +114,8 @@ func (a *Admission) InvalidRange(r *kv.Range) string {
 	return ""
 }
 
-// Validate runs a check with the bounds for keys that are read, compared or deleted. It tries the
-// configured ones first, so that usual requests don't ask what the store allows.
+// Validate runs check with the bounds for keys that are read, compared or deleted. It tries the
+// configured bounds first, so that ordinary requests need not query the store.
 func (a *Admission) Validate(check func(*kv.Options) error) error {
 	err := check(&a.bounds)
 	if err == nil {
@@ -124,27 +127,28 @@ func (a *Admission) Validate(check func(*kv.Options) error) error {
 	return err
 }
 
-// ServesReads says whether a node in that role makes linearizable reads.
+// ServesReads reports whether a node in the given role serves linearizable reads.
 func (a *Admission) ServesReads(r cluster.Role) bool {
 	return a.followerReads || r.State == cluster.Leader
 }
 
-// Bounds are those on keys and values.
+// Bounds returns the configured bounds on keys and values.
 func (a *Admission) Bounds() *kv.Options { return &a.bounds }
 
-// Bytes is what requests without a response hold.
+// Bytes returns the memory budget of the requests that have no response yet.
 func (a *Admission) Bytes() *Budget { return &a.bytes }
 
-// Budget counts bytes against a bound. The zero value admits nothing.
+// Budget counts bytes against a limit. It is safe for concurrent use. The zero value admits
+// nothing.
 type Budget struct {
 	max  int64
 	used atomic.Int64
 }
 
-// NewBudget returns one that admits max.
+// NewBudget returns a Budget of max bytes.
 func NewBudget(max int64) *Budget { return &Budget{max: max} }
 
-// Reserve takes n bytes, or says false and takes none.
+// Reserve takes n bytes if they fit within the limit, and reports whether it did.
 func (b *Budget) Reserve(n int64) bool {
 	if b.used.Add(n) > b.max {
 		b.used.Add(-n)
@@ -153,10 +157,10 @@ func (b *Budget) Reserve(n int64) bool {
 	return true
 }
 
-// Take takes n bytes, whether there is room or not.
+// Take takes n bytes even if they exceed the limit.
 func (b *Budget) Take(n int64) { b.used.Add(n) }
 
-// Used is what is taken.
+// Used returns the number of bytes that are taken.
 func (b *Budget) Used() int64 { return b.used.Load() }
 
 // Release gives n bytes back.

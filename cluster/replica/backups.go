@@ -6,17 +6,18 @@ import (
 	"github.com/lockstepdb/lockstep/cluster"
 )
 
-// BackupsMax is how many backups are made at a time: each waits for the machine to be frozen, is
-// being written, or is being read. Others are refused.
+// BackupsMax bounds the concurrent backups, whether they wait for the machine to be frozen, are
+// being written, or are being read. Further ones are refused.
 const BackupsMax = 2
 
-// requestBackup refuses the backups that were given up, and asks the node for the oldest other one
-// whose index is applied. It comes last in a turn, so that the request is still open in the Step.
+// requestBackup refuses the canceled backups, and asks the node to start the oldest remaining one
+// whose index is applied. It runs last in a turn, so that the request is still open during the
+// Step.
 func (r *Replica) requestBackup(givenUp []any) {
 	applied, asked := r.node.Marks().Applied, false
 	r.backups = slices.DeleteFunc(r.backups, func(id uint64) bool {
 		switch e := r.requests.get(id); {
-		case e == nil: // it was answered, or its deadline has passed
+		case e == nil: // it has had a response, or its deadline has passed
 		case slices.Contains(givenUp, e.Owner):
 			r.respond(id, e, cluster.Reply{Outcome: cluster.Refused, Reason: cluster.ReasonCanceled})
 		case r.stopping:
@@ -32,7 +33,7 @@ func (r *Replica) requestBackup(givenUp []any) {
 	})
 }
 
-// respondToBackup hands the frozen state to the backup that it is for.
+// respondToBackup responds to a backup request with the frozen state.
 func (r *Replica) respondToBackup(e *cluster.Effects) {
 	meta := e.Backup.Meta()
 	done := cluster.Reply{Outcome: cluster.Done, Index: meta.Index}

@@ -10,20 +10,25 @@ import (
 	"github.com/lockstepdb/lockstep/kv"
 )
 
-// DiskPolicy decides what a want of disk leads to: when the node refuses puts, what is dropped, and when a snapshot is taken because it frees some. The
-// zero value is that of a disk with room. A driver measures, see storage.Store.Measure, every DiskNanos and after each upkeep of the log.
+// DiskPolicy decides how a node reacts to low disk space: when to refuse puts, compact the log, or
+// take a snapshot to free space. The zero value assumes enough space. The driver measures the disk
+// (see storage.Store.Measure) and calls Observe every DiskNanos, and after each maintenance of the
+// log.
 type DiskPolicy struct {
+	// from the last storage.Space
 	low, tight bool
-	// retryBelowBytes: a snapshot of fewer bytes is worth a try at once; 0: the last one did not fail for want of room. The node waits after a failure,
-	// but not if a later snapshot has room.
+	// retryBelowBytes is the size below which a snapshot is retried at once, without the node's
+	// backoff, when there is space for it. It is 0 unless the last snapshot failed for lack of
+	// space.
 	retryBelowBytes int64
 }
 
-// Low says that the node was told to refuse puts.
+// Low reports whether the node was asked to refuse puts.
 func (p *DiskPolicy) Low() bool { return p.low }
 
-// Observe takes in what was measured, with the index that is applied and about what a snapshot of it takes. It returns what the node is told, and up to
-// which index the log is to be dropped now; 0: as far as the node said.
+// Observe processes a measurement of the disk, given the applied index and the approximate size of
+// a snapshot. It returns the events for the node, and the index up to which the driver should
+// compact the log now. If that is 0, the node's Effects.Compact applies.
 func (p *DiskPolicy) Observe(s storage.Space, applied uint64, size int64) (events []cluster.Event, compact uint64) {
 	if s.Low != p.low {
 		p.low = s.Low
@@ -31,17 +36,19 @@ func (p *DiskPolicy) Observe(s storage.Space, applied uint64, size int64) (event
 	}
 	if s.Tight != p.tight {
 		if p.tight = s.Tight; s.Tight {
-			compact = s.Snapshot // more of it goes than usual
+			compact = s.Snapshot // drop more of the log than usual
 		}
 	}
-	if s.Frees { // the log still holds what was deleted and replaced
+	if s.Frees { // the log still holds deleted and overwritten data
 		events = append(events, cluster.Event{Kind: cluster.EventSnapshotWanted, Index: applied, Failed: p.takeRetry(size)})
 	}
 	return events, compact
 }
 
-// Unsaved takes in why a snapshot of about size bytes was not written; the node must have been told before. One that was refused before it began has
-// cost nothing. One that filled the disk is only followed by a much smaller one, so that a disk that others fill is not written to all the time.
+// Unsaved records why a snapshot of about size bytes could not be written. The node must already
+// have been informed of the failure. If the snapshot was refused before it started, the attempt
+// cost nothing, and any snapshot may be retried at once. If it filled the disk, only a much smaller
+// one may, so that the node does not keep writing to a disk that other programs fill.
 func (p *DiskPolicy) Unsaved(err error, size int64) {
 	switch {
 	case errors.Is(err, storage.ErrNoRoom):
@@ -53,7 +60,8 @@ func (p *DiskPolicy) Unsaved(err error, size int64) {
 	}
 }
 
-// takeRetry says once that a snapshot of about size bytes, for which the disk now has room, is worth a try at once.
+// takeRetry reports whether a snapshot of about size bytes, for which the disk now has space,
+// should be retried at once. It returns true at most once for each failure.
 func (p *DiskPolicy) takeRetry(size int64) bool {
 	if size >= p.retryBelowBytes {
 		return false
@@ -62,8 +70,9 @@ func (p *DiskPolicy) takeRetry(size int64) bool {
 	return true
 }
 
-// snapshotExtraBytes is for what a snapshot has besides the state: members, settings and headers.
+// snapshotExtraBytes allows for the parts of a snapshot other than the state: members, settings and
+// headers.
 const snapshotExtraBytes = 64 << 10
 
-// SnapshotBytes is about what a snapshot takes, with the history.
+// SnapshotBytes estimates the size of a snapshot of m, including the history.
 func SnapshotBytes(m *kv.Machine) int64 { return m.SnapshotBytes() + snapshotExtraBytes }

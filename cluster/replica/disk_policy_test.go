@@ -12,7 +12,8 @@ import (
 	"github.com/lockstepdb/lockstep/cluster/storage"
 )
 
-// The node hears of each change once. When disk gets tight more of the log goes, once; whenever a snapshot frees some, one is taken.
+// The node hears of each change once. When disk gets tight more of the log goes, once; whenever a
+// snapshot frees some, one is taken.
 func TestDiskPolicy(t *testing.T) {
 	var r DiskPolicy
 	for _, c := range []struct {

@@ -1,31 +1,39 @@
-// Package replica is one member of a cluster with the requests of its clients, as a pure value: what happens goes in, what is to be done comes
-// out. It decides everything about a request between the socket and the cluster.Node. Package cluster/host drives it on a real machine, package
-// sim in a simulated one, and neither decides about an outcome.
+// Package replica manages client requests on one cluster member: admission, deadlines, forwarding
+// to the leader, and retries. It makes every decision about a request between the socket and the
+// cluster.Node. Like the node it is a deterministic state machine without clocks, goroutines,
+// sockets or files. A driver (package cluster/host in production, package sim in the simulator)
+// does the I/O, and never decides an outcome.
 //
 // # Use
 //
-// An Inbox collects what happens between two turns, within its limits. Each turn takes what it holds:
+// An Inbox collects events and requests, within its limits. Each turn, which is one iteration of
+// the driver's event loop, processes what the Inbox holds:
 //
 //	r.Turn(now, wall, inbox.Take(spare, answered))
 //	for r.Next() != nil {
 //		r.Step().CarryOut(driver)
 //	}
 //
-// and there is another turn as soon as the Inbox has something new, time passes, or More says so. There is no clock, goroutine, socket or file here.
+// The driver starts another turn when the Inbox has new input, when time passes, or when
+// Replica.More asks for one. Effects.CarryOut passes the effects of a Step to the Driver in the
+// required order.
 //
-// # A request
+// # The path of a request
 //
-//  1. An Admission says whether it is valid, and whether there is room for what it holds.
-//  2. The Inbox admits it, or refuses it at once: too many are open, or the node does not run.
-//  3. A request whose deadline has passed is refused. A read is made by this node. Anything else goes to the leader: to this node's own
-//     cluster.Node, or as a Forward to another one, which takes it in as a request that Stays.
-//  4. A refusal that speaks of the node and not of the request proves that it had no effect, and the next leader may take it (forward.go).
-//     An unknown outcome ends the request.
-//  5. At its deadline it is given up: nobody may have taken it yet (refused), or somebody may have (unknown).
+//  1. Admission validates the request, and reserves memory for it.
+//  2. The Inbox queues it, or refuses it at once if too many requests are open or the node is not
+//     running.
+//  3. A request whose deadline has passed is refused. This node serves reads itself. Other requests
+//     go to the leader: to this node's cluster.Node, or as a Forward to another node, which does
+//     not forward them again (Request.Stays).
+//  4. If a node refuses the request because it is not the leader, the request has had no effect and
+//     is retried at the next leader (forward.go). An unknown outcome is final.
+//  5. At its deadline the request is refused if no node can have accepted it. Otherwise its outcome
+//     is unknown.
 //  6. A backup waits until its index is applied and the machine can be frozen for it (backups.go).
-//  7. It gets one Response, whatever happens; Abandon answers what is open when the replica ends.
+//  7. Every request gets exactly one Response. When the replica shuts down, Abandon responds to the
+//     open ones.
 //
-// # Effects
-//
-// Effects.CarryOut hands the effects of a Step to the Driver in the order that matters.
+// DiskPolicy and SnapshotReceiver hold two more policies that both drivers share: the reaction to
+// low disk space, and the choice among incoming snapshots.
 package replica

@@ -7,49 +7,60 @@ import (
 	"github.com/lockstepdb/lockstep/kv"
 )
 
-// Effects is what is to be done after a Step. Its slices are valid until the next one.
+// Effects lists what the driver must do after a Step. Its slices are valid until the next Step.
 type Effects struct {
-	// Node are the effects as the node returned them; CarryOut sees to them. Its Replies have become Responses, or are kept back.
+	// Node holds the node's own effects, which CarryOut also carries out. It ignores Node.Replies:
+	// each has become a Response, or its request is being retried.
 	Node cluster.Effects
-	// Unused are received snapshots that the node had no use for. The file of one that it takes is held until its mark is in the log.
+	// Unused lists the received snapshots that the node did not accept. The file of an accepted
+	// snapshot is kept until its mark is in the log.
 	Unused      []cluster.SnapshotMark
 	Forwards    []Forward
 	Withdrawals []Withdrawal
 	Responses   []Response
 }
 
-// Withdrawal is about a Forward whose deadline has passed. The driver takes it back if it has not left yet, and says so to Inbox.Withdrawn.
+// Withdrawal cancels a Forward whose deadline has passed. The driver drops the Forward if it has
+// not been sent yet, and reports the result to Inbox.Withdrawn.
 type Withdrawal struct{ To, ID uint64 }
 
-// Driver is the world as effects meet it. No method may wait for a disk, a socket or a client.
+// Driver performs the I/O that Effects call for. No method may block on a disk, a socket or a
+// client.
 type Driver interface {
-	// Release lets the file of a received snapshot go.
+	// Release releases the file of a received snapshot.
 	Release(cluster.SnapshotMark)
-	// Serve has reads made from this machine from now on.
+	// Serve makes the driver serve reads from this machine from now on.
 	Serve(*kv.Machine)
-	// Install has the machine of a received snapshot built; see cluster.Effects. A snapshot that is being saved is given up for it, and so is an
-	// earlier Install, see SnapshotReceiver.
+	// Install starts to build the machine of a received snapshot; see cluster.Effects. It aborts a
+	// snapshot that is being saved, and an earlier Install (see SnapshotReceiver).
 	Install(cluster.SnapshotMark)
+	// OnRole reports a change of leader, term or state.
 	OnRole(cluster.Role)
+	// OnMembers reports a change of the membership.
 	OnMembers(*cluster.Membership)
-	// Append has the log written, and dropped up to an index if that is not 0. The slice is valid within the call.
+	// Append starts to write the appends to the log, and to compact the log up to the given index
+	// unless that is 0. The slice is valid only during the call.
 	Append(appends []cluster.Append, compact uint64)
-	// Send sends messages to peers; the slice is valid within the call.
+	// Send sends messages to peers. The slice is valid only during the call.
 	Send([]*raftpb.Message)
-	// SendSnapshot streams the file that a MsgSnap names, and then sends the message. It says at once how that went, with cluster.EventSnapshotSent.
+	// SendSnapshot streams the file that a MsgSnap refers to, and then sends the message. It
+	// reports the result without delay, as cluster.EventSnapshotSent.
 	SendSnapshot(*raftpb.Message)
-	// Forward and Respond may keep nothing of what they are given but what it points to.
+	// Forward sends a request to the leader. Forward and Respond must not keep their argument, but
+	// may keep what its fields point to.
 	Forward(*Forward)
 	Withdraw(Withdrawal)
 	Respond(*Response)
 	// Save writes a snapshot to a file.
 	Save(*kv.Snapshot)
-	// Fail ends the process: the node can't continue.
+	// Fail exits the process, because the node cannot continue.
 	Fail(error)
 }
 
-// CarryOut does what is to be done, in order. The machine goes first, since a read that is released is made from it. Peers are known before they are
-// sent anything. Messages may leave before the appends of the same Step are durable: those that may not are not there yet.
+// CarryOut passes the effects to the driver in the required order. A new machine comes first,
+// because released reads are served from it. New members come before the messages to them. Messages
+// may be sent before the appends of the same Step are durable, because the node holds back those
+// that must wait.
 func (e *Effects) CarryOut(d Driver) {
 	n := &e.Node
 	for _, mark := range e.Unused {
@@ -88,7 +99,7 @@ func (e *Effects) CarryOut(d Driver) {
 	}
 }
 
-// send separates the messages that come with a snapshot.
+// send passes messages to the driver in order, with each MsgSnap going to SendSnapshot.
 func send(d Driver, messages []*raftpb.Message) {
 	from := 0
 	for i, m := range messages {
@@ -106,7 +117,7 @@ func send(d Driver, messages []*raftpb.Message) {
 	}
 }
 
-// reset keeps the slices' arrays.
+// reset empties the effects but keeps their arrays.
 func (e *Effects) reset() {
 	clear(e.Forwards)
 	clear(e.Responses)

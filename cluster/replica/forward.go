@@ -2,15 +2,17 @@ package replica
 
 import "github.com/lockstepdb/lockstep/cluster"
 
-// What becomes of a request that a node refused only because it does not lead. A refusal proves that it had no effect, so that the next leader may
-// take it. An unknown outcome, as after a lost connection, ends the request.
+// This file forwards requests to the leader, and retries those that a node refused only because it
+// is not the leader. A refusal proves that the request had no effect, so the next leader may safely
+// execute it. An unknown outcome, as after a lost connection, is final.
 
-// ForwardRetryNanos is the pause before a request goes again to a leader that turned it away: the connection may have been down for a
-// moment, or a transfer of leadership failed.
+// ForwardRetryNanos is the delay before a request is retried at the same leader that refused it.
+// The connection may have been down briefly, or a leader transfer may have failed.
 const ForwardRetryNanos = 50_000_000
 
-// isRetriable says that a refusal speaks of the node and not of the request. A membership change or a transfer that was refused because another
-// one is under way is not made after that one: it may not be wanted any more.
+// isRetriable reports whether a refusal was caused by the node's role and not by the request. A
+// membership change or leader transfer that was refused during another transfer is not retried,
+// because the client may not want it afterwards.
 func (e *openRequest) isRetriable(r *cluster.Reply) bool {
 	if r.Outcome != cluster.Refused || e.canceled || e.Stays {
 		return false
@@ -24,13 +26,13 @@ func (e *openRequest) isRetriable(r *cluster.Reply) bool {
 	return false
 }
 
-// refusal is who turned a request away last, and what was known then.
+// refusal records which node last refused a request, in which term and at what time.
 type refusal struct {
 	node, term uint64
 	at         int64
 }
 
-// nextLeader is the leader that a request goes to after a refusal; 0: it waits.
+// nextLeader returns the leader at which to retry a refused request, or 0 if the request must wait.
 func (f refusal) nextLeader(now int64, role cluster.Role) uint64 {
 	if role.Leader == f.node && role.Term == f.term && now-f.at < ForwardRetryNanos {
 		return 0
@@ -38,14 +40,15 @@ func (f refusal) nextLeader(now int64, role cluster.Role) uint64 {
 	return role.Leader
 }
 
-// hasRemoteLeader says that another node leads.
+// hasRemoteLeader reports whether another node is known to be the leader.
 func (r *Replica) hasRemoteLeader() bool {
 	return r.role.State != cluster.Leader && r.role.Leader != 0 && r.role.Leader != r.config.Node
 }
 
-// mayWaitForLeader says whether a request still waits for a leader. One that there was a leader for does so until its deadline. One that came after
-// that, or at a node that is stopping, waits for as long as an election takes: a node that is cut off must say so soon, and clients go
-// elsewhere.
+// mayWaitForLeader reports whether a request should keep waiting while no leader is known. A
+// request that has been forwarded before waits until its deadline. Any other request, and every
+// request on a stopping node, waits only until the leader has been unknown for ElectionNanos. A
+// partitioned node must fail fast, so that clients try another node.
 func (r *Replica) mayWaitForLeader(e *openRequest) bool {
 	if e.peer != 0 && !r.stopping {
 		return true
@@ -53,7 +56,8 @@ func (r *Replica) mayWaitForLeader(e *openRequest) bool {
 	return r.leaderlessSince != 0 && r.now-r.leaderlessSince < r.config.ElectionNanos
 }
 
-// retry holds a request that was turned away, or sends it on at once. false: the refusal is its response.
+// retry forwards a refused request at once, or queues it until there is a leader. It returns false
+// if the reply is final and becomes the response.
 func (r *Replica) retry(reply *cluster.Reply, e *openRequest) bool {
 	if !e.isRetriable(reply) || r.role.Leader == 0 && !r.mayWaitForLeader(e) {
 		return false
@@ -73,8 +77,8 @@ func (r *Replica) retry(reply *cluster.Reply, e *openRequest) bool {
 	return true
 }
 
-// dispatchWaiting gives requests that wait to the leader, once there is one. It returns false if it left
-// some for the next turn.
+// dispatchWaiting dispatches the waiting requests if there is a leader for them, and refuses those
+// that may not wait any longer. It returns false if it left some for the next turn.
 func (r *Replica) dispatchWaiting() (done bool) {
 	all, work := r.waiting, 0
 	r.waiting = r.waiting[:0]
@@ -102,7 +106,7 @@ func (r *Replica) dispatchWaiting() (done bool) {
 	return true
 }
 
-// dispatch hands a request to whoever answers it.
+// dispatch routes a request to the backup queue, to the remote leader, or to this node.
 func (r *Replica) dispatch(id uint64, e *openRequest) {
 	if e.Kind == Backup {
 		r.backups = append(r.backups, id)
@@ -116,10 +120,11 @@ func (r *Replica) dispatch(id uint64, e *openRequest) {
 	r.queueEvent(e.event(id))
 }
 
-// forward sends a request on to the leader.
+// forward sends a request to the remote leader.
 func (r *Replica) forward(id uint64, e *openRequest) {
 	if e.Kind == Write && e.Command.BatchVersion() > max(1, r.node.Applies(r.role.Leader)) {
-		// An earlier release would break the connection over it, and every other request on it would be unknown.
+		// An older release would close the connection on this command, and all other requests on it
+		// would have an unknown outcome.
 		r.respond(id, e, cluster.Reply{Outcome: cluster.Refused, Reason: cluster.ReasonMembersBehind, Behind: []uint64{r.role.Leader}, Leader: r.role.Leader})
 		return
 	}

@@ -7,7 +7,8 @@ import (
 	"github.com/lockstepdb/lockstep/kv"
 )
 
-// ReceivedBytesMax bounds the raft messages that wait for a turn. Above it they are dropped, as a network would.
+// ReceivedBytesMax bounds the raft messages that wait for a turn. Further messages are dropped,
+// which raft tolerates like packet loss.
 const ReceivedBytesMax = 128 << 20
 
 // turnWorkMax bounds the requests of one turn, in the unit of kv.Machine.Work: 2,048 small ones, or
@@ -15,19 +16,20 @@ const ReceivedBytesMax = 128 << 20
 // the limits admit would delay ticks and heartbeats.
 const turnWorkMax = 256 * kv.KeyWork
 
-// Batch is what a turn takes in at once.
+// Batch is the input of one turn.
 type Batch struct {
-	Events          []cluster.Event
-	Requests        []Request
-	Answers         []cluster.Reply // to Forwards
-	Tick            bool            // time has passed, though nothing else may have happened
+	Events   []cluster.Event
+	Requests []Request
+	Answers  []cluster.Reply // replies to Forwards
+	Tick     bool            // time has passed, even if there is no other input
+	// a graceful stop has begun
 	stop            bool
 	more            bool  // requests were left for the next turn
-	canceledBackups []any // owners of backups
-	bytes           int   // of the messages among Events
+	canceledBackups []any // owners of the backups that were canceled
+	bytes           int   // size of the messages in Events
 }
 
-// reset keeps the arrays and drops what they point to.
+// reset empties the batch. It keeps the arrays, but drops the references in them.
 func (b *Batch) reset() {
 	clear(b.Events)
 	clear(b.Requests)
@@ -35,32 +37,36 @@ func (b *Batch) reset() {
 	*b = Batch{Events: b.Events[:0], Requests: b.Requests[:0], Answers: b.Answers[:0], canceledBackups: b.canceledBackups[:0]}
 }
 
-// Inbox is what waits for the next turn, within limits. It refuses requests until Open.
+// Inbox is the bounded queue of input for the next turn. It refuses requests until Open is called.
+// It is not safe for concurrent use.
 type Inbox struct {
 	batch   Batch
-	backups int // that wait, or are being written or read; at most BackupsMax
-	open    int // requests that were taken in and not answered; at most openMax, and a HandOver
+	backups int // backups that were admitted and have not ended; at most BackupsMax
+	open    int // requests without a response; see Admit for the bound
 	openMax int
-	reason  cluster.Reason // not ReasonNone: requests are refused with it, and everything else is dropped
+	// reason is ReasonNone while the Inbox is open. Otherwise requests are refused with it, and
+	// most other input is dropped.
+	reason  cluster.Reason
 	dropped uint64
 }
 
-// NewInbox returns one that admits so many requests without a response.
+// NewInbox returns an Inbox that admits up to openMax requests without a response.
 func NewInbox(openMax int) Inbox {
 	return Inbox{openMax: openMax, reason: cluster.ReasonNoLeader}
 }
 
-// Open lets everything in.
+// Open makes the Inbox accept input.
 func (i *Inbox) Open() { i.reason = cluster.ReasonNone }
 
-// Close refuses all further requests with the reason, and returns what was waiting, for Abandon.
+// Close makes the Inbox refuse all further requests with the given reason. It returns the queued
+// input, for Replica.Abandon.
 func (i *Inbox) Close(reason cluster.Reason) Batch {
 	rest := i.batch
 	i.reason, i.batch = reason, Batch{}
 	return rest
 }
 
-// Admit takes a request in, or says why it is refused (not ReasonNone).
+// Admit queues a request and returns ReasonNone, or returns the reason to refuse it.
 func (i *Inbox) Admit(r Request) cluster.Reason {
 	if i.reason != cluster.ReasonNone {
 		return i.reason
@@ -76,8 +82,9 @@ func (i *Inbox) Admit(r Request) cluster.Reason {
 	return cluster.ReasonNone
 }
 
-// Stop begins a graceful stop: leadership is handed over, if this node has it, and what is open gets its response. The node has drained once
-// Unanswered returns 0. Later calls do nothing. It is the driver that lets no new clients in.
+// Stop begins a graceful stop: the node transfers leadership if it leads, and open requests still
+// get their responses. The node has drained once Unanswered returns 0. Later calls do nothing. The
+// driver must keep new clients out itself.
 func (i *Inbox) Stop(now int64, owner any) {
 	if i.reason != cluster.ReasonNone || i.batch.stop {
 		return
@@ -87,17 +94,18 @@ func (i *Inbox) Stop(now int64, owner any) {
 	i.open++
 }
 
-// GiveUp ends the wait of a backup's owner, who still gets a Response.
+// GiveUp cancels the backup request of the given owner, which still gets a Response.
 func (i *Inbox) GiveUp(owner any) {
 	if i.reason == cluster.ReasonNone {
 		i.batch.canceledBackups = append(i.batch.canceledBackups, owner)
 	}
 }
 
-// BackupEnded makes room for another one. It is called once for each Backup that was admitted: when it was refused, or its file is closed.
+// BackupEnded frees the slot of a backup. The driver calls it once for each admitted backup, when
+// that was refused or its file is closed.
 func (i *Inbox) BackupEnded() { i.backups-- }
 
-// Event takes in what happened, for the node.
+// Event queues an event for the node.
 func (i *Inbox) Event(e cluster.Event) {
 	if i.reason == cluster.ReasonNone {
 		i.batch.Events = append(i.batch.Events, e)
@@ -106,7 +114,9 @@ func (i *Inbox) Event(e cluster.Event) {
 	}
 }
 
-// keepHandshakeEvent keeps what a peer said in its handshake before there is a node: the latest of each, since it is not said again on a connection that lasts.
+// keepHandshakeEvent queues a peer's version or memory budget that arrives before the node exists,
+// because the peer does not repeat it on the same connection. It keeps only the latest event of
+// each kind and peer.
 func (i *Inbox) keepHandshakeEvent(e cluster.Event) {
 	for at := range i.batch.Events {
 		if known := &i.batch.Events[at]; known.Peer == e.Peer && known.Kind == e.Kind {
@@ -117,10 +127,10 @@ func (i *Inbox) keepHandshakeEvent(e cluster.Event) {
 	i.batch.Events = append(i.batch.Events, e)
 }
 
-// Receive takes in a peer's message, or drops it.
+// Receive queues a peer's message, or drops it if the queue is full.
 func (i *Inbox) Receive(m *raftpb.Message) {
 	if i.reason != cluster.ReasonNone {
-		return // there is no node yet, or none any more
+		return // the node has not started, or has stopped
 	}
 	size := cluster.MessageSize(m)
 	if i.batch.bytes+size > ReceivedBytesMax && i.batch.bytes > 0 {
@@ -131,14 +141,15 @@ func (i *Inbox) Receive(m *raftpb.Message) {
 	i.batch.Events = append(i.batch.Events, cluster.Event{Kind: cluster.EventReceive, Message: m})
 }
 
-// Answer takes in the reply to a Forward.
+// Answer queues the reply to a Forward.
 func (i *Inbox) Answer(r cluster.Reply) {
 	if i.reason == cluster.ReasonNone {
 		i.batch.Answers = append(i.batch.Answers, r)
 	}
 }
 
-// Withdrawn takes in what became of a Withdrawal: unsent says that the Forward had not left this node, and never will.
+// Withdrawn queues the result of a Withdrawal. unsent means that the Forward has not left this node
+// and never will, so that the request is refused instead of unknown.
 func (i *Inbox) Withdrawn(w Withdrawal, unsent bool) {
 	r := cluster.Reply{ID: w.ID, Outcome: cluster.Unknown, Reason: cluster.ReasonExpired, Leader: w.To}
 	if unsent {
@@ -147,11 +158,12 @@ func (i *Inbox) Withdrawn(w Withdrawal, unsent bool) {
 	i.Answer(r)
 }
 
-// Tick marks time as due.
+// Tick records that time has passed, so that the next turn checks its timers.
 func (i *Inbox) Tick() { i.batch.Tick = true }
 
-// Take returns what waits for a turn, in exchange for the batch of an earlier one. answered is the number of responses since the last call.
-// Requests beyond turnWorkMax stay, and Replica.More then asks for another turn.
+// Take returns the queued input for a turn, and reuses spare, the batch of an earlier turn, as the
+// new queue. answered is the number of responses since the last call. Requests beyond turnWorkMax
+// stay queued, and Replica.More then asks for another turn.
 func (i *Inbox) Take(spare Batch, answered int) Batch {
 	spare.reset()
 	out := i.batch
@@ -167,11 +179,11 @@ func (i *Inbox) Take(spare Batch, answered int) Batch {
 	return out
 }
 
-// Requests is the number of those that wait for a turn.
+// Requests returns the number of requests that wait for a turn.
 func (i *Inbox) Requests() int { return len(i.batch.Requests) }
 
-// Unanswered is the number of requests without a response.
+// Unanswered returns the number of admitted requests without a response.
 func (i *Inbox) Unanswered() int { return i.open }
 
-// Dropped counts received messages for which there was no room.
+// Dropped returns the number of messages that Receive has dropped because the queue was full.
 func (i *Inbox) Dropped() uint64 { return i.dropped }

@@ -4,15 +4,16 @@ import (
 	"github.com/lockstepdb/lockstep/kv"
 )
 
-// A write whose leader is gone waits until its deadline, since the next leader may still commit it
-// and the client can't safely repeat it. A keep-alive can be repeated, and must not wait: the next
-// leader counts the lease down, and clients such as clientv3 try another node only after an error.
+// A write whose leader has failed waits until its deadline, because the next leader may still
+// commit it and the client cannot safely repeat it. A keep-alive can be repeated, and must not
+// wait: the next leader keeps counting down the lease, and clients such as clientv3 try another
+// node only after an error.
 //
 // A shorter deadline for all keep-alives would be simpler, but then no keep-alive would be
 // acknowledged while a working leader is slow.
 
-// abortStrandedKeepAlives ends the keep-alives that have lost their leader, as if their deadline had
-// passed. The outcome is unknown if they may be in a log.
+// abortStrandedKeepAlives ends the keep-alives that have lost their leader, as if their deadline
+// had passed. The outcome is unknown if they may be in a log.
 func (r *Replica) abortStrandedKeepAlives() {
 	r.checkKeepAlives = false
 	for _, id := range r.requests.all() {
@@ -25,7 +26,7 @@ func (r *Replica) abortStrandedKeepAlives() {
 		case e.waiting:
 			timeout = r.config.ElectionNanos
 		case e.dispatchRole.Term != r.role.Term || e.dispatchRole.Leader != r.role.Leader:
-			// Not at once: after a transfer of leadership the result is about to arrive.
+			// Wait a little: after a leader transfer the result is about to arrive.
 			timeout = r.config.ElectionNanos / 2
 		default:
 			continue

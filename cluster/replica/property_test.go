@@ -20,7 +20,8 @@ const (
 	openMax  = 8
 )
 
-// group is three replicas, the network between them and their clients. rapid chooses what happens next.
+// group is three replicas, the network between them and their clients. rapid chooses what happens
+// next.
 type group struct {
 	t        *rapid.T
 	members  []*member
@@ -45,7 +46,7 @@ type member struct {
 	stopped  bool
 }
 
-// asked is a request of a client and what came of it.
+// asked is a client's request and its result.
 type asked struct {
 	at      *member
 	kind    replica.Kind
@@ -311,7 +312,7 @@ func (g *group) agree() bool {
 	return true
 }
 
-// check compares what clients were told with what the nodes hold.
+// check compares the responses to clients with what the nodes hold.
 func (g *group) check() {
 	for _, a := range g.asked {
 		require.Equal(g.t, 1, a.answers, "%s at node %d", a.key, a.at.id)
@@ -334,7 +335,8 @@ func (g *group) check() {
 	}
 }
 
-// However deadlines, forwarding, transfers and stops meet, each request gets one response, which is true.
+// However deadlines, forwarding, transfers and stops meet, each request gets one response, which is
+// true.
 func TestEachRequestGetsOneTrueResponse(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		g := newGroup(t)

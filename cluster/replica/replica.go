@@ -8,24 +8,26 @@ import (
 	"github.com/lockstepdb/lockstep/cluster"
 )
 
-// StepEventsMax is how many events one Step of the node gets.
+// StepEventsMax is the most events that one Step of the node processes.
 const StepEventsMax = 8192
 
-// Config is what a Replica needs to know beside its node.
+// Config configures a Replica.
 type Config struct {
-	Node uint64 // its id
-	// ElectionNanos is how long an election may take: for so long a request waits for a leader that nobody knows of.
+	Node uint64 // the node's id
+	// ElectionNanos is how long an election may take, and so how long a request waits while no
+	// leader is known.
 	ElectionNanos int64
 }
 
-// Replica is one member of a cluster with its clients' requests. It is for one goroutine at a time.
+// Replica is one cluster member together with its clients' open requests. It is not safe for
+// concurrent use.
 type Replica struct {
 	config Config
 	node   *cluster.Node
 
-	// Of the turn.
+	// These fields belong to the current turn.
 	now, wall int64
-	events    []cluster.Event // that the node gets; those before given it had
+	events    []cluster.Event // for the node; it has processed events[:nextEvent]
 	nextEvent int
 	more      bool // the node wants another Step
 	backlog   bool // requests were left for the next turn
@@ -33,8 +35,8 @@ type Replica struct {
 	requests        requestTable
 	role            cluster.Role
 	waiting         []uint64 // requests that wait for a leader; see forward.go
-	leaderlessSince int64    // since when no leader is known; 0: one is, or none ever was
-	dispatchDue     bool     // place is due: the role has changed, or the last call left requests
+	leaderlessSince int64    // when the last known leader was lost; 0 if there is one, or never was
+	dispatchDue     bool     // run dispatchWaiting: the role changed, or it left requests
 	stopping        bool
 	snapshots       snapshotSender
 	backups         []uint64 // requests that wait for the machine to be frozen
@@ -48,16 +50,17 @@ type Replica struct {
 // New returns the replica of a node that has not made a Step.
 func New(c Config, n *cluster.Node) *Replica { return &Replica{config: c, node: n} }
 
-// Node is the node, to be looked at between two Steps. Only the replica may step it.
+// Node returns the node, for inspection between two Steps. Only the replica may call its Step.
 func (r *Replica) Node() *cluster.Node { return r.node }
 
-// Role is who leads, as of the last Step.
+// Role returns the node's role as of the last Step.
 func (r *Replica) Role() cluster.Role { return r.role }
 
-// Open is the number of requests that the replica holds.
+// Open returns the number of requests that the replica holds.
 func (r *Replica) Open() int { return r.requests.used }
 
-// Request returns what an open request asked for, by the ID that the node knows it by; nil: it is not open. It is valid until the next turn.
+// Request returns the open request that the node knows by the given id, or nil. The result is valid
+// until the next turn.
 func (r *Replica) Request(id uint64) *Request {
 	if e := r.requests.get(id); e != nil {
 		return &e.Request
@@ -65,8 +68,9 @@ func (r *Replica) Request(id uint64) *Request {
 	return nil
 }
 
-// Turn takes a batch in. now is monotonic, counts suspend, and is read after the last request of the batch came; wall is the wall clock then. The
-// batch is the caller's again once Next returns nil.
+// Turn begins to process a batch; call Step until Next returns nil. now is a monotonic time that
+// includes suspend, read after the batch's last request arrived, and wall is the wall clock at that
+// time. The caller may reuse the batch once Next returns nil.
 func (r *Replica) Turn(now, wall int64, b *Batch) {
 	r.now, r.wall = now, wall
 	r.effects.reset()
@@ -113,7 +117,8 @@ func (r *Replica) Turn(now, wall int64, b *Batch) {
 	}
 }
 
-// queueEvent queues an event for the node. Each Step's begins with the time.
+// queueEvent queues an event for the node. It makes sure that the events of each Step begin with an
+// EventTick.
 func (r *Replica) queueEvent(e cluster.Event) {
 	if len(r.events)%StepEventsMax == 0 && e.Kind != cluster.EventTick {
 		r.events = append(r.events, cluster.Event{Kind: cluster.EventTick, Now: r.now, Wall: r.wall})
@@ -121,7 +126,8 @@ func (r *Replica) queueEvent(e cluster.Event) {
 	r.events = append(r.events, e)
 }
 
-// accept takes a request in.
+// accept registers and dispatches a new request, or refuses it if it is invalid or its deadline has
+// passed.
 func (r *Replica) accept(q *Request) {
 	e := openRequest{Request: *q, began: r.now}
 	switch reason := q.check(); {
@@ -135,7 +141,8 @@ func (r *Replica) accept(q *Request) {
 	}
 }
 
-// expireRequest gives up a request whose deadline has passed. One that the node has is canceled there, which answers it.
+// expireRequest ends a request whose deadline has passed. If a node has the request, it is canceled
+// there, and the reply to the cancellation becomes the response.
 func (r *Replica) expireRequest(id uint64) {
 	e := r.requests.get(id)
 	switch {
@@ -152,7 +159,8 @@ func (r *Replica) expireRequest(id uint64) {
 	}
 }
 
-// Next is what the node is given by the next Step; nil: the turn is over. It is valid until then.
+// Next returns the events that the next Step will pass to the node, or nil if the turn is over. The
+// slice is valid until that Step.
 func (r *Replica) Next() []cluster.Event {
 	if r.nextEvent == len(r.events) {
 		return nil
@@ -160,7 +168,7 @@ func (r *Replica) Next() []cluster.Event {
 	return r.events[r.nextEvent:min(r.nextEvent+StepEventsMax, len(r.events))]
 }
 
-// Step gives the node what Next returned, and returns what is to be done.
+// Step passes the events from Next to the node, and returns the effects to carry out.
 func (r *Replica) Step() *Effects {
 	events := r.Next()
 	if r.nextEvent > 0 {
@@ -190,7 +198,7 @@ func (r *Replica) Step() *Effects {
 	return e
 }
 
-// More asks for another turn soon, though nothing may have happened.
+// More reports whether another turn is needed soon, even without new input.
 func (r *Replica) More() bool {
 	return r.more || r.backlog ||
 		r.dispatchDue && len(r.waiting) > 0
@@ -207,18 +215,18 @@ func (r *Replica) onRole(role cluster.Role) {
 	}
 }
 
-// onReply takes in what a node says to a request: this node, or the one that it was forwarded to.
+// onReply handles a reply from this node, or from the node to which the request was forwarded.
 func (r *Replica) onReply(reply *cluster.Reply) {
 	e := r.requests.get(reply.ID)
 	if e == nil {
-		return // answered already: its deadline passed while it was with another node
+		return // already answered: its deadline passed while it was forwarded
 	}
 	if !r.retry(reply, e) {
 		r.respond(reply.ID, e, *reply)
 	}
 }
 
-// respond ends a request of the table.
+// respond emits the response to an open request, and removes the request from the table.
 func (r *Replica) respond(id uint64, e *openRequest, reply cluster.Reply) {
 	reply.ID = id
 	r.finish(e, reply)
@@ -229,7 +237,8 @@ func (r *Replica) finish(e *openRequest, reply cluster.Reply) {
 	r.effects.Responses = append(r.effects.Responses, Response{Request: e.Request, Reply: reply, Began: e.began, Forwarded: e.forwarded})
 }
 
-// Abandon ends every request when the replica ends; rest is what Inbox.Close returned. What reached a node may have taken effect.
+// Abandon responds to all requests when the replica shuts down; rest is the result of Inbox.Close.
+// The outcome is unknown for any request that has reached a node and may have an effect.
 func (r *Replica) Abandon(rest *Batch) []Response {
 	r.effects.reset()
 	for i := range rest.Answers {

@@ -9,48 +9,58 @@ import (
 type Kind uint8
 
 const (
-	Write        Kind = iota + 1 // Command is proposed
-	Read                         // a linearizable read: when it is Done, the driver reads the machine
-	ChangeMember                 // Change
-	Transfer                     // of leadership, to Peer; 0: to the best voter
-	HandOver                     // as Transfer, of a node that stops: see Inbox.Stop
-	Backup                       // of this node's state at Index or later: see Response.Backup
+	Write Kind = iota + 1 // Command is proposed
+	// a linearizable read; once it is Done, the driver reads the machine
+	Read
+	ChangeMember // Change is proposed
+	Transfer     // a leader transfer to Peer, or to the best voter if Peer is 0
+	HandOver     // the leader transfer of a stopping node; see Inbox.Stop
+	// a backup of this node's state at Index or later; see Response.Backup
+	Backup
 )
 
-// Request is a client's, or that of another node's client. What it points to must not change before its Response.
+// Request is a client's request, received directly or forwarded by another node. The memory that it
+// points to must not change before its Response.
 type Request struct {
 	Kind Kind
-	// Stays says that this node answers the request itself, and refuses it if it does not lead.
+	// Stays prevents forwarding: this node handles the request itself, or refuses it if that needs
+	// the leader.
 	Stays    bool
-	Get      bool // a Read after which the driver only gets single keys: see cluster.EventGet
+	Get      bool // a Read that only gets single keys; see cluster.EventGet
 	Command  *kv.Command
 	Change   *cluster.MemberChange
 	Peer     uint64
 	Index    uint64
-	Deadline int64 // on the clock that Turn is given; 0: none
-	Owner    any   // whom the driver answers. A pointer, or each request costs an allocation
+	Deadline int64 // on the clock that is passed to Turn; 0: none
+	// Owner tells the driver where to deliver the Response. It should be a pointer, because any
+	// other value costs an allocation.
+	Owner any
 }
 
-// Response ends a request.
+// Response is the final result of a Request.
 type Response struct {
 	Request
 	Reply     cluster.Reply
-	Began     int64                // when the replica took the request in; 0: it never did
-	Forwarded bool                 // another node had it last
+	Began     int64                // when the replica accepted the request; 0 if it never did
+	Forwarded bool                 // the last attempt was forwarded to another node
 	Snapshot  cluster.SnapshotMark // of a Backup
-	// Backup is the frozen state of a Backup that is Done. The driver writes it to a file, gives it
-	// up on Install as it does a snapshot, and in any case ends it with cluster.EventBackupWritten.
+	// Backup is the frozen state for a Backup request that is Done. The driver writes it to a file,
+	// aborts that on Install as it does for a snapshot, and in every case reports
+	// cluster.EventBackupWritten.
 	Backup *kv.Snapshot
 }
 
-// Forward is a request that goes to the node that leads. The driver gives the reply to Inbox.Answer, under the same ID.
+// Forward is a request to send to the leader. The driver passes the reply, with the same ID, to
+// Inbox.Answer.
 type Forward struct {
 	To, ID  uint64
-	Timeout int64 // nanoseconds that are left; 0: no deadline
+	Timeout int64 // nanoseconds until the deadline; 0: no deadline
 	Request Request
 }
 
-// Received makes a forwarded request this node's. It is not sent on again: the other node may ask whom this one takes for the leader.
+// Received adapts a forwarded request for the node that receives it, with a deadline on that node's
+// clock. The request is not forwarded again: if this node refuses it, the sender decides where to
+// retry.
 func (r Request) Received(now, timeout int64) Request {
 	r.Stays, r.Deadline = true, 0
 	if timeout > 0 {
@@ -59,7 +69,7 @@ func (r Request) Received(now, timeout int64) Request {
 	return r
 }
 
-// event is the request as the node takes it.
+// event converts the request to an event for the node.
 func (r *Request) event(id uint64) cluster.Event {
 	switch r.Kind {
 	case Read:
@@ -75,7 +85,7 @@ func (r *Request) event(id uint64) cluster.Event {
 	return cluster.Event{Kind: cluster.EventPropose, ID: id, Command: r.Command}
 }
 
-// work is what it takes the node to accept the request.
+// work returns the node's effort to accept the request, in the unit of kv.Machine.Work.
 func (r *Request) work() int {
 	if r.Command == nil {
 		return kv.Cost{Operations: 1}.Work()
@@ -83,9 +93,10 @@ func (r *Request) work() int {
 	return r.Command.Cost().Work()
 }
 
-// check says that no node could make anything of the request.
+// check returns the reason if every node would refuse the request, and otherwise ReasonNone.
 func (r *Request) check() (reason cluster.Reason) {
-	// A member that is added must name its instance: without it the node could lose its directory and vote again.
+	// A new member must have an instance. Without one, the node could lose its directory and vote
+	// again.
 	if r.Kind == ChangeMember && r.Change.Kind == cluster.AddLearner && r.Change.Member.Instance == (cluster.Instance{}) {
 		return cluster.ReasonMembership
 	}

@@ -2,30 +2,31 @@ package replica
 
 import "github.com/lockstepdb/lockstep/cluster"
 
-// openRequest is a request without a response.
+// openRequest is a request that has no response yet.
 type openRequest struct {
 	Request
 	generation   uint32
 	used         bool
-	canceled     bool         // the node was told to cancel it
-	forwarded    bool         // another node has it: peer
-	waiting      bool         // in Replica.waiting: nobody has it
-	peer         uint64       // it was last forwarded to; 0: never
-	dispatchRole cluster.Role // the role when it was last given to a node
+	canceled     bool         // its cancellation has been requested
+	forwarded    bool         // it is forwarded to peer at present
+	waiting      bool         // it is in Replica.waiting, and no node has it
+	peer         uint64       // the node that it was last forwarded to, or 0
+	dispatchRole cluster.Role // this node's role when the request was last dispatched
 	refusal      refusal
 	began        int64
 }
 
-// requestTable holds entries under ids that are not used twice: the entry's place in the lower half, its generation in the upper one. It grows to the
-// largest number of requests that were open at once, which the Inbox limits.
+// requestTable holds the open requests under ids that are not reused: the low 32 bits of an id are
+// the slot, and the high 32 bits the slot's generation. The table grows to the peak number of open
+// requests, which the Inbox limits.
 type requestTable struct {
-	blocks []*[tableBlock]openRequest // not one slice, whose growth would copy megabytes in one turn
+	blocks []*[tableBlock]openRequest // growing a single slice would copy megabytes in one turn
 	length uint32
 	free   []uint32
 	used   int
-	// earliest is at or before every deadline; 0: there is none.
+	// earliest is a lower bound of all deadlines, or 0 if there is none.
 	earliest   int64
-	expiredIDs []uint64 // room for overdue's result
+	expiredIDs []uint64 // reused for the result of expired
 }
 
 const tableBlock = 256
@@ -51,7 +52,7 @@ func (t *requestTable) add(e openRequest) (id uint64) {
 	return uint64(e.generation)<<32 | uint64(i)
 }
 
-// get returns the entry; nil when it was released already.
+// get returns the request with the given id, or nil if it was released.
 func (t *requestTable) get(id uint64) *openRequest {
 	i := uint32(id)
 	if i >= t.length || !t.at(i).used || t.at(i).generation != uint32(id>>32) {
@@ -67,7 +68,8 @@ func (t *requestTable) release(id uint64) {
 	t.used--
 }
 
-// expired returns the requests whose deadline has passed and that are not canceled, until its next call. It walks only when there may be one.
+// expired returns the requests whose deadline has passed and that are not canceled. The slice is
+// valid until the next call. It scans the table only if earliest has been reached.
 func (t *requestTable) expired(now int64) []uint64 {
 	t.expiredIDs = t.expiredIDs[:0]
 	if t.earliest == 0 || now < t.earliest {
@@ -88,7 +90,7 @@ func (t *requestTable) expired(now int64) []uint64 {
 	return t.expiredIDs
 }
 
-// all returns every id in use, in a fixed order.
+// all returns the ids of all open requests, in a deterministic order.
 func (t *requestTable) all() (ids []uint64) {
 	for i := range t.length {
 		if e := t.at(i); e.used {

@@ -2,24 +2,24 @@ package replica
 
 import "github.com/lockstepdb/lockstep/cluster"
 
-// SnapshotReceiver decides about snapshots that come from leaders: one is received at a time, and only the one that was accepted last is installed. The zero
-// value is ready.
+// SnapshotReceiver arbitrates between incoming snapshots. Only one is received at a time, and only
+// the one that the node accepted last is installed. The zero value is ready to use.
 type SnapshotReceiver struct {
-	term       uint64 // of the leader whose snapshot is being received; 0: none is
+	term       uint64 // of the leader whose snapshot is being received, or 0
 	installing cluster.SnapshotMark
 }
 
-// Place is what becomes of a snapshot that a leader wants to send.
+// Place is the result of asking for the single slot for an incoming snapshot.
 type Place uint8
 
 const (
-	Busy   Place = iota // another snapshot has a right to the place
-	Taken               // until Received
-	Yields              // an earlier leader's has it: its transfer is to be ended, and then Receive is asked again
+	Busy   Place = iota // another transfer keeps the slot
+	Taken               // the caller has the slot until it calls Received
+	Yields              // an earlier leader has the slot: abort its transfer, and ask again
 )
 
-// Receive asks for the place of the one that is being received, for the snapshot of a term's leader. A later leader takes it from an earlier one, whose
-// disk may hang.
+// Receive asks for the slot, for a snapshot from the leader of the given term. A later leader
+// preempts an earlier one, whose disk may be hung.
 func (r *SnapshotReceiver) Receive(term uint64) Place {
 	switch {
 	case r.term == 0:
@@ -31,11 +31,12 @@ func (r *SnapshotReceiver) Receive(term uint64) Place {
 	return Busy
 }
 
-// Received frees the place, whatever came of the transfer.
+// Received frees the slot, whether or not the transfer succeeded.
 func (r *SnapshotReceiver) Received() { r.term = 0 }
 
-// Install notes which snapshot the node has accepted.
+// Install records which snapshot the node has accepted.
 func (r *SnapshotReceiver) Install(mark cluster.SnapshotMark) { r.installing = mark }
 
-// Installs says whether a snapshot is still to be installed: a newer one that was accepted meanwhile takes its place, and its file may be gone.
+// Installs reports whether a snapshot should still be installed. If the node has accepted a newer
+// one meanwhile, it should not, and its file may be gone.
 func (r *SnapshotReceiver) Installs(mark cluster.SnapshotMark) bool { return r.installing == mark }

@@ -8,23 +8,27 @@ import (
 	"github.com/lockstepdb/lockstep/cluster"
 )
 
-// SendsMax is how many snapshots are sent at a time; the node asks again for others.
+// SendsMax is the most snapshots that are sent at a time. Further ones are reported as failed, and
+// raft retries them.
 const SendsMax = 2
 
-// snapshotSender bounds the snapshots that a leader sends, and when one that failed goes again: the node would try at once.
+// snapshotSender limits how many snapshots a leader sends at once. It also delays the report of a
+// failed transfer, because raft would retry immediately.
 type snapshotSender struct {
 	active []transfer
 	failed []failedTransfer
 }
 
-// transfer is a snapshot on its way to a peer.
+// transfer is a snapshot that is being sent to a peer.
 type transfer struct {
 	peer, index uint64
-	reported    bool // the node knows that its file can't be read
+	reported    bool // the node was informed that the file is unreadable
 }
 
-// noteUnreadable says whether it is news that a snapshot's file can't be read. A second transfer may still read the old file when a new one of the same
-// index has replaced it; the node would give that one up, too, and wait long before the next.
+// noteUnreadable reports whether an EventSnapshotUnreadable is new and must be passed to the node.
+// A second transfer may still be reading the old file after a new one with the same index has
+// replaced it. If that were reported, the node would discard the new file too, and wait long before
+// it writes another.
 func (s *snapshotSender) noteUnreadable(index uint64) bool {
 	if slices.ContainsFunc(s.active, func(t transfer) bool { return t.index == index && t.reported }) {
 		return false
@@ -37,13 +41,14 @@ func (s *snapshotSender) noteUnreadable(index uint64) bool {
 	return true
 }
 
-// failedTransfer is a snapshot that did not get to its peer.
+// failedTransfer is a failed transfer that has not been reported to the node yet.
 type failedTransfer struct {
 	peer uint64
-	due  int64 // when the node hears of it
+	due  int64 // when to report it
 }
 
-// finish takes in the end of a transfer. It is false if the node is to hear of it later.
+// finish records the end of a transfer. It returns false if the transfer failed, so that the event
+// must be delayed.
 func (s *snapshotSender) finish(now int64, e *cluster.Event) bool {
 	if i := slices.IndexFunc(s.active, func(t transfer) bool { return t.peer == e.Peer }); i >= 0 {
 		s.active = slices.Delete(s.active, i, i+1)
@@ -54,7 +59,7 @@ func (s *snapshotSender) finish(now int64, e *cluster.Event) bool {
 	return !e.Failed
 }
 
-// begin says whether the snapshot of a message may be sent.
+// begin registers the transfer for a MsgSnap, or returns false if SendsMax transfers are active.
 func (s *snapshotSender) begin(now int64, m *raftpb.Message) bool {
 	if len(s.active) == SendsMax {
 		s.failed = append(s.failed, failedTransfer{m.GetTo(), now})
@@ -64,7 +69,7 @@ func (s *snapshotSender) begin(now int64, m *raftpb.Message) bool {
 	return true
 }
 
-// dueFailures returns what the node is to hear of now.
+// dueFailures returns the delayed failure events that are due.
 func (s *snapshotSender) dueFailures(now int64) (events []cluster.Event) {
 	waiting := s.failed[:0]
 	for _, u := range s.failed {

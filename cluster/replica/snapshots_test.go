@@ -9,7 +9,8 @@ import (
 	"github.com/lockstepdb/lockstep/cluster"
 )
 
-// So many snapshots are sent at a time. The node hears at once that there is no room for another one, and a while later that one has failed.
+// So many snapshots are sent at a time. The node hears at once that there is no room for another
+// one, and a while later that one has failed.
 func TestSends(t *testing.T) {
 	var s snapshotSender
 	to := func(peer uint64) *raftpb.Message { return &raftpb.Message{To: &peer} }
@@ -28,7 +29,8 @@ func TestSends(t *testing.T) {
 	require.Equal(t, []cluster.Event{*sent(1, true)}, s.dueFailures(10+ResendNanos))
 }
 
-// A later leader's snapshot takes the place of an earlier one's, and of those that were accepted the last one is installed.
+// A later leader's snapshot takes the place of an earlier one's, and of those that were accepted
+// the last one is installed.
 func TestSnapshotReceiver(t *testing.T) {
 	var i SnapshotReceiver
 	require.Equal(t, Taken, i.Receive(5))

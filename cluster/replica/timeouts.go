@@ -1,17 +1,18 @@
 package replica
 
-// Times that every driver keeps, in nanoseconds: on a real machine and in a simulated one.
+// These durations, in nanoseconds, are shared by the production driver and the simulator.
 const (
-	// HandOverNanos is how long a node that stops tries to hand leadership over.
+	// HandOverNanos is how long a stopping node tries to transfer leadership.
 	HandOverNanos = 2_000_000_000
 	// StopNanos bounds a graceful stop, unless the configuration says otherwise.
 	StopNanos = 10_000_000_000
-	// SealNanos without a write have the log sealed.
+	// SealNanos is the time without a write after which the log is sealed.
 	SealNanos = 1_000_000_000
-	// DiskNanos pass between two looks at free disk.
+	// DiskNanos is the interval between two measurements of free disk space.
 	DiskNanos = 1_000_000_000
-	// ResendNanos pass before a snapshot that could not be sent is sent again, and bound how long one waits for another one to give way.
+	// ResendNanos is the delay before a failed snapshot transfer is retried. It also bounds how
+	// long an incoming snapshot waits for a preempted one to be aborted.
 	ResendNanos = 500_000_000
-	// TransferSilenceNanos without progress end the transfer of a snapshot.
+	// TransferSilenceNanos is the time without progress after which a snapshot transfer is aborted.
 	TransferSilenceNanos = 10_000_000_000
 )

@@ -7,8 +7,9 @@ import (
 	"github.com/lockstepdb/lockstep/kv"
 )
 
-// BenchmarkHub is about what a write costs the hub. Others: it is about a key that nobody watches. All: all watch it and take each batch at once.
-// Slow: they take a batch after every hundredth write.
+// BenchmarkHub is about what a write costs the hub. Others: it is about a key without watchers.
+// All: all watch it and take each batch at once. Slow: they take a batch after every hundredth
+// write.
 func BenchmarkHub(b *testing.B) {
 	for _, of := range []struct {
 		name            string

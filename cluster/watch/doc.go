@@ -1,16 +1,22 @@
-// Package watch tells who wants to know what changed in the store: which watcher gets which changes, and when.
+// Package watch implements watches: it decides which watcher gets which changes of the store, and
+// when.
 //
-// A Hub is a pure value: what happens goes in, the batches to send come out. Package cluster/host drives it on a real machine, package sim in a
-// simulated one. There is no clock, goroutine, channel or socket here.
+// Start with Hub, a deterministic state machine without clocks, goroutines, channels or sockets:
+// the driver reports events, and gets the batches to send. Package cluster/host drives it in
+// production, and package sim in the simulator. "The floor" is the store's compacted revision; see
+// package kv.
 //
 // # Guarantees
 //
-//   - A watcher gets every change of its range from its first revision on, once, in the order of the history. That order is the same on every node.
-//   - The changes of one revision come in one batch, or in several of which all but the last have More.
-//   - Batch.Revision is never ahead of what was sent: whoever goes on at Batch.Revision+1, on any node, misses and repeats nothing.
-//   - A watch ends as compacted only if changes that it had not got are no longer in the history.
-//   - A watcher that takes its batches is not ended by a large delete or a compaction, unless more
-//     than Options.RetainedBytesMax were put after a change that it has not got.
-//   - A watch of one key continues below the floor if the key exists there and has not changed
-//     after the watch's revision, unless a client has compacted that revision.
+//   - A watcher gets every change in its range from its first revision on, exactly once, in the
+//     order of the history. That order is the same on every node.
+//   - The changes of one revision come in one batch, or in several of which all except the last
+//     have More set.
+//   - Batch.Revision is never ahead of what was sent. A client that resumes at Batch.Revision+1, on
+//     any node, neither misses nor repeats a change.
+//   - A watch ends as compacted only if changes that it has not received have left the history.
+//   - A large delete or a compaction does not end a watcher that keeps taking its batches, unless
+//     more than Options.RetainedBytesMax were put after a change that it has not received.
+//   - A watch of a single key continues below the floor if the key exists at the floor and has not
+//     changed since the watch's revision, unless a client has compacted that revision.
 package watch

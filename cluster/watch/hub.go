@@ -8,13 +8,14 @@ import (
 	"github.com/lockstepdb/lockstep/kv"
 )
 
-// Options bound what a Hub takes. Zero fields mean the defaults.
+// Options holds the limits of a Hub. A zero field takes its default.
 type Options struct {
 	WatchersMax int // default 100,000
-	// BatchBytesMax bounds the keys and values of a batch, with a fixed cost for each, unless a single change has more; default 1 MiB.
+	// BatchBytesMax bounds the size of a batch, counted as keys, values and a fixed overhead for
+	// each change; default 1 MiB. A single change always fits.
 	BatchBytesMax int
-	// RetainedBytesMax is how many bytes may be put after a change that the hub still has to read
-	// before the store may forget it, if the floor has passed it; default 32 MiB.
+	// RetainedBytesMax bounds how long the store retains compacted changes that the hub has not
+	// read yet: until this many bytes were put after them. Default 32 MiB.
 	RetainedBytesMax int
 }
 
@@ -32,63 +33,70 @@ func (o Options) WithDefaults() Options {
 	return o
 }
 
-// Hub serves the watchers of one node. It is for one goroutine at a time. Whoever drives it says what happened, and then calls Step until there is no
-// more to do:
+// Hub serves the watchers of one node. It is not safe for concurrent use. The driver reports events
+// through its methods, and then calls Step until no work is left. It also calls Step after the
+// machine has applied entries.
 //
-//	hub.Serve(machine)      first, and whenever another machine takes its place
-//	hub.Subscribe(7, r)     the driver gives each watcher a number of its own
-//	hub.Ready(7)            watcher 7 takes another batch
-//	hub.Ask(7)              watcher 7 wants to know how far it is
-//	hub.Remind()            every ProgressNanos
+//	hub.Serve(machine)   first, and whenever the machine is replaced
+//	hub.Subscribe(7, r)  the driver chooses a unique id for each watcher
+//	hub.Ready(7)         watcher 7 can take another batch
+//	hub.Ask(7)           watcher 7 requests a progress notification
+//	hub.Remind()         every ProgressNanos
 //	hub.Cancel(7)
-//	                        after the machine has applied entries there is nothing to say, but there are Steps to do
+//
 //	for more := true; more; {
 //		var sends []watch.Send
 //		sends, more = hub.Step()
 //		deliver(sends)
 //	}
 //
-// One reader, the tip, goes through all changes once and looks up who wants them. A watcher that can't take a batch when one of its changes comes by, or
-// that begins in the past, falls behind and catches up by a reader of its own.
+// One shared reader, the tip, reads each change once and looks up the watchers that want it. These
+// are etcd's synced watchers. A watcher that starts in the past, or is not ready when one of its
+// changes arrives, is behind (unsynced), and catches up with a reader of its own.
 //
 // One large delete or a compaction can raise the floor above changes that no reader has seen yet.
-// So the hub has the machine retain what its readers still need: see retain.
+// So the hub makes the machine retain what its readers still need; see updateRetention.
 type Hub struct {
 	options  Options
 	machine  *kv.Machine
 	watchers map[uint64]*watcher
-	list     []*watcher // the same in an order that is no matter of chance
+	list     []*watcher // the same watchers, in a deterministic order
 	index    index
 
 	tip              kv.ChangeReader
-	completeRevision uint64 // the tip has read everything up to this revision
-	readRevision     uint64 // the revision of the last change that the tip has read, or complete
+	completeRevision uint64 // the tip has read all changes up to this revision
+	readRevision     uint64 // of the last change that the tip has read; >= completeRevision
 
-	retained uint64 // the machine keeps the changes after it; no reader needs an earlier one
-	steps    int    // since retained was last computed
+	retained uint64 // the machine retains the changes after this revision
+	steps    int    // Steps since the last updateRetention
 
-	building []*watcher // at the tip, with a batch that is not complete
-	queue    []*watcher // with something to do of their own
+	building []*watcher // watchers at the tip whose batch is being filled
+	queue    []*watcher // watchers that serveQueue must serve individually
 	sends    []Send
 
 	stepChanges int
 }
 
-// ProgressNanos pass between two calls of Remind. A quiet watcher with Request.Progress hears after one to two of them.
+// ProgressNanos is the interval between two calls of Remind. An idle watcher with Request.Progress
+// gets a progress notification after one to two intervals.
 const ProgressNanos = 5_000_000_000
 
 const (
-	// stepChanges is how many changes one Step reads for all, and as many for those that are behind: 50 to 500 µs.
+	// stepChanges bounds the changes that the tip reads in one Step, and separately those that the
+	// watchers behind it read. That takes 50 to 500 µs.
 	stepChanges = 2048
-	// stepWatchers is how many watchers one Step serves that are behind or asked.
+	// stepWatchers bounds the queued watchers that one Step serves.
 	stepWatchers = 256
-	// retainWatchers: retain looks at every watcher, so it runs in one Step for each so many.
+	// retainWatchers amortizes updateRetention, which visits every watcher: with n watchers it runs
+	// once in n/retainWatchers Steps.
 	retainWatchers = 64
-	// stalledReminders is after how many reminders a watcher that takes no batch retains nothing.
+	// stalledReminders is the number of Remind calls after which changes are not retained for a
+	// watcher that takes no batch.
 	stalledReminders = 2
 )
 
-// Send is a batch for a watcher. If the batch has Compacted, the watcher is gone.
+// Send is a batch to deliver to a watcher. If Batch.Compacted is set, the hub has removed the
+// watcher.
 type Send struct {
 	Watcher uint64
 	Batch   *Batch
@@ -99,14 +107,14 @@ func New(o Options) *Hub {
 	return &Hub{options: o.WithDefaults(), watchers: map[uint64]*watcher{}, stepChanges: stepChanges}
 }
 
-// Len is the number of watchers.
+// Len returns the number of watchers.
 func (h *Hub) Len() int { return len(h.list) }
 
-// Serve has changes read from another machine. Watchers continue at their revisions.
+// Serve makes the hub read changes from m. Existing watchers continue at their revisions.
 func (h *Hub) Serve(m *kv.Machine) {
 	h.machine = m
 	if len(h.list) == 0 {
-		return // the next Subscribe places the tip
+		return // the next Subscribe positions the tip
 	}
 	h.retainAfter(h.retained)
 	for _, w := range h.building {
@@ -127,7 +135,8 @@ func (h *Hub) Serve(m *kv.Machine) {
 	h.readRevision = h.completeRevision
 }
 
-// Subscribe adds a watcher, or says why not: ErrFull, or a *kv.InvalidError. Its first batch is empty and says where it begins.
+// Subscribe adds a watcher, or returns ErrFull or a *kv.InvalidError. The watcher's first batch is
+// empty, and reports the revision after which the watch starts.
 func (h *Hub) Subscribe(id uint64, r Request) error {
 	if len(h.list) >= h.options.WatchersMax {
 		return fmt.Errorf("%w, which is %d", ErrFull, h.options.WatchersMax)
@@ -136,7 +145,7 @@ func (h *Hub) Subscribe(id uint64, r Request) error {
 	if err := (&kv.Range{Key: r.Key, End: r.End}).Validate(&o); err != nil {
 		return err
 	}
-	if len(h.list) == 0 { // nobody needed the tip to go on
+	if len(h.list) == 0 { // without watchers the tip was not advanced
 		h.tip, h.completeRevision = h.machine.NextChanges()
 		h.readRevision = h.completeRevision
 		h.retainAfter(h.completeRevision)
@@ -155,7 +164,7 @@ func (h *Hub) Subscribe(id uint64, r Request) error {
 	return nil
 }
 
-// Cancel removes a watcher. It does nothing if there is none.
+// Cancel removes a watcher. It ignores an unknown id.
 func (h *Hub) Cancel(id uint64) {
 	w := h.watchers[id]
 	if w == nil {
@@ -174,7 +183,8 @@ func (h *Hub) Cancel(id uint64) {
 	}
 }
 
-// Ready says that a watcher takes another batch. It returns whether there may be one already, so that Step is to be called.
+// Ready records that a watcher can take another batch. It returns true if a batch may be available
+// already, so that the driver must call Step.
 func (h *Hub) Ready(id uint64) (step bool) {
 	w := h.watchers[id]
 	if w == nil {
@@ -186,7 +196,8 @@ func (h *Hub) Ready(id uint64) (step bool) {
 	return h.enqueue(w)
 }
 
-// Ask has a watcher get a batch at the tip, even if that is empty: it then has everything that was applied before the call.
+// Ask requests a progress notification: the watcher gets a batch, possibly empty, once it has
+// reached the tip. It then has all changes that were applied before the call.
 func (h *Hub) Ask(id uint64) {
 	if w := h.watchers[id]; w != nil {
 		w.progressWanted = true
@@ -194,7 +205,8 @@ func (h *Hub) Ask(id uint64) {
 	}
 }
 
-// Remind says that it is time to tell quiet watchers how far they are.
+// Remind schedules progress notifications for idle watchers, and detects stalled ones. Call it
+// every ProgressNanos.
 func (h *Hub) Remind() {
 	for _, w := range h.list {
 		if w.request.Progress && w.quiet {
@@ -209,7 +221,8 @@ func (h *Hub) Remind() {
 	h.updateRetention()
 }
 
-// updateRetention lets the machine forget what the tip has read, unless a watcher that is behind needs it.
+// updateRetention lets the machine drop the changes that the tip has read, except those that a
+// watcher behind it still needs.
 func (h *Hub) updateRetention() {
 	if len(h.list) == 0 {
 		return
@@ -229,7 +242,8 @@ func (h *Hub) retainAfter(revision uint64) {
 	h.machine.RetainChanges(revision, uint64(h.options.RetainedBytesMax))
 }
 
-// enqueue has a watcher served if it takes a batch and there may be one.
+// enqueue queues a watcher for serveQueue if it is ready and may have a batch of its own. It
+// reports whether the watcher is queued.
 func (h *Hub) enqueue(w *watcher) bool {
 	if !w.ready || w.started && !w.behind && !w.progressWanted {
 		return false
@@ -241,7 +255,8 @@ func (h *Hub) enqueue(w *watcher) bool {
 	return true
 }
 
-// Step does a bounded part of what is to be done, and says whether there is more. The slice is valid until the next call.
+// Step does a bounded amount of work, and returns the batches to send and whether work is left. The
+// slice is valid until the next call.
 func (h *Hub) Step() (sends []Send, more bool) {
 	clear(h.sends)
 	h.sends = h.sends[:0]
@@ -257,7 +272,8 @@ func (h *Hub) Step() (sends []Send, more bool) {
 	return h.sends, more || len(h.queue) > 0 && !h.machine.Released()
 }
 
-// readTip reads what is new for all watchers, and says whether there is more, or it is at the end.
+// readTip advances the tip, and sends the batches that are complete. It reports whether more
+// changes are waiting, and whether the tip has reached the end of the history.
 func (h *Hub) readTip() (more, end bool) {
 	n, last := 0, true
 	for ; n < h.stepChanges && h.tip.Next(); n++ {
@@ -277,7 +293,8 @@ func (h *Hub) readTip() (more, end bool) {
 	waiting := h.building[:0]
 	for _, w := range h.building {
 		switch {
-		case w.canceled || w.behind || len(w.batch.changes) == 0: // it was full, and is sent; it may have caught up by itself since
+		case w.canceled || w.behind || len(w.batch.changes) == 0:
+			// its batch was full and is sent; it may have caught up since
 		case !last && w.batch.changes[len(w.batch.changes)-1].ModRevision == h.readRevision:
 			waiting = append(waiting, w)
 		default:
@@ -290,9 +307,10 @@ func (h *Hub) readTip() (more, end bool) {
 	return n == h.stepChanges, n < h.stepChanges
 }
 
-// fanOut gives the change that the tip is at to those who want it.
+// fanOut adds the tip's current change to the batches of the watchers that want it. Those that are
+// not ready fall behind.
 func (h *Hub) fanOut() {
-	var complete, bare *kv.Change // one for all
+	var complete, bare *kv.Change // with and without Previous; shared by all watchers
 	h.index.each(h.tip.Key(), func(g *group) {
 		for _, w := range g.watchers {
 			if w.behind || h.tip.Revision() < w.from || !w.wants(&h.tip) {
@@ -326,7 +344,8 @@ func withoutPrevious(c *kv.Change) *kv.Change {
 	return &kv.Change{KeyValue: c.KeyValue, Deleted: c.Deleted}
 }
 
-// resetTip continues the tip at the end. Those who were there look by themselves whether anything is left for them.
+// resetTip moves the tip to the end of the history after the floor has overtaken it. The watchers
+// that were at the tip fall behind, and each finds out whether it has lost changes.
 func (h *Hub) resetTip() {
 	tip, newest := h.machine.NextChanges()
 	for _, w := range h.list {
@@ -345,7 +364,7 @@ func (h *Hub) resetTip() {
 	h.tip, h.completeRevision, h.readRevision = tip, newest, newest
 }
 
-// markBehind has a watcher continue by itself from a revision, with a new reader.
+// markBehind gives a watcher a new reader of its own, starting at revision from.
 func (h *Hub) markBehind(w *watcher, from uint64) {
 	w.behind, w.from = true, from
 	h.retainAfter(min(h.retained, from-1))
@@ -353,7 +372,8 @@ func (h *Hub) markBehind(w *watcher, from uint64) {
 	h.enqueue(w)
 }
 
-// serveQueue serves watchers that are behind or asked, one after the other. Those who asked wait until the tip has read everything.
+// serveQueue serves the queued watchers in turn: new ones, those that are behind, and those that
+// want a progress notification. The latter wait until the tip has reached the end.
 func (h *Hub) serveQueue(atEnd bool) {
 	changes := h.stepChanges
 	for n := min(stepWatchers, len(h.queue)); n > 0 && changes > 0; n-- {
@@ -381,7 +401,8 @@ func (h *Hub) serveQueue(atEnd bool) {
 	}
 }
 
-// catchUp has a watcher read at most so many changes, and returns how many are left of them.
+// catchUp lets a watcher that is behind read up to the given number of changes, and returns the
+// unused part of that budget.
 func (h *Hub) catchUp(w *watcher, changes int) (left int) {
 	r := &w.reader
 	for ; changes > 0; changes-- {
@@ -406,18 +427,19 @@ func (h *Hub) catchUp(w *watcher, changes int) (left int) {
 			return changes
 		}
 	}
-	h.enqueue(w) // after the others
+	h.enqueue(w) // the other watchers go first
 	return 0
 }
 
-// finishCatchUp has a watcher that has read everything continue at the tip.
+// finishCatchUp handles a watcher whose own reader has stopped. Without an error, the watcher
+// rejoins the tip.
 func (h *Hub) finishCatchUp(w *watcher) {
 	switch err := w.reader.Err(); {
 	case isCompacted(err):
-		h.markBehind(w, w.from) // which finds that it is lost, unless its key has not changed
+		h.markBehind(w, w.from) // ends the watch, unless its single key has not changed
 		return
 	case err != nil:
-		return // Serve will bring a machine
+		return // the machine was released; Serve will provide a new one
 	}
 	w.behind, w.reader, w.sent, w.skip = false, kv.ChangeReader{}, 0, 0
 	w.from = max(w.from, w.readRevision+1, h.completeRevision+1)

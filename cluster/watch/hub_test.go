@@ -79,7 +79,7 @@ func (w *world) subscribe(r Request) *client {
 	return c
 }
 
-// step does one Step and checks what comes of it.
+// step does one Step and checks its batches.
 func (w *world) step() (more bool) {
 	sends, more := w.hub.Step()
 	for _, s := range sends {

@@ -2,17 +2,19 @@ package watch
 
 import "bytes"
 
-// index finds the watchers of a key. Those of the same range are a group, since there are often many. Single keys are looked up in a map, ranges in a
-// tree by their beginning, in which each node knows the furthest end below it.
+// index finds the watchers of a key. Watchers of the same range form a group, because there are
+// often many. Groups for single keys are found in a map. Groups for ranges are in an interval tree:
+// a treap ordered by start key, in which each node stores the furthest end in its subtree.
 type index struct {
 	groups     map[bounds]*group
 	root       *group
-	groupsMade uint64 // groups so far
+	groupsMade uint64 // seeds the treap's priorities
 }
 
 type bounds struct{ key, end string }
 
-// group has the watchers of one range. It is a node of a treap, unless the range is a single key.
+// group holds the watchers of one range. It is a node of the treap, unless the range is a single
+// key.
 type group struct {
 	bounds
 	from     []byte
@@ -21,10 +23,10 @@ type group struct {
 
 	priority    uint64
 	left, right *group
-	furthest    rangeEnd // of this node and those below
+	furthest    rangeEnd // in this node's subtree
 }
 
-// rangeEnd is where a range ends: before a key, or nowhere if that is nil.
+// rangeEnd is the exclusive end of a range. nil means no upper bound.
 type rangeEnd []byte
 
 func (e rangeEnd) isAfter(key []byte) bool { return e == nil || bytes.Compare(key, e) < 0 }
@@ -78,7 +80,7 @@ func (x *index) remove(w *watcher) {
 	}
 }
 
-// each calls visit for the groups of a key, in an order that depends on the watchers alone.
+// each calls visit for the groups whose range contains key, in a deterministic order.
 func (x *index) each(key []byte, visit func(*group)) {
 	if g := x.groups[bounds{string(key), ""}]; g != nil {
 		visit(g)
@@ -99,7 +101,7 @@ func (g *group) each(key []byte, visit func(*group)) {
 	}
 }
 
-// contains says whether a key is in the group's range.
+// contains reports whether key is in the group's range.
 func (g *group) contains(key []byte) bool {
 	if g.bounds.end == "" {
 		return string(key) == g.key
@@ -107,7 +109,7 @@ func (g *group) contains(key []byte) bool {
 	return bytes.Compare(g.from, key) <= 0 && g.end.isAfter(key)
 }
 
-// isBefore orders groups by their beginning; no two have the same bounds.
+// isBefore orders groups by start key, and then by end. No two groups have the same bounds.
 func (g *group) isBefore(other *group) bool {
 	return g.key < other.key || g.key == other.key && g.bounds.end < other.bounds.end
 }
@@ -139,7 +141,7 @@ func insert(root, g *group) *group {
 	return root
 }
 
-// split divides a tree into what is before a group and what is after it.
+// split divides a treap into the groups before at and those after it.
 func split(root, at *group) (before, after *group) {
 	switch {
 	case root == nil:
@@ -185,7 +187,7 @@ func merge(before, after *group) *group {
 	}
 }
 
-// splitmix64 makes a number look random, the same one each time (splitmix64).
+// splitmix64 maps n to a pseudo-random number, deterministically.
 func splitmix64(n uint64) uint64 {
 	n *= 0x9e3779b97f4a7c15
 	n = (n ^ n>>30) * 0xbf58476d1ce4e5b9

@@ -1,16 +1,19 @@
 package watch
 
-// unreadyElectionsMax is for how many election timeouts a node that is not ready keeps its watchers.
+// unreadyElectionsMax is for how many election timeouts a node that is not ready keeps its
+// watchers.
 const unreadyElectionsMax = 6
 
-// UnreadyTimeout says when a node ends its watches because it has lagged, or known no leader, for too long: another node may have what they wait for. A node
-// that was removed, or is cut off, may take its last leader for the present one permanently, so that readiness decides, for which the leader is asked.
+// UnreadyTimeout decides when a node ends its watches because it has lagged, or known no leader,
+// for too long. Another node may have the changes that the watchers wait for. The decision uses the
+// node's readiness, which is confirmed with the leader, because a removed or partitioned node may
+// keep believing in its last leader permanently.
 type UnreadyTimeout struct {
 	ElectionNanos int64 // how long an election may take
-	since         int64 // it has not been ready; 0: it is
+	since         int64 // when the node became unready; 0 if it is ready
 }
 
-// Over takes in whether the node is ready.
+// Over records whether the node is ready now, and reports whether it has been unready for too long.
 func (t *UnreadyTimeout) Over(now int64, ready bool) bool {
 	switch {
 	case ready:

@@ -10,21 +10,25 @@ import (
 // Request says what to watch.
 type Request struct {
 	Key, End []byte // as in kv.Range
-	// From is the first revision whose changes are wanted; 0: the next one. One that does not exist yet is waited for.
+	// From is the first revision whose changes are wanted; 0 means the next one. It may be a future
+	// revision.
 	From uint64
-	// AtFloor lets From be the compacted revision itself, as etcd does, if this node has its changes: see kv.Machine.OldestChange.
+	// AtFloor allows From to be the compacted revision itself, as etcd does, if this node has its
+	// changes; see kv.Machine.OldestChange.
 	AtFloor bool
-	// Previous has changes say what the key was before.
+	// Previous includes the key's previous state in each change.
 	Previous bool
-	// NoPuts and NoDeletes leave changes out.
+	// NoPuts and NoDeletes filter out changes of that kind.
 	NoPuts, NoDeletes bool
-	// Progress sends a Batch without changes now and then, so that a client of a quiet range can go on from a recent revision.
+	// Progress requests periodic batches without changes, so that the client of an idle range can
+	// resume from a recent revision.
 	Progress bool
 	// Resume is checked by the node before it subscribes the watcher.
 	Resume Resume
 }
 
-// Enabling returns a command that must have been applied before watches work: it changes no key, but begins the history. nil: it has begun.
+// Enabling returns the command that must be applied before watches work, or nil if they work
+// already. The command changes no key, but upgrades the state to version 2, which has a history.
 func Enabling(m *kv.Machine) *kv.Command {
 	if m.Version() > 1 {
 		return nil
@@ -32,25 +36,29 @@ func Enabling(m *kv.Machine) *kv.Command {
 	return &kv.Command{Kind: kv.Transaction, Txn: &kv.Txn{}}
 }
 
-// Batch is what a watcher gets at a time. The first one comes at once and may be empty: its Revision says where the watch begins.
+// Batch is one delivery to a watcher. The first batch comes at once and may be empty; its Revision
+// says where the watch starts.
 type Batch struct {
-	// Revision: all wanted changes up to it were sent, with this batch. With More it is the revision before that of the last changes.
+	// Revision is the revision up to which all wanted changes have been sent, including this batch.
+	// With More it is the revision before that of the last change.
 	Revision uint64
 	Changes  []*kv.Change
 	More     bool // the last change's revision continues in the next batch
-	// Compacted ends the watch if it is not 0: the changes that would follow are gone. It is the oldest revision that can be read; a client
-	// reads at it or later, and watches from the next one on.
+	// Compacted, if not 0, ends the watch because its next changes have been compacted. It is the
+	// oldest readable revision. The client should read at that revision or a later one, and watch
+	// from the following one.
 	Compacted uint64
 }
 
-// StoppedError ends a watch because the node stops. Another node continues it.
+// StoppedError ends a watch because the node is stopping. The client can resume the watch on
+// another node.
 type StoppedError struct {
-	From uint64 // the first revision that was not sent completely: Request.From for the next node
+	From uint64 // the first revision not sent completely; use it as Request.From
 }
 
 func (e *StoppedError) Error() string {
 	return fmt.Sprintf("the node is stopping: watch from revision %d on another node", e.From)
 }
 
-// ErrFull refuses a watch because the node has as many as it may.
+// ErrFull refuses a watch because the node has reached Options.WatchersMax.
 var ErrFull = errors.New("use another node, or raise server.watchers-max")

@@ -6,47 +6,52 @@ import (
 	"github.com/lockstepdb/lockstep/kv"
 )
 
-// watcher is a place in the history and a range. It holds changes only while a batch for it is made.
+// watcher is one subscription: a key range and a position in the history. It holds changes only
+// while its next batch is being filled.
 //
-// At the tip it has everything that the hub has read, and costs nothing until something of its range changes. Otherwise it is behind: it reads the
-// history by itself, a part at a time, until it has reached the end.
+// A watcher at the tip has all changes that the hub has read, and costs nothing until a key in its
+// range changes. Otherwise it is behind, and reads the history with its own reader, a part in each
+// Step, until it reaches the end.
 type watcher struct {
 	id         uint64
 	request    Request
 	group      *group
-	groupIndex int // in the group
-	listIndex  int // in Hub.list
+	groupIndex int // position in group.watchers
+	listIndex  int // position in Hub.list
 
-	from         uint64 // the first revision that was not sent completely, or is wanted; at the tip it may be older than that
-	sent         int    // changes of revision from that were sent; 0 at the tip
+	// from is the first wanted revision that was not sent completely. At the tip it may lag,
+	// because it advances only when a batch is sent.
+	from         uint64
+	sent         int // changes of revision from that were already sent; 0 at the tip
 	behind       bool
-	reader       kv.ChangeReader // of a watcher that is behind: where it continues
-	skip         int             // wanted changes that the reader comes to, and that were sent
-	readRevision uint64          // revision of the last change that the reader came to
-	compacted    bool            // what follows is compacted
+	reader       kv.ChangeReader // where a watcher that is behind continues
+	skip         int             // wanted changes that reader will repeat, and that were sent
+	readRevision uint64          // of the last change that reader returned
+	compacted    bool            // the next changes are compacted, so the watch must end
 
-	ready          bool // it takes a batch
-	started        bool // it got the first one
-	progressWanted bool // it gets a batch at the tip, though there may be no change
-	quiet          bool // since the last reminder it got nothing
+	ready          bool // it can take a batch
+	started        bool // it has received its first batch
+	progressWanted bool // it gets a batch at the tip, even an empty one
+	quiet          bool // it got no batch since the last Remind
 	queued         bool
 	canceled       bool
 
-	reminders int // since it last took a batch, while it takes none
+	reminders int // Remind calls since it was last ready
 
 	batch pendingBatch
 }
 
-// pendingBatch are changes that were not sent yet.
+// pendingBatch holds the changes that were collected for a watcher and not sent yet.
 type pendingBatch struct {
 	changes []*kv.Change
 	bytes   int
-	// Where the last revision begins: in changes, and in the history.
+	// begin and start are where the batch's last revision begins, in changes and in the history.
 	begin int
 	start kv.ChangeReader
 }
 
-// openReader has a watcher that is behind continue in the history of a machine.
+// openReader opens the reader of a watcher that is behind, at revision w.from. It sets w.compacted
+// if changes are missing.
 func (w *watcher) openReader(m *kv.Machine) {
 	var err error
 	w.batch, w.skip, w.readRevision = pendingBatch{}, w.sent, 0
@@ -62,7 +67,8 @@ func (w *watcher) openReader(m *kv.Machine) {
 	w.compacted = isCompacted(err) && (ended || len(w.request.End) > 0 || !w.openBelowFloor(m))
 }
 
-// openBelowFloor has the watcher of one key continue, if the key proves that it misses no change.
+// openBelowFloor continues the watch of a single key below the floor, if the key's versions prove
+// that no change is missed. It reports whether that is so.
 func (w *watcher) openBelowFloor(m *kv.Machine) (ok bool) {
 	first, reader, err := m.KeyChanges(w.request.Key, w.from)
 	w.reader = reader
@@ -70,13 +76,14 @@ func (w *watcher) openBelowFloor(m *kv.Machine) (ok bool) {
 		return !isCompacted(err)
 	}
 	if w.request.Previous && first.Version > 1 {
-		return false // the value that it replaced is gone
+		return false // the previous value has been compacted
 	}
 	w.batch, w.readRevision = pendingBatch{changes: []*kv.Change{first}, bytes: changeBytes(first)}, w.from
 	return true
 }
 
-// needsRetention says whether the watcher is behind, and is expected to read on soon.
+// needsRetention reports whether the watcher is behind and expected to read soon, so that its
+// changes must be retained.
 func (w *watcher) needsRetention() bool {
 	return w.behind && !w.compacted && w.reminders < stalledReminders
 }
@@ -86,7 +93,7 @@ func isCompacted(err error) bool {
 	return errors.As(err, &compacted)
 }
 
-// wants says whether a change of the range is wanted.
+// wants reports whether the reader's current change passes the watcher's filters.
 func (w *watcher) wants(r *kv.ChangeReader) bool {
 	if r.Deleted() {
 		return !w.request.NoDeletes
@@ -94,7 +101,8 @@ func (w *watcher) wants(r *kv.ChangeReader) bool {
 	return !w.request.NoPuts
 }
 
-// add adds the change that the reader is at. If there is no room, the batch is complete, and the watcher is behind.
+// add appends the reader's current change to the batch. If the change does not fit, add returns
+// true: the batch must be sent, and the watcher is behind.
 func (w *watcher) add(r *kv.ChangeReader, c *kv.Change, bytesMax int) (full bool) {
 	b := &w.batch
 	size := changeBytes(c)
@@ -107,7 +115,7 @@ func (w *watcher) add(r *kv.ChangeReader, c *kv.Change, bytesMax int) (full bool
 		return false
 	}
 	w.behind = true
-	if b.begin > 0 { // the last revision goes into the next batch
+	if b.begin > 0 { // move the last revision to the next batch, to avoid splitting it
 		clear(b.changes[b.begin:])
 		b.changes = b.changes[:b.begin]
 		w.from, w.sent, w.reader = c.ModRevision, 0, b.start
@@ -121,7 +129,7 @@ func (w *watcher) add(r *kv.ChangeReader, c *kv.Change, bytesMax int) (full bool
 	return true
 }
 
-// takeBatch returns the batch, and begins the next one.
+// takeBatch returns the pending batch, and starts an empty one.
 func (w *watcher) takeBatch() *Batch {
 	b := &Batch{Revision: w.from - 1, Changes: w.batch.changes, More: w.sent > 0}
 	w.batch = pendingBatch{}
@@ -129,7 +137,7 @@ func (w *watcher) takeBatch() *Batch {
 	return b
 }
 
-// changeBytes is what a change counts for.
+// changeBytes returns the size of a change, as Options.BatchBytesMax counts it.
 func changeBytes(c *kv.Change) int {
 	bytes := kv.ItemOverheadBytes + len(c.Key) + len(c.Value)
 	if c.Previous != nil {

@@ -9,7 +9,8 @@ import (
 	"github.com/lockstepdb/lockstep/kv/kvpb"
 )
 
-// AppendBytes appends a member with bytes: as text, or in base64 under a name that says so if they are no text, or if always is set.
+// AppendBytes appends a JSON object member whose value is a byte string. It writes text if value is
+// valid UTF-8. Otherwise, or if always is set, it writes base64 and adds "_base64" to the name.
 func AppendBytes(b []byte, name string, value []byte, always bool) []byte {
 	b = append(append(b, '"'), name...)
 	if always || !utf8.Valid(value) {
@@ -19,23 +20,24 @@ func AppendBytes(b []byte, name string, value []byte, always bool) []byte {
 	return AppendText(append(b, `":`...), string(value))
 }
 
-// AppendText appends a JSON string, in which nothing is markup.
+// AppendText appends text as a JSON string, with HTML characters escaped.
 func AppendText(b []byte, text string) []byte {
 	quoted, err := json.Marshal(text)
 	if err != nil {
-		panic(err) // strings have a form
+		panic(err) // marshalling a string cannot fail
 	}
 	return append(b, quoted...)
 }
 
-// Key is a key as results have it.
+// Key is a key with its value and metadata, as it appears in results.
 type Key struct {
 	Key, Value                           []byte
 	CreateRevision, ModRevision, Version uint64
 	Lease                                uint64 // 0: none
 }
 
-// AppendKey appends an object for a key; keyOnly leaves the value out. always is that of AppendBytes.
+// AppendKey appends a key as a JSON object. keyOnly omits the value, and always forces base64 as in
+// AppendBytes.
 func AppendKey(b []byte, k *Key, keyOnly, always bool) []byte {
 	b = AppendBytes(append(b, '{'), "key", k.Key, always)
 	if !keyOnly {
@@ -47,7 +49,8 @@ func AppendKey(b []byte, k *Key, keyOnly, always bool) []byte {
 	return append(AppendLease(b, k.Lease), '}')
 }
 
-// AppendLease appends the member for a lease, if there is one. It is a string, since JavaScript's numbers end at 2^53.
+// AppendLease appends the member "lease", unless lease is 0. The id is a string, because
+// JavaScript's numbers are exact only up to 2^53.
 func AppendLease(b []byte, lease uint64) []byte {
 	if lease == 0 {
 		return b
@@ -55,7 +58,8 @@ func AppendLease(b []byte, lease uint64) []byte {
 	return append(appendNumber(b, `,"lease":"`, lease), '"')
 }
 
-// AppendChange appends an object for a change of a key. previous is what the key had before; nil: it is not known, or there was no such key.
+// AppendChange appends a watch event as a JSON object. previous is the key's earlier state, or nil
+// if that is unknown or the key did not exist.
 func AppendChange(b []byte, k *Key, deleted bool, previous *Key, always bool) []byte {
 	if deleted {
 		b = AppendBytes(append(b, '{'), "key", k.Key, always)
@@ -74,7 +78,7 @@ func appendNumber(b []byte, name string, n uint64) []byte {
 	return strconv.AppendUint(append(b, name...), n, 10)
 }
 
-// AppendTxn appends what came of a transaction.
+// AppendTxn appends the response of a transaction as a JSON object.
 func AppendTxn(b []byte, r *kvpb.TxnResponse) []byte {
 	b = strconv.AppendBool(append(b, `{"succeeded":`...), r.Succeeded)
 	b = appendNumber(b, `,"revision":`, r.Revision)
@@ -111,7 +115,7 @@ func appendResult(b []byte, r *kvpb.TxnResult) []byte {
 	case *kvpb.TxnResult_Transaction:
 		b = AppendTxn(append(b, `{"transaction":`...), r.Transaction)
 		return append(b, '}')
-	default: // what it read is unavailable
+	default: // the operation's reads are unavailable
 		return append(b, "{}"...)
 	}
 	return append(b, "}}"...)

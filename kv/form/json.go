@@ -16,36 +16,37 @@ import (
 	"github.com/lockstepdb/lockstep/kv/kvpb"
 )
 
-// jsonDepthMax bounds how deep a document nests: each nested transaction takes four levels.
+// jsonDepthMax bounds the nesting of a JSON document. Each nested transaction takes four levels.
 const jsonDepthMax = 100
 
-// node is a value of a document with its place in it.
+// node is a JSON value with its byte offset in the input.
 type node struct {
 	offset  int
-	value   any // string, json.Number, bool or nil; of an object '{', of an array '['
+	value   any // string, json.Number, bool, nil, or the json.Delim '{' or '['
 	members []member
 	items   []*node
 }
 
+// member is a name and value in a JSON object.
 type member struct {
 	offset int
 	name   string
 	value  *node
 }
 
-// Each value of a document takes far more memory than its text, so the parser counts them.
+// A node takes far more memory than its text, so the parser bounds their number.
 const (
-	jsonMembersMax = 32                 // of an object; none has as many different ones
+	jsonMembersMax = 32                 // in one object; no valid object has that many
 	jsonValuesMax  = 12 * operationsMax // an operation has 11 at most
 )
 
-// jsonParser makes nodes of a document. encoding/json alone would tell neither where an unknown or a wrong member is, nor that a text was changed
-// since it is not valid.
+// jsonParser parses a document into nodes. encoding/json's Unmarshal would report neither the
+// position of an unknown or invalid member, nor that it has replaced invalid text.
 type jsonParser struct {
 	input  []byte
 	d      *json.Decoder
 	values int
-	items  int // of lists: compares and operations
+	items  int // array elements so far: compares and operations
 }
 
 func parseJSON(input []byte, hex bool) (*kvpb.Transaction, error) {
@@ -70,7 +71,7 @@ func parseJSON(input []byte, hex bool) (*kvpb.Transaction, error) {
 	return t, nil
 }
 
-// firstInvalidUTF8 is where an input is no UTF-8; -1: nowhere.
+// firstInvalidUTF8 returns the offset of the first byte that is not valid UTF-8, or -1.
 func firstInvalidUTF8(input []byte) int {
 	for at := 0; at < len(input); {
 		r, size := utf8.DecodeRune(input[at:])
@@ -82,7 +83,7 @@ func firstInvalidUTF8(input []byte) int {
 	return -1
 }
 
-// nextOffset is where the next token begins.
+// nextOffset returns the offset at which the next token begins.
 func (p *jsonParser) nextOffset() int {
 	at := int(p.d.InputOffset())
 	for at < len(p.input) && strings.IndexByte(" \t\r\n,:", p.input[at]) >= 0 {
@@ -120,7 +121,7 @@ func (p *jsonParser) node(depth int) (*node, error) {
 			if err != nil {
 				return nil, err
 			}
-			one.name = name.(string) // the decoder takes nothing else there
+			one.name = name.(string) // the decoder accepts only a string here
 		} else if p.items++; p.items > operationsMax {
 			return nil, errorAt(p.input, p.nextOffset(), "%v", ErrTooLarge)
 		}
@@ -133,7 +134,7 @@ func (p *jsonParser) node(depth int) (*node, error) {
 			n.items = append(n.items, one.value)
 		}
 	}
-	_, err = p.token() // the end
+	_, err = p.token() // the closing bracket or brace
 	return n, err
 }
 
@@ -181,7 +182,7 @@ func loneSurrogate(raw []byte) int {
 	return -1
 }
 
-// txnDecoder turns nodes into a transaction. The first error stays.
+// txnDecoder converts nodes into a transaction. It keeps the first error.
 type txnDecoder struct {
 	input []byte
 	hex   bool // keys and values are hexadecimal
@@ -194,7 +195,8 @@ func (r *txnDecoder) fail(offset int, reason string, args ...any) {
 	}
 }
 
-// eachMember calls the function for each member of an object. One without a function is unknown.
+// eachMember calls the function registered for each member of an object. A member without a
+// function, or a duplicate one, is an error.
 func (r *txnDecoder) eachMember(n *node, functions map[string]func(*node)) {
 	if n.value != json.Delim('{') {
 		r.fail(n.offset, "an object is expected here")
@@ -248,7 +250,7 @@ var jsonTargets = map[string]kvpb.CompareTarget{
 
 func (r *txnDecoder) compare(n *node) *kvpb.Compare {
 	c, targeted := &kvpb.Compare{}, false
-	var number *node // how it is read depends on the target, which may follow it
+	var number *node // decoded last: its syntax depends on the target, which may follow it
 	members := map[string]func(*node){
 		"target": func(n *node) {
 			c.Target, targeted = readEnum(r, n, jsonTargets, "version, create_revision, mod_revision, value and lease"), true
@@ -312,7 +314,8 @@ func (r *txnDecoder) operation(n *node) *kvpb.TxnOperation {
 	return o
 }
 
-// addRangeMembers adds the members that say which keys are meant: a key, with range_end a range, or a prefix. Call done after the members were read.
+// addRangeMembers registers the members that select keys: key, range_end and prefix. Call done
+// after eachMember, to turn a prefix into key and rangeEnd.
 func (r *txnDecoder) addRangeMembers(members map[string]func(*node), n *node, key, rangeEnd *[]byte) (done func()) {
 	var prefix []byte
 	r.addBytesMembers(members, "key", key)
@@ -329,7 +332,8 @@ func (r *txnDecoder) addRangeMembers(members map[string]func(*node), n *node, ke
 	}
 }
 
-// addBytesMembers adds the two members in which bytes can be. What was given is not nil.
+// addBytesMembers registers the members name and name_base64. If either is present, *to is set to a
+// non-nil slice.
 func (r *txnDecoder) addBytesMembers(members map[string]func(*node), name string, to *[]byte) {
 	members[name] = func(n *node) {
 		text, ok := n.value.(string)
@@ -357,7 +361,8 @@ func (r *txnDecoder) addBytesMembers(members map[string]func(*node), name string
 	}
 }
 
-// number reads a number, also from a string, since JavaScript's numbers end at 2^53.
+// number returns a decoder for a number. It also accepts a string, because JavaScript's numbers are
+// exact only up to 2^53.
 func (r *txnDecoder) number(to *uint64) func(*node) {
 	return func(n *node) {
 		text, ok := n.value.(string)
@@ -372,7 +377,7 @@ func (r *txnDecoder) number(to *uint64) func(*node) {
 	}
 }
 
-// lease reads a lease: a number, or a string in any form in which one is printed.
+// lease returns a decoder for a lease id: a number, or a string that parseLease accepts.
 func (r *txnDecoder) lease(to *uint64) func(*node) {
 	return func(n *node) {
 		text, ok := n.value.(string)
@@ -396,7 +401,7 @@ func (r *txnDecoder) boolean(to *bool) func(*node) {
 	}
 }
 
-// readEnum reads one of a few names.
+// readEnum looks a string up in from. names lists the valid strings for the error message.
 func readEnum[T any](r *txnDecoder, n *node, from map[string]T, names string) T {
 	text, _ := n.value.(string)
 	value, ok := from[text]

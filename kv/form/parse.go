@@ -14,7 +14,8 @@ import (
 	"github.com/lockstepdb/lockstep/kv/kvpb"
 )
 
-// Error says what is wrong with a transaction, and where. Lines and columns count from 1, columns in characters.
+// Error is a syntax error in a transaction, with its position. Lines and columns count from 1, and
+// columns count characters.
 type Error struct {
 	Line, Column int
 	Reason       string
@@ -32,15 +33,17 @@ func (e *Error) Unwrap() error {
 	return nil
 }
 
-// operationsMax is kv.TxnOperationsLimit. Parsers stop there, since an operation takes a hundred
-// times more memory than text.
+// operationsMax equals kv.TxnOperationsLimit. The parsers stop there, because a parsed operation
+// takes a hundred times more memory than its text.
 const operationsMax = 1 << 12
 
-// ErrTooLarge is in the Error for a transaction that no cluster takes, whatever its limits.
+// ErrTooLarge is wrapped by the Error for a transaction that exceeds the limit of every possible
+// cluster.
 var ErrTooLarge = fmt.Errorf("more than %d compares and operations, the most that kv.txn-operations-max can allow",
 	operationsMax)
 
-// quote quotes a part of the input for an error, which must not grow with it.
+// quote quotes a part of the input for an error message, and truncates it to keep the message
+// short.
 func quote(text string) string {
 	const bytesMax = 100
 	if len(text) > bytesMax {
@@ -49,7 +52,7 @@ func quote(text string) string {
 	return strconv.Quote(text)
 }
 
-// errorAt is the error at a place in the input.
+// errorAt returns an Error for a byte offset in the input.
 func errorAt(input []byte, offset int, reason string, args ...any) *Error {
 	before := input[:min(offset, len(input))]
 	line := before[bytes.LastIndexByte(before, '\n')+1:]
@@ -91,7 +94,7 @@ func toUTF8(input []byte) ([]byte, error) {
 	return text, err
 }
 
-// decodeBytes returns the bytes of a key or a value. They are not nil.
+// decodeBytes returns the bytes of a key or a value. On success the result is never nil.
 func decodeBytes(text string, inHex bool) ([]byte, error) {
 	if !inHex {
 		return []byte(text), nil

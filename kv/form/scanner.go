@@ -10,20 +10,21 @@ import (
 const (
 	// wordEnds are the bytes that end a word without quotes.
 	wordEnds = " \t\r\n;"
-	// otherQuotes look like quotes. Word processors and chat programs put them in.
+	// otherQuotes are characters that look like quotes. Word processors and chat programs
+	// substitute them.
 	otherQuotes = "`´‘’‚“”„«»‹›"
 )
 
-// word is a part of a statement.
+// word is one token of a statement.
 type word struct {
 	offset int
 	text   string
-	quote  byte // that enclosed it; 0: none
+	quote  byte // the quote character that enclosed the word, or 0
 }
 
 // keyword returns the word in lower case. A quoted word is never a keyword.
 func (w word) keyword() string {
-	if w.quote != 0 || len(w.text) > len("revision") { // the longest
+	if w.quote != 0 || len(w.text) > len("revision") { // the longest keyword
 		return ""
 	}
 	return strings.ToLower(w.text)
@@ -51,7 +52,7 @@ func (s *scanner) failInvisible(offset int) error {
 		"replace it with a space, or quote the key or value that contains it", r)
 }
 
-// isInvisible reports whether r is shown as a blank or not at all, like a no-break space.
+// isInvisible reports whether r is displayed as a blank or not at all, like a no-break space.
 func isInvisible(r rune) bool {
 	return unicode.IsSpace(r) || strings.ContainsRune("\u200b\u200e\u200f\u2060\ufeff", r)
 }
@@ -165,7 +166,8 @@ func (s *scanner) unquoted() (string, error) {
 		return "", s.failInvisible(start)
 	case isInvisible(last):
 		return "", s.failInvisible(s.at - lastBytes)
-	case strings.ContainsRune(otherQuotes, first) && // without a second quote it is text, as in ’90s
+	// without a second quote it is text, as in ’90s
+	case strings.ContainsRune(otherQuotes, first) &&
 		strings.ContainsAny(cutAtAny(s.text[start+firstBytes:], "\r\n;"), otherQuotes+`"'`):
 		return "", s.fail(start, `%c does not quote a word: use " or ', `+
 			`also around a word that begins with %[1]c`, first)
@@ -196,7 +198,7 @@ func (s *scanner) failInnerQuote(offset int) error {
 		"put the complete word in quotes")
 }
 
-// cutAtAny returns the text up to the first of some bytes.
+// cutAtAny returns text up to the first byte that is in ends, or all of text.
 func cutAtAny(text, ends string) string {
 	if i := strings.IndexAny(text, ends); i >= 0 {
 		return text[:i]

@@ -25,7 +25,7 @@ func parseText(input []byte, hex bool) (*kvpb.Transaction, error) {
 	empty := false // the section has no statement yet
 	for p.nextStatement() {
 		start := p.at
-		// The first condition spares ordinary statements the regular expression's allocations.
+		// The check for "(" avoids the regular expression's allocations for ordinary statements.
 		if w := cutAtAny(p.text[start:], wordEnds); strings.Contains(w, "(") && etcdctlCompare.MatchString(w) {
 			return nil, p.fail(start, `this is etcdctl's syntax. Write "if revision KEY = N" for `+
 				`mod("KEY"), or created, version, value or lease; and "then" and "else" before `+
@@ -124,8 +124,8 @@ func (p *textParser) keyOf(w word) ([]byte, error) {
 	return p.prefixOf(w)
 }
 
-// prefixOf returns a key or its beginning. It refuses locks/'a', which a shell reads as locks/a. A
-// value of that form, such as name='a', is more likely meant as it is.
+// prefixOf decodes a key or a key prefix. It refuses locks/'a', which a shell would read as
+// locks/a. Values are not checked like this, because name='a' is probably meant literally.
 func (p *textParser) prefixOf(w word) ([]byte, error) {
 	if w.quote == 0 {
 		last := len(w.text) - 1
@@ -255,7 +255,7 @@ func (p *textParser) deleteTarget() (key, rangeEnd []byte, err error) {
 	if w, err = p.word(`the prefix (or quotes around the key "prefix")`); err != nil {
 		return nil, nil, err
 	}
-	// '' is what a script's '$PREFIX' leaves of an unset variable. "" is the documented way to
+	// '' is probably a script's '$PREFIX' with an unset variable. "" is the documented way to
 	// delete all keys.
 	if w.text == "" && w.quote == '\'' {
 		return nil, nil, p.fail(w.offset,

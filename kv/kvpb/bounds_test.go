@@ -26,7 +26,7 @@ func TestBounds(t *testing.T) {
 				}
 				for _, k := range words[1:] {
 					want := strings.HasPrefix(k, prefix) && k >= from && (to == "" || k < to)
-					got := k >= string(key) && (endless(end) || k < string(end))
+					got := k >= string(key) && (isOpenEnded(end) || k < string(end))
 					if want != got {
 						t.Fatalf("prefix %q from %q to %q gives %q to %q: %q is in it: %v", prefix, from, to, key, end, k, got)
 					}

@@ -4,7 +4,7 @@
 // 	protoc        (unknown)
 // source: lockstep/kv/kvpb/command.proto
 
-// What the store writes into its replicated log and its snapshots. See docs/format/command.md.
+// The entries of the replicated log. See docs/format/command.md.
 
 package kvpb
 
@@ -271,16 +271,16 @@ func (CommandOpKind) EnumDescriptor() ([]byte, []int) {
 // Batch is the data of one log entry: the commands that one node proposed together.
 type Batch struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
-	// The lowest version of this format that a reader must know. A reader that knows only lower ones must stop,
-	// since skipping the batch would make its state differ from the others'.
+	// The lowest version of this format that a reader must know. A reader that knows only lower
+	// ones must stop, since skipping the batch would make its state differ from the others'.
 	Version uint32 `protobuf:"varint,1,opt,name=version,proto3" json:"version,omitempty"`
-	// Who proposed it: a node, the epoch of its start, and the number of its first command within that epoch; the
-	// following commands have the following numbers.
+	// The proposing node, the epoch of its start, and the sequence number of the first command
+	// within that epoch. The other commands have the following numbers.
 	Node     uint64     `protobuf:"varint,2,opt,name=node,proto3" json:"node,omitempty"`
 	Epoch    uint64     `protobuf:"varint,3,opt,name=epoch,proto3" json:"epoch,omitempty"`
 	Sequence uint64     `protobuf:"varint,4,opt,name=sequence,proto3" json:"sequence,omitempty"`
 	Commands []*Command `protobuf:"bytes,5,rep,name=commands,proto3" json:"commands,omitempty"`
-	// From version 2: log time since the batch before, at most 2,000.
+	// From version 2: log time since the previous batch, at most 2,000.
 	ElapsedMillis uint64 `protobuf:"varint,6,opt,name=elapsed_millis,json=elapsedMillis,proto3" json:"elapsed_millis,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -368,18 +368,18 @@ type Command struct {
 	Session           uint64                 `protobuf:"varint,6,opt,name=session,proto3" json:"session,omitempty"`
 	Sequence          uint64                 `protobuf:"varint,7,opt,name=sequence,proto3" json:"sequence,omitempty"`
 	Acknowledged      uint64                 `protobuf:"varint,8,opt,name=acknowledged,proto3" json:"acknowledged,omitempty"`
-	// Of OPEN_SESSION: 16 bytes.
+	// For OPEN_SESSION: 16 bytes.
 	Nonce []byte `protobuf:"bytes,9,opt,name=nonce,proto3" json:"nonce,omitempty"`
 	// From version 2:
 	RequestKey []byte      `protobuf:"bytes,10,opt,name=request_key,json=requestKey,proto3" json:"request_key,omitempty"`
 	Txn        *CommandTxn `protobuf:"bytes,11,opt,name=txn,proto3" json:"txn,omitempty"`
-	// Of COMPACT: the oldest revision that stays readable.
+	// For COMPACT: the oldest revision that stays readable.
 	Revision uint64 `protobuf:"varint,12,opt,name=revision,proto3" json:"revision,omitempty"`
-	// Of UPGRADE, SET_LIMITS and SET_MEMORY.
+	// For UPGRADE, SET_LIMITS and SET_MEMORY.
 	Limits *CommandLimits `protobuf:"bytes,13,opt,name=limits,proto3" json:"limits,omitempty"`
 	// From version 3:
 	Lease *CommandLease `protobuf:"bytes,14,opt,name=lease,proto3" json:"lease,omitempty"`
-	// Of UPGRADE: the version of the state from now on, absent for 2.
+	// For UPGRADE: the version of the state from now on, absent for 2.
 	StateVersion  uint64 `protobuf:"varint,15,opt,name=state_version,json=stateVersion,proto3" json:"state_version,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -520,17 +520,19 @@ func (x *Command) GetStateVersion() uint64 {
 	return 0
 }
 
-// CommandLease is what a command or an operation says about leases.
+// CommandLease holds the lease fields of a command or an operation.
 type CommandLease struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
-	// Of GRANT_LEASE (absent: the store chooses one), KEEP_ALIVE and REVOKE_LEASE; of PUT: what the key is attached to.
+	// For GRANT_LEASE (absent: the store chooses one), KEEP_ALIVE and REVOKE_LEASE. For PUT: the
+	// key's lease.
 	Id uint64 `protobuf:"varint,1,opt,name=id,proto3" json:"id,omitempty"`
-	// Of GRANT_LEASE.
+	// For GRANT_LEASE.
 	TtlMillis uint64 `protobuf:"varint,2,opt,name=ttl_millis,json=ttlMillis,proto3" json:"ttl_millis,omitempty"`
-	// Of PUT.
+	// For PUT.
 	KeepValue bool `protobuf:"varint,3,opt,name=keep_value,json=keepValue,proto3" json:"keep_value,omitempty"`
 	KeepLease bool `protobuf:"varint,4,opt,name=keep_lease,json=keepLease,proto3" json:"keep_lease,omitempty"`
-	// Of PUT, from version 4: the time to live of a private lease that the put grants for its key.
+	// For PUT, from version 4: the time to live of a private lease that the put grants for its
+	// key.
 	KeyTtlMillis  uint64 `protobuf:"varint,5,opt,name=key_ttl_millis,json=keyTtlMillis,proto3" json:"key_ttl_millis,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -748,21 +750,21 @@ func (x *CommandCompare) GetValue() []byte {
 type CommandOp struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	Kind  CommandOpKind          `protobuf:"varint,1,opt,name=kind,proto3,enum=lockstep.kv.v1.CommandOpKind" json:"kind,omitempty"`
-	// Of all kinds but TXN.
+	// For all kinds except TXN.
 	Key           []byte `protobuf:"bytes,2,opt,name=key,proto3" json:"key,omitempty"`
 	End           []byte `protobuf:"bytes,3,opt,name=end,proto3" json:"end,omitempty"`
 	Value         []byte `protobuf:"bytes,4,opt,name=value,proto3" json:"value,omitempty"`
 	PreviousValue bool   `protobuf:"varint,5,opt,name=previous_value,json=previousValue,proto3" json:"previous_value,omitempty"`
-	// Of RANGE.
+	// For RANGE.
 	Revision  uint64 `protobuf:"varint,6,opt,name=revision,proto3" json:"revision,omitempty"`
 	Limit     uint64 `protobuf:"varint,7,opt,name=limit,proto3" json:"limit,omitempty"`
 	BytesMax  uint64 `protobuf:"varint,8,opt,name=bytes_max,json=bytesMax,proto3" json:"bytes_max,omitempty"`
 	Reverse   bool   `protobuf:"varint,9,opt,name=reverse,proto3" json:"reverse,omitempty"`
 	KeysOnly  bool   `protobuf:"varint,10,opt,name=keys_only,json=keysOnly,proto3" json:"keys_only,omitempty"`
 	CountOnly bool   `protobuf:"varint,11,opt,name=count_only,json=countOnly,proto3" json:"count_only,omitempty"`
-	// Of TXN.
+	// For TXN.
 	Txn *CommandTxn `protobuf:"bytes,12,opt,name=txn,proto3" json:"txn,omitempty"`
-	// Of PUT, from version 3.
+	// For PUT, from version 3.
 	Lease         *CommandLease `protobuf:"bytes,13,opt,name=lease,proto3" json:"lease,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache

@@ -71,7 +71,7 @@ func (Consistency) EnumDescriptor() ([]byte, []int) {
 	return file_lockstep_kv_kvpb_kv_proto_rawDescGZIP(), []int{0}
 }
 
-// What must hold of the key for a write to take effect.
+// Condition is a precondition on the key of a write.
 type Condition int32
 
 const (
@@ -125,25 +125,27 @@ func (Condition) EnumDescriptor() ([]byte, []int) {
 	return file_lockstep_kv_kvpb_kv_proto_rawDescGZIP(), []int{1}
 }
 
-// Why an operation was refused or has an unknown outcome: the reason of an ErrorInfo, without the prefix.
+// Reason is why an operation was refused or has an unknown outcome. An ErrorInfo has these
+// names without the prefix REASON_.
 type Reason int32
 
 const (
 	Reason_REASON_UNSPECIFIED Reason = 0
-	// Refused: this node does not lead, and by its configuration it does not forward. See LeaderHint.
+	// Refused: this node does not lead, and by its configuration it does not forward. See
+	// LeaderHint.
 	Reason_REASON_NOT_LEADER Reason = 1
 	// Refused: no leader is known. Try again later.
 	Reason_REASON_NO_LEADER Reason = 2
 	// Refused: a queue is full. Try again later.
 	Reason_REASON_OVERLOADED Reason = 3
-	// Refused: the limit on total data is reached. Deletes go on.
+	// Refused: the limit on total data is reached. Deletes still work.
 	Reason_REASON_DATA_FULL Reason = 4
-	// Refused: the reserve of free disk is reached. Deletes go on.
+	// Refused: free disk space is below the reserve. Deletes still work.
 	Reason_REASON_DISK_FULL Reason = 5
 	// Refused: an empty or too long key, a too long value, or fields that do not fit together.
 	Reason_REASON_INVALID Reason = 6
-	// The session is unknown to the store: closed, evicted or never opened. Nothing happened now; whether an earlier
-	// attempt took effect is unknown.
+	// The session is unknown to the store: closed, evicted or never opened. Nothing happened now;
+	// whether an earlier attempt took effect is unknown.
 	Reason_REASON_SESSION_EXPIRED Reason = 7
 	// Refused: the sequence number was acknowledged before.
 	Reason_REASON_SEQUENCE_ACKNOWLEDGED Reason = 8
@@ -153,45 +155,52 @@ const (
 	Reason_REASON_SEQUENCE_REUSED Reason = 10
 	// Refused: the node is stopping.
 	Reason_REASON_STOPPING Reason = 11
-	// Refused: leadership changed and another entry took the place of this one's.
+	// Refused: leadership changed, and the new leader's entry replaced this operation's.
 	Reason_REASON_SUPERSEDED Reason = 12
 	// Unknown: see google.rpc code ABORTED above.
 	Reason_REASON_OUTCOME_UNKNOWN Reason = 13
 	// Refused: no such member, or the change does not fit the membership.
 	Reason_REASON_MEMBERSHIP Reason = 14
-	// Refused: the caller's deadline passed before the operation reached the log. Reads only need it, too.
+	// Refused: the caller's deadline passed before a write reached the log, or before a read was
+	// served.
 	Reason_REASON_DEADLINE Reason = 15
 	// Refused: the learner that is to be promoted has not caught up. Try again later.
 	Reason_REASON_LEARNER_BEHIND Reason = 16
-	// Refused: without the member that is to be removed, too few of the others would answer to go on. Bring one back first, or try again later.
+	// Refused: after the removal, the remaining responsive voters would not be a quorum. Restore
+	// a failed member first, or try again later.
 	Reason_REASON_QUORUM_AT_RISK Reason = 17
-	// Refused: the node has a list of callers, and this one is not on it.
+	// Refused: the caller is not on the node's access list.
 	Reason_REASON_UNAUTHENTICATED Reason = 18
 	// Refused: the caller's role or key prefix does not cover the operation.
 	Reason_REASON_PERMISSION_DENIED Reason = 19
-	// Refused: members run a release that does not know the operation. The ErrorInfo's metadata names them, as members_behind.
+	// Refused: members run a release that does not know the operation. The ErrorInfo's metadata
+	// names them, as members_behind.
 	Reason_REASON_MEMBERS_BEHIND Reason = 20
-	// Refused: the revision is no longer readable. The metadata has the oldest one that is, as oldest_revision.
+	// Refused: the revision is no longer readable. The metadata has the oldest one that is, as
+	// oldest_revision.
 	Reason_REASON_COMPACTED Reason = 21
-	// Refused: the store has not reached the revision yet. The metadata has the newest one, as newest_revision.
+	// Refused: the store has not reached the revision yet. The metadata has the newest one, as
+	// newest_revision.
 	Reason_REASON_FUTURE_REVISION Reason = 22
-	// Refused: a response may not be as large as was asked for. The metadata has the limit, as response_bytes_max.
+	// Refused: the requested response size is above the limit. The metadata has the limit, as
+	// response_bytes_max.
 	Reason_REASON_RESPONSE_TOO_LARGE Reason = 23
-	// Refused: a transaction has too many compares and operations. The metadata has the limit, as txn_operations_max.
+	// Refused: a transaction has too many compares and operations. The metadata has the limit, as
+	// txn_operations_max.
 	Reason_REASON_TXN_TOO_LARGE Reason = 24
 	// Refused: the request key was used for another request.
 	Reason_REASON_REQUEST_KEY_REUSED Reason = 25
-	// Refused: the store remembers as many request keys as it may. Try again later, or use a session.
+	// Refused: the limit on request keys is reached. Try again later, or use a session.
 	Reason_REASON_REQUEST_KEYS_FULL Reason = 26
-	// Refused: there is no such lease. It has ended, was revoked or was never granted.
+	// Refused: there is no such lease. It has expired, was revoked or was never granted.
 	Reason_REASON_LEASE_NOT_FOUND Reason = 27
-	// Refused: a lease with the wanted number exists.
+	// Refused: the requested lease id is in use.
 	Reason_REASON_LEASE_EXISTS Reason = 28
-	// Refused: the store has as many leases as it may. Revoke some, or try again when some have ended.
+	// Refused: the limit on leases is reached. Revoke some, or try again when some have expired.
 	Reason_REASON_LEASES_FULL Reason = 29
-	// Refused: the node has as many watchers as it may. Watch on another node.
+	// Refused: the node's limit on watchers is reached. Watch on another node.
 	Reason_REASON_WATCHERS_FULL Reason = 30
-	// Refused: a put is to keep the value or the lease of a key that does not exist.
+	// Refused: a put keeps the value or the lease of a key that does not exist.
 	Reason_REASON_KEY_NOT_FOUND Reason = 31
 	// Refused: the watch began on another cluster, for example before this one was set up anew.
 	Reason_REASON_OTHER_CLUSTER Reason = 32
@@ -305,7 +314,7 @@ const (
 	CompareTarget_COMPARE_TARGET_VERSION         CompareTarget = 0
 	CompareTarget_COMPARE_TARGET_CREATE_REVISION CompareTarget = 1
 	CompareTarget_COMPARE_TARGET_MOD_REVISION    CompareTarget = 2
-	// A key that does not exist has none, so that the compare fails, also with NOT_EQUAL.
+	// An absent key has no value, so the compare fails, even with NOT_EQUAL.
 	CompareTarget_COMPARE_TARGET_VALUE CompareTarget = 3
 	// 0: the key has no lease, or does not exist.
 	CompareTarget_COMPARE_TARGET_LEASE CompareTarget = 4
@@ -583,7 +592,7 @@ type GetResponse struct {
 	ModRevision    uint64                 `protobuf:"varint,5,opt,name=mod_revision,json=modRevision,proto3" json:"mod_revision,omitempty"`
 	// How many times the key was written since it was created, from 1.
 	Version uint64 `protobuf:"varint,6,opt,name=version,proto3" json:"version,omitempty"`
-	// The key is deleted when this lease ends; 0: it has none.
+	// The key is deleted when this lease expires; 0: it has none.
 	Lease         uint64 `protobuf:"varint,7,opt,name=lease,proto3" json:"lease,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -676,7 +685,7 @@ type KeyValue struct {
 	ModRevision    uint64                 `protobuf:"varint,4,opt,name=mod_revision,json=modRevision,proto3" json:"mod_revision,omitempty"`
 	// How many times the key was written since it was created, from 1.
 	Version uint64 `protobuf:"varint,5,opt,name=version,proto3" json:"version,omitempty"`
-	// The key is deleted when this lease ends; 0: it has none.
+	// The key is deleted when this lease expires; 0: it has none.
 	Lease         uint64 `protobuf:"varint,6,opt,name=lease,proto3" json:"lease,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -756,24 +765,25 @@ func (x *KeyValue) GetLease() uint64 {
 
 type RangeRequest struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
-	// Keys are ordered byte by byte. Without range_end only this key is read. With it the range begins here, and goes up to range_end,
-	// which is not part of it; a range_end of one zero byte stands for no end. So both fields as one zero byte read all keys, and the
-	// range_end of a prefix is the prefix with its last byte raised by one.
+	// Keys are ordered byte by byte. Without range_end only this key is read. With range_end the
+	// range is [key, range_end), and a range_end of one zero byte means no upper bound. So a
+	// single zero byte in both fields reads all keys. The range_end for a prefix is the prefix
+	// with its last byte incremented.
 	Key      []byte `protobuf:"bytes,1,opt,name=key,proto3" json:"key,omitempty"`
 	RangeEnd []byte `protobuf:"bytes,2,opt,name=range_end,json=rangeEnd,proto3" json:"range_end,omitempty"`
-	// At which to read; 0: the newest.
+	// The revision to read at; 0: the newest.
 	Revision uint64 `protobuf:"varint,3,opt,name=revision,proto3" json:"revision,omitempty"`
 	// How many keys to return at most; 0: no limit.
 	Limit uint64 `protobuf:"varint,4,opt,name=limit,proto3" json:"limit,omitempty"`
-	// The last keys first.
+	// Return the keys in descending order.
 	Reverse bool `protobuf:"varint,5,opt,name=reverse,proto3" json:"reverse,omitempty"`
 	// Leave the values out.
 	KeysOnly bool `protobuf:"varint,6,opt,name=keys_only,json=keysOnly,proto3" json:"keys_only,omitempty"`
 	// Return no keys, only their count.
 	CountOnly   bool        `protobuf:"varint,7,opt,name=count_only,json=countOnly,proto3" json:"count_only,omitempty"`
 	Consistency Consistency `protobuf:"varint,8,opt,name=consistency,proto3,enum=lockstep.kv.v1.Consistency" json:"consistency,omitempty"`
-	// A page ends before its keys and values take more, but has at least one key. 0: 1 MiB, and more is refused, unless the node is
-	// configured otherwise.
+	// The maximum size of a page's keys and values; a page has at least one key. 0 means 1 MiB. A
+	// higher value is refused unless the node is configured to allow it.
 	BytesMax      uint64 `protobuf:"varint,9,opt,name=bytes_max,json=bytesMax,proto3" json:"bytes_max,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -874,12 +884,13 @@ func (x *RangeRequest) GetBytesMax() uint64 {
 
 type RangeResponse struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
-	// At which the range was read: the same for all pages of a list.
+	// The revision that was read. It is the same for all pages of a list.
 	Revision uint64      `protobuf:"varint,1,opt,name=revision,proto3" json:"revision,omitempty"`
 	Items    []*KeyValue `protobuf:"bytes,2,rep,name=items,proto3" json:"items,omitempty"`
 	// How many keys the range has, whatever the limits.
 	Count uint64 `protobuf:"varint,3,opt,name=count,proto3" json:"count,omitempty"`
-	// The range has more keys after these. In the last page of a list: limit has ended it.
+	// The range has more keys after these. In the last page of a list, this means that limit was
+	// reached.
 	More          bool `protobuf:"varint,4,opt,name=more,proto3" json:"more,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -943,11 +954,12 @@ func (x *RangeResponse) GetMore() bool {
 	return false
 }
 
-// Compare holds if the target of the key has the relation to number, or to value. With nothing but a key it holds if that does not exist.
+// Compare holds if the key's target has the given relation to number, or to value. A Compare
+// with only a key holds if that key does not exist.
 type Compare struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	Key   []byte                 `protobuf:"bytes,1,opt,name=key,proto3" json:"key,omitempty"`
-	// With it the compare must hold for every key of the range, see RangeRequest.
+	// If set, the compare must hold for every key in the range; see RangeRequest.
 	RangeEnd      []byte          `protobuf:"bytes,2,opt,name=range_end,json=rangeEnd,proto3" json:"range_end,omitempty"`
 	Target        CompareTarget   `protobuf:"varint,3,opt,name=target,proto3,enum=lockstep.kv.v1.CompareTarget" json:"target,omitempty"`
 	Relation      CompareRelation `protobuf:"varint,4,opt,name=relation,proto3,enum=lockstep.kv.v1.CompareRelation" json:"relation,omitempty"`
@@ -1029,8 +1041,9 @@ func (x *Compare) GetValue() []byte {
 	return nil
 }
 
-// Transaction: if all compares hold, the operations of success take effect, otherwise those of failure. An operation sees the state before the
-// transaction and the writes of the operations before it. No key is written by two of them.
+// Transaction: if all compares hold, the operations of success take effect, otherwise those of
+// failure. An operation sees the state before the transaction and the writes of the operations
+// before it. No key is written by two of them.
 type Transaction struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Compares      []*Compare             `protobuf:"bytes,1,rep,name=compares,proto3" json:"compares,omitempty"`
@@ -1190,7 +1203,7 @@ type TxnOperation_Delete struct {
 }
 
 type TxnOperation_Range struct {
-	// Without consistency.
+	// The consistency field is not used here.
 	Range *RangeRequest `protobuf:"bytes,3,opt,name=range,proto3,oneof"`
 }
 
@@ -1210,9 +1223,9 @@ type TxnPut struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	Key   []byte                 `protobuf:"bytes,1,opt,name=key,proto3" json:"key,omitempty"`
 	Value []byte                 `protobuf:"bytes,2,opt,name=value,proto3" json:"value,omitempty"`
-	// Return what the key had before.
+	// Return the key's previous state.
 	Previous bool `protobuf:"varint,3,opt,name=previous,proto3" json:"previous,omitempty"`
-	// Attach the key to this lease; 0: to none, also if it had one.
+	// Attach the key to this lease; 0 detaches it from any lease.
 	Lease uint64 `protobuf:"varint,4,opt,name=lease,proto3" json:"lease,omitempty"`
 	// Leave the value as it is, and change only the lease. The key must exist.
 	KeepValue bool `protobuf:"varint,5,opt,name=keep_value,json=keepValue,proto3" json:"keep_value,omitempty"`
@@ -1297,9 +1310,9 @@ func (x *TxnPut) GetKeepLease() bool {
 type TxnDelete struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	Key   []byte                 `protobuf:"bytes,1,opt,name=key,proto3" json:"key,omitempty"`
-	// With it all keys of the range are deleted, see RangeRequest.
+	// If set, all keys in the range are deleted; see RangeRequest.
 	RangeEnd []byte `protobuf:"bytes,2,opt,name=range_end,json=rangeEnd,proto3" json:"range_end,omitempty"`
-	// Return what the keys had.
+	// Return the deleted keys with their values.
 	Previous      bool `protobuf:"varint,3,opt,name=previous,proto3" json:"previous,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -1429,12 +1442,13 @@ type TxnResponse struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// The compares held, so that the operations of success took effect.
 	Succeeded bool `protobuf:"varint,1,opt,name=succeeded,proto3" json:"succeeded,omitempty"`
-	// Of the store after the transaction. One that changes nothing takes no revision.
+	// The store's revision after the transaction. A transaction that changes nothing does not
+	// advance it.
 	Revision uint64 `protobuf:"varint,2,opt,name=revision,proto3" json:"revision,omitempty"`
 	// One for each operation of the list that took effect.
 	Results []*TxnResult `protobuf:"bytes,3,rep,name=results,proto3" json:"results,omitempty"`
-	// The transaction took effect as stated, and some or all of what it read is missing here: it takes too much, or an earlier copy of this
-	// request was the one that took effect, and its reads can't be repeated.
+	// The transaction took effect as stated, but some or all of its reads are missing. Either
+	// they are too large, or the request is a retry whose reads cannot be repeated.
 	ReadsUnavailable bool `protobuf:"varint,4,opt,name=reads_unavailable,json=readsUnavailable,proto3" json:"reads_unavailable,omitempty"`
 	// How many keys were written or deleted, those of nested transactions included.
 	Changed       uint64 `protobuf:"varint,5,opt,name=changed,proto3" json:"changed,omitempty"`
@@ -1765,7 +1779,7 @@ func (x *CompactRequest) GetRevision() uint64 {
 
 type CompactResponse struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
-	// Of the store.
+	// The store's revision.
 	Revision       uint64 `protobuf:"varint,1,opt,name=revision,proto3" json:"revision,omitempty"`
 	OldestRevision uint64 `protobuf:"varint,2,opt,name=oldest_revision,json=oldestRevision,proto3" json:"oldest_revision,omitempty"`
 	unknownFields  protoimpl.UnknownFields
@@ -1818,7 +1832,8 @@ func (x *CompactResponse) GetOldestRevision() uint64 {
 
 type Limits struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
-	// The history keeps the latest writes, as long as what they replaced takes at most so many bytes and is at most so old.
+	// The history is bounded by the size of the values that its writes replaced, and by their
+	// age.
 	HistoryBytes  *uint64 `protobuf:"varint,1,opt,name=history_bytes,json=historyBytes,proto3,oneof" json:"history_bytes,omitempty"`
 	HistoryMillis *uint64 `protobuf:"varint,2,opt,name=history_millis,json=historyMillis,proto3,oneof" json:"history_millis,omitempty"`
 	// Compares and operations in one transaction.
@@ -1829,9 +1844,10 @@ type Limits struct {
 	// How many leases there may be, and the shortest TTL of one.
 	Leases         *uint64 `protobuf:"varint,6,opt,name=leases,proto3,oneof" json:"leases,omitempty"`
 	LeaseMillisMin *uint64 `protobuf:"varint,7,opt,name=lease_millis_min,json=leaseMillisMin,proto3,oneof" json:"lease_millis_min,omitempty"`
-	// Unless it is 0, the newest history_bytes never end by age, and the history grows up to this
-	// size in memory that the data leaves unused. A change that sets history_bytes or lowers
-	// history_millis without naming it sets it to 0. Any other value switches to version 4.
+	// Unless it is 0, the newest history_bytes never expire by age, and the history grows up to
+	// this size in memory that the data leaves unused. A change that omits this field, and sets
+	// history_bytes or lowers history_millis, sets it to 0. Any other value upgrades the cluster
+	// to format version 4.
 	HistorySpareBytes *uint64 `protobuf:"varint,8,opt,name=history_spare_bytes,json=historySpareBytes,proto3,oneof" json:"history_spare_bytes,omitempty"`
 	unknownFields     protoimpl.UnknownFields
 	sizeCache         protoimpl.SizeCache
@@ -1925,8 +1941,8 @@ func (x *Limits) GetHistorySpareBytes() uint64 {
 
 type LimitsRequest struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
-	// Those that are left out stay as they are. A change needs what transactions need, and one of the limits on leases what leases need: that every
-	// member runs a release that knows them.
+	// Limits that are not set stay unchanged. A change requires that every member's release
+	// supports transactions, and a change of the lease limits that it supports leases.
 	Change        *Limits `protobuf:"bytes,1,opt,name=change,proto3" json:"change,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -1972,7 +1988,7 @@ func (x *LimitsRequest) GetChange() *Limits {
 type LimitsResponse struct {
 	state    protoimpl.MessageState `protogen:"open.v1"`
 	Revision uint64                 `protobuf:"varint,1,opt,name=revision,proto3" json:"revision,omitempty"`
-	// All of them. Until the store has any, those that the node is configured with.
+	// All limits. Until the cluster has replicated limits, these are the node's configured ones.
 	Limits        *Limits `protobuf:"bytes,2,opt,name=limits,proto3" json:"limits,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -2024,21 +2040,23 @@ func (x *LimitsResponse) GetLimits() *Limits {
 
 type WatchRequest struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
-	// Of which keys, see RangeRequest.
+	// The keys to watch; see RangeRequest.
 	Key      []byte `protobuf:"bytes,1,opt,name=key,proto3" json:"key,omitempty"`
 	RangeEnd []byte `protobuf:"bytes,2,opt,name=range_end,json=rangeEnd,proto3" json:"range_end,omitempty"`
-	// The first revision whose changes are wanted; 0: the next one. COMPACTED refuses one that is no longer readable. Until the store has reached a
-	// later one, nothing is reported.
+	// The first revision whose changes are wanted; 0: the next one. A compacted revision is
+	// refused with COMPACTED. For a future revision, the watch waits until the store reaches it.
 	Revision uint64 `protobuf:"varint,3,opt,name=revision,proto3" json:"revision,omitempty"`
 	// Return what each key had before.
 	Previous bool `protobuf:"varint,4,opt,name=previous,proto3" json:"previous,omitempty"`
 	// Leave out puts, or deletes.
 	NoPuts    bool `protobuf:"varint,5,opt,name=no_puts,json=noPuts,proto3" json:"no_puts,omitempty"`
 	NoDeletes bool `protobuf:"varint,6,opt,name=no_deletes,json=noDeletes,proto3" json:"no_deletes,omitempty"`
-	// Also send responses without changes from time to time, so that a watch of keys that rarely change can be resumed from a recent revision.
+	// Also send responses without changes from time to time, so that a watch of keys that rarely
+	// change can be resumed from a recent revision.
 	Progress bool `protobuf:"varint,7,opt,name=progress,proto3" json:"progress,omitempty"`
-	// When resuming: the instance of the previous stream, and the highest revision that the store
-	// is known to have reached. If either is not of this cluster, OTHER_CLUSTER refuses the watch.
+	// When resuming: the instance from the previous stream, and the highest revision that the
+	// store is known to have reached. If either does not fit this cluster, the watch is refused
+	// with OTHER_CLUSTER.
 	Instance      string `protobuf:"bytes,8,opt,name=instance,proto3" json:"instance,omitempty"`
 	SeenRevision  uint64 `protobuf:"varint,9,opt,name=seen_revision,json=seenRevision,proto3" json:"seen_revision,omitempty"`
 	unknownFields protoimpl.UnknownFields
@@ -2138,11 +2156,11 @@ func (x *WatchRequest) GetSeenRevision() uint64 {
 	return 0
 }
 
-// The first response comes at once, and may have no changes: its revision says where the watch begins.
-// If the watch begins in the future, it is the store's revision.
+// The first response comes at once, and may have no changes: its revision says where the watch
+// begins. If the watch begins in the future, it is the store's revision.
 type WatchResponse struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
-	// Every change up to this revision was sent, in this response or before, except with more.
+	// Every change up to this revision was sent, in this response or before, unless more is set.
 	Revision uint64    `protobuf:"varint,1,opt,name=revision,proto3" json:"revision,omitempty"`
 	Changes  []*Change `protobuf:"bytes,2,rep,name=changes,proto3" json:"changes,omitempty"`
 	// The changes of this revision continue in the next response.
@@ -2213,7 +2231,8 @@ func (x *WatchResponse) GetInstance() string {
 
 type Change struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
-	// Of a deleted key only key and mod_revision are set, and the latter is the revision of the delete.
+	// For a delete only key and mod_revision are set, and mod_revision is the revision of the
+	// delete.
 	Item    *KeyValue `protobuf:"bytes,1,opt,name=item,proto3" json:"item,omitempty"`
 	Deleted bool      `protobuf:"varint,2,opt,name=deleted,proto3" json:"deleted,omitempty"`
 	// Absent if the key did not exist, or if it was not asked for.
@@ -2275,7 +2294,7 @@ func (x *Change) GetPrevious() *KeyValue {
 
 type GrantLeaseRequest struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
-	// The number that the lease is to have, up to 2^63-1; 0: the store chooses one.
+	// The id for the lease, up to 2^63-1; 0: the store chooses one.
 	Lease         uint64 `protobuf:"varint,1,opt,name=lease,proto3" json:"lease,omitempty"`
 	TtlMillis     uint64 `protobuf:"varint,2,opt,name=ttl_millis,json=ttlMillis,proto3" json:"ttl_millis,omitempty"`
 	unknownFields protoimpl.UnknownFields
@@ -2330,7 +2349,8 @@ type GrantLeaseResponse struct {
 	state    protoimpl.MessageState `protogen:"open.v1"`
 	Revision uint64                 `protobuf:"varint,1,opt,name=revision,proto3" json:"revision,omitempty"`
 	Lease    uint64                 `protobuf:"varint,2,opt,name=lease,proto3" json:"lease,omitempty"`
-	// Longer than was asked for if that was below the shortest TTL of the store.
+	// The granted TTL. It is longer than the requested one if that was below the cluster's
+	// minimum.
 	TtlMillis     uint64 `protobuf:"varint,3,opt,name=ttl_millis,json=ttlMillis,proto3" json:"ttl_millis,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -2444,7 +2464,8 @@ type KeepAliveResponse struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	Id    uint64                 `protobuf:"varint,1,opt,name=id,proto3" json:"id,omitempty"`
 	Lease uint64                 `protobuf:"varint,2,opt,name=lease,proto3" json:"lease,omitempty"`
-	// A google.rpc.Code; 0 is OK: the lease lasts for at least ttl_millis from when the request was sent.
+	// A google.rpc.Code; 0 is OK: the lease lasts for at least ttl_millis from when the request
+	// was sent.
 	Code          uint32      `protobuf:"varint,3,opt,name=code,proto3" json:"code,omitempty"`
 	Reason        Reason      `protobuf:"varint,4,opt,name=reason,proto3,enum=lockstep.kv.v1.Reason" json:"reason,omitempty"`
 	Message       string      `protobuf:"bytes,5,opt,name=message,proto3" json:"message,omitempty"`
@@ -2579,9 +2600,9 @@ func (x *RevokeLeaseRequest) GetLease() uint64 {
 
 type RevokeLeaseResponse struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
-	// Under which its keys were deleted.
+	// The revision at which the lease's keys were deleted.
 	Revision uint64 `protobuf:"varint,1,opt,name=revision,proto3" json:"revision,omitempty"`
-	// How many keys those were.
+	// The number of deleted keys.
 	Deleted       uint64 `protobuf:"varint,2,opt,name=deleted,proto3" json:"deleted,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -2788,9 +2809,9 @@ func (x *GetLeaseResponse) GetKeys() [][]byte {
 
 type ListLeasesRequest struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
-	// Return only leases with a higher number.
+	// Return only leases with a higher id.
 	After uint64 `protobuf:"varint,1,opt,name=after,proto3" json:"after,omitempty"`
-	// How many to return at most; 0: as many as a page has.
+	// How many ids to return at most; 0: a full page.
 	Limit         uint64      `protobuf:"varint,2,opt,name=limit,proto3" json:"limit,omitempty"`
 	Consistency   Consistency `protobuf:"varint,3,opt,name=consistency,proto3,enum=lockstep.kv.v1.Consistency" json:"consistency,omitempty"`
 	unknownFields protoimpl.UnknownFields
@@ -2924,13 +2945,14 @@ type PutRequest struct {
 	Value             []byte                 `protobuf:"bytes,2,opt,name=value,proto3" json:"value,omitempty"`
 	Condition         Condition              `protobuf:"varint,3,opt,name=condition,proto3,enum=lockstep.kv.v1.Condition" json:"condition,omitempty"`
 	ConditionRevision uint64                 `protobuf:"varint,4,opt,name=condition_revision,json=conditionRevision,proto3" json:"condition_revision,omitempty"`
-	// Session and sequence are both zero or both set. A sequence starts at 1 and is used for one command.
+	// Session and sequence are both zero or both set. A sequence starts at 1 and is used for one
+	// command.
 	Session  uint64 `protobuf:"varint,5,opt,name=session,proto3" json:"session,omitempty"`
 	Sequence uint64 `protobuf:"varint,6,opt,name=sequence,proto3" json:"sequence,omitempty"`
-	// Every sequence number below this one is done with: its result may be forgotten, and a request that still
-	// arrives under it is refused.
+	// The client has finished with all sequence numbers below this one. Their results may be
+	// dropped, and later requests with such a number are refused.
 	Acknowledged uint64 `protobuf:"varint,7,opt,name=acknowledged,proto3" json:"acknowledged,omitempty"`
-	// Attach the key to this lease; 0: to none, also if it had one.
+	// Attach the key to this lease; 0 detaches it from any lease.
 	Lease         uint64 `protobuf:"varint,8,opt,name=lease,proto3" json:"lease,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -3127,7 +3149,8 @@ func (x *PutWithTTLRequest) GetTtlMillis() uint64 {
 type PutResponse struct {
 	state    protoimpl.MessageState `protogen:"open.v1"`
 	Revision uint64                 `protobuf:"varint,1,opt,name=revision,proto3" json:"revision,omitempty"`
-	// The condition did not hold, nothing was written, and the fields below are those of the key as it is.
+	// The condition did not hold, nothing was written, and the fields below are those of the key
+	// as it is.
 	ConditionFailed bool `protobuf:"varint,2,opt,name=condition_failed,json=conditionFailed,proto3" json:"condition_failed,omitempty"`
 	// The key existed before.
 	Existed        bool   `protobuf:"varint,3,opt,name=existed,proto3" json:"existed,omitempty"`
@@ -3309,7 +3332,8 @@ type DeleteResponse struct {
 	ConditionFailed bool                   `protobuf:"varint,2,opt,name=condition_failed,json=conditionFailed,proto3" json:"condition_failed,omitempty"`
 	// The key existed before; unless condition_failed it is gone now.
 	Existed bool `protobuf:"varint,3,opt,name=existed,proto3" json:"existed,omitempty"`
-	// The mod revision that the key has (condition_failed) or had before it was deleted; 0 if it did not exist.
+	// The mod revision that the key has (condition_failed) or had before it was deleted; 0 if it
+	// did not exist.
 	ModRevision   uint64 `protobuf:"varint,4,opt,name=mod_revision,json=modRevision,proto3" json:"mod_revision,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -3670,7 +3694,7 @@ type Operation struct {
 	Acknowledged      uint64        `protobuf:"varint,9,opt,name=acknowledged,proto3" json:"acknowledged,omitempty"`
 	Nonce             []byte        `protobuf:"bytes,10,opt,name=nonce,proto3" json:"nonce,omitempty"`
 	Consistency       Consistency   `protobuf:"varint,11,opt,name=consistency,proto3,enum=lockstep.kv.v1.Consistency" json:"consistency,omitempty"`
-	// Of a put, as in PutRequest; of a keep-alive, the lease to renew.
+	// For a put, as in PutRequest. For a keep-alive, the lease to renew.
 	Lease         uint64 `protobuf:"varint,12,opt,name=lease,proto3" json:"lease,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -3793,7 +3817,7 @@ func (x *Operation) GetLease() uint64 {
 type OperationResult struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	Id    uint64                 `protobuf:"varint,1,opt,name=id,proto3" json:"id,omitempty"`
-	// A google.rpc.Code; 0 is OK, and then the fields from revision on count.
+	// A google.rpc.Code. If it is 0 (OK), the fields from revision on are valid.
 	Code            uint32      `protobuf:"varint,2,opt,name=code,proto3" json:"code,omitempty"`
 	Reason          Reason      `protobuf:"varint,3,opt,name=reason,proto3,enum=lockstep.kv.v1.Reason" json:"reason,omitempty"`
 	Message         string      `protobuf:"bytes,4,opt,name=message,proto3" json:"message,omitempty"`
@@ -3808,9 +3832,9 @@ type OperationResult struct {
 	Version        uint64 `protobuf:"varint,12,opt,name=version,proto3" json:"version,omitempty"`
 	Session        uint64 `protobuf:"varint,13,opt,name=session,proto3" json:"session,omitempty"`
 	Window         uint64 `protobuf:"varint,14,opt,name=window,proto3" json:"window,omitempty"`
-	// Of a get, as in GetResponse; of a keep-alive, that of the operation.
+	// For a get, as in GetResponse. For a keep-alive, the lease of the operation.
 	Lease uint64 `protobuf:"varint,15,opt,name=lease,proto3" json:"lease,omitempty"`
-	// Of a keep-alive, as in KeepAliveResponse.
+	// For a keep-alive, as in KeepAliveResponse.
 	TtlMillis     uint64 `protobuf:"varint,16,opt,name=ttl_millis,json=ttlMillis,proto3" json:"ttl_millis,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -3958,7 +3982,8 @@ func (x *OperationResult) GetTtlMillis() uint64 {
 	return 0
 }
 
-// LeaderHint names the leader as far as the answering node knows it. Also a detail of error statuses.
+// LeaderHint names the leader as far as the answering node knows it. Also a detail of error
+// statuses.
 type LeaderHint struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Node          uint64                 `protobuf:"varint,1,opt,name=node,proto3" json:"node,omitempty"`
@@ -4081,25 +4106,25 @@ type StatusResponse struct {
 	DataBytes     uint64 `protobuf:"varint,13,opt,name=data_bytes,json=dataBytes,proto3" json:"data_bytes,omitempty"`
 	DataBytesMax  uint64 `protobuf:"varint,14,opt,name=data_bytes_max,json=dataBytesMax,proto3" json:"data_bytes_max,omitempty"`
 	Sessions      uint64 `protobuf:"varint,15,opt,name=sessions,proto3" json:"sessions,omitempty"`
-	// Of the leader only.
+	// Set only by the leader.
 	Peers   []*PeerProgress `protobuf:"bytes,16,rep,name=peers,proto3" json:"peers,omitempty"`
 	Version string          `protobuf:"bytes,17,opt,name=version,proto3" json:"version,omitempty"`
 	// A leader is known and this node is caught up.
 	Ready  bool   `protobuf:"varint,18,opt,name=ready,proto3" json:"ready,omitempty"`
 	Epoch  uint64 `protobuf:"varint,19,opt,name=epoch,proto3" json:"epoch,omitempty"`
 	Leases uint64 `protobuf:"varint,20,opt,name=leases,proto3" json:"leases,omitempty"`
-	// On this node.
+	// The number of watchers on this node.
 	Watchers uint64 `protobuf:"varint,21,opt,name=watchers,proto3" json:"watchers,omitempty"`
 	// What an operator should change about this node, as text for people.
 	Warnings []string `protobuf:"bytes,22,rep,name=warnings,proto3" json:"warnings,omitempty"`
-	// Of the replicated data.
+	// The format version of the replicated data.
 	DataVersion uint64 `protobuf:"varint,23,opt,name=data_version,json=dataVersion,proto3" json:"data_version,omitempty"`
-	// The size of the history, the size at which it ends now, and the age of its oldest write. Age
-	// is log time, which stands still in a cluster without writes, leases and request keys.
+	// The size of the history, its current size limit, and the age of its oldest write. The age
+	// is in log time, which stands still in a cluster without writes, leases and request keys.
 	HistoryBytes    uint64 `protobuf:"varint,24,opt,name=history_bytes,json=historyBytes,proto3" json:"history_bytes,omitempty"`
 	HistoryBytesMax uint64 `protobuf:"varint,25,opt,name=history_bytes_max,json=historyBytesMax,proto3" json:"history_bytes_max,omitempty"`
 	HistoryMillis   uint64 `protobuf:"varint,26,opt,name=history_millis,json=historyMillis,proto3" json:"history_millis,omitempty"`
-	// How the cluster gets the history's default limits, if it has others.
+	// Advice on how to switch to the history's default limits, if the cluster has others.
 	HistoryAdvice string `protobuf:"bytes,27,opt,name=history_advice,json=historyAdvice,proto3" json:"history_advice,omitempty"`
 	// No revision has left the history yet.
 	HistoryComplete bool `protobuf:"varint,28,opt,name=history_complete,json=historyComplete,proto3" json:"history_complete,omitempty"`
@@ -4508,7 +4533,7 @@ func (x *MembersResponse) GetLeader() uint64 {
 type Member struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	Node  uint64                 `protobuf:"varint,1,opt,name=node,proto3" json:"node,omitempty"`
-	// 16 bytes; drawn when the node's directory was made.
+	// 16 random bytes, generated when the node's data directory was created.
 	Instance      []byte `protobuf:"bytes,2,opt,name=instance,proto3" json:"instance,omitempty"`
 	PeerAddress   string `protobuf:"bytes,3,opt,name=peer_address,json=peerAddress,proto3" json:"peer_address,omitempty"`
 	HttpAddress   string `protobuf:"bytes,4,opt,name=http_address,json=httpAddress,proto3" json:"http_address,omitempty"`
@@ -4592,7 +4617,7 @@ func (x *Member) GetLearner() bool {
 
 type TransferLeaderRequest struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
-	// 0: the leader chooses the voter that is furthest.
+	// 0: the leader chooses the most up-to-date voter.
 	Node          uint64 `protobuf:"varint,1,opt,name=node,proto3" json:"node,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -4786,8 +4811,8 @@ func (x *ChangeMemberResponse) GetMembers() []*Member {
 
 type BackupRequest struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
-	// Linearizable: the backup holds every write that was acknowledged before the call. Stale: what the node has applied
-	// so far, also without a leader.
+	// Linearizable: the backup holds every write that was acknowledged before the call. Stale:
+	// what the node has applied so far, also without a leader.
 	Consistency   Consistency `protobuf:"varint,1,opt,name=consistency,proto3,enum=lockstep.kv.v1.Consistency" json:"consistency,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -4832,7 +4857,7 @@ func (x *BackupRequest) GetConsistency() Consistency {
 
 type BackupResponse struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
-	// The next bytes of the file. It is whole only if the stream ends without an error.
+	// The next bytes of the file. The file is complete only if the stream ends without an error.
 	Data []byte `protobuf:"bytes,1,opt,name=data,proto3" json:"data,omitempty"`
 	// Size of the file; in the first message only.
 	TotalBytes    uint64 `protobuf:"varint,2,opt,name=total_bytes,json=totalBytes,proto3" json:"total_bytes,omitempty"`

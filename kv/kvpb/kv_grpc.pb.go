@@ -41,16 +41,19 @@ const (
 //
 // KV reads and writes keys. Keys and values are arbitrary bytes.
 //
-// Every response carries the revision of the store at which the operation was evaluated. A revision counts the
-// writes that changed the store, over all keys.
+// Every response carries the revision of the store at which the operation was evaluated. The
+// revision counts the writes that changed the store, over all keys.
 //
-// Errors carry google.rpc.Status details: an ErrorInfo whose domain is "lockstep" and whose reason is one of the
-// names of Reason below, a LeaderHint when a leader is known, and a RetryInfo when trying again is of use.
-// With such an ErrorInfo, UNAVAILABLE and RESOURCE_EXHAUSTED mean that the operation had no effect and never will.
-// UNAVAILABLE without one comes from gRPC itself, also when a connection breaks after the call was sent: the operation
-// may or may not take effect. A retry policy sees the code alone, so that it is safe for UNAVAILABLE only on reads and
-// in sessions.
-// ABORTED with reason OUTCOME_UNKNOWN means that the operation may or may not take effect.
+// Errors carry google.rpc.Status details: an ErrorInfo whose domain is "lockstep" and whose
+// reason is a name from the enum Reason, a LeaderHint if a leader is known, and a RetryInfo if
+// a retry may help.
+//
+// With such an ErrorInfo, UNAVAILABLE and RESOURCE_EXHAUSTED mean that the operation had no
+// effect and never will. UNAVAILABLE without one comes from gRPC itself, for example when a
+// connection breaks after the call was sent; the operation may or may not take effect then. A
+// gRPC retry policy sees only the code, so it may retry UNAVAILABLE only for reads and for
+// writes in a session. ABORTED with the reason OUTCOME_UNKNOWN means that the operation may or
+// may not take effect.
 type KVClient interface {
 	// Get reads one key.
 	Get(ctx context.Context, in *GetRequest, opts ...grpc.CallOption) (*GetResponse, error)
@@ -58,27 +61,31 @@ type KVClient interface {
 	Put(ctx context.Context, in *PutRequest, opts ...grpc.CallOption) (*PutResponse, error)
 	// Delete removes one key. Deleting an absent key is no error and changes no revision.
 	Delete(ctx context.Context, in *DeleteRequest, opts ...grpc.CallOption) (*DeleteResponse, error)
-	// OpenSession opens a session, within which a write that is sent again takes effect once.
+	// OpenSession opens a session, within which a retried write takes effect only once.
 	OpenSession(ctx context.Context, in *OpenSessionRequest, opts ...grpc.CallOption) (*OpenSessionResponse, error)
 	// CloseSession ends a session and forgets its results.
 	CloseSession(ctx context.Context, in *CloseSessionRequest, opts ...grpc.CallOption) (*CloseSessionResponse, error)
-	// Pipeline carries many operations each way. Each operation is answered once, in any order, under its id.
-	// Operations that were sent and not answered when the stream ends have an unknown outcome.
+	// Pipeline multiplexes many operations on one stream. Each operation gets one result with its
+	// id, in any order. Operations without a result when the stream ends have an unknown outcome.
 	Pipeline(ctx context.Context, opts ...grpc.CallOption) (grpc.BidiStreamingClient[PipelineRequest, PipelineResponse], error)
-	// Range reads keys in their order, one page of them. For the next page, ask with the response's revision, and with the last key
-	// and a zero byte as key; with reverse, with the last key as range_end.
+	// Range reads one page of keys in order. For the next page, pass the response's revision, and
+	// set key to the last key plus a zero byte; with reverse, set range_end to the last key.
 	Range(ctx context.Context, in *RangeRequest, opts ...grpc.CallOption) (*RangeResponse, error)
-	// List reads a range of any size, all of it at one revision, as a stream of pages. It is complete if the stream ends without an
-	// error. A client that is slower than the history is long gets COMPACTED.
+	// List reads a range of any size at one revision, as a stream of pages. The result is
+	// complete if the stream ends without an error. If the revision is compacted before the
+	// client has read all pages, the call fails with COMPACTED.
 	List(ctx context.Context, in *RangeRequest, opts ...grpc.CallOption) (grpc.ServerStreamingClient[RangeResponse], error)
-	// Txn applies one of two lists of operations, depending on compares: all of the list under one revision, or nothing.
+	// Txn evaluates compares, and applies one of two lists of operations atomically, at one
+	// revision.
 	Txn(ctx context.Context, in *TxnRequest, opts ...grpc.CallOption) (*TxnResponse, error)
-	// Compact makes revisions below one unreadable, and gives their memory back.
+	// Compact makes the revisions below a given one unreadable, and frees their memory.
 	Compact(ctx context.Context, in *CompactRequest, opts ...grpc.CallOption) (*CompactResponse, error)
-	// Limits returns the limits that are part of the store's state and so count on every node. It changes those that the request has.
+	// Limits returns the replicated limits, which apply on every node. It first changes those
+	// that the request sets.
 	Limits(ctx context.Context, in *LimitsRequest, opts ...grpc.CallOption) (*LimitsResponse, error)
-	// Watch reports the changes of a key or range in the order of their revisions, each once, until the client cancels it. A call that ends
-	// with an error other than COMPACTED can be resumed on any node, from the revision after that of the last response.
+	// Watch reports the changes of a key or range in the order of their revisions, each once,
+	// until the client cancels it. A call that ends with an error other than COMPACTED can be
+	// resumed on any node, from the revision after that of the last response.
 	Watch(ctx context.Context, in *WatchRequest, opts ...grpc.CallOption) (grpc.ServerStreamingClient[WatchResponse], error)
 }
 
@@ -237,16 +244,19 @@ type KV_WatchClient = grpc.ServerStreamingClient[WatchResponse]
 //
 // KV reads and writes keys. Keys and values are arbitrary bytes.
 //
-// Every response carries the revision of the store at which the operation was evaluated. A revision counts the
-// writes that changed the store, over all keys.
+// Every response carries the revision of the store at which the operation was evaluated. The
+// revision counts the writes that changed the store, over all keys.
 //
-// Errors carry google.rpc.Status details: an ErrorInfo whose domain is "lockstep" and whose reason is one of the
-// names of Reason below, a LeaderHint when a leader is known, and a RetryInfo when trying again is of use.
-// With such an ErrorInfo, UNAVAILABLE and RESOURCE_EXHAUSTED mean that the operation had no effect and never will.
-// UNAVAILABLE without one comes from gRPC itself, also when a connection breaks after the call was sent: the operation
-// may or may not take effect. A retry policy sees the code alone, so that it is safe for UNAVAILABLE only on reads and
-// in sessions.
-// ABORTED with reason OUTCOME_UNKNOWN means that the operation may or may not take effect.
+// Errors carry google.rpc.Status details: an ErrorInfo whose domain is "lockstep" and whose
+// reason is a name from the enum Reason, a LeaderHint if a leader is known, and a RetryInfo if
+// a retry may help.
+//
+// With such an ErrorInfo, UNAVAILABLE and RESOURCE_EXHAUSTED mean that the operation had no
+// effect and never will. UNAVAILABLE without one comes from gRPC itself, for example when a
+// connection breaks after the call was sent; the operation may or may not take effect then. A
+// gRPC retry policy sees only the code, so it may retry UNAVAILABLE only for reads and for
+// writes in a session. ABORTED with the reason OUTCOME_UNKNOWN means that the operation may or
+// may not take effect.
 type KVServer interface {
 	// Get reads one key.
 	Get(context.Context, *GetRequest) (*GetResponse, error)
@@ -254,27 +264,31 @@ type KVServer interface {
 	Put(context.Context, *PutRequest) (*PutResponse, error)
 	// Delete removes one key. Deleting an absent key is no error and changes no revision.
 	Delete(context.Context, *DeleteRequest) (*DeleteResponse, error)
-	// OpenSession opens a session, within which a write that is sent again takes effect once.
+	// OpenSession opens a session, within which a retried write takes effect only once.
 	OpenSession(context.Context, *OpenSessionRequest) (*OpenSessionResponse, error)
 	// CloseSession ends a session and forgets its results.
 	CloseSession(context.Context, *CloseSessionRequest) (*CloseSessionResponse, error)
-	// Pipeline carries many operations each way. Each operation is answered once, in any order, under its id.
-	// Operations that were sent and not answered when the stream ends have an unknown outcome.
+	// Pipeline multiplexes many operations on one stream. Each operation gets one result with its
+	// id, in any order. Operations without a result when the stream ends have an unknown outcome.
 	Pipeline(grpc.BidiStreamingServer[PipelineRequest, PipelineResponse]) error
-	// Range reads keys in their order, one page of them. For the next page, ask with the response's revision, and with the last key
-	// and a zero byte as key; with reverse, with the last key as range_end.
+	// Range reads one page of keys in order. For the next page, pass the response's revision, and
+	// set key to the last key plus a zero byte; with reverse, set range_end to the last key.
 	Range(context.Context, *RangeRequest) (*RangeResponse, error)
-	// List reads a range of any size, all of it at one revision, as a stream of pages. It is complete if the stream ends without an
-	// error. A client that is slower than the history is long gets COMPACTED.
+	// List reads a range of any size at one revision, as a stream of pages. The result is
+	// complete if the stream ends without an error. If the revision is compacted before the
+	// client has read all pages, the call fails with COMPACTED.
 	List(*RangeRequest, grpc.ServerStreamingServer[RangeResponse]) error
-	// Txn applies one of two lists of operations, depending on compares: all of the list under one revision, or nothing.
+	// Txn evaluates compares, and applies one of two lists of operations atomically, at one
+	// revision.
 	Txn(context.Context, *TxnRequest) (*TxnResponse, error)
-	// Compact makes revisions below one unreadable, and gives their memory back.
+	// Compact makes the revisions below a given one unreadable, and frees their memory.
 	Compact(context.Context, *CompactRequest) (*CompactResponse, error)
-	// Limits returns the limits that are part of the store's state and so count on every node. It changes those that the request has.
+	// Limits returns the replicated limits, which apply on every node. It first changes those
+	// that the request sets.
 	Limits(context.Context, *LimitsRequest) (*LimitsResponse, error)
-	// Watch reports the changes of a key or range in the order of their revisions, each once, until the client cancels it. A call that ends
-	// with an error other than COMPACTED can be resumed on any node, from the revision after that of the last response.
+	// Watch reports the changes of a key or range in the order of their revisions, each once,
+	// until the client cancels it. A call that ends with an error other than COMPACTED can be
+	// resumed on any node, from the revision after that of the last response.
 	Watch(*WatchRequest, grpc.ServerStreamingServer[WatchResponse]) error
 	mustEmbedUnimplementedKVServer()
 }
@@ -613,15 +627,17 @@ const (
 //
 // Lease deletes keys when their holder stops renewing it. Put a key with a lease to attach it.
 type LeaseClient interface {
-	// Grant creates a lease. It ends when its TTL has passed since the grant or the last keep-alive, and its keys are deleted then.
+	// Grant creates a lease. The lease expires, and its keys are deleted, when its TTL has passed
+	// since the grant or the last keep-alive.
 	Grant(ctx context.Context, in *GrantLeaseRequest, opts ...grpc.CallOption) (*GrantLeaseResponse, error)
-	// KeepAlive renews leases, any number of them on one stream. Each request is answered once, in any order, under its id.
+	// KeepAlive renews leases, any number of them on one stream. Each request is answered once,
+	// in any order, under its id.
 	KeepAlive(ctx context.Context, opts ...grpc.CallOption) (grpc.BidiStreamingClient[KeepAliveRequest, KeepAliveResponse], error)
-	// Revoke ends a lease now and deletes its keys, under one revision.
+	// Revoke removes a lease and deletes its keys, at one revision.
 	Revoke(ctx context.Context, in *RevokeLeaseRequest, opts ...grpc.CallOption) (*RevokeLeaseResponse, error)
 	// Get reads how much time a lease has left, and its keys.
 	Get(ctx context.Context, in *GetLeaseRequest, opts ...grpc.CallOption) (*GetLeaseResponse, error)
-	// List reads which leases exist, one page of them in the order of their numbers.
+	// List reads one page of lease ids, in ascending order.
 	List(ctx context.Context, in *ListLeasesRequest, opts ...grpc.CallOption) (*ListLeasesResponse, error)
 }
 
@@ -692,15 +708,17 @@ func (c *leaseClient) List(ctx context.Context, in *ListLeasesRequest, opts ...g
 //
 // Lease deletes keys when their holder stops renewing it. Put a key with a lease to attach it.
 type LeaseServer interface {
-	// Grant creates a lease. It ends when its TTL has passed since the grant or the last keep-alive, and its keys are deleted then.
+	// Grant creates a lease. The lease expires, and its keys are deleted, when its TTL has passed
+	// since the grant or the last keep-alive.
 	Grant(context.Context, *GrantLeaseRequest) (*GrantLeaseResponse, error)
-	// KeepAlive renews leases, any number of them on one stream. Each request is answered once, in any order, under its id.
+	// KeepAlive renews leases, any number of them on one stream. Each request is answered once,
+	// in any order, under its id.
 	KeepAlive(grpc.BidiStreamingServer[KeepAliveRequest, KeepAliveResponse]) error
-	// Revoke ends a lease now and deletes its keys, under one revision.
+	// Revoke removes a lease and deletes its keys, at one revision.
 	Revoke(context.Context, *RevokeLeaseRequest) (*RevokeLeaseResponse, error)
 	// Get reads how much time a lease has left, and its keys.
 	Get(context.Context, *GetLeaseRequest) (*GetLeaseResponse, error)
-	// List reads which leases exist, one page of them in the order of their numbers.
+	// List reads one page of lease ids, in ascending order.
 	List(context.Context, *ListLeasesRequest) (*ListLeasesResponse, error)
 	mustEmbedUnimplementedLeaseServer()
 }
@@ -871,12 +889,12 @@ const (
 // For semantics around ctx use and closing/ending streaming RPCs, please refer to https://pkg.go.dev/google.golang.org/grpc/?tab=doc#ClientConn.NewStream.
 //
 // TTL writes keys that expire. It is a service of its own so that a node of an earlier release
-// refuses the call with UNIMPLEMENTED. That node would ignore a new field of KV.Put, and keep the
-// key permanently.
+// refuses the call with UNIMPLEMENTED. That node would ignore a new field of KV.Put, and keep
+// the key permanently.
 type TTLClient interface {
-	// Put writes one key and attaches it to a new lease, in one command. The lease is removed when
-	// the key is written again or deleted. A cluster that has not switched to format version 4
-	// refuses the call with UNIMPLEMENTED, too.
+	// Put writes one key and attaches it to a new lease, in one command. The lease is removed
+	// when the key is written again or deleted. A cluster that has not switched to format version
+	// 4 refuses the call with UNIMPLEMENTED, too.
 	Put(ctx context.Context, in *PutWithTTLRequest, opts ...grpc.CallOption) (*PutResponse, error)
 }
 
@@ -903,12 +921,12 @@ func (c *tTLClient) Put(ctx context.Context, in *PutWithTTLRequest, opts ...grpc
 // for forward compatibility.
 //
 // TTL writes keys that expire. It is a service of its own so that a node of an earlier release
-// refuses the call with UNIMPLEMENTED. That node would ignore a new field of KV.Put, and keep the
-// key permanently.
+// refuses the call with UNIMPLEMENTED. That node would ignore a new field of KV.Put, and keep
+// the key permanently.
 type TTLServer interface {
-	// Put writes one key and attaches it to a new lease, in one command. The lease is removed when
-	// the key is written again or deleted. A cluster that has not switched to format version 4
-	// refuses the call with UNIMPLEMENTED, too.
+	// Put writes one key and attaches it to a new lease, in one command. The lease is removed
+	// when the key is written again or deleted. A cluster that has not switched to format version
+	// 4 refuses the call with UNIMPLEMENTED, too.
 	Put(context.Context, *PutWithTTLRequest) (*PutResponse, error)
 	mustEmbedUnimplementedTTLServer()
 }
@@ -990,15 +1008,16 @@ const (
 //
 // For semantics around ctx use and closing/ending streaming RPCs, please refer to https://pkg.go.dev/google.golang.org/grpc/?tab=doc#ClientConn.NewStream.
 //
-// Cluster tells about the nodes and changes who they are.
+// Cluster reports the status of the nodes, and changes the membership.
 type ClusterClient interface {
 	Status(ctx context.Context, in *StatusRequest, opts ...grpc.CallOption) (*StatusResponse, error)
 	Members(ctx context.Context, in *MembersRequest, opts ...grpc.CallOption) (*MembersResponse, error)
-	// TransferLeader asks the leader to hand leadership over and answers when another node leads.
+	// TransferLeader asks the leader to transfer leadership, and returns once another node leads.
 	TransferLeader(ctx context.Context, in *TransferLeaderRequest, opts ...grpc.CallOption) (*TransferLeaderResponse, error)
 	// ChangeMember adds a learner, promotes it to a voter, or removes a member.
 	ChangeMember(ctx context.Context, in *ChangeMemberRequest, opts ...grpc.CallOption) (*ChangeMemberResponse, error)
-	// Backup streams the state of the node that is asked, as a file that `lockstep restore` reads.
+	// Backup streams the state of the node that is asked, as a file that `lockstep restore`
+	// reads.
 	Backup(ctx context.Context, in *BackupRequest, opts ...grpc.CallOption) (grpc.ServerStreamingClient[BackupResponse], error)
 }
 
@@ -1073,15 +1092,16 @@ type Cluster_BackupClient = grpc.ServerStreamingClient[BackupResponse]
 // All implementations must embed UnimplementedClusterServer
 // for forward compatibility.
 //
-// Cluster tells about the nodes and changes who they are.
+// Cluster reports the status of the nodes, and changes the membership.
 type ClusterServer interface {
 	Status(context.Context, *StatusRequest) (*StatusResponse, error)
 	Members(context.Context, *MembersRequest) (*MembersResponse, error)
-	// TransferLeader asks the leader to hand leadership over and answers when another node leads.
+	// TransferLeader asks the leader to transfer leadership, and returns once another node leads.
 	TransferLeader(context.Context, *TransferLeaderRequest) (*TransferLeaderResponse, error)
 	// ChangeMember adds a learner, promotes it to a voter, or removes a member.
 	ChangeMember(context.Context, *ChangeMemberRequest) (*ChangeMemberResponse, error)
-	// Backup streams the state of the node that is asked, as a file that `lockstep restore` reads.
+	// Backup streams the state of the node that is asked, as a file that `lockstep restore`
+	// reads.
 	Backup(*BackupRequest, grpc.ServerStreamingServer[BackupResponse]) error
 	mustEmbedUnimplementedClusterServer()
 }

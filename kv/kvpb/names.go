@@ -2,10 +2,12 @@ package kvpb
 
 import "google.golang.org/protobuf/reflect/protoreflect"
 
-// The descriptors of the files under the names that they had in the first release.
+// File_kv_proto and File_command_proto are the file descriptors under their names in the first
+// release.
 var File_kv_proto, File_command_proto protoreflect.FileDescriptor
 
-// init runs after those of the generated files, since theirs come first by name.
+// This init must run after those of the generated files, so this file's name must sort after
+// theirs.
 func init() {
 	File_kv_proto, File_command_proto = File_lockstep_kv_kvpb_kv_proto, File_lockstep_kv_kvpb_command_proto
 }

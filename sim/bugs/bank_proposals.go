@@ -15,7 +15,7 @@ func proposalBugs() []Bug {
 `, `	first, last uint64 // sequence numbers, inclusive
 	index       uint64 // of the entry; 0 until it is appended
 `},
-				{"cluster/proposal.go", `// settle answers pending[i], unless it was answered before.
+				{"cluster/proposal.go", `// settle replies to pending[i], unless it has had a reply.
 `, `func (n *Node) placeBatches(entries []*raftpb.Entry) {
 	for _, e := range entries {
 		for i := range n.proposals.batches {
@@ -27,7 +27,7 @@ func proposalBugs() []Bug {
 	}
 }
 
-// settle answers pending[i], unless it was answered before.
+// settle replies to pending[i], unless it has had a reply.
 `},
 				{"cluster/append.go", `		n.appends.withEntries++
 `, `		n.appends.withEntries++
@@ -133,7 +133,7 @@ func proposalBugs() []Bug {
 			return
 		}
 		fits = true
-		// Raft visits in the order of ids, so that equals are decided by the lowest.
+		// Raft visits peers in the order of their ids, so the lowest id wins a tie.
 		if wanted != 0 || pr.RecentActive && !n.isPeerInstalling(id) && (to == 0 || pr.Match > match) {
 			to, match = id, pr.Match
 		}

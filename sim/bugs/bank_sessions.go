@@ -43,7 +43,7 @@ func sessionBugs() []Bug {
 	}
 	n.expireProposals()
 `},
-				{"kv/machine.go", `// Applied is the index of the last entry applied. Safe for concurrent use.
+				{"kv/machine.go", `// Applied returns the index of the last applied entry. Safe for concurrent use.
 `, `// ExpireSession ends the session that was not used for longest.
 func (m *Machine) ExpireSession() {
 	if m.sessions.count > 0 {
@@ -51,7 +51,7 @@ func (m *Machine) ExpireSession() {
 	}
 }
 
-// Applied is the index of the last entry applied. Safe for concurrent use.
+// Applied returns the index of the last applied entry. Safe for concurrent use.
 `},
 			},
 		},

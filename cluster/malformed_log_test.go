@@ -42,7 +42,8 @@ func oddBatch(t *rapid.T) []byte {
 	return kv.AppendBatch(nil, id, commands)
 }
 
-// oddChange is a change of members that can be decoded. What it says to raft need not be what it says to the node.
+// oddChange is a change of members that can be decoded. What it says to raft need not be what it
+// says to the node.
 func oddChange(t *rapid.T) []byte {
 	addresses := rapid.SampledFrom([]string{"", "h:1", "\x00", strings.Repeat("x", 70_000) + ":1"})
 	change := MemberChange{Kind: ChangeKind(rapid.IntRange(0, int(Remove)).Draw(t, "kind")), Member: Member{
@@ -66,9 +67,10 @@ func oddChange(t *rapid.T) []byte {
 	return data
 }
 
-// oddLog is a life of a node that finds odd entries in its log: it applies them, takes a snapshot, starts from that, and goes on.
+// oddLog runs a node that finds odd entries in its log: it applies them, takes a snapshot,
+// starts from that, and continues.
 func oddLog(t *rapid.T) {
-	s := &stage{check: t, nodes: map[uint64]*actor{}, quiet: true}
+	s := &interactionEnv{check: t, nodes: map[uint64]*testNode{}, quiet: true}
 	replies := map[uint64]Reply{}
 	s.onReply = func(_ uint64, r *Reply) { replies[r.ID] = *r }
 	founding, conf := Founding(testMembers(1))
@@ -86,7 +88,7 @@ func oddLog(t *rapid.T) {
 		d.entries = append(d.entries, e)
 	}
 	d.hardState = HardState{Term: term, Commit: index}
-	s.nodes[1] = &actor{config: testConfig(1), disk: d}
+	s.nodes[1] = &testNode{config: testConfig(1), disk: d}
 	s.start(1)
 	only := map[uint64]bool{1: true}
 	s.settle(only)
@@ -117,7 +119,8 @@ func oddLog(t *rapid.T) {
 	require.Equal(t, Done, replies[1].Outcome)
 }
 
-// TestNoLogEndsANode: what an earlier version accepted, or a faulty one wrote, is applied and saved like anything else.
+// TestNoLogEndsANode: what an earlier version accepted, or a faulty one wrote, is applied and saved
+// like anything else.
 func TestNoLogEndsANode(t *testing.T) { rapid.Check(t, oddLog) }
 
 func FuzzOddLog(f *testing.F) { f.Fuzz(rapid.MakeFuzz(oddLog)) }

@@ -6,9 +6,10 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// TestASnapshotThatHasRoomNowDoesNotWait: after a failed save the next one waits, unless the driver says that it failed for want of disk, and now fits.
+// TestASnapshotThatHasRoomNowDoesNotWait: after a failed save the next one waits, unless the driver
+// says that it failed for want of disk, and now fits.
 func TestASnapshotThatHasRoomNowDoesNotWait(t *testing.T) {
-	s := newScene(t, 1, nil)
+	s := newScenario(t, 1, nil)
 	s.campaign(1)
 	s.put(1, 1, "v")
 	s.everyone()
@@ -27,10 +28,10 @@ func TestASnapshotThatHasRoomNowDoesNotWait(t *testing.T) {
 	require.Nil(t, a.snapshot, "there is one")
 }
 
-// TestAnUnreadableSnapshotIsReplaced: also on an idle cluster, where the new one has the same index. A disk that reads nothing back is not
-// written to all the time.
+// TestAnUnreadableSnapshotIsReplaced: also on an idle cluster, where the new one has the same
+// index. A disk that reads nothing back is not written to all the time.
 func TestAnUnreadableSnapshotIsReplaced(t *testing.T) {
-	s := newScene(t, 1, func(c *Config) { c.SnapshotRetryTicks = 10 })
+	s := newScenario(t, 1, func(c *Config) { c.SnapshotRetryTicks = 10 })
 	s.campaign(1)
 	s.put(1, 1, "v")
 	s.everyone()

@@ -9,8 +9,9 @@ import (
 	"pgregory.net/rapid"
 )
 
-// A machine that was restored from a snapshot, however often, gives the same results as one that applied everything, and comes to the same state:
-// settings, request keys, results of sessions and the history included.
+// A machine that was restored from a snapshot, however often, gives the same results as one that
+// applied everything, and reaches the same state: settings, request keys, results of sessions and
+// the history included.
 func TestARestoredMachineGoesOnAlike(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		limits := Limits{HistoryBytes: rapid.SampledFrom([]uint64{0, 500, 5000}).Draw(t, "history"), HistoryMillis: 3000, TxnOperations: 100, RequestKeys: 3, RequestKeyMillis: 2000}
