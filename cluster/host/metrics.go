@@ -90,7 +90,7 @@ func (m *metrics) register(r prometheus.Registerer, version string) error {
 	for _, c := range []prometheus.Collector{
 		m.stepDuration, m.writeDuration, m.readDuration, m.rejections, m.proposals, m.reads, m.forwarded, m.leaderChanges,
 		m.appendEntries, m.appendBytes, m.appendDuration, m.syncDuration, m.snapshotDuration, m.snapshotBytes, m.snapshots, m.transfers, m.peerConnections, m.peersRefused,
-		newPollingCollector(m.host), buildMetric(version), collectors.NewGoCollector(), collectors.NewProcessCollector(collectors.ProcessCollectorOpts{}),
+		pollingCollector{m.host}, buildMetric(version), collectors.NewGoCollector(), collectors.NewProcessCollector(collectors.ProcessCollectorOpts{}),
 	} {
 		if err := r.Register(c); err != nil {
 			return err

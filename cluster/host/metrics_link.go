@@ -15,7 +15,7 @@ type linkMetric struct {
 	read       func(*transport.PeerStats) float64
 }
 
-var linkMetrics = []linkMetric{
+var linkMetricTable = []linkMetric{
 	{"peer_sent_messages_total", "Messages sent to the peer.", prometheus.CounterValue, func(s *transport.PeerStats) float64 { return float64(s.SentFrames) }},
 	{"peer_sent_bytes_total", "Bytes sent to the peer.", prometheus.CounterValue, func(s *transport.PeerStats) float64 { return float64(s.SentBytes) }},
 	{"peer_received_messages_total", "Messages received from the peer.", prometheus.CounterValue, func(s *transport.PeerStats) float64 { return float64(s.ReceivedFrames) }},
@@ -26,11 +26,13 @@ var linkMetrics = []linkMetric{
 	{"peer_direct", "1 while the link to the peer is direct; 0 while it uses gRPC or is down.", prometheus.GaugeValue, func(s *transport.PeerStats) float64 { return boolToFloat(s.Protocol == transport.Direct) }},
 }
 
-func (l linkMetric) metric() polledMetric {
-	return polledMetric{name: l.name, help: l.help, kind: l.kind, labels: []string{"peer", "link"}, read: func(r *scrape) (out []sample) {
-		for _, s := range r.host.transport.Stats() {
-			out = append(out, sample{value: l.read(&s), labels: []string{strconv.FormatUint(s.Peer, 10), s.Kind.String()}})
+func linkMetrics(links []transport.PeerStats) (all []*polledMetric) {
+	for _, l := range linkMetricTable {
+		m := polledVec(l.kind, l.name, l.help, "peer", "link")
+		for _, s := range links {
+			m.add(l.read(&s), strconv.FormatUint(s.Peer, 10), s.Kind.String())
 		}
-		return out
-	}}
+		all = append(all, m)
+	}
+	return all
 }

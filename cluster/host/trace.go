@@ -39,10 +39,11 @@ func (h *Host) flushTraces() {
 	}
 }
 
-func traceGauge() polledMetric {
-	return polledMetric{name: "trace_spans_total", help: "Spans of traced requests (exported, failed, dropped).", kind: prometheus.CounterValue,
-		labels: []string{"result"}, read: func(r *scrape) []sample {
-			exported, failed, dropped := r.host.tracer.Spans()
-			return []sample{{float64(exported), []string{"exported"}}, {float64(failed), []string{"failed"}}, {float64(dropped), []string{"dropped"}}}
-		}}
+func traceMetrics(h *Host) []*polledMetric {
+	spans := polledVec(prometheus.CounterValue, "trace_spans_total",
+		"Spans of traced requests (exported, failed, dropped).",
+		"result")
+	exported, failed, dropped := h.tracer.Spans()
+	spans.add(float64(exported), "exported").add(float64(failed), "failed").add(float64(dropped), "dropped")
+	return []*polledMetric{spans}
 }
