@@ -102,10 +102,10 @@ func persistenceBugs() []Bug {
 `, `	prev := segmentLink{last.seq, r.tail.end + r.tail.cutBytes}
 `},
 				{"cluster/storage/recovery.go", `	if err := f.Truncate(t.end); err != nil {
-`, `	if err := f.Truncate(t.end + t.cut); err != nil {
+`, `	if err := f.Truncate(t.end + t.cutBytes); err != nil {
 `},
 				{"cluster/storage/recovery.go", `	seg.bytes = t.end
-`, `	seg.bytes = t.end + t.cut
+`, `	seg.bytes = t.end + t.cutBytes
 `},
 			},
 		},
