@@ -135,3 +135,115 @@ func (w *World) hasServingLeader(all []*process) bool {
 	}
 	return false
 }
+
+// onStallCheck verifies, once a tick while a disk hangs, that this alone does not stop the cluster.
+// If the other nodes are healthy and form a quorum, one of them must take writes within stallMax.
+func onStallCheck(w *World, ev *event) {
+	p := w.process(ev.a)
+	d := &p.disk
+	if d.hangs == 0 || d.hangCount != ev.b {
+		return
+	}
+	catchesUp := d.catchUp.isCatchingUp(w, p)
+	// A leader that has not tried to write cannot know of the hang yet.
+	if w.acceptsWrites() || !w.isHealthyExcept(p) || catchesUp || w.leader() == p && !p.isWriting() {
+		d.stalledSince = w.now
+	}
+	if most := w.stallMax(); w.now-d.stalledSince > most {
+		w.fail("stall", "no node has taken a write for %.1f s, though only the disk of n%d hangs", float64(w.now-d.stalledSince)/1e9, p.number)
+		return
+	}
+	w.after(int64(w.plan.Node.Tick), onStallCheck, ev.a, ev.b, nil)
+}
+
+// stallElections is for how many election timeouts a cluster may take no writes. With a node's
+// defaults that is 5 s.
+const stallElections = 10
+
+// stallMax returns the longest allowed stall in nanoseconds. It allows for a network and disks that
+// are slow compared with the election timeout.
+func (w *World) stallMax() int64 {
+	n := &w.plan.Network
+	slow := 2*int64(n.LatencyMax+w.plan.Disk.SyncMax) + int64(n.ReorderMax)
+	return stallElections * (int64(w.plan.Node.Tick)*int64(w.plan.Node.ElectionTicks) + slow)
+}
+
+// acceptsWrites reports whether the newest leader takes writes: its disk responds, and it has
+// committed an entry of its own term. It may still have many entries to apply.
+func (w *World) acceptsWrites() bool {
+	l := w.leader()
+	return l != nil && l.disk.hangs == 0 && w.checks.committed[l.node.Marks().Commit].id.term == l.role.Term
+}
+
+// isHealthyExcept reports whether p's hanging disk is the only fault, apart from clock drift, and
+// the cluster can do without p.
+func (w *World) isHealthyExcept(p *process) bool {
+	if w.now < w.network.replaysUntil {
+		return false
+	}
+	for i := range w.faults.undo {
+		switch w.plan.Faults[i].Do {
+		case plan.Drift:
+		case plan.DiskHang:
+			if w.faults.victims[i] != p.number {
+				return false
+			}
+		default:
+			return false
+		}
+	}
+	for i := range w.budget.latest.Members {
+		m := &w.budget.latest.Members[i]
+		if q := w.process(m.ID); q != p && (!q.up || q.shutdown != nil || !q.isMember(m)) {
+			return false
+		}
+	}
+	return w.canLose(p)
+}
+
+// catchUpTracker detects that writes are delayed only because voters are catching up, which may
+// happen one entry at a time. The availability checks do not count that time as a stall.
+// the sum of the voters' last indexes at the previous call
+type catchUpTracker struct{ reached uint64 }
+
+// isCatchingUp reports whether a quorum needs voters that are behind, and the voters have made
+// progress since the last call. It ignores the process except, which may be nil.
+func (l *catchUpTracker) isCatchingUp(w *World, except *process) bool {
+	voters, current, reached, goal := 0, 0, uint64(0), w.catchUpTarget(except)
+	for i := range w.budget.latest.Members {
+		m := &w.budget.latest.Members[i]
+		if m.Learner {
+			continue
+		}
+		voters++
+		q := w.process(m.ID)
+		if q == except || !q.up {
+			continue
+		}
+		last := q.node.Marks().Last
+		reached += last
+		if last >= goal {
+			current++
+		}
+	}
+	before := l.reached
+	l.reached = reached
+	return 2*current <= voters && reached > before
+}
+
+// catchUpTarget returns the index that a quorum must reach before a new write can commit: the first
+// entry of the leader's term, or the commit index if there is no leader.
+func (w *World) catchUpTarget(except *process) uint64 {
+	index := w.checks.model.Applied()
+	l := w.leader()
+	if l == nil || l == except {
+		return index
+	}
+	v := w.checks.view(l)
+	for i := v.last(); i > index; i-- {
+		if e := v.at(i); e == nil || e.id.term < l.role.Term {
+			return i + 1
+		}
+	}
+	return index
+}

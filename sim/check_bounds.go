@@ -5,6 +5,7 @@ import (
 	"strconv"
 
 	"github.com/lockstepdb/lockstep/cluster"
+	"github.com/lockstepdb/lockstep/cluster/storage"
 	"github.com/lockstepdb/lockstep/kv"
 	"go.etcd.io/raft/v3/raftpb"
 )
@@ -185,4 +186,26 @@ func (b *boundsChecker) checkLogSize(p *process) {
 	if stats.LogBytes > most {
 		b.w.fail("bounds", "n%d has a log of %d bytes in %d segments at the end; up to %d", p.number, stats.LogBytes, stats.Segments, most)
 	}
+}
+
+// snapshotFilesMax is how many snapshot files a disk may hold: the two that are kept, the received
+// ones that are held until their marks are in the log, as many again that no mark refers to yet,
+// one being saved and one being received.
+const snapshotFilesMax = 2 + 2*storage.HeldMax + 2
+
+// checkDiskUsage verifies that a process has deleted the snapshots and segments that it does not
+// need.
+func (c *safetyChecker) checkDiskUsage(p *process) {
+	// This lists the current names, not the durable ones: a removal becomes durable only together
+	// with the name of the next snapshot.
+	if names, err := p.disk.mem.List(path.Join(dataDir, "snapshots")); err != nil {
+		c.w.fail("disk", "the snapshots of n%d can't be listed: %v", p.number, err)
+	} else if len(names) > snapshotFilesMax {
+		c.w.fail("bounds", "n%d has %d snapshot files at the end; up to %d", p.number, len(names), snapshotFilesMax)
+	}
+	// on a hanging disk the mark cannot reach the log
+	if n := p.store.Held(); n > 0 && p.disk.hangs == 0 {
+		c.w.fail("bounds", "n%d still holds %d received snapshots at the end; only %d can be held, and then it takes no other", p.number, n, storage.HeldMax)
+	}
+	c.bounds.checkLogSize(p)
 }

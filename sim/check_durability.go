@@ -67,3 +67,70 @@ func (p *process) checkRecoveryDurable() {
 		p.w.fail("disk", "n%d has recovered, and a crash would still change the files of its log: %v are durable, and %v there", p.number, durable, now)
 	}
 }
+
+// checkRecovery rebuilds the view from what a process recovered, and verifies that the term, the
+// vote and the acknowledged entries survived the restart.
+func (c *safetyChecker) checkRecovery(p *process, r *cluster.Recovered) {
+	v := c.view(p)
+	if r.HardState.Term < v.promisedTerm {
+		c.w.fail("term", "n%d came back with term %d after it had acted in term %d", p.number, r.HardState.Term, v.promisedTerm)
+	}
+	if r.HardState.Term == v.promisedTerm && v.vote != 0 && r.HardState.Vote != v.vote {
+		c.w.fail("vote", "n%d came back with vote %d in term %d, in which it had voted for %d", p.number, r.HardState.Vote, v.promisedTerm, v.vote)
+	}
+	ackedChain, _ := c.chainAt(v, v.ackedIndex)
+	v.first, v.entries = r.Snapshot.Index+1, v.entries[:0]
+	if len(r.Entries) > 0 {
+		v.first = r.Entries[0].GetIndex()
+	}
+	for _, e := range r.Entries {
+		if !c.addEntry(p, v, e) {
+			c.w.fail("log", "n%d came back with an entry %d of term %d that no node ever appended", p.number, e.GetIndex(), e.GetTerm())
+		}
+	}
+	v.commit, v.applied, v.term = 0, r.Snapshot.Index, r.HardState.Term
+	c.checkAckedEntries(p, v, max(r.Snapshot.Index, v.last()), ackedChain)
+	if r.Snapshot.Index > cluster.FoundingIndex {
+		c.checkState(p, r.Machine, r.Snapshot.Index)
+	}
+}
+
+// checkAckedEntries verifies that the recovered log holds every entry that the node acknowledged.
+// ackedChain is the digest of those entries before the restart.
+func (c *safetyChecker) checkAckedEntries(p *process, v *logView, last, ackedChain uint64) {
+	if v.ackedIndex > last {
+		c.w.fail("durability", "n%d came back with a log that ends at %d, after it had promised entries up to %d in term %d", p.number, last, v.ackedIndex, v.ackedTerm)
+		return
+	}
+	if now, ok := c.chainAt(v, v.ackedIndex); !ok || now != ackedChain {
+		c.w.fail("durability", "n%d came back with other entries up to %d than it had promised in term %d", p.number, v.ackedIndex, v.ackedTerm)
+	}
+}
+
+// checkQuorumDurable verifies that a newly committed entry is durable on the disks of a quorum.
+func (c *safetyChecker) checkQuorumDurable(p *process, index uint64, mark entryID, changed *cluster.Membership) {
+	held, of := c.countDurableCopies(&p.members, index, mark)
+	if 2*held <= of && changed != nil {
+		// A membership change applied in this step may have caused the commit. The new, smaller
+		// quorum is then sufficient.
+		held, of = c.countDurableCopies(changed, index, mark)
+	}
+	if 2*held <= of {
+		c.w.fail("durability", "n%d committed entry %d of term %d, which is on the disks of %d of %d voters", p.number, index, mark.term, held, of)
+	}
+}
+
+// countDurableCopies returns how many voters have an entry on disk, and the number of voters. There
+// are no joint configurations: members change one at a time.
+func (c *safetyChecker) countDurableCopies(m *cluster.Membership, index uint64, mark entryID) (held, of int) {
+	for _, member := range m.Members {
+		if member.Learner {
+			continue
+		}
+		of++
+		if c.w.process(member.ID).heldDurably(member.Instance, index, mark) {
+			held++
+		}
+	}
+	return held, of
+}

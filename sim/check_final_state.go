@@ -1,11 +1,9 @@
 package sim
 
 import (
-	"path"
 	"slices"
 
 	"github.com/lockstepdb/lockstep/cluster"
-	"github.com/lockstepdb/lockstep/cluster/storage"
 	"github.com/lockstepdb/lockstep/kv"
 	"github.com/lockstepdb/lockstep/linearizability/history"
 	"go.etcd.io/raft/v3/raftpb"
@@ -85,55 +83,6 @@ func (c *safetyChecker) checkLogReplay(l *process, m *kv.Machine) {
 	}
 }
 
-// checkSnapshotRestore verifies that a snapshot of m restores to the same state. The run is over,
-// so a snapshot in progress can be abandoned.
-func (c *safetyChecker) checkSnapshotRestore(l *process, m *kv.Machine) {
-	want := m.StateHash()
-	for m.Frozen() {
-		if !m.Maintain(1<<20) && m.Frozen() {
-			m.Thaw()
-		}
-	}
-	s := m.Freeze(kv.Meta{Index: m.Applied(), Term: 1})
-	r, err := kv.NewRestorer(c.w.machineOptions())
-	for done := false; !done && err == nil; {
-		var chunk []byte
-		chunk, done = s.Next(nil)
-		err = r.Add(chunk)
-	}
-	m.Thaw()
-	if err != nil {
-		c.w.fail("restore", "a snapshot of n%d at index %d can't be restored: %v", l.number, m.Applied(), err)
-		return
-	}
-	restored, _, err := r.Finish()
-	if err != nil || restored.StateHash() != want {
-		c.w.fail("restore", "a snapshot of n%d at index %d holds another state than it was taken from (%v)", l.number, m.Applied(), err)
-	}
-}
-
 func holdsCommands(e *raftpb.Entry) bool {
 	return e.GetType() == raftpb.EntryNormal && len(e.GetData()) > 0
-}
-
-// snapshotFilesMax is how many snapshot files a disk may hold: the two that are kept, the received
-// ones that are held until their marks are in the log, as many again that no mark refers to yet,
-// one being saved and one being received.
-const snapshotFilesMax = 2 + 2*storage.HeldMax + 2
-
-// checkDiskUsage verifies that a process has deleted the snapshots and segments that it does not
-// need.
-func (c *safetyChecker) checkDiskUsage(p *process) {
-	// This lists the current names, not the durable ones: a removal becomes durable only together
-	// with the name of the next snapshot.
-	if names, err := p.disk.mem.List(path.Join(dataDir, "snapshots")); err != nil {
-		c.w.fail("disk", "the snapshots of n%d can't be listed: %v", p.number, err)
-	} else if len(names) > snapshotFilesMax {
-		c.w.fail("bounds", "n%d has %d snapshot files at the end; up to %d", p.number, len(names), snapshotFilesMax)
-	}
-	// on a hanging disk the mark cannot reach the log
-	if n := p.store.Held(); n > 0 && p.disk.hangs == 0 {
-		c.w.fail("bounds", "n%d still holds %d received snapshots at the end; only %d can be held, and then it takes no other", p.number, n, storage.HeldMax)
-	}
-	c.bounds.checkLogSize(p)
 }

@@ -110,3 +110,22 @@ func (t *leaseState) recordAck(m *raftpb.Message) {
 		}
 	}
 }
+
+// checkLeaderLeaseOverlap verifies that no node is elected while an earlier leader's lease lasts.
+// This finds the possibility of a stale read even if no read happens at that moment. A leader lease
+// of a later term is ignored: a node that learns of its election that late can commit nothing.
+func (c *safetyChecker) checkLeaderLeaseOverlap(p *process, term uint64) {
+	for _, q := range c.w.processes {
+		if !q.up || q == p || q.role.State != cluster.Leader || q.role.Term > term {
+			continue
+		}
+		if q.clock.thawedAt > 0 && q.clock.now(c.w.now)-q.clock.thawedAt < int64(c.w.plan.Node.Tick)*int64(c.w.plan.Node.ElectionTicks) {
+			// The clock of q was frozen recently, which q must detect itself. checkLeaseRead
+			// verifies that it does.
+			continue
+		}
+		if left := q.node.Status().LeaseUntil - q.clock.now(c.w.now); left > 0 {
+			c.w.fail("lease", "n%d is elected in term %d, and the lease of n%d, from term %d, lasts %.3f s longer", p.number, term, q.number, q.role.Term, float64(left)/1e9)
+		}
+	}
+}

@@ -1,6 +1,12 @@
 package sim
 
-import "github.com/lockstepdb/lockstep/linearizability/history"
+import (
+	"context"
+
+	"github.com/lockstepdb/lockstep/linearizability"
+	"github.com/lockstepdb/lockstep/linearizability/history"
+	"github.com/lockstepdb/lockstep/linearizability/verdict"
+)
 
 // guessRevisions derives from the committed log the revision of each write with an unknown outcome,
 // by index in the history. This spares the linearizability checker a search. If the log does not
@@ -84,26 +90,35 @@ func (w *World) mayHaveDeleted(o *history.Operation, revision uint64) bool {
 	return o.Condition.Kind != history.RevisionEquals || before == o.Condition.Revision
 }
 
-// LastWriteBefore returns the last revision before the given one that changed a key, and whether
-// the key existed after that change.
-func (r *Store) LastWriteBefore(key string, revision uint64) (last uint64, there bool) {
-	for last = revision - 1; last > 0; last-- {
-		if c := r.Changes[last-1].ForKey(key); c != nil {
-			return last, !c.Deleted
+// SearchSteps bounds the linearizability checker's search for an order of one key's operations.
+// Revisions usually determine the order. Where they do not, a hundred times as many steps do not
+// find it either, and cost more than the rest of the run.
+const SearchSteps = 50_000
+
+// checkLinearizability verifies that the clients' history is linearizable.
+func (w *World) checkLinearizability() {
+	v := linearizability.Check(context.Background(), &w.history.h, linearizability.Options{Workers: 1, Steps: SearchSteps, Guess: w.guessRevisions()})
+	switch {
+	case v.Verdict == verdict.Linearizable || v.Checked == 0:
+	case v.Verdict == verdict.Undecided:
+		// The log does not show which of several writes with unknown outcomes took effect, and the
+		// search ran out of steps.
+		w.probe(probeUndecided)
+	case len(v.Contradictions) > 0:
+		w.failLinearizability(&v.Contradictions[0])
+	default:
+		for _, k := range v.Keys {
+			if k.Contradiction != nil {
+				w.failLinearizability(k.Contradiction)
+			}
 		}
 	}
-	return 0, false
 }
 
-// ForKey returns the part of a revision's change that concerns a key, or nil.
-func (c *Change) ForKey(key string) *Change {
-	if c.Key == key {
-		return c
+// failLinearizability fails the run with a contradiction in its history.
+func (w *World) failLinearizability(c *verdict.Contradiction) {
+	if w.failure == nil {
+		w.fail("linearizability", "%s", c.Sentence)
+		w.failure.Contradiction = string(c.Kind)
 	}
-	for i := range c.More {
-		if c.More[i].Key == key {
-			return &c.More[i]
-		}
-	}
-	return nil
 }

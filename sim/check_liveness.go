@@ -91,3 +91,79 @@ func (w *World) checkFinalRequest(k *call, d *policy.Decision, last *answer) {
 		w.fail("liveness", "%s of %s%s, asked when all was at rest, is %v: %v", k.plan.Do, k.plan.Key, at, d.Outcome, d.Reason)
 	}
 }
+
+// onLivenessPhaseEnd fails the run if the cluster has a quorum and is not quiescent. ev.a is the
+// number of final requests that had been sent when the event was scheduled.
+func onLivenessPhaseEnd(w *World, ev *event) {
+	if asked := uint64(w.finalChecks.sent); asked > ev.a { // the final requests are making progress
+		w.after(int64(w.plan.Liveness)+finalCheckTime, onLivenessPhaseEnd, asked, 0, nil)
+		return
+	}
+	w.finished = true
+	switch {
+	case w.isQuiescent():
+	case !w.canLose(nil):
+		w.probe(probeNoQuorum)
+	default:
+		w.fail("liveness", "%s, %.1f s after all faults ended", w.pendingWork(), float64(w.plan.Liveness)/1e9)
+	}
+}
+
+// isQuiescent reports whether every call has finished and all members have applied the same log.
+func (w *World) isQuiescent() bool { return w.pendingWork() == "" }
+
+// pendingWork describes what keeps the cluster from being quiescent, or returns "".
+func (w *World) pendingWork() string {
+	if w.arrived < len(w.plan.Operations) {
+		return "not every operation has begun"
+	}
+	for _, c := range w.clients {
+		if c.inFlight > 0 || len(c.waiting) > 0 {
+			return "a client still waits for an answer"
+		}
+	}
+	l := w.leader()
+	if l == nil || l.permanentFault != "" {
+		return "no leader"
+	}
+	s := l.node.Marks()
+	if s.Applied != w.checks.model.Applied() {
+		return "the leader has not applied everything that was ever committed"
+	}
+	if s.Applied != s.Last {
+		return "the leader's log holds entries that are not committed yet"
+	}
+	if l.refusesPuts {
+		return "the leader still refuses puts for lack of disk"
+	}
+	for _, m := range l.members.Members {
+		p := w.process(m.ID)
+		if !p.isMember(&m) {
+			continue
+		}
+		if !p.up {
+			return "a member is down"
+		}
+		if p.node.Marks().Applied != s.Applied {
+			return "a member lags"
+		}
+		// the member may be about to depose the leader
+		if p.role.Term != l.role.Term || p.role.Leader != l.number {
+			return "a member does not follow the leader"
+		}
+	}
+	for _, p := range w.processes {
+		if p.up && p.openRequests() > 0 {
+			return "a node still holds a request for which no client waits"
+		}
+	}
+	if !w.checkLeasesExpire() {
+		return "a lease has not ended yet"
+	}
+	for _, c := range w.watchers {
+		if c.isBehind() {
+			return fmt.Sprintf("watcher %d lacks changes from revision %d on", c.number, c.next)
+		}
+	}
+	return ""
+}

@@ -137,20 +137,6 @@ func (c *protocolChecker) checkFollowerCommit(p *process, b *nodeState, events [
 	}
 }
 
-// checkLogTime verifies that a leader's batches add no more to the log's time than has passed since
-// its election, because earlier leaders may have counted the time before. Without this check the
-// bug would show only if a keep-alive happened to be late at that moment.
-func (c *protocolChecker) checkLogTime(p *process, term, millis uint64) {
-	if p.role.State != cluster.Leader || p.role.Term != term {
-		return
-	}
-	b := &c.nodes[p.number-1]
-	b.logTime += int64(millis) * 1_000_000
-	if ahead := b.logTime - max(b.now, p.clock.now(c.w.now)); ahead > 0 {
-		c.w.fail("lease", "n%d has added %.3f s more to the log's time than has passed since its election", p.number, float64(ahead)/1e9)
-	}
-}
-
 // recordVoteRequests records which vote requests the node may grant. A node that has heard from its
 // leader recently must ignore a campaign, unless the campaign is part of a leader transfer.
 func (c *protocolChecker) recordVoteRequests(p *process, b *nodeState, events []cluster.Event) {
@@ -391,4 +377,47 @@ func (c *protocolChecker) checkQuorumIndex(p *process, acknowledged []uint64, s 
 	if e := c.w.checks.view(p).at(index); index > s.Commit && e != nil && e.id.term == s.Term {
 		c.w.fail("commit", "n%d leads, and does not commit entry %d, which a quorum has acknowledged: it stops at %d", p.number, index, s.Commit)
 	}
+}
+
+// checkTermExchange verifies that a node adopts a later term that it learns of, and that it answers
+// a sender of an earlier term with its own term. Otherwise peers stay in an old term until
+// something else happens to update them.
+func (c *protocolChecker) checkTermExchange(p *process, b *nodeState, events []cluster.Event, e *cluster.Effects) {
+	if e.Members != nil || p.node.Queues().Appends > 0 { // the answer may be waiting for the disk
+		return
+	}
+	term := p.node.Marks().Term
+	for i := range events {
+		m := events[i].Message
+		if events[i].Kind != cluster.EventReceive {
+			continue
+		}
+		if _, member := p.members.Find(m.GetFrom()); !member {
+			continue
+		}
+		switch m.GetType() {
+		case raftpb.MsgHeartbeatResp, raftpb.MsgVoteResp, raftpb.MsgPreVoteResp:
+			if m.GetTerm() > term && (m.GetReject() || m.GetType() != raftpb.MsgPreVoteResp) {
+				c.w.fail("term", "n%d hears from n%d of term %d, and stays in term %d", p.number, m.GetFrom(), m.GetTerm(), term)
+			}
+		case raftpb.MsgPreVote:
+			if m.GetTerm() < p.role.Term && !c.mustWithholdVote(b, m) && !sendsTerm(e, m.GetFrom(), p.role.Term) {
+				c.w.fail("term", "n%d hears n%d campaign for term %d, and does not tell it of term %d", p.number, m.GetFrom(), m.GetTerm(), p.role.Term)
+			}
+		case raftpb.MsgHeartbeat:
+			if m.GetTerm() < p.role.Term && m.GetCommit() <= p.lastMarks.Last && !sendsTerm(e, m.GetFrom(), p.role.Term) {
+				c.w.fail("term", "n%d hears n%d lead in term %d, and does not tell it of term %d", p.number, m.GetFrom(), m.GetTerm(), p.role.Term)
+			}
+		}
+	}
+}
+
+// sendsTerm reports whether the effects hold a message to a peer with at least that term.
+func sendsTerm(e *cluster.Effects, to, term uint64) bool {
+	for _, m := range e.Messages {
+		if m.GetTo() == to && m.GetTerm() >= term {
+			return true
+		}
+	}
+	return false
 }

@@ -4,7 +4,6 @@ import (
 	"github.com/cespare/xxhash/v2"
 	"github.com/lockstepdb/lockstep/cluster"
 	"github.com/lockstepdb/lockstep/kv"
-	"github.com/lockstepdb/lockstep/sim/trace"
 	"go.etcd.io/raft/v3/raftpb"
 )
 
@@ -138,45 +137,6 @@ func (c *safetyChecker) addEntry(p *process, v *logView, e *raftpb.Entry) (known
 	return known
 }
 
-// checkRecovery rebuilds the view from what a process recovered, and verifies that the term, the
-// vote and the acknowledged entries survived the restart.
-func (c *safetyChecker) checkRecovery(p *process, r *cluster.Recovered) {
-	v := c.view(p)
-	if r.HardState.Term < v.promisedTerm {
-		c.w.fail("term", "n%d came back with term %d after it had acted in term %d", p.number, r.HardState.Term, v.promisedTerm)
-	}
-	if r.HardState.Term == v.promisedTerm && v.vote != 0 && r.HardState.Vote != v.vote {
-		c.w.fail("vote", "n%d came back with vote %d in term %d, in which it had voted for %d", p.number, r.HardState.Vote, v.promisedTerm, v.vote)
-	}
-	ackedChain, _ := c.chainAt(v, v.ackedIndex)
-	v.first, v.entries = r.Snapshot.Index+1, v.entries[:0]
-	if len(r.Entries) > 0 {
-		v.first = r.Entries[0].GetIndex()
-	}
-	for _, e := range r.Entries {
-		if !c.addEntry(p, v, e) {
-			c.w.fail("log", "n%d came back with an entry %d of term %d that no node ever appended", p.number, e.GetIndex(), e.GetTerm())
-		}
-	}
-	v.commit, v.applied, v.term = 0, r.Snapshot.Index, r.HardState.Term
-	c.checkAckedEntries(p, v, max(r.Snapshot.Index, v.last()), ackedChain)
-	if r.Snapshot.Index > cluster.FoundingIndex {
-		c.checkState(p, r.Machine, r.Snapshot.Index)
-	}
-}
-
-// checkAckedEntries verifies that the recovered log holds every entry that the node acknowledged.
-// ackedChain is the digest of those entries before the restart.
-func (c *safetyChecker) checkAckedEntries(p *process, v *logView, last, ackedChain uint64) {
-	if v.ackedIndex > last {
-		c.w.fail("durability", "n%d came back with a log that ends at %d, after it had promised entries up to %d in term %d", p.number, last, v.ackedIndex, v.ackedTerm)
-		return
-	}
-	if now, ok := c.chainAt(v, v.ackedIndex); !ok || now != ackedChain {
-		c.w.fail("durability", "n%d came back with other entries up to %d than it had promised in term %d", p.number, v.ackedIndex, v.ackedTerm)
-	}
-}
-
 // checkStep runs all safety checks on a node after a step.
 func (c *safetyChecker) checkStep(p *process, e *cluster.Effects) {
 	v := c.view(p)
@@ -227,19 +187,6 @@ func (c *safetyChecker) recordAppend(p *process, v *logView, a *cluster.Append) 
 	}
 }
 
-// checkSnapshotInstall checks a node that replaces its log by a received snapshot. The snapshot
-// must be of a committed entry that the node does not hold.
-func (c *safetyChecker) checkSnapshotInstall(p *process, v *logView, mark cluster.SnapshotMark) {
-	if mark.Index >= uint64(len(c.committed)) || c.committed[mark.Index].id.term != mark.Term {
-		c.w.fail("snapshot", "n%d takes a snapshot of index %d and term %d, which was never committed", p.number, mark.Index, mark.Term)
-	}
-	if h := v.at(mark.Index); h != nil && h.id.term == mark.Term {
-		c.w.fail("snapshot", "n%d gives up its log, which ends at %d, for a snapshot of index %d, which it holds", p.number, v.last(), mark.Index)
-	}
-	v.first, v.entries = mark.Index+1, v.entries[:0]
-	v.ackedIndex = 0
-}
-
 // checkElection verifies that a term has at most one leader, and checks each new leader's log and
 // the leader leases of the others.
 func (c *safetyChecker) checkElection(p *process, v *logView, r *cluster.Role) {
@@ -254,25 +201,6 @@ func (c *safetyChecker) checkElection(p *process, v *logView, r *cluster.Role) {
 	if !ok {
 		c.checkLeaderCompleteness(p, v, r.Term)
 		c.checkLeaderLeaseOverlap(p, r.Term)
-	}
-}
-
-// checkLeaderLeaseOverlap verifies that no node is elected while an earlier leader's lease lasts.
-// This finds the possibility of a stale read even if no read happens at that moment. A leader lease
-// of a later term is ignored: a node that learns of its election that late can commit nothing.
-func (c *safetyChecker) checkLeaderLeaseOverlap(p *process, term uint64) {
-	for _, q := range c.w.processes {
-		if !q.up || q == p || q.role.State != cluster.Leader || q.role.Term > term {
-			continue
-		}
-		if q.clock.thawedAt > 0 && q.clock.now(c.w.now)-q.clock.thawedAt < int64(c.w.plan.Node.Tick)*int64(c.w.plan.Node.ElectionTicks) {
-			// The clock of q was frozen recently, which q must detect itself. checkLeaseRead
-			// verifies that it does.
-			continue
-		}
-		if left := q.node.Status().LeaseUntil - q.clock.now(c.w.now); left > 0 {
-			c.w.fail("lease", "n%d is elected in term %d, and the lease of n%d, from term %d, lasts %.3f s longer", p.number, term, q.number, q.role.Term, float64(left)/1e9)
-		}
 	}
 }
 
@@ -354,18 +282,6 @@ func (c *safetyChecker) checkCommitTerm(p *process, v *logView, s *cluster.Marks
 	}
 }
 
-// checkReadIndex verifies that a linearizable read sees every entry that any node had committed
-// before the read arrived. This is stricter than what clients can observe. It holds because two
-// leaders cannot both be confirmed by a quorum.
-func (c *safetyChecker) checkReadIndex(p *process, r *request, index uint64) {
-	if !r.get {
-		index = min(index, p.node.Machine().Applied())
-	}
-	if index < r.committed {
-		c.w.fail("read", "n%d releases a read at index %d, and %d was committed before it was asked", p.number, index, r.committed)
-	}
-}
-
 // recordCommit checks an entry that is committed for the first time, and applies it to the
 // reference model.
 func (c *safetyChecker) recordCommit(p *process, index uint64, e *logEntry, changed *cluster.Membership) {
@@ -394,102 +310,4 @@ func (c *safetyChecker) recordCommit(p *process, index uint64, e *logEntry, chan
 	}
 	c.w.observer.observeCommit(p, e, c.model.Evicted > before)
 	c.w.checkNoEarlyExpiry()
-}
-
-// checkQuorumDurable verifies that a newly committed entry is durable on the disks of a quorum.
-func (c *safetyChecker) checkQuorumDurable(p *process, index uint64, mark entryID, changed *cluster.Membership) {
-	held, of := c.countDurableCopies(&p.members, index, mark)
-	if 2*held <= of && changed != nil {
-		// A membership change applied in this step may have caused the commit. The new, smaller
-		// quorum is then sufficient.
-		held, of = c.countDurableCopies(changed, index, mark)
-	}
-	if 2*held <= of {
-		c.w.fail("durability", "n%d committed entry %d of term %d, which is on the disks of %d of %d voters", p.number, index, mark.term, held, of)
-	}
-}
-
-// countDurableCopies returns how many voters have an entry on disk, and the number of voters. There
-// are no joint configurations: members change one at a time.
-func (c *safetyChecker) countDurableCopies(m *cluster.Membership, index uint64, mark entryID) (held, of int) {
-	for _, member := range m.Members {
-		if member.Learner {
-			continue
-		}
-		of++
-		if c.w.process(member.ID).heldDurably(member.Instance, index, mark) {
-			held++
-		}
-	}
-	return held, of
-}
-
-// checkApply verifies that the applied index grows and stays within the commit index, and checks
-// the resulting state.
-func (c *safetyChecker) checkApply(p *process, v *logView, s *cluster.Marks) {
-	if m := p.node.Machine(); m.Applying() {
-		c.checkPartialApply(p, m)
-	}
-	if s.Applied == v.applied {
-		return
-	}
-	if s.Applied < v.applied {
-		c.w.fail("applied", "n%d went from applied %d back to %d", p.number, v.applied, s.Applied)
-	}
-	if s.Applied > s.Commit {
-		c.w.fail("applied", "n%d has applied %d, and knows of no commit above %d", p.number, s.Applied, s.Commit)
-	}
-	v.applied = s.Applied
-	if m := p.node.Machine(); !m.Applying() {
-		c.checkState(p, m, s.Applied)
-	}
-}
-
-// checkPartialApply reads all keys of a state machine that has applied part of an entry. A
-// transaction must not be visible before it is complete.
-func (c *safetyChecker) checkPartialApply(p *process, m *kv.Machine) {
-	all, err := m.Range(&kv.Range{Key: []byte{0}, End: []byte{0}})
-	if err != nil || m.Released() {
-		return
-	}
-	if wrong := c.model.DiffRange(&all); wrong != "" {
-		c.w.fail("replay", "n%d has applied a part of the entry after %d: %s", p.number, m.Applied(), wrong)
-	}
-}
-
-// checkState compares a state with the state of every other node at the same index, and with the
-// reference model.
-func (c *safetyChecker) checkState(p *process, m *kv.Machine, index uint64) {
-	hash := c.view(p).hasher.Hash(m)
-	c.w.emit(trace.Event{Kind: trace.Apply, Node: p.number, Numbers: numbers{index, hash}})
-	before, known := c.hashes[index]
-	if known && before == hash {
-		return
-	}
-	if known {
-		c.w.fail("state", "n%d holds another state at index %d than another node held there", p.number, index)
-	}
-	c.hashes[index] = hash
-	if wrong := c.model.Diff(m, index); wrong != "" {
-		c.w.fail("replay", "n%d has applied index %d: %s", p.number, index, wrong)
-	}
-}
-
-// recordProposal counts a command that a node is asked to propose.
-func (c *safetyChecker) recordProposal(p *process, r *request) {
-	c.model.Record(p.number, p.epoch, &r.command).Proposed++
-}
-
-// checkReply compares a node's reply to a write with the reference model.
-func (c *safetyChecker) checkReply(p *process, r *request, e *cluster.Reply) {
-	wrong := ""
-	switch e.Outcome {
-	case cluster.Done:
-		wrong = c.model.Record(p.number, p.epoch, &r.command).CheckResult(e.Result)
-	case cluster.Refused:
-		wrong = c.model.Record(p.number, p.epoch, &r.command).CheckRefusal()
-	}
-	if wrong != "" {
-		c.w.fail("answer", "%s", wrong)
-	}
 }

@@ -302,16 +302,6 @@ func onAnswer(w *World, ev *event) {
 	c.execute(k, c.policy.Answered(w.now, c.random.Next(), &k.op, v.r.attempt, v.a.Answer), &v.a)
 }
 
-// sequenceError returns the reason if a node rejected a write for its session sequence number. That
-// never happens to a correct client.
-func sequenceError(v *response) policy.Reason {
-	switch v.a.Reason {
-	case policy.ReasonSequenceAcknowledged, policy.ReasonSequenceOutOfWindow, policy.ReasonSequenceReused:
-		return v.a.Reason
-	}
-	return policy.ReasonNone
-}
-
 // onAttemptTimeout ends attempt ev.a as lost, unless the policy extends it because the node answers
 // a probe.
 func onAttemptTimeout(w *World, ev *event) {

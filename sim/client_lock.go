@@ -160,27 +160,6 @@ func onAcquireLock(w *World, ev *event) {
 	})
 }
 
-// checkAcquired verifies mutual exclusion for a newly acquired lock: no other client believes that
-// it holds the lock.
-func (h *lockClient) checkAcquired(fence uint64) {
-	w := h.w
-	h.fence = fence
-	if !h.holdsLock() {
-		h.crash()
-		return
-	}
-	h.emit("acquire", fence)
-	w.probe(probeLockTaken)
-	for _, o := range w.lockClients {
-		if o != h && o.lock == h.lock && o.holdsLock() {
-			w.fail("lock", "holder %d gets %s with fence %d, and holder %d relies on it with fence %d for %.3f s longer", h.number, h.lock, fence, o.number, o.fence, float64(o.leasePolicy.LostAt()-w.now)/1e9)
-			return
-		}
-	}
-	w.after(h.random.Between(0, 500_000_000), onUseLock, uint64(h.number), h.generation, nil)
-	w.after(h.random.Between(0, 8_000_000_000), onReleaseLock, uint64(h.number), h.generation, nil)
-}
-
 // onUseLock writes to the protected resource. The write may be delayed until another client holds
 // the lock.
 func onUseLock(w *World, ev *event) {
@@ -241,36 +220,6 @@ func (h *lockClient) crash() {
 			h.restart(2_000_000_000)
 		}
 	}, 0, 0, nil)
-}
-
-// checkNoEarlyExpiry verifies, after each commit, that no lease has expired while its client still
-// relies on it.
-func (w *World) checkNoEarlyExpiry() {
-	for _, h := range w.lockClients {
-		if h.lease != 0 && !h.revoking && w.now < h.leasePolicy.LostAt() && w.checks.model.Lease(h.lease) == nil {
-			w.fail("lease", "lease %d of holder %d ends %.3f s too early", h.lease, h.number, float64(h.leasePolicy.LostAt()-w.now)/1e9)
-		}
-	}
-}
-
-// checkLeasesExpire reports whether all leases have expired, and fails the run if one is overdue.
-// It is called when the cluster is otherwise quiescent: leases must expire even if nothing is
-// written.
-func (w *World) checkLeasesExpire() bool {
-	left := w.checks.model.leases.list
-	if len(left) == 0 {
-		return true
-	}
-	// Time without a leader does not count for leases, and a bad network can depose leaders even in
-	// the liveness phase. So each new term restarts the wait.
-	if term := w.checks.committed[len(w.checks.committed)-1].id.term; w.quiescentTerm != term {
-		w.quiescentSince, w.quiescentTerm = w.now, term
-	}
-	const slack = 4_000_000_000
-	if ttl := int64(max(left[0].TTL, leaseTTLMillisMax)) * 1_000_000; w.now-w.quiescentSince > ttl*11/10+slack {
-		w.fail("lease", "lease %d is still there %.1f s after its cluster came to rest, and no client renews it", left[0].ID, float64(w.now-w.quiescentSince)/1e9)
-	}
-	return false
 }
 
 // submit runs a command under the retry policy and calls done with the outcome. A repeatable

@@ -1,8 +1,6 @@
 package sim
 
 import (
-	"errors"
-
 	"github.com/lockstepdb/lockstep/cluster/client/policy"
 	"github.com/lockstepdb/lockstep/kv"
 	"github.com/lockstepdb/lockstep/sim/plan"
@@ -82,17 +80,4 @@ func onNextPage(w *World, ev *event) {
 		c.inFlight--
 		c.begin(k)
 	}
-}
-
-// checkRangeError verifies that a range read failed only because the committed log has compacted
-// its revision.
-func (p *process) checkRangeError(l *kv.Range, err error) answer {
-	var gone *kv.CompactedError
-	floor := p.w.checks.model.Settings.Floor
-	if !errors.As(err, &gone) || l.Revision == 0 || l.Revision >= floor || gone.Oldest > floor {
-		p.w.fail("range", "n%d can't read keys at revision %d (0: the newest), and everything from %d on is readable: %v", p.number, l.Revision, floor, err)
-		return answer{Answer: policy.LostAnswer()}
-	}
-	p.w.probe(probeCompacted)
-	return answer{Answer: policy.Answer{Outcome: policy.Refused, Reason: policy.ReasonCompacted}, at: gone.Oldest}
 }

@@ -3,7 +3,6 @@ package sim
 import (
 	"fmt"
 
-	"github.com/lockstepdb/lockstep/cluster/client/policy"
 	"github.com/lockstepdb/lockstep/kv"
 	"github.com/lockstepdb/lockstep/linearizability/history"
 	"github.com/lockstepdb/lockstep/sim/plan"
@@ -140,19 +139,4 @@ func rangeResult(r *kv.RangeResult) history.StepResult {
 		result.Pairs = append(result.Pairs, history.Pair{Key: string(v.Key), Value: string(v.Value), Revision: int64(v.ModRevision), Version: int64(v.Version), Creation: int64(v.CreateRevision)})
 	}
 	return result
-}
-
-// readRange reads a range from the state machine in its current state.
-func (p *process) readRange(l *kv.Range) answer {
-	result, err := p.machine.Range(l)
-	if p.machine.Released() { // a received snapshot is being installed
-		return answer{Answer: policy.Answer{Outcome: policy.Refused, Reason: policy.ReasonNoLeader}}
-	}
-	if err != nil {
-		return p.checkRangeError(l, err)
-	}
-	if l.Revision > 0 && p.machine.Revision() > l.Revision {
-		p.w.probe(probePastRead)
-	}
-	return answer{Answer: policy.Answer{Outcome: policy.Done}, list: &result, at: result.Revision}
 }

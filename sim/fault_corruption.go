@@ -1,17 +1,12 @@
 package sim
 
 import (
-	"encoding/binary"
-	"errors"
 	"fmt"
 	"path"
 	"slices"
-	"strconv"
 	"strings"
 
 	"github.com/lockstepdb/lockstep/cluster"
-	"github.com/lockstepdb/lockstep/cluster/storage"
-	"github.com/lockstepdb/lockstep/cluster/storage/vfs"
 	"github.com/lockstepdb/lockstep/sim/plan"
 )
 
@@ -30,83 +25,6 @@ type corruption struct {
 	// holds the byte.
 	segment uint64
 	from    int64
-}
-
-// logLayout lists the segments that belong to a log, oldest first. It comes from an independent
-// parser of docs/format/log.md.
-type logLayout []segmentLayout
-
-// segmentLayout holds the positions of a segment's frames.
-type segmentLayout struct {
-	seq    uint64
-	name   string
-	frames []int64 // the offset of each frame; the first is the checkpoint
-	end    int64   // the end of the last frame, or the offset where the next segment takes over
-	// provenEnd is the offset up to which the log proves that it was synced. Corruption below it
-	// cannot be mistaken for a torn write.
-	provenEnd int64
-}
-
-// readLogLayout parses the log of a stopped process.
-func readLogLayout(m *vfs.Mem) (c logLayout) {
-	dir := path.Join(dataDir, "log")
-	names := m.DurableNames(nil, dir)
-	next := uint64(0) // the number of the segment to read next; 0 for any
-	end := int64(0)
-	for i := len(names) - 1; i >= 0; i-- {
-		seq, err := strconv.ParseUint(strings.TrimSuffix(names[i], ".seg"), 16, 64)
-		if err != nil || next != 0 && seq != next {
-			continue
-		}
-		b, err := m.ReadFile(path.Join(dir, names[i]))
-		if err != nil || len(b) < headerBytes+frameBytes+8*checkpointFields {
-			return nil
-		}
-		s := readSegmentLayout(b)
-		s.seq, s.name = seq, path.Join(dir, names[i])
-		if next != 0 {
-			s.end, s.provenEnd = end, end
-		}
-		c = append(logLayout{s}, c...)
-		checkpoint := b[headerBytes+frameBytes:]
-		next, end = binary.LittleEndian.Uint64(checkpoint[64:]), int64(binary.LittleEndian.Uint64(checkpoint[72:]))
-		if next == 0 {
-			break
-		}
-	}
-	return c
-}
-
-// readSegmentLayout finds the intact frames of a segment.
-func readSegmentLayout(b []byte) segmentLayout {
-	s := segmentLayout{end: headerBytes, provenEnd: headerBytes + frameBytes + 8*checkpointFields}
-	seed := binary.LittleEndian.Uint32(b[64:])
-	for {
-		length := frameLength(b[s.end:], seed, s.end)
-		if length == 0 {
-			break
-		}
-		s.provenEnd = max(s.provenEnd, int64(binary.LittleEndian.Uint64(b[s.end+16:])))
-		s.frames = append(s.frames, s.end)
-		s.end += length
-	}
-	// The intact header of a torn frame also proves what was synced before it.
-	for off := s.end; off+frameBytes <= int64(len(b)); off += 8 {
-		if isFrameHeader(b[off:], seed, off) {
-			s.provenEnd = max(s.provenEnd, min(s.end, int64(binary.LittleEndian.Uint64(b[off+16:]))))
-		}
-	}
-	return s
-}
-
-// frameAt returns the offset of the frame that holds a byte, or 0 for the segment's header.
-func (s *segmentLayout) frameAt(off int64) (from int64) {
-	for _, f := range s.frames {
-		if f <= off {
-			from = f
-		}
-	}
-	return from
 }
 
 // corrupt powers a process off and flips bits in its directory. It does not handle PartTail, which
@@ -258,34 +176,6 @@ func (f *faultInjector) pickFileByte(part string, p *process, name string) *corr
 	return &corruption{part: part, name: name, off: int64(f.random().Below(len(b)))}
 }
 
-// explains reports whether err is the error that this corruption must cause.
-func (r *corruption) explains(err error) bool {
-	var damage *storage.CorruptionError
-	var format *storage.FormatError
-	var gap *storage.SnapshotError
-	if errors.As(err, &format) {
-		// A format version that looks too new is reported before any checksum is verified.
-		return format.File == r.name && r.isInVersion()
-	}
-	switch r.part {
-	case plan.PartLog:
-		return errors.As(err, &damage) && damage.Segment == r.segment && damage.Offset >= r.from && damage.Offset <= r.off
-	case plan.PartSnapshot, plan.PartEnd: // the last frame may hold the mark of a snapshot
-		return errors.As(err, &gap)
-	case plan.PartIdentity:
-		return errors.As(err, &damage) && damage.File == r.name
-	}
-	return false
-}
-
-// isInVersion reports whether the byte is part of the file's format version.
-func (r *corruption) isInVersion() bool {
-	if r.part == plan.PartIdentity {
-		return r.off >= int64(len("lockstep identity ")) && r.off <= int64(len("lockstep identity 1"))
-	}
-	return r.off >= 8 && r.off < 12
-}
-
 // These maps hold, by part of the directory, the probes for an injected corruption and for the
 // start that it prevents.
 var (
@@ -313,35 +203,6 @@ func (p *process) stopForCorruption(err error) bool {
 		p.w.after(p.random.Between(0, 2_000_000_000), onStart, p.number, p.incarnation, nil)
 	}
 	return true
-}
-
-// exit ends a process without a power loss.
-func (p *process) exit(err error) {
-	p.emitExit(err)
-	p.closeStore()
-	p.halt()
-}
-
-// checkStartAfterCorruption verifies that a successful start was allowed despite the injected
-// corruption.
-func (p *process) checkStartAfterCorruption(r *cluster.Recovered) {
-	if p.corruption == nil {
-		return
-	}
-	switch p.corruption.part {
-	case plan.PartLog, plan.PartIdentity:
-		p.w.fail("rot", "n%d started, though byte %d of %s, which was durable, had rotted", p.number, p.corruption.off, p.corruption.name)
-	case plan.PartTail:
-		p.w.probe(probeCorruptTailCut)
-	case plan.PartEnd:
-		p.checkStartAfterLostWrite()
-	case plan.PartSnapshot:
-		if path.Base(p.corruption.name) == snapshotFile(r.Snapshot) {
-			p.w.fail("rot", "n%d started from %s, though byte %d of it had rotted", p.number, p.corruption.name, p.corruption.off)
-		}
-		p.w.probe(probeCorruptSnapshotSkipped)
-	}
-	p.corruption, p.lost = nil, false
 }
 
 // snapshotFile returns the name of a snapshot's file.

@@ -1,11 +1,9 @@
 package sim
 
 import (
-	"errors"
 	"path"
 
 	"github.com/lockstepdb/lockstep/cluster"
-	"github.com/lockstepdb/lockstep/cluster/storage"
 	"github.com/lockstepdb/lockstep/cluster/storage/vfs"
 	"github.com/lockstepdb/lockstep/sim/plan"
 )
@@ -90,19 +88,6 @@ func (f *faultInjector) swapDisks(fault *plan.Fault, p *process) (undo func()) {
 			f.w.after(0, onStart, v.number, v.incarnation, nil)
 		}
 	}
-}
-
-// checkSwapRefusal verifies that a start on another node's directory or log fails for the right
-// reason.
-func (p *process) checkSwapRefusal(err error) {
-	var directory *directoryError
-	var owner *storage.IdentityError
-	if !errors.As(err, &directory) && !errors.As(err, &owner) {
-		p.w.fail("start", "n%d refuses another node's directory for a wrong reason: %v", p.number, err)
-		return
-	}
-	p.w.probe(probeWrongDirectory)
-	p.exit(err)
 }
 
 // pickSwapPartner returns the other node of a swap, or nil if there is none.

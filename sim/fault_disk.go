@@ -1,12 +1,14 @@
 package sim
 
 import (
+	"errors"
 	"fmt"
 	"path"
 	"slices"
 	"strings"
 	"syscall"
 
+	"github.com/lockstepdb/lockstep/cluster/storage"
 	"github.com/lockstepdb/lockstep/cluster/storage/vfs"
 	"github.com/lockstepdb/lockstep/sim/plan"
 )
@@ -158,4 +160,75 @@ func (d *disk) firePersistedTrap() bool {
 		}
 	}
 	return false
+}
+
+// hangDisk blocks all disk operations of a process until undo.
+func (p *process) hangDisk() (undo func()) {
+	d := &p.disk
+	if d.hangs++; d.hangs == 1 {
+		d.hangCount++
+		d.stalledSince = p.w.now
+		p.w.after(0, onStallCheck, p.number, d.hangCount, nil)
+	}
+	return func() {
+		if d.hangs--; d.hangs > 0 {
+			return
+		}
+		waiting := d.waiting
+		d.waiting = nil
+		for i := range waiting {
+			p.w.after(0, waiting[i].handler, waiting[i].a, waiting[i].b, waiting[i].arg)
+		}
+	}
+}
+
+// deferIfDiskHangs reports whether the disk hangs, and if so postpones ev until the hang ends. The
+// event survives a restart of the process, so its handler must check the incarnation.
+func (p *process) deferIfDiskHangs(ev *event) bool {
+	if p.disk.hangs == 0 {
+		return false
+	}
+	p.disk.waiting = append(p.disk.waiting, *ev)
+	return true
+}
+
+// setFreeBytes shrinks the disk so that only that many bytes are free, as if other programs had
+// used the rest.
+func (d *disk) setFreeBytes(free int64) {
+	const plenty = 1 << 50
+	d.mem.SetCapacity(plenty)
+	left, _ := d.mem.FreeBytes(dataDir)
+	d.mem.SetCapacity(plenty - left + free)
+}
+
+// fluctuateFreeSpace sets the free space to random values around the reserve until undo.
+func (f *faultInjector) fluctuateFreeSpace(fault *plan.Fault, p *process) (undo func()) {
+	on, number := true, f.current
+	var again func(*World, *event)
+	again = func(w *World, _ *event) {
+		if !on {
+			return
+		}
+		s := f.stream(number)
+		free := s.Between(0, 3*diskReserve)
+		if s.Below(4) == 0 {
+			free = s.Between(0, int64(w.plan.Node.SegmentBytes)) // too little for the next segment
+		}
+		p.disk.setFreeBytes(free)
+		w.after(s.Between(int64(fault.Period)/2, int64(fault.Period)*2), again, 0, 0, nil)
+	}
+	f.w.after(0, again, 0, 0, nil)
+	p.disk.shared++
+	return func() {
+		on = false
+		if p.disk.shared--; p.disk.shared == 0 {
+			p.disk.mem.SetCapacity(0)
+		}
+	}
+}
+
+// isInjected reports whether a fault caused an error. Every lack of disk space is caused by a
+// fault.
+func isInjected(err error) bool {
+	return errors.Is(err, errInjected) || errors.Is(err, syscall.ENOSPC) || errors.Is(err, storage.ErrNoRoom)
 }

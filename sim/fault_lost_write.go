@@ -110,22 +110,6 @@ func (p *process) clearLostWrite() {
 	}
 }
 
-// checkStartAfterLostWrite checks a successful start after the log's last frame was corrupted.
-func (p *process) checkStartAfterLostWrite() {
-	switch {
-	case p.lostWrite == nil:
-		p.w.probe(probeCorruptLastFrameHarmless)
-	case p.sealed:
-		p.w.fail("rot", "n%d had sealed its log, and started without entry %d, which it had acknowledged", p.number, p.lostWrite.index)
-	default:
-		p.w.checks.forgetAcks(p)
-		p.w.probe(probeStartWithLostWrite)
-	}
-}
-
-// forgetAcks releases a process from the acknowledgements that it has lost.
-func (c *safetyChecker) forgetAcks(p *process) { c.view(p).ackedIndex = 0 }
-
 // stopForLostWrite reports whether a lost write explains a node's fatal error or failed start. If
 // so, the process exits and stays down until an operator replaces it.
 func (p *process) stopForLostWrite(err error) bool {

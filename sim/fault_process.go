@@ -1,5 +1,7 @@
 package sim
 
+import "github.com/lockstepdb/lockstep/sim/plan"
+
 // retransmitMax is how long after a machine wakes up the messages sent to it meanwhile may take to
 // arrive, in nanoseconds. Senders retransmit at growing intervals.
 const retransmitMax = 500_000_000
@@ -33,4 +35,107 @@ func (f *faultInjector) suspend(p *process) (undo func()) {
 			n.releaseClogged()
 		}, 0, 0, nil)
 	}
+}
+
+// applyToProcess injects a fault of a process, a disk or a clock.
+func (f *faultInjector) applyToProcess(fault *plan.Fault, p *process) (undo func()) {
+	switch fault.Do {
+	case plan.Crash:
+		f.w.crash(p, int64(fault.For)) // onStart ignores the restart if the crash is permanent
+	case plan.CrashAll:
+		for _, p := range f.w.processes {
+			f.w.crash(p, int64(fault.For)+f.random().Between(0, 200_000_000))
+		}
+	case plan.Storm:
+		return f.crashRepeatedly(fault, p)
+	case plan.Stop:
+		p.beginShutdown(int64(fault.For))
+	case plan.Pause:
+		return p.pause(&p.paused)
+	case plan.Busy:
+		return p.pause(&p.busyNode)
+	case plan.Suspend:
+		return f.suspend(p)
+	case plan.Freeze:
+		return f.freeze(p)
+	case plan.DiskHang:
+		return p.hangDisk()
+	case plan.CrashAt, plan.DiskError, plan.ShortWrite:
+		undo = p.disk.arm(trapOf(fault))
+		if fault.Op == plan.OpRecovery {
+			f.w.crash(p, f.random().Between(0, 1_000_000_000))
+		}
+		return undo
+	case plan.DiskSlow:
+		p.disk.extraLatency += int64(fault.Latency)
+		return func() { p.disk.extraLatency -= int64(fault.Latency) }
+	case plan.DiskFull:
+		return p.disk.fill(fault.Nth)
+	case plan.DiskLow:
+		p.lowDisk++
+		return func() { p.lowDisk-- }
+	case plan.NoDescriptors:
+		p.noDescriptors++
+		return func() { p.noDescriptors-- }
+	case plan.Rolling:
+		return f.rollingRestart()
+	case plan.DiskFluctuates:
+		return f.fluctuateFreeSpace(fault, p)
+	case plan.Drift:
+		limit := f.driftMax()
+		p.clock.drift(f.w.now, int64(fault.PPM), limit)
+		return func() { p.clock.drift(f.w.now, -int64(fault.PPM), limit) }
+	case plan.ClockJump:
+		p.clock.jump(f.w.now, int64(fault.Latency))
+		p.wake(0)
+	}
+	return nil
+}
+
+// driftMax returns the largest drift of a clock, in parts per million. With leader leases or lock
+// clients, two clocks must stay within an eighth of each other, which is a node's default bound.
+func (f *faultInjector) driftMax() int64 {
+	if f.w.plan.Node.LeaseReads || f.w.plan.Clients.Holders > 0 {
+		return 60_000
+	}
+	return 500_000
+}
+
+// crash cuts a process's power and restarts it after down nanoseconds.
+func (w *World) crash(p *process, down int64) {
+	if !p.up {
+		return
+	}
+	p.crash("power lost")
+	w.after(down, onStart, p.number, p.incarnation, nil)
+}
+
+// pause suspends a process, or only its node, until undo. faults is the counter of that kind of
+// pause. A restart in between ends the pause.
+func (p *process) pause(faults *int) (undo func()) {
+	incarnation := p.incarnation
+	*faults++
+	return func() {
+		if p.incarnation != incarnation {
+			return
+		}
+		if *faults--; *faults == 0 && p.up {
+			p.wake(0)
+		}
+	}
+}
+
+// crashRepeatedly crashes a process at random intervals until undo.
+func (f *faultInjector) crashRepeatedly(fault *plan.Fault, p *process) func() {
+	on, number := true, f.current
+	var again func(*World, *event)
+	again = func(w *World, _ *event) {
+		if !on {
+			return
+		}
+		w.crash(p, f.stream(number).Between(0, int64(fault.Period)))
+		w.after(f.stream(number).Between(int64(fault.Period)/2, int64(fault.Period)*2), again, 0, 0, nil)
+	}
+	f.w.after(0, again, 0, 0, nil)
+	return func() { on = false }
 }

@@ -33,8 +33,3 @@ func (f *faultInjector) rollingRestart() (undo func()) {
 	f.w.after(0, again, 0, 0, nil)
 	return func() { on = false }
 }
-
-// isReady returns the result of the process's readiness probe.
-func (p *process) isReady() bool {
-	return p.up && p.shutdown == nil && p.node.Status().Ready
-}

@@ -87,3 +87,28 @@ func (f *faultInjector) detectMoments(p *process, e *cluster.Effects) {
 		f.trigger(p, plan.Compacts, 0)
 	}
 }
+
+// triggerOnCampaign triggers the faults that wait for a candidate.
+func (f *faultInjector) triggerOnCampaign(p *process) {
+	waiting := f.awaitingCandidate
+	f.awaitingCandidate = nil
+	for _, i := range waiting {
+		// The fault runs as a separate event, because a crash must not happen in the middle of a
+		// step.
+		f.w.after(0, onFaultTriggered, uint64(i), p.number, nil)
+	}
+}
+
+// onFaultTriggered injects fault ev.a, whose trigger has occurred. Process ev.b is the victim, unless
+// the fault names another target.
+func onFaultTriggered(w *World, ev *event) {
+	if w.healed {
+		return
+	}
+	p := w.process(ev.b)
+	if f := &w.plan.Faults[ev.a]; f.When != "" && f.Node != plan.Itself && f.Node != plan.Other {
+		w.faults.current = int(ev.a)
+		p = w.faults.pickTarget(f.Node)
+	}
+	w.faults.begin(int(ev.a), p)
+}

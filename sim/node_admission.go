@@ -2,10 +2,7 @@ package sim
 
 import (
 	"github.com/lockstepdb/lockstep/cluster"
-	"github.com/lockstepdb/lockstep/cluster/client/policy"
 	"github.com/lockstepdb/lockstep/cluster/replica"
-	"github.com/lockstepdb/lockstep/kv"
-	"github.com/lockstepdb/lockstep/sim/plan"
 )
 
 // newAdmission returns the admission control of a process, which is the real server's.
@@ -44,34 +41,4 @@ func (p *process) checkAdmission(r *request) cluster.Reason {
 		r.bytes = bytes
 	}
 	return cluster.ReasonNone
-}
-
-// isOversized reports whether the call's key or value is too long, so that every node must refuse
-// it.
-func (k *call) isOversized() bool {
-	o, key := k.client.w.machineOptions().WithDefaults(), len(k.key)
-	switch k.effective.Do {
-	case plan.List, plan.Past, plan.Pages, plan.Compact:
-		return false
-	case plan.Txn:
-		key += len(companionSuffix)
-	}
-	return key > o.KeyBytesMax || len(k.value) > o.ValueBytesMax
-}
-
-// checkValidation describes how a node accepted an invalid operation or refused a valid one, or
-// returns "".
-func checkValidation(v *response) string {
-	invalid := v.a.Outcome == policy.Refused && v.a.Reason == policy.ReasonInvalid
-	// The answer to opening a session may arrive late, when the call has moved on to its write.
-	oversized := v.r.call.isOversized() && v.r.command.Kind != kv.OpenSession
-	switch {
-	case oversized && v.a.Outcome == policy.Done:
-		return "takes an operation whose key or value is too long"
-	case invalid && !oversized:
-		return "refuses a valid operation as invalid"
-	case invalid:
-		v.r.call.client.w.probe(probeInvalid)
-	}
-	return ""
 }

@@ -1,15 +1,12 @@
 package sim
 
 import (
-	"errors"
 	"fmt"
 	"io/fs"
 	"syscall"
 
 	"github.com/lockstepdb/lockstep/cluster/replica"
-	"github.com/lockstepdb/lockstep/cluster/storage"
 	"github.com/lockstepdb/lockstep/cluster/storage/vfs"
-	"github.com/lockstepdb/lockstep/sim/plan"
 )
 
 // diskReserve is the free disk space, in bytes, below which a node refuses puts.
@@ -90,45 +87,4 @@ func (p *process) measureDisk() {
 		p.w.probe(probeSnapshotFrees)
 	}
 	p.compactLog(compact)
-}
-
-// isInjected reports whether a fault caused an error. Every lack of disk space is caused by a
-// fault.
-func isInjected(err error) bool {
-	return errors.Is(err, errInjected) || errors.Is(err, syscall.ENOSPC) || errors.Is(err, storage.ErrNoRoom)
-}
-
-// setFreeBytes shrinks the disk so that only that many bytes are free, as if other programs had
-// used the rest.
-func (d *disk) setFreeBytes(free int64) {
-	const plenty = 1 << 50
-	d.mem.SetCapacity(plenty)
-	left, _ := d.mem.FreeBytes(dataDir)
-	d.mem.SetCapacity(plenty - left + free)
-}
-
-// fluctuateFreeSpace sets the free space to random values around the reserve until undo.
-func (f *faultInjector) fluctuateFreeSpace(fault *plan.Fault, p *process) (undo func()) {
-	on, number := true, f.current
-	var again func(*World, *event)
-	again = func(w *World, _ *event) {
-		if !on {
-			return
-		}
-		s := f.stream(number)
-		free := s.Between(0, 3*diskReserve)
-		if s.Below(4) == 0 {
-			free = s.Between(0, int64(w.plan.Node.SegmentBytes)) // too little for the next segment
-		}
-		p.disk.setFreeBytes(free)
-		w.after(s.Between(int64(fault.Period)/2, int64(fault.Period)*2), again, 0, 0, nil)
-	}
-	f.w.after(0, again, 0, 0, nil)
-	p.disk.shared++
-	return func() {
-		on = false
-		if p.disk.shared--; p.disk.shared == 0 {
-			p.disk.mem.SetCapacity(0)
-		}
-	}
 }

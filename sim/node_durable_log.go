@@ -4,6 +4,8 @@ import (
 	"encoding/binary"
 	"fmt"
 	"hash/crc32"
+	"path"
+	"strconv"
 	"strings"
 
 	"github.com/cespare/xxhash/v2"
@@ -195,4 +197,81 @@ func (d *durableLog) contains(index uint64, mark entryID) bool {
 		return true
 	}
 	return index >= d.first && index-d.first < uint64(len(d.entries)) && d.entries[index-d.first] == mark
+}
+
+// logLayout lists the segments that belong to a log, oldest first. It comes from an independent
+// parser of docs/format/log.md.
+type logLayout []segmentLayout
+
+// segmentLayout holds the positions of a segment's frames.
+type segmentLayout struct {
+	seq    uint64
+	name   string
+	frames []int64 // the offset of each frame; the first is the checkpoint
+	end    int64   // the end of the last frame, or the offset where the next segment takes over
+	// provenEnd is the offset up to which the log proves that it was synced. Corruption below it
+	// cannot be mistaken for a torn write.
+	provenEnd int64
+}
+
+// readLogLayout parses the log of a stopped process.
+func readLogLayout(m *vfs.Mem) (c logLayout) {
+	dir := path.Join(dataDir, "log")
+	names := m.DurableNames(nil, dir)
+	next := uint64(0) // the number of the segment to read next; 0 for any
+	end := int64(0)
+	for i := len(names) - 1; i >= 0; i-- {
+		seq, err := strconv.ParseUint(strings.TrimSuffix(names[i], ".seg"), 16, 64)
+		if err != nil || next != 0 && seq != next {
+			continue
+		}
+		b, err := m.ReadFile(path.Join(dir, names[i]))
+		if err != nil || len(b) < headerBytes+frameBytes+8*checkpointFields {
+			return nil
+		}
+		s := readSegmentLayout(b)
+		s.seq, s.name = seq, path.Join(dir, names[i])
+		if next != 0 {
+			s.end, s.provenEnd = end, end
+		}
+		c = append(logLayout{s}, c...)
+		checkpoint := b[headerBytes+frameBytes:]
+		next, end = binary.LittleEndian.Uint64(checkpoint[64:]), int64(binary.LittleEndian.Uint64(checkpoint[72:]))
+		if next == 0 {
+			break
+		}
+	}
+	return c
+}
+
+// readSegmentLayout finds the intact frames of a segment.
+func readSegmentLayout(b []byte) segmentLayout {
+	s := segmentLayout{end: headerBytes, provenEnd: headerBytes + frameBytes + 8*checkpointFields}
+	seed := binary.LittleEndian.Uint32(b[64:])
+	for {
+		length := frameLength(b[s.end:], seed, s.end)
+		if length == 0 {
+			break
+		}
+		s.provenEnd = max(s.provenEnd, int64(binary.LittleEndian.Uint64(b[s.end+16:])))
+		s.frames = append(s.frames, s.end)
+		s.end += length
+	}
+	// The intact header of a torn frame also proves what was synced before it.
+	for off := s.end; off+frameBytes <= int64(len(b)); off += 8 {
+		if isFrameHeader(b[off:], seed, off) {
+			s.provenEnd = max(s.provenEnd, min(s.end, int64(binary.LittleEndian.Uint64(b[off+16:]))))
+		}
+	}
+	return s
+}
+
+// frameAt returns the offset of the frame that holds a byte, or 0 for the segment's header.
+func (s *segmentLayout) frameAt(off int64) (from int64) {
+	for _, f := range s.frames {
+		if f <= off {
+			from = f
+		}
+	}
+	return from
 }

@@ -269,29 +269,6 @@ func (p *process) restore(mark cluster.SnapshotMark) (*kv.Machine, kv.Meta, erro
 	return cluster.RestoreMachine(p.w.machineOptions(), r.Next)
 }
 
-// handleStartError retries a start that failed with an injected error. It fails the run if no fault
-// explains the error.
-func (p *process) handleStartError(err error) {
-	switch {
-	case errors.Is(err, errUnformed):
-		p.exit(err)
-		p.w.after(0, retryHandshake, p.number, p.incarnation, nil)
-	case isInjected(err):
-		p.w.probe(probeRecoveryError)
-		p.exit(err)
-		p.w.after(p.random.Between(100_000_000, 2_000_000_000), onStart, p.number, p.incarnation, nil)
-	case p.swapped:
-		p.checkSwapRefusal(err)
-	case p.stopForCorruption(err), p.corruption == nil && p.stopForLostWrite(err):
-	case errors.Is(err, fs.ErrNotExist):
-		p.w.fail("start", "n%d has no directory: %v", p.number, err)
-	case p.corruption != nil:
-		p.w.fail("rot", "n%d can't start, but that byte %d of %s had rotted does not explain it: %v", p.number, p.corruption.off, p.corruption.name, err)
-	default:
-		p.w.fail("start", "n%d can't start, and nothing damaged its data: %v", p.number, err)
-	}
-}
-
 func (p *process) config(epoch uint64) cluster.Config {
 	c := configOf(&p.w.plan.Node)
 	c.ID, c.Epoch, c.Machine, c.Logger = p.number, epoch, p.w.machineOptions(), raftLogger{p}
@@ -512,4 +489,34 @@ func (p *process) exitOnDiskError(err error) {
 	p.closeStore()
 	p.halt()
 	p.w.after(p.random.Between(100_000_000, 2_000_000_000), onStart, p.number, p.incarnation, nil)
+}
+
+// pausePollNanos is how long an event of a paused process is postponed before it tries again.
+const pausePollNanos = 5_000_000
+
+// survive handles the result of a call to the store. It crashes the process after a power loss,
+// exits it after an error, and reports whether the process is still running.
+func (p *process) survive(err error) bool {
+	if p.disk.powerLost {
+		p.crash("power lost in a disk operation")
+		p.w.after(p.random.Between(10_000_000, 2_000_000_000), onStart, p.number, p.incarnation, nil)
+		return false
+	}
+	if err != nil {
+		p.exitOnDiskError(err)
+		return false
+	}
+	return true
+}
+
+// exit ends a process without a power loss.
+func (p *process) exit(err error) {
+	p.emitExit(err)
+	p.closeStore()
+	p.halt()
+}
+
+// isReady returns the result of the process's readiness probe.
+func (p *process) isReady() bool {
+	return p.up && p.shutdown == nil && p.node.Status().Ready
 }

@@ -191,23 +191,6 @@ func (p *process) readLocal(r *request) answer {
 	return answer{Answer: policy.Answer{Outcome: policy.Done}, item: item, at: revision, found: found}
 }
 
-// checkReplies checks the node's own replies, regardless of how the replica passes them on.
-func (p *process) checkReplies(replies []cluster.Reply) {
-	for i := range replies {
-		e := &replies[i]
-		r := p.requests[e.ID]
-		if r == nil {
-			p.w.fail("reply", "n%d answers request %d, which it was not asked", p.number, e.ID)
-			return
-		}
-		delete(p.requests, e.ID)
-		p.w.observer.observeReply(p, r, e)
-		if r.kind == kindWrite {
-			p.w.checks.checkReply(p, r, e)
-		}
-	}
-}
-
 // Respond routes a response to the request's sender. A released read is performed a little later,
 // as it is on the caller's goroutine in production.
 func (p *process) Respond(q *replica.Response) {
@@ -319,4 +302,19 @@ func (p *process) breakConnections() {
 func (p *process) closeReplica() []replica.Response {
 	rest := p.inbox.Close(cluster.ReasonStopping)
 	return p.replica.Abandon(&rest)
+}
+
+// readRange reads a range from the state machine in its current state.
+func (p *process) readRange(l *kv.Range) answer {
+	result, err := p.machine.Range(l)
+	if p.machine.Released() { // a received snapshot is being installed
+		return answer{Answer: policy.Answer{Outcome: policy.Refused, Reason: policy.ReasonNoLeader}}
+	}
+	if err != nil {
+		return p.checkRangeError(l, err)
+	}
+	if l.Revision > 0 && p.machine.Revision() > l.Revision {
+		p.w.probe(probePastRead)
+	}
+	return answer{Answer: policy.Answer{Outcome: policy.Done}, list: &result, at: result.Revision}
 }

@@ -3,7 +3,6 @@ package sim
 import (
 	"errors"
 	"io"
-	"io/fs"
 
 	"github.com/lockstepdb/lockstep/cluster"
 	"github.com/lockstepdb/lockstep/cluster/replica"
@@ -111,26 +110,6 @@ func (p *process) saveChunk(job *snapshotSave) (done bool, err error) {
 
 // errStateReleased aborts a save whose state machine was released to install a received snapshot.
 var errStateReleased = errors.New("the state was given up")
-
-// isExpectedSnapshotError reports whether a fault or a legitimate race explains why a snapshot
-// could not be written, read or received.
-func (w *World) isExpectedSnapshotError(err error) bool {
-	var corrupt *storage.CorruptionError
-	var format *storage.FormatError // the corrupted byte may be in the format version
-	return isInjected(err) || errors.Is(err, errStream) || errors.Is(err, errStateReleased) ||
-		// a snapshot with the same mark is being received
-		errors.Is(err, storage.ErrSnapshotBusy) ||
-		errors.Is(err, fs.ErrNotExist) || // newer snapshots have replaced the file
-		(errors.As(err, &corrupt) || errors.As(err, &format)) && w.reached[probeCorruptSnapshot] > 0
-}
-
-// checkSnapshotAborted verifies that a failed snapshot does not block the next one with the same
-// mark.
-func (p *process) checkSnapshotAborted(mark cluster.SnapshotMark, err error) {
-	if p.store.Writes(mark) && !errors.Is(err, storage.ErrSnapshotBusy) {
-		p.w.fail("snapshot", "n%d has given a snapshot of index %d up, and its store still waits for the rest: %v", p.number, mark.Index, err)
-	}
-}
 
 // surviveStoreError ends the process if its store has failed, as package host does. It reports
 // whether the process is still running.

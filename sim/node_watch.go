@@ -199,19 +199,6 @@ func (s *watchStream) send(b *watch.Batch) {
 	}
 }
 
-// isResumable reports whether the reference model proves that a watch that ended as compacted could
-// have continued: it watches a single existing key that has not changed since end.Revision, and no
-// client has compacted beyond that revision.
-func (s *watchStream) isResumable(end *watch.Batch) bool {
-	r := s.node.w.checks.model
-	key := r.keys[string(s.request.Key)]
-	if len(s.request.End) > 0 || key == nil || end.Revision < r.Settings.CompactRevision {
-		return false
-	}
-	now := key.at(r.Applied())
-	return now.Exists && now.Item.ModRevision <= end.Revision
-}
-
 // transmit sends a batch over the network, in order. A cut link breaks the stream.
 func (s *watchStream) transmit(b *watch.Batch) {
 	p, w := s.node, s.node.w

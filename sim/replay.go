@@ -436,3 +436,57 @@ func (f *CommandRecord) CheckResult(result kv.Result) (wrong string) {
 	}
 	return fmt.Sprintf("n%d answers a command on %q with %+v; by the log it is %+v", f.id.node, f.id.key, result, f.results[len(f.results)-1])
 }
+
+// LastWriteBefore returns the last revision before the given one that changed a key, and whether
+// the key existed after that change.
+func (r *Store) LastWriteBefore(key string, revision uint64) (last uint64, there bool) {
+	for last = revision - 1; last > 0; last-- {
+		if c := r.Changes[last-1].ForKey(key); c != nil {
+			return last, !c.Deleted
+		}
+	}
+	return 0, false
+}
+
+// ForKey returns the part of a revision's change that concerns a key, or nil.
+func (c *Change) ForKey(key string) *Change {
+	if c.Key == key {
+		return c
+	}
+	for i := range c.More {
+		if c.More[i].Key == key {
+			return &c.More[i]
+		}
+	}
+	return nil
+}
+
+// Diff compares a change that a watcher received with this change, which has the given revision.
+// previous says whether the watcher asked for previous values.
+func (want *Change) Diff(revision uint64, got *kv.Change, previous bool) string {
+	same := got.ModRevision == revision && string(got.Key) == want.Key && got.Deleted == want.Deleted && string(got.Value) == want.Value
+	if !same {
+		return fmt.Sprintf("%s comes, and %s was due", ChangeText(got), want.text(revision))
+	}
+	switch was := got.Previous; {
+	case !previous && was != nil:
+		return ChangeText(got) + " comes with the value before, which was not asked for"
+	case !previous:
+	case (was != nil) != want.existed, was != nil && (was.ModRevision != want.before.ModRevision || string(was.Value) != string(want.before.Value)):
+		return fmt.Sprintf("%s comes with another value before it than the one of revision %d", ChangeText(got), want.before.ModRevision)
+	}
+	return ""
+}
+
+func (want *Change) text(revision uint64) string {
+	if want.Deleted {
+		return fmt.Sprintf("the delete of %q at revision %d", want.Key, revision)
+	}
+	return fmt.Sprintf("%q = %.20q at revision %d", want.Key, want.Value, revision)
+}
+
+// ChangeText describes a change for a failure message.
+func ChangeText(c *kv.Change) string {
+	is := Change{Key: string(c.Key), Value: string(c.Value), Deleted: c.Deleted}
+	return is.text(c.ModRevision)
+}

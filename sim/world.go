@@ -6,6 +6,7 @@ import (
 	"io"
 	"sync"
 
+	"github.com/lockstepdb/lockstep/cluster"
 	"github.com/lockstepdb/lockstep/linearizability/history"
 	"github.com/lockstepdb/lockstep/sim/plan"
 	"github.com/lockstepdb/lockstep/sim/trace"
@@ -286,3 +287,53 @@ func onReseed(w *World, ev *event) {
 }
 
 func (w *World) process(number uint64) *process { return w.processes[number-1] }
+
+// finish runs the checks of the final state and of the history, and returns the run's result.
+func (w *World) finish() Result {
+	w.history.h.Sort()
+	for _, c := range w.controllers {
+		c.endCall()
+		c.checkRefusals()
+	}
+	if w.failure == nil && w.healed && w.isQuiescent() {
+		w.checks.checkFinalState()
+	}
+	if w.failure == nil {
+		w.checkLinearizability()
+	}
+	return w.buildResult()
+}
+
+func (w *World) buildResult() Result {
+	h := &w.history.h
+	return Result{
+		Failure: w.failure, TraceHash: w.eventLog.hash.Sum(), Events: w.events, Simulated: w.now, Operations: len(h.Operations),
+		Outcomes: w.history.outcomes, Faults: w.faults.injected, Probes: w.reachedByName(), History: h, Steps: w.nodeSteps,
+	}
+}
+
+// leader returns the leader with the highest term, or nil if there is none.
+func (w *World) leader() (l *process) {
+	for _, p := range w.processes {
+		if p.up && p.role.State == cluster.Leader && (l == nil || p.role.Term > l.role.Term) {
+			l = p
+		}
+	}
+	return l
+}
+
+// findLeader returns the leader with the highest term for plan.Leader, and with the lowest term for
+// plan.Deposed. It returns nil for other targets, or if there is no leader.
+func (w *World) findLeader(t plan.Target) (l *process) {
+	switch t {
+	case plan.Leader:
+		return w.leader()
+	case plan.Deposed:
+		for _, p := range w.processes {
+			if p.up && p.role.State == cluster.Leader && (l == nil || p.role.Term < l.role.Term) {
+				l = p
+			}
+		}
+	}
+	return l
+}

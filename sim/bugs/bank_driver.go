@@ -33,7 +33,7 @@ func driverBugs() []Bug {
 			Name: "appends-merged-out-of-order",
 			// In production package host's queue hands the appends to the goroutine that writes.
 			Title: "of two appends that wait to be written the later one is written first",
-			Edits: []Edit{{"sim/node_disk.go", `	p.writing, p.queued = p.queued, nil
+			Edits: []Edit{{"sim/node_log_writer.go", `	p.writing, p.queued = p.queued, nil
 `, `	p.writing, p.queued = p.queued, nil
 	if n := len(p.writing); n > 1 {
 		p.writing[n-1], p.writing[n-2] = p.writing[n-2], p.writing[n-1]

@@ -52,7 +52,7 @@ func realBugs() []Bug {
 			Title: "a node whose disk failed while it wrote a snapshot lives on, and can never take another",
 			// In production package host looks at the store after a snapshot that failed.
 			Edits: []Edit{{"sim/node_snapshot.go", `	return p.survive(p.store.Err())
-`, `	return !p.disk.lost || p.survive(p.store.Err())
+`, `	return !p.disk.powerLost || p.survive(p.store.Err())
 `}},
 		},
 		{

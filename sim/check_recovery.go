@@ -1,0 +1,113 @@
+package sim
+
+import (
+	"errors"
+	"io/fs"
+	"path"
+
+	"github.com/lockstepdb/lockstep/cluster"
+	"github.com/lockstepdb/lockstep/cluster/storage"
+	"github.com/lockstepdb/lockstep/sim/plan"
+)
+
+// handleStartError retries a start that failed with an injected error. It fails the run if no fault
+// explains the error.
+func (p *process) handleStartError(err error) {
+	switch {
+	case errors.Is(err, errUnformed):
+		p.exit(err)
+		p.w.after(0, retryHandshake, p.number, p.incarnation, nil)
+	case isInjected(err):
+		p.w.probe(probeRecoveryError)
+		p.exit(err)
+		p.w.after(p.random.Between(100_000_000, 2_000_000_000), onStart, p.number, p.incarnation, nil)
+	case p.swapped:
+		p.checkSwapRefusal(err)
+	case p.stopForCorruption(err), p.corruption == nil && p.stopForLostWrite(err):
+	case errors.Is(err, fs.ErrNotExist):
+		p.w.fail("start", "n%d has no directory: %v", p.number, err)
+	case p.corruption != nil:
+		p.w.fail("rot", "n%d can't start, but that byte %d of %s had rotted does not explain it: %v", p.number, p.corruption.off, p.corruption.name, err)
+	default:
+		p.w.fail("start", "n%d can't start, and nothing damaged its data: %v", p.number, err)
+	}
+}
+
+// checkSwapRefusal verifies that a start on another node's directory or log fails for the right
+// reason.
+func (p *process) checkSwapRefusal(err error) {
+	var directory *directoryError
+	var owner *storage.IdentityError
+	if !errors.As(err, &directory) && !errors.As(err, &owner) {
+		p.w.fail("start", "n%d refuses another node's directory for a wrong reason: %v", p.number, err)
+		return
+	}
+	p.w.probe(probeWrongDirectory)
+	p.exit(err)
+}
+
+// checkStartAfterCorruption verifies that a successful start was allowed despite the injected
+// corruption.
+func (p *process) checkStartAfterCorruption(r *cluster.Recovered) {
+	if p.corruption == nil {
+		return
+	}
+	switch p.corruption.part {
+	case plan.PartLog, plan.PartIdentity:
+		p.w.fail("rot", "n%d started, though byte %d of %s, which was durable, had rotted", p.number, p.corruption.off, p.corruption.name)
+	case plan.PartTail:
+		p.w.probe(probeCorruptTailCut)
+	case plan.PartEnd:
+		p.checkStartAfterLostWrite()
+	case plan.PartSnapshot:
+		if path.Base(p.corruption.name) == snapshotFile(r.Snapshot) {
+			p.w.fail("rot", "n%d started from %s, though byte %d of it had rotted", p.number, p.corruption.name, p.corruption.off)
+		}
+		p.w.probe(probeCorruptSnapshotSkipped)
+	}
+	p.corruption, p.lost = nil, false
+}
+
+// explains reports whether err is the error that this corruption must cause.
+func (r *corruption) explains(err error) bool {
+	var damage *storage.CorruptionError
+	var format *storage.FormatError
+	var gap *storage.SnapshotError
+	if errors.As(err, &format) {
+		// A format version that looks too new is reported before any checksum is verified.
+		return format.File == r.name && r.isInVersion()
+	}
+	switch r.part {
+	case plan.PartLog:
+		return errors.As(err, &damage) && damage.Segment == r.segment && damage.Offset >= r.from && damage.Offset <= r.off
+	case plan.PartSnapshot, plan.PartEnd: // the last frame may hold the mark of a snapshot
+		return errors.As(err, &gap)
+	case plan.PartIdentity:
+		return errors.As(err, &damage) && damage.File == r.name
+	}
+	return false
+}
+
+// isInVersion reports whether the byte is part of the file's format version.
+func (r *corruption) isInVersion() bool {
+	if r.part == plan.PartIdentity {
+		return r.off >= int64(len("lockstep identity ")) && r.off <= int64(len("lockstep identity 1"))
+	}
+	return r.off >= 8 && r.off < 12
+}
+
+// checkStartAfterLostWrite checks a successful start after the log's last frame was corrupted.
+func (p *process) checkStartAfterLostWrite() {
+	switch {
+	case p.lostWrite == nil:
+		p.w.probe(probeCorruptLastFrameHarmless)
+	case p.sealed:
+		p.w.fail("rot", "n%d had sealed its log, and started without entry %d, which it had acknowledged", p.number, p.lostWrite.index)
+	default:
+		p.w.checks.forgetAcks(p)
+		p.w.probe(probeStartWithLostWrite)
+	}
+}
+
+// forgetAcks releases a process from the acknowledgements that it has lost.
+func (c *safetyChecker) forgetAcks(p *process) { c.view(p).ackedIndex = 0 }

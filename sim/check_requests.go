@@ -1,0 +1,80 @@
+package sim
+
+import (
+	"errors"
+
+	"github.com/lockstepdb/lockstep/cluster"
+	"github.com/lockstepdb/lockstep/cluster/client/policy"
+	"github.com/lockstepdb/lockstep/kv"
+	"github.com/lockstepdb/lockstep/sim/plan"
+)
+
+// isOversized reports whether the call's key or value is too long, so that every node must refuse
+// it.
+func (k *call) isOversized() bool {
+	o, key := k.client.w.machineOptions().WithDefaults(), len(k.key)
+	switch k.effective.Do {
+	case plan.List, plan.Past, plan.Pages, plan.Compact:
+		return false
+	case plan.Txn:
+		key += len(companionSuffix)
+	}
+	return key > o.KeyBytesMax || len(k.value) > o.ValueBytesMax
+}
+
+// checkValidation describes how a node accepted an invalid operation or refused a valid one, or
+// returns "".
+func checkValidation(v *response) string {
+	invalid := v.a.Outcome == policy.Refused && v.a.Reason == policy.ReasonInvalid
+	// The answer to opening a session may arrive late, when the call has moved on to its write.
+	oversized := v.r.call.isOversized() && v.r.command.Kind != kv.OpenSession
+	switch {
+	case oversized && v.a.Outcome == policy.Done:
+		return "takes an operation whose key or value is too long"
+	case invalid && !oversized:
+		return "refuses a valid operation as invalid"
+	case invalid:
+		v.r.call.client.w.probe(probeInvalid)
+	}
+	return ""
+}
+
+// sequenceError returns the reason if a node rejected a write for its session sequence number. That
+// never happens to a correct client.
+func sequenceError(v *response) policy.Reason {
+	switch v.a.Reason {
+	case policy.ReasonSequenceAcknowledged, policy.ReasonSequenceOutOfWindow, policy.ReasonSequenceReused:
+		return v.a.Reason
+	}
+	return policy.ReasonNone
+}
+
+// checkReplies checks the node's own replies, regardless of how the replica passes them on.
+func (p *process) checkReplies(replies []cluster.Reply) {
+	for i := range replies {
+		e := &replies[i]
+		r := p.requests[e.ID]
+		if r == nil {
+			p.w.fail("reply", "n%d answers request %d, which it was not asked", p.number, e.ID)
+			return
+		}
+		delete(p.requests, e.ID)
+		p.w.observer.observeReply(p, r, e)
+		if r.kind == kindWrite {
+			p.w.checks.checkReply(p, r, e)
+		}
+	}
+}
+
+// checkRangeError verifies that a range read failed only because the committed log has compacted
+// its revision.
+func (p *process) checkRangeError(l *kv.Range, err error) answer {
+	var gone *kv.CompactedError
+	floor := p.w.checks.model.Settings.Floor
+	if !errors.As(err, &gone) || l.Revision == 0 || l.Revision >= floor || gone.Oldest > floor {
+		p.w.fail("range", "n%d can't read keys at revision %d (0: the newest), and everything from %d on is readable: %v", p.number, l.Revision, floor, err)
+		return answer{Answer: policy.LostAnswer()}
+	}
+	p.w.probe(probeCompacted)
+	return answer{Answer: policy.Answer{Outcome: policy.Refused, Reason: policy.ReasonCompacted}, at: gone.Oldest}
+}

@@ -1,0 +1,94 @@
+package sim
+
+import (
+	"errors"
+	"io"
+	"io/fs"
+
+	"github.com/lockstepdb/lockstep/cluster"
+	"github.com/lockstepdb/lockstep/cluster/storage"
+	"github.com/lockstepdb/lockstep/kv"
+)
+
+// checkSnapshotInstall checks a node that replaces its log by a received snapshot. The snapshot
+// must be of a committed entry that the node does not hold.
+func (c *safetyChecker) checkSnapshotInstall(p *process, v *logView, mark cluster.SnapshotMark) {
+	if mark.Index >= uint64(len(c.committed)) || c.committed[mark.Index].id.term != mark.Term {
+		c.w.fail("snapshot", "n%d takes a snapshot of index %d and term %d, which was never committed", p.number, mark.Index, mark.Term)
+	}
+	if h := v.at(mark.Index); h != nil && h.id.term == mark.Term {
+		c.w.fail("snapshot", "n%d gives up its log, which ends at %d, for a snapshot of index %d, which it holds", p.number, v.last(), mark.Index)
+	}
+	v.first, v.entries = mark.Index+1, v.entries[:0]
+	v.ackedIndex = 0
+}
+
+// checkSnapshotRestore verifies that a snapshot of m restores to the same state. The run is over,
+// so a snapshot in progress can be abandoned.
+func (c *safetyChecker) checkSnapshotRestore(l *process, m *kv.Machine) {
+	want := m.StateHash()
+	for m.Frozen() {
+		if !m.Maintain(1<<20) && m.Frozen() {
+			m.Thaw()
+		}
+	}
+	s := m.Freeze(kv.Meta{Index: m.Applied(), Term: 1})
+	r, err := kv.NewRestorer(c.w.machineOptions())
+	for done := false; !done && err == nil; {
+		var chunk []byte
+		chunk, done = s.Next(nil)
+		err = r.Add(chunk)
+	}
+	m.Thaw()
+	if err != nil {
+		c.w.fail("restore", "a snapshot of n%d at index %d can't be restored: %v", l.number, m.Applied(), err)
+		return
+	}
+	restored, _, err := r.Finish()
+	if err != nil || restored.StateHash() != want {
+		c.w.fail("restore", "a snapshot of n%d at index %d holds another state than it was taken from (%v)", l.number, m.Applied(), err)
+	}
+}
+
+// checkRestore builds a state machine from the backup and compares it with the reference model.
+func (b *backup) checkRestore(w *World) {
+	machine, meta, err := cluster.RestoreMachine(w.machineOptions(), func() ([]byte, error) {
+		if len(b.chunks) == 0 {
+			return nil, io.EOF
+		}
+		next := b.chunks[0]
+		b.chunks = b.chunks[1:]
+		return next, nil
+	})
+	switch {
+	case err != nil:
+		w.fail("backup", "a backup of n%d can't be restored: %v", b.node, err)
+	case meta.Index < b.index:
+		w.fail("backup", "a backup of n%d is of index %d, and all up to %d was acknowledged before it was asked for", b.node, meta.Index, b.index)
+	default:
+		if wrong := w.checks.model.diff(machine, meta.Index, true); wrong != "" {
+			w.fail("backup", "a backup of n%d at index %d: %s", b.node, meta.Index, wrong)
+		}
+		w.probe(probeBackupRestored)
+	}
+}
+
+// isExpectedSnapshotError reports whether a fault or a legitimate race explains why a snapshot
+// could not be written, read or received.
+func (w *World) isExpectedSnapshotError(err error) bool {
+	var corrupt *storage.CorruptionError
+	var format *storage.FormatError // the corrupted byte may be in the format version
+	return isInjected(err) || errors.Is(err, errStream) || errors.Is(err, errStateReleased) ||
+		// a snapshot with the same mark is being received
+		errors.Is(err, storage.ErrSnapshotBusy) ||
+		errors.Is(err, fs.ErrNotExist) || // newer snapshots have replaced the file
+		(errors.As(err, &corrupt) || errors.As(err, &format)) && w.reached[probeCorruptSnapshot] > 0
+}
+
+// checkSnapshotAborted verifies that a failed snapshot does not block the next one with the same
+// mark.
+func (p *process) checkSnapshotAborted(mark cluster.SnapshotMark, err error) {
+	if p.store.Writes(mark) && !errors.Is(err, storage.ErrSnapshotBusy) {
+		p.w.fail("snapshot", "n%d has given a snapshot of index %d up, and its store still waits for the rest: %v", p.number, mark.Index, err)
+	}
+}

@@ -1,0 +1,89 @@
+package sim
+
+import (
+	"github.com/lockstepdb/lockstep/cluster"
+	"github.com/lockstepdb/lockstep/kv"
+	"github.com/lockstepdb/lockstep/sim/trace"
+)
+
+// checkApply verifies that the applied index grows and stays within the commit index, and checks
+// the resulting state.
+func (c *safetyChecker) checkApply(p *process, v *logView, s *cluster.Marks) {
+	if m := p.node.Machine(); m.Applying() {
+		c.checkPartialApply(p, m)
+	}
+	if s.Applied == v.applied {
+		return
+	}
+	if s.Applied < v.applied {
+		c.w.fail("applied", "n%d went from applied %d back to %d", p.number, v.applied, s.Applied)
+	}
+	if s.Applied > s.Commit {
+		c.w.fail("applied", "n%d has applied %d, and knows of no commit above %d", p.number, s.Applied, s.Commit)
+	}
+	v.applied = s.Applied
+	if m := p.node.Machine(); !m.Applying() {
+		c.checkState(p, m, s.Applied)
+	}
+}
+
+// checkPartialApply reads all keys of a state machine that has applied part of an entry. A
+// transaction must not be visible before it is complete.
+func (c *safetyChecker) checkPartialApply(p *process, m *kv.Machine) {
+	all, err := m.Range(&kv.Range{Key: []byte{0}, End: []byte{0}})
+	if err != nil || m.Released() {
+		return
+	}
+	if wrong := c.model.DiffRange(&all); wrong != "" {
+		c.w.fail("replay", "n%d has applied a part of the entry after %d: %s", p.number, m.Applied(), wrong)
+	}
+}
+
+// checkState compares a state with the state of every other node at the same index, and with the
+// reference model.
+func (c *safetyChecker) checkState(p *process, m *kv.Machine, index uint64) {
+	hash := c.view(p).hasher.Hash(m)
+	c.w.emit(trace.Event{Kind: trace.Apply, Node: p.number, Numbers: numbers{index, hash}})
+	before, known := c.hashes[index]
+	if known && before == hash {
+		return
+	}
+	if known {
+		c.w.fail("state", "n%d holds another state at index %d than another node held there", p.number, index)
+	}
+	c.hashes[index] = hash
+	if wrong := c.model.Diff(m, index); wrong != "" {
+		c.w.fail("replay", "n%d has applied index %d: %s", p.number, index, wrong)
+	}
+}
+
+// recordProposal counts a command that a node is asked to propose.
+func (c *safetyChecker) recordProposal(p *process, r *request) {
+	c.model.Record(p.number, p.epoch, &r.command).Proposed++
+}
+
+// checkReply compares a node's reply to a write with the reference model.
+func (c *safetyChecker) checkReply(p *process, r *request, e *cluster.Reply) {
+	wrong := ""
+	switch e.Outcome {
+	case cluster.Done:
+		wrong = c.model.Record(p.number, p.epoch, &r.command).CheckResult(e.Result)
+	case cluster.Refused:
+		wrong = c.model.Record(p.number, p.epoch, &r.command).CheckRefusal()
+	}
+	if wrong != "" {
+		c.w.fail("answer", "%s", wrong)
+	}
+}
+
+// checkReadIndex verifies that a linearizable read sees every entry that any node had committed
+// before the read arrived. This is stricter than what clients can observe. It holds because two
+// leaders cannot both be confirmed by a quorum.
+func (c *safetyChecker) checkReadIndex(p *process, r *request, index uint64) {
+	if !r.get {
+		index = min(index, p.node.Machine().Applied())
+	}
+	if index < r.committed {
+		c.w.fail("read", "n%d releases a read at index %d, and %d was committed before it was asked", p.number, index, r.committed)
+	}
+}

@@ -1,0 +1,135 @@
+package sim
+
+import (
+	"fmt"
+
+	"github.com/lockstepdb/lockstep/cluster/client/policy"
+	"github.com/lockstepdb/lockstep/cluster/watch"
+)
+
+// checkBatch verifies that a batch holds exactly the next matching changes, in order. It describes
+// the violation, or returns "".
+func (c *watcher) checkBatch(s *watchStream, b *watch.Batch, first bool) (wrong string) {
+	newest := c.w.checks.model.Summary().Revision
+	if c.next == 0 {
+		switch {
+		case !first || len(b.Changes) > 0:
+			return "changes come before it is said where the watch begins"
+		case b.Revision < s.committedAtRequest:
+			return fmt.Sprintf("it begins after revision %d, and %d was committed before", b.Revision, s.committedAtRequest)
+		}
+		c.next = b.Revision + 1
+	}
+	if b.Revision+1 < c.next {
+		return fmt.Sprintf("everything up to revision %d was there, and now it is %d", c.next-1, b.Revision)
+	}
+	if b.Revision > max(newest, c.next-1) {
+		return fmt.Sprintf("everything up to revision %d is there, and the newest is %d", b.Revision, newest)
+	}
+	revisions := make([]uint64, len(b.Changes))
+	for i, change := range b.Changes {
+		revisions[i] = change.ModRevision
+	}
+	old := c.watchPolicy.Take(policy.Batch{Revision: b.Revision, More: b.More, Revisions: revisions})
+	for _, change := range b.Changes[old:] {
+		want := c.nextExpected(newest)
+		if want == nil {
+			return fmt.Sprintf("%s comes, and no change was due", ChangeText(change))
+		}
+		if wrong := want.Diff(c.next, change, c.request.Previous && !s.lacksPrevious(change)); wrong != "" {
+			return wrong
+		}
+		c.delivered++
+	}
+	if b.More {
+		c.w.probe(probeWatchRevisionSplit)
+		if len(b.Changes) == 0 || b.Changes[len(b.Changes)-1].ModRevision != b.Revision+1 {
+			return fmt.Sprintf("revision %d is to continue, and nothing of it is there", b.Revision+1)
+		}
+		return ""
+	}
+	if want := c.nextExpected(b.Revision); want != nil {
+		return fmt.Sprintf("everything up to revision %d is there, but not %s of revision %d", b.Revision, want.Key, c.next)
+	}
+	if b.Revision >= c.next {
+		c.next, c.delivered = b.Revision+1, 0
+	}
+	return ""
+}
+
+// checkCompacted verifies that a watch that ends as compacted really needs a compacted revision.
+func (c *watcher) checkCompacted(s *watchStream, b *watch.Batch) {
+	if floor := c.w.checks.model.Settings.Floor; c.next > floor || b.Compacted > floor || b.Compacted < c.next {
+		c.w.fail("watch", "watcher %d needs revision %d, and n%d says that %d is the oldest that can be read; by the log it is %d", c.number, c.next, s.node.number, b.Compacted, floor)
+	}
+	c.w.probe(probeWatchCompacted)
+	c.restart()
+}
+
+// nextExpected returns the next matching change up to a revision, or nil. It advances c.next to
+// that change's revision.
+func (c *watcher) nextExpected(revision uint64) *Change {
+	all := c.w.checks.model.Changes
+	for ; c.next <= min(revision, uint64(len(all))); c.next, c.delivered = c.next+1, 0 {
+		first, n := &all[c.next-1], 0
+		for i := -1; i < len(first.More); i++ {
+			change := first
+			if i >= 0 {
+				change = &first.More[i]
+			}
+			if !c.matches(change) {
+				continue
+			}
+			if n == c.delivered {
+				return change
+			}
+			n++
+		}
+	}
+	return nil
+}
+
+func (c *watcher) matches(change *Change) bool {
+	key, from, end := change.Key, string(c.request.Key), string(c.request.End)
+	within := key == from
+	if end != "" {
+		within = key >= from && (end == "\x00" || key < end)
+	}
+	return within && (change.Deleted && !c.request.NoDeletes || !change.Deleted && !c.request.NoPuts)
+}
+
+// isBehind reports whether the watcher still has changes to receive.
+func (c *watcher) isBehind() bool {
+	// Watches need version 2 of the command format, and a permanently lost member can prevent the
+	// upgrade.
+	if !c.active || c.w.checks.model.Settings.Version < 2 {
+		return false
+	}
+	if c.next == 0 || c.stream == nil {
+		return true
+	}
+	newest := c.w.checks.model.Summary().Revision
+	if c.caughtUpTo >= newest {
+		return false
+	}
+	before, had := c.next, c.delivered
+	missing := c.nextExpected(newest) != nil
+	c.next, c.delivered = before, had
+	if !missing {
+		c.caughtUpTo = newest
+	}
+	return missing
+}
+
+// isResumable reports whether the reference model proves that a watch that ended as compacted could
+// have continued: it watches a single existing key that has not changed since end.Revision, and no
+// client has compacted beyond that revision.
+func (s *watchStream) isResumable(end *watch.Batch) bool {
+	r := s.node.w.checks.model
+	key := r.keys[string(s.request.Key)]
+	if len(s.request.End) > 0 || key == nil || end.Revision < r.Settings.CompactRevision {
+		return false
+	}
+	now := key.at(r.Applied())
+	return now.Exists && now.Item.ModRevision <= end.Revision
+}

@@ -1,0 +1,165 @@
+package sim
+
+import (
+	"github.com/lockstepdb/lockstep/sim/plan"
+	"go.etcd.io/raft/v3/raftpb"
+)
+
+// applyToNetwork injects a fault of the network or a client, and passes other faults to
+// applyToProcess.
+func (f *faultInjector) applyToNetwork(fault *plan.Fault, p *process) (undo func()) {
+	n := &f.w.network
+	switch fault.Do {
+	case plan.Partition:
+		return n.partition(groupsOf(fault.Groups, len(f.w.processes)))
+	case plan.Ring:
+		return n.ring()
+	case plan.Isolate:
+		return n.isolate(p.number)
+	case plan.OneWay:
+		return n.cutOutbound(p.number, uint64(fault.Peer.Node()))
+	case plan.Deaf:
+		return n.cutInbound(p.number, uint64(fault.Peer.Node()))
+	case plan.Flap:
+		return f.flap(fault, p)
+	case plan.Lose:
+		return n.dropMessages(fault, p)
+	case plan.Duplicate:
+		n.duplicatePPM += fault.PPM
+		return func() { n.duplicatePPM -= fault.PPM }
+	case plan.Replay:
+		n.replayPPM += fault.PPM
+		return func() { n.replayPPM -= fault.PPM }
+	case plan.Slow:
+		n.slow[p.number] += int64(fault.Latency)
+		return func() { n.slow[p.number] -= int64(fault.Latency) }
+	case plan.Clog:
+		return n.clog(p.number, uint64(fault.Peer.Node()))
+	case plan.ClientCut:
+		n.cut[0][p.number]++
+		n.cut[p.number][0]++
+		return func() { n.cut[0][p.number]--; n.cut[p.number][0]-- }
+	case plan.ClientDies:
+		f.w.clients[fault.Client-1].crash()
+		return nil
+	}
+	return f.applyToProcess(fault, p)
+}
+
+// flap isolates and reconnects a process at random intervals until undo.
+func (f *faultInjector) flap(fault *plan.Fault, p *process) func() {
+	var undo func()
+	on, number := true, f.current
+	var again func(*World, *event)
+	again = func(w *World, _ *event) {
+		if !on {
+			return
+		}
+		if undo == nil {
+			undo = w.network.isolate(p.number)
+		} else {
+			undo()
+			undo = nil
+		}
+		w.after(f.stream(number).Between(int64(fault.Period)/2, int64(fault.Period)*2), again, 0, 0, nil)
+	}
+	f.w.after(0, again, 0, 0, nil)
+	return func() {
+		on = false
+		if undo != nil {
+			undo()
+			undo = nil
+		}
+	}
+}
+
+// groupsOf returns the group of each process in a partition. A process in no group gets a group of
+// its own.
+func groupsOf(groups [][]int, count int) []int {
+	of := make([]int, count+1)
+	for i := range of {
+		of[i] = -1 - i
+	}
+	for g, members := range groups {
+		for _, n := range members {
+			if n >= 1 && n <= count {
+				of[n] = g
+			}
+		}
+	}
+	return of
+}
+
+// block cuts the matching links between processes until undo.
+func (n *network) block(matches func(from, to int) bool) (undo func()) {
+	return n.addFault(n.cut, matches)
+}
+
+// addFault increments the fault counters of the matching links between processes until undo.
+func (n *network) addFault(links [][]int, matches func(from, to int) bool) (undo func()) {
+	var hit [][2]int
+	for from := 1; from < len(links); from++ {
+		for to := 1; to < len(links); to++ {
+			if from != to && matches(from, to) {
+				links[from][to]++
+				hit = append(hit, [2]int{from, to})
+			}
+		}
+	}
+	return func() {
+		for _, l := range hit {
+			links[l[0]][l[1]]--
+		}
+	}
+}
+
+func (n *network) partition(of []int) func() {
+	return n.block(func(from, to int) bool { return of[from] != of[to] })
+}
+
+// ring leaves each process connected to just enough neighbours for a majority.
+func (n *network) ring() func() {
+	count := n.w.plan.Nodes
+	reach := (count/2 + 1) / 2
+	return n.block(func(from, to int) bool {
+		d := (from - to + count) % count
+		return from <= count && to <= count && min(d, count-d) > reach
+	})
+}
+
+func (n *network) isolate(p uint64) func() {
+	return n.block(func(from, to int) bool { return from == int(p) || to == int(p) })
+}
+
+func (n *network) cutOutbound(p, peer uint64) func() {
+	return n.block(func(from, to int) bool { return from == int(p) && (peer == 0 || to == int(peer)) })
+}
+
+func (n *network) cutInbound(p, peer uint64) func() {
+	return n.block(func(from, to int) bool { return to == int(p) && (peer == 0 || from == int(peer)) })
+}
+
+func (n *network) clog(p, peer uint64) func() {
+	undo := n.addFault(n.clogged, func(from, to int) bool { return from == int(p) && (peer == 0 || to == int(peer)) })
+	return func() {
+		undo()
+		n.releaseClogged()
+	}
+}
+
+func (n *network) dropMessages(fault *plan.Fault, p *process) func() {
+	l := lossRule{random: n.w.faults.random(), ppm: fault.PPM, all: fault.Message == "", to: uint64(fault.Peer.Node())}
+	if p != nil {
+		l.from = p.number
+	}
+	l.message = raftpb.MessageType(raftpb.MessageType_value[fault.Message])
+	n.losses = append(n.losses, l)
+	return func() {
+		for i := range n.losses {
+			if n.losses[i] == l {
+				n.losses = append(n.losses[:i:i], n.losses[i+1:]...)
+				return
+			}
+		}
+	}
+}

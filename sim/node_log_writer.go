@@ -1,0 +1,147 @@
+package sim
+
+import (
+	"github.com/lockstepdb/lockstep/cluster"
+	"github.com/lockstepdb/lockstep/cluster/replica"
+)
+
+// startWrite begins writing all queued appends as one batch, unless a write is in progress.
+func (p *process) startWrite() {
+	if p.isWriting() || len(p.queued) == 0 {
+		return
+	}
+	p.writing, p.queued = p.queued, nil
+	p.sealed = false
+	d := &p.w.plan.Disk
+	latency := int64(1000)
+	for i := range p.writing {
+		if p.writing[i].Sync {
+			latency = p.random.Between(int64(d.SyncMin), int64(d.SyncMax)) + p.disk.extraLatency
+			break
+		}
+	}
+	p.w.after(latency, onWriteDone, p.number, p.incarnation, nil)
+}
+
+// isWriting reports whether a write to the log is in progress.
+func (p *process) isWriting() bool { return len(p.writing) > 0 }
+
+// onWriteDone ends the latency of a log write. The entire write is performed at this moment.
+func onWriteDone(w *World, ev *event) {
+	p := w.process(ev.a)
+	if !p.up || p.incarnation != ev.b {
+		return
+	}
+	if p.paused > 0 {
+		w.after(pausePollNanos, onWriteDone, ev.a, ev.b, nil)
+		return
+	}
+	if p.deferIfDiskHangs(ev) {
+		return
+	}
+	appends := p.writing
+	p.writing = nil
+	if !p.persist(appends) {
+		return
+	}
+	p.startWrite()
+}
+
+// persist writes appends to the log and schedules the report to the node. It returns false if the
+// process died.
+func (p *process) persist(appends []cluster.Append) bool {
+	if len(appends) == 0 {
+		return true
+	}
+	_, err := p.store.Append(appends)
+	if !p.survive(err) {
+		return false
+	}
+	if p.disk.firePersistedTrap() {
+		p.crash("power lost once the append was durable")
+		p.w.after(p.random.Between(10_000_000, 2_000_000_000), onStart, p.number, p.incarnation, nil)
+		return false
+	}
+	p.readDurable()
+	p.reportPersisted(appends[len(appends)-1].ID)
+	p.scheduleSeal()
+	p.prepareSegment()
+	return true
+}
+
+// scheduleSeal arranges for the log to be sealed after replica.SealNanos without a write.
+func (p *process) scheduleSeal() {
+	if p.sealAt == 0 {
+		p.w.after(replica.SealNanos, onSealTimer, p.number, p.incarnation, nil)
+	}
+	p.sealAt = p.w.now + replica.SealNanos
+}
+
+// onSealTimer seals the log if it has been idle for long enough.
+func onSealTimer(w *World, ev *event) {
+	p := w.process(ev.a)
+	switch {
+	case !p.up || p.incarnation != ev.b || p.deferIfDiskHangs(ev):
+	case p.isWriting() || p.paused > 0 || w.now < p.sealAt:
+		w.after(max(pausePollNanos, p.sealAt-w.now), onSealTimer, ev.a, ev.b, nil)
+	default:
+		p.sealAt = 0
+		p.seal()
+	}
+}
+
+// seal appends a seal, which proves to recovery that the last write was synced. It returns false if
+// the process died.
+func (p *process) seal() bool {
+	if !p.survive(p.store.Seal()) {
+		return false
+	}
+	p.readDurable()
+	p.sealed = true
+	return true
+}
+
+// persistReportDelayMax is how late a node may learn that an append is durable, in nanoseconds. In
+// production the node's goroutine may be busy.
+const persistReportDelayMax = 30_000_000
+
+// reportPersisted notifies the node that an append is durable, usually without delay.
+func (p *process) reportPersisted(id uint64) {
+	late := p.random.Between(0, persistReportDelayMax)
+	if p.random.Below(4) > 0 {
+		late = 0
+	}
+	p.persistReportAt = max(p.persistReportAt, p.w.now+late) // reports stay in order
+	p.w.at(p.persistReportAt, onPersisted, p.number, p.incarnation, id)
+}
+
+func onPersisted(w *World, ev *event) {
+	if p := w.process(ev.a); p.up && p.incarnation == ev.b {
+		p.enqueue(cluster.Event{Kind: cluster.EventPersisted, ID: ev.arg.(uint64)})
+	}
+}
+
+// readDurable updates p.durable from the disk.
+func (p *process) readDurable() {
+	if err := p.durable.read(p.disk.mem); err != nil {
+		p.w.fail("disk", "n%d: an independent reader finds: %v", p.number, err)
+	}
+	p.clearLostWrite()
+}
+
+// interruptWrite decides how far the write in progress got before a power loss: it had not begun,
+// it was cut off at some operation, or it completed but was never reported.
+func (p *process) interruptWrite() {
+	switch p.random.Below(3) {
+	case 0:
+		return
+	case 1:
+		p.disk.callsLeft = 1 + p.random.Below(3)
+	}
+	_, err := p.store.Append(p.writing)
+	if err == nil {
+		p.w.probe(probeUnreported)
+	} else if !isInjected(err) {
+		p.w.fail("disk", "n%d: an append failed though the disk did nothing wrong: %v", p.number, err)
+	}
+}
