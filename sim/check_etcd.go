@@ -21,10 +21,10 @@ func (c *controller) committedRevision() int64 { return int64(c.w.checks.model.S
 
 // objectAt returns a key as of a revision, according to the reference model.
 func (c *controller) objectAt(key string, revision int64) object {
-	if h := c.w.checks.model.keys[key]; h != nil {
-		for _, s := range slices.Backward(h.versions) {
+	if h := c.w.checks.model.Keys[key]; h != nil {
+		for _, s := range slices.Backward(h.Versions) {
 			switch {
-			case int64(s.revision) >= revision:
+			case int64(s.Revision) >= revision:
 			case s.Exists:
 				return object{key, string(s.Item.Value), int64(s.Item.CreateRevision) + 1, int64(s.Item.ModRevision) + 1, int64(s.Item.Version)}
 			default:

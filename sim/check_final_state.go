@@ -6,6 +6,7 @@ import (
 	"github.com/lockstepdb/lockstep/cluster"
 	"github.com/lockstepdb/lockstep/kv"
 	"github.com/lockstepdb/lockstep/linearizability/history"
+	"github.com/lockstepdb/lockstep/sim/internal/model"
 	"go.etcd.io/raft/v3/raftpb"
 )
 
@@ -60,8 +61,8 @@ func (c *safetyChecker) describeLostWrite(l *process, o *history.Operation) stri
 }
 
 func (c *safetyChecker) isDeletedLater(o *history.Operation) bool {
-	deletes := func(did Change) bool { return did.Key == o.Key && did.Deleted }
-	return slices.ContainsFunc(c.model.Changes[o.Revision:], func(did Change) bool { return deletes(did) || slices.ContainsFunc(did.More, deletes) })
+	deletes := func(did model.Change) bool { return did.Key == o.Key && did.Deleted }
+	return slices.ContainsFunc(c.model.Changes[o.Revision:], func(did model.Change) bool { return deletes(did) || slices.ContainsFunc(did.More, deletes) })
 }
 
 // checkLogReplay applies the entire committed log to a new state machine. The result must equal the

@@ -39,7 +39,7 @@ func (w *World) checkNoEarlyExpiry() {
 // It is called when the cluster is otherwise quiescent: leases must expire even if nothing is
 // written.
 func (w *World) checkLeasesExpire() bool {
-	left := w.checks.model.leases.list
+	left := w.checks.model.Leases
 	if len(left) == 0 {
 		return true
 	}

@@ -77,7 +77,7 @@ func (w *World) mayHaveDeleted(o *history.Operation, revision uint64) bool {
 		return false
 	case o.Kind == history.Transact: // it must have deleted every key in its range
 		s := &o.Transaction.Then[0]
-		for _, name := range r.names {
+		for _, name := range r.KeyNames {
 			if _, there := r.LastWriteBefore(name, revision); there && s.Key <= name && name < s.End && c.ForKey(name) == nil {
 				return false
 			}

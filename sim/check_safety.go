@@ -4,6 +4,7 @@ import (
 	"github.com/cespare/xxhash/v2"
 	"github.com/lockstepdb/lockstep/cluster"
 	"github.com/lockstepdb/lockstep/kv"
+	"github.com/lockstepdb/lockstep/sim/internal/model"
 	"go.etcd.io/raft/v3/raftpb"
 )
 
@@ -19,7 +20,7 @@ type safetyChecker struct {
 	chains map[logPosition]uint64
 	// committed is the committed log, by index. No node may ever commit a different entry.
 	committed []committedEntry
-	model     Store
+	model     model.Store
 	views     []logView // by process number-1
 	bounds    boundsChecker
 }

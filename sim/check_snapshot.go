@@ -66,7 +66,7 @@ func (b *backup) checkRestore(w *World) {
 	case meta.Index < b.index:
 		w.fail("backup", "a backup of n%d is of index %d, and all up to %d was acknowledged before it was asked for", b.node, meta.Index, b.index)
 	default:
-		if wrong := w.checks.model.diff(machine, meta.Index, true); wrong != "" {
+		if wrong := w.checks.model.DiffBackup(machine, meta.Index); wrong != "" {
 			w.fail("backup", "a backup of n%d at index %d: %s", b.node, meta.Index, wrong)
 		}
 		w.probe(probeBackupRestored)

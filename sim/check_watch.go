@@ -5,6 +5,7 @@ import (
 
 	"github.com/lockstepdb/lockstep/cluster/client/policy"
 	"github.com/lockstepdb/lockstep/cluster/watch"
+	"github.com/lockstepdb/lockstep/sim/internal/model"
 )
 
 // checkBatch verifies that a batch holds exactly the next matching changes, in order. It describes
@@ -34,7 +35,7 @@ func (c *watcher) checkBatch(s *watchStream, b *watch.Batch, first bool) (wrong 
 	for _, change := range b.Changes[old:] {
 		want := c.nextExpected(newest)
 		if want == nil {
-			return fmt.Sprintf("%s comes, and no change was due", ChangeText(change))
+			return fmt.Sprintf("%s comes, and no change was due", model.ChangeText(change))
 		}
 		if wrong := want.Diff(c.next, change, c.request.Previous && !s.lacksPrevious(change)); wrong != "" {
 			return wrong
@@ -68,7 +69,7 @@ func (c *watcher) checkCompacted(s *watchStream, b *watch.Batch) {
 
 // nextExpected returns the next matching change up to a revision, or nil. It advances c.next to
 // that change's revision.
-func (c *watcher) nextExpected(revision uint64) *Change {
+func (c *watcher) nextExpected(revision uint64) *model.Change {
 	all := c.w.checks.model.Changes
 	for ; c.next <= min(revision, uint64(len(all))); c.next, c.delivered = c.next+1, 0 {
 		first, n := &all[c.next-1], 0
@@ -89,7 +90,7 @@ func (c *watcher) nextExpected(revision uint64) *Change {
 	return nil
 }
 
-func (c *watcher) matches(change *Change) bool {
+func (c *watcher) matches(change *model.Change) bool {
 	key, from, end := change.Key, string(c.request.Key), string(c.request.End)
 	within := key == from
 	if end != "" {
@@ -126,10 +127,10 @@ func (c *watcher) isBehind() bool {
 // client has compacted beyond that revision.
 func (s *watchStream) isResumable(end *watch.Batch) bool {
 	r := s.node.w.checks.model
-	key := r.keys[string(s.request.Key)]
+	key := r.Keys[string(s.request.Key)]
 	if len(s.request.End) > 0 || key == nil || end.Revision < r.Settings.CompactRevision {
 		return false
 	}
-	now := key.at(r.Applied())
+	now := key.At(r.Applied())
 	return now.Exists && now.Item.ModRevision <= end.Revision
 }

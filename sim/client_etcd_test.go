@@ -11,6 +11,7 @@ import (
 	"go.etcd.io/etcd/api/v3/mvccpb"
 
 	"github.com/lockstepdb/lockstep/kv"
+	"github.com/lockstepdb/lockstep/sim/internal/model"
 )
 
 // Handlers run as coroutines: they must neither change a run nor outlive it.
@@ -41,9 +42,9 @@ func coroutines() int {
 
 func TestControllersCheckWhatTheyRead(t *testing.T) {
 	c := &controller{w: &World{}, known: map[string]int64{}}
-	c.w.checks.model.keys = map[string]*keyHistory{objects[0]: {versions: []KeyVersion{
-		{revision: 1, Exists: true, Item: kv.Item{Value: []byte("v"), CreateRevision: 1, ModRevision: 1, Version: 1}},
-		{revision: 2},
+	c.w.checks.model.Keys = map[string]*model.KeyHistory{objects[0]: {Versions: []model.KeyVersion{
+		{Revision: 1, Exists: true, Item: kv.Item{Value: []byte("v"), CreateRevision: 1, ModRevision: 1, Version: 1}},
+		{Revision: 2},
 	}}}
 	q := &pb.RangeRequest{Key: []byte(objects[0])}
 	r := &pb.RangeResponse{Count: 1, Kvs: []*mvccpb.KeyValue{{Key: q.Key, Value: []byte("v"), CreateRevision: 2, ModRevision: 2, Version: 1}}}

@@ -8,17 +8,18 @@ import (
 	"github.com/lockstepdb/lockstep/cluster/client/policy"
 	"github.com/lockstepdb/lockstep/cluster/watch"
 	"github.com/lockstepdb/lockstep/kv"
+	"github.com/lockstepdb/lockstep/sim/internal/model"
 )
 
 // What a watcher must not get is told apart: another change, one twice, none, half a revision, and
 // progress that comes early or goes back.
 func TestWatchersCheckWhatTheyGet(t *testing.T) {
 	w := &World{}
-	w.checks.model.summaries = []Summary{{Revision: 3}}
-	w.checks.model.Changes = []Change{
+	w.checks.model.Summaries = []model.Summary{{Revision: 3}}
+	w.checks.model.Changes = []model.Change{
 		{Key: "a", Value: "1"},
-		{Key: "a", Value: "2", existed: true, before: kv.Item{Value: []byte("1"), ModRevision: 1}, More: []Change{{Key: "b", Value: "3"}}},
-		{Key: "a", Deleted: true, existed: true, before: kv.Item{Value: []byte("2"), ModRevision: 2}},
+		{Key: "a", Value: "2", Existed: true, Previous: kv.Item{Value: []byte("1"), ModRevision: 1}, More: []model.Change{{Key: "b", Value: "3"}}},
+		{Key: "a", Deleted: true, Existed: true, Previous: kv.Item{Value: []byte("2"), ModRevision: 2}},
 	}
 	put := func(key, value string, revision uint64) *kv.Change {
 		return &kv.Change{KeyValue: kv.KeyValue{Key: []byte(key), Item: kv.Item{Value: []byte(value), ModRevision: revision}}}

@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"github.com/lockstepdb/lockstep/internal/testutil/seeds"
+	"github.com/lockstepdb/lockstep/kv"
 	"github.com/lockstepdb/lockstep/sim/plan"
 	"github.com/stretchr/testify/require"
 )
@@ -104,4 +105,8 @@ func BenchmarkSeed(b *testing.B) {
 	}
 	b.ReportMetric(float64(b.N)/b.Elapsed().Seconds(), "seeds/s")
 	b.ReportMetric(float64(events)/b.Elapsed().Seconds(), "events/s")
+}
+
+func TestPlansCanFoundEveryVersion(t *testing.T) {
+	require.EqualValues(t, kv.BatchVersion, plan.FoundingVersionMax)
 }

@@ -144,6 +144,7 @@ var importRules = []importRule{
 	{"internal/testutil", true, nil},
 	{"internal/harness", true, []string{"cluster/client/...", "internal/harness/...", "internal/lib/...", "kv/kvpb", "linearizability/history"}},
 	{"internal/devtools", true, []string{"cluster/client/...", "internal/harness/...", "internal/lib/...", "kv/kvpb", "linearizability/history"}},
+	{"sim/internal/model", true, []string{"kv"}},
 	{"sim/plan", true, []string{"sim/plan/..."}},
 	{"sim", true, []string{"cluster", "cluster/etcd", "cluster/replica", "cluster/storage/...", "cluster/watch", "kv", "kv/kvpb", "cluster/client/policy", "sim/...", "linearizability/...", "internal/lib/..."}},
 	{"chaos", true, []string{"cluster/client/...", "sim/plan/...", "linearizability/...", "chaos/...", "internal/harness/...", "internal/lib/...", "kv/kvpb"}},

@@ -20,7 +20,7 @@ var sequential = []string{
 	"deploy/deb", "deploy/grafana", "internal/lib/chart", "internal/lib/page", "internal/lib/page/pagetest",
 	"linearizability/explain", "linearizability/history", "linearizability/internal/generate", "linearizability/model", "linearizability/readers", "linearizability/report",
 	"linearizability/witness", "linearizability/zones",
-	"sim", "sim/likelihood", "sim/plan", "sim/shrink", "sim/timeline", "sim/trace",
+	"sim", "sim/internal/model", "sim/likelihood", "sim/plan", "sim/shrink", "sim/timeline", "sim/trace",
 }
 
 // cpuBoundTests are long single-goroutine tests in packages whose other tests need the race

@@ -1,11 +1,10 @@
-package sim
+package model
 
 import (
 	"fmt"
 	"testing"
 
 	"github.com/lockstepdb/lockstep/kv"
-	"github.com/lockstepdb/lockstep/sim/plan"
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 )
@@ -55,9 +54,8 @@ func TestTheModelAgreesWithTheMachine(t *testing.T) {
 	require.NotZero(t, changed)
 }
 
-// A history that does not end by age gets more stretches than a short run has batches.
+// A history that does not end by age gets more segments than a short run has batches.
 func TestModelMergesSegmentsLikeTheMachine(t *testing.T) {
-	require.EqualValues(t, kv.BatchVersion, plan.FoundingVersionMax)
 	m, err := kv.New(kv.Options{})
 	require.NoError(t, err)
 	var r Store

@@ -1,0 +1,79 @@
+package model
+
+import (
+	"fmt"
+	"slices"
+
+	"github.com/lockstepdb/lockstep/kv"
+)
+
+// commandID identifies a command by its contents and by the node and epoch that proposed it.
+type commandID struct {
+	node, epoch       uint64
+	kind              kv.CommandKind
+	condition         kv.Condition
+	conditionRevision uint64
+	session, sequence uint64
+	nonce             [kv.NonceBytes]byte
+	key, value        string
+	newer             string // see encodeNewerFields
+}
+
+// CommandRecord counts how often a command was proposed and refused, and holds the result of each
+// application.
+type CommandRecord struct {
+	id                commandID
+	Proposed, refused int
+	results           []kv.Result
+}
+
+// Record returns the record of a command, and creates it if necessary. The key is written out in
+// the map lookup, because the compiler does not allocate its strings there.
+func (st *Store) Record(node, epoch uint64, c *kv.Command) *CommandRecord {
+	rest := encodeNewerFields(c)
+	f := st.records[commandID{
+		node: node, epoch: epoch, kind: c.Kind, condition: c.Condition, conditionRevision: c.ConditionRevision,
+		session: c.Session, sequence: c.Sequence, nonce: c.Nonce, key: string(c.Key), value: string(c.Value), newer: rest,
+	}]
+	if f == nil {
+		f = &CommandRecord{id: commandID{
+			node: node, epoch: epoch, kind: c.Kind, condition: c.Condition, conditionRevision: c.ConditionRevision,
+			session: c.Session, sequence: c.Sequence, nonce: c.Nonce, key: string(c.Key), value: string(c.Value), newer: rest,
+		}}
+		st.records[f.id] = f
+	}
+	return f
+}
+
+// CheckRefusal records that a node refused the command, which promises that this proposal never
+// takes effect, and checks that against the log so far.
+func (f *CommandRecord) CheckRefusal() (wrong string) {
+	f.refused++
+	if len(f.results)+f.refused > f.Proposed {
+		return fmt.Sprintf("n%d refuses a command on %q, which is in the log", f.id.node, f.id.key)
+	}
+	return ""
+}
+
+// CheckResult checks that a node's result for the command is one that the model has produced.
+func (f *CommandRecord) CheckResult(result kv.Result) (wrong string) {
+	if slices.Contains(f.results, result) {
+		return ""
+	}
+	if len(f.results) == 0 {
+		return fmt.Sprintf("n%d tells a result for a command on %q that is not in the log", f.id.node, f.id.key)
+	}
+	return fmt.Sprintf("n%d answers a command on %q with %+v; by the log it is %+v", f.id.node, f.id.key, result, f.results[len(f.results)-1])
+}
+
+// encodeNewerFields encodes the fields that were added after version 1 of the command format. It
+// returns "" for a command of version 1.
+func encodeNewerFields(c *kv.Command) string {
+	if c.BatchVersion() == 1 {
+		return ""
+	}
+	only := kv.Command{Kind: c.Kind, RequestKey: c.RequestKey, Txn: c.Txn, Revision: c.Revision, Limits: c.Limits,
+		Lease: c.Lease, TTLMillis: c.TTLMillis, KeepValue: c.KeepValue, KeepLease: c.KeepLease, Version: c.Version,
+		KeyTTLMillis: c.KeyTTLMillis}
+	return string(kv.AppendBatch(nil, kv.BatchID{}, []*kv.Command{&only}))
+}

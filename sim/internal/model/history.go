@@ -1,0 +1,95 @@
+package model
+
+import (
+	"slices"
+)
+
+// historySegment is a run of revisions in the MVCC history. Automatic compaction drops entire
+// segments.
+type historySegment struct {
+	// its last revision, and its size
+	revision, bytes uint64
+	first, last     uint64 // the log time of its first and last batch
+}
+
+// historyBytesMax returns the current limit on the size of the MVCC history.
+func (st *Store) historyBytesMax() uint64 {
+	l := &st.Settings.Limits
+	if l.HistorySpareBytes == 0 || l.MemoryBytes == 0 || l.HistoryBytes == 0 {
+		return l.HistoryBytes
+	}
+	unused := int64(l.MemoryBytes)
+	for _, name := range st.KeyNames {
+		if key := st.Keys[name].last(); key.Exists {
+			unused -= int64(len(name) + len(key.Item.Value) + 96)
+		}
+	}
+	return max(min(l.HistorySpareBytes, uint64(max(0, unused))/2), min(l.HistoryBytes, l.MemoryBytes/8))
+}
+
+// mergeSegments joins the two adjacent segments with the fewest bytes, if the history has too many
+// segments.
+func (s *Settings) mergeSegments() {
+	if s.Limits.HistorySpareBytes == 0 || len(s.history) <= 256 {
+		return
+	}
+	var pairs []uint64
+	for i := 1; i < len(s.history)-1; i++ {
+		pairs = append(pairs, s.history[i-1].bytes+s.history[i].bytes)
+	}
+	at := slices.Index(pairs, slices.Min(pairs))
+	older, newer := s.history[at], s.history[at+1]
+	s.history = slices.Replace(s.history, at, at+2, historySegment{newer.revision, pairs[at], older.first, newer.last})
+}
+
+func (s *Settings) compact(revision uint64) {
+	s.Floor = revision
+	s.history = slices.DeleteFunc(s.history, func(part historySegment) bool { return part.revision <= revision })
+}
+
+// raiseFloor runs at the end of each batch. It adds the batch's writes to the MVCC history, and
+// compacts what exceeds the limits on size and age.
+func (st *Store) raiseFloor() {
+	s, state := &st.Settings, &st.Summaries[len(st.Summaries)-1]
+	bytesMax, age := st.historyBytesMax(), s.Limits.HistoryMillis
+	newest := s.Floor
+	if n := len(s.history); n > 0 {
+		newest = s.history[n-1].revision
+	}
+	switch {
+	case s.Version < 2 || bytesMax == 0 || age == 0:
+		s.compact(state.Revision)
+	case state.Revision > newest:
+		n := len(s.history)
+		if n == 0 || s.history[n-1].bytes > bytesMax/128 || s.Millis-s.history[n-1].first > age/128 {
+			s.history = append(s.history, historySegment{first: s.Millis})
+			n++
+		}
+		last := &s.history[n-1]
+		last.revision, last.last = state.Revision, s.Millis
+		last.bytes += s.replaced
+	}
+	s.replaced = 0
+	s.mergeSegments()
+	for len(s.history) > 0 {
+		oldest, bytes := s.history[0], uint64(0)
+		for _, part := range s.history {
+			bytes += part.bytes
+		}
+		expired := oldest.last+age < s.Millis
+		if expired && s.Limits.HistorySpareBytes > 0 && bytes-oldest.bytes < s.Limits.HistoryBytes {
+			expired, s.KeptPastAge = false, true
+		}
+		if bytes <= bytesMax && !expired {
+			break
+		}
+		s.CutForMemory = s.CutForMemory || bytes > bytesMax && bytes <= s.Limits.HistorySpareBytes
+		if s.Version >= 4 && oldest.revision == state.Revision {
+			s.compact(state.Revision - 1)
+			s.KeptNewest = true
+			break
+		}
+		s.compact(oldest.revision)
+	}
+	state.floor = s.Floor
+}

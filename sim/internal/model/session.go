@@ -1,0 +1,126 @@
+package model
+
+import (
+	"slices"
+
+	"github.com/lockstepdb/lockstep/kv"
+)
+
+// session is a client session, with the results that deduplicate its retries.
+type session struct {
+	id, floor uint64
+	nonce     [kv.NonceBytes]byte
+	results   map[uint64]cachedResult
+}
+
+// cachedResult is the result of a command's first application, which its retries get.
+type cachedResult struct {
+	command commandID
+	result  kv.Result
+}
+
+// touchSession finds a session and marks it as the most recently used. It returns nil if none
+// matches.
+func (st *Store) touchSession(match func(*session) bool) *session {
+	i := slices.IndexFunc(st.sessions, match)
+	if i < 0 {
+		return nil
+	}
+	s := st.sessions[i]
+	st.sessions = append(slices.Delete(st.sessions, i, i+1), s)
+	return s
+}
+
+func (st *Store) openSession(c *kv.Command) kv.Result {
+	result := st.result(kv.OK)
+	if s := st.touchSession(func(s *session) bool { return s.nonce == c.Nonce }); s != nil {
+		result.Session, result.Replayed = s.id, true
+		return result
+	}
+	if len(st.sessions) == st.options.SessionsMax {
+		st.sessions = st.sessions[1:]
+		st.Evicted++
+	}
+	st.opened++
+	st.sessions = append(st.sessions, &session{id: st.opened, floor: 1, nonce: c.Nonce, results: map[uint64]cachedResult{}})
+	result.Session = st.opened
+	return result
+}
+
+func (st *Store) closeSession(c *kv.Command) kv.Result {
+	if st.touchSession(func(s *session) bool { return s.id == c.Session }) == nil {
+		return st.result(kv.SessionExpired)
+	}
+	st.sessions = st.sessions[:len(st.sessions)-1]
+	return st.result(kv.OK)
+}
+
+// writeInSession applies a write once, however often it is in the log.
+func (st *Store) writeInSession(name commandID, c *kv.Command) (kv.Result, string) {
+	window := uint64(st.options.SessionWindow)
+	s := st.touchSession(func(s *session) bool { return s.id == c.Session })
+	switch {
+	case s == nil:
+		return st.result(kv.SessionExpired), ""
+	}
+	s.floor = max(s.floor, c.Acknowledged)
+	switch {
+	case c.Sequence < s.floor:
+		return st.result(kv.SequenceAcknowledged), ""
+	case c.Sequence >= s.floor+window:
+		return st.result(kv.SequenceOutOfWindow), ""
+	}
+	name.node, name.epoch = 0, 0 // a retry may arrive through another node
+	if known, ok := s.results[c.Sequence]; ok {
+		if known.command != name {
+			return st.result(kv.SequenceReused), ""
+		}
+		return st.replayResult(known.result), ""
+	}
+	result, wrong := st.write(c)
+	if result.Status <= kv.ConditionFailed {
+		s.results[c.Sequence] = cachedResult{name, result}
+	}
+	return result, wrong
+}
+
+// keyedRequest is a write that is remembered under its request key.
+type keyedRequest struct {
+	key    string
+	millis uint64
+	cachedResult
+}
+
+// writeWithRequestKey applies a write once for its request key.
+func (st *Store) writeWithRequestKey(name commandID, c *kv.Command) (kv.Result, string) {
+	name.node, name.epoch = 0, 0
+	s := &st.Settings
+	for _, known := range s.requests {
+		switch {
+		case known.key != string(c.RequestKey):
+		case known.command != name:
+			return st.result(kv.RequestKeyReused), ""
+		default:
+			return st.replayResult(known.result), ""
+		}
+	}
+	if uint64(len(s.requests)) >= s.Limits.RequestKeys {
+		return st.result(kv.RequestKeysFull), ""
+	}
+	result, wrong := st.write(c)
+	if result.Status <= kv.ConditionFailed {
+		s.requests = append(s.requests, keyedRequest{string(c.RequestKey), s.Millis, cachedResult{name, result}})
+	}
+	return result, wrong
+}
+
+// replayResult returns the first attempt's result for a retry, and renews the private lease that
+// the result names.
+func (st *Store) replayResult(first kv.Result) kv.Result {
+	if l := st.Lease(first.Lease); l != nil && l.private {
+		l.Expiry = st.Settings.Millis + l.TTL
+	}
+	st.replayed++
+	first.Replayed = true
+	return first
+}

@@ -1,0 +1,285 @@
+package model
+
+import (
+	"fmt"
+	"slices"
+
+	"github.com/lockstepdb/lockstep/kv"
+)
+
+// Store is the reference model of the state machine. Methods that check something return a
+// description of the violation, or "" if there is none.
+type Store struct {
+	options   kv.Options
+	Summaries []Summary // by log index
+	Keys      map[string]*KeyHistory
+	KeyNames  []string // all keys ever written, in the order of their first use
+	// least recently used first
+	sessions []*session
+	opened   uint64 // the number of sessions opened so far
+	// the number of sessions evicted so far
+	Evicted  int
+	replayed int
+	// WrittenAt holds the log index at which each value was written. Clients write each value once,
+	// so a second write means that a command was applied twice.
+	WrittenAt map[string]uint64
+	Changes   []Change // by revision-1
+	// records tracks each command that an incarnation of a node was asked to propose.
+	records   map[commandID]*CommandRecord
+	Settings  Settings
+	Leases    []*Lease // added by version 3 of the command format
+	leaseSeed uint64   // generates lease IDs
+}
+
+// Summary describes a state without its keys' contents.
+type Summary struct {
+	Revision, floor uint64
+	keys, sessions  int
+	leases          uint64 // see leaseDigest
+}
+
+// KeyHistory holds all versions of a key, oldest first.
+type KeyHistory struct{ Versions []KeyVersion }
+
+// KeyVersion is the state of a key after one write or delete.
+type KeyVersion struct {
+	index    uint64 // the log index of the change
+	Revision uint64 // the revision of the change
+	Exists   bool
+	Item     kv.Item
+}
+
+// Change is what one revision did to a key.
+type Change struct {
+	Key, Value  string
+	Deleted     bool
+	Existed     bool     // the key existed before the change
+	Previous    kv.Item  // its previous item
+	More        []Change // the revision's changes of other keys
+	CommittedAt int64    // simulated time, which the caller of Apply sets
+}
+
+// Init resets the store, and preallocates for about that many commands.
+func (st *Store) Init(o kv.Options, commands int) {
+	*st = Store{options: o.WithDefaults(), Keys: map[string]*KeyHistory{}, WrittenAt: make(map[string]uint64, commands), records: make(map[commandID]*CommandRecord, commands)}
+	st.Summaries = make([]Summary, 2, 512) // the log is empty up to and including the founding index
+}
+
+// Applied returns the index of the last applied entry.
+func (st *Store) Applied() uint64 { return uint64(len(st.Summaries) - 1) }
+
+// Summary returns the summary of the current state.
+func (st *Store) Summary() Summary { return st.Summaries[len(st.Summaries)-1] }
+
+// Apply applies the next committed entry, and checks that no command takes effect more often than
+// it was proposed.
+func (st *Store) Apply(b *kv.Batch) (wrong string) {
+	st.Summaries = append(st.Summaries, st.Summary())
+	st.advanceTime(b)
+	for i := range b.Commands {
+		c := &b.Commands[i]
+		f := st.Record(b.ID.Node, b.ID.Epoch, c)
+		result, broken := st.applyCommand(f, c)
+		f.results = append(f.results, result)
+		switch {
+		case broken != "":
+			wrong = broken
+		case len(f.results)+f.refused > f.Proposed && c.Kind != kv.Upgrade && b.ID.Node != 0:
+			// nodes propose upgrades on their own
+			wrong = fmt.Sprintf("n%d was given %s %s %d times, refused it %d times, and it is in the log %d times", f.id.node, describeKind(c.Kind), c.Key, f.Proposed, f.refused, len(f.results))
+		}
+	}
+	st.expireLeases()
+	st.raiseFloor()
+	st.Summaries[len(st.Summaries)-1].sessions = len(st.sessions)
+	return wrong
+}
+
+func describeKind(k kv.CommandKind) string {
+	return [...]string{kv.Put: "a put of", kv.Delete: "a delete of", kv.OpenSession: "the opening of a session", kv.CloseSession: "the closing of a session",
+		kv.Transaction: "a transaction", kv.Compact: "a compaction", kv.Upgrade: "an upgrade", kv.SetLimits: "a change of the limits",
+		kv.GrantLease: "a grant of a lease", kv.KeepAlive: "a keep-alive of a lease", kv.RevokeLease: "a revocation of a lease",
+		kv.SetMemory: "a change of the budget of memory"}[k]
+}
+
+// result returns a result with that status at the current revision.
+func (st *Store) result(s kv.Status) kv.Result {
+	return kv.Result{Status: s, Revision: st.Summary().Revision}
+}
+
+func (st *Store) applyCommand(f *CommandRecord, c *kv.Command) (kv.Result, string) {
+	switch {
+	case c.BatchVersion() > uint64(max(1, st.Settings.Version)) && c.Kind != kv.Upgrade:
+		return st.result(kv.NeedsUpgrade), ""
+	case c.Validate(st.validationOptions()) != nil, c.Kind == kv.Transaction && c.Txn.Validate(st.validationOptions(), int(st.Settings.Limits.TxnOperations)) != nil:
+		return st.result(kv.Invalid), ""
+	case c.Kind == kv.Compact, c.Kind == kv.Upgrade, c.Kind == kv.SetLimits, c.Kind == kv.SetMemory:
+		return st.applySetting(c), ""
+	case c.Kind >= kv.GrantLease:
+		return st.applyLeaseCommand(c), ""
+	case len(c.RequestKey) > 0:
+		return st.writeWithRequestKey(f.id, c)
+	case c.Kind == kv.OpenSession:
+		return st.openSession(c), ""
+	case c.Kind == kv.CloseSession:
+		return st.closeSession(c), ""
+	case c.Session != 0:
+		return st.writeInSession(f.id, c)
+	}
+	return st.write(c)
+}
+
+func (st *Store) write(c *kv.Command) (result kv.Result, wrong string) {
+	if c.Kind == kv.Transaction {
+		return st.applyTxn(c.Txn)
+	}
+	h := st.key(string(c.Key))
+	old := h.last()
+	result = st.result(kv.OK)
+	result.Existed = old.Exists
+	result.CreateRevision, result.ModRevision, result.Version = old.Item.CreateRevision, old.Item.ModRevision, old.Item.Version
+	switch {
+	case c.Condition == kv.MustExist && !old.Exists, c.Condition == kv.MustNotExist && old.Exists,
+		c.Condition == kv.RevisionEquals && (!old.Exists || old.Item.ModRevision != c.ConditionRevision):
+		result.Status = kv.ConditionFailed
+		return result, ""
+	case c.Kind == kv.Delete && !old.Exists:
+		return result, ""
+	case c.Kind == kv.Delete:
+		result.Revision = st.commitRevision(st.remove(h, string(c.Key)))
+		st.releasePrivateLeases()
+		return result, ""
+	}
+	next, status := st.resolvePut(h, c.Value, c.Lease, c.KeepValue, c.KeepLease)
+	if status != kv.OK {
+		return st.result(status), ""
+	}
+	if c.KeyTTLMillis != 0 {
+		if next.Lease = st.grantPrivate(h, c.KeyTTLMillis); next.Lease == 0 {
+			return st.result(kv.LeasesFull), ""
+		}
+		result.Lease = next.Lease
+	}
+	item, change, wrong := st.put(h, c.Key, next, c.KeepValue)
+	result.Revision = st.commitRevision(change)
+	st.releasePrivateLeases(c.Lease)
+	result.CreateRevision, result.ModRevision, result.Version = item.CreateRevision, item.ModRevision, item.Version
+	return result, wrong
+}
+
+// put gives a key the value and the lease of next, at the next revision. kept means that the put
+// keeps the key's value.
+func (st *Store) put(h *KeyHistory, key []byte, next kv.Item, kept bool) (item kv.Item, change Change, wrong string) {
+	old, value := h.last(), next.Value
+	item = kv.Item{Value: slices.Clone(value), CreateRevision: old.Item.CreateRevision, ModRevision: st.Summary().Revision + 1, Version: old.Item.Version + 1, Lease: next.Lease}
+	if !old.Exists {
+		item.CreateRevision = item.ModRevision
+	}
+	st.appendVersion(h, string(key), KeyVersion{Exists: true, Item: item})
+	if before, ok := st.WrittenAt[string(value)]; ok && !kept {
+		wrong = fmt.Sprintf("%s was written to %s at index %d and again at index %d", value, key, before, st.Applied())
+	}
+	st.WrittenAt[string(value)] = st.Applied()
+	return item, Change{Key: string(key), Value: string(value), Existed: old.Exists, Previous: old.Item}, wrong
+}
+
+func (st *Store) remove(h *KeyHistory, key string) Change {
+	old := h.last()
+	st.appendVersion(h, key, KeyVersion{})
+	return Change{Key: key, Deleted: true, Existed: old.Exists, Previous: old.Item}
+}
+
+func (st *Store) key(name string) *KeyHistory {
+	h := st.Keys[name]
+	if h == nil {
+		h = &KeyHistory{}
+		st.Keys[name] = h
+		st.KeyNames = append(st.KeyNames, name)
+	}
+	return h
+}
+
+// appendVersion adds a version to a key, at the next revision.
+func (st *Store) appendVersion(h *KeyHistory, key string, next KeyVersion) {
+	state := &st.Summaries[len(st.Summaries)-1]
+	st.Settings.replaced += kv.ItemOverheadBytes
+	if old := h.last(); old.Exists {
+		st.Settings.replaced += uint64(len(key) + len(old.Item.Value))
+	}
+	switch was := h.last().Exists; {
+	case next.Exists && !was:
+		state.keys++
+	case was && !next.Exists:
+		state.keys--
+	}
+	next.index, next.Revision = st.Applied(), state.Revision+1
+	h.Versions = append(h.Versions, next)
+}
+
+// commitRevision records a change as the next revision and returns that revision.
+func (st *Store) commitRevision(change Change) uint64 {
+	st.Changes = append(st.Changes, change)
+	state := &st.Summaries[len(st.Summaries)-1]
+	state.Revision++
+	return state.Revision
+}
+
+func (h *KeyHistory) last() (s KeyVersion) {
+	if len(h.Versions) > 0 {
+		s = h.Versions[len(h.Versions)-1]
+	}
+	return s
+}
+
+// At returns the key's version after a log index was applied.
+func (h *KeyHistory) At(index uint64) (s KeyVersion) {
+	for i := len(h.Versions) - 1; i >= 0; i-- {
+		if h.Versions[i].index <= index {
+			return h.Versions[i]
+		}
+	}
+	return s
+}
+
+// LastWriteBefore returns the last revision before the given one that changed a key, and whether
+// the key existed after that change.
+func (st *Store) LastWriteBefore(key string, revision uint64) (last uint64, there bool) {
+	for last = revision - 1; last > 0; last-- {
+		if c := st.Changes[last-1].ForKey(key); c != nil {
+			return last, !c.Deleted
+		}
+	}
+	return 0, false
+}
+
+// ForKey returns the part of a revision's change that concerns a key, or nil.
+func (c *Change) ForKey(key string) *Change {
+	if c.Key == key {
+		return c
+	}
+	for i := range c.More {
+		if c.More[i].Key == key {
+			return &c.More[i]
+		}
+	}
+	return nil
+}
+
+// resolvePut returns the value and the lease that a put gives its key.
+func (st *Store) resolvePut(h *KeyHistory, value []byte, lease uint64, keepValue, keepLease bool) (kv.Item, kv.Status) {
+	old := h.last()
+	next := kv.Item{Value: value, Lease: lease}
+	switch {
+	case (keepValue || keepLease) && !old.Exists:
+		return next, kv.KeyNotFound
+	case lease != 0 && st.Lease(lease) == nil:
+		return next, kv.LeaseNotFound
+	}
+	if keepValue {
+		next.Value = old.Item.Value
+	}
+	if keepLease {
+		next.Lease = old.Item.Lease
+	}
+	return next, kv.OK
+}
