@@ -201,8 +201,8 @@ func (c *protocolChecker) recordContact(p *process, b *nodeState, events []clust
 	}
 }
 
-// checkLeader verifies that a leader resigns after ticksMax ticks without contact to a quorum, that it
-// makes one membership change at a time, and that it does not propose its own removal.
+// checkLeader verifies that a leader resigns after ticksMax ticks without contact to a quorum, that
+// it makes one membership change at a time, and that it does not propose its own removal.
 func (c *protocolChecker) checkLeader(p *process, b *nodeState, e *cluster.Effects, ticksMax int64) {
 	if e.Role != nil || e.Members != nil || p.role.State != cluster.Leader {
 		b.leaderSince = b.ticks
@@ -314,8 +314,8 @@ func countVoters(m *cluster.Membership) (count int) {
 	return count
 }
 
-// checkApplyProgress verifies that a node applies committed entries within ticksMax ticks once they are
-// on its disk.
+// checkApplyProgress verifies that a node applies committed entries within ticksMax ticks once they
+// are on its disk.
 func (c *protocolChecker) checkApplyProgress(p *process, b *nodeState, m *cluster.Marks, ticksMax int64) {
 	// A large entry may be applied one key a step, and steps may be a tick apart.
 	inParts := p.machine.Applying() && p.replica.More()

@@ -276,8 +276,8 @@ func (t *lockAttempt) deliverAnswer(a *answer) {
 	}
 }
 
-// onLockAttemptArrival delivers an attempt to process ev.a. ev.b is 1 if the attempt has waited for a
-// suspended machine.
+// onLockAttemptArrival delivers an attempt to process ev.a. ev.b is 1 if the attempt has waited for
+// a suspended machine.
 func onLockAttemptArrival(w *World, ev *event) {
 	p, attempt := w.process(ev.a), ev.arg.(*lockAttempt)
 	switch {

@@ -99,8 +99,8 @@ func (f *faultInjector) triggerOnCampaign(p *process) {
 	}
 }
 
-// onFaultTriggered injects fault ev.a, whose trigger has occurred. Process ev.b is the victim, unless
-// the fault names another target.
+// onFaultTriggered injects fault ev.a, whose trigger has occurred. Process ev.b is the victim,
+// unless the fault names another target.
 func onFaultTriggered(w *World, ev *event) {
 	if w.healed {
 		return

@@ -57,26 +57,26 @@ func (m eventKey) bucket() int64 { return m.at >> bucketBits }
 
 // push schedules an event.
 func (q *eventQueue) push(ev event) {
-	place := q.allocSlot()
+	slot := q.allocSlot()
 	q.count++
-	ev.order = q.count<<slotBits | place
+	ev.order = q.count<<slotBits | slot
 	if s := ev.bucket(); s > q.lastBucket && s < bucketsMax {
 		for int64(len(q.buckets)) <= s {
 			q.buckets = append(q.buckets, 0)
 		}
-		ev.next, q.buckets[s] = q.buckets[s], place+1
+		ev.next, q.buckets[s] = q.buckets[s], slot+1
 	} else {
 		q.heapPush(ev.eventKey)
 	}
-	q.slots[place] = ev
+	q.slots[slot] = ev
 }
 
 // allocSlot returns an unused slot.
 func (q *eventQueue) allocSlot() uint64 {
 	if last := len(q.free) - 1; last >= 0 {
-		place := q.free[last]
+		slot := q.free[last]
 		q.free = q.free[:last]
-		return place
+		return slot
 	}
 	if len(q.slots) == 1<<slotBits {
 		panic(fmt.Sprintf("sim: %d tasks wait at once", len(q.slots)))
@@ -92,10 +92,10 @@ func (q *eventQueue) pop(ev *event) bool {
 	if last < 0 {
 		return false
 	}
-	place := q.heap[0].slot()
-	*ev = q.slots[place]
-	q.slots[place].arg = nil // lets the argument be garbage collected
-	q.free = append(q.free, place)
+	slot := q.heap[0].slot()
+	*ev = q.slots[slot]
+	q.slots[slot].arg = nil // lets the argument be garbage collected
+	q.free = append(q.free, slot)
 	m := q.heap[last]
 	q.heap = q.heap[:last]
 	if last > 0 {

@@ -1,7 +1,8 @@
 package bugs
 
-// driverBugs are about what a driver does: its disk, and whom it lets in. Package host does so in production, and package sim in a simulated run; these
-// are there.
+// driverBugs are bugs in the code that drives a node: its disk writes and its admission of peers.
+// The simulator does not run package host, so these bugs are planted in its own driver in package
+// sim.
 func driverBugs() []Bug {
 	return []Bug{
 		{
@@ -14,7 +15,7 @@ func driverBugs() []Bug {
 	}
 	return p.members.PeerAdmission(p.instance, of)
 `},
-				// In production package host looks at the directory before it starts a node on it.
+				// In production, package host checks the directory before it starts a node on it.
 				{"sim/node_process.go", `	if founding != nil && !p.join {
 		id.Formed, id.Founding = true, *founding
 	}
@@ -31,7 +32,7 @@ func driverBugs() []Bug {
 		},
 		{
 			Name: "appends-merged-out-of-order",
-			// In production package host's queue hands the appends to the goroutine that writes.
+			// In production, package host's queue passes the appends to the writer goroutine.
 			Title: "of two appends that wait to be written the later one is written first",
 			Edits: []Edit{{"sim/node_log_writer.go", `	p.writing, p.queued = p.queued, nil
 `, `	p.writing, p.queued = p.queued, nil

@@ -1,6 +1,7 @@
 package bugs
 
-// engineBugs are in the raft engine, too: one for each kind of mistake, over all its parts.
+// engineBugs are further bugs in the raft library: one for each kind of mistake, across all its
+// parts.
 func engineBugs() []Bug {
 	engine := func(name, title, file, function, old, now string) Bug {
 		return Bug{Name: name, Title: title, Raft: []RaftEdit{{File: file, Func: function, Old: old, New: now}}}
@@ -42,7 +43,7 @@ func engineBugs() []Bug {
 			"raft.go", "stepFollower", "r.hup(campaignTransfer)", "r.hup(campaignPreElection)"),
 		engine("successor-named-early", "leadership is offered to a node whose log lacks entries",
 			"raft.go", "stepLeader", "if pr.Match == r.raftLog.lastIndex() {", "if pr.Match > 0 {"),
-		// The log's replication.
+		// Log replication.
 		engine("late-append-truncates", "a late append removes the entries that came after it",
 			"log.go", "raftLog.findConflict", "!l.matchTerm(id)", "!l.matchTerm(id) || id.index > l.committed"),
 		engine("snapshot-drops-entries", "a snapshot removes entries behind it that the follower has acknowledged",
@@ -61,14 +62,14 @@ func engineBugs() []Bug {
 			"tracker/inflights.go", "Inflights.FreeLE", "in.bytes -= bytes", ""),
 		engine("gap-in-append", "an append leaves out what did not fit of the durable entries",
 			"log.go", "raftLog.slice", "if uint64(len(ents)) < cut-lo {", "if false {"),
-		// The log's tail, and what is written.
+		// The unstable log and its writes.
 		engine("late-snapshot-report-lost", "the report of a written snapshot is lost if the term has changed",
 			"raft.go", "raft.Step", "r.appliedSnap(m.GetSnapshot())\n\t\t\t}\n\t\t} else {", "}\n\t\t} else {"),
 		engine("replaced-entries-not-written", "entries that replace others which are being written are not written",
 			"log_unstable.go", "unstable.truncateAndAppend", "u.offsetInProgress = min(u.offsetInProgress, fromIndex)", ""),
 		engine("applied-before-durable", "a node applies entries before they are on its own disk",
 			"log.go", "raftLog.maxAppliableIndex", "if !allowUnstable {", "if false {"),
-		// Members.
+		// Membership.
 		engine("promoted-stays-learner", "a promoted member is still treated as a learner",
 			"confchange/confchange.go", "Changer.makeVoter", "pr.IsLearner = false", ""),
 		// Reads.

@@ -1,6 +1,6 @@
 package bugs
 
-// etcdBugs are in the translation for etcd's clients.
+// etcdBugs are bugs in the translation of etcd's API.
 func etcdBugs() []Bug {
 	return []Bug{
 		{

@@ -1,7 +1,7 @@
 package bugs
 
-// HostBugs are those of package host and of the real disk, which the simulator does not run. Command chaos/canary has real
-// processes show them; Bank does not hold them.
+// HostBugs returns bugs in package host and in the real file system layer, which the simulator does
+// not run. Command chaos/canary tests them on real processes. Bank does not include them.
 func HostBugs() []Bug {
 	return []Bug{
 		{

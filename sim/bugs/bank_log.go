@@ -1,6 +1,6 @@
 package bugs
 
-// logBugs are about what the log holds after a restart, after a compaction, and in memory.
+// logBugs are bugs in the log's contents after a restart, after a compaction, and in memory.
 func logBugs() []Bug {
 	return []Bug{
 		{

@@ -1,7 +1,8 @@
 package bugs
 
-// machineBugs are about machines: disks that lose what they had synced, or do not answer, and clocks that stand still.
-func machineBugs() []Bug {
+// hardwareBugs are bugs in the handling of disks that lose synced data or hang, and of clocks that
+// freeze.
+func hardwareBugs() []Bug {
 	return []Bug{
 		{
 			Name:  "commit-beyond-log-ignored",

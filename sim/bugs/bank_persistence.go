@@ -1,6 +1,6 @@
 package bugs
 
-// persistenceBugs are about what is durable when something is said to be.
+// persistenceBugs are bugs that treat data as durable before it is.
 func persistenceBugs() []Bug {
 	return []Bug{
 		{

@@ -1,15 +1,15 @@
 package bugs
 
-// proposalBugs are about the answers to those who want something changed.
+// proposalBugs are bugs in the replies to proposals.
 func proposalBugs() []Bug {
 	return []Bug{
 		{
 			Name:  "reply-by-index",
 			Title: "an entry is matched to its request by its place in the log alone, also after another leader has begun",
-			// The first half alone does no harm: each leader begins with an empty entry. Once that is applied, what was proposed in earlier terms is refused,
-			// before an entry of another leader can be in its place; and all entries of the own term are the node's own. Until 8c9664f the half was found
-			// because it lost count when raft dropped a proposal for its size, which two batches on their way are too few for. The last edit takes the
-			// protection away.
+			// Matching by index is harmless on its own. Each leader starts with an empty entry, and
+			// applying it refuses the proposals of earlier terms before another leader's entry can
+			// take their index. All entries of the node's own term are its own. The last edit
+			// removes that protection.
 			Edits: []Edit{
 				{"cluster/proposal.go", `	first, last uint64 // sequence numbers, inclusive
 `, `	first, last uint64 // sequence numbers, inclusive
@@ -53,8 +53,9 @@ func proposalBugs() []Bug {
 		{
 			Name:  "reply-of-another-start",
 			Title: "an entry is matched to its request by node and number, whichever start of the node proposed it, and a new leader proposes at once",
-			// The first half alone does no harm since 73a66d5: a leader gives no number before it has applied an entry of its own term. By then all entries of its
-			// earlier starts are applied, since those are of earlier terms. The second edit takes this away.
+			// The first edit is harmless on its own. A leader assigns no sequence number before it
+			// has applied an entry of its own term, and by then it has applied all entries of its
+			// earlier starts, which are of earlier terms. The second edit removes that protection.
 			Edits: []Edit{{"cluster/apply.go", `	if id.Node == n.config.ID && id.Epoch == n.config.Epoch {
 `, `	if id.Node == n.config.ID && id.Sequence < n.proposals.next {
 `}, {"cluster/proposal.go", `	if n.applies.term != n.term {

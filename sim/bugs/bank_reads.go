@@ -1,6 +1,6 @@
 package bugs
 
-// readBugs are about linearizable reads and the leases that make them cheap.
+// readBugs are bugs in linearizable reads and leader leases.
 func readBugs() []Bug {
 	return []Bug{
 		{

@@ -1,7 +1,7 @@
 package bugs
 
-// realBugs were in Lockstep once, and are planted again where they were mended.
-func realBugs() []Bug {
+// pastBugs are bugs that Lockstep once had. Each reverts its fix.
+func pastBugs() []Bug {
 	return []Bug{
 		{
 			Name:  "removal-undone",
@@ -38,10 +38,14 @@ func realBugs() []Bug {
 		},
 		{
 			Name: "heartbeat-for-another",
-			// The leader has to apply the node's removal and to send it a heartbeat in one step: only then does its handshake name no instance. The node must run
-			// again by then, with an empty directory and no members, or it takes nothing from a stranger. The node then panics.
-			// The first edit alone does no harm, since a heartbeat's commit index counts only up to what the process has acknowledged. The second takes that away
-			// from a node without members.
+			// The leader must apply the node's removal and send it a heartbeat in the same step,
+			// because only then does its handshake name no instance. The node must be running again
+			// by then, with an empty directory and no members, or it would reject an unknown peer.
+			// The node then panics.
+			//
+			// The first edit is harmless on its own, because a heartbeat's commit index counts only
+			// up to what the process has acknowledged. The second edit removes that protection from
+			// a node without members.
 			Title: "a node that lost its directory believes a heartbeat that was meant for what it had been",
 			Edits: []Edit{{"cluster/node.go", `		if take = m.GetCommit() <= n.log.last(); take {
 `, `		if take = len(n.members.Members) == 0 || m.GetCommit() <= n.log.last(); take {
@@ -50,7 +54,7 @@ func realBugs() []Bug {
 		{
 			Name:  "failed-disk-outlived",
 			Title: "a node whose disk failed while it wrote a snapshot lives on, and can never take another",
-			// In production package host looks at the store after a snapshot that failed.
+			// In production, package host checks the store after a failed snapshot.
 			Edits: []Edit{{"sim/node_snapshot.go", `	return p.survive(p.store.Err())
 `, `	return !p.disk.powerLost || p.survive(p.store.Err())
 `}},

@@ -1,6 +1,6 @@
 package bugs
 
-// sessionBugs are about each write taking effect once, at the store and at the client.
+// sessionBugs are bugs in the store and the client that break exactly-once writes.
 func sessionBugs() []Bug {
 	return []Bug{
 		{

@@ -1,6 +1,6 @@
 package bugs
 
-// snapshotBugs are about what a snapshot holds, and what becomes of the rest when one takes its place.
+// snapshotBugs are bugs in the contents and the installation of snapshots.
 func snapshotBugs() []Bug {
 	return []Bug{
 		{

@@ -1,6 +1,6 @@
 package bugs
 
-// txnBugs are about transactions: all of one or nothing, by the branch that its compares chose, once.
+// txnBugs are bugs in transactions: their atomicity, their choice of branch, and their retries.
 func txnBugs() []Bug {
 	return []Bug{
 		{

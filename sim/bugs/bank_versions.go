@@ -1,7 +1,7 @@
 package bugs
 
-// versionBugs are about older versions of keys: reads of several keys at one revision, the history, and its floor.
-func versionBugs() []Bug {
+// mvccBugs are bugs in reads at a revision, in the MVCC history, and in its compaction.
+func mvccBugs() []Bug {
 	return []Bug{
 		{
 			Name:  "range-torn",

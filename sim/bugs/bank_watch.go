@@ -1,6 +1,6 @@
 package bugs
 
-// watchBugs are about watches: what a client of them gets, and from where it continues.
+// watchBugs are bugs in the delivery and the resumption of watches.
 func watchBugs() []Bug {
 	return []Bug{
 		{
@@ -57,7 +57,7 @@ func watchBugs() []Bug {
 	}
 }
 
-// leaseBugs are about the time of leases, which comes with the log.
+// leaseBugs are bugs in leases and in the log's time, by which they expire.
 func leaseBugs() []Bug {
 	return []Bug{
 		{

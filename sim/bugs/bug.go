@@ -7,22 +7,25 @@ import (
 	"strings"
 )
 
-// Bug is one planted mistake.
+// Bug is a planted bug: a set of source edits.
 type Bug struct {
-	// Name is unique, of lower-case words with hyphens: a file's name, and how the bug is asked for.
+	// Name is unique and consists of lower-case words with hyphens. It selects the bug on the
+	// command line and names its plan file.
 	Name string
 	// Title says in one sentence what is wrong.
 	Title string
-	// Edits are of the project's own source, Raft of the raft engine. There is at least one of either.
+	// Edits change the project's own source, and Raft changes the raft library. A bug has at least
+	// one edit.
 	Edits []Edit
 	Raft  []RaftEdit
-	// Twice: no single life shows it, only two lives of one seed that differ.
+	// Twice is set if no single run fails, and the bug shows only as a difference between two runs
+	// of one seed.
 	Twice bool
-	// Seldom: so much has to come together that a trial may well not find it, and does not fail for it.
+	// Seldom is set if the bug needs so many coincidences that a Trial may miss it without failing.
 	Seldom bool
 }
 
-// Edit replaces a piece of a source file.
+// Edit replaces text in a source file.
 type Edit struct {
 	// File is relative to the module's root, with slashes.
 	File string
@@ -30,39 +33,39 @@ type Edit struct {
 	Old, New string
 }
 
-// RaftEdit changes a function of the raft engine.
+// RaftEdit changes a function of the raft library.
 type RaftEdit struct {
 	// File is relative to the root of raft's module, with slashes.
 	File string
-	// Func is the function's name, with the receiver's type before it: raftLog.maybeCommit.
+	// Func is the function's name, qualified by its receiver's type: raftLog.maybeCommit.
 	Func string
-	// Old is a piece of the function's text that occurs exactly once, New what replaces it. Where no text tells the piece, Place finds it in the
-	// syntax tree; nil: it is not there.
+	// New replaces Old, which must occur exactly once in the function. If no text identifies the
+	// place, Place finds it in the syntax tree instead, and returns nil if it is missing.
 	Old   string
 	Place func(*ast.FuncDecl) ast.Node
 	New   string
 }
 
-// Bank returns all bugs, in the order in which they are told.
+// Bank returns all planted bugs for the simulator, in the order in which reports list them.
 func Bank() []Bug {
-	return slices.Concat(persistenceBugs(), logBugs(), snapshotBugs(), readBugs(), proposalBugs(), sessionBugs(), raftBugs(), engineBugs(), driverBugs(), machineBugs(), versionBugs(), txnBugs(), watchBugs(), leaseBugs(), etcdBugs(), realBugs())
+	return slices.Concat(persistenceBugs(), logBugs(), snapshotBugs(), readBugs(), proposalBugs(), sessionBugs(), raftBugs(), engineBugs(), driverBugs(), hardwareBugs(), mvccBugs(), txnBugs(), watchBugs(), leaseBugs(), etcdBugs(), pastBugs())
 }
 
-// Find returns the bugs of the given names, in the order of the bank; all of them if there is no name.
+// Find returns the bugs with the given names in the order of Bank, or all bugs if names is empty.
 func Find(names []string) ([]Bug, error) {
-	bank := Bank()
+	bugs := Bank()
 	if len(names) == 0 {
-		return bank, nil
+		return bugs, nil
 	}
 	for _, name := range names {
-		if !slices.ContainsFunc(bank, func(b Bug) bool { return b.Name == name }) {
+		if !slices.ContainsFunc(bugs, func(b Bug) bool { return b.Name == name }) {
 			return nil, fmt.Errorf("no bug is called %q", name)
 		}
 	}
-	return slices.DeleteFunc(bank, func(b Bug) bool { return !slices.Contains(names, b.Name) }), nil
+	return slices.DeleteFunc(bugs, func(b Bug) bool { return !slices.Contains(names, b.Name) }), nil
 }
 
-// apply makes the edit. The error says why it does not fit.
+// apply returns the edited source, or an error if Old does not occur exactly once.
 func (e *Edit) apply(source string) (string, error) {
 	if n := strings.Count(source, e.Old); n != 1 {
 		return "", fmt.Errorf("%s: the text to be replaced occurs %d times, not once: %q", e.File, n, e.Old)

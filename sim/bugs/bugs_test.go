@@ -12,7 +12,8 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// promised are the bugs that the simulator must find, in the words in which that was promised, and those of the bank that are them.
+// promised are the bugs that the simulator must find, in the words in which that was promised, and
+// those of the bank that are them.
 var promised = map[string][]string{
 	"append answered before persisted":                                           {"append-answered-early"},
 	"vote answered before persisted":                                             {"vote-answered-early"},
@@ -104,18 +105,18 @@ func TestAnEditThatDoesNotFitIsRefused(t *testing.T) {
 
 	source := []byte("package p\nfunc (t *T) f() { g(1); x := g(2); _ = x }\n")
 	for _, bad := range []RaftEdit{
-		{File: "p.go", Func: "f", Place: call("g", 1)},
-		{File: "p.go", Func: "T.f", Place: call("h", 1)},
-		{File: "p.go", Func: "T.f", Place: call("g", 3)},
-		{File: "p.go", Func: "T.f", Place: valueOf("y")},
+		{File: "p.go", Func: "f", Place: nthCall("g", 1)},
+		{File: "p.go", Func: "T.f", Place: nthCall("h", 1)},
+		{File: "p.go", Func: "T.f", Place: nthCall("g", 3)},
+		{File: "p.go", Func: "T.f", Place: firstValueOf("y")},
 	} {
 		_, err := bad.apply(source)
 		require.Error(t, err)
 	}
 	for want, good := range map[string]RaftEdit{
-		"package p\nfunc (t *T) f() { g(1); x := 3; _ = x }\n":   {File: "p.go", Func: "T.f", Place: call("g", 2), New: "3"},
-		"package p\nfunc (t *T) f() { g(1); x := 4; _ = x }\n":   {File: "p.go", Func: "T.f", Place: valueOf("x"), New: "4"},
-		"package p\nfunc (t *T) f() { h(); x := g(2); _ = x }\n": {File: "p.go", Func: "T.f", Place: call("g", 1), New: "h()"},
+		"package p\nfunc (t *T) f() { g(1); x := 3; _ = x }\n":   {File: "p.go", Func: "T.f", Place: nthCall("g", 2), New: "3"},
+		"package p\nfunc (t *T) f() { g(1); x := 4; _ = x }\n":   {File: "p.go", Func: "T.f", Place: firstValueOf("x"), New: "4"},
+		"package p\nfunc (t *T) f() { h(); x := g(2); _ = x }\n": {File: "p.go", Func: "T.f", Place: nthCall("g", 1), New: "h()"},
 	} {
 		text, err := good.apply(source)
 		require.NoError(t, err)
@@ -136,7 +137,7 @@ func TestFree(t *testing.T) {
 		for _, c := range Classes() {
 			p, err := plan.Draw(seed, "standard")
 			require.NoError(t, err)
-			c.free(p)
+			c.removeFrom(p)
 			require.NoError(t, p.Validate())
 			for _, f := range p.Faults {
 				require.NotEqual(t, c, classOf[f.Do])
@@ -145,7 +146,8 @@ func TestFree(t *testing.T) {
 	}
 }
 
-// The canary: if these are not found, nothing that the simulator says can be trusted. Among them is one of each way to plant a bug.
+// The canary: if these are not found, nothing that the simulator says can be trusted. Among them is
+// one of each way to plant a bug.
 func TestCanary(t *testing.T) {
 	if testing.Short() {
 		t.Skip("it builds a binary and lives seeds with it")
@@ -163,7 +165,7 @@ func TestCanary(t *testing.T) {
 			t.Logf("found by seed %d: %s: %s", c.Seed, c.Kind, c.Message)
 			p, err := plan.Draw(c.Seed, plan.Profiles[0])
 			require.NoError(t, err)
-			require.NoError(t, (&Trial{Woven: w}).tells(t.Context(), v, p))
+			require.NoError(t, (&Trial{Woven: w}).checkPlan(t.Context(), v, p))
 			require.Equal(t, c.Seed, p.Seed, "the plan that is kept is the one that was tried")
 		})
 	}
@@ -187,7 +189,7 @@ func (t *T) f(a, b int, c ...string) (n int, err error) { return a, nil }
 
 func g(int) {}
 `
-	w, err := newWeaver(source)
+	w, err := newMutantMerger(source)
 	require.NoError(t, err)
 	require.NoError(t, w.add(3, strings.Replace(source, "return a", "return b", 1)))
 	require.NoError(t, w.add(7, strings.Replace(source, "func g(int) {}", "func g(int) { h() }\n\nfunc h() {}", 1)))

@@ -10,8 +10,9 @@ import (
 	"strings"
 )
 
-// Build makes a binary of lockstep with the bug in it, and returns its path. dir is an empty folder for it and for what the go
-// command needs. The error of code that does not build holds the compiler's words.
+// Build builds a lockstep binary with one bug and returns its path. dir must be an empty directory,
+// which receives the binary and the go command's inputs. If the build fails, the error holds the
+// compiler's output.
 func Build(ctx context.Context, b Bug, dir string) (binary string, err error) {
 	root, err := Root(ctx)
 	if err != nil {
@@ -23,11 +24,11 @@ func Build(ctx context.Context, b Bug, dir string) (binary string, err error) {
 	binary = filepath.Join(dir, binaryName)
 	args := []string{"build", "-buildvcs=false", "-o", binary}
 	if len(b.Edits) > 0 {
-		texts, err := b.edited(root)
+		texts, err := b.editedFiles(root)
 		if err != nil {
 			return "", fmt.Errorf("%s: %w", b.Name, err)
 		}
-		overlay, err := overlay(texts, root, dir)
+		overlay, err := writeOverlay(texts, root, dir)
 		if err != nil {
 			return "", err
 		}
@@ -38,17 +39,17 @@ func Build(ctx context.Context, b Bug, dir string) (binary string, err error) {
 		if err != nil {
 			return "", err
 		}
-		texts, err := b.raftEdited(raft)
+		texts, err := b.editedRaftFiles(raft)
 		if err != nil {
 			return "", fmt.Errorf("%s: %w", b.Name, err)
 		}
-		modfile, err := modfile(ctx, texts, root, raft, dir)
+		modfile, err := writeModfile(ctx, texts, root, raft, dir)
 		if err != nil {
 			return "", err
 		}
 		args = append(args, "-modfile", modfile)
 	}
-	if _, err := run(ctx, root, append(args, "./cmd/lockstep")...); err != nil {
+	if _, err := runGo(ctx, root, append(args, "./cmd/lockstep")...); err != nil {
 		return "", fmt.Errorf("%s: %w", b.Name, err)
 	}
 	return binary, nil
@@ -56,9 +57,9 @@ func Build(ctx context.Context, b Bug, dir string) (binary string, err error) {
 
 const binaryName = "lockstep"
 
-// Root returns the root of this module: the bank is run from the sources that it edits.
+// Root returns the root directory of this module. Planting bugs requires the sources.
 func Root(ctx context.Context) (string, error) {
-	name, err := run(ctx, "", "env", "GOMOD")
+	name, err := runGo(ctx, "", "env", "GOMOD")
 	if err != nil {
 		return "", err
 	}
@@ -68,8 +69,8 @@ func Root(ctx context.Context) (string, error) {
 	return filepath.Dir(name), nil
 }
 
-// run runs the go command and returns what it prints, without the line's end.
-func run(ctx context.Context, dir string, args ...string) (string, error) {
+// runGo runs the go command and returns its trimmed output.
+func runGo(ctx context.Context, dir string, args ...string) (string, error) {
 	c := exec.CommandContext(ctx, "go", args...)
 	c.Dir = dir
 	var errs strings.Builder
@@ -81,8 +82,8 @@ func run(ctx context.Context, dir string, args ...string) (string, error) {
 	return strings.TrimSpace(string(out)), nil
 }
 
-// edited returns the edited files' texts by name.
-func (b *Bug) edited(root string) (map[string]string, error) {
+// editedFiles returns the edited text of each project file that the bug changes, by file name.
+func (b *Bug) editedFiles(root string) (map[string]string, error) {
 	texts := map[string]string{}
 	for i := range b.Edits {
 		e := &b.Edits[i]
@@ -103,8 +104,9 @@ func (b *Bug) edited(root string) (map[string]string, error) {
 	return texts, nil
 }
 
-// overlay writes the edited files aside, and the file that puts them in the sources' place.
-func overlay(texts map[string]string, root, dir string) (string, error) {
+// writeOverlay writes the edited files to dir, and returns the -overlay file that substitutes them
+// for the originals.
+func writeOverlay(texts map[string]string, root, dir string) (string, error) {
 	replace := map[string]string{}
 	for file, text := range texts {
 		aside := filepath.Join(dir, strings.ReplaceAll(file, "/", "_"))
@@ -124,13 +126,14 @@ func writeJSON(name string, v any) (string, error) {
 	return name, os.WriteFile(name, append(text, '\n'), 0o644)
 }
 
-// raftDir is where the go command keeps raft's module.
+// raftDir returns the directory of the raft module in the module cache.
 func raftDir(ctx context.Context, root string) (string, error) {
-	return run(ctx, root, "list", "-m", "-f", "{{.Dir}}", raftModule)
+	return runGo(ctx, root, "list", "-m", "-f", "{{.Dir}}", raftModule)
 }
 
-// modfile puts the edited files into a copy of raft, and writes the module file that takes it in.
-func modfile(ctx context.Context, texts map[string]string, root, from, dir string) (string, error) {
+// writeModfile writes a copy of the raft module with the edited files, and returns the -modfile
+// file that selects this copy.
+func writeModfile(ctx context.Context, texts map[string]string, root, from, dir string) (string, error) {
 	raft, name := filepath.Join(dir, "raft"), filepath.Join(dir, "go.mod")
 	if err := copyRaft(from, raft); err != nil {
 		return "", err
@@ -149,6 +152,6 @@ func modfile(ctx context.Context, texts map[string]string, root, from, dir strin
 			return "", err
 		}
 	}
-	_, err := run(ctx, root, "mod", "edit", "-replace", raftModule+"="+raft, name)
+	_, err := runGo(ctx, root, "mod", "edit", "-replace", raftModule+"="+raft, name)
 	return name, err
 }

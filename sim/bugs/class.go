@@ -6,22 +6,23 @@ import (
 	"github.com/lockstepdb/lockstep/sim/plan"
 )
 
-// Class is a kind of trouble that a plan can be freed from as a whole, to see whether a bug needs it.
+// Class is a group of faults. Removing a class from the plans shows whether finding a bug depends
+// on it.
 type Class string
 
-// The classes.
+// The classes of faults.
 const (
 	Network Class = "network"
 	Disk    Class = "disk"
 	Process Class = "process"
 	Clock   Class = "clock"
-	Clients Class = "clients" // that die or are cut off, and changes of the membership and the leader, which clients ask for
+	Clients Class = "clients" // crashed or cut-off clients, membership changes and leader transfers
 )
 
-// Classes lists them in the order of the table's columns.
+// Classes returns all classes, in the order in which reports list them.
 func Classes() []Class { return []Class{Network, Disk, Process, Clock, Clients} }
 
-// classOf says to which class each kind of fault belongs.
+// classOf maps each kind of fault to its class.
 var classOf = map[plan.Kind]Class{
 	plan.Partition: Network, plan.Isolate: Network, plan.OneWay: Network, plan.Deaf: Network, plan.Ring: Network, plan.Flap: Network, plan.Lose: Network,
 	plan.Duplicate: Network, plan.Replay: Network, plan.Slow: Network, plan.Clog: Network,
@@ -32,8 +33,8 @@ var classOf = map[plan.Kind]Class{
 	plan.ClientCut: Clients, plan.ClientDies: Clients,
 }
 
-// free takes everything of a class out of a plan.
-func (c Class) free(p *plan.Plan) {
+// removeFrom removes all faults of the class from a plan.
+func (c Class) removeFrom(p *plan.Plan) {
 	p.Faults = slices.DeleteFunc(p.Faults, func(f plan.Fault) bool { return classOf[f.Do] == c })
 	switch c {
 	case Network:

@@ -28,7 +28,8 @@ type listed struct {
 	GoFiles                 []string
 }
 
-// checker type-checks edited packages against the compiled rest: a build of each would take minutes.
+// checker type-checks edited packages against the compiled rest: a build of each would take
+// minutes.
 type checker struct {
 	fset     *token.FileSet
 	packages map[string]listed // by import path
@@ -36,7 +37,7 @@ type checker struct {
 }
 
 func newChecker(t testing.TB, dir string) *checker {
-	out, err := run(t.Context(), dir, "list", "-export", "-deps", "-json=ImportPath,Dir,Export,GoFiles", "./cmd/lockstep")
+	out, err := runGo(t.Context(), dir, "list", "-export", "-deps", "-json=ImportPath,Dir,Export,GoFiles", "./cmd/lockstep")
 	require.NoError(t, err)
 	c := &checker{fset: token.NewFileSet(), packages: map[string]listed{}}
 	for d := json.NewDecoder(strings.NewReader(out)); ; {
@@ -53,7 +54,8 @@ func newChecker(t testing.TB, dir string) *checker {
 	return c
 }
 
-// check type-checks the packages that hold the edited files, whose texts are given by import path and name.
+// check type-checks the packages that hold the edited files, whose texts are given by import path
+// and name.
 func (c *checker) check(edited map[string]map[string]string) error {
 	done := &edition{checker: c, edited: edited, checked: map[string]*types.Package{}}
 	for name := range edited {
@@ -120,7 +122,7 @@ func TestEveryEditFits(t *testing.T) {
 	dir := root(t)
 	c := newChecker(t, dir)
 	for _, b := range slices.Concat(Bank(), HostBugs()) {
-		texts, err := b.edited(dir)
+		texts, err := b.editedFiles(dir)
 		if !assert.NoError(t, err, b.Name) {
 			continue
 		}
@@ -128,7 +130,7 @@ func TestEveryEditFits(t *testing.T) {
 		for file, text := range texts {
 			put(edited, ownModule, file, text)
 		}
-		engine, err := b.raftEdited(c.packages[raftModule].Dir)
+		engine, err := b.editedRaftFiles(c.packages[raftModule].Dir)
 		require.NoError(t, err, b.Name)
 		for file, text := range engine {
 			put(edited, raftModule, file, text)
@@ -142,9 +144,9 @@ func TestTheBankCanBeWoven(t *testing.T) {
 	dir := root(t)
 	c := newChecker(t, dir)
 	w := newWoven("")
-	own, engine, err := w.weave(Bank(), dir, c.packages[raftModule].Dir)
+	own, engine, err := w.merge(Bank(), dir, c.packages[raftModule].Dir)
 	require.NoError(t, err)
-	require.Empty(t, w.apart)
+	require.Empty(t, w.unmergeable)
 	edited := map[string]map[string]string{}
 	for file, text := range own {
 		put(edited, ownModule, file, text)

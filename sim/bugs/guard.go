@@ -13,32 +13,36 @@ import (
 	"github.com/lockstepdb/lockstep/sim/plan"
 )
 
-// Guard plants each bug and runs the plan that once showed it, to see whether it still does.
+// Guard verifies that each planted bug still makes its regression plan fail.
 type Guard struct {
+	// the binary with the bugs
 	Woven   *Woven
 	Workers int
-	Plans   string // the folder of the plans, each called after its bug
+	Plans   string // the directory of the plans, which are named after their bugs
 }
 
-// Sight is what came of one bug.
+// Sight is a Guard's result for one bug.
 type Sight struct {
-	Bug  string
+	Bug string
+	// the bug caused a failure
 	Seen bool
-	Kind string // of the check that failed
-	// Seed is the one under which the plan showed it, and Own says that it is the plan's own. Whatever changes in the code shifts random numbers, such as when
-	// a message arrives, so that a plan may need another seed.
+	Kind string // the check that failed
+	// Seed is the seed under which the plan failed, and Own is set if that is the plan's own seed.
+	// Any change of the code can shift random draws, such as the arrival times of messages, so a
+	// plan may need another seed.
 	Seed uint64
 	Own  bool
-	// Why is why the bug was not seen; Excused says that nothing else can be expected.
+	// Why explains why the bug was not seen. Excused is set if that is acceptable, because the bug
+	// is marked Seldom.
 	Why     string
 	Excused bool
 }
 
-// twiceSeedsMax is how many seeds are lived twice for a bug that no single life shows.
+// twiceSeedsMax is how many seeds run twice for a bug that no single run shows.
 const twiceSeedsMax = 200
 
-// Run yields what came of each bug, in their order.
-func (g *Guard) Run(ctx context.Context, bank []Bug) iter.Seq2[Sight, error] {
+// Run checks the bugs in parallel and yields the results in order.
+func (g *Guard) Run(ctx context.Context, bugs []Bug) iter.Seq2[Sight, error] {
 	return func(yield func(Sight, error) bool) {
 		type result struct {
 			sight Sight
@@ -46,18 +50,18 @@ func (g *Guard) Run(ctx context.Context, bank []Bug) iter.Seq2[Sight, error] {
 		}
 		ctx, stop := context.WithCancel(ctx)
 		defer stop()
-		places := make(chan struct{}, g.Workers)
-		results := make([]chan result, len(bank))
+		slots := make(chan struct{}, g.Workers)
+		results := make([]chan result, len(bugs))
 		for i := range results {
 			results[i] = make(chan result, 1)
 		}
 		go func() {
-			for i := range bank {
-				places <- struct{}{}
+			for i := range bugs {
+				slots <- struct{}{}
 				go func() {
-					s, err := g.look(ctx, &bank[i])
+					s, err := g.check(ctx, &bugs[i])
 					results[i] <- result{s, err}
-					<-places
+					<-slots
 				}()
 			}
 		}()
@@ -69,8 +73,8 @@ func (g *Guard) Run(ctx context.Context, bank []Bug) iter.Seq2[Sight, error] {
 	}
 }
 
-// look looks for one bug.
-func (g *Guard) look(ctx context.Context, b *Bug) (Sight, error) {
+// check runs the regression plan of one bug.
+func (g *Guard) check(ctx context.Context, b *Bug) (Sight, error) {
 	s := Sight{Bug: b.Name}
 	v, err := g.Woven.Wake(ctx, b)
 	if err != nil {
@@ -97,7 +101,7 @@ func (g *Guard) look(ctx context.Context, b *Bug) (Sight, error) {
 	if err != nil {
 		return s, fmt.Errorf("%s.yaml: %w", b.Name, err)
 	}
-	seed, f, err := v.live(ctx, p, seedsPerPlan)
+	seed, f, err := v.runPlan(ctx, p, seedsPerPlan)
 	if err != nil {
 		return s, err
 	}
@@ -109,20 +113,22 @@ func (g *Guard) look(ctx context.Context, b *Bug) (Sight, error) {
 	return s, nil
 }
 
-// seedsPerPlan is under how many seeds a plan may show its bug. A small plan is lived in some milliseconds.
+// seedsPerPlan is how many seeds a plan may try to show its bug. A small plan runs in a few
+// milliseconds.
 const seedsPerPlan = 200
 
-// live runs a plan under its own seed and those after it until one fails, and returns that one; nil: none of so many did. The plan stays as it is.
-func (v *Victim) live(ctx context.Context, p *plan.Plan, seeds int) (seed uint64, f *fleet.Failure, err error) {
+// runPlan runs a plan under up to that many consecutive seeds, starting with its own. It returns
+// the first failure and its seed, or nil. It does not modify p.
+func (v *Victim) runPlan(ctx context.Context, p *plan.Plan, seeds int) (seed uint64, f *fleet.Failure, err error) {
 	h := Hunt{Binary: v.Binary, Env: v.Env}
-	pool := fleet.NewPool(1, h.worker, lifeTimeMax)
+	pool := fleet.NewPool(1, h.worker, runTimeMax)
 	defer pool.Close()
-	lived := *p
+	reseeded := *p
 	for range seeds {
-		if r, err := pool.RunSeed(ctx, fleet.Task{Plan: &lived}); err != nil || r.Failure != nil {
-			return lived.Seed, r.Failure, err
+		if r, err := pool.RunSeed(ctx, fleet.Task{Plan: &reseeded}); err != nil || r.Failure != nil {
+			return reseeded.Seed, r.Failure, err
 		}
-		lived.Seed++
+		reseeded.Seed++
 	}
 	return 0, nil, nil
 }

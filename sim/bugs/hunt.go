@@ -11,36 +11,37 @@ import (
 	"github.com/lockstepdb/lockstep/sim/plan"
 )
 
-// lifeTimeMax is far beyond what a life takes that ends at all, also on a busy machine. A bug may well keep one from ending.
-const lifeTimeMax = 2 * time.Minute
+// runTimeMax is far longer than any run that terminates, even on a busy machine. A planted bug may
+// keep a run from terminating.
+const runTimeMax = 2 * time.Minute
 
-// Hunt is a search for a seed that fails.
+// Hunt searches a range of seeds for the first one that fails.
 type Hunt struct {
-	Binary  string   // as Build made it
-	Env     []string // and what is added to its environment, as of a Victim
-	Workers int      // processes, from 1 on
+	Binary  string   // from Build, or of a Victim
+	Env     []string // added to the binary's environment, as in a Victim
+	Workers int      // the number of processes, at least 1
 	Profile string   // from plan.Profiles
-	// From is the first seed, SeedsMax how many are lived at most, from 1 on.
+	// From is the first seed, and SeedsMax the largest number of seeds to run, at least 1.
 	From, SeedsMax uint64
-	// Without takes the faults of a class out of each plan; empty: none.
+	// Without removes a class of faults from each plan, unless it is empty.
 	Without Class
-	// Twice lives each seed twice and compares the two.
+	// Twice runs each seed twice and compares the runs.
 	Twice bool
 }
 
-// Catch is what a hunt ends with.
+// Catch is the result of a Hunt.
 type Catch struct {
 	Found bool   `json:"found"`
-	Seeds uint64 `json:"seeds"` // lived until then, the last one included
+	Seeds uint64 `json:"seeds"` // how many seeds ran, including the failing one
 	Seed  uint64 `json:"seed,omitempty"`
-	// Kind names the check that failed, Message what it says.
+	// Kind is the name of the check that failed, and Message its message.
 	Kind    string `json:"kind,omitempty"`
 	Message string `json:"message,omitempty"`
 }
 
-// Run lives the seeds in order until one fails. How many workers there are does not change which one that is.
+// Run runs the seeds in order until one fails. The result does not depend on the number of workers.
 func (h *Hunt) Run(ctx context.Context) (Catch, error) {
-	pool := fleet.NewPool(h.Workers, h.worker, lifeTimeMax)
+	pool := fleet.NewPool(h.Workers, h.worker, runTimeMax)
 	defer pool.Close()
 	return h.run(ctx, pool)
 }
@@ -48,7 +49,7 @@ func (h *Hunt) Run(ctx context.Context) (Catch, error) {
 func (h *Hunt) run(ctx context.Context, pool *fleet.Pool) (Catch, error) {
 	c := Catch{}
 	var first *fleet.Report
-	for r, err := range pool.Stream(ctx, h.lives()) {
+	for r, err := range pool.Stream(ctx, h.tasks()) {
 		if err != nil {
 			return c, err
 		}
@@ -57,7 +58,7 @@ func (h *Hunt) run(ctx context.Context, pool *fleet.Pool) (Catch, error) {
 				first = &r
 				continue
 			}
-			r.Failure = parted(first, &r)
+			r.Failure = compareRuns(first, &r)
 			first = nil
 		}
 		c.Seeds++
@@ -69,40 +70,41 @@ func (h *Hunt) run(ctx context.Context, pool *fleet.Pool) (Catch, error) {
 	return c, ctx.Err()
 }
 
-// worker is the command of a worker: the simulator within the binary.
+// worker returns the command that starts the binary as a simulator worker.
 func (h *Hunt) worker() *exec.Cmd {
 	c := exec.Command(h.Binary, "sim")
 	c.Env = append(append(c.Environ(), h.Env...), fleet.WorkerVariable+"=1")
 	return c
 }
 
-// lives are what is to be lived.
-func (h *Hunt) lives() iter.Seq[fleet.Task] {
+// tasks yields the runs of the search in order.
+func (h *Hunt) tasks() iter.Seq[fleet.Task] {
 	return func(yield func(fleet.Task) bool) {
 		for seed := h.From; seed < h.From+h.SeedsMax; seed++ {
-			l := fleet.Task{Seed: seed, Profile: h.Profile}
+			task := fleet.Task{Seed: seed, Profile: h.Profile}
 			if h.Without != "" {
-				l.Plan = h.freed(seed)
+				task.Plan = h.planWithoutClass(seed)
 			}
-			if !yield(l) || h.Twice && !yield(l) {
+			if !yield(task) || h.Twice && !yield(task) {
 				return
 			}
 		}
 	}
 }
 
-// freed is a seed's plan without the faults of the class. A plan that was drawn is valid.
-func (h *Hunt) freed(seed uint64) *plan.Plan {
+// planWithoutClass returns a seed's plan without the faults of class h.Without. Generated plans are
+// always valid.
+func (h *Hunt) planWithoutClass(seed uint64) *plan.Plan {
 	p, err := plan.Draw(seed, h.Profile)
 	if err != nil {
 		panic(err)
 	}
-	h.Without.free(p)
+	h.Without.removeFrom(p)
 	return p
 }
 
-// parted compares two lives of a seed that passed.
-func parted(a, b *fleet.Report) *fleet.Failure {
+// compareRuns returns a Failure if two passing runs of one seed differ.
+func compareRuns(a, b *fleet.Report) *fleet.Failure {
 	if a.TraceHash == b.TraceHash {
 		return nil
 	}

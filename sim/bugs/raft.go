@@ -12,10 +12,10 @@ import (
 	"strings"
 )
 
-// raftModule is the path of the raft engine's module.
+// raftModule is the module path of the raft library.
 const raftModule = "go.etcd.io/raft/v3"
 
-// copyRaft copies what is needed of raft's module from one folder to another.
+// copyRaft copies the raft module's go.mod and non-test sources to another directory.
 func copyRaft(from, to string) error {
 	return filepath.WalkDir(from, func(name string, d fs.DirEntry, err error) error {
 		if err != nil {
@@ -41,8 +41,9 @@ func copyRaft(from, to string) error {
 	})
 }
 
-// raftEdited returns the edited files' texts by name. dir is that of raft's module, which stays as it is.
-func (b *Bug) raftEdited(dir string) (map[string]string, error) {
+// editedRaftFiles returns the edited text of each raft file that the bug changes, by file name. dir
+// is the raft module's directory, which is not modified.
+func (b *Bug) editedRaftFiles(dir string) (map[string]string, error) {
 	texts := map[string]string{}
 	for i := range b.Raft {
 		e := &b.Raft[i]
@@ -62,7 +63,7 @@ func (b *Bug) raftEdited(dir string) (map[string]string, error) {
 	return texts, nil
 }
 
-// apply makes the edit. The error says why it does not fit.
+// apply returns the edited source, or an error if the place of the edit is not found.
 func (e *RaftEdit) apply(source []byte) ([]byte, error) {
 	fset := token.NewFileSet()
 	file, err := parser.ParseFile(fset, e.File, source, parser.SkipObjectResolution)
@@ -90,7 +91,7 @@ func (e *RaftEdit) apply(source []byte) ([]byte, error) {
 	return nil, fmt.Errorf("%s has no function %s", e.File, e.Func)
 }
 
-// nameOf is a function's name with its receiver's type.
+// nameOf returns a function's name, qualified by its receiver's type.
 func nameOf(f *ast.FuncDecl) string {
 	if f.Recv == nil {
 		return f.Name.Name
@@ -105,10 +106,10 @@ func nameOf(f *ast.FuncDecl) string {
 	return f.Name.Name
 }
 
-// The places in a function. Each returns nil if there is none such.
+// The following functions find values for RaftEdit.Place. Each yields nil if there is no match.
 
-// nth is the nth node that match takes, from 1, in the order of the source.
-func nth(f *ast.FuncDecl, n int, match func(ast.Node) bool) (found ast.Node) {
+// nthNode returns the nth matching node in source order, counting from 1.
+func nthNode(f *ast.FuncDecl, n int, match func(ast.Node) bool) (found ast.Node) {
 	ast.Inspect(f.Body, func(node ast.Node) bool {
 		if node == nil || n == 0 {
 			return false
@@ -123,10 +124,10 @@ func nth(f *ast.FuncDecl, n int, match func(ast.Node) bool) (found ast.Node) {
 	return found
 }
 
-// call is the nth call of a function or method of that name.
-func call(name string, n int) func(*ast.FuncDecl) ast.Node {
+// nthCall finds the nth call of a function or method with that name.
+func nthCall(name string, n int) func(*ast.FuncDecl) ast.Node {
 	return func(f *ast.FuncDecl) ast.Node {
-		return nth(f, n, func(node ast.Node) bool {
+		return nthNode(f, n, func(node ast.Node) bool {
 			c, ok := node.(*ast.CallExpr)
 			return ok && nameOfCall(c) == name
 		})
@@ -143,10 +144,10 @@ func nameOfCall(c *ast.CallExpr) string {
 	return ""
 }
 
-// valueOf is what the variable of that name is first set to.
-func valueOf(name string) func(*ast.FuncDecl) ast.Node {
+// firstValueOf finds the expression that is first assigned to the variable with that name.
+func firstValueOf(name string) func(*ast.FuncDecl) ast.Node {
 	return func(f *ast.FuncDecl) ast.Node {
-		node := nth(f, 1, func(node ast.Node) bool {
+		node := nthNode(f, 1, func(node ast.Node) bool {
 			a, ok := node.(*ast.AssignStmt)
 			return ok && len(a.Lhs) == 1 && isNamed(a.Lhs[0], name)
 		})

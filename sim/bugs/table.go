@@ -21,12 +21,13 @@ func Table(w io.Writer, rows []Row) error {
 	return err
 }
 
-// bands are the last numbers of seeds of the lines that Bands writes.
+// bands holds the upper bound on seeds for each line that Bands writes.
 var bands = []uint64{1, 10, 100, 300, math.MaxUint64}
 
-// Bands writes a short table in Markdown: which bugs take how many seeds in the median.
+// Bands writes a short Markdown table that groups the bugs by the median number of seeds needed to
+// find them.
 func Bands(w io.Writer, rows []Row) error {
-	lines := make([][]string, len(bands)+1) // the last one is of bugs that were not found
+	lines := make([][]string, len(bands)+1) // the last line lists the bugs that were not found
 	for _, r := range slices.SortedStableFunc(slices.Values(rows), func(a, b Row) int {
 		_, m, _ := a.Seeds()
 		_, n, _ := b.Seeds()
@@ -66,7 +67,7 @@ func Bands(w io.Writer, rows []Row) error {
 	return err
 }
 
-// SeedsText tells how many seeds it took.
+// SeedsText formats the number of seeds that it took to find the bug.
 func (r *Row) SeedsText() string {
 	least, median, most := r.Seeds()
 	switch {
@@ -84,7 +85,7 @@ func (r *Row) SeedsText() string {
 	return fmt.Sprintf("%d (%d to more than %d)", median, least, most)
 }
 
-// HiddenText tells without which classes of faults the bug was not found.
+// HiddenText lists the classes of faults without which the bug was not found.
 func (r *Row) HiddenText() string {
 	switch {
 	case r.Untold:

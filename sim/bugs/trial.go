@@ -10,44 +10,49 @@ import (
 	"github.com/lockstepdb/lockstep/sim/fleet"
 )
 
-// Trial says how hard each bug is looked for.
+// Trial measures how many seeds the simulator needs to find a bug.
 type Trial struct {
-	Workers  int    // processes
+	Workers  int    // the number of processes
 	Profile  string // from plan.Profiles
-	SeedsMax uint64 // lived in one hunt at most
-	Starts   int    // hunts, each from seeds of its own; at least 1
-	// Median ends each hunt as soon as it can't change the median of all, which takes a fraction of the time.
+	SeedsMax uint64 // the limit for one search
+	Starts   int    // the number of searches, each with its own range of seeds; at least 1
+	// Median stops the searches as soon as their median is known, which takes a fraction of the
+	// time.
 	Median bool
-	// Classes: look also without each class of faults.
+	// Classes repeats the search without each class of faults.
 	Classes bool
-	// Woven holds the bugs; nil: each is built by itself.
+	// Woven is the binary with the bugs. If it is nil, each bug is built separately.
 	Woven *Woven
-	// Plans is a folder for the smallest plan that shows each bug; empty: none is looked for.
+	// Plans is the directory that receives a shrunk plan for each bug. If it is empty, no plans are
+	// written.
 	Plans string
 }
 
-// startsApart is how far the first seeds of two hunts lie apart: beyond any that is lived.
-const startsApart = 1_000_000
+// startSpacing is the distance between the first seeds of two searches. No search runs that many
+// seeds.
+const startSpacing = 1_000_000
 
-// Row is what came of one bug.
+// Row is a Trial's result for one bug.
 type Row struct {
 	Name    string  `json:"name"`
 	Title   string  `json:"title"`
 	Seldom  bool    `json:"seldom,omitempty"`
-	Catches []Catch `json:"catches"` // one for each start
-	// Median: hunts ended when they could not change the median any more, and only the median counts.
+	Catches []Catch `json:"catches"` // one for each search
+	// Median is set if the searches were stopped early, so that only their median is meaningful.
 	Median bool `json:"median,omitempty"`
-	// Survives are the classes of faults without which it was not found, though several times the seeds were lived that it took with
-	// them. Untold: the trial did not ask, or the bug takes too many seeds.
+	// Survives lists the classes of faults without which the bug was not found, even in several
+	// times the seeds that it normally takes. Untold is set if that was not tested, because
+	// Trial.Classes is off or the bug takes too many seeds.
 	Survives []Class `json:"survives"`
 	Untold   bool    `json:"untold,omitempty"`
-	// NoPlan is why no plan is kept that shows it, as of a bug that depends on more than the plan.
+	// NoPlan explains why no plan was saved, for example because the bug depends on more than the
+	// plan.
 	NoPlan string `json:"no_plan,omitempty"`
-	// Error is of a bug that does not build, or a worker that does not start.
+	// Error is set if the bug does not build or a worker does not start.
 	Error string `json:"error,omitempty"`
 }
 
-// Found says whether every hunt found the bug, or, where only the median counts, more than half of them.
+// Found reports whether every search found the bug or, with Median, more than half of them did.
 func (r *Row) Found() bool {
 	if r.Median {
 		found := 0
@@ -61,7 +66,8 @@ func (r *Row) Found() bool {
 	return len(r.Catches) > 0 && !slices.ContainsFunc(r.Catches, func(c Catch) bool { return !c.Found })
 }
 
-// Seeds returns the least, the median and the most seeds that the hunts took. A hunt that found nothing counts with what it lived.
+// Seeds returns the minimum, median and maximum number of seeds of the searches. An unsuccessful
+// search counts with the seeds that it ran.
 func (r *Row) Seeds() (least, median, most uint64) {
 	all := make([]uint64, 0, len(r.Catches))
 	for _, c := range r.Catches {
@@ -87,7 +93,8 @@ func (r *Row) Kinds() []string {
 	})
 }
 
-// Run builds a bug and looks for it. Only the end of ctx is an error; anything else is told in the row.
+// Run builds a bug and searches for it. It returns an error only if ctx is cancelled, and reports
+// other problems in the Row.
 func (t *Trial) Run(ctx context.Context, b Bug) (Row, error) {
 	row := Row{Name: b.Name, Title: b.Title, Seldom: b.Seldom, Median: t.Median, Untold: true}
 	err := t.run(ctx, b, &row)
@@ -118,33 +125,33 @@ func (t *Trial) run(ctx context.Context, b Bug, row *Row) error {
 		return err
 	}
 	h := Hunt{Binary: v.Binary, Env: v.Env, Workers: t.Workers, Profile: t.Profile, SeedsMax: t.SeedsMax, Twice: b.Twice}
-	if row.Catches, err = t.hunts(ctx, h); err != nil {
+	if row.Catches, err = t.search(ctx, h); err != nil {
 		return err
 	}
 	first := max(0, slices.IndexFunc(row.Catches, func(c Catch) bool { return c.Found }))
-	if err := t.keep(ctx, &b, v, &row.Catches[first]); err != nil {
+	if err := t.savePlan(ctx, &b, v, &row.Catches[first]); err != nil {
 		row.NoPlan = err.Error()
 	}
 	if _, median, _ := row.Seeds(); !t.Classes || !row.Found() || median > hiddenMedianMax {
 		return nil
 	}
 	row.Untold = false
-	return t.without(ctx, h, row)
+	return t.searchWithoutClasses(ctx, h, row)
 }
 
-// hunts runs a hunt from each start.
-func (t *Trial) hunts(ctx context.Context, h Hunt) (catches []Catch, err error) {
-	pool := fleet.NewPool(h.Workers, h.worker, lifeTimeMax)
+// search runs one Hunt from each start.
+func (t *Trial) search(ctx context.Context, h Hunt) (catches []Catch, err error) {
+	pool := fleet.NewPool(h.Workers, h.worker, runTimeMax)
 	defer pool.Close()
 	hunt := func(from, seeds uint64) (Catch, error) {
 		h.From, h.SeedsMax = from, seeds
 		return h.run(ctx, pool)
 	}
 	if t.Median {
-		return t.inTurns(hunt)
+		return t.searchRoundRobin(hunt)
 	}
 	for i := range uint64(t.Starts) {
-		c, err := hunt(1+i*startsApart, t.SeedsMax)
+		c, err := hunt(1+i*startSpacing, t.SeedsMax)
 		if err != nil {
 			return nil, err
 		}
@@ -153,15 +160,16 @@ func (t *Trial) hunts(ctx context.Context, h Hunt) (catches []Catch, err error) 
 	return catches, nil
 }
 
-// inTurns gives each hunt one seed per worker in turn, until more than half have found the bug. So none takes many more seeds than the median.
-func (t *Trial) inTurns(hunt func(from, seeds uint64) (Catch, error)) ([]Catch, error) {
+// searchRoundRobin advances the searches in turn, by one seed per worker, until more than half have
+// found the bug. No search then runs many more seeds than the median.
+func (t *Trial) searchRoundRobin(hunt func(from, seeds uint64) (Catch, error)) ([]Catch, error) {
 	row := Row{Median: true, Catches: make([]Catch, t.Starts)}
 	for done := uint64(0); done < t.SeedsMax && !row.Found(); done += uint64(t.Workers) {
 		for i := range row.Catches {
 			if row.Catches[i].Found {
 				continue
 			}
-			c, err := hunt(1+uint64(i)*startsApart+done, min(uint64(t.Workers), t.SeedsMax-done))
+			c, err := hunt(1+uint64(i)*startSpacing+done, min(uint64(t.Workers), t.SeedsMax-done))
 			if err != nil {
 				return nil, err
 			}
@@ -172,19 +180,21 @@ func (t *Trial) inTurns(hunt func(from, seeds uint64) (Catch, error)) ([]Catch, 
 	return row.Catches, nil
 }
 
-// How many seeds must pass before a bug counts as hidden: that many times the median, within bounds.
+// A bug counts as hidden without a class of faults if hiddenFactor times its median number of seeds
+// pass, but at least hiddenSeedsMin.
 const (
-	hiddenTimes    = 10
+	hiddenFactor   = 10
 	hiddenSeedsMin = 50
-	// hiddenMedianMax is beyond which a bug is not looked for without each class: that would take hours.
+	// hiddenMedianMax is the largest median for which the classes are tested. Beyond it the test
+	// would take hours.
 	hiddenMedianMax = 100
 )
 
-// without looks for the bug in plans that are free of a class of faults, one class after the other.
-func (t *Trial) without(ctx context.Context, h Hunt, row *Row) error {
+// searchWithoutClasses searches for the bug once without each class of faults.
+func (t *Trial) searchWithoutClasses(ctx context.Context, h Hunt, row *Row) error {
 	_, median, _ := row.Seeds()
 	h.From = 1
-	h.SeedsMax = min(max(hiddenTimes*median, hiddenSeedsMin), t.SeedsMax)
+	h.SeedsMax = min(max(hiddenFactor*median, hiddenSeedsMin), t.SeedsMax)
 	for _, class := range Classes() {
 		h.Without = class
 		c, err := h.Run(ctx)

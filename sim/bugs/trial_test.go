@@ -23,8 +23,8 @@ func TestTheMedianNeedsOnlyAPartOfTheSeeds(t *testing.T) {
 		{[]uint64{1, 1, 1, 1, 1}, 1, true, 5},
 	} {
 		trial, lived := Trial{Workers: 2, Starts: len(c.needs), SeedsMax: most}, uint64(0)
-		catches, err := trial.inTurns(func(from, seeds uint64) (Catch, error) {
-			left := c.needs[from/startsApart] - (from-1)%startsApart
+		catches, err := trial.searchRoundRobin(func(from, seeds uint64) (Catch, error) {
+			left := c.needs[from/startSpacing] - (from-1)%startSpacing
 			lived += min(left, seeds)
 			return Catch{Found: left <= seeds, Seeds: min(left, seeds)}, nil
 		})

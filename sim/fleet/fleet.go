@@ -1,14 +1,18 @@
-// Package fleet runs many seeds of the simulator on all cores, and keeps what a person needs to look into one of them.
+// Package fleet runs many seeds of the simulator in parallel, and saves what is needed to debug a
+// failing one.
 //
-// Start with Run. It starts workers, processes of the same binary that call Serve, hands them one seed after another, and sums
-// up what they report. Live lives one seed in this process; a Recording also writes its plan, trace, history and report.
+// Start with Run. It starts workers, which are processes of the same binary that call Serve, gives
+// them one seed after another, and sums up their reports. A Pool runs arbitrary tasks on workers.
+// RunSeed runs one seed in the current process, and a Recording also saves its plan, trace, history
+// and reports.
 //
-// A simulation owns its process (it replaces the source of randomness), and what is under test may crash it, loop for ever or
-// eat all memory. So each worker is a process: its end costs one seed, which is reported as a failure, and another one takes
-// its place. Workers end when the process that started them does, however that happens.
+// Each worker is a process, because a simulation replaces its process's source of randomness, and
+// because the code under test may crash, loop forever or exhaust memory. The death of a worker
+// costs one seed, which is reported as a failure, and a new worker replaces it. Workers exit when
+// their parent does, for whatever reason.
 //
-// The clock on the wall says when a run ends and which seed was slow. It decides nothing about a life: with a number of seeds
-// instead of a time, the same seeds give the same summary, whatever the number of workers.
+// Real time only decides when Run stops and which seed is reported as the slowest. With a limit on
+// seeds instead of time, the same seeds give the same summary for any number of workers.
 package fleet
 
 import (
@@ -25,96 +29,99 @@ import (
 )
 
 const (
-	// keptMax bounds the folders that one run writes for failures: code that is broken altogether fails at each seed.
-	keptMax = 20
-	// lifeTimeMaxDefault is far beyond what the slowest life takes that ends at all.
-	lifeTimeMaxDefault = 10 * time.Minute
-	// startTimeMax is far beyond what a worker takes to start on a busy machine.
+	// savedFailuresMax bounds the directories that one job writes, because badly broken code fails
+	// on every seed.
+	savedFailuresMax = 20
+	// runTimeMaxDefault is far longer than the slowest run that terminates.
+	runTimeMaxDefault = 10 * time.Minute
+	// startTimeMax is far longer than a worker needs to start on a busy machine.
 	startTimeMax = time.Minute
-	// graceMax is how long the lives under way may still take once a run is cancelled.
+	// graceMax is how long runs in progress may continue after a cancellation.
 	graceMax = 2 * time.Second
 	// ProgressEvery is the time between two calls of Job.Progress.
 	ProgressEvery = 100 * time.Millisecond
 )
 
-// Job says what to run.
+// Job describes the seeds that Run simulates.
 type Job struct {
-	// From is the first seed; the others follow it.
+	// From is the first of the consecutive seeds.
 	From uint64
-	// Seeds is how many, and For how long seeds are begun; 0: no bound. At least one seed is run. Without any bound the run
-	// lasts until its context ends.
+	// Seeds limits the number of seeds, and For the time in which new seeds are started; 0 means no
+	// limit. At least one seed runs. Without any limit the job runs until its context is cancelled.
 	Seeds   uint64
 	For     time.Duration
 	Profile string // a name from plan.Profiles
-	Workers int    // processes, from 1 on
-	// Dir gets a folder for each failure, or one called last; empty: nothing is kept.
+	Workers int    // the number of processes, at least 1
+	// Dir receives a directory for each failure or, if there is none, one for the last seed. If Dir
+	// is empty, nothing is saved.
 	Dir string
-	// Replay returns the command that lives a seed again.
+	// Replay returns the command that runs a seed again.
 	Replay func(seed uint64) string
-	// Check returns the command that checks the history in a folder again; nil: it is not told.
+	// Check returns the command that checks the history in a directory again. It may be nil.
 	Check func(dir string) string
-	// Version is that of the program, for what is kept.
+	// Version is the program's version, which is saved with each run.
 	Version string
-	// Worker returns a command, not started, whose process calls Serve; see Self.
+	// Worker returns an unstarted command whose process calls Serve; see Self.
 	Worker func() *exec.Cmd
-	// LifeTimeMax is the time on the wall after which a worker is given up; 0: ten minutes.
+	// LifeTimeMax is the real time after which a run counts as hung; 0 means ten minutes.
 	LifeTimeMax time.Duration
-	// Progress and Failed, if not nil, are called by Run's own goroutine: now and then, and for each failure when it is
-	// found and kept.
+	// Progress is called periodically, and Failed for each failure after it is saved. Both are
+	// called on Run's goroutine and may be nil.
 	Progress func(Counts)
 	Failed   func(Found)
 }
 
-// fleet is a run under way.
-type fleet struct {
+// coordinator is the state of a call of Run.
+type coordinator struct {
 	job      Job
 	ctx      context.Context
 	stop     context.CancelFunc
-	deadline time.Time // zero: none
+	deadline time.Time // zero if there is none
 	found    chan Found
 
-	lock  sync.Mutex
-	given uint64 // seeds
-	kept  int    // folders
-	sum   *Summary
-	err   error // of the fleet itself; the first counts
+	lock          sync.Mutex
+	seedsStarted  uint64
+	failuresSaved int
+	summary       *Summary
+	err           error // the first error of the fleet itself
 }
 
-// Run runs the job to its end, or until ctx ends: then the summary is that of the lives that were finished, and says so. The
-// error is one of the fleet, such as a worker that cannot start; failures of seeds are in the summary.
+// Run runs the job until it is complete or ctx is cancelled. After a cancellation the summary
+// covers the finished runs and has Interrupted set. The error reports a problem of the fleet
+// itself, such as a worker that cannot start. Failing seeds are in the summary.
 func Run(ctx context.Context, job Job) (*Summary, error) {
 	if job.LifeTimeMax == 0 {
-		job.LifeTimeMax = lifeTimeMaxDefault
+		job.LifeTimeMax = runTimeMaxDefault
 	}
-	f := &fleet{job: job, found: make(chan Found), sum: newSummary(&job)}
+	f := &coordinator{job: job, found: make(chan Found), summary: newSummary(&job)}
 	f.ctx, f.stop = context.WithCancel(ctx)
 	defer f.stop()
 	started := time.Now()
 	if job.For > 0 {
 		f.deadline = started.Add(job.For)
 	}
-	f.watch()
-	f.sum.Wall = time.Since(started)
-	f.sum.Interrupted = ctx.Err() != nil
-	f.sum.sort()
-	return f.sum, f.err
+	f.runWorkers()
+	f.summary.Wall = time.Since(started)
+	f.summary.Interrupted = ctx.Err() != nil
+	f.summary.sort()
+	return f.summary, f.err
 }
 
-// watch starts the workers and calls back until they are done.
-func (f *fleet) watch() {
+// runWorkers starts the workers and invokes the job's callbacks until all are done.
+func (f *coordinator) runWorkers() {
 	var workers sync.WaitGroup
 	for range f.job.Workers {
 		workers.Go(func() {
 			if err := f.work(); err != nil {
-				f.abandon(err)
+				f.abort(err)
 			}
 		})
 	}
 	done := make(chan struct{})
 	go func() {
 		workers.Wait()
-		if err := f.keepLast(); err != nil {
-			f.abandon(err)
+		if err := f.saveLastRun(); err != nil {
+			f.abort(err)
 		}
 		close(done)
 	}()
@@ -136,14 +143,14 @@ func (f *fleet) watch() {
 	}
 }
 
-func (f *fleet) counts() Counts {
+func (f *coordinator) counts() Counts {
 	f.lock.Lock()
 	defer f.lock.Unlock()
-	return f.sum.Counts
+	return f.summary.Counts
 }
 
-// abandon ends the run because the fleet itself fails.
-func (f *fleet) abandon(err error) {
+// abort stops the job because of an error of the fleet itself.
+func (f *coordinator) abort(err error) {
 	f.lock.Lock()
 	defer f.lock.Unlock()
 	if f.err == nil && f.ctx.Err() == nil {
@@ -152,98 +159,99 @@ func (f *fleet) abandon(err error) {
 	f.stop()
 }
 
-// next hands out a seed. Seeds go out in order, and each that went out is awaited, so that what was run has no gaps.
-func (f *fleet) next() (seed uint64, ok bool) {
+// nextSeed returns the next seed to run. Seeds start in order and every started seed is awaited, so
+// the range that was run has no gaps.
+func (f *coordinator) nextSeed() (seed uint64, ok bool) {
 	f.lock.Lock()
 	defer f.lock.Unlock()
-	late := !f.deadline.IsZero() && !time.Now().Before(f.deadline) && f.given > 0
-	if late || f.ctx.Err() != nil || f.job.Seeds > 0 && f.given == f.job.Seeds {
+	late := !f.deadline.IsZero() && !time.Now().Before(f.deadline) && f.seedsStarted > 0
+	if late || f.ctx.Err() != nil || f.job.Seeds > 0 && f.seedsStarted == f.job.Seeds {
 		return 0, false
 	}
-	f.given++
-	return f.job.From + f.given - 1, true
+	f.seedsStarted++
+	return f.job.From + f.seedsStarted - 1, true
 }
 
-// work is the life of one worker's place: a process, and another one when that ends.
-func (f *fleet) work() error {
-	d := f.desk()
-	defer f.leave(d)
+// work runs seeds on one workerPair until none is left.
+func (f *coordinator) work() error {
+	d := f.newWorkerPair()
+	defer f.stopWorkers(d)
 	for {
-		seed, ok := f.next()
+		seed, ok := f.nextSeed()
 		if !ok {
 			return nil
 		}
-		r, err := d.main.live(f.ctx, f.life(seed))
+		r, err := d.main.run(f.ctx, f.task(seed))
 		if err != nil {
-			return ignoreEnd(err)
+			return ignoreCanceled(err)
 		}
-		if err := f.judge(d, r); err != nil {
-			return ignoreEnd(err)
+		if err := f.recordReport(d, r); err != nil {
+			return ignoreCanceled(err)
 		}
 	}
 }
 
-// life is the life of a seed.
-func (f *fleet) life(seed uint64) Task { return Task{Seed: seed, Profile: f.job.Profile} }
+func (f *coordinator) task(seed uint64) Task { return Task{Seed: seed, Profile: f.job.Profile} }
 
-// judge adds a life to the sum. A share of those that passed is lived once more elsewhere.
-func (f *fleet) judge(d *desk, r Report) error {
-	if r.Failure == nil && twice(r.Seed) {
-		second, err := d.other.live(f.ctx, f.life(r.Seed))
+// recordReport adds a run to the summary. It repeats a share of the passing runs in another process
+// to check determinism.
+func (f *coordinator) recordReport(d *workerPair, r Report) error {
+	if r.Failure == nil && isCheckedTwice(r.Seed) {
+		second, err := d.other.run(f.ctx, f.task(r.Seed))
 		if err != nil {
 			return err
 		}
-		r.Failure, r.Twice = compare(r, second), true
+		r.Failure, r.Twice = compareRuns(r, second), true
 	}
 	f.add(r)
 	if r.Failure == nil {
 		return nil
 	}
-	return f.fail(d, r)
+	return f.recordFailure(d, r)
 }
 
-func ignoreEnd(err error) error {
+func ignoreCanceled(err error) error {
 	if errors.Is(err, context.Canceled) {
 		return nil
 	}
 	return err
 }
 
-func (f *fleet) add(r Report) {
+func (f *coordinator) add(r Report) {
 	f.lock.Lock()
 	defer f.lock.Unlock()
-	f.sum.add(r)
+	f.summary.add(r)
 }
 
-// fail keeps what is to be kept of a failure, and tells it.
-func (f *fleet) fail(d *desk, r Report) error {
+// recordFailure saves a failing run and reports it.
+func (f *coordinator) recordFailure(d *workerPair, r Report) error {
 	found := Found{Seed: r.Seed, Failure: *r.Failure, Replay: f.job.Replay(r.Seed)}
 	found.Detail = ""
-	dir, err := f.folder(r.Seed)
+	dir, err := f.failureDir(r.Seed)
 	if dir != "" {
-		found.Failure, err = f.keep(d, r, dir)
+		found.Failure, err = f.saveRun(d, r, dir)
 		found.Dir = dir
 	}
-	// Whatever came of keeping it, the failure was found.
+	// The failure is recorded even if saving it has failed.
 	f.lock.Lock()
-	f.sum.Failures = append(f.sum.Failures, found)
+	f.summary.Failures = append(f.summary.Failures, found)
 	f.lock.Unlock()
 	f.found <- found
 	return err
 }
 
-// folder returns where a failure is kept; empty if it is not.
-func (f *fleet) folder(seed uint64) (string, error) {
+// failureDir returns the directory for a failing seed, or "" if it is not to be saved.
+func (f *coordinator) failureDir(seed uint64) (string, error) {
 	f.lock.Lock()
 	defer f.lock.Unlock()
-	if f.job.Dir == "" || f.kept == keptMax {
+	if f.job.Dir == "" || f.failuresSaved == savedFailuresMax {
 		return "", nil
 	}
-	f.kept++
+	f.failuresSaved++
 	dir := filepath.Join(f.job.Dir, strconv.FormatUint(seed, 10))
 	p, err := plan.Draw(seed, f.job.Profile)
 	if err != nil {
-		return dir, nil // then that is the failure
+		return dir, nil // the invalid plan is the failure
 	}
 	file, err := plan.Encode(p)
 	if err != nil {
@@ -253,52 +261,53 @@ func (f *fleet) folder(seed uint64) (string, error) {
 	return free, err
 }
 
-// keep lives a seed once more, with its trace, in another process, and compares what comes of it with the first time.
-func (f *fleet) keep(d *desk, first Report, dir string) (Failure, error) {
-	l := f.life(first.Seed)
-	l.Keep, l.Replay, l.Version = dir, f.job.Replay(first.Seed), f.job.Version
+// saveRun repeats a seed in another process to save its trace, and compares the result with the
+// first run.
+func (f *coordinator) saveRun(d *workerPair, first Report, dir string) (Failure, error) {
+	task := f.task(first.Seed)
+	task.Keep, task.Replay, task.Version = dir, f.job.Replay(first.Seed), f.job.Version
 	if f.job.Check != nil {
-		l.Check = f.job.Check(dir)
+		task.Check = f.job.Check(dir)
 	}
-	second, err := d.other.live(f.ctx, l)
+	second, err := d.other.run(f.ctx, task)
 	failure := Failure{}
 	if first.Failure != nil {
 		failure = *first.Failure
 	}
 	if err == nil {
-		if parted := compare(first, second); parted != nil {
-			failure = *parted
+		if divergence := compareRuns(first, second); divergence != nil {
+			failure = *divergence
 		}
 		if second.Failure != nil && second.Failure.Detail != "" {
 			err = writeStack(dir, second.Failure)
 		}
 	}
 	if err == nil && failure.Kind == Determinism {
-		err = f.part(d, l, &failure)
+		err = f.locateDivergence(d, task, &failure)
 	}
 	failure.Detail = ""
 	return failure, err
 }
 
-// keepLast keeps the last seed of a run without failures. After a failure it removes that of an
-// earlier run, which `make check` would report as the latest result.
-func (f *fleet) keepLast() error {
-	if f.job.Dir != "" && len(f.sum.Failures) > 0 {
+// saveLastRun saves the last seed of a job without failures. After a failure it removes the last
+// seed of an earlier job, which `make check` would report as the latest result.
+func (f *coordinator) saveLastRun() error {
+	if f.job.Dir != "" && len(f.summary.Failures) > 0 {
 		return os.RemoveAll(filepath.Join(f.job.Dir, LastName))
 	}
-	if f.job.Dir == "" || f.sum.Seeds == 0 || f.ctx.Err() != nil {
+	if f.job.Dir == "" || f.summary.Seeds == 0 || f.ctx.Err() != nil {
 		return nil
 	}
-	d := f.desk()
-	defer f.leave(d)
+	d := f.newWorkerPair()
+	defer f.stopWorkers(d)
 	dir := filepath.Join(f.job.Dir, LastName)
-	failure, err := f.keep(d, f.sum.last, dir)
+	failure, err := f.saveRun(d, f.summary.last, dir)
 	if err != nil || failure.Kind == "" {
-		return ignoreEnd(err)
+		return ignoreCanceled(err)
 	}
-	found := Found{Seed: f.sum.last.Seed, Failure: failure, Replay: f.job.Replay(f.sum.last.Seed), Dir: dir}
+	found := Found{Seed: f.summary.last.Seed, Failure: failure, Replay: f.job.Replay(f.summary.last.Seed), Dir: dir}
 	f.lock.Lock()
-	f.sum.addFailure(found)
+	f.summary.addFailure(found)
 	f.lock.Unlock()
 	f.found <- found
 	return nil

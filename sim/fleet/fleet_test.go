@@ -212,7 +212,7 @@ func TestAFailureIsKept(t *testing.T) {
 }
 
 func TestNotEveryFailureIsKept(t *testing.T) {
-	j := jobOf("broken", keptMax+5, 2)
+	j := jobOf("broken", savedFailuresMax+5, 2)
 	j.Dir = t.TempDir()
 	kept := 0
 	for _, f := range run(t, j).Failures {
@@ -220,7 +220,7 @@ func TestNotEveryFailureIsKept(t *testing.T) {
 			kept++
 		}
 	}
-	require.Equal(t, keptMax, kept)
+	require.Equal(t, savedFailuresMax, kept)
 }
 
 // Lives that were truly lived: the last one of a good run is kept whole.
@@ -248,7 +248,8 @@ func TestTwoCourses(t *testing.T) {
 	require.Contains(t, s.Failures[0].Message, "trace 0000000000000015, passed; then trace 0000000000000016, passed; repeated, their traces are alike")
 }
 
-// A share of the seeds is lived under another number of processors, too: what depends on that is found, and shown.
+// A share of the seeds is lived under another number of processors, too: what depends on that is
+// found, and shown.
 func TestASeedThatTakesAnotherCourseElsewhere(t *testing.T) {
 	j := jobOf("moody", 3, 2)
 	j.From, j.Dir = 15, t.TempDir()
@@ -273,7 +274,7 @@ func TestASeedThatTakesAnotherCourseElsewhere(t *testing.T) {
 
 // A life that only its second process does not survive has failed.
 func TestASecondLifeThatCrashes(t *testing.T) {
-	t.Setenv("ENDED_BY", strconv.Itoa(otherThan(processors(1))))
+	t.Setenv("ENDED_BY", strconv.Itoa(otherProcs(workerProcs(1))))
 	j := jobOf("picky", 1, 1)
 	j.From = 32
 	s := run(t, j)
@@ -291,7 +292,7 @@ func TestWhereTracesPart(t *testing.T) {
 		{"1.000000 a\n2.000000  b\n", "1.000000 a\n", `they part at line 2: "2.000000 b", and no more`, 2_000_000},
 		{"a", "b", `they part at line 1: "a", and "b"`, 0},
 	} {
-		line, at, err := parting(strings.NewReader(c.a), strings.NewReader(c.b))
+		line, at, err := diffTraces(strings.NewReader(c.a), strings.NewReader(c.b))
 		require.NoError(t, err)
 		require.Equal(t, c.line, line)
 		require.Equal(t, c.at, at)

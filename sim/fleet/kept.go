@@ -9,17 +9,19 @@ import (
 	"github.com/cespare/xxhash/v2"
 )
 
-// Kept is what came of a life that was kept, and under which version of the program: a trace hash holds for one version only.
+// Kept is the saved result of a run. It includes the program's version, because a trace hash is
+// valid for one version only.
 type Kept struct {
 	Version string `json:"version"`
 	Replay  string `json:"replay"`
-	// PlanHash tells whether a plan beside it is still the one that was lived.
+	// PlanHash shows whether the plan file in the same directory is still the one that was run.
 	PlanHash  string `json:"plan_hash"`
 	TraceHash string `json:"trace_hash"`
 	Report    Report `json:"report"`
 }
 
-// ReadKept reads what stands in the folder of a kept life. It is nil without an error if there is none.
+// ReadKept reads the result from the directory of a saved run. It returns nil and no error if there
+// is none.
 func ReadKept(dir string) (*Kept, error) {
 	text, err := os.ReadFile(filepath.Join(dir, LifeName))
 	if os.IsNotExist(err) {
@@ -34,14 +36,14 @@ func ReadKept(dir string) (*Kept, error) {
 	return k, nil
 }
 
-// keep writes what came of the life.
-func (r *Recording) keep(report Report) error {
+// writeKept writes the result of the run.
+func (r *Recording) writeKept(report Report) error {
 	if report.Failure != nil {
 		short := *report.Failure
-		short.Detail = "" // it has a file of its own
+		short.Detail = "" // the stack has its own file
 		report.Failure = &short
 	}
-	report.Nanoseconds = 0 // says something about the machine
+	report.Nanoseconds = 0 // depends on the machine
 	text, err := json.MarshalIndent(Kept{Version: r.Version, Replay: r.Replay, PlanHash: PlanHash(r.File), TraceHash: Hash(report.TraceHash), Report: report}, "", "  ")
 	if err != nil {
 		return err
@@ -49,21 +51,22 @@ func (r *Recording) keep(report Report) error {
 	return os.WriteFile(filepath.Join(r.Dir, LifeName), append(text, '\n'), 0o644)
 }
 
-// PlanHash tells one plan's file from another.
+// PlanHash returns the hash of a plan file.
 func PlanHash(file []byte) string { return Hash(xxhash.Sum64(file)) }
 
-// AsideSuffix ends the name of the folder for a life that must not replace another one's.
+// AsideSuffix is appended to a directory's name for a run that must not overwrite another one.
 const AsideSuffix = "-again"
 
-// Folder returns where the life of a plan may be kept: dir, unless that holds a failure of another plan or of another version of the
-// program, which could not be lived again from its seed any more. Then it is the folder beside it whose name ends in AsideSuffix, which is
-// replaced; another says that dir holds another plan.
+// Folder returns the directory in which a run of the plan file may be saved. That is dir, unless
+// dir holds a failure of another plan or another version of the program, which its seed could not
+// reproduce. In that case it is dir+AsideSuffix, which may be overwritten. another reports that dir
+// holds a different plan.
 func Folder(dir string, file []byte, version string) (free string, another bool, err error) {
 	k, err := ReadKept(dir)
 	switch {
-	case err != nil: // what can't be read is not to be replaced either
+	case err != nil: // an unreadable result must not be overwritten either
 		return dir + AsideSuffix, false, nil
-	case !failed(dir, k):
+	case !holdsFailure(dir, k):
 		return dir, false, nil
 	}
 	stays, err := os.ReadFile(filepath.Join(dir, PlanName))
@@ -78,9 +81,9 @@ func Folder(dir string, file []byte, version string) (free string, another bool,
 	return dir, false, nil
 }
 
-// failed says that a folder holds a failure. One that ended its process left no more than its stack, and one of kind determinism two
-// lives that passed.
-func failed(dir string, k *Kept) bool {
+// holdsFailure reports whether a directory holds a failing run. A run that killed its process left
+// only a stack, and a failure of determinism left two passing runs.
+func holdsFailure(dir string, k *Kept) bool {
 	if k != nil && k.Report.Failure != nil {
 		return true
 	}

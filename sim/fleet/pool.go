@@ -10,66 +10,67 @@ import (
 	"time"
 )
 
-// Pool is a number of worker processes that live what they are asked for, in which order and how often the caller likes. Run is
-// for many seeds in a row; a Pool is for whoever decides by the last report what to live next. It must be closed.
+// Pool runs arbitrary tasks on a fixed number of worker processes. Use Run for a range of seeds,
+// and a Pool if the next task depends on earlier reports. A Pool must be closed.
 type Pool struct {
-	idle chan *place // holds the places that nobody works at
+	idle chan *workerSlot
 	size int
 }
 
-// NewPool returns a pool of that many workers, from 1 on. A worker starts when it is first needed, by a command that worker
-// returns (not started; its process calls Serve, see Self). A life that takes longer than lifeTimeMax on the wall has hung; 0:
-// ten minutes.
-func NewPool(workers int, worker func() *exec.Cmd, lifeTimeMax time.Duration) *Pool {
-	if lifeTimeMax == 0 {
-		lifeTimeMax = lifeTimeMaxDefault
+// NewPool returns a pool with that many workers, at least 1. A worker starts on first use, from the
+// unstarted command that worker returns; see Self. A run that takes longer than runTimeMax of real
+// time counts as hung; 0 means ten minutes.
+func NewPool(workers int, worker func() *exec.Cmd, runTimeMax time.Duration) *Pool {
+	if runTimeMax == 0 {
+		runTimeMax = runTimeMaxDefault
 	}
-	p := &Pool{idle: make(chan *place, workers), size: workers}
+	p := &Pool{idle: make(chan *workerSlot, workers), size: workers}
 	for range workers {
-		p.idle <- &place{worker: worker, lifeTimeMax: lifeTimeMax, processors: processors(workers)}
+		p.idle <- &workerSlot{worker: worker, runTimeMax: runTimeMax, procs: workerProcs(workers)}
 	}
 	return p
 }
 
-// processors is the GOMAXPROCS of each worker: one goroutine simulates, and what else there is of the cores is for collecting
-// garbage. 0 if the environment says it.
-func processors(workers int) int {
+// workerProcs returns the GOMAXPROCS of each worker, or 0 if the environment sets it. One goroutine
+// simulates, and any further CPUs serve the garbage collector.
+func workerProcs(workers int) int {
 	if os.Getenv("GOMAXPROCS") != "" {
 		return 0
 	}
 	return max(1, runtime.NumCPU()/workers)
 }
 
-// Workers returns how many lives can be under way at once.
+// Workers returns how many tasks can run at once.
 func (p *Pool) Workers() int { return p.size }
 
-// RunSeed waits for a worker and has it live a life. A worker that does not survive it is replaced; its end is the life's failure.
-// The error is that of ctx when it ends first, or says why no worker can work or why the life could not be kept. It may be called
-// by several goroutines.
-func (p *Pool) RunSeed(ctx context.Context, l Task) (Report, error) {
+// RunSeed runs a task on the next idle worker. If the worker dies, that is reported as the run's
+// failure, and the worker is replaced. The error is that of ctx, or says why no worker can start or
+// why the run could not be saved. RunSeed is safe for concurrent use.
+func (p *Pool) RunSeed(ctx context.Context, task Task) (Report, error) {
 	if err := ctx.Err(); err != nil {
 		return Report{}, err
 	}
 	select {
-	case place := <-p.idle:
-		defer func() { p.idle <- place }()
-		return place.live(ctx, l)
+	case slot := <-p.idle:
+		defer func() { p.idle <- slot }()
+		return slot.run(ctx, task)
 	case <-ctx.Done():
 		return Report{}, ctx.Err()
 	}
 }
 
-// Keep lives a life once more to keep it, and returns the failure if it takes another course than before.
-func (p *Pool) Keep(ctx context.Context, l Task, before Report) (*Failure, error) {
-	r, err := p.RunSeed(ctx, l)
+// Keep repeats a run in order to save it in task.Keep. It returns a Failure if the run differs from
+// the report before.
+func (p *Pool) Keep(ctx context.Context, task Task, before Report) (*Failure, error) {
+	r, err := p.RunSeed(ctx, task)
 	if err != nil {
 		return nil, err
 	}
 	if r.Failure != nil && r.Failure.Detail != "" {
-		err = writeStack(l.Keep, r.Failure)
+		err = writeStack(task.Keep, r.Failure)
 	}
-	if parted := compare(before, r); parted != nil {
-		return parted, err
+	if divergence := compareRuns(before, r); divergence != nil {
+		return divergence, err
 	}
 	if r.FailureSignature() != before.FailureSignature() {
 		return r.Failure, err
@@ -77,29 +78,29 @@ func (p *Pool) Keep(ctx context.Context, l Task, before Report) (*Failure, error
 	return nil, err
 }
 
-// Stream has all lives lived, several at once, and yields their reports in the order of the lives. It takes no more from lives
-// than it needs to keep the workers busy. Whoever breaks the loop abandons the lives under way: they are waited for, up to two
-// seconds.
-func (p *Pool) Stream(ctx context.Context, lives iter.Seq[Task]) iter.Seq2[Report, error] {
+// Stream runs tasks in parallel and yields their reports in the order of the tasks. It reads only
+// as many tasks ahead as keep the workers busy. Breaking out of the loop cancels the runs in
+// progress, and waits up to two seconds for them.
+func (p *Pool) Stream(ctx context.Context, tasks iter.Seq[Task]) iter.Seq2[Report, error] {
 	return func(yield func(Report, error) bool) {
 		var busy sync.WaitGroup
 		defer busy.Wait()
 		ctx, abandon := context.WithCancel(ctx)
 		defer abandon()
-		next, stop := iter.Pull(lives)
+		next, stop := iter.Pull(tasks)
 		defer stop()
-		var ahead []chan outcomeOf // in order
+		var ahead []chan taskResult // in the order of the tasks
 		for {
-			for len(ahead) < 2*p.size { // so that a slow life does not keep the others from going on
-				l, ok := next()
+			for len(ahead) < 2*p.size { // so that one slow run does not idle the other workers
+				task, ok := next()
 				if !ok {
 					break
 				}
-				c := make(chan outcomeOf, 1)
+				c := make(chan taskResult, 1)
 				ahead = append(ahead, c)
 				busy.Go(func() {
-					r, err := p.RunSeed(ctx, l)
-					c <- outcomeOf{r, err}
+					r, err := p.RunSeed(ctx, task)
+					c <- taskResult{r, err}
 				})
 			}
 			if len(ahead) == 0 {
@@ -114,15 +115,15 @@ func (p *Pool) Stream(ctx context.Context, lives iter.Seq[Task]) iter.Seq2[Repor
 	}
 }
 
-// outcomeOf is what Live returns.
-type outcomeOf struct {
+// taskResult holds the results of Pool.RunSeed.
+type taskResult struct {
 	report Report
 	err    error
 }
 
-// Close ends the workers. It waits for the lives under way; nothing may be asked for any more.
+// Close waits for the runs in progress and stops the workers. The pool must not be used afterwards.
 func (p *Pool) Close() {
 	for range p.size {
-		(<-p.idle).vacate()
+		(<-p.idle).stop()
 	}
 }

@@ -43,7 +43,7 @@ func TestAStreamKeepsItsOrder(t *testing.T) {
 func TestAStreamThatIsLeft(t *testing.T) {
 	p := poolOf(t, "slow", 2)
 	taken := 0
-	lives := func(yield func(Task) bool) {
+	tasks := func(yield func(Task) bool) {
 		for _, l := range seeds(100) {
 			taken++
 			if !yield(l) {
@@ -51,7 +51,7 @@ func TestAStreamThatIsLeft(t *testing.T) {
 			}
 		}
 	}
-	for r, err := range p.Stream(t.Context(), lives) {
+	for r, err := range p.Stream(t.Context(), tasks) {
 		require.NoError(t, err)
 		require.EqualValues(t, 1, r.Seed)
 		break
@@ -94,7 +94,8 @@ func TestAPoolThatCannotStart(t *testing.T) {
 	require.ErrorContains(t, err, "a worker can't start")
 }
 
-// A plan that is given is the life, whatever seed stands beside it; and a new course is the same until it begins.
+// A plan that is given is the life, whatever seed stands beside it; and a new course is the same
+// until it begins.
 func TestALifeWithItsOwnPlan(t *testing.T) {
 	drawn, err := RunSeed(Task{Seed: 4, Profile: "quiet"})
 	require.NoError(t, err)

@@ -18,52 +18,55 @@ import (
 	"github.com/lockstepdb/lockstep/sim/timeline"
 )
 
-// The files of a kept life, and the folder of the last life of a run that passed.
+// The names of the files and directories of a saved run.
 const (
 	PlanName    = "plan.yaml"
 	LifeName    = "life.json" // see Kept
 	TraceName   = "trace.txt"
 	HistoryName = "history.jsonl"
-	PageName    = "report.html"   // of the history's check
-	LanesName   = "timeline.html" // of the whole life
-	// MomentName is the page that tells when a failure became certain. Others write it, and it goes with the life.
+	PageName    = "report.html"   // the linearizability report
+	LanesName   = "timeline.html" // the timeline of the run
+	// MomentName is the page that shows when a failure became inevitable. Package likelihood
+	// produces it, and it is deleted with the run's other files.
 	MomentName = "likelihood.html"
 	StackName  = "stack.txt" // only after a panic or a crash
-	LastName   = "last"
-	AgainName  = "again" // holds another course of the same seed, where there is one
+	// the directory for the last seed of a job without failures
+	LastName  = "last"
+	AgainName = "again" // holds a differing run of the same seed, if there is one
 )
 
-// traceBytesMax bounds a trace on disk: a life that runs away writes millions of lines.
+// traceBytesMax bounds a trace on disk, because a runaway simulation writes millions of lines.
 const traceBytesMax = 256 << 20
 
-// Recording lives a plan and keeps what a person needs to look into it.
+// Recording runs a plan and saves the files that are needed to debug it.
 type Recording struct {
 	Plan *plan.Plan
-	// File is the plan as it was given; empty: as plan.Encode writes it.
+	// File is the plan's original text. If it is empty, plan.Encode produces it.
 	File []byte
-	// Dir is made if it is missing. The files of an earlier life in it are replaced. Empty: nothing is kept.
+	// Dir is created if necessary, and the files of an earlier run in it are replaced. If it is
+	// empty, nothing is saved.
 	Dir string
-	// Replay is the command that lives it again.
+	// Replay is the command that repeats the run.
 	Replay string
 	// Check is the command that checks the history again.
 	Check string
-	// Trace gets the trace, too, if it is not nil.
+	// Trace, if not nil, receives a copy of the trace.
 	Trace io.Writer
-	// Until ends the life at that time; 0: no bound.
+	// Until ends the run at that simulated time; 0 means no limit.
 	Until plan.Duration
-	// Stop is asked now and then whether to end the life where it is; nil: never. Of such a life the plan and the trace are kept,
-	// and all the rest only if it had failed until then.
+	// Stop, if not nil, is polled and ends the run when it returns true. Of a stopped run only the
+	// plan and the trace are saved, unless it had already failed.
 	Stop func() bool
-	// Reseed gives the rest of the life another course.
+	// Reseed changes the random numbers for the rest of the run.
 	Reseed sim.Reseed
-	// Version is that of the program.
+	// Version is the program's version.
 	Version string
-	// Note is a line for the head of the plan, if File is empty.
+	// Note is a comment for the first line of the plan, if File is empty.
 	Note string
 }
 
-// Run lives the plan in this process. The plan is on disk before the life begins, and the trace grows with it, so that both
-// are there if the process does not survive it.
+// Run runs the plan in this process. The plan is written before the run starts and the trace as it
+// grows, so that both exist even if the process dies.
 func (r *Recording) Run() (Report, error) {
 	stopped := false
 	o := sim.Options{Trace: r.Trace, Until: int64(r.Until), Reseed: r.Reseed}
@@ -74,7 +77,7 @@ func (r *Recording) Run() (Report, error) {
 		}
 	}
 	if r.Dir == "" {
-		result, _ := live(r.Plan, o)
+		result, _ := simulate(r.Plan, o)
 		result.Stopped = stopped
 		return result, nil
 	}
@@ -92,7 +95,7 @@ func (r *Recording) Run() (Report, error) {
 	}
 	var events timeline.Collector
 	o.Events = events.Add
-	result, h := live(r.Plan, o)
+	result, h := simulate(r.Plan, o)
 	if result.Stopped = stopped; stopped && result.Failure == nil {
 		return result, t.close()
 	}
@@ -100,10 +103,10 @@ func (r *Recording) Run() (Report, error) {
 		fmt.Fprintf(o.Trace, "panic: %s\n", result.Failure.Message)
 		err = writeStack(r.Dir, result.Failure)
 	}
-	return result, errors.Join(err, t.close(), r.keep(result), r.write(h, &result, &events))
+	return result, errors.Join(err, t.close(), r.writeKept(result), r.writeReports(h, &result, &events))
 }
 
-// prepare makes the folder, removes what is older, and writes the plan.
+// prepare creates the directory, removes the files of an earlier run, and writes the plan.
 func (r *Recording) prepare() error {
 	if err := os.MkdirAll(r.Dir, 0o755); err != nil {
 		return err
@@ -128,8 +131,9 @@ func (r *Recording) prepare() error {
 	return os.WriteFile(filepath.Join(r.Dir, PlanName), r.File, 0o644)
 }
 
-// write writes the history, the page of its check, and the timeline. A life that panicked before it began has none.
-func (r *Recording) write(h *history.History, result *Report, events *timeline.Collector) error {
+// writeReports writes the history, the linearizability report and the timeline. A run that panicked
+// before it started has none of them.
+func (r *Recording) writeReports(h *history.History, result *Report, events *timeline.Collector) error {
 	if h == nil {
 		return nil
 	}
@@ -144,7 +148,7 @@ func (r *Recording) write(h *history.History, result *Report, events *timeline.C
 	h.Origin.File = HistoryName
 	checked := report.Checked{History: h, Command: r.Check}
 	checked.Result = linearizability.Check(context.Background(), h, linearizability.Options{Workers: 1, Certificates: true, Steps: sim.SearchSteps})
-	if err := r.page(PageName, func(w io.Writer) error { return report.HTML(w, checked) }); err != nil {
+	if err := r.writeFile(PageName, func(w io.Writer) error { return report.HTML(w, checked) }); err != nil {
 		return err
 	}
 	in := timeline.Input{
@@ -154,11 +158,11 @@ func (r *Recording) write(h *history.History, result *Report, events *timeline.C
 	if f := result.Failure; f != nil {
 		in.Failure = &timeline.Failure{Kind: f.Kind, Message: f.Message, At: f.At}
 	}
-	return r.page(LanesName, func(w io.Writer) error { return timeline.Write(w, &in) })
+	return r.writeFile(LanesName, func(w io.Writer) error { return timeline.Write(w, &in) })
 }
 
-// page writes a file of the folder.
-func (r *Recording) page(name string, write func(io.Writer) error) error {
+// writeFile writes a file in the run's directory.
+func (r *Recording) writeFile(name string, write func(io.Writer) error) error {
 	var b bytes.Buffer
 	if err := write(&b); err != nil {
 		return err

@@ -28,7 +28,7 @@ func TestWhatIsKeptIsTheLife(t *testing.T) {
 	kept, err := (&Recording{Plan: drawn(t, 4), Dir: dir, Replay: "again 4", Check: "check again 4", Trace: &trace}).Run()
 	require.NoError(t, err)
 	require.Equal(t, bare.TraceHash, kept.TraceHash)
-	require.Nil(t, compare(bare, kept))
+	require.Nil(t, compareRuns(bare, kept))
 
 	file, err := os.ReadFile(filepath.Join(dir, PlanName))
 	require.NoError(t, err)
@@ -118,7 +118,7 @@ func TestWhatAFolderHoldsIsNotReplaced(t *testing.T) {
 		require.NoError(t, os.Mkdir(dir, 0o755))
 		r := &Recording{Plan: drawn(t, 4), File: []byte("plan"), Dir: dir, Version: "v1"}
 		require.NoError(t, r.prepare())
-		require.NoError(t, r.keep(c.report))
+		require.NoError(t, r.writeKept(c.report))
 		free, another, err := Folder(dir, []byte(c.file), c.version)
 		require.NoError(t, err)
 		require.Equal(t, c.aside, free == dir+AsideSuffix, name)

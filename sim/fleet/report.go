@@ -5,61 +5,65 @@ import (
 	"strings"
 )
 
-// The kinds of failures that a life cannot tell of itself. Package sim has the others.
+// The kinds of failures that are detected from outside a run. Package sim defines the others.
 const (
 	Panic       = "panic"       // the code under test panicked
-	Crash       = "crash"       // the worker ended in the middle of the life
-	Hang        = "hang"        // it never ended
-	Determinism = "determinism" // the same seed took two courses
+	Crash       = "crash"       // the worker exited during the run
+	Hang        = "hang"        // the run did not end in time
+	Determinism = "determinism" // two runs of the same seed differed
 	BadPlan     = "plan"        // the seed has no valid plan
 )
 
-// Failure is why a life failed.
+// Failure describes why a run failed.
 type Failure struct {
+	// the name of the failed check, or one of the constants above
 	Kind string `json:"kind"`
 	// Message says in one sentence what was violated.
 	Message string `json:"message"`
-	// At is when, in nanoseconds of simulated time; 0 if that is not known.
+	// At is the simulated time of the failure in nanoseconds, or 0 if it is unknown.
 	At int64 `json:"at,omitempty"`
-	// Contradiction is the kind that the checker names, if the history is not linearizable.
+	// Contradiction is the kind of contradiction that the linearizability checker found, if that
+	// check failed.
 	Contradiction string `json:"contradiction,omitempty"`
-	// Detail is the stack of a panic, or what a worker wrote before it ended.
+	// Detail is the stack of a panic, or the standard error of a worker that exited.
 	Detail string `json:"detail,omitempty"`
 }
 
-// Hit is a fault that struck.
+// Hit records the time and the victim of an injected fault.
 type Hit struct {
-	Fault int   `json:"fault"` // its place in the plan's list
-	Node  int   `json:"node"`  // whom; 0: nobody in particular
+	Fault int   `json:"fault"` // the fault's index in the plan
+	Node  int   `json:"node"`  // 0 if the fault has no single victim
 	At    int64 `json:"at"`    // nanoseconds of simulated time
 }
 
-// Report is what came of one life, as a worker tells it.
+// Report is the result of one run. Most fields are those of sim.Result.
 type Report struct {
-	Seed       uint64         `json:"seed"`
-	Failure    *Failure       `json:"failure,omitempty"`
-	TraceHash  uint64         `json:"trace_hash"`
-	Events     uint64         `json:"events"`    // that the world took from its agenda; a trace has several events for some, and none for others
+	Seed      uint64   `json:"seed"`
+	Failure   *Failure `json:"failure,omitempty"`
+	TraceHash uint64   `json:"trace_hash"`
+	// scheduled events that ran; each may cause any number of trace events
+	Events     uint64         `json:"events"`
 	Simulated  int64          `json:"simulated"` // nanoseconds
 	Operations int            `json:"operations"`
 	Steps      int            `json:"steps"`
 	Outcomes   map[string]int `json:"outcomes,omitempty"`
 	Faults     map[string]int `json:"faults,omitempty"`
 	Probes     map[string]int `json:"probes,omitempty"`
-	// Nanoseconds that it took on the wall.
+	// Nanoseconds is the real time that the run took.
 	Nanoseconds int64 `json:"nanoseconds"`
-	// Hits are there if the Life asks for them, in the order of their times.
+	// Hits lists the injected faults in order of time, if the Task asks for them.
 	Hits []Hit `json:"hits,omitempty"`
-	// Twice is set by Run if it had the life lived twice.
+	// Twice is set by Run if it ran the seed twice.
 	Twice bool `json:"-"`
-	// Stopped says that Recording.Stop ended it.
+	// Stopped is set if Recording.Stop ended the run.
 	Stopped bool `json:"-"`
 }
 
-// FailureSignature is how a life fails. Two that fail in the same way are taken for one bug.
+// FailureSignature classifies a failure. Two failures with the same signature are assumed to be the
+// same bug.
 type FailureSignature struct{ Kind, Contradiction string }
 
-// FailureSignature returns how the life failed; the zero Way if it passed.
+// FailureSignature returns the signature of the run's failure, or the zero value if the run passed.
 func (r *Report) FailureSignature() FailureSignature {
 	if r.Failure == nil {
 		return FailureSignature{}
@@ -67,39 +71,40 @@ func (r *Report) FailureSignature() FailureSignature {
 	return FailureSignature{r.Failure.Kind, r.Failure.Contradiction}
 }
 
-// Hash writes a trace hash as people compare it.
+// Hash formats a trace hash.
 func Hash(h uint64) string { return fmt.Sprintf("%016x", h) }
 
-// compare returns a failure if two lives of one seed differ. What ends a process ends it at a moment of its own, so then
-// there is nothing to compare; but if it ended only the second one, that is a failure, too.
-func compare(first, second Report) *Failure {
-	a, b := outcome(first), outcome(second)
+// compareRuns returns a Failure if two runs of one seed differ. A crash or hang ends a worker at an
+// arbitrary point, so such a run cannot be compared. If it ends only the second run of a passing
+// seed, that is a failure too.
+func compareRuns(first, second Report) *Failure {
+	a, b := describeOutcome(first), describeOutcome(second)
 	switch {
-	case outside(second) && first.Failure == nil:
+	case isWorkerFailure(second) && first.Failure == nil:
 		return second.Failure
-	case outside(first), outside(second), first.parted(), a == b && first.TraceHash == second.TraceHash:
+	case isWorkerFailure(first), isWorkerFailure(second), first.isDivergent(), a == b && first.TraceHash == second.TraceHash:
 		return nil
 	}
 	return &Failure{Kind: Determinism, Message: fmt.Sprintf("the same seed took two courses: trace %s, %s; then trace %s, %s",
 		Hash(first.TraceHash), a, Hash(second.TraceHash), b)}
 }
 
-// parted says that two lives differed already.
-func (r *Report) parted() bool { return r.Failure != nil && r.Failure.Kind == Determinism }
+// isDivergent reports whether the run has already failed the determinism check.
+func (r *Report) isDivergent() bool { return r.Failure != nil && r.Failure.Kind == Determinism }
 
-func outcome(r Report) string {
+func describeOutcome(r Report) string {
 	if r.Failure == nil {
 		return "passed"
 	}
 	return r.Failure.Kind + " (" + r.Failure.Message + ")"
 }
 
-// outside says that the life was ended from outside of it.
-func outside(r Report) bool {
+// isWorkerFailure reports whether the run's worker crashed or hung.
+func isWorkerFailure(r Report) bool {
 	return r.Failure != nil && (r.Failure.Kind == Crash || r.Failure.Kind == Hang)
 }
 
-// firstLine returns the first line of a text, so that a message is one sentence.
+// firstLine returns the first line of a text, to keep a message to one sentence.
 func firstLine(text string) string {
 	line, _, _ := strings.Cut(strings.TrimSpace(text), "\n")
 	return strings.TrimSpace(line)

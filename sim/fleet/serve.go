@@ -14,36 +14,39 @@ import (
 	"time"
 )
 
-// The protocol: the worker says hello; then, for each Life on its standard input, it writes an answer to its standard output. All
-// are JSON, one object a line. At the end of its input it ends, whatever it is doing: its parent is gone, or has no use for it.
+// The protocol between parent and worker is one JSON object per line. The worker first writes a
+// hello. It then writes an answer to its standard output for each Task on its standard input. At
+// the end of its input it exits at once, because its parent has died or does not need it.
 
 // hello is the first line of a worker.
 type hello struct {
 	Ready bool `json:"ready"`
 }
 
-// answer is what a worker says of a life.
+// answer is a worker's response to a Task.
 type answer struct {
 	Report Report `json:"report"`
-	Error  string `json:"error,omitempty"` // of keeping the life
+	Error  string `json:"error,omitempty"` // why the run could not be saved
 }
 
 const (
-	// gcPercent trades memory for speed: a life's heap is small. At 400 lives take 6% more processor time; far above, fresh pages cost more
-	// than collecting saves.
+	// gcPercent trades memory for speed, since a run's heap is small. At 400, runs take 6% more CPU
+	// time. Far above 1000, fresh pages cost more than the skipped collections save.
 	gcPercent = 1000
-	// stackBytesMax ends an endless recursion sooner than Go's own bound of 1 GB.
+	// stackBytesMax ends an endless recursion sooner than Go's default limit of 1 GB.
 	stackBytesMax = 64 << 20
-	// heapBytesMax ends a worker that eats memory before the machine suffers. A life takes some tens of MB.
+	// heapBytesMax stops a worker that leaks memory before it harms the machine. A run needs some
+	// tens of MB.
 	heapBytesMax = 2 << 30
 )
 
-// Serve is a worker: it lives what it is asked for until its input ends. It takes over the process's settings, so nothing else
-// should go on in it.
-func Serve(in io.Reader, out io.Writer, live Runner) error {
-	signal.Ignore(os.Interrupt, syscall.SIGTERM) // what is sent to the whole group is for the parent, which ends us
+// Serve is a worker's main loop. It runs the tasks from in until in ends. It changes settings of
+// the entire process, so the process should do nothing else.
+func Serve(in io.Reader, out io.Writer, runner Runner) error {
+	// Signals to the process group are meant for the parent, which stops its workers.
+	signal.Ignore(os.Interrupt, syscall.SIGTERM)
 	debug.SetGCPercent(gcPercent)
-	runtime.MemProfileRate = 0 // nobody reads what the runtime notes of allocations
+	runtime.MemProfileRate = 0 // the allocation profile is never read
 	debug.SetMaxStack(stackBytesMax)
 	go watchHeap(heapBytesMax, func(bytes uint64) {
 		fmt.Fprintf(os.Stderr, "fatal error: the run needs %d MiB of memory; %d are allowed\n", bytes>>20, heapBytesMax>>20)
@@ -53,32 +56,33 @@ func Serve(in io.Reader, out io.Writer, live Runner) error {
 	if err := w.Encode(hello{Ready: true}); err != nil {
 		return err
 	}
-	lives, failed := make(chan Task), make(chan error, 1)
-	go func() { failed <- answerAll(lives, w, live) }()
-	return read(in, lives, failed)
+	tasks, failed := make(chan Task), make(chan error, 1)
+	go func() { failed <- answerAll(tasks, w, runner) }()
+	return readTasks(in, tasks, failed)
 }
 
-// read hands the lives on. It goes on reading meanwhile, so that it sees the end of the input.
-func read(in io.Reader, lives chan<- Task, failed <-chan error) error {
+// readTasks passes the decoded tasks on. It keeps reading during a run, so that it notices the end
+// of the input.
+func readTasks(in io.Reader, tasks chan<- Task, failed <-chan error) error {
 	d := json.NewDecoder(in)
 	for {
-		var l Task
-		if err := d.Decode(&l); errors.Is(err, io.EOF) {
+		var task Task
+		if err := d.Decode(&task); errors.Is(err, io.EOF) {
 			return nil
 		} else if err != nil {
 			return err
 		}
 		select {
-		case lives <- l:
+		case tasks <- task:
 		case err := <-failed:
 			return err
 		}
 	}
 }
 
-func answerAll(lives <-chan Task, w *json.Encoder, live Runner) error {
-	for l := range lives {
-		r, err := live(l)
+func answerAll(tasks <-chan Task, w *json.Encoder, runner Runner) error {
+	for task := range tasks {
+		r, err := runner(task)
 		a := answer{Report: r}
 		if err != nil {
 			a.Error = err.Error()
@@ -90,10 +94,11 @@ func answerAll(lives <-chan Task, w *json.Encoder, live Runner) error {
 	return nil
 }
 
-// heapCheckEvery is short enough that memory which is zeroed as it is taken cannot outrun it by much.
+// heapCheckEvery is short enough that the heap cannot grow much between two checks, because new
+// memory must be zeroed.
 const heapCheckEvery = 50 * time.Millisecond
 
-// watchHeap calls beyond once the live heap is larger than bytesMax.
+// watchHeap calls beyond once the heap is larger than bytesMax.
 func watchHeap(bytesMax uint64, beyond func(bytes uint64)) {
 	sample := []metrics.Sample{{Name: "/memory/classes/heap/objects:bytes"}}
 	for {

@@ -8,7 +8,7 @@ import (
 	"github.com/lockstepdb/lockstep/sim"
 )
 
-// Counts are the sums over the lives that were finished.
+// Counts holds the totals of the finished runs.
 type Counts struct {
 	Seeds      uint64
 	Simulated  time.Duration
@@ -17,8 +17,8 @@ type Counts struct {
 	Steps      int
 	Injected   int // faults of all kinds
 	Failures   int
-	Twice      int // seeds that were lived twice, to compare
-	// Slowest is the seed that took longest on the wall, and how long.
+	Twice      int // seeds that ran twice to check determinism
+	// Slowest is the seed that took the most real time, and SlowestTime is that time.
 	Slowest     uint64
 	SlowestTime time.Duration
 }
@@ -27,25 +27,26 @@ type Counts struct {
 type Found struct {
 	Seed uint64
 	Failure
-	// Replay is the command that shows it again.
+	// Replay is the command that reproduces the failure.
 	Replay string
-	// Dir is the folder that holds its plan, trace, history and report; empty if nothing was kept.
+	// Dir is the directory with the run's plan, trace, history and reports, or "" if it was not
+	// saved.
 	Dir string
 }
 
-// Summary is what came of a run.
+// Summary is the result of a Job.
 type Summary struct {
 	Counts
 	From        uint64
 	Profile     string
 	Workers     int
 	Wall        time.Duration
-	CPU         time.Duration // of the workers: how long cores were busy for them; 0 if not known
-	Interrupted bool          // it was ended before it was done
+	CPU         time.Duration // the workers' CPU time; 0 if unknown
+	Interrupted bool          // the job was cancelled
 	Outcomes    map[string]int
 	Faults      map[string]int
 	Probes      map[string]int
-	Failures    []Found // by seed
+	Failures    []Found // sorted by seed
 	last        Report  // of the highest seed
 }
 
@@ -53,7 +54,7 @@ func newSummary(job *Job) *Summary {
 	return &Summary{From: job.From, Profile: job.Profile, Workers: job.Workers, Outcomes: map[string]int{}, Faults: map[string]int{}, Probes: map[string]int{}}
 }
 
-// Single is the summary of one life.
+// Single returns the summary of one run.
 func Single(r Report, profile, replay, dir string) *Summary {
 	s := newSummary(&Job{From: r.Seed, Profile: profile, Workers: 1})
 	s.add(r)
@@ -64,17 +65,17 @@ func Single(r Report, profile, replay, dir string) *Summary {
 	return s
 }
 
-// add adds a life. Sums and maxima do not depend on the order in which lives end, but for which of two equally slow ones is
-// named.
+// add adds a run. The totals do not depend on the order in which runs finish, except for which of
+// two equally slow seeds is named.
 func (s *Summary) add(r Report) {
 	s.Seeds++
 	s.Simulated += time.Duration(r.Simulated)
 	s.Events += r.Events
 	s.Operations += r.Operations
 	s.Steps += r.Steps
-	s.Injected += merge(s.Faults, r.Faults)
-	merge(s.Outcomes, r.Outcomes)
-	merge(s.Probes, r.Probes)
+	s.Injected += addCounts(s.Faults, r.Faults)
+	addCounts(s.Outcomes, r.Outcomes)
+	addCounts(s.Probes, r.Probes)
 	if took := time.Duration(r.Nanoseconds); took > s.SlowestTime {
 		s.Slowest, s.SlowestTime = r.Seed, took
 	}
@@ -89,7 +90,7 @@ func (s *Summary) add(r Report) {
 	}
 }
 
-// addFailure adds one of a life that was counted already.
+// addFailure adds a failure of a run that was already counted.
 func (s *Summary) addFailure(f Found) {
 	s.Counts.Failures++
 	s.Failures = append(s.Failures, f)
@@ -104,7 +105,7 @@ func (s *Summary) sort() {
 	})
 }
 
-// Unreached lists the probes that no life reached.
+// Unreached returns the probes that no run reached.
 func (s *Summary) Unreached() (all []sim.Probe) {
 	for _, p := range sim.Probes() {
 		if s.Probes[p.Name] == 0 {
@@ -114,29 +115,32 @@ func (s *Summary) Unreached() (all []sim.Probe) {
 	return all
 }
 
-// Undecided is how many lives had a history of which could not be told whether it is linearizable. All other checks passed or failed as usual.
+// Undecided returns the number of runs for which the linearizability checker reached no verdict.
+// Their other checks passed or failed as usual.
 func (s *Summary) Undecided() int { return s.Probes[sim.UndecidedProbe] }
 
-// undecidedPerMille bounds their share: about one in a thousand is usual. In a small run a few may come together.
+// These constants bound the share of undecided runs. About one in a thousand is normal, and a small
+// job may have a few by chance.
 const (
 	undecidedPerMille = 10
 	undecidedMin      = 10
 )
 
-// TooManyUndecided says that so many histories were not judged that the run proves little of them.
+// TooManyUndecided reports whether so many histories were undecided that the job proves little
+// about linearizability.
 func (s *Summary) TooManyUndecided() bool {
 	n := uint64(s.Undecided())
 	return n >= undecidedMin && n*1000 > s.Seeds*undecidedPerMille
 }
 
-// Last is the highest seed that was finished; meaningful if there is one.
+// Last returns the highest finished seed. It is meaningful only if a seed has finished.
 func (s *Summary) Last() uint64 { return s.last.Seed }
 
-// TraceHash is that of the highest seed that was finished.
+// TraceHash returns the trace hash of the highest finished seed.
 func (s *Summary) TraceHash() uint64 { return s.last.TraceHash }
 
-// merge adds counts to a map and returns their sum.
-func merge(into, counts map[string]int) (sum int) {
+// addCounts adds counts to a map and returns their sum.
+func addCounts(into, counts map[string]int) (sum int) {
 	for _, name := range slices.Sorted(maps.Keys(counts)) {
 		into[name] += counts[name]
 		sum += counts[name]

@@ -14,70 +14,74 @@ import (
 	"github.com/lockstepdb/lockstep/sim/trace"
 )
 
-// Task is what a worker is asked to live.
+// Task describes one run for a worker.
 type Task struct {
 	Seed    uint64 `json:"seed"`
 	Profile string `json:"profile"`
-	// Plan is what to live; nil: what Seed and Profile give, which count only then.
+	// Plan is the plan to run. If it is nil, Seed and Profile generate it; otherwise they are
+	// ignored.
 	Plan *plan.Plan `json:"plan,omitempty"`
-	// Reseed gives the rest of the life another course.
+	// Reseed changes the random numbers for the rest of the run.
 	Reseed sim.Reseed `json:"reseed,omitzero"`
-	// Hits asks for Report.Hits, which costs some time.
+	// Hits requests Report.Hits, which costs some time.
 	Hits bool `json:"hits,omitempty"`
-	// Keep is a folder for what people need, see Recording; empty: nothing is kept.
+	// Keep is the directory in which the run is saved; see Recording. If it is empty, nothing is
+	// saved.
 	Keep string `json:"keep,omitempty"`
-	// Replay is the command that lives it again, and Version that of the program, for what is kept.
+	// Replay is the command that repeats the run, and Version the program's version. Both are saved
+	// with the run.
 	Replay  string `json:"replay,omitempty"`
 	Version string `json:"version,omitempty"`
-	// Check is the command that checks the history which is kept again.
+	// Check is the command that checks the saved history again.
 	Check string `json:"check,omitempty"`
-	// Note stands at the head of the plan that is kept.
+	// Note is a comment for the first line of the saved plan.
 	Note string `json:"note,omitempty"`
 }
 
-// Runner lives a life in this process.
+// Runner runs a task in the current process.
 type Runner func(Task) (Report, error)
 
-// RunSeed is the Runner that simulates. The error is one of keeping it.
-func RunSeed(l Task) (Report, error) {
-	p, err := l.decided()
+// RunSeed is the Runner that calls the simulator. It returns an error only if the run cannot be
+// saved.
+func RunSeed(task Task) (Report, error) {
+	p, err := task.resolvePlan()
 	if err != nil {
-		return Report{Seed: l.Seed, Failure: &Failure{Kind: BadPlan, Message: err.Error()}}, nil
+		return Report{Seed: task.Seed, Failure: &Failure{Kind: BadPlan, Message: err.Error()}}, nil
 	}
-	if l.Keep != "" {
-		return (&Recording{Plan: p, Dir: l.Keep, Replay: l.Replay, Version: l.Version, Note: l.Note, Check: l.Check, Reseed: l.Reseed}).Run()
+	if task.Keep != "" {
+		return (&Recording{Plan: p, Dir: task.Keep, Replay: task.Replay, Version: task.Version, Note: task.Note, Check: task.Check, Reseed: task.Reseed}).Run()
 	}
-	o := sim.Options{Reseed: l.Reseed}
+	o := sim.Options{Reseed: task.Reseed}
 	var hits []Hit
-	if l.Hits {
+	if task.Hits {
 		o.Events = func(e *trace.Event) {
 			if e.Kind == trace.Fault {
 				hits = append(hits, Hit{Fault: int(e.Number("number")), Node: int(e.Node), At: e.At})
 			}
 		}
 	}
-	r, _ := live(p, o)
+	r, _ := simulate(p, o)
 	r.Hits = hits
 	return r, nil
 }
 
-// decided returns the plan of the life.
-func (l *Task) decided() (*plan.Plan, error) {
-	if l.Plan != nil {
-		return l.Plan, l.Plan.Validate()
+// resolvePlan returns the task's plan, and generates it if necessary.
+func (task *Task) resolvePlan() (*plan.Plan, error) {
+	if task.Plan != nil {
+		return task.Plan, task.Plan.Validate()
 	}
-	return plan.Draw(l.Seed, l.Profile)
+	return plan.Draw(task.Seed, task.Profile)
 }
 
-// live runs a plan. A panic is a failure of the life, which ends there.
-func live(p *plan.Plan, o sim.Options) (r Report, h *history.History) {
+// simulate runs a plan, and converts a panic into a failure of the run.
+func simulate(p *plan.Plan, o sim.Options) (r Report, h *history.History) {
 	started := time.Now()
 	var lost sim.Result
 	o.Lost = func(r sim.Result) { lost = r }
 	defer func() {
 		if v := recover(); v != nil {
 			r, h = reportOf(&lost), lost.History
-			r.Failure = panicked(v)
+			r.Failure = panicFailure(v)
 			r.Failure.At = lost.Simulated
 		}
 		r.Seed, r.Nanoseconds = p.Seed, time.Since(started).Nanoseconds()
@@ -97,17 +101,18 @@ func reportOf(result *sim.Result) Report {
 	return r
 }
 
-// panicked describes a panic. It is called while the stack is still that of the panic.
-func panicked(v any) *Failure {
+// panicFailure describes a panic. It must be called from the deferred function, while the stack is
+// still that of the panic.
+func panicFailure(v any) *Failure {
 	message := firstLine(fmt.Sprint(v))
-	if where := origin(); where != "" {
+	if where := panicOrigin(); where != "" {
 		message += ", in " + where
 	}
 	return &Failure{Kind: Panic, Message: message, Detail: fmt.Sprintf("panic: %v\n\n%s", v, debug.Stack())}
 }
 
-// origin names the function that panicked, with its file and line.
-func origin() string {
+// panicOrigin returns the function that panicked, with its file and line.
+func panicOrigin() string {
 	pcs := make([]uintptr, 64)
 	frames := runtime.CallersFrames(pcs[:runtime.Callers(1, pcs)])
 	panicking := false

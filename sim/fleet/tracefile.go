@@ -5,18 +5,21 @@ import (
 	"os"
 )
 
-// traceFile is a trace on disk, up to a bound. It does not buffer: the last lines before a crash are those that matter. Its
-// first error is told by close, since a disk that is full must not look like a failure of the life.
+// traceFile writes a trace to disk, up to a limit. It does not buffer, because the last lines
+// before a crash matter most. Errors are deferred to close, so that a full disk does not look like
+// a failure of the run.
 type traceFile struct {
-	file *os.File
-	room int // bytes
-	cut  bool
-	err  error
+	file      *os.File
+	bytesLeft int
+	cut       bool
+	err       error
 }
 
 const cutOff = "the rest is cut off: replay with --trace to read it\n"
 
-func newTraceFile(f *os.File, bytesMax int) *traceFile { return &traceFile{file: f, room: bytesMax} }
+func newTraceFile(f *os.File, bytesMax int) *traceFile {
+	return &traceFile{file: f, bytesLeft: bytesMax}
+}
 
 // Write always succeeds.
 func (t *traceFile) Write(b []byte) (int, error) {
@@ -24,10 +27,10 @@ func (t *traceFile) Write(b []byte) (int, error) {
 	if t.err != nil || t.cut {
 		return n, nil
 	}
-	if n > t.room {
+	if n > t.bytesLeft {
 		b, t.cut = []byte(cutOff), true
 	}
-	t.room -= n
+	t.bytesLeft -= n
 	_, t.err = t.file.Write(b)
 	return n, nil
 }

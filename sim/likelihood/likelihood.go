@@ -1,8 +1,10 @@
-// Package likelihood finds the moment at which a failure of a life became certain.
+// Package likelihood finds the moment at which the failure of a run became inevitable.
 //
-// Start with Estimate. It lives a plan again and again, the same until a moment T and with other random numbers from then on, and
-// counts how often it still fails. While T lies before what went wrong, the failure is as rare as chance makes it; once T lies
-// behind it, the failure can't be avoided any more. Where the share jumps the bug happened, often long before a check noticed.
+// Start with Estimate. It repeats a plan many times, identically up to a time T and with other
+// random numbers afterwards, and counts how often it still fails. If T is before the root cause,
+// the failure is as rare as chance makes it. If T is after the root cause, the failure cannot be
+// avoided. So the failure rate jumps where the bug struck, which is often long before a check
+// noticed.
 package likelihood
 
 import (
@@ -17,60 +19,64 @@ import (
 	"github.com/lockstepdb/lockstep/sim/plan"
 )
 
-// ErrPasses is returned for a plan whose life does not fail.
+// ErrPasses is returned for a plan that does not fail.
 var ErrPasses = errors.New("likelihood: the plan does not fail")
 
-// Lives has lives lived and yields their reports in order, as fleet.Pool.Stream does.
+// Lives runs tasks and yields their reports in order, like fleet.Pool.Stream.
 type Lives func(context.Context, iter.Seq[fleet.Task]) iter.Seq2[fleet.Report, error]
 
-// Options of Estimate.
+// Options controls Estimate.
 type Options struct {
-	// Tries is how many courses are lived for each moment, from 1 on. The share is as fine as that.
+	// Tries is the number of runs for each point in time, at least 1. It determines the resolution
+	// of the failure rate.
 	Tries int
-	// Points is how many moments are tried, from 1 on, evenly over the life; Refine how many more between those that differ.
+	// Points is the number of evenly spaced times, at least 1. Refine is the number of additional
+	// times between neighbours whose rates differ.
 	Points, Refine int
-	// Progress, if not nil, is called after each life: how many of how many at most.
-	Progress func(lives, atMost int)
+	// Progress, if not nil, is called after each run with the number of runs so far and their
+	// maximum.
+	Progress func(runs, atMost int)
 }
 
-// Point says how often the life fails if chance begins anew at a moment.
+// Point is the failure rate of the runs that are reseeded at one time.
 type Point struct {
 	At    int64 `json:"at"` // nanoseconds of simulated time
 	Tries int   `json:"tries"`
-	Fails int   `json:"fails"` // in the same way
+	Fails int   `json:"fails"` // runs with the original failure signature
 }
 
-// Share is Fails over Tries.
+// Share returns the failure rate, from 0 to 1.
 func (p Point) Share() float64 { return float64(p.Fails) / float64(max(1, p.Tries)) }
 
-// Curve is what was found.
+// Curve is the failure rate as a function of the time of reseeding.
 type Curve struct {
-	// Report is of the life as the plan gives it.
+	// Report is the report of the original run.
 	Report fleet.Report
-	// End is when it failed: from there on the failure is certain.
+	// End is the time of the original failure, from which on it is certain.
 	End int64
-	// Points are in the order of their times. The last one is End, which needs no try.
+	// Points is sorted by time. The last point is at End, and needs no runs.
 	Points []Point
-	// Interrupted says that ctx ended before all of it was done. Points hold what was finished.
+	// Interrupted is set if ctx was cancelled. Points then holds the finished points.
 	Interrupted bool
 }
 
 const (
-	// jumpMin is the least rise between neighbours that chance does not explain with some twenty tries.
+	// jumpMin is the smallest rise between neighbours that chance does not explain at about twenty
+	// tries.
 	jumpMin = 0.25
-	// gapMin is between neighbours that are not told apart any further: one millisecond.
+	// gapMin is the distance below which neighbours are not refined: one millisecond.
 	gapMin = 1_000_000
-	// grain is what moments are multiples of, so that they are read as they are: a tenth of a millisecond.
-	grain = 100_000
-	// jumpsMax is how many jumps are named: with more of them there is no moment.
+	// timeStep is the unit that times are rounded to, so that they print exactly: 0.1 ms.
+	timeStep = 100_000
+	// jumpsMax is how many jumps are reported. With more of them there is no single cause.
 	jumpsMax = 3
 )
 
-// Estimate lives the plan and finds the curve. The same plan and options give the same curve. The error is ErrPasses, or that of
-// lives.
-func Estimate(ctx context.Context, p *plan.Plan, lives Lives, o Options) (*Curve, error) {
-	e := &estimate{ctx: ctx, plan: p, lives: lives, o: o, curve: &Curve{}}
-	for r, err := range lives(ctx, slices.Values([]fleet.Task{{Seed: p.Seed, Plan: p}})) {
+// Estimate computes the curve of a failing plan. The same plan and options give the same curve. The
+// error is ErrPasses or an error from stream.
+func Estimate(ctx context.Context, p *plan.Plan, stream Lives, o Options) (*Curve, error) {
+	e := &estimator{ctx: ctx, plan: p, stream: stream, o: o, curve: &Curve{}}
+	for r, err := range stream(ctx, slices.Values([]fleet.Task{{Seed: p.Seed, Plan: p}})) {
 		if err != nil {
 			return nil, err
 		}
@@ -85,9 +91,9 @@ func Estimate(ctx context.Context, p *plan.Plan, lives Lives, o Options) (*Curve
 		c.End = c.Report.Simulated
 	}
 	c.Points = []Point{{At: c.End, Tries: o.Tries, Fails: o.Tries}}
-	e.sample(evenly(c.End, o.Points))
+	e.sample(evenTimes(c.End, o.Points))
 	for range o.Refine {
-		at, ok := c.widest()
+		at, ok := c.steepestMidpoint()
 		if !ok || e.err != nil || c.Interrupted {
 			break
 		}
@@ -96,8 +102,8 @@ func Estimate(ctx context.Context, p *plan.Plan, lives Lives, o Options) (*Curve
 	return c, e.err
 }
 
-// evenly returns moments from 0 on, all before end.
-func evenly(end int64, points int) (all []int64) {
+// evenTimes returns evenly spaced times in [0, end).
+func evenTimes(end int64, points int) (all []int64) {
 	for i := range int64(points) {
 		at := round(end/int64(points)*i+end%int64(points)*i/int64(points), end/int64(points))
 		if len(all) == 0 || at > all[len(all)-1] {
@@ -107,28 +113,28 @@ func evenly(end int64, points int) (all []int64) {
 	return all
 }
 
-// round leaves off digits of a moment that nobody needs where the next one is so far away.
+// round rounds a time down to timeStep, unless the gap to its neighbour is too small for that.
 func round(at, gap int64) int64 {
-	if gap < 2*grain {
+	if gap < 2*timeStep {
 		return at
 	}
-	return at / grain * grain
+	return at / timeStep * timeStep
 }
 
-// estimate is an Estimate under way.
-type estimate struct {
-	ctx   context.Context
-	plan  *plan.Plan
-	lives Lives
-	o     Options
-	curve *Curve
-	lived int
-	err   error
+// estimator is the state of a call of Estimate.
+type estimator struct {
+	ctx    context.Context
+	plan   *plan.Plan
+	stream Lives
+	o      Options
+	curve  *Curve
+	runs   int
+	err    error
 }
 
-// sample adds points.
-func (e *estimate) sample(moments []int64) {
-	lives := func(yield func(fleet.Task) bool) {
+// sample measures the failure rate at each time and adds the points to the curve.
+func (e *estimator) sample(moments []int64) {
+	tasks := func(yield func(fleet.Task) bool) {
 		for _, at := range moments {
 			for try := range e.o.Tries {
 				if !yield(fleet.Task{Seed: e.plan.Seed, Plan: e.plan, Reseed: sim.Reseed{At: at, Seed: uint64(try + 1)}}) {
@@ -137,8 +143,8 @@ func (e *estimate) sample(moments []int64) {
 			}
 		}
 	}
-	point, way := Point{}, e.curve.Report.FailureSignature()
-	for r, err := range e.lives(e.ctx, lives) {
+	point, signature := Point{}, e.curve.Report.FailureSignature()
+	for r, err := range e.stream(e.ctx, tasks) {
 		if e.ctx.Err() != nil {
 			e.curve.Interrupted = true
 			return
@@ -148,7 +154,7 @@ func (e *estimate) sample(moments []int64) {
 			return
 		}
 		point.Tries++
-		if r.FailureSignature() == way {
+		if r.FailureSignature() == signature {
 			point.Fails++
 		}
 		if point.Tries == e.o.Tries {
@@ -156,14 +162,14 @@ func (e *estimate) sample(moments []int64) {
 			e.curve.add(point)
 			point = Point{}
 		}
-		e.lived++
+		e.runs++
 		if e.o.Progress != nil {
-			e.o.Progress(e.lived, e.o.Tries*(e.o.Points+e.o.Refine))
+			e.o.Progress(e.runs, e.o.Tries*(e.o.Points+e.o.Refine))
 		}
 	}
 }
 
-// add puts a point in its place.
+// add inserts a point in order of time.
 func (c *Curve) add(p Point) {
 	i, _ := slices.BinarySearchFunc(c.Points, p.At, func(q Point, at int64) int {
 		switch {
@@ -177,8 +183,9 @@ func (c *Curve) add(p Point) {
 	c.Points = slices.Insert(c.Points, i, p)
 }
 
-// widest returns the middle of the pair of neighbours that differ most, if it is worth a try.
-func (c *Curve) widest() (at int64, ok bool) {
+// steepestMidpoint returns the time halfway between the neighbours with the largest rise, if any
+// pair is worth refining.
+func (c *Curve) steepestMidpoint() (at int64, ok bool) {
 	rise := jumpMin
 	for i := 1; i < len(c.Points); i++ {
 		a, b := c.Points[i-1], c.Points[i]
@@ -189,18 +196,18 @@ func (c *Curve) widest() (at int64, ok bool) {
 	return at, ok
 }
 
-// Jump is where the failure becomes more likely.
+// Jump is an interval in which the failure rate rises.
 type Jump struct {
-	// From and To are the moments between which it happens, in nanoseconds.
+	// From and To are the ends of the interval, in nanoseconds.
 	From int64 `json:"from"`
 	To   int64 `json:"to"`
-	// Before and After are the shares of lives that fail with chance from From, and from To.
+	// Before and After are the failure rates when reseeding at From and at To.
 	Before float64 `json:"before"`
 	After  float64 `json:"after"`
 }
 
-// Jumps returns the largest rises, at most three, in the order of their times. There is none if chance could explain all of them, or if
-// the plan alone decides.
+// Jumps returns the largest rises, at most three, in order of time. There are none if chance could
+// explain every rise, or if the plan fails under any random numbers.
 func (c *Curve) Jumps() (all []Jump) {
 	for i := 1; i < len(c.Points); i++ {
 		if a, b := c.Points[i-1], c.Points[i]; b.Share()-a.Share() >= jumpMin {
@@ -215,7 +222,7 @@ func (c *Curve) Jumps() (all []Jump) {
 
 func (j *Jump) rise() float64 { return j.After - j.Before }
 
-// Jump returns the largest rise, the first one if there are several.
+// Jump returns the largest rise, or the first of several equal ones.
 func (c *Curve) Jump() (largest Jump, ok bool) {
 	for _, j := range c.Jumps() {
 		if !ok || j.rise() > largest.rise() {
@@ -234,7 +241,7 @@ func share(points []Point) float64 {
 	return sum.Share()
 }
 
-// Sentence says in words what the curve shows.
+// Sentence summarizes the curve in words.
 func (c *Curve) Sentence() string {
 	if jumps := c.Jumps(); len(jumps) > 0 {
 		return sentence(jumps, c.End)

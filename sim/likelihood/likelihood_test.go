@@ -86,7 +86,8 @@ func TestNoMoment(t *testing.T) {
 func TestOnlyTheSameWayCounts(t *testing.T) {
 	c, err := Estimate(t.Context(), drawn(), fake(func(l fleet.Task) *fleet.Failure {
 		if l.Reseed.Seed == 0 {
-			return &fleet.Failure{Kind: "state", At: 8} // a life can end before there are so many moments
+			// a life can end before there are so many moments
+			return &fleet.Failure{Kind: "state", At: 8}
 		}
 		return &fleet.Failure{Kind: "term", At: 8}
 	}), usual)
@@ -147,7 +148,8 @@ func TestText(t *testing.T) {
 	require.NotContains(t, out.String(), "http://")
 }
 
-// A failure that takes two things becomes likelier twice. The shares are those that were measured beside the jumps, not means over all.
+// A failure that takes two things becomes likelier twice. The shares are those that were measured
+// beside the jumps, not means over all.
 func TestSeveralJumps(t *testing.T) {
 	c := &Curve{End: 9e9, Points: []Point{{0, 20, 3}, {1e9, 20, 0}, {2e9, 20, 6}, {3e9, 20, 4}, {4e9, 20, 13}, {9e9, 20, 20}}}
 	require.Equal(t, []Jump{{From: 1e9, To: 2e9, Before: 0, After: 0.3}, {From: 3e9, To: 4e9, Before: 0.2, After: 0.65}, {From: 4e9, To: 9e9, Before: 0.65, After: 1}}, c.Jumps())

@@ -18,30 +18,30 @@ var (
 	pages = page.New(page.Source{HTML: pageHTML, Style: page.Document + pageCSS})
 )
 
-// Page is what the page shows.
+// Page holds the contents of the HTML page for a curve.
 type Page struct {
 	Title  string // such as "seed 17"
 	Curve  *Curve
-	Replay string   // the command that shows the moment
-	Lines  []string // of the trace, around it
+	Replay string   // the command that shows the jump
+	Lines  []string // the trace's lines around the jump
 }
 
-// The drawing, in units of its view box.
+// The plot's geometry, in units of its SVG view box.
 const (
 	plotLeft, plotTop     = 60, 20
 	plotWidth, plotHeight = 880, 320
 )
 
-// mark is a point, or a label, as it is drawn.
+// mark is a point or a label of the plot.
 type mark struct {
 	X, Y float64
 	Text string
 }
 
-// band is a jump as it is drawn.
+// band is the shaded area of a jump.
 type band struct{ X, Width float64 }
 
-// Write writes the page. It needs no script.
+// Write writes the page as HTML without scripts.
 func (p *Page) Write(w io.Writer) error {
 	c := p.Curve
 	v := struct {

@@ -8,7 +8,7 @@ import (
 	"strings"
 )
 
-// sentence says where the share jumps, and from what to what.
+// sentence describes where the failure rate jumps, and by how much.
 func sentence(jumps []Jump, end int64) string {
 	var parts []string
 	for _, j := range jumps {
@@ -25,21 +25,21 @@ func sentence(jumps []Jump, end int64) string {
 	return text
 }
 
-// percent writes a share as it was measured.
+// percent formats a share as a whole percentage.
 func percent(share float64) string { return fmt.Sprintf("%.0f %%", share*100) }
 
-// Time writes a moment in seconds, to a tenth of a millisecond.
+// Time formats nanoseconds as seconds, to a tenth of a millisecond.
 func Time(at int64) string { return tenths(at) + " s" }
 
 func tenths(nanoseconds int64) string {
-	n := (nanoseconds + grain/2) / grain
+	n := (nanoseconds + timeStep/2) / timeStep
 	return fmt.Sprintf("%d.%04d", n/10_000, n%10_000)
 }
 
-// barCells is the width of a bar that stands for 1.
+// barCells is the width of a full bar, in characters.
 const barCells = 40
 
-// Text draws the curve, one line a point; those around the jump are marked.
+// Text draws the curve with one line for each point, and marks the ends of jumps.
 func (c *Curve) Text(out io.Writer) {
 	from, to := map[int64]bool{}, map[int64]bool{}
 	for _, j := range c.Jumps() {
@@ -63,8 +63,8 @@ func (c *Curve) Text(out io.Writer) {
 	}
 }
 
-// Around returns the lines of a trace whose times lie within [from, to], at most that many: the first and the last ones, with a line
-// between them that says how many are left out.
+// Around returns the lines of a trace whose times are within [from, to]. If there are more than
+// linesMax, it returns the first and the last ones, separated by a line with the number omitted.
 func Around(trace io.Reader, from, to int64, linesMax int) ([]string, error) {
 	var head, tail []string
 	left := 0
@@ -91,7 +91,7 @@ func Around(trace io.Reader, from, to int64, linesMax int) ([]string, error) {
 	return append(head, tail...), lines.Err()
 }
 
-// timeOf reads the time of a line of a trace: milliseconds, as nanoseconds.
+// timeOf returns the time of a trace line in nanoseconds.
 func timeOf(line string) (int64, bool) {
 	fields := strings.Fields(line)
 	if len(fields) == 0 {

@@ -5,61 +5,65 @@ import (
 	"sort"
 )
 
-// Profiles lists the names that Draw takes.
+// Profiles lists the profile names that Draw accepts.
 var Profiles = []string{"standard", "production", "quiet", "etcd"}
 
-// Draw makes the plan of a seed. The same seed and profile give the same plan.
+// Draw generates the plan of a seed. The same seed and profile always give the same plan.
 //
-// Each seed is a swarm of its own (Groce et al., "Swarm Testing", ISSTA 2012): it switches whole kinds of faults and
-// operations off, and others up, since what is always on hides what only shows in its absence.
+// Draw uses swarm testing (Groce et al., "Swarm Testing", ISSTA 2012): each seed disables some
+// kinds of faults and operations and boosts others, because a feature that is always on hides the
+// bugs that show only in its absence.
 //
-//   - standard: five nodes as a rule, one to seven at all; a minute; ticks of 100 ms
-//   - production: the same faults at the timings that a node has by default
+// The profiles are:
+//
+//   - standard: usually five nodes, otherwise one to seven; one minute; ticks of 100 ms
+//   - production: the same faults with a node's default timings
 //   - quiet: no faults
-//   - etcd: as standard, with clients of etcd's API in every plan instead of one in six
+//   - etcd: like standard, with clients of etcd's API in every plan instead of one in six
 func Draw(seed uint64, profile string) (*Plan, error) {
-	d := &draw{Stream: NewStream(seed, "plan", 0), p: &Plan{Version: Version, Seed: seed, Profile: profile}}
+	d := &generator{Stream: NewStream(seed, "plan", 0), p: &Plan{Version: Version, Seed: seed, Profile: profile}}
 	switch profile {
 	case "standard", "etcd":
-		d.shape(100e6)
-		d.faults()
+		d.drawCluster(100e6)
+		d.drawFaults()
 	case "production":
-		d.shape(50e6)
-		d.defaults()
-		d.faults()
+		d.drawCluster(50e6)
+		d.useNodeDefaults()
+		d.drawFaults()
 	case "quiet":
-		d.shape(100e6)
+		d.drawCluster(100e6)
 	default:
 		return nil, fmt.Errorf("unknown profile %q: %v", profile, Profiles)
 	}
-	d.operations()
-	d.revisions()
-	d.oddities()
-	d.backups()
-	d.watchers()
-	d.holders()
-	d.controllers()
-	d.founding()
+	d.drawOperations()
+	d.drawPastReadsAndRequestKeys()
+	d.edgeInputs()
+	d.drawBackups()
+	d.drawWatchers()
+	d.drawLockClients()
+	d.drawEtcdClients()
+	d.drawFoundingVersion()
 	d.p.Clients.Forward = NewStream(seed, "forward", 0).Below(2) == 0
 	d.p.Clients.Doubling = NewStream(seed, "doubling", 0).Below(2) == 0
-	d.p.Liveness += d.p.catchUp()
+	d.p.Liveness += d.p.catchUpTime()
 	return d.p, d.p.Validate()
 }
 
-// draw is a plan in the making.
-type draw struct {
+// generator builds a plan from a random stream.
+type generator struct {
 	*Stream
-	p    *Plan
-	lost []Fault // that are to be followed by the remedy: another member
-	// What operations are drawn to.
-	stage     []scene
-	transfers []Duration
-	turnovers []Operation // changes of members, without client and number
-	staged    bool        // nothing but a drama
+	p         *Plan
+	lostDisks []Fault // faults after which an operator replaces the node
+	// The following fields pass the needs of scenarios on to drawOperations.
+	windows []workloadWindow
+	// the times of leader transfers
+	transfers     []Duration
+	memberChanges []Operation // without client and number
+	focused       bool        // see focusedPlan
 }
 
-// one returns one of several.
-func one[T any](d *draw, of ...T) T { return of[d.Below(len(of))] }
+// pick returns a random one of its arguments.
+func pick[T any](d *generator, of ...T) T { return of[d.Below(len(of))] }
 
 const (
 	micro  = Duration(1e3)
@@ -67,62 +71,67 @@ const (
 	second = Duration(1e9)
 )
 
-// time draws evenly from least to most.
-func (d *draw) time(least, most Duration) Duration {
-	// Whole microseconds read better.
+// duration draws uniformly from least to most.
+func (d *generator) duration(least, most Duration) Duration {
+	// Whole microseconds are easier to read.
 	return Duration(d.Between(int64(least), int64(most))) / micro * micro
 }
 
-// shape draws who takes part and under which options.
-func (d *draw) shape(tick Duration) {
+// drawCluster draws the numbers of nodes and clients, and the options of nodes, network, disks and
+// clients.
+func (d *generator) drawCluster(tick Duration) {
 	p := d.p
-	p.Nodes = one(d, 5, 5, 5, 5, 5, 3, 3, 3, 1, 2, 4, 6, 7)
-	p.Spares = one(d, 0, 0, 1, 2)
+	p.Nodes = pick(d, 5, 5, 5, 5, 5, 3, 3, 3, 1, 2, 4, 6, 7)
+	p.Spares = pick(d, 0, 0, 1, 2)
 	p.Safety, p.Liveness = 60*second, 30*second
 	p.Node = Node{
-		Tick: tick, ElectionTicks: one(d, 10, 10, 10, 5, 3), HeartbeatTicks: one(d, 1, 1, 2), RequestTicks: one(d, 20, 50, 100),
-		EntryBytes: one(d, 0, 0, 200, 2000), EntryCommands: one(d, 0, 0, 1, 3), MessageBytes: one(d, 0, 0, 1, 300), Inflight: one(d, 0, 0, 1, 2, 8),
-		ApplyBytes: one(d, 0, 0, 1, 300), AppendsInflight: one(d, 0, 0, 1, 2),
-		Pending: one(d, 0, 0, 0, 2, 5), Uncommitted: one(d, 0, 0, 0, 500, 5000), ReadRetryTicks: one(d, 0, 0, 1, 2), MaintainSteps: one(d, 0, 1, 4),
-		DataBytes: one(d, 0, 0, 0, 0, 0, 500), SnapshotBytes: one(d, 0, 0, 500, 5000),
-		SnapshotEntries: one(d, 5, 20, 20, 50, 100, 1000), TailEntries: one(d, 1, 10, 10, 50, 1000), SegmentBytes: one(d, 1<<10, 4<<10, 16<<10, 64<<10),
-		SessionsMax: one(d, 0, 0, 3, 8), LeaseReads: d.Below(3) == 0,
+		Tick: tick, ElectionTicks: pick(d, 10, 10, 10, 5, 3), HeartbeatTicks: pick(d, 1, 1, 2), RequestTicks: pick(d, 20, 50, 100),
+		EntryBytes: pick(d, 0, 0, 200, 2000), EntryCommands: pick(d, 0, 0, 1, 3), MessageBytes: pick(d, 0, 0, 1, 300), Inflight: pick(d, 0, 0, 1, 2, 8),
+		ApplyBytes: pick(d, 0, 0, 1, 300), AppendsInflight: pick(d, 0, 0, 1, 2),
+		Pending: pick(d, 0, 0, 0, 2, 5), Uncommitted: pick(d, 0, 0, 0, 500, 5000), ReadRetryTicks: pick(d, 0, 0, 1, 2), MaintainSteps: pick(d, 0, 1, 4),
+		DataBytes: pick(d, 0, 0, 0, 0, 0, 500), SnapshotBytes: pick(d, 0, 0, 500, 5000),
+		SnapshotEntries: pick(d, 5, 20, 20, 50, 100, 1000), TailEntries: pick(d, 1, 10, 10, 50, 1000), SegmentBytes: pick(d, 1<<10, 4<<10, 16<<10, 64<<10),
+		SessionsMax: pick(d, 0, 0, 3, 8), LeaseReads: d.Below(3) == 0,
 	}
 	if d.Below(8) == 0 {
-		p.Node.EntryCommands, p.Node.MessageBytes, p.Node.Inflight = 1, 1, 1 // each entry on its own
+		p.Node.EntryCommands, p.Node.MessageBytes, p.Node.Inflight = 1, 1, 1 // one entry at a time
 	}
-	d.sizes()
-	p.Network = Network{LatencyMin: one(d, 50*micro, 500*micro), LatencyMax: one(d, 1*milli, 5*milli, 20*milli)}
+	d.drawInflightBytes()
+	p.Network = Network{LatencyMin: pick(d, 50*micro, 500*micro), LatencyMax: pick(d, 1*milli, 5*milli, 20*milli)}
 	if d.Below(2) == 0 {
-		p.Network.LossPPM, p.Network.DuplicatePPM = one(d, 0, 1000, 20_000), one(d, 0, 1000, 20_000)
-		p.Network.ReorderPPM, p.Network.ReorderMax = one(d, 0, 10_000, 200_000), one(d, 5*milli, 50*milli, 500*milli)
+		p.Network.LossPPM, p.Network.DuplicatePPM = pick(d, 0, 1000, 20_000), pick(d, 0, 1000, 20_000)
+		p.Network.ReorderPPM, p.Network.ReorderMax = pick(d, 0, 10_000, 200_000), pick(d, 5*milli, 50*milli, 500*milli)
 	}
 	if p.Network.Ordered = d.Below(2) == 0; p.Network.Ordered {
-		p.Network.ReorderPPM, p.Network.ReorderMax = 0, 0 // where the order is kept, one that is late delays all behind it
+		// On an ordered link one late message would delay all later ones.
+		p.Network.ReorderPPM, p.Network.ReorderMax = 0, 0
 	}
-	p.Disk = Disk{SyncMin: 100 * micro, SyncMax: one(d, 2*milli, 10*milli, 40*milli)}
-	p.Clients = Clients{Count: one(d, 3, 5, 8), Pipeline: one(d, 1, 1, 2, 4, 8), Padding: one(d, 0, 0, 0, 0, 50, 1000), Sessions: d.Below(4) > 0, Attempt: one(d, 500*milli, 2*second), Deadline: one(d, 2*second, 5*second, 10*second), PaddingEvery: one(d, 0, 2, 3)}
+	p.Disk = Disk{SyncMin: 100 * micro, SyncMax: pick(d, 2*milli, 10*milli, 40*milli)}
+	p.Clients = Clients{Count: pick(d, 3, 5, 8), Pipeline: pick(d, 1, 1, 2, 4, 8), Padding: pick(d, 0, 0, 0, 0, 50, 1000), Sessions: d.Below(4) > 0, Attempt: pick(d, 500*milli, 2*second), Deadline: pick(d, 2*second, 5*second, 10*second), PaddingEvery: pick(d, 0, 2, 3)}
 }
 
-// defaults takes the timings and the bounds of messages and entries that a node has by default. Snapshots and segments stay small:
-// nobody would see one within a minute.
-func (d *draw) defaults() {
+// useNodeDefaults selects a node's default timings and its default limits on messages and entries.
+// Snapshots and segments stay small, because at their defaults a run of a minute would never reach
+// a new one.
+func (d *generator) useNodeDefaults() {
 	n := &d.p.Node
 	n.HeartbeatTicks, n.RequestTicks = 1, 0
 	n.EntryBytes, n.EntryCommands, n.MessageBytes, n.Inflight, n.InflightBytes, n.ApplyBytes, n.AppendsInflight = 0, 0, 0, 0, 0, 0, 0
 }
 
-// weight is how often something is drawn, relative to the others.
+// weight is how often a value is drawn, relative to the others.
 type weight[T any] struct {
 	of    T
 	times int
 }
 
-// swarm switches each kind off in one of three cases, and up in one of six. Something always stays on.
-func swarm[T any](d *draw, all []weight[T]) []T {
+// swarmBag returns a bag to draw from, in which each value appears according to its weight. A value
+// is disabled with probability 1/3 and boosted fourfold with probability 1/6. The bag is never
+// empty.
+func swarmBag[T any](d *generator, all []weight[T]) []T {
 	var bag []T
 	for _, w := range all {
-		times := w.times * one(d, 0, 0, 1, 1, 1, 4)
+		times := w.times * pick(d, 0, 0, 1, 1, 1, 4)
 		for range times {
 			bag = append(bag, w.of)
 		}
@@ -135,212 +144,217 @@ func swarm[T any](d *draw, all []weight[T]) []T {
 
 const operationsPerPlan = 400
 
-// operations draws what the clients do: bursts and lulls, on few keys.
-func (d *draw) operations() {
-	bag := swarm(d, []weight[Action]{{Put, 6}, {Get, 5}, {GetFollower, 3}, {GetStale, 1}, {Swap, 3}, {PutAbsent, 1}, {PutPresent, 1}, {Delete, 2}, {DeleteSwap, 1}, {List, 2}, {Txn, 2}, {Clear, 1}})
+// drawOperations draws the clients' operations. They use few keys, so that they conflict.
+func (d *generator) drawOperations() {
+	bag := swarmBag(d, []weight[Action]{{Put, 6}, {Get, 5}, {GetFollower, 3}, {GetStale, 1}, {Swap, 3}, {PutAbsent, 1}, {PutPresent, 1}, {Delete, 2}, {DeleteSwap, 1}, {List, 2}, {Txn, 2}, {Clear, 1}})
 	bag = append(bag, Put, Get, Put, Get)
-	keys, when := one(d, 1, 2, 4, 8), d.arrivals()
+	keys, when := pick(d, 1, 2, 4, 8), d.drawArrivals()
 	for i := 1; i <= int(operationsPerPlan*d.p.Safety/(60*second)); i++ {
 		o := Operation{At: when(), Client: 1 + d.Below(d.p.Clients.Count), Do: bag[d.Below(len(bag))], Number: i}
 		o.Key = fmt.Sprintf("k%d", 1+d.Below(keys))
 		if o.Do == GetFollower || o.Do == GetStale {
 			o.Node = 1 + d.Below(d.p.Nodes+d.p.Spares)
 		}
-		if len(d.stage) > 0 && (d.Below(4) > 0 || d.staged) {
-			d.enact(&o)
+		if len(d.windows) > 0 && (d.Below(4) > 0 || d.focused) {
+			d.placeInWindow(&o)
 		}
 		d.p.Operations = append(d.p.Operations, o)
 	}
-	if !d.staged {
-		d.membership()
+	if !d.focused {
+		d.drawMemberChanges()
 	}
-	for i := range d.turnovers {
-		d.change(max(0, d.turnovers[i].At), d.turnovers[i].Do, d.turnovers[i].Node)
+	for i := range d.memberChanges {
+		d.addMemberOperation(max(0, d.memberChanges[i].At), d.memberChanges[i].Do, d.memberChanges[i].Node)
 	}
 	for _, at := range d.transfers {
-		d.change(at, Transfer, 0)
+		d.addMemberOperation(at, Transfer, 0)
 		d.p.Operations[len(d.p.Operations)-1].Target = Leader
 	}
-	d.replace()
+	d.replaceLostNodes()
 	sort.SliceStable(d.p.Operations, func(i, j int) bool { return d.p.Operations[i].At < d.p.Operations[j].At })
 }
 
-// arrivals draws when operations come: evenly, or in bursts, which are what fills batches and queues.
-func (d *draw) arrivals() func() Duration {
+// drawArrivals returns a function that draws the times of operations, either uniformly or in
+// bursts. Bursts fill batches and queues.
+func (d *generator) drawArrivals() func() Duration {
 	if d.Below(2) == 0 {
-		return func() Duration { return d.time(0, d.p.Safety) }
+		return func() Duration { return d.duration(0, d.p.Safety) }
 	}
-	bursts := make([]Duration, one(d, 5, 15, 40))
+	bursts := make([]Duration, pick(d, 5, 15, 40))
 	for i := range bursts {
-		bursts[i] = d.time(0, d.p.Safety-second)
+		bursts[i] = d.duration(0, d.p.Safety-second)
 	}
-	spread := one(d, milli, 10*milli, 500*milli)
+	spread := pick(d, milli, 10*milli, 500*milli)
 	return func() Duration {
 		if d.Below(4) == 0 {
-			return d.time(0, d.p.Safety)
+			return d.duration(0, d.p.Safety)
 		}
-		return bursts[d.Below(len(bursts))] + d.time(0, spread)
+		return bursts[d.Below(len(bursts))] + d.duration(0, spread)
 	}
 }
 
-// membership draws changes of who belongs to the cluster.
-func (d *draw) membership() {
+// drawMemberChanges adds membership changes and leader transfers to half of the plans.
+func (d *generator) drawMemberChanges() {
 	if d.Below(2) == 0 {
 		return
 	}
 	for i := 1; i <= d.p.Spares; i++ {
-		spare, at := d.p.Nodes+i, d.time(0, 40*second)
-		d.change(at, AddMember, spare)
+		spare, at := d.p.Nodes+i, d.duration(0, 40*second)
+		d.addMemberOperation(at, AddMember, spare)
 		for range d.Below(4) {
-			d.change(at+d.time(0, 10*second), Promote, spare)
+			d.addMemberOperation(at+d.duration(0, 10*second), Promote, spare)
 		}
 		if d.Below(2) == 0 {
-			d.change(at+d.time(5*second, 15*second), Remove, spare)
+			d.addMemberOperation(at+d.duration(5*second, 15*second), Remove, spare)
 		}
 	}
 	if d.p.Nodes >= 4 && d.Below(3) == 0 {
-		d.change(d.time(10*second, 50*second), Remove, 1+d.Below(d.p.Nodes))
+		d.addMemberOperation(d.duration(10*second, 50*second), Remove, 1+d.Below(d.p.Nodes))
 	}
 	for range d.Below(6) {
-		d.change(d.time(0, d.p.Safety), Transfer, d.Below(d.p.Nodes+1))
+		d.addMemberOperation(d.duration(0, d.p.Safety), Transfer, d.Below(d.p.Nodes+1))
 	}
 }
 
-// replace draws what an operator does about nodes that lost their disks: remove them, and add others under new ids.
-func (d *draw) replace() {
-	for i := range min(len(d.lost), d.p.Spares) {
-		f, spare := &d.lost[i], d.p.Nodes+d.p.Spares-i
-		at := f.At + f.For + d.time(0, 5*second)
-		d.change(at, Remove, f.Node.Node())
-		d.change(at+d.time(0, 5*second), AddMember, spare)
+// replaceLostNodes adds an operator's response to lost disks: remove the node, and add a spare
+// under a new ID.
+func (d *generator) replaceLostNodes() {
+	for i := range min(len(d.lostDisks), d.p.Spares) {
+		f, spare := &d.lostDisks[i], d.p.Nodes+d.p.Spares-i
+		at := f.At + f.For + d.duration(0, 5*second)
+		d.addMemberOperation(at, Remove, f.Node.Node())
+		d.addMemberOperation(at+d.duration(0, 5*second), AddMember, spare)
 		for range 3 {
-			d.change(at+d.time(5*second, 15*second), Promote, spare)
+			d.addMemberOperation(at+d.duration(5*second, 15*second), Promote, spare)
 		}
 	}
 }
 
-// change adds an operation on the membership, while faults still happen.
-func (d *draw) change(at Duration, do Action, node int) {
+// addMemberOperation adds a membership change or a leader transfer, within the safety phase.
+func (d *generator) addMemberOperation(at Duration, do Action, node int) {
 	at = min(at, d.p.Safety)
 	d.p.Operations = append(d.p.Operations, Operation{At: at, Client: 1 + d.Below(d.p.Clients.Count), Do: do, Node: node, Number: len(d.p.Operations) + 1})
 }
 
 const faultsPerPlan = 50
 
-// faults draws what goes wrong.
-func (d *draw) faults() {
-	if d.staged = d.Below(5) < 2; d.staged {
-		d.drama()
+// drawFaults draws the faults: a focused plan in two of five cases, otherwise a random mix.
+func (d *generator) drawFaults() {
+	if d.focused = d.Below(5) < 2; d.focused {
+		d.focusedPlan()
 		sort.SliceStable(d.p.Faults, func(i, j int) bool { return d.p.Faults[i].At < d.p.Faults[j].At })
 		return
 	}
-	bag := swarm(d, []weight[Kind]{{Partition, 4}, {Isolate, 4}, {OneWay, 3}, {Deaf, 3}, {Ring, 1}, {Flap, 1}, {Lose, 3}, {Duplicate, 2}, {Replay, 2}, {Slow, 2}, {Clog, 2},
-		{ClientCut, 2}, {Crash, 6}, {CrashAll, 1}, {Storm, 1}, {Stop, 2}, {Pause, 4}, {Busy, 2}, {Suspend, 2}, {Freeze, 1}, {CrashAt, 5}, {ClientDies, 1}, {DiskSlow, 2}, {DiskHang, 1}, {DiskError, 2}, {DiskFull, 1}, {DiskLow, 1}, {ShortWrite, 1}, {Rot, 1}, {SwapDisks, 1}, {Drift, 2}, {ClockJump, d.unlessLeases(2)}})
+	bag := swarmBag(d, []weight[Kind]{{Partition, 4}, {Isolate, 4}, {OneWay, 3}, {Deaf, 3}, {Ring, 1}, {Flap, 1}, {Lose, 3}, {Duplicate, 2}, {Replay, 2}, {Slow, 2}, {Clog, 2},
+		{ClientCut, 2}, {Crash, 6}, {CrashAll, 1}, {Storm, 1}, {Stop, 2}, {Pause, 4}, {Busy, 2}, {Suspend, 2}, {Freeze, 1}, {CrashAt, 5}, {ClientDies, 1}, {DiskSlow, 2}, {DiskHang, 1}, {DiskError, 2}, {DiskFull, 1}, {DiskLow, 1}, {ShortWrite, 1}, {Rot, 1}, {SwapDisks, 1}, {Drift, 2}, {ClockJump, d.weightUnlessLeaseReads(2)}})
 	for range d.Below(faultsPerPlan) + faultsPerPlan/4 {
-		f := Fault{At: d.time(0, d.p.Safety-second), For: d.length(), Do: bag[d.Below(len(bag))]}
-		d.parameters(&f)
+		f := Fault{At: d.duration(0, d.p.Safety-second), For: d.drawFaultDuration(), Do: bag[d.Below(len(bag))]}
+		d.drawFaultFields(&f)
 		if f.Node != Rising && d.Below(6) == 0 {
-			d.await(&f)
+			d.addTrigger(&f)
 		}
 		d.p.Faults = append(d.p.Faults, f)
 	}
-	d.scenes()
-	d.clocks()
-	d.losses()
-	d.lapses()
-	d.leftBehind()
-	d.wants()
+	d.drawScenarios()
+	d.drawClockDrift()
+	d.drawDiskLosses()
+	d.drawLostWrites()
+	d.drawPermanentFaults()
+	d.resourceFaults()
 	sort.SliceStable(d.p.Faults, func(i, j int) bool { return d.p.Faults[i].At < d.p.Faults[j].At })
 }
 
-// await has a fault wait for a moment, any at all.
-func (d *draw) await(f *Fault) {
-	f.When, f.After = one(d, Moments()...), d.time(0, one(d, 0, 5*milli, 100*milli))
+// addTrigger makes a fault wait for a random moment.
+func (d *generator) addTrigger(f *Fault) {
+	f.When, f.After = pick(d, Moments()...), d.duration(0, pick(d, 0, 5*milli, 100*milli))
 	if f.Node != "" && f.Peer == "" {
-		f.Node = one(d, f.Node, Itself, Other)
+		f.Node = pick(d, f.Node, Itself, Other)
 	}
 }
 
-// losses draws disks that are lost: few, since what is lost is lost for the rest of the life.
-func (d *draw) losses() {
+// drawDiskLosses adds wiped and corrupted disks. It adds few, because such a loss lasts for the
+// rest of the run.
+func (d *generator) drawDiskLosses() {
 	if d.Below(3) > 0 {
 		return
 	}
 	for range 1 + d.Below(2) {
-		f := Fault{At: d.time(0, d.p.Safety-second), For: d.length(), Do: one(d, Wipe, Wipe, Rot), Node: one(d, Leader, Follower, Any, Number(1+d.Below(d.p.Nodes)))}
+		f := Fault{At: d.duration(0, d.p.Safety-second), For: d.drawFaultDuration(), Do: pick(d, Wipe, Wipe, Rot), Node: pick(d, Leader, Follower, Any, Number(1+d.Below(d.p.Nodes)))}
 		if f.Do == Rot {
-			f.Part = one(d, "", PartLog, PartSnapshot, PartIdentity)
+			f.Part = pick(d, "", PartLog, PartSnapshot, PartIdentity)
 		}
 		d.p.Faults = append(d.p.Faults, f)
 		if f.Node.Node() > 0 {
-			d.lost = append(d.lost, f)
+			d.lostDisks = append(d.lostDisks, f)
 		}
 	}
 }
 
-// lapses draws disks that lose the last of what they synced, after a graceful stop or after a crash.
-func (d *draw) lapses() {
+// drawLostWrites adds disks that lose their last synced write, after a graceful stop or a crash.
+func (d *generator) drawLostWrites() {
 	if d.Below(3) > 0 {
 		return
 	}
 	for range 1 + d.Below(3) {
 		n := Number(1 + d.Below(d.p.Nodes))
-		f := Fault{At: d.time(0, d.p.Safety-second), For: d.length(), Do: Rot, Part: PartEnd, Node: one(d, Leader, Follower, Any, n, n, n)}
+		f := Fault{At: d.duration(0, d.p.Safety-second), For: d.drawFaultDuration(), Do: Rot, Part: PartEnd, Node: pick(d, Leader, Follower, Any, n, n, n)}
 		if f.Node == n && d.Below(2) == 0 {
-			d.p.Faults = append(d.p.Faults, Fault{At: max(0, f.At-stopTime), For: stopTime + f.For, Do: Stop, Node: n})
+			d.p.Faults = append(d.p.Faults, Fault{At: max(0, f.At-shutdownTime), For: shutdownTime + f.For, Do: Stop, Node: n})
 		}
 		d.p.Faults = append(d.p.Faults, f)
 		if f.Node == n {
-			d.lost = append(d.lost, f)
+			d.lostDisks = append(d.lostDisks, f)
 		}
 	}
 }
 
-// stopTime is about what a graceful stop takes at most.
-const stopTime = 3 * second
+// shutdownTime is roughly the longest time that a graceful stop takes.
+const shutdownTime = 3 * second
 
-// leftBehind draws nodes that are not healed when the others are.
-func (d *draw) leftBehind() {
+// drawPermanentFaults adds faults that are not healed at the end of the safety phase.
+func (d *generator) drawPermanentFaults() {
 	if d.Below(3) > 0 {
 		return
 	}
 	for range 1 + d.Below((d.p.Nodes+1)/2) {
-		d.p.Faults = append(d.p.Faults, Fault{At: d.time(d.p.Safety-10*second, d.p.Safety-milli), Do: one(d, Crash, Isolate, DiskHang), Node: d.target(), Stays: true})
+		d.p.Faults = append(d.p.Faults, Fault{At: d.duration(d.p.Safety-10*second, d.p.Safety-milli), Do: pick(d, Crash, Isolate, DiskHang), Node: d.drawTarget(), Stays: true})
 	}
 }
 
-// unlessLeases is the weight of what lease reads do not allow.
-func (d *draw) unlessLeases(times int) int {
+// weightUnlessLeaseReads returns times, or 0 if the plan uses lease reads. It is for faults that
+// leader leases cannot tolerate.
+func (d *generator) weightUnlessLeaseReads(times int) int {
 	if d.p.Node.LeaseReads {
 		return 0
 	}
 	return times
 }
 
-// length draws how long a fault lasts: mostly short, sometimes longer than an election takes.
-func (d *draw) length() Duration {
-	return d.time(0, one(d, 100*milli, second, 3*second, 3*second, 10*second))
+// drawFaultDuration draws how long a fault lasts: mostly a short time, sometimes longer than an
+// election.
+func (d *generator) drawFaultDuration() Duration {
+	return d.duration(0, pick(d, 100*milli, second, 3*second, 3*second, 10*second))
 }
 
-var messages = []string{"", "", "MsgApp", "MsgAppResp", "MsgHeartbeat", "MsgHeartbeatResp", "MsgVote", "MsgVoteResp", "MsgPreVote", "MsgPreVoteResp", "MsgTimeoutNow", "MsgReadIndex", "MsgReadIndexResp"}
+var lossMessageTypes = []string{"", "", "MsgApp", "MsgAppResp", "MsgHeartbeat", "MsgHeartbeatResp", "MsgVote", "MsgVoteResp", "MsgPreVote", "MsgPreVoteResp", "MsgTimeoutNow", "MsgReadIndex", "MsgReadIndexResp"}
 
-// parameters draws the fields that the kind needs.
-func (d *draw) parameters(f *Fault) {
+// drawFaultFields draws the fields that the fault's kind needs.
+func (d *generator) drawFaultFields(f *Fault) {
 	switch f.Do {
 	case Partition:
-		f.Groups = d.groups()
+		f.Groups = d.drawPartition()
 	case Lose:
-		f.PPM, f.Message = one(d, 50_000, 300_000, 1_000_000), messages[d.Below(len(messages))]
+		f.PPM, f.Message = pick(d, 50_000, 300_000, 1_000_000), lossMessageTypes[d.Below(len(lossMessageTypes))]
 		if d.Below(3) == 0 {
-			f.Node = d.target()
+			f.Node = d.drawTarget()
 		}
 	case Duplicate, Replay:
-		f.PPM = one(d, 20_000, 200_000)
+		f.PPM = pick(d, 20_000, 200_000)
 	case Ring, CrashAll:
 	case ClientDies:
 		f.Client = 1 + d.Below(d.p.Clients.Count)
 	default:
-		f.Node = d.target()
+		f.Node = d.drawTarget()
 	}
 	switch f.Do {
 	case Lose, OneWay, Deaf, Clog:
@@ -348,37 +362,37 @@ func (d *draw) parameters(f *Fault) {
 			f.Peer = Number(1 + d.Below(d.p.Nodes))
 		}
 	case Flap, Storm:
-		f.Period = d.time(20*milli, 2*second)
+		f.Period = d.duration(20*milli, 2*second)
 	case Slow, DiskSlow:
-		f.Latency = d.time(milli, one(d, 20*milli, 200*milli, 2*second))
+		f.Latency = d.duration(milli, pick(d, 20*milli, 200*milli, 2*second))
 	case CrashAt:
-		f.Op, f.Nth = one(d, "", "write", "sync", "sync", "create", "rename", "syncdir", "remove", OpPersisted, OpPersisted, OpRecovery, OpRecovery), 1+d.Below(one(d, 1, 4, 12))
+		f.Op, f.Nth = pick(d, "", "write", "sync", "sync", "create", "rename", "syncdir", "remove", OpPersisted, OpPersisted, OpRecovery, OpRecovery), 1+d.Below(pick(d, 1, 4, 12))
 		f.For += 5 * second
 	case DiskError:
-		f.Op, f.Nth = one(d, "", "read", "write", "sync", "create", "rename", "syncdir", "remove"), 1+d.Below(one(d, 1, 1, 4, 12))
+		f.Op, f.Nth = pick(d, "", "read", "write", "sync", "create", "rename", "syncdir", "remove"), 1+d.Below(pick(d, 1, 1, 4, 12))
 		f.For += 5 * second
 	case ShortWrite:
-		f.Nth = 1 + d.Below(one(d, 1, 4, 20))
+		f.Nth = 1 + d.Below(pick(d, 1, 4, 20))
 		f.For += 5 * second
 	case ClockJump:
-		f.Latency = d.time(milli, one(d, 100*milli, second, 20*second))
+		f.Latency = d.duration(milli, pick(d, 100*milli, second, 20*second))
 	case Rot:
-		// Whole logs are lost by losses.
-		f.Part = one(d, PartTail, PartTail, PartTail, PartSnapshot)
+		// drawDiskLosses adds the corruptions that cost an entire log.
+		f.Part = pick(d, PartTail, PartTail, PartTail, PartSnapshot)
 		f.For += 5 * second
 	case SwapDisks:
-		f.Part = one(d, "", PartLog)
+		f.Part = pick(d, "", PartLog)
 	case Drift:
-		f.PPM = one(d, -40_000, -10_000, 10_000, 40_000) * one(d, 1, 1, 1+d.unlessLeases(9))
+		f.PPM = pick(d, -40_000, -10_000, 10_000, 40_000) * pick(d, 1, 1, 1+d.weightUnlessLeaseReads(9))
 	}
 }
 
-func (d *draw) target() Target {
-	return one(d, Leader, Leader, Follower, Any, Rising, Number(1+d.Below(d.p.Nodes)))
+func (d *generator) drawTarget() Target {
+	return pick(d, Leader, Leader, Follower, Any, Rising, Number(1+d.Below(d.p.Nodes)))
 }
 
-// groups splits the nodes in two.
-func (d *draw) groups() [][]int {
+// drawPartition splits the nodes into two groups.
+func (d *generator) drawPartition() [][]int {
 	a, b := []int{}, []int{}
 	for i := 1; i <= d.p.Nodes+d.p.Spares; i++ {
 		if d.Below(2) == 0 {

@@ -8,17 +8,17 @@ import (
 	"go.yaml.in/yaml/v3"
 )
 
-// Duration is in nanoseconds of simulated time. Files show it as "1.5s" or "20ms". It does not take package time's form: this
-// package is about a time that passes nowhere.
+// Duration is simulated time in nanoseconds. Plan files show it as "1.5s" or "20ms". It is not
+// time.Duration, because this package must not depend on real time.
 type Duration int64
 
-// units from the longest on.
+// units lists the units of a Duration, the longest first.
 var units = []struct {
 	name  string
 	nanos int64
 }{{"s", 1e9}, {"ms", 1e6}, {"us", 1e3}, {"ns", 1}}
 
-// String returns the form that files show, with the longest unit of which it is at least one.
+// String formats d as in plan files, in the longest unit that does not exceed it.
 func (d Duration) String() string {
 	if d == 0 {
 		return "0s"
@@ -41,7 +41,7 @@ func (d Duration) String() string {
 	return whole + unit.name
 }
 
-// ParseDuration reads what String writes: a number, which may have a point, and s, ms, us or ns.
+// ParseDuration parses what String writes: a decimal number followed by s, ms, us or ns.
 func ParseDuration(s string) (Duration, error) {
 	number := strings.TrimRight(s, "munsµ")
 	for _, u := range units {

@@ -6,88 +6,121 @@ import (
 	"strconv"
 )
 
-// Kind names what a fault does.
+// Kind is the type of a fault.
 type Kind string
 
-// The kinds of faults. In brackets the fields that count besides At and For.
+// The kinds of faults. Each comment lists in brackets the fields of Fault that the kind uses in
+// addition to At and For.
 const (
-	// Of the network.
-	Partition Kind = "partition"  // [Groups] messages pass only within a group; a node in none is alone
-	Isolate   Kind = "isolate"    // [Node, Stays] from all others
-	OneWay    Kind = "one-way"    // [Node, Peer] what Node sends to Peer is lost; Peer 0: to all
-	Deaf      Kind = "deaf"       // [Node, Peer] what Peer sends to Node is lost; Peer 0: what anybody sends
-	Ring      Kind = "ring"       // each node hears only its nearest neighbours, so that majorities overlap and nobody hears all
-	Flap      Kind = "flap"       // [Node, Period] cut off and back, again and again
-	Lose      Kind = "lose"       // [PPM, Message, Node, Peer] messages, or those of one type, are lost; with Node: only what Node sends; with Peer: to Peer
-	Duplicate Kind = "duplicate"  // [PPM] messages and snapshots arrive twice
-	Replay    Kind = "replay"     // [PPM] messages are delivered once more, up to 10 s later
-	Slow      Kind = "slow"       // [Node, Latency] everything to and from Node takes this much longer
-	Clog      Kind = "clog"       // [Node, Peer] messages are held back and arrive together at the end
-	ClientCut Kind = "client-cut" // [Node] no client reaches Node
-	// Of processes.
-	Crash    Kind = "crash"     // [Node, Stays] loses power, and starts again after For
-	CrashAll Kind = "crash-all" // all at once
-	Storm    Kind = "storm"     // [Node, Period] crash after crash, also in the middle of recovery
-	Stop     Kind = "stop"      // [Node] is asked to stop: it hands over, seals its log and ends, and starts again after For
-	Rolling  Kind = "rolling"   // one after the other is stopped and started again, each once the one before is ready
-	Pause    Kind = "pause"     // [Node] its process stands still; time goes on
-	// Busy [Node]: what decides about events gets no CPU time. Disk, network and snapshots go on, so that events come together that hardly ever do.
+	// Faults of the network.
+	// [Groups] messages pass only within a group; a node in no group is isolated
+	Partition Kind = "partition"
+	Isolate   Kind = "isolate" // [Node, Stays] cuts Node off from all other nodes
+	// [Node, Peer] drops what Node sends to Peer, or to all nodes if Peer is empty
+	OneWay Kind = "one-way"
+	// [Node, Peer] drops what Node gets from Peer, or from all nodes if Peer is empty
+	Deaf Kind = "deaf"
+	// each node reaches only its nearest neighbours, so majorities overlap and no node reaches all
+	Ring Kind = "ring"
+	Flap Kind = "flap" // [Node, Period] isolates and reconnects Node repeatedly
+	// [PPM, Message, Node, Peer] drops a share of messages, optionally only of one type, from Node,
+	// or to Peer
+	Lose      Kind = "lose"
+	Duplicate Kind = "duplicate" // [PPM] delivers a share of messages and snapshots twice
+	Replay    Kind = "replay"    // [PPM] delivers a share of messages again, up to 10 s later
+	Slow      Kind = "slow"      // [Node, Latency] delays everything to and from Node
+	// [Node, Peer] holds messages back and delivers them together at the end
+	Clog      Kind = "clog"
+	ClientCut Kind = "client-cut" // [Node] cuts Node off from all clients
+	// Faults of processes.
+	Crash    Kind = "crash"     // [Node, Stays] cuts the power, and restarts Node after For
+	CrashAll Kind = "crash-all" // crashes all nodes at once
+	Storm    Kind = "storm"     // [Node, Period] crashes Node repeatedly, also during recovery
+	// [Node] stops Node gracefully, with a leader transfer and a sealed log, and restarts it after
+	// For
+	Stop Kind = "stop"
+	// restarts the nodes one by one, each when the previous one is ready
+	Rolling Kind = "rolling"
+	Pause   Kind = "pause" // [Node] pauses the process while its clock keeps running
+	// Busy [Node] starves the goroutine that steps the node of CPU time. Disk, network and
+	// snapshots continue, so one step sees events that rarely coincide.
 	Busy Kind = "busy"
-	// Suspend [Node]: its machine sleeps. The process and the monotonic clock stand still; the wall clock goes on, and so does the clock
-	// that counts sleep. What is sent to it meanwhile arrives after it has woken.
+	// Suspend [Node] puts the machine to sleep. The process and the ordinary monotonic clock stop,
+	// while the wall clock and the clock that counts suspended time continue. Messages sent to the
+	// machine meanwhile arrive after it wakes up.
 	Suspend Kind = "suspend"
-	// Freeze [Node]: the same for a virtual machine, but no clock counts the time, except that the wall clock is right again once it goes on.
+	// Freeze [Node] is like Suspend for a virtual machine: no monotonic clock counts the time, and
+	// only the wall clock is correct again afterwards.
 	Freeze Kind = "freeze"
-	// CrashAt [Node, Op, Nth]: loses power just before its nth disk operation of that kind from now on. Op may also be
-	// OpRecovery: it loses power now, and again just before the nth operation that changes something in the recovery that follows;
-	// or OpPersisted: just after its nth append became durable, before it could say so to anybody.
+	// CrashAt [Node, Op, Nth] cuts the power just before the Nth disk operation of kind Op. With
+	// OpRecovery it cuts the power at once, and again before the Nth modifying operation of the
+	// recovery. With OpPersisted it cuts the power just after the Nth append has become durable,
+	// before the node can acknowledge it.
 	CrashAt    Kind = "crash-at"
-	ClientDies Kind = "client-dies" // [Client] forgets what it asked for, and a new one takes its place
-	// Of disks.
-	DiskSlow   Kind = "disk-slow"   // [Node, Latency] each write takes this much longer
-	DiskHang   Kind = "disk-hang"   // [Node, Stays] no disk operation returns until the end; then they complete
-	DiskError  Kind = "disk-error"  // [Node, Op, Nth] the nth operation of that kind from now on fails
-	ShortWrite Kind = "short-write" // [Node, Nth] of its nth write from now on a part is written, and then it fails
-	DiskFull   Kind = "disk-full"   // [Node, Nth] writes that need room fail; Nth not 0: from the nth on
-	DiskLow    Kind = "disk-low"    // [Node] the reserve is reached
-	// DiskFluctuates [Node, Period]: others fill the disk and empty it, again and again, so that free disk is now above the reserve and now below.
+	ClientDies Kind = "client-dies" // [Client] restarts a client, which forgets its open calls
+	// Faults of disks.
+	DiskSlow Kind = "disk-slow" // [Node, Latency] delays each write
+	// [Node, Stays] blocks all disk operations; they complete when the fault ends
+	DiskHang  Kind = "disk-hang"
+	DiskError Kind = "disk-error" // [Node, Op, Nth] fails the Nth operation of kind Op
+	// [Node, Nth] performs a part of the Nth write, and then fails it
+	ShortWrite Kind = "short-write"
+	// [Node, Nth] fails writes with ENOSPC, at once or from the Nth write on
+	DiskFull Kind = "disk-full"
+	DiskLow  Kind = "disk-low" // [Node] reports less free space than the reserve
+	// DiskFluctuates [Node, Period] moves the free space above and below the reserve repeatedly, as
+	// if other programs filled and emptied the disk.
 	DiskFluctuates Kind = "disk-fluctuates"
-	NoDescriptors  Kind = "no-descriptors" // [Node] no file can be opened
-	SnapshotRots   Kind = "snapshot-rots"  // [Node] bits of its newest snapshot flip while it runs
-	// Of whole directories. The node loses power, and starts again after For. Wipe and Rot are not carried out when too few voters
-	// would be left with their data, unless Beyond says so. Rot of a tail waits within For for a write whose sync has not happened.
-	Wipe      Kind = "wipe"       // [Node, Beyond] all of it is gone
-	Rot       Kind = "rot"        // [Node, Part, Beyond] bits of it flip: of the log below its durable end, of what was synced last, of the log's unsynced tail, of a snapshot, or of the identity
-	SwapDisks Kind = "swap-disks" // [Node, Peer, Part] two nodes get each other's, all of it or the log alone, and their own after For; Peer empty: any other node
-	// Of clocks.
-	Drift     Kind = "drift"      // [Node, PPM] its clock runs faster or, below 0, slower. With lease reads only as far as these allow, all such faults together
-	ClockJump Kind = "clock-jump" // [Node, Latency] its clock jumps ahead, as when a virtual machine was suspended; not with lease reads, which trust clocks
+	NoDescriptors  Kind = "no-descriptors" // [Node] fails every attempt to open a file
+	// [Node] flips bits in the newest snapshot while Node runs
+	SnapshotRots Kind = "snapshot-rots"
+	// Faults of entire directories. The node loses power and restarts after For. Wipe and Rot are
+	// skipped if too few voters would keep their data, unless Beyond is set. Rot of PartTail waits
+	// up to For for an unsynced write.
+	Wipe Kind = "wipe" // [Node, Beyond] deletes the directory
+	Rot  Kind = "rot"  // [Node, Part, Beyond] flips bits in a part of the directory
+	// [Node, Peer, Part] exchanges two nodes' directories or logs until For has passed; an empty
+	// Peer picks a random node
+	SwapDisks Kind = "swap-disks"
+	// Faults of clocks.
+	// [Node, PPM] speeds the clock up, or slows it down if PPM is negative; with lease reads the
+	// sum of all drifts is clamped to what leader leases tolerate
+	Drift Kind = "drift"
+	// [Node, Latency] sets the clock forward, as after a suspended virtual machine; not allowed
+	// with lease reads, which trust clocks
+	ClockJump Kind = "clock-jump"
 )
 
-// Kinds lists all of them, in the order in which they are told.
+// Kinds returns all kinds of faults, in the order in which reports list them.
 func Kinds() []Kind {
 	return []Kind{Partition, Isolate, OneWay, Deaf, Ring, Flap, Lose, Duplicate, Replay, Slow, Clog, ClientCut,
 		Crash, CrashAll, Storm, Stop, Rolling, Pause, Busy, Suspend, Freeze, CrashAt, ClientDies, DiskSlow, DiskHang, DiskError, ShortWrite, DiskFull, DiskLow, DiskFluctuates, NoDescriptors, SnapshotRots, Wipe, Rot, SwapDisks, Drift, ClockJump}
 }
 
-// Target says who suffers: a number, or a role that is looked up when the fault begins.
+// Target selects the victim of a fault: a node's number, or a role that is resolved when the fault
+// begins.
 type Target string
 
-// Roles that are targets.
+// The roles that a Target can name.
 const (
-	Leader   Target = "leader"   // who leads in the highest term; if nobody does, any node
-	Deposed  Target = "deposed"  // who leads in the lowest term, and may not know yet that another one leads; if nobody does, any node
-	Follower Target = "follower" // one that does not lead
-	Rising   Target = "rising"   // the next one that becomes candidate, at that moment
+	// the leader with the highest term, or any node if there is no leader
+	Leader Target = "leader"
+	// the leader with the lowest term, which may not know of its successor; any node if there is no
+	// leader
+	Deposed  Target = "deposed"
+	Follower Target = "follower" // a node that does not lead
+	Rising   Target = "rising"   // the next node to campaign, at that moment
 	Any      Target = "any"
-	Itself   Target = "itself" // the one to which the moment happened that Fault.When names
-	Other    Target = "other"  // whom that moment concerns besides: who gets the vote, the leadership or the snapshot; if it concerns nobody, another follower
+	Itself   Target = "itself" // the node at which the moment of Fault.When occurred
+	// the peer that the moment involves (it gets the vote, the leadership or the snapshot), or else
+	// another follower
+	Other Target = "other"
 )
 
-// Number is the target with that number.
+// Number returns the Target for the node with that number.
 func Number(n int) Target { return Target(strconv.Itoa(n)) }
 
-// Node returns the number, or 0 for a role.
+// Node returns the target's node number, or 0 for a role.
 func (t Target) Node() int {
 	n, err := strconv.Atoi(string(t))
 	if err != nil {
@@ -96,144 +129,156 @@ func (t Target) Node() int {
 	return n
 }
 
-// Moment is something that happens to a node. What goes wrong just after one of them is what a random time seldom meets.
+// Moment is an event at a node that can trigger a fault. A fault at a random time would rarely hit
+// the short window after such an event.
 type Moment string
 
-// The moments.
+// The moments that a fault can wait for.
 const (
-	Starts        Moment = "starts"
-	Campaigns     Moment = "campaigns"      // it asks the others whether they would vote for it
-	Stands        Moment = "stands"         // it is candidate in a new term
-	Votes         Moment = "votes"          // for another one, durably
-	Leads         Moment = "leads"          // it was elected
-	HandsOver     Moment = "hands-over"     // it tells another one to campaign
-	LogsChange    Moment = "logs-change"    // it appends a change of members
-	CommitsChange Moment = "commits-change" // it is the first to commit one, and applies it once that is durable
-	AppliesChange Moment = "applies-change" // the members have changed for it
-	SavesSnapshot Moment = "saves-snapshot" // it begins to
-	SendsSnapshot Moment = "sends-snapshot" // it is about to
-	TakesSnapshot Moment = "takes-snapshot" // it has received one whose mark goes to its log
-	Compacts      Moment = "compacts"       // it drops the beginning of its log
+	Starts     Moment = "starts"
+	Campaigns  Moment = "campaigns"   // the node starts a pre-vote
+	Stands     Moment = "stands"      // the node becomes candidate in a new term
+	Votes      Moment = "votes"       // the node sends a durable vote to another node
+	Leads      Moment = "leads"       // the node is elected
+	HandsOver  Moment = "hands-over"  // the node sends TimeoutNow
+	LogsChange Moment = "logs-change" // the node appends a membership change
+	// the node is the first to commit a membership change, which it applies once that is durable
+	CommitsChange Moment = "commits-change"
+	AppliesChange Moment = "applies-change" // the node's membership has changed
+	SavesSnapshot Moment = "saves-snapshot" // the node starts to save a snapshot
+	SendsSnapshot Moment = "sends-snapshot" // the node is about to send a snapshot
+	// the node appends the mark of a received snapshot to its log
+	TakesSnapshot Moment = "takes-snapshot"
+	Compacts      Moment = "compacts" // the node drops the start of its log
 )
 
-// Moments lists all of them.
+// Moments returns all moments.
 func Moments() []Moment {
 	return []Moment{Starts, Campaigns, Stands, Votes, Leads, HandsOver, LogsChange, CommitsChange, AppliesChange, SavesSnapshot, SendsSnapshot, TakesSnapshot, Compacts}
 }
 
-// Fault is something that happens to the cluster, at At, for For. If When is given, it waits from At on until that happens to any node, and begins After that.
+// Fault is a fault that begins at At and lasts For. If When is set, the fault is armed at At, waits
+// until that moment occurs at any node, and begins After later.
 type Fault struct {
-	At      Duration `yaml:"at"`
-	When    Moment   `yaml:"when,omitempty"`
-	After   Duration `yaml:"after,omitempty"`
-	For     Duration `yaml:"for,omitempty"`
-	Do      Kind     `yaml:"do"`
-	Node    Target   `yaml:"node,omitempty"`
-	Peer    Target   `yaml:"peer,omitempty"`
-	Groups  [][]int  `yaml:"groups,omitempty,flow"`
-	Client  int      `yaml:"client,omitempty"`
-	Message string   `yaml:"message,omitempty"` // a raft message type, like MsgAppResp; empty: all
+	At     Duration `yaml:"at"`
+	When   Moment   `yaml:"when,omitempty"`
+	After  Duration `yaml:"after,omitempty"`
+	For    Duration `yaml:"for,omitempty"`
+	Do     Kind     `yaml:"do"`
+	Node   Target   `yaml:"node,omitempty"`
+	Peer   Target   `yaml:"peer,omitempty"`
+	Groups [][]int  `yaml:"groups,omitempty,flow"`
+	Client int      `yaml:"client,omitempty"`
+	// a raft message type such as MsgAppResp; empty for all types
+	Message string `yaml:"message,omitempty"`
+	// parts per million
 	PPM     int      `yaml:"ppm,omitempty"`
 	Latency Duration `yaml:"latency,omitempty"`
 	Period  Duration `yaml:"period,omitempty"`
-	Op      string   `yaml:"op,omitempty"` // a disk operation: read, write, sync, create, rename, syncdir, remove, truncate; empty: any that changes something
-	Nth     int      `yaml:"nth,omitempty"`
-	Part    string   `yaml:"part,omitempty"`   // of a directory: PartLog, PartEnd, PartTail, PartSnapshot or PartIdentity; empty: any but PartEnd and PartTail
-	Stays   bool     `yaml:"stays,omitempty"`  // also when the others are healed, if they are a quorum without Node; For does not count then
-	Beyond  bool     `yaml:"beyond,omitempty"` // even if it takes more data away than the cluster can do without
+	// a disk operation: read, write, sync, create, rename, syncdir, remove or truncate; empty for
+	// any except read
+	Op  string `yaml:"op,omitempty"`
+	Nth int    `yaml:"nth,omitempty"`
+	// one of the Part constants; empty for any except PartEnd and PartTail
+	Part string `yaml:"part,omitempty"`
+	// the fault is never healed, provided that the other nodes are a quorum; For is then ignored
+	Stays bool `yaml:"stays,omitempty"`
+	// inject the fault even if the cluster cannot survive the loss of the data
+	Beyond bool `yaml:"beyond,omitempty"`
 }
 
-// Moments that are no operations of a disk, for CrashAt's Op.
+// Values of Op for CrashAt that are not disk operations.
 const (
 	OpRecovery  = "recovery"
 	OpPersisted = "persisted"
 )
 
-// Parts of a directory.
+// The parts of a data directory.
 const (
-	PartLog      = "log"      // what it holds durably
-	PartEnd      = "end"      // its last frame: nothing after it proves that it was synced, unless the log was sealed
-	PartTail     = "tail"     // what was written after it, and never synced
-	PartSnapshot = "snapshot" // the files
-	PartIdentity = "identity" // what says to whom it belongs
+	PartLog = "log" // the durable part of the log
+	// the log's last frame, which nothing proves to be synced unless the log was sealed
+	PartEnd      = "end"
+	PartTail     = "tail"     // what was written to the log after the last sync
+	PartSnapshot = "snapshot" // a snapshot file
+	PartIdentity = "identity" // the file that names the directory's owner
 )
 
-// validate says what is wrong with the fault.
+// validate checks that the fault has the fields that its kind needs.
 func (f *Fault) validate(p *Plan) error {
 	if f.At < 0 || f.For < 0 || f.At > DurationMax || f.For > DurationMax {
 		return fmt.Errorf("at %v for %v", f.At, f.For)
 	}
-	if err := needs(!f.Stays || f.Do == Crash || f.Do == Isolate || f.Do == DiskHang, "no stays: only a crash, an isolation or a hanging disk can"); err != nil {
+	if err := requires(!f.Stays || f.Do == Crash || f.Do == Isolate || f.Do == DiskHang, "no stays: only a crash, an isolation or a hanging disk can"); err != nil {
 		return err
 	}
-	if err := f.moment(); err != nil {
+	if err := f.validateTrigger(); err != nil {
 		return err
 	}
 	switch f.Do {
 	case Partition:
-		return needs(len(f.Groups) > 0, "groups")
+		return requires(len(f.Groups) > 0, "groups")
 	case Isolate, OneWay, Deaf, Pause, Busy, Suspend, Freeze, Crash, Stop, DiskHang, DiskLow, NoDescriptors, SnapshotRots, ClientCut, Clog, Wipe:
-		return f.target(p)
+		return f.validateTarget(p)
 	case DiskFull:
-		if err := needs(f.Nth >= 0, "nth from 0 on"); err != nil {
+		if err := requires(f.Nth >= 0, "nth from 0 on"); err != nil {
 			return err
 		}
-		return f.target(p)
+		return f.validateTarget(p)
 	case Rot, SwapDisks:
-		return f.directory(p)
+		return f.validatePart(p)
 	case ClockJump:
-		if err := needs(f.Latency > 0 && !p.Node.LeaseReads, "a latency, and lease_reads off"); err != nil {
+		if err := requires(f.Latency > 0 && !p.Node.LeaseReads, "a latency, and lease_reads off"); err != nil {
 			return err
 		}
-		return f.target(p)
+		return f.validateTarget(p)
 	case Flap, Storm, DiskFluctuates:
-		if err := needs(f.Period > 0, "a period"); err != nil {
+		if err := requires(f.Period > 0, "a period"); err != nil {
 			return err
 		}
-		return f.target(p)
+		return f.validateTarget(p)
 	case Slow, DiskSlow:
-		if err := needs(f.Latency > 0, "a latency"); err != nil {
+		if err := requires(f.Latency > 0, "a latency"); err != nil {
 			return err
 		}
-		return f.target(p)
+		return f.validateTarget(p)
 	case CrashAt, DiskError, ShortWrite:
-		if err := needs(f.Nth > 0 && f.knowsOp(), "nth, and an operation that there is"); err != nil {
+		if err := requires(f.Nth > 0 && f.hasKnownOp(), "nth, and an operation that there is"); err != nil {
 			return err
 		}
-		return f.target(p)
+		return f.validateTarget(p)
 	case Lose, Duplicate, Replay:
 		if f.Do == Lose && f.Node != "" {
-			if err := f.target(p); err != nil {
+			if err := f.validateTarget(p); err != nil {
 				return err
 			}
 		}
-		return needs(f.PPM > 0 && f.PPM <= 1_000_000, "ppm from 1 to 1000000")
+		return requires(f.PPM > 0 && f.PPM <= 1_000_000, "ppm from 1 to 1000000")
 	case Drift:
-		if err := needs(f.PPM != 0 && f.PPM > -500_000 && f.PPM < 500_000, "ppm within half a million"); err != nil {
+		if err := requires(f.PPM != 0 && f.PPM > -500_000 && f.PPM < 500_000, "ppm within half a million"); err != nil {
 			return err
 		}
-		return f.target(p)
+		return f.validateTarget(p)
 	case ClientDies:
-		return needs(f.Client >= 1 && f.Client <= p.Clients.Count, "a client")
+		return requires(f.Client >= 1 && f.Client <= p.Clients.Count, "a client")
 	case CrashAll, Rolling, Ring:
 		return nil
 	}
 	return fmt.Errorf("unknown fault %q", f.Do)
 }
 
-// moment validates what the fault waits for.
-func (f *Fault) moment() error {
+// validateTrigger checks When and After.
+func (f *Fault) validateTrigger() error {
 	if f.When == "" {
-		return needs(f.After == 0 && f.Node != Itself && f.Node != Other, "when: a moment; without one it takes neither after nor itself nor other")
+		return requires(f.After == 0 && f.Node != Itself && f.Node != Other, "when: a moment; without one it takes neither after nor itself nor other")
 	}
 	if f.After < 0 || f.After > DurationMax || f.Node == Rising {
 		return fmt.Errorf("%v after it %s, to node %q; use a time from 0 on, and itself for rising", f.After, f.When, f.Node)
 	}
-	return needs(slices.Contains(Moments(), f.When), fmt.Sprintf("when: one of %v", Moments()))
+	return requires(slices.Contains(Moments(), f.When), fmt.Sprintf("when: one of %v", Moments()))
 }
 
-// knowsOp says whether the operation can be waited for.
-func (f *Fault) knowsOp() bool {
+// hasKnownOp reports whether Op is an operation that the fault can wait for.
+func (f *Fault) hasKnownOp() bool {
 	switch f.Op {
 	case "", "read", "write", "sync", "create", "rename", "syncdir", "remove", "truncate", "preallocate":
 		return true
@@ -243,24 +288,24 @@ func (f *Fault) knowsOp() bool {
 	return false
 }
 
-// directory validates what happens to a part of a directory.
-func (f *Fault) directory(p *Plan) error {
+// validatePart checks the fields of a Rot or SwapDisks fault.
+func (f *Fault) validatePart(p *Plan) error {
 	ok := f.Part == "" || f.Part == PartLog || f.Do == Rot && (f.Part == PartEnd || f.Part == PartTail || f.Part == PartSnapshot || f.Part == PartIdentity)
-	if err := needs(ok, "no part, or one that this can happen to"); err != nil {
+	if err := requires(ok, "no part, or one that this can happen to"); err != nil {
 		return err
 	}
 	if f.Do == SwapDisks && f.Peer != "" {
-		if err := needs(p.isNode(f.Peer.Node()) && f.Peer != f.Node, "a peer: the number of another node, or none"); err != nil {
+		if err := requires(p.isNode(f.Peer.Node()) && f.Peer != f.Node, "a peer: the number of another node, or none"); err != nil {
 			return err
 		}
 	}
-	return f.target(p)
+	return f.validateTarget(p)
 }
 
-func (f *Fault) target(p *Plan) error {
+func (f *Fault) validateTarget(p *Plan) error {
 	switch f.Node {
 	case Leader, Deposed, Follower, Rising, Any, Itself, Other:
 		return nil
 	}
-	return needs(p.isNode(f.Node.Node()), "a node: its number, leader, follower, rising, any, or with when itself or other")
+	return requires(p.isNode(f.Node.Node()), "a node: its number, leader, follower, rising, any, or with when itself or other")
 }

@@ -1,10 +1,17 @@
-// Package plan is the language in which a simulated life is written down: who takes part, what the clients do, and every
-// fault with its time and target. Draw makes a plan from a seed; Encode and Decode turn it into a file that a person can read
-// and edit. Package sim runs plans, and package chaos runs those faults that real processes can suffer.
+// Package plan describes a simulated run: the nodes and their options, the clients' operations, and
+// every fault with its time and target. Package sim runs plans, and package chaos injects those
+// faults that are possible for real processes.
 //
-// A plan says everything that is decided beforehand. What remains (latencies, the jitter of elections, which sectors of a
-// torn write survive) is drawn during the run from streams that split off Plan.Seed, one for each part of the world, so
-// that taking a fault away does not reshuffle what the others meet.
+// Start with Draw, which generates a plan from a seed. Encode and Decode convert a plan to and from
+// a YAML file that a person can read and edit.
+//
+// A plan holds everything that is decided before the run. The rest (latencies, election jitter,
+// which sectors of a torn write survive) is drawn during the run. Each part of the simulation has
+// its own Stream, derived from Plan.Seed, so that removing one fault does not change the random
+// numbers of the others.
+//
+// plan.go, fault.go and validate.go define the format. The draw*.go files generate plans, and the
+// scenario*.go files hold the fault scenarios that they choose from.
 package plan
 
 import (
@@ -17,10 +24,10 @@ import (
 	"go.yaml.in/yaml/v3"
 )
 
-// Version is the version of the format that Encode writes and Decode takes.
+// Version is the version of the format that Encode writes and Decode accepts.
 const Version = 1
 
-// Bounds on what a plan may ask for.
+// The limits of a valid plan.
 const (
 	NodesMax      = 7
 	SparesMax     = 3
@@ -31,16 +38,17 @@ const (
 	DurationMax   = Duration(24 * 3600 * 1e9)
 )
 
-// Plan is one life of a cluster.
+// Plan describes one simulated run.
 type Plan struct {
 	Version int    `yaml:"version"`
 	Seed    uint64 `yaml:"seed"`
 	Profile string `yaml:"profile"`
-	// Nodes is how many found the cluster, 1 to NodesMax; they are numbered from 1. Spares can be added to it later: they have
-	// the numbers behind.
+	// Nodes is the number of founding nodes, from 1 to NodesMax, which are numbered from 1. Spares
+	// are nodes that can be added later. They have the following numbers.
 	Nodes  int `yaml:"nodes"`
 	Spares int `yaml:"spares,omitempty"`
-	// Safety is how long faults may happen. Then a majority is healed, and within Liveness all must come to rest.
+	// Safety is the length of the phase with faults. After it at least a majority is healed, and
+	// the cluster must become quiescent within Liveness.
 	Safety   Duration `yaml:"safety"`
 	Liveness Duration `yaml:"liveness"`
 
@@ -53,152 +61,169 @@ type Plan struct {
 	Operations []Operation `yaml:"operations"`
 }
 
-// Node holds the options of every node; zero fields take the node's own defaults.
+// Node holds the options of all nodes. A zero field selects the node's default.
 type Node struct {
-	Tick            Duration `yaml:"tick"`
-	ElectionTicks   int      `yaml:"election_ticks"`
-	HeartbeatTicks  int      `yaml:"heartbeat_ticks"`
-	RequestTicks    int      `yaml:"request_ticks"`
-	EntryBytes      int      `yaml:"entry_bytes,omitempty"`
-	EntryCommands   int      `yaml:"entry_commands,omitempty"`
-	MessageBytes    int      `yaml:"message_bytes,omitempty"`
-	Inflight        int      `yaml:"inflight,omitempty"`
-	InflightBytes   int      `yaml:"inflight_bytes,omitempty"` // of messages without an answer; at least message_bytes count
-	ApplyBytes      int      `yaml:"apply_bytes,omitempty"`
-	AppendsInflight int      `yaml:"appends_inflight,omitempty"`
-	Pending         int      `yaml:"pending,omitempty"`           // proposals without an answer, and apart from them reads
-	Uncommitted     int      `yaml:"uncommitted_bytes,omitempty"` // of a leader's entries
-	ReadRetryTicks  int      `yaml:"read_retry_ticks,omitempty"`
-	MaintainSteps   int      `yaml:"maintain_steps,omitempty"`
-	DataBytes       int      `yaml:"data_bytes,omitempty"` // beyond which puts are refused
-	SnapshotEntries int      `yaml:"snapshot_entries"`
-	SnapshotBytes   int      `yaml:"snapshot_bytes,omitempty"`
-	TailEntries     int      `yaml:"tail_entries"`
-	SegmentBytes    int      `yaml:"segment_bytes"`
-	SessionsMax     int      `yaml:"sessions_max,omitempty"`
-	SessionWindow   int      `yaml:"session_window,omitempty"` // 0: 64
-	RequestBytes    int      `yaml:"request_bytes,omitempty"`  // of writes without a response; 0: no limit
-	LeaseReads      bool     `yaml:"lease_reads,omitempty"`
-	HistoryBytes    int      `yaml:"history_bytes,omitempty"` // of what old revisions hold; 0: the default
-	HistoryTime     Duration `yaml:"history_time,omitempty"`  // for which they can be read; 0: the default
-	RequestKeys     int      `yaml:"request_keys,omitempty"`  // that are remembered at a time; 0: the default
-	// FoundingVersion is the version of the state that the cluster switches to by itself; 0: none,
-	// as in a cluster that an earlier release founded.
+	Tick           Duration `yaml:"tick"`
+	ElectionTicks  int      `yaml:"election_ticks"`
+	HeartbeatTicks int      `yaml:"heartbeat_ticks"`
+	RequestTicks   int      `yaml:"request_ticks"`
+	EntryBytes     int      `yaml:"entry_bytes,omitempty"`
+	EntryCommands  int      `yaml:"entry_commands,omitempty"`
+	MessageBytes   int      `yaml:"message_bytes,omitempty"`
+	Inflight       int      `yaml:"inflight,omitempty"`
+	// of unacknowledged messages; raised to at least MessageBytes
+	InflightBytes   int `yaml:"inflight_bytes,omitempty"`
+	ApplyBytes      int `yaml:"apply_bytes,omitempty"`
+	AppendsInflight int `yaml:"appends_inflight,omitempty"`
+	// the limit on unanswered proposals, and separately on reads
+	Pending int `yaml:"pending,omitempty"`
+	// of a leader's uncommitted entries
+	Uncommitted    int `yaml:"uncommitted_bytes,omitempty"`
+	ReadRetryTicks int `yaml:"read_retry_ticks,omitempty"`
+	MaintainSteps  int `yaml:"maintain_steps,omitempty"`
+	// the data size above which puts are refused
+	DataBytes       int `yaml:"data_bytes,omitempty"`
+	SnapshotEntries int `yaml:"snapshot_entries"`
+	SnapshotBytes   int `yaml:"snapshot_bytes,omitempty"`
+	TailEntries     int `yaml:"tail_entries"`
+	SegmentBytes    int `yaml:"segment_bytes"`
+	SessionsMax     int `yaml:"sessions_max,omitempty"`
+	SessionWindow   int `yaml:"session_window,omitempty"` // 0 means 64
+	// of all unanswered writes; 0 means no limit
+	RequestBytes int  `yaml:"request_bytes,omitempty"`
+	LeaseReads   bool `yaml:"lease_reads,omitempty"`
+	HistoryBytes int  `yaml:"history_bytes,omitempty"` // the size limit of the MVCC history
+	// how long old revisions stay readable
+	HistoryTime Duration `yaml:"history_time,omitempty"`
+	// how many request keys are remembered
+	RequestKeys int `yaml:"request_keys,omitempty"`
+	// FoundingVersion is the version of the command format that the cluster upgrades to on its own.
+	// 0 means none, as in a cluster that an earlier release founded.
 	FoundingVersion int `yaml:"founding_version,omitempty"`
 	// HistorySpareBytes is kv.Limits.HistorySpareBytes of a cluster that is founded with version 4.
 	HistorySpareBytes int `yaml:"history_spare_bytes,omitempty"`
-	// MemoryBytes is the smallest budget for data plus history. Each start of a node has one to
-	// three times as much; 0: nodes report none.
+	// MemoryBytes is the smallest memory budget for data and MVCC history. Each start of a node
+	// gets one to three times as much. With 0 the nodes report no budget.
 	MemoryBytes int `yaml:"memory_bytes,omitempty"`
 }
 
-// Network is what every link is like while no fault says otherwise. Shares are in parts of a million.
+// Network describes every link in the absence of faults. PPM fields are in parts per million.
 type Network struct {
 	LatencyMin   Duration `yaml:"latency_min"`
 	LatencyMax   Duration `yaml:"latency_max"`
 	LossPPM      int      `yaml:"loss_ppm,omitempty"`
 	DuplicatePPM int      `yaml:"duplicate_ppm,omitempty"`
-	// ReorderPPM of the messages take up to ReorderMax longer, and so are overtaken.
+	// ReorderPPM is the share of messages that are delayed by up to ReorderMax, so that later ones
+	// overtake them.
 	ReorderPPM int      `yaml:"reorder_ppm,omitempty"`
 	ReorderMax Duration `yaml:"reorder_max,omitempty"`
-	// Ordered links keep the order of what they do not lose, duplicate or replay, as a connection does.
+	// Ordered makes links preserve the order of messages, as a connection does. Duplicates and
+	// replays are exempt.
 	Ordered bool `yaml:"ordered,omitempty"`
 }
 
-// Disk is what every disk is like while no fault says otherwise.
+// Disk describes every disk in the absence of faults: the range of its fsync latency.
 type Disk struct {
 	SyncMin Duration `yaml:"sync_min"`
 	SyncMax Duration `yaml:"sync_max"`
 }
 
-// Clients is who uses the store.
+// Clients describes the workload's clients.
 type Clients struct {
 	Count int `yaml:"count"`
-	// Pipeline is how many operations of one client may be under way at once.
+	// Pipeline is how many operations one client may have in progress.
 	Pipeline int `yaml:"pipeline"`
-	// Sessions makes writes exactly-once; without them an unknown write is never sent again.
+	// Sessions makes writes exactly-once. Without sessions, a write with an unknown outcome is
+	// never retried.
 	Sessions bool     `yaml:"sessions"`
-	Attempt  Duration `yaml:"attempt"`  // for one attempt
-	Deadline Duration `yaml:"deadline"` // for one operation
-	// Padding makes values longer, by so many bytes.
+	Attempt  Duration `yaml:"attempt"`  // the timeout of one attempt
+	Deadline Duration `yaml:"deadline"` // the timeout of an operation with all its attempts
+	// Padding is the number of bytes added to values.
 	Padding int `yaml:"padding,omitempty"`
-	// PaddingEvery: only one in so many values is longer; 0 for all.
+	// PaddingEvery pads only every nth value; 0 pads all.
 	PaddingEvery int `yaml:"padding_every,omitempty"`
-	// Forward has nodes send requests on to the leader. Otherwise they refuse them, and the client goes there itself.
+	// Forward makes followers forward requests to the leader. Otherwise they refuse them, and the
+	// client retries at the leader.
 	Forward bool `yaml:"forward,omitempty"`
-	// Doubling has clients double an attempt's time after a silent one, as the Go client does.
-	// Plans from before that rule lack it.
+	// Doubling makes clients double an attempt's timeout after an unanswered attempt, as the Go
+	// client does. It is optional because plans that predate this rule must keep their behaviour.
 	Doubling bool `yaml:"doubling,omitempty"`
-	// Empty is the number of the operation that writes an empty value: one may, since values tell writes apart.
+	// Empty is the number of the operation that writes an empty value. Only one may, because values
+	// identify writes.
 	Empty int `yaml:"empty,omitempty"`
-	// LeaderReads has only leaders make linearizable reads.
+	// LeaderReads makes followers refuse linearizable reads.
 	LeaderReads bool `yaml:"leader_reads,omitempty"`
-	// Watchers is how many others watch, one range after the other.
+	// Watchers is the number of additional clients that watch one range after another.
 	Watchers int `yaml:"watchers,omitempty"`
-	// Holders is how many others take locks, which end with their leases.
+	// Holders is the number of additional clients that take locks under leases.
 	Holders int `yaml:"holders,omitempty"`
 	// TTLKeys makes the holders also refresh and delete keys that have a time to live.
 	TTLKeys bool `yaml:"ttl_keys,omitempty"`
-	// Controllers is how many others read and write through etcd's API, as Kubernetes does; EtcdWatchers how many watch as etcd's clients do.
+	// Controllers is the number of additional clients that read and write through etcd's API as
+	// Kubernetes does. EtcdWatchers is the number that watch as etcd's clients do.
 	Controllers  int `yaml:"controllers,omitempty"`
 	EtcdWatchers int `yaml:"etcd_watchers,omitempty"`
 }
 
-// Action is what an operation does.
+// Action is the type of an operation.
 type Action string
 
-// The actions. Each value that is written is unique: v and the operation's number.
+// The actions. Each written value is unique: "v" followed by the operation's number.
 const (
 	Get         Action = "get"
-	GetFollower Action = "get-at"    // linearizable, asked of Operation.Node whatever its role
-	GetStale    Action = "get-stale" // what Operation.Node has applied so far
+	GetFollower Action = "get-at"    // a linearizable get at Operation.Node, whatever its role
+	GetStale    Action = "get-stale" // a get of the local state of Operation.Node
 	Put         Action = "put"
 	PutAbsent   Action = "put-if-absent"
 	PutPresent  Action = "put-if-present"
-	Swap        Action = "swap" // a put on the condition that the key still has the revision that this client saw last
+	Swap        Action = "swap" // a put if the key still has the revision that this client saw last
 	Delete      Action = "delete"
-	DeleteSwap  Action = "delete-swap" // likewise
-	List        Action = "list"        // all keys, in a form that Number decides
-	Txn         Action = "txn"         // writes the key and its companion if the key still is as this client saw it last, else reads all keys
-	Clear       Action = "clear"       // deletes both
-	Pages       Action = "pages"       // all keys, few at a time, each page at the revision of the first one
-	Past        Action = "past"        // all keys, at a revision that this client saw earlier
-	Compact     Action = "compact"     // gives up what is older than a revision that this client saw earlier
-	Again       Action = "again"       // repeats the latest write that any client gave a request key
-	AddMember   Action = "add"         // Operation.Node, as a learner
-	Promote     Action = "promote"     // Operation.Node
-	Remove      Action = "remove"      // Operation.Node
-	Transfer    Action = "transfer"    // leadership to Operation.Node; 0: to the best
-	Backup      Action = "backup"      // of Operation.Node, by an operator and not by the client
+	DeleteSwap  Action = "delete-swap" // a delete under the same condition
+	List        Action = "list"        // reads all keys, with options that depend on Number
+	// writes the key and its companion under the same condition as Swap, and reads all keys
+	Txn       Action = "txn"
+	Clear     Action = "clear"   // deletes the key and its companion
+	Pages     Action = "pages"   // reads all keys in pages, each at the first page's revision
+	Past      Action = "past"    // reads all keys at a revision that this client saw earlier
+	Compact   Action = "compact" // compacts up to a revision that this client saw earlier
+	Again     Action = "again"   // repeats the latest write with a request key, of any client
+	AddMember Action = "add"     // adds Operation.Node as a learner
+	Promote   Action = "promote" // makes Operation.Node a voter
+	Remove    Action = "remove"  // removes Operation.Node
+	// transfers leadership to Operation.Node; 0 lets the leader choose
+	Transfer Action = "transfer"
+	// an operator backs up Operation.Node; the client is not involved
+	Backup Action = "backup"
 )
 
-// reads says that the action changes nothing.
-func (a Action) reads() bool {
+// isRead reports whether the action only reads.
+func (a Action) isRead() bool {
 	return a == Get || a == GetFollower || a == GetStale || a == List || a == Pages || a == Past
 }
 
-// writes says that the action writes keys.
-func (a Action) writes() bool {
+// isWrite reports whether the action writes keys.
+func (a Action) isWrite() bool {
 	return slices.Contains([]Action{Put, PutAbsent, PutPresent, Swap, Delete, DeleteSwap, Txn, Clear}, a)
 }
 
-// Operation is one call of a client. It starts at At, or when the client has room for it.
+// Operation is one call of a client. It starts at At, or later if the client's pipeline is full.
 type Operation struct {
 	At     Duration `yaml:"at"`
-	Client int      `yaml:"client"` // from 1
+	Client int      `yaml:"client"` // numbered from 1
 	Do     Action   `yaml:"do"`
 	Key    string   `yaml:"key,omitempty"`
 	Node   int      `yaml:"node,omitempty"`
-	// Target is whom the operation is asked of, whatever comes of it: Leader or Deposed, looked up when it starts. Empty: Node for those
-	// actions that ask it, else whom the client takes for the leader.
+	// Target pins all attempts to the Leader or the Deposed leader at the time of the call. If it
+	// is empty, the call goes to Node for actions that name a node to ask, and otherwise to the
+	// node that the client believes to lead.
 	Target Target `yaml:"target,omitempty"`
-	// Number makes the value unique: it stays when other operations are taken away.
+	// Number makes the written value unique. It does not change when other operations are removed.
 	Number int `yaml:"number"`
-	// Keyed gives a write a request key of its own instead of a number in the client's session.
+	// Keyed gives a write its own request key instead of a sequence number in the client's session.
 	Keyed bool `yaml:"keyed,omitempty"`
 }
 
-// Encode writes the plan as a file.
+// Encode returns the plan as a YAML file.
 func Encode(p *Plan) ([]byte, error) {
 	var b bytes.Buffer
 	fmt.Fprintf(&b, "# A simulated run. Start it with `lockstep sim --plan FILE`; edit it at will.\n")
@@ -206,7 +231,7 @@ func Encode(p *Plan) ([]byte, error) {
 	if err := n.Encode(p); err != nil {
 		return nil, err
 	}
-	lists(&n)
+	useFlowStyle(&n)
 	e := yaml.NewEncoder(&b)
 	e.SetIndent(2)
 	if err := e.Encode(&n); err != nil {
@@ -215,8 +240,8 @@ func Encode(p *Plan) ([]byte, error) {
 	return b.Bytes(), nil
 }
 
-// lists shows each fault and each operation on one line.
-func lists(n *yaml.Node) {
+// useFlowStyle puts each fault and each operation on one line.
+func useFlowStyle(n *yaml.Node) {
 	for i := 0; i+1 < len(n.Content); i += 2 {
 		if value := n.Content[i+1]; value.Kind == yaml.SequenceNode {
 			for _, item := range value.Content {
@@ -226,7 +251,7 @@ func lists(n *yaml.Node) {
 	}
 }
 
-// Decode reads a file and validates it. Unknown fields are errors.
+// Decode parses and validates a plan file. Unknown fields are errors.
 func Decode(b []byte) (*Plan, error) {
 	d := yaml.NewDecoder(bytes.NewReader(b))
 	d.KnownFields(true)
@@ -243,7 +268,7 @@ func Decode(b []byte) (*Plan, error) {
 	return p, p.Validate()
 }
 
-// Validate names the first thing that is out of bounds.
+// Validate returns an error for the first invalid part of the plan.
 func (p *Plan) Validate() error {
 	switch {
 	case p.Version != Version:
@@ -286,48 +311,48 @@ func (p *Plan) Validate() error {
 		return fmt.Errorf("plan: node: %w", err)
 	}
 	for i := range p.Operations {
-		if err := p.operation(&p.Operations[i]); err != nil {
+		if err := p.validateOperation(&p.Operations[i]); err != nil {
 			return fmt.Errorf("plan: operation number %d: %w", p.Operations[i].Number, err)
 		}
 	}
 	for i := range p.Faults {
-		if err := errors.Join(p.Faults[i].validate(p), p.Faults[i].refers(p), p.Faults[i].spare()); err != nil {
+		if err := errors.Join(p.Faults[i].validate(p), p.Faults[i].validateReferences(p), p.Faults[i].validateUnusedFields()); err != nil {
 			return fmt.Errorf("plan: fault %d of %d, %s at %v: %w", i+1, len(p.Faults), p.Faults[i].Do, p.Faults[i].At, err)
 		}
 	}
-	return p.numbered()
+	return p.validateNumbers()
 }
 
-func (p *Plan) operation(o *Operation) error {
+func (p *Plan) validateOperation(o *Operation) error {
 	if o.Client < 1 || o.Client > p.Clients.Count || o.At < 0 || o.Number < 1 {
 		return fmt.Errorf("client %d, at %v, number %d", o.Client, o.At, o.Number)
 	}
 	if o.Target != "" && o.Target != Leader && o.Target != Deposed {
 		return fmt.Errorf("target %q; %s, %s or none", o.Target, Leader, Deposed)
 	}
-	if o.Keyed && !o.Do.writes() {
+	if o.Keyed && !o.Do.isWrite() {
 		return fmt.Errorf("%s has no use for keyed; writes have", o.Do)
 	}
 	switch o.Do {
 	case List, Past, Compact, Again:
 		return nil
 	case Pages:
-		return needs(o.Node == 0 || p.isNode(o.Node), "a node, or 0")
+		return requires(o.Node == 0 || p.isNode(o.Node), "a node, or 0")
 	case Get, Put, PutAbsent, PutPresent, Swap, Delete, DeleteSwap, Txn, Clear:
-		return needs(o.Key != "", "a key")
+		return requires(o.Key != "", "a key")
 	case GetFollower, GetStale:
-		return needs(o.Key != "" && (o.Target != "" || p.isNode(o.Node)), "a key, and a node or a target")
+		return requires(o.Key != "" && (o.Target != "" || p.isNode(o.Node)), "a key, and a node or a target")
 	case AddMember, Promote, Remove, Backup:
-		return needs(p.isNode(o.Node), "a node")
+		return requires(p.isNode(o.Node), "a node")
 	case Transfer:
-		return needs(o.Node == 0 || p.isNode(o.Node), "a node, or 0")
+		return requires(o.Node == 0 || p.isNode(o.Node), "a node, or 0")
 	}
 	return fmt.Errorf("unknown action %q", o.Do)
 }
 
 func (p *Plan) isNode(n int) bool { return n >= 1 && n <= p.Nodes+p.Spares }
 
-func needs(ok bool, what string) error {
+func requires(ok bool, what string) error {
 	if !ok {
 		return errors.New("needs " + what)
 	}

@@ -1,13 +1,13 @@
 package plan
 
-// Stream is a source of random numbers: SplitMix64 (Steele, Lea and Flood, "Fast Splittable Pseudorandom Number Generators",
-// OOPSLA 2014). Each part of the world has its own, split from the seed by the part's name and number, so that drawing one more
-// number in one part changes nothing in the others.
+// Stream is a deterministic random number generator: SplitMix64 (Steele, Lea and Flood, "Fast
+// Splittable Pseudorandom Number Generators", OOPSLA 2014). Each part of the simulation has its own
+// stream, so that an additional draw in one part changes nothing in the others.
 type Stream struct{ state uint64 }
 
 const goldenGamma = 0x9e3779b97f4a7c15
 
-// NewStream splits the stream of one part off the seed.
+// NewStream derives a stream from a seed and from the name and number of the part that uses it.
 func NewStream(seed uint64, part string, number uint64) *Stream {
 	h := mix(seed + goldenGamma)
 	for _, c := range []byte(part) {
@@ -28,7 +28,7 @@ func (s *Stream) Next() uint64 {
 	return mix(s.state)
 }
 
-// Below returns a number in [0, n); 0 for n below 1. The bias is below n in 2^64.
+// Below returns a number in [0, n), or 0 if n < 1. The modulo bias is less than n in 2^64.
 func (s *Stream) Below(n int) int {
 	if n < 1 {
 		return 0
@@ -44,10 +44,11 @@ func (s *Stream) Between(least, most int64) int64 {
 	return least + int64(s.Next()%uint64(most-least+1))
 }
 
-// Hit is true in ppm of a million cases. It draws a number in any case: what is switched off must not shift what comes after.
+// Hit returns true with a probability of ppm in a million. It draws a number even if ppm is 0, so
+// that disabling a feature does not shift later draws.
 func (s *Stream) Hit(ppm int) bool { return s.Below(1_000_000) < ppm }
 
-// Read fills b, so that a stream can stand in for crypto/rand.Reader. It never fails.
+// Read fills b with random bytes, so that a Stream can replace crypto/rand.Reader. It never fails.
 func (s *Stream) Read(b []byte) (int, error) {
 	for i := 0; i < len(b); i += 8 {
 		v := s.Next()

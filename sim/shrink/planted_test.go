@@ -10,7 +10,8 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// A bug that is planted in the log: it needs one append to show, of an election or of a write, and nothing else is left.
+// A bug that is planted in the log: it needs one append to show, of an election or of a write, and
+// nothing else is left.
 func TestAPlantedBugShrinks(t *testing.T) {
 	if testing.Short() {
 		t.Skip("builds a binary")

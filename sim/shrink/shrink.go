@@ -1,11 +1,12 @@
-// Package shrink makes the plan of a life that fails smaller, as long as it still fails in the same way.
+// Package shrink minimizes a failing plan while preserving its failure signature.
 //
-// Start with Shrink. It takes away faults, operations, clients and nodes by delta debugging (Zeller and Hildebrandt,
-// "Simplifying and Isolating Failure-Inducing Input", IEEE TSE 2002), makes what is left simpler, and begins anew until nothing
-// more can be done: then no single fault, operation, client or node can be taken away.
+// Start with Shrink. It removes faults, operations, clients and nodes by delta debugging (Zeller
+// and Hildebrandt, "Simplifying and Isolating Failure-Inducing Input", IEEE TSE 2002), simplifies
+// what remains, and repeats until nothing changes. No single fault, operation, client or node can
+// then be removed.
 //
-// Candidates are lived several at once, but the first one in order that fails is taken, so the result does not depend on how
-// many processes there are. Only a bound in time can make it differ.
+// Candidates run in parallel, but the first failing one in order is accepted, so the result does
+// not depend on the number of processes. Only a time limit can change it.
 package shrink
 
 import (
@@ -20,132 +21,133 @@ import (
 	"github.com/lockstepdb/lockstep/sim/plan"
 )
 
-// ErrPasses is returned for a plan whose life does not fail: there is nothing to shrink.
+// ErrPasses is returned for a plan that does not fail, since there is nothing to shrink.
 var ErrPasses = errors.New("shrink: the plan does not fail")
 
-// Lives has lives lived and yields their reports in order, as fleet.Pool.Stream does.
+// Lives runs tasks and yields their reports in order, like fleet.Pool.Stream.
 type Lives func(context.Context, iter.Seq[fleet.Task]) iter.Seq2[fleet.Report, error]
 
-// Options of Shrink.
+// Options controls Shrink.
 type Options struct {
-	// Tries bounds the candidates that are judged; 0: no bound.
+	// Tries limits the number of candidates that are run; 0 means no limit.
 	Tries int
-	// Seeds is how many other seeds a candidate is lived under that passes under its own, once nothing else helps: taking
-	// something away shifts what the rest meets. 0: none.
+	// Seeds is how many other seeds are tried for each candidate once nothing else helps. Removing
+	// something shifts the random draws of the rest, which another seed may undo. 0 disables this.
 	Seeds int
 	// Progress, if not nil, is called after each candidate.
 	Progress func(Progress)
 }
 
-// Progress says how far it is.
+// Progress is the state of a running Shrink.
 type Progress struct {
-	Plan  *plan.Plan // the smallest so far; not to be changed
+	Plan  *plan.Plan // the smallest so far; must not be modified
 	Tries int
-	Step  string // what is being tried
+	Step  string // the current kind of reduction
 }
 
-// Result is what came of it.
+// Result is the outcome of Shrink.
 type Result struct {
 	Plan   *plan.Plan
-	Report fleet.Report // of its life
-	First  fleet.Report // of the life of the plan that was given
+	Report fleet.Report // of the shrunk plan
+	First  fleet.Report // of the original plan
 	Tries  int
-	// Minimal says that nothing more can be taken away. Otherwise a bound ended it before.
+	// Minimal is set if nothing more can be removed. Otherwise a limit ended the search.
 	Minimal bool
 }
 
-// Shrink returns the smallest plan it finds. When ctx ends it returns the smallest so far. The error is ErrPasses, or that of
-// lives.
-func Shrink(ctx context.Context, p *plan.Plan, lives Lives, o Options) (Result, error) {
-	s := &shrinker{ctx: ctx, lives: lives, o: o, best: copyOf(p), tried: map[uint64]bool{}}
+// Shrink returns the smallest failing plan that it finds. If ctx is cancelled, it returns the
+// smallest one so far. The error is ErrPasses or an error from stream.
+func Shrink(ctx context.Context, p *plan.Plan, stream Lives, o Options) (Result, error) {
+	s := &shrinker{ctx: ctx, stream: stream, o: o, best: copyOf(p), tried: map[uint64]bool{}}
 	s.key = keyOf(p)
-	first, err := s.live()
+	first, err := s.runBest()
 	if err != nil {
 		return Result{}, err
 	}
 	if first.Failure == nil {
 		return Result{Plan: p, Report: first, First: first}, ErrPasses
 	}
-	s.way, s.report = first.FailureSignature(), first
-	s.busyOptions()
+	s.signature, s.report = first.FailureSignature(), first
+	s.lowerThresholds()
 	for s.round(0) || s.o.Seeds > 0 && s.round(s.o.Seeds) {
 	}
-	return Result{Plan: s.best, Report: s.report, First: first, Tries: s.tries, Minimal: !s.over()}, s.err
+	return Result{Plan: s.best, Report: s.report, First: first, Tries: s.tries, Minimal: !s.isExhausted()}, s.err
 }
 
-// shrinker is a Shrink under way.
+// shrinker is the state of a call of Shrink.
 type shrinker struct {
-	ctx   context.Context
-	lives Lives
-	o     Options
-	way   fleet.FailureSignature
+	ctx       context.Context
+	stream    Lives
+	o         Options
+	signature fleet.FailureSignature
 
 	best   *plan.Plan
 	key    uint64       // of best
 	report fleet.Report // of best
 	step   string
-	seeds  int // other seeds for each candidate
+	seeds  int // how many other seeds each candidate gets in this round
 	tries  int
-	tried  map[uint64]bool // plans that do not fail, by key
+	tried  map[uint64]bool // the keys of plans that do not fail in the same way
 	err    error
 }
 
-// live lives the smallest plan so far once more, to learn what its faults hit.
-func (s *shrinker) live() (r fleet.Report, err error) {
+// runBest runs the smallest plan so far, and records the victims of its faults.
+func (s *shrinker) runBest() (r fleet.Report, err error) {
 	one := func(yield func(fleet.Task) bool) { yield(fleet.Task{Seed: s.best.Seed, Plan: s.best, Hits: true}) }
-	for r, err = range s.lives(s.ctx, one) {
+	for r, err = range s.stream(s.ctx, one) {
 		break
 	}
 	return r, err
 }
 
-// over says that a bound is reached.
-func (s *shrinker) over() bool {
+// isExhausted reports whether the search must stop because of a limit or an error.
+func (s *shrinker) isExhausted() bool {
 	return s.err != nil || s.ctx.Err() != nil || s.o.Tries > 0 && s.tries >= s.o.Tries
 }
 
-// steps are what a round tries, the most rewarding first. Those that only make things simpler are not worth other seeds.
+// steps lists the reductions of a round, the most rewarding first. Only coarse ones are worth
+// trying under other seeds; the others merely simplify.
 var steps = []struct {
 	name   string
 	coarse bool
 	try    func(*shrinker)
 }{
-	{"what comes after the failure", false, (*shrinker).cutOff},
-	{"faults", true, (*shrinker).fewerFaults},
-	{"faults that hardly last", true, (*shrinker).fewerSlightFaults},
-	{"operations", true, (*shrinker).fewerOperations},
-	{"clients", true, (*shrinker).fewerClients},
-	{"nodes", true, (*shrinker).fewerNodes},
-	{"options", true, (*shrinker).plainOptions},
-	{"simpler faults", false, (*shrinker).simplerFaults},
-	{"simpler operations", false, (*shrinker).simplerOperations},
-	{"shorter times", false, (*shrinker).shorterTimes},
-	{"rounder times", false, (*shrinker).rounderTimes},
+	{"what comes after the failure", false, (*shrinker).truncateAfterFailure},
+	{"faults", true, (*shrinker).removeFaults},
+	{"faults that hardly last", true, (*shrinker).removeBriefFaults},
+	{"operations", true, (*shrinker).removeOperations},
+	{"clients", true, (*shrinker).removeClients},
+	{"nodes", true, (*shrinker).removeNodes},
+	{"options", true, (*shrinker).resetOptions},
+	{"simpler faults", false, (*shrinker).simplifyFaults},
+	{"simpler operations", false, (*shrinker).simplifyOperations},
+	{"shorter times", false, (*shrinker).shortenTimes},
+	{"rounder times", false, (*shrinker).roundTimes},
 }
 
-// round makes every step once and says whether anything became smaller.
+// round runs each step once and reports whether the plan has shrunk.
 func (s *shrinker) round(seeds int) bool {
 	before := s.best
 	s.seeds = seeds
 	for _, step := range steps {
-		if s.over() || seeds > 0 && !step.coarse {
+		if s.isExhausted() || seeds > 0 && !step.coarse {
 			continue
 		}
 		s.step = step.name
 		step.try(s)
 	}
-	return s.best != before && !s.over()
+	return s.best != before && !s.isExhausted()
 }
 
-// first takes the first candidate that still fails for the smallest plan so far, and returns its place among the candidates; -1
-// if none does. Candidates that are not valid are passed over.
-func (s *shrinker) first(candidates iter.Seq[*plan.Plan]) int {
-	if s.over() {
+// acceptFirstFailing makes the first candidate that still fails the new best plan. It returns that
+// candidate's index, or -1. Invalid candidates are skipped.
+func (s *shrinker) acceptFirstFailing(candidates iter.Seq[*plan.Plan]) int {
+	if s.isExhausted() {
 		return -1
 	}
 	var ahead []candidate
-	lives := func(yield func(fleet.Task) bool) {
-		for c := range s.worthwhile(candidates) {
+	tasks := func(yield func(fleet.Task) bool) {
+		for c := range s.newCandidates(candidates) {
 			if s.o.Tries > 0 && s.tries+len(ahead) >= s.o.Tries {
 				return
 			}
@@ -155,7 +157,7 @@ func (s *shrinker) first(candidates iter.Seq[*plan.Plan]) int {
 			}
 		}
 	}
-	for r, err := range s.lives(s.ctx, lives) {
+	for r, err := range s.stream(s.ctx, tasks) {
 		if err != nil {
 			if s.ctx.Err() == nil {
 				s.err = err
@@ -165,16 +167,17 @@ func (s *shrinker) first(candidates iter.Seq[*plan.Plan]) int {
 		c := ahead[0]
 		ahead = ahead[1:]
 		s.tries++
-		if s.judge(c, r) {
-			return c.place
+		if s.accept(c, r) {
+			return c.index
 		}
 	}
 	return -1
 }
 
-// judge takes a candidate if it still fails.
-func (s *shrinker) judge(c candidate, r fleet.Report) bool {
-	fails := r.FailureSignature() == s.way
+// accept makes a candidate the best plan if it fails with the original signature, and reports
+// whether it does.
+func (s *shrinker) accept(c candidate, r fleet.Report) bool {
+	fails := r.FailureSignature() == s.signature
 	if fails {
 		s.best, s.key, s.report = c.plan, c.key, r
 	} else {
@@ -186,31 +189,31 @@ func (s *shrinker) judge(c candidate, r fleet.Report) bool {
 	return fails
 }
 
-// candidate is a plan that may still fail.
+// candidate is a reduced plan that has yet to be run.
 type candidate struct {
 	plan  *plan.Plan
 	key   uint64
-	place int
+	index int
 }
 
-// worthwhile leaves out what is not valid, or what is or was tried already, and repeats the rest under other seeds if that is asked
-// for.
-func (s *shrinker) worthwhile(plans iter.Seq[*plan.Plan]) iter.Seq[candidate] {
+// newCandidates yields the plans that are valid and not yet tried, each also under other seeds if
+// the round asks for that.
+func (s *shrinker) newCandidates(plans iter.Seq[*plan.Plan]) iter.Seq[candidate] {
 	return func(yield func(candidate) bool) {
 		given := map[uint64]bool{}
-		place := -1
+		index := -1
 		for p := range plans {
-			place++
+			index++
 			if p == nil || p.Validate() != nil || keyOf(p) == s.key {
 				continue
 			}
-			for _, c := range s.underSeeds(p) {
+			for _, c := range s.withOtherSeeds(p) {
 				key := keyOf(c)
 				if given[key] || s.tried[key] {
 					continue
 				}
 				given[key] = true
-				if !yield(candidate{c, key, place}) {
+				if !yield(candidate{c, key, index}) {
 					return
 				}
 			}
@@ -218,35 +221,37 @@ func (s *shrinker) worthwhile(plans iter.Seq[*plan.Plan]) iter.Seq[candidate] {
 	}
 }
 
-// underSeeds returns a plan, and the same under as many other seeds as are wanted.
-func (s *shrinker) underSeeds(p *plan.Plan) []*plan.Plan {
+// withOtherSeeds returns a plan followed by its copies under s.seeds other seeds.
+func (s *shrinker) withOtherSeeds(p *plan.Plan) []*plan.Plan {
 	all := []*plan.Plan{p}
 	for seed := range s.seeds {
-		all = append(all, changed(p, func(p *plan.Plan) { p.Seed = uint64(seed + 1) })) // small numbers read well
+		// small seeds are easy to read
+		all = append(all, changed(p, func(p *plan.Plan) { p.Seed = uint64(seed + 1) }))
 	}
 	return all
 }
 
-// keyOf tells one plan from another.
+// keyOf returns a hash of a plan.
 func keyOf(p *plan.Plan) uint64 {
 	text, err := json.Marshal(p)
 	if err != nil {
-		panic(err) // a plan is nothing but numbers and texts
+		panic(err) // cannot happen: a plan holds only numbers and strings
 	}
 	return xxhash.Sum64(text)
 }
 
-// any takes the first of the plans that still fails.
-func (s *shrinker) any(plans ...*plan.Plan) {
-	s.first(slices.Values(plans))
+// tryPlans accepts the first of the plans that still fails.
+func (s *shrinker) tryPlans(plans ...*plan.Plan) {
+	s.acceptFirstFailing(slices.Values(plans))
 }
 
-// simplify makes each of several things simpler, as long as one of the plans that simpler gives for it still fails.
+// simplify visits count items of the plan. It replaces each item for as long as one of the
+// alternatives from simpler still fails.
 func (s *shrinker) simplify(count func(*plan.Plan) int, simpler func(p *plan.Plan, i int) []*plan.Plan) {
 	for at := 0; at < count(s.best); {
 		from := s.best
-		var of []int // which thing each candidate is about
-		place := s.first(func(yield func(*plan.Plan) bool) {
+		var of []int // the item of each candidate
+		index := s.acceptFirstFailing(func(yield func(*plan.Plan) bool) {
 			for i := at; i < count(from); i++ {
 				for _, c := range simpler(from, i) {
 					of = append(of, i)
@@ -256,9 +261,9 @@ func (s *shrinker) simplify(count func(*plan.Plan) int, simpler func(p *plan.Pla
 				}
 			}
 		})
-		if place < 0 {
+		if index < 0 {
 			return
 		}
-		at = of[place]
+		at = of[index]
 	}
 }

@@ -14,7 +14,8 @@ import (
 	"pgregory.net/rapid"
 )
 
-// fake lives nothing: a plan fails if it says so. It takes some lives ahead of those that it judges, as a pool does.
+// fake lives nothing: a plan fails if it says so. It takes some lives ahead of those that it
+// judges, as a pool does.
 func fake(ahead int, fails func(*plan.Plan) *fleet.Failure) Lives {
 	return func(ctx context.Context, lives iter.Seq[fleet.Task]) iter.Seq2[fleet.Report, error] {
 		return func(yield func(fleet.Report, error) bool) {
@@ -165,7 +166,8 @@ func TestWhatIsNeededIsLeft(t *testing.T) {
 	})
 }
 
-// A failure that comes and goes at random, like most: what is left still fails, and without any one thing it does not.
+// A failure that comes and goes at random, like most: what is left still fails, and without any one
+// thing it does not.
 func TestNothingMoreCanGo(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		p, salt, share := small(t), rapid.Uint64().Draw(t, "salt"), rapid.Uint64Range(2, 6).Draw(t, "share")
@@ -258,9 +260,10 @@ func TestOtherSeeds(t *testing.T) {
 	require.True(t, r.Minimal)
 }
 
-// A fault that is too short to do anything but shift what the rest meets goes, if any of many seeds can do without it.
+// A fault that is too short to do anything but shift what the rest meets goes, if any of many seeds
+// can do without it.
 func TestAFaultThatHardlyLasts(t *testing.T) {
-	lives := fake(2, failing(func(c *plan.Plan) bool { return c.Seed == 4*slightSeeds || len(c.Faults) > 0 }))
+	lives := fake(2, failing(func(c *plan.Plan) bool { return c.Seed == 4*briefFaultSeeds || len(c.Faults) > 0 }))
 	r, err := Shrink(t.Context(), drawn(t, 3), lives, Options{Seeds: 4})
 	require.NoError(t, err)
 	require.Empty(t, r.Plan.Faults)

@@ -7,11 +7,11 @@ import (
 	"github.com/lockstepdb/lockstep/sim/plan"
 )
 
-// cutOff takes away what comes after the failure.
-func (s *shrinker) cutOff() {
+// truncateAfterFailure removes everything that is scheduled after the failure.
+func (s *shrinker) truncateAfterFailure() {
 	at := plan.Duration(s.report.Failure.At)
 	if at == 0 {
-		return // when is not known
+		return // the time of the failure is unknown
 	}
 	events := changed(s.best, func(p *plan.Plan) {
 		p.Operations = slices.DeleteFunc(p.Operations, func(o plan.Operation) bool { return o.At > at })
@@ -19,45 +19,47 @@ func (s *shrinker) cutOff() {
 	})
 	end := (at/millisecond + 1) * millisecond
 	all := changed(events, func(p *plan.Plan) { p.Safety = min(p.Safety, end) })
-	s.any(all, events)
+	s.tryPlans(all, events)
 }
 
 const (
-	// gapMin is what is left between two things that need not be apart.
+	// gapMin is the gap that is left between two events that need no delay.
 	gapMin = 100 * millisecond
-	// livenessMin is what the cluster is given at least to come to rest.
+	// livenessMin is the shortest liveness phase.
 	livenessMin = second
-	// singlyMax bounds how many times are changed one by one: more of them are not read by anybody anyway.
-	singlyMax = 100
+	// individualTimesMax limits how many times are adjusted one by one. A plan with more is too
+	// long to read anyway.
+	individualTimesMax = 100
 )
 
-// shorterTimes shortens both phases and the lulls.
-func (s *shrinker) shorterTimes() {
+// shortenTimes shortens both phases and the gaps between events.
+func (s *shrinker) shortenTimes() {
 	s.simplify(func(*plan.Plan) int { return 2 }, func(p *plan.Plan, i int) (all []*plan.Plan) {
 		switch {
 		case i == 0:
-			for _, v := range lower(int64(p.Safety), 0) {
-				all = append(all, changed(p, func(p *plan.Plan) { p.Safety = whole(v) }))
+			for _, v := range smallerValues(int64(p.Safety), 0) {
+				all = append(all, changed(p, func(p *plan.Plan) { p.Safety = truncateToMillis(v) }))
 			}
-		case s.way.Kind != "liveness": // that the cluster has no time to come to rest proves nothing
-			for _, v := range lower(int64(p.Liveness), int64(livenessMin)) {
-				all = append(all, changed(p, func(p *plan.Plan) { p.Liveness = whole(v) }))
+		case s.signature.Kind != "liveness":
+			// a liveness failure within too short a phase proves nothing
+			for _, v := range smallerValues(int64(p.Liveness), int64(livenessMin)) {
+				all = append(all, changed(p, func(p *plan.Plan) { p.Liveness = truncateToMillis(v) }))
 			}
 		}
 		return all
 	})
-	s.any(changed(s.best, func(p *plan.Plan) {
-		for i := range moments(p) {
+	s.tryPlans(changed(s.best, func(p *plan.Plan) {
+		for i := range eventTimes(p) {
 			closeGap(p, i, gapMin)
 		}
 	}))
-	count := func(p *plan.Plan) int { return min(len(moments(p)), singlyMax) }
+	count := func(p *plan.Plan) int { return min(len(eventTimes(p)), individualTimesMax) }
 	s.simplify(count, func(p *plan.Plan, i int) (all []*plan.Plan) {
-		gap := gapBefore(moments(p), i)
+		gap := gapBefore(eventTimes(p), i)
 		if gap <= gapMin {
 			return nil
 		}
-		for _, v := range []plan.Duration{gapMin, whole(int64(gap / 2)), whole(int64(gap - gap/4))} {
+		for _, v := range []plan.Duration{gapMin, truncateToMillis(int64(gap / 2)), truncateToMillis(int64(gap - gap/4))} {
 			if v >= gapMin && v < gap {
 				all = append(all, changed(p, func(p *plan.Plan) { closeGap(p, i, v) }))
 			}
@@ -66,8 +68,8 @@ func (s *shrinker) shorterTimes() {
 	})
 }
 
-// moments are the times at which something happens in a plan, in order.
-func moments(p *plan.Plan) []plan.Duration {
+// eventTimes returns the distinct times of a plan's operations and faults, in order.
+func eventTimes(p *plan.Plan) []plan.Duration {
 	var all []plan.Duration
 	for _, o := range p.Operations {
 		all = append(all, o.At)
@@ -79,7 +81,7 @@ func moments(p *plan.Plan) []plan.Duration {
 	return slices.Compact(all)
 }
 
-// gapBefore is the time between a moment and the one before it.
+// gapBefore returns the time between all[i] and its predecessor.
 func gapBefore(all []plan.Duration, i int) plan.Duration {
 	if i == 0 {
 		return all[0]
@@ -87,9 +89,10 @@ func gapBefore(all []plan.Duration, i int) plan.Duration {
 	return all[i] - all[i-1]
 }
 
-// closeGap leaves a gap before a moment, if there is more, by moving everything from there on.
+// closeGap shortens the gap before the plan's ith event time to at most gap, by moving everything
+// from there on earlier.
 func closeGap(p *plan.Plan, i int, gap plan.Duration) {
-	all := moments(p)
+	all := eventTimes(p)
 	if i >= len(all) || gapBefore(all, i) <= gap {
 		return
 	}
@@ -108,11 +111,12 @@ func closeGap(p *plan.Plan, i int, gap plan.Duration) {
 	move(&p.Safety)
 }
 
-// rounderTimes leaves off digits that do not matter, and sorts what happens by its time.
-func (s *shrinker) rounderTimes() {
+// roundTimes rounds times as coarsely as the failure allows, and sorts faults and operations by
+// time.
+func (s *shrinker) roundTimes() {
 	for _, unit := range []plan.Duration{second, second / 10, second / 100, millisecond} {
 		before := s.best
-		s.any(changed(s.best, func(p *plan.Plan) {
+		s.tryPlans(changed(s.best, func(p *plan.Plan) {
 			for i := range p.Operations {
 				round(&p.Operations[i].At, unit)
 			}
@@ -125,7 +129,7 @@ func (s *shrinker) rounderTimes() {
 			break
 		}
 	}
-	count := func(p *plan.Plan) int { return min(len(p.Operations)+len(p.Faults), singlyMax) }
+	count := func(p *plan.Plan) int { return min(len(p.Operations)+len(p.Faults), individualTimesMax) }
 	s.simplify(count, func(p *plan.Plan, i int) (all []*plan.Plan) {
 		for _, unit := range []plan.Duration{second, second / 10, second / 100, millisecond} {
 			all = append(all, changed(p, func(p *plan.Plan) {
@@ -138,7 +142,7 @@ func (s *shrinker) rounderTimes() {
 		}
 		return all
 	})
-	s.any(changed(s.best, func(p *plan.Plan) {
+	s.tryPlans(changed(s.best, func(p *plan.Plan) {
 		sort.SliceStable(p.Faults, func(i, j int) bool { return p.Faults[i].At < p.Faults[j].At })
 		sort.SliceStable(p.Operations, func(i, j int) bool { return p.Operations[i].At < p.Operations[j].At })
 	}))

@@ -49,7 +49,8 @@ func (b tab) panel() string {
 
 // expected is what the panel must say after the events.
 func expected(events []trace.Event, nodes int) string {
-	paused, by := map[uint64]int{}, map[uint64]uint64{} // by node; who a fault concerns: its end does not say
+	// by node; who a fault concerns: its end does not say
+	paused, by := map[uint64]int{}, map[uint64]uint64{}
 	for i := range events {
 		switch e := &events[i]; {
 		case e.Kind == trace.Fault && e.What == "pause":
@@ -327,7 +328,8 @@ func pageZoom(t *testing.T, b tab, life *Input) {
 func pagePointing(t *testing.T, b tab, life *Input) {
 	b.open(t, life, pagetest.Laptop, "#at=20s")
 	b.ClickIn(canvas, 300, 44+20)
-	// How high a lane is depends on how much room there is: which node's it was is not told here, but that it was a node's, and when.
+	// How high a lane is depends on how much room there is: which node's it was is not told here,
+	// but that it was a node's, and when.
 	e := life.Events[b.told("current")]
 	require.NotZero(t, e.Node, "a click into the lanes of the nodes looks at an event of one")
 	at := int64(b.told("from")) + int64(float64(b.length())*300/b.Number(`document.querySelector("#canvas").clientWidth`))

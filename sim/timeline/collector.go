@@ -7,84 +7,88 @@ import (
 	"github.com/lockstepdb/lockstep/sim/trace"
 )
 
-// EventsMax is how many events a Collector keeps. Few lives have a quarter of them.
+// EventsMax is how many events a Collector keeps. Few runs have even a quarter as many.
 const EventsMax = 400_000
 
-// Collector copies the events of a life. It keeps the last EventsMax of them, since a failure is the last thing that happens,
-// and of those before what still held then: where each node stood, which faults lasted, which calls were open. The zero value is
-// ready.
+// Collector stores the trace events of a run. It keeps the last EventsMax, because a failure is the
+// last thing that happens. Of the earlier events it keeps those that are still in effect: each
+// node's state, active faults and open calls. The zero value is ready to use.
 type Collector struct {
-	ring    []trace.Event // the oldest is at next once it is full
-	next    int
-	seen    uint64
-	most    int // 0: EventsMax
-	holding map[held]numbered
+	ring      []trace.Event // once it is full, the oldest event is at next
+	next      int
+	seen      uint64
+	eventsMax int // 0 means EventsMax
+	// evicted events that are still in effect
+	carried map[stateKey]sequencedEvent
 }
 
-// held is what an event holds of: the newest one replaces those before.
-type held struct {
-	what   trace.Kind // the first of the kinds that replace each other
+// stateKey identifies the state that an event sets. A newer event with the same key replaces the
+// older one.
+type stateKey struct {
+	kind   trace.Kind // the first of the kinds that replace each other
 	number uint64     // of a node, a fault or an operation
 }
 
-// numbered is an event with its place in the life.
-type numbered struct {
-	place uint64
-	event trace.Event
+// sequencedEvent is an event with its position in the run.
+type sequencedEvent struct {
+	sequence uint64
+	event    trace.Event
 }
 
-// Add copies an event.
+// Add stores a copy of an event.
 func (c *Collector) Add(e *trace.Event) {
 	c.seen++
-	if len(c.ring) < c.bound() {
+	if len(c.ring) < c.capacity() {
 		c.ring = append(c.ring, *e)
 		return
 	}
-	c.drop(&c.ring[c.next])
+	c.evict(&c.ring[c.next])
 	c.ring[c.next] = *e
 	c.next = (c.next + 1) % len(c.ring)
 }
 
-func (c *Collector) bound() int {
-	if c.most == 0 {
+func (c *Collector) capacity() int {
+	if c.eventsMax == 0 {
 		return EventsMax
 	}
-	return c.most
+	return c.eventsMax
 }
 
-// drop keeps of an event what may still hold.
-func (c *Collector) drop(e *trace.Event) {
-	if c.holding == nil {
-		c.holding = map[held]numbered{}
+// evict carries over an event that leaves the ring if it may still be in effect, and drops the
+// carried event that it ends.
+func (c *Collector) evict(e *trace.Event) {
+	if c.carried == nil {
+		c.carried = map[stateKey]sequencedEvent{}
 	}
 	place := c.seen - uint64(len(c.ring)) - 1
 	switch e.Kind {
 	case trace.Start, trace.Crash, trace.Exit:
-		// A role and a place in the log end with the life of the process, but what was last known of them is worth showing.
-		c.holding[held{trace.Start, e.Node}] = numbered{place, *e}
+		// A node's role and log position end with its incarnation, but their last values are still
+		// worth showing.
+		c.carried[stateKey{trace.Start, e.Node}] = sequencedEvent{place, *e}
 	case trace.Role, trace.State, trace.Apply:
-		c.holding[held{e.Kind, e.Node}] = numbered{place, *e}
+		c.carried[stateKey{e.Kind, e.Node}] = sequencedEvent{place, *e}
 	case trace.Fault:
-		c.holding[held{trace.Fault, e.Number("number")}] = numbered{place, *e}
+		c.carried[stateKey{trace.Fault, e.Number("number")}] = sequencedEvent{place, *e}
 	case trace.Heal:
-		delete(c.holding, held{trace.Fault, e.Number("number")})
+		delete(c.carried, stateKey{trace.Fault, e.Number("number")})
 	case trace.Invoke:
-		c.holding[held{trace.Invoke, e.Number("operation")}] = numbered{place, *e}
+		c.carried[stateKey{trace.Invoke, e.Number("operation")}] = sequencedEvent{place, *e}
 	case trace.Return:
-		delete(c.holding, held{trace.Invoke, e.Number("operation")})
+		delete(c.carried, stateKey{trace.Invoke, e.Number("operation")})
 	}
 }
 
 // Missing returns how many events were left out.
-func (c *Collector) Missing() uint64 { return c.seen - uint64(len(c.ring)+len(c.holding)) }
+func (c *Collector) Missing() uint64 { return c.seen - uint64(len(c.ring)+len(c.carried)) }
 
-// Events returns what was kept, in the order in which it happened. The slice is the caller's.
+// Events returns the stored events in order. The caller owns the slice.
 func (c *Collector) Events() []trace.Event {
-	before := make([]numbered, 0, len(c.holding))
-	for _, n := range c.holding {
+	before := make([]sequencedEvent, 0, len(c.carried))
+	for _, n := range c.carried {
 		before = append(before, n)
 	}
-	slices.SortFunc(before, func(a, b numbered) int { return cmp.Compare(a.place, b.place) })
+	slices.SortFunc(before, func(a, b sequencedEvent) int { return cmp.Compare(a.sequence, b.sequence) })
 	all := make([]trace.Event, 0, len(before)+len(c.ring))
 	for _, n := range before {
 		all = append(all, n.event)

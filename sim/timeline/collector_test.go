@@ -9,7 +9,7 @@ import (
 )
 
 func collect(most int, events []trace.Event) *Collector {
-	c := &Collector{most: most}
+	c := &Collector{eventsMax: most}
 	for i := range events {
 		e := events[i]
 		c.Add(&e)

@@ -9,18 +9,19 @@ import (
 	"github.com/lockstepdb/lockstep/sim/trace"
 )
 
-// fault is a band on the page.
+// fault is an injected fault, which the page draws as a band.
 type fault struct {
 	Kind string `json:"kind"`
-	Node uint64 `json:"node"` // 0: none
-	From int    `json:"from"` // the event that begins it
-	To   int    `json:"to"`   // the event that ends it; -1: none does
-	// Until is when it ends if no event says so, in nanoseconds; 0: not before the end of the life.
+	Node uint64 `json:"node"` // 0 if the fault has no single victim
+	From int    `json:"from"` // the index of the event that begins it
+	To   int    `json:"to"`   // the index of the event that ends it, or -1
+	// Until is the end in nanoseconds of a fault that no event ends; 0 means the end of the run.
 	Until int64  `json:"until"`
 	Says  string `json:"says"`
 }
 
-// faultsOf joins the beginnings and ends of faults with what the plan says of them.
+// faultsOf pairs the events that begin and end each fault, and adds the fault's description from
+// the plan.
 func faultsOf(in *Input) []fault {
 	list, open := []fault{}, map[uint64]int{}
 	for i := range in.Events {
@@ -47,7 +48,7 @@ func faultOf(p *plan.Plan, e *trace.Event, i int) fault {
 	}
 	planned := &p.Faults[n]
 	f.Says = clean(describe(planned))
-	switch planned.Do { // nothing ends these
+	switch planned.Do { // no event ends these kinds
 	case plan.Crash, plan.CrashAll:
 		f.Until = e.At + max(int64(planned.For), 1)
 	case plan.ClientDies:
@@ -56,7 +57,8 @@ func faultOf(p *plan.Plan, e *trace.Event, i int) fault {
 	return f
 }
 
-// describe says what a fault does, without its node, which is known only when it begins.
+// describe describes a fault's parameters. It omits the node, which is known only when the fault
+// begins.
 func describe(f *plan.Fault) string {
 	var parts []string
 	say := func(format string, args ...any) { parts = append(parts, fmt.Sprintf(format, args...)) }
@@ -64,7 +66,7 @@ func describe(f *plan.Fault) string {
 		say("once a node %s", f.When)
 	}
 	if len(f.Groups) > 0 {
-		say("%s", groups(f.Groups))
+		say("%s", formatGroups(f.Groups))
 	}
 	if f.Peer != "" {
 		say("towards %s", nodeName(f.Peer))
@@ -95,7 +97,7 @@ func describe(f *plan.Fault) string {
 	return strings.Join(parts, ", ")
 }
 
-func groups(list [][]int) string {
+func formatGroups(list [][]int) string {
 	var b strings.Builder
 	for i, g := range list {
 		if i > 0 {

@@ -13,40 +13,42 @@ import (
 	"github.com/lockstepdb/lockstep/sim/trace"
 )
 
-// The data of a page, compressed with gzip and written in base64:
+// The page's data has this layout, compressed with gzip and encoded in base64:
 //
 //	length  bytes of the record
 //	record  JSON: see type record
-//	at      for each event: nanoseconds since the event before, zigzag
+//	at      for each event: nanoseconds since the previous event, zigzag
 //	kind    for each event
 //	node    for each event
 //	peer    for each event
 //	client  for each event
-//	what    for each event: a place in record.Strings
-//	text    for each event: a place in record.Strings
+//	what    for each event: an index into record.Strings
+//	text    for each event: an index into record.Strings
 //	then, for each kind and each of its fields in record.Kinds, for each event of that kind:
-//	number  twice the number, if it is below exactMax; else one more than twice its place in record.Big
+//	number  2*n if n is below exactMax, otherwise 2*i+1 for its index i in record.Big
 //
-// All but the record are variable-length integers of encoding/binary. Columns of like numbers compress to a fifth of the rows.
+// Everything except the record is a varint of encoding/binary. Columns of similar numbers compress
+// to a fifth of the size of rows.
 
-// exactMax is the first number that the page's script cannot hold twice exactly.
+// exactMax is the smallest number whose double JavaScript cannot represent safely.
 const exactMax = 1 << 52
 
-// Bounds of texts on a page. What is cut ends in an ellipsis, and what is left out is counted.
+// The limits on one text and on all texts of a page. A truncated text ends in an ellipsis, and
+// omitted texts are counted.
 const (
 	textBytesMax  = 400
 	textsBytesMax = 8 << 20
 )
 
-// packKind is a kind of events with the fields that are packed.
+// packKind is a kind of event with the fields that are packed.
 type packKind struct {
-	Name   string   `json:"name"`
-	Fields []string `json:"fields"`
-	places []int    // of the fields among an event's numbers
+	Name    string   `json:"name"`
+	Fields  []string `json:"fields"`
+	indexes []int    // of the fields in Event.Numbers
 }
 
-// packedKinds lists all kinds by their number; 0 is none. The hashes of what a disk wrote tell people nothing and do not
-// compress: they stay out.
+// packedKinds returns all kinds, indexed by their number; 0 is unused. It omits the hashes of disk
+// writes, which mean nothing to a reader and do not compress.
 func packedKinds() []packKind {
 	list := []packKind{{Fields: []string{}}}
 	for k := trace.Send; k <= trace.Fail; k++ {
@@ -55,25 +57,27 @@ func packedKinds() []packKind {
 			if k == trace.Disk && f == "hash" {
 				continue
 			}
-			p.Fields, p.places = append(p.Fields, f), append(p.places, i)
+			p.Fields, p.indexes = append(p.Fields, f), append(p.indexes, i)
 		}
 		list = append(list, p)
 	}
 	return list
 }
 
-// texts numbers different texts. Number 0 is the empty one.
-type texts struct {
+// stringTable assigns an index to each distinct text. Index 0 is the empty text.
+type stringTable struct {
 	list    []string
-	places  map[string]uint64
+	indexes map[string]uint64
 	bytes   int
-	skipped int // texts that found no room
+	skipped int // texts omitted because of textsBytesMax
 }
 
-func newTexts() *texts { return &texts{list: []string{""}, places: map[string]uint64{"": 0}} }
+func newStringTable() *stringTable {
+	return &stringTable{list: []string{""}, indexes: map[string]uint64{"": 0}}
+}
 
-func (t *texts) place(s string) uint64 {
-	if p, ok := t.places[s]; ok {
+func (t *stringTable) intern(s string) uint64 {
+	if p, ok := t.indexes[s]; ok {
 		return p
 	}
 	if t.bytes+min(len(s), textBytesMax) > textsBytesMax {
@@ -81,12 +85,12 @@ func (t *texts) place(s string) uint64 {
 		return 0
 	}
 	p := uint64(len(t.list))
-	t.list, t.places[s] = append(t.list, clean(s)), p
+	t.list, t.indexes[s] = append(t.list, clean(s)), p
 	t.bytes += len(t.list[p])
 	return p
 }
 
-// clean makes a text fit to be shown, and short.
+// clean truncates a text and makes it safe to display.
 func clean(s string) string {
 	if len(s) > textBytesMax {
 		s = strings.ToValidUTF8(s[:textBytesMax], "") + "…"
@@ -94,21 +98,21 @@ func clean(s string) string {
 	return human.Clean(s)
 }
 
-// columns are the events of a record in the making.
+// columns holds the events, encoded column by column.
 type columns struct {
-	kinds   []packKind
-	strings *texts
-	big     []string
-	places  map[uint64]uint64 // of big numbers
-	head    [7][]byte         // at, kind, node, peer, client, what, text
-	numbers [][][]byte        // by kind and field
-	at      int64
+	kinds      []packKind
+	strings    *stringTable
+	big        []string
+	bigIndexes map[uint64]uint64 // the index of each number in big
+	head       [7][]byte         // at, kind, node, peer, client, what, text
+	numbers    [][][]byte        // by kind and field
+	at         int64
 }
 
 func newColumns() *columns {
-	c := &columns{kinds: packedKinds(), strings: newTexts(), big: []string{}, places: map[uint64]uint64{}}
+	c := &columns{kinds: packedKinds(), strings: newStringTable(), big: []string{}, bigIndexes: map[uint64]uint64{}}
 	for _, k := range c.kinds {
-		c.numbers = append(c.numbers, make([][]byte, len(k.places)))
+		c.numbers = append(c.numbers, make([][]byte, len(k.indexes)))
 	}
 	return c
 }
@@ -120,28 +124,28 @@ func (c *columns) add(e *trace.Event) {
 	if int(kind) >= len(c.kinds) {
 		kind = 0
 	}
-	for i, n := range [...]uint64{uint64(kind), e.Node, e.Peer, uint64(e.Client), c.strings.place(e.What), c.strings.place(e.Text)} {
+	for i, n := range [...]uint64{uint64(kind), e.Node, e.Peer, uint64(e.Client), c.strings.intern(e.What), c.strings.intern(e.Text)} {
 		c.head[i+1] = binary.AppendUvarint(c.head[i+1], n)
 	}
-	for i, place := range c.kinds[kind].places {
-		c.numbers[kind][i] = binary.AppendUvarint(c.numbers[kind][i], c.number(e.Numbers[place]))
+	for i, place := range c.kinds[kind].indexes {
+		c.numbers[kind][i] = binary.AppendUvarint(c.numbers[kind][i], c.encodeNumber(e.Numbers[place]))
 	}
 }
 
-// number returns how a number is packed.
-func (c *columns) number(n uint64) uint64 {
+// encodeNumber returns the packed form of a number.
+func (c *columns) encodeNumber(n uint64) uint64 {
 	if n < exactMax {
 		return 2 * n
 	}
-	p, ok := c.places[n]
+	p, ok := c.bigIndexes[n]
 	if !ok {
 		p = uint64(len(c.big))
-		c.big, c.places[n] = append(c.big, strconv.FormatUint(n, 16)), p
+		c.big, c.bigIndexes[n] = append(c.big, strconv.FormatUint(n, 16)), p
 	}
 	return 2*p + 1
 }
 
-// pack returns the data of a page.
+// pack returns the page's encoded data.
 func pack(r *record, c *columns) (string, error) {
 	head, err := json.Marshal(r)
 	if err != nil {

@@ -13,8 +13,8 @@ import (
 	"github.com/lockstepdb/lockstep/linearizability/verdict"
 )
 
-// ofHistory is the kind of a failure that the check of the history found.
-const ofHistory = "linearizability"
+// linearizabilityCheck is the Kind of a failure that the linearizability checker found.
+const linearizabilityCheck = "linearizability"
 
 var (
 	//go:embed page/page.html
@@ -28,7 +28,7 @@ var (
 		Parts: []string{"unpack", "time", "life", "state", "says", "filters", "lanes", "view", "painter", "arrows", "marks", "gestures", "inspector", "list", "legend", "start"}})
 )
 
-// view is what the template shows without any script.
+// view holds what the HTML template shows without running a script.
 type view struct {
 	Title, Word, Message, At string
 	Standing                 page.Standing
@@ -39,10 +39,10 @@ type view struct {
 	Data template.JS
 }
 
-// fact is a figure with its name.
+// fact is a labelled figure in the page's header.
 type fact struct{ Name, Value string }
 
-// Write writes the page.
+// Write writes the timeline of a run as an HTML page.
 func Write(w io.Writer, in *Input) error {
 	if in.Plan == nil {
 		return errors.New("timeline: no plan")
@@ -63,7 +63,7 @@ func viewOf(in *Input, r *record) view {
 		v.Standing, v.Word, v.Message, v.At = page.Bad, f.Kind, f.Message, seconds(f.At)
 	}
 	if in.Failure == nil && in.Verdict != nil && in.Verdict.Verdict == verdict.Violation {
-		v.Standing, v.Word, v.Message = page.Bad, ofHistory, "No order of the calls explains what the clients saw."
+		v.Standing, v.Word, v.Message = page.Bad, linearizabilityCheck, "No order of the calls explains what the clients saw."
 	}
 	if in.Missing > 0 {
 		v.Missing = fmt.Sprintf("%s events at the beginning are left out: the page has the last %s, and what still held before them.", human.Thousands(in.Missing), human.Thousands(r.Count))
@@ -92,7 +92,7 @@ func factsOf(in *Input, r *record) []fact {
 	return list
 }
 
-// seconds writes nanoseconds to the millisecond.
+// seconds formats nanoseconds as seconds, to the millisecond.
 func seconds(nanoseconds int64) string {
 	return strconv.FormatFloat(float64(nanoseconds)/1e9, 'f', 3, 64) + " s"
 }

@@ -8,7 +8,8 @@ import (
 	"github.com/lockstepdb/lockstep/sim/trace"
 )
 
-// record is what the page's script knows beside the events. Events are named by their place among them.
+// record is the data that the page's script needs in addition to the events. It refers to events by
+// their index.
 type record struct {
 	Title              string          `json:"title"`
 	Nodes              int             `json:"nodes"` // spares included
@@ -36,31 +37,32 @@ type operation struct {
 	Action  string `json:"action"`
 	Key     string `json:"key"`
 	Invoke  int    `json:"invoke"`
-	Return  int    `json:"return"`  // -1: it never did
+	Return  int    `json:"return"`  // -1 if the call never returned
 	Outcome string `json:"outcome"` // done, refused, unknown or condition failed
 	Call    string `json:"call"`
 	Result  string `json:"result"`
 }
 
-// failure is where the life failed.
+// failure is the run's failure.
 type failure struct {
 	Kind    string `json:"kind"`
 	Message string `json:"message"`
 	At      int64  `json:"at"`
-	Event   int    `json:"event"` // -1: no event tells of it
+	Event   int    `json:"event"` // -1 if no event reports it
 }
 
-// contradiction is what the check of the history found, with places among the operations.
+// contradiction is a finding of the linearizability checker. Operations holds indexes into
+// record.Operations.
 type contradiction struct {
 	Sentence   string `json:"sentence"`
 	Operations []int  `json:"operations"`
-	// Card is its number in the report of the check.
+	// Card is the contradiction's number in the linearizability report.
 	Card int `json:"card"`
-	// Left counts operations that the page has not.
+	// Left counts its operations that are not on the page.
 	Left int `json:"left"`
 }
 
-// recordOf packs an input.
+// recordOf converts an Input to the page's record and event columns.
 func recordOf(in *Input) (*record, *columns) {
 	c := newColumns()
 	for i := range in.Events {
@@ -68,10 +70,10 @@ func recordOf(in *Input) (*record, *columns) {
 	}
 	r := &record{
 		Title: clean(in.Title), Nodes: in.Plan.Nodes + in.Plan.Spares, Founders: in.Plan.Nodes, Clients: in.Plan.Clients.Count,
-		Safety: int64(in.Plan.Safety), Count: len(in.Events), Missing: in.Missing, Kinds: c.kinds, Report: beside(in.Report),
+		Safety: int64(in.Plan.Safety), Count: len(in.Events), Missing: in.Missing, Kinds: c.kinds, Report: relativeLink(in.Report),
 	}
 	calls := callsOf(in)
-	r.Operations, r.Contradictions = calls.list, contradictionsOf(in.Verdict, calls.places)
+	r.Operations, r.Contradictions = calls.list, contradictionsOf(in.Verdict, calls.indexes)
 	if left := len(r.Contradictions) - contradictionsMax; left > 0 {
 		r.Contradictions, r.ContradictionsLeft = r.Contradictions[:contradictionsMax], left
 	}
@@ -81,8 +83,8 @@ func recordOf(in *Input) (*record, *columns) {
 	return r, c
 }
 
-// beside returns a link if it leads to a page beside this one, and nothing else.
-func beside(link string) string {
+// relativeLink returns link if it is a relative path, and "" otherwise.
+func relativeLink(link string) string {
 	if strings.ContainsAny(link, ":\\") || strings.HasPrefix(link, "/") {
 		return ""
 	}
@@ -103,23 +105,23 @@ func failureOf(in *Input) *failure {
 	return f
 }
 
-// calls are the operations of a page, and the place of each by its index in the history.
+// calls holds the page's operations, and maps an index in the history to an index in list.
 type calls struct {
-	list   []operation
-	places map[int32]int
+	list    []operation
+	indexes map[int32]int
 }
 
-// callsOf reads the operations off the events and joins them with the history.
+// callsOf builds the operations from the events, and adds their details from the history.
 func callsOf(in *Input) calls {
-	c := calls{list: []operation{}, places: map[int32]int{}}
-	open, recorded := map[uint64]int{}, newRecorded(in.History)
+	c := calls{list: []operation{}, indexes: map[int32]int{}}
+	open, recorded := map[uint64]int{}, newHistoryIndex(in.History)
 	for i := range in.Events {
 		switch e := &in.Events[i]; e.Kind {
 		case trace.Invoke:
 			o := operation{Number: e.Number("operation"), Client: e.Client, Action: clean(e.What), Key: clean(e.Text), Invoke: i, Return: -1, Outcome: "unknown"}
 			if h := recorded.take(e); h >= 0 {
 				o.join(&in.History.Operations[h])
-				c.places[h] = len(c.list)
+				c.indexes[h] = len(c.list)
 			}
 			open[o.Number] = len(c.list)
 			c.list = append(c.list, o)
@@ -135,7 +137,7 @@ func callsOf(in *Input) calls {
 
 func (o *operation) finish(i int, e *trace.Event) {
 	o.Return = i
-	if o.Call == "" { // the history knows better
+	if o.Call == "" { // otherwise join has set the outcome from the history
 		o.Outcome, o.Result = clean(e.What), clean(e.Text)
 	}
 }
@@ -149,31 +151,32 @@ func (o *operation) join(h *history.Operation) {
 	}
 }
 
-// recorded finds the operation of a history that an event begins. Several may begin at once: they are in the same order.
-type recorded map[begun][]int32
+// historyIndex finds the history's operation for an Invoke event. Operations with the same client,
+// time and key are in the same order in the history and in the trace.
+type historyIndex map[invocation][]int32
 
-type begun struct {
+type invocation struct {
 	client int
 	at     int64
 	key    string
 }
 
-func newRecorded(h *history.History) recorded {
-	r := recorded{}
+func newHistoryIndex(h *history.History) historyIndex {
+	r := historyIndex{}
 	if h == nil {
 		return r
 	}
 	for i := range h.Operations {
 		o := &h.Operations[i]
-		b := begun{int(o.Client), o.Invoke, o.Key}
+		b := invocation{int(o.Client), o.Invoke, o.Key}
 		r[b] = append(r[b], int32(i))
 	}
 	return r
 }
 
-// take returns the index in the history, -1 if it has none.
-func (r recorded) take(e *trace.Event) int32 {
-	b := begun{e.Client, e.At, e.Text}
+// take removes and returns the event's index in the history, or -1 if it has none.
+func (r historyIndex) take(e *trace.Event) int32 {
+	b := invocation{e.Client, e.At, e.Text}
 	list := r[b]
 	if len(list) == 0 {
 		return -1
@@ -182,10 +185,11 @@ func (r recorded) take(e *trace.Event) int32 {
 	return list[0]
 }
 
-// contradictionsMax is how many are listed: what contradicts itself more often is not read to the end.
+// contradictionsMax is how many contradictions are listed. A longer list would not be read.
 const contradictionsMax = 10
 
-// contradictionsOf lists what the check found, in the order of its report: what concerns no single key, then by key.
+// contradictionsOf lists the checker's findings in the order of its report: first those that
+// concern no single key, then those of each key.
 func contradictionsOf(v *verdict.Result, places map[int32]int) []contradiction {
 	list := []contradiction{}
 	if v == nil {
@@ -194,7 +198,7 @@ func contradictionsOf(v *verdict.Result, places map[int32]int) []contradiction {
 	card := 0
 	add := func(x *verdict.Contradiction) {
 		card++
-		if x == nil { // the report has a card for it
+		if x == nil { // the report still has a card for this key
 			return
 		}
 		c := contradiction{Sentence: clean(x.Sentence), Operations: []int{}, Card: card}

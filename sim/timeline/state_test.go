@@ -9,7 +9,8 @@ type standing struct {
 	known                             bool // the numbers are those of a State event
 }
 
-// stateOf follows the events. It is written for this test, and shares nothing with the page's script.
+// stateOf follows the events. It is written for this test, and shares nothing with the page's
+// script.
 func stateOf(events []trace.Event, nodes int) []standing {
 	all := make([]standing, nodes)
 	for i := range all {

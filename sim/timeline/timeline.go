@@ -1,8 +1,10 @@
-// Package timeline draws a simulated life as one self-contained page: a lane for each node and each client, messages as arrows,
-// disks, faults and snapshots, and the state of each node at any event.
+// Package timeline renders a simulated run as one self-contained HTML page. The page has a lane for
+// each node and client, arrows for messages, marks for disk operations, faults and snapshots, and
+// each node's state at any event.
 //
-// Start with Collector, which takes the events while a life is lived, and Write. The page loads nothing. Its data is packed into
-// columns and compressed: pack.go draws the format, and page/unpack.js reads it.
+// Start with Collector, which stores the events during a run, and Write. The page loads no external
+// resources. Its data is packed into columns and compressed: pack.go documents the format, and
+// page/unpack.js reads it.
 package timeline
 
 import (
@@ -12,32 +14,34 @@ import (
 	"github.com/lockstepdb/lockstep/sim/trace"
 )
 
-// Input is what a page shows. Nothing of it is changed.
+// Input holds what a page shows. Write does not modify it.
 type Input struct {
-	// Title names the life: "seed 17".
+	// Title names the run, such as "seed 17".
 	Title string
-	// Plan is what was lived. It must not be nil.
+	// Plan is the plan that was run. It must not be nil.
 	Plan *plan.Plan
-	// Events are in the order in which they happened. Text may be empty where it was not made.
+	// Events holds the trace events in order. Their Text may be empty if it was not formatted.
 	Events []trace.Event
-	// Missing is how many events were left out before the last of them: see Collector.
+	// Missing is the number of earlier events that were omitted; see Collector.
 	Missing uint64
-	// History is what the clients saw; nil if that is not known.
+	// History is the clients' history, or nil if it is unknown.
 	History *history.History
-	// Verdict is what came of its check; nil if it was not checked.
+	// Verdict is the result of checking History, or nil if it was not checked.
 	Verdict *verdict.Result
-	// Failure is why the life failed; nil if it passed.
+	// Failure is the run's failure, or nil if it passed.
 	Failure *Failure
-	// Replay is the command that lives it again, Version the program's, TraceHash that of the life; empty if not known.
+	// Replay is the command that repeats the run, Version the program's version, and TraceHash the
+	// run's hash. Each may be empty.
 	Replay, Version, TraceHash string
-	// Report is a relative link to the page of the history's check; empty if there is none.
+	// Report is a relative link to the linearizability report, or empty.
 	Report string
 }
 
-// Failure is what must not happen and did.
+// Failure describes the violation that ended a run.
 type Failure struct {
-	// Kind names the check that failed, and Message says in one sentence what was violated.
+	// Kind is the name of the check that failed, and Message says in one sentence what was
+	// violated.
 	Kind, Message string
-	// At is when, in nanoseconds of simulated time.
+	// At is the simulated time of the violation, in nanoseconds.
 	At int64
 }

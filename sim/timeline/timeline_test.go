@@ -113,7 +113,8 @@ func smallPlan() *plan.Plan {
 	}}
 }
 
-// Whatever the events are, what the page holds is what they were, but for hashes of the disk, and texts cut and cleaned.
+// Whatever the events are, what the page holds is what they were, but for hashes of the disk, and
+// texts cut and cleaned.
 func TestEventsSurviveThePage(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		at, in := int64(0), &Input{Plan: smallPlan()}
@@ -179,9 +180,9 @@ func TestLongTextsAreCutAndTooManyCounted(t *testing.T) {
 	require.Equal(t, strings.Repeat("é", textBytesMax/2)+"…", got.events[0].Text)
 	require.Zero(t, got.TextsSkipped)
 
-	texts := newTexts()
+	texts := newStringTable()
 	for i := range textsBytesMax/textBytesMax + 10 {
-		texts.place(strconv.Itoa(i) + strings.Repeat("x", textBytesMax))
+		texts.intern(strconv.Itoa(i) + strings.Repeat("x", textBytesMax))
 	}
 	require.Positive(t, texts.skipped)
 	require.LessOrEqual(t, texts.bytes, textsBytesMax+len("…"))

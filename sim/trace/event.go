@@ -1,65 +1,71 @@
-// Package trace is what happened in a simulated life, event by event.
+// Package trace defines the events that a simulated run reports, their hash, and their text form.
 //
-// An Event is a plain value. Package sim makes them, and hands each to a Hash, which tells lives apart, and to whoever wants to
-// read along. Nothing is formatted unless somebody reads it: formatting costs more than simulating.
+// An Event is a plain value. Package sim adds each one to a Hash, which identifies the run, and
+// passes it to an optional reader. Nothing is formatted without a reader, because formatting costs
+// more than simulating.
 package trace
 
-// Kind is what happened. Its place in the list is part of the trace hash.
+// Kind is the type of an event. Its numeric value is part of the trace hash.
 type Kind uint8
 
-// The kinds of events. In brackets the fields that count besides At; Fields names the numbers.
+// The kinds of events. Each comment lists in brackets the further fields of Event that the kind
+// uses. Kind.Fields names its numbers.
 const (
-	Send     Kind = iota + 1 // a message leaves Node for Peer [What: its raft type]
-	Receive                  // a message from Peer reaches Node [What]
-	Lose                     // a message from Node to Peer does not arrive [What, Text: why, if it was not just lost]
-	Invoke                   // Client calls [What: the action, Text: the key]
-	Request                  // an attempt of a call reaches Node [Client]
-	Reply                    // Node answers an attempt [Client, What: the outcome]
-	Return                   // Client learns the outcome [What: the outcome, Text: the reason]
-	Start                    // Node has recovered and runs
-	Crash                    // Node loses power [Text: why]
-	Exit                     // Node ends itself [Text: the error]
-	Role                     // Node changes its role [What: the role, Peer: the leader, 0 if none is known]
-	State                    // Node's place in term and log has changed
-	Apply                    // Node has applied entries; the state now has that hash
-	Raft                     // the raft engine says something [Text]
-	Snapshot                 // a snapshot is saved, sent or received [Node, Peer, What: which]
-	Disk                     // an operation of Node's disk [What: which, Text: the file]
-	Fault                    // a fault begins [Node: if it has one, What: its kind, Text: for how long]
-	Heal                     // a fault ends [Node: if it has one, What: its kind]
-	Probe                    // something happened that must happen sometimes [Node, What: its name]
-	Watch                    // a watcher begins, gets a batch of Node, or its stream breaks [What: which]
-	Fail                     // what must not happen has happened [What: the check, Text: the sentence]
+	Send    Kind = iota + 1 // a message leaves Node for Peer [What: its raft type]
+	Receive                 // a message from Peer reaches Node [What]
+	// a message from Node to Peer is dropped [What, Text: the reason, if dropped on arrival]
+	Lose
+	Invoke  // Client starts a call [What: the action, Text: the key]
+	Request // an attempt of a call reaches Node [Client]
+	Reply   // Node answers an attempt [Client, What: the outcome]
+	Return  // Client learns the outcome [What: the outcome, Text: the reason]
+	Start   // Node has recovered and runs
+	Crash   // Node loses power [Text: why]
+	Exit    // Node exits [Text: the error]
+	// Node changes its role [What: the role, Peer: the leader, 0 if none is known]
+	Role
+	State    // Node's term, vote or log indexes have changed
+	Apply    // Node has applied entries, which results in the given state hash
+	Raft     // the raft library logs a line [Text]
+	Snapshot // a snapshot is saved, sent or received [Node, Peer, What: which]
+	Disk     // an operation of Node's disk [What: which, Text: the file]
+	// a fault begins [Node: its victim, if any, What: its kind, Text: its duration]
+	Fault
+	Heal  // a fault ends [Node: its victim, if any, What: its kind]
+	Probe // a probe is reached [Node, What: its name]
+	// a watcher, lock client or etcd client acts or gets a response [Node, What: which]
+	Watch
+	Fail // a check fails [What: the check, Text: the message]
 )
 
-// NumbersMax is how many numbers an event has.
+// NumbersMax is the length of Event.Numbers.
 const NumbersMax = 6
 
-// Event is something that happened.
+// Event is one entry of a trace.
 type Event struct {
 	At     int64 // nanoseconds of simulated time
 	Kind   Kind
-	Node   uint64 // to whom; 0: to the world
-	Peer   uint64 // with whom; 0: nobody
-	Client int    // from 1; 0: none
+	Node   uint64 // the node concerned, or 0
+	Peer   uint64 // the other node involved, or 0
+	Client int    // numbered from 1; 0 if none
 	What   string
-	// Numbers are told apart by the kind: see Fields.
+	// Numbers holds values whose meaning depends on the kind; see Kind.Fields.
 	Numbers [NumbersMax]uint64
-	// Text is for people, and not part of the hash.
+	// Text is for human readers. It is not hashed, except for file names and keys.
 	Text string
 }
 
-type kind struct {
+type kindSpec struct {
 	name   string
 	fields []string
 }
 
-var message = []string{"term", "index", "entries", "commit", "packet", "hash"}
+var messageFields = []string{"term", "index", "entries", "commit", "packet", "hash"}
 
-var kinds = [...]kind{
-	Send:     {"send", message},
-	Receive:  {"receive", message},
-	Lose:     {"lose", message},
+var kinds = [...]kindSpec{
+	Send:     {"send", messageFields},
+	Receive:  {"receive", messageFields},
+	Lose:     {"lose", messageFields},
 	Invoke:   {"invoke", []string{"operation"}},
 	Request:  {"request", []string{"operation", "attempt"}},
 	Reply:    {"reply", []string{"operation", "attempt", "revision"}},
@@ -80,7 +86,7 @@ var kinds = [...]kind{
 	Watch:    {"watch", []string{"watcher", "revision", "changes"}},
 }
 
-// String returns the name, as it stands in a trace.
+// String returns the kind's name as it appears in a trace.
 func (k Kind) String() string {
 	if int(k) < len(kinds) {
 		return kinds[k].name
@@ -88,7 +94,7 @@ func (k Kind) String() string {
 	return "unknown"
 }
 
-// Fields names what an event's numbers mean, in order: at most NumbersMax.
+// Fields returns the names of the kind's numbers, in order. There are at most NumbersMax.
 func (k Kind) Fields() []string {
 	if int(k) < len(kinds) {
 		return kinds[k].fields
@@ -96,7 +102,7 @@ func (k Kind) Fields() []string {
 	return nil
 }
 
-// Number returns a number by its name; 0 if the kind has none of that name.
+// Number returns the number with that name, or 0 if the event's kind has none.
 func (e *Event) Number(name string) uint64 {
 	for i, f := range e.Kind.Fields() {
 		if f == name {

@@ -11,12 +11,12 @@ import (
 	"github.com/lockstepdb/lockstep/sim/bugs"
 )
 
-// errMissed says that the simulator is not as good as it should be.
+// errMissed means that the simulator failed to find a planted bug.
 var errMissed = errors.New("some bugs were not found")
 
-// count says how many seeds it takes to find each bug.
-func count(ctx context.Context, o *options, bank []bugs.Bug) error {
-	rows, err := try(ctx, o.trial, bank, !o.markdown && !o.bands)
+// countSeeds reports how many seeds it takes to find each bug.
+func countSeeds(ctx context.Context, o *options, selected []bugs.Bug) error {
+	rows, err := runTrials(ctx, o.trial, selected, !o.markdown && !o.bands)
 	if o.markdown {
 		err = errors.Join(err, bugs.Table(os.Stdout, rows))
 	}
@@ -24,18 +24,18 @@ func count(ctx context.Context, o *options, bank []bugs.Bug) error {
 		err = errors.Join(err, bugs.Bands(os.Stdout, rows))
 	}
 	if o.file != "" {
-		err = errors.Join(err, write(o.file, rows))
+		err = errors.Join(err, writeJSON(o.file, rows))
 	}
 	if err != nil {
 		return err
 	}
-	return judge(rows)
+	return checkAllFound(rows)
 }
 
-// try looks for one bug after the other.
-func try(ctx context.Context, t bugs.Trial, bank []bugs.Bug, print bool) (rows []bugs.Row, err error) {
-	for i, b := range bank {
-		fmt.Fprintf(os.Stderr, "%d of %d: %s\n", i+1, len(bank), b.Name)
+// runTrials searches for one bug after another.
+func runTrials(ctx context.Context, t bugs.Trial, selected []bugs.Bug, print bool) (rows []bugs.Row, err error) {
+	for i, b := range selected {
+		fmt.Fprintf(os.Stderr, "%d of %d: %s\n", i+1, len(selected), b.Name)
 		started := time.Now()
 		row, err := t.Run(ctx, b)
 		if err != nil {
@@ -56,7 +56,7 @@ func try(ctx context.Context, t bugs.Trial, bank []bugs.Bug, print bool) (rows [
 	return rows, nil
 }
 
-func write(name string, rows []bugs.Row) error {
+func writeJSON(name string, rows []bugs.Row) error {
 	text, err := json.MarshalIndent(rows, "", "  ")
 	if err != nil {
 		return err
@@ -64,7 +64,7 @@ func write(name string, rows []bugs.Row) error {
 	return os.WriteFile(name, append(text, '\n'), 0o644)
 }
 
-func judge(rows []bugs.Row) error {
+func checkAllFound(rows []bugs.Row) error {
 	for i := range rows {
 		if !rows[i].Found() && !rows[i].Seldom {
 			return errMissed

@@ -8,9 +8,9 @@ import (
 	"github.com/lockstepdb/lockstep/sim/bugs"
 )
 
-// guard says of each bug whether its plan still shows it.
-func guard(ctx context.Context, o *options, bank []bugs.Bug) error {
-	sights, err := look(ctx, o, bank)
+// checkPlans returns an error unless each bug's regression plan still shows the bug.
+func checkPlans(ctx context.Context, o *options, selected []bugs.Bug) error {
+	sights, err := runPlans(ctx, o, selected)
 	if err != nil {
 		return err
 	}
@@ -21,17 +21,17 @@ func guard(ctx context.Context, o *options, bank []bugs.Bug) error {
 		}
 	}
 	if unseen > 0 {
-		return fmt.Errorf("%d of %d bugs are not seen any more; `make sim-bugs ARGS=-renew` finds new plans", unseen, len(bank))
+		return fmt.Errorf("%d of %d bugs are not seen any more; `make sim-bugs ARGS=-renew` finds new plans", unseen, len(selected))
 	}
 	return nil
 }
 
-// look prints what the plans show.
-func look(ctx context.Context, o *options, bank []bugs.Bug) (sights []bugs.Sight, err error) {
+// runPlans runs each bug's regression plan and prints the result.
+func runPlans(ctx context.Context, o *options, selected []bugs.Bug) (sights []bugs.Sight, err error) {
 	began := time.Now()
-	g := bugs.Guard{Woven: o.trial.Woven, Workers: o.trial.Workers, Plans: o.folder}
+	g := bugs.Guard{Woven: o.trial.Woven, Workers: o.trial.Workers, Plans: o.plansDir}
 	count := map[string]int{}
-	for s, err := range g.Run(ctx, bank) {
+	for s, err := range g.Run(ctx, selected) {
 		if err != nil {
 			return nil, err
 		}
@@ -53,15 +53,17 @@ func look(ctx context.Context, o *options, bank []bugs.Bug) (sights []bugs.Sight
 	return sights, nil
 }
 
-// renewStarts is how many times a plan is looked for, each time from other seeds: the smallest one may not need the bug any more.
+// renewStarts is how many ranges of seeds are tried for a new plan. A shrunk plan may turn out not
+// to depend on the bug.
 const renewStarts = 3
 
-// renew finds new plans for the bugs that were named, or for all whose plan does not show them; if another seed is enough, the plan gets that.
-func renew(ctx context.Context, o *options, bank []bugs.Bug, named bool) error {
+// renewPlans finds new plans for the named bugs or, without names, for all bugs that their plan
+// does not show. A plan that only needs another seed gets that seed.
+func renewPlans(ctx context.Context, o *options, selected []bugs.Bug, named bool) error {
 	t := o.trial
-	t.Plans = o.folder
+	t.Plans = o.plansDir
 	if !named {
-		sights, err := look(ctx, o, bank)
+		sights, err := runPlans(ctx, o, selected)
 		if err != nil {
 			return err
 		}
@@ -69,17 +71,17 @@ func renew(ctx context.Context, o *options, bank []bugs.Bug, named bool) error {
 		for i := range sights {
 			s := &sights[i]
 			switch {
-			case s.Seen && (s.Own || bank[i].Twice), s.Excused:
+			case s.Seen && (s.Own || selected[i].Twice), s.Excused:
 			case !s.Seen || t.Reseed(ctx, s) != nil:
-				left = append(left, bank[i])
+				left = append(left, selected[i])
 			default:
 				fmt.Printf("another seed in %s/%s.yaml\n", t.Plans, s.Bug)
 			}
 		}
-		bank = left
+		selected = left
 	}
 	missing := 0
-	for _, b := range bank {
+	for _, b := range selected {
 		missed, err := t.Renew(ctx, b, renewStarts)
 		if err != nil {
 			return err

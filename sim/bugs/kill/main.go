@@ -1,9 +1,11 @@
-// Command kill plants each bug of the bank. Run it in the module's folder: `make sim-bugs`, or `go run ./sim/bugs/kill`.
+// Command kill runs the simulator against each planted bug ("kills the mutants"). Run it in the
+// module's root: `make sim-bugs`, or `go run ./sim/bugs/kill`.
 //
-// By itself it runs the plan that once showed the bug, and ends with 1 if one does not show it any more. With -count, or any flag that belongs to it, it counts
-// the seeds until the simulator finds the bug; it ends with 1 if that does not find one.
+// By default it runs each bug's regression plan, and exits with code 1 if a plan does not show its
+// bug. With -count, or any flag that implies it, it counts the seeds until the simulator finds each
+// bug, and exits with code 1 if one is not found.
 //
-// Names restrict it to those bugs.
+// Arguments restrict it to the bugs with those names.
 package main
 
 import (
@@ -29,23 +31,23 @@ func main() {
 	}
 }
 
-// options are the flags.
+// options holds the command's flags.
 type options struct {
 	count, renew bool
 	part         string
-	folder       string
+	plansDir     string
 	file         string
 	markdown     bool
 	bands        bool
 	trial        bugs.Trial
 }
 
-func parse() (options, error) {
+func parseFlags() (options, error) {
 	var o options
 	t := &o.trial
 	flag.BoolVar(&o.renew, "renew", false, "find and shrink a new plan for each of the named bugs; without names for those whose plan shows nothing")
 	flag.StringVar(&o.part, "part", "", "only a part of the bank: 2/5 is the second fifth, and auto/5 that of the day")
-	flag.StringVar(&o.folder, "regressions", "sim/testdata/regressions", "the directory of the plans")
+	flag.StringVar(&o.plansDir, "regressions", "sim/testdata/regressions", "the directory of the plans")
 	flag.IntVar(&t.Workers, "workers", 2, "processes that run seeds")
 	flag.StringVar(&t.Profile, "profile", plan.Profiles[0], "what plans are drawn from")
 	flag.Uint64Var(&t.SeedsMax, "seeds-max", 2000, "give a hunt up after this many seeds")
@@ -76,15 +78,15 @@ func parse() (options, error) {
 }
 
 func run(ctx context.Context) error {
-	o, err := parse()
+	o, err := parseFlags()
 	if err != nil {
 		return err
 	}
-	bank, err := bugs.Find(flag.Args())
+	selected, err := bugs.Find(flag.Args())
 	if err != nil {
 		return err
 	}
-	if bank, err = part(bank, o.part); err != nil {
+	if selected, err = selectPart(selected, o.part); err != nil {
 		return err
 	}
 	dir, err := os.MkdirTemp("", "lockstep-bugs-")
@@ -92,15 +94,15 @@ func run(ctx context.Context) error {
 		return err
 	}
 	defer os.RemoveAll(dir)
-	fmt.Fprintf(os.Stderr, "building a binary with %d bugs\n", len(bank))
-	if o.trial.Woven, err = bugs.BuildMutants(ctx, bank, dir); err != nil {
+	fmt.Fprintf(os.Stderr, "building a binary with %d bugs\n", len(selected))
+	if o.trial.Woven, err = bugs.BuildMutants(ctx, selected, dir); err != nil {
 		return err
 	}
 	switch {
 	case o.count:
-		return count(ctx, &o, bank)
+		return countSeeds(ctx, &o, selected)
 	case o.renew:
-		return renew(ctx, &o, bank, len(flag.Args()) > 0)
+		return renewPlans(ctx, &o, selected, len(flag.Args()) > 0)
 	}
-	return guard(ctx, &o, bank)
+	return checkPlans(ctx, &o, selected)
 }

@@ -10,10 +10,11 @@ import (
 	"github.com/lockstepdb/lockstep/sim/bugs"
 )
 
-// part returns every nth bug. On each day auto is another part, so that all have their turn; the output tells which one it was.
-func part(bank []bugs.Bug, which string) ([]bugs.Bug, error) {
+// selectPart returns every nth bug, as the -part flag asks. With auto the part changes daily, so
+// that all bugs get their turn. The chosen part is printed.
+func selectPart(selected []bugs.Bug, which string) ([]bugs.Bug, error) {
 	if which == "" {
-		return bank, nil
+		return selected, nil
 	}
 	turn, of, _ := strings.Cut(which, "/")
 	parts, err := strconv.Atoi(of)
@@ -27,8 +28,8 @@ func part(bank []bugs.Bug, which string) ([]bugs.Bug, error) {
 		return nil, fmt.Errorf("-part %s: want a number, or auto, and how many parts there are: 2/5, auto/5", which)
 	}
 	var taken []bugs.Bug
-	for i := number - 1; i < len(bank); i += parts {
-		taken = append(taken, bank[i])
+	for i := number - 1; i < len(selected); i += parts {
+		taken = append(taken, selected[i])
 	}
 	fmt.Fprintf(os.Stderr, "part %d/%d of the bank\n", number, parts)
 	return taken, nil

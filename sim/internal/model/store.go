@@ -62,7 +62,8 @@ type Change struct {
 // Init resets the store, and preallocates for about that many commands.
 func (st *Store) Init(o kv.Options, commands int) {
 	*st = Store{options: o.WithDefaults(), Keys: map[string]*KeyHistory{}, WrittenAt: make(map[string]uint64, commands), records: make(map[commandID]*CommandRecord, commands)}
-	st.Summaries = make([]Summary, 2, 512) // the log is empty up to and including the founding index
+	// the log is empty up to and including the founding index
+	st.Summaries = make([]Summary, 2, 512)
 }
 
 // Applied returns the index of the last applied entry.

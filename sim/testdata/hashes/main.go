@@ -1,5 +1,6 @@
-// Command hashes prints the trace hashes of the first seeds of a profile: `hashes standard 8`. Tests compare those of different processes and
-// architectures. It needs half of what a test binary does, which counts where all is compiled for another architecture.
+// Command hashes prints the trace hashes of the first seeds of a profile: `hashes standard 8`.
+// Tests compare those of different processes and architectures. It needs half of what a test binary
+// does, which counts where all is compiled for another architecture.
 package main
 
 import (

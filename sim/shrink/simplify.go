@@ -13,15 +13,16 @@ const (
 	second      = plan.Duration(1e9)
 )
 
-// changed returns a copy of a plan with a change.
+// changed returns a modified copy of a plan.
 func changed(p *plan.Plan, change func(*plan.Plan)) *plan.Plan {
 	p = copyOf(p)
 	change(p)
 	return p
 }
 
-// plain sets the options that play no part in most failures, each to what is drawn when nothing is to be provoked.
-var plain = append([]func(*plan.Plan){
+// plainSettings holds a function for each option that is irrelevant to most failures. Each sets its
+// option to a benign value.
+var plainSettings = append([]func(*plan.Plan){
 	func(p *plan.Plan) { p.Network.LossPPM = 0 },
 	func(p *plan.Plan) { p.Network.DuplicatePPM = 0 },
 	func(p *plan.Plan) { p.Network.ReorderPPM, p.Network.ReorderMax = 0, 0 },
@@ -38,11 +39,11 @@ var plain = append([]func(*plan.Plan){
 	func(p *plan.Plan) { p.Node.SnapshotEntries = 1000 },
 	func(p *plan.Plan) { p.Node.TailEntries = 1000 },
 	func(p *plan.Plan) { p.Node.SegmentBytes = 64 << 10 },
-}, append(left[plan.Node](func(p *plan.Plan) any { return &p.Node }), left[plan.Clients](func(p *plan.Plan) any { return &p.Clients })...)...)
+}, append(optionalFieldResets[plan.Node](func(p *plan.Plan) any { return &p.Node }), optionalFieldResets[plan.Clients](func(p *plan.Plan) any { return &p.Clients })...)...)
 
-// busyOptions has the nodes do often what they otherwise do after many operations, so that fewer of these are needed to see it.
-// plainOptions takes it back once that does not matter.
-func (s *shrinker) busyOptions() {
+// lowerThresholds makes snapshots, compactions and new segments more frequent, so that fewer
+// operations are needed to trigger them. resetOptions reverts this where it does not matter.
+func (s *shrinker) lowerThresholds() {
 	s.step = "busier nodes"
 	busy := []func(*plan.Plan){
 		func(p *plan.Plan) { p.Node.SnapshotEntries = 5 },
@@ -54,8 +55,9 @@ func (s *shrinker) busyOptions() {
 	})
 }
 
-// left leaves the options of a part of the plan to their defaults: those that a file may leave out.
-func left[Part any](part func(*plan.Plan) any) (all []func(*plan.Plan)) {
+// optionalFieldResets returns a function for each optional field in a part of the plan, which
+// resets the field to its default.
+func optionalFieldResets[Part any](part func(*plan.Plan) any) (all []func(*plan.Plan)) {
 	t := reflect.TypeFor[Part]()
 	for i := range t.NumField() {
 		if strings.HasSuffix(t.Field(i).Tag.Get("yaml"), ",omitempty") {
@@ -65,21 +67,21 @@ func left[Part any](part func(*plan.Plan) any) (all []func(*plan.Plan)) {
 	return all
 }
 
-// plainOptions sets the options to what is plain: all at once, or one after the other.
-func (s *shrinker) plainOptions() {
-	s.any(changed(s.best, func(p *plan.Plan) {
-		for _, set := range plain {
+// resetOptions applies plainSettings, first all at once and then one by one.
+func (s *shrinker) resetOptions() {
+	s.tryPlans(changed(s.best, func(p *plan.Plan) {
+		for _, set := range plainSettings {
 			set(p)
 		}
 	}))
-	s.simplify(func(*plan.Plan) int { return len(plain) }, func(p *plan.Plan, i int) []*plan.Plan {
-		return []*plan.Plan{changed(p, plain[i])}
+	s.simplify(func(*plan.Plan) int { return len(plainSettings) }, func(p *plan.Plan, i int) []*plan.Plan {
+		return []*plan.Plan{changed(p, plainSettings[i])}
 	})
 }
 
-// simplerFaults gives each fault a fixed target, a shorter time and smaller numbers.
-func (s *shrinker) simplerFaults() {
-	hits := s.hits()
+// simplifyFaults gives each fault a fixed target, a shorter duration and smaller parameters.
+func (s *shrinker) simplifyFaults() {
+	hits := s.actualTargets()
 	s.simplify(func(p *plan.Plan) int { return len(p.Faults) }, func(p *plan.Plan, i int) (all []*plan.Plan) {
 		f := p.Faults[i]
 		var simpler []plan.Fault
@@ -93,19 +95,20 @@ func (s *shrinker) simplerFaults() {
 	})
 }
 
-// hits returns, by the place of each fault that found its target by a role, what aims it at the node that it hit.
-func (s *shrinker) hits() map[int]func(plan.Fault) plan.Fault {
+// actualTargets returns, by index, a function for each injected fault that pins it to the node and
+// the time that it hit. It runs the plan only if some fault has a role or a trigger.
+func (s *shrinker) actualTargets() map[int]func(plan.Fault) plan.Fault {
 	aims := map[int]func(plan.Fault) plan.Fault{}
 	byRole := false
 	for _, f := range s.best.Faults {
 		byRole = byRole || f.Node != "" && (f.Node.Node() == 0 || f.When != "")
 	}
-	if !byRole || s.over() {
+	if !byRole || s.isExhausted() {
 		return aims
 	}
-	r, err := s.live()
+	r, err := s.runBest()
 	if err != nil {
-		return aims // if it was more than the end of ctx, the next try tells it
+		return aims // the next candidate reports the error, unless ctx was cancelled
 	}
 	for _, h := range r.Hits {
 		if h.Node > 0 {
@@ -118,7 +121,7 @@ func (s *shrinker) hits() map[int]func(plan.Fault) plan.Fault {
 	return aims
 }
 
-// simplerThan returns what may stand in a fault's place, the simplest first.
+// simplerThan returns simpler replacements for a fault, the simplest first.
 func simplerThan(f plan.Fault) (all []plan.Fault) {
 	with := func(change func(*plan.Fault)) {
 		g := f
@@ -131,29 +134,29 @@ func simplerThan(f plan.Fault) (all []plan.Fault) {
 	case plan.Flap:
 		with(func(g *plan.Fault) { g.Do, g.Period = plan.Isolate, 0 })
 	case plan.Lose:
-		with(func(g *plan.Fault) { g.PPM = 1_000_000 }) // nothing is left to chance
+		with(func(g *plan.Fault) { g.PPM = 1_000_000 }) // removes the randomness
 	}
 	with(func(g *plan.Fault) { g.Stays = false })
 	with(func(g *plan.Fault) { g.Beyond = false })
-	for _, v := range lower(int64(f.For), 0) {
-		with(func(g *plan.Fault) { g.For = whole(v) })
+	for _, v := range smallerValues(int64(f.For), 0) {
+		with(func(g *plan.Fault) { g.For = truncateToMillis(v) })
 	}
-	for _, v := range lower(int64(f.Latency), int64(millisecond)) {
-		with(func(g *plan.Fault) { g.Latency = whole(v) })
+	for _, v := range smallerValues(int64(f.Latency), int64(millisecond)) {
+		with(func(g *plan.Fault) { g.Latency = truncateToMillis(v) })
 	}
-	for _, v := range lower(int64(f.Nth), 1) {
+	for _, v := range smallerValues(int64(f.Nth), 1) {
 		with(func(g *plan.Fault) { g.Nth = int(v) })
 	}
 	if f.Do != plan.Lose || f.PPM < 1_000_000 {
-		for _, v := range lower(int64(max(f.PPM, -f.PPM)), 1) {
+		for _, v := range smallerValues(int64(max(f.PPM, -f.PPM)), 1) {
 			with(func(g *plan.Fault) { g.PPM = int(v) * sign(f.PPM) })
 		}
 	}
 	return all
 }
 
-// lower returns smaller numbers down to least, the smallest first.
-func lower(v, least int64) (all []int64) {
+// smallerValues returns values from least up to below v, in ascending order.
+func smallerValues(v, least int64) (all []int64) {
 	if v <= least {
 		return nil
 	}
@@ -165,8 +168,8 @@ func lower(v, least int64) (all []int64) {
 	return all
 }
 
-// whole cuts a time to whole milliseconds if it has some.
-func whole(v int64) plan.Duration {
+// truncateToMillis rounds a duration above a millisecond down to whole milliseconds.
+func truncateToMillis(v int64) plan.Duration {
 	d := plan.Duration(v)
 	if d > millisecond {
 		d = d / millisecond * millisecond
@@ -181,24 +184,25 @@ func sign(n int) int {
 	return 1
 }
 
-// simplerOperations has all operations use one key, without conditions, and numbers them anew.
-func (s *shrinker) simplerOperations() {
-	s.any(changed(s.best, func(p *plan.Plan) {
+// simplifyOperations tries to give all operations the same key and no conditions, and renumbers
+// them.
+func (s *shrinker) simplifyOperations() {
+	s.tryPlans(changed(s.best, func(p *plan.Plan) {
 		for i := range p.Operations {
-			p.Operations[i] = bare(oneKey(p.Operations[i]))
+			p.Operations[i] = withoutCondition(oneKey(p.Operations[i]))
 		}
 	}))
 	s.simplify(func(p *plan.Plan) int { return len(p.Operations) }, func(p *plan.Plan, i int) (all []*plan.Plan) {
-		for _, o := range []plan.Operation{oneKey(p.Operations[i]), bare(p.Operations[i])} {
+		for _, o := range []plan.Operation{oneKey(p.Operations[i]), withoutCondition(p.Operations[i])} {
 			all = append(all, changed(p, func(p *plan.Plan) { p.Operations[i] = o }))
 		}
 		return all
 	})
-	s.any(changed(s.best, func(p *plan.Plan) {
+	s.tryPlans(changed(s.best, func(p *plan.Plan) {
 		for i := range p.Operations {
 			p.Operations[i].Number = i + 1
 		}
-	}), changed(s.best, fewestKeys))
+	}), changed(s.best, renumberKeys))
 }
 
 func oneKey(o plan.Operation) plan.Operation {
@@ -208,8 +212,9 @@ func oneKey(o plan.Operation) plan.Operation {
 	return o
 }
 
-// bare is the operation without its condition, asked of whom the client likes.
-func bare(o plan.Operation) plan.Operation {
+// withoutCondition returns the operation without its condition and without a fixed node to read
+// from.
+func withoutCondition(o plan.Operation) plan.Operation {
 	switch o.Do {
 	case plan.Swap, plan.PutAbsent, plan.PutPresent:
 		o.Do = plan.Put
@@ -221,8 +226,8 @@ func bare(o plan.Operation) plan.Operation {
 	return o
 }
 
-// fewestKeys names the keys in the order of their first use.
-func fewestKeys(p *plan.Plan) {
+// renumberKeys names the keys k1, k2, ... in the order of their first use.
+func renumberKeys(p *plan.Plan) {
 	names := map[string]string{}
 	for i := range p.Operations {
 		key := p.Operations[i].Key

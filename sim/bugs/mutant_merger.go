@@ -10,21 +10,25 @@ import (
 	"strings"
 )
 
-// plantedVariable is the environment variable that says which bug a woven binary has: its number. Unset or 0: none.
+// plantedVariable is the environment variable that selects the active bug of a Woven binary by its
+// number. If it is unset or 0, no bug is active.
 const plantedVariable = "LOCKSTEP_PLANTED"
 
-// planted is the file that reads it, for each package with a woven file.
-func planted(pkg string) string {
+// selectorFile returns the source file that reads plantedVariable. Each package with a merged file
+// gets one.
+func selectorFile(pkg string) string {
 	return fmt.Sprintf("package %s\n\nimport (\n\t\"os\"\n\t\"strconv\"\n)\n\nvar planted__, _ = strconv.Atoi(os.Getenv(%q))\n", pkg, plantedVariable)
 }
 
-// weaver makes one source file of several versions of it. Of each function that differs it holds all versions, and which one runs is decided at each
-// call by the number of the planted bug.
-type weaver struct {
-	whole  *source
-	others map[string]map[int]string // versions of functions, by function and bug
-	added  map[string]string         // functions that only a version has
-	types  map[int]string            // declarations with more fields, by place
+// mutantMerger merges several mutants of one source file into a single file (a mutant schema). The
+// result holds every variant of each changed function, and a dispatcher picks the variant of the
+// active bug at each call.
+type mutantMerger struct {
+	original *source
+	variants map[string]map[int]string // by function name and bug number
+	added    map[string]string         // functions that only a mutant has
+	// struct declarations with additional fields, by index in decls
+	types map[int]string
 }
 
 // source is a parsed file with its text.
@@ -33,7 +37,7 @@ type source struct {
 	fset  *token.FileSet
 	file  *ast.File
 	funcs map[string]*ast.FuncDecl
-	rest  []*ast.GenDecl
+	decls []*ast.GenDecl
 }
 
 func parse(text string) (*source, error) {
@@ -47,7 +51,7 @@ func parse(text string) (*source, error) {
 		case *ast.FuncDecl:
 			s.funcs[s.receiver(d)+"."+d.Name.Name] = d
 		case *ast.GenDecl:
-			s.rest = append(s.rest, d)
+			s.decls = append(s.decls, d)
 		}
 	}
 	return s, nil
@@ -55,64 +59,66 @@ func parse(text string) (*source, error) {
 
 func (s *source) offset(p token.Pos) int { return s.fset.Position(p).Offset }
 
-func (s *source) of(n ast.Node) string { return s.text[s.offset(n.Pos()):s.offset(n.End())] }
+func (s *source) textOf(n ast.Node) string { return s.text[s.offset(n.Pos()):s.offset(n.End())] }
 
-// receiver is the type of a method's receiver as it is written; empty for a function.
+// receiver returns the source text of a method's receiver type, or "" for a function.
 func (s *source) receiver(f *ast.FuncDecl) string {
 	if f.Recv == nil {
 		return ""
 	}
-	return s.of(f.Recv.List[0].Type)
+	return s.textOf(f.Recv.List[0].Type)
 }
 
-// renamed is the text of a function under another name.
+// renamed returns the text of a function with a suffix added to its name.
 func (s *source) renamed(f *ast.FuncDecl, suffix string) string {
 	end := s.offset(f.Name.End())
 	return s.text[s.offset(f.Pos()):end] + suffix + s.text[end:s.offset(f.End())]
 }
 
-func newWeaver(text string) (*weaver, error) {
+func newMutantMerger(text string) (*mutantMerger, error) {
 	whole, err := parse(text)
-	return &weaver{whole: whole, others: map[string]map[int]string{}, added: map[string]string{}, types: map[int]string{}}, err
+	return &mutantMerger{original: whole, variants: map[string]map[int]string{}, added: map[string]string{}, types: map[int]string{}}, err
 }
 
-// add weaves the version of a bug in. The error says why it can't be: the bug needs a binary of its own then, and the weaver is of no use any more.
-func (w *weaver) add(bug int, text string) error {
+// add merges a bug's version of the file. After an error the bug needs its own binary, and the
+// merger must be discarded.
+func (w *mutantMerger) add(bug int, text string) error {
 	s, err := parse(text)
 	if err != nil {
 		return err
 	}
-	if len(s.rest) != len(w.whole.rest) {
+	if len(s.decls) != len(w.original.decls) {
 		return fmt.Errorf("other declarations")
 	}
-	for i, d := range s.rest {
-		if old, now := w.whole.of(w.whole.rest[i]), s.of(d); old != now {
-			if !adds(d, w.whole.rest[i]) || w.types[i] != "" && w.types[i] != now {
+	for i, d := range s.decls {
+		if old, now := w.original.textOf(w.original.decls[i]), s.textOf(d); old != now {
+			if !addsFields(d, w.original.decls[i]) || w.types[i] != "" && w.types[i] != now {
 				return fmt.Errorf("another declaration: %s", now)
 			}
 			w.types[i] = now
 		}
 	}
 	for _, name := range slices.Sorted(maps.Keys(s.funcs)) {
-		f, now := s.funcs[name], s.of(s.funcs[name])
-		old := w.whole.funcs[name]
+		f, now := s.funcs[name], s.textOf(s.funcs[name])
+		old := w.original.funcs[name]
 		switch {
-		case old == nil && w.added[name] != "" && w.added[name] != now, old != nil && old.Type.TypeParams != nil && w.whole.of(old) != now:
+		case old == nil && w.added[name] != "" && w.added[name] != now, old != nil && old.Type.TypeParams != nil && w.original.textOf(old) != now:
 			return fmt.Errorf("function %s", name)
 		case old == nil:
 			w.added[name] = now
-		case w.whole.of(old) != now:
-			if w.others[name] == nil {
-				w.others[name] = map[int]string{}
+		case w.original.textOf(old) != now:
+			if w.variants[name] == nil {
+				w.variants[name] = map[int]string{}
 			}
-			w.others[name][bug] = s.renamed(f, suffix(bug))
+			w.variants[name][bug] = s.renamed(f, suffix(bug))
 		}
 	}
 	return nil
 }
 
-// adds says whether a declaration is that of a struct that has more fields than before. Who does not know of them is not disturbed.
-func adds(now, before *ast.GenDecl) bool {
+// addsFields reports whether a declaration is the same struct with additional fields. Those do not
+// affect code that ignores them.
+func addsFields(now, before *ast.GenDecl) bool {
 	a, b := fieldsOf(now), fieldsOf(before)
 	return len(b) > 0 && len(a) > len(b) && !slices.ContainsFunc(b, func(name string) bool { return !slices.Contains(a, name) })
 }
@@ -135,20 +141,20 @@ func fieldsOf(d *ast.GenDecl) (names []string) {
 
 func suffix(bug int) string { return fmt.Sprintf("__%d", bug) }
 
-// text is the woven file.
-func (w *weaver) text() string {
+// text returns the merged file.
+func (w *mutantMerger) text() string {
 	type piece struct {
 		from, to int
 		text     string
 	}
 	var pieces []piece
-	s := w.whole
+	s := w.original
 	for i, now := range w.types {
-		pieces = append(pieces, piece{s.offset(s.rest[i].Pos()), s.offset(s.rest[i].End()), now})
+		pieces = append(pieces, piece{s.offset(s.decls[i].Pos()), s.offset(s.decls[i].End()), now})
 	}
-	for name, versions := range w.others {
+	for name, versions := range w.variants {
 		f := s.funcs[name]
-		text := s.choose(f, slices.Sorted(maps.Keys(versions))) + "\n\n" + s.renamed(f, suffix(0))
+		text := s.dispatcher(f, slices.Sorted(maps.Keys(versions))) + "\n\n" + s.renamed(f, suffix(0))
 		for _, bug := range slices.Sorted(maps.Keys(versions)) {
 			text += "\n\n" + versions[bug]
 		}
@@ -169,8 +175,8 @@ func (w *weaver) text() string {
 	return b.String()
 }
 
-// choose is a function in the place of f that calls the version of the planted bug.
-func (s *source) choose(f *ast.FuncDecl, bugs []int) string {
+// dispatcher returns a replacement for f that calls the variant of the active bug.
+func (s *source) dispatcher(f *ast.FuncDecl, bugs []int) string {
 	var b strings.Builder
 	b.WriteString("func ")
 	target := f.Name.Name
@@ -183,7 +189,7 @@ func (s *source) choose(f *ast.FuncDecl, bugs []int) string {
 	for _, p := range f.Type.Params.List {
 		for range max(1, len(p.Names)) {
 			name := fmt.Sprintf("p%d__", len(arguments))
-			fmt.Fprintf(&b, "%s %s, ", name, s.of(p.Type))
+			fmt.Fprintf(&b, "%s %s, ", name, s.textOf(p.Type))
 			if _, variadic := p.Type.(*ast.Ellipsis); variadic {
 				name += "..."
 			}
@@ -193,7 +199,7 @@ func (s *source) choose(f *ast.FuncDecl, bugs []int) string {
 	b.WriteString(") ")
 	result := ""
 	if f.Type.Results != nil {
-		b.WriteString(s.of(f.Type.Results) + " ")
+		b.WriteString(s.textOf(f.Type.Results) + " ")
 		result = "return "
 	}
 	b.WriteString("{\n\tswitch planted__ {\n")

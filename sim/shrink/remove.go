@@ -6,18 +6,19 @@ import (
 	"github.com/lockstepdb/lockstep/sim/plan"
 )
 
-// list is something of which a plan has several.
+// list gives deltaDebug access to one kind of item in a plan, such as its faults.
 type list struct {
 	count func(*plan.Plan) int
-	// without returns a plan without items [from, to); nil if there can't be one.
+	// without returns a copy of the plan without items [from, to), or nil if that is impossible.
 	without func(p *plan.Plan, from, to int) *plan.Plan
 }
 
-// fewer takes items away, in blocks that begin with all of them and end with single ones, until no single one can go. It is ddmin,
-// but for the tests of blocks alone: what is left of those is found by taking away the others.
-func (s *shrinker) fewer(l list) {
-	for size := l.count(s.best); size > 0 && !s.over(); {
-		gone := s.sweep(l, size)
+// deltaDebug removes items in ever smaller blocks, from all items down to single ones, until no
+// single item can be removed. This is ddmin without its tests of a block on its own: removing the
+// other blocks reaches the same result.
+func (s *shrinker) deltaDebug(l list) {
+	for size := l.count(s.best); size > 0 && !s.isExhausted(); {
+		gone := s.removeBlocks(l, size)
 		if size == 1 && !gone {
 			return
 		}
@@ -25,28 +26,28 @@ func (s *shrinker) fewer(l list) {
 	}
 }
 
-// sweep tries to take away each block of a size once.
-func (s *shrinker) sweep(l list, size int) (gone bool) {
+// removeBlocks tries once to remove each block of that size, and reports whether any was removed.
+func (s *shrinker) removeBlocks(l list, size int) (gone bool) {
 	for at := 0; at < l.count(s.best); {
 		from := s.best
-		place := s.first(func(yield func(*plan.Plan) bool) {
+		index := s.acceptFirstFailing(func(yield func(*plan.Plan) bool) {
 			for i := at; i < l.count(from); i += size {
 				if !yield(l.without(from, i, min(i+size, l.count(from)))) {
 					return
 				}
 			}
 		})
-		if place < 0 {
+		if index < 0 {
 			break
 		}
 		gone = true
-		at += place * size // what followed the block stands in its place now
+		at += index * size // the following items have moved to the block's position
 	}
 	return gone
 }
 
-func (s *shrinker) fewerFaults() {
-	s.fewer(list{
+func (s *shrinker) removeFaults() {
+	s.deltaDebug(list{
 		count: func(p *plan.Plan) int { return len(p.Faults) },
 		without: func(p *plan.Plan, from, to int) *plan.Plan {
 			p = copyOf(p)
@@ -57,31 +58,31 @@ func (s *shrinker) fewerFaults() {
 }
 
 const (
-	// slight is the length below which a fault that lasts does next to nothing but shift what the rest meets.
-	slight = millisecond
-	// slightSeeds is how many times more seeds are worth it to be rid of one.
-	slightSeeds = 8
+	// briefFaultMax is the duration below which a fault does little except shift random draws.
+	briefFaultMax = millisecond
+	// briefFaultSeeds multiplies the number of other seeds that are tried to remove such a fault.
+	briefFaultSeeds = 8
 )
 
-// fewerSlightFaults takes away the faults that were made so short that hardly more than their place in the streams of random numbers is
-// left of them. Another seed may give the rest the same course without them.
-func (s *shrinker) fewerSlightFaults() {
+// removeBriefFaults removes faults that have become so short that mostly their effect on random
+// draws remains. Under another seed the plan may fail in the same way without them.
+func (s *shrinker) removeBriefFaults() {
 	if s.seeds == 0 {
 		return
 	}
 	seeds := s.seeds
-	s.seeds *= slightSeeds
+	s.seeds *= briefFaultSeeds
 	defer func() { s.seeds = seeds }()
 	s.simplify(func(p *plan.Plan) int { return len(p.Faults) }, func(p *plan.Plan, i int) []*plan.Plan {
-		if p.Faults[i].For >= slight {
+		if p.Faults[i].For >= briefFaultMax {
 			return nil
 		}
 		return []*plan.Plan{changed(p, func(p *plan.Plan) { p.Faults = slices.Delete(p.Faults, i, i+1) })}
 	})
 }
 
-func (s *shrinker) fewerOperations() {
-	s.fewer(list{
+func (s *shrinker) removeOperations() {
+	s.deltaDebug(list{
 		count: func(p *plan.Plan) int { return len(p.Operations) },
 		without: func(p *plan.Plan, from, to int) *plan.Plan {
 			p = copyOf(p)
@@ -91,9 +92,9 @@ func (s *shrinker) fewerOperations() {
 	})
 }
 
-// fewerClients takes away clients with what they do, and then has one do what another did.
-func (s *shrinker) fewerClients() {
-	s.fewer(list{
+// removeClients first removes clients with their operations, and then merges clients.
+func (s *shrinker) removeClients() {
+	s.deltaDebug(list{
 		count: func(p *plan.Plan) int { return p.Clients.Count },
 		without: func(p *plan.Plan, from, to int) *plan.Plan {
 			for c := to; c > from; c-- {
@@ -102,7 +103,7 @@ func (s *shrinker) fewerClients() {
 			return p
 		},
 	})
-	s.fewer(list{
+	s.deltaDebug(list{
 		count: func(p *plan.Plan) int { return p.Clients.Count - 1 },
 		without: func(p *plan.Plan, from, to int) *plan.Plan {
 			for c := to + 1; c > from+1; c-- {
@@ -113,7 +114,8 @@ func (s *shrinker) fewerClients() {
 	})
 }
 
-// withoutClient takes a client away; another one takes over what it does, or nobody does if that is 0.
+// withoutClient removes a client. Its operations and faults go to client other, or are dropped if
+// other is 0.
 func withoutClient(p *plan.Plan, client, other int) *plan.Plan {
 	p = copyOf(p)
 	number := func(c int) int {
@@ -139,8 +141,9 @@ func withoutClient(p *plan.Plan, client, other int) *plan.Plan {
 	return p
 }
 
-// fewerNodes takes away nodes with what is done to them, spares first, and then has one suffer what another did.
-func (s *shrinker) fewerNodes() {
+// removeNodes first removes nodes with their faults, starting with the spares, and then merges
+// nodes.
+func (s *shrinker) removeNodes() {
 	without := func(other int) func(p *plan.Plan, from, to int) *plan.Plan {
 		return func(p *plan.Plan, from, to int) *plan.Plan {
 			all := p.Nodes + p.Spares
@@ -150,12 +153,12 @@ func (s *shrinker) fewerNodes() {
 			return p
 		}
 	}
-	s.fewer(list{count: func(p *plan.Plan) int { return p.Nodes + p.Spares }, without: without(0)})
-	s.fewer(list{count: func(p *plan.Plan) int { return p.Nodes + p.Spares - 1 }, without: without(1)})
+	s.deltaDebug(list{count: func(p *plan.Plan) int { return p.Nodes + p.Spares }, without: without(0)})
+	s.deltaDebug(list{count: func(p *plan.Plan) int { return p.Nodes + p.Spares - 1 }, without: without(1)})
 }
 
-// withoutNode takes a node away; those behind it move up. What is done to it is done to another one, before it, or to nobody if
-// that is 0.
+// withoutNode removes a node and renumbers the later ones. Its faults and operations go to node
+// other, which must have a lower number, or are dropped if other is 0.
 func withoutNode(p *plan.Plan, node, other int) *plan.Plan {
 	p = copyOf(p)
 	if node <= p.Nodes {
@@ -199,7 +202,7 @@ func withoutNode(p *plan.Plan, node, other int) *plan.Plan {
 	return p
 }
 
-// copyOf returns a plan that shares nothing with p.
+// copyOf returns a deep copy of p.
 func copyOf(p *plan.Plan) *plan.Plan {
 	c := *p
 	c.Operations, c.Faults = slices.Clone(p.Operations), slices.Clone(p.Faults)

@@ -16,15 +16,15 @@ import (
 )
 
 const (
-	// shrinkFor is how long a plan is made smaller. Most of what can be taken away is gone in seconds.
+	// shrinkFor limits the time for shrinking a plan. Most of the reduction happens within seconds.
 	shrinkFor = 30 * time.Second
-	// restTime is ample for a healthy store at the end of a small plan.
-	restTime = plan.Duration(time.Minute)
+	// livenessMin is ample time for a correct store to become quiescent after a small plan.
+	livenessMin = plan.Duration(time.Minute)
 )
 
-// keep writes the smallest plan that shows the bug to DIR/NAME.yaml, as TestRegressions of package sim lives it. A bug that only two
-// lives show has none.
-func (t *Trial) keep(ctx context.Context, b *Bug, v Victim, c *Catch) error {
+// savePlan shrinks the failing seed and writes the result to NAME.yaml in t.Plans, where
+// TestRegressions of package sim runs it. A bug marked Twice has no plan.
+func (t *Trial) savePlan(ctx context.Context, b *Bug, v Victim, c *Catch) error {
 	if t.Plans == "" || b.Twice || !c.Found {
 		return nil
 	}
@@ -47,19 +47,20 @@ func (t *Trial) keep(ctx context.Context, b *Bug, v Victim, c *Catch) error {
 	if err != nil {
 		return err
 	}
-	p.Liveness = max(p.Liveness, restTime) // with the bug it fails before; without it everything has to come to rest
-	if err := t.tells(ctx, v, p); err != nil {
+	// With the bug the run fails earlier. Without it, the cluster needs time to become quiescent.
+	p.Liveness = max(p.Liveness, livenessMin)
+	if err := t.checkPlan(ctx, v, p); err != nil {
 		return fmt.Errorf("seed %d: %w", c.Seed, err)
 	}
-	if text, err = b.regression(p, c); err != nil {
+	if text, err = b.regressionFile(p, c); err != nil {
 		return err
 	}
 	return os.WriteFile(filepath.Join(t.Plans, b.Name+".yaml"), text, 0o644)
 }
 
-// tells says why a plan does not tell the bug from its absence; nil if it does.
-func (t *Trial) tells(ctx context.Context, v Victim, p *plan.Plan) error {
-	_, f, err := v.live(ctx, p, 1)
+// checkPlan returns an error unless the plan fails with the bug and passes without it.
+func (t *Trial) checkPlan(ctx context.Context, v Victim, p *plan.Plan) error {
+	_, f, err := v.runPlan(ctx, p, 1)
 	if err != nil {
 		return err
 	}
@@ -67,24 +68,25 @@ func (t *Trial) tells(ctx context.Context, v Victim, p *plan.Plan) error {
 		return errors.New("its smallest plan passes once it has a minute to settle")
 	}
 	healthy := t.Woven.Healthy()
-	if _, f, err = healthy.live(ctx, p, 1); err == nil && f != nil {
+	if _, f, err = healthy.runPlan(ctx, p, 1); err == nil && f != nil {
 		err = fmt.Errorf("its smallest plan fails without the bug, too: %s: %s", f.Kind, f.Message)
 	}
 	return err
 }
 
-// regression is the text of a plan, with a first line that says what it shows.
-func (b *Bug) regression(p *plan.Plan, c *Catch) ([]byte, error) {
+// regressionFile returns the text of a plan, with a header that names the bug and the failing
+// check.
+func (b *Bug) regressionFile(p *plan.Plan, c *Catch) ([]byte, error) {
 	text, err := plan.Encode(p)
 	if err != nil {
 		return nil, err
 	}
-	_, text, _ = bytes.Cut(text, []byte("\n")) // how to run any plan
+	_, text, _ = bytes.Cut(text, []byte("\n")) // drops the generic header
 	head := fmt.Sprintf("# With the bug %s of sim/bugs (%s)\n# this run fails the check %q.\n", b.Name, b.Title, c.Kind)
 	return append([]byte(head), text...), nil
 }
 
-// Reseed gives the plan of a bug the seed under which it shows that now.
+// Reseed rewrites a bug's plan with the seed under which a Guard has seen the bug.
 func (t *Trial) Reseed(ctx context.Context, s *Sight) error {
 	name := filepath.Join(t.Plans, s.Bug+".yaml")
 	text, err := os.ReadFile(name)
@@ -97,7 +99,7 @@ func (t *Trial) Reseed(ctx context.Context, s *Sight) error {
 		return err
 	}
 	healthy := t.Woven.Healthy()
-	if _, f, err := healthy.live(ctx, p, 1); err != nil {
+	if _, f, err := healthy.runPlan(ctx, p, 1); err != nil {
 		return err
 	} else if f != nil {
 		return fmt.Errorf("under seed %d it fails without the bug, too: %s: %s", s.Seed, f.Kind, f.Message)
@@ -107,14 +109,15 @@ func (t *Trial) Reseed(ctx context.Context, s *Sight) error {
 
 var seedLine = regexp.MustCompile(`(?m)^seed: \d+$`)
 
-// Renew writes a new plan that shows a bug. It looks for one from as many starts as it takes, at most that many. missing is why there is none.
+// Renew finds and writes a new regression plan for a bug. It searches from up to starts different
+// seeds. missing explains why no plan was written.
 func (t *Trial) Renew(ctx context.Context, b Bug, starts int) (missing, err error) {
 	v, err := t.Woven.Wake(ctx, &b)
 	if err != nil {
 		return err, ctx.Err()
 	}
 	for i := range starts {
-		h := Hunt{Binary: v.Binary, Env: v.Env, Workers: t.Workers, Profile: t.Profile, SeedsMax: t.SeedsMax, From: 1 + uint64(i)*startsApart, Twice: b.Twice}
+		h := Hunt{Binary: v.Binary, Env: v.Env, Workers: t.Workers, Profile: t.Profile, SeedsMax: t.SeedsMax, From: 1 + uint64(i)*startSpacing, Twice: b.Twice}
 		c, err := h.Run(ctx)
 		if err != nil {
 			return nil, err
@@ -122,7 +125,7 @@ func (t *Trial) Renew(ctx context.Context, b Bug, starts int) (missing, err erro
 		if !c.Found {
 			return fmt.Errorf("none of %d seeds shows it", c.Seeds), nil
 		}
-		if missing = t.keep(ctx, &b, v, &c); missing == nil || ctx.Err() != nil {
+		if missing = t.savePlan(ctx, &b, v, &c); missing == nil || ctx.Err() != nil {
 			return missing, ctx.Err()
 		}
 	}

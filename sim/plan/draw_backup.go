@@ -2,9 +2,9 @@ package plan
 
 import "slices"
 
-// backups draws when an operator makes one. It has a stream of its own: the rest of a seed's plan stays as it was.
-func (d *draw) backups() {
-	s := &draw{Stream: NewStream(d.p.Seed, "backups", 0), p: d.p}
+// drawBackups adds an operator's backups to one plan in three.
+func (d *generator) drawBackups() {
+	s := &generator{Stream: NewStream(d.p.Seed, "backups", 0), p: d.p}
 	if s.Below(3) > 0 {
 		return
 	}
@@ -12,11 +12,11 @@ func (d *draw) backups() {
 	for i := range d.p.Operations {
 		number = max(number, d.p.Operations[i].Number)
 	}
-	at := s.time(0, d.p.Safety-second)
-	for range 1 + s.Below(6) { // some of them together, so that not all have room
+	at := s.duration(0, d.p.Safety-second)
+	for range 1 + s.Below(6) { // some at the same time, so that a node must refuse one
 		number++
 		if s.Below(2) == 0 {
-			at = s.time(0, d.p.Safety-second)
+			at = s.duration(0, d.p.Safety-second)
 		}
 		o := Operation{At: at, Client: 1, Do: Backup, Node: 1 + s.Below(d.p.Nodes), Number: number}
 		if s.Below(3) == 0 {

@@ -1,0 +1,146 @@
+package bugs
+
+import (
+	"context"
+	"fmt"
+	"os"
+	"path"
+	"path/filepath"
+	"strconv"
+	"strings"
+)
+
+// Woven is a lockstep binary that contains many bugs, each inactive until an environment variable
+// selects it. Building it takes about as long as building a single bug.
+type Woven struct {
+	dir         string
+	numbers     map[string]int
+	unmergeable map[string]error // the bugs that need their own binary, with the reasons
+}
+
+// Victim is a binary together with the environment that activates one bug in it.
+type Victim struct {
+	Binary string
+	Env    []string
+}
+
+// Healthy returns the binary with no bug active.
+func (w *Woven) Healthy() Victim { return w.victim(0) }
+
+func (w *Woven) victim(number int) Victim {
+	return Victim{filepath.Join(w.dir, binaryName), []string{plantedVariable + "=" + strconv.Itoa(number)}}
+}
+
+// Wake returns a binary with bug b active. It builds a separate binary if b could not be merged.
+func (w *Woven) Wake(ctx context.Context, b *Bug) (Victim, error) {
+	if number, ok := w.numbers[b.Name]; ok {
+		return w.victim(number), nil
+	}
+	dir, err := os.MkdirTemp(w.dir, b.Name)
+	if err != nil {
+		return Victim{}, err
+	}
+	binary, err := Build(ctx, *b, dir)
+	return Victim{Binary: binary}, err
+}
+
+func newWoven(dir string) *Woven {
+	return &Woven{dir: dir, numbers: map[string]int{}, unmergeable: map[string]error{}}
+}
+
+// BuildMutants builds one binary that contains many bugs. dir must be an empty directory, which
+// receives the binary and the go command's inputs.
+func BuildMutants(ctx context.Context, bugs []Bug, dir string) (*Woven, error) {
+	root, err := Root(ctx)
+	if err != nil {
+		return nil, err
+	}
+	if dir, err = filepath.Abs(dir); err != nil {
+		return nil, err
+	}
+	raft, err := raftDir(ctx, root)
+	if err != nil {
+		return nil, err
+	}
+	w := newWoven(dir)
+	own, engine, err := w.merge(bugs, root, raft)
+	if err != nil {
+		return nil, err
+	}
+	overlay, err := writeOverlay(own, root, dir)
+	if err != nil {
+		return nil, err
+	}
+	modfile, err := writeModfile(ctx, engine, root, raft, dir)
+	if err != nil {
+		return nil, err
+	}
+	_, err = runGo(ctx, root, "build", "-buildvcs=false", "-o", w.Healthy().Binary, "-overlay", overlay, "-modfile", modfile, "./cmd/lockstep")
+	return w, err
+}
+
+// merge returns the merged files of the project and of raft, by name. If a bug cannot be merged, it
+// starts again without that bug.
+func (w *Woven) merge(bugs []Bug, root, raft string) (own, engine map[string]string, err error) {
+again:
+	for {
+		files := map[string]*mutantMerger{} // the names of raft's files start with raftModule
+		for i := range bugs {
+			b := &bugs[i]
+			if w.unmergeable[b.Name] != nil {
+				continue
+			}
+			versions, err := b.fileEdits(root, raft)
+			if err != nil {
+				return nil, nil, fmt.Errorf("%s: %w", b.Name, err)
+			}
+			for file, v := range versions {
+				if files[file] == nil {
+					if files[file], err = newMutantMerger(v.before); err != nil {
+						return nil, nil, err
+					}
+				}
+				if err := files[file].add(i+1, v.after); err != nil {
+					w.unmergeable[b.Name] = fmt.Errorf("%s: %w", file, err)
+					continue again
+				}
+			}
+			w.numbers[b.Name] = i + 1
+		}
+		own, engine = map[string]string{}, map[string]string{}
+		for file, f := range files {
+			texts := own
+			if inside, ok := strings.CutPrefix(file, raftModule+"/"); ok {
+				texts, file = engine, inside
+			}
+			texts[file] = f.text()
+			texts[path.Join(path.Dir(file), "planted.go")] = selectorFile(f.original.file.Name.Name)
+		}
+		return own, engine, nil
+	}
+}
+
+// fileEdit is a file's text without and with a bug.
+type fileEdit struct{ before, after string }
+
+// fileEdits returns the files of the project and of raft that a bug changes.
+func (b *Bug) fileEdits(root, raft string) (map[string]fileEdit, error) {
+	all := map[string]fileEdit{}
+	for _, from := range []struct {
+		dir, prefix string
+		edited      func(string) (map[string]string, error)
+	}{{root, "", b.editedFiles}, {raft, raftModule + "/", b.editedRaftFiles}} {
+		texts, err := from.edited(from.dir)
+		if err != nil {
+			return nil, err
+		}
+		for file, text := range texts {
+			before, err := os.ReadFile(filepath.Join(from.dir, filepath.FromSlash(file)))
+			if err != nil {
+				return nil, err
+			}
+			all[from.prefix+file] = fileEdit{string(before), text}
+		}
+	}
+	return all, nil
+}

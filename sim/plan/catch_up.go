@@ -1,0 +1,42 @@
+package plan
+
+// catchUpTime returns how much longer than usual a healed cluster may need to become quiescent
+// under the plan's limits. With small messages and few in flight, a member needs many round trips
+// to get the entire log, and it may apply only a few entries at a time. The result is 0 for a
+// node's defaults.
+//
+// It is twice the mean time, because a lost message costs more than its round trip.
+func (p *Plan) catchUpTime() Duration {
+	n, all := &p.Node, Duration(0)
+	if n.MessageBytes > 0 && n.Inflight > 0 {
+		all += Duration(p.expectedEntries()/entriesWithin(n.MessageBytes)/n.Inflight) * p.roundTrip()
+	}
+	if n.ApplyBytes > 0 {
+		all += Duration(p.expectedEntries()/entriesWithin(n.ApplyBytes)) * applyPause
+	}
+	return 2 * all
+}
+
+// entriesWithin estimates how many entries fit into a limit in bytes. One entry always does.
+func entriesWithin(bytes int) int { return max(1, bytes/entryBytes) }
+
+const (
+	// entryBytes is the approximate size of an entry with one write.
+	entryBytes = 100
+	// entriesPerOperation bounds the entries that an operation causes, including retries. The
+	// observed value is 4.6.
+	entriesPerOperation = 5
+	// applyPause is the mean delay before the simulator resumes a node that has more to apply.
+	applyPause = 25 * milli
+)
+
+// expectedEntries estimates the length of the log.
+func (p *Plan) expectedEntries() int { return entriesPerOperation * len(p.Operations) }
+
+// roundTrip returns the mean time from sending entries to their acknowledgement, including the
+// follower's fsync.
+func (p *Plan) roundTrip() Duration {
+	n := &p.Network
+	late := Duration(int64(n.ReorderMax) / 2 * int64(n.ReorderPPM) / 1_000_000)
+	return n.LatencyMin + n.LatencyMax + 2*late + (p.Disk.SyncMin+p.Disk.SyncMax)/2
+}

@@ -1,0 +1,11 @@
+package plan
+
+// drawEtcdClients adds clients of etcd's API to one plan in six, and to every plan of the etcd
+// profile.
+func (d *generator) drawEtcdClients() {
+	s := &generator{Stream: NewStream(d.p.Seed, "controllers", 0), p: d.p}
+	if s.Below(6) > 0 && d.p.Profile != "etcd" {
+		return
+	}
+	d.p.Clients.Controllers, d.p.Clients.EtcdWatchers = pick(s, 1, 2, 4), pick(s, 1, 3)
+}

@@ -1,0 +1,38 @@
+package plan
+
+// resourceFaults adds shortages of disk space and file descriptors, snapshots that are corrupted
+// while in use, and rolling restarts.
+func (d *generator) resourceFaults() {
+	s := &generator{Stream: NewStream(d.p.Seed, "wants", 0), p: d.p}
+	if s.Below(12) == 0 {
+		s.rollingUpgrade()
+		d.lostDisks = nil
+	}
+	if s.Below(4) > 0 {
+		return
+	}
+	if s.Below(4) == 0 { // long values in a long log, so that a snapshot frees much space
+		d.p.Clients.Padding, d.p.Clients.PaddingEvery, d.p.Node.SnapshotEntries, d.p.Node.SnapshotBytes = 1000, 0, 1000, 0
+	}
+	for range 1 + s.Below(4) {
+		f := Fault{At: s.duration(0, d.p.Safety-second), For: s.duration(second, 20*second), Do: pick(s, DiskFluctuates, DiskFluctuates, NoDescriptors, SnapshotRots), Node: s.drawTarget()}
+		switch f.Do {
+		case DiskFluctuates:
+			f.Period = s.duration(200*milli, 4*second)
+		case SnapshotRots:
+			f.For = 0
+			if s.Below(4) > 0 {
+				f.When, f.Node = SendsSnapshot, Itself
+			}
+		}
+		d.p.Faults = append(d.p.Faults, f)
+	}
+}
+
+// rollingUpgrade replaces all faults by rolling restarts. The cluster must then serve throughout.
+func (d *generator) rollingUpgrade() {
+	d.p.Faults = nil
+	for at := d.duration(second, 10*second); at < d.p.Safety-10*second; at += d.duration(20*second, 40*second) {
+		d.p.Faults = append(d.p.Faults, Fault{At: at, For: 20 * second, Do: Rolling})
+	}
+}

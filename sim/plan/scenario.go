@@ -1,0 +1,191 @@
+package plan
+
+import "slices"
+
+// A scenario is a short sequence of faults, together with the operations that expose their effect.
+// Bugs that need several faults within one election timeout would almost never be hit by
+// independent random faults. Each scenario is a method that takes its start time and the election
+// timeout.
+
+// workloadWindow is a period in which a scenario wants the clients' operations.
+type workloadWindow struct {
+	at, length  Duration
+	node        int  // the node that gets the reads; 0 for the nodes that believe they lead
+	staleLeader bool // nearly all operations are reads at a leader that may be deposed
+}
+
+// drawScenarios adds several scenarios of two kinds to half of the plans. Plans with lease reads
+// get them more often, because little else tests leader leases.
+func (d *generator) drawScenarios() {
+	if d.Below(2) == 0 && (!d.p.Node.LeaseReads || d.Below(2) == 0) {
+		return
+	}
+	all := []func(at, election Duration){d.unnoticedTransfer, d.deposedLeader, d.pausedLeader, d.campaignDuringRestarts, d.leaderFailures, d.slowReader, d.repeatedCrashes, d.hungLeaderDisk,
+		d.slowDiskFailover, d.minorityWithSlowDisk, d.returningLeader, d.overlappingMemberChanges, d.minorityDown, d.stableLeader}
+	a, b := all[d.Below(len(all))], all[d.Below(len(all))]
+	if d.p.Node.LeaseReads && d.Below(4) > 0 {
+		a = pick(d, d.leaseUnderDrift, d.lateHeartbeatAcks)
+	}
+	election := d.p.Node.Tick * Duration(d.p.Node.ElectionTicks)
+	for range 2 + d.Below(5) {
+		pick(d, a, b)(d.duration(3*second, d.p.Safety-10*second), election)
+	}
+	d.p.Clients.Count, d.p.Clients.Pipeline = pick(d, 8, 16), pick(d, 2, 4, 8)
+}
+
+// addFault adds a scenario's fault, within the safety phase.
+func (d *generator) addFault(f Fault) {
+	f.At = max(0, min(f.At, d.p.Safety-second))
+	d.p.Faults = append(d.p.Faults, f)
+}
+
+// addWindow concentrates operations in a period.
+func (d *generator) addWindow(at, length Duration, node int) {
+	d.windows = append(d.windows, workloadWindow{at: at, length: length, node: node})
+}
+
+// unnoticedTransfer transfers leadership while the leader is cut off in one or both directions, so
+// that it does not learn of its successor.
+func (d *generator) unnoticedTransfer(at, election Duration) {
+	d.transfers = append(d.transfers, at)
+	d.addFault(Fault{At: at + d.duration(-30*milli, 30*milli), For: d.duration(election/2, 3*election), Do: pick(d, Deaf, Deaf, Isolate, OneWay), Node: Leader})
+	d.addWindow(at-election/2, 2*election, 0)
+}
+
+// deposedLeader cuts a leader off until another one is elected. A slow clock makes it believe for
+// longer that it leads.
+func (d *generator) deposedLeader(at, election Duration) {
+	if d.Below(2) == 0 {
+		d.addFault(Fault{At: at - election, For: 4 * election, Do: Drift, Node: Leader, PPM: -120_000})
+	}
+	if d.Below(3) == 0 {
+		d.addFault(Fault{At: at - election, For: d.duration(election, 3*election), Do: Slow, Node: Leader, Latency: d.duration(milli, election/2)})
+	}
+	d.addFault(Fault{At: at, For: d.duration(election, 6*election), Do: pick(d, Isolate, Isolate, Deaf, Deaf, OneWay, Clog), Node: Leader})
+	d.addWindow(at-pick(d, election/4, 20*milli), pick[Duration](d, 2, 2, 4)*election, 0)
+}
+
+// leaseUnderDrift cuts off a leader that has just extended its leader lease. By its slow clock the
+// leader lease is still valid when the others' fast clocks start an election.
+func (d *generator) leaseUnderDrift(at, election Duration) {
+	for n := 1; n <= d.p.Nodes; n++ {
+		d.addFault(Fault{At: at - election, For: 3 * election, Do: Drift, Node: Number(n), PPM: 60_000})
+	}
+	d.addFault(Fault{At: at - election, For: 3 * election, Do: Drift, Node: Leader, PPM: -120_000})
+	d.addFault(Fault{At: at, For: 2 * election, Do: pick(d, Isolate, Isolate, Deaf), Node: Leader})
+	d.windows = append(d.windows, workloadWindow{at: at - d.duration(0, 60*milli), length: election + election/4, staleLeader: true})
+}
+
+// lateHeartbeatAcks delays the followers' responses to a leader, and then drops the leader's
+// messages. When the leader extends its leader lease on the late responses, the followers have
+// already waited for a long time. The links slow down in steps and other faults are removed,
+// because the leader would not last that long otherwise.
+func (d *generator) lateHeartbeatAcks(at, election Duration) {
+	length := d.duration(8*election, 14*election)
+	d.removeFaults(at-length-2*election, at+2*election)
+	for step := range 3 + Duration(d.Below(2)) {
+		d.addFault(Fault{At: at - length + step*election*3/2, For: length + 4*election, Do: Slow, Node: Leader, Latency: d.duration(election/4, election/3)})
+	}
+	d.addFault(Fault{At: at, For: 4 * election, Do: OneWay, Node: Leader})
+	d.addWindow(at-4*election, 5*election, 0)
+}
+
+// removeFaults removes the faults that overlap a period, so that they do not disturb a scenario.
+func (d *generator) removeFaults(from, to Duration) {
+	d.p.Faults = slices.DeleteFunc(d.p.Faults, func(f Fault) bool { return f.At < to && f.At+f.For > from })
+}
+
+// repeatedCrashes cuts one node's power at one disk operation after another, so that each recovery
+// finds the leftovers of the previous one.
+func (d *generator) repeatedCrashes(at, election Duration) {
+	n := Number(1 + d.Below(d.p.Nodes))
+	for range 4 + d.Below(8) {
+		d.addFault(Fault{At: at, For: 3 * election, Do: CrashAt, Node: n, Op: pick(d, "create", "remove", "rename", "syncdir", "syncdir", OpRecovery), Nth: 1 + d.Below(3)})
+		at += d.duration(election/2, 3*election)
+	}
+}
+
+// hungLeaderDisk hangs the leader's disk without any other fault. Writes must continue under
+// another leader.
+func (d *generator) hungLeaderDisk(at, election Duration) {
+	length := 14 * election
+	d.removeFaults(at-election, at+length)
+	d.addFault(Fault{At: at, For: length, Do: DiskHang, Node: Leader})
+	d.addWindow(at, length, 0)
+}
+
+// pausedLeader pauses and cuts off a leader, so that it handles the waiting requests without any
+// news from its peers.
+func (d *generator) pausedLeader(at, election Duration) {
+	length := d.duration(election/2, 3*election)
+	d.addFault(Fault{At: at, For: length, Do: pick(d, Pause, Pause, Suspend, Freeze), Node: Leader})
+	d.addFault(Fault{At: at, For: length + d.duration(0, election), Do: pick(d, Isolate, Deaf), Node: Leader})
+	d.addWindow(at-election/4, length+election/2, 0)
+}
+
+// campaignDuringRestarts makes one node miss the leader's messages while its peers restart. The
+// node campaigns, and a peer that forgets its promise to the leader votes for it.
+func (d *generator) campaignDuringRestarts(at, election Duration) {
+	d.addFault(Fault{At: at, For: 6 * election, Do: OneWay, Node: Leader, Peer: Number(1 + d.Below(d.p.Nodes))})
+	for range 2 + d.Below(4) {
+		d.addFault(Fault{At: at + election + d.duration(0, 4*election), For: d.duration(0, election/4), Do: Crash, Node: Follower})
+	}
+	d.addWindow(at+election, 5*election, 0)
+}
+
+// leaderFailures hits one leader after another, each before it has finished its work.
+func (d *generator) leaderFailures(at, election Duration) {
+	when := at
+	for range 3 + d.Below(6) {
+		f := Fault{At: when, For: d.duration(0, 3*election), Do: pick(d, Crash, Crash, Isolate, OneWay, CrashAt), Node: pick(d, Leader, Leader, Rising)}
+		if f.Do == CrashAt {
+			f.Op, f.Nth = OpPersisted, 1+d.Below(3)
+		}
+		d.addFault(f)
+		when += d.duration(election/4, 2*election)
+	}
+	d.addWindow(at-election/4, when-at, 0)
+}
+
+// slowReader makes a node's linearizable reads take longer than the writes at other nodes.
+func (d *generator) slowReader(at, election Duration) {
+	n, length := 1+d.Below(d.p.Nodes), d.duration(election, 6*election)
+	f := Fault{At: at, For: length, Do: pick(d, Slow, Clog, Lose, DiskSlow), Node: Number(n)}
+	switch f.Do {
+	case Slow, DiskSlow:
+		f.Latency = d.duration(milli, election/2)
+	case Lose:
+		f.Message, f.PPM, f.Node = pick(d, "MsgReadIndex", "MsgReadIndexResp"), 500_000, ""
+	}
+	d.addFault(f)
+	d.addWindow(at, length, n)
+}
+
+// placeInWindow moves an operation into a random window, and directs it to the node that the window
+// asks for.
+func (d *generator) placeInWindow(o *Operation) {
+	s := &d.windows[d.Below(len(d.windows))]
+	o.At = max(0, min(s.at+d.duration(0, s.length), d.p.Safety))
+	switch {
+	case s.staleLeader && d.Below(8) > 0:
+		o.Do, o.Node, o.Target = GetFollower, 0, Deposed
+	case !o.Do.isRead():
+		o.Target = pick(d, "", Leader)
+	case s.node > 0 && d.Below(4) > 0:
+		o.Do, o.Node = GetFollower, s.node
+	case s.node == 0 && d.Below(3) > 0:
+		o.Do, o.Node, o.Target = GetFollower, 0, pick(d, Deposed, Deposed, Leader)
+	}
+}
+
+// drawClockDrift gives each clock its own rate, or makes all clocks fast. A fault that slows one
+// clock then moves it far from the others.
+func (d *generator) drawClockDrift() {
+	if d.Below(6) > 0 && (!d.p.Node.LeaseReads || d.Below(2) == 0) {
+		return
+	}
+	least := pick(d, -60_000, 60_000)
+	for n := 1; n <= d.p.Nodes; n++ {
+		d.addFault(Fault{At: 0, For: d.p.Safety, Do: Drift, Node: Number(n), PPM: pick(d, least, 60_000, max(least, -20_000), max(least, 20_000))})
+	}
+}

@@ -1,0 +1,274 @@
+package plan
+
+import "slices"
+
+// focusedPlan repeats the scenarios of one theme and injects nothing else. Random crashes then
+// cannot mask the damage, and rare interleavings get many attempts. The clients are idle between
+// scenarios, so that later writes do not hide a wrong state.
+//
+// Each theme sets the options that its scenarios need, and returns the scenarios and the least time
+// between two of them.
+func (d *generator) focusedPlan() {
+	themes := []func() (scenarios []func(at, election Duration), apart Duration){d.membershipChurn, d.membershipChurn, d.snapshotCatchUp, d.snapshotCatchUp, d.leaderLeaseReads, d.leaderLeaseReads, d.logOverwrites, d.crashRecovery, d.rapidElections}
+	scenarios, apart := themes[d.Below(len(themes))]()
+	election := d.electionTimeout()
+	for at := 2*second + d.duration(0, apart); ; at += apart + d.duration(0, apart) {
+		if at > d.p.Safety-5*second {
+			return
+		}
+		pick(d, scenarios...)(at, election)
+	}
+}
+
+// electionTimeout returns the least time that a follower waits before it campaigns.
+func (d *generator) electionTimeout() Duration {
+	return d.p.Node.Tick * Duration(d.p.Node.ElectionTicks)
+}
+
+// triggeredFault adds a fault that is armed at a time and waits for one of the moments.
+func (d *generator) triggeredFault(at, election Duration, moments ...Moment) {
+	f := Fault{At: at, When: pick(d, moments...), For: d.duration(0, pick(d, election/4, election, 3*election))}
+	f.After = d.duration(0, pick(d, 0, milli, 20*milli, 100*milli, election))
+	f.Do = pick(d, Crash, Crash, Crash, Crash, Isolate, OneWay, Deaf, Pause, Busy, CrashAt, DiskSlow)
+	f.Node = pick(d, Itself, Itself, Other, Leader, Follower)
+	switch f.Do {
+	case CrashAt:
+		f.Op, f.Nth = pick(d, OpPersisted, OpPersisted, OpRecovery, "sync", "syncdir"), 1+d.Below(3)
+	case DiskSlow:
+		f.Latency = d.duration(milli, election)
+	}
+	d.addFault(f)
+}
+
+// addMemberChange adds a membership change or a leader transfer. It adds it several times, because
+// an attempt may come at a bad moment.
+func (d *generator) addMemberChange(at Duration, do Action, node, times int, apart Duration) {
+	for range times {
+		d.memberChanges = append(d.memberChanges, Operation{At: at, Do: do, Node: node})
+		at += d.duration(0, apart)
+	}
+}
+
+// membershipChurn is the theme in which members of a small cluster are added and removed while
+// leaders change, down to removing one of two.
+func (d *generator) membershipChurn() ([]func(at, election Duration), Duration) {
+	d.p.Nodes, d.p.Spares = pick(d, 2, 2, 2, 3, 4), pick(d, 1, 2, 3)
+	d.useManyClients()
+	in, next := []int{1, 2, 3, 4}[:d.p.Nodes], d.p.Nodes+1
+	return []func(at, election Duration){func(at, election Duration) {
+		d.disturbMemberChange(at, election)
+		switch {
+		case len(in) > 1 && (next > d.p.Nodes+d.p.Spares || d.Below(2) == 0):
+			i := d.Below(len(in))
+			d.removeMember(at, election, in[i])
+			in = slices.Delete(in, i, i+1)
+		case next <= d.p.Nodes+d.p.Spares && d.Below(4) == 0: // a learner that is never promoted
+			d.addMemberChange(at, AddMember, next, 2, election)
+			d.addMemberChange(at+3*election, Remove, next, 2, election)
+			d.wipeDuringRemoval(at+3*election, next)
+			next++
+		case next <= d.p.Nodes+d.p.Spares:
+			d.addMemberChange(at, AddMember, next, 1+d.Below(2), election)
+			d.addMemberChange(at+election, Promote, next, 4, election)
+			in = append(in, next)
+			next++
+		}
+	}}, 3*d.electionTimeout() + second
+}
+
+// useManyClients adds enough clients that writes are waiting when the next leader is elected.
+func (d *generator) useManyClients() {
+	d.p.Clients.Count, d.p.Clients.Pipeline = pick(d, 3, 8, 16), pick(d, 1, 2, 4, 8)
+}
+
+// disturbMemberChange adds faults, writes and leader transfers around a membership change.
+func (d *generator) disturbMemberChange(at, election Duration) {
+	for range d.Below(4) {
+		d.triggeredFault(at-d.duration(0, election), election, LogsChange, CommitsChange, AppliesChange, AppliesChange, Leads, HandsOver, Votes)
+	}
+	if d.Below(3) > 0 { // writes arrive together with the change
+		d.addWindow(at-20*milli, pick(d, 100*milli, 300*milli, 3*election), 0)
+	}
+	if d.Below(4) == 0 {
+		d.addMemberChange(at+d.duration(-election, election), Transfer, 0, 1, 0)
+	}
+}
+
+// removeMember removes a member, and often makes the leader fail before the removal completes. The
+// member may then be switched off, or it may have lost its disk.
+func (d *generator) removeMember(at, election Duration, node int) {
+	d.addMemberChange(at, Remove, node, 1+d.Below(4), election)
+	if d.Below(2) == 0 {
+		d.addFault(Fault{At: at - 10*milli, When: LogsChange, After: d.duration(0, pick(d, 5*milli, 30*milli)), For: d.duration(0, pick(d, election/2, 2*election)), Do: pick(d, Crash, Crash, OneWay, OneWay, Isolate, Pause, Busy, Busy), Node: Itself})
+	}
+	if d.Below(3) == 0 {
+		d.addFault(Fault{At: at - 10*milli, When: AppliesChange, After: d.duration(0, pick(d, 0, milli, 20*milli)), For: d.duration(0, election), Do: Crash, Node: pick(d, Leader, Itself)})
+	}
+	switch d.Below(5) {
+	case 0, 1:
+		d.addFault(Fault{At: at, When: AppliesChange, After: d.duration(0, election), Do: Crash, Node: Number(node), Stays: true})
+	case 2: // the member has just lost its disk, and returns with an empty one
+		away := d.duration(0, pick(d, 100*milli, election))
+		d.addFault(Fault{At: at - away + d.duration(0, 20*milli), For: away, Do: Wipe, Node: Number(node)})
+	case 3:
+		d.wipeDuringRemoval(at, node)
+	}
+}
+
+// wipeDuringRemoval restarts a node that is being removed with an empty disk, while its peers still
+// send to it. The leader is busy, so it applies the removal in one step with everything that
+// arrives meanwhile.
+func (d *generator) wipeDuringRemoval(at Duration, node int) {
+	tick := d.p.Node.Tick
+	d.addFault(Fault{At: at, When: pick(d, LogsChange, CommitsChange), For: d.duration(0, tick), Do: Wipe, Node: Number(node)})
+	d.addFault(Fault{At: at, When: CommitsChange, For: d.duration(tick, 3*tick), Do: Busy, Node: Itself})
+}
+
+// snapshotCatchUp is the theme in which followers lag until they need a snapshot, and faults hit
+// the transfer.
+func (d *generator) snapshotCatchUp() ([]func(at, election Duration), Duration) {
+	n := &d.p.Node
+	d.p.Nodes = pick(d, 3, 3, 2, 5)
+	n.SnapshotEntries, n.TailEntries, n.SegmentBytes = pick(d, 5, 5, 20), pick(d, 1, 1, 10), pick(d, 1<<10, 4<<10)
+	if d.Below(4) == 0 {
+		return []func(at, election Duration){d.hungLeaderWithLaggingFollower}, 18 * d.electionTimeout()
+	}
+	if d.Below(2) == 0 {
+		// A short run makes the last snapshot matter. A later one would repair the damage.
+		d.p.Safety = d.duration(10*second, 20*second)
+	}
+	return []func(at, election Duration){d.laggingFollower}, 4 * second
+}
+
+// laggingFollower cuts a node off during writes, and disturbs the snapshots that follow.
+func (d *generator) laggingFollower(at, election Duration) {
+	length := d.duration(election, 3*election)
+	late := pick(d, Follower, Number(1+d.Below(d.p.Nodes)))
+	d.addFault(Fault{At: at, For: length, Do: pick(d, Crash, Isolate, Isolate, Deaf), Node: late})
+	d.addWindow(at, length, 0)
+	for range 1 + d.Below(3) {
+		d.disturbSnapshot(at+d.duration(0, length), election)
+	}
+}
+
+// disturbSnapshot adds a fault to the next snapshot: a write fails partway or at the end, the
+// snapshot arrives twice, or one of the two sides fails.
+func (d *generator) disturbSnapshot(at, election Duration) {
+	f := Fault{At: at, When: pick(d, SendsSnapshot, SendsSnapshot, SavesSnapshot), For: d.duration(0, 3*election), Node: Other}
+	if f.When == SavesSnapshot {
+		f.Node = Itself
+	}
+	switch d.Below(7) {
+	case 0:
+		d.triggeredFault(at, election, SendsSnapshot, SendsSnapshot, TakesSnapshot, SavesSnapshot, Compacts)
+		return
+	case 1: // the response is lost before the snapshot's mark is in the log
+		slow := f
+		slow.Do, slow.For, slow.Latency = DiskSlow, 3*election, d.duration(election/8, election)
+		d.addFault(slow)
+		f.Do, f.For = OneWay, d.duration(0, election/2)
+	case 4: // the leader changes before the snapshot's mark is in the log
+		slow := f
+		slow.Do, slow.For, slow.Latency = DiskSlow, 5*election, d.duration(2*election, 5*election)
+		d.addFault(slow)
+		f.When, f.Do, f.Node, f.For = TakesSnapshot, pick(d, Isolate, Crash, Deaf), Leader, d.duration(3*election, 6*election)
+	case 5: // late responses cause a resend before the node has handled the first copy
+		slow := f
+		slow.Do, slow.For, slow.Latency = Slow, 6*election, d.duration(milli, election/4)
+		d.addFault(slow)
+		f.Do, f.For, f.After = Busy, d.duration(election, 6*election), d.duration(0, election)
+	case 6: // the network duplicates the snapshot
+		d.addFault(Fault{At: at, When: f.When, For: election, Do: Duplicate, PPM: 800_000})
+		f.Do = Busy
+	case 2:
+		f.Do, f.Nth = DiskFull, 1+d.Below(pick(d, 4, 8))
+	default:
+		f.Do, f.Nth = pick(d, DiskError, ShortWrite), 1+d.Below(pick(d, 4, 8))
+		if f.Do == DiskError {
+			f.Op = pick(d, "", "write", "sync", "create", "rename", "syncdir")
+		}
+	}
+	d.addFault(f)
+}
+
+// hungLeaderWithLaggingFollower hangs the leader's disk just as a follower returns that needs a
+// snapshot.
+func (d *generator) hungLeaderWithLaggingFollower(at, election Duration) {
+	hangs := at + d.duration(election, 3*election)
+	for range 1 + d.Below((d.p.Nodes+1)/2) {
+		d.addFault(Fault{At: at, For: hangs - at + d.duration(0, election/2), Do: pick(d, Isolate, Deaf), Node: Follower})
+	}
+	d.addFault(Fault{At: hangs, For: 14 * election, Do: DiskHang, Node: Leader})
+	d.addWindow(at, hangs-at, 0)
+}
+
+// leaderLeaseReads is the theme that tests reads under a leader lease.
+func (d *generator) leaderLeaseReads() ([]func(at, election Duration), Duration) {
+	d.p.Nodes, d.p.Spares = pick(d, 3, 3, 3, 5, 2), 0
+	d.p.Node.LeaseReads, d.p.Node.ElectionTicks = true, pick(d, 10, 10, 5)
+	d.useManyClients()
+	if d.Below(4) == 0 {
+		return []func(at, election Duration){d.lateHeartbeatAcks}, 16 * d.electionTimeout()
+	}
+	return []func(at, election Duration){pick(d, d.leaseUnderDrift, d.disruptiveCandidate, d.disruptiveCandidate, d.nodeInLaterTerm, d.pausedLeader)}, 6 * d.electionTimeout()
+}
+
+// disruptiveCandidate makes a node campaign that does not hear the leader, while other nodes
+// restart and the leader is cut off.
+func (d *generator) disruptiveCandidate(at, election Duration) {
+	d.addFault(Fault{At: at, For: 3 * election, Do: OneWay, Node: Leader, Peer: Number(1 + d.Below(d.p.Nodes))})
+	for range d.p.Nodes/2 + d.Below(2) {
+		d.addFault(Fault{At: at + election/2, When: Campaigns, After: d.duration(0, pick(d, 0, milli)), For: d.duration(0, pick(d, 0, milli, 20*milli)), Do: Crash, Node: Other})
+	}
+	d.addFault(Fault{At: at + election/2, When: pick(d, Campaigns, Stands), After: d.duration(0, 10*milli), For: 2 * election, Do: pick(d, Isolate, Deaf), Node: Leader})
+	// The operations are mostly reads: they renew the leader lease, and after a write the candidate
+	// could not win.
+	d.windows = append(d.windows, workloadWindow{at: at + election/2, length: 2 * election, staleLeader: true})
+}
+
+// nodeInLaterTerm leaves a node in a later term than the leader's. Its responses make other nodes
+// forget their leader.
+func (d *generator) nodeInLaterTerm(at, election Duration) {
+	d.addFault(Fault{At: at, For: d.duration(election, 2*election), Do: pick(d, Pause, Isolate), Node: Leader})
+	d.addFault(Fault{At: at, When: Stands, For: d.duration(0, 3*election), Do: pick(d, OneWay, Isolate), Node: Itself})
+	d.addFault(Fault{At: at, For: 8 * election, Do: Replay, PPM: 200_000})
+	for n := range d.p.Nodes {
+		d.addFault(Fault{At: at + 2*election, For: 4 * election, Do: OneWay, Node: Number(1 + n), Peer: Number(1 + d.Below(d.p.Nodes))})
+	}
+	d.addFault(Fault{At: at + d.duration(3*election, 5*election), For: 2 * election, Do: pick(d, Isolate, Deaf), Node: Leader})
+	d.windows = append(d.windows, workloadWindow{at: at + 2*election, length: 4 * election, staleLeader: true})
+}
+
+// crashRecovery is the theme in which nodes lose power during starts, snapshots, compactions and
+// votes.
+func (d *generator) crashRecovery() ([]func(at, election Duration), Duration) {
+	n := &d.p.Node
+	n.SnapshotEntries, n.TailEntries, n.SegmentBytes = pick(d, 5, 20), pick(d, 1, 10), 1<<10
+	return []func(at, election Duration){d.repeatedCrashes, func(at, election Duration) {
+		for range 2 + d.Below(4) {
+			d.triggeredFault(at, election, Starts, Starts, Compacts, SavesSnapshot, TakesSnapshot, Votes)
+			at += d.duration(0, election)
+		}
+	}}, 5 * second
+}
+
+// logOverwrites is the theme in which successive leaders overwrite entries that others have written
+// or are about to write.
+func (d *generator) logOverwrites() ([]func(at, election Duration), Duration) {
+	d.p.Nodes = pick(d, 3, 3, 4, 5)
+	d.useManyClients()
+	return []func(at, election Duration){d.minorityWithSlowDisk, d.minorityWithSlowDisk, d.slowDiskFailover, d.returningLeader, d.overlappingMemberChanges}, 6*d.electionTimeout() + second
+}
+
+// rapidElections is the theme in which leaders follow each other closely.
+func (d *generator) rapidElections() ([]func(at, election Duration), Duration) {
+	d.p.Nodes = pick(d, 3, 4, 5)
+	return []func(at, election Duration){d.leaderFailures, d.unnoticedTransfer, d.campaignDuringRestarts, func(at, election Duration) {
+		for range 2 + d.Below(4) {
+			d.triggeredFault(at, election, Votes, Stands, Leads, Leads, HandsOver, Campaigns)
+			at += d.duration(0, election)
+		}
+		d.addFault(Fault{At: at, For: election, Do: pick(d, Crash, Isolate, Pause), Node: Leader})
+		d.addWindow(at-election, 3*election, 0)
+	}}, 5 * second
+}
