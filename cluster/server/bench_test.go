@@ -10,7 +10,6 @@ import (
 	"testing"
 
 	"github.com/lockstepdb/lockstep/cluster/server/internal/grpcapi"
-	"github.com/lockstepdb/lockstep/cluster/server/internal/service"
 	"github.com/lockstepdb/lockstep/cluster/tracing"
 	"github.com/lockstepdb/lockstep/kv"
 	"github.com/lockstepdb/lockstep/kv/kvpb"
@@ -90,5 +89,5 @@ func benchmarkPipeline(b *testing.B, kind kvpb.OperationKind, each int, change f
 }
 
 func operationMethodName(k kvpb.OperationKind) string {
-	return service.MethodNames[grpcapi.OperationMethod(k)]
+	return grpcapi.OperationMethod(k).String()
 }

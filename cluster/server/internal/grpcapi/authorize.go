@@ -71,7 +71,7 @@ func peerAddress(ctx context.Context) netip.Addr {
 
 // authorizeCall checks a gRPC call or stream before its message is received. Keys are checked after that, by authorizeKeys.
 func (s *Server) authorizeCall(ctx context.Context, c *incoming) error {
-	if s.IsUnrestricted() || service.RequiredRole[c.method] == 0 {
+	if s.IsUnrestricted() || c.method.IsPublic() {
 		return nil
 	}
 	if s.Access != nil {
@@ -83,7 +83,7 @@ func (s *Server) authorizeCall(ctx context.Context, c *incoming) error {
 // authorizeKeys checks the key of a call that was permitted, and the caller again if the message took long to come.
 func (s *Server) authorizeKeys(ctx context.Context, message any) error {
 	c := incomingOf(ctx)
-	if s.Access == nil || service.RequiredRole[c.method] == 0 {
+	if s.Access == nil || c.method.IsPublic() {
 		return nil
 	}
 	if time.Since(c.began) > ReauthorizeInterval {

@@ -63,12 +63,12 @@ func (c *incoming) decode(b []byte, message protobuf.Message) error {
 		size = int(binary.LittleEndian.Uint32(b[len(b)-4:])) // inflate verifies it
 	}
 	switch {
-	case service.RequiredRole[c.method] == 0 && size > openMessageBytesMax:
+	case c.method.IsPublic() && size > openMessageBytesMax:
 		return s.fail(c, c.method, service.FailOverloaded, 0, messageLong(openMessageBytesMax))
 	case size > s.MessageBytesMax:
 		return status.Errorf(codes.ResourceExhausted,
 			"the message has %d bytes after decompression, and may have %d", size, s.MessageBytesMax)
-	case service.LongLived[c.method] && c.method != service.MethodPipeline && size > s.streamMessageBytesMax():
+	case c.method.IsLongLived() && c.method != service.MethodPipeline && size > s.streamMessageBytesMax():
 		return s.fail(c, c.method, service.FailInvalid, 0, messageLong(s.streamMessageBytesMax()))
 	}
 	most := decodedBytesMax
@@ -122,7 +122,7 @@ func (c *incoming) reserveDecoded(bytes int) (release func(), err error) {
 			c.s.Decoded.Size)
 		return nil, c.s.failOrContext(c, c.method, service.FailOverloaded.WithDetail(detail, service.Facts{}), 0)
 	}
-	if service.LongLived[c.method] {
+	if c.method.IsLongLived() {
 		return release, nil
 	}
 	context.AfterFunc(c, release)

@@ -15,9 +15,6 @@ import (
 	"google.golang.org/grpc/status"
 )
 
-// etcdPrefix begins the full name of each method of etcd's API.
-const etcdPrefix = "/etcdserverpb."
-
 // NewEtcdServer serves etcd's API, with the limits and the access list of the node's own.
 func (s *Server) NewEtcdServer(l *admission.Listener) *grpc.Server {
 	s.etcdListener = l
@@ -30,7 +27,7 @@ func (s *Server) NewEtcdServer(l *admission.Listener) *grpc.Server {
 	etcd.Register(g, etcdNode{s}, s.Cluster, func(d *grpc.ServiceDesc) *grpc.ServiceDesc {
 		out := s.withAuth(d)
 		out.Methods = slices.DeleteFunc(out.Methods, func(m grpc.MethodDesc) bool {
-			return methodOf("/"+d.ServiceName+"/"+m.MethodName) == service.MethodOther
+			return service.MethodOf("/"+d.ServiceName+"/"+m.MethodName) == service.MethodOther
 		})
 		return out
 	})
@@ -54,7 +51,7 @@ func (s *Server) ServeEtcd(g *grpc.Server) error {
 
 // transportOf is the way in which a gRPC call came.
 func transportOf(fullMethod string) service.Transport {
-	if strings.HasPrefix(fullMethod, etcdPrefix) {
+	if strings.HasPrefix(fullMethod, service.EtcdPrefix) {
 		return service.OverEtcd
 	}
 	return service.OverGRPC
@@ -116,17 +113,4 @@ func (c *incoming) translateError(err error) error {
 		return status.Error(codes.Unavailable, rpctypes.ErrorDesc(err)) // after etcd's own code clientv3 would give up all watches of the stream
 	}
 	return err
-}
-
-// etcdMethods are the methods of etcd's API as this package knows them.
-var etcdMethods = map[string]service.Method{
-	"KV/Range": service.MethodRange, "KV/RangeStream": service.MethodList, "KV/Put": service.MethodPut, "KV/DeleteRange": service.MethodDelete, "KV/Txn": service.MethodTxn, "KV/Compact": service.MethodCompact,
-	"Watch/Watch":      service.MethodWatches,
-	"Lease/LeaseGrant": service.MethodGrantLease, "Lease/LeaseRevoke": service.MethodRevokeLease, "Lease/LeaseKeepAlive": service.MethodKeepAlive, "Lease/LeaseTimeToLive": service.MethodGetLease,
-	"Lease/LeaseLeases":  service.MethodListLeases,
-	"Cluster/MemberList": service.MethodMembers, "Cluster/MemberAdd": service.MethodChangeMember, "Cluster/MemberRemove": service.MethodChangeMember, "Cluster/MemberPromote": service.MethodChangeMember,
-	"Cluster/MemberUpdate": service.MethodChangeMember,
-	"Maintenance/Status":   service.MethodStatus, "Maintenance/Alarm": service.MethodStatus, "Maintenance/Defragment": service.MethodStatus, "Maintenance/Hash": service.MethodBackup, "Maintenance/HashKV": service.MethodBackup,
-	"Maintenance/Snapshot": service.MethodBackup, "Maintenance/MoveLeader": service.MethodTransferLeader,
-	"Auth/Authenticate": service.MethodAuthenticate, "Auth/AuthStatus": service.MethodAuthenticate,
 }

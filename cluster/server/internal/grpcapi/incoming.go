@@ -84,7 +84,7 @@ func incomingOf(ctx context.Context) *incoming {
 
 // opened is called with the headers of each call. It refuses nothing itself: gRPC would keep the timer of the caller's deadline.
 func (s *Server) opened(ctx context.Context, info *tap.Info) (context.Context, error) {
-	k := methodOf(info.FullMethodName)
+	k := service.MethodOf(info.FullMethodName)
 	p, ok := peer.FromContext(ctx)
 	if k == service.MethodOther || !ok {
 		return ctx, nil // it gets no handler
@@ -92,7 +92,7 @@ func (s *Server) opened(ctx context.Context, info *tap.Info) (context.Context, e
 	now := time.Now()
 	c := &incoming{Context: ctx, s: s, frames: p.AuthInfo.(accountedInfo).frames, method: k, began: now, headers: info.Header, account: s.Uploads,
 		transport: transportOf(info.FullMethodName), waits: true, since: now}
-	if service.RequiredRole[k] == 0 {
+	if k.IsPublic() {
 		c.account = s.openCalls
 	}
 	c.frames.open(c)
@@ -106,7 +106,7 @@ func (c *incoming) came(bytes, padding int) {
 		c.since = time.Now()
 	}
 	c.pending += bytes
-	large := service.RequiredRole[c.method] == 0 && c.pending > openMessageBytesMax
+	large := c.method.IsPublic() && c.pending > openMessageBytesMax
 	c.mu.Unlock()
 	if large {
 		go c.refuse(service.FailOverloaded, messageLong(openMessageBytesMax))
@@ -150,7 +150,7 @@ func (c *incoming) took(bytes int) {
 	c.pending = max(0, c.pending-messagePrefixBytes-bytes)
 	held := int64(c.pending)
 	c.mu.Unlock()
-	if service.RequiredRole[c.method] == 0 { // everybody may leave it open, so it stays in the account
+	if c.method.IsPublic() { // everybody may leave it open, so it stays in the account
 		held += c.ownBytes()
 	}
 	c.account.Keep(&c.upload, held)
@@ -350,7 +350,7 @@ func (s *incomingStream) RecvMsg(message any) error {
 	s.call.await()
 	bytes, err := s.call.receiveMessage(s.ServerStream.RecvMsg, message)
 	s.call.took(bytes)
-	if err == nil && service.RequiredRole[s.call.method] != 0 && !s.works.Swap(true) { // what is open to everybody keeps no connection from others
+	if err == nil && !s.call.method.IsPublic() && !s.works.Swap(true) { // what is open to everybody keeps no connection from others
 		s.call.frames.client.BeginRequest()
 	}
 	return err

@@ -48,11 +48,11 @@ func (s *Server) panicError(ctx context.Context, k service.Method, v any) error 
 func (s *Server) recordCall(ctx context.Context, k service.Method, start time.Time, err error) {
 	t, took := incomingOf(ctx).transport, time.Since(start)
 	s.Metrics.CountRequests(t, k, codeIndex(err), 1)
-	if !service.LongLived[k] { // how long a stream was open is no latency
+	if !k.IsLongLived() { // how long a stream was open is no latency
 		s.Metrics.ObserveDuration(t, k, took)
 	}
 	if s.Log.IsDebugEnabled() {
-		s.Log.Logger.Debug("request", "request", s.Log.RequestID(requestID(ctx)), "transport", service.TransportNames[t], "method", service.MethodNames[k],
+		s.Log.Logger.Debug("request", "request", s.Log.RequestID(requestID(ctx)), "transport", t.String(), "method", k.String(),
 			"code", status.Code(err).String(), "took", took)
 	}
 }
@@ -95,7 +95,7 @@ func (s *Server) superviseStream(impl any, stream *incomingStream, handle grpc.S
 	}
 	caller, rights := s.newCaller(ctx), time.NewTicker(ReauthorizeInterval)
 	defer rights.Stop()
-	if caller == nil || service.RequiredRole[k] == 0 {
+	if caller == nil || k.IsPublic() {
 		rights.Stop()
 	}
 	for {

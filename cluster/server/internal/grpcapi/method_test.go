@@ -6,6 +6,7 @@ import (
 	"github.com/lockstepdb/lockstep/cluster/server/internal/service"
 	"github.com/prometheus/client_golang/prometheus"
 	"github.com/stretchr/testify/require"
+	"google.golang.org/grpc"
 	"google.golang.org/grpc/codes"
 	"google.golang.org/grpc/status"
 )
@@ -25,6 +26,19 @@ func TestCardinality(t *testing.T) {
 	require.LessOrEqual(t, len(series), len(service.HTTPCodes)+17)
 	require.Less(t, len(service.HTTPCodes), service.CodeCount)
 	for _, full := range []string{"", "/", "x", "/a/b", "/lockstep.kv.v1.KV/Nope", "/lockstep.kv.v1.KV"} {
-		require.Equal(t, service.MethodOther, methodOf(full))
+		require.Equal(t, service.MethodOther, service.MethodOf(full))
+	}
+}
+
+// A method without a row in the table would be served without a check of the caller's role.
+func TestEveryRegisteredMethodIsInTheTable(t *testing.T) {
+	s := New(&service.Service{Options: service.Options{}.WithDefaults()})
+	for _, g := range []*grpc.Server{s.NewNativeServer(nil), s.NewEtcdServer(nil)} {
+		for name, info := range g.GetServiceInfo() {
+			for _, m := range info.Methods {
+				require.NotEqual(t, service.MethodOther, service.MethodOf("/"+name+"/"+m.Name), "%s/%s", name, m.Name)
+			}
+		}
+		g.Stop()
 	}
 }

@@ -22,12 +22,12 @@ func (s *Server) unaryInterceptor() grpc.UnaryServerInterceptor {
 		return s.interceptUnary
 	}
 	return func(ctx context.Context, q any, info *grpc.UnaryServerInfo, handle grpc.UnaryHandler) (any, error) {
-		k := methodOf(info.FullMethod)
-		if k >= service.MethodStatus {
+		k := service.MethodOf(info.FullMethod)
+		if !k.IsTraced() {
 			return s.interceptUnary(ctx, q, info, handle)
 		}
 		ctx = s.Tracer.Begin(ctx, strings.Join(metadata.ValueFromIncomingContext(ctx, "traceparent"), ","),
-			strings.Join(metadata.ValueFromIncomingContext(ctx, "tracestate"), ","), service.MethodNames[k], service.SpanOptions[transportOf(info.FullMethod)]...)
+			strings.Join(metadata.ValueFromIncomingContext(ctx, "tracestate"), ","), k.String(), service.SpanOptions[transportOf(info.FullMethod)]...)
 		span := trace.SpanFromContext(ctx)
 		defer span.End()
 		r, err := s.interceptUnary(ctx, q, info, handle)
@@ -52,5 +52,5 @@ func isServerFault(c grpccodes.Code) bool {
 
 // startRootTrace begins a trace for one operation of a pipeline: a stream lasts too long to be one itself.
 func (s *Server) startRootTrace(k service.Method) *tracing.Request {
-	return s.Tracer.Root(service.MethodNames[k], service.SpanOptions[service.OverPipeline]...)
+	return s.Tracer.Root(k.String(), service.SpanOptions[service.OverPipeline]...)
 }

@@ -128,7 +128,7 @@ func (x *exchange) finish() {
 	took := time.Since(x.start)
 	x.annotateSpan()
 	m.CountRequests(service.OverHTTP, x.method, service.HTTPCodeIndex(x.status), 1)
-	if !service.LongLived[x.method] {
+	if !x.method.IsLongLived() {
 		m.ObserveDuration(service.OverHTTP, x.method, took)
 	}
 	m.ReceivedBytes[service.OverHTTP].Add(float64(x.bytesIn))
@@ -206,22 +206,13 @@ func (x *exchange) fail(f *service.Failure, leader uint64, detail string) {
 	if f.NeedsLeaderHint() {
 		hint = x.s.LeaderHint(leader)
 	}
-	if f == service.FailNotLeader && hint.GetHttpAddress() != "" && hint.GetNode() != x.s.NodeID && (x.s.redirectsWrites() || x.beginsWithRead()) {
+	if f == service.FailNotLeader && hint.GetHttpAddress() != "" && hint.GetNode() != x.s.NodeID && (x.s.redirectsWrites() || x.method.ReadsFirst()) {
 		x.redirect(hint)
 		return
 	}
 	if detail = x.s.FailureDetail(f, detail); !x.refuseWithEvent(f, detail) {
 		x.writeProblem(problemOf(f), detail, hint)
 	}
-}
-
-// beginsWithRead says that the request begins with a linearizable read, which only the leader may serve by some configurations.
-func (x *exchange) beginsWithRead() bool {
-	switch x.method {
-	case service.MethodGet, service.MethodHead, service.MethodList, service.MethodCompact, service.MethodLimits, service.MethodRevokeLease, service.MethodGetLease, service.MethodListLeases:
-		return true
-	}
-	return false
 }
 
 // redirect sends the client to the leader, with path and query as they came.

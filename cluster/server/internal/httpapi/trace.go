@@ -22,7 +22,7 @@ func (s *Server) withTracing(handle http.HandlerFunc) http.HandlerFunc {
 			return
 		}
 		ctx := s.Tracer.Begin(r.Context(), r.Header.Get("Traceparent"), strings.Join(r.Header["Tracestate"], ","),
-			service.MethodNames[service.MethodOther], service.SpanOptions[service.OverHTTP]...)
+			service.MethodOther.String(), service.SpanOptions[service.OverHTTP]...)
 		defer trace.SpanFromContext(ctx).End()
 		handle(w, r.WithContext(ctx))
 	}
@@ -34,7 +34,7 @@ func (x *exchange) annotateSpan() {
 		return
 	}
 	span := trace.SpanFromContext(x.r.Context())
-	span.SetName(service.MethodNames[x.method])
+	span.SetName(x.method.String())
 	span.SetAttributes(attribute.Int("http.response.status_code", x.status), attribute.String("lockstep.request", x.id))
 	if x.status >= http.StatusInternalServerError {
 		span.SetStatus(codes.Error, http.StatusText(x.status))

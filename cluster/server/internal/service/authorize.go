@@ -26,9 +26,9 @@ func Authorize(g *access.Grant, k Method, key []byte) cluster.Reason {
 	switch {
 	case g == nil:
 		return ReasonUnauthenticated
-	case (k == MethodBackup || k == MethodCompact || k == MethodLimits || k == MethodListLeases) && !g.AllowsKey(RequiredRole[k], nil): // they are about all keys, and the grant is for those with a prefix
+	case methods[k].flags&allKeys != 0 && !g.AllowsKey(methods[k].role, nil): // they are about all keys, and the grant is for those with a prefix
 		return ReasonPermissionDenied
-	case len(key) == 0 && g.Allows(RequiredRole[k]), len(key) > 0 && g.AllowsKey(RequiredRole[k], key):
+	case len(key) == 0 && g.Allows(methods[k].role), len(key) > 0 && g.AllowsKey(methods[k].role, key):
 		return cluster.ReasonNone
 	}
 	return ReasonPermissionDenied
@@ -39,7 +39,7 @@ func AuthorizeRange(g *access.Grant, k Method, key, end []byte) cluster.Reason {
 	switch {
 	case g == nil:
 		return ReasonUnauthenticated
-	case len(key) == 0 && g.Allows(RequiredRole[k]), len(key) > 0 && g.AllowsRange(RequiredRole[k], key, end): // an empty key is refused for that, later
+	case len(key) == 0 && g.Allows(methods[k].role), len(key) > 0 && g.AllowsRange(methods[k].role, key, end): // an empty key is refused for that, later
 		return cluster.ReasonNone
 	}
 	return ReasonPermissionDenied

@@ -67,7 +67,7 @@ func (l *RequestLog) Admit(now time.Time) (suppressed int, ok bool) {
 
 // Failure reports a failure that is not the caller's fault, after admit.
 func (l *RequestLog) Failure(id string, t Transport, k Method, f *Failure, suppressed int) {
-	args := []any{"request", id, "transport", TransportNames[t], "method", MethodNames[k], "reason", ReasonName(f.Reason)}
+	args := []any{"request", id, "transport", t.String(), "method", k.String(), "reason", ReasonName(f.Reason)}
 	if suppressed > 0 {
 		args = append(args, "suppressed", suppressed)
 	}
@@ -76,7 +76,7 @@ func (l *RequestLog) Failure(id string, t Transport, k Method, f *Failure, suppr
 
 // denied reports a caller that was turned away, after admit.
 func (l *RequestLog) denied(id string, t Transport, k Method, caller string, suppressed int) {
-	args := []any{"transport", TransportNames[t], "method", MethodNames[k], "caller", caller}
+	args := []any{"transport", t.String(), "method", k.String(), "caller", caller}
 	if id != "" {
 		args = append(args, "request", id)
 	}
@@ -88,7 +88,7 @@ func (l *RequestLog) denied(id string, t Transport, k Method, caller string, sup
 
 // Panic reports a defect. It is never limited.
 func (l *RequestLog) Panic(id string, t Transport, k Method, value any, stack []byte) {
-	l.Logger.Error("panic in a request handler", "request", id, "transport", TransportNames[t], "method", MethodNames[k],
+	l.Logger.Error("panic in a request handler", "request", id, "transport", t.String(), "method", k.String(),
 		"panic", fmt.Sprint(value), "stack", string(stack))
 }
 

@@ -1,38 +1,16 @@
 package service
 
 import (
+	"strings"
+
 	"github.com/lockstepdb/lockstep/cluster/server/access"
-	"go.opentelemetry.io/otel/attribute"
-	"go.opentelemetry.io/otel/trace"
 )
 
-// RequiredRole is the role that each method takes. Those without one are open to everybody: they tell nothing of the keys.
-var RequiredRole = [MethodCount]access.Role{MethodGet: access.Read, MethodHead: access.Read, MethodPut: access.Write, MethodDelete: access.Write,
-	MethodOpenSession: access.Write, MethodCloseSession: access.Write,
-	MethodRange: access.Read, MethodList: access.Read, MethodTxn: access.Read, MethodCompact: access.Admin, MethodLimits: access.Admin,
-	MethodWatch: access.Read, MethodGrantLease: access.Write, MethodKeepAlive: access.Write, MethodRevokeLease: access.Write, MethodGetLease: access.Read, MethodListLeases: access.Read,
-	MethodStatus: access.Read, MethodMembers: access.Read,
-	MethodTransferLeader: access.Admin, MethodChangeMember: access.Admin, MethodBackup: access.Admin, MethodPipeline: access.Read, MethodWatches: access.Read, MethodOther: access.Admin}
-
-// LongLived are the methods whose calls last for as long as their clients wish.
-var LongLived = [MethodCount]bool{MethodPipeline: true, MethodWatches: true, MethodBackup: true, MethodList: true, MethodWatch: true, MethodKeepAlive: true, MethodHealth: true, MethodReflection: true}
-
-// Transport is the way in which an operation came.
-type Transport uint8
-
-const (
-	OverHTTP Transport = iota
-	OverGRPC
-	OverPipeline
-	OverEtcd
-	transportCount
-)
-
-var TransportNames = [transportCount]string{"http", "grpc", "pipeline", "etcd"}
-
-// Method is what was asked for. Everything that is not the store's own is folded, so that clients cannot make labels.
+// Method is a kind of operation, independent of the API through which it arrives. Anything unknown
+// is MethodOther, so that clients cannot create metric labels.
 type Method uint8
 
+// The methods. The table below describes them.
 const (
 	MethodGet Method = iota
 	MethodHead
@@ -56,27 +34,111 @@ const (
 	MethodTransferLeader
 	MethodChangeMember
 	MethodBackup
-	MethodPipeline // the stream itself; its operations count under the pipeline transport
-	MethodWatches  // etcd's stream of any number of watches
+	MethodPipeline // the stream itself; its operations count under OverPipeline
+	MethodWatches  // etcd's stream, which carries any number of watches
 	MethodAuthenticate
 	MethodHealth
 	MethodReflection
-	MethodPage // probes, documents and the like
+	MethodPage // HTTP probes and documentation
 	MethodOther
-	MethodCount
+	methodCount
 )
 
-var MethodNames = [MethodCount]string{"get", "head", "put", "delete", "open_session", "close_session", "range", "list", "txn", "compact", "limits",
-	"watch", "grant_lease", "keep_alive", "revoke_lease", "get_lease", "list_leases", "status", "members",
-	"transfer_leader", "change_member", "backup", "pipeline", "watches", "authenticate", "health", "reflection", "page", "other"}
+// The flags of a method.
+const (
+	longLived  = 1 << iota // a call may last for as long as its client wishes
+	allKeys                // it concerns all keys, so a grant for a prefix is not enough
+	readsFirst             // it may begin with a linearizable read
+	traced                 // a unary gRPC call gets a span
+)
 
-// Spans have the names of methods and transports that metrics have. The instrumentation that OpenTelemetry has for net/http and gRPC is
-// not used: it puts paths into spans, and paths are keys.
+// public is the role of methods that reveal nothing about keys, and need no credentials.
+const public = 0
 
-// SpanOptions say in which way an operation came. They are made once, since most requests are not sampled.
-var SpanOptions = func() (o [transportCount][]trace.SpanStartOption) {
-	for t, name := range TransportNames {
-		o[t] = []trace.SpanStartOption{trace.WithSpanKind(trace.SpanKindServer), trace.WithAttributes(attribute.String("lockstep.transport", name))}
+// methods is the one table of what the server knows about each method. The HTTP routes are in
+// package httpapi, with their handlers.
+var methods = [methodCount]struct {
+	name  string // in metrics, logs and spans
+	role  access.Role
+	flags int
+	grpc  string // gRPC methods of package lockstep.kv.v1, separated by spaces; or full names
+	etcd  string // the same for package etcdserverpb
+}{
+	MethodGet:          {"get", access.Read, traced | readsFirst, "KV/Get", ""},
+	MethodHead:         {"head", access.Read, readsFirst, "", ""},
+	MethodPut:          {"put", access.Write, traced, "KV/Put TTL/Put", "KV/Put"},
+	MethodDelete:       {"delete", access.Write, traced, "KV/Delete", "KV/DeleteRange"},
+	MethodOpenSession:  {"open_session", access.Write, traced, "KV/OpenSession", ""},
+	MethodCloseSession: {"close_session", access.Write, traced, "KV/CloseSession", ""},
+	MethodRange:        {"range", access.Read, traced, "KV/Range", "KV/Range"},
+	MethodList:         {"list", access.Read, longLived | readsFirst, "KV/List", "KV/RangeStream"},
+	MethodTxn:          {"txn", access.Read, traced, "KV/Txn", "KV/Txn"},
+	MethodCompact:      {"compact", access.Admin, traced | allKeys | readsFirst, "KV/Compact", "KV/Compact"},
+	MethodLimits:       {"limits", access.Admin, traced | allKeys | readsFirst, "KV/Limits", ""},
+	MethodWatch:        {"watch", access.Read, longLived, "KV/Watch", ""},
+	MethodGrantLease:   {"grant_lease", access.Write, traced, "Lease/Grant", "Lease/LeaseGrant"},
+	MethodKeepAlive:    {"keep_alive", access.Write, longLived, "Lease/KeepAlive", "Lease/LeaseKeepAlive"},
+	MethodRevokeLease:  {"revoke_lease", access.Write, traced | readsFirst, "Lease/Revoke", "Lease/LeaseRevoke"},
+	MethodGetLease:     {"get_lease", access.Read, traced | readsFirst, "Lease/Get", "Lease/LeaseTimeToLive"},
+	MethodListLeases:   {"list_leases", access.Read, traced | allKeys | readsFirst, "Lease/List", "Lease/LeaseLeases"},
+	MethodStatus: {"status", access.Read, 0, "Cluster/Status",
+		"Maintenance/Status Maintenance/Alarm Maintenance/Defragment"},
+	MethodMembers:        {"members", access.Read, 0, "Cluster/Members", "Cluster/MemberList"},
+	MethodTransferLeader: {"transfer_leader", access.Admin, 0, "Cluster/TransferLeader", "Maintenance/MoveLeader"},
+	MethodChangeMember: {"change_member", access.Admin, 0, "Cluster/ChangeMember",
+		"Cluster/MemberAdd Cluster/MemberRemove Cluster/MemberPromote Cluster/MemberUpdate"},
+	MethodBackup: {"backup", access.Admin, longLived | allKeys, "Cluster/Backup",
+		"Maintenance/Snapshot Maintenance/Hash Maintenance/HashKV"},
+	MethodPipeline:     {"pipeline", access.Read, longLived, "KV/Pipeline", ""},
+	MethodWatches:      {"watches", access.Read, longLived, "", "Watch/Watch"},
+	MethodAuthenticate: {"authenticate", public, 0, "", "Auth/Authenticate Auth/AuthStatus"},
+	MethodHealth: {"health", public, longLived,
+		"/grpc.health.v1.Health/Check /grpc.health.v1.Health/List /grpc.health.v1.Health/Watch", ""},
+	MethodReflection: {"reflection", public, longLived, "/grpc.reflection.v1.ServerReflection/ServerReflectionInfo " +
+		"/grpc.reflection.v1alpha.ServerReflection/ServerReflectionInfo", ""},
+	MethodPage:  {"page", public, 0, "", ""},
+	MethodOther: {"other", access.Admin, 0, "", ""},
+}
+
+// String returns the name of the method in metrics, logs and spans.
+func (m Method) String() string { return methods[m].name }
+
+// IsPublic reports whether the method needs no credentials.
+func (m Method) IsPublic() bool { return methods[m].role == public }
+
+// IsLongLived reports whether a call may last for as long as its client wishes.
+func (m Method) IsLongLived() bool { return methods[m].flags&longLived != 0 }
+
+// ReadsFirst reports whether an HTTP request may begin with a linearizable read, which only the
+// leader serves without Options.FollowerReads.
+func (m Method) ReadsFirst() bool { return methods[m].flags&readsFirst != 0 }
+
+// IsTraced reports whether a unary gRPC call gets a span.
+func (m Method) IsTraced() bool { return methods[m].flags&traced != 0 }
+
+// EtcdPrefix begins the full name of each method of etcd's API.
+const EtcdPrefix = "/etcdserverpb."
+
+var methodsByGRPCName = func() map[string]Method {
+	all := map[string]Method{}
+	for m, row := range methods {
+		for name := range strings.FieldsSeq(row.grpc) {
+			if name[0] != '/' {
+				name = "/lockstep.kv.v1." + name
+			}
+			all[name] = Method(m)
+		}
+		for name := range strings.FieldsSeq(row.etcd) {
+			all[EtcdPrefix+name] = Method(m)
+		}
 	}
-	return o
+	return all
 }()
+
+// MethodOf returns the method for a full gRPC method name.
+func MethodOf(fullName string) Method {
+	if m, ok := methodsByGRPCName[fullName]; ok {
+		return m
+	}
+	return MethodOther
+}

@@ -39,8 +39,8 @@ type Metrics struct {
 	listedKeys         prometheus.Counter
 	watchChanges       prometheus.Counter
 
-	counters   [transportCount][MethodCount][CodeCount]atomic.Pointer[prometheus.Counter]
-	histograms [transportCount][MethodCount]atomic.Pointer[prometheus.Observer]
+	counters   [transportCount][methodCount][CodeCount]atomic.Pointer[prometheus.Counter]
+	histograms [transportCount][methodCount]atomic.Pointer[prometheus.Observer]
 }
 
 // durationBuckets reach from a read in memory to the default request timeout.
@@ -74,7 +74,7 @@ func NewMetrics(r prometheus.Registerer) (*Metrics, error) {
 		Help: "Bytes of values sent."}, []string{"transport"})
 	rejections := prometheus.NewCounterVec(prometheus.CounterOpts{Name: "lockstep_request_failures_total",
 		Help: "Operations that were refused or have an unknown outcome (outcome_unknown)."}, []string{"reason"})
-	for i, name := range TransportNames {
+	for i, name := range transportNames {
 		m.Inflight[i], m.ReceivedBytes[i], m.SentBytes[i] = inflight.WithLabelValues(name), received.WithLabelValues(name), sent.WithLabelValues(name)
 	}
 	for i := 1; i < ReasonCount; i++ {
@@ -114,7 +114,7 @@ func (m *Metrics) CountRequests(t Transport, k Method, code int, n int) {
 	p := &m.counters[t][k][code]
 	c := p.Load()
 	if c == nil {
-		made := m.Requests.WithLabelValues(TransportNames[t], MethodNames[k], CodeName(t, code))
+		made := m.Requests.WithLabelValues(t.String(), k.String(), CodeName(t, code))
 		c = &made
 		p.Store(c)
 	}
@@ -125,7 +125,7 @@ func (m *Metrics) ObserveDuration(t Transport, k Method, d time.Duration) {
 	p := &m.histograms[t][k]
 	o := p.Load()
 	if o == nil {
-		made := m.durations.WithLabelValues(TransportNames[t], MethodNames[k])
+		made := m.durations.WithLabelValues(t.String(), k.String())
 		o = &made
 		p.Store(o)
 	}

@@ -1,0 +1,35 @@
+package service
+
+import (
+	"go.opentelemetry.io/otel/attribute"
+	"go.opentelemetry.io/otel/trace"
+)
+
+// Transport is the API through which an operation arrived.
+type Transport uint8
+
+// The transports.
+const (
+	OverHTTP Transport = iota
+	OverGRPC
+	OverPipeline // an operation within a pipeline or keep-alive stream
+	OverEtcd
+	transportCount
+)
+
+var transportNames = [transportCount]string{"http", "grpc", "pipeline", "etcd"}
+
+// String returns the name of the transport in metrics, logs and spans.
+func (t Transport) String() string { return transportNames[t] }
+
+// SpanOptions holds the options of a server span for each transport. They are built once, since
+// most requests are not sampled. OpenTelemetry's instrumentation for net/http and gRPC is not used:
+// it puts paths into spans, and paths are keys.
+var SpanOptions = func() (o [transportCount][]trace.SpanStartOption) {
+	for t, name := range transportNames {
+		o[t] = []trace.SpanStartOption{
+			trace.WithSpanKind(trace.SpanKindServer), trace.WithAttributes(attribute.String("lockstep.transport", name)),
+		}
+	}
+	return o
+}()
