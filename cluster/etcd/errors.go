@@ -9,7 +9,9 @@ import (
 	"google.golang.org/grpc/codes"
 	"google.golang.org/grpc/status"
 
+	"github.com/lockstepdb/lockstep/cluster/outcome"
 	"github.com/lockstepdb/lockstep/kv"
+	"github.com/lockstepdb/lockstep/kv/kvpb"
 )
 
 // errUnanswered is returned for a write that may have taken effect. clientv3 knows it by etcd's text. The code is one that no client retries: some
@@ -17,28 +19,28 @@ import (
 var errUnanswered = status.Error(codes.Unknown, rpctypes.ErrorDesc(rpctypes.ErrGRPCTimeout))
 
 // texts are etcd's errors for the reasons of the node's own API. Clients compare their texts.
-var texts = map[string]error{
-	"NOT_LEADER":        rpctypes.ErrGRPCLeaderChanged,
-	"NO_LEADER":         rpctypes.ErrGRPCNoLeader,
-	"OVERLOADED":        rpctypes.ErrGRPCRequestTooManyRequests,
-	"DATA_FULL":         rpctypes.ErrGRPCNoSpace,
-	"DISK_FULL":         rpctypes.ErrGRPCNoSpace,
-	"STOPPING":          rpctypes.ErrGRPCStopped,
-	"SUPERSEDED":        rpctypes.ErrGRPCLeaderChanged,
-	"OUTCOME_UNKNOWN":   errUnanswered,
-	"DEADLINE":          rpctypes.ErrGRPCTimeout,
-	"LEARNER_BEHIND":    rpctypes.ErrGRPCLearnerNotReady,
-	"QUORUM_AT_RISK":    rpctypes.ErrGRPCUnhealthy,
-	"UNAUTHENTICATED":   rpctypes.ErrGRPCInvalidAuthToken,
-	"PERMISSION_DENIED": rpctypes.ErrGRPCPermissionDenied,
-	"COMPACTED":         rpctypes.ErrGRPCCompacted,
-	"FUTURE_REVISION":   rpctypes.ErrGRPCFutureRev,
-	"TXN_TOO_LARGE":     rpctypes.ErrGRPCTooManyOps,
-	"LEASE_NOT_FOUND":   rpctypes.ErrGRPCLeaseNotFound,
-	"LEASE_EXISTS":      rpctypes.ErrGRPCLeaseExist,
-	"LEASES_FULL":       rpctypes.ErrGRPCRequestTooManyRequests,
-	"WATCHERS_FULL":     rpctypes.ErrGRPCRequestTooManyRequests,
-	"KEY_NOT_FOUND":     rpctypes.ErrGRPCKeyNotFound,
+var texts = map[outcome.Reason]error{
+	outcome.ReasonNotLeader:        rpctypes.ErrGRPCLeaderChanged,
+	outcome.ReasonNoLeader:                    rpctypes.ErrGRPCNoLeader,
+	outcome.ReasonOverloaded:       rpctypes.ErrGRPCRequestTooManyRequests,
+	outcome.ReasonDataFull:         rpctypes.ErrGRPCNoSpace,
+	outcome.ReasonDiskFull:         rpctypes.ErrGRPCNoSpace,
+	outcome.ReasonStopping:         rpctypes.ErrGRPCStopped,
+	outcome.ReasonSuperseded:       rpctypes.ErrGRPCLeaderChanged,
+	outcome.ReasonOutcomeUnknown:   errUnanswered,
+	outcome.ReasonDeadline:         rpctypes.ErrGRPCTimeout,
+	outcome.ReasonLearnerBehind:    rpctypes.ErrGRPCLearnerNotReady,
+	outcome.ReasonQuorumAtRisk:     rpctypes.ErrGRPCUnhealthy,
+	outcome.ReasonUnauthenticated:  rpctypes.ErrGRPCInvalidAuthToken,
+	outcome.ReasonPermissionDenied: rpctypes.ErrGRPCPermissionDenied,
+	outcome.ReasonCompacted:        rpctypes.ErrGRPCCompacted,
+	outcome.ReasonFutureRevision:   rpctypes.ErrGRPCFutureRev,
+	outcome.ReasonTxnTooLarge:      rpctypes.ErrGRPCTooManyOps,
+	outcome.ReasonLeaseNotFound:    rpctypes.ErrGRPCLeaseNotFound,
+	outcome.ReasonLeaseExists:      rpctypes.ErrGRPCLeaseExist,
+	outcome.ReasonLeasesFull:       rpctypes.ErrGRPCRequestTooManyRequests,
+	outcome.ReasonWatchersFull:     rpctypes.ErrGRPCRequestTooManyRequests,
+	outcome.ReasonKeyNotFound:      rpctypes.ErrGRPCKeyNotFound,
 }
 
 // Error is an error of the node's own API as etcd's clients know it. What etcd has no word for keeps its code and text.
@@ -50,20 +52,20 @@ func Error(err error) error {
 }
 
 // reasonOf returns the reason of the node's own API; empty: the error is none of its.
-func reasonOf(err error) string {
-	if err == nil {
-		return ""
+func reasonOf(err error) outcome.Reason {
+	if err == nil { // before has, which is allocated
+		return outcome.ReasonNone
 	}
 	var has interface{ GRPCStatus() *status.Status }
 	if !errors.As(err, &has) {
-		return ""
+		return outcome.ReasonNone
 	}
 	for _, detail := range has.GRPCStatus().Details() {
 		if info, ok := detail.(*errdetails.ErrorInfo); ok {
-			return info.Reason
+			return outcome.Reason(kvpb.Reason_value["REASON_"+info.Reason])
 		}
 	}
-	return ""
+	return outcome.ReasonNone
 }
 
 // Invalid is a request that the store refuses before it is proposed.

@@ -87,7 +87,7 @@ func TestAnEvaluationFindsTheResponseOfTheStore(t *testing.T) {
 			got, err := e.txn(c.Txn)
 			require.Equal(t, result.Status == kv.OK, err == nil, err)
 			if err == nil {
-				require.Equal(t, new(outcome).txn(q, n.machine.TxnResponses()[0]).String(), new(outcome).txn(q, got).String())
+				require.Equal(t, new(responseBuilder).txn(q, n.machine.TxnResponses()[0]).String(), new(responseBuilder).txn(q, got).String())
 			}
 		}
 	})

@@ -7,6 +7,7 @@ import (
 	"go.etcd.io/etcd/api/v3/v3rpc/rpctypes"
 	"google.golang.org/protobuf/proto"
 
+	"github.com/lockstepdb/lockstep/cluster/outcome"
 	"github.com/lockstepdb/lockstep/kv"
 )
 
@@ -79,7 +80,7 @@ func (s kvService) DeleteRange(ctx context.Context, q *pb.DeleteRangeRequest) (*
 }
 
 // one applies one operation as a transaction, for what a plain command doesn't return.
-func (s kvService) one(ctx context.Context, op kv.Op, bytes int) (*outcome, *kv.OpResponse, error) {
+func (s kvService) one(ctx context.Context, op kv.Op, bytes int) (*responseBuilder, *kv.OpResponse, error) {
 	o, t, err := s.apply(ctx, &kv.Txn{Then: []kv.Op{op}}, bytes)
 	if err != nil {
 		return nil, nil, err
@@ -87,7 +88,7 @@ func (s kvService) one(ctx context.Context, op kv.Op, bytes int) (*outcome, *kv.
 	return o, &t.Ops[0], nil
 }
 
-func (s kvService) apply(ctx context.Context, t *kv.Txn, bytes int) (*outcome, *kv.TxnResponse, error) {
+func (s kvService) apply(ctx context.Context, t *kv.Txn, bytes int) (*responseBuilder, *kv.TxnResponse, error) {
 	reply, err := s.propose(ctx, &kv.Command{Kind: kv.Transaction, Txn: t}, bytes)
 	switch {
 	case err != nil:
@@ -95,7 +96,7 @@ func (s kvService) apply(ctx context.Context, t *kv.Txn, bytes int) (*outcome, *
 	case reply.Result.Status == kv.ConditionFailed:
 		return nil, nil, rpctypes.ErrGRPCKeyNotFound
 	}
-	o := &outcome{after: reply.Result.Revision, changes: reply.Result.Changed > 0}
+	o := &responseBuilder{after: reply.Result.Revision, changes: reply.Result.Changed > 0}
 	if reply.Txn != nil && !reply.Txn.ReadsUnavailable {
 		return o, reply.Txn, nil
 	}
@@ -109,7 +110,7 @@ func (s kvService) apply(ctx context.Context, t *kv.Txn, bytes int) (*outcome, *
 }
 
 // evaluate answers a transaction that writes nothing.
-func (s kvService) evaluate(ctx context.Context, t *kv.Txn, serializable bool, bytes int) (*outcome, *kv.TxnResponse, error) {
+func (s kvService) evaluate(ctx context.Context, t *kv.Txn, serializable bool, bytes int) (*responseBuilder, *kv.TxnResponse, error) {
 	if err := s.beginRead(ctx, serializable); err != nil {
 		return nil, nil, err
 	}
@@ -123,10 +124,10 @@ func (s kvService) evaluate(ctx context.Context, t *kv.Txn, serializable bool, b
 	}
 	e := evaluation{service: s.service, ctx: ctx, before: revision, after: revision}
 	response, err := e.txn(t)
-	if reasonOf(err) == "COMPACTED" && s.node.Machine().Compacted() > revision { // meanwhile; without a history each write does that
+	if reasonOf(err) == outcome.ReasonCompacted && s.node.Machine().Compacted() > revision { // meanwhile; without a history each write does that
 		return s.apply(ctx, t, bytes)
 	}
-	return &outcome{after: revision}, response, err
+	return &responseBuilder{after: revision}, response, err
 }
 
 // Txn applies one of two lists of operations.
@@ -135,7 +136,7 @@ func (s kvService) Txn(ctx context.Context, q *pb.TxnRequest) (*pb.TxnResponse, 
 	if err != nil {
 		return nil, err
 	}
-	var o *outcome
+	var o *responseBuilder
 	var response *kv.TxnResponse
 	t := txnOf(q, s.node.Machine().Compacted())
 	if reads, serializable := readsOnly(q); reads {
@@ -166,7 +167,7 @@ func (s kvService) Compact(ctx context.Context, q *pb.CompactionRequest) (*pb.Co
 		return &pb.CompactionResponse{Header: s.now()}, nil
 	}
 	reply, err := s.propose(ctx, &kv.Command{Kind: kv.Compact, Revision: uint64(q.Revision) - 1}, 0)
-	if reasonOf(err) == "COMPACTED" {
+	if reasonOf(err) == outcome.ReasonCompacted {
 		return &pb.CompactionResponse{Header: s.now()}, nil
 	}
 	if err != nil {

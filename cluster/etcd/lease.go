@@ -12,6 +12,7 @@ import (
 	"google.golang.org/grpc/codes"
 	"google.golang.org/grpc/status"
 
+	"github.com/lockstepdb/lockstep/cluster/outcome"
 	"github.com/lockstepdb/lockstep/kv"
 )
 
@@ -140,9 +141,9 @@ func (s leaseService) Renew(ctx context.Context, id int64) (*pb.LeaseKeepAliveRe
 		switch reason := reasonOf(err); {
 		case err == nil: // with the revision of the renewal: at a later one the lease might have ended
 			return &pb.LeaseKeepAliveResponse{Header: s.header(reply.Result.Revision), ID: id, TTL: seconds(reply.Result.TTLMillis)}, nil
-		case reason == "OUTCOME_UNKNOWN":
+		case reason == outcome.ReasonOutcomeUnknown:
 			return nil, rpctypes.ErrGRPCTimeout // UNAVAILABLE, since it may be repeated
-		case reason != "LEASE_NOT_FOUND":
+		case reason != outcome.ReasonLeaseNotFound:
 			return nil, err
 		}
 	}

@@ -12,6 +12,7 @@ import (
 	"google.golang.org/grpc/metadata"
 
 	"github.com/lockstepdb/lockstep/cluster"
+	"github.com/lockstepdb/lockstep/cluster/outcome"
 	"github.com/lockstepdb/lockstep/cluster/watch"
 	"github.com/lockstepdb/lockstep/kv"
 )
@@ -94,7 +95,7 @@ func (s *service) now() *pb.ResponseHeader { return s.header(s.node.Machine().Re
 
 // propose has a command applied. The cluster switches versions before, if it can, so that what etcd's clients write has a history from the first write on.
 func (s *service) propose(ctx context.Context, c *kv.Command, bytes int) (cluster.Reply, error) {
-	if err := s.upgrade(ctx); err != nil && reasonOf(err) != "MEMBERS_BEHIND" {
+	if err := s.upgrade(ctx); err != nil && reasonOf(err) != outcome.ReasonMembersBehind {
 		return cluster.Reply{}, err
 	}
 	reply, err := s.node.Propose(ctx, c, bytes)
@@ -126,7 +127,7 @@ func (s *service) upgrade(ctx context.Context) error {
 		return nil
 	}
 	// Any command of that version does. This one changes nothing.
-	if _, err := s.node.Propose(ctx, &kv.Command{Kind: kv.KeepAlive, Lease: kv.LeaseIDMax}, 0); err != nil && reasonOf(err) != "LEASE_NOT_FOUND" {
+	if _, err := s.node.Propose(ctx, &kv.Command{Kind: kv.KeepAlive, Lease: kv.LeaseIDMax}, 0); err != nil && reasonOf(err) != outcome.ReasonLeaseNotFound {
 		return err
 	}
 	return s.node.Linearize(ctx) // until this node has applied the switch

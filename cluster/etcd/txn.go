@@ -101,23 +101,23 @@ func compareNumber(c *kv.Compare, number int64) {
 	}
 }
 
-// outcome turns responses of the store into etcd's. etcd numbers each response with the revision that its operation saw.
-type outcome struct {
+// responseBuilder turns responses of the store into etcd's. etcd numbers each response with the revision that its operation saw.
+type responseBuilder struct {
 	after   uint64 // the store's revision after the transaction
 	changes bool   // it changed something
 	changed bool   // an operation up to here did
 }
 
-func (o *outcome) revision() int64 {
+func (o *responseBuilder) revision() int64 {
 	if o.changes && !o.changed {
 		return revisionOut(o.after - 1)
 	}
 	return revisionOut(o.after)
 }
 
-func (o *outcome) header() *pb.ResponseHeader { return &pb.ResponseHeader{Revision: o.revision()} }
+func (o *responseBuilder) header() *pb.ResponseHeader { return &pb.ResponseHeader{Revision: o.revision()} }
 
-func (o *outcome) txn(q *pb.TxnRequest, t *kv.TxnResponse) *pb.TxnResponse {
+func (o *responseBuilder) txn(q *pb.TxnRequest, t *kv.TxnResponse) *pb.TxnResponse {
 	branch := q.GetSuccess()
 	if !t.Succeeded {
 		branch = q.GetFailure()
@@ -129,7 +129,7 @@ func (o *outcome) txn(q *pb.TxnRequest, t *kv.TxnResponse) *pb.TxnResponse {
 	return out
 }
 
-func (o *outcome) op(q *pb.RequestOp, r *kv.OpResponse) *pb.ResponseOp {
+func (o *responseBuilder) op(q *pb.RequestOp, r *kv.OpResponse) *pb.ResponseOp {
 	switch q := q.Request.(type) {
 	case *pb.RequestOp_RequestRange:
 		response := pageOf(q.RequestRange, r.Range).message()
@@ -145,7 +145,7 @@ func (o *outcome) op(q *pb.RequestOp, r *kv.OpResponse) *pb.ResponseOp {
 	return &pb.ResponseOp{}
 }
 
-func (o *outcome) put(r *kv.OpResponse) *pb.PutResponse {
+func (o *responseBuilder) put(r *kv.OpResponse) *pb.PutResponse {
 	o.changed = true
 	out := &pb.PutResponse{Header: o.header()}
 	if len(r.Previous) > 0 {
@@ -154,7 +154,7 @@ func (o *outcome) put(r *kv.OpResponse) *pb.PutResponse {
 	return out
 }
 
-func (o *outcome) delete(r *kv.OpResponse) *pb.DeleteRangeResponse {
+func (o *responseBuilder) delete(r *kv.OpResponse) *pb.DeleteRangeResponse {
 	o.changed = o.changed || r.Deleted > 0
 	return &pb.DeleteRangeResponse{Header: o.header(), Deleted: int64(r.Deleted), PrevKvs: keyValues(r.Previous)}
 }

@@ -11,6 +11,7 @@ import (
 	"go.etcd.io/etcd/api/v3/v3rpc/rpctypes"
 	"google.golang.org/grpc"
 
+	"github.com/lockstepdb/lockstep/cluster/outcome"
 	"github.com/lockstepdb/lockstep/cluster/watch"
 	"github.com/lockstepdb/lockstep/kv"
 )
@@ -121,7 +122,7 @@ func (w *watchStream) create(q *pb.WatchCreateRequest) {
 	case resumable(err):
 		w.fail(w.interrupted(err))
 		return
-	case err != nil && reasonOf(err) != "COMPACTED":
+	case err != nil && reasonOf(err) != outcome.ReasonCompacted:
 		w.refuse(Error(err).Error())
 		return
 	}
@@ -178,7 +179,7 @@ func (w *watchStream) subscribe(ctx context.Context, q *pb.WatchCreateRequest) (
 // resumable says whether another node, or this one later, continues a watch.
 func resumable(err error) bool {
 	switch reasonOf(err) {
-	case "NO_LEADER", "STOPPING", "NOT_LEADER", "DEADLINE", "OVERLOADED", "SUPERSEDED", "OUTCOME_UNKNOWN":
+	case outcome.ReasonNoLeader, outcome.ReasonStopping, outcome.ReasonNotLeader, outcome.ReasonDeadline, outcome.ReasonOverloaded, outcome.ReasonSuperseded, outcome.ReasonOutcomeUnknown:
 		return true
 	}
 	return false
@@ -186,7 +187,7 @@ func resumable(err error) bool {
 
 // interrupted is how a stream ends whose watches continue elsewhere. A client takes "no leader" for the end of its watches, and gets it only if it asked for that.
 func (w *watchStream) interrupted(err error) error {
-	if reasonOf(err) == "NO_LEADER" && requiresLeader(w.ctx) {
+	if reasonOf(err) == outcome.ReasonNoLeader && requiresLeader(w.ctx) {
 		return rpctypes.ErrGRPCNoLeader
 	}
 	return rpctypes.ErrGRPCStopped
@@ -214,7 +215,7 @@ func (w *watchStream) follow(id int64, one *subscription) {
 			case w.open[id] != one: // the client has canceled it
 			case err == nil:
 				w.watches.Take(id, batch)
-			case reasonOf(err) == "COMPACTED":
+			case reasonOf(err) == outcome.ReasonCompacted:
 				w.watches.Compacted(id)
 			default:
 				w.watches.Cancel(id, Error(err).Error())

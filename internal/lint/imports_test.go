@@ -126,7 +126,7 @@ var importRules = []importRule{
 	{"cluster/certificate", true, []string{"cluster/certificate", "internal/lib/textfile"}},
 	{"cluster/tracing", true, nil},
 	{"cluster/transport", true, []string{"cluster", "cluster/certificate", "cluster/loglimit", "cluster/replica", "cluster/transport/...", "internal/lib/socket", "internal/lib/wire", "kv", "kv/kvpb"}},
-	{"cluster/etcd", true, []string{"cluster", "cluster/watch", "kv"}},
+	{"cluster/etcd", true, []string{"cluster", "cluster/outcome", "cluster/watch", "kv", "kv/kvpb"}},
 	{"cluster/server", true, []string{"cluster/server/...", "internal/lib/textfile"}},
 	{"cluster/server/internal/admission", true, []string{"cluster/server/access", "internal/lib/socket"}},
 	{"cluster/server/internal/apidoc", true, nil},
