@@ -225,7 +225,7 @@ func TestTheCheckAllocatesNothing(t *testing.T) {
 	r := &http.Request{Header: http.Header{"Authorization": {"Bearer " + writerToken}}, TLS: &tls.ConnectionState{}}
 	key := []byte("a/k")
 	require.Zero(t, testing.AllocsPerRun(10_000, func() {
-		if service.Authorize(list.Of(httpapi.CredentialsOf(r)), service.MethodPut, key) != 0 {
+		if service.Authorize(list.Of(httpapi.CredentialsOf(r)), service.MethodPut, key) != nil {
 			panic("denied")
 		}
 	}))

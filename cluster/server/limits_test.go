@@ -378,9 +378,19 @@ func TestHeaderBytesOverGRPC(t *testing.T) {
 }
 
 func TestRefusalsAtLimitsNameThem(t *testing.T) {
-	g := start(t, func(o *Options) { o.RateMax, o.RateBurst = 7000, 7000 })
+	limited := start(t, func(o *Options) { o.RateMax, o.RateBurst = 2, 1 })
+	const rate = "2 a second (server.rate-max"
+	eventually(t, "HTTP names the rate", func() bool {
+		_, text := limited.send("PUT /v1/k", "", "v")
+		return strings.Contains(text, rate)
+	})
+	client := limited.kv()
+	eventually(t, "gRPC names the rate", func() bool {
+		_, err := client.Put(background(t), &kvpb.PutRequest{Key: []byte("k")})
+		return strings.Contains(fmt.Sprint(err), rate)
+	})
+	g := start(t, nil)
 	for want, reply := range map[string]cluster.Reply{
-		`7000 a second \(server.rate-max`: {Outcome: cluster.Refused, Reason: service.ReasonRateLimited},
 		`\d+ bytes .*\(kv.data-bytes-max`: {Outcome: cluster.Refused, Reason: cluster.ReasonDataFull},
 		`131072 \(kv.request-keys-max`:    {Outcome: cluster.Done, Result: kv.Result{Status: kv.RequestKeysFull}},
 		`262144 \(kv.leases-max`:          {Outcome: cluster.Done, Result: kv.Result{Status: kv.LeasesFull}},

@@ -5,12 +5,10 @@ import (
 	"net/netip"
 	"time"
 
-	"github.com/lockstepdb/lockstep/cluster"
 	"github.com/lockstepdb/lockstep/cluster/etcd"
 	"github.com/lockstepdb/lockstep/cluster/server/access"
 	"github.com/lockstepdb/lockstep/cluster/server/internal/admission"
 	"github.com/lockstepdb/lockstep/cluster/server/internal/service"
-	"github.com/lockstepdb/lockstep/kv"
 	"github.com/lockstepdb/lockstep/kv/kvpb"
 	"go.etcd.io/etcd/api/v3/v3rpc/rpctypes"
 	"google.golang.org/grpc/credentials"
@@ -19,18 +17,18 @@ import (
 )
 
 // authorizeMessage says whether a caller may do what a gRPC message asks for.
-func authorizeMessage(g *access.Grant, k service.Method, message any) cluster.Reason {
-	why := service.Authorize(g, k, nil)
+func authorizeMessage(g *access.Grant, k service.Method, message any) *service.Failure {
+	f := service.Authorize(g, k, nil)
 	if etcd.Uses(message, func(write bool, key, end []byte) {
 		need := service.MethodRange
 		if write {
 			need = service.MethodDelete
 		}
-		if refused := service.AuthorizeRange(g, need, key, end); refused != cluster.ReasonNone {
-			why = refused
+		if refused := service.AuthorizeRange(g, need, key, end); refused != nil {
+			f = refused
 		}
 	}) {
-		return why
+		return f
 	}
 	switch about := message.(type) {
 	case *kvpb.RangeRequest:
@@ -42,7 +40,7 @@ func authorizeMessage(g *access.Grant, k service.Method, message any) cluster.Re
 	case interface{ GetKey() []byte }:
 		return service.Authorize(g, k, about.GetKey())
 	}
-	return why
+	return f
 }
 
 func credentialsOf(ctx context.Context) (c access.Credentials) {
@@ -77,7 +75,7 @@ func (s *Server) authorizeCall(ctx context.Context, c *incoming) error {
 	if s.Access != nil {
 		c.grant = s.Access.Of(credentialsOf(ctx))
 	}
-	return s.deny(ctx, c, s.Admit(c.grant, peerAddress(ctx), c.method, nil, time.Now()))
+	return s.fail(ctx, s.Admit(c.origin(c.grant), peerAddress(ctx), nil, time.Now()))
 }
 
 // authorizeKeys checks the key of a call that was permitted, and the caller again if the message took long to come.
@@ -89,18 +87,7 @@ func (s *Server) authorizeKeys(ctx context.Context, message any) error {
 	if time.Since(c.began) > ReauthorizeInterval {
 		c.grant = s.Access.Of(credentialsOf(ctx))
 	}
-	return s.deny(ctx, c, authorizeMessage(c.grant, c.method, message))
-}
-
-// deny is the error for a reason; nil if there is none.
-func (s *Server) deny(ctx context.Context, c *incoming, why cluster.Reason) error {
-	if why == cluster.ReasonNone {
-		return nil
-	}
-	if why != service.ReasonRateLimited {
-		s.LogDenied("", c.transport, c.method, c.grant)
-	}
-	return s.fail(ctx, c.method, service.RefusalFor(why), 0, "")
+	return s.deny(c, c.grant, authorizeMessage(c.grant, c.method, message))
 }
 
 // newCaller is who uses a stream; nil when everybody may do everything.
@@ -111,67 +98,43 @@ func (s *Server) newCaller(ctx context.Context) *access.Caller {
 	return s.Access.NewCaller(credentialsOf(ctx))
 }
 
-// authorize refuses an operation of a stream that its caller may not do.
-func (p *pipeline) authorize(o *operation) bool {
-	if p.s.IsUnrestricted() {
-		return true
-	}
-	var g *access.Grant
+// origin describes an operation of the stream. Only the stream's reader may call it.
+func (p *pipeline) origin(m service.Method) service.Origin {
+	o := service.Origin{Transport: service.OverPipeline, Method: m}
 	if p.caller != nil {
-		g = p.caller.Grant()
+		o.Grant = p.caller.Grant()
 	}
-	why := p.s.Admit(g, p.from, o.method, o.op.Key, o.start)
-	if why == cluster.ReasonNone {
-		return true
-	}
-	if why != service.ReasonRateLimited {
-		p.s.LogDenied("", service.OverPipeline, o.method, g)
-	}
-	o.refuse(why, "")
-	return false
+	return o
 }
 
-// authorizeLeases checks the leases of a command that came by gRPC or etcd's API.
-func (s *Server) authorizeLeases(ctx context.Context, k service.Method, c *kv.Command) error {
-	if s.Access == nil || !service.UsesLease(c, func(uint64) bool { return true }) {
-		return nil
-	}
-	// Not the call's own grant: a stream of keep-alives replaces that while earlier ones are checked.
-	g, check := s.Access.Of(credentialsOf(ctx)), service.LeaseCheck{Service: s.Service}
-	switch why := check.Authorize(ctx, g, c); why {
-	case cluster.ReasonNone:
-		return nil
-	case service.ReasonPermissionDenied:
-		s.LogDenied("", incomingOf(ctx).transport, k, g)
-		return s.fail(ctx, k, service.FailPermissionDenied, 0, service.ForeignLeaseDetail)
-	default:
-		return s.failOrContext(ctx, k, service.RefusalFor(why), 0)
-	}
-}
-
-// submitAfterLeaseCheck submits or refuses operations that are NeedsLeaseCheck. It runs next to the stream's reader, so that other operations don't wait for its read.
-// They count for Options.PipelineOperationsMax meanwhile.
+// submitAfterLeaseCheck submits or refuses operations whose leases need a check. It runs on its own
+// goroutine, so that the stream's other operations don't wait for its read barrier. Meanwhile the
+// operations count against Options.PipelineOperationsMax.
 func (p *pipeline) submitAfterLeaseCheck(g *access.Grant, operations []*operation) {
 	check := service.LeaseCheck{Service: p.s.Service}
-	refusal := func(c *kv.Command) (why cluster.Reason) {
-		defer func() { // as in any handler, a defect does not end the node
+	authorize := func(o *operation) (f *service.Failure) {
+		defer func() { // as in any handler, a panic does not end the node
 			if v := recover(); v != nil {
-				_, why = p.s.panicError(p.ctx, service.MethodPipeline, v), cluster.ReasonOverloaded // no effect, and worth another attempt
-				check = service.LeaseCheck{Service: p.s.Service}                                    // its read may not have been made
+				p.s.panicError(p.ctx, v)
+				f = service.FailOverloaded // no effect, and worth another attempt
 			}
 		}()
-		return check.Authorize(p.ctx, g, c)
+		return check.Authorize(p.ctx, service.Origin{Transport: service.OverPipeline, Method: o.method, Grant: g}, &o.Command)
 	}
 	for _, o := range operations {
-		why := refusal(&o.Command)
-		if why == cluster.ReasonNone {
+		if o.failure = authorize(o); o.failure != nil {
+			p.queueResult(o)
+		} else {
 			p.s.Backend.Submit(&o.Request)
-			continue
 		}
-		if o.refuse(why, ""); why == service.ReasonPermissionDenied {
-			p.s.LogDenied("", service.OverPipeline, o.method, g)
-			o.detail = service.ForeignLeaseDetail
-		}
-		p.queueResult(o)
 	}
+}
+
+// deny logs a refusal by the access list and returns its error, or nil if f is nil.
+func (s *Server) deny(c *incoming, g *access.Grant, f *service.Failure) error {
+	return s.fail(c, s.Log.Denied(c.origin(g), f))
+}
+
+func (c *incoming) origin(g *access.Grant) service.Origin {
+	return service.Origin{Transport: c.transport, Method: c.method, Grant: g}
 }

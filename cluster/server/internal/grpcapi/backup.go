@@ -20,15 +20,15 @@ func (c clusterService) Backup(q *kvpb.BackupRequest, stream grpc.ServerStreamin
 	case kvpb.Consistency_CONSISTENCY_STALE:
 	case kvpb.Consistency_CONSISTENCY_LINEARIZABLE:
 		var err error
-		if index, err = s.readIndex(ctx, service.MethodBackup); err != nil {
+		if index, err = s.readBarrier(ctx, service.MethodBackup); err != nil {
 			return err
 		}
 	default:
-		return s.fail(ctx, service.MethodBackup, service.FailInvalid, 0, errConsistency)
+		return s.fail(ctx, failConsistency)
 	}
 	file, err := s.Backend.Backup(ctx, index)
 	if err != nil {
-		return s.rejectionError(ctx, service.MethodBackup, err, "")
+		return s.rejectionError(ctx, err, "")
 	}
 	defer file.Close()
 	late := s.cutting(ctx) // who does not read keeps one of few files open

@@ -60,7 +60,7 @@ func (c clusterService) TransferLeader(ctx context.Context, q *kvpb.TransferLead
 		if q.Node != 0 {
 			misfit = c.explainMembershipConflict(q.Node, true)
 		}
-		return nil, c.s.rejectionError(ctx, service.MethodTransferLeader, err, misfit)
+		return nil, c.s.rejectionError(ctx, err, misfit)
 	}
 	role := c.s.Backend.Status().Role
 	return &kvpb.TransferLeaderResponse{Leader: role.Leader, Term: role.Term}, nil
@@ -69,12 +69,12 @@ func (c clusterService) TransferLeader(ctx context.Context, q *kvpb.TransferLead
 func (c clusterService) ChangeMember(ctx context.Context, q *kvpb.ChangeMemberRequest) (*kvpb.ChangeMemberResponse, error) {
 	change, detail := parseMemberChange(q)
 	if detail != "" {
-		return nil, c.s.fail(ctx, service.MethodChangeMember, service.FailInvalid, 0, detail)
+		return nil, c.s.fail(ctx, service.Invalid(detail))
 	}
 	ctx, cancel := context.WithTimeout(ctx, c.s.RequestTimeout)
 	defer cancel()
 	if err := c.s.Backend.ChangeMember(ctx, change); err != nil {
-		return nil, c.s.rejectionError(ctx, service.MethodChangeMember, err, c.explainMembershipConflict(change.Member.ID, change.Kind != cluster.AddLearner))
+		return nil, c.s.rejectionError(ctx, err, c.explainMembershipConflict(change.Member.ID, change.Kind != cluster.AddLearner))
 	}
 	return &kvpb.ChangeMemberResponse{Members: membersOf(c.s.Backend.Status().Membership)}, nil
 }

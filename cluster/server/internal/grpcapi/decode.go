@@ -64,12 +64,12 @@ func (c *incoming) decode(b []byte, message protobuf.Message) error {
 	}
 	switch {
 	case c.method.IsPublic() && size > openMessageBytesMax:
-		return s.fail(c, c.method, service.FailOverloaded, 0, messageLong(openMessageBytesMax))
+		return s.fail(c, service.FailOverloaded.WithDetail(messageLong(openMessageBytesMax)))
 	case size > s.MessageBytesMax:
 		return status.Errorf(codes.ResourceExhausted,
 			"the message has %d bytes after decompression, and may have %d", size, s.MessageBytesMax)
 	case c.method.IsLongLived() && c.method != service.MethodPipeline && size > s.streamMessageBytesMax():
-		return s.fail(c, c.method, service.FailInvalid, 0, messageLong(s.streamMessageBytesMax()))
+		return s.fail(c, service.Invalid(messageLong(s.streamMessageBytesMax())))
 	}
 	most := decodedBytesMax
 	if c.method == service.MethodTxn {
@@ -98,9 +98,9 @@ func (c *incoming) decode(b []byte, message protobuf.Message) error {
 	if len(b)/2*submessageBytes > decodedBytesMax { // shorter ones can't take more
 		switch cost := decodedBytes(b, message.ProtoReflect().Descriptor(), 1, most); {
 		case cost > most && c.method == service.MethodTxn:
-			return s.fail(c, c.method, s.TxnTooLarge(), 0, "")
+			return s.fail(c, s.TxnTooLarge())
 		case cost > most:
-			return s.fail(c, c.method, service.FailInvalid, 0, errFieldsMany)
+			return s.fail(c, service.Invalid(errFieldsMany))
 		case cost > decodedBytesMax && !reserved:
 			release, err := c.reserveDecoded(cost)
 			if err != nil {
@@ -120,7 +120,7 @@ func (c *incoming) reserveDecoded(bytes int) (release func(), err error) {
 	if release = c.s.Decoded.Reserve(waiting, bytes); release == nil {
 		detail := fmt.Sprintf("compressed messages and large transactions hold their limit of %d bytes",
 			c.s.Decoded.Size)
-		return nil, c.s.failOrContext(c, c.method, service.FailOverloaded.WithDetail(detail, service.Facts{}), 0)
+		return nil, c.s.failOrContext(c, service.FailOverloaded.WithDetail(detail))
 	}
 	if c.method.IsLongLived() {
 		return release, nil

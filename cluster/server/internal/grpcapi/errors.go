@@ -3,7 +3,6 @@ package grpcapi
 import (
 	"context"
 	"errors"
-	"time"
 
 	"github.com/lockstepdb/lockstep/cluster"
 	"github.com/lockstepdb/lockstep/cluster/server/internal/service"
@@ -18,48 +17,36 @@ import (
 // errorDomain is the domain of every ErrorInfo.
 const errorDomain = "lockstep"
 
-// failOrContext prefers the caller's own deadline or cancellation to an outcome that is only unknown because of it.
-func (s *Server) failOrContext(ctx context.Context, k service.Method, f *service.Failure, leader uint64) error {
-	if err := ctx.Err(); err != nil {
+// failOrContext is fail, except that it reports the caller's own deadline or cancellation if that
+// has ended the call: the failure is then only its consequence.
+func (s *Server) failOrContext(ctx context.Context, f *service.Failure) error {
+	if f != nil && ctx.Err() != nil {
 		s.Metrics.CountFailure(f)
-		return status.FromContextError(err).Err()
+		return status.FromContextError(ctx.Err()).Err()
 	}
-	return s.fail(ctx, k, f, leader, "")
+	return s.fail(ctx, f)
 }
 
-// fail is the error for a failure, counted and logged. detail may be empty.
-func (s *Server) fail(ctx context.Context, k service.Method, f *service.Failure, leader uint64, detail string) error {
-	s.Metrics.CountFailure(f)
-	var hint *kvpb.LeaderHint
-	if f.NeedsLeaderHint() {
-		hint = s.LeaderHint(leader)
+// fail counts and logs a failure, and returns its gRPC status. It returns nil if f is nil.
+func (s *Server) fail(ctx context.Context, f *service.Failure) error {
+	if f == nil {
+		return nil
 	}
-	if f.Status >= 500 {
-		s.logFailure(ctx, service.OverGRPC, k, f)
-	}
-	return statusError(f, s.FailureDetail(f, detail), hint)
+	o := incomingOf(ctx).origin(nil)
+	o.RequestID = requestID(ctx)
+	return statusError(f.WithDetail(s.FailureDetail(f)), s.RecordFailure(o, f))
 }
 
-// logFailure reports a failure that is not the caller's fault, with the request id that the caller sent, or one made now.
-func (s *Server) logFailure(ctx context.Context, t service.Transport, k service.Method, f *service.Failure) {
-	if suppressed, ok := s.Log.Admit(time.Now()); ok {
-		s.Log.Failure(s.Log.RequestID(requestID(ctx)), t, k, f, suppressed)
-	}
-}
-
-// statusMessage is the text for people.
-func statusMessage(f *service.Failure, detail string) string {
+// statusMessage returns the text of a gRPC status.
+func statusMessage(title, detail string) string {
 	if detail == "" {
-		detail = f.Detail
+		return title
 	}
-	if detail == "" {
-		return f.Title
-	}
-	return f.Title + ": " + detail
+	return title + ": " + detail
 }
 
 // statusError is the failure as a gRPC status with details.
-func statusError(f *service.Failure, detail string, hint *kvpb.LeaderHint) error {
+func statusError(f *service.Failure, hint *kvpb.LeaderHint) error {
 	details := []protoadapt.MessageV1{&errdetails.ErrorInfo{Reason: service.ReasonName(f.Reason), Domain: errorDomain, Metadata: f.Facts.Metadata()}}
 	if f.RetryAfter > 0 {
 		details = append(details, &errdetails.RetryInfo{RetryDelay: durationpb.New(f.RetryAfter)})
@@ -67,27 +54,31 @@ func statusError(f *service.Failure, detail string, hint *kvpb.LeaderHint) error
 	if hint != nil {
 		details = append(details, protoadapt.MessageV1Of(hint))
 	}
-	st, err := status.New(f.Code, statusMessage(f, detail)).WithDetails(details...)
+	st, err := status.New(f.Code, statusMessage(f.Title, f.Detail)).WithDetails(details...)
 	if err != nil {
 		panic(err) // only for an OK status or a message that cannot be marshalled
 	}
 	return st.Err()
 }
 
-// rejectionError is the error for a change of leader or members that did not come about; misfit is told if the membership is the reason.
-func (s *Server) rejectionError(ctx context.Context, k service.Method, err error, misfit string) error {
-	var r *cluster.Rejection
-	if !errors.As(err, &r) {
-		return s.failOrContext(ctx, k, service.FailUnknown, 0)
+// rejectionError returns the status for an error of Backend.Transfer, ChangeMember or Backup, or
+// nil for nil. conflict becomes the detail if the request does not fit the membership.
+func (s *Server) rejectionError(ctx context.Context, err error, conflict string) error {
+	if err == nil {
+		return nil
+	}
+	r, ok := errors.AsType[*cluster.Rejection](err)
+	if !ok {
+		return s.failOrContext(ctx, service.FailUnknown)
 	}
 	f := service.FailUnknown
 	if r.Outcome == cluster.Refused {
 		f = service.RefusalFor(r.Reason)
 	}
-	if f != service.FailMembership {
-		misfit = ""
+	if f == service.FailMembership {
+		f = f.WithDetail(conflict)
 	}
-	return s.fail(ctx, k, f, r.Leader, misfit)
+	return s.fail(ctx, f.WithLeader(r.Leader))
 }
 
 // codeIndex folds codes that gRPC does not define.

@@ -57,11 +57,6 @@ func transportOf(fullMethod string) service.Transport {
 	return service.OverGRPC
 }
 
-func isEtcdCall(ctx context.Context) bool {
-	c := incomingOf(ctx)
-	return c != nil && c.transport == service.OverEtcd
-}
-
 // handleEtcdUnary handles a unary call that was permitted.
 func (s *Server) handleEtcdUnary(ctx context.Context, q any, handle grpc.UnaryHandler) (any, error) {
 	if err := s.checkLeader(incomingOf(ctx)); err != nil {
@@ -97,7 +92,7 @@ func (s *Server) checkLeader(c *incoming) error {
 	if !required || s.Backend.Status().Role.Leader != 0 {
 		return nil
 	}
-	_, err := s.readIndex(c, c.method)
+	_, err := s.readBarrier(c, c.method)
 	return err
 }
 

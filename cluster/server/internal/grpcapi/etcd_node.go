@@ -23,23 +23,23 @@ type etcdNode struct{ s *Server }
 
 // Linearize works on followers, whatever the configuration says: etcd's clients follow no redirect.
 func (n etcdNode) Linearize(ctx context.Context) error {
-	_, err := n.s.readIndex(ctx, incomingOf(ctx).method)
+	_, err := n.s.readBarrier(ctx, incomingOf(ctx).method)
 	return err
 }
 
 func (n etcdNode) LinearizeGet(ctx context.Context) error {
-	_, err := n.s.readIndex(ctx, service.MethodGet)
+	_, err := n.s.readBarrier(ctx, service.MethodGet)
 	return err
 }
 
 func (n etcdNode) Propose(ctx context.Context, c *kv.Command, bytes int) (cluster.Reply, error) {
-	s, k := n.s, incomingOf(ctx).method
+	s := n.s
 	s.Metrics.ReceivedBytes[service.OverEtcd].Add(float64(bytes))
 	if err := s.validateEtcd(c); err != nil {
 		s.Metrics.CountFailure(service.FailInvalid)
 		return cluster.Reply{}, etcd.Invalid(s.withLongKeysAdvice(c, err))
 	}
-	return s.propose(ctx, k, c, int64(bytes))
+	return s.execute(ctx, c, bytes)
 }
 
 // withLongKeysAdvice names the remedy for a long key in an upgraded cluster, where
@@ -72,7 +72,7 @@ func (n etcdNode) Range(r *kv.Range) (kv.RangeResult, error) {
 	result, f := n.s.ReadRange(r)
 	if f != nil {
 		n.s.Metrics.CountFailure(f)
-		return result, statusError(f, "", nil)
+		return result, statusError(f, nil)
 	}
 	return result, nil
 }
@@ -82,7 +82,7 @@ func (n etcdNode) ReserveKeys(ctx context.Context, keys int) error {
 	defer cancel()
 	release := n.s.etcdKeys.Reserve(waiting, keys)
 	if release == nil {
-		return n.s.failOrContext(ctx, incomingOf(ctx).method, service.FailOverloaded, 0)
+		return n.s.failOrContext(ctx, service.FailOverloaded)
 	}
 	context.AfterFunc(ctx, release)
 	return nil
@@ -110,13 +110,13 @@ func (n etcdNode) Permit(ctx context.Context, message any) error {
 }
 
 func (n etcdNode) Backup(ctx context.Context, send func(part []byte, total uint64) error) error {
-	index, err := n.s.readIndex(ctx, service.MethodBackup)
+	index, err := n.s.readBarrier(ctx, service.MethodBackup)
 	if err != nil {
 		return err
 	}
 	file, err := n.s.Backend.Backup(ctx, index)
 	if err != nil {
-		return n.rejectionError(ctx, err)
+		return n.s.rejectionError(ctx, err, "")
 	}
 	defer file.Close()
 	return sendFile(file, func(r *kvpb.BackupResponse) error { return send(r.Data, r.TotalBytes) })
@@ -137,7 +137,7 @@ func (n etcdNode) Watch(ctx context.Context, r watch.Request) (etcd.Watcher, err
 		return nil, context.Canceled
 	}
 	if f != nil {
-		return nil, n.s.fail(ctx, service.MethodWatches, f, 0, "")
+		return nil, n.s.fail(ctx, f)
 	}
 	return &etcdWatcher{w, first}, nil
 }
@@ -151,7 +151,7 @@ func (w *etcdWatcher) Next() (*watch.Batch, error) {
 		return nil, context.Canceled
 	}
 	if f != nil {
-		return nil, statusError(f, "", nil)
+		return nil, statusError(f, nil)
 	}
 	w.MarkSending(batch)
 	return batch, nil
@@ -170,8 +170,8 @@ func (n etcdNode) MayUse(ctx context.Context, lease uint64, write bool) error {
 	if err := n.Linearize(ctx); err != nil { // a follower may not know the keys yet
 		return err
 	}
-	if !n.s.MayUseKeys(incomingOf(ctx).grant, need, lease) {
-		return n.s.deny(ctx, incomingOf(ctx), service.ReasonPermissionDenied)
+	if c := incomingOf(ctx); !n.s.MayUseKeys(c.grant, need, lease) {
+		return n.s.deny(c, c.grant, service.FailPermissionDenied)
 	}
 	return nil
 }
@@ -179,20 +179,13 @@ func (n etcdNode) MayUse(ctx context.Context, lease uint64, write bool) error {
 func (n etcdNode) Transfer(ctx context.Context, to uint64) error {
 	bounded, cancel := context.WithTimeout(ctx, n.s.RequestTimeout)
 	defer cancel()
-	return n.rejectionError(ctx, n.s.Backend.Transfer(bounded, to))
+	return n.s.rejectionError(ctx, n.s.Backend.Transfer(bounded, to), "")
 }
 
 func (n etcdNode) ChangeMember(ctx context.Context, c cluster.MemberChange) error {
 	bounded, cancel := context.WithTimeout(ctx, n.s.RequestTimeout)
 	defer cancel()
-	return n.rejectionError(ctx, n.s.Backend.ChangeMember(bounded, c))
-}
-
-func (n etcdNode) rejectionError(ctx context.Context, err error) error {
-	if err == nil {
-		return nil
-	}
-	return n.s.rejectionError(ctx, incomingOf(ctx).method, err, "")
+	return n.s.rejectionError(ctx, n.s.Backend.ChangeMember(bounded, c), "")
 }
 
 // Authenticate takes a token of the access list for a password; the name does not matter.
@@ -227,12 +220,7 @@ func (n etcdNode) Address(node uint64) string {
 	return n.URL(net.JoinHostPort(host, port))
 }
 
-func (n etcdNode) URL(address string) string {
-	if n.s.TLS != nil {
-		return "https://" + address
-	}
-	return "http://" + address
-}
+func (n etcdNode) URL(address string) string { return n.s.URL(address) }
 
 func (n etcdNode) Applicant(peerAddress string) (cluster.Member, bool) {
 	if n.s.Acquaintances == nil {

@@ -65,7 +65,7 @@ func (s *Server) etcdResponse(ctx context.Context, response any) (any, error) {
 			release = s.etcdBytes.Reserve(waiting, size)
 		}
 		if release == nil {
-			return nil, s.failOrContext(ctx, incomingOf(ctx).method, refusal, 0)
+			return nil, s.failOrContext(ctx, refusal)
 		}
 	}
 	cut := s.cutting(ctx)

@@ -125,7 +125,7 @@ func (h healthService) Watch(q *healthpb.HealthCheckRequest, stream grpc.ServerS
 			}
 		}
 		if draining {
-			return statusError(service.FailStopping, "", nil)
+			return statusError(service.FailStopping, nil)
 		}
 		select {
 		case <-changed:

@@ -235,7 +235,7 @@ func (c *incoming) refuse(f *service.Failure, detail string) {
 // handler. That cancels the handler's context and ends its receives and sends.
 func (c *incoming) abort() {
 	if stream, ok := c.handler.(interface{ WriteStatus(*status.Status) error }); ok {
-		stream.WriteStatus(status.Convert(c.translateError(statusError(c.why, c.detail, nil))))
+		stream.WriteStatus(status.Convert(c.translateError(statusError(c.why.WithDetail(c.detail), nil))))
 	}
 }
 
@@ -282,7 +282,7 @@ func (c *incoming) finish() error {
 	if f == nil {
 		return nil
 	}
-	return c.s.fail(c, c.method, f, 0, detail)
+	return c.s.fail(c, f.WithDetail(detail))
 }
 
 func (c *incoming) release() (why *service.Failure, detail string) {

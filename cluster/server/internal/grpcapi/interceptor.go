@@ -5,7 +5,6 @@ import (
 	"runtime/debug"
 	"time"
 
-	"github.com/lockstepdb/lockstep/cluster"
 	"github.com/lockstepdb/lockstep/cluster/server/internal/service"
 	"google.golang.org/grpc"
 	"google.golang.org/grpc/codes"
@@ -21,7 +20,7 @@ func (s *Server) interceptUnary(ctx context.Context, q any, info *grpc.UnaryServ
 	s.Metrics.Inflight[c.transport].Inc()
 	defer func() {
 		if v := recover(); v != nil {
-			r, err = nil, s.panicError(ctx, k, v)
+			r, err = nil, s.panicError(ctx, v)
 		}
 		s.Metrics.Inflight[c.transport].Dec()
 		err = c.translateError(err)
@@ -39,8 +38,8 @@ func (s *Server) interceptUnary(ctx context.Context, q any, info *grpc.UnaryServ
 }
 
 // panicError logs a panic and is the error that the caller gets for it. Whether the call had an effect is not known.
-func (s *Server) panicError(ctx context.Context, k service.Method, v any) error {
-	s.Log.Panic(s.Log.RequestID(requestID(ctx)), service.OverGRPC, k, v, debug.Stack())
+func (s *Server) panicError(ctx context.Context, v any) error {
+	s.Log.Panic(s.Log.RequestID(requestID(ctx)), service.OverGRPC, incomingOf(ctx).method, v, debug.Stack())
 	return status.Error(codes.Internal, "a defect in the server; the outcome is unknown")
 }
 
@@ -70,7 +69,7 @@ func (s *Server) interceptStream(impl any, stream grpc.ServerStream, info *grpc.
 		counted := &incomingStream{ServerStream: stream, call: c}
 		defer counted.end()
 		if withContext || c.mayRest() { // they end by themselves when they are to
-			err = s.handleWithRecovery(impl, counted, c.method, handle)
+			err = s.handleWithRecovery(impl, counted, handle)
 		} else {
 			err = s.superviseStream(impl, counted, handle)
 		}
@@ -88,7 +87,7 @@ func (s *Server) interceptStream(impl any, stream grpc.ServerStream, info *grpc.
 func (s *Server) superviseStream(impl any, stream *incomingStream, handle grpc.StreamHandler) error {
 	k, ctx := stream.call.method, stream.Context()
 	ended := make(chan error, 1)
-	go func() { ended <- s.handleWithRecovery(impl, stream, k, handle) }()
+	go func() { ended <- s.handleWithRecovery(impl, stream, handle) }()
 	draining := s.Draining
 	if k == service.MethodHealth {
 		draining = nil
@@ -103,22 +102,21 @@ func (s *Server) superviseStream(impl any, stream *incomingStream, handle grpc.S
 		case err := <-ended:
 			return err
 		case <-draining:
-			return statusError(service.FailStopping, "", nil)
+			return statusError(service.FailStopping, nil)
 		case <-stream.call.over:
 			return errRefused
 		case <-rights.C:
-			if why := service.Authorize(caller.Grant(), k, nil); why != cluster.ReasonNone {
-				s.LogDenied("", service.OverGRPC, k, caller.Grant())
-				return s.fail(ctx, k, service.RefusalFor(why), 0, "the access list has changed")
+			if f := service.Authorize(caller.Grant(), k, nil); f != nil {
+				return s.deny(stream.call, caller.Grant(), f.WithDetail("the access list has changed"))
 			}
 		}
 	}
 }
 
-func (s *Server) handleWithRecovery(impl any, stream grpc.ServerStream, k service.Method, handle grpc.StreamHandler) (err error) {
+func (s *Server) handleWithRecovery(impl any, stream grpc.ServerStream, handle grpc.StreamHandler) (err error) {
 	defer func() {
 		if v := recover(); v != nil {
-			err = s.panicError(stream.Context(), k, v)
+			err = s.panicError(stream.Context(), v)
 		}
 	}()
 	return handle(impl, stream)
@@ -126,8 +124,7 @@ func (s *Server) handleWithRecovery(impl any, stream grpc.ServerStream, k servic
 
 // requestID is the x-request-id that the caller sent.
 func requestID(ctx context.Context) string {
-	md, _ := metadata.FromIncomingContext(ctx)
-	if ids := md.Get(service.HeaderRequestID); len(ids) > 0 {
+	if ids := metadata.ValueFromIncomingContext(ctx, service.HeaderRequestID); len(ids) > 0 {
 		return ids[0]
 	}
 	return ""

@@ -1,9 +1,11 @@
 package grpcapi
 
 import (
+	"cmp"
 	"context"
 
 	"github.com/lockstepdb/lockstep/cluster"
+	"github.com/lockstepdb/lockstep/cluster/server/access"
 	"github.com/lockstepdb/lockstep/cluster/server/internal/service"
 	"github.com/lockstepdb/lockstep/kv"
 	"github.com/lockstepdb/lockstep/kv/kvpb"
@@ -20,44 +22,36 @@ type kvService struct {
 func (k kvService) Get(ctx context.Context, q *kvpb.GetRequest) (*kvpb.GetResponse, error) {
 	s := k.s
 	s.Metrics.ReceivedBytes[service.OverGRPC].Add(float64(len(q.Key)))
-	if detail := s.validateGet(q.Key, q.Consistency); detail != "" {
-		return nil, s.fail(ctx, service.MethodGet, service.FailInvalid, 0, detail)
+	if f := service.Invalid(s.Admission.InvalidKey(q.Key)); f != nil {
+		return nil, s.fail(ctx, f)
 	}
-	if q.Consistency == kvpb.Consistency_CONSISTENCY_LINEARIZABLE {
-		if err := s.linearize(ctx, service.MethodGet); err != nil {
-			return nil, err
-		}
+	if err := s.linearize(ctx, q.Consistency); err != nil {
+		return nil, err
 	}
-	item, revision, found, ok := s.Get(q.Key)
-	if !ok {
-		return nil, s.fail(ctx, service.MethodGet, service.FailNoLeader, 0, service.InstallingDetail)
+	item, revision, found, f := s.Get(q.Key)
+	if f != nil {
+		return nil, s.fail(ctx, f)
 	}
 	s.Metrics.SentBytes[service.OverGRPC].Add(float64(len(item.Value)))
 	return &kvpb.GetResponse{Revision: revision, Found: found, Value: item.Value, CreateRevision: item.CreateRevision,
 		ModRevision: item.ModRevision, Version: item.Version, Lease: item.Lease}, nil
 }
 
-// linearize waits until a read may be made.
-func (s *Server) linearize(ctx context.Context, k service.Method) error {
-	if s.RefusesReads() {
-		return s.fail(ctx, k, service.FailNotLeader, 0, "")
+// linearize waits until a read with the given consistency may be made from the state machine.
+func (s *Server) linearize(ctx context.Context, c kvpb.Consistency) error {
+	switch c {
+	case kvpb.Consistency_CONSISTENCY_LINEARIZABLE:
+		return s.failOrContext(ctx, s.Linearize(ctx, incomingOf(ctx).method))
+	case kvpb.Consistency_CONSISTENCY_STALE:
+		return nil
 	}
-	_, err := s.readIndex(ctx, k)
-	return err
+	return s.fail(ctx, failConsistency)
 }
 
-// readIndex waits until everything that was acknowledged before is applied here, up to the index that it returns.
-func (s *Server) readIndex(ctx context.Context, k service.Method) (uint64, error) {
-	c := s.NewCall(service.Read)
-	c.Get = k == service.MethodGet
-	reply, released := c.Submit(ctx, s.EffectiveTimeout(ctx))
-	if !released {
-		c.Release()
-	}
-	if f := service.ReadFailure(&reply); f != nil {
-		return 0, s.failOrContext(ctx, k, f, reply.Leader)
-	}
-	return reply.Index, nil
+// readBarrier is service.ReadBarrier with a gRPC status for its failure.
+func (s *Server) readBarrier(ctx context.Context, m service.Method) (index uint64, err error) {
+	index, f := s.ReadBarrier(ctx, m)
+	return index, s.failOrContext(ctx, f)
 }
 
 func (k kvService) Put(ctx context.Context, q *kvpb.PutRequest) (*kvpb.PutResponse, error) {
@@ -67,7 +61,7 @@ func (k kvService) Put(ctx context.Context, q *kvpb.PutRequest) (*kvpb.PutRespon
 }
 
 func (s *Server) put(ctx context.Context, c *kv.Command, condition kvpb.Condition) (*kvpb.PutResponse, error) {
-	r, err := s.write(ctx, service.MethodPut, c, uint32(condition))
+	r, err := s.write(ctx, c, condition)
 	if err != nil {
 		return nil, err
 	}
@@ -78,7 +72,7 @@ func (s *Server) put(ctx context.Context, c *kv.Command, condition kvpb.Conditio
 func (k kvService) Delete(ctx context.Context, q *kvpb.DeleteRequest) (*kvpb.DeleteResponse, error) {
 	command := kv.Command{Kind: kv.Delete, Key: q.Key, Condition: kv.Condition(q.Condition),
 		ConditionRevision: q.ConditionRevision, Session: q.Session, Sequence: q.Sequence, Acknowledged: q.Acknowledged}
-	r, err := k.s.write(ctx, service.MethodDelete, &command, uint32(q.Condition))
+	r, err := k.s.write(ctx, &command, q.Condition)
 	if err != nil {
 		return nil, err
 	}
@@ -88,10 +82,10 @@ func (k kvService) Delete(ctx context.Context, q *kvpb.DeleteRequest) (*kvpb.Del
 
 func (k kvService) OpenSession(ctx context.Context, q *kvpb.OpenSessionRequest) (*kvpb.OpenSessionResponse, error) {
 	if len(q.Nonce) != kv.NonceBytes {
-		return nil, k.s.fail(ctx, service.MethodOpenSession, service.FailInvalid, 0, errNonceBytes)
+		return nil, k.s.fail(ctx, failNonce)
 	}
 	command := kv.Command{Kind: kv.OpenSession, Nonce: [kv.NonceBytes]byte(q.Nonce)}
-	r, err := k.s.write(ctx, service.MethodOpenSession, &command, 0)
+	r, err := k.s.write(ctx, &command, 0)
 	if err != nil {
 		return nil, err
 	}
@@ -100,107 +94,73 @@ func (k kvService) OpenSession(ctx context.Context, q *kvpb.OpenSessionRequest) 
 
 func (k kvService) CloseSession(ctx context.Context, q *kvpb.CloseSessionRequest) (*kvpb.CloseSessionResponse, error) {
 	command := kv.Command{Kind: kv.CloseSession, Session: q.Session}
-	r, err := k.s.write(ctx, service.MethodCloseSession, &command, 0)
+	r, err := k.s.write(ctx, &command, 0)
 	if err != nil {
 		return nil, err
 	}
 	return &kvpb.CloseSessionResponse{Revision: r.Revision}, nil
 }
 
-// write proposes a command and waits for its result.
-func (s *Server) write(ctx context.Context, k service.Method, command *kv.Command, condition uint32) (kv.Result, error) {
-	bytes := int64(len(command.Key) + len(command.Value))
+// write validates and executes a command other than a transaction. condition is the number on the
+// wire, which may not fit a kv.Condition.
+func (s *Server) write(ctx context.Context, command *kv.Command, condition kvpb.Condition) (kv.Result, error) {
+	bytes := len(command.Key) + len(command.Value)
 	s.Metrics.ReceivedBytes[service.OverGRPC].Add(float64(bytes))
-	if err := s.readRequestKey(ctx, k, command); err != nil {
-		return kv.Result{}, err
+	detail := cmp.Or(setRequestKey(ctx, command), s.Admission.InvalidCommand(command, uint32(condition)))
+	if detail != "" {
+		return kv.Result{}, s.fail(ctx, service.Invalid(detail))
 	}
-	if detail := s.Admission.InvalidCommand(command, condition); detail != "" {
-		return kv.Result{}, s.fail(ctx, k, service.FailInvalid, 0, detail)
-	}
-	reply, err := s.propose(ctx, k, command, bytes)
+	reply, err := s.execute(ctx, command, bytes)
 	return reply.Result, err
 }
 
-// propose submits a valid command that holds so many bytes, and waits for its result.
-func (s *Server) propose(ctx context.Context, k service.Method, command *kv.Command, bytes int64, accepted ...kv.Status) (cluster.Reply, error) {
-	if !s.Admission.Bytes().Reserve(bytes) {
-		return cluster.Reply{}, s.fail(ctx, k, s.InflightFull(), 0, "")
+// setRequestKey copies the request key of a call's metadata into a command, or says why it is
+// invalid.
+func setRequestKey(ctx context.Context, command *kv.Command) (detail string) {
+	return service.SetRequestKey(metadata.ValueFromIncomingContext(ctx, service.HeaderRequestKey), command)
+}
+
+// execute is service.ExecuteCommand for a call of either gRPC API.
+func (s *Server) execute(ctx context.Context, command *kv.Command, bytes int) (cluster.Reply, error) {
+	// The grant is needed only for leases. It is not taken from the call: a stream of keep-alives
+	// replaces that one while its earlier messages are being checked.
+	var g *access.Grant
+	if s.Access != nil && service.UsesLease(command, func(uint64) bool { return true }) {
+		g = s.Access.Of(credentialsOf(ctx))
 	}
-	c := s.NewCall(service.Write)
-	c.ReservedBytes = bytes
-	if err := s.authorizeLeases(ctx, k, command); err != nil {
-		c.Release()
-		return cluster.Reply{}, err
-	}
-	c.Command = *command
-	c.NoForward = s.Writes == service.WritesRedirect && !isEtcdCall(ctx) // its clients follow no redirect
-	reply, released := c.Submit(ctx, s.EffectiveTimeout(ctx))
-	if !released {
-		c.Release()
-	}
-	if f := service.FailureOf(&reply, accepted...); f != nil {
-		return cluster.Reply{}, s.failOrContext(ctx, k, s.WithRevisions(f, &reply), reply.Leader)
+	reply, f := s.ExecuteCommand(ctx, incomingOf(ctx).origin(g), command, bytes)
+	if f != nil {
+		return cluster.Reply{}, s.failOrContext(ctx, f)
 	}
 	return reply, nil
 }
 
-// What is said about operations that do not fit.
-const (
-	errNonceBytes  = "a nonce has 16 bytes"
-	errConsistency = "unknown consistency"
-	errKind        = "unknown kind of operation"
+// Failures of malformed messages.
+var (
+	failNonce       = service.Invalid("a nonce has 16 bytes")
+	failConsistency = service.Invalid("unknown consistency")
 )
 
-// validateGet says what is wrong with a read; empty: nothing.
-func (s *Server) validateGet(key []byte, c kvpb.Consistency) string {
-	if c != kvpb.Consistency_CONSISTENCY_LINEARIZABLE && c != kvpb.Consistency_CONSISTENCY_STALE {
-		return errConsistency
-	}
-	return s.Admission.InvalidKey(key)
-}
-
-// Limits returns the limits in the state, and changes them.
+// Limits changes the replicated limits that the request sets, and returns all of them.
 func (k kvService) Limits(ctx context.Context, q *kvpb.LimitsRequest) (*kvpb.LimitsResponse, error) {
-	s := k.s
-	if err := s.linearize(ctx, service.MethodLimits); err != nil { // a change keeps what others have changed before
-		return nil, err
-	}
-	command, limits, err := s.ChangeLimits(q.Change)
-	switch {
-	case err != nil:
-		return nil, s.fail(ctx, service.MethodLimits, service.FailInvalid, 0, err.Error())
-	case command == nil:
-		return &kvpb.LimitsResponse{Revision: s.Backend.Machine().Revision(), Limits: service.LimitsOf(limits)}, nil
-	}
-	reply, err := s.propose(ctx, service.MethodLimits, command, 0)
-	if err != nil {
-		return nil, err
-	}
-	return &kvpb.LimitsResponse{Revision: reply.Result.Revision, Limits: service.LimitsOf(limits)}, nil
-}
-
-// readRequestKey takes the request key out of a gRPC call's metadata.
-func (s *Server) readRequestKey(ctx context.Context, k service.Method, command *kv.Command) error {
-	if detail := service.SetRequestKey(metadata.ValueFromIncomingContext(ctx, service.HeaderRequestKey), command); detail != "" {
-		return s.fail(ctx, k, service.FailInvalid, 0, detail)
-	}
-	return nil
+	r, f := k.s.ChangeLimits(ctx, incomingOf(ctx).origin(nil), q.Change)
+	return r, k.s.failOrContext(ctx, f)
 }
 
 // Txn applies a transaction.
 func (k kvService) Txn(ctx context.Context, q *kvpb.TxnRequest) (*kvpb.TxnResponse, error) {
 	s := k.s
 	command := kv.Command{Kind: kv.Transaction, Txn: service.TxnOf(q.Transaction), Session: q.Session, Sequence: q.Sequence, Acknowledged: q.Acknowledged}
-	if err := s.readRequestKey(ctx, service.MethodTxn, &command); err != nil {
-		return nil, err
+	if f := service.Invalid(setRequestKey(ctx, &command)); f != nil {
+		return nil, s.fail(ctx, f)
 	}
 	if f := s.ValidateTxn(&command); f != nil {
-		return nil, s.fail(ctx, service.MethodTxn, f, 0, "")
+		return nil, s.fail(ctx, f)
 	}
 	s.IgnoreReadersSession(incomingOf(ctx).grant, &command)
-	bytes := int64(protobuf.Size(q))
+	bytes := protobuf.Size(q)
 	s.Metrics.ReceivedBytes[service.OverGRPC].Add(float64(bytes))
-	reply, err := s.propose(ctx, service.MethodTxn, &command, bytes)
+	reply, err := s.execute(ctx, &command, bytes)
 	if err != nil {
 		return nil, err
 	}
@@ -209,21 +169,6 @@ func (k kvService) Txn(ctx context.Context, q *kvpb.TxnRequest) (*kvpb.TxnRespon
 
 // Compact raises the oldest readable revision.
 func (k kvService) Compact(ctx context.Context, q *kvpb.CompactRequest) (*kvpb.CompactResponse, error) {
-	s := k.s
-	command := kv.Command{Kind: kv.Compact, Revision: q.Revision}
-	var accepted []kv.Status
-	if q.Revision == 0 {
-		accepted = service.AcceptCompacted
-		if err := s.linearize(ctx, service.MethodCompact); err != nil {
-			return nil, err
-		}
-		if command.Revision = s.Backend.Machine().Revision(); command.Revision == 0 {
-			return &kvpb.CompactResponse{}, nil // nothing was written yet
-		}
-	}
-	reply, err := s.propose(ctx, service.MethodCompact, &command, 0, accepted...)
-	if err != nil {
-		return nil, err
-	}
-	return &kvpb.CompactResponse{Revision: reply.Result.Revision, OldestRevision: s.OldestRevisionAfter(&reply, command.Revision)}, nil
+	r, f := k.s.Compact(ctx, incomingOf(ctx).origin(nil), q.Revision)
+	return r, k.s.failOrContext(ctx, f)
 }

@@ -4,7 +4,6 @@ import (
 	"context"
 	"math"
 
-	"github.com/lockstepdb/lockstep/cluster/server/internal/service"
 	"github.com/lockstepdb/lockstep/kv"
 	"github.com/lockstepdb/lockstep/kv/kvpb"
 	"google.golang.org/grpc"
@@ -17,7 +16,7 @@ type leaseService struct {
 }
 
 func (l leaseService) Grant(ctx context.Context, q *kvpb.GrantLeaseRequest) (*kvpb.GrantLeaseResponse, error) {
-	r, err := l.s.write(ctx, service.MethodGrantLease, &kv.Command{Kind: kv.GrantLease, Lease: q.Lease, TTLMillis: q.TtlMillis}, 0)
+	r, err := l.s.write(ctx, &kv.Command{Kind: kv.GrantLease, Lease: q.Lease, TTLMillis: q.TtlMillis}, 0)
 	if err != nil {
 		return nil, err
 	}
@@ -25,32 +24,21 @@ func (l leaseService) Grant(ctx context.Context, q *kvpb.GrantLeaseRequest) (*kv
 }
 
 func (l leaseService) Revoke(ctx context.Context, q *kvpb.RevokeLeaseRequest) (*kvpb.RevokeLeaseResponse, error) {
-	r, err := l.s.write(ctx, service.MethodRevokeLease, &kv.Command{Kind: kv.RevokeLease, Lease: q.Lease}, 0)
+	r, err := l.s.write(ctx, &kv.Command{Kind: kv.RevokeLease, Lease: q.Lease}, 0)
 	if err != nil {
 		return nil, err
 	}
 	return &kvpb.RevokeLeaseResponse{Revision: r.Revision, Deleted: r.Changed}, nil
 }
 
-// beginLeaseRead waits until leases may be read.
-func (s *Server) beginLeaseRead(ctx context.Context, k service.Method, c kvpb.Consistency) error {
-	switch c {
-	case kvpb.Consistency_CONSISTENCY_LINEARIZABLE:
-		return s.linearize(ctx, k)
-	case kvpb.Consistency_CONSISTENCY_STALE:
-		return nil
-	}
-	return s.fail(ctx, k, service.FailInvalid, 0, errConsistency)
-}
-
 func (l leaseService) Get(ctx context.Context, q *kvpb.GetLeaseRequest) (*kvpb.GetLeaseResponse, error) {
 	s := l.s
-	if err := s.beginLeaseRead(ctx, service.MethodGetLease, q.Consistency); err != nil {
+	if err := s.linearize(ctx, q.Consistency); err != nil {
 		return nil, err
 	}
 	one, f := s.ReadLease(incomingOf(ctx).grant, q.Lease, q.KeysAfter, int(min(q.KeysLimit, math.MaxInt)))
 	if f != nil {
-		return nil, s.fail(ctx, service.MethodGetLease, f, 0, "")
+		return nil, s.fail(ctx, f)
 	}
 	return &kvpb.GetLeaseResponse{Revision: one.Revision, Lease: one.ID, TtlMillis: one.TTLMillis, RemainingMillis: one.RemainingMillis,
 		KeyCount: uint64(one.Keys), Keys: one.PageKeys}, nil
@@ -58,14 +46,11 @@ func (l leaseService) Get(ctx context.Context, q *kvpb.GetLeaseRequest) (*kvpb.G
 
 func (l leaseService) List(ctx context.Context, q *kvpb.ListLeasesRequest) (*kvpb.ListLeasesResponse, error) {
 	s := l.s
-	if err := s.beginLeaseRead(ctx, service.MethodListLeases, q.Consistency); err != nil {
+	if err := s.linearize(ctx, q.Consistency); err != nil {
 		return nil, err
 	}
-	r := s.ListLeases(q.After, q.Limit)
-	if s.Backend.Machine().Released() {
-		return nil, s.fail(ctx, service.MethodListLeases, service.FailNoLeader, 0, service.InstallingDetail)
-	}
-	return r, nil
+	r, f := s.ListLeases(q.After, q.Limit)
+	return r, s.fail(ctx, f)
 }
 
 // KeepAlive is a pipeline with one operation in a message.

@@ -27,7 +27,8 @@ type operation struct {
 	method service.Method
 	bytes  int // of key and value
 	start  time.Time
-	detail string // what is wrong with it, if it is refused here
+	// failure is set if the server refuses the operation itself. Otherwise Reply has the outcome.
+	failure *service.Failure
 	// accepted: it came before the server began to stop, so that the stream does not end without its result.
 	accepted bool
 }
@@ -50,12 +51,13 @@ func (o *operation) release() {
 // pipeline is one stream. Its handler's goroutine writes, a second one reads; the node's goroutine only appends to
 // answered. What is counted as in flight has no result on the wire yet.
 type pipeline struct {
-	s      *Server
-	stream grpc.BidiStreamingServer[kvpb.PipelineRequest, kvpb.PipelineResponse]
-	ctx    context.Context
-	over   <-chan struct{} // closed when the client has left a message unfinished for too long
-	caller *access.Caller  // the reader's; nil when everybody may do everything
-	from   netip.Addr
+	s         *Server
+	stream    grpc.BidiStreamingServer[kvpb.PipelineRequest, kvpb.PipelineResponse]
+	ctx       context.Context
+	over      <-chan struct{} // closed when the client has left a message unfinished for too long
+	caller    *access.Caller  // the reader's; nil when everybody may do everything
+	from      netip.Addr
+	requestID string // of the stream, as its client sent it
 
 	wake          chan struct{} // one element: answered is not empty any more
 	capacityFreed chan struct{} // one element: something left, or the handler returned
@@ -87,7 +89,7 @@ func (k kvService) Pipeline(stream grpc.BidiStreamingServer[kvpb.PipelineRequest
 func (s *Server) servePipeline(stream grpc.BidiStreamingServer[kvpb.PipelineRequest, kvpb.PipelineResponse]) error {
 	ctx := stream.Context()
 	p := &pipeline{s: s, stream: stream, ctx: ctx, over: incomingOf(ctx).over, caller: s.newCaller(ctx), from: peerAddress(ctx),
-		wake: make(chan struct{}, 1), capacityFreed: make(chan struct{}, 1), readerDone: make(chan struct{})}
+		requestID: requestID(ctx), wake: make(chan struct{}, 1), capacityFreed: make(chan struct{}, 1), readerDone: make(chan struct{})}
 	defer p.close()
 	go p.readLoop()
 	return p.writeLoop()
@@ -98,7 +100,7 @@ func (p *pipeline) readLoop() {
 	defer close(p.readerDone)
 	defer func() {
 		if v := recover(); v != nil {
-			p.readErr = p.s.panicError(p.ctx, service.MethodPipeline, v)
+			p.readErr = p.s.panicError(p.ctx, v)
 			p.mu.Lock()
 			p.readerPanicked = true
 			p.mu.Unlock()
@@ -156,21 +158,24 @@ func (p *pipeline) admitPart(ops []*kvpb.Operation, excess bool) error {
 		part[i] = o
 		o.p, o.op, o.start, o.bytes, o.method = p, op, start, len(op.Key)+len(op.Value), OperationMethod(op.Kind)
 		o.Caller, o.Done = o, operationDone
-		o.accepted = refusal != cluster.ReasonStopping
+		o.accepted = refusal != service.FailStopping
 	}
 	if excess {
-		refusal = cluster.ReasonInvalid
+		refusal = service.Invalid(fmt.Sprintf("a message holds at most %d operations", p.s.MessageOperationsMax))
 	}
-	if refusal != cluster.ReasonNone {
-		p.refuse(part, refusal)
+	if refusal == nil {
+		p.submit(part)
 		return nil
 	}
-	p.submit(part)
+	for _, o := range part {
+		o.failure = refusal
+		p.queueResult(o)
+	}
 	return nil
 }
 
 // reserve waits until n operations have room. A refusal is for all of them.
-func (p *pipeline) reserve(n, bytes int) (refusal cluster.Reason, err error) {
+func (p *pipeline) reserve(n, bytes int) (refusal *service.Failure, err error) {
 	for {
 		p.mu.Lock()
 		fits := p.operations+n <= p.s.PipelineOperationsMax && p.bytes+bytes <= p.s.PipelineBytesMax
@@ -186,37 +191,21 @@ func (p *pipeline) reserve(n, bytes int) (refusal cluster.Reason, err error) {
 		p.mu.Unlock()
 		switch {
 		case gone:
-			return 0, context.Canceled
+			return nil, context.Canceled
 		case fits && closing:
 			p.s.Admission.Bytes().Take(int64(bytes)) // given back with the refusal, like any other
-			return cluster.ReasonStopping, nil
+			return service.FailStopping, nil
 		case fits && !p.s.Admission.Bytes().Reserve(int64(bytes)):
 			p.s.Admission.Bytes().Take(int64(bytes))
-			return cluster.ReasonOverloaded, nil
+			return service.FailOverloaded, nil
 		case fits:
-			return cluster.ReasonNone, nil
+			return nil, nil
 		}
 		select {
 		case <-p.capacityFreed:
 		case <-p.ctx.Done():
-			return 0, p.ctx.Err()
+			return nil, p.ctx.Err()
 		}
-	}
-}
-
-// refuse answers operations that are not submitted.
-func (p *pipeline) refuse(part []*operation, why cluster.Reason) {
-	detail := fmt.Sprintf("a message holds at most %d operations", p.s.MessageOperationsMax)
-	for _, o := range part {
-		o.refuse(why, detail)
-		p.queueResult(o)
-	}
-}
-
-func (o *operation) refuse(why cluster.Reason, detail string) {
-	o.Reply = cluster.Reply{Outcome: cluster.Refused, Reason: why}
-	if why == cluster.ReasonInvalid {
-		o.detail = detail
 	}
 }
 
@@ -229,7 +218,7 @@ func (p *pipeline) submit(part []*operation) {
 	var inDoubt []*operation
 	var reads *operation // the first linearizable read; the others hang on it
 	for _, o := range part {
-		p.prepare(o, refusesReads)
+		o.failure = p.prepare(o, refusesReads)
 		if o.Kind == 0 {
 			p.queueResult(o)
 			continue
@@ -259,36 +248,39 @@ func (p *pipeline) submit(part []*operation) {
 	}
 }
 
-// prepare fills the operation's Request, or its Reply when the node is not needed: then the Request has no kind.
-func (p *pipeline) prepare(o *operation, refusesReads bool) {
+// prepare checks an operation and fills in its Request. If the node is not needed, as for a refusal
+// or a stale read, the Request has no kind.
+func (p *pipeline) prepare(o *operation, refusesReads bool) *service.Failure {
 	op, s := o.op, p.s
-	if !p.authorize(o) {
-		return
-	}
-	if o.method == service.MethodGet {
-		detail := s.validateGet(op.Key, op.Consistency)
-		switch {
-		case detail != "":
-			o.refuse(cluster.ReasonInvalid, detail)
-		case op.Consistency == kvpb.Consistency_CONSISTENCY_STALE:
-			o.Reply.Outcome = cluster.Done
-		case refusesReads:
-			o.refuse(cluster.ReasonNotLeader, "")
-		default:
-			o.Kind, o.Get = service.Read, true
+	if !s.IsUnrestricted() {
+		if f := s.Admit(p.origin(o.method), p.from, op.Key, o.start); f != nil {
+			return f
 		}
-		return
 	}
-	if detail := s.fillCommand(op, &o.Command); detail != "" {
-		o.refuse(cluster.ReasonInvalid, detail)
-		return
+	if o.method != service.MethodGet {
+		f := s.fillCommand(op, &o.Command)
+		if f == nil {
+			o.Kind, o.NoForward = service.Write, s.RedirectsWrites(service.OverPipeline)
+		}
+		return f
 	}
-	o.Kind = service.Write
-	o.NoForward = s.Writes == service.WritesRedirect
+	switch f := service.Invalid(s.Admission.InvalidKey(op.Key)); {
+	case f != nil:
+		return f
+	case op.Consistency == kvpb.Consistency_CONSISTENCY_STALE:
+		o.Reply.Outcome = cluster.Done
+	case op.Consistency != kvpb.Consistency_CONSISTENCY_LINEARIZABLE:
+		return failConsistency
+	case refusesReads:
+		return service.FailNotLeader
+	default:
+		o.Kind, o.Get = service.Read, true
+	}
+	return nil
 }
 
 // fillCommand fills the command of a write and says what is wrong with it.
-func (s *Server) fillCommand(op *kvpb.Operation, c *kv.Command) string {
+func (s *Server) fillCommand(op *kvpb.Operation, c *kv.Command) *service.Failure {
 	c.Condition, c.ConditionRevision = kv.Condition(op.Condition), op.ConditionRevision
 	c.Session, c.Sequence, c.Acknowledged = op.Session, op.Sequence, op.Acknowledged
 	switch op.Kind {
@@ -298,7 +290,7 @@ func (s *Server) fillCommand(op *kvpb.Operation, c *kv.Command) string {
 		c.Kind, c.Key = kv.Delete, op.Key
 	case kvpb.OperationKind_OPERATION_KIND_OPEN_SESSION:
 		if len(op.Nonce) != kv.NonceBytes {
-			return errNonceBytes
+			return failNonce
 		}
 		*c = kv.Command{Kind: kv.OpenSession, Nonce: [kv.NonceBytes]byte(op.Nonce)}
 	case kvpb.OperationKind_OPERATION_KIND_CLOSE_SESSION:
@@ -306,9 +298,9 @@ func (s *Server) fillCommand(op *kvpb.Operation, c *kv.Command) string {
 	case kvpb.OperationKind_OPERATION_KIND_KEEP_ALIVE:
 		*c = kv.Command{Kind: kv.KeepAlive, Lease: op.Lease}
 	default:
-		return errKind
+		return service.Invalid("unknown kind of operation")
 	}
-	return s.Admission.InvalidCommand(c, uint32(op.Condition))
+	return service.Invalid(s.Admission.InvalidCommand(c, uint32(op.Condition)))
 }
 
 // operationDone runs on the node's goroutine.

@@ -74,12 +74,9 @@ func (b *responseBatch) add(o *operation) error {
 	var item kv.Item
 	var revision uint64
 	var found bool
-	f := b.failure(o)
+	f := o.outcome()
 	if f == nil && o.method == service.MethodGet {
-		var ok bool
-		if item, revision, found, ok = s.Get(o.op.Key); !ok {
-			f = service.FailNoLeader
-		}
+		item, revision, found, f = s.Get(o.op.Key)
 	}
 	if b.count > 0 && b.size+resultBytes+len(item.Value) > s.ResponseBytes {
 		if err := b.send(); err != nil {
@@ -112,9 +109,12 @@ func (b *responseBatch) add(o *operation) error {
 	return nil
 }
 
-// failure of an answered operation.
-func (b *responseBatch) failure(o *operation) *service.Failure {
-	if o.method == service.MethodGet {
+// outcome returns the failure of an answered operation, or nil if it was done.
+func (o *operation) outcome() *service.Failure {
+	switch {
+	case o.failure != nil:
+		return o.failure
+	case o.method == service.MethodGet:
 		return service.ReadFailure(&o.Reply)
 	}
 	return service.FailureOf(&o.Reply)
@@ -135,7 +135,7 @@ func (b *responseBatch) next(id uint64) *kvpb.OperationResult {
 func (b *responseBatch) fail(r *kvpb.OperationResult, f *service.Failure, o *operation) {
 	s := b.p.s
 	s.Metrics.CountFailure(f)
-	r.Code, r.Reason, r.Message = uint32(f.Code), f.Reason, statusMessage(f, s.FailureDetail(f, o.detail))
+	r.Code, r.Reason, r.Message = uint32(f.Code), f.Reason, statusMessage(f.Title, s.FailureDetail(f))
 	if !f.NeedsLeaderHint() {
 		return
 	}
@@ -143,9 +143,7 @@ func (b *responseBatch) fail(r *kvpb.OperationResult, f *service.Failure, o *ope
 		b.hint, b.hintedLeader = s.LeaderHint(o.Reply.Leader), o.Reply.Leader
 	}
 	r.Leader = b.hint
-	if f.Status >= 500 {
-		s.logFailure(b.p.ctx, service.OverPipeline, o.method, f)
-	}
+	s.Log.Failure(service.Origin{Transport: service.OverPipeline, Method: o.method, RequestID: b.p.requestID}, f)
 }
 
 // fillWrite fills in the result of a write.

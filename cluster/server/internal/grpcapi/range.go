@@ -3,7 +3,6 @@ package grpcapi
 import (
 	"context"
 
-	"github.com/lockstepdb/lockstep/cluster"
 	"github.com/lockstepdb/lockstep/cluster/server/internal/service"
 	"github.com/lockstepdb/lockstep/kv"
 	"github.com/lockstepdb/lockstep/kv/kvpb"
@@ -11,29 +10,23 @@ import (
 )
 
 // beginRange checks a request, and waits until the range may be read.
-func (s *Server) beginRange(ctx context.Context, k service.Method, q *kvpb.RangeRequest) (kv.Range, error) {
+func (s *Server) beginRange(ctx context.Context, q *kvpb.RangeRequest) (kv.Range, error) {
 	s.Metrics.ReceivedBytes[service.OverGRPC].Add(float64(len(q.Key) + len(q.RangeEnd)))
 	r := service.RangeOf(q)
-	if q.Consistency != kvpb.Consistency_CONSISTENCY_LINEARIZABLE && q.Consistency != kvpb.Consistency_CONSISTENCY_STALE {
-		return r, s.fail(ctx, k, service.FailInvalid, 0, errConsistency)
-	}
 	if detail := s.Admission.InvalidRange(&r); detail != "" {
-		return r, s.fail(ctx, k, service.FailInvalid, 0, detail)
+		return r, s.fail(ctx, service.Invalid(detail))
 	}
 	bytes, f := s.PageBytes(q.BytesMax)
 	if f != nil {
-		return r, s.fail(ctx, k, f, 0, "")
+		return r, s.fail(ctx, f)
 	}
 	r.BytesMax = bytes
-	if q.Consistency == kvpb.Consistency_CONSISTENCY_LINEARIZABLE {
-		return r, s.linearize(ctx, k)
-	}
-	return r, nil
+	return r, s.linearize(ctx, q.Consistency)
 }
 
 // Range reads one page.
 func (k kvService) Range(ctx context.Context, q *kvpb.RangeRequest) (*kvpb.RangeResponse, error) {
-	r, err := k.s.beginRange(ctx, service.MethodRange, q)
+	r, err := k.s.beginRange(ctx, q)
 	if err != nil {
 		return nil, err
 	}
@@ -42,7 +35,7 @@ func (k kvService) Range(ctx context.Context, q *kvpb.RangeRequest) (*kvpb.Range
 	}
 	result, f := k.s.ReadRange(&r)
 	if f != nil {
-		return nil, k.s.fail(ctx, service.MethodRange, f, 0, "")
+		return nil, k.s.fail(ctx, f)
 	}
 	return k.s.rangeResponse(&result), nil
 }
@@ -53,7 +46,7 @@ func (k kvService) List(q *kvpb.RangeRequest, stream grpc.ServerStreamingServer[
 	if err := s.authorizeKeys(ctx, q); err != nil {
 		return err
 	}
-	r, err := s.beginRange(ctx, service.MethodList, q)
+	r, err := s.beginRange(ctx, q)
 	if err != nil {
 		return err
 	}
@@ -63,14 +56,14 @@ func (k kvService) List(q *kvpb.RangeRequest, stream grpc.ServerStreamingServer[
 	for {
 		page, last, f := l.Next()
 		if f != nil {
-			return s.fail(ctx, service.MethodList, f, 0, "")
+			return s.fail(ctx, f)
 		}
 		if err := stream.SendMsg(&largeAnswer{s.rangeResponse(&page), s.BodyTimeout, late, ctx}); err != nil || last {
 			return err
 		}
 		if caller != nil { // the access list may have changed
-			if why := service.AuthorizeRange(caller.Grant(), service.MethodList, q.Key, q.RangeEnd); why != cluster.ReasonNone {
-				return s.fail(ctx, service.MethodList, service.RefusalFor(why), 0, "")
+			if f := service.AuthorizeRange(caller.Grant(), service.MethodList, q.Key, q.RangeEnd); f != nil {
+				return s.fail(ctx, f)
 			}
 		}
 	}

@@ -24,11 +24,11 @@ var errKeyTTLVersion = status.Error(codes.Unimplemented, "a put with a time to l
 func (t ttlService) Put(ctx context.Context, q *kvpb.PutWithTTLRequest) (*kvpb.PutResponse, error) {
 	s := t.s
 	if q.TtlMillis == 0 {
-		return nil, s.fail(ctx, service.MethodPut, service.FailInvalid, 0, "ttl_millis is missing")
+		return nil, s.fail(ctx, service.Invalid("ttl_millis is missing"))
 	}
 	switch has, f := s.HasKeyTTL(ctx); {
 	case f != nil:
-		return nil, s.failOrContext(ctx, service.MethodPut, f, 0)
+		return nil, s.failOrContext(ctx, f)
 	case !has:
 		return nil, errKeyTTLVersion
 	}

@@ -18,7 +18,7 @@ func (k kvService) Watch(q *kvpb.WatchRequest, stream grpc.ServerStreamingServer
 	s.Metrics.ReceivedBytes[service.OverGRPC].Add(float64(len(q.Key) + len(q.RangeEnd)))
 	source, ok := watch.ParseSource(q.Instance)
 	if !ok && q.Instance != "" {
-		return s.fail(ctx, service.MethodWatch, service.FailInvalid, 0, "instance is not that of a WatchResponse")
+		return s.fail(ctx, service.Invalid("instance is not that of a WatchResponse"))
 	}
 	w, batch, f := s.BeginWatch(ctx, s.newCaller(ctx), watch.Request{Key: q.Key, End: q.RangeEnd, From: q.Revision, Previous: q.Previous, NoPuts: q.NoPuts,
 		NoDeletes: q.NoDeletes, Progress: q.Progress, Resume: watch.Resume{Source: source, Seen: q.SeenRevision}})
@@ -45,7 +45,7 @@ func (k kvService) Watch(q *kvpb.WatchRequest, stream grpc.ServerStreamingServer
 	if f == service.FailClientGone {
 		return status.FromContextError(ctx.Err()).Err()
 	}
-	return s.fail(ctx, service.MethodWatch, f, 0, "")
+	return s.fail(ctx, f)
 }
 
 // watchResponse refers to the keys and values of a batch.

@@ -53,8 +53,8 @@ func (s *Server) adminMux() http.Handler {
 	return mux
 }
 
-func writeBody(w http.ResponseWriter, contentType string, body []byte) {
-	w.Header().Set("Content-Type", contentType)
+func writeBody(w http.ResponseWriter, contentType []string, body []byte) {
+	w.Header()["Content-Type"] = contentType
 	w.Header().Set("Content-Length", strconv.Itoa(len(body)))
 	w.Write(body)
 }
@@ -64,7 +64,7 @@ func writeJSON(w http.ResponseWriter, v any) {
 	if err != nil {
 		panic(err) // structs of strings and numbers
 	}
-	writeBody(w, "application/json", append(body, '\n'))
+	writeBody(w, jsonType, append(body, '\n'))
 }
 
 // RaftDocument is the body of /raft.

@@ -22,11 +22,11 @@ func (x *exchange) checkFraming() bool {
 	h := x.r.Header
 	switch {
 	case h.Get("Content-Range") != "":
-		x.writeProblem(problemInvalid, "A part of a value cannot be written: Content-Range is not supported.", nil)
+		x.failInvalid("A part of a value cannot be written: Content-Range is not supported.")
 	case slices.ContainsFunc(h["Content-Encoding"], isCoding):
-		x.writeProblem(problemCoding, "", nil)
+		x.writeProblem(problemCoding, "")
 	case x.r.ContentLength == 0 && h.Get("Content-Length") == "" && len(x.r.TransferEncoding) == 0:
-		x.writeProblem(problemLengthRequired, "Send Content-Length: 0 to write an empty value.", nil)
+		x.writeProblem(problemLengthRequired, "Send Content-Length: 0 to write an empty value.")
 	case x.r.ContentLength > int64(x.bodyBytesMax()):
 		x.failBodyTooLong()
 	default:
@@ -46,13 +46,13 @@ func (x *exchange) readBody(c *service.Call) bool {
 	x.setReadDeadline(x.start.Add(x.s.BodyTimeout))
 	from, _ := netip.ParseAddrPort(x.r.RemoteAddr)
 	c.Upload = admission.Upload{}
-	x.s.Uploads.Begin(&c.Upload, admission.ClientOf(x.grant, from.Addr()), new(admission.Line), bodyReader{c})
+	x.s.Uploads.Begin(&c.Upload, admission.ClientOf(x.Grant, from.Addr()), new(admission.Line), bodyReader{c})
 	c.Writer = x.w
 	err := bodyReader{c}.fill(x.r.Body, x.r.ContentLength, x.bodyBytesMax())
 	var ok bool
 	if c.HoldsTurn, ok = x.s.Uploads.Arrived(&c.Upload); !ok {
 		x.w.Header()["Connection"] = []string{"close"}
-		x.fail(service.FailOverloaded, 0, x.s.ReceivingFull())
+		x.fail(service.FailOverloaded.WithDetail(x.s.ReceivingFull()))
 		return false
 	}
 	if err != nil {
@@ -61,13 +61,8 @@ func (x *exchange) readBody(c *service.Call) bool {
 	}
 	x.markReceived()
 	x.setReadDeadline(time.Time{}) // net/http goes on reading to notice a client that goes away, and would take a deadline for one
-	if !x.s.Admission.Bytes().Reserve(int64(len(c.Body))) {
-		x.fail(x.s.InflightFull(), 0, "")
-		return false
-	}
-	c.ReservedBytes = int64(len(c.Body))
 	c.Command.Value = c.Body
-	return true
+	return x.check(c.Reserve(len(c.Body)))
 }
 
 // bodyFailed answers a body that could not be read; in most cases nobody reads the answer.
@@ -78,7 +73,7 @@ func (x *exchange) bodyFailed(err error) {
 		return
 	}
 	x.w.Header()["Connection"] = []string{"close"}
-	x.writeProblem(problemInvalid, "The body ended early, or took more than "+x.s.BodyTimeout.String()+" (server.body-timeout).", nil)
+	x.failInvalid("The body ended early, or took more than " + x.s.BodyTimeout.String() + " (server.body-timeout).")
 }
 
 // bodyReader reads the body of a request into its call.
@@ -181,20 +176,20 @@ func setReadDeadline(w http.ResponseWriter, t time.Time) {
 
 // failBodyTooLong refuses a body that is longer than the request may have.
 func (x *exchange) failBodyTooLong() {
-	if x.method == service.MethodTxn {
-		x.fail(service.Failures[outcome.ReasonTxnTooLarge].WithDetail(fmt.Sprintf("a transaction has at most %d bytes (it grows with kv.value-bytes-max)", x.bodyBytesMax()), service.Facts{}), 0, "")
+	if x.Method == service.MethodTxn {
+		x.fail(service.Failures[outcome.ReasonTxnTooLarge].WithDetail(fmt.Sprintf("a transaction has at most %d bytes (it grows with kv.value-bytes-max)", x.bodyBytesMax())))
 		return
 	}
-	if x.method == service.MethodLimits {
-		x.writeProblem(problemValueLength, "The limits have at most "+strconv.Itoa(x.bodyBytesMax())+" bytes.", nil)
+	if x.Method == service.MethodLimits {
+		x.writeProblem(problemValueLength, "The limits have at most "+strconv.Itoa(x.bodyBytesMax())+" bytes.")
 		return
 	}
-	x.writeProblem(problemValueLength, "A value has at most "+strconv.Itoa(x.bodyBytesMax())+" bytes (kv.value-bytes-max).", nil)
+	x.writeProblem(problemValueLength, "A value has at most "+strconv.Itoa(x.bodyBytesMax())+" bytes (kv.value-bytes-max).")
 }
 
 // bodyBytesMax bounds the body.
 func (x *exchange) bodyBytesMax() int {
-	switch x.method {
+	switch x.Method {
 	case service.MethodTxn:
 		return x.s.MessageBytesMax
 	case service.MethodLimits:

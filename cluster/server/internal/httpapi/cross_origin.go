@@ -24,7 +24,7 @@ func (x *exchange) checkOrigin() bool {
 	if x.s.isOriginAllowed(x.r) {
 		return true
 	}
-	x.fail(service.FailPermissionDenied, 0, "A web page sent this, and its origin is not in server.cors-origins.")
+	x.fail(service.FailPermissionDenied.WithDetail("A web page sent this, and its origin is not in server.cors-origins."))
 	return false
 }
 

@@ -56,7 +56,7 @@ func (q *watchQuery) applyLastEventID(last []string) error {
 
 // refuseWithEvent answers a request for events with status 200 and an event that has the failure,
 // if a status would stop the browser too early or hide the reason. It returns whether it did.
-func (x *exchange) refuseWithEvent(f *service.Failure, detail string) bool {
+func (x *exchange) refuseWithEvent(f *service.Failure) bool {
 	if !x.isEventStream || !isTemporary(f) && finalEvent(f.Slug) == nil {
 		return false
 	}
@@ -67,7 +67,7 @@ func (x *exchange) refuseWithEvent(f *service.Failure, detail string) bool {
 	}
 	x.setStreamHeaders()
 	x.writeHeader(http.StatusOK)
-	x.w.Write(x.appendEndEvent(b, f.WithDetail(detail, f.Facts)))
+	x.w.Write(x.appendEndEvent(b, f))
 	return true
 }
 

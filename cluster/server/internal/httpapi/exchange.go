@@ -4,18 +4,14 @@ import (
 	"fmt"
 	"net/http"
 	"runtime/debug"
-	"strings"
+	"strconv"
 	"time"
 
-	"github.com/lockstepdb/lockstep/cluster"
-	"github.com/lockstepdb/lockstep/cluster/server/access"
 	"github.com/lockstepdb/lockstep/cluster/server/internal/admission"
 	"github.com/lockstepdb/lockstep/cluster/server/internal/service"
+	"github.com/lockstepdb/lockstep/kv"
 	"github.com/lockstepdb/lockstep/kv/kvpb"
 )
-
-// sessionsPath is where sessions are opened, and closed below it. It is outside of /v1/, where every path is a key.
-const sessionsPath = "/sessions"
 
 // Names of headers, as net/http writes them.
 const (
@@ -32,21 +28,23 @@ const (
 // Header values that many responses share. Nobody changes them.
 var (
 	octetStream = []string{"application/octet-stream"}
+	jsonType    = []string{"application/json"}
+	plainText   = []string{"text/plain; charset=utf-8"}
+	htmlType    = []string{"text/html; charset=utf-8"}
 	noCache     = []string{"no-cache"}
 	nosniff     = []string{"nosniff"}
 )
 
 // exchange is one HTTP request on its way to its response.
 type exchange struct {
+	service.Origin
 	s      *Server
 	w      http.ResponseWriter
 	r      *http.Request
 	path   string // raw
 	query  string // raw
-	id     string
+	pathID string // the lease or session in the path
 	start  time.Time
-	method service.Method
-	grant  *access.Grant // the caller's; nil: it is not known, or has not been asked for
 	// connection is set while the whole request is here and is not answered; nil until then.
 	connection    *admission.Connection
 	isEventStream bool // the request is for a watch as server-sent events
@@ -61,54 +59,17 @@ func (s *Server) serveHTTP(w http.ResponseWriter, r *http.Request) {
 	if target == "" { // a request that came by no connection
 		target = r.URL.RequestURI()
 	}
-	x := exchange{s: s, w: w, r: r, start: time.Now(), method: service.MethodOther}
+	x := exchange{s: s, w: w, r: r, start: time.Now()}
+	x.Transport, x.Method = service.OverHTTP, service.MethodOther
 	x.path, x.query = SplitTarget(target)
-	x.id = s.Log.RequestID(r.Header.Get(service.HeaderRequestID))
-	w.Header()[service.HeaderRequestID] = []string{x.id}
+	x.RequestID = s.Log.RequestID(r.Header.Get(service.HeaderRequestID))
+	w.Header()[service.HeaderRequestID] = []string{x.RequestID}
 	s.Metrics.Inflight[service.OverHTTP].Inc()
 	defer x.finish()
 	if r.Body == nil || r.Body == http.NoBody {
 		x.markReceived()
 	}
-	x.route()
-}
-
-func (x *exchange) route() {
-	if service.CountHeaders(x.r.Header) > x.s.HeadersMax {
-		x.writeProblem(problemHeaders, fmt.Sprintf("A request has at most %d headers.", x.s.HeadersMax), nil)
-		return
-	}
-	if x.handleCORS() {
-		return
-	}
-	if detail := x.explainIgnoredHeader(); detail != "" {
-		x.writeProblem(problemInvalid, detail, nil)
-		return
-	}
-	switch {
-	case strings.HasPrefix(x.path, KeyPrefix):
-		x.serveKey()
-	case x.path == keysPath:
-		x.serveKeys()
-	case x.path == txnPath:
-		x.serveTxn()
-	case x.path == compactPath:
-		x.serveCompact()
-	case x.path == limitsPath:
-		x.serveLimits()
-	case x.path == watchPath:
-		x.serveWatch()
-	case x.path == leasesPath:
-		x.serveLeases()
-	case strings.HasPrefix(x.path, leasesPath+"/"):
-		x.serveLease(x.path[len(leasesPath)+1:])
-	case x.path == sessionsPath:
-		x.serveSessions()
-	case strings.HasPrefix(x.path, sessionsPath+"/"):
-		x.serveSession(x.path[len(sessionsPath)+1:])
-	default:
-		x.servePage()
-	}
+	x.dispatch()
 }
 
 // markReceived says that the whole request is here.
@@ -127,14 +88,14 @@ func (x *exchange) finish() {
 	m.Inflight[service.OverHTTP].Dec()
 	took := time.Since(x.start)
 	x.annotateSpan()
-	m.CountRequests(service.OverHTTP, x.method, service.HTTPCodeIndex(x.status), 1)
-	if !x.method.IsLongLived() {
-		m.ObserveDuration(service.OverHTTP, x.method, took)
+	m.CountRequests(service.OverHTTP, x.Method, service.HTTPCodeIndex(x.status), 1)
+	if !x.Method.IsLongLived() {
+		m.ObserveDuration(service.OverHTTP, x.Method, took)
 	}
 	m.ReceivedBytes[service.OverHTTP].Add(float64(x.bytesIn))
 	m.SentBytes[service.OverHTTP].Add(float64(x.bytesOut))
 	if x.s.Log.IsDebugEnabled() {
-		x.s.Log.Logger.Debug("request", "request", x.id, "transport", "http", "method", x.r.Method, "path", x.path,
+		x.s.Log.Logger.Debug("request", "request", x.RequestID, "transport", "http", "method", x.r.Method, "path", x.path,
 			"status", x.status, "took", took, "in", x.bytesIn, "out", x.bytesOut, "remote", x.r.RemoteAddr)
 	}
 	if x.connection != nil {
@@ -152,11 +113,11 @@ func (x *exchange) handlePanic(v any) (abort bool) {
 	if v == http.ErrAbortHandler {
 		return true
 	}
-	x.s.Log.Panic(x.id, service.OverHTTP, x.method, v, debug.Stack())
+	x.s.Log.Panic(x.RequestID, service.OverHTTP, x.Method, v, debug.Stack())
 	if x.status != 0 {
 		return true
 	}
-	x.writeProblem(problemInternal, "", nil)
+	x.writeProblem(problemInternal, "")
 	return false
 }
 
@@ -179,52 +140,72 @@ func (x *exchange) respondWithAllow(list string) {
 		x.writeHeader(http.StatusNoContent)
 		return
 	}
-	x.writeProblem(problemMethod, "", nil)
+	x.writeProblem(problemMethod, "")
 }
 
-// redirectsWrites says whether a write that this node cannot take itself is redirected rather than forwarded.
-func (s *Server) redirectsWrites() bool { return s.Writes != service.WritesForward }
-
-// wouldRedirectWrite says that a write would be redirected, as far as this node knows.
-func (s *Server) wouldRedirectWrite() bool {
-	if !s.redirectsWrites() {
-		return false
+// fail responds with a failure. If the operation needs the leader and redirects are on, that is a
+// 307 to the leader.
+func (x *exchange) fail(f *service.Failure) {
+	hint := x.s.RecordFailure(x.Origin, f)
+	var d ProblemDocument
+	if hint != nil {
+		d.Leader = &LeaderDocument{Node: hint.Node, Term: hint.Term, HTTP: hint.HttpAddress, GRPC: hint.GrpcAddress}
 	}
-	role := s.Backend.Status().Role
-	return role.State != cluster.Leader && role.Leader != 0
-}
-
-// fail answers with a failure: 307 to the leader where the operation is one for the leader and redirects are on.
-func (x *exchange) fail(f *service.Failure, leader uint64, detail string) {
-	x.s.Metrics.CountFailure(f)
-	if f.Status >= 500 {
-		if suppressed, ok := x.s.Log.Admit(time.Now()); ok {
-			x.s.Log.Failure(x.id, service.OverHTTP, x.method, f, suppressed)
+	redirects := x.s.RedirectsWrites(service.OverHTTP) || x.Method.ReadsFirst()
+	if f.Reason == kvpb.Reason_REASON_NOT_LEADER && redirects && hint.GetHttpAddress() != "" && hint.Node != x.s.NodeID {
+		location := x.s.URL(hint.HttpAddress) + RedirectPath(x.path)
+		if x.query != "" {
+			location += "?" + x.query
 		}
-	}
-	var hint *kvpb.LeaderHint
-	if f.NeedsLeaderHint() {
-		hint = x.s.LeaderHint(leader)
-	}
-	if f == service.FailNotLeader && hint.GetHttpAddress() != "" && hint.GetNode() != x.s.NodeID && (x.s.redirectsWrites() || x.method.ReadsFirst()) {
-		x.redirect(hint)
-		return
-	}
-	if detail = x.s.FailureDetail(f, detail); !x.refuseWithEvent(f, detail) {
-		x.writeProblem(problemOf(f), detail, hint)
+		x.w.Header().Set("Location", location)
+		x.writeProblemDocument(problemRedirect, d)
+	} else if f = f.WithDetail(x.s.FailureDetail(f)); !x.refuseWithEvent(f) {
+		x.writeProblemDocument(f, d)
 	}
 }
 
-// redirect sends the client to the leader, with path and query as they came.
-func (x *exchange) redirect(hint *kvpb.LeaderHint) {
-	scheme := "http://"
-	if x.s.TLS != nil { // all nodes speak it, or none
-		scheme = "https://"
+// check returns true if f is nil, and otherwise responds with it.
+func (x *exchange) check(f *service.Failure) bool {
+	if f != nil {
+		x.fail(f)
 	}
-	location := scheme + hint.HttpAddress + RedirectPath(x.path)
-	if x.query != "" {
-		location += "?" + x.query
+	return f == nil
+}
+
+// linearize waits until a linearizable read may be made. It returns false if it has responded.
+func (x *exchange) linearize() bool { return x.check(x.s.Linearize(x.r.Context(), x.Method)) }
+
+// execute executes a valid command that has no body. It returns false if it has responded.
+func (x *exchange) execute(command *kv.Command) (r kv.Result, ok bool) {
+	reply, f := x.s.ExecuteCommand(x.r.Context(), x.Origin, command, 0)
+	return reply.Result, x.check(f)
+}
+
+// setContentType sets the media type of a response, and the headers that keep caches from reusing
+// it unchecked and browsers from guessing another type.
+func (x *exchange) setContentType(contentType []string) {
+	h := x.w.Header()
+	h["Content-Type"], h["Cache-Control"], h["X-Content-Type-Options"] = contentType, noCache, nosniff
+}
+
+// writeBody responds with a complete body. It leaves the body out for HEAD.
+func (x *exchange) writeBody(status int, contentType []string, body []byte) {
+	x.setContentType(contentType)
+	x.w.Header()["Content-Length"] = []string{strconv.Itoa(len(body))}
+	x.writeHeader(status)
+	if x.r.Method != http.MethodHead {
+		x.w.Write(body)
 	}
-	x.w.Header().Set("Location", location)
-	x.writeProblem(problemRedirect, "Send the same request to the address in Location. Nothing was done here.", hint)
+}
+
+// writeJSON responds with the result of an operation at a revision of the store.
+func (x *exchange) writeJSON(status int, revision uint64, body []byte) {
+	x.setRevision(revision)
+	x.bytesOut = len(body)
+	x.writeBody(status, jsonType, body)
+}
+
+// writeJSONf is writeJSON with status 200 and one formatted line.
+func (x *exchange) writeJSONf(revision uint64, format string, args ...any) {
+	x.writeJSON(http.StatusOK, revision, append(fmt.Appendf(nil, format, args...), '\n'))
 }

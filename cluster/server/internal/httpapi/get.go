@@ -1,34 +1,13 @@
 package httpapi
 
 import (
+	"cmp"
 	"net/http"
 	"strconv"
 
 	"github.com/lockstepdb/lockstep/cluster/server/internal/service"
 	"github.com/lockstepdb/lockstep/kv"
 )
-
-const keyMethods = "GET, HEAD, PUT, DELETE, OPTIONS"
-
-// serveKey answers a request under /v1/.
-func (x *exchange) serveKey() {
-	switch x.r.Method {
-	case http.MethodGet:
-		x.method = service.MethodGet
-		x.serveGet()
-	case http.MethodHead:
-		x.method = service.MethodHead
-		x.serveGet()
-	case http.MethodPut:
-		x.method = service.MethodPut
-		x.serveWrite(kv.Put)
-	case http.MethodDelete:
-		x.method = service.MethodDelete
-		x.serveWrite(kv.Delete)
-	default:
-		x.respondWithAllow(keyMethods)
-	}
-}
 
 // parseKey decodes the path into the call's buffer, and answers itself when it is no key, or none for this caller.
 func (x *exchange) parseKey(c *service.Call) ([]byte, bool) {
@@ -37,13 +16,13 @@ func (x *exchange) parseKey(c *service.Call) ([]byte, bool) {
 	c.KeyBuffer = key
 	switch {
 	case err != nil:
-		x.writeProblem(problemInvalid, err.Error(), nil)
+		x.failInvalid(err.Error())
 	case len(key) == 0:
-		x.writeProblem(problemInvalid, "The key is empty: it is everything behind "+KeyPrefix+" in the path.", nil)
-	case len(key) > x.s.KeyBytesMax && (x.method == service.MethodPut || !x.s.MayHoldLongKeys()):
-		x.writeProblem(problemKeyLength, "The key is "+kv.KeyTooLong(x.s.KeyBytesMax)+".", nil)
+		x.failInvalid("The key is empty: it is everything behind " + KeyPrefix + " in the path.")
+	case len(key) > x.s.KeyBytesMax && (x.Method == service.MethodPut || !x.s.MayHoldLongKeys()):
+		x.writeProblem(problemKeyLength, "The key is "+kv.KeyTooLong(x.s.KeyBytesMax)+".")
 	case len(key) > kv.KeyBytesLimit:
-		x.writeProblem(problemKeyLength, "The key is "+kv.KeyTooLong(kv.KeyBytesLimit)+".", nil)
+		x.writeProblem(problemKeyLength, "The key is "+kv.KeyTooLong(kv.KeyBytesLimit)+".")
 	default:
 		x.bytesIn += len(key)
 		return key, x.authorize(key)
@@ -51,59 +30,22 @@ func (x *exchange) parseKey(c *service.Call) ([]byte, bool) {
 	return nil, false
 }
 
-// serveGet answers GET and HEAD.
+// serveGet serves GET and HEAD of a key.
 func (x *exchange) serveGet() {
 	stale, err := parseConsistency(x.query)
-	if err != nil {
-		x.writeProblem(problemInvalid, err.Error(), nil)
+	match, noneMatch, tagsErr := parsePreconditions(x.r.Header)
+	if !x.checkValid(cmp.Or(err, tagsErr)) {
 		return
 	}
-	match, err := parseTags(x.r.Header["If-Match"])
-	if err != nil {
-		x.writeProblem(problemInvalid, "If-Match: "+err.Error(), nil)
-		return
-	}
-	noneMatch, err := parseTags(x.r.Header["If-None-Match"])
-	if err != nil {
-		x.writeProblem(problemInvalid, "If-None-Match: "+err.Error(), nil)
-		return
-	}
-	c := x.s.NewCall(service.Read)
-	c.Get = true
+	c := x.s.NewCall() // only for its key buffer
+	defer c.Release()
 	key, ok := x.parseKey(c)
-	if !ok {
-		c.Release()
+	if !ok || !stale && !x.linearize() {
 		return
 	}
-	if !stale && !x.linearize(c) {
-		return
+	if item, revision, found, f := x.s.Get(key); x.check(f) {
+		x.writeItem(&item, revision, found, match, noneMatch)
 	}
-	item, revision, found, ok := x.s.Get(key)
-	c.Release()
-	if !ok {
-		x.fail(service.FailNoLeader, 0, service.InstallingDetail)
-		return
-	}
-	x.writeItem(&item, revision, found, match, noneMatch)
-}
-
-// linearize waits until a read may be made. Otherwise it answers, and the call is no longer the exchange's.
-func (x *exchange) linearize(c *service.Call) bool {
-	if x.s.RefusesReads() {
-		c.Release()
-		x.fail(service.FailNotLeader, 0, "By its configuration this node serves linearizable reads only while it leads.")
-		return false
-	}
-	reply, released := c.Submit(x.r.Context(), x.s.RequestTimeout)
-	f := service.ReadFailure(&reply)
-	if f == nil {
-		return true
-	}
-	if !released {
-		c.Release()
-	}
-	x.fail(f, reply.Leader, "")
-	return false
 }
 
 // writeItem answers with what a read found. Preconditions don't count where the answer without them is an error (RFC 9110, 13.2.1); the others are
@@ -128,16 +70,10 @@ func (x *exchange) writeItem(item *kv.Item, revision uint64, found bool, match, 
 func (x *exchange) writeValue(item *kv.Item, revision uint64) {
 	x.setItem(revision, item.CreateRevision, item.ModRevision, item.Version)
 	x.setLease(item.Lease)
-	h := x.w.Header()
-	h["Content-Type"] = octetStream
-	h["Cache-Control"] = noCache
-	h["X-Content-Type-Options"] = nosniff
-	h["Content-Length"] = []string{strconv.Itoa(len(item.Value))}
-	x.writeHeader(http.StatusOK)
-	if x.method == service.MethodGet {
+	if x.Method == service.MethodGet {
 		x.bytesOut = len(item.Value)
-		x.w.Write(item.Value)
 	}
+	x.writeBody(http.StatusOK, octetStream, item.Value)
 }
 
 // setRevision sets the header that every evaluated operation has.

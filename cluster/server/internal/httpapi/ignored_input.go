@@ -46,14 +46,14 @@ func (x *exchange) checkNoParametersInBody() bool {
 	if x.r.ContentLength == 0 {
 		return true
 	}
-	c := x.s.NewCall(service.Write)
+	c := x.s.NewCall()
 	defer c.Release()
 	tooLong := x.r.ContentLength > int64(x.bodyBytesMax()) // body allocates what is announced
 	if !tooLong && !x.readBody(c) {
 		return false
 	}
 	if tooLong || bytes.ContainsAny(c.Body, "=:0123456789") {
-		x.writeProblem(problemInvalid, "This request has no body: its parameters go into the query.", nil)
+		x.failInvalid("This request has no body: its parameters go into the query.")
 		return false
 	}
 	return true

@@ -1,12 +1,10 @@
 package httpapi
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"net/http"
-	"net/url"
-	"strconv"
-	"strings"
 	"time"
 
 	"github.com/lockstepdb/lockstep/cluster/server/internal/service"
@@ -14,9 +12,6 @@ import (
 	"github.com/lockstepdb/lockstep/kv"
 	"github.com/lockstepdb/lockstep/kv/form"
 )
-
-// leasesPath is where leases are granted and listed. Below it each has a path.
-const leasesPath = "/leases"
 
 // headerLease has the lease of a key.
 const headerLease = "Lockstep-Lease"
@@ -69,38 +64,20 @@ func (s *Server) parseExistingLease(text string) (uint64, error) {
 	return readings[0], nil
 }
 
-// serveLeases answers requests for /leases.
-func (x *exchange) serveLeases() {
-	switch x.r.Method {
-	case http.MethodGet:
-		x.method = service.MethodListLeases
-	case http.MethodPost:
-		x.method = service.MethodGrantLease
-	default:
-		x.respondWithAllow("GET, POST, OPTIONS")
-		return
-	}
-	if !x.authorize(nil) || !x.checkOrigin() || !x.checkNoParametersInBody() {
-		return
-	}
-	if x.method == service.MethodListLeases {
-		x.listLeases()
-		return
-	}
+// serveGrantLease serves POST /leases.
+func (x *exchange) serveGrantLease() {
 	q, err := parseLeaseQuery(x.query, ids.ParseLease)
 	if err == nil && q.ttl == 0 {
 		err = fmt.Errorf("the query parameter ttl is missing: it %w", errTTL)
 	}
-	if err != nil {
-		x.writeProblem(problemInvalid, err.Error(), nil)
+	if !x.checkNoParametersInBody() || !x.checkValid(err) {
 		return
 	}
-	r, ok := x.executeLeaseCommand(kv.Command{Kind: kv.GrantLease, Lease: q.lease, TTLMillis: uint64(q.ttl.Milliseconds())})
-	if !ok {
-		return
+	if r, ok := x.executeLeaseCommand(&kv.Command{Kind: kv.GrantLease, Lease: q.lease, TTLMillis: uint64(q.ttl.Milliseconds())}); ok {
+		x.w.Header().Set("Location", fmt.Sprint(leasesPath, "/", r.Lease))
+		body := fmt.Appendf(nil, `{"revision":%d,"lease":"%d","ttl_millis":%d}`+"\n", r.Revision, r.Lease, r.TTLMillis)
+		x.writeJSON(http.StatusCreated, r.Revision, body)
 	}
-	x.w.Header().Set("Location", leasesPath+"/"+strconv.FormatUint(r.Lease, 10))
-	x.writeJSONWithStatus(http.StatusCreated, r.Revision, fmt.Appendf(nil, "{\"revision\":%d,\"lease\":\"%d\",\"ttl_millis\":%d}\n", r.Revision, r.Lease, r.TTLMillis))
 }
 
 var listLeasesParameters = map[string]func(after *uint64, value string) error{
@@ -112,18 +89,15 @@ var listLeasesParameters = map[string]func(after *uint64, value string) error{
 	},
 }
 
-func (x *exchange) listLeases() {
+// serveListLeases serves GET /leases.
+func (x *exchange) serveListLeases() {
 	var after uint64
-	if _, err := readQuery(x.query, &after, listLeasesParameters); err != nil {
-		x.writeProblem(problemInvalid, err.Error(), nil)
+	_, err := readQuery(x.query, &after, listLeasesParameters)
+	if !x.checkNoParametersInBody() || !x.checkValid(err) || !x.linearize() {
 		return
 	}
-	if !x.linearizeNow() {
-		return
-	}
-	page := x.s.ListLeases(after, 0)
-	if x.s.Backend.Machine().Released() {
-		x.fail(service.FailNoLeader, 0, service.InstallingDetail)
+	page, f := x.s.ListLeases(after, 0)
+	if !x.check(f) {
 		return
 	}
 	b := fmt.Appendf(nil, `{"revision":%d,"count":%d,"leases":[`, page.Revision, page.Count)
@@ -137,75 +111,42 @@ func (x *exchange) listLeases() {
 	if page.More {
 		b = fmt.Appendf(b, `,"next":"%s?after=%d"`, leasesPath, page.Leases[len(page.Leases)-1])
 	}
-	x.writeJSON(page.Revision, append(b, "}\n"...))
+	x.writeJSON(http.StatusOK, page.Revision, append(b, "}\n"...))
 }
 
-// linearizeNow waits until a read may be made, or answers.
-func (x *exchange) linearizeNow() bool {
-	c := x.s.NewCall(service.Read)
-	if !x.linearize(c) {
-		return false
-	}
-	c.Release()
-	return true
+// parsePathLease returns the lease in the path of a request that takes no query. It returns false
+// if it has responded.
+func (x *exchange) parsePathLease() (id uint64, ok bool) {
+	id, err := x.s.parseExistingLease(x.pathID)
+	return id, x.checkValid(cmp.Or(err, requireNoQuery(x.query)))
 }
 
-// serveLease answers requests for /leases/{lease} and /leases/{lease}/keep-alive.
-func (x *exchange) serveLease(path string) {
-	if decoded, err := url.PathUnescape(path); err == nil { // the id may be in quotes, as in JSON
-		path = decoded
-	}
-	text, keepsAlive := strings.CutSuffix(path, "/keep-alive")
-	switch {
-	case keepsAlive && x.r.Method == http.MethodPost:
-		x.method = service.MethodKeepAlive
-	case keepsAlive:
-		x.respondWithAllow("POST, OPTIONS")
-		return
-	case x.r.Method == http.MethodGet:
-		x.method = service.MethodGetLease
-	case x.r.Method == http.MethodDelete:
-		x.method = service.MethodRevokeLease
-	default:
-		x.respondWithAllow("GET, DELETE, OPTIONS")
-		return
-	}
-	if !x.authorize(nil) || !x.checkOrigin() {
-		return
-	}
-	id, err := x.s.parseExistingLease(text)
-	if err == nil {
-		err = requireNoQuery(x.query)
-	}
-	if err != nil {
-		x.writeProblem(problemInvalid, err.Error(), nil)
-		return
-	}
-	switch x.method {
-	case service.MethodKeepAlive:
-		if r, ok := x.executeLeaseCommand(kv.Command{Kind: kv.KeepAlive, Lease: id}); ok {
-			x.writeJSON(r.Revision, fmt.Appendf(nil, "{\"lease\":\"%d\",\"ttl_millis\":%d}\n", id, r.TTLMillis))
+// serveKeepAlive serves POST /leases/{lease}/keep-alive.
+func (x *exchange) serveKeepAlive() {
+	if id, ok := x.parsePathLease(); ok {
+		if r, ok := x.executeLeaseCommand(&kv.Command{Kind: kv.KeepAlive, Lease: id}); ok {
+			x.writeJSONf(r.Revision, `{"lease":"%d","ttl_millis":%d}`, id, r.TTLMillis)
 		}
-	case service.MethodRevokeLease:
-		x.revokeLease(id)
-	default:
-		x.getLease(id)
 	}
 }
 
-func (x *exchange) revokeLease(id uint64) {
-	if r, ok := x.executeLeaseCommand(kv.Command{Kind: kv.RevokeLease, Lease: id}); ok {
-		x.writeJSON(r.Revision, fmt.Appendf(nil, "{\"revision\":%d,\"deleted\":%d}\n", r.Revision, r.Changed))
+// serveRevokeLease serves DELETE /leases/{lease}.
+func (x *exchange) serveRevokeLease() {
+	if id, ok := x.parsePathLease(); ok {
+		if r, ok := x.executeLeaseCommand(&kv.Command{Kind: kv.RevokeLease, Lease: id}); ok {
+			x.writeJSONf(r.Revision, `{"revision":%d,"deleted":%d}`, r.Revision, r.Changed)
+		}
 	}
 }
 
-func (x *exchange) getLease(id uint64) {
-	if !x.linearizeNow() {
+// serveGetLease serves GET /leases/{lease}.
+func (x *exchange) serveGetLease() {
+	id, ok := x.parsePathLease()
+	if !ok || !x.linearize() {
 		return
 	}
-	one, f := x.s.ReadLease(x.grant, id, nil, service.LeaseKeysMax)
-	if f != nil {
-		x.fail(f, 0, "")
+	one, f := x.s.ReadLease(x.Grant, id, nil, service.LeaseKeysMax)
+	if !x.check(f) {
 		return
 	}
 	b := fmt.Appendf(nil, `{"revision":%d,"lease":"%d","ttl_millis":%d,"remaining_millis":%d,"key_count":%d,"keys":[`, one.Revision, one.ID, one.TTLMillis,
@@ -216,20 +157,13 @@ func (x *exchange) getLease(id uint64) {
 		}
 		b = append(form.AppendBytes(append(b, '{'), "key", key, false), '}')
 	}
-	x.writeJSON(one.Revision, append(b, "]}\n"...))
+	x.writeJSON(http.StatusOK, one.Revision, append(b, "]}\n"...))
 }
 
-// executeLeaseCommand submits a command about a lease, and answers itself when it was not done.
-func (x *exchange) executeLeaseCommand(command kv.Command) (r kv.Result, ok bool) {
-	if detail := x.s.Admission.InvalidCommand(&command, 0); detail != "" {
-		x.writeProblem(problemInvalid, detail, nil)
+// executeLeaseCommand validates and executes a command. It returns false if it has responded.
+func (x *exchange) executeLeaseCommand(command *kv.Command) (r kv.Result, ok bool) {
+	if !x.checkCommand(command) {
 		return r, false
 	}
-	c := x.s.NewCall(service.Write)
-	c.Command = command
-	reply, ok := x.propose(c)
-	if !ok {
-		return r, false
-	}
-	return reply.Result, true
+	return x.execute(command)
 }

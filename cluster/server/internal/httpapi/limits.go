@@ -9,14 +9,9 @@ import (
 	"net/http"
 	"strings"
 
-	"github.com/lockstepdb/lockstep/cluster/server/internal/service"
 	"github.com/lockstepdb/lockstep/internal/lib/textfile"
-	"github.com/lockstepdb/lockstep/kv"
 	"github.com/lockstepdb/lockstep/kv/kvpb"
 )
-
-// limitsPath is where HTTP clients read and change the limits in the store's state.
-const limitsPath = "/limits"
 
 // LimitsBytesMax bounds the body that changes limits, which needs some 200 bytes.
 const LimitsBytesMax = 16 << 10
@@ -86,70 +81,34 @@ func requireDistinctMembers(text []byte) error {
 	return nil
 }
 
-// serveLimits answers requests for /limits.
+// serveLimits serves GET, HEAD and PUT of /limits.
 func (x *exchange) serveLimits() {
-	reads := x.r.Method == http.MethodGet || x.r.Method == http.MethodHead
-	if !reads && x.r.Method != http.MethodPut {
-		x.respondWithAllow("GET, HEAD, PUT, OPTIONS")
-		return
-	}
-	x.method = service.MethodLimits
-	if !x.authorize(nil) || !reads && !x.checkOrigin() {
-		return
-	}
 	if x.query != "" {
-		x.writeProblem(problemInvalid, "There are no query parameters: limits are in the body.", nil)
+		x.failInvalid("There are no query parameters: limits are in the body.")
 		return
 	}
 	var change *kvpb.Limits
-	if !reads {
-		var ok bool
-		if change, ok = x.readLimitsChange(); !ok {
+	if x.r.Method == http.MethodPut {
+		if change = x.readLimitsChange(); change == nil {
 			return
 		}
 	}
-	c := x.s.NewCall(service.Read)
-	if !x.linearize(c) {
-		return
-	}
-	c.Release()
-	command, limits, err := x.s.ChangeLimits(change)
-	if err != nil {
-		x.writeProblem(problemInvalid, err.Error(), nil)
-		return
-	}
-	if command == nil {
-		x.writeLimits(x.s.Backend.Machine().Revision(), limits)
-		return
-	}
-	c = x.s.NewCall(service.Write)
-	c.Command = *command
-	if reply, ok := x.propose(c); ok {
-		x.writeLimits(reply.Result.Revision, limits)
+	if r, f := x.s.ChangeLimits(x.r.Context(), x.Origin, change); x.check(f) {
+		l := r.Limits
+		x.writeJSONf(r.Revision, "%s", mustMarshal(limitsBody{l.HistoryBytes, l.HistoryMillis, l.TxnOperations,
+			l.RequestKeys, l.RequestKeyMillis, l.Leases, l.LeaseMillisMin, l.HistorySpareBytes}))
 	}
 }
 
-// readLimitsChange reads the body, and answers itself if there is none that fits.
-func (x *exchange) readLimitsChange() (change *kvpb.Limits, ok bool) {
-	c := x.s.NewCall(service.Write)
+// readLimitsChange reads and parses the body. It returns nil if it has responded.
+func (x *exchange) readLimitsChange() *kvpb.Limits {
+	c := x.s.NewCall()
 	defer c.Release()
 	if !x.checkFraming() || !x.readBody(c) {
-		return nil, false
+		return nil
 	}
 	x.bytesIn = len(c.Body)
 	change, err := parseLimits(c.Body)
-	if err != nil {
-		x.writeProblem(problemInvalid, err.Error(), nil)
-	}
-	return change, err == nil
-}
-
-func (x *exchange) writeLimits(revision uint64, state kv.Limits) {
-	l := service.LimitsOf(state)
-	body, err := json.Marshal(limitsBody{l.HistoryBytes, l.HistoryMillis, l.TxnOperations, l.RequestKeys, l.RequestKeyMillis, l.Leases, l.LeaseMillisMin,
-		l.HistorySpareBytes})
-	if err != nil {
-		panic(err) // numbers can be written
-	}
-	x.writeJSON(revision, append(body, '\n'))
+	x.checkValid(err)
+	return change
 }

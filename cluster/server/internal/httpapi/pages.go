@@ -2,9 +2,7 @@ package httpapi
 
 import (
 	_ "embed"
-	"encoding/json"
 	"net/http"
-	"strconv"
 
 	"github.com/lockstepdb/lockstep/cluster/server/internal/service"
 )
@@ -25,10 +23,10 @@ var pages = map[string]func(*exchange){
 func (x *exchange) servePage() {
 	serve, ok := pages[x.path]
 	if !ok {
-		x.writeProblem(problemPath, "Keys are under "+KeyPrefix+", the API's description under /docs/.", nil)
+		x.writeProblem(problemPath, "Keys are under "+KeyPrefix+", the API's description under /docs/.")
 		return
 	}
-	x.method = service.MethodPage
+	x.Method = service.MethodPage
 	if x.r.Method != http.MethodGet && x.r.Method != http.MethodHead {
 		x.respondWithAllow("GET, HEAD, OPTIONS")
 		return
@@ -36,23 +34,8 @@ func (x *exchange) servePage() {
 	serve(x)
 }
 
-// writeText answers with a document of its own.
-func (x *exchange) writeText(status int, contentType string, body []byte) {
-	h := x.w.Header()
-	h.Set("Content-Type", contentType)
-	h.Set("Content-Length", strconv.Itoa(len(body)))
-	h["Cache-Control"] = noCache
-	h["X-Content-Type-Options"] = nosniff
-	x.writeHeader(status)
-	if x.r.Method != http.MethodHead {
-		x.w.Write(body)
-	}
-}
-
-const plainText = "text/plain; charset=utf-8"
-
 // serveLivez says that the process serves. It asks nothing of the node, so that losing a quorum gets no process restarted.
-func (x *exchange) serveLivez() { x.writeText(http.StatusOK, plainText, []byte("ok\n")) }
+func (x *exchange) serveLivez() { x.writeBody(http.StatusOK, plainText, []byte("ok\n")) }
 
 // serveReadyz says whether this node can serve: a leader is known, the node keeps up with it, and it is not stopping.
 func (x *exchange) serveReadyz() {
@@ -60,12 +43,12 @@ func (x *exchange) serveReadyz() {
 		x.writeNotReady(plainText, []byte(reason+"\n"))
 		return
 	}
-	x.writeText(http.StatusOK, plainText, []byte("ready\n"))
+	x.writeBody(http.StatusOK, plainText, []byte("ready\n"))
 }
 
-func (x *exchange) writeNotReady(contentType string, body []byte) {
+func (x *exchange) writeNotReady(contentType []string, body []byte) {
 	x.w.Header().Set("Retry-After", "1")
-	x.writeText(http.StatusServiceUnavailable, contentType, body)
+	x.writeBody(http.StatusServiceUnavailable, contentType, body)
 }
 
 // healthDocument is the body of /healthz.
@@ -83,17 +66,14 @@ type healthDocument struct {
 func (x *exchange) serveHealthz() {
 	st := x.s.Backend.Status()
 	reason := x.s.UnreadyReason()
-	body, err := json.Marshal(healthDocument{reason == "", reason, x.s.Cluster, st.ID, service.RoleName(st.Role.State), st.Role.Term,
+	body := mustMarshal(healthDocument{reason == "", reason, x.s.Cluster, st.ID, service.RoleName(st.Role.State), st.Role.Term,
 		st.Role.Leader, x.s.Version})
-	if err != nil {
-		panic(err) // a struct of strings and numbers
-	}
 	body = append(body, '\n')
 	if reason != "" {
-		x.writeNotReady("application/json", body)
+		x.writeNotReady(jsonType, body)
 		return
 	}
-	x.writeText(http.StatusOK, "application/json", body)
+	x.writeBody(http.StatusOK, jsonType, body)
 }
 
 const indexText = `Lockstep
@@ -114,22 +94,22 @@ const indexText = `Lockstep
   /readyz        200 while this node can serve operations; /healthz the same as JSON
 `
 
-func (x *exchange) serveIndex() { x.writeText(http.StatusOK, plainText, []byte(indexText)) }
+func (x *exchange) serveIndex() { x.writeBody(http.StatusOK, plainText, []byte(indexText)) }
 
 func (x *exchange) serveOpenAPIYAML() {
-	x.writeText(http.StatusOK, "application/yaml", x.s.description.YAML)
+	x.writeBody(http.StatusOK, []string{"application/yaml"}, x.s.description.YAML)
 }
 func (x *exchange) serveOpenAPIJSON() {
-	x.writeText(http.StatusOK, "application/json", x.s.description.JSON)
+	x.writeBody(http.StatusOK, jsonType, x.s.description.JSON)
 }
 
 // serveDocs shows the description to people. The page needs nothing from elsewhere, and no script.
 func (x *exchange) serveDocs() {
 	x.w.Header().Set("Content-Security-Policy", "default-src 'none'; style-src 'unsafe-inline'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'")
-	x.writeText(http.StatusOK, "text/html; charset=utf-8", x.s.description.HTML)
+	x.writeBody(http.StatusOK, htmlType, x.s.description.HTML)
 }
 
 func (x *exchange) redirectToDocs() {
 	x.w.Header().Set("Location", "/docs/")
-	x.writeText(http.StatusMovedPermanently, plainText, []byte("See /docs/\n"))
+	x.writeBody(http.StatusMovedPermanently, plainText, []byte("See /docs/\n"))
 }

@@ -2,7 +2,9 @@ package httpapi
 
 import (
 	"errors"
+	"fmt"
 	"math"
+	"net/http"
 	"strconv"
 	"strings"
 
@@ -148,4 +150,15 @@ func writeCondition(match, noneMatch tagList) (kv.Condition, uint64, error) {
 		revision = noRevision
 	}
 	return kv.RevisionEquals, revision, nil
+}
+
+// parsePreconditions parses the headers If-Match and If-None-Match.
+func parsePreconditions(h http.Header) (match, noneMatch tagList, err error) {
+	if match, err = parseTags(h["If-Match"]); err != nil {
+		return match, noneMatch, fmt.Errorf("If-Match: %w", err)
+	}
+	if noneMatch, err = parseTags(h["If-None-Match"]); err != nil {
+		err = fmt.Errorf("If-None-Match: %w", err)
+	}
+	return match, noneMatch, err
 }

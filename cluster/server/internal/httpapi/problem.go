@@ -1,10 +1,11 @@
 package httpapi
 
 import (
+	"cmp"
 	"encoding/json"
+	"math"
 	"net/http"
 	"strconv"
-	"time"
 
 	"github.com/lockstepdb/lockstep/cluster/server/internal/service"
 	"github.com/lockstepdb/lockstep/kv/kvpb"
@@ -13,38 +14,21 @@ import (
 // problemTypePrefix is what the URI of every problem type starts with. The URIs are part of the API and never change.
 const problemTypePrefix = "https://github.com/lockstepdb/lockstep/blob/main/docs/api.md#"
 
-// problem is a kind of error response (RFC 9457).
-type problem struct {
-	status     int
-	slug       string
-	title      string
-	reason     kvpb.Reason
-	effect     service.Effect
-	retryAfter time.Duration
-	detail     string
-	facts      service.Facts
-}
-
 // Problems that are HTTP's own. Those of operations come from their failures.
 var (
-	problemRedirect       = &problem{status: 307, slug: "redirect", title: "Another node leads", reason: kvpb.Reason_REASON_NOT_LEADER}
-	problemInvalid        = &problem{status: 400, slug: "invalid", title: "The operation is not valid", reason: kvpb.Reason_REASON_INVALID}
-	problemNotFound       = &problem{status: 404, slug: "key-not-found", title: "The key does not exist"}
-	problemPath           = &problem{status: 404, slug: "path-not-found", title: "Nothing is served under this path"}
-	problemMethod         = &problem{status: 405, slug: "method-not-allowed", title: "The path does not take this method"}
-	problemLengthRequired = &problem{status: 411, slug: "length-required", title: "The request has no Content-Length and is not chunked"}
-	problemCondition      = &problem{status: 412, slug: "condition-failed", title: "The precondition does not hold"}
-	problemValueLength    = &problem{status: 413, slug: "value-too-long", title: "The value is too long", reason: kvpb.Reason_REASON_INVALID}
-	problemKeyLength      = &problem{status: 414, slug: "key-too-long", title: "The key is too long", reason: kvpb.Reason_REASON_INVALID}
-	problemCoding         = &problem{status: 415, slug: "content-coding", title: "Values are stored as they come; send no Content-Encoding"}
-	problemHeaders        = &problem{status: 431, slug: "too-many-headers", title: "The request has too many headers"}
-	problemInternal       = &problem{status: 500, slug: "internal", title: "A defect in the server", effect: service.EffectUnknown}
+	problemRedirect = &service.Failure{Status: 307, Slug: "redirect", Title: "Another node leads", Reason: kvpb.Reason_REASON_NOT_LEADER,
+		Detail: "Send the same request to the address in Location. Nothing was done here."}
+	problemNotFound       = &service.Failure{Status: 404, Slug: "key-not-found", Title: "The key does not exist"}
+	problemPath           = &service.Failure{Status: 404, Slug: "path-not-found", Title: "Nothing is served under this path"}
+	problemMethod         = &service.Failure{Status: 405, Slug: "method-not-allowed", Title: "The path does not take this method"}
+	problemLengthRequired = &service.Failure{Status: 411, Slug: "length-required", Title: "The request has no Content-Length and is not chunked"}
+	problemCondition      = &service.Failure{Status: 412, Slug: "condition-failed", Title: "The precondition does not hold"}
+	problemValueLength    = &service.Failure{Status: 413, Slug: "value-too-long", Title: "The value is too long", Reason: kvpb.Reason_REASON_INVALID}
+	problemKeyLength      = &service.Failure{Status: 414, Slug: "key-too-long", Title: "The key is too long", Reason: kvpb.Reason_REASON_INVALID}
+	problemCoding         = &service.Failure{Status: 415, Slug: "content-coding", Title: "Values are stored as they come; send no Content-Encoding"}
+	problemHeaders        = &service.Failure{Status: 431, Slug: "too-many-headers", Title: "The request has too many headers"}
+	problemInternal       = &service.Failure{Status: 500, Slug: "internal", Title: "A defect in the server", Effect: service.EffectUnknown}
 )
-
-// problemOf is the failure's form on HTTP.
-func problemOf(f *service.Failure) *problem {
-	return &problem{f.Status, f.Slug, f.Title, f.Reason, f.Effect, f.RetryAfter, f.Detail, f.Facts}
-}
 
 // ProblemDocument is the body of an error response.
 type ProblemDocument struct {
@@ -72,50 +56,52 @@ type LeaderDocument struct {
 	GRPC string `json:"grpc,omitempty"`
 }
 
-// writeProblem answers with a problem document. leader may be nil.
-func (x *exchange) writeProblem(p *problem, detail string, leader *kvpb.LeaderHint) {
-	d := ProblemDocument{Detail: detail}
-	if leader != nil {
-		d.Leader = &LeaderDocument{Node: leader.Node, Term: leader.Term, HTTP: leader.HttpAddress, GRPC: leader.GrpcAddress}
-	}
-	x.writeProblemDocument(p, d)
+// writeProblem responds with a problem document. Unlike fail, it neither counts nor logs a failure.
+func (x *exchange) writeProblem(p *service.Failure, detail string) {
+	x.writeProblemDocument(p, ProblemDocument{Detail: detail})
 }
 
-func (x *exchange) writeProblemDocument(p *problem, d ProblemDocument) {
+// failInvalid responds with 400 to a malformed request.
+func (x *exchange) failInvalid(detail string) { x.writeProblem(service.FailInvalid, detail) }
+
+// checkValid returns true if err is nil, and otherwise responds with 400.
+func (x *exchange) checkValid(err error) bool {
+	if err != nil {
+		x.failInvalid(err.Error())
+	}
+	return err == nil
+}
+
+func (x *exchange) writeProblemDocument(p *service.Failure, d ProblemDocument) {
 	x.completeDocument(p, &d)
 	h := x.w.Header()
-	if p.retryAfter > 0 {
-		h["Retry-After"] = []string{strconv.Itoa(retryAfterSeconds(p.retryAfter))}
+	if p.RetryAfter > 0 {
+		h["Retry-After"] = []string{strconv.Itoa(int(math.Ceil(p.RetryAfter.Seconds())))}
 	}
 	h["Content-Type"] = []string{"application/problem+json"}
 	h["Cache-Control"] = noCache
-	body, err := json.Marshal(&d)
-	if err != nil {
-		panic(err) // a struct of strings and numbers
-	}
+	body := mustMarshal(&d)
 	h["Content-Length"] = []string{strconv.Itoa(len(body) + 1)}
-	x.writeHeader(p.status)
+	x.writeHeader(p.Status)
 	if x.r.Method != http.MethodHead {
 		x.w.Write(append(body, '\n'))
 	}
 }
 
-// completeDocument completes a document by what all of a kind have.
-func (x *exchange) completeDocument(p *problem, d *ProblemDocument) {
-	d.Type, d.Title, d.Status, d.RequestID, d.Effect = problemTypePrefix+p.slug, p.title, p.status, x.id, p.effect
-	d.Facts = p.facts
-	if d.Effect == "" {
-		d.Effect = service.EffectNone
-	}
-	if d.Detail == "" {
-		d.Detail = p.detail
-	}
-	if p.reason != 0 {
-		d.Reason = service.ReasonName(p.reason)
+// completeDocument fills in what follows from the kind of problem.
+func (x *exchange) completeDocument(p *service.Failure, d *ProblemDocument) {
+	d.Type, d.Title, d.Status, d.RequestID = problemTypePrefix+p.Slug, p.Title, p.Status, x.RequestID
+	d.Effect, d.Detail, d.Facts = cmp.Or(p.Effect, service.EffectNone), cmp.Or(d.Detail, p.Detail), p.Facts
+	if p.Reason != 0 {
+		d.Reason = service.ReasonName(p.Reason)
 	}
 }
 
-// retryAfterSeconds rounds up, since the header knows whole seconds.
-func retryAfterSeconds(d time.Duration) int {
-	return int((d + time.Second - 1) / time.Second)
+// mustMarshal encodes a struct of strings and numbers as JSON, which cannot fail.
+func mustMarshal(v any) []byte {
+	text, err := json.Marshal(v)
+	if err != nil {
+		panic(err)
+	}
+	return text
 }

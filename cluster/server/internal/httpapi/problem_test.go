@@ -13,13 +13,13 @@ import (
 func TestProblemTypesAreDocumented(t *testing.T) {
 	text, err := os.ReadFile("../../../../docs/api.md")
 	require.NoError(t, err)
-	all := []*problem{problemRedirect, problemInvalid, problemNotFound, problemPath, problemMethod, problemLengthRequired, problemCondition,
+	all := []*service.Failure{problemRedirect, service.FailInvalid, problemNotFound, problemPath, problemMethod, problemLengthRequired, problemCondition,
 		problemValueLength, problemKeyLength, problemCoding, problemHeaders, problemInternal}
 	for _, f := range allFailures {
-		all = append(all, problemOf(f))
+		all = append(all, f)
 	}
 	for _, p := range all {
-		require.Contains(t, string(text), fmt.Sprintf("\n#### %s\n%d. ", p.slug, p.status), "docs/api.md")
+		require.Contains(t, string(text), fmt.Sprintf("\n#### %s\n%d. ", p.Slug, p.Status), "docs/api.md")
 	}
 }
 

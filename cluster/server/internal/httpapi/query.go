@@ -42,6 +42,9 @@ func readQuery[Q any](query string, q *Q, parameters map[string]func(*Q, string)
 
 // requireNoQuery refuses any parameter.
 func requireNoQuery(query string) error {
+	if query == "" { // without allocations
+		return nil
+	}
 	_, err := readQuery[struct{}](query, nil, nil)
 	return err
 }

@@ -13,9 +13,6 @@ import (
 	"github.com/lockstepdb/lockstep/kv/form"
 )
 
-// keysPath is where ranges are read. It is outside of /v1/, where every path is a key.
-const keysPath = "/keys"
-
 // rangeQuery is the query of a request for a range.
 type rangeQuery struct {
 	r      kv.Range
@@ -73,53 +70,29 @@ func parseRange(query string) (q rangeQuery, values url.Values, err error) {
 	return q, values, nil
 }
 
-// serveKeys answers requests for /keys.
-func (x *exchange) serveKeys() {
-	switch x.r.Method {
-	case http.MethodGet:
-	case http.MethodDelete:
-		x.deleteRange()
-		return
-	default:
-		x.respondWithAllow("GET, DELETE, OPTIONS")
-		return
-	}
-	x.method = service.MethodList
+// serveList answers requests for /keys.
+func (x *exchange) serveList() {
 	q, values, err := parseRange(x.query)
-	detail := ""
-	if err != nil {
-		detail = err.Error()
-	} else {
-		detail = x.s.Admission.InvalidRange(&q.r)
+	if !x.checkValid(err) {
+		return
 	}
-	if detail != "" {
-		x.writeProblem(problemInvalid, detail, nil)
+	if detail := x.s.Admission.InvalidRange(&q.r); detail != "" {
+		x.failInvalid(detail)
 		return
 	}
 	x.bytesIn = len(q.r.Key) + len(q.r.End)
-	if !x.authorizeRange(q.r.Key, q.r.End) || !x.checkNoParametersInBody() {
+	if !x.authorizeRange(q.r.Key, q.r.End) || !x.checkNoParametersInBody() || !q.stale && !x.linearize() {
 		return
-	}
-	if !q.stale {
-		c := x.s.NewCall(service.Read)
-		if !x.linearize(c) {
-			return
-		}
-		c.Release()
 	}
 	l := x.s.NewList(q.r)
 	defer l.Close()
 	page, last, f := l.Next()
-	if f != nil {
-		x.fail(f, 0, "")
+	if !x.check(f) {
 		return
 	}
 	x.setRevision(page.Revision)
 	x.setInstance()
-	h := x.w.Header()
-	h["Content-Type"] = []string{"application/json"}
-	h["Cache-Control"] = noCache
-	h["X-Content-Type-Options"] = nosniff
+	x.setContentType(jsonType)
 	x.writeHeader(http.StatusOK)
 	x.writePages(l, &q, values, page, last)
 }

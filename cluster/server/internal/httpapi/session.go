@@ -1,6 +1,7 @@
 package httpapi
 
 import (
+	"cmp"
 	"crypto/rand"
 	"encoding/hex"
 	"errors"
@@ -8,7 +9,6 @@ import (
 	"net/http"
 	"strconv"
 
-	"github.com/lockstepdb/lockstep/cluster/server/internal/service"
 	"github.com/lockstepdb/lockstep/kv"
 )
 
@@ -44,37 +44,19 @@ func parseSession(h http.Header, c *kv.Command) error {
 	return nil
 }
 
-// serveSessions answers requests for /sessions.
-func (x *exchange) serveSessions() {
-	if x.r.Method != http.MethodPost {
-		x.respondWithAllow("POST, OPTIONS")
+// serveOpenSession serves POST /sessions.
+func (x *exchange) serveOpenSession() {
+	command := kv.Command{Kind: kv.OpenSession}
+	if !x.checkValid(cmp.Or(parseNonce(x.r.Header[headerNonce], &command.Nonce), requireNoQuery(x.query))) {
 		return
 	}
-	x.method = service.MethodOpenSession
-	if !x.authorize(nil) || !x.checkOrigin() {
-		return
+	if r, ok := x.execute(&command); ok {
+		id := strconv.FormatUint(r.Session, 10)
+		x.w.Header().Set("Location", sessionsPath+"/"+id)
+		x.w.Header().Set(headerSession, id)
+		body := fmt.Appendf(nil, `{"session":%q,"window":%d,"revision":%d}`+"\n", id, x.s.SessionWindow, r.Revision)
+		x.writeJSON(http.StatusCreated, r.Revision, body)
 	}
-	c := x.s.NewCall(service.Write)
-	c.Command.Kind = kv.OpenSession
-	if err := parseNonce(x.r.Header[headerNonce], &c.Command.Nonce); err != nil {
-		c.Release()
-		x.writeProblem(problemInvalid, err.Error(), nil)
-		return
-	}
-	r, ok := x.executeSessionCommand(c)
-	if !ok {
-		return
-	}
-	id := strconv.FormatUint(r.Session, 10)
-	x.setRevision(r.Revision)
-	h := x.w.Header()
-	h.Set("Location", sessionsPath+"/"+id)
-	h[headerSession] = []string{id}
-	h.Set("Content-Type", "application/json")
-	body := fmt.Sprintf("{\"session\":%q,\"window\":%d,\"revision\":%d}\n", id, x.s.SessionWindow, r.Revision)
-	h.Set("Content-Length", strconv.Itoa(len(body)))
-	x.writeHeader(http.StatusCreated)
-	x.w.Write([]byte(body))
 }
 
 // parseNonce reads the header, or draws a nonce when there is none: a request that is sent again then opens another session.
@@ -92,46 +74,18 @@ func parseNonce(values []string, nonce *[kv.NonceBytes]byte) error {
 	return nil
 }
 
-// serveSession answers requests for /sessions/{session}.
-func (x *exchange) serveSession(id string) {
-	if x.r.Method != http.MethodDelete {
-		x.respondWithAllow("DELETE, OPTIONS")
+// serveCloseSession serves DELETE /sessions/{session}.
+func (x *exchange) serveCloseSession() {
+	session, _ := parseUint(x.pathID)
+	if session == 0 {
+		x.failInvalid("A session is a decimal number from 1.")
 		return
 	}
-	x.method = service.MethodCloseSession
-	if !x.authorize(nil) || !x.checkOrigin() {
+	if !x.checkValid(requireNoQuery(x.query)) {
 		return
 	}
-	session, ok := parseUint(id)
-	if !ok || session == 0 {
-		x.writeProblem(problemInvalid, "A session is a decimal number from 1.", nil)
-		return
+	if r, ok := x.execute(&kv.Command{Kind: kv.CloseSession, Session: session}); ok {
+		x.setRevision(r.Revision)
+		x.writeHeader(http.StatusNoContent)
 	}
-	c := x.s.NewCall(service.Write)
-	c.Command.Kind, c.Command.Session = kv.CloseSession, session
-	r, ok := x.executeSessionCommand(c)
-	if !ok {
-		return
-	}
-	x.setRevision(r.Revision)
-	x.writeHeader(http.StatusNoContent)
-}
-
-// executeSessionCommand submits a command on the session table, and answers itself when it was not done.
-func (x *exchange) executeSessionCommand(c *service.Call) (r kv.Result, ok bool) {
-	if err := requireNoQuery(x.query); err != nil {
-		c.Release()
-		x.writeProblem(problemInvalid, err.Error(), nil)
-		return kv.Result{}, false
-	}
-	c.NoForward = x.s.redirectsWrites()
-	reply, released := c.Submit(x.r.Context(), x.s.RequestTimeout)
-	if !released {
-		c.Release()
-	}
-	if f := service.FailureOf(&reply); f != nil {
-		x.fail(f, reply.Leader, "")
-		return kv.Result{}, false
-	}
-	return reply.Result, true
 }

@@ -30,7 +30,7 @@ func (s *Server) serveAdminRoot(w http.ResponseWriter, r *http.Request) {
 		http.Error(w, "the status page can't be made: see the node's log", http.StatusInternalServerError)
 		return
 	}
-	writeBody(w, "text/html; charset=utf-8", page.Bytes())
+	writeBody(w, htmlType, page.Bytes())
 }
 
 func (s *Server) readStatus(still bool) statuspage.Reading {

@@ -2,7 +2,6 @@ package httpapi
 
 import (
 	"net/http"
-	"slices"
 	"strings"
 
 	"github.com/lockstepdb/lockstep/cluster/server/internal/service"
@@ -17,7 +16,7 @@ func (s *Server) withTracing(handle http.HandlerFunc) http.HandlerFunc {
 		return handle
 	}
 	return func(w http.ResponseWriter, r *http.Request) {
-		if !strings.HasPrefix(r.URL.Path, KeyPrefix) && !slices.Contains([]string{keysPath, txnPath, compactPath, watchPath}, r.URL.Path) && !strings.HasPrefix(r.URL.Path, sessionsPath) && !strings.HasPrefix(r.URL.Path, leasesPath) {
+		if matched, _ := matchPath(r.URL.Path); matched == nil {
 			handle(w, r)
 			return
 		}
@@ -34,8 +33,8 @@ func (x *exchange) annotateSpan() {
 		return
 	}
 	span := trace.SpanFromContext(x.r.Context())
-	span.SetName(x.method.String())
-	span.SetAttributes(attribute.Int("http.response.status_code", x.status), attribute.String("lockstep.request", x.id))
+	span.SetName(x.Method.String())
+	span.SetAttributes(attribute.Int("http.response.status_code", x.status), attribute.String("lockstep.request", x.RequestID))
 	if x.status >= http.StatusInternalServerError {
 		span.SetStatus(codes.Error, http.StatusText(x.status))
 	}

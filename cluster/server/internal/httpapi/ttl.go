@@ -1,6 +1,7 @@
 package httpapi
 
 import (
+	"cmp"
 	"crypto/sha256"
 	"encoding/binary"
 	"time"
@@ -15,7 +16,7 @@ import (
 func (x *exchange) setTTL(c *kv.Command, ttl time.Duration) (l ownLease, ok bool) {
 	switch has, f := x.s.HasKeyTTL(x.r.Context()); {
 	case f != nil:
-		x.fail(f, 0, "")
+		x.fail(f)
 		return l, false
 	case !has:
 		return x.grantOwnLease(c, ttl)
@@ -37,34 +38,26 @@ func (x *exchange) grantOwnLease(c *kv.Command, ttl time.Duration) (l ownLease, 
 	c.Lease = deriveLeaseID(c, ttl)
 	l.shared = c.Lease != 0
 	grant := kv.Command{Kind: kv.GrantLease, TTLMillis: uint64(ttl.Milliseconds()), Lease: c.Lease}
-	reply := x.submitForKey(grant)
+	reply, f := x.executeForKey(&grant)
 	if l.granted = reply.Result.Status != kv.LeaseExists; !l.granted {
-		if !x.authorizeLeases(c) { // other keys may have been attached to it
-			return l, false
-		}
 		// An earlier copy granted it, perhaps long ago and without writing the key.
-		reply = x.submitForKey(kv.Command{Kind: kv.KeepAlive, Lease: c.Lease})
+		reply, f = x.executeForKey(&kv.Command{Kind: kv.KeepAlive, Lease: c.Lease})
 	}
-	if f := service.FailureOf(&reply); f != nil {
-		// The lease may exist and ends by itself, or it has ended just now. The key was not written, and another attempt can succeed.
+	if f != nil {
+		// The lease may exist and will expire, or it has just expired. In both cases the key was not
+		// written, and another attempt can succeed.
 		if f.Effect == service.EffectUnknown || reply.Result.Status == kv.LeaseNotFound {
-			f = service.FailNoLeader
+			f = service.FailNoLeader.WithLeader(reply.Leader)
 		}
-		x.fail(f, reply.Leader, "The key was not written, since its lease could not be granted.")
+		x.fail(f.WithDetail(cmp.Or(f.Detail, "The key was not written, since its lease could not be granted.")))
 		return l, false
 	}
 	c.Lease, l.id, l.revision = reply.Result.Lease, reply.Result.Lease, reply.Result.Revision
 	return l, true
 }
 
-func (x *exchange) submitForKey(command kv.Command) cluster.Reply {
-	c := x.s.NewCall(service.Write)
-	c.Command, c.NoForward = command, x.s.redirectsWrites()
-	reply, released := c.Submit(x.r.Context(), x.s.RequestTimeout)
-	if !released {
-		c.Release()
-	}
-	return reply
+func (x *exchange) executeForKey(command *kv.Command) (cluster.Reply, *service.Failure) {
+	return x.s.ExecuteCommand(x.r.Context(), x.Origin, command, 0)
 }
 
 // deriveLeaseID is the number of the lease for a PUT; 0: the store chooses one. If a client or proxy sends the PUT again, it must become the same command, or
@@ -89,7 +82,7 @@ func (x *exchange) revokeIfUnused(l ownLease, put *cluster.Reply) {
 	case done && r.Status == kv.OK:
 		// A put from before the grant: its lease has ended, and the key with it. The client must not be able to renew this one instead.
 		if r.Revision <= l.revision {
-			x.submitForKey(kv.Command{Kind: kv.RevokeLease, Lease: l.id})
+			x.executeForKey(&kv.Command{Kind: kv.RevokeLease, Lease: l.id})
 		}
 	case r.Replayed: // the store may be about to forget the request key, after which a copy can succeed
 	case done && r.Status == kv.ConditionFailed, !l.shared && (done || put.Outcome == cluster.Refused):

@@ -1,7 +1,6 @@
 package httpapi
 
 import (
-	"encoding/json"
 	"errors"
 	"fmt"
 	"net/http"
@@ -15,9 +14,6 @@ import (
 	"github.com/lockstepdb/lockstep/kv"
 	"github.com/lockstepdb/lockstep/kv/form"
 )
-
-// watchPath is where changes are watched.
-const watchPath = "/watch"
 
 // watchQuery is the query of a request for changes.
 type watchQuery struct {
@@ -83,13 +79,8 @@ func parseWatch(query string) (q watchQuery, err error) {
 
 // serveWatch answers requests for /watch.
 func (x *exchange) serveWatch() {
-	if x.r.Method != http.MethodGet {
-		x.respondWithAllow("GET, OPTIONS")
-		return
-	}
-	x.method = service.MethodWatch
 	if f := finalEvent(x.r.Header.Get(headerLastEvent)); f != nil {
-		x.writeProblem(problemOf(f), "", nil)
+		x.writeProblem(f, "")
 		return
 	}
 	x.isEventStream = strings.Contains(x.r.Header.Get("Accept"), eventStream)
@@ -97,8 +88,7 @@ func (x *exchange) serveWatch() {
 	if err == nil {
 		err = q.applyLastEventID(x.r.Header[headerLastEvent])
 	}
-	if err != nil {
-		x.writeProblem(problemInvalid, err.Error(), nil)
+	if !x.checkValid(err) {
 		return
 	}
 	x.bytesIn = len(q.r.Key) + len(q.r.End)
@@ -116,7 +106,7 @@ func (x *exchange) serveWatch() {
 	case f == service.FailClientGone:
 		panic(http.ErrAbortHandler)
 	case f != nil:
-		x.fail(f, 0, "")
+		x.fail(f)
 		return
 	}
 	defer w.Close()
@@ -146,14 +136,12 @@ func (x *exchange) serveWatch() {
 
 // setStreamHeaders sets the headers of a watch's response.
 func (x *exchange) setStreamHeaders() {
-	h := x.w.Header()
-	h["Content-Type"] = []string{"application/x-ndjson"}
+	contentType := "application/x-ndjson"
 	if x.isEventStream {
-		h["Content-Type"] = []string{eventStream}
+		contentType = eventStream
 	}
-	h["Cache-Control"] = noCache
-	h["X-Content-Type-Options"] = nosniff
-	h["X-Accel-Buffering"] = []string{"no"} // nginx would keep changes back until it has many
+	x.setContentType([]string{contentType})
+	x.w.Header().Set("X-Accel-Buffering", "no") // nginx would hold changes back until it has many
 }
 
 // setInstance sets the header with which a later watch verifies that it is on the same cluster.
@@ -252,11 +240,8 @@ func (l *watchEncoder) encodeEnd(f *service.Failure) []byte {
 // errorLine returns a failure as a line of a watch, without the line break.
 func (x *exchange) errorLine(f *service.Failure) []byte {
 	var d ProblemDocument
-	x.completeDocument(problemOf(f), &d)
-	text, err := json.Marshal(&d)
-	if err != nil {
-		panic(err) // as in writeProblemDocument
-	}
+	x.completeDocument(f, &d)
+	text := mustMarshal(&d)
 	return fmt.Appendf(nil, `{"error":%s}`, text)
 }
 

@@ -6,15 +6,15 @@ import (
 	"net/http"
 	"time"
 
+	"github.com/lockstepdb/lockstep/cluster"
 	"github.com/lockstepdb/lockstep/cluster/server/internal/service"
 	"github.com/lockstepdb/lockstep/kv"
 )
 
-// serveWrite answers PUT and DELETE.
-func (x *exchange) serveWrite(kind kv.CommandKind) {
-	c := x.s.NewCall(service.Write)
-	ttl, ok := x.parseCommand(c, kind)
-	ok = ok && x.authorizeLeases(&c.Command)
+// serveWrite serves PUT and DELETE of a key.
+func (x *exchange) serveWrite() {
+	c := x.s.NewCall()
+	ttl, ok := x.parseCommand(c)
 	var own ownLease
 	if ok && ttl > 0 {
 		own, ok = x.setTTL(&c.Command, ttl)
@@ -23,23 +23,17 @@ func (x *exchange) serveWrite(kind kv.CommandKind) {
 		c.Release()
 		return
 	}
-	lease := c.Command.Lease
-	key, value, inSession := len(c.Command.Key), len(c.Command.Value), c.Command.Session != 0
-	c.NoForward = x.s.redirectsWrites()
-	reply, released := c.Submit(x.r.Context(), x.s.RequestTimeout)
-	if !released {
-		c.Release()
-	}
-	x.bytesIn = key + value
+	lease, inSession := c.Command.Lease, c.Command.Session != 0
+	x.bytesIn += len(c.Command.Value)
+	reply, f := x.s.Execute(x.r.Context(), x.Origin, c, 0)
 	x.revokeIfUnused(own, &reply)
-	if f := service.FailureOf(&reply); f != nil {
-		x.fail(f, reply.Leader, "")
+	if !x.check(f) {
 		return
 	}
 	if reply.Result.Status == kv.OK {
 		x.setLease(cmp.Or(reply.Result.Lease, lease))
 	}
-	x.writeResult(kind, &reply.Result, inSession)
+	x.writeResult(&reply.Result, inSession)
 }
 
 // earlierAttemptDetail explains document.EarlierAttempt.
@@ -47,7 +41,7 @@ const earlierAttemptDetail = "If a client or proxy sent this request more than o
 	"Read the key to find out, or write in a session."
 
 // writeResult answers with the result of a put or delete.
-func (x *exchange) writeResult(kind kv.CommandKind, r *kv.Result, inSession bool) {
+func (x *exchange) writeResult(r *kv.Result, inSession bool) {
 	switch {
 	case r.Status == kv.ConditionFailed:
 		item := kv.Item{CreateRevision: r.CreateRevision, ModRevision: r.ModRevision, Version: r.Version}
@@ -56,7 +50,7 @@ func (x *exchange) writeResult(kind kv.CommandKind, r *kv.Result, inSession bool
 			d = ProblemDocument{EarlierAttempt: service.EffectUnknown, Detail: earlierAttemptDetail}
 		}
 		x.writeConditionFailed(r.Revision, &item, r.ModRevision != 0, d)
-	case kind == kv.Delete:
+	case x.Method == service.MethodDelete:
 		x.setRevision(r.Revision)
 		x.writeHeader(http.StatusNoContent)
 	case r.Existed:
@@ -68,61 +62,55 @@ func (x *exchange) writeResult(kind kv.CommandKind, r *kv.Result, inSession bool
 	}
 }
 
-// parseCommand fills the call's command from the request, body included, and answers itself when it is
-// not valid. With a ttl the key gets a lease of its own.
-func (x *exchange) parseCommand(c *service.Call, kind kv.CommandKind) (ttl time.Duration, ok bool) {
+// parseCommand fills in the call's command from the request, including its body. A ttl above 0 asks
+// for a time to live. It returns false if it has responded.
+func (x *exchange) parseCommand(c *service.Call) (ttl time.Duration, ok bool) {
+	command := &c.Command
+	command.Kind = kv.Put
 	var err error
 	switch {
-	case x.query == "":
-	case kind == kv.Put:
-		ttl, err = x.parsePutQuery(&c.Command)
-	default:
-		err = requireNoQuery(x.query)
+	case x.Method == service.MethodDelete:
+		command.Kind, err = kv.Delete, requireNoQuery(x.query)
+	case x.query != "":
+		ttl, err = x.parsePutQuery(command)
 	}
-	if err != nil {
-		x.writeProblem(problemInvalid, err.Error(), nil)
+	if !x.checkValid(err) {
 		return 0, false
 	}
-	key, ok := x.parseKey(c)
-	if !ok {
+	if command.Key, ok = x.parseKey(c); !ok {
 		return 0, false
 	}
-	c.Command.Kind, c.Command.Key = kind, key
-	if err := x.parsePreconditions(&c.Command); err != nil {
-		x.writeProblem(problemInvalid, err.Error(), nil)
-		return 0, false
+	match, noneMatch, err := parsePreconditions(x.r.Header)
+	if err == nil {
+		command.Condition, command.ConditionRevision, err = writeCondition(match, noneMatch)
 	}
-	if !x.parseWriteHeaders(&c.Command) {
-		return 0, false
-	}
-	if detail := x.s.Admission.InvalidCommand(&c.Command, 0); detail != "" {
-		x.writeProblem(problemInvalid, detail, nil)
-		return 0, false
-	}
-	if kind == kv.Delete {
-		return 0, true
-	}
-	if !x.checkFraming() {
-		return 0, false
-	}
-	if x.s.wouldRedirectWrite() { // now, and not after the body: a client that streams it can't send it again (RFC 9110, 10.1.1)
-		x.fail(service.FailNotLeader, 0, "")
-		return 0, false
-	}
-	return ttl, x.readBody(c)
+	return ttl, x.checkValid(err) && x.parseWriteHeaders(command) && x.checkCommand(command) &&
+		(command.Kind == kv.Delete || x.readWriteBody(c))
 }
 
-func (x *exchange) parsePreconditions(c *kv.Command) error {
-	match, err := parseTags(x.r.Header["If-Match"])
-	if err != nil {
-		return errors.New("If-Match: " + err.Error())
+// checkCommand validates a command. It returns false if it has responded.
+func (x *exchange) checkCommand(command *kv.Command) bool {
+	detail := x.s.Admission.InvalidCommand(command, 0)
+	if detail != "" {
+		x.failInvalid(detail)
 	}
-	noneMatch, err := parseTags(x.r.Header["If-None-Match"])
-	if err != nil {
-		return errors.New("If-None-Match: " + err.Error())
+	return detail == ""
+}
+
+// readWriteBody reads the body of a put or a transaction. It returns false if it has responded.
+func (x *exchange) readWriteBody(c *service.Call) bool {
+	if !x.checkFraming() {
+		return false
 	}
-	c.Condition, c.ConditionRevision, err = writeCondition(match, noneMatch)
-	return err
+	// Redirect before the body is read: a client that streams it can't send it again (RFC 9110,
+	// section 10.1.1).
+	if x.s.RedirectsWrites(service.OverHTTP) {
+		if role := x.s.Backend.Status().Role; role.State != cluster.Leader && role.Leader != 0 {
+			x.fail(service.FailNotLeader)
+			return false
+		}
+	}
+	return x.readBody(c)
 }
 
 // parsePutQuery reads the query of a PUT, which may give the key a lease that there is, or one of its own.

@@ -6,66 +6,57 @@ import (
 	"strings"
 	"time"
 
-	"github.com/lockstepdb/lockstep/cluster"
-	"github.com/lockstepdb/lockstep/cluster/outcome"
 	"github.com/lockstepdb/lockstep/cluster/server/access"
 	"github.com/lockstepdb/lockstep/cluster/server/internal/admission"
 	"github.com/lockstepdb/lockstep/kv"
 	"github.com/lockstepdb/lockstep/kv/kvpb"
 )
 
-// Reasons that the node knows nothing of: the caller is turned away before it is asked.
-const (
-	ReasonUnauthenticated                 = cluster.Reason(outcome.ReasonUnauthenticated)
-	ReasonPermissionDenied                = cluster.Reason(outcome.ReasonPermissionDenied)
-	ReasonRateLimited      cluster.Reason = 200
-)
-
 // Authorize says whether a caller may do something with a key; nil: with none. An empty key is refused for that, later.
-func Authorize(g *access.Grant, k Method, key []byte) cluster.Reason {
+func Authorize(g *access.Grant, k Method, key []byte) *Failure {
 	switch {
 	case g == nil:
-		return ReasonUnauthenticated
+		return FailUnauthenticated
 	case methods[k].flags&allKeys != 0 && !g.AllowsKey(methods[k].role, nil): // they are about all keys, and the grant is for those with a prefix
-		return ReasonPermissionDenied
+		return FailPermissionDenied
 	case len(key) == 0 && g.Allows(methods[k].role), len(key) > 0 && g.AllowsKey(methods[k].role, key):
-		return cluster.ReasonNone
+		return nil
 	}
-	return ReasonPermissionDenied
+	return FailPermissionDenied
 }
 
 // AuthorizeRange says whether a caller may do something with all keys of a range.
-func AuthorizeRange(g *access.Grant, k Method, key, end []byte) cluster.Reason {
+func AuthorizeRange(g *access.Grant, k Method, key, end []byte) *Failure {
 	switch {
 	case g == nil:
-		return ReasonUnauthenticated
+		return FailUnauthenticated
 	case len(key) == 0 && g.Allows(methods[k].role), len(key) > 0 && g.AllowsRange(methods[k].role, key, end): // an empty key is refused for that, later
-		return cluster.ReasonNone
+		return nil
 	}
-	return ReasonPermissionDenied
+	return FailPermissionDenied
 }
 
 // AuthorizeTxn says whether a caller may do everything that a transaction might: which branch takes effect tells what its compares saw.
-func AuthorizeTxn(g *access.Grant, t *kvpb.Transaction) cluster.Reason {
+func AuthorizeTxn(g *access.Grant, t *kvpb.Transaction) *Failure {
 	if g == nil {
-		return ReasonUnauthenticated
+		return FailUnauthenticated
 	}
 	for _, c := range t.GetCompares() {
-		if why := AuthorizeRange(g, MethodRange, c.Key, c.RangeEnd); why != cluster.ReasonNone {
-			return why
+		if f := AuthorizeRange(g, MethodRange, c.Key, c.RangeEnd); f != nil {
+			return f
 		}
 	}
 	for _, branch := range [][]*kvpb.TxnOperation{t.GetSuccess(), t.GetFailure()} {
 		for _, o := range branch {
-			if why := authorizeOperation(g, o); why != cluster.ReasonNone {
-				return why
+			if f := authorizeOperation(g, o); f != nil {
+				return f
 			}
 		}
 	}
 	return Authorize(g, MethodTxn, nil)
 }
 
-func authorizeOperation(g *access.Grant, o *kvpb.TxnOperation) cluster.Reason {
+func authorizeOperation(g *access.Grant, o *kvpb.TxnOperation) *Failure {
 	switch o := o.Operation.(type) {
 	case *kvpb.TxnOperation_Put:
 		return Authorize(g, MethodPut, o.Put.GetKey())
@@ -76,7 +67,7 @@ func authorizeOperation(g *access.Grant, o *kvpb.TxnOperation) cluster.Reason {
 	case *kvpb.TxnOperation_Transaction:
 		return AuthorizeTxn(g, o.Transaction)
 	}
-	return cluster.ReasonNone // it is refused for that, later
+	return nil // it is refused for that, later
 }
 
 // IgnoreReadersSession takes session and request key from the transaction of a caller that may not
@@ -110,26 +101,14 @@ func CertificateName(s *tls.ConnectionState) string {
 // IsUnrestricted says that everybody may do everything, as often as they like.
 func (s *Service) IsUnrestricted() bool { return s.Access == nil && s.RateLimiter == nil }
 
-// Admit checks an operation: first whether its client has not sent too many, so that guesses at tokens count as well, and then whether it may do this.
-func (s *Service) Admit(g *access.Grant, from netip.Addr, k Method, key []byte, now time.Time) cluster.Reason {
+// Admit checks an operation on a key, or on none if key is nil. It checks the client's rate first,
+// so that guessed tokens count as well, and then its permissions.
+func (s *Service) Admit(o Origin, from netip.Addr, key []byte, now time.Time) *Failure {
 	switch {
-	case s.RateLimiter != nil && !s.RateLimiter.Allow(admission.ClientOf(g, from), now):
-		return ReasonRateLimited
+	case s.RateLimiter != nil && !s.RateLimiter.Allow(admission.ClientOf(o.Grant, from), now):
+		return FailRateLimited
 	case s.Access == nil:
-		return cluster.ReasonNone
+		return nil
 	}
-	return Authorize(g, k, key)
-}
-
-// LogDenied tells who was turned away, and neither key nor value. Lines are as limited as those about failures.
-func (s *Service) LogDenied(id string, t Transport, k Method, g *access.Grant) {
-	suppressed, ok := s.Log.Admit(time.Now())
-	if !ok {
-		return
-	}
-	name := ""
-	if g != nil {
-		name = g.Name
-	}
-	s.Log.denied(id, t, k, name, suppressed)
+	return s.Log.Denied(o, Authorize(o.Grant, o.Method, key))
 }

@@ -5,7 +5,6 @@ import (
 	"slices"
 	"time"
 
-	"github.com/lockstepdb/lockstep/cluster"
 	"github.com/lockstepdb/lockstep/cluster/server/access"
 	"github.com/lockstepdb/lockstep/kv"
 )
@@ -13,7 +12,7 @@ import (
 // A lease has no owner. As in etcd, a caller may renew it, revoke it or attach a key to it if it may write all keys that the lease has. The access list is
 // no part of the replicated state, so this is checked before a command is proposed: a key that is attached at the same time is not seen.
 
-const ForeignLeaseDetail = "the lease has keys that the caller may not write"
+var failForeignLease = FailPermissionDenied.WithDetail("the lease has keys that the caller may not write")
 
 // MayUseKeys says whether a caller may do something with all keys of a lease, as far as this node has applied.
 func (s *Service) MayUseKeys(g *access.Grant, need access.Role, lease uint64) bool {
@@ -40,11 +39,12 @@ func txnUsesLease(t *kv.Txn, match func(lease uint64) bool) bool {
 // whose disk hangs never does, and the client must try another one while the lease lasts.
 const keepAliveCheckMax = time.Second
 
-// LeaseCheck checks commands that arrived together, with at most one linearizable read for all of them.
+// LeaseCheck authorizes the leases of commands that arrived together, with at most one read barrier
+// for all of them.
 type LeaseCheck struct {
-	Service  *Service
-	readDone bool
-	failed   cluster.Reason // why the read was not made
+	Service     *Service
+	barrierDone bool
+	failure     *Failure // of the read barrier
 }
 
 // NeedsLeaseCheck says whether a command must wait for a LeaseCheck, since this node may not have applied its lease's keys yet. A holder's usual requests don't:
@@ -59,41 +59,28 @@ func (s *Service) NeedsLeaseCheck(g *access.Grant, c *kv.Command) bool {
 	})
 }
 
-// Authorize says why a command must not be proposed for a caller; ReasonNone: it may be.
-func (l *LeaseCheck) Authorize(ctx context.Context, g *access.Grant, c *kv.Command) cluster.Reason {
+// Authorize returns nil if the caller may use all leases that a command names.
+func (l *LeaseCheck) Authorize(ctx context.Context, o Origin, c *kv.Command) *Failure {
 	s := l.Service
-	if !s.NeedsLeaseCheck(g, c) {
-		return cluster.ReasonNone
+	if !s.NeedsLeaseCheck(o.Grant, c) {
+		return nil
 	}
 	if c.Kind == kv.KeepAlive {
 		var cancel context.CancelFunc
 		ctx, cancel = context.WithTimeout(ctx, keepAliveCheckMax)
 		defer cancel()
 	}
-	if l.linearize(ctx); l.failed != cluster.ReasonNone {
-		return l.failed
+	if !l.barrierDone {
+		_, l.failure = s.ReadBarrier(ctx, MethodGetLease)
+		l.barrierDone = true
 	}
-	m := s.Backend.Machine()
 	switch {
-	case UsesLease(c, func(lease uint64) bool { return !s.MayUseKeys(g, access.Write, lease) }):
-		return ReasonPermissionDenied
-	case m.Released(): // it has made way for a snapshot, and shows no keys
-		return cluster.ReasonNoLeader
+	case l.failure != nil:
+		return l.failure
+	case UsesLease(c, func(lease uint64) bool { return !s.MayUseKeys(o.Grant, access.Write, lease) }):
+		return s.Log.Denied(o, failForeignLease)
+	case s.Backend.Machine().Released(): // a snapshot is replacing it, so it shows no keys
+		return FailNoLeader
 	}
-	return cluster.ReasonNone
-}
-
-func (l *LeaseCheck) linearize(ctx context.Context) {
-	if l.readDone {
-		return
-	}
-	l.readDone = true
-	c := l.Service.NewCall(Read)
-	reply, released := c.Submit(ctx, l.Service.EffectiveTimeout(ctx))
-	if !released {
-		c.Release()
-	}
-	if reply.Outcome != cluster.Done {
-		l.failed = reply.Reason
-	}
+	return nil
 }

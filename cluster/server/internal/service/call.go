@@ -2,6 +2,7 @@ package service
 
 import (
 	"context"
+	"fmt"
 	"net/http"
 	"sync"
 	"sync/atomic"
@@ -21,7 +22,7 @@ type Call struct {
 	timer *time.Timer   // stopped while the call is not waited for
 
 	Service       *Service
-	ReservedBytes int64  // reserved of Options.InflightBytesMax until the call is released
+	reservedBytes int64  // reserved of Options.InflightBytesMax until the call is released
 	KeyBuffer     []byte // buffers of HTTP requests, kept with the call
 	Body          []byte
 
@@ -50,10 +51,10 @@ var callPool = sync.Pool{New: func() any {
 	return c
 }}
 
-func (s *Service) NewCall(kind RequestKind) *Call {
+// NewCall returns an empty call. The caller passes it to Execute, or releases it.
+func (s *Service) NewCall() *Call {
 	c := callPool.Get().(*Call)
 	c.Service = s
-	c.Kind = kind
 	c.Caller = c
 	c.Done = callDone
 	c.state.Store(callWaiting)
@@ -72,9 +73,9 @@ func callDone(r *Request) {
 
 // Release gives the call back. Only its owner may: who took the answer, who never submitted it, or an abandoned call's Done.
 func (c *Call) Release() {
-	if c.ReservedBytes != 0 {
-		c.Service.Admission.Bytes().Release(c.ReservedBytes)
-		c.ReservedBytes = 0
+	if c.reservedBytes != 0 {
+		c.Service.Admission.Bytes().Release(c.reservedBytes)
+		c.reservedBytes = 0
 	}
 	if c.HoldsTurn {
 		c.Service.Uploads.Finish(&c.Upload)
@@ -88,41 +89,43 @@ func (c *Call) Release() {
 	callPool.Put(c)
 }
 
-// await submits the call and waits for its reply, for at most timeout and the grace. It returns false when the caller's
-// context ended or no answer came: the call is then abandoned and must not be touched any more.
-func (c *Call) await(ctx context.Context, timeout time.Duration) bool {
-	b := c.Service.Backend
-	c.DeadlineNanos = b.Now() + int64(timeout)
-	if t := c.Service.Tracer; t != nil {
-		c.Trace = t.Request(ctx)
+// submit passes the call to the node and waits for the reply, at most for the request's timeout
+// plus ReplyGrace. Without a reply the outcome is unknown. The caller must not use c afterwards.
+func (c *Call) submit(ctx context.Context) cluster.Reply {
+	s := c.Service
+	timeout := s.EffectiveTimeout(ctx)
+	c.DeadlineNanos = s.Backend.Now() + int64(timeout)
+	if s.Tracer != nil {
+		c.Trace = s.Tracer.Request(ctx)
 	}
 	c.timer.Reset(timeout + ReplyGrace)
-	b.Submit(&c.Request)
+	s.Backend.Submit(&c.Request)
+	answered := false
 	select {
 	case <-c.ready:
-		c.timer.Stop()
-		return true
+		answered = true
 	case <-ctx.Done():
 	case <-c.timer.C:
 	}
-	// Once the call is abandoned it may be another's at any moment, so that the timer is stopped before.
+	// An abandoned call may be reused at any moment, so the timer must be stopped first.
 	c.timer.Stop()
-	if c.state.CompareAndSwap(callWaiting, callAbandoned) {
-		return false
+	if !answered {
+		if c.state.CompareAndSwap(callWaiting, callAbandoned) {
+			return cluster.Reply{Outcome: cluster.Unknown, Reason: cluster.ReasonExpired}
+		}
+		<-c.ready
 	}
-	<-c.ready
-	return true
+	defer c.Release()
+	return c.Reply
 }
 
-// Submit waits for the reply to a call. The reply of one without an answer is unknown for a write. released says that
-// the call is no longer the caller's; otherwise the caller releases it.
-func (c *Call) Submit(ctx context.Context, timeout time.Duration) (reply cluster.Reply, released bool) {
-	kind := c.Kind
-	if c.await(ctx, timeout) {
-		return c.Reply, false
+// Reserve takes bytes of Options.InflightBytesMax until the call is released.
+func (c *Call) Reserve(bytes int) *Failure {
+	s := c.Service
+	if bytes > 0 && !s.Admission.Bytes().Reserve(int64(bytes)) {
+		return FailOverloaded.WithDetail(fmt.Sprintf(
+			"the requests in progress hold their limit of %d bytes (a part of memory-limit)", s.InflightBytesMax))
 	}
-	if kind == Read {
-		return cluster.Reply{Outcome: cluster.Refused, Reason: cluster.ReasonExpired}, true
-	}
-	return cluster.Reply{Outcome: cluster.Unknown, Reason: cluster.ReasonExpired}, true
+	c.reservedBytes += int64(bytes)
+	return nil
 }

@@ -1,9 +1,7 @@
 package service
 
 import (
-	"cmp"
 	"fmt"
-	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -35,6 +33,7 @@ type Failure struct {
 	// Of one request alone:
 	Detail string // for people
 	Facts  Facts
+	Leader uint64 // as the node's reply named it; 0 if it named none
 }
 
 // Facts are numbers that a client needs to do better next time. Their names are the same in both APIs.
@@ -69,11 +68,31 @@ func JoinNumbers(numbers []uint64) string {
 	return strings.Trim(strings.ReplaceAll(fmt.Sprint(numbers), " ", ","), "[]")
 }
 
-// WithDetail is the failure with what is to say about one request.
-func (f *Failure) WithDetail(detail string, known Facts) *Failure {
-	one := *f
-	one.Detail, one.Facts = detail, known
-	return &one
+// WithDetail returns a copy of f with an explanation for one request.
+func (f *Failure) WithDetail(detail string) *Failure { return f.withFacts(detail, f.Facts) }
+
+func (f *Failure) withFacts(detail string, facts Facts) *Failure {
+	copied := *f
+	copied.Detail, copied.Facts = detail, facts
+	return &copied
+}
+
+// WithLeader returns f with the leader that the node's reply named, if any. f may be nil.
+func (f *Failure) WithLeader(leader uint64) *Failure {
+	if f == nil || leader == 0 {
+		return f
+	}
+	copied := *f
+	copied.Leader = leader
+	return &copied
+}
+
+// Invalid returns the failure of a malformed request, or nil if detail is empty.
+func Invalid(detail string) *Failure {
+	if detail == "" {
+		return nil
+	}
+	return FailInvalid.WithDetail(detail)
 }
 
 // Failures holds one for each reason of the API.
@@ -101,47 +120,46 @@ var (
 	FailDeadline         = Failures[outcome.ReasonDeadline]
 	failLeaseNotFound    = Failures[outcome.ReasonLeaseNotFound]
 	FailPermissionDenied = Failures[outcome.ReasonPermissionDenied]
+	FailUnauthenticated  = Failures[outcome.ReasonUnauthenticated]
+
+	// failNoState is returned for a read while the state machine is incomplete.
+	failNoState = FailNoLeader.WithDetail("This node has no state at the moment: it is starting, " +
+		"or installing a snapshot. Another node can answer.")
 	// FailRateLimited is an overload of the client's own making. Rates are whole numbers a second, so that another operation is free after one.
 	FailRateLimited = &Failure{Reason: kvpb.Reason_REASON_OVERLOADED, Code: codes.ResourceExhausted, Status: 429, Slug: "rate-limited",
 		Title: "This client sends more operations than it may", Effect: EffectNone, RetryAfter: time.Second}
 )
 
-var failComparedKeys = FailInvalid.WithDetail(fmt.Sprintf("its compares cover more than %d keys (no setting "+
-	"raises this limit), or another limit was lowered meanwhile", kv.TxnCompareKeysMax), Facts{})
+var failComparedKeys = Invalid(fmt.Sprintf("its compares cover more than %d keys (no setting "+
+	"raises this limit), or another limit was lowered meanwhile", kv.TxnCompareKeysMax))
 
 // FailureDetail returns the detail of a failure. Where it has none and is a limit's, that is the limit's
 // value and setting.
-func (s *Service) FailureDetail(f *Failure, detail string) string {
-	if detail = cmp.Or(detail, f.Detail); detail != "" {
-		return detail
+func (s *Service) FailureDetail(f *Failure) string {
+	if f.Detail != "" {
+		return f.Detail
 	}
-	switch f {
-	case FailRateLimited:
+	if f == FailRateLimited {
 		return fmt.Sprintf("the limit is %d a second (server.rate-max)", s.RateMax)
-	case Failures[outcome.ReasonDataFull]:
+	}
+	switch outcome.Reason(f.Reason) {
+	case outcome.ReasonDataFull:
 		return fmt.Sprintf("it is %d bytes on this node (kv.data-bytes-max)", s.Backend.Status().DataBytesMax)
-	case Failures[outcome.ReasonDiskFull]:
+	case outcome.ReasonDiskFull:
 		return fmt.Sprintf("it is %d bytes on this node (storage.disk-reserve)", s.DiskReserveBytes)
-	case FailOverloaded:
+	case outcome.ReasonOverloaded:
 		return fmt.Sprintf("the limit is %d requests in progress (server.pending-max), fewer if they are "+
 			"large, or while the node is near its memory limit (memory-limit)", s.PendingMax)
-	case Failures[outcome.ReasonSequenceOutOfWindow]:
+	case outcome.ReasonSequenceOutOfWindow:
 		return fmt.Sprintf("the limit is %d after the acknowledged one (kv.session-window)", s.SessionWindow)
-	case Failures[outcome.ReasonRequestKeysFull]:
-		return fmt.Sprintf("the limit is %d (kv.request-keys-max, or `lockstep kv limits`)", s.CurrentLimits().RequestKeys)
-	case Failures[outcome.ReasonLeasesFull]:
-		return fmt.Sprintf("the limit is %d (kv.leases-max, or `lockstep kv limits`)", s.CurrentLimits().Leases)
-	case Failures[outcome.ReasonTxnTooLarge]:
+	case outcome.ReasonRequestKeysFull:
+		return fmt.Sprintf("the limit is %d (kv.request-keys-max, or `lockstep kv limits`)", s.currentLimits().RequestKeys)
+	case outcome.ReasonLeasesFull:
+		return fmt.Sprintf("the limit is %d (kv.leases-max, or `lockstep kv limits`)", s.currentLimits().Leases)
+	case outcome.ReasonTxnTooLarge:
 		return s.TxnTooLarge().Detail
 	}
 	return ""
-}
-
-// InflightFull refuses a request at Options.InflightBytesMax.
-func (s *Service) InflightFull() *Failure {
-	detail := fmt.Sprintf("the requests in progress hold their limit of %d bytes (a part of memory-limit)",
-		s.InflightBytesMax)
-	return FailOverloaded.WithDetail(detail, Facts{})
 }
 
 // ReceivingFull explains why a request ended at Options.ReceivingBytesMax, which has no setting.
@@ -153,21 +171,15 @@ func (s *Service) ReceivingFull() string {
 // RefusalFor returns the failure of a refusal. Reasons that only come with unknown outcomes of writes mean for a read that
 // this node cannot find out now.
 func RefusalFor(r cluster.Reason) *Failure {
-	if r == ReasonRateLimited {
-		return FailRateLimited
-	}
 	return Failures[r.ForClient()]
 }
 
 // FailureOf is nil when the operation was done, failed conditions included.
-func FailureOf(r *cluster.Reply, accepted ...kv.Status) *Failure {
-	if r.Outcome == cluster.Done && slices.Contains(accepted, r.Result.Status) {
-		return nil
-	}
+func FailureOf(r *cluster.Reply) *Failure {
 	if r.Outcome == cluster.Refused {
 		f := RefusalFor(r.Reason)
 		if len(r.Behind) > 0 {
-			f = f.WithDetail("nodes that run an older release: "+JoinNumbers(r.Behind), Facts{MembersBehind: r.Behind})
+			f = f.withFacts("nodes that run an older release: "+JoinNumbers(r.Behind), Facts{MembersBehind: r.Behind})
 		}
 		return f
 	}
@@ -199,14 +211,13 @@ func (s *Service) LeaderHint(leader uint64) *kvpb.LeaderHint {
 // NeedsLeaderHint says whether it helps the caller to know the leader.
 func (f *Failure) NeedsLeaderHint() bool { return f.Status >= 500 || f.Slug == FailOverloaded.Slug }
 
-// ReadFailure is nil when the read may be made. A read changes nothing, so that none has an unknown outcome.
+// ReadFailure returns nil if the reply to a read allows it. A read changes nothing, so its outcome
+// is never unknown.
 func ReadFailure(r *cluster.Reply) *Failure {
-	switch r.Outcome {
-	case cluster.Done:
+	if r.Outcome == cluster.Done {
 		return nil
-	default:
-		return RefusalFor(r.Reason)
 	}
+	return RefusalFor(r.Reason)
 }
 
 // ReasonCount is one above the highest number of kvpb.Reason.
@@ -214,3 +225,14 @@ const ReasonCount = int(outcome.ReasonsEnd)
 
 // ReasonName is a reason as it is written in an ErrorInfo and in problems.
 func ReasonName(r kvpb.Reason) string { return strings.TrimPrefix(r.String(), "REASON_") }
+
+// RecordFailure counts a failure, and logs it unless it is the caller's fault. It returns the
+// leader if that can help the caller, otherwise nil.
+func (s *Service) RecordFailure(o Origin, f *Failure) *kvpb.LeaderHint {
+	s.Metrics.CountFailure(f)
+	s.Log.Failure(o, f)
+	if !f.NeedsLeaderHint() {
+		return nil
+	}
+	return s.LeaderHint(f.Leader)
+}

@@ -4,7 +4,6 @@ import (
 	"context"
 	"slices"
 
-	"github.com/lockstepdb/lockstep/cluster"
 	"github.com/lockstepdb/lockstep/cluster/server/access"
 	"github.com/lockstepdb/lockstep/kv"
 	"github.com/lockstepdb/lockstep/kv/kvpb"
@@ -35,13 +34,13 @@ func (s *Service) ReadLease(g *access.Grant, lease uint64, after []byte, limit i
 	hidden := func(key []byte) bool { return s.Access != nil && !g.AllowsKey(access.Read, key) }
 	if !s.MayUseKeys(g, access.Read, lease) || slices.ContainsFunc(state.PageKeys, hidden) {
 		if limit > 0 {
-			return nil, FailPermissionDenied.WithDetail("the lease has keys that the caller may not read", Facts{})
+			return nil, FailPermissionDenied.WithDetail("the lease has keys that the caller may not read")
 		}
 		state.Keys = 0
 	}
 	switch {
 	case m.Released():
-		return nil, FailNoLeader.WithDetail(InstallingDetail, Facts{})
+		return nil, failNoState
 	case !found:
 		return nil, failLeaseNotFound
 	}
@@ -49,7 +48,7 @@ func (s *Service) ReadLease(g *access.Grant, lease uint64, after []byte, limit i
 }
 
 // ListLeases reads a page of what is applied here.
-func (s *Service) ListLeases(after, limit uint64) *kvpb.ListLeasesResponse {
+func (s *Service) ListLeases(after, limit uint64) (*kvpb.ListLeasesResponse, *Failure) {
 	m := s.Backend.Machine()
 	if limit == 0 || limit > leasesMax {
 		limit = leasesMax
@@ -58,7 +57,10 @@ func (s *Service) ListLeases(after, limit uint64) *kvpb.ListLeasesResponse {
 	if r.More = len(r.Leases) > int(limit); r.More {
 		r.Leases = r.Leases[:limit]
 	}
-	return r
+	if m.Released() {
+		return nil, failNoState
+	}
+	return r, nil
 }
 
 // HasKeyTTL reports whether the cluster has switched to the version in which a put with a time to
@@ -68,17 +70,14 @@ func (s *Service) HasKeyTTL(ctx context.Context) (bool, *Failure) {
 	if s.Backend.Machine().Version() >= kv.KeyTTLVersion {
 		return true, nil
 	}
-	check := LeaseCheck{Service: s}
-	if check.linearize(ctx); check.failed != cluster.ReasonNone {
-		return false, RefusalFor(check.failed)
-	}
-	return s.Backend.Machine().Version() >= kv.KeyTTLVersion, nil
+	_, f := s.ReadBarrier(ctx, MethodPut)
+	return s.Backend.Machine().Version() >= kv.KeyTTLVersion, f
 }
 
 // RevokeLeaseAsync revokes a lease for which there is no use. It ends by itself if that fails, so that there is no need to wait.
 func (s *Service) RevokeLeaseAsync(lease uint64) {
-	c := s.NewCall(Write)
-	c.Command = kv.Command{Kind: kv.RevokeLease, Lease: lease}
+	c := s.NewCall()
+	c.Kind, c.Command = Write, kv.Command{Kind: kv.RevokeLease, Lease: lease}
 	c.DeadlineNanos = s.Backend.Now() + int64(s.RequestTimeout)
 	c.state.Store(callAbandoned) // callDone releases it
 	s.Backend.Submit(&c.Request)

@@ -1,7 +1,8 @@
 package service
 
 import (
-	"errors"
+	"cmp"
+	"context"
 	"fmt"
 	"time"
 
@@ -9,8 +10,8 @@ import (
 	"github.com/lockstepdb/lockstep/kv/kvpb"
 )
 
-// CurrentLimits are those in the state, or those that it would begin with.
-func (s *Service) CurrentLimits() kv.Limits {
+// currentLimits are those in the state, or those that it would begin with.
+func (s *Service) currentLimits() kv.Limits {
 	founding := s.Backend.Status().Founding // first: it ends after the state has its limits
 	l := s.Backend.Machine().Limits()
 	if l == (kv.Limits{}) {
@@ -35,7 +36,7 @@ const SwitchToVersion4 = "`lockstep kv limits --history-time 15m --history-spare
 // HistoryAdvice says how a cluster whose history has two fixed limits gets the default of new
 // clusters; empty for other clusters.
 func (s *Service) HistoryAdvice() string {
-	l := s.CurrentLimits()
+	l := s.currentLimits()
 	if l.HistorySpareBytes > 0 || l.HistoryBytes == 0 || l.HistoryMillis == 0 || s.UnreadyReason() != "" {
 		return ""
 	}
@@ -56,40 +57,46 @@ func limitFields(l *kvpb.Limits, state *kv.Limits) map[**uint64]*uint64 {
 	}
 }
 
-func LimitsOf(state kv.Limits) *kvpb.Limits {
+func limitsResponse(revision uint64, state kv.Limits) *kvpb.LimitsResponse {
 	l := &kvpb.Limits{}
 	for field, value := range limitFields(l, &state) {
 		*field = value
 	}
-	return l
+	return &kvpb.LimitsResponse{Revision: revision, Limits: l}
 }
 
-// ChangeLimits makes the command that changes what is set, nil if nothing is, and returns the limits after it.
-func (s *Service) ChangeLimits(change *kvpb.Limits) (command *kv.Command, limits kv.Limits, err error) {
-	limits = s.CurrentLimits()
-	changes := false
-	if change != nil {
-		for field, value := range limitFields(change, &limits) {
-			if *field != nil {
-				*value, changes = **field, true
-			}
+// ChangeLimits changes the limits that are set in change, which may be nil, and returns all limits.
+func (s *Service) ChangeLimits(ctx context.Context, o Origin, change *kvpb.Limits) (*kvpb.LimitsResponse, *Failure) {
+	// The command sets all limits, so it must start from those that others have set before.
+	if f := s.Linearize(ctx, o.Method); f != nil {
+		return nil, f
+	}
+	before := s.currentLimits()
+	limits, changed := before, false
+	for field, value := range limitFields(cmp.Or(change, &kvpb.Limits{}), &limits) {
+		if *field != nil {
+			*value, changed = **field, true
 		}
 	}
-	if !changes {
-		return nil, limits, nil
+	if !changed {
+		return limitsResponse(s.Backend.Machine().Revision(), limits), nil
 	}
-	// Programs that know only these two limits get a history that ends where they say. But to ask
-	// for a longer time must not make it smaller.
-	sooner := limits.HistoryMillis < s.CurrentLimits().HistoryMillis
-	if change.HistorySpareBytes == nil && (change.HistoryBytes != nil || sooner) {
+	// Programs that know only these two limits get a history that ends where they say. But asking
+	// for a longer time must not make the history smaller.
+	if change.HistorySpareBytes == nil && (change.HistoryBytes != nil || limits.HistoryMillis < before.HistoryMillis) {
 		limits.HistorySpareBytes = 0
 	}
 	if limits.LeaseMillisMin == 0 {
-		return nil, limits, errors.New("a lease lasts for at least 1 ms")
+		return nil, Invalid("a lease lasts for at least 1 ms")
 	}
-	set := limits
-	if change.Leases == nil && change.LeaseMillisMin == nil { // otherwise the change would need what leases need
-		set.Leases, set.LeaseMillisMin, set.ValueBytes = 0, 0, 0
+	if err := limits.Validate(); err != nil {
+		return nil, Invalid(err.Error())
 	}
-	return &kv.Command{Kind: kv.SetLimits, Limits: &set}, limits, limits.Validate()
+	proposed := limits
+	// With these fields the command would need the version of the data that has leases.
+	if change.Leases == nil && change.LeaseMillisMin == nil {
+		proposed.Leases, proposed.LeaseMillisMin, proposed.ValueBytes = 0, 0, 0
+	}
+	reply, f := s.ExecuteCommand(ctx, o, &kv.Command{Kind: kv.SetLimits, Limits: &proposed}, 0)
+	return limitsResponse(reply.Result.Revision, limits), f
 }

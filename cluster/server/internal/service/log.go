@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"log/slog"
+	"net/http"
 	"strconv"
 	"strings"
 	"sync/atomic"
@@ -60,30 +61,48 @@ func (l *RequestLog) IsDebugEnabled() bool {
 	return l.Logger.Enabled(context.Background(), slog.LevelDebug)
 }
 
-// Admit says whether another warning may be written now, and how many were not since the last.
-func (l *RequestLog) Admit(now time.Time) (suppressed int, ok bool) {
+// Failure logs a failure unless it is the caller's fault.
+func (l *RequestLog) Failure(o Origin, f *Failure) {
+	if f.Status < http.StatusInternalServerError {
+		return
+	}
+	if suppressed, ok := l.admit(time.Now()); ok {
+		l.warn("request failed", suppressed, "request", l.RequestID(o.RequestID),
+			"transport", o.Transport.String(), "method", o.Method.String(), "reason", ReasonName(f.Reason))
+	}
+}
+
+// admit reports whether the rate limit allows another warning, and how many it suppressed since the
+// last one.
+func (l *RequestLog) admit(now time.Time) (suppressed int, ok bool) {
 	return l.warnings.Admit(now, "")
 }
 
-// Failure reports a failure that is not the caller's fault, after admit.
-func (l *RequestLog) Failure(id string, t Transport, k Method, f *Failure, suppressed int) {
-	args := []any{"request", id, "transport", t.String(), "method", k.String(), "reason", ReasonName(f.Reason)}
+func (l *RequestLog) warn(message string, suppressed int, args ...any) {
 	if suppressed > 0 {
 		args = append(args, "suppressed", suppressed)
 	}
-	l.Logger.Warn("request failed", args...)
+	l.Logger.Warn(message, args...)
 }
 
-// denied reports a caller that was turned away, after admit.
-func (l *RequestLog) denied(id string, t Transport, k Method, caller string, suppressed int) {
-	args := []any{"transport", t.String(), "method", k.String(), "caller", caller}
-	if id != "" {
-		args = append(args, "request", id)
+// Denied logs that the access list refused a caller, without key or value, and returns f. It does
+// nothing if f is nil.
+func (l *RequestLog) Denied(o Origin, f *Failure) *Failure {
+	if f == nil {
+		return nil
 	}
-	if suppressed > 0 {
-		args = append(args, "suppressed", suppressed)
+	if suppressed, ok := l.admit(time.Now()); ok {
+		caller := ""
+		if o.Grant != nil {
+			caller = o.Grant.Name
+		}
+		args := []any{"transport", o.Transport.String(), "method", o.Method.String(), "caller", caller}
+		if o.RequestID != "" {
+			args = append(args, "request", o.RequestID)
+		}
+		l.warn("request denied", suppressed, args...)
 	}
-	l.Logger.Warn("request denied", args...)
+	return f
 }
 
 // Panic reports a defect. It is never limited.

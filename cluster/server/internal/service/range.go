@@ -4,7 +4,6 @@ import (
 	"errors"
 	"fmt"
 
-	"github.com/lockstepdb/lockstep/cluster"
 	"github.com/lockstepdb/lockstep/cluster/outcome"
 	"github.com/lockstepdb/lockstep/kv"
 )
@@ -28,11 +27,11 @@ func (s *Service) ReadRange(r *kv.Range) (kv.RangeResult, *Failure) {
 	result, err := m.Range(r)
 	switch {
 	case m.Released():
-		return kv.RangeResult{}, FailNoLeader.WithDetail(InstallingDetail, Facts{})
+		return kv.RangeResult{}, failNoState
 	case err != nil:
 		f := rangeFailure(err)
 		if f.Facts.OldestRevision != nil && m.Version() == 1 {
-			f = f.WithDetail(f.Detail+"; this cluster keeps no history yet: `lockstep kv compact` begins it", f.Facts)
+			f = f.withFacts(f.Detail+"; this cluster keeps no history yet: `lockstep kv compact` begins it", f.Facts)
 		}
 		return kv.RangeResult{}, f
 	}
@@ -46,27 +45,13 @@ func rangeFailure(err error) *Failure {
 	var future *kv.FutureRevisionError
 	switch {
 	case errors.As(err, &compacted):
-		return Failures[outcome.ReasonCompacted].WithDetail(fmt.Sprintf("revision %d was asked for, the oldest readable one is %d", compacted.Requested, compacted.Oldest),
+		return Failures[outcome.ReasonCompacted].withFacts(fmt.Sprintf("revision %d was asked for, the oldest readable one is %d", compacted.Requested, compacted.Oldest),
 			Facts{OldestRevision: &compacted.Oldest})
 	case errors.As(err, &future):
-		return Failures[outcome.ReasonFutureRevision].WithDetail(fmt.Sprintf("revision %d was asked for, the newest one is %d", future.Requested, future.Newest),
+		return Failures[outcome.ReasonFutureRevision].withFacts(fmt.Sprintf("revision %d was asked for, the newest one is %d", future.Requested, future.Newest),
 			Facts{NewestRevision: &future.Newest})
 	}
-	return FailInvalid.WithDetail(err.Error(), Facts{})
-}
-
-// WithRevisions names what is readable in the refusal of a transaction or compaction for its revision. A result has no floor, so it is this node's, which
-// may be a little behind the leader's.
-func (s *Service) WithRevisions(f *Failure, r *cluster.Reply) *Failure {
-	switch r.Result.Status {
-	case kv.Compacted:
-		oldest := s.Backend.Machine().Compacted()
-		return f.WithDetail(fmt.Sprintf("the oldest readable one is %d", oldest), Facts{OldestRevision: &oldest})
-	case kv.FutureRevision:
-		newest := r.Result.Revision
-		return f.WithDetail(fmt.Sprintf("the newest one is %d", newest), Facts{NewestRevision: &newest})
-	}
-	return f
+	return Invalid(err.Error())
 }
 
 // PageBytes is how much a page may take, when a client asks for some size (0: for none).
@@ -76,7 +61,7 @@ func (s *Service) PageBytes(asked uint64) (int, *Failure) {
 	case asked == 0:
 		return s.ResponseBytes, nil
 	case asked > most:
-		return 0, Failures[outcome.ReasonResponseTooLarge].WithDetail(fmt.Sprintf("a page has at most %d bytes of keys and values", most), Facts{ResponseBytesMax: &most})
+		return 0, Failures[outcome.ReasonResponseTooLarge].withFacts(fmt.Sprintf("a page has at most %d bytes of keys and values", most), Facts{ResponseBytesMax: &most})
 	}
 	return int(asked), nil
 }
@@ -177,4 +162,14 @@ func ContinueAfter(r *kv.Range, key []byte) {
 		return
 	}
 	r.Key = append(key[:len(key):len(key)], 0)
+}
+
+// Get reads a key from the local state machine. It fails while that is incomplete.
+func (s *Service) Get(key []byte) (item kv.Item, revision uint64, found bool, f *Failure) {
+	m := s.Backend.Machine()
+	item, revision, found = m.Get(key)
+	if m.Released() {
+		f = failNoState
+	}
+	return item, revision, found, f
 }

@@ -139,3 +139,11 @@ func (s *Service) IsStopping() bool {
 		return s.IsDraining()
 	}
 }
+
+// URL adds the scheme to the host:port of a node. Either all nodes use TLS, or none.
+func (s *Service) URL(address string) string {
+	if s.TLS != nil {
+		return "https://" + address
+	}
+	return "http://" + address
+}

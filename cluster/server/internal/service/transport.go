@@ -1,6 +1,7 @@
 package service
 
 import (
+	"github.com/lockstepdb/lockstep/cluster/server/access"
 	"go.opentelemetry.io/otel/attribute"
 	"go.opentelemetry.io/otel/trace"
 )
@@ -33,3 +34,11 @@ var SpanOptions = func() (o [transportCount][]trace.SpanStartOption) {
 	}
 	return o
 }()
+
+// Origin says who sent an operation and how, for access checks and the log.
+type Origin struct {
+	Transport Transport
+	Method    Method
+	Grant     *access.Grant // nil without an access list, and for a caller who is not on it
+	RequestID string        // may be empty, except on HTTP
+}

@@ -72,8 +72,8 @@ func (w *Watch) reauthorize() {
 	if w.caller == nil {
 		return
 	}
-	if why := AuthorizeRange(w.caller.Grant(), MethodWatch, w.key, w.rangeEnd); why != cluster.ReasonNone {
-		w.cancel(&watchEndError{RefusalFor(why).WithDetail("the access list has changed", Facts{})})
+	if f := AuthorizeRange(w.caller.Grant(), MethodWatch, w.key, w.rangeEnd); f != nil {
+		w.cancel(&watchEndError{f.WithDetail("the access list has changed")})
 	}
 }
 
@@ -121,10 +121,10 @@ func (w *WatchRegistry) Collect(out chan<- prometheus.Metric) {
 // BeginWatch begins a watch, and returns its first batch, which says where it begins. The caller closes it.
 func (s *Service) BeginWatch(ctx context.Context, caller *access.Caller, r watch.Request) (*Watch, *watch.Batch, *Failure) {
 	if detail := s.Admission.InvalidRange(&kv.Range{Key: r.Key, End: r.End}); detail != "" {
-		return nil, nil, FailInvalid.WithDetail(detail, Facts{})
+		return nil, nil, Invalid(detail)
 	}
 	if r.NoPuts && r.NoDeletes {
-		return nil, nil, FailInvalid.WithDetail("a watch without puts and deletes reports nothing", Facts{})
+		return nil, nil, Invalid("a watch without puts and deletes reports nothing")
 	}
 	w := &Watch{s: s, caller: caller, key: r.Key, rangeEnd: r.End, from: r.From}
 	w.Context, w.cancel = context.WithCancelCause(ctx)
@@ -218,27 +218,27 @@ func (w *Watch) failure(err error) *Failure {
 	var invalid *kv.InvalidError
 	switch {
 	case errors.As(context.Cause(w.Context), &end):
-		return end.failure.WithDetail(end.failure.Detail, known)
+		return end.failure.withFacts(end.failure.Detail, known)
 	case w.Context.Err() != nil:
 		return FailClientGone
 	case errors.As(err, &compacted):
-		return Failures[outcome.ReasonCompacted].WithDetail(fmt.Sprintf("the changes after revision %d are no longer there: read the keys at revision %d or later, and watch from the next one on",
+		return Failures[outcome.ReasonCompacted].withFacts(fmt.Sprintf("the changes after revision %d are no longer there: read the keys at revision %d or later, and watch from the next one on",
 			compacted.Requested, compacted.Oldest), Facts{OldestRevision: &compacted.Oldest})
 	case errors.As(err, &stopped):
 		if stopped.From > 0 {
 			known.ResumeRevision = &stopped.From
 		}
-		return FailStopping.WithDetail("", known)
+		return FailStopping.withFacts("", known)
 	case errors.As(err, &rejected):
-		return RefusalFor(rejected.Reason).WithDetail("", known)
+		return RefusalFor(rejected.Reason).withFacts("", known)
 	case errors.Is(err, watch.ErrFull):
-		return Failures[outcome.ReasonWatchersFull].WithDetail(err.Error(), known)
+		return Failures[outcome.ReasonWatchersFull].withFacts(err.Error(), known)
 	case errors.Is(err, watch.ErrOtherCluster):
-		return Failures[outcome.ReasonOtherCluster].WithDetail(err.Error(), Facts{})
+		return Failures[outcome.ReasonOtherCluster].WithDetail(err.Error())
 	case errors.As(err, &invalid):
-		return FailInvalid.WithDetail(err.Error(), Facts{})
+		return Invalid(err.Error())
 	}
-	return FailNoLeader.WithDetail("", known) // the time to begin was over
+	return FailNoLeader.withFacts("", known) // the time to begin was over
 }
 
 // Delivery is a large part of a watch that its client has not taken.
