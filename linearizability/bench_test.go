@@ -26,9 +26,9 @@ import (
 
 var table = flag.Bool("table", false, "have TestComparisonTable print the whole table, which takes minutes")
 
-// million is a million operations over a thousand keys by a hundred clients, of which one in a
-// hundred has no outcome. Writes are puts of distinct values, some of them conditional, and deletes
-// where revisions tell them apart.
+// million returns a history of a million operations on a thousand keys by a hundred clients; 1%
+// have an unknown outcome. Writes are puts of distinct values, some of them conditional, and
+// deletes if there are revisions to distinguish them.
 func million(revisions history.Revisions) generate.Shape {
 	shape := generate.Shape{
 		Operations: 1_000_000, Keys: 1000, Clients: 100, Gets: 5, Puts: 4, Creates: 0.2, CompareValues: 1,
@@ -40,9 +40,9 @@ func million(revisions history.Revisions) generate.Shape {
 	return shape
 }
 
-// BenchmarkMillion measures the two fast tiers through Check, on one core: s/history by the clock
-// on the wall, cpu-s/history by the processor's time, which is the fair one on a busy machine. MiB
-// is the most memory that the process has had, the history included.
+// BenchmarkMillion measures the two fast tiers through Check, on one core. s/history is wall-clock
+// time, and cpu-s/history is CPU time, which is fairer on a busy machine. MiB is the peak memory of
+// the process, including the history.
 func BenchmarkMillion(b *testing.B) {
 	for _, c := range []struct {
 		tier      verdict.Tier
@@ -80,7 +80,7 @@ func firstReason(result verdict.Result) string {
 	return result.Reason
 }
 
-// processorTime is what the process has had of all processors.
+// processorTime returns the CPU time that the process has used.
 func processorTime() time.Duration {
 	var u syscall.Rusage
 	if syscall.Getrusage(syscall.RUSAGE_SELF, &u) != nil {
@@ -89,11 +89,11 @@ func processorTime() time.Duration {
 	return time.Duration(u.Utime.Nano() + u.Stime.Nano())
 }
 
-// resetPeak makes the kernel forget how much memory the process has had.
+// resetPeak resets the kernel's record of the process's peak memory.
 func resetPeak() { _ = os.WriteFile("/proc/self/clear_refs", []byte("5"), 0) }
 
-// peak returns the most memory, in bytes, that the process has had. Where the kernel does not tell
-// it is what the Go runtime holds now.
+// peak returns the peak memory of the process, in bytes. If the kernel does not report it, peak
+// returns what the Go runtime currently holds.
 func peak() uint64 {
 	status, err := os.ReadFile("/proc/self/status")
 	if err == nil {
@@ -110,7 +110,7 @@ func peak() uint64 {
 	return m.Sys
 }
 
-// BenchmarkCrowd is a hundred operations by twenty clients that all talk at once, on one key.
+// BenchmarkCrowd checks a hundred operations on one key by twenty concurrent clients.
 func BenchmarkCrowd(b *testing.B) {
 	for _, c := range []struct {
 		name  string
@@ -130,16 +130,16 @@ func BenchmarkCrowd(b *testing.B) {
 	}
 }
 
-// The comparison's limits: how much of the processor's time a history may take, and how many
-// histories make a cell.
+// The limits of the comparison: the CPU time for one history, and the number of histories in a
+// cell.
 const (
 	comparisonLimit     = 10 * time.Second
 	comparisonHistories = 5
 )
 
-// TestComparisonTable prints how long Check takes beside porcupine alone, as
-// docs/linearizability.md shows it. Without -table only the rows in which both are quick are made,
-// for the agreement of the two.
+// TestComparisonTable prints the table in docs/linearizability.md, which compares the time of Check
+// with that of porcupine. Without -table it runs only the rows in which both are quick, to check
+// that they agree.
 func TestComparisonTable(t *testing.T) {
 	clientCounts, unknowns := []int{2, 4}, []float64{0, 0.01}
 	if *table {
@@ -170,9 +170,8 @@ func TestComparisonTable(t *testing.T) {
 	}
 }
 
-// compare returns the median times of both checkers on the same histories, by the processor's
-// clock, which other work on the machine disturbs least, and asks that they agree where both
-// finish.
+// compare returns the median CPU times of both checkers on the same histories, and requires that
+// they agree where both finish.
 func compare(t *testing.T, shape generate.Shape, broken bool) (ours, theirs string) {
 	t.Helper()
 	var a, b []time.Duration
@@ -189,13 +188,13 @@ func compare(t *testing.T, shape generate.Shape, broken bool) (ours, theirs stri
 			a[len(a)-1] = comparisonLimit
 		}
 		if len(b) > 0 && b[len(b)-1] >= comparisonLimit {
-			continue // one is enough to say so
+			continue // one timeout is enough for the cell
 		}
 		p, err := model.Prepare(h, indices(h))
 		require.NoError(t, err)
 		runtime.GC()
 		start = processorTime()
-		alone := plain(model.Key{}, p.Ops, comparisonLimit)
+		alone := plainPorcupine(model.Key{}, p.Ops, comparisonLimit)
 		b = append(b, processorTime()-start)
 		if alone != porcupine.Unknown && result.Verdict != verdict.Undecided {
 			require.Equal(t, alone == porcupine.Ok, result.Verdict == verdict.Linearizable)
@@ -204,7 +203,7 @@ func compare(t *testing.T, shape generate.Shape, broken bool) (ours, theirs stri
 	return cell(a), cell(b)
 }
 
-// changeRead makes the last read return another value that somebody wrote.
+// changeRead makes the last read return another value that was written.
 func changeRead(h *history.History) *history.History {
 	changed := *h
 	changed.Operations = slices.Clone(h.Operations)

@@ -24,11 +24,11 @@ import (
 	"github.com/lockstepdb/lockstep/linearizability/zones"
 )
 
-// plain is porcupine alone, with the specification as it is and nothing left out: the measure for
-// what the tiers say. An operation of unknown outcome may be placed after all results without
-// effect; the state counts them for that. limit is in time of the processor, 0 for none; past it
-// the answer is porcupine.Unknown.
-func plain(spec model.Key, ops []model.Op, limit time.Duration) porcupine.CheckResult {
+// plainPorcupine is the oracle for the tiers: porcupine with the unmodified model and no pruning.
+// An operation of unknown outcome may be linearized after all results, without effect; the state
+// counts the results for that purpose. limit is CPU time, 0 for none. Beyond it the answer is
+// porcupine.Unknown.
+func plainPorcupine(spec model.Key, ops []model.Op, limit time.Duration) porcupine.CheckResult {
 	type state struct {
 		model.State
 		left int
@@ -86,8 +86,8 @@ func smallShape(r *rand.Rand) generate.Shape {
 	}
 }
 
-// histories is how many random histories a test tries: LOCKSTEP_CHECK_HISTORIES, or what suits an
-// ordinary run.
+// histories returns how many random histories a test tries: LOCKSTEP_CHECK_HISTORIES, or a default
+// for an ordinary run.
 func histories(t *testing.T, usual int) int {
 	if n, err := strconv.Atoi(os.Getenv("LOCKSTEP_CHECK_HISTORIES")); err == nil {
 		return n
@@ -138,7 +138,7 @@ func TestTiersAgreeWithPorcupine(t *testing.T) {
 			count["by a guess"]++ // then only an order is a proof
 		}
 		spec := model.Key{Initial: h.Origin.Initial, Contract: h.Origin.Revisions == history.Contract}
-		want := plain(spec, p.Ops, 0) == porcupine.Ok
+		want := plainPorcupine(spec, p.Ops, 0) == porcupine.Ok
 		count[fmt.Sprintf("linearizable %v", want)]++
 		place := func() string {
 			return fmt.Sprintf("seed %d, history %d, initial %v, revisions %d, porcupine %v:\n%s",
@@ -171,7 +171,7 @@ func TestTiersAgreeWithPorcupine(t *testing.T) {
 	}
 }
 
-// A store that keeps its contract must never be accused, whatever tier looks.
+// No tier may report a violation for a store that keeps its contract.
 func TestSoundHistoriesPass(t *testing.T) {
 	const seed = 13
 	total := histories(t, 20_000)
@@ -209,13 +209,12 @@ func TestHundredOperationsOfTwentyClientsAreDecided(t *testing.T) {
 	}
 }
 
-// crowd is a hundred operations by twenty clients that all talk at once, on one key, with distinct
-// values.
+// crowd returns a hundred operations on one key by twenty concurrent clients, with distinct values.
 func crowd(unknown float64) generate.Shape {
 	return generate.Shape{Operations: 100, Clients: 20, Gets: 1, Puts: 1, Distinct: true, Unknown: unknown, Lost: 0.5}
 }
 
-// mixed is a history of many keys: of some a fault is planted.
+// mixed returns a history of many keys, some of which have an injected fault.
 func mixed(seed uint64, revisions history.Revisions) *history.History {
 	h := generate.History(seed, generate.Shape{
 		Operations: 3000, Keys: 40, Clients: 12, Gets: 2, Puts: 1, Deletes: 0.2, CompareValues: 1, Stale: 0.05,
@@ -277,7 +276,7 @@ func TestSpentBudgetIsUndecidedWithAdvice(t *testing.T) {
 		{"time", linearizability.Options{Steps: -1, Time: time.Nanosecond}, "raise --budget"},
 		{"tiers", linearizability.Options{Tiers: []verdict.Tier{verdict.Witness}}, "none of the tiers that may decide could: witness: results carry no revisions"},
 	} {
-		// Of the clock a search sees only every so many steps.
+		// A search reads the clock only periodically.
 		h := h
 		if c.name == "time" {
 			h = generate.History(1, generate.Shape{Operations: 3000, Clients: 4, Gets: 1, Puts: 1, Values: 3})

@@ -16,13 +16,12 @@ import (
 	"github.com/lockstepdb/lockstep/linearizability/verdict"
 )
 
-// held is a lock as porcupine gets it: another model than the checker's, written from Knossos'
-// definition of a mutex and that of a fenced one.
-type held struct {
+// mutexState is the state of a lock for porcupine. This model is independent of the checker's, and
+// follows Knossos' definitions of a mutex and a fenced mutex.
+type mutexState struct {
 	by    string // empty: it is free
 	fence uint64
-	// results that have no place yet: what has none may also take effect after all of them, or
-	// never
+	// results not yet linearized; unknown operations may follow the last
 	left int
 }
 
@@ -40,9 +39,9 @@ func porcupineAccepts(operations []history.Operation) bool {
 		all = append(all, porcupine.Operation{Input: o, Call: o.Invoke, Return: o.Return})
 	}
 	return porcupine.CheckOperations(porcupine.Model{
-		Init: func() any { return held{left: left} },
+		Init: func() any { return mutexState{left: left} },
 		Step: func(state, input, _ any) (bool, any) {
-			s, o := state.(held), input.(*history.Operation)
+			s, o := state.(mutexState), input.(*history.Operation)
 			known := o.Outcome == history.Done
 			if !known && s.left == 0 {
 				return true, s
@@ -65,10 +64,10 @@ func porcupineAccepts(operations []history.Operation) bool {
 	}, all)
 }
 
-// drawn is a history of a lock that works, of which one result was changed now and then.
-func drawn(r *rand.Rand, operations int) []history.Operation {
+// randomLockHistory returns a history of a correct lock, in which one result is sometimes changed.
+func randomLockHistory(r *rand.Rand, operations int) []history.Operation {
 	var all []history.Operation
-	free, fence := int64(0), uint64(0) // free from when on
+	free, fence := int64(0), uint64(0) // the time from which the lock is free
 	for len(all) < operations {
 		client := int32(len(all)/2%4 + 4*r.IntN(2))
 		owner := history.ProcessOwner(client)
@@ -103,7 +102,7 @@ func TestLocksAgreeWithPorcupine(t *testing.T) {
 	seen := map[verdict.Verdict]int{}
 	kinds := map[verdict.Kind]int{}
 	for range 4000 {
-		h := &history.History{Operations: drawn(r, 2+r.IntN(10))}
+		h := &history.History{Operations: randomLockHistory(r, 2+r.IntN(10))}
 		want := verdict.Violation
 		if porcupineAccepts(h.Operations) {
 			want = verdict.Linearizable
@@ -127,7 +126,7 @@ func TestLocksAgreeWithPorcupine(t *testing.T) {
 	require.Less(t, kinds[verdict.Unorderable], seen[verdict.Violation]/10, "%v", kinds)
 }
 
-// Acquisitions of unknown outcome are alike: their number doesn't multiply the work.
+// Acquires of unknown outcome are interchangeable, so their number doesn't multiply the work.
 func TestManyLocksOfUnknownOutcome(t *testing.T) {
 	var file strings.Builder
 	line := func(process int, phase, f string) {

@@ -11,7 +11,7 @@ import (
 	"github.com/lockstepdb/lockstep/linearizability/verdict"
 )
 
-// What a transaction missed is named where the revisions tell it, and only there.
+// The explanation names the write that a transaction missed if, and only if, revisions show it.
 func TestSentencesOfTransactions(t *testing.T) {
 	put := func(client int32, key, value string, revision uint64, invoke, back int64) history.Operation {
 		return transaction(client, history.Step{Kind: history.Put, Key: key, Value: value}, history.StepResult{}, revision, invoke, back)

@@ -18,11 +18,11 @@ import (
 	"github.com/lockstepdb/lockstep/linearizability/verdict"
 )
 
-// jepsenLinearizable are the logs that porcupine's tests accept, of etcd_000 to etcd_102. They
-// reject all others but etcd_095, in which etcd did not start.
+// jepsenLinearizable lists the logs from etcd_000 to etcd_102 that porcupine's tests accept. They
+// reject all others except etcd_095, in which etcd did not start.
 var jepsenLinearizable = []int{2, 5, 7, 18, 25, 31, 38, 45, 48, 49, 51, 53, 56, 67, 75, 76, 80, 87, 92, 98, 100, 101, 102}
 
-// porcupineData returns the folder of porcupine's test data, which its module brings along.
+// porcupineData returns the directory of the test data in porcupine's module.
 func porcupineData(t *testing.T) string {
 	t.Helper()
 	const module = "github.com/anishathalye/porcupine"
@@ -37,7 +37,7 @@ func porcupineData(t *testing.T) string {
 	return dir
 }
 
-// checkFile reads a file and judges it.
+// checkFile reads a file and checks it.
 func checkFile(t *testing.T, path, format string) (*history.History, verdict.Result) {
 	t.Helper()
 	f, err := os.Open(path)
@@ -87,7 +87,7 @@ func TestPorcupineKeyValueLogs(t *testing.T) {
 	}
 }
 
-// requireVerdict asks for a verdict, and for what belongs to it.
+// requireVerdict requires a verdict, and the evidence that belongs to it.
 func requireVerdict(t *testing.T, want verdict.Verdict, h *history.History, result verdict.Result) {
 	t.Helper()
 	require.Equal(t, want, result.Verdict, "%+v", result.Keys)

@@ -14,8 +14,7 @@ import (
 	"github.com/lockstepdb/lockstep/linearizability/history"
 )
 
-// processTime is the processor time used so far. The wall clock also counts what other processes
-// take.
+// processTime returns the CPU time used so far. Wall-clock time would also count other processes.
 func processTime(b *testing.B) int64 {
 	var t unix.Timespec
 	if err := unix.ClockGettime(unix.CLOCK_PROCESS_CPUTIME_ID, &t); err != nil {
@@ -24,8 +23,8 @@ func processTime(b *testing.B) int64 {
 	return t.Nano()
 }
 
-// BenchmarkRecorder records operations, each an invocation and its return, by so many callers at
-// once that do nothing else.
+// BenchmarkRecorder records operations, each an invocation and a return, from concurrent callers
+// that do nothing else.
 func BenchmarkRecorder(b *testing.B) {
 	for _, callers := range []int{1, 2, 16} {
 		b.Run(fmt.Sprintf("callers=%d", callers), func(b *testing.B) {

@@ -44,7 +44,7 @@ func (c *cell) get() (history.Value, uint64) {
 	return c.value, c.revision
 }
 
-// work puts a value of its own and gets, again and again, until it may not go on.
+// work repeatedly puts a unique value and gets the key, until it must stop.
 func (c *cell) work(r *Recorder, client int32, more func(i int) bool) {
 	for i := 0; more(i); i++ {
 		value := fmt.Sprintf("%d-%d", client, i)
@@ -56,8 +56,8 @@ func (c *cell) work(r *Recorder, client int32, more func(i int) bool) {
 	}
 }
 
-// requireRun says that a history may have come from a cell: revisions and values fit, and time does
-// not run backwards. With one key and every write numbered, that is linearizability, decided
+// requireRun requires that a history could have come from a cell: revisions and values match, and
+// time does not run backwards. With one key and numbered writes that decides linearizability
 // without the checker. It returns the number of returns.
 func requireRun(t *testing.T, h *history.History) (returned int) {
 	t.Helper()
@@ -122,7 +122,7 @@ func contract() RecorderOptions {
 	return RecorderOptions{Origin: history.Origin{Store: "cell", Revisions: history.Contract, Seed: 4, HasSeed: true}}
 }
 
-// requireOrder says that times do not fall from line to line.
+// requireOrder requires that times never decrease from line to line.
 func requireOrder(t *testing.T, file []byte) {
 	t.Helper()
 	last := int64(-1)
@@ -253,7 +253,7 @@ func TestTimesEncloseTheCall(t *testing.T) {
 	})
 }
 
-// gate is a writer that lets through what it is told to, and says when it is waited for.
+// gate is a writer that blocks until the test opens it, and signals when a write is waiting.
 type gate struct {
 	mu     sync.Mutex
 	file   bytes.Buffer
@@ -290,7 +290,7 @@ func (g *gate) bytes() []byte {
 	return bytes.Clone(g.file.Bytes())
 }
 
-// What is recorded is in the file after an interval at the latest, also if nothing follows.
+// An event reaches the file within one flush interval, even if no other event follows.
 func TestEventsAreWrittenWithinTheInterval(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		var g gate
@@ -314,8 +314,8 @@ func TestEventsAreWrittenWithinTheInterval(t *testing.T) {
 	})
 }
 
-// A slow disk makes callers wait, and the memory stays bounded; then all goes on and nothing is
-// lost.
+// A slow disk blocks callers and memory stays bounded. Afterwards recording continues and nothing
+// is lost.
 func TestASlowDiskMakesCallersWait(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		var g gate
@@ -347,7 +347,7 @@ func TestASlowDiskMakesCallersWait(t *testing.T) {
 	})
 }
 
-// A caller that waits for room when the recorder closes is told, and not left behind.
+// A caller that is blocked on a full buffer gets an error when the recorder closes.
 func TestCloseFreesThoseWhoWait(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		var g gate
@@ -375,7 +375,7 @@ func TestCloseFreesThoseWhoWait(t *testing.T) {
 	})
 }
 
-// So is one that waits when the recording fails, also while the disk still does not answer.
+// A blocked caller also gets an error when the recording fails, even while the disk still hangs.
 func TestAnErrorFreesThoseWhoWait(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		var g gate
@@ -396,8 +396,8 @@ func TestAnErrorFreesThoseWhoWait(t *testing.T) {
 	})
 }
 
-// A disk that fails ends the recording. Everyone is told, nobody waits, and nothing is written
-// behind the gap.
+// A failed write ends the recording. All callers get the error, none blocks, and nothing is written
+// after the gap.
 func TestAFailingDisk(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		var g gate
@@ -412,8 +412,8 @@ func TestAFailingDisk(t *testing.T) {
 		for client := range int32(5) {
 			running.Go(func() { c.work(r, client, func(i int) bool { return i < 1000 }) })
 		}
-		synctest.Wait() // a buffer is on its way, the other one is full
-		g.set(nil, nil) // it would get through, and would leave a gap before it
+		synctest.Wait() // one buffer is being written, the other is full
+		g.set(nil, nil) // a write would now succeed, and leave a gap before it
 		close(shut)
 		running.Wait()
 		writes := g.writes
@@ -448,7 +448,7 @@ func TestFlushWaitsForWhatWasRecorded(t *testing.T) {
 	require.NoError(t, r.Flush())
 }
 
-// One big event passes, and its buffer is not kept.
+// An event larger than the buffer is recorded, and the enlarged buffer is not kept.
 func TestABigEvent(t *testing.T) {
 	var g gate
 	r, err := NewRecorder(&g, RecorderOptions{BufferBytes: 1000})
@@ -468,13 +468,13 @@ func TestABigEvent(t *testing.T) {
 	require.Equal(t, big, h.Operations[3].Value)
 }
 
-// attentive is a writer that takes its time and minds when what it writes changes meanwhile.
-type attentive struct {
+// slowWriter is a slow writer that detects changes to a buffer while it is being written.
+type slowWriter struct {
 	gate
 	changed bool
 }
 
-func (a *attentive) Write(p []byte) (int, error) {
+func (a *slowWriter) Write(p []byte) (int, error) {
 	before := bytes.Clone(p)
 	for range 50 {
 		runtime.Gosched()
@@ -483,10 +483,10 @@ func (a *attentive) Write(p []byte) (int, error) {
 	return a.gate.Write(before)
 }
 
-// Events above and below the buffer's size take turns; none ends up in another's place.
+// Events larger and smaller than the buffer alternate, and none overwrites another.
 func TestBigAndSmallEventsAtOnce(t *testing.T) {
 	const clients, rounds = 8, 200
-	var g attentive
+	var g slowWriter
 	r, err := NewRecorder(&g, RecorderOptions{BufferBytes: 1000})
 	require.NoError(t, err)
 	valueOf := func(client, i int) string { return strings.Repeat(fmt.Sprintf("%d-%d ", client, i), 1+i%3*400) }
@@ -511,8 +511,8 @@ func TestBigAndSmallEventsAtOnce(t *testing.T) {
 	require.Equal(t, slices.Repeat([]int{rounds}, clients), next)
 }
 
-// A caller who breaks the rules ends the recording with an error; what was recorded before is in
-// the file, and right.
+// A caller that breaks the rules ends the recording with an error. Earlier events are in the file,
+// intact.
 func TestMisuseEndsTheRecording(t *testing.T) {
 	put := history.Operation{Kind: history.Put, Key: "a", Value: history.Of("x")}
 	done := history.Operation{Outcome: history.Done}
@@ -573,8 +573,8 @@ func TestARecorderThatCanNotStart(t *testing.T) {
 // victim is set to a file for the process that TestWhatAKilledProgramLeaves starts.
 const victim = "LOCKSTEP_TEST_RECORDER_FILE"
 
-// A program that is killed in the middle leaves a file that reads, and that is the beginning of a
-// run: nobody in it observed what nobody in it asked for.
+// A killed program leaves a readable file with a prefix of the run: every observed value has its
+// write's invocation in the file.
 func TestWhatAKilledProgramLeaves(t *testing.T) {
 	if name := os.Getenv(victim); name != "" {
 		recordForever(t, name)
@@ -607,7 +607,7 @@ func TestWhatAKilledProgramLeaves(t *testing.T) {
 	}
 }
 
-// recordForever says a line for each thousand operations that are in the file.
+// recordForever prints a line for each thousand operations that are in the file.
 func recordForever(t *testing.T, name string) {
 	f, err := os.Create(name)
 	require.NoError(t, err)
@@ -628,8 +628,8 @@ func recordForever(t *testing.T, name string) {
 	})
 }
 
-// Operations on several keys need a header that allows for them. The result is recorded with the
-// steps that it answers.
+// Multi-key operations need a header that allows them. A result is recorded together with the steps
+// of its request.
 func TestRecorderKeepsTransactions(t *testing.T) {
 	read := history.Operation{Client: 1, Kind: history.Transact, Key: history.SeveralKeys, Transaction: &history.Transaction{
 		Kind: history.Steps, Then: []history.Step{{Kind: history.Get, Key: "a", End: "b"}}}}

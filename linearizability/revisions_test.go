@@ -11,9 +11,9 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// Histories on which revisions once misled the check, each with its right verdict at the beginning
-// of its name. What is undecided there has an order and must not be accused: which write had the
-// revision that a condition asks for is not told.
+// These are regression histories in which revisions misled the checker. Each file's name begins
+// with the correct verdict. The undecided ones are linearizable and must not be reported as
+// violations: no result shows which write has the revision that a condition compares with.
 func TestRevisionsThatMisled(t *testing.T) {
 	files, err := filepath.Glob("testdata/revisions/*.jsonl")
 	require.NoError(t, err)

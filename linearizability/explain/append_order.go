@@ -129,26 +129,26 @@ func (a *decomposition) componentOf(e effect) component {
 }
 
 // explainAppendOrder explains a value that consists of data that was written, but in an order, or
-// at a time, that is impossible. said describes the result of x.
-func (k *explainer) explainAppendOrder(x int32, v history.Value, said string) *verdict.Contradiction {
+// at a time, that is impossible. result is the description of x that the sentence begins with.
+func (k *explainer) explainAppendOrder(x int32, v history.Value, result string) *verdict.Contradiction {
 	parts, found := k.decompose(x, v.Data, nil)
 	if found == undecided {
-		return k.newContradiction(verdict.Unorderable, said+", which nothing that happened to the key until then can explain", x)
+		return k.newContradiction(verdict.Unorderable, result+", which nothing that happened to the key until then can explain", x)
 	}
 	for _, p := range parts {
 		if first := firstOutside(k.writes.byEffect[p.effect].byInvoke, []int32{x}, nil); k.precedes(x, first) {
-			return k.newContradiction(verdict.FutureRead, fmt.Sprintf("%s before %s", said, k.describeInvocation(first)), x, first)
+			return k.newContradiction(verdict.FutureRead, fmt.Sprintf("%s before %s", result, k.describeInvocation(first)), x, first)
 		}
 	}
 	for j := range parts {
 		for i := j - 1; i >= 0; i-- {
-			if c := k.explainReversedWrites(x, said, parts[i].effect, parts[j].effect); c != nil {
+			if c := k.explainReversedWrites(x, result, parts[i].effect, parts[j].effect); c != nil {
 				return c
 			}
 		}
 	}
 	if found == possible {
-		return k.newContradiction(verdict.Unorderable, said+", which nothing that happened to the key until then can explain", x)
+		return k.newContradiction(verdict.Unorderable, result+", which nothing that happened to the key until then can explain", x)
 	}
 	return nil
 }
@@ -160,7 +160,7 @@ func (k *explainer) describeInvocation(i int32) string {
 
 // explainReversedWrites explains a value that contains two writes in the opposite of their
 // real-time order.
-func (k *explainer) explainReversedWrites(x int32, said string, shownFirst, shownLater effect) *verdict.Contradiction {
+func (k *explainer) explainReversedWrites(x int32, result string, shownFirst, shownLater effect) *verdict.Contradiction {
 	later, earlier := k.writes.byEffect[shownFirst], k.writes.byEffect[shownLater]
 	first, last := firstOutside(later.byInvoke, []int32{x}, nil), firstOutside(earlier.byReturn, []int32{x}, nil)
 	if !k.precedes(last, first) {
@@ -174,6 +174,6 @@ func (k *explainer) explainReversedWrites(x int32, said string, shownFirst, show
 		asked = strings.Replace(asked, " asked to ", " first asked to ", 1)
 	}
 	sentence := fmt.Sprintf("%s, which shows %s before %s, although %s before %s",
-		said, k.text(history.Of(shownFirst.value)), k.text(history.Of(shownLater.value)), had, asked)
+		result, k.text(history.Of(shownFirst.value)), k.text(history.Of(shownLater.value)), had, asked)
 	return k.newContradiction(verdict.Unorderable, sentence, last, first, x)
 }

@@ -83,7 +83,7 @@ func (k *explainer) appendedAt(c int32, data string) (at int, once bool) {
 // explainMisplacedAppend explains that the data of the append c follows the prefix a in the result
 // of x, but the prefix b in the result of y.
 func (k *explainer) explainMisplacedAppend(c, x, y int32, a, b string) *verdict.Contradiction {
-	behind := func(s string) string {
+	position := func(s string) string {
 		if s == "" {
 			return "at the beginning"
 		}
@@ -95,5 +95,5 @@ func (k *explainer) explainMisplacedAppend(c, x, y int32, a, b string) *verdict.
 		return "behind " + k.text(history.Of(s))
 	}
 	return k.newContradiction(verdict.SplitBrain, fmt.Sprintf("%s, which %s appended once, is %s in the result of %s, but %s in that of %s",
-		k.text(k.ops[c].Value), k.clientName(c), behind(a), k.describeOperation(x), behind(b), k.describeOperation(y)), c, x, y)
+		k.text(k.ops[c].Value), k.clientName(c), position(a), k.describeOperation(x), position(b), k.describeOperation(y)), c, x, y)
 }

@@ -5,7 +5,7 @@ import (
 	"github.com/lockstepdb/lockstep/linearizability/model"
 )
 
-// The histories of the tests are built from these. A dash stands for the absent value.
+// The functions in this file build the histories of the tests. A dash means the absent value.
 
 func value(v string) history.Value {
 	if v == "-" {
@@ -58,7 +58,7 @@ func existed(e history.Existed, o history.Operation) history.Operation {
 	return o
 }
 
-// at gives an operation a revision: of a write its own, of a read that of the key.
+// at sets the revision of a write, or the key revision of a read.
 func at(revision uint64, o history.Operation) history.Operation {
 	o.Revision = revision
 	if o.Kind == history.Get {
@@ -72,7 +72,8 @@ func onRevision(revision uint64, o history.Operation) history.Operation {
 	return on(history.Condition{Kind: history.RevisionEquals, Revision: revision}, o)
 }
 
-// failed makes it a failed condition that says nothing else, and met one that says what it met.
+// failed marks an operation as a failed condition that reports nothing else. met does so for one
+// that reports the value that it found.
 func failed(o history.Operation) history.Operation {
 	o.Outcome = history.ConditionFailed
 	return o
@@ -93,7 +94,7 @@ func refused(o history.Operation) history.Operation {
 	return o
 }
 
-// key builds a history of one key.
+// keyOf builds a history of one key.
 func keyOf(name string, ops ...history.Operation) *history.History {
 	h := &history.History{}
 	for i := range ops {
@@ -118,8 +119,8 @@ func prepare(h *history.History) (model.Key, model.Prepared, error) {
 	return spec, p, err
 }
 
-// linearizable tries all orders: the oracle of the tests. It takes nothing from the code under
-// test.
+// linearizable is the oracle of the tests: it tries all orders, and shares no logic with the code
+// under test.
 func linearizable(spec model.Key, ops []model.Op) bool {
 	var try func(state model.State, used uint32) bool
 	try = func(state model.State, used uint32) bool {
@@ -143,7 +144,7 @@ func linearizable(spec model.Key, ops []model.Op) bool {
 	return try(spec.Start(), 0)
 }
 
-// minimal says that no other operation left must come first.
+// minimal reports whether no other remaining operation must come first.
 func minimal(ops []model.Op, used uint32, i int) bool {
 	for j, o := range ops {
 		if used&(1<<j) == 0 && j != i && o.Outcome != history.Unknown && o.Return < ops[i].Invoke {

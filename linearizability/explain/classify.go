@@ -40,7 +40,7 @@ func (k *explainer) explainSingle(set []int32) *verdict.Contradiction {
 		return k.explainSingleWithoutValue(x)
 	}
 	writes := slices.DeleteFunc(slices.Clone(k.writes.of(v).byInvoke), func(w int32) bool { return w == x })
-	said := k.describeResultOn(x, v)
+	result := k.describeResultOn(x, v)
 	switch {
 	case v == k.spec.Initial:
 		return nil
@@ -49,23 +49,23 @@ func (k *explainer) explainSingle(set []int32) *verdict.Contradiction {
 		if !k.precedes(x, first) {
 			return nil
 		}
-		return k.newContradiction(verdict.FutureRead, said+" before "+k.clientName(first)+" asked to "+verb(k.ops[first].Kind)+" it", x, first)
+		return k.newContradiction(verdict.FutureRead, result+" before "+k.clientName(first)+" asked to "+verb(k.ops[first].Kind)+" it", x, first)
 	}
 	if v.Present && k.writes.appends {
-		if c := k.explainAppendOrder(x, v, said); c != nil {
+		if c := k.explainAppendOrder(x, v, result); c != nil {
 			return c
 		}
 	}
-	if c := k.explainRefusedRead(x, v, said); c != nil {
+	if c := k.explainRefusedRead(x, v, result); c != nil {
 		return c
 	}
 	if !v.Present {
-		return k.newContradiction(verdict.Phantom, fmt.Sprintf("%s, although the key was %s from the start and no client had deleted it", said, k.text(k.spec.Initial)), x)
+		return k.newContradiction(verdict.Phantom, fmt.Sprintf("%s, although the key was %s from the start and no client had deleted it", result, k.text(k.spec.Initial)), x)
 	}
 	if !k.writes.appends {
-		return k.newContradiction(verdict.Phantom, said+", which no client wrote", x)
+		return k.newContradiction(verdict.Phantom, result+", which no client wrote", x)
 	}
-	return k.newContradiction(verdict.Phantom, said+", which no puts and appends together make", x)
+	return k.newContradiction(verdict.Phantom, result+", which no puts and appends together make", x)
 }
 
 // verb returns the verb for a kind of write.
@@ -235,11 +235,11 @@ func (k *explainer) explainUnknownCASPair(set []int32, a, b int32) *verdict.Cont
 		if x < 0 {
 			return nil
 		}
-		said := k.describeResultOn(x, left)
+		result := k.describeResultOn(x, left)
 		if shown == "" {
-			shown = ": " + said
+			shown = ": " + result
 		} else {
-			shown += " and " + said
+			shown += " and " + result
 		}
 		all = append(all, x)
 	}
@@ -307,14 +307,14 @@ func (k *explainer) explainLostOrRepeatedAppend(set []int32) *verdict.Contradict
 			continue
 		}
 		piece := k.ops[a].Value
-		said := k.describeResultOn(x, v)
+		result := k.describeResultOn(x, v)
 		switch count := strings.Count(v.Data, piece.Data); {
 		case piece.Data == "":
 		case count == 0 && k.precedes(a, x):
-			return k.explainLostAppend(a, x, said, piece)
+			return k.explainLostAppend(a, x, result, piece)
 		case count > 1 && k.countWritesContaining(piece.Data) == 1:
 			times := map[bool]string{true: "twice", false: fmt.Sprintf("%d times", count)}[count == 2]
-			return k.newContradiction(verdict.Phantom, fmt.Sprintf("%s, which shows %s %s, although it was appended only once, by %s", said, k.text(piece), times, k.clientName(a)), a, x)
+			return k.newContradiction(verdict.Phantom, fmt.Sprintf("%s, which shows %s %s, although it was appended only once, by %s", result, k.text(piece), times, k.clientName(a)), a, x)
 		}
 	}
 	return nil
@@ -322,10 +322,10 @@ func (k *explainer) explainLostOrRepeatedAppend(set []int32) *verdict.Contradict
 
 // explainLostAppend explains that x lacks the data of the append a: as a stale read if any result
 // contains that data, and otherwise as a lost update.
-func (k *explainer) explainLostAppend(a, x int32, said string, piece history.Value) *verdict.Contradiction {
+func (k *explainer) explainLostAppend(a, x int32, result string, piece history.Value) *verdict.Contradiction {
 	for i := range k.ops {
 		if k.showsPiece(int32(i), piece.Data) {
-			return k.newContradiction(verdict.StaleRead, fmt.Sprintf("%s, which lacks %s, although %s before %s asked", said, k.text(piece), k.describeEarlierEffect(a), k.clientName(x)), a, x)
+			return k.newContradiction(verdict.StaleRead, fmt.Sprintf("%s, which lacks %s, although %s before %s asked", result, k.text(piece), k.describeEarlierEffect(a), k.clientName(x)), a, x)
 		}
 	}
 	v, _ := k.observedValue(x)

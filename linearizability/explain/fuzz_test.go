@@ -9,7 +9,7 @@ import (
 	"github.com/lockstepdb/lockstep/linearizability/model"
 )
 
-// decode makes operations of any bytes, sensible or not: eight bytes each.
+// decode converts arbitrary bytes to operations, valid or not, eight bytes each.
 func decode(data []byte) *history.History {
 	const operationBytes, operationsMax = 8, 12
 	h := &history.History{}
@@ -47,7 +47,7 @@ func decode(data []byte) *history.History {
 	return h
 }
 
-// Key takes anything without a panic, says something and names operations that exist.
+// Key never panics, always returns a sentence, and names only operations that exist.
 func FuzzKey(f *testing.F) {
 	f.Add([]byte("\x000000000010000000200000003"), []byte{1, 0})
 	f.Add([]byte("\x01\x20\x01\x01\x00\x10\x00\x00\x05\x10\x01\x10\x00\x00\x00\x09\x05"), []byte{})

@@ -12,8 +12,8 @@ import (
 	"github.com/lockstepdb/lockstep/linearizability/verdict"
 )
 
-// long makes a history of one key without a fault, by clients that overlap. Of values distinct
-// values; 0: all distinct.
+// long returns a linearizable history of one key by concurrent clients. values is the number of
+// distinct values; 0: all are distinct.
 func long(n, clients, values int, unknownPercent int, seed uint64) *history.History {
 	r := rand.New(rand.NewPCG(seed, 1))
 	h := &history.History{}
@@ -42,8 +42,8 @@ func long(n, clients, values int, unknownPercent int, seed uint64) *history.Hist
 	return h
 }
 
-// staleAt makes a read in the middle return what was long overwritten: a value of which there is
-// one write, near the start.
+// staleAt makes a read in the middle return a value that was written once, near the start, and
+// overwritten long before.
 func staleAt(h *history.History) {
 	old := put(90, -20, -10, "first")
 	old.Key = "k"
@@ -88,7 +88,7 @@ func TestLongKeyExplainsSmall(t *testing.T) {
 // When nothing can be found within the bounds, the answer says so and holds all operations.
 func TestBoundIsMet(t *testing.T) {
 	h := &history.History{}
-	for i := range 70 { // more under way at once than a sweep takes
+	for i := range 70 { // more pending operations than a sweep supports
 		o := put(int32(i), 0, 100, "a")
 		o.Key = "k"
 		h.Operations = append(h.Operations, o)
@@ -107,8 +107,8 @@ func TestBoundIsMet(t *testing.T) {
 	require.Contains(t, c.Sentence, "70 operations")
 }
 
-// A conflict that a tier gives is the place to start, even if it leaves the writers out, and a
-// wrong one does no harm.
+// The conflict from a tier is the starting point even if it omits the writers, and a wrong conflict
+// does no harm.
 func TestConflictIsAStart(t *testing.T) {
 	bad := keyOf("k", put(1, 0, 1, "v1"), put(2, 2, 3, "v2"), get(4, 4, 5, "v1"), put(5, 6, 7, "v5"), get(3, 8, 9, "v2"))
 	spec, p, err := prepare(bad)
@@ -128,7 +128,7 @@ func TestConflictIsAStart(t *testing.T) {
 	}
 }
 
-// A contract's revisions are only spoken of if the values alone have an order.
+// A sentence mentions the contract's revisions only if the values alone are linearizable.
 func TestContract(t *testing.T) {
 	h := keyOf("k", at(2, put(1, 0, 1, "v1")), at(3, put(2, 2, 3, "v2")), at(2, get(3, 4, 5, "v1")))
 	h.Origin.Revisions = history.Contract
@@ -166,7 +166,7 @@ func TestContract(t *testing.T) {
 	require.True(t, linearizable(spec, p.Ops))
 }
 
-// Of nothing, and of keys that are no violation, nothing is made up.
+// No contradiction is invented for an empty key or a linearizable one.
 func TestNoViolation(t *testing.T) {
 	for _, h := range []*history.History{{}, keyOf("", put(1, 0, 1, "v1")), keyOf("", get(1, 0, 1, "-"))} {
 		spec, p, err := prepare(h)
@@ -193,7 +193,7 @@ func BenchmarkKey(b *testing.B) {
 	}
 }
 
-// The value that stands for all that are not told apart is none that is told apart.
+// projection.other differs from every distinguished value.
 func TestLensKeepsOddValuesApart(t *testing.T) {
 	h := keyOf("", put(1, 0, 1, "v1"), get(3, 4, 5, "\x00"))
 	spec, p, err := prepare(h)

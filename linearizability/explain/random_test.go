@@ -56,7 +56,7 @@ func (s shape) generate(r *rand.Rand) *history.History {
 	return h
 }
 
-// call chooses what is asked.
+// call chooses a request.
 func (s shape) call(r *rand.Rand, state model.State, i int) history.Operation {
 	v := fmt.Sprintf("v%d", r.IntN(s.values))
 	if s.values > 50 {
@@ -171,7 +171,7 @@ func mutate(r *rand.Rand, h *history.History) {
 	h.Sort()
 }
 
-// each calls check with random histories, mutated or not, until as many were made.
+// each calls check with the given number of random histories, some of them mutated.
 func each(t *testing.T, count int, check func(t *testing.T, r *rand.Rand, h *history.History, spec model.Key, p model.Prepared)) {
 	for _, s := range shapes {
 		t.Run(s.name, func(t *testing.T) {
@@ -221,8 +221,8 @@ func count(t *testing.T, full int) int {
 	return full
 }
 
-// A sweep over all operations decides as all orders do, and one over some of them never rejects
-// what they accept.
+// A sweep over all operations agrees with the brute-force oracle, and a sweep over a subset never
+// rejects what the oracle accepts.
 func TestSweepAgreesWithAllOrders(t *testing.T) {
 	each(t, count(t, 800), func(t *testing.T, r *rand.Rand, h *history.History, spec model.Key, p model.Prepared) {
 		want := linearizable(spec, p.Ops)
@@ -254,7 +254,7 @@ func everything(n int) []int32 {
 	return all
 }
 
-// What Key returns contradicts itself, is minimal and small, and the sentence names all its
+// The set that Key returns is contradictory, minimal and small, and the sentence names all its
 // clients.
 func TestExplanations(t *testing.T) {
 	kinds := map[string]int{}

@@ -178,10 +178,10 @@ func (k *explainer) findCut() bool {
 // contradictory.
 func (k *explainer) findWindow() ([]int32, bool) {
 	before := k.returnedBeforeCut()
-	var under []int32
+	var pending []int32
 	for i, o := range k.ops {
 		if o.Writes() && o.Invoke <= k.cut && returnTime(o) > k.cut {
-			under = append(under, int32(i))
+			pending = append(pending, int32(i))
 		}
 	}
 	for n := 1; ; n *= 2 {
@@ -191,7 +191,7 @@ func (k *explainer) findWindow() ([]int32, bool) {
 		if got, _ := k.decide(set, false, setStepsMax+int64(n)*windowStepsEach); got == impossible {
 			return set, true
 		}
-		set = append(set, under...)
+		set = append(set, pending...)
 		slices.Sort(set)
 		if got, _ := k.decide(set, false, wholeStepsMax); got == impossible {
 			return set, true

@@ -120,14 +120,14 @@ func (k *explainer) newRefusedRead(r *refusedWrites, sentence string, set ...int
 }
 
 // explainRefusedRead explains an observed value that can only come from a refused write.
-func (k *explainer) explainRefusedRead(x int32, v history.Value, said string) *verdict.Contradiction {
+func (k *explainer) explainRefusedRead(x int32, v history.Value, result string) *verdict.Contradiction {
 	all := k.refusalsBefore(x)
 	for _, r := range all {
 		switch {
 		case v.Present && r.effect == effect{history.Put, v.Data}:
-			return k.newRefusedRead(r, said+", which "+k.describeOnlyWriters(r, "wrote"), x)
+			return k.newRefusedRead(r, result+", which "+k.describeOnlyWriters(r, "wrote"), x)
 		case !v.Present && r.effect.kind == history.Delete:
-			return k.newRefusedRead(r, fmt.Sprintf("%s, although the key held %s from the start and %s", said, k.text(k.spec.Initial), k.describeOnlyWriters(r, "deleted it")), x)
+			return k.newRefusedRead(r, fmt.Sprintf("%s, although the key held %s from the start and %s", result, k.text(k.spec.Initial), k.describeOnlyWriters(r, "deleted it")), x)
 		}
 	}
 	if !v.Present {
@@ -140,9 +140,9 @@ func (k *explainer) explainRefusedRead(x int32, v history.Value, said string) *v
 		}
 		did := map[history.Kind]string{history.Put: "wrote", history.Append: "brought"}[p.effect.kind]
 		if p.effect.value == v.Data {
-			return k.newRefusedRead(p.refused, said+", which "+k.describeOnlyWriters(p.refused, did), x)
+			return k.newRefusedRead(p.refused, result+", which "+k.describeOnlyWriters(p.refused, did), x)
 		}
-		return k.newRefusedRead(p.refused, fmt.Sprintf("%s and shows %s, which %s", said, k.text(history.Of(p.effect.value)), k.describeOnlyWriters(p.refused, did)), x)
+		return k.newRefusedRead(p.refused, fmt.Sprintf("%s and shows %s, which %s", result, k.text(history.Of(p.effect.value)), k.describeOnlyWriters(p.refused, did)), x)
 	}
 	return nil
 }
@@ -153,18 +153,18 @@ func (k *explainer) explainRefusedDelete(r staleRead) *verdict.Contradiction {
 	if r.old.Present || !k.isAcknowledged(r.newer) {
 		return nil
 	}
-	for _, gone := range k.refusalsBefore(r.read) {
-		gone.writes = slices.DeleteFunc(gone.writes, func(i int32) bool { return k.h.Operations[i].Return < k.ops[r.newer].Invoke })
-		if gone.effect.kind != history.Delete || len(gone.writes) == 0 {
+	for _, deletes := range k.refusalsBefore(r.read) {
+		deletes.writes = slices.DeleteFunc(deletes.writes, func(i int32) bool { return k.h.Operations[i].Return < k.ops[r.newer].Invoke })
+		if deletes.effect.kind != history.Delete || len(deletes.writes) == 0 {
 			continue
 		}
-		gone.recount(k.h)
+		deletes.recount(k.h)
 		did := "deleted it"
 		if len(r.from.writes) > 0 {
 			did = "deleted it again"
 		}
-		return k.newRefusedRead(gone, fmt.Sprintf("%s%s, although %s before %s asked and %s",
-			k.describeResultOn(r.read, r.old), k.describeOrigin(r.old, r.from), k.describeEarlierEffect(r.newer), k.clientName(r.read), k.describeOnlyWriters(gone, did)), r.from.last, r.newer, r.read)
+		return k.newRefusedRead(deletes, fmt.Sprintf("%s%s, although %s before %s asked and %s",
+			k.describeResultOn(r.read, r.old), k.describeOrigin(r.old, r.from), k.describeEarlierEffect(r.newer), k.clientName(r.read), k.describeOnlyWriters(deletes, did)), r.from.last, r.newer, r.read)
 	}
 	return nil
 }

@@ -73,7 +73,7 @@ func (k *explainer) isWrittenOnce(from origin) bool {
 // sets r.newer to it. That is a delete if the key stayed deleted, and otherwise the first
 // acknowledged write of another value.
 func (k *explainer) findOverwrite(r staleRead) staleRead {
-	first, gone := int32(-1), int32(-1)
+	first, lastDelete := int32(-1), int32(-1)
 	lastPut := int64(never)
 	for i := range k.ops {
 		c := int32(i)
@@ -90,11 +90,11 @@ func (k *explainer) findOverwrite(r staleRead) staleRead {
 			first = c
 		}
 		if k.ops[c].Kind == history.Delete {
-			gone = c
+			lastDelete = c
 		}
 	}
-	if gone >= 0 && lastPut < k.ops[gone].Invoke {
-		first = gone
+	if lastDelete >= 0 && lastPut < k.ops[lastDelete].Invoke {
+		first = lastDelete
 	}
 	if first >= 0 {
 		r.newer = first
@@ -128,21 +128,21 @@ func (k *explainer) classifyStaleRead(r staleRead) *verdict.Contradiction {
 
 // describeOverwrite returns the default sentence for a stale read, followed by more.
 func (k *explainer) describeOverwrite(r staleRead, kind verdict.Kind, more string) *verdict.Contradiction {
-	said := k.describeResultOn(r.read, r.old)
+	result := k.describeResultOn(r.read, r.old)
 	if !k.isAcknowledged(r.newer) {
 		newer := k.originOf(r.new, returnTime(k.ops[r.newer]))
 		sentence := fmt.Sprintf("%s%s, although %s%s before %s asked, and no client %s since %s asked%s",
-			said, k.describeOrigin(r.old, r.from), k.describeEarlierEffect(r.newer), k.describeOrigin(r.new, newer), k.clientName(r.read), k.describeReplacement(r.old), k.clientName(r.newer), more)
+			result, k.describeOrigin(r.old, r.from), k.describeEarlierEffect(r.newer), k.describeOrigin(r.new, newer), k.clientName(r.read), k.describeReplacement(r.old), k.clientName(r.newer), more)
 		return k.newContradiction(kind, sentence, r.from.last, newer.last, r.newer, r.read)
 	}
 	if !r.old.Present {
-		sentence := fmt.Sprintf("%s%s, although %s before %s asked and no client deleted it again%s", said, k.describeOrigin(r.old, r.from), k.describeEarlierEffect(r.newer), k.clientName(r.read), more)
+		sentence := fmt.Sprintf("%s%s, although %s before %s asked and no client deleted it again%s", result, k.describeOrigin(r.old, r.from), k.describeEarlierEffect(r.newer), k.clientName(r.read), more)
 		if len(r.from.writes) == 0 {
-			sentence = fmt.Sprintf("%s, although %s before %s asked and no client deleted it%s", said, k.describeEarlierEffect(r.newer), k.clientName(r.read), more)
+			sentence = fmt.Sprintf("%s, although %s before %s asked and no client deleted it%s", result, k.describeEarlierEffect(r.newer), k.clientName(r.read), more)
 		}
 		return k.newContradiction(kind, sentence, r.from.last, r.newer, r.read)
 	}
-	sentence := fmt.Sprintf("%s%s, which %s overwrote with %s before %s asked%s", said, k.describeOrigin(r.old, r.from), k.clientName(r.newer), k.text(r.new), k.clientName(r.read), more)
+	sentence := fmt.Sprintf("%s%s, which %s overwrote with %s before %s asked%s", result, k.describeOrigin(r.old, r.from), k.clientName(r.newer), k.text(r.new), k.clientName(r.read), more)
 	return k.newContradiction(kind, sentence, r.from.last, r.newer, r.read)
 }
 
@@ -232,16 +232,17 @@ func (k *explainer) describeAlternation(a history.Value, fromA origin, b history
 // none is the index of no operation.
 const none int32 = -1
 
-// firstObserver returns the first operation to return that observed a value that satisfies such, or
-// none. Unless after is none, it considers only operations invoked after that operation returned.
-func (k *explainer) firstObserver(after int32, such func(history.Value) bool) int32 {
+// firstObserver returns the first operation to return that observed a value for which match is
+// true, or none. Unless after is none, it considers only operations invoked after that operation
+// returned.
+func (k *explainer) firstObserver(after int32, match func(history.Value) bool) int32 {
 	found := int32(-1)
 	for i, o := range k.ops {
 		c := int32(i)
 		if found >= 0 && o.Invoke > returnTime(k.ops[found]) {
 			break
 		}
-		if v, ok := k.observedValue(c); ok && such(v) && (after == none || k.precedes(after, c)) && (found < 0 || returnTime(o) < returnTime(k.ops[found])) {
+		if v, ok := k.observedValue(c); ok && match(v) && (after == none || k.precedes(after, c)) && (found < 0 || returnTime(o) < returnTime(k.ops[found])) {
 			found = c
 		}
 	}

@@ -135,13 +135,13 @@ func (k *explainer) freeWrites(kept []int32, l *projection) []freeWrite {
 			all = append(all, f)
 		}
 	}
-	told := func(i int32) bool { return l.revisionUntil(k.ops[i].Wrote) != never }
+	hasComparedRevision := func(i int32) bool { return l.revisionUntil(k.ops[i].Wrote) != never }
 	for _, e := range k.distinguishedEffects(l) {
-		add(freeWrite{effect: e, wrote: k.freeRevision(l)}, *k.writes.byEffect[e], told)
+		add(freeWrite{effect: e, wrote: k.freeRevision(l)}, *k.writes.byEffect[e], hasComparedRevision)
 	}
 	if l.presence != never {
-		blurred := func(i int32) bool { return told(i) || l.distinguishes(history.Of(k.ops[i].Value.Data)) }
-		add(freeWrite{effect: effect{history.Put, l.other.Data}, wrote: k.freeRevision(l)}, k.writes.puts, blurred)
+		isDistinguished := func(i int32) bool { return hasComparedRevision(i) || l.distinguishes(history.Of(k.ops[i].Value.Data)) }
+		add(freeWrite{effect: effect{history.Put, l.other.Data}, wrote: k.freeRevision(l)}, k.writes.puts, isDistinguished)
 	}
 	for _, r := range sortedKeys(l.revisions) {
 		for _, i := range k.writes.byRevision[r] {
@@ -182,8 +182,8 @@ func (k *explainer) distinguishedEffects(l *projection) []effect {
 			found = append(found, e)
 		}
 	}
-	if gone := (effect{kind: history.Delete}); l.presence != never && l.valueUntil(history.Absent) == never && k.writes.byEffect[gone] != nil {
-		found = append(found, gone)
+	if deletion := (effect{kind: history.Delete}); l.presence != never && l.valueUntil(history.Absent) == never && k.writes.byEffect[deletion] != nil {
+		found = append(found, deletion)
 	}
 	slices.SortFunc(found, func(a, b effect) int {
 		return cmp.Or(cmp.Compare(a.kind, b.kind), cmp.Compare(a.value, b.value))

@@ -12,8 +12,8 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// reportCPU reports the processor time of one of n iterations beside the wall clock's, which also
-// counts what other processes take. Call it before the loop, and its result behind it.
+// reportCPU reports the CPU time of one of n iterations, in addition to wall-clock time, which also
+// counts other processes. Call it before the loop, and call its result after the loop.
 func reportCPU(b *testing.B) (report func(n int)) {
 	now := func() int64 {
 		var t unix.Timespec

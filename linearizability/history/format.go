@@ -32,6 +32,7 @@ type RecordError struct{ Reason string }
 // Error returns the reason.
 func (e *RecordError) Error() string { return e.Reason }
 
+// recordErrorf returns a *RecordError.
 func recordErrorf(format string, args ...any) error {
 	return &RecordError{fmt.Sprintf(format, args...)}
 }

@@ -54,7 +54,8 @@ func TestTheExampleOfThePage(t *testing.T) {
 	}, h)
 }
 
-// The page tables every field, with its shape, and which fields a line must and may have.
+// The documentation lists every field with its type, and the required and optional fields of each
+// line.
 func TestThePageHasEveryField(t *testing.T) {
 	text, err := os.ReadFile(page)
 	require.NoError(t, err)
@@ -122,7 +123,7 @@ const (
 	back2 = head2 + txn + `{"event":"return","id":1,"at":7,"outcome":"done",`
 )
 
-// Each of these files is wrong in its last line, for the reason beside it.
+// Each of these files is invalid in its last line, for the given reason.
 var wrong = []struct{ file, reason string }{
 	// Headers.
 	{"", "header is missing"},
@@ -144,7 +145,7 @@ var wrong = []struct{ file, reason string }{
 	{`{"format":"lockstep-history","version":1,"unit":"ns","revisions":"maybe"}` + "\n", "unknown maybe, known are none, hints, contract"},
 	{`{"format":"lockstep-history","version":1,"unit":"ns","started":"yesterday"}` + "\n", "no time in RFC 3339"},
 	{`{"format":"lockstep-history","version":1,"unit":"ns","colour":"red"}` + "\n", "unknown field colour"},
-	// Lines that are none.
+	// Lines that are not JSON objects.
 	{head + `{"event":"note","at":1` + "\n", "middle of an object"},
 	{head + `{"event":"note","at":1,}` + "\n", "where '\"' belongs"},
 	{head + `{"event":"note" "at":1}` + "\n", "where a comma or a brace belongs"},
@@ -290,7 +291,7 @@ func TestReadRefuses(t *testing.T) {
 	}
 }
 
-// What stands before the wrong line is right, or it would hide the reason.
+// The lines before the invalid one must be valid, or they would hide the reason.
 func TestWhatPrecedesTheWrongLineIsRight(t *testing.T) {
 	for _, w := range wrong {
 		before := w.file[:strings.LastIndex(strings.TrimSuffix(w.file, "\n"), "\n")+1]
@@ -340,7 +341,7 @@ func TestOperationsComeByTime(t *testing.T) {
 	require.Equal(t, "late", h.Marks[1].Text)
 }
 
-// A file that is cut anywhere is the file up to its last whole line.
+// A file truncated at any byte reads like the file up to its last complete line.
 func TestATornFileIsReadUpToTheTear(t *testing.T) {
 	file := example(t)
 	first := strings.Index(file, "\n")

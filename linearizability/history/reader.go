@@ -316,8 +316,8 @@ func (d *decoder) internedValue(f field) Value {
 
 func (d *decoder) decodeCondition() (c Condition, err error) {
 	s := &d.scanner
-	there := s.present & setOf(fieldIfExists, fieldIfValue, fieldIfRevision)
-	switch there {
+	present := s.present & setOf(fieldIfExists, fieldIfValue, fieldIfRevision)
+	switch present {
 	case 0:
 	case setOf(fieldIfExists):
 		c.Kind = MustNotExist
@@ -329,7 +329,7 @@ func (d *decoder) decodeCondition() (c Condition, err error) {
 	case setOf(fieldIfRevision):
 		c = Condition{Kind: RevisionEquals, Revision: s.values[fieldIfRevision].number}
 	default:
-		return c, recordErrorf("several conditions: %s", there)
+		return c, recordErrorf("several conditions: %s", present)
 	}
 	return c, nil
 }

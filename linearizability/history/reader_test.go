@@ -79,7 +79,7 @@ func equalField(t *testing.T, n *nameEntry, raw json.RawMessage, got scannedValu
 		var want *bool
 		require.NoError(t, json.Unmarshal(raw, &want))
 		require.Equal(t, *want, got.boolean)
-	case listType: // what it holds is the matter of TestRoundTrip
+	case listType: // TestRoundTrip checks the contents
 		var want []map[string]json.RawMessage
 		require.NoError(t, json.Unmarshal(raw, &want))
 	default:
@@ -98,7 +98,7 @@ func equalField(t *testing.T, n *nameEntry, raw json.RawMessage, got scannedValu
 	}
 }
 
-// However the bytes arrive, the history is the same.
+// The history does not depend on how the input is split into reads.
 func TestReadDoesNotDependOnHowMuchComesAtOnce(t *testing.T) {
 	h := manyOperations(2000)
 	h.Operations[7].Key = strings.Repeat("long ", readBufferBytes)
@@ -123,7 +123,7 @@ func TestErrorsOfTheReaderComeThrough(t *testing.T) {
 	}
 }
 
-// Values that are the same, and keys, are in memory once.
+// Equal keys and equal values share their memory.
 func TestEqualTextsShareTheirBytes(t *testing.T) {
 	h := manyOperations(1000)
 	h.Operations[0] = Operation{Kind: Put, Key: "k", Value: Of("v"), Outcome: Done}

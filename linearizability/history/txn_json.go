@@ -107,50 +107,50 @@ type member struct {
 }
 
 // scanObject scans an object after its opening brace. Bit i of the result is set if the object has
-// parts[i].
-func (s *scanner) scanObject(depth int, parts []member) (there uint, err error) {
+// members[i].
+func (s *scanner) scanObject(depth int, members []member) (present uint, err error) {
 	c, err := s.next()
 	if err != nil || c == '}' {
 		return 0, err
 	}
 	for {
 		if c != '"' {
-			return there, recordErrorf("%q where '\"' belongs", c)
+			return present, recordErrorf("%q where '\"' belongs", c)
 		}
 		name, err := s.scanString()
 		if err != nil {
-			return there, err
+			return present, err
 		}
 		i, packed := 0, false
-		for ; i < len(parts); i++ {
-			if n := parts[i].name; n == string(name) {
+		for ; i < len(members); i++ {
+			if n := members[i].name; n == string(name) {
 				break
-			} else if parts[i].text != nil && len(name) == len(n)+2 && string(name[:len(n)]) == n && string(name[len(n):]) == "64" {
+			} else if members[i].text != nil && len(name) == len(n)+2 && string(name[:len(n)]) == n && string(name[len(n):]) == "64" {
 				packed = true
 				break
 			}
 		}
 		switch {
-		case i == len(parts):
-			return there, recordErrorf("unknown field %s", Text(string(name)))
-		case there&(1<<i) != 0:
-			return there, recordErrorf("the field %s is there twice", name)
+		case i == len(members):
+			return present, recordErrorf("unknown field %s", Text(string(name)))
+		case present&(1<<i) != 0:
+			return present, recordErrorf("the field %s is there twice", name)
 		}
-		there |= 1 << i
+		present |= 1 << i
 		if err := s.expect(':'); err != nil {
-			return there, err
+			return present, err
 		}
-		if err := s.scanMemberValue(&parts[i], packed, depth); err != nil {
-			return there, withFieldName(parts[i].name, err)
+		if err := s.scanMemberValue(&members[i], packed, depth); err != nil {
+			return present, withFieldName(members[i].name, err)
 		}
 		if c, err = s.next(); err != nil || c == '}' {
-			return there, err
+			return present, err
 		}
 		if c != ',' {
-			return there, recordErrorf("%q where a comma or a brace belongs", c)
+			return present, recordErrorf("%q where a comma or a brace belongs", c)
 		}
 		if c, err = s.next(); err != nil {
-			return there, err
+			return present, err
 		}
 	}
 }
@@ -262,18 +262,18 @@ func scanListOf[T any](s *scanner, c byte, items *[]T, item func(*scanner, *T, i
 }
 
 func (s *scanner) scanCompare(c *Compare, depth int) error {
-	there, err := s.scanObject(depth, []member{
+	present, err := s.scanObject(depth, []member{
 		{name: "key", text: &c.Key}, {name: "end", text: &c.End}, {name: "target", enum: (*uint8)(&c.Target), names: targetNames[:]},
 		{name: "is", enum: (*uint8)(&c.Relation), names: relationNames[:]}, {name: "number", number: &c.Number}, {name: "value", text: &c.Value},
 	})
 	switch {
 	case err != nil:
 		return err
-	case there&0b1101 != 0b1101:
+	case present&0b1101 != 0b1101:
 		return recordErrorf("a comparison without key, target or is")
-	case there&0b110000 != 0b10000 && c.Target != KeyValue:
+	case present&0b110000 != 0b10000 && c.Target != KeyValue:
 		return recordErrorf("a comparison of a %s needs a number and nothing else", targetNames[c.Target])
-	case there&0b110000 != 0b100000 && c.Target == KeyValue:
+	case present&0b110000 != 0b100000 && c.Target == KeyValue:
 		return recordErrorf("a comparison of a value needs a value and nothing else")
 	}
 	return nil
@@ -281,7 +281,7 @@ func (s *scanner) scanCompare(c *Compare, depth int) error {
 
 func (s *scanner) scanStep(x *Step, depth int) error {
 	var n Nested
-	there, err := s.scanObject(depth, []member{
+	present, err := s.scanObject(depth, []member{
 		{name: "kind", enum: (*uint8)(&x.Kind), names: stepNames[:]}, {name: "key", text: &x.Key}, {name: "value", text: &x.Value},
 		{name: "end", text: &x.End}, {name: "limit", number: &x.Limit}, {name: "revision", number: &x.Revision},
 		{name: "count_only", boolean: &x.CountOnly}, {name: "keys_only", boolean: &x.KeysOnly}, {name: "reverse", boolean: &x.Reverse},
@@ -290,36 +290,36 @@ func (s *scanner) scanStep(x *Step, depth int) error {
 	switch {
 	case err != nil:
 		return err
-	case there&1 == 0:
+	case present&1 == 0:
 		return recordErrorf("a step without kind")
 	case x.Kind == Transact:
 		x.Nested = &n
-	case there&0b1110000000000 != 0:
+	case present&0b1110000000000 != 0:
 		return recordErrorf("a %s with if, then or else", stepNames[x.Kind])
 	}
-	if x.Kind != Transact && there&0b10 == 0 || x.Kind == Put && there&0b100 == 0 {
+	if x.Kind != Transact && present&0b10 == 0 || x.Kind == Put && present&0b100 == 0 {
 		return recordErrorf("a %s without key or value", stepNames[x.Kind])
 	}
 	return checkStep(x)
 }
 
 func (s *scanner) scanPair(p *Pair, depth int) error {
-	there, err := s.scanObject(depth, []member{
+	present, err := s.scanObject(depth, []member{
 		{name: "key", text: &p.Key}, {name: "value", text: &p.Value}, {name: "revision", number: &p.Revision},
 		{name: "version", number: &p.Version}, {name: "created", number: &p.Creation},
 	})
-	if err == nil && there&1 == 0 {
+	if err == nil && present&1 == 0 {
 		return recordErrorf("a pair without key")
 	}
 	return err
 }
 
 func (s *scanner) scanStepResult(r *StepResult, depth int) error {
-	there, err := s.scanObject(depth, []member{
+	present, err := s.scanObject(depth, []member{
 		{name: "pairs", pairs: &r.Pairs}, {name: "count", number: &r.Count}, {name: "more", boolean: &r.More}, {name: "deleted", number: &r.Deleted},
 		{name: "succeeded", boolean: &r.Succeeded}, {name: "results", results: &r.Results},
 	})
-	if there&0b10 == 0 {
+	if present&0b10 == 0 {
 		r.Count = NotCounted
 	}
 	return err

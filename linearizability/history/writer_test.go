@@ -15,7 +15,8 @@ import (
 	"pgregory.net/rapid"
 )
 
-// texts draws keys and values: what JSON finds easy, what it must escape, and what it can't hold.
+// texts draws keys and values: plain ones, ones that JSON must escape, and ones that it can't
+// represent.
 var texts = rapid.OneOf(
 	rapid.StringMatching(`[a-c]{1,2}`),
 	rapid.String(),
@@ -217,7 +218,7 @@ func histories(t *rapid.T) *History {
 	return h
 }
 
-// withoutLines returns the history without what a file's layout gave it.
+// withoutLines returns the history without line numbers.
 func withoutLines(h *History) *History {
 	for i := range h.Operations {
 		h.Operations[i].Line = 0
@@ -232,7 +233,7 @@ func written(t require.TestingT, h *History) []byte {
 	return file.Bytes()
 }
 
-// What is written reads back the same, and that writes the same bytes.
+// A written history reads back equal, and writing it again yields the same bytes.
 func TestRoundTrip(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		h := histories(t)
@@ -245,7 +246,7 @@ func TestRoundTrip(t *testing.T) {
 	})
 }
 
-// Every line is JSON that others read the same way.
+// Every line is valid JSON that another parser reads the same way.
 func TestLinesAreJSON(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		text := texts.Draw(t, "text")
@@ -347,7 +348,7 @@ func TestWriteRefusesWhatTheFormatCanNotHold(t *testing.T) {
 	}
 }
 
-// What an Append function refuses leaves the buffer as it was.
+// An Append function that fails leaves the buffer unchanged.
 func TestRefusedLinesLeaveNothingBehind(t *testing.T) {
 	before := []byte("before\n")
 	for name, f := range map[string]func() ([]byte, error){
@@ -419,8 +420,8 @@ func TestWriterAndBuilderAgree(t *testing.T) {
 	})
 }
 
-// A builder goes on after History, and what it gave stays as it was. More than a chunk of
-// operations keep their order.
+// A builder can be used after History, without changing the history that it returned. The order of
+// operations is kept across chunks.
 func TestBuilderOfManyOperations(t *testing.T) {
 	const n = 2*builderChunk + 100
 	b := NewBuilder(Origin{})
@@ -444,7 +445,7 @@ func TestBuilderOfManyOperations(t *testing.T) {
 	}
 }
 
-// Numbers may be any, in any order; each finds its own operation.
+// Ids may be arbitrary and in any order; each finds its own operation.
 func TestBuilderFindsOperationsByAnyNumber(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		ids := rapid.SliceOfNDistinct(rapid.Uint64Range(0, 12), 1, 12, rapid.ID).Draw(t, "ids")
@@ -463,7 +464,7 @@ func TestBuilderFindsOperationsByAnyNumber(t *testing.T) {
 	})
 }
 
-// Bytes of any length pass through base64, and a line leaves nothing behind in the next one.
+// Values of any length survive base64, and no line affects the next one.
 func TestBytesOfAnyLength(t *testing.T) {
 	h := &History{}
 	for n := range 700 {

@@ -110,7 +110,7 @@ func (p *Prepared) indexUnknownWrites() unknownWrites {
 // puts qualify, or if the revision may belong to an append (whose resulting value is unknown), to
 // the initial value, or to an acknowledged write that reports no revision.
 func (p *Prepared) attributeRevision(c observedRevision, w unknownWrites, initial history.Value) {
-	choice := w.unreportedSince <= c.deadline || len(w.appends) > 0 && p.Ops[w.appends[0]].Invoke <= c.deadline
+	ambiguous := w.unreportedSince <= c.deadline || len(w.appends) > 0 && p.Ops[w.appends[0]].Invoke <= c.deadline
 	candidates := w.puts
 	if c.hasValue {
 		candidates = w.byValue[c.value.Data]
@@ -119,22 +119,22 @@ func (p *Prepared) attributeRevision(c observedRevision, w unknownWrites, initia
 	// invocation.
 	writer := -1
 	end := sort.Search(len(candidates), func(n int) bool { return p.Ops[candidates[n]].Invoke > c.deadline })
-	for n := end - 1; n >= 0 && !(choice && writer >= 0); n-- {
+	for n := end - 1; n >= 0 && !(ambiguous && writer >= 0); n-- {
 		switch {
 		case p.Ops[candidates[n]].Wrote != 0:
 		case writer >= 0:
-			choice = true
+			ambiguous = true
 		default:
 			writer = candidates[n]
 		}
 	}
-	if choice && !w.compared[c.revision] {
+	if ambiguous && !w.compared[c.revision] {
 		return // in the model, a value of unknown revision matches any read of it
 	}
 	if writer >= 0 {
 		p.Ops[writer].Wrote = c.revision
 	}
-	if choice && p.Guess == "" {
+	if ambiguous && p.Guess == "" {
 		p.Guess = ambiguityReason(c.revision)
 	}
 }
@@ -162,10 +162,10 @@ func (p *Prepared) unreportedSince(initial history.Value) int64 {
 // known to have, but that a write of unknown revision may have. The model treats such a condition
 // as false (see conditionHolds), which may be wrong.
 func (p *Prepared) flagAmbiguousConditions(initial history.Value) {
-	told := map[uint64]bool{0: true}
+	known := map[uint64]bool{0: true}
 	for _, o := range p.Ops {
 		if o.Kind != history.Delete {
-			told[o.Wrote] = true
+			known[o.Wrote] = true
 		}
 	}
 	since := p.unreportedSince(initial)
@@ -175,7 +175,7 @@ func (p *Prepared) flagAmbiguousConditions(initial history.Value) {
 		}
 	}
 	for _, o := range p.Ops {
-		if o.Condition.Kind == history.RevisionEquals && !told[o.Condition.Revision] && since <= o.Return && p.Guess == "" {
+		if o.Condition.Kind == history.RevisionEquals && !known[o.Condition.Revision] && since <= o.Return && p.Guess == "" {
 			p.Guess = ambiguityReason(o.Condition.Revision)
 		}
 	}

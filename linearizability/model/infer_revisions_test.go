@@ -11,7 +11,7 @@ func unknownPut(value string, at int64) history.Operation {
 	return history.Operation{Kind: history.Put, Value: history.Of(value), Invoke: at, Return: history.Forever}
 }
 
-// failedAt is a condition that failed and tells only the revision that it met.
+// failedAt returns a failed condition that reports only the revision that it found.
 func failedAt(revision uint64, at int64) history.Operation {
 	return history.Operation{Kind: history.Put, Value: history.Of("x"), Condition: history.Condition{Kind: history.MustNotExist},
 		Outcome: history.ConditionFailed, Revision: revision, KeyRevision: revision, Invoke: at, Return: at + 1}
@@ -34,7 +34,7 @@ func donePut(value string, revision uint64, at int64) history.Operation {
 	return history.Operation{Kind: history.Put, Value: history.Of(value), Outcome: history.Done, Revision: revision, Invoke: at, Return: at + 1}
 }
 
-// emptyDelete found nothing, and does not say so.
+// emptyDelete returns a delete that found nothing, and does not report that.
 func emptyDelete(revision uint64, at int64) history.Operation {
 	return history.Operation{Kind: history.Delete, Outcome: history.Done, Revision: revision, Invoke: at, Return: at + 1}
 }
@@ -75,8 +75,8 @@ func TestRevisionsOfUnknownWrites(t *testing.T) {
 	}
 }
 
-// What a write of unknown outcome wrote may be met, under whatever revision, and a swap on it finds
-// it.
+// The value of a write of unknown outcome may be observed at any revision, and a compare-and-set on
+// that revision succeeds.
 func TestAnUnknownWriteThatOnlyConditionsMet(t *testing.T) {
 	ops := []history.Operation{unknownPut("a", 1), failedAt(7, 5), swapAt("b", 7, 8, 10), readAt("b", 8, 12)}
 	h := &history.History{Origin: history.Origin{Revisions: history.Contract}, Operations: ops}
@@ -104,7 +104,7 @@ func TestReplayRefusesWhatIsNoLinearization(t *testing.T) {
 	require.ErrorContains(t, spec.Replay(ops, []int32{1, 0}), "which precedes it", "in time, the get is second")
 }
 
-// One write has one revision, in whatever way it becomes known.
+// A write has only one revision, however that becomes known.
 func TestARevisionIsLearned(t *testing.T) {
 	spec := Key{Contract: true}
 	late := func(revision, key uint64, at int64) history.Operation {

@@ -34,8 +34,8 @@ func (n *naiveStore) clone() *naiveStore {
 	return &naiveStore{revision: n.revision, compacted: n.compacted, versions: slices.Clone(n.versions), leases: maps.Clone(n.leases)}
 }
 
-// naiveAnswer is what the oracle answers. Refused means an error that the client can't tell from an
-// unknown outcome.
+// naiveAnswer is the oracle's result. Refused means an error that the client can't distinguish from
+// an unknown outcome.
 type naiveAnswer struct {
 	refused   bool
 	failure   history.Failure
@@ -44,7 +44,7 @@ type naiveAnswer struct {
 	revision  int64
 }
 
-// do carries out a transaction.
+// do executes a transaction.
 func (n *naiveStore) do(t *history.Transaction) naiveAnswer {
 	switch t.Kind {
 	case history.GrantLease:
@@ -185,7 +185,7 @@ func naiveCompare(keys map[string]naiveKey, c history.Compare) bool {
 	return map[history.Relation]bool{history.Equal: order == 0, history.NotEqual: order != 0, history.Less: order < 0, history.Greater: order > 0}[c.Relation]
 }
 
-// fits carries out an operation and says whether the oracle answers as the operation tells.
+// fits executes an operation and reports whether the oracle returns the recorded result.
 func (n *naiveStore) fits(o *history.Operation) bool {
 	t := o.Transaction
 	a := n.do(t)

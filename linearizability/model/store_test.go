@@ -18,7 +18,7 @@ type simulation struct {
 	*rand.Rand
 	keys    int
 	clients int
-	unknown int  // of 100 operations that write, so many have an unknown outcome
+	unknown int  // percent of writes that have an unknown outcome
 	unique  bool // no value is written twice
 	leases  bool // leases, compaction and old revisions are used
 	// as in a real run, no lease is granted twice, nor used before its grant has returned
@@ -71,7 +71,7 @@ func (s *simulation) carryOut(o *history.Operation) {
 	}
 	o.Outcome, o.Revision = history.Done, uint64(a.revision)
 	if t.MayWrite() && s.IntN(40) == 0 && s.unknown > 0 {
-		// Known to have been carried out, and perhaps at which revision.
+		// The operation is known to have been executed, perhaps with its revision.
 		o.Revision *= uint64(s.IntN(2))
 		return
 	}
@@ -81,7 +81,7 @@ func (s *simulation) carryOut(o *history.Operation) {
 	}
 }
 
-// anyLease returns one that may have been granted, or 0.
+// anyLease returns a lease that may have been granted, or 0.
 func (s *simulation) anyLease() int64 {
 	if !s.fresh {
 		return 1 + s.Int64N(4)
@@ -321,8 +321,8 @@ func TestWitnessDecidesRuns(t *testing.T) {
 	}
 }
 
-// TestWitnessRejects checks that a long history with one wrong answer has no witness, wherever that
-// stands.
+// TestWitnessRejects checks that a long history with one wrong result has no witness, wherever that
+// result is.
 func TestWitnessRejects(t *testing.T) {
 	rejected := 0
 	for seed := range 60 {

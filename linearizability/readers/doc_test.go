@@ -9,8 +9,8 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// The examples of docs/format/foreign-histories.md are read, are linearizable, and are told by
-// detection.
+// The examples in docs/format/foreign-histories.md can be read, are linearizable, and their formats
+// are detected.
 func TestDocumentedExamples(t *testing.T) {
 	text, err := os.ReadFile("../../docs/format/foreign-histories.md")
 	require.NoError(t, err)
@@ -23,7 +23,7 @@ func TestDocumentedExamples(t *testing.T) {
 		auto, err := read1("auto", m[1])
 		require.NoError(t, err, format)
 		require.Equal(t, h, auto)
-		require.True(t, judge(t, h), format)
+		require.True(t, isLinearizable(t, h), format)
 		require.Equal(t, 1, strings.Count(doc, "\n| `"+format+"` |"), "%s is not in the table", format)
 	}
 }

@@ -63,7 +63,8 @@ func TestCanonical(t *testing.T) {
 	}
 }
 
-// Lines count from where they begin, also within strings, comments and after every kind of form.
+// A form's line is the line on which it begins, also after strings, comments and every kind of
+// form.
 func TestLines(t *testing.T) {
 	in := recordReader{s: newScanner(bufio.NewReader(strings.NewReader("1\n\"a\n\nb\" :k\n; c\n\n#_ x {:a\n\n 1}\n\\newline\n#t\n\n[2]")), 1)}
 	for _, want := range []int{1, 2, 4, 7, 10, 11} {
@@ -93,9 +94,9 @@ func value() *rapid.Generator[any] {
 		}).AsAny())
 }
 
-// What the module edn writes, this package reads; what is canonical means the same to the module as
-// what was read; it is its own canonical text; and it is equal for two values exactly when they
-// are.
+// This package reads whatever the module edn writes. The canonical text means the same to that
+// module as the original, is its own canonical text, and is equal for two values exactly if they
+// are equal.
 func TestCanonicalAgreesWithModule(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		a, b := value().Draw(t, "a"), value().Draw(t, "b")

@@ -214,14 +214,14 @@ func (run *etcdRun) toSingleKey() ([]history.Operation, []history.Mark, bool) {
 // revision, and a client may have learned it outside the history, for example from a watch. Only
 // the order of all writes on all keys then determines whether the condition holds.
 func allConditionsReported(operations []history.Operation) bool {
-	told := map[uint64]bool{0: true}
+	reported := map[uint64]bool{0: true}
 	for i := range operations {
 		if o := &operations[i]; o.Outcome == history.Done && o.Writes() {
-			told[o.Revision] = true
+			reported[o.Revision] = true
 		}
 	}
 	for i := range operations {
-		if c := operations[i].Condition; c.Kind == history.RevisionEquals && !told[c.Revision] {
+		if c := operations[i].Condition; c.Kind == history.RevisionEquals && !reported[c.Revision] {
 			return false
 		}
 	}

@@ -23,8 +23,8 @@ func etcdRunOf(t *testing.T, name string) *history.History {
 	return h
 }
 
-// told lists a history's operations as people read them.
-func told(h *history.History) string {
+// describeOperations returns the descriptions of a history's operations.
+func describeOperations(h *history.History) string {
 	var b strings.Builder
 	for i := range h.Operations {
 		o := &h.Operations[i]
@@ -60,7 +60,7 @@ client-2/1 door: get → unknown
 client-1/3 door: get → open
 client-2/1 lamp: put "long value with hash 28c89e98" if at revision 0 → done
 client-2/1 lamp: get → "long value with hash 28c89e98"
-`, told(h))
+`, describeOperations(h))
 	require.Equal(t, []history.Mark{{Kind: history.Note, From: 500, To: 600, Text: "defragment, done"}}, h.Marks)
 
 	failed := h.Operations[2]
@@ -96,7 +96,7 @@ client-10/1 all keys: txn: if /pods/a is at revision 2: delete /pods/a else get 
 client-10/4 all keys: range /pods/* at revision 3 → /pods/a=1 at revision 2, /pods/b=2 at revision 2, /pods/c=3 at revision 3
 client-10/4 all keys: range /pods/* → /pods/b=2 at revision 2
 client-10/4 all keys: defragment → done
-`, told(h))
+`, describeOperations(h))
 	require.True(t, storeWitness(t, h))
 	require.False(t, storeWitness(t, etcdRunOf(t, "several-keys-bad")))
 }
@@ -110,7 +110,7 @@ client-1/0 all keys: compact to revision 2 → compacted
 client-1/0 all keys: put k=3 → done, answer unknown
 client-1/0 all keys: get k at revision 3 → k=2 at revision 3
 client-1/0 all keys: get k → k=3 at revision 4
-`, told(h))
+`, describeOperations(h))
 	require.True(t, storeWitness(t, h))
 
 	h = etcdRunOf(t, "flat")
@@ -119,7 +119,7 @@ client-1/0 all keys: put k2=2 → unknown
 client-1/1 all keys: range k*, at most 1 → k1=1 at revision 2
 client-1/1 all keys: delete k1 → done, answer unknown
 client-1/1 all keys: range k* → k2=2 at revision 3
-`, told(h))
+`, describeOperations(h))
 	require.True(t, storeWitness(t, h))
 }
 
@@ -244,12 +244,12 @@ func FuzzEtcd(f *testing.F) {
 			return
 		}
 		require.NotEmpty(t, h.Operations)
-		_ = told(h)
+		_ = describeOperations(h)
 	})
 }
 
-// TestEtcdWhatIsPlain checks that a request is only taken for one on a single key if that says the
-// same.
+// TestEtcdWhatIsPlain checks that a request is converted to a single-key operation only if that is
+// equivalent.
 func TestEtcdWhatIsPlain(t *testing.T) {
 	get := func(fields string) string {
 		return `{"ClientId":1,"Input":{"Type":"range","Range":{"Start":"a"` + fields + `}},"Call":10,"Output":{"Range":{"KVs":[],"Count":0},"Revision":2},"Return":20}`

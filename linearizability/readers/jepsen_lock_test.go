@@ -9,8 +9,8 @@ import (
 	"github.com/lockstepdb/lockstep/linearizability/history"
 )
 
-// What Knossos' histories of a mutex say, and those of fenced locks, with comments and line ends of
-// each kind.
+// Knossos' histories of a mutex, and those of fenced locks, are read correctly, with comments and
+// all kinds of line endings.
 func TestLocks(t *testing.T) {
 	file := `; of a test
 [{:type :invoke, :f :release, :process 1, :time 100, :index 0}
@@ -28,7 +28,7 @@ func TestLocks(t *testing.T) {
 		}
 		require.Equal(t, []history.Operation{
 			{Client: 1, Kind: history.Release, Key: "lock", Value: history.ProcessOwner(1), Outcome: history.Refused, Invoke: 100, Return: 200},
-			// another process may go on for 2
+			// another process may continue for 2
 			{Client: 2, Kind: history.Acquire, Key: "lock", Outcome: history.Done, Invoke: 300, Return: 400},
 			{Client: 2, Kind: history.Release, Key: "lock", Value: history.ProcessOwner(2), Invoke: 500, Return: history.Forever},
 		}, h.Operations)

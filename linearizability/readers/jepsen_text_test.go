@@ -59,12 +59,12 @@ func TestHistoryTextAndStampedLogs(t *testing.T) {
 		require.Equal(t, []string{"7: put :a → done", "7: put 2 if it equals :a → refused",
 			"8: put 3 → unknown", "7: get → :a"}, got, input)
 		require.Len(t, h.Marks, 1, input)
-		require.True(t, judge(t, h), input)
+		require.True(t, isLinearizable(t, h), input)
 
 		stale, err := read1(format, strings.NewReplacer(":ok\t:read\t[7 :a]", ":ok :read [7 2]",
 			":ok   :read   [7 :a]", ":ok :read [7 2]").Replace(input))
 		require.NoError(t, err)
-		require.False(t, judge(t, stale), input)
+		require.False(t, isLinearizable(t, stale), input)
 	}
 }
 

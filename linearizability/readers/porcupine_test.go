@@ -64,7 +64,7 @@ func TestPorcupineLogs(t *testing.T) {
 		require.NoError(t, err)
 		require.Equal(t, "jepsen-log", h.Origin.Format)
 		countOutcomes(t, data, h)
-		require.Equal(t, want, judge(t, h), name)
+		require.Equal(t, want, isLinearizable(t, h), name)
 		checked++
 		operations += len(h.Operations)
 	}
@@ -112,6 +112,6 @@ func TestPorcupineKV(t *testing.T) {
 		if testing.Short() && strings.HasPrefix(name, "c50") {
 			continue // seconds under the race detector
 		}
-		require.Equal(t, strings.HasSuffix(name, "-ok"), judge(t, h), name)
+		require.Equal(t, strings.HasSuffix(name, "-ok"), isLinearizable(t, h), name)
 	}
 }

@@ -23,9 +23,8 @@ import (
 	"github.com/lockstepdb/lockstep/linearizability/model"
 )
 
-// judge says whether a history is linearizable, by porcupine and the sequential specification
-// alone.
-func judge(t testing.TB, h *history.History) bool {
+// isLinearizable checks a history with only porcupine and the model.
+func isLinearizable(t testing.TB, h *history.History) bool {
 	t.Helper()
 	key := model.Key{Initial: h.Origin.Initial, Contract: h.Origin.Revisions == history.Contract}
 	machine := porcupine.Model{
@@ -36,7 +35,7 @@ func judge(t testing.TB, h *history.History) bool {
 		},
 		Hash: func(state any) uint64 { return xxhash.Sum64String(state.(model.State).Value.Data) },
 	}
-	// All keys at once: the first that fails ends the others, some of which may take long.
+	// All keys are checked concurrently. The first failure cancels the others, which may take long.
 	var parts [][]porcupine.Operation
 	for _, part := range h.Partitions() {
 		p, err := model.Prepare(h, part.Operations)
@@ -121,7 +120,7 @@ func TestExamples(t *testing.T) {
 			}
 			require.Equal(t, h, auto)
 			if h.Operations[0].Kind != history.Transact {
-				require.Equal(t, strings.HasPrefix(name, "testdata/ok/"), judge(t, h))
+				require.Equal(t, strings.HasPrefix(name, "testdata/ok/"), isLinearizable(t, h))
 			}
 			if format == "lockstep" || format == "etcd-robustness" {
 				return // package history is stricter, and JSON has spaces anyway
@@ -194,7 +193,7 @@ line 9, client 0, key 0: get → 4 [8400000, 8500000]
 	}
 }
 
-// What an event means where it is not plain.
+// These are the events whose meaning is not obvious.
 func TestOutcomes(t *testing.T) {
 	for _, c := range []struct{ name, format, input, want string }{
 		{"a process goes on after an unknown outcome", "jepsen-edn", `

@@ -255,13 +255,13 @@ func pageNarrow(t *testing.T, b tab) {
 
 // Labels of bars overlap neither each other nor the pins of others, however narrow the page is.
 func pageLabels(t *testing.T, b tab) {
-	// Contradicting operations of one client, near to each other: there is room for few labels.
+	// Contradicting operations of one client are close together, so few labels fit.
 	h := &history.History{Origin: history.Origin{File: "labels.jsonl"}}
 	for i := range 8 {
 		at := int64(i) * 300
 		h.Operations = append(h.Operations, history.Operation{Client: int32(i % 2), Kind: history.Put, Outcome: history.Done, Key: "x", Value: history.Of(fmt.Sprintf("value-%d", i)), Invoke: at, Return: at + 250})
 	}
-	dense := judged(h)
+	dense := withVerdicts(h)
 	dense.Result.Verdict = verdict.Violation
 	k := &dense.Result.Keys[0]
 	k.Verdict, k.Contradiction = verdict.Violation, &verdict.Contradiction{Kind: verdict.Unorderable, Operations: []int32{0, 1, 2, 3, 4, 5, 6, 7}, Sentence: "many"}
@@ -308,7 +308,8 @@ func pageTransactions(t *testing.T, b tab) {
 }
 
 func pageAxis(t *testing.T, b tab) {
-	// Two operations at once contradict each other: no arrow, and so none in the legend.
+	// Two concurrent operations contradict each other: there is no arrow, and so none in the
+	// legend.
 	h, _, _ := stuck()
 	for i := range h.Operations {
 		h.Operations[i].Invoke, h.Operations[i].Return = int64(i)*1_000_000, 20_000_000
@@ -324,7 +325,7 @@ func pageAxis(t *testing.T, b tab) {
 	require.Equal(t, 2.0, b.Number(`document.querySelectorAll("#violation-1 .window .before").length`), "one is drawn, and explained")
 }
 
-// nodesMax bounds what a page of any size is made of.
+// nodesMax bounds the DOM nodes of a page of any size.
 const nodesMax = 6_000
 
 func pageTenThousand(t *testing.T, b tab) {

@@ -119,9 +119,9 @@ func stale(h *history.History, key string) []int32 {
 
 const staleSentence = "Get by client 3 returned v7, which client 2 had overwritten with v8 before client 3 asked"
 
-// judged gives every key a made-up verdict: linearizable, the first ones with a violation or
-// undecided as asked.
-func judged(h *history.History) Checked {
+// withVerdicts gives every key a made-up verdict: linearizable, except that the first keys have a
+// violation or are undecided, as requested.
+func withVerdicts(h *history.History) Checked {
 	c := Checked{History: h, Command: "lockstep check --html report.html runs/split-17.jsonl", Nanoseconds: 12_345_678}
 	c.Result = verdict.Result{Verdict: verdict.Linearizable, Operations: len(h.Operations), Unchecked: map[string]int{}}
 	for n, p := range h.Partitions() {
@@ -153,7 +153,7 @@ func violated(r run) Checked {
 	h := r.history()
 	key := r.key(1)
 	found := stale(h, key)
-	c := judged(h)
+	c := withVerdicts(h)
 	c.Result.Verdict = verdict.Violation
 	for i := range c.Result.Keys {
 		k := &c.Result.Keys[i]
@@ -186,8 +186,9 @@ func partials(h *history.History, key string) [][]int32 {
 	return [][]int32{all[:len(all)/4], all[:len(all)/2]}
 }
 
-// stuck is a history of three operations on one key: two puts and a get of what the second one
-// overwrote. placed is how far an order comes, next what does not fit behind it.
+// stuck is a history of three operations on one key: two puts, and a get of the value that the
+// second one overwrote. placed is the longest partial linearization, and next the operation that is
+// illegal after it.
 func stuck() (h *history.History, placed []int32, next int32) {
 	h = &history.History{Origin: history.Origin{Format: "lockstep", File: "stuck.jsonl"}, Operations: []history.Operation{
 		{Client: 1, Line: 2, Kind: history.Put, Outcome: history.Done, Key: "x", Value: history.Of("v1"), Invoke: 1_000, Return: 500_000},
@@ -198,7 +199,7 @@ func stuck() (h *history.History, placed []int32, next int32) {
 }
 
 func verdict1(h *history.History, placed []int32, next int32) Checked {
-	c := judged(h)
+	c := withVerdicts(h)
 	c.Result.Verdict = verdict.Violation
 	k := &c.Result.Keys[0]
 	k.Verdict, k.Tier, k.Partial = verdict.Violation, verdict.Search, [][]int32{placed}
@@ -216,21 +217,21 @@ func verdicts() map[string]Checked {
 		}
 	}
 	undecided.Result.Verdict = verdict.Undecided
-	torn := judged(smallRun.history())
+	torn := withVerdicts(smallRun.history())
 	torn.History.Origin.Torn = true
 	empty := Checked{History: &history.History{Origin: history.Origin{File: "-"}}}
 	empty.Result.Verdict = verdict.Linearizable
 	refused := Checked{History: &history.History{Operations: []history.Operation{{Kind: history.Put, Outcome: history.Refused, Key: "x", Value: history.Of("v")}}}}
 	refused.Result = verdict.Result{Verdict: verdict.Linearizable, Operations: 1, Unchecked: map[string]int{"refused": 1}, Keys: []verdict.KeyResult{{Key: "x", Verdict: verdict.Linearizable}}}
-	whole := judged(smallRun.history())
+	whole := withVerdicts(smallRun.history())
 	whole.Result.Contradictions = []verdict.Contradiction{{Kind: verdict.RevisionReused, Operations: []int32{3, 40}, Sentence: "two writes have revision 12"}}
-	bare := judged(smallRun.history())
+	bare := withVerdicts(smallRun.history())
 	bare.Result.Keys[0].Verdict = verdict.Violation // and nothing else
-	reasoned := judged(smallRun.history())
+	reasoned := withVerdicts(smallRun.history())
 	reasoned.Result.Reason = "the file has transactions, which no tier checks"
 	return map[string]Checked{
 		"reasoned":  reasoned,
-		"violation": violated(smallRun), "undecided": undecided, "linearizable": judged(smallRun.history()), "torn": torn, "empty": empty, "refused": refused,
+		"violation": violated(smallRun), "undecided": undecided, "linearizable": withVerdicts(smallRun.history()), "torn": torn, "empty": empty, "refused": refused,
 		"whole": whole, "bare": bare,
 	}
 }

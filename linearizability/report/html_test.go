@@ -33,7 +33,7 @@ func has(t *testing.T, page, want string) {
 	require.True(t, strings.Contains(page, want), "the page lacks %q", want)
 }
 
-// embedded returns the record that a page holds.
+// embedded returns the pageData that a page embeds.
 func embedded(t require.TestingT, page string) (r pageData) {
 	_, rest, ok := strings.Cut(page, `<script type="application/json" id="record">`)
 	require.True(t, ok)
@@ -57,8 +57,8 @@ func TestPageSaysWhy(t *testing.T) {
 	has(t, htmlOf(t, verdicts()["undecided"]), "1 of 12 keys was not decided. This is not a pass.")
 }
 
-// The pages of a simulated life name its moments alike, so this one does not count from the first
-// invocation. A history that is not from a file has no lines.
+// All pages about a simulated run use the same times, so this one does not count from the first
+// invocation. A history that is not from a file has no line numbers.
 func TestASimulatedLife(t *testing.T) {
 	h, placed, next := stuck()
 	page := htmlOf(t, verdict1(h, placed, next))
@@ -76,11 +76,11 @@ func TestASimulatedLife(t *testing.T) {
 	require.False(t, strings.Contains(page, ">Line</th>"))
 	require.EqualValues(t, 1_000, embedded(t, page).Ops.Invoke[0])
 
-	h.Origin.Started = "2026-01-02T03:04:05Z" // by a clock: real nodes under drawn faults
+	h.Origin.Started = "2026-01-02T03:04:05Z" // a wall clock: real nodes with seeded faults
 	has(t, htmlOf(t, verdict1(h, placed, next)), ">599 µs<")
 }
 
-// A page has no element, attribute or script that a key, a value or a name brought along.
+// No key, value or name can inject an element, attribute or script into a page.
 func TestPageHoldsAnyBytes(t *testing.T) {
 	shape := func(page string) string {
 		root, err := html.Parse(strings.NewReader(page))
@@ -116,7 +116,7 @@ func TestPageHoldsAnyBytes(t *testing.T) {
 	})
 }
 
-// Nothing in a page points out of it.
+// A page refers to no external resource.
 func TestPageIsSelfContained(t *testing.T) {
 	page := htmlOf(t, violated(smallRun))
 	root, err := html.Parse(strings.NewReader(page))
@@ -190,7 +190,7 @@ func TestPageSaysWhatItLeavesOut(t *testing.T) {
 	require.Greater(t, last, r.Ops.Invoke[0]+(c.History.Operations[len(c.History.Operations)-1].Invoke-c.History.Operations[0].Invoke)*9/10, "the sample spans the history")
 }
 
-// Clients that take turns are all seen about as often, and one that was hardly there is not lost.
+// Clients that take turns are sampled about equally, and a client with few operations is not lost.
 func TestSampleIsNotPeriodic(t *testing.T) {
 	const clients = 20
 	h := &history.History{}
@@ -199,7 +199,7 @@ func TestSampleIsNotPeriodic(t *testing.T) {
 			Value: history.Value{Present: i/clients%2 == 1}, Invoke: int64(i), Return: int64(i)})
 	}
 	h.Operations[77_777].Client = 400
-	c := judged(h)
+	c := withVerdicts(h)
 	r := pageDataOf(c, nil)
 	require.Equal(t, []string{"This page holds 20,000 of 100,000 operations, by all 21 clients. The others are in the file only."}, r.notes)
 	require.Len(t, r.Ops.Index, operationsMax)
@@ -239,7 +239,7 @@ func transactional() Checked {
 	}})
 }
 
-// The label of all keys is no key.
+// The label for all keys is not formatted as a key.
 func TestTransactionsHaveNoKey(t *testing.T) {
 	c := transactional()
 	require.Equal(t, verdict.Violation, c.Result.Verdict)
@@ -290,7 +290,7 @@ func TestPlacesInARecord(t *testing.T) {
 
 func TestPageBoundsCardsKeysAndMarks(t *testing.T) {
 	h := run{clients: 2, keys: 3, operations: 10}.history()
-	c := judged(h)
+	c := withVerdicts(h)
 	c.Result.Keys = nil
 	for i := range keysMax + 7 {
 		k := verdict.KeyResult{Key: fmt.Sprintf("key %05d", i), Verdict: verdict.Linearizable, Operations: 1}

@@ -114,7 +114,7 @@ func TestJSONSpellsOperationsOut(t *testing.T) {
 	require.Contains(t, field(put), `"if_exists":true`)
 }
 
-// No verdict looks better than the gravest thing that a result says.
+// No verdict is better than the most severe one in the result.
 func TestVerdictIsTheGravest(t *testing.T) {
 	require.Contains(t, jsonOf(t), `"verdict": "undecided"`)
 	for name, want := range map[string]verdict.Verdict{"violation": verdict.Violation, "undecided": verdict.Undecided, "linearizable": verdict.Linearizable, "torn": verdict.Linearizable,
@@ -127,7 +127,7 @@ func TestVerdictIsTheGravest(t *testing.T) {
 	require.Contains(t, jsonOf(t, ok, verdicts()["undecided"]), "{\n  \"schema\": \"lockstep-check/1\",\n  \"verdict\": \"undecided\"")
 }
 
-// Whatever bytes keys and values are, they come back.
+// Keys and values of arbitrary bytes survive a round trip.
 func TestJSONKeepsBytes(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		c := withBytes(t)
@@ -136,13 +136,13 @@ func TestJSONKeepsBytes(t *testing.T) {
 		decoder.DisallowUnknownFields()
 		require.NoError(t, decoder.Decode(&d))
 		k := d.Histories[0].Keys[0]
-		require.Equal(t, c.Result.Keys[0].Key, back(k.Key, k.Key64))
+		require.Equal(t, c.Result.Keys[0].Key, decodeText(k.Key, k.Key64))
 		o := k.Contradiction.Operations[0]
-		require.Equal(t, c.History.Operations[0].Value.Data, back(o.Value, o.Value64))
+		require.Equal(t, c.History.Operations[0].Value.Data, decodeText(o.Value, o.Value64))
 	})
 }
 
-func back(text *string, bytes []byte) string {
+func decodeText(text *string, bytes []byte) string {
 	if text != nil {
 		return *text
 	}

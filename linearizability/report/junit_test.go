@@ -61,7 +61,7 @@ func TestJUnitNeverPassesForNothing(t *testing.T) {
 }
 
 func TestJUnitNamesLongKeysApart(t *testing.T) {
-	c := judged(smallRun.history())
+	c := withVerdicts(smallRun.history())
 	long := strings.Repeat("k", 60)
 	c.Result.Keys[0].Key, c.Result.Keys[1].Key = long+"1", long+"2"
 	s, _ := junitOf(t, c)
@@ -99,7 +99,7 @@ func TestJUnitHoldsAnyBytes(t *testing.T) {
 	})
 }
 
-// A file without a history stands in both documents, and keeps them from passing.
+// A file without a history appears in both documents, and keeps them from passing.
 func TestUnreadFiles(t *testing.T) {
 	const why = "broken.edn:3: :process is x, which is neither a number from 0 nor :nemesis"
 	c := Checked{History: &history.History{Origin: history.Origin{File: "broken.edn"}}, Unread: why, Result: verdict.Result{Reason: why}}

@@ -82,16 +82,16 @@ func windowAround(h *history.History, byKey map[string][]int32, x *verdict.Contr
 	for _, i := range x.Operations {
 		clients[h.Operations[i].Client] = true
 	}
-	room := windowClientsMax
+	clientsLeft := windowClientsMax
 	for _, n := range near {
 		client := h.Operations[n.index].Client
-		if len(w.Operations) == len(x.Operations)+windowMax || !clients[client] && room == 0 {
+		if len(w.Operations) == len(x.Operations)+windowMax || !clients[client] && clientsLeft == 0 {
 			w.Left++
 			continue
 		}
 		if !clients[client] {
 			clients[client] = true
-			room--
+			clientsLeft--
 		}
 		w.Operations = append(w.Operations, n.index)
 	}
@@ -260,10 +260,10 @@ func (e *excerpt) takeClients(h *history.History) {
 	e.take(slices.Sorted(maps.Values(first)), operationsMax/2)
 }
 
-// sample returns the room operations with the smallest hashes. Taking every k-th operation instead
+// sample returns the count operations with the smallest hashes. Taking every k-th operation instead
 // would select only some clients, or one kind of request, if clients take turns.
-func sample(operations []int32, room int) []int32 {
-	if len(operations) <= room {
+func sample(operations []int32, count int) []int32 {
+	if len(operations) <= count {
 		return operations
 	}
 	hashed := make([]uint64, len(operations))
@@ -271,7 +271,7 @@ func sample(operations []int32, room int) []int32 {
 		hashed[n] = splitMix64(i)&^math.MaxUint32 | uint64(uint32(i))
 	}
 	slices.Sort(hashed)
-	chosen := make([]int32, room)
+	chosen := make([]int32, count)
 	for n := range chosen {
 		chosen[n] = int32(uint32(hashed[n]))
 	}

@@ -11,7 +11,7 @@ import (
 	"github.com/lockstepdb/lockstep/linearizability/verdict"
 )
 
-// checked is what the checker itself says of a history.
+// checked returns the real checker's result for a history.
 func checked(h *history.History) Checked {
 	return Checked{History: h, Result: linearizability.Check(context.Background(), h, linearizability.Options{Certificates: true}), Command: "lockstep check " + h.Origin.File}
 }

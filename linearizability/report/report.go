@@ -157,8 +157,7 @@ func (c Checked) keysPerResult() int {
 	return 1
 }
 
-// hasNothingToCheck says that a key has no operation that an order must explain, so that its
-// verdict means nothing.
+// hasNothingToCheck reports whether a key has no checked operation, so that its verdict is vacuous.
 func hasNothingToCheck(k *verdict.KeyResult) bool {
 	return k.Verdict == verdict.Linearizable && k.Operations == 0
 }

@@ -101,7 +101,7 @@ func writesThatMustBeObserved(ops []model.Op, kept []int32) map[int32]bool {
 		first[i] = min(first[i+1], ops[results[i]].Return)
 	}
 	last := prefixLatestReturns(ops, replacements)
-	dead := map[int32]bool{}
+	found := map[int32]bool{}
 	for _, i := range kept {
 		op := &ops[i]
 		if !op.Writes() || op.Kind == history.Delete {
@@ -113,10 +113,10 @@ func writesThatMustBeObserved(ops []model.Op, kept []int32) map[int32]bool {
 		}
 		upTo := sort.Search(len(replacements), func(n int) bool { return ops[replacements[n]].Invoke > first[from] })
 		if !last[upTo].anyPendingAt(op.Invoke, i) {
-			dead[i] = true
+			found[i] = true
 		}
 	}
-	return dead
+	return found
 }
 
 func compareTimes(x, y int64, a, b int32) int {
@@ -142,11 +142,11 @@ func prefixLatestReturns(ops []model.Op, order []int32) []latestReturns {
 	now := latestReturns{op: -1, first: never, second: never}
 	all[0] = now
 	for n, i := range order {
-		switch back := ops[i].Return; {
-		case back > now.first:
-			now = latestReturns{op: i, first: back, second: now.first}
-		case back > now.second:
-			now.second = back
+		switch ret := ops[i].Return; {
+		case ret > now.first:
+			now = latestReturns{op: i, first: ret, second: now.first}
+		case ret > now.second:
+			now.second = ret
 		}
 		all[n+1] = now
 	}
@@ -155,8 +155,8 @@ func prefixLatestReturns(ops []model.Op, order []int32) []latestReturns {
 
 // anyPendingAt reports whether any operation in the set, except the given one, had not returned
 // before the given time.
-func (l latestReturns) anyPendingAt(time int64, but int32) bool {
-	if l.op == but {
+func (l latestReturns) anyPendingAt(time int64, except int32) bool {
+	if l.op == except {
 		return l.second != never && l.second >= time
 	}
 	return l.op >= 0 && l.first >= time

@@ -36,7 +36,7 @@ func splitRedundantReads(spec model.Key, ops []model.Op, kept []int32) ([]int32,
 			byValue[v] = append(byValue[v], i)
 		}
 	}
-	hostOf := map[int32]int32{}
+	anchorOf := map[int32]int32{}
 	for _, i := range kept {
 		// Handle each group once, at its first member, so that the order of the map does not
 		// matter.
@@ -44,15 +44,15 @@ func splitRedundantReads(spec model.Key, ops []model.Op, kept []int32) ([]int32,
 		if !ok || len(byValue[v]) < 2 || byValue[v][0] != i {
 			continue
 		}
-		findAnchors(ops, slices.Clone(byValue[v]), hostOf)
+		findAnchors(ops, slices.Clone(byValue[v]), anchorOf)
 	}
-	return separateAttached(kept, hostOf)
+	return separateAttached(kept, anchorOf)
 }
 
 // findAnchors finds anchors within a group of operations that have the same value. It visits them
 // from the latest invocation backwards. A read then contains every operation visited earlier that
 // returned no later than the read, so it is enough to remember the operation that returned first.
-func findAnchors(ops []model.Op, group []int32, hostOf map[int32]int32) {
+func findAnchors(ops []model.Op, group []int32, anchorOf map[int32]int32) {
 	slices.SortFunc(group, func(a, b int32) int {
 		x, y := &ops[a], &ops[b]
 		if c := cmp.Compare(y.Invoke, x.Invoke); c != 0 {
@@ -77,27 +77,27 @@ func findAnchors(ops []model.Op, group []int32, hostOf map[int32]int32) {
 		case ops[i].Return < ops[first].Return:
 			first = i
 		case isPureRead(&ops[i]):
-			hostOf[i] = first
+			anchorOf[i] = first
 		}
 	}
 }
 
 // separateAttached splits kept into the operations without an anchor and the reads with one.
-func separateAttached(kept []int32, hostOf map[int32]int32) ([]int32, []attachedRead) {
-	if len(hostOf) == 0 {
+func separateAttached(kept []int32, anchorOf map[int32]int32) ([]int32, []attachedRead) {
+	if len(anchorOf) == 0 {
 		return kept, nil
 	}
-	rest := make([]int32, 0, len(kept)-len(hostOf))
-	hosts := make([]attachedRead, 0, len(hostOf))
+	rest := make([]int32, 0, len(kept)-len(anchorOf))
+	reads := make([]attachedRead, 0, len(anchorOf))
 	for _, i := range kept {
-		of, ok := hostOf[i]
+		of, ok := anchorOf[i]
 		if !ok {
 			rest = append(rest, i)
 			continue
 		}
-		hosts = append(hosts, attachedRead{anchor: of, read: i})
+		reads = append(reads, attachedRead{anchor: of, read: i})
 	}
-	return rest, hosts
+	return rest, reads
 }
 
 // isPureRead reports whether an operation changes nothing and constrains only the value that it
@@ -141,18 +141,18 @@ func valueAfter(op *model.Op) (history.Value, bool) {
 }
 
 // reinsertReads inserts each redundant read directly after its anchor.
-func reinsertReads(order []int32, hosts []attachedRead) []int32 {
-	if len(hosts) == 0 {
+func reinsertReads(order []int32, reads []attachedRead) []int32 {
+	if len(reads) == 0 {
 		return order
 	}
-	byHost := map[int32][]int32{}
-	for _, h := range hosts {
-		byHost[h.anchor] = append(byHost[h.anchor], h.read)
+	byAnchor := map[int32][]int32{}
+	for _, h := range reads {
+		byAnchor[h.anchor] = append(byAnchor[h.anchor], h.read)
 	}
-	whole := make([]int32, 0, len(order)+len(hosts))
+	whole := make([]int32, 0, len(order)+len(reads))
 	for _, i := range order {
 		whole = append(whole, i)
-		whole = append(whole, byHost[i]...)
+		whole = append(whole, byAnchor[i]...)
 	}
 	return whole
 }

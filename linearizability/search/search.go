@@ -90,8 +90,8 @@ func Check(spec model.Key, ops []model.Op, budget Budget, orders bool) Result {
 		return Result{Verdict: verdict.Violation}
 	}
 	kept := relevantOperations(ops)
-	kept, hosts := splitRedundantReads(spec, ops, kept)
-	result := run(newSearcher[model.State](newKeySpecification(spec, ops, kept), ops, kept, budget), hosts, orders)
+	kept, reads := splitRedundantReads(spec, ops, kept)
+	result := run(newSearcher[model.State](newKeySpecification(spec, ops, kept), ops, kept, budget), reads, orders)
 	if result.Verdict == verdict.Violation && porcupineAccepts(spec, ops) {
 		panic(fmt.Sprintf("search finds no order of %d operations, and porcupine does", len(ops)))
 	}
@@ -108,13 +108,13 @@ func CheckStore(ops []model.Op, budget Budget, orders bool) Result {
 }
 
 // run runs a search, verifies the linearization that it finds, and builds the Result.
-func run[S any](m *searcher[S], hosts []attachedRead, orders bool) Result {
+func run[S any](m *searcher[S], reads []attachedRead, orders bool) Result {
 	end := m.run(nil)
 	result := Result{Steps: m.steps, End: m.end}
 	switch {
 	case end != nil:
 		result.Verdict = verdict.Linearizable
-		order := reinsertReads(m.order(end), hosts)
+		order := reinsertReads(m.order(end), reads)
 		if err := m.spec.Replay(m.ops, order); err != nil {
 			panic(fmt.Sprintf("search accepted an order of %d of %d operations that is none: %v", len(order), len(m.ops), err))
 		}
@@ -124,7 +124,7 @@ func run[S any](m *searcher[S], hosts []attachedRead, orders bool) Result {
 	case m.end == Finished:
 		result.Verdict = verdict.Violation
 		if orders {
-			result.Partial = longestPartialOrders(m, hosts)
+			result.Partial = longestPartialOrders(m, reads)
 		}
 	}
 	return result
@@ -134,8 +134,8 @@ func run[S any](m *searcher[S], hosts []attachedRead, orders bool) Result {
 // that contain it, as porcupine's visualization shows them. Collecting them takes a second search
 // with the same steps, each of which may visit every operation. If that is too expensive, or the
 // deadline passes, the result is only the longest order of the first search.
-func longestPartialOrders[S any](m *searcher[S], hosts []attachedRead) [][]int32 {
-	longest := [][]int32{reinsertReads(m.order(m.deepest), hosts)}
+func longestPartialOrders[S any](m *searcher[S], reads []attachedRead) [][]int32 {
+	longest := [][]int32{reinsertReads(m.order(m.deepest), reads)}
 	if m.steps*int64(len(m.calls)) > partialWorkMax {
 		return longest
 	}
@@ -157,7 +157,7 @@ func longestPartialOrders[S any](m *searcher[S], hosts []attachedRead) [][]int32
 	for _, end := range ends {
 		if !taken[end] {
 			taken[end] = true
-			found = append(found, reinsertReads(again.order(end), hosts))
+			found = append(found, reinsertReads(again.order(end), reads))
 		}
 	}
 	slices.SortFunc(found, func(a, b []int32) int {

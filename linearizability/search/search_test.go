@@ -145,7 +145,7 @@ func TestSearchAgreesWithExhaustiveSearch(t *testing.T) {
 	require.Greater(t, count[verdict.Violation], histories/10)
 }
 
-// checkPartials verifies that a partial order is a legal beginning.
+// checkPartials verifies that each partial order is a legal prefix of a linearization.
 func checkPartials(t *testing.T, spec model.Key, ops []model.Op, partials [][]int32) {
 	t.Helper()
 	for n, order := range partials {
@@ -205,8 +205,8 @@ func TestUnknownWriteMayTakeEffectLateOrNever(t *testing.T) {
 	require.Equal(t, verdict.Violation, Check(model.Key{}, twice, Budget{}, false).Verdict)
 }
 
-// A contract gives an unknown write the revision that a read told of its value, which may still be
-// that of another write: one from before the recording began.
+// Under a contract, an unknown write gets the revision that a read reported for its value. That
+// revision may still belong to another write, from before the recording began.
 func TestUnknownWriteIsNotForcedToTakeEffectByItsRevision(t *testing.T) {
 	read := operation(2, history.Get, "a", 10, 20)
 	read.Revision, read.KeyRevision = 10, 7
@@ -254,7 +254,7 @@ func TestCompanionsGoWithTheirHosts(t *testing.T) {
 		operation(3, history.Get, "a", 5, 40),  // contains both
 		operation(4, history.Get, "a", 15, 40), // overlaps
 		operation(5, history.Get, "b", 0, 50),  // another value
-		operation(6, history.Put, "a", 0, 50),  // a write is none
+		operation(6, history.Put, "a", 0, 50),  // a write is never redundant
 	)
 	kept, hosts := splitRedundantReads(model.Key{}, ops, []int32{0, 1, 2, 3, 4, 5})
 	require.Equal(t, []int32{0, 3, 4, 5}, kept)
@@ -265,8 +265,8 @@ func TestCompanionsGoWithTheirHosts(t *testing.T) {
 	require.Empty(t, hosts)
 }
 
-// A condition that failed on the very value that it asks for fits nowhere, though its interval
-// contains that value's write.
+// A condition that failed on exactly the value that it requires is illegal everywhere, although its
+// interval contains the write of that value.
 func TestFailureOnTheValueAskedForIsAViolation(t *testing.T) {
 	failed := operation(2, history.Put, "b", 0, 30)
 	failed.Outcome, failed.Condition = history.ConditionFailed, history.Condition{Kind: history.ValueEquals, Value: history.Of("a")}
@@ -278,7 +278,8 @@ func TestFailureOnTheValueAskedForIsAViolation(t *testing.T) {
 	require.Equal(t, verdict.Linearizable, Check(model.Key{}, ops, Budget{}, false).Verdict)
 }
 
-// The search goes on from only one of two equal places, and compares only those of equal hash.
+// The search explores only one of two equal configurations, and compares only those with equal
+// hashes.
 func TestEqualityOfPlaces(t *testing.T) {
 	a, b := operation(1, history.Put, "a", 0, 10), unknown(operation(2, history.Put, "a", 0, 10))
 	ops := prepared(a, a, b, b)
@@ -308,7 +309,7 @@ func TestEqualityOfPlaces(t *testing.T) {
 	}
 }
 
-// A set says the same however it came about, and what it remembers is short.
+// Equal bitsets have the same window however they were built, and the window is short.
 func TestMembers(t *testing.T) {
 	r := rand.New(rand.NewPCG(7, 1))
 	for range 20 {
@@ -336,9 +337,9 @@ func TestMembers(t *testing.T) {
 	}
 }
 
-// hard returns operations that no order explains, and that a search takes long to give up on:
-// concurrent compare-and-sets from each of some values to each other, which all succeeded, and some
-// of them twice, so that no path takes all.
+// hard returns operations that are not linearizable and that take a long search to reject:
+// concurrent successful compare-and-sets between each pair of some values, some of them twice, so
+// that no path uses all of them.
 func hard(values int) []model.Op {
 	var all []history.Operation
 	swap := func(from, to int) {
@@ -404,8 +405,8 @@ func TestMemoryIsBounded(t *testing.T) {
 	require.Equal(t, MemorySpent, m.end)
 }
 
-// Searches that share a memory take turns once they have outgrown their part, and find the same as
-// alone.
+// Searches that share a Memory take turns once they exceed their share, and have the same results
+// as alone.
 func TestMemoryIsShared(t *testing.T) {
 	ops := hard(4)
 	budget := Budget{Steps: 20_000}
@@ -423,7 +424,7 @@ func TestMemoryIsShared(t *testing.T) {
 	}
 	require.Empty(t, budget.Memory.token)
 
-	budget.Memory.token <- struct{}{} // somebody who never ends
+	budget.Memory.token <- struct{}{} // a search that never ends
 	stop := make(chan struct{})
 	close(stop)
 	waiting := budget
@@ -434,8 +435,8 @@ func TestMemoryIsShared(t *testing.T) {
 	require.Equal(t, DeadlinePassed, Check(fromA, ops, waiting, true).End)
 }
 
-// What the search of an easy key takes grows with its length and no faster: steps, and bytes. That
-// there is no order for the last result is found as cheaply.
+// The steps and memory of the search of an easy key grow linearly with its length, also if the last
+// result is a violation.
 func TestLongHistoryTakesLinearTimeAndMemory(t *testing.T) {
 	for _, c := range []struct {
 		name         string

@@ -81,11 +81,11 @@ func (k *keySpecification) step(s model.State, c *call) (model.State, bool) {
 	if !k.Contract && !k.observed.revisions {
 		next.Revision = 0
 	}
-	nameless := c.unobserved
+	unobserved := c.unobserved
 	if c.op.Kind == history.Append && c.op.Writes() {
-		nameless = !k.observed.isObservable(next.Value, c.op.Invoke)
+		unobserved = !k.observed.isObservable(next.Value, c.op.Invoke)
 	}
-	if !nameless {
+	if !unobserved {
 		return next, true
 	}
 	if c.op.Outcome == history.Unknown && next == s {

@@ -91,15 +91,15 @@ func (t timeline) nextCandidate(invocation int32) int32 {
 // lift unlinks the events of a call when it is linearized.
 func (t timeline) lift(invocation int32) {
 	t.unlink(invocation)
-	if back := t[invocation].returnEvent; back != 0 {
-		t.unlink(back)
+	if ret := t[invocation].returnEvent; ret != 0 {
+		t.unlink(ret)
 	}
 }
 
 // unlift undoes the most recent lift that is not yet undone.
 func (t timeline) unlift(invocation int32) {
-	if back := t[invocation].returnEvent; back != 0 {
-		t.relink(back)
+	if ret := t[invocation].returnEvent; ret != 0 {
+		t.relink(ret)
 	}
 	t.relink(invocation)
 }

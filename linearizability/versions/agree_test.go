@@ -18,8 +18,8 @@ import (
 
 var histories = flag.Int("histories", 4000, "how many random histories both methods decide")
 
-// drawing makes random histories of a correct store.
-type drawing struct {
+// generator makes random histories of a correct store.
+type generator struct {
 	*rand.Rand
 	keys    int
 	unknown int // of 100 operations
@@ -27,14 +27,14 @@ type drawing struct {
 	now     naive
 }
 
-func (d *drawing) key() string { return string(rune('a' + d.IntN(d.keys))) }
+func (d *generator) key() string { return string(rune('a' + d.IntN(d.keys))) }
 
-func (d *drawing) value() string {
+func (d *generator) value() string {
 	d.values++
 	return fmt.Sprint("v", d.values)
 }
 
-func (d *drawing) span() (key, end string) {
+func (d *generator) span() (key, end string) {
 	switch d.IntN(4) {
 	case 0:
 		return d.key(), ""
@@ -47,7 +47,7 @@ func (d *drawing) span() (key, end string) {
 	return key, key + "z"
 }
 
-func (d *drawing) compare() history.Compare {
+func (d *generator) compare() history.Compare {
 	c := history.Compare{Relation: history.Relation(1 + d.IntN(4)), Target: history.Target(1 + d.IntN(4))}
 	c.Key, c.End = d.span()
 	if d.IntN(2) == 0 {
@@ -67,7 +67,7 @@ func (d *drawing) compare() history.Compare {
 	return c
 }
 
-func (d *drawing) get() history.Step {
+func (d *generator) get() history.Step {
 	s := history.Step{Kind: history.Get, Limit: int64(d.IntN(3)), CountOnly: d.IntN(8) == 0, KeysOnly: d.IntN(6) == 0, Reverse: d.IntN(4) == 0}
 	s.Key, s.End = d.span()
 	if d.IntN(5) == 0 && d.now.revision > 0 {
@@ -77,7 +77,7 @@ func (d *drawing) get() history.Step {
 }
 
 // steps draws steps that put no key twice.
-func (d *drawing) steps(free []string, depth int) []history.Step {
+func (d *generator) steps(free []string, depth int) []history.Step {
 	var list []history.Step
 	for range d.IntN(4) {
 		switch n := d.IntN(10); {
@@ -100,7 +100,7 @@ func (d *drawing) steps(free []string, depth int) []history.Step {
 	return list
 }
 
-func (d *drawing) operation() history.Operation {
+func (d *generator) operation() history.Operation {
 	o := history.Operation{Client: int32(d.IntN(4)), Kind: history.Transact, Key: history.SeveralKeys}
 	switch n := d.IntN(10); {
 	case n < 5:
@@ -140,8 +140,8 @@ func (d *drawing) operation() history.Operation {
 // draw returns a history of a correct store. Operations take effect in the order in which they are
 // drawn, and overlap.
 func draw(seed uint64, size, unknown int) *history.History {
-	d := &drawing{Rand: rand.New(rand.NewPCG(seed, 7)), keys: 2 + int(seed%3), unknown: unknown, now: newNaive()}
-	d.now.revision = 1 // 0 in a result means that it is not told
+	d := &generator{Rand: rand.New(rand.NewPCG(seed, 7)), keys: 2 + int(seed%3), unknown: unknown, now: newNaive()}
+	d.now.revision = 1 // 0 in a result means that it is not reported
 	h := &history.History{Origin: history.Origin{Revisions: history.Contract, Transactions: true}}
 	at := int64(0)
 	for range size {
@@ -156,7 +156,7 @@ func draw(seed uint64, size, unknown int) *history.History {
 			continue
 		}
 		if d.IntN(10) == 0 {
-			d.now.revision++ // somebody else's
+			d.now.revision++ // a write by a client outside the history
 		}
 		next, answer, _ := d.now.do(&o, d.now.revision+1)
 		d.now = next
@@ -166,7 +166,7 @@ func draw(seed uint64, size, unknown int) *history.History {
 			continue
 		}
 		if d.IntN(3) == 0 {
-			forget(d, &answer)
+			omitOptional(d, &answer)
 		}
 		h.Operations = append(h.Operations, answer)
 	}
@@ -174,8 +174,8 @@ func draw(seed uint64, size, unknown int) *history.History {
 	return h
 }
 
-// forget leaves out what a result may leave out.
-func forget(d *drawing, o *history.Operation) {
+// omitOptional removes optional parts of a result.
+func omitOptional(d *generator, o *history.Operation) {
 	if o.Kind != history.Transact {
 		if d.IntN(2) == 0 && o.Outcome == history.Done {
 			o.Existed = history.NotSaid
@@ -279,8 +279,7 @@ func newestOf(h *history.History) uint64 {
 	return newest
 }
 
-// Porcupine, with a model of its own, says the same of random histories, right ones and changed
-// ones.
+// Porcupine, with an independent model, agrees on random histories, both correct and mutated.
 func TestAgreesWithPorcupine(t *testing.T) {
 	counts := map[string]int{}
 	for seed := range uint64(*histories) {
@@ -318,8 +317,8 @@ func lines(h *history.History) []string {
 	return all
 }
 
-// Whoever knows where writes of unknown outcome took effect spares the search. A guess that does
-// not fit changes nothing.
+// Knowing the revisions of the writes of unknown outcome saves the search. A wrong guess changes
+// nothing.
 func TestGuesses(t *testing.T) {
 	put := func(value string) history.Operation {
 		return history.Operation{Kind: history.Put, Key: "k", Value: history.Of(value), Return: history.Forever}

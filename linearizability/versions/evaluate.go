@@ -320,10 +320,10 @@ func (e *evaluation) chooseBranches(compares []history.Compare, then, otherwise 
 			if i < len(results) {
 				inner = results[i]
 			}
-			told := e.noResult
+			noResult := e.noResult
 			e.noResult = e.noResult || i >= len(results)
 			ok := e.chooseBranches(n.Compares, n.Then, n.Else, inner.Succeeded, inner.Results, path)
-			if e.noResult = told; !ok {
+			if e.noResult = noResult; !ok {
 				return false
 			}
 		}
@@ -378,9 +378,9 @@ func related[T uint64 | string](r history.Relation, a, b T) bool {
 func (e *evaluation) executeSteps(ran []history.Step, results []history.StepResult, path *[]bool) bool {
 	for i := range ran {
 		s := &ran[i]
-		var told *history.StepResult
+		var result *history.StepResult
 		if i < len(results) && !e.noResult {
-			told = &results[i]
+			result = &results[i]
 		}
 		ok := true
 		switch s.Kind {
@@ -389,20 +389,20 @@ func (e *evaluation) executeSteps(ran []history.Step, results []history.StepResu
 				return e.fail(conflict{reason: sharedRevision, hi: int32(len(e.space.names)), step: s})
 			}
 			key := e.space.numbers[s.Key]
-			ok = e.checkPrevious(s, told, key, key+1)
+			ok = e.checkPrevious(s, result, key, key+1)
 			e.put(key, s.Value)
 		case history.Delete:
-			ok = e.delete(s, told)
+			ok = e.delete(s, result)
 		case history.Transact:
 			taken := (*path)[0]
 			*path = (*path)[1:]
 			var inner []history.StepResult
-			if told != nil {
-				inner = told.Results
+			if result != nil {
+				inner = result.Results
 			}
 			ok = e.executeSteps(branch(s.Nested, taken), inner, path)
 		default:
-			ok = s.Revision > 0 || e.checkRead(s, told)
+			ok = s.Revision > 0 || e.checkRead(s, result)
 		}
 		if !ok {
 			return false
@@ -412,22 +412,22 @@ func (e *evaluation) executeSteps(ran []history.Step, results []history.StepResu
 }
 
 // checkPrevious compares the previous pairs that a write returned with the pairs that it replaces.
-func (e *evaluation) checkPrevious(s *history.Step, told *history.StepResult, lo, hi int32) bool {
-	if told == nil || !s.Previous || e.unavailable && len(told.Pairs) == 0 {
+func (e *evaluation) checkPrevious(s *history.Step, result *history.StepResult, lo, hi int32) bool {
+	if result == nil || !s.Previous || e.unavailable && len(result.Pairs) == 0 {
 		return true
 	}
-	return e.checkPairs(s, told, lo, hi)
+	return e.checkPairs(s, result, lo, hi)
 }
 
-func (e *evaluation) delete(s *history.Step, told *history.StepResult) bool {
+func (e *evaluation) delete(s *history.Step, result *history.StepResult) bool {
 	lo, hi := e.space.span(s.Key, s.End)
-	if !e.checkPrevious(s, told, lo, hi) {
+	if !e.checkPrevious(s, result, lo, hi) {
 		return false
 	}
-	if n := e.space.count(lo, hi); told != nil && told.Deleted != n || !e.writes && n > 0 {
-		x := conflict{reason: wrongDeleted, lo: lo, hi: hi, step: s, result: told, actual: n, fix: aDelete}
-		if told != nil {
-			x.reported = told.Deleted
+	if n := e.space.count(lo, hi); result != nil && result.Deleted != n || !e.writes && n > 0 {
+		x := conflict{reason: wrongDeleted, lo: lo, hi: hi, step: s, result: result, actual: n, fix: aDelete}
+		if result != nil {
+			x.reported = result.Deleted
 		}
 		if n < x.reported {
 			x.fix = aPut
@@ -441,42 +441,42 @@ func (e *evaluation) delete(s *history.Step, told *history.StepResult) bool {
 }
 
 // checkRead compares the result of a read with the state.
-func (e *evaluation) checkRead(s *history.Step, told *history.StepResult) bool {
-	if told == nil || e.unavailable && len(told.Pairs) == 0 && told.Count == history.NotCounted {
+func (e *evaluation) checkRead(s *history.Step, result *history.StepResult) bool {
+	if result == nil || e.unavailable && len(result.Pairs) == 0 && result.Count == history.NotCounted {
 		return true
 	}
 	lo, hi := e.space.span(s.Key, s.End)
-	if !s.CountOnly && !e.checkPairs(s, told, lo, hi) {
+	if !s.CountOnly && !e.checkPairs(s, result, lo, hi) {
 		return false
 	}
 	n := e.space.count(lo, hi)
-	if told.Count != history.NotCounted && told.Count != n {
+	if result.Count != history.NotCounted && result.Count != n {
 		w := aDelete
-		if n < told.Count {
+		if n < result.Count {
 			w = aPut
 		}
-		return e.fail(conflict{reason: wrongCount, lo: lo, hi: hi, step: s, result: told, reported: told.Count, actual: n, fix: w})
+		return e.fail(conflict{reason: wrongCount, lo: lo, hi: hi, step: s, result: result, reported: result.Count, actual: n, fix: w})
 	}
 	return true
 }
 
 // checkPairs compares the pairs of a range with the state.
-func (e *evaluation) checkPairs(s *history.Step, told *history.StepResult, lo, hi int32) bool {
+func (e *evaluation) checkPairs(s *history.Step, result *history.StepResult, lo, hi int32) bool {
 	at := e.space.next(lo, hi)
 	if s.Reverse {
 		at = e.space.previous(hi, lo)
 	}
-	for i := range told.Pairs {
-		p := &told.Pairs[i]
+	for i := range result.Pairs {
+		p := &result.Pairs[i]
 		if at < lo || at >= hi || e.space.names[at] != p.Key {
 			key := e.space.numbers[p.Key]
 			if skipped := at >= lo && at < hi && (at < key) != s.Reverse; skipped {
 				key = at
 			}
-			return e.failOnKey(s, told, key, p)
+			return e.failOnKey(s, result, key, p)
 		}
 		if !e.checkPair(at, p, s.KeysOnly) {
-			e.bad.step, e.bad.result = s, told
+			e.bad.step, e.bad.result = s, result
 			return false
 		}
 		if s.Reverse {
@@ -486,13 +486,13 @@ func (e *evaluation) checkPairs(s *history.Step, told *history.StepResult, lo, h
 		}
 	}
 	more := at >= lo && at < hi
-	full := s.Limit > 0 && int64(len(told.Pairs)) == s.Limit
+	full := s.Limit > 0 && int64(len(result.Pairs)) == s.Limit
 	switch {
-	case more && !full && (!told.More || len(told.Pairs) == 0):
+	case more && !full && (!result.More || len(result.Pairs) == 0):
 		// a page may end early, but not before its first key
-		return e.failOnKey(s, told, at, nil)
-	case more != told.More && s.Kind == history.Get:
-		c := conflict{reason: wrongCount, lo: lo, hi: hi, step: s, result: told, reported: -1, fix: aPut}
+		return e.failOnKey(s, result, at, nil)
+	case more != result.More && s.Kind == history.Get:
+		c := conflict{reason: wrongCount, lo: lo, hi: hi, step: s, result: result, reported: -1, fix: aPut}
 		if more {
 			c.lo, c.hi, c.fix = at, at+1, aDelete
 			if s.Reverse {
@@ -508,9 +508,9 @@ func (e *evaluation) checkPairs(s *history.Step, told *history.StepResult, lo, h
 
 // failOnKey records a conflict on a key that is in only one of the result and the state. p is the
 // result's pair at that position.
-func (e *evaluation) failOnKey(s *history.Step, told *history.StepResult, key int32, p *history.Pair) bool {
+func (e *evaluation) failOnKey(s *history.Step, result *history.StepResult, key int32, p *history.Pair) bool {
 	if e.space.entries[key].present {
-		return e.fail(conflict{reason: missingKey, lo: key, step: s, result: told, fix: aDelete})
+		return e.fail(conflict{reason: missingKey, lo: key, step: s, result: result, fix: aDelete})
 	}
-	return e.fail(conflict{reason: returnedAbsentKey, lo: key, pair: *p, step: s, result: told, fix: fixForVersion(&e.space.entries[key], uint64(p.Revision))})
+	return e.fail(conflict{reason: returnedAbsentKey, lo: key, pair: *p, step: s, result: result, fix: fixForVersion(&e.space.entries[key], uint64(p.Revision))})
 }

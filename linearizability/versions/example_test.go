@@ -16,7 +16,7 @@ import (
 	"github.com/lockstepdb/lockstep/linearizability/verdict"
 )
 
-// The page of the format shows a history with several keys.
+// The documentation of the format has an example with multi-key operations.
 func TestTheExampleOfThePage(t *testing.T) {
 	page, err := os.ReadFile("../../docs/format/history.md")
 	require.NoError(t, err)
@@ -29,8 +29,7 @@ func TestTheExampleOfThePage(t *testing.T) {
 	require.Equal(t, example[1], text(t, h), "it is what the writer writes")
 }
 
-// long returns a history of many clients on many keys, some of whose operations have no outcome,
-// and takes no time that grows faster than it.
+// long returns, in linear time, a history of many clients on many keys with some unknown outcomes.
 func long(size, keys, unknown int) *history.History {
 	r := rand.New(rand.NewPCG(uint64(size), 3))
 	h := &history.History{Origin: history.Origin{Revisions: history.Contract, Transactions: true}}

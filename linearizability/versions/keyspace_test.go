@@ -8,7 +8,7 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// The set of bits answers as a walk over all keys does, at any size.
+// The bitset gives the same answers as a scan of all keys, at any size.
 func TestSpaceFindsAndCounts(t *testing.T) {
 	for _, size := range []int{1, 63, 64, 65, 4096, 9000} {
 		r := rand.New(rand.NewPCG(uint64(size), 1))

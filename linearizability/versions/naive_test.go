@@ -14,7 +14,7 @@ import (
 // naive is a store as a map that is copied for each write. It shares nothing with the package but
 // the types of histories.
 type naive struct {
-	revision uint64 // the newest that anything said
+	revision uint64 // the newest in any result
 	keys     map[string]history.Pair
 	past     map[uint64]map[string]history.Pair // the keys from a revision on
 }
@@ -148,8 +148,8 @@ func (n naive) run(start, keys map[string]history.Pair, steps []history.Step, re
 	return results, wrote
 }
 
-// do carries out an operation as the write of a revision and returns what it answers; wrote says
-// that it changed something.
+// do executes an operation as the write of a revision and returns its result. wrote is true if it
+// changed something.
 func (n naive) do(o *history.Operation, revision uint64) (next naive, answer history.Operation, wrote bool) {
 	answer = *o
 	answer.Outcome = history.Done
@@ -206,20 +206,21 @@ func (n naive) do(o *history.Operation, revision uint64) (next naive, answer his
 	return n, answer, wrote
 }
 
-// says says that an answer is what a result tells, which may tell less.
-func says(told, real *history.Operation) bool {
+// matches reports whether the oracle's result agrees with a recorded one, which may have less
+// detail.
+func matches(told, real *history.Operation) bool {
 	if told.Outcome != real.Outcome {
 		return false
 	}
 	if told.Kind == history.Transact {
 		t, r := told.Transaction, real.Transaction
-		return t.Succeeded == r.Succeeded && resultsSay(t.Results, r.Results, t.ReadsUnavailable)
+		return t.Succeeded == r.Succeeded && resultsMatch(t.Results, r.Results, t.ReadsUnavailable)
 	}
 	return (told.Existed == history.NotSaid || told.Existed == real.Existed) && (!told.HasObserved && told.Kind != history.Get || told.Observed == real.Observed) &&
 		(told.KeyRevision == 0 || told.KeyRevision == real.KeyRevision)
 }
 
-func resultsSay(told, real []history.StepResult, unavailable bool) bool {
+func resultsMatch(told, real []history.StepResult, unavailable bool) bool {
 	if unavailable && len(told) == 0 {
 		return true
 	}
@@ -228,7 +229,7 @@ func resultsSay(told, real []history.StepResult, unavailable bool) bool {
 	}
 	for i := range told {
 		t, r := told[i], real[i]
-		if t.Deleted != r.Deleted || t.Succeeded != r.Succeeded || !resultsSay(t.Results, r.Results, unavailable) {
+		if t.Deleted != r.Deleted || t.Succeeded != r.Succeeded || !resultsMatch(t.Results, r.Results, unavailable) {
 			return false
 		}
 		if unavailable && len(t.Pairs) == 0 && (t.Count == history.NotCounted || r.Count == 0) {
@@ -279,7 +280,7 @@ func bySearch(h *history.History, newest uint64) bool {
 			if o.Kind == history.Transact && onlyOldNaive(o.Transaction) && r <= uint64(o.Transaction.Then[0].Revision) {
 				r = max(n.revision, uint64(o.Transaction.Then[0].Revision)) // no matter when
 				n.revision = r
-				if _, real, _ := n.do(o, r); says(o, &real) {
+				if _, real, _ := n.do(o, r); matches(o, &real) {
 					return []any{n}
 				}
 				return nil
@@ -289,13 +290,13 @@ func bySearch(h *history.History, newest uint64) bool {
 			}
 			// It may have changed something, under its own revision; or nothing, at the newest.
 			if m, real, wrote := n.do(o, r); wrote {
-				if r > n.revision && says(o, &real) {
+				if r > n.revision && matches(o, &real) {
 					return []any{m}
 				}
 				return nil
 			}
 			n.revision = r
-			if _, real, _ := n.do(o, r); says(o, &real) {
+			if _, real, _ := n.do(o, r); matches(o, &real) {
 				return []any{n}
 			}
 			return nil

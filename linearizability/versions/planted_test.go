@@ -12,8 +12,8 @@ import (
 	"github.com/lockstepdb/lockstep/linearizability/verdict"
 )
 
-// planted are errors of a store. Each changes one operation so that its result is certainly wrong,
-// or says that it can't.
+// planted are bugs of a store. Each changes one operation so that its result is certainly wrong, or
+// reports that it does not apply.
 var planted = map[string]struct {
 	kinds []verdict.Kind
 	plant func(h *history.History, i int) bool
@@ -48,7 +48,8 @@ var planted = map[string]struct {
 		return old != nil
 	}},
 	"a missing key": {[]verdict.Kind{verdict.TornRange, verdict.LostUpdate}, func(h *history.History, i int) bool {
-		// Nobody deletes the whole time that the key is seen again at the same revision.
+		// No delete can explain the absence, because the key is later seen again at the same
+		// revision.
 		r := rangeResult(h, i)
 		if r == nil || len(r.Pairs) < 2 || !seenLater(h, i, &r.Pairs[1]) {
 			return false
@@ -73,7 +74,7 @@ var planted = map[string]struct {
 		return r != nil
 	}},
 	"a deleted key": {[]verdict.Kind{verdict.ResurrectedDelete, verdict.StaleRead}, func(h *history.History, i int) bool {
-		// It was deleted after somebody saw it.
+		// The key was deleted after a client saw it.
 		o := &h.Operations[i]
 		if o.Kind != history.Get || o.Outcome != history.Done || o.Observed.Present {
 			return false
@@ -129,7 +130,7 @@ func rangeResult(h *history.History, i int) *history.StepResult {
 	return r
 }
 
-// before returns the last version of a key before another one, as a put of it tells.
+// before returns the version of a key that precedes another, according to the put that wrote it.
 func before(h *history.History, p *history.Pair) *history.Pair {
 	var found *history.Pair
 	for i := range h.Operations {
@@ -148,8 +149,8 @@ func seenLater(h *history.History, i int, p *history.Pair) bool {
 	})
 }
 
-// Whatever the writes of unknown outcome did, one wrong result among thousands is found, and called
-// what it is.
+// Whatever the writes of unknown outcome did, one wrong result among thousands is found and
+// classified correctly.
 func TestPlantedErrors(t *testing.T) {
 	for name, p := range planted {
 		for seed := range uint64(12) {

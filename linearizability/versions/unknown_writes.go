@@ -170,8 +170,7 @@ func bit(b bool) int {
 func (c *checker) placeClaimed(claims []claim) *conflict {
 	at := claims[0].revision
 	candidates := c.candidateWrites(claims[0].key, claims[0].key+1, aPut)
-	// The last one that was asked for before is the likeliest: most writes take effect soon or
-	// never.
+	// Try the most recently invoked write first: most writes take effect soon or never.
 	slices.SortFunc(candidates, func(a, b int32) int {
 		return cmp.Or(cmp.Compare(c.unknown[b].floor, c.unknown[a].floor), cmp.Compare(a, b))
 	})

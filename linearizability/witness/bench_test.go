@@ -35,7 +35,7 @@ func each(b *testing.B, do func(b *testing.B, h *history.History)) {
 	}
 }
 
-// BenchmarkKey measures the first tier whole: partitioning, Prepare and Key.
+// BenchmarkKey measures the entire first tier: partitioning, Prepare and Key.
 func BenchmarkKey(b *testing.B) {
 	each(b, func(b *testing.B, h *history.History) {
 		accepted, keys := 0, 0
@@ -56,7 +56,7 @@ func BenchmarkKey(b *testing.B) {
 	})
 }
 
-// BenchmarkContract measures the judgement of the contract, partitioning included.
+// BenchmarkContract measures the check of the contract, including partitioning.
 func BenchmarkContract(b *testing.B) {
 	each(b, func(b *testing.B, h *history.History) {
 		for b.Loop() {

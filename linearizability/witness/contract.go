@@ -194,8 +194,8 @@ func changeOf(o *history.Operation) change {
 	case o.Existed == history.Yes:
 		return certainly
 	}
-	switch present, told := impliedPresence(o.Condition); {
-	case !told:
+	switch present, implied := impliedPresence(o.Condition); {
+	case !implied:
 		return perhaps
 	case present:
 		return certainly
@@ -203,9 +203,9 @@ func changeOf(o *history.Operation) change {
 	return never
 }
 
-// impliedPresence returns whether the key is present if the condition holds. told is false if the
-// condition implies neither.
-func impliedPresence(c history.Condition) (present, told bool) {
+// impliedPresence returns whether the key is present if the condition holds. implied is false if
+// the condition implies neither presence nor absence.
+func impliedPresence(c history.Condition) (present, implied bool) {
 	switch c.Kind {
 	case history.MustExist:
 		return true, true

@@ -67,9 +67,9 @@ func smallLoad(r *rand.Rand, seed uint64) load {
 	return l
 }
 
-// TestContractAccusesOnlyTheImpossible mutates small histories and asks two searches through all
-// orders about each that is accused: the oracle, which knows the whole contract, and the shared
-// model, which sees less: see modelled.
+// TestContractAccusesOnlyTheImpossible mutates small histories, and confirms each reported
+// violation with two brute-force searches: the oracle, which knows the entire contract, and the
+// shared model, which sees less (see modelled).
 func TestContractAccusesOnlyTheImpossible(t *testing.T) {
 	r := rand.New(rand.NewPCG(3, 4))
 	accused, impossible := 0, 0
@@ -99,9 +99,9 @@ func TestContractAccusesOnlyTheImpossible(t *testing.T) {
 	require.Greater(t, accused, impossible*6/10)
 }
 
-// modelled says whether the model sees the breach, too: each result has a revision, Prepare knows
-// the revision of each put, and each key revision is one of those. To the model, a value whose
-// revision is not told may have any.
+// modelled reports whether the model can see the violation, too: each result has a revision,
+// Prepare knows the revision of each put, and each key revision is one of those. In the model, a
+// value of unknown revision may have any.
 func modelled(h *history.History, c verdict.Contradiction) bool {
 	if c.Kind == verdict.RevisionMismatch || h.Origin.Initial.Present {
 		return false

@@ -45,13 +45,13 @@ func mutate(r *rand.Rand, h *history.History) {
 				o.Return = o.Invoke + length
 			}
 		}
-		mend(o)
+		normalize(o)
 	}
 	h.Sort()
 }
 
-// mend removes what no reader of histories would produce.
-func mend(o *history.Operation) {
+// normalize removes what no reader of histories would produce.
+func normalize(o *history.Operation) {
 	if o.Kind == history.Get {
 		o.Existed, o.Condition = history.NotSaid, history.Condition{}
 		if o.Outcome == history.ConditionFailed {

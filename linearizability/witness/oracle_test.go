@@ -6,9 +6,9 @@ import (
 	"github.com/lockstepdb/lockstep/linearizability/history"
 )
 
-// oracle is a second implementation of the contract that is too dumb to be wrong: it tries all
-// orders of all operations over all keys, and all revisions for writes whose results tell none.
-// Stale reads take part as reads that may be as old as they like.
+// oracle is a brute-force implementation of the contract: it tries all orders of all operations on
+// all keys, and all revisions for writes whose results report none. Stale reads take part as reads
+// that may be arbitrarily old.
 type oracle struct {
 	ops     []history.Operation
 	initial history.Value
@@ -97,7 +97,7 @@ func (o *oracle) apply(op history.Operation, was held) bool {
 	switch {
 	case op.Outcome == history.Unknown:
 		if !holds && !open || op.Kind == history.Delete && !was.value.Present {
-			return false // to leave it out is the same
+			return false // equivalent to omitting it
 		}
 		return o.write(op, was)
 	case op.Kind == history.Get || op.Outcome == history.ConditionFailed:
@@ -124,8 +124,8 @@ func (o *oracle) apply(op history.Operation, was held) bool {
 	return o.write(op, was)
 }
 
-// is says whether the key may have a mod revision. That of the initial state is any, below all
-// revisions of the run.
+// is reports whether the key may have a mod revision. The initial state may have any revision below
+// all revisions of the run.
 func (h held) is(revision uint64) bool { return h.value.Present && (!h.written || h.mod == revision) }
 
 // old says whether the initial state may have had a revision, and remembers that it had.

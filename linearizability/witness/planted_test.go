@@ -11,8 +11,8 @@ import (
 	"github.com/lockstepdb/lockstep/linearizability/verdict"
 )
 
-// site is a correct history in which a breach is planted. Its revisions are all even, so that odd
-// ones are free.
+// site is a correct history in which a violation is planted. Its revisions are all even, so that
+// odd ones are free.
 type site struct {
 	*history.History
 	r *rand.Rand
@@ -93,8 +93,7 @@ func (s site) old(o *history.Operation, want func(put, after *history.Operation)
 	return true
 }
 
-// planted are breaches: each function plants one and returns the operation that commits it, or
-// none.
+// planted are violations: each function plants one and returns the offending operation, or none.
 var planted = []struct {
 	name  string
 	kind  verdict.Kind
@@ -212,7 +211,7 @@ var planted = []struct {
 			if o.Kind != history.Put || o.Outcome != history.ConditionFailed || o.Condition.Kind != history.RevisionEquals {
 				return false
 			}
-			return s.rivalled(o)
+			return s.plantDoubleCAS(o)
 		})
 	}},
 	{"two writes create one key", verdict.DoubleCompareAndSet, func(s site) int32 {
@@ -220,7 +219,7 @@ var planted = []struct {
 			if o.Kind != history.Put || o.Outcome != history.ConditionFailed || o.Condition.Kind != history.MustNotExist || s.unknown(o.Key) {
 				return false
 			}
-			return s.rivalled(o)
+			return s.plantDoubleCAS(o)
 		})
 	}},
 	{"a read names another write of its key", verdict.RevisionMismatch, func(s site) int32 {
@@ -359,9 +358,9 @@ func (s site) before(o *history.Operation) *history.Operation {
 	return last
 }
 
-// rivalled makes a failed condition hold at a free revision, if the key's newest write succeeded on
-// the same condition.
-func (s site) rivalled(o *history.Operation) bool {
+// plantDoubleCAS makes a failed condition succeed at a free revision, if the key's newest write
+// succeeded on the same condition.
+func (s site) plantDoubleCAS(o *history.Operation) bool {
 	o.Revision++
 	before := s.before(o)
 	if before == nil || before.Condition != o.Condition {

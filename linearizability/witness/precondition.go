@@ -108,10 +108,10 @@ func (t *keyHistory) withObservation(d precondition, o *history.Operation) preco
 
 // withTrueCondition completes d from a condition that held.
 func (d precondition) withTrueCondition(c history.Condition) precondition {
-	there, told := impliedPresence(c)
+	present, implied := impliedPresence(c)
 	switch {
-	case !told:
-	case !there:
+	case !implied:
+	case !present:
 		d.kind = isAbsent
 	case c.Kind == history.MustExist:
 		d.kind = isPresent
@@ -125,10 +125,10 @@ func (d precondition) withTrueCondition(c history.Condition) precondition {
 
 // withFalseCondition completes d from a condition that failed.
 func (d precondition) withFalseCondition(c history.Condition) precondition {
-	there, told := impliedPresence(c)
+	present, implied := impliedPresence(c)
 	switch {
-	case !told:
-	case !there:
+	case !implied:
+	case !present:
 		d.kind = isPresent
 	case c.Kind == history.MustExist:
 		d.kind = isAbsent

@@ -11,8 +11,7 @@ import (
 	"github.com/lockstepdb/lockstep/linearizability/verdict"
 )
 
-// builder writes small histories: each operation takes from its number times ten to five later,
-// unless changed.
+// builder builds small histories. By default operation n runs from time 10n to 10n+5.
 type builder struct{ h history.History }
 
 func contract() *builder {

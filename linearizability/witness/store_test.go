@@ -22,13 +22,13 @@ type load struct {
 	stale, conditional int
 	rich               bool // also appends and compare-and-set by value, which Lockstep lacks
 	repeated           bool // values repeat
-	mute               int  // results that lose some of what they tell
-	blindFailures      bool // failed conditions do not tell the value, as in Lockstep
+	mute               int  // results that omit some of their fields
+	blindFailures      bool // failed conditions omit the value, as in Lockstep
 	initial            history.Value
 	base               uint64 // the revision before the first operation
 }
 
-// store is the copy.
+// store is the simulated store.
 type store struct {
 	load
 	random   *rand.Rand
@@ -141,7 +141,7 @@ func (s *store) call(e event) {
 	s.push(event{at: e.at + took + s.random.Int64N(3), client: e.client, op: -1})
 }
 
-// request chooses what to ask.
+// request chooses a request.
 func (s *store) request(client, key int) history.Operation {
 	o := history.Operation{Kind: history.Get}
 	switch n := s.random.IntN(10); {
@@ -212,7 +212,7 @@ func (s *store) effect(i int) {
 		s.clients[o.Client][key] = r.now().mod
 	}
 	if s.chance(s.mute) {
-		s.forget(o)
+		s.omitField(o)
 	}
 }
 
@@ -271,8 +271,8 @@ func (s *store) write(o *history.Operation, r *record, was storedVersion) {
 	r.versions = append(r.versions, now)
 }
 
-// forget takes something from a result.
-func (s *store) forget(o *history.Operation) {
+// omitField removes a field from a result.
+func (s *store) omitField(o *history.Operation) {
 	switch s.random.IntN(5) {
 	case 0:
 		o.Existed = history.NotSaid

@@ -85,12 +85,12 @@ func (r rule) buildPlan(ops []model.Op) (plan, bool) {
 	p := plan{slots: make([]slot, 0, len(ops))}
 	for i, o := range ops {
 		at := int32(i)
-		revision, behind, fixed := r.positionOf(o)
+		revision, after, fixed := r.positionOf(o)
 		switch {
 		case o.Kind == history.Transact || revision > revisionMax:
 			return plan{}, false
 		case fixed:
-			p.slots = append(p.slots, slot{revision<<1 | behind, o.Invoke, at, changeOf(o.Operation) == perhaps})
+			p.slots = append(p.slots, slot{revision<<1 | after, o.Invoke, at, changeOf(o.Operation) == perhaps})
 		case o.Outcome == history.Unknown:
 			p.unobserved = append(p.unobserved, at)
 		case changeOf(o.Operation) == certainly:
@@ -108,10 +108,10 @@ func (r rule) buildPlan(ops []model.Op) (plan, bool) {
 	return p, true
 }
 
-// positionOf returns the revision by which an operation is ordered. behind is 1 if the operation
+// positionOf returns the revision by which an operation is ordered. after is 1 if the operation
 // follows the write of that revision, and 0 if it is that write. fixed is false if the operation
 // gets no slot.
-func (r rule) positionOf(o model.Op) (revision, behind uint64, fixed bool) {
+func (r rule) positionOf(o model.Op) (revision, after uint64, fixed bool) {
 	switch {
 	case o.Outcome == history.Unknown:
 		return o.Wrote, 0, o.Wrote != 0

@@ -14,8 +14,8 @@ import (
 // tally counts keys.
 type tally struct{ keys, accepted, unprepared int }
 
-// judgeKeys runs Key on every key, and replays each order that it accepts.
-func (c *tally) judgeKeys(t *testing.T, h *history.History) {
+// checkKeys runs Key on every key, and replays each order that it accepts.
+func (c *tally) checkKeys(t *testing.T, h *history.History) {
 	spec := model.Key{Initial: h.Origin.Initial, Contract: h.Origin.Revisions == history.Contract}
 	for _, part := range h.Partitions() {
 		p, err := model.Prepare(h, part.Operations)
@@ -59,9 +59,9 @@ func TestKeyAcceptsACorrectStore(t *testing.T) {
 				h := l.run()
 				h.Origin.Revisions = []history.Revisions{history.Hints, history.Contract}[n%2]
 				if c.name == "deletes do not tell" {
-					silence(h)
+					omitExisted(h)
 				}
-				count.judgeKeys(t, h)
+				count.checkKeys(t, h)
 			}
 			t.Logf("%+v", count)
 			require.GreaterOrEqual(t, float64(count.accepted), c.share*float64(count.keys))
@@ -69,8 +69,8 @@ func TestKeyAcceptsACorrectStore(t *testing.T) {
 	}
 }
 
-// silence makes deletes not say whether they found the key.
-func silence(h *history.History) {
+// omitExisted makes deletes omit whether they found the key.
+func omitExisted(h *history.History) {
 	for i := range h.Operations {
 		if o := &h.Operations[i]; o.Kind == history.Delete {
 			o.Existed = history.NotSaid
@@ -78,7 +78,7 @@ func silence(h *history.History) {
 	}
 }
 
-// TestKeyAcceptsOnlyWhatReplays judges histories that need not have an order.
+// TestKeyAcceptsOnlyWhatReplays checks histories that may not be linearizable.
 func TestKeyAcceptsOnlyWhatReplays(t *testing.T) {
 	r := rand.New(rand.NewPCG(9, 10))
 	var count tally
@@ -86,7 +86,7 @@ func TestKeyAcceptsOnlyWhatReplays(t *testing.T) {
 		h := smallLoad(r, uint64(n)).run()
 		h.Origin.Revisions = []history.Revisions{history.Hints, history.Contract}[n%2]
 		mutate(r, h)
-		count.judgeKeys(t, h)
+		count.checkKeys(t, h)
 	}
 	t.Logf("%+v", count)
 	require.Greater(t, count.accepted, count.keys/10)
@@ -147,7 +147,7 @@ func TestKey(t *testing.T) {
 	}
 }
 
-// TestKeyGivesUpInTime has a key on which every place could try every spare operation.
+// TestKeyGivesUpInTime has a key on which every slot could try every unobserved operation.
 func TestKeyGivesUpInTime(t *testing.T) {
 	b := contract()
 	for range 20000 {
@@ -165,8 +165,8 @@ func TestKeyGivesUpInTime(t *testing.T) {
 	require.Equal(t, -1, w.probes, "it stops when the probes are used up")
 }
 
-// One of two deletes at one revision made it, and the other found nothing: only one of them says
-// which, and not the one that began first.
+// Of two deletes at the same revision, one created it and the other found nothing. Only the delete
+// that was invoked later reports which it is.
 func TestADeleteThatSaysMoreGoesFirst(t *testing.T) {
 	h, err := history.Read(strings.NewReader(`{"format":"lockstep-history","version":1,"unit":"ns","revisions":"contract"}
 {"event":"invoke","id":1,"at":1,"client":1,"kind":"put","key":"k","value":"v"}
@@ -179,6 +179,6 @@ func TestADeleteThatSaysMoreGoesFirst(t *testing.T) {
 	require.NoError(t, err)
 	h.Sort()
 	var c tally
-	c.judgeKeys(t, h)
+	c.checkKeys(t, h)
 	require.Equal(t, tally{keys: 1, accepted: 1}, c)
 }

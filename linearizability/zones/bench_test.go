@@ -36,8 +36,8 @@ func (w workload) check(b *testing.B, certify bool) {
 	}
 }
 
-// BenchmarkCheck decides a million operations on one processor. What a run needs beside the
-// operations is bytes/op.
+// BenchmarkCheck decides a million operations on one CPU. bytes/op is the memory needed in addition
+// to the operations.
 func BenchmarkCheck(b *testing.B) {
 	defer runtime.GOMAXPROCS(runtime.GOMAXPROCS(1))
 	writes := mix{get: 1, put: 1, spread: 8}

@@ -13,19 +13,21 @@ import (
 //
 // A verdict depends on the times only through the relation "a returned before b was invoked", which
 // is an interval order. Each interval order of n operations has exactly one representation by
-// closed intervals [l, r] of integers 0 <= l <= r < m in which every integer below m is somebody's
-// l and somebody's r (Greenough 1976; Fishburn 1985). orders lists these: all multisets of n such
-// intervals, for every m up to n. Their number is known (Bousquet-Mélou and others 2010): 1, 2, 5,
-// 15, 53, which the test verifies. In this form the intervals touch wherever they can, so ties are
-// part of it. Each history is also checked in the form in which no two times are equal.
+// closed intervals [l, r] of integers 0 <= l <= r < m in which every integer below m is the l of
+// some interval and the r of some interval (Greenough 1976; Fishburn 1985). orders lists these: all
+// multisets of n such intervals, for every m up to n. Their number is known (Bousquet-Mélou and
+// others 2010): 1, 2, 5, 15, 53, which the test verifies. In this form the intervals touch wherever
+// they can, so ties are covered. Each history is also checked in a form in which no two times are
+// equal.
 //
-// An operation of unknown outcome precedes nothing, so that it is one with r = m-1; its return is
-// then Forever.
+// An operation of unknown outcome precedes nothing, so it is one with r = m-1; its return is then
+// Forever.
 //
-// Values only matter by who wrote them. Operation i writes value i, so that distinct values are the
-// premise, and a result or condition refers to the initial value, to a writer or to nobody.
-// Operations with equal intervals are exchangeable, so that it is enough to have their kinds in
-// ascending order. Clients do not matter, so that histories of any number of them are covered.
+// Values matter only through the operation that wrote them. Operation i writes value i, so values
+// are distinct, and a result or condition refers to the initial value, to a writer, or to a value
+// that was never written. Operations with equal intervals are exchangeable, so it is enough to have
+// their kinds in ascending order. Clients do not matter, so histories with any number of them are
+// covered.
 
 // interval is an operation's time in the canonical form.
 type interval struct{ l, r int }
@@ -66,8 +68,8 @@ func tight(intervals []interval, m int) bool {
 	return begins == 1<<m-1 && ends == 1<<m-1
 }
 
-// deed is a kind of operation in the enumeration.
-type deed struct {
+// operationKind is a kind of operation in the enumeration.
+type operationKind struct {
 	name   string
 	puts   bool // it writes a value
 	refers bool // it has a value to refer to
@@ -76,7 +78,7 @@ type deed struct {
 	make func(o *history.Operation, ref history.Value, revision uint64)
 }
 
-func (d deed) String() string { return d.name }
+func (d operationKind) String() string { return d.name }
 
 func put(outcome history.Outcome, kind history.ConditionKind) func(*history.Operation, history.Value, uint64) {
 	return func(o *history.Operation, ref history.Value, revision uint64) {
@@ -120,7 +122,7 @@ func getAbsent(o *history.Operation, _ history.Value, _ uint64) {
 func revisionOf(i int) uint64 { return uint64(7 + 5*i%11) }
 
 // basic has the conditional and unconditional writes and reads of a register.
-var basic = []deed{
+var basic = []operationKind{
 	{"get", false, true, get},
 	{"put", true, false, put(history.Done, history.Always)},
 	{"unknown put", true, false, put(history.Unknown, history.Always)},
@@ -129,7 +131,7 @@ var basic = []deed{
 }
 
 // absent has deletes.
-var absent = []deed{
+var absent = []operationKind{
 	{"get", false, true, get},
 	{"get absent", false, false, getAbsent},
 	{"put", true, false, put(history.Done, history.Always)},
@@ -142,7 +144,7 @@ var absent = []deed{
 }
 
 // full has everything that the tier takes.
-var full = append(append([]deed{}, absent...), []deed{
+var full = append(append([]operationKind{}, absent...), []operationKind{
 	{"cas", true, true, put(history.Done, history.ValueEquals)},
 	{"unknown cas", true, true, put(history.Unknown, history.ValueEquals)},
 	{"put at revision", true, true, put(history.Done, history.RevisionEquals)},
@@ -169,8 +171,8 @@ type enumeration struct {
 	t       *testing.T
 	oracle  oracle
 	spec    model.Key
-	deeds   []deed
-	phantom bool // results may refer to values that nobody wrote
+	deeds   []operationKind
+	phantom bool // results may refer to values that were never written
 	always  bool // the tier must decide every history
 
 	order      []interval
@@ -269,7 +271,7 @@ func (e *enumeration) build() {
 		e.deeds[kind].make(o, value, revision)
 		a := &e.apart[i]
 		*a = *o
-		// Invocations first, then returns: whoever touched is still concurrent.
+		// Invocations come before returns, so intervals that touched remain concurrent.
 		n := int64(len(e.order))
 		a.Invoke, a.Return = o.Invoke*2*n+int64(i), o.Return*2*n+n+int64(i)
 		e.ops[i], e.apartOps[i] = model.Op{Operation: o}, model.Op{Operation: a}
@@ -285,7 +287,7 @@ func (e *enumeration) build() {
 func (e *enumeration) check() {
 	e.build()
 	e.histories++
-	r := e.oracle.mustJudge(e.t, e.spec, e.ops)
+	r := e.oracle.mustVerify(e.t, e.spec, e.ops)
 	apart := Check(e.spec, e.apartOps, true)
 	if r.Linearizable != apart.Linearizable && r.Applies && apart.Applies {
 		e.t.Fatalf("ties make a difference:\n%+v\n%s\n%+v\n%s", r, text(e.spec, e.ops), apart, text(e.spec, e.apartOps))
@@ -340,7 +342,7 @@ func TestAllSmallHistories(t *testing.T) {
 	}
 	for _, c := range []struct {
 		name    string
-		deeds   []deed
+		deeds   []operationKind
 		size    int
 		initial history.Value
 		always  bool

@@ -75,6 +75,6 @@ func FuzzCheck(f *testing.F) {
 	f.Add([]byte{0, 1, 0, 0, 0, 1, 0, 3 + 32, 0, 0, 2, 1, 0, 0, 0, 0, 4, 1})
 	f.Fuzz(func(t *testing.T, b []byte) {
 		spec, ops := decode(b)
-		(&oracle{}).mustJudge(t, spec, ops)
+		(&oracle{}).mustVerify(t, spec, ops)
 	})
 }

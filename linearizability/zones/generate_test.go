@@ -10,15 +10,15 @@ import (
 
 // mix says which operations a generated history has.
 type mix struct {
-	name         string
-	get, put     int // weights
-	cas, conduct int // compare-and-sets; all other conditions
-	remove       int // deletes
-	initial      history.Value
-	revisions    history.Revisions
-	unknown      int // in percent
-	silent       int // failed conditions that do not tell what they met, in percent
-	spread       int // how many operations an operation overlaps in each direction, at most
+	name             string
+	get, put         int // weights
+	cas, conditional int // compare-and-sets; all other conditions
+	remove           int // deletes
+	initial          history.Value
+	revisions        history.Revisions
+	unknown          int // in percent
+	silent           int // percent of failed conditions that omit the value found
+	spread           int // how many operations an operation overlaps in each direction, at most
 }
 
 // register is a register whose operations take effect one after the other: what it makes is
@@ -54,7 +54,7 @@ func generate(random *rand.Rand, m mix, n int) *history.History {
 // call makes up an operation and answers it.
 func (r *register) call(o *history.Operation) {
 	m := r.mix
-	switch at := r.random.IntN(m.get + m.put + m.cas + m.conduct + m.remove); {
+	switch at := r.random.IntN(m.get + m.put + m.cas + m.conditional + m.remove); {
 	case at < m.get:
 		o.Kind = history.Get
 	case at < m.get+m.put:
@@ -62,12 +62,12 @@ func (r *register) call(o *history.Operation) {
 	case at < m.get+m.put+m.cas:
 		r.fresh(o)
 		r.expect(o)
-	case at < m.get+m.put+m.cas+m.conduct:
+	case at < m.get+m.put+m.cas+m.conditional:
 		r.fresh(o)
 		if r.random.IntN(4) == 0 {
 			o.Kind = history.Delete
 		}
-		r.demand(o)
+		r.setCondition(o)
 	default:
 		o.Kind = history.Delete
 		if r.random.IntN(6) == 0 {
@@ -93,8 +93,8 @@ func (r *register) expect(o *history.Operation) {
 	}
 }
 
-// demand sets any other condition, mostly one that holds.
-func (r *register) demand(o *history.Operation) {
+// setCondition sets any other condition, mostly one that holds.
+func (r *register) setCondition(o *history.Operation) {
 	switch at := r.random.IntN(3); {
 	case r.random.IntN(4) == 0:
 		o.Condition.Kind = [...]history.ConditionKind{history.MustNotExist, history.MustExist, history.RevisionEquals}[at]
@@ -115,7 +115,7 @@ func (r *register) answer(o *history.Operation) {
 	state := model.State{Value: r.value, Revision: r.revision}
 	if o.Kind == history.Get {
 		o.Observed = r.value
-		r.tell(o)
+		r.addRevisions(o)
 		return
 	}
 	succeeded := *o
@@ -124,17 +124,17 @@ func (r *register) answer(o *history.Operation) {
 		if o.HasObserved = r.random.IntN(100) >= m.silent; o.HasObserved {
 			o.Observed = r.value
 		}
-		r.tell(o)
+		r.addRevisions(o)
 		return
 	}
-	if r.random.IntN(3) > 0 && (o.Kind == history.Delete || r.mix.conduct > 0 && r.random.IntN(4) == 0) {
+	if r.random.IntN(3) > 0 && (o.Kind == history.Delete || r.mix.conditional > 0 && r.random.IntN(4) == 0) {
 		o.Existed = history.No
 		if r.value.Present {
 			o.Existed = history.Yes
 		}
 	}
 	if o.Kind == history.Delete && !r.value.Present {
-		r.tell(o)
+		r.addRevisions(o)
 		return
 	}
 	r.store += 1 + uint64(r.random.IntN(3))
@@ -148,14 +148,15 @@ func (r *register) answer(o *history.Operation) {
 	}
 }
 
-// tell adds the revisions of a result that changed nothing.
-func (r *register) tell(o *history.Operation) {
+// addRevisions adds the revisions to a result that changed nothing.
+func (r *register) addRevisions(o *history.Operation) {
 	if r.mix.revisions != history.NoRevisions {
 		o.Revision, o.KeyRevision = r.store, r.revision
 	}
 }
 
-// damage changes something that mostly matters. It says whether a value may be attempted twice now.
+// damage makes a change that usually breaks linearizability. It reports whether a value may now be
+// attempted twice.
 func damage(random *rand.Rand, operations []history.Operation) (twice bool) {
 	a, b := &operations[random.IntN(len(operations))], &operations[random.IntN(len(operations))]
 	switch random.IntN(9) {
@@ -199,9 +200,8 @@ func damage(random *rand.Rand, operations []history.Operation) (twice bool) {
 	return twice
 }
 
-// prepare returns a history's only key. guessed says that a revision was guessed, so that a
-// rejection proves nothing of the history; of the operations as they were prepared it is one all
-// the same.
+// prepare returns a history's only key. guessed is true if a revision was guessed. A rejection then
+// proves nothing about the history, but is still correct for the operations as prepared.
 func prepare(h *history.History) (spec model.Key, ops []model.Op, guessed bool, err error) {
 	h.Sort()
 	all := make([]int32, len(h.Operations))

@@ -11,7 +11,7 @@ import (
 	"github.com/lockstepdb/lockstep/linearizability/model"
 )
 
-// oracle is the dumb second implementation: it tries all orders by the model. It knows nothing of
+// oracle is a brute-force checker: it tries all orders against the model, and knows nothing about
 // values, clusters or zones.
 type oracle struct {
 	spec     model.Key
@@ -22,7 +22,7 @@ type oracle struct {
 	tried  map[searched]struct{}
 }
 
-// searched is where a search has been.
+// searched is a configuration that the oracle has visited.
 type searched struct {
 	placed uint32
 	state  model.State
@@ -73,9 +73,9 @@ func (o *oracle) from(placed uint32, state model.State) bool {
 	return false
 }
 
-// judge compares Check's result with the oracle and verifies what it returns as proof: the order by
-// replay, the conflict by the oracle. It returns what is wrong, or "".
-func (o *oracle) judge(spec model.Key, ops []model.Op, r Result) string {
+// verify compares Check's result with the oracle, and verifies its evidence: an order by replay,
+// and a conflict by the oracle. It returns what is wrong, or "".
+func (o *oracle) verify(spec model.Key, ops []model.Op, r Result) string {
 	plain := spec
 	plain.Contract = false
 	switch {
@@ -110,19 +110,19 @@ func (o *oracle) contradictory(spec model.Key, ops []model.Op, conflict []int32)
 		return fmt.Sprintf("the conflict %v is larger than it need be", conflict)
 	}
 	if o.linearizable(spec, around(ops, conflict, true)) &&
-		(!needy(ops, conflict) || o.linearizable(spec, around(ops, conflict, false)) || o.linearizable(spec, alone(ops, conflict))) {
+		(!needsPresent(ops, conflict) || o.linearizable(spec, around(ops, conflict, false)) || o.linearizable(spec, alone(ops, conflict))) {
 		return fmt.Sprintf("the conflict %v can be explained", conflict)
 	}
 	return ""
 }
 
-// needy says that some operation of a conflict must find the key present.
-func needy(ops []model.Op, conflict []int32) bool {
+// needsPresent reports whether some operation of a conflict must find the key present.
+func needsPresent(ops []model.Op, conflict []int32) bool {
 	return slices.ContainsFunc(conflict, func(i int32) bool { return preconditionOf(&ops[i]).kind == wantPresent })
 }
 
-// around returns a conflict among the other writes, of unknown outcome; or only the deletes of them
-// are.
+// around returns a conflict together with the other writes, all of which, or only the deletes, get
+// an unknown outcome.
 func around(ops []model.Op, conflict []int32, puts bool) []model.Op {
 	var rest []model.Op
 	for i, op := range ops {
@@ -165,9 +165,8 @@ func alone(ops []model.Op, conflict []int32) []model.Op {
 	return rest
 }
 
-// plain says that a history has reads and unconditional writes only, which say nothing of what they
-// found. Of writes that did find the key a conflict may need any number: each could have been what
-// another found.
+// plain reports whether a history has only reads and blind writes. Otherwise a conflict may need
+// any number of writes, since each could be what another write found.
 func plain(ops []model.Op) bool {
 	for _, o := range ops {
 		if o.Kind != history.Get && (o.Kind != history.Put || o.Condition.Kind != history.Always) || o.Outcome == history.ConditionFailed ||
@@ -192,11 +191,11 @@ func text(spec model.Key, ops []model.Op) string {
 	return b.String()
 }
 
-// mustJudge checks a history and fails the test if anything is wrong with the result.
-func (o *oracle) mustJudge(t testing.TB, spec model.Key, ops []model.Op) Result {
+// mustVerify checks a history and fails the test if anything is wrong with the result.
+func (o *oracle) mustVerify(t testing.TB, spec model.Key, ops []model.Op) Result {
 	t.Helper()
 	r := Check(spec, ops, true)
-	if wrong := o.judge(spec, ops, r); wrong != "" {
+	if wrong := o.verify(spec, ops, r); wrong != "" {
 		t.Fatalf("%s\n%+v\n%s", wrong, r, text(spec, ops))
 	}
 	return r

@@ -19,10 +19,10 @@ var mixes = []mix{
 	{name: "deletes", get: 4, put: 4, remove: 3, silent: 10, unknown: 10, spread: 3},
 	{name: "deletes that hint", get: 4, put: 4, remove: 3, silent: 10, unknown: 10, spread: 3, revisions: history.Hints},
 	{name: "deletes by contract", get: 4, put: 4, remove: 3, cas: 1, silent: 10, unknown: 15, spread: 4, revisions: history.Contract},
-	{name: "locks", put: 1, conduct: 4, remove: 4, get: 1, silent: 10, unknown: 10, spread: 3},
-	{name: "everything", get: 4, put: 2, cas: 2, conduct: 3, remove: 2, silent: 10, unknown: 20, spread: 4, revisions: history.Hints},
-	{name: "everything by contract", get: 4, put: 2, cas: 2, conduct: 3, remove: 1, silent: 10, unknown: 20, spread: 5, initial: first, revisions: history.Contract},
-	{name: "everything without revisions", get: 4, put: 2, cas: 2, conduct: 3, remove: 1, silent: 10, unknown: 30, spread: 8},
+	{name: "locks", put: 1, conditional: 4, remove: 4, get: 1, silent: 10, unknown: 10, spread: 3},
+	{name: "everything", get: 4, put: 2, cas: 2, conditional: 3, remove: 2, silent: 10, unknown: 20, spread: 4, revisions: history.Hints},
+	{name: "everything by contract", get: 4, put: 2, cas: 2, conditional: 3, remove: 1, silent: 10, unknown: 20, spread: 5, initial: first, revisions: history.Contract},
+	{name: "everything without revisions", get: 4, put: 2, cas: 2, conditional: 3, remove: 1, silent: 10, unknown: 30, spread: 8},
 }
 
 // tally counts verdicts.
@@ -65,7 +65,7 @@ func (c *tally) one(t *testing.T, o *oracle, random *rand.Rand, m mix) {
 	if err != nil {
 		return
 	}
-	r := o.mustJudge(t, spec, ops)
+	r := o.mustVerify(t, spec, ops)
 	c.histories++
 	if r.Applies {
 		c.decided++

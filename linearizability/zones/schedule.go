@@ -99,8 +99,8 @@ func (s *schedule) oldestRevision(b block) uint64 {
 			oldest = min(oldest, s.key.ops[w].Wrote)
 		}
 		for _, r := range s.readers.of(c) {
-			if told := s.key.ops[r].Revision; told != 0 {
-				oldest = min(oldest, told)
+			if revision := s.key.ops[r].Revision; revision != 0 {
+				oldest = min(oldest, revision)
 			}
 		}
 	}

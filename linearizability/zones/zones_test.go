@@ -51,7 +51,7 @@ func prepared(operations []history.Operation) []model.Op {
 	return ops
 }
 
-// TestConflicts shows what each sort of violation is told by.
+// TestConflicts shows the conflict that is reported for each sort of violation.
 func TestConflicts(t *testing.T) {
 	for _, c := range []struct {
 		name       string
@@ -80,7 +80,7 @@ func TestConflicts(t *testing.T) {
 		}, []int32{1, 3, 4}},
 	} {
 		t.Run(c.name, func(t *testing.T) {
-			r := (&oracle{}).mustJudge(t, model.Key{}, prepared(c.operations))
+			r := (&oracle{}).mustVerify(t, model.Key{}, prepared(c.operations))
 			require.True(t, r.Applies, r.Why)
 			require.False(t, r.Linearizable)
 			require.Equal(t, c.conflict, r.Conflict)
@@ -104,7 +104,7 @@ func TestAccepted(t *testing.T) {
 		"a compare-and-set of a deleted key":       {putOf(0, 1, "a"), deleteOf(2, 3), absentThen, getOf(6, 7, "b")},
 	} {
 		t.Run(name, func(t *testing.T) {
-			r := (&oracle{}).mustJudge(t, model.Key{}, prepared(operations))
+			r := (&oracle{}).mustVerify(t, model.Key{}, prepared(operations))
 			require.True(t, r.Linearizable, "%+v", r)
 		})
 	}
@@ -207,7 +207,7 @@ func TestConflictsOfPresenceHaveTheirWriters(t *testing.T) {
 			if operations[0].Condition.Kind == history.MustExist {
 				spec.Initial = history.Of("first")
 			}
-			r := (&oracle{}).mustJudge(t, spec, prepared(operations))
+			r := (&oracle{}).mustVerify(t, spec, prepared(operations))
 			require.True(t, r.Applies && !r.Linearizable, "%+v", r)
 		})
 	}
@@ -230,12 +230,12 @@ func silentDelete(invoke, ret int64, value string) history.Operation {
 	return o
 }
 
-// TestFailedIfPresentReadsAnAbsence: the result does not say what was met, but there is only one
-// thing that it can have been.
+// TestFailedIfPresentReadsAnAbsence: the result does not report what it found, but only an absent
+// key fails this condition.
 func TestFailedIfPresentReadsAnAbsence(t *testing.T) {
 	o := putOf(2, 3, "b")
 	o.Condition.Kind, o.Outcome = history.MustExist, history.ConditionFailed
-	r := (&oracle{}).mustJudge(t, model.Key{}, prepared([]history.Operation{putOf(0, 1, "a"), o}))
+	r := (&oracle{}).mustVerify(t, model.Key{}, prepared([]history.Operation{putOf(0, 1, "a"), o}))
 	require.Equal(t, Result{Applies: true, Conflict: []int32{0, 1}}, r)
 }
 
@@ -247,7 +247,7 @@ func TestRevisionOfTwoWritesTellsNeither(t *testing.T) {
 	ops[0].Wrote, ops[1].Wrote = 7, 7
 	require.Equal(t, Result{Why: whyRevision}, Check(model.Key{}, ops, true))
 	ops[1].Wrote = 8
-	require.True(t, (&oracle{}).mustJudge(t, model.Key{}, ops).Linearizable)
+	require.True(t, (&oracle{}).mustVerify(t, model.Key{}, ops).Linearizable)
 }
 
 func TestHeapPopsInOrder(t *testing.T) {

@@ -1,8 +1,8 @@
-// What the tip says of an operation, and the details of the one that is selected.
+// The tooltip of an operation, and the panel with the details of the selected operation.
 
 const details = el("aside", {id: "details", "aria-label": "Details of an operation", "aria-live": "polite", hidden: true});
 document.body.append(details);
-let opener = null;   // what had the focus before the details
+let opener = null;   // the element that had the focus before the panel opened
 let selected = -1;
 let timeline = null; // the Timeline, if the page has one
 
@@ -11,7 +11,7 @@ function showTip(p, x, y) {
     exact(starts[p]) + " to " + exact(ends[p]) + (isFinite(ends[p]) ? " (" + roughly(ends[p] - starts[p]) + ")" : "")]);
 }
 
-// select shows everything about an operation, and marks it wherever it is drawn.
+// select opens the details of operation p, and highlights it wherever it is drawn.
 function select(p, from) {
   opener = from || opener;
   selected = p;

@@ -1,9 +1,9 @@
 // The filters of the timeline, with their controls.
 
-const OPTIONS_MAX = 300; // entries of a list to choose from
+const OPTIONS_MAX = 300; // options in a drop-down list
 
 class Filters {
-  // changed is called when another set of operations passes, chose when an order was chosen.
+  // changed is called when the filters change, and chose when the user selects a linearization.
   constructor(changed, chose) {
     this.changed = changed;
     this.chose = chose;
@@ -26,7 +26,7 @@ class Filters {
     OUTCOMES.forEach(name => this.outcomes.add(name));
   }
 
-  // controls returns the elements; reset is what the button beside them does.
+  // controls returns the filter bar. reset is the handler of its Reset button.
   controls(reset, ...others) {
     const present = (column, names) => names.filter((name, i) => name && column.includes(i));
     this.bar = el("div", {class: "controls", role: "search", "aria-label": "Filters of the timeline"},
@@ -64,7 +64,8 @@ class Filters {
     this.changed();
   }
 
-  // mark sets to 1 what passes, to 0 what does not, and returns how many pass. A text is looked for once in each different text.
+  // mark sets matched[p] to 1 if operation p passes the filters and to 0 if not, and returns how
+  // many pass. It searches each distinct string only once.
   mark(matched) {
     const within = list => this.text ? list.map(text => text.toLowerCase().includes(this.text)) : null;
     const has = within(record.strings), keyHas = within(record.keys.map(key => key.name)), clientHas = within(record.clients);

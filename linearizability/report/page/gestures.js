@@ -1,7 +1,7 @@
-// Mouse, touch and keys on the timeline.
+// Mouse, touch and keyboard input on the timeline.
 
 const DRAG_LEAST = 3; // pixels; a press that moves less is a click
-const REACH = 5;      // pixels from a bar that still count as on it
+const REACH = 5;      // pixels; a pointer this close to a bar hits it
 
 class Gestures {
   constructor(timeline) {
@@ -54,22 +54,22 @@ class Gestures {
     tipAt(event.clientX, event.clientY, within.length ? within.flatMap(one => [markText(one), markSpan(one)]) : [markText(mark), markSpan(mark)]);
   }
 
-  fingers() { return Math.max(...this.pointers.values()) - Math.min(...this.pointers.values()); }
+  pinchWidth() { return Math.max(...this.pointers.values()) - Math.min(...this.pointers.values()); }
 
   press(event) {
     this.pointers.set(event.pointerId, event.clientX);
     if (event.isTrusted) this.t.canvas.setPointerCapture(event.pointerId);
     this.moved = 0;
-    this.spread = this.fingers();
+    this.spread = this.pinchWidth();
   }
 
-  // drag moves the view, or zooms it when two fingers do.
+  // drag pans the view, or zooms it if two fingers are down.
   drag(event) {
     const before = this.pointers.get(event.pointerId);
     this.pointers.set(event.pointerId, event.clientX);
     this.moved += Math.abs(event.clientX - before);
     if (this.pointers.size > 1) {
-      const spread = this.fingers();
+      const spread = this.pinchWidth();
       if (this.spread > 10 && spread > 10) this.t.zoom(this.spread / spread);
       this.spread = spread;
     } else if (this.moved > DRAG_LEAST) {
@@ -86,7 +86,7 @@ class Gestures {
     select(p, this.t.canvas);
   }
 
-  // wheel zooms once the timeline has the focus, or with Ctrl; until then the page scrolls.
+  // wheel zooms if the timeline has the focus or Ctrl is held. Otherwise the page scrolls.
   wheel(event) {
     if (!event.ctrlKey && !event.metaKey && document.activeElement !== this.t.canvas) return;
     event.preventDefault();
@@ -104,7 +104,7 @@ class Gestures {
   key(event) {
     const {t} = this, length = t.to - t.from;
     const act = {
-      ArrowRight: () => event.shiftKey ? t.move(.2) : this.walk(1), ArrowLeft: () => event.shiftKey ? t.move(-.2) : this.walk(-1), ArrowDown: () => this.climb(1), ArrowUp: () => this.climb(-1),
+      ArrowRight: () => event.shiftKey ? t.move(.2) : this.selectInLane(1), ArrowLeft: () => event.shiftKey ? t.move(-.2) : this.selectInLane(-1), ArrowDown: () => this.selectAcrossLanes(1), ArrowUp: () => this.selectAcrossLanes(-1),
       "+": () => t.zoom(1 / 1.6), "=": () => t.zoom(1 / 1.6), "-": () => t.zoom(1.6), 0: () => t.fit(), Home: () => t.show(t.full.from, t.full.from + length), End: () => t.show(t.full.to - length, t.full.to),
     }[event.key];
     if (!act || event.ctrlKey || event.metaKey || event.altKey) return;
@@ -112,8 +112,9 @@ class Gestures {
     act();
   }
 
-  // walk selects the next operation of the lane, and the first one in view to begin with.
-  walk(step) {
+  // selectInLane selects the next or previous operation in the lane. Without a selection it selects the
+  // first operation in view.
+  selectInLane(step) {
     const {t} = this, p = t.selected;
     if (t.matching === 0) return;
     if (p < 0 || !t.matched[p]) return this.pick(inTime.find(p => t.matched[p] && starts[p] >= t.from) ?? inTime.find(p => t.matched[p]));
@@ -121,17 +122,17 @@ class Gestures {
     this.pick(ops[ops.indexOf(p) + step]);
   }
 
-  // climb selects the operation of the next lane that is nearest in time.
-  climb(step) {
+  // selectAcrossLanes selects the operation nearest in time in the lane above or below.
+  selectAcrossLanes(step) {
     const {t} = this, p = t.selected;
-    if (p < 0 || !t.matched[p]) return this.walk(1);
+    if (p < 0 || !t.matched[p]) return this.selectInLane(1);
     const row = t.rows[t.rowOf[p] + step];
     if (row) this.pick(row.ops.reduce((a, b) => Math.abs(starts[b] - starts[p]) < Math.abs(starts[a] - starts[p]) ? b : a));
   }
 
   pick(p) {
     if (p === undefined) return;
-    this.t.into(p);
+    this.t.scrollTo(p);
     select(p, this.t.canvas);
   }
 }

@@ -6,15 +6,15 @@ const ICONS = {
   linearizable: () => [svg("circle", {cx: 8, cy: 8, r: 7}), svg("path", {class: "stroke", d: "M4.8 8.300l2.3 2.3 4.2-4.5"})],
   nothing: () => [svg("circle", {cx: 8, cy: 8, r: 6, "stroke-dasharray": "3 2"})],
 };
-const GRAVITY = {violation: 0, undecided: 1, linearizable: 2, nothing: 3};
+const SEVERITY = {violation: 0, undecided: 1, linearizable: 2, nothing: 3};
 const PAGE_ROWS = 200;
 
 function setUpKeys(host) {
   const keys = record.keys.map((key, k) => ({...key, k})).filter(key => key.row);
-  const columns = [["Key", key => key.name], ["Verdict", key => GRAVITY[key.verdict]], ["Tier", key => key.tier], ["Operations", key => -key.operations, "num"], ["Steps", key => -key.steps, "num"], ["Why", key => key.why]];
+  const columns = [["Key", key => key.name], ["Verdict", key => SEVERITY[key.verdict]], ["Tier", key => key.tier], ["Operations", key => -key.operations, "num"], ["Steps", key => -key.steps, "num"], ["Why", key => key.why]];
   let sorted = 1, down = true, text = "", only = "", limit = PAGE_ROWS;
   const body = el("tbody"), more = el("div", {class: "status"}), heads = columns.map(([name, , kind], i) => el("th", {scope: "col", class: kind}, button(name, () => { down = sorted === i ? !down : true; sorted = i; draw(); })));
-  const verdicts = Object.keys(GRAVITY).filter(name => keys.some(key => key.verdict === name));
+  const verdicts = Object.keys(SEVERITY).filter(name => keys.some(key => key.verdict === name));
   const controls = el("div", {class: "controls", role: "search", "aria-label": "Filters of the table of keys"},
     el("label", {}, "Find", el("input", {type: "search", id: "key-search", placeholder: "key or reason", oninput: event => { text = event.target.value.toLowerCase(); limit = PAGE_ROWS; draw(); }})),
     el("label", {}, "Verdict", el("select", {id: "key-verdict", onchange: event => { only = event.target.value; limit = PAGE_ROWS; draw(); }}, el("option", {value: ""}, "all"), verdicts.map(name => el("option", {value: name}, verdictName(name))))));

@@ -1,4 +1,5 @@
-// The operations of the record, by their place in the page. An operation is its place: a number from 0 on.
+// The operations that the page embeds (pageData in Go). The scripts identify an operation by p, its
+// position in the embedded columns, from 0.
 
 const record = JSON.parse(document.getElementById("record").textContent);
 
@@ -13,17 +14,17 @@ const cols = record.ops;
 const count = cols.index.length;
 const starts = Float64Array.from(cols.invoke);
 const ends = Float64Array.from(cols.length, (length, p) => length < 0 ? Infinity : cols.invoke[p] + length);
-const places = new Map(); // index in the history -> place in the page
+const places = new Map(); // index in the history -> p
 cols.index.forEach((index, p) => places.set(index, p));
 const inTime = Uint32Array.from({length: count}, (_, p) => p).sort((a, b) => starts[a] - starts[b] || a - b);
 
-const pins = new Map(); // place -> [{card, number}]
+const pins = new Map(); // p -> [{card, number}]: the numbered pins of contradicting operations
 record.cards.forEach((card, c) => card.ops.slice(0, card.focus).forEach((index, n) => {
   const p = places.get(index);
   pins.set(p, [...(pins.get(p) || []), {card: c + 1, number: n + 1}]);
 }));
 
-const isRead = p => cols.readOnly[p] === 1; // it could not write
+const isRead = p => cols.readOnly[p] === 1; // the operation can't write
 const callOf = p => record.strings[cols.call[p]];
 const resultOf = p => record.strings[cols.result[p]];
 const clientOf = p => record.clients[cols.client[p]];

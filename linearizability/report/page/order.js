@@ -1,6 +1,6 @@
-// Orders that the search found, whole or partial.
+// The complete and partial linearizations that the checker found.
 
-// chosen makes an order quick to look up.
+// chosen indexes an order by operation, for drawing.
 function chosen(order) {
   if (!order) return null;
   return {order, at: new Map(order.ops.map((index, i) => [index, i + 1])), blocked: new Set((order.blocked || []).map(b => b.op))};

@@ -1,19 +1,19 @@
 // Draws the timeline on its three canvases: the overview, the axis with its bands, and the lanes.
 
-const FAULTS_DEEP = 6; // rows of faults that overlap
+const FAULTS_DEEP = 6; // the most rows for overlapping faults
 
 class Painter {
   constructor(timeline) {
     this.t = timeline;
-    this.density = null; // operations that match, by pixel of the overview; null: to be counted
+    this.density = null; // matching operations by pixel of the overview; null: not yet counted
     const {from, to} = timeline.full;
-    this.shades = strips(FAULT, from, to, 1).flat(); // where there is any fault
+    this.shades = strips(FAULT, from, to, 1).flat(); // the intervals in which any fault is active
     this.bands = [...strips(NOTE, from, to, 1), ...strips(LEADER, from, to, 1), ...strips(FAULT, from, to, FAULTS_DEEP)];
-    this.mix();
+    this.loadColours();
   }
 
-  // mix takes the colours from the style sheet, which knows the scheme.
-  mix() {
+  // loadColours reads the colours of the current colour scheme from the style sheet.
+  loadColours() {
     this.paint = paintOf(["surface", "ink", "soft", "rule", "line", "bad", "focus", "read", "read-ground", "write", "write-ink", "delete", "transaction", "dead", "fault", "leader", "accent", "mono", "sans"]);
   }
 
@@ -132,7 +132,7 @@ class Painter {
     t.drawn = 0;
     this.drawNames(g, first, past, high);
     this.clip(g, seen);
-    this.drawBehind(g, seen);
+    this.drawBackground(g, seen);
     g.font = `${high > 18 ? 11.5 : 10}px ${this.paint.mono}`;
     const above = []; // drawn last, so that nothing hides it
     for (let r = first; r < past; r++) this.drawLane(g, r, high - 5, above);
@@ -154,7 +154,7 @@ class Painter {
     }
   }
 
-  drawBehind(g, seen) {
+  drawBackground(g, seen) {
     const {t} = this;
     g.fillStyle = this.paint.fault;
     g.globalAlpha = .1;
@@ -167,8 +167,8 @@ class Painter {
     for (const tick of this.ticks()) g.fillRect(t.x(tick.t), 0, .7, seen);
   }
 
-  // drawLane draws the operations of a lane that are in view. A bar that ends under a pixel that is drawn already is left out, so that
-  // a lane costs no more than it has pixels.
+  // drawLane draws the visible operations of a lane. It skips a bar that ends within pixels that
+  // are already drawn, so the cost of a lane is bounded by its width.
   drawLane(g, r, high, above) {
     const {t} = this, top = t.rowTop(r);
     let covered = -1;
@@ -204,7 +204,7 @@ class Painter {
       if (!isFull && wide >= 4) this.outline(g, bar, hue);
     }
     this.label(g, bar, isFull ? this.paint["write-ink"] : this.paint.ink);
-    this.place(g, bar);
+    this.drawPosition(g, bar);
   }
 
   outline(g, {p, top, high, b, from}, hue) {
@@ -223,8 +223,8 @@ class Painter {
     if (text) g.fillText(text, from + inset, top + high - (isTall ? 4.5 : 2));
   }
 
-  // place writes the place of an operation in the chosen order.
-  place(g, {p, top, b, from}) {
+  // drawPosition labels a bar with the operation's position in the selected linearization.
+  drawPosition(g, {p, top, b, from}) {
     const {order} = this.t, at = order && order.at.get(cols.index[p]), isBlocked = order && order.blocked.has(cols.index[p]);
     if (!at && !isBlocked || b - from < 6) return;
     const text = at ? amount(at) : "next?", wide = text.length * 6.4 + 6;

@@ -1,4 +1,4 @@
-// Sets the page up.
+// Initializes the page.
 
 function start() {
   document.querySelectorAll(".set tr[data-index]").forEach(row => {
@@ -27,7 +27,7 @@ function start() {
   addEventListener("beforeprint", () => drawings.forEach((drawing, c) => { drawing.drawn = true; drawWindow(c); }));
   onSchemeChange(() => {
     if (!timeline) return;
-    timeline.painter.mix();
+    timeline.painter.loadColours();
     timeline.schedule();
   });
 }

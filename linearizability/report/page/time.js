@@ -1,8 +1,8 @@
-// Times as text: nanoseconds from the first invocation, or places in a record that has no clock.
+// Formatting of times: nanoseconds since the first invocation, or positions in an untimed history.
 
 const number = (value, decimals) => value.toLocaleString("en-US", {minimumFractionDigits: decimals, maximumFractionDigits: decimals});
 
-// exact writes a time to the nanosecond, without zeros at its end.
+// exact formats a time to the nanosecond, without trailing zeros.
 function exact(t) {
   if (!isFinite(t)) return "never";
   if (record.untimed) return "#" + amount(Math.round(t));
@@ -10,12 +10,13 @@ function exact(t) {
   return (t / per).toLocaleString("en-US", {maximumFractionDigits: Math.round(Math.log10(per))}) + " " + unit;
 }
 
-// lasted writes a length of time to the nanosecond, roughly to three digits.
+// lasted formats a duration to the nanosecond, and roughly formats it with three digits.
 const lasted = t => record.untimed ? inPlaces(t) : exact(t);
 const inPlaces = n => plural(n, "place");
 const roughly = t => record.untimed ? inPlaces(t) : rough(t);
 
-// ticks returns round times between two, about one for each gap of pixels, with their texts: all in the unit that suits the largest.
+// ticks returns round times between from and to, about one every gap pixels, with their labels. All
+// labels use the unit that suits the largest time.
 function ticks(from, to, pixels, gap) {
   const raw = Math.max((to - from) / Math.max(pixels / gap, 1), 1);
   const ten = 10 ** Math.floor(Math.log10(raw));

@@ -1,14 +1,14 @@
-// The timeline of the whole history: what is in view, and in which lanes.
+// The timeline of the entire history: the visible interval, and the layout of operations in lanes.
 
 const VIEW_ROWS_MAX = 100; // rows of the list of operations in view
-const VIEW_LEAST = record.untimed ? 4 : 20; // nanoseconds or places; no view is shorter
+const VIEW_LEAST = record.untimed ? 4 : 20; // the shortest view, in nanoseconds or positions
 
 class Timeline {
   constructor(host) {
     Object.assign(this, {selected: -1, rows: [], matching: 0, drawn: 0, frames: 0, order: null, queued: false, wide: 0, scrolled: 0});
     this.matched = new Uint8Array(count);
     this.rowOf = new Int32Array(count);
-    this.openEnd = new Float64Array(count); // how far the bar of an operation without a return goes: to the next in its lane
+    this.openEnd = new Float64Array(count); // where a bar without a return ends: at the next one in its lane
     this.last = 0;
     for (let p = 0; p < count; p++) this.last = Math.max(this.last, starts[p], isFinite(ends[p]) ? ends[p] : 0);
     const first = record.untimed && count ? starts[inTime[0]] : 0, pad = Math.max((this.last - first) * .01, 1);
@@ -61,14 +61,14 @@ class Timeline {
       if (!this.matched[p]) continue;
       const client = cols.client[p];
       if (!byClient.has(client)) byClient.set(client, []);
-      this.seat(byClient.get(client), p);
+      this.assignLane(byClient.get(client), p);
     }
     this.rows = [...byClient.keys()].sort((a, b) => a - b).flatMap(client => byClient.get(client));
     this.rows.forEach((row, r) => row.ops.forEach(p => { this.rowOf[p] = r; }));
   }
 
-  // seat puts an operation into the first lane of its client that is free.
-  seat(own, p) {
+  // assignLane puts an operation into the first free lane of its client.
+  assignLane(own, p) {
     let row = own.find(row => row.busy <= starts[p]);
     if (!row) own.push(row = {client: cols.client[p], ops: []});
     if (row.ops.length) this.openEnd[row.ops.at(-1)] = starts[p];
@@ -77,7 +77,8 @@ class Timeline {
     row.busy = isFinite(ends[p]) ? ends[p] : starts[p] + 1;
   }
 
-  // Geometry, as of the last drawing: asking the document for each operation would cost more than drawing it.
+  // The geometry is cached at each redraw, because querying the DOM for each operation would cost
+  // more than drawing it.
   measure() { Object.assign(this, {wide: this.lanes.clientWidth, scrolled: this.lanes.scrollTop}); }
   gutter() { return this.wide < 560 ? 76 : 116; }
   rowHeight() { return this.rows.length > 40 ? 15 : 22; }
@@ -99,7 +100,7 @@ class Timeline {
 
   move(share) { this.show(this.from + share * (this.to - this.from), this.to + share * (this.to - this.from)); }
 
-  // zoom changes the length of the view around a time, the selected operation or the middle.
+  // zoom scales the view around the given time, or else the selected operation, or else the middle.
   zoom(factor, around) {
     const at = starts[this.selected], isSeen = at > this.from && at < this.to, t = around ?? (isSeen ? at : (this.from + this.to) / 2);
     this.show(t - (t - this.from) * factor, t + (this.to - t) * factor);
@@ -118,12 +119,12 @@ class Timeline {
     this.measure();
     this.painter.draw(seen);
     this.frames++;
-    this.tell();
+    this.updateStatus();
     if (this.list.open) this.listInView();
   }
 
-  // tell says what is in view, to people and to those who drive the page.
-  tell() {
+  // updateStatus reports what is in view: in the status line, and in data attributes for browser tests.
+  updateStatus() {
     const {from, to, drawn, frames, rows, matching, canvas} = this, grain = 10 ** Math.max(0, Math.floor(Math.log10(to - from)) - 3);
     const about = t => exact(Math.round(t / grain) * grain);
     const what = matching === count ? `${amount(count)} operations` : `${amount(matching)} matching operations of ${amount(count)}`;
@@ -141,19 +142,19 @@ class Timeline {
     this.inViewNote.textContent = more > 0 ? `${amount(more)} more are in view: zoom in or filter to list them.` : "";
   }
 
-  // into moves the view so that it shows an operation.
-  into(p) {
+  // scrollTo scrolls an operation into view.
+  scrollTo(p) {
     const length = this.to - this.from, end = isFinite(ends[p]) ? ends[p] : starts[p], above = this.rowOf[p] * this.rowHeight();
     if (starts[p] < this.from || end > this.to) this.show(starts[p] - length * .3, starts[p] + length * .7);
     if (above < this.lanes.scrollTop || above + this.rowHeight() + 6 > this.lanes.scrollTop + this.lanes.clientHeight) this.lanes.scrollTop = above - this.lanes.clientHeight / 2;
   }
 
-  // What the rest of the page asks for.
+  // The remaining methods are called by the other parts of the page.
   reveal(p) {
     if (!this.matched[p]) this.reset();
     const length = Math.min(this.to - this.from, Math.max((isFinite(ends[p]) ? ends[p] - starts[p] : 0) * 30, (this.full.to - this.full.from) / 200));
     this.show(starts[p] - length / 2, starts[p] + length / 2);
-    this.into(p);
+    this.scrollTo(p);
     this.scrollHere();
     select(p, this.canvas);
     this.canvas.focus({preventScroll: true});

@@ -3,9 +3,10 @@
 const LANE = 27, BAR = 19, STRIP = 17, CHARACTER = 7.25;
 const drawings = []; // by card: {redraw, eased, order}
 
-// linear and eased map time to pixels. Eased gives each stretch between two ends at least some room, more within an operation that
-// contradicts, and shortens long ones, so that operations which are short and far apart can still be told apart; it keeps the order
-// of all times.
+// linear and eased map time to pixels. eased is piecewise linear between the knots: it gives each
+// interval a minimum width, a larger one within a contradicting operation, and compresses long
+// intervals. That keeps short operations that are far apart readable, and preserves the order of
+// all times.
 function linear(from, to, left, right) {
   return t => left + (Math.min(Math.max(t, from), to) - from) / Math.max(to - from, 1) * (right - left);
 }
@@ -25,14 +26,16 @@ function eased(knots, focus, left, right) {
 
 const sum = list => list.reduce((a, b) => a + b, 0);
 
-// knotsOf returns the times at which a contradicting operation starts or ends, with those of the window around them.
+// knotsOf returns the invocation and return times of the contradicting operations, and the bounds
+// of the window.
 function knotsOf(card, focus) {
   const times = [card.from, card.to, ...focus.flatMap(p => [starts[p], ends[p]])].filter(t => t >= card.from && t <= card.to);
   return [...new Set(times)].sort((a, b) => a - b);
 }
 
-// crowded says that a linear scale would draw some end too near to the next, or a contradicting operation too short to read.
-function crowded(knots, focus, scale) {
+// isCrowded reports whether a linear scale would draw two knots too close together, or a
+// contradicting operation too short to read.
+function isCrowded(knots, focus, scale) {
   return knots.some((t, i) => i > 0 && scale(t) - scale(knots[i - 1]) < 12) || focus.some(p => isFinite(ends[p]) && scale(ends[p]) - scale(starts[p]) < 40);
 }
 
@@ -53,11 +56,11 @@ function rowsOf(list) {
   return rows;
 }
 
-// strips returns the marks of one kind that touch a span of time, those that overlap below each other, at most so many deep. A mark for
-// which there is no room becomes one with those that it overlaps in the last row.
+// strips arranges the marks of one kind that overlap from..to in at most deep rows, so that marks
+// in a row do not overlap. A mark that fits no row is merged with the last mark of the last row.
 function strips(kind, from, to, deep) {
   const rows = [];
-  for (const mark of record.marks) { // by their beginnings
+  for (const mark of record.marks) { // sorted by start
     if (mark.kind !== kind || mark.to < from || mark.from > to) continue;
     const row = rows.find(row => row.at(-1).to <= mark.from), last = rows.at(-1);
     if (row) row.push(mark);
@@ -77,7 +80,7 @@ function drawWindow(c) {
   const ops = card.ops.map(index => places.get(index)), focus = ops.slice(0, card.focus);
   const width = Math.max(figure.clientWidth, 280), gutter = width < 560 ? 72 : 104, left = gutter, right = width - 14;
   const knots = knotsOf(card, focus), straight = linear(card.from, card.to, left, right);
-  const mustEase = crowded(knots, focus, straight);
+  const mustEase = isCrowded(knots, focus, straight);
   const isEased = drawing.eased === null ? mustEase : drawing.eased;
   const x = isEased ? eased(knots, focus, left, right) : straight;
   const rows = rowsOf(ops), bands = [...strips(NOTE, card.from, card.to, 1), ...strips(LEADER, card.from, card.to, 1), ...strips(FAULT, card.from, card.to, 3)];
@@ -86,14 +89,14 @@ function drawWindow(c) {
     "aria-label": `Timeline of violation ${c + 1}: ${focus.length} contradicting operations among ${ops.length}`});
   const y = new Map();
   rows.forEach((row, r) => row.ops.forEach(p => y.set(p, top + r * LANE + LANE / 2)));
-  const outside = svg("g", {"pointer-events": "none"}); // labels beside their bars, above the arrows
+  const outside = svg("g", {"pointer-events": "none"}); // labels next to their bars, drawn above the arrows
   const frame = {outside, card, c, x, y, left, right, top, bottom, focus, knots, isEased, order: drawing.order, gutter};
   drawBands(root, frame, bands);
   drawAxis(root, frame);
   drawLanes(root, frame, rows);
   const bars = svg("g");
-  rows.forEach(row => row.ops.forEach((p, i) => drawBar(bars, frame, p, row.ops[i + 1], roomAround(frame, row, i))));
-  root.append(drawReads(frame), bars, drawBefore(frame), outside, drawPins(frame));
+  rows.forEach(row => row.ops.forEach((p, i) => drawBar(bars, frame, p, row.ops[i + 1], labelSpace(frame, row, i))));
+  root.append(drawReads(frame), bars, drawRealTimeOrder(frame), outside, drawPins(frame));
   figure.replaceChildren(root, legendOf(c, mustEase, isEased, frame));
   if (selected >= 0) markSelected(selected);
 }
@@ -103,7 +106,7 @@ function drawBands(root, f, bands) {
     const from = f.x(Math.max(mark.from, f.card.from));
     return [from, Math.max(from + 2, f.x(Math.min(mark.to, f.card.to)))];
   };
-  for (const mark of strips(FAULT, f.card.from, f.card.to, 1).flat()) { // one shade where there is any fault
+  for (const mark of strips(FAULT, f.card.from, f.card.to, 1).flat()) { // a single shade while any fault is active
     const [from, to] = span(mark), above = 2 + faults * STRIP;
     root.append(svg("rect", {class: "fault", x: from, y: above, width: to - from, height: f.bottom - above}));
   }
@@ -145,30 +148,33 @@ function drawLanes(root, f, rows) {
 
 const cut = (text, length) => text.length <= length ? text : length < 2 ? "" : text.slice(0, Math.max(1, Math.floor(length) - 1)) + "…";
 
-// fitting returns what can be said of an operation in so many characters: all, its value, a part if that still says something, or nothing.
+// fitting returns the best label for an operation within length characters: the full text, only its
+// value, a truncated text if that is still useful, or nothing.
 function fitting(p, length) {
   const text = shortOf(p);
   if (text.length <= length) return text;
-  const told = cols.writes[p] >= 0 ? cols.writes[p] : cols.reads[p], value = told >= 0 ? record.strings[told] : "";
+  const index = cols.writes[p] >= 0 ? cols.writes[p] : cols.reads[p], value = index >= 0 ? record.strings[index] : "";
   if (value && value.length <= length) return value;
   return length >= 9 ? cut(text, length) : "";
 }
 
-// spanOf returns where a bar starts and ends; one that never returned fades out to the next in its lane.
+// spanOf returns the left and right end of a bar. An operation that never returned extends to the
+// next one in its lane.
 function spanOf(f, p, next) {
   const from = f.x(starts[p]);
   if (isFinite(ends[p])) return [from, Math.max(from + 3, f.x(ends[p]))];
   return [from, next === undefined ? f.right : Math.max(from + 8, f.x(starts[next]) - 3)];
 }
 
-// roomAround returns how far a label beside a bar may reach: to the bars before and after it in its lane, their pins and labels.
-function roomAround(f, row, i) {
+// labelSpace returns how far a label next to a bar may extend without covering the neighbouring
+// bars in its lane, their pins or their labels.
+function labelSpace(f, row, i) {
   const before = row.ops[i - 1], after = row.ops[i + 1];
-  return {row, from: before === undefined ? f.left - 8 : Math.max(spanOf(f, before, row.ops[i])[1] + 3, (row.told || 0) + 6),
+  return {row, from: before === undefined ? f.left - 8 : Math.max(spanOf(f, before, row.ops[i])[1] + 3, (row.labelEnd || 0) + 6),
     to: after === undefined ? f.right + 10 : f.x(starts[after]) - (f.focus.includes(after) ? 11 : 3)};
 }
 
-function drawBar(parent, f, p, next, room) {
+function drawBar(parent, f, p, next, space) {
   const [from, to] = spanOf(f, p, next), above = f.y.get(p) - BAR / 2, isFocus = f.focus.includes(p), width = to - from;
   const group = svg("g", {class: `op ${classOf(p)} ${isFocus ? "focus" : "near"}`, "data-place": p, tabindex: isFocus ? 0 : -1, role: "button",
     "aria-label": `${isFocus ? "contradicting, number " + (f.focus.indexOf(p) + 1) + ": " : ""}${clientOf(p)}, ${callOf(p)}, ${resultOf(p)}, from ${exact(starts[p])} to ${exact(ends[p])}`});
@@ -179,13 +185,13 @@ function drawBar(parent, f, p, next, room) {
     ? svg("path", {class: "edge", d: `M${Math.min(to, from + 60)} ${above}H${from}V${above + BAR}H${Math.min(to, from + 60)}`})
     : svg("rect", {class: "edge", x: from, y: above, width, height: BAR, rx: 3}));
   group.append(svg("rect", {class: "halo", x: from - 3, y: above - 3, width: width + 6, height: BAR + 6, rx: 5}));
-  labelBar(group, f, p, from, to, isFocus, room);
-  placeOnBar(group, f, p, to, above);
+  labelBar(group, f, p, from, to, isFocus, space);
+  drawPosition(group, f, p, to, above);
   listen(group, p);
   parent.append(group);
 }
 
-// fade draws an open end: steps of ever less colour.
+// fade draws the end of an operation that never returned, as a gradient.
 function fade(from, above, width, p) {
   const group = svg("g"), steps = 24, part = width / steps;
   const colour = isRead(p) ? "var(--read)" : cols.kind[p] === 3 ? "var(--delete)" : "var(--write)";
@@ -197,19 +203,20 @@ function fade(from, above, width, p) {
   return group;
 }
 
-// labelBar writes what an operation was into its bar if there is room, else beside it where no other label can be.
-function labelBar(group, f, p, from, to, isFocus, room) {
+// labelBar writes an operation's label into its bar if it fits, and otherwise into the free space
+// next to the bar.
+function labelBar(group, f, p, from, to, isFocus, space) {
   const text = shortOf(p), inner = from + (isFocus ? 14 : 6), y = f.y.get(p) + 4.3;
   if (to - inner >= text.length * CHARACTER + 4) {
     group.append(svg("text", {x: inner, y}, text));
   } else if (isFocus) {
-    const right = (room.to - to - 8) / CHARACTER, left = (from - 14 - room.from) / CHARACTER, isRight = right >= Math.min(text.length, 34) || right >= left;
+    const right = (space.to - to - 8) / CHARACTER, left = (from - 14 - space.from) / CHARACTER, isRight = right >= Math.min(text.length, 34) || right >= left;
     const inside = fitting(p, (to - inner - 2) / CHARACTER), beside = fitting(p, Math.min(34, Math.max(left, right)));
     if (inside && inside.length >= beside.length) {
       group.append(svg("text", {x: inner, y}, inside));
     } else if (beside) {
       f.outside.append(svg("text", {class: "outside", x: isRight ? to + 8 : from - 14, y, "text-anchor": isRight ? "start" : "end"}, beside));
-      if (isRight) room.row.told = to + 8 + beside.length * CHARACTER;
+      if (isRight) space.row.labelEnd = to + 8 + beside.length * CHARACTER;
     }
   } else {
     const short = fitting(p, (to - inner - 2) / CHARACTER);
@@ -217,8 +224,8 @@ function labelBar(group, f, p, from, to, isFocus, room) {
   }
 }
 
-// placeOnBar writes the place of an operation in the chosen order onto its bar.
-function placeOnBar(group, f, p, to, above) {
+// drawPosition labels a bar with the operation's position in the selected linearization.
+function drawPosition(group, f, p, to, above) {
   if (!f.order) return;
   const place = f.order.at.get(cols.index[p]), isBlocked = f.order.blocked.has(cols.index[p]);
   if (!place && !isBlocked) return;
@@ -244,8 +251,9 @@ function listen(group, p) {
   });
 }
 
-// drawBefore joins contradicting operations of which one returned before the other was invoked, without those that follow from others.
-function drawBefore(f) {
+// drawRealTimeOrder draws the real-time order of the contradicting operations as arrows, omitting those
+// that follow by transitivity.
+function drawRealTimeOrder(f) {
   const group = svg("g", {"aria-hidden": "true"}), before = (a, b) => ends[a] < starts[b];
   f.befores = 0;
   for (const a of f.focus) for (const b of f.focus) {
@@ -258,7 +266,8 @@ function drawBefore(f) {
   return group;
 }
 
-// drawReads joins a contradicting write with the contradicting results that show its value.
+// drawReads draws an arrow from each contradicting write to the contradicting operations that
+// observed its value.
 function drawReads(f) {
   const group = svg("g", {"aria-hidden": "true"});
   f.reads = 0;

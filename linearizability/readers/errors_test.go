@@ -7,13 +7,13 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// call is a line of Jepsen's that is fine, so that what follows is line 2.
+// call is a valid line of Jepsen, so that the invalid input is on line 2.
 const call = "{:process 7, :type :invoke, :f :write, :value 1}\n"
 
-// lockCall is the same of a lock.
+// lockCall is like call for a lock.
 const lockCall = "{:process 7, :type :invoke, :f :acquire}\n"
 
-// What can't be read, with the exact line and reason.
+// Invalid input is rejected with the exact line and reason.
 func TestRefused(t *testing.T) {
 	for _, c := range []struct {
 		format, input string
