@@ -244,9 +244,9 @@ func (k *keyCheck) recordPartialOrders(partials [][]int32) {
 
 // historyIndices translates indices into p.Ops to indices into History.Operations.
 func historyIndices(p model.Prepared, order []int32) []int32 {
-	led := make([]int32, len(order))
+	indices := make([]int32, len(order))
 	for i, at := range order {
-		led[i] = p.Index[at]
+		indices[i] = p.Index[at]
 	}
-	return led
+	return indices
 }

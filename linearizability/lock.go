@@ -1,6 +1,7 @@
 package linearizability
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 
@@ -52,7 +53,9 @@ func (k *keyCheck) explainLock() *verdict.Contradiction {
 			returns = append(returns, int32(i))
 		}
 	}
-	slices.SortFunc(returns, func(a, b int32) int { return compareReturns(k.p.Ops, a, b) })
+	slices.SortFunc(returns, func(a, b int32) int {
+		return cmp.Or(cmp.Compare(k.p.Ops[a].Return, k.p.Ops[b].Return), cmp.Compare(a, b))
+	})
 	var order []int32
 	low, high := 0, len(returns) // the first low results are linearizable, the first high are not
 	for high-low > 1 {
@@ -64,13 +67,6 @@ func (k *keyCheck) explainLock() *verdict.Contradiction {
 		}
 	}
 	return k.describeLockConflict(returns[low], order)
-}
-
-func compareReturns(ops []model.Op, a, b int32) int {
-	if ops[a].Return != ops[b].Return {
-		return int(min(max(ops[a].Return-ops[b].Return, -1), 1))
-	}
-	return int(a - b)
 }
 
 // linearizePrefix searches for a linearization of the history up to the return of the last

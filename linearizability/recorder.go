@@ -300,7 +300,7 @@ func (r *Recorder) now() int64 { return int64(time.Since(r.start)) }
 // buffer, or fails the recording and returns false.
 func (r *Recorder) acceptEvent(buf []byte, err error) bool {
 	if err != nil {
-		_ = r.fail(fmt.Errorf("recorder: %w", err))
+		r.failOnError(err)
 		return false
 	}
 	r.appended += uint64(len(buf) - len(r.buf))
@@ -320,7 +320,7 @@ func (r *Recorder) wakeWriter() {
 	}
 }
 
-// failOnError ends the recording if the builder rejects an event that the encoder accepted.
+// failOnError ends the recording if err is not nil. The caller holds mu.
 func (r *Recorder) failOnError(err error) {
 	if err != nil {
 		_ = r.fail(fmt.Errorf("recorder: %w", err))
@@ -380,7 +380,7 @@ func (r *Recorder) writeBuffer() {
 	}
 	if err != nil {
 		r.writeFailed = true
-		_ = r.fail(fmt.Errorf("recorder: %w", err))
+		r.failOnError(err)
 	}
 	r.stateChanged.Broadcast()
 }

@@ -1,6 +1,7 @@
 package explain
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -389,12 +390,7 @@ func (k *explainer) explainResurrection(o, x int32) *verdict.Contradiction {
 func (k *explainer) explainUnorderable(set []int32) *verdict.Contradiction {
 	order := slices.Clone(set)
 	slices.SortStableFunc(order, func(a, b int32) int {
-		if k.ops[a].Invoke < k.ops[b].Invoke {
-			return -1
-		} else if k.ops[a].Invoke > k.ops[b].Invoke {
-			return 1
-		}
-		return int(a - b)
+		return cmp.Or(cmp.Compare(k.ops[a].Invoke, k.ops[b].Invoke), cmp.Compare(a, b))
 	})
 	const listedMax = 12
 	var b strings.Builder
@@ -445,12 +441,7 @@ func (k *explainer) describeRevisions(i int32) string {
 
 // allBefore reports whether all operations in set precede operation i in real time.
 func (k *explainer) allBefore(set []int32, i int32) bool {
-	for _, a := range set {
-		if !k.precedes(a, i) {
-			return false
-		}
-	}
-	return true
+	return !slices.ContainsFunc(set, func(a int32) bool { return !k.precedes(a, i) })
 }
 
 // explainUnreduced returns the contradiction for a key in which no minimal set was found within the

@@ -112,10 +112,18 @@ type origin struct {
 // originOf returns the possible sources of v that were invoked up to a time: the writes of v, and
 // the appends of a suffix of v.
 func (k *explainer) originOf(v history.Value, until int64) origin {
+	return k.originExcept(none, v, until)
+}
+
+// originExcept is originOf without the operation x.
+func (k *explainer) originExcept(x int32, v history.Value, until int64) origin {
 	from := origin{initial: v == k.spec.Initial, last: -1}
 	for _, i := range k.writes.producersOf(k.ops, v) {
 		if k.ops[i].Invoke > until {
 			break
+		}
+		if i == x {
+			continue
 		}
 		from.writes = append(from.writes, i)
 		if from.last < 0 || returnTime(k.ops[i]) > returnTime(k.ops[from.last]) {
@@ -128,18 +136,7 @@ func (k *explainer) originOf(v history.Value, until int64) origin {
 // observedOrigin returns the possible sources of the value v that x observed, which exclude x
 // itself.
 func (k *explainer) observedOrigin(x int32, v history.Value) origin {
-	all := k.originOf(v, returnTime(k.ops[x]))
-	from := origin{initial: all.initial, last: -1}
-	for _, w := range all.writes {
-		if w == x {
-			continue
-		}
-		from.writes = append(from.writes, w)
-		if from.last < 0 || returnTime(k.ops[w]) > returnTime(k.ops[from.last]) {
-			from.last = w
-		}
-	}
-	return from
+	return k.originExcept(x, v, returnTime(k.ops[x]))
 }
 
 // isCompleteBefore reports whether all writes of a value had returned before the operation by was

@@ -75,9 +75,7 @@ func (l *projection) addRevision(r uint64, until int64) {
 // mention: on whether the key is present, or on whether it differs from some value.
 func observesPresence(o model.Op) bool {
 	switch o.Condition.Kind {
-	case history.MustExist, history.MustNotExist:
-		return true
-	case history.RevisionEquals:
+	case history.MustExist, history.MustNotExist, history.RevisionEquals:
 		return true
 	case history.ValueEquals:
 		if o.Outcome == history.ConditionFailed && !o.HasObserved {

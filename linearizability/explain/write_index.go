@@ -2,6 +2,7 @@ package explain
 
 import (
 	"cmp"
+	"maps"
 	"slices"
 
 	"github.com/lockstepdb/lockstep/linearizability/history"
@@ -19,6 +20,14 @@ func effectOf(o model.Op) effect {
 		return effect{kind: history.Delete}
 	}
 	return effect{o.Kind, o.Value.Data}
+}
+
+// effectLeaving returns the put or delete after which the key holds v.
+func effectLeaving(v history.Value) effect {
+	if v.Present {
+		return effect{history.Put, v.Data}
+	}
+	return effect{kind: history.Delete}
 }
 
 // writers lists a set of writes in two orders.
@@ -78,11 +87,7 @@ func (w *writers) sort(ops []model.Op) {
 
 // of returns the writes of a value: its puts if it is present, and the deletes if it is absent.
 func (s *writeIndex) of(v history.Value) writers {
-	e := effect{kind: history.Delete}
-	if v.Present {
-		e = effect{history.Put, v.Data}
-	}
-	if w := s.byEffect[e]; w != nil {
+	if w := s.byEffect[effectLeaving(v)]; w != nil {
 		return *w
 	}
 	return writers{}
@@ -143,7 +148,7 @@ func (k *explainer) freeWrites(kept []int32, l *projection) []freeWrite {
 		isDistinguished := func(i int32) bool { return hasComparedRevision(i) || l.distinguishes(history.Of(k.ops[i].Value.Data)) }
 		add(freeWrite{effect: effect{history.Put, l.other.Data}, wrote: k.freeRevision(l)}, k.writes.puts, isDistinguished)
 	}
-	for _, r := range sortedKeys(l.revisions) {
+	for _, r := range slices.Sorted(maps.Keys(l.revisions)) {
 		for _, i := range k.writes.byRevision[r] {
 			add(freeWrite{effect: effectOf(k.ops[i]), wrote: r}, writers{[]int32{i}, []int32{i}}, nil)
 		}
@@ -174,11 +179,7 @@ func (k *explainer) distinguishedEffects(l *projection) []effect {
 		return found
 	}
 	for v := range l.values {
-		e := effect{kind: history.Delete}
-		if v.Present {
-			e = effect{history.Put, v.Data}
-		}
-		if k.writes.byEffect[e] != nil {
+		if e := effectLeaving(v); k.writes.byEffect[e] != nil {
 			found = append(found, e)
 		}
 	}
@@ -189,15 +190,6 @@ func (k *explainer) distinguishedEffects(l *projection) []effect {
 		return cmp.Or(cmp.Compare(a.kind, b.kind), cmp.Compare(a.value, b.value))
 	})
 	return found
-}
-
-func sortedKeys(m map[uint64]int64) []uint64 {
-	keys := make([]uint64, 0, len(m))
-	for k := range m {
-		keys = append(keys, k)
-	}
-	slices.Sort(keys)
-	return keys
 }
 
 // firstOutside returns the first operation of list that is neither in the sorted set kept nor

@@ -1,7 +1,6 @@
 package history
 
 import (
-	"cmp"
 	"maps"
 	"slices"
 )
@@ -190,11 +189,6 @@ func (b *Builder) History() *History {
 	h := &History{
 		Origin: b.origin, Operations: slices.Concat(b.chunks...), Marks: slices.Clone(b.marks), Clients: maps.Clone(b.clients),
 	}
-	// Recorded histories are usually sorted already, and moving operations is expensive.
-	byTime := func(o, p Operation) int { return cmp.Compare(o.Invoke, p.Invoke) }
-	if !slices.IsSortedFunc(h.Operations, byTime) {
-		slices.SortStableFunc(h.Operations, byTime)
-	}
-	slices.SortStableFunc(h.Marks, func(m, n Mark) int { return cmp.Compare(m.From, n.From) })
+	h.Sort()
 	return h
 }

@@ -7,7 +7,10 @@
 // specifies. [Writer] and [Builder] take one event at a time.
 package history
 
-import "sort"
+import (
+	"cmp"
+	"slices"
+)
 
 // History is a recorded run.
 type History struct {
@@ -82,8 +85,12 @@ type Mark struct {
 
 // Sort sorts operations and marks into the order that History documents.
 func (h *History) Sort() {
-	sort.SliceStable(h.Operations, func(i, j int) bool { return h.Operations[i].Invoke < h.Operations[j].Invoke })
-	sort.SliceStable(h.Marks, func(i, j int) bool { return h.Marks[i].From < h.Marks[j].From })
+	// Recorded histories are usually sorted already, and moving operations is expensive.
+	byTime := func(o, p Operation) int { return cmp.Compare(o.Invoke, p.Invoke) }
+	if !slices.IsSortedFunc(h.Operations, byTime) {
+		slices.SortStableFunc(h.Operations, byTime)
+	}
+	slices.SortStableFunc(h.Marks, func(m, n Mark) int { return cmp.Compare(m.From, n.From) })
 }
 
 // Partitions groups the operations by key, sorted by key. Linearizability is a local property: a
@@ -101,7 +108,7 @@ func (h *History) Partitions() []Partition {
 		}
 		parts[at].Operations = append(parts[at].Operations, int32(i))
 	}
-	sort.Slice(parts, func(i, j int) bool { return parts[i].Key < parts[j].Key })
+	slices.SortFunc(parts, func(a, b Partition) int { return cmp.Compare(a.Key, b.Key) })
 	return parts
 }
 

@@ -193,10 +193,7 @@ func (s *scanner) scanValue(n *nameEntry) error {
 			v.text, err = s.decodeBase64(v.text)
 		}
 	}
-	if wrong, ok := err.(*RecordError); ok {
-		return recordErrorf("%s: %s", fields[n.field].name, wrong.Reason)
-	}
-	return err
+	return withFieldName(fields[n.field].name, err)
 }
 
 // scanLiteral scans the rest of one of the words. c is the first byte, which was already consumed.

@@ -423,14 +423,11 @@ func (r StepResult) describeNested(n *Nested) string {
 	if n == nil {
 		return ""
 	}
-	ran, text := n.Then, ""
-	if !r.Succeeded {
-		ran = n.Else
-		if len(n.Compares) > 0 {
-			text = "condition failed: "
-		}
+	text := ""
+	if !r.Succeeded && len(n.Compares) > 0 {
+		text = "condition failed: "
 	}
-	return "(" + text + describeResults(ran, r.Results) + ")"
+	return "(" + text + describeResults(n.ran(r.Succeeded), r.Results) + ")"
 }
 
 // String returns the pair: "/a=5 at revision 7".

@@ -71,12 +71,7 @@ func (k Key) stepUnknown(s State, o Op) (State, bool) {
 		}
 		low := s.Seen + 1
 		s.Seen = max(s.Seen+1, o.Wrote)
-		s = applyWrite(s, o)
-		s.Low, s.High = 0, 0
-		if s.Value.Present && s.Revision == 0 {
-			s.Low = low
-		}
-		return s, true
+		return applyBoundedWrite(s, o, low), true
 	}
 	return applyWrite(s, o), true
 }
@@ -149,14 +144,20 @@ func (k Key) stepWrite(s State, o Op) (State, bool) {
 		if o.Revision == 0 {
 			s.Seen++
 		}
-		s = applyWrite(s, o)
-		s.Low, s.High = 0, 0
-		if s.Value.Present && s.Revision == 0 {
-			s.Low = low
-		}
-		return s, true
+		return applyBoundedWrite(s, o, low), true
 	}
 	return applyWrite(s, o), true
+}
+
+// applyBoundedWrite is applyWrite under a contract. If the write's revision is not known, low
+// becomes its lower bound.
+func applyBoundedWrite(s State, o Op, low uint64) State {
+	s = applyWrite(s, o)
+	s.Low, s.High = 0, 0
+	if s.Value.Present && s.Revision == 0 {
+		s.Low = low
+	}
+	return s
 }
 
 // applyWrite returns the state after a write.

@@ -109,14 +109,13 @@ func readEtcd(r io.Reader, o Options) (*history.History, error) {
 // etcdRun accumulates the operations of a run's files.
 type etcdRun struct {
 	operations []history.Operation // all Transact
-	files      []string            // of operations
 	names      map[int32]string
-	taken      map[int32]string // maps each client number in use to its file
-	next       int32            // the smallest number that may be free
+	taken      map[int32]bool // the client numbers in use
+	next       int32          // the smallest number that may be free
 }
 
 func newEtcdRun() *etcdRun {
-	return &etcdRun{names: map[int32]string{}, taken: map[int32]string{}}
+	return &etcdRun{names: map[int32]string{}, taken: map[int32]bool{}}
 }
 
 // addFile parses the operations in one file. label names the file's clients.
@@ -140,9 +139,8 @@ func (run *etcdRun) addFile(file string, data []byte, label string) error {
 			return &Error{File: file, Line: line, Reason: err.Error()}
 		}
 		operation.Line = int32(line)
-		operation.Client = run.clientNumber(file, label, operation.Client, renamed)
+		operation.Client = run.clientNumber(label, operation.Client, renamed)
 		run.operations = append(run.operations, operation)
-		run.files = append(run.files, file)
 		end := int(decoder.InputOffset())
 		line += bytes.Count(data[offset:end], []byte("\n"))
 		offset = end
@@ -151,21 +149,20 @@ func (run *etcdRun) addFile(file string, data []byte, label string) error {
 
 // clientNumber maps a client's number in a file to a number that is unique in the run, and names
 // the client.
-func (run *etcdRun) clientNumber(file, label string, number int32, renamed map[int32]int32) int32 {
+func (run *etcdRun) clientNumber(label string, number int32, renamed map[int32]int32) int32 {
 	if known, ok := renamed[number]; ok {
 		return known
 	}
 	free := number
-	if _, taken := run.taken[number]; taken {
-		for free = run.next; ; free++ {
-			if _, taken := run.taken[free]; !taken {
-				break
-			}
+	if run.taken[number] {
+		free = run.next
+		for run.taken[free] {
+			free++
 		}
 		run.next = free + 1
 	}
 	renamed[number] = free
-	run.taken[free] = file
+	run.taken[free] = true
 	if label != "" {
 		run.names[free] = fmt.Sprintf("%s/%d", label, number)
 	}

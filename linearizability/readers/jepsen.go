@@ -2,8 +2,6 @@ package readers
 
 import (
 	"bufio"
-	"errors"
-	"io"
 	"math"
 
 	"github.com/lockstepdb/lockstep/linearizability/history"
@@ -78,24 +76,12 @@ func readMaelstrom(r *bufio.Reader, o Options) (*history.History, error) {
 }
 
 func (j *jepsenReader) readAll(r *bufio.Reader, o Options) (*history.History, error) {
-	in, c := recordReader{s: newScanner(r, 1)}, clock{}
-	for {
-		f, err := in.next()
-		if errors.Is(err, io.EOF) {
-			j.untimed = !c.timed
-			return j.finish(o)
-		}
-		if err != nil {
-			return nil, err
-		}
-		e, err := c.parseEvent(&f)
-		if err == nil {
-			err = j.addEvent(&e)
-		}
-		if err != nil {
-			return nil, err
-		}
+	timed, err := readEvents(r, j.addEvent)
+	if err != nil {
+		return nil, err
 	}
+	j.untimed = !timed
+	return j.finish(o)
 }
 
 // finish processes any buffered events and returns the history.

@@ -1,6 +1,9 @@
 package readers
 
 import (
+	"bufio"
+	"cmp"
+	"errors"
 	"io"
 	"math"
 	"strconv"
@@ -31,13 +34,34 @@ type event struct {
 	err     form  // :error; the zero form if there is none
 }
 
+// readEvents calls add with each event of an EDN file, and reports whether the events have times.
+// The event is valid only during the call.
+func readEvents(r *bufio.Reader, add func(*event) error) (timed bool, err error) {
+	in, c := recordReader{s: newScanner(r, 1)}, clock{}
+	var e event // passing it to add moves it to the heap, so allocate it only once
+	for {
+		f, err := in.next()
+		if errors.Is(err, io.EOF) {
+			return c.timed, nil
+		}
+		if err == nil {
+			e, err = c.parseEvent(&f)
+		}
+		if err == nil {
+			err = add(&e)
+		}
+		if err != nil {
+			return false, err
+		}
+	}
+}
+
 // recordReader reads the EDN maps of a file, which either follow each other or are enclosed in one
 // vector or list.
 type recordReader struct {
 	s       *scanner
 	begun   bool
 	closing rune // the bracket that closes the enclosing vector or list, or 0
-	ended   bool
 }
 
 // next returns the next form, or io.EOF.
@@ -48,9 +72,6 @@ func (r *recordReader) next() (form, error) {
 	for {
 		if r.s.skipSpace(); r.s.ch == eof || r.s.ch == ')' || r.s.ch == ']' || r.s.ch == '}' {
 			return form{}, r.checkEnd()
-		}
-		if r.ended {
-			return form{}, r.s.fail("%s after the bracket that closes the history", describeRune(r.s.ch))
 		}
 		r.s.used = 0
 		if f, ok, err := r.s.next(0); ok || err != nil {
@@ -79,26 +100,20 @@ func (r *recordReader) checkEnd() error {
 	switch {
 	case r.s.err != nil:
 		return r.s.err
-	case r.s.ch == eof && (r.closing == 0 || r.ended):
+	case r.s.ch == eof && r.closing == 0:
 		return io.EOF
 	case r.s.ch == eof:
 		return r.s.fail("the file ends before %q closes the history", r.closing)
-	case r.ended || r.s.ch != r.closing:
+	case r.s.ch != r.closing:
 		return r.s.fail("%q closes nothing", r.s.ch)
 	}
-	r.ended = true
 	r.s.used = 0
 	r.s.advance()
 	r.s.skipSpace()
-	return r.checkTrailing()
-}
-
-// checkTrailing checks that nothing follows the closing bracket.
-func (r *recordReader) checkTrailing() error {
 	if r.s.ch != eof {
 		return r.s.fail("%s after the bracket that closes the history", describeRune(r.s.ch))
 	}
-	return r.checkEnd()
+	return cmp.Or(r.s.err, io.EOF)
 }
 
 // clock assigns times to events. The order of the lines is the true order of the history, because

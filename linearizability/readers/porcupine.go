@@ -2,8 +2,6 @@ package readers
 
 import (
 	"bufio"
-	"errors"
-	"io"
 	"math"
 
 	"github.com/lockstepdb/lockstep/linearizability/history"
@@ -17,22 +15,9 @@ import (
 // that was never written reads as the empty string. These files use only :invoke and :ok; :fail and
 // :info are interpreted as in Jepsen.
 func readPorcupine(r *bufio.Reader, o Options) (*history.History, error) {
-	in, c, k := recordReader{s: newScanner(r, 1)}, clock{}, porcupineReader{newJournal()}
-	for {
-		f, err := in.next()
-		if errors.Is(err, io.EOF) {
-			break
-		}
-		if err != nil {
-			return nil, err
-		}
-		e, err := c.parseEvent(&f)
-		if err == nil {
-			err = k.addEvent(&e)
-		}
-		if err != nil {
-			return nil, err
-		}
+	k := porcupineReader{newJournal()}
+	if _, err := readEvents(r, k.addEvent); err != nil {
+		return nil, err
 	}
 	if len(k.operations) == 0 {
 		return nil, failAt(0, "there is no operation in it")

@@ -183,7 +183,7 @@ func operationOf(h *history.History, i int32) operationReport {
 		r.Observed, r.Observed64 = valueOf(o.Observed)
 	}
 	if o.Existed != history.NotSaid {
-		r.Existed = is(o.Existed == history.Yes)
+		r.Existed = new(o.Existed == history.Yes)
 	}
 	r.condition(o.Condition)
 	return r
@@ -192,9 +192,9 @@ func operationOf(h *history.History, i int32) operationReport {
 func (r *operationReport) condition(c history.Condition) {
 	switch c.Kind {
 	case history.MustNotExist:
-		r.IfExists = is(false)
+		r.IfExists = new(false)
 	case history.MustExist:
-		r.IfExists = is(true)
+		r.IfExists = new(true)
 	case history.ValueEquals:
 		r.IfValue, r.IfValue64 = valueOf(c.Value)
 	case history.RevisionEquals:
@@ -206,8 +206,6 @@ func (r *operationReport) condition(c history.Condition) {
 func observesValue(o *history.Operation) bool {
 	return o.Kind == history.Get && o.Outcome == history.Done || o.Outcome == history.ConditionFailed && o.HasObserved
 }
-
-func is(b bool) *bool { return &b }
 
 // valueOf is like textOf for a Value. An absent value becomes null.
 func valueOf(v history.Value) (text any, bytes []byte) {

@@ -1,6 +1,7 @@
 package report
 
 import (
+	"cmp"
 	"encoding/xml"
 	"fmt"
 	"io"
@@ -259,10 +260,7 @@ func uncheckedOf(c Checked) []unchecked {
 		list = append(list, unchecked{reason, n})
 	}
 	slices.SortFunc(list, func(a, b unchecked) int {
-		if a.Operations != b.Operations {
-			return b.Operations - a.Operations
-		}
-		return strings.Compare(a.Reason, b.Reason)
+		return cmp.Or(b.Operations-a.Operations, strings.Compare(a.Reason, b.Reason))
 	})
 	return list
 }

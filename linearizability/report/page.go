@@ -1,6 +1,7 @@
 package report
 
 import (
+	"cmp"
 	"fmt"
 	"html/template"
 	"strconv"
@@ -235,14 +236,17 @@ func sentence(s string) string {
 
 func facts(c Checked) []fact {
 	o := c.History.Origin
-	list := []fact{{Name: "Operations", Value: human.Thousands(c.Result.Operations)}, checkedFact(c)}
-	list = append(list, fact{Name: "Keys", Value: human.Thousands(c.counts().keys)})
-	list = append(list, fact{Name: "Decided by", Counts: tierCounts(c)})
-	list = append(list, fact{Name: "Took", Value: formatDuration(c.Nanoseconds)})
+	list := []fact{
+		{Name: "Operations", Value: human.Thousands(c.Result.Operations)},
+		checkedFact(c),
+		{Name: "Keys", Value: human.Thousands(c.counts().keys)},
+		{Name: "Decided by", Counts: tierCounts(c)},
+		{Name: "Took", Value: formatDuration(c.Nanoseconds)},
+	}
 	if steps := c.counts().steps; steps > 0 {
 		list = append(list, fact{Name: "Search steps", Value: human.Thousands(steps)})
 	}
-	list = append(list, fact{Name: "Store", Value: human.Clean(orElse(o.Store, "unknown"))})
+	list = append(list, fact{Name: "Store", Value: human.Clean(cmp.Or(o.Store, "unknown"))})
 	if o.HasSeed {
 		list = append(list, fact{Name: "Seed", Value: strconv.FormatUint(o.Seed, 10), Code: true})
 	}
@@ -392,11 +396,4 @@ func startOf(h *history.History) int64 {
 		start = min(start, h.Operations[i].Invoke)
 	}
 	return start
-}
-
-func orElse(s, other string) string {
-	if s == "" {
-		return other
-	}
-	return s
 }

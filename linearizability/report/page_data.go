@@ -1,6 +1,7 @@
 package report
 
 import (
+	"maps"
 	"slices"
 	"strconv"
 
@@ -179,11 +180,7 @@ func (r *pageDataBuilder) addClients(chosen []int32) {
 	for _, i := range chosen {
 		numbers[r.h.Operations[i].Client] = true
 	}
-	sorted := make([]int32, 0, len(numbers))
-	for n := range numbers {
-		sorted = append(sorted, n)
-	}
-	slices.Sort(sorted)
+	sorted := slices.Sorted(maps.Keys(numbers))
 	r.clients = make(map[int32]int32, len(sorted))
 	r.Clients = make([]string, len(sorted))
 	for i, n := range sorted {

@@ -175,11 +175,7 @@ type excerpt struct {
 func chooseExcerpt(h *history.History, keys []verdict.KeyResult, byKey map[string][]int32, needed []int32) excerpt {
 	n := len(h.Operations)
 	if n <= operationsMax {
-		all := make([]int32, n)
-		for i := range all {
-			all[i] = int32(i)
-		}
-		return excerpt{Operations: all}
+		return excerpt{Operations: allIndices(h)}
 	}
 	groups := groupsByVerdict(n, keys, byKey)
 	e := excerpt{taken: make([]bool, n)}
@@ -201,10 +197,7 @@ type group struct {
 
 // groupsByVerdict partitions the operations by the verdict of their key, the most severe first.
 func groupsByVerdict(n int, keys []verdict.KeyResult, byKey map[string][]int32) []group {
-	verdicts := make([]verdict.Verdict, n)
-	for i := range verdicts {
-		verdicts[i] = verdict.Linearizable
-	}
+	verdicts := slices.Repeat([]verdict.Verdict{verdict.Linearizable}, n)
 	for i := range keys {
 		for _, j := range byKey[keys[i].Key] {
 			verdicts[j] = keys[i].Verdict
@@ -339,13 +332,17 @@ func partitions(h *history.History) map[string][]int32 {
 	}
 	// transactions tie all keys together
 	if _, tied := byKey[history.SeveralKeys]; tied && h.Origin.Transactions {
-		all := make([]int32, len(h.Operations))
-		for i := range all {
-			all[i] = int32(i)
-		}
-		byKey[history.SeveralKeys] = all
+		byKey[history.SeveralKeys] = allIndices(h)
 	}
 	return byKey
+}
+
+func allIndices(h *history.History) []int32 {
+	all := make([]int32, len(h.Operations))
+	for i := range all {
+		all[i] = int32(i)
+	}
+	return all
 }
 
 // sortBySeverity returns the keys of a result, stably sorted with the most severe verdict first.

@@ -47,11 +47,7 @@ func (l lockSpecification) step(s lockState, c *call) (lockState, bool) {
 // CheckLock decides whether the operations on one lock are linearizable. All of them must satisfy
 // history.Operation.Constrains. A linearizable result always has its Order.
 func CheckLock(ops []model.Op, budget Budget) Result {
-	kept := make([]int32, len(ops))
-	for i := range kept {
-		kept[i] = int32(i)
-	}
-	m := newSearcher[lockState](lockSpecification{}, ops, kept, budget)
+	m := newSearcher[lockState](lockSpecification{}, ops, allIndices(ops), budget)
 	m.orderEqualUnknowns()
 	end := m.run(nil)
 	result := Result{Steps: m.steps, End: m.end}

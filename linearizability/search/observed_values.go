@@ -1,6 +1,7 @@
 package search
 
 import (
+	"cmp"
 	"slices"
 	"sort"
 	"strings"
@@ -119,14 +120,12 @@ func writesThatMustBeObserved(ops []model.Op, kept []int32) map[int32]bool {
 	return found
 }
 
+// compareTimes compares the times x and y, and then the indices a and b.
 func compareTimes(x, y int64, a, b int32) int {
-	switch {
-	case x != y && x < y:
-		return -1
-	case x != y:
-		return 1
+	if x != y {
+		return cmp.Compare(x, y)
 	}
-	return int(a - b)
+	return cmp.Compare(a, b)
 }
 
 // latestReturns holds the two latest return times in a set of operations, and the operation with

@@ -22,6 +22,7 @@
 package search
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"time"
@@ -100,11 +101,16 @@ func Check(spec model.Key, ops []model.Op, budget Budget, orders bool) Result {
 
 // CheckStore is Check for a partition of transactions. ops must come from model.PrepareStore.
 func CheckStore(ops []model.Op, budget Budget, orders bool) Result {
-	kept := make([]int32, len(ops))
-	for i := range kept {
-		kept[i] = int32(i)
+	spec := storeSpecification{model.StoreFor(ops)}
+	return run(newSearcher[model.StoreState](spec, ops, allIndices(ops), budget), nil, orders)
+}
+
+func allIndices(ops []model.Op) []int32 {
+	all := make([]int32, len(ops))
+	for i := range all {
+		all[i] = int32(i)
 	}
-	return run(newSearcher[model.StoreState](storeSpecification{model.StoreFor(ops)}, ops, kept, budget), nil, orders)
+	return all
 }
 
 // run runs a search, verifies the linearization that it finds, and builds the Result.
@@ -161,10 +167,7 @@ func longestPartialOrders[S any](m *searcher[S], reads []attachedRead) [][]int32
 		}
 	}
 	slices.SortFunc(found, func(a, b []int32) int {
-		if len(a) != len(b) {
-			return len(b) - len(a)
-		}
-		return slices.Compare(a, b)
+		return cmp.Or(len(b)-len(a), slices.Compare(a, b))
 	})
 	return found[:min(len(found), partialsMax)]
 }

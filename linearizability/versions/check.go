@@ -125,7 +125,7 @@ func (c *checker) applyGuess(guess map[int]uint64) bool {
 			c.guesses = append(c.guesses, placement{int32(i), at})
 		}
 	}
-	slices.SortFunc(c.guesses, func(a, b placement) int { return cmp.Compare(a.revision, b.revision) })
+	slices.SortFunc(c.guesses, comparePlacements)
 	for i := 1; i < len(c.guesses); i++ {
 		if c.guesses[i].revision == c.guesses[i-1].revision {
 			return false
@@ -141,7 +141,7 @@ func (c *checker) applyGuess(guess map[int]uint64) bool {
 func (c *checker) verifyPlacement() {
 	again := newChecker(c.h, search.Budget{})
 	again.ignoreClaims, again.guesses = true, slices.Clone(c.placed)
-	slices.SortFunc(again.guesses, func(a, b placement) int { return cmp.Compare(a.revision, b.revision) })
+	slices.SortFunc(again.guesses, comparePlacements)
 	if bad := again.replay(); bad != nil {
 		panic(fmt.Sprintf("an order of %d operations was found that is none: %s", len(c.events), again.explain(bad).Sentence))
 	}

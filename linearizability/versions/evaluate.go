@@ -94,12 +94,7 @@ func (e *evaluation) fail(c conflict) bool {
 			}
 		}
 		if !bounded && c.low == 0 && c.hi == c.lo+1 {
-			c.low = c.found.mod
-			if t := e.lastSeen[c.lo]; c.found.present && t.mod == c.found.mod {
-				c.low = max(c.low, min(t.at, c.high))
-			} else if gone := e.lastAbsent[c.lo]; !c.found.present && gone <= c.high {
-				c.low = max(c.low, gone)
-			}
+			c.low = e.unchangedUntil(c.lo, c.high)
 		}
 		if c.fix == aDelete && c.hi == c.lo+1 && c.reason != wrongMetadata {
 			e.lastAbsent[c.lo] = max(e.lastAbsent[c.lo], c.high)
@@ -107,6 +102,19 @@ func (e *evaluation) fail(c conflict) bool {
 		e.bad = &c
 	}
 	return false
+}
+
+// unchangedUntil returns the newest revision, up to high, at which results confirm the current
+// entry of a key. No unknown write can have changed the key until then.
+func (c *checker) unchangedUntil(key int32, high uint64) uint64 {
+	found := &c.space.entries[key]
+	if seen := c.lastSeen[key]; found.present && seen.mod == found.mod {
+		return max(found.mod, min(seen.at, high))
+	}
+	if absent := c.lastAbsent[key]; !found.present && absent <= high {
+		return max(found.mod, absent)
+	}
+	return found.mod
 }
 
 // evaluate compares the result of an event with the state, and applies its writes. It returns the

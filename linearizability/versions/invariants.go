@@ -140,20 +140,17 @@ func (c *checker) describeResult(i int32) string {
 // readsKeyOf reports whether the operation read accesses a key that the operation write may have
 // written.
 func (c *checker) readsKeyOf(read, write int32) bool {
-	found := false
-	looks := func(lo, hi int32) {
-		c.forEachWrite(write, func(a possibleWrite) { found = found || a.lo < hi && lo < a.hi })
-	}
 	o := &c.h.Operations[read]
 	if o.Kind != history.Transact {
 		key := c.space.numbers[o.Key]
-		looks(key, key+1)
-		return found
+		return c.mayWriteRange(write, key, key+1)
 	}
-	forEachCompare(o.Transaction, func(x *history.Compare) { looks(c.space.span(x.Key, x.End)) })
+	found := false
+	check := func(lo, hi int32) { found = found || c.mayWriteRange(write, lo, hi) }
+	forEachCompare(o.Transaction, func(x *history.Compare) { check(c.space.span(x.Key, x.End)) })
 	forEachStep(o.Transaction.Ran(), func(s *history.Step) {
 		if s.Nested == nil {
-			looks(c.space.span(s.Key, s.End))
+			check(c.space.span(s.Key, s.End))
 		}
 	})
 	return found

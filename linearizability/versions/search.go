@@ -65,7 +65,7 @@ func (c *checker) nextRepair(repairs *[]repair) bool {
 		if r.tried < len(r.options) {
 			g := r.options[r.tried]
 			r.tried++
-			i, _ := slices.BinarySearchFunc(c.guesses, g, func(a, b placement) int { return cmp.Compare(a.revision, b.revision) })
+			i, _ := slices.BinarySearchFunc(c.guesses, g, comparePlacements)
 			c.guesses = slices.Insert(c.guesses, i, g)
 			c.rewind(min(from, g.revision))
 			return true

@@ -3,6 +3,7 @@ package versions
 import (
 	"cmp"
 	"slices"
+	"sort"
 
 	"github.com/lockstepdb/lockstep/linearizability/history"
 )
@@ -24,6 +25,8 @@ type placement struct {
 	write    int32
 	revision uint64
 }
+
+func comparePlacements(a, b placement) int { return cmp.Compare(a.revision, b.revision) }
 
 // unknownIndex finds the unknown writes that may change a key, as indices into checker.unknown.
 type unknownIndex struct {
@@ -184,15 +187,11 @@ func (c *checker) placeClaimed(claims []claim) *conflict {
 	}
 	// An earlier unknown write may still fix this, by making a candidate's condition true.
 	x := &claims[0]
-	found := c.space.entries[x.key]
-	low := found.mod
-	if t := c.lastSeen[x.key]; found.present && t.mod == found.mod {
-		low = max(low, min(t.at, at-1))
-	} else if gone := c.lastAbsent[x.key]; !found.present && gone < at {
-		low = max(low, gone)
+	return &conflict{
+		reason: noWriter, op: x.by, at: at, lo: x.key, hi: x.key + 1, found: c.space.entries[x.key],
+		pair:     history.Pair{Key: c.space.names[x.key], Value: x.value, Revision: int64(at)},
+		reported: int64(bit(x.keyOnly)), low: c.unchangedUntil(x.key, at-1), high: at - 1,
 	}
-	return &conflict{reason: noWriter, op: x.by, at: at, lo: x.key, hi: x.key + 1, found: found,
-		pair: history.Pair{Key: c.space.names[x.key], Value: x.value, Revision: int64(at)}, reported: int64(bit(x.keyOnly)), low: low, high: at - 1}
 }
 
 // tryPlace applies the unknown write i at a revision. If the write changes nothing or does not
@@ -250,18 +249,6 @@ func (r *revisionSet) nextFree(x uint64) uint64 {
 	}
 	// Within a run of consecutive revisions, value minus index is constant.
 	n := r.sorted[i:]
-	end := sortSearch(len(n), func(j int) bool { return n[j]-uint64(j) > x })
+	end := sort.Search(len(n), func(j int) bool { return n[j]-uint64(j) > x })
 	return x + uint64(end)
-}
-
-func sortSearch(n int, f func(int) bool) int {
-	i, j := 0, n
-	for i < j {
-		if h := (i + j) / 2; f(h) {
-			j = h
-		} else {
-			i = h + 1
-		}
-	}
-	return i
 }

@@ -63,7 +63,8 @@ type knownWrite struct {
 const none int32 = -1
 
 func newContractChecker(h *history.History) *contractChecker {
-	l := &contractChecker{History: h, violations: violations{history: h}}
+	l := &contractChecker{History: h}
+	l.violations = violations{history: h, reported: map[int32]bool{}, blamed: map[int32]bool{}}
 	l.computeFloors()
 	for i := range h.Operations {
 		if o := &h.Operations[i]; o.Revision != 0 && changeOf(o) == certainly {

@@ -48,19 +48,13 @@ func (w *replayer) appendSlot(at int) bool {
 		w.addFloating(i) // the delete found nothing, so the revision is another write's
 		return true
 	}
-	if w.step(i) {
-		return true
-	}
-	if w.appendAfterUnknown(at) {
+	if w.step(i) || w.appendAfterUnknown(at) {
 		return true
 	}
 	// A write of unknown outcome may have had no effect. If a later result depends on it, that
 	// result fails.
 	o := w.ops[i]
-	if o.Outcome == history.Unknown && o.Wrote != 0 {
-		return true
-	}
-	return false
+	return o.Outcome == history.Unknown && o.Wrote != 0
 }
 
 // addFloating moves an operation to the floating ones.
@@ -106,7 +100,7 @@ func (w *replayer) appendAfterUnknown(at int) bool {
 			continue
 		}
 		if w.step(u) && w.step(w.slots[at].op) {
-			w.unobserved = append(w.unobserved[:n], w.unobserved[n+1:]...)
+			w.unobserved = slices.Delete(w.unobserved, n, n+1)
 			return true
 		}
 		w.state, w.latest, w.order = state, latest, w.order[:length]

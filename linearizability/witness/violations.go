@@ -65,9 +65,6 @@ func (b *violations) isReported(op int32) bool { return b.reported[op] }
 
 // suppress prevents further reports about op, because another report covers it.
 func (b *violations) suppress(op int32) {
-	if b.reported == nil {
-		b.reported = map[int32]bool{}
-	}
 	b.reported[op] = true
 }
 
@@ -75,9 +72,6 @@ func (b *violations) suppress(op int32) {
 // whether it was marked already. One revision that is wrongly too high makes all later ones look
 // stale, and a single report is enough.
 func (b *violations) markBlamed(op int32) bool {
-	if b.blamed == nil {
-		b.blamed = map[int32]bool{}
-	}
 	was := b.blamed[op]
 	b.blamed[op] = true
 	return was

@@ -22,6 +22,7 @@
 package witness
 
 import (
+	"cmp"
 	"slices"
 
 	"github.com/lockstepdb/lockstep/linearizability/history"
@@ -113,9 +114,7 @@ func (r rule) buildPlan(ops []model.Op) (plan, bool) {
 // gets no slot.
 func (r rule) positionOf(o model.Op) (revision, after uint64, fixed bool) {
 	switch {
-	case o.Outcome == history.Unknown:
-		return o.Wrote, 0, o.Wrote != 0
-	case changeOf(o.Operation) == certainly:
+	case o.Outcome == history.Unknown, changeOf(o.Operation) == certainly:
 		return o.Wrote, 0, o.Wrote != 0
 	case changeOf(o.Operation) == perhaps && o.Wrote != 0:
 		return o.Wrote, 0, true
@@ -158,10 +157,7 @@ func (p *plan) groupByWrite() {
 
 func compareSlots(a, b slot) int {
 	if a.rank != b.rank {
-		if a.rank < b.rank {
-			return -1
-		}
-		return 1
+		return cmp.Compare(a.rank, b.rank)
 	}
 	if a.maybeNoOp != b.maybeNoOp {
 		if b.maybeNoOp {
@@ -174,11 +170,8 @@ func compareSlots(a, b slot) int {
 
 // compareTimes compares the times a and b, and then the indices i and j.
 func compareTimes(a, b int64, i, j int32) int {
-	switch {
-	case a < b:
-		return -1
-	case a > b:
-		return 1
+	if a != b {
+		return cmp.Compare(a, b)
 	}
-	return int(i) - int(j)
+	return cmp.Compare(i, j)
 }

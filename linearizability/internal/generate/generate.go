@@ -113,8 +113,8 @@ func History(seed uint64, shape Shape) *history.History {
 }
 
 func newStore(seed uint64, shape Shape) *store {
-	shape.Keys, shape.Clients, shape.Values = max(shape.Keys, 1), max(shape.Clients, 1), max(shape.Values, 0)
-	if shape.Values == 0 {
+	shape.Keys, shape.Clients = max(shape.Keys, 1), max(shape.Clients, 1)
+	if shape.Values <= 0 {
 		shape.Values = 5
 	}
 	if shape.Overlap <= 0 || shape.Overlap > 1 {
@@ -174,10 +174,7 @@ func (s *store) plan() []interval {
 		}
 	}
 	slices.SortFunc(plan, func(a, b interval) int {
-		if a.invoke != b.invoke {
-			return cmp.Compare(a.invoke, b.invoke)
-		}
-		return cmp.Compare(a.client, b.client)
+		return cmp.Or(cmp.Compare(a.invoke, b.invoke), cmp.Compare(a.client, b.client))
 	})
 	return plan
 }
@@ -198,10 +195,7 @@ func byPoint(plan []interval) []int32 {
 		order[i] = int32(i)
 	}
 	slices.SortFunc(order, func(a, b int32) int {
-		if plan[a].point != plan[b].point {
-			return cmp.Compare(plan[a].point, plan[b].point)
-		}
-		return cmp.Compare(a, b)
+		return cmp.Or(cmp.Compare(plan[a].point, plan[b].point), cmp.Compare(a, b))
 	})
 	return order
 }

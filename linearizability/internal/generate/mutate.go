@@ -2,6 +2,7 @@ package generate
 
 import (
 	"math/rand/v2"
+	"slices"
 
 	"github.com/lockstepdb/lockstep/linearizability/history"
 )
@@ -21,7 +22,7 @@ type mutation struct {
 // modified.
 func Mutate(seed uint64, h *history.History) *history.History {
 	mutated := *h
-	mutated.Operations = append([]history.Operation(nil), h.Operations...)
+	mutated.Operations = slices.Clone(h.Operations)
 	m := mutation{rand.New(rand.NewPCG(seed, 0x6d7574617465)), mutated.Operations}
 	faults := [...]func(*history.Operation) bool{m.changeRead, m.changeRead, m.exchange, m.move, m.move, m.changeOutcome, m.changeExisted}
 	fault := faults[m.random.IntN(len(faults))]
