@@ -74,7 +74,7 @@ func (k *explainer) writtenValue(i int32) (history.Value, bool) {
 }
 
 // heldValue returns a value that the key certainly held at some time during operation i: the value
-// that it wrote, or else the value that it observed. For an append it returns none, because
+// that it wrote, or else the value that it observed. It returns false for an append, because
 // sentences describe an append by its effect.
 func (k *explainer) heldValue(i int32) (history.Value, bool) {
 	if k.ops[i].Kind == history.Append && k.ops[i].Writes() {

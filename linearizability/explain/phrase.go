@@ -12,12 +12,12 @@ import (
 // clientName returns the name of the client of operation i.
 func (k *explainer) clientName(i int32) string { return k.h.ClientName(k.ops[i].Client) }
 
-// describeCall returns an operation's request: "put v7 if it equals v3".
+// describeOperation returns an operation with its client: "get by client 3".
 func (k *explainer) describeOperation(i int32) string {
 	return k.describeCall(i) + " by " + k.clientName(i)
 }
 
-// describeCall returns what was asked.
+// describeCall returns an operation's request: "put v7 if it equals v3".
 func (k *explainer) describeCall(i int32) string {
 	o := k.ops[i]
 	if o.Kind != history.Put && o.Kind != history.Append && o.Kind != history.Delete {

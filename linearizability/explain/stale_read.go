@@ -146,7 +146,8 @@ func (k *explainer) describeOverwrite(r staleRead, kind verdict.Kind, more strin
 	return k.newContradiction(kind, sentence, r.from.last, r.newer, r.read)
 }
 
-// describeReplacement returns what no other client did: "wrote v1", "deleted it".
+// describeReplacement describes a write that would have restored v, for a clause that begins with
+// "no client": "wrote v1", "deleted it".
 func (k *explainer) describeReplacement(v history.Value) string {
 	if v.Present {
 		return "wrote " + k.text(v)

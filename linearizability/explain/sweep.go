@@ -58,6 +58,7 @@ type event struct {
 	op    int32 // index of an operation or, for appears and disappears, of a free write
 }
 
+// phase is the type of an event, and orders events at the same time.
 type phase uint8
 
 const (

@@ -17,6 +17,7 @@ func (h *History) KeyCount() int {
 	return len(keys)
 }
 
+// keySet collects the keys that transactions mention.
 type keySet map[string]struct{}
 
 func (keys keySet) addRequest(t *Nested) {

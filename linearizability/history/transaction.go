@@ -56,7 +56,7 @@ type Compare struct {
 	Key, End string
 	Target   Target
 	Relation Relation
-	Number   int64  // for every target but KeyValue
+	Number   int64  // for every target except KeyValue
 	Value    string // for KeyValue
 }
 

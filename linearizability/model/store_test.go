@@ -49,7 +49,7 @@ func (s *simulation) history(n int) []Op {
 	return ops
 }
 
-// execute takes an operation through the oracle.
+// carryOut executes an operation on the oracle.
 func (s *simulation) carryOut(o *history.Operation) {
 	t := o.Transaction
 	if t.Kind == history.GrantLease && s.fresh {

@@ -1,4 +1,5 @@
-// Package page is an older name.
+// Package page forwards to the internal package that renders self-contained HTML pages. It exists
+// only so that programs that import it still compile.
 //
 // Deprecated: nothing in this module uses it.
 package page
@@ -10,19 +11,19 @@ import (
 	"github.com/lockstepdb/lockstep/internal/lib/page"
 )
 
-// Document is the style of a page that is read from top to bottom.
+// Document is the style sheet of a page that is read from top to bottom.
 var Document = page.Document
 
 type (
-	// Source is what one kind of page is made of.
+	// Source holds the template, style and scripts of a page.
 	Source = page.Source
-	// Page is a kind of page.
+	// Page is a parsed Source, ready to be written with data.
 	Page = page.Page
-	// Standing is what a page says at first sight.
+	// Standing is the overall status that a page shows in its headline.
 	Standing = page.Standing
 )
 
-// The standings.
+// The values of Standing.
 const (
 	Good    = page.Good
 	Bad     = page.Bad
@@ -30,14 +31,14 @@ const (
 	Nothing = page.Nothing
 )
 
-// New makes a kind of page.
+// New builds a Page from its Source.
 func New(s Source) *Page { return page.New(s) }
 
-// Clean returns text from outside as one line.
+// Clean returns untrusted text as one printable line.
 func Clean(s string) string { return human.Clean(s) }
 
 // Thousands groups the digits of a number by commas.
 func Thousands[N int | int64 | uint64](n N) string { return human.Thousands(n) }
 
-// Span writes a duration with three digits or so.
+// Span formats a duration with about three significant digits.
 func Span(d time.Duration) string { return human.Span(d) }

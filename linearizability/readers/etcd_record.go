@@ -25,6 +25,7 @@ type etcdRecord struct {
 	Metadata json.RawMessage `json:",omitzero"`
 }
 
+// etcdRequest is a request. Type selects which of the other fields is set.
 type etcdRequest struct {
 	Type        string
 	LeaseGrant  *etcdLease   `json:",omitzero"`
@@ -35,8 +36,10 @@ type etcdRequest struct {
 	Compact     *etcdCompact `json:",omitzero"`
 }
 
+// etcdLease identifies the lease of a grant or a revoke.
 type etcdLease struct{ LeaseID int64 }
 
+// etcdCompact is a request to compact the revisions before Revision.
 type etcdCompact struct{ Revision int64 }
 
 // etcdRange is a range request. Older files have Key and WithPrefix instead of Start and End.
@@ -48,6 +51,7 @@ type etcdRange struct {
 	WithPrefix bool   `json:",omitzero"`
 }
 
+// etcdTxn is a transaction. Plain puts and deletes are transactions without conditions.
 type etcdTxn struct {
 	Conditions          []etcdCondition
 	OperationsOnSuccess []etcdOperation
@@ -79,6 +83,7 @@ type etcdOperation struct {
 	LeaseID    int64     `json:",omitzero"`
 }
 
+// etcdPut is a put within a transaction.
 type etcdPut struct {
 	Key     string
 	Value   etcdValue
@@ -138,16 +143,19 @@ type etcdResponse struct {
 	Err               json.RawMessage `json:",omitzero"`
 }
 
+// etcdTxnResponse is the result of a transaction. Failure means that a condition was false.
 type etcdTxnResponse struct {
 	Failure bool
 	Results []etcdResult
 }
 
+// etcdRangeResponse is the result of a range request. Count ignores the limit.
 type etcdRangeResponse struct {
 	KVs   []etcdPair
 	Count int64
 }
 
+// etcdResult is the result of one step of a transaction.
 type etcdResult struct {
 	KVs     []etcdPair
 	Count   int64

@@ -44,6 +44,7 @@ func WriteEtcdRun(dir string, h *history.History, persisted map[int]uint64) erro
 	return nil
 }
 
+// etcdWriter holds the state of WriteEtcdRun across the files of all clients.
 type etcdWriter struct {
 	h         *history.History
 	persisted map[int]uint64

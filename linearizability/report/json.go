@@ -33,12 +33,14 @@ func JSON(w io.Writer, all []Checked) error {
 	return e.Encode(d)
 }
 
+// document is the root of the JSON report.
 type document struct {
 	Schema    string          `json:"schema"`
 	Verdict   verdict.Verdict `json:"verdict"`
 	Histories []historyReport `json:"histories"`
 }
 
+// historyReport is the result for one history.
 type historyReport struct {
 	File   string `json:"file"`
 	Format string `json:"format,omitempty"`
@@ -64,12 +66,14 @@ type historyReport struct {
 	Keys           []keyReport           `json:"keys"`
 }
 
+// keysByVerdict counts the keys of a history by verdict.
 type keysByVerdict struct {
 	Linearizable int `json:"linearizable"`
 	Violation    int `json:"violation"`
 	Undecided    int `json:"undecided"`
 }
 
+// keysByTier counts the keys of a history by the tier that decided them.
 type keysByTier struct {
 	Witness int `json:"witness"`
 	Zones   int `json:"zones"`
@@ -77,6 +81,7 @@ type keysByTier struct {
 	None    int `json:"none"`
 }
 
+// keyReport is the result for one key. Key64 replaces Key if the key is not valid UTF-8.
 type keyReport struct {
 	Key           *string              `json:"key,omitempty"`
 	Key64         []byte               `json:"key64,omitempty"`
@@ -90,6 +95,7 @@ type keyReport struct {
 	PartialOrders [][]int32            `json:"partial_orders,omitempty"`
 }
 
+// contradictionReport is a verdict.Contradiction with its operations spelled out.
 type contradictionReport struct {
 	Kind       verdict.Kind      `json:"kind"`
 	Sentence   string            `json:"sentence"`

@@ -55,6 +55,7 @@ type columns struct {
 	Long map[int32][2]string `json:"long"`
 }
 
+// keyRecord is a key with its verdict, for the table of keys and the timeline's filter.
 type keyRecord struct {
 	Name       string  `json:"name"`
 	Group      bool    `json:"group,omitempty"` // Name is a label for all keys of transactions
@@ -71,6 +72,7 @@ type keyRecord struct {
 	OrdersLeft int     `json:"ordersLeft"`
 }
 
+// markRecord is a history.Mark with times relative to the page's start.
 type markRecord struct {
 	Kind history.MarkKind `json:"kind"`
 	Node string           `json:"node"`
@@ -79,6 +81,7 @@ type markRecord struct {
 	To   int64            `json:"to"` // beyond all operations if the mark never ended
 }
 
+// cardRecord is the window that the drawing of a violation shows.
 type cardRecord struct {
 	Key        int32   `json:"key"` // index into pageData.Keys, or -1
 	From       int64   `json:"from"`

@@ -166,7 +166,7 @@ type excerpt struct {
 	// Notes are sentences that say what was left out.
 	Notes []string
 
-	taken []bool // by operation of the history
+	taken []bool // by index in the history
 }
 
 // chooseExcerpt selects all operations if they fit. Otherwise it takes, in this order: those that

@@ -11,8 +11,8 @@ import (
 // attachedRead is a read that can be linearized directly after another operation, its anchor, in
 // any linearization of the rest.
 type attachedRead struct {
-	anchor int32 // index of the operation
-	read   int32 // index of the read
+	anchor int32 // index into ops
+	read   int32 // index into ops
 }
 
 // splitRedundantReads removes the reads that the search need not order. A read is redundant if its

@@ -89,7 +89,7 @@ func (k *keySpecification) step(s model.State, c *call) (model.State, bool) {
 		return next, true
 	}
 	if c.op.Outcome == history.Unknown && next == s {
-		return s, true // its condition did not hold
+		return s, true // the write's condition did not hold
 	}
 	next.Value = k.observed.unobserved
 	return next, !c.mustBeObserved

@@ -38,6 +38,7 @@ type keyspace struct {
 	undoable bool
 }
 
+// undoRecord is the entry that a key had before a write.
 type undoRecord struct {
 	key int32
 	entry

@@ -14,6 +14,7 @@ type precondition struct {
 	revision uint64 // of wantRevision and wantHinted
 }
 
+// preconditionKind is what a precondition requires of the key.
 type preconditionKind uint8
 
 const (

@@ -1,4 +1,5 @@
-// Package pagetest is an older name.
+// Package pagetest forwards to the internal package that opens pages in a browser for tests. It
+// exists only so that programs that import it still compile.
 //
 // Deprecated: nothing in this module uses it.
 package pagetest
@@ -10,9 +11,9 @@ import (
 )
 
 type (
-	// Screen is what a page is opened on.
+	// Screen is the viewport size and colour scheme in which a page is opened.
 	Screen = pagetest.Screen
-	// Tab shows one page after the other.
+	// Tab is a browser tab that opens one page after another.
 	Tab = pagetest.Tab
 )
 
