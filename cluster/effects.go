@@ -1,6 +1,8 @@
 package cluster
 
 import (
+	"fmt"
+
 	"github.com/lockstepdb/lockstep/kv"
 	"go.etcd.io/raft/v3/raftpb"
 )
@@ -119,3 +121,12 @@ const (
 	Leader
 	Learner
 )
+
+var stateNames = [...]string{Follower: "follower", Candidate: "candidate", PreCandidate: "pre-candidate", Leader: "leader", Learner: "learner"}
+
+func (s State) String() string {
+	if int(s) < len(stateNames) {
+		return stateNames[s]
+	}
+	return fmt.Sprintf("state %d", uint8(s))
+}

@@ -79,11 +79,11 @@ func (n *Node) mustPausePuts() bool {
 	if r.fullUntil <= n.clock.ticks {
 		return false
 	}
-	voters, withRoom := n.conf.GetVoters(), 0
+	voters, withMemory := n.conf.GetVoters(), 0
 	for _, id := range voters {
 		if id == n.config.ID || r.okUntil[id] > n.clock.ticks {
-			withRoom++
+			withMemory++
 		}
 	}
-	return withRoom <= len(voters)/2
+	return withMemory <= len(voters)/2
 }

@@ -259,7 +259,7 @@ func (n *Node) canLead() bool { return !n.isDiskHung() && !n.isInstalling() }
 // commit index. Entries are then in flight to the peer, and a later message will carry the index
 // too. After a heartbeat response, the same message may be raft's check for lost entries, so it is
 // sent.
-func (n *Node) canSkipCommitNotice(m *raftpb.Message) (spared bool) {
+func (n *Node) canSkipCommitNotice(m *raftpb.Message) (skip bool) {
 	if m.GetType() != raftpb.MsgApp || len(m.GetEntries()) > 0 || m.GetIndex() <= m.GetCommit() || n.gotHeartbeatResp {
 		return false
 	}
@@ -269,9 +269,9 @@ func (n *Node) canSkipCommitNotice(m *raftpb.Message) (spared bool) {
 		return false
 	}
 	n.raw.WithProgress(func(id uint64, _ raft.ProgressType, pr tracker.Progress) {
-		spared = spared || id == m.GetTo() && pr.State == tracker.StateReplicate
+		skip = skip || id == m.GetTo() && pr.State == tracker.StateReplicate
 	})
-	return spared
+	return skip
 }
 
 // onRole updates n.role, and reacts to a change of term, leader or state.

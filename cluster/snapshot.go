@@ -153,14 +153,14 @@ func (n *Node) snapshotBackoffTicks() uint64 {
 	return uint64(min(n.config.ElectionTicks<<min(n.snapshots.failures, doublingsMax), n.config.SnapshotRetryTicks))
 }
 
-// onSnapshotWanted requests a snapshot, unless one at or after index exists. roomy means that the
-// last save ran out of disk space and that there is enough now, so the backoff is skipped.
-func (n *Node) onSnapshotWanted(index uint64, roomy bool) {
+// onSnapshotWanted requests a snapshot, unless one at or after index exists. spaceFreed means that
+// the last save ran out of disk space and that there is enough now, so the backoff is skipped.
+func (n *Node) onSnapshotWanted(index uint64, spaceFreed bool) {
 	if index <= n.log.snapshot.Index {
 		return
 	}
 	n.log.snapshotWanted = true
-	if roomy {
+	if spaceFreed {
 		n.snapshots.retryAt, n.snapshots.urgentRetryAt = 0, 0
 	}
 }

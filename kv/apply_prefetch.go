@@ -100,8 +100,8 @@ const prefetchLeases = 32
 // number of those leases.
 func (a *prefetcher) prefetchExpiring(s *store, millis uint64) int {
 	l := &s.leases
-	var room [prefetchLeases]leaseExpiry
-	due := l.peekExpiring(room[:0], millis)
+	var buffer [prefetchLeases]leaseExpiry
+	due := l.peekExpiring(buffer[:0], millis)
 	for _, e := range due {
 		a.sink ^= l.records[e.slot].expiryMillis ^ uint64(l.keys[e.slot].only^l.heapIndex[e.slot])
 	}

@@ -151,3 +151,9 @@ func storeIfChanged(counter *atomic.Int64, value int64) {
 		counter.Store(value)
 	}
 }
+
+// LongestKey returns the length of the longest key, in bytes. It visits all keys. Writer only.
+func (m *Machine) LongestKey() (bytes int) {
+	m.each(func(v *version) { bytes = max(bytes, v.keyBytes()) })
+	return bytes
+}

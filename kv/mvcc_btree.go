@@ -95,11 +95,11 @@ func abbreviate(key []byte, skip uint16) uint64 {
 	if len(key) >= int(skip)+8 {
 		return binary.BigEndian.Uint64(key[skip:])
 	}
-	var room [8]byte
+	var buffer [8]byte
 	if len(key) > int(skip) {
-		copy(room[:], key[skip:])
+		copy(buffer[:], key[skip:])
 	}
-	return binary.BigEndian.Uint64(room[:])
+	return binary.BigEndian.Uint64(buffer[:])
 }
 
 // search returns the position of the first key at or above key.

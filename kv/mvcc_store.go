@@ -116,9 +116,9 @@ func (s *store) each(visit func(*version)) {
 func (s *store) ascend(from, end []byte, visit func(*version) bool) {
 	w := iterator{view: &view{pages: s.cells.load(), root: s.btree.root}, skipDeleted: true}
 	w.seek(from, &s.meter)
-	var room [prefetchKeys]*version
+	var buffer [prefetchKeys]*version
 	for most := 2; ; most = min(2*most, prefetchKeys) { // start small: most ranges are short
-		some := w.fetch(room[:0:most], false)
+		some := w.fetch(buffer[:0:most], false)
 		for _, v := range some {
 			s.meter.charge(visitWork + v.keyBytes())
 			if end != nil && bytes.Compare(v.key(), end) >= 0 || !visit(v) {

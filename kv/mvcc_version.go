@@ -187,10 +187,10 @@ func (v *version) words() []uint64 {
 	return unsafe.Slice((*uint64)(unsafe.Pointer(v)), (versionHeadBytes+v.keyBytes()+v.valueBytes()+7)/8+int(bit(v.numberAndValue&leasedFlag != 0)))
 }
 
-// packInto copies the version into room, a part of a shared block with the length of v.words().
-func (v *version) packInto(room []uint64) *version {
-	copy(room, v.words())
-	copied := (*version)(unsafe.Pointer(unsafe.SliceData(room)))
+// packInto copies the version into dst, a part of a shared block with the length of v.words().
+func (v *version) packInto(dst []uint64) *version {
+	copy(dst, v.words())
+	copied := (*version)(unsafe.Pointer(unsafe.SliceData(dst)))
 	copied.numberAndValue |= packedFlag
 	return copied
 }

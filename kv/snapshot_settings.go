@@ -122,8 +122,8 @@ func (m *Machine) restoreSettings(c *cursor, version uint32) (requests, leases u
 			return 0, 0, why
 		}
 	}
-	if fault := m.limits.check(m.version); fault != nil {
-		return 0, 0, fault.field + " is " + fault.reason
+	if why := m.limits.check(m.version); why != nil {
+		return 0, 0, why.field + " is " + why.reason
 	}
 	m.updateBounds()
 	return requests, leases, ""

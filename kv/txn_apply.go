@@ -182,9 +182,9 @@ func (m *Machine) removeRange(op *txnOp) (done bool) {
 	if r.resumeKey != nil {
 		s.from, r.resumeKey = r.resumeKey, nil
 	}
-	var room [deleteBatchKeys]*version
+	var buffer [deleteBatchKeys]*version
 	for more := !s.isEmpty(); more; {
-		some, most := room[:0], min(deleteBatchKeys, m.meter.keysLeft())
+		some, most := buffer[:0], min(deleteBatchKeys, m.meter.keysLeft())
 		more = false
 		m.ascend(s.from, s.end, func(v *version) bool {
 			some = append(some, v)
