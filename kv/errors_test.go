@@ -23,7 +23,7 @@ func TestNoReasonOfARefusalNamesAnIdentifier(t *testing.T) {
 			if !ok || len(literal.Elts) == 0 {
 				continue
 			}
-			if kind, ok := literal.Type.(*ast.Ident); !ok || kind.Name != "fault" && kind.Name != "TxnError" {
+			if kind, ok := literal.Type.(*ast.Ident); !ok || kind.Name != "validationError" && kind.Name != "TxnError" {
 				continue
 			}
 			for part := range ast.Preorder(literal.Elts[len(literal.Elts)-1]) {
