@@ -1,6 +1,7 @@
 package cluster
 
 import (
+	"encoding/binary"
 	"fmt"
 
 	"github.com/lockstepdb/lockstep/internal/lib/wire"
@@ -29,4 +30,12 @@ func (d *decoder) end(what string) error {
 		return &DecodeError{what, err.Offset, err.Reason}
 	}
 	return nil
+}
+
+// appendUvarints appends each number as a varint, without a count.
+func appendUvarints(dst []byte, numbers ...uint64) []byte {
+	for _, number := range numbers {
+		dst = binary.AppendUvarint(dst, number)
+	}
+	return dst
 }

@@ -25,9 +25,7 @@ const (
 //
 // Deprecated: Nothing in Lockstep records events. The simulator replays a run from its seed.
 func AppendEvent(dst []byte, e *Event) []byte {
-	for _, v := range [...]uint64{uint64(e.Kind), eventFlags(e), e.ID, uint64(e.Now), e.Peer, e.Index} {
-		dst = binary.AppendUvarint(dst, v)
-	}
+	dst = appendUvarints(dst, uint64(e.Kind), eventFlags(e), e.ID, uint64(e.Now), e.Peer, e.Index)
 	switch {
 	case e.Command == nil:
 	case needsBatchEncoding(e.Command):
@@ -39,8 +37,7 @@ func AppendEvent(dst []byte, e *Event) []byte {
 		dst = wire.AppendBytes(dst, AppendMessage(nil, e.Message))
 	}
 	if e.Staged != nil {
-		dst = binary.AppendUvarint(dst, e.Staged.Meta.Index)
-		dst = binary.AppendUvarint(dst, e.Staged.Meta.Term)
+		dst = appendUvarints(dst, e.Staged.Meta.Index, e.Staged.Meta.Term)
 		dst = wire.AppendBytes(dst, e.Staged.Meta.Cluster)
 	}
 	if e.Change != nil {
@@ -108,11 +105,9 @@ func DecodeEvent(b []byte) (Event, error) {
 // appendCommand encodes a single command of batch version 1. It does not use kv.AppendBatch,
 // because the command has no batch id yet.
 func appendCommand(dst []byte, c *kv.Command) []byte {
-	for _, v := range [...]uint64{
+	dst = appendUvarints(dst,
 		uint64(c.Kind), uint64(c.Condition), c.ConditionRevision, c.Session, c.Sequence, c.Acknowledged,
-	} {
-		dst = binary.AppendUvarint(dst, v)
-	}
+	)
 	dst = wire.AppendBytes(dst, c.Key)
 	dst = wire.AppendBytes(dst, c.Value)
 	return append(dst, c.Nonce[:]...)

@@ -59,10 +59,7 @@ func (n *Node) proposeLeaderCommand() bool {
 	if c == nil || !n.canPropose() {
 		return false
 	}
-	data := kv.AppendBatch(nil, kv.BatchID{}, []*kv.Command{c})
-	entries := []*raftpb.Entry{{Type: raftpb.EntryNormal.Enum(), Data: data}}
-	prop := &raftpb.Message{Type: raftpb.MsgProp.Enum(), From: new(n.config.ID), Entries: entries}
-	if n.raw.Step(prop) != nil {
+	if !n.proposeEntry(kv.AppendBatch(nil, kv.BatchID{}, []*kv.Command{c})) {
 		return false
 	}
 	p.leaderCommandTerm = n.term
@@ -71,4 +68,10 @@ func (n *Node) proposeLeaderCommand() bool {
 		n.logTime.loggedUntil = n.clock.now
 	}
 	return true
+}
+
+// proposeEntry proposes one entry that no request waits for, and reports whether raft accepted it.
+func (n *Node) proposeEntry(data []byte) bool {
+	entries := []*raftpb.Entry{{Type: raftpb.EntryNormal.Enum(), Data: data}}
+	return n.raw.Step(&raftpb.Message{Type: raftpb.MsgProp.Enum(), From: new(n.config.ID), Entries: entries}) == nil
 }

@@ -2,7 +2,6 @@ package cluster
 
 import (
 	"github.com/lockstepdb/lockstep/kv"
-	"go.etcd.io/raft/v3/raftpb"
 )
 
 // logTime measures the intervals that this leader's batches add to the replicated clock
@@ -94,9 +93,9 @@ func (n *Node) proposeTime() bool {
 	}
 	since := n.logTime
 	data := kv.AppendTimedBatch(nil, kv.BatchID{}, n.logTime.takeMillis(n.clock.now), nil)
-	err := n.raw.Step(&raftpb.Message{Type: raftpb.MsgProp.Enum(), From: new(n.config.ID), Entries: []*raftpb.Entry{{Type: raftpb.EntryNormal.Enum(), Data: data}}})
-	if err != nil {
+	proposed := n.proposeEntry(data)
+	if !proposed {
 		n.logTime = since
 	}
-	return err == nil
+	return proposed
 }

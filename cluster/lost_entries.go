@@ -3,7 +3,6 @@ package cluster
 import (
 	"fmt"
 
-	"go.etcd.io/raft/v3"
 	"go.etcd.io/raft/v3/raftpb"
 	"go.etcd.io/raft/v3/tracker"
 	"google.golang.org/protobuf/proto"
@@ -102,11 +101,7 @@ func (n *Node) onLogCheckRequest(m *raftpb.Message) {
 	if m.GetIndex() == 0 || m.GetTerm() != n.term {
 		return
 	}
-	idle := false
-	n.raw.WithProgress(func(id uint64, _ raft.ProgressType, pr tracker.Progress) {
-		idle = idle || id == m.GetFrom() && pr.State == tracker.StateReplicate && pr.Next == pr.Match+1
-	})
-	if idle {
+	if pr, _ := n.progressOf(m.GetFrom()); pr.State == tracker.StateReplicate && pr.Next == pr.Match+1 {
 		n.raw.ReportUnreachable(m.GetFrom())
 	}
 }
@@ -130,12 +125,10 @@ func (n *Node) noteAcknowledgement(m *raftpb.Message) {
 // acknowledged index. Either it has lost entries, or the response is stale. Raft never probes below
 // an acknowledged index, so it would resend the same entries at once, in an endless loop. The
 // caller drops the response instead, and raft waits for the follower's next heartbeat response.
-func (n *Node) isRejectionOfMatch(m *raftpb.Message) (rejects bool) {
+func (n *Node) isRejectionOfMatch(m *raftpb.Message) bool {
 	if !m.GetReject() || m.GetTerm() != n.term {
 		return false
 	}
-	n.raw.WithProgress(func(id uint64, _ raft.ProgressType, pr tracker.Progress) {
-		rejects = rejects || id == m.GetFrom() && pr.State == tracker.StateProbe && pr.Match > 0 && pr.Match == m.GetIndex()
-	})
-	return rejects
+	pr, _ := n.progressOf(m.GetFrom())
+	return pr.State == tracker.StateProbe && pr.Match > 0 && pr.Match == m.GetIndex()
 }

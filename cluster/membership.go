@@ -2,7 +2,6 @@ package cluster
 
 import (
 	"bytes"
-	"encoding/binary"
 	"fmt"
 	"slices"
 	"sort"
@@ -246,9 +245,7 @@ func (n *Node) onChangeMember(id uint64, c *MemberChange) {
 		n.transferLeadership(id, 0, transferRemoval)
 		return
 	}
-	context := binary.AppendUvarint(nil, n.config.ID)
-	context = binary.AppendUvarint(context, n.config.Epoch)
-	context = binary.AppendUvarint(context, p.next)
+	context := appendUvarints(nil, n.config.ID, n.config.Epoch, p.next)
 	data, err := proto.MarshalOptions{Deterministic: true}.Marshal(c.confChange(AppendMemberChange(context, c)))
 	if err != nil {
 		panic(err) // marshalling a ConfChangeV2 cannot fail
@@ -275,13 +272,9 @@ func (n *Node) onChangeMember(id uint64, c *MemberChange) {
 
 // isCaughtUp reports whether a learner follows the log closely enough to be promoted. A voter that
 // is still catching up would delay commits.
-func (n *Node) isCaughtUp(learner uint64) (ok bool) {
-	n.raw.WithProgress(func(id uint64, _ raft.ProgressType, pr tracker.Progress) {
-		if id == learner {
-			ok = pr.RecentActive && pr.State == tracker.StateReplicate && pr.Match+readyLagMax >= n.commit
-		}
-	})
-	return ok
+func (n *Node) isCaughtUp(learner uint64) bool {
+	pr, _ := n.progressOf(learner)
+	return pr.RecentActive && pr.State == tracker.StateReplicate && pr.Match+readyLagMax >= n.commit
 }
 
 // hasQuorumWithout reports whether a quorum of the remaining voters is responding. Removing a

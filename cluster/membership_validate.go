@@ -2,6 +2,7 @@ package cluster
 
 import (
 	"fmt"
+	"strconv"
 	"strings"
 )
 
@@ -57,24 +58,13 @@ func checkAddress(address string) string {
 	if colon < 0 {
 		return "no port: write it like host:port"
 	}
-	if !isPort(address[colon+1:]) {
+	if port, err := strconv.ParseUint(address[colon+1:], 10, 16); err != nil || port == 0 {
 		return "the port must be a number from 1 to 65535"
 	}
 	if !isHost(address[:colon]) {
 		return "no host name or IP address: write it like host:port, or [2001:db8::1]:port"
 	}
 	return ""
-}
-
-func isPort(s string) bool {
-	n := 0
-	for _, c := range []byte(s) {
-		if c < '0' || c > '9' || n > 65535 {
-			return false
-		}
-		n = 10*n + int(c-'0')
-	}
-	return n > 0 && n <= 65535
 }
 
 // isHost accepts the names that Go's resolver accepts, and IPv6 addresses in brackets.

@@ -82,7 +82,6 @@ func New(c Config, r Recovered) (*Node, error) {
 	n.memberMemory = map[uint64]uint64{c.ID: c.MemoryBytes}
 	n.leaderLease.restartHoldOff = c.LeaseReads && r.Restarted
 	n.leaderLease.driftMax = c.LeaseDriftNanos
-	n.snapshots.since = newSnapshotTrigger(r.Snapshot.Index)
 	n.role = Role{Term: n.term}
 	n.machine.AnswerTxns(c.ID, c.Epoch)
 	if n.raw, err = raft.NewRawNode(c.raftConfig(log, r.Snapshot.Index)); err != nil {
@@ -379,6 +378,16 @@ func (n *Node) canAnswerReadIndex() bool {
 // a former peer), which do not matter for messages.
 func (n *Node) stepRaft(m *raftpb.Message) {
 	_ = n.raw.Step(m)
+}
+
+// progressOf returns a leader's replication progress for one member, and whether raft tracks it.
+func (n *Node) progressOf(member uint64) (progress tracker.Progress, found bool) {
+	n.raw.WithProgress(func(id uint64, _ raft.ProgressType, pr tracker.Progress) {
+		if id == member {
+			progress, found = pr, true
+		}
+	})
+	return progress, found
 }
 
 // fail stops the node permanently. The first error is kept.

@@ -1,7 +1,6 @@
 package cluster
 
 import (
-	"go.etcd.io/raft/v3"
 	"go.etcd.io/raft/v3/raftpb"
 	"go.etcd.io/raft/v3/tracker"
 )
@@ -16,9 +15,7 @@ func (n *Node) shortenProbe(m *raftpb.Message) {
 	if m.GetType() != raftpb.MsgApp || MessageSize(m) <= probeBytesMax {
 		return
 	}
-	n.raw.WithProgress(func(id uint64, _ raft.ProgressType, pr tracker.Progress) {
-		if id == m.GetTo() && pr.State == tracker.StateProbe {
-			m.Entries = nil
-		}
-	})
+	if pr, found := n.progressOf(m.GetTo()); found && pr.State == tracker.StateProbe {
+		m.Entries = nil
+	}
 }

@@ -2,6 +2,7 @@ package cluster
 
 import (
 	"encoding/binary"
+	"slices"
 
 	"go.etcd.io/raft/v3"
 )
@@ -217,27 +218,14 @@ func (n *Node) cancelReads(wanted map[uint64]bool) {
 // refuseReads refuses the reads, at any stage, for which gone returns true.
 func (n *Node) refuseReads(reason Reason, gone func(id, deadline uint64) bool) {
 	r := &n.reads
-	r.waiting = n.refuseWaiting(r.waiting, reason, gone)
-	r.round.reads = n.refuseWaiting(r.round.reads, reason, gone)
-	kept := r.ready[:0]
-	for _, read := range r.ready {
-		if gone(read.id, read.deadline) {
-			n.refuse(read.id, reason)
-		} else {
-			kept = append(kept, read)
+	refused := func(read waitingRead) bool {
+		if !gone(read.id, read.deadline) {
+			return false
 		}
+		n.refuse(read.id, reason)
+		return true
 	}
-	r.ready = kept
-}
-
-func (n *Node) refuseWaiting(reads []waitingRead, reason Reason, gone func(id, deadline uint64) bool) []waitingRead {
-	kept := reads[:0]
-	for _, read := range reads {
-		if gone(read.id, read.deadline) {
-			n.refuse(read.id, reason)
-		} else {
-			kept = append(kept, read)
-		}
-	}
-	return kept
+	r.waiting = slices.DeleteFunc(r.waiting, refused)
+	r.round.reads = slices.DeleteFunc(r.round.reads, refused)
+	r.ready = slices.DeleteFunc(r.ready, func(read indexedRead) bool { return refused(read.waitingRead) })
 }

@@ -80,9 +80,7 @@ func AppendRecord(dst []byte, r *Record) []byte {
 	for i := range r.Replies {
 		dst = appendReply(dst, &r.Replies[i])
 	}
-	for _, v := range [...]uint64{r.Snapshot.Index, r.Snapshot.Term, r.Compact, r.Machine} {
-		dst = binary.AppendUvarint(dst, v)
-	}
+	dst = appendUvarints(dst, r.Snapshot.Index, r.Snapshot.Term, r.Compact, r.Machine)
 	if r.Members != nil {
 		dst = appendMembers(dst, r.Members)
 	}
@@ -137,11 +135,9 @@ const (
 // appendAppend encodes an Append: id, hard state (term, vote, commit), snapshot (index, term),
 // flags (1 sync, 2 lost), and the entries as in a message.
 func appendAppend(dst []byte, a *Append) []byte {
-	for _, v := range [...]uint64{
+	dst = appendUvarints(dst,
 		a.ID, a.HardState.Term, a.HardState.Vote, a.HardState.Commit, a.Snapshot.Index, a.Snapshot.Term,
-	} {
-		dst = binary.AppendUvarint(dst, v)
-	}
+	)
 	flags := uint64(0)
 	if a.Sync {
 		flags |= appendSync
@@ -174,17 +170,12 @@ func (d *decoder) append() Append {
 // appendReply encodes a Reply: id, outcome, reason, leader and index, then the result's status,
 // existed, replayed, revision, create revision, mod revision, version and session.
 func appendReply(dst []byte, r *Reply) []byte {
-	for _, v := range [...]uint64{r.ID, uint64(r.Outcome), uint64(r.Reason), r.Leader, r.Index, uint64(r.Result.Status)} {
-		dst = binary.AppendUvarint(dst, v)
-	}
+	dst = appendUvarints(dst, r.ID, uint64(r.Outcome), uint64(r.Reason), r.Leader, r.Index, uint64(r.Result.Status))
 	dst = wire.AppendBool(dst, r.Result.Existed)
 	dst = wire.AppendBool(dst, r.Result.Replayed)
-	for _, v := range [...]uint64{
+	return appendUvarints(dst,
 		r.Result.Revision, r.Result.CreateRevision, r.Result.ModRevision, r.Result.Version, r.Result.Session,
-	} {
-		dst = binary.AppendUvarint(dst, v)
-	}
-	return dst
+	)
 }
 
 func (d *decoder) reply() Reply {

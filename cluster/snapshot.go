@@ -19,7 +19,6 @@ type snapshotState struct {
 	urgentRetryAt uint64 // the same, for a snapshot that a follower or the driver waits for
 	failures      int    // consecutive failed saves
 	replaceAt     uint64 // tick before which no further unreadable file is replaced, or 0
-	ticks         uint64
 	laggards      []laggard
 	// installers are the followers whose last heartbeat response said that they are installing a
 	// snapshot.
@@ -41,11 +40,9 @@ type snapshotSave struct {
 // snapshotTrigger counts the entries that were applied since the last snapshot, to decide when the
 // next one is due.
 type snapshotTrigger struct {
-	index, entries, bytes uint64
-	unsaved               bool // the last save failed, so another is due
+	entries, bytes uint64
+	unsaved        bool // the last save failed, so another is due
 }
-
-func newSnapshotTrigger(index uint64) snapshotTrigger { return snapshotTrigger{index: index} }
 
 func (c *snapshotTrigger) add(e *raftpb.Entry) {
 	c.entries++
@@ -80,9 +77,6 @@ func (c *snapshotTrigger) isDue(config *Config, stateBytes uint64) bool {
 	return byEntries || byBytes || c.unsaved
 }
 
-// onTick lets a failed save be tried again in time.
-func (s *snapshotState) onTick(ticks uint64, _ int) { s.ticks = ticks }
-
 // startSnapshot freezes the machine for a snapshot if enough was applied since the last one, or if
 // a follower or the driver needs a newer one.
 func (n *Node) startSnapshot() {
@@ -92,20 +86,20 @@ func (n *Node) startSnapshot() {
 		due, retry = true, s.urgentRetryAt
 	}
 	applied := n.machine.Applied()
-	if !due || !n.canFreeze() || s.ticks < retry || applied <= n.log.snapshot.Index {
+	if !due || !n.canFreeze() || n.clock.ticks < retry || applied <= n.log.snapshot.Index {
 		return
 	}
 	mark := SnapshotMark{Index: applied, Term: n.applies.term}
 	frozen := n.machine.Freeze(kv.Meta{Index: mark.Index, Term: mark.Term, Cluster: n.members.encode(n.conf)})
 	if frozen == nil {
 		n.config.Logger.Errorf("no snapshot at %d: the membership, with %d removed members, does not fit into one", applied, len(n.members.Removed))
-		s.backOff(uint64(n.config.SnapshotRetryTicks), uint64(n.config.SnapshotRetryTicks))
+		n.backOffSnapshots(uint64(n.config.SnapshotRetryTicks), uint64(n.config.SnapshotRetryTicks))
 		return
 	}
 	n.log.snapshotWanted = false
 	s.saving = &snapshotSave{mark: mark, conf: n.conf, machine: n.machine, logBytes: s.since.bytes}
 	n.effects.Snapshot = frozen
-	s.since = newSnapshotTrigger(applied)
+	s.since = snapshotTrigger{}
 }
 
 // onSnapshotSaved handles the end of a save. On success it allows the log to be compacted.
@@ -121,7 +115,7 @@ func (n *Node) onSnapshotSaved(index uint64, failed bool) {
 		return // the save was aborted for a received snapshot
 	}
 	if failed {
-		n.snapshots.backOff(n.snapshotBackoffTicks(), uint64(urgentRetryElections*n.config.ElectionTicks))
+		n.backOffSnapshots(n.snapshotBackoffTicks(), uint64(urgentRetryElections*n.config.ElectionTicks))
 		n.snapshots.failures++
 		n.snapshots.since.unsaved = true
 		return
@@ -141,9 +135,10 @@ func (n *Node) onSnapshotSaved(index uint64, failed bool) {
 // passed.
 const urgentRetryElections = 4
 
-// backOff delays the next save by ticks, but an urgent one by at most neededMax.
-func (s *snapshotState) backOff(ticks, neededMax uint64) {
-	s.retryAt, s.urgentRetryAt = s.ticks+ticks, s.ticks+min(ticks, neededMax)
+// backOffSnapshots delays the next save by ticks, but an urgent one by at most urgentMax.
+func (n *Node) backOffSnapshots(ticks, urgentMax uint64) {
+	s, now := &n.snapshots, n.clock.ticks
+	s.retryAt, s.urgentRetryAt = now+ticks, now+min(ticks, urgentMax)
 }
 
 // snapshotBackoffTicks returns the delay after a failed save. It starts short, because this node

@@ -36,7 +36,7 @@ func (n *Node) installSnapshot(p *pendingAppend) {
 	n.members, n.conf = members, conf
 	n.log.resetTo(mark, conf)
 	n.applies.term, n.applies.ackedIndex = mark.Term, mark.Index
-	n.snapshots.since = newSnapshotTrigger(mark.Index)
+	n.snapshots.since = snapshotTrigger{}
 	n.leaderLease.invalidate()
 	// Pending proposals may be among the entries that the snapshot covers.
 	n.settleAllUnknown(ReasonSnapshotSkipped)

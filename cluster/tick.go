@@ -39,7 +39,6 @@ func (n *Node) onTick(now, wall int64) {
 	n.expireProposals()
 	n.expireReads()
 	n.retryReads()
-	n.snapshots.onTick(n.clock.ticks, n.config.SnapshotRetryTicks)
 	n.settleTransfer()
 	n.probeDisk()
 	n.resignIfDiskHangs()

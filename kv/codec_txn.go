@@ -4,11 +4,12 @@ import (
 	"encoding/binary"
 	"fmt"
 	"math"
+	"slices"
 )
 
 // A command's transaction and limits are the nested messages kvpb.CommandTxn and
-// kvpb.CommandLimits, in the canonical encoding of a batch (see codec_batch.go). These are their
-// tags.
+// kvpb.CommandLimits, in the canonical encoding of a batch (see codec_batch.go). These are the
+// tags of a transaction; for those of the limits see Limits.fields.
 const (
 	tagTxnCompares = 1<<3 | wireBytes
 	tagTxnThen     = 2<<3 | wireBytes
@@ -34,17 +35,6 @@ const (
 	tagOpCountOnly     = 11<<3 | wireVarint
 	tagOpTxn           = 12<<3 | wireBytes
 	tagOpLease         = 13<<3 | wireBytes
-
-	tagHistoryBytes      = 1<<3 | wireVarint
-	tagHistoryMillis     = 2<<3 | wireVarint
-	tagTxnOperations     = 3<<3 | wireVarint
-	tagRequestKeys       = 4<<3 | wireVarint
-	tagRequestKeyMillis  = 5<<3 | wireVarint
-	tagLeases            = 6<<3 | wireVarint
-	tagLeaseMillisMin    = 7<<3 | wireVarint
-	tagValueBytes        = 8<<3 | wireVarint
-	tagHistorySpareBytes = 9<<3 | wireVarint
-	tagMemoryBytes       = 10<<3 | wireVarint
 
 	txnFields     = 3
 	compareFields = 6
@@ -154,23 +144,23 @@ func (op *Op) bodyBytes() int {
 	return n + op.lease().fieldBytes()
 }
 
-func (l *Limits) append(dst []byte) []byte {
-	dst = appendVarint(dst, tagHistoryBytes, l.HistoryBytes)
-	dst = appendVarint(dst, tagHistoryMillis, l.HistoryMillis)
-	dst = appendVarint(dst, tagTxnOperations, l.TxnOperations)
-	dst = appendVarint(dst, tagRequestKeys, l.RequestKeys)
-	dst = appendVarint(dst, tagRequestKeyMillis, l.RequestKeyMillis)
-	dst = appendVarint(dst, tagLeases, l.Leases)
-	dst = appendVarint(dst, tagLeaseMillisMin, l.LeaseMillisMin)
-	dst = appendVarint(dst, tagValueBytes, l.ValueBytes)
-	dst = appendVarint(dst, tagHistorySpareBytes, l.HistorySpareBytes)
-	return appendVarint(dst, tagMemoryBytes, l.MemoryBytes)
+// fields lists all limits. Element i is field i+1 of kvpb.CommandLimits.
+func (l *Limits) fields() []*uint64 {
+	return slices.Concat(l.addedIn(2), l.addedIn(3), l.addedIn(4))
 }
 
-func (l *Limits) bodyBytes() int {
-	return varintFieldSize(l.HistoryBytes) + varintFieldSize(l.HistoryMillis) + varintFieldSize(l.TxnOperations) + varintFieldSize(l.RequestKeys) +
-		varintFieldSize(l.RequestKeyMillis) + varintFieldSize(l.Leases) + varintFieldSize(l.LeaseMillisMin) +
-		varintFieldSize(l.ValueBytes) + varintFieldSize(l.HistorySpareBytes) + varintFieldSize(l.MemoryBytes)
+func (l *Limits) append(dst []byte) []byte {
+	for i, limit := range l.fields() {
+		dst = appendVarint(dst, byte(i+1)<<3|wireVarint, *limit)
+	}
+	return dst
+}
+
+func (l *Limits) bodyBytes() (n int) {
+	for _, limit := range l.fields() {
+		n += varintFieldSize(*limit)
+	}
+	return n
 }
 
 // message decodes a nested message, and calls field for each of its tags. fields is the highest
@@ -329,28 +319,9 @@ func (r *txnReader) op(op *Op) {
 func (w *wireReader) limits() *Limits {
 	l := &Limits{}
 	w.message("limits field", limitsFields[w.version], 0, func(tag uint64) {
-		switch tag {
-		case tagHistoryBytes:
-			l.HistoryBytes = w.nonzero()
-		case tagHistoryMillis:
-			l.HistoryMillis = w.nonzero()
-		case tagTxnOperations:
-			l.TxnOperations = w.nonzero()
-		case tagRequestKeys:
-			l.RequestKeys = w.nonzero()
-		case tagRequestKeyMillis:
-			l.RequestKeyMillis = w.nonzero()
-		case tagLeases:
-			l.Leases = w.nonzero()
-		case tagLeaseMillisMin:
-			l.LeaseMillisMin = w.nonzero()
-		case tagValueBytes:
-			l.ValueBytes = w.nonzero()
-		case tagHistorySpareBytes:
-			l.HistorySpareBytes = w.nonzero()
-		case tagMemoryBytes:
-			l.MemoryBytes = w.nonzero()
-		default:
+		if number := tag >> 3; number > 0 && tag&7 == wireVarint {
+			*l.fields()[number-1] = w.nonzero()
+		} else {
 			w.failUnknownTag("limits field", tag, limitsFields[w.version])
 		}
 	})

@@ -1,8 +1,6 @@
 package kv
 
 import (
-	"encoding/binary"
-
 	"github.com/cespare/xxhash/v2"
 )
 
@@ -47,11 +45,7 @@ type digest struct {
 func (d *digest) start() { d.hash.Reset() }
 
 func (d *digest) numbers(values ...uint64) {
-	b := d.buffer[:0]
-	for _, value := range values {
-		b = binary.LittleEndian.AppendUint64(b, value)
-	}
-	d.hash.Write(b)
+	d.hash.Write(appendUint64s(d.buffer[:0], values...))
 }
 
 func (d *digest) item(v *version) uint64 {

@@ -216,11 +216,9 @@ func (s *Snapshot) appendPayload(kind chunkKind, dst []byte, end int) []byte {
 }
 
 func (s *Snapshot) appendHeader(dst []byte) []byte {
-	for _, number := range [...]uint64{
+	dst = appendUint64s(dst,
 		s.meta.Index, s.meta.Term, s.revision, s.keys, s.dataBytes, s.sessions.lastID, uint64(s.sessions.count),
-	} {
-		dst = binary.LittleEndian.AppendUint64(dst, number)
-	}
+	)
 	dst = binary.LittleEndian.AppendUint32(dst, uint32(len(s.meta.Cluster)))
 	return append(dst, s.meta.Cluster...)
 }
@@ -332,8 +330,5 @@ func (s *Snapshot) appendTrailer(dst []byte) []byte {
 	if s.version == 1 && (s.itemKeys != s.keys || s.itemBytes != s.dataBytes) {
 		panic(fmt.Sprintf("kv: frozen with %d keys of %d bytes, found %d of %d", s.keys, s.dataBytes, s.itemKeys, s.itemBytes))
 	}
-	for _, number := range [...]uint64{s.itemKeys, s.itemBytes, s.chunks + 1, s.bytes, s.hash.Sum64()} {
-		dst = binary.LittleEndian.AppendUint64(dst, number)
-	}
-	return dst
+	return appendUint64s(dst, s.itemKeys, s.itemBytes, s.chunks+1, s.bytes, s.hash.Sum64())
 }

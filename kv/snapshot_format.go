@@ -119,6 +119,14 @@ func (k chunkKind) String() string {
 
 var castagnoli = crc32.MakeTable(crc32.Castagnoli)
 
+// appendUint64s appends each number as eight little-endian bytes.
+func appendUint64s(dst []byte, numbers ...uint64) []byte {
+	for _, number := range numbers {
+		dst = binary.LittleEndian.AppendUint64(dst, number)
+	}
+	return dst
+}
+
 func appendPreamble(dst []byte, version uint32) []byte {
 	start := len(dst)
 	dst = append(dst, snapshotMagic...)

@@ -72,9 +72,7 @@ func (c *historyCapture) atFloor(v *version) *version {
 func (c *historyCapture) appendHistory(dst []byte) []byte {
 	dst = binary.LittleEndian.AppendUint64(dst, c.floor)
 	for _, s := range c.segments {
-		for _, number := range [...]uint64{s.revision, s.bytes, s.firstMillis, s.lastMillis} {
-			dst = binary.LittleEndian.AppendUint64(dst, number)
-		}
+		dst = appendUint64s(dst, s.revision, s.bytes, s.firstMillis, s.lastMillis)
 	}
 	return dst
 }
@@ -190,8 +188,6 @@ func (p *historyDigests) update(past *historyCapture) {
 		if !was.deleted() { // one node may have purged a tombstone that another still has
 			replaced = item.item(was)
 		}
-		for _, number := range [...]uint64{item.item(now), bit(now.deleted()), replaced} {
-			p.bytes = binary.LittleEndian.AppendUint64(p.bytes, number)
-		}
+		p.bytes = appendUint64s(p.bytes, item.item(now), bit(now.deleted()), replaced)
 	}
 }

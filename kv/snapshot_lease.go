@@ -47,19 +47,14 @@ func (c *leasesCapture) sort() {
 }
 
 func (c *leasesCapture) appendSettings(dst []byte, l *Limits) []byte {
-	for _, number := range [...]uint64{l.Leases, l.LeaseMillisMin, l.ValueBytes, c.seed, uint64(c.count)} {
-		dst = binary.LittleEndian.AppendUint64(dst, number)
-	}
-	return dst
+	return appendUint64s(dst, l.Leases, l.LeaseMillisMin, l.ValueBytes, c.seed, uint64(c.count))
 }
 
 // appendLeases appends the next leases, as long as len(dst) stays at or below end.
 func (c *leasesCapture) appendLeases(dst []byte, end int) []byte {
 	n := min(len(c.records), (end-len(dst))/leaseRecordBytes)
 	for _, t := range c.records[:n] {
-		for _, number := range [...]uint64{t.id, t.flaggedTTL(), t.expiryMillis} {
-			dst = binary.LittleEndian.AppendUint64(dst, number)
-		}
+		dst = appendUint64s(dst, t.id, t.flaggedTTL(), t.expiryMillis)
 	}
 	c.records = c.records[n:]
 	return dst

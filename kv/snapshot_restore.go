@@ -113,6 +113,9 @@ func (r *Restorer) add(c *cursor) error {
 	if err := r.checkChunkOrder(kind); err != nil {
 		return err
 	}
+	if !kind.isSingle() && len(c.rest()) == 0 {
+		return r.errorAt(c.at, "empty %s chunk", kind)
+	}
 	r.lastKind = kind
 	switch kind {
 	case headerChunk:
@@ -235,9 +238,6 @@ func (r *Restorer) addHeader(c *cursor) error {
 }
 
 func (r *Restorer) addSessions(c *cursor) error {
-	if len(c.rest()) == 0 {
-		return r.errorAt(c.at, "empty sessions chunk")
-	}
 	for len(c.rest()) > 0 {
 		if err := r.addSession(c); err != nil {
 			return err
@@ -292,9 +292,6 @@ func (r *Restorer) checkOutcome(s *session, o *outcome, previous uint64) string 
 }
 
 func (r *Restorer) addRequests(c *cursor) error {
-	if len(c.rest()) == 0 {
-		return r.errorAt(c.at, "empty request keys chunk")
-	}
 	for ; len(c.rest()) > 0; r.requestsLeft-- {
 		if r.requestsLeft == 0 {
 			return r.errorAt(c.at, "more request keys than in the settings")
@@ -307,9 +304,6 @@ func (r *Restorer) addRequests(c *cursor) error {
 }
 
 func (r *Restorer) addLeases(c *cursor) error {
-	if len(c.rest()) == 0 {
-		return r.errorAt(c.at, "empty leases chunk")
-	}
 	for ; len(c.rest()) > 0; r.leasesLeft-- {
 		if r.leasesLeft == 0 {
 			return r.errorAt(c.at, "more leases than in the settings")

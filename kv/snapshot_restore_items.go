@@ -2,9 +2,6 @@ package kv
 
 // addItems restores a chunk of items, or a chunk of the history's writes.
 func (r *Restorer) addItems(c *cursor, kind chunkKind) error {
-	if len(c.rest()) == 0 {
-		return r.errorAt(c.at, "empty %s chunk", kind)
-	}
 	if r.missingBytes > 0 {
 		if err := r.continueValue(c); err != nil {
 			return err

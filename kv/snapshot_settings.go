@@ -43,20 +43,16 @@ func (m *Machine) captureSettings() settingsCapture {
 
 func (s *settingsCapture) appendSettings(dst []byte) []byte {
 	l := &s.limits
-	for _, number := range [...]uint64{
+	return appendUint64s(dst,
 		s.logMillis, l.HistoryBytes, l.HistoryMillis, l.TxnOperations, l.RequestKeys, l.RequestKeyMillis, s.requests.count(),
-	} {
-		dst = binary.LittleEndian.AppendUint64(dst, number)
-	}
-	return dst
+	)
 }
 
 // appendNumbered appends the nonzero limits of version 4, each with its field number.
 func (l *Limits) appendNumbered(dst []byte) []byte {
 	for i, limit := range l.addedIn(4) {
 		if *limit != 0 {
-			dst = binary.LittleEndian.AppendUint64(dst, limitsFields[3]+1+uint64(i))
-			dst = binary.LittleEndian.AppendUint64(dst, *limit)
+			dst = appendUint64s(dst, limitsFields[3]+1+uint64(i), *limit)
 		}
 	}
 	return dst
@@ -99,9 +95,7 @@ func (s *settingsCapture) appendRequests(dst []byte, end int) []byte {
 
 // appendOutcome appends an outcome without its sequence number.
 func appendOutcome(dst []byte, o *outcome) []byte {
-	for _, number := range [...]uint64{o.command, o.revision, o.createRevision, o.modRevision, o.version} {
-		dst = binary.LittleEndian.AppendUint64(dst, number)
-	}
+	dst = appendUint64s(dst, o.command, o.revision, o.createRevision, o.modRevision, o.version)
 	return append(dst, byte(o.status), o.flags())
 }
 

@@ -1,6 +1,9 @@
 package kv
 
-import "bytes"
+import (
+	"bytes"
+	"cmp"
+)
 
 // TxnCompareKeysMax is the most keys that the range compares of one transaction may visit. A
 // transaction that needs more is Invalid, because all other writes wait until it is done.
@@ -115,13 +118,7 @@ func (c *Compare) holds(v *version) bool {
 	default:
 		number = v.modRevision
 	}
-	switch {
-	case number < c.Number:
-		return c.Relation.holds(-1)
-	case number > c.Number:
-		return c.Relation.holds(1)
-	}
-	return c.Relation.holds(0)
+	return c.Relation.holds(cmp.Compare(number, c.Number))
 }
 
 // holds reports whether the relation holds, given the result of a three-way comparison such as

@@ -61,8 +61,8 @@ func logBugs() []Bug {
 			Name:  "compacted-before-snapshot",
 			Title: "the log is compacted as soon as a snapshot is begun",
 			Edits: []Edit{
-				{"cluster/snapshot.go", `	s.since = newSnapshotTrigger(applied)
-`, `	s.since = newSnapshotTrigger(applied)
+				{"cluster/snapshot.go", `	s.since = snapshotTrigger{}
+`, `	s.since = snapshotTrigger{}
 	n.effects.Compact = mark.Index
 `},
 				{"cluster/storage/compact.go", `	if index > newest.mark.Index {
