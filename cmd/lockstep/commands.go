@@ -22,6 +22,7 @@ import (
 	"github.com/spf13/cobra"
 )
 
+// newRoot returns the command `lockstep` with all its subcommands, grouped as the help lists them.
 func newRoot() *cobra.Command {
 	root := &cobra.Command{
 		Use:   "lockstep",
@@ -60,6 +61,7 @@ before arguments that begin with a dash, and --flag=false to switch a flag off.`
 	return root
 }
 
+// newExitCodes returns the help topic `lockstep help exit-codes`.
 func newExitCodes() *cobra.Command {
 	var b strings.Builder
 	t := tabwriter.NewWriter(&b, 0, 0, 2, ' ', 0)

@@ -5,12 +5,14 @@ import (
 	"google.golang.org/grpc/mem"
 )
 
-// gRPC clears each pooled buffer as a whole before it reads into it. Between 32 KiB and 1 MiB its own pool has no size, so a
-// message of 40 kB would cost the clearing of a mebibyte, and pipelined clients send such messages all the time.
+// init gives gRPC's buffer pool a size class for every power of two from 4 KiB to 1 MiB. gRPC
+// zeroes an entire pooled buffer before it reads into it, and its default pool has no size between
+// 32 KiB and 1 MiB. A message of 40 kB would then cost zeroing 1 MiB, and pipelining clients send
+// such messages all the time.
 func init() {
 	pool, err := mem.NewBinaryTieredBufferPool(8, 10, 12, 13, 14, 15, 16, 17, 18, 19, 20)
 	if err != nil {
-		panic(err) // exponents that this machine can't address
+		panic(err) // the sizes exceed this machine's address space
 	}
 	experimental.SetDefaultBufferPool(pool)
 }

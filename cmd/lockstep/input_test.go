@@ -71,7 +71,8 @@ func TestEveryFlagRefusesAnEmptyValue(t *testing.T) {
 func TestEveryIntegerFlagIsDecimal(t *testing.T) {
 	eachCommand(newRoot(), func(c *cobra.Command, _ []string) {
 		c.LocalFlags().VisitAll(func(f *pflag.Flag) {
-			if !strings.Contains(f.Value.Type(), "int") || c.Flag("config") != nil { // see package config
+			// see package config
+			if !strings.Contains(f.Value.Type(), "int") || c.Flag("config") != nil {
 				return
 			}
 			require.NoError(t, f.Value.Set("010"))

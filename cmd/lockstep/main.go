@@ -1,5 +1,16 @@
-// Command lockstep is the whole product in one binary: a node (serve), a local cluster (up), and the commands that talk to
-// either. `lockstep help` lists them; `lockstep help exit-codes` says how they end.
+// Command lockstep is the entire product in one binary: a node (serve), a local cluster (up), the
+// client commands, and the tools for testing. `lockstep help` lists the commands, and `lockstep
+// help exit-codes` explains their exit codes.
+//
+// commands.go has the list of commands. Each command is implemented, with its flags and help, in a
+// package below internal:
+//   - kv has `kv` and `lease`.
+//   - admin has `status`, `member`, `transfer-leader`, `backup`, `restore`, `wal`, `token` and
+//     `healthcheck`.
+//   - up has `up` and `down`, and build has `version`.
+//   - bench, certs, chaos, check, config, lock, serve and sim each have the command of that name.
+//
+// Package cli has what the commands share. The scripts in testdata/script test the command line.
 package main
 
 import (
@@ -18,7 +29,8 @@ func main() {
 	os.Exit(run(lock.Args(), os.Stdin, os.Stdout, os.Stderr))
 }
 
-// run is main with its surroundings as arguments.
+// run executes a command line and returns the exit code. It takes the standard streams as
+// arguments, so that tests can call it.
 func run(line []string, in io.Reader, out, errs io.Writer) (code int) {
 	root := newRoot()
 	defer func() {
@@ -36,7 +48,9 @@ func run(line []string, in io.Reader, out, errs io.Writer) (code int) {
 	if errors.Is(err, cli.ErrReaderGone) {
 		return cli.ExitBySIGPIPE(root)
 	}
-	if err != nil && err.Error() != "" { // `lockstep lock` only gives on how its command ended
+	// An error without text only carries an exit code, as `lockstep lock` passes on that of its
+	// child.
+	if err != nil && err.Error() != "" {
 		fmt.Fprintf(root.ErrOrStderr(), "lockstep: %s\n", exit.OneLine(cli.TrimErrorPrefix(err).Error()))
 	}
 	return int(exit.CodeOf(err))

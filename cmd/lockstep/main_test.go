@@ -60,7 +60,8 @@ func TestScripts(t *testing.T) {
 	})
 }
 
-// exits runs `lockstep ARGS...` and checks the exit code that it is given first, and that an error is one line.
+// exits runs `lockstep ARGS...` and checks the exit code that it is given first, and that an error
+// is one line.
 func exits(ts *testscript.TestScript, negated bool, given []string) {
 	if negated || len(given) < 2 {
 		ts.Fatalf("usage: exits CODE ARGS...")
@@ -73,13 +74,15 @@ func exits(ts *testscript.TestScript, negated bool, given []string) {
 	if code != given[0] {
 		ts.Fatalf("exit code %s, want %s", code, given[0])
 	}
-	errs := progressLines.ReplaceAllString(ts.ReadFile("stderr"), "") // a slow machine sees how far it is
+	// a slow machine sees how far it is
+	errs := progressLines.ReplaceAllString(ts.ReadFile("stderr"), "")
 	if code != "0" && (strings.Count(errs, "\n") != 1 || !strings.HasPrefix(errs, "lockstep: ")) {
 		ts.Fatalf("stderr is not one line: %q", errs)
 	}
 }
 
-// says runs `lockstep ARGS...` like exits, with more and more time until it prints what matches: a busy machine may not learn of it before.
+// says runs `lockstep ARGS...` like exits, with more and more time until it prints what matches: a
+// busy machine may not learn of it before.
 func says(ts *testscript.TestScript, negated bool, given []string) {
 	if negated || len(given) < 3 {
 		ts.Fatalf("usage: says REGEXP CODE ARGS...")
@@ -131,7 +134,8 @@ func TestServeFlagsAreDocumented(t *testing.T) {
 // toolPages document the commands for testing; all others are in docs/cli.md.
 var toolPages = map[string]string{"check": "linearizability", "sim": "simulator", "chaos": "chaos", "bench": "benchmarks"}
 
-// Every command and each of its own flags is in the docs of the command line; every setting is in the example that those point to.
+// Every command and each of its own flags is in the docs of the command line; every setting is in
+// the example that those point to.
 func TestTheCommandLineIsDocumented(t *testing.T) {
 	documented := func(c *cobra.Command, what string) {
 		page := "cli"

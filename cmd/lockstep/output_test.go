@@ -66,7 +66,8 @@ func putUntilDone(t *testing.T, address string) {
 	}, time.Minute, 10*time.Millisecond)
 }
 
-// A log whose reader hangs holds a node up neither while it starts and serves nor when it stops or fails.
+// A log whose reader hangs holds a node up neither while it starts and serves nor when it stops or
+// fails.
 func TestALogThatIsNotRead(t *testing.T) {
 	_, full := fullPipe(t)
 	node, address := serveInto(t, full)
@@ -80,7 +81,8 @@ func TestALogThatIsNotRead(t *testing.T) {
 	require.Equal(t, 64, failed.ExitCode())
 }
 
-// One whose reader exits doesn't end it either, and a reader that comes late still learns why a node failed.
+// One whose reader exits doesn't end it either, and a reader that comes late still learns why a
+// node failed.
 func TestALogWhoseReaderExits(t *testing.T) {
 	reader, writer, err := os.Pipe()
 	require.NoError(t, err)
@@ -102,7 +104,8 @@ func TestALogWhoseReaderExits(t *testing.T) {
 	require.Error(t, node.Wait())
 }
 
-// `nohup lockstep up` outlives its terminal, and `lockstep up --json | head -1` its reader: it still starts a dead node again.
+// `nohup lockstep up` outlives its terminal, and `lockstep up --json | head -1` its reader: it
+// still starts a dead node again.
 func TestUpRunsOn(t *testing.T) {
 	if testing.Short() {
 		t.Skip("a dead node is started again after seconds; run without -short")

@@ -16,6 +16,7 @@ import (
 	"github.com/spf13/cobra"
 )
 
+// NewBackupCommand returns `lockstep backup`.
 func NewBackupCommand() *cobra.Command {
 	var stale bool
 	c := &cobra.Command{
@@ -36,12 +37,12 @@ exits with 0.`,
 		Example: `  lockstep backup monday.lockstep
   lockstep backup - | gzip > monday.lockstep.gz
   lockstep backup last.lockstep --endpoint 10.0.0.2:9081 --stale`,
-		RunE: func(c *cobra.Command, given []string) error {
+		RunE: func(c *cobra.Command, args []string) error {
 			var options []client.ReadOption
 			if stale {
 				options = append(options, client.Stale())
 			}
-			file, report := given[0], c.OutOrStdout()
+			file, report := args[0], c.OutOrStdout()
 			if file == "/dev/stdout" || isStream(file) && isSameFile(file, c.OutOrStdout()) {
 				file = stdio
 			}
@@ -60,7 +61,8 @@ exits with 0.`,
 			if file == stdio {
 				err = cli.RunWhileOutputIsRead(c, save)
 			} else {
-				err = save(nil) // a file is saved whether or not the report is read
+				// A backup to a file continues even if the reader of stdout exits.
+				err = save(nil)
 			}
 			if err != nil {
 				return err
@@ -81,8 +83,10 @@ exits with 0.`,
 	return c
 }
 
+// runBackup downloads a backup to stdout, to a pipe or device, or to a new regular file.
 func runBackup(c *cobra.Command, file string, options []client.ReadOption) (saved backupResult, err error) {
-	written := "" // the stream that has received something, or may have
+	// written names the stream that may have received a part of the backup.
+	written := ""
 	log := cli.NewOutageLog(c)
 	log.Advice = map[client.Reason]string{policy.ReasonNoLeader: "; --stale needs no leader"}
 	err = cli.WithClient(c, func(ctx context.Context, cluster *client.Client) (err error) {
@@ -97,7 +101,8 @@ func runBackup(c *cobra.Command, file string, options []client.ReadOption) (save
 				meter.update("received", int64(done), int64(of))
 			}, options...)
 		}
-		download := func(w io.Writer) error { // what a stream has received cannot be taken back
+		// A stream cannot be rewound, so download retries only if no data has arrived yet.
+		download := func(w io.Writer) error {
 			return retryBackup(ctx, log, func() (bool, error) {
 				err := attempt(w)
 				return !received, err
@@ -136,7 +141,8 @@ func runBackup(c *cobra.Command, file string, options []client.ReadOption) (save
 // backupRetryInterval is the pause between two attempts at a backup.
 const backupRetryInterval = 500 * time.Millisecond
 
-// retryBackup repeats an attempt that was refused for a temporary reason, if the attempt allows it.
+// retryBackup repeats attempt while the cluster refuses it for a temporary reason and attempt
+// reports that it can be repeated.
 func retryBackup(ctx context.Context, log *cli.OutageLog, attempt func() (again bool, err error)) error {
 	for {
 		again, err := attempt()

@@ -12,17 +12,20 @@ import (
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/exit"
 )
 
-// partSuffix is the ending of a file that is being written.
+// partSuffix is appended to the name of a backup file while the file is being written.
 const partSuffix = ".part"
 
-// backupResult is what `lockstep backup` reports of a file.
+// backupResult describes a saved backup. `lockstep backup --json` prints it.
 type backupResult struct {
 	File  string `json:"file"`
 	Bytes int64  `json:"bytes"`
-	Index uint64 `json:"index"` // of the last entry of the log that is in it
+	// Index is the index of the last Raft log entry that the backup includes.
+	Index uint64 `json:"index"`
 }
 
-// saveBackupFile has download write a backup and keeps it under the name, durably. It never writes over a file.
+// saveBackupFile stores what download writes in a new file. It writes to name.part, fsyncs and
+// verifies that file, and then renames it, so a file with the final name is always complete. It
+// never overwrites an existing backup.
 func saveBackupFile(fsys vfs.FS, name string, download func(io.Writer) error) (backupResult, error) {
 	if err := requireAbsent(fsys, name); err != nil {
 		return backupResult{}, err
@@ -31,7 +34,8 @@ func saveBackupFile(fsys vfs.FS, name string, download func(io.Writer) error) (b
 	if isStream(part) {
 		return backupResult{}, exit.New(exit.Failure, "name another file", "%s is a pipe or a device, and a file of that name is needed for a moment", part)
 	}
-	if err := fsys.Remove(part); err != nil && !errors.Is(err, fs.ErrNotExist) { // of one that was killed
+	// A backup that was killed may have left its temporary file.
+	if err := fsys.Remove(part); err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return backupResult{}, err
 	}
 	saved, err := downloadAndVerify(fsys, part, download)
@@ -63,7 +67,7 @@ func removeIfExists(fsys vfs.FS, part string) error {
 	return nil
 }
 
-// downloadAndVerify downloads into a new file and reads it again.
+// downloadAndVerify downloads a backup into the new file part, fsyncs it, and reads it back.
 func downloadAndVerify(fsys vfs.FS, part string, download func(io.Writer) error) (backupResult, error) {
 	f, err := fsys.Create(part)
 	if err != nil {
@@ -79,7 +83,8 @@ func downloadAndVerify(fsys vfs.FS, part string, download func(io.Writer) error)
 	return saved, exit.Wrap(exit.BadData, "it was not kept; try again", err)
 }
 
-// verifyBackup reads all of a file, so that nothing incomplete is ever kept as a backup.
+// verifyBackup reads an entire backup, which verifies its checksums, so that an incomplete download
+// is never kept.
 func verifyBackup(fsys vfs.FS, part string) (backupResult, error) {
 	r, err := storage.OpenBackup(fsys, part)
 	for err == nil {

@@ -11,10 +11,11 @@ import (
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/exit"
 )
 
-// stdio stands for standard input or output where a file is named.
+// stdio is the file name that means stdin or stdout.
 const stdio = "-"
 
-// streamBackup has download write a backup to out, and checks it on its way. After an error what was written is incomplete or damaged.
+// streamBackup copies what download writes to out, and verifies the backup at the same time. After
+// an error, the data written to out is incomplete or corrupt.
 func streamBackup(out io.Writer, download func(io.Writer) error) (backupResult, error) {
 	type result struct {
 		saved backupResult
@@ -24,7 +25,7 @@ func streamBackup(out io.Writer, download func(io.Writer) error) (backupResult, 
 	checked := make(chan result, 1)
 	go func() {
 		saved, err := verifyBackup(pipeFS{Name: stdio, In: received}, stdio)
-		received.CloseWithError(err) // ends the download early if it is damaged
+		received.CloseWithError(err) // aborts the download of a corrupt backup
 		checked <- result{saved, err}
 	}()
 	err := download(io.MultiWriter(out, copied))
@@ -37,17 +38,19 @@ func streamBackup(out io.Writer, download func(io.Writer) error) (backupResult, 
 	return r.saved, err
 }
 
-// pipeFS is a file system from which a backup can also be read through a pipe: In, under Name, or one that a name stands for.
+// pipeFS is a file system from which a backup can also be read through a pipe. Opening Name yields
+// In, and opening a named pipe or a device yields a sequential reader. Other files come from FS.
 type pipeFS struct {
 	vfs.FS
 	Name string
 	In   io.Reader
 }
 
-// gzipMagic begins compressed files.
+// gzipMagic is the first two bytes of a gzip file.
 const gzipMagic = "\x1f\x8b"
 
-// Open opens a file for reading.
+// Open opens a backup for reading. It refuses a gzip file with an error that explains how to
+// decompress it.
 func (s pipeFS) Open(name string) (vfs.File, error) {
 	f, err := s.open(name)
 	if err != nil {
@@ -57,7 +60,7 @@ func (s pipeFS) Open(name string) (vfs.File, error) {
 	if in, ok := f.(*pipeFile); ok {
 		head, _ = in.reader.Peek(len(head)) // the next read returns the error again
 	} else if _, err := f.ReadAt(head, 0); err != nil {
-		return f, nil // the same
+		return f, nil // the next read returns the error again
 	}
 	if string(head) == gzipMagic {
 		err := exit.New(exit.BadData, "decompress it: gunzip -c FILE | lockstep restore -", "%s is compressed with gzip", name)
@@ -80,14 +83,15 @@ func (s pipeFS) open(name string) (vfs.File, error) {
 	return newPipeFile(f, f), nil
 }
 
-// pipeFile is a file that can only be read once, from its beginning to its end.
+// pipeFile adapts a pipe to vfs.File. It can be read only once, sequentially.
 type pipeFile struct {
-	vfs.File // nil: nothing is ever written
+	vfs.File // nil; the methods for writing are never called
 	reader   *bufio.Reader
 	closer   io.Closer
 }
 
-// pipeBufferBytes spares a system call for each of a backup's many short reads.
+// pipeBufferBytes is the size of a pipeFile's read buffer, which saves a system call for each of a
+// backup's many short reads.
 const pipeBufferBytes = 256 << 10
 
 func newPipeFile(from io.Reader, c io.Closer) *pipeFile {
@@ -98,7 +102,8 @@ func (s *pipeFile) Close() error { return s.closer.Close() }
 
 func (s *pipeFile) Size() (int64, error) { return storage.SizeUnknown, nil }
 
-// ReadAt reads what comes next, whatever the offset: a backup is read in order.
+// ReadAt ignores the offset and reads the next bytes. That is correct because a backup is read
+// sequentially.
 func (s *pipeFile) ReadAt(b []byte, _ int64) (int, error) {
 	n, err := io.ReadFull(s.reader, b)
 	if errors.Is(err, io.ErrUnexpectedEOF) {

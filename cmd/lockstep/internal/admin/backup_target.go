@@ -8,17 +8,18 @@ import (
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/exit"
 )
 
-// descriptorPath matches the names of what the shell opened: bash writes /dev/fd/63 for >(gzip).
+// descriptorPath matches the paths of file descriptors that a shell has opened. For example, bash
+// replaces >(gzip) with /dev/fd/63.
 var descriptorPath = regexp.MustCompile(`^/(dev|proc/[^/]+)/fd/[0-9]+$|^/dev/std(in|out|err)$`)
 
-// isStream says that a name stands for something that exists and is written from its beginning to its end: a pipe, a device, or what the shell
-// opened. It is never replaced or removed.
+// isStream reports whether name is an existing pipe, device or inherited file descriptor. A backup
+// is written to such a target sequentially, and the target is never replaced or removed.
 func isStream(name string) bool {
 	found, err := os.Stat(name)
 	return err == nil && !found.IsDir() && (!found.Mode().IsRegular() || descriptorPath.MatchString(name))
 }
 
-// isSameFile says that a name stands for the open file f.
+// isSameFile reports whether name refers to the open file f.
 func isSameFile(name string, f any) bool {
 	open, ok := f.(*os.File)
 	if !ok {
@@ -29,7 +30,8 @@ func isSameFile(name string, f any) bool {
 	return err == nil && err2 == nil && os.SameFile(a, b)
 }
 
-// openStream opens a stream for writing. A named pipe opens only when a process reads from it, which ctx bounds.
+// openStream opens a pipe, device or inherited descriptor for writing. Opening a named pipe blocks
+// until a process reads from it; ctx bounds that wait.
 func openStream(ctx context.Context, name string) (*os.File, error) {
 	type result struct {
 		f   *os.File
@@ -39,7 +41,8 @@ func openStream(ctx context.Context, name string) (*os.File, error) {
 	go func() {
 		flags := os.O_WRONLY
 		if found, err := os.Stat(name); err == nil && found.Mode().IsRegular() {
-			flags |= os.O_APPEND // after what the shell, or another command, has written there
+			// The shell or another command may have written to the redirected file already.
+			flags |= os.O_APPEND
 		}
 		f, err := os.OpenFile(name, flags, 0)
 		opened <- result{f, err}

@@ -8,27 +8,27 @@ import (
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/progress"
 )
 
-// progressDelay is how long nothing is shown: most backups are done by then.
+// progressDelay is the time before progress is first shown. Most backups finish sooner.
 const progressDelay = time.Second
 
-// byteProgress shows on stderr how many bytes are done.
+// byteProgress shows on stderr how many bytes of a backup or restore are done.
 type byteProgress struct{ *progress.Line }
 
-// newByteProgress returns a meter that shows nothing yet.
 func newByteProgress(out io.Writer) byteProgress {
 	return byteProgress{progress.NewLine(out).Delay(progressDelay, progressDelay)}
 }
 
-// update draws what is done, if the last time is long enough ago.
+// update shows that done bytes out of a total are complete. The line limits how often it is
+// redrawn.
 func (m byteProgress) update(phase string, done, of int64) {
-	if of < 0 { // it comes through a pipe
+	if of < 0 { // the size of a pipe's content is unknown
 		m.Line.Show(phase, fmt.Sprintf("%s %s", phase, formatBytes(done)))
 		return
 	}
 	m.Line.Show(phase, fmt.Sprintf("%s %s %s of %s", progress.Bar(float64(done), float64(of)), phase, formatBytes(done), formatBytes(of)))
 }
 
-// formatBytes is a size for people.
+// formatBytes formats a size in KiB, MiB or GiB.
 func formatBytes(n int64) string {
 	switch {
 	case n >= 1<<30:

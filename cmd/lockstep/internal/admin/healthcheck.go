@@ -18,19 +18,23 @@ import (
 	"github.com/spf13/cobra"
 )
 
-// healthPath is a path that a node answers with 200 for yes.
+// healthPath is the path of an HTTP health check. A healthy node responds with status 200.
 type healthPath string
 
 const (
-	readinessPath healthPath = "/readyz" // it can serve: a leader is known, and the node keeps up with it
-	livenessPath  healthPath = "/livez"  // its process serves
+	// A node is ready if it knows a leader and keeps up with that leader.
+	readinessPath healthPath = "/readyz"
+	// A node is live if its process responds.
+	livenessPath healthPath = "/livez"
 )
 
-// reasonBytesMax bounds what is read of an answer.
+// reasonBytesMax bounds how much of the response body is read.
 const reasonBytesMax = 1 << 10
 
-// Ask asks the node of the configuration at its address for HTTP clients, over TLS if it speaks that. It ends with nil for yes. Whether it lives is
-// asked at the admin address, if there is one: who kills nodes by the answer must not do so because of an old certificate or too many clients.
+// checkHealth queries the node that c configures, and returns nil if the node is healthy. It uses
+// the node's HTTP address for clients, with TLS if the node has TLS. Liveness is queried at the
+// admin address instead, if there is one: a supervisor kills a node that fails this check, and must
+// not do so because of an expired certificate or too many clients.
 func checkHealth(ctx context.Context, c *host.Config, q healthPath) error {
 	scheme, address := "http://", c.AdminAddress
 	var secured *tls.Config
@@ -51,7 +55,8 @@ func checkHealth(ctx context.Context, c *host.Config, q healthPath) error {
 	if err != nil {
 		return exit.Wrap(exit.Usage, "http-address is host:port", err)
 	}
-	client := http.Client{Transport: &http.Transport{TLSClientConfig: secured, DisableKeepAlives: true}} // no proxy: it is this machine
+	// The transport has no proxy, because the node is on this machine.
+	client := http.Client{Transport: &http.Transport{TLSClientConfig: secured, DisableKeepAlives: true}}
 	answer, err := client.Do(r)
 	if err != nil {
 		return exit.New(exit.Unavailable, "the node's log has the reason", "no answer from %s: %w", r.URL.Host, unwrapURLError(err))
@@ -64,7 +69,8 @@ func checkHealth(ctx context.Context, c *host.Config, q healthPath) error {
 	return nil
 }
 
-// unwrapURLError is an error without the address, which net/http repeats.
+// unwrapURLError strips the URL that net/http adds to an error, since the caller prints the address
+// itself.
 func unwrapURLError(err error) error {
 	if inner := errors.Unwrap(err); inner != nil {
 		return inner
@@ -72,7 +78,8 @@ func unwrapURLError(err error) error {
 	return err
 }
 
-// localDialAddress is where a listening address is reached from this machine: one that stands for all interfaces is so on loopback.
+// localDialAddress returns the address at which a listener is reached from this machine. It
+// replaces a wildcard host with loopback.
 func localDialAddress(listen string) string {
 	host, port, err := net.SplitHostPort(listen)
 	if err != nil {
@@ -88,6 +95,8 @@ func localDialAddress(listen string) string {
 	return net.JoinHostPort(host, port)
 }
 
+// NewHealthcheckCommand returns `lockstep healthcheck`. It exists for places that have no HTTP
+// client, such as a container image without a shell, or a systemd unit.
 func NewHealthcheckCommand() *cobra.Command {
 	var live bool
 	c := &cobra.Command{

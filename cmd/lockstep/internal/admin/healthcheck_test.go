@@ -32,7 +32,8 @@ func TestAsk(t *testing.T) {
 	require.ErrorContains(t, err, "refused")
 }
 
-// A node that wants certificates from everybody is asked with its own; one of another node is not the one that was asked for.
+// A node that wants certificates from everybody is asked with its own; one of another node is not
+// the one that was asked for.
 func TestAskOverMutualTLS(t *testing.T) {
 	folder := certificatetest.New(t)
 	folder.Keyring("demo", 1)

@@ -21,6 +21,7 @@ func parseNodeID(c *cobra.Command, text string) (uint64, error) {
 	return id, cli.Usage(c, err)
 }
 
+// NewMemberCommand returns `lockstep member` with its subcommands.
 func NewMemberCommand() *cobra.Command {
 	c := &cobra.Command{
 		Use:   "member",
@@ -67,7 +68,7 @@ func newMemberAdd() *cobra.Command {
 
 Start the node first, with --join: its log has the instance id of its directory.`,
 		Example: "  lockstep member add 4 --instance 6f1e… --peer 10.0.0.4:16801 --http 10.0.0.4:8081 --grpc 10.0.0.4:9081",
-		RunE: func(c *cobra.Command, given []string) error {
+		RunE: func(c *cobra.Command, args []string) error {
 			bytes, err := hex.DecodeString(input.Unquote(instance))
 			if err != nil || len(bytes) != 16 {
 				return cli.Usagef(c, "--instance %q is not 32 hexadecimal digits", instance)
@@ -76,7 +77,7 @@ Start the node first, with --join: its log has the instance id of its directory.
 			if err := normalizeAddresses(m); err != nil {
 				return cli.Usage(c, err)
 			}
-			return changeMember(c, kvpb.MemberChange_MEMBER_CHANGE_ADD_LEARNER, given[0], m)
+			return changeMember(c, kvpb.MemberChange_MEMBER_CHANGE_ADD_LEARNER, args[0], m)
 		},
 	}
 	c.Flags().StringVar(&instance, "instance", "", "the directory's instance id, 32 hexadecimal digits")
@@ -87,7 +88,8 @@ Start the node first, with --join: its log has the instance id of its directory.
 	return c
 }
 
-// normalizeAddresses reads the addresses of a new member as people type them.
+// normalizeAddresses rewrites the addresses of a new member as host:port, with the default port
+// where the user gave none.
 func normalizeAddresses(m *kvpb.Member) error {
 	for _, a := range []struct {
 		flag, port string
@@ -105,17 +107,19 @@ func normalizeAddresses(m *kvpb.Member) error {
 	return nil
 }
 
+// newMemberChange returns a subcommand that applies change to the node in its only argument.
 func newMemberChange(use, short, example string, change kvpb.MemberChange) *cobra.Command {
 	c := &cobra.Command{
 		Use: use, Short: short, Example: example, Args: cli.Args(1, 1),
-		RunE: func(c *cobra.Command, given []string) error {
-			return changeMember(c, change, given[0], &kvpb.Member{})
+		RunE: func(c *cobra.Command, args []string) error {
+			return changeMember(c, change, args[0], &kvpb.Member{})
 		},
 	}
 	cli.AddClientFlags(c, 10*time.Second)
 	return c
 }
 
+// changeMember requests a membership change and prints the resulting members.
 func changeMember(c *cobra.Command, change kvpb.MemberChange, node string, m *kvpb.Member) error {
 	id, err := parseNodeID(c, node)
 	if err != nil {
@@ -131,7 +135,7 @@ func changeMember(c *cobra.Command, change kvpb.MemberChange, node string, m *kv
 	}, cli.NewOutageLog(c).Attach)
 }
 
-// memberJSON is one line of `member list --json`.
+// memberJSON is a member as `member list --json` prints it.
 type memberJSON struct {
 	Node     uint64 `json:"node"`
 	Instance string `json:"instance"`

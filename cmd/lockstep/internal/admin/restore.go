@@ -16,6 +16,7 @@ import (
 	"github.com/spf13/cobra"
 )
 
+// NewRestoreCommand returns `lockstep restore`.
 func NewRestoreCommand() *cobra.Command {
 	var (
 		check bool
@@ -38,7 +39,7 @@ With --check the file is only verified, which needs as much memory as the data. 
   gunzip -c monday.lockstep.gz | lockstep restore - --check
   lockstep restore monday.lockstep --config lockstep.yaml
   lockstep restore monday.lockstep --config lockstep.yaml --again 1`,
-		RunE: func(c *cobra.Command, given []string) error {
+		RunE: func(c *cobra.Command, args []string) error {
 			if check && again > 0 {
 				return cli.Usagef(c, "--check makes nothing: leave --again")
 			}
@@ -57,7 +58,7 @@ With --check the file is only verified, which needs as much memory as the data. 
 			if err != nil {
 				return err
 			}
-			file := given[0]
+			file := args[0]
 			if file == stdio || file == "/dev/stdin" {
 				if cli.IsTerminal(c.InOrStdin()) {
 					return cli.Usagef(c, "standard input is a terminal: send a backup through it, as in `lockstep restore - < FILE`, or name a file")
@@ -73,7 +74,7 @@ With --check the file is only verified, which needs as much memory as the data. 
 			if warning := content.Warning(at.Config); warning != "" {
 				fmt.Fprintln(c.ErrOrStderr(), "warning:", warning)
 			}
-			return printRestoreResult(c, given[0], e, at.Config.DataDir, content, check)
+			return printRestoreResult(c, args[0], e, at.Config.DataDir, content, check)
 		},
 	}
 	config.AddFlags(c.Flags())
@@ -82,6 +83,7 @@ With --check the file is only verified, which needs as much memory as the data. 
 	return c
 }
 
+// classifyRestoreError gives an error of a restore its exit code and hint.
 func classifyRestoreError(err error) error {
 	var again *host.AgainError
 	if errors.As(err, &again) {
@@ -105,8 +107,8 @@ type restoreResult struct {
 	DataBytes int64  `json:"data_bytes"`
 	Revision  uint64 `json:"revision"`
 	Index     uint64 `json:"index"`
-	// LongestKey is in bytes: kv.key-bytes-max of the new cluster must not be lower, unless the
-	// backup has version 4.
+	// LongestKey is the length of the longest key in bytes. The new cluster's kv.key-bytes-max must
+	// be at least this, unless the backup has data version 4.
 	LongestKey int `json:"longest_key"`
 }
 

@@ -21,7 +21,8 @@ import (
 	"google.golang.org/grpc"
 )
 
-// nodeStatus is a node's view of itself, or why it has none.
+// nodeStatus is the status that a node reports of itself. If the node did not respond, only
+// Endpoint and Error are set.
 type nodeStatus struct {
 	Node     uint64 `json:"node,omitempty"`
 	Endpoint string `json:"endpoint"`
@@ -38,32 +39,36 @@ type nodeStatus struct {
 	Bytes    uint64 `json:"data_bytes"`
 	BytesMax uint64 `json:"data_bytes_max"`
 	Sessions uint64 `json:"sessions"`
-	// Lag is how many committed entries the node has not applied, by the highest commit index of those that answered.
+	// Lag is the number of committed entries that the node has not applied, measured against the
+	// highest commit index of all nodes that responded.
 	Lag     uint64 `json:"lag_entries"`
 	Version string `json:"version,omitempty"`
-	// DataVersion is that of the replicated data; 0 from a release that does not report it, nor
-	// what its history holds.
+	// DataVersion is the version of the replicated data. It is 0 for an older release, which
+	// reports neither this nor the History fields.
 	DataVersion     uint64 `json:"data_version,omitempty"`
 	HistoryBytes    uint64 `json:"history_bytes"`
 	HistoryBytesMax uint64 `json:"history_bytes_max"`
 	HistoryComplete bool   `json:"history_complete"`
 	HistoryMinutes  uint64 `json:"history_minutes"`
 	HistoryAdvice   string `json:"history_advice,omitempty"`
-	// Warnings say what an operator should change about the node.
+	// Warnings describe what an operator should change about the node.
 	Warnings []string `json:"warnings,omitempty"`
 }
 
-// clusterStatus is what all nodes that were asked say.
+// clusterStatus is the result of `lockstep status`.
 type clusterStatus struct {
-	// Leader is the one of the highest term that a node knows; 0 for none.
+	// Leader is the leader of the highest term for which any node knows a leader, or 0.
 	Leader uint64       `json:"leader"`
 	Term   uint64       `json:"term"`
 	Nodes  []nodeStatus `json:"nodes"`
 }
 
-// queryCluster asks the nodes at the addresses, and the members that they know of. The error is exit.Unavailable when none answers, and
-// exit.Failure when no leader is known; the Status is whole then, too.
-// security says how to connect, see client.SecurityOptions.
+// queryCluster fetches the status of the nodes at endpoints, and of all members that those nodes
+// know. It queries each node directly and all of them concurrently, so that a node that hangs hides
+// no other node. The Go client is unsuitable for this, because it looks for any one working node.
+//
+// The error has the code exit.Unavailable if no node responds, and exit.Failure if no leader is
+// known; the status is valid in both cases. security comes from client.SecurityOptions.
 func queryCluster(ctx context.Context, endpoints []string, security []grpc.DialOption) (clusterStatus, error) {
 	if len(endpoints) == 0 {
 		return clusterStatus{}, exit.New(exit.Usage, "name a node with --endpoint", "no node to ask")
@@ -76,7 +81,7 @@ func queryCluster(ctx context.Context, endpoints []string, security []grpc.DialO
 	return s, s.exitError()
 }
 
-// statusQuery asks each address once.
+// statusQuery is the state of a queryCluster call. It ensures that each address is queried once.
 type statusQuery struct {
 	dialOptions []grpc.DialOption
 	group       sync.WaitGroup
@@ -85,7 +90,8 @@ type statusQuery struct {
 	statuses    []*nodeStatus
 }
 
-// queryNodes starts the questions. A node that answers also tells its members, which are asked in turn.
+// queryNodes starts a goroutine for each address that was not queried yet. The members that a node
+// reports are queried in turn.
 func (r *statusQuery) queryNodes(ctx context.Context, addresses []string) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -100,7 +106,8 @@ func (r *statusQuery) queryNodes(ctx context.Context, addresses []string) {
 	}
 }
 
-// dedupeAndSort drops a node's second address, and puts the nodes that answered first, by id.
+// dedupeAndSort drops duplicates of a node that was reached at two addresses. It sorts the nodes
+// that responded first, by id.
 func dedupeAndSort(answers []*nodeStatus) []nodeStatus {
 	var nodes []nodeStatus
 	seen := map[uint64]bool{}
@@ -121,7 +128,8 @@ func dedupeAndSort(answers []*nodeStatus) []nodeStatus {
 	return nodes
 }
 
-// query fills in the node's answer and returns the addresses of all members that it knows.
+// query fills in the status of the node at n.Endpoint, and returns the gRPC addresses of all
+// members that the node knows.
 func (n *nodeStatus) query(ctx context.Context, security []grpc.DialOption) (members []string) {
 	conn, err := grpc.NewClient(n.Endpoint, security...)
 	if err != nil {
@@ -138,7 +146,7 @@ func (n *nodeStatus) query(ctx context.Context, security []grpc.DialOption) (mem
 	n.fillFrom(s)
 	all, err := nodes.Members(ctx, &kvpb.MembersRequest{})
 	if err != nil {
-		return nil // it told the rest
+		return nil // the node's own status is still valid
 	}
 	for _, m := range all.GetMembers() {
 		members = append(members, m.GetGrpcAddress())
@@ -172,6 +180,7 @@ func (s *clusterStatus) computeLeaderAndLag() {
 	}
 }
 
+// exitError returns the command's error if no node responded or no leader is known.
 func (s *clusterStatus) exitError() error {
 	answered := 0
 	for _, n := range s.Nodes {
@@ -188,7 +197,7 @@ func (s *clusterStatus) exitError() error {
 	return nil
 }
 
-// writeTable prints the nodes for people.
+// writeTable prints a table with a row for each node.
 func (s clusterStatus) writeTable(w io.Writer) error {
 	t := tabwriter.NewWriter(w, 0, 0, 2, ' ', 0)
 	fmt.Fprintln(t, "NODE\tENDPOINT\tROLE\tREADY\tTERM\tLEADER\tCOMMIT\tAPPLIED\tLAG\tREVISION\tKEYS\tVERSION\tHISTORY")
@@ -209,7 +218,8 @@ func (s clusterStatus) writeTable(w io.Writer) error {
 	return t.Flush()
 }
 
-// writeWarnings prints each warning once, with the nodes that report it, and advice on the history.
+// writeWarnings prints each warning once, with the nodes that report it, and then any advice on the
+// limits of the MVCC history.
 func (s clusterStatus) writeWarnings(w io.Writer) {
 	nodes := map[string][]string{}
 	for _, n := range s.Nodes {
@@ -221,16 +231,18 @@ func (s clusterStatus) writeWarnings(w io.Writer) {
 		fmt.Fprintf(w, "warning: %s: %s\n", strings.Join(nodes[warning], ", "), exit.OneLine(warning))
 	}
 	for _, n := range s.Nodes {
-		if n.HistoryAdvice != "" { // the limits are the cluster's, so one node's advice is enough
+		// All nodes share the limits, so the advice of one node is enough.
+		if n.HistoryAdvice != "" {
 			fmt.Fprintf(w, "note: %s\n", exit.OneLine(n.HistoryAdvice))
 			break
 		}
 	}
 }
 
-// writeJSON prints one line.
+// writeJSON prints the status as one line of JSON.
 func (s clusterStatus) writeJSON(w io.Writer) error { return json.NewEncoder(w).Encode(s) }
 
+// NewStatusCommand returns `lockstep status`.
 func NewStatusCommand() *cobra.Command {
 	c := &cobra.Command{
 		Use:   "status",

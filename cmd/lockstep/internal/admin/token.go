@@ -19,6 +19,7 @@ import (
 	"github.com/spf13/cobra"
 )
 
+// NewTokenCommand returns `lockstep token`.
 func NewTokenCommand() *cobra.Command {
 	var file, prefix string
 	role := access.Read
@@ -33,7 +34,7 @@ Nodes read the list that server.access-file names, and again within 4 seconds of
 --token-file, or in the HTTP header Authorization: Bearer TOKEN.`,
 		Example: `  lockstep token ops --role admin --file access.yaml
   LOCKSTEP_TOKEN=$(lockstep token orders --role write --prefix orders/ --file access.yaml) lockstep kv put orders/1 paid`,
-		RunE: func(c *cobra.Command, given []string) error {
+		RunE: func(c *cobra.Command, args []string) error {
 			if file == "" {
 				return cli.Usagef(c, "--file is missing: name the nodes' access list")
 			}
@@ -41,7 +42,7 @@ Nodes read the list that server.access-file names, and again within 4 seconds of
 				return cli.Usagef(c, "--file - is no file: the list is read and then extended, so name one")
 			}
 			token := access.NewToken()
-			entry := fmt.Sprintf("- name: %s\n  token: %s\n  role: %s\n  prefix: %s\n", yamlString(given[0]), access.Hash(token), role, yamlString(prefix))
+			entry := fmt.Sprintf("- name: %s\n  token: %s\n  role: %s\n  prefix: %s\n", yamlString(args[0]), access.Hash(token), role, yamlString(prefix))
 			if err := appendAccessEntry(file, entry); err != nil {
 				return err
 			}
@@ -55,7 +56,8 @@ Nodes read the list that server.access-file names, and again within 4 seconds of
 	return c
 }
 
-// yamlString writes any bytes so that YAML reads them back. In quotes \xff would be the character of that number, and not the byte.
+// yamlString encodes arbitrary bytes as a YAML scalar. Invalid UTF-8 needs the !!binary tag: in a
+// quoted string, \xff would mean the character U+00FF and not the byte.
 func yamlString(s string) string {
 	if utf8.ValidString(s) {
 		return strconv.Quote(s)
@@ -63,7 +65,8 @@ func yamlString(s string) string {
 	return "!!binary " + base64.StdEncoding.EncodeToString([]byte(s))
 }
 
-// appendAccessEntry adds to a list that can be used, and only if it still can then.
+// appendAccessEntry appends an entry to an access list, in the file's own encoding. It changes the
+// file only if the list is valid both before and after.
 func appendAccessEntry(file, entry string) error {
 	const remedy = "correct it, or name another file"
 	text, err := os.ReadFile(file)
@@ -75,7 +78,7 @@ func appendAccessEntry(file, entry string) error {
 	}
 	list, err := textfile.Decode(text)
 	if err != nil {
-		return err // Check has decoded it
+		return err // unreachable: Check has decoded the same text
 	}
 	added := textfile.EncodeLike(text, matchLayout(string(list), entry))
 	if err := access.Check(append(text, added...)); err != nil {
@@ -90,10 +93,11 @@ func appendAccessEntry(file, entry string) error {
 	return exit.Wrap(exit.Failure, remedy, errors.Join(err, f.Close()))
 }
 
-// entryStart matches the beginning of an entry, with its indentation.
+// entryStart matches the dash that begins an entry of a YAML list, and captures its indentation.
 var entryStart = regexp.MustCompile(`(?m)^( *)-\s`)
 
-// matchLayout gives an entry the indentation and the line ends of the list that it continues.
+// matchLayout reformats entry with the indentation and line endings of the list to which it will be
+// appended.
 func matchLayout(list, entry string) string {
 	indent, lineEnd := "", "\n"
 	if first := entryStart.FindStringSubmatch(list); first != nil {

@@ -11,6 +11,7 @@ import (
 	"github.com/spf13/cobra"
 )
 
+// NewTransferLeaderCommand returns `lockstep transfer-leader`.
 func NewTransferLeaderCommand() *cobra.Command {
 	var (
 		ifLeader bool
@@ -26,13 +27,13 @@ With --if-leader nothing happens unless the node at the first --endpoint leads. 
 delays the end of the hook, and so the stop, until load balancers have noticed.`,
 		Example: `  lockstep transfer-leader 2
   lockstep transfer-leader --if-leader --linger 5s --endpoint 127.0.0.1:9081`,
-		RunE: func(c *cobra.Command, given []string) error {
+		RunE: func(c *cobra.Command, args []string) error {
 			if linger < 0 {
 				return cli.Usagef(c, "--linger %v is negative", linger)
 			}
 			to := uint64(0)
-			if len(given) == 1 {
-				id, err := parseNodeID(c, given[0])
+			if len(args) == 1 {
+				id, err := parseNodeID(c, args[0])
 				if err != nil {
 					return err
 				}
@@ -55,7 +56,8 @@ delays the end of the hook, and so the stop, until load balancers have noticed.`
 				return cli.PrintResult(c, map[string]uint64{"leader": leader, "term": term},
 					"node %d leads (term %d)\n", leader, term)
 			}, cli.NewOutageLog(c).Attach)
-			time.Sleep(linger) // whatever came of it: the node stops all the same
+			// Linger even after an error, because the node is about to stop in any case.
+			time.Sleep(linger)
 			return err
 		},
 	}
@@ -65,7 +67,9 @@ delays the end of the hook, and so the stop, until load balancers have noticed.`
 	return c
 }
 
-// transferLeadership hands leadership over; with only, the address of a node, it tells who leads if that is not the one.
+// transferLeadership transfers leadership to the node to; 0 lets the leader choose. If only is set
+// and the node at that address is not the leader, it changes nothing and returns the current
+// leader.
 func transferLeadership(ctx context.Context, cluster *client.Client, to uint64, only string) (*kvpb.TransferLeaderResponse, error) {
 	if only != "" {
 		s, err := cluster.Status(ctx, client.Node(only))

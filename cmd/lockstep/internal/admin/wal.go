@@ -12,6 +12,7 @@ import (
 	"github.com/spf13/cobra"
 )
 
+// NewWALCommand returns `lockstep wal`, which inspects a node's write-ahead log.
 func NewWALCommand() *cobra.Command {
 	c := &cobra.Command{
 		Use:   "wal",
@@ -33,16 +34,16 @@ func newWALDump() *cobra.Command {
 
 Nothing is changed, and a node may run on the directory meanwhile. It prints text only.`,
 		Example: "  lockstep wal dump ./data/node-1\n  lockstep wal dump ./data/node-1 --data-bytes 64",
-		RunE: func(c *cobra.Command, given []string) error {
+		RunE: func(c *cobra.Command, args []string) error {
 			if cli.WantsJSON(c) {
 				return cli.Usagef(c, "wal dump prints text only")
 			}
 			if o.DataBytes < 0 {
 				return cli.Usagef(c, "--data-bytes %d is negative", o.DataBytes)
 			}
-			err := storage.Dump(vfs.OS(), given[0], c.OutOrStdout(), o)
+			err := storage.Dump(vfs.OS(), args[0], c.OutOrStdout(), o)
 			if errors.Is(err, fs.ErrNotExist) {
-				err = fmt.Errorf("%s is not a node's data directory: %w", given[0], err)
+				err = fmt.Errorf("%s is not a node's data directory: %w", args[0], err)
 			}
 			return exit.Wrap(exit.BadData, "name a directory that `lockstep serve` made", err)
 		},

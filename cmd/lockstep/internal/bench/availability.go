@@ -21,30 +21,32 @@ import (
 	"github.com/lockstepdb/lockstep/internal/lib/human"
 )
 
-// memorySamples is how often the memory is looked at during the load, after the first time.
+// memorySamples is how often memory is sampled under load, in addition to the sample before the
+// load.
 const memorySamples = 5
 
-// timing is something that was timed in several rounds.
+// timing is a duration that was measured in several rounds, such as the downtime of a failover.
 type timing struct {
 	Store     string          `json:"store"`
 	What      string          `json:"what"`
 	Rounds    []time.Duration `json:"rounds_ns"`
 	Median    time.Duration   `json:"median_ns"`
 	Worst     time.Duration   `json:"worst_ns"`
-	threshold time.Duration   // that was asked for; 0: none
+	threshold time.Duration   // for Worst; 0 means none
 }
 
-// memorySample is the memory of a store's nodes at one moment.
+// memorySample is the resident memory of each node of a store at one moment.
 type memorySample struct {
 	Store string  `json:"store"`
 	After float64 `json:"after_seconds"`
 	Nodes []int64 `json:"nodes_bytes"`
 }
 
-// jsonResults is what these commands write as JSON.
+// jsonResults is the JSON output of `bench failover`, `restart`, `memory`, `watch` and `leases`.
 type jsonResults struct {
-	Command string          `json:"command"`
-	Partial string          `json:"partial,omitempty"` // why less was measured than was asked for
+	Command string `json:"command"`
+	// Partial is the reason why the measurement was aborted, if it was.
+	Partial string          `json:"partial,omitempty"`
 	Machine machine.Machine `json:"machine"`
 	Keys    int             `json:"keys"`
 	Timings []timing        `json:"times,omitempty"`
@@ -53,10 +55,11 @@ type jsonResults struct {
 	Leases  []leaseResult   `json:"leases,omitempty"`
 }
 
-// failoverTitle is what Failover measures.
+// failoverTitle is the heading of the results of `bench failover`.
 const failoverTitle = "the leader leaves; the longest time without an acknowledged write"
 
-// runFailover has the leader of each store leave, again and again, and tells for how long no write is acknowledged.
+// runFailover repeatedly stops and kills the leader of each store, and reports the longest time
+// without an acknowledged write.
 func runFailover(ctx context.Context, s settings) error {
 	ways := []struct {
 		way  bench.Way
@@ -72,8 +75,8 @@ func runFailover(ctx context.Context, s settings) error {
 				if len(times) > 0 {
 					all = append(all, newTiming(one.Name, w.what, times, w.max))
 				}
-				if cut := n.abortError(ctx, err); cut != nil {
-					return n.reportTimings(failoverTitle, all, cut)
+				if aborted := n.abortError(ctx, err); aborted != nil {
+					return n.reportTimings(failoverTitle, all, aborted)
 				}
 			}
 		}
@@ -81,7 +84,8 @@ func runFailover(ctx context.Context, s settings) error {
 	})
 }
 
-// runRestart kills all nodes of each store, again and again, and tells how soon a key can be read after they were started.
+// runRestart repeatedly kills all nodes of each store, and reports the time from their start to the
+// first successful read.
 func runRestart(ctx context.Context, s settings) error {
 	what := fmt.Sprintf("%s keys; from the start of all nodes to the first read", human.Thousands(s.Workload.Keys))
 	return s.withSession(ctx, func(ctx context.Context, n *session) error {
@@ -92,15 +96,15 @@ func runRestart(ctx context.Context, s settings) error {
 			if len(times) > 0 {
 				all = append(all, newTiming(one.Name, "restart of all nodes", times, s.RestartMax))
 			}
-			if cut := n.abortError(ctx, err); cut != nil {
-				return n.reportTimings(what, all, cut)
+			if aborted := n.abortError(ctx, err); aborted != nil {
+				return n.reportTimings(what, all, aborted)
 			}
 		}
 		return n.reportTimings(what, all, nil)
 	})
 }
 
-// roundProgress shows how far a measurement is.
+// roundProgress returns a callback that shows each completed round on the progress line.
 func (n *session) roundProgress(what string) func(int, time.Duration) {
 	return func(round int, took time.Duration) {
 		n.line.Show(what, fmt.Sprintf("%s %s: round %d of %d took %s", progress.Bar(float64(round+1), float64(n.Repeat)), what, round+1, n.Repeat, human.Span(took)))
@@ -115,12 +119,13 @@ func newTiming(store, what string, rounds []time.Duration, bound time.Duration) 
 	return timing{Store: store, What: what, Rounds: rounds, Median: time.Duration(statistics.Median(all)), Worst: slices.Max(rounds), threshold: bound}
 }
 
-// reportTimings writes and prints what was timed, and holds it against its bounds unless the measurement was cut short.
-func (n *session) reportTimings(what string, all []timing, cut error) error {
+// reportTimings writes and prints the timings, and compares them with their thresholds. aborted is
+// the error that aborted the measurement, or nil; after an abort no threshold is checked.
+func (n *session) reportTimings(what string, all []timing, aborted error) error {
 	if len(all) == 0 {
-		return cut
+		return aborted
 	}
-	err := n.reportResults(jsonResults{Timings: all}, cut, func() {
+	err := n.reportResults(jsonResults{Timings: all}, aborted, func() {
 		fmt.Fprintf(n.Out, "%s\n\n", what)
 		t := n.newTable(tabwriter.AlignRight)
 		fmt.Fprintln(t, "\t\trounds\tmedian\tworst\t")
@@ -129,8 +134,8 @@ func (n *session) reportTimings(what string, all []timing, cut error) error {
 		}
 		t.Flush()
 	})
-	if cut != nil {
-		return errors.Join(cut, err)
+	if aborted != nil {
+		return errors.Join(aborted, err)
 	}
 	for _, one := range all {
 		if one.threshold > 0 && one.Worst > one.threshold && err == nil {
@@ -140,21 +145,22 @@ func (n *session) reportTimings(what string, all []timing, cut error) error {
 	return err
 }
 
-// runMemory looks at what the nodes of each store have resident once it is filled, and while its keys are overwritten.
+// runMemory measures the resident memory of each store's nodes after the keys were loaded, and then
+// while the keys are overwritten.
 func runMemory(ctx context.Context, s settings) error {
 	return s.withSession(ctx, func(ctx context.Context, n *session) error {
 		var all []memorySample
-		var cut error
+		var aborted error
 		for _, one := range n.subjects {
 			looks, err := one.Memories(ctx, s.Model, memorySamples, func(p load.Progress) { n.showProgress(one.Name, p) })
 			for _, l := range looks {
 				all = append(all, memorySample{one.Name, l.After.Seconds(), l.Nodes})
 			}
-			if cut = n.abortError(ctx, err); cut != nil {
+			if aborted = n.abortError(ctx, err); aborted != nil {
 				break
 			}
 		}
-		return errors.Join(cut, n.reportResults(jsonResults{Memory: all}, cut, func() { n.printMemory(all) }))
+		return errors.Join(aborted, n.reportResults(jsonResults{Memory: all}, aborted, func() { n.printMemory(all) }))
 	})
 }
 
@@ -172,10 +178,11 @@ func (n *session) printMemory(all []memorySample) {
 	t.Flush()
 }
 
-// reportResults writes findings, and prints them. cut says why they are not all; it may be nil.
-func (n *session) reportResults(f jsonResults, cut error, print func()) error {
-	if cut != nil {
-		f.Partial = abortReason(cut)
+// reportResults writes f to results.json, and prints it as JSON or by calling print. aborted is the
+// error that aborted the measurement, or nil.
+func (n *session) reportResults(f jsonResults, aborted error, print func()) error {
+	if aborted != nil {
+		f.Partial = abortReason(aborted)
 	}
 	f.Command, f.Machine, f.Keys = n.Command, n.report.Machine, n.Workload.Keys
 	encode := func(w io.Writer) error { return json.NewEncoder(w).Encode(f) }
@@ -186,7 +193,7 @@ func (n *session) reportResults(f jsonResults, cut error, print func()) error {
 		return encode(n.Out)
 	}
 	print()
-	if cut != nil {
+	if aborted != nil {
 		fmt.Fprintf(n.Out, "\nmind: these results are partial: %s\n", f.Partial)
 	}
 	_, err := fmt.Fprintf(n.Out, "\nsee %s\n", filepath.Join(n.dir, jsonName))

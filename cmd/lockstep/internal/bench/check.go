@@ -24,27 +24,29 @@ const (
 	checkPageName = "history.html"
 )
 
-// historyFile is the history of a store: of all subjects that use it, since each sees what the others wrote.
+// historyFile records the operations on one store for the linearizability check. All subjects that
+// use the store share the file, since each subject sees the writes of the others.
 type historyFile struct {
-	name     string // of these subjects
+	name     string // the names of those subjects
 	dir      string
 	file     *os.File
 	recorder *linearizability.Recorder
-	result   *verdict.Result // nil: it was not checked
+	result   *verdict.Result // nil until the history is checked
 }
 
-// createHistoryFile begins the history of a subject's store. What revisions are worth is known of some stores only.
-func (s *settings) createHistoryFile(one *subjectSpec, dir string) (*historyFile, error) {
-	r := &historyFile{name: one.Name, dir: dir}
-	err := os.MkdirAll(dir, 0o755) // a store that runs elsewhere has left no folder
+// createHistoryFile starts to record the history of a subject's store. Revisions are checked only
+// if the driver declares that the store keeps their contract.
+func (s *settings) createHistoryFile(spec *subjectSpec, dir string) (*historyFile, error) {
+	r := &historyFile{name: spec.Name, dir: dir}
+	err := os.MkdirAll(dir, 0o755) // an external store has no directory yet
 	if err == nil {
 		r.file, err = os.Create(filepath.Join(dir, historyName))
 	}
 	if err != nil {
 		return nil, err
 	}
-	origin := history.Origin{Store: one.Driver.Name, Command: s.Command, Seed: s.Model.Seed, HasSeed: true}
-	if one.Driver.Revisions {
+	origin := history.Origin{Store: spec.Driver.Name, Command: s.Command, Seed: s.Model.Seed, HasSeed: true}
+	if spec.Driver.Revisions {
 		origin.Revisions = history.Contract
 	}
 	r.recorder, err = linearizability.NewRecorder(r.file, linearizability.RecorderOptions{Origin: origin})
@@ -54,7 +56,7 @@ func (s *settings) createHistoryFile(one *subjectSpec, dir string) (*historyFile
 	return r, nil
 }
 
-// recorderOrNil is the recorder for the clients; nil without a record.
+// recorderOrNil returns the recorder for the clients, or nil if r is nil.
 func (r *historyFile) recorderOrNil() *linearizability.Recorder {
 	if r == nil {
 		return nil
@@ -64,7 +66,7 @@ func (r *historyFile) recorderOrNil() *linearizability.Recorder {
 
 func (r *historyFile) close() error { return errors.Join(r.recorder.Close(), r.file.Close()) }
 
-// check checks the history and writes its page.
+// check closes the recorder, checks the history for linearizability, and writes the HTML report.
 func (r *historyFile) check(ctx context.Context) error {
 	if err := r.recorder.Close(); err != nil {
 		return err
@@ -88,7 +90,7 @@ func (r *historyFile) check(ctx context.Context) error {
 	})
 }
 
-// exitError says why a history is not accepted.
+// exitError returns an error if the history is not linearizable or could not be decided.
 func (r *historyFile) exitError() error {
 	see := "see " + filepath.Join(r.dir, checkPageName)
 	switch r.result.Verdict {
@@ -100,7 +102,8 @@ func (r *historyFile) exitError() error {
 	return exit.New(exit.Undecided, see, "the history of %s could not be checked: %s", r.name, r.result.Reason)
 }
 
-// checkHistories checks the histories of all stores, once nothing is measured any more.
+// checkHistories checks the histories of all stores. Call it after the last measurement, since the
+// check competes for the CPU.
 func (n *session) checkHistories(ctx context.Context) error {
 	defer n.line.Clear()
 	for _, r := range n.historyFiles() {
@@ -113,7 +116,7 @@ func (n *session) checkHistories(ctx context.Context) error {
 	return nil
 }
 
-// historyFiles are those of the stores, in the order of the subjects.
+// historyFiles returns each store's history once, in the order of the subjects.
 func (n *session) historyFiles() (all []*historyFile) {
 	seen := map[*historyFile]bool{}
 	for _, s := range n.subjects {
@@ -125,7 +128,8 @@ func (n *session) historyFiles() (all []*historyFile) {
 	return all
 }
 
-// historyError is the first history that is not accepted, the worst kind first.
+// historyError returns the error of the first history with a violation, or else that of the first
+// undecided history.
 func (n *session) historyError() error {
 	var undecided error
 	for _, r := range n.historyFiles() {

@@ -25,11 +25,12 @@ import (
 const (
 	defaultDriver = "lockstep-grpc"
 	nodesMax      = 9
-	// roundsMax and connectionsMax keep typing errors from running for days.
+	// roundsMax and connectionsMax keep a mistyped number from starting a run that takes days.
 	roundsMax      = 1000
 	connectionsMax = 1000
 )
 
+// NewCommand returns `lockstep bench` with its subcommands.
 func NewCommand() *cobra.Command {
 	c := &cobra.Command{
 		Use:   "bench",
@@ -141,7 +142,7 @@ It exits with code 3 if a store is slower than the first by more than --slower-m
 	return c
 }
 
-// addLoadFlags adds what all three have in common that measure operations.
+// addLoadFlags adds the flags that `bench run`, `sweep` and `compare` share.
 func addLoadFlags(c *cobra.Command, s *settings) {
 	addStoreFlags(c, s, 100_000)
 	f := c.Flags()
@@ -156,9 +157,10 @@ func addLoadFlags(c *cobra.Command, s *settings) {
 	f.IntVar(&s.Model.InFlight, "in-flight", 4096, "maximum of operations in progress with a rate; more are dropped and counted")
 }
 
-// addStoreFlags adds what is about stores and their clients.
+// addStoreFlags adds the flags that configure the stores and their clients. keys is the default of
+// --keys.
 func addStoreFlags(c *cobra.Command, s *settings, keys int) {
-	s.Repeat = 1 // unless there is a flag for it
+	s.Repeat = 1 // some subcommands override this with --rounds
 	f := c.Flags()
 	f.IntVar(&s.Workload.Keys, "keys", keys, "keys that are written before anything is measured")
 	f.IntVar(&s.Workload.KeyBytes, "key-bytes", 32, "size of each key")
@@ -171,7 +173,7 @@ func addStoreFlags(c *cobra.Command, s *settings, keys int) {
 	input.PathVar(f, &s.Dir, "out", filepath.Join("reports", "bench"), "directory for the results")
 }
 
-// runBench completes the settings and carries a command out.
+// runBench completes and validates the settings, and calls run with a context that signals cancel.
 func runBench(c *cobra.Command, s *settings, words []string, run func(context.Context, settings) error) error {
 	if err := completeSettings(c, s, words); err != nil {
 		return cli.Usage(c, err)
@@ -181,6 +183,8 @@ func runBench(c *cobra.Command, s *settings, words []string, run func(context.Co
 	return run(ctx, *s)
 }
 
+// completeSettings fills in the settings that no flag sets directly, and validates all of them.
+// words are the SUBJECT arguments.
 func completeSettings(c *cobra.Command, s *settings, words []string) (err error) {
 	s.Out, s.Errs, s.JSON = c.OutOrStdout(), c.ErrOrStderr(), cli.WantsJSON(c)
 	if s.Binary, err = os.Executable(); err != nil {
@@ -195,7 +199,8 @@ func completeSettings(c *cobra.Command, s *settings, words []string) (err error)
 	if !c.Flags().Changed("seed") {
 		s.Model.Seed = uint64(rand.Uint32())
 	}
-	// Keys of a store that runs already are left alone, and a history begins with new keys.
+	// A prefix derived from the seed protects the existing keys of an external store, and makes a
+	// history begin with absent keys.
 	s.Workload.Prefix = fmt.Sprintf("b%06x-", s.Model.Seed&0xffffff)
 	w, err := workload.New(s.Workload)
 	if err != nil {
@@ -213,7 +218,8 @@ func completeSettings(c *cobra.Command, s *settings, words []string) (err error)
 	return errors.Join(applyRateFlags(c, s), validateBounds(s))
 }
 
-// validateMultiKeyWorkload checks that a workload with operations on several keys can be carried out.
+// validateMultiKeyWorkload refuses a workload with multi-key operations if a driver lacks them, or
+// if --check is set.
 func validateMultiKeyWorkload(s *settings) error {
 	if s.Check {
 		return fmt.Errorf("--check: histories of `bench` have operations on single keys, and the workload %s has others; use `chaos`, which checks them", s.Workload.Mix)
@@ -228,8 +234,8 @@ func validateMultiKeyWorkload(s *settings) error {
 
 // applyRateFlags applies --stages or --rate, which make the load open-loop.
 func applyRateFlags(c *cobra.Command, s *settings) (err error) {
-	if given := c.Flags().Changed; given("stages") {
-		if given("rate") || given("for") {
+	if changed := c.Flags().Changed; changed("stages") {
+		if changed("rate") || changed("for") {
 			return errors.New("--stages replaces --rate and --for: omit them")
 		}
 		if s.Model.Stages, err = load.ParseStages(s.Stages); err != nil {
@@ -245,7 +251,8 @@ func applyRateFlags(c *cobra.Command, s *settings) (err error) {
 	return err
 }
 
-// validateBounds checks what must be right before stores are started.
+// validateBounds checks the ranges of the flags, so that a mistake is reported before any store is
+// started.
 func validateBounds(s *settings) error {
 	m := &s.Model
 	switch {
@@ -279,7 +286,7 @@ func validateBounds(s *settings) error {
 	return nil
 }
 
-// replayCommand is what runs the same again, the seed included.
+// replayCommand returns the command line that repeats this run, including its seed.
 func replayCommand(c *cobra.Command, s *settings, words []string) string {
 	text := cli.ProgramName() + strings.TrimPrefix(c.CommandPath(), c.Root().Name())
 	for _, w := range words {

@@ -8,7 +8,8 @@ import (
 	"github.com/spf13/cobra"
 )
 
-// overwriteSettings fills in what these commands do not ask: clients write keys that are there.
+// overwriteSettings returns the defaults of the subcommands that have no --workload: clients
+// overwrite existing keys.
 func overwriteSettings() settings {
 	var s settings
 	s.Workload.Mix = "put"
@@ -18,7 +19,8 @@ func overwriteSettings() settings {
 
 func newFailoverCommand() *cobra.Command {
 	s := overwriteSettings()
-	s.Model.For = 5 * time.Second // of each round; stores have another leader after two, if not before
+	// This is the length of each round. Stores elect a new leader within two seconds.
+	s.Model.For = 5 * time.Second
 	c := &cobra.Command{
 		Use:   "failover [SUBJECT...]",
 		Short: "Measure write downtime when the leader stops or is killed",
@@ -42,7 +44,7 @@ It exits with code 3 if the worst round is above --stop-max or --kill-max.`,
 
 func newRestartCommand() *cobra.Command {
 	s := overwriteSettings()
-	s.Model.For = time.Second // nothing is measured by its length
+	s.Model.For = time.Second // only needed to pass validateBounds
 	c := &cobra.Command{
 		Use:   "restart [SUBJECT...]",
 		Short: "Measure recovery time after all nodes are killed",

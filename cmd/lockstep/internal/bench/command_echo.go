@@ -35,7 +35,9 @@ or with a known delay to test a load generator. SIGTERM stops it.`,
 			}
 			ctx, stop := signal.NotifyContext(c.Context(), os.Interrupt, syscall.SIGTERM)
 			defer stop()
-			go serve.TuneGC(ctx, host.Default()) // a ceiling has to have what a node has
+			// The echo server measures the upper bound for a node, so it needs the same GC
+			// settings.
+			go serve.TuneGC(ctx, host.Default())
 			return exit.Wrap(exit.Usage, "", echo.Serve(ctx, words[0], l, valueBytes, pace))
 		},
 	}

@@ -8,7 +8,7 @@ import (
 	"github.com/spf13/cobra"
 )
 
-// watchersMax and leasesMax keep typing errors from taking all memory.
+// watchersMax and leasesMax keep a mistyped number from exhausting the memory.
 const watchersMax, leasesMax = 100_000, 1_000_000
 
 func newWatchCommand() *cobra.Command {

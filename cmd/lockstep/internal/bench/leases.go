@@ -14,44 +14,46 @@ import (
 	"github.com/lockstepdb/lockstep/internal/lib/human"
 )
 
-// leaseResult is what was measured of a store's leases.
+// leaseResult is the result of `bench leases` for one store.
 type leaseResult struct {
 	Store string `json:"store"`
-	// Alone and Beside are writes a second without leases, and while they were renewed.
+	// Alone and WithLeases are the puts per second of each round: without leases, and while the
+	// leases were being renewed.
 	Alone      []float64 `json:"puts_alone"`
 	WithLeases []float64 `json:"puts_with_leases"`
 	Lost       int       `json:"lost"`
-	// Rate is at how many writes a second the others were measured: how long writes took while all leases expired.
+	// Rate is the puts per second at which the following latencies were measured: while all leases
+	// expired, and before that.
 	Rate      float64       `json:"rate"`
 	ExpiryP50 time.Duration `json:"expiry_p50_ns"`
 	ExpiryP99 time.Duration `json:"expiry_p99_ns"`
 	BeforeP99 time.Duration `json:"before_expiry_p99_ns"`
 }
 
-// runLeases measures what live leases cost others, and their end.
+// runLeases measures how much renewing leases, and their expiry, slow down other writes.
 func runLeases(ctx context.Context, s settings) error {
 	return s.withSession(ctx, func(ctx context.Context, n *session) error {
 		var all []leaseResult
-		var cut error
-		for _, one := range n.subjects {
-			l, err := n.measureLeases(ctx, one)
+		var aborted error
+		for _, subject := range n.subjects {
+			l, err := n.measureLeases(ctx, subject)
 			if len(l.Beside) > 0 {
-				all = append(all, leaseResult{one.Name, l.Alone, l.Beside, l.Lost, l.Rate, l.Expiry.Quantile(.5), l.Expiry.Quantile(.99), l.BeforeExpiry.Quantile(.99)})
+				all = append(all, leaseResult{subject.Name, l.Alone, l.Beside, l.Lost, l.Rate, l.Expiry.Quantile(.5), l.Expiry.Quantile(.99), l.BeforeExpiry.Quantile(.99)})
 			}
-			if cut = n.abortError(ctx, err); cut != nil {
+			if aborted = n.abortError(ctx, err); aborted != nil {
 				break
 			}
 		}
-		return errors.Join(cut, n.reportResults(jsonResults{Leases: all}, cut, func() { n.printLeaseResults(all) }))
+		return errors.Join(aborted, n.reportResults(jsonResults{Leases: all}, aborted, func() { n.printLeaseResults(all) }))
 	})
 }
 
-func (n *session) measureLeases(ctx context.Context, one *bench.Subject) (bench.Leased, error) {
+func (n *session) measureLeases(ctx context.Context, subject *bench.Subject) (bench.Leased, error) {
 	granted := func(done int) {
-		n.line.Show(one.Name+"grant", fmt.Sprintf("%s %s: %s of %s leases granted", progress.Bar(float64(done), float64(n.Leases)), one.Name,
+		n.line.Show(subject.Name+"grant", fmt.Sprintf("%s %s: %s of %s leases granted", progress.Bar(float64(done), float64(n.Leases)), subject.Name,
 			human.Thousands(done), human.Thousands(n.Leases)))
 	}
-	return one.Leases(ctx, n.Model, n.Leases, n.TTL, n.Repeat, granted, func(what string, p load.Progress) { n.showProgress(one.Name+", "+what, p) })
+	return subject.Leases(ctx, n.Model, n.Leases, n.TTL, n.Repeat, granted, func(what string, p load.Progress) { n.showProgress(subject.Name+", "+what, p) })
 }
 
 func (n *session) printLeaseResults(all []leaseResult) {

@@ -10,20 +10,21 @@ import (
 )
 
 const (
-	// logTailLines are told of the log of a node that has ended, each up to logTailLineBytes.
+	// An error about a node's exit quotes the last logTailLines of its log, each cut to
+	// logTailLineBytes.
 	logTailLines     = 4
 	logTailLineBytes = 300
 )
 
-// nodeExitError is why a measurement is cut short: a node has exited by itself.
+// nodeExitError aborts a measurement because a node has exited unexpectedly.
 type nodeExitError struct {
 	store   string
 	node    int
 	status  cluster.Ending
-	logFile string // the name of the file
+	logFile string
 }
 
-// Error tells of the log as well.
+// Error returns the summary, followed by the last lines of the node's log.
 func (e *nodeExitError) Error() string {
 	if lines := readLogTail(e.logFile); len(lines) > 0 {
 		return e.summary() + "; its last output: " + strings.Join(lines, " | ")
@@ -38,19 +39,20 @@ func (e *nodeExitError) summary() string {
 	return fmt.Sprintf("%s: node %d exited with code %d", e.store, e.node, e.status.Code)
 }
 
-// abortReason is why a measurement was cut short, for its results.
-func abortReason(cut error) string {
-	if gone := (*nodeExitError)(nil); errors.As(cut, &gone) {
+// abortReason returns the text by which the results explain an aborted measurement. It omits the
+// node's log.
+func abortReason(aborted error) string {
+	if gone := (*nodeExitError)(nil); errors.As(aborted, &gone) {
 		return gone.summary()
 	}
-	return cut.Error()
+	return aborted.Error()
 }
 
 // readLogTail returns the last lines of a log.
 func readLogTail(name string) []string {
 	text, err := os.ReadFile(name)
 	if err != nil {
-		return nil // the ending is told without it
+		return nil // the exit is then reported without the log
 	}
 	lines := strings.FieldsFunc(string(text), func(r rune) bool { return r == '\n' || r == '\r' })
 	lines = lines[max(0, len(lines)-logTailLines):]

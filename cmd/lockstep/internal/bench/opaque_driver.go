@@ -7,7 +7,8 @@ import (
 	"github.com/lockstepdb/lockstep/chaos/driver"
 )
 
-// opaqueDriver is a store of which only the command is known, and that a node listens once it serves.
+// opaqueDriver runs the nodes of a store of which only the start command is known. It assumes that
+// a node is ready as soon as it accepts connections.
 type opaqueDriver struct {
 	name    string
 	command func(driver.Place) (line, environ []string)
@@ -15,13 +16,14 @@ type opaqueDriver struct {
 
 var _ driver.Driver = (*opaqueDriver)(nil)
 
-// Claims are none: nothing is checked by them.
+// Claims names the store and claims no guarantees, since no check uses them.
 func (p *opaqueDriver) Claims() driver.Claims { return driver.Claims{Store: p.name} }
 
-// Command starts a node.
+// Command returns the command line and environment of a node.
 func (p *opaqueDriver) Command(at driver.Place) (line, environ []string) { return p.command(at) }
 
-// State says that a node that listens serves. Which one leads is not known; the harness needs one.
+// State reports a node as ready if it accepts a connection. The real leader is unknown, but the
+// harness waits for a leader, so every node claims to be the leader.
 func (p *opaqueDriver) State(ctx context.Context, at driver.Place) (driver.State, error) {
 	conn, err := (&net.Dialer{}).DialContext(ctx, "tcp", at.Listen.HTTP)
 	if err != nil {
@@ -30,13 +32,13 @@ func (p *opaqueDriver) State(ctx context.Context, at driver.Place) (driver.State
 	return driver.State{Ready: true, Leads: true, Term: 1}, conn.Close()
 }
 
-// Ways are none: package bench has clients of its own.
+// Ways returns no client protocols, because the benchmark has its own clients.
 func (p *opaqueDriver) Ways() []string { return nil }
 
-// Open is for faults.
+// Open is not supported. Only chaos runs use the clients of this interface.
 func (p *opaqueDriver) Open(string, []driver.Addresses) (driver.Client, error) {
 	return nil, driver.ErrUnsupported
 }
 
-// Alarms: other people's logs say what they like.
+// Alarms returns no log patterns, because the log format of the store is unknown.
 func (p *opaqueDriver) Alarms() []string { return nil }

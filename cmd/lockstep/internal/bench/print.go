@@ -13,14 +13,14 @@ import (
 	"github.com/lockstepdb/lockstep/internal/lib/human"
 )
 
-// tableQuantiles are the quantiles that tables show.
+// tableQuantiles are the latency quantiles that `bench run` prints.
 var tableQuantiles = []float64{.5, .9, .99, .999}
 
 func (n *session) newTable(flags uint) *tabwriter.Writer {
 	return tabwriter.NewWriter(n.Out, 0, 0, 2, ' ', flags)
 }
 
-// printRun prints one run: its operations, then what it cost.
+// printRun prints the latencies of one run, and then its resource costs, errors and faults.
 func (n *session) printRun(r *bench.Result) {
 	fmt.Fprintf(n.Out, "%s: %s\n%s\n\n", n.subjects[0].Name, n.report.Load(), report.Arrival(n.Model))
 	t := n.newTable(tabwriter.AlignRight)
@@ -51,7 +51,7 @@ func (n *session) printCosts() {
 	t.Flush()
 }
 
-// comparisonColumns are the figures that a comparison prints; the page has all.
+// comparisonColumns are the figures that `bench compare` prints. The HTML report has all figures.
 var comparisonColumns = []string{"throughput", "p50", "p99", "p99.9", "servers' CPU"}
 
 // printComparison prints a comparison, a line for each subject.
@@ -83,7 +83,8 @@ func (n *session) printRows(rows []bench.Row) {
 	t.Flush()
 }
 
-// formatCell is a median with its spread, and then its ratio to the first subject's.
+// formatCell formats two table cells: a median with its spread and, if compared is set, its ratio
+// to the median of the first subject.
 func formatCell(f bench.Figure, c bench.Cell, compared bool) string {
 	if len(c.Values) == 0 {
 		return "\t-\t"
@@ -130,7 +131,7 @@ func (n *session) printBest(f bench.Found) {
 	}
 }
 
-// printHistories prints the outcome of the checks.
+// printHistories prints the verdicts of the linearizability checks.
 func (n *session) printHistories() {
 	if n.Check && n.report.Cut != "" {
 		fmt.Fprintf(n.Out, "histories: not checked, because the measurement was cut short; lockstep check %s does it\n", quote.Word(n.dir))
@@ -146,7 +147,8 @@ func (n *session) printHistories() {
 	}
 }
 
-// printFooter prints what makes the figures less worth, and where the rest is.
+// printFooter prints warnings about the reliability of the figures, and the path of the HTML
+// report.
 func (n *session) printFooter() {
 	for _, w := range n.report.Warnings() {
 		fmt.Fprintln(n.Out, "mind:", w)

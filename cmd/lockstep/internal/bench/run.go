@@ -15,7 +15,7 @@ import (
 	"github.com/lockstepdb/lockstep/internal/lib/human"
 )
 
-// The files in a run's folder.
+// The names of the files in a run's directory, and the hint after a failed cleanup.
 const (
 	pageName     = "index.html"
 	jsonName     = "results.json"
@@ -23,17 +23,19 @@ const (
 	closeFailure = "something that was started may still run"
 )
 
-// generatorGCPercent lets garbage grow to four times of what is used: the stores need the processors more than this process the memory.
+// generatorGCPercent is the load generator's GOGC. It is high because the generator shares the CPUs
+// with the stores, and can spare memory more easily than CPU time.
 const generatorGCPercent = 400
 
-// withSession opens a session, works in it, and closes it. The context of the work ends as well when a node ends by itself: what is measured then is worth nothing.
+// withSession opens a session, calls work, and closes the session. The context of work is also
+// canceled if a node exits unexpectedly, because later measurements would be meaningless.
 func (s *settings) withSession(ctx context.Context, work func(context.Context, *session) error) (err error) {
 	if os.Getenv("GOGC") == "" {
 		debug.SetGCPercent(generatorGCPercent)
 	}
-	ctx, cut := context.WithCancelCause(ctx)
-	defer cut(nil)
-	n, err := s.openSession(ctx, cut)
+	ctx, abort := context.WithCancelCause(ctx)
+	defer abort(nil)
+	n, err := s.openSession(ctx, abort)
 	defer func() {
 		if failed := n.close(); failed != nil {
 			err = errors.Join(err, exit.Wrap(exit.Failure, closeFailure, failed))
@@ -58,7 +60,7 @@ func runOnce(ctx context.Context, s settings) error {
 	})
 }
 
-// runSweep looks for the highest rate that holds the level.
+// runSweep searches for the highest rate at which the store meets the service level.
 func runSweep(ctx context.Context, s settings) error {
 	return s.withSession(ctx, func(ctx context.Context, n *session) error {
 		subject := n.subjects[0]
@@ -71,9 +73,9 @@ func runSweep(ctx context.Context, s settings) error {
 				n.line.Clear()
 				n.printStep(one)
 			})
-		cut := n.abortError(ctx, err)
+		aborted := n.abortError(ctx, err)
 		if len(found.Steps) == 0 {
-			return cut
+			return aborted
 		}
 		standing := bench.Summary{Name: subject.Name}
 		for _, one := range found.Steps {
@@ -84,43 +86,45 @@ func runSweep(ctx context.Context, s settings) error {
 			}
 		}
 		n.report.Standings, n.report.Steps = []bench.Summary{standing}, found.Steps
-		return n.finish(ctx, cut, func() { n.printBest(found) }, s.checkSweep(found))
+		return n.finish(ctx, aborted, func() { n.printBest(found) }, s.checkSweep(found))
 	})
 }
 
-// runCompare measures several subjects in turns.
+// runCompare measures several subjects in alternating rounds.
 func runCompare(ctx context.Context, s settings) error {
 	return s.withSession(ctx, func(ctx context.Context, n *session) error {
 		all, err := bench.Compare(ctx, n.subjects, s.Model, s.Rounds, func(round int, one *bench.Subject, p load.Progress) {
 			n.showProgress(fmt.Sprintf("round %d of %d, %s", round+1, s.Rounds, one.Name), p)
 		})
-		cut := n.abortError(ctx, err)
-		if len(all[0].Runs) == 0 { // the first subject begins
-			return cut
+		aborted := n.abortError(ctx, err)
+		if len(all[0].Runs) == 0 { // the first subject runs first, so nothing was measured
+			return aborted
 		}
 		n.report.Standings = all
-		return n.finish(ctx, cut, n.printComparison, s.checkComparison(&s.Model, all))
+		return n.finish(ctx, aborted, n.printComparison, s.checkComparison(&s.Model, all))
 	})
 }
 
-// finish checks the histories, writes and prints all, and returns what is wrong, the gravest first. What was measured before it was cut short is
-// worth as much as if no more had been asked for; it is marked, and nothing is concluded from it.
-func (n *session) finish(ctx context.Context, cut error, print func(), missed string) error {
-	if cut != nil {
-		n.report.Cut = abortReason(cut)
+// finish checks the histories, and writes and prints the reports. It returns the most serious
+// problem: the abort error aborted, a failed check, or the missed threshold. The results of an
+// aborted measurement are as valid as those of a shorter one, so they are reported. They are marked
+// as partial, and neither histories nor thresholds are checked.
+func (n *session) finish(ctx context.Context, aborted error, print func(), missed string) error {
+	if aborted != nil {
+		n.report.Cut = abortReason(aborted)
 	} else if err := n.checkHistories(ctx); err != nil {
 		return err
 	}
 	if err := n.writeReports(); err != nil {
-		return errors.Join(cut, err)
+		return errors.Join(aborted, err)
 	}
 	if !n.JSON {
 		print()
 		n.printHistories()
 		n.printFooter()
 	}
-	if cut != nil {
-		return cut
+	if aborted != nil {
+		return aborted
 	}
 	if err := n.historyError(); err != nil {
 		return err
@@ -128,6 +132,7 @@ func (n *session) finish(ctx context.Context, cut error, print func(), missed st
 	return n.thresholdError(missed)
 }
 
+// thresholdError turns the description of a missed threshold into an error, and "" into nil.
 func (n *session) thresholdError(missed string) error {
 	if missed == "" {
 		return nil
@@ -135,7 +140,8 @@ func (n *session) thresholdError(missed string) error {
 	return exit.New(exit.Threshold, "see "+n.dir, "%s", missed)
 }
 
-// writeReports writes all reports, and prints the one that --json asks for.
+// writeReports writes the HTML, JSON and Go benchmark reports. With --json it also prints the JSON
+// report.
 func (n *session) writeReports() error {
 	err := errors.Join(rundir.WriteFile(filepath.Join(n.dir, pageName), n.report.HTML), rundir.WriteFile(filepath.Join(n.dir, jsonName), n.report.JSON),
 		rundir.WriteFile(filepath.Join(n.dir, gobenchName), n.report.GoBench))

@@ -18,7 +18,8 @@ import (
 	"github.com/lockstepdb/lockstep/internal/lib/human"
 )
 
-// session is what a command needs while it measures: its folder, stores that run, and subjects that are ready.
+// session holds the resources of a running benchmark: its output directory, the started stores, and
+// the connected subjects.
 type session struct {
 	*settings
 	dir      string
@@ -28,8 +29,9 @@ type session struct {
 	report   report.Report
 }
 
-// openSession makes the folder, starts the stores, and fills them. Whatever it returns must be closed. cut is told when a node ends by itself.
-func (s *settings) openSession(ctx context.Context, cut context.CancelCauseFunc) (*session, error) {
+// openSession creates the output directory, starts the stores, and loads their keys. The caller
+// must close the session, even after an error. abort is called if a node exits unexpectedly.
+func (s *settings) openSession(ctx context.Context, abort context.CancelCauseFunc) (*session, error) {
 	n := &session{settings: s, line: progress.NewLine(s.Errs)}
 	w, err := workload.New(s.Workload)
 	if err != nil {
@@ -39,7 +41,7 @@ func (s *settings) openSession(ctx context.Context, cut context.CancelCauseFunc)
 	if n.dir, err = rundir.New(s.Dir, filepath.Join(s.Dir, "*"), s.Errs); err != nil {
 		return n, err
 	}
-	n.stores = storeSet{settings: s, dir: n.dir, all: map[string]*store{}, abort: cut}
+	n.stores = storeSet{settings: s, dir: n.dir, all: map[string]*store{}, abort: abort}
 	n.report = report.Report{Command: s.Command, Began: time.Now(), Workload: w, Model: s.Model, Connections: s.Connections, Nodes: s.nodeCount()}
 	if n.report.Machine, err = machine.Describe(n.dir); err != nil {
 		return n, err
@@ -52,7 +54,8 @@ func (s *settings) openSession(ctx context.Context, cut context.CancelCauseFunc)
 	return n, nil
 }
 
-// nodeCount is how many the stores have that keep something.
+// nodeCount returns the cluster size for the report: that of the first external store, or else
+// --nodes.
 func (s *settings) nodeCount() int {
 	for i := range s.Subjects {
 		if all := s.Subjects[i].addresses(); len(all) > 0 {
@@ -62,34 +65,35 @@ func (s *settings) nodeCount() int {
 	return s.Nodes
 }
 
-// addSubject starts the store of a subject, connects to it, and fills it unless that is done.
-func (n *session) addSubject(ctx context.Context, one *subjectSpec) error {
-	n.line.Show(one.Name, progress.Bar(0, 1)+" starting "+one.Name)
-	st, fresh, err := n.stores.getOrStart(ctx, one)
+// addSubject starts a subject's store, connects to it, and loads the keys. A store that an earlier
+// subject uses is neither started nor loaded again.
+func (n *session) addSubject(ctx context.Context, spec *subjectSpec) error {
+	n.line.Show(spec.Name, progress.Bar(0, 1)+" starting "+spec.Name)
+	st, fresh, err := n.stores.getOrStart(ctx, spec)
 	if err != nil {
-		return fmt.Errorf("%s: %w", one.Name, err)
+		return fmt.Errorf("%s: %w", spec.Name, err)
 	}
 	form, cancel := context.WithTimeout(ctx, startupTimeout)
 	defer cancel()
-	subject, err := bench.Connect(form, bench.Options{Name: one.Name, Driver: one.Driver, Store: st, Connections: n.Connections, Timeout: n.Timeout,
+	subject, err := bench.Connect(form, bench.Options{Name: spec.Name, Driver: spec.Driver, Store: st, Connections: n.Connections, Timeout: n.Timeout,
 		Workload: n.Workload, Beside: n.subjects, Nap: load.Nap, Recorder: st.history.recorderOrNil()})
 	if err != nil {
 		return err
 	}
 	n.subjects = append(n.subjects, subject)
-	if !fresh || !one.Driver.Server.Stores() {
+	if !fresh || !spec.Driver.Server.Stores() {
 		return nil
 	}
 	if st.cluster == nil {
 		n.line.Clear()
-		fmt.Fprintf(n.Errs, "mind: the store at %s will keep %s keys, which begin with %s\n", one.Where, human.Thousands(n.Workload.Keys), n.Workload.Prefix)
+		fmt.Fprintf(n.Errs, "mind: the store at %s will keep %s keys, which begin with %s\n", spec.Where, human.Thousands(n.Workload.Keys), n.Workload.Prefix)
 	}
 	return subject.Preload(ctx, func(done, of int) {
-		n.line.Show("preload "+one.Name, fmt.Sprintf("%s %s: %s of %s keys written", progress.Bar(float64(done), float64(of)), one.Name, human.Thousands(done), human.Thousands(of)))
+		n.line.Show("preload "+spec.Name, fmt.Sprintf("%s %s: %s of %s keys written", progress.Bar(float64(done), float64(of)), spec.Name, human.Thousands(done), human.Thousands(of)))
 	})
 }
 
-// showProgress shows how a run goes.
+// showProgress shows the state of a run on the progress line.
 func (n *session) showProgress(what string, p load.Progress) {
 	text := fmt.Sprintf("%s %s: %v of %v, %s ops/s", progress.Bar(p.After.Seconds(), p.Of.Seconds()), what, p.After.Round(time.Second), p.Of.Round(time.Second), human.Thousands(p.Rate))
 	if p.Failed > 0 {
@@ -101,12 +105,13 @@ func (n *session) showProgress(what string, p load.Progress) {
 	n.line.Show(what, text)
 }
 
-// abortError says why a measurement did not come to its end, if it did not: err is what it returned.
+// abortError returns why a measurement did not complete, or nil if it did. err is the error that
+// the measurement returned.
 func (n *session) abortError(ctx context.Context, err error) error {
 	n.line.Clear()
 	var gone *nodeExitError
 	switch cause := context.Cause(ctx); {
-	case errors.As(cause, &gone): // err only follows from it
+	case errors.As(cause, &gone): // err is only a consequence of the node's exit
 		return exit.New(exit.Failure, "see "+n.dir, "%w", gone)
 	case cause != nil:
 		return exit.New(exit.Undecided, "", "interrupted: not everything was measured")
@@ -114,7 +119,7 @@ func (n *session) abortError(ctx context.Context, err error) error {
 	return exit.Wrap(exit.Failure, "see "+n.dir, err)
 }
 
-// close ends everything that was started.
+// close disconnects the subjects and stops the stores.
 func (n *session) close() error {
 	n.line.Clear()
 	var all []error

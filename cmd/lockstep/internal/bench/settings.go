@@ -1,5 +1,9 @@
-// Package bench is `lockstep bench`: it starts the stores, has package bench measure them, shows how that goes, and prints and writes
-// what was found.
+// Package bench implements `lockstep bench`. It starts the stores, measures them with the top-level
+// package bench, shows progress, and prints and writes the results.
+//
+// Start at NewCommand. The command*.go files define the subcommands and their flags. session.go and
+// store.go start the stores and connect to them. run.go, availability.go, watch.go and leases.go
+// run the measurements, and check.go checks recorded histories for linearizability.
 package bench
 
 import (
@@ -14,7 +18,7 @@ import (
 	"github.com/lockstepdb/lockstep/linearizability/history"
 )
 
-// settings are what the command line says.
+// settings holds the arguments and flags of a subcommand.
 type settings struct {
 	Subjects []subjectSpec
 	Workload workload.Options
@@ -22,49 +26,57 @@ type settings struct {
 	// Rate and Stages are the flags that Model.Stages is made from.
 	Rate   float64
 	Stages string
-	// Connections and Timeout are those of the clients, Nodes how many a cluster has that is started.
+	// Connections and Timeout configure the clients. Nodes is the size of each cluster that is
+	// started.
 	Connections, Nodes int
 	Timeout            time.Duration
-	// PeerTransport is that setting of Lockstep's nodes; empty: their default.
+	// PeerTransport is passed to Lockstep's nodes. Empty selects their default.
 	PeerTransport string
-	// Check records what clients see of each store and checks it.
+	// Check enables recording each store's history and checking it for linearizability.
 	Check bool
-	// Rounds of a comparison.
+	// Rounds is how often `bench compare` measures each subject.
 	Rounds int
-	// Repeat is how often a failover or restart is measured.
+	// Repeat is the number of rounds of `bench failover`, `restart`, `watch` and `leases`.
 	Repeat int
-	// Watchers of one key get each write, and Others watch keys that nobody writes.
+	// Watchers is the number of watchers of a single key that is written. Others is the number of
+	// watchers of keys that are never written.
 	Watchers, Others int
-	// Leases are held at a time, and end when they were not renewed for TTL.
+	// Leases is the number of leases that are held at once, each with the time to live TTL.
 	Leases int
 	TTL    time.Duration
-	// Level and From are those of a sweep.
+	// Level is the service level that a sweep must meet, and From is its first rate.
 	Level bench.Level
 	From  float64
 	thresholds
 
-	Dir  string // for all runs
+	Dir  string // the parent of each run's directory
 	JSON bool
 
-	// Binary runs the nodes, Command is how this command was called.
+	// Binary is the executable that runs the nodes. Command is the command line that repeats the
+	// run.
 	Binary, Command string
 
 	Out, Errs io.Writer
 }
 
-// thresholds end the command with a code of their own when they are missed. 0: none.
+// thresholds are limits on the results. If a result misses its limit, the command exits with
+// exit.Threshold. Zero disables a limit.
 type thresholds struct {
-	// P99Max is for the operations of a run.
+	// P99Max limits the p99 latency of `bench run`.
 	P99Max time.Duration
-	// ThroughputMin is for a run, and for the rate that a sweep finds.
+	// ThroughputMin is the minimum for the throughput of a run, and for the rate that a sweep
+	// finds.
 	ThroughputMin float64
-	// SlowerMax is by which share a subject of a comparison may be slower than the first one, beyond chance, by bench.Primary.
+	// SlowerMax is the fraction by which a subject of a comparison may be slower than the first
+	// subject. Only a statistically significant difference in the figure bench.Primary counts.
 	SlowerMax float64
-	// StopMax and KillMax are for the time without writes when the leader leaves, RestartMax for a restart of all nodes.
+	// StopMax and KillMax limit the write downtime after the leader is stopped or killed.
+	// RestartMax limits the time for a restart of all nodes.
 	StopMax, KillMax, RestartMax time.Duration
 }
 
-// checkRun says which threshold a run misses; empty: none. A run in which nothing was done misses all that one may ask.
+// checkRun describes the threshold that a run misses, or returns "". A run without any successful
+// operation always fails.
 func (t *thresholds) checkRun(r *bench.Result) string {
 	switch p99 := r.Waited(.99); {
 	case r.Count(history.Done) == 0:
@@ -80,7 +92,7 @@ func (t *thresholds) checkRun(r *bench.Result) string {
 	return ""
 }
 
-// checkSweep says why what a sweep has found is too little; empty: it is not.
+// checkSweep describes why the rate that a sweep found is too low, or returns "".
 func (t *thresholds) checkSweep(f bench.Found) string {
 	switch {
 	case f.Rate == 0:
@@ -91,7 +103,7 @@ func (t *thresholds) checkSweep(f bench.Found) string {
 	return ""
 }
 
-// checkComparison says which subject of a comparison is too slow; empty: none.
+// checkComparison describes the first subject that is too slow, or returns "".
 func (t *thresholds) checkComparison(m *bench.Model, all []bench.Summary) string {
 	if t.SlowerMax == 0 {
 		return ""
@@ -110,7 +122,8 @@ func (t *thresholds) checkComparison(m *bench.Model, all []bench.Summary) string
 	return ""
 }
 
-// formatP99 writes a median of load.Result.Waited. No run is as long as load.Never, nor as half of it.
+// formatP99 formats a median of load.Result.Waited. A failed or dropped operation counts as
+// load.Never there, and the median of two values can be half of that. Both exceed the longest run.
 func formatP99(median float64) string {
 	if median > float64(load.LengthMax) {
 		return "above any bound, with what failed or was dropped"

@@ -30,7 +30,8 @@ func (f *failingStore) Do(context.Context, *workload.Operation) load.Answer {
 	return load.Answer{Outcome: history.Done}
 }
 
-// measureRun is what 100 operations a second for ten seconds find, of which so many may be under way.
+// measureRun is what 100 operations a second for ten seconds find, of which so many may be under
+// way.
 func measureRun(t *testing.T, f *failingStore, inFlight int) (r *bench.Result) {
 	synctest.Test(t, func(t *testing.T) {
 		w, err := workload.New(workload.Options{Mix: "put", Keys: 100, KeyBytes: 32, ValueBytes: 64})
@@ -44,7 +45,8 @@ func measureRun(t *testing.T, f *failingStore, inFlight int) (r *bench.Result) {
 	return r
 }
 
-// What fails or is dropped took longer than any bound: a store that does next to nothing can't be fast.
+// What fails or is dropped took longer than any bound: a store that does next to nothing can't be
+// fast.
 func TestThresholds(t *testing.T) {
 	ms := time.Millisecond
 	for _, c := range []struct {
@@ -77,7 +79,8 @@ func TestTheRateOfASweep(t *testing.T) {
 	require.Contains(t, (&thresholds{}).checkSweep(bench.Found{}), "no rate was found", "also without a bound")
 }
 
-// In the open model all stores do as many operations: one that is slower, or that does not keep up, shows in how long clients wait.
+// In the open model all stores do as many operations: one that is slower, or that does not keep up,
+// shows in how long clients wait.
 func TestSlower(t *testing.T) {
 	const ms = time.Millisecond
 	standing := func(name string, took time.Duration, of100 int64, inFlight int) bench.Summary {

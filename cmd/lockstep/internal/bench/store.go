@@ -23,36 +23,38 @@ import (
 )
 
 const (
-	// startupTimeout bounds how long a cluster takes to serve.
+	// startupTimeout bounds the wait until a new cluster serves requests.
 	startupTimeout = time.Minute
 )
 
-// fsyncMetrics count the syncs of a node's log, by what the node runs.
+// fsyncMetrics names, for each kind of server, the metric that counts the fsyncs of a node's log.
 var fsyncMetrics = map[benchdriver.Server]string{
 	benchdriver.Lockstep:     "lockstep_log_sync_duration_seconds_count",
 	benchdriver.LockstepEtcd: "lockstep_log_sync_duration_seconds_count",
 	benchdriver.Etcd:         "etcd_disk_wal_fsync_duration_seconds_count",
 }
 
-// store is one that was started, or one that runs elsewhere.
+// store is a cluster under test. Either this command has started it, or it is external and only its
+// addresses are known.
 type store struct {
 	addresses []benchdriver.Address
-	cluster   *cluster.Cluster // nil: it runs elsewhere
+	cluster   *cluster.Cluster // nil for an external store
 	server    benchdriver.Server
-	metrics   *native.Native // reads those of the nodes
-	driver    driver.Driver  // of the cluster
-	history   *historyFile   // nil: it is not checked
+	metrics   *native.Native // scrapes the nodes' metrics
+	driver    driver.Driver  // starts and queries the nodes
+	history   *historyFile   // nil if the history is not recorded
 }
 
 var _ bench.Cluster = (*store)(nil)
 
-// startStore starts what a subject needs, in a folder of its own. cut is told when a node ends by itself, which is to end ctx.
-func (s *settings) startStore(ctx context.Context, one *subjectSpec, dir string, cut context.CancelCauseFunc) (*store, error) {
-	if all := one.addresses(); len(all) > 0 {
+// startStore starts a subject's store in dir and waits until it is ready, unless the store is
+// external. abort is called if a node exits unexpectedly, and must cancel ctx.
+func (s *settings) startStore(ctx context.Context, spec *subjectSpec, dir string, abort context.CancelCauseFunc) (*store, error) {
+	if all := spec.addresses(); len(all) > 0 {
 		return &store{addresses: all}, nil
 	}
-	st := &store{server: one.Driver.Server}
-	d, nodes, err := s.nodeDriver(one)
+	st := &store{server: spec.Driver.Server}
+	d, nodes, err := s.nodeDriver(spec)
 	if err != nil {
 		return nil, err
 	}
@@ -62,7 +64,7 @@ func (s *settings) startStore(ctx context.Context, one *subjectSpec, dir string,
 		st.metrics = native.New("", "bench", nil)
 	}
 	c, err := cluster.Start(cluster.Options{Driver: d, Nodes: nodes, Dir: dir, Links: cluster.Direct(), Ended: func(c *cluster.Cluster, slot int, e cluster.Ending) {
-		cut(&nodeExitError{one.Name, slot, e, c.Log(slot)})
+		abort(&nodeExitError{spec.Name, slot, e, c.Log(slot)})
 	}})
 	if err != nil {
 		return nil, err
@@ -77,7 +79,8 @@ func (s *settings) startStore(ctx context.Context, one *subjectSpec, dir string,
 		own := benchdriver.Address{HTTP: a.HTTP, GRPC: a.GRPC}
 		if st.server == benchdriver.LockstepEtcd {
 			own.GRPC = a.Etcd
-		} else if !isNative { // its command was told of one address for clients
+		} else if !isNative {
+			// The start command of another store is given only one client address.
 			own.GRPC = a.HTTP
 		}
 		st.addresses = append(st.addresses, own)
@@ -85,48 +88,53 @@ func (s *settings) startStore(ctx context.Context, one *subjectSpec, dir string,
 	return st, nil
 }
 
-// nodeDriver says how the nodes of a subject's store are started, and how many.
-func (s *settings) nodeDriver(one *subjectSpec) (driver.Driver, int, error) {
-	switch one.Driver.Server {
+// nodeDriver returns the driver that starts the nodes of a subject's store, and the number of
+// nodes.
+func (s *settings) nodeDriver(spec *subjectSpec) (driver.Driver, int, error) {
+	switch spec.Driver.Server {
 	case benchdriver.Lockstep, benchdriver.LockstepEtcd:
 		binary := s.Binary
-		if one.Where != "" {
-			binary = one.Where
+		if spec.Where != "" {
+			binary = spec.Where
 		}
 		d := native.New(binary, "bench", nil)
 		d.PeerTransport = s.PeerTransport
-		d.DataBytesShared, _ = host.DataLimit() // 0 if the memory is not known
-		if one.Driver.Server == benchdriver.LockstepEtcd {
-			return native.Etcd{Native: d, Clients: d}, s.Nodes, nil // the clients are the benchmark's own
+		d.DataBytesShared, _ = host.DataLimit() // 0 if the memory size is unknown
+		if spec.Driver.Server == benchdriver.LockstepEtcd {
+			// Clients is never used, because the benchmark has its own clients.
+			return native.Etcd{Native: d, Clients: d}, s.Nodes, nil
 		}
 		return d, s.Nodes, nil
 	case benchdriver.GRPCEcho:
-		return &opaqueDriver{name: one.Name, command: s.echoCommand("grpc")}, 1, nil
+		return &opaqueDriver{name: spec.Name, command: s.echoCommand("grpc")}, 1, nil
 	case benchdriver.HTTPEcho:
-		return &opaqueDriver{name: one.Name, command: s.echoCommand("http")}, 1, nil
+		return &opaqueDriver{name: spec.Name, command: s.echoCommand("http")}, 1, nil
 	case benchdriver.TCPEcho:
-		return &opaqueDriver{name: one.Name, command: s.echoCommand("tcp")}, 1, nil
+		return &opaqueDriver{name: spec.Name, command: s.echoCommand("tcp")}, 1, nil
 	case benchdriver.Etcd:
-		d, err := s.etcdDriver(one.Where)
+		d, err := s.etcdDriver(spec.Where)
 		return d, s.Nodes, err
 	}
-	return &opaqueDriver{name: one.Name, command: shell.Command(one.Where).Line}, s.Nodes, nil
+	return &opaqueDriver{name: spec.Name, command: shell.Command(spec.Where).Line}, s.Nodes, nil
 }
 
-// echoCommand runs a server that does nothing.
+// echoCommand returns the start command of `lockstep bench echo`, a server that does no work.
 func (s *settings) echoCommand(protocol string) func(driver.Place) (line, environ []string) {
 	return func(p driver.Place) (line, environ []string) {
 		return []string{s.Binary, "bench", "echo", protocol, "--address", p.Listen.HTTP, "--value-bytes", strconv.Itoa(s.Workload.ValueBytes)}, os.Environ()
 	}
 }
 
-// etcdCommand runs a node of etcd. All that has to do with time and disks is as by default.
+// etcdCommand is the shell command that runs an etcd node, with etcd's default timing and disk
+// settings.
 const etcdCommand = `exec %s --name "$NODE" --data-dir "$DIR" --log-level warn \
 	--listen-client-urls "http://$LISTEN" --advertise-client-urls "http://$ADDRESS" \
 	--listen-peer-urls "http://$PEER_LISTEN" --initial-advertise-peer-urls "http://$PEER_ADDRESS" \
 	--initial-cluster "$(echo "$PEERS" | sed 's|=|=http://|g')"`
 
-// etcdDriver starts a binary; by default the one that `make peers` puts next to this one. The driver program that is built with it knows which node leads.
+// etcdDriver returns a driver for an etcd binary, by default the one that `make peers` builds next
+// to this executable. It prefers the program driver-etcd from the same directory, which can
+// identify the leader.
 func (s *settings) etcdDriver(binary string) (driver.Driver, error) {
 	peers := filepath.Join(filepath.Dir(s.Binary), "peers")
 	if binary == "" {
@@ -147,10 +155,10 @@ func fileExists(name string) bool {
 	return err == nil
 }
 
-// Addresses of the nodes.
+// Addresses returns the client addresses of the nodes.
 func (s *store) Addresses() []benchdriver.Address { return s.addresses }
 
-// Processes of the nodes that run here.
+// Processes returns the process ids of the nodes, or nil for an external store.
 func (s *store) Processes() (pids []int) {
 	if s.cluster == nil {
 		return nil
@@ -161,7 +169,8 @@ func (s *store) Processes() (pids []int) {
 	return pids
 }
 
-// Leader asks the nodes. Those of which only the command is known can't tell.
+// Leader returns the number of the leading node, or 0 if it is unknown, as it always is for an
+// external store or an opaqueDriver.
 func (s *store) Leader(ctx context.Context) int {
 	if _, silent := s.driver.(*opaqueDriver); silent || s.cluster == nil {
 		return 0
@@ -169,7 +178,7 @@ func (s *store) Leader(ctx context.Context) int {
 	return cluster.LeaderOf(s.cluster.States(ctx))
 }
 
-// Nodes that were started here.
+// Nodes returns the number of nodes, or 0 for an external store.
 func (s *store) Nodes() int {
 	if s.cluster == nil {
 		return 0
@@ -177,27 +186,28 @@ func (s *store) Nodes() int {
 	return s.cluster.Nodes()
 }
 
-// Kill ends a node at once.
+// Kill kills a node with SIGKILL.
 func (s *store) Kill(node int) error {
 	s.cluster.Kill(node)
 	return nil
 }
 
-// Stop ends a node gracefully.
+// Stop stops a node gracefully.
 func (s *store) Stop(node int) error {
 	_, err := s.cluster.Stop(node)
 	return err
 }
 
-// Start starts a node that was ended.
+// Start restarts a node that was stopped or killed.
 func (s *store) Start(node int) error { return s.cluster.StartNode(node) }
 
-// Await waits until all nodes serve and one leads.
+// Await waits until all nodes are ready and there is a leader.
 func (s *store) Await(ctx context.Context) error {
 	return s.cluster.Await(ctx, "all nodes", s.cluster.AllReady)
 }
 
-// Syncs sums up what the nodes count.
+// Syncs returns the total number of log fsyncs of all nodes. ok is false if the metric is
+// unavailable.
 func (s *store) Syncs(ctx context.Context) (sum float64, ok bool) {
 	series, counted := fsyncMetrics[s.server]
 	if !counted || s.cluster == nil {
@@ -205,7 +215,7 @@ func (s *store) Syncs(ctx context.Context) (sum float64, ok bool) {
 	}
 	for slot := 1; slot <= s.cluster.Nodes(); slot++ {
 		at := s.cluster.Place(slot)
-		if s.server == benchdriver.Etcd { // it has one address for all
+		if s.server == benchdriver.Etcd { // etcd serves metrics at its client address
 			at.Admin = at.Listen.HTTP
 		}
 		values, err := s.metrics.Metrics(ctx, at)
@@ -232,33 +242,34 @@ func (s *store) close() error {
 	return errors.Join(all...)
 }
 
-// storeSet are those of a run, each started once for all subjects that use it.
+// storeSet holds the stores of a run. Subjects with the same server and location share one store.
 type storeSet struct {
 	settings *settings
 	dir      string
 	all      map[string]*store
-	abort    context.CancelCauseFunc // told when a node ends by itself
+	abort    context.CancelCauseFunc // called if a node exits unexpectedly
 }
 
-// getOrStart starts the store of a subject unless it runs; fresh says that it was started now.
-func (s *storeSet) getOrStart(ctx context.Context, one *subjectSpec) (st *store, fresh bool, err error) {
-	key := string(one.Driver.Server) + "@" + one.Where
+// getOrStart returns a subject's store, and starts it if necessary. fresh reports that the subject
+// is the store's first user.
+func (s *storeSet) getOrStart(ctx context.Context, spec *subjectSpec) (st *store, fresh bool, err error) {
+	key := string(spec.Driver.Server) + "@" + spec.Where
 	if st := s.all[key]; st != nil {
 		if st.history != nil {
-			st.history.name += ", " + one.Name
+			st.history.name += ", " + spec.Name
 		}
 		return st, false, nil
 	}
 	dir := filepath.Join(s.dir, fmt.Sprintf("store-%d", len(s.all)+1))
-	if st, err = s.settings.startStore(ctx, one, dir, s.abort); err != nil {
+	if st, err = s.settings.startStore(ctx, spec, dir, s.abort); err != nil {
 		return nil, true, err
 	}
 	s.all[key] = st
-	if s.settings.Check && one.Driver.Server.Stores() {
+	if s.settings.Check && spec.Driver.Server.Stores() {
 		if len(s.settings.Subjects) == 1 {
 			dir = s.dir
 		}
-		st.history, err = s.settings.createHistoryFile(one, dir)
+		st.history, err = s.settings.createHistoryFile(spec, dir)
 	}
 	return st, true, err
 }

@@ -9,16 +9,18 @@ import (
 	"github.com/lockstepdb/lockstep/bench/driver"
 )
 
-// subjectSpec is what the command line says of a store and how to use it: [NAME=]DRIVER[@WHERE].
+// subjectSpec is a parsed SUBJECT argument, [NAME=]DRIVER[@WHERE]: a store, and the client protocol
+// by which it is measured.
 type subjectSpec struct {
 	Name   string
 	Driver *driver.Driver
-	// Where is a list of addresses at which the store runs. Otherwise it says how to start it: the path of another lockstep binary, or for other
-	// stores the command that starts a node. Empty: as it is done by default.
+	// Where is either the addresses of a running store, or a way to start the store: the path of
+	// another lockstep or etcd binary, or the shell command that starts a node. If it is empty, the
+	// store is started in the default way.
 	Where string
 }
 
-// parseSubject reads one.
+// parseSubject parses one SUBJECT argument.
 func parseSubject(text string) (s subjectSpec, err error) {
 	way, where, placed := strings.Cut(text, "@")
 	name, driverName, named := strings.Cut(way, "=")
@@ -40,7 +42,7 @@ func parseSubject(text string) (s subjectSpec, err error) {
 	return s, nil
 }
 
-// parseSubjects reads several, whose names must differ.
+// parseSubjects parses the SUBJECT arguments, whose names must differ.
 func parseSubjects(words []string) ([]subjectSpec, error) {
 	var all []subjectSpec
 	for _, word := range words {
@@ -56,7 +58,7 @@ func parseSubjects(words []string) ([]subjectSpec, error) {
 	return all, nil
 }
 
-// addresses are those at which the store runs; none if it is to be started.
+// addresses returns the addresses of an external store, or nil if the store must be started.
 func (s *subjectSpec) addresses() []driver.Address {
 	var all []driver.Address
 	for _, a := range strings.Split(s.Where, ",") {
@@ -68,7 +70,7 @@ func (s *subjectSpec) addresses() []driver.Address {
 	return all
 }
 
-// hasKillableLeader says that the store is started here and can say which of its nodes leads.
+// hasKillableLeader reports whether this command starts the store and can find out its leader.
 func (s *subjectSpec) hasKillableLeader() bool {
 	return (s.Driver.Server == driver.Lockstep || s.Driver.Server == driver.LockstepEtcd || s.Driver.Server == driver.Etcd) && len(s.addresses()) == 0
 }

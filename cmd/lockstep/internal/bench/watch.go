@@ -15,35 +15,37 @@ import (
 	"github.com/lockstepdb/lockstep/internal/lib/human"
 )
 
-// watchResult is what was measured of a store's watches.
+// watchResult is the result of `bench watch` for one store.
 type watchResult struct {
 	Store string `json:"store"`
-	// Alone and Beside are writes a second without watchers, and beside those of other keys.
+	// Alone and WithWatchers are the puts per second of each round: without watchers, and with
+	// watchers of other keys.
 	Alone        []float64 `json:"puts_alone"`
 	WithWatchers []float64 `json:"puts_with_watchers"`
-	// Rate is at how many writes a second the delays of a watcher were measured.
+	// Rate is the puts per second at which DelayP50 and DelayP99 were measured. The delay is the
+	// time from a write's acknowledgement until a watcher receives the event.
 	Rate     float64       `json:"rate"`
 	DelayP50 time.Duration `json:"delay_p50_ns"`
 	DelayP99 time.Duration `json:"delay_p99_ns"`
-	// FanOutTimes are the times until all watchers of a key had a write.
+	// FanOutTimes has, for each write, the time until all watchers of the key had received it.
 	FanOutTimes []time.Duration `json:"spreads_ns"`
 }
 
-// runWatch measures how soon watchers get changes, and what they cost others.
+// runWatch measures how soon watchers receive changes, and how much watchers slow down writes.
 func runWatch(ctx context.Context, s settings) error {
 	return s.withSession(ctx, func(ctx context.Context, n *session) error {
 		var all []watchResult
-		var cut error
+		var aborted error
 		for _, one := range n.subjects {
 			w, err := n.measureWatches(ctx, one)
 			if len(w.Alone) > 0 {
 				all = append(all, w)
 			}
-			if cut = n.abortError(ctx, err); cut != nil {
+			if aborted = n.abortError(ctx, err); aborted != nil {
 				break
 			}
 		}
-		return errors.Join(cut, n.reportResults(jsonResults{Watches: all}, cut, func() { n.printWatchResults(all) }))
+		return errors.Join(aborted, n.reportResults(jsonResults{Watches: all}, aborted, func() { n.printWatchResults(all) }))
 	})
 }
 
@@ -66,7 +68,7 @@ func (n *session) measureWatches(ctx context.Context, one *bench.Subject) (w wat
 	return w, err
 }
 
-// fanOutWrites is how many writes all watchers of a key get.
+// fanOutWrites is the number of writes whose fan-out to all watchers is timed.
 const fanOutWrites = 20
 
 func (n *session) printWatchResults(all []watchResult) {

@@ -1,4 +1,4 @@
-// Package build says which build of lockstep this is.
+// Package build reports the version of this binary, and implements `lockstep version`.
 package build
 
 import (
@@ -9,7 +9,7 @@ import (
 	"github.com/spf13/cobra"
 )
 
-// Set by the linker (see the Makefile); a plain `go build` leaves them empty.
+// The linker sets these variables (see the Makefile). A plain `go build` leaves them empty.
 var (
 	version string
 	commit  string
@@ -23,7 +23,8 @@ type Version struct {
 	Platform string `json:"platform"`
 }
 
-// Current is the running binary's version: what the linker stamped, else what the Go toolchain recorded, else "devel".
+// Current returns the version of the running binary: the one that the linker set, else the module
+// version that the Go toolchain recorded, else "devel".
 func Current() Version {
 	v := Version{Version: version, Commit: commit, Go: runtime.Version(), Platform: runtime.GOOS + "/" + runtime.GOARCH}
 	if v.Version == "" {
@@ -39,6 +40,7 @@ func moduleVersion() string {
 	return "devel"
 }
 
+// NewVersionCommand returns `lockstep version`.
 func NewVersionCommand() *cobra.Command {
 	return &cobra.Command{
 		Use:     "version",

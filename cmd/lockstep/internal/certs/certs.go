@@ -1,7 +1,8 @@
-// Package certs writes certificates for development into a folder, for `lockstep certs` and `lockstep up --tls`.
+// Package certs generates TLS certificates for development. It implements `lockstep certs`, and
+// `lockstep up --tls` calls Generate.
 //
-// Make is all of it. The folder holds an authority, ca.pem, and for each node and client NAME.pem and NAME-key.pem. An authority that is
-// there is used; nothing that exists is ever written over.
+// The directory holds a certificate authority (CA) in ca.pem and ca-key.pem, and NAME.pem and
+// NAME-key.pem for each node and client. An existing CA is reused, and no file is ever overwritten.
 package certs
 
 import (
@@ -19,10 +20,10 @@ import (
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/exit"
 )
 
-// caName is the name of the authority's files.
+// caName is the base name of the CA's files.
 const caName = "ca"
 
-// Options of Make.
+// Options specifies the certificates that Generate creates.
 type Options struct {
 	Dir      string
 	Cluster  string
@@ -32,18 +33,19 @@ type Options struct {
 	Validity time.Duration
 }
 
-// NodeName is the name of a node's files.
+// NodeName returns the base name of a node's files.
 func NodeName(id uint64) string { return fmt.Sprintf("node-%d", id) }
 
-// CAFile is the file of the authority's certificate.
+// CAFile returns the path of the CA's certificate.
 func CAFile(dir string) string { return filepath.Join(dir, caName+".pem") }
 
-// Files are those of a node or client.
+// Files returns the paths of the certificate and the private key with the given base name.
 func Files(dir, name string) (certificate, key string) {
 	return filepath.Join(dir, name+".pem"), filepath.Join(dir, name+"-key.pem")
 }
 
-// Generate writes what the options name, and returns the names in the order of their making. It writes nothing if one of them exists.
+// Generate creates the certificates and, if there is none, the CA. It returns their base names in
+// the order of creation. It writes nothing if a node's or client's file exists already.
 func Generate(o Options) ([]string, error) {
 	if err := o.validate(); err != nil {
 		return nil, err
@@ -94,7 +96,8 @@ func (o *Options) validate() error {
 	return nil
 }
 
-// keyPairExists says that one of two files is there, or can't be told not to be.
+// keyPairExists reports whether the certificate or the key exists. If Lstat fails for another
+// reason than absence, the file counts as existing.
 func (o *Options) keyPairExists(name string) bool {
 	for _, file := range o.keyPairFiles(name) {
 		if _, err := os.Lstat(file); !errors.Is(err, fs.ErrNotExist) {
@@ -109,7 +112,7 @@ func (o *Options) keyPairFiles(name string) []string {
 	return []string{certificate, key}
 }
 
-// openOrCreateCA opens the folder's authority, or makes one.
+// openOrCreateCA opens the directory's CA, or creates it. made has the CA's name if it is new.
 func (o *Options) openOrCreateCA() (a *certificate.Authority, made []string, err error) {
 	if o.keyPairExists(caName) {
 		a, err = certificate.OpenAuthority(Files(o.Dir, caName))
@@ -122,13 +125,14 @@ func (o *Options) openOrCreateCA() (a *certificate.Authority, made []string, err
 	return a, []string{caName}, errors.Join(err, o.writeKeyPair(caName, issued))
 }
 
-// writeKeyPair makes both files, readable for their owner alone. The key comes first: a certificate without one is of no use.
+// writeKeyPair writes a key and its certificate, readable only by their owner. The key is written
+// first, because a certificate without its key is useless.
 func (o *Options) writeKeyPair(name string, i certificate.Issued) error {
 	certificate, key := Files(o.Dir, name)
 	return exit.Wrap(exit.Failure, "choose another --dir", errors.Join(createExclusive(key, i.Key), createExclusive(certificate, i.Certificate)))
 }
 
-// createExclusive never writes over a file.
+// createExclusive writes a new file, and fails if the file exists.
 func createExclusive(file string, text []byte) error {
 	f, err := os.OpenFile(file, os.O_CREATE|os.O_EXCL|os.O_WRONLY, 0o600)
 	if err != nil {

@@ -13,12 +13,13 @@ import (
 	"github.com/spf13/cobra"
 )
 
-// defaultDays is how long certificates last, and daysMax what may be asked for.
+// The default and the maximum of --days.
 const (
 	defaultDays = 365
 	daysMax     = 36500
 )
 
+// NewCommand returns `lockstep certs`.
 func NewCommand() *cobra.Command {
 	o := Options{Cluster: host.Default().Cluster}
 	var nodes []uint
@@ -53,12 +54,13 @@ each node's certificate the URI name lockstep:CLUSTER/node/ID.`,
 	f.UintSliceVar(&nodes, "node", []uint{1, 2, 3}, "ids of nodes, by comma or repeated")
 	f.StringSliceVar(&o.Clients, "client", []string{"client"}, "names of clients, by comma or repeated")
 	f.StringSliceVar(&o.Hosts, "host", []string{"localhost", "127.0.0.1", "::1"}, "host names and IP addresses that clients use for the nodes")
-	input.AllowEmpty(f, "client", "host") // none
+	input.AllowEmpty(f, "client", "host") // empty means none
 	f.IntVar(&days, "days", defaultDays, "days until the certificates expire")
 	return c
 }
 
-// completeOptions completes what the flags give. One of --node and --client alone leaves the other's default out.
+// completeOptions validates the flags and fills in o. If only one of --node and --client is given,
+// the default of the other flag is dropped.
 func completeOptions(c *cobra.Command, o *Options, nodes []uint, days int) error {
 	if days < 1 || days > daysMax {
 		return cli.Usagef(c, "--days %d is not from 1 to %d", days, daysMax)
@@ -87,7 +89,7 @@ func completeOptions(c *cobra.Command, o *Options, nodes []uint, days int) error
 	return nil
 }
 
-// formatNextSteps says what was made and what to do next.
+// formatNextSteps lists the created certificates, and the commands that use them.
 func formatNextSteps(o Options, made []string) string {
 	var b strings.Builder
 	fmt.Fprintf(&b, "made in %s: %s\n", o.Dir, strings.Join(made, ", "))
@@ -110,7 +112,7 @@ func formatNextSteps(o Options, made []string) string {
 	return b.String()
 }
 
-// keyPairFlags name a certificate and its key.
+// keyPairFlags returns the flags --tls-certificate and --tls-key for a key pair.
 func keyPairFlags(dir, name string) string {
 	certificate, key := Files(dir, name)
 	return "--tls-certificate " + quote.Word(certificate) + " --tls-key " + quote.Word(key)

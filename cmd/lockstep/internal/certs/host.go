@@ -10,17 +10,18 @@ import (
 	"golang.org/x/net/idna"
 )
 
-// dnsLabel is a part of a host name.
+// dnsLabel matches one dot-separated part of a host name.
 const dnsLabel = `[a-zA-Z0-9_]([a-zA-Z0-9_-]{0,61}[a-zA-Z0-9_])?`
 
 var (
-	// hostNamePattern matches what clients can compare with an address.
+	// hostNamePattern matches a DNS name, which may begin with a wildcard.
 	hostNamePattern = regexp.MustCompile(`^(\*\.)?(` + dnsLabel + `\.)*` + dnsLabel + `$`)
-	// numericLastLabel matches what would have to be an IP address.
+	// numericLastLabel matches a name that ends in a number. Only an IP address may do that.
 	numericLastLabel = regexp.MustCompile(`(^|\.)[0-9]+$`)
 )
 
-// parseHost is the name or IP address that a certificate has for what was typed, which may be a whole address with its scheme and port.
+// parseHost returns the DNS name or IP address to put in a certificate. text may be a complete
+// address with scheme and port.
 func parseHost(text string) (string, error) {
 	host := text
 	if _, err := netip.ParseAddr(text); err != nil {
@@ -32,7 +33,7 @@ func parseHost(text string) (string, error) {
 		host = strings.TrimSuffix(strings.TrimPrefix(host, "["), "]")
 	}
 	if ip, err := netip.ParseAddr(host); err == nil {
-		return ip.WithZone("").String(), nil // a zone means something only on one machine
+		return ip.WithZone("").String(), nil // an IPv6 zone is local to one machine
 	}
 	host = strings.TrimSuffix(host, ".")
 	if strings.ContainsFunc(host, func(r rune) bool { return r > '~' }) {

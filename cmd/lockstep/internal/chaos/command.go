@@ -21,12 +21,14 @@ import (
 const (
 	defaultDuration = 2 * time.Minute
 	defaultNodes    = 3
-	// targetFaults need nothing but proxies in front of the nodes.
+	// targetFaults is the default of --faults with --target. These faults need only proxies in
+	// front of the nodes.
 	targetFaults = "connection,slow,-clog"
-	// containerFaults are what can be done to containers.
+	// containerFaults are added to that default with --container.
 	containerFaults = "kill,-reboot,pause,stop"
 )
 
+// NewCommand returns `lockstep chaos` with its subcommand.
 func NewCommand() *cobra.Command {
 	var s settings
 	c := &cobra.Command{
@@ -73,29 +75,29 @@ concurrent); 3 a recovery took longer than --recovery-max.`,
 	return c
 }
 
-// addStoreFlags adds the flags that say whose store it is about.
+// addStoreFlags adds the flags that select the store under test.
 func addStoreFlags(c *cobra.Command, s *settings) {
 	f := c.Flags()
 	f.StringVar(&s.Driver, "driver", driverNative, "the store: lockstep, lockstep-etcd (through etcd's API), kv-http, etcd, or the path of a driver program")
 	f.StringVar(&s.Start, "start-command", "", "the shell command that runs a node of another store, which finds $NODE, $DIR, $LISTEN and others in its environment")
 	f.StringVar(&s.Claims, "claims", "", "what a kv-http store promises beyond the statuses: "+strings.Join(kvhttp.ClaimNames(), ", "))
-	input.AllowEmpty(f, "claims") // none
+	input.AllowEmpty(f, "claims") // empty means none
 	input.ChoiceVar(f, &s.PeerTransport, "peer-transport", peerTransports, "what carries messages between Lockstep's nodes: grpc, direct or mixed (default: the seed decides)")
 	f.StringSliceVar(&s.Targets, "target", nil, "use the cluster that runs at these client addresses, and start none")
 	f.StringSliceVar(&s.Containers, "container", nil, "the containers of the --target nodes, in the same order: docker kills, pauses and stops them")
 	input.Optional(f, "start-command", "target", "container")
 }
 
-// validateStoreFlags checks them.
+// validateStoreFlags refuses contradictory combinations of the flags of addStoreFlags.
 func validateStoreFlags(c *cobra.Command, s *settings) error {
-	given := c.Flags().Changed
+	changed := c.Flags().Changed
 	starts, targets := s.Start != "", len(s.Targets) > 0
 	switch {
 	case starts && targets:
 		return cli.Usagef(c, "--target names running nodes, and --start-command starts new ones: omit one of them")
 	case len(s.Containers) > 0 && len(s.Containers) != len(s.Targets):
 		return cli.Usagef(c, "%d containers for %d targets: name the container of each, in the same order", len(s.Containers), len(s.Targets))
-	case targets && (given("nodes") || given("disk-size")):
+	case targets && (changed("nodes") || changed("disk-size")):
 		return cli.Usagef(c, "--target defines the nodes: omit --nodes and --disk-size")
 	case targets && s.Network != networkProxies:
 		return cli.Usagef(c, "--target names running nodes, which are outside the namespaces: omit --network")
@@ -120,7 +122,7 @@ func validateStoreFlags(c *cobra.Command, s *settings) error {
 	return nil
 }
 
-// addPlanFlags adds the flags that a plan is drawn from.
+// addPlanFlags adds the flags from which a fault plan is generated.
 func addPlanFlags(c *cobra.Command, s *settings) {
 	f := c.Flags()
 	f.Uint64Var(&s.Seed, "seed", 0, "draw the faults and the operations from this seed (default: a random one)")
@@ -140,9 +142,9 @@ func faultGroupNames() string {
 	return strings.Join(names, ", ")
 }
 
-// completeSettings completes what the flags give, and says what is wrong with them.
+// completeSettings fills in the settings that no flag sets directly, and validates all of them.
 func completeSettings(c *cobra.Command, s *settings) error {
-	given := c.Flags().Changed
+	changed := c.Flags().Changed
 	s.In, s.Out, s.Errs = c.InOrStdin(), c.OutOrStdout(), c.ErrOrStderr()
 	s.Command, s.JSON = cli.ProgramName()+" chaos", cli.WantsJSON(c)
 	binary, err := os.Executable()
@@ -151,7 +153,7 @@ func completeSettings(c *cobra.Command, s *settings) error {
 	}
 	s.Binary = binary
 	for _, name := range []string{"seed", "for", "nodes", "faults"} {
-		if given("plan") && given(name) {
+		if changed("plan") && changed(name) {
 			return cli.Usagef(c, "the plan already decides --%s: omit one of them", name)
 		}
 	}
@@ -167,7 +169,8 @@ func completeSettings(c *cobra.Command, s *settings) error {
 	return parsePlanFlags(c, s)
 }
 
-// parsePlanFlags checks what a plan is drawn from.
+// parsePlanFlags parses --faults, validates the other flags of addPlanFlags, and chooses a random
+// seed if none was given.
 func parsePlanFlags(c *cobra.Command, s *settings) error {
 	list, err := c.Flags().GetString("faults")
 	if len(s.Targets) > 0 && !c.Flags().Changed("faults") {

@@ -21,28 +21,31 @@ import (
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/quote"
 )
 
-// The drivers that are built in. Any other name stands for a program.
+// The built-in values of --driver. Any other value names an external driver program.
 const (
 	driverNative = "lockstep"
 	driverHTTP   = "kv-http"
-	// driverEtcdAPI is Lockstep's nodes with the clients of the program driverEtcd.
+	// driverEtcdAPI runs Lockstep's nodes, and accesses them with the clients of the driver program
+	// for etcd.
 	driverEtcdAPI = "lockstep-etcd"
 )
 
 const driverEtcd = "etcd"
 
-// peersDir holds the programs that `make peers` builds, next to the binary.
+// peersDir is the directory next to this executable in which `make peers` builds other stores and
+// their driver programs.
 const peersDir = "peers"
 
-// newDriver makes the one that the settings name, for a plan.
+// newDriver returns the driver that --driver selects, configured for the plan.
 func (s *settings) newDriver(p *faults.Plan) (driver.Driver, error) {
 	nodes := native.New(s.Binary, fmt.Sprintf("chaos-%d", p.Seed), nodeFlags(p))
 	nodes.PeerTransport = s.choosePeerTransport(p)
-	nodes.DataBytesShared, _ = host.DataLimit() // 0 if the memory is not known
+	nodes.DataBytesShared, _ = host.DataLimit() // 0 if the memory size is unknown
 	switch s.Driver {
 	case driverNative:
 		if len(s.Targets) > 0 {
-			return kvhttp.New("lockstep", kvhttp.Lockstep, ""), nil // its gRPC addresses are not known
+			// --target gives only the HTTP addresses, so gRPC cannot be used.
+			return kvhttp.New("lockstep", kvhttp.Lockstep, ""), nil
 		}
 		return nodes, nil
 	case driverHTTP:
@@ -69,7 +72,8 @@ func (s *settings) newDriver(p *faults.Plan) (driver.Driver, error) {
 	return d, nil
 }
 
-// findDriverProgram finds the program of a driver: at a path, or by a name among those that were built.
+// findDriverProgram returns the path of an external driver. --driver is either that path, or the
+// name of a program in peersDir.
 func (s *settings) findDriverProgram() (string, error) {
 	if strings.ContainsRune(s.Driver, filepath.Separator) {
 		return s.Driver, nil
@@ -88,15 +92,16 @@ func (s *settings) findDriverProgram() (string, error) {
 	return path, nil
 }
 
-// peerTransports are the values of Settings.PeerTransport.
+// peerTransports are the values of --peer-transport.
 var peerTransports = []string{"grpc", "direct", native.MixedTransports}
 
-// choosePeerTransport follows from the plan's seed unless it was chosen, so that runs cover all of them.
+// choosePeerTransport returns --peer-transport or, by default, a transport derived from the plan's
+// seed, so that many runs cover all transports.
 func (s *settings) choosePeerTransport(p *faults.Plan) string {
 	return cmp.Or(s.PeerTransport, peerTransports[p.Seed%uint64(len(peerTransports))])
 }
 
-// nodeFlags are what Lockstep's nodes are started with.
+// nodeFlags returns the additional flags with which Lockstep's nodes are started.
 func nodeFlags(p *faults.Plan) []string {
 	flags := []string{"--storage-segment-bytes", strconv.Itoa(segmentBytes), "--raft-snapshot-entries", strconv.Itoa(snapshotEntries),
 		"--raft-tail-entries", strconv.Itoa(tailEntries), "--storage-disk-reserve", strconv.Itoa(diskReserve)}
@@ -106,7 +111,7 @@ func nodeFlags(p *faults.Plan) []string {
 	return flags
 }
 
-// storeFlags is the part of a command that says which store it is about.
+// storeFlags returns the flags that select the store under test, for the replay command.
 func (s *settings) storeFlags() string {
 	text := ""
 	for _, f := range [][2]string{{"--driver", s.Driver}, {"--start-command", s.Start}, {"--claims", s.Claims}, {"--target", strings.Join(s.Targets, ",")},

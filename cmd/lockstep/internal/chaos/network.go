@@ -10,17 +10,19 @@ import (
 	"github.com/lockstepdb/lockstep/sim/plan"
 )
 
-// networkKind says what lies between the nodes.
+// networkKind is the value of --network. It selects how network faults between the nodes are
+// injected.
 type networkKind string
 
 const (
-	// networkProxies need no privileges.
+	// networkProxies routes traffic through TCP proxies, which need no privileges.
 	networkProxies networkKind = "proxies"
-	// networkNamespaces are the kernel's own network.
+	// networkNamespaces puts the nodes in Linux network namespaces, where the kernel injects the
+	// faults.
 	networkNamespaces networkKind = "namespaces"
 )
 
-// faultKinds are the faults that such a network is made for.
+// faultKinds returns the kinds of faults that this network can inject.
 func (n networkKind) faultKinds() []plan.Kind {
 	if n == networkNamespaces {
 		return faults.Kinds()
@@ -28,7 +30,7 @@ func (n networkKind) faultKinds() []plan.Kind {
 	return faults.Streams()
 }
 
-// Set takes a flag's value.
+// Set implements pflag.Value.
 func (n *networkKind) Set(text string) error {
 	if *n = networkKind(text); *n != networkProxies && *n != networkNamespaces {
 		return fmt.Errorf("use %s or %s", networkProxies, networkNamespaces)
@@ -36,13 +38,14 @@ func (n *networkKind) Set(text string) error {
 	return nil
 }
 
-// String and Type are for the flag, too.
+// String implements pflag.Value.
 func (n *networkKind) String() string { return string(*n) }
 
-// Type names what the flag takes.
+// Type implements pflag.Value.
 func (n *networkKind) Type() string { return "network" }
 
-// enterNamespace has the process begin again where the network can be made.
+// enterNamespace re-executes this process in namespaces in which it can build the network. It does
+// nothing for proxies.
 func (n networkKind) enterNamespace() error {
 	if n != networkNamespaces {
 		return nil
@@ -50,7 +53,8 @@ func (n networkKind) enterNamespace() error {
 	return exit.Wrap(exit.Usage, fmt.Sprintf("take --network %s without them", networkProxies), netns.Enter())
 }
 
-// newLinks makes the network; nil stands for proxies, which the cluster makes itself.
+// newLinks creates the network between the nodes. For proxies it returns nil, because the cluster
+// creates those by default.
 func (n networkKind) newLinks() (cluster.Links, error) {
 	if n != networkNamespaces {
 		return nil, nil

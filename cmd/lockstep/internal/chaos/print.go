@@ -14,7 +14,7 @@ import (
 	"github.com/lockstepdb/lockstep/internal/lib/human"
 )
 
-// printResult shows what a run did and found.
+// printResult prints the statistics and the verdict of a run.
 func (s *settings) printResult(r *run.Result, dir string) {
 	t := tabwriter.NewWriter(s.Out, 0, 0, 2, ' ', 0)
 	row := func(name, format string, args ...any) { fmt.Fprintf(t, "%s\t%s\n", name, fmt.Sprintf(format, args...)) }
@@ -46,7 +46,8 @@ func (s *settings) printResult(r *run.Result, dir string) {
 	fmt.Fprintf(s.Out, "see %s; the same faults again: %s\n", dir, r.Options.Command)
 }
 
-// formatPeakUsage is what a node held at most, and how many processes could be checked by it.
+// formatPeakUsage describes the highest resource usage of any node, and how many processes were
+// checked for leaks. It returns "" if no usage was sampled.
 func formatPeakUsage(r *run.Result) string {
 	most := map[string]float64{}
 	for _, u := range r.Usage {
@@ -72,7 +73,7 @@ func (s *settings) printOperations(r *run.Result) {
 		for _, name := range slices.Sorted(maps.Keys(group)) {
 			line(name, group[name])
 		}
-		line("all", r.Load.Total.Counts) // each group has every operation
+		line("all", r.Load.Total.Counts) // both groupings have the same total
 	}
 	t.Flush()
 }
@@ -101,7 +102,7 @@ func formatVerdict(r *run.Result) string {
 	return text
 }
 
-// formatRecovery sums up how long the cluster took after the faults of which that can be said.
+// formatRecovery describes the longest recovery, among the faults whose recovery was measured.
 func formatRecovery(r *run.Result) string {
 	judged := 0
 	for _, k := range r.Kinds() {
@@ -122,7 +123,7 @@ func roundDuration(d time.Duration) time.Duration {
 	return d.Round(10 * time.Microsecond)
 }
 
-// summaryJSON is what --json prints, and what summary.json holds.
+// summaryJSON is the output of --json, and the content of summary.json.
 type summaryJSON struct {
 	Verdict        string                     `json:"verdict"`
 	Failures       []string                   `json:"failures"`

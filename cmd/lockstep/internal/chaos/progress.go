@@ -10,7 +10,7 @@ import (
 	"github.com/lockstepdb/lockstep/internal/lib/human"
 )
 
-// formatProgress says how the run goes.
+// formatProgress returns the text of the progress line.
 func formatProgress(p run.Progress) string {
 	if p.Phase != "faults" {
 		return p.Phase

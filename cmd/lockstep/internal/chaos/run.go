@@ -19,7 +19,8 @@ import (
 )
 
 const (
-	// Settings of the nodes that make a short run meet segments and snapshots; all that has to do with time is as by default.
+	// These node settings are small, so that even a short run rotates log segments and takes
+	// snapshots. All timing settings keep their defaults.
 	segmentBytes    = 1 << 20
 	snapshotEntries = 1000
 	tailEntries     = 500
@@ -29,7 +30,7 @@ const (
 	spreadKeys = 5000
 )
 
-// runChaos does what the settings say. Its error carries the exit code.
+// runChaos performs one chaos run. Its error carries the exit code.
 func runChaos(ctx context.Context, s settings) error {
 	p, err := s.loadPlan()
 	if err != nil {
@@ -65,7 +66,7 @@ func runChaos(ctx context.Context, s settings) error {
 	return s.reportResult(r, dir)
 }
 
-// Plan returns what would be run.
+// loadPlan reads the fault plan from --plan, or else generates it from the seed.
 func (s *settings) loadPlan() (*faults.Plan, error) {
 	if s.File == "" {
 		if len(s.Targets) > 0 {
@@ -88,17 +89,18 @@ func (s *settings) loadPlan() (*faults.Plan, error) {
 		return nil, exit.Wrap(exit.BadData, "", fmt.Errorf("%s: %w", s.File, textfile.ExplainYAML(text, err)))
 	}
 	if len(s.Targets) > 0 {
-		p.Nodes = len(s.Targets) // faults of others are told as not run
+		p.Nodes = len(s.Targets) // faults on other nodes are reported as not run
 	}
 	return p, nil
 }
 
-// drawPlan makes the plan of the seed.
+// drawPlan generates the fault plan of the seed.
 func (s *settings) drawPlan() *faults.Plan {
 	return faults.Draw(faults.Shape{Seed: s.Seed, Nodes: s.Nodes, For: plan.Duration(s.For), Kinds: s.Faults, Clients: s.Clients})
 }
 
-// writePlans writes the plan, and what the simulator can try of it.
+// writePlans writes the fault plan to plan.yaml, and the part of it that the simulator can run to
+// sim.yaml.
 func (s *settings) writePlans(p *faults.Plan, dir string) error {
 	text, err := faults.Encode(p)
 	if err != nil {
@@ -125,7 +127,7 @@ func (s *settings) runOptions(d driver.Driver, p *faults.Plan, dir string, show 
 		Progress: func(p run.Progress) { show.Show(p.Phase, formatProgress(p)) }}
 }
 
-// replayCommand is the command that carries out the same faults again.
+// replayCommand returns the command line that injects the same faults again.
 func (s *settings) replayCommand(dir string) string {
 	text := s.Command + s.storeFlags()
 	if s.Network != networkProxies {
@@ -146,7 +148,7 @@ func (s *settings) replayCommand(dir string) string {
 	return fmt.Sprintf("%s --plan %s", text, filepath.Join(dir, "plan.yaml"))
 }
 
-// reportResult writes, prints and checks what was found.
+// reportResult writes the reports, prints the result, and returns the command's error.
 func (s *settings) reportResult(r *run.Result, dir string) error {
 	if err := s.writeReports(r, dir); err != nil {
 		return err
@@ -161,7 +163,8 @@ func (s *settings) reportResult(r *run.Result, dir string) error {
 	return s.exitError(r, dir)
 }
 
-// exitError returns the exit code.
+// exitError returns an error with the exit code for a failed or undecided run, or for a recovery
+// longer than --recovery-max.
 func (s *settings) exitError(r *run.Result, dir string) error {
 	switch r.Verdict() {
 	case run.Failed:

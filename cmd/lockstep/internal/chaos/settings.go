@@ -1,5 +1,6 @@
-// Package chaos is `lockstep chaos`: it prepares a run of package chaos/run, shows how it goes, and prints and writes what
-// was found.
+// Package chaos implements `lockstep chaos`, a Jepsen-style test of real processes. It configures a
+// run of package chaos/run, shows progress, and prints and writes the results. Start at NewCommand
+// and runChaos.
 package chaos
 
 import (
@@ -10,42 +11,45 @@ import (
 	"github.com/lockstepdb/lockstep/sim/plan"
 )
 
-// What a run takes unless it is told otherwise.
+// The defaults of --clients and --rate.
 const (
 	defaultClients = 96
 	defaultRate    = 2000
 )
 
-// settings are what the command line says.
+// settings holds the flags of `lockstep chaos`.
 type settings struct {
 	Seed   uint64
 	For    time.Duration
 	Nodes  int
 	Faults []plan.Kind
-	File   string // a plan, "-": In; empty: drawn from the seed
-	// Driver is one that is built in, or a program's name or path. Start is the command for a node, Claims what kv-http may rely on, and
-	// Targets are the client addresses of a cluster that runs already.
+	// File is the plan's file, or "-" for In. If it is empty, the plan is generated from Seed.
+	File string
+	// Driver is a built-in driver, or the name or path of a driver program. Start is the shell
+	// command that starts a node. Claims lists the guarantees of a kv-http store. Targets are the
+	// client addresses of a cluster that is already running.
 	Driver, Start, Claims string
 	Targets               []string
-	// Containers are those of the Targets.
+	// Containers are the Docker containers of the Targets, in the same order.
 	Containers []string
-	// Load.
+	// Clients is the number of concurrent clients, and Rate their total operations per second.
 	Clients, Rate int
-	Coordination  bool // watchers, leases and locks, too
+	Coordination  bool // also run watchers, leases and locks
 	Network       networkKind
-	// PeerTransport is one of peerTransports; empty: the plan's seed decides.
+	// PeerTransport is one of peerTransports. If it is empty, the plan's seed decides.
 	PeerTransport string
-	// DiskSize gives each node a file system of its own in memory; 0: none.
+	// DiskSize, unless 0, gives each node its own in-memory file system of that size.
 	DiskSize host.Size
-	// RecoveryMax is the longest recovery that is in order; 0: no bound.
+	// RecoveryMax is the longest acceptable recovery after a fault; 0 means no limit.
 	RecoveryMax time.Duration
 
-	Dir  string // for all runs
+	Dir  string // the parent of each run's directory
 	JSON bool
 
-	// Binary runs the nodes, Command is how this command is called.
+	// Binary is the executable that runs the nodes. Command is how the user invoked `lockstep
+	// chaos`, without flags.
 	Binary, Command string
 
-	In        io.Reader // a plan, if File is "-"
+	In        io.Reader // supplies the plan if File is "-"
 	Out, Errs io.Writer
 }

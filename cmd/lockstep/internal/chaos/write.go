@@ -13,7 +13,7 @@ import (
 	"github.com/lockstepdb/lockstep/linearizability/report"
 )
 
-// writeReports puts what was found into the run's folder.
+// writeReports writes summary.json and the HTML reports to the run's directory.
 func (s *settings) writeReports(r *run.Result, dir string) error {
 	text, err := json.MarshalIndent(newSummaryJSON(r, dir), "", "  ")
 	if err != nil {

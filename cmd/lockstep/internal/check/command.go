@@ -12,6 +12,7 @@ import (
 	"github.com/spf13/cobra"
 )
 
+// NewCommand returns `lockstep check`.
 func NewCommand() *cobra.Command {
 	var s settings
 	c := &cobra.Command{
@@ -31,8 +32,8 @@ be read.`,
   lockstep check --html report.html store/latest/history.edn
   lockstep check --format jepsen-log --model cas-register --budget 30s,50000000 etcd_*.log
   lockstep check --json < history.jsonl`,
-		RunE: func(c *cobra.Command, given []string) error {
-			if err := completeSettings(c, &s, given); err != nil {
+		RunE: func(c *cobra.Command, args []string) error {
+			if err := completeSettings(c, &s, args); err != nil {
 				return err
 			}
 			ctx, stop := cli.NotifyContext(c, os.Interrupt, syscall.SIGTERM)
@@ -44,7 +45,7 @@ be read.`,
 	input.WordVar(f, &s.Format, "format", "auto", "auto, "+strings.Join(readers.Formats, ", "))
 	input.WordVar(f, &s.Model, "model", "", "register, cas-register, kv, lock or mutex: operations that it lacks are an error (default: what the format implies)")
 	f.StringVar(&s.Initial, "initial", "", "what every key holds at the start, as the history writes it (default: what the format implies)")
-	input.AllowEmpty(f, "initial") // the empty string
+	input.AllowEmpty(f, "initial") // keys may start as the empty string
 	f.Var(&s.Budget, "budget", "the search's bounds: steps of the model for each key (5000000 if not given), a time for each history (none), or both with a comma")
 	f.Var(&s.Tiers, "tiers", "the methods that may decide: witness, zones, search")
 	f.IntVar(&s.Workers, "workers", 0, "keys that are searched at once; 0: one per CPU")
@@ -56,9 +57,9 @@ be read.`,
 	return c
 }
 
-// completeSettings completes what the flags give, and says what is wrong with them.
-func completeSettings(c *cobra.Command, s *settings, given []string) error {
-	s.Files, s.JSON = given, cli.WantsJSON(c)
+// completeSettings fills in the settings that no flag sets directly, and validates all of them.
+func completeSettings(c *cobra.Command, s *settings, args []string) error {
+	s.Files, s.JSON = args, cli.WantsJSON(c)
 	s.In, s.Out, s.Errs = c.InOrStdin(), c.OutOrStdout(), c.ErrOrStderr()
 	s.InitialGiven = c.Flags().Changed("initial")
 	s.Command = "lockstep check"
@@ -74,19 +75,20 @@ func completeSettings(c *cobra.Command, s *settings, given []string) error {
 	if s.Workers < 0 {
 		return cli.Usagef(c, "--workers must not be negative")
 	}
-	if len(given) == 0 {
+	if len(args) == 0 {
 		if cli.IsTerminal(s.In) {
 			return cli.Usagef(c, "FILE is missing, and standard input is a terminal")
 		}
 		s.Files = []string{"-"}
 	}
-	if i := slices.Index(given, "-"); i >= 0 && slices.Contains(given[i+1:], "-") {
+	if i := slices.Index(args, "-"); i >= 0 && slices.Contains(args[i+1:], "-") {
 		return cli.Usagef(c, "standard input can be read only once")
 	}
 	return nil
 }
 
-// assignStdout gives standard output to the report that is to go there, and standard error to the rest.
+// assignStdout ensures that at most one report is written to stdout. If that is the HTML or JUnit
+// report, the normal output moves to stderr.
 func assignStdout(c *cobra.Command, s *settings) error {
 	var wanted []string
 	for _, w := range []struct {

@@ -20,22 +20,22 @@ var indexPage = page.New(page.Source{HTML: indexText, Style: page.Document + `
 .good { color: var(--good); } .bad { color: var(--bad); font-weight: 600; }
 .open { color: var(--open); font-weight: 600; }`})
 
-// indexRow is a line of the index.
+// indexRow is a row of index.html, which describes one history.
 type indexRow struct {
 	File, Page, Verdict, Sentence string
 	Operations                    int
 	Class                         page.Standing
 }
 
-// verdictsBySeverity is the order of the verdicts in the index.
+// verdictsBySeverity is the order of the verdicts in the index, the most serious first.
 var verdictsBySeverity = []string{"violation", "unreadable", "undecided", "linearizable"}
 
 var verdictStyles = map[string]page.Standing{
 	"violation": page.Bad, "unreadable": page.Bad, "undecided": page.Open, "linearizable": page.Good,
 }
 
-// writeIndex lists the pages, the gravest first, if there is a directory of them. With knownAnswers a
-// violation is expected, and only a wrong answer is shown as bad.
+// writeIndex writes index.html, which links to all HTML reports, if the reports go to a directory.
+// With knownAnswers violations are expected, so only a wrong verdict is marked as bad.
 func (o *reportWriter) writeIndex(all []fileResult, knownAnswers bool) error {
 	if o.dir == "" {
 		return nil
@@ -81,7 +81,8 @@ func (o *reportWriter) writeIndex(all []fileResult, knownAnswers bool) error {
 	return o.write(filepath.Join(o.dir, "index.html"), b.Bytes())
 }
 
-// firstExplanation returns the first that explains a violation, or why a history is undecided.
+// firstExplanation returns the explanation of a history's first violation, or else the reason why
+// the history is undecided.
 func firstExplanation(c fileResult) string {
 	for _, x := range c.Result.Contradictions {
 		return x.Sentence

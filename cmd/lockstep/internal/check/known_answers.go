@@ -11,8 +11,9 @@ import (
 	"github.com/lockstepdb/lockstep/linearizability/verdict"
 )
 
-// verifyKnownAnswers checks the checker itself: files in a folder called bad must be violations of the kind that begins their names, all others
-// must be linearizable.
+// verifyKnownAnswers tests the checker itself, for --known-answers. A file below a directory named
+// "bad" must have a violation of the kind with which the file's name begins. All other files must
+// be linearizable.
 func (s *settings) verifyKnownAnswers(all []fileResult) error {
 	var wrong []error
 	for _, c := range all {

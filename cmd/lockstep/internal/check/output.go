@@ -12,20 +12,22 @@ import (
 	"github.com/lockstepdb/lockstep/linearizability/report"
 )
 
-// reportWriter is the files that are written: one page for one history, or a folder with a page each and an index; and JUnit.
+// reportWriter writes the reports of --html and --junit. The HTML report is either a single page,
+// or a directory with a page for each history and an index.
 type reportWriter struct {
-	file      string // one page
-	dir       string // or a folder
+	file      string // the single HTML page, if any
+	dir       string // the directory of HTML pages, if any
 	junitFile string
 	usedNames map[string]bool
-	stdout    io.Writer // of a report whose file is "-"
+	stdout    io.Writer // receives a report whose file is "-"
 }
 
-// stdio stands for standard input or output where a file is named.
+// stdio is the file name that means stdin or stdout.
 const stdio = "-"
 
-// newReportWriter prepares the places, so that a long check does not end with a report that can't be written. A folder of pages is meant when there
-// are several histories, or the path is one or ends like one.
+// newReportWriter verifies in advance that the reports can be written, so that a long check does
+// not fail at its end. --html names a directory if there are several histories, if the path is an
+// existing directory, or if it ends with a slash.
 func newReportWriter(s *settings) (*reportWriter, error) {
 	out := &reportWriter{junitFile: s.JUnit, usedNames: map[string]bool{"index.html": true}, stdout: s.Reports}
 	if s.HTML == stdio {
@@ -45,7 +47,7 @@ func newReportWriter(s *settings) (*reportWriter, error) {
 	return out, out.checkWritable()
 }
 
-// checkWritable makes the folders and tries the files.
+// checkWritable creates the reports' directories, and opens each report file once.
 func (o *reportWriter) checkWritable() error {
 	if o.dir != "" {
 		if err := os.MkdirAll(o.dir, 0o755); err != nil {
@@ -60,7 +62,9 @@ func (o *reportWriter) checkWritable() error {
 			return unwritableError(err)
 		}
 		if found, err := os.Stat(file); err == nil && !found.IsDir() && !found.Mode().IsRegular() {
-			continue // who reads a pipe would take this for the end of the report
+			// Don't open a pipe: when it is closed again, its reader would see the end of the
+			// report.
+			continue
 		}
 		f, err := os.OpenFile(file, os.O_WRONLY|os.O_CREATE, 0o644)
 		if err != nil {
@@ -75,7 +79,7 @@ func unwritableError(err error) error {
 	return exit.Wrap(exit.Usage, "name another place for the report", err)
 }
 
-// writePage writes the page of one history.
+// writePage writes the HTML report of one history, if --html is set and the history was readable.
 func (o *reportWriter) writePage(c *fileResult) error {
 	path := o.file
 	if o.dir != "" {
@@ -106,7 +110,7 @@ func (o *reportWriter) write(path string, b []byte) error {
 	return exit.Wrap(exit.BadData, "the report is incomplete", err)
 }
 
-// uniquePageName returns a page's file name, which no other page has.
+// uniquePageName derives an unused name for an HTML page from the path of a history.
 func (o *reportWriter) uniquePageName(file string) string {
 	clean := strings.Trim(strings.Map(func(r rune) rune {
 		if r == '/' || r == '\\' || r == ':' || r == ' ' {
@@ -122,7 +126,7 @@ func (o *reportWriter) uniquePageName(file string) string {
 	return name
 }
 
-// writeJUnit writes the file for build servers.
+// writeJUnit writes the JUnit XML report, if --junit is set.
 func (o *reportWriter) writeJUnit(all []report.Checked) error {
 	if o.junitFile == "" {
 		return nil

@@ -12,7 +12,7 @@ import (
 	"github.com/lockstepdb/lockstep/linearizability/verdict"
 )
 
-// printResult shows one file's verdict, its keys, and why it is violated.
+// printResult prints the verdict of one file, a table of its keys, and any violations.
 func (s *settings) printResult(c fileResult) {
 	if c.err != nil {
 		fmt.Fprintf(s.Out, "%s: %s\n", c.name, c.Unread)
@@ -45,7 +45,8 @@ func pluralize(n int, of string) string {
 	return fmt.Sprintf("%d %ss", n, of)
 }
 
-// historyNotes are what a reader should know of a history besides its verdict.
+// historyNotes returns remarks that qualify a verdict, such as a truncated file or unchecked
+// operations.
 func historyNotes(c fileResult) []string {
 	var lines []string
 	if c.Result.Reason != "" {
@@ -65,10 +66,11 @@ func historyNotes(c fileResult) []string {
 	return lines
 }
 
-// undecidedPerReasonMax is how many undecided keys of one reason are listed; the rest are counted.
+// undecidedPerReasonMax is how many keys are listed that are undecided for the same reason. Further
+// keys are only counted.
 const undecidedPerReasonMax = 10
 
-// printKeys shows a line for each key, or with Quiet only for those with a problem.
+// printKeys prints a row for each key. With --quiet it omits linearizable keys.
 func (s *settings) printKeys(h *history.History, r verdict.Result) {
 	t := tabwriter.NewWriter(s.Out, 0, 0, 2, ' ', 0)
 	header := false
@@ -92,7 +94,7 @@ func (s *settings) printKeys(h *history.History, r verdict.Result) {
 		}
 		name := history.Text(k.Key)
 		if k.Key == history.SeveralKeys && h.Origin.Transactions {
-			name = k.Key // no key has this name
+			name = k.Key // a label, not a real key, so it is not quoted
 		}
 		fmt.Fprintf(t, "  %s\t%s\t%s\t%d\t%d\t%s\n", name, k.Verdict, k.Tier, k.Operations, k.Steps, k.Reason)
 	}
@@ -104,7 +106,7 @@ func (s *settings) printKeys(h *history.History, r verdict.Result) {
 	}
 }
 
-// printContradiction shows the sentence and the operations that it speaks of.
+// printContradiction prints the explanation of a violation and the operations involved.
 func (s *settings) printContradiction(h *history.History, c *verdict.Contradiction) {
 	fmt.Fprintf(s.Out, "\n  %s: %s\n", c.Kind, c.Sentence)
 	t := tabwriter.NewWriter(s.Out, 0, 0, 2, ' ', 0)
@@ -124,7 +126,8 @@ func earliestInvoke(h *history.History, indices []int32) int64 {
 	return first
 }
 
-// formatInterval shows when an operation was under way, counted from the first that is shown; nothing where the record has no clock.
+// formatInterval formats the times of an operation's invocation and return, relative to origin. It
+// returns "" for a history without timestamps.
 func formatInterval(h *history.History, o *history.Operation, origin int64) string {
 	invoke := "+" + time.Duration(o.Invoke-origin).String()
 	switch {
@@ -143,7 +146,7 @@ func formatLine(o *history.Operation) string {
 	return fmt.Sprintf("line %d", o.Line)
 }
 
-// printSummary closes the output of several files.
+// printSummary prints how many histories have each verdict, if there are several histories.
 func (s *settings) printSummary(all []fileResult) {
 	if len(all) < 2 {
 		return
@@ -161,7 +164,7 @@ func (s *settings) printSummary(all []fileResult) {
 	fmt.Fprintf(s.Out, "\n%d histories: %s\n", len(all), strings.Join(parts, ", "))
 }
 
-// verdictName is what became of a file, in a word.
+// verdictName returns the file's verdict, or "unreadable". An interrupted file is "undecided".
 func (c *fileResult) verdictName() string {
 	switch {
 	case c.err == nil:

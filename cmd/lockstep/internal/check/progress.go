@@ -11,16 +11,18 @@ import (
 )
 
 const (
-	// terminalDelay is how long nothing is shown: most checks end sooner.
+	// terminalDelay is the time before progress is first shown on a terminal. Most checks finish
+	// sooner.
 	terminalDelay = 2 * time.Second
-	// logDelay is the same where there is no terminal.
+	// logDelay is that time if stderr is not a terminal.
 	logDelay       = 10 * time.Second
 	redrawInterval = 100 * time.Millisecond
 
 	barCells = 24
 )
 
-// progressMeter shows on stderr how far the check is: a bar on a terminal, now and then a line elsewhere.
+// progressMeter shows the progress of the check on stderr: as a bar on a terminal, and as
+// occasional lines otherwise. It is safe for concurrent use.
 type progressMeter struct {
 	files  int
 	stopCh chan struct{}
@@ -29,14 +31,14 @@ type progressMeter struct {
 	line        *progress.Line
 	file        int
 	name        string
-	began       time.Time // with this file
-	bytesRead   int64     // bytes
-	done, total int       // keys
+	began       time.Time // when the current file was begun
+	bytesRead   int64     // of the current file
+	done, total int       // decided and total keys of the current file
 	hidden      bool
 	stopped     bool
 }
 
-// startProgressMeter begins to watch; stop ends it.
+// startProgressMeter starts a goroutine that redraws the meter until stop is called.
 func startProgressMeter(out io.Writer, files int) *progressMeter {
 	m := &progressMeter{line: progress.NewLine(out).Delay(terminalDelay, logDelay), files: files, stopCh: make(chan struct{}), hidden: true}
 	go m.run()
@@ -58,7 +60,7 @@ func (m *progressMeter) run() {
 	}
 }
 
-// stop ends it, and leaves no line behind.
+// stop erases the bar and stops the goroutine. It may be called more than once.
 func (m *progressMeter) stop() {
 	m.hide()
 	m.mu.Lock()
@@ -69,28 +71,28 @@ func (m *progressMeter) stop() {
 	}
 }
 
-// beginFile turns to a file.
+// beginFile resets the meter for the file with index i.
 func (m *progressMeter) beginFile(i int, name string) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	m.file, m.name, m.began, m.bytesRead, m.done, m.total, m.hidden = i, name, time.Now(), 0, 0, 0, false
 }
 
-// addBytes counts what was read.
+// addBytes records that n more bytes of the file were read.
 func (m *progressMeter) addBytes(n int) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	m.bytesRead += int64(n)
 }
 
-// setKeys is told how many keys of how many are decided.
+// setKeys records how many of the file's keys are decided.
 func (m *progressMeter) setKeys(done, total int) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	m.done, m.total = done, total
 }
 
-// hide removes the bar, so that results stand on lines of their own.
+// hide erases the bar until the next file begins, so that results are printed on a clean line.
 func (m *progressMeter) hide() {
 	m.mu.Lock()
 	defer m.mu.Unlock()
@@ -98,7 +100,7 @@ func (m *progressMeter) hide() {
 	m.line.Clear()
 }
 
-// show is called with the lock held.
+// show draws the meter. The caller must hold mu.
 func (m *progressMeter) show() {
 	if !m.hidden {
 		m.line.Show("", fmt.Sprintf("%s file %d of %d, %s: %s, %s", m.bar(), m.file+1, m.files, m.name, m.formatPhase(), time.Since(m.began).Round(time.Second)))
@@ -113,7 +115,8 @@ func (m *progressMeter) formatPhase() string {
 	return fmt.Sprintf("%d of %s decided", m.done, pluralize(m.total, "key"))
 }
 
-// bar draws how much of all files is done, where the keys of the current file are its parts.
+// bar returns the progress bar over all files. The current file counts with the fraction of its
+// keys that are decided.
 func (m *progressMeter) bar() string {
 	cells := barCells * m.file / m.files
 	if m.total > 0 {

@@ -14,10 +14,10 @@ import (
 	"github.com/lockstepdb/lockstep/linearizability/readers"
 )
 
-// historyFileNames are the names that a history has in the folder of its run.
+// historyFileNames are the file names under which a history is looked for in a directory.
 var historyFileNames = []string{"history.jsonl", "history.edn", "history.txt"}
 
-// readHistory returns the history that an argument names.
+// readHistory reads the history that an argument names: a file, a directory, or "-" for stdin.
 func (s *settings) readHistory(ctx context.Context, name string, p *progressMeter) (*history.History, error) {
 	h, err := s.readPath(readMonitor{ctx, p}, name)
 	if err != nil {
@@ -30,7 +30,8 @@ func (s *settings) readHistory(ctx context.Context, name string, p *progressMete
 	return h, nil
 }
 
-// readGuess returns the guess that is stored next to the history that an argument names, if the check can use one.
+// readGuess reads the file of hints that may be stored next to a history with transactions: see
+// linearizability.ReadGuess. It returns nil if there is no such file.
 func readGuess(name string, h *history.History) (map[int]uint64, error) {
 	if name == "-" || !h.Origin.Transactions {
 		return nil, nil
@@ -67,7 +68,8 @@ func (s *settings) parse(r io.Reader, name string) (*history.History, error) {
 	return h, exit.Wrap(exit.BadData, "", err)
 }
 
-// readDir reads the history of a run that is kept in a folder.
+// readDir reads the history in a run's directory. That is a file from historyFileNames, or the
+// per-client files of etcd's robustness tests.
 func (s *settings) readDir(from readMonitor, dir string) (*history.History, error) {
 	for _, name := range historyFileNames {
 		file := filepath.Join(dir, name)
@@ -92,7 +94,8 @@ func (s *settings) readDir(from readMonitor, dir string) (*history.History, erro
 	return h, nil
 }
 
-// readMonitor is what files are read through: reading is counted, and ends when ctx does.
+// readMonitor wraps readers so that they report their progress to the meter, and fail once ctx is
+// canceled.
 type readMonitor struct {
 	ctx   context.Context
 	meter *progressMeter
@@ -100,6 +103,7 @@ type readMonitor struct {
 
 func (s readMonitor) wrap(r io.Reader) io.Reader { return &monitoredReader{s, r} }
 
+// monitoredReader is a reader that a readMonitor has wrapped.
 type monitoredReader struct {
 	readMonitor
 	r io.Reader
@@ -114,7 +118,8 @@ func (w *monitoredReader) Read(b []byte) (int, error) {
 	return n, err
 }
 
-// formatReadError returns why a file can't be read, without its name where that is printed next to it.
+// formatReadError returns why a file is unreadable. It omits the file name from a syntax error,
+// because the caller prints the name.
 func formatReadError(err error) string {
 	var bad *readers.Error
 	if !errors.As(err, &bad) {

@@ -14,18 +14,20 @@ import (
 	"github.com/lockstepdb/lockstep/linearizability/verdict"
 )
 
-// fileResult is one argument: what was found, or why it could not be read or was not reached.
+// fileResult is the result for one FILE argument. err is set if the file was unreadable, or if the
+// command was interrupted before the file was read.
 type fileResult struct {
 	name string
-	page string // its page in the folder of pages
+	page string // the name of its page in the HTML directory
 	report.Checked
 	err error
 }
 
-// errInterrupted is why a file was not reached.
+// errInterrupted is the error of a file that was not read because of a signal.
 var errInterrupted = errors.New("not checked: interrupted")
 
-// checkFiles checks all files. Its error carries the exit code. When ctx ends, what was not decided by then is undecided.
+// checkFiles checks all files, and returns an error that carries the exit code. If ctx is canceled,
+// the remaining histories count as undecided.
 func checkFiles(ctx context.Context, s settings) error {
 	out, err := newReportWriter(&s)
 	if err != nil {
@@ -76,7 +78,8 @@ func (s *settings) checkFile(ctx context.Context, name string, p *progressMeter)
 	return c
 }
 
-// releaseHistory forgets the history unless something still needs it: many files may follow.
+// releaseHistory drops the operations from a result unless a later report needs them. That bounds
+// the memory when many files are checked.
 func (c fileResult) releaseHistory(s *settings) fileResult {
 	if !s.JSON && s.JUnit == "" {
 		c.History = &history.History{Origin: c.History.Origin}
@@ -87,7 +90,7 @@ func (c fileResult) releaseHistory(s *settings) fileResult {
 	return c
 }
 
-// reportAll writes what covers all files and decides how the command ends.
+// reportAll writes the reports that cover all files, and returns the command's error.
 func (s *settings) reportAll(all []fileResult, out *reportWriter) error {
 	reports := make([]report.Checked, 0, len(all))
 	for _, c := range all {
@@ -109,7 +112,8 @@ func (s *settings) reportAll(all []fileResult, out *reportWriter) error {
 	return exitError(all)
 }
 
-// exitError turns the verdicts into the command's error: a violation before an unreadable file before what is undecided.
+// exitError turns the verdicts into the command's error. A violation takes precedence over an
+// unreadable file, and that over an undecided history.
 func exitError(all []fileResult) error {
 	count := map[verdict.Verdict]int{}
 	var unread []error
@@ -140,7 +144,8 @@ func exitError(all []fileResult) error {
 	return nil
 }
 
-// formatSubject returns "the history is", or "2 of 3 histories are".
+// formatSubject returns the beginning of a sentence, such as "the history is" or "2 of 3 histories
+// are".
 func formatSubject(n, of int) string {
 	switch {
 	case of == 1:
@@ -151,7 +156,7 @@ func formatSubject(n, of int) string {
 	return fmt.Sprintf("%d of %d histories are", n, of)
 }
 
-// replayCommand returns the line that repeats the check of one file.
+// replayCommand returns the command line that repeats the check of one file.
 func (s *settings) replayCommand(name string) string {
 	line := s.Command
 	add := func(flag, value string) {

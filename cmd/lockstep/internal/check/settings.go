@@ -1,4 +1,5 @@
-// Package check is `lockstep check`: it reads histories, checks them, and prints and writes what was found.
+// Package check implements `lockstep check`. It reads recorded histories, checks them with package
+// linearizability, and prints and writes the verdicts. Start at NewCommand and checkFiles.
 package check
 
 import (
@@ -14,9 +15,9 @@ import (
 	"github.com/lockstepdb/lockstep/linearizability/verdict"
 )
 
-// settings are what the command line says.
+// settings holds the arguments and flags of `lockstep check`.
 type settings struct {
-	Files        []string // at least one; "-" is In
+	Files        []string // at least one; "-" means In
 	Format       string
 	Model        string
 	Initial      string
@@ -24,24 +25,24 @@ type settings struct {
 	Budget       budgetFlag
 	Tiers        tiersFlag
 	Workers      int
-	HTML, JUnit  string // a report's file; "-" is Reports
+	HTML, JUnit  string // paths of the reports; "-" means Reports
 	JSON, Quiet  bool
 	KnownAnswers bool
-	// Command is how this command is called, for the lines that reproduce a check.
+	// Command is the beginning of the command lines that repeat a check.
 	Command string
 
 	In        io.Reader
 	Out, Errs io.Writer
-	Reports   io.Writer // standard output, when a report is what goes there
+	Reports   io.Writer // stdout, if the HTML or JUnit report goes there
 }
 
-// budgetFlag is the value of --budget. The zero Budget stands for the defaults.
+// budgetFlag is the value of --budget, which bounds the search. A zero field selects the default.
 type budgetFlag struct {
 	Steps int64
 	Time  time.Duration
 }
 
-// String returns what Set takes.
+// String implements pflag.Value.
 func (b *budgetFlag) String() string {
 	var parts []string
 	if b.Time != 0 {
@@ -53,10 +54,10 @@ func (b *budgetFlag) String() string {
 	return strings.Join(parts, ",")
 }
 
-// Type names the value in the help.
+// Type implements pflag.Value.
 func (b *budgetFlag) Type() string { return "time,steps" }
 
-// Set reads "30s", "5000000" or both with a comma.
+// Set parses a time such as "30s", a number of steps such as "5000000", or both with a comma.
 func (b *budgetFlag) Set(s string) error {
 	*b = budgetFlag{}
 	for _, part := range strings.Split(s, ",") {
@@ -75,12 +76,12 @@ func (b *budgetFlag) Set(s string) error {
 	return nil
 }
 
-// tiersFlag is the value of --tiers.
+// tiersFlag is the value of --tiers: the checking algorithms that may be used.
 type tiersFlag []verdict.Tier
 
 var allTiers = []verdict.Tier{verdict.Witness, verdict.Zones, verdict.Search}
 
-// String returns what Set takes.
+// String implements pflag.Value.
 func (t *tiersFlag) String() string {
 	var names []string
 	for _, tier := range *t {
@@ -89,10 +90,10 @@ func (t *tiersFlag) String() string {
 	return strings.Join(names, ",")
 }
 
-// Type names the value in the help.
+// Type implements pflag.Value.
 func (t *tiersFlag) Type() string { return "list" }
 
-// Set reads names with commas.
+// Set parses a comma-separated list of tier names.
 func (t *tiersFlag) Set(s string) error {
 	*t = nil
 	for _, name := range strings.Split(s, ",") {

@@ -10,21 +10,21 @@ import (
 	"github.com/spf13/pflag"
 )
 
-// emptyAllowedArguments names the arguments for which an empty one has a meaning. For the others it is what a
-// shell passes for a variable that is not set.
+// emptyAllowedArguments are the positional arguments that may be empty. Any other empty argument is
+// refused, because it usually comes from an unset shell variable.
 var emptyAllowedArguments = []string{"VALUE", "PREFIX"}
 
-// Args checks the number of arguments: between least and most, or any number when most is negative.
-// It refuses empty ones, see emptyAllowedArguments.
+// Args returns a validator that requires between least and most positional arguments. A negative
+// most means no upper limit. It also refuses empty arguments: see emptyAllowedArguments.
 func Args(least, most int) cobra.PositionalArgs {
-	return func(c *cobra.Command, given []string) error {
+	return func(c *cobra.Command, args []string) error {
 		switch {
-		case len(given) < least:
-			return Usagef(c, "%s is missing", ArgumentName(c, len(given)))
-		case most >= 0 && len(given) > most:
-			return Usagef(c, "%q is one argument too many", given[most])
+		case len(args) < least:
+			return Usagef(c, "%s is missing", ArgumentName(c, len(args)))
+		case most >= 0 && len(args) > most:
+			return Usagef(c, "%q is one argument too many", args[most])
 		}
-		for i, argument := range given {
+		for i, argument := range args {
 			if name := ArgumentName(c, i); argument == "" && !slices.Contains(emptyAllowedArguments, name) {
 				return Usagef(c, "%s is empty, as from a variable that is not set", name)
 			}
@@ -33,7 +33,8 @@ func Args(least, most int) cobra.PositionalArgs {
 	}
 }
 
-// ArgumentName finds the i-th argument in the usage line: KEY in `get KEY`.
+// ArgumentName returns the name of the i-th positional argument in the usage line, such as KEY in
+// `get KEY`.
 func ArgumentName(c *cobra.Command, i int) string {
 	words := strings.Fields(c.Use)[1:]
 	if i < len(words) {
@@ -42,7 +43,8 @@ func ArgumentName(c *cobra.Command, i int) string {
 	return "an argument"
 }
 
-// SetArgs sets the command line, and has the command that it names check it by rejectMisparsedWords.
+// SetArgs sets the command line of root. It also extends the argument validation of the selected
+// command with rejectMisparsedWords and warnOfNonUTF8, which need the raw words.
 func SetArgs(root *cobra.Command, line []string) {
 	root.SetArgs(line)
 	c, words, err := root.Find(line)
@@ -50,8 +52,8 @@ func SetArgs(root *cobra.Command, line []string) {
 		return // Execute reports an unknown command
 	}
 	checkArguments := c.Args
-	c.Args = func(c *cobra.Command, given []string) error {
-		wrong := checkArguments(c, given)
+	c.Args = func(c *cobra.Command, args []string) error {
+		wrong := checkArguments(c, args)
 		if err := rejectMisparsedWords(c, words, wrong != nil); err != nil {
 			return Usage(c, err)
 		}
@@ -62,10 +64,11 @@ func SetArgs(root *cobra.Command, line []string) {
 	}
 }
 
-// rejectMisparsedWords refuses command lines that pflag parses otherwise than their writer meant. It needs
-// the words as typed, because pflag does not report which of them were adjacent.
+// rejectMisparsedWords refuses command lines that pflag would parse differently from what the user
+// meant. It needs the raw words, because pflag does not report which words were adjacent.
+// argumentsWrong reports that the positional arguments have failed validation.
 func rejectMisparsedWords(c *cobra.Command, words []string, argumentsWrong bool) error {
-	position := 0 // of the next argument
+	position := 0 // the index of the next positional argument
 	for i := 0; i < len(words) && words[i] != "--"; i++ {
 		word, next := words[i], ""
 		if i+1 < len(words) {
@@ -81,21 +84,23 @@ func rejectMisparsedWords(c *cobra.Command, words []string, argumentsWrong bool)
 			position++
 		case strings.Contains(word, "="):
 		case f.NoOptDefVal == "":
-			// In `--dir $DIR --tls` an empty variable leaves no word.
+			// In `--dir $DIR --tls`, an empty variable makes --tls the value of --dir.
 			if lookupFlag(c, next) != nil {
 				return fmt.Errorf("%s has no value before %s: give one, or write %s=%s if that is the value",
 					word, next, word, next)
 			}
 			i++
 		case strings.EqualFold(next, "true") || strings.EqualFold(next, "false"):
-			// An argument may well be "true". An optional PREFIX would hide the mistake.
-			doubt := fmt.Errorf("%s %s reads %q as an argument: write %s=%s, or put arguments before flags",
+			// pflag reads `--flag true` as a flag and a positional argument. That may be intended,
+			// so it is an error only if the arguments are invalid. An optional PREFIX would
+			// silently absorb the word, so that case gets a warning.
+			mistake := fmt.Errorf("%s %s reads %q as an argument: write %s=%s, or put arguments before flags",
 				word, next, next, word, next)
 			if argumentsWrong {
-				return doubt
+				return mistake
 			}
 			if ArgumentName(c, position) == "PREFIX" {
-				fmt.Fprintln(c.ErrOrStderr(), "warning:", doubt)
+				fmt.Fprintln(c.ErrOrStderr(), "warning:", mistake)
 			}
 		}
 	}
@@ -114,15 +119,15 @@ func lookupFlag(c *cobra.Command, word string) *pflag.Flag {
 	return nil
 }
 
-// warnOfNonUTF8 warns of a name or path that JSON can't hold. Commands with --hex need no warning:
-// they print keys and values in base64.
+// warnOfNonUTF8 warns with --json if a word is not valid UTF-8, which JSON cannot represent.
+// Commands with the flag --hex need no warning, because they print keys and values in base64.
 func warnOfNonUTF8(c *cobra.Command, words []string) {
 	if !WantsJSON(c) || c.Flags().Lookup("hex") != nil {
 		return
 	}
 	for _, word := range words {
 		if word == "--" && c.ArgsLenAtDash() > 0 {
-			return // the command of `lock` follows
+			return // the remaining words are the child command of `lock`
 		}
 		if !utf8.ValidString(word) {
 			fmt.Fprintf(c.ErrOrStderr(), "warning: %q is not UTF-8: JSON shows U+FFFD for such bytes\n", word)
@@ -130,17 +135,19 @@ func warnOfNonUTF8(c *cobra.Command, words []string) {
 	}
 }
 
-// NoUnknownCommand is for commands that only hold others.
-func NoUnknownCommand(c *cobra.Command, given []string) error {
-	if len(given) == 0 {
+// NoUnknownCommand validates the arguments of a command that only groups subcommands. Any argument
+// is an unknown subcommand, and the error suggests similar names.
+func NoUnknownCommand(c *cobra.Command, args []string) error {
+	if len(args) == 0 {
 		return nil
 	}
-	c.SuggestionsMinimumDistance = 2 // edits; 0 would suggest only prefixes
-	err := fmt.Errorf("unknown command %q", given[0])
-	if near := c.SuggestionsFor(given[0]); len(near) > 0 {
+	c.SuggestionsMinimumDistance = 2 // an edit distance; 0 would suggest only prefixes
+	err := fmt.Errorf("unknown command %q", args[0])
+	if near := c.SuggestionsFor(args[0]); len(near) > 0 {
 		err = fmt.Errorf("%w, did you mean %s?", err, strings.Join(near, " or "))
 	}
 	return Usage(c, err)
 }
 
+// ShowHelp is the RunE of a command that only groups subcommands.
 func ShowHelp(c *cobra.Command, _ []string) error { return c.Help() }

@@ -11,11 +11,12 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// ErrReaderGone ends a command whose output is no longer read.
+// ErrReaderGone is the error of a command whose stdout has lost its reader. main responds to it
+// with ExitBySIGPIPE.
 var ErrReaderGone = errors.New("the reader of the output has exited")
 
-// cancelWhenReaderExits cancels with errReaderGone when stdout is a pipe or socket that has lost
-// its reader. A write would find that out, but a command that waits may never write again.
+// cancelWhenReaderExits calls cancel with ErrReaderGone when stdout is a pipe or socket whose
+// reader has gone. A write would detect that too, but a waiting command may never write again.
 func cancelWhenReaderExits(c *cobra.Command, cancel context.CancelCauseFunc) {
 	out, ok := c.OutOrStdout().(*os.File)
 	if !ok {
@@ -24,7 +25,8 @@ func cancelWhenReaderExits(c *cobra.Command, cancel context.CancelCauseFunc) {
 	if info, err := out.Stat(); err != nil || info.Mode()&(fs.ModeNamedPipe|fs.ModeSocket) == 0 {
 		return
 	}
-	// A pipe never has priority data. macOS reports a hangup only if some event is requested.
+	// macOS reports a hangup only if some event is requested. POLLPRI is harmless, because a pipe
+	// never has priority data.
 	fds := []unix.PollFd{{Fd: int32(out.Fd()), Events: unix.POLLPRI}}
 	go func() {
 		_, err := unix.Poll(fds, -1)
@@ -37,9 +39,10 @@ func cancelWhenReaderExits(c *cobra.Command, cancel context.CancelCauseFunc) {
 	}()
 }
 
-// RunWhileOutputIsRead runs the part of a command that may wait for long, and ends it when the reader of
-// its output exits. If f fails after a cancellation, the cause replaces its error. If it has
-// finished, that counts: `kv watch --limit 1 | head -1` succeeds.
+// RunWhileOutputIsRead calls f, the long-running part of a command, and cancels the command's
+// context when the reader of stdout exits. If f fails after a cancellation, the cause of the
+// cancellation replaces its error. If f succeeds, so does the command, as in `kv watch --limit 1 |
+// head -1`.
 func RunWhileOutputIsRead(c *cobra.Command, f func(cancel context.CancelCauseFunc) error) error {
 	ctx, cancel := context.WithCancelCause(c.Context())
 	defer cancel(nil)
@@ -52,8 +55,9 @@ func RunWhileOutputIsRead(c *cobra.Command, f func(cancel context.CancelCauseFun
 	return err
 }
 
-// ExitBySIGPIPE ends the process as a write to the broken pipe does, which is the only way to have
-// Go's runtime die of that signal. If the process survives, it returns the code that a shell shows.
+// ExitBySIGPIPE terminates the process by writing to its broken stdout, which is the only way to
+// make the Go runtime die of SIGPIPE. If the process survives, it returns the exit code that a
+// shell shows for that signal.
 func ExitBySIGPIPE(c *cobra.Command) int {
 	_, _ = c.OutOrStdout().Write([]byte{'\n'})
 	return 128 + int(syscall.SIGPIPE)

@@ -22,10 +22,12 @@ const (
 	TokenVariable     = "LOCKSTEP_TOKEN"     // the access token, instead of --token-file
 )
 
-// defaultEndpoints are the nodes of `lockstep up`: any one of them may be down.
+// defaultEndpoints are the gRPC addresses of the nodes of `lockstep up`. All three are listed
+// because any node may be down.
 var defaultEndpoints = []string{"127.0.0.1:9081", "127.0.0.1:9082", "127.0.0.1:9083"}
 
-// AddClientFlags gives a command that talks to nodes its --endpoint and --timeout.
+// AddClientFlags adds the flags of a command that connects to a cluster: --endpoint, --token-file,
+// the TLS flags, and --timeout with the given default.
 func AddClientFlags(c *cobra.Command, timeout time.Duration) {
 	c.Flags().StringSlice("endpoint", defaultEndpoints, "gRPC addresses of nodes, by comma or repeated (environment: "+EndpointsVariable+")")
 	c.Flags().Duration("timeout", timeout, "how long the command may take")
@@ -33,11 +35,12 @@ func AddClientFlags(c *cobra.Command, timeout time.Duration) {
 	input.Optional(c.Flags(), "token-file")
 	for _, f := range tlsFlags {
 		c.Flags().String(f.name, "", f.usage)
-		input.AllowEmpty(c.Flags(), f.name) // none, whatever the variable says
+		input.AllowEmpty(c.Flags(), f.name) // an empty flag overrides the variable
 	}
 }
 
-// tlsFlags are the client's side of TLS. Three of them are called like a node's settings, mean the same, and share their variables.
+// tlsFlags are the client's TLS flags. The first three have the same name, meaning and environment
+// variable as a setting of a node.
 var tlsFlags = []struct{ name, variable, usage string }{
 	{"tls-ca", "LOCKSTEP_TLS_CA", "use TLS, with nodes whose certificates these authorities signed (PEM file; environment: LOCKSTEP_TLS_CA)"},
 	{"tls-certificate", "LOCKSTEP_TLS_CERTIFICATE", "client certificate (PEM file; environment: LOCKSTEP_TLS_CERTIFICATE)"},
@@ -45,9 +48,10 @@ var tlsFlags = []struct{ name, variable, usage string }{
 	{"tls-server-name", "", "name in the nodes' certificates, if it is not the host of their addresses"},
 }
 
-// clientTLS is what the flags and variables say; nil without any: plain text.
+// clientTLS builds the TLS configuration from the flags and environment variables. It returns nil,
+// which means plain text, if none of them is set.
 func clientTLS(c *cobra.Command) (*tls.Config, error) {
-	given, on := map[string]string{}, false
+	args, on := map[string]string{}, false
 	for _, f := range tlsFlags {
 		value := c.Flag(f.name).Value.String()
 		if f.variable != "" {
@@ -59,16 +63,16 @@ func clientTLS(c *cobra.Command) (*tls.Config, error) {
 				return nil, Usagef(c, "--%s or %s: %w", f.name, f.variable, err)
 			}
 		}
-		given[f.name], on = value, on || value != ""
+		args[f.name], on = value, on || value != ""
 	}
 	if !on {
 		return nil, nil
 	}
-	secured, err := client.TLSFiles{CA: given["tls-ca"], Certificate: given["tls-certificate"], Key: given["tls-key"], ServerName: given["tls-server-name"]}.Config()
+	secured, err := client.TLSFiles{CA: args["tls-ca"], Certificate: args["tls-certificate"], Key: args["tls-key"], ServerName: args["tls-server-name"]}.Config()
 	return secured, Usage(c, err)
 }
 
-// loadToken reads the file that --token-file names, else the variable.
+// loadToken returns the access token from --token-file, or else from TokenVariable.
 func loadToken(c *cobra.Command) (string, error) {
 	file, err := c.Flags().GetString("token-file")
 	if err != nil {
@@ -91,7 +95,8 @@ func loadToken(c *cobra.Command) (string, error) {
 	return token, nil
 }
 
-// readTokenFile reads no more than shows that a file is too long.
+// readTokenFile reads at most one byte more than the longest token, which is enough to detect a
+// wrong file.
 func readTokenFile(file string) ([]byte, error) {
 	f, err := os.Open(file)
 	if err != nil {
@@ -101,7 +106,9 @@ func readTokenFile(file string) ([]byte, error) {
 	return io.ReadAll(io.LimitReader(f, input.TokenBytesMax+1))
 }
 
-// Endpoints are the addresses to ask, and how; TLS may follow from either.
+// Endpoints returns the nodes' addresses as host:port, from --endpoint, EndpointsVariable or the
+// default. It also returns the TLS configuration, because the scheme of an address can enable TLS,
+// as the TLS flags do.
 func Endpoints(c *cobra.Command) ([]string, *tls.Config, error) {
 	texts, err := c.Flags().GetStringSlice("endpoint")
 	if err != nil {
@@ -111,7 +118,8 @@ func Endpoints(c *cobra.Command) ([]string, *tls.Config, error) {
 	if value := os.Getenv(EndpointsVariable); !c.Flags().Changed("endpoint") && value != "" {
 		name, texts = EndpointsVariable, []string{value}
 	} else if !c.Flags().Changed("endpoint") && os.Getenv("LOCKSTEP_ENDPOINT") != "" {
-		// The flag's name suggests this variable. Ignoring it would send writes to another cluster.
+		// The flag's name suggests the singular for the variable. Silently ignoring that mistake
+		// would send writes to another cluster.
 		return nil, nil, Usagef(c, "LOCKSTEP_ENDPOINT is not read: set "+EndpointsVariable)
 	}
 	secured, err := clientTLS(c)
@@ -128,6 +136,7 @@ func Endpoints(c *cobra.Command) ([]string, *tls.Config, error) {
 	return addresses, secured, nil
 }
 
+// Timeout returns the value of --timeout, which must be positive.
 func Timeout(c *cobra.Command) (time.Duration, error) {
 	timeout, err := c.Flags().GetDuration("timeout")
 	if err == nil && timeout <= 0 {
@@ -139,6 +148,7 @@ func Timeout(c *cobra.Command) (time.Duration, error) {
 	return timeout, nil
 }
 
+// TimeoutContext returns the command's context, limited by --timeout.
 func TimeoutContext(c *cobra.Command) (context.Context, context.CancelFunc, error) {
 	timeout, err := Timeout(c)
 	if err != nil {
@@ -148,7 +158,8 @@ func TimeoutContext(c *cobra.Command) (context.Context, context.CancelFunc, erro
 	return ctx, cancel, nil
 }
 
-// WithClient calls f with a client and a deadline, and gives its error an exit code.
+// WithClient calls f with a client and a context that --timeout limits, and gives the error of f an
+// exit code. The adjust functions may change the client's configuration.
 func WithClient(c *cobra.Command, f func(context.Context, *client.Client) error,
 	adjust ...func(*client.Config)) error {
 	return WithLongLivedClient(c, func(_ context.Context, cl *client.Client) error {
@@ -161,7 +172,8 @@ func WithClient(c *cobra.Command, f func(context.Context, *client.Client) error,
 	}, adjust...)
 }
 
-// ClientConfig reads the flags that say which cluster to use, how, and how long a request may take.
+// ClientConfig returns the addresses, TLS configuration, token and request timeout that the flags
+// and environment variables specify.
 func ClientConfig(c *cobra.Command) (o client.Config, err error) {
 	if o.Addresses, o.TLS, err = Endpoints(c); err != nil {
 		return o, err
@@ -173,14 +185,16 @@ func ClientConfig(c *cobra.Command) (o client.Config, err error) {
 	return o, err
 }
 
-// WithLongLivedClient is withClient for commands that go on for as long as the cluster answers: --timeout bounds each of their requests.
+// WithLongLivedClient is like WithClient, but --timeout limits each request instead of the entire
+// command. It is for commands that run as long as the cluster responds.
 func WithLongLivedClient(c *cobra.Command, f func(context.Context, *client.Client) error,
 	adjust ...func(*client.Config)) error {
 	o, err := ClientConfig(c)
 	if err != nil {
 		return err
 	}
-	// A write opens a session, one round trip more, so that an answer that is lost to a failover does not make it unknown.
+	// Sessions stay enabled, although opening a session costs the first write a round trip. With a
+	// session, a response that is lost in a failover does not leave the write's outcome unknown.
 	o.RequestBytesMax = RequestBytesMax
 	for _, change := range adjust {
 		change(&o)
@@ -193,7 +207,9 @@ func WithLongLivedClient(c *cobra.Command, f func(context.Context, *client.Clien
 	return ClientError(f(c.Context(), cl))
 }
 
-// RequestBytesMax leaves the judgment to the cluster, whose bounds can be raised to this.
+// RequestBytesMax is the largest request that any cluster can be configured to accept. The commands
+// allow this size, and leave it to the cluster to enforce its actual limit.
 const RequestBytesMax = 16<<20 + 128<<10
 
+// DefaultTimeout is the default of --timeout for the commands that read and write keys.
 const DefaultTimeout = 10 * time.Second

@@ -11,12 +11,14 @@ import (
 	"github.com/spf13/cobra"
 )
 
-// Usage marks an error of the command line itself.
+// Usage marks err as a mistake in the command line: it gets the code exit.Usage and a hint to read
+// the help. It returns nil if err is nil.
 func Usage(c *cobra.Command, err error) error {
 	return exit.Wrap(exit.Usage, fmt.Sprintf("see `%s --help`", c.CommandPath()), err)
 }
 
-// TrimErrorPrefix drops the name that main prints already.
+// TrimErrorPrefix removes "lockstep: " from the beginning of an error, because main prints that
+// prefix itself.
 func TrimErrorPrefix(err error) error {
 	if text, ok := strings.CutPrefix(err.Error(), "lockstep: "); ok {
 		return errors.New(text)
@@ -24,7 +26,8 @@ func TrimErrorPrefix(err error) error {
 	return err
 }
 
-// ClientError gives an error of the client its exit code. The client's texts say what to do next.
+// ClientError gives an error of the Go client its exit code. It adds no hint, because the client's
+// messages already contain one. Other errors are returned unchanged.
 func ClientError(err error) error {
 	var refused *client.RefusedError
 	code := exit.Failure

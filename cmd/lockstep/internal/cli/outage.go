@@ -15,41 +15,45 @@ import (
 	"github.com/spf13/cobra"
 )
 
-// OutageQuietTime is how long a command waits before it says so. Most failovers are shorter.
+// OutageQuietTime is how long an outage must last before it is reported. Most failovers are
+// shorter.
 const OutageQuietTime = time.Second
 
-// OutageLog reports on stderr that a command waits for the cluster: once for each reason in an
-// outage, and once when the outage is over. It is safe for concurrent use.
+// OutageLog reports on stderr that a command is waiting for an unavailable cluster. It prints a
+// line for each distinct reason during an outage, and a line when the outage is over. It is safe
+// for concurrent use.
 type OutageLog struct {
-	out    io.Writer
-	json   bool
-	Advice map[client.Reason]string // appended to the line of a reason
+	out  io.Writer
+	json bool
+	// Advice holds text that is appended to the line for a reason.
+	Advice map[client.Reason]string
 
 	mu          sync.Mutex
-	since       time.Time       // of the outage; zero: there is none
-	reported    []client.Reason // in this outage
+	since       time.Time       // the start of the current outage, or zero
+	reported    []client.Reason // the reasons printed during this outage
 	lastRetry   client.Retry
-	waitMax     time.Duration // 0: no limit
-	giveUpTimer *time.Timer   // runs during an outage; nil without a limit
+	waitMax     time.Duration // 0 means no limit
+	giveUpTimer *time.Timer   // runs during an outage; nil without waitMax
 }
 
-// outageEvent is a line of outageLog with --json.
+// outageEvent is the line that an OutageLog prints with --json.
 type outageEvent struct {
-	Event        string `json:"event"` // waiting, resumed
+	Event        string `json:"event"` // "waiting" or "resumed"
 	Reason       string `json:"reason,omitempty"`
 	Node         string `json:"node,omitempty"`
 	Message      string `json:"message,omitempty"`
 	WaitedMillis int64  `json:"waited_millis,omitempty"`
 }
 
+// NewOutageLog returns a log that writes to the command's stderr.
 func NewOutageLog(c *cobra.Command) *OutageLog {
 	return &OutageLog{out: c.ErrOrStderr(), json: WantsJSON(c)}
 }
 
-// attach has a client report to the log.
+// Attach configures a client to report its retries to the log.
 func (l *OutageLog) Attach(o *client.Config) { o.OnRetry, o.OnResume = l.OnRetry, l.OnResume }
 
-// limit cancels a context when a single outage has lasted for waitMax.
+// CancelAfter makes the log call cancel when a single outage has lasted for waitMax.
 func (l *OutageLog) CancelAfter(waitMax time.Duration, cancel context.CancelCauseFunc) {
 	l.waitMax = waitMax
 	l.giveUpTimer = time.AfterFunc(time.Hour, func() {
@@ -61,6 +65,7 @@ func (l *OutageLog) CancelAfter(waitMax time.Duration, cancel context.CancelCaus
 	l.giveUpTimer.Stop()
 }
 
+// OnRetry records a failed attempt, which begins or continues an outage.
 func (l *OutageLog) OnRetry(r client.Retry) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -78,6 +83,7 @@ func (l *OutageLog) OnRetry(r client.Retry) {
 		"waiting for the cluster: "+r.String()+l.Advice[r.Reason])
 }
 
+// OnResume records that the outage is over.
 func (l *OutageLog) OnResume() {
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -91,7 +97,8 @@ func (l *OutageLog) OnResume() {
 	l.since, l.reported = time.Time{}, nil
 }
 
-// print ignores errors: the command's work does not depend on stderr.
+// print writes e with --json, and otherwise text. It ignores write errors, because the command's
+// work does not depend on stderr.
 func (l *OutageLog) print(e outageEvent, text string) {
 	if l.json {
 		_ = json.NewEncoder(l.out).Encode(e)
@@ -100,8 +107,8 @@ func (l *OutageLog) print(e outageEvent, text string) {
 	fmt.Fprintln(l.out, exit.OneLine(text))
 }
 
-// ShouldRetry says whether a long-running command repeats a call that has failed. It does if the call
-// only ran out of time, and the user has not chosen that time.
+// ShouldRetry reports whether a long-running command should repeat a failed call. That is the case
+// if the call only timed out, and the user has not set --timeout.
 func ShouldRetry(ctx context.Context, c *cobra.Command, err error) bool {
 	return errors.Is(err, context.DeadlineExceeded) && ctx.Err() == nil && !c.Flags().Changed("timeout")
 }

@@ -15,20 +15,23 @@ import (
 	"golang.org/x/term"
 )
 
+// WantsJSON reports whether the boolean flag --json is set.
 func WantsJSON(c *cobra.Command) bool {
 	on, err := c.Flags().GetBool("json")
 	return err == nil && on
 }
 
+// PrintJSON prints v to the command's stdout as one line of JSON.
 func PrintJSON(c *cobra.Command, v any) error { return json.NewEncoder(c.OutOrStdout()).Encode(v) }
 
-// IsTerminal says whether a person is at the other end.
+// IsTerminal reports whether stream is a file that is connected to a terminal.
 func IsTerminal(stream any) bool {
 	f, ok := stream.(*os.File)
 	return ok && term.IsTerminal(int(f.Fd()))
 }
 
-// ProgramName is how this program was called, so that a command which is printed can be copied.
+// ProgramName returns the name by which the user invoked this program, so that printed command
+// lines can be pasted into a shell.
 func ProgramName() string {
 	if strings.ContainsRune(os.Args[0], filepath.Separator) {
 		return os.Args[0]
@@ -36,8 +39,9 @@ func ProgramName() string {
 	return "lockstep"
 }
 
-// QueueOutput is for commands that run as long as a cluster does: from now on nothing that they print, their last error included, waits for a
-// reader that hangs, and one that has exited doesn't end them by SIGPIPE.
+// QueueOutput replaces stdout and stderr with non-blocking queues. It is for commands that run as
+// long as a cluster does. Afterwards no output, not even the final error, waits for a stalled
+// reader, and a reader that exits does not kill the process with SIGPIPE.
 func QueueOutput(c *cobra.Command) (out, errs *linequeue.Queue) {
 	signal.Ignore(syscall.SIGPIPE)
 	out, errs = linequeue.New(c.OutOrStdout()), linequeue.New(c.ErrOrStderr())
@@ -46,7 +50,7 @@ func QueueOutput(c *cobra.Command) (out, errs *linequeue.Queue) {
 	return out, errs
 }
 
-// FlushOutput writes what the queues hold that `serve` and `up` put before stdout and stderr, see queueOutput.
+// FlushOutput flushes those streams that are queues, such as the queues of QueueOutput.
 func FlushOutput(streams ...io.Writer) {
 	for _, s := range streams {
 		if q, ok := s.(*linequeue.Queue); ok {

@@ -29,7 +29,8 @@ func applyFlagRules(c *cobra.Command) {
 	}
 }
 
-// makeBuiltinsStrict makes cobra's own commands end with a usage error, as ours do, when they are asked for something unknown.
+// makeBuiltinsStrict makes cobra's commands `help` and `completion` return a usage error for
+// unknown arguments, as all other commands do.
 func makeBuiltinsStrict(root *cobra.Command) {
 	root.InitDefaultHelpCmd()
 	root.InitDefaultCompletionCmd()
@@ -46,7 +47,7 @@ func makeBuiltinsStrict(root *cobra.Command) {
 	}
 }
 
-// runHelp shows the help of the command that the words name.
+// runHelp implements `lockstep help COMMAND...`.
 func runHelp(help *cobra.Command, words []string) error {
 	c, rest, err := help.Root().Find(words)
 	if c == nil {
@@ -55,16 +56,18 @@ func runHelp(help *cobra.Command, words []string) error {
 	if len(rest) > 0 {
 		return NoUnknownCommand(c, rest)
 	}
-	c.InitDefaultHelpFlag() // so that it is listed
+	c.InitDefaultHelpFlag() // so that the help lists --help
 	return c.Help()
 }
 
-// parserDetails are the parts of a flag's error that only tell how it was parsed.
+// parserDetails matches the prefixes that packages strconv and time add to the error of a flag.
+// They mean nothing to a user.
 var parserDetails = regexp.MustCompile(`strconv\.\w+: parsing "[^"]*": |time: `)
 
+// simplifyFlagError rewrites an error of pflag for the user.
 func simplifyFlagError(err error) error {
 	text := parserDetails.ReplaceAllString(err.Error(), "")
-	if strings.HasPrefix(text, "unknown shorthand flag") { // such as the value -1
+	if strings.HasPrefix(text, "unknown shorthand flag") { // for example, the argument -1
 		text += ": write -- before arguments that begin with a dash"
 	}
 	return errors.New(text)

@@ -9,8 +9,8 @@ import (
 	"github.com/spf13/cobra"
 )
 
-// StopSignals are those that end a command which runs for long. SIGHUP is left ignored if it was at the start, as nohup has it, so that the
-// command outlives its terminal.
+// StopSignals returns the signals that stop a long-running command. It omits SIGHUP if that signal
+// was ignored at startup, as under nohup, so that the command outlives its terminal.
 func StopSignals() []os.Signal {
 	signals := []os.Signal{os.Interrupt, syscall.SIGTERM}
 	if !signal.Ignored(syscall.SIGHUP) {

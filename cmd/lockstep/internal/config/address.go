@@ -14,16 +14,17 @@ import (
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/input"
 )
 
-// tlsFileKeys are set together, or none of them.
+// tlsFileKeys are the settings that enable TLS. Either all or none of them must be set.
 var tlsFileKeys = []string{"tls.certificate", "tls.key", "tls.ca"}
 
-// fileKeys are the settings that name a file.
+// fileKeys are the settings whose value is the path of a file.
 var fileKeys = append([]string{"server.access-file"}, tlsFileKeys...)
 
-// defaultPorts are those of addresses that are given without one.
+// defaultPorts maps each address setting to the port that is used if the user gives none.
 var defaultPorts = map[string]string{"http-address": "8081", "grpc-address": "9081", "peer-address": "16801", "admin-address": "16901", "etcd-address": "2379"}
 
-// parseAddress reads the address of a setting as people type it. host.Config validates an empty one.
+// parseAddress normalizes the value of the address setting key to host:port. An empty value is left
+// for host.Config.Validate to check.
 func parseAddress(text, key string) (string, error) {
 	if text == "" {
 		return "", nil
@@ -32,10 +33,10 @@ func parseAddress(text, key string) (string, error) {
 	return e.Address, err
 }
 
-// urlScheme finds the schemes of addresses that say whether to speak TLS.
+// urlScheme matches an http or grpc scheme in an address, and captures the "s" that asks for TLS.
 var urlScheme = regexp.MustCompile(`(?i)(?:^|[^a-z])(?:http|grpc)(s?)://`)
 
-// checkSchemes refuses addresses whose scheme contradicts the settings of TLS.
+// checkSchemes refuses an address whose scheme contradicts the TLS settings.
 func (e Effective) checkSchemes() error {
 	for _, s := range Settings() {
 		for _, asked := range urlScheme.FindAllStringSubmatch(e.addresses[s.Key], -1) {
@@ -53,14 +54,15 @@ func (e Effective) checkSchemes() error {
 	return nil
 }
 
-// isNodeDir says that a directory is a node's.
+// isNodeDir reports whether dir holds the data of a node, even corrupt data.
 func isNodeDir(dir string) bool {
 	_, err := storage.Inspect(vfs.OS(), dir)
 	return !errors.Is(err, fs.ErrNotExist)
 }
 
-// normalizeClusterName reads the cluster's name. Earlier releases took quotes around it for a part of it: a directory that was made so keeps its name.
-// So does one whose name is not UTF-8, which gRPC can't send and a new cluster must not have.
+// normalizeClusterName removes quotes and blanks around the cluster's name, and refuses a name that
+// is not UTF-8, which gRPC cannot send. Earlier releases took the name literally. If the data
+// directory was created with the literal name, that name is kept in both cases.
 func (e *Effective) normalizeClusterName() error {
 	name := input.Unquote(e.Config.Cluster)
 	if name == e.Config.Cluster && utf8.ValidString(name) {
@@ -76,7 +78,8 @@ func (e *Effective) normalizeClusterName() error {
 	return nil
 }
 
-// literalDataDirWarning says that the data directory is one that an earlier release made by taking its name literally; empty otherwise.
+// literalDataDirWarning returns a warning if data-dir is used literally, such as with an unexpanded
+// ~, because an earlier release created the directory under that name. Otherwise it returns "".
 func (e Effective) literalDataDirWarning() string {
 	today, literal := input.WasTakenLiterally(e.Config.DataDir)
 	if !literal {

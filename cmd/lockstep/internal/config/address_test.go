@@ -11,7 +11,8 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// Every setting is understood from a file that `docker run --env-file` passes on, which keeps quotes, and with Windows' line ends.
+// Every setting is understood from a file that `docker run --env-file` passes on, which keeps
+// quotes, and with Windows' line ends.
 func TestQuotesAndBlanksAroundEverySetting(t *testing.T) {
 	t.Chdir(t.TempDir())
 	for _, s := range Settings() {

@@ -8,6 +8,7 @@ import (
 	"github.com/spf13/cobra"
 )
 
+// NewCommand returns `lockstep config` with its subcommands.
 func NewCommand() *cobra.Command {
 	c := &cobra.Command{
 		Use:   "config",

@@ -49,7 +49,8 @@ func readYAML(t *testing.T, name string, into any) {
 	require.NoError(t, yaml.Unmarshal(text, into))
 }
 
-// The compose file configures three nodes that agree, and publishes each where the others say that it is.
+// The compose file configures three nodes that agree, and publishes each where the others say that
+// it is.
 func TestComposeConfiguresNodes(t *testing.T) {
 	var compose struct {
 		Services map[string]struct {

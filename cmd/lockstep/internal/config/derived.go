@@ -6,8 +6,9 @@ import (
 	"github.com/lockstepdb/lockstep/kv"
 )
 
-// resolveDerivedDefaults replaces the zeros that stand for something else, as a node does when it starts, and says by key what they stand for.
-// A limit that the machine does not tell stays zero: the node says so when it starts.
+// resolveDerivedDefaults replaces each zero that means "derive the value" with the value that a
+// node would use. The map explains each replaced value, by key. If the machine's memory size is
+// unknown, the limits that depend on it stay zero; a node reports that when it starts.
 func resolveDerivedDefaults(c host.Config) (host.Config, map[string]string) {
 	c, why, _ := c.WithinMemory()
 	if c.Raft.LeaseDrift == 0 {

@@ -12,23 +12,28 @@ import (
 
 const environmentPrefix = "LOCKSTEP_"
 
-// Variables that are not settings of a node, and that the commands read themselves.
+// These environment variables have the prefix of a node's settings, but are not settings.
 const (
-	FileVariable   = "LOCKSTEP_CONFIG" // the configuration file, like --config
-	JoinedVariable = "LOCKSTEP_JOINED" // ids of nodes that joined, by the place that LOCKSTEP_NODE names: see rename
-	LockVariable   = "LOCKSTEP_LOCK"   // for the command of `lockstep lock`, which may be a node
-	FenceVariable  = "LOCKSTEP_LOCK_REVISION"
+	FileVariable = "LOCKSTEP_CONFIG" // the configuration file, like --config
+	// JoinedVariable lists the ids of the nodes that joined later: see applyJoinedIDs.
+	JoinedVariable = "LOCKSTEP_JOINED"
+	// `lockstep lock` sets LockVariable to the lock's name and FenceVariable to its fencing token.
+	// They are listed here because its child command may be a node.
+	LockVariable  = "LOCKSTEP_LOCK"
+	FenceVariable = "LOCKSTEP_LOCK_REVISION"
 )
 
-// nonSettingVariables are those above.
+// nonSettingVariables are the LOCKSTEP_* variables that loadEnvironment skips.
 var nonSettingVariables = []string{FileVariable, cli.EndpointsVariable, cli.TokenVariable, JoinedVariable, LockVariable, FenceVariable}
 
-// injectedVariable matches the variables that Kubernetes adds to every container for a service whose name is "lockstep" or
-// begins with "lockstep-": NAME_SERVICE_HOST, NAME_SERVICE_PORT, NAME_SERVICE_PORT_PORTNAME, and those of
-// Docker-style links, NAME_PORT_8081_TCP with its _PROTO, _PORT and _ADDR.
+// injectedVariable matches the variables that Kubernetes adds to every container for a service
+// whose name is "lockstep" or begins with "lockstep-": NAME_SERVICE_HOST, NAME_SERVICE_PORT,
+// NAME_SERVICE_PORT_PORTNAME, and those of Docker-style links, NAME_PORT_8081_TCP with its _PROTO,
+// _PORT and _ADDR.
 var injectedVariable = regexp.MustCompile(`^LOCKSTEP_([A-Z0-9_]+_)?(SERVICE_HOST|SERVICE_PORT(_[A-Z0-9_]+)?|PORT_[0-9]+_(TCP|UDP|SCTP)(_(PROTO|PORT|ADDR))?)$`)
 
-// injectedPort is NAME_PORT, which Kubernetes sets to an address. With any other value it is a user's mistake.
+// injectedPort and injectedPortValue match the variable NAME_PORT, which Kubernetes sets to an
+// address such as tcp://10.0.0.1:8081. With any other value, the variable is a user's mistake.
 var (
 	injectedPort      = regexp.MustCompile(`^LOCKSTEP_([A-Z0-9_]+_)?PORT$`)
 	injectedPortValue = regexp.MustCompile(`^(tcp|udp|sctp)://`)
@@ -38,12 +43,12 @@ func isInjected(name, value string) bool {
 	return injectedVariable.MatchString(name) || injectedPort.MatchString(name) && injectedPortValue.MatchString(value)
 }
 
-// loadEnvironment reads the LOCKSTEP_* variables. An empty variable counts as not set, because that is what
-// templates of compose files leave behind.
+// loadEnvironment reads the LOCKSTEP_* variables. An empty variable counts as unset, because
+// templates of Compose files produce empty variables for omitted values.
 func loadEnvironment(settings []Setting, environ []string) (layer, error) {
 	l := newLayer()
 	sorted := append([]string(nil), environ...)
-	sort.Strings(sorted) // so that the first error is always the same one
+	sort.Strings(sorted) // makes the first error deterministic
 	for _, pair := range sorted {
 		name, value, _ := strings.Cut(pair, "=")
 		if !strings.HasPrefix(name, environmentPrefix) || input.Unquote(value) == "" || slices.Contains(nonSettingVariables, name) {
@@ -62,7 +67,7 @@ func loadEnvironment(settings []Setting, environ []string) (layer, error) {
 	return l, nil
 }
 
-// splitList cuts a variable or a flag into the texts of a list.
+// splitList splits the value of a list setting at commas. Any other setting yields one element.
 func (s Setting) splitList(value string) []string {
 	if s.kind == listKind {
 		return strings.Split(input.Unquote(value), ",")

@@ -61,7 +61,7 @@ func (s Setting) exampleComment() string {
 	return c + formatValue(printableValue(v))
 }
 
-// yamlValue follows the colon behind a key.
+// yamlValue formats a value as the YAML text that follows the colon of its key.
 func yamlValue(v reflect.Value) string {
 	switch x := v.Interface().(type) {
 	case []host.Peer:

@@ -13,10 +13,12 @@ import (
 	"go.yaml.in/yaml/v3"
 )
 
-// fileBytesMax bounds what is read as a configuration: a wrong path must not fill the memory.
+// fileBytesMax limits the size of a configuration file, so that a wrong path cannot exhaust the
+// memory.
 const fileBytesMax = 1 << 20
 
-// loadFile reads a YAML file. It walks the parsed nodes itself, because only they know the lines that errors name.
+// loadFile reads a YAML configuration file. It walks the YAML syntax tree itself, because only the
+// tree has the line numbers for error messages.
 func loadFile(settings []Setting, path string) (layer, error) {
 	text, err := readBounded(path)
 	if err != nil {
@@ -25,7 +27,7 @@ func loadFile(settings []Setting, path string) (layer, error) {
 	var doc yaml.Node
 	decoder := yaml.NewDecoder(bytes.NewReader(text))
 	if err := decoder.Decode(&doc); err != nil {
-		if errors.Is(err, io.EOF) { // empty, or comments only
+		if errors.Is(err, io.EOF) { // the file is empty or has only comments
 			return newLayer(), nil
 		}
 		return layer{}, &Error{Place: path, Reason: strings.TrimPrefix(textfile.ExplainYAML(text, err).Error(), "yaml: ")}
@@ -56,7 +58,7 @@ func readBounded(path string) ([]byte, error) {
 	return textfile.Decode(text)
 }
 
-// errorWithoutPath strips the path that the operating system's errors repeat.
+// errorWithoutPath returns the text of err without the file's path, which the caller prints.
 func errorWithoutPath(err error) string {
 	if e := (*os.PathError)(nil); errors.As(err, &e) {
 		return e.Err.Error()
@@ -64,6 +66,7 @@ func errorWithoutPath(err error) string {
 	return err.Error()
 }
 
+// fileLoader collects the settings of a YAML file into a layer.
 type fileLoader struct {
 	path     string
 	settings []Setting
@@ -72,7 +75,8 @@ type fileLoader struct {
 
 func (f *fileLoader) position(n *yaml.Node) string { return fmt.Sprintf("%s:%d", f.path, n.Line) }
 
-// loadMapping takes the mapping n, whose keys follow prefix.
+// loadMapping loads the YAML mapping n. prefix is the name of its section with a final dot, or
+// empty at the top level.
 func (f *fileLoader) loadMapping(prefix string, n *yaml.Node) error {
 	n = resolveAlias(n)
 	if isNull(n) {
@@ -85,7 +89,9 @@ func (f *fileLoader) loadMapping(prefix string, n *yaml.Node) error {
 	for i := 0; i+1 < len(n.Content); i += 2 {
 		name, value := n.Content[i], resolveAlias(n.Content[i+1])
 		key := prefix + name.Value
-		if _, set := f.layer.origins[key]; set || seen[key] { // also as raft.tick and in the section raft
+		// A key is also a duplicate if it appears both as raft.tick and as tick in the section
+		// raft.
+		if _, set := f.layer.origins[key]; set || seen[key] {
 			return &Error{Place: f.position(name), Key: key, Reason: "it is set twice"}
 		}
 		seen[key] = true
@@ -119,7 +125,7 @@ func (f *fileLoader) isSection(key string) bool {
 	return false
 }
 
-// loadSetting takes one setting. A key without a value counts as not set.
+// loadSetting loads the value n of one setting. A key without a value counts as unset.
 func (f *fileLoader) loadSetting(s Setting, name, n *yaml.Node) error {
 	if isNull(n) {
 		return nil
@@ -130,7 +136,7 @@ func (f *fileLoader) loadSetting(s Setting, name, n *yaml.Node) error {
 		return f.layer.set(s, origin, []string{n.Value})
 	case s.kind == scalarKind:
 		return &Error{Place: f.position(n), Key: s.Key, Reason: "one value is expected, a " + s.Type()}
-	case n.Kind == yaml.ScalarNode: // as a flag or a variable has it
+	case n.Kind == yaml.ScalarNode: // a list may be one string, as in a flag or variable
 		texts := s.splitList(n.Value)
 		if _, err := s.parseTexts(texts); err == nil {
 			return f.layer.set(s, origin, texts)
@@ -150,7 +156,7 @@ func (f *fileLoader) loadSetting(s Setting, name, n *yaml.Node) error {
 	return f.layer.set(s, origin, texts)
 }
 
-// listItemText gives an element of a list the form that the flag has.
+// listItemText converts an element of a YAML list to the syntax of the corresponding flag.
 func (f *fileLoader) listItemText(s Setting, n *yaml.Node) (string, error) {
 	if s.kind != peersKind || n.Kind == yaml.ScalarNode {
 		if n.Kind != yaml.ScalarNode {

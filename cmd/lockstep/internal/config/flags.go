@@ -8,12 +8,13 @@ import (
 	"github.com/spf13/pflag"
 )
 
-// AddFlags gives the flag set --config and one flag for every setting.
+// AddFlags adds --config and a flag for every setting.
 func AddFlags(flags *pflag.FlagSet) {
 	input.PathVarP(flags, new(string), "config", "c", "", "YAML file of settings (environment: "+FileVariable+")")
 	defaults := defaultTexts()
 	for _, s := range Settings() {
-		usage := strings.ReplaceAll(s.Usage, "`", "") // pflag takes what is in backquotes for the name of the value
+		// pflag would take text in backquotes for the name of the flag's value.
+		usage := strings.ReplaceAll(s.Usage, "`", "")
 		if s.Range != "" {
 			usage += " (" + s.Range + ")"
 		}
@@ -22,15 +23,16 @@ func AddFlags(flags *pflag.FlagSet) {
 			f.NoOptDefVal = "true"
 		}
 	}
-	// Empty switches these off, whatever a variable or the file says.
+	// An empty value disables these settings, and overrides the environment and the file.
 	input.AllowEmpty(flags, "admin-address", "etcd-address", "tls-certificate", "tls-key", "tls-ca",
 		"server-access-file", "server-cors-origin", "tracing-endpoint")
 }
 
-// flagValue keeps what the user wrote. It is parsed with the other layers, so that all errors read alike.
+// flagValue is the pflag.Value of a setting. It keeps the raw text, which is parsed together with
+// the other layers, so that errors have the same form for all layers.
 type flagValue struct {
 	setting     Setting
-	defaultText string // the default, for help
+	defaultText string // shown in the help
 	texts       []string
 }
 
@@ -49,7 +51,7 @@ func (v *flagValue) Set(text string) error {
 		texts = v.setting.splitList(text)
 	}
 	if v.setting.kind == scalarKind {
-		v.texts = nil // the last one counts
+		v.texts = nil // the last value of a repeated flag wins
 	}
 	if _, err := v.setting.parseTexts(texts); err != nil {
 		return err
@@ -71,7 +73,8 @@ func loadFlags(flags *pflag.FlagSet) (layer, error) {
 	return l, failed
 }
 
-// configFilePath of the configuration file: the flag, else the variable, else none.
+// configFilePath returns the path of the configuration file from --config, or else from
+// FileVariable. It returns "" if neither is set.
 func configFilePath(flags *pflag.FlagSet, environ []string) (string, error) {
 	if flags != nil && flags.Changed("config") {
 		p, err := flags.GetString("config")
@@ -87,7 +90,7 @@ func configFilePath(flags *pflag.FlagSet, environ []string) (string, error) {
 	return p, err
 }
 
-// lookupVariable is the last value of a variable; empty if it is not set.
+// lookupVariable returns the last value of an environment variable, or "" if it is unset.
 func lookupVariable(environ []string, name string) (value string) {
 	for _, pair := range environ {
 		if n, v, _ := strings.Cut(pair, "="); n == name {

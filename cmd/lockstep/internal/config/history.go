@@ -7,9 +7,10 @@ import (
 	"github.com/lockstepdb/lockstep/kv"
 )
 
-// applyLegacyHistoryLimits gives an operator who sets a limit of the history what releases before version 4 of
-// the data did: these two limits only, and the earlier default for the time. Package host can't
-// see whether a setting with the default's value was chosen.
+// applyLegacyHistoryLimits keeps the meaning that kv.history-bytes and kv.history-time had before
+// data version 4, for operators who set either of them. It turns kv.history-fixed on, so that only
+// these two limits apply, and restores the earlier default of kv.history-time. Package host cannot
+// do this, because it cannot see whether a value that equals the default was set explicitly.
 func (e *Effective) applyLegacyHistoryLimits() {
 	const bytes, age, fixed = "kv.history-bytes", "kv.history-time", "kv.history-fixed"
 	if o := e.Origins[bytes]; o.Layer > e.Origins[fixed].Layer && e.Origins[age].Layer == Default {

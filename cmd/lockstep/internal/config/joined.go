@@ -8,10 +8,11 @@ import (
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/input"
 )
 
-// joinedIDs is JoinedVariable, read: the ids of the nodes that joined, by place.
+// joinedIDs is the parsed JoinedVariable. It maps a place, the id that the configuration gives a
+// node, to the id with which the node at that place has joined.
 type joinedIDs map[uint64]uint64
 
-// parseJoined reads PLACE=ID, more of them by comma.
+// parseJoined parses a comma-separated list of PLACE=ID.
 func parseJoined(text string) (joinedIDs, error) {
 	j, ids := joinedIDs{}, map[uint64]bool{}
 	text = input.Unquote(text)
@@ -30,12 +31,13 @@ func parseJoined(text string) (joinedIDs, error) {
 	return j, nil
 }
 
-// applyJoinedIDs gives the nodes that joined their ids. A StatefulSet's pods have one template: each takes its place, which is the number of its pod, for its
-// id, although the node that runs there may have replaced another, whose id is spent.
+// applyJoinedIDs replaces the configured ids of nodes that joined later with their real ids. The
+// pods of a Kubernetes StatefulSet share one template, so each pod derives its id from its ordinal.
+// But a pod may replace a removed node, and the id of a removed node can never be used again.
 func (e *Effective) applyJoinedIDs(j joinedIDs) {
 	for i, p := range e.Config.Peers {
 		if id, ok := j[p.Node]; ok {
-			e.Config.Peers[i].Node = id // it has the address of the node that it replaced
+			e.Config.Peers[i].Node = id // the new node keeps the replaced node's address
 		}
 	}
 	if id, ok := j[e.Config.Node]; ok {

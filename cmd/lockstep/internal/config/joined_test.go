@@ -8,7 +8,8 @@ import (
 	"github.com/lockstepdb/lockstep/cluster/host"
 )
 
-// A pod's number is the place of a node; a node that joined there has an id of its own, which the others know, too.
+// A pod's number is the place of a node; a node that joined there has an id of its own, which the
+// others know, too.
 func TestNodesThatJoined(t *testing.T) {
 	load := func(place, joined string) Effective {
 		e, err := Load(nil, []string{"LOCKSTEP_NODE=" + place, "LOCKSTEP_PEERS=1=a:1,http=a:2; 2=b:1,http=b:2; 3=c:1", "LOCKSTEP_DATA_DIR=/data", "LOCKSTEP_JOINED=" + joined})

@@ -1,12 +1,14 @@
-// Package config turns flags, environment, a YAML file and defaults into one host.Config, and remembers where each value
-// came from.
+// Package config merges flags, environment variables, a YAML file and defaults into one
+// host.Config, and records where each value came from. It also implements `lockstep config`.
 //
-// Use AddFlags on a command, then Load with its flags. The layers are merged key by key, a flag over a variable over
-// the file over the default. An unknown key or LOCKSTEP_* variable is an error that names the nearest known one:
-// a setting that is ignored without a word is worse than a node that does not start.
+// Call AddFlags on a command's flags, and then FromCommand or ValidFromCommand. The layers are
+// merged key by key: a flag overrides a variable, which overrides the file, which overrides the
+// default. An unknown key or LOCKSTEP_* variable is an error that suggests the closest known name,
+// because a silently ignored setting is worse than a node that does not start.
 //
-// A key has one name in three spellings: raft.tick in the file, --raft-tick as a flag, LOCKSTEP_RAFT_TICK in the
-// environment. All three are read by the same parser.
+// Each setting has three spellings: raft.tick in the file, --raft-tick as a flag, and
+// LOCKSTEP_RAFT_TICK in the environment. flags.go, environment.go and file.go read the layers, with
+// the one parser in setting.go. usage.go has the help text of each setting.
 package config
 
 import (
@@ -24,7 +26,7 @@ import (
 	"github.com/spf13/pflag"
 )
 
-// Layer is where a value may come from; a later one overrides an earlier one.
+// Layer is a source of settings. A higher layer overrides a lower layer.
 type Layer uint8
 
 const (
@@ -43,10 +45,10 @@ type Origin struct {
 	Place string
 }
 
-// Error is a setting that cannot be used.
+// Error reports an invalid setting.
 type Error struct {
 	Place  string // file:line, variable or flag
-	Key    string // of the setting, if known
+	Key    string // the setting's key, if known
 	Reason string
 }
 
@@ -60,18 +62,18 @@ func (e *Error) Error() string {
 	return strings.Join(parts, ": ")
 }
 
-// layer is one source's settings, parsed.
+// layer holds the parsed settings of one source, by key.
 type layer struct {
 	values  map[string]any
 	origins map[string]Origin
-	texts   map[string]string // as written
+	texts   map[string]string // the values before parsing
 }
 
 func newLayer() layer {
 	return layer{values: map[string]any{}, origins: map[string]Origin{}, texts: map[string]string{}}
 }
 
-// set parses and keeps a value: one text of a scalar, any number of a list.
+// set parses and stores a value. texts has one element for a scalar, and any number for a list.
 func (l layer) set(s Setting, o Origin, texts []string) error {
 	v, err := s.parseTexts(texts)
 	if err != nil {
@@ -81,16 +83,18 @@ func (l layer) set(s Setting, o Origin, texts []string) error {
 	return nil
 }
 
-// Effective is a merged configuration.
+// Effective is the configuration that results from merging all layers.
 type Effective struct {
 	Config host.Config
-	// Origins by key; a key that is missing has its default.
+	// Origins has the origin of each setting, by key. A setting that is missing has its default
+	// value.
 	Origins map[string]Origin
-	// addresses are those settings that are addresses, as written, by key: see checkSchemes.
+	// addresses has the unparsed text of the address settings, by key, for checkSchemes.
 	addresses map[string]string
 }
 
-// Load merges the layers. flags may be nil. It does not check the values against each other: host.Config does.
+// Load reads and merges all layers. flags may be nil. Load only parses the values;
+// Effective.Validate checks their ranges and their consistency.
 func Load(flags *pflag.FlagSet, environ []string) (Effective, error) {
 	file, err := configFilePath(flags, environ)
 	if err != nil {
@@ -136,7 +140,7 @@ func loadLayers(flags *pflag.FlagSet, environ []string, file string) ([]layer, e
 	return layers, nil
 }
 
-// merge lays the layers over the defaults, the last one on top.
+// merge applies the layers to the defaults in order, so that later layers win.
 func merge(layers []layer) (Effective, error) {
 	k := koanf.New(".")
 	e := Effective{Config: defaults(), Origins: map[string]Origin{}, addresses: map[string]string{}}
@@ -159,7 +163,7 @@ func merge(layers []layer) (Effective, error) {
 	return e, err
 }
 
-// fieldByKey returns the field that a key names.
+// fieldByKey returns the field of c that a key such as raft.tick names.
 func fieldByKey(c host.Config, key string) reflect.Value {
 	v := reflect.ValueOf(c)
 	for _, name := range strings.Split(key, ".") {
@@ -177,7 +181,8 @@ func fieldByTag(v reflect.Value, tag string) reflect.Value {
 	panic("config: no field has the key " + tag)
 }
 
-// WithAbsoluteDataDir makes the data directory's path absolute: messages name it, and are read elsewhere.
+// WithAbsoluteDataDir returns e with an absolute data directory. Messages name that path, and their
+// reader may not know the working directory.
 func WithAbsoluteDataDir(e Effective) (Effective, error) {
 	var err error
 	e.Config.DataDir, err = filepath.Abs(e.Config.DataDir)
@@ -186,13 +191,15 @@ func WithAbsoluteDataDir(e Effective) (Effective, error) {
 
 const settingsHint = "`lockstep config example` explains every setting"
 
-// FromCommand merges the command's flags, the environment, the file and the defaults.
+// FromCommand loads the configuration from the command's flags, the environment, the file and the
+// defaults.
 func FromCommand(c *cobra.Command) (Effective, error) {
 	e, err := Load(c.Flags(), os.Environ())
 	return e, exit.Wrap(exit.Usage, settingsHint, err)
 }
 
-// ValidFromCommand also checks the values, for commands that use the data directory.
+// ValidFromCommand is like FromCommand, but also validates the values and prints warnings. It is
+// for commands that use the data directory.
 func ValidFromCommand(c *cobra.Command) (Effective, error) {
 	e, err := FromCommand(c)
 	if err == nil {
@@ -204,7 +211,8 @@ func ValidFromCommand(c *cobra.Command) (Effective, error) {
 	if warning := e.literalDataDirWarning(); warning != "" {
 		fmt.Fprintln(c.ErrOrStderr(), "warning:", warning)
 	}
-	// An empty flag switches the list off, but is also what a variable leaves that is not set.
+	// An empty flag disables the access list. That may be intended, or the result of an unset shell
+	// variable.
 	if c.Flags().Changed("server-access-file") && e.Config.Server.AccessFile == "" {
 		fmt.Fprintln(c.ErrOrStderr(), "warning: --server-access-file is empty: every client may do everything")
 	}

@@ -102,7 +102,8 @@ func TestFileFromTheEnvironment(t *testing.T) {
 	require.Equal(t, "c", e.Config.Cluster)
 }
 
-// Every setting has to arrive from every layer: the store that this project follows ignored some without a word.
+// Every setting has to arrive from every layer: the store that this project follows ignored some
+// without a word.
 func TestEverySettingTakesEffectFromEveryLayer(t *testing.T) {
 	for _, s := range Settings() {
 		text := otherText(s)

@@ -10,7 +10,9 @@ import (
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/input"
 )
 
-// parsePeer reads 1=host:port,http=host:port,grpc=host:port,admin=host:port,etcd=host:port, the form of --peer. All but the first address may be left out.
+// parsePeer parses a value of --peer:
+// 1=host:port,http=host:port,grpc=host:port,admin=host:port,etcd=host:port. Only the first address
+// is required.
 func parsePeer(text string) (host.Peer, error) {
 	bad := func(why string) (host.Peer, error) {
 		return host.Peer{}, fmt.Errorf("%q is not a peer (%s); write it like 1=10.0.0.1:16801,http=10.0.0.1:8081,grpc=10.0.0.1:9081", text, why)
@@ -47,8 +49,8 @@ var (
 	nextPeer     = regexp.MustCompile(`^[0-9]+=`)
 )
 
-// splitPeers separates the peers of a text, which may have commas, semicolons, blanks or several of them between peers and fields alike, and quotes
-// around them.
+// splitPeers splits a text into peers, each in the syntax of parsePeer. Commas, semicolons, blanks
+// and quotes may separate both peers and their fields; a new peer begins at each "ID=".
 func splitPeers(text string) []string {
 	var peers []string
 	for _, part := range strings.FieldsFunc(aroundEquals.ReplaceAllString(text, "="), func(r rune) bool { return strings.ContainsRune(",; \t\r\n\"'", r) }) {
@@ -61,12 +63,12 @@ func splitPeers(text string) []string {
 	return peers
 }
 
-// FormatPeer is the inverse of what --peer reads.
+// FormatPeer formats a peer as a value of --peer.
 func FormatPeer(p host.Peer) string {
 	return formatPeer(strconv.FormatUint(p.Node, 10), p)
 }
 
-// formatPeer takes the id as text, since one from a file may not be a number.
+// formatPeer is FormatPeer with the id as text, because an id from a file is not validated yet.
 func formatPeer(id string, p host.Peer) string {
 	text := id + "=" + p.Peer
 	if p.HTTP != "" {
@@ -88,7 +90,8 @@ func peerMap(p host.Peer) map[string]any {
 	return map[string]any{"node": p.Node, "peer": p.Peer, "http": p.HTTP, "grpc": p.GRPC, "admin": p.Admin, "etcd": p.Etcd}
 }
 
-// parseTexts turns the texts of a repeated flag, or the parts of a variable, into what koanf merges.
+// parseTexts parses the values of a repeated flag, or the parts of a variable, into the value that
+// koanf merges.
 func (s Setting) parseTexts(texts []string) (any, error) {
 	switch s.kind {
 	case listKind:
@@ -104,7 +107,7 @@ func (s Setting) parseTexts(texts []string) (any, error) {
 		for _, text := range texts {
 			each := splitPeers(text)
 			if len(each) == 0 {
-				each = []string{text} // says what is wrong
+				each = []string{text} // parsePeer then reports the error
 			}
 			for _, one := range each {
 				p, err := parsePeer(one)

@@ -18,7 +18,7 @@ type settingRow struct {
 	Value any    `json:"value"`
 	From  string `json:"from"`
 	Place string `json:"place,omitempty"`
-	// Derived says what a zero stands for; Value is what it comes to.
+	// Derived is set if the setting is 0 and Value was derived. It explains how.
 	Derived string `json:"derived,omitempty"`
 }
 
@@ -34,7 +34,7 @@ func (e Effective) rows() []settingRow {
 	return rows
 }
 
-// printableValue gives a value the form that it has in the file.
+// printableValue converts a value to the form that it has in a configuration file.
 func printableValue(v reflect.Value) any {
 	switch x := v.Interface().(type) {
 	case []host.Peer:
@@ -44,7 +44,7 @@ func printableValue(v reflect.Value) any {
 		}
 		return texts
 	case []string:
-		return append([]string{}, x...) // not null in JSON
+		return append([]string{}, x...) // so that JSON has [] and not null
 	case encoding.TextMarshaler:
 		text, err := x.MarshalText()
 		if err != nil {
@@ -55,7 +55,7 @@ func printableValue(v reflect.Value) any {
 	return v.Interface()
 }
 
-// writeTable prints the rows for people.
+// writeTable prints the settings as a table.
 func (e Effective) writeTable(w io.Writer) error {
 	t := tabwriter.NewWriter(w, 0, 0, 2, ' ', 0)
 	fmt.Fprintln(t, "KEY\tVALUE\tFROM")
@@ -76,7 +76,7 @@ func (e Effective) writeTable(w io.Writer) error {
 	return t.Flush()
 }
 
-// lines are the value in the table: each element of a list has its own.
+// lines returns the value as lines of the table, one for each element of a list.
 func (r settingRow) lines() []string {
 	if list, ok := r.Value.([]string); ok && len(list) > 0 {
 		return list
@@ -101,7 +101,7 @@ func formatValue(v any) string {
 	return fmt.Sprint(v)
 }
 
-// defaultTexts are the defaults by key, as help shows them; a zero default is not worth showing.
+// defaultTexts returns the defaults that the help shows, by key. It omits zero values.
 func defaultTexts() map[string]string {
 	texts := map[string]string{}
 	for _, s := range Settings() {

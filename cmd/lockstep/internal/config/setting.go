@@ -14,27 +14,27 @@ import (
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/input"
 )
 
-// Setting is one key of the configuration, under each name that it has.
+// Setting describes one configuration key, with its name in each layer.
 type Setting struct {
 	Key  string // in the file and in `config print`: raft.tick
 	Flag string // without dashes: raft-tick
 	Env  string // LOCKSTEP_RAFT_TICK
-	Doc         // what it means
+	Doc
 	kind settingKind
 	typ  reflect.Type
 }
 
-// settingKind says how a setting is written.
+// settingKind distinguishes single values from the two kinds of lists.
 type settingKind uint8
 
 const (
 	scalarKind settingKind = iota
-	listKind               // several strings
-	peersKind              // the founding nodes
+	listKind               // a list of strings
+	peersKind              // the list of founding nodes
 )
 
-// Settings lists every key of host.Config in the order of its fields. It is derived from the struct's koanf tags, so
-// that no field can be forgotten.
+// Settings lists every key of host.Config in the order of its fields. It is derived from the
+// struct's koanf tags, so that no field can be forgotten.
 func Settings() []Setting {
 	return appendSettings(nil, "", reflect.TypeFor[host.Config]())
 }
@@ -78,7 +78,7 @@ func isTextUnmarshaler(t reflect.Type) bool {
 	return reflect.PointerTo(t).Implements(reflect.TypeFor[encoding.TextUnmarshaler]())
 }
 
-// Type names what is expected, as help texts and errors show it.
+// Type returns the name of the setting's type for help texts and errors.
 func (s Setting) Type() string {
 	switch {
 	case s.kind == peersKind:
@@ -97,14 +97,14 @@ func (s Setting) Type() string {
 	return "string"
 }
 
-// enumKeys are the settings that take one of a few words.
+// enumKeys are the settings whose value is one of a few case-insensitive words.
 var enumKeys = []string{"peer-transport", "log.level", "log.format", "tls.client-certificates", "server.writes"}
 
-// versionPrefix is what others write before a version of TLS.
+// versionPrefix matches the prefix in spellings such as "TLSv1.3", which other software uses.
 var versionPrefix = regexp.MustCompile(`(?i)^tls ?v?`)
 
-// parse turns a setting's text into what koanf merges. Numbers are decimal whatever their leading zeros, since a file, a
-// variable and a flag have to mean the same.
+// parse converts the text of a scalar setting to the value that koanf merges. A number with leading
+// zeros is decimal and not octal, so that it means the same in a file, a variable and a flag.
 func (s Setting) parse(text string) (any, error) {
 	switch {
 	case s.Key == "cluster":
@@ -168,7 +168,7 @@ func describeType(t reflect.Type) string {
 	return "a number"
 }
 
-// findSetting returns the setting that has the name, by key, flag or variable as the selector says.
+// findSetting returns the setting with the given name. selector is byKey or byEnv.
 func findSetting(settings []Setting, name string, selector func(Setting) string) (Setting, bool) {
 	for _, s := range settings {
 		if selector(s) == name {

@@ -8,13 +8,14 @@ import (
 	"github.com/lockstepdb/lockstep/cluster/server/statuspage"
 )
 
-// secretKeyPattern matches the last part of a key whose value only the node needs to see. Today's settings name files at most; this holds
-// for those to come, too.
+// secretKeyPattern matches the last part of a key whose value must not be published. No current
+// setting holds a secret, at most the path of a secret. The pattern also protects future settings.
 var secretKeyPattern = regexp.MustCompile(`(^|-)(key|secret|token|password|passphrase|credentials?|headers?)s?$`)
 
 const redactedText = "(hidden)"
 
-// StatusPageSettings is the effective configuration for the node's status page, which everybody may see who reaches it.
+// StatusPageSettings returns the effective configuration for the node's status page. It redacts
+// secrets, because every client that can reach the page can read it.
 func (e Effective) StatusPageSettings() []statuspage.Setting {
 	var out []statuspage.Setting
 	for _, r := range e.rows() {
@@ -27,6 +28,7 @@ func (e Effective) StatusPageSettings() []statuspage.Setting {
 	return out
 }
 
+// redactValue formats a value, but hides the value of a secret key and the credentials in a URL.
 func redactValue(r settingRow) string {
 	lines := r.lines()
 	if lines[0] == formatValue("") {

@@ -5,7 +5,8 @@ import (
 	"strings"
 )
 
-// unknownNameError is the error for an unknown name; it names the nearest known one.
+// unknownNameError returns the error for an unknown key or variable, which suggests the closest
+// known name.
 func unknownNameError(what, name, place string, known []string) error {
 	reason := fmt.Sprintf("unknown %s %s", what, name)
 	if near := closestName(name, known); near != "" {
@@ -14,12 +15,14 @@ func unknownNameError(what, name, place string, known []string) error {
 	return &Error{Place: place, Reason: reason}
 }
 
-// typoEditsMax is how many edits at most make one name another by mistake.
+// typoEditsMax is the largest edit distance that counts as a typo.
 const typoEditsMax = 3
 
-// closestName returns the known name with the fewest edits, or none when all are too far to be a slip.
+// closestName returns the known name with the smallest edit distance from name, or "" if no name is
+// close enough to suggest a typo.
 func closestName(name string, known []string) string {
-	own := len(strings.TrimPrefix(name, environmentPrefix)) // what all names begin with is no likeness
+	// Short names allow fewer edits. The prefix that all variables share does not count.
+	own := len(strings.TrimPrefix(name, environmentPrefix))
 	best, edits := "", min(typoEditsMax, max(1, own/3))+1
 	for _, k := range known {
 		if d := editDistance(name, k); d < edits {
@@ -29,7 +32,8 @@ func closestName(name string, known []string) string {
 	return best
 }
 
-// editDistance counts the insertions, deletions and replacements between two names (Levenshtein), a row at a time.
+// editDistance returns the Levenshtein distance between a and b. It keeps only one row of the
+// matrix.
 func editDistance(a, b string) int {
 	row := make([]int, len(b)+1)
 	for j := range row {

@@ -1,12 +1,14 @@
 package config
 
-// Doc explains a setting. Help texts, the example file and docs/configuration tables are made from it.
+// Doc documents a setting. The help, the example file and docs/configuration.md are generated from
+// it.
 type Doc struct {
 	Usage string // one sentence without a final dot
-	Range string // the values that are allowed; empty when the type says it all
+	Range string // the allowed values; empty if the type implies them
 }
 
-// settingDocs has an entry for every key; a test keeps it so. The ranges of numbers are host's: %s stands for one, and so does nothing.
+// settingDocs documents every key; a test verifies that none is missing. The range of a number
+// comes from host.Range: it replaces a %s in Range, or all of an empty Range.
 var settingDocs = map[string]Doc{
 	"cluster":  {"name of the cluster, the same on every node", "1..128 bytes"},
 	"node":     {"id of this node, as in peers", "from 1"},

@@ -9,10 +9,11 @@ import (
 	"github.com/lockstepdb/lockstep/cluster/host"
 )
 
-// defaults is the lowest layer.
+// defaults returns the lowest layer of the configuration.
 func defaults() host.Config { return host.Default() }
 
-// Validate checks the values against their bounds and each other. The error is an *Error that says where the value came from.
+// Validate checks the ranges of the values and their consistency. The error is an *Error that names
+// the origin of the wrong value.
 func (e Effective) Validate() error {
 	if err := e.checkSchemes(); err != nil {
 		return err
@@ -26,7 +27,8 @@ func (e Effective) Validate() error {
 	return &Error{Place: e.Origins[key].Place, Reason: err.Error() + e.tlsOriginHint(wrong)}
 }
 
-// tlsOriginHint names where the other files of TLS come from when one is missing: variables that were exported for clients reach a node as well.
+// tlsOriginHint explains, if one TLS file is missing, which variable or file has set the other TLS
+// files. Variables that a user has exported for client commands also configure a node.
 func (e Effective) tlsOriginHint(missing *host.ConfigError) (text string) {
 	if !slices.Contains(tlsFileKeys, missing.Field) || missing.Value != "" {
 		return ""

@@ -1,8 +1,8 @@
-// Package exit gives every command the same exit codes and the same shape of error: one line that says what went wrong
-// and what to do next.
+// Package exit gives all commands the same exit codes and the same form of error: one line that
+// states what went wrong and what to do next.
 //
-// A command returns New or Wrap; main prints the error on stderr and ends with CodeOf it. An error of any other kind is a plain
-// failure, code 1.
+// A command returns the result of New or Wrap. main prints the error on stderr and exits with the
+// code from CodeOf. Any other error is a plain Failure, with code 1.
 package exit
 
 import (
@@ -11,9 +11,11 @@ import (
 	"strings"
 )
 
-// Code is the process's exit code. The numbers are part of the command line's contract: scripts test them.
+// Code is the process's exit code. The numbers are part of the command line's contract: scripts
+// test them.
 type Code int
 
+// The exit codes. Table explains them; those from 64 on follow sysexits.h.
 const (
 	OK          Code = 0
 	Failure     Code = 1
@@ -46,32 +48,34 @@ func Table() []Row {
 	}
 }
 
-// Error is a failure with its exit code and the remedy.
+// Error is a failure with its exit code and a hint for the user.
 type Error struct {
 	Code Code
 	// Err is what went wrong.
 	Err error
-	// Hint is what the user can do about it; empty when nothing is known.
+	// Hint is what the user can do about the failure. It may be empty.
 	Hint string
 }
 
-// New returns an error without a cause. next may be empty.
-func New(code Code, next, format string, args ...any) *Error {
-	return &Error{Code: code, Err: fmt.Errorf(format, args...), Hint: next}
+// New returns an error whose text is formatted as by fmt.Errorf. hint may be
+// empty.
+func New(code Code, hint, format string, args ...any) *Error {
+	return &Error{Code: code, Err: fmt.Errorf(format, args...), Hint: hint}
 }
 
-// Wrap gives err a code and a remedy, unless it has them already.
-func Wrap(code Code, next string, err error) error {
+// Wrap gives err an exit code and a hint, unless err has a code already. It returns nil if
+// err is nil.
+func Wrap(code Code, hint string, err error) error {
 	if err == nil {
 		return nil
 	}
 	if already := (*Error)(nil); errors.As(err, &already) {
 		return err
 	}
-	return &Error{Code: code, Err: err, Hint: next}
+	return &Error{Code: code, Err: err, Hint: hint}
 }
 
-// Error is always one line.
+// Error returns the failure and the hint as one line.
 func (e *Error) Error() string {
 	s := e.Err.Error()
 	if e.Hint != "" {
@@ -82,7 +86,7 @@ func (e *Error) Error() string {
 
 func (e *Error) Unwrap() error { return e.Err }
 
-// CodeOf is the code to end the process with.
+// CodeOf returns the exit code for err.
 func CodeOf(err error) Code {
 	if err == nil {
 		return OK
@@ -93,7 +97,8 @@ func CodeOf(err error) Code {
 	return Failure
 }
 
-// OneLine joins the lines of s, so that an error that quotes a message of several lines stays one line.
+// OneLine joins the lines of s, so that an error that quotes a message of several lines stays one
+// line.
 func OneLine(s string) string {
 	return strings.Join(strings.FieldsFunc(s, func(r rune) bool { return r == '\n' || r == '\r' }), " ")
 }

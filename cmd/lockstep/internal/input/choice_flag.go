@@ -8,11 +8,13 @@ import (
 	"github.com/spf13/pflag"
 )
 
-// ChoiceVar defines a flag that takes one of a few words, in any case. Its default is empty.
+// ChoiceVar defines a flag that accepts one of the given words, ignoring case. Its default is
+// empty.
 func ChoiceVar(flags *pflag.FlagSet, to *string, name string, words []string, usage string) {
 	flags.Var(choiceValue{to, words}, name, usage)
 }
 
+// choiceValue is the pflag.Value of ChoiceVar.
 type choiceValue struct {
 	to    *string
 	words []string

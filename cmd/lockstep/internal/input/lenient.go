@@ -13,7 +13,7 @@ import (
 	"github.com/spf13/pflag"
 )
 
-// Bool reads what strconv.ParseBool reads, and yes, no, on and off, in any case.
+// Bool parses what strconv.ParseBool accepts, and also yes, no, on and off, ignoring case.
 func Bool(text string) (bool, error) {
 	switch text = strings.ToLower(Unquote(text)); text {
 	case "yes", "on":
@@ -24,32 +24,34 @@ func Bool(text string) (bool, error) {
 	return strconv.ParseBool(text)
 }
 
-// Duration reads a time with its unit, such as 30s, 1h30m or "30 s".
+// Duration parses a duration with its unit, such as 30s, 1h30m or "30 s".
 func Duration(text string) (time.Duration, error) {
 	var d host.Duration
 	err := d.UnmarshalText([]byte(Unquote(text)))
 	return time.Duration(d), err
 }
 
-// Uint reads a number as a flag does, see normalizeInteger.
+// Uint parses an unsigned integer as a flag does: see normalizeInteger.
 func Uint(text string) (uint64, error) { return strconv.ParseUint(normalizeInteger(text), 0, 64) }
 
-// Int is Uint for a signed number.
+// Int is like Uint, for a signed integer.
 func Int(text string) (int64, error) {
 	return strconv.ParseInt(normalizeInteger(text), 0, strconv.IntSize)
 }
 
-// leadingZeros would make Go read a number as octal.
+// leadingZeros matches the zeros that would make strconv read a number as octal.
 var leadingZeros = regexp.MustCompile(`^([+-]?)0[0_]*([0-9])`)
 
-// normalizeInteger writes an integer for strconv's base 0. It is decimal unless it has a prefix such as
-// 0x. It may be quoted like an ETag, which proxies mark as weak.
+// normalizeInteger prepares an integer for strconv with base 0, so that it is decimal unless it has
+// a prefix such as 0x. It also removes quotes and "W/", because a revision may be copied from an
+// HTTP ETag, which proxies mark as weak.
 func normalizeInteger(text string) string {
 	text = Unquote(strings.TrimPrefix(Unquote(text), "W/"))
 	return leadingZeros.ReplaceAllString(text, "$1$2")
 }
 
-// isBuiltin reports whether pflag parses a value. Paths and node settings have their own parser.
+// isBuiltin reports whether v is one of pflag's own types. Paths and node settings have their own
+// parsers.
 func isBuiltin(v pflag.Value) bool {
 	t := reflect.TypeOf(v)
 	if t.Kind() == reflect.Pointer {
@@ -58,7 +60,8 @@ func isBuiltin(v pflag.Value) bool {
 	return t.PkgPath() == reflect.TypeFor[pflag.Flag]().PkgPath()
 }
 
-// setLeniently sets a builtin value. What pflag can't read as typed is read in the usual spelling.
+// setLeniently sets a value of one of pflag's own types. If pflag refuses the text, it tries again
+// with the normalized text.
 func setLeniently(v pflag.Value, text string) error {
 	switch v.Type() {
 	case "int", "int32", "int64", "uint", "uint32", "uint64":
@@ -71,7 +74,7 @@ func setLeniently(v pflag.Value, text string) error {
 		}
 		return err
 	case "float64":
-		if strings.EqualFold(Unquote(text), "nan") { // it would pass every threshold
+		if strings.EqualFold(Unquote(text), "nan") { // NaN would pass every threshold
 			return errors.New("it is not a number")
 		}
 	}
@@ -85,21 +88,23 @@ func setLeniently(v pflag.Value, text string) error {
 	if v.Type() == "duration" {
 		return errors.New("write a time with its unit, such as 500ms, 30s or 24h, below 292 years")
 	}
-	return err // which quotes what was typed
+	return err // the first error quotes the user's own text
 }
 
-// WordVar adds a flag that takes one of a few words, all in lower case.
-func WordVar(flags *pflag.FlagSet, to *string, name, standard, usage string) {
-	flags.StringVar(to, name, standard, usage)
+// WordVar defines a string flag whose value is unquoted and converted to lower case. The caller
+// validates the word.
+func WordVar(flags *pflag.FlagSet, to *string, name, defaultValue, usage string) {
+	flags.StringVar(to, name, defaultValue, usage)
 	f := flags.Lookup(name)
 	f.Value = wordValue{f.Value}
 }
 
+// wordValue is the pflag.Value of WordVar.
 type wordValue struct{ pflag.Value }
 
 func (w wordValue) Set(text string) error { return w.Value.Set(strings.ToLower(Unquote(text))) }
 
-// normalize writes a text as pflag reads that type.
+// normalize rewrites text in the syntax that pflag expects for the type kind.
 func normalize(kind, text string) string {
 	switch kind {
 	case "bool":
@@ -123,9 +128,11 @@ func normalize(kind, text string) string {
 	return Unquote(text)
 }
 
-// splitList are those of a list. Empty ones are dropped, since nothing can be meant by them.
+// splitList splits a comma-separated list and unquotes its elements. It drops empty elements, which
+// have no meaning.
 func splitList(text string) (all []string) {
-	if whole := Unquote(text); !strings.ContainsAny(whole, `"'`) { // else each has its own quotes
+	// otherwise the quotes belong to the elements
+	if whole := Unquote(text); !strings.ContainsAny(whole, `"'`) {
 		text = whole
 	}
 	for part := range strings.SplitSeq(text, ",") {

@@ -4,22 +4,23 @@ import (
 	"github.com/spf13/pflag"
 )
 
-// pathValue is a flag's value that Path reads.
+// pathValue is a pflag.Value that is parsed by Path.
 type pathValue struct{ to *string }
 
-// PathVar adds a flag for the path of a file or directory. GetString reads it, too.
-func PathVar(flags *pflag.FlagSet, to *string, name, standard, usage string) {
-	PathVarP(flags, to, name, "", standard, usage)
+// PathVar defines a flag for the path of a file or directory.
+// FlagSet.GetString can read it.
+func PathVar(flags *pflag.FlagSet, to *string, name, defaultValue, usage string) {
+	PathVarP(flags, to, name, "", defaultValue, usage)
 }
 
-// PathVarP is PathVar with a letter for the flag.
-func PathVarP(flags *pflag.FlagSet, to *string, name, letter, standard, usage string) {
-	*to = standard
+// PathVarP is like PathVar, but accepts a shorthand letter.
+func PathVarP(flags *pflag.FlagSet, to *string, name, letter, defaultValue, usage string) {
+	*to = defaultValue
 	flags.VarP(pathValue{to}, name, letter, usage)
 }
 
 func (p pathValue) String() string {
-	if p.to == nil { // pflag asks a zero value for its text
+	if p.to == nil { // pflag calls String on a zero value
 		return ""
 	}
 	return *p.to

@@ -10,7 +10,7 @@ import (
 	"github.com/spf13/pflag"
 )
 
-// Annotations of a flag.
+// The keys of the flag annotations that AllowEmpty, Optional and Once set.
 const (
 	allowsEmpty = "input.allows-empty"
 	optional    = "input.optional"
@@ -18,25 +18,26 @@ const (
 )
 
 // AllowEmpty declares that an empty value has a meaning for these flags, such as "none". Every
-// other flag refuses one, because that is what a shell passes for a variable that is not set.
+// other flag refuses an empty value, because it usually comes from an unset shell variable.
 func AllowEmpty(flags *pflag.FlagSet, names ...string) { annotate(flags, allowsEmpty, names) }
 
 // Optional declares that an empty value counts as omitting these flags, with a warning. It is for
-// flags without a default that scripts fill from optional variables, where that harms no data.
+// flags without a default that scripts fill from optional variables, if omitting the flag cannot
+// harm data.
 func Optional(flags *pflag.FlagSet, names ...string) {
 	AllowEmpty(flags, names...)
 	annotate(flags, optional, names)
 }
 
-// Once declares that these flags refuse a second value. It is for flags that select what a command
-// changes, where the user expects both to count. For other flags the last value counts, so that a
-// script can override its own defaults.
+// Once declares that these flags refuse a second, different value. It is for flags that select what
+// a command changes, where a user would expect both values to apply. For other flags the last value
+// wins, so that a script can override its own defaults.
 func Once(flags *pflag.FlagSet, names ...string) { annotate(flags, takesOne, names) }
 
 func annotate(flags *pflag.FlagSet, key string, names []string) {
 	for _, name := range names {
 		if err := flags.SetAnnotation(name, key, []string{"true"}); err != nil {
-			panic(err) // the program has no such flag
+			panic(err) // a programming error: the flag does not exist
 		}
 	}
 }
@@ -49,7 +50,9 @@ func Apply(flags *pflag.FlagSet) {
 			return
 		}
 		if isBuiltin(f.Value) && (f.DefValue == "0s" || f.DefValue == "[]") {
-			f.DefValue = "" // pflag hides such a default only for its own types
+			// pflag hides such a default in the help only if the value has one of pflag's own
+			// types.
+			f.DefValue = ""
 		}
 		f.Value = &strictValue{Value: f.Value, flag: f}
 	})
@@ -63,12 +66,12 @@ func Unwrap(f *pflag.Flag) pflag.Value {
 	return f.Value
 }
 
-// strictValue is the value of a flag after Apply.
+// strictValue wraps the value of a flag, to enforce the rules of this package. Apply installs it.
 type strictValue struct {
 	pflag.Value
 	flag       *pflag.Flag
-	overridden string // an earlier value that a later one overrode
-	isSet      bool   // Value holds a value that was given, and is not empty
+	overridden string // an earlier value that a repeated flag replaced
+	isSet      bool   // the user has given a non-empty value
 	empty      bool   // the last value was empty
 }
 
@@ -78,9 +81,11 @@ func (c *strictValue) Set(text string) error {
 	// Blanks and quotes are part of a plain string, which may be a key.
 	verbatim := isBuiltin(c.Value) && c.Type() == "string"
 	c.empty = text == "" || !verbatim && Unquote(text) == ""
-	if c.empty && !c.hasAnnotation(allowsEmpty) && c.Type() != "stringSlice" { // Finish checks a complete list
+	// Finish checks a list as a whole, after its last value.
+	if c.empty && !c.hasAnnotation(allowsEmpty) && c.Type() != "stringSlice" {
 		if c.Type() == "string" {
-			return nil // Finish refuses it, unless a later value overrides it
+			// Finish refuses the empty string, unless a later value overrides it.
+			return nil
 		}
 		return errEmpty
 	}
@@ -105,8 +110,9 @@ func (c *strictValue) hasAnnotation(annotation string) bool {
 	return c.flag.Annotations[annotation] != nil
 }
 
-// Finish trims the elements of lists, and refuses a string or list that is still empty. It warns
-// of a path that was taken literally, and of a file or name that a repeated flag overrode.
+// Finish completes the validation after all flags are parsed. It trims the elements of lists, and
+// refuses a string or list that is still empty. It warns if a path was taken literally, or if a
+// repeated flag overrode a path or a string.
 func Finish(flags *pflag.FlagSet, warnings io.Writer) (err error) {
 	flags.Visit(func(f *pflag.Flag) {
 		c, ok := f.Value.(*strictValue)
@@ -134,8 +140,8 @@ func Finish(flags *pflag.FlagSet, warnings io.Writer) (err error) {
 	return err
 }
 
-// isPathOrString reports whether a value is a path or a plain string. A user may expect two of those to be
-// merged, but not two numbers.
+// isPathOrString reports whether v is a path or a plain string. A user who repeats such a flag may
+// expect both values to apply, which is not plausible for a number.
 func isPathOrString(v pflag.Value) bool {
 	_, isPath := v.(pathValue)
 	return isPath || isBuiltin(v) && v.Type() == "string"

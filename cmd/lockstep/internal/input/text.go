@@ -1,9 +1,12 @@
-// Package input reads texts and paths as people type them, or as tools hand them on: `docker run --env-file` keeps quotes, a file from Windows
-// ends its lines with a carriage return, and no shell replaces the ~ in a YAML file or in --dir=~/data.
+// Package input parses the values of flags, environment variables and settings leniently, as people
+// type them or tools pass them on. For example, `docker run --env-file` keeps quotes, a file from
+// Windows has carriage returns, and no shell expands the ~ in a YAML file or in --dir=~/data.
 //
-// What has one meaning is taken; the rest is an error that says how to write it.
+// Input with one plausible meaning is accepted. Anything else is an error that explains the correct
+// syntax.
 //
-// Apply makes the flags of a command follow these rules, and refuse empty values.
+// Apply makes the flags of a command follow these rules and refuse empty values. Unquote, Path,
+// Bool, Duration, Uint and Token parse single values.
 package input
 
 import (
@@ -13,11 +16,11 @@ import (
 	"strings"
 )
 
-// quotePairs are the pairs that Text removes: those of shells, and those that word processors and web
-// pages put in their place.
+// quotePairs are the quotation marks that Unquote removes: those of shells, and the typographic
+// marks that word processors and web pages substitute.
 var quotePairs = [][2]string{{`"`, `"`}, {"'", "'"}, {"“", "”"}, {"‘", "’"}, {"„", "“"}, {"”", "”"}}
 
-// Unquote removes the blanks around a text, and one pair of quotes. A second pair is part of the text.
+// Unquote removes the white space around text, and then one pair of quotes. A second pair is kept.
 func Unquote(text string) string {
 	text = strings.TrimSpace(text)
 	for _, pair := range quotePairs {
@@ -28,11 +31,12 @@ func Unquote(text string) string {
 	return text
 }
 
-// shellVariable matches what a shell would replace.
+// shellVariable matches a variable that a shell would have expanded.
 var shellVariable = regexp.MustCompile(`\$(\{|[A-Za-z_])`)
 
-// Path reads the path of a file or directory, with ~ for the home directory. Earlier releases took every path literally: what used says is in
-// use under the literal path keeps being used, and Literal tells.
+// Path parses the path of a file or directory: it removes quotes and expands a leading ~. Earlier
+// releases took every path literally. So if used reports that the literal path is in use, Path
+// returns that path unchanged; WasTakenLiterally detects this case.
 func Path(text string, used func(path string) bool) (string, error) {
 	path, err := expandPath(text)
 	if path != text && text != "" && used(text) {
@@ -41,6 +45,8 @@ func Path(text string, used func(path string) bool) (string, error) {
 	return path, err
 }
 
+// expandPath unquotes a path and expands a leading ~. It refuses paths that are most likely
+// mistakes.
 func expandPath(text string) (string, error) {
 	path := Unquote(text)
 	switch {
@@ -62,7 +68,8 @@ func expandPath(text string) (string, error) {
 	return path, nil
 }
 
-// WasTakenLiterally says what a path that Path returned would be today, if it was only taken literally because it is in use.
+// WasTakenLiterally reports whether Path returned path only because the literal path is in use.
+// today is what the path would otherwise have meant.
 func WasTakenLiterally(path string) (today string, literal bool) {
 	today, err := expandPath(path)
 	if err != nil {
@@ -71,7 +78,7 @@ func WasTakenLiterally(path string) (today string, literal bool) {
 	return today, today != path
 }
 
-// InUse says that a path is a file, or a directory that holds something.
+// InUse reports whether path is an existing file or a non-empty directory.
 func InUse(path string) bool {
 	found, err := os.Stat(path)
 	if err != nil || !found.IsDir() {

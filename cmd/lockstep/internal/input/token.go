@@ -8,14 +8,16 @@ import (
 	"github.com/lockstepdb/lockstep/internal/lib/textfile"
 )
 
-// TokenBytesMax is how long the text of a token may be. A node takes no longer ones, so this finds a wrong file.
+// TokenBytesMax is the maximum length of a token's text. Nodes accept no longer token, so a longer
+// text indicates a wrong file.
 const TokenBytesMax = 4096
 
-// bearerPrefix precedes a token in the header of HTTP.
+// bearerPrefix precedes a token in the HTTP header Authorization.
 const bearerPrefix = "bearer "
 
-// Token reads an access token. Editors and PowerShell may have put a byte order mark before it or saved it as UTF-16, and it may have been copied from
-// a header with "Bearer " before it. An error never shows any of it.
+// Token parses an access token. It accepts a byte order mark and UTF-16, which editors and
+// PowerShell produce, and the prefix "Bearer " of a copied header. Its errors never contain any
+// part of the token.
 func Token(text string) (string, error) {
 	if len(text) > TokenBytesMax {
 		return "", fmt.Errorf("it is longer than %d bytes, so it is no token", TokenBytesMax)

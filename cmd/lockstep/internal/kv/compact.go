@@ -17,12 +17,12 @@ func newCompact() *cobra.Command {
 		Long: `Make revisions below REVISION unreadable, or all but the newest one. The store does so by itself within its limits on history:
 see ` + "`lockstep kv limits`.",
 		Example: "  lockstep kv compact\n  lockstep kv compact 1700",
-		RunE: func(c *cobra.Command, given []string) error {
+		RunE: func(c *cobra.Command, args []string) error {
 			var revision uint64
-			if len(given) > 0 {
+			if len(args) > 0 {
 				var err error
-				if revision, err = input.Uint(given[0]); err != nil || revision == 0 {
-					return cli.Usagef(c, "%q is no revision: they are numbers from 1", given[0])
+				if revision, err = input.Uint(args[0]); err != nil || revision == 0 {
+					return cli.Usagef(c, "%q is no revision: they are numbers from 1", args[0])
 				}
 			}
 			return cli.WithClient(c, func(ctx context.Context, cl *client.Client) error {

@@ -20,14 +20,14 @@ func newDelete() *cobra.Command {
 
 These flags refuse an empty value. To delete all keys, run: lockstep kv txn 'then delete prefix ""'`,
 		Example: "  lockstep kv del greeting\n  lockstep kv del lock --if-revision 17\n  lockstep kv delete --prefix tmp/\n  lockstep kv delete --prefix log/ --to log/2026",
-		RunE: func(c *cobra.Command, given []string) error {
+		RunE: func(c *cobra.Command, args []string) error {
 			if slices.ContainsFunc(rangeFlags, c.Flags().Changed) {
-				return deleteRange(c, given)
+				return deleteRange(c, args)
 			}
-			if err := cli.Args(1, 1)(c, given); err != nil {
+			if err := cli.Args(1, 1)(c, args); err != nil {
 				return err
 			}
-			key, err := decodeArgument(c, given[0])
+			key, err := decodeArgument(c, args[0])
 			if err != nil {
 				return err
 			}
@@ -46,7 +46,8 @@ These flags refuse an empty value. To delete all keys, run: lockstep kv txn 'the
 	}
 	addIfRevisionFlag(c)
 	c.Flags().String("prefix", "", "delete all keys that begin with this")
-	input.AllowEmpty(c.Flags(), "prefix") // deleteRange refuses it, and says how to delete all keys
+	// deleteRange refuses an empty prefix itself, with advice on how to delete all keys.
+	input.AllowEmpty(c.Flags(), "prefix")
 	addBoundsFlags(c)
 	input.Once(c.Flags(), rangeFlags...)
 	cli.AddClientFlags(c, cli.DefaultTimeout)
@@ -65,12 +66,12 @@ func printDelete(c *cobra.Command, r client.DeleteResult) error {
 	}{r.Revision, r.Existed, r.ModRevision}, "%s (revision %d)\n", text, r.Revision)
 }
 
-// rangeFlags make del delete a range.
+// rangeFlags are the flags that make `kv del` delete a range.
 var rangeFlags = []string{"prefix", "from", "to"}
 
-// deleteRange deletes all keys of a range by one transaction.
-func deleteRange(c *cobra.Command, given []string) error {
-	if len(given) > 0 || c.Flags().Changed("if-revision") {
+// deleteRange deletes all keys of a range in one transaction.
+func deleteRange(c *cobra.Command, args []string) error {
+	if len(args) > 0 || c.Flags().Changed("if-revision") {
 		return cli.Usagef(c, "--prefix, --from and --to go without KEY and --if-revision")
 	}
 	if f := c.Flag("prefix"); f.Changed && f.Value.String() == "" {

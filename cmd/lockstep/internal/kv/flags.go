@@ -12,13 +12,13 @@ import (
 	"github.com/spf13/cobra"
 )
 
-// addIfRevisionFlag gives a write its --if-revision.
+// addIfRevisionFlag adds --if-revision to a command that writes.
 func addIfRevisionFlag(c *cobra.Command) {
 	c.Flags().Uint64("if-revision", 0, "only if the key's mod revision is this one")
 	input.Once(c.Flags(), "if-revision")
 }
 
-// ifRevisionOption reads it; nil without the flag.
+// ifRevisionOption returns the write option for --if-revision, or nil if the flag is not set.
 func ifRevisionOption(c *cobra.Command) ([]client.WriteOption, error) {
 	r, err := c.Flags().GetUint64("if-revision")
 	switch {
@@ -37,7 +37,7 @@ func wantsHex(c *cobra.Command) bool {
 	return err == nil && on
 }
 
-// decodeArgument is what an argument stands for.
+// decodeArgument returns the bytes of a key or value argument, which is hexadecimal with --hex.
 func decodeArgument(c *cobra.Command, argument string) ([]byte, error) {
 	if !wantsHex(c) {
 		return []byte(argument), nil
@@ -49,15 +49,16 @@ func decodeArgument(c *cobra.Command, argument string) ([]byte, error) {
 	return b, nil
 }
 
-// addBoundsFlags gives a command about a range its --from and --to.
+// addBoundsFlags adds --from and --to to a command that works on a range of keys.
 func addBoundsFlags(c *cobra.Command) {
 	f := c.Flags()
 	f.String("from", "", "leave out the keys before this one")
 	f.String("to", "", "leave out this key and those after it")
 }
 
-// parseBounds reads them. A script may compute bounds that select nothing, but no one means to watch
-// such a range, and with --reverse they are most likely swapped.
+// parseBounds returns the values of --from and --to. If from is after to, it normally only warns,
+// because a script may compute an empty range. That is an error for a watch, which would never
+// print anything, and with --reverse, where the user has most likely swapped the bounds.
 func parseBounds(c *cobra.Command) (from, to []byte, err error) {
 	if from, err = decodeArgument(c, c.Flag("from").Value.String()); err == nil {
 		to, err = decodeArgument(c, c.Flag("to").Value.String())

@@ -10,7 +10,7 @@ import (
 	"github.com/spf13/cobra"
 )
 
-// truncateValue is a value for a table: its beginning and its length, if it is long.
+// truncateValue formats a value for a table. A long value is cut, and followed by its length.
 func truncateValue(value []byte, text func([]byte) string) string {
 	end := 0
 	for range tableValueRunes {
@@ -23,7 +23,8 @@ func truncateValue(value []byte, text func([]byte) string) string {
 	return fmt.Sprintf("%s… (%d bytes)", text(value[:end]), len(value))
 }
 
-// formatLeaseID is a lease for JSON, where large numbers are not safe; empty: none.
+// formatLeaseID formats a lease id as a string, because JSON numbers lose precision above 2^53. It
+// returns "" for 0, which means no lease.
 func formatLeaseID(lease uint64) string {
 	if lease == 0 {
 		return ""

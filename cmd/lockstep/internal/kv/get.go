@@ -22,8 +22,8 @@ func newGet() *cobra.Command {
 		Example: `  lockstep kv get greeting
   lockstep kv get greeting --json
   lockstep kv get photo > photo.jpg`,
-		RunE: func(c *cobra.Command, given []string) error {
-			key, err := decodeArgument(c, given[0])
+		RunE: func(c *cobra.Command, args []string) error {
+			key, err := decodeArgument(c, args[0])
 			if err != nil {
 				return err
 			}
@@ -45,7 +45,7 @@ func newGet() *cobra.Command {
 	return c
 }
 
-// getResult is what get prints with --json; encoding/json writes bytes as base64.
+// getResult is the output of `kv get --json`. encoding/json writes the byte slices as base64.
 type getResult struct {
 	Key            []byte `json:"key"`
 	Found          bool   `json:"found"`
@@ -57,13 +57,14 @@ type getResult struct {
 	Lease          string `json:"lease,omitempty"`
 }
 
+// printItem prints the result of `kv get`. It returns an error if the key does not exist.
 func printItem(c *cobra.Command, key []byte, item client.Item) error {
 	var absent error
 	if !item.Found {
 		absent = exit.New(exit.Failure, "", "the key does not exist (store revision %d)", item.Revision)
 	}
 	if item.Found && item.Value == nil {
-		item.Value = []byte{} // "" in JSON: null is for a key that does not exist
+		item.Value = []byte{} // "" in JSON, because null means an absent key
 	}
 	if cli.WantsJSON(c) {
 		err := cli.PrintJSON(c, getResult{key, item.Found, item.Value, item.Revision, item.CreateRevision, item.ModRevision, item.Version, formatLeaseID(item.Lease)})

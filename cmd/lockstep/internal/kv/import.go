@@ -19,7 +19,7 @@ import (
 	"github.com/spf13/cobra"
 )
 
-// overwrittenShownMax is how many overwritten keys the report names without --json.
+// overwrittenShownMax is how many overwritten keys the text report lists.
 const overwrittenShownMax = 20
 
 func newImport() *cobra.Command {
@@ -44,11 +44,11 @@ input is bad; 69 the cluster is unavailable, and nothing was changed.`,
   lockstep kv import app.jsonl --dry-run
   lockstep kv import app.jsonl
   lockstep kv list app/ --json | lockstep kv import --endpoint 10.0.0.2:9081`,
-		RunE: func(c *cobra.Command, given []string) error {
+		RunE: func(c *cobra.Command, args []string) error {
 			return cli.WithLongLivedClient(c, func(ctx context.Context, cl *client.Client) error {
 				line := progress.NewLine(c.ErrOrStderr()).Delay(time.Second, 2*time.Second)
 				defer line.Clear()
-				in, err := openAndReadImport(c, given, dropLeases, line)
+				in, err := openAndReadImport(c, args, dropLeases, line)
 				if err != nil {
 					return err
 				}
@@ -66,19 +66,21 @@ input is bad; 69 the cluster is unavailable, and nothing was changed.`,
 	return c
 }
 
-func openAndReadImport(c *cobra.Command, given []string, dropLeases bool, line *progress.Line) (*importInput, error) {
+// openAndReadImport reads and validates all input of `kv import`, from the FILE argument or stdin.
+// It runs before the first write, so that bad input changes nothing.
+func openAndReadImport(c *cobra.Command, args []string, dropLeases bool, line *progress.Line) (*importInput, error) {
 	source := c.InOrStdin()
-	if len(given) == 0 && cli.IsTerminal(source) {
+	if len(args) == 0 && cli.IsTerminal(source) {
 		return nil, cli.Usagef(c, "FILE is missing, and stdin is a terminal")
 	}
-	if len(given) > 0 && given[0] != "-" {
-		f, err := os.Open(given[0])
+	if len(args) > 0 && args[0] != "-" {
+		f, err := os.Open(args[0])
 		if err != nil {
 			return nil, exit.Wrap(exit.Usage, "name a file that can be read", err)
 		}
 		defer f.Close()
 		if info, err := f.Stat(); err == nil && info.IsDir() {
-			return nil, cli.Usagef(c, "%s is a directory", given[0])
+			return nil, cli.Usagef(c, "%s is a directory", args[0])
 		}
 		source = f
 	}
@@ -87,11 +89,13 @@ func openAndReadImport(c *cobra.Command, given []string, dropLeases bool, line *
 	})
 }
 
+// runImport writes the validated input to the cluster and prints the report.
 func runImport(c *cobra.Command, ctx context.Context, cl *client.Client, in *importInput,
 	o importOptions, line *progress.Line) error {
 	ctx, stop := signal.NotifyContext(ctx, cli.StopSignals()...)
 	defer stop()
-	// A reader that has gone ends the import, but not by SIGPIPE: stderr must say how far it got.
+	// If the reader of stdout exits, the import stops. SIGPIPE must not kill the process, because
+	// stderr has to report how far the import got.
 	brokenPipe := make(chan os.Signal, 1)
 	signal.Notify(brokenPipe, syscall.SIGPIPE)
 	defer signal.Stop(brokenPipe)
@@ -121,7 +125,7 @@ func runImport(c *cobra.Command, ctx context.Context, cl *client.Client, in *imp
 	r, err := in.writeTo(ctx, cl, o)
 	line.Clear()
 	if err != nil && r.Remaining == in.Keys {
-		return err // which says that nothing was changed
+		return err // this error already states that nothing was changed
 	}
 	if cli.WantsJSON(c) {
 		printErr = errors.Join(printErr, cli.PrintJSON(c, struct {
@@ -148,7 +152,8 @@ func runImport(c *cobra.Command, ctx context.Context, cl *client.Client, in *imp
 	return exit.New(code, "run the import again to complete it", "the import stopped at entry %d: %s", r.StoppedAt, cause)
 }
 
-// formatImportReport is the report for people. shown are the first keys that were overwritten.
+// formatImportReport returns the report as text. shown holds the first overwritten keys, and text
+// formats a key.
 func formatImportReport(r importReport, dryRun bool, shown [][]byte, text func([]byte) string) string {
 	var b strings.Builder
 	verb := "overwrote"

@@ -16,30 +16,33 @@ import (
 	"github.com/lockstepdb/lockstep/internal/lib/textfile"
 )
 
-// entryBytesMax bounds one entry of the input. The longest key and value that a cluster can allow
-// take less in base64.
+// entryBytesMax limits the size of one JSON entry of the input. The longest key and value that a
+// cluster can allow fit into it, even in base64.
 const entryBytesMax = 24 << 20
 
-// importEntry is a key of the input.
+// importEntry is a key and its value from the input of `kv import`.
 type importEntry struct {
-	Number     int // in the input, from 1; kv list writes one entry on each line
+	// Number is the entry's position in the input, from 1. For the output of `kv list` it is the
+	// line number.
+	Number     int
 	Key, Value []byte
 }
 
-// importInput is checked input. Its entries are in a temporary file, since a pipe can be read only once
-// and may hold more than fits in memory.
+// importInput is the validated input of `kv import`. Its entries are stored in a temporary file,
+// because a pipe can be read only once and the input may not fit in memory.
 type importInput struct {
-	Keys   int // to import
-	Leased int // keys that are left out because they had a lease
+	Keys   int // the number of entries to import
+	Leased int // the number of entries skipped for having a lease
 
 	file *os.File
-	// A cluster that accepts these four entries accepts all: it limits lengths, and an access
-	// grant is one prefix.
+	// A cluster that accepts these four entries accepts all entries, because it limits only
+	// lengths, and a client's access is limited to one prefix.
 	lowest, highest, longestKey, longestValue importEntry
 }
 
-// readImportEntries reads all of r. Keys that had a lease are left out unless dropLeases is set: a lock or a
-// sign of life must not become permanent by accident. progress gets the number of entries so far.
+// readImportEntries reads and validates all of r. It skips keys that had a lease unless dropLeases
+// is set, because a lock or a liveness key must not become permanent by accident. progress is
+// called with the number of entries read so far.
 func readImportEntries(r io.Reader, dropLeases bool, progress func(entries int)) (_ *importInput, err error) {
 	file, err := os.CreateTemp("", "lockstep-import-")
 	if err != nil {
@@ -90,14 +93,15 @@ func temporaryFileError(err error) error {
 	return exit.Wrap(exit.Failure, "set TMPDIR to a directory with space for a copy of the input", err)
 }
 
-// listedKeyJSON is what `kv list --json` and `kv get --json` print for a key. Other fields are refused:
-// they show another format, such as a watch's changes, which must not be taken for keys to write.
+// listedKeyJSON is what `kv list --json` and `kv get --json` print for a key. Unknown fields are
+// refused, because they indicate another format, such as the events of a watch, which must not be
+// mistaken for keys to write.
 type listedKeyJSON struct {
 	Key   string  `json:"key"`
 	Value *string `json:"value"`
 	Lease string  `json:"lease"`
 
-	// The cluster gives each key new numbers.
+	// These fields are accepted but ignored, because the cluster assigns new revisions.
 	Found          json.RawMessage `json:"found"`
 	Revision       json.RawMessage `json:"revision"`
 	CreateRevision json.RawMessage `json:"create_revision"`
@@ -107,7 +111,8 @@ type listedKeyJSON struct {
 
 const formatHint = `expected what ` + "`lockstep kv list --json`" + ` writes, such as {"key":"YQ==","value":"Yg=="}`
 
-// decodeEntry returns io.EOF after the last entry.
+// decodeEntry decodes the next entry, and reports whether its key had a lease. It returns io.EOF
+// after the last entry.
 func decodeEntry(d *json.Decoder) (e importEntry, leased bool, err error) {
 	var l listedKeyJSON
 	var mistyped *json.UnmarshalTypeError
@@ -144,6 +149,7 @@ func (l *listedKeyJSON) toEntry() (e importEntry, err error) {
 	return e, nil
 }
 
+// recordEntry counts an entry and updates the four extreme entries.
 func (in *importInput) recordEntry(e importEntry) {
 	in.Keys++
 	keyOnly := importEntry{Number: e.Number, Key: e.Key}
@@ -161,14 +167,14 @@ func (in *importInput) recordEntry(e importEntry) {
 	}
 }
 
-// A batch is written concurrently. These bound how many keys it has, and their bytes.
+// The keys of a batch are written concurrently. These constants limit the size of a batch.
 const (
 	batchKeysMax  = 512
 	batchBytesMax = 4 << 20
 )
 
-// batches returns the entries in their order. No batch has a key twice, so the last entry of a key
-// decides its value.
+// batches yields the entries in input order. No batch contains a key twice, so the last entry for a
+// key determines its value.
 func (in *importInput) batches() iter.Seq2[[]importEntry, error] {
 	return func(yield func([]importEntry, error) bool) {
 		decoder := gob.NewDecoder(io.NewSectionReader(in.file, 0, 1<<62))

@@ -14,13 +14,13 @@ import (
 	"github.com/lockstepdb/lockstep/cluster/client/policy"
 )
 
-// importOptions say how Input.Write treats the cluster's keys.
+// importOptions configures importInput.writeTo.
 type importOptions struct {
 	IfAbsent bool // keep the keys that exist
 	DryRun   bool // only report what would happen
 
-	// Wait makes the import outlast an outage once it has begun. Otherwise the client's timeout
-	// bounds each request.
+	// Wait makes the import wait through an outage once it has begun to write. Otherwise the
+	// client's timeout limits each request.
 	Wait bool
 
 	// Overwritten is called for each key whose value or lease was replaced, in the input's order.
@@ -33,25 +33,26 @@ type importOptions struct {
 type importReport struct {
 	Created     int `json:"created"`
 	Overwritten int `json:"overwritten"`
-	Unchanged   int `json:"unchanged"` // they had that value, and no lease
-	Kept        int `json:"kept"`      // they existed, and IfAbsent was set
-	Leased      int `json:"leased"`    // see Input.Leased
-	Unknown     int `json:"unknown"`   // they may have been written
-	Remaining   int `json:"remaining"` // they were not written, since the import stopped
-	// StoppedAt is the first entry that is unknown or remaining; 0: there is none.
+	Unchanged   int `json:"unchanged"` // already had that value, and no lease
+	Kept        int `json:"kept"`      // existed, and IfAbsent was set
+	Leased      int `json:"leased"`    // skipped for having a lease
+	Unknown     int `json:"unknown"`   // may or may not have been written
+	Remaining   int `json:"remaining"` // not written, because the import stopped
+	// StoppedAt is the number of the first entry that is unknown or remaining, or 0 if there is
+	// none.
 	StoppedAt int `json:"stopped_at,omitempty"`
 }
 
 const (
-	// drainTimeout is how long the keys in progress have to complete after the context has ended, so
-	// that their outcome is known.
+	// drainTimeout is how long the writes in progress may continue after the context is canceled,
+	// so that their outcome is known.
 	drainTimeout = 2 * time.Second
-	// noTimeout is a deadline that replaces the client's timeout. The client then repeats a write in
-	// its session, and still learns whether it has overwritten a key.
+	// noTimeout is a distant deadline that overrides the client's timeout. The client then retries
+	// a write within its session, and so still learns whether the write has overwritten a key.
 	noTimeout = 10 * 365 * 24 * time.Hour
 )
 
-// writeTo imports the keys. The report is valid also with an error.
+// writeTo writes the entries to the cluster. The report is valid even if there is an error.
 func (in *importInput) writeTo(ctx context.Context, c *client.Client, o importOptions) (importReport, error) {
 	r := importReport{Leased: in.Leased, Remaining: in.Keys}
 	if err := in.checkAccepted(ctx, c); err != nil {
@@ -81,8 +82,8 @@ func (in *importInput) writeTo(ctx context.Context, c *client.Client, o importOp
 	return r, nil
 }
 
-// checkAccepted learns before the first write whether the cluster would refuse an entry for its
-// size or by the access list. It sends puts whose condition never holds.
+// checkAccepted finds out before the first write whether the cluster would refuse any entry because
+// of its size or the access list. It sends puts with a condition that never holds.
 func (in *importInput) checkAccepted(ctx context.Context, c *client.Client) error {
 	if in.Keys == 0 {
 		return nil
@@ -95,7 +96,7 @@ func (in *importInput) checkAccepted(ctx context.Context, c *client.Client) erro
 		case errors.Is(err, client.ErrCondition):
 		case errors.As(err, &refused) && refused.Reason == policy.ReasonInvalid:
 			return badEntryError(e.Number, fmt.Errorf("the key %.60q is refused: %s", e.Key, refused.Message))
-		case errors.As(err, &unknown): // this put has no effect in any case
+		case errors.As(err, &unknown): // the probing put has no effect in any case
 			return &client.RefusedError{Operation: "import", Reason: policy.ReasonUnreachable,
 				Node: unknown.Node, Message: unknown.Message, Cause: unknown.Cause}
 		default:
@@ -115,6 +116,8 @@ const (
 	kept
 )
 
+// writeBatch imports the entries of a batch concurrently, adds their outcomes to r, and returns the
+// first error.
 func (o *importOptions) writeBatch(ctx context.Context, c *client.Client, batch []importEntry, r *importReport) error {
 	outcomes, errs := make([]importOutcome, len(batch)), make([]error, len(batch))
 	var all sync.WaitGroup
@@ -144,8 +147,8 @@ func (o *importOptions) writeBatch(ctx context.Context, c *client.Client, batch 
 	return first
 }
 
-// importKey imports one key. It does not write a key that has its value already, so that repeating an
-// import wakes no watcher. It tries the put first, since most imports are of new keys.
+// importKey imports one key. It does not write a key that already has the value, so that a repeated
+// import triggers no watcher. It tries the put before the get, because most imported keys are new.
 func (o *importOptions) importKey(ctx context.Context, c *client.Client, e importEntry) (importOutcome, error) {
 	if !o.DryRun {
 		_, err := c.Put(ctx, e.Key, e.Value, client.IfAbsent())

@@ -1,3 +1,9 @@
+// Package kv implements the client commands `lockstep kv` and `lockstep lease`, on top of the Go
+// client in cluster/client. The store itself is the top-level package kv.
+//
+// Start at NewCommand and NewLeaseCommand. Each subcommand of `kv` is in the file of its name,
+// except that put.go also has `cas`. The files lease*.go have the subcommands of `lease`. flags.go
+// and format.go have the flags and the output formats that several subcommands share.
 package kv
 
 import (
@@ -5,6 +11,7 @@ import (
 	"github.com/spf13/cobra"
 )
 
+// NewCommand returns `lockstep kv` with its subcommands.
 func NewCommand() *cobra.Command {
 	c := &cobra.Command{
 		Use:   "kv",

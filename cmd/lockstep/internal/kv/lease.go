@@ -14,6 +14,7 @@ import (
 	"github.com/spf13/cobra"
 )
 
+// NewLeaseCommand returns `lockstep lease` with its subcommands.
 func NewLeaseCommand() *cobra.Command {
 	c := &cobra.Command{
 		Use:   "lease",
@@ -31,8 +32,8 @@ Exit codes: 1 there is no such lease, or it has ended; 2 the outcome is unknown;
 	return c
 }
 
-// resolveLeaseID reads the id of a lease. If the text can be decimal or etcdctl's hexadecimal, it asks the
-// cluster which of the two leases exists.
+// resolveLeaseID parses a lease id. If the text is valid both as a decimal id and as a hexadecimal
+// id of etcdctl, it asks the cluster which of the two leases exists.
 func resolveLeaseID(c *cobra.Command, text string) (uint64, error) {
 	readings, err := ids.LeaseReadings(text)
 	if err != nil {
@@ -46,7 +47,8 @@ func resolveLeaseID(c *cobra.Command, text string) (uint64, error) {
 		for _, id := range readings {
 			switch _, err := cl.LeaseState(ctx, id); {
 			case isRefusal(err, policy.ReasonLeaseNotFound):
-			case err == nil, isRefusal(err, policy.ReasonPermissionDenied): // for its keys
+			case err == nil, isRefusal(err, policy.ReasonPermissionDenied):
+				// A lease whose keys the caller may not read exists, too.
 				existing = append(existing, id)
 			default:
 				return err
@@ -63,7 +65,7 @@ func resolveLeaseID(c *cobra.Command, text string) (uint64, error) {
 	case len(existing) == 1:
 		return existing[0], nil
 	}
-	return readings[0], nil // the command reports that there is no such lease
+	return readings[0], nil // the caller's request then reports the missing lease
 }
 
 func isRefusal(err error, reason client.Reason) bool {
@@ -71,7 +73,8 @@ func isRefusal(err error, reason client.Reason) bool {
 	return errors.As(err, &refused) && refused.Reason == reason
 }
 
-// leaseResult is what grant and keep-alive print with --json. The number is text, since JSON's are not safe above 2^53.
+// leaseResult is the JSON output of `lease grant` and `lease keep-alive`. The id is a string,
+// because JSON numbers lose precision above 2^53.
 type leaseResult struct {
 	Lease     string `json:"lease"`
 	TTLMillis int64  `json:"ttl_millis"`
@@ -84,10 +87,10 @@ func newLeaseGrant() *cobra.Command {
 		Args:    cli.Args(1, 1),
 		Long:    "Grant a lease that ends after TTL, such as 10s or 5m, unless it is kept alive. Print its number.",
 		Example: "  lease=$(lockstep lease grant 30s)\n  lockstep kv put workers/1 ready --lease $lease",
-		RunE: func(c *cobra.Command, given []string) error {
-			ttl, err := input.Duration(given[0])
+		RunE: func(c *cobra.Command, args []string) error {
+			ttl, err := input.Duration(args[0])
 			if err != nil || ttl < time.Millisecond {
-				return cli.Usagef(c, "%q is no time to live: write 10s or 5m", given[0])
+				return cli.Usagef(c, "%q is no time to live: write 10s or 5m", args[0])
 			}
 			return cli.WithClient(c, func(ctx context.Context, cl *client.Client) error {
 				lease, err := cl.Grant(ctx, ttl)
@@ -108,8 +111,8 @@ func newLeaseRevoke() *cobra.Command {
 		Short:   "End a lease now and delete its keys",
 		Args:    cli.Args(1, 1),
 		Example: "  lockstep lease revoke 7587848943239472601",
-		RunE: func(c *cobra.Command, given []string) error {
-			id, err := resolveLeaseID(c, given[0])
+		RunE: func(c *cobra.Command, args []string) error {
+			id, err := resolveLeaseID(c, args[0])
 			if err != nil {
 				return err
 			}
@@ -131,8 +134,8 @@ func newLeaseGet() *cobra.Command {
 		Short:   "Show how much time a lease has left, and its keys",
 		Args:    cli.Args(1, 1),
 		Example: "  lockstep lease get 7587848943239472601",
-		RunE: func(c *cobra.Command, given []string) error {
-			id, err := resolveLeaseID(c, given[0])
+		RunE: func(c *cobra.Command, args []string) error {
+			id, err := resolveLeaseID(c, args[0])
 			if err != nil {
 				return err
 			}

@@ -23,8 +23,8 @@ If only this machine is cut off, the lease expires meanwhile. With --timeout the
 passed. To stop work when a lease is lost, use ` + "`lockstep lock`.",
 		Example: `  lockstep lease keep-alive 7587848943239472601
   lockstep lease keep-alive 7587848943239472601 --once`,
-		RunE: func(c *cobra.Command, given []string) error {
-			id, err := resolveLeaseID(c, given[0])
+		RunE: func(c *cobra.Command, args []string) error {
+			id, err := resolveLeaseID(c, args[0])
 			if err != nil {
 				return err
 			}
@@ -47,8 +47,11 @@ passed. To stop work when a lease is lost, use ` + "`lockstep lock`.",
 	return c
 }
 
+// keepAlive renews a lease every third of its time to live, or only once. bound is --timeout.
 func keepAlive(c *cobra.Command, ctx context.Context, cl *client.Client, id uint64, once bool, bound time.Duration) error {
-	var expires time.Time // unless it is renewed; zero before the first renewal
+	// expires is when the lease expires without another renewal. It is zero before the first
+	// renewal.
+	var expires time.Time
 	for {
 		ttl, err := renewLease(ctx, cl, id, bound, expires)
 		if !once && cli.ShouldRetry(ctx, c, err) {
@@ -70,10 +73,12 @@ func keepAlive(c *cobra.Command, ctx context.Context, cl *client.Client, id uint
 	}
 }
 
-// renewLease tries for bound, or until the lease may have expired if that is later.
+// renewLease renews a lease. It keeps trying for the duration bound, or until the time expires if
+// that is later.
 func renewLease(ctx context.Context, cl *client.Client, id uint64, bound time.Duration, expires time.Time) (time.Duration, error) {
 	if left := time.Until(expires); left > 0 {
-		// With the lease's own deadline the client leaves a silent node in time.
+		// The first attempt has the lease's expiry as its deadline, so that the client abandons an
+		// unresponsive node while the lease can still be saved.
 		limited, cancel := context.WithTimeout(ctx, left)
 		defer cancel()
 		ttl, err := cl.Renew(limited, id)

@@ -14,7 +14,7 @@ import (
 	"github.com/spf13/cobra"
 )
 
-// leaseReadsMax is how many leases `lease list --long` reads at a time. Each takes a request.
+// leaseReadsMax is how many leases `lease list --long` reads concurrently, with one request each.
 const leaseReadsMax = 64
 
 func newLeaseList() *cobra.Command {
@@ -45,7 +45,7 @@ A lease with keys that you may not read is listed with its id alone.`,
 }
 
 func listLeases(c *cobra.Command, ctx context.Context, cl *client.Client, long bool) error {
-	var leases []client.LeaseState // at most kv.leases-max
+	var leases []client.LeaseState // bounded by the setting kv.leases-max
 	for id, err := range cl.Leases(ctx) {
 		if err != nil {
 			return err
@@ -73,8 +73,8 @@ func listLeases(c *cobra.Command, ctx context.Context, cl *client.Client, long b
 	return nil
 }
 
-// readLeases reads the states of leases concurrently. It omits those that have expired since they
-// were listed, and returns only the id of those whose keys the caller may not read.
+// readLeases reads the states of the listed leases concurrently. It omits leases that have expired
+// in the meantime. For a lease whose keys the caller may not read, it returns only the id.
 func readLeases(ctx context.Context, cl *client.Client, listed []client.LeaseState) ([]client.LeaseState, error) {
 	states, errs := make([]client.LeaseState, len(listed)), make([]error, len(listed))
 	var reads sync.WaitGroup
@@ -96,10 +96,10 @@ func readLeases(ctx context.Context, cl *client.Client, listed []client.LeaseSta
 	return alive, nil
 }
 
-// leaseRowFormat has fixed widths, so that the table is printed while it is read.
+// leaseRowFormat has fixed column widths, so that rows can be printed before all leases are read.
 const leaseRowFormat = "%-19v  %-10v  %-10v  %-5v  %s\n"
 
-// printLeaseRow prints the id alone for a lease whose state was not read.
+// printLeaseRow prints one lease, or only its id if its state was not read.
 func printLeaseRow(c *cobra.Command, lease *client.LeaseState) (err error) {
 	switch known := lease.TTL != 0; {
 	case cli.WantsJSON(c) && known:

@@ -82,11 +82,12 @@ that the data leaves unused, up to --history-spare-bytes. If that is 0, the hist
 	return c
 }
 
-// changeLimits changes the limits that were read before, and warns if the history gets smaller.
+// changeLimits applies change to the cluster's limits, whose current values are before. It warns if
+// the change implicitly reduces the spare memory of the MVCC history.
 func changeLimits(
 	ctx context.Context, cl *client.Client, before, change *kvpb.Limits, warnings io.Writer,
 ) (*kvpb.Limits, error) {
-	// A node of an earlier release would ignore the spare bytes, and change the other limits.
+	// A node of an earlier release would ignore --history-spare-bytes, but apply the other changes.
 	errEarlier := errors.New("--history-spare-bytes needs version 4 of the data, and the node that " +
 		"responded runs an earlier build: upgrade all nodes first")
 	spare := change.GetHistorySpareBytes() > 0

@@ -18,9 +18,10 @@ import (
 )
 
 const (
-	// tableRows are aligned together: a longer table is printed while it is read.
+	// tableRows is how many rows are buffered to align their columns. A longer table is printed in
+	// parts while it is read.
 	tableRows = 500
-	// tableValueRunes is where a table cuts a value.
+	// tableValueRunes is the length, in characters, at which a table cuts a value.
 	tableValueRunes = 60
 )
 
@@ -53,7 +54,8 @@ The table shortens long values, and quotes keys and values that are not plain te
 	f.IntVar(&l.limit, "limit", 0, "print this many keys at most")
 	f.BoolVar(&l.reverse, "reverse", false, "begin with the last key")
 	addBoundsFlags(c)
-	input.AllowEmpty(f, "from", "to") // no bound, as for the first page of a loop
+	// An empty value means no bound, as for the first page in a script that paginates.
+	input.AllowEmpty(f, "from", "to")
 	f.Uint64Var(&l.revision, "revision", 0, "print the keys as they were at this revision of the store")
 	f.BoolVar(&l.stale, "stale", false, "read what the node has, however old")
 	cli.AddClientFlags(c, cli.DefaultTimeout)
@@ -83,11 +85,11 @@ func (l *listFlags) rangeOptions(c *cobra.Command) ([]client.RangeOption, error)
 	return options, validateLimitAndRevision(c, l.limit, l.revision)
 }
 
-func (l *listFlags) run(c *cobra.Command, given []string) error {
+func (l *listFlags) run(c *cobra.Command, args []string) error {
 	var prefix []byte
 	var err error
-	if len(given) > 0 {
-		if prefix, err = decodeArgument(c, given[0]); err != nil {
+	if len(args) > 0 {
+		if prefix, err = decodeArgument(c, args[0]); err != nil {
 			return err
 		}
 	}
@@ -119,7 +121,7 @@ func printCount(c *cobra.Command, ctx context.Context, cl *client.Client, prefix
 	}{page.Revision, page.Count}, "%d\n", page.Count)
 }
 
-// listItem is a line of list with --json; encoding/json writes bytes as base64.
+// listItem is a line of `kv list --json`. encoding/json writes the byte slices as base64.
 type listItem struct {
 	Key            []byte  `json:"key"`
 	Value          *[]byte `json:"value,omitempty"` // nil with --keys-only
@@ -130,7 +132,8 @@ type listItem struct {
 	Lease          string  `json:"lease,omitempty"`
 }
 
-// printList prints keys while they arrive. An error says that the list is not complete.
+// printList prints keys as they arrive. If an error follows some keys, its text states that the
+// list is incomplete.
 func printList(c *cobra.Command, items iter.Seq2[client.KeyValue, error], keysOnly bool) (err error) {
 	out := bufio.NewWriter(c.OutOrStdout())
 	p := listPrinter{formatBytes: bytesFormatter(c), keysOnly: keysOnly, out: out}
@@ -157,10 +160,11 @@ func printList(c *cobra.Command, items iter.Seq2[client.KeyValue, error], keysOn
 	return errors.Join(err, out.Flush())
 }
 
+// listPrinter prints keys as JSON lines, as a table, or one plain key per line.
 type listPrinter struct {
 	out         io.Writer
-	json        *json.Encoder     // nil: not JSON
-	table       *tabwriter.Writer // nil: no table
+	json        *json.Encoder     // nil without --json
+	table       *tabwriter.Writer // nil with --json or --keys-only
 	formatBytes func([]byte) string
 	keysOnly    bool
 	rows        int
@@ -172,7 +176,7 @@ func (p *listPrinter) print(item *client.KeyValue) (err error) {
 	case p.json != nil:
 		line := listItem{Key: item.Key, Revision: item.Revision, CreateRevision: item.CreateRevision, ModRevision: item.ModRevision, Version: item.Version, Lease: formatLeaseID(item.Lease)}
 		if !p.keysOnly {
-			value := append([]byte{}, item.Value...) // "" for an empty one, not null
+			value := append([]byte{}, item.Value...) // an empty value is "" and not null
 			line.Value = &value
 		}
 		return p.json.Encode(line)
@@ -192,8 +196,9 @@ func (p *listPrinter) print(item *client.KeyValue) (err error) {
 	return err
 }
 
-// listWithResume is Client.List that waits for the cluster once it has returned a key, and
-// then continues at the same revision. Before that, a list fails as soon as any other read does.
+// listWithResume is like Client.List, but survives an outage once it has yielded a key: it waits
+// for the cluster, and then continues after that key at the same revision. Before the first key it
+// fails like any other read.
 func (l *listFlags) listWithResume(ctx context.Context, c *cobra.Command, cl *client.Client, prefix []byte,
 	options []client.RangeOption) iter.Seq2[client.KeyValue, error] {
 	return func(yield func(client.KeyValue, error) bool) {
@@ -220,7 +225,7 @@ func (l *listFlags) listWithResume(ctx context.Context, c *cobra.Command, cl *cl
 				after = client.To(last.Key)
 			}
 			rest = append(slices.Clip(options), after, client.AtRevision(last.Revision),
-				client.Limit(l.limit-count)) // negative without --limit, which is no limit
+				client.Limit(l.limit-count)) // negative, and so unlimited, without --limit
 		}
 	}
 }

@@ -26,7 +26,7 @@ func newPut() *cobra.Command {
   lockstep kv put photo --file photo.jpg
   date | lockstep kv put now -
   lockstep kv put workers/1 ready --ttl 30s`,
-		RunE: func(c *cobra.Command, given []string) error { return runPut(c, given, nil) },
+		RunE: func(c *cobra.Command, args []string) error { return runPut(c, args, nil) },
 	}
 	addValueFlags(c)
 	return c
@@ -41,18 +41,18 @@ func newCAS() *cobra.Command {
 		Long:  "Write a key only if its last write has the given revision, or if the key does not exist. Otherwise it changes nothing and exits with code 1.",
 		Example: `  lockstep kv cas lock alice --if-absent
   lockstep kv cas lock bob --if-revision 17`,
-		RunE: func(c *cobra.Command, given []string) error {
+		RunE: func(c *cobra.Command, args []string) error {
 			if ifAbsent == c.Flags().Changed("if-revision") {
 				return cli.Usagef(c, "say what to expect with either --if-revision or --if-absent")
 			}
 			if ifAbsent {
-				return runPut(c, given, []client.WriteOption{client.IfAbsent()})
+				return runPut(c, args, []client.WriteOption{client.IfAbsent()})
 			}
 			options, err := ifRevisionOption(c)
 			if err != nil {
 				return err
 			}
-			return runPut(c, given, options)
+			return runPut(c, args, options)
 		},
 	}
 	addIfRevisionFlag(c)
@@ -61,6 +61,7 @@ func newCAS() *cobra.Command {
 	return c
 }
 
+// addValueFlags adds the flags that `kv put` and `kv cas` share.
 func addValueFlags(c *cobra.Command) {
 	f := c.Flags()
 	input.PathVar(f, new(string), "file", "", "take the value from this file (-: from stdin)")
@@ -71,7 +72,7 @@ func addValueFlags(c *cobra.Command) {
 	cli.AddClientFlags(c, cli.DefaultTimeout)
 }
 
-// putResult is what put and cas print with --json.
+// putResult is the JSON output of `kv put` and `kv cas`.
 type putResult struct {
 	Revision       uint64 `json:"revision"`
 	Existed        bool   `json:"existed"`
@@ -81,8 +82,8 @@ type putResult struct {
 	Lease          string `json:"lease,omitempty"`
 }
 
-func runPut(c *cobra.Command, given []string, options []client.WriteOption) error {
-	key, err := decodeArgument(c, given[0])
+func runPut(c *cobra.Command, args []string, options []client.WriteOption) error {
+	key, err := decodeArgument(c, args[0])
 	if err != nil {
 		return err
 	}
@@ -90,7 +91,7 @@ func runPut(c *cobra.Command, given []string, options []client.WriteOption) erro
 	if err != nil {
 		return err
 	}
-	value, err := loadValue(c, given[1:])
+	value, err := loadValue(c, args[1:])
 	if err != nil {
 		return err
 	}
@@ -114,7 +115,7 @@ func runPut(c *cobra.Command, given []string, options []client.WriteOption) erro
 	})
 }
 
-// parseLeaseFlags reads --lease and --ttl, of which at most one is set.
+// parseLeaseFlags returns the values of --lease and --ttl, which exclude each other.
 func parseLeaseFlags(c *cobra.Command) (lease uint64, ttl time.Duration, err error) {
 	f := c.Flags()
 	switch {
@@ -130,8 +131,8 @@ func parseLeaseFlags(c *cobra.Command) (lease uint64, ttl time.Duration, err err
 	return lease, ttl, err
 }
 
-// putWithTTL writes a key that expires. A cluster below version 4 of the data has no command for
-// that, and gets a grant followed by a put.
+// putWithTTL writes a key that expires after ttl. A cluster below data version 4 cannot do that in
+// one command, so the fallback grants a lease and then puts the key with it.
 func putWithTTL(ctx context.Context, cl *client.Client, key, value []byte, ttl time.Duration,
 	options []client.WriteOption) (client.PutResult, error) {
 	r, err := cl.Put(ctx, key, value, append(options, client.WithTTL(ttl))...)
@@ -145,18 +146,19 @@ func putWithTTL(ctx context.Context, cl *client.Client, key, value []byte, ttl t
 	}
 	r, err = cl.Put(ctx, key, value, append(options, client.WithLease(lease.ID()))...)
 	if err != nil && !errors.Is(err, client.ErrUnknown) {
-		_ = lease.Revoke(ctx) // otherwise it expires
+		_ = lease.Revoke(ctx) // if this fails, the unused lease expires
 	}
 	r.Lease = lease.ID()
 	return r, err
 }
 
-// loadValue takes the value from the argument, from stdin or from --file. Those two give raw bytes.
-func loadValue(c *cobra.Command, given []string) ([]byte, error) {
+// loadValue returns the value to write: from the argument, from stdin, or from --file. --hex
+// applies only to the argument.
+func loadValue(c *cobra.Command, args []string) ([]byte, error) {
 	switch file := c.Flag("file").Value.String(); {
-	case file != "" && len(given) > 0:
+	case file != "" && len(args) > 0:
 		return nil, cli.Usagef(c, "VALUE and --file exclude each other")
-	case file == "" && len(given) == 0:
+	case file == "" && len(args) == 0:
 		return nil, cli.Usagef(c, "VALUE is missing: give it as an argument, as - for stdin, or with --file")
 	case file == "-":
 		return readValue(c.InOrStdin())
@@ -167,13 +169,13 @@ func loadValue(c *cobra.Command, given []string) ([]byte, error) {
 		}
 		defer f.Close()
 		return readValue(f)
-	case given[0] == "-":
+	case args[0] == "-":
 		return readValue(c.InOrStdin())
 	}
-	return decodeArgument(c, given[0])
+	return decodeArgument(c, args[0])
 }
 
-// readValue stops at what no cluster takes.
+// readValue reads a value, and refuses a value that is larger than any cluster accepts.
 func readValue(r io.Reader) ([]byte, error) {
 	value, err := io.ReadAll(io.LimitReader(r, cli.RequestBytesMax+1))
 	if err != nil {

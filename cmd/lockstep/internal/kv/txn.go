@@ -48,8 +48,8 @@ What begins with a brace is read as JSON, as POST /txn takes it.`,
 		Example: `  lockstep kv txn 'if absent lock; then put lock alice; else get lock'
   lockstep kv txn 'then put a 1; put b 2; delete prefix tmp/'
   lockstep kv txn --file move.txn --json`,
-		RunE: func(c *cobra.Command, given []string) error {
-			t, err := readTxn(c, given)
+		RunE: func(c *cobra.Command, args []string) error {
+			t, err := readTxn(c, args)
 			if err != nil {
 				return err
 			}
@@ -69,37 +69,40 @@ What begins with a brace is read as JSON, as POST /txn takes it.`,
 	return c
 }
 
-// readTxn reads and parses the transaction. As elsewhere, --hex decodes only an argument.
-func readTxn(c *cobra.Command, given []string) (*kvpb.Transaction, error) {
-	text, place, err := loadTxnText(c, given)
+// readTxn reads and parses the transaction. As for other commands, --hex applies to an argument,
+// but not to a file or stdin.
+func readTxn(c *cobra.Command, args []string) (*kvpb.Transaction, error) {
+	text, place, err := loadTxnText(c, args)
 	if err != nil {
 		return nil, err
 	}
-	isArgument := len(given) > 0 && given[0] != "-"
+	isArgument := len(args) > 0 && args[0] != "-"
 	t, err := form.ParseTxn(text)
 	if wantsHex(c) {
-		var doubt error // whether the text is meant as it is written
+		// mismatch is set if the encoding of the text does not seem to match --hex.
+		var mismatch error
 		switch decoded, notHex := form.ParseTxnHex(text); {
 		case isArgument && notHex == nil:
 			t, err = decoded, nil
 		case isArgument:
-			doubt = notHex
+			mismatch = notHex
 		case notHex == nil:
-			doubt = errors.New("its keys and values look hexadecimal, but --hex " +
+			mismatch = errors.New("its keys and values look hexadecimal, but --hex " +
 				"decodes only an argument: pass it as one, or leave out --hex")
 		}
-		if doubt != nil && err == nil && isReadOnly(t) { // --hex may be meant for the output
-			fmt.Fprintf(c.ErrOrStderr(), "warning: %s is read as plain text: %v\n", place, doubt)
-		} else if doubt != nil {
-			err = doubt
+		// For a read-only transaction, --hex may be meant only for the output.
+		if mismatch != nil && err == nil && isReadOnly(t) {
+			fmt.Fprintf(c.ErrOrStderr(), "warning: %s is read as plain text: %v\n", place, mismatch)
+		} else if mismatch != nil {
+			err = mismatch
 		}
 	}
 	if err == nil {
 		return t, resolveLeases(c, t, text)
 	}
 	if isArgument {
-		if _, err := os.Stat(given[0]); err == nil {
-			return nil, cli.Usagef(c, "%q is a file: pass it with --file", given[0])
+		if _, err := os.Stat(args[0]); err == nil {
+			return nil, cli.Usagef(c, "%q is a file: pass it with --file", args[0])
 		}
 	}
 	return nil, cli.Usagef(c, "%s: %w", place, err)
@@ -110,8 +113,8 @@ func isReadOnly(t *kvpb.Transaction) bool {
 		func(o *kvpb.TxnOperation) bool { return o.GetRange() == nil })
 }
 
-// resolveLeases applies resolveLeaseID to the leases that the parser has read as decimal, since etcdctl's
-// hexadecimal ids can consist of digits, too.
+// resolveLeases resolves the ambiguous lease ids of a transaction with resolveLeaseID. The parser
+// has read them as decimal, but a hexadecimal id of etcdctl can also consist only of digits.
 func resolveLeases(c *cobra.Command, t *kvpb.Transaction, text []byte) (err error) {
 	resolved := map[uint64]uint64{}
 	for _, lease := range leaseFields(t) {
@@ -129,7 +132,7 @@ func resolveLeases(c *cobra.Command, t *kvpb.Transaction, text []byte) (err erro
 	return nil
 }
 
-// leaseFields returns the places where a transaction names a lease.
+// leaseFields returns pointers to all lease ids in a transaction, including nested transactions.
 func leaseFields(t *kvpb.Transaction) (fields []*uint64) {
 	for _, compare := range t.Compares {
 		if compare.Target == kvpb.CompareTarget_COMPARE_TARGET_LEASE {
@@ -146,13 +149,13 @@ func leaseFields(t *kvpb.Transaction) (fields []*uint64) {
 	return fields
 }
 
-// loadTxnText is the transaction as it was given, and where.
-func loadTxnText(c *cobra.Command, given []string) (text []byte, place string, err error) {
+// loadTxnText returns the text of the transaction, and the name of its source for error messages.
+func loadTxnText(c *cobra.Command, args []string) (text []byte, place string, err error) {
 	switch file := c.Flag("file").Value.String(); {
-	case file != "" && len(given) > 0:
+	case file != "" && len(args) > 0:
 		return nil, "", cli.Usagef(c, "TEXT and --file exclude each other")
-	case len(given) > 0 && given[0] != "-":
-		return []byte(given[0]), "TEXT", nil
+	case len(args) > 0 && args[0] != "-":
+		return []byte(args[0]), "TEXT", nil
 	case file != "" && file != "-":
 		f, err := os.Open(file)
 		if err != nil {
@@ -161,7 +164,7 @@ func loadTxnText(c *cobra.Command, given []string) (text []byte, place string, e
 		defer f.Close()
 		text, err = readTxnText(f)
 		return text, file, err
-	case file == "" && len(given) == 0 && cli.IsTerminal(c.InOrStdin()):
+	case file == "" && len(args) == 0 && cli.IsTerminal(c.InOrStdin()):
 		return nil, "", cli.Usagef(c, "TEXT is missing: give it as an argument, on stdin, or with --file")
 	}
 	text, err = readTxnText(c.InOrStdin())
@@ -193,7 +196,8 @@ func printTxn(c *cobra.Command, r *kvpb.TxnResponse) error {
 	return err
 }
 
-// printTxnText prints what was read as list does, and then what was changed.
+// printTxnText prints the keys that the transaction has read, as `kv list` does, and then the
+// number of changed keys.
 func printTxnText(c *cobra.Command, out io.Writer, r *kvpb.TxnResponse) error {
 	if read := collectReads(r); len(read) > 0 {
 		err := printList(c, func(yield func(client.KeyValue, error) bool) {
@@ -214,7 +218,7 @@ func printTxnText(c *cobra.Command, out io.Writer, r *kvpb.TxnResponse) error {
 	return err
 }
 
-// collectReads gathers what a transaction read, in the order of its operations.
+// collectReads returns the keys that a transaction has read, in the order of its operations.
 func collectReads(r *kvpb.TxnResponse) (read []client.KeyValue) {
 	for _, one := range r.Results {
 		for _, item := range one.GetRange().GetItems() {

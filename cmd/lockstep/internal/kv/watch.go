@@ -20,7 +20,7 @@ import (
 type watchFlags struct {
 	key, only          string
 	progress, previous bool
-	revision           uint64        // of the first change; 0 means the next revision
+	revision           uint64        // the first revision to print; 0 means the next
 	limit              int           // 0 means no limit
 	wait               time.Duration // the longest outage to wait for; 0 means no limit
 }
@@ -46,7 +46,7 @@ During an outage it waits, also at the start, and reports the reason on stderr. 
 	f := c.Flags()
 	f.StringVar(&w.key, "key", "", "watch this key alone")
 	addBoundsFlags(c)
-	input.AllowEmpty(f, "from", "to") // no bound
+	input.AllowEmpty(f, "from", "to") // empty means no bound
 	f.StringVar(&w.only, "only", "", "print only \"puts\" or only \"deletes\"")
 	f.BoolVar(&w.progress, "progress", false, "also print up to which revision everything was printed, when other keys have changed")
 	f.Uint64Var(&w.revision, "revision", 0, "begin with the changes of this revision of the store")
@@ -55,20 +55,20 @@ During an outage it waits, also at the start, and reports the reason on stderr. 
 	cli.AddClientFlags(c, cli.DefaultTimeout)
 	f.DurationVar(&w.wait, "wait", 0, "how long any outage may last; without it there is no limit")
 	f.Lookup("timeout").Usage = "how long the watch may take to begin; without it there is no limit"
-	f.Lookup("timeout").DefValue = "0s" // so that the help shows none
+	f.Lookup("timeout").DefValue = "0s" // hides the default in the help
 	return c
 }
 
 // watchOptions validates the arguments and flags, and translates them for the client.
-func (w *watchFlags) watchOptions(c *cobra.Command, given []string) (prefix []byte, _ []client.WatchOption, err error) {
+func (w *watchFlags) watchOptions(c *cobra.Command, args []string) (prefix []byte, _ []client.WatchOption, err error) {
 	changed, name := c.Flags().Changed, w.key
 	switch {
-	case changed("key") && len(given) > 0:
+	case changed("key") && len(args) > 0:
 		return nil, nil, cli.Usagef(c, "PREFIX and --key exclude each other")
 	case changed("key") && (changed("from") || changed("to")):
 		return nil, nil, cli.Usagef(c, "--key goes without --from and --to")
-	case len(given) > 0:
-		name = given[0]
+	case len(args) > 0:
+		name = args[0]
 	}
 	if prefix, err = decodeArgument(c, name); err != nil {
 		return nil, nil, err
@@ -98,8 +98,8 @@ func (w *watchFlags) watchOptions(c *cobra.Command, given []string) (prefix []by
 	return prefix, options, nil
 }
 
-func (w *watchFlags) run(c *cobra.Command, given []string) error {
-	prefix, options, err := w.watchOptions(c, given)
+func (w *watchFlags) run(c *cobra.Command, args []string) error {
+	prefix, options, err := w.watchOptions(c, args)
 	if err != nil {
 		return err
 	}
@@ -112,7 +112,9 @@ func (w *watchFlags) run(c *cobra.Command, given []string) error {
 			log.CancelAfter(w.wait, cancel)
 		}
 		return cli.WithLongLivedClient(c, func(ctx context.Context, cl *client.Client) error {
-			for { // only a watch that has not begun runs out of time
+			// Only a watch that has not started yet can time out, so a retry loses and repeats no
+			// event.
+			for {
 				err := w.printChanges(c, cl.WatchBatches(ctx, prefix, options...))
 				if !cli.ShouldRetry(ctx, c, err) {
 					return err
@@ -122,7 +124,7 @@ func (w *watchFlags) run(c *cobra.Command, given []string) error {
 	})
 }
 
-// printChanges prints the batches of a watch that begins at revision from; 0: at the next one.
+// printChanges prints the events of a watch until it fails or reaches --limit.
 func (w *watchFlags) printChanges(c *cobra.Command, batches iter.Seq2[client.WatchBatch, error]) error {
 	out := bufio.NewWriter(c.OutOrStdout())
 	p := changePrinter{out: out, formatBytes: bytesFormatter(c)}
@@ -134,7 +136,8 @@ func (w *watchFlags) printChanges(c *cobra.Command, batches iter.Seq2[client.Wat
 		if err != nil {
 			return err
 		}
-		if !began { // who starts this in the background can wait for it
+		// A script that runs the watch in the background can wait for this line.
+		if !began {
 			began = true
 			fmt.Fprintf(c.ErrOrStderr(), "watching from revision %d on\n", max(w.revision, batch.Revision+1))
 			if w.revision > batch.Revision+1 {
@@ -162,11 +165,11 @@ func (w *watchFlags) printChanges(c *cobra.Command, batches iter.Seq2[client.Wat
 	return nil
 }
 
-// changeItem is a line of watch with --json; encoding/json writes bytes as base64.
+// changeItem is a line of `kv watch --json`. encoding/json writes the byte slices as base64.
 type changeItem struct {
 	Key            []byte      `json:"key"`
 	Deleted        bool        `json:"deleted,omitempty"`
-	Value          *[]byte     `json:"value,omitempty"` // nil: deleted
+	Value          *[]byte     `json:"value,omitempty"` // nil for a deletion
 	CreateRevision uint64      `json:"create_revision,omitempty"`
 	ModRevision    uint64      `json:"mod_revision"`
 	Version        uint64      `json:"version,omitempty"`
@@ -177,15 +180,16 @@ type changeItem struct {
 func newChangeItem(item *client.KeyValue, deleted bool) *changeItem {
 	out := &changeItem{Key: item.Key, Deleted: deleted, ModRevision: item.ModRevision}
 	if !deleted {
-		value := append([]byte{}, item.Value...) // "" for an empty one
+		value := append([]byte{}, item.Value...) // an empty value is "" and not null
 		out.Value, out.CreateRevision, out.Version, out.Lease = &value, item.CreateRevision, item.Version, formatLeaseID(item.Lease)
 	}
 	return out
 }
 
+// changePrinter prints watch events as JSON lines or as text.
 type changePrinter struct {
 	out         io.Writer
-	json        *json.Encoder // nil: not JSON
+	json        *json.Encoder // nil without --json
 	formatBytes func([]byte) string
 }
 

@@ -1,10 +1,12 @@
-// Package linequeue writes lines to a file that may stop taking them: a pipe whose reader has exited or hangs, a terminal that is paused.
+// Package linequeue provides a non-blocking writer for log lines. It protects a process from an
+// output that stalls or breaks, such as a pipe whose reader hangs or has exited, or a paused
+// terminal.
 //
-// Use New, write each line with one Write, and call Flush before the process exits. Write never waits for the file. When more than
-// backlogBytesMax wait, the oldest lines are dropped, since the newest ones say why a process exits. Dropped lines are counted, and a line that
-// reports them takes their place as soon as the file takes lines again.
+// Call New, write each line with one Write, and call Flush before the process exits. If more than
+// backlogBytesMax are queued, the oldest lines are dropped, because the newest lines explain why a
+// process exits. As soon as the output accepts lines again, a line reports how many were dropped.
 //
-// A write to a closed pipe ends a process by SIGPIPE if the pipe is its stdout or stderr: ignore that signal.
+// The caller should ignore SIGPIPE: a write to a closed stdout or stderr would kill the process.
 package linequeue
 
 import (
@@ -16,30 +18,31 @@ import (
 )
 
 const (
-	// backlogBytesMax bounds the lines that wait for the file.
+	// backlogBytesMax limits the total size of the queued lines.
 	backlogBytesMax = 1 << 20
-	// stallTimeout is how long Flush waits for a file that takes nothing.
+	// stallTimeout is how long Flush waits for an output that accepts nothing.
 	stallTimeout = time.Second
-	// flushTimeout is how long Flush waits for one that is slow.
+	// flushTimeout limits the total time of Flush, for an output that is slow.
 	flushTimeout = 5 * time.Second
 )
 
-// Queue is an io.Writer. All methods may be called from anywhere.
+// Queue is an io.Writer that queues lines for a background goroutine. It is safe for concurrent
+// use.
 type Queue struct {
 	out io.Writer
 
 	mu            sync.Mutex
 	formatDropped func(dropped uint64) []byte
 	lines         [][]byte
-	bytes         int    // in lines
-	dropped       uint64 // lines that are not reported yet
-	writing       bool   // a line is on its way to the file
+	bytes         int    // the total size of lines
+	dropped       uint64 // dropped lines that are not reported yet
+	writing       bool   // the goroutine is writing a line to out
 
-	wake     chan struct{} // lines wait
-	progress chan struct{} // the file took a line, or refused it
+	wake     chan struct{} // signals that lines are queued
+	progress chan struct{} // signals that a write to out has returned
 }
 
-// New returns a queue in front of out, which is never closed.
+// New returns a queue that writes to out. It never closes out.
 func New(out io.Writer) *Queue {
 	q := &Queue{out: out, formatDropped: formatDroppedText, wake: make(chan struct{}, 1), progress: make(chan struct{}, 1)}
 	go q.run()
@@ -50,7 +53,8 @@ func formatDroppedText(dropped uint64) []byte {
 	return fmt.Appendf(nil, "(%d lines were dropped, because they were not read)\n", dropped)
 }
 
-// SetDroppedFormat sets what makes the line that reports dropped ones, for output that has a format of its own.
+// SetDroppedFormat sets the function that formats the line about dropped lines. It is for output
+// that must keep a format, such as JSON.
 func (q *Queue) SetDroppedFormat(report func(dropped uint64) []byte) {
 	q.mu.Lock()
 	defer q.mu.Unlock()
@@ -71,7 +75,7 @@ func (q *Queue) Write(line []byte) (int, error) {
 	return len(line), nil
 }
 
-// pop removes the oldest line. Called with mu held.
+// pop removes and returns the oldest line. The caller must hold mu.
 func (q *Queue) pop() []byte {
 	line := q.lines[0]
 	q.lines[0] = nil
@@ -80,6 +84,7 @@ func (q *Queue) pop() []byte {
 	return line
 }
 
+// notify sends on c without blocking.
 func notify(c chan struct{}) {
 	select {
 	case c <- struct{}{}:
@@ -96,7 +101,8 @@ func (q *Queue) run() {
 	}
 }
 
-// writeNext writes the oldest line, after a report of those that were dropped before it. It returns false when there is none.
+// writeNext writes the oldest line, preceded by the report of any lines dropped before it. It
+// returns false if the queue is empty.
 func (q *Queue) writeNext() bool {
 	q.mu.Lock()
 	if q.writing = len(q.lines) > 0; !q.writing {
@@ -115,7 +121,8 @@ func (q *Queue) writeNext() bool {
 		dropped = 0
 		_, err = q.out.Write(line)
 	}
-	if err != nil { // the next line may find another reader
+	// Count the line as dropped, and keep trying: a named pipe may get a new reader.
+	if err != nil {
 		q.mu.Lock()
 		q.dropped += dropped + 1
 		q.mu.Unlock()
@@ -123,7 +130,8 @@ func (q *Queue) writeNext() bool {
 	return true
 }
 
-// Flush waits until the file has taken all lines. It gives up on a file that takes none for a second, and on any after five.
+// Flush waits until all lines are written. It gives up after stallTimeout without progress, and
+// after flushTimeout in any case.
 func (q *Queue) Flush() {
 	late, stalled := time.NewTimer(flushTimeout), time.NewTimer(stallTimeout)
 	defer late.Stop()

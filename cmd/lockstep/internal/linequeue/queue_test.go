@@ -52,7 +52,8 @@ func TestLinesArriveInOrder(t *testing.T) {
 	})
 }
 
-// The newest lines say why a process exits: they are kept, and written if the reader comes back in time.
+// The newest lines say why a process exits: they are kept, and written if the reader comes back in
+// time.
 func TestAHangingReaderHoldsNothingUp(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		p := &pipe{hang: make(chan struct{})}

@@ -14,11 +14,11 @@ import (
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/exit"
 )
 
-// firstResponseTime is how long the cluster has at least to say whether the lock is free. A shorter
-// Settings.Wait would report a healthy cluster as unavailable.
+// firstResponseTime is the minimum time that the cluster gets to report whether the lock is free.
+// Without it, a short --wait would report a healthy cluster as unavailable.
 const firstResponseTime = time.Second
 
-// acquire waits for the lock until Settings.Wait has passed or a signal arrives.
+// acquire waits for the lock until --wait has passed or a signal arrives.
 func (s *settings) acquire(parent context.Context, c *client.Client, signals *signalState) (recipes.Held, error) {
 	ctx, cancel := context.WithCancel(parent)
 	interrupted := make(chan error, 1)
@@ -30,7 +30,7 @@ func (s *settings) acquire(parent context.Context, c *client.Client, signals *si
 	cancel()
 	if bySignal := <-interrupted; bySignal != nil {
 		if err == nil {
-			_ = held.Release() // otherwise its lease ends it
+			_ = held.Release() // if this fails, the lock's lease expires
 		}
 		return recipes.Held{}, bySignal
 	}
@@ -40,6 +40,8 @@ func (s *settings) acquire(parent context.Context, c *client.Client, signals *si
 	return held, err
 }
 
+// waitInQueue takes the lock. It waits in the lock's queue for at most --wait, and reports waiting
+// and retries as events.
 func (s *settings) waitInQueue(ctx context.Context, c *client.Client) (recipes.Held, error) {
 	o := recipes.Options{TTL: s.TTL, Value: []byte(s.Holder)}
 	if s.Wait == 0 {
@@ -49,7 +51,9 @@ func (s *settings) waitInQueue(ctx context.Context, c *client.Client) (recipes.H
 			err = exit.New(s.ConflictCode, "wait for it with --wait", "%s", err)
 		case errors.Is(err, client.ErrUnknown), errors.Is(err, client.ErrLeaseLost),
 			errors.Is(err, context.DeadlineExceeded):
-			err = s.unavailableError(err) // what became of the place is unknown, but the command has not run
+			// It is unknown whether the key entered the queue, but the command has certainly not
+			// run.
+			err = s.unavailableError(err)
 		}
 		return held, err
 	}
@@ -87,6 +91,7 @@ func (s *settings) waitInQueue(ctx context.Context, c *client.Client) (recipes.H
 	return held, err
 }
 
+// unavailableError returns the error for a lock that was not taken because of err.
 func (s *settings) unavailableError(err error) error {
 	reason, advice := errorText(err), ""
 	if retry, ok := retryOf(err); ok {
@@ -95,7 +100,7 @@ func (s *settings) unavailableError(err error) error {
 	return exit.New(exit.Unavailable, advice, "the lock %q was not taken: %s", s.Name, reason)
 }
 
-// errorText is an error's text without the client's prefixes.
+// errorText returns the text of err without the "lockstep: " prefixes of the client.
 func errorText(err error) string { return strings.ReplaceAll(err.Error(), "lockstep: ", "") }
 
 // retryOf is cli.AsRetry, except that a lost lease does not count as a failed request.

@@ -11,15 +11,16 @@ import (
 	"github.com/lockstepdb/lockstep/internal/lib/process"
 )
 
-// child is a command that was started, with all its descendants.
+// child is the user's running command, together with all its descendants.
 type child struct {
 	pid       int
 	exited    chan syscall.WaitStatus
-	childless chan struct{}  // closed when the keeper has no child left
-	seen      map[int]uint64 // start times of the descendants at the last look, by process id
+	childless chan struct{} // closed when the keeper has no child process left
+	// seen has the start times of the descendants that were last listed, by process id.
+	seen map[int]uint64
 }
 
-// startChild starts a command as execvp(3) does.
+// startChild starts the user's command with the semantics of execvp(3).
 func startChild(args []string, signals *signalState) (*child, error) {
 	program, err := lookPath(args[0])
 	if err != nil {
@@ -44,7 +45,8 @@ func startChild(args []string, signals *signalState) (*child, error) {
 	return c, nil
 }
 
-// lookPath differs from exec.LookPath as execvp(3) does: it accepts "." in PATH, and has a default.
+// lookPath finds a program as execvp(3) does. Unlike exec.LookPath, it accepts "." in PATH, and
+// searches default directories if PATH is unset.
 func lookPath(name string) (string, error) {
 	if strings.Contains(name, "/") {
 		return name, nil
@@ -70,7 +72,7 @@ func forkExec(program string, args []string, sys *syscall.SysProcAttr) (pid int,
 	return syscall.ForkExec(program, args, &attributes)
 }
 
-// waitForChild waits until a child has ended; -1 means any child.
+// waitForChild waits until the child process with the given id has exited. -1 means any child.
 func waitForChild(child int) (pid int, status syscall.WaitStatus, err error) {
 	for {
 		if pid, err = syscall.Wait4(child, &status, 0, nil); !errors.Is(err, syscall.EINTR) {
@@ -79,7 +81,8 @@ func waitForChild(child int) (pid int, status syscall.WaitStatus, err error) {
 	}
 }
 
-// reap collects the command, and the orphans that the keeper has adopted.
+// reap waits for the command and for the orphans that the keeper has adopted, so that none stays a
+// zombie.
 func (c *child) reap() {
 	defer close(c.childless)
 	for exited := c.exited; ; {
@@ -87,25 +90,26 @@ func (c *child) reap() {
 		if err != nil {
 			return
 		}
-		if pid == c.pid && exited != nil { // an orphan may get the same id later
+		if pid == c.pid && exited != nil { // an orphan may later reuse the command's id
 			exited <- status
 			exited = nil
 		}
 	}
 }
 
-// processInfo is a row of the system's list of processes.
+// processInfo is an entry of the operating system's process table.
 type processInfo struct {
 	pid, parent, group, session int
-	started                     uint64 // distinguishes processes that had the same id
+	started                     uint64 // the start time, which detects a reused id
 	stopped                     bool
 	ignored                     uint64 // bit n-1 is set if signal n is ignored
 }
 
 func (p processInfo) ignores(s syscall.Signal) bool { return p.ignored>>(s-1)&1 != 0 }
 
-// descendants lists the processes below the keeper. One that was listed before still
-// counts after its parent has ended, which matters where the keeper can't adopt it.
+// descendants lists all descendants of the keeper. A process that was listed before is still
+// included after its parent has exited. That matters on systems where the keeper cannot adopt
+// orphans.
 func (c *child) descendants() (found []processInfo) {
 	self, children := os.Getpid(), map[int][]processInfo{}
 	for _, p := range listProcesses() {

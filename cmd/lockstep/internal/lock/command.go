@@ -21,6 +21,7 @@ import (
 	"github.com/spf13/cobra"
 )
 
+// NewCommand returns `lockstep lock`.
 func NewCommand() *cobra.Command {
 	var s settings
 	c := &cobra.Command{
@@ -47,29 +48,29 @@ Exit codes, besides those of the command:
   69  the cluster is unavailable; the command has not run`,
 		Example: `  lockstep lock jobs/nightly -- ./backup.sh
   lockstep lock jobs/nightly --wait 0s -E 0 -- ./backup.sh   # skip it if the lock is held`,
-		Args: func(c *cobra.Command, given []string) error {
+		Args: func(c *cobra.Command, args []string) error {
 			switch before := c.ArgsLenAtDash(); {
-			case len(given) == 0 || before == 0:
+			case len(args) == 0 || before == 0:
 				return cli.Usagef(c, "NAME is missing")
-			case given[0] == "":
+			case args[0] == "":
 				return cli.Usagef(c, "NAME is empty")
-			case len(given) == 1:
+			case len(args) == 1:
 				return cli.Usagef(c, "COMMAND is missing")
 			case before != 1:
 				return cli.Usagef(c, "write -- between NAME and COMMAND")
-			case given[1] == "":
+			case args[1] == "":
 				return cli.Usagef(c, "COMMAND is empty")
 			}
 			return nil
 		},
-		RunE: func(c *cobra.Command, given []string) error {
+		RunE: func(c *cobra.Command, args []string) error {
 			if err := completeSettings(c, &s); err != nil {
 				return err
 			}
 			if !isKeeper() {
 				return runWrapper()
 			}
-			s.Name, s.Command = given[0], given[1:]
+			s.Name, s.Command = args[0], args[1:]
 			return runKeeper(c, s)
 		},
 	}
@@ -84,14 +85,16 @@ Exit codes, besides those of the command:
 	return c
 }
 
+// runKeeper sets up the keeper's output and its client, and calls holdAndRun.
 func runKeeper(c *cobra.Command, s settings) error {
-	// Neither a closed nor a blocked stderr may keep the keeper from its work. SIGPIPE is caught
-	// and not ignored, because the command would inherit that.
+	// Neither a closed nor a blocked stderr may stop the keeper. SIGPIPE is caught instead of
+	// ignored, because the command would inherit an ignored signal.
 	signal.Notify(make(chan os.Signal, 1), syscall.SIGPIPE)
 	errs := linequeue.New(c.ErrOrStderr())
 	c.Root().SetErr(errs)
 
-	// Outages are reported only during the wait. After that stderr is the command's.
+	// Outages are reported only while waiting for the lock. Afterwards stderr belongs to the
+	// command.
 	var acquired atomic.Bool
 	outages := cli.NewOutageLog(c)
 	s.Flush = errs.Flush
@@ -111,6 +114,7 @@ func runKeeper(c *cobra.Command, s settings) error {
 		func(o *client.Config) { o.OnRetry, o.OnResume = s.Retry, outages.OnResume })
 }
 
+// completeSettings validates the flags, and sets the holder's description.
 func completeSettings(c *cobra.Command, s *settings) error {
 	switch {
 	case s.ConflictCode < 0 || s.ConflictCode > 255:
@@ -126,7 +130,8 @@ func completeSettings(c *cobra.Command, s *settings) error {
 	if err != nil {
 		host = "unknown host"
 	}
-	s.Holder = fmt.Sprintf("%s, process %d", host, os.Getppid()) // the keeper's parent is the wrapper
+	// the keeper's parent is the wrapper
+	s.Holder = fmt.Sprintf("%s, process %d", host, os.Getppid())
 	return nil
 }
 

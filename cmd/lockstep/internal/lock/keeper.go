@@ -14,14 +14,15 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// KeeperName is the keeper's name in the list of processes. Its only argument is the descriptor of
-// a pipe, on which the wrapper sends its command line and then each signal that it receives.
+// KeeperName is the process name of the keeper. The keeper's only argument is the descriptor of a
+// pipe, on which the wrapper sends its command line and then each signal that it receives.
 //
 // The name and the arguments differ from the wrapper's on purpose. Otherwise `pkill lockstep` would
-// signal both, which looks like a signal to the group, and the command would receive nothing.
+// signal both processes. That would look like a signal to the process group, which is not
+// forwarded, and so the command would receive nothing.
 const KeeperName = "lock-keeper"
 
-// fromWrapper reads the pipe. It is nil in every process except the keeper.
+// fromWrapper decodes the pipe from the wrapper. It is nil in every process except the keeper.
 var fromWrapper *gob.Decoder
 
 // isKeeper reports whether this process is the keeper. Args must have been called.
@@ -36,23 +37,24 @@ func Args() []string {
 	if err != nil {
 		return os.Args[1:]
 	}
-	_ = os.WriteFile("/proc/self/comm", []byte(KeeperName), 0) // only Linux has it
+	_ = os.WriteFile("/proc/self/comm", []byte(KeeperName), 0) // this file exists only on Linux
 	syscall.CloseOnExec(fd)
 	fromWrapper = gob.NewDecoder(os.NewFile(uintptr(fd), "wrapper"))
 	var args []string
 	if fromWrapper.Decode(&args) != nil {
-		os.Exit(int(exit.Failure)) // the wrapper was killed, and nothing has begun
+		os.Exit(int(exit.Failure)) // the wrapper was killed before anything started
 	}
 	return args
 }
 
-// runWrapper is the wrapper. It runs its own command line again in the keeper, passes signals to
-// it, and returns its exit code as Run does.
+// runWrapper is the main function of the wrapper. It starts the keeper with its own command line,
+// forwards signals to the keeper, and returns the keeper's exit code as an error without text.
 func runWrapper() error {
 	received := make(chan os.Signal, signalsMax)
-	// The first process of a container can't die by a signal of its own.
+	// PID 1 of a container cannot kill itself with a signal.
 	interruptible := !signal.Ignored(syscall.SIGINT) && os.Getpid() != 1
-	// A child inherits a signal as ignored only if it is not caught, so those are caught later.
+	// A child inherits an ignored signal only if the parent does not catch it. So the ignored
+	// signals are caught only after the fork.
 	for _, s := range forwardedSignals {
 		if !signal.Ignored(s) {
 			signal.Notify(received, s)
@@ -84,9 +86,9 @@ func runWrapper() error {
 
 	code := exitCode(status)
 	if <-interrupted && interruptible && code == signalCode(syscall.SIGINT) {
-		// After Ctrl-C a shell leaves its loop or script only if its child has died by the signal.
+		// After Ctrl-C, a shell aborts its loop or script only if its child has died of SIGINT.
 		_ = syscall.Kill(os.Getpid(), syscall.SIGINT)
-		time.Sleep(time.Second) // another thread handles it
+		time.Sleep(time.Second) // another thread handles the signal
 	}
 	if status.Signaled() && status.Signal() == syscall.SIGKILL {
 		return exit.New(exit.Code(code), "look for processes that the command has left",
@@ -95,6 +97,7 @@ func runWrapper() error {
 	return silentExit(code)
 }
 
+// forkKeeper starts the keeper, and returns its process id and the write end of the pipe to it.
 func forkKeeper() (pid int, pipe *os.File, err error) {
 	program, err := ownProgram()
 	if err != nil {
@@ -105,7 +108,8 @@ func forkKeeper() (pid int, pipe *os.File, err error) {
 		return 0, nil, err
 	}
 	defer theirs.Close()
-	// The pipe keeps its number. As descriptor 3 it would replace one that the command inherits.
+	// The pipe keeps its descriptor number in the keeper. As descriptor 3, the usual choice, it
+	// could replace a descriptor that the command should inherit.
 	fd := theirs.Fd()
 	if _, err = unix.FcntlInt(fd, unix.F_SETFD, 0); err == nil {
 		pid, err = forkExec(program, []string{KeeperName, strconv.Itoa(int(fd))}, nil)
@@ -117,8 +121,8 @@ func forkKeeper() (pid int, pipe *os.File, err error) {
 	return pid, ours, nil
 }
 
-// ownProgram returns a path of this program. Linux has one that remains valid when an upgrade has
-// replaced or deleted the file.
+// ownProgram returns a path of this executable. It prefers Linux's /proc/self/exe, which remains
+// valid after an upgrade has replaced or deleted the file.
 func ownProgram() (string, error) {
 	const running = "/proc/self/exe"
 	if _, err := os.Stat(running); err == nil {

@@ -12,7 +12,7 @@ const adoptsOrphans = false
 
 func adoptOrphans() {}
 
-// dieWithKeeper has nothing to ask of this kernel.
+// dieWithKeeper returns nil, because macOS has no parent-death signal.
 func dieWithKeeper() *syscall.SysProcAttr { return nil }
 
 // Values of p_stat in sys/proc.h.
@@ -41,7 +41,7 @@ func readProcess(pid int) (processInfo, error) {
 
 func newProcessInfo(row *unix.KinfoProc) processInfo {
 	pid := int(row.Proc.P_pid)
-	session, _ := unix.Getsid(pid) // it fails if the process has just ended
+	session, _ := unix.Getsid(pid) // fails if the process has just exited
 	return processInfo{
 		pid: pid, parent: int(row.Eproc.Ppid), group: int(row.Eproc.Pgid), session: session,
 		started: uint64(row.Proc.P_starttime.Nano()), stopped: row.Proc.P_stat == stateStopped,

@@ -11,18 +11,19 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// adoptsOrphans says that the keeper becomes the parent of a descendant whose parent has ended. So
-// it has descendants exactly as long as it has children.
+// adoptsOrphans reports that the keeper is a subreaper: it becomes the parent of any descendant
+// whose parent has exited. So the keeper has descendants exactly as long as it has children.
 const adoptsOrphans = true
 
 func adoptOrphans() {
 	_ = unix.Prctl(unix.PR_SET_CHILD_SUBREAPER, 1, 0, 0, 0) // every kernel that Go supports has it
 }
 
-// dieWithKeeper has the kernel kill the command when the thread ends that started it.
+// dieWithKeeper returns attributes that make the kernel kill the command when the keeper's thread
+// that started it exits.
 func dieWithKeeper() *syscall.SysProcAttr { return &syscall.SysProcAttr{Pdeathsig: syscall.SIGKILL} }
 
-// listProcesses omits the processes that end while it reads.
+// listProcesses returns all processes, except those that exit while /proc is read.
 func listProcesses() (all []processInfo) {
 	entries, _ := os.ReadDir("/proc")
 	for _, entry := range entries {
@@ -45,7 +46,7 @@ func readProcess(pid int) (processInfo, error) {
 	if len(fields) < 31 {
 		return processInfo{}, fmt.Errorf("/proc/%d/stat has too few fields", pid)
 	}
-	field := func(number int) uint64 { // as proc_pid_stat(5) counts
+	field := func(number int) uint64 { // numbered as in proc_pid_stat(5)
 		value, _ := strconv.ParseUint(fields[number-3], 10, 64)
 		return value
 	}

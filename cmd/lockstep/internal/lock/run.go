@@ -1,15 +1,17 @@
-// Package lock runs a command under a lock, and ends it when the lock is lost.
+// Package lock implements `lockstep lock`, which runs a command under a distributed lock and
+// terminates the command if the lock is lost.
 //
 // Three processes take part. All are in the process group in which `lockstep lock` was started, so
-// the command meets the terminal and job control as it would under flock(1):
+// the terminal and job control treat the command as they would under flock(1):
 //
-//	lockstep lock    the wrapper, which its caller waits for and sends signals to: runWrapper
-//	  lock-keeper    holds the lock, and ends the command's processes: Run
+//	lockstep lock    the wrapper, which the caller waits for and signals: runWrapper
+//	  lock-keeper    the keeper, which holds the lock and supervises the command: holdAndRun
 //	    COMMAND
 //
-// The keeper is a process of its own for three reasons. It continues while Ctrl-Z has stopped the
+// The keeper is a separate process for three reasons. It keeps running while Ctrl-Z has stopped the
 // other two, so it renews the lock and notices its loss. It outlives a SIGKILL to the wrapper. And
-// it shows whether a signal was sent to the wrapper alone or to the whole group: see signalMatcher.
+// it reveals whether a signal was sent to the wrapper alone or to the entire group: see
+// signalMatcher.
 package lock
 
 import (
@@ -30,44 +32,47 @@ import (
 	"github.com/lockstepdb/lockstep/internal/lib/wait"
 )
 
-// waitForever as Settings.Wait waits for as long as it takes.
+// waitForever is the value of settings.Wait that means no limit.
 const waitForever = time.Duration(-1)
 
-// settings of Run.
+// settings holds the arguments and flags of `lockstep lock`, and the keeper's callbacks.
 type settings struct {
 	Name         string
 	TTL          time.Duration
-	Wait         time.Duration // for the lock; 0: take it only if it is free
+	Wait         time.Duration // for the lock; 0 takes it only if it is free
 	Grace        time.Duration // between SIGTERM and SIGKILL
-	ConflictCode exit.Code     // if another client has the lock
-	Holder       string        // what others read of this client
+	ConflictCode exit.Code     // the exit code if another client has the lock
+	Holder       string        // describes this client to those that wait
 	Command      []string
 	Report       func(event)        // must not block
-	Retry        func(client.Retry) // gets each request that has failed during the wait
-	Flush        func()             // waits, for a bounded time, until the reported events are written
+	Retry        func(client.Retry) // receives each request that fails during the wait
+	// waits, for a bounded time, until the reported events are written
+	Flush func()
 }
 
-// event is reported while the command waits and runs.
+// event is a change in the state of the lock. With --json it is printed on stderr.
 type event struct {
 	Event     string `json:"event"` // waiting, requeued, acquired, lost, lingering, released
 	Name      string `json:"name"`
-	Holder    string `json:"holder,omitempty"`    // of waiting
-	Revision  uint64 `json:"revision,omitempty"`  // of acquired: fences
-	Reason    string `json:"reason,omitempty"`    // of requeued and lost
-	Processes []int  `json:"processes,omitempty"` // of lingering: SIGKILL has not ended them
+	Holder    string `json:"holder,omitempty"`    // for "waiting"
+	Revision  uint64 `json:"revision,omitempty"`  // for "acquired": the fencing token
+	Reason    string `json:"reason,omitempty"`    // for "requeued" and "lost"
+	Processes []int  `json:"processes,omitempty"` // for "lingering": the survivors of SIGKILL
 }
 
-// holdAndRun is the keeper. It waits for the lock, runs the command, and releases the lock when the
-// command's processes have ended. The command's exit code is returned as an error without a text.
+// holdAndRun is the main function of the keeper. It waits for the lock, runs the command, and
+// releases the lock when the command's processes have exited. It returns the command's exit code as
+// an error without text.
 func holdAndRun(ctx context.Context, c *client.Client, s settings) error {
-	ctx = context.WithoutCancel(ctx) // only signals and the loss of the lock end the command
+	// Only signals and the loss of the lock may terminate the command.
+	ctx = context.WithoutCancel(ctx)
 	signals := receiveSignals()
 	held, err := s.acquire(ctx, c, signals)
 	if err != nil {
 		return err
 	}
 	s.Report(event{Event: "acquired", Name: s.Name, Revision: held.Revision()})
-	s.Flush() // before the command's own output
+	s.Flush() // print the events before the command's own output
 
 	holding, stop := monitorLock(ctx, c, held)
 	code, lost, err := s.runCommand(holding, held.Revision(), signals)
@@ -87,8 +92,8 @@ func holdAndRun(ctx context.Context, c *client.Client, s settings) error {
 	return silentExit(code)
 }
 
-// releaseLost does not wait for a cluster that is probably unavailable. If the lease still exists,
-// it then expires.
+// releaseLost tries briefly to release a lock that was lost. It does not wait longer, because the
+// cluster is probably unavailable. If the lease still exists, it expires later.
 func releaseLost(held recipes.Held) {
 	done := make(chan error, 1)
 	go func() { done <- held.Release() }()
@@ -98,8 +103,11 @@ func releaseLost(held recipes.Held) {
 	}
 }
 
+// runCommand runs the user's command until all its processes have exited. holding is canceled when
+// the lock is lost, and revision is the fencing token.
 func (s *settings) runCommand(holding context.Context, revision uint64, signals *signalState) (code int, lost bool, err error) {
-	for len(signals.received) > 0 { // the command did not exist yet, so it has not received these
+	// The command did not exist when these signals arrived, so they terminate the keeper instead.
+	for len(signals.received) > 0 {
 		if got := <-signals.received; !signals.ignored[got.signal] {
 			return signalCode(got.signal), false, nil
 		}
@@ -121,8 +129,9 @@ func (s *settings) runCommand(holding context.Context, revision uint64, signals 
 	return v.code, v.lost, nil
 }
 
-// monitorLock returns a context that ends with the lock's lease, or when its key is deleted or loses
-// that lease. A command makes no fenced write that would notice that.
+// monitorLock returns a context that is canceled when the lock is lost: when its lease may have
+// expired, or when its key is deleted or detached from the lease. The key must be watched, because
+// an arbitrary command makes no fenced write that would detect the loss.
 func monitorLock(ctx context.Context, c *client.Client, held recipes.Held) (holding context.Context, stop context.CancelFunc) {
 	ctx, stop = held.Context(ctx)
 	holding, lose := context.WithCancelCause(ctx)
@@ -136,7 +145,8 @@ func monitorLock(ctx context.Context, c *client.Client, held recipes.Held) (hold
 	return holding, stop
 }
 
-// watchKey returns why the holder's key no longer holds the lock, or nil if a request has failed.
+// watchKey watches the holder's key until it no longer holds the lock, and returns the reason. It
+// returns nil if a request fails.
 func watchKey(ctx context.Context, c *client.Client, key []byte) error {
 	item, err := c.Get(ctx, key)
 	if err != nil {
@@ -156,6 +166,8 @@ func watchKey(ctx context.Context, c *client.Client, key []byte) error {
 	return nil
 }
 
+// whyNotHeld returns nil if the key still holds the lock. The name of a lock's key ends with the id
+// of its lease.
 func whyNotHeld(key []byte, item client.Item) error {
 	switch {
 	case !item.Found:
@@ -166,7 +178,7 @@ func whyNotHeld(key []byte, item client.Item) error {
 	return nil
 }
 
-// exitCode is what a shell reports for a process that has ended.
+// exitCode returns the code that a shell reports for an exited process.
 func exitCode(status syscall.WaitStatus) int {
 	if status.Signaled() {
 		return signalCode(status.Signal())
@@ -176,7 +188,8 @@ func exitCode(status syscall.WaitStatus) int {
 
 func signalCode(s syscall.Signal) int { return 128 + int(s) }
 
-// silentExit is an exit code without a message: the command has said why.
+// silentExit returns an error that has an exit code but no message, because the command has printed
+// its own.
 func silentExit(code int) error {
 	if code == 0 {
 		return nil

@@ -9,40 +9,43 @@ import (
 	"time"
 )
 
-// forwardedSignals are the signals that the command receives when they are sent to the wrapper.
-// Go's runtime would discard SIGALRM, and respond to SIGABRT, a watchdog's signal, with a crash.
+// forwardedSignals are the signals that the wrapper passes on to the command. The list includes
+// SIGALRM, which the Go runtime would discard, and SIGABRT, which watchdogs send and which would
+// crash the runtime.
 var forwardedSignals = []os.Signal{
 	syscall.SIGINT, syscall.SIGTERM, syscall.SIGHUP, syscall.SIGQUIT, syscall.SIGUSR1, syscall.SIGUSR2,
 	syscall.SIGALRM, syscall.SIGABRT,
 }
 
-// signalsMax bounds the signals that wait in a channel, and those that wait for their match.
+// signalsMax limits the signals that are buffered in a channel, and those that signalMatcher holds.
 const signalsMax = 64
 
-// receivedSignal is a signal that one of the two processes has received.
+// receivedSignal is a signal that the wrapper or the keeper has received.
 type receivedSignal struct {
 	signal    syscall.Signal
-	atWrapper bool // otherwise at the keeper
+	atWrapper bool // false if the keeper has received it
 }
 
-// signalState is what the keeper knows of signals.
+// signalState is the keeper's view of the signals that it and the wrapper receive.
 type signalState struct {
 	own      chan os.Signal
-	received chan receivedSignal     // the end of the wrapper arrives as SIGKILL
-	ignored  map[syscall.Signal]bool // by the caller, so the command inherits them as ignored
+	received chan receivedSignal // the wrapper's exit arrives as SIGKILL
+	// ignored has the signals that the caller ignores, and that the command inherits as ignored.
+	ignored map[syscall.Signal]bool
 }
 
+// receiveSignals starts to collect the keeper's own signals and those that the wrapper reports.
 func receiveSignals() *signalState {
 	s := &signalState{
 		own:      make(chan os.Signal, signalsMax),
 		received: make(chan receivedSignal, signalsMax),
 		ignored:  inheritedIgnored(),
 	}
-	for _, one := range forwardedSignals {
-		if s.ignored[one.(syscall.Signal)] {
-			signal.Ignore(one)
+	for _, sig := range forwardedSignals {
+		if s.ignored[sig.(syscall.Signal)] {
+			signal.Ignore(sig)
 		} else {
-			signal.Notify(s.own, one)
+			signal.Notify(s.own, sig)
 		}
 	}
 	go func() {
@@ -67,19 +70,20 @@ func inheritedIgnored() map[syscall.Signal]bool {
 		syscall.SIGHUP: signal.Ignored(syscall.SIGHUP),
 		syscall.SIGINT: signal.Ignored(syscall.SIGINT),
 	}
-	self, _ := readProcess(os.Getpid()) // after an error it ignores nothing
+	self, _ := readProcess(os.Getpid()) // after an error, no signal counts as ignored
 	for _, s := range jobControlSignals {
 		ignored[s] = self.ignores(s)
 	}
-	// POSIX has a script start its background jobs with /dev/null as stdin, and with both SIGINT
-	// and SIGQUIT ignored.
+	// POSIX requires a script to start its background jobs with /dev/null as stdin, and with both
+	// SIGINT and SIGQUIT ignored. That reveals whether SIGQUIT was ignored.
 	stdin, _ := os.Stdin.Stat()
 	null, _ := os.Stat(os.DevNull)
 	ignored[syscall.SIGQUIT] = ignored[syscall.SIGINT] && os.SameFile(stdin, null)
 	return ignored
 }
 
-// waitForSignal returns the exit code for the first signal that is not ignored, or nil when ctx ends.
+// waitForSignal waits for a signal that is not ignored, and returns an error with that signal's
+// exit code. It returns nil when ctx is canceled.
 func (s *signalState) waitForSignal(ctx context.Context) error {
 	for {
 		select {
@@ -96,36 +100,42 @@ func (s *signalState) waitForSignal(ctx context.Context) error {
 // jobControlSignals are the signals by which a terminal stops a process group.
 var jobControlSignals = []syscall.Signal{syscall.SIGTSTP, syscall.SIGTTIN, syscall.SIGTTOU}
 
-// aroundFork calls fork with the dispositions that the command inherits. From then on job control
-// does not stop the keeper. Until then it does, so that a suspended job does not take the lock.
+// aroundFork calls fork with the signal dispositions that the command should inherit. Afterwards
+// job control cannot stop the keeper. Before the fork it can, so that a suspended job does not take
+// the lock.
 func (s *signalState) aroundFork(fork func() error) error {
-	for _, one := range jobControlSignals {
-		if !s.ignored[one] {
-			signal.Notify(make(chan os.Signal, 1), one) // exec resets a caught signal to the default
+	for _, sig := range jobControlSignals {
+		if !s.ignored[sig] {
+			// exec resets a caught signal to the default
+			signal.Notify(make(chan os.Signal, 1), sig)
 		}
 	}
 	err := fork()
-	for _, one := range jobControlSignals {
-		signal.Ignore(one) // a caught SIGTTOU would interrupt a write to the terminal forever
+	for _, sig := range jobControlSignals {
+		signal.Ignore(sig) // a caught SIGTTOU would interrupt a write to the terminal forever
 	}
 	signal.Notify(s.own, forwardedSignals...)
 	return err
 }
 
 const (
-	// keeperDelayMax is how long after the wrapper's report the keeper's own copy of a signal may
-	// arrive. The kernel has delivered both before the report is written, so this is short.
+	// keeperDelayMax is how long the keeper waits for its own copy of a signal that the wrapper has
+	// reported. It is short, because the kernel has delivered both copies before the wrapper
+	// reports.
 	keeperDelayMax = 100 * time.Millisecond
-	// wrapperDelayMax is the reverse: the wrapper must be scheduled before it can report.
+	// wrapperDelayMax is how long the keeper waits for the wrapper to report a signal that the
+	// keeper has received. It is longer, because the wrapper must be scheduled first.
 	wrapperDelayMax = time.Second
 )
 
-// signalMatcher decides which signals the command has received already.
+// signalMatcher distinguishes signals to the process group, which the command has received already,
+// from signals to one process, which must be forwarded.
 //
 // A signal to the process group, such as Ctrl-C or `kill %1`, arrives at the wrapper, the keeper
 // and the command. Forwarding it would deliver it twice, which many programs take as a demand to
-// skip their cleanup. A signal that arrives at only one of the first two was sent to that process.
-// The sender is no help here: Go does not report it, and kill(2) looks the same in both cases.
+// skip their cleanup. A signal that arrives at only the wrapper or only the keeper was sent to that
+// process. The sender's identity does not help: Go does not report it, and kill(2) looks the same
+// in both cases.
 //
 // timeout(1) signals its child and then its group, so the wrapper may report two copies. A copy at
 // the wrapper within keeperDelayMax of a signal to the group therefore counts as the same signal.
@@ -135,12 +145,13 @@ type signalMatcher struct {
 	lastAt    time.Time
 }
 
+// unmatchedSignal is a signal whose copy from the other process may still arrive, until due.
 type unmatchedSignal struct {
 	receivedSignal
 	due time.Time
 }
 
-// add reports whether the arrival is the second copy of a signal to the group.
+// add records a signal, and reports whether it is the second copy of a signal to the group.
 func (m *signalMatcher) add(a receivedSignal, now time.Time) (toGroup bool) {
 	other := receivedSignal{a.signal, !a.atWrapper}
 	if i := slices.IndexFunc(m.unmatched, func(u unmatchedSignal) bool { return u.receivedSignal == other }); i >= 0 {

@@ -11,16 +11,20 @@ import (
 )
 
 const (
-	// pollInterval is the time between two looks at signals and processes that are about to end.
+	// pollInterval is how often the supervisor polls while signals are unmatched or processes are
+	// being terminated.
 	pollInterval = 25 * time.Millisecond
-	// settleTime passes between the command's exit and SIGTERM to what it has left. A signal that
-	// ended the command arrives at the keeper meanwhile, and a daemon can detach itself.
+	// settleTime is the delay between the command's exit and the SIGTERM to its remaining
+	// processes. In that time a signal that has killed the command also reaches the keeper, and a
+	// daemon can detach itself.
 	settleTime = keeperDelayMax
-	// lingerTime is how long a process may outlast SIGKILL before that is reported.
+	// lingerTime is how long a process may survive SIGKILL before the event "lingering" is
+	// reported.
 	lingerTime = 2 * time.Second
 )
 
-// supervisor forwards signals to a running command, and ends its processes.
+// supervisor forwards signals to the running command. It terminates the command's processes when
+// the command exits or the lock is lost.
 type supervisor struct {
 	*settings
 	child   *child
@@ -28,19 +32,21 @@ type supervisor struct {
 	matcher signalMatcher
 
 	exited bool
-	code   int // the command's, once it has exited
+	code   int // the command's exit code, once it has exited
 	lost   bool
 
-	// The last signal that asked the command to end; 0: none.
+	// stopSignal is the last signal that asked the command to exit, or 0.
 	stopSignal   syscall.Signal
 	stopSignalAt time.Time
 
-	// When the remaining processes get SIGTERM and SIGKILL, and when they are reported. Zero: not
-	// planned, or done. SIGKILL is repeated, since a process may fork while the list is read.
+	// termAt, killAt and lingerAt are the times at which the remaining processes get SIGTERM, get
+	// SIGKILL, and are reported. A zero time is not scheduled, or done. SIGKILL is repeated,
+	// because a process may fork while the process table is read.
 	termAt, killAt, lingerAt time.Time
 }
 
-// run returns when the command and its processes have ended.
+// run supervises the command until it and its descendants have exited. holding is canceled when the
+// lock is lost.
 func (v *supervisor) run(holding context.Context) {
 	gone, childless, arrivals := holding.Done(), v.child.childless, v.signals.received
 	for {
@@ -48,7 +54,8 @@ func (v *supervisor) run(holding context.Context) {
 		if !v.killAt.IsZero() || len(v.matcher.unmatched) > 0 {
 			poll = time.After(pollInterval)
 		} else if !adoptsOrphans {
-			v.child.descendants() // while their parents still show whose they are
+			// Record the descendants while their parents are alive and the ancestry is visible.
+			v.child.descendants()
 			poll = time.After(10 * pollInterval)
 		}
 		select {
@@ -56,7 +63,9 @@ func (v *supervisor) run(holding context.Context) {
 			v.exited, v.code = true, exitCode(status)
 			if v.killAt.IsZero() {
 				if time.Since(v.stopSignalAt) > v.Grace+wrapperDelayMax {
-					v.stopSignal = 0 // it had another purpose, such as a SIGHUP to reload
+					// The signal is too old to have caused the exit. It had another purpose, such
+					// as a SIGHUP to reload.
+					v.stopSignal = 0
 				}
 				v.scheduleTermination(settleTime, v.Grace)
 			}
@@ -68,7 +77,8 @@ func (v *supervisor) run(holding context.Context) {
 			gone, v.lost = nil, true
 			v.Report(event{Event: "lost", Name: v.Name, Reason: context.Cause(holding).Error()})
 			if v.killAt.IsZero() {
-				v.stopSignal = 0 // every process gets SIGTERM, whatever it has received before
+				// Every process gets SIGTERM, regardless of earlier signals.
+				v.stopSignal = 0
 				v.scheduleTermination(0, v.Grace)
 			}
 		case <-poll:
@@ -85,8 +95,9 @@ func (v *supervisor) run(holding context.Context) {
 			return
 		}
 		remaining := v.remainingProcesses()
-		// The list can miss a process that forks and exits while it is read. So it decides only
-		// where the keeper's children do not: see adoptsOrphans, and daemons.
+		// The process table can miss a process that forks and exits while the table is read. So an
+		// empty list is trusted only where the absence of children cannot be: without
+		// adoptsOrphans, or if daemons may stay.
 		if v.exited && len(remaining) == 0 && (!adoptsOrphans || v.sparesDaemons()) {
 			return
 		}
@@ -94,6 +105,7 @@ func (v *supervisor) run(holding context.Context) {
 	}
 }
 
+// scheduleTermination schedules SIGTERM after delay, and SIGKILL after a further grace period.
 func (v *supervisor) scheduleTermination(delay, grace time.Duration) {
 	v.termAt = time.Now().Add(delay)
 	v.killAt = v.termAt.Add(grace)
@@ -112,7 +124,8 @@ func (v *supervisor) handleSignal(a receivedSignal) {
 }
 
 // forward sends a signal to the processes that would receive it if the command were a job of its
-// own. If it was sent to the keeper's group, that leaves a group which the command has created.
+// own. If the signal was sent to the keeper's process group, the members of that group have it
+// already, and only a group that the command has created is left.
 func (v *supervisor) forward(s syscall.Signal, sentToGroup bool) {
 	for _, p := range v.processes() {
 		if v.inJob(p) && (!sentToGroup || p.group != syscall.Getpgrp()) {
@@ -121,6 +134,7 @@ func (v *supervisor) forward(s syscall.Signal, sentToGroup bool) {
 	}
 }
 
+// inJob reports whether p is the command, or is in the keeper's or the command's process group.
 func (v *supervisor) inJob(p processInfo) bool {
 	return p.group == syscall.Getpgrp() || p.group == v.child.pid || p.pid == v.child.pid
 }
@@ -129,32 +143,33 @@ func (v *supervisor) inJob(p processInfo) bool {
 func (v *supervisor) processes() []processInfo {
 	all := v.child.descendants()
 	listed := slices.ContainsFunc(all, func(p processInfo) bool { return p.pid == v.child.pid })
-	if !v.exited && !listed { // without /proc
+	if !v.exited && !listed { // the process table is unavailable, as without /proc
 		all = append(all, processInfo{pid: v.child.pid, group: syscall.Getpgrp()})
 	}
 	return all
 }
 
-// sparesDaemons reports whether processes with a session of their own continue. They do after a
-// command that ends by itself, such as one that starts a server.
+// sparesDaemons reports whether processes with their own session may keep running. They may if the
+// command exits on its own, as a script that starts a server does.
 func (v *supervisor) sparesDaemons() bool { return !v.lost && v.stopSignal == 0 }
 
-// remainingProcesses lists the processes that must end before the lock is released.
+// remainingProcesses lists the processes that must exit before the lock is released.
 func (v *supervisor) remainingProcesses() []processInfo {
 	all := v.processes()
 	if !v.sparesDaemons() {
 		return all
 	}
-	session, _ := unix.Getsid(os.Getpid()) // it fails only for other processes
+	session, _ := unix.Getsid(os.Getpid()) // cannot fail for the calling process
 	return slices.DeleteFunc(all, func(p processInfo) bool { return p.session != session })
 }
 
-// terminate takes the steps that are due.
+// terminate sends the signals and reports the event that scheduleTermination has made due.
 func (v *supervisor) terminate(remaining []processInfo, now time.Time) {
 	if !v.termAt.IsZero() && !now.Before(v.termAt) {
 		v.termAt = time.Time{}
 		for _, p := range remaining {
-			// A second signal would interrupt the cleanup that the first one has begun.
+			// Skip a process that has received stopSignal: a second signal would interrupt its
+			// cleanup.
 			if v.stopSignal == 0 || !v.inJob(p) || p.ignores(v.stopSignal) {
 				sendSignal(p, syscall.SIGTERM)
 			}
@@ -174,10 +189,11 @@ func (v *supervisor) terminate(remaining []processInfo, now time.Time) {
 	}
 }
 
-// sendSignal ignores errors: the process has just ended, or it is another user's and will be reported.
+// sendSignal sends a signal to a process. It ignores errors: either the process has just exited, or
+// it belongs to another user and will be reported as lingering.
 func sendSignal(p processInfo, s syscall.Signal) {
 	_ = syscall.Kill(p.pid, s)
 	if p.stopped {
-		_ = syscall.Kill(p.pid, syscall.SIGCONT) // it handles no signal while it is stopped
+		_ = syscall.Kill(p.pid, syscall.SIGCONT) // a stopped process handles no signal
 	}
 }

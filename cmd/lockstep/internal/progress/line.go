@@ -1,4 +1,4 @@
-// Package progress shows on stderr how far a long command is.
+// Package progress shows the progress of a long-running command on stderr. Start with NewLine.
 package progress
 
 import (
@@ -12,29 +12,32 @@ import (
 )
 
 const (
-	// terminalInterval is the least time between two texts on a terminal, and logInterval between two lines elsewhere.
+	// terminalInterval is the minimum time between two updates on a terminal, and logInterval
+	// between two lines in a file or pipe.
 	terminalInterval = 100 * time.Millisecond
 	logInterval      = 10 * time.Second
 	barCells         = 16
 )
 
-// Line is one line that changes on a terminal, and now and then a line elsewhere. One goroutine at a time may use it.
+// Line is a progress line. On a terminal it is redrawn in place; in a file or pipe an occasional
+// new line is printed. It is not safe for concurrent use.
 type Line struct {
 	Terminal   bool
 	out        io.Writer
-	showAfter  time.Time // nothing is shown before
-	nextUpdate time.Time // nothing is shown before unless the phase changes
+	showAfter  time.Time // nothing is shown before this time
+	nextUpdate time.Time // before this time, only a new phase is shown
 	phase      string
 	drawn      bool
 }
 
-// NewLine returns a line that is not shown yet.
+// NewLine returns a progress line that writes to out.
 func NewLine(out io.Writer) *Line {
 	f, ok := out.(*os.File)
 	return &Line{out: out, Terminal: ok && term.IsTerminal(int(f.Fd()))}
 }
 
-// Delay has nothing shown for so long from now, on a terminal and elsewhere: most commands are done by then.
+// Delay suppresses the line for an initial period, so that a quick command shows no progress. The
+// period is terminal on a terminal, and elsewhere otherwise. It returns l.
 func (l *Line) Delay(terminal, elsewhere time.Duration) *Line {
 	l.showAfter = time.Now().Add(elsewhere)
 	if l.Terminal {
@@ -43,7 +46,8 @@ func (l *Line) Delay(terminal, elsewhere time.Duration) *Line {
 	return l
 }
 
-// Show replaces the line, when the phase changes or the last text has been there for a while.
+// Show updates the line with text. Updates are rate-limited, except that a new phase is shown at
+// once.
 func (l *Line) Show(phase, text string) {
 	now := time.Now()
 	if now.Before(l.showAfter) || phase == l.phase && now.Before(l.nextUpdate) {
@@ -59,7 +63,7 @@ func (l *Line) Show(phase, text string) {
 	fmt.Fprintf(l.out, "\r\x1b[K%s", text)
 }
 
-// Clear removes the line, so that results stand on lines of their own.
+// Clear erases the line from a terminal, so that other output starts on a clean line.
 func (l *Line) Clear() {
 	if l.drawn {
 		fmt.Fprint(l.out, "\r\x1b[K")
@@ -67,7 +71,7 @@ func (l *Line) Clear() {
 	}
 }
 
-// Bar draws how much is done of what there is.
+// Bar returns a progress bar for the fraction done/of.
 func Bar(done, of float64) string {
 	cells := int(max(0, min(1, done/max(of, 1e-9))) * barCells)
 	return "[" + strings.Repeat("#", cells) + strings.Repeat(".", barCells-cells) + "]"

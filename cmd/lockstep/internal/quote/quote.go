@@ -1,9 +1,10 @@
-// Package quote writes commands that can be pasted into a shell.
+// Package quote quotes text for output: Word for command lines that can be pasted into a shell, and
+// Text for arbitrary keys and values.
 package quote
 
 import "strings"
 
-// Word returns a word as a shell takes it.
+// Word quotes word for a POSIX shell, if it needs quoting.
 func Word(word string) string {
 	plain := func(r rune) bool {
 		return r >= 'a' && r <= 'z' || r >= 'A' && r <= 'Z' || r >= '0' && r <= '9' || strings.ContainsRune("-_./,:=+@%", r)

@@ -7,8 +7,9 @@ import (
 	"unicode/utf8"
 )
 
-// Text returns bytes of a user for a line of a person's output: text as it is, and in Go's quotes what a terminal would not show as such, what has
-// blanks at an end, and what looks quoted. So two different values never look the same.
+// Text formats a key or value for display. Plain text is returned unchanged. It uses Go's quoting
+// if b is empty, is not printable, has white space at either end, or begins with a double quote. So
+// two different values never look the same.
 func Text(b []byte) string {
 	text := string(b)
 	hidden := func(r rune) bool { return r == utf8.RuneError || !unicode.IsPrint(r) }

@@ -1,4 +1,5 @@
-// Package folder makes a folder for each run of a command that keeps what it found.
+// Package rundir creates the directory in which a run of `lockstep bench` or `lockstep chaos`
+// stores its results.
 package rundir
 
 import (
@@ -15,7 +16,7 @@ import (
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/exit"
 )
 
-// last is the name of the link to the newest run.
+// last is the name of the symbolic link to the newest run's directory.
 const last = "last"
 
 // New creates the directory of a run below base, names it after the current time, and points the
@@ -51,7 +52,7 @@ func New(base, parents string, errs io.Writer) (string, error) {
 	return filepath.Join(base, name), os.Symlink(name, link)
 }
 
-// WriteFile creates a file and has write fill it.
+// WriteFile creates a file, and calls write to produce its content.
 func WriteFile(name string, write func(io.Writer) error) error {
 	f, err := os.Create(name)
 	if err != nil {

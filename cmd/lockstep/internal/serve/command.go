@@ -6,9 +6,11 @@ import (
 	"github.com/spf13/cobra"
 )
 
-// ParentFlag is how `lockstep up` names the pipe that its nodes watch.
+// ParentFlag is the hidden flag by which `lockstep up` passes its nodes a pipe. A node stops when
+// the pipe is closed.
 const ParentFlag = "exit-with-parent-fd"
 
+// NewCommand returns `lockstep serve`.
 func NewCommand() *cobra.Command {
 	var parent int
 	c := &cobra.Command{

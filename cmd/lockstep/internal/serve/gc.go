@@ -10,9 +10,10 @@ import (
 	"github.com/lockstepdb/lockstep/cluster/host"
 )
 
-// Garbage may grow to garbagePercent of what lives, and to garbageMin at least, before it is collected. Go's default, as much as what lives,
-// makes a small store collect many times a second, and a large one take twice its data. Its data is cheap to collect around: the collector need
-// not look into values.
+// The garbage collector runs when garbage reaches garbagePercent of the live heap, but not below
+// garbageMin. Go's default of 100% makes a small store collect many times a second, and makes a
+// large store use twice the memory of its data. Collecting more often is cheap, because values
+// contain no pointers to scan.
 const (
 	garbageMin     = 32 << 20 // bytes
 	garbagePercent = 40
@@ -23,8 +24,9 @@ const (
 	liveHeapMetric = "/gc/heap/live:bytes"
 )
 
-// TuneGC keeps the garbage within its bounds until ctx ends, and has Go collect more eagerly near the memory limit. What the environment
-// says (GOGC, GOMEMLIMIT) is left alone.
+// TuneGC keeps adjusting GOGC to the size of the live heap until ctx is canceled. It also sets Go's
+// soft memory limit to 90% of the node's limit. It does not override the environment variables GOGC
+// and GOMEMLIMIT.
 func TuneGC(ctx context.Context, c host.Config) {
 	if c, _, _ := c.WithinMemory(); c.MemoryLimit > 0 && os.Getenv("GOMEMLIMIT") == "" {
 		debug.SetMemoryLimit(int64(c.MemoryLimit) / 10 * 9)
@@ -37,7 +39,7 @@ func TuneGC(ctx context.Context, c host.Config) {
 	for set := 0; ; {
 		live := []metrics.Sample{{Name: liveHeapMetric}}
 		metrics.Read(live)
-		// A change stops all goroutines for a moment: small ones are not worth it.
+		// SetGCPercent briefly stops the world, so changes of less than 10% are skipped.
 		if wanted := gcPercent(live[0].Value.Uint64()); wanted < set*9/10 || wanted > set*11/10 {
 			debug.SetGCPercent(wanted)
 			set = wanted
@@ -50,7 +52,7 @@ func TuneGC(ctx context.Context, c host.Config) {
 	}
 }
 
-// gcPercent is how much may be allocated before the next collection, in percent of what lives.
+// gcPercent returns the GOGC value for a live heap of the given size in bytes.
 func gcPercent(live uint64) (percent int) {
 	live = max(live, 1<<20)
 	return int(max(garbageMin*100/live, garbagePercent))

@@ -1,5 +1,6 @@
-// Package serve runs one node as a process: logs on stderr, signals, the end of the parent, and an exit code that says
-// why it ended.
+// Package serve implements `lockstep serve`, which runs one node (package host) as a process. It
+// handles logging, signals, the exit of the parent process, systemd notification, GC tuning and the
+// exit code. Start at runNode.
 package serve
 
 import (
@@ -26,24 +27,28 @@ import (
 	"go.opentelemetry.io/otel"
 )
 
-// noParent means that the node runs on when its parent ends.
+// noParent is the value of options.ParentFD for a node that outlives its parent.
 const noParent = -1
 
-// stopGrace is what a graceful stop may take beyond its own bound before the process ends anyway.
+// stopGrace is how long a graceful stop may exceed server.stop-timeout before the process exits
+// anyway.
 const stopGrace = 2 * time.Second
 
-// options of Run.
+// options configures runNode.
 type options struct {
 	Config host.Config
-	// Settings are what the node's status page shows of the configuration.
+	// Settings is the configuration as the node's status page shows it.
 	Settings []statuspage.Setting
-	// ParentFD is a pipe that reads as ended when the parent is gone; noParent for none.
+	// ParentFD is the descriptor of a pipe that reaches EOF when the parent process exits, or
+	// noParent.
 	ParentFD int
-	// Log takes a line with each Write, and the node waits for it: a *linequeue.Queue never blocks.
+	// Log receives one line with each Write. A blocking Write would block the node, so the command
+	// passes a *linequeue.Queue.
 	Log io.Writer
 }
 
-// runNode serves until SIGTERM, SIGINT or the end of the parent, and then stops gracefully. A second signal ends the process at once.
+// runNode runs a node until SIGTERM, SIGINT or the exit of the parent process, and then stops it
+// gracefully. A second signal terminates the process at once.
 func runNode(ctx context.Context, o options) error {
 	log, level, err := newLogger(o.Config.Log, o.Log)
 	if err != nil {
@@ -53,16 +58,19 @@ func runNode(ctx context.Context, o options) error {
 	defer stop()
 	signal.Ignore(syscall.SIGHUP) // a closed terminal is no reason to stop serving
 	ctx = cancelOnParentExit(ctx, o.ParentFD, log)
-	otel.SetErrorHandler(otel.ErrorHandlerFunc(func(err error) { log.Warn("tracing", "error", err.Error()) })) // it would write to stderr itself
+	// By default OpenTelemetry would write its errors directly to stderr.
+	otel.SetErrorHandler(otel.ErrorHandlerFunc(func(err error) { log.Warn("tracing", "error", err.Error()) }))
 
 	h, err := host.Open(o.Config, host.Dependencies{Logger: log, LogLevel: level, Version: build.Current().Version, Settings: o.Settings})
 	if err != nil {
 		return ClassifyError(err)
 	}
 	go TuneGC(ctx, o.Config)
-	notifySystemd(stateReady, log) // the sockets are bound; whether it can serve is for healthcheck and /readyz
+	// For systemd, ready means that the sockets are bound. healthcheck and /readyz report whether
+	// the node can serve.
+	notifySystemd(stateReady, log)
 	defer context.AfterFunc(ctx, func() {
-		stop() // from now on a signal has its default effect
+		stop() // a second signal has its default effect
 		notifySystemd(stateStopping, log)
 		time.AfterFunc(time.Duration(o.Config.Server.StopTimeout)+stopGrace, func() { forceExit(log, o.Log) })
 	})()
@@ -73,7 +81,8 @@ func runNode(ctx context.Context, o options) error {
 	return ClassifyError(err)
 }
 
-// forceExit ends a process whose stop hangs. What was acknowledged is durable.
+// forceExit terminates a process whose graceful stop hangs. That is safe, because all acknowledged
+// writes are durable.
 func forceExit(log *slog.Logger, lines io.Writer) {
 	log.Error("the stop takes too long, exiting at once")
 	if q, ok := lines.(*linequeue.Queue); ok {
@@ -101,7 +110,8 @@ func newHandler(format string, w io.Writer, level slog.Leveler) slog.Handler {
 	return slog.NewTextHandler(w, o)
 }
 
-// droppedLineFormatter makes the line that replaces lines of the log that were dropped.
+// droppedLineFormatter returns a function that formats the warning about dropped log lines in the
+// log's format.
 func droppedLineFormatter(format string) func(dropped uint64) []byte {
 	return func(dropped uint64) []byte {
 		var line bytes.Buffer
@@ -110,8 +120,8 @@ func droppedLineFormatter(format string) func(dropped uint64) []byte {
 	}
 }
 
-// cancelOnParentExit returns a context that also ends when the pipe's other end is closed, which the kernel does when the parent
-// ends, however it ends.
+// cancelOnParentExit returns a context that is also canceled when the other end of the pipe fd is
+// closed. The kernel closes that end when the parent process exits for any reason.
 func cancelOnParentExit(ctx context.Context, fd int, log *slog.Logger) context.Context {
 	if fd == noParent {
 		return ctx
@@ -126,7 +136,7 @@ func cancelOnParentExit(ctx context.Context, fd int, log *slog.Logger) context.C
 	return ctx
 }
 
-// ClassifyError gives the reason of a node's end its exit code.
+// ClassifyError gives an error from opening or running a node its exit code and hint.
 func ClassifyError(err error) error {
 	var (
 		expired   *host.ExpiredError
@@ -144,7 +154,9 @@ func ClassifyError(err error) error {
 	switch {
 	case err == nil:
 		return nil
-	case errors.As(err, &expired): // no setting is wrong, so a supervisor can keep restarting the node
+	case errors.As(err, &expired):
+		// This is not exit.Usage: no setting is wrong, so a supervisor should keep restarting the
+		// node.
 		return exit.Wrap(exit.Unavailable, "replace the certificate, or set the clock", err)
 	case errors.As(err, &config):
 		return exit.Wrap(exit.Usage, "`lockstep config print` shows its source", err)

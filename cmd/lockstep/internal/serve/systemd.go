@@ -12,7 +12,8 @@ const (
 	stateStopping = "STOPPING=1"
 )
 
-// notifySystemd tells systemd how the process is, if systemd wants to know: a unit of Type=notify counts as started then.
+// notifySystemd sends a state to systemd, if NOTIFY_SOCKET is set. A unit of Type=notify counts as
+// started when it has sent stateReady.
 func notifySystemd(state string, log *slog.Logger) {
 	name := os.Getenv("NOTIFY_SOCKET")
 	if name == "" {

@@ -10,20 +10,22 @@ import (
 	"github.com/lockstepdb/lockstep/sim/plan"
 )
 
-// analysisRunTimeout bounds each run of a study. Studies run thousands of variations, and some of them hang.
+// analysisRunTimeout limits the wall-clock time of each run of an analysis. An analysis runs
+// thousands of variants of a plan, and some of them hang.
 const analysisRunTimeout = time.Minute
 
-// analysis looks into one failure by running many variations of its plan.
+// analysis is the state that `sim shrink` and `sim likelihood` share. Both investigate one failure
+// by running many variants of its plan in worker processes.
 type analysis struct {
 	*settings
 	plan *plan.Plan
-	file []byte // of the plan
+	file []byte // the plan as YAML
 	pool *fleet.Pool
-	// replay is the command that runs the plan again.
+	// replay is the command line that runs the plan again.
 	replay string
 }
 
-// startAnalysis prepares one. It must be closed.
+// startAnalysis loads the plan and creates the pool of workers. The caller must close the result.
 func (s *settings) startAnalysis() (*analysis, error) {
 	r, err := s.newRecording()
 	if err != nil {
@@ -37,7 +39,8 @@ func (s *settings) startAnalysis() (*analysis, error) {
 
 func (s *analysis) close() { s.pool.Close() }
 
-// failureError is the end of a study that err ended, or that found that the plan passes.
+// failureError returns the command's error for an analysis that has no result: because the plan
+// passes, because of an interruption, or because of err.
 func (s *analysis) failureError(ctx context.Context, err error, passes bool) error {
 	switch {
 	case passes:
@@ -48,7 +51,8 @@ func (s *analysis) failureError(ctx context.Context, err error, passes bool) err
 	return exit.Wrap(exit.Failure, "", err)
 }
 
-// saveRun repeats the run of a plan, and keeps it in a folder. An interruption does not keep it from that.
+// saveRun runs a plan again and saves its files in the directory l.Keep, even after an
+// interruption. It fails if the run differs from the earlier report before.
 func (s *analysis) saveRun(ctx context.Context, p *plan.Plan, before *fleet.Report, l fleet.Task) error {
 	l.Seed, l.Plan, l.Version, l.Check = p.Seed, p, buildVersion(), s.checkCommand(l.Keep)
 	parted, err := s.pool.Keep(context.WithoutCancel(ctx), l, *before)
@@ -58,7 +62,7 @@ func (s *analysis) saveRun(ctx context.Context, p *plan.Plan, before *fleet.Repo
 	return err
 }
 
-// printOriginalFailure shows how the run fails.
+// printOriginalFailure prints the failure that is being analyzed.
 func (s *analysis) printOriginalFailure(r *fleet.Report) {
 	fmt.Fprintf(s.Out, "%s fails: %s\n  %s%s\n\n", s.runLabel(), r.Failure.Kind, r.Failure.Message, formatFailureTime(r.Failure))
 }

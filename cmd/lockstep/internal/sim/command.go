@@ -18,9 +18,10 @@ import (
 	"github.com/spf13/cobra"
 )
 
-// defaultDuration is how long seeds are run when nothing bounds them.
+// defaultDuration is how long seeds are run if neither --seeds nor --for is given.
 const defaultDuration = 60 * time.Second
 
+// NewCommand returns `lockstep sim` with its subcommands.
 func NewCommand() *cobra.Command {
 	var s settings
 	c := &cobra.Command{
@@ -75,26 +76,26 @@ Exit codes: 0 everything passed; 1 a seed failed; 2 interrupted; 64 --out or --j
 	return c
 }
 
-// completeSettings completes what the flags give, and says what is wrong with them.
+// completeSettings fills in the settings that no flag sets directly, and validates all of them.
 func completeSettings(c *cobra.Command, s *settings) error {
-	given := c.Flags().Changed
-	s.Single = given("seed") || given("plan")
+	changed := c.Flags().Changed
+	s.Single = changed("seed") || changed("plan")
 	s.Out, s.Errs, s.Command = c.OutOrStdout(), c.ErrOrStderr(), cli.ProgramName()+" sim"
-	if given("seed") && given("plan") {
+	if changed("seed") && changed("plan") {
 		return cli.Usagef(c, "--seed and --plan exclude each other")
 	}
 	for _, name := range []string{"for", "seeds", "from", "workers", "require-probes", "verbose"} {
-		if s.Single && given(name) {
+		if s.Single && changed(name) {
 			return cli.Usagef(c, "--%s is for many seeds: leave it, or --seed and --plan", name)
 		}
 	}
 	for _, name := range []string{"trace", "until"} {
-		if !s.Single && given(name) {
+		if !s.Single && changed(name) {
 			return cli.Usagef(c, "--%s is for one run: choose it with --seed or --plan", name)
 		}
 	}
 	switch {
-	case given("plan") && given("profile"):
+	case changed("plan") && changed("profile"):
 		return cli.Usagef(c, "a plan has its own profile: omit --profile")
 	case s.Trace && s.JSON == stdio:
 		return cli.Usagef(c, "--trace and --json - both want standard output")
@@ -106,7 +107,8 @@ func completeSettings(c *cobra.Command, s *settings) error {
 	return completeSeedRange(c, s)
 }
 
-// assignStdio gives standard input and output to those who ask for them. Where JSON goes to stdout, text goes to stderr.
+// assignStdio connects the settings to stdin and stdout. If the JSON output goes to stdout, the
+// text output moves to stderr.
 func assignStdio(c *cobra.Command, s *settings) {
 	s.In = c.InOrStdin()
 	if s.JSON == stdio {
@@ -114,11 +116,11 @@ func assignStdio(c *cobra.Command, s *settings) {
 	}
 }
 
-// completeSeedRange checks which seeds are to be lived, for how long and by whom.
+// completeSeedRange validates --seeds, --from, --for and --workers, and fills in their defaults.
 func completeSeedRange(c *cobra.Command, s *settings) error {
-	given := c.Flags().Changed
+	changed := c.Flags().Changed
 	switch {
-	case given("seeds") && s.Seeds == 0:
+	case changed("seeds") && s.Seeds == 0:
 		return cli.Usagef(c, "--seeds 0 is not above 0")
 	case s.For <= 0:
 		return cli.Usagef(c, "--for %v is not above 0", s.For)
@@ -127,10 +129,10 @@ func completeSeedRange(c *cobra.Command, s *settings) error {
 	case s.Seeds > 0 && s.From > math.MaxUint64-(s.Seeds-1):
 		return cli.Usagef(c, "there are no %d seeds from %d on", s.Seeds, s.From)
 	}
-	if s.Seeds > 0 && !given("for") {
+	if s.Seeds > 0 && !changed("for") {
 		s.For = 0
 	}
-	if !given("from") {
+	if !changed("from") {
 		s.From = randomSeed()
 	}
 	if s.Workers == 0 {
@@ -139,10 +141,11 @@ func completeSeedRange(c *cobra.Command, s *settings) error {
 	return nil
 }
 
-// randomSeedMax keeps seeds short enough to be told by phone. Two runs hardly ever meet the same ones.
+// randomSeedMax keeps seeds at about ten digits, which is short enough to type. Two runs still
+// hardly ever overlap.
 const randomSeedMax = 10_000_000_000
 
-// randomSeed draws where a run begins, so that each explores something new.
+// randomSeed returns a random first seed, so that each invocation explores new seeds.
 func randomSeed() uint64 { return 1 + rand.Uint64N(randomSeedMax) }
 
 func validateProfile(c *cobra.Command, name string) error {
@@ -161,11 +164,11 @@ func newPlanCommand() *cobra.Command {
 		Long: `Print everything that a seed decides before the run: the size of the cluster, the options of its nodes, what its clients do, and every
 fault with its time and target. You can edit the file, and run it with ` + "`lockstep sim --plan FILE`" + `.`,
 		Example: "  lockstep sim plan 17 > plan.yaml",
-		RunE: func(c *cobra.Command, given []string) error {
+		RunE: func(c *cobra.Command, args []string) error {
 			if cli.WantsJSON(c) {
 				return cli.Usagef(c, "sim plan prints YAML only")
 			}
-			seed, err := parseSeed(c, given[0])
+			seed, err := parseSeed(c, args[0])
 			if err != nil {
 				return err
 			}

@@ -16,12 +16,13 @@ import (
 	"github.com/spf13/cobra"
 )
 
-// configureAnalysisCommand gives a command that looks into one failing run its arguments and flags; run gets them checked.
+// configureAnalysisCommand adds the argument and flags that `sim shrink` and `sim likelihood`
+// share. The command validates them, calls check to validate its own flags, and then calls run.
 func configureAnalysisCommand(c *cobra.Command, check func() error, run func(*cobra.Command, settings) error) *cobra.Command {
 	s := settings{Single: true}
 	c.Args = cli.Args(0, 1)
-	c.RunE = func(c *cobra.Command, given []string) error {
-		if err := completeAnalysisSettings(c, &s, given); err != nil {
+	c.RunE = func(c *cobra.Command, args []string) error {
+		if err := completeAnalysisSettings(c, &s, args); err != nil {
 			return err
 		}
 		if err := check(); err != nil {
@@ -42,14 +43,15 @@ func configureAnalysisCommand(c *cobra.Command, check func() error, run func(*co
 	return c
 }
 
-// completeAnalysisSettings completes what the command line gives, and says what is wrong with it.
-func completeAnalysisSettings(c *cobra.Command, s *settings, given []string) error {
+// completeAnalysisSettings fills in the settings that no flag sets directly, and validates all of
+// them.
+func completeAnalysisSettings(c *cobra.Command, s *settings, args []string) error {
 	s.Out, s.Errs, s.Command = c.OutOrStdout(), c.ErrOrStderr(), cli.ProgramName()+" sim"
 	changed := c.Flags().Changed
 	switch {
-	case len(given) == 0 && !changed("plan"):
+	case len(args) == 0 && !changed("plan"):
 		return cli.Usagef(c, "SEED is missing, or --plan FILE")
-	case len(given) > 0 && changed("plan"):
+	case len(args) > 0 && changed("plan"):
 		return cli.Usagef(c, "SEED and --plan exclude each other")
 	case changed("plan") && changed("profile"):
 		return cli.Usagef(c, "a plan has its own profile: omit --profile")
@@ -57,9 +59,9 @@ func completeAnalysisSettings(c *cobra.Command, s *settings, given []string) err
 		return cli.Usagef(c, "--workers must not be negative")
 	}
 	assignStdio(c, s)
-	if len(given) > 0 {
+	if len(args) > 0 {
 		var err error
-		if s.Seed, err = parseSeed(c, given[0]); err != nil {
+		if s.Seed, err = parseSeed(c, args[0]); err != nil {
 			return err
 		}
 	}
@@ -77,7 +79,7 @@ func parseSeed(c *cobra.Command, text string) (uint64, error) {
 	return seed, nil
 }
 
-// defaultShrinkDuration is how long candidates are tried when nothing else is said.
+// defaultShrinkDuration is the default of `sim shrink --for`.
 const defaultShrinkDuration = 2 * time.Minute
 
 func newShrinkCommand() *cobra.Command {

@@ -7,9 +7,10 @@ import (
 	"github.com/lockstepdb/lockstep/sim/fleet"
 )
 
-// summaryJSON is what --json writes.
+// summaryJSON is the output of `sim --json`.
 type summaryJSON struct {
-	Version     string         `json:"version"` // of this program: a trace hash holds for one version
+	// Version is that of this program. A trace hash is reproducible only with the same version.
+	Version     string         `json:"version"`
 	Profile     string         `json:"profile"`
 	From        uint64         `json:"from"`
 	Seeds       uint64         `json:"seeds"`
@@ -18,7 +19,7 @@ type summaryJSON struct {
 	Failures    []failureJSON  `json:"failures"`
 	Wall        float64        `json:"wall_seconds"`
 	Simulated   float64        `json:"simulated_seconds"`
-	CPU         float64        `json:"cpu_seconds,omitempty"` // of the workers
+	CPU         float64        `json:"cpu_seconds,omitempty"` // the total of all workers
 	Events      uint64         `json:"events"`
 	Steps       int            `json:"steps"`
 	Operations  int            `json:"operations"`
@@ -27,10 +28,12 @@ type summaryJSON struct {
 	Probes      map[string]int `json:"probes"`
 	Unreached   []string       `json:"probes_not_reached"`
 	Slowest     slowestJSON    `json:"slowest"`
-	Twice       int            `json:"twice"`                // seeds that were run twice, and compared
-	TraceHash   string         `json:"trace_hash,omitempty"` // of one run
+	// seeds that ran twice, to check determinism
+	Twice     int    `json:"twice"`
+	TraceHash string `json:"trace_hash,omitempty"` // only for a single run
 }
 
+// failureJSON describes a failed seed in summaryJSON.
 type failureJSON struct {
 	Seed    uint64  `json:"seed"`
 	Kind    string  `json:"kind"`
@@ -40,12 +43,13 @@ type failureJSON struct {
 	Dir     string  `json:"dir,omitempty"`
 }
 
+// slowestJSON describes the seed that took the longest wall-clock time.
 type slowestJSON struct {
 	Seed uint64  `json:"seed"`
 	Wall float64 `json:"wall_seconds"`
 }
 
-// writeSummaryJSON writes the summary for programs, if it is wanted.
+// writeSummaryJSON writes the summary, if --json is set.
 func (s *settings) writeSummaryJSON(sum *fleet.Summary) error {
 	if s.JSON == "" {
 		return nil
@@ -68,7 +72,7 @@ func (s *settings) writeSummaryJSON(sum *fleet.Summary) error {
 	return s.writeJSONValue(j)
 }
 
-// writeJSONValue writes a value where --json says. The folder is there: see writable.
+// writeJSONValue writes v to the destination of --json, which checkWritable has verified.
 func (s *settings) writeJSONValue(v any) error {
 	text, err := json.MarshalIndent(v, "", "  ")
 	if err != nil {

@@ -17,25 +17,26 @@ import (
 	"github.com/lockstepdb/lockstep/sim/plan"
 )
 
-// likelihoodSettings say how closely `lockstep sim likelihood` looks.
+// likelihoodSettings holds the flags of `sim likelihood`.
 type likelihoodSettings struct{ Tries, Points, Refine int }
 
-// runLikelihood finds out when a failure of a run became certain.
+// runLikelihood implements `sim likelihood`, which finds the moment of a run at which its failure
+// became certain.
 func runLikelihood(ctx context.Context, s settings, o likelihoodSettings) error {
-	y, err := s.startAnalysis()
+	a, err := s.startAnalysis()
 	if err != nil {
 		return err
 	}
-	defer y.close()
+	defer a.close()
 	p := newProgressMeter(s.Errs, 0, 0)
-	c, err := likelihood.Estimate(ctx, y.plan, y.pool.Stream, likelihood.Options{Tries: o.Tries, Points: o.Points, Refine: o.Refine, Progress: func(lives, atMost int) {
+	c, err := likelihood.Estimate(ctx, a.plan, a.pool.Stream, likelihood.Options{Tries: o.Tries, Points: o.Points, Refine: o.Refine, Progress: func(lives, atMost int) {
 		p.Show("", fmt.Sprintf("%s %s %s of at most %s", progress.Bar(float64(lives), float64(atMost)), time.Since(p.started).Round(time.Second), human.Count(lives, "live"), human.Thousands(atMost)))
 	}})
 	p.Clear()
 	if err != nil {
-		return y.failureError(ctx, err, errors.Is(err, likelihood.ErrPasses))
+		return a.failureError(ctx, err, errors.Is(err, likelihood.ErrPasses))
 	}
-	if err := y.reportCurve(ctx, c); err != nil {
+	if err := a.reportCurve(ctx, c); err != nil {
 		return err
 	}
 	if c.Interrupted {
@@ -44,41 +45,41 @@ func runLikelihood(ctx context.Context, s settings, o likelihoodSettings) error 
 	return nil
 }
 
-// traceLinesMax is how many lines of the trace are shown around the moment.
+// traceLinesMax is how many lines of the trace are shown around that moment.
 const traceLinesMax = 20
 
-// reportCurve prints the curve and writes it.
-func (y *analysis) reportCurve(ctx context.Context, c *likelihood.Curve) error {
-	dir := filepath.Join(y.Dir, y.runDirName())
-	if y.File == "" {
+// reportCurve saves the run, prints the failure probability over time, and writes the HTML page.
+func (a *analysis) reportCurve(ctx context.Context, c *likelihood.Curve) error {
+	dir := filepath.Join(a.Dir, a.runDirName())
+	if a.File == "" {
 		var err error
-		if dir, _, err = fleet.Folder(dir, y.file, buildVersion()); err != nil {
+		if dir, _, err = fleet.Folder(dir, a.file, buildVersion()); err != nil {
 			return err
 		}
 	}
-	if err := y.saveRun(ctx, y.plan, &c.Report, fleet.Task{Keep: dir, Replay: y.replay}); err != nil {
+	if err := a.saveRun(ctx, a.plan, &c.Report, fleet.Task{Keep: dir, Replay: a.replay}); err != nil {
 		return err
 	}
-	page := likelihood.Page{Title: y.runLabel(), Curve: c}
+	page := likelihood.Page{Title: a.runLabel(), Curve: c}
 	j, found := c.Jump()
 	if found {
 		var err error
-		page.Replay = fmt.Sprintf("%s --trace --until %v | tail -50", y.replay, plan.Duration(j.To))
+		page.Replay = fmt.Sprintf("%s --trace --until %v | tail -50", a.replay, plan.Duration(j.To))
 		if page.Lines, err = readTraceAround(dir, j); err != nil {
 			return err
 		}
 	}
-	y.printOriginalFailure(&c.Report)
-	c.Text(y.Out)
-	fmt.Fprintf(y.Out, "\n%s\n", c.Sentence())
+	a.printOriginalFailure(&c.Report)
+	c.Text(a.Out)
+	fmt.Fprintf(a.Out, "\n%s\n", c.Sentence())
 	if len(page.Lines) > 0 {
-		fmt.Fprintln(y.Out)
+		fmt.Fprintln(a.Out)
 		for _, line := range page.Lines {
-			fmt.Fprintln(y.Out, line)
+			fmt.Fprintln(a.Out, line)
 		}
 	}
 	if found {
-		fmt.Fprintf(y.Out, "  what led there: %s\n", page.Replay)
+		fmt.Fprintf(a.Out, "  what led there: %s\n", page.Replay)
 	}
 	var html bytes.Buffer
 	if err := page.Write(&html); err != nil {
@@ -88,11 +89,12 @@ func (y *analysis) reportCurve(ctx context.Context, c *likelihood.Curve) error {
 	if err := os.WriteFile(name, html.Bytes(), 0o644); err != nil {
 		return err
 	}
-	fmt.Fprintf(y.Out, "  see %s\n", name)
-	return y.writeCurve(c)
+	fmt.Fprintf(a.Out, "  see %s\n", name)
+	return a.writeCurve(c)
 }
 
-// readTraceAround reads what the trace says between two moments.
+// readTraceAround returns lines of the saved trace from the interval in which the failure
+// probability jumps.
 func readTraceAround(dir string, j likelihood.Jump) ([]string, error) {
 	f, err := os.Open(filepath.Join(dir, fleet.TraceName))
 	if err != nil {
@@ -102,7 +104,7 @@ func readTraceAround(dir string, j likelihood.Jump) ([]string, error) {
 	return likelihood.Around(f, j.From, j.To, traceLinesMax)
 }
 
-// curveJSON is what --json writes.
+// curveJSON is the output of `sim likelihood --json`.
 type curveJSON struct {
 	Version     string             `json:"version"`
 	Seed        uint64             `json:"seed"`
@@ -115,10 +117,10 @@ type curveJSON struct {
 	Replay      string             `json:"replay"`
 }
 
-func (y *analysis) writeCurve(c *likelihood.Curve) error {
-	if y.JSON == "" {
+func (a *analysis) writeCurve(c *likelihood.Curve) error {
+	if a.JSON == "" {
 		return nil
 	}
 	jumps := append([]likelihood.Jump{}, c.Jumps()...)
-	return y.writeJSONValue(curveJSON{buildVersion(), c.Report.Seed, c.Report.Failure.Kind, c.Report.Failure.Message, c.End, c.Interrupted, c.Points, jumps, y.replay})
+	return a.writeJSONValue(curveJSON{buildVersion(), c.Report.Seed, c.Report.Failure.Kind, c.Report.Failure.Message, c.End, c.Interrupted, c.Points, jumps, a.replay})
 }

@@ -18,7 +18,7 @@ import (
 	"github.com/lockstepdb/lockstep/sim/plan"
 )
 
-// Without Settings.Verbose, these bounds keep the output of many seeds within 24 lines.
+// Without --verbose, these limits keep the output for many seeds within 24 lines.
 const (
 	failuresShownMax  = 2
 	seedsListedMax    = 5
@@ -26,8 +26,8 @@ const (
 	messageColumnsMax = 80
 )
 
-// failurePrinter returns a function that prints the first failures as they are found, or with
-// Verbose all. It calls clearProgress before it prints.
+// failurePrinter returns a function that prints failures as they are found: the first
+// failuresShownMax, or all with --verbose. It calls clearProgress before it prints.
 func (s *settings) failurePrinter(clearProgress func()) func(fleet.Found) {
 	found := 0
 	return func(f fleet.Found) {
@@ -38,13 +38,14 @@ func (s *settings) failurePrinter(clearProgress func()) func(fleet.Found) {
 	}
 }
 
-// printFailure shows a failure: the seed, what was violated, the command that shows it again, and where to look.
+// printFailure prints a failed seed: the violated check, the replay command, and the directory of
+// its files.
 func (s *settings) printFailure(f fleet.Found) {
 	if !s.Verbose {
 		f.Message = strings.Join(human.Wrap(f.Message, messageColumnsMax, messageLinesMax), "\n  ")
 	}
 	printFailure(s.Out, fmt.Sprintf("seed %d", f.Seed), f)
-	fmt.Fprintln(s.Out) // the summary, or another one, follows
+	fmt.Fprintln(s.Out) // separates it from the next failure or the summary
 }
 
 func printFailure(out io.Writer, what string, f fleet.Found) {
@@ -54,7 +55,7 @@ func printFailure(out io.Writer, what string, f fleet.Found) {
 	}
 }
 
-// formatFailureTime says the time of a failure, if it is known.
+// formatFailureTime formats the simulated time of a failure, or returns "" if it is unknown.
 func formatFailureTime(f *fleet.Failure) string {
 	if f.At == 0 {
 		return ""
@@ -62,7 +63,7 @@ func formatFailureTime(f *fleet.Failure) string {
 	return fmt.Sprintf(", at %.6f s", float64(f.At)/1e9)
 }
 
-// printSummary shows what a run did and found.
+// printSummary prints the statistics and the verdict of a run of many seeds.
 func (s *settings) printSummary(sum *fleet.Summary) {
 	wall := max(sum.Wall.Seconds(), 1e-9)
 	t := tabwriter.NewWriter(s.Out, 0, 0, 2, ' ', 0)
@@ -107,7 +108,7 @@ func formatFailedSeeds(failures []fleet.Found) string {
 	return text
 }
 
-// printTables shows the faults and the probes.
+// printTables prints how often each fault was injected and each probe was reached.
 func printTables(out io.Writer, sum *fleet.Summary) {
 	fmt.Fprintf(out, "\nfaults injected: %s\n", human.Thousands(sum.Injected))
 	printColumns(out, faultCounts(sum), 4)
@@ -129,7 +130,7 @@ func printTables(out io.Writer, sum *fleet.Summary) {
 	t.Flush()
 }
 
-// formatVerdict is the last line: whether all is well, and where to look.
+// formatVerdict returns the last line of the output, which states whether all seeds passed.
 func (s *settings) formatVerdict(sum *fleet.Summary) string {
 	switch {
 	case sum.Counts.Failures > 0:
@@ -140,7 +141,8 @@ func (s *settings) formatVerdict(sum *fleet.Summary) string {
 	return fmt.Sprintf("passed: %s%s; see %s for seed %d", human.Count(int(sum.Seeds), "seed"), formatUndecided(sum), s.lastRunDir(), sum.Last())
 }
 
-// formatUndecided says how many histories were not checked; nothing if all were.
+// formatUndecided returns a clause with the number of histories that the linearizability checker
+// could not decide, or "" if there are none.
 func formatUndecided(sum *fleet.Summary) string {
 	if sum.Undecided() == 0 {
 		return ""
@@ -171,14 +173,16 @@ func (s *settings) printSingleRun(sum *fleet.Summary, r *fleet.Recording) {
 	}
 }
 
-// printPreservedPlan says that another plan of the seed stays where it is.
+// printPreservedPlan explains that the seed yields a different plan than the saved failure has, and
+// that the saved plan was not overwritten.
 func (s *settings) printPreservedPlan() {
 	out := s.resultOutput()
 	kept := filepath.Join(s.Dir, s.runDirName(), fleet.PlanName)
 	fmt.Fprintf(out, "  under this version seed %d is another plan (or of another profile); the one that failed is kept: `%s --plan %s`\n", s.Seed, s.Command, quote.Word(kept))
 }
 
-// printComparisonWithSaved says whether the run is the one that was kept before.
+// printComparisonWithSaved prints a note if the program's version or the trace hash differs from
+// that of the saved run of the same plan.
 func (s *settings) printComparisonWithSaved(before *fleet.Kept, hash uint64) {
 	out := s.resultOutput()
 	same := before.TraceHash == fleet.Hash(hash)
@@ -192,7 +196,8 @@ func (s *settings) printComparisonWithSaved(before *fleet.Kept, hash uint64) {
 	}
 }
 
-// faultCounts counts each kind there is, so that one which was never injected shows.
+// faultCounts returns the count of every kind of fault, including the kinds that were never
+// injected.
 func faultCounts(sum *fleet.Summary) map[string]int {
 	all := maps.Clone(sum.Faults)
 	for _, k := range plan.Kinds() {
@@ -201,7 +206,7 @@ func faultCounts(sum *fleet.Summary) map[string]int {
 	return all
 }
 
-// printColumns shows counts by name, the largest first, in several columns.
+// printColumns prints names with their counts in across columns, the largest count first.
 func printColumns(out io.Writer, counts map[string]int, across int) {
 	names := sortedByCount(counts)
 	t := tabwriter.NewWriter(out, 0, 0, 2, ' ', 0)
@@ -234,7 +239,8 @@ func sortedByCount(counts map[string]int) []string {
 	return names
 }
 
-// resultOutput returns where the result of a single run is printed. With --trace, stdout is taken.
+// resultOutput returns the stream for the result of a single run. That is stderr with --trace,
+// because the trace goes to stdout.
 func (s *settings) resultOutput() io.Writer {
 	if s.Trace {
 		return s.Errs

@@ -10,14 +10,14 @@ import (
 	"github.com/lockstepdb/lockstep/sim/fleet"
 )
 
-// logDelay is how long nothing is shown where there is no terminal.
+// logDelay is the time before progress is first shown if stderr is not a terminal.
 const logDelay = 5 * time.Second
 
-// progressMeter shows on stderr how far the run is.
+// progressMeter shows the progress of a simulation on stderr.
 type progressMeter struct {
 	*progress.Line
-	seeds   uint64        // 0: no bound
-	length  time.Duration // likewise
+	seeds   uint64        // the number of seeds to run; 0 means no limit
+	length  time.Duration // the time to run; 0 means no limit
 	started time.Time
 }
 
@@ -25,10 +25,10 @@ func newProgressMeter(out io.Writer, seeds uint64, length time.Duration) *progre
 	return &progressMeter{Line: progress.NewLine(out).Delay(0, logDelay), seeds: seeds, length: length, started: time.Now()}
 }
 
-// show shows the counts of a fleet.
+// show updates the progress line with the workers' counts.
 func (m *progressMeter) show(c fleet.Counts) { m.Show("", m.format(c, time.Since(m.started))) }
 
-// format says how far the run is after a while.
+// format returns the text of the progress line. after is the elapsed time.
 func (m *progressMeter) format(c fleet.Counts, after time.Duration) string {
 	share := 0.0
 	if m.length > 0 {

@@ -20,7 +20,7 @@ import (
 	"github.com/lockstepdb/lockstep/sim/plan"
 )
 
-// runSim does what the settings say. Its error carries the exit code.
+// runSim runs one simulation or many, as the flags specify. Its error carries the exit code.
 func runSim(ctx context.Context, s settings) error {
 	if s.Single {
 		return s.runSingle(ctx)
@@ -28,12 +28,13 @@ func runSim(ctx context.Context, s settings) error {
 	return s.runSeeds(ctx)
 }
 
-// runSeeds has a fleet run seeds.
+// runSeeds runs a range of seeds in worker processes (package fleet), and reports the results.
 func (s *settings) runSeeds(ctx context.Context) error {
 	if err := s.checkWritable(); err != nil {
 		return err
 	}
-	fmt.Fprintf(s.Out, "seeds from %d on\n", s.From) // first, so that a run which is killed can be repeated
+	// Print this first, so that even a run that is killed can be repeated.
+	fmt.Fprintf(s.Out, "seeds from %d on\n", s.From)
 	p := newProgressMeter(s.Errs, s.Seeds, s.For)
 	sum, err := fleet.Run(ctx, fleet.Job{
 		From: s.From, Seeds: s.Seeds, For: s.For, Profile: s.Profile, Workers: s.Workers, Dir: s.Dir,
@@ -55,7 +56,9 @@ func (s *settings) runSeeds(ctx context.Context) error {
 	return unreachedProbesError(sum.Unreached())
 }
 
-// unreachedProbesError is the error of a run that did not reach these probes, and should have.
+// unreachedProbesError returns the error of --require-probes for probes that no run has reached. A
+// probe marks a situation that the simulation should cover. Probes that are marked as Seldom are
+// not required.
 func unreachedProbesError(probes []sim.Probe) error {
 	probes = slices.DeleteFunc(probes, func(p sim.Probe) bool { return p.Seldom })
 	if len(probes) == 0 {
@@ -64,10 +67,12 @@ func unreachedProbesError(probes []sim.Probe) error {
 	return exit.New(exit.Failure, "run more seeds, or find out why it does not happen any more", "%s not reached: %s", human.Count(len(probes), "probe"), probes[0].Name)
 }
 
-// workerCommand is a process of this binary that runs the seeds that it is sent.
+// workerCommand returns the command of a worker: a process of this executable that runs the seeds
+// that it is sent.
 func workerCommand() *exec.Cmd { return fleet.Self("sim") }
 
-// buildVersion is that of this program. A build of a working copy says only from which commit it was changed.
+// buildVersion returns the version that is saved with a run. For a modified working copy it
+// identifies only the base commit.
 func buildVersion() string {
 	v := build.Current()
 	if v.Commit != "" && !strings.Contains(v.Version, v.Commit) {
@@ -76,10 +81,10 @@ func buildVersion() string {
 	return v.Version
 }
 
-// defaultDir is the folder for what is kept.
+// defaultDir is the default of --out.
 var defaultDir = filepath.Join("reports", "sim")
 
-// replayCommand is the command that runs a seed again.
+// replayCommand returns the command line that runs a seed again.
 func (s *settings) replayCommand(seed uint64) string {
 	line := s.Command + " --seed " + strconv.FormatUint(seed, 10)
 	if s.Profile != plan.Profiles[0] {
@@ -91,7 +96,7 @@ func (s *settings) replayCommand(seed uint64) string {
 	return line
 }
 
-// checkCommand is the command that checks the history in a folder again.
+// checkCommand returns the `lockstep check` command line for the history that is saved in dir.
 func (s *settings) checkCommand(dir string) string {
 	return strings.TrimSuffix(s.Command, " sim") + " check " + quote.Word(filepath.Join(dir, fleet.HistoryName))
 }
@@ -109,7 +114,7 @@ func exitError(sum *fleet.Summary) error {
 	return nil
 }
 
-// runSingle runs a seed in this process, so that a debugger can follow it.
+// runSingle runs one seed or plan in this process, so that a debugger can follow it.
 func (s *settings) runSingle(ctx context.Context) error {
 	r, err := s.newRecording()
 	if err != nil {
@@ -154,9 +159,10 @@ func (s *settings) runSingle(ctx context.Context) error {
 	return nil
 }
 
-// loadSavedRun returns what was kept when the same plan was run before: in the folder in which this run will be kept, or next to the
-// plan's file. Nil if there is nothing. It moves the run aside if it would replace the failure of another plan or version, and says
-// whether that is another plan.
+// loadSavedRun returns the record of an earlier run of the same plan, or nil. It looks in the
+// directory in which this run will be saved, or next to the plan's file. If this run would
+// overwrite a saved failure of another plan or version, it changes r.Dir to avoid that; another
+// reports that the plan differs.
 func (s *settings) loadSavedRun(r *fleet.Recording) (k *fleet.Kept, another bool, err error) {
 	dir := filepath.Join(s.Dir, s.runDirName())
 	if s.File != "" && s.File != stdio {
@@ -176,7 +182,7 @@ func (s *settings) loadSavedRun(r *fleet.Recording) (k *fleet.Kept, another bool
 	return k, another, nil
 }
 
-// newRecording prepares the run that is asked for.
+// newRecording generates or reads the plan of a single run, and chooses where the run is saved.
 func (s *settings) newRecording() (*fleet.Recording, error) {
 	r := &fleet.Recording{Replay: s.replayCommand(s.Seed), Version: buildVersion(), Until: plan.Duration(s.Until)}
 	var err error
@@ -186,7 +192,8 @@ func (s *settings) newRecording() (*fleet.Recording, error) {
 			r.File, err = plan.Encode(r.Plan)
 		}
 	case stdio:
-		r.Replay = s.Command + " --plan " + quote.Word(filepath.Join(s.Dir, s.runDirName(), fleet.PlanName)) // where it is kept
+		// Stdin cannot be read again, so the replay command names the saved copy of the plan.
+		r.Replay = s.Command + " --plan " + quote.Word(filepath.Join(s.Dir, s.runDirName(), fleet.PlanName))
 		var file []byte
 		if file, err = io.ReadAll(textfile.NewReader(s.In)); err != nil {
 			return nil, exit.Wrap(exit.BadData, "", err)
@@ -196,13 +203,13 @@ func (s *settings) newRecording() (*fleet.Recording, error) {
 		r.Replay = s.Command + " --plan " + quote.Word(s.File)
 		r.Plan, r.File, err = readPlan(s.File)
 	}
-	if s.Until == 0 { // what is cut off is no run to keep
+	if s.Until == 0 { // a run that --until cuts short is not saved
 		r.Dir = filepath.Join(s.Dir, s.runDirName())
 	}
 	return r, err
 }
 
-// runLabel names the run in what is printed.
+// runLabel returns the name of a single run in messages.
 func (s *settings) runLabel() string {
 	switch s.File {
 	case "":
@@ -213,7 +220,9 @@ func (s *settings) runLabel() string {
 	return s.File
 }
 
-// runDirName is that of the folder in which the run is kept. A plan that was edited must not replace what is kept of its seed.
+// runDirName returns the name of the directory below --out in which a single run is saved. A plan
+// from a file has its own directory, so that an edited plan does not overwrite the saved run of its
+// seed.
 func (s *settings) runDirName() string {
 	if s.File != "" {
 		return "plan"
@@ -237,5 +246,5 @@ func decodePlan(name string, file []byte) (*plan.Plan, []byte, error) {
 	return p, file, nil
 }
 
-// lastRunDir is the folder that a run which passed leaves.
+// lastRunDir returns the directory in which the last seed is saved if all seeds pass.
 func (s *settings) lastRunDir() string { return filepath.Join(s.Dir, fleet.LastName) }

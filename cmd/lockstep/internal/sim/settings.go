@@ -1,5 +1,9 @@
-// Package sim is `lockstep sim`: it has the fleet run many seeds or runs one in this process, shows how far it is, and prints
-// and writes what was found.
+// Package sim implements `lockstep sim`, the command line of the deterministic simulator. It runs
+// many seeds in worker processes (package sim/fleet) or one seed in this process, shows progress,
+// and prints and writes the results.
+//
+// Start at NewCommand and runSim. shrink.go and likelihood.go implement the subcommands that
+// analyze a failure, with the shared code in analysis.go.
 package sim
 
 import (
@@ -10,44 +14,46 @@ import (
 	"github.com/lockstepdb/lockstep/sim/plan"
 )
 
-// settings are what the command line says.
+// settings holds the flags of `lockstep sim` and its subcommands.
 type settings struct {
-	// Single is set when one run is asked for: that of Seed, or of the plan in File.
+	// Single selects a single run: of Seed, or of the plan in File.
 	Single bool
 	Seed   uint64
 	File   string
 	Trace  bool
 	Until  untilFlag
 
-	// The others say which seeds a fleet runs.
+	// Seeds, From, For and Workers configure a run of many seeds.
 	Seeds, From uint64
 	For         time.Duration
 	Workers     int
-	// RequireProbes makes a probe that no run reached a failure.
+	// RequireProbes makes the command fail if a probe was reached by no run.
 	RequireProbes bool
-	// Verbose prints every failure, figure, fault and probe. Without it the output fits on a screen.
+	// Verbose prints every failure, figure, fault and probe. Without it the output fits on a
+	// screen.
 	Verbose bool
 
 	Profile string
-	JSON    string // a file, or Standard; empty: none
-	Dir     string // for what is kept
+	JSON    string // the file for the JSON output, stdio, or empty
+	Dir     string // the parent of the saved runs
 
-	// Command is how this command is called, for the lines that replay a run.
+	// Command is how the user invoked `lockstep sim`, without flags. Replay commands begin with it.
 	Command string
 
-	// In is read if File is Standard, and JSONOut gets what JSON asks for if that is Standard.
+	// In supplies the plan if File is stdio. JSONOut receives the JSON output if JSON is stdio.
 	In        io.Reader
 	JSONOut   io.Writer
 	Out, Errs io.Writer
 }
 
-// stdio stands for standard input or output in the place of a file's name.
+// stdio is the file name that means stdin or stdout.
 const stdio = "-"
 
-// untilFlag is the value of --until: a time within a run. 0, which no user can pass: its end.
+// untilFlag is the value of --until: the simulated time at which a run stops. The zero value, which
+// a user cannot pass, means the end of the run.
 type untilFlag plan.Duration
 
-// String returns what Set takes.
+// String implements pflag.Value.
 func (m *untilFlag) String() string {
 	if *m == 0 {
 		return ""
@@ -55,10 +61,10 @@ func (m *untilFlag) String() string {
 	return plan.Duration(*m).String()
 }
 
-// Type names the value in the help.
+// Type implements pflag.Value.
 func (m *untilFlag) Type() string { return "time" }
 
-// Set reads "12.5s".
+// Set parses a positive duration such as "12.5s".
 func (m *untilFlag) Set(s string) error {
 	d, err := plan.ParseDuration(s)
 	switch {

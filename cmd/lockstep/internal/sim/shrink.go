@@ -20,44 +20,45 @@ import (
 	"github.com/lockstepdb/lockstep/sim/shrink"
 )
 
-// shrinkSettings bound `lockstep sim shrink`.
+// shrinkSettings holds the flags of `sim shrink`.
 type shrinkSettings struct {
 	For   time.Duration
-	Tries int // 0: no bound
-	Seeds int // other seeds for each candidate
+	Tries int // the maximum of candidate plans; 0 means no limit
+	Seeds int // additional seeds to try for each candidate
 }
 
-// runShrink finds the smallest plan that fails as a run does, and keeps it.
+// runShrink implements `sim shrink`. It searches for the smallest plan that fails in the same way
+// as the original plan, and saves it.
 func runShrink(ctx context.Context, s settings, o shrinkSettings) error {
-	y, err := s.startAnalysis()
+	a, err := s.startAnalysis()
 	if err != nil {
 		return err
 	}
-	defer y.close()
+	defer a.close()
 	started := time.Now()
 	p := newProgressMeter(s.Errs, 0, o.For)
 	bounded, cancel := context.WithTimeout(ctx, o.For)
 	defer cancel()
-	r, err := shrink.Shrink(bounded, y.plan, y.pool.Stream, shrink.Options{Tries: o.Tries, Seeds: o.Seeds, Progress: func(g shrink.Progress) {
+	r, err := shrink.Shrink(bounded, a.plan, a.pool.Stream, shrink.Options{Tries: o.Tries, Seeds: o.Seeds, Progress: func(g shrink.Progress) {
 		p.Show("", formatShrinkProgress(g, time.Since(p.started), o.For))
 	}})
 	p.Clear()
 	if err != nil {
-		return y.failureError(ctx, err, errors.Is(err, shrink.ErrPasses))
+		return a.failureError(ctx, err, errors.Is(err, shrink.ErrPasses))
 	}
-	dir := filepath.Join(s.Dir, fmt.Sprintf("%d-shrunk", y.plan.Seed))
+	dir := filepath.Join(s.Dir, fmt.Sprintf("%d-shrunk", a.plan.Seed))
 	replay := s.Command + " --plan " + quote.Word(filepath.Join(dir, fleet.PlanName))
 	_, err = os.Stat(filepath.Join(dir, fleet.PlanName))
 	replaced := err == nil
-	if err := y.saveRun(ctx, r.Plan, &r.Report, fleet.Task{Keep: dir, Replay: replay, Note: shrunkNote(y, &r)}); err != nil {
+	if err := a.saveRun(ctx, r.Plan, &r.Report, fleet.Task{Keep: dir, Replay: replay, Note: shrunkNote(a, &r)}); err != nil {
 		return err
 	}
-	y.printShrunk(&r, time.Since(started), replay, dir)
+	a.printShrunk(&r, time.Since(started), replay, dir)
 	if replaced {
 		fmt.Fprintln(s.Out, "  it replaces the plan that was kept there before")
 	}
 	if s.JSON != "" {
-		if err := s.writeJSONValue(shrunkJSON{buildVersion(), r.First.Seed, r.First.Failure.Kind, r.First.Failure.Message, r.Report.Failure.Message, measurePlan(y.plan), measurePlan(r.Plan), r.Tries, r.Minimal, time.Since(started).Seconds(), replay, dir}); err != nil {
+		if err := s.writeJSONValue(shrunkJSON{buildVersion(), r.First.Seed, r.First.Failure.Kind, r.First.Failure.Message, r.Report.Failure.Message, measurePlan(a.plan), measurePlan(r.Plan), r.Tries, r.Minimal, time.Since(started).Seconds(), replay, dir}); err != nil {
 			return err
 		}
 	}
@@ -67,13 +68,13 @@ func runShrink(ctx context.Context, s settings, o shrinkSettings) error {
 	return nil
 }
 
-// shrunkJSON is what --json writes.
+// shrunkJSON is the output of `sim shrink --json`.
 type shrunkJSON struct {
 	Version string   `json:"version"`
 	Seed    uint64   `json:"seed"`
 	Kind    string   `json:"kind"`
-	Message string   `json:"message"`        // of the run that was given
-	Shrunk  string   `json:"shrunk_message"` // of the run that is left
+	Message string   `json:"message"`        // the failure of the original plan
+	Shrunk  string   `json:"shrunk_message"` // the failure of the shrunk plan
 	From    planSize `json:"from"`
 	To      planSize `json:"to"`
 	Tries   int      `json:"tries"`
@@ -83,7 +84,7 @@ type shrunkJSON struct {
 	Dir     string   `json:"dir"`
 }
 
-// planSize is how large a plan is.
+// planSize summarizes the size of a plan.
 type planSize struct {
 	Faults     int     `json:"faults"`
 	Operations int     `json:"operations"`
@@ -113,18 +114,18 @@ func formatTries(n int) string {
 	return human.Thousands(n) + " tries"
 }
 
-// shrunkNote is the first line of the plan that is kept.
-func shrunkNote(y *analysis, r *shrink.Result) string {
-	return fmt.Sprintf("Shrunk from %s (%s): fails with %s: %s", y.runLabel(), y.plan.Profile, r.Report.Failure.Kind, r.Report.Failure.Message)
+// shrunkNote returns the comment in the first line of the saved plan.
+func shrunkNote(a *analysis, r *shrink.Result) string {
+	return fmt.Sprintf("Shrunk from %s (%s): fails with %s: %s", a.runLabel(), a.plan.Profile, r.Report.Failure.Kind, r.Report.Failure.Message)
 }
 
-// faultsShownMax is how many faults are still worth a line each.
+// faultsShownMax is the maximum of lines for which the shrunk plan's faults are still printed.
 const faultsShownMax = 20
 
-func (y *analysis) printShrunk(r *shrink.Result, took time.Duration, replay, dir string) {
-	y.printOriginalFailure(&r.First)
-	from, to := measurePlan(y.plan), measurePlan(r.Plan)
-	t := tabwriter.NewWriter(y.Out, 0, 0, 2, ' ', tabwriter.AlignRight)
+func (a *analysis) printShrunk(r *shrink.Result, took time.Duration, replay, dir string) {
+	a.printOriginalFailure(&r.First)
+	from, to := measurePlan(a.plan), measurePlan(r.Plan)
+	t := tabwriter.NewWriter(a.Out, 0, 0, 2, ' ', tabwriter.AlignRight)
 	row := func(name string, before, after any) { fmt.Fprintf(t, "%s\t%v\t%v\t\n", name, before, after) }
 	row("", "before", "after")
 	row("faults", from.Faults, to.Faults)
@@ -132,20 +133,20 @@ func (y *analysis) printShrunk(r *shrink.Result, took time.Duration, replay, dir
 	row("clients", from.Clients, to.Clients)
 	row("nodes", from.Nodes, to.Nodes)
 	row("spares", from.Spares, to.Spares)
-	row("safety phase", y.plan.Safety, r.Plan.Safety)
+	row("safety phase", a.plan.Safety, r.Plan.Safety)
 	t.Flush()
 	if lines := faultLines(r.Plan); len(lines) <= faultsShownMax {
-		fmt.Fprintf(y.Out, "\n%s\n", strings.Join(lines, "\n"))
+		fmt.Fprintf(a.Out, "\n%s\n", strings.Join(lines, "\n"))
 	}
-	fmt.Fprintf(y.Out, "\nwhat is left fails: %s\n  %s%s\n\n", r.Report.Failure.Kind, r.Report.Failure.Message, formatFailureTime(r.Report.Failure))
-	fmt.Fprintf(y.Out, "shrunk in %.1f s and %s", took.Seconds(), formatTries(r.Tries))
+	fmt.Fprintf(a.Out, "\nwhat is left fails: %s\n  %s%s\n\n", r.Report.Failure.Kind, r.Report.Failure.Message, formatFailureTime(r.Report.Failure))
+	fmt.Fprintf(a.Out, "shrunk in %.1f s and %s", took.Seconds(), formatTries(r.Tries))
 	if !r.Minimal {
-		fmt.Fprint(y.Out, "; more may go with more time")
+		fmt.Fprint(a.Out, "; more may go with more time")
 	}
-	fmt.Fprintf(y.Out, "\n  replay: %s\n  see %s\n", replay, dir)
+	fmt.Fprintf(a.Out, "\n  replay: %s\n  see %s\n", replay, dir)
 }
 
-// faultLines are the faults as they stand in the plan's file.
+// faultLines returns the lines of the plan's YAML that list its faults.
 func faultLines(p *plan.Plan) []string {
 	text, err := plan.Encode(p)
 	if err != nil {

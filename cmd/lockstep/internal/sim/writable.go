@@ -11,8 +11,9 @@ import (
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/exit"
 )
 
-// checkWritable finds out whether what a run leaves can be written, before anything is run for nothing. It makes the folder for what is
-// kept. The folder of the file for JSON must be there: a name that was mistyped must not become one.
+// checkWritable verifies that the results can be written, before any time is spent on simulating.
+// It creates the directory of --out. It does not create the directory of the --json file, so that a
+// mistyped path is an error.
 func (s *settings) checkWritable() error {
 	if s.Until == 0 {
 		if err := os.MkdirAll(s.Dir, 0o755); err != nil {
@@ -32,7 +33,7 @@ func unwritableError(flag string, err error) error {
 	return exit.Wrap(exit.Usage, "name another place with "+flag, err)
 }
 
-// checkDirWritable writes a file in a folder, and removes it.
+// checkDirWritable creates and removes a temporary file in dir.
 func checkDirWritable(dir string) error {
 	f, err := os.CreateTemp(dir, ".try-*")
 	if err != nil {
@@ -41,7 +42,7 @@ func checkDirWritable(dir string) error {
 	return errors.Join(f.Close(), os.Remove(f.Name()))
 }
 
-// checkFileWritable says whether a file can be written. It leaves the file as it is.
+// checkFileWritable verifies that a file can be written, without changing it.
 func checkFileWritable(name string) error {
 	switch found, err := os.Stat(name); {
 	case errors.Is(err, os.ErrNotExist):
@@ -55,7 +56,7 @@ func checkFileWritable(name string) error {
 	case found.IsDir():
 		return fmt.Errorf("%s is a directory", name)
 	case !found.Mode().IsRegular():
-		return nil // opening a pipe or a device may do more than that
+		return nil // opening a pipe or a device may have side effects
 	}
 	f, err := os.OpenFile(name, os.O_WRONLY, 0)
 	if err != nil {
@@ -64,7 +65,8 @@ func checkFileWritable(name string) error {
 	return f.Close()
 }
 
-// traceWriter passes a trace on, and keeps the first error: the simulator does not ask for it. That the reader has gone is none.
+// traceWriter writes the trace to out and records the first error, because the simulator ignores
+// write errors. A broken pipe does not count as an error.
 type traceWriter struct {
 	out io.Writer
 	err error

@@ -12,9 +12,10 @@ import (
 	"github.com/spf13/cobra"
 )
 
-// defaultDir is where `up` keeps its data.
+// defaultDir is the default of --dir.
 const defaultDir = "./data"
 
+// NewCommand returns `lockstep up`.
 func NewCommand() *cobra.Command {
 	var o options
 	c := &cobra.Command{
@@ -52,6 +53,7 @@ set the nodes' settings, see ` + "`lockstep config example`" + `. Each node gets
 	return c
 }
 
+// runUp completes the options and runs the cluster.
 func runUp(ctx context.Context, c *cobra.Command, o options) error {
 	binary, err := os.Executable()
 	if err != nil {
@@ -72,10 +74,11 @@ func runUp(ctx context.Context, c *cobra.Command, o options) error {
 	return runCluster(ctx, o)
 }
 
-// clearUnsetFlags leaves only what the user asked for: the rest is for cluster.json to say. A zero that was asked for is wrong, since it
-// would pass for no wish.
+// clearUnsetFlags sets the options of all flags that the user has omitted to 0, so that the values
+// in cluster.json apply instead of the flags' defaults. It refuses an explicit 0, which would look
+// like an omitted flag.
 func clearUnsetFlags(c *cobra.Command, w *overrides) error {
-	for _, wish := range []struct {
+	for _, override := range []struct {
 		flag  string
 		value *int
 	}{
@@ -83,16 +86,16 @@ func clearUnsetFlags(c *cobra.Command, w *overrides) error {
 		{"etcd-port", &w.Ports.Etcd},
 	} {
 		switch {
-		case !c.Flags().Changed(wish.flag):
-			*wish.value = 0
-		case *wish.value <= 0:
-			return cli.Usagef(c, "--%s %d is not above 0", wish.flag, *wish.value)
+		case !c.Flags().Changed(override.flag):
+			*override.value = 0
+		case *override.value <= 0:
+			return cli.Usagef(c, "--%s %d is not above 0", override.flag, *override.value)
 		}
 	}
 	return nil
 }
 
-// validateServeArgs reads a node's command line and environment as the node will.
+// validateServeArgs validates a node's command line and the environment exactly as the node will.
 func validateServeArgs(line []string) error {
 	c := serve.NewCommand()
 	if err := c.ParseFlags(line); err != nil {

@@ -20,25 +20,26 @@ import (
 const (
 	manifestFile = "cluster.json"
 	lockFile     = "up.lock"
-	// formatVersion of cluster.json; a file with a higher one is refused.
+	// formatVersion is the version of cluster.json. A file with another version is refused.
 	formatVersion = 1
-	// The files are for their owner: a log may hold what clients wrote.
+	// Only the owner may read the files, because a log may contain clients' data.
 	dirMode, fileMode = 0o700, 0o600
 )
 
-// manifest is cluster.json: what the directory's nodes were founded with.
+// manifest is the content of cluster.json: the parameters of the cluster that a directory holds.
 type manifest struct {
 	Format  int    `json:"format"`
 	Cluster string `json:"cluster"`
 	Nodes   int    `json:"nodes"`
 	Ports   ports  `json:"ports"`
-	// TLS says that the nodes speak TLS by the certificates in tlsDir.
+	// TLS reports that the nodes use TLS, with the certificates in tlsDir.
 	TLS bool `json:"tls,omitempty"`
-	// Formed says that the nodes have served together: from then on a majority of them is enough.
+	// Formed reports that the cluster has served once. From then on a majority of the nodes is
+	// enough to start it.
 	Formed bool `json:"formed,omitempty"`
 }
 
-// readManifest reads cluster.json; fs.ErrNotExist when there is none.
+// readManifest reads cluster.json. The error is fs.ErrNotExist if the file is absent.
 func readManifest(dir string) (manifest, error) {
 	name := filepath.Join(dir, manifestFile)
 	text, err := textfile.ReadFile(name)
@@ -56,7 +57,8 @@ func readManifest(dir string) (manifest, error) {
 	return m, nil
 }
 
-// writeManifest writes cluster.json, all of it or nothing, and durably: without it the nodes' data is a foreign directory's.
+// writeManifest replaces cluster.json atomically and durably. Without that file, the next start
+// would refuse the nodes' data as foreign files.
 func writeManifest(dir string, m manifest) error {
 	text, err := json.MarshalIndent(m, "", "  ")
 	if err != nil {
@@ -84,7 +86,7 @@ func writeSynced(name string, text []byte) error {
 	return errors.Join(err, f.Close())
 }
 
-// syncDirectory makes the names in dir durable.
+// syncDirectory fsyncs dir, which makes a rename in it durable.
 func syncDirectory(dir string) error {
 	d, err := os.Open(dir)
 	if err != nil {
@@ -93,14 +95,15 @@ func syncDirectory(dir string) error {
 	return errors.Join(d.Sync(), d.Close())
 }
 
-// overrides is what the user asked for; a zero means no wish.
+// overrides holds the flags that the user has set explicitly. A zero value means that the flag was
+// omitted.
 type overrides struct {
 	Nodes int
 	Ports ports
 	TLS   *bool
 }
 
-// newManifest returns the memory of a new cluster.
+// newManifest returns the manifest of a new cluster, with a random name.
 func newManifest(w overrides) manifest {
 	name := make([]byte, 4)
 	rand.Read(name) // never fails
@@ -110,14 +113,14 @@ func newManifest(w overrides) manifest {
 	return m
 }
 
-func overrideIfSet(dst *int, wish int) {
-	if wish != 0 {
-		*dst = wish
+func overrideIfSet(dst *int, override int) {
+	if override != 0 {
+		*dst = override
 	}
 }
 
-// withOverrides applies a wish to the cluster that the directory holds. Ports may change, the number of nodes may not: it would
-// found another cluster.
+// withOverrides applies the user's flags to an existing manifest. The ports and TLS may change. The
+// number of nodes may not, because that would make it a different cluster.
 func (m manifest) withOverrides(w overrides, dir string) (manifest, error) {
 	if w.Nodes != 0 && w.Nodes != m.Nodes {
 		return m, exit.New(exit.BadData, "leave --nodes out, or choose another --dir",
@@ -134,15 +137,15 @@ func (m manifest) withOverrides(w overrides, dir string) (manifest, error) {
 	return m, nil
 }
 
-// directory is where a cluster lives, and what was found there before anything was written.
+// directory is the data directory of a cluster, as inspectDirectory has found it.
 type directory struct {
 	dir      string
 	manifest manifest
-	// changed says that cluster.json has to be written.
+	// changed reports that cluster.json must be written.
 	changed bool
 }
 
-// inspectDirectory reads without writing and says whether the directory may be used as wished.
+// inspectDirectory verifies that dir can be used with the user's flags. It writes nothing.
 func inspectDirectory(dir string, w overrides) (directory, error) {
 	if err := checkWritable(dir); err != nil {
 		return directory{}, err
@@ -159,15 +162,15 @@ func inspectDirectory(dir string, w overrides) (directory, error) {
 	case err != nil:
 		return directory{}, err
 	}
-	wished, err := m.withOverrides(w, dir)
-	return directory{dir: dir, manifest: wished, changed: wished != m}, err
+	updated, err := m.withOverrides(w, dir)
+	return directory{dir: dir, manifest: updated, changed: updated != m}, err
 }
 
 func inUseError(dir string, pid int) error {
 	return exit.New(exit.Unavailable, "stop it with `lockstep down --dir "+dir+"`", "another `lockstep up` (pid %d) uses %s", pid, dir)
 }
 
-// checkWritable says whether dir, or the nearest parent that exists, is a directory that may be written to.
+// checkWritable verifies that dir, or its nearest existing parent, is a writable directory.
 func checkWritable(dir string) error {
 	for at := dir; ; at = filepath.Dir(at) {
 		s, err := os.Stat(at)
@@ -194,7 +197,8 @@ func unwrapPathError(err error) error {
 	return err
 }
 
-// checkEmpty refuses to found a cluster among foreign files. Hidden files (.gitkeep) and the lock do not count.
+// checkEmpty refuses to create a cluster in a directory with other files. Hidden files, such as
+// .gitkeep, and the lock file are allowed.
 func checkEmpty(dir string) error {
 	entries, err := os.ReadDir(dir)
 	if errors.Is(err, fs.ErrNotExist) {
@@ -213,7 +217,8 @@ func checkEmpty(dir string) error {
 	return nil
 }
 
-// claim makes the directory ours: from now on things are written.
+// claim creates and locks the directory, and writes the certificates and the manifest. It is the
+// first step that writes anything.
 func (d directory) claim() (unlock func(), err error) {
 	if err := os.MkdirAll(d.dir, dirMode); err != nil {
 		return nil, exit.Wrap(exit.Failure, "choose another --dir", err)
@@ -236,7 +241,7 @@ func (d directory) claim() (unlock func(), err error) {
 	return unlock, nil
 }
 
-// markFormed notes that the cluster has served.
+// markFormed records in the manifest that the cluster has served.
 func (d *directory) markFormed() error {
 	if d.manifest.Formed {
 		return nil

@@ -1,12 +1,15 @@
-// Package up runs a whole cluster on one machine for `lockstep up`: it starts the nodes as child processes on loopback,
-// tells what happens to them, restarts those that die, and stops them together.
+// Package up implements `lockstep up` and `lockstep down`, which run a cluster on one machine. It
+// starts the nodes as child processes on loopback, reports what happens to them, restarts nodes
+// that exit, and stops them together.
 //
-// Run is the whole of it; Down stops a running one. Everything that decides is a plain value that tests can drive:
-// Plan says who listens where, watch turns observations into events, directory says whether a directory may be used.
+// runCluster is the entry point, and stopCluster stops a running cluster. The decisions are made by
+// plain values that tests can drive: clusterPlan assigns the addresses, monitor turns observations
+// of the nodes into events, and directory decides whether a data directory may be used.
 //
 // Guarantees:
-//   - Nothing is written before every check has passed: ports, the directory, whose data it holds, who uses it.
-//   - The children end with this process, however it ends. On Linux the kernel kills them (PR_SET_PDEATHSIG); everywhere
-//     they watch a pipe whose other end only this process holds.
-//   - A directory belongs to one cluster of one size, which cluster.json remembers, with its ports.
+//   - Nothing is written before all checks have passed: the ports are free, and the directory is
+//     writable, holds no foreign data, and is not in use.
+//   - The nodes exit with this process, however it exits. On Linux the kernel kills them
+//     (PR_SET_PDEATHSIG). On all systems they watch a pipe whose other end only this process holds.
+//   - A directory belongs to one cluster of one size. cluster.json records that, and the ports.
 package up

@@ -12,9 +12,11 @@ import (
 	"github.com/spf13/cobra"
 )
 
-// downTimeout is more than what `up` takes to stop its nodes.
+// downTimeout is how long `down` waits. It exceeds stopTimeoutMax, the time that `up` gives its
+// nodes.
 const downTimeout = 30 * time.Second
 
+// NewDownCommand returns `lockstep down`.
 func NewDownCommand() *cobra.Command {
 	var dir string
 	c := &cobra.Command{
@@ -41,11 +43,12 @@ func NewDownCommand() *cobra.Command {
 	return c
 }
 
-// downPollInterval is how often Down looks whether the cluster is gone.
+// downPollInterval is how often stopCluster checks whether the directory's lock was released.
 const downPollInterval = 50 * time.Millisecond
 
-// stopCluster asks the `lockstep up` that runs on dir to stop and waits until it has. It returns its pid, 0 when none runs.
-// The pid is the kernel's answer to who holds the lock, so it never signals a stranger.
+// stopCluster sends SIGTERM to the `lockstep up` that runs on dir, and waits until it has exited.
+// It returns the process id, or 0 if none runs. The kernel reports that id as the holder of the
+// directory's lock, so the signal cannot hit an unrelated process.
 func stopCluster(ctx context.Context, dir string) (pid int, err error) {
 	pid, err = lockHolder(dir)
 	if err != nil || pid == 0 {

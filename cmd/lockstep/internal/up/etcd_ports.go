@@ -8,17 +8,20 @@ import (
 	"github.com/lockstepdb/lockstep/internal/lib/process"
 )
 
-// defaultEtcdPort is where etcd's clients look by default. Unlike the other ports it gives way when it is taken: a machine may well run etcd, and a command
-// line that moves the other four for a second cluster must not fail for an API that it never asked for.
+// defaultEtcdPort is the default port of etcd's clients. Unlike with the other ports, another range
+// is chosen if this port is in use. The machine may well run etcd. And a user who moves the other
+// four ports for a second cluster must not get an error about an API that was never requested.
 const defaultEtcdPort = 2379
 
 const (
-	// etcdPortsStep is from one range of ports to the next that is tried, and etcdRangesMax how many are.
+	// etcdPortsStep is the distance between the port ranges that are tried, and etcdRangesMax is
+	// their number.
 	etcdPortsStep = nodesMax + 1
 	etcdRangesMax = 60
 )
 
-// withEtcd is the plan with etcd's API on a port and those after it.
+// withEtcd returns a copy of the plan in which the nodes serve etcd's API on consecutive ports from
+// first.
 func (p clusterPlan) withEtcd(first int) clusterPlan {
 	p.Nodes = slices.Clone(p.Nodes)
 	for i := range p.Nodes {
@@ -27,9 +30,12 @@ func (p clusterPlan) withEtcd(first int) clusterPlan {
 	return p
 }
 
-// findEtcdPorts gives the nodes the first free range from a port on, and keeps other runs of `up` from choosing it until release.
+// findEtcdPorts assigns the nodes the first free range of ports, starting at from. It reserves the
+// range against other runs of `up` until release is called.
 //
-// The TCP ports can't do that: they are free until the nodes have started, and while one is down. So the UDP port of the same number serves as a lock.
+// The TCP ports cannot serve as the reservation, because they are free until the nodes have
+// started, and while a node is down. So the UDP port with the range's first number serves as a
+// lock.
 func (p clusterPlan) findEtcdPorts(from int) (found clusterPlan, release func(), err error) {
 	for i := range etcdRangesMax {
 		found = p.withEtcd(from + i*etcdPortsStep)

@@ -9,8 +9,8 @@ import (
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/exit"
 )
 
-// checkIdentities refuses node directories that hold the data of another cluster or node. A directory without data is fine
-// here: whether the node may start empty is for its peers to say.
+// checkIdentities refuses a node's directory that holds the data of another cluster or node. It
+// accepts a directory without data: the node's peers decide whether the node may start empty.
 func checkIdentities(p clusterPlan) error {
 	for _, n := range p.Nodes {
 		id, err := storage.Inspect(vfs.OS(), n.Dir)

@@ -13,11 +13,12 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// The lock is a POSIX record lock and not flock, because the kernel then tells who holds it: a pid that was written
-// to a file could belong to a stranger by now. Such a lock is gone as soon as the process closes any descriptor of the
-// file, so this process opens it once.
+// The directory's lock is a POSIX record lock and not flock(2), because the kernel then reports the
+// holder's process id. An id that was written to a file might have been reused by an unrelated
+// process. A record lock is released as soon as the process closes any descriptor of the file, so
+// the holder opens the file only once.
 
-// lockDirectory takes the directory until unlock or the end of the process.
+// lockDirectory locks dir until unlock is called or the process exits.
 func lockDirectory(dir string) (unlock func(), err error) {
 	f, err := os.OpenFile(filepath.Join(dir, lockFile), os.O_CREATE|os.O_RDWR, fileMode)
 	if err != nil {
@@ -32,7 +33,7 @@ func lockDirectory(dir string) (unlock func(), err error) {
 	return func() { f.Close() }, nil
 }
 
-// lockHolder is the process that has locked the directory, 0 if none has.
+// lockHolder returns the id of the process that has locked dir, or 0 if it is not locked.
 func lockHolder(dir string) (pid int, err error) {
 	f, err := os.OpenFile(filepath.Join(dir, lockFile), os.O_RDWR, 0)
 	if errors.Is(err, fs.ErrNotExist) || errors.Is(err, syscall.ENOTDIR) {

@@ -9,24 +9,24 @@ import (
 	"google.golang.org/grpc/status"
 )
 
-// eventKind says what happened, as the JSON lines name it.
+// eventKind is the field "event" of a JSON line. The comments below refer to the fields of event.
 type eventKind string
 
 const (
 	eventLeader   eventKind = "leader"    // Node leads in Term
 	eventNoLeader eventKind = "no_leader" // no node has led for a while
-	eventStarted  eventKind = "started"   // Node was started again, as PID
-	eventDown     eventKind = "down"      // Node's process ended, for Reason
-	eventBack     eventKind = "back"      // Node serves again, AfterMillis after it went down
-	eventNotReady eventKind = "not_ready" // Node runs but has not been ready for a while, for Reason
+	eventStarted  eventKind = "started"   // Node was restarted, as PID
+	eventDown     eventKind = "down"      // Node's process exited, for Reason
+	eventBack     eventKind = "back"      // Node serves again, AfterMillis after its exit
+	eventNotReady eventKind = "not_ready" // Node has been unready for a while, for Reason
 	eventReady    eventKind = "ready"     // Node is ready again
-	eventGivenUp  eventKind = "given_up"  // Node is not started again, for Reason
-	eventStopping eventKind = "stopping"  // all nodes were told to stop
-	eventStopped  eventKind = "stopped"   // all nodes have ended
-	eventDropped  eventKind = "dropped"   // Lines were not read and dropped
+	eventGivenUp  eventKind = "given_up"  // Node is not restarted, for Reason
+	eventStopping eventKind = "stopping"  // all nodes are being stopped
+	eventStopped  eventKind = "stopped"   // all nodes have exited
+	eventDropped  eventKind = "dropped"   // Lines lines of output were dropped
 )
 
-// event is one line that the user sees.
+// event is something that happened to the cluster. Each event is printed as one line.
 type event struct {
 	Time        time.Time `json:"time"`
 	Kind        eventKind `json:"event"`
@@ -39,13 +39,14 @@ type event struct {
 }
 
 const (
-	// unreadyThreshold is how long a running node may be unready before that is an event: an election is none.
+	// unreadyThreshold is how long a running node must be unready before that is reported. A normal
+	// election is shorter.
 	unreadyThreshold = 3 * time.Second
-	// leaderlessThreshold is the same for a cluster without a leader.
+	// leaderlessThreshold is how long the cluster must lack a leader before that is reported.
 	leaderlessThreshold = 3 * time.Second
 )
 
-// observation is what a node said of itself, or why it did not answer.
+// observation is the status that a node has reported, or the error if it did not respond.
 type observation struct {
 	ready        bool
 	role         string
@@ -65,22 +66,23 @@ func (o observation) unreadyReason() string {
 	return "it is not caught up"
 }
 
-// monitor turns what happens to the nodes into events. It has no clock and no goroutine: the caller passes the time.
+// monitor turns observations of the nodes into events. It has no clock and no goroutine: the caller
+// passes the time.
 type monitor struct {
 	nodes              map[uint64]*nodeState
 	leader, term       uint64
 	leaderSeenAt       time.Time // when a node last reported a leader
-	leaderlessReported bool      // and that was told
+	leaderlessReported bool      // eventNoLeader was reported since then
 }
 
-// nodeState is what is known of one node. down and unready are zero when they do not apply.
+// nodeState is what the monitor knows about one node.
 type nodeState struct {
 	running         bool
 	last            observation
-	wasReady        bool      // it was ready at least once
-	downSince       time.Time // since when its process is gone or not back yet
-	unreadySince    time.Time // since when it is unready
-	unreadyReported bool      // unready was told
+	wasReady        bool      // the node was ready at least once
+	downSince       time.Time // when the process exited; zero once ready again
+	unreadySince    time.Time // zero while the node is ready or down
+	unreadyReported bool      // eventNotReady was reported
 }
 
 func newMonitor(p clusterPlan, now time.Time) *monitor {
@@ -91,14 +93,14 @@ func newMonitor(p clusterPlan, now time.Time) *monitor {
 	return w
 }
 
-// recordStart notes that a node's process was started again.
+// recordStart records that a node's process was restarted.
 func (w *monitor) recordStart(id uint64, pid int, now time.Time) event {
 	n := w.nodes[id]
 	n.running, n.unreadySince, n.unreadyReported = true, time.Time{}, false
 	return event{Time: now, Kind: eventStarted, Node: id, PID: pid}
 }
 
-// recordExit notes that a node's process is gone.
+// recordExit records that a node's process has exited.
 func (w *monitor) recordExit(id uint64, pid int, reason string, now time.Time) event {
 	n := w.nodes[id]
 	n.running, n.last = false, observation{err: fmt.Errorf("not running")}
@@ -109,11 +111,11 @@ func (w *monitor) recordExit(id uint64, pid int, reason string, now time.Time) e
 	return event{Time: now, Kind: eventDown, Node: id, PID: pid, Reason: reason}
 }
 
-// recordObservation takes a node's own view and returns what is new in it.
+// recordObservation records the status of a node, and returns the events that result from it.
 func (w *monitor) recordObservation(id uint64, o observation, now time.Time) []event {
 	n := w.nodes[id]
 	if !n.running {
-		return nil // an answer from before its end
+		return nil // a late response from before the node's exit
 	}
 	n.last = o
 	events := w.trackLeader(o, now)
@@ -123,7 +125,8 @@ func (w *monitor) recordObservation(id uint64, o observation, now time.Time) []e
 	return append(events, n.markUnready(id, now)...)
 }
 
-// trackLeader follows the highest term in which a node knows a leader.
+// trackLeader tracks the highest term for which any node knows a leader. It returns an event for a
+// new leader, or for a long time without a leader.
 func (w *monitor) trackLeader(o observation, now time.Time) []event {
 	if o.err == nil && o.leader != 0 && o.term >= w.term {
 		w.leaderSeenAt, w.leaderlessReported = now, false
@@ -173,7 +176,7 @@ func (n *nodeState) markUnready(id uint64, now time.Time) []event {
 	return []event{{Time: now, Kind: eventNotReady, Node: id, Reason: n.last.unreadyReason()}}
 }
 
-// readyLeader returns the node that leads and is ready to serve by its own account, 0 if there is none.
+// readyLeader returns the node that reports itself as the ready leader of the current term, or 0.
 func (w *monitor) readyLeader() uint64 {
 	for id, n := range w.nodes {
 		if n.running && n.last.ready && n.last.leader == id && n.last.term == w.term {
@@ -183,7 +186,7 @@ func (w *monitor) readyLeader() uint64 {
 	return 0
 }
 
-// role is what a node said of itself last.
+// role returns the Raft role that a node has last reported, or "down" or "unknown".
 func (w *monitor) role(id uint64) string {
 	switch n := w.nodes[id]; {
 	case !n.running:
@@ -194,7 +197,7 @@ func (w *monitor) role(id uint64) string {
 	return "unknown"
 }
 
-// unreadyNodes lists the nodes that are not ready, in ascending order, and why.
+// unreadyNodes describes each running node that is not ready, with the reason, in the order of ids.
 func (w *monitor) unreadyNodes() []string {
 	var list []string
 	for id := uint64(1); id <= uint64(len(w.nodes)); id++ {

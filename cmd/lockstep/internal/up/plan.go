@@ -16,39 +16,40 @@ import (
 	"github.com/lockstepdb/lockstep/internal/lib/process"
 )
 
-// nodesMax bounds a cluster on one machine; each port range holds as many.
+// nodesMax limits the size of a cluster on one machine, and so the length of each port range.
 const nodesMax = 9
 
-// ports are those of node 1; node i uses each plus i - 1.
+// ports holds the ports of node 1. Node i uses each port plus i - 1.
 type ports struct {
 	HTTP  int `json:"http"`
 	GRPC  int `json:"grpc"`
 	Peer  int `json:"peer"`
 	Admin int `json:"admin"`
-	Etcd  int `json:"etcd,omitempty"` // 0: see defaultEtcdPort
+	Etcd  int `json:"etcd,omitempty"` // 0 selects a free range: see defaultEtcdPort
 }
 
-// defaultPorts are used unless the user or cluster.json says otherwise.
+// defaultPorts apply unless a flag or cluster.json overrides them.
 var defaultPorts = ports{HTTP: 8081, GRPC: 9081, Peer: 16801, Admin: 16901}
 
 // defaultNodes is the default size of a cluster.
 const defaultNodes = 3
 
-// clusterPlan says which nodes run where.
+// clusterPlan assigns each node its addresses and its directory.
 type clusterPlan struct {
 	Cluster string
 	Dir     string
 	Nodes   []plannedNode
-	// MemoryLimit of each node; 0 leaves it to the node.
+	// MemoryLimit is the memory limit of each node, in bytes. With 0 the nodes determine it
+	// themselves.
 	MemoryLimit int64
 	TLS         bool
 }
 
-// plannedNode is one planned process. Addresses are host:port.
+// plannedNode is one node of a clusterPlan. Its addresses have the form host:port.
 type plannedNode struct {
 	ID    uint64 `json:"id"`
-	PID   int    `json:"pid"`  // 0: it does not run
-	Role  string `json:"role"` // by its own account
+	PID   int    `json:"pid"`  // 0 while the node is not running
+	Role  string `json:"role"` // the Raft role that the node has reported
 	HTTP  string `json:"http"`
 	GRPC  string `json:"grpc"`
 	Peer  string `json:"peer"`
@@ -78,7 +79,8 @@ func newPlan(m manifest, dir string) (clusterPlan, error) {
 	return p, p.validatePorts()
 }
 
-// listener is an address that a node is going to listen on.
+// listener is an address on which a node will listen, with its purpose and its flag for error
+// messages.
 type listener struct {
 	address, purpose, flag string
 }
@@ -96,7 +98,7 @@ func (n plannedNode) listeners() []listener {
 	return all
 }
 
-// validatePorts refuses ports that overlap or do not exist.
+// validatePorts refuses ports that overlap or are out of range.
 func (p clusterPlan) validatePorts() error {
 	seen := map[string]listener{}
 	for _, n := range p.Nodes {
@@ -115,7 +117,8 @@ func (p clusterPlan) validatePorts() error {
 	return nil
 }
 
-// checkPortsFree binds and releases every address, so that a port in use is told before anything is written.
+// checkPortsFree binds and releases every address, so that a port in use is reported before
+// anything is written.
 func (p clusterPlan) checkPortsFree() error {
 	for _, n := range p.Nodes {
 		for _, l := range n.listeners() {
@@ -139,8 +142,8 @@ func portError(l listener, err error) error {
 	return exit.New(exit.Unavailable, "choose other ports with "+l.flag, "cannot listen on %s (%s): %w", l.address, l.purpose, err)
 }
 
-// serveArgs is the command line of a node. Flags and not a file: they override whatever LOCKSTEP_* settings the nodes
-// inherit, and `ps` shows them.
+// serveArgs returns the command line of a node. It uses flags instead of a file, because flags
+// override any LOCKSTEP_* variables that the nodes inherit, and `ps` shows them.
 func (p clusterPlan) serveArgs(n plannedNode) []string {
 	args := []string{"serve",
 		"--cluster", p.Cluster, "--node", strconv.FormatUint(n.ID, 10), "--data-dir", n.Dir, "--join=false",
@@ -158,19 +161,20 @@ func (p clusterPlan) serveArgs(n plannedNode) []string {
 	return args
 }
 
-// Settings by which a user may say how much memory each node takes.
+// The environment variables by which a user can set the memory of each node.
 const (
 	memoryLimitVariable = "LOCKSTEP_MEMORY_LIMIT"
 	dataLimitVariable   = "LOCKSTEP_KV_DATA_BYTES_MAX"
 )
 
-// runningNodes is the plan without the nodes that do not run.
+// runningNodes returns a copy of the plan that has only the running nodes.
 func (p clusterPlan) runningNodes() clusterPlan {
 	p.Nodes = slices.DeleteFunc(slices.Clone(p.Nodes), func(n plannedNode) bool { return n.PID == 0 })
 	return p
 }
 
-// withMemoryShare divides what one node would take for itself among the nodes of this machine, unless the user has said how much each may take.
+// withMemoryShare divides the machine's memory limit among the nodes, unless the user has set a
+// limit. Otherwise each node would assume that it has all the memory.
 func (p clusterPlan) withMemoryShare() clusterPlan {
 	if os.Getenv(memoryLimitVariable) != "" || os.Getenv(dataLimitVariable) != "" {
 		return p

@@ -81,7 +81,8 @@ func TestEtcdPortsGiveWayUnlessTheyWereChosen(t *testing.T) {
 	require.NoError(t, err)
 	defer taken.Close()
 
-	// The first range is the cluster's own, the second is in use. The third is then reserved, though no node listens yet.
+	// The first range is the cluster's own, the second is in use. The third is then reserved,
+	// though no node listens yet.
 	for _, want := range []int{2, 3} {
 		found, release, err := p.findEtcdPorts(first)
 		require.NoError(t, err)

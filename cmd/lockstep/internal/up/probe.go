@@ -11,24 +11,26 @@ import (
 )
 
 const (
-	// probeInterval is the time between two questions to a node; an event is told at most this late.
+	// probeInterval is the time between two status requests to a node, and so the usual delay of an
+	// event.
 	probeInterval = 200 * time.Millisecond
-	// probeTimeout is how long a node may take to answer; it answers from memory.
+	// probeTimeout limits a status request. It can be short, because a node responds from memory.
 	probeTimeout = time.Second
 )
 
-// probeResult is what a probe learned, and of whom.
+// probeResult is an observation together with the id of its node.
 type probeResult struct {
 	id uint64
 	observation
 }
 
-// probeNode asks a node for its status until ctx ends.
+// probeNode polls the status of a node, and sends each result to answers, until ctx is canceled.
 func probeNode(ctx context.Context, n plannedNode, security []grpc.DialOption, answers chan<- probeResult) {
-	conn, err := grpc.NewClient(n.GRPC, append(slices.Clip(security), // each probe adds to a list of its own
+	// Clip makes append copy the slice, which all probes share.
+	conn, err := grpc.NewClient(n.GRPC, append(slices.Clip(security),
 		grpc.WithConnectParams(grpc.ConnectParams{Backoff: backoff.Config{BaseDelay: probeInterval, Multiplier: 1, MaxDelay: probeInterval}, MinConnectTimeout: probeTimeout}))...)
 	if err != nil {
-		panic("up: " + err.Error()) // the address is ours and well formed
+		panic("up: " + err.Error()) // unreachable: this package has built the address
 	}
 	defer conn.Close()
 	client := kvpb.NewClusterClient(conn)

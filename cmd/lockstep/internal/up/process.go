@@ -12,13 +12,14 @@ import (
 	"github.com/lockstepdb/lockstep/internal/lib/process"
 )
 
-// nodeLogBytesMax is the size above which a node's log is moved aside when the node starts. One old log is kept.
+// nodeLogBytesMax is the size above which a node's log file is rotated when the node starts. One
+// old file is kept.
 const nodeLogBytesMax = 64 << 20
 
-// logName is where a node's stdout and stderr go.
+// logName returns the path of the file that receives a node's stdout and stderr.
 func logName(dir string) string { return filepath.Join(dir, "node.log") }
 
-// startNodeProcess begins a node, which ends with us.
+// startNodeProcess starts a node as a child process that exits when this process does.
 func startNodeProcess(binary string, args, environ []string, dir string) (*process.Process, error) {
 	log, err := openLog(dir)
 	if err != nil {
@@ -42,12 +43,13 @@ func openLog(dir string) (*process.Log, error) {
 	return process.OpenLog(name, fileMode)
 }
 
-// isPermanentFailure says that starting the node again would end the same way.
+// isPermanentFailure reports whether a node's exit code means that a restart would fail in the same
+// way.
 func isPermanentFailure(e process.Ending) bool {
 	return e.Code == int(exit.Usage) || e.Code == int(exit.BadData)
 }
 
-// describeExit says how a node ended, for people.
+// describeExit describes how a node's process has exited.
 func describeExit(e process.Ending) string {
 	switch {
 	case e.Err != nil:

@@ -54,7 +54,8 @@ func TestALargeLogIsMovedAside(t *testing.T) {
 	require.FileExists(t, logName(dir)+".1")
 }
 
-// The lock's holder has to be another process: a process never sees its own record locks. The test binary plays it.
+// The lock's holder has to be another process: a process never sees its own record locks. The test
+// binary plays it.
 const holdVariable = "UP_TEST_HOLD"
 
 func TestMain(m *testing.M) {

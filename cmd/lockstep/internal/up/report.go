@@ -15,19 +15,19 @@ import (
 	"github.com/lockstepdb/lockstep/internal/lib/process"
 )
 
-// reporter is where the user sees what happens.
+// reporter prints the state of the cluster and its events, as text or as JSON.
 type reporter interface {
-	// printWaiting is called now and then until ready.
+	// printWaiting is called about once a second while the cluster starts, with the unready nodes.
 	printWaiting(forWhom []string)
 	printReady(p clusterPlan, leader uint64)
 	printEvent(e event)
 }
 
-// jsonReporter prints one line when ready and one for each event after that.
+// jsonReporter prints one line when the cluster is ready, and then one line for each event.
 type jsonReporter struct {
 	out         io.Writer
 	started     bool
-	earlyEvents []event // before ready, which is to be the first line
+	earlyEvents []event // held back, since the ready line must be first
 }
 
 func (r *jsonReporter) printWaiting([]string) {}
@@ -44,7 +44,8 @@ func (r *jsonReporter) printReady(p clusterPlan, leader uint64) {
 	r.earlyEvents = nil
 }
 
-// earlyEventsMax bounds the events kept until the first line: a node that dies every two seconds is told often enough.
+// earlyEventsMax limits the events that are held back until the cluster is ready. Further events
+// add nothing: they come from a node that keeps crashing.
 const earlyEventsMax = 1000
 
 func (r *jsonReporter) printEvent(e event) {
@@ -57,15 +58,15 @@ func (r *jsonReporter) printEvent(e event) {
 }
 
 func (r *jsonReporter) printLine(v any) {
-	_ = json.NewEncoder(r.out).Encode(v) // the cluster runs on without a reader
+	_ = json.NewEncoder(r.out).Encode(v) // the cluster keeps running without a reader
 }
 
-// textReporter prints for people.
+// textReporter prints human-readable text.
 type textReporter struct {
 	out        io.Writer
 	restart    bool
-	command    string // how the user calls this binary
-	dots       bool   // a line of dots is open
+	command    string // the name by which the user invoked this program
+	dots       bool   // the current line of dots has no newline yet
 	waitingFor string
 }
 
@@ -121,7 +122,7 @@ func (e event) describe() string {
 
 func (r *textReporter) printReady(p clusterPlan, _ uint64) {
 	r.endDots()
-	var b strings.Builder // one Write, so that it is never torn
+	var b strings.Builder // one Write, so that no part is dropped separately
 	fmt.Fprintf(&b, "\nLockstep cluster %s: %s, data in %s\n\n", p.Cluster, human.Count(len(p.Nodes), "node"), p.Dir)
 	t := tabwriter.NewWriter(&b, 0, 0, 2, ' ', 0)
 	fmt.Fprintln(t, "NODE\tROLE\tPID\tHTTP\tGRPC\tPEER\tADMIN\tLOG\tETCD")
@@ -137,13 +138,14 @@ func (r *textReporter) printReady(p clusterPlan, _ uint64) {
 	fmt.Fprint(r.out, b.String())
 }
 
-// formatDroppedEvent is the line of JSON that replaces lines which were not read.
+// formatDroppedEvent returns the JSON line that reports dropped lines of output.
 func formatDroppedEvent(dropped uint64) []byte {
-	line, _ := json.Marshal(event{Time: time.Now(), Kind: eventDropped, Lines: dropped}) // an Event always has a JSON form
+	// cannot fail
+	line, _ := json.Marshal(event{Time: time.Now(), Kind: eventDropped, Lines: dropped})
 	return append(line, '\n')
 }
 
-// formatExamples are lines to copy; a test runs them as they stand.
+// formatExamples returns commands for the user to try. A test runs them verbatim.
 func (r *textReporter) formatExamples(p clusterPlan) string {
 	first, last := p.Nodes[0], p.Nodes[len(p.Nodes)-1]
 	var b strings.Builder
@@ -170,7 +172,8 @@ func (r *textReporter) formatExamples(p clusterPlan) string {
 	return b.String()
 }
 
-// endpointFlag names the nodes when client commands would not find them by default.
+// endpointFlag returns the --endpoint flag for the examples, or "" if the nodes use the default
+// ports.
 func endpointFlag(p clusterPlan) string {
 	addresses := make([]string, len(p.Nodes))
 	for i, n := range p.Nodes {

@@ -14,28 +14,29 @@ import (
 )
 
 const (
-	// restartDelay is how long a dead node stays down.
+	// restartDelay is the time between a node's exit and its restart.
 	restartDelay = 2 * time.Second
-	// stopTimeoutMax bounds the graceful stop of all nodes; those that are left are killed.
+	// stopTimeoutMax limits the graceful stop of all nodes. Nodes that still run then are killed.
 	stopTimeoutMax = 15 * time.Second
-	// waitingMessageDelay is when the user begins to see for whom Run waits.
+	// waitingMessageDelay is how long the start may take before the unready nodes are printed.
 	waitingMessageDelay = 2 * time.Second
-	// stragglerTimeout is how long Run waits for the other nodes once a leader serves.
+	// stragglerTimeout is how long the start waits for the other nodes once a leader is ready.
 	stragglerTimeout = 5 * time.Second
 )
 
-// options of Run.
+// options configures runCluster.
 type options struct {
 	overrides
 	Dir       string
 	NoRestart bool
 	JSON      bool
-	Binary    string // the lockstep binary to run the nodes with
-	Command   string // how the user called it, for the examples
+	Binary    string // the executable that runs the nodes
+	Command   string // the name by which the user invoked this program
 	Out       io.Writer
 }
 
-// runCluster starts the cluster, follows it and stops it when ctx ends. It returns nil after a stop that was asked for.
+// runCluster starts the cluster, supervises it, and stops it when ctx is canceled. It returns nil
+// after such a requested stop.
 func runCluster(ctx context.Context, o options) error {
 	d, p, err := prepare(o)
 	if err != nil {
@@ -61,7 +62,7 @@ func runCluster(ctx context.Context, o options) error {
 	return s.supervise(ctx)
 }
 
-// prepare makes every check, and writes nothing.
+// prepare plans the cluster and performs all checks. It writes nothing.
 func prepare(o options) (d directory, p clusterPlan, err error) {
 	if o.Dir == "" {
 		return d, p, exit.New(exit.Usage, "name a directory with --dir", "no directory")
@@ -90,7 +91,8 @@ func prepare(o options) (d directory, p clusterPlan, err error) {
 	return d, p, p.checkPortsFree()
 }
 
-// supervisor owns the processes. Only the goroutine of Run touches its fields; the others send on the channels.
+// supervisor starts, restarts and stops the nodes' processes. Only the goroutine of runCluster
+// accesses its fields; other goroutines send on its channels.
 type supervisor struct {
 	options      options
 	directory    directory
@@ -98,17 +100,18 @@ type supervisor struct {
 	reporter     reporter
 	monitor      *monitor
 	processes    map[uint64]*process.Process
-	givenUp      map[uint64]bool // nodes that cannot run
+	givenUp      map[uint64]bool // nodes that have failed permanently
 	probeResults chan probeResult
 	exits        chan nodeExit
 	restarts     chan uint64
 	isReady      bool
 	startedAt    time.Time
-	leaderSince  time.Time // since when a leader serves and Run waits for stragglers
+	leaderSince  time.Time // when a leader first became ready
 	lastDotAt    time.Time // when the last dot was printed
 	stopped      chan struct{}
 }
 
+// nodeExit reports the exit of a node's process.
 type nodeExit struct {
 	id  uint64
 	pid int
@@ -157,7 +160,8 @@ func (s *supervisor) start(n *plannedNode) error {
 	return nil
 }
 
-// supervise is the loop: it ends when ctx does, or when the cluster cannot come up.
+// supervise is the event loop. It stops the nodes and returns when ctx is canceled, or when the
+// cluster cannot start.
 func (s *supervisor) supervise(ctx context.Context) error {
 	defer close(s.stopped)
 	probes, cancel := context.WithCancel(ctx)
@@ -196,7 +200,8 @@ func (s *supervisor) reportEvents(events ...event) {
 	}
 }
 
-// announceIfReady announces the cluster once a leader serves and the others do, or had their time.
+// announceIfReady announces the cluster once a leader is ready and the other nodes are ready too,
+// or stragglerTimeout has passed.
 func (s *supervisor) announceIfReady(now time.Time) error {
 	if s.isReady {
 		return nil
@@ -224,7 +229,8 @@ func (s *supervisor) announceReady(leader uint64) error {
 	return s.directory.markFormed()
 }
 
-// handleExit plans the restart of a node. One that cannot run at all is left out as long as the others can serve without it.
+// handleExit schedules the restart of a node that has exited. A node that has failed permanently is
+// not restarted. Such a failure aborts the start if the other nodes cannot serve without that node.
 func (s *supervisor) handleExit(e nodeExit) error {
 	delete(s.processes, e.id)
 	s.node(e.id).PID = 0
@@ -249,7 +255,8 @@ func (s *supervisor) handleExit(e nodeExit) error {
 	return nil
 }
 
-// canServe says whether the nodes that are not given up are enough. A cluster that has never formed needs all of them.
+// canServe reports whether enough nodes are left that have not failed permanently. That is a
+// majority, or all nodes if the cluster has never formed.
 func (s *supervisor) canServe() bool {
 	all := len(s.plan.Nodes)
 	left := all - len(s.givenUp)
@@ -267,7 +274,8 @@ func (s *supervisor) restart(id uint64) error {
 	return nil
 }
 
-// stop asks all nodes to stop, waits within a bound, and kills the rest.
+// stop sends SIGTERM to all nodes and waits for their exit. It kills the nodes that still run after
+// stopTimeoutMax.
 func (s *supervisor) stop() {
 	s.reportEvents(event{Time: time.Now(), Kind: eventStopping})
 	s.signalAll(syscall.SIGTERM)
@@ -291,9 +299,9 @@ func (s *supervisor) stop() {
 
 func (s *supervisor) signalAll(signal syscall.Signal) {
 	for _, p := range s.processes {
-		_ = p.Signal(signal) // it may have ended meanwhile
+		_ = p.Signal(signal) // the process may have exited already
 	}
 }
 
-// killAll leaves no node behind when Run ends early.
+// killAll kills any remaining nodes when runCluster returns early.
 func (s *supervisor) killAll() { s.signalAll(syscall.SIGKILL) }

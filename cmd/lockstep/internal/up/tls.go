@@ -15,7 +15,8 @@ import (
 	"google.golang.org/grpc"
 )
 
-// certificateValidity is long, since users do not renew certificates that they did not make.
+// certificateValidity is long, because users do not renew certificates that were generated for
+// them.
 const certificateValidity = 10 * 365 * 24 * time.Hour
 
 func tlsDir(dir string) string { return filepath.Join(dir, "tls") }
@@ -29,7 +30,8 @@ func (p clusterPlan) scheme() string {
 	return "http"
 }
 
-// ensureCertificates makes the certificates of all nodes, once.
+// ensureCertificates generates the certificates of all nodes and a client, if TLS is on and they
+// don't exist yet.
 func (d directory) ensureCertificates() error {
 	dir := tlsDir(d.dir)
 	if !d.manifest.TLS {
@@ -46,7 +48,7 @@ func (d directory) ensureCertificates() error {
 	return err
 }
 
-// tlsArgs are a node's flags; none for plain text.
+// tlsArgs returns the TLS flags of a node, or nil without TLS.
 func (p clusterPlan) tlsArgs(n plannedNode) []string {
 	if !p.TLS {
 		return nil
@@ -55,9 +57,11 @@ func (p clusterPlan) tlsArgs(n plannedNode) []string {
 	return []string{"--tls-certificate", certificate, "--tls-key", key, "--tls-ca", certs.CAFile(p.tlsDir())}
 }
 
-// dialOptions is what probes speak.
+// dialOptions returns the gRPC credentials with which the probes connect to the nodes.
 func (p clusterPlan) dialOptions() ([]grpc.DialOption, error) {
-	token, err := input.Token(os.Getenv(cli.TokenVariable)) // the nodes inherit their settings, and one may be an access file
+	// The probes may need a token, because the nodes can inherit an access list from the
+	// environment.
+	token, err := input.Token(os.Getenv(cli.TokenVariable))
 	if err != nil {
 		return nil, fmt.Errorf("%s: %w", cli.TokenVariable, err)
 	}
