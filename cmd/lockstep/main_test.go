@@ -20,14 +20,15 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// progressLines are what long commands add to stderr: how far they are, and why they wait.
+// progressLines matches the progress and outage lines that slow commands add to stderr.
 var progressLines = regexp.MustCompile(`(?m)^(\[[#.]+\]|waiting for the cluster:|resumed after) .*\n`)
 
 func TestMain(m *testing.M) {
 	testscript.Main(m, map[string]func(){"lockstep": main, lock.KeeperName: main})
 }
 
-// Stories of the command line; those of a running cluster are in internal/e2e.
+// TestScripts runs the scripts that test the command line. Tests with a running cluster are in
+// internal/e2e.
 func TestScripts(t *testing.T) {
 	testscript.Run(t, testscript.Params{
 		Dir: "testdata/script",
@@ -37,7 +38,8 @@ func TestScripts(t *testing.T) {
 		},
 		Setup: func(e *testscript.Env) error {
 			e.Setenv("HOME", e.WorkDir)
-			for _, name := range []string{"HTTP", "GRPC"} { // ports for a story that starts a node
+			// free ports for a script that starts a node
+			for _, name := range []string{"HTTP", "GRPC"} {
 				address, err := cluster.FreeAddress()
 				if err != nil {
 					return err
@@ -45,7 +47,8 @@ func TestScripts(t *testing.T) {
 				_, port, _ := net.SplitHostPort(address)
 				e.Setenv(name, port)
 			}
-			for _, name := range []string{"CLOSED", "CLOSED2"} { // and where nobody listens
+			// addresses that refuse connections
+			for _, name := range []string{"CLOSED", "CLOSED2"} {
 				address, free, err := closed.Bind()
 				if err != nil {
 					return err
@@ -74,15 +77,15 @@ func exits(ts *testscript.TestScript, negated bool, given []string) {
 	if code != given[0] {
 		ts.Fatalf("exit code %s, want %s", code, given[0])
 	}
-	// a slow machine sees how far it is
+	// a slow machine prints progress
 	errs := progressLines.ReplaceAllString(ts.ReadFile("stderr"), "")
 	if code != "0" && (strings.Count(errs, "\n") != 1 || !strings.HasPrefix(errs, "lockstep: ")) {
 		ts.Fatalf("stderr is not one line: %q", errs)
 	}
 }
 
-// says runs `lockstep ARGS...` like exits, with more and more time until it prints what matches: a
-// busy machine may not learn of it before.
+// says runs `lockstep ARGS...` like exits, and doubles --timeout until the output matches. On a
+// busy machine a short timeout can expire before the expected error occurs.
 func says(ts *testscript.TestScript, negated bool, given []string) {
 	if negated || len(given) < 3 {
 		ts.Fatalf("usage: says REGEXP CODE ARGS...")

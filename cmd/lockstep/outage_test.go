@@ -89,7 +89,7 @@ type job struct {
 }
 
 // background starts a command whose default timeout of 10 s is shortened to less than
-// outageQuietTime. So a command that reports that it waits has outlasted its timeout.
+// cli.OutageQuietTime. So a command that reports that it is waiting has outlasted its timeout.
 func (n *outageNode) background(out io.Writer, args ...string) *job {
 	j, root := &job{code: make(chan exit.Code, 1)}, newRoot()
 	c, _, err := root.Find(args)
@@ -203,7 +203,7 @@ func TestKeepAliveOutlastsAnOutageLongerThanItsLease(t *testing.T) {
 		t.Fatalf("it gave up with code %d: %v", code, &renewing.errs)
 	case <-time.After(2 * time.Second):
 	}
-	require.NoError(t, os.RemoveAll(n.dir)) // only the cluster's word ends it
+	require.NoError(t, os.RemoveAll(n.dir)) // only a refusal by the cluster stops the command
 	n.start()
 	renewing.exits(t, exit.Failure)
 	require.Contains(t, renewing.errs.String(), "keep-alive")

@@ -17,7 +17,7 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// fullPipe returns the end of a pipe that takes no more, and the other one, which nobody reads.
+// fullPipe returns both ends of a pipe whose buffer is full.
 func fullPipe(t *testing.T) (reader, writer *os.File) {
 	t.Helper()
 	reader, writer, err := os.Pipe()
@@ -66,8 +66,7 @@ func putUntilDone(t *testing.T, address string) {
 	}, time.Minute, 10*time.Millisecond)
 }
 
-// A log whose reader hangs holds a node up neither while it starts and serves nor when it stops or
-// fails.
+// A stalled reader of the log does not block a node: not while it starts, serves, stops or fails.
 func TestALogThatIsNotRead(t *testing.T) {
 	_, full := fullPipe(t)
 	node, address := serveInto(t, full)
@@ -81,8 +80,7 @@ func TestALogThatIsNotRead(t *testing.T) {
 	require.Equal(t, 64, failed.ExitCode())
 }
 
-// One whose reader exits doesn't end it either, and a reader that comes late still learns why a
-// node failed.
+// A node survives the exit of its log's reader, and a late reader still learns why a node failed.
 func TestALogWhoseReaderExits(t *testing.T) {
 	reader, writer, err := os.Pipe()
 	require.NoError(t, err)

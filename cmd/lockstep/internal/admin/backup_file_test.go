@@ -35,7 +35,7 @@ func validBackup(t *testing.T) []byte {
 	return append(all, r.Raw()...)
 }
 
-// Only what is whole gets the name, and it gets it durably.
+// Only a complete backup gets its final name, and the rename is durable.
 func TestSaveKeepsOnlyWholeBackups(t *testing.T) {
 	fsys, file := vfs.NewMem(), validBackup(t)
 	require.NoError(t, fsys.MkdirAll("/b"))

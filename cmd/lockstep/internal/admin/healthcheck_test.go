@@ -32,8 +32,8 @@ func TestAsk(t *testing.T) {
 	require.ErrorContains(t, err, "refused")
 }
 
-// A node that wants certificates from everybody is asked with its own; one of another node is not
-// the one that was asked for.
+// A node that requires client certificates is queried with its own certificate. A node with another
+// id does not pass for the configured node.
 func TestAskOverMutualTLS(t *testing.T) {
 	folder := certificatetest.New(t)
 	folder.Keyring("demo", 1)

@@ -16,7 +16,7 @@ import (
 	"google.golang.org/grpc"
 )
 
-// fakeNode is a node that answers as told.
+// fakeNode is a node with predefined responses.
 type fakeNode struct {
 	kvpb.UnimplementedClusterServer
 	status  *kvpb.StatusResponse

@@ -68,12 +68,12 @@ func runFailover(ctx context.Context, s settings) error {
 	}{{bench.Stopped, "graceful stop", s.StopMax}, {bench.Killed, "kill -9", s.KillMax}}
 	return s.withSession(ctx, func(ctx context.Context, n *session) error {
 		var all []timing
-		for _, one := range n.subjects {
+		for _, subject := range n.subjects {
 			for _, w := range ways {
-				n.line.Show(one.Name+w.what, progress.Bar(0, 1)+" "+one.Name+", "+w.what)
-				times, err := one.Outages(ctx, s.Model.For, w.way, s.Repeat, n.roundProgress(one.Name+", "+w.what))
+				n.line.Show(subject.Name+w.what, progress.Bar(0, 1)+" "+subject.Name+", "+w.what)
+				times, err := subject.Outages(ctx, s.Model.For, w.way, s.Repeat, n.roundProgress(subject.Name+", "+w.what))
 				if len(times) > 0 {
-					all = append(all, newTiming(one.Name, w.what, times, w.max))
+					all = append(all, newTiming(subject.Name, w.what, times, w.max))
 				}
 				if aborted := n.abortError(ctx, err); aborted != nil {
 					return n.reportTimings(failoverTitle, all, aborted)
@@ -90,11 +90,11 @@ func runRestart(ctx context.Context, s settings) error {
 	what := fmt.Sprintf("%s keys; from the start of all nodes to the first read", human.Thousands(s.Workload.Keys))
 	return s.withSession(ctx, func(ctx context.Context, n *session) error {
 		var all []timing
-		for _, one := range n.subjects {
-			n.line.Show(one.Name, progress.Bar(0, 1)+" "+one.Name)
-			times, err := one.Restarts(ctx, s.Repeat, n.roundProgress(one.Name))
+		for _, subject := range n.subjects {
+			n.line.Show(subject.Name, progress.Bar(0, 1)+" "+subject.Name)
+			times, err := subject.Restarts(ctx, s.Repeat, n.roundProgress(subject.Name))
 			if len(times) > 0 {
-				all = append(all, newTiming(one.Name, "restart of all nodes", times, s.RestartMax))
+				all = append(all, newTiming(subject.Name, "restart of all nodes", times, s.RestartMax))
 			}
 			if aborted := n.abortError(ctx, err); aborted != nil {
 				return n.reportTimings(what, all, aborted)
@@ -113,8 +113,8 @@ func (n *session) roundProgress(what string) func(int, time.Duration) {
 
 func newTiming(store, what string, rounds []time.Duration, bound time.Duration) timing {
 	var all []float64
-	for _, one := range rounds {
-		all = append(all, float64(one))
+	for _, took := range rounds {
+		all = append(all, float64(took))
 	}
 	return timing{Store: store, What: what, Rounds: rounds, Median: time.Duration(statistics.Median(all)), Worst: slices.Max(rounds), threshold: bound}
 }
@@ -129,17 +129,17 @@ func (n *session) reportTimings(what string, all []timing, aborted error) error 
 		fmt.Fprintf(n.Out, "%s\n\n", what)
 		t := n.newTable(tabwriter.AlignRight)
 		fmt.Fprintln(t, "\t\trounds\tmedian\tworst\t")
-		for _, one := range all {
-			fmt.Fprintf(t, "%s\t%s\t%d\t%s\t%s\t\n", one.Store, one.What, len(one.Rounds), human.Span(one.Median), human.Span(one.Worst))
+		for _, measured := range all {
+			fmt.Fprintf(t, "%s\t%s\t%d\t%s\t%s\t\n", measured.Store, measured.What, len(measured.Rounds), human.Span(measured.Median), human.Span(measured.Worst))
 		}
 		t.Flush()
 	})
 	if aborted != nil {
 		return errors.Join(aborted, err)
 	}
-	for _, one := range all {
-		if one.threshold > 0 && one.Worst > one.threshold && err == nil {
-			err = n.thresholdError(fmt.Sprintf("%s, %s: the worst was %s, above %v", one.Store, one.What, human.Span(one.Worst), one.threshold))
+	for _, measured := range all {
+		if measured.threshold > 0 && measured.Worst > measured.threshold && err == nil {
+			err = n.thresholdError(fmt.Sprintf("%s, %s: the worst was %s, above %v", measured.Store, measured.What, human.Span(measured.Worst), measured.threshold))
 		}
 	}
 	return err
@@ -151,10 +151,10 @@ func runMemory(ctx context.Context, s settings) error {
 	return s.withSession(ctx, func(ctx context.Context, n *session) error {
 		var all []memorySample
 		var aborted error
-		for _, one := range n.subjects {
-			looks, err := one.Memories(ctx, s.Model, memorySamples, func(p load.Progress) { n.showProgress(one.Name, p) })
+		for _, subject := range n.subjects {
+			looks, err := subject.Memories(ctx, s.Model, memorySamples, func(p load.Progress) { n.showProgress(subject.Name, p) })
 			for _, l := range looks {
-				all = append(all, memorySample{one.Name, l.After.Seconds(), l.Nodes})
+				all = append(all, memorySample{subject.Name, l.After.Seconds(), l.Nodes})
 			}
 			if aborted = n.abortError(ctx, err); aborted != nil {
 				break
@@ -167,13 +167,13 @@ func runMemory(ctx context.Context, s settings) error {
 func (n *session) printMemory(all []memorySample) {
 	fmt.Fprintf(n.Out, "%s keys are written, then overwritten by %d workers; resident memory of the largest node\n\n", human.Thousands(n.Workload.Keys), n.Model.Workers)
 	t := n.newTable(tabwriter.AlignRight)
-	for i, one := range all {
-		if i == 0 || one.Store != all[i-1].Store {
-			fmt.Fprintf(t, "%s\tfilled\t", one.Store)
+	for i, sample := range all {
+		if i == 0 || sample.Store != all[i-1].Store {
+			fmt.Fprintf(t, "%s\tfilled\t", sample.Store)
 		} else {
-			fmt.Fprintf(t, "\tafter %.0f s\t", one.After)
+			fmt.Fprintf(t, "\tafter %.0f s\t", sample.After)
 		}
-		fmt.Fprintf(t, "%d MiB\t\n", slices.Max(one.Nodes)>>20)
+		fmt.Fprintf(t, "%d MiB\t\n", slices.Max(sample.Nodes)>>20)
 	}
 	t.Flush()
 }

@@ -224,9 +224,9 @@ func validateMultiKeyWorkload(s *settings) error {
 	if s.Check {
 		return fmt.Errorf("--check: histories of `bench` have operations on single keys, and the workload %s has others; use `chaos`, which checks them", s.Workload.Mix)
 	}
-	for _, one := range s.Subjects {
-		if !one.Driver.Several {
-			return fmt.Errorf("the driver %s has no operations on several keys, as the workload %s needs; leave it out", one.Driver.Name, s.Workload.Mix)
+	for _, spec := range s.Subjects {
+		if !spec.Driver.Several {
+			return fmt.Errorf("the driver %s has no operations on several keys, as the workload %s needs; leave it out", spec.Driver.Name, s.Workload.Mix)
 		}
 	}
 	return nil

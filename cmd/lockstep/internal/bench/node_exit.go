@@ -42,8 +42,8 @@ func (e *nodeExitError) summary() string {
 // abortReason returns the text by which the results explain an aborted measurement. It omits the
 // node's log.
 func abortReason(aborted error) string {
-	if gone := (*nodeExitError)(nil); errors.As(aborted, &gone) {
-		return gone.summary()
+	if exited := (*nodeExitError)(nil); errors.As(aborted, &exited) {
+		return exited.summary()
 	}
 	return aborted.Error()
 }

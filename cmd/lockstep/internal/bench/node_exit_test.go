@@ -13,7 +13,7 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// An error has the end of the node's log; what is kept with the results has not.
+// The error quotes the end of the node's log, but the reason in the results does not.
 func TestANodeThatEnded(t *testing.T) {
 	log := filepath.Join(t.TempDir(), "node-2.log")
 	require.NoError(t, os.WriteFile(log, []byte("first\n2\n3\n4\n"+strings.Repeat("x", 1000)+"\n"), 0o644))

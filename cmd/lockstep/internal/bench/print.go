@@ -25,12 +25,12 @@ func (n *session) printRun(r *bench.Result) {
 	fmt.Fprintf(n.Out, "%s: %s\n%s\n\n", n.subjects[0].Name, n.report.Load(), report.Arrival(n.Model))
 	t := n.newTable(tabwriter.AlignRight)
 	fmt.Fprintln(t, "\t\toperations\t/s\tp50\tp90\tp99\tp99.9\tmax\t")
-	for _, one := range report.Lines(r, &n.Model) {
-		fmt.Fprintf(t, "%s\t%s\t%s\t%s\t", one.Name, one.Outcome, human.Thousands(one.Latencies.Count()), human.Thousands(int(one.Rate)))
+	for _, line := range report.Lines(r, &n.Model) {
+		fmt.Fprintf(t, "%s\t%s\t%s\t%s\t", line.Name, line.Outcome, human.Thousands(line.Latencies.Count()), human.Thousands(int(line.Rate)))
 		for _, share := range tableQuantiles {
-			fmt.Fprintf(t, "%s\t", human.Span(one.Latencies.Quantile(share)))
+			fmt.Fprintf(t, "%s\t", human.Span(line.Latencies.Quantile(share)))
 		}
-		fmt.Fprintf(t, "%s\t\n", human.Span(one.Latencies.Max()))
+		fmt.Fprintf(t, "%s\t\n", human.Span(line.Latencies.Max()))
 	}
 	t.Flush()
 	n.printCosts()
@@ -103,15 +103,15 @@ func (n *session) printSweepHeader() {
 	}
 }
 
-func (n *session) printStep(one bench.Step) {
+func (n *session) printStep(step bench.Step) {
 	if n.JSON {
 		return
 	}
-	all, text := one.Latencies, "holds"
-	if one.Why != "" {
-		text = one.Why
+	all, text := step.Latencies, "holds"
+	if step.Why != "" {
+		text = step.Why
 	}
-	fmt.Fprintf(n.Out, "%10s/s %10s %10s %10s  %s\n", human.Thousands(int(one.Rate)), human.Span(all.Quantile(.5)), human.Span(all.Quantile(.99)), human.Span(all.Quantile(.999)), text)
+	fmt.Fprintf(n.Out, "%10s/s %10s %10s %10s  %s\n", human.Thousands(int(step.Rate)), human.Span(all.Quantile(.5)), human.Span(all.Quantile(.99)), human.Span(all.Quantile(.999)), text)
 }
 
 func (n *session) printBest(f bench.Found) {
@@ -141,8 +141,8 @@ func (n *session) printHistories() {
 		fmt.Fprintf(n.Out, "history of %s: %s, %s operations checked\n", h.Store, h.Verdict, human.Thousands(h.Checked))
 	}
 	for i := range n.Subjects {
-		if one := &n.Subjects[i]; n.Check && !one.Driver.Server.Stores() {
-			fmt.Fprintf(n.Out, "history of %s: not checked, it stores nothing\n", one.Name)
+		if spec := &n.Subjects[i]; n.Check && !spec.Driver.Server.Stores() {
+			fmt.Fprintf(n.Out, "history of %s: not checked, it stores nothing\n", spec.Name)
 		}
 	}
 }

@@ -69,20 +69,20 @@ func runSweep(ctx context.Context, s settings) error {
 			func(rate float64, p load.Progress) {
 				n.showProgress(fmt.Sprintf("%s at %s/s", subject.Name, human.Thousands(int(rate))), p)
 			},
-			func(one bench.Step) {
+			func(step bench.Step) {
 				n.line.Clear()
-				n.printStep(one)
+				n.printStep(step)
 			})
 		aborted := n.abortError(ctx, err)
 		if len(found.Steps) == 0 {
 			return aborted
 		}
 		standing := bench.Summary{Name: subject.Name}
-		for _, one := range found.Steps {
-			if one.Rate == found.Rate || found.Rate == 0 {
-				standing.Runs = []*bench.Result{one.Result}
-				n.report.Model.For = one.Result.Length
-				n.report.Model = n.report.Model.Rate(one.Rate)
+		for _, step := range found.Steps {
+			if step.Rate == found.Rate || found.Rate == 0 {
+				standing.Runs = []*bench.Result{step.Result}
+				n.report.Model.For = step.Result.Length
+				n.report.Model = n.report.Model.Rate(step.Rate)
 			}
 		}
 		n.report.Standings, n.report.Steps = []bench.Summary{standing}, found.Steps
@@ -93,8 +93,8 @@ func runSweep(ctx context.Context, s settings) error {
 // runCompare measures several subjects in alternating rounds.
 func runCompare(ctx context.Context, s settings) error {
 	return s.withSession(ctx, func(ctx context.Context, n *session) error {
-		all, err := bench.Compare(ctx, n.subjects, s.Model, s.Rounds, func(round int, one *bench.Subject, p load.Progress) {
-			n.showProgress(fmt.Sprintf("round %d of %d, %s", round+1, s.Rounds, one.Name), p)
+		all, err := bench.Compare(ctx, n.subjects, s.Model, s.Rounds, func(round int, subject *bench.Subject, p load.Progress) {
+			n.showProgress(fmt.Sprintf("round %d of %d, %s", round+1, s.Rounds, subject.Name), p)
 		})
 		aborted := n.abortError(ctx, err)
 		if len(all[0].Runs) == 0 { // the first subject runs first, so nothing was measured

@@ -109,10 +109,10 @@ func (n *session) showProgress(what string, p load.Progress) {
 // the measurement returned.
 func (n *session) abortError(ctx context.Context, err error) error {
 	n.line.Clear()
-	var gone *nodeExitError
+	var exited *nodeExitError
 	switch cause := context.Cause(ctx); {
-	case errors.As(cause, &gone): // err is only a consequence of the node's exit
-		return exit.New(exit.Failure, "see "+n.dir, "%w", gone)
+	case errors.As(cause, &exited): // err is only a consequence of the node's exit
+		return exit.New(exit.Failure, "see "+n.dir, "%w", exited)
 	case cause != nil:
 		return exit.New(exit.Undecided, "", "interrupted: not everything was measured")
 	}

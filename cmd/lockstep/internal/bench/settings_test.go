@@ -15,7 +15,7 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// failingStore takes its time, and fails some of each hundred operations.
+// failingStore is a store with a fixed latency that fails a percentage of the operations.
 type failingStore struct {
 	took  time.Duration
 	of100 int64
@@ -30,8 +30,7 @@ func (f *failingStore) Do(context.Context, *workload.Operation) load.Answer {
 	return load.Answer{Outcome: history.Done}
 }
 
-// measureRun is what 100 operations a second for ten seconds find, of which so many may be under
-// way.
+// measureRun measures 100 operations a second for ten seconds, with at most inFlight in progress.
 func measureRun(t *testing.T, f *failingStore, inFlight int) (r *bench.Result) {
 	synctest.Test(t, func(t *testing.T) {
 		w, err := workload.New(workload.Options{Mix: "put", Keys: 100, KeyBytes: 32, ValueBytes: 64})

@@ -36,8 +36,8 @@ func runWatch(ctx context.Context, s settings) error {
 	return s.withSession(ctx, func(ctx context.Context, n *session) error {
 		var all []watchResult
 		var aborted error
-		for _, one := range n.subjects {
-			w, err := n.measureWatches(ctx, one)
+		for _, subject := range n.subjects {
+			w, err := n.measureWatches(ctx, subject)
 			if len(w.Alone) > 0 {
 				all = append(all, w)
 			}
@@ -49,22 +49,22 @@ func runWatch(ctx context.Context, s settings) error {
 	})
 }
 
-func (n *session) measureWatches(ctx context.Context, one *bench.Subject) (w watchResult, err error) {
-	w.Store = one.Name
-	w.Alone, w.WithWatchers, err = one.Beside(ctx, n.Model, n.Others, n.Repeat, func(round int, p load.Progress) {
-		n.showProgress(fmt.Sprintf("%s, round %d of %d", one.Name, round+1, n.Repeat), p)
+func (n *session) measureWatches(ctx context.Context, subject *bench.Subject) (w watchResult, err error) {
+	w.Store = subject.Name
+	w.Alone, w.WithWatchers, err = subject.Beside(ctx, n.Model, n.Others, n.Repeat, func(round int, p load.Progress) {
+		n.showProgress(fmt.Sprintf("%s, round %d of %d", subject.Name, round+1, n.Repeat), p)
 	})
 	if err != nil {
 		return w, err
 	}
 	w.Rate = statistics.Median(w.Alone) / 2
-	delays, err := one.Delays(ctx, n.Model.Rate(w.Rate), func(p load.Progress) { n.showProgress(one.Name+", delay of a watcher", p) })
+	delays, err := subject.Delays(ctx, n.Model.Rate(w.Rate), func(p load.Progress) { n.showProgress(subject.Name+", delay of a watcher", p) })
 	if err != nil {
 		return w, err
 	}
 	w.DelayP50, w.DelayP99 = delays.Quantile(.5), delays.Quantile(.99)
-	n.line.Show(one.Name+"spread", fmt.Sprintf("%s %s, a write to %s watchers", progress.Bar(0, 1), one.Name, human.Thousands(n.Watchers)))
-	w.FanOutTimes, err = one.Spreads(ctx, n.Watchers, fanOutWrites)
+	n.line.Show(subject.Name+"spread", fmt.Sprintf("%s %s, a write to %s watchers", progress.Bar(0, 1), subject.Name, human.Thousands(n.Watchers)))
+	w.FanOutTimes, err = subject.Spreads(ctx, n.Watchers, fanOutWrites)
 	return w, err
 }
 
@@ -82,8 +82,8 @@ func (n *session) printWatchResults(all []watchResult) {
 			fmt.Fprint(t, "\t\t\t\t\t")
 		} else {
 			var times []float64
-			for _, one := range w.FanOutTimes {
-				times = append(times, float64(one))
+			for _, took := range w.FanOutTimes {
+				times = append(times, float64(took))
 			}
 			fmt.Fprintf(t, "%s\t%s\t%s\t%s\t%s\t", human.Span(w.DelayP50), human.Span(w.DelayP99), human.Thousands(int(w.Rate)),
 				human.Span(time.Duration(statistics.Median(times))), human.Span(slices.Max(w.FanOutTimes)))

@@ -10,7 +10,8 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// What showed nothing must not look like a pass to a script; package run says what that is.
+// A run that has proved nothing must not look like a pass to a script. Package run decides which
+// runs those are.
 func TestTheCodeSaysHowARunEnded(t *testing.T) {
 	slow := []*faults.Injected{{Judged: true, Recovery: 4 * time.Second}}
 	for want, r := range map[exit.Code]run.Result{

@@ -47,15 +47,15 @@ func TestAnInterruptBetweenFiles(t *testing.T) {
 	s, _ := testSettings(t, "-", stale)
 	b, err := os.ReadFile(good)
 	require.NoError(t, err)
-	s.In = io.MultiReader(bytes.NewReader(b), over{cancel})
+	s.In = io.MultiReader(bytes.NewReader(b), cancelAtEOF{cancel})
 	err = checkFiles(ctx, s)
 	require.Equal(t, exit.Undecided, exit.CodeOf(err), err)
 }
 
-// over interrupts when the input is over.
-type over struct{ cancel func() }
+// cancelAtEOF is a reader that cancels the check at the end of the input.
+type cancelAtEOF struct{ cancel func() }
 
-func (e over) Read([]byte) (int, error) {
+func (e cancelAtEOF) Read([]byte) (int, error) {
 	e.cancel()
 	return 0, io.EOF
 }
@@ -84,7 +84,8 @@ func TestUnreadableFilesAreReported(t *testing.T) {
 	require.Equal(t, 1, strings.Count(string(junit), "<error"))
 }
 
-// A report that can't be written is told before a long check, not as a violation.
+// A report that can't be written is an error before the check begins, and does not look like a
+// violation.
 func TestReportsThatCannotBeWritten(t *testing.T) {
 	for _, change := range []func(*settings){
 		func(s *settings) { s.HTML = "/dev/null/x.html" },
@@ -98,7 +99,8 @@ func TestReportsThatCannotBeWritten(t *testing.T) {
 	}
 }
 
-// The index has the gravest first, and a page for each, also if a file is named twice.
+// The index lists the most serious verdict first, and has a page for each argument, even if a file
+// is named twice.
 func TestTheIndex(t *testing.T) {
 	s, _ := testSettings(t, good, stale, good)
 	s.HTML = filepath.Join(t.TempDir(), "pages")

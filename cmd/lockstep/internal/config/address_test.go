@@ -141,7 +141,7 @@ func TestPeersAsTheyAreTyped(t *testing.T) {
 	}
 }
 
-// What an earlier release made under the literal text is used on.
+// A directory that an earlier release created under the literal text stays in use.
 func TestDirectoriesAndClustersThatWereTakenLiterally(t *testing.T) {
 	t.Chdir(t.TempDir())
 	t.Setenv("HOME", "/home/ann")

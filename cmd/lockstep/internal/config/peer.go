@@ -109,8 +109,8 @@ func (s Setting) parseTexts(texts []string) (any, error) {
 			if len(each) == 0 {
 				each = []string{text} // parsePeer then reports the error
 			}
-			for _, one := range each {
-				p, err := parsePeer(one)
+			for _, peerText := range each {
+				p, err := parsePeer(peerText)
 				if err != nil {
 					return nil, err
 				}

@@ -25,7 +25,7 @@ func TestPublicSettings(t *testing.T) {
 	require.Empty(t, shown["server.access-file"])
 }
 
-// Settings that are yet to come are judged by their names.
+// Future settings are recognized as secret by their names.
 func TestConfidentialNames(t *testing.T) {
 	for name, want := range map[string]bool{"key": true, "headers": true, "api-key": true, "token": true, "client-secret": true, "passwords": true, "key-bytes-max": false, "keys-max": false, "monkey": false} {
 		require.Equal(t, want, secretKeyPattern.MatchString(name), name)

@@ -220,12 +220,12 @@ func printTxnText(c *cobra.Command, out io.Writer, r *kvpb.TxnResponse) error {
 
 // collectReads returns the keys that a transaction has read, in the order of its operations.
 func collectReads(r *kvpb.TxnResponse) (read []client.KeyValue) {
-	for _, one := range r.Results {
-		for _, item := range one.GetRange().GetItems() {
+	for _, result := range r.Results {
+		for _, item := range result.GetRange().GetItems() {
 			read = append(read, client.KeyValue{Key: item.Key, Item: client.Item{Found: true, Value: item.Value, Revision: r.Revision,
 				CreateRevision: item.CreateRevision, ModRevision: item.ModRevision, Version: item.Version, Lease: item.Lease}})
 		}
-		if nested := one.GetTransaction(); nested != nil {
+		if nested := result.GetTransaction(); nested != nil {
 			read = append(read, collectReads(nested)...)
 		}
 	}

@@ -30,7 +30,8 @@ func (p *pipe) Write(line []byte) (int, error) {
 	return p.took.Write(line)
 }
 
-// A queue's goroutine lives as long as its process, and synctest wants to see its end.
+// end stops a queue's goroutine. It normally runs until the process exits, but synctest waits for
+// it.
 func end(q *Queue) { close(q.wake) }
 
 func TestLinesArriveInOrder(t *testing.T) {

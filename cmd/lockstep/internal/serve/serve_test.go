@@ -44,8 +44,8 @@ func TestClassify(t *testing.T) {
 	}
 }
 
-// systemd starts a node again when that can help: a new certificate may have come, but nobody
-// corrects a setting unseen.
+// systemd restarts a node only if that can help: a certificate may be renewed in the meantime, but
+// a wrong setting does not correct itself.
 func TestTheUnitRestartsWhatCanHeal(t *testing.T) {
 	unit, err := os.ReadFile("../../../../deploy/systemd/lockstep.service")
 	require.NoError(t, err)
@@ -95,8 +95,8 @@ func nodeConfig(t *testing.T) host.Config {
 	return c
 }
 
-// A node stops gracefully, and without an error, when its parent's end of the pipe is closed.
-// Systemd hears of both ends of its life.
+// A node stops gracefully, and without an error, when its parent's end of the pipe is closed. It
+// notifies systemd of both its start and its stop.
 func TestANodeEndsWithItsParent(t *testing.T) {
 	socket := filepath.Join(t.TempDir(), "notify")
 	systemd, err := net.ListenUnixgram("unixgram", &net.UnixAddr{Name: socket, Net: "unixgram"})
@@ -105,7 +105,7 @@ func TestANodeEndsWithItsParent(t *testing.T) {
 	t.Setenv("NOTIFY_SOCKET", socket)
 
 	var fds [2]int
-	// raw: Run takes the one, and os.File would close it once more
+	// raw: runNode owns the read end, and an os.File would close it twice
 	require.NoError(t, unix.Pipe(fds[:]))
 	var log logBuffer
 	ended := make(chan error, 1)

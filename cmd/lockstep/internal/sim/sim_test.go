@@ -116,7 +116,7 @@ func TestAnInterruptedRunIsUndecided(t *testing.T) {
 	require.NoError(t, exitError(sum))
 }
 
-// A run says how many histories were not judged, and fails if they are many.
+// A run reports how many histories were undecided, and fails if there are too many.
 func TestUndecidedHistoriesAreTold(t *testing.T) {
 	sum := failedSummary()
 	sum.Counts.Failures, sum.Failures = 0, nil
@@ -137,7 +137,7 @@ func TestProbesThatAreRequired(t *testing.T) {
 	require.ErrorContains(t, err, "1 probe not reached: snapshot saved")
 }
 
-// What a replay says of the life that was kept before.
+// A replay reports how it differs from the saved run.
 func TestTheCodeHasChanged(t *testing.T) {
 	for _, c := range []struct{ version, hash, want string }{
 		{buildVersion(), "0000000000000007", ""},
@@ -200,7 +200,7 @@ func TestProgress(t *testing.T) {
 	require.Empty(t, out.String())
 }
 
-// What can't be written is said before anything is lived, and leaves nothing behind.
+// An unwritable destination is reported before any seed runs, and no file is left behind.
 func TestWhatCannotBeWritten(t *testing.T) {
 	dir := t.TempDir()
 	file := filepath.Join(dir, "file")

@@ -10,7 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// monitorFixture drives a watch over three nodes with a clock of its own.
+// monitorFixture drives a monitor of three nodes with a fake clock.
 type monitorFixture struct {
 	t   *testing.T
 	w   *monitor

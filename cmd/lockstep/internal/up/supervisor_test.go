@@ -22,7 +22,7 @@ func permanentExit(id uint64) nodeExit {
 	return nodeExit{id: id, pid: 1, Ending: process.Ending{Code: int(exit.BadData), LastLine: "lost"}}
 }
 
-// A cluster that has served goes on with a majority; it does not without one.
+// A cluster that has served starts with a majority of its nodes, but not with fewer.
 func TestANodeThatCannotRunIsLeftOut(t *testing.T) {
 	s := newTestSupervisor(t, true)
 	require.NoError(t, s.handleExit(permanentExit(2)))
