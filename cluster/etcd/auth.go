@@ -8,26 +8,27 @@ import (
 	"go.etcd.io/etcd/api/v3/v3rpc/rpctypes"
 )
 
-// authService has clients log in. Who may do what is on the node's access list, and is not changed here.
+// authService lets etcd's clients log in. Permissions come from the node's access list, which this
+// API cannot change.
 type authService struct {
 	pb.UnimplementedAuthServer
 	*service
 }
 
-// Authenticate takes a token of the access list for a password.
+// Authenticate accepts a token of the access list as the password, and returns it as the token.
 func (s authService) Authenticate(ctx context.Context, q *pb.AuthenticateRequest) (*pb.AuthenticateResponse, error) {
-	if err := s.node.Admit(ctx, q); err != nil { // so that guesses count
+	if err := s.node.Admit(ctx, q); err != nil { // guessed passwords count against the rate limit
 		return nil, err
 	}
 	token, err := s.node.Authenticate(q.Name, q.Password)
 	if err != nil {
 		return nil, err
 	}
-	return &pb.AuthenticateResponse{Header: s.now(), Token: token}, nil
+	return &pb.AuthenticateResponse{Header: s.currentHeader(), Token: token}, nil
 }
 
-// AuthStatus says whether there is an access list.
+// AuthStatus reports authentication as enabled if the node has an access list.
 func (s authService) AuthStatus(context.Context, *pb.AuthStatusRequest) (*pb.AuthStatusResponse, error) {
 	_, err := s.node.Authenticate("", "")
-	return &pb.AuthStatusResponse{Header: s.bare(), Enabled: err != nil && !errors.Is(err, rpctypes.ErrGRPCAuthNotEnabled)}, nil
+	return &pb.AuthStatusResponse{Header: s.headerWithoutRevision(), Enabled: err != nil && !errors.Is(err, rpctypes.ErrGRPCAuthNotEnabled)}, nil
 }

@@ -13,12 +13,13 @@ import (
 	"github.com/lockstepdb/lockstep/cluster"
 )
 
+// clusterService implements etcd's Cluster service.
 type clusterService struct {
 	pb.UnimplementedClusterServer
 	*service
 }
 
-// members are those that this node knows of.
+// members returns the membership as this node has applied it.
 func (s *service) members() []*pb.Member {
 	known := s.node.Status().Membership.Members
 	out := make([]*pb.Member, len(known))
@@ -29,31 +30,33 @@ func (s *service) members() []*pb.Member {
 }
 
 func (s *service) member(m *cluster.Member) *pb.Member {
-	out := &pb.Member{ID: m.ID, Name: nameOf(m.ID), PeerURLs: []string{s.node.URL(m.Peer)}, IsLearner: m.Learner}
+	out := &pb.Member{ID: m.ID, Name: memberName(m.ID), PeerURLs: []string{s.node.URL(m.Peer)}, IsLearner: m.Learner}
 	if address := s.node.Address(m.ID); address != "" {
 		out.ClientURLs = []string{address}
 	}
 	return out
 }
 
-// MemberList lists the members with the addresses for etcd's clients.
+// MemberList lists the members, with the addresses on which they serve etcd's API.
 func (s clusterService) MemberList(ctx context.Context, q *pb.MemberListRequest) (*pb.MemberListResponse, error) {
 	if q.Linearizable {
 		if err := s.node.Linearize(ctx); err != nil {
 			return nil, err
 		}
 	}
-	return &pb.MemberListResponse{Header: s.bare(), Members: s.members()}, nil
+	return &pb.MemberListResponse{Header: s.headerWithoutRevision(), Members: s.members()}, nil
 }
 
-// bare is the header of responses that are not about keys.
-func (s *service) bare() *pb.ResponseHeader {
-	h := s.now()
+// headerWithoutRevision returns the header of a response that does not concern keys.
+func (s *service) headerWithoutRevision() *pb.ResponseHeader {
+	h := s.currentHeader()
 	h.Revision = 0
 	return h
 }
 
-// MemberAdd adds a node that already runs and waits for it. etcd's order, first add and then start, can't work: a member has the identity of its directory.
+// MemberAdd adds a node that is already running and waiting to join. etcd's order, first add and
+// then start, cannot work here: a member is identified by its data directory, which must exist
+// before it is added.
 func (s clusterService) MemberAdd(ctx context.Context, q *pb.MemberAddRequest) (*pb.MemberAddResponse, error) {
 	if len(q.PeerURLs) != 1 {
 		return nil, rpctypes.ErrGRPCMemberBadURLs
@@ -80,32 +83,35 @@ func (s clusterService) MemberAdd(ctx context.Context, q *pb.MemberAddRequest) (
 	if err := s.node.ChangeMember(ctx, change); err != nil {
 		return nil, err
 	}
-	return &pb.MemberAddResponse{Header: s.bare(), Member: s.member(&member), Members: s.members()}, nil
+	return &pb.MemberAddResponse{Header: s.headerWithoutRevision(), Member: s.member(&member), Members: s.members()}, nil
 }
 
-// MemberUpdate is not needed.
+// MemberUpdate is refused with advice, since a node announces a new address itself.
 func (s clusterService) MemberUpdate(context.Context, *pb.MemberUpdateRequest) (*pb.MemberUpdateResponse, error) {
 	return nil, status.Error(codes.Unimplemented, "etcdserver: a Lockstep node reports a new address itself: change its own entry in its peers, and restart it")
 }
 
-// MemberRemove removes a member.
+// MemberRemove removes a member from the cluster.
 func (s clusterService) MemberRemove(ctx context.Context, q *pb.MemberRemoveRequest) (*pb.MemberRemoveResponse, error) {
-	if err := s.change(ctx, cluster.Remove, q.ID); err != nil {
+	if err := s.changeMember(ctx, cluster.Remove, q.ID); err != nil {
 		return nil, err
 	}
-	return &pb.MemberRemoveResponse{Header: s.bare(), Members: s.members()}, nil
+	return &pb.MemberRemoveResponse{Header: s.headerWithoutRevision(), Members: s.members()}, nil
 }
 
 // MemberPromote makes a learner a voter.
 func (s clusterService) MemberPromote(ctx context.Context, q *pb.MemberPromoteRequest) (*pb.MemberPromoteResponse, error) {
-	if err := s.change(ctx, cluster.Promote, q.ID); err != nil {
+	if err := s.changeMember(ctx, cluster.Promote, q.ID); err != nil {
 		return nil, err
 	}
-	return &pb.MemberPromoteResponse{Header: s.bare(), Members: s.members()}, nil
+	return &pb.MemberPromoteResponse{Header: s.headerWithoutRevision(), Members: s.members()}, nil
 }
 
-func (s clusterService) change(ctx context.Context, kind cluster.ChangeKind, id uint64) error {
-	if err := s.node.Linearize(ctx); err != nil { // the member may have been added through another node a moment ago
+// changeMember removes or promotes a member, with etcd's errors if the membership does not allow
+// it.
+func (s clusterService) changeMember(ctx context.Context, kind cluster.ChangeKind, id uint64) error {
+	// The member may have been added through another node a moment ago.
+	if err := s.node.Linearize(ctx); err != nil {
 		return err
 	}
 	for _, m := range s.node.Status().Membership.Members {

@@ -1,11 +1,18 @@
-// Package etcd serves etcd's v3 API from a node's store, so that etcdctl, clientv3 and what is made for them work unmodified.
+// Package etcd serves etcd's v3 API from a node's store, so that etcdctl, clientv3 and programs
+// built on them work unmodified. Call Register with a Node.
 //
-// It is a thin layer: every request becomes one command, one read or one watch of the node, and every rule about keys, revisions and leases is
-// package kv's. What is left here is etcd's vocabulary.
+// It is a thin layer. Every request becomes one command, one read or one watch of the node, and
+// package kv has all rules about keys, revisions and leases. This package translates where etcd
+// differs:
 //
-//   - Revisions: an empty etcd is at revision 1, an empty store at 0. So revisions are one higher here, but for the zeros that mean "none" or "now".
-//   - Errors: clients compare their texts, which come from etcd's own package. Error translates them.
-//   - Ranges: what kv.Range does not have, which is filters by revision and orders other than the key's, is done here.
-//   - Transactions that only read are evaluated here, without the log.
-//   - Watches: many share a stream, and one response reports the progress of all.
+//   - Revisions (convert.go). An empty etcd is at revision 1, an empty store at 0. So etcd's
+//     revisions are one higher, except for the zeros that mean "none" or "the newest".
+//   - Errors (errors.go, validate.go). Clients compare error texts, so the errors come from etcd's
+//     own package. Error translates to them.
+//   - Ranges (read.go, range_options.go, page.go). kv.Range has no revision filters and sorts only
+//     by key, so both are done here.
+//   - Transactions (txn.go, txn_evaluator.go). Those that only read are evaluated here, without the
+//     Raft log.
+//   - Watches (watch_stream.go, watch_state.go). Many share one stream, and one response reports
+//     the progress of all.
 package etcd

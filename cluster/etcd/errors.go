@@ -14,20 +14,22 @@ import (
 	"github.com/lockstepdb/lockstep/kv/kvpb"
 )
 
-// errUnanswered is returned for a write that may have taken effect. clientv3 knows it by etcd's text. The code is one that no client retries: some
-// send a write again after UNAVAILABLE, which etcd uses, and clientv3 does so after DEADLINE_EXCEEDED and CANCELLED while its own context lasts.
-var errUnanswered = status.Error(codes.Unknown, rpctypes.ErrorDesc(rpctypes.ErrGRPCTimeout))
+// errOutcomeUnknown is returned for a write that may have taken effect. clientv3 recognizes it by
+// etcd's text. Its code is one that no client retries: some clients resend a write after
+// UNAVAILABLE, which etcd uses, and clientv3 does so after DEADLINE_EXCEEDED and CANCELLED while
+// its own context lasts.
+var errOutcomeUnknown = status.Error(codes.Unknown, rpctypes.ErrorDesc(rpctypes.ErrGRPCTimeout))
 
-// texts are etcd's errors for the reasons of the node's own API. Clients compare their texts.
-var texts = map[outcome.Reason]error{
+// errorsByReason maps the reasons of Lockstep's API to etcd's errors, whose texts clients compare.
+var errorsByReason = map[outcome.Reason]error{
 	outcome.ReasonNotLeader:        rpctypes.ErrGRPCLeaderChanged,
-	outcome.ReasonNoLeader:                    rpctypes.ErrGRPCNoLeader,
+	outcome.ReasonNoLeader:         rpctypes.ErrGRPCNoLeader,
 	outcome.ReasonOverloaded:       rpctypes.ErrGRPCRequestTooManyRequests,
 	outcome.ReasonDataFull:         rpctypes.ErrGRPCNoSpace,
 	outcome.ReasonDiskFull:         rpctypes.ErrGRPCNoSpace,
 	outcome.ReasonStopping:         rpctypes.ErrGRPCStopped,
 	outcome.ReasonSuperseded:       rpctypes.ErrGRPCLeaderChanged,
-	outcome.ReasonOutcomeUnknown:   errUnanswered,
+	outcome.ReasonOutcomeUnknown:   errOutcomeUnknown,
 	outcome.ReasonDeadline:         rpctypes.ErrGRPCTimeout,
 	outcome.ReasonLearnerBehind:    rpctypes.ErrGRPCLearnerNotReady,
 	outcome.ReasonQuorumAtRisk:     rpctypes.ErrGRPCUnhealthy,
@@ -43,24 +45,26 @@ var texts = map[outcome.Reason]error{
 	outcome.ReasonKeyNotFound:      rpctypes.ErrGRPCKeyNotFound,
 }
 
-// Error is an error of the node's own API as etcd's clients know it. What etcd has no word for keeps its code and text.
+// Error translates an error of Lockstep's gRPC API into the error that etcd returns in that case.
+// An error without such a counterpart is returned unchanged.
 func Error(err error) error {
-	if known := texts[reasonOf(err)]; known != nil {
+	if known := errorsByReason[reasonOf(err)]; known != nil {
 		return known
 	}
 	return err
 }
 
-// reasonOf returns the reason of the node's own API; empty: the error is none of its.
+// reasonOf returns the reason in an error of Lockstep's gRPC API, or ReasonNone for any other
+// error.
 func reasonOf(err error) outcome.Reason {
-	if err == nil { // before has, which is allocated
+	if err == nil { // spares the allocation of withStatus
 		return outcome.ReasonNone
 	}
-	var has interface{ GRPCStatus() *status.Status }
-	if !errors.As(err, &has) {
+	var withStatus interface{ GRPCStatus() *status.Status }
+	if !errors.As(err, &withStatus) {
 		return outcome.ReasonNone
 	}
-	for _, detail := range has.GRPCStatus().Details() {
+	for _, detail := range withStatus.GRPCStatus().Details() {
 		if info, ok := detail.(*errdetails.ErrorInfo); ok {
 			return outcome.Reason(kvpb.Reason_value["REASON_"+info.Reason])
 		}
@@ -68,7 +72,7 @@ func reasonOf(err error) outcome.Reason {
 	return outcome.ReasonNone
 }
 
-// Invalid is a request that the store refuses before it is proposed.
+// Invalid returns etcd's error for a command that failed the store's validation.
 func Invalid(err error) error {
 	var txn *kv.TxnError
 	var field *kv.InvalidError
@@ -83,7 +87,8 @@ func Invalid(err error) error {
 	return status.Error(codes.InvalidArgument, "etcdserver: "+err.Error())
 }
 
-// Unimplemented is the error for a method that is not served, with what to do instead.
+// Unimplemented returns the error for a method that is not served, with advice on what to use
+// instead.
 func Unimplemented(fullMethod string) error {
 	advice := "Lockstep does not have this method"
 	switch {

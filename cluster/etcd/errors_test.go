@@ -10,7 +10,8 @@ import (
 	"google.golang.org/grpc/status"
 )
 
-// Found by `lockstep chaos --driver lockstep-etcd`: under DEADLINE_EXCEEDED, clientv3 sent writes again that had taken effect.
+// Found by `lockstep chaos --driver lockstep-etcd`: under DEADLINE_EXCEEDED, clientv3 sent writes
+// again that had taken effect.
 func TestAnUnknownOutcomeHasNoCodeThatClientsRetry(t *testing.T) {
 	own, err := status.New(codes.DeadlineExceeded, "").WithDetails(&errdetails.ErrorInfo{Reason: "OUTCOME_UNKNOWN"})
 	require.NoError(t, err)

@@ -7,13 +7,14 @@ import (
 	"github.com/lockstepdb/lockstep/kv"
 )
 
-// fragmentBytesMax bounds a fragment, unless it has a single event. Clients that ask for fragments take at least etcd's largest request, 1.5 MiB.
+// fragmentBytesMax bounds a fragment of a watch response, unless it has only one event. Clients
+// that ask for fragments accept at least the size of etcd's largest request, 1.5 MiB.
 const fragmentBytesMax = 1 << 20
 
-// eventOverheadBytes is about what a change and its event take in memory, besides their encoding.
+// eventOverheadBytes estimates the memory of a change and its event, excluding their encoding.
 const eventOverheadBytes = 512
 
-// changeBytes is at least the size of a change's encoded event.
+// changeBytes returns an upper bound on the size of a change's encoded event.
 func changeBytes(c *kv.Change) int {
 	bytes := kv.ItemOverheadBytes + len(c.Key) + len(c.Value)
 	if c.Previous != nil {
@@ -22,14 +23,14 @@ func changeBytes(c *kv.Change) int {
 	return bytes
 }
 
-// changesAt reads what a watch wants of one revision.
+// changesAt reads from the history the changes of one revision that match a watch.
 func changesAt(m *kv.Machine, wanted watch.Request, revision uint64) (changes []*kv.Change, _ error) {
 	r, err := m.RetainedChanges(revision - 1)
 	if err != nil {
 		return nil, err
 	}
 	for r.Next() && r.Revision() == revision {
-		if !contains(wanted.Key, wanted.End, r.Key()) || r.Deleted() && wanted.NoDeletes || !r.Deleted() && wanted.NoPuts {
+		if !rangeContains(wanted.Key, wanted.End, r.Key()) || r.Deleted() && wanted.NoDeletes || !r.Deleted() && wanted.NoPuts {
 			continue
 		}
 		c := r.Change()
@@ -41,7 +42,7 @@ func changesAt(m *kv.Machine, wanted watch.Request, revision uint64) (changes []
 	return changes, r.Err()
 }
 
-// fragmentLength is how many of the changes go into the next fragment.
+// fragmentLength returns how many of the changes go into the next fragment.
 func fragmentLength(changes []*kv.Change) int {
 	bytes := 0
 	for i, c := range changes {
@@ -52,7 +53,8 @@ func fragmentLength(changes []*kv.Change) int {
 	return len(changes)
 }
 
-// Events are changes as etcd's clients know them. They refer to the same bytes.
+// Events converts changes to etcd's events, with the previous values if previous is set. Keys and
+// values are shared, not copied.
 func Events(changes []*kv.Change, previous bool) []*mvccpb.Event {
 	all := make([]struct {
 		event mvccpb.Event
@@ -63,13 +65,13 @@ func Events(changes []*kv.Change, previous bool) []*mvccpb.Event {
 		e := &all[i].event
 		e.Kv = &all[i].key
 		if c.Deleted {
-			e.Type, e.Kv.Key, e.Kv.ModRevision = mvccpb.Event_DELETE, c.Key, revisionOut(c.ModRevision)
+			e.Type, e.Kv.Key, e.Kv.ModRevision = mvccpb.Event_DELETE, c.Key, etcdRevision(c.ModRevision)
 		} else {
-			keyValue(e.Kv, &c.KeyValue)
+			fillKeyValue(e.Kv, &c.KeyValue)
 		}
 		if previous && c.Previous != nil {
 			e.PrevKv = &mvccpb.KeyValue{}
-			keyValue(e.PrevKv, c.Previous)
+			fillKeyValue(e.PrevKv, c.Previous)
 		}
 		out[i] = e
 	}

@@ -11,6 +11,7 @@ import (
 	"github.com/lockstepdb/lockstep/kv"
 )
 
+// kvService implements etcd's KV service. Its reads are in read.go.
 type kvService struct {
 	pb.UnimplementedKVServer
 	*service
@@ -18,16 +19,16 @@ type kvService struct {
 
 // Put writes a key.
 func (s kvService) Put(ctx context.Context, q *pb.PutRequest) (*pb.PutResponse, error) {
-	if err := checkPut(q); err != nil {
+	if err := validatePut(q); err != nil {
 		return nil, err
 	}
 	if q.Lease < 0 {
 		return nil, rpctypes.ErrGRPCLeaseNotFound
 	}
 	if q.PrevKv {
-		o, r, err := s.one(ctx, putOf(q), proto.Size(q))
+		o, r, err := s.applyOp(ctx, putOf(q), proto.Size(q))
 		if err != nil {
-			return nil, s.refused(ctx, q, err)
+			return nil, s.putError(ctx, q, err)
 		}
 		out := o.put(r)
 		out.Header = s.header(o.after)
@@ -36,16 +37,17 @@ func (s kvService) Put(ctx context.Context, q *pb.PutRequest) (*pb.PutResponse, 
 	reply, err := s.propose(ctx, &kv.Command{Kind: kv.Put, Key: q.Key, Value: q.Value, Lease: uint64(q.Lease), KeepValue: q.IgnoreValue, KeepLease: q.IgnoreLease},
 		len(q.Key)+len(q.Value))
 	if err != nil {
-		return nil, s.refused(ctx, q, err)
+		return nil, s.putError(ctx, q, err)
 	}
-	if reply.Result.Status == kv.ConditionFailed { // the key whose value or lease was to stay does not exist
-		return nil, s.refused(ctx, q, rpctypes.ErrGRPCKeyNotFound)
+	if reply.Result.Status == kv.ConditionFailed { // ignore_value or ignore_lease on an absent key
+		return nil, s.putError(ctx, q, rpctypes.ErrGRPCKeyNotFound)
 	}
 	return &pb.PutResponse{Header: s.header(reply.Result.Revision)}, nil
 }
 
-// refused is why a put was. If neither the key nor the lease exists, etcd reports the lease, and the store the key.
-func (s *service) refused(ctx context.Context, q *pb.PutRequest, err error) error {
+// putError returns etcd's error for a failed put. If neither the key nor the lease exists, etcd
+// reports the missing lease, whereas the store reports the missing key.
+func (s *service) putError(ctx context.Context, q *pb.PutRequest, err error) error {
 	if q.Lease != 0 && Error(err) == rpctypes.ErrGRPCKeyNotFound && s.node.Linearize(ctx) == nil {
 		if _, found := s.node.Machine().Lease(uint64(q.Lease)); !found {
 			return rpctypes.ErrGRPCLeaseNotFound
@@ -56,11 +58,11 @@ func (s *service) refused(ctx context.Context, q *pb.PutRequest, err error) erro
 
 // DeleteRange deletes a key, or all keys of a range.
 func (s kvService) DeleteRange(ctx context.Context, q *pb.DeleteRangeRequest) (*pb.DeleteRangeResponse, error) {
-	if err := checkDelete(q); err != nil {
+	if err := validateDelete(q); err != nil {
 		return nil, err
 	}
 	if q.PrevKv || len(q.RangeEnd) > 0 {
-		o, r, err := s.one(ctx, deleteOf(q), proto.Size(q))
+		o, r, err := s.applyOp(ctx, deleteOf(q), proto.Size(q))
 		if err != nil {
 			return nil, err
 		}
@@ -79,16 +81,19 @@ func (s kvService) DeleteRange(ctx context.Context, q *pb.DeleteRangeRequest) (*
 	return out, nil
 }
 
-// one applies one operation as a transaction, for what a plain command doesn't return.
-func (s kvService) one(ctx context.Context, op kv.Op, bytes int) (*responseBuilder, *kv.OpResponse, error) {
-	o, t, err := s.apply(ctx, &kv.Txn{Then: []kv.Op{op}}, bytes)
+// applyOp applies one operation as a transaction. A plain command cannot return previous values or
+// delete a range.
+func (s kvService) applyOp(ctx context.Context, op kv.Op, bytes int) (*responseBuilder, *kv.OpResponse, error) {
+	o, t, err := s.applyTxn(ctx, &kv.Txn{Then: []kv.Op{op}}, bytes)
 	if err != nil {
 		return nil, nil, err
 	}
 	return o, &t.Ops[0], nil
 }
 
-func (s kvService) apply(ctx context.Context, t *kv.Txn, bytes int) (*responseBuilder, *kv.TxnResponse, error) {
+// applyTxn proposes a transaction. If the reply lacks what the transaction read, applyTxn reads
+// that from the history.
+func (s kvService) applyTxn(ctx context.Context, t *kv.Txn, bytes int) (*responseBuilder, *kv.TxnResponse, error) {
 	reply, err := s.propose(ctx, &kv.Command{Kind: kv.Transaction, Txn: t}, bytes)
 	switch {
 	case err != nil:
@@ -96,21 +101,22 @@ func (s kvService) apply(ctx context.Context, t *kv.Txn, bytes int) (*responseBu
 	case reply.Result.Status == kv.ConditionFailed:
 		return nil, nil, rpctypes.ErrGRPCKeyNotFound
 	}
-	o := &responseBuilder{after: reply.Result.Revision, changes: reply.Result.Changed > 0}
+	o := &responseBuilder{after: reply.Result.Revision, txnChanged: reply.Result.Changed > 0}
 	if reply.Txn != nil && !reply.Txn.ReadsUnavailable {
 		return o, reply.Txn, nil
 	}
-	e := evaluation{service: s.service, ctx: ctx, before: o.after - min(reply.Result.Changed, 1), after: o.after}
+	e := txnEvaluator{service: s.service, ctx: ctx, before: o.after - min(reply.Result.Changed, 1), after: o.after}
 	if s.node.Linearize(ctx) == nil {
-		if response, err := e.txn(t); err == nil {
+		if response, err := e.evaluateTxn(t); err == nil {
 			return o, response, nil
 		}
 	}
-	return nil, nil, errUnanswered // it has taken effect, and any other error would look like a refusal
+	// The transaction has taken effect, and any other error would look like a refusal.
+	return nil, nil, errOutcomeUnknown
 }
 
-// evaluate answers a transaction that writes nothing.
-func (s kvService) evaluate(ctx context.Context, t *kv.Txn, serializable bool, bytes int) (*responseBuilder, *kv.TxnResponse, error) {
+// evaluateReadOnly answers a read-only transaction from the local store, without a log entry.
+func (s kvService) evaluateReadOnly(ctx context.Context, t *kv.Txn, serializable bool, bytes int) (*responseBuilder, *kv.TxnResponse, error) {
 	if err := s.beginRead(ctx, serializable); err != nil {
 		return nil, nil, err
 	}
@@ -122,27 +128,29 @@ func (s kvService) evaluate(ctx context.Context, t *kv.Txn, serializable bool, b
 	if err := t.Validate(&bounds, kv.TxnOperationsLimit); err != nil {
 		return nil, nil, Invalid(err)
 	}
-	e := evaluation{service: s.service, ctx: ctx, before: revision, after: revision}
-	response, err := e.txn(t)
-	if reasonOf(err) == outcome.ReasonCompacted && s.node.Machine().Compacted() > revision { // meanwhile; without a history each write does that
-		return s.apply(ctx, t, bytes)
+	e := txnEvaluator{service: s.service, ctx: ctx, before: revision, after: revision}
+	response, err := e.evaluateTxn(t)
+	// A compaction may have overtaken the evaluation; without a history, every write does. The
+	// transaction then goes through the log.
+	if reasonOf(err) == outcome.ReasonCompacted && s.node.Machine().Compacted() > revision {
+		return s.applyTxn(ctx, t, bytes)
 	}
 	return &responseBuilder{after: revision}, response, err
 }
 
-// Txn applies one of two lists of operations.
+// Txn runs the success or the failure branch of a transaction, depending on its compares.
 func (s kvService) Txn(ctx context.Context, q *pb.TxnRequest) (*pb.TxnResponse, error) {
-	err := checkTxn(q, operationsMax)
+	err := validateTxn(q, operationsMax)
 	if err != nil {
 		return nil, err
 	}
 	var o *responseBuilder
 	var response *kv.TxnResponse
 	t := txnOf(q, s.node.Machine().Compacted())
-	if reads, serializable := readsOnly(q); reads {
-		o, response, err = s.evaluate(ctx, t, serializable, proto.Size(q))
+	if reads, serializable := isReadOnly(q); reads {
+		o, response, err = s.evaluateReadOnly(ctx, t, serializable, proto.Size(q))
 	} else {
-		o, response, err = s.apply(ctx, t, proto.Size(q))
+		o, response, err = s.applyTxn(ctx, t, proto.Size(q))
 	}
 	if err != nil {
 		return nil, err
@@ -152,27 +160,32 @@ func (s kvService) Txn(ctx context.Context, q *pb.TxnRequest) (*pb.TxnResponse, 
 	return out, nil
 }
 
-// Compact makes older revisions unreadable. There is nothing physical to wait for.
+// Compact makes older revisions unreadable. The physical flag is ignored, since there are no files
+// to rewrite.
 //
-// Only a revision that a client has compacted before is refused. That the history's limits have
-// removed it is no error of a client like kube-apiserver, which compacts on a schedule.
+// Compact refuses a revision only if a client has compacted it before. If the history's own limits
+// removed it, that is not the fault of a client such as kube-apiserver, which compacts on a
+// schedule.
 func (s kvService) Compact(ctx context.Context, q *pb.CompactionRequest) (*pb.CompactionResponse, error) {
 	if err := s.node.Linearize(ctx); err != nil {
 		return nil, err
 	}
 	switch floor := s.node.Machine().CompactedByRequest(); {
-	case q.Revision < 0, floor > 0 && q.Revision <= revisionOut(floor): // the store would take a repeated compaction
+	case q.Revision < 0, floor > 0 && q.Revision <= etcdRevision(floor):
+		// The store would accept a repeated compaction, but etcd refuses it.
 		return nil, rpctypes.ErrGRPCCompacted
 	case q.Revision <= 1:
-		return &pb.CompactionResponse{Header: s.now()}, nil
+		return &pb.CompactionResponse{Header: s.currentHeader()}, nil
 	}
 	reply, err := s.propose(ctx, &kv.Command{Kind: kv.Compact, Revision: uint64(q.Revision) - 1}, 0)
 	if reasonOf(err) == outcome.ReasonCompacted {
-		return &pb.CompactionResponse{Header: s.now()}, nil
+		return &pb.CompactionResponse{Header: s.currentHeader()}, nil
 	}
 	if err != nil {
 		return nil, err
 	}
-	_ = s.node.Linearize(ctx) // so that this node has applied it, for which catchUp has no revision to go by; it is done in any case
+	// Wait until this node has applied the compaction. catchUp cannot do that, since a compaction
+	// creates no revision. The compaction is done even if the wait fails.
+	_ = s.node.Linearize(ctx)
 	return &pb.CompactionResponse{Header: s.header(reply.Result.Revision)}, nil
 }

@@ -16,17 +16,19 @@ import (
 	"github.com/lockstepdb/lockstep/kv"
 )
 
+// leaseService implements etcd's Lease service.
 type leaseService struct {
 	pb.UnimplementedLeaseServer
 	*service
 }
 
-// leaseSecondsMin is etcd's own with its default settings: clients ask for less, and are told what they got.
+// leaseSecondsMin is etcd's minimum TTL with its default settings. A client that asks for less gets
+// this TTL, and the response says so.
 const leaseSecondsMin = 2
 
 // LeaseGrant creates a lease.
 func (s leaseService) LeaseGrant(ctx context.Context, q *pb.LeaseGrantRequest) (*pb.LeaseGrantResponse, error) {
-	if q.TTL > 9_000_000_000 { // etcd's bound; a lease of more than kv.LeaseMillisMax gets that
+	if q.TTL > 9_000_000_000 { // etcd's limit; below it, the TTL is capped at kv.LeaseMillisMax
 		return nil, rpctypes.ErrGRPCLeaseTTLTooLarge
 	}
 	if q.ID < 0 {
@@ -37,13 +39,13 @@ func (s leaseService) LeaseGrant(ctx context.Context, q *pb.LeaseGrantRequest) (
 	if err != nil {
 		return nil, err
 	}
-	return &pb.LeaseGrantResponse{Header: s.header(reply.Result.Revision), ID: int64(reply.Result.Lease), TTL: seconds(reply.Result.TTLMillis)}, nil
+	return &pb.LeaseGrantResponse{Header: s.header(reply.Result.Revision), ID: int64(reply.Result.Lease), TTL: ceilSeconds(reply.Result.TTLMillis)}, nil
 }
 
-// seconds rounds up: a lease that has not ended has time left.
-func seconds(millis uint64) int64 { return int64((millis + 999) / 1000) }
+// ceilSeconds rounds up, so that a live lease never reports a TTL of 0, which means expired.
+func ceilSeconds(millis uint64) int64 { return int64((millis + 999) / 1000) }
 
-// LeaseRevoke ends a lease and deletes its keys.
+// LeaseRevoke revokes a lease and deletes its keys.
 func (s leaseService) LeaseRevoke(ctx context.Context, q *pb.LeaseRevokeRequest) (*pb.LeaseRevokeResponse, error) {
 	if q.ID <= 0 {
 		return nil, rpctypes.ErrGRPCLeaseNotFound
@@ -58,20 +60,22 @@ func (s leaseService) LeaseRevoke(ctx context.Context, q *pb.LeaseRevokeRequest)
 	return &pb.LeaseRevokeResponse{Header: s.header(reply.Result.Revision)}, nil
 }
 
-// renewalsMax is how many keep-alives of a stream are in flight. One at a time, a client could renew only as many leases as the disk makes syncs.
+// renewalsMax bounds the keep-alives of one stream that are in flight. If they ran one at a time,
+// each would wait for its own fsync, and a client could renew only few leases.
 const renewalsMax = 256
 
-// renewal is a keep-alive in flight.
+// renewal is a keep-alive in flight. done is closed once response or err is set.
 type renewal struct {
 	done     chan struct{}
 	response *pb.LeaseKeepAliveResponse
 	err      error
 }
 
-// LeaseKeepAlive responds in the order of the requests. A lease that has ended has a TTL of 0.
+// LeaseKeepAlive renews leases, and responds in the order of the requests. A lease that no longer
+// exists has a TTL of 0.
 //
 // If any renewal in flight finds this node unavailable, the stream ends without waiting for earlier
-// ones: clientv3 tries another node only then.
+// renewals, because clientv3 tries another node only when the stream ends.
 func (s leaseService) LeaseKeepAlive(stream grpc.BidiStreamingServer[pb.LeaseKeepAliveRequest, pb.LeaseKeepAliveResponse]) error {
 	ctx, cancel := context.WithCancelCause(stream.Context())
 	defer cancel(nil)
@@ -88,7 +92,7 @@ func (s leaseService) LeaseKeepAlive(stream grpc.BidiStreamingServer[pb.LeaseKee
 				return ended
 			}
 			if <-r.done; r.err != nil {
-				if cause := context.Cause(ctx); unavailable(cause) {
+				if cause := context.Cause(ctx); isUnavailable(cause) {
 					return cause
 				}
 				return r.err
@@ -102,10 +106,10 @@ func (s leaseService) LeaseKeepAlive(stream grpc.BidiStreamingServer[pb.LeaseKee
 	}
 }
 
-// unavailable reports whether an error is about this node, so that another one may do better.
-func unavailable(err error) bool { return status.Code(Error(err)) == codes.Unavailable }
+// isUnavailable reports whether an error concerns only this node, so that another node may succeed.
+func isUnavailable(err error) bool { return status.Code(Error(err)) == codes.Unavailable }
 
-// receiveKeepAlives starts a renewal for each request. cancel ends all that are in flight.
+// receiveKeepAlives starts a renewal for each request. cancel aborts all renewals in flight.
 func (s leaseService) receiveKeepAlives(ctx context.Context, cancel context.CancelCauseFunc,
 	stream pb.Lease_LeaseKeepAliveServer, renewals chan<- *renewal) error {
 	for {
@@ -126,7 +130,7 @@ func (s leaseService) receiveKeepAlives(ctx context.Context, cancel context.Canc
 			return ctx.Err()
 		}
 		go func() {
-			if r.response, r.err = s.Renew(ctx, q.ID); unavailable(r.err) {
+			if r.response, r.err = s.Renew(ctx, q.ID); isUnavailable(r.err) {
 				cancel(r.err)
 			}
 			close(r.done)
@@ -134,47 +138,48 @@ func (s leaseService) receiveKeepAlives(ctx context.Context, cancel context.Canc
 	}
 }
 
-// Renew answers one keep-alive. The simulator calls it without a stream.
+// Renew executes one keep-alive. It is exported for the simulator, which calls it without a stream.
 func (s leaseService) Renew(ctx context.Context, id int64) (*pb.LeaseKeepAliveResponse, error) {
 	if id > 0 {
 		reply, err := s.propose(ctx, &kv.Command{Kind: kv.KeepAlive, Lease: uint64(id)}, 0)
 		switch reason := reasonOf(err); {
-		case err == nil: // with the revision of the renewal: at a later one the lease might have ended
-			return &pb.LeaseKeepAliveResponse{Header: s.header(reply.Result.Revision), ID: id, TTL: seconds(reply.Result.TTLMillis)}, nil
+		case err == nil:
+			// the header has the renewal's revision: at a later one the lease may be gone
+			return &pb.LeaseKeepAliveResponse{Header: s.header(reply.Result.Revision), ID: id, TTL: ceilSeconds(reply.Result.TTLMillis)}, nil
 		case reason == outcome.ReasonOutcomeUnknown:
-			return nil, rpctypes.ErrGRPCTimeout // UNAVAILABLE, since it may be repeated
+			return nil, rpctypes.ErrGRPCTimeout // UNAVAILABLE, since a retry is safe
 		case reason != outcome.ReasonLeaseNotFound:
 			return nil, err
 		}
 	}
 	s.catchUp(ctx)
-	return &pb.LeaseKeepAliveResponse{Header: s.now(), ID: id}, nil
+	return &pb.LeaseKeepAliveResponse{Header: s.currentHeader(), ID: id}, nil
 }
 
-// LeaseTimeToLive says how long a lease has left, and which keys it has.
+// LeaseTimeToLive returns the remaining time of a lease and, on request, its keys.
 func (s leaseService) LeaseTimeToLive(ctx context.Context, q *pb.LeaseTimeToLiveRequest) (*pb.LeaseTimeToLiveResponse, error) {
 	if err := s.node.Linearize(ctx); err != nil {
 		return nil, err
 	}
 	m := s.node.Machine()
 	lease, found := m.Lease(uint64(q.ID))
-	out := &pb.LeaseTimeToLiveResponse{Header: s.now(), ID: q.ID, TTL: -1}
+	out := &pb.LeaseTimeToLiveResponse{Header: s.currentHeader(), ID: q.ID, TTL: -1}
 	if !found {
-		return out, stillServing(m)
+		return out, checkNotReleased(m)
 	}
-	out.TTL, out.GrantedTTL = int64(lease.RemainingMillis/1000), seconds(lease.TTLMillis)
+	out.TTL, out.GrantedTTL = int64(lease.RemainingMillis/1000), ceilSeconds(lease.TTLMillis)
 	if q.Keys {
 		if err := s.node.MayUse(ctx, uint64(q.ID), false); err != nil {
 			return nil, err
 		}
 		out.Keys = m.LeaseKeys(uint64(q.ID), nil, math.MaxInt)
-		for _, key := range out.Keys { // one may have been attached since
+		for _, key := range out.Keys { // a key may have been attached since MayUse
 			if err := s.node.Permit(ctx, &pb.RangeRequest{Key: key}); err != nil {
 				return nil, err
 			}
 		}
 	}
-	return out, stillServing(m)
+	return out, checkNotReleased(m)
 }
 
 // LeaseLeases lists all leases.
@@ -182,16 +187,17 @@ func (s leaseService) LeaseLeases(ctx context.Context, _ *pb.LeaseLeasesRequest)
 	if err := s.node.Linearize(ctx); err != nil {
 		return nil, err
 	}
-	out := &pb.LeaseLeasesResponse{Header: s.now()}
+	out := &pb.LeaseLeasesResponse{Header: s.currentHeader()}
 	m := s.node.Machine()
 	for _, id := range m.LeaseIDs(0, 0) {
 		out.Leases = append(out.Leases, &pb.LeaseStatus{ID: int64(id)})
 	}
-	return out, stillServing(m)
+	return out, checkNotReleased(m)
 }
 
-// stillServing refuses what was read from a machine that has made way for a snapshot: it would report that leases have ended.
-func stillServing(m *kv.Machine) error {
+// checkNotReleased fails if a snapshot has replaced m. A released machine is empty, so what was
+// read from it would wrongly show that leases have expired.
+func checkNotReleased(m *kv.Machine) error {
 	if m.Released() {
 		return rpctypes.ErrGRPCNoLeader
 	}

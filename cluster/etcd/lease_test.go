@@ -14,7 +14,8 @@ import (
 	"github.com/lockstepdb/lockstep/kv"
 )
 
-// attachingNode attaches a key that the caller may not read, just after it has checked the keys of a lease.
+// attachingNode attaches a key that the caller may not read, just after it has checked the keys of
+// a lease.
 type attachingNode struct{ storeNode }
 
 func (attachingNode) Linearize(context.Context) error   { return nil }

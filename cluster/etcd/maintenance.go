@@ -14,23 +14,25 @@ import (
 	"github.com/lockstepdb/lockstep/kv"
 )
 
+// maintenanceService implements etcd's Maintenance service.
 type maintenanceService struct {
 	pb.UnimplementedMaintenanceServer
 	*service
 }
 
-// Version is that of etcd whose API this is. Clients look at it before they use what only later versions have.
+// Version is the release of etcd whose API this package implements. Clients check it before they
+// use newer features.
 const Version = "3.7.4"
 
 const storageVersion = "3.7.0"
 
-func nameOf(id uint64) string { return "node-" + strconv.FormatUint(id, 10) }
+func memberName(id uint64) string { return "node-" + strconv.FormatUint(id, 10) }
 
 // Status describes this node.
 func (s maintenanceService) Status(ctx context.Context, _ *pb.StatusRequest) (*pb.StatusResponse, error) {
 	s.catchUp(ctx)
-	own, size := s.node.Status(), max(1, s.node.Machine().DataBytes()) // clients divide by it
-	out := &pb.StatusResponse{Header: s.now(), Version: Version, StorageVersion: storageVersion, Leader: own.Role.Leader, RaftIndex: own.Commit, RaftTerm: own.Role.Term,
+	own, size := s.node.Status(), max(1, s.node.Machine().DataBytes()) // clients divide by the size
+	out := &pb.StatusResponse{Header: s.currentHeader(), Version: Version, StorageVersion: storageVersion, Leader: own.Role.Leader, RaftIndex: own.Commit, RaftTerm: own.Role.Term,
 		RaftAppliedIndex: own.Applied, DbSize: size, DbSizeInUse: size, DbSizeQuota: own.DataBytesMax, DowngradeInfo: &pb.DowngradeInfo{}}
 	for i := range own.Membership.Members {
 		out.IsLearner = out.IsLearner || own.Membership.Members[i].ID == own.ID && own.Membership.Members[i].Learner
@@ -44,20 +46,22 @@ func (s maintenanceService) Status(ctx context.Context, _ *pb.StatusRequest) (*p
 	return out, nil
 }
 
-// alarms are raised while puts are refused for want of room, and go by themselves.
+// alarms returns NOSPACE while puts are refused because the disk or the data limit is full. Unlike
+// in etcd, the alarm clears by itself.
 func (s *service) alarms() []*pb.AlarmMember {
 	own := s.node.Status()
 	m := s.node.Machine()
-	margin := min(int64(m.ValueBytesMax()), own.DataBytesMax/16) // the limit itself is never reached: the put that would exceed it is refused
+	// The data never reaches the limit itself, since the put that would exceed it is refused.
+	margin := min(int64(m.ValueBytesMax()), own.DataBytesMax/16)
 	if own.DiskLow || own.DataBytesMax > 0 && m.DataBytes()+margin >= own.DataBytesMax {
 		return []*pb.AlarmMember{{MemberID: own.ID, Alarm: pb.AlarmType_NOSPACE}}
 	}
 	return nil
 }
 
-// Alarm lists this node's alarms. There is nothing to disarm.
+// Alarm lists this node's alarms. Disarming succeeds and does nothing.
 func (s maintenanceService) Alarm(_ context.Context, q *pb.AlarmRequest) (*pb.AlarmResponse, error) {
-	out := &pb.AlarmResponse{Header: s.now()}
+	out := &pb.AlarmResponse{Header: s.currentHeader()}
 	switch {
 	case q.Action == pb.AlarmRequest_ACTIVATE:
 		return nil, status.Error(codes.Unimplemented, "etcdserver: Lockstep raises and clears its alarms by itself")
@@ -67,12 +71,12 @@ func (s maintenanceService) Alarm(_ context.Context, q *pb.AlarmRequest) (*pb.Al
 	return out, nil
 }
 
-// Defragment has nothing to do: there is no file with holes.
+// Defragment succeeds and does nothing, since there is no database file to defragment.
 func (s maintenanceService) Defragment(context.Context, *pb.DefragmentRequest) (*pb.DefragmentResponse, error) {
-	return &pb.DefragmentResponse{Header: s.now()}, nil
+	return &pb.DefragmentResponse{Header: s.currentHeader()}, nil
 }
 
-// HashKV is equal on nodes that hold the same keys at a revision.
+// HashKV returns a hash that is equal on all nodes that hold the same keys at a revision.
 func (s maintenanceService) HashKV(ctx context.Context, q *pb.HashKVRequest) (*pb.HashKVResponse, error) {
 	s.catchUp(ctx)
 	if err := s.checkRevision(q.Revision); err != nil {
@@ -81,7 +85,7 @@ func (s maintenanceService) HashKV(ctx context.Context, q *pb.HashKVRequest) (*p
 	m := s.node.Machine()
 	at := m.Revision()
 	switch {
-	case q.Revision > revisionOut(at):
+	case q.Revision > etcdRevision(at):
 		return nil, rpctypes.ErrGRPCFutureRev
 	case q.Revision == 1:
 		at = 0
@@ -92,14 +96,14 @@ func (s maintenanceService) HashKV(ctx context.Context, q *pb.HashKVRequest) (*p
 	if err != nil {
 		return nil, err
 	}
-	out := &pb.HashKVResponse{Header: s.now(), Hash: sum, HashRevision: revisionOut(at), CompactRevision: -1}
+	out := &pb.HashKVResponse{Header: s.currentHeader(), Hash: sum, HashRevision: etcdRevision(at), CompactRevision: -1}
 	if floor := m.Compacted(); floor > 0 {
-		out.CompactRevision = revisionOut(floor)
+		out.CompactRevision = etcdRevision(floor)
 	}
-	return out, stillServing(m)
+	return out, checkNotReleased(m)
 }
 
-// Hash is that of the newest revision.
+// Hash returns the hash of all keys at the newest revision.
 func (s maintenanceService) Hash(ctx context.Context, _ *pb.HashRequest) (*pb.HashResponse, error) {
 	at := s.node.Machine().Revision()
 	sum, err := s.hash(ctx, at)
@@ -109,7 +113,8 @@ func (s maintenanceService) Hash(ctx context.Context, _ *pb.HashRequest) (*pb.Ha
 	return &pb.HashResponse{Header: s.header(at), Hash: sum}, nil
 }
 
-// hash covers all keys at a revision, and not the history, of which nodes may hold more or less at a moment.
+// hash returns a CRC of all keys at a revision. It excludes the history, since nodes may hold
+// different amounts of history at any moment.
 func (s *service) hash(ctx context.Context, revision uint64) (uint32, error) {
 	h := crc32.New(crc32.MakeTable(crc32.Castagnoli))
 	var numbers [48]byte
@@ -125,21 +130,21 @@ func (s *service) hash(ctx context.Context, revision uint64) (uint32, error) {
 	return h.Sum32(), err
 }
 
-// MoveLeader hands leadership to another member.
+// MoveLeader transfers leadership to another voter. As in etcd, only the leader accepts the call.
 func (s maintenanceService) MoveLeader(ctx context.Context, q *pb.MoveLeaderRequest) (*pb.MoveLeaderResponse, error) {
 	own := s.node.Status()
 	if own.Role.Leader != own.ID {
 		return nil, rpctypes.ErrGRPCNotLeader
 	}
 	if q.TargetID == own.ID {
-		return &pb.MoveLeaderResponse{Header: s.now()}, nil
+		return &pb.MoveLeaderResponse{Header: s.currentHeader()}, nil
 	}
 	for _, m := range own.Membership.Members {
 		if m.ID == q.TargetID && !m.Learner {
 			if err := s.node.Transfer(ctx, q.TargetID); err != nil {
 				return nil, err
 			}
-			return &pb.MoveLeaderResponse{Header: s.now()}, nil
+			return &pb.MoveLeaderResponse{Header: s.currentHeader()}, nil
 		}
 	}
 	return nil, rpctypes.ErrGRPCBadLeaderTransferee

@@ -7,23 +7,24 @@ import (
 	"github.com/lockstepdb/lockstep/kv"
 )
 
-// Page is the response of Range, or one of RangeStream. The server's codec encodes it straight from the store's keys: a protobuf message for each key costs
-// several times as much as reading it.
+// Page is the response of Range, or one message of RangeStream. The server's codec encodes it
+// directly from the store's items, because building a protobuf message for each key costs several
+// times as much as reading the key.
 type Page struct {
-	header   *pb.ResponseHeader // nil: none
+	header   *pb.ResponseHeader // may be nil
 	items    []kv.KeyValue
 	count    uint64
 	more     bool
-	streamed bool // it is wrapped in a RangeStreamResponse
-	size     int  // of the RangeResponse; 0: not known yet
+	streamed bool // the encoding is wrapped in a RangeStreamResponse
+	size     int  // cached size of the RangeResponse; 0 until Size is called
 }
 
-// message is the page for a transaction's response.
+// message converts the page to a protobuf message, for use inside a transaction's response.
 func (p *Page) message() *pb.RangeResponse {
 	return &pb.RangeResponse{Header: p.header, Kvs: keyValues(p.items), Count: int64(p.count), More: p.more}
 }
 
-// Size is the length of the encoding.
+// Size returns the length of the encoding.
 func (p *Page) Size() int {
 	if p.size == 0 {
 		if p.header != nil {
@@ -40,7 +41,7 @@ func (p *Page) Size() int {
 	return p.size
 }
 
-// Append appends what protobuf would, byte for byte.
+// Append appends the page's encoding, which is byte for byte what protobuf would produce.
 func (p *Page) Append(b []byte) []byte {
 	if p.streamed {
 		p.Size()
@@ -57,8 +58,8 @@ func (p *Page) Append(b []byte) []byte {
 		item := &p.items[i]
 		b = appendLength(b, 2, sizeItem(item))
 		b = appendBytes(b, 1, item.Key)
-		b = appendNumber(b, 2, uint64(revisionOut(item.CreateRevision)))
-		b = appendNumber(b, 3, uint64(revisionOut(item.ModRevision)))
+		b = appendNumber(b, 2, uint64(etcdRevision(item.CreateRevision)))
+		b = appendNumber(b, 3, uint64(etcdRevision(item.ModRevision)))
 		b = appendNumber(b, 4, item.Version)
 		b = appendBytes(b, 5, item.Value)
 		b = appendNumber(b, 6, item.Lease)
@@ -72,11 +73,12 @@ func sizeHeader(h *pb.ResponseHeader) int {
 }
 
 func sizeItem(item *kv.KeyValue) int {
-	return sizeBytes(item.Key) + sizeNumber(uint64(revisionOut(item.CreateRevision))) + sizeNumber(uint64(revisionOut(item.ModRevision))) +
+	return sizeBytes(item.Key) + sizeNumber(uint64(etcdRevision(item.CreateRevision))) + sizeNumber(uint64(etcdRevision(item.ModRevision))) +
 		sizeNumber(item.Version) + sizeBytes(item.Value) + sizeNumber(item.Lease)
 }
 
-// All fields have numbers below 16, and so a tag of one byte. Zeros and empty strings are left out.
+// All fields have numbers below 16, and therefore a tag of one byte. As in proto3, zeros and empty
+// strings are omitted.
 
 func sizeMessage(length int) int { return 1 + protowire.SizeBytes(length) }
 
@@ -112,7 +114,7 @@ func appendNumber(b []byte, field byte, n uint64) []byte {
 	return protowire.AppendVarint(append(b, field<<3|byte(protowire.VarintType)), n)
 }
 
-// ValueBytes is how many bytes of values a response carries.
+// ValueBytes returns the total size of the values in a response, for metrics.
 func ValueBytes(response any) (n int) {
 	switch r := response.(type) {
 	case *Page:

@@ -15,16 +15,17 @@ import (
 )
 
 const (
-	// streamKeys is how many keys a message of RangeStream has at most, and streamBytes the most that they take.
-	streamKeys  = 4 << 10
-	streamBytes = 512 << 10
-	// unreservedKeysMax is how many keys a request may look up without a reservation: as many as a page of the node's own API has.
+	// streamKeysMax and streamBytesMax bound one message of RangeStream.
+	streamKeysMax  = 4 << 10
+	streamBytesMax = 512 << 10
+	// unreservedKeysMax is how many keys a request may read without reserving memory. It equals the
+	// largest page of Lockstep's own API.
 	unreservedKeysMax = 16 << 10
-	// catchUpTimeout is how long a serializable read waits for a write that this node has acknowledged.
+	// catchUpTimeout bounds how long a serializable read waits in catchUp.
 	catchUpTimeout = time.Second
 )
 
-// kvServiceDesc is etcd's, except that Range returns a Page.
+// kvServiceDesc returns etcd's description of the KV service, changed so that Range returns a Page.
 func kvServiceDesc() *grpc.ServiceDesc {
 	d := pb.KV_ServiceDesc
 	d.Methods = slices.Clone(d.Methods)
@@ -35,7 +36,7 @@ func kvServiceDesc() *grpc.ServiceDesc {
 		if err := receive(q); err != nil {
 			return nil, err
 		}
-		handle := func(ctx context.Context, _ any) (any, error) { return service.(kvService).page(ctx, q) }
+		handle := func(ctx context.Context, _ any) (any, error) { return service.(kvService).serveRange(ctx, q) }
 		if intercept == nil {
 			return handle(ctx, q)
 		}
@@ -44,7 +45,7 @@ func kvServiceDesc() *grpc.ServiceDesc {
 	return &d
 }
 
-// beginRead waits until the store may be read.
+// beginRead waits until the local store is recent enough for a linearizable or a serializable read.
 func (s *service) beginRead(ctx context.Context, serializable bool) error {
 	if serializable {
 		s.catchUp(ctx)
@@ -53,23 +54,26 @@ func (s *service) beginRead(ctx context.Context, serializable bool) error {
 	return s.node.Linearize(ctx)
 }
 
-// catchUp waits until this node has applied the writes that it has acknowledged. A member of etcd responds after it has applied a write, and its clients
-// rely on that. Here a follower passes the leader's response on, a moment earlier.
+// catchUp waits until this node has applied the writes that it has acknowledged. An etcd member
+// responds only after it has applied a write, and clients rely on reading their writes from it. A
+// Lockstep follower relays the leader's response, which may arrive a moment earlier.
 func (s *service) catchUp(ctx context.Context) {
-	acknowledged := s.acknowledged.Load()
+	acknowledged := s.acknowledgedRevision.Load()
 	if s.node.Machine().Revision() >= acknowledged {
 		return
 	}
 	bounded, cancel := context.WithTimeout(ctx, catchUpTimeout)
 	defer cancel()
 	if s.node.Linearize(bounded) != nil && ctx.Err() == nil {
-		s.acknowledged.CompareAndSwap(acknowledged, 0) // it was cut off in that moment, and serializable reads work without a quorum
+		// The node has just lost its quorum. Serializable reads must work without one, so later
+		// ones do not wait for this revision.
+		s.acknowledgedRevision.CompareAndSwap(acknowledged, 0)
 	}
 }
 
-// read reads a range, once there is memory for its keys.
-func (s *service) read(ctx context.Context, r *kv.Range) (kv.RangeResult, error) {
-	keys, err := s.keysAbove(r, unreservedKeysMax)
+// readRange reads a range from the local store, after reserving memory if it has many keys.
+func (s *service) readRange(ctx context.Context, r *kv.Range) (kv.RangeResult, error) {
+	keys, err := s.countKeysAbove(r, unreservedKeysMax)
 	if keys > 0 {
 		err = s.node.ReserveKeys(ctx, keys)
 	}
@@ -79,8 +83,9 @@ func (s *service) read(ctx context.Context, r *kv.Range) (kv.RangeResult, error)
 	return s.node.Range(r)
 }
 
-// keysAbove returns how many keys a range would return if that is above a bound, otherwise 0. A single key never is.
-func (s *service) keysAbove(r *kv.Range, bound int) (int, error) {
+// countKeysAbove returns the number of keys that a range would return if that exceeds bound, and
+// otherwise 0. A single key never counts as exceeding it.
+func (s *service) countKeysAbove(r *kv.Range, bound int) (int, error) {
 	if len(r.End) == 0 || r.CountOnly || r.Limit > 0 && r.Limit <= bound {
 		return 0, nil
 	}
@@ -95,12 +100,12 @@ func (s *service) keysAbove(r *kv.Range, bound int) (int, error) {
 	return keys, nil
 }
 
-// page answers Range.
-func (s kvService) page(ctx context.Context, q *pb.RangeRequest) (*Page, error) {
-	if err := checkRange(q); err != nil {
+// serveRange implements the Range method.
+func (s kvService) serveRange(ctx context.Context, q *pb.RangeRequest) (*Page, error) {
+	if err := validateRange(q); err != nil {
 		return nil, err
 	}
-	result, err := s.lookUp(ctx, q)
+	result, err := s.readRequested(ctx, q)
 	if err != nil {
 		return nil, err
 	}
@@ -109,11 +114,11 @@ func (s kvService) page(ctx context.Context, q *pb.RangeRequest) (*Page, error) 
 	return p, nil
 }
 
-// lookUp reads what a Range selects.
-func (s *service) lookUp(ctx context.Context, q *pb.RangeRequest) (kv.RangeResult, error) {
+// readRequested waits for the consistency that a request asks for, and reads its range.
+func (s *service) readRequested(ctx context.Context, q *pb.RangeRequest) (kv.RangeResult, error) {
 	r := rangeOf(q)
 	if len(r.End) == 0 && q.Revision <= 0 && !r.CountOnly && !r.KeysOnly {
-		if result, ok, err := s.get(ctx, r.Key, q.Serializable); ok || err != nil {
+		if result, ok, err := s.getKey(ctx, r.Key, q.Serializable); ok || err != nil {
 			return result, err
 		}
 	}
@@ -123,29 +128,31 @@ func (s *service) lookUp(ctx context.Context, q *pb.RangeRequest) (kv.RangeResul
 	if err := s.checkRevision(q.Revision); err != nil {
 		return kv.RangeResult{}, err
 	}
-	return s.read(ctx, &r)
+	return s.readRange(ctx, &r)
 }
 
-// get reads the range of one key, which needs no view of the index. ok is false while the node has no state, or has to catchUp.
-func (s *service) get(ctx context.Context, key []byte, serializable bool) (result kv.RangeResult, ok bool, err error) {
+// getKey is the fast path for one key, which needs no view of the ordered index. ok is false if the
+// caller must take the general path: the node has no state, or must catchUp.
+func (s *service) getKey(ctx context.Context, key []byte, serializable bool) (result kv.RangeResult, ok bool, err error) {
 	if !serializable {
 		if err := s.node.LinearizeGet(ctx); err != nil {
 			return result, false, err
 		}
 	}
-	acknowledged, m := s.acknowledged.Load(), s.node.Machine()
+	acknowledged, m := s.acknowledgedRevision.Load(), s.node.Machine()
 	item, revision, found := m.Get(key)
 	if m.Released() || serializable && revision < acknowledged {
 		return result, false, nil
 	}
-	s.acknowledge(revision)
+	s.noteAcknowledged(revision)
 	if result.Revision = revision; found {
 		result.Items, result.Count = []kv.KeyValue{{Key: key, Item: item}}, 1
 	}
 	return result, true, nil
 }
 
-// readHeader has the store's revision, whichever was read.
+// readHeader returns the header of a range response. As in etcd, it has the store's newest revision
+// even if an older one was read.
 func (s *service) readHeader(q *pb.RangeRequest, r *kv.RangeResult) *pb.ResponseHeader {
 	if q.Revision > 0 {
 		return s.header(max(r.Revision, s.node.Machine().Revision()))
@@ -153,7 +160,8 @@ func (s *service) readHeader(q *pb.RangeRequest, r *kv.RangeResult) *pb.Response
 	return s.header(r.Revision)
 }
 
-// checkRevision refuses the revision of the empty store once it is forgotten: the store itself can't be asked for it.
+// checkRevision refuses etcd's revision 1, the empty store, once it is compacted. The store has no
+// number for that revision and cannot refuse it itself.
 func (s *service) checkRevision(asked int64) error {
 	if asked == 1 && s.node.Machine().Compacted() > 0 {
 		return rpctypes.ErrGRPCCompacted
@@ -161,15 +169,16 @@ func (s *service) checkRevision(asked int64) error {
 	return nil
 }
 
-// RangeStream reads keys at one revision, in several messages. The last one has the header and the count.
+// RangeStream reads a range at one revision and sends it in several messages. The last message has
+// the header and the count.
 func (s kvService) RangeStream(q *pb.RangeRequest, stream grpc.ServerStreamingServer[pb.RangeStreamResponse]) error {
 	ctx := stream.Context()
-	switch err := checkRange(q); {
+	switch err := validateRange(q); {
 	case err != nil:
 		return err
 	case q.SortOrder != pb.RangeRequest_NONE && (q.SortTarget != pb.RangeRequest_KEY || q.SortOrder != pb.RangeRequest_ASCEND):
 		return status.Error(codes.Unimplemented, "RangeStream does not support custom sort orders")
-	case filters(q):
+	case hasRevisionFilter(q):
 		return status.Error(codes.Unimplemented, "RangeStream does not support revision filters")
 	}
 	if err := s.node.Permit(ctx, q); err != nil {
@@ -184,14 +193,15 @@ func (s kvService) RangeStream(q *pb.RangeRequest, stream grpc.ServerStreamingSe
 	q.SortTarget = pb.RangeRequest_KEY
 	rest := rangeOf(q)
 	limits := s.node.Machine().Limits()
-	hasHistory := limits.HistoryBytes > 0 && limits.HistoryMillis > 0 // without one all keys are looked up at once
+	// Without a history the revision may vanish between two parts, so all keys are read at once.
+	hasHistory := limits.HistoryBytes > 0 && limits.HistoryMillis > 0
 	last := Page{streamed: true}
 	for {
 		part := rest
-		if hasHistory && (part.Limit == 0 || part.Limit > streamKeys) {
-			part.Limit = streamKeys
+		if hasHistory && (part.Limit == 0 || part.Limit > streamKeysMax) {
+			part.Limit = streamKeysMax
 		}
-		result, err := s.read(ctx, &part)
+		result, err := s.readRange(ctx, &part)
 		if err != nil {
 			return err
 		}
@@ -213,24 +223,25 @@ func (s kvService) RangeStream(q *pb.RangeRequest, stream grpc.ServerStreamingSe
 			}
 			items = items[n:]
 		}
-		rest.Key, rest.Limit = after(result.Items), max(0, rest.Limit-len(result.Items))
+		rest.Key, rest.Limit = nextKey(result.Items), max(0, rest.Limit-len(result.Items))
 	}
 }
 
-// messageLength is how many of the keys go into the next message of RangeStream.
+// messageLength returns how many of the items go into the next message of RangeStream.
 func messageLength(items []kv.KeyValue) int {
 	bytes := 0
 	for i := range items {
-		if bytes += len(items[i].Key) + len(items[i].Value); i == streamKeys || bytes > streamBytes && i > 0 {
+		if bytes += len(items[i].Key) + len(items[i].Value); i == streamKeysMax || bytes > streamBytesMax && i > 0 {
 			return i
 		}
 	}
 	return len(items)
 }
 
-// scan visits a range at a revision, some keys at a time, until visit returns false. Revision 0 is the empty store's here.
+// scan calls visit for each key of a range until it returns false, and reads the keys in parts.
+// Here r.Revision 0 means the empty store, not the newest revision.
 func (s *service) scan(ctx context.Context, r kv.Range, visit func(*kv.KeyValue) bool) error {
-	r.Limit = streamKeys
+	r.Limit = streamKeysMax
 	for r.Revision > 0 {
 		if err := ctx.Err(); err != nil {
 			return status.FromContextError(err).Err()
@@ -247,7 +258,7 @@ func (s *service) scan(ctx context.Context, r kv.Range, visit func(*kv.KeyValue)
 		if !part.More {
 			break
 		}
-		r.Key = after(part.Items)
+		r.Key = nextKey(part.Items)
 	}
 	return nil
 }

@@ -8,7 +8,8 @@ import (
 	"github.com/lockstepdb/lockstep/kv"
 )
 
-// txnOf is a transaction in the store's form. It refers to the same bytes. floor is the oldest readable revision.
+// txnOf converts a transaction to the store's form, sharing its keys and values. floor is the
+// oldest readable revision.
 func txnOf(q *pb.TxnRequest, floor uint64) *kv.Txn {
 	t := &kv.Txn{Compares: make([]kv.Compare, len(q.GetCompare())), Then: opsOf(q.GetSuccess(), floor), Else: opsOf(q.GetFailure(), floor)}
 	for i, c := range q.GetCompare() {
@@ -24,7 +25,9 @@ func opsOf(branch []*pb.RequestOp, floor uint64) []kv.Op {
 		case *pb.RequestOp_RequestRange:
 			r := rangeOf(o.RequestRange)
 			if asked := o.RequestRange.Revision; (asked == 1 || asked < 0) && floor > 1 {
-				r.Revision = 1 // the store has no number for them, and this one is compacted as well
+				// The store has no number for these revisions. Its revision 1 is compacted too, and
+				// causes the same error.
+				r.Revision = 1
 			}
 			ops[i] = kv.Op{Kind: kv.OpRange, Range: &r}
 		case *pb.RequestOp_RequestPut:
@@ -46,7 +49,7 @@ func deleteOf(q *pb.DeleteRangeRequest) kv.Op {
 	return kv.Op{Kind: kv.OpDelete, Key: q.Key, End: q.RangeEnd, PreviousValue: q.PrevKv}
 }
 
-// compareOf holds exactly when etcd's compare does.
+// compareOf returns a compare of the store that holds exactly when etcd's compare does.
 func compareOf(q *pb.Compare) kv.Compare {
 	c := kv.Compare{Key: q.Key, End: q.RangeEnd, Relation: kv.Relation(min(uint32(q.Result), math.MaxUint8))}
 	switch q.Target {
@@ -65,16 +68,18 @@ func compareOf(q *pb.Compare) kv.Compare {
 	case pb.Compare_VALUE:
 		c.Target, c.Value = kv.CompareValue, q.GetValue()
 	default:
-		c.Target = math.MaxUint8 // which the store refuses
+		c.Target = math.MaxUint8 // the store refuses this target
 	}
 	return c
 }
 
-// compareRevision compares with a revision. Here those of an existing key are 2 and above, in the store 1 and above; those of an absent one are 0 in both.
+// compareRevision makes c compare with a revision in etcd's numbering. An existing key has
+// revisions from 2 in etcd and from 1 in the store. An absent key has 0 in both, so no key has
+// etcd's revision 1.
 func compareRevision(c *kv.Compare, revision int64) {
 	switch {
 	case revision == 1 && (c.Relation == kv.Equal || c.Relation == kv.NotEqual):
-		c.Number = never
+		c.Number = impossibleNumber
 	case revision == 1 && c.Relation == kv.Less:
 		c.Number = 1
 	case revision >= 1:
@@ -84,15 +89,16 @@ func compareRevision(c *kv.Compare, revision int64) {
 	}
 }
 
-// never is a number that no key has.
-const never = math.MaxUint64
+// impossibleNumber is a revision, version or lease that no key has.
+const impossibleNumber = math.MaxUint64
 
+// compareNumber makes c compare with a signed number, although the store's numbers are unsigned.
 func compareNumber(c *kv.Compare, number int64) {
 	if number >= 0 {
 		c.Number = uint64(number)
 		return
 	}
-	c.Number = never // everything is above a negative number
+	c.Number = impossibleNumber // all stored numbers are greater than a negative one
 	switch c.Relation {
 	case kv.Greater:
 		c.Relation = kv.NotEqual
@@ -101,21 +107,25 @@ func compareNumber(c *kv.Compare, number int64) {
 	}
 }
 
-// responseBuilder turns responses of the store into etcd's. etcd numbers each response with the revision that its operation saw.
+// responseBuilder converts the store's response to a transaction into etcd's. etcd gives each
+// operation's response the revision that the operation saw: the old one until the first change, and
+// the new one from then on.
 type responseBuilder struct {
-	after   uint64 // the store's revision after the transaction
-	changes bool   // it changed something
-	changed bool   // an operation up to here did
+	after        uint64 // the store's revision after the transaction
+	txnChanged   bool   // the transaction changed a key
+	changedSoFar bool   // an operation converted so far changed a key
 }
 
 func (o *responseBuilder) revision() int64 {
-	if o.changes && !o.changed {
-		return revisionOut(o.after - 1)
+	if o.txnChanged && !o.changedSoFar {
+		return etcdRevision(o.after - 1)
 	}
-	return revisionOut(o.after)
+	return etcdRevision(o.after)
 }
 
-func (o *responseBuilder) header() *pb.ResponseHeader { return &pb.ResponseHeader{Revision: o.revision()} }
+func (o *responseBuilder) header() *pb.ResponseHeader {
+	return &pb.ResponseHeader{Revision: o.revision()}
+}
 
 func (o *responseBuilder) txn(q *pb.TxnRequest, t *kv.TxnResponse) *pb.TxnResponse {
 	branch := q.GetSuccess()
@@ -146,7 +156,7 @@ func (o *responseBuilder) op(q *pb.RequestOp, r *kv.OpResponse) *pb.ResponseOp {
 }
 
 func (o *responseBuilder) put(r *kv.OpResponse) *pb.PutResponse {
-	o.changed = true
+	o.changedSoFar = true
 	out := &pb.PutResponse{Header: o.header()}
 	if len(r.Previous) > 0 {
 		out.PrevKv = keyValues(r.Previous)[0]
@@ -155,6 +165,6 @@ func (o *responseBuilder) put(r *kv.OpResponse) *pb.PutResponse {
 }
 
 func (o *responseBuilder) delete(r *kv.OpResponse) *pb.DeleteRangeResponse {
-	o.changed = o.changed || r.Deleted > 0
+	o.changedSoFar = o.changedSoFar || r.Deleted > 0
 	return &pb.DeleteRangeResponse{Header: o.header(), Deleted: int64(r.Deleted), PrevKvs: keyValues(r.Previous)}
 }

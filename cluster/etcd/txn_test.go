@@ -15,7 +15,8 @@ func holds(c kv.Compare, number uint64) bool {
 	return map[kv.Relation]bool{kv.Equal: number == c.Number, kv.NotEqual: number != c.Number, kv.Less: number < c.Number, kv.Greater: number > c.Number}[c.Relation]
 }
 
-// A compare with a revision holds for the same keys as in etcd, where an existing key's revisions are one higher and an absent one's are 0.
+// A compare with a revision holds for the same keys as in etcd, where an existing key's revisions
+// are one higher and an absent one's are 0.
 func TestComparesWithRevisions(t *testing.T) {
 	for theirs, ours := range map[int64]uint64{0: 0, 2: 1, 3: 2, 4: 3} {
 		for asked := int64(-2); asked < 6; asked++ {

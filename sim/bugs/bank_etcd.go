@@ -16,12 +16,12 @@ func etcdBugs() []Bug {
 		{
 			Name:  "etcd-txn-reads-locally",
 			Title: "a transaction that only reads is evaluated without asking a quorum",
-			Edits: []Edit{{"cluster/etcd/kv.go", `s.evaluate(ctx, t, serializable,`, `s.evaluate(ctx, t, serializable || reads,`}},
+			Edits: []Edit{{"cluster/etcd/kv.go", `s.evaluateReadOnly(ctx, t, serializable,`, `s.evaluateReadOnly(ctx, t, serializable || reads,`}},
 		},
 		{
 			Name:  "etcd-watch-resumes-late",
 			Title: "the start revision of a watch is taken for one of the store, which is one lower",
-			Edits: []Edit{{"cluster/etcd/watch.go", `max(q.StartRevision-1, 1)`, `q.StartRevision`}},
+			Edits: []Edit{{"cluster/etcd/watch_stream.go", `max(q.StartRevision-1, 1)`, `q.StartRevision`}},
 		},
 	}
 }

@@ -1,12 +1,12 @@
 package access
 
-// Credentials are what a caller shows. A token counts before a certificate.
+// Credentials identify a caller. If both are set, the token is used.
 type Credentials struct {
 	Token       string
 	Certificate string // the common name of a verified certificate
 }
 
-// Of is what a caller may do; nil: it is not known.
+// Of returns the grant for credentials, or nil if they are not on the list.
 func (l *List) Of(c Credentials) *Grant {
 	if c.Token != "" {
 		return l.Bearer(c.Token)
@@ -14,21 +14,22 @@ func (l *List) Of(c Credentials) *Grant {
 	return l.Certified(c.Certificate)
 }
 
-// Caller is who uses a stream for long: its grant follows the list. One goroutine uses it at a time.
+// Caller tracks the grant of a long-lived stream across reloads of the list. It is not safe for
+// concurrent use.
 type Caller struct {
 	list        *List
 	credentials Credentials
-	from        *table // that grant was found in
+	table       *table // the version of the list in which grant was looked up
 	grant       *Grant
 }
 
-// NewCaller keeps the credentials of a stream.
+// NewCaller returns a Caller for the credentials of a stream.
 func (l *List) NewCaller(c Credentials) *Caller { return &Caller{list: l, credentials: c} }
 
-// Grant is what the caller may do now; nil: it is not known any more.
+// Grant returns the caller's current grant, or nil if it is not on the current list.
 func (c *Caller) Grant() *Grant {
-	if now := c.list.current.Load(); now != c.from {
-		c.from, c.grant = now, c.list.Of(c.credentials)
+	if now := c.list.current.Load(); now != c.table {
+		c.table, c.grant = now, c.list.Of(c.credentials)
 	}
 	return c.grant
 }

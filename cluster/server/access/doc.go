@@ -1,21 +1,23 @@
-// Package access says who may do what: it reads a list of clients, and finds the caller of a request in it.
+// Package access implements the access list: a YAML file that maps tokens and client certificates
+// to a role and a key prefix.
 //
-// Use Open, and List.Bearer or List.Certified for each request; the Grant that they return judges what the caller may do. Load reads the file
-// again. A stream, which outlives lists, keeps a Caller.
+// Call Open once, and List.Of for each request. The Grant that it returns decides what the caller
+// may do. List.Load reloads the file. A stream may outlive a reload, so it keeps a Caller.
 //
-// # The list
+// # The file
 //
 //   - name: orders                 # for the log
 //     token: sha256:5e88489...     # or certificate: the common name of a client certificate
-//     role: write                  # read, write or admin, each with what those before it may do
-//     prefix: orders/              # keys that do not begin so are refused; without it all keys are allowed
+//     role: write                  # read, write or admin; each includes those before it
+//     prefix: orders/              # other keys are refused; without it all keys are allowed
 //
-// Tokens are 32 random bytes, so that nobody can guess one, however fast the hash is. That is why they are stored under plain SHA-256: a slow
-// hash with salt protects passwords, which people choose, and would cost every request some milliseconds here.
+// Tokens are 32 random bytes, so they cannot be guessed however fast the hash is. That is why the
+// file stores their plain SHA-256. A slow, salted hash protects passwords that people choose, and
+// would add milliseconds to every request.
 //
 // # Guarantees
 //
-//   - Who is not on the list may do nothing.
-//   - A list is taken as a whole or not at all.
-//   - Finding a caller allocates nothing, and its time tells nothing about tokens that others have.
+//   - A caller who is not on the list may do nothing.
+//   - A file is loaded completely or not at all.
+//   - A lookup allocates nothing, and its timing reveals nothing about other callers' tokens.
 package access

@@ -6,9 +6,10 @@ import (
 	"strings"
 )
 
-// Role is what a caller may do. A higher one may do what the lower ones may.
+// Role is a level of permissions. Each role includes the lower ones.
 type Role uint8
 
+// The roles, in ascending order.
 const (
 	Read  Role = iota + 1 // get keys, see the cluster's status and members
 	Write                 // put and delete keys, open and close sessions
@@ -36,20 +37,20 @@ func (r Role) String() string {
 	return "none"
 }
 
-// MarshalText writes a role as UnmarshalText reads it.
+// MarshalText returns the role's name.
 func (r Role) MarshalText() ([]byte, error) { return []byte(r.String()), nil }
 
-// Grant is what one caller may do. It never changes.
+// Grant holds the permissions of one caller. It is immutable.
 type Grant struct {
 	Name   string
 	role   Role
 	prefix []byte
 }
 
-// Allows says whether the caller may do something that needs a role and is not about a key.
+// Allows reports whether the caller has at least the role need, regardless of its prefix.
 func (g *Grant) Allows(need Role) bool { return g.role >= need }
 
-// AllowsKey says whether the caller may do that with a key.
+// AllowsKey reports whether the caller has at least the role need for a key.
 func (g *Grant) AllowsKey(need Role, key []byte) bool {
 	return g.role >= need && bytes.HasPrefix(key, g.prefix)
 }

@@ -14,13 +14,14 @@ import (
 	"go.yaml.in/yaml/v3"
 )
 
-// Bounds of a list.
+// Limits on the file.
 const (
 	fileBytesMax = 4 << 20
 	entriesMax   = 10_000
 )
 
-// List is who may do what. All methods but Load may be called from anywhere.
+// List is an access list that can be reloaded. Its methods are safe for concurrent use, except that
+// calls of Load must not overlap.
 type List struct {
 	file    string
 	current atomic.Pointer[table]
@@ -31,16 +32,18 @@ type List struct {
 	onLoad *func()
 }
 
-// table is one reading of the file. It never changes.
+// table is one parsed version of the file. It is immutable.
 type table struct {
-	tokens       map[selector][]tokenGrant
+	tokens       map[digestPrefix][]tokenGrant
 	certificates map[string]*Grant
 }
 
-// selector is the beginning of a digest. The table is searched by it and the rest compared in constant time: what the search gives away is about
-// the digest of what the caller sent, and not about the tokens.
-type selector [8]byte
+// digestPrefix is the map key for a token's digest. The complete digest is then compared in
+// constant time. The timing of the map lookup depends on the digest of what the caller sent, which
+// reveals nothing about valid tokens.
+type digestPrefix [8]byte
 
+// tokenGrant is the entry of one token.
 type tokenGrant struct {
 	digest digest
 	grant  *Grant
@@ -48,14 +51,16 @@ type tokenGrant struct {
 
 // entry is one caller in the file.
 type entry struct {
-	Name        string    `yaml:"name"`
-	Token       *digest   `yaml:"token"`
-	Certificate string    `yaml:"certificate"`
-	Role        Role      `yaml:"role"`
-	Prefix      yaml.Node `yaml:"prefix"` // a string would be empty both for a field that is not there and for one that was left without a value
+	Name        string  `yaml:"name"`
+	Token       *digest `yaml:"token"`
+	Certificate string  `yaml:"certificate"`
+	Role        Role    `yaml:"role"`
+	// Prefix is a node because a string could not distinguish an absent field from one without a
+	// value.
+	Prefix yaml.Node `yaml:"prefix"`
 }
 
-// prefix is what the caller's keys begin with.
+// prefix returns the prefix of the keys that the caller may use.
 func (e *entry) prefix() (p string, err error) {
 	switch {
 	case e.Prefix.IsZero():
@@ -67,15 +72,15 @@ func (e *entry) prefix() (p string, err error) {
 	return p, err
 }
 
-// Open reads a list.
+// Open loads the access list in a file.
 func Open(file string) (*List, error) {
 	l := &List{file: file}
 	return l, l.Load()
 }
 
-// Load reads the file again. When it fails nothing changes.
+// Load reads the file again. If that fails, the current list stays in effect.
 func (l *List) Load() error {
-	t, err := read(l.file)
+	t, err := readTable(l.file)
 	if err != nil {
 		return fmt.Errorf("%s: %w", l.file, err)
 	}
@@ -88,8 +93,9 @@ func (l *List) Load() error {
 	return nil
 }
 
-// OnLoad has a function called after each later Load, so that what goes on for long can end when its caller may not have it any more.
-func (l *List) OnLoad(review func()) {
+// OnLoad registers a callback that runs after each later successful Load, so that long-lived calls
+// can end when their callers lose permission.
+func (l *List) OnLoad(callback func()) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	earlier := l.onLoad
@@ -97,14 +103,14 @@ func (l *List) OnLoad(review func()) {
 		if earlier != nil {
 			(*earlier)()
 		}
-		review()
+		callback()
 	})
 }
 
-func read(file string) (*table, error) {
+func readTable(file string) (*table, error) {
 	f, err := os.Open(file)
 	if err != nil {
-		return nil, errors.Unwrap(err) // the caller names the file
+		return nil, errors.Unwrap(err) // Load adds the file's name
 	}
 	defer f.Close()
 	text, err := io.ReadAll(io.LimitReader(f, fileBytesMax+1))
@@ -114,17 +120,18 @@ func read(file string) (*table, error) {
 	if err != nil {
 		return nil, err
 	}
-	return parse(text)
+	return parseTable(text)
 }
 
-// Check says what is wrong with the text of a list.
+// Check returns an error if text is not a valid access list.
 func Check(text []byte) error {
-	_, err := parse(text)
+	_, err := parseTable(text)
 	return err
 }
 
-// parse refuses what it does not know: a misspelt prefix would otherwise open all keys.
-func parse(text []byte) (*table, error) {
+// parseTable parses the file. It refuses unknown fields, because a misspelled prefix field would
+// otherwise allow all keys.
+func parseTable(text []byte) (*table, error) {
 	text, err := textfile.Decode(text)
 	if err != nil {
 		return nil, err
@@ -141,7 +148,7 @@ func parse(text []byte) (*table, error) {
 	if len(entries) > entriesMax {
 		return nil, fmt.Errorf("it has %d entries, and %d is the most", len(entries), entriesMax)
 	}
-	t := &table{tokens: map[selector][]tokenGrant{}, certificates: map[string]*Grant{}}
+	t := &table{tokens: map[digestPrefix][]tokenGrant{}, certificates: map[string]*Grant{}}
 	for i := range entries {
 		if err := t.add(&entries[i]); err != nil {
 			return nil, fmt.Errorf("entry %d (%q): %w", i+1, entries[i].Name, err)
@@ -162,10 +169,10 @@ func (t *table) add(e *entry) error {
 		return errors.New("it has no role: one of read, write, admin")
 	case (e.Token == nil) == (e.Certificate == ""):
 		return errors.New("it has either a token or a certificate")
-	case e.Token != nil && t.bearer(*e.Token) != nil, e.Certificate != "" && t.certificates[e.Certificate] != nil:
+	case e.Token != nil && t.lookUpToken(*e.Token) != nil, e.Certificate != "" && t.certificates[e.Certificate] != nil:
 		return errors.New("an earlier entry has the same token or certificate")
 	case e.Token != nil:
-		s := selector(e.Token[:])
+		s := digestPrefix(e.Token[:])
 		t.tokens[s] = append(t.tokens[s], tokenGrant{*e.Token, grant})
 	default:
 		t.certificates[e.Certificate] = grant
@@ -173,8 +180,8 @@ func (t *table) add(e *entry) error {
 	return nil
 }
 
-func (t *table) bearer(d digest) *Grant {
-	for _, known := range t.tokens[selector(d[:])] {
+func (t *table) lookUpToken(d digest) *Grant {
+	for _, known := range t.tokens[digestPrefix(d[:])] {
 		if subtle.ConstantTimeCompare(known.digest[:], d[:]) == 1 {
 			return known.grant
 		}
@@ -182,13 +189,14 @@ func (t *table) bearer(d digest) *Grant {
 	return nil
 }
 
-// Bearer is what the holder of a token may do; nil: nobody knows it.
+// Bearer returns the grant of a token, or nil if it is not on the list.
 func (l *List) Bearer(token string) *Grant {
 	if len(token) > tokenBytesMax {
 		return nil
 	}
-	return l.current.Load().bearer(digestOf(token))
+	return l.current.Load().lookUpToken(digestOf(token))
 }
 
-// Certified is what a client with a verified certificate of the common name may do; nil: it is not on the list.
+// Certified returns the grant for the common name of a verified client certificate, or nil if it is
+// not on the list.
 func (l *List) Certified(name string) *Grant { return l.current.Load().certificates[name] }

@@ -49,7 +49,8 @@ func TestRolesAndPrefixes(t *testing.T) {
 		{Credentials{Certificate: "backup"}, Read, "users/1", true},
 		{Credentials{Certificate: "backup"}, Write, "users/1", false},
 		{Credentials{Certificate: "ops"}, Write, "users/1", true},
-		{Credentials{Certificate: "ops", Token: token}, Admin, "orders/1", false}, // a token counts first
+		// a token counts first
+		{Credentials{Certificate: "ops", Token: token}, Admin, "orders/1", false},
 	} {
 		g := l.Of(test.caller)
 		require.NotNil(t, g)
@@ -98,7 +99,8 @@ func TestListsThatCanNotBeUsed(t *testing.T) {
 	require.Nil(t, open(t, "").Bearer(token), "an empty list lets nobody in")
 }
 
-// What a list says now counts for streams that began under an earlier one; a broken file changes nothing.
+// What a list says now counts for streams that began under an earlier one; a broken file changes
+// nothing.
 func TestLoad(t *testing.T) {
 	l := open(t, orders)
 	c := l.NewCaller(Credentials{Token: token})

@@ -6,8 +6,9 @@ import (
 	"github.com/lockstepdb/lockstep/kv"
 )
 
-// AllowsRange says whether the caller may do that with every key that the range can have, as kv.Range defines it. A range is allowed as a
-// whole or not at all: one that was narrowed would be taken for complete.
+// AllowsRange reports whether the caller has at least the role need for every possible key of a
+// range, as kv.Range defines it. A range is allowed entirely or not at all, because a client would
+// mistake a narrowed result for a complete one.
 func (g *Grant) AllowsRange(need Role, key, end []byte) bool {
 	switch {
 	case len(end) == 0:
@@ -18,8 +19,8 @@ func (g *Grant) AllowsRange(need Role, key, end []byte) bool {
 		return true
 	}
 	last := kv.PrefixEnd(g.prefix)
-	return bytes.HasPrefix(key, g.prefix) && (endless(last) || !endless(end) && bytes.Compare(end, last) <= 0)
+	return bytes.HasPrefix(key, g.prefix) && (isUnbounded(last) || !isUnbounded(end) && bytes.Compare(end, last) <= 0)
 }
 
-// endless says that a range has no end.
-func endless(end []byte) bool { return string(end) == "\x00" }
+// isUnbounded reports whether end is the marker for a range without an upper bound.
+func isUnbounded(end []byte) bool { return string(end) == "\x00" }

@@ -23,10 +23,12 @@ func words(length int, letters ...string) []string {
 	return all
 }
 
-// A range is allowed only if each key that it can have is, and refused only if it can have one that is not, or begins outside.
+// A range is allowed only if each key that it can have is, and refused only if it can have one that
+// is not, or begins outside.
 func TestNoRangeReachesOutsideOfThePrefix(t *testing.T) {
 	bounds := words(2, "\x00", "\x01", "\xff")
-	keys := words(3, "\x00", "\x01", "\x02", "\xfe", "\xff") // so that one lies between any two bounds that leave room
+	// so that one lies between any two bounds that leave room
+	keys := words(3, "\x00", "\x01", "\x02", "\xfe", "\xff")
 	for _, prefix := range bounds {
 		g := &Grant{role: Read, prefix: []byte(prefix)}
 		for _, key := range bounds[1:] {

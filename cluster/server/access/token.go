@@ -10,37 +10,40 @@ import (
 )
 
 const (
-	// tokenMark lets scanners for secrets find tokens that lie where they should not.
-	tokenMark  = "lockstep_"
-	tokenBytes = 32
-	// tokenBytesMax bounds what is hashed for a caller; tokens of another making may be longer than ours.
+	// tokenPrefix lets secret scanners recognize leaked tokens.
+	tokenPrefix = "lockstep_"
+	tokenBytes  = 32
+	// tokenBytesMax bounds the token that is hashed for a request. Tokens from other generators may
+	// be longer than those of NewToken.
 	tokenBytesMax = 256
-	hashMark      = "sha256:"
+	hashPrefix    = "sha256:"
 )
 
-// NewToken draws a token.
+// NewToken returns a new random token.
 func NewToken() string {
 	random := make([]byte, tokenBytes)
 	rand.Read(random) // never fails
-	return tokenMark + base64.RawURLEncoding.EncodeToString(random)
+	return tokenPrefix + base64.RawURLEncoding.EncodeToString(random)
 }
 
-// Hash is the form in which a list holds a token.
+// Hash returns a token's hash in the form that the access list stores.
 func Hash(token string) string {
 	d := digestOf(token)
-	return hashMark + hex.EncodeToString(d[:])
+	return hashPrefix + hex.EncodeToString(d[:])
 }
 
+// digest is the SHA-256 of a token.
 type digest [sha256.Size]byte
 
-// digestOf copies the token to the stack, since a conversion to bytes would allocate.
+// digestOf hashes a token. It copies the token to the stack, since converting it to bytes would
+// allocate.
 func digestOf(token string) digest {
 	var b [tokenBytesMax]byte
 	return sha256.Sum256(b[:copy(b[:], token)])
 }
 
 func (d *digest) UnmarshalText(text []byte) error {
-	digits, marked := strings.CutPrefix(string(text), hashMark)
+	digits, marked := strings.CutPrefix(string(text), hashPrefix)
 	b, err := hex.DecodeString(digits)
 	if !marked || err != nil || len(b) != len(d) {
 		return errors.New("a token is written as sha256: and 64 hexadecimal digits; `lockstep token` prints both it and its hash")

@@ -37,7 +37,8 @@ func TestPageInABrowser(t *testing.T) {
 	}
 }
 
-// A page that renews itself leaves its reader in place, says when the node is gone, and goes on when it is back.
+// A page that renews itself leaves its reader in place, says when the node is gone, and goes on
+// when it is back.
 func TestAPageRenewsItself(t *testing.T) {
 	b := pagetest.Start(t)
 	r, h := example()
@@ -75,7 +76,8 @@ func TestAPageRenewsItself(t *testing.T) {
 	b.Forgive("503")
 }
 
-// Without scripts the browser loads the page anew. It would not behind a link to a section, were the address not said.
+// Without scripts the browser loads the page anew. It would not behind a link to a section, were
+// the address not said.
 func TestAPageIsLoadedAnewWithoutScripts(t *testing.T) {
 	b := pagetest.Start(t)
 	r, h := example()

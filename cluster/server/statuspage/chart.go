@@ -9,62 +9,63 @@ import (
 	"github.com/lockstepdb/lockstep/internal/lib/human"
 )
 
-// A chart has these units. The page stretches it.
+// The size of a chart in SVG units. The page stretches it to fit.
 const (
 	chartWidth  = 600
 	chartHeight = 100
-	chartMargin = 3 // above and below, so that no line is cut in half
+	chartMargin = 3 // at the top and the bottom, so that no line is clipped
 )
 
-// sparkline is a chart whose labels are not part of the picture, which is stretched.
+// sparkline is one chart. Its labels are outside the SVG, so that stretching does not distort them.
 type sparkline struct {
 	Name        string
-	Top, Bottom string // ends of the scale; empty if there is nothing to show
+	Top, Bottom string // labels of the y axis; empty without data
 	Curves      []curve
-	Marks       []mark
+	Marks       []electionMark
 }
 
+// curve is one line of a chart, with its newest value as text.
 type curve struct {
 	Name, Class string
 	Newest      string
 	Path        string
 }
 
-// mark is an election.
-type mark struct {
+// electionMark is the vertical line for an election.
+type electionMark struct {
 	X    int
 	Text string
 }
 
-// series is how a figure is taken from samples. One that is not a number is a gap.
+// series extracts the values of one curve from samples. NaN makes a gap in the curve.
 type series struct {
 	name, class string
 	value       func(*Sample) float64
 }
 
-// scale places values between 0 and 1 and writes them.
+// scale is a y axis: it maps values to the interval from 0 to 1, and formats them.
 type scale struct {
-	place func(v, low, high float64) float64
-	label func(v float64) string
-	// widen makes room where all values are alike.
+	normalize func(v, low, high float64) float64
+	label     func(v float64) string
+	// widen adjusts the range of the values, so that the axis has a height even if all are equal.
 	widen func(low, high float64) (float64, float64)
 }
 
 var (
-	rates = scale{
-		place: func(v, _, high float64) float64 { return v / high },
-		label: func(v float64) string { return human.Thousands(int64(math.Round(v))) + "/s" },
-		widen: func(_, high float64) (float64, float64) { return 0, max(high, 1) },
+	rateScale = scale{
+		normalize: func(v, _, high float64) float64 { return v / high },
+		label:     func(v float64) string { return human.Thousands(int64(math.Round(v))) + "/s" },
+		widen:     func(_, high float64) (float64, float64) { return 0, max(high, 1) },
 	}
-	// latencies are logarithmic: one slow moment would else press the others to the ground.
-	latencies = scale{
-		place: func(v, low, high float64) float64 { return math.Log(v/low) / math.Log(high/low) },
-		label: func(v float64) string { return human.Span(time.Duration(v)) },
-		widen: func(low, high float64) (float64, float64) { return low, max(high, 4*low) },
+	// latencyScale is logarithmic, since one spike would otherwise flatten the rest of the curve.
+	latencyScale = scale{
+		normalize: func(v, low, high float64) float64 { return math.Log(v/low) / math.Log(high/low) },
+		label:     func(v float64) string { return human.Span(time.Duration(v)) },
+		widen:     func(low, high float64) (float64, float64) { return low, max(high, 4*low) },
 	}
 )
 
-// windowMin is the least time that charts show, and samplesMax samples the most.
+// windowMin is the shortest time span that the charts show. samplesMax limits the longest.
 const windowMin = time.Minute
 
 // plot draws samples over time.
@@ -72,7 +73,7 @@ type plot struct {
 	now     time.Time
 	window  time.Duration
 	samples []Sample
-	marks   []mark
+	marks   []electionMark
 }
 
 func newPlot(now time.Time, samples []Sample, elections []Election) *plot {
@@ -82,7 +83,7 @@ func newPlot(now time.Time, samples []Sample, elections []Election) *plot {
 	}
 	for _, e := range elections {
 		if now.Sub(e.At) <= p.window {
-			p.marks = append(p.marks, mark{int(math.Round(p.x(e.At))), fmt.Sprintf("node %d led from term %d on", e.Leader, e.Term)})
+			p.marks = append(p.marks, electionMark{int(math.Round(p.x(e.At))), fmt.Sprintf("node %d led from term %d on", e.Leader, e.Term)})
 		}
 	}
 	return p
@@ -94,27 +95,27 @@ func (p *plot) x(at time.Time) float64 {
 
 func (p *plot) charts() []sparkline {
 	return []sparkline{
-		p.draw("Operations of this node's clients", rates,
+		p.draw("Operations of this node's clients", rateScale,
 			series{"reads", "read", func(s *Sample) float64 { return s.Reads }}, series{"writes", "write", func(s *Sample) float64 { return s.Writes }}),
-		p.latency("Latency of reads", "read", func(s *Sample) Latency { return s.ReadLatency }),
-		p.latency("Latency of writes", "write", func(s *Sample) Latency { return s.WriteLatency }),
-		p.draw("Writes applied, of all clients", rates, series{"applied", "write", func(s *Sample) float64 { return s.Applied }}),
+		p.drawLatency("Latency of reads", "read", func(s *Sample) Latency { return s.ReadLatency }),
+		p.drawLatency("Latency of writes", "write", func(s *Sample) Latency { return s.WriteLatency }),
+		p.draw("Writes applied, of all clients", rateScale, series{"applied", "write", func(s *Sample) float64 { return s.Applied }}),
 	}
 }
 
-func (p *plot) latency(name, class string, of func(*Sample) Latency) sparkline {
+func (p *plot) drawLatency(name, class string, of func(*Sample) Latency) sparkline {
 	known := func(d time.Duration) float64 {
 		if d == 0 {
 			return math.NaN()
 		}
 		return float64(d)
 	}
-	return p.draw(name, latencies,
+	return p.draw(name, latencyScale,
 		series{"p99", class, func(s *Sample) float64 { return known(of(s).Most) }},
 		series{"p50", class + " half", func(s *Sample) float64 { return known(of(s).Half) }})
 }
 
-func (p *plot) draw(name string, how scale, all ...series) sparkline {
+func (p *plot) draw(name string, axis scale, all ...series) sparkline {
 	c := sparkline{Name: name, Marks: p.marks}
 	low, high := math.Inf(1), math.Inf(-1)
 	for i := range p.samples {
@@ -125,26 +126,27 @@ func (p *plot) draw(name string, how scale, all ...series) sparkline {
 		}
 	}
 	if low <= high {
-		low, high = how.widen(low, high)
-		c.Top, c.Bottom = how.label(high), how.label(low)
+		low, high = axis.widen(low, high)
+		c.Top, c.Bottom = axis.label(high), axis.label(low)
 	}
 	for _, s := range all {
-		c.Curves = append(c.Curves, p.curve(s, how, low, high))
+		c.Curves = append(c.Curves, p.drawCurve(s, axis, low, high))
 	}
 	return c
 }
 
-// curve draws a figure.
-func (p *plot) curve(s series, how scale, low, high float64) curve {
+// drawCurve draws one series on an axis from low to high.
+func (p *plot) drawCurve(s series, axis scale, low, high float64) curve {
 	c := curve{Name: s.name, Class: s.class, Newest: "–"}
 	var points []chart.Point
 	for i := range p.samples {
 		v := s.value(&p.samples[i])
 		c.Newest = "–"
 		if !math.IsNaN(v) {
-			c.Newest = how.label(v)
+			c.Newest = axis.label(v)
 		}
-		y := chartMargin + (chartHeight-2*chartMargin)*(1-how.place(v, low, high)) // not a number if v is none
+		// NaN if v is NaN
+		y := chartMargin + (chartHeight-2*chartMargin)*(1-axis.normalize(v, low, high))
 		points = append(points, chart.Point{X: p.x(p.samples[i].At), Y: y})
 	}
 	c.Path = chart.Path(points, "h0")

@@ -9,47 +9,49 @@ import (
 	dto "github.com/prometheus/client_model/go"
 )
 
-// Distribution counts operations by the seconds that they took at most. It is read from Prometheus' native histograms, which the servers
-// keep anyway: their classes are a tenth apart, and nothing is counted twice on the way of a request.
+// Distribution is a latency histogram: it maps the upper bound of each bucket, in seconds, to a
+// count. It is read from the Prometheus native histograms that the server keeps anyway, so a
+// request is not measured twice. Their buckets grow by about 10%.
 type Distribution map[float64]uint64
 
-// Include adds what a histogram has counted.
+// Include adds the counts of a native histogram.
 func (d Distribution) Include(h *dto.Histogram) {
-	d.count(0, h.GetZeroCount())
-	class, n, at := int32(0), int64(0), 0
+	d.add(0, h.GetZeroCount())
+	bucket, n, at := int32(0), int64(0), 0
 	for _, span := range h.GetPositiveSpan() {
-		class += span.GetOffset()
+		bucket += span.GetOffset()
 		for range span.GetLength() {
-			n += h.GetPositiveDelta()[at] // each class is told by its distance to the one before
-			d.count(math.Exp2(math.Ldexp(float64(class), -int(h.GetSchema()))), uint64(n))
-			class++
+			n += h.GetPositiveDelta()[at] // counts are encoded as deltas to the previous bucket
+			d.add(math.Exp2(math.Ldexp(float64(bucket), -int(h.GetSchema()))), uint64(n))
+			bucket++
 			at++
 		}
 	}
 }
 
-func (d Distribution) count(most float64, n uint64) {
+func (d Distribution) add(upperBound float64, n uint64) {
 	if n > 0 {
-		d[most] += n
+		d[upperBound] += n
 	}
 }
 
-// Since is what was added to an earlier state. ok is false if that can't be told, because a histogram began anew, or with wider classes,
-// as they do when they would grow too large.
+// Since returns the counts that were added after an earlier state. ok is false if they cannot be
+// computed, because a histogram was reset or its buckets were widened. Prometheus does both when a
+// histogram would grow too large.
 func (d Distribution) Since(before Distribution) (added Distribution, ok bool) {
 	added = Distribution{}
-	for most := range before {
-		if d[most] < before[most] {
+	for upperBound := range before {
+		if d[upperBound] < before[upperBound] {
 			return nil, false
 		}
 	}
-	for most, n := range d {
-		added.count(most, n-before[most])
+	for upperBound, n := range d {
+		added.add(upperBound, n-before[upperBound])
 	}
 	return added, true
 }
 
-// Count is how many operations there are.
+// Count returns the total number of operations.
 func (d Distribution) Count() (n uint64) {
 	for _, one := range d {
 		n += one
@@ -57,14 +59,14 @@ func (d Distribution) Count() (n uint64) {
 	return n
 }
 
-// Latency summarizes them.
+// Latency returns the median and the 99th percentile.
 func (d Distribution) Latency() Latency { return Latency{Half: d.quantile(.5), Most: d.quantile(.99)} }
 
 func (d Distribution) quantile(share float64) time.Duration {
 	left := int64(math.Ceil(share * float64(d.Count())))
-	for _, most := range slices.Sorted(maps.Keys(d)) {
-		if left -= int64(d[most]); left <= 0 {
-			return time.Duration(most * float64(time.Second))
+	for _, upperBound := range slices.Sorted(maps.Keys(d)) {
+		if left -= int64(d[upperBound]); left <= 0 {
+			return time.Duration(upperBound * float64(time.Second))
 		}
 	}
 	return 0

@@ -1,8 +1,11 @@
-// Package statuspage is what a node shows of itself and its cluster to a person with a browser: one page of HTML that loads nothing and
-// runs no script, so that it also works where a node is all that can be reached.
+// Package statuspage renders the status page of a node's admin address. The page is one HTML
+// document that loads no other resources and works without scripts, so that it is usable where only
+// the node is reachable.
 //
-// A History remembers what a status alone does not tell: rates, latencies, elections, and when each peer was last heard. Whoever serves
-// the page feeds it: Look often, Add a Sample now and then, LeaderChanged as it happens. Write makes the page from a Reading.
+// Write renders the page from a Reading, which is the node's current state, and a History. The
+// History keeps rates, latencies, elections, and when each peer last responded. The server feeds it
+// by calling Look every LookInterval, Add every SampleInterval, and LeaderChanged on each change.
 //
-// A node tells only what it knows. How far the others are is known to the leader alone, and the page of a follower says so.
+// A node shows only what it knows. Only the leader knows the progress of the other members, and a
+// follower's page says so.
 package statuspage

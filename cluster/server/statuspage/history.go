@@ -8,102 +8,107 @@ import (
 )
 
 const (
-	// SampleInterval is how often a Sample is to be added.
+	// SampleInterval is how often the server should call Add.
 	SampleInterval = 2 * time.Second
-	// LookInterval is how often Look is to be called. Raft forgets at each election timeout who answered, and knows again a heartbeat
-	// later: a single look would call a healthy peer silent now and then.
+	// LookInterval is how often the server should call Look. At each election timeout Raft clears
+	// which peers were recently active, and learns it again with the next heartbeat. A single
+	// observation could therefore show a healthy peer as silent.
 	LookInterval = 200 * time.Millisecond
 
 	samplesMax   = 300 // ten minutes
 	electionsMax = 12
-	// silentAfter is how long a peer may be unheard before the page says so.
+	// silentAfter is how long a peer must be unresponsive before the page reports it.
 	silentAfter = 2 * time.Second
 )
 
-// Sample is what happened since the one before it.
+// Sample describes the load since the previous sample.
 type Sample struct {
 	At time.Time
-	// Reads and Writes are operations a second that this node answered to its clients.
+	// Reads and Writes are the operations per second that this node answered for its own clients.
 	Reads, Writes float64
-	// Applied are the writes a second that changed the store, whichever node their clients asked.
+	// Applied is the number of writes per second that changed the store, from the clients of all
+	// nodes.
 	Applied                   float64
 	ReadLatency, WriteLatency Latency
 }
 
-// Latency of operations; zeros if there were none.
-type Latency struct{ Half, Most time.Duration } // p50, p99
+// Latency summarizes the durations of operations. It is zero if there were none.
+type Latency struct{ Half, Most time.Duration } // the median and the 99th percentile
 
-// Election is a leader that this node saw elected.
+// Election is a change of leader that this node observed.
 type Election struct {
 	At           time.Time
 	Term, Leader uint64
-	Vote         time.Duration // from giving up the last leader to knowing this one; 0: it was handed over, or is the first one
+	// Vote is the time from losing the previous leader to learning of this one. It is 0 after a
+	// leader transfer, and for the first leader.
+	Vote time.Duration
 }
 
-// History is what a node remembers of itself, in bounded memory. Its methods may be called by many goroutines.
+// History holds the recent past of a node in bounded memory. It is safe for concurrent use.
 type History struct {
-	mu        sync.Mutex
-	samples   ring[Sample]
-	elections ring[Election]
-	lost      time.Time            // when the last leader was; zero while there is one, and before the first
-	heard     map[uint64]time.Time // of a leader: when each peer was last known to answer
+	mu           sync.Mutex
+	samples      ring[Sample]
+	elections    ring[Election]
+	leaderLostAt time.Time            // zero while a leader is known, and before the first one
+	lastHeard    map[uint64]time.Time // on a leader: when each peer was last seen active
 }
 
-// NewHistory returns an empty one.
+// NewHistory returns an empty History.
 func NewHistory() *History {
 	return &History{samples: newRing[Sample](samplesMax), elections: newRing[Election](electionsMax)}
 }
 
-// Add remembers a sample.
+// Add records a sample.
 func (h *History) Add(s Sample) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	h.samples.add(s)
 }
 
-// LeaderChanged remembers who leads from now on; leader 0: nobody, as far as this node knows.
+// LeaderChanged records a new leader, or with leader 0 that this node knows none.
 func (h *History) LeaderChanged(now time.Time, term, leader uint64) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	if leader == 0 {
-		h.lost = now
+		h.leaderLostAt = now
 		return
 	}
 	e := Election{At: now, Term: term, Leader: leader}
-	if !h.lost.IsZero() {
-		e.Vote = now.Sub(h.lost)
+	if !h.leaderLostAt.IsZero() {
+		e.Vote = now.Sub(h.leaderLostAt)
 	}
-	h.lost = time.Time{}
+	h.leaderLostAt = time.Time{}
 	h.elections.add(e)
 }
 
-// Look notes which peers answer. One that is new counts as heard.
+// Look records which peers are active. A new peer counts as active.
 func (h *History) Look(now time.Time, peers []cluster.PeerStatus) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	heard := make(map[uint64]time.Time, len(peers))
 	for i := range peers {
 		p := &peers[i]
-		at, known := h.heard[p.ID]
+		at, known := h.lastHeard[p.ID]
 		if p.RecentActive || !known {
 			at = now
 		}
 		heard[p.ID] = at
 	}
-	h.heard = heard
+	h.lastHeard = heard
 }
 
-// silence is how long a peer has not answered; 0 if it does.
+// silence returns how long a peer has been unresponsive, or 0 if that is less than silentAfter.
 func (h *History) silence(now time.Time, peer uint64) time.Duration {
 	h.mu.Lock()
 	defer h.mu.Unlock()
-	if at, known := h.heard[peer]; known && now.Sub(at) >= silentAfter {
+	if at, known := h.lastHeard[peer]; known && now.Sub(at) >= silentAfter {
 		return now.Sub(at)
 	}
 	return 0
 }
 
-func (h *History) remembered() ([]Sample, []Election) {
+// snapshot returns copies of the samples and elections, oldest first.
+func (h *History) snapshot() ([]Sample, []Election) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	return h.samples.list(), h.elections.list()

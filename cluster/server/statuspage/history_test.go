@@ -18,7 +18,7 @@ func TestAHistoryIsBounded(t *testing.T) {
 		h.Add(Sample{At: at(float64(i))})
 		h.LeaderChanged(at(float64(i)), uint64(i), 1)
 	}
-	samples, elections := h.remembered()
+	samples, elections := h.snapshot()
 	require.Len(t, samples, samplesMax)
 	require.Len(t, elections, electionsMax)
 	for i, s := range samples {
@@ -33,7 +33,7 @@ func TestElectionsTellHowLongTheVoteTook(t *testing.T) {
 	h.LeaderChanged(at(10), 2, 0)
 	h.LeaderChanged(at(10.5), 3, 2)
 	h.LeaderChanged(at(20), 4, 3) // handed over
-	_, elections := h.remembered()
+	_, elections := h.snapshot()
 	require.Equal(t, []Election{{at(0), 2, 1, 0}, {at(10.5), 3, 2, 500 * time.Millisecond}, {at(20), 4, 3, 0}}, elections)
 }
 
@@ -57,5 +57,5 @@ func TestSilence(t *testing.T) {
 	require.Zero(t, h.silence(at(4), 3))
 	look(5) // it leads no more
 	require.Zero(t, h.silence(at(9), 2))
-	require.Empty(t, h.heard)
+	require.Empty(t, h.lastHeard)
 }

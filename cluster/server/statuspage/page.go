@@ -11,40 +11,40 @@ import (
 	"github.com/lockstepdb/lockstep/internal/lib/page"
 )
 
-// Reading is what a node knows of itself when it is asked.
+// Reading is the state of a node at the time of a request for its page.
 type Reading struct {
 	Now, Began       time.Time
 	Cluster, Version string
 	Status           cluster.Status
-	// Unready says why the node is not ready; empty: it is.
+	// Unready is the reason why the node is not ready, or empty if it is ready.
 	Unready   string
 	Keys      int
 	DataBytes int64
 	Leases    int // in the store
 	Watches   int // of this node's clients
-	// HistoryBytes and HistoryAge say what the history holds, and HistoryAdvice how it gets the
-	// default limits, if it has others.
+	// HistoryBytes and HistoryAge describe the store's MVCC history. HistoryAdvice tells an
+	// operator how to get the default limits on it, if the cluster has others.
 	HistoryBytes    int64
 	HistoryAge      time.Duration
 	HistoryAdvice   string
-	HistoryComplete bool // no revision has left it yet
-	// Pages are the admin addresses of nodes, as host:port, as far as they are known.
+	HistoryComplete bool // no revision has been compacted yet
+	// Pages has the known admin addresses of nodes, as host:port.
 	Pages map[uint64]string
-	// Settings are those in effect. What must stay secret is not among them.
+	// Settings are the settings in effect, without secrets.
 	Settings []Setting
 	// ConfigWarnings are sentences about settings that an operator should change.
 	ConfigWarnings []string
-	// Still keeps the page as it is. Otherwise the browser asks again every few seconds.
+	// Still turns off the automatic refresh of the page.
 	Still bool
 }
 
 // Setting is one of the node's settings, as text.
 type Setting struct {
 	Key, Value string
-	From       string // where it was set; empty for a default
+	From       string // the source of the value; empty for a default
 }
 
-// refreshSeconds is how often an open page is asked for again.
+// refreshSeconds is how often a browser refreshes an open page.
 const refreshSeconds = 5
 
 var (
@@ -59,34 +59,36 @@ var (
 	pages = page.New(page.Source{HTML: pageHTML, Style: page.Document + pageCSS, Scripts: scripts, Parts: []string{"renew"}, AsksItself: true})
 )
 
-// view is what the template shows.
+// view is the data of the page's template.
 type view struct {
 	*Reading
 	verdict
-	Refresh   int // seconds; 0: never
+	Refresh   int // in seconds; 0 turns refreshing off
 	Facts     []fact
-	Nodes     []row
-	Leader    string // address of the leader's page, if this node does not lead and knows it
+	Nodes     []memberRow
+	Leader    string // on a follower: the leader's admin address, if known
 	Leads     bool
 	Charts    []sparkline
-	Since     string // how far the charts go back
-	Elections []election
-	Groups    []group
+	Since     string // the time span of the charts
+	Elections []electionView
+	Groups    []settingGroup
 }
 
+// fact is a labeled value at the top of the page.
 type fact struct{ Name, Value string }
 
-type election struct {
+// electionView is a row of the table of leaders.
+type electionView struct {
 	At, Ago, Vote string
 	Term, Leader  uint64
 }
 
-// Write makes the page.
+// Write renders the page.
 func Write(w io.Writer, r Reading, h *History) error {
-	samples, elections := h.remembered()
-	v := view{Reading: &r, Facts: r.facts(), Leads: r.leads(), Groups: groups(r.Settings)}
-	v.Nodes = r.rows(h)
-	v.verdict = r.judge(v.Nodes)
+	samples, elections := h.snapshot()
+	v := view{Reading: &r, Facts: r.facts(), Leads: r.isLeader(), Groups: groupSettings(r.Settings)}
+	v.Nodes = r.memberRows(h)
+	v.verdict = r.summarize(v.Nodes)
 	if !r.Still {
 		v.Refresh = refreshSeconds
 	}
@@ -94,14 +96,14 @@ func Write(w io.Writer, r Reading, h *History) error {
 		v.Leader = r.Pages[r.Status.Role.Leader]
 	}
 	p := newPlot(r.Now, samples, elections)
-	v.Charts, v.Since = p.charts(), ago(p.window)
+	v.Charts, v.Since = p.charts(), formatAge(p.window)
 	for i := len(elections) - 1; i >= 0; i-- {
-		v.Elections = append(v.Elections, elections[i].row(r.Now))
+		v.Elections = append(v.Elections, elections[i].view(r.Now))
 	}
 	return pages.Write(w, v)
 }
 
-func (r *Reading) leads() bool { return r.Status.Role.State == cluster.Leader }
+func (r *Reading) isLeader() bool { return r.Status.Role.State == cluster.Leader }
 
 func (r *Reading) facts() []fact {
 	s := &r.Status
@@ -110,25 +112,25 @@ func (r *Reading) facts() []fact {
 		{"committed", human.Thousands(s.Commit)},
 		{"waiting writes, reads", human.Thousands(s.Pending) + ", " + human.Thousands(s.Reads)},
 		{"keys", human.Thousands(r.Keys)},
-		{"data", fmt.Sprintf("%s of %s", size(r.DataBytes), size(s.DataBytesMax))},
-		{"history", r.history()},
+		{"data", fmt.Sprintf("%s of %s", formatBytes(r.DataBytes), formatBytes(s.DataBytesMax))},
+		{"history", r.describeHistory()},
 		{"leases", human.Thousands(r.Leases)},
 		{"watches here", human.Thousands(r.Watches)},
-		{"up for", ago(r.Now.Sub(r.Began))},
+		{"up for", formatAge(r.Now.Sub(r.Began))},
 		{"version", r.Version},
 	}
 }
 
-func (e *Election) row(now time.Time) election {
-	out := election{At: e.At.Format("2006-01-02 15:04:05"), Ago: ago(now.Sub(e.At)), Term: e.Term, Leader: e.Leader}
+func (e *Election) view(now time.Time) electionView {
+	out := electionView{At: e.At.Format("2006-01-02 15:04:05"), Ago: formatAge(now.Sub(e.At)), Term: e.Term, Leader: e.Leader}
 	if e.Vote > 0 {
 		out.Vote = human.Span(e.Vote)
 	}
 	return out
 }
 
-// ago writes a length of time for people, by one unit of which there are at least two.
-func ago(d time.Duration) string {
+// formatAge formats a duration in the largest unit of which it has at least two.
+func formatAge(d time.Duration) string {
 	for _, u := range []struct {
 		one  time.Duration
 		name string
@@ -140,8 +142,8 @@ func ago(d time.Duration) string {
 	return fmt.Sprintf("%d s", max(0, d)/time.Second)
 }
 
-// size writes bytes with three digits.
-func size(n int64) string {
+// formatBytes formats a size with three significant digits.
+func formatBytes(n int64) string {
 	unit, names := float64(n), []string{"B", "KiB", "MiB", "GiB", "TiB"}
 	for unit >= 1000 && len(names) > 1 {
 		unit, names = unit/1024, names[1:]
@@ -149,10 +151,10 @@ func size(n int64) string {
 	return fmt.Sprintf("%.3g %s", unit, names[0])
 }
 
-// history says how far back the store can be read.
-func (r *Reading) history() string {
+// describeHistory returns the age and size of the store's MVCC history.
+func (r *Reading) describeHistory() string {
 	if r.HistoryComplete {
-		return "all, " + size(r.HistoryBytes)
+		return "all, " + formatBytes(r.HistoryBytes)
 	}
-	return fmt.Sprintf("%d min, %s", r.HistoryAge/time.Minute, size(r.HistoryBytes))
+	return fmt.Sprintf("%d min, %s", r.HistoryAge/time.Minute, formatBytes(r.HistoryBytes))
 }

@@ -13,7 +13,8 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// example is the reading of a leader of three, and a history with load, an election and a silent node.
+// example is the reading of a leader of three, and a history with load, an election and a silent
+// node.
 func example() (Reading, *History) {
 	h := NewHistory()
 	h.LeaderChanged(at(0), 4, 3)
@@ -138,9 +139,9 @@ func TestTextsFromOutsideAreText(t *testing.T) {
 
 func TestLengthsAndSizes(t *testing.T) {
 	for d, want := range map[time.Duration]string{-time.Second: "0 s", 119 * time.Second: "119 s", 2 * time.Minute: "2 min", 3 * time.Hour: "3 hours", 50 * time.Hour: "2 days"} {
-		require.Equal(t, want, ago(d))
+		require.Equal(t, want, formatAge(d))
 	}
 	for n, want := range map[int64]string{0: "0 B", 999: "999 B", 1023: "0.999 KiB", 1536: "1.5 KiB", 1 << 30: "1 GiB", 5 << 40: "5 TiB"} {
-		require.Equal(t, want, size(n))
+		require.Equal(t, want, formatBytes(n))
 	}
 }

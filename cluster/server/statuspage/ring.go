@@ -1,13 +1,13 @@
 package statuspage
 
-// ring keeps the newest values. The zero ring has no room.
+// ring is a ring buffer that keeps the newest values. Create it with newRing.
 type ring[T any] struct {
-	values []T // the oldest at next once all places are taken
+	values []T // once it is full, the oldest value is at next
 	next   int
 }
 
-// newRing returns a ring with room for that many.
-func newRing[T any](room int) ring[T] { return ring[T]{values: make([]T, 0, room)} }
+// newRing returns an empty ring.
+func newRing[T any](capacity int) ring[T] { return ring[T]{values: make([]T, 0, capacity)} }
 
 func (r *ring[T]) add(v T) {
 	if len(r.values) < cap(r.values) {

@@ -7,17 +7,17 @@ import (
 	"github.com/lockstepdb/lockstep/internal/lib/page"
 )
 
-// verdict is what the page says at first sight.
+// verdict is the summary at the top of the page.
 type verdict struct {
 	Standing    page.Standing
 	Title, Lead string
 	Warnings    []string
 }
 
-// dataNearLimit is the share of the limit on data from which on the page warns.
-const dataNearLimit = .9
+// dataWarningShare is the share of the data limit at which the page starts to warn.
+const dataWarningShare = .9
 
-func (r *Reading) judge(nodes []row) verdict {
+func (r *Reading) summarize(nodes []memberRow) verdict {
 	s := &r.Status
 	v := verdict{Standing: page.Good, Title: r.title(), Warnings: r.warnings(nodes)}
 	switch {
@@ -25,8 +25,8 @@ func (r *Reading) judge(nodes []row) verdict {
 		v.Standing, v.Lead = page.Bad, "Writes and linearizable reads wait or are refused until a majority of the voters runs and reaches each other."
 	case r.Unready != "":
 		v.Standing, v.Lead = page.Open, "This node is not ready: "+r.Unready+"."
-	case r.leads():
-		v.Lead = fmt.Sprintf("%d of %d nodes answer.", len(nodes)-silent(nodes), len(nodes))
+	case r.isLeader():
+		v.Lead = fmt.Sprintf("%d of %d nodes answer.", len(nodes)-countSilent(nodes), len(nodes))
 	default:
 		v.Lead = "This node is ready."
 	}
@@ -41,7 +41,7 @@ func (r *Reading) title() string {
 	switch {
 	case s.Role.Leader == 0:
 		return fmt.Sprintf("Node %d knows no leader", s.ID)
-	case r.leads():
+	case r.isLeader():
 		return fmt.Sprintf("Node %d leads", s.ID)
 	case s.Role.State == cluster.Learner:
 		return fmt.Sprintf("Node %d learns from node %d", s.ID, s.Role.Leader)
@@ -49,7 +49,7 @@ func (r *Reading) title() string {
 	return fmt.Sprintf("Node %d follows node %d", s.ID, s.Role.Leader)
 }
 
-func silent(nodes []row) (n int) {
+func countSilent(nodes []memberRow) (n int) {
 	for i := range nodes {
 		if nodes[i].Silent > 0 {
 			n++
@@ -58,12 +58,12 @@ func silent(nodes []row) (n int) {
 	return n
 }
 
-func (r *Reading) warnings(nodes []row) (list []string) {
+func (r *Reading) warnings(nodes []memberRow) (list []string) {
 	voters, answering := 0, 0
 	for i := range nodes {
 		n := &nodes[i]
 		if n.Silent > 0 {
-			list = append(list, fmt.Sprintf("node %d has not answered for %s.", n.ID, ago(n.Silent)))
+			list = append(list, fmt.Sprintf("node %d has not answered for %s.", n.ID, formatAge(n.Silent)))
 		}
 		if !n.Learner {
 			voters++
@@ -72,13 +72,13 @@ func (r *Reading) warnings(nodes []row) (list []string) {
 			}
 		}
 	}
-	if r.leads() && answering < voters && answering == voters/2+1 {
+	if r.isLeader() && answering < voters && answering == voters/2+1 {
 		list = append(list, "if one more voter fails, writes and linearizable reads stop until one is back.")
 	}
 	if r.Status.DiskLow {
 		list = append(list, "the disk is nearly full. Puts are refused until there is room.")
 	}
-	if limit := float64(r.Status.DataBytesMax); limit > 0 && float64(r.DataBytes) >= dataNearLimit*limit {
+	if limit := float64(r.Status.DataBytesMax); limit > 0 && float64(r.DataBytes) >= dataWarningShare*limit {
 		list = append(list, fmt.Sprintf("the store holds %.0f%% of the data that it may. Puts above the limit are refused.", 100*float64(r.DataBytes)/limit))
 	}
 	return append(list, r.ConfigWarnings...)

@@ -1,5 +1,5 @@
-// The page asks for itself again and changes what differs, so that a reader keeps the place, the focus and what is selected.
-// Without scripts it is loaded anew instead.
+// The page fetches itself periodically and patches only the nodes that differ, so that the scroll
+// position, the focus and the selection stay. Without scripts, a meta refresh reloads it instead.
 
 function renew(old, now) {
   const before = [...old.childNodes], after = [...now.childNodes];
@@ -19,7 +19,7 @@ async function ask() {
     document.title = now.title;
     renew(main, now.querySelector("main"));
   } catch {
-    main.classList.add("gone"); // until it answers again, which takes the class away
+    main.classList.add("gone"); // the next successful refresh removes the class
   }
 }
 

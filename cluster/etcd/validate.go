@@ -5,19 +5,20 @@ import (
 	"go.etcd.io/etcd/api/v3/v3rpc/rpctypes"
 )
 
-// What etcd refuses before it looks at any key, with its own texts. What is left is refused by the store.
+// This file makes the checks that etcd makes before it reads any key, and returns etcd's own
+// errors. The store checks the rest.
 
-func checkRange(q *pb.RangeRequest) error {
+func validateRange(q *pb.RangeRequest) error {
 	switch {
 	case len(q.GetKey()) == 0:
 		return rpctypes.ErrGRPCEmptyKey
-	case order[q.SortTarget] == nil, pb.RangeRequest_SortOrder_name[int32(q.SortOrder)] == "":
+	case comparators[q.SortTarget] == nil, pb.RangeRequest_SortOrder_name[int32(q.SortOrder)] == "":
 		return rpctypes.ErrGRPCInvalidSortOption
 	}
 	return nil
 }
 
-func checkPut(q *pb.PutRequest) error {
+func validatePut(q *pb.PutRequest) error {
 	switch {
 	case len(q.GetKey()) == 0:
 		return rpctypes.ErrGRPCEmptyKey
@@ -29,18 +30,19 @@ func checkPut(q *pb.PutRequest) error {
 	return nil
 }
 
-func checkDelete(q *pb.DeleteRangeRequest) error {
+func validateDelete(q *pb.DeleteRangeRequest) error {
 	if len(q.GetKey()) == 0 {
 		return rpctypes.ErrGRPCEmptyKey
 	}
 	return nil
 }
 
-// operationsMax is how many compares, or operations of a branch, a transaction has at most. Those around it take from it.
+// operationsMax is etcd's limit on the compares of a transaction, and on the operations of each
+// branch. A nested transaction gets what its enclosing ones leave of the limit.
 const operationsMax = 128
 
-func checkTxn(q *pb.TxnRequest, left int) error {
-	if left -= max(len(q.GetCompare()), len(q.GetSuccess()), len(q.GetFailure())); left < 0 {
+func validateTxn(q *pb.TxnRequest, budget int) error {
+	if budget -= max(len(q.GetCompare()), len(q.GetSuccess()), len(q.GetFailure())); budget < 0 {
 		return rpctypes.ErrGRPCTooManyOps
 	}
 	for _, c := range q.GetCompare() {
@@ -50,7 +52,7 @@ func checkTxn(q *pb.TxnRequest, left int) error {
 	}
 	for _, branch := range [...][]*pb.RequestOp{q.GetSuccess(), q.GetFailure()} {
 		for _, op := range branch {
-			if err := checkOp(op, left); err != nil {
+			if err := validateOp(op, budget); err != nil {
 				return err
 			}
 		}
@@ -58,16 +60,16 @@ func checkTxn(q *pb.TxnRequest, left int) error {
 	return nil
 }
 
-func checkOp(op *pb.RequestOp, left int) error {
+func validateOp(op *pb.RequestOp, budget int) error {
 	switch o := op.GetRequest().(type) {
 	case *pb.RequestOp_RequestRange:
-		return checkRange(o.RequestRange)
+		return validateRange(o.RequestRange)
 	case *pb.RequestOp_RequestPut:
-		return checkPut(o.RequestPut)
+		return validatePut(o.RequestPut)
 	case *pb.RequestOp_RequestDeleteRange:
-		return checkDelete(o.RequestDeleteRange)
+		return validateDelete(o.RequestDeleteRange)
 	case *pb.RequestOp_RequestTxn:
-		return checkTxn(o.RequestTxn, left)
+		return validateTxn(o.RequestTxn, budget)
 	}
-	return rpctypes.ErrGRPCKeyNotFound // so does etcd call an operation that is none
+	return rpctypes.ErrGRPCKeyNotFound // etcd returns this for an empty operation
 }

@@ -2,8 +2,8 @@ package etcd
 
 import pb "go.etcd.io/etcd/api/v3/etcdserverpb"
 
-// Uses calls visit with every key or range that a request reads or writes, whichever branch takes effect. It returns false for a message that is no such
-// request.
+// Uses calls visit for every key or range that a request may read or write, in both branches of a
+// transaction. It returns false for a message of a type that names no keys.
 func Uses(message any, visit func(write bool, key, end []byte)) bool {
 	switch q := message.(type) {
 	case *pb.RangeRequest:

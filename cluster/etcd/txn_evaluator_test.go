@@ -26,7 +26,7 @@ func newStoreNode(t require.TestingT) storeNode {
 	require.NoError(t, err)
 	m.AnswerTxns(1, 1)
 	n, limits := storeNode{t: t, machine: m}, kv.DefaultLimits()
-	n.apply(kv.Command{Kind: kv.Upgrade, Version: versionWanted, Limits: &limits})
+	n.apply(kv.Command{Kind: kv.Upgrade, Version: requiredDataVersion, Limits: &limits})
 	return n
 }
 
@@ -83,8 +83,8 @@ func TestAnEvaluationFindsTheResponseOfTheStore(t *testing.T) {
 				continue
 			}
 			result := n.apply(c)
-			e := evaluation{service: &service{node: n}, ctx: t.Context(), before: before, after: result.Revision}
-			got, err := e.txn(c.Txn)
+			e := txnEvaluator{service: &service{node: n}, ctx: t.Context(), before: before, after: result.Revision}
+			got, err := e.evaluateTxn(c.Txn)
 			require.Equal(t, result.Status == kv.OK, err == nil, err)
 			if err == nil {
 				require.Equal(t, new(responseBuilder).txn(q, n.machine.TxnResponses()[0]).String(), new(responseBuilder).txn(q, got).String())
@@ -112,31 +112,31 @@ func TestAnEvaluationReservesMemoryOnce(t *testing.T) {
 	}
 	for limit, want := range map[int]int{10: 0, keys / 2: 1, keys: 1} {
 		n.reservations = 0
-		e := evaluation{service: &service{node: n}, ctx: t.Context(), before: keys, after: keys}
-		_, err := e.txn(&kv.Txn{Then: slices.Repeat([]kv.Op{{Kind: kv.OpRange, Range: &kv.Range{Key: []byte("k"), End: []byte("l"), Limit: limit}}}, 3)})
+		e := txnEvaluator{service: &service{node: n}, ctx: t.Context(), before: keys, after: keys}
+		_, err := e.evaluateTxn(&kv.Txn{Then: slices.Repeat([]kv.Op{{Kind: kv.OpRange, Range: &kv.Range{Key: []byte("k"), End: []byte("l"), Limit: limit}}}, 3)})
 		require.NoError(t, err)
 		require.Equal(t, want, n.reservations, "three ranges of %d keys", limit)
 	}
 }
 
 // manyKeys returns the evaluation of a store with keys from k000000 on.
-func manyKeys(t testing.TB, keys int) evaluation {
+func manyKeys(t testing.TB, keys int) txnEvaluator {
 	n := &reservingNode{storeNode: newStoreNode(t)}
 	for i := range keys {
 		n.apply(kv.Command{Kind: kv.Put, Key: fmt.Appendf(nil, "k%06d", i)})
 	}
-	return evaluation{service: &service{node: n}, ctx: t.Context(), before: uint64(keys), after: uint64(keys)}
+	return txnEvaluator{service: &service{node: n}, ctx: t.Context(), before: uint64(keys), after: uint64(keys)}
 }
 
 var compareAll = kv.Compare{Key: []byte("k"), End: []byte("l"), Relation: kv.Greater}
 
 func TestComparesShareALimit(t *testing.T) {
 	e := manyKeys(t, 10)
-	e.compared = comparedKeysMax - 20
-	response, err := e.txn(&kv.Txn{Compares: []kv.Compare{compareAll, compareAll}})
+	e.keysCompared = comparedKeysMax - 20
+	response, err := e.evaluateTxn(&kv.Txn{Compares: []kv.Compare{compareAll, compareAll}})
 	require.NoError(t, err)
 	require.True(t, response.Succeeded)
-	_, err = e.txn(&kv.Txn{Compares: []kv.Compare{compareAll}})
+	_, err = e.evaluateTxn(&kv.Txn{Compares: []kv.Compare{compareAll}})
 	require.Equal(t, errTxnComparesTooMuch, err)
 }
 
@@ -156,7 +156,7 @@ func BenchmarkCostlyEvaluations(b *testing.B) {
 		b.Run(c.name, func(b *testing.B) {
 			for b.Loop() {
 				e := fresh
-				e.txn(&c.txn) // a refusal counts, too
+				e.evaluateTxn(&c.txn) // a refusal counts, too
 			}
 		})
 	}

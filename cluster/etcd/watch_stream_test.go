@@ -15,7 +15,8 @@ import (
 	"github.com/lockstepdb/lockstep/kv"
 )
 
-// scriptedWatches is both ends of a stream. The test decides which watcher gets which batch when. Its store is at etcd's revision 10.
+// scriptedWatches is both ends of a stream. The test decides which watcher gets which batch when.
+// Its store is at etcd's revision 10.
 type scriptedWatches struct {
 	storeNode
 	grpc.ServerStream

@@ -16,39 +16,43 @@ import (
 	"github.com/lockstepdb/lockstep/kv"
 )
 
+// watchService implements etcd's Watch service.
 type watchService struct {
 	pb.UnimplementedWatchServer
 	*service
 }
 
-// watchStream drives the Watches of a gRPC stream. One goroutine handles the client's requests, one after the other, and each watcher has one that
-// waits for its batches.
+// watchStream drives the Watches of one gRPC stream. One goroutine handles the client's requests in
+// order, and each watcher has a goroutine that waits for its batches.
 type watchStream struct {
 	*service
 	ctx    context.Context
 	fail   context.CancelCauseFunc // ends the stream
 	stream grpc.BidiStreamingServer[pb.WatchRequest, pb.WatchResponse]
 
-	mu       sync.Mutex // guards sends, and what follows
-	watches  *Watches
-	open     map[int64]*subscription
-	answered chan struct{} // closed when the progress request is; nil: none waits
+	mu           sync.Mutex // guards sends on the stream, and the fields below
+	watches      *Watches
+	open         map[int64]*subscription
+	progressSent chan struct{} // closed when the pending progress request is answered; nil if none
 }
 
-// subscription is a watcher at the node.
+// subscription is the node's side of one watcher.
 type subscription struct {
-	changes Watcher
+	watcher Watcher
 	cancel  context.CancelFunc
-	ready   chan struct{} // has room for one; closed when the watcher ends
+	// ready signals that the next batch may be taken. It has capacity 1, and is closed when the
+	// watcher ends.
+	ready chan struct{}
 }
 
-// Watch serves all watches of a stream. It does not wait for its goroutines: only its return ends a send to a client that does not read.
+// Watch serves all watches of a stream. It does not wait for its goroutines, because a send to a
+// client that does not read ends only when the handler returns.
 func (s watchService) Watch(stream grpc.BidiStreamingServer[pb.WatchRequest, pb.WatchResponse]) error {
 	ctx, fail := context.WithCancelCause(stream.Context())
 	defer fail(nil)
 	w := &watchStream{service: s.service, ctx: ctx, fail: fail, stream: stream, open: map[int64]*subscription{}}
 	w.watches = NewWatches(w)
-	go w.receive()
+	go w.receiveRequests()
 	select {
 	case <-ctx.Done():
 		if stream.Context().Err() != nil {
@@ -60,7 +64,7 @@ func (s watchService) Watch(stream grpc.BidiStreamingServer[pb.WatchRequest, pb.
 	}
 }
 
-func (w *watchStream) receive() {
+func (w *watchStream) receiveRequests() {
 	for w.ctx.Err() == nil {
 		q, err := w.stream.Recv()
 		if errors.Is(err, io.EOF) {
@@ -75,25 +79,25 @@ func (w *watchStream) receive() {
 			w.create(q.CreateRequest)
 		case *pb.WatchRequest_CancelRequest:
 			w.catchUp(w.ctx)
-			w.step(func() { w.watches.Cancel(q.CancelRequest.GetWatchId(), "") })
+			w.withWatches(func() { w.watches.Cancel(q.CancelRequest.GetWatchId(), "") })
 		case *pb.WatchRequest_ProgressRequest:
 			w.reportProgress()
 		}
 	}
 }
 
-// step is the only way to use watches.
-func (w *watchStream) step(do func()) {
+// withWatches calls do under the lock. Every use of w.watches must go through it.
+func (w *watchStream) withWatches(do func()) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	do()
-	if w.answered != nil && !w.watches.Waits() {
-		close(w.answered)
-		w.answered = nil
+	if w.progressSent != nil && !w.watches.Waits() {
+		close(w.progressSent)
+		w.progressSent = nil
 	}
 }
 
-// create begins a watch, or reports why not.
+// create starts a watch, or sends the reason why it is refused.
 func (w *watchStream) create(q *pb.WatchCreateRequest) {
 	if len(q.Key) == 0 {
 		q.Key = []byte{0}
@@ -103,65 +107,67 @@ func (w *watchStream) create(q *pb.WatchCreateRequest) {
 		return
 	}
 	if err := w.node.Admit(w.ctx, q); err != nil {
-		w.refuse(Error(err).Error()) // with gRPC's prefix: clients look for it
+		w.refuse(Error(err).Error()) // clients match this text including gRPC's prefix
 		return
 	}
 	var id int64
 	var refusal string
-	if w.step(func() { id, refusal = w.watches.ChooseID(q) }); refusal != "" {
+	if w.withWatches(func() { id, refusal = w.watches.ChooseID(q) }); refusal != "" {
 		w.refuse(refusal)
 		return
 	}
 	ctx, cancel := context.WithCancel(w.ctx)
 	changes, after, err := w.subscribe(ctx, q)
-	one := &subscription{changes: changes, cancel: cancel, ready: make(chan struct{}, 1)}
+	one := &subscription{watcher: changes, cancel: cancel, ready: make(chan struct{}, 1)}
 	if err != nil {
 		cancel()
 	}
 	switch {
-	case resumable(err):
-		w.fail(w.interrupted(err))
+	case isResumable(err):
+		w.fail(w.interruptionError(err))
 		return
 	case err != nil && reasonOf(err) != outcome.ReasonCompacted:
 		w.refuse(Error(err).Error())
 		return
 	}
-	w.step(func() {
+	w.withWatches(func() {
 		w.open[id] = one
 		w.watches.Begin(id, q, after)
 		if err != nil {
 			w.watches.Compacted(id)
 		} else {
-			go w.follow(id, one)
+			go w.forwardBatches(id, one)
 		}
 	})
 }
 
 func (w *watchStream) refuse(why string) {
 	w.catchUp(w.ctx)
-	w.step(func() { w.watches.Refuse(why) })
+	w.withWatches(func() { w.watches.Refuse(why) })
 }
 
-// silent says that a watch's filters leave no event. It still reports progress.
-func silent(q *pb.WatchCreateRequest) bool {
+// filtersAllEvents reports whether a watch excludes both puts and deletes. Such a watch still
+// reports progress.
+func filtersAllEvents(q *pb.WatchCreateRequest) bool {
 	return slices.Contains(q.Filters, pb.WatchCreateRequest_NOPUT) && slices.Contains(q.Filters, pb.WatchCreateRequest_NODELETE)
 }
 
-// WatchRequest is a watch in the node's form.
+// WatchRequest converts etcd's request for a watch to the node's form.
 func WatchRequest(q *pb.WatchCreateRequest) watch.Request {
 	r := watch.Request{Key: q.Key, End: q.RangeEnd, Previous: q.PrevKv, Progress: q.ProgressNotify}
 	r.NoPuts = slices.Contains(q.Filters, pb.WatchCreateRequest_NOPUT)
-	r.NoDeletes = !r.NoPuts && slices.Contains(q.Filters, pb.WatchCreateRequest_NODELETE) // the node refuses both; see silent
+	// The node refuses a watch that excludes both. Watches.Take drops the deletes instead.
+	r.NoDeletes = !r.NoPuts && slices.Contains(q.Filters, pb.WatchCreateRequest_NODELETE)
 	if q.StartRevision > 0 {
 		r.From = uint64(max(q.StartRevision-1, 1))
 	}
-	r.AtFloor = q.StartRevision != 1 // 1 is before the store's first revision
+	r.AtFloor = q.StartRevision != 1 // etcd's revision 1 precedes the store's first
 	return r
 }
 
-// subscribe begins a watch at the node, and returns the revision after which it does.
+// subscribe starts a watch on the node, and returns the revision after which its events begin.
 func (w *watchStream) subscribe(ctx context.Context, q *pb.WatchCreateRequest) (Watcher, uint64, error) {
-	if err := w.upgrade(ctx); err != nil {
+	if err := w.upgradeDataVersion(ctx); err != nil {
 		return nil, 0, err
 	}
 	changes, err := w.node.Watch(ctx, WatchRequest(q))
@@ -176,8 +182,8 @@ func (w *watchStream) subscribe(ctx context.Context, q *pb.WatchCreateRequest) (
 	return changes, first.Revision, nil
 }
 
-// resumable says whether another node, or this one later, continues a watch.
-func resumable(err error) bool {
+// isResumable reports whether a watch that failed can resume on another node, or on this one later.
+func isResumable(err error) bool {
 	switch reasonOf(err) {
 	case outcome.ReasonNoLeader, outcome.ReasonStopping, outcome.ReasonNotLeader, outcome.ReasonDeadline, outcome.ReasonOverloaded, outcome.ReasonSuperseded, outcome.ReasonOutcomeUnknown:
 		return true
@@ -185,17 +191,19 @@ func resumable(err error) bool {
 	return false
 }
 
-// interrupted is how a stream ends whose watches continue elsewhere. A client takes "no leader" for the end of its watches, and gets it only if it asked for that.
-func (w *watchStream) interrupted(err error) error {
+// interruptionError returns the error that ends a stream whose watches should resume elsewhere.
+// clientv3 cancels its watches on "no leader", so only a client that set require-leader gets that
+// error.
+func (w *watchStream) interruptionError(err error) error {
 	if reasonOf(err) == outcome.ReasonNoLeader && requiresLeader(w.ctx) {
 		return rpctypes.ErrGRPCNoLeader
 	}
 	return rpctypes.ErrGRPCStopped
 }
 
-// follow passes a watcher's batches on, until it ends.
-func (w *watchStream) follow(id int64, one *subscription) {
-	defer one.changes.Close()
+// forwardBatches passes a subscription's batches to w.watches until the watcher ends.
+func (w *watchStream) forwardBatches(id int64, one *subscription) {
+	defer one.watcher.Close()
 	for {
 		select {
 		case _, open := <-one.ready:
@@ -205,12 +213,12 @@ func (w *watchStream) follow(id int64, one *subscription) {
 		case <-w.ctx.Done():
 			return
 		}
-		batch, err := one.changes.Next()
-		if resumable(err) {
-			w.fail(w.interrupted(err))
+		batch, err := one.watcher.Next()
+		if isResumable(err) {
+			w.fail(w.interruptionError(err))
 			return
 		}
-		w.step(func() {
+		w.withWatches(func() {
 			switch {
 			case w.open[id] != one: // the client has canceled it
 			case err == nil:
@@ -224,12 +232,13 @@ func (w *watchStream) follow(id int64, one *subscription) {
 	}
 }
 
-// reportProgress returns when the response is sent, so that no watcher begins meanwhile.
+// reportProgress handles a progress request. It returns only after the response is sent, so that no
+// watcher is created meanwhile.
 func (w *watchStream) reportProgress() {
 	w.catchUp(w.ctx)
 	answered := make(chan struct{})
-	w.step(func() {
-		w.answered = answered
+	w.withWatches(func() {
+		w.progressSent = answered
 		w.watches.RequestProgress()
 	})
 	select {
@@ -238,12 +247,12 @@ func (w *watchStream) reportProgress() {
 	}
 }
 
-// The methods of WatchDriver are called within a step.
+// These methods implement WatchDriver. They run inside withWatches.
 
 func (w *watchStream) Machine() *kv.Machine                      { return w.node.Machine() }
 func (w *watchStream) Header(revision uint64) *pb.ResponseHeader { return w.header(revision) }
 func (w *watchStream) Ready(id int64)                            { w.open[id].ready <- struct{}{} }
-func (w *watchStream) Ask(id int64)                              { w.open[id].changes.Progress() }
+func (w *watchStream) Ask(id int64)                              { w.open[id].watcher.Progress() }
 func (w *watchStream) Interrupt()                                { w.fail(rpctypes.ErrGRPCStopped) }
 
 func (w *watchStream) Cancel(id int64) {

@@ -15,39 +15,43 @@ import (
 	"github.com/lockstepdb/lockstep/kv"
 )
 
-// txnKeysMax is how many keys the operations of an evaluation read together.
+// txnKeysMax bounds the keys that all operations of an evaluated transaction read together.
 const txnKeysMax = 1 << 20
 
 var errTxnReadsTooMuch = status.Errorf(codes.ResourceExhausted, "etcdserver: the transaction reads more than %d keys: read them in pages", txnKeysMax)
 
-// comparedKeysMax is how many keys the compares of an evaluation read together. They need no
-// memory, but each of thousands of compares might read the whole store.
+// comparedKeysMax bounds the keys that all compares of an evaluated transaction read together. They
+// need no memory, but each of thousands of compares might scan the entire store.
 const comparedKeysMax = 1 << 24
 
 var errTxnComparesTooMuch = status.Errorf(codes.ResourceExhausted,
 	"etcdserver: the transaction compares more than %d keys: compare smaller ranges", comparedKeysMax)
 
-// evaluation finds a transaction's response in the history, next to the writer. That answers one that only reads without the log, and one that was applied
-// but read more than the store returns (kv.TxnReadBytesMax), for which etcd has no bound.
+// txnEvaluator computes a transaction's response from the store's MVCC history, concurrently with
+// writes. It serves two cases: a read-only transaction, which then needs no log entry, and an
+// applied transaction that read more than the store returns (kv.TxnReadBytesMax). etcd has no such
+// limit.
 //
-// No key is written twice. So an operation sees a key as it is after the transaction if an earlier operation wrote it, and otherwise as it was before.
-type evaluation struct {
+// A transaction writes no key twice. So an operation sees a key at the revision after the
+// transaction if an earlier operation wrote it, and otherwise at the revision before.
+type txnEvaluator struct {
 	*service
 	ctx           context.Context
-	before, after uint64   // revisions; 0 is the empty store's
-	writes        []*kv.Op // so far
-	keys          int      // read so far
-	compared      int      // keys so far
-	reserved      bool     // there is memory for txnKeysMax
+	before, after uint64   // store revisions around the transaction; 0 is the empty store
+	writes        []*kv.Op // the puts and deletes evaluated so far
+	keysRead      int      // by operations, so far
+	keysCompared  int      // by compares, so far
+	reserved      bool     // memory for txnKeysMax keys is reserved
 }
 
-// readsOnly says that neither branch writes, and whether there are ranges and all of them are serializable.
-func readsOnly(q *pb.TxnRequest) (reads, serializable bool) {
+// isReadOnly reports whether neither branch writes. serializable is true if there is at least one
+// operation, and all operations are serializable ranges.
+func isReadOnly(q *pb.TxnRequest) (reads, serializable bool) {
 	serializable = len(q.GetSuccess())+len(q.GetFailure()) > 0
 	for _, branch := range [...][]*pb.RequestOp{q.GetSuccess(), q.GetFailure()} {
 		for _, op := range branch {
 			if nested := op.GetRequestTxn(); nested != nil {
-				if reads, _ := readsOnly(nested); !reads {
+				if reads, _ := isReadOnly(nested); !reads {
 					return false, false
 				}
 			} else if op.GetRequestRange() == nil {
@@ -59,7 +63,7 @@ func readsOnly(q *pb.TxnRequest) (reads, serializable bool) {
 	return true, serializable
 }
 
-func (e *evaluation) txn(t *kv.Txn) (*kv.TxnResponse, error) {
+func (e *txnEvaluator) evaluateTxn(t *kv.Txn) (*kv.TxnResponse, error) {
 	out, ops := &kv.TxnResponse{Succeeded: true, Revision: e.after}, t.Then
 	for i := range t.Compares {
 		holds, err := e.compare(&t.Compares[i])
@@ -73,23 +77,23 @@ func (e *evaluation) txn(t *kv.Txn) (*kv.TxnResponse, error) {
 	}
 	out.Ops = make([]kv.OpResponse, len(ops))
 	for i := range ops {
-		if err := e.op(&ops[i], &out.Ops[i]); err != nil {
+		if err := e.evaluateOp(&ops[i], &out.Ops[i]); err != nil {
 			return nil, err
 		}
 	}
 	return out, nil
 }
 
-func (e *evaluation) op(op *kv.Op, out *kv.OpResponse) (err error) {
+func (e *txnEvaluator) evaluateOp(op *kv.Op, out *kv.OpResponse) (err error) {
 	var result kv.RangeResult
 	switch out.Kind = op.Kind; op.Kind {
 	case kv.OpTxn:
-		out.Txn, err = e.txn(op.Txn)
+		out.Txn, err = e.evaluateTxn(op.Txn)
 	case kv.OpRange:
-		result, err = e.visible(*op.Range)
+		result, err = e.readVisible(*op.Range)
 		out.Range = &result
 	default:
-		result, err = e.visible(kv.Range{Key: op.Key, End: op.End, CountOnly: !op.PreviousValue})
+		result, err = e.readVisible(kv.Range{Key: op.Key, End: op.End, CountOnly: !op.PreviousValue})
 		if out.Previous = result.Items; op.Kind == kv.OpDelete {
 			out.Deleted = result.Count
 		}
@@ -98,8 +102,9 @@ func (e *evaluation) op(op *kv.Op, out *kv.OpResponse) (err error) {
 	return err
 }
 
-// visible is what the next operation sees of a range.
-func (e *evaluation) visible(r kv.Range) (kv.RangeResult, error) {
+// readVisible reads a range as the next operation sees it, including the transaction's earlier
+// writes.
+func (e *txnEvaluator) readVisible(r kv.Range) (kv.RangeResult, error) {
 	switch {
 	case r.Revision > e.before:
 		return kv.RangeResult{}, rpctypes.ErrGRPCFutureRev
@@ -114,7 +119,7 @@ func (e *evaluation) visible(r kv.Range) (kv.RangeResult, error) {
 	}
 	items := withoutWritten(old.Items, e.writes)
 	for _, w := range e.writes {
-		if w.Kind == kv.OpPut && contains(r.Key, r.End, w.Key) {
+		if w.Kind == kv.OpPut && rangeContains(r.Key, r.End, w.Key) {
 			put, err := e.readAt(kv.Range{Key: w.Key, KeysOnly: r.KeysOnly}, e.after)
 			if err != nil {
 				return put, err
@@ -137,13 +142,14 @@ func (e *evaluation) visible(r kv.Range) (kv.RangeResult, error) {
 	return result, nil
 }
 
-// withoutWritten removes the keys that operations put or delete from items, which are in ascending
-// order. It searches for each operation's keys, since there may be thousands and a million items.
+// withoutWritten removes the keys that writes put or delete from items, which are in ascending
+// order. It uses binary search, since there may be thousands of writes and a million items.
 func withoutWritten(items []kv.KeyValue, writes []*kv.Op) []kv.KeyValue {
-	ends := make([]int, len(items)+1) // of the longest run of written items that begins at each one
+	// ends[i] is the end of the longest run of written items that begins at i.
+	ends := make([]int, len(items)+1)
 	for _, w := range writes {
 		first := sort.Search(len(items), func(i int) bool { return bytes.Compare(items[i].Key, w.Key) >= 0 })
-		count := sort.Search(len(items)-first, func(i int) bool { return !contains(w.Key, w.End, items[first+i].Key) })
+		count := sort.Search(len(items)-first, func(i int) bool { return !rangeContains(w.Key, w.End, items[first+i].Key) })
 		ends[first] = max(ends[first], first+count)
 	}
 	kept, end := items[:0], 0
@@ -155,22 +161,23 @@ func withoutWritten(items []kv.KeyValue, writes []*kv.Op) []kv.KeyValue {
 	return kept
 }
 
-func (e *evaluation) readAt(r kv.Range, revision uint64) (kv.RangeResult, error) {
+func (e *txnEvaluator) readAt(r kv.Range, revision uint64) (kv.RangeResult, error) {
 	if r.Revision = revision; revision == 0 {
 		return kv.RangeResult{}, nil
 	}
-	if err := e.reserve(&r); err != nil {
+	if err := e.reserveKeys(&r); err != nil {
 		return kv.RangeResult{}, err
 	}
 	result, err := e.node.Range(&r)
-	e.keys += len(result.Items)
+	e.keysRead += len(result.Items)
 	return result, err
 }
 
-// reserve waits for memory once, for all that may follow. Transactions that held some and waited for more would wait for each other.
-func (e *evaluation) reserve(r *kv.Range) error {
-	switch keys, err := e.keysAbove(r, unreservedKeysMax-e.keys); {
-	case e.keys+keys > txnKeysMax:
+// reserveKeys waits for memory when a read first needs it, and then reserves enough for the entire
+// transaction. Transactions that held one reservation and waited for another could deadlock.
+func (e *txnEvaluator) reserveKeys(r *kv.Range) error {
+	switch keys, err := e.countKeysAbove(r, unreservedKeysMax-e.keysRead); {
+	case e.keysRead+keys > txnKeysMax:
 		return errTxnReadsTooMuch
 	case keys == 0 || e.reserved:
 		return err
@@ -179,28 +186,30 @@ func (e *evaluation) reserve(r *kv.Range) error {
 	return e.node.ReserveKeys(e.ctx, txnKeysMax)
 }
 
-// contains says whether a key is in a range, given as in kv.Range.
-func contains(first, end, key []byte) bool {
+// rangeContains reports whether key is in the range from first to end, as kv.Range defines it.
+func rangeContains(first, end, key []byte) bool {
 	if len(end) == 0 {
 		return bytes.Equal(key, first)
 	}
 	return bytes.Compare(key, first) >= 0 && (bytes.Equal(end, []byte{0}) || bytes.Compare(key, end) < 0)
 }
 
-func (e *evaluation) compare(c *kv.Compare) (bool, error) {
-	all := c.Target != kv.CompareValue && satisfies(&kv.Item{}, c) // if there is no key
+// compare reports whether c holds for every key of its range, at the revision before the
+// transaction.
+func (e *txnEvaluator) compare(c *kv.Compare) (bool, error) {
+	all := c.Target != kv.CompareValue && satisfies(&kv.Item{}, c) // the result for an empty range
 	err := e.scan(e.ctx, kv.Range{Key: c.Key, End: c.End, Revision: e.before}, func(found *kv.KeyValue) bool {
 		all = satisfies(&found.Item, c)
-		e.compared++
-		return all && e.compared <= comparedKeysMax
+		e.keysCompared++
+		return all && e.keysCompared <= comparedKeysMax
 	})
-	if e.compared > comparedKeysMax {
+	if e.keysCompared > comparedKeysMax {
 		return false, errTxnComparesTooMuch
 	}
 	return all, err
 }
 
-// satisfies takes a valid compare.
+// satisfies reports whether c, which must be valid, holds for an item.
 func satisfies(item *kv.Item, c *kv.Compare) bool {
 	order := bytes.Compare(item.Value, c.Value)
 	if c.Target != kv.CompareValue {

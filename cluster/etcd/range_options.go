@@ -12,43 +12,46 @@ import (
 	"github.com/lockstepdb/lockstep/kv"
 )
 
-// rangeOf is what the store reads for a request; pageOf does the rest.
+// rangeOf converts a request to the range that the store reads. pageOf applies the options that the
+// store lacks.
 func rangeOf(q *pb.RangeRequest) kv.Range {
 	r := kv.Range{Key: q.Key, End: q.RangeEnd, CountOnly: q.CountOnly, KeysOnly: q.KeysOnly && q.SortTarget != pb.RangeRequest_VALUE}
 	switch {
-	case q.Revision == 1: // the empty store's, which has no number of its own: a range that ends before it begins is as empty
+	case q.Revision == 1:
+		// etcd's revision 1 is the empty store, but revision 0 in a kv.Range means the newest. A
+		// range that ends before it begins gives the same empty result.
 		r.Key, r.End = []byte{2}, []byte{1}
 	case q.Revision > 1:
 		r.Revision = uint64(q.Revision) - 1
 	}
-	if filters(q) || q.Limit <= 0 {
+	if hasRevisionFilter(q) || q.Limit <= 0 {
 		return r
 	}
 	switch limit := int(min(q.Limit, math.MaxInt32)); {
 	case q.SortTarget == pb.RangeRequest_KEY:
 		r.Limit, r.Reverse = limit, q.SortOrder == pb.RangeRequest_DESCEND
-	case q.SortOrder == pb.RangeRequest_NONE: // etcd sorts one more key than it returns, and no other
+	case q.SortOrder == pb.RangeRequest_NONE: // etcd sorts only the first limit+1 keys here
 		r.Limit = limit + 1
 	}
 	return r
 }
 
-func filters(q *pb.RangeRequest) bool {
+func hasRevisionFilter(q *pb.RangeRequest) bool {
 	return q.MinModRevision != 0 || q.MaxModRevision != 0 || q.MinCreateRevision != 0 || q.MaxCreateRevision != 0
 }
 
-// pageOf filters and sorts what was read, in place.
+// pageOf applies a request's filters, sort order and limit to what the store read, in place.
 func pageOf(q *pb.RangeRequest, r *kv.RangeResult) *Page {
 	items, more := r.Items, r.More
-	if filters(q) {
+	if hasRevisionFilter(q) {
 		items = slices.DeleteFunc(items, func(i kv.KeyValue) bool {
-			created, changed := revisionOut(i.CreateRevision), revisionOut(i.ModRevision)
+			created, changed := etcdRevision(i.CreateRevision), etcdRevision(i.ModRevision)
 			return changed < q.MinModRevision || q.MaxModRevision != 0 && changed > q.MaxModRevision ||
 				created < q.MinCreateRevision || q.MaxCreateRevision != 0 && created > q.MaxCreateRevision
 		})
 	}
 	if asked := rangeOf(q); !asked.Reverse && (q.SortTarget != pb.RangeRequest_KEY || q.SortOrder == pb.RangeRequest_DESCEND) {
-		items = sorted(q, items)
+		items = sortItems(q, items)
 	}
 	if q.Limit > 0 && int64(len(items)) > q.Limit {
 		items, more = items[:q.Limit], true
@@ -56,7 +59,8 @@ func pageOf(q *pb.RangeRequest, r *kv.RangeResult) *Page {
 	if q.KeysOnly {
 		for i := range items {
 			items[i].Value = nil
-			if q.SortTarget != pb.RangeRequest_VALUE { // etcd answers from its index then, which has no leases
+			// etcd then reads its index, which has no leases
+			if q.SortTarget != pb.RangeRequest_VALUE {
 				items[i].Lease = 0
 			}
 		}
@@ -64,8 +68,8 @@ func pageOf(q *pb.RangeRequest, r *kv.RangeResult) *Page {
 	return &Page{items: items, count: r.Count, more: more && !q.CountOnly}
 }
 
-// order compares two keys by what a request sorts by.
-var order = map[pb.RangeRequest_SortTarget]func(a, b *kv.KeyValue) int{
+// comparators has the comparison for each sort target.
+var comparators = map[pb.RangeRequest_SortTarget]func(a, b *kv.KeyValue) int{
 	pb.RangeRequest_KEY:     func(a, b *kv.KeyValue) int { return bytes.Compare(a.Key, b.Key) },
 	pb.RangeRequest_VERSION: func(a, b *kv.KeyValue) int { return cmp.Compare(a.Version, b.Version) },
 	pb.RangeRequest_CREATE:  func(a, b *kv.KeyValue) int { return cmp.Compare(a.CreateRevision, b.CreateRevision) },
@@ -73,9 +77,10 @@ var order = map[pb.RangeRequest_SortTarget]func(a, b *kv.KeyValue) int{
 	pb.RangeRequest_VALUE:   func(a, b *kv.KeyValue) int { return bytes.Compare(a.Value, b.Value) },
 }
 
-// sorted orders the items. Keys that compare equal come in the order in which etcd returns them, since sort.Sort is what it uses.
-func sorted(q *pb.RangeRequest, items []kv.KeyValue) []kv.KeyValue {
-	by := byTarget{items, order[q.SortTarget]}
+// sortItems sorts items in place. It uses sort.Sort because etcd does, so that items that compare
+// equal come in the same order.
+func sortItems(q *pb.RangeRequest, items []kv.KeyValue) []kv.KeyValue {
+	by := itemSorter{items, comparators[q.SortTarget]}
 	if q.SortOrder == pb.RangeRequest_DESCEND {
 		sort.Sort(sort.Reverse(by))
 	} else {
@@ -84,16 +89,17 @@ func sorted(q *pb.RangeRequest, items []kv.KeyValue) []kv.KeyValue {
 	return by.items
 }
 
-type byTarget struct {
+// itemSorter implements sort.Interface.
+type itemSorter struct {
 	items   []kv.KeyValue
 	compare func(a, b *kv.KeyValue) int
 }
 
-func (b byTarget) Len() int           { return len(b.items) }
-func (b byTarget) Less(i, j int) bool { return b.compare(&b.items[i], &b.items[j]) < 0 }
-func (b byTarget) Swap(i, j int)      { b.items[i], b.items[j] = b.items[j], b.items[i] }
+func (b itemSorter) Len() int           { return len(b.items) }
+func (b itemSorter) Less(i, j int) bool { return b.compare(&b.items[i], &b.items[j]) < 0 }
+func (b itemSorter) Swap(i, j int)      { b.items[i], b.items[j] = b.items[j], b.items[i] }
 
-// after is where a range continues behind what was read.
-func after(items []kv.KeyValue) []byte {
+// nextKey returns the smallest key after the last item, where a scan continues.
+func nextKey(items []kv.KeyValue) []byte {
 	return append(slices.Clip(items[len(items)-1].Key), 0)
 }

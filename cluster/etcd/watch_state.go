@@ -1,0 +1,276 @@
+package etcd
+
+import (
+	"bytes"
+	"errors"
+	"maps"
+	"slices"
+	"sort"
+
+	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
+
+	"github.com/lockstepdb/lockstep/cluster/watch"
+	"github.com/lockstepdb/lockstep/kv"
+)
+
+// Watches is the state machine that decides what one watch stream sends for all its watchers. It
+// has no clock or goroutine, so that both the gRPC service and the simulator can drive it. While
+// Waits is true, the driver must hold back the client's requests, but still deliver batches and the
+// ends of watchers.
+//
+// After a broken connection, a client resumes from the header of the last response without events.
+// So the revision in such a header must be exact: a later one would lose events, and an earlier one
+// would repeat them.
+type Watches struct {
+	driver  WatchDriver
+	nextID  int64
+	open    map[int64]*watcher
+	barrier *progressBarrier // nil unless a progress request is pending
+}
+
+// WatchDriver performs the effects that Watches decides on. Its methods must not call Watches.
+type WatchDriver interface {
+	Machine() *kv.Machine
+	Header(revision uint64) *pb.ResponseHeader
+	Send(*pb.WatchResponse)
+	// WithMemory calls send once there is memory for that many bytes of events, unless the stream
+	// ends first.
+	WithMemory(bytes int, send func())
+	// Ready, Ask and Cancel correspond to the methods of watch.Hub: the watcher can take another
+	// batch, needs a progress report, or has ended.
+	Ready(id int64)
+	Ask(id int64)
+	Cancel(id int64)
+	// Interrupt ends the stream in a way that makes its client resume all watches. Nothing is sent
+	// afterwards.
+	Interrupt()
+}
+
+// watcher is the state of one watch on a stream. It holds at most one batch.
+type watcher struct {
+	id                int64
+	request           *pb.WatchCreateRequest
+	startsAtCompacted bool // it starts at or before the compacted revision
+	awaited           bool // the progress barrier is waiting for it
+
+	// A large revision arrives in several batches. Its changes are only measured, and read again
+	// from the history once the revision is complete. They cannot be sent as they arrive, even as
+	// fragments, because clientv3 drops any other response between two fragments.
+	splitRevision uint64 // 0 if there is none
+	splitBytes    int
+	changes       []*kv.Change // unsent changes after splitRevision
+	revision      uint64       // splitRevision and changes cover everything up to this revision
+}
+
+// progressBarrier coordinates the response to a progress request. That one response applies to all
+// watchers of the stream. So each watcher sends its events up to the barrier's revision, and holds
+// back later ones until all have done so.
+type progressBarrier struct {
+	revision uint64
+	awaited  int        // number of watchers that have not reached the revision
+	ahead    []*watcher // watchers that hold back later events
+}
+
+// noWatcher is the watch id in a response that concerns all watchers, or a refused one.
+const noWatcher = -1
+
+// NewWatches returns the state of a new stream.
+func NewWatches(d WatchDriver) *Watches { return &Watches{driver: d, open: map[int64]*watcher{}} }
+
+// ChooseID returns the id for a new watcher, or etcd's text for refusing it.
+func (s *Watches) ChooseID(q *pb.WatchCreateRequest) (id int64, refusal string) {
+	switch {
+	case len(q.RangeEnd) > 0 && !bytes.Equal(q.RangeEnd, []byte{0}) && bytes.Compare(q.Key, q.RangeEnd) >= 0:
+		return 0, "mvcc: watcher range is empty"
+	case q.WatchId != 0 && s.open[q.WatchId] != nil:
+		return 0, "mvcc: duplicate watch ID provided on the WatchStream"
+	case q.WatchId != 0:
+		return q.WatchId, ""
+	}
+	for s.open[s.nextID] != nil {
+		s.nextID++
+	}
+	s.nextID++
+	return s.nextID - 1, ""
+}
+
+// Refuse tells the client that a watcher was not created.
+func (s *Watches) Refuse(why string) {
+	s.driver.Send(&pb.WatchResponse{Header: s.currentHeader(), WatchId: noWatcher, Created: true, Canceled: true, CancelReason: why})
+}
+
+func (s *Watches) currentHeader() *pb.ResponseHeader {
+	return s.driver.Header(s.driver.Machine().Revision())
+}
+
+// Begin adds a watcher that the node has started, and confirms it to the client. after is the
+// revision of its first batch.
+func (s *Watches) Begin(id int64, q *pb.WatchCreateRequest, after uint64) {
+	m := s.driver.Machine()
+	if q.StartRevision != 0 {
+		after = m.Revision()
+	}
+	s.open[id] = &watcher{id: id, request: q, startsAtCompacted: q.StartRevision <= etcdRevision(m.Compacted())}
+	s.driver.Send(&pb.WatchResponse{Header: s.driver.Header(after), WatchId: id, Created: true})
+	s.driver.Ready(id)
+}
+
+// Cancel ends a watcher if it is open. why is empty if the client requested the cancellation.
+func (s *Watches) Cancel(id int64, why string) {
+	s.endWatcher(&pb.WatchResponse{Header: s.currentHeader(), WatchId: id, Canceled: true, CancelReason: why})
+}
+
+// Compacted ends a watcher whose changes are no longer in the history. Clients watch again from the
+// revision in the response, so it is the oldest one whose changes are still available.
+func (s *Watches) Compacted(id int64) {
+	r := &pb.WatchResponse{Header: s.currentHeader(), WatchId: id, Canceled: true, CompactRevision: etcdRevision(s.driver.Machine().OldestChange())}
+	r.Header.Revision = 0
+	s.endWatcher(r)
+}
+
+func (s *Watches) endWatcher(r *pb.WatchResponse) {
+	if w := s.open[r.WatchId]; w != nil {
+		delete(s.open, w.id)
+		s.driver.Send(r)
+		s.driver.Cancel(w.id)
+		s.arriveAtBarrier(w)
+	}
+}
+
+// Take processes the next batch of an open watcher.
+func (s *Watches) Take(id int64, b *watch.Batch) {
+	w := s.open[id]
+	w.changes, w.revision = b.Changes, b.Revision
+	if filtersAllEvents(w.request) {
+		if w.changes = nil; len(b.Changes) > 0 && !w.awaited {
+			s.driver.Ready(id)
+			return
+		}
+	} else if b.More {
+		w.splitRevision = b.Revision + 1
+	}
+	for _, c := range w.takeUpTo(w.splitRevision) {
+		w.splitBytes += eventOverheadBytes + changeBytes(c)
+	}
+	if b.More {
+		s.driver.Ready(id)
+		return
+	}
+	s.deliver(w)
+}
+
+// takeUpTo removes and returns the changes up to and including a revision.
+func (w *watcher) takeUpTo(revision uint64) []*kv.Change {
+	all := w.changes
+	n := sort.Search(len(all), func(i int) bool { return all[i].ModRevision > revision })
+	if w.changes = all[n:]; n == len(all) {
+		w.changes = nil // an empty subslice would keep the changes in memory
+	}
+	return all[:n]
+}
+
+func (w *watcher) hasEvents() bool { return w.splitRevision != 0 || len(w.changes) > 0 }
+
+// hasStarted reports whether the watcher's start revision has been reached. A progress response
+// before that would make its client resume too early.
+func (w *watcher) hasStarted(revision uint64) bool {
+	return w.request.StartRevision <= etcdRevision(revision)
+}
+
+// deliver sends a watcher's pending events, up to the barrier's revision if there is a barrier.
+func (s *Watches) deliver(w *watcher) {
+	b, upTo := s.barrier, w.revision
+	if b != nil {
+		upTo = min(upTo, b.revision)
+	} else if !w.hasEvents() && w.request.ProgressNotify && w.hasStarted(upTo) {
+		s.driver.Send(&pb.WatchResponse{Header: s.driver.Header(upTo), WatchId: w.id})
+	}
+	if w.splitRevision != 0 && w.splitRevision <= upTo && !s.sendSplitRevision(w) {
+		return
+	}
+	s.sendEvents(w, w.takeUpTo(upTo), upTo)
+	if w.hasEvents() {
+		b.ahead = append(b.ahead, w)
+	} else {
+		s.driver.Ready(w.id)
+	}
+	if b != nil && w.revision < b.revision {
+		s.driver.Ask(w.id)
+		return
+	}
+	s.arriveAtBarrier(w)
+}
+
+// sendSplitRevision reads the split revision from the history and sends it. It returns false if the
+// watcher ended instead. It holds memory only while it sends, and so never while it waits for
+// another watcher.
+func (s *Watches) sendSplitRevision(w *watcher) bool {
+	var err error
+	s.driver.WithMemory(w.splitBytes, func() {
+		var changes []*kv.Change
+		if changes, err = changesAt(s.driver.Machine(), WatchRequest(w.request), w.splitRevision); err == nil {
+			s.sendEvents(w, changes, w.splitRevision)
+		}
+	})
+	w.splitRevision, w.splitBytes = 0, 0
+	if errors.Is(err, kv.ErrReleased) {
+		s.driver.Interrupt()
+	}
+	if err != nil {
+		s.Compacted(w.id)
+	}
+	return err == nil
+}
+
+// sendEvents sends changes as one response, or as its fragments. As in etcd, events at the
+// compacted revision have no previous values.
+func (s *Watches) sendEvents(w *watcher, changes []*kv.Change, revision uint64) {
+	for len(changes) > 0 {
+		n := len(changes)
+		if w.request.Fragment {
+			n = fragmentLength(changes)
+		}
+		events := Events(changes[:n], w.request.PrevKv)
+		for i := 0; w.startsAtCompacted && i < n && events[i].Kv.ModRevision == w.request.StartRevision; i++ {
+			events[i].PrevKv = nil
+		}
+		s.driver.Send(&pb.WatchResponse{Header: s.driver.Header(revision), WatchId: w.id, Events: events, Fragment: n < len(changes)})
+		changes = changes[n:]
+	}
+}
+
+// RequestProgress handles a progress request. As in etcd, there is no response if the stream has no
+// watchers, or one of them has not reached its start revision.
+func (s *Watches) RequestProgress() {
+	m, ids := s.driver.Machine(), slices.Sorted(maps.Keys(s.open))
+	revision := m.Revision() // no later event has been sent
+	if len(ids) == 0 || m.Released() || slices.ContainsFunc(ids, func(id int64) bool { return !s.open[id].hasStarted(revision) }) {
+		return
+	}
+	s.barrier = &progressBarrier{revision: revision, awaited: len(ids)}
+	for _, id := range ids {
+		s.open[id].awaited = true
+		s.driver.Ask(id)
+	}
+}
+
+// Waits reports whether a progress request is pending.
+func (s *Watches) Waits() bool { return s.barrier != nil }
+
+// arriveAtBarrier records that a watcher has reached the barrier or ended. After the last one it
+// sends the progress response and releases the events that were held back.
+func (s *Watches) arriveAtBarrier(w *watcher) {
+	if !w.awaited {
+		return
+	}
+	w.awaited = false
+	b := s.barrier
+	if b.awaited--; b.awaited > 0 {
+		return
+	}
+	s.barrier = nil
+	s.driver.Send(&pb.WatchResponse{Header: s.driver.Header(b.revision), WatchId: noWatcher})
+	for _, ahead := range b.ahead {
+		s.deliver(ahead)
+	}
+}

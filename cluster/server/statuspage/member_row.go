@@ -1,0 +1,93 @@
+package statuspage
+
+import (
+	"time"
+
+	"github.com/lockstepdb/lockstep/cluster"
+	"github.com/lockstepdb/lockstep/internal/lib/human"
+)
+
+// memberRow is a row of the table of members.
+type memberRow struct {
+	ID      uint64
+	Self    bool
+	Learner bool
+	Role    string
+	State   string
+	// how long it has been unresponsive; 0 if it responds or that is unknown
+	Silent     time.Duration
+	Log        string // the last log index on its disk, if known
+	Behind     string
+	HTTP, GRPC string
+	Page       string // its admin address, if known
+}
+
+// memberRows returns the members in the order of their ids. A follower knows only the addresses of
+// the others.
+func (r *Reading) memberRows(h *History) []memberRow {
+	peers := map[uint64]*cluster.PeerStatus{}
+	for i := range r.Status.Peers {
+		peers[r.Status.Peers[i].ID] = &r.Status.Peers[i]
+	}
+	var out []memberRow
+	for _, m := range r.Status.Membership.Members {
+		one := memberRow{ID: m.ID, Learner: m.Learner, Role: r.role(&m), HTTP: m.HTTP, GRPC: m.GRPC, Page: r.Pages[m.ID]}
+		if m.ID == r.Status.ID {
+			r.describeSelf(&one)
+		} else if p := peers[m.ID]; p != nil {
+			r.describePeer(&one, p, h.silence(r.Now, m.ID))
+		}
+		out = append(out, one)
+	}
+	return out
+}
+
+func (r *Reading) role(m *cluster.Member) string {
+	switch {
+	case m.ID == r.Status.ID:
+		return r.Status.Role.State.String()
+	case m.ID == r.Status.Role.Leader:
+		return "leader"
+	case m.Learner:
+		return "learner"
+	case r.isLeader():
+		return "follower"
+	}
+	return roleVoter
+}
+
+// roleVoter is shown instead of "follower" for a node that may be down.
+const roleVoter = "voter"
+
+func (r *Reading) describeSelf(n *memberRow) {
+	s := &r.Status
+	n.Self, n.State, n.Page = true, "ready", ""
+	if r.Unready != "" {
+		n.State = r.Unready
+	}
+	n.Log, n.Behind = human.Thousands(s.LastIndex), human.Thousands(saturatingSub(s.Commit, s.Applied))
+}
+
+func (r *Reading) describePeer(n *memberRow, p *cluster.PeerStatus, silence time.Duration) {
+	n.Silent = silence
+	if p.Match > 0 { // otherwise this leader has not learned its position yet
+		n.Log, n.Behind = human.Thousands(p.Match), human.Thousands(saturatingSub(r.Status.LastIndex, p.Match))
+	}
+	switch {
+	case silence > 0:
+		n.State = "silent for " + formatAge(silence)
+		if !n.Learner {
+			n.Role = roleVoter
+		}
+	case p.State == "snapshot":
+		n.State = "receiving a snapshot"
+	case p.State == "probe":
+		n.State = "probing its log"
+	default:
+		n.State = "replicating"
+	}
+}
+
+// saturatingSub returns a - b, or 0 if b is greater. That happens because the two are read at
+// different moments.
+func saturatingSub(a, b uint64) uint64 { return max(a, b) - b }
