@@ -37,7 +37,7 @@ func TestPageInABrowser(t *testing.T) {
 	}
 }
 
-// A page that renews itself leaves its reader in place, says when the node is gone, and goes on
+// A page that renews itself leaves its reader in place, says when the node is gone, and continues
 // when it is back.
 func TestAPageRenewsItself(t *testing.T) {
 	b := pagetest.Start(t)

@@ -94,8 +94,8 @@ func TestWhatAPageSaysFirst(t *testing.T) {
 		"catching up": {func(r *Reading) {
 			r.Status.Role, r.Status.Peers, r.Unready = cluster.Role{Leader: 2}, nil, "catching up"
 		}, "open", "This node is not ready: catching up."},
-		"disk":  {func(r *Reading) { r.Status.Peers, r.Status.DiskLow = nil, true }, "open", "Mind: the disk is nearly full."},
-		"data":  {func(r *Reading) { r.Status.Peers, r.DataBytes = nil, 15<<29 }, "open", "Mind: the store holds 94% of the data that it may."},
+		"disk":  {func(r *Reading) { r.Status.Peers, r.Status.DiskLow = nil, true }, "open", "Warning: the disk is nearly full."},
+		"data":  {func(r *Reading) { r.Status.Peers, r.DataBytes = nil, 15<<29 }, "open", "Warning: the store holds 94% of the data that it may."},
 		"alone": {func(r *Reading) { r.Status.Peers = nil; r.Status.Membership.Members = r.Status.Membership.Members[:1] }, "good", "1 of 1 nodes answer."},
 	} {
 		t.Run(name, func(t *testing.T) {
