@@ -4,7 +4,7 @@
 // 	protoc        (unknown)
 // source: lockstep/bench/driver/kvstorepb/kvstore.proto
 
-// A service that some key-value stores speak, as far as a benchmark needs it. Keys and values are text.
+// The part of a third-party key-value service that the benchmark needs. Keys and values are text.
 
 package kvstorepb
 

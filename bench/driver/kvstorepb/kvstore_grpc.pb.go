@@ -4,7 +4,7 @@
 // - protoc             (unknown)
 // source: lockstep/bench/driver/kvstorepb/kvstore.proto
 
-// A service that some key-value stores speak, as far as a benchmark needs it. Keys and values are text.
+// The part of a third-party key-value service that the benchmark needs. Keys and values are text.
 
 package kvstorepb
 
@@ -32,7 +32,7 @@ const (
 //
 // KVStore reads and writes keys.
 type KVStoreClient interface {
-	// Get reads a key. An absent one is the error NOT_FOUND, or an answer without an entry.
+	// Get reads a key. An absent key results in the error NOT_FOUND, or a response without an entry.
 	Get(ctx context.Context, in *GetReq, opts ...grpc.CallOption) (*GetResp, error)
 	// Put writes a key.
 	Put(ctx context.Context, in *PutReq, opts ...grpc.CallOption) (*PutResp, error)
@@ -84,7 +84,7 @@ func (c *kVStoreClient) Delete(ctx context.Context, in *DeleteReq, opts ...grpc.
 //
 // KVStore reads and writes keys.
 type KVStoreServer interface {
-	// Get reads a key. An absent one is the error NOT_FOUND, or an answer without an entry.
+	// Get reads a key. An absent key results in the error NOT_FOUND, or a response without an entry.
 	Get(context.Context, *GetReq) (*GetResp, error)
 	// Put writes a key.
 	Put(context.Context, *PutReq) (*PutResp, error)
