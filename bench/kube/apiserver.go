@@ -14,17 +14,18 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/lockstepdb/lockstep/bench/internal/launch"
 	"github.com/lockstepdb/lockstep/internal/lib/process"
 )
 
 // apiServer is a kube-apiserver process without kubelets or controllers, together with a client
 // that has admin rights.
 type apiServer struct {
-	serverProcess
+	launch.Server
 	client
 }
 
-func startAPIServer(ctx context.Context, o options, c *cluster, flags ...string) (*apiServer, error) {
+func startAPIServer(ctx context.Context, o options, c *launch.Cluster, flags ...string) (*apiServer, error) {
 	port, err := process.FreePorts(1)
 	if err != nil {
 		return nil, err
@@ -43,19 +44,19 @@ func startAPIServer(ctx context.Context, o options, c *cluster, flags ...string)
 	); err != nil {
 		return nil, err
 	}
-	s.serverProcess = serverProcess{path: filepath.Join(o.bin, "kube", "kube-apiserver"), log: dir + ".log", args: append([]string{
-		"--etcd-servers", strings.Join(c.urls(), ","),
+	s.Server = launch.Server{Path: filepath.Join(o.bin, "kube", "kube-apiserver"), Log: dir + ".log", Args: append([]string{
+		"--etcd-servers", strings.Join(c.Addresses("http://"), ","),
 		"--bind-address", "127.0.0.1", "--secure-port", strconv.Itoa(port), "--cert-dir", dir,
 		// The endpoint reconciler rejects loopback addresses.
 		"--advertise-address", "127.0.0.1", "--endpoint-reconciler-type", "none",
 		"--token-auth-file", tokenFile, "--authorization-mode", "RBAC", "--service-cluster-ip-range", "10.0.0.0/24",
 		"--service-account-issuer", s.url, "--service-account-key-file", keyFile, "--service-account-signing-key-file", keyFile,
 	}, flags...)}
-	logProgress("starting kube-apiserver on %d nodes of %s", len(c.nodes), o.store)
-	if err := s.start(); err != nil {
+	logProgress("starting kube-apiserver on %d nodes of %s", len(c.Nodes), o.store)
+	if err := s.Start(); err != nil {
 		return nil, err
 	}
-	err = s.awaitReady(ctx, func(ctx context.Context) error {
+	err = s.AwaitReady(ctx, func(ctx context.Context) error {
 		// The server generates its certificate at startup.
 		certificate, err := os.ReadFile(filepath.Join(dir, "apiserver.crt"))
 		if err != nil {
@@ -68,7 +69,7 @@ func startAPIServer(ctx context.Context, o options, c *cluster, flags ...string)
 		return s.checkReady(ctx)
 	})
 	if err != nil {
-		return nil, errors.Join(err, s.kill())
+		return nil, errors.Join(err, s.Kill())
 	}
 	return s, nil
 }
@@ -82,8 +83,8 @@ func (s *apiServer) checkReady(ctx context.Context) error {
 
 // restart kills and restarts the server, which empties its watch caches.
 func (s *apiServer) restart(ctx context.Context) error {
-	if err := errors.Join(s.kill(), s.start()); err != nil {
+	if err := errors.Join(s.Kill(), s.Start()); err != nil {
 		return err
 	}
-	return s.awaitReady(ctx, s.checkReady)
+	return s.AwaitReady(ctx, s.checkReady)
 }

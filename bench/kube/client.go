@@ -14,7 +14,12 @@ import (
 	"github.com/lockstepdb/lockstep/internal/lib/wait"
 )
 
-const errorBytesMax = 1 << 10
+const (
+	errorBytesMax = 1 << 10
+	// retryTimeout bounds all attempts of one request. It is long enough for a busy machine.
+	retryTimeout = 2 * time.Minute
+	retryPause   = 100 * time.Millisecond
+)
 
 // client is a minimal JSON client for the Kubernetes API.
 type client struct {

@@ -10,6 +10,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"github.com/lockstepdb/lockstep/bench/internal/launch"
 	"github.com/lockstepdb/lockstep/internal/lib/wait"
 )
 
@@ -44,12 +45,12 @@ func runFaults(ctx context.Context, o options) (_ result, err error) {
 	if err != nil {
 		return nil, err
 	}
-	defer func() { err = errors.Join(err, c.kill()) }()
+	defer func() { err = errors.Join(err, c.Kill()) }()
 	api, err := startAPIServer(ctx, o, c, "--watch-cache-sizes", podTemplates.name+"#0", "--etcd-compaction-interval", "20s")
 	if err != nil {
 		return nil, err
 	}
-	defer func() { err = errors.Join(err, api.kill()) }()
+	defer func() { err = errors.Join(err, api.Kill()) }()
 
 	var recorders []*recorder
 	for _, resource := range []resource{configMaps, podTemplates} {
@@ -89,7 +90,7 @@ func runFaults(ctx context.Context, o options) (_ result, err error) {
 }
 
 // runWorkload runs writers, watchers, listers and the nemesis. The first error stops all of them.
-func runWorkload(ctx context.Context, o options, c *cluster, n *nemesis, recorders []*recorder) error {
+func runWorkload(ctx context.Context, o options, c *launch.Cluster, n *nemesis, recorders []*recorder) error {
 	var background sync.WaitGroup
 	defer background.Wait()
 	ctx, stop := context.WithCancelCause(ctx)

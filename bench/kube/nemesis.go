@@ -5,6 +5,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"github.com/lockstepdb/lockstep/bench/internal/launch"
 	"github.com/lockstepdb/lockstep/internal/lib/wait"
 )
 
@@ -20,33 +21,33 @@ type nemesis struct {
 }
 
 // run injects faults until ctx is done. All nodes are running again when it returns nil.
-func (n *nemesis) run(ctx context.Context, c *cluster) error {
+func (n *nemesis) run(ctx context.Context, c *launch.Cluster) error {
 	for turn := 0; wait.For(ctx, upTime); turn++ {
-		leader, err := c.awaitLeader(context.WithoutCancel(ctx))
+		leader, err := c.AwaitLeader(context.WithoutCancel(ctx))
 		if err != nil {
 			return err
 		}
-		victims, count, what := []*serverProcess{c.nodes[leader]}, &n.leaders, "the leader"
+		victims, count, what := []*launch.Node{c.Nodes[leader]}, &n.leaders, "the leader"
 		switch turn % 4 {
 		case 1:
-			victims, count, what = []*serverProcess{c.nodes[(leader+1)%len(c.nodes)]}, &n.followers, "a follower"
+			victims, count, what = []*launch.Node{c.Nodes[(leader+1)%len(c.Nodes)]}, &n.followers, "a follower"
 		case 3:
-			victims, count, what = c.nodes, &n.clusters, "all nodes"
+			victims, count, what = c.Nodes, &n.clusters, "all nodes"
 		}
 		logProgress("killing %s", what)
 		for _, p := range victims {
-			if err := p.kill(); err != nil {
+			if err := p.Kill(); err != nil {
 				return err
 			}
 		}
 		count.Add(1)
 		wait.For(ctx, downTime)
 		for _, p := range victims {
-			if err := p.start(); err != nil {
+			if err := p.Start(); err != nil {
 				return err
 			}
 		}
-		if _, err := c.awaitLeader(context.WithoutCancel(ctx)); err != nil {
+		if _, err := c.AwaitLeader(context.WithoutCancel(ctx)); err != nil {
 			return err
 		}
 	}

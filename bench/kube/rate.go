@@ -10,6 +10,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"github.com/lockstepdb/lockstep/bench/internal/launch"
 	"github.com/lockstepdb/lockstep/bench/machine"
 	"github.com/lockstepdb/lockstep/bench/statistics"
 	"github.com/lockstepdb/lockstep/bench/usage"
@@ -33,7 +34,7 @@ type measuredStore struct {
 	StoreCPU  []float64 `json:"store_cpu_us_per_object,omitempty"`
 	ServerCPU []float64 `json:"apiserver_cpu_us_per_object,omitempty"`
 
-	cluster *cluster
+	cluster *launch.Cluster
 	api     *apiServer
 	created atomic.Int64
 }
@@ -48,11 +49,11 @@ func runRate(ctx context.Context, o options) (_ result, err error) {
 		if s.cluster, err = startCluster(ctx, o); err != nil {
 			return nil, err
 		}
-		defer func() { err = errors.Join(err, s.cluster.kill()) }()
+		defer func() { err = errors.Join(err, s.cluster.Kill()) }()
 		if s.api, err = startAPIServer(ctx, o, s.cluster); err != nil {
 			return nil, err
 		}
-		defer func() { err = errors.Join(err, s.api.kill()) }()
+		defer func() { err = errors.Join(err, s.api.Kill()) }()
 		if _, err := s.createObjects(ctx, o); err != nil { // warm-up
 			return nil, err
 		}
@@ -73,7 +74,7 @@ func runRate(ctx context.Context, o options) (_ result, err error) {
 }
 
 func (s *measuredStore) measure(ctx context.Context, o options) error {
-	store, server, start := cpuTimer(s.cluster.nodes...), cpuTimer(&s.api.serverProcess), time.Now()
+	store, server, start := cpuTimer(s.cluster.Processes()...), cpuTimer(s.api.Process.PID), time.Now()
 	count, err := s.createObjects(ctx, o)
 	if err != nil {
 		return err
@@ -89,11 +90,7 @@ func (s *measuredStore) measure(ctx context.Context, o options) error {
 
 // cpuTimer returns a function that reports the CPU time that the processes have used since this
 // call.
-func cpuTimer(programs ...*serverProcess) func() (used time.Duration, known bool) {
-	var pids []int
-	for _, p := range programs {
-		pids = append(pids, p.process.PID)
-	}
+func cpuTimer(pids ...int) func() (used time.Duration, known bool) {
 	before, errBefore := usage.Of(pids...)
 	return func() (time.Duration, bool) {
 		after, err := usage.Of(pids...)

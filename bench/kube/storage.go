@@ -160,8 +160,8 @@ func runServe(ctx context.Context, o options) (result, error) {
 		defer stop()
 		_, _ = io.Copy(io.Discard, os.Stdin) // an error is treated like EOF
 	}()
-	if err = json.NewEncoder(os.Stdout).Encode(c.urls()); err == nil {
+	if err = json.NewEncoder(os.Stdout).Encode(c.Addresses("http://")); err == nil {
 		<-ctx.Done()
 	}
-	return nil, errors.Join(err, c.kill())
+	return nil, errors.Join(err, c.Kill())
 }

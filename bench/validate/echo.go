@@ -2,51 +2,41 @@ package main
 
 import (
 	"context"
-	"fmt"
+	"errors"
 	"net"
-	"os"
-	"os/exec"
-	"strconv"
-	"syscall"
-	"time"
+	"path/filepath"
 
-	"github.com/lockstepdb/lockstep/internal/harness/testcluster"
-)
-
-const (
-	// listenTimeout bounds the wait for the server to listen, and listenPause is the polling
-	// interval.
-	listenTimeout = 10 * time.Second
-	listenPause   = 20 * time.Millisecond
+	"github.com/lockstepdb/lockstep/bench/internal/launch"
+	"github.com/lockstepdb/lockstep/internal/lib/process"
 )
 
 // echoServer is a process of `lockstep bench echo`: a no-op server with a known latency.
 type echoServer struct {
+	launch.Server
 	address string
-	command *exec.Cmd
 }
 
-func startEcho(ctx context.Context, binary string, pace ...string) (*echoServer, error) {
-	ports, err := testcluster.FreePorts(1)
+// startEcho starts a server with the flags in pace, and waits until it listens.
+func (s *settings) startEcho(ctx context.Context, pace ...string) (*echoServer, error) {
+	port, err := process.FreePorts(1)
 	if err != nil {
 		return nil, err
 	}
-	e := &echoServer{address: net.JoinHostPort("127.0.0.1", strconv.Itoa(ports.HTTP))}
-	e.command = exec.CommandContext(ctx, binary, append([]string{"bench", "echo", "http", "--address", e.address}, pace...)...)
-	e.command.Stderr = os.Stderr
-	if err := e.command.Start(); err != nil {
+	address := process.Loopback(port)
+	e := &echoServer{launch.Server{Path: s.binary, Log: filepath.Join(s.dir, "echo.log"),
+		Args: append([]string{"bench", "echo", "http", "--address", address}, pace...)}, address}
+	if err := e.Start(); err != nil {
 		return nil, err
 	}
-	for end := time.Now().Add(listenTimeout); time.Now().Before(end) && ctx.Err() == nil; time.Sleep(listenPause) {
-		if conn, err := net.Dial("tcp", e.address); err == nil {
-			return e, conn.Close()
+	err = e.AwaitReady(ctx, func(context.Context) error {
+		conn, err := net.Dial("tcp", address)
+		if err != nil {
+			return err
 		}
+		return conn.Close()
+	})
+	if err != nil {
+		return nil, errors.Join(err, e.Kill())
 	}
-	e.stop()
-	return nil, fmt.Errorf("the server at %s did not listen in time", e.address)
-}
-
-func (e *echoServer) stop() {
-	_ = e.command.Process.Signal(syscall.SIGTERM) // it may have exited already
-	_ = e.command.Wait()
+	return e, nil
 }

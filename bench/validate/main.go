@@ -14,6 +14,7 @@ package main
 
 import (
 	"context"
+	"errors"
 	"flag"
 	"fmt"
 	"os"
@@ -88,13 +89,12 @@ func (s *settings) run(ctx context.Context) (held bool, err error) {
 // comparison can fail, because in the second each tool takes a different amount of CPU away from
 // the store.
 func (s *settings) compareAll(ctx context.Context) (held bool, err error) {
-	known, err := startEcho(ctx, s.binary, "--delay", delay.String())
+	known, err := s.startEcho(ctx, "--delay", delay.String())
 	if err != nil {
 		return false, err
 	}
 	apart, err := s.compare(ctx, fmt.Sprintf("a server that takes %v for each answer", delay), known.address)
-	known.stop()
-	if err != nil {
+	if err := errors.Join(err, known.Kill()); err != nil {
 		return false, err
 	}
 	c, err := testcluster.Start(ctx, testcluster.Options{Binary: s.binary, Dir: filepath.Join(s.dir, "cluster"), Nodes: 3})

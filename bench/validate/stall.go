@@ -18,11 +18,11 @@ const (
 // whether the open model's p99.9 shows the stall, as it must: a tenth of all operations are due
 // during one.
 func (s *settings) checkCoordinatedOmission(ctx context.Context) (seen bool, err error) {
-	e, err := startEcho(ctx, s.binary, "--stall", stallDuration.String(), "--stall-every", stallInterval.String())
+	e, err := s.startEcho(ctx, "--stall", stallDuration.String(), "--stall-every", stallInterval.String())
 	if err != nil {
 		return false, err
 	}
-	defer e.stop()
+	defer e.Kill()
 	open, err := s.runBench(ctx, "kv-http", e.address, "--workload", "put", "--rate", strconv.Itoa(s.rate))
 	if err != nil {
 		return false, err

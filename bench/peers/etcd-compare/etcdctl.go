@@ -97,13 +97,13 @@ func runCommands(ctx context.Context, o *options, p clusterPair, t *table) error
 	}
 	environ := func(c *cluster) []string { // not inherited: the user's may name other servers
 		return []string{"PATH=" + os.Getenv("PATH"), "CTL=" + etcdctl, "LOCKSTEP=" + lockstep, "ETCDCTL_ENDPOINTS=" + c.follower(ctx).address,
-			"ETCDCTL_COMMAND_TIMEOUT=30s", "ETCDCTL_DIAL_TIMEOUT=30s", "ALL=" + strings.Join(c.addresses(), ","), fmt.Sprint("NODES=", len(c.nodes))}
+			"ETCDCTL_COMMAND_TIMEOUT=30s", "ETCDCTL_DIAL_TIMEOUT=30s", "ALL=" + strings.Join(c.Addresses(""), ","), fmt.Sprint("NODES=", len(c.nodes))}
 	}
 	theirs, ours := environ(p.etcd), environ(p.lockstep)
-	if err := errors.Join(p.lockstep.addLockstepNode("--join"), p.lockstep.start(o.lockstep)); err != nil {
+	if err := p.lockstep.Add(1, "--join"); err != nil {
 		return err
 	}
-	ours = append(ours, "JOINER="+p.lockstep.nodes[3].peer)
+	ours = append(ours, "JOINER="+p.lockstep.Nodes[3].Peer)
 	for _, c := range commands {
 		got, err := c.run(ctx, p.lockstep, ours)
 		if c.result == same || c.result == works {
@@ -125,7 +125,7 @@ func (c command) run(ctx context.Context, at *cluster, environ []string) (output
 	ctx, cancel := context.WithTimeout(ctx, commandTimeout)
 	defer cancel()
 	shell := exec.CommandContext(ctx, "sh", "-c", `exec 2>&1; etcdctl() { "$CTL" "$@"; }; `+c.script)
-	shell.Dir, shell.Env, shell.SysProcAttr = at.dir, environ, &syscall.SysProcAttr{Setpgid: true}
+	shell.Dir, shell.Env, shell.SysProcAttr = at.Dir, environ, &syscall.SysProcAttr{Setpgid: true}
 	shell.Cancel = func() error { return syscall.Kill(-shell.Process.Pid, syscall.SIGKILL) }
 	out, err := shell.StdoutPipe()
 	if err != nil {

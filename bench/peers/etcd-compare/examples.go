@@ -38,7 +38,7 @@ func forUnitTestsRunInMockedContext(_, run func()) { run() }
 // module. They declare their expected output, so no etcd is needed for comparison.
 func runExamples(ctx context.Context, o *options, p clusterPair, t *table) error {
 	download := exec.CommandContext(ctx, "go", "mod", "download", "-json", "go.etcd.io/etcd/tests/v3@v"+version.Version)
-	download.Dir = p.lockstep.dir // outside any module, so that no go.sum changes
+	download.Dir = p.lockstep.Dir // outside any module, so that no go.sum changes
 	out, err := download.Output()
 	var module struct{ Dir string }
 	if err := errors.Join(err, json.Unmarshal(out, &module)); err != nil {
@@ -51,8 +51,8 @@ func runExamples(ctx context.Context, o *options, p clusterPair, t *table) error
 	}
 	for _, set := range []struct{ dir, pkg string }{{"examples", "clientv3_test"}, {"concurrency", "concurrency_test"}} {
 		fmt.Printf("  building and running %s\n", set.dir)
-		files, err := linkExamples(filepath.Join(module.Dir, "integration", "clientv3", set.dir), filepath.Join(p.lockstep.dir, set.dir),
-			fmt.Appendf(nil, examplesSetup, set.pkg, p.lockstep.addresses()))
+		files, err := linkExamples(filepath.Join(module.Dir, "integration", "clientv3", set.dir), filepath.Join(p.lockstep.Dir, set.dir),
+			fmt.Appendf(nil, examplesSetup, set.pkg, p.lockstep.Addresses("")))
 		if err != nil {
 			return err
 		}

@@ -252,13 +252,13 @@ func (p recipeRunner) syncEndpoints() []any {
 	c := must(connect(p.nodes[0].address))
 	defer c.Close()
 	check(c.Sync(p.ctx))
-	return []any{strings.Join(c.Endpoints(), ",") == "http://"+strings.Join(p.addresses(), ",http://")}
+	return []any{strings.Join(c.Endpoints(), ",") == strings.Join(p.Addresses("http://"), ",")}
 }
 
 // fragments makes two watches on one stream receive a revision that exceeds their client's maximum
 // message size.
 func (p recipeRunner) fragments() []any {
-	c := must(clientv3.New(clientv3.Config{Endpoints: p.addresses(), MaxCallRecvMsgSize: 5 << 19}))
+	c := must(clientv3.New(clientv3.Config{Endpoints: p.Addresses(""), MaxCallRecvMsgSize: 5 << 19}))
 	defer c.Close()
 	for i := range 4 {
 		must(c.Put(p.ctx, fmt.Sprint("large/", i), strings.Repeat("x", 900_000)))

@@ -88,13 +88,6 @@ func (m benchStore) Addresses() (all []driver.Address) {
 	return all
 }
 
-func (m benchStore) Processes() (all []int) {
-	for _, n := range m.nodes {
-		all = append(all, n.command.Process.Pid)
-	}
-	return all
-}
-
 // loadClient is a clientv3 client with default settings and the endpoints of all nodes.
 type loadClient struct {
 	*clientv3.Client
