@@ -92,36 +92,23 @@ func buildTable(figures []Figure, all []Summary) []Row {
 	return rows
 }
 
-// RowOf compares the subjects by one figure.
+// RowOf compares the subjects by one figure, with the first subject as the baseline.
 func RowOf(f Figure, all []Summary) Row {
-	row := Row{Figure: f}
-	for _, s := range all {
-		row.Cells = append(row.Cells, summarizeRuns(f, s.Runs))
-	}
-	row.compareWithFirst()
-	return row
-}
-
-func summarizeRuns(f Figure, runs []*Result) (c Cell) {
-	for _, r := range runs {
-		if v, ok := f.Of(r); ok {
-			c.Values = append(c.Values, v)
+	cells := make([]Cell, len(all))
+	for i, s := range all {
+		c, baseline := &cells[i], &cells[0]
+		for _, r := range s.Runs {
+			if v, ok := f.Of(r); ok {
+				c.Values = append(c.Values, v)
+			}
+		}
+		c.Median, c.Spread = statistics.Median(c.Values), statistics.Spread(c.Values)
+		c.P = statistics.MannWhitney(baseline.Values, c.Values)
+		if baseline.Median != 0 && len(c.Values) > 0 {
+			c.Ratio = c.Median / baseline.Median
 		}
 	}
-	c.Median, c.Spread = statistics.Median(c.Values), statistics.Spread(c.Values)
-	return c
-}
-
-// compareWithFirst sets Ratio and P of every cell, with the first cell as the baseline.
-func (r *Row) compareWithFirst() {
-	first := r.Cells[0]
-	for i := range r.Cells {
-		c := &r.Cells[i]
-		c.P = statistics.MannWhitney(first.Values, c.Values)
-		if first.Median != 0 && len(c.Values) > 0 {
-			c.Ratio = c.Median / first.Median
-		}
-	}
+	return Row{f, cells}
 }
 
 // Differs reports whether the difference from the first subject is statistically significant.

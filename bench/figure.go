@@ -4,6 +4,7 @@ import (
 	"time"
 
 	"github.com/lockstepdb/lockstep/bench/load"
+	"github.com/lockstepdb/lockstep/linearizability/history"
 )
 
 // Figure is a metric of a run, such as the throughput or a latency percentile, by which subjects
@@ -21,11 +22,11 @@ type Figure struct {
 // Figures lists the figures that are reported for every run.
 var Figures = []Figure{
 	{"throughput", "ops/s", true, func(r *Result) (float64, bool) { return r.Rate(), true }},
-	{"p50", "p50-ns/op", false, quantile(.5)},
-	{"p90", "p90-ns/op", false, quantile(.9)},
-	{"p99", "p99-ns/op", false, quantile(.99)},
-	{"p99.9", "p99.9-ns/op", false, quantile(.999)},
-	{"max", "max-ns/op", false, latency(func(l load.Latencies) time.Duration { return l.Max() })},
+	{"p50", "p50-ns/op", false, quantile(0, .5)},
+	{"p90", "p90-ns/op", false, quantile(0, .9)},
+	{"p99", "p99-ns/op", false, quantile(0, .99)},
+	{"p99.9", "p99.9-ns/op", false, quantile(0, .999)},
+	{"max", "max-ns/op", false, latency(0, load.Latencies.Max)},
 	{"servers' CPU", "server-cpu-ns/op", false, func(r *Result) (float64, bool) {
 		if r.Servers == nil {
 			return 0, false
@@ -68,13 +69,14 @@ func Primary(m *Model) Figure {
 	return Figure{"p99", "p99-ns/op", false, func(r *Result) (float64, bool) { return float64(r.Waited(.99)), true }}
 }
 
-func quantile(share float64) func(*Result) (float64, bool) {
-	return latency(func(l load.Latencies) time.Duration { return l.Quantile(share) })
+func quantile(kind history.Kind, share float64) func(*Result) (float64, bool) {
+	return latency(kind, func(l load.Latencies) time.Duration { return l.Quantile(share) })
 }
 
-func latency(of func(load.Latencies) time.Duration) func(*Result) (float64, bool) {
+// latency returns a figure's function for one kind of operation, or for all kinds if kind is 0.
+func latency(kind history.Kind, of func(load.Latencies) time.Duration) func(*Result) (float64, bool) {
 	return func(r *Result) (float64, bool) {
-		all, _ := r.Result.Of(0)
+		all, _ := r.Result.Of(kind)
 		return float64(of(all)), all.Count() > 0
 	}
 }

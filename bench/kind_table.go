@@ -4,6 +4,7 @@ import (
 	"maps"
 	"slices"
 
+	"github.com/lockstepdb/lockstep/bench/load"
 	"github.com/lockstepdb/lockstep/bench/workload"
 	"github.com/lockstepdb/lockstep/linearizability/history"
 )
@@ -48,13 +49,7 @@ var quantiles = [KindFigures - 1]struct {
 func kindFigures(kind history.Kind) (all []Figure) {
 	name := KindNames[kind]
 	for _, q := range quantiles {
-		all = append(all, Figure{name + " " + q.name, name + "-" + q.name + "-ns/op", false, func(r *Result) (float64, bool) {
-			l, _ := r.Result.Of(kind)
-			return float64(l.Quantile(q.share)), l.Count() > 0
-		}})
+		all = append(all, Figure{name + " " + q.name, name + "-" + q.name + "-ns/op", false, quantile(kind, q.share)})
 	}
-	return append(all, Figure{name + " max", name + "-max-ns/op", false, func(r *Result) (float64, bool) {
-		l, _ := r.Result.Of(kind)
-		return float64(l.Max()), l.Count() > 0
-	}})
+	return append(all, Figure{name + " max", name + "-max-ns/op", false, latency(kind, load.Latencies.Max)})
 }

@@ -1,6 +1,7 @@
 package bench
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"sync"
@@ -44,10 +45,7 @@ func (s *Subject) Memories(ctx context.Context, m Model, times int, progress fun
 		stop()
 	}
 	look.Wait()
-	if err == nil {
-		err = failed
-	}
-	return all, err
+	return all, cmp.Or(err, failed)
 }
 
 func (s *Subject) sampleMemory(after time.Duration) (Memory, error) {

@@ -32,14 +32,26 @@ const (
 func (s *Subject) Outages(ctx context.Context, length time.Duration, way Way, rounds int, report func(round int, outage time.Duration)) (all []time.Duration, err error) {
 	writes := int(outageRate * length.Seconds())
 	m := Model{For: length, InFlight: writes, Arrivals: load.Even, Departure: Failover{Way: way, At: length / 5}}.Rate(outageRate)
-	for round := range rounds {
+	return s.measureRounds(ctx, rounds, report, func(ctx context.Context) (time.Duration, error) {
 		r, err := s.Run(ctx, m, nil)
+		if err != nil {
+			return 0, err
+		}
+		return r.Outage, nil
+	})
+}
+
+// measureRounds calls measure once per round, and waits after each until all nodes serve again.
+func (s *Subject) measureRounds(ctx context.Context, rounds int, report func(int, time.Duration),
+	measure func(context.Context) (time.Duration, error)) (all []time.Duration, err error) {
+	for round := range rounds {
+		took, err := measure(ctx)
 		if err != nil {
 			return all, err
 		}
-		all = append(all, r.Outage)
+		all = append(all, took)
 		if report != nil {
-			report(round, r.Outage)
+			report(round, took)
 		}
 		if err := s.awaitRecovery(ctx); err != nil {
 			return all, err
@@ -63,20 +75,7 @@ func (s *Subject) awaitRecovery(ctx context.Context) error {
 // together, and measures the time from that start until a new client has read a key. report
 // receives each round's result, and may be nil.
 func (s *Subject) Restarts(ctx context.Context, rounds int, report func(round int, took time.Duration)) (all []time.Duration, err error) {
-	for round := range rounds {
-		took, err := s.measureRestart(ctx)
-		if err != nil {
-			return all, err
-		}
-		all = append(all, took)
-		if report != nil {
-			report(round, took)
-		}
-		if err := s.awaitRecovery(ctx); err != nil {
-			return all, err
-		}
-	}
-	return all, nil
+	return s.measureRounds(ctx, rounds, report, s.measureRestart)
 }
 
 func (s *Subject) measureRestart(ctx context.Context) (time.Duration, error) {

@@ -11,6 +11,7 @@ import (
 	"github.com/lockstepdb/lockstep/bench/driver"
 	"github.com/lockstepdb/lockstep/bench/load"
 	"github.com/lockstepdb/lockstep/bench/workload"
+	"github.com/lockstepdb/lockstep/internal/harness/parallel"
 	"github.com/lockstepdb/lockstep/internal/lib/wait"
 	"github.com/lockstepdb/lockstep/linearizability"
 	"github.com/lockstepdb/lockstep/linearizability/history"
@@ -68,11 +69,11 @@ func Connect(ctx context.Context, o Options) (*Subject, error) {
 		return nil, fmt.Errorf("%s: %w", o.Name, err)
 	}
 	for _, c := range s.opened {
+		client := load.Client(c)
 		if o.Recorder != nil {
-			s.clients = append(s.clients, recordingClient{c, o.Recorder})
-		} else {
-			s.clients = append(s.clients, c)
+			client = recordingClient{c, o.Recorder}
 		}
+		s.clients = append(s.clients, client)
 	}
 	if err := s.awaitResponsive(ctx); err != nil {
 		return nil, errors.Join(fmt.Errorf("%s: %w", o.Name, err), s.Close())
@@ -117,46 +118,30 @@ func (s *Subject) Steps() float64 { return s.workload.Mix().Steps() }
 // several subjects share the store.
 func (s *Subject) Preload(ctx context.Context, progress func(done, of int)) error {
 	keys := s.Workload.Keys
-	ctx, cancel := context.WithCancelCause(ctx)
-	defer cancel(nil)
-	var next, done atomic.Int64
-	var writing sync.WaitGroup
+	var sources []*workload.Source
+	var writers []*workload.Writer
 	for i := range min(preloadWorkers, keys) {
-		source, writer := s.workload.Source(0, i), s.workload.Writer(int32(firstPreloadClient+i))
-		client := s.clients[i%len(s.clients)]
-		writing.Go(func() {
-			for key := next.Add(1) - 1; key < int64(keys) && ctx.Err() == nil; key = next.Add(1) - 1 {
-				o := writer.Write(source.Put(uint64(key)))
-				if err := writeWithRetry(ctx, client, &o); err != nil {
-					cancel(fmt.Errorf("%s: the keys could not be written: %w", s.Name, err))
-				}
-				done.Add(1)
-			}
-		})
+		sources = append(sources, s.workload.Source(0, i))
+		writers = append(writers, s.workload.Writer(int32(firstPreloadClient+i)))
 	}
-	reported := make(chan struct{})
-	go func() {
-		defer close(reported)
-		reportPreload(ctx, &done, keys, progress)
-	}()
-	writing.Wait()
-	err := context.Cause(ctx)
-	cancel(nil)
-	<-reported
-	return err
-}
-
-func reportPreload(ctx context.Context, done *atomic.Int64, of int, progress func(done, of int)) {
-	t := time.NewTicker(preloadPause)
-	defer t.Stop()
-	for {
-		select {
-		case <-t.C:
-			progress(int(done.Load()), of)
-		case <-ctx.Done():
-			return
+	var done atomic.Int64
+	var reporter sync.WaitGroup
+	defer reporter.Wait()
+	ctx, cancel := context.WithCancel(ctx)
+	defer cancel()
+	reporter.Go(func() {
+		for wait.For(ctx, preloadPause) {
+			progress(int(done.Load()), keys)
 		}
-	}
+	})
+	return parallel.For(ctx, preloadWorkers, keys, func(worker, key int) error {
+		o := writers[worker].Write(sources[worker].Put(uint64(key)))
+		if err := writeWithRetry(ctx, s.clients[worker%len(s.clients)], &o); err != nil {
+			return fmt.Errorf("%s: the keys could not be written: %w", s.Name, err)
+		}
+		done.Add(1)
+		return nil
+	})
 }
 
 // writeWithRetry retries a put until it succeeds. A duplicate is harmless, since it writes the same

@@ -1,6 +1,7 @@
 package bench
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -126,9 +127,7 @@ func (s *Subject) Delays(ctx context.Context, m Model, progress func(load.Progre
 			err = fmt.Errorf("%s: %d writes did not reach their watcher within %v", s.Name, tracker.undelivered(), deliveryTimeout)
 		}
 	}
-	if failed := done(); err == nil {
-		err = failed
-	}
+	err = cmp.Or(err, done())
 	tracker.mu.Lock()
 	defer tracker.mu.Unlock()
 	return tracker.delays, err
@@ -170,10 +169,7 @@ func (s *Subject) Spreads(ctx context.Context, watchers, rounds int) (all []time
 			break
 		}
 	}
-	if failed := done(); err == nil {
-		err = failed
-	}
-	return all, err
+	return all, cmp.Or(err, done())
 }
 
 // Beside measures what idle watches cost other clients. It returns the throughput of the load
@@ -203,10 +199,7 @@ func (s *Subject) Beside(ctx context.Context, m Model, watchers, rounds int, pro
 		for next := round; next < min(round+2, rounds) && err == nil; next++ {
 			err = measure(next, &watched)
 		}
-		if failed := done(); err == nil {
-			err = failed
-		}
-		if err == nil && round+1 < rounds {
+		if err = cmp.Or(err, done()); err == nil && round+1 < rounds {
 			err = measure(round+1, &alone)
 		}
 		if err != nil {

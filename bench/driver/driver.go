@@ -8,6 +8,7 @@ package driver
 import (
 	"errors"
 	"fmt"
+	"io"
 	"slices"
 	"strings"
 	"time"
@@ -113,7 +114,9 @@ func (d *Driver) Open(nodes []Address, connections int, timeout time.Duration) (
 }
 
 // Close closes all clients and joins their errors.
-func Close(all []Client) error {
+func Close(all []Client) error { return closeAll(all) }
+
+func closeAll[T io.Closer](all []T) error {
 	var errs []error
 	for _, c := range all {
 		errs = append(errs, c.Close())

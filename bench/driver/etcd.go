@@ -7,14 +7,15 @@ import (
 	"sync/atomic"
 	"time"
 
-	"github.com/lockstepdb/lockstep/bench/load"
-	"github.com/lockstepdb/lockstep/bench/workload"
-	"github.com/lockstepdb/lockstep/linearizability/history"
 	etcdpb "go.etcd.io/etcd/api/v3/etcdserverpb"
 	"google.golang.org/grpc"
 	"google.golang.org/grpc/codes"
 	"google.golang.org/grpc/peer"
 	"google.golang.org/grpc/status"
+
+	"github.com/lockstepdb/lockstep/bench/load"
+	"github.com/lockstepdb/lockstep/bench/workload"
+	"github.com/lockstepdb/lockstep/linearizability/history"
 )
 
 // etcdClient makes the same gRPC calls as etcd's clientv3, and likewise balances them over all
@@ -30,7 +31,7 @@ func openEtcd(nodes []Address, timeout time.Duration) (Client, error) {
 	return &etcdClient{timeout: timeout, connections: connections}, err
 }
 
-func (e *etcdClient) Close() error { return closeConns(e.connections) }
+func (e *etcdClient) Close() error { return closeAll(e.connections) }
 
 // Do sends the operation to the next node, without retries.
 func (e *etcdClient) Do(ctx context.Context, o *workload.Operation) load.Answer {

@@ -7,16 +7,17 @@ import (
 	"sync/atomic"
 	"time"
 
-	"github.com/lockstepdb/lockstep/bench/driver/kvstorepb"
-	"github.com/lockstepdb/lockstep/bench/load"
-	"github.com/lockstepdb/lockstep/bench/workload"
-	"github.com/lockstepdb/lockstep/internal/lib/socket"
-	"github.com/lockstepdb/lockstep/linearizability/history"
 	"google.golang.org/grpc"
 	"google.golang.org/grpc/codes"
 	"google.golang.org/grpc/credentials/insecure"
 	"google.golang.org/grpc/peer"
 	"google.golang.org/grpc/status"
+
+	"github.com/lockstepdb/lockstep/bench/driver/kvstorepb"
+	"github.com/lockstepdb/lockstep/bench/load"
+	"github.com/lockstepdb/lockstep/bench/workload"
+	"github.com/lockstepdb/lockstep/internal/lib/socket"
+	"github.com/lockstepdb/lockstep/linearizability/history"
 )
 
 // kvstoreClient uses the gRPC service kv_store_v1.KVStore. It keeps using one node until a call to
@@ -38,7 +39,7 @@ func openKVStore(nodes []Address, timeout time.Duration) (Client, error) {
 	return &kvstoreClient{timeout: timeout, connections: connections}, err
 }
 
-func (k *kvstoreClient) Close() error { return closeConns(k.connections) }
+func (k *kvstoreClient) Close() error { return closeAll(k.connections) }
 
 // dial creates a connection for each node. gRPC connects lazily, on the first call.
 func dial(nodes []Address, options ...grpc.DialOption) (all []*grpc.ClientConn, err error) {
@@ -46,19 +47,11 @@ func dial(nodes []Address, options ...grpc.DialOption) (all []*grpc.ClientConn, 
 	for _, n := range nodes {
 		c, err := grpc.NewClient(n.GRPC, options...)
 		if err != nil {
-			return nil, errors.Join(err, closeConns(all))
+			return nil, errors.Join(err, closeAll(all))
 		}
 		all = append(all, c)
 	}
 	return all, nil
-}
-
-func closeConns(all []*grpc.ClientConn) error {
-	var errs []error
-	for _, c := range all {
-		errs = append(errs, c.Close())
-	}
-	return errors.Join(errs...)
 }
 
 // Do sends the operation to the current node, without retries.

@@ -8,9 +8,11 @@ import (
 	"sync/atomic"
 	"time"
 
-	"github.com/lockstepdb/lockstep/cluster/client"
-	"github.com/lockstepdb/lockstep/internal/lib/wait"
 	etcdpb "go.etcd.io/etcd/api/v3/etcdserverpb"
+
+	"github.com/lockstepdb/lockstep/cluster/client"
+	"github.com/lockstepdb/lockstep/internal/harness/parallel"
+	"github.com/lockstepdb/lockstep/internal/lib/wait"
 )
 
 // Holder is a client that supports leases.
@@ -27,22 +29,14 @@ const concurrentGrantsMax = 256
 
 // grantAll calls grant concurrently for each key's index, and stops at the first error.
 func grantAll(ctx context.Context, keys [][]byte, held func(int), grant func(i int) error) error {
-	ctx, cancel := context.WithCancelCause(ctx)
-	defer cancel(nil)
-	var granting sync.WaitGroup
-	var next, done atomic.Int64
-	for range min(concurrentGrantsMax, len(keys)) {
-		granting.Go(func() {
-			for i := int(next.Add(1)) - 1; i < len(keys) && ctx.Err() == nil; i = int(next.Add(1)) - 1 {
-				if err := grant(i); err != nil {
-					cancel(fmt.Errorf("a lease could not be granted: %w", err))
-				}
-				held(int(done.Add(1)))
-			}
-		})
-	}
-	granting.Wait()
-	return context.Cause(ctx)
+	var done atomic.Int64
+	return parallel.For(ctx, concurrentGrantsMax, len(keys), func(_, i int) error {
+		if err := grant(i); err != nil {
+			return fmt.Errorf("a lease could not be granted: %w", err)
+		}
+		held(int(done.Add(1)))
+		return nil
+	})
 }
 
 // Hold uses a separate client, whose keep-alives run in the background.

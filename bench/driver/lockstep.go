@@ -64,7 +64,11 @@ func (l lockstepClient) Do(ctx context.Context, o *workload.Operation) (a load.A
 		}
 		r, err := t.Commit(ctx)
 		a.Revision = r.Revision
-		return requireSucceeded(store.Answered(a, err), r.Succeeded)
+		if err == nil && !r.Succeeded {
+			// The workload's transactions have an empty else branch, so this one did no work.
+			return load.Answer{Outcome: history.Refused, Err: errors.New("a transaction did not find what it expects")}
+		}
+		return store.Answered(a, err)
 	case workload.DeleteRange:
 		one := &kvpb.TxnOperation{Operation: &kvpb.TxnOperation_Delete{Delete: &kvpb.TxnDelete{Key: o.Key, RangeEnd: o.End}}}
 		r, err := l.Transact(ctx, &kvpb.Transaction{Success: []*kvpb.TxnOperation{one}})
@@ -72,13 +76,4 @@ func (l lockstepClient) Do(ctx context.Context, o *workload.Operation) (a load.A
 		return store.Answered(a, err)
 	}
 	return l.Lockstep.Do(ctx, &store.Request{Kind: o.Kind, Key: o.Key, Value: o.Value})
-}
-
-// requireSucceeded turns a transaction whose comparison failed into a refusal. The workload's
-// transactions have an empty else branch, so such a transaction did no work.
-func requireSucceeded(a load.Answer, succeeded bool) load.Answer {
-	if a.Outcome == history.Done && !succeeded {
-		return load.Answer{Outcome: history.Refused, Err: errors.New("a transaction did not find what it expects")}
-	}
-	return a
 }

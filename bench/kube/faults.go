@@ -7,10 +7,10 @@ import (
 	"slices"
 	"strings"
 	"sync"
-	"sync/atomic"
 	"time"
 
 	"github.com/lockstepdb/lockstep/bench/internal/launch"
+	"github.com/lockstepdb/lockstep/internal/harness/parallel"
 	"github.com/lockstepdb/lockstep/internal/lib/wait"
 )
 
@@ -116,22 +116,17 @@ func runWorkload(ctx context.Context, o options, c *launch.Cluster, n *nemesis, 
 	for round := 1; ctx.Err() == nil && (time.Now().Before(end) || n.clusters.Load() == 0); round++ {
 		logProgress("round %d: creating, updating and deleting %d objects", round, o.objects)
 		for _, kind := range []eventKind{added, modified, deleted} {
-			var next atomic.Int64
-			var writers sync.WaitGroup
-			for range o.workers {
-				writers.Go(func() {
-					for i := int(next.Add(1)) - 1; i < o.objects && ctx.Err() == nil; i = int(next.Add(1)) - 1 {
-						r, bytes := recorders[i%len(recorders)], valueBytes
-						if i < len(recorders) {
-							bytes = r.valueBytesMax
-						}
-						if kind != deleted || i%keepEvery != keepEvery-1 {
-							check(r.write(ctx, kind, fmt.Sprintf("round-%d-%d", round, i), bytes))
-						}
-					}
-				})
-			}
-			writers.Wait()
+			check(parallel.For(ctx, o.workers, o.objects, func(_, i int) error {
+				r, bytes := recorders[i%len(recorders)], valueBytes
+				if i < len(recorders) {
+					bytes = r.valueBytesMax
+				}
+				if kind != deleted || i%keepEvery != keepEvery-1 {
+					// check also cancels the other workers' writes, which may be retrying.
+					check(r.write(ctx, kind, fmt.Sprintf("round-%d-%d", round, i), bytes))
+				}
+				return nil
+			}))
 		}
 	}
 	heal()

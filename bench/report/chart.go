@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"html"
 	"html/template"
-	"iter"
 	"math"
 	"slices"
 	"time"
@@ -148,12 +147,11 @@ func latencyChart(all []bench.Summary) template.HTML {
 // rateChart draws each subject's throughput in each full second.
 func rateChart(all []bench.Summary) template.HTML {
 	var p plot
-	highest, length := 1, 0
-	for one := range allMeasuredSeconds(all) {
+	highest, seconds := 1, allMeasuredSeconds(all...)
+	for _, one := range seconds {
 		highest = max(highest, one.Done)
-		length++
 	}
-	if length == 0 {
+	if len(seconds) == 0 {
 		return p.emptyChart("operations a second over time", tooShort)
 	}
 	top := chart.Round(float64(highest))
@@ -168,7 +166,7 @@ func rateChart(all []bench.Summary) template.HTML {
 func tailChart(all []bench.Summary) template.HTML {
 	var p plot
 	var times []time.Duration
-	for one := range allMeasuredSeconds(all) {
+	for _, one := range allMeasuredSeconds(all...) {
 		if one.Done > 0 {
 			times = append(times, one.Latencies.Quantile(.99))
 		}
@@ -187,20 +185,14 @@ func tailChart(all []bench.Summary) template.HTML {
 	return p.svg("p99 of each second")
 }
 
-// allMeasuredSeconds yields the measured seconds of all runs of all subjects.
-func allMeasuredSeconds(all []bench.Summary) iter.Seq[*load.Second] {
-	return func(yield func(*load.Second) bool) {
-		for _, s := range all {
-			for _, r := range s.Runs {
-				full := measuredSeconds(r)
-				for i := range full {
-					if !yield(&full[i]) {
-						return
-					}
-				}
-			}
+// allMeasuredSeconds returns the measured seconds of all runs of the given subjects.
+func allMeasuredSeconds(all ...bench.Summary) (seconds []load.Second) {
+	for _, s := range all {
+		for _, r := range s.Runs {
+			seconds = append(seconds, measuredSeconds(r)...)
 		}
 	}
+	return seconds
 }
 
 // drawTimeSeries draws a value for each second, with the runs of a subject concatenated, and marks
@@ -208,11 +200,7 @@ func allMeasuredSeconds(all []bench.Summary) iter.Seq[*load.Second] {
 func (p *plot) drawTimeSeries(all []bench.Summary, value func(*load.Second) float64) {
 	length := 1
 	for _, s := range all {
-		sum := 0
-		for _, r := range s.Runs {
-			sum += len(measuredSeconds(r))
-		}
-		length = max(length, sum)
+		length = max(length, len(allMeasuredSeconds(s)))
 	}
 	for at, step := 0., max(1, chart.Round(float64(length)/secondsTicks)); at <= float64(length); at += step {
 		p.verticalGridLine(at/float64(length), fmt.Sprintf("%g s", at))

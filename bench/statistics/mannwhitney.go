@@ -1,9 +1,9 @@
 package statistics
 
 import (
-	"cmp"
 	"math"
 	"slices"
+	"sort"
 )
 
 // exactMax is the largest total number of values for which the exact distribution of U is computed.
@@ -29,30 +29,15 @@ func MannWhitney(a, b []float64) float64 {
 // rankValues returns the ranks of all values of both samples, and the sum of a's ranks. Ranks are
 // doubled, so that the mid-ranks of ties are integers.
 func rankValues(a, b []float64) (ranks []int, sumOfA int) {
-	type value struct {
-		v   float64
-		ofA bool
-	}
-	var all []value
-	for _, v := range a {
-		all = append(all, value{v, true})
-	}
-	for _, v := range b {
-		all = append(all, value{v, false})
-	}
-	slices.SortFunc(all, func(x, y value) int { return cmp.Compare(x.v, y.v) })
-	for i := 0; i < len(all); {
-		end := i + 1
-		for end < len(all) && all[end].v == all[i].v {
-			end++
+	all := slices.Concat(a, b)
+	sorted := slices.Sorted(slices.Values(all))
+	for i, v := range all {
+		below, _ := slices.BinarySearch(sorted, v)
+		through := sort.Search(len(sorted), func(k int) bool { return sorted[k] > v })
+		ranks = append(ranks, below+1+through) // twice the mean of the ranks below+1 to through
+		if i < len(a) {
+			sumOfA += ranks[i]
 		}
-		for _, one := range all[i:end] {
-			ranks = append(ranks, i+1+end) // twice the mean of i+1..end
-			if one.ofA {
-				sumOfA += i + 1 + end
-			}
-		}
-		i = end
 	}
 	return ranks, sumOfA
 }

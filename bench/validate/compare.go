@@ -5,9 +5,10 @@ import (
 	"fmt"
 	"math"
 	"os"
-	"slices"
 	"text/tabwriter"
 	"time"
+
+	"github.com/lockstepdb/lockstep/bench/statistics"
 )
 
 var (
@@ -21,31 +22,22 @@ var (
 // returns their largest relative deviation.
 func (s *settings) compare(ctx context.Context, what, address string) (apart float64, err error) {
 	fmt.Printf("%s: put, get, delete at %d operations/s, %d runs of %v each, medians\n\n", what, s.rate, s.rounds, s.length)
-	var native, k6 []measurement
+	tools := [2]func(context.Context, string) (measurement, error){s.runMixed, s.runK6}
+	var runs [2][]measurement
 	for round := range s.rounds {
-		turns := []func() error{
-			func() error { return collect(&native, func() (measurement, error) { return s.runMixed(ctx, address) }) },
-			func() error { return collect(&k6, func() (measurement, error) { return s.runK6(ctx, address) }) },
-		}
-		if round%2 == 1 {
-			slices.Reverse(turns)
-		}
-		for _, turn := range turns {
-			if err := turn(); err != nil {
+		for _, tool := range []int{round % 2, 1 - round%2} { // alternate which tool runs first
+			m, err := tools[tool](ctx, address)
+			if err != nil {
 				return 0, err
 			}
+			runs[tool] = append(runs[tool], m)
 		}
 	}
+	native, k6 := runs[0], runs[1]
 	printTable(native, k6)
 	apart = maxDeviation(native, k6)
 	fmt.Printf("medians and p99 are up to %.0f%% apart\n\n", 100*apart)
 	return apart, nil
-}
-
-func collect(all *[]measurement, run func() (measurement, error)) error {
-	m, err := run()
-	*all = append(*all, m)
-	return err
 }
 
 // printTable prints the medians of both tools and their ratio.
@@ -93,7 +85,5 @@ func median(all []measurement, of func(measurement) float64) float64 {
 	for _, m := range all {
 		values = append(values, of(m))
 	}
-	slices.Sort(values)
-	n := len(values)
-	return (values[(n-1)/2] + values[n/2]) / 2
+	return statistics.Median(values)
 }

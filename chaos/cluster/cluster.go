@@ -107,20 +107,17 @@ func (c *Cluster) prepare() error {
 	data := filepath.Join(c.o.Dir, "data")
 	c.manifest.Dirs = []string{data}
 	for slot := 1; slot <= c.o.Nodes; slot++ {
-		n, err := c.newNode(slot, filepath.Join(data, fmt.Sprintf("node-%d", slot)))
-		if err != nil {
+		dir := filepath.Join(data, fmt.Sprintf("node-%d", slot))
+		n := &node{place: driver.Place{Slot: slot, ID: uint64(slot), Dir: filepath.Join(dir, "store")}}
+		if err := c.links.Place(&n.place); err != nil {
 			return err
 		}
 		c.nodes = append(c.nodes, n)
 		if c.o.Memory > 0 {
-			c.manifest.Mounts = append(c.manifest.Mounts, mount{Dir: filepath.Dir(n.place.Dir)})
+			c.manifest.Mounts = append(c.manifest.Mounts, mount{Dir: dir})
 		}
 	}
 	c.lastID = uint64(c.o.Nodes)
-	founders := make([]driver.Founder, 0, len(c.nodes))
-	for _, n := range c.nodes {
-		founders = append(founders, driver.Founder{ID: n.place.ID, Public: n.place.Public})
-	}
 	if err := os.MkdirAll(c.o.Dir, 0o755); err != nil {
 		return err
 	}
@@ -128,7 +125,7 @@ func (c *Cluster) prepare() error {
 		return err
 	}
 	for _, n := range c.nodes {
-		n.place.Founders = founders
+		n.place.Founders = c.peersOf(nil)
 		if err := c.makeDir(filepath.Dir(n.place.Dir)); err != nil {
 			return err
 		}
@@ -163,11 +160,6 @@ func (c *Cluster) makeDir(dir string) error {
 		return err
 	}
 	return mountTmpfs(dir, c.o.Memory)
-}
-
-func (c *Cluster) newNode(slot int, dir string) (*node, error) {
-	n := &node{place: driver.Place{Slot: slot, ID: uint64(slot), Dir: filepath.Join(dir, "store")}}
-	return n, c.links.Place(&n.place)
 }
 
 // identifyNode returns the slot of the node that opened a connection. It is the proxies'
@@ -516,7 +508,7 @@ func (c *Cluster) Renew(slot int) (driver.Place, error) {
 	return n.place, nil
 }
 
-// peersOf returns all nodes except n, as the peers for n to join. The caller holds mu.
+// peersOf returns all nodes except n, which may be nil. Once nodes run, the caller must hold mu.
 func (c *Cluster) peersOf(n *node) []driver.Founder {
 	var all []driver.Founder
 	for _, other := range c.nodes {

@@ -1,6 +1,7 @@
 package coordination
 
 import (
+	"cmp"
 	"fmt"
 
 	"github.com/lockstepdb/lockstep/internal/lib/human"
@@ -87,9 +88,7 @@ func (r *Report) Rows() []Row {
 			n(r.Locks.Acquired), n(r.Locks.Accepted), n(r.Locks.Rejected))},
 	}
 	for i := range rows {
-		if rows[i].Reason != "" {
-			rows[i].Detail = rows[i].Reason
-		}
+		rows[i].Detail = cmp.Or(rows[i].Reason, rows[i].Detail)
 	}
 	return rows
 }

@@ -2,7 +2,6 @@ package faults
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"slices"
 	"time"
@@ -14,70 +13,56 @@ import (
 	"github.com/lockstepdb/lockstep/sim/plan"
 )
 
-// action injects a fault, holds it for its duration, and heals it. It heals early if the context is
-// done.
-type action func(context.Context) error
-
 // isProcessFault reports whether a kind of fault needs exclusive control of its nodes' processes.
 func isProcessFault(k plan.Kind) bool {
 	return slices.Contains([]plan.Kind{plan.Crash, Minority, plan.CrashAll, plan.Storm, Reboot, plan.Pause, Stop, Rolling, Wipe, Rot,
 		plan.DiskError, plan.DiskFull, plan.DiskLow, ClockAhead, ClockBack, LongPause, PauseAll}, k)
 }
 
-// prepareAction resolves a fault's targets, claims their processes if necessary, and returns the
-// action. If the fault cannot be injected, it sets i.NotRun and returns nil.
-func (j *Injector) prepareAction(ctx context.Context, i *Injected) action {
+// prepare resolves a fault's targets, and claims their processes if necessary. It returns the
+// reason why the fault cannot be injected, or "" if it can.
+func (j *Injector) prepare(ctx context.Context, i *Injected) (notRun string) {
 	if !slices.Contains(Kinds(), i.Fault.Do) {
-		i.NotRun = "real processes can't suffer it"
-		return nil
+		return "real processes can't suffer it"
 	}
 	if i.Fault.When != "" {
-		i.NotRun = "only the simulator sees when a node " + string(i.Fault.When)
-		return nil
+		return "only the simulator sees when a node " + string(i.Fault.When)
 	}
-	if i.NotRun = j.unsupportedReason(i.Fault.Do); i.NotRun != "" {
-		return nil
+	if reason := j.unsupportedReason(i.Fault.Do); reason != "" {
+		return reason
 	}
 	i.Slots = j.targetSlots(ctx, &i.Fault)
 	for _, slot := range i.Slots {
 		if slot > j.o.Cluster.Nodes() {
-			i.NotRun = fmt.Sprintf("there is no node %d", slot)
-			return nil
+			return fmt.Sprintf("there is no node %d", slot)
 		}
 	}
-	if why := j.checkNetworkSupport(i); why != nil {
-		i.NotRun = why.Error()
-		return nil
-	}
-	if isProcessFault(i.Fault.Do) && !j.claim(ctx, i.Slots...) {
-		i.NotRun = "another fault has the process"
-		return nil
-	}
-	return j.actionFor(i)
-}
-
-// checkNetworkSupport returns an error if the network cannot produce the conditions that the fault
-// needs.
-func (j *Injector) checkNetworkSupport(i *Injected) error {
 	if i.Fault.Message != "" {
-		return errors.New("packets don't show the type of a message")
+		return "packets don't show the type of a message"
 	}
 	for _, c := range j.networkConditions(i) {
 		if err := j.o.Cluster.Network().Can(c); err != nil {
-			return err
+			return err.Error()
 		}
 	}
-	return nil
+	if isProcessFault(i.Fault.Do) && !j.claim(ctx, i.Slots...) {
+		return "another fault has the process"
+	}
+	return ""
+}
+
+// slot returns the fault's first target, or 0 if it targets no particular node.
+func (i *Injected) slot() int {
+	if len(i.Slots) == 0 {
+		return 0
+	}
+	return i.Slots[0]
 }
 
 // networkConditions returns the link conditions that a fault causes. They are empty if the fault
 // does not affect the network.
 func (j *Injector) networkConditions(i *Injected) network.Weather {
-	slot := 0
-	if len(i.Slots) > 0 {
-		slot = i.Slots[0]
-	}
-	return networkConditions(&i.Fault, slot, j.o.Cluster.Nodes())
+	return networkConditions(&i.Fault, i.slot(), j.o.Cluster.Nodes())
 }
 
 // isPeerFault reports whether a kind of fault affects only the traffic between nodes.
@@ -137,48 +122,41 @@ func (j *Injector) pickNodes(count int) []int {
 	return slots
 }
 
-// actionFor returns the action for the fault's kind. The default is a network fault with constant
-// conditions.
-func (j *Injector) actionFor(i *Injected) action {
-	slot := 0
-	if len(i.Slots) > 0 {
-		slot = i.Slots[0]
-	}
+// execute injects a fault, holds it for its duration, and heals what it did to processes and disks.
+// It heals early if ctx is done. The default is a network fault with constant conditions.
+func (j *Injector) execute(ctx context.Context, i *Injected) error {
+	slot := i.slot()
 	switch i.Fault.Do {
 	case plan.Crash, Minority, plan.CrashAll:
-		return func(ctx context.Context) error { return j.crash(ctx, i) }
+		return j.crash(ctx, i)
 	case plan.Storm:
-		return func(ctx context.Context) error { return j.crashLoop(ctx, i, slot) }
+		return j.crashLoop(ctx, i, slot)
 	case Reboot:
-		return func(ctx context.Context) error { return j.reboot(ctx, i, slot) }
+		return j.reboot(ctx, i, slot)
 	case ClockAhead, ClockBack:
-		return func(ctx context.Context) error { return j.shiftClocks(ctx, i, slot) }
+		return j.shiftClocks(ctx, i, slot)
 	case plan.Pause, LongPause, PauseAll:
-		return func(ctx context.Context) error { return j.pause(ctx, i) }
+		return j.pause(ctx, i)
 	case Stop:
-		return func(ctx context.Context) error { return j.stop(ctx, i, slot) }
+		return j.stop(ctx, i, slot)
 	case Rolling:
-		return func(ctx context.Context) error { return j.rollingRestart(ctx, i) }
-	case Wipe:
-		return j.guardDataLoss(func(ctx context.Context) error { return j.wipe(ctx, i, slot) })
-	case Rot:
-		return j.guardDataLoss(func(ctx context.Context) error { return j.corruptFile(ctx, i, slot) })
+		return j.rollingRestart(ctx, i)
+	case Wipe, Rot:
+		return j.destroyData(ctx, i, slot)
 	case plan.DiskError, plan.DiskFull, plan.DiskLow:
-		return func(ctx context.Context) error { return j.injectDiskFault(ctx, i, slot) }
+		return j.injectDiskFault(ctx, i, slot)
 	case plan.ClientDies:
-		return func(context.Context) error { return j.o.Die(i.Fault.Client) }
+		return j.o.Die(i.Fault.Client)
 	case plan.Flap:
-		return func(ctx context.Context) error { return j.flap(ctx, i) }
+		return j.flap(ctx, i)
 	case Reset:
-		return func(ctx context.Context) error { return j.resetConnections(ctx, i, slot) }
+		return j.resetConnections(ctx, i, slot)
 	}
-	return func(ctx context.Context) error {
-		err := j.setConditions(i, j.networkConditions(i))
-		if err == nil {
-			wait.For(ctx, time.Duration(i.Fault.For))
-		}
-		return err
+	err := j.setConditions(i, j.networkConditions(i))
+	if err == nil {
+		wait.For(ctx, time.Duration(i.Fault.For))
 	}
+	return err
 }
 
 // flap alternately isolates a node and heals its links, once per period.

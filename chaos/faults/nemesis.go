@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"maps"
 	"slices"
 	"sync"
 	"time"
@@ -147,9 +148,9 @@ func (j *Injector) Lasting() (begun int, lasting []string) {
 // inject runs one fault, from its injection to the cluster's recovery.
 func (j *Injector) inject(ctx context.Context, f Fault) {
 	i := &Injected{Fault: f}
-	run := j.prepareAction(ctx, i)
+	i.NotRun = j.prepare(ctx, i)
 	i.From = j.o.Now()
-	if run == nil {
+	if i.NotRun != "" {
 		i.To = i.From
 		j.mu.Lock()
 		j.all = append(j.all, i)
@@ -157,8 +158,7 @@ func (j *Injector) inject(ctx context.Context, f Fault) {
 		return
 	}
 	j.recordStart(i)
-	err := run(ctx)
-	j.healAndAwaitRecovery(ctx, i, err)
+	j.healAndAwaitRecovery(ctx, i, j.execute(ctx, i))
 }
 
 func (j *Injector) recordStart(i *Injected) {
@@ -254,11 +254,7 @@ func (j *Injector) setConditions(i *Injected, w network.Weather) error {
 // applyConditions sets the network to the combined conditions of all active faults. The caller
 // holds mu.
 func (j *Injector) applyConditions() error {
-	var all []network.Weather
-	for _, w := range j.conditions {
-		all = append(all, w)
-	}
-	return j.o.Cluster.Network().Set(network.Over(all...))
+	return j.o.Cluster.Network().Set(network.Over(slices.Collect(maps.Values(j.conditions))...))
 }
 
 func (j *Injector) randomBelow(n int) int {

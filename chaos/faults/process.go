@@ -199,24 +199,25 @@ func (j *Injector) replaceNode(ctx context.Context, slot int) error {
 	return nil
 }
 
-// guardDataLoss wraps an action that destroys a node's data. It admits one such action at a time,
-// and only while all nodes serve, because no store survives the loss of a majority's data.
-func (j *Injector) guardDataLoss(do func(context.Context) error) action {
-	return func(ctx context.Context) error {
-		select {
-		case j.dataLossToken <- struct{}{}:
-		case <-ctx.Done():
-			return nil
-		}
-		defer func() { <-j.dataLossToken }()
-		wait, cancel := context.WithTimeout(ctx, replaceTimeout)
-		defer cancel()
-		alone := j.trackOverlap()
-		if err := j.o.Cluster.Await(wait, "all nodes", j.o.Cluster.AllReady); err != nil {
-			return j.blameStoreIfNoOverlap(ctx, alone, fmt.Errorf("not all nodes served before it: %w", err))
-		}
-		return do(ctx)
+// destroyData runs a Wipe or a Rot. It admits one such fault at a time, and only while all nodes
+// serve, because no store survives the loss of a majority's data.
+func (j *Injector) destroyData(ctx context.Context, i *Injected, slot int) error {
+	select {
+	case j.dataLossToken <- struct{}{}:
+	case <-ctx.Done():
+		return nil
 	}
+	defer func() { <-j.dataLossToken }()
+	wait, cancel := context.WithTimeout(ctx, replaceTimeout)
+	defer cancel()
+	alone := j.trackOverlap()
+	if err := j.o.Cluster.Await(wait, "all nodes", j.o.Cluster.AllReady); err != nil {
+		return j.blameStoreIfNoOverlap(ctx, alone, fmt.Errorf("not all nodes served before it: %w", err))
+	}
+	if i.Fault.Do == Wipe {
+		return j.wipe(ctx, i, slot)
+	}
+	return j.corruptFile(ctx, i, slot)
 }
 
 // corruptFile flips a byte in a file of a killed node. After the restart, the node must either

@@ -34,15 +34,12 @@ func Enter() error {
 	if err != nil {
 		return err
 	}
-	return reexec(append(os.Environ(), namespaceVariable+"="+name))
-}
-
-func reexec(environ []string) error {
 	self, err := os.Executable()
 	if err != nil {
 		return err
 	}
-	return errors.Join(errors.New("can't begin again in a network namespace"), syscall.Exec(self, os.Args, environ))
+	err = syscall.Exec(self, os.Args, append(os.Environ(), namespaceVariable+"="+name))
+	return errors.Join(errors.New("can't begin again in a network namespace"), err)
 }
 
 // currentNamespace returns the kernel's name for the calling thread's network namespace.

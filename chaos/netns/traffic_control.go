@@ -1,6 +1,7 @@
 package netns
 
 import (
+	"cmp"
 	"fmt"
 	"strings"
 	"time"
@@ -43,10 +44,7 @@ func tcCommands(w network.Weather, node int) string {
 			// Packets without a class are not shaped.
 			fmt.Fprintf(&b, "qdisc add dev %s root handle 1: htb\n", routerInterface(node))
 		}
-		rate := c.BytesPerSecond
-		if rate == 0 {
-			rate = lineBytesPerSecond
-		}
+		rate := cmp.Or(c.BytesPerSecond, lineBytesPerSecond)
 		fmt.Fprintf(&b, "class add dev %[1]s parent 1: classid 1:%[2]s htb rate %[3]dbps burst %[4]d cburst %[4]d quantum 1500\n", routerInterface(node), tcClass(l), rate, max(burstBytesMin, rate/1000))
 		fmt.Fprintf(&b, "qdisc add dev %s parent 1:%s %s\n", routerInterface(node), tcClass(l), leafQdisc(c, rate))
 	}

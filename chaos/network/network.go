@@ -6,7 +6,6 @@
 package network
 
 import (
-	"maps"
 	"time"
 )
 
@@ -76,7 +75,7 @@ func (w Weather) Both(a, b int, c Condition) {
 func Over(all ...Weather) Weather {
 	sum := Weather{}
 	for _, w := range all {
-		for l, c := range maps.All(w) {
+		for l, c := range w {
 			sum.Add(l, c)
 		}
 	}

@@ -34,21 +34,17 @@ func (c *connection) run(target string) {
 		return
 	}
 	far, err := (&net.Dialer{Timeout: dialTimeout}).Dial("tcp", target)
-	if err != nil {
+	if err != nil || !c.setServer(far.(*net.TCPConn)) {
 		return
 	}
-	if !c.setServer(far.(*net.TCPConn)) {
-		return
-	}
-	var pumps sync.WaitGroup
-	pumps.Go(func() { c.enforceCondition(c.up) })
-	pumps.Go(func() { c.enforceCondition(c.down) })
-	var ways sync.WaitGroup
-	ways.Go(func() { c.forward(c.client, c.server, c.up) })
-	ways.Go(func() { c.forward(c.server, c.client, c.down) })
-	ways.Wait()
+	var enforcers, forwarders sync.WaitGroup
+	enforcers.Go(func() { c.enforceCondition(c.up) })
+	enforcers.Go(func() { c.enforceCondition(c.down) })
+	forwarders.Go(func() { c.forward(c.client, c.server, c.up) })
+	forwarders.Go(func() { c.forward(c.server, c.client, c.down) })
+	forwarders.Wait()
 	c.reset()
-	pumps.Wait()
+	enforcers.Wait()
 }
 
 // awaitAdmission waits until both directions allow a new connection, and returns false if the

@@ -48,8 +48,7 @@ func (n *Network) Add(node int, target string, peers bool) (string, error) {
 		return "", errors.New("proxy: the network is closed")
 	}
 	n.proxies = append(n.proxies, p)
-	p.running.Add(1)
-	go p.accept()
+	p.running.Go(p.accept)
 	return l.Addr().String(), nil
 }
 

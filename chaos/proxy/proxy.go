@@ -36,12 +36,10 @@ func newProxy(n *Network, node int, target string, peers bool, l net.Listener) *
 }
 
 func (p *proxy) accept() {
-	defer p.running.Done()
 	for {
 		c, err := p.listener.Accept()
 		if err == nil {
-			p.running.Add(1)
-			go p.serve(c.(*net.TCPConn))
+			p.running.Go(func() { p.serve(c.(*net.TCPConn)) })
 			continue
 		}
 		select {
@@ -54,7 +52,6 @@ func (p *proxy) accept() {
 
 // serve forwards one accepted connection until it is closed.
 func (p *proxy) serve(near *net.TCPConn) {
-	defer p.running.Done()
 	from, ok := p.identifySource(near)
 	if !ok {
 		abort(near)

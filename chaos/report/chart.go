@@ -78,9 +78,9 @@ func (d *drawing) buckets() []workload.Bucket {
 // merged bucket.
 func downsample(all []workload.Bucket) (few []workload.Bucket, step time.Duration) {
 	per := max(1, (len(all)+pointsMax-1)/pointsMax)
-	for i := 0; i < len(all); i += per {
+	for chunk := range slices.Chunk(all, per) {
 		var b workload.Bucket
-		for _, one := range all[i:min(i+per, len(all))] {
+		for _, one := range chunk {
 			b.Merge(&one)
 		}
 		few = append(few, b)
@@ -159,15 +159,15 @@ func (d *drawing) shadeFaults(top, bottom float64) {
 	}
 }
 
-// visibleFaults returns the faults that were injected, up to the page's limit.
+// injectedFaults returns the faults that were actually injected.
+func injectedFaults(r *run.Result) []*faults.Injected {
+	return slices.DeleteFunc(slices.Clone(r.Faults), func(i *faults.Injected) bool { return i.NotRun != "" })
+}
+
+// visibleFaults returns the injected faults, up to the page's limit.
 func (d *drawing) visibleFaults() []*faults.Injected {
-	var all []*faults.Injected
-	for _, i := range d.r.Faults {
-		if i.NotRun == "" && len(all) < faultsMax {
-			all = append(all, i)
-		}
-	}
-	return all
+	all := injectedFaults(d.r)
+	return all[:min(len(all), faultsMax)]
 }
 
 // band is the layout of one fault: its bar (x, width), the position of its label, and the extent of

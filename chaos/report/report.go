@@ -87,20 +87,12 @@ func viewOf(r *run.Result) view {
 	p.Title = strings.ToUpper(p.Verdict[:1]) + p.Verdict[1:]
 	p.Lead = fmt.Sprintf("%s of %s on %s, under %s. The history is %s.",
 		human.Count(r.Load.Total.All(), "operation"), human.Count(r.Options.Clients, "client"),
-		human.Count(r.Options.Plan.Nodes, "node"), human.Count(countInjected(r), "fault"), r.Check.Verdict)
+		human.Count(r.Options.Plan.Nodes, "node"), human.Count(len(injectedFaults(r)), "fault"), r.Check.Verdict)
 	for _, i := range r.Faults[:min(len(r.Faults), faultsMax)] {
 		p.Faults = append(p.Faults, rowOf(r, i))
 	}
 	p.FaultsLeft = len(r.Faults) - len(p.Faults)
 	return p
-}
-
-func countInjected(r *run.Result) int {
-	n := 0
-	for _, k := range r.Kinds() {
-		n += k.Injected
-	}
-	return n
 }
 
 func factsOf(r *run.Result) []fact {

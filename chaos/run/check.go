@@ -14,6 +14,7 @@ import (
 
 	"github.com/lockstepdb/lockstep/chaos/coordination"
 	"github.com/lockstepdb/lockstep/chaos/driver"
+	"github.com/lockstepdb/lockstep/chaos/faults"
 	"github.com/lockstepdb/lockstep/internal/lib/human"
 	"github.com/lockstepdb/lockstep/linearizability"
 	"github.com/lockstepdb/lockstep/linearizability/history"
@@ -122,11 +123,9 @@ func (r *run) conclude() {
 	if r.load != nil && errors.Is(r.load.Trouble(), driver.ErrBroken) {
 		unchecked("%v", r.load.Trouble())
 	}
-	written := false
-	for i := range res.History.Operations {
-		o := &res.History.Operations[i]
-		written = written || o.Writes() && o.Outcome == history.Done
-	}
+	written := slices.ContainsFunc(res.History.Operations, func(o history.Operation) bool {
+		return o.Writes() && o.Outcome == history.Done
+	})
 	switch {
 	case len(res.History.Operations) == 0:
 		unchecked("the history is empty")
@@ -138,7 +137,8 @@ func (r *run) conclude() {
 	if res.History.Origin.Torn {
 		unchecked("the history is cut short")
 	}
-	if len(r.o.Plan.Faults) > 0 && r.countInjected() == 0 {
+	wasInjected := func(i *faults.Injected) bool { return i.NotRun == "" }
+	if len(r.o.Plan.Faults) > 0 && !slices.ContainsFunc(res.Faults, wasInjected) {
 		unchecked("none of the %d faults was carried out", len(r.o.Plan.Faults))
 	}
 }
@@ -149,17 +149,6 @@ func (r *run) clientErrorSuffix() string {
 		return ""
 	}
 	return ": " + r.load.Trouble().Error()
-}
-
-// countInjected returns the number of faults that were actually injected.
-func (r *run) countInjected() int {
-	n := 0
-	for _, i := range r.result.Faults {
-		if i.NotRun == "" {
-			n++
-		}
-	}
-	return n
 }
 
 func firstSentence(v *verdict.Result) string {

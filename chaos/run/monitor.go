@@ -83,19 +83,12 @@ func (r *run) sampleMetrics(ctx context.Context) {
 	w := bufio.NewWriter(f)
 	defer w.Flush()
 	for wait.For(ctx, sampleInterval) {
-		s := Sample{At: r.timeline.Now(), Nodes: map[int]map[string]float64{}}
-		for slot := 1; slot <= r.cluster.Nodes(); slot++ {
-			if values := r.scrapeMetrics(ctx, slot); values != nil {
-				s.Nodes[slot] = values
-			}
-		}
+		s := Sample{At: r.timeline.Now(), Nodes: r.scrapeAll(ctx)}
 		if line, err := json.Marshal(s); err == nil {
 			// Errors are ignored: a lost sample does not affect the verdict.
 			w.Write(append(line, '\n'))
 		}
-		for slot, values := range s.Nodes {
-			s.Nodes[slot] = selectRetained(values)
-		}
+		keepRetained(s.Nodes)
 		r.leakDetector.add(s)
 		r.retainSample(s)
 	}
@@ -120,14 +113,19 @@ func (r *run) scrapeMetrics(ctx context.Context, slot int) map[string]float64 {
 	return values
 }
 
-func selectRetained(values map[string]float64) map[string]float64 {
-	few := map[string]float64{}
-	for _, name := range retainedMetrics {
-		if v, ok := values[name]; ok {
-			few[name] = v
+// keepRetained deletes all series except retainedMetrics from each node's values, and returns
+// nodes.
+func keepRetained(nodes map[int]map[string]float64) map[int]map[string]float64 {
+	for slot, values := range nodes {
+		// A new map, because a Go map keeps its memory when entries are deleted.
+		nodes[slot] = map[string]float64{}
+		for _, name := range retainedMetrics {
+			if v, ok := values[name]; ok {
+				nodes[slot][name] = v
+			}
 		}
 	}
-	return few
+	return nodes
 }
 
 func (r *run) retainSample(s Sample) {
@@ -144,12 +142,12 @@ func (r *run) retainSample(s Sample) {
 	r.result.Samples = half
 }
 
-// scrapeUsage returns each node's current values of retainedMetrics, by slot.
-func (r *run) scrapeUsage(ctx context.Context) map[int]map[string]float64 {
+// scrapeAll returns the metrics of each node that responds, by slot.
+func (r *run) scrapeAll(ctx context.Context) map[int]map[string]float64 {
 	all := map[int]map[string]float64{}
 	for slot := 1; slot <= r.cluster.Nodes(); slot++ {
 		if values := r.scrapeMetrics(ctx, slot); values != nil {
-			all[slot] = selectRetained(values)
+			all[slot] = values
 		}
 	}
 	return all
@@ -166,7 +164,7 @@ func (r *run) checkLeaks(ctx context.Context, before map[int]map[string]float64)
 	}
 	r.result.LivesJudged = r.leakDetector.Judged
 	wait.For(ctx, idleTime)
-	after := r.scrapeUsage(ctx)
+	after := keepRetained(r.scrapeAll(ctx))
 	for slot := 1; slot <= r.cluster.Nodes(); slot++ {
 		u := Usage{Slot: slot, Before: before[slot], Last: after[slot], Most: r.leakDetector.peak[slot], Restarted: r.cluster.Starts(slot) > 1}
 		r.result.Usage = append(r.result.Usage, u)

@@ -145,7 +145,7 @@ func (r *run) startupHint() string {
 
 // runWorkload runs the workload and the nemesis, and then the final reads and the leak check.
 func (r *run) runWorkload(ctx context.Context) (err error) {
-	before := r.scrapeUsage(ctx)
+	before := keepRetained(r.scrapeAll(ctx))
 	watch, stop := context.WithCancel(context.Background())
 	defer r.monitors.Wait()
 	defer stop()

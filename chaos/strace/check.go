@@ -13,7 +13,11 @@ const clockSlack = 2
 // writes were sequential, and no other request gets the status 201, so the k-th 201 of any node
 // acknowledges the k-th key.
 func checkDurability(traces []trace) (finding string, err error) {
-	answered := ackTimes(traces)
+	var answered []int64
+	for _, t := range traces {
+		answered = append(answered, t.acks...)
+	}
+	slices.Sort(answered)
 	if len(answered) != keys {
 		return "", fmt.Errorf("the traces show %d responses to %d writes: no conclusion is possible", len(answered), keys)
 	}
@@ -29,16 +33,4 @@ func checkDurability(traces []trace) (finding string, err error) {
 		}
 	}
 	return "", nil
-}
-
-// ackTimes returns the times of all responses with the status 201, in order.
-func ackTimes(traces []trace) []int64 {
-	var times []int64
-	for i := range traces {
-		for _, a := range traces[i].acks {
-			times = append(times, a.begin)
-		}
-	}
-	slices.Sort(times)
-	return times
 }

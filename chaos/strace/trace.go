@@ -28,7 +28,7 @@ type systemCall struct {
 type trace struct {
 	writes map[string][]systemCall // pwrite64 and similar calls, by the keys in their data
 	syncs  []systemCall
-	acks   []systemCall
+	acks   []int64 // when each response with the status 201 was sent
 }
 
 var (
@@ -73,7 +73,7 @@ func (t *trace) add(c systemCall) {
 	case c.name == "fdatasync" || c.name == "fsync":
 		t.syncs = append(t.syncs, c)
 	case c.isAck:
-		t.acks = append(t.acks, c)
+		t.acks = append(t.acks, c.begin)
 	case strings.HasPrefix(c.name, "pwrite"):
 		for _, key := range c.keys {
 			t.writes[key] = append(t.writes[key], c)

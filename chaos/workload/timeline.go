@@ -1,7 +1,9 @@
 package workload
 
 import (
+	"maps"
 	"math"
+	"slices"
 	"sync"
 	"time"
 
@@ -238,13 +240,8 @@ type Summary struct {
 func (t *Timeline) Summary() Summary {
 	t.mu.Lock()
 	defer t.mu.Unlock()
-	s := Summary{Buckets: append([]Bucket(nil), t.buckets...), ByKind: map[string]Counts{}, ByWay: map[string]Counts{}, Gaps: append([]Gap(nil), t.gaps...), Longest: t.longest}
-	for k, v := range t.byKind {
-		s.ByKind[k] = v
-	}
-	for k, v := range t.byWay {
-		s.ByWay[k] = v
-	}
+	s := Summary{Buckets: slices.Clone(t.buckets), ByKind: maps.Clone(t.byKind), ByWay: maps.Clone(t.byWay),
+		Gaps: slices.Clone(t.gaps), Longest: t.longest}
 	for i := range t.buckets {
 		s.Total.Merge(&t.buckets[i])
 	}

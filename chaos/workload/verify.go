@@ -4,9 +4,10 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"sync"
+	"sync/atomic"
 
 	"github.com/lockstepdb/lockstep/chaos/driver"
+	"github.com/lockstepdb/lockstep/internal/harness/parallel"
 	"github.com/lockstepdb/lockstep/linearizability/history"
 )
 
@@ -20,7 +21,7 @@ const firstVerifierClient = 10_001
 // was done.
 func (l *Load) Verify(ctx context.Context) (read int, err error) {
 	keys := l.Keys()
-	clients := make([]driver.Client, 0, len(l.o.Driver.Ways()))
+	var clients []driver.Client
 	for _, way := range l.o.Driver.Ways() {
 		c, err := l.o.Driver.Open(way, l.o.Addresses)
 		if err != nil {
@@ -33,33 +34,16 @@ func (l *Load) Verify(ctx context.Context) (read int, err error) {
 	if l.o.Driver.Claims().Stale {
 		reads += len(keys) * len(l.o.Addresses)
 	}
-	var mu sync.Mutex
-	var reading sync.WaitGroup
-	next := 0
-	for i := range verifyWorkers {
-		reading.Go(func() {
-			for {
-				mu.Lock()
-				at := next
-				next++
-				failed := err != nil
-				mu.Unlock()
-				if at >= reads || failed {
-					return
-				}
-				e := l.finalRead(ctx, clients[i%len(clients)], int32(firstVerifierClient+i), keys[at%len(keys)], at/len(keys))
-				mu.Lock()
-				if e == nil {
-					read++
-				} else if err == nil {
-					err = e
-				}
-				mu.Unlock()
-			}
-		})
-	}
-	reading.Wait()
-	return read, err
+	var done atomic.Int64
+	// finalRead handles ctx itself, so that the error names the key that could not be read.
+	err = parallel.For(context.Background(), verifyWorkers, reads, func(worker, i int) error {
+		err := l.finalRead(ctx, clients[worker%len(clients)], int32(firstVerifierClient+worker), keys[i%len(keys)], i/len(keys))
+		if err == nil {
+			done.Add(1)
+		}
+		return err
+	})
+	return int(done.Load()), err
 }
 
 // finalRead retries a read until it succeeds. The read is linearizable if slot is 0, and otherwise
@@ -91,17 +75,12 @@ func (l *Load) Clean(ctx context.Context) {
 		return
 	}
 	defer c.Close()
-	var deleting sync.WaitGroup
 	keys := l.Keys()
-	for i := range verifyWorkers {
-		deleting.Go(func() {
-			for at := i; at < len(keys) && ctx.Err() == nil; at += verifyWorkers {
-				attempt, cancel := context.WithTimeout(ctx, verifyTimeout)
-				// A leftover key is harmless.
-				_, _ = c.Do(attempt, history.Operation{Kind: history.Delete, Key: keys[at]}, 0)
-				cancel()
-			}
-		})
-	}
-	deleting.Wait()
+	// Errors are ignored, because a leftover key is harmless.
+	_ = parallel.For(ctx, verifyWorkers, len(keys), func(_, i int) error {
+		attempt, cancel := context.WithTimeout(ctx, verifyTimeout)
+		defer cancel()
+		_, _ = c.Do(attempt, history.Operation{Kind: history.Delete, Key: keys[i]}, 0)
+		return nil
+	})
 }

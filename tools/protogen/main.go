@@ -22,7 +22,6 @@ import (
 	"os/exec"
 	"path"
 	"path/filepath"
-	"sort"
 
 	"github.com/bufbuild/protocompile"
 	"google.golang.org/protobuf/proto"
@@ -62,7 +61,7 @@ func generate(in, out, plugins string) error {
 // compile returns the request for the generators. It lists all files of the directory, each after
 // the files that it imports.
 func compile(in string) (*pluginpb.CodeGeneratorRequest, error) {
-	paths, err := filepath.Glob(filepath.Join(in, "*.proto"))
+	paths, err := filepath.Glob(filepath.Join(in, "*.proto")) // sorted
 	if err != nil {
 		return nil, err
 	}
@@ -73,7 +72,6 @@ func compile(in string) (*pluginpb.CodeGeneratorRequest, error) {
 	for _, p := range paths {
 		request.FileToGenerate = append(request.FileToGenerate, filepath.Base(p))
 	}
-	sort.Strings(request.FileToGenerate)
 
 	compiler := protocompile.Compiler{
 		Resolver:       protocompile.WithStandardImports(&protocompile.SourceResolver{ImportPaths: []string{in}}),

@@ -3,6 +3,7 @@ package main
 import (
 	"context"
 	"errors"
+	"slices"
 	"strings"
 	"time"
 
@@ -24,38 +25,24 @@ const probeKey = "lockstep-chaos-probe"
 var reconnect = grpc.ConnectParams{MinConnectTimeout: time.Second,
 	Backoff: backoff.Config{BaseDelay: 50 * time.Millisecond, Multiplier: 1.5, Jitter: .2, MaxDelay: 300 * time.Millisecond}}
 
-// store holds the clients of a cluster: one that balances over all nodes, and one per node.
+// store holds the clients of a cluster. The client at index 0 balances over all nodes, and the one
+// at index i connects only to node i.
 type store struct {
-	balanced  *clientv3.Client
-	perNode   []*clientv3.Client
+	clients   []*clientv3.Client
 	addresses []string
 }
 
 func connect(addresses []string) (*store, error) {
 	s := &store{addresses: addresses}
-	var err error
-	if s.balanced, err = open(addresses...); err != nil {
-		return nil, err
-	}
-	for _, a := range addresses {
-		c, err := open(a)
+	for _, endpoints := range slices.AppendSeq([][]string{addresses}, slices.Chunk(addresses, 1)) {
+		c, err := clientv3.New(clientv3.Config{Endpoints: endpoints, Logger: zap.NewNop(),
+			DialOptions: []grpc.DialOption{grpc.WithConnectParams(reconnect)}})
 		if err != nil {
 			return nil, err
 		}
-		s.perNode = append(s.perNode, c)
+		s.clients = append(s.clients, c)
 	}
 	return s, nil
-}
-
-func open(addresses ...string) (*clientv3.Client, error) {
-	return clientv3.New(clientv3.Config{Endpoints: addresses, Logger: zap.NewNop(), DialOptions: []grpc.DialOption{grpc.WithConnectParams(reconnect)}})
-}
-
-func (s *store) client(node int) *clientv3.Client {
-	if node == 0 {
-		return s.balanced
-	}
-	return s.perNode[node-1]
 }
 
 func (s *store) handle(ctx context.Context, q *request) map[string]any {
@@ -100,7 +87,7 @@ func (s *store) get(ctx context.Context, q *request) (map[string]any, error) {
 	if q.Stale {
 		options = append(options, clientv3.WithSerializable())
 	}
-	r, err := s.client(q.Node).Get(ctx, q.key(), options...)
+	r, err := s.clients[q.Node].Get(ctx, q.key(), options...)
 	if err != nil {
 		return nil, err
 	}
@@ -126,7 +113,7 @@ func (s *store) write(ctx context.Context, q *request) (map[string]any, error) {
 		op = clientv3.OpDelete(q.key())
 	}
 	if !q.isConditional() {
-		r, err := s.client(q.Node).Do(ctx, op)
+		r, err := s.clients[q.Node].Do(ctx, op)
 		switch {
 		case err != nil:
 			return nil, err
@@ -135,7 +122,7 @@ func (s *store) write(ctx context.Context, q *request) (map[string]any, error) {
 		}
 		return writeResult(r.Del().Header.Revision, r.Del().Deleted > 0), nil
 	}
-	r, err := s.client(q.Node).Txn(ctx).If(condition(q)).Then(op).Else(clientv3.OpGet(q.key())).Commit()
+	r, err := s.clients[q.Node].Txn(ctx).If(condition(q)).Then(op).Else(clientv3.OpGet(q.key())).Commit()
 	if err != nil {
 		return nil, err
 	}
@@ -171,7 +158,7 @@ func condition(q *request) clientv3.Cmp {
 // status returns a node's Raft status. A node is ready if it serves a linearizable read.
 func (s *store) status(ctx context.Context, q *request) map[string]any {
 	a := map[string]any{"event": "status", "id": q.ID}
-	c := s.client(max(q.Node, 1))
+	c := s.clients[max(q.Node, 1)]
 	r, err := c.Status(ctx, s.addresses[max(q.Node, 1)-1])
 	if err != nil {
 		return a

@@ -52,7 +52,7 @@ func opsOf(steps []step, stale bool) []clientv3.Op {
 func (s *store) transact(ctx context.Context, q *request) (map[string]any, error) {
 	then := opsOf(q.Then, q.Stale)
 	if len(q.If) == 0 && len(then) == 1 && then[0].IsGet() {
-		r, err := s.client(q.Node).Do(ctx, then[0])
+		r, err := s.clients[q.Node].Do(ctx, then[0])
 		switch {
 		case errors.Is(err, rpctypes.ErrCompacted):
 			return map[string]any{"outcome": "done", "failure": "compacted"}, nil
@@ -65,7 +65,7 @@ func (s *store) transact(ctx context.Context, q *request) (map[string]any, error
 	for _, c := range q.If {
 		compares = append(compares, clientv3.Compare(clientv3.ModRevision(c.Key), c.Is, c.Number))
 	}
-	r, err := s.client(q.Node).Txn(ctx).If(compares...).Then(then...).Else(opsOf(q.Else, q.Stale)...).Commit()
+	r, err := s.clients[q.Node].Txn(ctx).If(compares...).Then(then...).Else(opsOf(q.Else, q.Stale)...).Commit()
 	if err != nil {
 		return nil, err
 	}

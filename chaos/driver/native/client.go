@@ -93,10 +93,8 @@ func (g *grpcClient) Transact(ctx context.Context, o history.Operation, at int) 
 	case errors.As(err, &refused) && errors.Is(err, client.ErrCompacted):
 		return history.Operation{Outcome: history.Done, Transaction: &history.Transaction{
 			Answered: true, Failure: history.Compacted, Oldest: int64(refused.OldestRevision)}}, nil
-	case errors.Is(err, client.ErrRefused):
-		return history.Operation{Outcome: history.Refused}, err
 	case err != nil:
-		return history.Operation{Outcome: history.Unknown}, err
+		return history.Operation{Outcome: store.Answered(store.Answer{}, err).Outcome}, err
 	}
 	r := history.StepResult{Count: int64(page.Count), More: page.More}
 	for _, one := range page.Items {

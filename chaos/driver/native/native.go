@@ -15,6 +15,7 @@ import (
 	"net/netip"
 	"os"
 	"path/filepath"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -96,11 +97,7 @@ func (n *Native) Command(p driver.Place) (line, environ []string) {
 	for _, f := range p.Founders {
 		line = append(line, "--peer", fmt.Sprintf("%d=%s,http=%s,grpc=%s", f.ID, f.Public.Peer, f.Public.HTTP, f.Public.GRPC))
 	}
-	for _, v := range os.Environ() {
-		if !strings.HasPrefix(v, "LOCKSTEP_") {
-			environ = append(environ, v)
-		}
-	}
+	environ = slices.DeleteFunc(os.Environ(), func(v string) bool { return strings.HasPrefix(v, "LOCKSTEP_") })
 	if n.DataBytesShared > 0 { // earlier releases have this setting, but not memory-limit
 		share := n.DataBytesShared / int64(max(1, len(p.Founders)))
 		environ = append(environ, fmt.Sprint("LOCKSTEP_KV_DATA_BYTES_MAX=", share))

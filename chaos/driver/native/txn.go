@@ -2,9 +2,9 @@ package native
 
 import (
 	"context"
-	"errors"
 
 	"github.com/lockstepdb/lockstep/cluster/client"
+	"github.com/lockstepdb/lockstep/internal/harness/store"
 	"github.com/lockstepdb/lockstep/kv/kvpb"
 	"github.com/lockstepdb/lockstep/linearizability/history"
 )
@@ -16,11 +16,8 @@ func (g *grpcClient) transact(ctx context.Context, t *history.Transaction, at in
 		options = append(options, client.Node(g.addresses[at-1]))
 	}
 	r, err := g.Client.Transact(ctx, requestOf(t.Compares, t.Then, t.Else), options...)
-	switch {
-	case errors.Is(err, client.ErrRefused):
-		return history.Operation{Outcome: history.Refused}, err
-	case err != nil:
-		return history.Operation{Outcome: history.Unknown}, err
+	if err != nil {
+		return history.Operation{Outcome: store.Answered(store.Answer{}, err).Outcome}, err
 	}
 	return history.Operation{Outcome: history.Done, Revision: r.Revision, Transaction: &history.Transaction{
 		Answered: true, Succeeded: r.Succeeded, ReadsUnavailable: r.ReadsUnavailable, Results: resultsOf(r.Results)}}, nil

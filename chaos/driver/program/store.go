@@ -126,10 +126,10 @@ func (s *Store) State(ctx context.Context, p driver.Place) (driver.State, error)
 func (s *Store) statusClient(address string) (*client, error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if c := s.statusClients[address]; c != nil || s.closed {
-		if s.closed {
-			return nil, errClosed
-		}
+	if s.closed {
+		return nil, errClosed
+	}
+	if c := s.statusClients[address]; c != nil {
 		return c, nil
 	}
 	c, err := startClient(s.path, []string{address}, s.introduction.Status)
