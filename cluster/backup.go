@@ -48,7 +48,7 @@ func (n *Node) startBackup() {
 }
 
 func (n *Node) onBackupWritten() {
-	// otherwise the frozen machine was released
+	// If a received snapshot has replaced the frozen machine, that machine is already released.
 	if n.backups.machine == n.machine && !n.isInstalling() {
 		n.machine.Thaw()
 	}

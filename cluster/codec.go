@@ -15,6 +15,7 @@ type DecodeError struct {
 	Reason string
 }
 
+// Error implements the error interface.
 func (e *DecodeError) Error() string {
 	return fmt.Sprintf("cluster: malformed %s at byte %d: %s", e.What, e.Offset, e.Reason)
 }

@@ -94,7 +94,7 @@ func (n *Node) resignIfDiskHangs() {
 func (n *Node) pickHealthyVoter() (to uint64, quorate bool) {
 	last, voters, healthy := n.lastIndex(), 0, 0
 	first, _ := n.log.FirstIndex()
-	// in the order of ids
+	// Raft visits the peers by ascending id, so the choice is deterministic.
 	n.raw.WithProgress(func(id uint64, kind raft.ProgressType, pr tracker.Progress) {
 		if kind == raft.ProgressTypeLearner {
 			return

@@ -124,6 +124,7 @@ const (
 
 var stateNames = [...]string{Follower: "follower", Candidate: "candidate", PreCandidate: "pre-candidate", Leader: "leader", Learner: "learner"}
 
+// String returns the state in words, for logs and messages.
 func (s State) String() string {
 	if int(s) < len(stateNames) {
 		return stateNames[s]

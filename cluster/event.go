@@ -11,7 +11,7 @@ type EventKind uint8
 
 const (
 	EventTick EventKind = iota + 1 // Now, Wall: time passed
-	// Message (and Staged for a MsgSnap): a peer's message arrived
+	// EventReceive (Message, and Staged for a MsgSnap) delivers a peer's message.
 	EventReceive
 	EventPersisted    // ID: the append, and all before it, is durable
 	EventPropose      // ID, Command: a write

@@ -33,7 +33,7 @@ type leaderLease struct {
 	until        int64  // the leader lease is valid before this time
 	clockFresh   bool   // this Step had an EventTick, whose time is later than its reads
 	disabledTerm uint64 // a leader transfer was attempted in this term
-	// grant no vote: the node has just restarted
+	// restartHoldOff is true while a node that has just restarted must grant no vote.
 	restartHoldOff bool
 	voteHoldOff    uint64 // grant no vote before this tick: a heartbeat was answered
 

@@ -18,6 +18,7 @@ type LostEntriesError struct {
 	Acknowledged uint64 // the node had acknowledged at least this index
 }
 
+// Error implements the error interface.
 func (e *LostEntriesError) Error() string {
 	return fmt.Sprintf("cluster: node %d had acknowledged all entries up to %d, but its log has them only up to %d: its disk lost data that was synced, or the directory "+
 		"is an earlier copy. Replace this node: run `lockstep member remove %d`, then add a new node with a new id and an empty directory",
@@ -60,7 +61,7 @@ func (n *Node) stopForLostEntries(err *LostEntriesError, beyond uint64) {
 // that index. But the acknowledgement may predate a restart in which the disk lost its last writes.
 // Older entries that those writes had replaced are then back at the same indexes.
 type ackTracker struct {
-	// the highest index acknowledged in term
+	// index is the highest index that this process has acknowledged in term.
 	term, index uint64
 	claimed     uint64 // the highest commit index above index in any heartbeat
 }

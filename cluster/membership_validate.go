@@ -26,6 +26,7 @@ type MemberError struct {
 // valueShownMax is how many bytes of a value an error message includes.
 const valueShownMax = 40
 
+// Error implements the error interface.
 func (e *MemberError) Error() string { return fmt.Sprintf("%s %q: %s", e.Field, e.Value, e.Reason) }
 
 // Validate checks a change before it is proposed, and returns a *MemberError. It is never applied

@@ -57,7 +57,7 @@ type proposalQueue struct {
 	deferLarge        bool          // the next Step applies nothing, and proposes a large command
 	confChangeBlocks  bool          // nothing may follow that change; see isRemovalFromEven
 	largeDelete       proposedBatch // the pending entry that ends in a large delete, or zero
-	// ids of this Step's EventCancel
+	// canceled holds the ids of the requests that were canceled in this Step.
 	canceled []uint64
 	commands []*kv.Command // scratch space for encodeEntry
 	encoded  []byte        // buffer for one proposal's entries, which raft copies

@@ -16,12 +16,12 @@ package cluster
 // soon no leader is known, so no node is ready. A node that installs a snapshot is not ready until
 // it has caught up. Older releases, which run no such check, still answer those of other nodes.
 type readiness struct {
-	// a check is in progress; it has its read index
+	// asked is true while a check is in progress, and answered once it has its read index.
 	asked, answered bool
 	askedAt         uint64 // tick at which the current check began
 	round           uint64 // the first ReadIndex round of the current check
 	index           uint64 // the read index of the current check
-	// some check has completed in time
+	// confirmed is true once any check has completed in time.
 	confirmed   bool
 	confirmedAt uint64 // tick at which the last such check began
 }

@@ -82,6 +82,7 @@ var nodeReasons = [nodeReasonsEnd]struct {
 	ReasonConnectionLost:  {"the connection to the leader was lost", outcome.ReasonNoLeader, "connection_lost"},
 }
 
+// String returns the reason in words, for logs and messages.
 func (r Reason) String() string {
 	switch {
 	case r < nodeReasonsEnd && nodeReasons[r].text != "":

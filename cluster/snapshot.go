@@ -13,7 +13,7 @@ import (
 // installed, and the followers that need one.
 type snapshotState struct {
 	saving *snapshotSave
-	// what was applied since the last snapshot
+	// since counts the entries that were applied since the last snapshot.
 	since         snapshotTrigger
 	retryAt       uint64 // tick before which no save is attempted, or 0
 	urgentRetryAt uint64 // the same, for a snapshot that a follower or the driver waits for

@@ -56,7 +56,7 @@ func (n *Node) laggardTrimLimit(limit uint64) uint64 {
 		}
 		laggards = append(laggards, l)
 		if has < offset {
-			// raft sends this snapshot next, if the cache continues from it
+			// Raft sends the newest snapshot next, provided that the log cache continues from it.
 			has = n.log.snapshot.Index
 		}
 		if has >= offset {

@@ -53,6 +53,7 @@ type Rejection struct {
 	Behind  []uint64 // as Reply.Behind
 }
 
+// Error implements the error interface.
 func (r *Rejection) Error() string {
 	return fmt.Sprintf("%v: %v", r.Outcome, r.Reason)
 }
@@ -104,7 +105,7 @@ func peerState(s tracker.StateType) string {
 	}
 }
 
-// Marks are the numbers that show a node's progress.
+// Marks holds a node's Raft term and vote, and its commit, applied and last log index.
 type Marks struct{ Term, Vote, Commit, Applied, Last uint64 }
 
 // Marks returns the node's progress, more cheaply than Status. Only the goroutine that calls Step

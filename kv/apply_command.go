@@ -72,8 +72,8 @@ func (m *Machine) writeInSession(c *Command, hash uint64) Result {
 	m.sessions.touch(entry)
 	s := &m.sessions.entries[entry]
 	window := uint64(m.options.SessionWindow)
-	// The floor may jump by any amount. A node refuses many writes before they reach the log, and
-	// each of those has used up a sequence number.
+	// The session's floor may jump by any amount. A node refuses many writes before they reach the
+	// log, and each of those has used up a sequence number.
 	s.floor = max(s.floor, c.Acknowledged)
 	switch {
 	case c.Sequence < s.floor:

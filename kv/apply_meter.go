@@ -41,7 +41,7 @@ func (m *meter) allow(keys int) {
 	m.limit = m.used + min(uint64(max(keys, 1)), (math.MaxUint64-m.used)/KeyWork)*KeyWork
 }
 
-// endStep lifts the limit.
+// endStep removes the limit that allow has set.
 func (m *meter) endStep() { m.limit = math.MaxUint64 }
 
 func (m *meter) charge(work int) { m.used += uint64(work) }

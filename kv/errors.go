@@ -16,6 +16,7 @@ type VersionError struct {
 	Got, Known uint64
 }
 
+// Error implements the error interface.
 func (e *VersionError) Error() string {
 	if e.Got < e.Known {
 		return fmt.Sprintf("kv: %s %d is older than this version knows, which is from %d on: run an earlier release", e.What, e.Got, e.Known)
@@ -29,6 +30,7 @@ type DecodeError struct {
 	Reason string
 }
 
+// Error implements the error interface.
 func (e *DecodeError) Error() string {
 	return fmt.Sprintf("kv: malformed batch at byte %d: %s", e.Offset, e.Reason)
 }
@@ -80,6 +82,7 @@ type OptionError struct {
 	Bounds string
 }
 
+// Error implements the error interface.
 func (e *OptionError) Error() string {
 	return fmt.Sprintf("kv: option %s is %v, want %s", e.Option, e.Value, e.Bounds)
 }
@@ -92,8 +95,10 @@ type SnapshotError struct {
 	Err    error // a *VersionError when the snapshot is of a newer version, otherwise nil
 }
 
+// Error implements the error interface.
 func (e *SnapshotError) Error() string {
 	return fmt.Sprintf("kv: snapshot refused at chunk %d, byte %d: %s", e.Chunk, e.Offset, e.Reason)
 }
 
+// Unwrap returns the *VersionError for a snapshot of a newer version, and otherwise nil.
 func (e *SnapshotError) Unwrap() error { return e.Err }

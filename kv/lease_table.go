@@ -17,7 +17,7 @@ type leaseTable struct {
 	cells *cellPool
 
 	mu sync.RWMutex // the writer locks it to modify the table, but not to read it
-	// by lease id
+	// slots maps a lease id to its slot.
 	slots     map[uint64]uint32
 	records   []leaseRecord // by slot
 	keys      []leaseKeys   // by slot
@@ -237,7 +237,7 @@ type leaseKeys struct {
 
 const leasePartMax = 512
 
-// expand moves the only key into the parts.
+// expand converts the single-key form (k.only) into the general form (k.parts).
 func (k *leaseKeys) expand() {
 	if k.only != 0 {
 		k.parts, k.only = [][]uint32{{k.only}}, 0

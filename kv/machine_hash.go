@@ -36,7 +36,7 @@ func (h *StateHasher) Hash(m *Machine) uint64 {
 	return d.hash.Sum64()
 }
 
-// digest writes numbers and bytes to a hash.
+// digest feeds parts of the state into an xxhash, for StateHash.
 type digest struct {
 	hash   xxhash.Digest
 	buffer [8 * 8]byte

@@ -20,11 +20,11 @@ import (
 type btree struct {
 	cells *cellPool
 
-	// held by the writer for a change, by readers only to open or close a view
+	// mu is held by the writer for each change, and by readers only to open or close a view.
 	mu         sync.Mutex
 	root       child
 	generation uint64 // stamped on new nodes; opening a view increments it
-	// open views, the oldest first
+	// views lists the open views, the oldest first.
 	views      []*view
 	historyEnd uint64 // history.end after the last write that changed the tree
 }
@@ -42,7 +42,7 @@ type leaf struct {
 	tombstones uint64 // a bit for each deleted key that is still in the history
 	// prefixLen is the length of a prefix that all keys of the leaf share, as its fences guarantee.
 	n, prefixLen uint16
-	// see abbreviate
+	// abbrevs holds the abbreviation of each key; see abbreviate.
 	abbrevs [leafKeys]uint64
 	cellIDs [leafKeys]uint32
 }

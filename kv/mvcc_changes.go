@@ -40,7 +40,8 @@ type ChangeReader struct {
 }
 
 // Changes returns a reader of the changes after a revision, which may be a future one. The error is
-// a *CompactedError if that revision is below the floor, or ErrReleased. Safe for concurrent use.
+// a *CompactedError if that revision is below the compaction floor, or ErrReleased. Safe for
+// concurrent use.
 func (m *Machine) Changes(after uint64) (ChangeReader, error) { return m.changes(after, false) }
 
 // RetainedChanges is like Changes, but reaches back to OldestChange, which may differ between nodes
@@ -60,7 +61,8 @@ func (m *Machine) OldestChange() uint64 {
 func (m *Machine) changes(after uint64, retained bool) (ChangeReader, error) {
 	r := ChangeReader{machine: m, after: after, end: m.history.applied.Load().end}
 	r.next = m.history.search(after, r.end)
-	// Check the floor after the search, which treats writes that were trimmed meanwhile as too old.
+	// Check the compaction floor after the search, which treats writes that were trimmed meanwhile
+	// as too old.
 	if m.Released() {
 		r.err = ErrReleased
 	} else if floor := m.compacted(); after < floor && (!retained || after+1 < m.OldestChange()) {
@@ -75,9 +77,10 @@ func (m *Machine) changes(after uint64, retained bool) (ChangeReader, error) {
 func (m *Machine) CompactedByRequest() uint64 { return m.requestedFloor.Load() }
 
 // RetainChanges keeps the changes after a revision in memory for open ChangeReaders, even below the
-// floor, until more than bytesMax were put after them. Deletes don't count, because the versions
-// that they keep alive were in memory already. The writer never waits for a reader. Each call
-// replaces the previous one, and after = math.MaxUint64 retains nothing. Safe for concurrent use.
+// compaction floor, until more than bytesMax were put after them. Deletes don't count, because the
+// versions that they keep alive were in memory already. The writer never waits for a reader. Each
+// call replaces the previous one, and after = math.MaxUint64 retains nothing. Safe for concurrent
+// use.
 func (m *Machine) RetainChanges(after, bytesMax uint64) {
 	m.watchBytesMax.Store(bytesMax)
 	m.watchRevision.Store(after)
@@ -96,8 +99,8 @@ func (v *version) putBytes() uint64 {
 const KeyVersionsMax = 1024
 
 // KeyChanges reads the changes of one key starting at revision from, which is at or below the
-// floor. That is possible if the key exists at the floor and did not change between from and the
-// floor.
+// compaction floor. That is possible if the key exists at the floor and did not change between from
+// and the floor.
 //
 // first is the key's put at exactly revision from, without Previous, or nil if there was none. The
 // reader returns all later changes of the key, mixed with changes of other keys. The error is a
@@ -202,8 +205,8 @@ func (r *ChangeReader) Next() bool {
 	return false
 }
 
-// Err returns ErrReleased, or a *CompactedError if the floor has overtaken the reader. That error
-// holds the revision after which the reader started.
+// Err returns ErrReleased, or a *CompactedError if the compaction floor has overtaken the reader.
+// That error holds the revision after which the reader started.
 func (r *ChangeReader) Err() error { return r.err }
 
 // Key returns the key of the current change.
@@ -221,7 +224,7 @@ func (r *ChangeReader) Last() bool {
 		return true
 	}
 	next, _ := r.machine.history.load(r.next)
-	// if next was trimmed, Next reports it
+	// If the next write was trimmed, return false, so that the caller gets the error from Next.
 	return next != nil && next.modRevision != r.current.modRevision
 }
 

@@ -10,13 +10,14 @@ import (
 // history limits, so all nodes give the same responses. Each node decides by itself when to free
 // the memory below the floor; see store.trimHistory.
 
-// noHistory is the floor in state version 1, where only the newest revision is readable.
+// noHistory is the compaction floor in state version 1, where only the newest revision is readable.
 const noHistory = math.MaxUint64
 
 // historySegment summarizes consecutive revisions of the history for automatic compaction. The
-// floor rises by complete segments, so the bookkeeping stays small however many writes there are.
+// compaction floor rises by complete segments, so the bookkeeping stays small however many writes
+// there are.
 type historySegment struct {
-	// the segment's last revision
+	// revision is the segment's last revision.
 	revision                uint64
 	bytes                   uint64 // size of the versions that its writes replaced
 	firstMillis, lastMillis uint64 // log time of its first and its last batch
@@ -70,13 +71,13 @@ func (s *store) compacted() uint64 {
 	return s.revision.Load()
 }
 
-// floorBytesMax bounds the retained writes of the floor's own revision. Deleting many keys and then
-// compacting must free their memory.
+// floorBytesMax bounds the retained writes of the compaction floor's own revision. Deleting many
+// keys and then compacting must free their memory.
 const floorBytesMax = 8 << 20
 
-// retainFloorWrites reports whether to keep the writes made at exactly the floor's revision, once
-// all earlier ones are trimmed. No read needs them, but etcd's clients may watch from the compacted
-// revision. These writes are not part of the state or of snapshots.
+// retainFloorWrites reports whether to keep the writes made at exactly the compaction floor's
+// revision, once all earlier ones are trimmed. No read needs them, but etcd's clients may watch
+// from the compacted revision. These writes are not part of the state or of snapshots.
 func (s *store) retainFloorWrites() bool {
 	floor := s.floor.Load()
 	// Clients watch from the revision of their last read. So the newest revision is kept whatever
@@ -88,7 +89,7 @@ func (s *store) retainFloorWrites() bool {
 	return s.incompleteFloor.Load() < floor
 }
 
-// compact raises the floor to a committed revision. The first call starts the history.
+// compact raises the compaction floor to a committed revision. The first call starts the history.
 func (s *store) compact(revision uint64) {
 	if s.floor.Load() == noHistory {
 		s.unsegmentedBytes = 0
@@ -105,9 +106,9 @@ func (s *store) compact(revision uint64) {
 	s.segments = s.segments[done:]
 }
 
-// highestFloor returns how far automatic compaction may raise the floor. From state version 4 on it
-// stays below the newest revision, because etcd's clients read and then watch from the revision of
-// the response.
+// highestFloor returns how far automatic compaction may raise the compaction floor. From state
+// version 4 on it stays below the newest revision, because etcd's clients read and then watch from
+// the revision of the response.
 func (m *Machine) highestFloor() uint64 {
 	revision := m.revision.Load()
 	if m.version >= 4 && revision > 0 {
@@ -117,8 +118,8 @@ func (m *Machine) highestFloor() uint64 {
 }
 
 // raiseFloor is automatic compaction. It adds the batch that was applied at log time now to the
-// segments, and raises the floor until the history is within both limits. If either limit is zero,
-// no history is kept.
+// segments, and raises the compaction floor until the history is within both limits. If either
+// limit is zero, no history is kept.
 func (m *Machine) raiseFloor(bytesMax, millisMax, now uint64) {
 	revision := m.revision.Load()
 	if bytesMax == 0 || millisMax == 0 {

@@ -15,7 +15,7 @@ type defragmenter struct {
 	lowest          int64 // the store's smallest size since a pass became due
 	stableCalls     int   // Maintain calls since the size last fell
 
-	// a pass is in progress
+	// active is true while a pass is in progress.
 	active  bool
 	all     bool     // the pass packs all versions, not only packed ones
 	nextKey string   // the pass continues at this key's leaf
@@ -71,8 +71,8 @@ func (s *store) defragment(steps int) (more bool) {
 		for _, number := range l.cellIDs[:l.n] {
 			cell := s.cells.at(number)
 			v := cell.Load()
-			// Skip versions above the floor. The history points to them, so a copy would free
-			// nothing.
+			// Skip versions above the compaction floor. The history points to them, so a copy would
+			// free nothing.
 			if (p.all || v.packed()) && !v.deleted() && v.modRevision <= s.compacted() && len(v.data()) <= packVersionBytesMax {
 				cell.Store(p.copy(v))
 			}

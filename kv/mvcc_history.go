@@ -70,7 +70,7 @@ func (h *history) extend(old *historyBlocks) *historyBlocks {
 			next.list, next.dropped = slices.Clone(next.list), 0
 		}
 	}
-	// readers of old don't see the new block
+	// Appending in place is safe: readers of the old list don't see beyond its length.
 	next.list = append(next.list, new([blockWrites]historyEntry))
 	h.blocks.Store(next)
 	return next

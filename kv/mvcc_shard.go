@@ -18,7 +18,7 @@ type shard struct {
 func (s *shard) insert(tag, number uint32) {
 	var index []uint64
 	if s.table.isFull() {
-		// outside the lock, so that readers need not wait
+		// Resize outside the lock, so that readers need not wait.
 		index = s.table.resized(s.table.count + 1)
 	}
 	s.mu.Lock()

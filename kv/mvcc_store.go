@@ -42,13 +42,14 @@ type store struct {
 	historyBytes      uint64           // sum of the segments' bytes
 	restoringRevision uint64           // revision that restoreWrite is replaying
 	unsegmentedBytes  uint64           // bytes replaced since the last extendSegments
-	// size of the history, with untrimmed writes below the floor
+	// retainedBytes is the size of the history, including compacted writes that are not trimmed
+	// yet.
 	retainedBytes       uint64
 	sharedBytes         uint64 // part of retainedBytes that newer versions share
 	snapshotPinnedBytes uint64 // trimmed bytes that the snapshot may still hold
 	putBytes            uint64 // bytes that the puts in the history allocated
 	encodedBytes        uint64 // what the history adds to a snapshot
-	// in progress, or nil
+	// snapshot is the snapshot in progress, or nil.
 	snapshot     *Snapshot
 	sparseShards []int32 // shards that wait for a rebuild
 	defrag       defragmenter
@@ -56,8 +57,8 @@ type store struct {
 	options      Options
 }
 
-// retainedBytesMax bounds the history that is kept below the floor for range reads in progress. A
-// read that would need more fails, and is retried if it asked for the newest revision.
+// retainedBytesMax bounds the history that is kept below the compaction floor for range reads in
+// progress. A read that would need more fails, and is retried if it asked for the newest revision.
 const retainedBytesMax = 64 << 20
 
 func (s *store) init(o Options) {
@@ -301,8 +302,8 @@ func (s *store) commit(revision uint64) {
 }
 
 // trimHistory frees up to the given number of the oldest writes. It stops at the first write that
-// is above the floor, or that a range read or a watcher still needs. Trimming a delete also purges
-// the key's tombstone. It reports whether more writes can be trimmed.
+// is above the compaction floor, or that a range read or a watcher still needs. Trimming a delete
+// also purges the key's tombstone. It reports whether more writes can be trimmed.
 func (s *store) trimHistory(writes int) (more bool) {
 	h := &s.history
 	for ; h.begin < h.end; writes-- {

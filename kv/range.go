@@ -22,8 +22,9 @@ type KeyValue struct {
 // PrefixEnd returns the End that selects all keys with a prefix.
 type Range struct {
 	Key, End []byte
-	// Revision is the revision to read at; 0 means the newest. A revision below the floor results
-	// in a *CompactedError, and one above the store's revision in a *FutureRevisionError.
+	// Revision is the revision to read at; 0 means the newest. A revision below the compaction
+	// floor results in a *CompactedError, and one above the store's revision in a
+	// *FutureRevisionError.
 	Revision uint64
 	// Limit is the most items to return; 0: no limit.
 	Limit int
@@ -105,12 +106,13 @@ func checkRangeBounds(key, end []byte, o *Options) *validationError {
 	return nil
 }
 
-// CompactedError reports a revision that is below the floor, and therefore not readable.
+// CompactedError reports a revision that is below the compaction floor, and therefore not readable.
 type CompactedError struct {
 	Requested uint64
 	Oldest    uint64 // the oldest revision that is readable
 }
 
+// Error implements the error interface.
 func (e *CompactedError) Error() string {
 	return fmt.Sprintf("kv: revision %d is compacted: the oldest readable revision is %d", e.Requested, e.Oldest)
 }
@@ -121,6 +123,7 @@ type FutureRevisionError struct {
 	Newest    uint64 // the store's revision
 }
 
+// Error implements the error interface.
 func (e *FutureRevisionError) Error() string {
 	return fmt.Sprintf("kv: revision %d does not exist yet: the newest is %d", e.Requested, e.Newest)
 }

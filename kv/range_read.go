@@ -37,8 +37,8 @@ func keyAfter(key []byte) []byte { return append(key[:len(key):len(key)], 0) }
 const rangeTriesMax = 5
 
 // Range reads a range of keys at one revision. It neither blocks the writer nor waits for it. It
-// returns the errors of Range.Validate, a *CompactedError if the revision is below the floor, or a
-// *FutureRevisionError if the revision does not exist yet. Safe for concurrent use.
+// returns the errors of Range.Validate, a *CompactedError if the revision is below the compaction
+// floor, or a *FutureRevisionError if the revision does not exist yet. Safe for concurrent use.
 func (m *Machine) Range(r *Range) (RangeResult, error) {
 	bounds := m.Bounds()
 	if err := r.Validate(&bounds); err != nil {
@@ -62,8 +62,8 @@ func (m *Machine) rangeOnce(r *Range) (RangeResult, error) {
 	if revision > v.revision {
 		return RangeResult{}, &FutureRevisionError{Requested: revision, Newest: v.revision}
 	}
-	// Check the floor after opening the view, which pins the revision's versions if the floor rises
-	// later.
+	// Check the compaction floor after opening the view, which pins the revision's versions if the
+	// floor rises later.
 	if floor := m.compacted(); revision < floor && r.Revision != 0 {
 		return RangeResult{}, &CompactedError{Requested: revision, Oldest: floor}
 	}

@@ -92,7 +92,7 @@ func ringLength(span int) int {
 	return max(ringLengthMin, 1<<bits.Len(uint(span-1)))
 }
 
-// outcome returns the stored outcome of a sequence number at or above the floor, or nil.
+// outcome returns the stored outcome of a sequence number at or above the session's floor, or nil.
 func (s *session) outcome(sequence uint64) *outcome {
 	if len(s.ring) == 0 {
 		return nil
@@ -103,7 +103,8 @@ func (s *session) outcome(sequence uint64) *outcome {
 	return nil
 }
 
-// record stores an outcome whose sequence number is at or above the floor and within the window.
+// record stores an outcome whose sequence number is at or above the session's floor and within the
+// window.
 func (s *session) record(o outcome) {
 	if length := ringLength(int(o.sequence - s.floor + 1)); length > len(s.ring) {
 		s.growRing(length)

@@ -91,7 +91,7 @@ type Snapshot struct {
 	settings                  settingsCapture // from version 2 on
 	leases                    leasesCapture   // from version 3 on
 	version                   uint32
-	// see Bytes
+	// estimate is the result of Bytes.
 	estimate int64
 	thawed   atomic.Bool
 
@@ -181,7 +181,7 @@ func (s *Snapshot) payloadBytes(kind chunkKind) int {
 		return min(ChunkBytes, len(s.leases.records)*leaseRecordBytes)
 	case itemsChunk:
 		// dataBytes counts more overhead for a key than an item's header takes. The items at the
-		// floor may exceed dataBytes, though.
+		// compaction floor may exceed dataBytes, though.
 		return int(min(ChunkBytes, s.dataBytes-min(s.dataBytes, s.itemBytes)+uint64(len(s.value))))
 	default:
 		return len(s.meta.Cluster) + ChunkBytes/1024

@@ -30,9 +30,9 @@ import (
 // one.
 //
 // Version 2 adds, after the sessions, one settings chunk (kind 5), any number of request key chunks
-// (kind 6) and one history chunk (kind 7). Its items are the keys as of the floor, and are followed
-// by the writes above the floor (kind 8). The header's keys and data bytes describe the snapshot's
-// revision, while the trailer's describe the items. See snapshot_settings.go and
+// (kind 6) and one history chunk (kind 7). Its items are the keys as of the compaction floor, and
+// are followed by the writes above the floor (kind 8). The header's keys and data bytes describe
+// the snapshot's revision, while the trailer's describe the items. See snapshot_settings.go and
 // snapshot_history.go.
 //
 // Version 3 adds lease chunks (kind 9) after the request keys; see snapshot_lease.go.
@@ -65,6 +65,7 @@ const (
 	ClusterBytesMax = 128 << 10
 )
 
+// chunkKind identifies the content of a chunk. The numbers are part of the format.
 type chunkKind uint32
 
 const (

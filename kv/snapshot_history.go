@@ -10,9 +10,9 @@ import (
 	"github.com/cespare/xxhash/v2"
 )
 
-// From version 2 on, a snapshot includes the history. It holds the keys as of the floor, followed
-// by every write above the floor. The restorer replays those writes, which rebuilds both the newest
-// state and the version that each write replaced.
+// From version 2 on, a snapshot includes the history. It holds the keys as of the compaction floor,
+// followed by every write above the floor. The restorer replays those writes, which rebuilds both
+// the newest state and the version that each write replaced.
 //
 //	history  floor u64 | for each segment, the oldest first:
 //	         revision u64 | bytes u64 | log time of first batch u64 | log time of last batch u64
@@ -44,8 +44,8 @@ func (s *store) captureHistory() historyCapture {
 	return c
 }
 
-// currentHistory returns the history above the floor without copying. The result is valid until the
-// next write.
+// currentHistory returns the history above the compaction floor without copying. The result is
+// valid until the next write.
 func (s *store) currentHistory() historyCapture {
 	c := historyCapture{floor: s.floor.Load()}
 	if c.floor == noHistory {
@@ -57,8 +57,8 @@ func (s *store) currentHistory() historyCapture {
 	return c
 }
 
-// atFloor follows a version of the snapshot's revision back to the key's version at the floor. It
-// returns nil if the key did not exist there.
+// atFloor follows a version of the snapshot's revision back to the key's version at the compaction
+// floor. It returns nil if the key did not exist there.
 func (c *historyCapture) atFloor(v *version) *version {
 	for v != nil && v.modRevision > c.floor {
 		v = c.predecessor(v)
@@ -144,7 +144,7 @@ func (s *store) restoreWrite(key, value []byte, write *versionHeader) (why strin
 func (s *store) commitRestored() {
 	if s.restoringRevision != 0 {
 		s.commit(s.restoringRevision)
-		// the restored segments already count these bytes
+		// Discard the byte count, which the restored segments already include.
 		s.restoringRevision, s.unsegmentedBytes = 0, 0
 	}
 }
@@ -157,8 +157,8 @@ type historyDigests struct {
 
 const writeDigestBytes = 3 * 8
 
-// sum returns a hash of the history: the floor, the segments, and every write above the floor with
-// the version that it replaced.
+// sum returns a hash of the history: the compaction floor, the segments, and every write above the
+// floor with the version that it replaced.
 func (p *historyDigests) sum(s *store) uint64 {
 	past := s.currentHistory()
 	p.update(&past)

@@ -30,7 +30,7 @@ type Restorer struct {
 	lastLeaseID  uint64        // leases must be in ascending order
 	lastRevision uint64        // of the last write of the history
 	items        uint64        // number of items so far
-	// their size, as DataBytes counts it
+	// itemData is the size of the items so far, as DataBytes counts it.
 	itemData  uint64
 	checkOnly bool // validate only, and keep no keys
 

@@ -17,8 +17,8 @@ func (m *Machine) snapshotBytes(withHistory bool) int64 {
 		int64(m.requests.count()*requestOverheadBytes+m.requests.keyBytes) +
 		int64(len(m.leases.slots)*leaseRecordBytes)
 	if withHistory {
-		// encodedBytes includes writes below the floor that are not trimmed yet, such as a large
-		// delete. No write encodes to more than twice what historyBytes counts for it.
+		// encodedBytes includes writes below the compaction floor that are not trimmed yet, such as
+		// a large delete. No write encodes to more than twice what historyBytes counts for it.
 		bytes += int64(min(m.encodedBytes, 2*m.historyBytes))
 	}
 	return bytes + bytes/chunkFramingPart

@@ -9,9 +9,9 @@ import (
 // the snapshot's scan has passed that key. Invariant: it holds at most one version per key, even if
 // the key is written a thousand times.
 type snapshotVersions struct {
-	// at which the snapshot was frozen
+	// revision is the revision at which the snapshot was frozen.
 	revision uint64
-	// a key that was deleted above the floor is still in the snapshot
+	// floor is the snapshot's compaction floor. A key that was deleted above it is still needed.
 	floor     uint64
 	pages     []atomic.Pointer[[cellsPerPage]cell] // by cell number; allocated on first use
 	scannedTo atomic.Pointer[version]              // the last key that the scan has read

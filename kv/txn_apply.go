@@ -17,7 +17,7 @@ type txnState struct {
 	next      int    // index into ops
 	resumeKey []byte // where a paused range delete continues, or nil
 	revision  uint64 // of the writes
-	// number of keys written or deleted
+	// changed is the number of keys written or deleted so far.
 	changed uint64
 
 	// Only the node that responds to the client uses the remaining fields; see txn_read.go.

@@ -46,6 +46,7 @@ func appendPutKeys(keys [][]byte, t *Txn) [][]byte {
 // deleted.
 type writeSet []writeWord
 
+// writeWord holds the bits of 64 keys in a writeSet.
 type writeWord struct{ puts, deletes uint64 }
 
 // add merges the writes of another operation into one word of the set. It returns the index of a

@@ -16,7 +16,8 @@ func (m *Machine) readRange(asked *Range, revision uint64) (result *RangeResult,
 			r.response.ReadsUnavailable = true
 			return nil, true
 		}
-		// The view need not pin the history, because the floor does not rise within a command.
+		// The view need not pin the history, because the compaction floor does not rise within a
+		// command.
 		bounded := r.limitToBudget(asked)
 		c.begin(m.openView(pinNothing), &bounded, revision, &m.meter)
 	}

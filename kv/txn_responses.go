@@ -4,7 +4,7 @@ package kv
 // the node that proposed a transaction needs its response. Responses are therefore part of neither
 // the state nor a Result, and other nodes skip the reads.
 type txnResponses struct {
-	// the proposer whose batches get responses
+	// node and epoch identify the proposer whose batches get responses.
 	node, epoch uint64
 	wanted      bool // whether the current batch is from that proposer
 	list        []*TxnResponse

@@ -42,11 +42,13 @@ type TxnError struct {
 	Reason string
 }
 
+// Error implements the error interface.
 func (e *TxnError) Error() string { return e.asInvalid().Error() }
 
 // Place returns At as the APIs spell it, such as "success[2].transaction.compares[0].key".
 func (e *TxnError) Place() string { return apiName(e.At) }
 
+// Unwrap returns the error as an *InvalidError.
 func (e *TxnError) Unwrap() error { return e.asInvalid() }
 
 func (e *TxnError) asInvalid() *InvalidError {

@@ -19,6 +19,7 @@ const (
 
 var outcomeNames = [...]string{"none", "done", "refused", "unknown"}
 
+// String returns the outcome in words, for logs and messages.
 func (o Outcome) String() string {
 	if int(o) < len(outcomeNames) {
 		return outcomeNames[o]

@@ -172,6 +172,7 @@ func (r Reason) Definition() *Definition {
 	return &definitions[ReasonsEnd]
 }
 
+// String returns the reason in words, for logs and messages.
 func (r Reason) String() string {
 	if d := r.Definition(); d.Name != "" {
 		return d.Name

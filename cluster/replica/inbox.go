@@ -22,7 +22,7 @@ type Batch struct {
 	Requests []Request
 	Answers  []cluster.Reply // replies to Forwards
 	Tick     bool            // time has passed, even if there is no other input
-	// a graceful stop has begun
+	// stop is true if a graceful stop begins with this batch.
 	stop            bool
 	more            bool  // requests were left for the next turn
 	canceledBackups []any // owners of the backups that were canceled

@@ -47,7 +47,7 @@ type Replica struct {
 	effects Effects
 }
 
-// New returns the replica of a node that has not made a Step.
+// New returns a Replica for n, whose Step must not have been called yet.
 func New(c Config, n *cluster.Node) *Replica { return &Replica{config: c, node: n} }
 
 // Node returns the node, for inspection between two Steps. Only the replica may call its Step.

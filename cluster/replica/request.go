@@ -10,12 +10,12 @@ type Kind uint8
 
 const (
 	Write Kind = iota + 1 // Command is proposed
-	// a linearizable read; once it is Done, the driver reads the machine
+	// Read is a linearizable read. Once it is Done, the driver reads from the machine.
 	Read
 	ChangeMember // Change is proposed
 	Transfer     // a leader transfer to Peer, or to the best voter if Peer is 0
 	HandOver     // the leader transfer of a stopping node; see Inbox.Stop
-	// a backup of this node's state at Index or later; see Response.Backup
+	// Backup requests this node's state at Index or later; see Response.Backup.
 	Backup
 )
 

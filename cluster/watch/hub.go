@@ -54,8 +54,8 @@ func (o Options) WithDefaults() Options {
 // are etcd's synced watchers. A watcher that starts in the past, or is not ready when one of its
 // changes arrives, is behind (unsynced), and catches up with a reader of its own.
 //
-// One large delete or a compaction can raise the floor above changes that no reader has seen yet.
-// So the hub makes the machine retain what its readers still need; see updateRetention.
+// One large delete or a compaction can raise the compaction floor above changes that no reader has
+// seen yet. So the hub makes the machine retain what its readers still need; see updateRetention.
 type Hub struct {
 	options  Options
 	machine  *kv.Machine
@@ -294,7 +294,8 @@ func (h *Hub) readTip() (more, end bool) {
 	for _, w := range h.building {
 		switch {
 		case w.canceled || w.behind || len(w.batch.changes) == 0:
-			// its batch was full and is sent; it may have caught up since
+			// The watcher is canceled, or its batch was full and is sent. It may have caught up
+			// since.
 		case !last && w.batch.changes[len(w.batch.changes)-1].ModRevision == h.readRevision:
 			waiting = append(waiting, w)
 		default:
@@ -344,8 +345,8 @@ func withoutPrevious(c *kv.Change) *kv.Change {
 	return &kv.Change{KeyValue: c.KeyValue, Deleted: c.Deleted}
 }
 
-// resetTip moves the tip to the end of the history after the floor has overtaken it. The watchers
-// that were at the tip fall behind, and each finds out whether it has lost changes.
+// resetTip moves the tip to the end of the history after the compaction floor has overtaken it. The
+// watchers that were at the tip fall behind, and each finds out whether it has lost changes.
 func (h *Hub) resetTip() {
 	tip, newest := h.machine.NextChanges()
 	for _, w := range h.list {

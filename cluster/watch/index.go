@@ -11,6 +11,7 @@ type index struct {
 	groupsMade uint64 // seeds the treap's priorities
 }
 
+// bounds is the Key and End of a Request, as a map key.
 type bounds struct{ key, end string }
 
 // group holds the watchers of one range. It is a node of the treap, unless the range is a single
@@ -41,7 +42,7 @@ func furthest(a, b rangeEnd) rangeEnd {
 	return a
 }
 
-// add adds a watcher.
+// add inserts a watcher into the group of its range, which it creates if necessary.
 func (x *index) add(w *watcher) {
 	b := bounds{string(w.request.Key), string(w.request.End)}
 	g := x.groups[b]
@@ -64,7 +65,7 @@ func (x *index) add(w *watcher) {
 	g.watchers = append(g.watchers, w)
 }
 
-// remove removes a watcher.
+// remove takes a watcher out of its group, and drops the group if it is then empty.
 func (x *index) remove(w *watcher) {
 	g := w.group
 	last := len(g.watchers) - 1

@@ -56,6 +56,7 @@ type StoppedError struct {
 	From uint64 // the first revision not sent completely; use it as Request.From
 }
 
+// Error implements the error interface.
 func (e *StoppedError) Error() string {
 	return fmt.Sprintf("the node is stopping: watch from revision %d on another node", e.From)
 }

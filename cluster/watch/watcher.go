@@ -67,8 +67,8 @@ func (w *watcher) openReader(m *kv.Machine) {
 	w.compacted = isCompacted(err) && (ended || len(w.request.End) > 0 || !w.openBelowFloor(m))
 }
 
-// openBelowFloor continues the watch of a single key below the floor, if the key's versions prove
-// that no change is missed. It reports whether that is so.
+// openBelowFloor continues the watch of a single key below the compaction floor, if the key's
+// versions prove that no change is missed. It reports whether that is so.
 func (w *watcher) openBelowFloor(m *kv.Machine) (ok bool) {
 	first, reader, err := m.KeyChanges(w.request.Key, w.from)
 	w.reader = reader

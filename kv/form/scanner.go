@@ -166,7 +166,7 @@ func (s *scanner) unquoted() (string, error) {
 		return "", s.failInvisible(start)
 	case isInvisible(last):
 		return "", s.failInvisible(s.at - lastBytes)
-	// without a second quote it is text, as in ’90s
+	// Without a second quote it is an apostrophe, as in ’90s.
 	case strings.ContainsRune(otherQuotes, first) &&
 		strings.ContainsAny(cutAtAny(s.text[start+firstBytes:], "\r\n;"), otherQuotes+`"'`):
 		return "", s.fail(start, `%c does not quote a word: use " or ', `+

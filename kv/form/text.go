@@ -99,7 +99,6 @@ func (p *textParser) statement(t *kvpb.Transaction, section string, kind word) e
 		"this one with %s. An example: if absent KEY; then put KEY VALUE", quote(kind.text))
 }
 
-// value reads a value.
 func (p *textParser) value(what string) ([]byte, error) {
 	w, err := p.word(what)
 	if err != nil {
@@ -108,7 +107,6 @@ func (p *textParser) value(what string) ([]byte, error) {
 	return p.bytes(w)
 }
 
-// key reads a key.
 func (p *textParser) key() ([]byte, error) {
 	w, err := p.word("the key")
 	if err != nil {
