@@ -8,8 +8,8 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// The checker searched these seeds' histories for an order in vain: many writes of unknown outcome,
-// of which the log tells what became.
+// Without the log's hints the checker reaches no verdict on these seeds: they have many writes with
+// unknown outcomes.
 func TestTheLogDecidesHistories(t *testing.T) {
 	for _, seed := range []uint64{4638970246, 4638970255, 4638970283, 4638970584, 4638970805} {
 		r := Run(draw(t, seed, "standard"), Options{})

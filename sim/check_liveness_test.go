@@ -9,7 +9,7 @@ import (
 	"go.etcd.io/raft/v3/raftpb"
 )
 
-// A cluster at rest has to serve: an answer that refuses is a failure, whatever the plan was about.
+// A quiescent cluster must serve. A refused final request is a failure, whatever the plan tested.
 func TestFinalRequests(t *testing.T) {
 	w, r := runPlan(t, smallPlan(1, 3, 0))
 	require.Equal(t, len(w.finalChecks.operations), w.finalChecks.sent)

@@ -18,7 +18,7 @@ func received(m *raftpb.Message) cluster.Event {
 	return cluster.Event{Kind: cluster.EventReceive, Message: m}
 }
 
-// Each rule of conduct and economy is shown what breaks it, in a cluster that is at rest.
+// Each rule of protocolChecker and efficiencyChecker is given a violation, in a quiescent cluster.
 func TestEveryRuleCanBeBroken(t *testing.T) {
 	change := func(index, term uint64) *raftpb.Entry {
 		e := entry(index, term)
@@ -214,7 +214,7 @@ func TestEveryRuleCanBeBroken(t *testing.T) {
 	}
 }
 
-// stepWithMessage has a process send a message after it was given events.
+// stepWithMessage makes the checkers see a step in which a process gets events and sends a message.
 func (w *World) stepWithMessage(p *process, m *raftpb.Message, events ...cluster.Event) {
 	e := &cluster.Effects{}
 	if m != nil {
@@ -225,7 +225,7 @@ func (w *World) stepWithMessage(p *process, m *raftpb.Message, events ...cluster
 	w.efficiency.checkStep(p, events, e)
 }
 
-// checkMessageDurable has a process send a message, and what it rests on be looked at.
+// checkMessageDurable runs the durability checks on a message that a process sends.
 func (w *World) checkMessageDurable(p *process, m *raftpb.Message) {
 	e, s := &cluster.Effects{}, p.node.Marks()
 	if m != nil {

@@ -14,7 +14,7 @@ import (
 	"go.etcd.io/raft/v3/raftpb"
 )
 
-// startedWorld is a world in which nothing happens but what a test says.
+// startedWorld returns a world in which nothing happens except what the test does.
 func startedWorld(t *testing.T) (w *World, c *safetyChecker) {
 	p := draw(t, 1, "quiet")
 	p.Nodes, p.Spares = 3, 0
@@ -41,7 +41,7 @@ func put(key, value string) *kv.Command {
 
 func appendOf(entries ...*raftpb.Entry) *cluster.Append { return &cluster.Append{Entries: entries} }
 
-// syncDisk has a process's disk hold what it holds.
+// syncDisk makes a process's log durable.
 func (w *World) syncDisk(p *process) {
 	v := w.checks.view(p)
 	p.durable.first, p.durable.entries = v.first, nil
@@ -50,7 +50,7 @@ func (w *World) syncDisk(p *process) {
 	}
 }
 
-// A check that cannot fail is none: each is shown what it is there for.
+// A check that cannot fail is worthless, so each one is given a violation.
 func TestEveryCheckCanFail(t *testing.T) {
 	for _, c := range []struct {
 		kind string
@@ -129,7 +129,7 @@ func TestEveryCheckCanFail(t *testing.T) {
 			c.recordAppend(p, c.view(p), &cluster.Append{Snapshot: cluster.SnapshotMark{Index: 9, Term: 2}})
 		}},
 		{"exactly once", func(w *World, c *safetyChecker) {
-			commitEntry(w, c, entry(2, 2, put("k", "v1"))) // nobody asked for it
+			commitEntry(w, c, entry(2, 2, put("k", "v1"))) // no client asked for it
 		}},
 		{"replay", func(w *World, c *safetyChecker) {
 			commitEntry(w, c, entry(2, 2))
@@ -228,7 +228,7 @@ func TestEveryCheckCanFail(t *testing.T) {
 	}
 }
 
-// commitEntry has the first process hold and commit an entry that all disks hold.
+// commitEntry makes the first process append and commit an entry that is on all disks.
 func commitEntry(w *World, c *safetyChecker, e *raftpb.Entry) {
 	p := w.processes[0]
 	if p.node == nil {
@@ -244,7 +244,7 @@ func commitEntry(w *World, c *safetyChecker, e *raftpb.Entry) {
 	c.checkCommit(p, c.view(p), e.GetIndex(), nil)
 }
 
-// The check of leases needs a leader that has one.
+// The check of overlapping leader leases needs a leader that has one.
 func TestNobodyIsElectedWithinALease(t *testing.T) {
 	p := smallPlan(1, 3, 0)
 	p.Node.LeaseReads = true

@@ -8,7 +8,8 @@ import (
 	"github.com/lockstepdb/lockstep/cluster/client/policy"
 )
 
-// A lease that is gone while its holder relies on it, and two holders of one lock, are told.
+// The checks detect a lease that expires while its client relies on it, and two holders of one
+// lock.
 func TestHoldersCheckTheirLeases(t *testing.T) {
 	begin := func() (*World, *lockClient, *lockClient) {
 		w := newWorld(draw(t, 1, "quiet"), Options{})

@@ -11,8 +11,8 @@ import (
 	"github.com/lockstepdb/lockstep/sim/internal/model"
 )
 
-// What a watcher must not get is told apart: another change, one twice, none, half a revision, and
-// progress that comes early or goes back.
+// The checks detect a wrong, repeated or missing change, half a revision, and progress that comes
+// early or goes back.
 func TestWatchersCheckWhatTheyGet(t *testing.T) {
 	w := &World{}
 	w.checks.model.Summaries = []model.Summary{{Revision: 3}}

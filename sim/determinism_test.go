@@ -12,7 +12,7 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// hasher builds the program that prints the trace hashes of lives, for an architecture.
+// hasher builds, for an architecture, the program that prints trace hashes.
 func hasher(t *testing.T, arch string) string {
 	binary := filepath.Join(t.TempDir(), "hashes")
 	build := exec.Command("go", "build", "-o", binary, "./testdata/hashes")
@@ -22,7 +22,7 @@ func hasher(t *testing.T, arch string) string {
 	return binary
 }
 
-// hashes has another process live seeds.
+// hashes runs seeds in another process.
 func hashes(t *testing.T, procs string, command ...string) string {
 	c := exec.Command(command[0], command[1:]...)
 	c.Env = append(os.Environ(), "GOMAXPROCS="+procs)
@@ -31,8 +31,7 @@ func hashes(t *testing.T, procs string, command ...string) string {
 	return string(out)
 }
 
-// Two processes, which have other addresses, other maps and another number of threads, live the
-// same lives.
+// Two processes with different addresses, map orders and numbers of threads produce the same runs.
 func TestTwoProcessesRunTheSame(t *testing.T) {
 	binary := hasher(t, runtime.GOARCH)
 	for _, profile := range []string{"standard", "production"} {
@@ -43,8 +42,8 @@ func TestTwoProcessesRunTheSame(t *testing.T) {
 	}
 }
 
-// Another architecture orders its memory, sizes its registers and fuses its arithmetic in other
-// ways. The lives are the same.
+// Another architecture has another memory order, register size and fused arithmetic, and produces
+// the same runs.
 func TestAnotherArchitectureRunsTheSame(t *testing.T) {
 	emulator, err := exec.LookPath("qemu-aarch64")
 	if err != nil || runtime.GOOS != "linux" || runtime.GOARCH != "amd64" {

@@ -36,7 +36,7 @@ func changeAt(p *plan.Plan, at plan.Duration, do plan.Action, node int) {
 	p.Operations = append(p.Operations, plan.Operation{At: at, Client: 1, Do: do, Node: node, Number: len(p.Operations) + 1})
 }
 
-// runPlan lives a plan, and returns the world in which it ended.
+// runPlan runs a plan, and returns its final world.
 func runPlan(t *testing.T, p *plan.Plan) (*World, Result) {
 	t.Helper()
 	require.NoError(t, p.Validate())
@@ -53,7 +53,7 @@ func runPlan(t *testing.T, p *plan.Plan) (*World, Result) {
 	return w, r
 }
 
-// requireProbes lives a plan with several seeds, until all probes are reached.
+// requireProbes runs a plan with several seeds, until all the probes are reached.
 func requireProbes(t *testing.T, draw func(seed uint64) *plan.Plan, probes ...string) {
 	t.Helper()
 	sum := map[string]int{}
@@ -143,7 +143,7 @@ func TestLossesStayWithinTheBudget(t *testing.T) {
 	require.NotZero(t, r.Probes["no progress without a quorum"])
 }
 
-// What would be left must hold what is committed, too.
+// The remaining nodes must also hold every committed entry.
 func TestTheBudgetCountsWhatDisksHold(t *testing.T) {
 	w := newWorld(smallPlan(4, 3, 0), Options{})
 	w.bootstrap()
@@ -185,8 +185,8 @@ func TestRotInASnapshotIsPassedOverOrRefused(t *testing.T) {
 	}, "rotten snapshot passed over", "start refused because of rot in the snapshot")
 }
 
-// A cluster of one can't afford any loss: beyond that it does not start again, and makes nothing
-// up.
+// A cluster of one survives no loss. If the plan forces one, the node must not start again or
+// invent data.
 func TestRotBeyondTheBudget(t *testing.T) {
 	rot := plan.Fault{At: 15 * second, For: second, Do: plan.Rot, Part: plan.PartLog, Node: "1"}
 	_, r := runPlan(t, smallPlan(5, 1, 0, rot))
@@ -261,7 +261,7 @@ func TestLossOfOneLinksMessages(t *testing.T) {
 	require.Equal(t, 1, r.Faults["lose"])
 }
 
-// A minority may stay behind; more are healed with the others.
+// A minority may stay faulty. Further faults are healed with the others.
 func TestNodesLeftBehind(t *testing.T) {
 	stays := func(do plan.Kind, node plan.Target) plan.Fault {
 		return plan.Fault{At: 25 * second, Do: do, Node: node, Stays: true}
@@ -275,13 +275,13 @@ func TestNodesLeftBehind(t *testing.T) {
 	require.NotNil(t, w.leader())
 }
 
-// A follower whose disk hangs disturbs nobody.
+// A follower whose disk hangs disturbs no other node.
 func TestAFollowerWithAHangingDisk(t *testing.T) {
 	_, r := runPlan(t, smallPlan(1, 3, 0, plan.Fault{At: 10 * second, For: 15 * second, Do: plan.DiskHang, Node: plan.Follower}))
 	require.NotZero(t, doneBetween(r, 11*second, 24*second))
 }
 
-// Another node takes over from a leader whose disk hangs, and writes go on.
+// Another node takes over from a leader whose disk hangs, and writes continue.
 func TestALeaderWithAHangingDisk(t *testing.T) {
 	_, r := runPlan(t, smallPlan(1, 3, 0, plan.Fault{At: 10 * second, For: 15 * second, Do: plan.DiskHang, Node: plan.Leader}))
 	require.NotZero(t, r.Probes["leader with a hanging disk replaced"])
@@ -318,15 +318,15 @@ func TestRotAfterAGracefulStopIsRefused(t *testing.T) {
 	}, "stopped gracefully", "start refused because of rot in the log", "rotten end cut on recovery without loss")
 }
 
-// After a crash nothing proves that it was synced: the node forgets what it had acknowledged,
-// learns so, and stops for good.
+// After a crash nothing proves that the last frame was synced. The node loses acknowledged entries,
+// detects that, and stops permanently.
 func TestANodeThatForgetsStops(t *testing.T) {
 	requireProbes(t, func(seed uint64) *plan.Plan {
 		return smallPlan(seed, 3, 0, plan.Fault{At: 10 * second, For: second, Do: plan.Rot, Part: plan.PartEnd, Node: plan.Follower})
 	}, "node started without what it had acknowledged", "node without what it had acknowledged stopped")
 }
 
-// A fault that waits for a moment begins when that comes, and strikes whom it says.
+// A fault that waits for a moment begins at that moment, and hits its target.
 func TestFaultsWaitForTheirMoment(t *testing.T) {
 	at := func(m plan.Moment, node plan.Target) plan.Fault {
 		return plan.Fault{At: 5 * second, When: m, After: milli, For: 10 * milli, Do: plan.Pause, Node: node}

@@ -8,7 +8,7 @@ import (
 	"pgregory.net/rapid"
 )
 
-// TestPlans lives plans that rapid draws piece by piece, so that one that fails shrinks to a few
+// TestPlans runs plans that rapid draws piece by piece, so that a failing one shrinks to a few
 // nodes, faults and operations. It is printed as a file for `lockstep sim --plan`.
 func TestPlans(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {

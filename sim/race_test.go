@@ -2,5 +2,5 @@
 
 package sim
 
-// slowdown divides the number of lives: the race detector has nothing to find in one goroutine.
+// slowdown divides the number of runs, because the race detector can find nothing in one goroutine.
 const slowdown = 10

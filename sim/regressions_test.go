@@ -9,8 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// TestRegressions lives the plans that once showed something: each says in its first lines what it
-// was.
+// TestRegressions runs the plans that once showed a bug. The first lines of each say which.
 func TestRegressions(t *testing.T) {
 	files, err := filepath.Glob("testdata/regressions/*.yaml")
 	require.NoError(t, err)

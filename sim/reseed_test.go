@@ -7,8 +7,8 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// A life that is reseeded is the same until then, and another one afterwards; the same new seed
-// gives the same rest.
+// A reseeded run is the same up to that time and differs afterwards. The same new seed gives the
+// same continuation.
 func TestReseed(t *testing.T) {
 	const at = 20_000_000_000
 	lived := func(seed uint64) (before, after []trace.Event) {

@@ -11,7 +11,7 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// seedCount is how many lives a test may take, of so many at full length.
+// seedCount returns how many seeds a test may run, given the number for a full test run.
 func seedCount(full int) uint64 {
 	if testing.Short() {
 		full /= 4
@@ -25,12 +25,12 @@ func draw(t testing.TB, seed uint64, profile string) *plan.Plan {
 	return p
 }
 
-// replayOf is the command that shows a life again.
+// replayOf returns the command that repeats a run.
 func replayOf(seed uint64, profile string) string {
 	return fmt.Sprintf("bin/lockstep sim --seed %d --profile %s", seed, profile)
 }
 
-// runSeeds lives seeds one after the other, and counts which probes they reach.
+// runSeeds runs seeds one after another, and counts the probes that they reach.
 func runSeeds(t *testing.T, profile string, from, to uint64, o Options) (reached map[string]int) {
 	reached = map[string]int{}
 	for seed := from; seed <= to; seed++ {
@@ -61,14 +61,14 @@ func TestSeeds(t *testing.T) {
 	runSeeds(t, "standard", from, to, o)
 }
 
-// The timings that a node has by default are another world than the standard one.
+// A node's default timings lead to other situations than the standard profile.
 func TestProductionSeeds(t *testing.T) {
 	from := seeds.First(t, 1_000_001)
 	to := from + seedCount(10) - 1
 	runSeeds(t, "production", from, to, Options{})
 }
 
-// The same plan is the same life, event for event.
+// The same plan gives the same run, event for event.
 func TestTheSameSeedTwice(t *testing.T) {
 	for seed := uint64(1); seed <= seedCount(5); seed++ {
 		a, b := Run(draw(t, seed, "standard"), Options{}), Run(draw(t, seed, "standard"), Options{})
@@ -79,7 +79,8 @@ func TestTheSameSeedTwice(t *testing.T) {
 	}
 }
 
-// Without faults everything is done, and nothing is refused or unknown but what the plan provokes.
+// Without faults every operation is done, except for refusals and unknown outcomes that the plan
+// provokes.
 func TestAQuietRun(t *testing.T) {
 	for seed := uint64(1); seed <= seedCount(5); seed++ {
 		p := draw(t, seed, "quiet")

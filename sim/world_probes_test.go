@@ -16,12 +16,12 @@ func TestProbesHaveNamesOfTheirOwn(t *testing.T) {
 	}
 }
 
-// probeSeeds is how many standard seeds it takes, with room: at the time of writing the first 150
-// reached all.
+// probeSeeds is how many standard seeds reach all probes, with a margin: 150 were enough when this
+// was measured.
 const probeSeeds = 250
 
-// A probe that the standard plans never reach says that something is not put to the test any more.
-// Fewer lives reach most.
+// A probe that the standard plans never reach means that some situation is not tested. Fewer runs
+// reach most probes.
 func TestEveryProbeIsReached(t *testing.T) {
 	most := seedCount(probeSeeds)
 	reached := runSeeds(t, "standard", 1, most, Options{})

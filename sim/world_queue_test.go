@@ -9,9 +9,9 @@ import (
 	"pgregory.net/rapid"
 )
 
-// An agenda gives tasks back by time, and those of one time in the order of scheduling, whatever is
+// The queue returns events by time, and simultaneous ones in the order of scheduling, whatever is
 // added meanwhile.
-func TestAgendaKeepsOrder(t *testing.T) {
+func TestEventQueueKeepsOrder(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		var a eventQueue
 		var model []event

@@ -12,8 +12,8 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// promised are the bugs that the simulator must find, in the words in which that was promised, and
-// those of the bank that are them.
+// promised lists the bugs that the simulator must find, each with the planted bugs that implement
+// it.
 var promised = map[string][]string{
 	"append answered before persisted":                                           {"append-answered-early"},
 	"vote answered before persisted":                                             {"vote-answered-early"},
@@ -146,8 +146,8 @@ func TestFree(t *testing.T) {
 	}
 }
 
-// The canary: if these are not found, nothing that the simulator says can be trusted. Among them is
-// one of each way to plant a bug.
+// This is the canary: if these bugs are not found, no result of the simulator can be trusted. They
+// cover each way to plant a bug.
 func TestCanary(t *testing.T) {
 	if testing.Short() {
 		t.Skip("it builds a binary and lives seeds with it")

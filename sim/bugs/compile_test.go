@@ -22,7 +22,7 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// listed is a package as the go command tells of it.
+// listed is a package as `go list` reports it.
 type listed struct {
 	ImportPath, Dir, Export string
 	GoFiles                 []string
@@ -117,7 +117,7 @@ func put(edited map[string]map[string]string, module, file, text string) {
 
 const ownModule = "github.com/lockstepdb/lockstep"
 
-// The edits are of sources that go on changing: this test says when one does not fit them any more.
+// The edited sources keep changing. This test reports an edit that does not apply to them.
 func TestEveryEditFits(t *testing.T) {
 	dir := root(t)
 	c := newChecker(t, dir)
@@ -139,7 +139,7 @@ func TestEveryEditFits(t *testing.T) {
 	}
 }
 
-// All bugs in one binary: what is woven compiles, and hardly any bug needs a binary of its own.
+// The merged mutants compile, and hardly any bug needs its own binary.
 func TestTheBankCanBeWoven(t *testing.T) {
 	dir := root(t)
 	c := newChecker(t, dir)

@@ -7,7 +7,7 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// A hunt that ends early must leave the median as all seeds would have had it.
+// Stopping the searches early must not change their median.
 func TestTheMedianNeedsOnlyAPartOfTheSeeds(t *testing.T) {
 	const most = 2000
 	for _, c := range []struct {

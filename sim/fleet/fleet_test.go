@@ -31,7 +31,7 @@ func TestMain(m *testing.M) {
 	}
 }
 
-// ok is a life that passes, whose numbers follow from its seed.
+// ok is a Runner that passes, with numbers that follow from the seed.
 func ok(l Task) (Report, error) {
 	return Report{
 		Seed: l.Seed, TraceHash: l.Seed * 7, Events: l.Seed, Simulated: int64(l.Seed), Operations: int(l.Seed % 10), Steps: 1, Nanoseconds: int64(l.Seed),
@@ -47,7 +47,7 @@ func overflow(n int) int {
 	return overflow(n+1) + 1
 }
 
-// written leaves a trace if the life is to be kept.
+// written writes a trace if the run is to be saved.
 func written(l Task, trace string) error {
 	if l.Keep == "" {
 		return nil
@@ -65,7 +65,7 @@ var runners = map[string]Runner{
 		time.Sleep(20 * time.Millisecond)
 		return ok(l)
 	},
-	// Each way in which a life can fail, at a seed of its own.
+	// Each way in which a run can fail, at a seed of its own.
 	"hostile": func(l Task) (Report, error) {
 		switch l.Seed {
 		case 3:
@@ -92,7 +92,7 @@ var runners = map[string]Runner{
 		}
 		return ok(l)
 	},
-	// Depends on what only keeping it changes.
+	// Depends on whether the run is saved.
 	"fickle": func(l Task) (Report, error) {
 		r, _ := ok(l)
 		if l.Keep == "" {
@@ -101,14 +101,14 @@ var runners = map[string]Runner{
 		r.TraceHash++
 		return r, written(l, "    1.000000  same\n")
 	},
-	// Depends on the processors that it finds.
+	// Depends on GOMAXPROCS.
 	"moody": func(l Task) (Report, error) {
 		r, _ := ok(l)
 		n := runtime.GOMAXPROCS(0)
 		r.TraceHash += uint64(n)
 		return r, written(l, fmt.Sprintf("    1.000000  same\n   12.000345  processors %d\n", n))
 	},
-	// Ends its process where there is another number of processors than this one.
+	// Exits if GOMAXPROCS differs from the given value.
 	"picky": func(l Task) (Report, error) {
 		if fmt.Sprint(runtime.GOMAXPROCS(0)) == os.Getenv("ENDED_BY") {
 			os.Exit(4)
@@ -223,7 +223,7 @@ func TestNotEveryFailureIsKept(t *testing.T) {
 	require.Equal(t, savedFailuresMax, kept)
 }
 
-// Lives that were truly lived: the last one of a good run is kept whole.
+// With the real simulator, the last seed of a passing job is saved completely.
 func TestTheLastLifeIsKept(t *testing.T) {
 	j := jobOf("live", 2, 2)
 	j.Dir, j.Profile = t.TempDir(), "quiet"
@@ -248,8 +248,7 @@ func TestTwoCourses(t *testing.T) {
 	require.Contains(t, s.Failures[0].Message, "trace 0000000000000015, passed; then trace 0000000000000016, passed; repeated, their traces are alike")
 }
 
-// A share of the seeds is lived under another number of processors, too: what depends on that is
-// found, and shown.
+// A share of the seeds also runs with another GOMAXPROCS. A dependence on that is found and shown.
 func TestASeedThatTakesAnotherCourseElsewhere(t *testing.T) {
 	j := jobOf("moody", 3, 2)
 	j.From, j.Dir = 15, t.TempDir()
@@ -272,7 +271,7 @@ func TestASeedThatTakesAnotherCourseElsewhere(t *testing.T) {
 	require.Empty(t, s.Failures)
 }
 
-// A life that only its second process does not survive has failed.
+// A seed that kills only its second process has failed.
 func TestASecondLifeThatCrashes(t *testing.T) {
 	t.Setenv("ENDED_BY", strconv.Itoa(otherProcs(workerProcs(1))))
 	j := jobOf("picky", 1, 1)
@@ -299,7 +298,7 @@ func TestWhereTracesPart(t *testing.T) {
 	}
 }
 
-// How long a life takes decides nothing but that it is given up at all.
+// A run's real time only decides whether it counts as hung.
 func TestALifeThatHangs(t *testing.T) {
 	j := jobOf("hang", 4, 1)
 	j.LifeTimeMax = 3 * time.Second // which the others have as well, on a busy machine
@@ -333,7 +332,7 @@ func TestARunEndsWithItsTime(t *testing.T) {
 	require.False(t, s.Interrupted)
 }
 
-// A run that is cancelled sums up what was finished, and a life that hangs does not keep it.
+// A cancelled job sums up the finished runs, and does not wait for a hung one.
 func TestCancel(t *testing.T) {
 	ctx, cancel := context.WithCancel(context.Background())
 	defer cancel()
@@ -350,7 +349,7 @@ func TestCancel(t *testing.T) {
 	require.Empty(t, s.Failures)
 }
 
-// A worker whose parent is gone ends, even in the middle of a life.
+// A worker whose parent is gone exits, even in the middle of a run.
 func TestWorkersEndWithTheirParent(t *testing.T) {
 	c := Self()
 	c.Env = append(c.Env, runnerVariable+"=orphan", "ORPHAN="+filepath.Join(t.TempDir(), "pid"))

@@ -27,7 +27,7 @@ func seeds(n uint64) []Task {
 	return all
 }
 
-// Reports come in the order of the lives, also behind one that its process did not survive.
+// Reports come in the order of the tasks, also after a task that killed its worker.
 func TestAStreamKeepsItsOrder(t *testing.T) {
 	p := poolOf(t, "hostile", 3)
 	var got []uint64
@@ -39,7 +39,7 @@ func TestAStreamKeepsItsOrder(t *testing.T) {
 	require.Equal(t, []uint64{1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12}, got)
 }
 
-// A loop that is left leaves a pool that works.
+// The pool still works after a loop over Stream is left early.
 func TestAStreamThatIsLeft(t *testing.T) {
 	p := poolOf(t, "slow", 2)
 	taken := 0
@@ -94,8 +94,7 @@ func TestAPoolThatCannotStart(t *testing.T) {
 	require.ErrorContains(t, err, "a worker can't start")
 }
 
-// A plan that is given is the life, whatever seed stands beside it; and a new course is the same
-// until it begins.
+// A task's plan overrides its seed, and a reseeded run is unchanged until the time of reseeding.
 func TestALifeWithItsOwnPlan(t *testing.T) {
 	drawn, err := RunSeed(Task{Seed: 4, Profile: "quiet"})
 	require.NoError(t, err)

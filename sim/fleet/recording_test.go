@@ -19,7 +19,7 @@ func drawn(t *testing.T, seed uint64) *plan.Plan {
 	return p
 }
 
-// Keeping a life does not change it, and what is kept can be read and lived again.
+// Saving a run does not change it, and the saved files can be read and run again.
 func TestWhatIsKeptIsTheLife(t *testing.T) {
 	dir := filepath.Join(t.TempDir(), "deep", "down")
 	bare, err := RunSeed(Task{Seed: 4, Profile: "quiet"})
@@ -75,7 +75,7 @@ func TestUntil(t *testing.T) {
 	require.LessOrEqual(t, r.Simulated, int64(2e9))
 }
 
-// What is asked to stop does, and is not taken for a whole life.
+// A run stops when asked to, and is not mistaken for a complete one.
 func TestStop(t *testing.T) {
 	dir, asked := t.TempDir(), 0
 	stop := func() bool {
@@ -99,7 +99,7 @@ func TestStop(t *testing.T) {
 	require.Equal(t, bare.TraceHash, whole.TraceHash)
 }
 
-// A folder is free unless it holds a failure of another plan or version.
+// A directory is free unless it holds a failure of another plan or version.
 func TestWhatAFolderHoldsIsNotReplaced(t *testing.T) {
 	failure, passed := Report{Failure: &Failure{Kind: "state"}}, Report{}
 	for name, c := range map[string]struct {
@@ -142,7 +142,7 @@ func TestWhatAFolderHoldsIsNotReplaced(t *testing.T) {
 	require.Equal(t, dir+AsideSuffix, free)
 }
 
-// A panic of what is under test: here, of a plan that nobody validated.
+// The code under test panics, here because of a plan that was not validated.
 func TestAPanicIsAFailure(t *testing.T) {
 	p := drawn(t, 4)
 	p.Nodes = -1
@@ -165,7 +165,7 @@ func TestAPanicIsAFailure(t *testing.T) {
 	require.NoError(t, err)
 }
 
-// What a life left behind before it panicked is kept.
+// What a run produced before it panicked is saved.
 func TestAPanicInTheMiddle(t *testing.T) {
 	p := drawn(t, 4)
 	p.Clients.Count = 64

@@ -16,7 +16,7 @@ import (
 	"pgregory.net/rapid"
 )
 
-// fake lives nothing: fails says what comes of a life.
+// fake simulates nothing: fails decides the result of each task.
 func fake(fails func(fleet.Task) *fleet.Failure) Lives {
 	return func(ctx context.Context, lives iter.Seq[fleet.Task]) iter.Seq2[fleet.Report, error] {
 		return func(yield func(fleet.Report, error) bool) {
@@ -31,7 +31,7 @@ func fake(fails func(fleet.Task) *fleet.Failure) Lives {
 
 const end = int64(40e9)
 
-// since fails from a moment on, and before it in one of so many courses.
+// since always fails if reseeded from a moment on, and before it in one of so many runs.
 func since(moment int64, oneOf uint64) Lives {
 	return fake(func(l fleet.Task) *fleet.Failure {
 		if l.Reseed.Seed == 0 || l.Reseed.At >= moment || l.Reseed.Seed%oneOf == 0 {
@@ -86,7 +86,7 @@ func TestNoMoment(t *testing.T) {
 func TestOnlyTheSameWayCounts(t *testing.T) {
 	c, err := Estimate(t.Context(), drawn(), fake(func(l fleet.Task) *fleet.Failure {
 		if l.Reseed.Seed == 0 {
-			// a life can end before there are so many moments
+			// a run can be too short for that many points
 			return &fleet.Failure{Kind: "state", At: 8}
 		}
 		return &fleet.Failure{Kind: "term", At: 8}
@@ -148,8 +148,8 @@ func TestText(t *testing.T) {
 	require.NotContains(t, out.String(), "http://")
 }
 
-// A failure that takes two things becomes likelier twice. The shares are those that were measured
-// beside the jumps, not means over all.
+// A failure with two causes becomes likelier twice. The shares are those measured next to the
+// jumps, not overall means.
 func TestSeveralJumps(t *testing.T) {
 	c := &Curve{End: 9e9, Points: []Point{{0, 20, 3}, {1e9, 20, 0}, {2e9, 20, 6}, {3e9, 20, 4}, {4e9, 20, 13}, {9e9, 20, 20}}}
 	require.Equal(t, []Jump{{From: 1e9, To: 2e9, Before: 0, After: 0.3}, {From: 3e9, To: 4e9, Before: 0.2, After: 0.65}, {From: 4e9, To: 9e9, Before: 0.65, After: 1}}, c.Jumps())

@@ -14,8 +14,8 @@ import (
 	"pgregory.net/rapid"
 )
 
-// fake lives nothing: a plan fails if it says so. It takes some lives ahead of those that it
-// judges, as a pool does.
+// fake simulates nothing: fails decides whether a plan fails. Like a pool, it reads some tasks
+// ahead of those that it reports.
 func fake(ahead int, fails func(*plan.Plan) *fleet.Failure) Lives {
 	return func(ctx context.Context, lives iter.Seq[fleet.Task]) iter.Seq2[fleet.Report, error] {
 		return func(yield func(fleet.Report, error) bool) {
@@ -33,7 +33,7 @@ func fake(ahead int, fails func(*plan.Plan) *fleet.Failure) Lives {
 				if len(waiting) == 0 {
 					return
 				}
-				r, err := judged(ctx, waiting[0], fails)
+				r, err := fakeReport(ctx, waiting[0], fails)
 				waiting = waiting[1:]
 				if !yield(r, err) {
 					return
@@ -43,7 +43,7 @@ func fake(ahead int, fails func(*plan.Plan) *fleet.Failure) Lives {
 	}
 }
 
-func judged(ctx context.Context, l fleet.Task, fails func(*plan.Plan) *fleet.Failure) (fleet.Report, error) {
+func fakeReport(ctx context.Context, l fleet.Task, fails func(*plan.Plan) *fleet.Failure) (fleet.Report, error) {
 	if ctx.Err() != nil {
 		return fleet.Report{}, ctx.Err()
 	}
@@ -60,7 +60,7 @@ func judged(ctx context.Context, l fleet.Task, fails func(*plan.Plan) *fleet.Fai
 	return r, nil
 }
 
-// small draws a plan that is lived, or not lived, quickly.
+// small draws a plan that is quick to process.
 func small(t *rapid.T) *plan.Plan {
 	p, err := plan.Draw(rapid.Uint64().Draw(t, "seed"), "standard")
 	require.NoError(t, err)

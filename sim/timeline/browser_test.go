@@ -26,19 +26,19 @@ func (b tab) open(t *testing.T, in *Input, s pagetest.Screen, fragment string) {
 	b.Open(t, pageBytes(t, in), s, fragment)
 }
 
-// told is what the page says of itself to those who drive it.
-func (b tab) told(name string) int {
+// attribute returns a number that the page publishes for tests.
+func (b tab) attribute(name string) int {
 	b.T.Helper()
 	return int(b.Number(`document.querySelector("#canvas").dataset.` + name))
 }
 
-func (b tab) length() int { return b.told("to") - b.told("from") }
+func (b tab) length() int { return b.attribute("to") - b.attribute("from") }
 
 // goTo looks at an event by its place from 0 on.
 func (b tab) goTo(place int) {
 	b.T.Helper()
 	b.Frame(fmt.Sprintf(`const go = document.querySelector("#go"); go.value = "#%d"; go.dispatchEvent(new KeyboardEvent("keydown", {key: "Enter", bubbles: true}))`, place+1))
-	require.Equal(b.T, place, b.told("current"))
+	require.Equal(b.T, place, b.attribute("current"))
 }
 
 // panel is what the panel says of the nodes.
@@ -99,26 +99,26 @@ func line(t *testing.T, e *trace.Event) string {
 
 func TestTimelineInABrowser(t *testing.T) {
 	b := tab{pagetest.Start(t)}
-	life := lived(t, 3, 0)
+	run := simulatedInput(t, 3, 0)
 	for _, x := range []struct {
 		name string
 		test func(t *testing.T, b tab)
 	}{
-		{"a life that passed opens at its beginning", func(t *testing.T, b tab) { pagePassed(t, b, life) }},
+		{"a life that passed opens at its beginning", func(t *testing.T, b tab) { pagePassed(t, b, run) }},
 		{"a failure opens where it happened", pageFailed},
-		{"the page says what the trace says", func(t *testing.T, b tab) { pageTrace(t, b, life) }},
-		{"the state of each node", func(t *testing.T, b tab) { pageState(t, b, life) }},
-		{"steps", func(t *testing.T, b tab) { pageSteps(t, b, life) }},
-		{"filters", func(t *testing.T, b tab) { pageFilters(t, b, life) }},
-		{"zoom", func(t *testing.T, b tab) { pageZoom(t, b, life) }},
-		{"what is drawn can be pointed at", func(t *testing.T, b tab) { pagePointing(t, b, life) }},
-		{"messages that are too many", func(t *testing.T, b tab) { pageCrowd(t, b, life) }},
-		{"faults and calls around an event", func(t *testing.T, b tab) { pageAround(t, b, life) }},
+		{"the page says what the trace says", func(t *testing.T, b tab) { pageTrace(t, b, run) }},
+		{"the state of each node", func(t *testing.T, b tab) { pageState(t, b, run) }},
+		{"steps", func(t *testing.T, b tab) { pageSteps(t, b, run) }},
+		{"filters", func(t *testing.T, b tab) { pageFilters(t, b, run) }},
+		{"zoom", func(t *testing.T, b tab) { pageZoom(t, b, run) }},
+		{"what is drawn can be pointed at", func(t *testing.T, b tab) { pagePointing(t, b, run) }},
+		{"messages that are too many", func(t *testing.T, b tab) { pageCrowd(t, b, run) }},
+		{"faults and calls around an event", func(t *testing.T, b tab) { pageAround(t, b, run) }},
 		{"the check of the history", pageContradiction},
 		{"texts stay texts", pageEvil},
-		{"legend and keys", func(t *testing.T, b tab) { pageLegend(t, b, life) }},
-		{"addresses", func(t *testing.T, b tab) { pageAddresses(t, b, life) }},
-		{"screens", func(t *testing.T, b tab) { pageScreens(t, b, life) }},
+		{"legend and keys", func(t *testing.T, b tab) { pageLegend(t, b, run) }},
+		{"addresses", func(t *testing.T, b tab) { pageAddresses(t, b, run) }},
+		{"screens", func(t *testing.T, b tab) { pageScreens(t, b, run) }},
 		{"no events", pageEmpty},
 		{"as many events as are kept", pageLarge},
 	} {
@@ -126,107 +126,107 @@ func TestTimelineInABrowser(t *testing.T) {
 	}
 }
 
-func pagePassed(t *testing.T, b tab, life *Input) {
-	b.open(t, life, pagetest.Laptop, "")
+func pagePassed(t *testing.T, b tab, run *Input) {
+	b.open(t, run, pagetest.Laptop, "")
 	require.Equal(t, "Passed", b.Text(`document.querySelector("h1").textContent`))
-	require.Equal(t, 0, b.told("current"))
-	require.Equal(t, 0, b.told("from"))
-	require.Contains(t, b.Text(`document.querySelector(".facts").textContent`), "Trace events"+human.Thousands(len(life.Events)))
+	require.Equal(t, 0, b.attribute("current"))
+	require.Equal(t, 0, b.attribute("from"))
+	require.Contains(t, b.Text(`document.querySelector(".facts").textContent`), "Trace events"+human.Thousands(len(run.Events)))
 	require.Equal(t, "0", b.Text(`document.querySelectorAll("#to-failure, #go-failure").length`))
 	require.Equal(t, "report.html", b.Text(`document.querySelector("nav a").getAttribute("href")`))
 	require.Equal(t, "canvas", b.Text(`document.activeElement.id`), "arrow keys step at once")
 }
 
 func pageFailed(t *testing.T, b tab) {
-	in := broken(lived(t, 3, 0), 15_000)
+	in := broken(simulatedInput(t, 3, 0), 15_000)
 	b.open(t, in, pagetest.Laptop, "")
 	require.Equal(t, "Failed: state", b.Text(`document.querySelector("h1").textContent`))
-	require.Equal(t, 15_000, b.told("current"))
-	require.Less(t, int64(b.told("from")), in.Failure.At)
-	require.Greater(t, int64(b.told("to")), in.Failure.At)
+	require.Equal(t, 15_000, b.attribute("current"))
+	require.Less(t, int64(b.attribute("from")), in.Failure.At)
+	require.Greater(t, int64(b.attribute("to")), in.Failure.At)
 	require.Contains(t, b.row(), "FAIL n2 state n2 holds another state")
 	require.Equal(t, expected(in.Events, in.Plan.Nodes), b.panel())
 	b.Press(canvas, kb.Home)
-	require.Equal(t, 0, b.told("current"))
+	require.Equal(t, 0, b.attribute("current"))
 	b.Click("#to-failure")
-	require.Equal(t, 15_000, b.told("current"))
+	require.Equal(t, 15_000, b.attribute("current"))
 	b.Press(canvas, kb.Home)
 	b.Click("#go-failure")
-	require.Equal(t, 15_000, b.told("current"))
+	require.Equal(t, 15_000, b.attribute("current"))
 	b.Press(canvas, kb.Home, "v")
-	require.Equal(t, 15_000, b.told("current"))
+	require.Equal(t, 15_000, b.attribute("current"))
 }
 
-func pageTrace(t *testing.T, b tab, life *Input) {
-	b.open(t, life, pagetest.Laptop, "")
+func pageTrace(t *testing.T, b tab, run *Input) {
+	b.open(t, run, pagetest.Laptop, "")
 	for kind := trace.Send; kind <= trace.Fail; kind++ {
 		told := 0
-		for i := range life.Events {
-			if e := &life.Events[i]; e.Kind == kind && told < 2 && i%3 == 0 {
+		for i := range run.Events {
+			if e := &run.Events[i]; e.Kind == kind && told < 2 && i%3 == 0 {
 				told++
 				b.goTo(i)
 				require.Equal(t, line(t, e), strings.Join(strings.Fields(b.row()), " "))
 			}
 		}
 	}
-	b.goTo(len(life.Events) - 1)
-	require.Equal(t, line(t, &life.Events[len(life.Events)-1]), strings.Join(strings.Fields(b.row()), " "))
+	b.goTo(len(run.Events) - 1)
+	require.Equal(t, line(t, &run.Events[len(run.Events)-1]), strings.Join(strings.Fields(b.row()), " "))
 }
 
-func pageState(t *testing.T, b tab, life *Input) {
-	b.open(t, life, pagetest.Laptop, "")
-	for i := 0; i < len(life.Events); i += len(life.Events)/37 + 1 {
+func pageState(t *testing.T, b tab, run *Input) {
+	b.open(t, run, pagetest.Laptop, "")
+	for i := 0; i < len(run.Events); i += len(run.Events)/37 + 1 {
 		b.goTo(i)
-		require.Equal(t, expected(life.Events[:i+1], life.Plan.Nodes), b.panel(), "after event %d", i)
+		require.Equal(t, expected(run.Events[:i+1], run.Plan.Nodes), b.panel(), "after event %d", i)
 	}
-	for i := range life.Events {
-		if e := &life.Events[i]; e.Kind == trace.Crash || e.Kind == trace.Start || e.Kind == trace.Heal && e.What == "pause" {
+	for i := range run.Events {
+		if e := &run.Events[i]; e.Kind == trace.Crash || e.Kind == trace.Start || e.Kind == trace.Heal && e.What == "pause" {
 			b.goTo(i)
-			require.Equal(t, expected(life.Events[:i+1], life.Plan.Nodes), b.panel(), "after event %d", i)
+			require.Equal(t, expected(run.Events[:i+1], run.Plan.Nodes), b.panel(), "after event %d", i)
 		}
 	}
 }
 
-func pageSteps(t *testing.T, b tab, life *Input) {
-	b.open(t, life, pagetest.Laptop, "")
+func pageSteps(t *testing.T, b tab, run *Input) {
+	b.open(t, run, pagetest.Laptop, "")
 	b.goTo(5000)
 	b.Press(canvas, kb.ArrowRight, kb.ArrowRight, kb.ArrowLeft)
-	require.Equal(t, 5001, b.told("current"))
-	require.Equal(t, expected(life.Events[:5002], life.Plan.Nodes), b.panel())
+	require.Equal(t, 5001, b.attribute("current"))
+	require.Equal(t, expected(run.Events[:5002], run.Plan.Nodes), b.panel())
 	b.Click("#next")
-	require.Equal(t, 5002, b.told("current"))
+	require.Equal(t, 5002, b.attribute("current"))
 	b.Click("#back")
 	b.Click("#back")
-	require.Equal(t, 5000, b.told("current"))
+	require.Equal(t, 5000, b.attribute("current"))
 	b.Press(canvas, kb.PageDown)
-	require.Equal(t, 5100, b.told("current"))
+	require.Equal(t, 5100, b.attribute("current"))
 	b.Press(canvas, kb.PageUp)
 	b.Press(canvas, kb.ArrowDown)
 	same := 5001
-	for of := life.Events[5000].Node; life.Events[same].Node != of && life.Events[same].Peer != of; same++ {
+	for of := run.Events[5000].Node; run.Events[same].Node != of && run.Events[same].Peer != of; same++ {
 	}
-	require.Equal(t, same, b.told("current"), "the next event of this node")
+	require.Equal(t, same, b.attribute("current"), "the next event of this node")
 	b.Press(canvas, kb.End)
-	require.Equal(t, len(life.Events)-1, b.told("current"))
+	require.Equal(t, len(run.Events)-1, b.attribute("current"))
 	b.Press(canvas, kb.ArrowRight)
-	require.Equal(t, len(life.Events)-1, b.told("current"), "there is no next one")
+	require.Equal(t, len(run.Events)-1, b.attribute("current"), "there is no next one")
 	b.Click("#first")
-	require.Equal(t, 0, b.told("current"))
+	require.Equal(t, 0, b.attribute("current"))
 	sent := 0
-	for life.Events[sent].Kind != trace.Receive {
+	for run.Events[sent].Kind != trace.Receive {
 		sent++
 	}
 	b.goTo(sent)
 	b.Press(canvas, "p")
-	partner := b.told("current")
-	require.Equal(t, trace.Send, life.Events[partner].Kind)
-	require.Equal(t, life.Events[sent].Number("packet"), life.Events[partner].Number("packet"))
+	partner := b.attribute("current")
+	require.Equal(t, trace.Send, run.Events[partner].Kind)
+	require.Equal(t, run.Events[sent].Number("packet"), run.Events[partner].Number("packet"))
 }
 
 // passing counts the events that pass.
-func passing(life *Input, pass func(e *trace.Event) bool) (n int) {
-	for i := range life.Events {
-		if pass(&life.Events[i]) {
+func passing(run *Input, pass func(e *trace.Event) bool) (n int) {
+	for i := range run.Events {
+		if pass(&run.Events[i]) {
 			n++
 		}
 	}
@@ -237,21 +237,21 @@ func isMessage(e *trace.Event) bool {
 	return e.Kind == trace.Send || e.Kind == trace.Receive || e.Kind == trace.Lose
 }
 
-func pageFilters(t *testing.T, b tab, life *Input) {
-	b.open(t, life, pagetest.Laptop, "")
-	all := len(life.Events)
+func pageFilters(t *testing.T, b tab, run *Input) {
+	b.open(t, run, pagetest.Laptop, "")
+	all := len(run.Events)
 	keys := map[uint64]string{}
-	for i := range life.Events {
-		if e := &life.Events[i]; e.Kind == trace.Invoke {
+	for i := range run.Events {
+		if e := &run.Events[i]; e.Kind == trace.Invoke {
 			keys[e.Number("operation")] = e.Text
 		}
 	}
-	require.Equal(t, all, b.told("passing"))
+	require.Equal(t, all, b.attribute("passing"))
 	check := func(what string, pass func(e *trace.Event) bool) {
 		t.Helper()
-		require.Equal(t, passing(life, pass), b.told("passing"), what)
+		require.Equal(t, passing(run, pass), b.attribute("passing"), what)
 		b.Click("#reset")
-		require.Equal(t, all, b.told("passing"))
+		require.Equal(t, all, b.attribute("passing"))
 	}
 	b.Click(`[data-group="Disk"]`)
 	check("no disk", func(e *trace.Event) bool { return e.Kind != trace.Disk })
@@ -274,7 +274,7 @@ func pageFilters(t *testing.T, b tab, life *Input) {
 		return (e.Node == 2 || e.Peer == 2) && strings.Contains(strings.ToLower(e.What+" "+e.Text), "msgvote")
 	})
 	b.Choose("#search", "zebra")
-	require.Equal(t, 0, b.told("passing"))
+	require.Equal(t, 0, b.attribute("passing"))
 	require.Contains(t, b.Text(`document.querySelector("#place").textContent`), "filtered out")
 	b.Click("#reset")
 
@@ -283,14 +283,14 @@ func pageFilters(t *testing.T, b tab, life *Input) {
 	b.Frame(`document.querySelector('[data-group="Messages"]').dispatchEvent(new MouseEvent("click", {shiftKey: true, bubbles: true}))`)
 	b.Press(canvas, kb.ArrowRight)
 	first := 0
-	for !isMessage(&life.Events[first]) || life.Events[first].What != "MsgVote" {
+	for !isMessage(&run.Events[first]) || run.Events[first].What != "MsgVote" {
 		first++
 	}
-	require.Equal(t, first, b.told("current"), "steps go to what passes only")
+	require.Equal(t, first, b.attribute("current"), "steps go to what passes only")
 }
 
-func pageZoom(t *testing.T, b tab, life *Input) {
-	b.open(t, life, pagetest.Laptop, "")
+func pageZoom(t *testing.T, b tab, run *Input) {
+	b.open(t, run, pagetest.Laptop, "")
 	b.goTo(8000)
 	before := b.length()
 	b.Click("#zoom-in")
@@ -300,65 +300,65 @@ func pageZoom(t *testing.T, b tab, life *Input) {
 	b.Press(canvas, "-")
 	b.Click("#zoom-out")
 	b.Click("#zoom-fit")
-	require.GreaterOrEqual(t, int64(b.told("to")), life.Events[len(life.Events)-1].At)
-	require.Less(t, b.told("from"), 1)
+	require.GreaterOrEqual(t, int64(b.attribute("to")), run.Events[len(run.Events)-1].At)
+	require.Less(t, b.attribute("from"), 1)
 	b.Press(canvas, "c", "+", "+", "+")
-	before, from := b.length(), b.told("from")
+	before, from := b.length(), b.attribute("from")
 	b.Frame(`document.querySelector("#canvas").dispatchEvent(new KeyboardEvent("keydown", {key: "ArrowRight", shiftKey: true, bubbles: true}))`)
-	require.Greater(t, b.told("from"), from, "with Shift the arrow keys move the view")
+	require.Greater(t, b.attribute("from"), from, "with Shift the arrow keys move the view")
 	wheel := `const box = document.querySelector("#canvas").getBoundingClientRect(); document.querySelector("#canvas").dispatchEvent(new WheelEvent("wheel", {deltaY: %d, shiftKey: %v, clientX: box.left + 500, clientY: box.top + 60, cancelable: true, bubbles: true}))`
 	b.Frame(fmt.Sprintf(wheel, -120, false))
 	require.Less(t, b.length(), before, "the wheel zooms")
-	before, from = b.length(), b.told("from")
+	before, from = b.length(), b.attribute("from")
 	b.Frame(fmt.Sprintf(wheel, 120, true))
 	require.InDelta(t, before, b.length(), 2)
-	require.Greater(t, b.told("from"), from, "with Shift it moves")
-	from = b.told("from")
+	require.Greater(t, b.attribute("from"), from, "with Shift it moves")
+	from = b.attribute("from")
 	b.Frame(`const c = document.querySelector("#canvas"), box = c.getBoundingClientRect(), at = (type, x) => c.dispatchEvent(new PointerEvent(type, {pointerId: 1, clientX: box.left + x, clientY: box.top + 60, bubbles: true}));
 		at("pointerdown", 300); at("pointermove", 400); at("pointermove", 500); at("pointerup", 500)`)
-	require.Less(t, b.told("from"), from, "dragging to the right shows what was before")
-	require.Equal(t, 8000, b.told("current"), "a drag is no click")
+	require.Less(t, b.attribute("from"), from, "dragging to the right shows what was before")
+	require.Equal(t, 8000, b.attribute("current"), "a drag is no click")
 	b.Frame(`for (let i = 0; i < 40; i++) document.querySelector("#zoom-in").click()`)
 	require.Positive(t, b.length(), "zooming in ends somewhere")
-	frames := b.told("frames")
+	frames := b.attribute("frames")
 	b.Frame(`document.querySelector("#zoom-fit").click()`)
-	require.LessOrEqual(t, b.told("frames"), frames+2, "one interaction is one drawing, and another if the lanes get another height")
+	require.LessOrEqual(t, b.attribute("frames"), frames+2, "one interaction is one drawing, and another if the lanes get another height")
 }
 
-func pagePointing(t *testing.T, b tab, life *Input) {
-	b.open(t, life, pagetest.Laptop, "#at=20s")
+func pagePointing(t *testing.T, b tab, run *Input) {
+	b.open(t, run, pagetest.Laptop, "#at=20s")
 	b.ClickIn(canvas, 300, 44+20)
-	// How high a lane is depends on how much room there is: which node's it was is not told here,
-	// but that it was a node's, and when.
-	e := life.Events[b.told("current")]
+	// How high a lane is depends on how much room there is: which node's it was is not checked
+	// here, but that it was a node's, and when.
+	e := run.Events[b.attribute("current")]
 	require.NotZero(t, e.Node, "a click into the lanes of the nodes looks at an event of one")
-	at := int64(b.told("from")) + int64(float64(b.length())*300/b.Number(`document.querySelector("#canvas").clientWidth`))
+	at := int64(b.attribute("from")) + int64(float64(b.length())*300/b.Number(`document.querySelector("#canvas").clientWidth`))
 	require.InDelta(t, at, e.At, float64(b.length())/5, "and at one near where it was")
 	b.Frame(`const node = document.querySelector("#canvas"), box = node.getBoundingClientRect(); node.dispatchEvent(new PointerEvent("pointermove", {clientX: 0, clientY: 0, bubbles: true}))`)
 	b.Frame(`document.querySelector(".list tr").click()`)
-	require.Equal(t, b.Text(`document.querySelector(".list tr.here").dataset.event`), fmt.Sprint(b.told("current")))
+	require.Equal(t, b.Text(`document.querySelector(".list tr.here").dataset.event`), fmt.Sprint(b.attribute("current")))
 }
 
-func pageCrowd(t *testing.T, b tab, life *Input) {
-	b.open(t, life, pagetest.Laptop, "")
+func pageCrowd(t *testing.T, b tab, run *Input) {
+	b.open(t, run, pagetest.Laptop, "")
 	b.Click("#zoom-fit")
-	sent := passing(life, func(e *trace.Event) bool { return e.Kind == trace.Send })
-	require.GreaterOrEqual(t, b.told("messages"), sent)
-	require.Less(t, b.told("arrows"), b.told("messages"))
+	sent := passing(run, func(e *trace.Event) bool { return e.Kind == trace.Send })
+	require.GreaterOrEqual(t, b.attribute("messages"), sent)
+	require.Less(t, b.attribute("arrows"), b.attribute("messages"))
 	status := b.Text(`document.querySelector("#status").textContent`)
-	require.Contains(t, status, fmt.Sprintf("%s of %s messages in view as arrows", human.Thousands(b.told("arrows")), human.Thousands(b.told("messages"))))
+	require.Contains(t, status, fmt.Sprintf("%s of %s messages in view as arrows", human.Thousands(b.attribute("arrows")), human.Thousands(b.attribute("messages"))))
 	require.Contains(t, status, "MsgHeartbeat")
 	require.Contains(t, status, "as density")
 	b.Choose("#by-type", "MsgVote")
-	require.Equal(t, b.told("messages"), b.told("arrows"), "the rarest have room")
-	require.Positive(t, b.told("arrows"))
+	require.Equal(t, b.attribute("messages"), b.attribute("arrows"), "the rarest have room")
+	require.Positive(t, b.attribute("arrows"))
 }
 
-func pageAround(t *testing.T, b tab, life *Input) {
-	b.open(t, life, pagetest.Laptop, "")
+func pageAround(t *testing.T, b tab, run *Input) {
+	b.open(t, run, pagetest.Laptop, "")
 	ended := map[uint64]bool{}
-	for i := range life.Events {
-		e := &life.Events[i]
+	for i := range run.Events {
+		e := &run.Events[i]
 		if e.Kind != trace.Fault || ended[e.Number("number")] || e.What == "client-dies" {
 			continue
 		}
@@ -375,9 +375,9 @@ func pageAround(t *testing.T, b tab, life *Input) {
 	}
 	require.Len(t, ended, 5)
 	b.Frame(`document.querySelector("#active button").click()`)
-	require.Equal(t, trace.Fault, life.Events[b.told("current")].Kind)
-	for i := range life.Events {
-		if e := &life.Events[i]; e.Kind == trace.Invoke && e.Text != "" {
+	require.Equal(t, trace.Fault, run.Events[b.attribute("current")].Kind)
+	for i := range run.Events {
+		if e := &run.Events[i]; e.Kind == trace.Invoke && e.Text != "" {
 			b.goTo(i)
 			require.Contains(t, b.Text(`document.querySelector("#open").textContent`), fmt.Sprintf("c%d ", e.Client))
 			return
@@ -386,14 +386,14 @@ func pageAround(t *testing.T, b tab, life *Input) {
 }
 
 func pageContradiction(t *testing.T, b tab) {
-	b.open(t, judged(), pagetest.Laptop, "")
+	b.open(t, contradictoryInput(), pagetest.Laptop, "")
 	require.Equal(t, "Failed: linearizability", b.Text(`document.querySelector("h1").textContent`))
-	require.Equal(t, 4, b.told("current"), "it opens where the last of the contradicting calls returns")
+	require.Equal(t, 4, b.attribute("current"), "it opens where the last of the contradicting calls returns")
 	require.Contains(t, b.Text(`document.querySelector("#contradictions").textContent`), "the get misses v1")
 	require.Contains(t, b.Text(`document.querySelector("#contradictions").textContent`), "1 operation of it not on this page")
 	require.Equal(t, "report.html#violation-2", b.Text(`document.querySelector("#contradictions a").getAttribute("href")`))
 	b.Frame(`[...document.querySelectorAll("#contradictions button")].at(1).click()`)
-	require.Equal(t, 3, b.told("current"), "the invocation of the get")
+	require.Equal(t, 3, b.attribute("current"), "the invocation of the get")
 	require.Equal(t, "number 2 of violation 2 in the report", b.Text(`document.querySelector("#event .links a").textContent`))
 }
 
@@ -413,8 +413,8 @@ func pageEvil(t *testing.T, b tab) {
 	require.Contains(t, b.Text(`document.querySelector(".list").textContent`), "<script>boom()</script>")
 }
 
-func pageLegend(t *testing.T, b tab, life *Input) {
-	b.open(t, life, pagetest.Laptop, "")
+func pageLegend(t *testing.T, b tab, run *Input) {
+	b.open(t, run, pagetest.Laptop, "")
 	b.Press(canvas, "?")
 	require.Equal(t, "true", b.Text(`document.querySelector("#legend").open`))
 	require.Contains(t, b.Text(`document.querySelector("#legend").textContent`), "pre-candidate")
@@ -426,28 +426,28 @@ func pageLegend(t *testing.T, b tab, life *Input) {
 	require.Empty(t, b.Text(`[...document.querySelectorAll("button, input, select")].filter(node => !node.textContent.trim() && !node.getAttribute("aria-label")).map(node => node.outerHTML).join()`), "all controls have names")
 }
 
-func pageAddresses(t *testing.T, b tab, life *Input) {
-	b.open(t, life, pagetest.Laptop, "#event=4321")
-	require.Equal(t, 4320, b.told("current"))
+func pageAddresses(t *testing.T, b tab, run *Input) {
+	b.open(t, run, pagetest.Laptop, "#event=4321")
+	require.Equal(t, 4320, b.attribute("current"))
 	b.Frame(`location.hash = "#at=30.5s"`)
-	require.GreaterOrEqual(t, life.Events[b.told("current")].At, int64(30.5e9))
-	require.Less(t, life.Events[b.told("current")-1].At, int64(30.5e9))
-	invoked := slices.IndexFunc(life.Events, func(e trace.Event) bool { return e.Kind == trace.Invoke && e.Number("operation") > 0 })
+	require.GreaterOrEqual(t, run.Events[b.attribute("current")].At, int64(30.5e9))
+	require.Less(t, run.Events[b.attribute("current")-1].At, int64(30.5e9))
+	invoked := slices.IndexFunc(run.Events, func(e trace.Event) bool { return e.Kind == trace.Invoke && e.Number("operation") > 0 })
 	require.Positive(t, invoked)
-	b.Frame(fmt.Sprintf(`location.hash = "#operation=%d"`, life.Events[invoked].Number("operation")))
-	require.Equal(t, invoked, b.told("current"))
+	b.Frame(fmt.Sprintf(`location.hash = "#operation=%d"`, run.Events[invoked].Number("operation")))
+	require.Equal(t, invoked, b.attribute("current"))
 	b.Frame(`const go = document.querySelector("#go"); go.value = "12.5 s"; go.dispatchEvent(new KeyboardEvent("keydown", {key: "Enter"}))`)
-	require.GreaterOrEqual(t, life.Events[b.told("current")].At, int64(12.5e9))
+	require.GreaterOrEqual(t, run.Events[b.attribute("current")].At, int64(12.5e9))
 	b.Frame(`const go = document.querySelector("#go"); go.value = "soon"; go.dispatchEvent(new KeyboardEvent("keydown", {key: "Enter"}))`)
 	require.Equal(t, "true", b.Text(`document.querySelector("#go").getAttribute("aria-invalid")`))
 }
 
-func pageScreens(t *testing.T, b tab, life *Input) {
+func pageScreens(t *testing.T, b tab, run *Input) {
 	for _, s := range []pagetest.Screen{pagetest.Laptop, {Width: 1280, Height: 800, Dark: true}, {Width: 1366, Height: 680}, {Width: 420, Height: 800, Dark: true}} {
 		t.Run(s.String(), func(t *testing.T) {
-			b.open(t, life, s, "#at=20s")
+			b.open(t, run, s, "#at=20s")
 			b.FitsAcross()
-			require.Positive(t, b.told("messages"))
+			require.Positive(t, b.attribute("messages"))
 			if s.Width >= 1280 {
 				require.LessOrEqual(t, b.Number("document.scrollingElement.scrollHeight"), float64(s.Height), "nor downwards")
 				require.GreaterOrEqual(t, b.Number(`document.querySelectorAll(".list tr").length`), 4.0)
@@ -473,12 +473,12 @@ func pageEmpty(t *testing.T, b tab) {
 	require.Contains(t, b.Text(`document.querySelector("main").textContent`), "no events")
 }
 
-// many repeats a life until there are as many events as a collector keeps.
-func many(life *Input) *Input {
-	in, c := *life, Collector{}
-	last := life.Events[len(life.Events)-1].At + 1
+// many repeats a run until there are as many events as a collector keeps.
+func many(run *Input) *Input {
+	in, c := *run, Collector{}
+	last := run.Events[len(run.Events)-1].At + 1
 	for round := int64(0); len(c.ring) < EventsMax; round++ {
-		for _, e := range life.Events {
+		for _, e := range run.Events {
 			e.At += round * last
 			if isMessage(&e) {
 				e.Numbers[4] += uint64(round) << 32
@@ -491,7 +491,7 @@ func many(life *Input) *Input {
 }
 
 func pageLarge(t *testing.T, b tab) {
-	in := many(lived(t, 5, 0))
+	in := many(simulatedInput(t, 5, 0))
 	if testing.Short() {
 		in.Events = in.Events[len(in.Events)-150_000:]
 	}

@@ -56,7 +56,7 @@ func TestCollectorKeepsTheLastEventsAndWhatHolds(t *testing.T) {
 }
 
 func TestCollectorOfAWholeLifeIsBounded(t *testing.T) {
-	in := lived(t, 5, 20e9)
+	in := simulatedInput(t, 5, 20e9)
 	c := collect(500, in.Events)
 	kept := c.Events()
 	require.Less(t, len(kept), 700)

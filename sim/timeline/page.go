@@ -25,7 +25,7 @@ var (
 	scripts embed.FS
 
 	pages = page.New(page.Source{HTML: pageHTML, Style: pageCSS, Scripts: scripts,
-		Parts: []string{"unpack", "time", "life", "state", "says", "filters", "lanes", "view", "painter", "arrows", "marks", "gestures", "inspector", "list", "legend", "start"}})
+		Parts: []string{"unpack", "time", "run", "state", "format", "filters", "lanes", "view", "painter", "arrows", "marks", "gestures", "inspector", "list", "legend", "start"}})
 )
 
 // view holds what the HTML template shows without running a script.

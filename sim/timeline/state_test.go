@@ -2,8 +2,8 @@ package timeline
 
 import "github.com/lockstepdb/lockstep/sim/trace"
 
-// standing is where a node stands, as far as events tell: the panel of the page must say the same.
-type standing struct {
+// nodeState is a node's state according to the events. The page's panel must show the same.
+type nodeState struct {
 	up, role                          string
 	term, vote, commit, applied, last uint64
 	known                             bool // the numbers are those of a State event
@@ -11,8 +11,8 @@ type standing struct {
 
 // stateOf follows the events. It is written for this test, and shares nothing with the page's
 // script.
-func stateOf(events []trace.Event, nodes int) []standing {
-	all := make([]standing, nodes)
+func stateOf(events []trace.Event, nodes int) []nodeState {
+	all := make([]nodeState, nodes)
 	for i := range all {
 		all[i].up = "not started"
 	}
@@ -24,7 +24,7 @@ func stateOf(events []trace.Event, nodes int) []standing {
 		s := &all[e.Node-1]
 		switch e.Kind {
 		case trace.Start:
-			*s = standing{up: "up", role: "follower", term: e.Number("term"), commit: e.Number("commit"), applied: e.Number("snapshot")}
+			*s = nodeState{up: "up", role: "follower", term: e.Number("term"), commit: e.Number("commit"), applied: e.Number("snapshot")}
 		case trace.Crash:
 			s.up = "down"
 		case trace.Exit:

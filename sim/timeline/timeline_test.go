@@ -113,8 +113,8 @@ func smallPlan() *plan.Plan {
 	}}
 }
 
-// Whatever the events are, what the page holds is what they were, but for hashes of the disk, and
-// texts cut and cleaned.
+// The page holds any events unchanged, except for hashes of disk writes and for truncated and
+// cleaned texts.
 func TestEventsSurviveThePage(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		at, in := int64(0), &Input{Plan: smallPlan()}
@@ -209,8 +209,8 @@ func TestFaultsEndWhenTheyHealOrTheirTimeIsOver(t *testing.T) {
 	}, faultsOf(in))
 }
 
-// judged is an input of three calls, of which the check found two to contradict each other.
-func judged() *Input {
+// contradictoryInput returns an input with three calls, two of which contradict each other.
+func contradictoryInput() *Input {
 	in := &Input{Plan: smallPlan(), Report: "report.html", History: &history.History{Operations: []history.Operation{
 		{Client: 1, Kind: history.Put, Key: "k1", Value: history.Of("v1"), Outcome: history.Done, Invoke: 10, Return: 20},
 		{Client: 2, Kind: history.Get, Key: "k1", Outcome: history.Done, Invoke: 30, Return: 40},
@@ -230,7 +230,7 @@ func judged() *Input {
 }
 
 func TestCallsAreJoinedWithTheHistory(t *testing.T) {
-	r, _ := recordOf(judged())
+	r, _ := recordOf(contradictoryInput())
 	require.Equal(t, []operation{
 		{Number: 1, Client: 1, Action: "put", Key: "k1", Invoke: 0, Return: 1, Outcome: "done", Call: "put v1", Result: "done"},
 		{Number: 2, Client: 2, Action: "transfer", Invoke: 2, Return: 5, Outcome: "refused", Result: "no leader"},
@@ -240,7 +240,7 @@ func TestCallsAreJoinedWithTheHistory(t *testing.T) {
 }
 
 func TestTheFailureIsAnEvent(t *testing.T) {
-	in := judged()
+	in := contradictoryInput()
 	in.Failure = &Failure{"liveness", "stuck", 42}
 	r, _ := recordOf(in)
 	require.Equal(t, &failure{"liveness", "stuck", 42, -1}, r.Failure)

@@ -41,8 +41,8 @@ func TestLines(t *testing.T) {
 	}
 }
 
-// Every field but Text makes another life, and so do the order of events and a number that the kind
-// has.
+// The hash depends on every field except Text, on the order of events, and on each number of the
+// kind.
 func TestHash(t *testing.T) {
 	one := Event{At: 5, Kind: Send, Node: 1, Peer: 2, What: "MsgApp", Numbers: [NumbersMax]uint64{1, 2, 3}}
 	sum := func(events ...Event) uint64 {

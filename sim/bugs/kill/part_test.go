@@ -7,7 +7,7 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// The parts together are the bank, and none is in two of them.
+// The parts cover all bugs, and no bug is in two of them.
 func TestParts(t *testing.T) {
 	selected := bugs.Bank()
 	seen := map[string]int{}

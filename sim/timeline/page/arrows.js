@@ -1,4 +1,5 @@
-// Messages as arrows. Where there are more than can be told apart, the rarest types are drawn as arrows and the rest as density.
+// Draws messages as arrows. If there are too many, only the rarest types get arrows, and the rest
+// are drawn as density.
 
 const ARROWS_MAX = 700;
 const isBeat = ([type]) => familyOf(type) === "beat" ? 1 : 0;
@@ -49,7 +50,7 @@ class Arrows {
     return {chosen, rest};
   }
 
-  // drawDensity draws how many messages leave and reach each node, by time.
+  // drawDensity draws how many messages leave and reach each node over time.
   drawDensity(g, crowd) {
     if (!crowd.length) return;
     const {v} = this, bins = Math.ceil(v.width() / 2) + 1, times = Array.from({length: record.nodes + 1}, () => new Uint32Array(bins));
@@ -113,7 +114,7 @@ class Arrows {
     g.stroke();
   }
 
-  // drawRequests draws attempts and answers between clients and nodes, if there is room for them.
+  // drawRequests draws attempts and answers between clients and nodes, if there is enough space.
   drawRequests(g) {
     const {v, paint} = this, [from, past] = this.p.range, {lanes} = v;
     let room = ARROWS_MAX / 4;
@@ -136,7 +137,7 @@ class Arrows {
     g.globalAlpha = 1;
   }
 
-  // drawCurrent draws the event that is looked at, whatever else is drawn.
+  // drawCurrent draws the selected event, even if its type is drawn as density.
   drawCurrent(g) {
     const {v} = this, i = v.current;
     if (i < 0) return;

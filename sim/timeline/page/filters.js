@@ -1,15 +1,15 @@
-// The filters of events, with their controls.
+// The event filters and their controls.
 
 const GROUPS = [["Messages", ["send", "receive", "lose"]], ["Calls", ["invoke", "return"]], ["Requests", ["request", "reply"]], ["Starts", ["start", "crash", "exit"]],
   ["Roles", ["role"]], ["State", ["state", "apply"]], ["Disk", ["disk"]], ["Snapshots", ["snapshot"]], ["Raft", ["raft"]], ["Faults", ["fault", "heal"]], ["Probes", ["probe"]], ["Watches", ["watch"]]];
 const HINTS = {Starts: "start, crash, exit", State: "term, vote, commit, applied, last index"};
-const KEYS_MAX = 300; // entries of the list of keys
+const KEYS_MAX = 300; // entries in the list of keys
 
 const kindsOf = names => names.map(name => K[name]);
 const BEATS = "without heartbeats";
 
 class Filters {
-  // changed is called when another set of events passes.
+  // changed is called when the set of matching events changes.
   constructor(changed) {
     this.changed = changed;
     this.passes = new Uint8Array(count);
@@ -67,7 +67,7 @@ class Filters {
     this.changed();
   }
 
-  // wordsOf finds, for each word that is looked for, the texts that hold it: each text is looked at once.
+  // wordsOf finds the texts that contain each search word. It scans each distinct text once.
   wordsOf() {
     return this.text.toLowerCase().split(/\s+/).filter(Boolean).map(word => ({
       word, has: record.strings.map(text => text.toLowerCase().includes(word)), kind: record.kinds.map(({name}) => name.toLowerCase().includes(word)),
@@ -95,17 +95,17 @@ class Filters {
   holds(w, i) {
     if (w.node >= 0) return node[i] === w.node || peer[i] === w.node;
     if (w.client >= 0) return client[i] === w.client;
-    if (w.number >= 0) return operationOf[i] >= 0 && operations[operationOf[i]].number === w.number || w.has[life.text[i]] || this.numberIs(w, i);
-    return w.has[what[i]] || w.has[life.text[i]] || w.kind[kind[i]] || operationOf[i] >= 0 && w.calls[operationOf[i]];
+    if (w.number >= 0) return operationOf[i] >= 0 && operations[operationOf[i]].number === w.number || w.has[run.text[i]] || this.numberIs(w, i);
+    return w.has[what[i]] || w.has[run.text[i]] || w.kind[kind[i]] || operationOf[i] >= 0 && w.calls[operationOf[i]];
   }
 
-  // numberIs says whether some number of the event is the one that is looked for.
+  // numberIs reports whether any number of the event equals the one searched for.
   numberIs(w, i) {
     for (let f = first[i]; f < first[i + 1]; f++) if (numbers[f] === w.number) return true;
     return false;
   }
 
-  // next returns the nearest event that passes, from one on in a direction; -1 if there is none.
+  // next returns the nearest matching event from an index on in a direction, or -1.
   next(i, step) {
     for (; i >= 0 && i < count; i += step) if (this.passes[i]) return i;
     return -1;

@@ -1,7 +1,7 @@
-// Mouse, touch and keys on the timeline.
+// Mouse, touch and keyboard input on the timeline.
 
 const DRAG_LEAST = 3; // pixels; a press that moves less is a click
-const REACH = 5;      // pixels from a line that still count as on it
+const REACH = 5;      // pixels from a line that still count as a hit
 
 class Gestures {
   constructor(view) {
@@ -22,7 +22,7 @@ class Gestures {
 
   timeOf(event) { return this.v.timeAt(event.clientX - this.v.canvas.getBoundingClientRect().left); }
 
-  // hit returns what is drawn under the pointer: the last drawn of the nearest.
+  // hit returns the nearest shape under the pointer; of equally near ones, the last drawn.
   hit(event, canvas) {
     const {v} = this, box = canvas.getBoundingClientRect(), x = event.clientX - box.left, y = event.clientY - box.top + (canvas === v.canvas ? v.scrolled : 0);
     let best = null, nearest = REACH;
@@ -55,7 +55,7 @@ class Gestures {
     return Math.max(...xs) - Math.min(...xs);
   }
 
-  // drag moves the view, or zooms it when two fingers do.
+  // drag pans the view, or zooms it for a two-finger gesture.
   drag(event) {
     const {v} = this, before = this.pointers.get(event.pointerId);
     this.pointers.set(event.pointerId, {x: event.clientX, y: event.clientY});
@@ -81,7 +81,7 @@ class Gestures {
     this.nearest(event, canvas);
   }
 
-  // nearest looks at the event of the lane that is nearest in time: marks may stand too close to be told apart.
+  // nearest selects the lane's event that is nearest in time, because marks may be too dense to hit.
   nearest(event, canvas) {
     const {v} = this, t = this.timeOf(event), box = v.canvas.getBoundingClientRect(), lane = canvas === v.canvas ? v.lanes.of(event.clientY - box.top + v.scrolled) : {}, {passes} = v.filters;
     const fits = i => passes[i] && (!lane.node || node[i] === lane.node) && (!lane.client || client[i] === lane.client);
@@ -89,7 +89,7 @@ class Gestures {
     if (ways.length) v.look(ways.reduce((a, b) => Math.abs(at[a] - t) <= Math.abs(at[b] - t) ? a : b));
   }
 
-  // wheel zooms at the pointer; with Shift, or sideways, it moves the view; over the names it scrolls the lanes.
+  // wheel zooms at the pointer. With Shift or sideways it pans, and over the names it scrolls.
   wheel(event) {
     const {v} = this;
     event.preventDefault();
@@ -98,7 +98,7 @@ class Gestures {
     else v.zoom(Math.exp(Math.max(-120, Math.min(120, event.deltaY)) * .0035), this.timeOf(event));
   }
 
-  // jump moves the view to where the overview was pressed.
+  // jump moves the view to the time that was clicked in the overview.
   jump(event) {
     const {v} = this, share = (event.clientX - v.overview.getBoundingClientRect().left - v.gutter()) / v.width(), t = share * (end + 2 * v.pad) - v.pad, half = (v.to - v.from) / 2;
     v.show(t - half, t + half);
@@ -116,7 +116,7 @@ class Gestures {
     act();
   }
 
-  // pageKey works wherever the focus is, but for where people write.
+  // pageKey handles the keys that work everywhere except in text fields.
   pageKey(event) {
     if (event.ctrlKey || event.metaKey || event.altKey || /^(INPUT|SELECT|TEXTAREA)$/.test(event.target.tagName)) return;
     const act = {"/": () => this.v.filters.search.focus(), v: () => this.v.toFailure(), "?": openLegend}[event.key];
@@ -126,7 +126,7 @@ class Gestures {
   }
 }
 
-// distance is that of a point from a line between two.
+// distance returns the distance of a point from a line segment.
 function distance(x, y, [x1, y1, x2, y2]) {
   const dx = x2 - x1, dy = y2 - y1, share = Math.max(0, Math.min(1, ((x - x1) * dx + (y - y1) * dy) / (dx * dx + dy * dy || 1)));
   return Math.hypot(x - x1 - share * dx, y - y1 - share * dy);

@@ -1,9 +1,9 @@
-// The side panel: the event that is looked at, and the state of each node after it.
+// The side panel: the selected event, and the state of each node after it.
 
-const CALLS_MAX = 6;  // open calls that are listed
+const CALLS_MAX = 6;  // how many open calls are listed
 const WIDE_TEXT = 14; // characters; a longer text takes a line of its own
 
-// put replaces what a node holds, without what is not there.
+// put replaces the children of a DOM node, skipping missing ones.
 function put(node, ...children) {
   node.replaceChildren();
   return fill(node, {}, children);
@@ -28,7 +28,7 @@ class Inspector {
       failed >= 0 && button("Violation", () => v.toFailure(), {id: "to-failure", class: "bad", title: "What must not happen (v)"}), this.goTo, this.place);
   }
 
-  // go takes a time, or a number of an event.
+  // go jumps to a time or to an event's number.
   go(text) {
     const number = /^\s*#\s*([\d,]+)\s*$/.exec(text), t = parseTime(text);
     if (number) this.v.look(Math.max(0, Math.min(count - 1, +number[1].replaceAll(",", "") - 1)), true);
@@ -77,7 +77,7 @@ class Inspector {
   }
   link(text, i) { return button(text, () => this.v.look(i), {class: "plain"}); }
 
-  // toPartner goes from a sending to its arrival, from a call to its return, and back.
+  // toPartner jumps from a send to its arrival, from a call to its return, and back.
   toPartner() {
     const i = this.v.current, o = operations[operationOf[i]];
     if (partner[i] >= 0) this.v.look(partner[i]);
@@ -112,7 +112,7 @@ class Inspector {
         left > 0 && el("li", {class: "soft"}, amount(left) + " older")));
   }
 
-  // flying counts the messages that have left and will arrive.
+  // flying counts the messages in flight that will arrive.
   flying(i) {
     let times = 0;
     for (const m of messages) {

@@ -1,8 +1,8 @@
-// Lanes: where nodes and clients are drawn, from top to bottom.
+// The layout of the lanes of nodes and clients, from top to bottom.
 
 const NODE_LEAST = 44, NODE_MOST = 78, ROW_LEAST = 9, ROW_MOST = 14, CLIENT_GAP = 3;
 const FAULTS_HIGH = 62, FAULT_LEAST = 4, FAULT_MOST = 12;
-const BAR = 14, TERM = 3, BAR_TOP = 6; // the bar of a node within its lane: role, and under it the term
+const BAR = 14, TERM = 3, BAR_TOP = 6; // a node's bar: its role, and below it its term
 const DISK_TOP = BAR_TOP + BAR + TERM + 3, DISK = 9;
 
 class Lanes {
@@ -12,7 +12,8 @@ class Lanes {
     this.packFaults();
   }
 
-  // seat puts an operation into the first row of its client that is free. One that never returned gives way to the next.
+  // seat puts an operation into its client's first free row. An operation that never returned
+  // yields its row to the next one.
   seat(rows, o) {
     let r = rows.findIndex(row => row.busy <= o.from);
     if (r < 0) r = rows.push({ops: [], busy: 0, number: rows.length}) - 1;
@@ -24,7 +25,7 @@ class Lanes {
     row.busy = o.to === Infinity ? o.from + 2e9 : o.to;
   }
 
-  // packFaults gives each fault the first row that is free all its time.
+  // packFaults gives each fault the first row that is free for its entire duration.
   packFaults() {
     const busy = [];
     for (const f of faults) {
@@ -36,20 +37,21 @@ class Lanes {
     this.faultsHigh = faults.length === 0 ? 4 : Math.max(busy.length * FAULT_LEAST, Math.min(busy.length * FAULT_MOST, FAULTS_HIGH)) + 4;
   }
 
-  // faultRows returns the rows that have faults in a stretch, with their heights: the fewer, the more room each has.
+  // faultRows returns the rows with faults in a time range, and their heights: fewer rows are taller.
   faultRows(from, to) {
     const rows = [...new Set(faults.filter(f => f.at <= to && f.end >= from).map(f => f.row))].sort((a, b) => a - b);
     return {of: new Map(rows.map((row, place) => [row, place])), high: Math.min(FAULT_MOST, Math.floor((this.faultsHigh - 4) / Math.max(rows.length, 1)))};
   }
 
-  // use finds the rows of a client that have calls in a stretch: the others take no room.
+  // use finds a client's rows that have calls in a time range. The other rows take no space.
   use(c, from, to) {
     c.used = c.rows.filter(row => row.ops.some(o => o.from <= to && o.shown >= from));
     c.places = new Map(c.used.map((row, place) => [row.number, place]));
     return Math.max(c.used.length, 1);
   }
 
-  // layOut spreads the lanes over a height for a stretch of time, and returns how high they are in all. Nodes keep their place.
+  // layOut distributes the lanes over a height for a time range, and returns their total height.
+  // The lanes of nodes do not move.
   layOut(high, from, to) {
     const rows = this.clients.reduce((sum, c) => sum + this.use(c, from, to), 0), gaps = this.clients.length * CLIENT_GAP + 8;
     this.rowHigh = Math.max(ROW_LEAST, Math.min(ROW_MOST, Math.floor((high - gaps - record.nodes * NODE_LEAST) / rows)));
@@ -67,9 +69,9 @@ class Lanes {
   clientTop(c) { return this.clients[c - 1] ? this.clients[c - 1].top : 0; }
   rowTop(o) { return this.clientTop(o.client) + (this.clients[o.client - 1].places.get(o.row) || 0) * this.rowHigh; }
   clientHigh(c) { return Math.max(Math.max(c.used.length, 1) * this.rowHigh, 12); }
-  // anchor is where messages between two nodes touch the bar of the first.
+  // anchor returns where messages between two nodes touch the bar of the first.
   anchor(n, other) { return this.nodeTop(n) + (other > n ? BAR_TOP + BAR + TERM : BAR_TOP); }
-  // of returns what is at a height: a node or a client.
+  // of returns the node or client at a height.
   of(y) {
     if (y < 0) return {};
     if (y < this.clientsTop) return {node: Math.min(record.nodes, Math.floor(y / this.nodeHigh) + 1)};

@@ -1,4 +1,4 @@
-// The legend, and what the keys do.
+// The legend and the list of keyboard shortcuts.
 
 const swatch = (role, text) => el("span", {class: "swatch"}, el("i", {"data-role": role}), text);
 const quickLegend = () => el("span", {class: "quick", "aria-hidden": "true"}, ["leader", "candidate", "pre-candidate", "follower", "learner", "down"].filter(role => spans.some(list => list.some(span => span.role === role))).map(role => swatch(role, role)));

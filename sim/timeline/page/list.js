@@ -1,4 +1,4 @@
-// The list of the events around the one that is looked at: what the trace says.
+// The list of the events around the selected one, as lines of the trace.
 
 const LINE = 20; // pixels
 
@@ -15,7 +15,7 @@ class List {
     this.host.replaceChildren(el("table", {}, el("tbody", {}, rows.map(i => this.row(i)))));
   }
 
-  // around returns the events that pass the filters, and the one that is looked at even if it does not.
+  // around returns the matching events, and the selected event even if it does not match.
   around(room) {
     const {v} = this, {filters, current} = v, rows = current >= 0 ? [current] : [], before = Math.floor(room * .45);
     for (let i = filters.next(current - 1, -1); i >= 0 && rows.length <= before; i = filters.next(i - 1, -1)) rows.unshift(i);

@@ -1,11 +1,12 @@
-// Marks on the lanes of nodes: lives, disk, snapshots, what raft says, what was applied.
+// Marks on the lanes of nodes: starts and exits, disk operations, snapshots, raft's log lines and
+// applied entries.
 
 class Marks {
   constructor(painter) { Object.assign(this, {p: painter, v: painter.v, paint: painter.paint}); }
 
   draw(g) {
-    this.covered = new Map(); // of each kind of mark on each lane, the pixel that is drawn already
-    this.free = new Map();    // of each lane, where the last label ends
+    this.covered = new Map(); // by kind of mark and lane: the last pixel drawn
+    this.free = new Map();    // by lane: where the last label ends
     const [from, past] = this.p.range, {passes} = this.v.filters;
     const by = {[K.disk]: this.disk, [K.snapshot]: this.snapshot, [K.raft]: this.raft, [K.apply]: this.apply, [K.start]: this.begins, [K.crash]: this.ends, [K.exit]: this.ends};
     this.p.clip(g, () => {
@@ -16,7 +17,7 @@ class Marks {
     });
   }
 
-  // isCovered says that a mark of this kind is on this pixel already: then another would not be seen.
+  // isCovered reports whether this pixel already has a mark of this kind, which would hide another.
   isCovered(i, group, x) {
     const key = node[i] + group, pixel = Math.floor(x);
     if (this.covered.get(key) === pixel) return true;
@@ -26,7 +27,7 @@ class Marks {
 
   hit(i, x, y, reach) { this.p.hits.push({x0: x - reach, x1: x + reach, y0: y - reach, y1: y + reach, i}); }
 
-  // disk draws a write as a short tick, a sync as a long one, all else as a tick of another colour.
+  // disk draws a write as a short tick, a sync as a long one, and other operations in another colour.
   disk(g, i, x, top) {
     const what = whatOf(i), group = what === "write" ? "w" : what === "sync" || what === "syncdir" ? "s" : "o", y = top + DISK_TOP;
     if (this.isCovered(i, group, x)) return;

@@ -1,17 +1,17 @@
-// Drawing: the overview, the head with time and faults, and the lanes.
+// Draws the overview, the header with the time axis and the faults, and the lanes.
 
 const OVERVIEW = 46, AXIS = 20, WORLD = 14;
-const PIN = 7; // the radius of a number in a contradiction
+const PIN = 7; // the radius of an operation's number in a contradiction
 
 class Painter {
   constructor(view) {
     this.v = view;
-    this.hits = []; // what can be pointed at: boxes and lines with their event
-    this.base = document.createElement("canvas"); // the lanes without what a step changes
+    this.hits = []; // the clickable boxes and lines, each with its event
+    this.base = document.createElement("canvas"); // caches the lanes without the selection
     this.mix();
   }
 
-  // mix reads the colours off the style sheet.
+  // mix reads the colours from the style sheet.
   mix() {
     this.paint = paintOf(["ground", "surface", "sunken", "ink", "soft", "rule", "line", "accent", "focus", "bad", "good", "open", "fault", "read", "write", "write-ink", "delete", "dead",
       "leader", "follower", "candidate", "pre-candidate", "learner", "down", "exited", "leader-ink", "follower-ink", "append", "response", "vote", "beat", "snapshot", "other", "disk", "sync", "disk-other", "sans", "mono"]);
@@ -20,7 +20,7 @@ class Painter {
   }
   forget() { this.whole = this.drawn = null; }
 
-  // fit sizes a canvas to its place and returns what draws on it, in pixels of the page.
+  // fit resizes a canvas to its element and returns its context, scaled to CSS pixels.
   fit(canvas, wide, high) {
     const fine = devicePixelRatio || 1;
     if (canvas.width !== Math.round(wide * fine) || canvas.height !== Math.round(high * fine)) {
@@ -55,14 +55,14 @@ class Painter {
     return this.kept;
   }
 
-  // tellBelow says that there are more lanes than the window shows.
+  // tellBelow shows a hint if there are more lanes than fit in the window.
   tellBelow(g, bottom) {
     g.fillStyle = this.paint.surface;
     g.fillRect(0, bottom - 15, this.v.gutter() - 2, 15);
     this.text(g, "▾ more", 6, bottom - 4, this.paint.accent, "600 10.5px " + this.paint.sans);
   }
 
-  // isFresh says that the lanes need not be painted again: a step changes only what is drawn above them.
+  // isFresh reports whether the cached lanes are valid. Selecting an event changes only the overlay.
   isFresh(room) {
     const {v} = this, now = [v.from, v.to, v.wide, room, v.scrolled, devicePixelRatio].join();
     const isSame = this.drawn === now;
@@ -83,7 +83,7 @@ class Painter {
     return drawn;
   }
 
-  // sizeHead gives overview and head their heights, before the lanes share what is left.
+  // sizeHead sets the heights of the overview and the header. The lanes share the rest.
   sizeHead() {
     this.headHigh = AXIS + WORLD + this.v.lanes.faultsHigh;
     this.v.overview.style.height = OVERVIEW + "px";
@@ -109,7 +109,7 @@ class Painter {
   }
   termColour(term) { return this.terms[((term % this.terms.length) + this.terms.length) % this.terms.length]; }
 
-  // The overview shows the whole life: who was what, faults, how much happened, and the view as a window.
+  // The overview shows the entire run: roles, faults, event density, and the view as a window.
   drawOverview(g) {
     const {v, paint} = this, left = v.gutter(), wide = v.width();
     if (!this.whole || this.whole.width !== Math.round(wide * (devicePixelRatio || 1))) this.whole = this.paintWhole(wide);
@@ -150,7 +150,7 @@ class Painter {
     return canvas;
   }
 
-  // paintDensity draws how many of the events that pass the filters happened when.
+  // paintDensity draws the number of matching events over time.
   paintDensity(g, wide) {
     const bins = new Uint32Array(Math.ceil(wide / 2) + 1), {passes} = this.v.filters;
     let most = 1;
@@ -159,7 +159,7 @@ class Painter {
     bins.forEach((times, b) => { if (times) g.fillRect(b * 2, OVERVIEW - Math.max(1, times / most * 10), 1.6, 10); });
   }
 
-  // The head shows time, what happened to the world at large, and the faults.
+  // The header shows the time axis, the events without a node, and the faults.
   drawHead(g) {
     const {v, paint} = this;
     this.text(g, "time", 8, 14, paint.soft, "11.5px " + paint.sans);
@@ -261,7 +261,8 @@ class Painter {
     });
   }
 
-  // drawSpan draws a stretch in one role and term: the role as the bar, lighter in every other term, and the term as a strip under it.
+  // drawSpan draws a period with one role and term: the role as a bar, lighter in every other term,
+  // and the term as a strip below it.
   drawSpan(g, span, top) {
     const {paint} = this, [a, b] = this.reach(span), isDown = span.role === "down" || span.role === "exited";
     g.fillStyle = paint[span.role] || paint.follower;
@@ -279,7 +280,7 @@ class Painter {
     return [a, Math.min(Math.max(v.x(Math.min(span.to, end)), a + 1), v.right() + 2)];
   }
 
-  // nameSpan writes role and term above what crosses the bar, behind the mark that stands at its beginning.
+  // nameSpan writes role and term over the arrows that cross the bar, after the mark at its start.
   nameSpan(g, span, top) {
     const {paint} = this, [a, b] = this.reach(span), isDown = span.role === "down" || span.role === "exited", left = a + (kind[span.i] === K.start ? 13 : isDown ? 9 : 4), wide = b - left;
     const text = isDown ? span.role : wide > 12 * 6 + span.role.length * 5.7 ? span.role + " · term " + span.term : wide > 42 ? "term " + span.term : String(span.term);
@@ -329,7 +330,7 @@ class Painter {
     }
   }
 
-  // drawRow leaves out what ends under a pixel that is drawn already.
+  // drawRow skips calls that end within a pixel that is already drawn.
   drawRow(g, ops, top) {
     const {v} = this;
     let covered = -1;
@@ -357,7 +358,7 @@ class Painter {
     }
     g.fillRect(a, top, b - a, high);
     if (!isFull && o.outcome !== "unknown" && b - a >= 4) this.outline(g, a, b, top, high, colour, o.outcome === "refused" ? [2, 2] : [4, 2.5]);
-    const left = Math.max(a + (o.pins.length ? PIN + 2 : 3), v.gutter() + 3); // behind the number, and in view
+    const left = Math.max(a + (o.pins.length ? PIN + 2 : 3), v.gutter() + 3); // after the number, and in view
     if (b - left > 11 && high > 8) this.inside(g, callOf(o) + (o.call || o.outcome !== "done" ? " → " + resultOf(o) : ""), left, top + high - 2, b - left - 1, isFull ? paint["write-ink"] : paint.ink, "10px " + paint.mono);
     g.globalAlpha = 1;
     this.hits.push({x0: a - 1, x1: b + 1, y0: top, y1: top + high, i: o.invoke, operation: o});
@@ -372,7 +373,7 @@ class Painter {
     g.setLineDash([]);
   }
 
-  // pin numbers an operation that contradicts others, as the report of the check does.
+  // pin numbers an operation of a contradiction, as the linearizability report does.
   pin(g, o, x, y) {
     const {paint} = this;
     g.fillStyle = paint.bad;

@@ -1,6 +1,7 @@
 // Sets the page up.
 
-// follow opens what the address names: #event=500, #at=12.4s or #operation=17. It returns false if it names nothing.
+// follow opens the URL's fragment: #event=500, #at=12.4s or #operation=17. It returns false if the
+// fragment names nothing.
 function follow(view) {
   const [, name, value] = /^#(event|at|operation)=(.+)$/.exec(location.hash) || [], t = parseTime(value || "");
   const o = name === "operation" && operations.find(o => o.number === +value);
@@ -11,7 +12,8 @@ function follow(view) {
   return true;
 }
 
-// isOfHistory says that the check of the history found the failure: then it is not where the life ends.
+// isOfHistory is set if the linearizability checker found the failure, which is then not at the end
+// of the run.
 const isOfHistory = () => record.contradictions.some(x => x.operations.length) && (!failure || failure.kind === "linearizability");
 
 function start() {

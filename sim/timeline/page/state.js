@@ -1,10 +1,10 @@
-// The state of each node at any event: what the events up to it say.
+// The state of each node at any event, computed from the events up to it.
 
 const NEVER = 0, UP = 1, CRASHED = 2, EXITED = 3;
 const FIELDS = ["up", "role", "leader", "term", "vote", "commit", "applied", "last", "hash", "hashed", "epoch"]; // -1: not known
 const [F_UP, F_ROLE, F_LEADER, F_TERM, F_VOTE, F_COMMIT, F_APPLIED, F_LAST, F_HASH, F_HASHED, F_EPOCH] = FIELDS.keys();
 const WIDE = FIELDS.length;
-const EVERY = 1024; // events from one kept state to the next
+const EVERY = 1024; // events between two cached states
 
 const freshState = () => {
   const state = new Float64Array((record.nodes + 1) * WIDE).fill(-1);
@@ -12,7 +12,7 @@ const freshState = () => {
   return state;
 };
 
-// take changes a state by an event.
+// take applies an event to a state.
 function take(state, i) {
   const n = node[i], base = n * WIDE, k = kind[i];
   if (n === 0 || n > record.nodes) return;
@@ -46,7 +46,7 @@ const kept = (() => {
   return list;
 })();
 
-// stateAfter returns the state after an event; before the first one, the fresh state.
+// stateAfter returns the state after an event, or the initial state before the first one.
 function stateAfter(i) {
   if (i < 0) return freshState();
   const state = kept[Math.floor(i / EVERY)].slice();
@@ -54,13 +54,13 @@ function stateAfter(i) {
   return state;
 }
 
-// A fault holds from its event to the one that ends it, or until its time is over.
+// A fault is active from its event until the event that ends it, or until its duration has passed.
 const holds = (f, i) => f.from <= i && (f.to >= 0 ? i < f.to : at[i] < f.end);
 const faultsAfter = i => faults.filter(f => holds(f, i));
 const isPaused = (n, active) => active.some(f => f.kind === "pause" && f.node === n);
 const roleOf = (state, n) => state[n * WIDE + F_ROLE] < 0 ? "follower" : record.strings[state[n * WIDE + F_ROLE]];
 
-// spans are the stretches in which a node has one role in one term, or is down: what its lane is coloured by.
+// spans are the periods in which a node has one role in one term, or is down. They colour its lane.
 const spans = (() => {
   const all = Array.from({length: record.nodes + 1}, () => []), state = freshState();
   for (let i = 0; i < count; i++) {

@@ -15,7 +15,7 @@ class Columns {
     const n = this.next();
     return n % 2 ? -(n + 1) / 2 : n / 2;
   }
-  // number returns -1-p for a number that is the p-th of record.big.
+  // number returns -1-p for the number at index p of record.big.
   number() {
     const n = this.next();
     return n % 2 ? -1 - (n - 1) / 2 : n / 2;

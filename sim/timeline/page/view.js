@@ -1,7 +1,7 @@
-// The view: which stretch of the life is in it, and which event is looked at.
+// The view: the visible time range and the selected event.
 
 const VIEW_LEAST = 1000; // nanoseconds; no view is shorter
-const OPENING = 4e9, AROUND = 1.2e9; // what the page opens with: the beginning, or what surrounds the failure
+const OPENING = 4e9, AROUND = 1.2e9; // the initial view: the start, or the time around the failure
 
 class View {
   constructor(host) {
@@ -65,13 +65,13 @@ class View {
   fit() { this.show(-this.pad, end + this.pad); }
   move(share) { this.show(this.from + share * (this.to - this.from), this.to + share * (this.to - this.from)); }
 
-  // zoom changes the length of the view around a time: that of the event that is looked at, or the middle.
+  // zoom changes the view's length around a time: that of the selected event, or the middle.
   zoom(factor, around) {
     const here = at[this.current], t = around ?? (here >= this.from && here <= this.to ? here : (this.from + this.to) / 2);
     this.show(t - (t - this.from) * factor, t + (this.to - t) * factor);
   }
 
-  // look makes an event the one that is looked at, and moves the view if it is outside.
+  // look selects an event, and moves the view if the event is outside it.
   look(i, centred) {
     if (i < 0 || i >= count) return;
     this.current = i;
@@ -92,7 +92,7 @@ class View {
     else if (top + high > scroller.scrollTop + scroller.clientHeight) scroller.scrollTop = top + high - scroller.clientHeight;
   }
 
-  // step goes to the next event that passes the filters, in a direction.
+  // step selects the next matching event in a direction.
   step(direction, times = 1) {
     let i = this.current;
     for (let done = 0; done < times; done++) {
@@ -102,7 +102,7 @@ class View {
     }
     if (i !== this.current) this.look(i);
   }
-  // stepIn stays with the node of the event.
+  // stepIn is like step, but stays on the selected event's node.
   stepIn(direction) {
     const of = node[this.current];
     if (!of) return this.step(direction);
@@ -117,7 +117,7 @@ class View {
       this.look(failed);
     }
   }
-  // toContradiction shows all calls of a contradiction, and looks at the last that returned.
+  // toContradiction shows all calls of a contradiction, and selects the last one that returned.
   toContradiction(x) {
     const list = x.operations.map(p => operations[p]), from = Math.min(...list.map(o => o.from)), to = Math.max(...list.map(o => o.to === Infinity ? o.from : o.to)), room = (to - from) * .15 + 1e6;
     const last = list.reduce((a, b) => (b.return > a.return ? b : a));
@@ -148,7 +148,7 @@ class View {
     this.tell(drawn);
   }
 
-  // tell says what is in view, to people and to those who drive the page.
+  // tell describes the view, for readers and for tests that drive the page.
   tell({arrows, inView, rest}) {
     const length = this.to - this.from, passing = this.filters.passing;
     const which = passing === count ? plural(count, "event") : `${amount(passing)} of ${plural(count, "event")} pass the filters`;

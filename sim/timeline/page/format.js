@@ -1,11 +1,11 @@
-// Events as text.
+// Formats events as text.
 
 const nodeName = number => "n" + number, clientName = number => "c" + number;
 const where = i => node[i] ? nodeName(node[i]) : client[i] ? clientName(client[i]) : "the world";
 const toward = i => kind[i] === K.receive || kind[i] === K.snapshot && whatOf(i) !== "send" ? "from" : kind[i] === K.role ? "under" : "to";
 const nameOf = i => kind[i] === K.disk ? whatOf(i) : kind[i] === K.fail ? "FAIL" : record.kinds[kind[i]].name;
 
-// restOf writes all but time, kind and node, as the trace does.
+// restOf formats everything except time, kind and node, as the trace does.
 function restOf(i) {
   const words = [];
   if (client[i]) words.push(clientName(client[i]));
@@ -24,7 +24,7 @@ const callOf = o => o.call ? o.call + (o.key ? " " + o.key : "") : o.action + (o
 const resultOf = o => o.call && o.outcome !== "unknown" ? o.result : o.outcome + (o.result && o.result !== "unknown" ? ": " + o.result : "");
 const faultName = f => f.kind + (f.node ? " " + nodeName(f.node) : "");
 
-// familyOf sorts message types by what they are for.
+// familyOf groups message types by purpose.
 const FAMILIES = [["vote", /Vote|TimeoutNow/], ["snapshot", /Snap/], ["beat", /Heartbeat/], ["read", /Read/], ["response", /AppResp/], ["append", /App/]];
 const families = new Map();
 function familyOf(type) {

@@ -14,8 +14,8 @@ import (
 	"github.com/lockstepdb/lockstep/sim/trace"
 )
 
-// lived returns the input of a real life.
-func lived(t *testing.T, seed uint64, until int64) *Input {
+// simulatedInput returns the input of a real run.
+func simulatedInput(t *testing.T, seed uint64, until int64) *Input {
 	t.Helper()
 	p, err := plan.Draw(seed, "standard")
 	require.NoError(t, err)
@@ -33,7 +33,7 @@ func lived(t *testing.T, seed uint64, until int64) *Input {
 	return in
 }
 
-// broken makes a life fail at an event that is there.
+// broken makes a run fail at one of its events.
 func broken(in *Input, place int) *Input {
 	e := in.Events[place]
 	in.Events = append(in.Events[:place:place], trace.Event{At: e.At, Kind: trace.Fail, Node: 2, What: "state", Text: "n2 holds another state at index 40 than another node held there"})

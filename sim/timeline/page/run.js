@@ -1,16 +1,16 @@
-// The life: its events, by their place from 0 on, and what joins them.
+// The run's events, indexed from 0, and the links between them.
 
-const life = await unpack();
-const {record, count, at, kind, node, peer, client, what, first, numbers, ofKind} = life;
+const run = await unpack();
+const {record, count, at, kind, node, peer, client, what, first, numbers, ofKind} = run;
 const end = Math.max(count ? at[count - 1] : 0, 1);
 
 const K = Object.fromEntries(record.kinds.map(({name}, k) => [name, k]));
 const places = record.kinds.map(({fields}) => new Map(fields.map((name, f) => [name, f])));
 const whatOf = i => record.strings[what[i]];
-const textOf = i => record.strings[life.text[i]];
+const textOf = i => record.strings[run.text[i]];
 
-// numberOf returns a number of an event by name. A negative one stands for a large number, which plainOf writes
-// as the trace does, and bigOf as people compare it.
+// numberOf returns a number of an event by name. A negative result refers to a large number, which
+// plainOf formats as the trace does, and bigOf in hexadecimal.
 function numberOf(i, name) {
   const f = places[kind[i]].get(name);
   return f === undefined ? 0 : numbers[first[i] + f];
@@ -18,7 +18,7 @@ function numberOf(i, name) {
 const plainOf = n => n < 0 ? BigInt("0x" + record.big[-1 - n]) : n;
 const bigOf = n => n < 0 ? record.big[-1 - n] : amount(n);
 
-// placeAt returns the first event at a time or later.
+// placeAt returns the index of the first event at or after a time.
 function placeAt(t) {
   let low = 0, high = count;
   while (low < high) {
@@ -29,9 +29,9 @@ function placeAt(t) {
   return low;
 }
 
-// Messages: each arrival with what was sent, and each sending of which nothing arrived.
+// Messages: each arrival with its send, and each send that never arrived.
 const ARRIVED = 0, LOST = 1, GONE = 2;
-const partner = new Int32Array(count).fill(-1); // of a sending its first arrival, of an arrival or a loss its sending
+const partner = new Int32Array(count).fill(-1); // links a send to its first arrival, and an arrival or a loss to its send
 const messages = (() => {
   const sent = new Map(), list = [], lost = new Uint8Array(count);
   for (let i = 0; i < count; i++) {
@@ -42,14 +42,14 @@ const messages = (() => {
     partner[i] = from;
     if (partner[from] < 0) partner[from] = i;
     if (kind[i] === K.lose) lost[from] = 1;
-    else list.push({send: from, arrive: i, fate: ARRIVED, again: partner[from] !== i}); // again: a copy that comes later
+    else list.push({send: from, arrive: i, fate: ARRIVED, again: partner[from] !== i}); // again: a later duplicate
   }
   for (const i of ofKind[K.send]) if (partner[i] < 0 || lost[i]) list.push({send: i, arrive: -1, fate: lost[i] ? LOST : GONE});
   return list.sort((a, b) => a.send - b.send || a.arrive - b.arrive);
 })();
 const slowest = messages.reduce((most, m) => m.arrive < 0 ? most : Math.max(most, at[m.arrive] - at[m.send]), 0);
 
-// Operations: which one an event belongs to, -1 if to none.
+// Operations: operationOf holds the operation of each event, or -1.
 const operations = record.operations;
 const operationOf = new Int32Array(count).fill(-1);
 {
