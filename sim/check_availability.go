@@ -31,7 +31,7 @@ func onAvailabilityCheck(w *World, _ *event) {
 	}
 	if set != s.healthySet {
 		// A node that has just returned gets time to catch up.
-		s.healthySet, s.stableSince, s.committed = set, w.now, uint64(len(w.checks.committed)-1)
+		s.healthySet, s.stableSince, s.committed = set, w.now, w.checks.commitIndex()
 	}
 	candidates := healthy
 	if l := w.leader(); l != nil && l.shutdown != nil {
@@ -54,7 +54,7 @@ func onAvailabilityCheck(w *World, _ *event) {
 				w.fail("service", "n%d has applied %d, and %d was committed %.1f s ago, since when nothing disturbs it", p.number, applied, s.committed, float64(w.now-s.stableSince)/1e9)
 			}
 		}
-		s.stableSince, s.committed = w.now, uint64(len(w.checks.committed)-1)
+		s.stableSince, s.committed = w.now, w.checks.commitIndex()
 	}
 	w.after(int64(w.plan.Node.Tick), onAvailabilityCheck, 0, 0, nil)
 }
@@ -153,7 +153,7 @@ func onStallCheck(w *World, ev *event) {
 		w.fail("stall", "no node has taken a write for %.1f s, though only the disk of n%d hangs", float64(w.now-d.stalledSince)/1e9, p.number)
 		return
 	}
-	w.after(int64(w.plan.Node.Tick), onStallCheck, ev.a, ev.b, nil)
+	w.reschedule(ev, int64(w.plan.Node.Tick))
 }
 
 // stallElections is for how many election timeouts a cluster may take no writes. With a node's
@@ -165,7 +165,7 @@ const stallElections = 10
 func (w *World) stallMax() int64 {
 	n := &w.plan.Network
 	slow := 2*int64(n.LatencyMax+w.plan.Disk.SyncMax) + int64(n.ReorderMax)
-	return stallElections * (int64(w.plan.Node.Tick)*int64(w.plan.Node.ElectionTicks) + slow)
+	return stallElections * (w.electionTimeout() + slow)
 }
 
 // acceptsWrites reports whether the newest leader takes writes: its disk responds, and it has

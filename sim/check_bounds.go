@@ -1,7 +1,6 @@
 package sim
 
 import (
-	"path"
 	"strconv"
 
 	"github.com/lockstepdb/lockstep/cluster"
@@ -162,7 +161,7 @@ const extraSegmentsMax = 12
 // olderSnapshotIndex returns the index of the second-newest snapshot on a process's disk, or 0 if
 // there are fewer than two.
 func olderSnapshotIndex(p *process) uint64 {
-	names := p.disk.mem.DurableNames(nil, path.Join(dataDir, "snapshots"))
+	names := p.disk.mem.DurableNames(nil, snapshotDir)
 	if len(names) < 2 {
 		return 0
 	}
@@ -198,7 +197,7 @@ const snapshotFilesMax = 2 + 2*storage.HeldMax + 2
 func (c *safetyChecker) checkDiskUsage(p *process) {
 	// This lists the current names, not the durable ones: a removal becomes durable only together
 	// with the name of the next snapshot.
-	if names, err := p.disk.mem.List(path.Join(dataDir, "snapshots")); err != nil {
+	if names, err := p.disk.mem.List(snapshotDir); err != nil {
 		c.w.fail("disk", "the snapshots of n%d can't be listed: %v", p.number, err)
 	} else if len(names) > snapshotFilesMax {
 		c.w.fail("bounds", "n%d has %d snapshot files at the end; up to %d", p.number, len(names), snapshotFilesMax)

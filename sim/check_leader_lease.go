@@ -119,7 +119,7 @@ func (c *safetyChecker) checkLeaderLeaseOverlap(p *process, term uint64) {
 		if !q.up || q == p || q.role.State != cluster.Leader || q.role.Term > term {
 			continue
 		}
-		if q.clock.thawedAt > 0 && q.clock.now(c.w.now)-q.clock.thawedAt < int64(c.w.plan.Node.Tick)*int64(c.w.plan.Node.ElectionTicks) {
+		if q.clock.thawedAt > 0 && q.clock.now(c.w.now)-q.clock.thawedAt < c.w.electionTimeout() {
 			// The clock of q was frozen recently, which q must detect itself. checkLeaseRead
 			// verifies that it does.
 			continue

@@ -16,11 +16,11 @@ func (p *process) handleStartError(err error) {
 	switch {
 	case errors.Is(err, errUnformed):
 		p.exit(err)
-		p.w.after(0, retryHandshake, p.number, p.incarnation, nil)
+		p.after(0, retryHandshake, nil)
 	case isInjected(err):
 		p.w.probe(probeRecoveryError)
 		p.exit(err)
-		p.w.after(p.random.Between(100_000_000, 2_000_000_000), onStart, p.number, p.incarnation, nil)
+		p.after(p.random.Between(100_000_000, 2_000_000_000), onStart, nil)
 	case p.swapped:
 		p.checkSwapRefusal(err)
 	case p.stopForCorruption(err), p.corruption == nil && p.stopForLostWrite(err):

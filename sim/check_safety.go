@@ -80,6 +80,9 @@ func (c *safetyChecker) resetNode(p *process) { *c.view(p) = logView{} }
 
 func (c *safetyChecker) view(p *process) *logView { return &c.views[p.number-1] }
 
+// commitIndex returns the highest index that any node has committed.
+func (c *safetyChecker) commitIndex() uint64 { return uint64(len(c.committed) - 1) }
+
 func entryIDOf(e *raftpb.Entry) entryID {
 	return entryID{term: e.GetTerm(), digest: xxhash.Sum64(e.GetData())}
 }
@@ -209,7 +212,7 @@ func (c *safetyChecker) checkElection(p *process, v *logView, r *cluster.Role) {
 // term, by comparing the log's digest at the last such entry. A leader that is elected late,
 // because its votes were delayed, need not hold entries committed in a higher term.
 func (c *safetyChecker) checkLeaderCompleteness(p *process, v *logView, term uint64) {
-	last := uint64(len(c.committed) - 1)
+	last := c.commitIndex()
 	for c.committed[last].commitTerm > term {
 		last--
 	}

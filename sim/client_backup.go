@@ -70,7 +70,7 @@ func (b *backup) handleResponse(p *process, r *replica.Response) {
 // onBackupRequest asks the node for the snapshot to back up.
 func onBackupRequest(w *World, ev *event) {
 	b := ev.arg.(*backup)
-	if p := w.process(b.node); p.up && p.incarnation == b.incarnation {
+	if p := w.process(b.node); p.isRunning(b.incarnation) {
 		b.submit(p, &request{kind: kindBackup, backup: b})
 	}
 }
@@ -80,13 +80,10 @@ func onBackupChunk(w *World, ev *event) {
 	b := ev.arg.(*backup)
 	p := w.process(b.node)
 	switch {
-	case !p.up || p.incarnation != b.incarnation:
+	case !p.isRunning(b.incarnation):
 		w.probe(probeBackupBroken)
 		return
-	case p.paused > 0:
-		w.after(pausePollNanos, onBackupChunk, 0, 0, b)
-		return
-	case p.deferIfDiskHangs(ev):
+	case p.deferIfBlocked(ev):
 		return
 	}
 	step := b.readChunk
@@ -102,7 +99,7 @@ func onBackupChunk(w *World, ev *event) {
 		p.enqueue(cluster.Event{Kind: cluster.EventBackupWritten})
 	}
 	if err == nil {
-		w.after(p.chunkTime(), onBackupChunk, 0, 0, b)
+		w.reschedule(ev, p.chunkTime())
 		return
 	}
 	p.inbox.BackupEnded()

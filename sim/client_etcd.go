@@ -86,7 +86,7 @@ func (c *controller) send(method string, q proto.Message, r etcdResponse, check 
 			}
 		}, 0, 0, nil)
 	}
-	latency := c.random.Between(int64(w.plan.Network.LatencyMin), int64(w.plan.Network.LatencyMax)) + w.network.slow[p.number]
+	latency := p.clientLatency(c.random)
 	returns := func(err error) {
 		revision, text, wrong := r.GetHeader().GetRevision(), "", ""
 		if err != nil {

@@ -57,6 +57,9 @@ type call struct {
 	firstResult  *kv.Result // the first result under this call's request key
 }
 
+// isObsolete reports whether the call has finished, or its client has crashed since it began.
+func (k *call) isObsolete() bool { return k.done || k.incarnation != k.client.incarnation }
+
 func newClient(w *World, number int) *client {
 	c := &client{w: w, number: number, random: plan.NewStream(w.plan.Seed, "client", uint64(number)), seen: map[string]uint64{}}
 	c.reset()
@@ -287,7 +290,7 @@ func onAnswer(w *World, ev *event) {
 	v := ev.arg.(*response)
 	k := v.r.call
 	c := k.client
-	if k.done || k.incarnation != c.incarnation || w.network.cut[uint64(v.r.node+1)][0] > 0 {
+	if k.isObsolete() || w.network.cut[uint64(v.r.node+1)][0] > 0 {
 		return
 	}
 	if wrong := checkValidation(v); wrong != "" {
@@ -306,7 +309,7 @@ func onAnswer(w *World, ev *event) {
 // a probe.
 func onAttemptTimeout(w *World, ev *event) {
 	k := ev.arg.(*call)
-	if k.done || k.incarnation != k.client.incarnation {
+	if k.isObsolete() {
 		return
 	}
 	c := k.client
@@ -332,7 +335,7 @@ func (w *World) canAnswerProbe(node uint64) bool {
 // onBackoffEnd resumes a call after its backoff.
 func onBackoffEnd(w *World, ev *event) {
 	k := ev.arg.(*call)
-	if k.done || k.incarnation != k.client.incarnation {
+	if k.isObsolete() {
 		return
 	}
 	k.client.execute(k, k.client.policy.Wake(w.now, k.client.random.Next(), &k.op), nil)
@@ -341,7 +344,7 @@ func onBackoffEnd(w *World, ev *event) {
 // onCallDeadline ends a call at its deadline.
 func onCallDeadline(w *World, ev *event) {
 	k := ev.arg.(*call)
-	if k.done || k.incarnation != k.client.incarnation {
+	if k.isObsolete() {
 		return
 	}
 	k.client.execute(k, k.client.policy.Expired(w.now, &k.op, false), nil)

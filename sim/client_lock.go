@@ -245,7 +245,7 @@ func (k *lockCall) execute(d policy.Decision, a *answer, sent int64) {
 		attempt := &lockAttempt{k, d.Attempt, w.now, d.Node}
 		p := w.process(uint64(d.Node + 1))
 		if w.network.cut[0][p.number] == 0 {
-			w.after(h.latency(p), onLockAttemptArrival, p.number, 0, attempt)
+			w.after(p.clientLatency(h.random), onLockAttemptArrival, p.number, 0, attempt)
 		}
 		if d.At > 0 && d.At < k.op.Deadline {
 			w.at(d.At, func(*World, *event) { attempt.deliverAnswer(&answer{Answer: policy.LostAnswer()}) }, 0, 0, nil)
@@ -262,11 +262,6 @@ func (k *lockCall) execute(d policy.Decision, a *answer, sent int64) {
 			k.done(&d, a, sent)
 		}
 	}
-}
-
-func (h *lockClient) latency(p *process) int64 {
-	n := &h.w.plan.Network
-	return h.random.Between(int64(n.LatencyMin), int64(n.LatencyMax)) + h.w.network.slow[p.number]
 }
 
 // deliverAnswer passes the answer to an attempt to the retry policy.
@@ -315,6 +310,6 @@ func (t *lockAttempt) handleResponse(p *process, q *replica.Response) {
 
 func (t *lockAttempt) respond(p *process, a *answer) {
 	if w := p.w; w.network.cut[p.number][0] == 0 {
-		w.after(t.client.latency(p), func(*World, *event) { t.deliverAnswer(a) }, 0, 0, nil)
+		w.after(p.clientLatency(t.client.random), func(*World, *event) { t.deliverAnswer(a) }, 0, 0, nil)
 	}
 }

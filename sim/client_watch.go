@@ -195,16 +195,11 @@ func (c *watcher) sendAttempt(d *policy.Decision) {
 		s.request.From, s.request.Resume = c.watchPolicy.Begin(), c.resume
 	}
 	if c.w.network.cut[0][p.number] == 0 {
-		c.w.after(c.latency(p), onWatchRequest, p.number, 0, s)
+		c.w.after(p.clientLatency(c.random), onWatchRequest, p.number, 0, s)
 	}
 	if d.At > 0 {
 		c.w.at(d.At, onWatchAttemptTimeout, 0, 0, s)
 	}
-}
-
-func (c *watcher) latency(p *process) int64 {
-	n := &c.w.plan.Network
-	return c.random.Between(int64(n.LatencyMin), int64(n.LatencyMax)) + c.w.network.slow[p.number]
 }
 
 // onWatchAttemptTimeout ends an unanswered request for a stream as lost.

@@ -37,7 +37,7 @@ func (f *faultInjector) corrupt(fault *plan.Fault, p *process) bool {
 		return false
 	}
 	p.powerOff()
-	f.w.after(int64(fault.For), onStart, p.number, p.incarnation, nil)
+	p.after(int64(fault.For), onStart, nil)
 	if fault.Part == plan.PartEnd {
 		return f.corruptLastFrame(fault, p)
 	}
@@ -52,12 +52,11 @@ func (f *faultInjector) corruptLiveSnapshot(p *process) bool {
 	if !p.up || !p.isIntact() || !f.w.canLose(p) {
 		return false
 	}
-	dir := path.Join(dataDir, "snapshots")
-	names := slices.DeleteFunc(p.disk.mem.DurableNames(nil, dir), func(name string) bool { return !strings.HasSuffix(name, ".snap") })
+	names := slices.DeleteFunc(p.disk.mem.DurableNames(nil, snapshotDir), func(name string) bool { return !strings.HasSuffix(name, ".snap") })
 	if len(names) == 0 {
 		return false
 	}
-	r := f.pickFileByte(plan.PartSnapshot, p, path.Join(dir, names[len(names)-1]))
+	r := f.pickFileByte(plan.PartSnapshot, p, path.Join(snapshotDir, names[len(names)-1]))
 	if r == nil {
 		return false
 	}
@@ -154,11 +153,10 @@ func (p *process) pickTailByte() *corruption {
 }
 
 func (f *faultInjector) pickSnapshotByte(p *process) *corruption {
-	dir := path.Join(dataDir, "snapshots")
 	var names []string
-	for _, name := range p.disk.mem.DurableNames(nil, dir) {
+	for _, name := range p.disk.mem.DurableNames(nil, snapshotDir) {
 		if strings.HasSuffix(name, ".snap") {
-			names = append(names, path.Join(dir, name))
+			names = append(names, path.Join(snapshotDir, name))
 		}
 	}
 	if len(names) == 0 {
@@ -200,7 +198,7 @@ func (p *process) stopForCorruption(err error) bool {
 		// The operator wipes the directory and starts the node again, against the advice of the
 		// documentation.
 		p.wipe()
-		p.w.after(p.random.Between(0, 2_000_000_000), onStart, p.number, p.incarnation, nil)
+		p.after(p.random.Between(0, 2_000_000_000), onStart, nil)
 	}
 	return true
 }

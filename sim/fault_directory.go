@@ -32,7 +32,7 @@ func (f *faultInjector) wipe(fault *plan.Fault, p *process) bool {
 	}
 	p.powerOff()
 	p.wipe()
-	f.w.after(int64(fault.For), onStart, p.number, p.incarnation, nil)
+	p.after(int64(fault.For), onStart, nil)
 	return true
 }
 
@@ -80,12 +80,12 @@ func (f *faultInjector) swapDisks(fault *plan.Fault, p *process) (undo func()) {
 	}
 	f.exchange(exchange, true, p, q)
 	for _, v := range []*process{p, q} {
-		f.w.after(f.random().Between(0, int64(fault.For)), onStart, v.number, v.incarnation, nil)
+		v.after(f.random().Between(0, int64(fault.For)), onStart, nil)
 	}
 	return func() {
 		f.exchange(exchange, false, p, q)
 		for _, v := range []*process{p, q} {
-			f.w.after(0, onStart, v.number, v.incarnation, nil)
+			v.after(0, onStart, nil)
 		}
 	}
 }
@@ -118,8 +118,7 @@ func (f *faultInjector) exchange(exchange func(), swapped bool, both ...*process
 
 // exchangeLogs exchanges the segments of two stopped nodes.
 func exchangeLogs(a, b *vfs.Mem) {
-	dir := path.Join(dataDir, "log")
-	fromA, fromB := removeFiles(a, dir), removeFiles(b, dir)
+	fromA, fromB := removeFiles(a, logDir), removeFiles(b, logDir)
 	writeFiles(a, fromB)
 	writeFiles(b, fromA)
 }

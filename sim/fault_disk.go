@@ -3,7 +3,6 @@ package sim
 import (
 	"errors"
 	"fmt"
-	"path"
 	"slices"
 	"strings"
 	"syscall"
@@ -132,11 +131,11 @@ func (d *disk) fire(t *diskTrap, op vfs.Op) error {
 	return errPower
 }
 
-func isLogOp(op vfs.Op) bool { return strings.HasPrefix(op.Name, path.Join(dataDir, "log")) }
+func isLogOp(op vfs.Op) bool { return strings.HasPrefix(op.Name, logDir) }
 
 // powerLossProbe returns the probe for a power loss just before op, or false if there is none.
 func (d *disk) powerLossProbe(op vfs.Op) (probe, bool) {
-	inSnapshots := strings.HasPrefix(op.Name, path.Join(dataDir, "snapshots"))
+	inSnapshots := strings.HasPrefix(op.Name, snapshotDir)
 	switch {
 	case d.recovering:
 	case op.Kind == vfs.OpSync && isLogOp(op):
@@ -177,7 +176,7 @@ func (p *process) hangDisk() (undo func()) {
 		waiting := d.waiting
 		d.waiting = nil
 		for i := range waiting {
-			p.w.after(0, waiting[i].handler, waiting[i].a, waiting[i].b, waiting[i].arg)
+			p.w.reschedule(&waiting[i], 0)
 		}
 	}
 }
@@ -203,24 +202,16 @@ func (d *disk) setFreeBytes(free int64) {
 
 // fluctuateFreeSpace sets the free space to random values around the reserve until undo.
 func (f *faultInjector) fluctuateFreeSpace(fault *plan.Fault, p *process) (undo func()) {
-	on, number := true, f.current
-	var again func(*World, *event)
-	again = func(w *World, _ *event) {
-		if !on {
-			return
-		}
-		s := f.stream(number)
+	stop := f.repeat(fault, func(s *plan.Stream) {
 		free := s.Between(0, 3*diskReserve)
 		if s.Below(4) == 0 {
-			free = s.Between(0, int64(w.plan.Node.SegmentBytes)) // too little for the next segment
+			free = s.Between(0, int64(f.w.plan.Node.SegmentBytes)) // too little for the next segment
 		}
 		p.disk.setFreeBytes(free)
-		w.after(s.Between(int64(fault.Period)/2, int64(fault.Period)*2), again, 0, 0, nil)
-	}
-	f.w.after(0, again, 0, 0, nil)
+	})
 	p.disk.shared++
 	return func() {
-		on = false
+		stop()
 		if p.disk.shared--; p.disk.shared == 0 {
 			p.disk.mem.SetCapacity(0)
 		}

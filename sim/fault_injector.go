@@ -208,3 +208,17 @@ func (f *faultInjector) apply(fault *plan.Fault, p *process) (undo func(), done 
 	}
 	return f.applyToNetwork(fault, p), true
 }
+
+// repeat calls do at random intervals around the fault's period, until stop is called. do gets the
+// fault's random stream.
+func (f *faultInjector) repeat(fault *plan.Fault, do func(*plan.Stream)) (stop func()) {
+	on, number := true, f.current
+	f.w.after(0, func(w *World, ev *event) {
+		if on {
+			random := f.stream(number)
+			do(random)
+			w.reschedule(ev, random.Between(int64(fault.Period)/2, int64(fault.Period)*2))
+		}
+	}, 0, 0, nil)
+	return func() { on = false }
+}

@@ -47,28 +47,20 @@ func (f *faultInjector) applyToNetwork(fault *plan.Fault, p *process) (undo func
 }
 
 // flap isolates and reconnects a process at random intervals until undo.
-func (f *faultInjector) flap(fault *plan.Fault, p *process) func() {
-	var undo func()
-	on, number := true, f.current
-	var again func(*World, *event)
-	again = func(w *World, _ *event) {
-		if !on {
-			return
-		}
-		if undo == nil {
-			undo = w.network.isolate(p.number)
+func (f *faultInjector) flap(fault *plan.Fault, p *process) (undo func()) {
+	var reconnect func() // nil while p is connected
+	stop := f.repeat(fault, func(*plan.Stream) {
+		if reconnect == nil {
+			reconnect = f.w.network.isolate(p.number)
 		} else {
-			undo()
-			undo = nil
+			reconnect()
+			reconnect = nil
 		}
-		w.after(f.stream(number).Between(int64(fault.Period)/2, int64(fault.Period)*2), again, 0, 0, nil)
-	}
-	f.w.after(0, again, 0, 0, nil)
+	})
 	return func() {
-		on = false
-		if undo != nil {
-			undo()
-			undo = nil
+		stop()
+		if reconnect != nil {
+			reconnect()
 		}
 	}
 }

@@ -11,9 +11,8 @@ const retransmitMax = 500_000_000
 // running, because other faults may have used up that tolerance.
 func (f *faultInjector) freeze(p *process) (undo func()) {
 	wake, began, incarnation := f.suspend(p), f.w.now, p.incarnation
-	n := &f.w.plan.Node
 	return func() {
-		if slept := f.w.now - began; p.incarnation == incarnation && (!n.LeaseReads || slept > int64(n.Tick)*int64(n.ElectionTicks)/4) {
+		if slept := f.w.now - began; p.incarnation == incarnation && (!f.w.plan.Node.LeaseReads || slept > f.w.electionTimeout()/4) {
 			p.clock.rewind(f.w.now, slept)
 		}
 		wake()
@@ -47,7 +46,7 @@ func (f *faultInjector) applyToProcess(fault *plan.Fault, p *process) (undo func
 			f.w.crash(p, int64(fault.For)+f.random().Between(0, 200_000_000))
 		}
 	case plan.Storm:
-		return f.crashRepeatedly(fault, p)
+		return f.repeat(fault, func(s *plan.Stream) { f.w.crash(p, s.Between(0, int64(fault.Period))) })
 	case plan.Stop:
 		p.beginShutdown(int64(fault.For))
 	case plan.Pause:
@@ -107,7 +106,7 @@ func (w *World) crash(p *process, down int64) {
 		return
 	}
 	p.crash("power lost")
-	w.after(down, onStart, p.number, p.incarnation, nil)
+	p.after(down, onStart, nil)
 }
 
 // pause suspends a process, or only its node, until undo. faults is the counter of that kind of
@@ -123,19 +122,4 @@ func (p *process) pause(faults *int) (undo func()) {
 			p.wake(0)
 		}
 	}
-}
-
-// crashRepeatedly crashes a process at random intervals until undo.
-func (f *faultInjector) crashRepeatedly(fault *plan.Fault, p *process) func() {
-	on, number := true, f.current
-	var again func(*World, *event)
-	again = func(w *World, _ *event) {
-		if !on {
-			return
-		}
-		w.crash(p, f.stream(number).Between(0, int64(fault.Period)))
-		w.after(f.stream(number).Between(int64(fault.Period)/2, int64(fault.Period)*2), again, 0, 0, nil)
-	}
-	f.w.after(0, again, 0, 0, nil)
-	return func() { on = false }
 }

@@ -25,7 +25,7 @@ func (f *faultInjector) rollingRestart() (undo func()) {
 			return
 		}
 		if p := w.processes[next]; p.isReady() {
-			last, committed = p, uint64(len(w.checks.committed)-1)
+			last, committed = p, w.checks.commitIndex()
 			p.beginShutdown(p.random.Between(0, 1_000_000_000))
 		}
 		next++

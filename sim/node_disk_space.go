@@ -60,10 +60,10 @@ func (v volume) descriptorError(op, name string) error {
 // onDiskCheck measures free disk space periodically, as package host does.
 func onDiskCheck(w *World, ev *event) {
 	p := w.process(ev.a)
-	if !p.up || p.incarnation != ev.b {
+	if !p.isRunning(ev.b) {
 		return
 	}
-	w.after(replica.DiskNanos, onDiskCheck, ev.a, ev.b, nil)
+	w.reschedule(ev, replica.DiskNanos)
 	if p.paused == 0 && p.disk.hangs == 0 {
 		if p.prepareFailed {
 			p.prepareSegment()

@@ -216,8 +216,7 @@ type segmentLayout struct {
 
 // readLogLayout parses the log of a stopped process.
 func readLogLayout(m *vfs.Mem) (c logLayout) {
-	dir := path.Join(dataDir, "log")
-	names := m.DurableNames(nil, dir)
+	names := m.DurableNames(nil, logDir)
 	next := uint64(0) // the number of the segment to read next; 0 for any
 	end := int64(0)
 	for i := len(names) - 1; i >= 0; i-- {
@@ -225,12 +224,12 @@ func readLogLayout(m *vfs.Mem) (c logLayout) {
 		if err != nil || next != 0 && seq != next {
 			continue
 		}
-		b, err := m.ReadFile(path.Join(dir, names[i]))
+		b, err := m.ReadFile(path.Join(logDir, names[i]))
 		if err != nil || len(b) < headerBytes+frameBytes+8*checkpointFields {
 			return nil
 		}
 		s := readSegmentLayout(b)
-		s.seq, s.name = seq, path.Join(dir, names[i])
+		s.seq, s.name = seq, path.Join(logDir, names[i])
 		if next != 0 {
 			s.end, s.provenEnd = end, end
 		}

@@ -97,7 +97,7 @@ func onEtcdResume(w *World, ev *event) {
 	switch k := ev.arg.(*etcdCall); {
 	case k.p.incarnation != k.incarnation:
 	case k.p.paused > 0:
-		w.after(pausePollNanos, onEtcdResume, 0, 0, k)
+		w.reschedule(ev, pausePollNanos)
 	default:
 		k.resume()
 	}

@@ -41,7 +41,7 @@ func (p *process) etcdStream() *etcdStream {
 func (e *etcdStream) request(after int64, handle func()) {
 	e.p.w.after(after, func(*World, *event) {
 		switch {
-		case !e.p.up || e.p.incarnation != e.incarnation:
+		case !e.p.isRunning(e.incarnation):
 		case e.p.paused > 0 || e.watches.Waits():
 			e.request(pausePollNanos, handle)
 		default:

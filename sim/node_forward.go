@@ -51,7 +51,7 @@ func onForwardSend(w *World, ev *event) {
 	h := ev.arg.(*forwardedRequest)
 	from := w.process(h.from)
 	switch {
-	case h.finished || !from.up || from.incarnation != h.incarnation:
+	case h.finished || !from.isRunning(h.incarnation):
 	case w.network.cut[h.from][h.to] > 0 || !w.process(h.to).up:
 		h.deliverReply(w, cluster.Reply{Outcome: cluster.Refused, Reason: cluster.ReasonNoLeader})
 	default:
@@ -69,7 +69,7 @@ func onForwardArrival(w *World, ev *event) {
 	case w.network.cut[h.from][h.to] > 0 || !to.up || !to.acceptsPeer(w.process(h.from).introduction(h.to)):
 		w.after(w.network.links[h.to][h.from].Between(0, linkSilenceMax), onForwardBroken, 0, 0, h)
 	case to.paused > 0:
-		w.after(pausePollNanos, onForwardArrival, 0, 0, h)
+		w.reschedule(ev, pausePollNanos)
 	default:
 		to.acceptForwarded(h)
 	}
@@ -118,7 +118,7 @@ func onForwardBroken(w *World, ev *event) { ev.arg.(*forwardedRequest).deliverRe
 // deliverReply gives the sender its reply, at most once.
 func (h *forwardedRequest) deliverReply(w *World, e cluster.Reply) {
 	from := w.process(h.from)
-	if h.finished || !from.up || from.incarnation != h.incarnation {
+	if h.finished || !from.isRunning(h.incarnation) {
 		return
 	}
 	h.finished = true

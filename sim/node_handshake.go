@@ -99,7 +99,7 @@ func retryHandshake(w *World, ev *event) {
 			return
 		}
 	}
-	w.after(handshakeRetryNanos, retryHandshake, ev.a, ev.b, nil)
+	w.reschedule(ev, handshakeRetryNanos)
 }
 
 // exitRejected stops a process permanently because a peer has rejected it.

@@ -14,20 +14,13 @@ func (p *process) prepareSegment() {
 		return
 	}
 	p.preparing = true
-	p.w.after(p.random.Between(0, prepareMax), onSegmentPrepared, p.number, p.incarnation, nil)
+	p.after(p.random.Between(0, prepareMax), onSegmentPrepared, nil)
 }
 
 // onSegmentPrepared creates the next segment's file.
 func onSegmentPrepared(w *World, ev *event) {
 	p := w.process(ev.a)
-	if !p.up || p.incarnation != ev.b {
-		return
-	}
-	if p.paused > 0 {
-		w.after(pausePollNanos, onSegmentPrepared, ev.a, ev.b, nil)
-		return
-	}
-	if p.deferIfDiskHangs(ev) {
+	if !p.isRunning(ev.b) || p.deferIfBlocked(ev) {
 		return
 	}
 	p.preparing = false
@@ -46,7 +39,7 @@ func (p *process) compactLog(index uint64) {
 		return
 	}
 	if p.compacting == 0 {
-		p.w.after(p.random.Between(0, compactMax), onLogCompacted, p.number, p.incarnation, nil)
+		p.after(p.random.Between(0, compactMax), onLogCompacted, nil)
 	}
 	p.compacting = max(p.compacting, index)
 }
@@ -54,14 +47,7 @@ func (p *process) compactLog(index uint64) {
 // onLogCompacted performs the scheduled compaction.
 func onLogCompacted(w *World, ev *event) {
 	p := w.process(ev.a)
-	if !p.up || p.incarnation != ev.b {
-		return
-	}
-	if p.paused > 0 {
-		w.after(pausePollNanos, onLogCompacted, ev.a, ev.b, nil)
-		return
-	}
-	if p.deferIfDiskHangs(ev) {
+	if !p.isRunning(ev.b) || p.deferIfBlocked(ev) {
 		return
 	}
 	index := p.compacting

@@ -20,7 +20,7 @@ func (p *process) startWrite() {
 			break
 		}
 	}
-	p.w.after(latency, onWriteDone, p.number, p.incarnation, nil)
+	p.after(latency, onWriteDone, nil)
 }
 
 // isWriting reports whether a write to the log is in progress.
@@ -29,14 +29,7 @@ func (p *process) isWriting() bool { return len(p.writing) > 0 }
 // onWriteDone ends the latency of a log write. The entire write is performed at this moment.
 func onWriteDone(w *World, ev *event) {
 	p := w.process(ev.a)
-	if !p.up || p.incarnation != ev.b {
-		return
-	}
-	if p.paused > 0 {
-		w.after(pausePollNanos, onWriteDone, ev.a, ev.b, nil)
-		return
-	}
-	if p.deferIfDiskHangs(ev) {
+	if !p.isRunning(ev.b) || p.deferIfBlocked(ev) {
 		return
 	}
 	appends := p.writing
@@ -58,8 +51,7 @@ func (p *process) persist(appends []cluster.Append) bool {
 		return false
 	}
 	if p.disk.firePersistedTrap() {
-		p.crash("power lost once the append was durable")
-		p.w.after(p.random.Between(10_000_000, 2_000_000_000), onStart, p.number, p.incarnation, nil)
+		p.crashAndRestart("power lost once the append was durable")
 		return false
 	}
 	p.readDurable()
@@ -72,7 +64,7 @@ func (p *process) persist(appends []cluster.Append) bool {
 // scheduleSeal arranges for the log to be sealed after replica.SealNanos without a write.
 func (p *process) scheduleSeal() {
 	if p.sealAt == 0 {
-		p.w.after(replica.SealNanos, onSealTimer, p.number, p.incarnation, nil)
+		p.after(replica.SealNanos, onSealTimer, nil)
 	}
 	p.sealAt = p.w.now + replica.SealNanos
 }
@@ -81,9 +73,9 @@ func (p *process) scheduleSeal() {
 func onSealTimer(w *World, ev *event) {
 	p := w.process(ev.a)
 	switch {
-	case !p.up || p.incarnation != ev.b || p.deferIfDiskHangs(ev):
+	case !p.isRunning(ev.b) || p.deferIfDiskHangs(ev):
 	case p.isWriting() || p.paused > 0 || w.now < p.sealAt:
-		w.after(max(pausePollNanos, p.sealAt-w.now), onSealTimer, ev.a, ev.b, nil)
+		w.reschedule(ev, max(pausePollNanos, p.sealAt-w.now))
 	default:
 		p.sealAt = 0
 		p.seal()
@@ -116,7 +108,7 @@ func (p *process) reportPersisted(id uint64) {
 }
 
 func onPersisted(w *World, ev *event) {
-	if p := w.process(ev.a); p.up && p.incarnation == ev.b {
+	if p := w.process(ev.a); p.isRunning(ev.b) {
 		p.enqueue(cluster.Event{Kind: cluster.EventPersisted, ID: ev.arg.(uint64)})
 	}
 }

@@ -110,7 +110,10 @@ func (p *process) newInstance() {
 	}
 }
 
-const dataDir = "/node"
+const (
+	dataDir     = "/node"
+	snapshotDir = dataDir + "/snapshots"
+)
 
 // settings stands in for the settings that affect the results of commands, which a directory's
 // identity records.
@@ -154,6 +157,24 @@ func (p *process) createDirectory(founding *cluster.Membership) error {
 	return storage.Create(p.disk.mem, dataDir, id)
 }
 
+// after schedules an event for the process's current incarnation.
+func (p *process) after(delay int64, handler func(*World, *event), arg any) {
+	p.w.after(delay, handler, p.number, p.incarnation, arg)
+}
+
+// isRunning reports whether the process is up and has not restarted since that incarnation.
+func (p *process) isRunning(incarnation uint64) bool { return p.up && p.incarnation == incarnation }
+
+// deferIfBlocked postpones an event that needs the disk if the process is paused or its disk hangs,
+// and reports whether it did.
+func (p *process) deferIfBlocked(ev *event) bool {
+	if p.paused > 0 {
+		p.w.reschedule(ev, pausePollNanos)
+		return true
+	}
+	return p.deferIfDiskHangs(ev)
+}
+
 // onStart starts a process, unless it is running or has crashed permanently.
 func onStart(w *World, ev *event) {
 	p := w.process(ev.a)
@@ -173,8 +194,7 @@ func (p *process) start() {
 	p.disk.recovering = false
 	if p.disk.powerLost {
 		p.w.probe(probeRecoveryPower)
-		p.crash("power lost during recovery")
-		p.w.after(p.random.Between(10_000_000, 2_000_000_000), onStart, p.number, p.incarnation, nil)
+		p.crashAndRestart("power lost during recovery")
 		return
 	}
 	if err != nil {
@@ -197,7 +217,7 @@ func (p *process) start() {
 	p.readDurable()
 	p.node, p.machine, p.members, p.role = node, recovered.Machine, recovered.Membership, cluster.Role{Term: recovered.HardState.Term}
 	p.up, p.paused, p.busyNode, p.suspended, p.waking, p.sealed, p.sealAt = true, 0, 0, 0, false, false, 0
-	p.replica = replica.New(replica.Config{Node: p.number, ElectionNanos: 2 * int64(p.w.plan.Node.Tick) * int64(p.w.plan.Node.ElectionTicks)}, node)
+	p.replica = replica.New(replica.Config{Node: p.number, ElectionNanos: 2 * p.w.electionTimeout()}, node)
 	// The inbox is larger than the node's own limits, so that those are reached too.
 	p.inbox, p.answered = replica.NewInbox(2*p.w.checks.bounds.config.PendingMax), 0
 	p.handshakes = make([]uint64, len(p.w.processes))
@@ -212,10 +232,10 @@ func (p *process) start() {
 	p.w.emit(trace.Event{Kind: trace.Start, Node: p.number, Numbers: numbers{epoch, recovered.HardState.Term, recovered.HardState.Commit,
 		recovered.Snapshot.Index, uint64(len(recovered.Entries))}})
 	p.emitState()
-	p.w.after(p.clock.worldDuration(p.random.Between(0, int64(p.w.plan.Node.Tick))), onTick, p.number, p.incarnation, nil)
+	p.after(p.clock.worldDuration(p.random.Between(0, int64(p.w.plan.Node.Tick))), onTick, nil)
 	p.wake(0)
-	p.w.after(handshakeRetryNanos, retryHandshake, p.number, p.incarnation, nil)
-	p.w.after(0, onDiskCheck, p.number, p.incarnation, nil)
+	p.after(handshakeRetryNanos, retryHandshake, nil)
+	p.after(0, onDiskCheck, nil)
 }
 
 // recover opens the store and reads the node's state from it.
@@ -302,10 +322,10 @@ func configOf(o *plan.Node) cluster.Config {
 // onTick gives the node a tick, and schedules the next one by the process's clock.
 func onTick(w *World, ev *event) {
 	p := w.process(ev.a)
-	if !p.up || p.incarnation != ev.b {
+	if !p.isRunning(ev.b) {
 		return
 	}
-	w.after(p.clock.worldDuration(int64(w.plan.Node.Tick)), onTick, ev.a, ev.b, nil)
+	w.reschedule(ev, p.clock.worldDuration(int64(w.plan.Node.Tick)))
 	p.inbox.Tick()
 	p.wake(0)
 }
@@ -322,13 +342,13 @@ func (p *process) wake(after int64) {
 		return
 	}
 	p.waking = true
-	p.w.after(after, onTurn, p.number, p.incarnation, nil)
+	p.after(after, onTurn, nil)
 }
 
 // onTurn runs one turn of the replica: it steps the node with everything in the inbox.
 func onTurn(w *World, ev *event) {
 	p := w.process(ev.a)
-	if !p.up || p.incarnation != ev.b {
+	if !p.isRunning(ev.b) {
 		return
 	}
 	p.waking = false
@@ -455,6 +475,12 @@ func (p *process) crash(why string) {
 	p.halt()
 }
 
+// crashAndRestart crashes the process and restarts it after a random delay.
+func (p *process) crashAndRestart(why string) {
+	p.crash(why)
+	p.after(p.random.Between(10_000_000, 2_000_000_000), onStart, nil)
+}
+
 // halt ends the incarnation. Waiting clients see a broken connection, or no answer at all.
 func (p *process) halt() {
 	p.up, p.waking, p.receiving, p.shutdown = false, false, nil, nil
@@ -488,7 +514,7 @@ func (p *process) exitOnDiskError(err error) {
 	p.w.probe(probeDiskErrorExit)
 	p.closeStore()
 	p.halt()
-	p.w.after(p.random.Between(100_000_000, 2_000_000_000), onStart, p.number, p.incarnation, nil)
+	p.after(p.random.Between(100_000_000, 2_000_000_000), onStart, nil)
 }
 
 // pausePollNanos is how long an event of a paused process is postponed before it tries again.
@@ -498,8 +524,7 @@ const pausePollNanos = 5_000_000
 // exits it after an error, and reports whether the process is still running.
 func (p *process) survive(err error) bool {
 	if p.disk.powerLost {
-		p.crash("power lost in a disk operation")
-		p.w.after(p.random.Between(10_000_000, 2_000_000_000), onStart, p.number, p.incarnation, nil)
+		p.crashAndRestart("power lost in a disk operation")
 		return false
 	}
 	if err != nil {

@@ -101,14 +101,14 @@ func (p *process) drawDeadline(r *request) int64 {
 	if p.random.Below(8) == 0 && !r.call.isFinalCheck {
 		after = min(after, early)
 	}
-	p.w.after(p.clock.worldDuration(after), onRequestDeadline, p.number, p.incarnation, r)
+	p.after(p.clock.worldDuration(after), onRequestDeadline, r)
 	return p.clock.now(p.w.now) + after
 }
 
 // onRequestDeadline starts a turn, which expires the request. Otherwise the request would expire
 // only at the next tick.
 func onRequestDeadline(w *World, ev *event) {
-	if p := w.process(ev.a); p.up && p.incarnation == ev.b && !ev.arg.(*request).responded {
+	if p := w.process(ev.a); p.isRunning(ev.b) && !ev.arg.(*request).responded {
 		p.wake(p.random.Between(0, 20_000))
 	}
 }
@@ -141,7 +141,7 @@ func (r *request) toReplica() replica.Request {
 // admit gives a request to the replica's inbox, which may refuse it.
 func (p *process) admit(r *request, q replica.Request) {
 	if r.kind == kindRead {
-		r.committed = uint64(len(p.w.checks.committed) - 1)
+		r.committed = p.w.checks.commitIndex()
 	}
 	reason := p.inbox.Admit(q)
 	if reason == cluster.ReasonNone {
@@ -227,7 +227,7 @@ func (p *process) Respond(q *replica.Response) {
 		if e.Index > p.node.Machine().Applied() {
 			p.w.probe(probeGetDuringDelete)
 		}
-		p.w.after(p.random.Between(0, 100_000), onReadReleased, p.number, p.incarnation, r)
+		p.after(p.random.Between(0, 100_000), onReadReleased, r)
 		return
 	}
 	p.w.respond(p, r, answerTo(r, e))
@@ -236,12 +236,12 @@ func (p *process) Respond(q *replica.Response) {
 // onReadReleased performs a linearizable read that the node has released.
 func onReadReleased(w *World, ev *event) {
 	p, r := w.process(ev.a), ev.arg.(*request)
-	if !p.up || p.incarnation != ev.b {
+	if !p.isRunning(ev.b) {
 		w.respond(p, r, answer{Answer: policy.LostAnswer()})
 		return
 	}
 	if p.paused > 0 {
-		w.after(pausePollNanos, onReadReleased, ev.a, ev.b, r)
+		w.reschedule(ev, pausePollNanos)
 		return
 	}
 	w.respond(p, r, p.readLocal(r))

@@ -25,17 +25,17 @@ func (p *process) beginShutdown(down int64) {
 	p.shutdown = &shutdown{deadline: p.w.now + replica.StopNanos, downtime: down}
 	p.inbox.Stop(p.clock.now(p.w.now), &request{kind: kindTransfer})
 	p.wake(p.random.Between(0, 20_000))
-	p.w.after(drainEvery, onDrainCheck, p.number, p.incarnation, nil)
+	p.after(drainEvery, onDrainCheck, nil)
 }
 
 // onDrainCheck finishes a graceful stop once no request is open, or at its deadline.
 func onDrainCheck(w *World, ev *event) {
 	p := w.process(ev.a)
-	if !p.up || p.incarnation != ev.b {
+	if !p.isRunning(ev.b) {
 		return
 	}
 	if p.paused > 0 || w.now < p.shutdown.deadline && p.openRequests() > 0 {
-		w.after(drainEvery, onDrainCheck, ev.a, ev.b, nil)
+		w.reschedule(ev, drainEvery)
 		return
 	}
 	p.finishShutdown()
@@ -60,7 +60,7 @@ func (p *process) finishShutdown() {
 	if p.w.healed {
 		down = 0
 	}
-	p.w.after(down, onStart, p.number, p.incarnation, nil)
+	p.after(down, onStart, nil)
 }
 
 // refuseClient answers a request to a stopping process, which has closed its listener.

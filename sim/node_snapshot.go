@@ -26,7 +26,7 @@ func (p *process) Save(s *kv.Snapshot) {
 	meta := s.Meta()
 	job := &snapshotSave{snapshot: s, machine: p.machine, mark: cluster.SnapshotMark{Index: meta.Index, Term: meta.Term}}
 	p.emitSnapshot("save", 0, job.mark)
-	p.w.after(p.chunkTime(), onSaveChunk, p.number, p.incarnation, job)
+	p.after(p.chunkTime(), onSaveChunk, job)
 }
 
 // emitSnapshot records a trace event about a snapshot.
@@ -40,14 +40,7 @@ func (p *process) chunkTime() int64 { return p.random.Between(1000, 5_000_000) +
 // onSaveChunk writes the next chunk of a snapshot.
 func onSaveChunk(w *World, ev *event) {
 	p, job := w.process(ev.a), ev.arg.(*snapshotSave)
-	if !p.up || p.incarnation != ev.b {
-		return
-	}
-	if p.paused > 0 {
-		w.after(pausePollNanos, onSaveChunk, ev.a, ev.b, job)
-		return
-	}
-	if p.deferIfDiskHangs(ev) {
+	if !p.isRunning(ev.b) || p.deferIfBlocked(ev) {
 		return
 	}
 	done, err := p.saveChunk(job)
@@ -79,7 +72,7 @@ func onSaveChunk(w *World, ev *event) {
 		w.probe(probeSnapshotSaved)
 		p.enqueue(cluster.Event{Kind: cluster.EventSnapshotSaved, Index: job.mark.Index})
 	default:
-		w.after(p.chunkTime(), onSaveChunk, ev.a, ev.b, job)
+		w.reschedule(ev, p.chunkTime())
 	}
 }
 
@@ -146,12 +139,12 @@ func (p *process) SendSnapshot(m *raftpb.Message) {
 func onTransferChunk(w *World, ev *event) {
 	job := ev.arg.(*snapshotTransfer)
 	from := w.process(job.from)
-	if !from.up || from.incarnation != job.incarnation {
+	if !from.isRunning(job.incarnation) {
 		job.abort(w)
 		return
 	}
 	if from.paused > 0 {
-		w.after(pausePollNanos, onTransferChunk, 0, 0, job)
+		w.reschedule(ev, pausePollNanos)
 		return
 	}
 	if job.replaced {
@@ -176,7 +169,7 @@ func onTransferChunk(w *World, ev *event) {
 		w.probe(probeSnapshotBroken)
 		job.abort(w)
 		// the receiver had accepted the transfer
-		if to := w.process(job.to); to.up && to.incarnation == job.toIncarnation {
+		if to := w.process(job.to); to.isRunning(job.toIncarnation) {
 			to.checkSnapshotAborted(job.mark, err)
 		}
 		job.report(w, true)
@@ -186,7 +179,7 @@ func onTransferChunk(w *World, ev *event) {
 		job.report(w, lost || w.network.cut[job.to][job.from] > 0)
 		job.duplicate(w)
 	default:
-		w.after(w.network.latency(job.from, job.to), onTransferChunk, 0, 0, job)
+		w.reschedule(ev, w.network.latency(job.from, job.to))
 	}
 }
 
@@ -230,7 +223,7 @@ func onTransferAborted(w *World, ev *event) { ev.arg.(*snapshotTransfer).abort(w
 // report notifies the sender's node of the transfer's outcome.
 func (j *snapshotTransfer) report(w *World, failed bool) {
 	from := w.process(j.from)
-	if !from.up || from.incarnation != j.incarnation || j.isDuplicate {
+	if !from.isRunning(j.incarnation) || j.isDuplicate {
 		return
 	}
 	from.enqueue(cluster.Event{Kind: cluster.EventSnapshotSent, Peer: j.to, Failed: failed})
@@ -239,7 +232,7 @@ func (j *snapshotTransfer) report(w *World, failed bool) {
 // abort ends the receiver's side of the transfer.
 func (j *snapshotTransfer) abort(w *World) {
 	to := w.process(j.to)
-	if j.writer == nil || !to.up || to.incarnation != j.toIncarnation {
+	if j.writer == nil || !to.isRunning(j.toIncarnation) {
 		return
 	}
 	j.writer.Abort()
@@ -352,20 +345,13 @@ func (p *process) Install(mark cluster.SnapshotMark) {
 	p.machine.Release()
 	p.incoming.Install(mark)
 	p.emitSnapshot("install", 0, mark)
-	p.w.after(p.chunkTime(), onInstall, p.number, p.incarnation, mark)
+	p.after(p.chunkTime(), onInstall, mark)
 }
 
 // onInstall builds the state machine from a received snapshot.
 func onInstall(w *World, ev *event) {
 	p, mark := w.process(ev.a), ev.arg.(cluster.SnapshotMark)
-	if !p.up || p.incarnation != ev.b {
-		return
-	}
-	if p.paused > 0 {
-		w.after(pausePollNanos, onInstall, ev.a, ev.b, mark)
-		return
-	}
-	if p.deferIfDiskHangs(ev) || !p.incoming.Installs(mark) {
+	if !p.isRunning(ev.b) || p.deferIfBlocked(ev) || !p.incoming.Installs(mark) {
 		return
 	}
 	machine, meta, err := p.restore(mark)
@@ -378,9 +364,7 @@ func onInstall(w *World, ev *event) {
 	case !w.isExpectedSnapshotError(err):
 		w.fail("snapshot", "n%d can't install a received snapshot: %v", p.number, err)
 	default: // the process exits, and recovers from the log that starts with this snapshot
-		p.emitExit(err)
-		p.closeStore()
-		p.halt()
-		w.after(p.random.Between(100_000_000, 2_000_000_000), onStart, p.number, p.incarnation, nil)
+		p.exit(err)
+		p.after(p.random.Between(100_000_000, 2_000_000_000), onStart, nil)
 	}
 }

@@ -71,7 +71,7 @@ func (s *watchStream) handleResponse(p *process, q *replica.Response) {
 		p.w.checks.checkReadIndex(p, r, q.Reply.Index)
 	}
 	// must not run in the middle of a step
-	p.w.after(0, onWatchPrepared, p.number, p.incarnation, r)
+	p.after(0, onWatchPrepared, r)
 }
 
 // onWatchPrepared takes the next step of setting up a watch: the linearizable read, or the
@@ -79,7 +79,7 @@ func (s *watchStream) handleResponse(p *process, q *replica.Response) {
 func onWatchPrepared(w *World, ev *event) {
 	p, r := w.process(ev.a), ev.arg.(*request)
 	switch {
-	case !p.up || p.incarnation != ev.b:
+	case !p.isRunning(ev.b):
 	case r.kind == kindWrite:
 		r.stream.prepare(p, &request{kind: kindRead, stream: r.stream})
 	default:
@@ -91,7 +91,7 @@ func onWatchPrepared(w *World, ev *event) {
 func (s *watchStream) reply(a policy.Answer) {
 	w := s.node.w
 	if w.network.cut[s.node.number][0] == 0 {
-		w.after(s.watcher.latency(s.node), func(*World, *event) { s.deliverAnswer(a) }, 0, 0, nil)
+		w.after(s.node.clientLatency(s.watcher.random), func(*World, *event) { s.deliverAnswer(a) }, 0, 0, nil)
 	}
 }
 
@@ -108,9 +108,9 @@ func (p *process) subscribe(s *watchStream) {
 			o.RetainedBytesMax = o.BatchBytesMax
 		}
 		h.hub, h.open = watch.New(o), map[uint64]*watchStream{}
-		h.unready.ElectionNanos = 2 * int64(p.w.plan.Node.Tick) * int64(p.w.plan.Node.ElectionTicks)
+		h.unready.ElectionNanos = 2 * p.w.electionTimeout()
 		h.hub.Serve(p.machine)
-		p.w.after(watch.ProgressNanos, onProgressTimer, p.number, p.incarnation, nil)
+		p.after(watch.ProgressNanos, onProgressTimer, nil)
 	}
 	h.count++
 	// A run has only one cluster, so neither lag nor a membership change may make the resume check
@@ -132,7 +132,7 @@ func (p *process) subscribe(s *watchStream) {
 	s.source = watch.Source{Node: p.number, Instance: p.instance}
 	s.belowFloor = s.request.From > 0 && s.request.From < p.machine.Compacted()
 	h.open[s.number] = s
-	p.w.after(keepAliveNanos, onStreamKeepAlive, p.number, p.incarnation, s)
+	p.after(keepAliveNanos, onStreamKeepAlive, s)
 	p.serveWatchers()
 }
 
@@ -144,18 +144,18 @@ func (p *process) serveWatchers() {
 		return
 	}
 	h.serving = true
-	p.w.after(h.random.Between(0, 200_000), onHubStep, p.number, p.incarnation, nil)
+	p.after(h.random.Between(0, 200_000), onHubStep, nil)
 }
 
 // onHubStep steps the hub and sends its batches.
 func onHubStep(w *World, ev *event) {
 	p := w.process(ev.a)
-	if !p.up || p.incarnation != ev.b {
+	if !p.isRunning(ev.b) {
 		return
 	}
 	h := &p.watchServer
 	if p.paused > 0 {
-		w.after(pausePollNanos, onHubStep, ev.a, ev.b, nil)
+		w.reschedule(ev, pausePollNanos)
 		return
 	}
 	h.serving = false
@@ -203,7 +203,7 @@ func (s *watchStream) send(b *watch.Batch) {
 func (s *watchStream) transmit(b *watch.Batch) {
 	p, w := s.node, s.node.w
 	first := s.lastArrival == 0
-	s.lastArrival = max(s.lastArrival+1, w.now+s.watcher.latency(p))
+	s.lastArrival = max(s.lastArrival+1, w.now+p.clientLatency(s.watcher.random))
 	if w.network.cut[p.number][0] > 0 {
 		s.drop()
 		return
@@ -224,14 +224,14 @@ func (s *watchStream) scheduleReady() {
 	if p.watchServer.random.Below(20) == 0 && !w.healed {
 		room = p.watchServer.random.Between(0, 3_000_000_000)
 	}
-	w.after(room, onStreamReady, p.number, p.incarnation, s)
+	p.after(room, onStreamReady, s)
 }
 
 // onStreamReady reports to the hub that a stream can take another batch. Sometimes it also requests
 // a progress notification.
 func onStreamReady(w *World, ev *event) {
 	p, s := w.process(ev.a), ev.arg.(*watchStream)
-	if !p.up || p.incarnation != ev.b || s.number == 0 {
+	if !p.isRunning(ev.b) || s.number == 0 {
 		return
 	}
 	p.watchServer.hub.Ready(s.number)
@@ -244,12 +244,12 @@ func onStreamReady(w *World, ev *event) {
 // onProgressTimer makes the hub send progress notifications to idle watchers.
 func onProgressTimer(w *World, ev *event) {
 	p := w.process(ev.a)
-	if !p.up || p.incarnation != ev.b {
+	if !p.isRunning(ev.b) {
 		return
 	}
 	p.watchServer.hub.Remind()
 	p.serveWatchers()
-	w.after(watch.ProgressNanos, onProgressTimer, ev.a, ev.b, nil)
+	w.reschedule(ev, watch.ProgressNanos)
 }
 
 // drop breaks a stream. Its client notices after a delay.
@@ -274,11 +274,11 @@ func onStreamKeepAlive(w *World, ev *event) {
 		s.close()
 		return
 	}
-	if !p.up || p.incarnation != ev.b || p.paused == 0 && p.watchServer.unready.Over(p.clock.now(w.now), p.node.Status().Ready) || w.network.cut[0][p.number]+w.network.cut[p.number][0] > 0 {
+	if !p.isRunning(ev.b) || p.paused == 0 && p.watchServer.unready.Over(p.clock.now(w.now), p.node.Status().Ready) || w.network.cut[0][p.number]+w.network.cut[p.number][0] > 0 {
 		s.drop()
 		return
 	}
-	w.after(keepAliveNanos, onStreamKeepAlive, ev.a, ev.b, s)
+	w.reschedule(ev, keepAliveNanos)
 }
 
 // close ends a stream.
@@ -297,7 +297,7 @@ func (s *watchStream) unsubscribe() {
 }
 
 func (s *watchStream) leaveHub() {
-	if p := s.node; s.number > 0 && p.up && p.incarnation == s.nodeIncarnation {
+	if p := s.node; s.number > 0 && p.isRunning(s.nodeIncarnation) {
 		p.watchServer.hub.Cancel(s.number)
 		delete(p.watchServer.open, s.number)
 	}

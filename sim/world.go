@@ -196,7 +196,7 @@ func newWorld(p *plan.Plan, o Options) *World {
 func (w *World) start() {
 	w.bootstrap()
 	for _, p := range w.processes {
-		w.after(p.random.Between(0, 50_000_000), onStart, p.number, p.incarnation, nil)
+		p.after(p.random.Between(0, 50_000_000), onStart, nil)
 	}
 	for _, c := range w.watchers {
 		w.after(c.random.Between(0, 3_000_000_000), onWatchBegin, uint64(c.number), c.generation, nil)
@@ -255,6 +255,16 @@ func (w *World) at(at int64, handler func(*World, *event), a, b uint64, arg any)
 // after schedules an event after a delay.
 func (w *World) after(delay int64, handler func(*World, *event), a, b uint64, arg any) {
 	w.at(w.now+delay, handler, a, b, arg)
+}
+
+// reschedule repeats an event after a delay.
+func (w *World) reschedule(ev *event, delay int64) {
+	w.after(delay, ev.handler, ev.a, ev.b, ev.arg)
+}
+
+// electionTimeout returns the nodes' shortest election timeout in nanoseconds.
+func (w *World) electionTimeout() int64 {
+	return int64(w.plan.Node.Tick) * int64(w.plan.Node.ElectionTicks)
 }
 
 // fail ends the run with a failure of the named check. Only the first failure is kept.

@@ -20,7 +20,7 @@ func onSafetyPhaseEnd(w *World, _ *event) {
 	}
 	for _, p := range w.processes {
 		if !p.up {
-			w.after(p.random.Between(0, 100_000_000), onStart, p.number, p.incarnation, nil)
+			p.after(p.random.Between(0, 100_000_000), onStart, nil)
 		}
 	}
 	w.after(0, onNudgeLeader, 0, 0, nil)
@@ -41,7 +41,7 @@ func onNudgeLeader(w *World, ev *event) {
 		w.nudges++
 		w.clients[0].begin(&call{plan: &plan.Operation{Client: 1, Do: plan.Delete, Key: "k1", Number: nudgeNumbers + w.nudges}})
 	}
-	w.after(int64(w.plan.Node.Tick)*int64(w.plan.Node.ElectionTicks), onNudgeLeader, ev.a, ev.b, nil)
+	w.reschedule(ev, w.electionTimeout())
 }
 
 // nudgeNumbers is the base of those writes' operation numbers. It is above the numbers of all other

@@ -97,6 +97,12 @@ func (n *network) latency(from, to uint64) int64 {
 	return d
 }
 
+// clientLatency draws, from a client's own random stream, the delay between that client and p.
+func (p *process) clientLatency(random *plan.Stream) int64 {
+	n := &p.w.plan.Network
+	return random.Between(int64(n.LatencyMin), int64(n.LatencyMax)) + p.w.network.slow[p.number]
+}
+
 // arrival draws the arrival time of a peer message. If the plan asks for it, the link preserves
 // order, as a connection does.
 func (n *network) arrival(from, to uint64) int64 {
@@ -144,7 +150,7 @@ const unreachableDelayMax = 50_000_000
 // reportUnreachable notifies the node that a message to a peer was lost, as a broken connection
 // would.
 func (p *process) reportUnreachable(peer uint64) {
-	p.w.after(p.w.network.links[p.number][peer].Between(0, unreachableDelayMax), onUnreachable, p.number, p.incarnation, peer)
+	p.after(p.w.network.links[p.number][peer].Between(0, unreachableDelayMax), onUnreachable, peer)
 }
 
 // refuseConnections notifies some peers that the process has exited, as a refused connection would.
@@ -152,13 +158,13 @@ func (p *process) reportUnreachable(peer uint64) {
 func (p *process) refuseConnections() {
 	for _, q := range p.w.processes {
 		if q != p && q.up && p.random.Below(2) == 0 && p.w.network.cut[p.number][q.number] == 0 {
-			p.w.after(p.w.network.latency(p.number, q.number), onConnectionRefused, q.number, q.incarnation, p.number)
+			q.after(p.w.network.latency(p.number, q.number), onConnectionRefused, p.number)
 		}
 	}
 }
 
 func onConnectionRefused(w *World, ev *event) {
-	if p := w.process(ev.a); p.up && p.incarnation == ev.b {
+	if p := w.process(ev.a); p.isRunning(ev.b) {
 		if p.role.State == cluster.Follower && p.role.Leader == ev.arg.(uint64) {
 			w.probe(probeLeaderExitNoticed)
 		}
@@ -167,7 +173,7 @@ func onConnectionRefused(w *World, ev *event) {
 }
 
 func onUnreachable(w *World, ev *event) {
-	if p := w.process(ev.a); p.up && p.incarnation == ev.b {
+	if p := w.process(ev.a); p.isRunning(ev.b) {
 		p.enqueue(cluster.Event{Kind: cluster.EventUnreachable, Peer: ev.arg.(uint64)})
 	}
 }

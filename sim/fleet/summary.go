@@ -1,6 +1,7 @@
 package fleet
 
 import (
+	"cmp"
 	"maps"
 	"slices"
 	"time"
@@ -97,12 +98,7 @@ func (s *Summary) addFailure(f Found) {
 }
 
 func (s *Summary) sort() {
-	slices.SortFunc(s.Failures, func(a, b Found) int {
-		if a.Seed < b.Seed {
-			return -1
-		}
-		return 1
-	})
+	slices.SortFunc(s.Failures, func(a, b Found) int { return cmp.Compare(a.Seed, b.Seed) })
 }
 
 // Unreached returns the probes that no run reached.

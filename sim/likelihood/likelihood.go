@@ -171,15 +171,7 @@ func (e *estimator) sample(moments []int64) {
 
 // add inserts a point in order of time.
 func (c *Curve) add(p Point) {
-	i, _ := slices.BinarySearchFunc(c.Points, p.At, func(q Point, at int64) int {
-		switch {
-		case q.At < at:
-			return -1
-		case q.At > at:
-			return 1
-		}
-		return 0
-	})
+	i, _ := slices.BinarySearchFunc(c.Points, p.At, func(q Point, at int64) int { return cmp.Compare(q.At, at) })
 	c.Points = slices.Insert(c.Points, i, p)
 }
 

@@ -62,6 +62,13 @@ type generator struct {
 	focused       bool        // see focusedPlan
 }
 
+// fork returns a generator for the same plan with its own random stream. Each optional feature is
+// drawn from such a stream, so that adding or changing it leaves the rest of a seed's plan intact.
+// The name seeds the stream and must not change.
+func (d *generator) fork(name string) *generator {
+	return &generator{Stream: NewStream(d.p.Seed, name, 0), p: d.p}
+}
+
 // pick returns a random one of its arguments.
 func pick[T any](d *generator, of ...T) T { return of[d.Below(len(of))] }
 

@@ -4,7 +4,7 @@ import "slices"
 
 // drawBackups adds an operator's backups to one plan in three.
 func (d *generator) drawBackups() {
-	s := &generator{Stream: NewStream(d.p.Seed, "backups", 0), p: d.p}
+	s := d.fork("backups")
 	if s.Below(3) > 0 {
 		return
 	}

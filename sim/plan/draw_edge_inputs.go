@@ -12,7 +12,7 @@ const (
 // edgeInputs gives one plan in five unusual but legal inputs, inputs at the limits, and some just
 // beyond the limits.
 func (d *generator) edgeInputs() {
-	s := &generator{Stream: NewStream(d.p.Seed, "oddities", 0), p: d.p}
+	s := d.fork("oddities")
 	if s.Below(5) > 0 {
 		return
 	}

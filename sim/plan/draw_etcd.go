@@ -3,7 +3,7 @@ package plan
 // drawEtcdClients adds clients of etcd's API to one plan in six, and to every plan of the etcd
 // profile.
 func (d *generator) drawEtcdClients() {
-	s := &generator{Stream: NewStream(d.p.Seed, "controllers", 0), p: d.p}
+	s := d.fork("controllers")
 	if s.Below(6) > 0 && d.p.Profile != "etcd" {
 		return
 	}

@@ -6,7 +6,7 @@ const FoundingVersionMax = 4
 // drawFoundingVersion draws the version with which the cluster is founded. For version 4 it often
 // makes the MVCC history and the nodes' memory so small that a run reaches their limits.
 func (d *generator) drawFoundingVersion() {
-	s := &generator{Stream: NewStream(d.p.Seed, "founding", 0), p: d.p}
+	s := d.fork("founding")
 	n := &d.p.Node
 	if n.FoundingVersion = pick(s, 0, 0, 0, 0, 2, 3, 4, 4, 4, 4); n.FoundingVersion < 4 {
 		return

@@ -5,7 +5,7 @@ import "slices"
 // drawLockClients adds lock clients to one plan in five. Leases rely on clocks, so it removes clock
 // jumps, and the simulator limits drift to 6%.
 func (d *generator) drawLockClients() {
-	s := &generator{Stream: NewStream(d.p.Seed, "holders", 0), p: d.p}
+	s := d.fork("holders")
 	if s.Below(5) > 0 {
 		return
 	}

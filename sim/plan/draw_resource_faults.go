@@ -3,7 +3,7 @@ package plan
 // resourceFaults adds shortages of disk space and file descriptors, snapshots that are corrupted
 // while in use, and rolling restarts.
 func (d *generator) resourceFaults() {
-	s := &generator{Stream: NewStream(d.p.Seed, "wants", 0), p: d.p}
+	s := d.fork("wants")
 	if s.Below(12) == 0 {
 		s.rollingUpgrade()
 		d.lostDisks = nil

@@ -5,7 +5,7 @@ import "slices"
 // drawPastReadsAndRequestKeys changes half of the plans: some reads become reads of past revisions
 // or compactions, and some writes get a request key and are repeated by other clients.
 func (d *generator) drawPastReadsAndRequestKeys() {
-	s := &generator{Stream: NewStream(d.p.Seed, "revisions", 0), p: d.p}
+	s := d.fork("revisions")
 	if s.Below(2) == 0 {
 		return
 	}

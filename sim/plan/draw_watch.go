@@ -9,7 +9,7 @@ const (
 // drawWatchers adds watchers to one plan in four, and may shorten the MVCC history so that some
 // watches start too late.
 func (d *generator) drawWatchers() {
-	s := &generator{Stream: NewStream(d.p.Seed, "watchers", 0), p: d.p}
+	s := d.fork("watchers")
 	if s.Below(4) > 0 {
 		return
 	}

@@ -2,10 +2,10 @@ package plan
 
 import "slices"
 
-// A scenario is a short sequence of faults, together with the operations that expose their effect.
-// Bugs that need several faults within one election timeout would almost never be hit by
-// independent random faults. Each scenario is a method that takes its start time and the election
-// timeout.
+// scenario adds a short sequence of faults to the plan, together with the operations that expose
+// their effect. Independent random faults would almost never hit a bug that needs several of them
+// within one election timeout. at is the start, and election the election timeout.
+type scenario func(at, election Duration)
 
 // workloadWindow is a period in which a scenario wants the clients' operations.
 type workloadWindow struct {
@@ -20,13 +20,13 @@ func (d *generator) drawScenarios() {
 	if d.Below(2) == 0 && (!d.p.Node.LeaseReads || d.Below(2) == 0) {
 		return
 	}
-	all := []func(at, election Duration){d.unnoticedTransfer, d.deposedLeader, d.pausedLeader, d.campaignDuringRestarts, d.leaderFailures, d.slowReader, d.repeatedCrashes, d.hungLeaderDisk,
+	all := []scenario{d.unnoticedTransfer, d.deposedLeader, d.pausedLeader, d.campaignDuringRestarts, d.leaderFailures, d.slowReader, d.repeatedCrashes, d.hungLeaderDisk,
 		d.slowDiskFailover, d.minorityWithSlowDisk, d.returningLeader, d.overlappingMemberChanges, d.minorityDown, d.stableLeader}
-	a, b := all[d.Below(len(all))], all[d.Below(len(all))]
+	a, b := pick(d, all...), pick(d, all...)
 	if d.p.Node.LeaseReads && d.Below(4) > 0 {
 		a = pick(d, d.leaseUnderDrift, d.lateHeartbeatAcks)
 	}
-	election := d.p.Node.Tick * Duration(d.p.Node.ElectionTicks)
+	election := d.electionTimeout()
 	for range 2 + d.Below(5) {
 		pick(d, a, b)(d.duration(3*second, d.p.Safety-10*second), election)
 	}

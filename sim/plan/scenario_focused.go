@@ -9,7 +9,7 @@ import "slices"
 // Each theme sets the options that its scenarios need, and returns the scenarios and the least time
 // between two of them.
 func (d *generator) focusedPlan() {
-	themes := []func() (scenarios []func(at, election Duration), apart Duration){d.membershipChurn, d.membershipChurn, d.snapshotCatchUp, d.snapshotCatchUp, d.leaderLeaseReads, d.leaderLeaseReads, d.logOverwrites, d.crashRecovery, d.rapidElections}
+	themes := []func() (scenarios []scenario, apart Duration){d.membershipChurn, d.membershipChurn, d.snapshotCatchUp, d.snapshotCatchUp, d.leaderLeaseReads, d.leaderLeaseReads, d.logOverwrites, d.crashRecovery, d.rapidElections}
 	scenarios, apart := themes[d.Below(len(themes))]()
 	election := d.electionTimeout()
 	for at := 2*second + d.duration(0, apart); ; at += apart + d.duration(0, apart) {
@@ -51,11 +51,11 @@ func (d *generator) addMemberChange(at Duration, do Action, node, times int, apa
 
 // membershipChurn is the theme in which members of a small cluster are added and removed while
 // leaders change, down to removing one of two.
-func (d *generator) membershipChurn() ([]func(at, election Duration), Duration) {
+func (d *generator) membershipChurn() ([]scenario, Duration) {
 	d.p.Nodes, d.p.Spares = pick(d, 2, 2, 2, 3, 4), pick(d, 1, 2, 3)
 	d.useManyClients()
 	in, next := []int{1, 2, 3, 4}[:d.p.Nodes], d.p.Nodes+1
-	return []func(at, election Duration){func(at, election Duration) {
+	return []scenario{func(at, election Duration) {
 		d.disturbMemberChange(at, election)
 		switch {
 		case len(in) > 1 && (next > d.p.Nodes+d.p.Spares || d.Below(2) == 0):
@@ -126,18 +126,18 @@ func (d *generator) wipeDuringRemoval(at Duration, node int) {
 
 // snapshotCatchUp is the theme in which followers lag until they need a snapshot, and faults hit
 // the transfer.
-func (d *generator) snapshotCatchUp() ([]func(at, election Duration), Duration) {
+func (d *generator) snapshotCatchUp() ([]scenario, Duration) {
 	n := &d.p.Node
 	d.p.Nodes = pick(d, 3, 3, 2, 5)
 	n.SnapshotEntries, n.TailEntries, n.SegmentBytes = pick(d, 5, 5, 20), pick(d, 1, 1, 10), pick(d, 1<<10, 4<<10)
 	if d.Below(4) == 0 {
-		return []func(at, election Duration){d.hungLeaderWithLaggingFollower}, 18 * d.electionTimeout()
+		return []scenario{d.hungLeaderWithLaggingFollower}, 18 * d.electionTimeout()
 	}
 	if d.Below(2) == 0 {
 		// A short run makes the last snapshot matter. A later one would repair the damage.
 		d.p.Safety = d.duration(10*second, 20*second)
 	}
-	return []func(at, election Duration){d.laggingFollower}, 4 * second
+	return []scenario{d.laggingFollower}, 4 * second
 }
 
 // laggingFollower cuts a node off during writes, and disturbs the snapshots that follow.
@@ -203,14 +203,14 @@ func (d *generator) hungLeaderWithLaggingFollower(at, election Duration) {
 }
 
 // leaderLeaseReads is the theme that tests reads under a leader lease.
-func (d *generator) leaderLeaseReads() ([]func(at, election Duration), Duration) {
+func (d *generator) leaderLeaseReads() ([]scenario, Duration) {
 	d.p.Nodes, d.p.Spares = pick(d, 3, 3, 3, 5, 2), 0
 	d.p.Node.LeaseReads, d.p.Node.ElectionTicks = true, pick(d, 10, 10, 5)
 	d.useManyClients()
 	if d.Below(4) == 0 {
-		return []func(at, election Duration){d.lateHeartbeatAcks}, 16 * d.electionTimeout()
+		return []scenario{d.lateHeartbeatAcks}, 16 * d.electionTimeout()
 	}
-	return []func(at, election Duration){pick(d, d.leaseUnderDrift, d.disruptiveCandidate, d.disruptiveCandidate, d.nodeInLaterTerm, d.pausedLeader)}, 6 * d.electionTimeout()
+	return []scenario{pick(d, d.leaseUnderDrift, d.disruptiveCandidate, d.disruptiveCandidate, d.nodeInLaterTerm, d.pausedLeader)}, 6 * d.electionTimeout()
 }
 
 // disruptiveCandidate makes a node campaign that does not hear the leader, while other nodes
@@ -241,10 +241,10 @@ func (d *generator) nodeInLaterTerm(at, election Duration) {
 
 // crashRecovery is the theme in which nodes lose power during starts, snapshots, compactions and
 // votes.
-func (d *generator) crashRecovery() ([]func(at, election Duration), Duration) {
+func (d *generator) crashRecovery() ([]scenario, Duration) {
 	n := &d.p.Node
 	n.SnapshotEntries, n.TailEntries, n.SegmentBytes = pick(d, 5, 20), pick(d, 1, 10), 1<<10
-	return []func(at, election Duration){d.repeatedCrashes, func(at, election Duration) {
+	return []scenario{d.repeatedCrashes, func(at, election Duration) {
 		for range 2 + d.Below(4) {
 			d.triggeredFault(at, election, Starts, Starts, Compacts, SavesSnapshot, TakesSnapshot, Votes)
 			at += d.duration(0, election)
@@ -254,16 +254,16 @@ func (d *generator) crashRecovery() ([]func(at, election Duration), Duration) {
 
 // logOverwrites is the theme in which successive leaders overwrite entries that others have written
 // or are about to write.
-func (d *generator) logOverwrites() ([]func(at, election Duration), Duration) {
+func (d *generator) logOverwrites() ([]scenario, Duration) {
 	d.p.Nodes = pick(d, 3, 3, 4, 5)
 	d.useManyClients()
-	return []func(at, election Duration){d.minorityWithSlowDisk, d.minorityWithSlowDisk, d.slowDiskFailover, d.returningLeader, d.overlappingMemberChanges}, 6*d.electionTimeout() + second
+	return []scenario{d.minorityWithSlowDisk, d.minorityWithSlowDisk, d.slowDiskFailover, d.returningLeader, d.overlappingMemberChanges}, 6*d.electionTimeout() + second
 }
 
 // rapidElections is the theme in which leaders follow each other closely.
-func (d *generator) rapidElections() ([]func(at, election Duration), Duration) {
+func (d *generator) rapidElections() ([]scenario, Duration) {
 	d.p.Nodes = pick(d, 3, 4, 5)
-	return []func(at, election Duration){d.leaderFailures, d.unnoticedTransfer, d.campaignDuringRestarts, func(at, election Duration) {
+	return []scenario{d.leaderFailures, d.unnoticedTransfer, d.campaignDuringRestarts, func(at, election Duration) {
 		for range 2 + d.Below(4) {
 			d.triggeredFault(at, election, Votes, Stands, Leads, Leads, HandsOver, Campaigns)
 			at += d.duration(0, election)

@@ -1,6 +1,7 @@
 package shrink
 
 import (
+	"cmp"
 	"fmt"
 	"reflect"
 	"strings"
@@ -149,7 +150,7 @@ func simplerThan(f plan.Fault) (all []plan.Fault) {
 	}
 	if f.Do != plan.Lose || f.PPM < 1_000_000 {
 		for _, v := range smallerValues(int64(max(f.PPM, -f.PPM)), 1) {
-			with(func(g *plan.Fault) { g.PPM = int(v) * sign(f.PPM) })
+			with(func(g *plan.Fault) { g.PPM = int(v) * cmp.Compare(f.PPM, 0) })
 		}
 	}
 	return all
@@ -175,13 +176,6 @@ func truncateToMillis(v int64) plan.Duration {
 		d = d / millisecond * millisecond
 	}
 	return d
-}
-
-func sign(n int) int {
-	if n < 0 {
-		return -1
-	}
-	return 1
 }
 
 // simplifyOperations tries to give all operations the same key and no conditions, and renumbers

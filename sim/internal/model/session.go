@@ -59,8 +59,7 @@ func (st *Store) closeSession(c *kv.Command) kv.Result {
 func (st *Store) writeInSession(name commandID, c *kv.Command) (kv.Result, string) {
 	window := uint64(st.options.SessionWindow)
 	s := st.touchSession(func(s *session) bool { return s.id == c.Session })
-	switch {
-	case s == nil:
+	if s == nil {
 		return st.result(kv.SessionExpired), ""
 	}
 	s.floor = max(s.floor, c.Acknowledged)
@@ -120,7 +119,6 @@ func (st *Store) replayResult(first kv.Result) kv.Result {
 	if l := st.Lease(first.Lease); l != nil && l.private {
 		l.Expiry = st.Settings.Millis + l.TTL
 	}
-	st.replayed++
 	first.Replayed = true
 	return first
 }

@@ -18,8 +18,7 @@ type Store struct {
 	sessions []*session
 	opened   uint64 // the number of sessions opened so far
 	// the number of sessions evicted so far
-	Evicted  int
-	replayed int
+	Evicted int
 	// WrittenAt holds the log index at which each value was written. Clients write each value once,
 	// so a second write means that a command was applied twice.
 	WrittenAt map[string]uint64
