@@ -247,3 +247,12 @@ func (w *World) catchUpTarget(except *process) uint64 {
 	}
 	return index
 }
+
+// checkReadiness verifies that a restarted node that reports to be ready has applied everything
+// that was committed before it stopped.
+func (p *process) checkReadiness(committed uint64) {
+	if applied := p.node.Marks().Applied; applied < committed {
+		p.w.fail("readiness", "n%d says that it is ready, but has applied %d, and %d was committed before it was stopped",
+			p.number, applied, committed)
+	}
+}

@@ -68,3 +68,17 @@ func (c *protocolChecker) checkLogTime(p *process, term, millis uint64) {
 		c.w.fail("lease", "n%d has added %.3f s more to the log's time than has passed since its election", p.number, float64(ahead)/1e9)
 	}
 }
+
+// checkFence applies a write to the resource that a lock protects, unless its fencing token is
+// outdated. No two clients may have the same token.
+func (h *lockClient) checkFence(lock string, fence uint64) {
+	w := h.w
+	switch p := w.resources[lock]; {
+	case fence < p.fence:
+		w.probe(probeFenced)
+	case fence == p.fence && h.number != p.writer:
+		w.fail("fence", "holders %d and %d of %s both have fence %d", p.writer, h.number, lock, fence)
+	default:
+		w.resources[lock] = fencedResource{fence, h.number}
+	}
+}

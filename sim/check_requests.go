@@ -78,3 +78,21 @@ func (p *process) checkRangeError(l *kv.Range, err error) answer {
 	p.w.probe(probeCompacted)
 	return answer{Answer: policy.Answer{Outcome: policy.Refused, Reason: policy.ReasonCompacted}, at: gone.Oldest}
 }
+
+// checkRequestKey verifies that all calls under one request key get the same result, whichever
+// client made them.
+func (c *client) checkRequestKey(k *call, a *answer) {
+	first := k
+	if k.repeats != nil {
+		first = k.repeats
+		c.w.probe(probeRepeated)
+	}
+	result := a.result
+	result.Replayed = false
+	if first.firstResult == nil {
+		first.firstResult = &result
+	} else if *first.firstResult != result {
+		c.w.fail("request key", "client %d repeats number %d under its request key and gets %+v; the first answer was %+v",
+			c.number, k.effective.Number, result, *first.firstResult)
+	}
+}

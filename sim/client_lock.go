@@ -172,16 +172,7 @@ func onUseLock(w *World, ev *event) {
 	if h.random.Below(8) == 0 {
 		late = h.random.Between(0, 10_000_000_000)
 	}
-	w.after(late, func(*World, *event) {
-		switch p := w.resources[lock]; {
-		case fence < p.fence:
-			w.probe(probeFenced)
-		case fence == p.fence && h.number != p.writer:
-			w.fail("fence", "holders %d and %d of %s both have fence %d", p.writer, h.number, lock, fence)
-		default:
-			w.resources[lock] = fencedResource{fence, h.number}
-		}
-	}, 0, 0, nil)
+	w.after(late, func(*World, *event) { h.checkFence(lock, fence) }, 0, 0, nil)
 	w.after(h.random.Between(50_000_000, 1_000_000_000), onUseLock, uint64(h.number), ev.b, nil)
 }
 

@@ -6,8 +6,7 @@ import (
 	"github.com/lockstepdb/lockstep/sim/plan"
 )
 
-// This file holds the clients' reads at past revisions, their paged lists, and the check of request
-// keys.
+// This file holds the clients' reads at past revisions and their paged lists.
 
 // recordAnswer remembers the revision of a completed operation, and checks the result of a write
 // with a request key.
@@ -15,21 +14,8 @@ func (c *client) recordAnswer(k *call, a *answer) {
 	if r := max(a.at, a.result.Revision); r > 0 {
 		c.revisions[k.plan.Number%len(c.revisions)] = r
 	}
-	if !k.effective.Keyed {
-		return
-	}
-	// All calls under one request key must have the same result, whichever client made them.
-	first := k
-	if k.repeats != nil {
-		first = k.repeats
-		c.w.probe(probeRepeated)
-	}
-	result := a.result
-	result.Replayed = false
-	if first.firstResult == nil {
-		first.firstResult = &result
-	} else if *first.firstResult != result {
-		c.w.fail("request key", "client %d repeats number %d under its request key and gets %+v; the first answer was %+v", c.number, k.effective.Number, result, *first.firstResult)
+	if k.effective.Keyed {
+		c.checkRequestKey(k, a)
 	}
 }
 

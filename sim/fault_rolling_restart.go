@@ -16,8 +16,8 @@ func (f *faultInjector) rollingRestart() (undo func()) {
 		if last != nil && !last.isReady() {
 			return
 		}
-		if last != nil && last.node.Marks().Applied < committed {
-			w.fail("readiness", "n%d says that it is ready, but has applied %d, and %d was committed before it was stopped", last.number, last.node.Marks().Applied, committed)
+		if last != nil {
+			last.checkReadiness(committed)
 		}
 		if next == len(w.processes) {
 			on = false

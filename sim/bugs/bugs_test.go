@@ -180,7 +180,7 @@ func hunt(t testing.TB, v Victim, seedsMax uint64) Catch {
 }
 
 // A function that differs between versions has all of them, and the others stay as they are.
-func TestWeaver(t *testing.T) {
+func TestMutantMerger(t *testing.T) {
 	const source = `package p
 
 type T struct{ a int }

@@ -140,7 +140,7 @@ func TestEveryEditFits(t *testing.T) {
 }
 
 // The merged mutants compile, and hardly any bug needs its own binary.
-func TestTheBankCanBeWoven(t *testing.T) {
+func TestAllBugsMergeIntoOneBinary(t *testing.T) {
 	dir := root(t)
 	c := newChecker(t, dir)
 	w := newWoven("")

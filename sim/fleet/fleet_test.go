@@ -224,7 +224,7 @@ func TestNotEveryFailureIsKept(t *testing.T) {
 }
 
 // With the real simulator, the last seed of a passing job is saved completely.
-func TestTheLastLifeIsKept(t *testing.T) {
+func TestTheLastRunIsKept(t *testing.T) {
 	j := jobOf("live", 2, 2)
 	j.Dir, j.Profile = t.TempDir(), "quiet"
 	s := run(t, j)
@@ -272,7 +272,7 @@ func TestASeedThatTakesAnotherCourseElsewhere(t *testing.T) {
 }
 
 // A seed that kills only its second process has failed.
-func TestASecondLifeThatCrashes(t *testing.T) {
+func TestASecondRunThatCrashes(t *testing.T) {
 	t.Setenv("ENDED_BY", strconv.Itoa(otherProcs(workerProcs(1))))
 	j := jobOf("picky", 1, 1)
 	j.From = 32
@@ -299,7 +299,7 @@ func TestWhereTracesPart(t *testing.T) {
 }
 
 // A run's real time only decides whether it counts as hung.
-func TestALifeThatHangs(t *testing.T) {
+func TestARunThatHangs(t *testing.T) {
 	j := jobOf("hang", 4, 1)
 	j.LifeTimeMax = 3 * time.Second // which the others have as well, on a busy machine
 	s := run(t, j)

@@ -62,7 +62,7 @@ func TestAStreamThatIsLeft(t *testing.T) {
 	require.EqualValues(t, 49, r.TraceHash)
 }
 
-func TestALifeIsCancelled(t *testing.T) {
+func TestATaskIsCancelled(t *testing.T) {
 	p := poolOf(t, "hang", 1)
 	ctx, cancel := context.WithCancel(t.Context())
 	ended := make(chan error)
@@ -79,7 +79,7 @@ func TestALifeIsCancelled(t *testing.T) {
 	require.EqualValues(t, 3, r.Seed)
 }
 
-func TestAPoolWhoseLivesHang(t *testing.T) {
+func TestAPoolWhoseRunsHang(t *testing.T) {
 	p := NewPool(1, jobOf("hang", 0, 1).Worker, time.Second)
 	defer p.Close()
 	r, err := p.RunSeed(t.Context(), Task{Seed: 2})
@@ -95,7 +95,7 @@ func TestAPoolThatCannotStart(t *testing.T) {
 }
 
 // A task's plan overrides its seed, and a reseeded run is unchanged until the time of reseeding.
-func TestALifeWithItsOwnPlan(t *testing.T) {
+func TestATaskWithItsOwnPlan(t *testing.T) {
 	drawn, err := RunSeed(Task{Seed: 4, Profile: "quiet"})
 	require.NoError(t, err)
 	p := must(plan.Draw(4, "quiet"))

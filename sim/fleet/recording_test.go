@@ -20,7 +20,7 @@ func drawn(t *testing.T, seed uint64) *plan.Plan {
 }
 
 // Saving a run does not change it, and the saved files can be read and run again.
-func TestWhatIsKeptIsTheLife(t *testing.T) {
+func TestWhatIsKeptIsTheRun(t *testing.T) {
 	dir := filepath.Join(t.TempDir(), "deep", "down")
 	bare, err := RunSeed(Task{Seed: 4, Profile: "quiet"})
 	require.NoError(t, err)

@@ -55,7 +55,7 @@ func TestCollectorKeepsTheLastEventsAndWhatHolds(t *testing.T) {
 	require.EqualValues(t, 6, c.Missing())
 }
 
-func TestCollectorOfAWholeLifeIsBounded(t *testing.T) {
+func TestCollectorOfALongRunIsBounded(t *testing.T) {
 	in := simulatedInput(t, 5, 20e9)
 	c := collect(500, in.Events)
 	kept := c.Events()
