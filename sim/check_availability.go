@@ -35,7 +35,7 @@ func onAvailabilityCheck(w *World, _ *event) {
 	}
 	candidates := healthy
 	if l := w.leader(); l != nil && l.shutdown != nil {
-		// a stopping leader leads until its successor has all entries
+		// A stopping leader leads until its successor has all entries.
 		candidates = append(slices.Clip(healthy), l)
 	}
 	if len(healthy) == 0 || w.hasServingLeader(candidates) || s.catchUp.isCatchingUp(w, nil) || s.isApplyingBacklog(w, healthy) {

@@ -24,7 +24,7 @@ type logGrowth struct {
 	written     [4]uint64 // bytes appended up to each compaction
 	last        [4]uint64 // the log's last index at each compaction
 	allowed     [4]uint64 // the index up to which each compaction could drop entries
-	// compactions in this incarnation
+	// count is the number of compactions in this incarnation.
 	count int
 	peak  uint64 // the highest index that the log held in any incarnation
 }
@@ -202,7 +202,7 @@ func (c *safetyChecker) checkDiskUsage(p *process) {
 	} else if len(names) > snapshotFilesMax {
 		c.w.fail("bounds", "n%d has %d snapshot files at the end; up to %d", p.number, len(names), snapshotFilesMax)
 	}
-	// on a hanging disk the mark cannot reach the log
+	// On a hanging disk the mark cannot reach the log.
 	if n := p.store.Held(); n > 0 && p.disk.hangs == 0 {
 		c.w.fail("bounds", "n%d still holds %d received snapshots at the end; only %d can be held, and then it takes no other", p.number, n, storage.HeldMax)
 	}

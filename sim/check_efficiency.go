@@ -11,7 +11,7 @@ import (
 type efficiencyChecker struct {
 	w     *World
 	peers [][]replicationState // by leader and follower, by process number
-	// by process number and request context: how many are unanswered
+	// readIndexRequests counts the unanswered requests, by process number and request context.
 	readIndexRequests []map[string]int
 }
 
@@ -20,7 +20,7 @@ type replicationState struct {
 	term uint64
 	// sent is the index of the last entry sent, or 0 if the next append may start anywhere.
 	sent uint64
-	// the leader does not know the follower's log, and may resend entries
+	// probing is set while the leader does not know the follower's log, and may resend entries.
 	probing         bool
 	replicatingStep int    // the step in which probing ended
 	sentStep        int    // the step in which sent was set

@@ -147,7 +147,7 @@ func (w *World) pendingWork() string {
 		if p.node.Marks().Applied != s.Applied {
 			return "a member lags"
 		}
-		// the member may be about to depose the leader
+		// The member may be about to depose the leader.
 		if p.role.Term != l.role.Term || p.role.Leader != l.number {
 			return "a member does not follow the leader"
 		}

@@ -21,9 +21,9 @@ type protocolChecker struct {
 type nodeState struct {
 	lastTickAt, ticks int64 // the node's clock at its last tick, and the tick count
 	leaderHeardAt     int64 // the last heartbeat from the leader of its term
-	// by peer: the last response from that peer
+	// peerHeardAt is when each peer last responded.
 	peerHeardAt []int64
-	// the start of its leadership, or the last membership change
+	// leaderSince is the start of its leadership, or the last membership change.
 	leaderSince int64
 	// votableTerm is, by peer, the highest term in which the peer requested a vote that the node
 	// was allowed to grant.
@@ -37,7 +37,7 @@ type nodeState struct {
 	restarted bool
 	lease     leaseState
 	applied   uint64 // the applied index
-	// when it last applied something, or had nothing that it could apply
+	// appliedAt is when it last applied something, or had nothing that it could apply.
 	appliedAt int64
 	matched   uint64 // the highest index that a leader has sent to this incarnation
 	// now is the latest reading of the node's clock. logTime is the reading at its election plus
@@ -153,7 +153,7 @@ func (c *protocolChecker) recordVoteRequests(p *process, b *nodeState, events []
 			free = true // the node campaigns, and may then vote in a later term
 		case (m.GetType() == raftpb.MsgVote || m.GetType() == raftpb.MsgPreVote) && c.mustWithholdVote(b, m):
 		case m.GetType() != raftpb.MsgVote && m.GetType() != raftpb.MsgPreVote:
-			// a later term leaves the node without a leader
+			// A later term leaves the node without a leader.
 			free = free || m.GetTerm() > p.role.Term
 		case free || m.GetTerm() <= p.role.Term || len(m.GetContext()) > 0:
 			free = free || len(m.GetContext()) > 0

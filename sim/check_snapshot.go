@@ -79,7 +79,7 @@ func (w *World) isExpectedSnapshotError(err error) bool {
 	var corrupt *storage.CorruptionError
 	var format *storage.FormatError // the corrupted byte may be in the format version
 	return isInjected(err) || errors.Is(err, errStream) || errors.Is(err, errStateReleased) ||
-		// a snapshot with the same mark is being received
+		// A snapshot with the same mark is being received.
 		errors.Is(err, storage.ErrSnapshotBusy) ||
 		errors.Is(err, fs.ErrNotExist) || // newer snapshots have replaced the file
 		(errors.As(err, &corrupt) || errors.As(err, &format)) && w.reached[probeCorruptSnapshot] > 0

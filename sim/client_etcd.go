@@ -27,7 +27,7 @@ type controller struct {
 
 	calls uint64    // the number of finished calls
 	call  *etcdCall // the call that a node is serving, or nil
-	// the last mod revision seen of each key
+	// known holds the last mod revision seen of each key.
 	known    map[string]int64
 	revision int64            // the highest revision in any response
 	page     *pb.RangeRequest // the request for the next page of a list, or nil

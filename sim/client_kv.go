@@ -38,7 +38,7 @@ type call struct {
 	incarnation uint64
 	plan        *plan.Operation
 	effective   *plan.Operation // plan, or the operation of the call that this one repeats
-	// the call whose request key this one reuses, or nil
+	// repeats is the call whose request key this one reuses, or nil.
 	repeats  *call
 	repeated bool      // several calls share this call's request key
 	list     *kv.Range // the range to read, or nil

@@ -26,7 +26,7 @@ type lockClient struct {
 	leasePolicy policy.Lease
 	crashed     bool // the lease is not renewed
 	revoking    bool // the lease is being revoked, and may disappear at any time
-	// the key of the lock
+	// lock is the key of the lock.
 	lock   string
 	fence  uint64 // the fencing token while it holds the lock, otherwise 0
 	writes int
@@ -39,7 +39,7 @@ const locksCount = 2
 // fencing token.
 type fencedResource struct {
 	fence uint64 // the highest token so far
-	// the lock client that wrote with that token
+	// writer is the lock client that wrote with that token.
 	writer int
 }
 

@@ -25,7 +25,7 @@ type watcher struct {
 	config policy.Config
 
 	generation uint64 // increases when a watch begins or ends; cancels older events
-	// a watch is in progress
+	// active is set while a watch is in progress.
 	active      bool
 	request     watch.Request
 	watchPolicy policy.Watch
@@ -33,7 +33,7 @@ type watcher struct {
 	etcd        *pb.WatchCreateRequest // the next request of an etcd watcher; nil for a native one
 	op          policy.Operation       // the operation that opens a stream
 	opening     bool
-	// counts those operations, so that late answers to earlier ones are ignored
+	// openings counts those operations, so that late answers to earlier ones are ignored.
 	openings uint64
 	stream   *watchStream // the open stream, or nil
 
@@ -282,7 +282,7 @@ func onBatchArrival(w *World, ev *event) {
 		w.fail("watch", "watcher %d of %s, from revision %d, by n%d: %s", c.number, c.subject(), c.request.From, s.node.number, wrong)
 		return
 	}
-	// a broken stream is a fault, so only in the safety phase
+	// A broken stream is a fault, so only in the safety phase.
 	if c.random.Below(40) == 0 && !w.healed {
 		s.reconnect()
 	}

@@ -17,7 +17,7 @@ import (
 //   - PartSnapshot: skip the file, if another snapshot or the complete log can replace it.
 //   - PartEnd: see corruptLastFrame.
 type corruption struct {
-	// one of the plan.Part constants
+	// part is one of the plan.Part constants.
 	part string
 	name string // the path of the file
 	off  int64

@@ -205,7 +205,8 @@ func (f *faultInjector) fluctuateFreeSpace(fault *plan.Fault, p *process) (undo 
 	stop := f.repeat(fault, func(s *plan.Stream) {
 		free := s.Between(0, 3*diskReserve)
 		if s.Below(4) == 0 {
-			free = s.Between(0, int64(f.w.plan.Node.SegmentBytes)) // too little for the next segment
+			// too little for the next segment
+			free = s.Between(0, int64(f.w.plan.Node.SegmentBytes))
 		}
 		p.disk.setFreeBytes(free)
 	})

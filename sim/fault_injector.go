@@ -15,11 +15,11 @@ type faultInjector struct {
 	seed    uint64
 	streams map[int]*plan.Stream // one random stream for each fault
 	current int                  // the fault being injected
-	// counts by kind, for the result
+	// injected counts the faults by kind, for the result.
 	injected          map[string]int
 	awaitingCandidate []int // faults that wait for a node to campaign
 	awaitingMoment    []int // faults that wait for a plan.Moment
-	// heals each active fault
+	// undo heals each active fault.
 	undo      map[int]func()
 	victims   map[int]uint64   // the process that each fault hit
 	permanent map[int]*process // the victims of faults that are never healed

@@ -5,7 +5,7 @@ package sim
 // true time. All times are in nanoseconds.
 type clock struct {
 	base, since int64 // the clock read base at world time since
-	// the drift in parts per million, within the plan's limit
+	// ppm is the drift in parts per million, within the plan's limit.
 	ppm          int64
 	requestedPPM int64 // the sum of the drifts that active faults ask for
 	frozenNanos  int64 // the total time for which the clock was frozen

@@ -30,7 +30,7 @@ type disk struct {
 	waiting      []event // the events that wait for the hang to end
 	stalledSince int64   // since when this hang alone has kept the cluster from taking writes
 	catchUp      catchUpTracker
-	// added to each sync and snapshot chunk, in nanoseconds
+	// extraLatency is added to each sync and snapshot chunk, in nanoseconds.
 	extraLatency   int64
 	traps          []*diskTrap
 	callsLeft      int  // operations until the power is lost; negative for no limit

@@ -19,7 +19,7 @@ type durableLog struct {
 	segment  string // the name of the segment being read
 	off      int64  // the offset up to which that segment was read
 	recycled int    // how many of the segments read reuse an old file
-	// the segment's checksum seed
+	// seed is the segment's checksum seed.
 	seed   uint32
 	buffer []byte
 	names  []string // the durable file names in logDir
@@ -179,7 +179,7 @@ func (d *durableLog) readAppend(parts byte, b []byte) {
 	}
 	index, count := le.Uint64(b), le.Uint32(b[8:])
 	b = b[16:]
-	// the overwritten entries may start in a deleted segment
+	// The overwritten entries may start in a deleted segment.
 	if len(d.entries) == 0 || index < d.first {
 		d.first = index
 	}

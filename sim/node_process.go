@@ -22,7 +22,7 @@ type process struct {
 	w        *World
 	number   uint64
 	instance cluster.Instance
-	// the node is a spare, which joins the cluster after its founding
+	// join is set for a spare, which joins the cluster after its founding.
 	join bool
 
 	disk       disk
@@ -38,7 +38,7 @@ type process struct {
 	paused      int    // counts the faults that pause the entire process
 	busyNode    int    // counts the faults that only keep the node from taking turns
 	suspended   int    // counts the pauses that suspend the entire machine
-	// nil unless a graceful stop is in progress
+	// shutdown is nil unless a graceful stop is in progress.
 	shutdown *shutdown
 	lowDisk  int // counts the faults that make free disk fall below the reserve
 	// noDescriptors counts the faults that use up the process's file descriptors.
@@ -50,7 +50,7 @@ type process struct {
 	corruption          *corruption // nil if there is none
 	snapshotCorruptions int         // how often a snapshot was corrupted while the process ran
 	sealed              bool        // nothing was written since the log was sealed
-	// when the idle log is to be sealed; 0 if no seal is scheduled
+	// sealAt is when the idle log is to be sealed; 0 if no seal is scheduled.
 	sealAt         int64
 	lostWrite      *lostWrite       // nil if there is none
 	wiped          []wipedDirectory // the process's earlier directories
@@ -62,7 +62,7 @@ type process struct {
 	machine *kv.Machine
 	role    cluster.Role
 	members cluster.Membership
-	// as last reported in the trace
+	// lastMarks is the state that the trace last reported.
 	lastMarks cluster.Marks
 
 	admission  *replica.Admission
@@ -70,7 +70,7 @@ type process struct {
 	inbox      replica.Inbox
 	batch      replica.Batch
 	answered   int // responses since the last turn began
-	// a turn is scheduled
+	// waking is set while a turn is scheduled.
 	waking bool
 	// persistReportAt is when the node learns of the latest durable append.
 	persistReportAt int64

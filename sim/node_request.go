@@ -24,7 +24,7 @@ type request struct {
 	list        *kv.Range             // the range to read, or nil
 	change      *cluster.MemberChange // a pointer, because few requests have one
 	kind        requestKind
-	// the target of a leader transfer
+	// peer is the target of a leader transfer.
 	peer uint64
 	step int    // the step in which the node received the read
 	term uint64 // the node's term in that step
@@ -70,7 +70,7 @@ func onRequestArrival(w *World, ev *event) {
 	case p.shutdown != nil:
 		p.refuseClient(r, ev.b > 0)
 	case p.suspended > 0, p.paused > 0 && r.kind == kindStaleRead:
-		// other requests to a paused process wait in its inbox
+		// Other requests to a paused process wait in its inbox.
 		w.after(50_000_000, onRequestArrival, ev.a, 1, r)
 	default:
 		p.handleRequest(r)

@@ -168,7 +168,7 @@ func onTransferChunk(w *World, ev *event) {
 		}
 		w.probe(probeSnapshotBroken)
 		job.abort(w)
-		// the receiver had accepted the transfer
+		// The receiver had accepted the transfer.
 		if to := w.process(job.to); to.isRunning(job.toIncarnation) {
 			to.checkSnapshotAborted(job.mark, err)
 		}

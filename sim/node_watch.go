@@ -70,7 +70,7 @@ func (s *watchStream) handleResponse(p *process, q *replica.Response) {
 	case r.kind == kindRead:
 		p.w.checks.checkReadIndex(p, r, q.Reply.Index)
 	}
-	// must not run in the middle of a step
+	// Must not run in the middle of a step.
 	p.after(0, onWatchPrepared, r)
 }
 
@@ -220,7 +220,7 @@ func (s *watchStream) transmit(b *watch.Batch) {
 func (s *watchStream) scheduleReady() {
 	p, w := s.node, s.node.w
 	room := p.watchServer.random.Between(0, 100_000)
-	// a slow client is a fault, so only in the safety phase
+	// A slow client is a fault, so only in the safety phase.
 	if p.watchServer.random.Below(20) == 0 && !w.healed {
 		room = p.watchServer.random.Between(0, 3_000_000_000)
 	}

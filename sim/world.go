@@ -30,7 +30,7 @@ func (f *Failure) Error() string { return f.Kind + ": " + f.Message }
 
 // Result is the outcome and the statistics of a run.
 type Result struct {
-	// nil if the run passed
+	// Failure is nil if the run passed.
 	Failure    *Failure
 	TraceHash  uint64
 	Events     uint64 // the number of scheduled events that ran
@@ -61,9 +61,9 @@ type World struct {
 	lockClients []*lockClient
 	controllers []*controller
 	resources   map[string]fencedResource // by lock
-	// the term of the last committed entry at quiescentSince
+	// quiescentTerm is the term of the last committed entry at quiescentSince.
 	quiescentTerm uint64
-	// since when only unexpired leases keep the run from ending
+	// quiescentSince is since when only unexpired leases have kept the run from ending.
 	quiescentSince int64
 	faults         faultInjector
 	checks         safetyChecker
@@ -80,7 +80,7 @@ type World struct {
 	lastLeaderTerm uint64 // the highest term that had a leader
 	nodeSteps      int
 	arrived        int // the number of operations that have become due
-	// see onNudgeLeader
+	// nudges counts the writes of onNudgeLeader.
 	nudges int
 
 	failure  *Failure

@@ -20,7 +20,7 @@ type network struct {
 	lastArrival [][]int64 // of the latest message, for links that preserve order
 	// cut counts the faults that drop all messages on a link.
 	cut [][]int
-	// counts the faults that hold messages back
+	// clogged counts the faults that hold messages back.
 	clogged        [][]int
 	cloggedPackets []*packet
 	slow           []int64 // extra latency by process number, in nanoseconds

@@ -17,7 +17,7 @@ type probeObserver struct {
 
 // observedNode is what the probeObserver remembers of one incarnation.
 type observedNode struct {
-	// the node has been leader
+	// led is set if the node has been leader.
 	led      bool
 	overlaid bool // keys were written during the snapshot in progress
 	recycled int

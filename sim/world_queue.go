@@ -33,7 +33,7 @@ type eventKey struct {
 type eventQueue struct {
 	heap    []eventKey // 4-ary: flatter than a binary heap, so fewer cache misses
 	buckets []uint64   // by bucket: the slot of its first event, plus 1; 0 if it is empty
-	// the last bucket that was moved into the heap
+	// lastBucket is the last bucket that was moved into the heap.
 	lastBucket int64
 	slots      []event
 	free       []uint64 // unused slots

@@ -15,7 +15,7 @@ import (
 
 // Guard verifies that each planted bug still makes its regression plan fail.
 type Guard struct {
-	// the binary with the bugs
+	// Woven is the binary with the bugs.
 	Woven   *Woven
 	Workers int
 	Plans   string // the directory of the plans, which are named after their bugs
@@ -24,7 +24,7 @@ type Guard struct {
 // Sight is a Guard's result for one bug.
 type Sight struct {
 	Bug string
-	// the bug caused a failure
+	// Seen is set if the bug caused a failure.
 	Seen bool
 	Kind string // the check that failed
 	// Seed is the seed under which the plan failed, and Own is set if that is the plan's own seed.

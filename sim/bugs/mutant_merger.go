@@ -27,7 +27,7 @@ type mutantMerger struct {
 	original *source
 	variants map[string]map[int]string // by function name and bug number
 	added    map[string]string         // functions that only a mutant has
-	// struct declarations with additional fields, by index in decls
+	// types holds struct declarations with additional fields, by index in decls.
 	types map[int]string
 }
 

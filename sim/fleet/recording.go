@@ -30,7 +30,7 @@ const (
 	// produces it, and it is deleted with the run's other files.
 	MomentName = "likelihood.html"
 	StackName  = "stack.txt" // only after a panic or a crash
-	// the directory for the last seed of a job without failures
+	// LastName is the directory for the last seed of a job without failures.
 	LastName  = "last"
 	AgainName = "again" // holds a differing run of the same seed, if there is one
 )

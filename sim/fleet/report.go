@@ -16,7 +16,7 @@ const (
 
 // Failure describes why a run failed.
 type Failure struct {
-	// the name of the failed check, or one of the constants above
+	// Kind is the name of the failed check, or one of the constants above.
 	Kind string `json:"kind"`
 	// Message says in one sentence what was violated.
 	Message string `json:"message"`
@@ -41,7 +41,7 @@ type Report struct {
 	Seed      uint64   `json:"seed"`
 	Failure   *Failure `json:"failure,omitempty"`
 	TraceHash uint64   `json:"trace_hash"`
-	// scheduled events that ran; each may cause any number of trace events
+	// Events counts the scheduled events that ran. Each may cause any number of trace events.
 	Events     uint64         `json:"events"`
 	Simulated  int64          `json:"simulated"` // nanoseconds
 	Operations int            `json:"operations"`

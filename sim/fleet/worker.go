@@ -37,7 +37,7 @@ type workerSlot struct {
 	runTimeMax time.Duration
 	// procs is the worker's GOMAXPROCS; 0 leaves it to the environment.
 	procs int
-	// nil until needed
+	// process is nil until needed.
 	process *workerProcess
 	cpu     time.Duration // used by the workers that have exited
 }

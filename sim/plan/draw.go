@@ -56,7 +56,7 @@ type generator struct {
 	lostDisks []Fault // faults after which an operator replaces the node
 	// The following fields pass the needs of scenarios on to drawOperations.
 	windows []workloadWindow
-	// the times of leader transfers
+	// transfers holds the times of leader transfers.
 	transfers     []Duration
 	memberChanges []Operation // without client and number
 	focused       bool        // see focusedPlan

@@ -13,35 +13,49 @@ type Kind string
 // addition to At and For.
 const (
 	// Faults of the network.
-	// [Groups] messages pass only within a group; a node in no group is isolated
+
+	// Partition [Groups] lets messages pass only within a group. A node in no group is isolated.
 	Partition Kind = "partition"
-	Isolate   Kind = "isolate" // [Node, Stays] cuts Node off from all other nodes
-	// [Node, Peer] drops what Node sends to Peer, or to all nodes if Peer is empty
+	// Isolate [Node, Stays] cuts Node off from all other nodes.
+	Isolate Kind = "isolate"
+	// OneWay [Node, Peer] drops what Node sends to Peer, or to all nodes if Peer is empty.
 	OneWay Kind = "one-way"
-	// [Node, Peer] drops what Node gets from Peer, or from all nodes if Peer is empty
+	// Deaf [Node, Peer] drops what Node gets from Peer, or from all nodes if Peer is empty.
 	Deaf Kind = "deaf"
-	// each node reaches only its nearest neighbours, so majorities overlap and no node reaches all
+	// Ring lets each node reach only its nearest neighbours, so that majorities overlap and no node
+	// reaches all.
 	Ring Kind = "ring"
-	Flap Kind = "flap" // [Node, Period] isolates and reconnects Node repeatedly
-	// [PPM, Message, Node, Peer] drops a share of messages, optionally only of one type, from Node,
-	// or to Peer
-	Lose      Kind = "lose"
-	Duplicate Kind = "duplicate" // [PPM] delivers a share of messages and snapshots twice
-	Replay    Kind = "replay"    // [PPM] delivers a share of messages again, up to 10 s later
-	Slow      Kind = "slow"      // [Node, Latency] delays everything to and from Node
-	// [Node, Peer] holds messages back and delivers them together at the end
-	Clog      Kind = "clog"
-	ClientCut Kind = "client-cut" // [Node] cuts Node off from all clients
+	// Flap [Node, Period] isolates and reconnects Node repeatedly.
+	Flap Kind = "flap"
+	// Lose [PPM, Message, Node, Peer] drops a share of messages, optionally only of one type, from
+	// Node, or to Peer.
+	Lose Kind = "lose"
+	// Duplicate [PPM] delivers a share of messages and snapshots twice.
+	Duplicate Kind = "duplicate"
+	// Replay [PPM] delivers a share of messages again, up to 10 s later.
+	Replay Kind = "replay"
+	// Slow [Node, Latency] delays everything to and from Node.
+	Slow Kind = "slow"
+	// Clog [Node, Peer] holds messages back and delivers them together at the end.
+	Clog Kind = "clog"
+	// ClientCut [Node] cuts Node off from all clients.
+	ClientCut Kind = "client-cut"
+
 	// Faults of processes.
-	Crash    Kind = "crash"     // [Node, Stays] cuts the power, and restarts Node after For
-	CrashAll Kind = "crash-all" // crashes all nodes at once
-	Storm    Kind = "storm"     // [Node, Period] crashes Node repeatedly, also during recovery
-	// [Node] stops Node gracefully, with a leader transfer and a sealed log, and restarts it after
-	// For
+
+	// Crash [Node, Stays] cuts the power, and restarts Node after For.
+	Crash Kind = "crash"
+	// CrashAll crashes all nodes at once.
+	CrashAll Kind = "crash-all"
+	// Storm [Node, Period] crashes Node repeatedly, also during recovery.
+	Storm Kind = "storm"
+	// Stop [Node] stops Node gracefully, with a leader transfer and a sealed log, and restarts it
+	// after For.
 	Stop Kind = "stop"
-	// restarts the nodes one by one, each when the previous one is ready
+	// Rolling restarts the nodes one by one, each when the previous one is ready.
 	Rolling Kind = "rolling"
-	Pause   Kind = "pause" // [Node] pauses the process while its clock keeps running
+	// Pause [Node] pauses the process while its clock keeps running.
+	Pause Kind = "pause"
 	// Busy [Node] starves the goroutine that steps the node of CPU time. Disk, network and
 	// snapshots continue, so one step sees events that rarely coincide.
 	Busy Kind = "busy"
@@ -56,38 +70,51 @@ const (
 	// OpRecovery it cuts the power at once, and again before the Nth modifying operation of the
 	// recovery. With OpPersisted it cuts the power just after the Nth append has become durable,
 	// before the node can acknowledge it.
-	CrashAt    Kind = "crash-at"
-	ClientDies Kind = "client-dies" // [Client] restarts a client, which forgets its open calls
+	CrashAt Kind = "crash-at"
+	// ClientDies [Client] restarts a client, which forgets its open calls.
+	ClientDies Kind = "client-dies"
+
 	// Faults of disks.
-	DiskSlow Kind = "disk-slow" // [Node, Latency] delays each write
-	// [Node, Stays] blocks all disk operations; they complete when the fault ends
-	DiskHang  Kind = "disk-hang"
-	DiskError Kind = "disk-error" // [Node, Op, Nth] fails the Nth operation of kind Op
-	// [Node, Nth] performs a part of the Nth write, and then fails it
+
+	// DiskSlow [Node, Latency] delays each write.
+	DiskSlow Kind = "disk-slow"
+	// DiskHang [Node, Stays] blocks all disk operations; they complete when the fault ends.
+	DiskHang Kind = "disk-hang"
+	// DiskError [Node, Op, Nth] fails the Nth operation of kind Op.
+	DiskError Kind = "disk-error"
+	// ShortWrite [Node, Nth] performs a part of the Nth write, and then fails it.
 	ShortWrite Kind = "short-write"
-	// [Node, Nth] fails writes with ENOSPC, at once or from the Nth write on
+	// DiskFull [Node, Nth] fails writes with ENOSPC, at once or from the Nth write on.
 	DiskFull Kind = "disk-full"
-	DiskLow  Kind = "disk-low" // [Node] reports less free space than the reserve
+	// DiskLow [Node] reports less free space than the reserve.
+	DiskLow Kind = "disk-low"
 	// DiskFluctuates [Node, Period] moves the free space above and below the reserve repeatedly, as
 	// if other programs filled and emptied the disk.
 	DiskFluctuates Kind = "disk-fluctuates"
-	NoDescriptors  Kind = "no-descriptors" // [Node] fails every attempt to open a file
-	// [Node] flips bits in the newest snapshot while Node runs
+	// NoDescriptors [Node] fails every attempt to open a file.
+	NoDescriptors Kind = "no-descriptors"
+	// SnapshotRots [Node] flips bits in the newest snapshot while Node runs.
 	SnapshotRots Kind = "snapshot-rots"
+
 	// Faults of entire directories. The node loses power and restarts after For. Wipe and Rot are
 	// skipped if too few voters would keep their data, unless Beyond is set. Rot of PartTail waits
 	// up to For for an unsynced write.
-	Wipe Kind = "wipe" // [Node, Beyond] deletes the directory
-	Rot  Kind = "rot"  // [Node, Part, Beyond] flips bits in a part of the directory
-	// [Node, Peer, Part] exchanges two nodes' directories or logs until For has passed; an empty
-	// Peer picks a random node
+
+	// Wipe [Node, Beyond] deletes the directory.
+	Wipe Kind = "wipe"
+	// Rot [Node, Part, Beyond] flips bits in a part of the directory.
+	Rot Kind = "rot"
+	// SwapDisks [Node, Peer, Part] exchanges two nodes' directories or logs until For has passed;
+	// an empty Peer picks a random node.
 	SwapDisks Kind = "swap-disks"
+
 	// Faults of clocks.
-	// [Node, PPM] speeds the clock up, or slows it down if PPM is negative; with lease reads the
-	// sum of all drifts is clamped to what leader leases tolerate
+
+	// Drift [Node, PPM] speeds the clock up, or slows it down if PPM is negative; with lease reads
+	// the sum of all drifts is clamped to what leader leases tolerate.
 	Drift Kind = "drift"
-	// [Node, Latency] sets the clock forward, as after a suspended virtual machine; not allowed
-	// with lease reads, which trust clocks
+	// ClockJump [Node, Latency] sets the clock forward, as after a suspended virtual machine; not
+	// allowed with lease reads, which trust clocks.
 	ClockJump Kind = "clock-jump"
 )
 
@@ -103,17 +130,17 @@ type Target string
 
 // The roles that a Target can name.
 const (
-	// the leader with the highest term, or any node if there is no leader
+	// Leader is the leader with the highest term, or any node if there is no leader.
 	Leader Target = "leader"
-	// the leader with the lowest term, which may not know of its successor; any node if there is no
-	// leader
+	// Deposed is the leader with the lowest term, which may not know of its successor; any node if
+	// there is no leader.
 	Deposed  Target = "deposed"
 	Follower Target = "follower" // a node that does not lead
 	Rising   Target = "rising"   // the next node to campaign, at that moment
 	Any      Target = "any"
 	Itself   Target = "itself" // the node at which the moment of Fault.When occurred
-	// the peer that the moment involves (it gets the vote, the leadership or the snapshot), or else
-	// another follower
+	// Other is the peer that the moment involves (it gets the vote, the leadership or the
+	// snapshot), or else another follower.
 	Other Target = "other"
 )
 
@@ -142,12 +169,13 @@ const (
 	Leads      Moment = "leads"       // the node is elected
 	HandsOver  Moment = "hands-over"  // the node sends TimeoutNow
 	LogsChange Moment = "logs-change" // the node appends a membership change
-	// the node is the first to commit a membership change, which it applies once that is durable
+	// CommitsChange occurs when a node is the first to commit a membership change, which it applies
+	// once that is durable.
 	CommitsChange Moment = "commits-change"
 	AppliesChange Moment = "applies-change" // the node's membership has changed
 	SavesSnapshot Moment = "saves-snapshot" // the node starts to save a snapshot
 	SendsSnapshot Moment = "sends-snapshot" // the node is about to send a snapshot
-	// the node appends the mark of a received snapshot to its log
+	// TakesSnapshot occurs when a node appends the mark of a received snapshot to its log.
 	TakesSnapshot Moment = "takes-snapshot"
 	Compacts      Moment = "compacts" // the node drops the start of its log
 )
@@ -169,21 +197,22 @@ type Fault struct {
 	Peer   Target   `yaml:"peer,omitempty"`
 	Groups [][]int  `yaml:"groups,omitempty,flow"`
 	Client int      `yaml:"client,omitempty"`
-	// a raft message type such as MsgAppResp; empty for all types
+	// Message is a raft message type such as MsgAppResp; empty for all types.
 	Message string `yaml:"message,omitempty"`
-	// parts per million
+	// PPM is a share or a drift in parts per million.
 	PPM     int      `yaml:"ppm,omitempty"`
 	Latency Duration `yaml:"latency,omitempty"`
 	Period  Duration `yaml:"period,omitempty"`
-	// a disk operation: read, write, sync, create, rename, syncdir, remove or truncate; empty for
-	// any except read
+	// Op is a disk operation: read, write, sync, create, rename, syncdir, remove or truncate; empty
+	// for any except read.
 	Op  string `yaml:"op,omitempty"`
 	Nth int    `yaml:"nth,omitempty"`
-	// one of the Part constants; empty for any except PartEnd and PartTail
+	// Part is one of the Part constants; empty for any except PartEnd and PartTail.
 	Part string `yaml:"part,omitempty"`
-	// the fault is never healed, provided that the other nodes are a quorum; For is then ignored
+	// Stays means that the fault is never healed, provided that the other nodes are a quorum. For
+	// is then ignored.
 	Stays bool `yaml:"stays,omitempty"`
-	// inject the fault even if the cluster cannot survive the loss of the data
+	// Beyond injects the fault even if the cluster cannot survive the loss of the data.
 	Beyond bool `yaml:"beyond,omitempty"`
 }
 
@@ -196,7 +225,7 @@ const (
 // The parts of a data directory.
 const (
 	PartLog = "log" // the durable part of the log
-	// the log's last frame, which nothing proves to be synced unless the log was sealed
+	// PartEnd is the log's last frame, which nothing proves to be synced unless the log was sealed.
 	PartEnd      = "end"
 	PartTail     = "tail"     // what was written to the log after the last sync
 	PartSnapshot = "snapshot" // a snapshot file

@@ -71,17 +71,17 @@ type Node struct {
 	EntryCommands  int      `yaml:"entry_commands,omitempty"`
 	MessageBytes   int      `yaml:"message_bytes,omitempty"`
 	Inflight       int      `yaml:"inflight,omitempty"`
-	// of unacknowledged messages; raised to at least MessageBytes
+	// InflightBytes limits unacknowledged messages. It is raised to at least MessageBytes.
 	InflightBytes   int `yaml:"inflight_bytes,omitempty"`
 	ApplyBytes      int `yaml:"apply_bytes,omitempty"`
 	AppendsInflight int `yaml:"appends_inflight,omitempty"`
-	// the limit on unanswered proposals, and separately on reads
+	// Pending is the limit on unanswered proposals, and separately on reads.
 	Pending int `yaml:"pending,omitempty"`
-	// of a leader's uncommitted entries
+	// Uncommitted limits the bytes of a leader's uncommitted entries.
 	Uncommitted    int `yaml:"uncommitted_bytes,omitempty"`
 	ReadRetryTicks int `yaml:"read_retry_ticks,omitempty"`
 	MaintainSteps  int `yaml:"maintain_steps,omitempty"`
-	// the data size above which puts are refused
+	// DataBytes is the data size above which puts are refused.
 	DataBytes       int `yaml:"data_bytes,omitempty"`
 	SnapshotEntries int `yaml:"snapshot_entries"`
 	SnapshotBytes   int `yaml:"snapshot_bytes,omitempty"`
@@ -89,13 +89,13 @@ type Node struct {
 	SegmentBytes    int `yaml:"segment_bytes"`
 	SessionsMax     int `yaml:"sessions_max,omitempty"`
 	SessionWindow   int `yaml:"session_window,omitempty"` // 0 means 64
-	// of all unanswered writes; 0 means no limit
+	// RequestBytes limits the bytes of all unanswered writes; 0 means no limit.
 	RequestBytes int  `yaml:"request_bytes,omitempty"`
 	LeaseReads   bool `yaml:"lease_reads,omitempty"`
 	HistoryBytes int  `yaml:"history_bytes,omitempty"` // the size limit of the MVCC history
-	// how long old revisions stay readable
+	// HistoryTime is how long old revisions stay readable.
 	HistoryTime Duration `yaml:"history_time,omitempty"`
-	// how many request keys are remembered
+	// RequestKeys is how many request keys are remembered.
 	RequestKeys int `yaml:"request_keys,omitempty"`
 	// FoundingVersion is the version of the command format that the cluster upgrades to on its own.
 	// 0 means none, as in a cluster that an earlier release founded.
@@ -180,7 +180,7 @@ const (
 	Delete      Action = "delete"
 	DeleteSwap  Action = "delete-swap" // a delete under the same condition
 	List        Action = "list"        // reads all keys, with options that depend on Number
-	// writes the key and its companion under the same condition as Swap, and reads all keys
+	// Txn writes the key and its companion under the same condition as Swap, and reads all keys.
 	Txn       Action = "txn"
 	Clear     Action = "clear"   // deletes the key and its companion
 	Pages     Action = "pages"   // reads all keys in pages, each at the first page's revision
@@ -190,9 +190,9 @@ const (
 	AddMember Action = "add"     // adds Operation.Node as a learner
 	Promote   Action = "promote" // makes Operation.Node a voter
 	Remove    Action = "remove"  // removes Operation.Node
-	// transfers leadership to Operation.Node; 0 lets the leader choose
+	// Transfer transfers leadership to Operation.Node; 0 lets the leader choose.
 	Transfer Action = "transfer"
-	// an operator backs up Operation.Node; the client is not involved
+	// Backup makes an operator back up Operation.Node. The client is not involved.
 	Backup Action = "backup"
 )
 

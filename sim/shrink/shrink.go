@@ -225,7 +225,7 @@ func (s *shrinker) newCandidates(plans iter.Seq[*plan.Plan]) iter.Seq[candidate]
 func (s *shrinker) withOtherSeeds(p *plan.Plan) []*plan.Plan {
 	all := []*plan.Plan{p}
 	for seed := range s.seeds {
-		// small seeds are easy to read
+		// Small seeds are easy to read.
 		all = append(all, changed(p, func(p *plan.Plan) { p.Seed = uint64(seed + 1) }))
 	}
 	return all

@@ -41,7 +41,7 @@ func (s *shrinker) shortenTimes() {
 				all = append(all, changed(p, func(p *plan.Plan) { p.Safety = truncateToMillis(v) }))
 			}
 		case s.signature.Kind != "liveness":
-			// a liveness failure within too short a phase proves nothing
+			// A liveness failure within too short a phase proves nothing.
 			for _, v := range smallerValues(int64(p.Liveness), int64(livenessMin)) {
 				all = append(all, changed(p, func(p *plan.Plan) { p.Liveness = truncateToMillis(v) }))
 			}

@@ -18,7 +18,7 @@ type Collector struct {
 	next      int
 	seen      uint64
 	eventsMax int // 0 means EventsMax
-	// evicted events that are still in effect
+	// carried holds evicted events that are still in effect.
 	carried map[stateKey]sequencedEvent
 }
 

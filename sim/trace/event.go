@@ -13,7 +13,7 @@ type Kind uint8
 const (
 	Send    Kind = iota + 1 // a message leaves Node for Peer [What: its raft type]
 	Receive                 // a message from Peer reaches Node [What]
-	// a message from Node to Peer is dropped [What, Text: the reason, if dropped on arrival]
+	// Lose: a message from Node to Peer is dropped [What, Text: the reason, if dropped on arrival].
 	Lose
 	Invoke  // Client starts a call [What: the action, Text: the key]
 	Request // an attempt of a call reaches Node [Client]
@@ -29,11 +29,11 @@ const (
 	Raft     // the raft library logs a line [Text]
 	Snapshot // a snapshot is saved, sent or received [Node, Peer, What: which]
 	Disk     // an operation of Node's disk [What: which, Text: the file]
-	// a fault begins [Node: its victim, if any, What: its kind, Text: its duration]
+	// Fault: a fault begins [Node: its victim, if any, What: its kind, Text: its duration].
 	Fault
 	Heal  // a fault ends [Node: its victim, if any, What: its kind]
 	Probe // a probe is reached [Node, What: its name]
-	// a watcher, lock client or etcd client acts or gets a response [Node, What: which]
+	// Watch: a watcher, lock client or etcd client acts or gets a response [Node, What: which].
 	Watch
 	Fail // a check fails [What: the check, Text: the message]
 )

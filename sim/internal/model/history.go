@@ -7,7 +7,7 @@ import (
 // historySegment is a run of revisions in the MVCC history. Automatic compaction drops entire
 // segments.
 type historySegment struct {
-	// its last revision, and its size
+	// revision is the segment's last revision, and bytes its size.
 	revision, bytes uint64
 	first, last     uint64 // the log time of its first and last batch
 }

@@ -14,10 +14,10 @@ type Store struct {
 	Summaries []Summary // by log index
 	Keys      map[string]*KeyHistory
 	KeyNames  []string // all keys ever written, in the order of their first use
-	// least recently used first
+	// sessions is ordered by use, the least recently used first.
 	sessions []*session
 	opened   uint64 // the number of sessions opened so far
-	// the number of sessions evicted so far
+	// Evicted is the number of sessions evicted so far.
 	Evicted int
 	// WrittenAt holds the log index at which each value was written. Clients write each value once,
 	// so a second write means that a command was applied twice.
@@ -61,7 +61,7 @@ type Change struct {
 // Init resets the store, and preallocates for about that many commands.
 func (st *Store) Init(o kv.Options, commands int) {
 	*st = Store{options: o.WithDefaults(), Keys: map[string]*KeyHistory{}, WrittenAt: make(map[string]uint64, commands), records: make(map[commandID]*CommandRecord, commands)}
-	// the log is empty up to and including the founding index
+	// The log is empty up to and including the founding index.
 	st.Summaries = make([]Summary, 2, 512)
 }
 
@@ -85,7 +85,7 @@ func (st *Store) Apply(b *kv.Batch) (wrong string) {
 		case broken != "":
 			wrong = broken
 		case len(f.results)+f.refused > f.Proposed && c.Kind != kv.Upgrade && b.ID.Node != 0:
-			// nodes propose upgrades on their own
+			// Nodes propose upgrades on their own.
 			wrong = fmt.Sprintf("n%d was given %s %s %d times, refused it %d times, and it is in the log %d times", f.id.node, describeKind(c.Kind), c.Key, f.Proposed, f.refused, len(f.results))
 		}
 	}
