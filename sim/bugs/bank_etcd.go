@@ -8,7 +8,7 @@ func etcdBugs() []Bug {
 			Title: "a write whose outcome is unknown gets an error after which etcd's clients may send it again",
 			Edits: []Edit{{"cluster/etcd/errors.go", `func Error(err error) error {
 `, `func Error(err error) error {
-	if reasonOf(err) == "OUTCOME_UNKNOWN" {
+	if reasonOf(err) == outcome.ReasonOutcomeUnknown {
 		return rpctypes.ErrGRPCNoLeader
 	}
 `}},

@@ -88,7 +88,7 @@ func (m *Machine) ExpireSession() {
 			Name:  "refusal-after-unknown",
 			Title: "a client reports a write as refused when its last attempt was, though an earlier one may have had an effect",
 			Edits: []Edit{{"cluster/client/policy/answer.go", `		op.markRefused(a.Reason)
-`, `		op.isUnknown = false
+`, `		op.unknown = false
 		op.markRefused(a.Reason)
 `}},
 		},
