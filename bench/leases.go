@@ -81,8 +81,8 @@ func (s *Subject) Leases(ctx context.Context, m Model, leases int, ttl time.Dura
 	}
 	l.Lost = lost()
 	release()
-	for _, one := range l.Alone {
-		l.Rate += one / float64(2*len(l.Alone))
+	for _, rate := range l.Alone {
+		l.Rate += rate / float64(2*len(l.Alone))
 	}
 	ending := m
 	ending.For, ending.Warmup = ttl+expiryGrace, 0

@@ -33,9 +33,9 @@ func (s *Subject) Memories(ctx context.Context, m Model, times int, progress fun
 	var failed error
 	look.Go(func() {
 		for i := 1; i <= times && failed == nil && wait.For(looking, time.Until(began.Add(m.For*time.Duration(i)/time.Duration(times)))); i++ {
-			var one Memory
-			if one, failed = s.sampleMemory(time.Since(began)); failed == nil {
-				all = append(all, one)
+			var sample Memory
+			if sample, failed = s.sampleMemory(time.Since(began)); failed == nil {
+				all = append(all, sample)
 			}
 		}
 	})

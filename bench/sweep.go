@@ -53,12 +53,12 @@ func Sweep(ctx context.Context, s *Subject, m Model, from float64, l Level, prog
 		if err != nil {
 			return Missed, err
 		}
-		one := Step{rate, r, l.Judge(r)}
-		f.Steps = append(f.Steps, one)
+		step := Step{rate, r, l.Judge(r)}
+		f.Steps = append(f.Steps, step)
 		if report != nil {
-			report(one)
+			report(step)
 		}
-		return one.Standard, nil
+		return step.Standard, nil
 	}
 	f.Rate, f.AtLeast, err = searchMaxRate(from, func(rate float64) (Standard, error) {
 		if got, err := try(rate); err != nil || got == Held {

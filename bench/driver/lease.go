@@ -56,8 +56,8 @@ func (l lockstepClient) Hold(ctx context.Context, ttl time.Duration, keys [][]by
 		return err
 	})
 	return func() (n int) {
-		for _, one := range leases {
-			if one.Err() != nil {
+		for _, lease := range leases {
+			if lease.Err() != nil {
 				n++
 			}
 		}
@@ -141,9 +141,9 @@ func (k *etcdLeaseRenewer) takeDue(now time.Time) (due []int64) {
 	k.mu.Lock()
 	defer k.mu.Unlock()
 	for len(k.queue) > 0 && !k.queue[0].due.After(now) {
-		one := k.queue[0]
-		due = append(due, one.id)
-		k.queue = append(k.queue[1:], etcdLease{one.id, now.Add(k.interval)})
+		lease := k.queue[0]
+		due = append(due, lease.id)
+		k.queue = append(k.queue[1:], etcdLease{lease.id, now.Add(k.interval)})
 	}
 	return due
 }

@@ -70,8 +70,8 @@ func (l lockstepClient) Do(ctx context.Context, o *workload.Operation) (a load.A
 		}
 		return store.Answered(a, err)
 	case workload.DeleteRange:
-		one := &kvpb.TxnOperation{Operation: &kvpb.TxnOperation_Delete{Delete: &kvpb.TxnDelete{Key: o.Key, RangeEnd: o.End}}}
-		r, err := l.Transact(ctx, &kvpb.Transaction{Success: []*kvpb.TxnOperation{one}})
+		del := &kvpb.TxnOperation{Operation: &kvpb.TxnOperation_Delete{Delete: &kvpb.TxnDelete{Key: o.Key, RangeEnd: o.End}}}
+		r, err := l.Transact(ctx, &kvpb.Transaction{Success: []*kvpb.TxnOperation{del}})
 		a.Revision = r.GetRevision()
 		return store.Answered(a, err)
 	}

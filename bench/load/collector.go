@@ -82,34 +82,34 @@ func (s *shard) second(at time.Duration) *Second {
 }
 
 // record adds a sample to a shard.
-func (c *collector) record(s *shard, one *sample) {
+func (c *collector) record(s *shard, op *sample) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	now := s.second(one.ended)
-	if one.outcome == history.Done {
+	now := s.second(op.ended)
+	if op.outcome == history.Done {
 		now.Done++
 		if now.Latencies.histogram == nil {
 			now.Latencies = newLatencies(perSecondDigits)
 		}
-		now.Latencies.Add(one.ended - one.due)
-		if one.ended >= c.warmup && one.ended < c.length {
+		now.Latencies.Add(op.ended - op.due)
+		if op.ended >= c.warmup && op.ended < c.length {
 			s.doneInWindow++
 		}
 	} else {
 		now.Failed++
 	}
-	if !one.measured {
+	if !op.measured {
 		return
 	}
-	if one.outcome != history.Done {
-		s.recordError(one.err)
+	if op.outcome != history.Done {
+		s.recordError(op.err)
 	}
-	s.latency[one.kind][one.outcome].Add(one.ended - one.due)
-	s.serviceTime[one.kind][one.outcome].Add(one.ended - one.sent)
-	if one.first {
-		s.lag.Add(one.sent - one.due)
+	s.latency[op.kind][op.outcome].Add(op.ended - op.due)
+	s.serviceTime[op.kind][op.outcome].Add(op.ended - op.sent)
+	if op.first {
+		s.lag.Add(op.sent - op.due)
 	}
-	if one.absent {
+	if op.absent {
 		s.absent++
 	}
 }

@@ -74,8 +74,8 @@ func (s *Schedule) Length() time.Duration { return LengthOf(s.stages) }
 // LengthOf returns the total duration of the stages.
 func LengthOf(stages []Stage) time.Duration {
 	sum := time.Duration(0)
-	for _, one := range stages {
-		sum += one.For
+	for _, stage := range stages {
+		sum += stage.For
 	}
 	return sum
 }

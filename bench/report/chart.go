@@ -148,8 +148,8 @@ func latencyChart(all []bench.Summary) template.HTML {
 func rateChart(all []bench.Summary) template.HTML {
 	var p plot
 	highest, seconds := 1, allMeasuredSeconds(all...)
-	for _, one := range seconds {
-		highest = max(highest, one.Done)
+	for _, second := range seconds {
+		highest = max(highest, second.Done)
 	}
 	if len(seconds) == 0 {
 		return p.emptyChart("operations a second over time", tooShort)
@@ -158,7 +158,7 @@ func rateChart(all []bench.Summary) template.HTML {
 	for i := range 5 {
 		p.horizontalGridLine(float64(i)/4, human.Thousands(int(top*float64(i)/4)))
 	}
-	p.drawTimeSeries(all, func(one *load.Second) float64 { return float64(one.Done) / top })
+	p.drawTimeSeries(all, func(second *load.Second) float64 { return float64(second.Done) / top })
 	return p.svg("operations a second over time")
 }
 
@@ -166,9 +166,9 @@ func rateChart(all []bench.Summary) template.HTML {
 func tailChart(all []bench.Summary) template.HTML {
 	var p plot
 	var times []time.Duration
-	for _, one := range allMeasuredSeconds(all...) {
-		if one.Done > 0 {
-			times = append(times, one.Latencies.Quantile(.99))
+	for _, second := range allMeasuredSeconds(all...) {
+		if second.Done > 0 {
+			times = append(times, second.Latencies.Quantile(.99))
 		}
 	}
 	axis, ok := newLogAxis(times)
@@ -176,11 +176,11 @@ func tailChart(all []bench.Summary) template.HTML {
 		return p.emptyChart("p99 of each second", tooShort)
 	}
 	p.drawLogAxis(axis)
-	p.drawTimeSeries(all, func(one *load.Second) float64 {
-		if one.Done == 0 {
+	p.drawTimeSeries(all, func(second *load.Second) float64 {
+		if second.Done == 0 {
 			return math.NaN()
 		}
-		return axis.position(one.Latencies.Quantile(.99))
+		return axis.position(second.Latencies.Quantile(.99))
 	})
 	return p.svg("p99 of each second")
 }

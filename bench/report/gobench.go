@@ -31,11 +31,11 @@ func (r *Report) GoBench(w io.Writer) error {
 		figures = append(figures, row.Figure)
 	}
 	for _, s := range r.Standings {
-		for _, one := range s.Runs {
-			all, _ := one.Of(0)
-			fmt.Fprintf(&b, "BenchmarkStore/workload=%s/model=%s/store=%s %d %d ns/op", r.Workload.Options().Mix, benchmarkNamePart(r.Model), benchmarkNamePart(s.Name), max(1, one.Count(history.Done)), all.Mean())
+		for _, run := range s.Runs {
+			all, _ := run.Of(0)
+			fmt.Fprintf(&b, "BenchmarkStore/workload=%s/model=%s/store=%s %d %d ns/op", r.Workload.Options().Mix, benchmarkNamePart(r.Model), benchmarkNamePart(s.Name), max(1, run.Count(history.Done)), all.Mean())
 			for _, f := range figures {
-				if v, ok := f.Of(one); ok {
+				if v, ok := f.Of(run); ok {
 					fmt.Fprintf(&b, " %s %s", strconv.FormatFloat(v, 'f', -1, 64), f.Unit)
 				}
 			}

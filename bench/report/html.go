@@ -67,8 +67,8 @@ func (r *Report) HTML(w io.Writer) error {
 	for i, s := range r.Standings {
 		v.Subjects = append(v.Subjects, legend{s.Name, i % colours})
 	}
-	for _, one := range r.rows() {
-		v.Rows = append(v.Rows, rowOf(one))
+	for _, figure := range r.rows() {
+		v.Rows = append(v.Rows, rowOf(figure))
 	}
 	return pages.Write(w, v)
 }
@@ -91,9 +91,9 @@ func (r *Report) lines() (all []line) {
 	if !r.isSingle() {
 		return nil
 	}
-	for _, one := range Lines(r.Standings[0].Runs[0], &r.Model) {
-		l := latenciesOf(one.Latencies)
-		all = append(all, line{one.Name, one.Outcome, human.Thousands(one.Latencies.Count()), human.Thousands(int(one.Rate)), human.Span(l.P50), human.Span(l.P90), human.Span(l.P99),
+	for _, part := range Lines(r.Standings[0].Runs[0], &r.Model) {
+		l := latenciesOf(part.Latencies)
+		all = append(all, line{part.Name, part.Outcome, human.Thousands(part.Latencies.Count()), human.Thousands(int(part.Rate)), human.Span(l.P50), human.Span(l.P90), human.Span(l.P99),
 			human.Span(l.P999), human.Span(l.Max)})
 	}
 	return all

@@ -180,9 +180,9 @@ type jsonSecond struct {
 // JSON writes the report as one JSON object on one line.
 func (r *Report) JSON(w io.Writer) error {
 	s := jsonReport{Command: r.Command, Partial: r.Cut, Began: r.Began, Machine: r.Machine, Workload: r.Load(), parameters: r.parameters(), Model: Arrival(r.Model), Checked: r.Histories, Table: map[string][]jsonCell{}}
-	for _, one := range r.Standings {
-		all := jsonSubject{Name: one.Name}
-		for _, r := range one.Runs {
+	for _, entry := range r.Standings {
+		all := jsonSubject{Name: entry.Name}
+		for _, r := range entry.Runs {
 			all.Runs = append(all.Runs, runOf(r))
 		}
 		s.Subjects = append(s.Subjects, all)
@@ -192,33 +192,33 @@ func (r *Report) JSON(w io.Writer) error {
 			s.Table[row.Figure.Unit] = append(s.Table[row.Figure.Unit], jsonCell{r.Standings[i].Name, append([]float64{}, c.Values...), c.Median, c.Spread, c.Ratio, c.P})
 		}
 	}
-	for _, one := range r.Steps {
-		s.Sweep = append(s.Sweep, jsonStep{one.Rate, one.Standard == bench.Held, one.Why, latenciesOf(one.Latencies)})
+	for _, entry := range r.Steps {
+		s.Sweep = append(s.Sweep, jsonStep{entry.Rate, entry.Standard == bench.Held, entry.Why, latenciesOf(entry.Latencies)})
 	}
 	return json.NewEncoder(w).Encode(s)
 }
 
 func runOf(r *bench.Result) jsonRun {
-	one := jsonRun{Began: r.Began, Seconds: r.Length.Seconds(), Rate: r.Rate(), Dropped: r.Dropped, Absent: r.Absent, LagP99: r.Lag.Quantile(.99), LagMax: r.Lag.Max(),
+	out := jsonRun{Began: r.Began, Seconds: r.Length.Seconds(), Rate: r.Rate(), Dropped: r.Dropped, Absent: r.Absent, LagP99: r.Lag.Quantile(.99), LagMax: r.Lag.Max(),
 		Overloaded: r.Overloaded(), Errors: r.Errors, Operations: []jsonOperations{}, Leaders: []jsonLeaderChange{}, Outage: r.Outage, Series: []jsonSecond{}}
 	for _, o := range r.Operations {
-		one.Operations = append(one.Operations, jsonOperations{bench.KindNames[o.Kind], OutcomeNames[o.Outcome], o.Latencies.Count(), latenciesOf(o.Latencies), latenciesOf(o.Sent)})
+		out.Operations = append(out.Operations, jsonOperations{bench.KindNames[o.Kind], OutcomeNames[o.Outcome], o.Latencies.Count(), latenciesOf(o.Latencies), latenciesOf(o.Sent)})
 	}
 	for _, l := range r.Leaders {
-		one.Leaders = append(one.Leaders, jsonLeaderChange{l.At.Seconds(), l.Node})
+		out.Leaders = append(out.Leaders, jsonLeaderChange{l.At.Seconds(), l.Node})
 	}
 	for _, f := range r.Faults {
-		one.Faults = append(one.Faults, jsonFault{f.At.Seconds(), f.Node, f.What})
+		out.Faults = append(out.Faults, jsonFault{f.At.Seconds(), f.Node, f.What})
 	}
 	for _, s := range r.Seconds {
-		one.Series = append(one.Series, jsonSecond{s.Done, s.Failed, s.Dropped, s.Latencies.Quantile(.5), s.Latencies.Quantile(.99), nil})
+		out.Series = append(out.Series, jsonSecond{s.Done, s.Failed, s.Dropped, s.Latencies.Quantile(.5), s.Latencies.Quantile(.99), nil})
 	}
 	for _, m := range annotationsOf(r) {
-		if i := int(m.at / time.Second); i < len(one.Series) {
-			one.Series[i].Marks = append(one.Series[i].Marks, m.text)
+		if i := int(m.at / time.Second); i < len(out.Series) {
+			out.Series[i].Marks = append(out.Series[i].Marks, m.text)
 		}
 	}
-	return one
+	return out
 }
 
 func latenciesOf(l load.Latencies) jsonLatencies {

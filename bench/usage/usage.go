@@ -54,8 +54,8 @@ func OfGroups(leaders ...int) (Usage, error) {
 		if err != nil || !slices.Contains(leaders, s.group) || slices.Contains(leaders, s.pid) {
 			continue
 		}
-		if one, err := readProcess(s.pid, true); err == nil {
-			sum = sum.add(one)
+		if u, err := readProcess(s.pid, true); err == nil {
+			sum = sum.add(u)
 		}
 	}
 	return sum, err
@@ -63,11 +63,11 @@ func OfGroups(leaders ...int) (Usage, error) {
 
 func sumProcesses(pids []int, waited bool) (sum Usage, err error) {
 	for _, pid := range pids {
-		one, err := readProcess(pid, waited)
+		u, err := readProcess(pid, waited)
 		if err != nil {
 			return Usage{}, fmt.Errorf("what process %d takes is not known: %w", pid, err)
 		}
-		sum = sum.add(one)
+		sum = sum.add(u)
 	}
 	return sum, nil
 }

@@ -49,7 +49,7 @@ func Reads(kind history.Kind) bool { return kind == history.Get || kind == List 
 type Operation struct {
 	Kind  history.Kind // one of Kinds
 	Key   []byte       // the key, or the first key of a range
-	Value []byte       // of a Put
+	Value []byte       // the value of a Put
 	// End is the exclusive end of a range of Count keys.
 	End   []byte
 	Count int

@@ -25,7 +25,7 @@ type lease struct {
 	ttl    time.Duration
 	prefix string // of its two keys; empty if their put was not acknowledged
 
-	sent, acked time.Duration // of the last acknowledged keep-alive, or of the grant
+	sent, acked time.Duration // when the last acknowledged keep-alive or grant was sent and acked
 	keepAlives  int
 	unanswered  int // keep-alives of unknown outcome, which may take effect at any time
 

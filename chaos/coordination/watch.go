@@ -90,13 +90,13 @@ func (l *Load) randomWatch(r *round) *watch {
 
 func (w *watch) options() []client.WatchOption {
 	var options []client.WatchOption
-	for _, one := range []struct {
+	for _, candidate := range []struct {
 		asked  bool
 		option client.WatchOption
 	}{{w.since > 0, client.Since(w.since)}, {w.previous, client.WithPrevious()}, {w.noPuts, client.DeletesOnly()}, {w.noDeletes, client.PutsOnly()},
 		{w.node != "", client.Node(w.node)}} {
-		if one.asked {
-			options = append(options, one.option)
+		if candidate.asked {
+			options = append(options, candidate.option)
 		}
 	}
 	return options

@@ -27,7 +27,7 @@ type Addresses struct {
 	// Own is the HTTP address that the node advertises in redirects, if the harness did not
 	// configure the node. Empty means the same as HTTP.
 	Own string
-	// Etcd is for a store that serves etcd's API next to its own.
+	// Etcd is the address for etcd's API, if the store serves that in addition to its own.
 	Etcd string
 }
 

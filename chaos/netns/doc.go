@@ -20,12 +20,3 @@
 // process is in it. If the harness is killed, the kernel kills the nodes and removes everything.
 // The namespace in which the harness was started is never modified.
 package netns
-
-const (
-	// All nodes listen on the same ports.
-	etcdPort  = 7000
-	httpPort  = 7001
-	grpcPort  = 7002
-	peerPort  = 7003
-	adminPort = 7004 // exempt from faults, since the harness observes nodes through it
-)

@@ -15,6 +15,15 @@ import (
 	"github.com/lockstepdb/lockstep/internal/lib/process"
 )
 
+const (
+	// All nodes listen on the same ports.
+	etcdPort  = 7000
+	httpPort  = 7001
+	grpcPort  = 7002
+	peerPort  = 7003
+	adminPort = 7004 // exempt from faults, since the harness observes nodes through it
+)
+
 // Network consists of the nodes' namespaces and the router between them. It is safe for concurrent
 // use.
 type Network struct {

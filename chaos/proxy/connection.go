@@ -12,6 +12,15 @@ import (
 	"github.com/lockstepdb/lockstep/chaos/network"
 )
 
+const (
+	// chunkBytes is the size of a read, and chunksMax the capacity of a direction's queue. The
+	// reader blocks on a full queue, so a blocked direction applies backpressure to the sender.
+	chunkBytes = 16 << 10
+	chunksMax  = 32
+	// connectionsMax limits the open connections of one proxy. Further ones are reset.
+	connectionsMax = 4096
+)
+
 // connection is a proxied TCP connection: client is the accepted socket, and server the socket to
 // the proxy's target. up is the gate from client to server, and down the gate back.
 type connection struct {
@@ -51,18 +60,18 @@ func (c *connection) run(target string) {
 // connection must be reset. One that was opened during HalfOpen is reset when that fault heals, so
 // its client must reconnect.
 func (c *connection) awaitAdmission() bool {
-	nowhere := false
+	wasHalfOpen := false
 	for {
 		up, upChanged := c.up.current()
 		down, downChanged := c.down.current()
 		both := network.Either(up, down)
 		switch {
-		case both.Refuse, nowhere && !both.HalfOpen:
+		case both.Refuse, wasHalfOpen && !both.HalfOpen:
 			return false
 		case !both.HalfOpen && !both.Cut && !both.Hold:
 			return true
 		}
-		nowhere = both.HalfOpen
+		wasHalfOpen = both.HalfOpen
 		select {
 		case <-upChanged:
 		case <-downChanged:
@@ -146,8 +155,8 @@ func (c *connection) forward(from, to *net.TCPConn, g *gate) {
 	queue := make(chan chunk, chunksMax)
 	var reading sync.WaitGroup
 	reading.Go(func() { c.read(from, g, queue) })
-	for one := range queue {
-		if !c.deliver(one, to, g) {
+	for next := range queue {
+		if !c.deliver(next, to, g) {
 			break
 		}
 	}
@@ -180,9 +189,9 @@ func (c *connection) read(from *net.TCPConn, g *gate, queue chan<- chunk) {
 	}
 }
 
-func (c *connection) enqueue(queue chan<- chunk, one chunk) bool {
+func (c *connection) enqueue(queue chan<- chunk, next chunk) bool {
 	select {
-	case queue <- one:
+	case queue <- next:
 		return true
 	case <-c.done:
 		return false
@@ -191,25 +200,25 @@ func (c *connection) enqueue(queue chan<- chunk, one chunk) bool {
 
 // deliver writes a chunk once it is due and the gate is open. It returns false if the direction has
 // finished.
-func (c *connection) deliver(one chunk, to *net.TCPConn, g *gate) bool {
-	if !c.sleep(time.Until(one.due)) || !c.awaitOpenGate(g) {
+func (c *connection) deliver(next chunk, to *net.TCPConn, g *gate) bool {
+	if !c.sleep(time.Until(next.due)) || !c.awaitOpenGate(g) {
 		return false
 	}
-	if one.end != nil {
+	if next.end != nil {
 		if c.isHalfOpen(g) {
 			<-c.done // do not notify the other side until the fault heals
 			return false
 		}
-		if !errors.Is(one.end, io.EOF) || to.CloseWrite() != nil {
+		if !errors.Is(next.end, io.EOF) || to.CloseWrite() != nil {
 			c.reset()
 		}
 		return false
 	}
 	now, _ := g.current()
-	if now.BytesPerSecond > 0 && !c.sleep(time.Duration(len(one.bytes))*time.Second/time.Duration(now.BytesPerSecond)) {
+	if now.BytesPerSecond > 0 && !c.sleep(time.Duration(len(next.bytes))*time.Second/time.Duration(now.BytesPerSecond)) {
 		return false
 	}
-	if _, err := to.Write(one.bytes); err != nil {
+	if _, err := to.Write(next.bytes); err != nil {
 		if c.isHalfOpen(g) {
 			<-c.done
 			return false

@@ -9,12 +9,3 @@
 // with identical addresses. So the proxy finds out which node is connecting through an Identify
 // function, such as one based on Owner.
 package proxy
-
-const (
-	// chunkBytes is the size of a read, and chunksMax the capacity of a direction's queue. The
-	// reader blocks on a full queue, so a blocked direction applies backpressure to the sender.
-	chunkBytes = 16 << 10
-	chunksMax  = 32
-	// connectionsMax limits the open connections of one proxy. Further ones are reset.
-	connectionsMax = 4096
-)

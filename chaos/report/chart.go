@@ -80,8 +80,8 @@ func downsample(all []workload.Bucket) (few []workload.Bucket, step time.Duratio
 	per := max(1, (len(all)+pointsMax-1)/pointsMax)
 	for chunk := range slices.Chunk(all, per) {
 		var b workload.Bucket
-		for _, one := range chunk {
-			b.Merge(&one)
+		for _, bucket := range chunk {
+			b.Merge(&bucket)
 		}
 		few = append(few, b)
 	}

@@ -155,9 +155,9 @@ func nodesOf(r *run.Result) []nodeRow {
 			n.Log = fmt.Sprintf("node-%d.log", slot)
 		}
 		var u run.Usage
-		for _, one := range r.Usage {
-			if one.Slot == slot {
-				u = one
+		for _, usage := range r.Usage {
+			if usage.Slot == slot {
+				u = usage
 			}
 		}
 		for _, name := range []string{"go_goroutines", "process_open_fds"} {

@@ -11,12 +11,73 @@ import (
 
 	"github.com/lockstepdb/lockstep/chaos/cluster"
 	"github.com/lockstepdb/lockstep/chaos/coordination"
+	"github.com/lockstepdb/lockstep/chaos/driver"
 	"github.com/lockstepdb/lockstep/chaos/faults"
 	"github.com/lockstepdb/lockstep/chaos/workload"
 	"github.com/lockstepdb/lockstep/internal/lib/wait"
 	"github.com/lockstepdb/lockstep/linearizability"
 	"github.com/lockstepdb/lockstep/linearizability/history"
 )
+
+const (
+	// formTimeout bounds the time until a new cluster serves.
+	formTimeout = 60 * time.Second
+	// healTimeout bounds the recovery after each fault, and the recovery of all nodes at the end.
+	healTimeout = 30 * time.Second
+	// settleTime is how long the workload continues after the last fault.
+	settleTime = 2 * time.Second
+	// verifyTimeout bounds the final reads.
+	verifyTimeout = 60 * time.Second
+	// restartPause is how long a node stays down after an unexpected exit.
+	restartPause = time.Second
+	// pollInterval is the time between checks for recovery.
+	pollInterval = 20 * time.Millisecond
+	// sampleInterval is the time between scrapes of the nodes' metrics, and leaderPollInterval that
+	// between queries for the leader.
+	sampleInterval     = time.Second
+	leaderPollInterval = 200 * time.Millisecond
+	// failuresMax limits the reported failures, because a node that cannot start exits repeatedly.
+	failuresMax = 100
+	// idleTime is how long the cluster is idle before its file descriptors and goroutines are
+	// counted.
+	idleTime = time.Second
+)
+
+// Options configures Run.
+type Options struct {
+	Driver driver.Driver
+	Plan   *faults.Plan
+	// Dir is the run's output directory, which Run creates.
+	Dir string
+	// Command is the command line that reproduces the run. It is recorded in the history.
+	Command string
+	// Clients, Rate, Hot and Spread are as in workload.Options.
+	Clients, Rate, Hot, Spread int
+	// Coordination adds the workload of watches, leases and locks, if the driver claims them.
+	Coordination bool
+	// Links connect the nodes, as in cluster.Options.
+	Links cluster.Links
+	// Memory, FullAt and Reserve are as in cluster.Options and faults.Options.
+	Memory, FullAt, Reserve int64
+	// Targets and Containers describe a cluster that is already running, as in cluster.Options.
+	Targets, Containers []string
+	// Progress is called a few times per second, never concurrently. It may be nil.
+	Progress func(Progress)
+}
+
+// Progress is the state of a run in progress.
+type Progress struct {
+	Phase     string
+	After     time.Duration // time since the start of the plan
+	Of        time.Duration
+	Counts    workload.Counts // of the last second
+	Median    time.Duration   // latency in the last second
+	Total     int
+	Faults    int
+	Active    []string
+	Leader    int
+	LastWrite time.Duration // time since the last acknowledged write
+}
 
 // HistoryName is the name of the history file in a run's directory.
 const HistoryName = "history.jsonl"

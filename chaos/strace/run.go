@@ -4,7 +4,10 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"os"
+	"os/exec"
 	"path/filepath"
+	"strings"
 	"time"
 
 	"github.com/lockstepdb/lockstep/chaos/cluster"
@@ -12,6 +15,21 @@ import (
 	"github.com/lockstepdb/lockstep/chaos/driver/native"
 	"github.com/lockstepdb/lockstep/linearizability/history"
 )
+
+// ErrUnavailable means that strace cannot be used on this machine. The error that wraps it explains
+// the remedy.
+var ErrUnavailable = errors.New("system calls can't be traced")
+
+// Available returns nil if strace is installed and permitted to trace.
+func Available() error {
+	if _, err := exec.LookPath("strace"); err != nil {
+		return fmt.Errorf("%w: install strace (it exists for Linux only)", ErrUnavailable)
+	}
+	if out, err := exec.Command("strace", "-D", "-f", "-o", os.DevNull, "true").CombinedOutput(); err != nil {
+		return fmt.Errorf("%w: allow ptrace (%s)", ErrUnavailable, strings.TrimSpace(string(out)))
+	}
+	return nil
+}
 
 const (
 	nodes = 3

@@ -7,17 +7,3 @@
 // history is streamed to a linearizability.Recorder. Only the names of the keys and a Timeline of
 // counts and latencies stay in memory.
 package workload
-
-import "time"
-
-const (
-	// operationTimeout is how long a client waits for the result of an operation.
-	operationTimeout = 3 * time.Second
-	// workersPerConnection is the number of workers that share one driver.Client.
-	workersPerConnection = 4
-	// seenMax limits the number of keys whose revision a worker remembers for conditional writes.
-	seenMax = 256
-	// verifyWorkers is the concurrency of the final reads, and verifyTimeout bounds each attempt.
-	verifyWorkers = 16
-	verifyTimeout = 5 * time.Second
-)

@@ -15,6 +15,18 @@ import (
 	"github.com/lockstepdb/lockstep/linearizability/history"
 )
 
+const (
+	// operationTimeout is how long a client waits for the result of an operation.
+	operationTimeout = 3 * time.Second
+	// workersPerConnection is the number of workers that share one driver.Client.
+	workersPerConnection = 4
+	// seenMax limits the number of keys whose revision a worker remembers for conditional writes.
+	seenMax = 256
+	// verifyWorkers is the concurrency of the final reads, and verifyTimeout bounds each attempt.
+	verifyWorkers = 16
+	verifyTimeout = 5 * time.Second
+)
+
 // Options configures Start.
 type Options struct {
 	Driver    driver.Driver

@@ -18,7 +18,7 @@ const (
 	// latencyGrowth times the previous one.
 	latencyMin    = 50 * time.Microsecond
 	latencyGrowth = 1.25
-	latencyCount  = 64 // up to a minute
+	latencyCount  = 64 // enough bins for a minute
 	// gapMin is the shortest Gap that is recorded.
 	gapMin = 250 * time.Millisecond
 	// gapsMax limits the number of recorded gaps. The longest gap is always kept.
@@ -231,7 +231,7 @@ type Summary struct {
 	Buckets []Bucket
 	ByKind  map[string]Counts
 	ByWay   map[string]Counts
-	Gaps    []Gap // of at least 250 ms
+	Gaps    []Gap // those of at least 250 ms
 	Longest Gap
 	Total   Bucket
 }

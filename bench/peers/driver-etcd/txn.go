@@ -29,14 +29,14 @@ func opsOf(steps []step, stale bool) []clientv3.Op {
 	var ops []clientv3.Op
 	for _, s := range steps {
 		var options []clientv3.OpOption
-		for _, one := range []struct {
+		for _, candidate := range []struct {
 			asked  bool
 			option clientv3.OpOption
 		}{{s.End != "", clientv3.WithRange(s.End)}, {s.Limit > 0, clientv3.WithLimit(s.Limit)}, {s.Revision > 0, clientv3.WithRev(s.Revision)},
 			{s.Reverse, clientv3.WithSort(clientv3.SortByKey, clientv3.SortDescend)}, {s.Previous, clientv3.WithPrevKV()},
 			{s.KeysOnly, clientv3.WithKeysOnly()}, {s.CountOnly, clientv3.WithCountOnly()}, {stale, clientv3.WithSerializable()}} {
-			if one.asked {
-				options = append(options, one.option)
+			if candidate.asked {
+				options = append(options, candidate.option)
 			}
 		}
 		if s.Kind == "put" {
@@ -70,11 +70,11 @@ func (s *store) transact(ctx context.Context, q *request) (map[string]any, error
 		return nil, err
 	}
 	results := []any{}
-	for _, one := range r.Responses {
+	for _, response := range r.Responses {
 		result := map[string]any{}
-		if read := one.GetResponseRange(); read != nil {
+		if read := response.GetResponseRange(); read != nil {
 			result = rangeResult(read)
-		} else if previous := one.GetResponsePut().GetPrevKv(); previous != nil {
+		} else if previous := response.GetResponsePut().GetPrevKv(); previous != nil {
 			result["pairs"] = pairs(previous)
 		}
 		results = append(results, result)

@@ -96,7 +96,7 @@ func (w *watchStream) receive() error {
 	default:
 		last := r.Events[len(r.Events)-1].Kv.ModRevision
 		w.advance(id, r.Events[0].Kv.ModRevision, last)
-		if one := w.open[id]; revision < last || fragmented && one != nil && !one.request.Fragment {
+		if open := w.open[id]; revision < last || fragmented && open != nil && !open.request.Fragment {
 			w.record(id, "events up to %d with header %d, fragments %t", last, revision, fragmented)
 		}
 		for _, e := range r.Events {
@@ -113,14 +113,14 @@ func (w *watchStream) record(id int64, format string, args ...any) {
 // advance checks that a response of Lockstep neither splits a revision nor moves its watch
 // backwards. A violation is recorded as an event, and so shows as a difference from etcd.
 func (w *watchStream) advance(id, first, last int64) {
-	switch one := w.open[id]; {
+	switch open := w.open[id]; {
 	case !w.lockstep:
-	case one == nil:
+	case open == nil:
 		w.record(id, "a response for a watch that is not open")
-	case first <= one.resumeAfter:
-		w.record(id, "a response that continues at %d, after one up to %d", first, one.resumeAfter)
+	case first <= open.resumeAfter:
+		w.record(id, "a response that continues at %d, after one up to %d", first, open.resumeAfter)
 	default:
-		one.resumeAfter = last
+		open.resumeAfter = last
 	}
 }
 

@@ -200,7 +200,7 @@ func (h *httpClient) dropSession(s *session) {
 // openSession opens a session. All attempts use the same nonce, so that the store opens only one.
 func (h *httpClient) openSession(ctx context.Context) error {
 	var nonce [16]byte
-	_, _ = rand.Read(nonce[:]) // never fails
+	_, _ = rand.Read(nonce[:]) // crypto/rand never returns an error
 	for i := int(h.next.Add(1)); ; i++ {
 		s, err := h.tryOpenSession(ctx, h.all[i%len(h.all)].HTTP, hex.EncodeToString(nonce[:]))
 		if err == nil {

@@ -72,13 +72,13 @@ func (g *grpcClient) Transact(ctx context.Context, o history.Operation, at int) 
 	}
 	s := &t.Then[0]
 	options := []client.RangeOption{client.From([]byte(s.Key)), client.To([]byte(s.End)), client.Limit(int(s.Limit))}
-	for _, one := range []struct {
+	for _, entry := range []struct {
 		asked  bool
 		option client.RangeOption
 	}{{s.Reverse, client.Reverse()}, {s.KeysOnly, client.KeysOnly()}, {s.CountOnly, client.CountOnly()},
 		{s.Revision > 0, client.AtRevision(uint64(s.Revision))}} {
-		if one.asked {
-			options = append(options, one.option)
+		if entry.asked {
+			options = append(options, entry.option)
 		}
 	}
 	if o.Stale {
@@ -97,9 +97,9 @@ func (g *grpcClient) Transact(ctx context.Context, o history.Operation, at int) 
 		return history.Operation{Outcome: store.Answered(store.Answer{}, err).Outcome}, err
 	}
 	r := history.StepResult{Count: int64(page.Count), More: page.More}
-	for _, one := range page.Items {
-		r.Pairs = append(r.Pairs, history.Pair{Key: string(one.Key), Value: string(one.Value), Revision: int64(one.ModRevision),
-			Creation: int64(one.CreateRevision), Version: int64(one.Version)})
+	for _, entry := range page.Items {
+		r.Pairs = append(r.Pairs, history.Pair{Key: string(entry.Key), Value: string(entry.Value), Revision: int64(entry.ModRevision),
+			Creation: int64(entry.CreateRevision), Version: int64(entry.Version)})
 	}
 	return history.Operation{Outcome: history.Done, Revision: page.Revision, Transaction: &history.Transaction{
 		Answered: true, Succeeded: true, Results: []history.StepResult{r}}}, nil

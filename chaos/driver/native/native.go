@@ -237,9 +237,9 @@ const (
 )
 
 func membershipOf(m *kvpb.MembersResponse, id uint64) membership {
-	for _, one := range m.GetMembers() {
-		if one.GetNode() == id {
-			if one.GetLearner() {
+	for _, member := range m.GetMembers() {
+		if member.GetNode() == id {
+			if member.GetLearner() {
 				return learner
 			}
 			return voter

@@ -31,11 +31,11 @@ func requestOf(compares []history.Compare, then, otherwise []history.Step) *kvpb
 		history.Less: kvpb.CompareRelation_COMPARE_RELATION_LESS, history.Greater: kvpb.CompareRelation_COMPARE_RELATION_GREATER}
 	t := &kvpb.Transaction{Success: operationsOf(then), Failure: operationsOf(otherwise)}
 	for _, c := range compares {
-		one := &kvpb.Compare{Key: []byte(c.Key), RangeEnd: []byte(c.End), Target: targets[c.Target], Relation: relations[c.Relation], Number: uint64(c.Number)}
+		compare := &kvpb.Compare{Key: []byte(c.Key), RangeEnd: []byte(c.End), Target: targets[c.Target], Relation: relations[c.Relation], Number: uint64(c.Number)}
 		if c.Target == history.KeyValue {
-			one.Value = []byte(c.Value)
+			compare.Value = []byte(c.Value)
 		}
-		t.Compares = append(t.Compares, one)
+		t.Compares = append(t.Compares, compare)
 	}
 	return t
 }
@@ -44,19 +44,19 @@ func operationsOf(steps []history.Step) []*kvpb.TxnOperation {
 	var all []*kvpb.TxnOperation
 	for _, s := range steps {
 		key, end := []byte(s.Key), []byte(s.End)
-		var one kvpb.TxnOperation
+		var op kvpb.TxnOperation
 		switch s.Kind {
 		case history.Put:
-			one.Operation = &kvpb.TxnOperation_Put{Put: &kvpb.TxnPut{Key: key, Value: []byte(s.Value), Previous: s.Previous}}
+			op.Operation = &kvpb.TxnOperation_Put{Put: &kvpb.TxnPut{Key: key, Value: []byte(s.Value), Previous: s.Previous}}
 		case history.Delete:
-			one.Operation = &kvpb.TxnOperation_Delete{Delete: &kvpb.TxnDelete{Key: key, RangeEnd: end, Previous: s.Previous}}
+			op.Operation = &kvpb.TxnOperation_Delete{Delete: &kvpb.TxnDelete{Key: key, RangeEnd: end, Previous: s.Previous}}
 		case history.Transact:
-			one.Operation = &kvpb.TxnOperation_Transaction{Transaction: requestOf(s.Nested.Compares, s.Nested.Then, s.Nested.Else)}
+			op.Operation = &kvpb.TxnOperation_Transaction{Transaction: requestOf(s.Nested.Compares, s.Nested.Then, s.Nested.Else)}
 		default:
-			one.Operation = &kvpb.TxnOperation_Range{Range: &kvpb.RangeRequest{Key: key, RangeEnd: end, Limit: uint64(s.Limit), Revision: uint64(s.Revision),
+			op.Operation = &kvpb.TxnOperation_Range{Range: &kvpb.RangeRequest{Key: key, RangeEnd: end, Limit: uint64(s.Limit), Revision: uint64(s.Revision),
 				Reverse: s.Reverse, KeysOnly: s.KeysOnly, CountOnly: s.CountOnly}}
 		}
-		all = append(all, &one)
+		all = append(all, &op)
 	}
 	return all
 }
@@ -64,34 +64,34 @@ func operationsOf(steps []history.Step) []*kvpb.TxnOperation {
 func resultsOf(results []*kvpb.TxnResult) []history.StepResult {
 	var all []history.StepResult
 	for _, r := range results {
-		var one history.StepResult
+		var result history.StepResult
 		switch r := r.Result.(type) {
 		case *kvpb.TxnResult_Put:
 			if p := r.Put.GetPrevious(); p != nil {
-				one.Pairs = pairsOf([]*kvpb.KeyValue{p})
+				result.Pairs = pairsOf([]*kvpb.KeyValue{p})
 			}
 		case *kvpb.TxnResult_Delete:
-			one.Deleted, one.Pairs = int64(r.Delete.GetDeleted()), pairsOf(r.Delete.GetPrevious())
+			result.Deleted, result.Pairs = int64(r.Delete.GetDeleted()), pairsOf(r.Delete.GetPrevious())
 		case *kvpb.TxnResult_Transaction:
-			one.Succeeded, one.Results = r.Transaction.GetSucceeded(), resultsOf(r.Transaction.GetResults())
+			result.Succeeded, result.Results = r.Transaction.GetSucceeded(), resultsOf(r.Transaction.GetResults())
 		case *kvpb.TxnResult_Range:
-			one = history.StepResult{Pairs: pairsOf(r.Range.GetItems()), Count: int64(r.Range.GetCount()), More: r.Range.GetMore()}
+			result = history.StepResult{Pairs: pairsOf(r.Range.GetItems()), Count: int64(r.Range.GetCount()), More: r.Range.GetMore()}
 			if r.Range.GetRevision() == 0 { // the read's result is unavailable
-				one.Count = history.NotCounted
+				result.Count = history.NotCounted
 			}
 		default: // a read whose result is unavailable
-			one.Count = history.NotCounted
+			result.Count = history.NotCounted
 		}
-		all = append(all, one)
+		all = append(all, result)
 	}
 	return all
 }
 
 func pairsOf(items []*kvpb.KeyValue) []history.Pair {
 	var all []history.Pair
-	for _, one := range items {
-		all = append(all, history.Pair{Key: string(one.Key), Value: string(one.Value), Revision: int64(one.ModRevision),
-			Creation: int64(one.CreateRevision), Version: int64(one.Version)})
+	for _, item := range items {
+		all = append(all, history.Pair{Key: string(item.Key), Value: string(item.Value), Revision: int64(item.ModRevision),
+			Creation: int64(item.CreateRevision), Version: int64(item.Version)})
 	}
 	return all
 }

@@ -1,0 +1,86 @@
+package run
+
+import (
+	"time"
+
+	"github.com/lockstepdb/lockstep/chaos/coordination"
+	"github.com/lockstepdb/lockstep/chaos/faults"
+	"github.com/lockstepdb/lockstep/chaos/workload"
+	"github.com/lockstepdb/lockstep/linearizability/history"
+	"github.com/lockstepdb/lockstep/linearizability/verdict"
+)
+
+// Span is a period during which Node was the leader.
+type Span struct {
+	Node     int
+	From, To time.Duration
+}
+
+// Sample holds the nodes' metrics at one time, by slot.
+type Sample struct {
+	At    time.Duration
+	Nodes map[int]map[string]float64
+}
+
+// Usage holds a node's resource metrics before the workload, after it, and at their peak over all
+// of the node's processes.
+type Usage struct {
+	Slot               int
+	Before, Last, Most map[string]float64
+	Restarted          bool
+}
+
+// Verdict is the overall outcome of a run.
+type Verdict uint8
+
+const (
+	// NotChecked means that the run was inconclusive.
+	NotChecked Verdict = iota
+	// Passed means that all claimed guarantees held.
+	Passed
+	// Failed means that a guarantee was violated.
+	Failed
+)
+
+// String returns the verdict's name.
+func (v Verdict) String() string { return [...]string{"not checked", "passed", "failed"}[v] }
+
+// Result is the outcome of a run.
+type Result struct {
+	Options Options
+	Began   time.Time
+	Load    workload.Summary
+	Faults  []*faults.Injected
+	Leaders []Span
+	Samples []Sample
+	Usage   []Usage
+	// LivesJudged is the number of processes that ran long enough to be checked for resource leaks.
+	LivesJudged int
+	FaultsAt    time.Duration // start of the plan, since the start of the workload
+	HealedAt    time.Duration // end of the plan, when all faults were healed
+	Length      time.Duration // of the workload
+
+	History   *history.History
+	Check     verdict.Result
+	CheckTook time.Duration
+	Contended int // operations that overlapped another operation on their key
+	KeysRead  int // number of final reads
+
+	Coordination coordination.Report
+	EtcdCheck    *verdict.Result // check of the history in etcd's format; nil if there is none
+
+	// Failures describes the violations. Unchecked gives the reasons why the run was inconclusive.
+	Failures  []string
+	Unchecked []string
+}
+
+// Verdict returns the run's verdict. A failure takes precedence over an inconclusive check.
+func (r *Result) Verdict() Verdict {
+	switch {
+	case len(r.Failures) > 0:
+		return Failed
+	case len(r.Unchecked) > 0:
+		return NotChecked
+	}
+	return Passed
+}
