@@ -189,7 +189,7 @@ server:
   # Connections of clients, on HTTP, gRPC and etcd's API each; fewer if the process may open few files. More replace unused ones, or are closed at once (1..1,048,576). Default: 8192.
   connections-max: 8192
 
-  # Concurrent calls and streams of one gRPC connection (1..1,048,576). Default: 1024.
+  # Concurrent calls and streams of one gRPC connection; 16 times as many on etcd's port (1..1,048,576). Default: 1024.
   streams-max: 1024
 
   # Watches that this node serves at a time; more are refused (1..16,777,216). Default: 100000.
@@ -204,7 +204,7 @@ server:
   # Longest time in which a request's headers may arrive (10ms..10m). Default: 5s.
   header-timeout: 5s
 
-  # Longest time in which a request's body may arrive, and in which a client must receive a response (10ms..1h). Default: 30s.
+  # Longest time for which a client may send no byte of an unfinished request, or read none of a response (10ms..1h). Default: 30s.
   body-timeout: 30s
 
   # A connection without requests is closed after this time (10ms..24h). Default: 2m0s.

@@ -17,6 +17,24 @@ type Page struct {
 	more     bool
 	streamed bool // the encoding is wrapped in a RangeStreamResponse
 	size     int  // cached size of the RangeResponse; 0 until Size is called
+	part     bool // the page comes from Split
+}
+
+// Keys returns the number of keys in the page.
+func (p *Page) Keys() int { return len(p.items) }
+
+// Split divides the response of Range into parts whose encodings, concatenated, are its own. A
+// part has at most bytesMax bytes of keys and values, or one key.
+//
+// The parts take over the page's keys, and Append can encode each part only once: it drops the
+// keys, so that a slow client does not keep values in memory that it has already received.
+func (p *Page) Split(bytesMax int) []*Page {
+	parts := []*Page{{header: p.header}}
+	for items, n := p.items, 0; len(items) > 0; items = items[n:] {
+		n = messageLength(items, bytesMax)
+		parts = append(parts, &Page{items: items[:n], part: true})
+	}
+	return append(parts, &Page{more: p.more, count: p.count})
 }
 
 // message converts the page to a protobuf message, for use inside a transaction's response.
@@ -63,6 +81,9 @@ func (p *Page) Append(b []byte) []byte {
 		b = appendNumber(b, 4, item.Version)
 		b = appendBytes(b, 5, item.Value)
 		b = appendNumber(b, 6, item.Lease)
+	}
+	if p.part {
+		clear(p.items)
 	}
 	b = appendNumber(b, 3, protowire.EncodeBool(p.more))
 	return appendNumber(b, 4, p.count)

@@ -32,5 +32,15 @@ func TestAPageIsEncodedAsByProtobuf(t *testing.T) {
 		require.NoError(t, err)
 		require.Equal(t, string(want), string(p.Append(nil)))
 		require.Len(t, want, p.Size())
+		if p.streamed {
+			return
+		}
+		var joined []byte
+		for _, part := range p.Split(int(number() % 700)) {
+			size, before := part.Size(), len(joined)
+			joined = part.Append(joined)
+			require.Len(t, joined, before+size)
+		}
+		require.Equal(t, string(want), string(joined))
 	})
 }

@@ -210,7 +210,7 @@ func (s kvService) RangeStream(q *pb.RangeRequest, stream grpc.ServerStreamingSe
 		}
 		complete := !result.More || len(result.Items) == rest.Limit
 		for items := pageOf(q, &result).items; complete || len(items) > 0; {
-			n := messageLength(items)
+			n := messageLength(items, streamBytesMax)
 			if complete && n == len(items) {
 				last.items, last.more = items, result.More
 				return stream.SendMsg(&last)
@@ -227,11 +227,12 @@ func (s kvService) RangeStream(q *pb.RangeRequest, stream grpc.ServerStreamingSe
 	}
 }
 
-// messageLength returns how many of the items go into the next message of RangeStream.
-func messageLength(items []kv.KeyValue) int {
+// messageLength returns how many of the items go into the next message of RangeStream, or the next
+// part of a Page.
+func messageLength(items []kv.KeyValue, bytesMax int) int {
 	bytes := 0
 	for i := range items {
-		if bytes += len(items[i].Key) + len(items[i].Value); i == streamKeysMax || bytes > streamBytesMax && i > 0 {
+		if bytes += len(items[i].Key) + len(items[i].Value); i == streamKeysMax || bytes > bytesMax && i > 0 {
 			return i
 		}
 	}

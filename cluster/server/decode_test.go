@@ -64,11 +64,7 @@ func TestClientsMayCompress(t *testing.T) {
 	}
 	_, err := healthpb.NewHealthClient(conn).Check(ctx, &healthpb.HealthCheckRequest{Service: kvpb.KV_ServiceDesc.ServiceName})
 	require.NoError(t, err)
-	eventually(t, "all memory is released", func() bool { return own.decodedUsed() == 0 })
-}
-
-func (g *rig) decodedUsed() int {
-	return g.grpcAPI.Decoded.Used()
+	own.requireNothingHeld()
 }
 
 func TestCompressedMessagesKeepTheBounds(t *testing.T) {
@@ -108,12 +104,12 @@ func TestDecodedMessagesShareABudget(t *testing.T) {
 		c.call(2*i+1, putMethod, "grpc-encoding", "gzip")
 		require.NoError(t, c.WriteData(2*i+1, true, put))
 	}
-	eventually(t, "calls wait", func() bool { return g.node.queued() == 3 && g.grpcAPI.Decoded.HasWaiter() })
+	eventually(t, "calls wait", func() bool { return g.node.queued() == 3 && g.Arriving.Usage().Waiting == calls-3 })
 	g.node.hold(false)
 	for _, e := range c.endings(calls) {
 		require.Equal(t, codes.OK, e.code)
 	}
-	eventually(t, "all memory is released", func() bool { return g.decodedUsed() == 0 })
+	g.requireNothingHeld()
 }
 
 // The bounds on responses count the bytes that were encoded, so those must be what is sent.

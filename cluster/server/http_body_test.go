@@ -104,9 +104,9 @@ func TestOthersWriteWhileUploadsStall(t *testing.T) {
 		}
 	}
 	eventually(t, "the server has read what came", func() bool {
-		return g.Uploads.Used() >= 2<<20
+		return g.Arriving.Usage().Bytes >= 2<<20
 	})
-	for i := range 5 {
+	for i := range 2 { // each large one waits for the grace period of the stalled ones
 		g.put(fmt.Sprint("small", i), "v")
 		eventually(t, "a large one is taken", func() bool { // a busy machine may be silent for so long that others get the room
 			r, body := g.send(fmt.Sprint("PUT /v1/large", i), "", strings.Repeat("v", 1<<20))
@@ -119,7 +119,7 @@ func TestOthersWriteWhileUploadsStall(t *testing.T) {
 // A body returns all that it has reserved, however it is divided into a beginning and a rest.
 func TestBodiesOfEverySizeReturnTheirBudget(t *testing.T) {
 	g := start(t, nil)
-	for _, size := range []int{1, 64 * kib, 64*kib + 1, 100_000, 128 * kib, 128*kib + 1, 1 << 20} {
+	for _, size := range []int{1, 4 * kib, 4*kib + 1, 64 * kib, 64*kib + 1, 100_000, 128 * kib, 128*kib + 1, 1 << 20} {
 		g.put("k", strings.Repeat("v", size))
 		g.requireNothingHeld()
 	}

@@ -87,7 +87,10 @@ func (c *rude) data(stream uint32, b []byte) {
 // requireNothingHeld says that all accounts are closed.
 func (g *rig) requireNothingHeld() {
 	g.t.Helper()
-	eventually(g.t, "nothing is held", g.Uploads.IsEmpty)
+	eventually(g.t, "nothing is held", func() bool {
+		arriving, leaving := g.Arriving.Usage(), g.Leaving.Usage()
+		return arriving.Bytes+leaving.Bytes == 0 && arriving.Waiting+leaving.Waiting == 0
+	})
 }
 
 // The caller is judged by the headers. Without a token nothing of a message is waited for.
@@ -236,7 +239,7 @@ func TestUnfinishedMessagesHoldLittle(t *testing.T) {
 			for _, e := range c.endings(ending) {
 				require.Equal(t, ended{codes.ResourceExhausted, "OVERLOADED"}, e)
 			}
-			require.LessOrEqual(t, g.Uploads.Used(), int64(4<<20))
+			require.LessOrEqual(t, g.Arriving.Usage().Bytes, int64(4<<20))
 
 			kv := g.kv()
 			for i := range 5 {

@@ -90,6 +90,18 @@ func (c *rude) until(wanted func(http2.Frame) bool) bool {
 	}
 }
 
+// untilReset reads until the server resets a stream, and returns the error code.
+func (c *rude) untilReset(stream uint32) (code http2.ErrCode) {
+	require.True(c.t, c.until(func(f http2.Frame) bool {
+		reset, ok := f.(*http2.RSTStreamFrame)
+		if ok {
+			code = reset.ErrCode
+		}
+		return ok && reset.StreamID == stream
+	}), "the connection was closed")
+	return code
+}
+
 // closed reads until the server has closed the connection.
 func (c *rude) closed() { c.until(func(http2.Frame) bool { return false }) }
 
@@ -285,7 +297,7 @@ func TestSlowReaderOverHTTP(t *testing.T) {
 	eventually(t, "it is closed", func() bool { return strings.Contains(g.metricsText(), `lockstep_connections{listener="http"} 0`+"\n") })
 }
 
-// A client that gives an answer no room is cut, whether it waits for one call or on a stream.
+// A client that gives a response no window loses its stream, and keeps its connection.
 func TestSlowReaderOverGRPC(t *testing.T) {
 	g := withLarge(t)
 	get := &kvpb.GetRequest{Key: []byte("k"), Consistency: kvpb.Consistency_CONSISTENCY_STALE}
@@ -294,15 +306,20 @@ func TestSlowReaderOverGRPC(t *testing.T) {
 		if method == "Pipeline" {
 			q = message(&kvpb.PipelineRequest{Operations: []*kvpb.Operation{{Id: 1, Kind: kvpb.OperationKind_OPERATION_KIND_GET, Key: get.Key, Consistency: get.Consistency}}})
 		}
-		before := testutil.ToFloat64(g.Metrics.ConnectionsCut)
-		eventually(t, "it is cut", func() bool { // on a busy machine the question itself may come too late
+		eventually(t, "it is reset", func() bool { // on a busy machine the request itself may come too late
 			c := g.rude(t)
 			c.call(1, "/lockstep.kv.v1.KV/"+method)
 			_ = c.WriteData(1, method == "Get", q)
-			c.closed() // it reads, and never says that there is room for more than the first 64 KiB
-			return testutil.ToFloat64(g.Metrics.ConnectionsCut) > before
+			if c.untilReset(1) != http2.ErrCodeProtocol {
+				return false
+			}
+			require.NoError(t, c.WritePing(false, [8]byte{}))
+			require.True(t, c.until(func(f http2.Frame) bool { return f.Header().Type == http2.FramePing }))
+			return true
 		})
+		g.requireNothingHeld()
 	}
+	require.Zero(t, testutil.ToFloat64(g.Metrics.ConnectionsCut))
 	require.NotContains(t, g.logged.String(), "panic")
 }
 

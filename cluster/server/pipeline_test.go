@@ -362,8 +362,8 @@ func TestPipelineStress(t *testing.T) {
 	require.Zero(t, gauge(t, g, "lockstep_requests_in_flight"))
 }
 
-// Results that are too small to be watched can block a stream, too. Its operations would hold
-// their part of the node's bytes in flight for as long as the client stays.
+// Results that are too small to be watched can block a stream, too. It must not stay
+// open for as long as the client likes.
 func TestAPipelineWhoseSmallResultsAreNotReadEnds(t *testing.T) {
 	g := start(t, func(o *Options) { o.BodyTimeout, o.ResponseBytes = 200*time.Millisecond, 4000 })
 	g.put("k", strings.Repeat("v", 3000))
@@ -371,6 +371,7 @@ func TestAPipelineWhoseSmallResultsAreNotReadEnds(t *testing.T) {
 	gets := slices.Repeat([]*kvpb.Operation{{Kind: opGet, Key: []byte("k")}}, 100)
 	c.call(1, pipelineMethod)
 	c.data(1, message(&kvpb.PipelineRequest{Operations: gets}))
-	c.closed()
+	c.untilReset(1)
+	g.requireNothingHeld()
 	eventually(t, "the bytes are returned", func() bool { return g.Admission.Bytes().Used() == 0 })
 }

@@ -9,6 +9,7 @@ import (
 	"net/http"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/lockstepdb/lockstep/cluster"
 	"github.com/lockstepdb/lockstep/cluster/server/internal/service"
@@ -149,7 +150,7 @@ func TestAListIsOneState(t *testing.T) {
 			require.LessOrEqual(t, one.ModRevision, revision)
 		}
 	}
-	eventually(t, "a list that has ended holds nothing", func() bool { return g.ListedKeys.Used() == 0 })
+	g.requireNothingHeld()
 }
 
 func TestALimitedListEnds(t *testing.T) {
@@ -289,12 +290,12 @@ func TestListingOverHTTP(t *testing.T) {
 
 // A list whose rest can't be read has no end that looks complete.
 func TestAListThatBreaksIsNotComplete(t *testing.T) {
-	g := start(t, nil)
+	g := start(t, func(o *Options) { o.RequestTimeout = 300 * time.Millisecond })
 	for i := range 3 * service.ListPartKeys {
 		g.node.write(fmt.Sprintf("k%06d", i), strings.Repeat("v", 1000))
 	}
-	g.ListedKeys.Take(service.ListedKeysMax) // so that its parts are read one by one
-	r, err := http.Get("http://" + g.http + "/keys")
+	g.exhaust(g.Leaving) // so that its parts are read one by one
+	r, err := http.Get("http://" + g.http + "/keys?consistency=stale")
 	require.NoError(t, err)
 	defer r.Body.Close()
 	g.node.write("k", "v")

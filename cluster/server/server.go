@@ -94,10 +94,11 @@ func (s *Server) Start(l Listeners) error {
 	o := &s.service.Options
 	httpListener := s.withTLS(s.limitConnections("http", l.HTTP, o.ConnectionsMax, 0))
 	grpcListener := s.limitConnections("grpc", l.GRPC, o.ConnectionsMax, o.BodyTimeout)
-	s.grpc = s.grpcAPI.NewNativeServer(grpcListener)
+	s.grpc = s.grpcAPI.NewNativeServer()
 	if l.Etcd != nil {
-		s.etcd = s.grpcAPI.NewEtcdServer(s.limitConnections("etcd", l.Etcd, o.ConnectionsMax, o.BodyTimeout))
-		s.serve("etcd", func() error { return s.grpcAPI.ServeEtcd(s.etcd) })
+		etcdListener := s.limitConnections("etcd", l.Etcd, o.ConnectionsMax, o.BodyTimeout)
+		s.etcd = s.grpcAPI.NewEtcdServer()
+		s.serve("etcd", func() error { return s.grpcAPI.ServeEtcd(s.etcd, etcdListener) })
 	}
 	s.serve("http", func() error { return s.http.Serve(httpListener) })
 	s.serve("grpc", func() error { return s.grpc.Serve(grpcListener) })

@@ -8,7 +8,6 @@ import (
 	"os"
 	"strings"
 	"testing"
-	"time"
 
 	"github.com/lockstepdb/lockstep/cluster"
 	"github.com/lockstepdb/lockstep/cluster/server/internal/service"
@@ -186,10 +185,9 @@ func TestWatchesEndWithAccess(t *testing.T) {
 	require.Len(t, next(t, admins).Changes, 1)
 }
 
-// A client may take what it watches as slowly as it likes, while such clients hold little together.
+// A watcher that pauses holds one batch, and gets everything when it reads on.
 func TestSlowWatchersKeepTheirConnection(t *testing.T) {
-	const bound = 2 * time.Second // also that of each write to a socket, which a busy machine delays
-	g := start(t, func(o *Options) { o.BodyTimeout = bound })
+	g := start(t, func(o *Options) { o.BodyTimeout, o.RequestTimeout = patience, patience })
 	ctx := background(t)
 	_, lines := g.get(ctx, "/watch?prefix=a")
 	w := g.watch(ctx, &kvpb.WatchRequest{Key: []byte("a"), RangeEnd: []byte("b")})
@@ -201,9 +199,9 @@ func TestSlowWatchersKeepTheirConnection(t *testing.T) {
 	}
 	eventually(t, "both are behind", func() bool {
 		open, most := g.Watches.Stats()
-		return open == 2 && most > 0 && g.Watches.Unread.Load() > 1<<20
+		return open == 2 && most > 0 && g.Leaving.Usage().Bytes >= 1<<20
 	})
-	<-time.After(2 * bound) // which may not matter
+	require.Less(t, g.Leaving.Usage().Bytes, int64(3<<20))
 	for n := 0; n < writes; {
 		n += len(next(t, w).Changes)
 	}
@@ -212,5 +210,5 @@ func TestSlowWatchersKeepTheirConnection(t *testing.T) {
 		require.NoError(t, err)
 		n += strings.Count(text, `"key"`)
 	}
-	eventually(t, "nothing is held", func() bool { return g.Watches.Unread.Load() == 0 })
+	g.requireNothingHeld()
 }

@@ -19,7 +19,7 @@ func TestTestsThatDrawAreFound(t *testing.T) {
 	require.Equal(t, []string{"TestCallsWhoseFramesMix"}, tests("cluster/server"), "nothing that only waits")
 	require.Equal(t, []string{
 		"TestEventsInAnyOrderLeaveNothingCounted",
-		"TestUploadsThatKeepSendingComplete",
+		"TestTransfersAtTheMinimumRateComplete",
 	}, tests("cluster/server/internal/admission"))
 	args := seededTestArgs([]seededPackage{{"a", []string{"TestX", "TestB"}}, {"b", []string{"TestB"}}})
 	require.Equal(t, []string{"-run", "^(TestB|TestX)$", "./a", "./b", "-rapid.nofailfile"}, args)

@@ -47,6 +47,17 @@ func TryWrite(c net.Conn, b []byte) (int, error) {
 	return 0, nil
 }
 
+// CloseWrite shuts down the writing side of c, which may come from Wrap.
+func CloseWrite(c net.Conn) error {
+	if s, wrapped := c.(*conn); wrapped {
+		c = s.Conn
+	}
+	if half, ok := c.(interface{ CloseWrite() error }); ok {
+		return half.CloseWrite()
+	}
+	return errors.ErrUnsupported
+}
+
 type conn struct {
 	net.Conn
 	raw     syscall.RawConn

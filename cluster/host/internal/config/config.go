@@ -188,7 +188,7 @@ type ServerConfig struct {
 	RateMax       int      `koanf:"rate-max"`
 	RateBurst     int      `koanf:"rate-burst"` // operations at once; 0: rate-max
 	HeaderTimeout Duration `koanf:"header-timeout"`
-	BodyTimeout   Duration `koanf:"body-timeout"` // to receive a body or send a response
+	BodyTimeout   Duration `koanf:"body-timeout"` // longest pause within a request or a response
 	IdleTimeout   Duration `koanf:"idle-timeout"`
 }
 

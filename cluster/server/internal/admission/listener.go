@@ -26,7 +26,7 @@ type Listener struct {
 	refused      prometheus.Counter
 
 	count              atomic.Int64
-	connections        sync.Map  // *connection by remote address
+	connections        sync.Map  // the open ones, as keys of type *Connection
 	lastFailedEviction time.Time // when there was last none to replace; of Accept alone
 }
 
@@ -51,12 +51,19 @@ func (l *Listener) Accept() (net.Conn, error) {
 			}
 		}
 		l.open.Inc()
-		kept := &Connection{Conn: socket.Wrap(c), listener: l, address: c.RemoteAddr().String(), client: ClientOf(nil, RemoteAddress(c.RemoteAddr()))}
+		kept := &Connection{Conn: socket.Wrap(c), listener: l, client: ClientOf(nil, RemoteAddress(c.RemoteAddr()))}
 		kept.idleSince.Store(time.Now().UnixNano())
-		l.connections.Store(kept.address, kept)
+		l.connections.Store(kept, nil)
+		if l.EvictsIdle {
+			socket.LimitUnsent(kept.Conn, unsentBytesMax)
+		}
 		return kept, nil
 	}
 }
+
+// unsentBytesMax bounds what waits in the kernel for a client that reads slowly. By default that is
+// megabytes for each connection, which no Budget counts, and which hide the client's progress.
+const unsentBytesMax = 128 << 10
 
 // idleBeforeEviction is how long a connection has been without a whole request before another may take its place.
 const idleBeforeEviction = time.Second
@@ -72,8 +79,8 @@ func (l *Listener) evictIdle(now time.Time) bool {
 	}
 	var most client
 	unused := map[client][]*Connection{}
-	l.connections.Range(func(_, v any) bool {
-		c := v.(*Connection)
+	l.connections.Range(func(key, _ any) bool {
+		c := key.(*Connection)
 		if !c.IsBusy() && now.UnixNano()-c.idleSince.Load() > int64(idleBeforeEviction) {
 			unused[c.client] = append(unused[c.client], c)
 			if len(unused[c.client]) > len(unused[most]) {
@@ -95,20 +102,10 @@ func (l *Listener) evictIdle(now time.Time) bool {
 	return true
 }
 
-// Cut closes the connection from an address, and says whether there was one.
-func (l *Listener) Cut(address string) bool {
-	c, ok := l.connections.Load(address)
-	if ok {
-		c.(*Connection).Close()
-	}
-	return ok
-}
-
 // Connection counts until it is closed.
 type Connection struct {
 	net.Conn
 	listener *Listener
-	address  string
 	client   client
 	closed   sync.Once
 
@@ -160,11 +157,15 @@ func (c *Connection) Write(b []byte) (int, error) {
 // TryWrite passes socket.TryWrite on.
 func (c *Connection) TryWrite(b []byte) (int, error) { return socket.TryWrite(c.Conn, b) }
 
+// CloseWrite lets net/http end its side first when it refuses a request that is still arriving.
+// Otherwise the client would get a reset instead of the response.
+func (c *Connection) CloseWrite() error { return socket.CloseWrite(c.Conn) }
+
 // Close may be called more than once.
 func (c *Connection) Close() error {
 	err := c.Conn.Close()
 	c.closed.Do(func() {
-		c.listener.connections.CompareAndDelete(c.address, c)
+		c.listener.connections.Delete(c)
 		c.listener.count.Add(-1)
 		c.listener.open.Dec()
 	})

@@ -24,8 +24,8 @@ func TestWhoGivesWay(t *testing.T) {
 	}
 	l := &Listener{EvictsIdle: true, max: 8, refused: prometheus.NewCounter(prometheus.CounterOpts{Name: "refused"})}
 	all := []*Connection{at(time.Hour, "a", 0), at(9*time.Second, "b", 0), at(8*time.Second, "b", 0), at(7*time.Second, "b", 0), at(time.Hour, "b", 1), at(0, "b", 0)}
-	for i, c := range all {
-		l.connections.Store(i, c)
+	for _, c := range all {
+		l.connections.Store(c, nil)
 	}
 	require.True(t, l.evictIdle(now))
 	for i, c := range all {

@@ -50,7 +50,7 @@ func credentialsOf(ctx context.Context) (c access.Credentials) {
 		c.Token = values[0]
 	}
 	if p, ok := peer.FromContext(ctx); ok {
-		if info, ok := p.AuthInfo.(accountedInfo); ok {
+		if info, ok := p.AuthInfo.(frameAuthInfo); ok {
 			if secured, ok := info.AuthInfo.(credentials.TLSInfo); ok {
 				c.Certificate = service.CertificateName(&secured.State)
 			}

@@ -31,8 +31,7 @@ func (c clusterService) Backup(q *kvpb.BackupRequest, stream grpc.ServerStreamin
 		return s.rejectionError(ctx, err, "")
 	}
 	defer file.Close()
-	late := s.cutting(ctx) // who does not read keeps one of few files open
-	return sendFile(file, func(r *kvpb.BackupResponse) error { return stream.SendMsg(&largeAnswer{r, s.BodyTimeout, late, ctx}) })
+	return sendFile(file, stream.Send)
 }
 
 // sendFile sends what lies in the file, each chunk checked. The first message also tells the size.

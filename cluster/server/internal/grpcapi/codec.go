@@ -1,32 +1,93 @@
 package grpcapi
 
 import (
+	"sync/atomic"
+
 	"github.com/lockstepdb/lockstep/cluster/etcd"
-	"google.golang.org/grpc/encoding"
 	"google.golang.org/grpc/mem"
+	protobuf "google.golang.org/protobuf/proto"
 )
 
-// codec is gRPC's own for protobuf, except that it watches large responses and leaves requests
-// to incoming.decode.
-type codec struct{ encoding.CodecV2 }
+// codec leaves large responses to sender.encode, and all requests to incoming.decode, since those
+// reserve memory first.
+type codec struct{}
 
-// Marshal encodes a message, or a largeAnswer.
-func (c codec) Marshal(v any) (mem.BufferSlice, error) {
-	switch a := v.(type) {
-	case *largeAnswer:
-		return a.marshal()
-	case *etcdAnswer:
-		return a.marshal()
-	case *etcd.Page:
-		return mem.BufferSlice{mem.SliceBuffer(a.Append(make([]byte, 0, a.Size())))}, nil
-	case *unhurriedAnswer:
-		return a.marshal()
+func (codec) Name() string { return "proto" }
+
+// pooledBytesMax is the largest buffer that is taken from gRPC's pool, whose next size is 1 MiB.
+const pooledBytesMax = 32 << 10
+
+// Marshal passes a mem.BufferSlice on. It encodes an *etcd.Page, or a protobuf message whose size
+// was computed after its last change.
+func (codec) Marshal(v any) (_ mem.BufferSlice, err error) {
+	if encoded, ok := v.(mem.BufferSlice); ok {
+		return encoded, nil
 	}
-	return c.CodecV2.Marshal(v)
+	cached := protobuf.MarshalOptions{UseCachedSize: true}
+	size := encodedSize(v, cached)
+	var b []byte
+	var buffer mem.Buffer
+	if mem.IsBelowBufferPoolingThreshold(size) || size > pooledBytesMax {
+		b = make([]byte, size)
+		buffer = mem.SliceBuffer(b)
+	} else {
+		buffer = mem.NewBuffer(mem.DefaultBufferPool().Get(size), mem.DefaultBufferPool())
+		b = buffer.ReadOnlyData()
+	}
+	if page, ok := v.(*etcd.Page); ok {
+		page.Append(b[:0])
+	} else {
+		_, err = cached.MarshalAppend(b[:0], v.(protobuf.Message))
+	}
+	return mem.BufferSlice{buffer}, err
 }
 
-// Unmarshal keeps a reference to the bytes of an *encoded, which all calls receive into.
-func (c codec) Unmarshal(data mem.BufferSlice, v any) error {
+// Unmarshal keeps a reference to the bytes in an *encoded, which all calls receive into.
+func (codec) Unmarshal(data mem.BufferSlice, v any) error {
 	v.(*encoded).buffer = data.MaterializeToBuffer(mem.DefaultBufferPool())
 	return nil
+}
+
+// encodedSize returns the length of a response, which is an *etcd.Page or a protobuf message.
+func encodedSize(message any, o protobuf.MarshalOptions) int {
+	if page, ok := message.(*etcd.Page); ok {
+		return page.Size()
+	}
+	return o.Size(message.(protobuf.Message))
+}
+
+// encodeLazily returns the encoding of a range of etcd's API, which may be as large as the store.
+// Each part is encoded only when gRPC comes to write it, and is freed after that.
+func encodeLazily(page *etcd.Page) (encoded mem.BufferSlice) {
+	for _, part := range page.Split(pooledBytesMax / 2) { // the rest is for the keys' revisions
+		b := &lazyBuffer{part: part}
+		b.references.Store(1)
+		encoded = append(encoded, b)
+	}
+	return encoded
+}
+
+// lazyBuffer is a part of a range. It implements the methods of mem.Buffer that gRPC uses to send.
+type lazyBuffer struct {
+	mem.Buffer // nil until gRPC reads it, which one goroutine does
+	part       *etcd.Page
+	references atomic.Int32
+}
+
+func (b *lazyBuffer) Len() int { return b.part.Size() }
+func (b *lazyBuffer) Ref()     { b.references.Add(1) }
+
+func (b *lazyBuffer) ReadOnlyData() []byte {
+	if b.Buffer == nil {
+		encoded, _ := codec{}.Marshal(b.part) // a page always has an encoding
+		b.Buffer = encoded[0]
+	}
+	return b.Buffer.ReadOnlyData()
+}
+
+func (b *lazyBuffer) Free() {
+	if b.references.Add(-1) == 0 && b.Buffer != nil {
+		b.Buffer.Free()
+		b.Buffer = nil
+	}
 }

@@ -3,13 +3,13 @@ package grpcapi
 import (
 	"bytes"
 	"compress/gzip"
-	"context"
 	"encoding/binary"
 	"errors"
 	"fmt"
 	"io"
 	"sync"
 
+	"github.com/lockstepdb/lockstep/cluster/server/internal/admission"
 	"github.com/lockstepdb/lockstep/cluster/server/internal/service"
 	"github.com/lockstepdb/lockstep/kv"
 	"github.com/lockstepdb/lockstep/kv/kvpb"
@@ -76,14 +76,11 @@ func (c *incoming) decode(b []byte, message protobuf.Message) error {
 		most = txnDecodedBytesMax
 	}
 
-	// One reservation at most: calls that held one and waited for another could deadlock.
 	reserved := compressed && size > decodedBytesMax
 	if reserved {
-		release, err := c.reserveDecoded(size + most)
-		if err != nil {
+		if err := c.reserveDecoded(len(b) + size + most); err != nil {
 			return err
 		}
-		defer release()
 	}
 	if compressed {
 		var err error
@@ -102,31 +99,24 @@ func (c *incoming) decode(b []byte, message protobuf.Message) error {
 		case cost > most:
 			return s.fail(c, service.Invalid(errFieldsMany))
 		case cost > decodedBytesMax && !reserved:
-			release, err := c.reserveDecoded(cost)
-			if err != nil {
+			if err := c.reserveDecoded(size + cost); err != nil {
 				return err
 			}
-			defer release()
 		}
 	}
 	return undecodable(unmarshaling.Unmarshal(b, message))
 }
 
-// reserveDecoded waits for memory. A unary call keeps it to its end, and its release does nothing.
-// A stream has no end in time, and what it keeps of its messages has other bounds.
-func (c *incoming) reserveDecoded(bytes int) (release func(), err error) {
-	waiting, cancel := context.WithTimeout(c, c.s.RequestTimeout)
-	defer cancel()
-	if release = c.s.Decoded.Reserve(waiting, bytes); release == nil {
-		detail := fmt.Sprintf("compressed messages and large transactions hold their limit of %d bytes",
-			c.s.Decoded.Size)
-		return nil, c.s.failOrContext(c, service.FailOverloaded.WithDetail(detail))
+// reserveDecoded waits until the message may take so many bytes in all. A unary call keeps them until
+// its handler returns, and a stream until RecvMsg does: other bounds cover what it keeps longer.
+func (c *incoming) reserveDecoded(bytes int) error {
+	c.mu.Lock()
+	c.awaiting, c.reserved = false, true
+	c.mu.Unlock()
+	if !c.claim.Reserve(c, admission.Size{Own: int64(bytes)}, c.s.RequestTimeout) {
+		return c.s.failOrContext(c, service.BudgetFull(c.s.Arriving))
 	}
-	if c.method.IsLongLived() {
-		return release, nil
-	}
-	context.AfterFunc(c, release)
-	return func() {}, nil
+	return nil
 }
 
 // streamMessageBytesMax is for streams other than pipelines. Their requests have two keys at most,

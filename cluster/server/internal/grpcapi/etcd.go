@@ -1,12 +1,11 @@
 package grpcapi
 
 import (
-	"context"
+	"net"
 	"slices"
 	"strings"
 
 	"github.com/lockstepdb/lockstep/cluster/etcd"
-	"github.com/lockstepdb/lockstep/cluster/server/internal/admission"
 	"github.com/lockstepdb/lockstep/cluster/server/internal/service"
 	"go.etcd.io/etcd/api/v3/v3rpc/rpctypes"
 	"google.golang.org/grpc"
@@ -15,12 +14,14 @@ import (
 	"google.golang.org/grpc/status"
 )
 
+// etcdStreamsFactor times Options.StreamsMax streams may be open on a connection to etcd's port.
+// etcd has no limit, and some clients, such as jetcd, open a stream for each watch. At the limit
+// all their other calls wait.
+const etcdStreamsFactor = 16
+
 // NewEtcdServer serves etcd's API, with the limits and the access list of the node's own.
-func (s *Server) NewEtcdServer(l *admission.Listener) *grpc.Server {
-	s.etcdListener = l
-	s.etcdKeys, s.etcdBytes, s.etcdEvents = admission.NewRoom(service.ListedKeysMax), admission.NewRoom(etcdResponseBytesMax), admission.NewRoom(etcdEventBytesMax)
-	s.etcdSmallEvents = admission.NewRoom(etcdEventBytesMax)
-	g := s.newGRPCServer(grpc.StreamInterceptor(s.interceptEtcdStream), grpc.UnknownServiceHandler(func(_ any, stream grpc.ServerStream) error {
+func (s *Server) NewEtcdServer() *grpc.Server {
+	g := s.newGRPCServer(etcdStreamsFactor*s.StreamsMax, grpc.StreamInterceptor(s.interceptEtcdStream), grpc.UnknownServiceHandler(func(_ any, stream grpc.ServerStream) error {
 		name, _ := grpc.MethodFromServerStream(stream)
 		return etcd.Unimplemented(name)
 	}))
@@ -37,7 +38,7 @@ func (s *Server) NewEtcdServer(l *admission.Listener) *grpc.Server {
 
 // ServeEtcd accepts connections once the node has been ready, as etcd does. clientv3 spreads its requests over all nodes that complete a handshake,
 // and tries no other one for a write that is refused: during a recovery, a third of the writes would fail.
-func (s *Server) ServeEtcd(g *grpc.Server) error {
+func (s *Server) ServeEtcd(g *grpc.Server, l net.Listener) error {
 	s.readiness.subscribe()
 	for ready, changed := s.readiness.check(); !ready && !s.IsDraining(); ready, changed = s.readiness.check() {
 		select {
@@ -46,7 +47,7 @@ func (s *Server) ServeEtcd(g *grpc.Server) error {
 		}
 	}
 	s.readiness.unsubscribe()
-	return g.Serve(s.etcdListener) // after Stop it only closes the listener
+	return g.Serve(l) // after Stop it only closes the listener
 }
 
 // transportOf is the way in which a gRPC call came.
@@ -55,18 +56,6 @@ func transportOf(fullMethod string) service.Transport {
 		return service.OverEtcd
 	}
 	return service.OverGRPC
-}
-
-// handleEtcdUnary handles a unary call that was permitted.
-func (s *Server) handleEtcdUnary(ctx context.Context, q any, handle grpc.UnaryHandler) (any, error) {
-	if err := s.checkLeader(incomingOf(ctx)); err != nil {
-		return nil, err
-	}
-	response, err := handle(ctx, q)
-	if err != nil {
-		return nil, err
-	}
-	return s.etcdResponse(ctx, response)
 }
 
 func (s *Server) interceptEtcdStream(impl any, stream grpc.ServerStream, info *grpc.StreamServerInfo, handle grpc.StreamHandler) error {
@@ -78,7 +67,7 @@ func (s *Server) interceptEtcdStream(impl any, stream grpc.ServerStream, info *g
 		if err := s.checkLeader(c); err != nil {
 			return err
 		}
-		return handle(impl, &etcdStream{stream, s})
+		return handle(impl, stream)
 	})
 }
 

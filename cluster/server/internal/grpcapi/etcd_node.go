@@ -78,23 +78,19 @@ func (n etcdNode) Range(r *kv.Range) (kv.RangeResult, error) {
 }
 
 func (n etcdNode) ReserveKeys(ctx context.Context, keys int) error {
-	waiting, cancel := context.WithTimeout(ctx, n.s.RequestTimeout)
-	defer cancel()
-	release := n.s.etcdKeys.Reserve(waiting, keys)
-	if release == nil {
-		return n.s.failOrContext(ctx, service.FailOverloaded)
+	if !incomingOf(ctx).pin(n.s.LookupBytes(keys)) {
+		return n.s.failOrContext(ctx, service.BudgetFull(n.s.Leaving))
 	}
-	context.AfterFunc(ctx, release)
 	return nil
 }
 
-// ReserveEvents has no timeout, since the watcher would only come again. Instead a client that is slow while others wait loses its connection.
+// ReserveEvents has no timeout, since the watcher would only come again.
 func (n etcdNode) ReserveEvents(ctx context.Context, bytes int) (release func()) {
-	room := n.s.etcdEvents
-	if bytes <= etcdSmallEventBytesMax {
-		room = n.s.etcdSmallEvents
+	claim := &incomingOf(ctx).sender().claim
+	if !claim.Pin(ctx, int64(bytes), 0) {
+		return nil
 	}
-	return room.Borrow(ctx, bytes, n.s.BodyTimeout, n.s.cutting(ctx))
+	return claim.Unpin
 }
 
 // Admit waits instead of refusing. After a failure clientv3 sends all its watches and keep-alives at once, and a watch that is refused ends permanently.

@@ -1,6 +1,7 @@
 package grpcapi
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -21,55 +22,57 @@ import (
 	"google.golang.org/grpc/tap"
 )
 
-// incoming is a gRPC call while its messages come: what it holds of Options.ReceivingBytesMax, and since when its client has owed the rest. It is the
-// context of the call.
+// incoming is the state of a gRPC call or stream, and is its context. This file has the receiving
+// side: the call's claim on the budget for arriving requests, and how it is refused while its
+// handler waits for a message. sender.go has the other side.
 type incoming struct {
 	context.Context
-	s        *Server
-	frames   *frames
-	stream   uint32
-	method   service.Method
-	began    time.Time
-	headers  metadata.MD
-	grant    *access.Grant      // set by permit
-	account  *admission.Uploads // where its messages count
-	upload   admission.Upload
-	counted  bool        // the upload has begun
-	complete atomic.Bool // all of the call has arrived, so that it needs no timer
-
+	s         *Server
+	conn      *frameConn
+	stream    uint32
+	method    service.Method
 	transport service.Transport // OverGRPC or OverEtcd
-	next      encoded           // the message that the handler is receiving
+	began     time.Time
+	headers   metadata.MD
+	grant     *access.Grant // set by authorizeCall
+	complete  atomic.Bool   // all of the call has arrived in one frame
 
-	mu        sync.Mutex
-	finished  bool
-	receives  bool                       // it counts in frames.unfinished
-	handler   grpc.ServerTransportStream // gRPC's side of the stream; nil until there is a handler
-	timer     *time.Timer                // of the handler
-	forgotten func() bool                // ends the wait for the end of the call; nil for calls that came at once
-	over      chan struct{}              // of calls that last: closed when they are refused. nil for others
-	why       *service.Failure           // of the refusal
-	detail    string
-	queued    uint32    // bytes of the window that the client gets when it is its turn; 0: it has what it needs
-	waits     bool      // the handler waits for a message
-	since     time.Time // then: from when on the client has owed it
-	pending   int       // bytes that have come, and that the handler has not taken
+	next encoded // the message that the handler is receiving
+	out  *sender // nil until it is needed
+
+	claim admission.Claim // on the budget for arriving requests
+
+	mu       sync.Mutex // taken before frameConn.mu and the budgets' locks
+	reserved bool       // claim has asked for a reservation
+	awaiting bool       // the handler waits for a message, or has not begun
+	pending  int        // bytes of messages that have arrived, and that the handler has not taken
+	finished bool       // the call receives nothing more
+
+	handler     grpc.ServerTransportStream // gRPC's side of the stream; nil until there is a handler
+	stopCleanup func() bool                // see beginCounting
+	refusal     *service.Failure
+	// over is closed when a stream is refused whose handler ends by itself; nil for other calls.
+	over chan struct{}
 }
 
-// What an unfinished call holds besides its messages and headers: the call itself with its goroutine.
-const callBytes = 16 << 10
-
-// openMessageBytesMax bounds the messages of calls that are open to everybody: the name of a service or of a file.
-const openMessageBytesMax = 4 << 10
-
-// messagePrefixBytes are those before each gRPC message.
-const messagePrefixBytes = 5
-
-// unusedMax is how long a connection stays after a call that was refused on its way, when it is not used otherwise.
-const unusedMax = 2 * time.Second
+const (
+	// callBytes is what an unfinished call holds besides its messages and headers, mostly its stack.
+	callBytes = 16 << 10
+	// frameRecordBytes is gRPC's record of a frame that it has not passed on yet.
+	frameRecordBytes = 64
+	// openMessageBytesMax bounds the messages of calls that need no token. They have the name of a
+	// service or of a file.
+	openMessageBytesMax = 4 << 10
+	// messagePrefixBytes precede each gRPC message.
+	messagePrefixBytes = 5
+	// refusedLinger is how long a connection stays open after an unfinished call was refused, if it
+	// has no other calls.
+	refusedLinger = 2 * time.Second
+)
 
 type incomingKey struct{}
 
-// Value finds the incoming itself as well.
+// Value also returns the call itself, for incomingOf.
 func (c *incoming) Value(key any) any {
 	if key == (incomingKey{}) {
 		return c
@@ -82,51 +85,41 @@ func incomingOf(ctx context.Context) *incoming {
 	return c
 }
 
-// opened is called with the headers of each call. It refuses nothing itself: gRPC would keep the timer of the caller's deadline.
-func (s *Server) opened(ctx context.Context, info *tap.Info) (context.Context, error) {
+// openCall is gRPC's tap: it runs on the connection's reading goroutine with the headers of each
+// call. It refuses nothing, since gRPC would then keep the timer of the caller's deadline.
+func (s *Server) openCall(ctx context.Context, info *tap.Info) (context.Context, error) {
 	k := service.MethodOf(info.FullMethodName)
 	p, ok := peer.FromContext(ctx)
 	if k == service.MethodOther || !ok {
 		return ctx, nil // it gets no handler
 	}
-	now := time.Now()
-	c := &incoming{Context: ctx, s: s, frames: p.AuthInfo.(accountedInfo).frames, method: k, began: now, headers: info.Header, account: s.Uploads,
-		transport: transportOf(info.FullMethodName), waits: true, since: now}
-	if k.IsPublic() {
-		c.account = s.openCalls
+	f := p.AuthInfo.(frameAuthInfo).conn
+	c := &incoming{
+		Context: ctx, s: s, conn: f, stream: f.lastOpened, method: k, transport: transportOf(info.FullMethodName),
+		began: time.Now(), headers: info.Header, awaiting: true,
 	}
-	c.frames.open(c)
+	budget := s.Arriving
+	if k.IsPublic() {
+		budget = s.Anonymous
+	}
+	c.claim.Init(budget, c, f)
+	f.fresh = c
+	f.callsOpened.Add(1)
 	return c, nil
 }
 
-// came counts a frame, which has bytes of messages and of padding.
-func (c *incoming) came(bytes, padding int) {
-	c.mu.Lock()
-	if c.pending == 0 && c.mayRest() {
-		c.since = time.Now()
-	}
-	c.pending += bytes
-	large := c.method.IsPublic() && c.pending > openMessageBytesMax
-	c.mu.Unlock()
-	if large {
-		go c.refuse(service.FailOverloaded, messageLong(openMessageBytesMax))
-		return
-	}
-	cost := admission.HeldBytes(bytes + padding)
-	if !c.counted { // this goroutine alone sets it
-		c.counted = true
-		var g *access.Grant
-		if c.s.Access != nil {
-			g = c.s.Access.Of(credentialsOf(c))
-		}
-		c.account.Begin(&c.upload, admission.ClientOf(g, peerAddress(c)), &c.frames.line, c)
-		cost += c.ownBytes()
-	}
-	c.account.Came(&c.upload, cost)
+// mayRest reports whether the client may pause between two messages.
+func (c *incoming) mayRest() bool {
+	return c.method == service.MethodPipeline || c.method == service.MethodKeepAlive || c.method == service.MethodWatches
 }
 
-// ownBytes is what the call holds besides its messages.
-func (c *incoming) ownBytes() int64 {
+// expectsBytes reports whether the client has to send more. The caller holds c.mu.
+func (c *incoming) expectsBytes() bool {
+	return c.awaiting && !c.finished && (c.pending > 0 || !c.mayRest())
+}
+
+// overheadBytes is what the call holds besides its messages.
+func (c *incoming) overheadBytes() int64 {
 	n := callBytes
 	for name, values := range c.headers {
 		for _, v := range values {
@@ -136,114 +129,124 @@ func (c *incoming) ownBytes() int64 {
 	return int64(n)
 }
 
-// await says that the handler waits for the next message.
-func (c *incoming) await() {
+// beginCounting has the connection report the frames of a call that does not arrive in one.
+func (c *incoming) beginCounting() {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	c.waits, c.since = true, time.Now()
-}
-
-// took says that the handler has got a message.
-func (c *incoming) took(bytes int) {
-	c.mu.Lock()
-	c.waits = false
-	c.pending = max(0, c.pending-messagePrefixBytes-bytes)
-	held := int64(c.pending)
-	c.mu.Unlock()
-	if c.method.IsPublic() { // everybody may leave it open, so it stays in the account
-		held += c.ownBytes()
-	}
-	c.account.Keep(&c.upload, held)
-}
-
-// mayRest says that the client may leave time between two messages.
-func (c *incoming) mayRest() bool {
-	return c.method == service.MethodPipeline || c.method == service.MethodKeepAlive || c.method == service.MethodWatches
-}
-
-// late runs when the client's time may be over.
-func (c *incoming) late() {
-	c.mu.Lock()
-	left := c.s.BodyTimeout
-	if c.waits && c.queued == 0 && (c.pending > 0 || !c.mayRest()) {
-		left -= time.Since(c.since)
-	}
-	finished := c.finished
-	if !finished && left > 0 {
-		c.timer.Reset(left)
-	}
-	c.mu.Unlock()
-	if finished || left > 0 {
+	if c.finished {
 		return
 	}
-	c.refuse(service.FailDeadline, fmt.Sprintf("the rest of the message has not come within %v (server.body-timeout)", c.s.BodyTimeout))
-}
-
-// queue keeps the client from sending the rest of a message until it is its turn.
-func (c *incoming) queue(window uint32) {
-	c.mu.Lock()
-	c.queued += window
-	c.mu.Unlock()
-	c.account.Ask(&c.upload, admission.MessageCost(int64(window)))
-}
-
-// ReadOn gives the client the window that it waits for.
-func (c *incoming) ReadOn() { go c.widen() }
-
-func (c *incoming) widen() {
-	c.mu.Lock()
-	window := c.queued
-	c.queued, c.since = 0, time.Now() // it could not send before
-	finished := c.finished
-	c.mu.Unlock()
-	if !finished && window > 0 {
-		c.frames.widen(c.stream, window)
+	if c.handler == nil { // some calls never get one, such as those whose deadline has passed
+		c.stopCleanup = context.AfterFunc(c.Context, func() {
+			c.markFinished()
+			c.claim.Close()
+		})
 	}
+	c.claim.Progress(0, c.overheadBytes(), c.expectsBytes())
+	c.conn.mu.Lock()
+	defer c.conn.mu.Unlock()
+	c.conn.receivers[c.stream] = c
 }
 
-// GiveUp ends the call for want of room.
-func (c *incoming) GiveUp() {
-	go c.refuse(service.FailOverloaded, c.s.ReceivingFull())
-}
-
-// refuse ends the call, whose handler may be waiting for the rest of a message.
-func (c *incoming) refuse(f *service.Failure, detail string) {
+// countFrame charges a DATA frame with a payload of which so many bytes belong to messages.
+func (c *incoming) countFrame(bytes, payload int) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	if c.finished || c.why != nil {
-		return
+	switch c.pending += bytes; {
+	case c.finished:
+	case c.method.IsPublic() && c.pending > openMessageBytesMax:
+		go c.refuse(service.FailOverloaded.WithDetail(messageLong(openMessageBytesMax)))
+	default:
+		c.claim.Progress(bytes, frameMemory(payload), c.expectsBytes())
 	}
-	c.why, c.detail = f, detail
-	c.frames.closeUnlessUsed(unusedMax)
-	if c.over == nil {
-		c.abort()
-		return
+}
+
+// frameMemory is what gRPC holds for a frame. Above 1 KiB it uses a buffer of one of two sizes.
+func frameMemory(payload int) int64 {
+	switch {
+	case payload > 4<<10:
+		payload = 16 << 10
+	case payload > 1<<10:
+		payload = 4 << 10
 	}
-	// The handler first sends the results that it owes, unless its client does not read them.
-	close(c.over)
-	c.timer.Stop()
-	c.timer = time.AfterFunc(c.s.RequestTimeout+service.ReplyGrace, func() {
-		c.mu.Lock()
-		defer c.mu.Unlock()
-		if !c.finished {
-			c.abort()
+	return frameRecordBytes + int64(payload)
+}
+
+// requestWindow reserves memory for a large message, and then gives the client the window to send
+// it. It returns false if the message has arrived without that, against the rules of HTTP/2.
+func (c *incoming) requestWindow(size uint32) bool {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if !c.expectsBytes() {
+		return false
+	}
+	c.reserved = true
+	bytes := c.overheadBytes() + (int64(size)/frameBytesMax+2)*frameMemory(frameBytesMax)
+	c.claim.Request(admission.Size{Own: bytes}, func(granted bool) {
+		if granted {
+			go c.conn.sendWindow(c.stream, size)
 		}
 	})
+	return true
 }
 
-// abort sends the refusal, under mu. Only gRPC's own stream can end a call from outside of its
-// handler. That cancels the handler's context and ends its receives and sends.
-func (c *incoming) abort() {
-	if stream, ok := c.handler.(interface{ WriteStatus(*status.Status) error }); ok {
-		stream.WriteStatus(status.Convert(c.translateError(statusError(c.why.WithDetail(c.detail), nil))))
+// awaitMessage starts the client's clock, if it has to send a message or the rest of one.
+func (c *incoming) awaitMessage() {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if c.awaiting = true; c.expectsBytes() && !c.complete.Load() {
+		c.claim.Progress(0, 0, true)
 	}
 }
 
-// errRefused stands for the refusal that finish returns.
+// takeMessage returns the memory of a message that a stream's handler has received.
+func (c *incoming) takeMessage(bytes int) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	c.awaiting = false
+	c.pending = max(0, c.pending-messagePrefixBytes-bytes)
+	held := int64(c.pending)
+	if c.method.IsPublic() { // anyone may keep such a stream open, so it stays charged
+		held += c.overheadBytes()
+	}
+	c.claim.Release(held)
+}
+
+// Evict refuses the call.
+func (c *incoming) Evict(stalled, _ bool) {
+	f := service.BudgetFull(c.s.Arriving)
+	if stalled {
+		detail := fmt.Sprintf("no byte of the message has come for %v (server.body-timeout)", c.s.BodyTimeout)
+		f = service.FailDeadline.WithDetail(detail)
+	}
+	go c.refuse(f)
+}
+
+// refuse ends a call whose handler may be waiting for the rest of a message. A handler that watches
+// c.over first sends its outstanding results.
+func (c *incoming) refuse(f *service.Failure) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if c.finished || c.refusal != nil {
+		return
+	}
+	c.refusal = f
+	c.conn.closeUnlessUsed(refusedLinger)
+	if c.over != nil {
+		close(c.over)
+	} else if stream, ok := c.handler.(interface{ WriteStatus(*status.Status) error }); ok {
+		// Only gRPC's internal stream can end a call from outside its handler. That cancels the
+		// handler's context, and ends its receives and sends.
+		stream.WriteStatus(status.Convert(c.translateError(statusError(f, nil))))
+	}
+}
+
+// errRefused stands for the refusal that finishReceiving returns.
 var errRefused = errors.New("refused")
 
-// handle begins the handler's part, and returns an error if the call is refused before its message has come. A handler that lasts watches over.
-func (c *incoming) handle(ctx context.Context, lasts bool) error {
+// beginHandler authorizes the call by its headers, before any of its message is awaited. If
+// watchesOver is set, the handler ends by itself when c.over is closed.
+func (c *incoming) beginHandler(ctx context.Context, watchesOver bool) error {
 	if service.CountHeaders(c.headers) > c.s.HeadersMax {
 		return status.Errorf(codes.ResourceExhausted, "more than %d fields of metadata", c.s.HeadersMax)
 	}
@@ -253,112 +256,120 @@ func (c *incoming) handle(ctx context.Context, lasts bool) error {
 		grpc.SetSendCompressor(ctx, encoding.Identity) // it fails only after the headers were sent
 	}
 	c.mu.Lock()
-	c.handler = handler
-	refused := c.why != nil
-	if lasts {
+	if watchesOver {
 		c.over = make(chan struct{})
 	}
 	if !c.finished {
-		c.frames.unfinished.Add(1)
-		c.receives = true
-		if lasts || !c.complete.Load() {
-			c.timer = time.AfterFunc(c.s.BodyTimeout, c.late)
-		}
+		c.handler = handler
+		c.conn.receiving.Add(1)
 	}
+	refused := c.refusal != nil
 	c.mu.Unlock()
 	if refused {
 		return errRefused
 	}
 	err := c.s.authorizeCall(ctx, c)
 	if err != nil { // its message may be on its way, and never arrive
-		c.frames.closeUnlessUsed(c.s.BodyTimeout)
+		c.conn.closeUnlessUsed(c.s.BodyTimeout)
 	}
 	return err
 }
 
-// finish ends the account, and returns the error of a call that was refused on its way. After it that can't happen.
-func (c *incoming) finish() error {
-	f, detail := c.release()
-	if f == nil {
-		return nil
+// finishReceiving returns the error of a call that was refused while it received. After it the call
+// can't be refused any more.
+func (c *incoming) finishReceiving() error {
+	if f := c.markFinished(); f != nil {
+		return c.s.fail(c, f)
 	}
-	return c.s.fail(c, f.WithDetail(detail))
+	return nil
 }
 
-func (c *incoming) release() (why *service.Failure, detail string) {
+// markFinished stops the call's clock. A reservation stays until the handler returns, so that the
+// node gets no more large writes at a time than it accepts.
+func (c *incoming) markFinished() (refusal *service.Failure) {
 	c.mu.Lock()
-	if !c.finished {
-		c.finished = true
-		if c.timer != nil {
-			c.timer.Stop()
-		}
-		if c.receives {
-			c.frames.unfinished.Add(-1)
-		}
+	defer c.mu.Unlock()
+	if c.finished {
+		return c.refusal
 	}
-	why, detail = c.why, c.detail
-	forgotten := c.forgotten
-	c.mu.Unlock()
-	c.frames.forget(c)
-	if holds, _ := c.account.Arrived(&c.upload); !holds && forgotten != nil {
-		forgotten()
+	c.finished = true
+	if c.handler != nil {
+		c.conn.receiving.Add(-1)
 	}
-	return why, detail
+	if c.stopCleanup != nil {
+		c.stopCleanup()
+	}
+	if c.reserved {
+		c.claim.Progress(0, 0, false)
+	} else {
+		c.claim.Close()
+	}
+	c.conn.mu.Lock()
+	defer c.conn.mu.Unlock()
+	delete(c.conn.receivers, c.stream)
+	return c.refusal
 }
 
-// withAuth returns a service whose unary calls receive nothing before the caller is known: gRPC itself asks an interceptor only after that.
+// withAuth returns a service whose unary calls are authorized before their message is received.
+// gRPC itself runs interceptors only after that.
 func (s *Server) withAuth(d *grpc.ServiceDesc) *grpc.ServiceDesc {
 	out := *d
 	out.Methods = slices.Clone(d.Methods)
 	for i := range out.Methods {
 		handle := out.Methods[i].Handler
-		out.Methods[i].Handler = func(impl any, ctx context.Context, receive func(any) error, intercept grpc.UnaryServerInterceptor) (any, error) {
-			return handle(impl, ctx, func(message any) error { return s.receive(ctx, message, receive) }, intercept)
+		out.Methods[i].Handler = func(
+			impl any, ctx context.Context, receive func(any) error, intercept grpc.UnaryServerInterceptor,
+		) (any, error) {
+			return handle(impl, ctx, func(message any) error { return s.receiveUnary(ctx, message, receive) }, intercept)
 		}
 	}
 	return &out
 }
 
-// receive waits for the message of a unary call.
-func (s *Server) receive(ctx context.Context, message any, next func(any) error) error {
+// receiveUnary waits for the message of a unary call. If it succeeds, interceptUnary runs next.
+func (s *Server) receiveUnary(ctx context.Context, message any, receive func(any) error) error {
 	c := incomingOf(ctx)
-	err := c.handle(ctx, false)
+	err := c.beginHandler(ctx, false)
 	if err == nil {
-		_, err = c.receiveMessage(next, message)
+		c.awaitMessage()
+		_, err = c.receiveMessage(receive, message)
 	}
-	if refusal := c.finish(); refusal != nil { // also if the last byte came meanwhile, since the client has its answer
-		err = refusal
-	}
-	if err != nil {
+	// A refusal counts even if the last byte came meanwhile, since the client has been told.
+	if err = cmp.Or(c.finishReceiving(), err); err != nil {
+		c.claim.Close()
 		err = c.translateError(err)
 		s.recordCall(ctx, c.method, c.began, err)
 	} else {
-		c.frames.client.BeginRequest() // unary ends it
+		c.conn.client.BeginRequest()
 	}
 	return err
 }
 
-// incomingStream counts what the handler of a stream takes.
+// incomingStream applies both budgets to the messages of a stream.
 type incomingStream struct {
 	grpc.ServerStream
-	call  *incoming
-	works atomic.Bool
+	call *incoming
+	busy atomic.Bool // it counts as a request of its connection
 }
 
 // RecvMsg is called by one goroutine at a time.
 func (s *incomingStream) RecvMsg(message any) error {
-	s.call.await()
+	s.call.awaitMessage()
 	bytes, err := s.call.receiveMessage(s.ServerStream.RecvMsg, message)
-	s.call.took(bytes)
-	if err == nil && !s.call.method.IsPublic() && !s.works.Swap(true) { // what is open to everybody keeps no connection from others
-		s.call.frames.client.BeginRequest()
+	s.call.takeMessage(bytes)
+	// A stream that needs no token must not protect its connection from being replaced.
+	if err == nil && !s.call.method.IsPublic() && !s.busy.Swap(true) {
+		s.call.conn.client.BeginRequest()
 	}
 	return err
 }
 
-// end is called when the handler has returned; a pipeline's reader may still receive.
+// SendMsg is called by one goroutine at a time.
+func (s *incomingStream) SendMsg(message any) error { return s.call.out.send(s.ServerStream, message) }
+
+// end is called when the handler has returned. A pipeline's reader may still be receiving.
 func (s *incomingStream) end() {
-	if s.works.Swap(true) {
-		s.call.frames.client.EndRequest()
+	if s.busy.Swap(true) {
+		s.call.conn.client.EndRequest()
 	}
 }

@@ -22,19 +22,26 @@ func (s *Server) interceptUnary(ctx context.Context, q any, info *grpc.UnaryServ
 		if v := recover(); v != nil {
 			r, err = nil, s.panicError(ctx, v)
 		}
+		c.claim.Close()
+		c.finishSending()
 		s.Metrics.Inflight[c.transport].Dec()
 		err = c.translateError(err)
 		s.recordCall(ctx, k, start, err)
-		c.frames.client.EndRequest()
+		c.conn.client.EndRequest()
 	}()
 	if err := s.authorizeKeys(ctx, q); err != nil {
 		return nil, err
 	}
 	if c.transport == service.OverEtcd {
-		return s.handleEtcdUnary(ctx, q, handle)
+		if err := s.checkLeader(c); err != nil {
+			return nil, err
+		}
 	}
-	r, err = handle(ctx, q)
-	return s.watched(ctx, r), err
+	if r, err = handle(ctx, q); err != nil {
+		return nil, err
+	}
+	c.claim.Close() // a request holds no memory while its response waits for some
+	return c.prepareResponse(r)
 }
 
 // panicError logs a panic and is the error that the caller gets for it. Whether the call had an effect is not known.
@@ -65,7 +72,8 @@ func (s *Server) interceptStream(impl any, stream grpc.ServerStream, info *grpc.
 	c := incomingOf(ctx)
 	// Watches and etcd's streams end with their context. Pipelines and supervised watch c.over.
 	withContext := c.method == service.MethodWatch || c.mayRest() && c.transport == service.OverEtcd
-	if err = c.handle(ctx, !withContext); err == nil {
+	if err = c.beginHandler(ctx, !withContext); err == nil {
+		c.sender() // now, since the handler may send from any goroutine
 		counted := &incomingStream{ServerStream: stream, call: c}
 		defer counted.end()
 		if withContext || c.mayRest() { // they end by themselves when they are to
@@ -74,9 +82,11 @@ func (s *Server) interceptStream(impl any, stream grpc.ServerStream, info *grpc.
 			err = s.superviseStream(impl, counted, handle)
 		}
 	}
-	if refusal := c.finish(); refusal != nil {
+	if refusal := c.finishReceiving(); refusal != nil {
 		err = refusal
 	}
+	c.claim.Close()
+	c.finishSending()
 	err = c.translateError(err)
 	s.recordCall(ctx, c.method, start, err)
 	return err

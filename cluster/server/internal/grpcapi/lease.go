@@ -83,8 +83,3 @@ func (k keepAliveStream) Send(r *kvpb.PipelineResponse) error {
 	}
 	return nil
 }
-
-// SendMsg gets the larger messages of a pipeline. As many small ones they need no watch.
-func (k keepAliveStream) SendMsg(message any) error {
-	return k.Send(message.(*largeAnswer).message.(*kvpb.PipelineResponse))
-}

@@ -33,7 +33,7 @@ func TestCardinality(t *testing.T) {
 // A method without a row in the table would be served without a check of the caller's role.
 func TestEveryRegisteredMethodIsInTheTable(t *testing.T) {
 	s := New(&service.Service{Options: service.Options{}.WithDefaults()})
-	for _, g := range []*grpc.Server{s.NewNativeServer(nil), s.NewEtcdServer(nil)} {
+	for _, g := range []*grpc.Server{s.NewNativeServer(), s.NewEtcdServer()} {
 		for name, info := range g.GetServiceInfo() {
 			for _, m := range info.Methods {
 				require.NotEqual(t, service.MethodOther, service.MethodOf("/"+name+"/"+m.Name), "%s/%s", name, m.Name)

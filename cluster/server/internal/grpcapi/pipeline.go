@@ -11,6 +11,7 @@ import (
 
 	"github.com/lockstepdb/lockstep/cluster"
 	"github.com/lockstepdb/lockstep/cluster/server/access"
+	"github.com/lockstepdb/lockstep/cluster/server/internal/admission"
 	"github.com/lockstepdb/lockstep/cluster/server/internal/service"
 	"github.com/lockstepdb/lockstep/kv"
 	"github.com/lockstepdb/lockstep/kv/kvpb"
@@ -48,6 +49,9 @@ func (o *operation) release() {
 	operationPool.Put(o)
 }
 
+// backlogBytesMin keeps pipelines whose clients read their results away from the budget's lock.
+const backlogBytesMin = 64 << 10
+
 // pipeline is one stream. Its handler's goroutine writes, a second one reads; the node's goroutine only appends to
 // answered. What is counted as in flight has no result on the wire yet.
 type pipeline struct {
@@ -73,9 +77,13 @@ type pipeline struct {
 	readerPanicked  bool         // the reader had a defect: the accounts above cannot be trusted
 	handlerReturned bool         // the handler returned: an answer has nobody to go to
 
+	// The keys of answered gets stay in memory until their results are sent. From backlogBytesMin
+	// on they are charged to the budget for responses.
+	backlogBytes int
+	backlog      admission.Claim
+
 	writing  []*operation // the writer's, swapped with answered
 	response kvpb.PipelineResponse
-	blocked  *time.Timer // runs while a small response is being sent; nil before the first
 }
 
 // Pipeline serves one stream until the client is done and everything is answered, the client is gone, or everything that was submitted is answered after
@@ -90,6 +98,8 @@ func (s *Server) servePipeline(stream grpc.BidiStreamingServer[kvpb.PipelineRequ
 	ctx := stream.Context()
 	p := &pipeline{s: s, stream: stream, ctx: ctx, over: incomingOf(ctx).over, caller: s.newCaller(ctx), from: peerAddress(ctx),
 		requestID: requestID(ctx), wake: make(chan struct{}, 1), capacityFreed: make(chan struct{}, 1), readerDone: make(chan struct{})}
+	c := incomingOf(ctx)
+	p.backlog.Init(s.Leaving, c.sender(), c.conn)
 	defer p.close()
 	go p.readLoop()
 	return p.writeLoop()
@@ -310,18 +320,35 @@ func operationDone(r *service.Request) {
 }
 
 // queueResult hands an answered operation, and the reads that hang on it, to the writer, which may release them at once.
+//
+// The operations stop counting against Options.InflightBytesMax here, and drop their bytes. If that
+// waited until the results are sent, a client that reads none could block all writes of the node.
 func (p *pipeline) queueResult(o *operation) {
-	p.mu.Lock()
-	if p.handlerReturned {
-		p.mu.Unlock()
-		p.discard(o)
-		return
+	bytes, kept := 0, 0
+	for each := o; each != nil; each = each.next {
+		each.Command, each.op.Value = kv.Command{}, nil
+		if each.method != service.MethodGet {
+			each.op.Key = nil
+		}
+		bytes, kept = bytes+each.bytes, kept+len(each.op.Key)
 	}
+	p.s.Admission.Bytes().Release(int64(bytes))
+	p.mu.Lock()
+	p.addBacklog(kept)
 	p.answered = append(p.answered, o)
 	first := len(p.answered) == 1
 	p.mu.Unlock()
 	if first {
 		signal(p.wake)
+	}
+}
+
+// addBacklog changes backlogBytes. The caller holds p.mu.
+func (p *pipeline) addBacklog(bytes int) {
+	before := p.backlogBytes / backlogBytesMin
+	p.backlogBytes += bytes
+	if after := p.backlogBytes / backlogBytesMin; after != before {
+		p.backlog.Release(int64(after) * backlogBytesMin)
 	}
 }
 
@@ -378,25 +405,14 @@ func (p *pipeline) isFinished() (bool, error) {
 	}
 }
 
-// close gives back what the operations without a result hold; those that the node still has give it back in their Done.
+// close is called when the handler returns. The results that are outstanding will never be sent.
 func (p *pipeline) close() {
 	p.mu.Lock()
+	defer p.mu.Unlock()
 	p.handlerReturned = true
-	answered := p.answered
-	p.answered = nil
-	p.mu.Unlock()
+	p.s.Metrics.Inflight[service.OverPipeline].Sub(float64(p.operations))
+	p.backlog.Close()
 	signal(p.capacityFreed)
-	for _, o := range answered {
-		p.discard(o)
-	}
-}
-
-// discard ends the accounts of an operation, and of the reads that hang on it, for which nobody waits any more.
-func (p *pipeline) discard(o *operation) {
-	for ; o != nil; o = o.next {
-		p.s.Admission.Bytes().Release(int64(o.bytes))
-		p.s.Metrics.Inflight[service.OverPipeline].Dec()
-	}
 }
 
 // OperationMethod folds kinds.

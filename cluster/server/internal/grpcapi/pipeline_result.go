@@ -34,7 +34,6 @@ func (p *pipeline) sendAnswered() error {
 				next.Reply = o.Reply
 			}
 			if err := b.add(o); err != nil {
-				p.discardUnsent(o, next, p.writing[i+1:])
 				return err
 			}
 			o.release()
@@ -42,16 +41,6 @@ func (p *pipeline) sendAnswered() error {
 		}
 	}
 	return b.send()
-}
-
-// discardUnsent settles what a failed send leaves. What was already in the failed message is settled by the batch.
-func (p *pipeline) discardUnsent(o, next *operation, rest []*operation) {
-	o.next = nil
-	p.discard(o)
-	p.discard(next)
-	for _, head := range rest {
-		p.discard(head)
-	}
 }
 
 // responseBatch fills one response message after the other.
@@ -63,6 +52,7 @@ type responseBatch struct {
 	count        int // results in it
 	accepted     int // of those
 	bytes        int // that they held in flight
+	keyBytes     int // their part of pipeline.backlogBytes
 	sent         int // bytes of values
 	hintedLeader uint64
 	hint         *kvpb.LeaderHint
@@ -101,6 +91,7 @@ func (b *responseBatch) add(o *operation) error {
 	b.size += resultBytes + len(item.Value) + len(r.Message)
 	b.sent += len(item.Value)
 	b.bytes += o.bytes
+	b.keyBytes += len(o.op.Key)
 	if o.accepted {
 		b.accepted++
 	}
@@ -170,36 +161,20 @@ func (b *responseBatch) send() error {
 	}
 	p := b.p
 	p.response.Results = (*b.results)[:b.count]
-	err := b.p.send(b.size)
+	err := p.stream.Send(&p.response)
 	p.s.Metrics.SentBytes[service.OverPipeline].Add(float64(b.sent))
-	p.s.Admission.Bytes().Release(int64(b.bytes))
 	p.s.Metrics.Inflight[service.OverPipeline].Sub(float64(b.count))
 	p.mu.Lock()
 	p.operations -= b.count
 	p.bytes -= b.bytes
 	p.accepted -= b.accepted
+	p.addBacklog(-b.keyBytes)
 	p.mu.Unlock()
 	signal(p.capacityFreed)
 	for _, r := range p.response.Results {
 		r.Reset() // or the pool would keep values alive
 	}
 	p.response.Results = nil
-	b.size, b.count, b.accepted, b.bytes, b.sent = 0, 0, 0, 0, 0
+	b.size, b.count, b.accepted, b.bytes, b.keyBytes, b.sent = 0, 0, 0, 0, 0, 0
 	return err
-}
-
-// send sends the response message, and watches one that may be large.
-func (p *pipeline) send(size int) error {
-	if size < untakenBytesMin {
-		// Send blocks if the client does not read, and the operations that wait behind it hold
-		// bytes that all clients share.
-		if p.blocked == nil {
-			p.blocked = time.AfterFunc(p.s.BodyTimeout, p.s.cutting(p.ctx))
-		} else {
-			p.blocked.Reset(p.s.BodyTimeout)
-		}
-		defer p.blocked.Stop()
-		return p.stream.Send(&p.response)
-	}
-	return p.stream.SendMsg(&largeAnswer{&p.response, p.s.BodyTimeout, p.s.cutting(p.ctx), p.ctx})
 }

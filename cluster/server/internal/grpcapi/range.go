@@ -51,14 +51,13 @@ func (k kvService) List(q *kvpb.RangeRequest, stream grpc.ServerStreamingServer[
 		return err
 	}
 	r.BytesMax = 0 // pages are cut here
-	l, caller, late := s.NewList(r), s.newCaller(ctx), s.cutting(ctx)
-	defer l.Close()
+	l, caller := s.NewList(r, incomingOf(ctx).pin), s.newCaller(ctx)
 	for {
 		page, last, f := l.Next()
 		if f != nil {
 			return s.fail(ctx, f)
 		}
-		if err := stream.SendMsg(&largeAnswer{s.rangeResponse(&page), s.BodyTimeout, late, ctx}); err != nil || last {
+		if err := stream.Send(s.rangeResponse(&page)); err != nil || last {
 			return err
 		}
 		if caller != nil { // the access list may have changed

@@ -25,20 +25,12 @@ func (k kvService) Watch(q *kvpb.WatchRequest, stream grpc.ServerStreamingServer
 	if f == nil {
 		defer w.Close()
 	}
-	cut := s.cutting(ctx)
 	for instance := s.WatchSource(); f == nil; instance = "" {
 		w.MarkSending(batch)
 		r := s.watchResponse(batch, q.Previous)
 		r.Instance = instance
-		answer := &unhurriedAnswer{largeAnswer: largeAnswer{r, s.BodyTimeout, cut, ctx}, watches: &s.Watches}
-		if err := stream.SendMsg(answer); err != nil {
+		if err := stream.Send(r); err != nil {
 			return err
-		}
-		if answer.taken != nil {
-			select {
-			case <-answer.taken:
-			case <-w.Context.Done():
-			}
 		}
 		batch, f = w.Next()
 	}

@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"io"
 	"net/http"
-	"net/netip"
 	"slices"
 	"strconv"
 	"strings"
@@ -37,26 +36,25 @@ func (x *exchange) checkFraming() bool {
 
 func isCoding(name string) bool { return name != "" && !strings.EqualFold(name, "identity") }
 
-// readBody reads the value into the call's buffer.
+// readBody reads the request's body into the call's buffer. If it fails, it has sent the response.
 func (x *exchange) readBody(c *service.Call) bool {
 	c.Body = c.Body[:0] // a pooled call still has the body of an earlier request
 	if x.r.ContentLength == 0 {
 		return true
 	}
-	x.setReadDeadline(x.start.Add(x.s.BodyTimeout))
-	from, _ := netip.ParseAddrPort(x.r.RemoteAddr)
-	c.Upload = admission.Upload{}
-	x.s.Uploads.Begin(&c.Upload, admission.ClientOf(x.Grant, from.Addr()), new(admission.Line), bodyReader{c})
-	c.Writer = x.w
-	err := bodyReader{c}.fill(x.r.Body, x.r.ContentLength, x.bodyBytesMax())
-	var ok bool
-	if c.HoldsTurn, ok = x.s.Uploads.Arrived(&c.Upload); !ok {
-		x.w.Header()["Connection"] = []string{"close"}
-		x.fail(service.FailOverloaded.WithDetail(x.s.ReceivingFull()))
+	var tooLong *http.MaxBytesError
+	switch err := x.fillBody(c); {
+	case err == nil || err == io.EOF: // a body that is shorter than announced has another error
+	case errors.As(err, &tooLong):
+		x.failBodyTooLong()
 		return false
-	}
-	if err != nil {
-		x.bodyFailed(err)
+	case err == errEvicted:
+		x.w.Header()["Connection"] = []string{"close"}
+		x.fail(service.BudgetFull(x.s.Arriving))
+		return false
+	default:
+		x.w.Header()["Connection"] = []string{"close"}
+		x.failInvalid("The body ended early, or paused for more than " + x.s.BodyTimeout.String() + " (server.body-timeout).")
 		return false
 	}
 	x.markReceived()
@@ -65,75 +63,43 @@ func (x *exchange) readBody(c *service.Call) bool {
 	return x.check(c.Reserve(len(c.Body)))
 }
 
-// bodyFailed answers a body that could not be read; in most cases nobody reads the answer.
-func (x *exchange) bodyFailed(err error) {
-	var tooLong *http.MaxBytesError
-	if errors.As(err, &tooLong) {
-		x.failBodyTooLong()
-		return
+// errEvicted ends a body whose memory other requests need.
+var errEvicted = errors.New("evicted from the budget for arriving requests")
+
+// fillBody reads the first admission.SmallBytesMax bytes without a reservation, so that a small
+// request never waits, and a client that only announces a large one holds nothing.
+func (x *exchange) fillBody(c *service.Call) error {
+	r, size := x.r.Body, int(x.r.ContentLength)
+	if size < 0 {
+		r = http.MaxBytesReader(x.w, r, int64(x.bodyBytesMax()))
+		size = x.bodyBytesMax() + 1 // one more, to see the end, or that the body is too long
 	}
-	x.w.Header()["Connection"] = []string{"close"}
-	x.failInvalid("The body ended early, or took more than " + x.s.BodyTimeout.String() + " (server.body-timeout).")
+	if err := x.readUpTo(c, r, min(size, admission.SmallBytesMax)); err != nil || len(c.Body) == size {
+		return err
+	}
+	c.Upload = x.newClaim(x.s.Arriving, (*http.ResponseController).SetReadDeadline)
+	if !c.Upload.Reserve(x.r.Context(), admission.Size{Own: int64(size)}, 0) {
+		return errEvicted
+	}
+	err := x.readUpTo(c, r, size)
+	if !c.Upload.Progress(0, 0, false) {
+		return errEvicted
+	}
+	return err
 }
 
-// bodyReader reads the body of a request into its call.
-type bodyReader struct{ *service.Call }
-
-// fill reads a body of a length, or to its end if that is negative. Its beginning has a small buffer, since many announce what never comes, and the
-// whole one comes with the turn to read on.
-func (c bodyReader) fill(r io.Reader, length int64, most int) error {
-	size := int(length)
-	if length < 0 {
-		r = http.MaxBytesReader(c.Writer, io.NopCloser(r), int64(most))
-		size = most + 1 // one more, to see the end, or that it is too long
+// readUpTo reads until the call's buffer has size bytes, or r fails or ends.
+func (x *exchange) readUpTo(c *service.Call, r io.Reader, size int) (err error) {
+	c.Body = slices.Grow(c.Body, size-len(c.Body))
+	for n := 0; err == nil && len(c.Body) < size; c.Body = c.Body[:len(c.Body)+n] {
+		x.setReadDeadline(time.Now().Add(x.s.BodyTimeout)) // first, or it could undo an eviction
+		if c.Upload != nil && !c.Upload.Progress(n, 0, true) {
+			return errEvicted
+		}
+		n, err = r.Read(c.Body[len(c.Body):size])
 	}
-	for room := 0; len(c.Body) < size; {
-		if len(c.Body) == room {
-			step := size
-			if room == 0 {
-				step = min(size, admission.BeginningBytesMax)
-			}
-			if !c.readTurn(int64(step - room)) {
-				return errNoRoom
-			}
-			if room = step; cap(c.Body) < room {
-				c.Body = append(make([]byte, 0, room), c.Body...)
-			}
-		}
-		n, err := r.Read(c.Body[len(c.Body):room])
-		c.Body = c.Body[:len(c.Body)+n]
-		switch {
-		case err == io.EOF && length >= 0 && len(c.Body) < size:
-			return io.ErrUnexpectedEOF
-		case err == io.EOF:
-			return nil
-		case err != nil:
-			return err
-		}
-		if len(c.Body) < room && !c.Service.Uploads.Came(&c.Upload, int64(n)) {
-			return errNoRoom
-		}
-	}
-	return nil
+	return err
 }
-
-// readTurn waits until n more bytes may be read. The client has all its time after that.
-func (c bodyReader) readTurn(n int64) bool {
-	waited, ok := c.Service.Uploads.Await(&c.Upload, n)
-	if waited && ok {
-		setReadDeadline(c.Writer, time.Now().Add(c.Service.BodyTimeout))
-		ok = c.Service.Uploads.Came(&c.Upload, 0) // GiveUp may have set the deadline before
-	}
-	return ok
-}
-
-var errNoRoom = errors.New("no room for the rest")
-
-// ReadOn has nothing to do: readTurn waits for it.
-func (c bodyReader) ReadOn() {}
-
-// GiveUp ends the reading of a body.
-func (c bodyReader) GiveUp() { setReadDeadline(c.Writer, time.Unix(1, 0)) }
 
 // unread says that the client may still send. Deadlines and lingering are for it.
 func (x *exchange) unread() bool { return x.connection == nil }

@@ -47,10 +47,11 @@ type exchange struct {
 	start  time.Time
 	// connection is set while the whole request is here and is not answered; nil until then.
 	connection    *admission.Connection
-	isEventStream bool // the request is for a watch as server-sent events
-	status        int  // 0 until the response's header is written
-	bytesIn       int  // bytes of key and value
-	bytesOut      int  // bytes of value
+	isEventStream bool             // the request is for a watch as server-sent events
+	status        int              // 0 until the response's header is written
+	bytesIn       int              // bytes of key and value
+	bytesOut      int              // bytes of value
+	download      *admission.Claim // nil until the response needs a part of the budget
 }
 
 // ServeHTTP answers one request of the public address. There is no mux: it would clean paths, and keys are not paths.
@@ -83,6 +84,9 @@ func (x *exchange) finish() {
 	abort := false
 	if v := recover(); v != nil {
 		abort = x.handlePanic(v)
+	}
+	if x.download != nil {
+		x.download.Close()
 	}
 	m := x.s.Metrics
 	m.Inflight[service.OverHTTP].Dec()
@@ -121,12 +125,10 @@ func (x *exchange) handlePanic(v any) (abort bool) {
 	return false
 }
 
-// writeHeader starts the response, which the client must take within Options.BodyTimeout.
+// writeHeader starts the response.
 func (x *exchange) writeHeader(status int) {
 	x.status = status
-	if d, ok := x.w.(interface{ SetWriteDeadline(time.Time) error }); ok {
-		d.SetWriteDeadline(time.Now().Add(x.s.BodyTimeout)) // not supported by a recorder in tests, and then not needed
-	}
+	x.extendWriteDeadline()
 	if x.unread() {
 		x.answerFirst()
 	}
@@ -194,7 +196,7 @@ func (x *exchange) writeBody(status int, contentType []string, body []byte) {
 	x.w.Header()["Content-Length"] = []string{strconv.Itoa(len(body))}
 	x.writeHeader(status)
 	if x.r.Method != http.MethodHead {
-		x.w.Write(body)
+		x.send(body, len(body))
 	}
 }
 

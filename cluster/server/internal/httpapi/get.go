@@ -68,11 +68,15 @@ func (x *exchange) writeItem(item *kv.Item, revision uint64, found bool, match, 
 }
 
 func (x *exchange) writeValue(item *kv.Item, revision uint64) {
-	x.setItem(revision, item.CreateRevision, item.ModRevision, item.Version)
-	x.setLease(item.Lease)
 	if x.Method == service.MethodGet {
+		if !x.reserve(int64(len(item.Value)), x.s.RequestTimeout) {
+			x.fail(service.BudgetFull(x.s.Leaving))
+			return
+		}
 		x.bytesOut = len(item.Value)
 	}
+	x.setItem(revision, item.CreateRevision, item.ModRevision, item.Version)
+	x.setLease(item.Lease)
 	x.writeBody(http.StatusOK, octetStream, item.Value)
 }
 

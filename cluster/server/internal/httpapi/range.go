@@ -84,9 +84,8 @@ func (x *exchange) serveList() {
 	if !x.authorizeRange(q.r.Key, q.r.End) || !x.checkNoParametersInBody() || !q.stale && !x.linearize() {
 		return
 	}
-	l := x.s.NewList(q.r)
-	defer l.Close()
-	page, last, f := l.Next()
+	l := x.s.NewList(q.r, func(bytes int64) bool { return x.claim().Pin(x.r.Context(), bytes, x.s.RequestTimeout) })
+	page, last, f := x.nextPage(l, x.s.RequestTimeout)
 	if !x.check(f) {
 		return
 	}
@@ -118,12 +117,12 @@ func (x *exchange) writePages(l *service.List, q *rangeQuery, values url.Values,
 		if last {
 			break
 		}
-		if !x.send(b) || !x.isStillAuthorized(q) {
+		if !x.send(b, len(b)) || !x.isStillAuthorized(q) {
 			panic(http.ErrAbortHandler) // the client sees that the document has no end
 		}
-		b = b[:0]
+		b = nil // it is not reserved any more
 		var f *service.Failure
-		if page, last, f = l.Next(); f != nil {
+		if page, last, f = x.nextPage(l, 0); f != nil {
 			x.s.Metrics.CountFailure(f)
 			panic(http.ErrAbortHandler)
 		}
@@ -134,16 +133,21 @@ func (x *exchange) writePages(l *service.List, q *rangeQuery, values url.Values,
 	if page.More {
 		b = fmt.Appendf(b, `,"next":"%s"`, x.nextPageLink(values, q, page.Revision, &at)) // it is percent-encoded, and can be copied with its ampersands
 	}
-	x.send(append(b, "}\n"...))
+	b = append(b, "}\n"...)
+	x.send(b, len(b))
 }
 
-// send writes a part of the response, which the client must take within Options.BodyTimeout.
-func (x *exchange) send(b []byte) bool {
-	if d, ok := x.w.(interface{ SetWriteDeadline(time.Time) error }); ok {
-		d.SetWriteDeadline(time.Now().Add(x.s.BodyTimeout))
+// nextPage returns the next page of a list, once there is memory for its JSON.
+func (x *exchange) nextPage(l *service.List, timeout time.Duration) (kv.RangeResult, bool, *service.Failure) {
+	page, last, f := l.Next()
+	bytes := 0
+	for _, item := range page.Items {
+		bytes += len(item.Key) + len(item.Value)
 	}
-	_, err := x.w.Write(b)
-	return err == nil
+	if !x.reserve(jsonBytes(bytes, len(page.Items)), timeout) {
+		f = service.BudgetFull(x.s.Leaving)
+	}
+	return page, last, f
 }
 
 // shortKeyBytesMax is the length up to which a key fits into a link however it is escaped.

@@ -10,6 +10,7 @@ import (
 	"github.com/lockstepdb/lockstep/kv"
 	"github.com/lockstepdb/lockstep/kv/form"
 	"github.com/lockstepdb/lockstep/kv/kvpb"
+	protobuf "google.golang.org/protobuf/proto"
 )
 
 // serveTxn serves POST /txn.
@@ -19,7 +20,11 @@ func (x *exchange) serveTxn() {
 	if t == nil {
 		c.Release()
 	} else if reply, ok := x.executeTxn(c, t); ok {
-		x.writeJSON(http.StatusOK, reply.Result.Revision, append(form.AppendTxn(nil, x.s.TxnResponse(&reply)), '\n'))
+		response := x.s.TxnResponse(&reply)
+		if !x.reserve(jsonBytes(protobuf.Size(response), len(response.Results)), 0) {
+			panic(http.ErrAbortHandler) // the client is gone
+		}
+		x.writeJSON(http.StatusOK, reply.Result.Revision, append(form.AppendTxn(nil, response), '\n'))
 	}
 }
 

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/lockstepdb/lockstep/cluster/server/access"
+	"github.com/lockstepdb/lockstep/cluster/server/internal/admission"
 	"github.com/lockstepdb/lockstep/cluster/server/internal/service"
 	"github.com/lockstepdb/lockstep/cluster/watch"
 	"github.com/lockstepdb/lockstep/kv"
@@ -122,7 +123,7 @@ func (x *exchange) serveWatch() {
 	defer idle.Stop()
 	for f == nil {
 		w.MarkSending(batch)
-		if !x.sendUnhurried(lines.encode(batch)) {
+		if !lines.send(batch) {
 			return
 		}
 		idle.Reset(x.s.Watches.SilenceMax)
@@ -130,7 +131,7 @@ func (x *exchange) serveWatch() {
 	}
 	if f != service.FailClientGone {
 		x.s.Metrics.CountFailure(f)
-		x.sendUnhurried(lines.encodeEnd(f))
+		x.send(lines.encodeEnd(f), 0)
 	}
 }
 
@@ -151,16 +152,6 @@ func (x *exchange) setInstance() {
 	}
 }
 
-// sendUnhurried sends a part of a watch. The client may take as long as it likes, unless such clients hold too much memory together.
-func (x *exchange) sendUnhurried(b []byte) bool {
-	c := http.NewResponseController(x.w)
-	c.SetWriteDeadline(time.Time{})
-	d := x.s.Watches.Deliver(len(b), x.s.BodyTimeout, func() { c.SetWriteDeadline(time.Now()) })
-	defer d.Done()
-	_, err := x.w.Write(b)
-	return err == nil && c.Flush() == nil
-}
-
 // watchEncoder write batches as lines of JSON or as server-sent events: one for each revision, so that a client never has half a transaction without
 // knowing it.
 type watchEncoder struct {
@@ -170,11 +161,37 @@ type watchEncoder struct {
 	b             []byte
 }
 
+// send reserves memory for the lines of a batch, and sends them. Watchers that get the same changes
+// in the same form share the lines. send returns false if the client is gone or evicted.
+func (l *watchEncoder) send(batch *watch.Batch) bool {
+	var size admission.Size
+	for _, c := range batch.Changes {
+		bytes, withPrevious := len(c.Key)+len(c.Value), l.q.r.Previous && c.Previous != nil
+		if withPrevious {
+			bytes += len(c.Key) + len(c.Previous.Value)
+		}
+		size.Shared += jsonBytes(bytes, 1)
+		size.AddChange([...]bool{l.isEventStream, l.q.base64, batch.More}, c.ModRevision, c.Key, withPrevious)
+		l.x.bytesOut += len(c.Value)
+	}
+	claim := l.x.claim() // also for a small batch, so that a stopping server can evict its client
+	if size.Shared <= admission.SmallBytesMax {
+		return l.x.send(l.encode(batch), 0)
+	}
+	if !claim.Reserve(l.x.r.Context(), size, 0) {
+		return false
+	}
+	held := 0 // escapes can exceed the estimate, and only the watcher that encodes is charged for that
+	lines := claim.EncodeShared(func() []byte {
+		lines := l.encode(batch)
+		l.b, held = nil, len(lines)
+		return lines
+	})
+	return l.x.send(lines, held)
+}
+
 // encode returns the lines of a batch, which are valid until the next call.
 func (l *watchEncoder) encode(batch *watch.Batch) []byte {
-	if cap(l.b) > service.PooledBufferBytesMax {
-		l.b = nil
-	}
 	l.b = l.b[:0]
 	changes := batch.Changes
 	if len(changes) == 0 {
@@ -217,7 +234,6 @@ func (l *watchEncoder) appendRevision(revision uint64, changes []*kv.Change, mor
 			previous = formOf(c.Previous)
 		}
 		l.b = form.AppendChange(l.b, formOf(&c.KeyValue), c.Deleted, previous, l.q.base64)
-		l.x.bytesOut += len(c.Value)
 	}
 	l.b = append(l.b, ']')
 	if more {

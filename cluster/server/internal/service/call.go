@@ -3,7 +3,6 @@ package service
 import (
 	"context"
 	"fmt"
-	"net/http"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -26,9 +25,9 @@ type Call struct {
 	KeyBuffer     []byte // buffers of HTTP requests, kept with the call
 	Body          []byte
 
-	HoldsTurn bool             // the upload is large, and counts until release
-	Upload    admission.Upload // while the value arrives over HTTP, for w
-	Writer    http.ResponseWriter
+	// Upload is the reservation of a large HTTP body, or nil. It lasts until Release, so that the
+	// node gets no more large writes at a time than it accepts.
+	Upload *admission.Claim
 }
 
 // States of a call.
@@ -77,12 +76,11 @@ func (c *Call) Release() {
 		c.Service.Admission.Bytes().Release(c.reservedBytes)
 		c.reservedBytes = 0
 	}
-	if c.HoldsTurn {
-		c.Service.Uploads.Finish(&c.Upload)
-		c.HoldsTurn = false
+	if c.Upload != nil {
+		c.Upload.Close()
 	}
 	c.Request = Request{}
-	c.Service, c.Writer = nil, nil
+	c.Service, c.Upload = nil, nil
 	if cap(c.Body) > PooledBufferBytesMax {
 		c.Body = nil
 	}

@@ -8,6 +8,7 @@ import (
 
 	"github.com/lockstepdb/lockstep/cluster"
 	"github.com/lockstepdb/lockstep/cluster/outcome"
+	"github.com/lockstepdb/lockstep/cluster/server/internal/admission"
 	"github.com/lockstepdb/lockstep/kv"
 	"github.com/lockstepdb/lockstep/kv/kvpb"
 	"google.golang.org/grpc/codes"
@@ -162,10 +163,10 @@ func (s *Service) FailureDetail(f *Failure) string {
 	return ""
 }
 
-// ReceivingFull explains why a request ended at Options.ReceivingBytesMax, which has no setting.
-func (s *Service) ReceivingFull() string {
-	return fmt.Sprintf("unfinished requests share %d bytes: this one sent nothing while others waited, "+
-		"or too many had begun", s.ReceivingBytesMax)
+// BudgetFull refuses a request that was evicted from a budget, or has waited too long for it.
+func BudgetFull(b *admission.Budget) *Failure {
+	return FailOverloaded.WithDetail(fmt.Sprintf("%s share %d bytes (a part of memory-limit): too many were "+
+		"in progress, or this one was too slow while others waited", b.Holders, b.Limit))
 }
 
 // RefusalFor returns the failure of a refusal. Reasons that only come with unknown outcomes of writes mean for a read that

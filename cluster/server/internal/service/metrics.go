@@ -62,7 +62,7 @@ func NewMetrics(r prometheus.Registerer) (*Metrics, error) {
 		ConnectionsRefused: prometheus.NewCounterVec(prometheus.CounterOpts{Name: "lockstep_connections_refused_total",
 			Help: "Connections closed because too many were open."}, []string{"listener"}),
 		ConnectionsCut: prometheus.NewCounter(prometheus.CounterOpts{Name: "lockstep_connections_cut_total",
-			Help: "gRPC connections closed because the client did not receive an answer."}),
+			Help: "gRPC connections closed because the client did not even read the reset of a stream."}),
 		listedKeys:   prometheus.NewCounter(prometheus.CounterOpts{Name: "lockstep_range_keys_total", Help: "Keys read by ranges and lists."}),
 		watchChanges: prometheus.NewCounter(prometheus.CounterOpts{Name: "lockstep_watch_changes_total", Help: "Changes sent to watchers."}),
 	}

@@ -88,29 +88,34 @@ type Options struct {
 	ConnectionsMax int
 	// AdminConnectionsMax is the same for the admin address. Default 64.
 	AdminConnectionsMax int
-	// StreamsMax bounds the concurrent calls and streams of one gRPC connection. Default 1,024. Clients know it and wait; those that don't are refused.
+	// StreamsMax bounds the concurrent calls and streams of one gRPC connection. Default 1,024; 16 times that on etcd's port. Clients know it and wait; those that don't are refused.
 	StreamsMax int
 	// RateMax bounds the operations a second of one client: a caller by its name on the access list, others by address. Default 0: no bound.
 	// Above it: 429, RESOURCE_EXHAUSTED. RateBurst is how many may come at once after a pause; default RateMax.
 	RateMax, RateBurst int
 	// ReadHeaderTimeout bounds the reading of a request's headers, and on gRPC the opening of a connection. Default 5 s.
 	ReadHeaderTimeout time.Duration
-	// BodyTimeout bounds the reading of a body, and how long a client may take to read an answer. Default 30 s.
+	// BodyTimeout is how long a client may move no byte of a request that it has begun, or of a
+	// response. Then it loses its stream. Default 30 s.
 	BodyTimeout time.Duration
 	// IdleTimeout closes connections without requests. Default 2 min.
 	IdleTimeout time.Duration
 	// SilenceMax closes a gRPC connection from which no whole frame comes for as long, though it is asked for one. Default 40 s, at least 1,400 ms.
 	SilenceMax time.Duration
-	// MemoryLimit is what the node's process may use; 0: not known. The defaults of the next two
-	// are at most a twelfth and a sixteenth of it, but not below 16 MiB.
+	// MemoryLimit is what the node's process may use; 0: not known. The defaults of the next three
+	// are at most a twelfth, a sixteenth and an eighth of it, but not below 16 MiB.
 	MemoryLimit int64
 	// InflightBytesMax bounds the keys and values of requests that have arrived and have no outcome yet, over all
 	// clients. Default 256 MiB, at least ten requests of the largest size. Above it: overloaded.
 	InflightBytesMax int64
-	// ReceivingBytesMax bounds what clients have sent of requests that have not arrived completely. Default 64 MiB, at least ten requests of the
-	// largest size. Large ones take turns within it. One that has its turn and sends nothing while others wait ends: overloaded.
-	// Compressed gRPC messages and large transactions wait for another half as much, to be decoded.
+	// ReceivingBytesMax is the budget for requests that have not arrived completely, counted after
+	// decompression. Default 64 MiB, at least ten requests of the largest size. Large requests wait
+	// for it. While some wait, those that arrive too slowly are refused as overloaded.
 	ReceivingBytesMax int64
+	// SendingBytesMax is the budget for responses and events that clients have not received yet.
+	// Default 512 MiB. Large responses wait for it. While some wait, clients that read too slowly
+	// lose their streams.
+	SendingBytesMax int64
 	// MessageBytesMax bounds a gRPC message that a client sends. Default 4 MiB, at least a request of the largest size.
 	MessageBytesMax int
 	// MessageOperationsMax bounds the operations of one pipelined message. Default 4,096. The others of such a message
@@ -159,6 +164,7 @@ func (o Options) WithDefaults() Options {
 	memory, least := cmp.Or(o.MemoryLimit, math.MaxInt64), max(16<<20, 10*int64(o.requestBytesMax()))
 	o.InflightBytesMax = cmp.Or(o.InflightBytesMax, max(min(256<<20, memory/12), least))
 	o.ReceivingBytesMax = cmp.Or(o.ReceivingBytesMax, max(min(64<<20, memory/16), least))
+	o.SendingBytesMax = cmp.Or(o.SendingBytesMax, max(min(512<<20, memory/8), least))
 	o.MessageBytesMax = cmp.Or(o.MessageBytesMax, max(4<<20, o.requestBytesMax()+MessageBytesSlack))
 	o.MessageOperationsMax = cmp.Or(o.MessageOperationsMax, 4096)
 	o.PipelineOperationsMax = cmp.Or(o.PipelineOperationsMax, max(8192, o.MessageOperationsMax))
@@ -193,6 +199,7 @@ func ValidateOptions(o *Options) error {
 		{"RateBurst", int64(o.RateBurst), 0},
 		{"InflightBytesMax", o.InflightBytesMax, int64(request)},
 		{"ReceivingBytesMax", o.ReceivingBytesMax, 2 * int64(request)},
+		{"SendingBytesMax", o.SendingBytesMax, 2 * int64(request)},
 		{"MessageBytesMax", int64(o.MessageBytesMax), int64(request + MessageBytesSlack)},
 		{"MessageOperationsMax", int64(o.MessageOperationsMax), 1},
 		{"PipelineOperationsMax", int64(o.PipelineOperationsMax), int64(o.MessageOperationsMax)},

@@ -16,8 +16,7 @@ const (
 	ListPageBytes = 256 << 10
 	// ListPartKeys is how many keys a list looks up at a time.
 	ListPartKeys = 4 << 10
-	// ListedKeysMax is how many keys all lists together may look up at once where only the newest revision is readable. A list refers to keys and
-	// values and copies none: 72 MiB.
+	// ListedKeysMax is how many keys a list looks up at once if only the newest revision is readable.
 	ListedKeysMax = 1 << 20
 )
 
@@ -75,15 +74,21 @@ type List struct {
 	more      bool   // after those found
 	revision  uint64 // of all parts
 	count     uint64 // of the whole range
-	reserved  int64  // of Server.listed
+	pin       func(bytes int64) bool
 }
 
-// NewList begins a list, which the caller closes.
-func (s *Service) NewList(r kv.Range) *List {
-	return &List{s: s, remaining: r, limited: r.Limit > 0, more: true}
+// NewList begins a list. If it has to look up many keys at once, it calls pin to reserve their memory
+// until the response ends.
+func (s *Service) NewList(r kv.Range, pin func(bytes int64) bool) *List {
+	return &List{s: s, remaining: r, limited: r.Limit > 0, more: true, pin: pin}
 }
 
-func (l *List) Close() { l.s.ListedKeys.Release(l.reserved) }
+// LookupBytes estimates the memory that the result of a range with so many keys keeps alive. The
+// result copies no key or value, but keeps those that are overwritten or deleted meanwhile.
+func (s *Service) LookupBytes(keys int) int64 {
+	store := s.Backend.Machine().Stats()
+	return int64(min(keys, store.Keys)) * (store.DataBytes / int64(max(1, store.Keys)))
+}
 
 // Next returns the next page. last says that none follows.
 func (l *List) Next() (page kv.RangeResult, last bool, f *Failure) {
@@ -148,10 +153,9 @@ func (l *List) firstPartKeys() int {
 	if l.limited {
 		wanted = min(wanted, uint64(l.remaining.Limit))
 	}
-	if wanted > ListedKeysMax || !l.s.ListedKeys.Reserve(int64(wanted)) {
+	if wanted > ListedKeysMax || !l.pin(l.s.LookupBytes(int(wanted))) {
 		return ListPartKeys
 	}
-	l.reserved = int64(wanted)
 	return int(wanted)
 }
 

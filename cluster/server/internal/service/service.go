@@ -1,6 +1,7 @@
 package service
 
 import (
+	"cmp"
 	"context"
 	"time"
 
@@ -17,11 +18,14 @@ type Service struct {
 	Metrics     *Metrics
 	Log         *RequestLog
 	Admission   *replica.Admission     // validates requests, and bounds the bytes of those in flight
-	Uploads     *admission.Uploads     // bounds the bytes of requests that are still arriving
 	RateLimiter *admission.RateLimiter // nil without Options.RateMax
-	ListedKeys  *replica.Budget        // see ListedKeysMax
 	Watches     WatchRegistry
 	Draining    chan struct{} // closed by Drain
+
+	// Arriving bounds the memory of requests that are not complete, and Leaving that of responses
+	// and events. Anonymous is like Arriving, for gRPC's calls that need no token, such as health
+	// checks: strangers must not be able to evict the clients on the access list.
+	Arriving, Leaving, Anonymous *admission.Budget
 }
 
 // New returns a Service for valid options that have their defaults. It fails if one of its metrics
@@ -36,21 +40,19 @@ func New(o Options) (*Service, error) {
 		Options: o, NodeID: o.Backend.Status().ID, Metrics: m, Draining: make(chan struct{}),
 		Admission:   replica.NewAdmission(bounds, o.InflightBytesMax, o.FollowerReads),
 		RateLimiter: admission.NewRateLimiter(o.RateMax, o.RateBurst),
-		ListedKeys:  replica.NewBudget(ListedKeysMax),
 	}
-	s.Uploads = s.NewUploads()
+	grace := o.RequestTimeout / 5 // so that a request outlasts some slow clients that it waits for
+	s.Arriving = admission.NewBudget("unfinished requests", o.ReceivingBytesMax, o.BodyTimeout, grace)
+	s.Anonymous = admission.NewBudget("calls without a token", o.ReceivingBytesMax, o.BodyTimeout, grace)
+	s.Leaving = admission.NewBudget("unsent responses", o.SendingBytesMax, o.BodyTimeout, grace)
 	s.Admission.AllowLongKeys(s.MayHoldLongKeys)
 	s.Log = newRequestLog(o.Logger, s.NodeID, time.Now())
 	s.Watches.init(s)
 	if o.Registerer != nil {
-		err = o.Registerer.Register(&s.Watches)
+		err = cmp.Or(o.Registerer.Register(&s.Watches), o.Registerer.Register(
+			admission.Collector{"arriving": s.Arriving, "anonymous": s.Anonymous, "leaving": s.Leaving}))
 	}
 	return s, err
-}
-
-// NewUploads returns a budget of Options.ReceivingBytesMax.
-func (s *Service) NewUploads() *admission.Uploads {
-	return admission.NewUploads(s.ReceivingBytesMax, admission.MessageCost(int64(s.requestBytesMax())+MessageBytesSlack))
 }
 
 // Drain begins a graceful stop: the server reports that it is not ready, and all watches end. It
@@ -58,6 +60,7 @@ func (s *Service) NewUploads() *admission.Uploads {
 func (s *Service) Drain() {
 	close(s.Draining)
 	s.Watches.stop()
+	s.Leaving.Stop()
 }
 
 // EffectiveTimeout is the server's bound or what the caller's deadline leaves of it.

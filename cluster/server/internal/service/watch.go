@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"math"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -17,14 +16,9 @@ import (
 	"github.com/prometheus/client_golang/prometheus"
 )
 
-// unreadBytesMax is how much all clients of watches may leave unread together without a bound on time. Above it those lose their connection that have not
-// taken a batch within Options.BodyTimeout. Each has one batch at most; everything else that it is behind by is in the store's history.
-const unreadBytesMax = 64 << 20
-
 // WatchRegistry are those that clients have open on this server, whichever way they came.
 type WatchRegistry struct {
-	s      *Service
-	Unread atomic.Int64 // bytes that were sent and have not been taken
+	s *Service
 	// SilenceMax is watchSilenceMax, except in tests.
 	SilenceMax time.Duration
 
@@ -239,37 +233,6 @@ func (w *Watch) failure(err error) *Failure {
 		return Invalid(err.Error())
 	}
 	return FailNoLeader.withFacts("", known) // the time to begin was over
-}
-
-// Delivery is a large part of a watch that its client has not taken.
-type Delivery struct {
-	watches *WatchRegistry
-	bytes   int64
-	timer   *time.Timer
-	over    atomic.Bool
-}
-
-// Deliver begins a delivery. Each time that the bound has passed, cut is called if clients hold too much.
-func (w *WatchRegistry) Deliver(bytes int, bound time.Duration, cut func()) *Delivery {
-	d := &Delivery{watches: w, bytes: int64(bytes)}
-	w.Unread.Add(d.bytes)
-	d.timer = time.AfterFunc(math.MaxInt64, func() {
-		switch {
-		case d.over.Load():
-		case w.Unread.Load() > unreadBytesMax:
-			cut()
-		default:
-			d.timer.Reset(bound)
-		}
-	})
-	d.timer.Reset(bound) // only now: the function uses the timer
-	return d
-}
-
-func (d *Delivery) Done() {
-	d.over.Store(true)
-	d.timer.Stop()
-	d.watches.Unread.Add(-d.bytes)
 }
 
 // watchSilenceMax is the longest that a watch sends nothing. nginx and most load balancers close

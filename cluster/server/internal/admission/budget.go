@@ -1,0 +1,235 @@
+package admission
+
+import (
+	"context"
+	"slices"
+	"sync"
+	"sync/atomic"
+	"time"
+)
+
+// Budget bounds the memory that clients can make a node hold, and evicts clients that hold it
+// without making progress. A node has one for arriving requests and one for leaving responses.
+// Each request or response uses it through a Claim.
+//
+// The rules are in ledger. Budget adds the lock, the clock and the callbacks.
+type Budget struct {
+	Holders string // what holds the memory, for messages
+
+	mu sync.Mutex
+	ledger
+	stopping  bool
+	ticking   bool // a timer runs; true while the ledger has claims
+	evictions int
+}
+
+// tickMax is the longest interval at which a Budget looks for slow clients.
+const tickMax = 100 * time.Millisecond
+
+// NewBudget returns a budget of limit bytes. A client may move no byte for timeout. While others
+// wait, it may fall behind the minimum rate by grace.
+func NewBudget(holders string, limit int64, timeout, grace time.Duration) *Budget {
+	return &Budget{Holders: holders, ledger: ledger{
+		Limit: limit, timeout: timeout, grace: grace, claims: map[*Claim]struct{}{}, shares: map[uint64]*share{},
+	}}
+}
+
+// Usage is the state of a Budget.
+type Usage struct {
+	Bytes     int64 // reserved or charged
+	Waiting   int   // claims
+	Evictions int   // since the start
+}
+
+// Usage returns the budget's current state.
+func (b *Budget) Usage() Usage {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	u := Usage{Bytes: b.reserved + b.charged, Evictions: b.evictions}
+	for i := range b.classes {
+		u.Waiting += b.classes[i].queue.Len()
+	}
+	return u
+}
+
+// Stop has slow clients evicted as if others waited, so that they don't delay a graceful stop.
+func (b *Budget) Stop() {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	b.stopping = true
+}
+
+// unlock carries out the ledger's decisions, keeps its clock running, and unlocks b.mu.
+func (b *Budget) unlock() {
+	defer b.mu.Unlock()
+	for _, c := range b.evicted {
+		c.holder.Evict(c.stalled, c.evictions > 1)
+		c.notify(false)
+	}
+	for _, c := range b.granted {
+		c.notify(true)
+	}
+	b.evictions += len(b.evicted)
+	b.evicted, b.granted = nil, slices.Delete(b.granted, 0, len(b.granted))
+	if b.ticking || len(b.claims) == 0 {
+		return
+	}
+	// The ledger's time counts ticks, however late they come. So a node that is paused or starved
+	// of CPU does not blame its clients, and no request has to read a clock.
+	b.ticking = true
+	tick := min(tickMax, max(b.timeout/4, time.Millisecond))
+	time.AfterFunc(tick, func() {
+		b.mu.Lock()
+		defer b.unlock()
+		b.ticking = false
+		b.advance(tick, b.stopping)
+	})
+}
+
+// Holder is the request or stream that a Claim belongs to.
+type Holder interface {
+	// Evict must end the stream and have the claim released. stalled means that the client has
+	// moved no byte for the timeout; otherwise others need the memory. again means that an earlier
+	// eviction had no effect. Evict is called under the budget's lock, and so never after Close. It
+	// must not block or use a claim.
+	Evict(stalled, again bool)
+}
+
+// Claim is what one request or stream holds of a Budget. Init must be called first. The methods are
+// safe for concurrent use, and have no effect after Close.
+type Claim struct {
+	budget     *Budget
+	holder     Holder
+	connection any
+	// Close takes no lock for a claim that was never used, such as that of a small request.
+	used, closed atomic.Bool
+
+	// Guarded by Budget.mu.
+	waiter func(granted bool) // of the pending Request
+	pinned bool               // see Pin
+	account
+}
+
+// Init prepares a zero claim. connection is comparable, and identifies the client's connection.
+func (c *Claim) Init(b *Budget, holder Holder, connection any) {
+	c.budget, c.holder, c.connection = b, holder, connection
+}
+
+// change runs f under the budget's lock, unless the claim is closed. It reports whether the claim is
+// neither closed nor evicted.
+func (c *Claim) change(f func()) bool {
+	c.used.Store(true)
+	c.budget.mu.Lock()
+	defer c.budget.unlock()
+	if c.closed.Load() {
+		return false
+	}
+	f()
+	c.budget.settle(c)
+	return c.evictions == 0
+}
+
+func (c *Claim) notify(granted bool) {
+	if c.waiter != nil {
+		c.waiter(granted)
+		c.waiter = nil
+	}
+}
+
+// Request replaces the claim's reservation, and calls done when the new one is granted or the claim
+// stops waiting for it. done runs under the budget's lock, as Holder.Evict does. If the claim is
+// closed or evicted, Request returns false and done may never be called.
+func (c *Claim) Request(size Size, done func(granted bool)) bool {
+	return c.change(func() {
+		c.notify(false)
+		if c.waiter = done; c.pinned || c.evictions > 0 {
+			c.notify(c.evictions == 0)
+		} else {
+			c.budget.reserve(c, size, false)
+		}
+	})
+}
+
+// Reserve is Request for a caller that can wait. It returns false if ctx ends or timeout passes
+// first (0: no timeout), or if the claim is closed or evicted.
+func (c *Claim) Reserve(ctx context.Context, size Size, timeout time.Duration) bool {
+	result := make(chan bool, 1)
+	if !c.Request(size, func(granted bool) { result <- granted }) {
+		return false
+	}
+	var expired <-chan time.Time
+	if timeout > 0 && len(result) == 0 {
+		expired = time.After(timeout)
+	}
+	select {
+	case granted := <-result:
+		return granted
+	case <-ctx.Done():
+	case <-expired:
+	}
+	c.Release(0)
+	return false
+}
+
+// Pin is Reserve for memory that a response needs across its messages, such as the keys of a list.
+// Until Unpin or Close the claim keeps this reservation, and its messages get no other. They must
+// not wait while the claim holds memory: all holders could then wait for each other.
+func (c *Claim) Pin(ctx context.Context, bytes int64, timeout time.Duration) bool {
+	return c.Reserve(ctx, Size{Own: bytes}, timeout) && c.change(func() { c.pinned = true })
+}
+
+// Unpin returns the reservation of Pin.
+func (c *Claim) Unpin() {
+	c.change(func() { c.pinned = false })
+	c.Release(0)
+}
+
+// Resize replaces the claim's reservation without waiting, even beyond the limit.
+func (c *Claim) Resize(size Size) { c.change(func() { c.budget.reserve(c, size, true) }) }
+
+// EncodeShared returns the shared bytes of the claim's reservation. Of all claims that share them,
+// only the first has its encode called.
+func (c *Claim) EncodeShared(encode func() []byte) []byte {
+	c.change(func() {
+		if s := c.budget.shares[c.size.Key]; s != nil {
+			if s.encoded == nil {
+				s.encoded = sync.OnceValue(encode)
+			}
+			encode = s.encoded
+		}
+	})
+	return encode()
+}
+
+// Progress records that the client has moved bytes, and that the holder has so much more in memory.
+// What exceeds its reservation is charged. timed says whether the client is expected to move more
+// bytes; the time that a claim waits does not count. Progress returns false if the claim is evicted.
+func (c *Claim) Progress(bytes int, memory int64, timed bool) bool {
+	return c.change(func() {
+		c.held += memory
+		c.budget.progress(c, bytes, timed)
+	})
+}
+
+// Release stops the clock and returns the reservation, unless that is pinned. The claim stays
+// charged for held bytes, and can be used for the next message.
+func (c *Claim) Release(held int64) { c.change(func() { c.release(held) }) }
+
+func (c *Claim) release(held int64) {
+	c.held = held
+	c.budget.progress(c, 0, false)
+	if c.notify(false); !c.pinned {
+		c.budget.unreserve(c)
+	}
+}
+
+// Close releases the claim permanently.
+func (c *Claim) Close() {
+	if !c.closed.Swap(true) && c.used.Load() {
+		c.budget.mu.Lock()
+		defer c.budget.unlock()
+		c.pinned = false
+		c.release(0)
+		c.budget.settle(c)
+	}
+}

@@ -1,0 +1,209 @@
+package grpcapi
+
+import (
+	"math"
+	"time"
+	"unsafe"
+
+	"github.com/lockstepdb/lockstep/kv"
+	"github.com/lockstepdb/lockstep/kv/kvpb"
+	etcdpb "go.etcd.io/etcd/api/v3/etcdserverpb"
+	protobuf "google.golang.org/protobuf/proto"
+
+	"github.com/lockstepdb/lockstep/cluster/etcd"
+	"github.com/lockstepdb/lockstep/cluster/server/internal/admission"
+	"github.com/lockstepdb/lockstep/cluster/server/internal/service"
+	"google.golang.org/grpc"
+	"google.golang.org/grpc/codes"
+	"google.golang.org/grpc/mem"
+	"google.golang.org/grpc/status"
+)
+
+// sender is a call's claim on the budget for leaving responses. Every stream has one, and so has a
+// unary call with a large response. It outlives the handler, until the stream's last frame is
+// written, either side resets the stream, or the connection closes.
+type sender struct {
+	call  *incoming
+	claim admission.Claim
+	sent  chan struct{} // signaled when a timed message has left
+
+	// Guarded by frameConn.mu.
+	unsent int  // bytes that gRPC has taken and not written
+	timed  bool // the claim is released when unsent reaches 0
+	// pageBytes is the memory of the keys of a unary etcd.Page, whose other memory is freed as it leaves.
+	pageBytes int64
+}
+
+// unclaimedBytesMax is how many unsent bytes of small messages a stream may have without a claim.
+// It is below the 64 KiB at which gRPC blocks a send, so a stream never blocks without being timed.
+const unclaimedBytesMax = 32 << 10
+
+// sender returns the call's sender. The first call creates it, on the handler's goroutine.
+func (c *incoming) sender() *sender {
+	if c.out != nil {
+		return c.out
+	}
+	s, f := &sender{call: c, sent: make(chan struct{}, 1)}, c.conn
+	s.claim.Init(c.s.Leaving, s, f)
+	c.out = s
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	f.senders[c.stream] = s
+	if f.closed || f.lastReset == c.stream || c.Err() != nil { // the stream's end has passed already
+		s.close()
+	}
+	return s
+}
+
+// close releases the memory of a stream that has ended. s may be nil. The caller holds frameConn.mu.
+func (s *sender) close() {
+	if s != nil {
+		delete(s.call.conn.senders, s.call.stream)
+		s.claim.Close()
+	}
+}
+
+// Evict resets the stream. If that had no effect, gRPC is blocked on the socket, and only closing
+// the connection frees the memory.
+func (s *sender) Evict(_, again bool) {
+	if c := s.call; again {
+		c.s.Metrics.ConnectionsCut.Inc()
+		go c.conn.client.Close()
+	} else {
+		go c.conn.resetStream(c.stream)
+	}
+}
+
+// countSent records that bytes were written. The caller holds frameConn.mu.
+func (s *sender) countSent(bytes int) {
+	if s.unsent -= bytes; !s.timed {
+		return
+	}
+	if s.timed = s.unsent > 0; !s.timed {
+		s.claim.Release(0)
+		signal(s.sent)
+	} else if s.claim.Progress(bytes, 0, true); s.pageBytes > 0 {
+		s.claim.Resize(admission.Size{Own: s.pageBytes + int64(s.unsent)})
+	}
+}
+
+// pin reserves memory until the call ends, and returns false if that takes too long.
+func (c *incoming) pin(bytes int64) bool { return c.sender().claim.Pin(c, bytes, c.s.RequestTimeout) }
+
+// finishSending is called when the handler returns. What is still unsent becomes timed, so that a
+// client that does not read can't keep the stream open.
+func (c *incoming) finishSending() {
+	if s := c.out; s != nil {
+		c.conn.mu.Lock()
+		defer c.conn.mu.Unlock()
+		s.timed = true
+		s.claim.Progress(0, 0, true)
+	}
+}
+
+// prepareResponse returns what gRPC is to send for the response of a unary call.
+func (c *incoming) prepareResponse(message any) (any, error) {
+	size := c.measure(message)
+	if size <= admission.SmallBytesMax && c.out == nil {
+		return message, nil
+	}
+	return c.sender().encode(message, size)
+}
+
+// send sends a message of a stream. Unless that is small and the client keeps up, send returns only
+// when the message has left, so that a slow client holds one message at a time.
+func (s *sender) send(stream grpc.ServerStream, message any) error {
+	c := s.call
+	size := c.measure(message)
+	c.conn.mu.Lock()
+	if size <= admission.SmallBytesMax && s.unsent < unclaimedBytesMax {
+		s.unsent += messagePrefixBytes + size
+		c.conn.mu.Unlock()
+		return stream.SendMsg(message)
+	}
+	c.conn.mu.Unlock()
+	encoded, err := s.encode(message, size)
+	if err == nil {
+		err = stream.SendMsg(encoded)
+	}
+	if err == nil {
+		select {
+		case <-s.sent:
+		case <-c.Done(): // the next send fails
+		}
+	}
+	return err
+}
+
+// measure returns the size of a message's encoding, and counts its values for etcd's API.
+func (c *incoming) measure(message any) int {
+	if n := etcd.ValueBytes(message); n > 0 {
+		c.s.Metrics.SentBytes[service.OverEtcd].Add(float64(n))
+	}
+	return encodedSize(message, protobuf.MarshalOptions{})
+}
+
+// encode waits for memory, encodes a message, and starts its clock.
+func (s *sender) encode(message any, size int) (encoded mem.BufferSlice, err error) {
+	c := s.call
+	// Only a read can be refused. A write has taken effect, and a stream would only come again.
+	var timeout time.Duration
+	refusal := service.FailUnknown
+	if c.method == service.MethodGet || c.method == service.MethodRange {
+		timeout, refusal = c.s.RequestTimeout, service.BudgetFull(c.s.Leaving)
+	}
+	if size > math.MaxInt32 && timeout > 0 {
+		return nil, status.Error(codes.ResourceExhausted,
+			"etcdserver: the response exceeds gRPC's 2 GiB: set a limit, or use RangeStream")
+	}
+	memory, pageBytes := admission.Size{Own: int64(size)}, int64(0)
+	events := takeEvents(message, &memory)
+	page, isPage := message.(*etcd.Page)
+	if isPage = isPage && c.method == service.MethodRange; isPage {
+		pageBytes = int64(page.Keys()) * int64(unsafe.Sizeof(kv.KeyValue{}))
+		memory.Own += pageBytes
+	}
+	if size > math.MaxInt32 || !s.claim.Reserve(c, memory, timeout) {
+		return nil, c.s.failOrContext(c, refusal)
+	}
+	if isPage {
+		encoded = encodeLazily(page)
+	} else if encoded, err = (codec{}).Marshal(message); err != nil {
+		return nil, err
+	}
+	if events != nil { // protobuf merges concatenated messages
+		encoded = append(encoded, mem.SliceBuffer(s.claim.EncodeShared(func() []byte {
+			b, _ := protobuf.Marshal(events) // only invalid strings fail, and events have none
+			return b
+		})))
+	}
+	c.conn.mu.Lock()
+	defer c.conn.mu.Unlock()
+	s.unsent += messagePrefixBytes + size
+	s.timed, s.pageBytes = true, pageBytes
+	s.claim.Progress(0, 0, true)
+	return encoded, nil
+}
+
+// takeEvents removes the events from a watch's response, and returns them as a message of the same
+// type, which other watchers may send as well. It makes their memory shared. For other messages it
+// returns nil.
+func takeEvents(message any, memory *admission.Size) (events protobuf.Message) {
+	switch r := message.(type) {
+	case *kvpb.WatchResponse:
+		for _, c := range r.Changes {
+			memory.AddChange(service.OverGRPC, c.Item.ModRevision, c.Item.Key, c.Previous != nil)
+		}
+		events, r.Changes = &kvpb.WatchResponse{Changes: r.Changes}, nil
+	case *etcdpb.WatchResponse:
+		for _, e := range r.Events {
+			memory.AddChange(service.OverEtcd, uint64(e.Kv.ModRevision), e.Kv.Key, e.PrevKv != nil)
+		}
+		events, r.Events = &etcdpb.WatchResponse{Events: r.Events}, nil
+	default:
+		return nil
+	}
+	own := int64(encodedSize(message, protobuf.MarshalOptions{}))
+	memory.Own, memory.Shared = own, memory.Own-own
+	return events
+}
