@@ -219,12 +219,12 @@ func (s *watchStream) transmit(b *watch.Batch) {
 // take another batch.
 func (s *watchStream) scheduleReady() {
 	p, w := s.node, s.node.w
-	room := p.watchServer.random.Between(0, 100_000)
+	delay := p.watchServer.random.Between(0, 100_000)
 	// A slow client is a fault, so only in the safety phase.
 	if p.watchServer.random.Below(20) == 0 && !w.healed {
-		room = p.watchServer.random.Between(0, 3_000_000_000)
+		delay = p.watchServer.random.Between(0, 3_000_000_000)
 	}
-	p.after(room, onStreamReady, s)
+	p.after(delay, onStreamReady, s)
 }
 
 // onStreamReady reports to the hub that a stream can take another batch. Sometimes it also requests

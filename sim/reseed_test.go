@@ -11,7 +11,7 @@ import (
 // same continuation.
 func TestReseed(t *testing.T) {
 	const at = 20_000_000_000
-	lived := func(seed uint64) (before, after []trace.Event) {
+	ran := func(seed uint64) (before, after []trace.Event) {
 		o := Options{Reseed: Reseed{At: at, Seed: seed}, Until: 30_000_000_000}
 		o.Events = func(e *trace.Event) {
 			if e.At < at {
@@ -23,10 +23,10 @@ func TestReseed(t *testing.T) {
 		Run(draw(t, 3, "standard"), o)
 		return before, after
 	}
-	before, after := lived(0)
-	again, rest := lived(7)
+	before, after := ran(0)
+	again, rest := ran(7)
 	require.Equal(t, before, again)
 	require.NotEqual(t, after, rest)
-	_, same := lived(7)
+	_, same := ran(7)
 	require.Equal(t, rest, same)
 }

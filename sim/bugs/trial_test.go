@@ -14,7 +14,7 @@ func TestTheMedianNeedsOnlyAPartOfTheSeeds(t *testing.T) {
 		needs  []uint64 // until each hunt would find the bug
 		median uint64
 		found  bool
-		lived  uint64
+		ran    uint64
 	}{
 		{[]uint64{10, 50, 30, 1000, 1500}, 50, true, 10 + 50 + 30 + 50 + 50},
 		{[]uint64{1000, 1500, 30, 20, 10}, 30, true, 30 + 30 + 30 + 20 + 10},
@@ -22,10 +22,10 @@ func TestTheMedianNeedsOnlyAPartOfTheSeeds(t *testing.T) {
 		{[]uint64{9999, 9999, 9999, 1, 1}, most, false, 3*most + 2},
 		{[]uint64{1, 1, 1, 1, 1}, 1, true, 5},
 	} {
-		trial, lived := Trial{Workers: 2, Starts: len(c.needs), SeedsMax: most}, uint64(0)
+		trial, ran := Trial{Workers: 2, Starts: len(c.needs), SeedsMax: most}, uint64(0)
 		catches, err := trial.searchRoundRobin(func(from, seeds uint64) (Catch, error) {
 			left := c.needs[from/startSpacing] - (from-1)%startSpacing
-			lived += min(left, seeds)
+			ran += min(left, seeds)
 			return Catch{Found: left <= seeds, Seeds: min(left, seeds)}, nil
 		})
 		require.NoError(t, err)
@@ -33,7 +33,7 @@ func TestTheMedianNeedsOnlyAPartOfTheSeeds(t *testing.T) {
 		_, median, _ := row.Seeds()
 		require.Equal(t, c.median, median, c.needs)
 		require.Equal(t, c.found, row.Found(), c.needs)
-		require.Equal(t, c.lived, lived, c.needs)
+		require.Equal(t, c.ran, ran, c.needs)
 	}
 }
 

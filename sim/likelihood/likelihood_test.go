@@ -18,9 +18,9 @@ import (
 
 // fake simulates nothing: fails decides the result of each task.
 func fake(fails func(fleet.Task) *fleet.Failure) Lives {
-	return func(ctx context.Context, lives iter.Seq[fleet.Task]) iter.Seq2[fleet.Report, error] {
+	return func(ctx context.Context, tasks iter.Seq[fleet.Task]) iter.Seq2[fleet.Report, error] {
 		return func(yield func(fleet.Report, error) bool) {
-			for l := range lives {
+			for l := range tasks {
 				if !yield(fleet.Report{Seed: l.Seed, Failure: fails(l), Simulated: 60e9}, ctx.Err()) {
 					return
 				}
@@ -116,9 +116,9 @@ func TestWhatCannotBeEstimated(t *testing.T) {
 func TestInterrupted(t *testing.T) {
 	ctx, cancel := context.WithCancel(t.Context())
 	o := usual
-	o.Progress = func(lives, atMost int) {
+	o.Progress = func(tasks, atMost int) {
 		require.Equal(t, 960, atMost)
-		if lives == 65 {
+		if tasks == 65 {
 			cancel()
 		}
 	}

@@ -17,9 +17,9 @@ import (
 // fake simulates nothing: fails decides whether a plan fails. Like a pool, it reads some tasks
 // ahead of those that it reports.
 func fake(ahead int, fails func(*plan.Plan) *fleet.Failure) Lives {
-	return func(ctx context.Context, lives iter.Seq[fleet.Task]) iter.Seq2[fleet.Report, error] {
+	return func(ctx context.Context, tasks iter.Seq[fleet.Task]) iter.Seq2[fleet.Report, error] {
 		return func(yield func(fleet.Report, error) bool) {
-			next, stop := iter.Pull(lives)
+			next, stop := iter.Pull(tasks)
 			defer stop()
 			var waiting []fleet.Task
 			for {
@@ -217,7 +217,7 @@ func TestTheWayItFailsStays(t *testing.T) {
 	p := drawn(t, 3)
 	p.Operations = p.Operations[:30]
 	all := len(p.Operations)
-	lives := fake(2, func(p *plan.Plan) *fleet.Failure {
+	tasks := fake(2, func(p *plan.Plan) *fleet.Failure {
 		switch {
 		case len(p.Faults) == 0:
 			return &fleet.Failure{Kind: "state"}
@@ -226,7 +226,7 @@ func TestTheWayItFailsStays(t *testing.T) {
 		}
 		return &fleet.Failure{Kind: "linearizability", Contradiction: "stale-read"}
 	})
-	r, err := Shrink(t.Context(), p, lives, Options{})
+	r, err := Shrink(t.Context(), p, tasks, Options{})
 	require.NoError(t, err)
 	require.Len(t, r.Plan.Faults, 1)
 	require.Len(t, r.Plan.Operations, all)
@@ -249,11 +249,11 @@ func TestTheRestIsCutOff(t *testing.T) {
 // Where a plan without something passes under its own seed, others are tried.
 func TestOtherSeeds(t *testing.T) {
 	p := drawn(t, 3)
-	lives := fake(2, failing(func(c *plan.Plan) bool { return c.Seed == 2 || c.Seed == p.Seed && len(c.Faults) == len(p.Faults) }))
-	r, err := Shrink(t.Context(), p, lives, Options{})
+	tasks := fake(2, failing(func(c *plan.Plan) bool { return c.Seed == 2 || c.Seed == p.Seed && len(c.Faults) == len(p.Faults) }))
+	r, err := Shrink(t.Context(), p, tasks, Options{})
 	require.NoError(t, err)
 	require.Len(t, r.Plan.Faults, len(p.Faults))
-	r, err = Shrink(t.Context(), p, lives, Options{Seeds: 2})
+	r, err = Shrink(t.Context(), p, tasks, Options{Seeds: 2})
 	require.NoError(t, err)
 	require.Empty(t, r.Plan.Faults)
 	require.EqualValues(t, 2, r.Plan.Seed)
@@ -263,11 +263,11 @@ func TestOtherSeeds(t *testing.T) {
 // A fault that is too short to do anything but shift what the rest meets goes, if any of many seeds
 // can do without it.
 func TestAFaultThatHardlyLasts(t *testing.T) {
-	lives := fake(2, failing(func(c *plan.Plan) bool { return c.Seed == 4*briefFaultSeeds || len(c.Faults) > 0 }))
-	r, err := Shrink(t.Context(), drawn(t, 3), lives, Options{Seeds: 4})
+	tasks := fake(2, failing(func(c *plan.Plan) bool { return c.Seed == 4*briefFaultSeeds || len(c.Faults) > 0 }))
+	r, err := Shrink(t.Context(), drawn(t, 3), tasks, Options{Seeds: 4})
 	require.NoError(t, err)
 	require.Empty(t, r.Plan.Faults)
-	r, err = Shrink(t.Context(), drawn(t, 3), lives, Options{Seeds: 3})
+	r, err = Shrink(t.Context(), drawn(t, 3), tasks, Options{Seeds: 3})
 	require.NoError(t, err)
 	require.Len(t, r.Plan.Faults, 1)
 	require.True(t, r.Minimal)

@@ -104,7 +104,7 @@ func TestTimelineInABrowser(t *testing.T) {
 		name string
 		test func(t *testing.T, b tab)
 	}{
-		{"a life that passed opens at its beginning", func(t *testing.T, b tab) { pagePassed(t, b, run) }},
+		{"a run that passed opens at its beginning", func(t *testing.T, b tab) { pagePassed(t, b, run) }},
 		{"a failure opens where it happened", pageFailed},
 		{"the page says what the trace says", func(t *testing.T, b tab) { pageTrace(t, b, run) }},
 		{"the state of each node", func(t *testing.T, b tab) { pageState(t, b, run) }},
