@@ -115,8 +115,8 @@ func (c *Claim) Init(b *Budget, holder Holder, connection any) {
 	c.budget, c.holder, c.connection = b, holder, connection
 }
 
-// change runs f under the budget's lock, unless the claim is closed. It reports whether the claim is
-// neither closed nor evicted.
+// change runs f under the budget's lock, unless the claim is closed. It reports whether the claim
+// is neither closed nor evicted.
 func (c *Claim) change(f func()) bool {
 	c.used.Store(true)
 	c.budget.mu.Lock()
@@ -203,7 +203,8 @@ func (c *Claim) EncodeShared(encode func() []byte) []byte {
 
 // Progress records that the client has moved bytes, and that the holder has so much more in memory.
 // What exceeds its reservation is charged. timed says whether the client is expected to move more
-// bytes; the time that a claim waits does not count. Progress returns false if the claim is evicted.
+// bytes; the time that a claim waits does not count. Progress returns false if the claim is
+// evicted.
 func (c *Claim) Progress(bytes int, memory int64, timed bool) bool {
 	return c.change(func() {
 		c.held += memory

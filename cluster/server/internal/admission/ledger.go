@@ -163,7 +163,8 @@ func (l *ledger) unreserve(c *Claim) {
 func (l *ledger) restartClock(c *Claim) { c.movedAt, c.lateAt = l.now, l.now+l.grace }
 
 // progress records moved bytes, and starts or stops the claim's clock. Credit is capped, or a burst
-// into a socket's buffer would excuse a long stall. Debt is not: the claim with most is evicted first.
+// into a socket's buffer would excuse a long stall. Debt is not: the claim with most is evicted
+// first.
 func (l *ledger) progress(c *Claim, bytes int, timed bool) {
 	if !c.timed {
 		l.restartClock(c)

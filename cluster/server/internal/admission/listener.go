@@ -15,19 +15,24 @@ import (
 	"github.com/prometheus/client_golang/prometheus"
 )
 
-// Listener bounds the connections that are open at a time. One that comes beyond the bound takes the place of one that is not in use, or is closed at
-// once: left to wait, its client could not tell a busy node from a dead one, and would not try another. Either is counted.
+// Listener bounds the number of open connections. A connection beyond the bound replaces an idle
+// one, or is closed at once: if it waited, its client could not tell a busy node from a dead one,
+// and would not try another. Both cases are counted as refusals.
 type Listener struct {
 	net.Listener
-	max          int64
-	EvictsIdle   bool          // whoever serves calls begin and end
-	WriteTimeout time.Duration // of each write; 0: whoever serves has bounds of its own
+	max int64
+	// EvictsIdle lets new connections replace idle ones. It is for the addresses of clients, whose
+	// servers call BeginRequest and EndRequest.
+	EvictsIdle bool
+	// WriteTimeout bounds each write. It is 0 if the server sets its own deadlines.
+	WriteTimeout time.Duration
 	open         prometheus.Gauge
 	refused      prometheus.Counter
 
-	count              atomic.Int64
-	connections        sync.Map  // the open ones, as keys of type *Connection
-	lastFailedEviction time.Time // when there was last none to replace; of Accept alone
+	count       atomic.Int64
+	connections sync.Map // the open connections, as keys of type *Connection
+	// lastFailedEviction is when evictIdle last found no idle connection. Only Accept uses it.
+	lastFailedEviction time.Time
 }
 
 // NewListener returns a listener that keeps at most max connections of l open. It owns l.
@@ -65,14 +70,16 @@ func (l *Listener) Accept() (net.Conn, error) {
 // megabytes for each connection, which no Budget counts, and which hide the client's progress.
 const unsentBytesMax = 128 << 10
 
-// idleBeforeEviction is how long a connection has been without a whole request before another may take its place.
+// idleBeforeEviction is how long a connection must have been without a complete request before a
+// new one may replace it.
 const idleBeforeEviction = time.Second
 
-// evictionsMax bounds the connections that give way at a time. More than one do, since looking for them looks at all.
+// evictionsMax bounds the connections that are evicted at a time. Several are, because the search
+// visits all connections.
 const evictionsMax = 32
 
-// evictIdle closes connections on which no request is being answered: of the client with most of those, the ones where that has been so for the longest
-// time. It returns false if there are none.
+// evictIdle closes the longest idle connections of the client that has the most idle ones. It
+// returns false if there are none.
 func (l *Listener) evictIdle(now time.Time) bool {
 	if !l.EvictsIdle || now.Sub(l.lastFailedEviction) < idleBeforeEviction/10 {
 		return false
@@ -102,31 +109,33 @@ func (l *Listener) evictIdle(now time.Time) bool {
 	return true
 }
 
-// Connection counts until it is closed.
+// Connection is a connection of a Listener, and counts against its bound until it is closed.
 type Connection struct {
 	net.Conn
 	listener *Listener
 	client   client
 	closed   sync.Once
 
-	activeRequests atomic.Int64 // requests that have come, and streams in use
-	idleSince      atomic.Int64 // when that was last 0, in nanoseconds since 1970
+	activeRequests atomic.Int64 // complete requests without a response, and streams in use
+	idleSince      atomic.Int64 // when the last request ended, in Unix nanoseconds
 }
 
-// BeginRequest says that a request has come completely.
+// BeginRequest records that a request has arrived completely. The connection is not idle until
+// EndRequest.
 func (c *Connection) BeginRequest() { c.activeRequests.Add(1) }
 
-// EndRequest says that it is answered.
+// EndRequest records that a request has been answered.
 func (c *Connection) EndRequest() {
 	c.idleSince.Store(time.Now().UnixNano())
 	c.activeRequests.Add(-1)
 }
 
+// IsBusy reports whether a request is being answered on the connection.
 func (c *Connection) IsBusy() bool { return c.activeRequests.Load() > 0 }
 
 type connectionKey struct{}
 
-// WithConnection is the http.Server's ConnContext of a listener that replaces.
+// WithConnection is the ConnContext of an http.Server on a Listener. It makes ConnectionOf work.
 func WithConnection(ctx context.Context, c net.Conn) context.Context {
 	if secured, ok := c.(*tls.Conn); ok {
 		c = secured.NetConn()
@@ -134,7 +143,8 @@ func WithConnection(ctx context.Context, c net.Conn) context.Context {
 	return context.WithValue(ctx, connectionKey{}, c)
 }
 
-// ConnectionOf is the connection of an HTTP request; one of no use for a request that came by none.
+// ConnectionOf returns the connection of an HTTP request, or a placeholder if the request did not
+// come through a Listener.
 func ConnectionOf(r *http.Request) *Connection {
 	if c, ok := r.Context().Value(connectionKey{}).(*Connection); ok {
 		return c
@@ -144,7 +154,7 @@ func ConnectionOf(r *http.Request) *Connection {
 
 var noConnection Connection
 
-// Write fails when the client does not read within the listener's bound.
+// Write fails if the client does not take the bytes within Listener.WriteTimeout.
 func (c *Connection) Write(b []byte) (int, error) {
 	if d := c.listener.WriteTimeout; d > 0 {
 		if err := c.SetWriteDeadline(time.Now().Add(d)); err != nil {
@@ -154,7 +164,7 @@ func (c *Connection) Write(b []byte) (int, error) {
 	return c.Conn.Write(b)
 }
 
-// TryWrite passes socket.TryWrite on.
+// TryWrite lets socket.TryWrite reach the wrapped connection.
 func (c *Connection) TryWrite(b []byte) (int, error) { return socket.TryWrite(c.Conn, b) }
 
 // CloseWrite lets net/http end its side first when it refuses a request that is still arriving.

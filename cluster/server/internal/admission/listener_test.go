@@ -13,7 +13,8 @@ type nothing struct{ net.Conn }
 
 func (nothing) Close() error { return nil }
 
-// Of many clients the one with most unused connections gives way, and never with one on which something is answered.
+// Of many clients the one with most unused connections gives way, and never with one on which
+// something is answered.
 func TestWhoGivesWay(t *testing.T) {
 	now := time.Now()
 	at := func(ago time.Duration, address string, answering int64) *Connection {

@@ -11,14 +11,16 @@ import (
 	"golang.org/x/time/rate"
 )
 
-// client is whom a rate is counted for: a caller on the access list by its name, anybody else by address.
+// client is whom a rate is counted for: a caller on the access list by its name, anybody else by
+// address.
 type client struct {
 	name     string
 	address  netip.Addr
 	blocking bool // what waits for a token has a bucket of its own, which it keeps empty
 }
 
-// prefixBits is what of an IPv6 address tells clients apart: whoever has one address has all others of its network, too.
+// prefixBits is what of an IPv6 address tells clients apart: whoever has one address has all others
+// of its network, too.
 const prefixBits = 64
 
 func ClientOf(g *access.Grant, address netip.Addr) client {

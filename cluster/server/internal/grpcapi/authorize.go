@@ -68,7 +68,7 @@ func peerAddress(ctx context.Context) netip.Addr {
 }
 
 // authorizeCall checks a gRPC call or stream before its message is received. Keys are checked after that, by authorizeKeys.
-func (s *Server) authorizeCall(ctx context.Context, c *incoming) error {
+func (s *Server) authorizeCall(ctx context.Context, c *callState) error {
 	if s.IsUnrestricted() || c.method.IsPublic() {
 		return nil
 	}
@@ -80,7 +80,7 @@ func (s *Server) authorizeCall(ctx context.Context, c *incoming) error {
 
 // authorizeKeys checks the key of a call that was permitted, and the caller again if the message took long to come.
 func (s *Server) authorizeKeys(ctx context.Context, message any) error {
-	c := incomingOf(ctx)
+	c := callOf(ctx)
 	if s.Access == nil || c.method.IsPublic() {
 		return nil
 	}
@@ -131,10 +131,10 @@ func (p *pipeline) submitAfterLeaseCheck(g *access.Grant, operations []*operatio
 }
 
 // deny logs a refusal by the access list and returns its error, or nil if f is nil.
-func (s *Server) deny(c *incoming, g *access.Grant, f *service.Failure) error {
+func (s *Server) deny(c *callState, g *access.Grant, f *service.Failure) error {
 	return s.fail(c, s.Log.Denied(c.origin(g), f))
 }
 
-func (c *incoming) origin(g *access.Grant) service.Origin {
+func (c *callState) origin(g *access.Grant) service.Origin {
 	return service.Origin{Transport: c.transport, Method: c.method, Grant: g}
 }

@@ -8,7 +8,7 @@ import (
 	protobuf "google.golang.org/protobuf/proto"
 )
 
-// codec leaves large responses to sender.encode, and all requests to incoming.decode, since those
+// codec leaves large responses to sender.encode, and all requests to callState.decode, since those
 // reserve memory first.
 type codec struct{}
 
@@ -44,7 +44,7 @@ func (codec) Marshal(v any) (_ mem.BufferSlice, err error) {
 
 // Unmarshal keeps a reference to the bytes in an *encoded, which all calls receive into.
 func (codec) Unmarshal(data mem.BufferSlice, v any) error {
-	v.(*encoded).buffer = data.MaterializeToBuffer(mem.DefaultBufferPool())
+	v.(*receivedMessage).buffer = data.MaterializeToBuffer(mem.DefaultBufferPool())
 	return nil
 }
 

@@ -39,11 +39,11 @@ const (
 	messageDepthMax = 2*kv.TxnDepthMax + 2
 )
 
-// encoded is a message as it arrived. The codec fills it in.
-type encoded struct{ buffer mem.Buffer }
+// receivedMessage is a message as it arrived. The codec fills it in.
+type receivedMessage struct{ buffer mem.Buffer }
 
 // receiveMessage takes the next message from gRPC and decodes it. It returns its size on the wire.
-func (c *incoming) receiveMessage(receive func(any) error, message any) (int, error) {
+func (c *callState) receiveMessage(receive func(any) error, message any) (int, error) {
 	err := receive(&c.next)
 	buffer := c.next.buffer
 	if c.next.buffer = nil; buffer == nil {
@@ -56,20 +56,21 @@ func (c *incoming) receiveMessage(receive func(any) error, message any) (int, er
 	return buffer.Len(), err
 }
 
-func (c *incoming) decode(b []byte, message protobuf.Message) error {
+// decode checks the limits of a message, waits for the memory that it grows by, and decodes it.
+func (c *callState) decode(b []byte, message protobuf.Message) error {
 	s, size := c.s, len(b)
 	compressed := isGzip(b)
 	if compressed {
 		size = int(binary.LittleEndian.Uint32(b[len(b)-4:])) // inflate verifies it
 	}
 	switch {
-	case c.method.IsPublic() && size > openMessageBytesMax:
-		return s.fail(c, service.FailOverloaded.WithDetail(messageLong(openMessageBytesMax)))
+	case c.method.IsPublic() && size > publicMessageBytesMax:
+		return s.fail(c, service.FailOverloaded.WithDetail(messageTooLong(publicMessageBytesMax)))
 	case size > s.MessageBytesMax:
 		return status.Errorf(codes.ResourceExhausted,
 			"the message has %d bytes after decompression, and may have %d", size, s.MessageBytesMax)
 	case c.method.IsLongLived() && c.method != service.MethodPipeline && size > s.streamMessageBytesMax():
-		return s.fail(c, service.Invalid(messageLong(s.streamMessageBytesMax())))
+		return s.fail(c, service.Invalid(messageTooLong(s.streamMessageBytesMax())))
 	}
 	most := decodedBytesMax
 	if c.method == service.MethodTxn {
@@ -90,26 +91,27 @@ func (c *incoming) decode(b []byte, message protobuf.Message) error {
 	}
 
 	if pipeline, ok := message.(*kvpb.PipelineRequest); ok {
-		return undecodable(unmarshalPipeline(b, pipeline, excessFactor*s.MessageOperationsMax))
+		return decodeError(unmarshalPipeline(b, pipeline, excessFactor*s.MessageOperationsMax))
 	}
 	if len(b)/2*submessageBytes > decodedBytesMax { // shorter ones can't take more
 		switch cost := decodedBytes(b, message.ProtoReflect().Descriptor(), 1, most); {
 		case cost > most && c.method == service.MethodTxn:
 			return s.fail(c, s.TxnTooLarge())
 		case cost > most:
-			return s.fail(c, service.Invalid(errFieldsMany))
+			return s.fail(c, service.Invalid(tooManyFields))
 		case cost > decodedBytesMax && !reserved:
 			if err := c.reserveDecoded(size + cost); err != nil {
 				return err
 			}
 		}
 	}
-	return undecodable(unmarshaling.Unmarshal(b, message))
+	return decodeError(unmarshalOptions.Unmarshal(b, message))
 }
 
-// reserveDecoded waits until the message may take so many bytes in all. A unary call keeps them until
-// its handler returns, and a stream until RecvMsg does: other bounds cover what it keeps longer.
-func (c *incoming) reserveDecoded(bytes int) error {
+// reserveDecoded waits until the message may take so many bytes in all. A unary call keeps them
+// until its handler returns, and a stream until RecvMsg does: other bounds cover what it keeps
+// longer.
+func (c *callState) reserveDecoded(bytes int) error {
 	c.mu.Lock()
 	c.awaiting, c.reserved = false, true
 	c.mu.Unlock()
@@ -125,23 +127,23 @@ func (s *Server) streamMessageBytesMax() int {
 	return 2*max(s.KeyBytesMax, 64<<10) + service.MessageBytesSlack
 }
 
-func messageLong(bytesMax int) string {
+func messageTooLong(bytesMax int) string {
 	return fmt.Sprintf("a message of this method has at most %d bytes", bytesMax)
 }
 
-var errFieldsMany = fmt.Sprintf("the message has more than %d fields or %d submessages",
+var tooManyFields = fmt.Sprintf("the message has more than %d fields or %d submessages",
 	decodedBytesMax/fieldBytes, decodedBytesMax/submessageBytes)
 
-// undecodable is gRPC's usual status for an error of a decoder; nil for none.
-func undecodable(err error) error {
+// decodeError converts a decoder's error into gRPC's usual status for it. It returns nil for nil.
+func decodeError(err error) error {
 	if err == nil {
 		return nil
 	}
 	return status.Errorf(codes.Internal, "grpc: failed to unmarshal the received message: %v", err)
 }
 
-// unmarshaling drops unknown fields: a watch would keep them for as long as it lasts.
-var unmarshaling = protobuf.UnmarshalOptions{Merge: true, DiscardUnknown: true}
+// unmarshalOptions drops unknown fields: a watch would keep them for as long as it lasts.
+var unmarshalOptions = protobuf.UnmarshalOptions{Merge: true, DiscardUnknown: true}
 
 // decodedBytes estimates what a message takes in memory besides its own bytes. It stops counting
 // above most. What is malformed is left to the decoder.
@@ -151,7 +153,8 @@ func decodedBytes(b []byte, message protoreflect.MessageDescriptor, depth, most 
 		if tag < 0 {
 			break
 		}
-		if depth > messageDepthMax || kind == protowire.StartGroupType { // groups nest, too; no API has any
+		// groups nest, too; no API has any
+		if depth > messageDepthMax || kind == protowire.StartGroupType {
 			return most + 1
 		}
 		size := protowire.ConsumeFieldValue(number, kind, b[tag:])
@@ -176,11 +179,11 @@ func decodedBytes(b []byte, message protoreflect.MessageDescriptor, depth, most 
 // by one. More end the stream.
 const excessFactor = 4
 
-// unmarshalPipeline decodes into operations that were released. From the first field on that is no
-// operation, it leaves the message to protobuf. Operations have no submessages, so it is enough to
-// count them.
+// unmarshalPipeline decodes a pipeline's message into pooled operations. From the first field that
+// is not an operation, it leaves the message to protobuf. Operations have no submessages, so
+// counting them bounds their memory.
 func unmarshalPipeline(b []byte, message *kvpb.PipelineRequest, operationsMax int) error {
-	if fieldsAbove(b, operationsMax) {
+	if hasMoreFields(b, operationsMax) {
 		return fmt.Errorf("the message holds far more than the %d operations that it may", operationsMax/excessFactor)
 	}
 	const operationTag = 1<<3 | byte(protowire.BytesType)
@@ -190,17 +193,17 @@ func unmarshalPipeline(b []byte, message *kvpb.PipelineRequest, operationsMax in
 			break
 		}
 		op := operationRequestPool.Get().(*kvpb.Operation)
-		if err := unmarshaling.Unmarshal(encoded, op); err != nil {
+		if err := unmarshalOptions.Unmarshal(encoded, op); err != nil {
 			return err
 		}
 		message.Operations, b = append(message.Operations, op), b[1+size:]
 	}
-	return unmarshaling.Unmarshal(b, message)
+	return unmarshalOptions.Unmarshal(b, message)
 }
 
-// fieldsAbove says whether an encoded message has more than n fields at its top. What is malformed
-// is left to the decoder.
-func fieldsAbove(b []byte, n int) bool {
+// hasMoreFields reports whether an encoded message has more than n top-level fields. It leaves
+// malformed input to the decoder.
+func hasMoreFields(b []byte, n int) bool {
 	for count := 0; len(b) > 0; count++ {
 		if count == n {
 			return true
@@ -214,15 +217,15 @@ func fieldsAbove(b []byte, n int) bool {
 	return false
 }
 
-// keepCompressed takes the place of gRPC's decompressor, which would inflate the messages of all
+// passthroughDecompressor replaces gRPC's decompressor, which would inflate the messages of all
 // calls at once, without a bound on their sum. It leaves them compressed for decode.
-type keepCompressed struct{}
+type passthroughDecompressor struct{}
 
-func (keepCompressed) Type() string                   { return "gzip" }
-func (keepCompressed) Do(r io.Reader) ([]byte, error) { return io.ReadAll(r) }
+func (passthroughDecompressor) Type() string                   { return "gzip" }
+func (passthroughDecompressor) Do(r io.Reader) ([]byte, error) { return io.ReadAll(r) }
 
-// isGzip recognizes gzip's header and leaves room for its trailer. No protobuf message begins like
-// that: 0x1f is the tag of a wire type that does not exist.
+// isGzip reports whether b has gzip's header and is long enough for its trailer. No protobuf
+// message begins like that: 0x1f is the tag of a wire type that does not exist.
 func isGzip(b []byte) bool { return len(b) >= 18 && b[0] == 0x1f && b[1] == 0x8b }
 
 var gzipReaders = sync.Pool{New: func() any { return new(gzip.Reader) }}

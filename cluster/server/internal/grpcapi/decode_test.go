@@ -23,7 +23,7 @@ func FuzzPipelineRequest(f *testing.F) {
 		var got, want kvpb.PipelineRequest
 		gotErr := unmarshalPipeline(b, &got, excessFactor)
 		wantErr := proto.UnmarshalOptions{DiscardUnknown: true}.Unmarshal(b, &want)
-		if fieldsAbove(b, excessFactor) {
+		if hasMoreFields(b, excessFactor) {
 			require.Greater(t, len(b), 2*excessFactor)
 			require.Error(t, gotErr)
 			return
@@ -43,7 +43,7 @@ func FuzzDecodeMessage(f *testing.F) {
 	f.Fuzz(func(t *testing.T, b []byte) {
 		var q etcdpb.TxnRequest
 		cost := decodedBytes(b, q.ProtoReflect().Descriptor(), 1, txnDecodedBytesMax)
-		if cost <= txnDecodedBytesMax && unmarshaling.Unmarshal(b, &q) == nil {
+		if cost <= txnDecodedBytesMax && unmarshalOptions.Unmarshal(b, &q) == nil {
 			require.GreaterOrEqual(t, cost, (len(q.Compare)+len(q.Success)+len(q.Failure))*submessageBytes)
 		}
 		if isGzip(b) {

@@ -32,7 +32,7 @@ func (s *Server) fail(ctx context.Context, f *service.Failure) error {
 	if f == nil {
 		return nil
 	}
-	o := incomingOf(ctx).origin(nil)
+	o := callOf(ctx).origin(nil)
 	o.RequestID = requestID(ctx)
 	return statusError(f.WithDetail(s.FailureDetail(f)), s.RecordFailure(o, f))
 }

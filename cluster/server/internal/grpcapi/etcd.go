@@ -59,7 +59,7 @@ func transportOf(fullMethod string) service.Transport {
 }
 
 func (s *Server) interceptEtcdStream(impl any, stream grpc.ServerStream, info *grpc.StreamServerInfo, handle grpc.StreamHandler) error {
-	c := incomingOf(stream.Context())
+	c := callOf(stream.Context())
 	if c == nil { // a method that does not exist
 		return handle(impl, stream)
 	}
@@ -76,7 +76,7 @@ func (s *Server) interceptEtcdStream(impl any, stream grpc.ServerStream, info *g
 // clientv3 ends its watches at that refusal, and a stopping leader sends its clients to the other
 // nodes just as it hands over. So an election gets its time: a read waits for one that has just
 // begun, and is refused at once on a node that has been without a leader for longer.
-func (s *Server) checkLeader(c *incoming) error {
+func (s *Server) checkLeader(c *callState) error {
 	required := slices.Contains(c.headers[rpctypes.MetadataRequireLeaderKey], rpctypes.MetadataHasLeader)
 	if !required || s.Backend.Status().Role.Leader != 0 {
 		return nil
@@ -86,7 +86,7 @@ func (s *Server) checkLeader(c *incoming) error {
 }
 
 // translateError is an error as the call's client knows it.
-func (c *incoming) translateError(err error) error {
+func (c *callState) translateError(err error) error {
 	if err == nil || c.transport != service.OverEtcd {
 		return err
 	}

@@ -23,7 +23,7 @@ type etcdNode struct{ s *Server }
 
 // Linearize works on followers, whatever the configuration says: etcd's clients follow no redirect.
 func (n etcdNode) Linearize(ctx context.Context) error {
-	_, err := n.s.readBarrier(ctx, incomingOf(ctx).method)
+	_, err := n.s.readBarrier(ctx, callOf(ctx).method)
 	return err
 }
 
@@ -78,7 +78,7 @@ func (n etcdNode) Range(r *kv.Range) (kv.RangeResult, error) {
 }
 
 func (n etcdNode) ReserveKeys(ctx context.Context, keys int) error {
-	if !incomingOf(ctx).pin(n.s.LookupBytes(keys)) {
+	if !callOf(ctx).pin(n.s.LookupBytes(keys)) {
 		return n.s.failOrContext(ctx, service.BudgetFull(n.s.Leaving))
 	}
 	return nil
@@ -86,7 +86,7 @@ func (n etcdNode) ReserveKeys(ctx context.Context, keys int) error {
 
 // ReserveEvents has no timeout, since the watcher would only come again.
 func (n etcdNode) ReserveEvents(ctx context.Context, bytes int) (release func()) {
-	claim := &incomingOf(ctx).sender().claim
+	claim := &callOf(ctx).sender().claim
 	if !claim.Pin(ctx, int64(bytes), 0) {
 		return nil
 	}
@@ -95,7 +95,7 @@ func (n etcdNode) ReserveEvents(ctx context.Context, bytes int) (release func())
 
 // Admit waits instead of refusing. After a failure clientv3 sends all its watches and keep-alives at once, and a watch that is refused ends permanently.
 func (n etcdNode) Admit(ctx context.Context, message any) error {
-	if r := n.s.RateLimiter; r != nil && !r.Wait(ctx, admission.ClientOf(incomingOf(ctx).grant, peerAddress(ctx))) {
+	if r := n.s.RateLimiter; r != nil && !r.Wait(ctx, admission.ClientOf(callOf(ctx).grant, peerAddress(ctx))) {
 		return status.FromContextError(ctx.Err()).Err()
 	}
 	return n.Permit(ctx, message)
@@ -166,7 +166,7 @@ func (n etcdNode) MayUse(ctx context.Context, lease uint64, write bool) error {
 	if err := n.Linearize(ctx); err != nil { // a follower may not know the keys yet
 		return err
 	}
-	if c := incomingOf(ctx); !n.s.MayUseKeys(c.grant, need, lease) {
+	if c := callOf(ctx); !n.s.MayUseKeys(c.grant, need, lease) {
 		return n.s.deny(c, c.grant, service.FailPermissionDenied)
 	}
 	return nil

@@ -35,11 +35,11 @@ type frameConn struct {
 	in         *bufio.Reader
 	growBuffer bool // the buffer was full once, and is replaced by a large one when it is empty
 	header     frameHeader
-	filled     int       // bytes of header
-	unread     int       // bytes of the frame's payload
-	lastOpened uint32    // the stream of the last HEADERS
-	fresh      *incoming // the last call, while no frame has followed its HEADERS
-	injected   []byte    // the rest of the frames that Read has taken from resets
+	filled     int        // bytes of header
+	unread     int        // bytes of the frame's payload
+	lastOpened uint32     // the stream of the last HEADERS
+	fresh      *callState // the last call, while no frame has followed its HEADERS
+	injected   []byte     // the rest of the frames that Read has taken from resets
 
 	writeMu   sync.Mutex
 	writing   frameHeader
@@ -54,7 +54,7 @@ type frameConn struct {
 
 	mu sync.Mutex
 	// Both maps are by stream, and so are bounded by the limit on streams.
-	receivers map[uint32]*incoming // calls that did not arrive in one frame, while they receive
+	receivers map[uint32]*callState // calls that did not arrive in one frame, while they receive
 	senders   map[uint32]*sender
 	// lastReset is the one stream that the client has reset and gRPC may not have canceled yet.
 	lastReset uint32
@@ -102,7 +102,7 @@ func (c frameCredentials) ServerHandshake(raw net.Conn) (net.Conn, credentials.A
 	}
 	f := &frameConn{
 		Conn: conn, client: raw.(*admission.Connection), in: bufio.NewReaderSize(conn, idleReadBufferBytes),
-		unread: len(http2.ClientPreface), receivers: map[uint32]*incoming{}, senders: map[uint32]*sender{},
+		unread: len(http2.ClientPreface), receivers: map[uint32]*callState{}, senders: map[uint32]*sender{},
 	}
 	return f, frameAuthInfo{info, f}, nil
 }
@@ -217,7 +217,7 @@ func (f *frameConn) peekPadding() int {
 	return 0
 }
 
-func (f *frameConn) receiver(stream uint32) *incoming {
+func (f *frameConn) receiver(stream uint32) *callState {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	return f.receivers[stream]

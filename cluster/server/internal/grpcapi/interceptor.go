@@ -15,7 +15,7 @@ import (
 // interceptUnary is the one interceptor of unary calls, after receive: it counts, logs at debug, refuses keys that are not the caller's, and turns a panic into INTERNAL.
 func (s *Server) interceptUnary(ctx context.Context, q any, info *grpc.UnaryServerInfo, handle grpc.UnaryHandler) (r any, err error) {
 	start := time.Now()
-	c := incomingOf(ctx)
+	c := callOf(ctx)
 	k := c.method
 	s.Metrics.Inflight[c.transport].Inc()
 	defer func() {
@@ -46,13 +46,13 @@ func (s *Server) interceptUnary(ctx context.Context, q any, info *grpc.UnaryServ
 
 // panicError logs a panic and is the error that the caller gets for it. Whether the call had an effect is not known.
 func (s *Server) panicError(ctx context.Context, v any) error {
-	s.Log.Panic(s.Log.RequestID(requestID(ctx)), service.OverGRPC, incomingOf(ctx).method, v, debug.Stack())
+	s.Log.Panic(s.Log.RequestID(requestID(ctx)), service.OverGRPC, callOf(ctx).method, v, debug.Stack())
 	return status.Error(codes.Internal, "a defect in the server; the outcome is unknown")
 }
 
 // recordCall counts and logs one call or stream.
 func (s *Server) recordCall(ctx context.Context, k service.Method, start time.Time, err error) {
-	t, took := incomingOf(ctx).transport, time.Since(start)
+	t, took := callOf(ctx).transport, time.Since(start)
 	s.Metrics.CountRequests(t, k, codeIndex(err), 1)
 	if !k.IsLongLived() { // how long a stream was open is no latency
 		s.Metrics.ObserveDuration(t, k, took)
@@ -69,14 +69,14 @@ const ReauthorizeInterval = time.Second
 // interceptStream is the one interceptor of streams.
 func (s *Server) interceptStream(impl any, stream grpc.ServerStream, info *grpc.StreamServerInfo, handle grpc.StreamHandler) (err error) {
 	start, ctx := time.Now(), stream.Context()
-	c := incomingOf(ctx)
-	// Watches and etcd's streams end with their context. Pipelines and supervised watch c.over.
-	withContext := c.method == service.MethodWatch || c.mayRest() && c.transport == service.OverEtcd
+	c := callOf(ctx)
+	// Watches and etcd's streams end with their context. Pipelines and supervised watch c.refused.
+	withContext := c.method == service.MethodWatch || c.mayPause() && c.transport == service.OverEtcd
 	if err = c.beginHandler(ctx, !withContext); err == nil {
 		c.sender() // now, since the handler may send from any goroutine
-		counted := &incomingStream{ServerStream: stream, call: c}
+		counted := &budgetedStream{ServerStream: stream, call: c}
 		defer counted.end()
-		if withContext || c.mayRest() { // they end by themselves when they are to
+		if withContext || c.mayPause() { // they end by themselves when they are to
 			err = s.handleWithRecovery(impl, counted, handle)
 		} else {
 			err = s.superviseStream(impl, counted, handle)
@@ -94,7 +94,7 @@ func (s *Server) interceptStream(impl any, stream grpc.ServerStream, info *grpc.
 
 // superviseStream ends a stream whose handler would go on for as long as its client wishes: when the server stops, except for watches of health, which report
 // that first; when the client owes a message for too long; and a backup also when its caller may not have it any more.
-func (s *Server) superviseStream(impl any, stream *incomingStream, handle grpc.StreamHandler) error {
+func (s *Server) superviseStream(impl any, stream *budgetedStream, handle grpc.StreamHandler) error {
 	k, ctx := stream.call.method, stream.Context()
 	ended := make(chan error, 1)
 	go func() { ended <- s.handleWithRecovery(impl, stream, handle) }()
@@ -113,7 +113,7 @@ func (s *Server) superviseStream(impl any, stream *incomingStream, handle grpc.S
 			return err
 		case <-draining:
 			return statusError(service.FailStopping, nil)
-		case <-stream.call.over:
+		case <-stream.call.refused:
 			return errRefused
 		case <-rights.C:
 			if f := service.Authorize(caller.Grant(), k, nil); f != nil {

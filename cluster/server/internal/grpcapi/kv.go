@@ -41,7 +41,7 @@ func (k kvService) Get(ctx context.Context, q *kvpb.GetRequest) (*kvpb.GetRespon
 func (s *Server) linearize(ctx context.Context, c kvpb.Consistency) error {
 	switch c {
 	case kvpb.Consistency_CONSISTENCY_LINEARIZABLE:
-		return s.failOrContext(ctx, s.Linearize(ctx, incomingOf(ctx).method))
+		return s.failOrContext(ctx, s.Linearize(ctx, callOf(ctx).method))
 	case kvpb.Consistency_CONSISTENCY_STALE:
 		return nil
 	}
@@ -128,7 +128,7 @@ func (s *Server) execute(ctx context.Context, command *kv.Command, bytes int) (c
 	if s.Access != nil && service.UsesLease(command, func(uint64) bool { return true }) {
 		g = s.Access.Of(credentialsOf(ctx))
 	}
-	reply, f := s.ExecuteCommand(ctx, incomingOf(ctx).origin(g), command, bytes)
+	reply, f := s.ExecuteCommand(ctx, callOf(ctx).origin(g), command, bytes)
 	if f != nil {
 		return cluster.Reply{}, s.failOrContext(ctx, f)
 	}
@@ -143,7 +143,7 @@ var (
 
 // Limits changes the replicated limits that the request sets, and returns all of them.
 func (k kvService) Limits(ctx context.Context, q *kvpb.LimitsRequest) (*kvpb.LimitsResponse, error) {
-	r, f := k.s.ChangeLimits(ctx, incomingOf(ctx).origin(nil), q.Change)
+	r, f := k.s.ChangeLimits(ctx, callOf(ctx).origin(nil), q.Change)
 	return r, k.s.failOrContext(ctx, f)
 }
 
@@ -157,7 +157,7 @@ func (k kvService) Txn(ctx context.Context, q *kvpb.TxnRequest) (*kvpb.TxnRespon
 	if f := s.ValidateTxn(&command); f != nil {
 		return nil, s.fail(ctx, f)
 	}
-	s.IgnoreReadersSession(incomingOf(ctx).grant, &command)
+	s.IgnoreReadersSession(callOf(ctx).grant, &command)
 	bytes := protobuf.Size(q)
 	s.Metrics.ReceivedBytes[service.OverGRPC].Add(float64(bytes))
 	reply, err := s.execute(ctx, &command, bytes)
@@ -169,6 +169,6 @@ func (k kvService) Txn(ctx context.Context, q *kvpb.TxnRequest) (*kvpb.TxnRespon
 
 // Compact raises the oldest readable revision.
 func (k kvService) Compact(ctx context.Context, q *kvpb.CompactRequest) (*kvpb.CompactResponse, error) {
-	r, f := k.s.Compact(ctx, incomingOf(ctx).origin(nil), q.Revision)
+	r, f := k.s.Compact(ctx, callOf(ctx).origin(nil), q.Revision)
 	return r, k.s.failOrContext(ctx, f)
 }

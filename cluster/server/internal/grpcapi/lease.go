@@ -36,7 +36,7 @@ func (l leaseService) Get(ctx context.Context, q *kvpb.GetLeaseRequest) (*kvpb.G
 	if err := s.linearize(ctx, q.Consistency); err != nil {
 		return nil, err
 	}
-	one, f := s.ReadLease(incomingOf(ctx).grant, q.Lease, q.KeysAfter, int(min(q.KeysLimit, math.MaxInt)))
+	one, f := s.ReadLease(callOf(ctx).grant, q.Lease, q.KeysAfter, int(min(q.KeysLimit, math.MaxInt)))
 	if f != nil {
 		return nil, s.fail(ctx, f)
 	}

@@ -58,7 +58,7 @@ type pipeline struct {
 	s         *Server
 	stream    grpc.BidiStreamingServer[kvpb.PipelineRequest, kvpb.PipelineResponse]
 	ctx       context.Context
-	over      <-chan struct{} // closed when the client has left a message unfinished for too long
+	refused   <-chan struct{} // closed when the client has left a message unfinished for too long
 	caller    *access.Caller  // the reader's; nil when everybody may do everything
 	from      netip.Addr
 	requestID string // of the stream, as its client sent it
@@ -96,9 +96,9 @@ func (k kvService) Pipeline(stream grpc.BidiStreamingServer[kvpb.PipelineRequest
 
 func (s *Server) servePipeline(stream grpc.BidiStreamingServer[kvpb.PipelineRequest, kvpb.PipelineResponse]) error {
 	ctx := stream.Context()
-	p := &pipeline{s: s, stream: stream, ctx: ctx, over: incomingOf(ctx).over, caller: s.newCaller(ctx), from: peerAddress(ctx),
+	p := &pipeline{s: s, stream: stream, ctx: ctx, refused: callOf(ctx).refused, caller: s.newCaller(ctx), from: peerAddress(ctx),
 		requestID: requestID(ctx), wake: make(chan struct{}, 1), capacityFreed: make(chan struct{}, 1), readerDone: make(chan struct{})}
-	c := incomingOf(ctx)
+	c := callOf(ctx)
 	p.backlog.Init(s.Leaving, c.sender(), c.conn)
 	defer p.close()
 	go p.readLoop()
@@ -119,7 +119,7 @@ func (p *pipeline) readLoop() {
 	for {
 		message, err := p.stream.Recv()
 		select {
-		case <-p.over:
+		case <-p.refused:
 			return // the stream ends behind what came before
 		default:
 		}
@@ -362,7 +362,7 @@ func signal(c chan struct{}) {
 
 // writeLoop sends what is answered until the stream is to end.
 func (p *pipeline) writeLoop() error {
-	draining, ended, over := p.s.Draining, p.readerDone, p.over
+	draining, ended, over := p.s.Draining, p.readerDone, p.refused
 	for {
 		if err := p.sendAnswered(); err != nil {
 			return err
@@ -398,7 +398,7 @@ func (p *pipeline) isFinished() (bool, error) {
 	select {
 	case <-p.readerDone:
 		return p.operations == 0 || p.readerPanicked, p.readErr
-	case <-p.over:
+	case <-p.refused:
 		return p.operations == 0 || p.readerPanicked, errRefused
 	default:
 		return false, nil

@@ -51,7 +51,7 @@ func (k kvService) List(q *kvpb.RangeRequest, stream grpc.ServerStreamingServer[
 		return err
 	}
 	r.BytesMax = 0 // pages are cut here
-	l, caller := s.NewList(r, incomingOf(ctx).pin), s.newCaller(ctx)
+	l, caller := s.NewList(r, callOf(ctx).pin), s.newCaller(ctx)
 	for {
 		page, last, f := l.Next()
 		if f != nil {

@@ -23,7 +23,7 @@ import (
 // unary call with a large response. It outlives the handler, until the stream's last frame is
 // written, either side resets the stream, or the connection closes.
 type sender struct {
-	call  *incoming
+	call  *callState
 	claim admission.Claim
 	sent  chan struct{} // signaled when a timed message has left
 
@@ -39,7 +39,7 @@ type sender struct {
 const unclaimedBytesMax = 32 << 10
 
 // sender returns the call's sender. The first call creates it, on the handler's goroutine.
-func (c *incoming) sender() *sender {
+func (c *callState) sender() *sender {
 	if c.out != nil {
 		return c.out
 	}
@@ -88,11 +88,11 @@ func (s *sender) countSent(bytes int) {
 }
 
 // pin reserves memory until the call ends, and returns false if that takes too long.
-func (c *incoming) pin(bytes int64) bool { return c.sender().claim.Pin(c, bytes, c.s.RequestTimeout) }
+func (c *callState) pin(bytes int64) bool { return c.sender().claim.Pin(c, bytes, c.s.RequestTimeout) }
 
 // finishSending is called when the handler returns. What is still unsent becomes timed, so that a
 // client that does not read can't keep the stream open.
-func (c *incoming) finishSending() {
+func (c *callState) finishSending() {
 	if s := c.out; s != nil {
 		c.conn.mu.Lock()
 		defer c.conn.mu.Unlock()
@@ -102,7 +102,7 @@ func (c *incoming) finishSending() {
 }
 
 // prepareResponse returns what gRPC is to send for the response of a unary call.
-func (c *incoming) prepareResponse(message any) (any, error) {
+func (c *callState) prepareResponse(message any) (any, error) {
 	size := c.measure(message)
 	if size <= admission.SmallBytesMax && c.out == nil {
 		return message, nil
@@ -136,7 +136,7 @@ func (s *sender) send(stream grpc.ServerStream, message any) error {
 }
 
 // measure returns the size of a message's encoding, and counts its values for etcd's API.
-func (c *incoming) measure(message any) int {
+func (c *callState) measure(message any) int {
 	if n := etcd.ValueBytes(message); n > 0 {
 		c.s.Metrics.SentBytes[service.OverEtcd].Add(float64(n))
 	}

@@ -67,7 +67,7 @@ func (s *Server) newGRPCServer(streamsMax int, own ...grpc.ServerOption) *grpc.S
 		grpc.UnaryInterceptor(s.unaryInterceptor()),
 		grpc.ForceServerCodecV2(codec{}),
 		//lint:ignore SA1019 its replacement would change gzip for the whole process
-		grpc.RPCDecompressor(keepCompressed{}),
+		grpc.RPCDecompressor(passthroughDecompressor{}),
 		grpc.MaxRecvMsgSize(s.MessageBytesMax),
 		grpc.MaxConcurrentStreams(uint32(streamsMax)),
 		grpc.MaxHeaderListSize(uint32(s.HeaderBytesMax)),

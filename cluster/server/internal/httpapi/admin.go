@@ -162,10 +162,10 @@ func (s *Server) guardAdmin(admin http.Handler) http.Handler {
 		}
 		until := time.Now().Add(s.BodyTimeout)
 		setReadDeadline(w, until)
-		answerFirst(w)
+		enableEarlyResponse(w)
 		w.Header().Set("Connection", "close")
 		s.serveAdmin(w, r, admin)
-		linger(w, r, until)
+		drainBody(w, r, until)
 	})
 }
 

@@ -15,8 +15,10 @@ import (
 	"github.com/lockstepdb/lockstep/cluster/server/internal/service"
 )
 
-// checkFraming checks how a PUT's body is announced. A request without any framing has an empty body by RFC 9112, 6.3, but
-// one that was meant to have a body looks the same: an empty value must be asked for with Content-Length: 0.
+// checkFraming checks the headers that describe a request's body, and responds if they are not
+// acceptable. By RFC 9112, 6.3, a request without Content-Length or Transfer-Encoding has an empty
+// body. But a request that has lost its body looks the same, so an empty value needs
+// Content-Length: 0.
 func (x *exchange) checkFraming() bool {
 	h := x.r.Header
 	switch {
@@ -58,7 +60,9 @@ func (x *exchange) readBody(c *service.Call) bool {
 		return false
 	}
 	x.markReceived()
-	x.setReadDeadline(time.Time{}) // net/http goes on reading to notice a client that goes away, and would take a deadline for one
+	// net/http keeps reading to notice a client that disconnects, and would mistake a deadline for
+	// that.
+	setReadDeadline(x.w, time.Time{})
 	c.Command.Value = c.Body
 	return x.check(c.Reserve(len(c.Body)))
 }
@@ -92,7 +96,7 @@ func (x *exchange) fillBody(c *service.Call) error {
 func (x *exchange) readUpTo(c *service.Call, r io.Reader, size int) (err error) {
 	c.Body = slices.Grow(c.Body, size-len(c.Body))
 	for n := 0; err == nil && len(c.Body) < size; c.Body = c.Body[:len(c.Body)+n] {
-		x.setReadDeadline(time.Now().Add(x.s.BodyTimeout)) // first, or it could undo an eviction
+		setReadDeadline(x.w, time.Now().Add(x.s.BodyTimeout)) // first, or it could undo an eviction
 		if c.Upload != nil && !c.Upload.Progress(n, 0, true) {
 			return errEvicted
 		}
@@ -101,27 +105,31 @@ func (x *exchange) readUpTo(c *service.Call, r io.Reader, size int) (err error) 
 	return err
 }
 
-// unread says that the client may still send. Deadlines and lingering are for it.
-func (x *exchange) unread() bool { return x.connection == nil }
+// hasUnreadBody reports whether the client may still be sending the request.
+func (x *exchange) hasUnreadBody() bool { return x.connection == nil }
 
-// closeAboveBytes is the size from which the rest of a body costs more than a new connection.
+// closeAboveBytes is the size above which draining an unwanted body costs more than a new
+// connection.
 const closeAboveBytes = 256 << 10
 
-// answerFirst has net/http send an answer before it reads the rest of the body, which may never come.
-func answerFirst(w http.ResponseWriter) {
-	http.NewResponseController(w).EnableFullDuplex() // not supported by a recorder in tests, and then not needed
+// enableEarlyResponse has net/http send a response before it reads the rest of the body, which may
+// never come.
+func enableEarlyResponse(w http.ResponseWriter) {
+	http.NewResponseController(w).EnableFullDuplex() // only a test's recorder fails
 }
 
-func (x *exchange) answerFirst() {
-	answerFirst(x.w)
+// respondBeforeBody prepares a response to a request whose body has not been read.
+func (x *exchange) respondBeforeBody() {
+	enableEarlyResponse(x.w)
 	if x.r.ContentLength < 0 || x.r.ContentLength > closeAboveBytes {
 		x.w.Header()["Connection"] = []string{"close"}
 	}
 }
 
-// linger takes what the client still sends after its answer: many clients read none before they have sent everything, and a connection that is closed
-// meanwhile takes the answer with it. It returns false if the connection can't be used any more, and net/http does not know.
-func linger(w http.ResponseWriter, r *http.Request, until time.Time) bool {
+// drainBody discards what the client still sends after the response. Many clients read nothing
+// before they have sent everything, and would lose the response if the connection were closed
+// meanwhile. drainBody returns false if the connection is unusable and net/http does not know that.
+func drainBody(w http.ResponseWriter, r *http.Request, until time.Time) bool {
 	http.NewResponseController(w).Flush()
 	if strings.EqualFold(r.Header.Get("Expect"), "100-continue") { // reading would ask for the body
 		setReadDeadline(w, time.Unix(1, 0))
@@ -132,12 +140,8 @@ func linger(w http.ResponseWriter, r *http.Request, until time.Time) bool {
 	return err == nil || w.Header().Get("Connection") == "close"
 }
 
-func (x *exchange) setReadDeadline(t time.Time) { setReadDeadline(x.w, t) }
-
 func setReadDeadline(w http.ResponseWriter, t time.Time) {
-	if d, ok := w.(interface{ SetReadDeadline(time.Time) error }); ok {
-		d.SetReadDeadline(t) // not supported by a recorder in tests, and then not needed
-	}
+	http.NewResponseController(w).SetReadDeadline(t) // only a test's recorder fails
 }
 
 // failBodyTooLong refuses a body that is longer than the request may have.
@@ -153,7 +157,7 @@ func (x *exchange) failBodyTooLong() {
 	x.writeProblem(problemValueLength, "A value has at most "+strconv.Itoa(x.bodyBytesMax())+" bytes (kv.value-bytes-max).")
 }
 
-// bodyBytesMax bounds the body.
+// bodyBytesMax returns the longest body that the request's method accepts.
 func (x *exchange) bodyBytesMax() int {
 	switch x.Method {
 	case service.MethodTxn:

@@ -105,7 +105,7 @@ func (x *exchange) finish() {
 	if x.connection != nil {
 		x.connection.EndRequest()
 	} else if !abort {
-		abort = !linger(x.w, x.r, x.start.Add(x.s.BodyTimeout))
+		abort = !drainBody(x.w, x.r, x.start.Add(x.s.BodyTimeout))
 	}
 	if abort {
 		panic(http.ErrAbortHandler)
@@ -129,8 +129,8 @@ func (x *exchange) handlePanic(v any) (abort bool) {
 func (x *exchange) writeHeader(status int) {
 	x.status = status
 	x.extendWriteDeadline()
-	if x.unread() {
-		x.answerFirst()
+	if x.hasUnreadBody() {
+		x.respondBeforeBody()
 	}
 	x.w.WriteHeader(status)
 }

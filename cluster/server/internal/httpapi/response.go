@@ -72,7 +72,5 @@ func (x *exchange) send(b []byte, held int) bool {
 
 // extendWriteDeadline gives the client Options.BodyTimeout to take the next write.
 func (x *exchange) extendWriteDeadline() {
-	if d, ok := x.w.(interface{ SetWriteDeadline(time.Time) error }); ok { // a test's recorder has none
-		d.SetWriteDeadline(time.Now().Add(x.s.BodyTimeout))
-	}
+	http.NewResponseController(x.w).SetWriteDeadline(time.Now().Add(x.s.BodyTimeout))
 }

@@ -37,8 +37,8 @@ const (
 	callAbandoned
 )
 
-// PooledBufferBytesMax bounds the buffer that a pooled call keeps; a larger one is dropped.
-const PooledBufferBytesMax = 64 << 10
+// pooledBufferBytesMax bounds the buffer that a pooled call keeps; a larger one is dropped.
+const pooledBufferBytesMax = 64 << 10
 
 // ReplyGrace is how much longer than the request's deadline the server waits for the node to tell its outcome, since
 // the node counts in ticks. It only matters when the node hangs.
@@ -81,7 +81,7 @@ func (c *Call) Release() {
 	}
 	c.Request = Request{}
 	c.Service, c.Upload = nil, nil
-	if cap(c.Body) > PooledBufferBytesMax {
+	if cap(c.Body) > pooledBufferBytesMax {
 		c.Body = nil
 	}
 	callPool.Put(c)

@@ -22,10 +22,10 @@ import (
 	"google.golang.org/grpc/tap"
 )
 
-// incoming is the state of a gRPC call or stream, and is its context. This file has the receiving
+// callState is the state of a gRPC call or stream, and is its context. This file has the receiving
 // side: the call's claim on the budget for arriving requests, and how it is refused while its
 // handler waits for a message. sender.go has the other side.
-type incoming struct {
+type callState struct {
 	context.Context
 	s         *Server
 	conn      *frameConn
@@ -37,8 +37,8 @@ type incoming struct {
 	grant     *access.Grant // set by authorizeCall
 	complete  atomic.Bool   // all of the call has arrived in one frame
 
-	next encoded // the message that the handler is receiving
-	out  *sender // nil until it is needed
+	next receivedMessage // the message that the handler is receiving
+	out  *sender         // nil until it is needed
 
 	claim admission.Claim // on the budget for arriving requests
 
@@ -51,8 +51,8 @@ type incoming struct {
 	handler     grpc.ServerTransportStream // gRPC's side of the stream; nil until there is a handler
 	stopCleanup func() bool                // see beginCounting
 	refusal     *service.Failure
-	// over is closed when a stream is refused whose handler ends by itself; nil for other calls.
-	over chan struct{}
+	// refused is closed when a stream is refused whose handler ends by itself; nil for other calls.
+	refused chan struct{}
 }
 
 const (
@@ -60,9 +60,9 @@ const (
 	callBytes = 16 << 10
 	// frameRecordBytes is gRPC's record of a frame that it has not passed on yet.
 	frameRecordBytes = 64
-	// openMessageBytesMax bounds the messages of calls that need no token. They have the name of a
+	// publicMessageBytesMax bounds the messages of calls that need no token. They have the name of a
 	// service or of a file.
-	openMessageBytesMax = 4 << 10
+	publicMessageBytesMax = 4 << 10
 	// messagePrefixBytes precede each gRPC message.
 	messagePrefixBytes = 5
 	// refusedLinger is how long a connection stays open after an unfinished call was refused, if it
@@ -70,18 +70,18 @@ const (
 	refusedLinger = 2 * time.Second
 )
 
-type incomingKey struct{}
+type callKey struct{}
 
-// Value also returns the call itself, for incomingOf.
-func (c *incoming) Value(key any) any {
-	if key == (incomingKey{}) {
+// Value also returns the call itself, for callOf.
+func (c *callState) Value(key any) any {
+	if key == (callKey{}) {
 		return c
 	}
 	return c.Context.Value(key)
 }
 
-func incomingOf(ctx context.Context) *incoming {
-	c, _ := ctx.Value(incomingKey{}).(*incoming)
+func callOf(ctx context.Context) *callState {
+	c, _ := ctx.Value(callKey{}).(*callState)
 	return c
 }
 
@@ -94,7 +94,7 @@ func (s *Server) openCall(ctx context.Context, info *tap.Info) (context.Context,
 		return ctx, nil // it gets no handler
 	}
 	f := p.AuthInfo.(frameAuthInfo).conn
-	c := &incoming{
+	c := &callState{
 		Context: ctx, s: s, conn: f, stream: f.lastOpened, method: k, transport: transportOf(info.FullMethodName),
 		began: time.Now(), headers: info.Header, awaiting: true,
 	}
@@ -108,18 +108,18 @@ func (s *Server) openCall(ctx context.Context, info *tap.Info) (context.Context,
 	return c, nil
 }
 
-// mayRest reports whether the client may pause between two messages.
-func (c *incoming) mayRest() bool {
+// mayPause reports whether the client may pause between two messages.
+func (c *callState) mayPause() bool {
 	return c.method == service.MethodPipeline || c.method == service.MethodKeepAlive || c.method == service.MethodWatches
 }
 
 // expectsBytes reports whether the client has to send more. The caller holds c.mu.
-func (c *incoming) expectsBytes() bool {
-	return c.awaiting && !c.finished && (c.pending > 0 || !c.mayRest())
+func (c *callState) expectsBytes() bool {
+	return c.awaiting && !c.finished && (c.pending > 0 || !c.mayPause())
 }
 
 // overheadBytes is what the call holds besides its messages.
-func (c *incoming) overheadBytes() int64 {
+func (c *callState) overheadBytes() int64 {
 	n := callBytes
 	for name, values := range c.headers {
 		for _, v := range values {
@@ -130,7 +130,7 @@ func (c *incoming) overheadBytes() int64 {
 }
 
 // beginCounting has the connection report the frames of a call that does not arrive in one.
-func (c *incoming) beginCounting() {
+func (c *callState) beginCounting() {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	if c.finished {
@@ -149,13 +149,13 @@ func (c *incoming) beginCounting() {
 }
 
 // countFrame charges a DATA frame with a payload of which so many bytes belong to messages.
-func (c *incoming) countFrame(bytes, payload int) {
+func (c *callState) countFrame(bytes, payload int) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	switch c.pending += bytes; {
 	case c.finished:
-	case c.method.IsPublic() && c.pending > openMessageBytesMax:
-		go c.refuse(service.FailOverloaded.WithDetail(messageLong(openMessageBytesMax)))
+	case c.method.IsPublic() && c.pending > publicMessageBytesMax:
+		go c.refuse(service.FailOverloaded.WithDetail(messageTooLong(publicMessageBytesMax)))
 	default:
 		c.claim.Progress(bytes, frameMemory(payload), c.expectsBytes())
 	}
@@ -174,7 +174,7 @@ func frameMemory(payload int) int64 {
 
 // requestWindow reserves memory for a large message, and then gives the client the window to send
 // it. It returns false if the message has arrived without that, against the rules of HTTP/2.
-func (c *incoming) requestWindow(size uint32) bool {
+func (c *callState) requestWindow(size uint32) bool {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	if !c.expectsBytes() {
@@ -191,7 +191,7 @@ func (c *incoming) requestWindow(size uint32) bool {
 }
 
 // awaitMessage starts the client's clock, if it has to send a message or the rest of one.
-func (c *incoming) awaitMessage() {
+func (c *callState) awaitMessage() {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	if c.awaiting = true; c.expectsBytes() && !c.complete.Load() {
@@ -200,7 +200,7 @@ func (c *incoming) awaitMessage() {
 }
 
 // takeMessage returns the memory of a message that a stream's handler has received.
-func (c *incoming) takeMessage(bytes int) {
+func (c *callState) takeMessage(bytes int) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	c.awaiting = false
@@ -213,7 +213,7 @@ func (c *incoming) takeMessage(bytes int) {
 }
 
 // Evict refuses the call.
-func (c *incoming) Evict(stalled, _ bool) {
+func (c *callState) Evict(stalled, _ bool) {
 	f := service.BudgetFull(c.s.Arriving)
 	if stalled {
 		detail := fmt.Sprintf("no byte of the message has come for %v (server.body-timeout)", c.s.BodyTimeout)
@@ -223,8 +223,8 @@ func (c *incoming) Evict(stalled, _ bool) {
 }
 
 // refuse ends a call whose handler may be waiting for the rest of a message. A handler that watches
-// c.over first sends its outstanding results.
-func (c *incoming) refuse(f *service.Failure) {
+// c.refused first sends its outstanding results.
+func (c *callState) refuse(f *service.Failure) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	if c.finished || c.refusal != nil {
@@ -232,8 +232,8 @@ func (c *incoming) refuse(f *service.Failure) {
 	}
 	c.refusal = f
 	c.conn.closeUnlessUsed(refusedLinger)
-	if c.over != nil {
-		close(c.over)
+	if c.refused != nil {
+		close(c.refused)
 	} else if stream, ok := c.handler.(interface{ WriteStatus(*status.Status) error }); ok {
 		// Only gRPC's internal stream can end a call from outside its handler. That cancels the
 		// handler's context, and ends its receives and sends.
@@ -245,8 +245,8 @@ func (c *incoming) refuse(f *service.Failure) {
 var errRefused = errors.New("refused")
 
 // beginHandler authorizes the call by its headers, before any of its message is awaited. If
-// watchesOver is set, the handler ends by itself when c.over is closed.
-func (c *incoming) beginHandler(ctx context.Context, watchesOver bool) error {
+// watchesRefused is set, the handler ends by itself when c.refused is closed.
+func (c *callState) beginHandler(ctx context.Context, watchesRefused bool) error {
 	if service.CountHeaders(c.headers) > c.s.HeadersMax {
 		return status.Errorf(codes.ResourceExhausted, "more than %d fields of metadata", c.s.HeadersMax)
 	}
@@ -256,8 +256,8 @@ func (c *incoming) beginHandler(ctx context.Context, watchesOver bool) error {
 		grpc.SetSendCompressor(ctx, encoding.Identity) // it fails only after the headers were sent
 	}
 	c.mu.Lock()
-	if watchesOver {
-		c.over = make(chan struct{})
+	if watchesRefused {
+		c.refused = make(chan struct{})
 	}
 	if !c.finished {
 		c.handler = handler
@@ -277,7 +277,7 @@ func (c *incoming) beginHandler(ctx context.Context, watchesOver bool) error {
 
 // finishReceiving returns the error of a call that was refused while it received. After it the call
 // can't be refused any more.
-func (c *incoming) finishReceiving() error {
+func (c *callState) finishReceiving() error {
 	if f := c.markFinished(); f != nil {
 		return c.s.fail(c, f)
 	}
@@ -286,7 +286,7 @@ func (c *incoming) finishReceiving() error {
 
 // markFinished stops the call's clock. A reservation stays until the handler returns, so that the
 // node gets no more large writes at a time than it accepts.
-func (c *incoming) markFinished() (refusal *service.Failure) {
+func (c *callState) markFinished() (refusal *service.Failure) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	if c.finished {
@@ -328,7 +328,7 @@ func (s *Server) withAuth(d *grpc.ServiceDesc) *grpc.ServiceDesc {
 
 // receiveUnary waits for the message of a unary call. If it succeeds, interceptUnary runs next.
 func (s *Server) receiveUnary(ctx context.Context, message any, receive func(any) error) error {
-	c := incomingOf(ctx)
+	c := callOf(ctx)
 	err := c.beginHandler(ctx, false)
 	if err == nil {
 		c.awaitMessage()
@@ -345,15 +345,15 @@ func (s *Server) receiveUnary(ctx context.Context, message any, receive func(any
 	return err
 }
 
-// incomingStream applies both budgets to the messages of a stream.
-type incomingStream struct {
+// budgetedStream applies both budgets to the messages of a stream.
+type budgetedStream struct {
 	grpc.ServerStream
-	call *incoming
+	call *callState
 	busy atomic.Bool // it counts as a request of its connection
 }
 
 // RecvMsg is called by one goroutine at a time.
-func (s *incomingStream) RecvMsg(message any) error {
+func (s *budgetedStream) RecvMsg(message any) error {
 	s.call.awaitMessage()
 	bytes, err := s.call.receiveMessage(s.ServerStream.RecvMsg, message)
 	s.call.takeMessage(bytes)
@@ -365,10 +365,10 @@ func (s *incomingStream) RecvMsg(message any) error {
 }
 
 // SendMsg is called by one goroutine at a time.
-func (s *incomingStream) SendMsg(message any) error { return s.call.out.send(s.ServerStream, message) }
+func (s *budgetedStream) SendMsg(message any) error { return s.call.out.send(s.ServerStream, message) }
 
 // end is called when the handler has returned. A pipeline's reader may still be receiving.
-func (s *incomingStream) end() {
+func (s *budgetedStream) end() {
 	if s.busy.Swap(true) {
 		s.call.conn.client.EndRequest()
 	}
