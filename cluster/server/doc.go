@@ -1,18 +1,34 @@
-// Package server is what clients talk to: HTTP, gRPC and an admin address, in front of one node.
+// Package server serves one node's clients: the HTTP API, the gRPC API, etcd's API and the admin
+// address.
 //
-// Start with New and Options, then Server.Start with the listeners and Server.Stop for a graceful end. HTTPHandler and
-// AdminHandler give the handlers alone.
+// Call New with Options, then Server.Start with the listeners, and Server.Stop for a graceful stop.
+// HTTPHandler and AdminHandler return the HTTP handlers without listeners.
 //
-// The model: a client's operation becomes one Request, which goes to the node by Backend.Submit and comes back by its
-// Done, called from the node's own goroutine. Done never does more than wake whoever waits. A linearizable read is
-// released by the node and then made here, on the caller's side, from Backend.Machine; a stale read skips the node.
-// A pipelined message is one Submit, in which all linearizable reads share one Request.
+// # Model
 //
-// Guarantees:
-//   - An outcome is one of three: done, refused (no effect, ever), unknown. Each has its own statuses in both APIs, and
-//     the table of them is one Go value (outcome.go), so that the two cannot drift apart.
-//   - A caller that goes away does not end its write. The Request and the bytes it points to stay untouched until Done ran.
-//   - A key is the bytes behind /v1/ of the request target, percent-decoded once and never cleaned.
-//   - Everything that a client can make grow has a bound in Options, and the caller is told at the bound.
-//   - No key and no value is a metric label, or in a log line at info or above.
+// A client's operation becomes one Request. The server passes it to the node with Backend.Submit,
+// and the node calls its Done function from its own goroutine. Done only wakes the waiting handler.
+// For a linearizable read, the node only confirms that its state is recent enough; the handler then
+// reads Backend.Machine on its own goroutine. A stale read skips the node. A pipelined message is
+// one Submit, in which all linearizable reads share one Request.
+//
+// # Guarantees
+//
+//   - An operation is done, refused (it will never take effect) or unknown. HTTP statuses and gRPC
+//     codes come from one table in package outcome, so the APIs cannot drift apart.
+//   - A write continues if its client disconnects. The Request and the bytes that it points to stay
+//     unchanged until Done has run.
+//   - A key is the bytes after /v1/ in the request target, percent-decoded once and never cleaned.
+//   - Options bound everything that a client can make grow, and a client that reaches a bound gets
+//     an error that names it.
+//   - No key or value appears in a metric label, or in a log line at level info or above.
+//
+// # Packages below internal
+//
+//   - service has what all APIs share: Execute for writes, ReadBarrier for reads, the table of
+//     methods, access checks, failures, watches and metrics.
+//   - httpapi is the HTTP API and the admin address.
+//   - grpcapi is the gRPC API, including pipelines, and the adapter for package etcd.
+//   - admission limits connections, request rates and the memory that clients can hold.
+//   - apidoc is the OpenAPI document.
 package server

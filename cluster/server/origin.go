@@ -10,8 +10,9 @@ import (
 	"golang.org/x/net/idna"
 )
 
-// ParseOrigin returns an entry of Options.CORSOrigins as browsers write it in the header Origin, which is compared byte for byte. It refuses
-// what no browser would send; the error says how to write it.
+// ParseOrigin normalizes an entry of Options.CORSOrigins to the form that browsers send in the
+// Origin header, which is compared byte for byte. It refuses what no browser would send, with an
+// error that says how to write it.
 func ParseOrigin(text string) (string, error) {
 	text = strings.TrimSpace(text)
 	if text == "*" || text == "null" {
@@ -30,7 +31,8 @@ func ParseOrigin(text string) (string, error) {
 	case u.User != nil || strings.Trim(u.Path, "/") != "" || strings.ContainsAny(text, "?#"):
 		return "", errors.New("an origin has a scheme, a host and a port, and nothing else: write it like https://example.org")
 	case u.Scheme != "http" && u.Scheme != "https":
-		return u.Scheme + "://" + u.Host, nil // an application's or an extension's: upper case counts there
+		// an app's or extension's scheme, whose host is case-sensitive
+		return u.Scheme + "://" + u.Host, nil
 	}
 	host, err := browserHost(u.Hostname())
 	if err != nil {
@@ -49,7 +51,7 @@ func ParseOrigin(text string) (string, error) {
 	return u.Scheme + "://" + host + ":" + strconv.FormatUint(port, 10), nil
 }
 
-// browserHost writes a host as browsers do.
+// browserHost normalizes a host as browsers do: lower case, Punycode, and canonical IP addresses.
 func browserHost(name string) (string, error) {
 	if ip, err := netip.ParseAddr(name); err == nil {
 		if ip.Is6() {

@@ -34,15 +34,15 @@ type Server struct {
 	failed   chan error     // their errors; it has capacity for one from each
 }
 
-// Listeners are what a Server serves on. It closes them.
+// Listeners are the listeners of a Server, which closes them when it stops.
 type Listeners struct {
 	HTTP, GRPC net.Listener
-	Admin      net.Listener // nil: not served
-	Etcd       net.Listener // for etcd's clients; nil: not served
+	Admin      net.Listener // optional
+	Etcd       net.Listener // for etcd's API; optional
 }
 
-// New returns a server that is not started yet. An error names the option that is out of bounds, or a metric that is
-// registered already.
+// New returns a server that is not started yet. It fails if an option is out of bounds, or one of
+// its metrics is registered already.
 func New(o Options) (*Server, error) {
 	o = o.WithDefaults()
 	if err := service.ValidateOptions(&o); err != nil {
@@ -83,7 +83,8 @@ func (s *Server) LeaderChanged(term, leader uint64) {
 	s.httpAPI.History.LeaderChanged(time.Now(), term, leader)
 }
 
-// Start serves on the listeners and returns at once. A listener that fails later is told by Failed.
+// Start begins to serve on the listeners and returns at once. Failed reports a listener that fails
+// later.
 func (s *Server) Start(l Listeners) error {
 	if l.HTTP == nil || l.GRPC == nil {
 		return errors.New("server: listeners for HTTP and gRPC are required")
@@ -117,8 +118,9 @@ func (s *Server) limitConnections(name string, l net.Listener, max int, writeTim
 	return limited
 }
 
-// withTLS wraps the outermost listener: net/http makes the handshake on the connection's own goroutine, and tells a client that speaks
-// plain text so, only if it sees the connection of TLS itself.
+// withTLS adds TLS if it is configured. It must be the outermost wrapper: only if net/http sees the
+// *tls.Conn itself does it run the handshake on the connection's goroutine, and explain the error
+// to a client that speaks plain HTTP.
 func (s *Server) withTLS(l net.Listener) net.Listener {
 	if s.service.TLS == nil {
 		return l
@@ -126,6 +128,7 @@ func (s *Server) withTLS(l net.Listener) net.Listener {
 	return tls.NewListener(l, s.service.TLS)
 }
 
+// serve runs an accept loop on its own goroutine, and sends its error to s.failed.
 func (s *Server) serve(name string, accept func() error) {
 	s.serving.Add(1)
 	go func() {
@@ -138,12 +141,13 @@ func (s *Server) serve(name string, accept func() error) {
 	}()
 }
 
-// Failed tells when a listener broke while the server was not stopping.
+// Failed returns a channel that receives the error of a listener that fails before Stop.
 func (s *Server) Failed() <-chan error { return s.failed }
 
-// Stop ends gracefully: health and readiness turn negative, nothing new is accepted, what is in flight gets its answer,
-// pipeline streams end behind their last result. When ctx ends first, connections are cut and ctx's error is returned;
-// operations without an answer are then unknown to their callers. The admin address is closed last.
+// Stop stops the server gracefully. Health and readiness turn negative, no new request is accepted,
+// requests in flight get their responses, and pipelines end after their last result. If ctx ends
+// first, Stop closes the connections and returns the error of ctx; the outcome of unanswered
+// operations is then unknown to their clients. The admin address is closed last.
 func (s *Server) Stop(ctx context.Context) error {
 	s.stopOnce.Do(s.service.Drain)
 	var stopping sync.WaitGroup

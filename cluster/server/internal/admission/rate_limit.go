@@ -11,18 +11,21 @@ import (
 	"golang.org/x/time/rate"
 )
 
-// client is whom a rate is counted for: a caller on the access list by its name, anybody else by
-// address.
+// client identifies a token bucket: by name for a caller on the access list, otherwise by address.
 type client struct {
-	name     string
-	address  netip.Addr
-	blocking bool // what waits for a token has a bucket of its own, which it keeps empty
+	name    string
+	address netip.Addr
+	// blocking selects the bucket of Wait. It is separate from that of Allow, since waiting
+	// messages keep their bucket empty and would starve the client's other calls.
+	blocking bool
 }
 
-// prefixBits is what of an IPv6 address tells clients apart: whoever has one address has all others
-// of its network, too.
+// prefixBits is the part of an IPv6 address that identifies a client, since a host can use all
+// addresses of its /64 network.
 const prefixBits = 64
 
+// ClientOf returns the identity for rate limiting. g is nil for a caller that is not on the access
+// list.
 func ClientOf(g *access.Grant, address netip.Addr) client {
 	if g != nil {
 		return client{name: g.Name}
@@ -36,7 +39,8 @@ func ClientOf(g *access.Grant, address netip.Addr) client {
 	return client{address: address}
 }
 
-// RemoteAddress is the zero address for what has none, such as a test's pipe.
+// RemoteAddress returns the IP address of a TCP peer, and the zero address for others, such as a
+// test's pipe.
 func RemoteAddress(a net.Addr) netip.Addr {
 	if tcp, ok := a.(*net.TCPAddr); ok {
 		return tcp.AddrPort().Addr()
@@ -44,13 +48,13 @@ func RemoteAddress(a net.Addr) netip.Addr {
 	return netip.Addr{}
 }
 
-// clientsMax bounds the clients that are counted each for itself.
+// clientsMax bounds the clients that have a bucket of their own.
 const clientsMax = 65536
 
-// sweepInterval is how often room is looked for at the most, since a sweep looks at all clients.
+// sweepInterval is the shortest time between two sweeps, since a sweep visits all buckets.
 const sweepInterval = time.Second
 
-// RateLimiter has a token bucket for each client that was here lately. nil admits everything.
+// RateLimiter has a token bucket for each recent client. A nil RateLimiter allows everything.
 type RateLimiter struct {
 	limit rate.Limit
 	burst int
@@ -58,10 +62,10 @@ type RateLimiter struct {
 	mu        sync.Mutex
 	buckets   map[client]*rate.Limiter // at most clientsMax
 	lastSweep time.Time
-	overflow  *rate.Limiter // shared by those who come when there is no room
+	overflow  *rate.Limiter // shared by new clients while buckets is full
 }
 
-// NewRateLimiter returns nil for no bound. burst 0 is as many as perSecond.
+// NewRateLimiter returns a limiter, or nil if perSecond is 0. A burst of 0 means perSecond.
 func NewRateLimiter(perSecond, burst int) *RateLimiter {
 	if perSecond == 0 {
 		return nil
@@ -76,12 +80,12 @@ func NewRateLimiter(perSecond, burst int) *RateLimiter {
 
 func (r *RateLimiter) newBucket() *rate.Limiter { return rate.NewLimiter(r.limit, r.burst) }
 
-// Allow takes a token of the client's, or says that there is none.
+// Allow takes one of the client's tokens, and returns false if there is none.
 func (r *RateLimiter) Allow(c client, now time.Time) bool {
 	return r == nil || r.bucketOf(c, now).AllowN(now, 1)
 }
 
-// Wait takes a token of the client's as soon as there is one. It returns false if ctx ends first.
+// Wait blocks until it can take one of the client's tokens. It returns false if ctx ends first.
 func (r *RateLimiter) Wait(ctx context.Context, c client) bool {
 	c.blocking = true
 	token := r.bucketOf(c, time.Now()).Reserve()
@@ -112,7 +116,7 @@ func (r *RateLimiter) bucketOf(c client, now time.Time) *rate.Limiter {
 	return b
 }
 
-// sweep forgets full buckets: a new one would be the same.
+// sweep deletes the buckets that are full, since a new bucket would behave the same.
 func (r *RateLimiter) sweep(now time.Time) {
 	if now.Sub(r.lastSweep) < sweepInterval {
 		return

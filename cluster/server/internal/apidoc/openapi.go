@@ -9,16 +9,18 @@ import (
 	"go.yaml.in/yaml/v3"
 )
 
-// Source is the API's description, written by hand; a test drives everything in it against the handlers.
+// Source is the OpenAPI document. It is written by hand, and a test checks every documented
+// response against the handlers.
 //
 //go:embed openapi.yaml
 var Source []byte
 
-// Description is the description in its three forms.
+// Description is the OpenAPI document in the three forms that the server offers.
 type Description struct {
 	YAML, JSON, HTML []byte
 }
 
+// Parse converts an OpenAPI document in YAML to its other forms.
 func Parse(source []byte) (*Description, error) {
 	var root yaml.Node
 	if err := yaml.Unmarshal(source, &root); err != nil {
@@ -35,7 +37,7 @@ func Parse(source []byte) (*Description, error) {
 	return &Description{YAML: source, JSON: append(text.Bytes(), '\n'), HTML: page}, nil
 }
 
-// appendJSON writes YAML as JSON in the order of the source, which a Go map would lose.
+// appendJSON converts YAML to JSON. It keeps the order of the keys, which a Go map would lose.
 func appendJSON(b *bytes.Buffer, n *yaml.Node) error {
 	switch n.Kind {
 	case yaml.DocumentNode:

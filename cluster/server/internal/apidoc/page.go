@@ -18,7 +18,7 @@ var pageTemplate = sync.OnceValue(func() *template.Template {
 	return template.Must(template.New("docs").Funcs(template.FuncMap{"code": codeSpans}).Parse(pageSource))
 })
 
-// What the page shows of an OpenAPI document.
+// These types are the data of the page's template.
 type (
 	pageView struct {
 		Title, Summary, Version, Description string
@@ -48,10 +48,12 @@ type (
 	}
 )
 
-// yamlNode wraps YAML with lookups that follow references.
+// yamlNode is a YAML node whose lookups follow aliases and $ref references. n is nil for an absent
+// node.
 type yamlNode struct{ root, n *yaml.Node }
 
-// get is the member of a mapping; of what is absent or no mapping, an empty node.
+// get follows a path of keys through nested mappings. It returns an absent node if the path does
+// not exist.
 func (d yamlNode) get(path ...string) yamlNode {
 	for _, key := range path {
 		d = d.child(key)
@@ -72,7 +74,8 @@ func (d yamlNode) child(key string) yamlNode {
 	return found
 }
 
-// resolve follows an alias or a $ref, of which a document that passes its test has no circles.
+// resolve follows an alias or a $ref. It does not guard against cycles, which the document's test
+// rules out.
 func (d yamlNode) resolve() yamlNode {
 	if d.n != nil && d.n.Kind == yaml.AliasNode {
 		d.n = d.n.Alias
@@ -91,7 +94,7 @@ func (d yamlNode) text(path ...string) string {
 	return ""
 }
 
-// each calls f with the members of a mapping, in order.
+// each calls f for each entry of a mapping, in order.
 func (d yamlNode) each(f func(key string, value yamlNode)) {
 	if d.n == nil || d.n.Kind != yaml.MappingNode {
 		return
@@ -101,7 +104,7 @@ func (d yamlNode) each(f func(key string, value yamlNode)) {
 	}
 }
 
-// items are the elements of a sequence.
+// items returns the elements of a sequence.
 func (d yamlNode) items() []yamlNode {
 	var out []yamlNode
 	if d.n != nil && d.n.Kind == yaml.SequenceNode {
@@ -112,7 +115,7 @@ func (d yamlNode) items() []yamlNode {
 	return out
 }
 
-// renderPage makes the page of an OpenAPI document.
+// renderPage renders an OpenAPI document as HTML.
 func renderPage(root *yaml.Node) ([]byte, error) {
 	d := yamlNode{root, root}
 	view := pageView{Title: d.text("info", "title"), Summary: d.text("info", "summary"), Version: d.text("info", "version"),
@@ -131,7 +134,7 @@ func renderPage(root *yaml.Node) ([]byte, error) {
 	return b.Bytes(), nil
 }
 
-// viewOperations are those with a tag.
+// viewOperations returns the operations whose first tag is tag.
 func viewOperations(d yamlNode, tag string) []operationView {
 	var out []operationView
 	d.get("paths").each(func(path string, item yamlNode) {
@@ -184,7 +187,7 @@ func viewSchema(name string, schema yamlNode) schemaView {
 	return v
 }
 
-// summarizeSchema is a schema in a few words.
+// summarizeSchema returns a schema's type or its allowed values, and its default.
 func summarizeSchema(s yamlNode) string {
 	kind := s.text("type")
 	var values []string
@@ -200,7 +203,7 @@ func summarizeSchema(s yamlNode) string {
 	return kind
 }
 
-// codeSpans makes paragraphs of text with `code`.
+// codeSpans converts text to HTML paragraphs, and Markdown's `code` spans to code elements.
 func codeSpans(text string) template.HTML {
 	var b strings.Builder
 	for paragraph := range strings.SplitSeq(strings.TrimSpace(text), "\n\n") {

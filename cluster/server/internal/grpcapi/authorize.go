@@ -16,7 +16,8 @@ import (
 	"google.golang.org/grpc/peer"
 )
 
-// authorizeMessage says whether a caller may do what a gRPC message asks for.
+// authorizeMessage returns nil if a caller may use the method on all keys that a request of either
+// gRPC API names.
 func authorizeMessage(g *access.Grant, k service.Method, message any) *service.Failure {
 	f := service.Authorize(g, k, nil)
 	if etcd.Uses(message, func(write bool, key, end []byte) {
@@ -43,10 +44,12 @@ func authorizeMessage(g *access.Grant, k service.Method, message any) *service.F
 	return f
 }
 
+// credentialsOf returns the token and the certificate name of a call.
 func credentialsOf(ctx context.Context) (c access.Credentials) {
 	if values := metadata.ValueFromIncomingContext(ctx, "authorization"); len(values) > 0 {
 		c.Token = service.BearerToken(values[0])
-	} else if values := metadata.ValueFromIncomingContext(ctx, rpctypes.TokenFieldNameGRPC); len(values) > 0 { // of etcd's clients
+	} else if values := metadata.ValueFromIncomingContext(ctx, rpctypes.TokenFieldNameGRPC); len(values) > 0 {
+		// etcd's clients send it here
 		c.Token = values[0]
 	}
 	if p, ok := peer.FromContext(ctx); ok {
@@ -59,7 +62,7 @@ func credentialsOf(ctx context.Context) (c access.Credentials) {
 	return c
 }
 
-// peerAddress is where a call comes from.
+// peerAddress returns the IP address of a call's client.
 func peerAddress(ctx context.Context) netip.Addr {
 	if p, ok := peer.FromContext(ctx); ok {
 		return admission.RemoteAddress(p.Addr)
@@ -67,7 +70,8 @@ func peerAddress(ctx context.Context) netip.Addr {
 	return netip.Addr{}
 }
 
-// authorizeCall checks a gRPC call or stream before its message is received. Keys are checked after that, by authorizeKeys.
+// authorizeCall checks the rate and the role of a call before its message is received.
+// authorizeKeys checks its keys afterwards.
 func (s *Server) authorizeCall(ctx context.Context, c *callState) error {
 	if s.IsUnrestricted() || c.method.IsPublic() {
 		return nil
@@ -78,7 +82,8 @@ func (s *Server) authorizeCall(ctx context.Context, c *callState) error {
 	return s.fail(ctx, s.Admit(c.origin(c.grant), peerAddress(ctx), nil, time.Now()))
 }
 
-// authorizeKeys checks the key of a call that was permitted, and the caller again if the message took long to come.
+// authorizeKeys checks the keys in a message of a call that passed authorizeCall. If the call began
+// more than ReauthorizeInterval ago, it looks the caller up again first.
 func (s *Server) authorizeKeys(ctx context.Context, message any) error {
 	c := callOf(ctx)
 	if s.Access == nil || c.method.IsPublic() {
@@ -90,7 +95,7 @@ func (s *Server) authorizeKeys(ctx context.Context, message any) error {
 	return s.deny(c, c.grant, authorizeMessage(c.grant, c.method, message))
 }
 
-// newCaller is who uses a stream; nil when everybody may do everything.
+// newCaller returns the caller of a stream, or nil without an access list.
 func (s *Server) newCaller(ctx context.Context) *access.Caller {
 	if s.Access == nil {
 		return nil
@@ -135,6 +140,7 @@ func (s *Server) deny(c *callState, g *access.Grant, f *service.Failure) error {
 	return s.fail(c, s.Log.Denied(c.origin(g), f))
 }
 
+// origin describes the call, with the grant g, for package service.
 func (c *callState) origin(g *access.Grant) service.Origin {
 	return service.Origin{Transport: c.transport, Method: c.method, Grant: g}
 }

@@ -12,10 +12,11 @@ import (
 	"google.golang.org/grpc/status"
 )
 
-// Backup streams a snapshot file. A follower does it as well as the leader, whatever the configuration says of reads.
+// Backup streams a snapshot file. Followers serve it too, even without Options.FollowerReads.
 func (c clusterService) Backup(q *kvpb.BackupRequest, stream grpc.ServerStreamingServer[kvpb.BackupResponse]) error {
 	s, ctx := c.s, stream.Context()
-	index := s.Backend.Machine().Applied() // the status may be older than what was acknowledged
+	// Backend.Status has the applied index too, but may lag behind acknowledged writes.
+	index := s.Backend.Machine().Applied()
 	switch q.Consistency {
 	case kvpb.Consistency_CONSISTENCY_STALE:
 	case kvpb.Consistency_CONSISTENCY_LINEARIZABLE:
@@ -34,7 +35,8 @@ func (c clusterService) Backup(q *kvpb.BackupRequest, stream grpc.ServerStreamin
 	return sendFile(file, stream.Send)
 }
 
-// sendFile sends what lies in the file, each chunk checked. The first message also tells the size.
+// sendFile streams the raw bytes of a snapshot file, and verifies each chunk before it sends it.
+// The first message also has the file's size.
 func sendFile(file service.Backup, send func(*kvpb.BackupResponse) error) error {
 	r := &kvpb.BackupResponse{Data: bytes.Clone(file.Raw()), TotalBytes: uint64(file.Bytes())}
 	for {
@@ -45,7 +47,8 @@ func sendFile(file service.Backup, send func(*kvpb.BackupResponse) error) error 
 		if err != nil && !errors.Is(err, io.EOF) {
 			return status.Error(codes.DataLoss, err.Error())
 		}
-		r = &kvpb.BackupResponse{Data: bytes.Clone(file.Raw())} // gRPC may look at it after Send
+		// a copy, since gRPC may read the message after Send
+		r = &kvpb.BackupResponse{Data: bytes.Clone(file.Raw())}
 		if err != nil {
 			return send(r)
 		}

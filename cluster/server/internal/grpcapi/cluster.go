@@ -10,7 +10,7 @@ import (
 	"github.com/lockstepdb/lockstep/kv/kvpb"
 )
 
-// clusterService answers lockstep.kv.v1.Cluster.
+// clusterService implements lockstep.kv.v1.Cluster. Its methods are documented in the .proto file.
 type clusterService struct {
 	kvpb.UnimplementedClusterServer
 	s *Server
@@ -79,8 +79,9 @@ func (c clusterService) ChangeMember(ctx context.Context, q *kvpb.ChangeMemberRe
 	return &kvpb.ChangeMemberResponse{Members: membersOf(c.s.Backend.Status().Membership)}, nil
 }
 
-// explainMembershipConflict says why a request about a node does not fit the membership as this node knows it, "" when it finds nothing. It only explains a
-// refusal: whether something fits is the leader's to say.
+// explainMembershipConflict returns why a request about a node conflicts with the membership that
+// this node knows, or "" if it finds no conflict. wanted is true if the request needs an existing
+// member. The text only explains a refusal: the leader makes the decision.
 func (c clusterService) explainMembershipConflict(node uint64, wanted bool) string {
 	st := c.s.Backend.Status()
 	_, member := st.Membership.Find(node)
@@ -97,7 +98,7 @@ func (c clusterService) explainMembershipConflict(node uint64, wanted bool) stri
 	return ""
 }
 
-// parseMemberChange checks a change and says what is wrong with it.
+// parseMemberChange converts and validates a request. detail is empty if it is valid.
 func parseMemberChange(q *kvpb.ChangeMemberRequest) (c cluster.MemberChange, detail string) {
 	m := q.Member
 	if m.GetNode() == 0 {

@@ -45,7 +45,7 @@ func statusMessage(title, detail string) string {
 	return title + ": " + detail
 }
 
-// statusError is the failure as a gRPC status with details.
+// statusError converts a failure to a gRPC status with details. hint may be nil.
 func statusError(f *service.Failure, hint *kvpb.LeaderHint) error {
 	details := []protoadapt.MessageV1{&errdetails.ErrorInfo{Reason: service.ReasonName(f.Reason), Domain: errorDomain, Metadata: f.Facts.Metadata()}}
 	if f.RetryAfter > 0 {
@@ -81,7 +81,8 @@ func (s *Server) rejectionError(ctx context.Context, err error, conflict string)
 	return s.fail(ctx, f.WithLeader(r.Leader))
 }
 
-// codeIndex folds codes that gRPC does not define.
+// codeIndex returns the gRPC code of an error for metrics. Codes that gRPC does not define count as
+// UNKNOWN.
 func codeIndex(err error) int {
 	c := uint32(status.Code(err))
 	if c > uint32(codes.Unauthenticated) {

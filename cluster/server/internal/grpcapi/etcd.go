@@ -19,7 +19,8 @@ import (
 // all their other calls wait.
 const etcdStreamsFactor = 16
 
-// NewEtcdServer serves etcd's API, with the limits and the access list of the node's own.
+// NewEtcdServer returns the server of etcd's API. It shares the limits and the access list with
+// Lockstep's own API.
 func (s *Server) NewEtcdServer() *grpc.Server {
 	g := s.newGRPCServer(etcdStreamsFactor*s.StreamsMax, grpc.StreamInterceptor(s.interceptEtcdStream), grpc.UnknownServiceHandler(func(_ any, stream grpc.ServerStream) error {
 		name, _ := grpc.MethodFromServerStream(stream)
@@ -36,8 +37,10 @@ func (s *Server) NewEtcdServer() *grpc.Server {
 	return g
 }
 
-// ServeEtcd accepts connections once the node has been ready, as etcd does. clientv3 spreads its requests over all nodes that complete a handshake,
-// and tries no other one for a write that is refused: during a recovery, a third of the writes would fail.
+// ServeEtcd serves g on l, but accepts connections only after the node has first become ready, as
+// etcd does. clientv3 balances its requests over all nodes that complete a handshake, and does not
+// retry a refused write on another node. So while one node of three recovers, a third of the writes
+// would fail.
 func (s *Server) ServeEtcd(g *grpc.Server, l net.Listener) error {
 	s.readiness.subscribe()
 	for ready, changed := s.readiness.check(); !ready && !s.IsDraining(); ready, changed = s.readiness.check() {
@@ -47,10 +50,10 @@ func (s *Server) ServeEtcd(g *grpc.Server, l net.Listener) error {
 		}
 	}
 	s.readiness.unsubscribe()
-	return g.Serve(l) // after Stop it only closes the listener
+	return g.Serve(l) // after Stop, Serve only closes the listener
 }
 
-// transportOf is the way in which a gRPC call came.
+// transportOf returns the API that a gRPC method belongs to.
 func transportOf(fullMethod string) service.Transport {
 	if strings.HasPrefix(fullMethod, service.EtcdPrefix) {
 		return service.OverEtcd
@@ -58,6 +61,7 @@ func transportOf(fullMethod string) service.Transport {
 	return service.OverGRPC
 }
 
+// interceptEtcdStream is interceptStream with etcd's require-leader check.
 func (s *Server) interceptEtcdStream(impl any, stream grpc.ServerStream, info *grpc.StreamServerInfo, handle grpc.StreamHandler) error {
 	c := callOf(stream.Context())
 	if c == nil { // a method that does not exist
@@ -71,11 +75,12 @@ func (s *Server) interceptEtcdStream(impl any, stream grpc.ServerStream, info *g
 	})
 }
 
-// checkLeader refuses a client that requires a leader if this node knows none.
+// checkLeader refuses a call with etcd's require-leader flag if this node knows no leader.
 //
-// clientv3 ends its watches at that refusal, and a stopping leader sends its clients to the other
-// nodes just as it hands over. So an election gets its time: a read waits for one that has just
-// begun, and is refused at once on a node that has been without a leader for longer.
+// clientv3 cancels its watches on that refusal, and a stopping leader sends its clients to the
+// other nodes just while it transfers leadership. So checkLeader uses a read barrier: that waits
+// for an election that has just begun, and fails at once on a node that has been without a leader
+// for longer.
 func (s *Server) checkLeader(c *callState) error {
 	required := slices.Contains(c.headers[rpctypes.MetadataRequireLeaderKey], rpctypes.MetadataHasLeader)
 	if !required || s.Backend.Status().Role.Leader != 0 {
@@ -85,16 +90,18 @@ func (s *Server) checkLeader(c *callState) error {
 	return err
 }
 
-// translateError is an error as the call's client knows it.
+// translateError converts an error to etcd's form if the call came through etcd's API.
 func (c *callState) translateError(err error) error {
 	if err == nil || c.transport != service.OverEtcd {
 		return err
 	}
 	if err = etcd.Error(err); err == rpctypes.ErrGRPCInvalidAuthToken && credentialsOf(c).Token == "" {
-		return rpctypes.ErrGRPCUserEmpty // by which clients know that they have to log in
+		return rpctypes.ErrGRPCUserEmpty // this error makes etcd's clients log in
 	}
 	if err == rpctypes.ErrGRPCRequestTooManyRequests && c.method == service.MethodWatches {
-		return status.Error(codes.Unavailable, rpctypes.ErrorDesc(err)) // after etcd's own code clientv3 would give up all watches of the stream
+		// With etcd's own code, RESOURCE_EXHAUSTED, clientv3 would cancel all watches of the
+		// stream.
+		return status.Error(codes.Unavailable, rpctypes.ErrorDesc(err))
 	}
 	return err
 }

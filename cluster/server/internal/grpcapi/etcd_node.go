@@ -18,10 +18,11 @@ import (
 	"google.golang.org/grpc/status"
 )
 
-// etcdNode is a server as package etcd needs it.
+// etcdNode implements etcd.Node, where its methods are documented.
 type etcdNode struct{ s *Server }
 
-// Linearize works on followers, whatever the configuration says: etcd's clients follow no redirect.
+// Linearize works on followers even without Options.FollowerReads, since etcd's clients follow no
+// redirect.
 func (n etcdNode) Linearize(ctx context.Context) error {
 	_, err := n.s.readBarrier(ctx, callOf(ctx).method)
 	return err
@@ -42,8 +43,8 @@ func (n etcdNode) Propose(ctx context.Context, c *kv.Command, bytes int) (cluste
 	return s.execute(ctx, c, bytes)
 }
 
-// withLongKeysAdvice names the remedy for a long key in an upgraded cluster, where
-// kv.key-bytes-max can't be raised.
+// withLongKeysAdvice adds the remedy to the error for a long key in a cluster that was upgraded
+// from an earlier release. There kv.key-bytes-max cannot be raised.
 func (s *Server) withLongKeysAdvice(c *kv.Command, err error) error {
 	usual := s.KeyBytesMax == kv.Options{}.WithDefaults().KeyBytesMax
 	if !usual || s.MayHoldLongKeys() || s.Admission.InvalidPuts(c) == "" {
@@ -53,8 +54,8 @@ func (s *Server) withLongKeysAdvice(c *kv.Command, err error) error {
 		err, kv.KeyBytesLimit, service.SwitchToVersion4)
 }
 
-// validateEtcd checks a command of etcd's API, which may write longer values than the other APIs,
-// and longer keys unless an operator has chosen a limit for them.
+// validateEtcd validates a command of etcd's API. That API may write longer values than the others,
+// and longer keys unless an operator has set kv.key-bytes-max.
 func (s *Server) validateEtcd(c *kv.Command) error {
 	if s.KeyBytesMax != (kv.Options{}).WithDefaults().KeyBytesMax {
 		if detail := s.Admission.InvalidPuts(c); detail != "" {
@@ -84,7 +85,8 @@ func (n etcdNode) ReserveKeys(ctx context.Context, keys int) error {
 	return nil
 }
 
-// ReserveEvents has no timeout, since the watcher would only come again.
+// ReserveEvents waits without a timeout, since a refused watcher would only reconnect and ask for
+// the same events.
 func (n etcdNode) ReserveEvents(ctx context.Context, bytes int) (release func()) {
 	claim := &callOf(ctx).sender().claim
 	if !claim.Pin(ctx, int64(bytes), 0) {
@@ -93,7 +95,8 @@ func (n etcdNode) ReserveEvents(ctx context.Context, bytes int) (release func())
 	return claim.Unpin
 }
 
-// Admit waits instead of refusing. After a failure clientv3 sends all its watches and keep-alives at once, and a watch that is refused ends permanently.
+// Admit waits for the rate limit instead of refusing. After a reconnect clientv3 sends all its
+// watches and keep-alives at once, and a refused watch ends permanently.
 func (n etcdNode) Admit(ctx context.Context, message any) error {
 	if r := n.s.RateLimiter; r != nil && !r.Wait(ctx, admission.ClientOf(callOf(ctx).grant, peerAddress(ctx))) {
 		return status.FromContextError(ctx.Err()).Err()
@@ -121,9 +124,10 @@ func (n etcdNode) Backup(ctx context.Context, send func(part []byte, total uint6
 func (n etcdNode) Machine() *kv.Machine   { return n.s.Backend.Machine() }
 func (n etcdNode) Status() cluster.Status { return n.s.Backend.Status() }
 
-// etcdWatcher is a watch whose errors are those of the API.
+// etcdWatcher implements etcd.Watcher. It converts failures to gRPC statuses.
 type etcdWatcher struct {
 	*service.Watch
+	// the batch that BeginWatch returned, until Next has delivered it
 	first *watch.Batch
 }
 
@@ -163,7 +167,7 @@ func (n etcdNode) MayUse(ctx context.Context, lease uint64, write bool) error {
 	if n.s.Access == nil {
 		return nil
 	}
-	if err := n.Linearize(ctx); err != nil { // a follower may not know the keys yet
+	if err := n.Linearize(ctx); err != nil { // a follower may not have applied the lease's keys yet
 		return err
 	}
 	if c := callOf(ctx); !n.s.MayUseKeys(c.grant, need, lease) {
@@ -184,7 +188,7 @@ func (n etcdNode) ChangeMember(ctx context.Context, c cluster.MemberChange) erro
 	return n.s.rejectionError(ctx, n.s.Backend.ChangeMember(bounded, c), "")
 }
 
-// Authenticate takes a token of the access list for a password; the name does not matter.
+// Authenticate accepts a token of the access list as the password, and ignores the name.
 func (n etcdNode) Authenticate(_, password string) (string, error) {
 	switch {
 	case n.s.Access == nil:
@@ -205,7 +209,8 @@ func (n etcdNode) Address(node uint64) string {
 	if err != nil {
 		return ""
 	}
-	// A node that listens on all interfaces is reached by the name that its other clients use.
+	// An address such as 0.0.0.0 is of no use to a client. Take the host from another address of
+	// that node instead.
 	members := o.Backend.Status().Membership
 	member, _ := members.Find(node)
 	for _, other := range [...]string{member.GRPC, member.Peer, "localhost:0"} {

@@ -14,10 +14,11 @@ import (
 	"google.golang.org/grpc/status"
 )
 
-// healthInterval is how often a watched health is looked at. A node does not report when it becomes ready.
+// healthInterval is how often readiness is polled, since the node does not report changes of it.
 const healthInterval = 200 * time.Millisecond
 
-// readinessMonitor looks at the node for all who watch its health together, and wakes them when it has changed.
+// readinessMonitor polls the node's readiness with one goroutine for all subscribers, and wakes
+// them when it changes.
 type readinessMonitor struct {
 	isReady func() bool
 
@@ -25,10 +26,10 @@ type readinessMonitor struct {
 	subscribers int
 	wasReady    bool
 	changed     chan struct{} // closed at the next change
-	stop        chan struct{} // closed when the last watcher leaves
+	stop        chan struct{} // closed when the last subscriber leaves
 }
 
-// subscribe begins to look for another watcher, which must call leave.
+// subscribe adds a subscriber, which must call unsubscribe later. The first one starts the polling.
 func (r *readinessMonitor) subscribe() {
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -60,7 +61,7 @@ func (r *readinessMonitor) poll(stop <-chan struct{}) {
 	}
 }
 
-// check returns whether the node is ready, and what is closed when that has changed.
+// check returns whether the node is ready, and a channel that is closed when that changes.
 func (r *readinessMonitor) check() (ready bool, changed <-chan struct{}) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -72,14 +73,15 @@ func (r *readinessMonitor) check() (ready bool, changed <-chan struct{}) {
 	return r.wasReady, r.changed
 }
 
-// healthService answers grpc.health.v1 with the node's readiness of the moment, which is why it is not grpc's own
-// health.Server: that one keeps what it was last told.
+// healthService implements grpc.health.v1 from the node's current readiness. gRPC's own
+// health.Server is not used, because it reports only the status that was last set.
 type healthService struct {
 	healthpb.UnimplementedHealthServer
 	s *Server
 }
 
-// HealthServices are the services whose health can be asked for; the empty one is the whole server.
+// HealthServices are the service names that health checks accept. The empty name means the entire
+// server.
 var HealthServices = []string{"", kvpb.KV_ServiceDesc.ServiceName, kvpb.Lease_ServiceDesc.ServiceName,
 	kvpb.TTL_ServiceDesc.ServiceName, kvpb.Cluster_ServiceDesc.ServiceName}
 
@@ -110,13 +112,14 @@ func (h healthService) List(context.Context, *healthpb.HealthListRequest) (*heal
 	return r, nil
 }
 
-// Watch reports the health and each change of it, and ends when the server stops.
+// Watch sends the current health and every change of it, until the server stops.
 func (h healthService) Watch(q *healthpb.HealthCheckRequest, stream grpc.ServerStreamingServer[healthpb.HealthCheckResponse]) error {
 	h.s.readiness.subscribe()
 	defer h.s.readiness.unsubscribe()
 	last := healthpb.HealthCheckResponse_UNKNOWN
 	for {
-		draining := h.s.IsDraining() // before the look, so that the last status is that of a stopping server
+		// Read this before check, so that the last status sent is that of a stopping server.
+		draining := h.s.IsDraining()
 		ready, changed := h.s.readiness.check()
 		if serving := servingStatus(q.Service, ready); serving != last {
 			last = serving

@@ -12,7 +12,8 @@ import (
 	"google.golang.org/grpc/status"
 )
 
-// interceptUnary is the one interceptor of unary calls, after receive: it counts, logs at debug, refuses keys that are not the caller's, and turns a panic into INTERNAL.
+// interceptUnary wraps every unary handler, after its message has been received. It authorizes the
+// message's keys, records metrics and the debug log, and turns a panic into INTERNAL.
 func (s *Server) interceptUnary(ctx context.Context, q any, info *grpc.UnaryServerInfo, handle grpc.UnaryHandler) (r any, err error) {
 	start := time.Now()
 	c := callOf(ctx)
@@ -44,7 +45,7 @@ func (s *Server) interceptUnary(ctx context.Context, q any, info *grpc.UnaryServ
 	return c.prepareResponse(r)
 }
 
-// panicError logs a panic and is the error that the caller gets for it. Whether the call had an effect is not known.
+// panicError logs a panic and returns the error for the client. The call may have taken effect.
 func (s *Server) panicError(ctx context.Context, v any) error {
 	s.Log.Panic(s.Log.RequestID(requestID(ctx)), service.OverGRPC, callOf(ctx).method, v, debug.Stack())
 	return status.Error(codes.Internal, "a defect in the server; the outcome is unknown")
@@ -54,7 +55,7 @@ func (s *Server) panicError(ctx context.Context, v any) error {
 func (s *Server) recordCall(ctx context.Context, k service.Method, start time.Time, err error) {
 	t, took := callOf(ctx).transport, time.Since(start)
 	s.Metrics.CountRequests(t, k, codeIndex(err), 1)
-	if !k.IsLongLived() { // how long a stream was open is no latency
+	if !k.IsLongLived() { // the lifetime of a stream is not a latency
 		s.Metrics.ObserveDuration(t, k, took)
 	}
 	if s.Log.IsDebugEnabled() {
@@ -63,20 +64,23 @@ func (s *Server) recordCall(ctx context.Context, k service.Method, start time.Ti
 	}
 }
 
-// ReauthorizeInterval is how often a backup's caller is looked up: its stream may last for long, and asks for nothing on the way.
+// ReauthorizeInterval is how often a supervised stream, such as a backup, is checked against the
+// access list. Such a stream may last long, and sends no further message that would trigger a
+// check.
 const ReauthorizeInterval = time.Second
 
-// interceptStream is the one interceptor of streams.
+// interceptStream wraps every streaming handler.
 func (s *Server) interceptStream(impl any, stream grpc.ServerStream, info *grpc.StreamServerInfo, handle grpc.StreamHandler) (err error) {
 	start, ctx := time.Now(), stream.Context()
 	c := callOf(ctx)
-	// Watches and etcd's streams end with their context. Pipelines and supervised watch c.refused.
+	// Watches and etcd's long-lived streams end when their context does. Pipelines and
+	// superviseStream end when c.refused is closed.
 	withContext := c.method == service.MethodWatch || c.mayPause() && c.transport == service.OverEtcd
 	if err = c.beginHandler(ctx, !withContext); err == nil {
-		c.sender() // now, since the handler may send from any goroutine
+		c.sender() // create it now, since the handler may send from any goroutine
 		counted := &budgetedStream{ServerStream: stream, call: c}
 		defer counted.end()
-		if withContext || c.mayPause() { // they end by themselves when they are to
+		if withContext || c.mayPause() { // these handlers end by themselves when the server stops
 			err = s.handleWithRecovery(impl, counted, handle)
 		} else {
 			err = s.superviseStream(impl, counted, handle)
@@ -92,8 +96,11 @@ func (s *Server) interceptStream(impl any, stream grpc.ServerStream, info *grpc.
 	return err
 }
 
-// superviseStream ends a stream whose handler would go on for as long as its client wishes: when the server stops, except for watches of health, which report
-// that first; when the client owes a message for too long; and a backup also when its caller may not have it any more.
+// superviseStream runs a handler that would otherwise continue for as long as its client wishes,
+// and ends the stream in three cases:
+//   - The server stops. A watch of health is exempt, since it reports the stop and then ends.
+//   - The client leaves a message unfinished for too long.
+//   - The caller loses the required role.
 func (s *Server) superviseStream(impl any, stream *budgetedStream, handle grpc.StreamHandler) error {
 	k, ctx := stream.call.method, stream.Context()
 	ended := make(chan error, 1)
@@ -123,6 +130,7 @@ func (s *Server) superviseStream(impl any, stream *budgetedStream, handle grpc.S
 	}
 }
 
+// handleWithRecovery runs a stream's handler and turns a panic into INTERNAL.
 func (s *Server) handleWithRecovery(impl any, stream grpc.ServerStream, handle grpc.StreamHandler) (err error) {
 	defer func() {
 		if v := recover(); v != nil {
@@ -132,7 +140,7 @@ func (s *Server) handleWithRecovery(impl any, stream grpc.ServerStream, handle g
 	return handle(impl, stream)
 }
 
-// requestID is the x-request-id that the caller sent.
+// requestID returns the x-request-id that the client sent, or "".
 func requestID(ctx context.Context) string {
 	if ids := metadata.ValueFromIncomingContext(ctx, service.HeaderRequestID); len(ids) > 0 {
 		return ids[0]

@@ -13,7 +13,7 @@ import (
 	protobuf "google.golang.org/protobuf/proto"
 )
 
-// kvService answers lockstep.kv.v1.KV.
+// kvService implements lockstep.kv.v1.KV. Its methods are documented in the .proto file.
 type kvService struct {
 	kvpb.UnimplementedKVServer
 	s *Server

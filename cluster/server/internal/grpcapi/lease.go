@@ -9,7 +9,7 @@ import (
 	"google.golang.org/grpc"
 )
 
-// leaseService answers lockstep.kv.v1.Lease.
+// leaseService implements lockstep.kv.v1.Lease. Its methods are documented in the .proto file.
 type leaseService struct {
 	kvpb.UnimplementedLeaseServer
 	s *Server
@@ -53,12 +53,12 @@ func (l leaseService) List(ctx context.Context, q *kvpb.ListLeasesRequest) (*kvp
 	return r, s.fail(ctx, f)
 }
 
-// KeepAlive is a pipeline with one operation in a message.
+// KeepAlive serves a stream of keep-alives as a pipeline with one operation in each message.
 func (l leaseService) KeepAlive(stream grpc.BidiStreamingServer[kvpb.KeepAliveRequest, kvpb.KeepAliveResponse]) error {
 	return l.s.servePipeline(keepAliveStream{stream})
 }
 
-// keepAliveStream has the form of a pipeline.
+// keepAliveStream adapts a stream of keep-alives to the message types of a pipeline.
 type keepAliveStream struct {
 	grpc.BidiStreamingServer[kvpb.KeepAliveRequest, kvpb.KeepAliveResponse]
 }

@@ -19,29 +19,33 @@ import (
 	"google.golang.org/grpc/status"
 )
 
-// operation is one pipelined operation from its message to its result.
+// operation is the state of one pipelined operation, from its arrival until its result is encoded.
 type operation struct {
 	service.Request
-	p      *pipeline
-	op     *kvpb.Operation
-	next   *operation // the next linearizable read of the same message, which shares this one's Request
+	p  *pipeline
+	op *kvpb.Operation
+	// next links the linearizable reads of one message. Only the first one's Request is submitted.
+	next   *operation
 	method service.Method
 	bytes  int // of key and value
 	start  time.Time
 	// failure is set if the server refuses the operation itself. Otherwise Reply has the outcome.
 	failure *service.Failure
-	// accepted: it came before the server began to stop, so that the stream does not end without its result.
+	// accepted means that the operation arrived before the server began to stop. The stream does
+	// not end without its result.
 	accepted bool
 }
 
-// Operations and their decoded requests are reused, by all streams. They take far more memory than a keep-alive or a small write itself, and each
-// collection that they cause marks the whole store.
+// All streams reuse operations and their decoded requests. These take far more memory than a
+// keep-alive or a small write itself, and each garbage collection that they cause marks the entire
+// store.
 var (
 	operationPool        = sync.Pool{New: func() any { return new(operation) }}
 	operationRequestPool = sync.Pool{New: func() any { return new(kvpb.Operation) }}
 )
 
-// release is for an operation whose result is made, so that the node is done with it. The bytes of its key and value are not reused.
+// release returns an operation to the pools. Its result must be complete, so that the node no
+// longer uses it. The bytes of its key and value are not reused.
 func (o *operation) release() {
 	o.op.Reset()
 	operationRequestPool.Put(o.op)
@@ -49,45 +53,49 @@ func (o *operation) release() {
 	operationPool.Put(o)
 }
 
-// backlogBytesMin keeps pipelines whose clients read their results away from the budget's lock.
+// backlogBytesMin is the unit in which a pipeline's backlog is charged. A pipeline whose client
+// reads its results stays below it, and never takes the budget's lock.
 const backlogBytesMin = 64 << 10
 
-// pipeline is one stream. Its handler's goroutine writes, a second one reads; the node's goroutine only appends to
-// answered. What is counted as in flight has no result on the wire yet.
+// pipeline is one stream of pipelined operations. The handler's goroutine writes results, a second
+// goroutine reads requests, and the node's goroutine only appends to answered. An operation is in
+// flight until its result has been sent.
 type pipeline struct {
 	s         *Server
 	stream    grpc.BidiStreamingServer[kvpb.PipelineRequest, kvpb.PipelineResponse]
 	ctx       context.Context
 	refused   <-chan struct{} // closed when the client has left a message unfinished for too long
-	caller    *access.Caller  // the reader's; nil when everybody may do everything
+	caller    *access.Caller  // used by the reader only; nil without an access list
 	from      netip.Addr
 	requestID string // of the stream, as its client sent it
 
-	wake          chan struct{} // one element: answered is not empty any more
-	capacityFreed chan struct{} // one element: something left, or the handler returned
+	wake chan struct{} // capacity 1; signals that answered is no longer empty
+	// capacity 1; signals that results were sent or the handler returned
+	capacityFreed chan struct{}
 	readerDone    chan struct{} // closed by the reader, after readErr was set
 
-	readErr error // nil: the client is done sending
+	readErr error // nil if the client closed its side of the stream
 
 	mu              sync.Mutex
-	answered        []*operation // at most operations long
+	answered        []*operation // results that the writer has not taken yet
 	operations      int          // in flight, <= Options.PipelineOperationsMax
-	bytes           int          // of those, <= Options.PipelineBytesMax
-	accepted        int          // of operations: those that came before the server began to stop
-	readerPanicked  bool         // the reader had a defect: the accounts above cannot be trusted
-	handlerReturned bool         // the handler returned: an answer has nobody to go to
+	bytes           int          // keys and values in flight, <= Options.PipelineBytesMax
+	accepted        int          // operations in flight that have operation.accepted set
+	readerPanicked  bool         // the counts above may then be wrong
+	handlerReturned bool         // no more results can be sent
 
 	// The keys of answered gets stay in memory until their results are sent. From backlogBytesMin
 	// on they are charged to the budget for responses.
 	backlogBytes int
 	backlog      admission.Claim
 
-	writing  []*operation // the writer's, swapped with answered
+	writing  []*operation // the writer's batch; swapped with answered
 	response kvpb.PipelineResponse
 }
 
-// Pipeline serves one stream until the client is done and everything is answered, the client is gone, or everything that was submitted is answered after
-// the server began to stop or the client left a message unfinished.
+// Pipeline serves one stream of pipelined operations. The stream ends at once if the client
+// disconnects. It ends after the outstanding results if the client closes its side, the server
+// begins to stop, or the client leaves a message unfinished for too long.
 func (k kvService) Pipeline(stream grpc.BidiStreamingServer[kvpb.PipelineRequest, kvpb.PipelineResponse]) error {
 	k.s.Metrics.PipelineStreams.Inc()
 	defer k.s.Metrics.PipelineStreams.Dec()
@@ -105,7 +113,7 @@ func (s *Server) servePipeline(stream grpc.BidiStreamingServer[kvpb.PipelineRequ
 	return p.writeLoop()
 }
 
-// readLoop takes messages until the stream ends.
+// readLoop receives and admits messages until the stream ends.
 func (p *pipeline) readLoop() {
 	defer close(p.readerDone)
 	defer func() {
@@ -120,7 +128,7 @@ func (p *pipeline) readLoop() {
 		message, err := p.stream.Recv()
 		select {
 		case <-p.refused:
-			return // the stream ends behind what came before
+			return // the writer ends the stream after the outstanding results
 		default:
 		}
 		if err == nil {
@@ -135,7 +143,8 @@ func (p *pipeline) readLoop() {
 	}
 }
 
-// admitMessage brings a message's operations on their way. A message with too many is taken in parts, which bounds what it holds.
+// admitMessage admits the operations of one message. Those beyond Options.MessageOperationsMax are
+// refused in parts of that size, which bounds the memory that they hold.
 func (p *pipeline) admitMessage(ops []*kvpb.Operation) error {
 	p.s.Metrics.PipelineMessageSizes.Observe(float64(len(ops)))
 	limit := p.s.MessageOperationsMax
@@ -149,6 +158,8 @@ func (p *pipeline) admitMessage(ops []*kvpb.Operation) error {
 	return nil
 }
 
+// admitPart waits for capacity on the stream, and then submits or refuses ops. excess means that
+// they are beyond Options.MessageOperationsMax.
 func (p *pipeline) admitPart(ops []*kvpb.Operation, excess bool) error {
 	bytes := 0
 	for _, op := range ops {
@@ -184,12 +195,14 @@ func (p *pipeline) admitPart(ops []*kvpb.Operation, excess bool) error {
 	return nil
 }
 
-// reserve waits until n operations have room. A refusal is for all of them.
+// reserve waits until the stream has capacity for n more operations with that many bytes. This is
+// the stream's backpressure. A refusal applies to all n operations.
 func (p *pipeline) reserve(n, bytes int) (refusal *service.Failure, err error) {
 	for {
 		p.mu.Lock()
 		fits := p.operations+n <= p.s.PipelineOperationsMax && p.bytes+bytes <= p.s.PipelineBytesMax
-		closing := p.s.IsDraining() // within the lock, see isFinished
+		// read under the lock, so that isFinished cannot miss accepted operations
+		closing := p.s.IsDraining()
 		if fits && !p.handlerReturned {
 			p.operations += n
 			p.bytes += bytes
@@ -203,7 +216,8 @@ func (p *pipeline) reserve(n, bytes int) (refusal *service.Failure, err error) {
 		case gone:
 			return nil, context.Canceled
 		case fits && closing:
-			p.s.Admission.Bytes().Take(int64(bytes)) // given back with the refusal, like any other
+			// queueResult releases the bytes of refused operations too
+			p.s.Admission.Bytes().Take(int64(bytes))
 			return service.FailStopping, nil
 		case fits && !p.s.Admission.Bytes().Reserve(int64(bytes)):
 			p.s.Admission.Bytes().Take(int64(bytes))
@@ -219,14 +233,15 @@ func (p *pipeline) reserve(n, bytes int) (refusal *service.Failure, err error) {
 	}
 }
 
-// submit gives the node all that needs it by one call, and answers the rest.
+// submit passes all operations that need the node to it in one call, and queues the results of the
+// others.
 func (p *pipeline) submit(part []*operation) {
 	s := p.s
 	requests := make([]*service.Request, 0, len(part))
 	deadline := s.Backend.Now() + int64(s.EffectiveTimeout(p.ctx))
 	refusesReads := s.RefusesReads()
 	var inDoubt []*operation
-	var reads *operation // the first linearizable read; the others hang on it
+	var reads *operation // the first linearizable read; the others are linked to it
 	for _, o := range part {
 		o.failure = p.prepare(o, refusesReads)
 		if o.Kind == 0 {
@@ -289,7 +304,7 @@ func (p *pipeline) prepare(o *operation, refusesReads bool) *service.Failure {
 	return nil
 }
 
-// fillCommand fills the command of a write and says what is wrong with it.
+// fillCommand converts an operation that writes to a command, and validates it.
 func (s *Server) fillCommand(op *kvpb.Operation, c *kv.Command) *service.Failure {
 	c.Condition, c.ConditionRevision = kv.Condition(op.Condition), op.ConditionRevision
 	c.Session, c.Sequence, c.Acknowledged = op.Session, op.Sequence, op.Acknowledged
@@ -313,16 +328,18 @@ func (s *Server) fillCommand(op *kvpb.Operation, c *kv.Command) *service.Failure
 	return service.Invalid(s.Admission.InvalidCommand(c, uint32(op.Condition)))
 }
 
-// operationDone runs on the node's goroutine.
+// operationDone is the Done function of every operation. It runs on the node's goroutine.
 func operationDone(r *service.Request) {
 	o := r.Caller.(*operation)
 	o.p.queueResult(o)
 }
 
-// queueResult hands an answered operation, and the reads that hang on it, to the writer, which may release them at once.
+// queueResult hands an answered operation and its linked reads to the writer, which may release
+// them at once.
 //
-// The operations stop counting against Options.InflightBytesMax here, and drop their bytes. If that
-// waited until the results are sent, a client that reads none could block all writes of the node.
+// The operations stop counting against Options.InflightBytesMax here, and drop their keys and
+// values except the keys of gets. If that waited until the results are sent, a client that reads
+// none could block all writes of the node.
 func (p *pipeline) queueResult(o *operation) {
 	bytes, kept := 0, 0
 	for each := o; each != nil; each = each.next {
@@ -352,7 +369,7 @@ func (p *pipeline) addBacklog(bytes int) {
 	}
 }
 
-// signal sends to a channel of one element unless it is full.
+// signal sends on a channel of capacity 1, unless a signal is already pending.
 func signal(c chan struct{}) {
 	select {
 	case c <- struct{}{}:
@@ -360,7 +377,7 @@ func signal(c chan struct{}) {
 	}
 }
 
-// writeLoop sends what is answered until the stream is to end.
+// writeLoop sends results until isFinished or the client disconnects.
 func (p *pipeline) writeLoop() error {
 	draining, ended, over := p.s.Draining, p.readerDone, p.refused
 	for {
@@ -384,8 +401,9 @@ func (p *pipeline) writeLoop() error {
 	}
 }
 
-// isFinished says whether everything that can be answered was, and what the stream ends with. While the server stops that
-// is what was accepted: a client that goes on sending gets refusals, and must not keep the stream open by it.
+// isFinished reports whether all outstanding results were sent and the stream should end, and with
+// which error. While the server stops, only accepted operations count: a client that continues to
+// send gets refusals, and must not keep the stream open that way.
 func (p *pipeline) isFinished() (bool, error) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -415,7 +433,7 @@ func (p *pipeline) close() {
 	signal(p.capacityFreed)
 }
 
-// OperationMethod folds kinds.
+// OperationMethod returns the method of a pipelined operation.
 func OperationMethod(k kvpb.OperationKind) service.Method {
 	switch k {
 	case kvpb.OperationKind_OPERATION_KIND_GET:

@@ -9,14 +9,15 @@ import (
 	"github.com/lockstepdb/lockstep/kv/kvpb"
 )
 
-// resultBytes bounds what a result takes besides its value and message: sixteen fields of at most twelve bytes.
+// resultBytes bounds the encoded size of a result without its value and message: sixteen fields of
+// at most twelve bytes.
 const resultBytes = 192
 
-// resultsPool has the results of messages that were sent: nothing looks at a message after Send. All streams share it, since one for keep-alives needs
-// thousands and uses them once.
+// resultsPool reuses the results of messages that were sent; nothing reads a message after Send.
+// All streams share it, because a stream of keep-alives may need thousands of results only once.
 var resultsPool = sync.Pool{New: func() any { return new([]*kvpb.OperationResult) }}
 
-// sendAnswered sends everything that is answered by now, in as few messages as Options.ResponseBytes allows.
+// sendAnswered sends all queued results, in as few messages as Options.ResponseBytes allows.
 func (p *pipeline) sendAnswered() error {
 	p.mu.Lock()
 	p.writing, p.answered = p.answered, p.writing[:0]
@@ -43,22 +44,24 @@ func (p *pipeline) sendAnswered() error {
 	return b.send()
 }
 
-// responseBatch fills one response message after the other.
+// responseBatch packs results into response messages.
 type responseBatch struct {
-	p            *pipeline
-	results      *[]*kvpb.OperationResult // empty from count on
-	now          time.Time
-	size         int // of the message so far, at most
-	count        int // results in it
-	accepted     int // of those
-	bytes        int // that they held in flight
-	keyBytes     int // their part of pipeline.backlogBytes
-	sent         int // bytes of values
+	p        *pipeline
+	results  *[]*kvpb.OperationResult // those from index count on are empty, for reuse
+	now      time.Time
+	size     int // upper bound on the encoded size of the current message
+	count    int // results in the current message
+	accepted int // their part of pipeline.accepted
+	bytes    int // their part of pipeline.bytes
+	keyBytes int // their part of pipeline.backlogBytes
+	sent     int // bytes of their values, for metrics
+	// the Reply.Leader for which hint was computed
 	hintedLeader uint64
 	hint         *kvpb.LeaderHint
 }
 
-// add makes an operation's result, the read included, and sends the message when it is full.
+// add builds an operation's result, and for a get reads the key. It first sends the current message
+// if the result does not fit.
 func (b *responseBatch) add(o *operation) error {
 	s := b.p.s
 	var item kv.Item
@@ -111,7 +114,7 @@ func (o *operation) outcome() *service.Failure {
 	return service.FailureOf(&o.Reply)
 }
 
-// next is the next result of the message, empty except its id.
+// next appends a result that has only its id set.
 func (b *responseBatch) next(id uint64) *kvpb.OperationResult {
 	if b.count == len(*b.results) {
 		*b.results = append(*b.results, new(kvpb.OperationResult))
@@ -122,7 +125,7 @@ func (b *responseBatch) next(id uint64) *kvpb.OperationResult {
 	return r
 }
 
-// fail fills in a failure. The leader is looked up once a batch.
+// fail fills in the result of a failed operation. The leader hint is computed once for a batch.
 func (b *responseBatch) fail(r *kvpb.OperationResult, f *service.Failure, o *operation) {
 	s := b.p.s
 	s.Metrics.CountFailure(f)
@@ -154,7 +157,8 @@ func (s *Server) fillWrite(r *kvpb.OperationResult, result *kv.Result, k service
 	}
 }
 
-// send sends the message, if there is something in it, and makes room for as much.
+// send sends the current message unless it is empty, and frees its operations' capacity on the
+// stream.
 func (b *responseBatch) send() error {
 	if b.count == 0 {
 		return nil
@@ -172,7 +176,7 @@ func (b *responseBatch) send() error {
 	p.mu.Unlock()
 	signal(p.capacityFreed)
 	for _, r := range p.response.Results {
-		r.Reset() // or the pool would keep values alive
+		r.Reset() // otherwise the pool would keep the values alive
 	}
 	p.response.Results = nil
 	b.size, b.count, b.accepted, b.bytes, b.keyBytes, b.sent = 0, 0, 0, 0, 0, 0

@@ -9,7 +9,7 @@ import (
 	"google.golang.org/grpc"
 )
 
-// beginRange checks a request, and waits until the range may be read.
+// beginRange validates a request, and waits for the consistency that it asks for.
 func (s *Server) beginRange(ctx context.Context, q *kvpb.RangeRequest) (kv.Range, error) {
 	s.Metrics.ReceivedBytes[service.OverGRPC].Add(float64(len(q.Key) + len(q.RangeEnd)))
 	r := service.RangeOf(q)
@@ -40,7 +40,8 @@ func (k kvService) Range(ctx context.Context, q *kvpb.RangeRequest) (*kvpb.Range
 	return k.s.rangeResponse(&result), nil
 }
 
-// List streams the pages of a range. Who takes them slowly holds no more than one of them, and what gRPC keeps for its window.
+// List streams all pages of a range at one revision. A slow client holds at most one page, plus
+// what gRPC buffers for its flow-control window.
 func (k kvService) List(q *kvpb.RangeRequest, stream grpc.ServerStreamingServer[kvpb.RangeResponse]) error {
 	s, ctx := k.s, stream.Context()
 	if err := s.authorizeKeys(ctx, q); err != nil {
@@ -50,7 +51,7 @@ func (k kvService) List(q *kvpb.RangeRequest, stream grpc.ServerStreamingServer[
 	if err != nil {
 		return err
 	}
-	r.BytesMax = 0 // pages are cut here
+	r.BytesMax = 0 // service.List divides the range into pages
 	l, caller := s.NewList(r, callOf(ctx).pin), s.newCaller(ctx)
 	for {
 		page, last, f := l.Next()
@@ -68,7 +69,7 @@ func (k kvService) List(q *kvpb.RangeRequest, stream grpc.ServerStreamingServer[
 	}
 }
 
-// rangeResponse refers to the keys and values of the result.
+// rangeResponse converts a result without copying keys or values.
 func (s *Server) rangeResponse(r *kv.RangeResult) *kvpb.RangeResponse {
 	bytes := 0
 	for i := range r.Items {

@@ -26,20 +26,24 @@ func New(core *service.Service) *Server {
 	return s
 }
 
-// Sizes of gRPC connections. Windows of a fixed size spare the pings by which gRPC would measure one.
+// Buffer and flow-control sizes of a connection. Static windows avoid the pings with which gRPC
+// would estimate the bandwidth-delay product.
 const (
-	grpcBufferBytes           = 64 << 10
-	grpcStreamWindowBytes     = 64 << 10 // gRPC's minimum; frameConn controls when a longer message may follow
+	grpcBufferBytes = 64 << 10
+	// gRPC's minimum; frameConn controls when a longer message may follow
+	grpcStreamWindowBytes     = 64 << 10
 	grpcConnectionWindowBytes = 4 << 20
 )
 
-// grpcWorkers goroutines handle calls and keep their stacks; a call that finds none free gets a new one, whose stack has to grow twice.
+// grpcWorkers is the number of goroutines that are reused for calls, and so keep their grown
+// stacks. If all are busy, a call gets a new goroutine, whose stack has to grow twice.
 const grpcWorkers = 256
 
-// keepalivePingMin is how often a client may ping; one that pings more often is disconnected.
+// keepalivePingMin is the shortest allowed interval between a client's pings. A client that pings
+// more often is disconnected.
 const keepalivePingMin = 5 * time.Second
 
-// grpcCredentials are those of Options.TLS.
+// grpcCredentials returns the transport credentials for Options.TLS.
 func (s *Server) grpcCredentials() credentials.TransportCredentials {
 	if s.TLS == nil {
 		return insecure.NewCredentials()
@@ -59,7 +63,7 @@ func (s *Server) NewNativeServer() *grpc.Server {
 	return g
 }
 
-// newGRPCServer returns a server without services.
+// newGRPCServer returns a gRPC server with the options that both APIs share, and no services.
 func (s *Server) newGRPCServer(streamsMax int, own ...grpc.ServerOption) *grpc.Server {
 	return grpc.NewServer(append(own,
 		grpc.Creds(frameCredentials{s.grpcCredentials()}),
@@ -75,7 +79,7 @@ func (s *Server) newGRPCServer(streamsMax int, own ...grpc.ServerOption) *grpc.S
 		grpc.KeepaliveEnforcementPolicy(keepalive.EnforcementPolicy{MinTime: keepalivePingMin, PermitWithoutStream: true}),
 		grpc.KeepaliveParams(keepalive.ServerParameters{MaxConnectionIdle: s.IdleTimeout, Time: s.SilenceMax / 4 * 3, Timeout: s.SilenceMax / 4}),
 		grpc.WriteBufferSize(grpcBufferBytes),
-		grpc.ReadBufferSize(0), // frameConn has one
+		grpc.ReadBufferSize(0), // frameConn buffers reads itself
 		grpc.StaticStreamWindowSize(grpcStreamWindowBytes),
 		grpc.StaticConnWindowSize(grpcConnectionWindowBytes),
 		grpc.WaitForHandlers(true),

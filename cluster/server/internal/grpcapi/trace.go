@@ -16,7 +16,8 @@ import (
 	"google.golang.org/grpc/status"
 )
 
-// unaryInterceptor puts spans around unary calls, except health checks and the like. Without a tracer it is the interceptor itself.
+// unaryInterceptor returns interceptUnary. With a tracer, it is wrapped to create a span for each
+// traced method.
 func (s *Server) unaryInterceptor() grpc.UnaryServerInterceptor {
 	if s.Tracer == nil {
 		return s.interceptUnary
@@ -40,8 +41,8 @@ func (s *Server) unaryInterceptor() grpc.UnaryServerInterceptor {
 	}
 }
 
-// isServerFault says whether OpenTelemetry's conventions for gRPC count a code as an error of the server's span. The other codes are about what the
-// caller sent.
+// isServerFault reports whether OpenTelemetry's conventions for gRPC mark a server span with this
+// code as an error. The other codes concern what the client sent.
 func isServerFault(c grpccodes.Code) bool {
 	switch c {
 	case grpccodes.Unknown, grpccodes.DeadlineExceeded, grpccodes.Unimplemented, grpccodes.Internal, grpccodes.Unavailable, grpccodes.DataLoss:
@@ -50,7 +51,8 @@ func isServerFault(c grpccodes.Code) bool {
 	return false
 }
 
-// startRootTrace begins a trace for one operation of a pipeline: a stream lasts too long to be one itself.
+// startRootTrace starts a trace for one pipelined operation, since the stream lasts too long to be
+// one trace.
 func (s *Server) startRootTrace(k service.Method) *tracing.Request {
 	return s.Tracer.Root(k.String(), service.SpanOptions[service.OverPipeline]...)
 }

@@ -10,14 +10,15 @@ import (
 	"google.golang.org/grpc/status"
 )
 
-// ttlService answers lockstep.kv.v1.TTL.
+// ttlService implements lockstep.kv.v1.TTL. Its method is documented in the .proto file.
 type ttlService struct {
 	kvpb.UnimplementedTTLServer
 	s *Server
 }
 
-// errKeyTTLVersion refuses the call instead of switching the version. `lockstep kv put --ttl` uses
-// it, and a command that earlier releases served must not end the way back to them.
+// errKeyTTLVersion refuses the call instead of upgrading the data version. `lockstep kv put --ttl`
+// uses this call. Earlier releases served that command, so it must not make a downgrade to them
+// impossible.
 var errKeyTTLVersion = status.Error(codes.Unimplemented, "a put with a time to live needs version 4 "+
 	"of the data: grant a lease and put the key with it, or switch with "+service.SwitchToVersion4)
 

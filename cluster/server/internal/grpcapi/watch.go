@@ -9,7 +9,7 @@ import (
 	"google.golang.org/grpc/status"
 )
 
-// Watch streams changes. It has no goroutine but its own: there may be many.
+// Watch streams changes. It starts no goroutine, since there may be very many watches.
 func (k kvService) Watch(q *kvpb.WatchRequest, stream grpc.ServerStreamingServer[kvpb.WatchResponse]) error {
 	s, ctx := k.s, stream.Context()
 	if err := s.authorizeKeys(ctx, q); err != nil {
@@ -40,7 +40,7 @@ func (k kvService) Watch(q *kvpb.WatchRequest, stream grpc.ServerStreamingServer
 	return s.fail(ctx, f)
 }
 
-// watchResponse refers to the keys and values of a batch.
+// watchResponse converts a batch without copying keys or values.
 func (s *Server) watchResponse(b *watch.Batch, previous bool) *kvpb.WatchResponse {
 	r := &kvpb.WatchResponse{Revision: b.Revision, More: b.More}
 	if len(b.Changes) == 0 {

@@ -19,6 +19,7 @@ import (
 	"github.com/prometheus/client_golang/prometheus/promhttp"
 )
 
+// AdminIndex is the root page of the admin address for clients other than browsers.
 const AdminIndex = `Lockstep, admin
 
   /               in a browser: this node and its cluster at a glance
@@ -29,8 +30,8 @@ const AdminIndex = `Lockstep, admin
   /livez          200 while the process serves
 `
 
-// symbolsBytesMax bounds a request for the names of addresses, whose response is built in memory.
-// Profiles contain their names, so that go tool pprof sends none.
+// symbolsBytesMax bounds a request to pprof's symbol lookup, whose response is built in memory.
+// Go's profiles include their symbols, so go tool pprof sends no such request.
 const symbolsBytesMax = 256 << 10
 
 func (s *Server) adminMux() http.Handler {
@@ -89,6 +90,7 @@ type RaftDocument struct {
 	Peers    []peerDocument   `json:"peers"`
 }
 
+// memberDocument is a member in a RaftDocument.
 type memberDocument struct {
 	Node    uint64 `json:"node"`
 	Learner bool   `json:"learner"`
@@ -97,6 +99,7 @@ type memberDocument struct {
 	GRPC    string `json:"grpc"`
 }
 
+// peerDocument is the leader's view of a follower's replication progress.
 type peerDocument struct {
 	Node    uint64 `json:"node"`
 	State   string `json:"state"`
@@ -150,7 +153,8 @@ func (s *Server) putLogLevel(w http.ResponseWriter, r *http.Request) {
 	s.getLogLevel(w, r)
 }
 
-// guardAdmin puts what is said above, and the bounds on slow clients, before the admin address.
+// guardAdmin wraps the admin handler with the checks of serveAdmin and a deadline for request
+// bodies.
 func (s *Server) guardAdmin(admin http.Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		if r.Body == nil || r.Body == http.NoBody {
@@ -169,6 +173,8 @@ func (s *Server) guardAdmin(admin http.Handler) http.Handler {
 	})
 }
 
+// serveAdmin refuses DNS rebinding and cross-origin requests (see cross_origin.go), and passes
+// other requests to admin.
 func (s *Server) serveAdmin(w http.ResponseWriter, r *http.Request, admin http.Handler) {
 	local, _ := r.Context().Value(http.LocalAddrContextKey).(*net.TCPAddr)
 	switch {

@@ -8,6 +8,7 @@ import (
 	"github.com/lockstepdb/lockstep/cluster/server/internal/service"
 )
 
+// CredentialsOf returns the token and the certificate name of a request.
 func CredentialsOf(r *http.Request) access.Credentials {
 	return access.Credentials{Token: service.BearerToken(r.Header.Get("Authorization")), Certificate: service.CertificateName(r.TLS)}
 }
@@ -39,7 +40,7 @@ func (x *exchange) authorizeRange(key, end []byte) bool {
 		(x.s.Access == nil || x.check(x.s.Log.Denied(x.Origin, service.AuthorizeRange(x.Grant, x.Method, key, end))))
 }
 
-// isStillAuthorized says whether the caller may have more of a list: the access list may have changed.
+// isStillAuthorized checks a list between two pages, since the access list may have been reloaded.
 func (x *exchange) isStillAuthorized(q *rangeQuery) bool {
 	return x.s.Access == nil || service.AuthorizeRange(x.s.Access.Of(CredentialsOf(x.r)), x.Method, q.r.Key, q.r.End) == nil
 }

@@ -10,16 +10,20 @@ import (
 	"github.com/lockstepdb/lockstep/cluster/server/internal/service"
 )
 
-// A browser sends what a page asks for, from inside of networks that the page's author can't reach. This file has what guards the admin address and
-// sessions against pages; keys are safe, since browsers ask before they send a PUT or DELETE to another origin. Other clients don't meet these checks.
+// This file has CORS, and the protection against cross-site request forgery. A browser sends the
+// requests of any web page, even from inside a network that the page's author cannot reach. The
+// admin address and all POST requests need a check of the origin. Writes of keys don't, since a
+// browser sends a CORS preflight before a cross-origin PUT or DELETE. Clients other than browsers
+// are not affected.
 
-// isOriginAllowed says whether a request that changes something comes from no page at all, from one of this server's own, or from an allowed origin.
+// isOriginAllowed reports whether a request is safe from cross-site request forgery: it only reads,
+// is not from a browser, or comes from a page of this server or of an allowed origin.
 func (s *Server) isOriginAllowed(r *http.Request) bool {
 	var others http.CrossOriginProtection
 	return others.Check(r) == nil || slices.Contains(s.CORSOrigins, "*") || slices.Contains(s.CORSOrigins, r.Header.Get("Origin"))
 }
 
-// checkOrigin refuses requests of other pages.
+// checkOrigin refuses a request that isOriginAllowed rejects. It returns false if it has responded.
 func (x *exchange) checkOrigin() bool {
 	if x.s.isOriginAllowed(x.r) {
 		return true
@@ -28,8 +32,9 @@ func (x *exchange) checkOrigin() bool {
 	return false
 }
 
-// isAdminHost says whether the admin address answers under a host name. The owner of any other name can make it lead to loopback, where its page then
-// passes for the server's own (DNS rebinding).
+// isAdminHost reports whether the admin address accepts a Host header while it is on loopback. The
+// owner of any other name can point it at loopback, and the browser would then treat the owner's
+// page as the server's own (DNS rebinding).
 func (s *Server) isAdminHost(host string) bool {
 	if name, _, err := net.SplitHostPort(host); err == nil {
 		host = name
@@ -47,7 +52,8 @@ const (
 	corsExposes = "ETag, Location, Retry-After, Lockstep-Revision, Lockstep-Create-Revision, Lockstep-Version, Lockstep-Lease, Lockstep-Session, Lockstep-Instance, X-Request-Id"
 )
 
-// handleCORS adds the headers for an allowed origin, and says whether it answered a preflight.
+// handleCORS adds the CORS headers for an allowed origin. It returns true if the request was a
+// preflight, which it has answered.
 func (x *exchange) handleCORS() bool {
 	allowed := x.s.CORSOrigins
 	if len(allowed) == 0 {

@@ -12,13 +12,14 @@ import (
 	"github.com/lockstepdb/lockstep/cluster/server/internal/service"
 )
 
-// This file adapts watches to a browser's EventSource. It reconnects after a response with status
-// 200 and gives up permanently after any other, whose status and body the page cannot see.
+// This file adapts watches to a browser's EventSource (server-sent events). An EventSource
+// reconnects after a response with status 200. After any other status it gives up permanently, and
+// the page can see neither that status nor the body.
 
 // eventStream is the media type of server-sent events.
 const eventStream = "text/event-stream"
 
-// headerLastEvent is what a browser sends when it reconnects: the id of the last event.
+// headerLastEvent is the header in which a reconnecting browser sends the id of its last event.
 const headerLastEvent = "Last-Event-Id"
 
 // eventRetryMin is the shortest time after which a browser is asked to reconnect.
@@ -29,7 +30,7 @@ const eventRetryMin = time.Second
 // gets the failure's status, which stops it.
 var finalEvents = []*service.Failure{service.Failures[outcome.ReasonCompacted], service.Failures[outcome.ReasonOtherCluster]}
 
-// finalEvent returns the one of finalEvents that has the id, or nil.
+// finalEvent returns the element of finalEvents whose slug is id, or nil.
 func finalEvent(id string) *service.Failure {
 	if i := slices.IndexFunc(finalEvents, func(f *service.Failure) bool { return f.Slug == id }); i >= 0 {
 		return finalEvents[i]
@@ -37,11 +38,11 @@ func finalEvent(id string) *service.Failure {
 	return nil
 }
 
-// isTemporary says whether the same request may succeed later.
+// isTemporary reports whether the same request may succeed later.
 func isTemporary(f *service.Failure) bool { return outcome.Reason(f.Reason).Next() != outcome.Stop }
 
-// applyLastEventID reads the Last-Event-ID header. A browser repeats the query as it was, so the query's
-// revision counts only while it is still ahead.
+// applyLastEventID resumes the watch after the revision in the Last-Event-ID header. A browser
+// repeats its original query, so the query's revision applies only if it is later.
 func (q *watchQuery) applyLastEventID(last []string) error {
 	if len(last) == 0 || last[0] == "" {
 		return nil
@@ -54,14 +55,15 @@ func (q *watchQuery) applyLastEventID(last []string) error {
 	return nil
 }
 
-// refuseWithEvent answers a request for events with status 200 and an event that has the failure,
-// if a status would stop the browser too early or hide the reason. It returns whether it did.
+// refuseWithEvent reports a failure to an EventSource as an event with status 200, if an error
+// status would stop the browser for good or hide the reason. It returns true if it has responded.
 func (x *exchange) refuseWithEvent(f *service.Failure) bool {
 	if !x.isEventStream || !isTemporary(f) && finalEvent(f.Slug) == nil {
 		return false
 	}
 	var b []byte
-	// By the standard, an event in a stream without an id clears the browser's last event id.
+	// By the HTML standard, an event in a stream without an id clears the browser's last event id,
+	// so the id is repeated.
 	if last, ok := parseUint(x.r.Header.Get(headerLastEvent)); ok && isTemporary(f) {
 		b = fmt.Appendf(b, "id: %d\n", last)
 	}

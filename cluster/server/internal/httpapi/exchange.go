@@ -13,7 +13,7 @@ import (
 	"github.com/lockstepdb/lockstep/kv/kvpb"
 )
 
-// Names of headers, as net/http writes them.
+// Header names, in net/http's canonical form, so that they can index an http.Header directly.
 const (
 	headerRevision       = "Lockstep-Revision"
 	headerCreateRevision = "Lockstep-Create-Revision"
@@ -25,7 +25,7 @@ const (
 	headerInstance       = "Lockstep-Instance"
 )
 
-// Header values that many responses share. Nobody changes them.
+// Header values that responses share to save allocations. They must not be modified.
 var (
 	octetStream = []string{"application/octet-stream"}
 	jsonType    = []string{"application/json"}
@@ -35,29 +35,31 @@ var (
 	nosniff     = []string{"nosniff"}
 )
 
-// exchange is one HTTP request on its way to its response.
+// exchange is the state of one HTTP request and its response.
 type exchange struct {
 	service.Origin
 	s      *Server
 	w      http.ResponseWriter
 	r      *http.Request
-	path   string // raw
-	query  string // raw
+	path   string // not percent-decoded
+	query  string // not percent-decoded
 	pathID string // the lease or session in the path
 	start  time.Time
-	// connection is set while the whole request is here and is not answered; nil until then.
+	// connection is nil until the request has been received completely. From then on the connection
+	// counts as busy.
 	connection    *admission.Connection
 	isEventStream bool             // the request is for a watch as server-sent events
 	status        int              // 0 until the response's header is written
-	bytesIn       int              // bytes of key and value
-	bytesOut      int              // bytes of value
+	bytesIn       int              // bytes of keys and values, for metrics
+	bytesOut      int              // bytes of values, for metrics
 	download      *admission.Claim // nil until the response needs a part of the budget
 }
 
-// ServeHTTP answers one request of the public address. There is no mux: it would clean paths, and keys are not paths.
+// serveHTTP serves one request of the public address. It uses no http.ServeMux, which would clean
+// paths and thereby change keys.
 func (s *Server) serveHTTP(w http.ResponseWriter, r *http.Request) {
 	target := r.RequestURI
-	if target == "" { // a request that came by no connection
+	if target == "" { // the handler was called directly, without a connection
 		target = r.URL.RequestURI()
 	}
 	x := exchange{s: s, w: w, r: r, start: time.Now()}
@@ -73,13 +75,14 @@ func (s *Server) serveHTTP(w http.ResponseWriter, r *http.Request) {
 	x.dispatch()
 }
 
-// markReceived says that the whole request is here.
+// markReceived records that the request has been received completely.
 func (x *exchange) markReceived() {
 	x.connection = admission.ConnectionOf(x.r)
 	x.connection.BeginRequest()
 }
 
-// finish counts and logs, and turns a panic into a 500 where that is still possible.
+// finish runs after every handler. It records metrics and the debug log, and turns a panic into a
+// 500 if the response has not begun.
 func (x *exchange) finish() {
 	abort := false
 	if v := recover(); v != nil {
@@ -112,7 +115,8 @@ func (x *exchange) finish() {
 	}
 }
 
-// handlePanic says whether the connection must be closed, the only way to tell a client that half a response is no response.
+// handlePanic responds with 500 if it still can. Otherwise it returns true: closing the connection
+// is the only way to show the client that the response is incomplete.
 func (x *exchange) handlePanic(v any) (abort bool) {
 	if v == http.ErrAbortHandler {
 		return true
@@ -135,7 +139,8 @@ func (x *exchange) writeHeader(status int) {
 	x.w.WriteHeader(status)
 }
 
-// respondWithAllow answers a method that the path does not take: OPTIONS with the list, others with 405.
+// respondWithAllow handles an HTTP method that the path does not support. OPTIONS gets 204 and
+// others get 405, both with the Allow header.
 func (x *exchange) respondWithAllow(list string) {
 	x.w.Header().Set("Allow", list)
 	if x.r.Method == http.MethodOptions {

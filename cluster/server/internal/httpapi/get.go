@@ -9,7 +9,8 @@ import (
 	"github.com/lockstepdb/lockstep/kv"
 )
 
-// parseKey decodes the path into the call's buffer, and answers itself when it is no key, or none for this caller.
+// parseKey decodes the key in the path into the call's buffer, validates it, and authorizes the
+// request. It returns false if it has responded.
 func (x *exchange) parseKey(c *service.Call) ([]byte, bool) {
 	escaped := x.path[len(KeyPrefix):]
 	key, err := AppendKey(c.KeyBuffer[:0], escaped)
@@ -48,8 +49,9 @@ func (x *exchange) serveGet() {
 	}
 }
 
-// writeItem answers with what a read found. Preconditions don't count where the answer without them is an error (RFC 9110, 13.2.1); the others are
-// evaluated in the order of 13.2.2.
+// writeItem responds with the result of a get. Preconditions are ignored for an absent key, since
+// the response without them is an error (RFC 9110, 13.2.1). Otherwise they are evaluated in the
+// order of section 13.2.2.
 func (x *exchange) writeItem(item *kv.Item, revision uint64, found bool, match, noneMatch tagList) {
 	switch {
 	case !found:
@@ -80,12 +82,14 @@ func (x *exchange) writeValue(item *kv.Item, revision uint64) {
 	x.writeBody(http.StatusOK, octetStream, item.Value)
 }
 
-// setRevision sets the header that every evaluated operation has.
+// setRevision sets the header with the store's revision, which every response to an executed
+// operation has.
 func (x *exchange) setRevision(revision uint64) {
 	x.w.Header()[headerRevision] = []string{strconv.FormatUint(revision, 10)}
 }
 
-// setItem sets a key's headers. All four values share one string and one slice, which saves six allocations.
+// setItem sets a key's headers. All four values share one string and one slice, which saves six
+// allocations.
 func (x *exchange) setItem(revision, create, mod, version uint64) {
 	var buf [4*20 + 2]byte
 	b := append(buf[:0], '"')
@@ -106,14 +110,15 @@ func (x *exchange) setItem(revision, create, mod, version uint64) {
 	h[headerVersion] = values[3:4:4]
 }
 
-// setLease sets the header of a key that has a lease.
+// setLease sets the Lockstep-Lease header unless lease is 0.
 func (x *exchange) setLease(lease uint64) {
 	if lease != 0 {
 		x.w.Header()[headerLease] = []string{strconv.FormatUint(lease, 10)}
 	}
 }
 
-// writeConditionFailed answers 412 with the key as it is, and with what d says besides.
+// writeConditionFailed responds with 412 and the key's current state. d has further fields of the
+// problem document.
 func (x *exchange) writeConditionFailed(revision uint64, item *kv.Item, found bool, d ProblemDocument) {
 	mod := uint64(0)
 	if found {
@@ -133,7 +138,8 @@ var getParameters = map[string]func(stale *bool, value string) error{
 	},
 }
 
-// parseConsistency reads the query of a read. The usual ones take no allocation.
+// parseConsistency parses the query of a get, and returns true for a stale read. The usual queries
+// need no allocation.
 func parseConsistency(query string) (bool, error) {
 	if query == "" || query == "consistency=stale" {
 		return query != "", nil

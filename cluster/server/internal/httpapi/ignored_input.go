@@ -13,8 +13,8 @@ import (
 // requestHeaders are the headers with Lockstep's prefix that a write may have.
 var requestHeaders = []string{service.HeaderRequestKey, headerSession, headerSequence, headerAcknowledged, headerNonce}
 
-// explainIgnoredHeader explains why a write must not take effect without one of its headers, which
-// nothing would read. It returns "" if there is no such header.
+// explainIgnoredHeader returns an explanation if a write has a header that the server would ignore,
+// and otherwise "". Such a write is refused, because it would not do what its client meant.
 func (x *exchange) explainIgnoredHeader() string {
 	switch x.r.Method {
 	case http.MethodGet, http.MethodHead, http.MethodOptions:
@@ -23,14 +23,14 @@ func (x *exchange) explainIgnoredHeader() string {
 	h, unknown := x.r.Header, ""
 	for name := range h {
 		if strings.HasPrefix(name, "Lockstep-") && !slices.Contains(requestHeaders, name) {
-			unknown = max(unknown, name) // the same one in any order
+			unknown = max(unknown, name) // max makes the choice independent of map order
 		}
 	}
 	if unknown != "" {
 		return fmt.Sprintf("A write has no header %.40s, only %s. A lease or ttl goes into the query.",
 			unknown, strings.Join(requestHeaders, ", "))
 	}
-	// "If-Match: *" holds for whatever exists.
+	// "If-Match: *" is harmless, since it holds for any resource that exists.
 	conditional := h["If-None-Match"] != nil || h["If-Match"] != nil && !slices.Equal(h["If-Match"], []string{"*"})
 	if conditional && !strings.HasPrefix(x.path, KeyPrefix) {
 		return "If-Match and If-None-Match apply only to one key, under " + KeyPrefix +
@@ -39,16 +39,17 @@ func (x *exchange) explainIgnoredHeader() string {
 	return ""
 }
 
-// checkNoParametersInBody refuses a body that looks like parameters, as `curl -d revision=5` sends it:
-// without them, the request would compact or delete more than was meant. Placeholders such as {}
-// are ignored. It returns false if it has responded.
+// checkNoParametersInBody refuses a body that looks like parameters, as `curl -d revision=5` sends
+// it. If those were ignored, the request would compact or delete more than was meant. Placeholders
+// such as {} are accepted. It returns false if it has responded.
 func (x *exchange) checkNoParametersInBody() bool {
 	if x.r.ContentLength == 0 {
 		return true
 	}
 	c := x.s.NewCall()
 	defer c.Release()
-	tooLong := x.r.ContentLength > int64(x.bodyBytesMax()) // body allocates what is announced
+	// readBody would allocate the announced length
+	tooLong := x.r.ContentLength > int64(x.bodyBytesMax())
 	if !tooLong && !x.readBody(c) {
 		return false
 	}

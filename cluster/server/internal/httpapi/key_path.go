@@ -7,14 +7,14 @@ import (
 	"github.com/lockstepdb/lockstep/cluster/server/internal/service"
 )
 
-// KeyPrefix is what stands before a key in a request target.
+// KeyPrefix precedes the key in a request's path.
 const KeyPrefix = "/v1/"
 
-// errKeyEscape says that a percent sign is not followed by two hexadecimal digits.
 var errKeyEscape = errors.New("a percent sign in the path is not followed by two hexadecimal digits")
 
-// SplitTarget takes a request target apart, in origin form or absolute form, without changing a byte of path or query.
-// url.URL is not used for it: its Path is decoded, and what it gives back escaped is not always what came in.
+// SplitTarget splits a request target, in origin form or absolute form, into its raw path and
+// query. url.URL cannot be used: its Path is decoded, and its EscapedPath is not always what the
+// client sent.
 func SplitTarget(target string) (path, query string) {
 	if !strings.HasPrefix(target, "/") {
 		target = stripAuthority(target)
@@ -26,7 +26,7 @@ func SplitTarget(target string) (path, query string) {
 	return path, query
 }
 
-// stripAuthority drops scheme and authority of an absolute-form target.
+// stripAuthority removes the scheme and the authority from an absolute-form target.
 func stripAuthority(target string) string {
 	scheme, rest, ok := strings.Cut(target, "://")
 	if !ok || strings.ContainsAny(scheme, "/?") {
@@ -38,7 +38,8 @@ func stripAuthority(target string) string {
 	return ""
 }
 
-// AppendKey appends the bytes that an escaped path means to dst. A plus sign is a plus sign.
+// AppendKey percent-decodes a path and appends it to dst. Unlike in a query, a plus sign does not
+// mean a space.
 func AppendKey(dst []byte, escaped string) ([]byte, error) {
 	for {
 		i := strings.IndexByte(escaped, '%')
@@ -58,7 +59,7 @@ func AppendKey(dst []byte, escaped string) ([]byte, error) {
 	}
 }
 
-// unhex is above 15 for what is not a hexadecimal digit.
+// unhex returns the value of a hexadecimal digit, or 0xff for any other byte.
 func unhex(c byte) byte {
 	switch {
 	case '0' <= c && c <= '9':
@@ -71,9 +72,8 @@ func unhex(c byte) byte {
 	return 0xff
 }
 
-// EscapeKey writes a key as one path segment, so that it can stand behind /v1/ and no client, proxy or redirect finds
-// anything in it to clean: everything but letters, digits and -_.~ is escaped, slashes too. The keys "." and ".." are
-// escaped as a whole; clients that follow the WHATWG URL standard (browsers) cannot name these two at all.
+// EscapeKey implements server.EscapeKey: it encodes a key as one path segment that no client, proxy
+// or redirect will normalize.
 func EscapeKey(key []byte) string {
 	const hex = "0123456789ABCDEF"
 	dots := string(key) == "." || string(key) == ".."
@@ -91,9 +91,8 @@ func EscapeKey(key []byte) string {
 	return b.String()
 }
 
-// RedirectPath is the path for a Location header that leads to the same key. It is the path as it came, unless a client
-// that follows it would change it: dot segments would be removed (RFC 3986, 5.2.4), and a # or a byte outside of the URI
-// alphabet would be read as something else. Then the key is escaped whole.
+// RedirectPath returns the path for a Location header that leads to the same key. That is the
+// original path if IsRedirectSafe, and otherwise the path with its key completely escaped.
 func RedirectPath(path string) string {
 	if IsRedirectSafe(path) {
 		return path
@@ -105,12 +104,14 @@ func RedirectPath(path string) string {
 		}
 	}
 	key, err := AppendKey(nil, path[len(prefix):])
-	if err != nil { // not reached: a path that cannot be decoded is refused before
+	if err != nil { // unreachable: such a path has been refused already
 		return path
 	}
 	return prefix + EscapeKey(key)
 }
 
+// IsRedirectSafe reports whether a client that follows a redirect leaves a path unchanged. It would
+// remove dot segments (RFC 3986, 5.2.4), and misread a # or a byte outside the URI alphabet.
 func IsRedirectSafe(path string) bool {
 	for i := 0; i < len(path); i++ {
 		if !service.IsUnreserved(path[i]) && strings.IndexByte("!$&'()*+,;=:@/%", path[i]) < 0 {

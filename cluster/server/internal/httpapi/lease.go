@@ -13,10 +13,10 @@ import (
 	"github.com/lockstepdb/lockstep/kv/form"
 )
 
-// headerLease has the lease of a key.
+// headerLease is the response header with the id of a key's lease.
 const headerLease = "Lockstep-Lease"
 
-// leaseQuery is the query of a grant, or of a PUT.
+// leaseQuery is the parsed query of POST /leases, or of the PUT of a key.
 type leaseQuery struct {
 	lease uint64
 	ttl   time.Duration
@@ -35,7 +35,7 @@ var leaseParameters = map[string]func(q *leaseQuery, value string) error{
 	},
 }
 
-// parseLeaseQuery reads a query with a lease, which parseLease reads, and a ttl. Both are optional.
+// parseLeaseQuery parses the optional parameters lease and ttl. parseLease parses the lease's id.
 func parseLeaseQuery(query string, parseLease func(string) (uint64, error)) (q leaseQuery, err error) {
 	values, err := readQuery(query, &q, leaseParameters)
 	if err == nil && values.Has("lease") {
@@ -44,15 +44,17 @@ func parseLeaseQuery(query string, parseLease func(string) (uint64, error)) (q l
 	return q, err
 }
 
-// parseExistingLease reads the id of a lease that should exist. One in a thousand of etcdctl's
-// hexadecimal ids has no letter, and only the store can show that it is not decimal.
+// parseExistingLease parses the id of a lease that should exist, in decimal or in etcdctl's
+// hexadecimal form. One in a thousand hexadecimal ids has no letter, and only the store can show
+// that it is not decimal.
 func (s *Server) parseExistingLease(text string) (uint64, error) {
 	readings, err := ids.LeaseReadings(text)
 	if err != nil {
 		return 0, err
 	}
-	// Both readings of a small, padded id can be leases that clients chose. When the intended one
-	// has expired, the other must not be revoked instead.
+	// The second reading is tried only if it is greater, which excludes ids with leading zeros. Both
+	// readings of such a small id can be leases that clients chose, and if the intended one has
+	// expired, the other must not be revoked instead.
 	if len(readings) > 1 && readings[0] < readings[1] {
 		m := s.Backend.Machine()
 		if _, found := m.Lease(readings[0]); !found {

@@ -13,7 +13,7 @@ import (
 	"github.com/lockstepdb/lockstep/kv/kvpb"
 )
 
-// LimitsBytesMax bounds the body that changes limits, which needs some 200 bytes.
+// LimitsBytesMax bounds the body of PUT /limits, which needs about 200 bytes.
 const LimitsBytesMax = 16 << 10
 
 // limitsBody is the JSON form of the limits.
@@ -28,6 +28,7 @@ type limitsBody struct {
 	HistorySpareBytes *uint64 `json:"history_spare_bytes"`
 }
 
+// parseLimits parses the body of PUT /limits. Limits that it does not mention are nil.
 func parseLimits(text []byte) (*kvpb.Limits, error) {
 	text, err := textfile.Decode(text)
 	if err != nil {
@@ -37,7 +38,8 @@ func parseLimits(text []byte) (*kvpb.Limits, error) {
 	d := json.NewDecoder(bytes.NewReader(text))
 	d.DisallowUnknownFields()
 	if err := d.Decode(&body); err != nil {
-		if wrong := new(json.UnmarshalTypeError); errors.As(err, &wrong) { // its text names Go's types
+		// its own text would name Go types
+		if wrong := new(json.UnmarshalTypeError); errors.As(err, &wrong) {
 			err = errors.New("it is a JSON " + wrong.Value)
 			if wrong.Field != "" {
 				err = errors.New(wrong.Field + " must be a whole number from 0 on")
@@ -56,8 +58,8 @@ func parseLimits(text []byte) (*kvpb.Limits, error) {
 		HistorySpareBytes: body.HistorySpareBytes}, nil
 }
 
-// requireDistinctMembers refuses what encoding/json silently accepts as limits: null, and a member
-// that appears twice, in any case.
+// requireDistinctMembers refuses two things that encoding/json silently accepts: null instead of an
+// object, and a member that appears twice, ignoring case.
 func requireDistinctMembers(text []byte) error {
 	d := json.NewDecoder(bytes.NewReader(text))
 	if open, _ := d.Token(); open != json.Delim('{') {

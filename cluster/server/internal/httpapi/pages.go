@@ -7,7 +7,7 @@ import (
 	"github.com/lockstepdb/lockstep/cluster/server/internal/service"
 )
 
-// pages are the documents outside of the keys.
+// pages has the handlers of probes and documentation, which need no credentials.
 var pages = map[string]func(*exchange){
 	"/":             (*exchange).serveIndex,
 	"/livez":        (*exchange).serveLivez,
@@ -19,7 +19,8 @@ var pages = map[string]func(*exchange){
 	"/docs/":        (*exchange).serveDocs,
 }
 
-// servePage answers everything outside of keys and sessions. Queries are ignored: probes and browsers add their own.
+// servePage serves every path that is not in routes. It ignores the query, since probes and
+// browsers add their own parameters.
 func (x *exchange) servePage() {
 	serve, ok := pages[x.path]
 	if !ok {
@@ -34,10 +35,12 @@ func (x *exchange) servePage() {
 	serve(x)
 }
 
-// serveLivez says that the process serves. It asks nothing of the node, so that losing a quorum gets no process restarted.
+// serveLivez is the liveness probe. It does not consult the node, so that the loss of a quorum does
+// not get processes restarted.
 func (x *exchange) serveLivez() { x.writeBody(http.StatusOK, plainText, []byte("ok\n")) }
 
-// serveReadyz says whether this node can serve: a leader is known, the node keeps up with it, and it is not stopping.
+// serveReadyz is the readiness probe: a leader is known, the node keeps up with it, and it is not
+// stopping.
 func (x *exchange) serveReadyz() {
 	if reason := x.s.UnreadyReason(); reason != "" {
 		x.writeNotReady(plainText, []byte(reason+"\n"))
@@ -103,7 +106,7 @@ func (x *exchange) serveOpenAPIJSON() {
 	x.writeBody(http.StatusOK, jsonType, x.s.description.JSON)
 }
 
-// serveDocs shows the description to people. The page needs nothing from elsewhere, and no script.
+// serveDocs serves the API's documentation as a page that has no scripts and loads nothing else.
 func (x *exchange) serveDocs() {
 	x.w.Header().Set("Content-Security-Policy", "default-src 'none'; style-src 'unsafe-inline'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'")
 	x.writeBody(http.StatusOK, htmlType, x.s.description.HTML)

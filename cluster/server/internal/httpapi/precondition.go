@@ -11,7 +11,8 @@ import (
 	"github.com/lockstepdb/lockstep/kv"
 )
 
-// entityTag is one entity tag of a list. Ours are mod revisions; another server's has revision 0, which no key ever has.
+// entityTag is a parsed ETag. This server's tags are mod revisions. Any other tag gets revision 0,
+// which no key has.
 type entityTag struct {
 	weak     bool
 	revision uint64
@@ -19,7 +20,7 @@ type entityTag struct {
 
 // tagList is a parsed If-Match or If-None-Match (RFC 9110, 13.1.1 and 13.1.2).
 type tagList struct {
-	wildcard bool // *
+	wildcard bool // the header is *
 	list     []entityTag
 }
 
@@ -31,7 +32,8 @@ var (
 	errTagsMany = errors.New("more than " + strconv.Itoa(tagsMax) + " entity tags")
 )
 
-// parseTags parses the values of all header lines of one name, as one list. No value at all is no list and no error.
+// parseTags parses all header lines of one name as one list. Without any lines it returns an empty
+// list.
 func parseTags(values []string) (tagList, error) {
 	var t tagList
 	for _, v := range values {
@@ -90,7 +92,7 @@ func cutTag(v string) (one entityTag, rest string, err error) {
 	return one, rest, nil
 }
 
-// matches compares strongly: a weak tag matches nothing.
+// matches is HTTP's strong comparison, in which a weak tag matches nothing.
 func (t *tagList) matches(revision uint64) bool {
 	for _, one := range t.list {
 		if !one.weak && one.revision == revision {
@@ -100,7 +102,7 @@ func (t *tagList) matches(revision uint64) bool {
 	return t.wildcard
 }
 
-// matchesWeakly ignores whether a tag is weak.
+// matchesWeakly is HTTP's weak comparison, which ignores whether a tag is weak.
 func (t *tagList) matchesWeakly(revision uint64) bool {
 	for _, one := range t.list {
 		if one.revision == revision {
@@ -121,8 +123,9 @@ var (
 	errConditionManyTags = errors.New("If-Match on a write must have one entity tag, or *")
 )
 
-// writeCondition turns preconditions of a write into a command's. A tag that is weak or not ours never matches, which
-// the state machine then finds itself, so that the answer carries the current revision.
+// writeCondition converts the preconditions of a write to a command's condition. A weak or foreign
+// tag never matches. Such a write is still proposed, with noRevision, so that its response carries
+// the current revision.
 func writeCondition(match, noneMatch tagList) (kv.Condition, uint64, error) {
 	switch {
 	case match.isEmpty() && noneMatch.isEmpty():

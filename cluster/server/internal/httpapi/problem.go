@@ -11,10 +11,11 @@ import (
 	"github.com/lockstepdb/lockstep/kv/kvpb"
 )
 
-// problemTypePrefix is what the URI of every problem type starts with. The URIs are part of the API and never change.
+// problemTypePrefix begins the URI of every problem type. The URIs are part of the API and never
+// change.
 const problemTypePrefix = "https://github.com/lockstepdb/lockstep/blob/main/docs/api.md#"
 
-// Problems that are HTTP's own. Those of operations come from their failures.
+// These problems exist only on HTTP. The failures of operations are in package service.
 var (
 	problemRedirect = &service.Failure{Status: 307, Slug: "redirect", Title: "Another node leads", Reason: kvpb.Reason_REASON_NOT_LEADER,
 		Detail: "Send the same request to the address in Location. Nothing was done here."}
@@ -30,7 +31,7 @@ var (
 	problemInternal       = &service.Failure{Status: 500, Slug: "internal", Title: "A defect in the server", Effect: service.EffectUnknown}
 )
 
-// ProblemDocument is the body of an error response.
+// ProblemDocument is the body of an error response (RFC 9457).
 type ProblemDocument struct {
 	Type   string         `json:"type"`
 	Title  string         `json:"title"`
@@ -38,17 +39,19 @@ type ProblemDocument struct {
 	Detail string         `json:"detail,omitempty"`
 	Reason string         `json:"reason,omitempty"`
 	Effect service.Effect `json:"effect"`
-	// EarlierAttempt is set on a failed condition of a write outside of sessions: Effect is about this copy of the request alone, and HTTP clients
-	// and proxies may send a PUT or DELETE again on their own (RFC 9110, 9.2.2).
+	// EarlierAttempt is set if the condition of a write without a session failed. Effect describes
+	// only this attempt, but HTTP clients and proxies may resend a PUT or DELETE on their own (RFC
+	// 9110, 9.2.2).
 	EarlierAttempt service.Effect  `json:"earlier_attempt,omitempty"`
 	RequestID      string          `json:"request_id"`
 	Leader         *LeaderDocument `json:"leader,omitempty"`
-	// Of a key that is absent or on which a condition failed.
+	// Revision and ModRevision are set for an absent key and for a failed condition.
 	Revision    uint64  `json:"revision,omitempty"`
 	ModRevision *uint64 `json:"mod_revision,omitempty"`
 	service.Facts
 }
 
+// LeaderDocument is the leader hint in a ProblemDocument.
 type LeaderDocument struct {
 	Node uint64 `json:"node"`
 	Term uint64 `json:"term"`

@@ -14,11 +14,13 @@ import (
 	"github.com/lockstepdb/lockstep/kv/kvpb"
 )
 
-// parametersMax is far more than any query has. Each takes 30 times its shortest form in memory.
+// parametersMax bounds the parameters of a query, far above what any valid one has. A parsed
+// parameter can take 30 times the memory of its text.
 const parametersMax = 64
 
-// readQuery passes each parameter of a query to its function, whose error completes the sentence
-// "the query parameter NAME". An unknown parameter is refused, so that none is silently ignored.
+// readQuery parses a query into q by calling the function for each parameter. A function's error
+// completes the sentence "the query parameter NAME ...". An unknown parameter is refused, so that
+// none is silently ignored.
 func readQuery[Q any](query string, q *Q, parameters map[string]func(*Q, string) error) (url.Values, error) {
 	values, err := parseQuery(query)
 	if err != nil {
@@ -52,7 +54,7 @@ func requireNoQuery(query string) error {
 // keyParameters are the parameters whose values are keys.
 var keyParameters = []string{"key", "prefix", "from", "to"}
 
-// parseQuery decodes a query in which each parameter appears once.
+// parseQuery decodes a query, and refuses a parameter that appears twice.
 func parseQuery(query string) (url.Values, error) {
 	if strings.Count(query, "&") >= parametersMax {
 		return nil, fmt.Errorf("the query has more than %d parameters", parametersMax)
@@ -92,7 +94,7 @@ func isQuoted(text string) bool {
 
 var errNumber = errors.New("must be a decimal number from 1")
 
-// requirePositive takes the results of parseUint, and refuses 0.
+// requirePositive checks the results of parseUint, and refuses 0.
 func requirePositive(n uint64, ok bool) error {
 	if !ok || n == 0 {
 		return errNumber
@@ -100,16 +102,16 @@ func requirePositive(n uint64, ok bool) error {
 	return nil
 }
 
-// parseCount reads a number of keys.
+// parseCount parses a positive number of keys.
 func parseCount(text string) (int, error) {
 	n, err := strconv.Atoi(text)
 	if err != nil || n < 1 {
 		return 0, errNumber
 	}
-	return min(n, math.MaxInt/2), nil // so that two can be added
+	return min(n, math.MaxInt/2), nil // so that limit + skip cannot overflow
 }
 
-// parseChoice reports whether a value is the second of the two that there are.
+// parseChoice parses a value that must be first or second, and returns true for second.
 func parseChoice(value, first, second string) (bool, error) {
 	if value != first && value != second {
 		return false, fmt.Errorf("must be %s or %s", first, second)
@@ -117,7 +119,8 @@ func parseChoice(value, first, second string) (bool, error) {
 	return value == second, nil
 }
 
-// parseUint parses a number as this API writes it: decimal digits, no sign, no leading zero. 0 with false for anything else.
+// parseUint parses a number in this API's form: decimal digits without a sign or a leading zero. It
+// returns 0 and false for anything else.
 func parseUint(v string) (uint64, bool) {
 	if v == "" || len(v) > 1 && v[0] == '0' || v[0] < '0' || v[0] > '9' {
 		return 0, false

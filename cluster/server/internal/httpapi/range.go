@@ -13,17 +13,17 @@ import (
 	"github.com/lockstepdb/lockstep/kv/form"
 )
 
-// rangeQuery is the query of a request for a range.
+// rangeQuery is the parsed query of GET /keys.
 type rangeQuery struct {
 	r      kv.Range
-	skip   int // the first keys of r, which are left out; r.Limit includes them
+	skip   int // number of leading keys to omit; r.Limit includes them
 	stale  bool
-	base64 bool // for all keys and values, and not only for those that are no text
+	base64 bool // encode all keys and values, not only those that are not text
 }
 
-// rangeParameters are those that a query for a range may have, each once.
+// rangeParameters are the parameters of GET /keys.
 var rangeParameters = map[string]func(q *rangeQuery, value string) error{
-	"prefix": func(*rangeQuery, string) error { return nil }, // these three make the range, together
+	"prefix": func(*rangeQuery, string) error { return nil }, // boundsOf reads these three
 	"from":   func(*rangeQuery, string) error { return nil },
 	"to":     func(*rangeQuery, string) error { return nil },
 	"limit": func(q *rangeQuery, v string) (err error) {
@@ -58,7 +58,7 @@ var rangeParameters = map[string]func(q *rangeQuery, value string) error{
 	},
 }
 
-// parseRange reads the query of a request for a range.
+// parseRange parses the query of GET /keys.
 func parseRange(query string) (q rangeQuery, values url.Values, err error) {
 	if values, err = readQuery(query, &q, rangeParameters); err != nil {
 		return q, nil, err
@@ -70,7 +70,7 @@ func parseRange(query string) (q rangeQuery, values url.Values, err error) {
 	return q, values, nil
 }
 
-// serveList answers requests for /keys.
+// serveList serves GET /keys.
 func (x *exchange) serveList() {
 	q, values, err := parseRange(x.query)
 	if !x.checkValid(err) {
@@ -96,7 +96,8 @@ func (x *exchange) serveList() {
 	x.writePages(l, &q, values, page, last)
 }
 
-// writePages writes the pages of a list as one JSON document, with a line for each key, so that neither side needs to hold it.
+// writePages streams the pages of a list as one JSON document. Each key has its own line, so that
+// neither side needs to hold the entire document.
 func (x *exchange) writePages(l *service.List, q *rangeQuery, values url.Values, page kv.RangeResult, last bool) {
 	b := fmt.Appendf(nil, `{"revision":%d,"count":%d`, page.Revision, page.Count-min(page.Count, uint64(q.skip)))
 	if !q.r.CountOnly {
@@ -118,9 +119,9 @@ func (x *exchange) writePages(l *service.List, q *rangeQuery, values url.Values,
 			break
 		}
 		if !x.send(b, len(b)) || !x.isStillAuthorized(q) {
-			panic(http.ErrAbortHandler) // the client sees that the document has no end
+			panic(http.ErrAbortHandler) // the client notices that the document is truncated
 		}
-		b = nil // it is not reserved any more
+		b = nil // the buffer's reservation has ended
 		var f *service.Failure
 		if page, last, f = x.nextPage(l, 0); f != nil {
 			x.s.Metrics.CountFailure(f)
@@ -131,7 +132,9 @@ func (x *exchange) writePages(l *service.List, q *rangeQuery, values url.Values,
 		b = fmt.Appendf(b, "\n],\"more\":%v", page.More)
 	}
 	if page.More {
-		b = fmt.Appendf(b, `,"next":"%s"`, x.nextPageLink(values, q, page.Revision, &at)) // it is percent-encoded, and can be copied with its ampersands
+		// The link is percent-encoded and needs no JSON escapes. encoding/json would escape its
+		// ampersands, and people could not copy it.
+		b = fmt.Appendf(b, `,"next":"%s"`, x.nextPageLink(values, q, page.Revision, &at))
 	}
 	b = append(b, "}\n"...)
 	x.send(b, len(b))
@@ -150,15 +153,15 @@ func (x *exchange) nextPage(l *service.List, timeout time.Duration) (kv.RangeRes
 	return page, last, f
 }
 
-// shortKeyBytesMax is the length up to which a key fits into a link however it is escaped.
+// shortKeyBytesMax is the length up to which a key fits into a link even if every byte is escaped.
 const shortKeyBytesMax = 1 << 10
 
-// listPosition is how far a list has come.
+// listPosition tracks the keys that a list has passed, for its link to the next page.
 type listPosition struct {
 	keys           int
 	last           []byte
-	lastShort      []byte // the last key of at most shortKeyBytesMax; nil: none
-	keysAfterShort int    // keys after lastShort
+	lastShort      []byte // the last key of at most shortKeyBytesMax bytes, or nil
+	keysAfterShort int
 }
 
 func (p *listPosition) advance(key []byte) {
@@ -170,9 +173,9 @@ func (p *listPosition) advance(key []byte) {
 	}
 }
 
-// nextPageLink returns the path and query that continue a list after its last key. If a request has no
-// room for that key, they continue after the last short one and skip the rest, which is exact
-// because the revision is fixed.
+// nextPageLink returns the path and query that continue a list after its last key. If that key is
+// too long for a request line, the link continues after the last short key and skips the keys since
+// then. That is exact, because the link fixes the revision.
 func (x *exchange) nextPageLink(values url.Values, q *rangeQuery, revision uint64, at *listPosition) string {
 	link := func(after []byte, skip int) string {
 		next := maps.Clone(values)

@@ -18,7 +18,8 @@ var (
 	errNonce          = errors.New(headerNonce + " is 16 random bytes as 32 hexadecimal digits")
 )
 
-// parseSession reads the headers for exactly-once into a command.
+// parseSession copies the session headers, which make a write take effect exactly once, into a
+// command.
 func parseSession(h http.Header, c *kv.Command) error {
 	fields := [...]struct {
 		name string
@@ -59,7 +60,8 @@ func (x *exchange) serveOpenSession() {
 	}
 }
 
-// parseNonce reads the header, or draws a nonce when there is none: a request that is sent again then opens another session.
+// parseNonce parses the Lockstep-Nonce header. Without the header it draws a random nonce, so a
+// resent request opens another session.
 func parseNonce(values []string, nonce *[kv.NonceBytes]byte) error {
 	if len(values) == 0 {
 		rand.Read(nonce[:]) // never fails

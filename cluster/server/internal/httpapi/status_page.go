@@ -12,7 +12,7 @@ import (
 	"github.com/lockstepdb/lockstep/kv"
 )
 
-// serveAdminRoot is a page for browsers and an index for everybody else.
+// serveAdminRoot serves the status page to browsers, and AdminIndex to other clients.
 func (s *Server) serveAdminRoot(w http.ResponseWriter, r *http.Request) {
 	h := w.Header()
 	h.Set("Vary", "Accept")
@@ -22,7 +22,8 @@ func (s *Server) serveAdminRoot(w http.ResponseWriter, r *http.Request) {
 		writeBody(w, plainText, []byte(AdminIndex))
 		return
 	}
-	h.Set("Content-Security-Policy", "frame-ancestors 'none'") // what a page can't say of itself; the page says the rest
+	// The page has its other directives in a meta element, where frame-ancestors is not allowed.
+	h.Set("Content-Security-Policy", "frame-ancestors 'none'")
 	h.Set("Referrer-Policy", "no-referrer")
 	var page bytes.Buffer
 	if err := statuspage.Write(&page, s.readStatus(r.URL.Query().Has("still")), s.History); err != nil {
@@ -45,7 +46,7 @@ func (s *Server) readStatus(still bool) statuspage.Reading {
 	}
 }
 
-// SampleStatus feeds the status page until the server stops.
+// SampleStatus records the history of the status page until the server stops.
 func (s *Server) SampleStatus() {
 	looks, samples := time.NewTicker(statuspage.LookInterval), time.NewTicker(statuspage.SampleInterval)
 	defer looks.Stop()
@@ -65,7 +66,7 @@ func (s *Server) SampleStatus() {
 	}
 }
 
-// Counters is what was counted up to a moment.
+// Counters holds the cumulative counts from which the status page computes rates.
 type Counters struct {
 	At            time.Time
 	reads, writes statuspage.Distribution
@@ -73,17 +74,19 @@ type Counters struct {
 	revision      uint64
 }
 
+// ReadCounters returns the current counts.
 func (s *Server) ReadCounters() Counters {
 	m := s.Backend.Machine()
 	return Counters{At: time.Now(), reads: s.Metrics.Latencies(service.MethodGet, service.MethodHead), writes: s.Metrics.Latencies(service.MethodPut, service.MethodDelete),
 		Machine: m, revision: m.Revision()}
 }
 
-// Since is what happened between two tallies; not a number where that can't be told.
+// Since returns the rates and latencies between two readings. A rate that cannot be computed is
+// NaN.
 func (t *Counters) Since(before *Counters) statuspage.Sample {
 	seconds := t.At.Sub(before.At).Seconds()
 	out := statuspage.Sample{At: t.At, Applied: math.NaN()}
-	if t.Machine == before.Machine { // else a snapshot took its place, and jumped ahead
+	if t.Machine == before.Machine { // otherwise a snapshot was installed, and the revision jumped
 		out.Applied = float64(t.revision-before.revision) / seconds
 	}
 	summary := func(now, before statuspage.Distribution) (rate float64, latency statuspage.Latency) {

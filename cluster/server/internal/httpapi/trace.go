@@ -10,7 +10,8 @@ import (
 	"go.opentelemetry.io/otel/trace"
 )
 
-// withTracing begins the spans of requests on keys and sessions. Without a tracer it is the handler itself.
+// withTracing wraps a handler to start a span for each request that has a route. Without a tracer
+// it returns the handler unchanged.
 func (s *Server) withTracing(handle http.HandlerFunc) http.HandlerFunc {
 	if s.Tracer == nil {
 		return handle
@@ -27,7 +28,8 @@ func (s *Server) withTracing(handle http.HandlerFunc) http.HandlerFunc {
 	}
 }
 
-// annotateSpan completes the exchange's span, if it has one, by what is known in the end.
+// annotateSpan sets the name and the status of the request's span, which are unknown when it
+// starts.
 func (x *exchange) annotateSpan() {
 	if x.s.Tracer == nil {
 		return

@@ -11,8 +11,11 @@ import (
 	"github.com/lockstepdb/lockstep/kv"
 )
 
-// setTTL makes a put give its key a time to live, or answers. From kv.KeyTTLVersion on that is a
-// field of the command. The rest of this file serves upgraded clusters that have not switched yet.
+// setTTL makes a put give its key a time to live. It returns false if it has responded.
+//
+// From kv.KeyTTLVersion on, the TTL is a field of the command. The rest of this file serves
+// clusters with an older data version, where the server grants a lease and then puts the key with
+// it.
 func (x *exchange) setTTL(c *kv.Command, ttl time.Duration) (l ownLease, ok bool) {
 	switch has, f := x.s.HasKeyTTL(x.r.Context()); {
 	case f != nil:
@@ -25,27 +28,29 @@ func (x *exchange) setTTL(c *kv.Command, ttl time.Duration) (l ownLease, ok bool
 	return l, true
 }
 
-// ownLease is the lease of a PUT with a ttl that is a grant followed by a put.
+// ownLease is the lease that the server granted for one PUT with a ttl.
 type ownLease struct {
 	id       uint64
-	shared   bool   // copies of the request have the same one
-	granted  bool   // by this copy
-	revision uint64 // of the store at that grant
+	shared   bool   // retries of the request use the same lease
+	granted  bool   // this attempt created the lease
+	revision uint64 // the store's revision at the grant
 }
 
-// grantOwnLease gives the key of a PUT a lease that lasts for the ttl from now, or answers.
+// grantOwnLease grants a lease that lasts for ttl from now, and attaches c to it. It returns false
+// if it has responded.
 func (x *exchange) grantOwnLease(c *kv.Command, ttl time.Duration) (l ownLease, ok bool) {
 	c.Lease = deriveLeaseID(c, ttl)
 	l.shared = c.Lease != 0
 	grant := kv.Command{Kind: kv.GrantLease, TTLMillis: uint64(ttl.Milliseconds()), Lease: c.Lease}
 	reply, f := x.executeForKey(&grant)
 	if l.granted = reply.Result.Status != kv.LeaseExists; !l.granted {
-		// An earlier copy granted it, perhaps long ago and without writing the key.
+		// An earlier attempt granted the lease, perhaps long ago and without writing the key. Renew
+		// it.
 		reply, f = x.executeForKey(&kv.Command{Kind: kv.KeepAlive, Lease: c.Lease})
 	}
 	if f != nil {
-		// The lease may exist and will expire, or it has just expired. In both cases the key was not
-		// written, and another attempt can succeed.
+		// The lease may exist and will expire, or it has just expired. In both cases the key was
+		// not written, and another attempt can succeed.
 		if f.Effect == service.EffectUnknown || reply.Result.Status == kv.LeaseNotFound {
 			f = service.FailNoLeader.WithLeader(reply.Leader)
 		}
@@ -56,12 +61,14 @@ func (x *exchange) grantOwnLease(c *kv.Command, ttl time.Duration) (l ownLease, 
 	return l, true
 }
 
+// executeForKey executes a command on the lease of a PUT, without responding.
 func (x *exchange) executeForKey(command *kv.Command) (cluster.Reply, *service.Failure) {
 	return x.s.ExecuteCommand(x.r.Context(), x.Origin, command, 0)
 }
 
-// deriveLeaseID is the number of the lease for a PUT; 0: the store chooses one. If a client or proxy sends the PUT again, it must become the same command, or
-// session and request key would not recognize it. With another ttl it must not.
+// deriveLeaseID returns the lease id for a PUT, or 0 to let the store choose one. If a client or
+// proxy resends the PUT, it must become the same command, or deduplication by session or request
+// key would not recognize it. With a different ttl it must become a different command.
 func deriveLeaseID(c *kv.Command, ttl time.Duration) uint64 {
 	if c.Session == 0 && len(c.RequestKey) == 0 {
 		return 0
@@ -74,17 +81,21 @@ func deriveLeaseID(c *kv.Command, ttl time.Duration) uint64 {
 	return max(1, binary.BigEndian.Uint64(sum[:])&kv.LeaseIDMax)
 }
 
-// revokeIfUnused ends a lease that this request has granted, if its put shows that no copy will give it the key.
+// revokeIfUnused revokes a lease that this attempt granted, if the reply to its put shows that no
+// attempt will attach the key to it.
 func (x *exchange) revokeIfUnused(l ownLease, put *cluster.Reply) {
 	done, r := put.Outcome == cluster.Done, &put.Result
 	switch {
 	case !l.granted:
 	case done && r.Status == kv.OK:
-		// A put from before the grant: its lease has ended, and the key with it. The client must not be able to renew this one instead.
+		// A result from before the grant belongs to an earlier attempt, whose lease has expired and
+		// taken the key with it. The client must not be able to renew the new, empty lease instead.
 		if r.Revision <= l.revision {
 			x.executeForKey(&kv.Command{Kind: kv.RevokeLease, Lease: l.id})
 		}
-	case r.Replayed: // the store may be about to forget the request key, after which a copy can succeed
+	case r.Replayed:
+		// Keep the lease: the store may be about to forget the request key, and then a retry can
+		// succeed.
 	case done && r.Status == kv.ConditionFailed, !l.shared && (done || put.Outcome == cluster.Refused):
 		x.s.RevokeLeaseAsync(l.id)
 	}

@@ -48,7 +48,8 @@ func (x *exchange) parseTxn(c *service.Call) *kvpb.Transaction {
 	return nil
 }
 
-// parseWriteHeaders takes session and request key into a command, and refuses a query, which writes have none of.
+// parseWriteHeaders copies the session and the request key into a command, and refuses a query on a
+// transaction. It returns false if it has responded.
 func (x *exchange) parseWriteHeaders(command *kv.Command) bool {
 	err := parseSession(x.r.Header, command)
 	if err == nil && x.query != "" && x.Method == service.MethodTxn {
@@ -74,15 +75,15 @@ func (x *exchange) executeTxn(c *service.Call, t *kvpb.Transaction) (reply clust
 		c.Release()
 	} else {
 		x.s.IgnoreReadersSession(x.Grant, &c.Command)
-		// An operation of a few bytes of text takes far more memory while it waits.
+		// An operation may be a few bytes of text, but takes far more memory once it is parsed.
 		bytes := (c.Command.Cost().Operations - 1) * 2 * service.SubmessageBytes
 		reply, f = x.s.Execute(x.r.Context(), x.Origin, c, bytes)
 	}
 	return reply, x.check(f)
 }
 
-// deleteParameters refuse an empty bound. It may come from an unset variable, and would widen the
-// range.
+// deleteParameters are the parameters of DELETE /keys. An empty value is refused, since it may come
+// from an unset shell variable and would widen the range.
 var deleteParameters = map[string]func(_ *struct{}, value string) error{
 	"prefix": requireNonEmpty, "from": requireNonEmpty, "to": requireNonEmpty,
 }
@@ -94,7 +95,7 @@ func requireNonEmpty(_ *struct{}, value string) error {
 	return nil
 }
 
-// serveDeleteRange answers DELETE /keys: it deletes all keys of a range together.
+// serveDeleteRange serves DELETE /keys, which deletes all keys of a range atomically.
 func (x *exchange) serveDeleteRange() {
 	values, err := readQuery(x.query, nil, deleteParameters)
 	if err == nil && len(values) == 0 {

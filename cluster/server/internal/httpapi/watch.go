@@ -16,16 +16,16 @@ import (
 	"github.com/lockstepdb/lockstep/kv/form"
 )
 
-// watchQuery is the query of a request for changes.
+// watchQuery is the parsed query of GET /watch.
 type watchQuery struct {
 	r      watch.Request
 	base64 bool // as in rangeQuery
-	silent bool // progress=false: not even a line against idle timeouts
+	silent bool // progress=false: send no heartbeat, even against idle timeouts
 }
 
-// watchParameters are those that a query for changes may have, each once.
+// watchParameters are the parameters of GET /watch.
 var watchParameters = map[string]func(q *watchQuery, value string) error{
-	"key":    func(*watchQuery, string) error { return nil }, // these four make the range, together
+	"key":    func(*watchQuery, string) error { return nil }, // parseWatch reads these four
 	"prefix": func(*watchQuery, string) error { return nil },
 	"from":   func(*watchQuery, string) error { return nil },
 	"to":     func(*watchQuery, string) error { return nil },
@@ -61,7 +61,7 @@ var watchParameters = map[string]func(q *watchQuery, value string) error{
 	},
 }
 
-// parseWatch reads the query of a request for changes.
+// parseWatch parses the query of GET /watch.
 func parseWatch(query string) (q watchQuery, err error) {
 	values, err := readQuery(query, &q, watchParameters)
 	if err != nil {
@@ -78,7 +78,7 @@ func parseWatch(query string) (q watchQuery, err error) {
 	return q, nil
 }
 
-// serveWatch answers requests for /watch.
+// serveWatch serves GET /watch.
 func (x *exchange) serveWatch() {
 	if f := finalEvent(x.r.Header.Get(headerLastEvent)); f != nil {
 		x.writeProblem(f, "")
@@ -97,7 +97,7 @@ func (x *exchange) serveWatch() {
 		return
 	}
 	lines := watchEncoder{x: x, q: &q, isEventStream: x.isEventStream}
-	q.r.Progress = q.r.Progress || lines.isEventStream // it costs nobody's attention there
+	q.r.Progress = q.r.Progress || lines.isEventStream // a page does not see progress events
 	var caller *access.Caller
 	if x.s.Access != nil {
 		caller = x.s.Access.NewCaller(CredentialsOf(x.r))
@@ -152,8 +152,9 @@ func (x *exchange) setInstance() {
 	}
 }
 
-// watchEncoder write batches as lines of JSON or as server-sent events: one for each revision, so that a client never has half a transaction without
-// knowing it.
+// watchEncoder encodes batches as lines of JSON or as server-sent events. Each line or event has
+// one revision, and says if more of that revision follows. So a client never mistakes a part of a
+// transaction for all of it.
 type watchEncoder struct {
 	x             *exchange
 	q             *watchQuery
@@ -181,7 +182,8 @@ func (l *watchEncoder) send(batch *watch.Batch) bool {
 	if !claim.Reserve(l.x.r.Context(), size, 0) {
 		return false
 	}
-	held := 0 // escapes can exceed the estimate, and only the watcher that encodes is charged for that
+	// escapes can exceed the estimate, and only the watcher that encodes is charged for that
+	held := 0
 	lines := claim.EncodeShared(func() []byte {
 		lines := l.encode(batch)
 		l.b, held = nil, len(lines)
@@ -208,7 +210,8 @@ func (l *watchEncoder) encode(batch *watch.Batch) []byte {
 	return l.b
 }
 
-// appendProgress says how far the watch is. As an event it has no data, so that it moves a browser's last event id and is not shown to the page.
+// appendProgress appends a progress report. As a server-sent event it has no data, so it advances
+// the browser's last event id without being dispatched to the page.
 func (l *watchEncoder) appendProgress(revision uint64) {
 	if l.isEventStream {
 		l.b = fmt.Appendf(l.b, "id: %d\n\n", revision)
@@ -217,9 +220,10 @@ func (l *watchEncoder) appendProgress(revision uint64) {
 	l.b = fmt.Appendf(l.b, "{\"revision\":%d,\"changes\":[]}\n", revision)
 }
 
+// appendRevision appends changes of one revision. more means that further changes of it follow.
 func (l *watchEncoder) appendRevision(revision uint64, changes []*kv.Change, more bool) {
 	if l.isEventStream {
-		if !more { // else a client that resumes after it would miss the rest of the revision
+		if !more { // otherwise a resuming client would miss the rest of the revision
 			l.b = fmt.Appendf(l.b, "id: %d\n", revision)
 		}
 		l.b = append(l.b, "data: "...)
@@ -261,6 +265,7 @@ func (x *exchange) errorLine(f *service.Failure) []byte {
 	return fmt.Appendf(nil, `{"error":%s}`, text)
 }
 
+// formOf converts an item to the type from which package form writes JSON.
 func formOf(k *kv.KeyValue) *form.Key {
 	return &form.Key{Key: k.Key, Value: k.Value, CreateRevision: k.CreateRevision, ModRevision: k.ModRevision, Version: k.Version, Lease: k.Lease}
 }

@@ -36,17 +36,17 @@ func (x *exchange) serveWrite() {
 	x.writeResult(&reply.Result, inSession)
 }
 
-// earlierAttemptDetail explains document.EarlierAttempt.
+// earlierAttemptDetail explains ProblemDocument.EarlierAttempt.
 const earlierAttemptDetail = "If a client or proxy sent this request more than once, an earlier copy may have taken effect, and may be why the condition does not hold. " +
 	"Read the key to find out, or write in a session."
 
-// writeResult answers with the result of a put or delete.
+// writeResult responds with the result of a put or delete.
 func (x *exchange) writeResult(r *kv.Result, inSession bool) {
 	switch {
 	case r.Status == kv.ConditionFailed:
 		item := kv.Item{CreateRevision: r.CreateRevision, ModRevision: r.ModRevision, Version: r.Version}
 		d := ProblemDocument{}
-		if !inSession { // in a session a copy gets the first one's answer
+		if !inSession { // in a session, a retry gets the result of the first attempt
 			d = ProblemDocument{EarlierAttempt: service.EffectUnknown, Detail: earlierAttemptDetail}
 		}
 		x.writeConditionFailed(r.Revision, &item, r.ModRevision != 0, d)
@@ -113,7 +113,7 @@ func (x *exchange) readWriteBody(c *service.Call) bool {
 	return x.readBody(c)
 }
 
-// parsePutQuery reads the query of a PUT, which may give the key a lease that there is, or one of its own.
+// parsePutQuery parses the query of a PUT, which may name either an existing lease or a ttl.
 func (x *exchange) parsePutQuery(c *kv.Command) (ttl time.Duration, err error) {
 	q, err := parseLeaseQuery(x.query, x.s.parseExistingLease)
 	if err == nil && q.lease != 0 && q.ttl != 0 {

@@ -12,12 +12,14 @@ import (
 	"github.com/lockstepdb/lockstep/kv/kvpb"
 )
 
-// Authorize says whether a caller may do something with a key; nil: with none. An empty key is refused for that, later.
+// Authorize returns nil if a caller may use a method on a key. With an empty key it checks only the
+// role; validation refuses that key later if the method needs one.
 func Authorize(g *access.Grant, k Method, key []byte) *Failure {
 	switch {
 	case g == nil:
 		return FailUnauthenticated
-	case methods[k].flags&allKeys != 0 && !g.AllowsKey(methods[k].role, nil): // they are about all keys, and the grant is for those with a prefix
+	case methods[k].flags&allKeys != 0 && !g.AllowsKey(methods[k].role, nil):
+		// only a grant without a prefix allows the nil key
 		return FailPermissionDenied
 	case len(key) == 0 && g.Allows(methods[k].role), len(key) > 0 && g.AllowsKey(methods[k].role, key):
 		return nil
@@ -25,18 +27,21 @@ func Authorize(g *access.Grant, k Method, key []byte) *Failure {
 	return FailPermissionDenied
 }
 
-// AuthorizeRange says whether a caller may do something with all keys of a range.
+// AuthorizeRange returns nil if a caller may use a method on all keys of a range.
 func AuthorizeRange(g *access.Grant, k Method, key, end []byte) *Failure {
 	switch {
 	case g == nil:
 		return FailUnauthenticated
-	case len(key) == 0 && g.Allows(methods[k].role), len(key) > 0 && g.AllowsRange(methods[k].role, key, end): // an empty key is refused for that, later
+	case len(key) == 0 && g.Allows(methods[k].role), len(key) > 0 && g.AllowsRange(methods[k].role, key, end):
+		// validation refuses an empty key later
 		return nil
 	}
 	return FailPermissionDenied
 }
 
-// AuthorizeTxn says whether a caller may do everything that a transaction might: which branch takes effect tells what its compares saw.
+// AuthorizeTxn returns nil if a caller may perform every operation in both branches of a
+// transaction, and read every key that it compares: the branch that is taken reveals the result of
+// the compares.
 func AuthorizeTxn(g *access.Grant, t *kvpb.Transaction) *Failure {
 	if g == nil {
 		return FailUnauthenticated
@@ -67,21 +72,23 @@ func authorizeOperation(g *access.Grant, o *kvpb.TxnOperation) *Failure {
 	case *kvpb.TxnOperation_Transaction:
 		return AuthorizeTxn(g, o.Transaction)
 	}
-	return nil // it is refused for that, later
+	return nil // validation refuses an empty operation later
 }
 
-// IgnoreReadersSession takes session and request key from the transaction of a caller that may not
-// write. Both are in tables that all callers share, where it could use up the numbers of a writer's
-// session, or the request keys. Its transactions only read, so they may take effect twice. Refusing
-// them would break clients that send a request key with every transaction.
+// IgnoreReadersSession removes the session and the request key from the transaction of a caller
+// that may not write. All callers share the tables of both, so a reader could otherwise use up the
+// sequence numbers of a writer's session, or fill the table of request keys. A reader's
+// transactions change nothing, so they may safely run twice. Refusing them instead would break
+// clients that send a request key with every transaction.
 func (s *Service) IgnoreReadersSession(g *access.Grant, c *kv.Command) {
 	if s.Access != nil && !g.Allows(access.Write) {
 		c.Session, c.Sequence, c.Acknowledged, c.RequestKey = 0, 0, 0, nil
 	}
 }
 
-// BearerToken takes the token out of an Authorization header. One of another scheme is taken as it is: nobody has such a token, and the caller must not
-// pass for one who shows none.
+// BearerToken returns the token in an Authorization header. A header with another scheme is
+// returned unchanged. It then matches no token, and the caller is not mistaken for one that sent
+// none and relies on its certificate.
 func BearerToken(authorization string) string {
 	const scheme = "Bearer "
 	if len(authorization) > len(scheme) && strings.EqualFold(authorization[:len(scheme)], scheme) {
@@ -90,7 +97,8 @@ func BearerToken(authorization string) string {
 	return authorization
 }
 
-// CertificateName is the name in a client's certificate, which the TLS handshake has verified.
+// CertificateName returns the common name of a client certificate that the TLS handshake has
+// verified, or "".
 func CertificateName(s *tls.ConnectionState) string {
 	if s == nil || len(s.PeerCertificates) == 0 {
 		return ""
@@ -98,7 +106,7 @@ func CertificateName(s *tls.ConnectionState) string {
 	return s.PeerCertificates[0].Subject.CommonName
 }
 
-// IsUnrestricted says that everybody may do everything, as often as they like.
+// IsUnrestricted reports whether there is neither an access list nor a rate limit.
 func (s *Service) IsUnrestricted() bool { return s.Access == nil && s.RateLimiter == nil }
 
 // Admit checks an operation on a key, or on none if key is nil. It checks the client's rate first,

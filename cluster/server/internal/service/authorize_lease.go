@@ -9,23 +9,28 @@ import (
 	"github.com/lockstepdb/lockstep/kv"
 )
 
-// A lease has no owner. As in etcd, a caller may renew it, revoke it or attach a key to it if it may write all keys that the lease has. The access list is
-// no part of the replicated state, so this is checked before a command is proposed: a key that is attached at the same time is not seen.
+// This file authorizes the use of leases. A lease has no owner. As in etcd, a caller may renew it,
+// revoke it or attach a key to it if the caller may write all keys that it has. The access list is
+// not part of the replicated state, so the check happens before a command is proposed, and misses a
+// key that is attached concurrently.
 
 var failForeignLease = FailPermissionDenied.WithDetail("the lease has keys that the caller may not write")
 
-// MayUseKeys says whether a caller may do something with all keys of a lease, as far as this node has applied.
+// MayUseKeys reports whether a caller has the role need for all keys of a lease, according to the
+// local state machine.
 func (s *Service) MayUseKeys(g *access.Grant, need access.Role, lease uint64) bool {
 	first, last, _ := s.Backend.Machine().LeaseBounds(lease)
 	return s.Access == nil || allowsKeysBetween(g, need, first, last)
 }
 
-// allowsKeysBetween relies on a grant being one prefix: all keys between two that have it have it, too.
+// allowsKeysBetween checks only the first and the last key. That is enough because a grant is one
+// prefix, and every key between two keys with that prefix has it too.
 func allowsKeysBetween(g *access.Grant, need access.Role, first, last []byte) bool {
 	return first == nil || g != nil && g.AllowsKey(need, first) && g.AllowsKey(need, last)
 }
 
-// UsesLease says whether a command renews, revokes or may attach a key to a lease for which match is true.
+// UsesLease reports whether a command renews, revokes or may attach a key to a lease for which
+// match is true.
 func UsesLease(c *kv.Command, match func(lease uint64) bool) bool {
 	return c.Lease != 0 && c.Kind != kv.GrantLease && match(c.Lease) || txnUsesLease(c.Txn, match)
 }
@@ -35,8 +40,8 @@ func txnUsesLease(t *kv.Txn, match func(lease uint64) bool) bool {
 	return t != nil && (slices.ContainsFunc(t.Then, uses) || slices.ContainsFunc(t.Else, uses))
 }
 
-// keepAliveCheckMax bounds how long a keep-alive waits for this node to apply its lease. A node
-// whose disk hangs never does, and the client must try another one while the lease lasts.
+// keepAliveCheckMax bounds the read barrier of a keep-alive. On a node whose disk hangs the barrier
+// never completes, and the client must try another node before its lease expires.
 const keepAliveCheckMax = time.Second
 
 // LeaseCheck authorizes the leases of commands that arrived together, with at most one read barrier
@@ -47,8 +52,9 @@ type LeaseCheck struct {
 	failure     *Failure // of the read barrier
 }
 
-// NeedsLeaseCheck says whether a command must wait for a LeaseCheck, since this node may not have applied its lease's keys yet. A holder's usual requests don't:
-// reads are refused under overload, when keep-alives are not.
+// NeedsLeaseCheck reports whether a command needs a LeaseCheck, because the local state does not
+// prove that the caller may use its leases. The usual requests of a lease's holder need none. That
+// matters under overload, when read barriers are refused but keep-alives are not.
 func (s *Service) NeedsLeaseCheck(g *access.Grant, c *kv.Command) bool {
 	if s.Access == nil || g != nil && g.AllowsKey(access.Write, nil) {
 		return false

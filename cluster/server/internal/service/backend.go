@@ -9,88 +9,110 @@ import (
 	"github.com/lockstepdb/lockstep/kv"
 )
 
-// RequestKind says what a Request is.
+// RequestKind distinguishes writes from reads.
 type RequestKind uint8
 
+// The kinds of requests.
 const (
-	Write RequestKind = iota + 1 // Command is proposed
-	Read                         // a linearizable read: once Done with outcome cluster.Done the caller reads Backend.Machine
+	Write RequestKind = iota + 1 // proposes Command
+	// a read barrier; after it succeeds, the caller reads Backend.Machine
+	Read
 )
 
-// Request is one operation on its way through the node. The caller owns it before Submit and again once Done was called.
+// Request is one operation that the server submits to the node. The node owns it from Submit until
+// it calls Done.
 type Request struct {
 	Kind    RequestKind
 	Command kv.Command // Write only; key and value must stay unchanged until Done
-	// DeadlineNanos, when not 0, is in the host's monotonic nanoseconds (Backend.Now): a request that was not proposed by then is
-	// refused (ReasonCanceled); one that was proposed and is not answered by then is Unknown (a Write) or refused (a Read), with ReasonExpired.
+	// DeadlineNanos is a time on the clock of Backend.Now, or 0 for no deadline. A request that was
+	// not proposed by then is refused with ReasonCanceled. A request that was proposed but not
+	// answered by then gets ReasonExpired: a Write is Unknown, and a Read is refused.
 	DeadlineNanos int64
-	// NoForward: this node answers itself or refuses with ReasonNotLeader (Write only).
+	// NoForward makes a follower refuse a Write with ReasonNotLeader instead of forwarding it.
 	NoForward bool
-	// Get: the caller will only get single keys, so it need not wait for a large delete (Read only).
+	// Get marks a Read after which the caller reads only single keys. It need not wait for a large
+	// delete.
 	Get bool
 
-	// Trace is told how the request fares; nil: it is not traced.
+	// Trace records the request's progress through the node. It is nil if the request is not
+	// traced.
 	Trace *tracing.Request
 
+	// Reply is set by the node before it calls Done.
 	Reply cluster.Reply
-	// Done is called exactly once, from the node's own goroutine: it must not block and must not call Submit.
+	// Done is called exactly once, from the node's own goroutine. It must not block or call Submit.
 	Done func(*Request)
 
-	// Caller is the caller's own, so that one Done can serve many requests; the host leaves it alone.
+	// Caller is for the submitter's use, so that one Done function can serve many requests. The
+	// node ignores it.
 	Caller any
 
-	ID uint64 // the host's
+	ID uint64 // for the host's use
 }
 
-// Backup is a snapshot file. Raw is what was read last, as it lies in the file: its header at first, and then what each Next adds, the one that
-// ends with io.EOF too.
+// Backup is an open snapshot file that is read in verified chunks.
 type Backup interface {
+	// Bytes returns the size of the file.
 	Bytes() int64
+	// Raw returns the bytes that were read last, as the file stores them: at first the header, and
+	// then what each Next has read, including the Next that returns io.EOF.
 	Raw() []byte
 	Next() (chunk []byte, err error)
 	Close() error
 }
 
-// Watcher is a watch that was begun. Close ends it; the rest is for one goroutine at a time.
+// Watcher is an open watch on the node. One goroutine at a time may call Next.
 type Watcher interface {
-	// Next waits for the next batch. The watch has ended with an error: a *kv.CompactedError if changes are gone that it had not got, a
-	// *watch.StoppedError if the node stops, a *cluster.Rejection if it has lost touch with the cluster. After the last two another node continues.
-	// The error of ctx ends nothing.
+	// Next waits for the next batch. These errors end the watch:
+	//   - *kv.CompactedError: changes that the watcher has not received are compacted.
+	//   - *watch.StoppedError: the node is stopping.
+	//   - *cluster.Rejection: the node has lost contact with the cluster.
+	//
+	// After the last two, the watch can resume on another node. The error of ctx does not end the
+	// watch.
 	Next(ctx context.Context) (*watch.Batch, error)
-	// Progress asks for a batch soon, which may be empty, that says how far the watcher is. Safe for concurrent use.
+	// Progress requests a batch soon, even an empty one, that reports the watcher's revision. It is
+	// safe for concurrent use.
 	Progress()
+	// Close ends the watch.
 	Close()
 }
 
-// Backend is what the servers need of the node; the host implements it.
+// Backend is what the server needs from the node. Package host implements it.
 type Backend interface {
-	// Submit hands requests to the node with one wake-up. It never blocks: beyond the queue's bound a request's Done is
-	// called at once with ReasonOverloaded. Writes on a follower are forwarded to the leader unless NoForward says otherwise.
+	// Submit passes requests to the node and wakes it once. It never blocks: if the queue is full,
+	// a request's Done is called at once with ReasonOverloaded. A follower forwards writes to the
+	// leader unless they have NoForward.
 	Submit(requests ...*Request)
-	// Now is the host's monotonic clock in nanoseconds.
+	// Now returns the host's monotonic clock in nanoseconds.
 	Now() int64
-	// Machine is the serving state machine.
+	// Machine returns the current state machine. Installing a snapshot replaces it.
 	Machine() *kv.Machine
 	Status() cluster.Status
-	// Transfer hands leadership over, to 0 for the best voter, and returns when another node leads. Called on any node.
+	// Transfer transfers leadership to a node, or to the most suitable voter if to is 0. It works
+	// on any node, and returns when another node leads.
 	Transfer(ctx context.Context, to uint64) error
-	// ChangeMember changes the membership, on any node. *cluster.Rejection tells refused from unknown.
+	// ChangeMember changes the membership, and works on any node. A *cluster.Rejection
+	// distinguishes a refusal from an unknown outcome.
 	ChangeMember(ctx context.Context, change cluster.MemberChange) error
-	// Backup opens a snapshot of the state at index or later. *cluster.Rejection tells why not.
+	// Backup opens a snapshot of the state at index or later. A *cluster.Rejection has the reason
+	// for a refusal.
 	Backup(ctx context.Context, index uint64) (Backup, error)
-	// Watch begins a watch. Without a first revision it begins after every write that was acknowledged before the call. It returns a
-	// *kv.InvalidError for a request that is none, watch.ErrFull, watch.ErrOtherCluster,
-	// or a *cluster.Rejection if no leader answered before the end of ctx, which
-	// does not end the watch later.
+	// Watch starts a watch. Without a first revision, it starts after every write that was
+	// acknowledged before the call. The errors are a *kv.InvalidError, watch.ErrFull,
+	// watch.ErrOtherCluster, or a *cluster.Rejection if no leader answered before ctx ended. ctx
+	// bounds only the start, not the watch.
 	Watch(ctx context.Context, r watch.Request) (Watcher, error)
-	// Stopping is closed when the node begins a graceful stop.
+	// Stopping returns a channel that is closed when the node begins a graceful stop.
 	Stopping() <-chan struct{}
 }
 
-// PeerDirectory is what a node has learned of others from their handshakes, and no membership records.
+// PeerDirectory has what a node has learned about other nodes from their handshakes, and the
+// replicated membership does not record.
 type PeerDirectory interface {
-	// EtcdAddress is where a node serves etcd's API, as host:port; empty: it does not, or has not said.
+	// EtcdAddress returns the host:port on which a node serves etcd's API, or "" if it does not or
+	// that is unknown.
 	EtcdAddress(node uint64) string
-	// Applicant is the node with a peer address that waits to be added.
+	// Applicant returns the node with that peer address, if it is waiting to join.
 	Applicant(peerAddress string) (cluster.Member, bool)
 }

@@ -11,18 +11,18 @@ import (
 	"github.com/lockstepdb/lockstep/cluster/server/internal/admission"
 )
 
-// Call is one Request that one goroutine waits for. Calls are pooled: a call that is waited for goes back when its
-// answer was taken; one that was abandoned goes back when its Done ran, never earlier, since until then the node may
-// read it and what it points to.
+// Call is a Request for which one goroutine waits. Calls are pooled. Normally the waiter releases a
+// call once it has the reply. If the waiter gives up first, the call is abandoned and its Done
+// releases it. It must not be reused earlier, since the node may still read it and its buffers.
 type Call struct {
 	Request
 	state atomic.Uint32
-	ready chan struct{} // one element: Done ran
-	timer *time.Timer   // stopped while the call is not waited for
+	ready chan struct{} // capacity 1; signals that Done has run
+	timer *time.Timer   // runs only during submit
 
 	Service       *Service
-	reservedBytes int64  // reserved of Options.InflightBytesMax until the call is released
-	KeyBuffer     []byte // buffers of HTTP requests, kept with the call
+	reservedBytes int64  // of Options.InflightBytesMax, until Release
+	KeyBuffer     []byte // this and Body are buffers for HTTP, reused with the call
 	Body          []byte
 
 	// Upload is the reservation of a large HTTP body, or nil. It lasts until Release, so that the
@@ -30,18 +30,19 @@ type Call struct {
 	Upload *admission.Claim
 }
 
-// States of a call.
+// The states of a call. It leaves callWaiting once, by compare-and-swap, which decides who releases
+// it.
 const (
 	callWaiting uint32 = iota
 	callAnswered
 	callAbandoned
 )
 
-// pooledBufferBytesMax bounds the buffer that a pooled call keeps; a larger one is dropped.
+// pooledBufferBytesMax bounds the buffer that a pooled call keeps. A larger one is dropped.
 const pooledBufferBytesMax = 64 << 10
 
-// ReplyGrace is how much longer than the request's deadline the server waits for the node to tell its outcome, since
-// the node counts in ticks. It only matters when the node hangs.
+// ReplyGrace is how long the server waits for a reply after the request's deadline, since the node
+// checks deadlines only at ticks. It elapses only if the node hangs.
 const ReplyGrace = time.Second
 
 var callPool = sync.Pool{New: func() any {
@@ -60,7 +61,8 @@ func (s *Service) NewCall() *Call {
 	return c
 }
 
-// callDone runs on the node's goroutine. Nothing may touch the call after the send: its waiter may have released it.
+// callDone is the Done function of every call, and runs on the node's goroutine. It must not touch
+// the call after the send, since the waiter may have released it.
 func callDone(r *Request) {
 	c := r.Caller.(*Call)
 	if c.state.CompareAndSwap(callWaiting, callAnswered) {
@@ -70,7 +72,8 @@ func callDone(r *Request) {
 	c.Release()
 }
 
-// Release gives the call back. Only its owner may: who took the answer, who never submitted it, or an abandoned call's Done.
+// Release frees the call's reservations and returns it to the pool. Outside this file it may be
+// called only on a call that was not passed to Execute.
 func (c *Call) Release() {
 	if c.reservedBytes != 0 {
 		c.Service.Admission.Bytes().Release(c.reservedBytes)

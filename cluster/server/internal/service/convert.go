@@ -7,13 +7,13 @@ import (
 	"github.com/lockstepdb/lockstep/kv/kvpb"
 )
 
-// RangeOf turns a request into the store's form. A page has at most as many keys as the server takes.
+// RangeOf converts a request to the store's form. It leaves BytesMax to the caller.
 func RangeOf(q *kvpb.RangeRequest) kv.Range {
 	return kv.Range{Key: q.Key, End: q.RangeEnd, Revision: q.Revision, Limit: int(min(q.Limit, math.MaxInt)), Reverse: q.Reverse,
 		KeysOnly: q.KeysOnly, CountOnly: q.CountOnly}
 }
 
-// KeyValues refer to the same bytes. Together they take two allocations.
+// KeyValues converts items with two allocations in total. Keys and values are shared, not copied.
 func KeyValues(items []kv.KeyValue) []*kvpb.KeyValue {
 	if len(items) == 0 {
 		return nil
@@ -26,12 +26,14 @@ func KeyValues(items []kv.KeyValue) []*kvpb.KeyValue {
 	return out
 }
 
+// FillKeyValue converts one item. Key and value are shared, not copied.
 func FillKeyValue(to *kvpb.KeyValue, from *kv.KeyValue) {
 	to.Key, to.Value, to.CreateRevision, to.ModRevision, to.Version = from.Key, from.Value, from.CreateRevision, from.ModRevision, from.Version
 	to.Lease = from.Lease
 }
 
-// TxnOf turns a transaction into the store's form, which refers to the same bytes. What has none becomes what the store refuses.
+// TxnOf converts a transaction to the store's form, sharing its keys and values. An empty operation
+// or an unknown enum value becomes something that the store's validation refuses.
 func TxnOf(t *kvpb.Transaction) *kv.Txn {
 	out := &kv.Txn{Then: opsOf(t.GetSuccess()), Else: opsOf(t.GetFailure())}
 	for _, c := range t.GetCompares() {
@@ -41,7 +43,8 @@ func TxnOf(t *kvpb.Transaction) *kv.Txn {
 	return out
 }
 
-// clampEnum keeps a number that is too large for the store's type from becoming another one.
+// clampEnum narrows a protobuf enum value. One that does not fit becomes an invalid value, instead
+// of wrapping around to a valid one.
 func clampEnum(n int32) uint8 {
 	if n < 0 || n > math.MaxUint8 {
 		return math.MaxUint8
@@ -93,5 +96,5 @@ func resultOf(o *kv.OpResponse) *kvpb.TxnResult {
 	case o.Txn != nil:
 		return &kvpb.TxnResult{Result: &kvpb.TxnResult_Transaction{Transaction: responseOf(o.Txn)}}
 	}
-	return &kvpb.TxnResult{} // what it read is unavailable
+	return &kvpb.TxnResult{} // the operation's result is unavailable
 }

@@ -14,30 +14,33 @@ import (
 	"google.golang.org/grpc/codes"
 )
 
-// Effect says whether an operation that failed may have changed the store.
+// Effect says whether a failed operation may have changed the store.
 type Effect string
 
+// The effects, as HTTP's problem documents write them.
 const (
 	EffectNone    Effect = "none"
 	EffectUnknown Effect = "unknown"
 )
 
-// Failure is why an operation was not done, as both APIs report it. Failures are the constants below; none is changed.
+// Failure is the reason why an operation was not done, with its forms on HTTP and gRPC. A Failure
+// is immutable, so the predefined ones can be shared; the With methods return copies.
 type Failure struct {
 	Reason     kvpb.Reason
 	Code       codes.Code
-	Status     int           // of HTTP
-	Slug       string        // the problem type's last part; stable
-	Title      string        // the problem's title, and the gRPC status message
-	Effect     Effect        //
-	RetryAfter time.Duration // when trying again is useful; 0: it is not
-	// Of one request alone:
-	Detail string // for people
+	Status     int    // the HTTP status
+	Slug       string // the last part of the HTTP problem type; stable
+	Title      string // the problem's title, and the gRPC status message
+	Effect     Effect
+	RetryAfter time.Duration // 0 if a retry is of no use
+	// The remaining fields describe one request.
+	Detail string // an explanation for people
 	Facts  Facts
 	Leader uint64 // as the node's reply named it; 0 if it named none
 }
 
-// Facts are numbers that a client needs to do better next time. Their names are the same in both APIs.
+// Facts are the numbers that a client needs to correct its request. Their names are the same in
+// both APIs.
 type Facts struct {
 	OldestRevision   *uint64 `json:"oldest_revision,omitempty"`
 	NewestRevision   *uint64 `json:"newest_revision,omitempty"`
@@ -49,7 +52,7 @@ type Facts struct {
 	MembersBehind []uint64 `json:"members_behind,omitempty"`
 }
 
-// Metadata is the form of facts in an ErrorInfo.
+// Metadata returns the facts as the metadata of a gRPC ErrorInfo.
 func (f *Facts) Metadata() map[string]string {
 	all := map[string]string{}
 	for name, value := range map[string]*uint64{"oldest_revision": f.OldestRevision, "newest_revision": f.NewestRevision, "response_bytes_max": f.ResponseBytesMax,
@@ -64,7 +67,7 @@ func (f *Facts) Metadata() map[string]string {
 	return all
 }
 
-// JoinNumbers writes numbers with commas.
+// JoinNumbers returns the numbers separated by commas.
 func JoinNumbers(numbers []uint64) string {
 	return strings.Trim(strings.ReplaceAll(fmt.Sprint(numbers), " ", ","), "[]")
 }
@@ -96,7 +99,7 @@ func Invalid(detail string) *Failure {
 	return FailInvalid.WithDetail(detail)
 }
 
-// Failures holds one for each reason of the API.
+// Failures has the failure for each outcome.Reason of the API. The element for ReasonNone is nil.
 var Failures = func() (all [ReasonCount]*Failure) {
 	for i := 1; i < ReasonCount; i++ {
 		r := outcome.Reason(i)
@@ -109,7 +112,7 @@ var Failures = func() (all [ReasonCount]*Failure) {
 	return all
 }()
 
-// Those that the server itself reports.
+// The failures that the server raises itself.
 var (
 	FailNotLeader        = Failures[outcome.ReasonNotLeader]
 	FailNoLeader         = Failures[outcome.ReasonNoLeader]
@@ -126,16 +129,19 @@ var (
 	// failNoState is returned for a read while the state machine is incomplete.
 	failNoState = FailNoLeader.WithDetail("This node has no state at the moment: it is starting, " +
 		"or installing a snapshot. Another node can answer.")
-	// FailRateLimited is an overload of the client's own making. Rates are whole numbers a second, so that another operation is free after one.
+	// FailRateLimited refuses a client above Options.RateMax. The rate is at least one a second, so
+	// a retry after a second finds a token.
 	FailRateLimited = &Failure{Reason: kvpb.Reason_REASON_OVERLOADED, Code: codes.ResourceExhausted, Status: 429, Slug: "rate-limited",
 		Title: "This client sends more operations than it may", Effect: EffectNone, RetryAfter: time.Second}
 )
 
+// failComparedKeys explains why the store found a transaction invalid that passed the server's
+// validation.
 var failComparedKeys = Invalid(fmt.Sprintf("its compares cover more than %d keys (no setting "+
 	"raises this limit), or another limit was lowered meanwhile", kv.TxnCompareKeysMax))
 
-// FailureDetail returns the detail of a failure. Where it has none and is a limit's, that is the limit's
-// value and setting.
+// FailureDetail returns f.Detail. If that is empty and f is caused by a limit, it returns the
+// limit's value and the setting that changes it.
 func (s *Service) FailureDetail(f *Failure) string {
 	if f.Detail != "" {
 		return f.Detail
@@ -169,13 +175,14 @@ func BudgetFull(b *admission.Budget) *Failure {
 		"in progress, or this one was too slow while others waited", b.Holders, b.Limit))
 }
 
-// RefusalFor returns the failure of a refusal. Reasons that only come with unknown outcomes of writes mean for a read that
-// this node cannot find out now.
+// RefusalFor returns the failure for a refusal by the node. A reason that the API does not have
+// becomes "no leader", so that the client tries another node.
 func RefusalFor(r cluster.Reason) *Failure {
 	return Failures[r.ForClient()]
 }
 
-// FailureOf is nil when the operation was done, failed conditions included.
+// FailureOf returns the failure in the reply to a write. It is nil if the write was applied, even
+// if its condition did not hold.
 func FailureOf(r *cluster.Reply) *Failure {
 	if r.Outcome == cluster.Refused {
 		f := RefusalFor(r.Reason)
@@ -185,13 +192,13 @@ func FailureOf(r *cluster.Reply) *Failure {
 		return f
 	}
 	if r.Outcome == cluster.Done && r.Result.Status == kv.Invalid {
-		return failComparedKeys // all else was checked before it was proposed
+		return failComparedKeys // everything else was validated before the proposal
 	}
 	return Failures[r.Why()]
 }
 
-// LeaderHint names the leader that the reply names, or the one that this node knows; nil without one. A leader that stops
-// does not name itself.
+// LeaderHint describes the given leader, or the one that this node knows if leader is 0. It returns
+// nil if there is none, or if it is this node and it is stopping.
 func (s *Service) LeaderHint(leader uint64) *kvpb.LeaderHint {
 	status := s.Backend.Status()
 	if leader == 0 {
@@ -209,7 +216,7 @@ func (s *Service) LeaderHint(leader uint64) *kvpb.LeaderHint {
 	return h
 }
 
-// NeedsLeaderHint says whether it helps the caller to know the leader.
+// NeedsLeaderHint reports whether the client may do better by asking the leader.
 func (f *Failure) NeedsLeaderHint() bool { return f.Status >= 500 || f.Slug == FailOverloaded.Slug }
 
 // ReadFailure returns nil if the reply to a read allows it. A read changes nothing, so its outcome
@@ -221,10 +228,10 @@ func ReadFailure(r *cluster.Reply) *Failure {
 	return RefusalFor(r.Reason)
 }
 
-// ReasonCount is one above the highest number of kvpb.Reason.
+// ReasonCount is one more than the highest kvpb.Reason.
 const ReasonCount = int(outcome.ReasonsEnd)
 
-// ReasonName is a reason as it is written in an ErrorInfo and in problems.
+// ReasonName returns a reason as a gRPC ErrorInfo and an HTTP problem document write it.
 func ReasonName(r kvpb.Reason) string { return strings.TrimPrefix(r.String(), "REASON_") }
 
 // RecordFailure counts a failure, and logs it unless it is the caller's fault. It returns the

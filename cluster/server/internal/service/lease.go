@@ -9,20 +9,21 @@ import (
 	"github.com/lockstepdb/lockstep/kv/kvpb"
 )
 
-// Bounds of what is returned about leases.
+// Page sizes of responses about leases.
 const (
-	LeaseKeysMax = 1000 // keys of one
+	LeaseKeysMax = 1000 // keys of one lease
 	leasesMax    = 1000 // leases in a list
 )
 
-// LeaseState is what is returned about a lease.
+// LeaseState is a lease with a page of its keys, and the revision at which it was read.
 type LeaseState struct {
 	kv.Lease
 	Revision uint64
 	PageKeys [][]byte
 }
 
-// ReadLease reads a lease and some of its keys, of what is applied here.
+// ReadLease reads a lease and up to limit of its keys from the local state machine. If the caller
+// may not read all its keys, a request for keys is refused, and otherwise their count is hidden.
 func (s *Service) ReadLease(g *access.Grant, lease uint64, after []byte, limit int) (*LeaseState, *Failure) {
 	m := s.Backend.Machine()
 	one, found := m.Lease(lease)
@@ -30,7 +31,8 @@ func (s *Service) ReadLease(g *access.Grant, lease uint64, after []byte, limit i
 	if limit > 0 {
 		state.PageKeys = m.LeaseKeys(lease, after, min(limit, LeaseKeysMax))
 	}
-	// The keys that are returned are checked themselves: the lease may have others by now.
+	// The returned keys are checked too, since the lease's keys may have changed between the two
+	// reads.
 	hidden := func(key []byte) bool { return s.Access != nil && !g.AllowsKey(access.Read, key) }
 	if !s.MayUseKeys(g, access.Read, lease) || slices.ContainsFunc(state.PageKeys, hidden) {
 		if limit > 0 {
@@ -47,7 +49,7 @@ func (s *Service) ReadLease(g *access.Grant, lease uint64, after []byte, limit i
 	return state, nil
 }
 
-// ListLeases reads a page of what is applied here.
+// ListLeases reads a page of lease ids from the local state machine.
 func (s *Service) ListLeases(after, limit uint64) (*kvpb.ListLeasesResponse, *Failure) {
 	m := s.Backend.Machine()
 	if limit == 0 || limit > leasesMax {
@@ -63,9 +65,9 @@ func (s *Service) ListLeases(after, limit uint64) (*kvpb.ListLeasesResponse, *Fa
 	return r, nil
 }
 
-// HasKeyTTL reports whether the cluster has switched to the version in which a put with a time to
-// live is one command. Before it denies that, it catches up with the leader: a node that lags
-// would otherwise treat a retry differently from the node that took the first attempt.
+// HasKeyTTL reports whether the cluster has the data version in which a put with a time to live is
+// one command. Before it returns false, it passes a read barrier. Otherwise a lagging node would
+// treat a retry differently from the node that took the first attempt.
 func (s *Service) HasKeyTTL(ctx context.Context) (bool, *Failure) {
 	if s.Backend.Machine().Version() >= kv.KeyTTLVersion {
 		return true, nil
@@ -74,7 +76,8 @@ func (s *Service) HasKeyTTL(ctx context.Context) (bool, *Failure) {
 	return s.Backend.Machine().Version() >= kv.KeyTTLVersion, f
 }
 
-// RevokeLeaseAsync revokes a lease for which there is no use. It ends by itself if that fails, so that there is no need to wait.
+// RevokeLeaseAsync revokes an unused lease without waiting for the outcome. If that fails, the
+// lease expires by itself.
 func (s *Service) RevokeLeaseAsync(lease uint64) {
 	c := s.NewCall()
 	c.Kind, c.Command = Write, kv.Command{Kind: kv.RevokeLease, Lease: lease}

@@ -10,31 +10,33 @@ import (
 	"github.com/lockstepdb/lockstep/kv/kvpb"
 )
 
-// currentLimits are those in the state, or those that it would begin with.
+// currentLimits returns the replicated limits. For limits that the state does not have yet, it
+// returns the values that it will start with.
 func (s *Service) currentLimits() kv.Limits {
-	founding := s.Backend.Status().Founding // first: it ends after the state has its limits
+	// Read Founding first: it becomes false only after the state has its limits.
+	founding := s.Backend.Status().Founding
 	l := s.Backend.Machine().Limits()
 	if l == (kv.Limits{}) {
 		if l = s.Limits; !founding {
 			l.HistorySpareBytes = 0
 		}
 	}
-	if l.LeaseMillisMin == 0 { // there can be no leases yet
+	if l.LeaseMillisMin == 0 { // the data version has no leases yet
 		l.Leases, l.LeaseMillisMin, l.ValueBytes = s.Limits.Leases, s.Limits.LeaseMillisMin, s.Limits.ValueBytes
 	}
-	l.MemoryBytes = 0 // the leader's to set
+	l.MemoryBytes = 0 // only the leader sets this
 	return l
 }
 
 // IsHistoryComplete reports whether every revision is still readable.
 func IsHistoryComplete(m *kv.Machine) bool { return m.Version() > 1 && m.Compacted() == 0 }
 
-// SwitchToVersion4 is the command by which an operator gives an upgraded cluster the defaults of a
-// new one, and with them version 4 of the data.
+// SwitchToVersion4 is the command with which an operator gives an upgraded cluster the default
+// limits of a new one. It also switches the data to version 4.
 const SwitchToVersion4 = "`lockstep kv limits --history-time 15m --history-spare-bytes 2GiB`"
 
-// HistoryAdvice says how a cluster whose history has two fixed limits gets the default of new
-// clusters; empty for other clusters.
+// HistoryAdvice tells the operator of a cluster whose history has fixed limits on size and age how
+// to get the default of new clusters. It returns "" for other clusters.
 func (s *Service) HistoryAdvice() string {
 	l := s.currentLimits()
 	if l.HistorySpareBytes > 0 || l.HistoryBytes == 0 || l.HistoryMillis == 0 || s.UnreadyReason() != "" {
@@ -48,7 +50,7 @@ func (s *Service) HistoryAdvice() string {
 	return advice
 }
 
-// limitFields pairs the limits of the API with those of the store.
+// limitFields maps each optional field of the API's limits to the store's field.
 func limitFields(l *kvpb.Limits, state *kv.Limits) map[**uint64]*uint64 {
 	return map[**uint64]*uint64{
 		&l.HistoryBytes: &state.HistoryBytes, &l.HistoryMillis: &state.HistoryMillis, &l.TxnOperations: &state.TxnOperations,
@@ -81,8 +83,9 @@ func (s *Service) ChangeLimits(ctx context.Context, o Origin, change *kvpb.Limit
 	if !changed {
 		return limitsResponse(s.Backend.Machine().Revision(), limits), nil
 	}
-	// Programs that know only these two limits get a history that ends where they say. But asking
-	// for a longer time must not make the history smaller.
+	// A client that predates HistorySpareBytes expects the history to end at the size or age that
+	// it sets, so the spare bytes are turned off. But a request for a longer age must not make the
+	// history smaller.
 	if change.HistorySpareBytes == nil && (change.HistoryBytes != nil || limits.HistoryMillis < before.HistoryMillis) {
 		limits.HistorySpareBytes = 0
 	}
@@ -93,7 +96,8 @@ func (s *Service) ChangeLimits(ctx context.Context, o Origin, change *kvpb.Limit
 		return nil, Invalid(err.Error())
 	}
 	proposed := limits
-	// With these fields the command would need the version of the data that has leases.
+	// Omit the limits on leases unless they change. With them the command would need the data
+	// version that has leases.
 	if change.Leases == nil && change.LeaseMillisMin == nil {
 		proposed.Leases, proposed.LeaseMillisMin, proposed.ValueBytes = 0, 0, 0
 	}

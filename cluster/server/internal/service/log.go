@@ -16,28 +16,30 @@ import (
 // HeaderRequestID is the HTTP header, and the gRPC metadata key, of a request's id in the log.
 const HeaderRequestID = "X-Request-Id"
 
-// warningsPerSecond bounds the lines about failed requests, so that an outage does not fill a disk with them.
+// warningsPerSecond bounds the log lines about failed requests, so that an outage does not fill a
+// disk with them.
 const warningsPerSecond = 10
 
-// requestIDBytesMax bounds an X-Request-Id that is taken over from a client.
+// requestIDBytesMax bounds a request id that is accepted from a client.
 const requestIDBytesMax = 128
 
-// RequestLog writes the lines about requests: each at debug, failures at warn and limited.
+// RequestLog logs requests: all of them at level debug, and failures as rate-limited warnings.
 type RequestLog struct {
 	Logger *slog.Logger
-	prefix string // of request ids that are made here
+	prefix string // of generated request ids
 	number atomic.Uint64
 
 	warnings loglimit.Limiter
 }
 
-// newRequestLog makes ids from the time of the start, so that those of two runs differ.
+// newRequestLog returns a log whose request ids include the start time, so that they differ between
+// restarts.
 func newRequestLog(logger *slog.Logger, node uint64, start time.Time) *RequestLog {
 	return &RequestLog{Logger: logger, prefix: fmt.Sprintf("n%d-%x-", node, start.UnixMilli()),
 		warnings: loglimit.Limiter{Every: time.Second, Lines: warningsPerSecond}}
 }
 
-// RequestID is the caller's request id if it is a harmless one, otherwise a new one.
+// RequestID returns the client's request id if it is safe to log, and otherwise generates one.
 func (l *RequestLog) RequestID(given string) string {
 	if validRequestID(given) {
 		return given
@@ -57,6 +59,7 @@ func validRequestID(id string) bool {
 	return true
 }
 
+// IsDebugEnabled reports whether every request is logged.
 func (l *RequestLog) IsDebugEnabled() bool {
 	return l.Logger.Enabled(context.Background(), slog.LevelDebug)
 }
@@ -105,13 +108,13 @@ func (l *RequestLog) Denied(o Origin, f *Failure) *Failure {
 	return f
 }
 
-// Panic reports a defect. It is never limited.
+// Panic logs a panic in a handler. It is not rate-limited.
 func (l *RequestLog) Panic(id string, t Transport, k Method, value any, stack []byte) {
 	l.Logger.Error("panic in a request handler", "request", id, "transport", t.String(), "method", k.String(),
 		"panic", fmt.Sprint(value), "stack", string(stack))
 }
 
-// IsUnreserved is RFC 3986's set of characters that never need escaping.
+// IsUnreserved reports whether c never needs escaping in a URI (RFC 3986, section 2.3).
 func IsUnreserved(c byte) bool {
 	return 'a' <= c && c <= 'z' || 'A' <= c && c <= 'Z' || '0' <= c && c <= '9' || strings.IndexByte("-_.~", c) >= 0
 }

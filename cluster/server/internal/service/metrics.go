@@ -12,17 +12,18 @@ import (
 	"google.golang.org/grpc/codes"
 )
 
-// HTTPCodes are the statuses that get a series of their own; others are told as "other".
+// HTTPCodes are the values of the code label for HTTP. Any other status counts as "other".
 var HTTPCodes = [...]string{"200", "201", "204", "304", "307", "400", "401", "403", "404", "405", "409", "410", "411", "412", "413", "414",
 	"415", "429", "431", "500", "503", "504", "507", "other"}
 
-// CodeCount is above every gRPC code and every index of HTTPCodes.
+// CodeCount is greater than every gRPC code and every index of HTTPCodes.
 const CodeCount = 32
 
-// GRPCCodeOther folds codes that gRPC does not define.
+// GRPCCodeOther is the label for codes that gRPC does not define.
 const GRPCCodeOther = uint32(codes.Unknown)
 
-// Metrics of the servers. Series of the hot path are looked up by index and made at their first use.
+// Metrics are the server's Prometheus metrics. On the hot path a series is found by array index
+// instead of by labels, and created at its first use.
 type Metrics struct {
 	Requests             *prometheus.CounterVec
 	durations            *prometheus.HistogramVec
@@ -32,7 +33,7 @@ type Metrics struct {
 	Failures             [ReasonCount]prometheus.Counter
 	PipelineStreams      prometheus.Gauge
 	PipelineMessageSizes prometheus.Histogram
-	// By listener: connections that are open, and those that were closed at once for want of room.
+	// Connections and ConnectionsRefused are labeled by listener.
 	Connections        *prometheus.GaugeVec
 	ConnectionsRefused *prometheus.CounterVec
 	ConnectionsCut     prometheus.Counter
@@ -43,9 +44,10 @@ type Metrics struct {
 	histograms [transportCount][methodCount]atomic.Pointer[prometheus.Observer]
 }
 
-// durationBuckets reach from a read in memory to the default request timeout.
+// durationBuckets cover the range from an in-memory read to the default request timeout.
 var durationBuckets = []float64{.0001, .00025, .0005, .001, .0025, .005, .01, .025, .05, .1, .25, .5, 1, 2.5, 5, 10}
 
+// NewMetrics creates the metrics, and registers them unless r is nil.
 func NewMetrics(r prometheus.Registerer) (*Metrics, error) {
 	m := &Metrics{
 		Requests: prometheus.NewCounterVec(prometheus.CounterOpts{Name: "lockstep_requests_total",
@@ -91,7 +93,7 @@ func NewMetrics(r prometheus.Registerer) (*Metrics, error) {
 	return m, nil
 }
 
-// HTTPCodeIndex finds a status in HTTPCodes.
+// HTTPCodeIndex returns the index of a status in HTTPCodes.
 func HTTPCodeIndex(status int) int {
 	for i, name := range HTTPCodes[:len(HTTPCodes)-1] {
 		if int(name[0]-'0')*100+int(name[1]-'0')*10+int(name[2]-'0') == status {
@@ -101,7 +103,8 @@ func HTTPCodeIndex(status int) int {
 	return len(HTTPCodes) - 1
 }
 
-// CodeName is a label's value: a status, or a code as gRPC's specification spells it.
+// CodeName returns the value of the code label: an HTTP status, or a code as gRPC's specification
+// spells it.
 func CodeName(t Transport, c int) string {
 	if t == OverHTTP {
 		return HTTPCodes[c]
@@ -109,7 +112,7 @@ func CodeName(t Transport, c int) string {
 	return code.Code(c).String()
 }
 
-// CountRequests adds answers. code is an index of HTTPCodes or a gRPC code.
+// CountRequests counts n answered operations. code is an index of HTTPCodes or a gRPC code.
 func (m *Metrics) CountRequests(t Transport, k Method, code int, n int) {
 	p := &m.counters[t][k][code]
 	c := p.Load()
@@ -121,6 +124,7 @@ func (m *Metrics) CountRequests(t Transport, k Method, code int, n int) {
 	(*c).Add(float64(n))
 }
 
+// ObserveDuration records the latency of an operation.
 func (m *Metrics) ObserveDuration(t Transport, k Method, d time.Duration) {
 	p := &m.histograms[t][k]
 	o := p.Load()
@@ -132,11 +136,12 @@ func (m *Metrics) ObserveDuration(t Transport, k Method, d time.Duration) {
 	(*o).Observe(d.Seconds())
 }
 
+// CountFailure counts a failure by its reason.
 func (m *Metrics) CountFailure(f *Failure) {
 	m.Failures[f.Reason].Inc()
 }
 
-// Latencies is how long operations took, whichever way they came.
+// Latencies returns the combined latency histogram of some methods over all transports.
 func (m *Metrics) Latencies(of ...Method) statuspage.Distribution {
 	d := statuspage.Distribution{}
 	for t := range m.histograms {
@@ -144,7 +149,7 @@ func (m *Metrics) Latencies(of ...Method) statuspage.Distribution {
 			if o := m.histograms[t][k].Load(); o != nil {
 				var out dto.Metric
 				if err := (*o).(prometheus.Metric).Write(&out); err != nil {
-					panic(err) // a histogram always can
+					panic(err) // a histogram's Write never fails
 				}
 				d.Include(out.GetHistogram())
 			}

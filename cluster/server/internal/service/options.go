@@ -15,98 +15,120 @@ import (
 	"github.com/prometheus/client_golang/prometheus"
 )
 
-// What a follower does with a write: the values of Options.Writes.
+// The values of Options.Writes, which decides what a follower does with a write.
 const (
-	WritesForward  = "forward"  // it forwards them to the leader; the default
+	WritesForward  = "forward"  // it forwards the write to the leader; the default
 	WritesAuto     = "auto"     // gRPC forwards, HTTP redirects with 307
 	WritesRedirect = "redirect" // HTTP redirects, gRPC refuses with a leader hint
 )
 
-// Options of a Server. Zero values become the defaults, except Backend, which is required.
+// Options configure a server. Backend is required; other zero values become the defaults.
 type Options struct {
 	Backend Backend
-	// Logger gets a line for each request at debug, and errors with the request id at warn. Default: discards.
+	// Logger gets a line for each request at level debug, and failures with their request id at
+	// level warn. Default: discard.
 	Logger *slog.Logger
-	// LogLevel is what PUT /log-level of the admin address sets. nil: that path is not served.
+	// LogLevel is the level that PUT /log-level on the admin address sets. If nil, that path is not
+	// served.
 	LogLevel *slog.LevelVar
-	// Registerer takes this package's metrics, nil: none are exported. Gatherer is what /metrics of the admin address
-	// shows; nil: the Registerer if it is one too, otherwise /metrics is not served.
+	// Registerer registers the server's metrics; if nil, none are exported. Gatherer is the source
+	// of /metrics on the admin address. It defaults to Registerer if that is a Gatherer too.
+	// Without one, /metrics is not served.
 	Registerer prometheus.Registerer
 	Gatherer   prometheus.Gatherer
 
-	// TLS secures the addresses for HTTP and gRPC; nil: plain text. The admin address is always plain text.
+	// TLS secures the addresses for HTTP, gRPC and etcd's API; nil means plain text. The admin
+	// address is always plain text.
 	TLS *tls.Config
 
-	// Access is who may do what; nil: everybody may do everything.
+	// Access is the access list. If nil, every client may do everything.
 	Access *access.List
 
-	// Tracer tells what became of requests; nil: it is off.
+	// Tracer records OpenTelemetry traces of requests. If nil, tracing is off.
 	Tracer *tracing.Tracer
 
-	Cluster string // the cluster's name, as Status tells it
-	Version string // of the binary, as Status tells it
+	Cluster string // the cluster's name, as Status reports it
+	Version string // the binary's version, as Status reports it
 
-	// AdminAddresses are those of nodes, as host:port, to which the status page links. Default none.
+	// AdminAddresses has the admin addresses of nodes, as host:port, for links on the status page.
+	// Default none.
 	AdminAddresses map[uint64]string
-	// EtcdAddresses are those of nodes, as host:port, that etcd's clients are told. Default none.
+	// EtcdAddresses has the addresses on which nodes serve etcd's API, as host:port, for etcd's
+	// member list. Default none.
 	EtcdAddresses map[uint64]string
-	// Acquaintances knows those of the other nodes. Default none.
+	// Acquaintances supplies the etcd addresses that EtcdAddresses lacks, and the nodes that wait
+	// to join. Default none.
 	Acquaintances PeerDirectory
-	// AdminNames are host names under which the admin address answers while it is on loopback, besides localhost. Default none.
+	// AdminNames are the host names besides localhost that the admin address accepts while it is on
+	// loopback. Default none.
 	AdminNames []string
-	// Settings are shown on the status page. Whoever fills them in leaves secrets out. Default none.
+	// Settings are shown on the status page, so they must not include secrets. Default none.
 	Settings []statuspage.Setting
 	// Warnings about the configuration appear in Status and on the status page. Default none.
 	Warnings []string
 
-	// RequestTimeout bounds how long an operation waits for its outcome; a gRPC client's earlier deadline wins.
-	// Default 10 s. Too short: slow writes are told as unknown though they take effect.
+	// RequestTimeout bounds how long an operation waits for its outcome. A gRPC client's earlier
+	// deadline takes precedence. Default 10 s. If it is too short, slow writes are reported as
+	// unknown although they take effect.
 	RequestTimeout time.Duration
-	// Writes says what a follower does with a write. Default WritesForward, since many HTTP clients drop the token or the body when they follow a redirect.
+	// Writes decides what a follower does with a write. Default WritesForward, since many HTTP
+	// clients drop the token or the body when they follow a redirect.
 	Writes string
-	// FollowerReads lets a follower serve linearizable reads itself. false: it refuses them, HTTP with 307 to the leader.
+	// FollowerReads lets a follower serve linearizable reads. Without it a follower refuses them,
+	// on HTTP with a 307 to the leader.
 	FollowerReads bool
-	// CORSOrigins are the origins that browsers may call from, "*" for any, see ParseOrigin. Default none.
+	// CORSOrigins are the origins from which browsers may call, or "*" for any; see
+	// server.ParseOrigin. Default none.
 	CORSOrigins []string
 
-	KeyBytesMax   int // default 1,024; must be the machine's
-	ValueBytesMax int // default 1 MiB; must be the machine's
-	SessionWindow int // default 1,024; must be the machine's; told to who opens a session
-	// Limits are those with which the state begins to have any. Default kv.DefaultLimits.
+	KeyBytesMax   int // default 1,024; must equal the state machine's
+	ValueBytesMax int // default 1 MiB; must equal the state machine's
+	SessionWindow int // default 1,024; must equal the state machine's; reported to clients
+	// Limits are the replicated limits that a state without any starts with. Default
+	// kv.DefaultLimits.
 	Limits kv.Limits
-	// PendingMax and DiskReserveBytes are the backend's limits, which refusals name.
+	// PendingMax and DiskReserveBytes repeat limits of the backend, only so that refusals can name
+	// them.
 	PendingMax       int
 	DiskReserveBytes int64
 
-	// HeaderBytesMax bounds a request's line and headers, on HTTP and gRPC. Default 32 KiB and at least what a key
-	// of KeyBytesMax takes with every byte escaped. Above it: 431.
+	// HeaderBytesMax bounds a request's line and headers, on HTTP and gRPC. Default 32 KiB, and at
+	// least enough for a key of KeyBytesMax with every byte escaped. A larger request gets 431.
 	HeaderBytesMax int
-	// HeadersMax bounds the number of a request's headers, on HTTP and gRPC. Default 128. Above it: 431, RESOURCE_EXHAUSTED.
+	// HeadersMax bounds the number of a request's headers, on HTTP and gRPC. Default 128. A request
+	// with more gets 431 or RESOURCE_EXHAUSTED.
 	HeadersMax int
-	// ConnectionsMax bounds connections, on HTTP and gRPC each. Default 8,192. Above it a new one takes the place of one on which nothing is being
-	// answered, or is closed at once; either is counted.
+	// ConnectionsMax bounds the connections of each client listener. Default 8,192. At the limit a
+	// new connection evicts an idle one, or is closed at once. A metric counts both.
 	ConnectionsMax int
 	// AdminConnectionsMax is the same for the admin address. Default 64.
 	AdminConnectionsMax int
-	// StreamsMax bounds the concurrent calls and streams of one gRPC connection. Default 1,024; 16 times that on etcd's port. Clients know it and wait; those that don't are refused.
+	// StreamsMax bounds the concurrent calls and streams of one gRPC connection. Default 1,024;
+	// etcd's port allows 16 times as many. HTTP/2 announces the limit, so clients wait. Streams
+	// beyond it are refused.
 	StreamsMax int
-	// RateMax bounds the operations a second of one client: a caller by its name on the access list, others by address. Default 0: no bound.
-	// Above it: 429, RESOURCE_EXHAUSTED. RateBurst is how many may come at once after a pause; default RateMax.
+	// RateMax bounds the operations per second of one client, identified by its name on the access
+	// list or else by its address. Default 0, which means no limit. Operations above it get 429 or
+	// RESOURCE_EXHAUSTED. RateBurst is the size of the token bucket; default RateMax.
 	RateMax, RateBurst int
-	// ReadHeaderTimeout bounds the reading of a request's headers, and on gRPC the opening of a connection. Default 5 s.
+	// ReadHeaderTimeout bounds the time to read a request's headers, and on gRPC the handshake of a
+	// connection. Default 5 s.
 	ReadHeaderTimeout time.Duration
 	// BodyTimeout is how long a client may move no byte of a request that it has begun, or of a
 	// response. Then it loses its stream. Default 30 s.
 	BodyTimeout time.Duration
-	// IdleTimeout closes connections without requests. Default 2 min.
+	// IdleTimeout is the time after which a connection without requests is closed. Default 2 min.
 	IdleTimeout time.Duration
-	// SilenceMax closes a gRPC connection from which no whole frame comes for as long, though it is asked for one. Default 40 s, at least 1,400 ms.
+	// SilenceMax is the time after which a gRPC connection is closed that has sent no complete
+	// frame, despite a keepalive ping. Default 40 s, at least SilenceMin.
 	SilenceMax time.Duration
-	// MemoryLimit is what the node's process may use; 0: not known. The defaults of the next three
-	// are at most a twelfth, a sixteenth and an eighth of it, but not below 16 MiB.
+	// MemoryLimit is the memory that the node's process may use, or 0 if that is unknown. The
+	// defaults of the next three options are at most a twelfth, a sixteenth and an eighth of it,
+	// but not below 16 MiB.
 	MemoryLimit int64
-	// InflightBytesMax bounds the keys and values of requests that have arrived and have no outcome yet, over all
-	// clients. Default 256 MiB, at least ten requests of the largest size. Above it: overloaded.
+	// InflightBytesMax bounds the keys and values of all requests that have arrived and have no
+	// outcome yet. Default 256 MiB, and at least ten requests of the largest size. Further requests
+	// are refused as overloaded.
 	InflightBytesMax int64
 	// ReceivingBytesMax is the budget for requests that have not arrived completely, counted after
 	// decompression. Default 64 MiB, at least ten requests of the largest size. Large requests wait
@@ -116,30 +138,37 @@ type Options struct {
 	// Default 512 MiB. Large responses wait for it. While some wait, clients that read too slowly
 	// lose their streams.
 	SendingBytesMax int64
-	// MessageBytesMax bounds a gRPC message that a client sends. Default 4 MiB, at least a request of the largest size.
+	// MessageBytesMax bounds a gRPC message from a client. Default 4 MiB, and at least a request of
+	// the largest size.
 	MessageBytesMax int
-	// MessageOperationsMax bounds the operations of one pipelined message. Default 4,096. The others of such a message
-	// are refused as invalid, each for itself; a message with more than four times as many ends its stream.
+	// MessageOperationsMax bounds the operations in one pipelined message. Default 4,096. Each
+	// further operation is refused as invalid. A message with more than four times the limit ends
+	// its stream.
 	MessageOperationsMax int
-	// PipelineOperationsMax and PipelineBytesMax bound what one stream has in flight; at them the server stops reading
-	// from the stream. Defaults 8,192 and 16 MiB (at least MessageOperationsMax, and MessageBytesMax).
+	// PipelineOperationsMax and PipelineBytesMax bound what one stream has in flight. At either
+	// limit the server stops reading from the stream. Defaults 8,192 and 16 MiB, and at least
+	// MessageOperationsMax and MessageBytesMax.
 	PipelineOperationsMax int
 	PipelineBytesMax      int
-	// ResponseBytes is the size at which a pipeline's response message is full. One that holds a single larger value
-	// is larger. Default 1 MiB, at most 3 MiB, since gRPC clients take 4 MiB unless told otherwise.
+	// ResponseBytes is the size at which a pipeline's response message or a page of a range is
+	// full. A single larger value still gets a message. Default 1 MiB, at most 3 MiB, since gRPC
+	// clients accept 4 MiB by default.
 	ResponseBytes int
 }
 
-// HeaderBytesSlack is room for what a request has beside its key: method, query and usual headers.
+// HeaderBytesSlack allows for the parts of an HTTP request other than its key: method, query and
+// the usual headers.
 const HeaderBytesSlack = 8 << 10
 
-// MessageBytesSlack is room for what a message has beside its key and value.
+// MessageBytesSlack allows for the parts of a gRPC message other than its key and value.
 const MessageBytesSlack = 64 << 10
 
-// SilenceMin follows from gRPC, which asks no more often than once a second.
+// SilenceMin is the lowest SilenceMax. The ping is sent after three quarters of that time, and gRPC
+// pings at most once a second.
 const SilenceMin = 1400 * time.Millisecond
 
-// WithDefaults returns o with zero fields replaced by their defaults; those of the store are the store's.
+// WithDefaults returns o with its zero fields replaced by their defaults. The limits of the store
+// default to those of kv.Options.
 func (o Options) WithDefaults() Options {
 	o.Logger = cmp.Or(o.Logger, slog.New(slog.DiscardHandler))
 	if g, ok := o.Registerer.(prometheus.Gatherer); ok && o.Gatherer == nil {
@@ -175,7 +204,8 @@ func (o Options) WithDefaults() Options {
 
 func (o *Options) requestBytesMax() int { return o.KeyBytesMax + o.ValueBytesMax }
 
-// ValidateOptions names the first option that is out of bounds. Defaults are applied already.
+// ValidateOptions returns an error for the first option that is out of bounds. o must have its
+// defaults. It is not a method, so that it is not part of the API of package server.
 func ValidateOptions(o *Options) error {
 	request := o.requestBytesMax()
 	bounds := []struct {

@@ -8,19 +8,20 @@ import (
 	"github.com/lockstepdb/lockstep/kv"
 )
 
-// Bounds of ranges, besides Options.ResponseBytes.
+// Limits on ranges, in addition to Options.ResponseBytes.
 const (
-	// PageKeysMax is the most keys in a page, since each takes some bytes that kv.Range.BytesMax does not count.
+	// PageKeysMax bounds the keys in a page, since each has an overhead that kv.Range.BytesMax does
+	// not count.
 	PageKeysMax = 16 << 10
-	// ListPageBytes is the size of a list's pages. One of them waits for the client at a time.
+	// ListPageBytes is the size of a List's pages. One page at a time waits for the client.
 	ListPageBytes = 256 << 10
-	// ListPartKeys is how many keys a list looks up at a time.
+	// ListPartKeys is how many keys a List reads from the store at a time.
 	ListPartKeys = 4 << 10
-	// ListedKeysMax is how many keys a list looks up at once if only the newest revision is readable.
+	// ListedKeysMax is how many keys a List reads at once if the store keeps no history.
 	ListedKeysMax = 1 << 20
 )
 
-// ReadRange reads a range of what is applied here.
+// ReadRange reads a range from the local state machine.
 func (s *Service) ReadRange(r *kv.Range) (kv.RangeResult, *Failure) {
 	m := s.Backend.Machine()
 	result, err := m.Range(r)
@@ -38,7 +39,7 @@ func (s *Service) ReadRange(r *kv.Range) (kv.RangeResult, *Failure) {
 	return result, nil
 }
 
-// rangeFailure is why the store did not read a range.
+// rangeFailure converts an error of kv.Machine.Range.
 func rangeFailure(err error) *Failure {
 	var compacted *kv.CompactedError
 	var future *kv.FutureRevisionError
@@ -53,7 +54,8 @@ func rangeFailure(err error) *Failure {
 	return Invalid(err.Error())
 }
 
-// PageBytes is how much a page may take, when a client asks for some size (0: for none).
+// PageBytes returns the size limit of a page for which a client asked for that many bytes, or for
+// the default with 0.
 func (s *Service) PageBytes(asked uint64) (int, *Failure) {
 	most := uint64(s.ResponseBytes)
 	switch {
@@ -65,32 +67,34 @@ func (s *Service) PageBytes(asked uint64) (int, *Failure) {
 	return int(asked), nil
 }
 
-// List reads a range of any size at one revision, in parts, and gives it out in pages.
+// List iterates over a range of any size at one revision. It reads the store in parts, and returns
+// pages.
 type List struct {
 	s         *Service
-	remaining kv.Range // what was not looked up yet
-	limited   bool     // rest.Limit is what is left of the client's limit
-	buffered  []kv.KeyValue
-	more      bool   // after those found
-	revision  uint64 // of all parts
-	count     uint64 // of the whole range
-	pin       func(bytes int64) bool
+	remaining kv.Range // the part of the range that has not been read
+	limited   bool     // the client set a limit, of which remaining.Limit is left
+	// read, and not yet returned
+	buffered []kv.KeyValue
+	more     bool   // the range has keys after those in buffered
+	revision uint64 // of all parts
+	count    uint64 // keys in the entire range
+	pin      func(bytes int64) bool
 }
 
-// NewList begins a list. If it has to look up many keys at once, it calls pin to reserve their memory
+// NewList starts a list. If it must read many keys at once, it calls pin to reserve their memory
 // until the response ends.
 func (s *Service) NewList(r kv.Range, pin func(bytes int64) bool) *List {
 	return &List{s: s, remaining: r, limited: r.Limit > 0, more: true, pin: pin}
 }
 
-// LookupBytes estimates the memory that the result of a range with so many keys keeps alive. The
-// result copies no key or value, but keeps those that are overwritten or deleted meanwhile.
+// LookupBytes estimates the memory that a range result with that many keys keeps alive. The result
+// copies no key or value, but it retains those that are overwritten or deleted meanwhile.
 func (s *Service) LookupBytes(keys int) int64 {
 	store := s.Backend.Machine().Stats()
 	return int64(min(keys, store.Keys)) * (store.DataBytes / int64(max(1, store.Keys)))
 }
 
-// Next returns the next page. last says that none follows.
+// Next returns the next page, and whether it is the last.
 func (l *List) Next() (page kv.RangeResult, last bool, f *Failure) {
 	if len(l.buffered) == 0 {
 		if f := l.readPart(); f != nil {
@@ -109,7 +113,7 @@ func (l *List) Next() (page kv.RangeResult, last bool, f *Failure) {
 	return page, len(l.buffered) == 0 && (!l.more || l.limited && l.remaining.Limit == 0), nil
 }
 
-// readPart looks the next part up.
+// readPart reads the next part of the range into buffered.
 func (l *List) readPart() *Failure {
 	r, first := l.remaining, l.revision == 0
 	part := ListPartKeys
@@ -137,7 +141,9 @@ func (l *List) readPart() *Failure {
 	return nil
 }
 
-// firstPartKeys is how many keys to look up first: all of them if no write may come in between, since the store keeps no earlier revisions, and if there is room.
+// firstPartKeys returns how many keys to read first. If the store keeps no history, any write would
+// make the list's revision unreadable. Then all keys are read at once, provided that there is
+// memory for them.
 func (l *List) firstPartKeys() int {
 	m := l.s.Backend.Machine()
 	if l.remaining.CountOnly || m.Compacted() < m.Revision() {
@@ -149,7 +155,7 @@ func (l *List) firstPartKeys() int {
 	if err != nil || counted.Count <= ListPartKeys {
 		return ListPartKeys
 	}
-	wanted := counted.Count + ListPartKeys // some may be created meanwhile
+	wanted := counted.Count + ListPartKeys // keys may be created after the count
 	if l.limited {
 		wanted = min(wanted, uint64(l.remaining.Limit))
 	}
@@ -159,7 +165,7 @@ func (l *List) firstPartKeys() int {
 	return int(wanted)
 }
 
-// ContinueAfter leaves of a range what comes after a key.
+// ContinueAfter narrows a range to the keys that follow key in the range's direction.
 func ContinueAfter(r *kv.Range, key []byte) {
 	if r.Reverse {
 		r.End = key

@@ -14,10 +14,11 @@ import (
 // Service is the state that all APIs of one server share.
 type Service struct {
 	Options
-	NodeID      uint64
-	Metrics     *Metrics
-	Log         *RequestLog
-	Admission   *replica.Admission     // validates requests, and bounds the bytes of those in flight
+	NodeID  uint64
+	Metrics *Metrics
+	Log     *RequestLog
+	// validates requests, and bounds the bytes of those in flight
+	Admission   *replica.Admission
 	RateLimiter *admission.RateLimiter // nil without Options.RateMax
 	Watches     WatchRegistry
 	Draining    chan struct{} // closed by Drain
@@ -41,7 +42,8 @@ func New(o Options) (*Service, error) {
 		Admission:   replica.NewAdmission(bounds, o.InflightBytesMax, o.FollowerReads),
 		RateLimiter: admission.NewRateLimiter(o.RateMax, o.RateBurst),
 	}
-	grace := o.RequestTimeout / 5 // so that a request outlasts some slow clients that it waits for
+	// The grace is short enough that a waiting request outlasts several slow clients ahead of it.
+	grace := o.RequestTimeout / 5
 	s.Arriving = admission.NewBudget("unfinished requests", o.ReceivingBytesMax, o.BodyTimeout, grace)
 	s.Anonymous = admission.NewBudget("calls without a token", o.ReceivingBytesMax, o.BodyTimeout, grace)
 	s.Leaving = admission.NewBudget("unsent responses", o.SendingBytesMax, o.BodyTimeout, grace)
@@ -63,7 +65,8 @@ func (s *Service) Drain() {
 	s.Leaving.Stop()
 }
 
-// EffectiveTimeout is the server's bound or what the caller's deadline leaves of it.
+// EffectiveTimeout returns Options.RequestTimeout, or the time until the deadline of ctx if that is
+// shorter.
 func (s *Service) EffectiveTimeout(ctx context.Context) time.Duration {
 	if deadline, ok := ctx.Deadline(); ok {
 		return min(s.RequestTimeout, time.Until(deadline))
@@ -71,12 +74,13 @@ func (s *Service) EffectiveTimeout(ctx context.Context) time.Duration {
 	return s.RequestTimeout
 }
 
-// RefusesReads says whether this node must not serve linearizable reads.
+// RefusesReads reports whether this node must refuse linearizable reads, because it does not lead
+// and Options.FollowerReads is off.
 func (s *Service) RefusesReads() bool {
 	return !s.Admission.ServesReads(s.Backend.Status().Role)
 }
 
-// CountHeaders counts headers, each time that one comes.
+// CountHeaders returns the number of header lines, counting a repeated name each time.
 func CountHeaders(header map[string][]string) (n int) {
 	for _, values := range header {
 		n += len(values)
@@ -84,7 +88,7 @@ func CountHeaders(header map[string][]string) (n int) {
 	return n
 }
 
-// UnreadyReason says why this node is not ready, and nothing when it is.
+// UnreadyReason returns why this node is not ready, or "" if it is.
 func (s *Service) UnreadyReason() string {
 	if s.IsStopping() {
 		return "stopping"
@@ -100,7 +104,7 @@ func (s *Service) UnreadyReason() string {
 	}
 }
 
-// RoleName is a node's part as the APIs tell it.
+// RoleName returns a node's Raft role as the APIs report it.
 func RoleName(s cluster.State) string {
 	switch s {
 	case cluster.Follower:
@@ -117,13 +121,14 @@ func RoleName(s cluster.State) string {
 	return "unknown"
 }
 
-// MayHoldLongKeys says whether the store may hold keys of up to kv.KeyBytesLimit. A node that is not
-// ready may not have applied the switch to that version yet, and leaves the decision to the store.
+// MayHoldLongKeys reports whether the store may hold keys of up to kv.KeyBytesLimit. A node that is
+// not ready may not have applied the switch to that data version yet, so it returns true and leaves
+// the decision to the store.
 func (s *Service) MayHoldLongKeys() bool {
 	return s.Backend.Machine().Version() >= kv.LongKeysVersion || s.UnreadyReason() != ""
 }
 
-// IsDraining says that Stop was called.
+// IsDraining reports whether Drain was called.
 func (s *Service) IsDraining() bool {
 	select {
 	case <-s.Draining:
@@ -133,7 +138,7 @@ func (s *Service) IsDraining() bool {
 	}
 }
 
-// IsStopping says that this server or its node stops.
+// IsStopping reports whether the server or its node has begun to stop.
 func (s *Service) IsStopping() bool {
 	select {
 	case <-s.Backend.Stopping():

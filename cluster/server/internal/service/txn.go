@@ -12,11 +12,13 @@ import (
 	protobuf "google.golang.org/protobuf/proto"
 )
 
-// txnResponseBytesMax bounds what a transaction returns, since gRPC clients take 4 MiB unless told otherwise. What it read is left out above that: it
-// has taken effect, and an error would hide that.
+// txnResponseBytesMax bounds the response to a transaction, since gRPC clients accept 4 MiB by
+// default. A larger response omits what the transaction read. An error instead would hide that it
+// has taken effect.
 const txnResponseBytesMax = 4<<20 - 64<<10
 
-// HeaderRequestKey makes a write take effect once without a session. On gRPC it is metadata.
+// HeaderRequestKey is the HTTP header, and the gRPC metadata key, of an idempotency key. It makes a
+// write take effect at most once without a session.
 const HeaderRequestKey = "Lockstep-Request-Key"
 
 // SetRequestKey copies the values of HeaderRequestKey into a command, or says why they are invalid.
@@ -34,10 +36,12 @@ func SetRequestKey(values []string, command *kv.Command) (detail string) {
 }
 
 func (s *Service) txnOperationsMax() uint64 {
-	return cmp.Or(s.Backend.Machine().Limits().TxnOperations, kv.TxnOperationsLimit) // 0: the state has no limits yet
+	// the limit is 0 until the state has limits
+	return cmp.Or(s.Backend.Machine().Limits().TxnOperations, kv.TxnOperationsLimit)
 }
 
-// TxnTooLarge refuses a transaction that was not decoded to its end, since no limit could admit it.
+// TxnTooLarge returns the failure for a transaction whose decoding was aborted, because it exceeds
+// the highest possible limit.
 func (s *Service) TxnTooLarge() *Failure {
 	most := s.currentLimits().TxnOperations
 	detail := fmt.Sprintf("more than %d compares and operations (kv.txn-operations-max), or nested deeper than %d",
@@ -45,7 +49,7 @@ func (s *Service) TxnTooLarge() *Failure {
 	return Failures[outcome.ReasonTxnTooLarge].withFacts(detail, Facts{TxnOperationsMax: &most})
 }
 
-// ValidateTxn is why a transaction cannot be proposed; nil: it can.
+// ValidateTxn returns nil if a transaction's command may be proposed.
 func (s *Service) ValidateTxn(command *kv.Command) *Failure {
 	most := s.txnOperationsMax()
 	var why *kv.TxnError
@@ -63,7 +67,8 @@ func (s *Service) ValidateTxn(command *kv.Command) *Failure {
 	return Invalid(why.Place() + ": " + why.Reason)
 }
 
-// TxnResponse is what a client gets of a transaction that was evaluated.
+// TxnResponse converts the reply to an applied transaction. If what it read is unavailable or too
+// large, the response says only which branch ran.
 func (s *Service) TxnResponse(reply *cluster.Reply) *kvpb.TxnResponse {
 	r := &reply.Result
 	if reply.Txn != nil {

@@ -16,7 +16,8 @@ import (
 	"github.com/prometheus/client_golang/prometheus"
 )
 
-// WatchRegistry are those that clients have open on this server, whichever way they came.
+// WatchRegistry tracks the open watches of all APIs. It ends them when the server stops or their
+// callers lose permission, and exports their metrics.
 type WatchRegistry struct {
 	s *Service
 	// SilenceMax is watchSilenceMax, except in tests.
@@ -24,24 +25,24 @@ type WatchRegistry struct {
 
 	mu      sync.Mutex
 	open    map[*Watch]struct{}
-	stopped bool // the server stops
+	stopped bool
 }
 
-// Watch is a client's watch. One goroutine uses it, besides the accounts of watches.
+// Watch is a client's open watch. One goroutine uses it, apart from the WatchRegistry.
 type Watch struct {
 	s       *Service
-	Context context.Context // ends with the client's, or for a *watchEndError as its cause
+	Context context.Context // ends with the client's context, or with a *watchEndError as its cause
 	cancel  context.CancelCauseFunc
 	Watcher Watcher
 
-	caller        *access.Caller // nil: everybody may do everything; used under watches.mu
+	caller        *access.Caller // nil without an access list; guarded by WatchRegistry.mu
 	key, rangeEnd []byte
-	from          uint64        // as requested
-	sent          atomic.Uint64 // all changes up to this revision were taken or are being sent
-	isBehind      atomic.Bool   // the client has not taken the last batch
+	from          uint64        // the first revision that the client requested
+	sent          atomic.Uint64 // all changes up to this revision are sent or being sent
+	isBehind      atomic.Bool   // the client has not received the last batch yet
 }
 
-// watchEndError is why a watch ends that its client would go on with.
+// watchEndError is the cause with which the server cancels a watch.
 type watchEndError struct{ failure *Failure }
 
 func (e *watchEndError) Error() string { return e.failure.Title }
@@ -53,7 +54,7 @@ func (w *WatchRegistry) init(s *Service) {
 	}
 }
 
-// reauthorize ends the watches whose callers may not have them any more.
+// reauthorize ends the watches that the current access list does not allow.
 func (w *WatchRegistry) reauthorize() {
 	w.mu.Lock()
 	defer w.mu.Unlock()
@@ -71,7 +72,7 @@ func (w *Watch) reauthorize() {
 	}
 }
 
-// stop ends all watches. Their clients continue on another node.
+// stop ends all watches. Their clients resume on another node.
 func (w *WatchRegistry) stop() {
 	w.mu.Lock()
 	defer w.mu.Unlock()
@@ -81,7 +82,8 @@ func (w *WatchRegistry) stop() {
 	}
 }
 
-// Stats returns how many watches there are, and by how many revisions the one is behind whose client is the slowest to take what it was sent.
+// Stats returns the number of open watches, and the largest lag in revisions of a client that has
+// not received its last batch.
 func (w *WatchRegistry) Stats() (open int, most uint64) {
 	now := w.s.Backend.Machine().Revision()
 	w.mu.Lock()
@@ -112,7 +114,8 @@ func (w *WatchRegistry) Collect(out chan<- prometheus.Metric) {
 	out <- prometheus.MustNewConstMetric(watchLagMetric, prometheus.GaugeValue, float64(most))
 }
 
-// BeginWatch begins a watch, and returns its first batch, which says where it begins. The caller closes it.
+// BeginWatch starts a watch and returns its first batch, which has the revision at which it starts.
+// The caller must close the watch.
 func (s *Service) BeginWatch(ctx context.Context, caller *access.Caller, r watch.Request) (*Watch, *watch.Batch, *Failure) {
 	if detail := s.Admission.InvalidRange(&kv.Range{Key: r.Key, End: r.End}); detail != "" {
 		return nil, nil, Invalid(detail)
@@ -141,8 +144,9 @@ func (s *Service) BeginWatch(ctx context.Context, caller *access.Caller, r watch
 	return w, w.clampProgress(first), nil
 }
 
-// clampProgress lowers the progress of a watch that begins in the future to the store's revision. The
-// hub reports the revision before the watch's first one, which is what etcd's API needs.
+// clampProgress lowers the reported revision of a watch that starts in the future to the store's
+// revision. The hub reports the revision before the watch's first one, because etcd's API needs
+// that.
 func (w *Watch) clampProgress(b *watch.Batch) *watch.Batch {
 	if len(b.Changes) == 0 && b.Revision < w.from {
 		b.Revision = min(b.Revision, w.s.Backend.Machine().Revision())
@@ -157,7 +161,8 @@ func (s *Service) WatchSource() string {
 	return watch.Source{Node: m.ID, Instance: m.Instance}.String()
 }
 
-// add takes a watch into the list, and ends it at once if it came too late.
+// add registers a watch. It ends the watch at once if the server has stopped or the caller has lost
+// permission meanwhile.
 func (w *WatchRegistry) add(one *Watch) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
@@ -168,6 +173,7 @@ func (w *WatchRegistry) add(one *Watch) {
 	one.reauthorize()
 }
 
+// Close ends the watch and removes it from the registry.
 func (w *Watch) Close() {
 	w.cancel(nil)
 	if w.Watcher != nil {
@@ -178,7 +184,7 @@ func (w *Watch) Close() {
 	delete(w.s.Watches.open, w)
 }
 
-// Next waits for the next batch, once the client has taken the last one.
+// Next waits for the next batch. Call it after the previous batch has been sent.
 func (w *Watch) Next() (*watch.Batch, *Failure) {
 	w.isBehind.Store(false)
 	batch, err := w.Watcher.Next(w.Context)
@@ -188,17 +194,18 @@ func (w *Watch) Next() (*watch.Batch, *Failure) {
 	return w.clampProgress(batch), nil
 }
 
-// MarkSending says that a batch is on its way to the client.
+// MarkSending records that a batch is being sent to the client.
 func (w *Watch) MarkSending(b *watch.Batch) {
 	w.isBehind.Store(true)
 	w.s.Metrics.watchChanges.Add(float64(len(b.Changes)))
 	w.sent.Store(max(w.sent.Load(), b.Revision))
 }
 
-// FailClientGone stands for the end of a watch whose client is gone.
+// FailClientGone is a sentinel for a watch whose client has disconnected. It is never sent.
 var FailClientGone = &Failure{}
 
-// failure is why a watch ended or was refused. After a temporary one it can be resumed elsewhere.
+// failure converts the error that ended or refused a watch. For a temporary failure it adds the
+// revision from which the client can resume on another node.
 func (w *Watch) failure(err error) *Failure {
 	next := w.sent.Load() + 1
 	var known Facts
@@ -232,9 +239,9 @@ func (w *Watch) failure(err error) *Failure {
 	case errors.As(err, &invalid):
 		return Invalid(err.Error())
 	}
-	return FailNoLeader.withFacts("", known) // the time to begin was over
+	return FailNoLeader.withFacts("", known) // the start timed out
 }
 
-// watchSilenceMax is the longest that a watch sends nothing. nginx and most load balancers close
-// a response after 60 s of silence.
+// watchSilenceMax is the longest time for which an HTTP watch sends nothing. nginx and most load
+// balancers close a response after 60 s of silence.
 const watchSilenceMax = 30 * time.Second
