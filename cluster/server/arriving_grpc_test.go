@@ -26,8 +26,8 @@ import (
 
 const putMethod, pipelineMethod = "/lockstep.kv.v1.KV/Put", "/lockstep.kv.v1.KV/Pipeline"
 
-// ended is how a call ended: its code, and the reason of its ErrorInfo.
-type ended struct {
+// callStatus is how a call ended: its code, and the reason of its ErrorInfo.
+type callStatus struct {
 	code   codes.Code
 	reason string
 }
@@ -35,11 +35,11 @@ type ended struct {
 // plain has the server send headers that each can be read for itself.
 var plain = http2.Setting{ID: http2.SettingHeaderTableSize, Val: 0}
 
-// endings reads until so many streams have ended.
-func (c *rude) endings(n int) map[uint32]ended {
+// readStatuses reads until so many streams have ended.
+func (c *rawGRPCClient) readStatuses(n int) map[uint32]callStatus {
 	c.t.Helper()
-	all := map[uint32]ended{}
-	c.SetDeadline(time.Now().Add(patience))
+	all := map[uint32]callStatus{}
+	c.SetDeadline(time.Now().Add(waitTimeout))
 	require.True(c.t, c.until(func(f http2.Frame) bool {
 		h, ok := f.(*http2.HeadersFrame)
 		if !ok {
@@ -47,7 +47,7 @@ func (c *rude) endings(n int) map[uint32]ended {
 		}
 		fields, err := hpack.NewDecoder(4096, nil).DecodeFull(h.HeaderBlockFragment())
 		require.NoError(c.t, err)
-		e, found := ended{}, false
+		e, found := callStatus{}, false
 		for _, field := range fields {
 			switch field.Name {
 			case "grpc-status":
@@ -76,7 +76,7 @@ func (c *rude) endings(n int) map[uint32]ended {
 }
 
 // data sends bytes in frames.
-func (c *rude) data(stream uint32, b []byte) {
+func (c *rawGRPCClient) data(stream uint32, b []byte) {
 	for len(b) > 0 {
 		n := min(len(b), frameBytesMax)
 		_ = c.WriteData(stream, false, b[:n])
@@ -85,7 +85,7 @@ func (c *rude) data(stream uint32, b []byte) {
 }
 
 // requireNothingHeld says that all accounts are closed.
-func (g *rig) requireNothingHeld() {
+func (g *testServer) requireNothingHeld() {
 	g.t.Helper()
 	eventually(g.t, "nothing is held", func() bool {
 		arriving, leaving := g.Arriving.Usage(), g.Leaving.Usage()
@@ -93,19 +93,19 @@ func (g *rig) requireNothingHeld() {
 	})
 }
 
-// The caller is judged by the headers. Without a token nothing of a message is waited for.
+// The caller is authorized by the headers. Without a token nothing of a message is waited for.
 func TestStrangersAreRefusedBeforeTheirMessage(t *testing.T) {
-	g := start(t, func(o *Options) { o.Access = listOf(t) })
-	c := g.rude(t, plain)
+	g := start(t, func(o *Options) { o.Access = newAccessList(t) })
+	c := g.dialRaw(t, plain)
 	methods := []string{putMethod, "/lockstep.kv.v1.KV/Get", pipelineMethod, "/lockstep.kv.v1.Cluster/Status", "/lockstep.kv.v1.Cluster/Backup"}
 	for i, method := range methods {
 		c.call(uint32(2*i+1), method)
 	}
-	for stream, e := range c.endings(len(methods)) {
-		require.Equal(t, ended{codes.Unauthenticated, "UNAUTHENTICATED"}, e, methods[stream/2])
+	for stream, e := range c.readStatuses(len(methods)) {
+		require.Equal(t, callStatus{codes.Unauthenticated, "UNAUTHENTICATED"}, e, methods[stream/2])
 	}
 	c.call(99, putMethod, "authorization", "Bearer "+readerToken)
-	require.Equal(t, ended{codes.PermissionDenied, "PERMISSION_DENIED"}, c.endings(1)[99])
+	require.Equal(t, callStatus{codes.PermissionDenied, "PERMISSION_DENIED"}, c.readStatuses(1)[99])
 	require.Contains(t, g.metricsText(), `lockstep_requests_total{code="UNAUTHENTICATED",method="put",transport="grpc"} 1`)
 	g.requireNothingHeld()
 }
@@ -113,7 +113,7 @@ func TestStrangersAreRefusedBeforeTheirMessage(t *testing.T) {
 // Whatever is called, a message that is not finished ends the call, and nothing else does.
 func TestUnfinishedCallsEnd(t *testing.T) {
 	g := start(t, func(o *Options) { o.BodyTimeout = 300 * time.Millisecond })
-	c := g.rude(t, plain)
+	c := g.dialRaw(t, plain)
 	part := message(&kvpb.PutRequest{Key: []byte("k"), Value: make([]byte, 100)})[:50]
 	methods := []string{putMethod, "/lockstep.kv.v1.Cluster/Status", "/lockstep.kv.v1.Cluster/Backup", "/grpc.health.v1.Health/Check", "/grpc.health.v1.Health/Watch",
 		"/grpc.reflection.v1.ServerReflection/ServerReflectionInfo", "/grpc.reflection.v1alpha.ServerReflection/ServerReflectionInfo", pipelineMethod,
@@ -127,19 +127,19 @@ func TestUnfinishedCallsEnd(t *testing.T) {
 	}
 	idle := uint32(101)
 	c.call(idle, pipelineMethod)
-	for stream, e := range c.endings(2*len(methods) - 1) {
+	for stream, e := range c.readStatuses(2*len(methods) - 1) {
 		require.NotEqual(t, idle, stream, "a pipeline may rest")
-		require.Equal(t, ended{codes.Unavailable, "DEADLINE"}, e, methods[stream/4])
+		require.Equal(t, callStatus{codes.Unavailable, "DEADLINE"}, e, methods[stream/4])
 	}
 	c.data(idle, message(&kvpb.PipelineRequest{Operations: []*kvpb.Operation{{Id: 1, Kind: opPut, Key: []byte("k")}}}))
 	require.True(t, c.until(func(f http2.Frame) bool { return f.Header().StreamID == idle && f.Header().Type == http2.FrameData }), "it is answered")
 	c.data(idle, part)
-	require.Equal(t, ended{codes.Unavailable, "DEADLINE"}, c.endings(1)[idle])
+	require.Equal(t, callStatus{codes.Unavailable, "DEADLINE"}, c.readStatuses(1)[idle])
 	g.requireNothingHeld()
 }
 
 // startWithEtcd returns a server, and the same one as a rig whose gRPC address is etcd's.
-func startWithEtcd(t testing.TB, change func(*Options)) (own, etcd *rig) {
+func startWithEtcd(t testing.TB, change func(*Options)) (own, etcd *testServer) {
 	l := Listeners{HTTP: listen(t), GRPC: listen(t), Admin: listen(t), Etcd: listen(t)}
 	own = startOn(t, change, l)
 	other := *own
@@ -152,11 +152,11 @@ func TestUnfinishedMessagesEndEveryStream(t *testing.T) {
 	own, etcd := startWithEtcd(t, func(o *Options) { o.BodyTimeout = 100 * time.Millisecond })
 	part := message(&kvpb.PutRequest{Key: make([]byte, 100_000)})[:1000]
 	whole := message(&kvpb.PipelineRequest{}) // empty, so that it is one of every method
-	for method, g := range map[string]*rig{
+	for method, g := range map[string]*testServer{
 		pipelineMethod: own, "/lockstep.kv.v1.Lease/KeepAlive": own,
 		"/etcdserverpb.Watch/Watch": etcd, "/etcdserverpb.Lease/LeaseKeepAlive": etcd,
 	} {
-		c := g.rude(t, plain)
+		c := g.dialRaw(t, plain)
 		c.call(1, method) // rests
 		require.NoError(t, c.WriteDataPadded(1, false, whole, make([]byte, 9)))
 		c.call(3, method)
@@ -165,7 +165,7 @@ func TestUnfinishedMessagesEndEveryStream(t *testing.T) {
 		require.NoError(t, c.WriteDataPadded(5, false, append(whole, part...), make([]byte, 9)))
 		c.call(7, method, "grpc-encoding", "gzip")
 		c.data(7, append(gzipped(nil), part...))
-		endings := c.endings(3)
+		endings := c.readStatuses(3)
 		for _, stream := range []uint32{3, 5, 7} {
 			require.Equal(t, codes.Unavailable, endings[stream].code, "%s: %v", method, endings)
 		}
@@ -177,7 +177,7 @@ func TestUnfinishedMessagesEndEveryStream(t *testing.T) {
 // A pipeline first sends the results that it owes, but does not wait for a client that reads none.
 func TestAnUnfinishedMessageEndsAPipelineThatIsNotRead(t *testing.T) {
 	g := start(t, func(o *Options) { o.BodyTimeout, o.RequestTimeout = 100*time.Millisecond, time.Millisecond })
-	c := g.rude(t, plain, http2.Setting{ID: http2.SettingInitialWindowSize, Val: 0})
+	c := g.dialRaw(t, plain, http2.Setting{ID: http2.SettingInitialWindowSize, Val: 0})
 	c.call(1, pipelineMethod)
 	// Each result leaves in a message of its own, too small to have a time limit, until gRPC's
 	// buffer is full.
@@ -199,21 +199,22 @@ func TestAnUnfinishedMessageEndsAPipelineThatIsNotRead(t *testing.T) {
 func TestAPipelineEndsBehindItsResults(t *testing.T) {
 	g := start(t, func(o *Options) { o.BodyTimeout = 100 * time.Millisecond })
 	g.node.hold(true)
-	c := g.rude(t, plain)
+	c := g.dialRaw(t, plain)
 	c.call(1, pipelineMethod)
 	whole := message(&kvpb.PipelineRequest{Operations: []*kvpb.Operation{{Id: 7, Kind: opPut, Key: []byte("k"), Value: []byte("v")}}})
 	c.data(1, append(whole, whole[:9]...))
 	eventually(t, "it is queued", func() bool { return g.node.queued() == 1 })
 	time.AfterFunc(300*time.Millisecond, func() { g.node.hold(false) })
 	require.True(t, c.until(func(f http2.Frame) bool { return f.Header().Type == http2.FrameData }))
-	require.Equal(t, codes.Unavailable, c.endings(1)[1].code)
+	require.Equal(t, codes.Unavailable, c.readStatuses(1)[1].code)
 	_, _, found := g.node.machine.Get([]byte("k"))
 	require.True(t, found)
 }
 
-// Messages that are left unfinished hold no more than their bound, whoever sends them, and whoever finishes theirs is served.
+// Messages that are left unfinished hold no more than their bound, regardless of the sender, and a
+// client that finishes its message is served.
 func TestUnfinishedMessagesHoldLittle(t *testing.T) {
-	list := listOf(t)
+	list := newAccessList(t)
 	for name, method := range map[string]string{"on the list": putMethod, "open to everybody": "/grpc.health.v1.Health/Check"} {
 		t.Run(name, func(t *testing.T) {
 			g := start(t, func(o *Options) { o.ReceivingBytesMax, o.Access = 4<<20, list })
@@ -223,7 +224,7 @@ func TestUnfinishedMessagesHoldLittle(t *testing.T) {
 				ending, authorization = calls, "" // none of its messages is that long
 			}
 			part := message(&kvpb.PutRequest{Key: []byte("k"), Value: make([]byte, 100_000)})
-			c := g.rude(t, plain)
+			c := g.dialRaw(t, plain)
 			for i := range uint32(calls) {
 				c.call(2*i+1, method, "authorization", authorization)
 			}
@@ -236,20 +237,21 @@ func TestUnfinishedMessagesHoldLittle(t *testing.T) {
 					}
 				}
 			}()
-			for _, e := range c.endings(ending) {
-				require.Equal(t, ended{codes.ResourceExhausted, "OVERLOADED"}, e)
+			for _, e := range c.readStatuses(ending) {
+				require.Equal(t, callStatus{codes.ResourceExhausted, "OVERLOADED"}, e)
 			}
 			require.LessOrEqual(t, g.Arriving.Usage().Bytes, int64(4<<20))
 
 			kv := g.kv()
 			for i := range 5 {
-				eventually(t, "a whole message is taken", func() bool { // a busy machine may be silent for so long that others get the room
-					_, err := kv.Put(as(t, adminToken), &kvpb.PutRequest{Key: []byte{byte(i)}, Value: make([]byte, 1<<20)})
+				// a busy machine may be silent for so long that others get the room
+				eventually(t, "a whole message is taken", func() bool {
+					_, err := kv.Put(contextWithToken(t, adminToken), &kvpb.PutRequest{Key: []byte{byte(i)}, Value: make([]byte, 1<<20)})
 					require.Contains(t, []codes.Code{codes.OK, codes.ResourceExhausted}, status.Code(err), "%v", err)
 					return err == nil
 				})
 			}
-			r, err := healthpb.NewHealthClient(g.dial()).Check(as(t, ""), &healthpb.HealthCheckRequest{})
+			r, err := healthpb.NewHealthClient(g.dial()).Check(contextWithToken(t, ""), &healthpb.HealthCheckRequest{})
 			require.NoError(t, err)
 			require.Equal(t, healthpb.HealthCheckResponse_SERVING, r.Status)
 			c.Close()
@@ -258,30 +260,32 @@ func TestUnfinishedMessagesHoldLittle(t *testing.T) {
 	}
 }
 
-// Health checks have room of their own, so that unfinished writes of the same client don't end its watches.
+// Health checks have room of their own, so that unfinished writes of the same client don't end its
+// watches.
 func TestWatchesOutliveUnfinishedMessages(t *testing.T) {
 	g := start(t, func(o *Options) { o.ReceivingBytesMax = 4 << 20 })
 	watch, err := healthpb.NewHealthClient(g.dial()).Watch(background(t), &healthpb.HealthCheckRequest{})
 	require.NoError(t, err)
 	_, err = watch.Recv()
 	require.NoError(t, err)
-	c := g.rude(t, plain)
+	c := g.dialRaw(t, plain)
 	part := message(&kvpb.PutRequest{Key: []byte("k"), Value: make([]byte, 500_000)})[:60_000]
 	for i := range uint32(60) {
 		c.call(2*i+1, putMethod)
 		c.data(2*i+1, part)
 	}
-	c.endings(10)
+	c.readStatuses(10)
 	g.node.set(func(s *cluster.Status) { s.Ready = false })
 	r, err := watch.Recv()
 	require.NoError(t, err)
 	require.Equal(t, healthpb.HealthCheckResponse_NOT_SERVING, r.Status)
 }
 
-// A connection on which only unfinished calls came is closed soon after them; TestSlowBodyOverGRPC has one that is used again.
+// A connection on which only unfinished calls came is closed soon after them; TestSlowBodyOverGRPC
+// has one that is used again.
 func TestConnectionsOfUnfinishedCallsEnd(t *testing.T) {
 	g := start(t, func(o *Options) { o.BodyTimeout = 100 * time.Millisecond })
-	c := g.rude(t)
+	c := g.dialRaw(t)
 	c.call(1, putMethod)
 	c.call(3, pipelineMethod)
 	c.data(3, []byte{0})
@@ -290,9 +294,9 @@ func TestConnectionsOfUnfinishedCallsEnd(t *testing.T) {
 
 // A caller that loses its rights while its message comes is refused.
 func TestRightsAreThoseAtTheEndOfAMessage(t *testing.T) {
-	list, file := listIn(t)
+	list, file := newAccessListFile(t)
 	g := start(t, func(o *Options) { o.Access = list })
-	c := g.rude(t, plain)
+	c := g.dialRaw(t, plain)
 	c.call(1, putMethod, "authorization", "Bearer "+adminToken)
 	whole := message(&kvpb.PutRequest{Key: []byte("k"), Value: []byte("v")})
 	c.data(1, whole[:7])
@@ -300,13 +304,13 @@ func TestRightsAreThoseAtTheEndOfAMessage(t *testing.T) {
 	require.NoError(t, os.WriteFile(file, nil, 0o600))
 	require.NoError(t, list.Load())
 	require.NoError(t, c.WriteData(1, true, whole[7:]))
-	require.Equal(t, ended{codes.Unauthenticated, "UNAUTHENTICATED"}, c.endings(1)[1])
+	require.Equal(t, callStatus{codes.Unauthenticated, "UNAUTHENTICATED"}, c.readStatuses(1)[1])
 }
 
 // A message in the smallest frames takes far more memory than it has bytes, and counts so.
 func TestSmallFramesCountForWhatTheyTake(t *testing.T) {
 	g := start(t, func(o *Options) { o.KeyBytesMax, o.ValueBytesMax, o.ReceivingBytesMax = 100, 10_000, 100_000 })
-	c := g.rude(t, plain)
+	c := g.dialRaw(t, plain)
 	c.call(1, putMethod)
 	go func() {
 		for _, b := range message(&kvpb.PutRequest{Key: []byte("k"), Value: make([]byte, 10_000)}) {
@@ -315,7 +319,7 @@ func TestSmallFramesCountForWhatTheyTake(t *testing.T) {
 			}
 		}
 	}()
-	require.Equal(t, ended{codes.ResourceExhausted, "OVERLOADED"}, c.endings(1)[1])
+	require.Equal(t, callStatus{codes.ResourceExhausted, "OVERLOADED"}, c.readStatuses(1)[1])
 }
 
 // However the frames of many calls mix, each message arrives, and in the end nothing is held.
@@ -324,7 +328,7 @@ func TestCallsWhoseFramesMix(t *testing.T) {
 	seed := seeds.First(t, 1)
 	random := rand.New(rand.NewPCG(seed, 0))
 	for range 5 {
-		c := g.rude(t, plain)
+		c := g.dialRaw(t, plain)
 		const calls = 50
 		type sending struct {
 			stream uint32
@@ -355,7 +359,7 @@ func TestCallsWhoseFramesMix(t *testing.T) {
 				open = append(open[:i], open[i+1:]...)
 			}
 		}
-		for stream, e := range c.endings(calls) {
+		for stream, e := range c.readStatuses(calls) {
 			require.Equal(t, codes.OK, e.code, stream)
 		}
 		g.requireNothingHeld()
@@ -365,12 +369,12 @@ func TestCallsWhoseFramesMix(t *testing.T) {
 // A call whose deadline has passed when it arrives never gets a handler.
 func TestCallsThatAreLateAtOnceHoldNothing(t *testing.T) {
 	g := start(t, func(o *Options) { o.BodyTimeout = 100 * time.Millisecond })
-	c := g.rude(t, plain)
+	c := g.dialRaw(t, plain)
 	for i := range uint32(50) {
 		c.call(2*i+1, putMethod, "grpc-timeout", "1n")
 		c.data(2*i+1, []byte{0})
 	}
-	for _, e := range c.endings(50) {
+	for _, e := range c.readStatuses(50) {
 		require.Equal(t, codes.DeadlineExceeded, e.code)
 	}
 	g.requireNothingHeld()

@@ -63,7 +63,7 @@ func TestParallelUploadsWaitForMemory(t *testing.T) {
 }
 
 // exhaust takes all memory of a budget that a reservation above 4 MiB could get.
-func (g *rig) exhaust(b *admission.Budget) *admission.Claim {
+func (g *testServer) exhaust(b *admission.Budget) *admission.Claim {
 	var c admission.Claim
 	c.Init(b, nil, nil) // it is not timed, so it is never evicted
 	require.True(g.t, c.Reserve(g.t.Context(), admission.Size{Own: max(b.Limit, 5<<20)}, 0))
@@ -71,15 +71,17 @@ func (g *rig) exhaust(b *admission.Budget) *admission.Claim {
 	return &c
 }
 
-// stallUploads begins HTTP puts of 100,000 bytes and sends a tenth of each, until some have to wait.
-func (g *rig) stallUploads(t *testing.T) (stalled []net.Conn) {
+// stallUploads begins HTTP puts of 100,000 bytes and sends a tenth of each, until some have to
+// wait.
+func (g *testServer) stallUploads(t *testing.T) (stalled []net.Conn) {
 	for range g.Arriving.Limit/2/100_000 + 5 {
-		stalled = append(stalled, begin(t, g.http, "PUT /v1/slow"+announced+strings.Repeat("v", 10_000)))
+		stalled = append(stalled, sendPartialRequest(t, g.http, "PUT /v1/slow"+headersWithoutBody+strings.Repeat("v", 10_000)))
 	}
 	return stalled
 }
 
-// No upload is evicted here, so the other puts succeed only if they never wait behind the slow ones.
+// No upload is evicted here, so the other puts succeed only if they never wait behind the slow
+// ones.
 func TestSlowUploadsDoNotDelayOtherSizes(t *testing.T) {
 	g := start(t, func(o *Options) { o.ReceivingBytesMax, o.BodyTimeout, o.RequestTimeout = 4<<20, time.Hour, time.Hour })
 	g.stallUploads(t)
@@ -107,7 +109,8 @@ func TestSlowUploadsYieldToThoseThatWait(t *testing.T) {
 		}()
 	}
 	require.Contains(t, <-responses, "429")
-	eventually(t, "a put of the same size succeeds", func() bool { // on a busy machine it may be slow, too
+	// on a busy machine it may be slow, too
+	eventually(t, "a put of the same size succeeds", func() bool {
 		r, _ := g.send("PUT /v1/k", "", strings.Repeat("v", 100_000))
 		return r.StatusCode/100 == 2
 	})
@@ -124,17 +127,17 @@ func TestAnUploadThatKeepsSendingIsNotCutOff(t *testing.T) {
 		}
 	}
 	eventually(t, "HTTP takes it", func() bool { // a busy machine may pause for longer
-		conn := begin(t, g.http, "PUT /v1/k"+announced)
+		conn := sendPartialRequest(t, g.http, "PUT /v1/k"+headersWithoutBody)
 		trickle(make([]byte, 100_000), func(b []byte) { conn.Write(b) })
 		r, err := http.ReadResponse(bufio.NewReader(conn), nil)
 		return err == nil && r.StatusCode/100 == 2
 	})
 	eventually(t, "gRPC takes it", func() bool {
-		c := g.rude(t, plain)
+		c := g.dialRaw(t, plain)
 		c.call(1, putMethod)
 		trickle(message(&kvpb.PutRequest{Key: []byte("k"), Value: make([]byte, 50_000)}), func(b []byte) { c.data(1, b) })
 		_ = c.WriteData(1, true, nil)
-		return c.endings(1)[1].code == codes.OK
+		return c.readStatuses(1)[1].code == codes.OK
 	})
 }
 
@@ -143,12 +146,12 @@ func TestAnUploadThatKeepsSendingIsNotCutOff(t *testing.T) {
 func TestLargePutsWaitInsteadOfOverloadingTheNode(t *testing.T) {
 	const puts, size, admitted = 60, 100_000, 4 << 20 / 2 / 100_000
 	g := start(t, func(o *Options) {
-		o.ReceivingBytesMax, o.InflightBytesMax, o.RequestTimeout = 4<<20, 3<<20, patience
+		o.ReceivingBytesMax, o.InflightBytesMax, o.RequestTimeout = 4<<20, 3<<20, waitTimeout
 	})
 	g.node.hold(true)
 	var conns []net.Conn
 	for range puts {
-		conn := begin(t, g.http, "PUT /v1/k"+announced)
+		conn := sendPartialRequest(t, g.http, "PUT /v1/k"+headersWithoutBody)
 		go conn.Write(make([]byte, size))
 		conns = append(conns, conn)
 	}
@@ -165,7 +168,7 @@ func TestLargePutsWaitInsteadOfOverloadingTheNode(t *testing.T) {
 }
 
 // untilWindow reads until a stream gets the window for a large message, and returns its size.
-func (c *rude) untilWindow() (stream, size uint32) {
+func (c *rawGRPCClient) untilWindow() (stream, size uint32) {
 	require.True(c.t, c.until(func(f http2.Frame) bool {
 		update, ok := f.(*http2.WindowUpdateFrame)
 		if ok {
@@ -181,7 +184,7 @@ func (c *rude) untilWindow() (stream, size uint32) {
 func TestALargeMessageGetsItsWindowWithItsReservation(t *testing.T) {
 	g := start(t, func(o *Options) { o.ReceivingBytesMax, o.BodyTimeout, o.RequestTimeout = 4<<20, time.Hour, time.Hour })
 	put := message(&kvpb.PutRequest{Key: []byte("k"), Value: make([]byte, 1<<20)})
-	c := g.rude(t, plain)
+	c := g.dialRaw(t, plain)
 	c.call(1, putMethod)
 	c.data(1, put[:messagePrefixBytes])
 	_, size := c.untilWindow()
@@ -204,14 +207,14 @@ func TestALargeMessageGetsItsWindowWithItsReservation(t *testing.T) {
 func TestASecondLargeMessageDoesNotDeadlock(t *testing.T) {
 	g := start(t, func(o *Options) { o.ReceivingBytesMax, o.BodyTimeout, o.RequestTimeout = 4<<20, time.Hour, time.Hour })
 	put := message(&kvpb.PutRequest{Key: []byte("k"), Value: make([]byte, 1<<20)})
-	c := g.rude(t, plain)
+	c := g.dialRaw(t, plain)
 	c.call(1, putMethod)
 	for range 2 {
 		c.data(1, put[:messagePrefixBytes])
 		c.untilWindow()
 		c.data(1, put[messagePrefixBytes:])
 	}
-	require.NotEqual(t, codes.OK, c.endings(1)[1].code)
+	require.NotEqual(t, codes.OK, c.readStatuses(1)[1].code)
 	g.requireNothingHeld()
 }
 
@@ -219,7 +222,7 @@ func TestASecondLargeMessageDoesNotDeadlock(t *testing.T) {
 // then sees the response's end, and not a reset half a second later.
 func TestARefusedHeaderEndsWithoutAReset(t *testing.T) {
 	g := start(t, nil)
-	conn := begin(t, g.http, "GET /livez HTTP/1.1\r\nHost: x\r\nX: "+strings.Repeat("a", 60_000))
+	conn := sendPartialRequest(t, g.http, "GET /livez HTTP/1.1\r\nHost: x\r\nX: "+strings.Repeat("a", 60_000))
 	response, err := io.ReadAll(conn)
 	require.NoError(t, err)
 	require.Contains(t, string(response), "431")

@@ -15,8 +15,9 @@ import (
 )
 
 func TestUsingALeaseNeedsAccessToItsKeys(t *testing.T) {
-	g := start(t, func(o *Options) { o.Access = listOf(t) })
-	ctx := metadata.AppendToOutgoingContext(background(t), "authorization", "Bearer "+writerToken) // for the prefix a/
+	g := start(t, func(o *Options) { o.Access = newAccessList(t) })
+	// for the prefix a/
+	ctx := metadata.AppendToOutgoingContext(background(t), "authorization", "Bearer "+writerToken)
 	c, leases, key := g.kv(), kvpb.NewLeaseClient(g.dial()), []byte("a/new")
 	var lease uint64
 	overHTTP := func(request, body string) codes.Code {
@@ -97,7 +98,7 @@ func TestUsingALeaseNeedsAccessToItsKeys(t *testing.T) {
 }
 
 func TestAnUnknownLeaseDoesNotHoldUpItsPipeline(t *testing.T) {
-	g := start(t, func(o *Options) { o.Access = listOf(t) })
+	g := start(t, func(o *Options) { o.Access = newAccessList(t) })
 	g.node.hold(true)
 	defer g.node.hold(false)
 	stream, err := g.kv().Pipeline(metadata.AppendToOutgoingContext(background(t), "authorization", "Bearer "+writerToken))

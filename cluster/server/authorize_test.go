@@ -28,15 +28,16 @@ import (
 	"google.golang.org/grpc/status"
 )
 
-// Tokens of the tests' callers: a reader of everything, a writer below a/, an administrator, and one below a/.
+// Tokens of the tests' callers: a reader of everything, a writer below a/, an administrator, and
+// one below a/.
 const readerToken, writerToken, adminToken, partToken = "reader-secret", "writer-secret", "admin-secret", "part-secret"
 
-func listOf(t *testing.T) *access.List {
-	list, _ := listIn(t)
+func newAccessList(t *testing.T) *access.List {
+	list, _ := newAccessListFile(t)
 	return list
 }
 
-func listIn(t *testing.T) (list *access.List, file string) {
+func newAccessListFile(t *testing.T) (list *access.List, file string) {
 	file = filepath.Join(t.TempDir(), "access.yaml")
 	require.NoError(t, os.WriteFile(file, []byte(`
 - {name: reader, token: "`+access.Hash(readerToken)+`", role: read}
@@ -51,7 +52,7 @@ func listIn(t *testing.T) (list *access.List, file string) {
 }
 
 func TestWhoMayDoWhatOnHTTP(t *testing.T) {
-	g := start(t, func(o *Options) { o.Access = listOf(t) })
+	g := start(t, func(o *Options) { o.Access = newAccessList(t) })
 	for _, test := range []struct {
 		line, authorization string
 		status              int
@@ -106,9 +107,9 @@ func TestWhoMayDoWhatOnHTTP(t *testing.T) {
 	}
 }
 
-// as is a context of a caller with a token.
-func as(t *testing.T, token string) context.Context {
-	ctx, cancel := context.WithTimeout(t.Context(), patience)
+// contextWithToken is a context of a caller with a token.
+func contextWithToken(t *testing.T, token string) context.Context {
+	ctx, cancel := context.WithTimeout(t.Context(), waitTimeout)
 	t.Cleanup(cancel)
 	if token == "" {
 		return ctx
@@ -117,7 +118,7 @@ func as(t *testing.T, token string) context.Context {
 }
 
 func TestWhoMayDoWhatOnGRPC(t *testing.T) {
-	g := start(t, func(o *Options) { o.Access = listOf(t) })
+	g := start(t, func(o *Options) { o.Access = newAccessList(t) })
 	g.node.transfer = func(context.Context, uint64) error { return nil }
 	conn := g.dial()
 	kvs, clusters := kvpb.NewKVClient(conn), kvpb.NewClusterClient(conn)
@@ -148,7 +149,7 @@ func TestWhoMayDoWhatOnGRPC(t *testing.T) {
 			return err
 		},
 	}
-	g.node.backup = func(context.Context, uint64) (Backup, error) { return &pieces{all: []string{"header"}}, nil }
+	g.node.backup = func(context.Context, uint64) (Backup, error) { return &fakeBackup{all: []string{"header"}}, nil }
 	calls["backup"] = func(ctx context.Context) error {
 		stream, err := clusters.Backup(ctx, &kvpb.BackupRequest{})
 		for err == nil {
@@ -168,25 +169,26 @@ func TestWhoMayDoWhatOnGRPC(t *testing.T) {
 			if strings.Contains(all, name) {
 				want = codes.OK
 			}
-			require.Equal(t, want, status.Code(call(as(t, token))), "%s: %s", token, name)
+			require.Equal(t, want, status.Code(call(contextWithToken(t, token))), "%s: %s", token, name)
 		}
 	}
 	for name, call := range calls {
-		require.Equal(t, codes.Unauthenticated, status.Code(call(as(t, ""))), name)
+		require.Equal(t, codes.Unauthenticated, status.Code(call(contextWithToken(t, ""))), name)
 	}
 }
 
-// An operation of a stream is judged for itself, by the list as it is when the operation comes.
+// An operation of a stream is authorized separately, against the list as it is when the operation
+// comes.
 func TestWhoMayDoWhatOnAPipeline(t *testing.T) {
-	list, file := listIn(t)
+	list, file := newAccessListFile(t)
 	g := start(t, func(o *Options) { o.Access = list })
 	kvs := kvpb.NewKVClient(g.dial())
-	stranger, err := kvs.Pipeline(as(t, ""))
+	stranger, err := kvs.Pipeline(contextWithToken(t, ""))
 	require.NoError(t, err)
 	_, err = stranger.Recv()
 	require.Equal(t, codes.Unauthenticated, status.Code(err))
 
-	stream, err := kvs.Pipeline(as(t, writerToken))
+	stream, err := kvs.Pipeline(contextWithToken(t, writerToken))
 	require.NoError(t, err)
 	ask := func(kind kvpb.OperationKind, key string) kvpb.Reason {
 		require.NoError(t, stream.Send(&kvpb.PipelineRequest{Operations: []*kvpb.Operation{{Id: 1, Kind: kind, Key: []byte(key)}}}))
@@ -206,7 +208,7 @@ func TestWhoMayDoWhatOnAPipeline(t *testing.T) {
 
 func TestACertificateIsAName(t *testing.T) {
 	f := certificatetest.New(t)
-	g := secured(t, f, func(o *Options) { o.Access = listOf(t) })
+	g := startWithTLS(t, f, func(o *Options) { o.Access = newAccessList(t) })
 	for name, want := range map[string]int{"alice": http.StatusNotFound, "bob": http.StatusUnauthorized} {
 		shown := f.Pair(f.Client(name, time.Hour))
 		r, err := browser(t, f.ToServers(shown)).Get("https://" + g.http + "/v1/k")
@@ -214,14 +216,14 @@ func TestACertificateIsAName(t *testing.T) {
 		r.Body.Close()
 		require.Equal(t, want, r.StatusCode)
 		conn := g.dial(grpc.WithTransportCredentials(credentials.NewTLS(f.ToServers(shown))))
-		_, err = kvpb.NewKVClient(conn).Get(as(t, ""), &kvpb.GetRequest{Key: []byte("k")})
+		_, err = kvpb.NewKVClient(conn).Get(contextWithToken(t, ""), &kvpb.GetRequest{Key: []byte("k")})
 		require.Equal(t, want == http.StatusNotFound, err == nil, "%v", err)
 	}
 }
 
-// Judging a request allocates nothing on HTTP.
+// Authorizing a request allocates nothing on HTTP.
 func TestTheCheckAllocatesNothing(t *testing.T) {
-	list := listOf(t)
+	list := newAccessList(t)
 	r := &http.Request{Header: http.Header{"Authorization": {"Bearer " + writerToken}}, TLS: &tls.ConnectionState{}}
 	key := []byte("a/k")
 	require.Zero(t, testing.AllocsPerRun(10_000, func() {
@@ -233,8 +235,8 @@ func TestTheCheckAllocatesNothing(t *testing.T) {
 
 // A reader's transactions work with a session or a request key, and use neither.
 func TestAReaderCannotMakeWritesFail(t *testing.T) {
-	g := start(t, func(o *Options) { o.Access = listOf(t) })
-	kv, reader, writer := g.kv(), as(t, readerToken), as(t, writerToken)
+	g := start(t, func(o *Options) { o.Access = newAccessList(t) })
+	kv, reader, writer := g.kv(), contextWithToken(t, readerToken), contextWithToken(t, writerToken)
 	opened, err := kv.OpenSession(writer, &kvpb.OpenSessionRequest{Nonce: []byte("sixteen bytes...")})
 	require.NoError(t, err)
 

@@ -15,18 +15,18 @@ import (
 	"google.golang.org/grpc/status"
 )
 
-// pieces is a Backup: a header, chunks and a trailer.
-type pieces struct {
+// fakeBackup is a Backup: a header, chunks and a trailer.
+type fakeBackup struct {
 	all    []string
 	at     int
 	damage error // in the place of the last piece
 	closed chan struct{}
 }
 
-func (p *pieces) Bytes() int64 { return 99 }
-func (p *pieces) Raw() []byte  { return []byte(p.all[p.at]) }
+func (p *fakeBackup) Bytes() int64 { return 99 }
+func (p *fakeBackup) Raw() []byte  { return []byte(p.all[p.at]) }
 
-func (p *pieces) Next() ([]byte, error) {
+func (p *fakeBackup) Next() ([]byte, error) {
 	if p.at+1 >= len(p.all) {
 		return nil, io.EOF
 	}
@@ -40,7 +40,7 @@ func (p *pieces) Next() ([]byte, error) {
 	return []byte(p.all[p.at]), nil
 }
 
-func (p *pieces) Close() error {
+func (p *fakeBackup) Close() error {
 	if p.closed != nil {
 		close(p.closed)
 	}
@@ -48,8 +48,8 @@ func (p *pieces) Close() error {
 }
 
 // receive reads a backup to its end.
-func receive(t *testing.T, g *rig, q *kvpb.BackupRequest) (file string, total uint64, err error) {
-	stream, err := kvpb.NewClusterClient(g.dial()).Backup(as(t, ""), q)
+func receive(t *testing.T, g *testServer, q *kvpb.BackupRequest) (file string, total uint64, err error) {
+	stream, err := kvpb.NewClusterClient(g.dial()).Backup(contextWithToken(t, ""), q)
 	require.NoError(t, err)
 	for {
 		r, err := stream.Recv()
@@ -69,7 +69,7 @@ func TestABackupIsTheFile(t *testing.T) {
 	g.node.answerBy(func(*Request) (cluster.Reply, bool) { return cluster.Reply{Outcome: cluster.Done, Index: 7}, true })
 	g.node.backup = func(_ context.Context, index uint64) (Backup, error) {
 		asked = index
-		return &pieces{all: []string{"header ", "one ", "two ", "trailer"}, closed: closed}, nil
+		return &fakeBackup{all: []string{"header ", "one ", "two ", "trailer"}, closed: closed}, nil
 	}
 	file, total, err := receive(t, g, &kvpb.BackupRequest{})
 	require.ErrorIs(t, err, io.EOF)
@@ -90,7 +90,7 @@ func TestABackupIsTheFile(t *testing.T) {
 func TestABackupOfADamagedFileIsNoBackup(t *testing.T) {
 	g := start(t, nil)
 	g.node.backup = func(context.Context, uint64) (Backup, error) {
-		return &pieces{all: []string{"header ", "one ", "bad"}, damage: errors.New("damaged at offset 7")}, nil
+		return &fakeBackup{all: []string{"header ", "one ", "bad"}, damage: errors.New("damaged at offset 7")}, nil
 	}
 	file, _, err := receive(t, g, &kvpb.BackupRequest{})
 	require.Equal(t, codes.DataLoss, status.Code(err))
@@ -104,18 +104,19 @@ func TestABackupOfADamagedFileIsNoBackup(t *testing.T) {
 	require.Equal(t, codes.ResourceExhausted, status.Code(err))
 }
 
-// endless is a Backup that never ends.
-type endless struct{ pieces }
+// endlessBackup is a Backup that never ends.
+type endlessBackup struct{ fakeBackup }
 
-func (e *endless) Raw() []byte           { return make([]byte, 1000) }
-func (e *endless) Next() ([]byte, error) { return nil, nil }
+func (e *endlessBackup) Raw() []byte           { return make([]byte, 1000) }
+func (e *endlessBackup) Next() ([]byte, error) { return nil, nil }
 
-// A backup holds all keys, so that it follows the access list to its end, also while its client reads nothing.
+// A backup holds all keys, so that it follows the access list to its end, also while its client
+// reads nothing.
 func TestABackupEndsWithItsCallersRights(t *testing.T) {
-	list, file := listIn(t)
+	list, file := newAccessListFile(t)
 	g := start(t, func(o *Options) { o.Access = list })
-	g.node.backup = func(context.Context, uint64) (Backup, error) { return &endless{}, nil }
-	stream, err := kvpb.NewClusterClient(g.dial()).Backup(as(t, adminToken), &kvpb.BackupRequest{})
+	g.node.backup = func(context.Context, uint64) (Backup, error) { return &endlessBackup{}, nil }
+	stream, err := kvpb.NewClusterClient(g.dial()).Backup(contextWithToken(t, adminToken), &kvpb.BackupRequest{})
 	require.NoError(t, err)
 	_, err = stream.Recv()
 	require.NoError(t, err)

@@ -16,7 +16,8 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// BenchmarkHTTP is one keep-alive connection with one request at a time, against a node without a disk or peers.
+// BenchmarkHTTP is one keep-alive connection with one request at a time, against a node without a
+// disk or peers.
 func BenchmarkHTTP(b *testing.B) {
 	for _, method := range []string{"PUT", "GET"} {
 		b.Run("method="+method, func(b *testing.B) {
@@ -39,7 +40,8 @@ func BenchmarkHTTP(b *testing.B) {
 	}
 }
 
-// BenchmarkPipeline is one stream with four messages outstanding; the time is that of one operation.
+// BenchmarkPipeline is one stream with four messages outstanding; the time is that of one
+// operation.
 func BenchmarkPipeline(b *testing.B) {
 	for _, kind := range []kvpb.OperationKind{opPut, opGet, kvpb.OperationKind_OPERATION_KIND_KEEP_ALIVE} {
 		for _, each := range []int{1, 64, 1024} {

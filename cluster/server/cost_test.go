@@ -68,7 +68,7 @@ func costlyRequests(t testing.TB) []costlyRequest {
 			conn = etcdConn
 		}
 		return func() string {
-			ctx, cancel := context.WithTimeout(t.Context(), patience)
+			ctx, cancel := context.WithTimeout(t.Context(), waitTimeout)
 			defer cancel()
 			stream, err := conn.NewStream(ctx, &grpc.StreamDesc{ServerStreams: true}, method,
 				grpc.ForceCodecV2(rawCodec{}))

@@ -7,7 +7,8 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// A page can't reach the admin address by a name of its own that leads to loopback, and can't change anything there.
+// A page can't reach the admin address by a name of its own that leads to loopback, and can't
+// change anything there.
 func TestPagesDoNotReachTheAdminAddress(t *testing.T) {
 	g := start(t, func(o *Options) {
 		o.AdminNames, o.CORSOrigins = []string{"node-1.example"}, []string{"https://console.example"}
@@ -41,7 +42,8 @@ func TestPagesDoNotReachTheAdminAddress(t *testing.T) {
 // Browsers send a POST without asking first.
 func TestPagesOpenNoSessions(t *testing.T) {
 	g := start(t, func(o *Options) { o.CORSOrigins = []string{"https://a.example"} })
-	for headers, status := range map[string]int{"": 201, "Origin: https://a.example": 201, "Origin: http://x": 201, // the server's own
+	// the server's own
+	for headers, status := range map[string]int{"": 201, "Origin: https://a.example": 201, "Origin: http://x": 201,
 		"Origin: https://b.example": 403, "Sec-Fetch-Site: cross-site": 403} {
 		r, body := g.send("POST /sessions", headers, "")
 		require.Equal(t, status, r.StatusCode, "%s %s", headers, body)

@@ -68,36 +68,36 @@ func TestClientsMayCompress(t *testing.T) {
 }
 
 func TestCompressedMessagesKeepTheBounds(t *testing.T) {
-	g := start(t, func(o *Options) { o.Access = listOf(t) })
+	g := start(t, func(o *Options) { o.Access = newAccessList(t) })
 	conn := g.dial(withGzip)
 	health, q := healthpb.NewHealthClient(conn), &healthpb.HealthCheckRequest{Service: strings.Repeat("a", 3<<20)}
-	_, err := health.Check(as(t, ""), q)
+	_, err := health.Check(contextWithToken(t, ""), q)
 	require.ErrorContains(t, err, "at most 4096 bytes")
-	watch, err := health.Watch(as(t, ""), q)
+	watch, err := health.Watch(contextWithToken(t, ""), q)
 	require.NoError(t, err)
 	_, err = watch.Recv()
 	require.ErrorContains(t, err, "at most 4096 bytes")
 
-	_, err = kvpb.NewKVClient(conn).Put(as(t, adminToken), &kvpb.PutRequest{Key: []byte("k"), Value: make([]byte, 5<<20)})
+	_, err = kvpb.NewKVClient(conn).Put(contextWithToken(t, adminToken), &kvpb.PutRequest{Key: []byte("k"), Value: make([]byte, 5<<20)})
 	require.Equal(t, codes.ResourceExhausted, status.Code(err))
-	changes, err := kvpb.NewKVClient(conn).Watch(as(t, readerToken), &kvpb.WatchRequest{Key: make([]byte, 3<<20)})
+	changes, err := kvpb.NewKVClient(conn).Watch(contextWithToken(t, readerToken), &kvpb.WatchRequest{Key: make([]byte, 3<<20)})
 	require.NoError(t, err)
 	_, err = changes.Recv()
 	require.ErrorContains(t, err, "a message of this method has at most")
 
-	c := g.rude(t, plain)
+	c := g.dialRaw(t, plain)
 	understated := gzipped(make([]byte, 3<<20))
 	binary.LittleEndian.PutUint32(understated[len(understated)-4:], 10)
 	c.call(1, "/grpc.health.v1.Health/Check", "grpc-encoding", "gzip")
 	require.NoError(t, c.WriteData(1, true, understated))
-	require.Equal(t, codes.Internal, c.endings(1)[1].code)
+	require.Equal(t, codes.Internal, c.readStatuses(1)[1].code)
 }
 
 // Only so many of the calls that grow when they are decoded are in progress. The others wait.
 func TestDecodedMessagesShareABudget(t *testing.T) {
-	g := start(t, func(o *Options) { o.ReceivingBytesMax, o.RequestTimeout = 8<<20, patience })
+	g := start(t, func(o *Options) { o.ReceivingBytesMax, o.RequestTimeout = 8<<20, waitTimeout })
 	g.node.hold(true)
-	c := g.rude(t, plain)
+	c := g.dialRaw(t, plain)
 	put := gzipped(message(&kvpb.PutRequest{Key: []byte("k"), Value: make([]byte, 1<<20)})[messagePrefixBytes:])
 	const calls = 20
 	for i := range uint32(calls) {
@@ -106,7 +106,7 @@ func TestDecodedMessagesShareABudget(t *testing.T) {
 	}
 	eventually(t, "calls wait", func() bool { return g.node.queued() == 3 && g.Arriving.Usage().Waiting == calls-3 })
 	g.node.hold(false)
-	for _, e := range c.endings(calls) {
+	for _, e := range c.readStatuses(calls) {
 		require.Equal(t, codes.OK, e.code)
 	}
 	g.requireNothingHeld()
@@ -116,7 +116,7 @@ func TestDecodedMessagesShareABudget(t *testing.T) {
 func TestResponsesAreNotCompressed(t *testing.T) {
 	g := start(t, nil)
 	g.node.write("k", strings.Repeat("v", 10_000))
-	c := g.rude(t, plain)
+	c := g.dialRaw(t, plain)
 	c.call(1, "/lockstep.kv.v1.KV/Get", "grpc-encoding", "gzip", "grpc-accept-encoding", "gzip")
 	require.NoError(t, c.WriteData(1, true, gzipped(message(&kvpb.GetRequest{Key: []byte("k")})[messagePrefixBytes:])))
 	require.True(t, c.until(func(f http2.Frame) bool {

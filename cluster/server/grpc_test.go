@@ -22,12 +22,12 @@ import (
 	"google.golang.org/grpc/status"
 )
 
-func (g *rig) kv(options ...grpc.DialOption) kvpb.KVClient {
+func (g *testServer) kv(options ...grpc.DialOption) kvpb.KVClient {
 	return kvpb.NewKVClient(g.dial(options...))
 }
 
 func background(t testing.TB) context.Context {
-	ctx, cancel := context.WithTimeout(context.Background(), patience)
+	ctx, cancel := context.WithTimeout(context.Background(), waitTimeout)
 	t.Cleanup(cancel)
 	return ctx
 }
@@ -182,7 +182,8 @@ func TestUnaryFailures(t *testing.T) {
 func TestUnaryDeadlines(t *testing.T) {
 	g := start(t, func(o *Options) { o.RequestTimeout = time.Hour })
 	c := g.kv()
-	_, err := c.Get(background(t), &kvpb.GetRequest{Key: []byte("k")}) // connects, which may take longer than the deadline below
+	// connects, which may take longer than the deadline below
+	_, err := c.Get(background(t), &kvpb.GetRequest{Key: []byte("k")})
 	require.NoError(t, err)
 	g.node.hold(true)
 	eventually(t, "one is queued before its deadline", func() bool {
@@ -333,7 +334,8 @@ func TestClusterService(t *testing.T) {
 	require.Equal(t, codes.Aborted, status.Code(err))
 }
 
-// A learner that is promoted before it has caught up was answered by a panic, since the counters had no place for the reason.
+// A learner that is promoted before it has caught up was answered by a panic, since the counters
+// had no place for the reason.
 func TestEveryReasonIsCounted(t *testing.T) {
 	require.Len(t, kvpb.Reason_name, service.ReasonCount)
 	g := start(t, nil)
@@ -400,7 +402,8 @@ func TestReflection(t *testing.T) {
 	require.NoError(t, g.Stop(ctx), "open reflection streams do not hold up a stop")
 }
 
-// Every failure is told under one reason, whatever the transport, and refusals use codes that promise no effect.
+// Every failure is reported under one reason, whatever the transport, and refusals use codes that
+// promise no effect.
 func TestFailuresAreConsistent(t *testing.T) {
 	seen := map[string]bool{}
 	for r := cluster.ReasonNone; r <= cluster.ReasonConnectionLost; r++ {

@@ -14,7 +14,7 @@ import (
 const acceptEvents = "Accept: text/event-stream"
 
 // refusedWatch returns the response to a watch that the node refuses with the error.
-func (g *rig) refusedWatch(refusal error, headers ...string) (status int, body string) {
+func (g *testServer) refusedWatch(refusal error, headers ...string) (status int, body string) {
 	g.node.set(func(*cluster.Status) { g.node.watch = refusal })
 	r, lines := g.get(background(g.t), "/watch?prefix=a", headers...)
 	text, err := io.ReadAll(lines)

@@ -18,8 +18,9 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// raw sends bytes over a connection of its own and reads one response, so that nothing on this side cleans anything.
-func (g *rig) raw(request string) (*http.Response, string) {
+// raw sends bytes over a connection of its own and reads one response, so that nothing on this side
+// cleans anything.
+func (g *testServer) raw(request string) (*http.Response, string) {
 	g.t.Helper()
 	return rawTo(g.t, g.http, request)
 }
@@ -29,21 +30,22 @@ func rawTo(t testing.TB, address, request string) (*http.Response, string) {
 	conn, err := net.Dial("tcp", address)
 	require.NoError(t, err)
 	defer conn.Close()
-	conn.SetDeadline(time.Now().Add(patience))
+	conn.SetDeadline(time.Now().Add(waitTimeout))
 	_, err = io.WriteString(conn, request)
 	require.NoError(t, err)
 	method, _, _ := strings.Cut(request, " ")
 	r, err := http.ReadResponse(bufio.NewReader(conn), &http.Request{Method: method})
 	require.NoError(t, err)
 	body, err := io.ReadAll(r.Body)
-	if r.StatusCode != http.StatusRequestHeaderFieldsTooLarge { // the server closes with bytes unread, which may cut its answer short
+	// the server closes with bytes unread, which may cut its answer short
+	if r.StatusCode != http.StatusRequestHeaderFieldsTooLarge {
 		require.NoError(t, err)
 	}
 	return r, string(body)
 }
 
 // send sends a request with lines of headers and, unless it is "-", a body with its length.
-func (g *rig) send(line, headers, body string) (*http.Response, string) {
+func (g *testServer) send(line, headers, body string) (*http.Response, string) {
 	g.t.Helper()
 	request := line + " HTTP/1.1\r\nHost: x\r\n"
 	for h := range strings.SplitSeq(headers, "\n") {
@@ -59,7 +61,7 @@ func (g *rig) send(line, headers, body string) (*http.Response, string) {
 	return g.raw(request)
 }
 
-func (g *rig) put(key, value string) *http.Response {
+func (g *testServer) put(key, value string) *http.Response {
 	g.t.Helper()
 	r, body := g.send("PUT /v1/"+key, "", value)
 	require.Less(g.t, r.StatusCode, 300, body)
@@ -78,7 +80,8 @@ func problemOf(t testing.TB, r *http.Response, body string) httpapi.ProblemDocum
 	return d
 }
 
-// keyStatuses run one after the other against one node, with keys of at most 16 bytes and values of at most 32.
+// keyStatuses run one after the other against one node, with keys of at most 16 bytes and values of
+// at most 32.
 var keyStatuses = []struct {
 	name, line, headers, body string
 	status                    int
@@ -257,7 +260,8 @@ func TestReadPreconditions(t *testing.T) {
 	require.Equal(t, 404, r.StatusCode)
 }
 
-// A client or proxy may send a write again on its own (RFC 9110, 9.2.2). What the second copy gets must not read as if the first had no effect.
+// A client or proxy may send a write again on its own (RFC 9110, 9.2.2). What the second copy gets
+// must not read as if the first had no effect.
 func TestAFailedConditionMentionsEarlierCopies(t *testing.T) {
 	g := start(t, nil)
 	g.put("a", "x")
@@ -309,7 +313,8 @@ func TestFailures(t *testing.T) {
 		{unknown, "GET", 503, "deadline", service.EffectNone, "1"},
 		{cluster.Reply{Outcome: cluster.Unknown, Reason: cluster.ReasonConnectionLost}, "PUT", 504, "outcome-unknown", service.EffectUnknown, ""},
 		{cluster.Reply{Outcome: cluster.Unknown, Reason: cluster.ReasonSnapshotSkipped}, "PUT", 504, "outcome-unknown", service.EffectUnknown, ""},
-		{cluster.Reply{}, "PUT", 504, "outcome-unknown", service.EffectUnknown, ""}, // a Backend that forgot the outcome
+		// a Backend that forgot the outcome
+		{cluster.Reply{}, "PUT", 504, "outcome-unknown", service.EffectUnknown, ""},
 	} {
 		g.node.force(c.reply)
 		r, body := g.send(c.line+" /v1/k", "", "v")
@@ -342,7 +347,8 @@ func TestInflightBytes(t *testing.T) {
 	require.Zero(t, g.Admission.Bytes().Used())
 }
 
-// A client that goes away leaves its write to the node; neither its bytes nor its accounts may go before Done.
+// A client that goes away leaves its write to the node; neither its bytes nor its accounts may go
+// before Done.
 func TestClientGoesAway(t *testing.T) {
 	g := start(t, nil)
 	g.node.hold(true)
@@ -365,7 +371,7 @@ func TestClientGoesAway(t *testing.T) {
 	require.Equal(t, "kept", body)
 }
 
-// A node that never answers does not keep clients for ever.
+// A node that never answers does not keep clients waiting permanently.
 func TestNodeHangs(t *testing.T) {
 	g := start(t, func(o *Options) { o.RequestTimeout = 20 * time.Millisecond })
 	g.node.hold(true)

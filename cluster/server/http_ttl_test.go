@@ -65,16 +65,16 @@ func TestPutWithTTLOnGRPC(t *testing.T) {
 
 // These run below kv.KeyTTLVersion, where the request is a grant followed by a put.
 func TestRepeatedPutWithTTL(t *testing.T) {
-	put := func(g *rig, ttl string, status int) (lease string) {
+	put := func(g *testServer, ttl string, status int) (lease string) {
 		r, body := g.send("PUT /v1/a?ttl="+ttl, "Lockstep-Request-Key: k\nIf-None-Match: *", "v")
 		require.Equal(g.t, status, r.StatusCode, body)
 		return r.Header.Get(headerLease)
 	}
-	status := func(g *rig, request string) int {
+	status := func(g *testServer, request string) int {
 		r, _ := g.send(request, "", "-")
 		return r.StatusCode
 	}
-	intercept := func(g *rig, f func(*Request) (cluster.Reply, bool)) {
+	intercept := func(g *testServer, f func(*Request) (cluster.Reply, bool)) {
 		g.node.mu.Lock()
 		defer g.node.mu.Unlock()
 		g.node.forced = f

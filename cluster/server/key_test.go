@@ -49,7 +49,8 @@ func TestWeirdKeys(t *testing.T) {
 	}
 }
 
-// A redirect leads to the same key with clients that resolve it by RFC 3986 and remove dot segments.
+// A redirect leads to the same key with clients that resolve it by RFC 3986 and remove dot
+// segments.
 func TestWeirdKeysThroughRedirects(t *testing.T) {
 	leader := start(t, nil)
 	follower := start(t, redirecting)
@@ -63,7 +64,8 @@ func TestWeirdKeysThroughRedirects(t *testing.T) {
 		require.Equal(t, uint64(2), d.Leader.Node)
 		require.Equal(t, service.EffectNone, d.Effect)
 
-		// The way of a client that takes Location as it is, and that of net/http, which resolves it.
+		// The way of a client that takes Location as it is, and that of net/http, which resolves
+		// it.
 		location := r.Header.Get("Location")
 		require.True(t, strings.HasPrefix(location, "http://"+leader.http+"/v1/"), location)
 		resolved, err := (&url.URL{Scheme: "http", Host: follower.http}).Parse(location)

@@ -84,7 +84,8 @@ func TestLeasesOnGRPC(t *testing.T) {
 	require.Equal(t, codes.NotFound, status.Code(err))
 }
 
-// A PUT with a ttl makes a lease for its key, the same one however often the request arrives, and none if the key is not written.
+// A PUT with a ttl makes a lease for its key, the same one however often the request arrives, and
+// none if the key is not written.
 func TestPutWithTTL(t *testing.T) {
 	g := start(t, nil)
 	leases := func() int { return g.node.Machine().LeaseCount() }
@@ -116,9 +117,10 @@ func TestPutWithTTL(t *testing.T) {
 	}
 }
 
-// Who may not delete a key can't have it deleted by revoking its lease, nor see it as one of a lease.
+// Who may not delete a key can't have it deleted by revoking its lease, nor see it as one of a
+// lease.
 func TestLeasesOfOthers(t *testing.T) {
-	g := start(t, func(o *Options) { o.Access = listOf(t) })
+	g := start(t, func(o *Options) { o.Access = newAccessList(t) })
 	l := kvpb.NewLeaseClient(g.dial())
 	as := func(token string) context.Context {
 		return metadata.AppendToOutgoingContext(background(t), "authorization", "Bearer "+token)

@@ -36,7 +36,7 @@ func window(bytes uint32) http2.Setting {
 }
 
 // request sends a call that has one message.
-func (c *rude) request(stream uint32, method string, m proto.Message) {
+func (c *rawGRPCClient) request(stream uint32, method string, m proto.Message) {
 	c.call(stream, method)
 	_ = c.WriteData(stream, true, message(m))
 }
@@ -59,9 +59,9 @@ func TestAClientThatKeepsReadingIsNotCutOff(t *testing.T) {
 	const timeout = 500 * time.Millisecond
 	own, etcd := startWithEtcd(t, func(o *Options) { o.BodyTimeout = timeout })
 	own.node.write("k", strings.Repeat("v", 1<<20))
-	overGRPC := func(g *rig, method string, q proto.Message) func() bool {
+	overGRPC := func(g *testServer, method string, q proto.Message) func() bool {
 		return func() bool {
-			c := g.rude(t, window(16*kib))
+			c := g.dialRaw(t, window(16*kib))
 			defer c.Close()
 			c.request(1, method, q)
 			received := 0
@@ -80,7 +80,7 @@ func TestAClientThatKeepsReadingIsNotCutOff(t *testing.T) {
 	eventually(t, "gRPC", overGRPC(own, "/lockstep.kv.v1.KV/Get", &kvpb.GetRequest{Key: []byte("k")}))
 	eventually(t, "etcd", overGRPC(etcd, etcdRangeMethod, &etcdpb.RangeRequest{Key: []byte("k")}))
 	eventually(t, "HTTP", func() bool {
-		conn := begin(t, own.http, "")
+		conn := sendPartialRequest(t, own.http, "")
 		require.NoError(t, conn.(*net.TCPConn).SetReadBuffer(64*kib))
 		io.WriteString(conn, "GET /v1/k HTTP/1.1\r\nHost: x\r\n\r\n")
 		for i := 0; i < 64; i++ {
@@ -97,7 +97,7 @@ func TestAClientThatKeepsReadingIsNotCutOff(t *testing.T) {
 // The reset of a stream interrupts the connection's read, which TLS and other streams must survive.
 func TestAStreamThatIsNotReadEndsAlone(t *testing.T) {
 	f := certificatetest.New(t)
-	g := secured(t, f, func(o *Options) { o.BodyTimeout = time.Second })
+	g := startWithTLS(t, f, func(o *Options) { o.BodyTimeout = time.Second })
 	secure := grpc.WithTransportCredentials(credentials.NewTLS(f.ToServers()))
 	kv := kvpb.NewKVClient(g.dial(secure, grpc.WithStaticStreamWindowSize(64*kib)))
 	watch := func(key string) grpc.ServerStreamingClient[kvpb.WatchResponse] {
@@ -125,9 +125,9 @@ func TestAClientThatBlocksItsSocketYieldsToThoseThatWait(t *testing.T) {
 	for i := range 32 {
 		own.node.write(fmt.Sprint("k", i), strings.Repeat("v", 1<<20))
 	}
-	bystander := own.rude(t)
+	bystander := own.dialRaw(t)
 	all := &etcdpb.RangeRequest{Key: []byte("k"), RangeEnd: []byte("l"), Serializable: true}
-	c := etcd.rude(t, window(math.MaxInt32))
+	c := etcd.dialRaw(t, window(math.MaxInt32))
 	_ = c.WriteWindowUpdate(0, 1<<30)
 	c.request(1, etcdRangeMethod, all)
 	eventually(t, "it holds the budget", func() bool { return own.Leaving.Usage().Bytes > 4<<20 })
@@ -144,9 +144,10 @@ func TestAClientThatBlocksItsSocketYieldsToThoseThatWait(t *testing.T) {
 
 func TestWatchersShareALargeChange(t *testing.T) {
 	const watchers, size = 40, 1 << 20
-	// Each case opens the watches, and returns what waits until all have begun to receive the change.
-	overGRPC := func(g *rig, method string, q proto.Message) func() {
-		c := g.rude(t, window(1000))
+	// Each case opens the watches, and returns what waits until all have begun to receive the
+	// change.
+	overGRPC := func(g *testServer, method string, q proto.Message) func() {
+		c := g.dialRaw(t, window(1000))
 		received := map[uint32]uint32{}
 		untilAllHave := func(bytes uint32) {
 			require.True(t, c.until(func(f http2.Frame) bool {
@@ -167,15 +168,15 @@ func TestWatchersShareALargeChange(t *testing.T) {
 		untilAllHave(1)
 		return func() { untilAllHave(1000) }
 	}
-	for name, watch := range map[string]func(own, etcd *rig) func(){
-		"grpc": func(g, _ *rig) func() {
+	for name, watch := range map[string]func(own, etcd *testServer) func(){
+		"grpc": func(g, _ *testServer) func() {
 			return overGRPC(g, "/lockstep.kv.v1.KV/Watch", &kvpb.WatchRequest{Key: []byte("k")})
 		},
-		"etcd": func(_, g *rig) func() { return overGRPC(g, "/etcdserverpb.Watch/Watch", etcdWatchOf("k")) },
-		"http": func(g, _ *rig) func() {
+		"etcd": func(_, g *testServer) func() { return overGRPC(g, "/etcdserverpb.Watch/Watch", etcdWatchOf("k")) },
+		"http": func(g, _ *testServer) func() {
 			var all []*http.Response
 			for range watchers {
-				conn := begin(t, g.http, "GET /watch?key=k HTTP/1.1\r\nHost: x\r\n\r\n")
+				conn := sendPartialRequest(t, g.http, "GET /watch?key=k HTTP/1.1\r\nHost: x\r\n\r\n")
 				require.NoError(t, conn.(*net.TCPConn).SetReadBuffer(64*kib))
 				r, err := http.ReadResponse(bufio.NewReader(conn), nil)
 				require.NoError(t, err)
@@ -230,7 +231,7 @@ func TestUnpagedListsOfAllData(t *testing.T) {
 	}
 	all := &etcdpb.RangeRequest{Key: []byte("k"), RangeEnd: []byte("l")}
 	before := heapBytes()
-	c := etcd.rude(t, window(1000))
+	c := etcd.dialRaw(t, window(1000))
 	for i := range uint32(lists) {
 		c.request(2*i+1, etcdRangeMethod, all)
 	}
@@ -290,7 +291,7 @@ func TestAResetReleasesTheResponseOfItsStream(t *testing.T) {
 	g := start(t, func(o *Options) { o.BodyTimeout, o.RequestTimeout = time.Hour, time.Hour })
 	g.node.write("k", strings.Repeat("v", 100_000))
 	get := &kvpb.GetRequest{Key: []byte("k"), Consistency: kvpb.Consistency_CONSISTENCY_STALE}
-	c := g.rude(t, window(0))
+	c := g.dialRaw(t, window(0))
 	c.AllowIllegalWrites = true
 	for i := range uint32(300) {
 		c.request(2*i+1, "/lockstep.kv.v1.KV/Get", get)
@@ -325,16 +326,16 @@ func TestPipelinesThatAreNotReadBlockNoWrites(t *testing.T) {
 func TestWatchersThatDoNotReadDoNotDelayAStop(t *testing.T) {
 	for _, size := range []int{100, 1 << 20} {
 		g := start(t, func(o *Options) { o.BodyTimeout, o.RequestTimeout = time.Hour, time.Second })
-		c := g.rude(t, window(0))
+		c := g.dialRaw(t, window(0))
 		c.request(1, "/lockstep.kv.v1.KV/Watch", &kvpb.WatchRequest{Key: []byte("k")})
 		go c.closed() // it answers the ping of a graceful stop
-		begin(t, g.http, "GET /watch?key=k HTTP/1.1\r\nHost: x\r\n\r\n")
+		sendPartialRequest(t, g.http, "GET /watch?key=k HTTP/1.1\r\nHost: x\r\n\r\n")
 		eventually(t, "both watch", func() bool { open, _ := g.Watches.Stats(); return open == 2 })
 		for range 8 {
 			g.node.write("k", strings.Repeat("v", size))
 		}
 		eventually(t, "they are sent", func() bool { return !strings.Contains(g.metricsText(), "watch_changes_total 0") })
-		ctx, cancel := context.WithTimeout(t.Context(), patience/2)
+		ctx, cancel := context.WithTimeout(t.Context(), waitTimeout/2)
 		require.NoError(t, g.Stop(ctx))
 		cancel()
 	}

@@ -28,21 +28,22 @@ import (
 	"google.golang.org/protobuf/proto"
 )
 
-// rude is a gRPC client that does only what a test says, frame by frame: real ones keep to the bounds that they are told. On a slow machine the server
-// may have closed the connection before all is written, so writes don't fail a test: what is read next tells.
-type rude struct {
+// rawGRPCClient is a gRPC client that does only what a test says, frame by frame: real ones keep to
+// the limits that the server announces. On a slow machine the server may have closed the connection
+// before all is written, so writes don't fail a test: what is read next tells.
+type rawGRPCClient struct {
 	t *testing.T
 	net.Conn
 	*http2.Framer
 }
 
-func (g *rig) rude(t *testing.T, settings ...http2.Setting) *rude {
+func (g *testServer) dialRaw(t *testing.T, settings ...http2.Setting) *rawGRPCClient {
 	conn, err := net.Dial("tcp", g.grpcAddr)
 	require.NoError(t, err)
 	t.Cleanup(func() { conn.Close() })
-	conn.SetDeadline(time.Now().Add(patience))
+	conn.SetDeadline(time.Now().Add(waitTimeout))
 	_, _ = io.WriteString(conn, http2.ClientPreface)
-	c := &rude{t, conn, http2.NewFramer(conn, conn)}
+	c := &rawGRPCClient{t, conn, http2.NewFramer(conn, conn)}
 	_ = c.WriteSettings(settings...)
 	return c
 }
@@ -60,7 +61,7 @@ func headers(method string, more ...string) []byte {
 	return b.Bytes()
 }
 
-func (c *rude) call(stream uint32, method string, more ...string) {
+func (c *rawGRPCClient) call(stream uint32, method string, more ...string) {
 	_ = c.WriteHeaders(http2.HeadersFrameParam{StreamID: stream, BlockFragment: headers(method, more...), EndHeaders: true})
 }
 
@@ -73,8 +74,9 @@ func message(m proto.Message) []byte {
 	return append(binary.BigEndian.AppendUint32([]byte{0}, uint32(len(b))), b...)
 }
 
-// until reads frames, and answers pings, until one is as wanted; false: the server closed the connection.
-func (c *rude) until(wanted func(http2.Frame) bool) bool {
+// until reads frames, and answers pings, until one is as wanted; false: the server closed the
+// connection.
+func (c *rawGRPCClient) until(wanted func(http2.Frame) bool) bool {
 	for {
 		f, err := c.ReadFrame()
 		if err != nil {
@@ -85,13 +87,14 @@ func (c *rude) until(wanted func(http2.Frame) bool) bool {
 			return true
 		}
 		if p, ok := f.(*http2.PingFrame); ok && !p.IsAck() {
-			c.WritePing(true, p.Data) // the connection may be closed by now, which the next read tells
+			// the connection may be closed by now, which the next read tells
+			c.WritePing(true, p.Data)
 		}
 	}
 }
 
 // untilReset reads until the server resets a stream, and returns the error code.
-func (c *rude) untilReset(stream uint32) (code http2.ErrCode) {
+func (c *rawGRPCClient) untilReset(stream uint32) (code http2.ErrCode) {
 	require.True(c.t, c.until(func(f http2.Frame) bool {
 		reset, ok := f.(*http2.RSTStreamFrame)
 		if ok {
@@ -103,7 +106,7 @@ func (c *rude) untilReset(stream uint32) (code http2.ErrCode) {
 }
 
 // closed reads until the server has closed the connection.
-func (c *rude) closed() { c.until(func(http2.Frame) bool { return false }) }
+func (c *rawGRPCClient) closed() { c.until(func(http2.Frame) bool { return false }) }
 
 func ends(stream uint32) func(http2.Frame) bool {
 	return func(f http2.Frame) bool {
@@ -112,8 +115,9 @@ func ends(stream uint32) func(http2.Frame) bool {
 	}
 }
 
-// hungUp says that a connection is closed before a byte came, within a time: one that is served may stay silent for ever.
-func hungUp(t *testing.T, address string, limit time.Duration) bool {
+// isClosedByServer says that a connection is closed before a byte came, within a time: one that is
+// served may stay silent indefinitely.
+func isClosedByServer(t *testing.T, address string, limit time.Duration) bool {
 	conn, err := net.Dial("tcp", address)
 	require.NoError(t, err)
 	defer conn.Close()
@@ -138,16 +142,16 @@ func TestConnectionsBeyondTheBoundAreRefused(t *testing.T) {
 		}
 		labels := fmt.Sprintf(`{listener=%q}`, name)
 		eventually(t, "two are open", func() bool { return strings.Contains(g.metricsText(), "lockstep_connections"+labels+" 2\n") })
-		require.True(t, hungUp(t, address, patience))
+		require.True(t, isClosedByServer(t, address, waitTimeout))
 		require.Contains(t, g.metricsText(), "lockstep_connections_refused_total"+labels+" 1\n")
 		for _, c := range open {
 			c.Close()
 		}
-		eventually(t, "there is room again", func() bool { return !hungUp(t, address, 100*time.Millisecond) })
+		eventually(t, "there is room again", func() bool { return !isClosedByServer(t, address, 100*time.Millisecond) })
 	}
 }
 
-func (g *rig) metricsText() string {
+func (g *testServer) metricsText() string {
 	_, body := g.admin("GET", "/metrics", "")
 	return body
 }
@@ -156,7 +160,8 @@ func TestRateOfOneAddress(t *testing.T) {
 	const burst = 30
 	g := start(t, func(o *Options) { o.RateMax, o.RateBurst = 1, burst })
 	g.put("k", "v")
-	// admitted counts what passes until something is refused: each second that a slow machine takes lets one more pass.
+	// admitted counts what passes until something is refused: each second that a slow machine takes
+	// lets one more pass.
 	admitted := func(refused func() bool) (n int) {
 		eventually(t, "something is refused", func() bool { n++; return refused() })
 		return n - 1
@@ -170,7 +175,7 @@ func TestRateOfOneAddress(t *testing.T) {
 	require.Equal(t, 429, r.StatusCode)
 	require.Equal(t, "1", r.Header.Get("Retry-After"))
 	require.True(t, strings.HasSuffix(problemOf(t, r, body).Type, "#rate-limited"))
-	for range 10 { // who asks for health must always be told
+	for range 10 { // a health check must always get an answer
 		r, _ = g.send("GET /livez", "", "-")
 		require.Equal(t, 200, r.StatusCode)
 	}
@@ -211,7 +216,7 @@ func TestRateOfAPipeline(t *testing.T) {
 
 // Callers on the access list share an address and not their rate.
 func TestRateOfOneCaller(t *testing.T) {
-	list := listOf(t)
+	list := newAccessList(t)
 	g := start(t, func(o *Options) { o.RateMax, o.Access = 1, list })
 	status := func(token string) int {
 		r, _ := g.send("GET /v1/a/k", "Authorization: Bearer "+token, "-")
@@ -233,7 +238,7 @@ func TestSlowHeaders(t *testing.T) {
 	conn, err := net.Dial("tcp", g.http)
 	require.NoError(t, err)
 	defer conn.Close()
-	conn.SetDeadline(time.Now().Add(patience))
+	conn.SetDeadline(time.Now().Add(waitTimeout))
 	_, err = io.WriteString(conn, "GET /v1/k HTTP/1.1\r\nHost: ")
 	require.NoError(t, err)
 	_, err = io.ReadAll(conn)
@@ -242,22 +247,23 @@ func TestSlowHeaders(t *testing.T) {
 	silent, err := net.Dial("tcp", g.grpcAddr)
 	require.NoError(t, err)
 	defer silent.Close()
-	silent.SetDeadline(time.Now().Add(patience))
+	silent.SetDeadline(time.Now().Add(waitTimeout))
 	_, err = io.ReadAll(silent)
 	require.NoError(t, err, "the server closed what did not begin to speak")
 
-	c := g.rude(t)
+	c := g.dialRaw(t)
 	all := headers("/lockstep.kv.v1.KV/Get")
 	_ = c.WriteHeaders(http2.HeadersFrameParam{StreamID: 1, BlockFragment: all[:5]})
 	c.closed()
 }
 
-// The call of a client that sends half a message and then only answers pings ends; its connection stays.
+// The call of a client that sends half a message and then only answers pings ends; its connection
+// stays.
 func TestSlowBodyOverGRPC(t *testing.T) {
 	g := start(t, func(o *Options) {
 		o.BodyTimeout, o.RequestTimeout = 50*time.Millisecond, 50*time.Millisecond // and the grace
 	})
-	c := g.rude(t)
+	c := g.dialRaw(t)
 	c.call(1, "/lockstep.kv.v1.KV/Put")
 	body := message(&kvpb.PutRequest{Key: []byte("k"), Value: []byte("value")})
 	_ = c.WriteData(1, false, body[:7])
@@ -265,7 +271,8 @@ func TestSlowBodyOverGRPC(t *testing.T) {
 	_, _, found := g.node.machine.Get([]byte("k"))
 	require.False(t, found)
 	stream := uint32(1)
-	eventually(t, "a whole message is taken", func() bool { // a busy machine may send it too slowly as well
+	// a busy machine may send it too slowly as well
+	eventually(t, "a whole message is taken", func() bool {
 		stream += 2
 		c.call(stream, "/lockstep.kv.v1.KV/Put")
 		_ = c.WriteData(stream, true, body)
@@ -275,17 +282,18 @@ func TestSlowBodyOverGRPC(t *testing.T) {
 	})
 }
 
-// withLarge has a value of a megabyte under k.
-func withLarge(t *testing.T) *rig {
+// startWithLargeValue has a value of a megabyte under k.
+func startWithLargeValue(t *testing.T) *testServer {
 	g := start(t, func(o *Options) { o.BodyTimeout, o.RequestTimeout = 300*time.Millisecond, 300*time.Millisecond })
 	large := &Request{Kind: Write, Command: kv.Command{Kind: kv.Put, Key: []byte("k"), Value: make([]byte, 1<<20)}}
-	require.Equal(t, cluster.Done, g.node.answer(large).Outcome) // a slow machine would not receive it in time
+	// a slow machine would not receive it in time
+	require.Equal(t, cluster.Done, g.node.answer(large).Outcome)
 	return g
 }
 
 // The client asks for more than the system's buffers take, and reads none of it.
 func TestSlowReaderOverHTTP(t *testing.T) {
-	g := withLarge(t)
+	g := startWithLargeValue(t)
 	conn, err := net.Dial("tcp", g.http)
 	require.NoError(t, err)
 	defer conn.Close()
@@ -299,15 +307,16 @@ func TestSlowReaderOverHTTP(t *testing.T) {
 
 // A client that gives a response no window loses its stream, and keeps its connection.
 func TestSlowReaderOverGRPC(t *testing.T) {
-	g := withLarge(t)
+	g := startWithLargeValue(t)
 	get := &kvpb.GetRequest{Key: []byte("k"), Consistency: kvpb.Consistency_CONSISTENCY_STALE}
 	for _, method := range []string{"Get", "Pipeline"} {
 		q := message(get)
 		if method == "Pipeline" {
 			q = message(&kvpb.PipelineRequest{Operations: []*kvpb.Operation{{Id: 1, Kind: kvpb.OperationKind_OPERATION_KIND_GET, Key: get.Key, Consistency: get.Consistency}}})
 		}
-		eventually(t, "it is reset", func() bool { // on a busy machine the request itself may come too late
-			c := g.rude(t)
+		// on a busy machine the request itself may come too late
+		eventually(t, "it is reset", func() bool {
+			c := g.dialRaw(t)
 			c.call(1, "/lockstep.kv.v1.KV/"+method)
 			_ = c.WriteData(1, method == "Get", q)
 			if c.untilReset(1) != http2.ErrCodeProtocol {
@@ -328,18 +337,18 @@ func TestIdleConnectionsAreClosed(t *testing.T) {
 	conn, err := net.Dial("tcp", g.http)
 	require.NoError(t, err)
 	defer conn.Close()
-	conn.SetDeadline(time.Now().Add(patience))
+	conn.SetDeadline(time.Now().Add(waitTimeout))
 	_, err = io.WriteString(conn, "GET /livez HTTP/1.1\r\nHost: x\r\n\r\n")
 	require.NoError(t, err)
 	answer, err := io.ReadAll(conn)
 	require.NoError(t, err)
 	require.Contains(t, string(answer), "200 OK")
-	g.rude(t).closed()
+	g.dialRaw(t).closed()
 }
 
 func TestStreamsBeyondTheBoundAreRefused(t *testing.T) {
 	g := start(t, func(o *Options) { o.StreamsMax = 2 })
-	c := g.rude(t)
+	c := g.dialRaw(t)
 	for stream := uint32(1); stream <= 5; stream += 2 {
 		c.call(stream, "/lockstep.kv.v1.KV/Pipeline")
 	}
@@ -373,7 +382,7 @@ func TestTooManyHeaders(t *testing.T) {
 // gRPC's own client would not send them: it knows the server's bound.
 func TestHeaderBytesOverGRPC(t *testing.T) {
 	g := start(t, nil)
-	c := g.rude(t)
+	c := g.dialRaw(t)
 	var more []string
 	for i := range 40 {
 		more = append(more, fmt.Sprint("x-", i), strings.Repeat("a", 1000))
@@ -420,12 +429,13 @@ func TestRefusalsAtLimitsNameThem(t *testing.T) {
 	}
 }
 
-// Connections that never finish a request keep no health check and no other client out, however many there are.
+// Connections that never finish a request keep no health check and no other client out, however
+// many there are.
 func TestConnectionsInUseReplaceOthers(t *testing.T) {
 	const bound = 12
-	g := start(t, func(o *Options) { o.ConnectionsMax, o.Access = bound, listOf(t) })
+	g := start(t, func(o *Options) { o.ConnectionsMax, o.Access = bound, newAccessList(t) })
 	used := g.dial()
-	stream, err := kvpb.NewKVClient(used).Pipeline(as(t, adminToken))
+	stream, err := kvpb.NewKVClient(used).Pipeline(contextWithToken(t, adminToken))
 	require.NoError(t, err)
 	ask := func(id uint64) {
 		t.Helper()
@@ -435,11 +445,11 @@ func TestConnectionsInUseReplaceOthers(t *testing.T) {
 	}
 	ask(1)
 	for i := range bound {
-		begin(t, g.http, "PUT /v1/k"+announced)
+		sendPartialRequest(t, g.http, "PUT /v1/k"+headersWithoutBody)
 		if i == 0 {
 			continue // the stream has this place
 		}
-		c := g.rude(t)
+		c := g.dialRaw(t)
 		c.call(1, []string{"/grpc.health.v1.Health/Watch", putMethod}[i%2], "authorization", "Bearer "+adminToken)
 		if i%2 == 0 {
 			c.data(1, message(&healthpb.HealthCheckRequest{}))
@@ -458,7 +468,7 @@ func TestConnectionsInUseReplaceOthers(t *testing.T) {
 		eventually(t, "so is one over gRPC", func() bool {
 			conn := g.dial()
 			defer conn.Close()
-			_, err := healthpb.NewHealthClient(conn).Check(as(t, ""), &healthpb.HealthCheckRequest{})
+			_, err := healthpb.NewHealthClient(conn).Check(contextWithToken(t, ""), &healthpb.HealthCheckRequest{})
 			return err == nil
 		})
 	}

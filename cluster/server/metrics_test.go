@@ -16,7 +16,7 @@ import (
 )
 
 // gauge sums a metric's series.
-func gauge(t testing.TB, g *rig, name string) float64 {
+func gauge(t testing.TB, g *testServer, name string) float64 {
 	families, err := g.registry.Gather()
 	require.NoError(t, err)
 	sum := 0.0
@@ -31,7 +31,7 @@ func gauge(t testing.TB, g *rig, name string) float64 {
 }
 
 // admin asks the admin address.
-func (g *rig) admin(method, path, body string, headers ...string) (*http.Response, string) {
+func (g *testServer) admin(method, path, body string, headers ...string) (*http.Response, string) {
 	g.t.Helper()
 	q, err := http.NewRequest(method, g.adminURL+path, strings.NewReader(body))
 	require.NoError(g.t, err)
@@ -118,7 +118,7 @@ func TestAdmin(t *testing.T) {
 }
 
 func TestOptions(t *testing.T) {
-	node := newOneNode(t)
+	node := newFakeNode(t)
 	for name, o := range map[string]Options{
 		"Backend":        {},
 		"Writes":         {Backend: node, Writes: "maybe"},
@@ -138,7 +138,7 @@ func TestOptions(t *testing.T) {
 }
 
 func TestFailedListenerIsTold(t *testing.T) {
-	s, err := New(Options{Backend: newOneNode(t)})
+	s, err := New(Options{Backend: newFakeNode(t)})
 	require.NoError(t, err)
 	l := Listeners{HTTP: listen(t), GRPC: listen(t)}
 	require.NoError(t, s.Start(l))

@@ -70,21 +70,21 @@ type scenario struct {
 	target  string // path with the template filled in; empty: as documented
 	headers string
 	body    string // "-": none
-	node    func(*oneNode)
+	node    func(*fakeNode)
 	options func(*Options)
 	denied  bool // the caller may not write what the others find
 }
 
-func refusing(r cluster.Reason) func(*oneNode) { return func(n *oneNode) { n.refuse(r) } }
-func unknown(n *oneNode)                       { n.force(cluster.Reply{Outcome: cluster.Unknown}) }
-func unknownWrites(n *oneNode) {
+func refusing(r cluster.Reason) func(*fakeNode) { return func(n *fakeNode) { n.refuse(r) } }
+func unknown(n *fakeNode)                       { n.force(cluster.Reply{Outcome: cluster.Unknown}) }
+func unknownWrites(n *fakeNode) {
 	n.answerBy(func(r *Request) (cluster.Reply, bool) {
 		return cluster.Reply{Outcome: cluster.Unknown}, r.Kind == Write
 	})
 }
-func following(n *oneNode) { n.follow("127.0.0.1:9") }
-func resulting(s kv.Status) func(*oneNode) {
-	return func(n *oneNode) {
+func following(n *fakeNode) { n.follow("127.0.0.1:9") }
+func resulting(s kv.Status) func(*fakeNode) {
+	return func(n *fakeNode) {
 		n.force(cluster.Reply{Outcome: cluster.Done, Result: kv.Result{Status: s, Session: 5}})
 	}
 }
@@ -124,7 +124,7 @@ func scenarios(access *access.List) map[string]scenario {
 		"GET /keys 307":                  {node: following, options: noReads, body: "-"},
 		"GET /keys 400":                  {target: "/keys?prefxi=t", body: "-"},
 		"GET /keys 409":                  {target: "/keys?revision=999", body: "-"},
-		"GET /keys 410":                  {target: "/keys?revision=1", body: "-", node: func(n *oneNode) { n.write("there", "w") }},
+		"GET /keys 410":                  {target: "/keys?revision=1", body: "-", node: func(n *fakeNode) { n.write("there", "w") }},
 		"GET /keys 429":                  {node: refusing(cluster.ReasonOverloaded), body: "-"},
 		"GET /keys 503":                  {node: refusing(cluster.ReasonNoLeader), body: "-"},
 		"DELETE /keys 200":               {target: "/keys?prefix=t", body: "-"},
@@ -137,7 +137,7 @@ func scenarios(access *access.List) map[string]scenario {
 		"POST /compact 307":              {target: "/compact?revision=1", node: following, options: redirecting, body: "-"},
 		"POST /compact 400":              {target: "/compact?revison=1", body: "-"},
 		"POST /compact 409":              {target: "/compact?revision=9", body: "-"},
-		"POST /compact 410":              {target: "/compact?revision=1", body: "-", node: func(n *oneNode) { n.write("there", "w") }},
+		"POST /compact 410":              {target: "/compact?revision=1", body: "-", node: func(n *fakeNode) { n.write("there", "w") }},
 		"POST /compact 429":              {node: refusing(cluster.ReasonOverloaded), body: "-"},
 		"POST /compact 503":              {node: refusing(cluster.ReasonNoLeader), body: "-"},
 		"POST /compact 504":              {target: "/compact?revision=1", node: unknown, body: "-"},
@@ -155,12 +155,12 @@ func scenarios(access *access.List) map[string]scenario {
 		"PUT /limits 503":                {node: refusing(cluster.ReasonNoLeader), body: `{"request_keys":7}`},
 		"PUT /limits 504":                {node: unknownWrites, body: `{"request_keys":7}`},
 		"PUT /v1/{key} 404":              {target: "/v1/there?lease=7", node: resulting(kv.LeaseNotFound)},
-		"GET /watch 200":                 {target: "/watch?prefix=t&revision=2&previous=true", body: "-", node: (*oneNode).changeAndStop},
+		"GET /watch 200":                 {target: "/watch?prefix=t&revision=2&previous=true", body: "-", node: (*fakeNode).changeAndStop},
 		"GET /watch 400":                 {target: "/watch?prefxi=t", body: "-"},
-		"GET /watch 410":                 {target: "/watch?revision=1", body: "-", node: func(n *oneNode) { n.write("there", "w") }},
-		"GET /watch 409":                 {body: "-", node: func(n *oneNode) { n.watch = watch.ErrOtherCluster }},
-		"GET /watch 429":                 {body: "-", node: func(n *oneNode) { n.watch = watch.ErrFull }},
-		"GET /watch 503": {body: "-", node: func(n *oneNode) {
+		"GET /watch 410":                 {target: "/watch?revision=1", body: "-", node: func(n *fakeNode) { n.write("there", "w") }},
+		"GET /watch 409":                 {body: "-", node: func(n *fakeNode) { n.watch = watch.ErrOtherCluster }},
+		"GET /watch 429":                 {body: "-", node: func(n *fakeNode) { n.watch = watch.ErrFull }},
+		"GET /watch 503": {body: "-", node: func(n *fakeNode) {
 			n.watch = &cluster.Rejection{Outcome: cluster.Refused, Reason: cluster.ReasonNoLeader}
 		}},
 		"GET /leases 200":       {body: "-"},
@@ -175,9 +175,9 @@ func scenarios(access *access.List) map[string]scenario {
 		"POST /txn 404":         {body: "if absent there; then put there w", node: resulting(kv.LeaseNotFound)},
 		"GET /livez 200":        {body: "-"},
 		"GET /readyz 200":       {body: "-"},
-		"GET /readyz 503":       {body: "-", node: func(n *oneNode) { n.status.Ready = false }},
+		"GET /readyz 503":       {body: "-", node: func(n *fakeNode) { n.status.Ready = false }},
 		"GET /healthz 200":      {body: "-"},
-		"GET /healthz 503":      {body: "-", node: func(n *oneNode) { n.status.Ready = false }},
+		"GET /healthz 503":      {body: "-", node: func(n *fakeNode) { n.status.Ready = false }},
 		"GET /openapi.yaml 200": {body: "-"},
 		"GET /openapi.json 200": {body: "-"},
 		"GET /docs/ 200":        {body: "-"},
@@ -206,9 +206,9 @@ func scenarios(access *access.List) map[string]scenario {
 		if strings.HasPrefix(op, "POST") {
 			suffix = "/keep-alive"
 		}
-		out[op+"200"] = scenario{target: target + "5" + suffix, node: (*oneNode).grant5, body: "-"}
+		out[op+"200"] = scenario{target: target + "5" + suffix, node: (*fakeNode).grant5, body: "-"}
 		out[op+"400"] = scenario{target: target + "five" + suffix, body: "-"}
-		out[op+"404"] = scenario{target: target + "6" + suffix, node: (*oneNode).grant5, body: "-"}
+		out[op+"404"] = scenario{target: target + "6" + suffix, node: (*fakeNode).grant5, body: "-"}
 	}
 	out["GET /leases/{lease} 307"] = scenario{target: "/leases/5", node: following, options: noReads, body: "-"}
 	out["GET /leases/{lease} 429"] = scenario{target: "/leases/5", node: refusing(cluster.ReasonOverloaded), body: "-"}
@@ -250,7 +250,7 @@ func scenarios(access *access.List) map[string]scenario {
 		out[op+"403"] = scenario{target: target, options: listed, denied: true, headers: known, body: body}
 	}
 	others := out["GET /leases/{lease} 403"]
-	others.node = func(n *oneNode) { // the lease has a key of others
+	others.node = func(n *fakeNode) { // the lease has a key of others
 		n.grant5()
 		n.answer(&Request{Kind: Write, Command: kv.Command{Kind: kv.Put, Key: []byte("there"), Lease: 5}})
 	}
@@ -260,7 +260,7 @@ func scenarios(access *access.List) map[string]scenario {
 
 func TestOpenAPIConformance(t *testing.T) {
 	s := readSpec(t)
-	all := scenarios(listOf(t))
+	all := scenarios(newAccessList(t))
 	var driven []string
 	for name := range all {
 		driven = append(driven, name)
@@ -289,11 +289,12 @@ func TestOpenAPIConformance(t *testing.T) {
 	}
 }
 
-// unmentioned are headers that HTTP itself has, or that say nothing about the operation.
-var unmentioned = map[string]bool{"Date": true, "Content-Length": true, "Content-Type": true, "Cache-Control": true, "Connection": true,
+// undocumentedHeaders are headers that HTTP itself has, or that say nothing about the operation.
+var undocumentedHeaders = map[string]bool{"Date": true, "Content-Length": true, "Content-Type": true, "Cache-Control": true, "Connection": true,
 	"X-Content-Type-Options": true, "X-Request-Id": true, "Content-Security-Policy": true, "X-Accel-Buffering": true}
 
-// checkHeaders compares both ways: required headers are there and well-formed, and no header is a secret.
+// checkHeaders compares both ways: required headers are there and well-formed, and no header is a
+// secret.
 func (s spec) checkHeaders(t *testing.T, response map[string]any, r *http.Response) {
 	documented := map[string]bool{}
 	headers, _ := response["headers"].(map[string]any)
@@ -309,7 +310,7 @@ func (s spec) checkHeaders(t *testing.T, response map[string]any, r *http.Respon
 		}
 	}
 	for name := range r.Header {
-		require.True(t, documented[name] || unmentioned[name], "header %s is not documented", name)
+		require.True(t, documented[name] || undocumentedHeaders[name], "header %s is not documented", name)
 	}
 }
 
@@ -419,7 +420,8 @@ func requireResolvable(t *testing.T, s spec, v any) {
 // allFailures are all that an operation can fail by.
 var allFailures = append([]*service.Failure{service.FailRateLimited}, service.Failures[1:]...)
 
-// Every reason of the protocol has a failure, and stands in the row of its code in the documentation's table.
+// Every reason of the protocol has a failure, and stands in the row of its code in the
+// documentation's table.
 func TestReasonsAreDocumented(t *testing.T) {
 	text, err := os.ReadFile("../../docs/api.md")
 	require.NoError(t, err)

@@ -20,25 +20,25 @@ import (
 	"google.golang.org/grpc/status"
 )
 
-// pipe is a client's end of a stream.
-type pipe struct {
+// pipelineClient is a client's end of a stream.
+type pipelineClient struct {
 	kvpb.KV_PipelineClient
 	t testing.TB
 }
 
-func (g *rig) pipeline() *pipe {
+func (g *testServer) pipeline() *pipelineClient {
 	stream, err := g.kv().Pipeline(background(g.t))
 	require.NoError(g.t, err)
-	return &pipe{stream, g.t}
+	return &pipelineClient{stream, g.t}
 }
 
-func (p *pipe) send(ops ...*kvpb.Operation) {
+func (p *pipelineClient) send(ops ...*kvpb.Operation) {
 	p.t.Helper()
 	require.NoError(p.t, p.Send(&kvpb.PipelineRequest{Operations: ops}))
 }
 
 // receive collects n results by id; one that comes twice fails the test.
-func (p *pipe) receive(n int) map[uint64]*kvpb.OperationResult {
+func (p *pipelineClient) receive(n int) map[uint64]*kvpb.OperationResult {
 	p.t.Helper()
 	got := map[uint64]*kvpb.OperationResult{}
 	for len(got) < n {
@@ -176,7 +176,8 @@ func TestPipelineTooManyOperationsInAMessage(t *testing.T) {
 	}
 }
 
-// A stream takes no more than its bound; the client is slowed down, nothing is refused, nothing is lost.
+// A stream takes no more than its bound; the client is slowed down, nothing is refused, nothing is
+// lost.
 func TestPipelineBackpressure(t *testing.T) {
 	g := start(t, func(o *Options) { o.MessageOperationsMax, o.PipelineOperationsMax = 10, 20 })
 	p := g.pipeline()
@@ -228,7 +229,8 @@ func TestPipelineLargeValues(t *testing.T) {
 	}
 }
 
-// A client that goes away with operations in flight leaves no accounts open, and the node finds its requests as they were.
+// A client that goes away with operations in flight leaves no accounts open, and the node finds its
+// requests as they were.
 func TestPipelineClientGoesAway(t *testing.T) {
 	g := start(t, nil)
 	ctx, cancel := context.WithCancel(context.Background())
@@ -306,7 +308,7 @@ func TestStopWithStreamsInFlight(t *testing.T) {
 	require.Equal(t, 201, <-inflight)
 	require.NoError(t, <-stopped)
 	require.NoError(t, g.Stop(background(t)), "stopping twice is harmless")
-	requireNoneLeft(t)
+	requireNoGoroutinesLeft(t)
 }
 
 func TestStopIsBounded(t *testing.T) {
@@ -323,7 +325,8 @@ func TestStopIsBounded(t *testing.T) {
 	require.False(t, errors.Is(err, io.EOF), "cut, not ended")
 }
 
-// Many streams and unary calls beside each other; every operation is answered once, and what the answers say is what the store has.
+// Many streams and unary calls run concurrently; every operation is answered once, and what the
+// answers say is what the store has.
 func TestPipelineStress(t *testing.T) {
 	g := start(t, func(o *Options) { o.MessageOperationsMax, o.PipelineOperationsMax, o.ResponseBytes = 50, 100, 2048 })
 	var clients sync.WaitGroup
@@ -367,7 +370,7 @@ func TestPipelineStress(t *testing.T) {
 func TestAPipelineWhoseSmallResultsAreNotReadEnds(t *testing.T) {
 	g := start(t, func(o *Options) { o.BodyTimeout, o.ResponseBytes = 200*time.Millisecond, 4000 })
 	g.put("k", strings.Repeat("v", 3000))
-	c := g.rude(t, http2.Setting{ID: http2.SettingInitialWindowSize, Val: 0})
+	c := g.dialRaw(t, http2.Setting{ID: http2.SettingInitialWindowSize, Val: 0})
 	gets := slices.Repeat([]*kvpb.Operation{{Kind: opGet, Key: []byte("k")}}, 100)
 	c.call(1, pipelineMethod)
 	c.data(1, message(&kvpb.PipelineRequest{Operations: gets}))

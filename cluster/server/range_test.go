@@ -137,7 +137,8 @@ func TestAListIsOneState(t *testing.T) {
 			require.Equal(t, revision, page.Revision)
 			require.EqualValues(t, keys, page.Count)
 			all = append(all, page.Items...)
-			g.node.write(fmt.Sprintf("k%06d", keys/2+pages), "changed") // while the list is under way
+			// while the list is under way
+			g.node.write(fmt.Sprintf("k%06d", keys/2+pages), "changed")
 			pages++
 		}
 		require.Greater(t, pages, 3)
@@ -178,7 +179,7 @@ func TestALimitedListEnds(t *testing.T) {
 
 // A caller with a prefix gets a range within it, and no part or count of any other.
 func TestRangesStayWithinTheCallersPrefix(t *testing.T) {
-	g := start(t, func(o *Options) { o.Access = listOf(t) })
+	g := start(t, func(o *Options) { o.Access = newAccessList(t) })
 	for _, key := range []string{"a/1", "a/2", "b/1"} {
 		g.node.write(key, "v")
 	}
@@ -236,7 +237,7 @@ type listed struct {
 	Next string
 }
 
-func (g *rig) list(target string) (l listed, body string) {
+func (g *testServer) list(target string) (l listed, body string) {
 	g.t.Helper()
 	r, body := g.send("GET "+target, "", "-")
 	require.Equal(g.t, http.StatusOK, r.StatusCode, body)

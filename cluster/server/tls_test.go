@@ -16,8 +16,8 @@ import (
 	"google.golang.org/grpc/credentials"
 )
 
-// secured serves TLS with the certificate of node 1.
-func secured(t *testing.T, f *certificatetest.Folder, change func(*Options)) *rig {
+// startWithTLS serves TLS with the certificate of node 1.
+func startWithTLS(t *testing.T, f *certificatetest.Folder, change func(*Options)) *testServer {
 	k := f.Keyring("demo", 1)
 	return start(t, func(o *Options) {
 		o.TLS = k.ForClients()
@@ -31,13 +31,13 @@ func secured(t *testing.T, f *certificatetest.Folder, change func(*Options)) *ri
 func browser(t *testing.T, c *tls.Config) *http.Client {
 	transport := &http.Transport{TLSClientConfig: c}
 	t.Cleanup(transport.CloseIdleConnections)
-	return &http.Client{Transport: transport, Timeout: patience,
+	return &http.Client{Transport: transport, Timeout: waitTimeout,
 		CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse }}
 }
 
 func TestClientsSpeakTLS(t *testing.T) {
 	f := certificatetest.New(t)
-	g := secured(t, f, nil)
+	g := startWithTLS(t, f, nil)
 	q, err := http.NewRequest(http.MethodPut, "https://"+g.http+"/v1/k", strings.NewReader("v"))
 	require.NoError(t, err)
 	r, err := browser(t, f.ToServers()).Do(q)
@@ -52,7 +52,7 @@ func TestClientsSpeakTLS(t *testing.T) {
 }
 
 func TestPlainTextIsToldSo(t *testing.T) {
-	g := secured(t, certificatetest.New(t), nil)
+	g := startWithTLS(t, certificatetest.New(t), nil)
 	r, err := browser(t, nil).Get("http://" + g.http + "/v1/k")
 	require.NoError(t, err)
 	defer r.Body.Close()
@@ -64,7 +64,7 @@ func TestPlainTextIsToldSo(t *testing.T) {
 
 func TestRedirectsKeepTLS(t *testing.T) {
 	f := certificatetest.New(t)
-	g := secured(t, f, redirecting)
+	g := startWithTLS(t, f, redirecting)
 	g.node.follow("127.0.0.1:5")
 	q, err := http.NewRequest(http.MethodDelete, "https://"+g.http+"/v1/k", nil)
 	require.NoError(t, err)

@@ -100,7 +100,7 @@ func TestLargeReadsAreUnavailable(t *testing.T) {
 
 // Every key that a transaction might read or write, in either branch, has to be the caller's.
 func TestTransactionsStayWithinTheCallersPrefix(t *testing.T) {
-	g := start(t, func(o *Options) { o.Access = listOf(t) })
+	g := start(t, func(o *Options) { o.Access = newAccessList(t) })
 	g.node.write("b/1", "secret")
 	client := kvpb.NewKVClient(g.dial())
 	as := func(token string) context.Context {
@@ -127,7 +127,8 @@ func TestTransactionsStayWithinTheCallersPrefix(t *testing.T) {
 	require.Equal(t, codes.PermissionDenied, status.Code(err))
 	r, _ := g.send("DELETE /keys?prefix=b/", "Authorization: Bearer "+writerToken, "-")
 	require.Equal(t, 403, r.StatusCode)
-	for token, allowed := range map[string]bool{writerToken: false, partToken: false, adminToken: true} { // a history is one for all keys
+	// a history is one for all keys
+	for token, allowed := range map[string]bool{writerToken: false, partToken: false, adminToken: true} {
 		_, err := client.Compact(as(token), &kvpb.CompactRequest{})
 		require.Equal(t, allowed, err == nil, "%v", err)
 	}
@@ -218,7 +219,8 @@ func TestCompact(t *testing.T) {
 	require.Equal(t, "{\"revision\":5,\"oldest_revision\":5}\n", body)
 }
 
-// Under load others compact beyond the revision that was the newest when the request came: what it asked for is done.
+// Under load others compact beyond the revision that was the newest when the request came: what it
+// asked for is done.
 func TestCompactionThatOthersOvertake(t *testing.T) {
 	g := start(t, nil)
 	client, ctx := kvpb.NewKVClient(g.dial()), context.Background()

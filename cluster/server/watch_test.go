@@ -21,7 +21,7 @@ import (
 	"google.golang.org/grpc/status"
 )
 
-func (g *rig) watch(ctx context.Context, q *kvpb.WatchRequest) grpc.ServerStreamingClient[kvpb.WatchResponse] {
+func (g *testServer) watch(ctx context.Context, q *kvpb.WatchRequest) grpc.ServerStreamingClient[kvpb.WatchResponse] {
 	w, err := g.kv().Watch(ctx, q)
 	require.NoError(g.t, err)
 	return w
@@ -34,8 +34,8 @@ func next(t *testing.T, w grpc.ServerStreamingClient[kvpb.WatchResponse]) *kvpb.
 	return r
 }
 
-// ending is how a watch ended, with what the ErrorInfo has besides.
-func ending(t *testing.T, w grpc.ServerStreamingClient[kvpb.WatchResponse]) (codes.Code, string, map[string]string) {
+// readFinalStatus is how a watch ended, with what the ErrorInfo has besides.
+func readFinalStatus(t *testing.T, w grpc.ServerStreamingClient[kvpb.WatchResponse]) (codes.Code, string, map[string]string) {
 	for {
 		_, err := w.Recv()
 		if err == nil {
@@ -78,26 +78,26 @@ func TestWatchOnGRPC(t *testing.T) {
 
 	_, err = g.kv().Compact(ctx, &kvpb.CompactRequest{})
 	require.NoError(t, err)
-	code, reason, facts := ending(t, g.watch(ctx, &kvpb.WatchRequest{Key: []byte("a1"), Revision: 1}))
+	code, reason, facts := readFinalStatus(t, g.watch(ctx, &kvpb.WatchRequest{Key: []byte("a1"), Revision: 1}))
 	require.Equal(t, "OUT_OF_RANGE COMPACTED", service.CodeName(service.OverGRPC, int(code))+" "+reason)
 	require.NotEmpty(t, facts["oldest_revision"])
 
 	for _, q := range []*kvpb.WatchRequest{{}, {Key: []byte("a"), NoPuts: true, NoDeletes: true}} {
-		_, reason, _ := ending(t, g.watch(ctx, q))
+		_, reason, _ := readFinalStatus(t, g.watch(ctx, q))
 		require.Equal(t, "INVALID", reason, "%v", q)
 	}
 	g.node.set(func(*cluster.Status) { g.node.watch = watch.ErrFull })
-	code, reason, _ = ending(t, g.watch(ctx, &kvpb.WatchRequest{Key: []byte("a")}))
+	code, reason, _ = readFinalStatus(t, g.watch(ctx, &kvpb.WatchRequest{Key: []byte("a")}))
 	require.Equal(t, "RESOURCE_EXHAUSTED WATCHERS_FULL", service.CodeName(service.OverGRPC, int(code))+" "+reason)
 
 	require.NoError(t, g.Stop(ctx), "open watches do not hold up a stop")
-	code, reason, facts = ending(t, w)
+	code, reason, facts = readFinalStatus(t, w)
 	require.Equal(t, "UNAVAILABLE STOPPING", service.CodeName(service.OverGRPC, int(code))+" "+reason)
 	require.NotEmpty(t, facts["resume_revision"])
 }
 
 // get begins a request whose response does not end.
-func (g *rig) get(ctx context.Context, target string, headers ...string) (*http.Response, *bufio.Reader) {
+func (g *testServer) get(ctx context.Context, target string, headers ...string) (*http.Response, *bufio.Reader) {
 	r, err := http.NewRequestWithContext(ctx, http.MethodGet, "http://"+g.http+target, nil)
 	require.NoError(g.t, err)
 	for _, h := range headers {
@@ -156,13 +156,13 @@ func TestWatchOnHTTP(t *testing.T) {
 
 // Who loses access loses the watches, too, at once and on every transport; those of others go on.
 func TestWatchesEndWithAccess(t *testing.T) {
-	list, file := listIn(t)
+	list, file := newAccessListFile(t)
 	g := start(t, func(o *Options) { o.Access = list })
 	ctx := background(t)
 	as := func(token string) context.Context {
 		return metadata.AppendToOutgoingContext(ctx, "authorization", "Bearer "+token)
 	}
-	_, reason, _ := ending(t, g.watch(as(writerToken), &kvpb.WatchRequest{Key: []byte("b")}))
+	_, reason, _ := readFinalStatus(t, g.watch(as(writerToken), &kvpb.WatchRequest{Key: []byte("b")}))
 	require.Equal(t, "PERMISSION_DENIED", reason)
 	writers, admins := g.watch(as(writerToken), &kvpb.WatchRequest{Key: []byte("a/k")}), g.watch(as(adminToken), &kvpb.WatchRequest{Key: []byte("a/k")})
 	next(t, writers)
@@ -175,7 +175,7 @@ func TestWatchesEndWithAccess(t *testing.T) {
 	require.NoError(t, err)
 	require.NoError(t, os.WriteFile(file, []byte(strings.ReplaceAll(string(text), "role: write, prefix: a/", "role: write, prefix: c/")), 0o600))
 	require.NoError(t, list.Load())
-	_, reason, _ = ending(t, writers)
+	_, reason, _ = readFinalStatus(t, writers)
 	require.Equal(t, "PERMISSION_DENIED", reason)
 	last, err := lines.ReadString('\n')
 	require.NoError(t, err)
@@ -187,7 +187,7 @@ func TestWatchesEndWithAccess(t *testing.T) {
 
 // A watcher that pauses holds one batch, and gets everything when it reads on.
 func TestSlowWatchersKeepTheirConnection(t *testing.T) {
-	g := start(t, func(o *Options) { o.BodyTimeout, o.RequestTimeout = patience, patience })
+	g := start(t, func(o *Options) { o.BodyTimeout, o.RequestTimeout = waitTimeout, waitTimeout })
 	ctx := background(t)
 	_, lines := g.get(ctx, "/watch?prefix=a")
 	w := g.watch(ctx, &kvpb.WatchRequest{Key: []byte("a"), RangeEnd: []byte("b")})

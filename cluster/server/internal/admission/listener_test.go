@@ -9,16 +9,16 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-type nothing struct{ net.Conn }
+type nopConn struct{ net.Conn }
 
-func (nothing) Close() error { return nil }
+func (nopConn) Close() error { return nil }
 
 // Of many clients the one with most unused connections gives way, and never with one on which
 // something is answered.
 func TestWhoGivesWay(t *testing.T) {
 	now := time.Now()
 	at := func(ago time.Duration, address string, answering int64) *Connection {
-		c := &Connection{Conn: nothing{}, client: client{name: address}, listener: &Listener{open: prometheus.NewGauge(prometheus.GaugeOpts{Name: "open"}), max: 1}}
+		c := &Connection{Conn: nopConn{}, client: client{name: address}, listener: &Listener{open: prometheus.NewGauge(prometheus.GaugeOpts{Name: "open"}), max: 1}}
 		c.idleSince.Store(now.Add(-ago).UnixNano())
 		c.activeRequests.Store(answering)
 		return c

@@ -31,15 +31,15 @@ func authorizeMessage(g *access.Grant, k service.Method, message any) *service.F
 	}) {
 		return f
 	}
-	switch about := message.(type) {
+	switch q := message.(type) {
 	case *kvpb.RangeRequest:
-		return service.AuthorizeRange(g, k, about.Key, about.RangeEnd)
+		return service.AuthorizeRange(g, k, q.Key, q.RangeEnd)
 	case *kvpb.WatchRequest:
-		return service.AuthorizeRange(g, k, about.Key, about.RangeEnd)
+		return service.AuthorizeRange(g, k, q.Key, q.RangeEnd)
 	case *kvpb.TxnRequest:
-		return service.AuthorizeTxn(g, about.Transaction)
+		return service.AuthorizeTxn(g, q.Transaction)
 	case interface{ GetKey() []byte }:
-		return service.Authorize(g, k, about.GetKey())
+		return service.Authorize(g, k, q.GetKey())
 	}
 	return f
 }

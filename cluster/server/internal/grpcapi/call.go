@@ -48,20 +48,22 @@ type callState struct {
 	pending  int        // bytes of messages that have arrived, and that the handler has not taken
 	finished bool       // the call receives nothing more
 
-	handler     grpc.ServerTransportStream // gRPC's side of the stream; nil until there is a handler
-	stopCleanup func() bool                // see beginCounting
+	// gRPC's side of the stream; nil until there is a handler
+	handler     grpc.ServerTransportStream
+	stopCleanup func() bool // see beginCounting
 	refusal     *service.Failure
 	// refused is closed when a stream is refused whose handler ends by itself; nil for other calls.
 	refused chan struct{}
 }
 
 const (
-	// callBytes is what an unfinished call holds besides its messages and headers, mostly its stack.
+	// callBytes is what an unfinished call holds besides its messages and headers, mostly its
+	// stack.
 	callBytes = 16 << 10
 	// frameRecordBytes is gRPC's record of a frame that it has not passed on yet.
 	frameRecordBytes = 64
-	// publicMessageBytesMax bounds the messages of calls that need no token. They have the name of a
-	// service or of a file.
+	// publicMessageBytesMax bounds the messages of calls that need no token. They have the name of
+	// a service or of a file.
 	publicMessageBytesMax = 4 << 10
 	// messagePrefixBytes precede each gRPC message.
 	messagePrefixBytes = 5
@@ -334,7 +336,7 @@ func (s *Server) receiveUnary(ctx context.Context, message any, receive func(any
 		c.awaitMessage()
 		_, err = c.receiveMessage(receive, message)
 	}
-	// A refusal counts even if the last byte came meanwhile, since the client has been told.
+	// A refusal counts even if the last byte came meanwhile, since the client has received it.
 	if err = cmp.Or(c.finishReceiving(), err); err != nil {
 		c.claim.Close()
 		err = c.translateError(err)

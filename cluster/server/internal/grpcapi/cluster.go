@@ -56,11 +56,11 @@ func (c clusterService) TransferLeader(ctx context.Context, q *kvpb.TransferLead
 	ctx, cancel := context.WithTimeout(ctx, c.s.RequestTimeout)
 	defer cancel()
 	if err := c.s.Backend.Transfer(ctx, q.Node); err != nil {
-		misfit := "there is no other voter"
+		conflict := "there is no other voter"
 		if q.Node != 0 {
-			misfit = c.explainMembershipConflict(q.Node, true)
+			conflict = c.explainMembershipConflict(q.Node, true)
 		}
-		return nil, c.s.rejectionError(ctx, err, misfit)
+		return nil, c.s.rejectionError(ctx, err, conflict)
 	}
 	role := c.s.Backend.Status().Role
 	return &kvpb.TransferLeaderResponse{Leader: role.Leader, Term: role.Term}, nil

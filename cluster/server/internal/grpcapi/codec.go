@@ -57,7 +57,7 @@ func encodedSize(message any, o protobuf.MarshalOptions) int {
 }
 
 // encodeLazily returns the encoding of a range of etcd's API, which may be as large as the store.
-// Each part is encoded only when gRPC comes to write it, and is freed after that.
+// Each part is encoded only when gRPC is about to write it, and is freed after that.
 func encodeLazily(page *etcd.Page) (encoded mem.BufferSlice) {
 	for _, part := range page.Split(pooledBytesMax / 2) { // the rest is for the keys' revisions
 		b := &lazyBuffer{part: part}

@@ -36,7 +36,7 @@ func (n etcdNode) LinearizeGet(ctx context.Context) error {
 func (n etcdNode) Propose(ctx context.Context, c *kv.Command, bytes int) (cluster.Reply, error) {
 	s := n.s
 	s.Metrics.ReceivedBytes[service.OverEtcd].Add(float64(bytes))
-	if err := s.validateEtcd(c); err != nil {
+	if err := s.validateEtcdCommand(c); err != nil {
 		s.Metrics.CountFailure(service.FailInvalid)
 		return cluster.Reply{}, etcd.Invalid(s.withLongKeysAdvice(c, err))
 	}
@@ -54,9 +54,9 @@ func (s *Server) withLongKeysAdvice(c *kv.Command, err error) error {
 		err, kv.KeyBytesLimit, service.SwitchToVersion4)
 }
 
-// validateEtcd validates a command of etcd's API. That API may write longer values than the others,
-// and longer keys unless an operator has set kv.key-bytes-max.
-func (s *Server) validateEtcd(c *kv.Command) error {
+// validateEtcdCommand validates a command of etcd's API. That API may write longer values than the
+// others, and longer keys unless an operator has set kv.key-bytes-max.
+func (s *Server) validateEtcdCommand(c *kv.Command) error {
 	if s.KeyBytesMax != (kv.Options{}).WithDefaults().KeyBytesMax {
 		if detail := s.Admission.InvalidPuts(c); detail != "" {
 			return errors.New(detail)

@@ -43,10 +43,11 @@ type frameConn struct {
 
 	writeMu   sync.Mutex
 	writing   frameHeader
-	unwritten int           // bytes of that frame
-	partial   []byte        // the start of a frame that is too short to be recognized, not written yet
-	written   []frameHeader // the frames that the current Write completes
-	windows   []byte        // WINDOW_UPDATEs to be written after the current frame
+	unwritten int // bytes of that frame
+	// the start of a frame that is too short to be recognized, not written yet
+	partial []byte
+	written []frameHeader // the frames that the current Write completes
+	windows []byte        // WINDOW_UPDATEs to be written after the current frame
 
 	callsOpened atomic.Int64
 	receiving   atomic.Int64 // calls whose handlers have not finished receiving

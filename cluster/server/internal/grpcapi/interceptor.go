@@ -109,10 +109,10 @@ func (s *Server) superviseStream(impl any, stream *budgetedStream, handle grpc.S
 	if k == service.MethodHealth {
 		draining = nil
 	}
-	caller, rights := s.newCaller(ctx), time.NewTicker(ReauthorizeInterval)
-	defer rights.Stop()
+	caller, reauthorize := s.newCaller(ctx), time.NewTicker(ReauthorizeInterval)
+	defer reauthorize.Stop()
 	if caller == nil || k.IsPublic() {
-		rights.Stop()
+		reauthorize.Stop()
 	}
 	for {
 		select {
@@ -122,7 +122,7 @@ func (s *Server) superviseStream(impl any, stream *budgetedStream, handle grpc.S
 			return statusError(service.FailStopping, nil)
 		case <-stream.call.refused:
 			return errRefused
-		case <-rights.C:
+		case <-reauthorize.C:
 			if f := service.Authorize(caller.Grant(), k, nil); f != nil {
 				return s.deny(stream.call, caller.Grant(), f.WithDetail("the access list has changed"))
 			}

@@ -11,7 +11,8 @@ import (
 	"google.golang.org/grpc/status"
 )
 
-// However clients vary what they send, the number of series stays within what this package names itself.
+// However clients vary what they send, the number of series stays within what this package names
+// itself.
 func TestCardinality(t *testing.T) {
 	m, err := service.NewMetrics(prometheus.NewRegistry())
 	require.NoError(t, err)

@@ -240,7 +240,7 @@ func (p *pipeline) submit(part []*operation) {
 	requests := make([]*service.Request, 0, len(part))
 	deadline := s.Backend.Now() + int64(s.EffectiveTimeout(p.ctx))
 	refusesReads := s.RefusesReads()
-	var inDoubt []*operation
+	var needLeaseCheck []*operation
 	var reads *operation // the first linearizable read; the others are linked to it
 	for _, o := range part {
 		o.failure = p.prepare(o, refusesReads)
@@ -260,13 +260,13 @@ func (p *pipeline) submit(part []*operation) {
 			o.Trace = s.startRootTrace(o.method)
 		}
 		if p.caller != nil && o.Command.Lease != 0 && s.NeedsLeaseCheck(p.caller.Grant(), &o.Command) {
-			inDoubt = append(inDoubt, o)
+			needLeaseCheck = append(needLeaseCheck, o)
 			continue
 		}
 		requests = append(requests, &o.Request)
 	}
-	if len(inDoubt) > 0 {
-		go p.submitAfterLeaseCheck(p.caller.Grant(), inDoubt)
+	if len(needLeaseCheck) > 0 {
+		go p.submitAfterLeaseCheck(p.caller.Grant(), needLeaseCheck)
 	}
 	if len(requests) > 0 {
 		s.Backend.Submit(requests...)
@@ -379,7 +379,7 @@ func signal(c chan struct{}) {
 
 // writeLoop sends results until isFinished or the client disconnects.
 func (p *pipeline) writeLoop() error {
-	draining, ended, over := p.s.Draining, p.readerDone, p.refused
+	draining, ended, refused := p.s.Draining, p.readerDone, p.refused
 	for {
 		if err := p.sendAnswered(); err != nil {
 			return err
@@ -393,8 +393,8 @@ func (p *pipeline) writeLoop() error {
 			draining = nil
 		case <-ended:
 			ended = nil
-		case <-over:
-			over = nil
+		case <-refused:
+			refused = nil
 		case <-p.ctx.Done():
 			return status.FromContextError(p.ctx.Err()).Err()
 		}

@@ -30,7 +30,8 @@ type sender struct {
 	// Guarded by frameConn.mu.
 	unsent int  // bytes that gRPC has taken and not written
 	timed  bool // the claim is released when unsent reaches 0
-	// pageBytes is the memory of the keys of a unary etcd.Page, whose other memory is freed as it leaves.
+	// pageBytes is the memory of the keys of a unary etcd.Page, whose other memory is freed as it
+	// leaves.
 	pageBytes int64
 }
 
@@ -49,13 +50,15 @@ func (c *callState) sender() *sender {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	f.senders[c.stream] = s
-	if f.closed || f.lastReset == c.stream || c.Err() != nil { // the stream's end has passed already
+	// the stream's end has passed already
+	if f.closed || f.lastReset == c.stream || c.Err() != nil {
 		s.close()
 	}
 	return s
 }
 
-// close releases the memory of a stream that has ended. s may be nil. The caller holds frameConn.mu.
+// close releases the memory of a stream that has ended. s may be nil. The caller holds
+// frameConn.mu.
 func (s *sender) close() {
 	if s != nil {
 		delete(s.call.conn.senders, s.call.stream)

@@ -9,28 +9,6 @@ import (
 	"github.com/lockstepdb/lockstep/kv"
 )
 
-// parseKey decodes the key in the path into the call's buffer, validates it, and authorizes the
-// request. It returns false if it has responded.
-func (x *exchange) parseKey(c *service.Call) ([]byte, bool) {
-	escaped := x.path[len(KeyPrefix):]
-	key, err := AppendKey(c.KeyBuffer[:0], escaped)
-	c.KeyBuffer = key
-	switch {
-	case err != nil:
-		x.failInvalid(err.Error())
-	case len(key) == 0:
-		x.failInvalid("The key is empty: it is everything behind " + KeyPrefix + " in the path.")
-	case len(key) > x.s.KeyBytesMax && (x.Method == service.MethodPut || !x.s.MayHoldLongKeys()):
-		x.writeProblem(problemKeyLength, "The key is "+kv.KeyTooLong(x.s.KeyBytesMax)+".")
-	case len(key) > kv.KeyBytesLimit:
-		x.writeProblem(problemKeyLength, "The key is "+kv.KeyTooLong(kv.KeyBytesLimit)+".")
-	default:
-		x.bytesIn += len(key)
-		return key, x.authorize(key)
-	}
-	return nil, false
-}
-
 // serveGet serves GET and HEAD of a key.
 func (x *exchange) serveGet() {
 	stale, err := parseConsistency(x.query)

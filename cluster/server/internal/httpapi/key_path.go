@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/lockstepdb/lockstep/cluster/server/internal/service"
+	"github.com/lockstepdb/lockstep/kv"
 )
 
 // KeyPrefix precedes the key in a request's path.
@@ -125,4 +126,26 @@ func IsRedirectSafe(path string) bool {
 		}
 	}
 	return true
+}
+
+// parseKey decodes the key in the path into the call's buffer, validates it, and authorizes the
+// request. It returns false if it has responded.
+func (x *exchange) parseKey(c *service.Call) ([]byte, bool) {
+	escaped := x.path[len(KeyPrefix):]
+	key, err := AppendKey(c.KeyBuffer[:0], escaped)
+	c.KeyBuffer = key
+	switch {
+	case err != nil:
+		x.failInvalid(err.Error())
+	case len(key) == 0:
+		x.failInvalid("The key is empty: it is everything behind " + KeyPrefix + " in the path.")
+	case len(key) > x.s.KeyBytesMax && (x.Method == service.MethodPut || !x.s.MayHoldLongKeys()):
+		x.writeProblem(problemKeyLength, "The key is "+kv.KeyTooLong(x.s.KeyBytesMax)+".")
+	case len(key) > kv.KeyBytesLimit:
+		x.writeProblem(problemKeyLength, "The key is "+kv.KeyTooLong(kv.KeyBytesLimit)+".")
+	default:
+		x.bytesIn += len(key)
+		return key, x.authorize(key)
+	}
+	return nil, false
 }

@@ -46,7 +46,7 @@ func FuzzTags(f *testing.F) {
 	})
 }
 
-// FuzzSessionHeaders never makes a command that the state machine would judge otherwise.
+// FuzzSessionHeaders never makes a command that the state machine would validate differently.
 func FuzzSessionHeaders(f *testing.F) {
 	f.Add("1", "1", "0")
 	f.Add("", "", "")

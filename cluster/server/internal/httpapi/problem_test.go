@@ -9,7 +9,8 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// The URI of every problem type leads to a heading of the API's documentation, below which its status is told.
+// The URI of every problem type leads to a heading of the API's documentation, below which its
+// status is stated.
 func TestProblemTypesAreDocumented(t *testing.T) {
 	text, err := os.ReadFile("../../../../docs/api.md")
 	require.NoError(t, err)

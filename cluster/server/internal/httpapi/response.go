@@ -9,7 +9,8 @@ import (
 	"github.com/lockstepdb/lockstep/cluster/server/internal/service"
 )
 
-// writeBytesMax is how much of a response is written at a time, and so how often its progress is seen.
+// writeBytesMax is how much of a response is written at a time, and so how often its progress is
+// seen.
 const writeBytesMax = 64 << 10
 
 // interrupter evicts a request or response by a deadline in the past. HTTP/1.1 can end either only
@@ -41,15 +42,15 @@ func jsonBytes(bytes, keys int) int64 {
 	return int64(bytes/3*4 + keys*keyOverheadBytes) // 4/3 is for base64
 }
 
-// reserve waits for memory for the next send, before that is encoded. It returns false if the client
-// is gone, or the timeout passes (0: no timeout).
+// reserve waits for memory for the next send, before that is encoded. It returns false if the
+// client is gone, or the timeout passes (0: no timeout).
 func (x *exchange) reserve(bytes int64, timeout time.Duration) bool {
 	return bytes <= admission.SmallBytesMax || x.claim().Reserve(x.r.Context(), admission.Size{Own: bytes}, timeout)
 }
 
-// send writes a part of the response and returns its reservation. held is how many of the bytes this
-// response has to account for: what exceeds the reservation is charged. send returns false if the
-// client is gone or evicted.
+// send writes a part of the response and returns its reservation. held is how many of the bytes
+// this response has to account for: what exceeds the reservation is charged. send returns false if
+// the client is gone or evicted.
 func (x *exchange) send(b []byte, held int) bool {
 	if x.download == nil && held <= admission.SmallBytesMax {
 		_, err := x.w.Write(b)

@@ -33,9 +33,10 @@ func (s *Server) NewAdminServer() *http.Server {
 
 func (s *Server) newHTTPServer(handler http.Handler) *http.Server {
 	return &http.Server{
-		Handler:           handler,
-		ConnContext:       admission.WithConnection,
-		ReadHeaderTimeout: s.ReadHeaderTimeout, // bodies have their own deadline, see exchange.readBody
+		Handler:     handler,
+		ConnContext: admission.WithConnection,
+		// bodies have their own deadline, see exchange.readBody
+		ReadHeaderTimeout: s.ReadHeaderTimeout,
 		IdleTimeout:       s.IdleTimeout,
 		MaxHeaderBytes:    s.HeaderBytesMax,
 		ErrorLog:          slog.NewLogLogger(s.Logger.Handler(), slog.LevelDebug),

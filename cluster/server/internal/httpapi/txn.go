@@ -48,21 +48,6 @@ func (x *exchange) parseTxn(c *service.Call) *kvpb.Transaction {
 	return nil
 }
 
-// parseWriteHeaders copies the session and the request key into a command, and refuses a query on a
-// transaction. It returns false if it has responded.
-func (x *exchange) parseWriteHeaders(command *kv.Command) bool {
-	err := parseSession(x.r.Header, command)
-	if err == nil && x.query != "" && x.Method == service.MethodTxn {
-		err = errors.New("a transaction is in the body: there are no query parameters")
-	}
-	if err == nil {
-		if detail := service.SetRequestKey(x.r.Header[service.HeaderRequestKey], command); detail != "" {
-			err = errors.New(service.HeaderRequestKey + ": " + detail)
-		}
-	}
-	return x.checkValid(err)
-}
-
 // executeTxn validates, authorizes and executes a transaction. It takes ownership of c, and returns
 // false if it has responded.
 func (x *exchange) executeTxn(c *service.Call, t *kvpb.Transaction) (reply cluster.Reply, ok bool) {
@@ -80,62 +65,4 @@ func (x *exchange) executeTxn(c *service.Call, t *kvpb.Transaction) (reply clust
 		reply, f = x.s.Execute(x.r.Context(), x.Origin, c, bytes)
 	}
 	return reply, x.check(f)
-}
-
-// deleteParameters are the parameters of DELETE /keys. An empty value is refused, since it may come
-// from an unset shell variable and would widen the range.
-var deleteParameters = map[string]func(_ *struct{}, value string) error{
-	"prefix": requireNonEmpty, "from": requireNonEmpty, "to": requireNonEmpty,
-}
-
-func requireNonEmpty(_ *struct{}, value string) error {
-	if value == "" {
-		return errors.New("must be a key or be left out (from=%00 deletes all keys)")
-	}
-	return nil
-}
-
-// serveDeleteRange serves DELETE /keys, which deletes all keys of a range atomically.
-func (x *exchange) serveDeleteRange() {
-	values, err := readQuery(x.query, nil, deleteParameters)
-	if err == nil && len(values) == 0 {
-		err = errors.New("the query needs prefix, from or to. To delete all keys, send from=%00")
-	}
-	if !x.checkValid(err) {
-		return
-	}
-	key, end := boundsOf(values)
-	x.bytesIn = len(key) + len(end)
-	if !x.authorizeRange(key, end) || !x.checkNoParametersInBody() {
-		return
-	}
-	c := x.s.NewCall()
-	if !x.parseWriteHeaders(&c.Command) {
-		c.Release()
-		return
-	}
-	operation := &kvpb.TxnOperation{Operation: &kvpb.TxnOperation_Delete{Delete: &kvpb.TxnDelete{Key: key, RangeEnd: end}}}
-	if reply, ok := x.executeTxn(c, &kvpb.Transaction{Success: []*kvpb.TxnOperation{operation}}); ok {
-		x.writeJSONf(reply.Result.Revision, `{"revision":%d,"deleted":%d}`, reply.Result.Revision, reply.Result.Changed)
-	}
-}
-
-var compactParameters = map[string]func(revision *uint64, value string) error{
-	"revision": func(revision *uint64, v string) error {
-		n, ok := parseUint(v)
-		*revision = n
-		return requirePositive(n, ok)
-	},
-}
-
-// serveCompact serves POST /compact.
-func (x *exchange) serveCompact() {
-	var revision uint64
-	_, err := readQuery(x.query, &revision, compactParameters)
-	if !x.checkNoParametersInBody() || !x.checkValid(err) {
-		return
-	}
-	if r, f := x.s.Compact(x.r.Context(), x.Origin, revision); x.check(f) {
-		x.writeJSONf(r.Revision, `{"revision":%d,"oldest_revision":%d}`, r.Revision, r.OldestRevision)
-	}
 }

@@ -122,3 +122,18 @@ func (x *exchange) parsePutQuery(c *kv.Command) (ttl time.Duration, err error) {
 	c.Lease = q.lease
 	return q.ttl, err
 }
+
+// parseWriteHeaders copies the session and the request key into a command, and refuses a query on a
+// transaction. It returns false if it has responded.
+func (x *exchange) parseWriteHeaders(command *kv.Command) bool {
+	err := parseSession(x.r.Header, command)
+	if err == nil && x.query != "" && x.Method == service.MethodTxn {
+		err = errors.New("a transaction is in the body: there are no query parameters")
+	}
+	if err == nil {
+		if detail := service.SetRequestKey(x.r.Header[service.HeaderRequestKey], command); detail != "" {
+			err = errors.New(service.HeaderRequestKey + ": " + detail)
+		}
+	}
+	return x.checkValid(err)
+}

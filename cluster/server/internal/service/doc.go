@@ -9,5 +9,6 @@
 //   - method.go is the table of methods, with their names, required roles and gRPC routes.
 //   - authorize.go and authorize_lease.go apply the access list.
 //   - failure.go defines why an operation was not done, in the forms of HTTP and gRPC.
-//   - range.go, txn.go, lease.go, limits.go and watch.go have the other operations.
+//   - read.go, list.go, txn.go, compact.go, lease.go, limits.go and watch.go have the other
+//     operations.
 package service

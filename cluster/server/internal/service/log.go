@@ -41,13 +41,13 @@ func newRequestLog(logger *slog.Logger, node uint64, start time.Time) *RequestLo
 
 // RequestID returns the client's request id if it is safe to log, and otherwise generates one.
 func (l *RequestLog) RequestID(given string) string {
-	if validRequestID(given) {
+	if isValidRequestID(given) {
 		return given
 	}
 	return l.prefix + strconv.FormatUint(l.number.Add(1), 10)
 }
 
-func validRequestID(id string) bool {
+func isValidRequestID(id string) bool {
 	if id == "" || len(id) > requestIDBytesMax {
 		return false
 	}

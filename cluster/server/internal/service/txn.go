@@ -43,28 +43,28 @@ func (s *Service) txnOperationsMax() uint64 {
 // TxnTooLarge returns the failure for a transaction whose decoding was aborted, because it exceeds
 // the highest possible limit.
 func (s *Service) TxnTooLarge() *Failure {
-	most := s.currentLimits().TxnOperations
+	limit := s.currentLimits().TxnOperations
 	detail := fmt.Sprintf("more than %d compares and operations (kv.txn-operations-max), or nested deeper than %d",
-		most, kv.TxnDepthMax)
-	return Failures[outcome.ReasonTxnTooLarge].withFacts(detail, Facts{TxnOperationsMax: &most})
+		limit, kv.TxnDepthMax)
+	return Failures[outcome.ReasonTxnTooLarge].withFacts(detail, Facts{TxnOperationsMax: &limit})
 }
 
 // ValidateTxn returns nil if a transaction's command may be proposed.
 func (s *Service) ValidateTxn(command *kv.Command) *Failure {
-	most := s.txnOperationsMax()
-	var why *kv.TxnError
-	err := s.Admission.Validate(func(o *kv.Options) error { return command.Txn.Validate(o, int(most)) })
+	limit := s.txnOperationsMax()
+	var txnErr *kv.TxnError
+	err := s.Admission.Validate(func(o *kv.Options) error { return command.Txn.Validate(o, int(limit)) })
 	switch {
 	case err == nil:
 		return Invalid(s.Admission.InvalidCommand(command, 0))
-	case !errors.As(err, &why):
+	case !errors.As(err, &txnErr):
 		return Invalid(err.Error())
-	case why.Rule == kv.TxnOperations || why.Rule == kv.TxnDepth || why.Rule == kv.TxnCount:
-		return Failures[outcome.ReasonTxnTooLarge].withFacts(why.Reason, Facts{TxnOperationsMax: &most})
-	case why.At == "":
-		return Invalid(why.Reason)
+	case txnErr.Rule == kv.TxnOperations || txnErr.Rule == kv.TxnDepth || txnErr.Rule == kv.TxnCount:
+		return Failures[outcome.ReasonTxnTooLarge].withFacts(txnErr.Reason, Facts{TxnOperationsMax: &limit})
+	case txnErr.At == "":
+		return Invalid(txnErr.Reason)
 	}
-	return Invalid(why.Place() + ": " + why.Reason)
+	return Invalid(txnErr.Place() + ": " + txnErr.Reason)
 }
 
 // TxnResponse converts the reply to an applied transaction. If what it read is unavailable or too

@@ -31,7 +31,7 @@ type WatchRegistry struct {
 // Watch is a client's open watch. One goroutine uses it, apart from the WatchRegistry.
 type Watch struct {
 	s       *Service
-	Context context.Context // ends with the client's context, or with a *watchEndError as its cause
+	ctx     context.Context // ends with the client's context, or with a *watchEndError as its cause
 	cancel  context.CancelCauseFunc
 	Watcher Watcher
 
@@ -84,16 +84,16 @@ func (w *WatchRegistry) stop() {
 
 // Stats returns the number of open watches, and the largest lag in revisions of a client that has
 // not received its last batch.
-func (w *WatchRegistry) Stats() (open int, most uint64) {
+func (w *WatchRegistry) Stats() (open int, lagMax uint64) {
 	now := w.s.Backend.Machine().Revision()
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	for one := range w.open {
 		if sent := one.sent.Load(); one.isBehind.Load() && sent < now {
-			most = max(most, now-sent)
+			lagMax = max(lagMax, now-sent)
 		}
 	}
-	return len(w.open), most
+	return len(w.open), lagMax
 }
 
 var (
@@ -109,9 +109,9 @@ func (w *WatchRegistry) Describe(out chan<- *prometheus.Desc) {
 
 // Collect implements prometheus.Collector.
 func (w *WatchRegistry) Collect(out chan<- prometheus.Metric) {
-	open, most := w.Stats()
+	open, lagMax := w.Stats()
 	out <- prometheus.MustNewConstMetric(watchersMetric, prometheus.GaugeValue, float64(open))
-	out <- prometheus.MustNewConstMetric(watchLagMetric, prometheus.GaugeValue, float64(most))
+	out <- prometheus.MustNewConstMetric(watchLagMetric, prometheus.GaugeValue, float64(lagMax))
 }
 
 // BeginWatch starts a watch and returns its first batch, which has the revision at which it starts.
@@ -124,12 +124,12 @@ func (s *Service) BeginWatch(ctx context.Context, caller *access.Caller, r watch
 		return nil, nil, Invalid("a watch without puts and deletes reports nothing")
 	}
 	w := &Watch{s: s, caller: caller, key: r.Key, rangeEnd: r.End, from: r.From}
-	w.Context, w.cancel = context.WithCancelCause(ctx)
+	w.ctx, w.cancel = context.WithCancelCause(ctx)
 	if r.From > 0 {
 		w.sent.Store(r.From - 1)
 	}
 	s.Watches.add(w)
-	beginning, cancel := context.WithTimeout(w.Context, s.EffectiveTimeout(ctx))
+	beginning, cancel := context.WithTimeout(w.ctx, s.EffectiveTimeout(ctx))
 	defer cancel()
 	var err error
 	var first *watch.Batch
@@ -137,7 +137,7 @@ func (s *Service) BeginWatch(ctx context.Context, caller *access.Caller, r watch
 		first, err = w.Watcher.Next(beginning)
 	}
 	if err != nil {
-		f := w.failure(err)
+		f := w.toFailure(err)
 		w.Close()
 		return nil, nil, f
 	}
@@ -187,9 +187,9 @@ func (w *Watch) Close() {
 // Next waits for the next batch. Call it after the previous batch has been sent.
 func (w *Watch) Next() (*watch.Batch, *Failure) {
 	w.isBehind.Store(false)
-	batch, err := w.Watcher.Next(w.Context)
+	batch, err := w.Watcher.Next(w.ctx)
 	if err != nil {
-		return nil, w.failure(err)
+		return nil, w.toFailure(err)
 	}
 	return w.clampProgress(batch), nil
 }
@@ -204,13 +204,13 @@ func (w *Watch) MarkSending(b *watch.Batch) {
 // FailClientGone is a sentinel for a watch whose client has disconnected. It is never sent.
 var FailClientGone = &Failure{}
 
-// failure converts the error that ended or refused a watch. For a temporary failure it adds the
+// toFailure converts the error that ended or refused a watch. For a temporary failure it adds the
 // revision from which the client can resume on another node.
-func (w *Watch) failure(err error) *Failure {
+func (w *Watch) toFailure(err error) *Failure {
 	next := w.sent.Load() + 1
-	var known Facts
+	var facts Facts
 	if next > 1 {
-		known.ResumeRevision = &next
+		facts.ResumeRevision = &next
 	}
 	var end *watchEndError
 	var compacted *kv.CompactedError
@@ -218,28 +218,28 @@ func (w *Watch) failure(err error) *Failure {
 	var rejected *cluster.Rejection
 	var invalid *kv.InvalidError
 	switch {
-	case errors.As(context.Cause(w.Context), &end):
-		return end.failure.withFacts(end.failure.Detail, known)
-	case w.Context.Err() != nil:
+	case errors.As(context.Cause(w.ctx), &end):
+		return end.failure.withFacts(end.failure.Detail, facts)
+	case w.ctx.Err() != nil:
 		return FailClientGone
 	case errors.As(err, &compacted):
 		return Failures[outcome.ReasonCompacted].withFacts(fmt.Sprintf("the changes after revision %d are no longer there: read the keys at revision %d or later, and watch from the next one on",
 			compacted.Requested, compacted.Oldest), Facts{OldestRevision: &compacted.Oldest})
 	case errors.As(err, &stopped):
 		if stopped.From > 0 {
-			known.ResumeRevision = &stopped.From
+			facts.ResumeRevision = &stopped.From
 		}
-		return FailStopping.withFacts("", known)
+		return FailStopping.withFacts("", facts)
 	case errors.As(err, &rejected):
-		return RefusalFor(rejected.Reason).withFacts("", known)
+		return RefusalFor(rejected.Reason).withFacts("", facts)
 	case errors.Is(err, watch.ErrFull):
-		return Failures[outcome.ReasonWatchersFull].withFacts(err.Error(), known)
+		return Failures[outcome.ReasonWatchersFull].withFacts(err.Error(), facts)
 	case errors.Is(err, watch.ErrOtherCluster):
 		return Failures[outcome.ReasonOtherCluster].WithDetail(err.Error())
 	case errors.As(err, &invalid):
 		return Invalid(err.Error())
 	}
-	return FailNoLeader.withFacts("", known) // the start timed out
+	return FailNoLeader.withFacts("", facts) // the start timed out
 }
 
 // watchSilenceMax is the longest time for which an HTTP watch sends nothing. nginx and most load

@@ -22,8 +22,9 @@ import (
 	"google.golang.org/grpc/credentials/insecure"
 )
 
-// oneNode is a Backend that is its own quorum: one goroutine applies what was submitted to a real machine.
-type oneNode struct {
+// fakeNode is a Backend that is its own quorum: one goroutine applies what was submitted to a real
+// machine.
+type fakeNode struct {
 	start    time.Time
 	stopping chan struct{}
 	wake     chan struct{}
@@ -44,10 +45,10 @@ type oneNode struct {
 	index    uint64
 }
 
-func newOneNode(t testing.TB) *oneNode {
+func newFakeNode(t testing.TB) *fakeNode {
 	machine, err := kv.New(kv.Options{SessionsMax: 16, SessionWindow: 4})
 	require.NoError(t, err)
-	n := &oneNode{start: time.Now(), stopping: make(chan struct{}), wake: make(chan struct{}, 1), quit: make(chan struct{}),
+	n := &fakeNode{start: time.Now(), stopping: make(chan struct{}), wake: make(chan struct{}, 1), quit: make(chan struct{}),
 		ended: make(chan struct{}), machine: machine}
 	machine.AnswerTxns(1, 1)
 	n.status = cluster.Status{Cluster: "c", ID: 1, Epoch: 3, Ready: true, DataBytesMax: 1 << 30,
@@ -65,7 +66,7 @@ func newOneNode(t testing.TB) *oneNode {
 	return n
 }
 
-func (n *oneNode) Submit(requests ...*Request) {
+func (n *fakeNode) Submit(requests ...*Request) {
 	n.mu.Lock()
 	n.submits = append(n.submits, len(requests))
 	n.queue = append(n.queue, requests...)
@@ -73,7 +74,7 @@ func (n *oneNode) Submit(requests ...*Request) {
 	signal(n.wake)
 }
 
-func (n *oneNode) run() {
+func (n *fakeNode) run() {
 	defer close(n.ended)
 	for {
 		select {
@@ -96,7 +97,7 @@ func (n *oneNode) run() {
 	}
 }
 
-func (n *oneNode) answer(r *Request) cluster.Reply {
+func (n *fakeNode) answer(r *Request) cluster.Reply {
 	n.mu.Lock()
 	defer n.mu.Unlock()
 	if n.forced != nil {
@@ -118,7 +119,7 @@ func (n *oneNode) answer(r *Request) cluster.Reply {
 	return reply
 }
 
-func (n *oneNode) upgrade(version uint64) {
+func (n *fakeNode) upgrade(version uint64) {
 	if uint64(n.machine.Version()) < version {
 		limits := kv.DefaultLimits()
 		n.apply(&kv.Command{Kind: kv.Upgrade, Limits: &limits, Version: version})
@@ -126,18 +127,18 @@ func (n *oneNode) upgrade(version uint64) {
 }
 
 // changeAndStop writes a key that is there where changes are watched, and ends the watches.
-func (n *oneNode) changeAndStop() {
+func (n *fakeNode) changeAndStop() {
 	n.upgrade(2)
 	n.write("there", "w")
 	close(n.stopping)
 }
 
 // grant5 grants lease 5.
-func (n *oneNode) grant5() {
+func (n *fakeNode) grant5() {
 	n.answer(&Request{Kind: Write, Command: kv.Command{Kind: kv.GrantLease, Lease: 5, TTLMillis: 10_000}})
 }
 
-func (n *oneNode) apply(c *kv.Command) kv.Result {
+func (n *fakeNode) apply(c *kv.Command) kv.Result {
 	n.index++
 	id, commands := kv.BatchID{Node: 1, Epoch: 1, Sequence: n.index}, []*kv.Command{c}
 	data := kv.AppendBatch(nil, id, commands)
@@ -152,39 +153,39 @@ func (n *oneNode) apply(c *kv.Command) kv.Result {
 }
 
 // write puts a key without a client.
-func (n *oneNode) write(key, value string) {
+func (n *fakeNode) write(key, value string) {
 	reply := n.answer(&Request{Kind: Write, Command: kv.Command{Kind: kv.Put, Key: []byte(key), Value: []byte(value)}})
 	if reply.Result.Status != kv.OK {
 		panic("the test's put failed")
 	}
 }
 
-func (n *oneNode) Now() int64                { return int64(time.Since(n.start)) }
-func (n *oneNode) Machine() *kv.Machine      { return n.machine }
-func (n *oneNode) Stopping() <-chan struct{} { return n.stopping }
-func (n *oneNode) Status() cluster.Status {
+func (n *fakeNode) Now() int64                { return int64(time.Since(n.start)) }
+func (n *fakeNode) Machine() *kv.Machine      { return n.machine }
+func (n *fakeNode) Stopping() <-chan struct{} { return n.stopping }
+func (n *fakeNode) Status() cluster.Status {
 	n.mu.Lock()
 	defer n.mu.Unlock()
 	return n.status
 }
 
-func (n *oneNode) Transfer(ctx context.Context, to uint64) error { return n.transfer(ctx, to) }
-func (n *oneNode) ChangeMember(ctx context.Context, c cluster.MemberChange) error {
+func (n *fakeNode) Transfer(ctx context.Context, to uint64) error { return n.transfer(ctx, to) }
+func (n *fakeNode) ChangeMember(ctx context.Context, c cluster.MemberChange) error {
 	return n.change(ctx, c)
 }
 
-func (n *oneNode) Backup(ctx context.Context, index uint64) (Backup, error) {
+func (n *fakeNode) Backup(ctx context.Context, index uint64) (Backup, error) {
 	return n.backup(ctx, index)
 }
 
-func (n *oneNode) Watch(_ context.Context, r watch.Request) (Watcher, error) {
+func (n *fakeNode) Watch(_ context.Context, r watch.Request) (Watcher, error) {
 	n.mu.Lock()
 	defer n.mu.Unlock()
 	if n.watch != nil {
 		return nil, n.watch
 	}
 	n.upgrade(2)
-	w := &oneWatcher{n: n, r: r, revision: n.machine.Revision(), first: true}
+	w := &pollingWatcher{n: n, r: r, revision: n.machine.Revision(), first: true}
 	if r.From > 0 {
 		w.revision = r.From - 1
 	}
@@ -192,9 +193,9 @@ func (n *oneNode) Watch(_ context.Context, r watch.Request) (Watcher, error) {
 	return w, nil
 }
 
-// oneWatcher looks at the machine again and again.
-type oneWatcher struct {
-	n        *oneNode
+// pollingWatcher looks at the machine again and again.
+type pollingWatcher struct {
+	n        *fakeNode
 	r        watch.Request
 	changes  kv.ChangeReader
 	err      error
@@ -203,7 +204,7 @@ type oneWatcher struct {
 	asked    atomic.Bool
 }
 
-func (w *oneWatcher) Next(ctx context.Context) (*watch.Batch, error) {
+func (w *pollingWatcher) Next(ctx context.Context) (*watch.Batch, error) {
 	for w.err == nil {
 		b := &watch.Batch{}
 		for bytes := 0; bytes < 1<<20 && w.changes.Next(); {
@@ -237,79 +238,79 @@ func within(key, from, end []byte) bool {
 	return bytes.Compare(key, from) >= 0 && (string(end) == "\x00" || bytes.Compare(key, end) < 0)
 }
 
-func (w *oneWatcher) Progress() { w.asked.Store(true) }
-func (w *oneWatcher) Close()    {}
+func (w *pollingWatcher) Progress() { w.asked.Store(true) }
+func (w *pollingWatcher) Close()    {}
 
 // hold keeps requests from being answered, or lets them go.
-func (n *oneNode) hold(held bool) {
+func (n *fakeNode) hold(held bool) {
 	n.mu.Lock()
 	n.held = held
 	n.mu.Unlock()
 	signal(n.wake)
 }
 
-func (n *oneNode) queued() int {
+func (n *fakeNode) queued() int {
 	n.mu.Lock()
 	defer n.mu.Unlock()
 	return len(n.queue)
 }
 
 // force answers every request alike.
-func (n *oneNode) force(reply cluster.Reply) {
+func (n *fakeNode) force(reply cluster.Reply) {
 	n.answerBy(func(*Request) (cluster.Reply, bool) { return reply, true })
 }
 
-func (n *oneNode) answerBy(f func(*Request) (cluster.Reply, bool)) {
+func (n *fakeNode) answerBy(f func(*Request) (cluster.Reply, bool)) {
 	n.mu.Lock()
 	defer n.mu.Unlock()
 	n.forced = f
 }
 
-func (n *oneNode) refuse(why cluster.Reason) {
+func (n *fakeNode) refuse(why cluster.Reason) {
 	n.force(cluster.Reply{Outcome: cluster.Refused, Reason: why})
 }
 
 // follow makes the node a follower of node 2, whose public HTTP address is given.
-func (n *oneNode) follow(leaderHTTP string) {
+func (n *fakeNode) follow(leaderHTTP string) {
 	n.mu.Lock()
 	defer n.mu.Unlock()
 	n.status.Role = cluster.Role{State: cluster.Follower, Term: 7, Leader: 2}
 	n.status.Membership.Members[1].HTTP = leaderHTTP
 }
 
-func (n *oneNode) set(f func(*cluster.Status)) {
+func (n *fakeNode) set(f func(*cluster.Status)) {
 	n.mu.Lock()
 	defer n.mu.Unlock()
 	f(&n.status)
 }
 
-// lines collects a logger's output.
-type lines struct {
+// logBuffer collects a logger's output.
+type logBuffer struct {
 	mu   sync.Mutex
 	text bytes.Buffer
 }
 
-func (l *lines) Write(b []byte) (int, error) {
+func (l *logBuffer) Write(b []byte) (int, error) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	return l.text.Write(b)
 }
 
-func (l *lines) String() string {
+func (l *logBuffer) String() string {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	return l.text.String()
 }
 
-// rig is a started server with its node.
-type rig struct {
+// testServer is a started server with its node.
+type testServer struct {
 	*Server
 	*service.Service
 	t        testing.TB
-	node     *oneNode
+	node     *fakeNode
 	registry *prometheus.Registry
 	level    *slog.LevelVar
-	logged   *lines
+	logged   *logBuffer
 	http     string // addresses
 	grpcAddr string
 	adminURL string
@@ -319,20 +320,21 @@ type rig struct {
 var running int
 
 // start runs a server over loopback. The test fails if goroutines of it are left behind.
-func start(t testing.TB, change func(*Options)) *rig {
+func start(t testing.TB, change func(*Options)) *testServer {
 	t.Helper()
 	return startOn(t, change, Listeners{HTTP: listen(t), GRPC: listen(t), Admin: listen(t)})
 }
 
-// startWithoutAdmin leaves the machine to the test, which may exchange it: the status page would look at it at any time.
-func startWithoutAdmin(t testing.TB, change func(*Options)) *rig {
+// startWithoutAdmin leaves the machine to the test, which may exchange it: the status page would
+// look at it at any time.
+func startWithoutAdmin(t testing.TB, change func(*Options)) *testServer {
 	t.Helper()
 	return startOn(t, change, Listeners{HTTP: listen(t), GRPC: listen(t)})
 }
 
-func startOn(t testing.TB, change func(*Options), l Listeners) *rig {
+func startOn(t testing.TB, change func(*Options), l Listeners) *testServer {
 	t.Helper()
-	g := &rig{t: t, node: newOneNode(t), registry: prometheus.NewPedanticRegistry(), level: new(slog.LevelVar), logged: &lines{}}
+	g := &testServer{t: t, node: newFakeNode(t), registry: prometheus.NewPedanticRegistry(), level: new(slog.LevelVar), logged: &logBuffer{}}
 	g.level.Set(slog.LevelInfo)
 	o := Options{Backend: g.node, Registerer: g.registry, Cluster: "demo", Version: "v0", FollowerReads: true, SessionWindow: 4,
 		Logger: slog.New(slog.NewTextHandler(g.logged, &slog.HandlerOptions{Level: g.level})), LogLevel: g.level}
@@ -349,11 +351,11 @@ func startOn(t testing.TB, change func(*Options), l Listeners) *rig {
 	require.NoError(t, s.Start(l))
 	running++
 	t.Cleanup(func() {
-		ctx, cancel := context.WithTimeout(context.Background(), patience)
+		ctx, cancel := context.WithTimeout(context.Background(), waitTimeout)
 		defer cancel()
 		s.Stop(ctx)
 		if running--; running == 0 {
-			requireNoneLeft(t)
+			requireNoGoroutinesLeft(t)
 		}
 	})
 	return g
@@ -365,21 +367,22 @@ func listen(t testing.TB) net.Listener {
 	return l
 }
 
-func (g *rig) dial(options ...grpc.DialOption) *grpc.ClientConn {
-	options = append([]grpc.DialOption{grpc.WithTransportCredentials(insecure.NewCredentials())}, options...) // the last one counts
+func (g *testServer) dial(options ...grpc.DialOption) *grpc.ClientConn {
+	// the last one counts
+	options = append([]grpc.DialOption{grpc.WithTransportCredentials(insecure.NewCredentials())}, options...)
 	conn, err := grpc.NewClient(g.grpcAddr, options...)
 	require.NoError(g.t, err)
 	g.t.Cleanup(func() { conn.Close() })
 	return conn
 }
 
-// patience is how long a test waits for what has to happen. A busy machine takes its time.
-const patience = time.Minute
+// waitTimeout is how long a test waits for what has to happen. A busy machine takes its time.
+const waitTimeout = time.Minute
 
 // eventually polls, since nothing here may depend on how fast the machine is.
 func eventually(t testing.TB, what string, ok func() bool) {
 	t.Helper()
-	for deadline := time.Now().Add(patience); !ok(); runtime.Gosched() {
+	for deadline := time.Now().Add(waitTimeout); !ok(); runtime.Gosched() {
 		if time.Now().After(deadline) {
 			require.Fail(t, "never: "+what)
 		}
@@ -387,15 +390,15 @@ func eventually(t testing.TB, what string, ok func() bool) {
 	}
 }
 
-// requireNoneLeft waits until no goroutine runs the server's code or serves a connection.
-func requireNoneLeft(t testing.TB) {
+// requireNoGoroutinesLeft waits until no goroutine runs the server's code or serves a connection.
+func requireNoGoroutinesLeft(t testing.TB) {
 	left := func() string {
 		buf := make([]byte, 1<<20)
 		var out []string
 		for _, stack := range strings.Split(string(buf[:runtime.Stack(buf, true)]), "\n\n") {
 			for _, ours := range []string{"server.(*Server)", "cluster/server/internal/",
 				"http.(*conn).serve", "grpc.(*Server)", "transport.(*http2Server)"} {
-				if strings.Contains(stack, ours) && !strings.Contains(stack, "requireNoneLeft") {
+				if strings.Contains(stack, ours) && !strings.Contains(stack, "requireNoGoroutinesLeft") {
 					out = append(out, stack)
 					break
 				}
@@ -403,7 +406,7 @@ func requireNoneLeft(t testing.TB) {
 		}
 		return strings.Join(out, "\n\n")
 	}
-	for deadline := time.Now().Add(patience); ; {
+	for deadline := time.Now().Add(waitTimeout); ; {
 		stacks := left()
 		if stacks == "" {
 			return
